@@ -22,7 +22,7 @@ enum {
 	ASK_ALL = (1 << POLL_KINDS) - 1
 };
 
-/* In the reason of each poll that a broker refuses for want of this right. */
+/* Part of the reason of each poll that a broker refuses because the login lacks this right. */
 #define NEEDS_DESCRIBE "needs DESCRIBE on the cluster"
 #define NEEDS_DESCRIBE_CONFIGS "needs DESCRIBE_CONFIGS on the cluster"
 

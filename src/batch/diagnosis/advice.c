@@ -18,10 +18,10 @@ struct stopped {
 static struct stopped group_of(
 	struct diagnosis *dg, bool of_brokers, bool is_mapped, enum link_step step)
 {
-	struct stopped group = { .v = arena_alloc(
-					 dg->ar, (dg->n_servers + 1) * sizeof(struct server *)) };
+	struct stopped group = { 0 };
 	struct ids ids = { 0 };
 
+	group.v = arena_alloc(dg->ar, (dg->n_servers + 1) * sizeof(struct server *));
 	for (size_t i = 0; i < dg->n_servers; i++) {
 		const struct server *sv = &dg->servers[i];
 
@@ -202,8 +202,7 @@ static void advise_network(struct diagnosis *dg, const struct stopped *group)
 	} else if (first->local) {
 		diagnosis_say(dg, 2,
 			"Check that the forward at %s is running (ssh -L, kubectl port-forward), "
-			"and "
-			"that its far end reaches the broker.",
+			"and that its far end reaches the broker.",
 			diagnosis_address(dg, first->local));
 	} else if (!first->broker && dg->entry) {
 		diagnosis_say(
@@ -239,13 +238,12 @@ static const char *login_advice(struct diagnosis *dg, const char *error, const c
 			"For a login, set security.protocol to SASL_%s, sasl.mechanism and "
 			"sasl.jaas.config in %s.",
 			client_protocol_has_tls(dg->config->protocol) ? "SSL" : "PLAINTEXT", file);
-	if (strstr(error, "sasl.oauthbearer.token.command"))
+	if (strstr(error, "sasl.oauthbearer.token.command") || strstr(error, "the command exited"))
 		return "On a terminal, the command's own messages are at the top of this output.";
 	return arena_printf(dg->ar, "Check the sasl.* settings in %s.%s", file,
 		strstr(error, "refused the login") && !dg->entry
 			? " kafops has tried the login only once, because each refusal can count "
-			  "towards "
-			  "locking the account."
+			  "towards locking the account."
 			: "");
 }
 
@@ -273,8 +271,7 @@ static const char *advice_of(struct diagnosis *dg, const struct stopped *group)
 	default:
 		return arena_printf(dg->ar,
 			"kafops uses security.protocol %s. Check that the port is a broker's "
-			"listener "
-			"for it, or set another protocol in %s.",
+			"listener for it, or set another protocol in %s.",
 			client_protocol_name(dg->config->protocol), file);
 	}
 }

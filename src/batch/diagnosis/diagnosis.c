@@ -8,7 +8,7 @@
 #include "diagnosis_parts.h"
 #include "view/text/broker_facts.h"
 
-enum { EXTRA_WAIT_MS = 3000, RESERVE_MS = 200, LOOK_EVERY_MS = 20 };
+enum { EXTRA_WAIT_MS = 3000, RESERVE_MS = 200, TURN_MS = 20 };
 
 void diagnosis_item(struct diagnosis *dg, const char *key, const char *name, const char *value)
 {
@@ -147,7 +147,7 @@ void diagnosis_make(struct batch_job *job)
 	steps_find(&dg);
 	while (awaits_bootstrap(&dg) && session_mono(job->world.ss).ms < end.ms &&
 		!job->loop.signal) {
-		loop_turn(&job->loop, LOOK_EVERY_MS);
+		loop_turn(&job->loop, TURN_MS);
 		arena_clear(dg.ar);
 		steps_find(&dg);
 	}

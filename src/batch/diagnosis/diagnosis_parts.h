@@ -33,8 +33,7 @@ struct diagnosis {
 	struct arena *ar;
 	struct server *servers; /* the bootstrap servers, then the brokers that are up */
 	size_t n_servers, n_brokers, n_brokers_reached;
-	const struct server
-		*entry; /* a server that works, a bootstrap server if possible; or NULL */
+	const struct server *entry;             /* the first server that works, or NULL */
 	enum result describe, describe_configs; /* the rights on the cluster */
 	const char *suspect; /* an inter-broker address that may block replicas */
 	struct strbuf text;

@@ -10,13 +10,13 @@
 
 enum { NAMED_MAX = 3 };
 
-enum verdict_of_address { OPEN, CLOSED, MAPPED, NO_ADDRESS, NO_TIME, ADDRESS_VERDICTS };
+enum address_result { OPEN, CLOSED, MAPPED, NO_ADDRESS, NO_TIME, ADDRESS_RESULTS };
 
 struct address_survey {
 	struct zkserver *addresses; /* these arrays are in the order of cl->brokers */
 	struct probe *probes;
 	bool *is_needed;
-	struct ids needed[ADDRESS_VERDICTS];
+	struct ids needed[ADDRESS_RESULTS];
 	bool reaches_any;
 };
 
@@ -40,21 +40,21 @@ static void sort_results(struct diagnosis *dg, struct address_survey *su)
 		const struct probe *probe = &su->probes[i];
 		const char *key =
 			arena_printf(dg->ar, "broker_%d_inter_broker", dg->cl->brokers[i]->id);
-		enum verdict_of_address verdict = !su->addresses[i].port ? NO_ADDRESS
-			: !probe->server.port                            ? MAPPED
-			: probe->is_open                                 ? OPEN
-			: probe->err.code                                ? CLOSED
-									 : NO_TIME;
+		enum address_result result = !su->addresses[i].port ? NO_ADDRESS
+			: !probe->server.port                       ? MAPPED
+			: probe->is_open                            ? OPEN
+			: probe->err.code                           ? CLOSED
+								    : NO_TIME;
 
-		su->reaches_any |= verdict == OPEN;
+		su->reaches_any |= result == OPEN;
 		if (su->is_needed[i])
-			ids_push(&su->needed[verdict], dg->cl->brokers[i]->id);
+			ids_push(&su->needed[result], dg->cl->brokers[i]->id);
 		diagnosis_item(dg, key, "address",
-			verdict == NO_ADDRESS ? NULL : diagnosis_address(dg, &su->addresses[i]));
+			result == NO_ADDRESS ? NULL : diagnosis_address(dg, &su->addresses[i]));
 		diagnosis_item(dg, key, "tcp",
-			verdict == OPEN             ? "ok"
-				: verdict == CLOSED ? "failed"
-						    : NULL);
+			result == OPEN             ? "ok"
+				: result == CLOSED ? "failed"
+						   : NULL);
 	}
 }
 
@@ -73,10 +73,8 @@ static void put_closed(struct diagnosis *dg, const struct address_survey *su)
 	} else {
 		diagnosis_say(dg, 2,
 			"kafops can't reach the inter-broker address of %s, or of any other "
-			"broker. "
-			"A wrong address is a possible cause, but they may all be on a network "
-			"that "
-			"kafops can't see%s.",
+			"broker. A wrong address is a possible cause, but they may all be on a "
+			"network that kafops can't see%s.",
 			diagnosis_brokers(dg, closed),
 			dg->route->n_map > 0 ? ", and --map-address lacks them" : "");
 	}
@@ -116,10 +114,10 @@ static void put_results(struct diagnosis *dg, const struct address_survey *su)
 		diagnosis_say(dg, 2,
 			"From here, the inter-broker address of %s accepts connections.",
 			diagnosis_brokers(dg, open));
-	for (int verdict = MAPPED; verdict < ADDRESS_VERDICTS; verdict++)
-		if (su->needed[verdict].n > 0)
+	for (int result = MAPPED; result < ADDRESS_RESULTS; result++)
+		if (su->needed[result].n > 0)
 			diagnosis_say(dg, 2, "The inter-broker address of %s is not checked: %s.",
-				diagnosis_brokers(dg, &su->needed[verdict]), unchecked[verdict]);
+				diagnosis_brokers(dg, &su->needed[result]), unchecked[result]);
 	if (su->needed[CLOSED].n > 0)
 		put_closed(dg, su);
 }
@@ -142,6 +140,6 @@ void replication_put(struct diagnosis *dg, dur_ms limit)
 		str_counted(dg->ar, n_lagging, "partition"));
 	put_results(dg, &su);
 	strbuf_putc(&dg->text, '\n');
-	for (int verdict = 0; verdict < ADDRESS_VERDICTS; verdict++)
-		ids_fini(&su.needed[verdict]);
+	for (int result = 0; result < ADDRESS_RESULTS; result++)
+		ids_fini(&su.needed[result]);
 }

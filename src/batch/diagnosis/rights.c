@@ -114,7 +114,6 @@ void rights_put(struct diagnosis *dg)
 	if (rights_are_lacking(dg) || (has_list && n == 0))
 		diagnosis_say(dg, 2,
 			"If topics or their configs are missing, ask for Describe and "
-			"DescribeConfigs "
-			"on the topics.");
+			"DescribeConfigs on the topics.");
 	strbuf_putc(&dg->text, '\n');
 }

@@ -99,8 +99,7 @@ static bool is_used(const struct diagnosis *dg, const struct server *sv, enum li
 		return client_protocol_has_tls(dg->config->protocol);
 	case STEP_LOGIN:
 		return client_protocol_has_sasl(dg->config->protocol);
-	case STEP_ID: /* a bootstrap server has none, and fails here only if it is of another
-			 cluster */
+	case STEP_ID: /* a bootstrap server has no id, but can belong to another cluster */
 		return sv->local && sv->broker;
 	case STEP_DONE:
 		return sv->broker != NULL;

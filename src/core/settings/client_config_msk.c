@@ -45,8 +45,7 @@ static bool check_handler(const struct config_build *cb, enum setting setting, s
 		return true;
 	return config_fail(cb, setting, ERR_UNSUPPORTED, err,
 		"kafops can't run this class, which may choose an AWS identity. Remove the "
-		"setting, "
-		"and name an AWS profile with awsProfileName in sasl.jaas.config");
+		"setting, and name an AWS profile with awsProfileName in sasl.jaas.config");
 }
 
 static bool check_option(const struct config_build *cb, const char *name, struct err *err)

@@ -59,8 +59,7 @@ bool route_set_proxy(struct route *rt, const char *url, struct err *err)
 	if (span_has(rest, '@'))
 		return err_set(err, ERR_USAGE,
 			"kafops can't log in to a proxy. Remove the user and the password, and use "
-			"a "
-			"proxy that needs none, such as ssh -D");
+			"a proxy that needs none, such as ssh -D");
 	if (skip == 0)
 		return err_set(err, ERR_USAGE, "kafops supports only SOCKS5. Write " PROXY_FORM);
 	rest = (struct span){ rest.s + skip, rest.n - skip };

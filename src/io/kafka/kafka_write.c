@@ -262,7 +262,7 @@ static void probe(struct kafka_write *kw, const struct retired_broker *retired)
 	struct kconn_where where = kclient_where(kw->kc, retired->id, retired->host, retired->port);
 
 	where.login = NULL;
-	where.cluster_id = NULL; /* whoever answers there stops the request */
+	where.cluster_id = NULL; /* any broker that answers there stops the request */
 	where.ready_timeout_ms = PROBE_MS;
 	kw->step = KWRITE_PROBING;
 	kw->conn = kconn_new(&where, kw->kc->now);

@@ -154,6 +154,6 @@ void kconn_check_explain(struct kconn *kc)
 	if (local)
 		servers_text(local->host, local->port, to, sizeof(to));
 	err_init(&kc->err);
-	err_set(&kc->err, ERR_FORMAT, "%s%s%s leads to %s. Correct --map-address or the tunnel", from,
-		local ? "=" : "", to, kc->found);
+	err_set(&kc->err, ERR_FORMAT, "%s%s%s leads to %s. Correct --map-address or the tunnel",
+		from, local ? "=" : "", to, kc->found);
 }

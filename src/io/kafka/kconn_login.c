@@ -89,7 +89,7 @@ static bool refuse_login(struct kconn *kc, const struct wire_authenticate *au)
 		err_set(&kc->err, ERR_REFUSED, "%s", message);
 	else
 		wire_code_err(au->error, message, &kc->err);
-	/* A new connection may succeed: a living one refuses a token of another principal. */
+	/* A broker refuses to change the principal of an open connection, so a new one may succeed. */
 	if (token && kc->session_ms > 0) {
 		kc->err.code = ERR_NET;
 		return err_wrap(&kc->err, "the broker refused to renew the login");

@@ -402,7 +402,7 @@ static void step_asking_proxy(struct net *nt)
 	if (io == NET_IO_CLOSED && nt->step == STEP_PROXY)
 		err_set(&nt->err, ERR_NET, "the proxy closed the connection without an answer. Check that --proxy names a running SOCKS5 proxy");
 	else if (io == NET_IO_CLOSED)
-		err_set(&nt->err, ERR_NET, "the proxy closed the connection instead of connecting to the broker. Look into the proxy's log");
+		err_set(&nt->err, ERR_NET, "the proxy closed the connection instead of connecting to the broker. Check the proxy's log");
 	if (nt->err.code)
 		failed(nt);
 	else if (io == NET_IO_DONE)

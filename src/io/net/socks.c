@@ -58,8 +58,7 @@ static bool take_greeting(struct socks *sk, struct err *err)
 	if (sk->in[1] != NO_LOGIN)
 		return err_set(err, ERR_REFUSED,
 			"the proxy requires a login, which kafops doesn't support. Use a proxy "
-			"that "
-			"needs none, such as ssh -D");
+			"that needs none, such as ssh -D");
 	put_request(sk);
 	return true;
 }
@@ -82,7 +81,7 @@ static const char *status_text(uint8_t status)
 	case 8:
 		return "the proxy doesn't support this request. Use another proxy, such as ssh -D";
 	default:
-		return "the proxy can't connect to the broker. Look into the proxy's log";
+		return "the proxy can't connect to the broker. Check the proxy's log";
 	}
 }
 
@@ -97,8 +96,8 @@ static bool take_reply(struct socks *sk, struct err *err)
 		return true;
 	}
 	if (sk->in[0] != SOCKS5 || (type != TYPE_IPV4 && type != TYPE_IPV6 && type != TYPE_NAME))
-		return err_set(err, ERR_FORMAT,
-			"the proxy's answer is not SOCKS5. Look into the proxy's log");
+		return err_set(
+			err, ERR_FORMAT, "the proxy's answer is not SOCKS5. Check the proxy's log");
 	sk->n_wanted = REPLY_HEAD + 2 +
 		(type == TYPE_NAME                  ? 1U + sk->in[REPLY_HEAD]
 				: type == TYPE_IPV4 ? 4U

@@ -219,7 +219,7 @@ static bool fail_transfer(const struct http_transfer *transfer, CURLcode code, s
 			units_limit(limit, bounded(server->connect_ms)));
 	else if (strstr(transfer->detail, "alert") && strstr(transfer->detail, "certificate"))
 		err_set(err, ERR_REFUSED,
-			"it wants a valid client certificate. Name one with the option "
+			"it requires a valid client certificate. Name one with the option "
 			"ssl.keystore.location inside sasl.jaas.config");
 	else
 		err_set(err, ERR_NET, "%s", curl.easy_strerror(code));
