@@ -4,6 +4,8 @@
 # 890-ways-in.sh [VERSION [CHAPTER...]]: the examples of doc/connecting.md on a real cluster. JKS, OAuth
 # and both tunnels each carry the console, a deletion and a throttled run. Meanwhile, another console
 # renews its tokens of 30 s for five minutes.
+#
+# shellcheck disable=SC2016,SC2154  # eval and jq expand the variables; harness.sh sets others
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
@@ -14,6 +16,9 @@ version=${1:-4.4.0}
 chapters=("${@:2}")
 [ $# -gt 1 ] || chapters=(start_renewals jks oauth token_command proxy map swapped_map unchecked_map
     no_secret_leaks check_renewals)
+
+# In ZooKeeper mode, the brokers alone can only be polled.
+live=' 3/3 brokers .* (live|polled [0-9] s)'
 
 batch() { isolated timeout 180 "$KAFOPS" "$@" "${way[@]}" --timeout 60s --log-file "$scratch/batches.log" </dev/null; }
 said() { grep -qE -- "$1" "$scratch/batch.log" || { diag <"$scratch/batch.log"; return 1; }; }
@@ -73,7 +78,7 @@ kafka_lists_topics() { sandbox kafka topics --list "${way[@]:0:4}" 2>"$scratch/t
 open_console()
 {
     console_also "${way[@]}" --operate --record "$scratch/$1.trace"
-    ok "$1: the console is live" wait_text -E ' 3/3 brokers .* live'
+    ok "$1: the console is live" wait_text -E "$live"
     keys 6
     ok '... and shows the log dirs of each broker' poll prints 6 eval 'screen | grep -c "/d[12] "'
 }
@@ -152,6 +157,14 @@ oauth()
     quit
 }
 
+# The token server's own folder has the lifetime of 30 s.
+grant_for_an_hour()
+{
+    cp "$OAUTH_DIR/signing.key" "$scratch"
+    PYTHONPATH=$top_srcdir/tests/peer python3 -B -c 'import pathlib, sys, token_server
+print(token_server.Issuer(pathlib.Path(sys.argv[1])).grant("admin")["access_token"])' "$scratch"
+}
+
 token_command()
 {
     use_file 'A token from a command' "$KAFKA_OAUTH"
@@ -159,8 +172,7 @@ token_command()
     printf '#!/bin/sh\necho >>"%s"\ncat "%s"\n' "$scratch/calls" "$scratch/token" >"$scratch/bin/print-token"
     chmod +x "$scratch/bin/print-token"
     harness_env+=(PATH="$scratch/bin:$PATH")
-    must batch brokers --command-config "$KAFOPS_CLIENTS/oauth.properties"
-    tail -n 1 "$OAUTH_DIR/tokens" >"$scratch/token"
+    grant_for_an_hour >"$scratch/token"
     ok 'a token from a command reaches all brokers' exits_with 0 dirs
     is '... and the command runs once' "$(wc -l <"$scratch/calls")" 1
     sed -i -E 's/\.[^.]{4}([^.]*)$/.AAAA\1/' "$scratch/token"
@@ -176,9 +188,9 @@ proxy()
     ok "the brokers' names don't resolve here" eval '! getent hosts broker-1.kafka.invalid'
     do_jobs proxy
     must sandbox stop-socks
-    ok '... the console is not live when the proxy dies' poll eval '! screen_has -E "^kafops .* live"'
+    ok '... the console is not live when the proxy dies' poll eval '! screen_has -E "$live"'
     must sandbox start-socks
-    ok '... and is live again when the proxy is back' wait_text -E ' 3/3 brokers .* live'
+    ok '... and is live again when the proxy is back' wait_text -E "$live"
     quit
     way=(--bootstrap-server "127.0.0.1:$BROKER1_REMOTE_PORT")
     exits_with 0 info >/dev/null
@@ -202,12 +214,13 @@ swap_map()
         "$(sed "s/:$two/:TWO/; s/:$three/:$two/; s/:TWO/:$three/" <<<"$REMOTE_SASL_SSL_MAP")")
 }
 
+brokers_with_dirs() { items 'select(.log_dir).broker' dirs | xargs; }
+
 # foreign_dirs: prints the log dirs that kafops lists for another broker than their own.
-# shellcheck disable=SC2016  # a variable of jq
 foreign_dirs() { items '.broker as $id | .log_dir // empty | select(contains("/broker-\($id)/") | not)' dirs; }
 
 # cluster_state: what the changes of swapped_map would alter.
-cluster_state() { kafka_partitions | grep -E '^(kept|moved)' && kafka_throttles brokers && on_disk '[123]' kept; }
+cluster_state() { kafka_partitions --topic kept && kafka_throttles brokers && on_disk '[123]' kept; }
 
 swapped_map()
 {
@@ -217,18 +230,18 @@ swapped_map()
     ok 'with a swapped map, dirs exits with 5' exits_with 5 dirs
     ok '... and names the map' said 'broker-2.kafka.invalid:9094.*--map-address|--map-address.*broker-2.kafka.invalid:9094'
     is "... and shows no broker's disks as another's" "$(foreign_dirs)" ''
-    is '... but the disks of the correctly mapped broker' "$(items 'select(.log_dir).broker' dirs | xargs)" '1 1'
-    ok '... a deletion is refused' eval '! batch delete --topic kept --operate --execute --expect-count 1 >"$scratch/batch.log" 2>&1'
+    is '... but the disks of the correctly mapped broker' "$(brokers_with_dirs)" '1 1'
+    ok '... a deletion is refused' exits_with 3 delete --topic kept --operate --execute --expect-count 1
     ok '... because of the map' said '--map-address'
     write_plan kept 2 "$BROKER2_DIR/d2"
-    ok '... a run is refused' eval '! batch "${reassign[@]}" --throttle 1MB >"$scratch/batch.log" 2>&1'
+    ok '... a run is refused' exits_with 3 "${reassign[@]}" --throttle 1MB
     ok '... because of the map' said '--map-address'
     is '... and the cluster has not changed' "$(cluster_state)" "$before"
 
     console_also "${way[@]}"
     keys 6
     ok '... the console shows the disks of broker 1' wait_text /broker-1/d1
-    ok '... and the reason for the others' wait_text -- map
+    ok '... and the reason for the others' wait_text 'leads to broker 3, not to broker 2'
     ok '... but not their disks' screen_lacks -E '/broker-[23]/d'
     quit
 }
@@ -239,8 +252,9 @@ unchecked_map()
     local from=d1 to=d2
     must sandbox kafka acls --add --allow-principal User:watcher --operation Describe --operation Alter --cluster
     must sandbox kafka acls --add --allow-principal User:watcher --operation All --topic '*'
+    way=(--command-config "$KAFOPS_CLIENTS/remote-watcher.properties" --proxy "socks5://127.0.0.1:$SOCKS_PORT")
+    poll prints '1 1 2 2 3 3' brokers_with_dirs
     swap_map remote-watcher
-    poll prints '1 1' eval 'items "select(.log_dir).broker" dirs | grep -x 1 | xargs'
     is "without the right to check ids, kafops shows no broker's disks as another's" "$(foreign_dirs)" ''
     ok '... and dirs exits with 5' exits_with 5 dirs
     [[ $version == 3.* ]] || return 0
@@ -249,15 +263,15 @@ unchecked_map()
     [ -d "$BROKER1_DIR/d1/kept-0" ] || from=d2 to=d1
     write_plan kept 1 "$BROKER1_DIR/$to"
     ok "... a move between an unchecked broker's log dirs is refused" \
-        eval '! batch "${reassign[@]}" --replica-alter-log-dirs-throttle 1MB >"$scratch/batch.log" 2>&1'
-    ok '... because of its id' said "can't (check|confirm|verify)"
+        exits_with 3 "${reassign[@]}"
+    ok '... because of its id' said "can't check"
     is '... and the replica stays' "$(cd "$BROKER1_DIR" && echo d?/kept-0*)" "$from/kept-0"
     ok '... but a deletion works' exits_with 0 delete --topic 'tmp\.unchecked' --operate --execute --expect-count 1
 }
 
 no_secret_leaks()
 {
-    cut -d . -f 3 "$OAUTH_DIR/tokens" >"$scratch/secrets"
+    cut -d . -f 3 "$OAUTH_DIR/tokens" "$scratch/tokens" >"$scratch/secrets"
     printf '%s\n' {admin,watcher,sandbox,key}-secret >>"$scratch/secrets"
     is 'no screen, log, recording, journal or run file has a secret or a token' \
         "$(grep -rlFf "$scratch/secrets" "$scratch"/{*.log,*.trace,pane.*/raw,pane.*/stderr,.local} 2>&1)" ''
@@ -271,7 +285,7 @@ start_renewals()
     example OAuth | sed 's/scope="kafka"/scope="renewals"/' >"$scratch/renewals.properties"
     console_also --bootstrap-server "$KAFKA_OAUTH" --command-config "$scratch/renewals.properties" \
         --log-file "$scratch/renewals.log"
-    wait_text -E ' 3/3 brokers .* live'
+    wait_text -E "$live"
     for _ in {1..300}; do
         screen | head -n 1
         sleep 1
@@ -284,7 +298,7 @@ check_renewals()
 {
     wait "$sampler"
     console_select 0
-    is 'with tokens of 30 s, a console is live in each second of five minutes' "$(grep -c ' live' "$scratch/headers")" 300
+    is 'with tokens of 30 s, a console is live in each second of five minutes' "$(grep -cE "$live" "$scratch/headers")" 300
     is '... and no connection failed' "$(grep -E 'WARN.*(kclient|token)' "$scratch/renewals.log")" ''
     ok '... while the broker counts its new logins' test "$(reauthentications)" -ge 14
     grep scope=renewals "$OAUTH_DIR/requests" | awk 'NR > 1 { print int(($1 - last) / 1000) } { last = $1 }' >"$scratch/gaps"

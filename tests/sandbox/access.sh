@@ -45,7 +45,7 @@ address_map()
 
 # ---- servers ----
 
-# access_prepare: before the brokers are configured.
+# access_prepare: before the first JVM starts.
 access_prepare()
 {
     [ "$oauth" = no ] || { mkdir -p "$dir/oauth" && free_port >"$dir/oauth/own-port"; }
