@@ -23,6 +23,7 @@ struct net_tls;
 struct options;
 struct reach;
 struct secret;
+struct strbuf;
 
 /* Never NULL. `now` judges certificates. May wait for a disk. Each note goes to the log, too. */
 struct reach *reach_new(const struct options *opt, wall_ms now);
@@ -54,6 +55,12 @@ const struct bootstrap *reach_bootstrap(const struct reach *re);
 const char *reach_bootstrap_text(const struct reach *re); /* as written; "" without any */
 /* client.id, else "kafops". */
 const char *reach_client_id(const struct reach *re);
+
+/* For kafops info; none makes its text printable. The first two return false if there is no certificate to name. */
+bool reach_put_identity(struct strbuf *out, const struct reach *re);
+bool reach_put_trust(struct strbuf *out, const struct reach *re);
+/* The end of the error output of the token command or aws. It is empty unless info prints a table to a terminal. */
+void reach_put_command_errors(struct strbuf *out);
 
 /* ---- ZooKeeper ---- */
 

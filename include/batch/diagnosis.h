@@ -7,7 +7,5 @@ struct batch_job;
 
 /* Needs job->links. Makes job->closing for a table, else items. May wait, within --timeout. */
 void diagnosis_make(struct batch_job *job);
-/* Without a connection: job->closing says how to test the servers of the settings file. */
-void diagnosis_offer(struct batch_job *job);
 
 #endif

@@ -39,6 +39,7 @@ struct item_stream {
 	void (*load)(void *ctx, size_t at, struct value *values);
 	const struct field_set *fields; /* of these values */
 	size_t max_columns; /* of the table; a first or last cell that is too wide gets its own line */
+	size_t cell_columns; /* unless 0, a wider cell widens only its own row */
 };
 
 static inline bool item_stream_is_set(const struct item_stream *stream)

@@ -698,12 +698,21 @@ bool options_parse_words(int argc, char **argv, struct options *out, struct err 
 	return out->help || out->version || check(out, err);
 }
 
+/* The user may only want to see the file, so dead hosts in it must not take long. */
+static bool is_quick_info(const struct options *opt)
+{
+	return str_same(opt->command, "info") && opt->output == OUTPUT_TABLE && opt->command_config && !opt->has_zookeeper &&
+	       !opt->value[OPT_BOOTSTRAP_SERVER] && !opt->value[OPT_TIMEOUT];
+}
+
 static bool take_others(struct options *opt, struct err *err)
 {
 	if (opt->help || opt->version)
 		return true;
 	if (!take_env(opt, err) || !options_take_profile(opt, err))
 		return false;
+	if (is_quick_info(opt))
+		opt->timeout = 5000;
 	if (opt->verbose && opt->log_file == NULL)
 		return err_set(err, ERR_USAGE, "-v needs --log-file FILE, because kafops never logs to the terminal");
 	return true;
@@ -756,7 +765,7 @@ static const char *default_text(const struct options *opt, enum option_id id)
 	case OPT_FROM:
 		return "both";
 	case OPT_TIMEOUT:
-		return "30s";
+		return is_quick_info(opt) ? "5s" : "30s";
 	case OPT_READ_ONLY:
 		return "yes";
 	default:

@@ -424,8 +424,8 @@ struct reach *reach_new(const struct options *opt, wall_ms now)
 	secret_init(&re->digest);
 	note_options(re, opt);
 	note_zookeeper_route(re, opt);
-	if (str_same(opt->command, "info") && isatty(STDERR_FILENO))
-		child_show_errors(STDERR_FILENO);
+	if (str_same(opt->command, "info") && opt->output == OUTPUT_TABLE && isatty(STDOUT_FILENO))
+		child_keep_errors();
 	/* The first error ends it, and stays. */
 	(void)(read_file(re, &re->err) && open_tls(re, now, &re->err) && open_token_server(re, now, &re->err) &&
 	       find_bootstrap(re, opt, &re->err) &&
@@ -503,6 +503,21 @@ const struct bootstrap *reach_bootstrap(const struct reach *re)
 const char *reach_client_id(const struct reach *re)
 {
 	return re->config.client_id ? re->config.client_id : "kafops";
+}
+
+bool reach_put_identity(struct strbuf *out, const struct reach *re)
+{
+	return re->tls && net_tls_put_identity(out, re->tls);
+}
+
+bool reach_put_trust(struct strbuf *out, const struct reach *re)
+{
+	return re->tls && net_tls_put_trust(out, re->tls);
+}
+
+void reach_put_command_errors(struct strbuf *out)
+{
+	child_put_errors(out);
 }
 
 const struct secret *reach_zk_digest(const struct reach *re)

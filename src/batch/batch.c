@@ -7,6 +7,7 @@
 
 #include <fcntl.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "app/exit.h"
@@ -321,6 +322,12 @@ static void say_sent(const struct answer *an)
 		batch_say(text);
 }
 
+/* Then the exit status of `info` reports only on the file, even if it connects. */
+static bool is_info_of_file(const struct answer *an)
+{
+	return an->command == &cmd_info && !an->job.opt->has_zookeeper && !an->job.opt->value[OPT_BOOTSTRAP_SERVER];
+}
+
 static int answer_print(struct answer *an)
 {
 	const struct options *opt = an->job.opt;
@@ -351,7 +358,7 @@ static int answer_print(struct answer *an)
 	/* What was done was done, whoever was silent. */
 	if (an->acted > EXIT_DONE || (an->acted == EXIT_DONE && opt->execute))
 		return an->acted;
-	return an->env.complete ? EXIT_DONE : EXIT_SOME_FAILED;
+	return an->env.complete || (is_info_of_file(an) && !reach_error(an->reach)) ? EXIT_DONE : EXIT_SOME_FAILED;
 }
 
 /* The answer as the first line, and then what changes. */
@@ -369,12 +376,14 @@ static int answer_watch(struct answer *an)
 }
 
 /* `info` without a cluster, or without all that is needed to reach it: the options and settings alone. And what tells of this machine. */
-static int run_without_cluster(struct answer *an, wall_ms now)
+static int run_without_cluster(struct answer *an)
 {
 	const struct err *why = an->command->is_local ? NULL : reach_error(an->reach);
+	struct timespec now;
 
+	clock_gettime(CLOCK_REALTIME, &now);
 	an->job.cl = NULL;
-	an->env.taken_at = now;
+	an->env.taken_at = (wall_ms){ (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000 };
 	asking_nobody(&an->asking);
 	an->is_made = true;
 	an->command->run(&an->job);
@@ -455,15 +464,11 @@ static int run_command(struct answer *an, const struct options *opt)
 {
 	struct session *ss;
 	struct err err;
-	struct timespec now;
+	bool tests_file = opt->output == OUTPUT_TABLE && opt->from != FROM_ZOOKEEPER && reach_bootstrap(an->reach)->n > 0;
 	int status;
 
-	/* A file of settings may be looked at without a cluster. */
-	if (an->command->is_local ||
-	    (an->command == &cmd_info && (reach_error(an->reach) || (!opt->has_zookeeper && !opt->value[OPT_BOOTSTRAP_SERVER])))) {
-		clock_gettime(CLOCK_REALTIME, &now);
-		return run_without_cluster(an, (wall_ms){ (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000 });
-	}
+	if (an->command->is_local || (an->command == &cmd_info && reach_error(an->reach)) || (is_info_of_file(an) && !tests_file))
+		return run_without_cluster(an);
 	err_init(&err);
 	if (!asking_init(&an->asking, opt, an->reach, an->command, &err))
 		return batch_give_up(opt, err.text, EXIT_USAGE);
@@ -471,6 +476,10 @@ static int run_command(struct answer *an, const struct options *opt)
 		return status;
 	an->asking.ask.expects_configs = batch_expects_configs(&an->job);
 	ss = session_new(opt, an->reach, an->asking.ask, &err);
+	if (!ss && is_info_of_file(an)) {
+		batch_warn(&an->job, "%s", err.text);
+		return run_without_cluster(an);
+	}
 	if (!ss)
 		return batch_give_up(opt, err.text, err.code == ERR_USAGE ? EXIT_USAGE : EXIT_FAILED);
 	an->job.cl = session_cluster(ss);

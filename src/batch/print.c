@@ -349,6 +349,7 @@ struct print_table {
 	struct print_column *cols;
 	size_t n_cols;
 	size_t last_room;   /* for the last cell of a line */
+	size_t cell_room;   /* a wider cell widens only its own row */
 	struct strbuf cell; /* not yet printable */
 };
 
@@ -427,7 +428,7 @@ static void measure_row(struct print_table *tb, const struct print_row *row)
 	for (size_t c = 0; c < tb->n_cols; c++) {
 		size_t columns = load_cell(tb, &tb->cols[c], row);
 
-		if (columns > tb->cols[c].width)
+		if (columns > tb->cols[c].width && columns <= tb->cell_room)
 			tb->cols[c].width = columns;
 	}
 }
@@ -452,13 +453,14 @@ static void put_row(struct strbuf *out, struct print_table *tb, const struct pri
 	for (size_t c = 0; c < tb->n_cols; c++) {
 		struct print_column *co = &tb->cols[c];
 		size_t columns = load_cell(tb, co, row);
-		size_t padding = columns > co->width ? co->width : co->width - columns;
+		bool ends_line = columns > co->width && columns <= tb->cell_room;
+		size_t padding = ends_line ? co->width : columns > co->width ? 0 : co->width - columns;
 
 		if (c + 1 == tb->n_cols && columns > tb->last_room)
 			end_line(out);
 		put_blanks(out, (c ? GAP : 0) + (co->is_right ? padding : 0));
 		utf8_printable(out, tb->cell.s, tb->cell.len, false);
-		if (columns > co->width)
+		if (ends_line)
 			end_line(out);
 		put_blanks(out, co->is_right ? 0 : padding);
 	}
@@ -467,7 +469,7 @@ static void put_row(struct strbuf *out, struct print_table *tb, const struct pri
 
 static void put_table(struct printer *pr, const struct envelope *env, const char *const *fields)
 {
-	struct print_table tb = { .last_room = SIZE_MAX };
+	struct print_table tb = { .last_room = SIZE_MAX, .cell_room = env->stream.cell_columns ? env->stream.cell_columns : SIZE_MAX };
 	size_t n_rows = count_items(env);
 	struct print_row row;
 

@@ -2,10 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # What kafops info says of a client.properties: each line with its place, secrets masked, what is not used, what is wrong. Handed
-# cases among them. Needs no peer.
+# cases among them.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
+# shellcheck source=servers.sh
+. "$(dirname "$0")/servers.sh"
 
 cases=$top_srcdir/tests/cases
 command -v jq >/dev/null || skip_all "jq is not installed"
@@ -84,11 +86,12 @@ ok '... also in the log' grep -Fq 'WARN reach: c: settings that kafops ignores: 
 ok '... the password nowhere' no_secret
 is 'the option that named it is shown' "$(jq -c '.items[] | select(.name == "command-config") | [.value, .set_by]' out)" \
     '["c","option --command-config"]'
-KAFOPS_BOOTSTRAP_SERVER='[::1]:1' info c
+fake_server http
+KAFOPS_BOOTSTRAP_SERVER=127.0.0.1:$server_port info c --timeout 500ms
 is 'so is a variable' "$(jq -c '.items[] | select(.name == "bootstrap-server") | [.value, .set_by]' out)" \
-    '["[::1]:1","variable KAFOPS_BOOTSTRAP_SERVER"]'
+    "[\"127.0.0.1:$server_port\",\"variable KAFOPS_BOOTSTRAP_SERVER\"]"
 ok '... and what it overrules' warned 'c:6: metadata.broker.list is ignored because KAFOPS_BOOTSTRAP_SERVER is given'
-"$KAFOPS" info --output table --command-config c >out 2>err
+"$KAFOPS" info --output table --from zookeeper --command-config c >out 2>err # with this --from, it connects to no broker
 is 'the table has them, too' "$(awk '$1 == "acks" { print $2, $3 }' out),$(grep -c '^kafops: c' err)" 'all c:5,4'
 put c $'evil\e[2J.client.id=\x1b]0;x\a'
 info c

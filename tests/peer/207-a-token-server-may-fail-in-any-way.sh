@@ -76,7 +76,7 @@ client "https://$server/token" '' "ssl.truststore.location=$certs/ca.pem"
 ok "the brokers' trust store isn't the token server's" \
     fails 'ssl.truststore.location inside sasl.jaas.config'
 client "https://localhost:$(cat "$scratch/mutual/port")/token" "$trust"
-ok 'a server may want a client certificate' fails 'token server localhost'
+ok 'a server may want a client certificate' fails 'requires a valid client certificate'
 store="$trust ssl.keystore.location=\"$certs/client.p12\" ssl.keystore.password"
 client "https://localhost:$(cat "$scratch/mutual/port")/token" "$store=pass"
 ok '... which the JAAS line names' topics
@@ -119,7 +119,7 @@ keys q q
 poll console_has_ended
 ok 'quitting is prompt while a request hangs' in_time quitting $(($(now_ms) - begun)) 500
 
-client '' '' "sasl.oauthbearer.token.command=printf 'log in first\\\\033[2J' >&2; exit 1"
+client '' '' "sasl.oauthbearer.token.command=seq 2000 >&2; printf 'log in first\\\\033[2J' >&2; exit 1"
 alone info "${config[@]}" >"$scratch/answer.log" 2>&1
 is "info hides the command's error output from a pipe" \
     "$(grep -c 'log in first' "$scratch/answer.log")" 0
@@ -127,8 +127,14 @@ shell_start
 send "\$KAFOPS topics --bootstrap-server $address ${config[*]}" Enter
 wait_text 'exited with'
 is '... and other commands hide it on a terminal' "$(screen | grep -c 'log in first')" 0
-send "clear; \$KAFOPS info --bootstrap-server $address ${config[*]} >/dev/null" Enter
-ok '... but info shows it there, as text' wait_text -E 'token command: log in first.+\[2J'
+info="\$KAFOPS info --bootstrap-server $address ${config[*]}"
+send "clear; $info >$scratch/file.out; $info --json | cat >>$scratch/file.out; echo ended \$?" Enter
+wait_text 'ended 0'
+is '... as does info with redirected output' "$({ screen; cat "$scratch/file.out"; } | grep -c 'log in first')" 0
+send "clear; $info" Enter
+wait_text 'Result:'
+is '... but on a terminal its FAIL block has the last lines, as text' \
+    "$(screen | sed -n '/^FAIL/,$s/^    | //p' | paste -sd ' ')" "$(seq -s ' ' 1992 2000) log in first^[[2J"
 
 printf '%s\n' ops-secret proxy-secret "$(printf ops:ops-secret | base64)" >"$scratch/secrets"
 cut -d . -f 3 "$oauth/tokens" | cut -c 1-16 >>"$scratch/secrets"

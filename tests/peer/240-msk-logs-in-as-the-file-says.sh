@@ -86,6 +86,10 @@ echo 'exit 2' >behaviour
 ok 'version 1 of the tool is named' fails 'Install AWS CLI 2.9 or later'
 echo 'echo secret-of-TOOL; echo secret-of-TOOL >&2; exit 253' >behaviour
 ok 'a failure of the tool is reported' fails 'export-credentials: the command exited with status 253'
+echo 'echo The SSO session has expired >&2; exit 255' >behaviour
+shell_start
+send "cd $scratch; HOME=$scratch $stub \$KAFOPS info --command-config client.properties ${target[*]}" Enter
+ok "... and info on a terminal shows the tool's message" wait_text '    | The SSO session has expired'
 for output in '' '{"SecretAccessKey": secret-of-TOOL}' '{"Version": 1, "AccessKeyId": "TOOL"}' \
     '{"Version": 1, "AccessKeyId": "A", "SecretAccessKey": "B", "Expiration": "10m"}'; do
     echo "echo '$output'" >behaviour

@@ -78,9 +78,46 @@ table --bootstrap-server "$address,$closed"
 ok 'a later bootstrap server is tried too' says 'FAIL: 1 bootstrap server stops at TCP'
 is '... and leaves the exit status alone' "$status" 0
 ok 'replicas in sync are not mentioned' lacks inter-broker
-echo "bootstrap.servers=$closed" >alone
+table --bootstrap-server kafka.invalid:9092
+ok 'a forward of the bootstrap address announces the second step' says "then shows the brokers' ports"
+table --bootstrap-server kafka.invalid:9092 --proxy "socks5://$closed"
+ok 'a dead proxy gets its command on one line' grep -qx "    ssh -f -N -D ${closed#*:} JUMP" out
+
+# ---- a file alone ----
+
+echo "bootstrap.servers=$address" >alone
 table --command-config alone
-ok 'a file alone gets the option that connects' says "add: --bootstrap-server $closed"
+ok 'a file alone connects' says 'kafops reaches 2 of 2 brokers'
+printf '%s\n' "bootstrap.servers=$silent" "client.id=$(printf %0100d 0)" >alone
+: >silent.stderr
+info --command-config alone --json >all && info --command-config alone --output tsv >all
+is '... but not for JSON or TSV' "$? $(wc -c <silent.stderr)" '0 0'
+begun=$(now_ms)
+table --command-config alone
+ok '... and gives up soon' in_time info $(($(now_ms) - begun)) 6000
+ok '... and offers more time' says 'use --timeout 30s'
+is '... with the exit status of the file' "$status $(grep -c ^FAIL out)" '0 1'
+is 'a long value widens only its own row' "$(awk 'length > 80 && !/^kafops: / { print $1, $3 }' all)" \
+    'client.id alone:2'
+
+# ---- certificates ----
+
+"$top_srcdir/tests/peer/certs.sh" certs >/dev/null 2>&1
+# refused_tls NAME LINE...: the broker has a certificate of ca, and wants one.
+refused_tls()
+{
+    serve "$1" "$top_builddir/tests/peer/peer" --tls certs/good.{pem,key} --client-ca certs/ca.pem accept-fails
+    printf '%s\n' security.protocol=SSL "${@:2}" >tls
+    table --bootstrap-server "127.0.0.1:$server_port" --command-config tls --timeout 2s
+}
+refused_tls stranger ssl.ca.location=certs/ca.pem ssl.{certificate.location=certs/stranger.pem,key.location=certs/stranger.key}
+ok 'a refused client certificate is named' says 'is CN=ops, issued by CN=other-ca.example, valid until 2'
+ok '... with what the broker needs' says "the broker's trust store needs that issuer"
+refused_tls other ssl.ca.location=certs/other-ca.pem
+ok 'an unknown CA is shown with the trusted ones' says 'The trust store has CN=other-ca.example.'
+cat certs/{other-ca,client,stranger,remote,wrong-host}.pem >many.pem
+refused_tls many ssl.ca.location=many.pem
+ok '... but only with a few' says 'and 2 more.'
 
 # ---- brokers ----
 

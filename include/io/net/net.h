@@ -30,6 +30,7 @@ struct client_tls;
 struct err;
 struct net;
 struct net_tls;
+struct strbuf;
 struct pollfd;
 struct route;
 
@@ -47,6 +48,9 @@ void net_tls_free(struct net_tls **pp); /* after the nets that use it */
 const char *net_tls_note(const struct net_tls *tls, size_t i);
 /* A sentence about the first weak certificate that was accepted, or NULL. Borrowed. Thread: any. */
 const char *net_tls_warning(struct net_tls *tls);
+/* Append the client certificate, or the first subjects of the trust store; not printable. False if there is none to name. */
+bool net_tls_put_identity(struct strbuf *out, const struct net_tls *tls);
+bool net_tls_put_trust(struct strbuf *out, const struct net_tls *tls);
 
 /* Begins. `host` is the advertised name, which TLS checks. `route` NULL: direct. `tls` NULL: plain; else borrowed.
  * Until NET_OPEN it may take `timeout_ms`. What fails at once is told by net_on_ready, too. */

@@ -7,6 +7,7 @@
 
 struct err;
 struct secret;
+struct strbuf;
 
 enum { CHILD_OUTPUT_MAX_BYTES = 64 * 1024, CHILD_WAIT_MS = 10000, CHILD_NOT_FOUND = 127 };
 
@@ -20,10 +21,9 @@ struct child {
 bool child_run(struct child *child, struct secret *out, struct err *err)
 	__attribute__((warn_unused_result));
 
-/*
- * From now on, copies the programs' error output to `fd`, made printable. It may hold secrets,
- * so the default is -1, which discards it.
- */
-void child_show_errors(int fd);
+/* From now on, keeps the programs' error output. It may hold secrets, so the default discards it. */
+void child_keep_errors(void);
+/* Appends the end of the latest error output, also of a program that still runs. Not printable. */
+void child_put_errors(struct strbuf *out);
 
 #endif

@@ -9,6 +9,8 @@
 #include "core/settings/client_config.h"
 #include "view/zookeeper/session_text.h"
 
+enum { CELL_COLUMNS = 25 /* two of these and "option --bootstrap-server" fit in 80 */ };
+
 static const char *const fields[] = { "name", "value", "set_by", NULL };
 
 static void put_json(struct batch_job *job, const char *name, json_t *value, const char *set_by)
@@ -159,6 +161,7 @@ static void put_link(struct batch_job *job, const struct broker *br)
 
 static void run(struct batch_job *job)
 {
+	job->stream.cell_columns = CELL_COLUMNS;
 	options_each(job->opt, put_option, job);
 	put_library(job);
 	if (job->reach) {
@@ -173,8 +176,6 @@ static void run(struct batch_job *job)
 		put_link(job, job->links->brokers[i]);
 	if (job->links && job->reach)
 		diagnosis_make(job);
-	else if (job->reach && !job->world.ss && !reach_error(job->reach) && reach_bootstrap(job->reach)->n > 0 && job->opt->output == OUTPUT_TABLE)
-		diagnosis_offer(job);
 }
 
 const struct batch_command cmd_info = { .list = BATCH_NO_LIST, .fields = fields, .table_fields = fields, .asks = ASK_SETTINGS, .asks_alone = ASK_FENCED, .run = run };

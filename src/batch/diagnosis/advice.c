@@ -6,7 +6,8 @@
 #include "core/settings/client_config.h"
 #include "diagnosis_parts.h"
 
-enum { ERRORS_MAX = 3, FORWARDS_MAX = 6, LOCAL_PORTS = 19000 };
+enum { ERRORS_MAX = 3, FORWARDS_MAX = 6, LOCAL_PORTS = 19000, COMMAND_LINES_MAX = 10 };
+enum { AMPLE_TIMEOUT_MS = 10000 };
 
 /* The bootstrap servers, or the brokers, that have failed at one step. All or none are mapped. */
 struct stopped {
@@ -214,7 +215,10 @@ static void advise_network(struct diagnosis *dg, const struct stopped *group)
 		if (host_is_loopback(first->at.host))
 			return;
 		put_proxy(dg, first);
-		put_forwards(dg, group, "Or forward a port for each server");
+		put_forwards(dg, group, "Or forward the bootstrap address first");
+		diagnosis_say(dg, 2,
+			"That command then shows the brokers' ports that still need a forward. "
+			"The proxy needs no such second step.");
 	} else if (first->step == STEP_TCP && reaches_any_directly(dg)) {
 		diagnosis_say(dg, 2,
 			"Other brokers can be reached. Check that the broker is running, that "
@@ -231,6 +235,65 @@ static void advise_network(struct diagnosis *dg, const struct stopped *group)
 
 /* ---- the other steps ---- */
 
+static void advise_proxy(struct diagnosis *dg)
+{
+	const struct zkserver *proxy = route_proxy(dg->route);
+
+	if (!host_is_loopback(proxy->host)) {
+		diagnosis_say(dg, 2, "No broker was tried. Check --proxy, and that the proxy runs.");
+		return;
+	}
+	diagnosis_say(dg, 2, "No broker was tried. To start the proxy through a host JUMP:");
+	diagnosis_command(dg, arena_printf(dg->ar, "ssh -f -N -D %d JUMP", proxy->port));
+	diagnosis_command(dg, NULL);
+}
+
+/* Returns false unless the error is about a store whose certificates kafops can name. */
+static bool advise_certificates(struct diagnosis *dg, const char *error)
+{
+	const struct reach *reach = dg->job->reach;
+	struct strbuf names;
+	bool is_said = true;
+
+	strbuf_init(&names);
+	if (strstr(error, "client certificate") && reach_put_identity(&names, reach)) {
+		diagnosis_say(dg, 2, "The client certificate is %s.", names.s);
+		diagnosis_say(dg, 2,
+			"The certificate must be valid, and the broker's trust store needs that "
+			"issuer. Add the issuer there, or use a certificate from a CA that the "
+			"broker trusts.");
+	} else if (strstr(error, "isn't in the trust store") && reach_put_trust(&names, reach)) {
+		diagnosis_say(dg, 2, "The trust store has %s.", names.s);
+		diagnosis_say(dg, 2,
+			"Get this cluster's CA certificate from its operators, and add it to the "
+			"trust store.");
+	} else {
+		is_said = false;
+	}
+	strbuf_fini(&names);
+	return is_said;
+}
+
+/* The last lines of the token command or of aws. */
+static void put_command_errors(struct diagnosis *dg)
+{
+	const char *lines[COMMAND_LINES_MAX];
+	struct strbuf text;
+	char *rest = NULL;
+	size_t n = 0;
+
+	strbuf_init(&text);
+	reach_put_command_errors(&text);
+	for (char *line = strtok_r(arena_strdup(dg->ar, text.s), "\r\n", &rest); line;
+		line = strtok_r(NULL, "\r\n", &rest))
+		lines[n++ % COMMAND_LINES_MAX] = line;
+	if (n > 0)
+		diagnosis_say(dg, 2, "The command's error output ends with:");
+	for (size_t i = n > COMMAND_LINES_MAX ? n - COMMAND_LINES_MAX : 0; i < n; i++)
+		diagnosis_say(dg, 4, "| %s", lines[i % COMMAND_LINES_MAX]);
+	strbuf_fini(&text);
+}
+
 static const char *login_advice(struct diagnosis *dg, const char *error, const char *file)
 {
 	if (!client_protocol_has_sasl(dg->config->protocol))
@@ -239,7 +302,7 @@ static const char *login_advice(struct diagnosis *dg, const char *error, const c
 			"sasl.jaas.config in %s.",
 			client_protocol_has_tls(dg->config->protocol) ? "SSL" : "PLAINTEXT", file);
 	if (strstr(error, "sasl.oauthbearer.token.command") || strstr(error, "the command exited"))
-		return "On a terminal, the command's own messages are at the top of this output.";
+		return "Check that the command works in your shell.";
 	return arena_printf(dg->ar, "Check the sasl.* settings in %s.%s", file,
 		strstr(error, "refused the login") && !dg->entry
 			? " kafops has tried the login only once, because each refusal can count "
@@ -253,9 +316,6 @@ static const char *advice_of(struct diagnosis *dg, const struct stopped *group)
 
 	file = file ? file : "a file for --command-config";
 	switch (group->v[0]->step) {
-	case STEP_PROXY:
-		return "No broker was tried. To start a proxy through a host JUMP: ssh -f -N -D "
-		       "PORT JUMP";
 	case STEP_TLS:
 		return arena_printf(
 			dg->ar, "Check security.protocol and the ssl.* settings in %s.", file);
@@ -284,10 +344,16 @@ static const char *put_group(struct diagnosis *dg, const struct stopped *group)
 
 	diagnosis_say(dg, 0, "FAIL: %s", stop);
 	put_errors(dg, group);
-	if (step == STEP_NAME || step == STEP_TCP)
+	if (step == STEP_LOGIN)
+		put_command_errors(dg);
+	if (step == STEP_PROXY)
+		advise_proxy(dg);
+	else if (step == STEP_NAME || step == STEP_TCP)
 		advise_network(dg, group);
-	else
+	else if (step == STEP_LOGIN || !advise_certificates(dg, group->v[0]->error))
 		diagnosis_say(dg, 2, "%s", advice_of(dg, group));
+	if (dg->job->opt->timeout < AMPLE_TIMEOUT_MS && strstr(group->v[0]->error, "timed out"))
+		diagnosis_say(dg, 2, "If this step is only slow, use --timeout 30s.");
 	strbuf_putc(&dg->text, '\n');
 	return stop;
 }

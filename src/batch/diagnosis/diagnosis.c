@@ -120,23 +120,6 @@ static bool awaits_bootstrap(const struct diagnosis *dg)
 	return false;
 }
 
-/* A file of settings alone is shown without connecting. */
-void diagnosis_offer(struct batch_job *job)
-{
-	struct diagnosis dg = { job, .ar = arena_new(0) };
-
-	strbuf_init(&dg.text);
-	strbuf_put(&dg.text, "\nkafops didn't connect. To test the connection, add:\n");
-	diagnosis_command(&dg, "--bootstrap-server");
-	diagnosis_command(&dg,
-		diagnosis_quoted(
-			&dg, diagnosis_address(&dg, reach_bootstrap(job->reach)->servers)));
-	diagnosis_command(&dg, NULL);
-	job->closing = strbuf_take(&dg.text);
-	strbuf_fini(&dg.text);
-	arena_free(&dg.ar);
-}
-
 void diagnosis_make(struct batch_job *job)
 {
 	struct diagnosis dg = { job, job->links, reach_config(job->reach), &job->opt->route,

@@ -92,6 +92,36 @@ static void put_for(struct strbuf *out, X509 *x)
 	GENERAL_NAMES_free(names);
 }
 
+bool net_tls_put_identity(struct strbuf *out, const struct net_tls *tls)
+{
+	const X509 *x = SSL_CTX_get0_certificate(tls->ctx);
+
+	if (!x)
+		return false;
+	put_name(out, X509_get_subject_name(x));
+	strbuf_put(out, ", issued by ");
+	put_name(out, X509_get_issuer_name(x));
+	strbuf_put(out, ", valid until ");
+	net_tls_put_day(out, X509_get0_notAfter(x));
+	return true;
+}
+
+bool net_tls_put_trust(struct strbuf *out, const struct net_tls *tls)
+{
+	enum { NAMED_MAX = 3 };
+	STACK_OF(X509) *all = X509_STORE_get1_all_certs(SSL_CTX_get_cert_store(tls->ctx));
+	int n = sk_X509_num(all);
+
+	for (int i = 0; i < n && i < NAMED_MAX; i++) {
+		strbuf_put(out, i > 0 ? "; " : "");
+		put_name(out, X509_get_subject_name(sk_X509_value(all, i)));
+	}
+	if (n > NAMED_MAX)
+		strbuf_printf(out, " and %d more", n - NAMED_MAX);
+	sk_X509_pop_free(all, X509_free);
+	return n > 0;
+}
+
 static const char *whose_trust(const struct net_session *ns)
 {
 	return ns->tls->has_own_trust ? "isn't in the trust store (ssl.truststore.location)" :

@@ -4,10 +4,10 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdatomic.h>
 #include <stdint.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -17,16 +17,25 @@
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
-#include "base/utf8.h"
 #include "io/clock.h"
 
-enum { END_WAIT_MS = 2000, END_STEP_MS = 5, CHUNK_BYTES = 1024, SHOWN_MAX_BYTES = 16 * 1024 };
+enum { END_WAIT_MS = 2000, END_STEP_MS = 5, CHUNK_BYTES = 1024 };
 
-static atomic_int errors_fd = -1;
+static atomic_bool keeps_errors;
+static pthread_mutex_t kept_lock = PTHREAD_MUTEX_INITIALIZER;
+static char kept[CHUNK_BYTES];
+static size_t n_kept;
 
-void child_show_errors(int fd)
+void child_keep_errors(void)
 {
-	atomic_store(&errors_fd, fd);
+	atomic_store(&keeps_errors, true);
+}
+
+void child_put_errors(struct strbuf *out)
+{
+	pthread_mutex_lock(&kept_lock);
+	strbuf_putn(out, kept, n_kept);
+	pthread_mutex_unlock(&kept_lock);
 }
 
 static size_t count_words(const char *const *words)
@@ -78,31 +87,28 @@ static void execute(const char *const *argv, const char *const *env, int out, in
 	sigemptyset(&none);
 	sigprocmask(SIG_SETMASK, &none, NULL);
 	if (null >= 0 && dup2(null, STDIN_FILENO) >= 0 && dup2(out, STDOUT_FILENO) >= 0 &&
-		dup2(atomic_load(&errors_fd) < 0 ? null : errors, STDERR_FILENO) >= 0)
+		dup2(atomic_load(&keeps_errors) ? errors : null, STDERR_FILENO) >= 0)
 		execvpe(argv[0], (char *const *)(uintptr_t)argv, (char *const *)(uintptr_t)env);
 	_exit(CHILD_NOT_FOUND);
 }
 
 /* Returns false at the end of the error output. */
-static bool show_errors(int from, size_t *n_shown)
+static bool keep_errors(int from, bool is_first)
 {
-	char chunk[CHUNK_BYTES + 1], *rest = NULL;
-	ssize_t n = read(from, chunk, CHUNK_BYTES);
-	int to = atomic_load(&errors_fd);
+	char chunk[CHUNK_BYTES];
+	ssize_t n = read(from, chunk, sizeof(chunk));
+	size_t n_old;
 
 	if (n <= 0)
 		return false;
-	chunk[n] = '\0';
-	for (char *line = strtok_r(chunk, "\r\n", &rest); line && *n_shown < SHOWN_MAX_BYTES;
-		line = strtok_r(NULL, "\r\n", &rest)) {
-		struct strbuf printable;
-
-		strbuf_init(&printable);
-		utf8_printable(&printable, line, strlen(line), true);
-		dprintf(to, "kafops: token command: %s\n", printable.s);
-		strbuf_fini(&printable);
-	}
-	*n_shown += (size_t)n;
+	pthread_mutex_lock(&kept_lock);
+	n_old = is_first ? 0 : n_kept;
+	if (n_old + (size_t)n > sizeof(kept))
+		n_old = sizeof(kept) - (size_t)n;
+	memmove(kept, kept + n_kept - n_old, n_old);
+	for (n_kept = n_old; n_kept < n_old + (size_t)n; n_kept++)
+		kept[n_kept] = chunk[n_kept - n_old] ? chunk[n_kept - n_old] : ' ';
+	pthread_mutex_unlock(&kept_lock);
 	explicit_bzero(chunk, sizeof(chunk));
 	return true;
 }
@@ -113,7 +119,7 @@ static bool read_output(int output, int errors, struct secret *out, struct err *
 	struct pollfd fds[] = { { output, POLLIN, 0 }, { errors, POLLIN, 0 } };
 	mono_ms begun = clock_mono();
 	char chunk[CHUNK_BYTES];
-	size_t n_shown = 0;
+	bool is_first = true;
 
 	while (out->n <= CHILD_OUTPUT_MAX_BYTES) {
 		dur_ms left = CHILD_WAIT_MS - mono_since(clock_mono(), begun);
@@ -125,7 +131,8 @@ static bool read_output(int output, int errors, struct secret *out, struct err *
 		if (poll(fds, 2, (int)left) <= 0)
 			continue;
 		if (fds[1].revents) {
-			fds[1].fd = show_errors(errors, &n_shown) ? errors : -1;
+			fds[1].fd = keep_errors(errors, is_first) ? errors : -1;
+			is_first = false;
 			continue;
 		}
 		n = read(output, chunk, sizeof(chunk));
@@ -159,9 +166,9 @@ static bool check_status(struct child *child, int status, struct err *err)
 	child->status = WEXITSTATUS(status);
 	return child->status == 0 ||
 		err_set(err, ERR_IO, "the command exited with status %d%s", child->status,
-			atomic_load(&errors_fd) < 0
-				? ". kafops info on a terminal shows its error output"
-				: "");
+			atomic_load(&keeps_errors)
+				? ""
+				: ". kafops info on a terminal shows its error output");
 }
 
 static void close_open(int fd)
