@@ -310,7 +310,7 @@ libio_a_SOURCES = \
 	include/io/files/journal.h src/io/files/journal.c src/io/files/journal_read.c \
 	src/io/kafka/kafka_outcome.h src/io/kafka/kafka_outcome.c \
 	include/io/kafka/kafka_write.h src/io/kafka/kafka_write.c \
-	include/io/kafka/kclient.h src/io/kafka/kclient_parts.h src/io/kafka/kclient.c src/io/kafka/kclient_asks.c src/io/kafka/kclient_links.c src/io/kafka/kclient_login.c \
+	include/io/kafka/kclient.h src/io/kafka/kclient_parts.h src/io/kafka/kclient.c src/io/kafka/kclient_asks.c src/io/kafka/kclient_links.c src/io/kafka/kclient_login.c src/io/kafka/recheck.h src/io/kafka/recheck.c \
 	src/io/kafka/kconn.h src/io/kafka/kconn.c \
 	src/io/kafka/kconn_parts.h src/io/kafka/kconn_check.c src/io/kafka/kconn_flights.c src/io/kafka/kconn_login.c src/io/kafka/kconn_who.c \
 	src/io/kafka/forwarded.h src/io/kafka/forwarded.c \

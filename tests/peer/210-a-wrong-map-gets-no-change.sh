@@ -102,4 +102,9 @@ keys D
 ok 'no change passes before the checks have ended' wait_text "still checking the address map"
 cluster
 ok '... but afterwards' wait_text 'resolved: kafops is still checking'
+
+keys Escape
+state kraft movable 2-leads-to-3
+keys D
+ok "a deletion's questions check the map again, on new connections" wait_text 'while the address map is wrong'
 done_testing

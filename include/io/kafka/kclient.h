@@ -58,6 +58,8 @@ bool kclient_free(struct kclient **pp);
 void kclient_need(struct kclient *kc, const struct needs *needs);
 /* Connects at once to all brokers that failed, also after a refused login. */
 void kclient_retry(struct kclient *kc);
+/* Checks where new connections through the address map lead. EV_LINK reports a wrong entry. */
+void kclient_recheck_map(struct kclient *kc);
 /* A broker refused the login, and none has accepted it since. Servers count further attempts. */
 bool kclient_is_login_refused(struct kclient *kc, struct err *err);
 

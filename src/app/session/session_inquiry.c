@@ -123,6 +123,7 @@ bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(vo
 	mem_free(&servers);
 	if (!is_begun)
 		return false;
+	kclient_recheck_map(ss->live.kafka);
 	ss->live.inquiry.fn = fn;
 	ss->live.inquiry.ctx = ctx;
 	return true;

@@ -106,6 +106,13 @@ void kclient_retry(struct kclient *kc)
 	kclient_wake(kc);
 }
 
+void kclient_recheck_map(struct kclient *kc)
+{
+	assert(kc->magic == KCLIENT_MAGIC);
+	atomic_store(&kc->wants_recheck, true);
+	kclient_wake(kc);
+}
+
 static void wait_for_something(struct kclient *kc, bool is_held)
 {
 	mono_ms until, write_due = { 0 };
@@ -119,6 +126,7 @@ static void wait_for_something(struct kclient *kc, bool is_held)
 	until = mono_earliest(until, write_due);
 	n += guarded_poll(kc->guard, &kc->fds[n], &until);
 	n += forwarded_poll(kc->forwarded, &kc->fds[n], &until);
+	n += recheck_poll(kc, n, &until);
 	if (is_held)
 		until = mono_earliest(until, (mono_ms){ kc->now.ms + FULL_WAIT_MS });
 	else
@@ -155,6 +163,9 @@ static void thread_main(void *arg)
 		if (kc->is_list_new)
 			klinks_take_list(kc);
 		klinks_turn(kc);
+		if (atomic_exchange(&kc->wants_recheck, false) && !kc->opt.once)
+			recheck_begin(kc);
+		recheck_turn(kc);
 		if (kc->write)
 			kafka_write_turn(kc->write);
 		klogin_turn(kc, kc->write ? kafka_write_conn(kc->write) : NULL);
@@ -171,6 +182,7 @@ static void thread_main(void *arg)
 		kafka_write_end(kc->write);
 	guarded_free(&kc->guard);
 	forwarded_free(&kc->forwarded);
+	recheck_end(&kc->recheck);
 	klinks_free(kc);
 }
 

@@ -16,6 +16,7 @@
 #include "io/kafka/kclient.h"
 #include "io/polls/schedule.h"
 #include "kconn.h"
+#include "recheck.h"
 
 struct event;
 struct kafka_write;
@@ -87,6 +88,7 @@ struct kclient {
 	struct schedule *polls;
 	struct guarded *guard;
 	struct forwarded *forwarded;
+	struct recheck recheck;
 	bool is_kraft;            /* without ZooKeeper, a broker has reported that mode */
 	struct klink **links;
 	size_t n_links;
@@ -106,6 +108,7 @@ struct kclient {
 	dur_ms login_wait;        /* after the last refusal; 0: there was none */
 	atomic_bool is_login_open; /* a login that no broker has accepted yet awaits its answer */
 	atomic_bool wants_retry;  /* kclient_retry was called */
+	atomic_bool wants_recheck; /* kclient_recheck_map was called */
 	struct err refused;       /* guarded by lock: why the login was refused, as long as no broker accepts it */
 	struct pollfd *fds;
 	size_t cap_fds;

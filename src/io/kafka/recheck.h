@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Checks the address map again, on new connections. A forward can change while the old connections
+ * stay open, and librdkafka's new ones would then reach another broker unnoticed.
+ */
+#ifndef IO_KAFKA_RECHECK_H
+#define IO_KAFKA_RECHECK_H
+
+#include <stddef.h>
+
+#include "base/units.h"
+
+struct kclient;
+struct kconn;
+
+struct recheck {
+	struct kconn **conns; /* the checks in progress */
+	size_t n;
+};
+
+/* Checks each connected broker whose entry was right. Replaces the checks in progress. */
+void recheck_begin(struct kclient *kc);
+/* A wrong entry fails its link. */
+void recheck_turn(struct kclient *kc);
+/* Fills kc->fds from `at` on, returns how many, and may move *until earlier. */
+size_t recheck_poll(struct kclient *kc, size_t at, mono_ms *until);
+void recheck_end(struct recheck *recheck);
+
+#endif
