@@ -119,6 +119,11 @@ cat certs/{other-ca,client,stranger,remote,wrong-host}.pem >many.pem
 refused_tls many ssl.ca.location=many.pem
 ok '... but only with a few' says 'and 2 more.'
 
+serve forwarded "$top_builddir/tests/peer/peer" --tls certs/remote.{pem,key} accept-fails
+printf '%s\n' security.protocol=SSL ssl.ca.location=certs/ca.pem >tls
+table --bootstrap-server "127.0.0.1:$server_port" --command-config tls --timeout 2s
+ok "another name's certificate on loopback may be a forwarded port" says "--map-address BROKER:PORT=127.0.0.1:$server_port"
+
 # ---- brokers ----
 
 is 'a broker that works passes each step' "$(steps broker_2 --bootstrap-server "$address")" \
@@ -149,6 +154,8 @@ at_exit "kill $!"
 poll test -s socks/port
 read -ra words <<<"$(printed --proxy | sed "s/:1080/:$(cat socks/port)/")"
 ok '... and so does the printed proxy' grep -q 'reaches 2 of 2' <(info "${words[@]}")
+table --bootstrap-server three.invalid:9092 --proxy "socks5://127.0.0.1:$(cat socks/port)"
+ok 'a tunnel that closes may also mean a wrong protocol' says 'a listener with another security.protocol than PLAINTEXT'
 ok 'another command points to info' grep -q -- '--proxy or --map-address; run kafops info' <(alone dirs 2>&1)
 console_start --bootstrap-server "$address"
 ok '... and so does the console' wait_text "names don't resolve here. Run kafops info"

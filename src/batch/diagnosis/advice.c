@@ -198,8 +198,8 @@ static void advise_network(struct diagnosis *dg, const struct stopped *group)
 
 	if (route_proxy(dg->route)) {
 		diagnosis_say(dg, 2,
-			"The proxy can't reach this address. Check the name and the port on the "
-			"proxy's host; ssh -D prints the reason.");
+			"Check that the proxy's host reaches this name and port; ssh -D prints the "
+			"reason if it doesn't.");
 	} else if (first->local) {
 		diagnosis_say(dg, 2,
 			"Check that the forward at %s is running (ssh -L, kubectl port-forward), "
@@ -231,6 +231,11 @@ static void advise_network(struct diagnosis *dg, const struct stopped *group)
 	} else {
 		advise_advertised(dg, group);
 	}
+	if (strstr(first->error, "the tunnel closed"))
+		diagnosis_say(dg, 2,
+			"If it does, the port may be a listener with another security.protocol "
+			"than %s.",
+			client_protocol_name(dg->config->protocol));
 }
 
 /* ---- the other steps ---- */
@@ -248,9 +253,10 @@ static void advise_proxy(struct diagnosis *dg)
 	diagnosis_command(dg, NULL);
 }
 
-/* Returns false unless the error is about a store whose certificates kafops can name. */
-static bool advise_certificates(struct diagnosis *dg, const char *error)
+/* Returns false if kafops has no advice for this error. */
+static bool advise_certificates(struct diagnosis *dg, const struct server *sv)
 {
+	const char *error = sv->error;
 	const struct reach *reach = dg->job->reach;
 	struct strbuf names;
 	bool is_said = true;
@@ -267,6 +273,13 @@ static bool advise_certificates(struct diagnosis *dg, const char *error)
 		diagnosis_say(dg, 2,
 			"Get this cluster's CA certificate from its operators, and add it to the "
 			"trust store.");
+	} else if (strstr(error, ", not for ") && !sv->broker && host_is_loopback(sv->at.host)) {
+		diagnosis_say(dg, 2,
+			"If this is a forwarded port, keep the check. Name the broker as it "
+			"advertises itself, and map that address:");
+		put_kafops(dg, "BROKER:PORT");
+		put_option(dg, "--map-address", arena_printf(dg->ar, "BROKER:PORT=%s", sv->address));
+		diagnosis_command(dg, NULL);
 	} else {
 		is_said = false;
 	}
@@ -350,7 +363,7 @@ static const char *put_group(struct diagnosis *dg, const struct stopped *group)
 		advise_proxy(dg);
 	else if (step == STEP_NAME || step == STEP_TCP)
 		advise_network(dg, group);
-	else if (step == STEP_LOGIN || !advise_certificates(dg, group->v[0]->error))
+	else if (step == STEP_LOGIN || !advise_certificates(dg, group->v[0]))
 		diagnosis_say(dg, 2, "%s", advice_of(dg, group));
 	if (dg->job->opt->timeout < AMPLE_TIMEOUT_MS && strstr(group->v[0]->error, "timed out"))
 		diagnosis_say(dg, 2, "If this step is only slow, use --timeout 30s.");

@@ -136,7 +136,7 @@ void replication_put(struct diagnosis *dg, dur_ms limit)
 	probe_all(su.probes, n, dg->route, limit);
 	dg->job->loop.signal = exit_signal();
 	sort_results(dg, &su);
-	diagnosis_say(dg, 0, "Replicas of %s are not in sync, although their brokers are up",
+	diagnosis_say(dg, 0, "Replicas of %s lag or are being moved, and their brokers are up",
 		str_counted(dg->ar, n_lagging, "partition"));
 	put_results(dg, &su);
 	strbuf_putc(&dg->text, '\n');
