@@ -40,7 +40,6 @@ start_cluster()
     printf '%s\n' 'ballast 24 1' 'kept 1 @1' tmp.{jks,oauth,proxy,map,unchecked}' 1 @2' \
         moved.{jks,oauth,proxy,map}' 1 @1' | must sandbox make
     for name in jks oauth proxy map; do must sandbox fill "moved.$name" 3000000; done
-    must sandbox produce 40 'tmp\..*'
     must sandbox kafka consumer-groups --group billing --topic={tmp.jks,tmp.oauth,tmp.proxy,tmp.map} \
         --reset-offsets --to-latest --execute
 }
@@ -83,8 +82,13 @@ open_console()
     ok '... and shows the log dirs of each broker' poll prints 6 eval 'screen | grep -c "/d[12] "'
 }
 
+has_records() { find "$BROKER2_DIR"/d?/"$1"-0 -name '*.log' -size +0 2>/dev/null | grep -q .; }
+
+# Each topic has its own producer, because a deleted topic blocks one.
 delete_by_keys()
 {
+    must sandbox produce 10 "tmp\\.$1"
+    poll has_records "tmp.$1"
     keys 2
     wait_text -E '^. ballast '
     keys '*'
@@ -96,6 +100,7 @@ delete_by_keys()
     screen_has "Type the topic's name" || keys Enter
     answer "tmp.$1"
     ok '... and is done' wait_text -E "^. tmp\\.$1 +done "
+    must sandbox produce stop
     ok '... on the disks too' poll prints '' on_disk '[123]' "tmp.$1"
 }
 
