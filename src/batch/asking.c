@@ -241,7 +241,7 @@ static bool warn_poll(struct batch_job *job, enum poll_kind kind)
 		batch_warn(job, "can't read the brokers' %s: %s", poll_name(kind), poll_failure(cl, NULL, kind));
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const char *why = poll_failure(cl, cl->brokers[i], kind);
-		bool is_first = why != NULL;
+		bool is_first = why != NULL && cl->brokers[i]->link.map != LINK_MAP_WRONG; /* see warn_map */
 		struct strbuf ids;
 		size_t n = 0;
 
@@ -260,6 +260,17 @@ static bool warn_poll(struct batch_job *job, enum poll_kind kind)
 	return has_failed;
 }
 
+static void warn_map(struct batch_job *job)
+{
+	const struct cluster *cl = job->cl;
+	const char *first = map_error(cl);
+
+	batch_warn(job, "the address map is wrong: %s", first);
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->link.map == LINK_MAP_WRONG && cl->brokers[i]->link.error != first)
+			batch_warn(job, "the address map is wrong: %s", cl->brokers[i]->link.error);
+}
+
 bool asking_warn(const struct asking *as, struct batch_job *job)
 {
 	bool is_partial = false;
@@ -269,7 +280,7 @@ bool asking_warn(const struct asking *as, struct batch_job *job)
 	if (as->brokers.has_failed)
 		batch_warn(job, "brokers: %s", asked_reason(&as->brokers));
 	if (map_error(job->cl)) {
-		batch_warn(job, "the address map is wrong: %s", map_error(job->cl));
+		warn_map(job);
 		is_partial = true;
 	}
 	/* Metadata, the first poll, comes last. */

@@ -55,15 +55,19 @@ ok 'a far end that fails is no wrong protocol' fails_with "$closed"
 ok '... and no TLS problem' says "$closed" topics "${way[@]}" --command-config "$scratch/ssl"
 mv "$socks/whole" "$socks/table"
 
-console_start "${way[@]}"
+console_start "${way[@]}" --log-file "$scratch/console.log"
 wait_text '3 topics'
 proxy_down
-ok 'a proxy that is not there is named' fails_with 'connection refused: nothing listens on this port. Start the proxy'
-ok '... and so is a port forward' says "kafka.invalid:9092 via 127.0.0.1:$port: connection refused" \
+ok 'a proxy that is not there is named' fails_with 'the proxy refuses the connection. Start the proxy'
+ok '... and so is a port forward' says "kafka.invalid:9092 via 127.0.0.1:$port: the forwarded port refuses" \
     topics --bootstrap-server kafka.invalid:9092 --map-address "kafka.invalid:9092=127.0.0.1:$port"
-ok 'the console names the lost proxy' wait_text 'via proxy'
+ok 'the console names the lost proxy first' wait_text 'STALE: the proxy refuses the connection. The data'
+ok '... also in its last line' wait_text -E 'NO BROKER ANSWERS since [0-9:]+: the proxy refuses the connection'
+ok '... and does not blame the broker alone' grep -q 'the broker or the tunnel closed the connection' "$scratch/console.log"
+keys 3
+ok '... or call it up' wait_text -E '^. +1 +[^ ]+ +[?] '
 proxy_up
-ok '... and recovers when it is back' wait_gone 'via proxy'
+ok '... and recovers when it is back' wait_gone 'the proxy refuses'
 terminals_stop
 
 ok 'a missing entry of the map is named' says 'Add --map-address no..such:9092=HOST:PORT' \

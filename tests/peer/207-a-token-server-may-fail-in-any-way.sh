@@ -110,6 +110,7 @@ state oauth refuse-login
 console_start --bootstrap-server "$address" "${config[@]}" --record "$scratch/refused.trace"
 poll grep -q 'Next login in' "$scratch/refused.trace"
 is 'a refused token is replaced once' "$(token_requests) $(requests sasl)" '2 2'
+ok '... and the console says that it waits' wait_text 'kafops waits 5 minutes or longer'
 
 client "https://$server/slow" "$trust"
 console_start --bootstrap-server "$address" "${config[@]}"

@@ -39,8 +39,24 @@ for way in kafka-4.4 healthy; do
 done
 is 'a wrong map stops a deletion, though broker 1 is right' "$(delete_through t0 "$swapped")" '3 "refused" '
 ok '... with the reason' warns 'sends no change while the address map is wrong'
+is '... once for each entry, and in the refusal' "$(grep -o 'leads to broker' answer.log | wc -l)" 3
+ok '... and without warnings about dead brokers' eval '! warns "-stray folder"'
 is '... and the journal has no intent' "$(jq -r .phase "$XDG_STATE_HOME"/kafops/journal*)" refused
 is '... and a run' "$(run t0 1,3 '' --throttle 1MB --map-address "$swapped")" '3 '
+is 'status calls the brokers wrongly mapped' "$(alone status --map-address "$swapped" 2>&1 |
+    grep -cE '2 brokers are wrongly mapped|brokers 2, 3 are wrongly mapped|^ +127.* leads to broker')" 4
+
+state kraft at-3=no..such:9092
+alone status --map-address "$map" >answer.log 2>&1
+is 'a missing entry keeps the exit status of status' $? 2
+ok '... and comes first' warns '^UNHEALTHY +1 broker is missing from the address map'
+ok '... with the option to add' warns '^ +Add --map-address no..such:9092=HOST:PORT$'
+alone status --map-address "127.0.0.1:$one=localhost:$one" >answer.log 2>&1
+ok 'it may be an outage if other brokers need no entry' warns "^UNHEALTHY +1 broker doesn't answer"
+
+state forbid-settings 1-leads-to-2
+alone dirs --map-address "$map" >answer.log 2>&1
+ok 'an unchecked map may hide the controller' warns "no working controller, or a wrong address map"
 
 cluster kafka-4.4 forbid-settings
 is 'Kafka 4.4 needs no right for the check' "$(dirs_through "$swapped")" '5 [1]'
@@ -94,6 +110,16 @@ kill "$running"
 wait "$running"
 console_also replay copy.trace --at 60
 ok 'a recording shows the wrong map' wait_text 'WRONG ADDRESS MAP'
+
+cluster kafka-4.4
+console_also --bootstrap-server "$address" --map-address "$swapped"
+wait_text 'WRONG ADDRESS MAP'
+keys 1
+ok 'the last line counts the wrong entries' wait_text "$three leads to broker 3, not to broker 2; 1 more"
+ok '... and the overview shows each' wait_text "$two leads to broker 2, not to broker 3"
+keys 3
+state kraft dead
+ok 'without brokers, no controller has a last contact' wait_text 'Controllers unknown: no broker answers'
 
 cluster paused-3
 console_also --operate --bootstrap-server "$address" --map-address "$map"

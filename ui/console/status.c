@@ -164,6 +164,22 @@ static const char *status_link_error(const struct cluster *cl)
 	return NULL;
 }
 
+static void status_wrong_map(const struct cluster *cl, char out[STATUS_TEXT_MAX])
+{
+	size_t n = 0;
+	struct strbuf sb;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		n += cl->brokers[i]->link.map == LINK_MAP_WRONG;
+	strbuf_init(&sb);
+	broker_put_wrong_entry(&sb, map_error(cl));
+	if (n > 1)
+		str_printf(out, STATUS_TEXT_MAX, "%s; %zu more in the overview", sb.s, n - 1);
+	else
+		str_printf(out, STATUS_TEXT_MAX, "%s. Correct --map-address", sb.s);
+	strbuf_fini(&sb);
+}
+
 bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall, char out[STATUS_TEXT_MAX])
 {
 	mono_ms from = cl->brokers_seen.ms ? cl->brokers_seen : cl->asked_fact.seen;
@@ -171,7 +187,7 @@ bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall,
 	char clock[UNITS_TEXT_MAX];
 
 	if (map_error(cl)) {
-		str_printf(out, STATUS_TEXT_MAX, "%s", map_error(cl));
+		status_wrong_map(cl, out);
 		return true;
 	}
 	if (cl->foreign_id && polled_banner(cl, out, STATUS_TEXT_MAX))
@@ -189,6 +205,8 @@ bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall,
 		why = why_text(cl->asked_why);
 	if (brokers_address_trouble(cl))
 		return str_printf(out, STATUS_TEXT_MAX, "NO BROKER ANSWERS: %s. Run kafops info", brokers_address_trouble(cl));
+	if (brokers_tunnel_error(cl))
+		why = brokers_tunnel_error(cl);
 	if (!why)
 		return false; /* connections that nothing is to be asked over are closed */
 	str_printf(out, STATUS_TEXT_MAX, "NO BROKER ANSWERS since %s: %s",

@@ -31,6 +31,7 @@ struct appraisal {
 	size_t groups_seen, groups_total; /* looked at so many of so many */
 	bool groups_pending;
 	bool groups_known;
+	bool lacks_groups;          /* the groups of a broker may be missing from groups_total, because of the address map */
 	char *why_groups;           /* not known: why. Known: why there may be more than those; NULL: there are no more */
 };
 

@@ -390,6 +390,8 @@ bool cluster_controller_is_denied(const struct cluster *cl);
 enum know cluster_broker_accepts(const struct broker *br);
 /* Registered, and its connection fails or a request has had no answer for too long, while other brokers answer. */
 bool cluster_broker_is_silent(const struct cluster *cl, const struct broker *br);
+/* A mapped address may lead to another broker, and kafops can't check that. */
+bool cluster_has_unchecked_map(const struct cluster *cl);
 
 bool brokers_share_address(const struct broker *a, const struct broker *b);
 /* On KRaft, a broker that is down stays registered. Unknown before Kafka 4.0. */

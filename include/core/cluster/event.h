@@ -85,6 +85,9 @@ enum link_map {
 	LINK_MAP_WRONG      /* to another broker or cluster, as link_info.error says */
 };
 
+/* In link_info.error while kafops waits after a refused login; the wait follows. */
+#define NEXT_LOGIN_TEXT "Next login in"
+
 /* The connection to one broker as the adapter sees it. */
 struct link_info {
 	uint8_t state;           /* enum link_state; LINK_FAILED: tried again after a while */

@@ -78,6 +78,8 @@ bool net_write(struct net *nt, const void *bytes, size_t size, size_t *n, struct
 int net_socket(const struct net *nt);
 /* Did it fail because the peer closed or reset the connection, once there was one? */
 bool net_is_closed(const struct net *nt);
+/* Who may have closed it: "the broker", or "the broker or the tunnel". */
+const char *net_other_end(const struct net *nt);
 /* Does it go through a proxy or a forwarded port, and no byte of the broker has come yet? */
 bool net_is_tunnel_silent(const struct net *nt);
 /* Explains a time-out in that state, without the name. Always false. */

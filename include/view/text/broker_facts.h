@@ -30,6 +30,12 @@ const char *broker_state_word(enum know alive);
 
 /* An error of its connection: "kafka02:9092: refused" as ": refused (kafka02:9092)", so that what is cut off is the address. */
 void broker_put_reason(struct strbuf *sb, const char *error);
+/* The brokers are the only source, and none answers any more. */
+bool brokers_are_all_lost(const struct cluster *cl);
+/* If no broker answers and a tunnel has failed: its error without the addresses. Else NULL. */
+const char *brokers_tunnel_error(const struct cluster *cl);
+/* Of the error of a wrong entry of the map: "127.0.0.1:19002 leads to broker 3, not to broker 2". */
+void broker_put_wrong_entry(struct strbuf *sb, const char *error);
 
 /* "broker 7", "brokers 3, 7", "brokers 1, 2, 3, 4 and 5 more" */
 void brokers_put(struct strbuf *sb, const struct ids *l);

@@ -2,6 +2,7 @@
 #include "core/change/address_map.h"
 
 #include "base/mem.h"
+#include "base/str.h"
 #include "core/cluster/appraisal.h"
 #include "core/cluster/cluster.h"
 
@@ -21,6 +22,21 @@ const char *map_error(const struct cluster *cl)
 	const struct link_info *wrong = find_link(cl, LINK_MAP_WRONG);
 
 	return wrong ? wrong->error : NULL;
+}
+
+bool map_lacks(const struct cluster *cl, const struct broker *br)
+{
+	if (br->link.map != LINK_UNMAPPED || !cluster_broker_is_silent(cl, br) || br->link.is_held ||
+		(br->link.step != STEP_NAME && br->link.step != STEP_TCP))
+		return false;
+	/* If an address without an entry has worked, this may be an outage. */
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct link_info *link = &cl->brokers[i]->link;
+
+		if (link->map == LINK_UNMAPPED && (link->last_answer.ms || link->state == LINK_UP))
+			return false;
+	}
+	return find_link(cl, LINK_MAP_RIGHT) || find_link(cl, LINK_MAP_UNCHECKED);
 }
 
 const char *map_refusal(const struct cluster *cl, struct arena *ar)
@@ -58,6 +74,26 @@ static bool has_broker(const struct cluster *cl, enum link_map map)
 	return false;
 }
 
+static void doubt_list(struct appraisal *ap, const char *why)
+{
+	ap->lacks_groups = true;
+	mem_free(&ap->why_groups);
+	ap->why_groups = mem_strdup(why);
+}
+
+static void note_lacking(const struct cluster *cl, struct appraisal *ap)
+{
+	char why[80];
+
+	for (size_t i = 0; ap->groups_known && i < cl->n_brokers; i++) {
+		if (!map_lacks(cl, cl->brokers[i]))
+			continue;
+		str_printf(why, sizeof(why), "the address map lacks broker %d", cl->brokers[i]->id);
+		doubt_list(ap, why);
+		return;
+	}
+}
+
 void map_doubt_appraisal(const struct cluster *cl, struct appraisal *ap)
 {
 	const char *why = map_error(cl) ? "the address map is wrong"
@@ -66,7 +102,8 @@ void map_doubt_appraisal(const struct cluster *cl, struct appraisal *ap)
 	bool is_right_cluster = !map_error(cl) && !has_broker(cl, LINK_MAP_PENDING) &&
 		!has_broker(cl, LINK_MAP_UNREACHED);
 
-	if (is_right_cluster && !has_broker(cl, LINK_MAP_UNCHECKED))
+	note_lacking(cl, ap);
+	if (is_right_cluster && !cluster_has_unchecked_map(cl))
 		return;
 	if (!is_right_cluster && !ap->writes_pending && (ap->writes_known || map_error(cl))) {
 		ap->writes_known = false;
@@ -75,7 +112,6 @@ void map_doubt_appraisal(const struct cluster *cl, struct appraisal *ap)
 	}
 	if (!ap->groups_pending && (!ap->why_groups || map_error(cl))) {
 		ap->groups_known = ap->n_groups > 0;
-		mem_free(&ap->why_groups);
-		ap->why_groups = mem_strdup(why);
+		doubt_list(ap, why);
 	}
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/array.h"
+#include "core/change/address_map.h"
 #include "core/change/intents.h"
 #include "core/cluster/appraisal.h"
 #include "core/cluster/health.h"
@@ -412,10 +413,19 @@ static void check_strays(struct check *ck)
 	for (size_t i = 0; i < ck->cm->n_items; i++)
 		strays_add_topic(&strays, ck->out.text, ck->cl,
 			cluster_topic_find(ck->cl, ck->cm->items[i].topic));
-	for (size_t i = 0; i < strays.n; i++)
+	for (size_t i = 0; i < strays.n; i++) {
+		const struct broker *br = cluster_broker_find(ck->cl, strays.v[i].broker);
+
+		/* The map refuses the deletion, and the broker may well answer. */
+		if (br && br->link.map == LINK_MAP_WRONG)
+			continue;
 		check_warn(ck, "stray-folders",
-			"%s Afterwards, view 4 and `kafops deletions` show what to do.",
+			"%s%s Afterwards, view 4 and `kafops deletions` show what to do.",
+			br && map_lacks(ck->cl, br)
+				? arena_printf(ck->out.text, "The address map lacks broker %d. ", br->id)
+				: "",
 			stray_warning(ck->out.text, &strays.v[i]));
+	}
 }
 
 /* A question that is still open, or was never asked, is no warning. */

@@ -155,6 +155,11 @@ const char *appraisal_groups_unknown(struct arena *ar, const struct appraisal *a
 		return cannot_tell(ar, appraisal_groups_question(n), ap->why_groups);
 	if (ap->groups_seen == ap->groups_total && ap->why_groups == NULL)
 		return NULL;
+	if (ap->lacks_groups)
+		return arena_printf(ar,
+			"The list of consumer groups may be incomplete, because %s. "
+			"Other groups may have offsets on %s.",
+			ap->why_groups, these(n));
 	return arena_printf(ar,
 		"Checked %s of %s consumer groups. Others may have offsets on %s, too%s.",
 		units_count(seen, (int64_t)ap->groups_seen),

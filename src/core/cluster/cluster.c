@@ -181,6 +181,14 @@ bool cluster_broker_is_silent(const struct cluster *cl, const struct broker *br)
 	return cluster_broker_accepts(br) == KNOW_ABSENT && cl->n_links_up > 0 && !cl->foreign_id && cluster_broker_alive(cl, br->id) == KNOW_PRESENT;
 }
 
+bool cluster_has_unchecked_map(const struct cluster *cl)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->link.map == LINK_MAP_UNCHECKED)
+			return true;
+	return false;
+}
+
 bool brokers_share_address(const struct broker *a, const struct broker *b)
 {
 	if (!a->has_info || !b->has_info)

@@ -30,6 +30,13 @@ static const struct staleness no_controller = { "no working controller",
 	"No controller answers, so the data may be old. "
 	"Try again when the cluster has a working controller." };
 
+/* Another broker may answer at the controller's address, and deny that it is the controller. */
+static const struct staleness no_controller_or_wrong_map = {
+	"no working controller, or a wrong address map that kafops can't check",
+	"No controller answers, so the data may be old. A wrong address map may be the cause, and "
+	"kafops can't check it. Check --map-address and the tunnel, or use --proxy."
+};
+
 /* On KRaft, a bootstrap server can answer all that a batch command needs. */
 static bool has_lost_brokers(const struct cluster *cl)
 {
@@ -64,7 +71,7 @@ static struct staleness staleness_of_brokers(const struct cluster *cl)
 		return standstills[cl->kraft.standstill];
 	if (cl->controller_fact.know != KNOW_PRESENT || !controller || cl->lacks_controller ||
 		cluster_broker_is_silent(cl, controller))
-		return no_controller;
+		return cluster_has_unchecked_map(cl) ? no_controller_or_wrong_map : no_controller;
 	if (cl->is_overdue)
 		return (struct staleness){ "ZooKeeper may be down",
 			"A request that needs ZooKeeper on the broker has no answer. Without "
@@ -110,7 +117,8 @@ bool cluster_awaits_controller(const struct cluster *cl)
 {
 	const char *reason = cluster_cache_doubt(cl);
 
-	return reason == no_controller.reason || reason == standstills[STANDSTILL_QUORUM].reason;
+	return reason == no_controller.reason || reason == no_controller_or_wrong_map.reason ||
+		reason == standstills[STANDSTILL_QUORUM].reason;
 }
 
 const char *cluster_cache_doubt(const struct cluster *cl)

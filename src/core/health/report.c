@@ -142,10 +142,14 @@ static void find_controllers(struct survey *su)
 static void find_brokers(struct survey *su)
 {
 	const struct cluster *cl = su->cl;
-	size_t n_silent = 0, n_dirs = 0;
+	size_t n_silent = 0, n_wrong = 0, n_lacking = 0, n_dirs = 0;
 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
-		n_silent += cluster_broker_is_silent(cl, cl->brokers[i]);
+		bool is_silent = cluster_broker_is_silent(cl, cl->brokers[i]);
+
+		n_silent += is_silent;
+		n_wrong += is_silent && cl->brokers[i]->link.map == LINK_MAP_WRONG;
+		n_lacking += map_lacks(cl, cl->brokers[i]);
 		n_dirs += cl->brokers[i]->disks ? disks_offline(cl->brokers[i]->disks) : 0;
 	}
 	if (cl->broker_ids_fact.know == KNOW_PRESENT && cl->n_brokers == 0)
@@ -153,8 +157,12 @@ static void find_brokers(struct survey *su)
 	if (cluster_brokers_are_known(cl))
 		add_counted(su, HEALTH_BROKER_DOWN, cl->n_brokers - cluster_brokers_up(cl),
 			"broker down", "brokers down");
-	add_counted(su, HEALTH_BROKER_SILENT, n_silent, "broker doesn't answer",
-		"brokers don't answer");
+	add_counted(su, HEALTH_BROKER_SILENT, n_lacking, "broker is missing from the address map",
+		"brokers are missing from the address map");
+	add_counted(su, HEALTH_BROKER_SILENT, n_wrong, "broker is wrongly mapped",
+		"brokers are wrongly mapped");
+	add_counted(su, HEALTH_BROKER_SILENT, n_silent - n_lacking - n_wrong,
+		"broker doesn't answer", "brokers don't answer");
 	add_counted(su, HEALTH_DIR_OFFLINE, n_dirs, "log dir offline", "log dirs offline");
 }
 

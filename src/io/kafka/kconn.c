@@ -62,16 +62,13 @@ static bool may_lack_login(const struct kconn *kc)
 	return (kc->phase == KCONN_TO_CHECK || kc->phase == KCONN_UP) && !kc->login && !kc->was_answered && kc->flying.n > 0 && kc->n_in == 0;
 }
 
-static const char *why_closed(const struct kconn *kc)
+static const char *when_closed(const struct kconn *kc)
 {
-	if (kc->phase == KCONN_TO_HEAR_VERSIONS && !kc->has_tls && !kc->was_answered)
-		return "the server closed the connection without an answer. Does this port use TLS? Check security.protocol";
 	if (kc->phase == KCONN_TO_SHAKE_HANDS || kc->phase == KCONN_TO_LOG_IN)
-		return "the broker closed the connection during the login";
+		return " during the login";
 	if (may_lack_login(kc))
-		return "the broker closed the connection at the first request. Does this port require a login? Check security.protocol";
-	return kc->n_in > 0 ? "the broker closed the connection in the middle of an answer" :
-	       kc->flying.n > 0 ? "the broker closed the connection before it answered" : "the broker closed the connection";
+		return " at the first request. Does this port require a login? Check security.protocol";
+	return kc->n_in > 0 ? " in the middle of an answer" : kc->flying.n > 0 ? " before it answered" : "";
 }
 
 bool kconn_closed(struct kconn *kc)
@@ -79,7 +76,9 @@ bool kconn_closed(struct kconn *kc)
 	if (net_step(kc->net) != STEP_KAFKA)
 		return false; /* a tunnel closed it, and kc->err says so */
 	err_init(&kc->err);
-	return err_set(&kc->err, ERR_NET, "%s", why_closed(kc));
+	if (kc->phase == KCONN_TO_HEAR_VERSIONS && !kc->has_tls && !kc->was_answered)
+		return err_set(&kc->err, ERR_NET, "the server closed the connection without an answer. Does this port use TLS? Check security.protocol");
+	return err_set(&kc->err, ERR_NET, "%s closed the connection%s", net_other_end(kc->net), when_closed(kc));
 }
 
 static bool fail_late(struct kconn *kc, const struct flight *fl)

@@ -175,7 +175,9 @@ static void fail_refused(struct net *nt)
 	struct strbuf text;
 
 	strbuf_init(&text);
-	if (nt->addresses.n == 1 || nt->is_tunnel)
+	if (nt->is_tunnel && nt->why[0] == ECONNREFUSED)
+		strbuf_printf(&text, "the %s refuses the connection", nt->has_proxy ? "proxy" : "forwarded port");
+	else if (nt->addresses.n == 1 || nt->is_tunnel)
 		put_one_address(nt, &text);
 	else
 		put_addresses(nt, &text);
@@ -500,6 +502,11 @@ bool net_is_tunnel_silent(const struct net *nt)
 	return nt->is_tunnel && !nt->has_heard;
 }
 
+const char *net_other_end(const struct net *nt)
+{
+	return nt->is_tunnel ? "the broker or the tunnel" : "the broker";
+}
+
 bool net_tunnel_late(struct net *nt, dur_ms limit_ms, struct err *err)
 {
 	char within[UNITS_TEXT_MAX];
@@ -569,10 +576,14 @@ bool net_on_ready(struct net *nt, mono_ms now, struct err *err)
 /* Of a read or write in NET_OPEN. */
 static bool finish(struct net *nt, enum net_io io, int sys_errno, size_t *n, struct err *err)
 {
+	char closed[64];
+
 	if (io != NET_IO_DONE)
 		*n = 0;
-	if (io == NET_IO_CLOSED)
-		note_closed(nt, sys_errno == ECONNRESET ? "the connection was reset" : "the broker closed the connection");
+	if (io == NET_IO_CLOSED) {
+		str_printf(closed, sizeof(closed), "%s closed the connection", net_other_end(nt));
+		note_closed(nt, sys_errno == ECONNRESET ? "the connection was reset" : closed);
+	}
 	if (io == NET_IO_FAILED && !nt->err.code)
 		(void)net_socket_error(sys_errno, &nt->err);
 	if (!nt->err.code)

@@ -50,6 +50,8 @@ static struct value get_state(const struct item *it)
 {
 	if (alive(it) == KNOW_ABSENT)
 		return value_ranked(0, CELL_WRONG, "down");
+	if (!item_is_batch(it) && brokers_are_all_lost(it->cl))
+		return value_ranked(1, CELL_NORMAL, NULL);
 	return value_ranked(1, CELL_NORMAL, alive(it) == KNOW_PRESENT ? "up" : NULL);
 }
 

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/change/address_map.h"
 #include "core/cluster/health.h"
 #include "core/cluster/polls.h"
 #include "core/deletion/deletion.h"
@@ -68,26 +69,63 @@ static void set_unreadable(const struct overview_look *lo, struct overview_line 
 
 /* ---- brokers, controller, topics, ZooKeeper ----------------------------------------- */
 
-/* "broker 2 doesn't answer: refused (kafka02:9092)"; of several "brokers 2, 5 don't answer". Returns whether there is one. */
-static bool put_silent(struct strbuf *sb, const struct overview_look *lo)
+enum silence { SILENT_UNMAPPED, SILENT_WRONGLY_MAPPED, SILENT_OTHERWISE, NOT_SILENT };
+
+static enum silence silence_of(const struct cluster *cl, const struct broker *br)
 {
+	if (br->link.map == LINK_MAP_WRONG)
+		return SILENT_WRONGLY_MAPPED;
+	if (map_lacks(cl, br))
+		return SILENT_UNMAPPED;
+	return cluster_broker_is_silent(cl, br) ? SILENT_OTHERWISE : NOT_SILENT;
+}
+
+/* "broker 2 doesn't answer: refused (kafka02:9092)"; of several "brokers 2, 5 don't answer". */
+static void put_silent(struct strbuf *sb, const struct overview_look *lo, enum silence silence)
+{
+	static const char *const verbs[NOT_SILENT][2] = {
+		[SILENT_UNMAPPED] = { " is missing from the address map", " are missing from the address map" },
+		[SILENT_WRONGLY_MAPPED] = { " is wrongly mapped", " are wrongly mapped" },
+		[SILENT_OTHERWISE] = { " doesn't answer", " don't answer" },
+	};
 	const struct broker *last = NULL;
 	struct ids silent = { NULL, 0 };
 
 	for (size_t i = 0; i < lo->cl->n_brokers; i++)
-		if (cluster_broker_is_silent(lo->cl, lo->cl->brokers[i])) {
+		if (silence_of(lo->cl, lo->cl->brokers[i]) == silence) {
 			last = lo->cl->brokers[i];
 			ids_push(&silent, last->id);
 		}
 	if (!last)
-		return false;
+		return;
 	strbuf_put(sb, sb->len ? "; " : "");
 	brokers_put(sb, &silent);
-	strbuf_put(sb, silent.n == 1 ? " doesn't answer" : " don't answer");
-	if (silent.n == 1 && last->link.error[0])
+	strbuf_put(sb, verbs[silence][silent.n > 1]);
+	if (silence == SILENT_OTHERWISE && silent.n == 1 && last->link.error[0])
 		broker_put_reason(sb, last->link.error);
 	ids_fini(&silent);
-	return true;
+}
+
+/* A line for each entry that the address map lacks or has wrong, at most NAMED. Returns how many. */
+static size_t map_lines(const struct overview_look *lo, struct overview_line *out, struct strbuf *sb)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < lo->cl->n_brokers && n < NAMED; i++) {
+		const struct broker *br = lo->cl->brokers[i];
+		enum silence silence = silence_of(lo->cl, br);
+
+		if (silence == SILENT_UNMAPPED)
+			strbuf_printf(sb, "Add --map-address %s=HOST:PORT", br->link.address);
+		else if (silence == SILENT_WRONGLY_MAPPED)
+			broker_put_wrong_entry(sb, br->link.error);
+		else
+			continue;
+		out[n++] = (struct overview_line){ .key = arena_printf(lo->text, "map:%d", br->id), .count = "", .text = "",
+			.label = arena_printf(lo->text, "  %s", sb->s), .text_style = CELL_WRONG, .is_live = true, .is_wide = true };
+		strbuf_clear(sb);
+	}
+	return n;
 }
 
 /* "; now id 1001": what looks like two brokers is one. */
@@ -119,7 +157,7 @@ static void line_brokers(const struct overview_look *lo, struct overview_line *l
 		set_unknown(li, "not read yet");
 		return;
 	}
-	if (cluster_cache_doubt(cl) && cluster_was_read(cl) && cl->n_links_up == 0) {
+	if (brokers_are_all_lost(cl)) {
 		li->count = arena_printf(lo->text, "?/%zu", cl->n_brokers);
 		strbuf_put(sb, "no broker answers");
 		return;
@@ -129,7 +167,9 @@ static void line_brokers(const struct overview_look *lo, struct overview_line *l
 		put_returned(sb, lo, down);
 	if (cl->n_brokers == 0)
 		strbuf_put(sb, "no broker is registered");
-	if (put_silent(sb, lo) || sb->len > 0)
+	for (enum silence silence = 0; silence < NOT_SILENT; silence++)
+		put_silent(sb, lo, silence);
+	if (sb->len > 0)
 		li->count_style = li->text_style = CELL_WRONG;
 	else
 		strbuf_put(sb, "all up");
@@ -559,7 +599,7 @@ static const struct line_def line_defs[] = {
 	{ "dirs", "Log dirs", line_dirs, false },
 	{ "truths", "Other problems", line_problems, false },
 };
-_Static_assert(sizeof(line_defs) / sizeof(line_defs[0]) <= OVERVIEW_LINES_MAX, "room for every line");
+_Static_assert(sizeof(line_defs) / sizeof(line_defs[0]) + NAMED <= OVERVIEW_LINES_MAX, "room for every line");
 
 size_t overview_lines(const struct overview_look *lo, struct overview_line out[OVERVIEW_LINES_MAX])
 {
@@ -581,6 +621,8 @@ size_t overview_lines(const struct overview_look *lo, struct overview_line out[O
 			li->text = arena_strdup(lo->text, sb.s);
 		strbuf_clear(&sb);
 		n++;
+		if (line_defs[i].make == line_brokers)
+			n += map_lines(lo, &out[n], &sb);
 	}
 	strbuf_fini(&sb);
 	return n;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "core/change/address_map.h"
 #include "recent.h"
 #include "view/events/event_views.h"
 #include "view/moves/run_text.h"
@@ -342,7 +343,10 @@ static enum cell_style put_disks(
 	int used = fullest_disk(ds);
 
 	if (cluster_broker_is_silent(cl, br)) {
-		strbuf_put(&wall->text, " doesn't answer");
+		strbuf_put(&wall->text,
+			br->link.map == LINK_MAP_WRONG ? " wrongly mapped"
+				: map_lacks(cl, br)    ? " not in the address map"
+						       : " doesn't answer");
 		return CELL_WRONG;
 	}
 	if (ds && disks_offline(ds) > 0) {

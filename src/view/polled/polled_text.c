@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "view/polled/polled_text.h"
 
+#include <string.h>
+
 #include "view/list/view.h"
+#include "view/text/broker_facts.h"
 
 enum { LATE_MS = 10000 };
 
@@ -45,14 +48,31 @@ enum cell_style polled_state(const struct cluster *cl, mono_ms now, char *out, s
 
 bool polled_banner(const struct cluster *cl, char *out, size_t size)
 {
+	const char *tunnel = brokers_tunnel_error(cl);
+	const char *advice = tunnel ? strstr(tunnel, ". ") : NULL;
+
 	if (!cluster_was_read(cl) || !cluster_cache_doubt(cl))
 		return false;
 	if (cl->foreign_id)
 		str_printf(out, size, "ANOTHER CLUSTER: the brokers have id %s, not %s",
 			cl->foreign_id, cl->cluster_id);
+	else if (tunnel)
+		str_printf(out, size, "STALE: %.*s. The data may be old.",
+			(int)(advice ? (size_t)(advice - tunnel) : strlen(tunnel)), tunnel);
 	else
 		str_printf(out, size, "STALE: %s. The data may be old.", cluster_stale_reason(cl));
 	return true;
+}
+
+static const char *retry_text(const struct cluster *cl)
+{
+	bool waits = false;
+
+	for (size_t i = 0; i < cl->bootstrap.n; i++)
+		waits |= strstr(cl->bootstrap.v[i].error, NEXT_LOGIN_TEXT) != NULL;
+	return waits ? "kafops waits 5 minutes or longer before the next login, because refused "
+		       "logins can lock the account. :reconnect tries now."
+		     : "kafops keeps trying.";
 }
 
 void polled_put_connecting(struct strbuf *sb, const struct cluster *cl, const char *servers)
@@ -61,9 +81,9 @@ void polled_put_connecting(struct strbuf *sb, const struct cluster *cl, const ch
 		return;
 	strbuf_printf(sb, "Connecting to Kafka (%s)", servers);
 	if (connect_error(cl))
-		strbuf_printf(sb, "\n\nlast error  %s\n\nkafops keeps trying. Press q to quit.\n"
+		strbuf_printf(sb, "\n\nlast error  %s\n\n%s Press q to quit.\n"
 			"kafops info, with the same options, shows where it stops and what to try.",
-			connect_error(cl));
+			connect_error(cl), retry_text(cl));
 }
 
 void polled_explain(struct view *view, enum poll_kind kind, const char *what)

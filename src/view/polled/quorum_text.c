@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "view/list/view.h"
+#include "view/text/broker_facts.h"
 
 struct voter_text {
 	const char *role;
@@ -97,6 +98,10 @@ void quorum_describe(struct view *view)
 			"Controllers unknown: %s", quorum_unknown_text(view->cl, ar));
 	ids_fini(&silent);
 	arena_free(&ar);
+	if (count_voters(view->cl) > 0 && brokers_are_all_lost(view->cl)) {
+		view_line(view, CELL_DIM, "Controllers unknown: no broker answers");
+		return;
+	}
 	for (size_t i = 0; i < count_voters(view->cl); i++) {
 		const struct voter *voter = &kraft->quorum.voters[i];
 		struct voter_text text = text_of(&kraft->quorum, voter);

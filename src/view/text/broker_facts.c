@@ -80,6 +80,31 @@ void broker_put_reason(struct strbuf *sb, const char *error)
 		strbuf_printf(sb, ": %s", error);
 }
 
+bool brokers_are_all_lost(const struct cluster *cl)
+{
+	return cluster_cache_doubt(cl) && cluster_was_read(cl) && cl->n_links_up == 0;
+}
+
+const char *brokers_tunnel_error(const struct cluster *cl)
+{
+	for (size_t i = 0; cl->n_links_up == 0 && i < cl->n_brokers; i++) {
+		const char *error = cl->brokers[i]->link.error, *via = strstr(error, " via "), *end = strstr(error, ": ");
+
+		if (cl->brokers[i]->up && via && end && via < end)
+			return end + 2;
+	}
+	return NULL;
+}
+
+void broker_put_wrong_entry(struct strbuf *sb, const char *error)
+{
+	const char *leads = strstr(error, " leads to "), *from = leads ? leads : error, *end = strstr(from, ". ");
+
+	while (from > error && from[-1] != '=' && from[-1] != ' ')
+		from--;
+	strbuf_putn(sb, from, end ? (size_t)(end - from) : strlen(from));
+}
+
 void brokers_put(struct strbuf *sb, const struct ids *l)
 {
 	enum { NAMED = 4 };

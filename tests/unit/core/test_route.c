@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "base/err.h"
+#include "base/mem.h"
 #include "base/str.h"
 #include "core/change/address_map.h"
 #include "core/cluster/appraisal.h"
@@ -117,6 +118,24 @@ static void assert_known(enum link_map map, bool writes, bool groups)
 	appraisal_fini(&ap);
 }
 
+static void a_broker_that_the_map_lacks_hides_its_groups(void **state)
+{
+	struct broker mapped = { .id = 1, .up = true, .link.map = LINK_MAP_RIGHT };
+	struct broker lacking = { .id = 3, .up = true, .link = { LINK_FAILED, .step = STEP_NAME } };
+	struct broker *brokers[] = { &mapped, &lacking };
+	struct cluster cl = { .brokers = brokers, .n_brokers = 2, .n_links_up = 1 };
+	struct appraisal ap = { .groups_known = true, .groups_seen = 1, .groups_total = 1 };
+	struct arena *ar = arena_new(0);
+
+	cl.broker_ids_fact.know = KNOW_PRESENT;
+	map_doubt_appraisal(&cl, &ap);
+	assert_string_equal(appraisal_groups_unknown(ar, &ap, 1),
+		"The list of consumer groups may be incomplete, because the address map lacks "
+		"broker 3. Other groups may have offsets on this topic.");
+	appraisal_fini(&ap);
+	arena_free(&ar);
+}
+
 static void no_writes_and_no_groups_count_only_behind_a_checked_map(void **state)
 {
 	assert_known(LINK_UNMAPPED, true, true);
@@ -137,6 +156,7 @@ UNIT_MAIN()
 		cmocka_unit_test(an_earlier_source_overrides_a_later_one),
 		cmocka_unit_test(a_bad_map_is_refused),
 		cmocka_unit_test(no_writes_and_no_groups_count_only_behind_a_checked_map),
+		cmocka_unit_test(a_broker_that_the_map_lacks_hides_its_groups),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
