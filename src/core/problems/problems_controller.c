@@ -132,8 +132,6 @@ static void see_idle(const struct problem_scan *scan, const struct stuck *st)
 	} else {
 		strbuf_printf(&sb, "/controller names broker %d, but this broker itself names broker %d.", cl->controller.broker, cl->metadata_controller);
 	}
-	if (si.since.ms && cluster_has_unchecked_map(cl))
-		strbuf_put(&sb, " A wrong address map may be the cause, and kafops can't check it. Check --map-address first.");
 	if (st->n > 0) {
 		strbuf_put(&sb, " ");
 		put_stuck(&sb, st);
