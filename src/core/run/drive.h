@@ -138,6 +138,7 @@ struct driver {
 	mono_ms now;
 	wall_ms wall;                /* for the run file, never for a wait */
 	struct arena *scratch;       /* cleared by each step */
+	uint64_t noted_error;        /* a hash of the last connection error in the transcript */
 	struct strbuf noted;         /* the last blocker in the transcript */
 	struct strbuf gate, failure; /* of the last scheduling, and of the last request */
 	const char *pace;            /* why fewer partitions move than may; static */

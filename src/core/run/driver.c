@@ -2,6 +2,7 @@
 /* One step of a run: follow the partitions, schedule more, and request the difference. */
 #include <string.h>
 
+#include "base/hash.h"
 #include "core/change/address_map.h"
 #include "core/reassign/plan_goal.h"
 #include "core/run/run_counts.h"
@@ -230,6 +231,7 @@ static void note_end_of_blocker(struct driver *dr)
 			rest ? (int)(rest - dr->noted.s) + 1 : (int)dr->noted.len, dr->noted.s)
 			->kind = NOTE_UNBLOCKED;
 	strbuf_clear(&dr->noted);
+	dr->noted_error = 0;
 }
 
 /* The transcript gets a blocker that lasts, once, and its end. */
@@ -250,6 +252,34 @@ static void note_blocker(struct driver *dr)
 }
 
 /* An outage belongs in the report, also if it closes no gate. */
+/* Explains stale data. An error in which only numbers change, such as a countdown, isn't new. */
+static void note_link_error(struct driver *dr)
+{
+	const struct broker *first = NULL;
+	uint64_t first_hash = 0;
+
+	for (size_t i = 0; i < dr->cl->n_brokers; i++) {
+		const struct broker *br = dr->cl->brokers[i];
+		uint64_t hash = HASH_START;
+
+		if (!br->up || !br->link.error[0])
+			continue;
+		for (const char *c = br->link.error; *c; c++)
+			hash = *c >= '0' && *c <= '9' ? hash : hash_bytes(hash, c, 1);
+		if (hash == dr->noted_error)
+			return;
+		if (!first) {
+			first = br;
+			first_hash = hash;
+		}
+	}
+	if (!first)
+		return;
+	dr->noted_error = first_hash;
+	run_note(dr->run, dr->wall, SEVERITY_WARNING, "Broker %d is unreachable: %s.", first->id,
+		first->link.error);
+}
+
 static void note_outages(struct driver *dr)
 {
 	for (size_t i = 0; i < dr->n_brokers; i++) {
@@ -328,6 +358,8 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 		drive_block(dr, halted);
 		if (dr->began_at.ms)
 			note_blocker(dr);
+		if (dr->noted.len > 0 && cluster_cache_doubt(dr->cl))
+			note_link_error(dr);
 		return NULL;
 	}
 	if (!dr->began_at.ms)

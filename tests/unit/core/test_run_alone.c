@@ -436,6 +436,32 @@ static int seconds_until_it_acts(const char *partition)
 	return (int)((fx->at - began) / 1000);
 }
 
+/* Both connections fail for 100 s. Returns how many notes of the run have the error. */
+static int notes_after_failure(const char *error)
+{
+	struct link_info link = { .state = LINK_FAILED, .latency = -1, .address = "b:9092" };
+	int n = 0;
+
+	for (int i = 0; i < 100; i++, fx->at += 1000) {
+		str_printf(link.error, sizeof(link.error), "%s. Next login in %ds", error, i);
+		for (int id = 1; id <= 2; id++)
+			model_apply(fx->md,
+				event_link(id, &link, (mono_ms){ fx->at }, fixture_now(fx)));
+		assert_false(sends_after(""));
+	}
+	for (size_t i = 0; i < run->n_notes; i++)
+		n += strstr(run->notes[i].text, error) != NULL;
+	return n;
+}
+
+CLAIM(a_run_with_stale_data_names_each_error_of_the_connections_once)
+{
+	use_kraft(ORIGINAL);
+	send_with_outcome(ORIGINAL, ITEM_DONE);
+	assert_int_equal(notes_after_failure("HTTP status 401, invalid_client"), 1);
+	assert_int_equal(notes_after_failure("the proxy refuses connections"), 1);
+}
+
 CLAIM(a_forwarded_request_without_an_answer_is_not_repeated_for_a_minute)
 {
 	use_kraft(ORIGINAL);
@@ -509,6 +535,7 @@ CLAIM(a_demotion_elects_where_the_order_is_right_already)
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
+		TEST(a_run_with_stale_data_names_each_error_of_the_connections_once),
 		TEST(a_forwarded_request_without_an_answer_is_not_repeated_for_a_minute),
 		TEST(the_next_process_waits_for_that_minute_too),
 		TEST(the_next_process_does_not_wait_after_an_answer),
