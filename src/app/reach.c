@@ -252,11 +252,23 @@ static bool wrap_setting(const struct reach *re, const char *name, struct err *e
 	return false;
 }
 
+/* One file may be both stores. The trust store is opened first, so it is to blame only if it doesn't open. */
+static bool is_shared_and_trusted(const struct client_tls *tls, wall_ms now)
+{
+	struct store_trust trust;
+
+	if (!tls->trust.location || !str_same(tls->trust.location, tls->keystore.location) || !stores_open_trust(&tls->trust, now, &trust, NULL))
+		return false;
+	store_trust_fini(&trust);
+	return true;
+}
+
 /* Of the setting that an error of io/net/net or io/net/stores is about: they name the file, or begin with the setting itself. */
-static const char *blamed_setting(const struct client_tls *tls, const struct err *err)
+static const char *blamed_setting(const struct client_tls *tls, wall_ms now, const struct err *err)
 {
 	const struct { const char *path, *name; } places[] = {
-		{ tls->trust.location, "ssl.truststore.location" }, { tls->keystore.location, "ssl.keystore.location" },
+		{ is_shared_and_trusted(tls, now) ? NULL : tls->trust.location, "ssl.truststore.location" },
+		{ tls->keystore.location, "ssl.keystore.location" },
 		{ tls->key.location, "ssl.key.location" }, { tls->chain.location, "ssl.certificate.location" },
 	};
 	static const char *const names[] = {
@@ -282,7 +294,7 @@ static bool open_tls(struct reach *re, wall_ms now, struct err *err)
 		return true;
 	re->tls = net_tls_new(&re->config.tls, now, err);
 	if (!re->tls)
-		return wrap_setting(re, blamed_setting(&re->config.tls, err), err);
+		return wrap_setting(re, blamed_setting(&re->config.tls, now, err), err);
 	for (size_t i = 0; (text = net_tls_note(re->tls, i)) != NULL; i++)
 		note(&re->notes, "%s", text);
 	return true;

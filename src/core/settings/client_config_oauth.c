@@ -110,6 +110,12 @@ static bool check_flow(const struct config_build *cb, struct err *err)
 		}
 		is_other = is_other && value.n > 0 && pr->later == PROPERTIES_NONE;
 		secret_fini(&value);
+		if (is_other && strstr(secret_reveal(&pr->value), "io.strimzi.kafka.oauth.client."))
+			return err_set(err, ERR_UNSUPPORTED,
+				"line %u, column %u: Strimzi's login handler isn't supported. "
+				"Remove this line. Replace the oauth.* options with clientId, "
+				"clientSecret and the setting sasl.oauthbearer.token.endpoint.url",
+				pr->key_at.line, pr->key_at.column);
 		if (is_other)
 			return err_set(err, ERR_UNSUPPORTED,
 				"line %u, column %u: %.60s: kafops supports only client "

@@ -325,6 +325,11 @@ static void stores_are_opened_at_the_start(void **state)
 	assert_true(str_printf(text, sizeof(text), "%s/c: line 3, column 1: ssl.keystore.location: %s/none.p12: No such file or directory", folder, folder));
 	assert_string_equal(reach_error(re)->text, text);
 	reach_free(&re);
+	/* One file is a good trust store, but no key store. */
+	assert_true(str_printf(text, sizeof(text), "security.protocol=SSL\nssl.ca.location=%s/ca.pem\nssl.keystore.location=%s/ca.pem\n", folder, folder));
+	re = reach_of(text);
+	assert_non_null(strstr(reach_error(re)->text, "line 3, column 1: ssl.keystore.location: "));
+	reach_free(&re);
 }
 
 static void handed_cases_are_refused_or_read_as_demanded(void **state)

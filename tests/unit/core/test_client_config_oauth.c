@@ -128,7 +128,9 @@ static void what_would_log_in_differently_is_refused(void **state)
 		{ URL "https:///t", "write the URL as" },
 		{ URL "u:pa55@h/t", "write the URL as" },
 		{ URL "https://u:pa55/pa55?pa55,pa55@h/t", "write the URL as" },
-		{ HANDLER "io.strimzi.JaasClientOauthLoginCallbackHandler",
+		{ HANDLER "io.strimzi.kafka.oauth.client.JaasClientOauthLoginCallbackHandler",
+			"line 3, column 1: Strimzi's login handler isn't supported. Remove" },
+		{ HANDLER "com.example.LoginCallbackHandler",
 			"line 3, column 1: sasl."
 			"login.callback.handler.class: kafops supports only client credentials" },
 		{ IDP KEY "jwt.retriever.class=" KAFKA "JwtBearerJwtRetriever", "supports only" },
