@@ -31,6 +31,8 @@ enum { JSON_INPUT_MAX_BYTES = 16 * 1024 * 1024, JSON_DEPTH_MAX = 64 };
 json_t *json_read(const char *data, size_t n, struct err *err) __attribute__((warn_unused_result));
 /* The same, and the top must be an object. */
 json_t *json_read_object(const char *data, size_t n, struct err *err) __attribute__((warn_unused_result));
+/* For another program's text: skips a BOM, and reads all numbers as reals. NULL if it is no object. */
+json_t *json_read_loosely(const char *data, size_t n) __attribute__((warn_unused_result));
 
 /* What a value is, for messages: "a number", "a string", "null", "an object", ... */
 const char *json_kind(const json_t *v);

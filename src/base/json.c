@@ -88,6 +88,19 @@ json_t *json_read_object(const char *data, size_t n, struct err *err)
 	return v;
 }
 
+json_t *json_read_loosely(const char *data, size_t n)
+{
+	size_t bom = n >= 3 && memcmp(data, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+	json_t *v = NULL;
+
+	if (json_may_be_read(data, n, NULL))
+		v = json_loadb(data + bom, n - bom, JSON_DECODE_INT_AS_REAL | JSON_ALLOW_NUL, NULL);
+	if (json_is_object(v))
+		return v;
+	json_decref(v);
+	return NULL;
+}
+
 const char *json_kind(const json_t *v)
 {
 	if (!v)

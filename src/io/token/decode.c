@@ -42,7 +42,7 @@ static json_t *read_claims(const char *text)
 	while (standard.len % 4 != 0)
 		strbuf_putc(&standard, '=');
 	if (base64_read(&bytes, standard.s))
-		claims = json_read_object(bytes.s, bytes.len, NULL);
+		claims = json_read_loosely(bytes.s, bytes.len);
 	strbuf_fini(&standard);
 	strbuf_fini(&bytes);
 	return claims;
@@ -143,7 +143,7 @@ static bool take_token(const json_t *answer, wall_ms now, struct token *out, str
 bool token_decode_answer(
 	int status, const struct secret *body, wall_ms now, struct token *out, struct err *err)
 {
-	json_t *answer = json_read_object(secret_reveal(body), body->n, NULL);
+	json_t *answer = json_read_loosely(secret_reveal(body), body->n);
 	bool is_ok = status == 200 || status == 201 ? take_token(answer, now, out, err)
 						    : fail_status(status, known_error(answer), err);
 
