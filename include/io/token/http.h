@@ -14,7 +14,7 @@
 struct client_token_server;
 struct err;
 
-enum { HTTP_ANSWER_MAX_BYTES = 256 * 1024 };
+enum { HTTP_ANSWER_MAX_BYTES = 256 * 1024, HTTP_TIMEOUT_MAX_MS = 60 * 1000 };
 
 struct http_post {
 	const struct client_token_server *server; /* its stores must be PEM in memory by now */

@@ -188,7 +188,8 @@ bool sasl_first_fails_late(const struct sasl_first *sf, dur_ms waited_ms, struct
 	units_limit(within, waited_ms);
 	if (sf->how.mechanism == CLIENT_GSSAPI)
 		return err_set(err, ERR_TIMEOUT, "timed out: GSSAPI: no Kerberos ticket within %s. The KDC doesn't answer (krb5.conf names the KDCs)", within);
-	return err_set(err, ERR_TIMEOUT, "timed out: no token within %s (%s)", within, token_origin(&sf->how));
+	return err_set(err, ERR_TIMEOUT, "timed out: no token within %s (%s)%s", within, token_origin(&sf->how),
+		       sf->how.server.name ? ". To wait longer, raise --timeout and request.timeout.ms" : "");
 }
 
 void sasl_first_exit(int status)

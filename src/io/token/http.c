@@ -17,7 +17,7 @@
 #include "core/settings/client_config.h"
 #include "io/clock.h"
 
-enum { TIMEOUT_MAX_MS = 60 * 1000, PEM_FILES = 3 };
+enum { PEM_FILES = 3 };
 
 #define CURL_FUNCTIONS(F) \
 	F(global_init) \
@@ -86,7 +86,7 @@ const char *http_library(void)
 /* For Java, 0 means no limit. */
 static long bounded(dur_ms timeout)
 {
-	return timeout > 0 && timeout < TIMEOUT_MAX_MS ? (long)timeout : TIMEOUT_MAX_MS;
+	return timeout > 0 && timeout < HTTP_TIMEOUT_MAX_MS ? (long)timeout : HTTP_TIMEOUT_MAX_MS;
 }
 
 static size_t on_answer(char *bytes, size_t size, size_t n, void *ctx)

@@ -10,6 +10,7 @@
 #include "base/thread.h"
 #include "decode.h"
 #include "io/clock.h"
+#include "io/token/http.h"
 #include "source.h"
 
 enum {
@@ -21,7 +22,7 @@ enum {
 	UNKNOWN_LIFE_MS = 3600 * 1000,
 	/* How long a login waits for a fetch: with an old token to fall back on, and without. */
 	RENEWAL_WAIT_MS = 2000,
-	FETCH_WAIT_MS = 30 * 1000,
+	FETCH_WAIT_MS = 2 * HTTP_TIMEOUT_MAX_MS + 5000, /* to connect, to read, and for retries */
 	BACKOFF_FIRST_MS = 1000,
 	BACKOFF_MOST_MS = 15 * 1000,
 	BACKOFF_REFUSED_MOST_MS = 60 * 1000,
