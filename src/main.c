@@ -20,6 +20,7 @@
 #include "commit.h"
 #include "io/clock.h"
 #include "io/kafka/rdk.h"
+#include "io/token/child.h"
 #include "ui/terminal/term.h"
 #include "ui/ui.h"
 
@@ -159,6 +160,7 @@ int main(int argc, char **argv)
 		return batch_give_up(&opt, err.text, EXIT_FAILED);
 	status = opt.replay_file != NULL ? run_console(&opt, NULL) : run_live(&opt);
 	log_close();
+	child_kill();
 	/* What the options hold stays: a thread that could not be ended may still read it. */
 	rdk_exit(status);
 }

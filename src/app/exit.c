@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "base/mem.h"
+#include "io/token/child.h"
 
 enum { END_WITHIN_S = 5 };
 
@@ -57,6 +58,7 @@ static void die_of(int sig)
 	struct sigaction sa = { .sa_handler = SIG_DFL };
 	sigset_t set;
 
+	child_kill();
 	/* A core_pattern with a pipe ignores RLIMIT_CORE. Done earlier, this would also lock out debuggers. */
 	if (forbids_core)
 		prctl(PR_SET_DUMPABLE, 0);
@@ -155,6 +157,7 @@ static void last_words(const char *text)
 	ssize_t n;
 
 	restore_terminal();
+	child_kill();
 	n = write(STDERR_FILENO, "kafops: ", 8);
 	n = write(STDERR_FILENO, text, strlen(text));
 	n = write(STDERR_FILENO, "\n", 1);
@@ -242,6 +245,7 @@ void exit_die(int status, const char *fmt, ...)
 	va_list ap;
 
 	restore_terminal();
+	child_kill();
 	fputs("kafops: ", stderr);
 	va_start(ap, fmt);
 	vfprintf(stderr, fmt, ap);

@@ -71,6 +71,9 @@ huge 1 the answer has more than 256 KiB
 END
 client "https://$server/slow" "$trust" sasl.login.read.timeout.ms=50 sasl.login.retry.backoff.max.ms=0
 ok 'a slow server is a time-out' fails 'no answer within .*sasl.login.read.timeout.ms'
+client "https://$server/slow" "$trust"
+alone topics "${config[@]}" --timeout 1s >"$scratch/answer.log" 2>&1
+ok "... and a command's own limit names the way out" warns 'no token within .*raise --timeout'
 
 client "https://$server/token" '' "ssl.truststore.location=$certs/ca.pem"
 ok "the brokers' trust store isn't the token server's" \
@@ -119,6 +122,17 @@ begun=$(now_ms)
 keys q q
 poll console_has_ended
 ok 'quitting is prompt while a request hangs' in_time quitting $(($(now_ms) - begun)) 500
+
+# The lock is free when all children of the command have ended.
+client '' '' "sasl.oauthbearer.token.command=cd $scratch; flock held sh -c 'echo \$0 >began; sleep 60' \$PPID; echo x"
+for signal in TERM ALRM; do
+    rm -f "$scratch/began" "$scratch/held"
+    topics &
+    poll test -s "$scratch/began"
+    kill -$signal "$(cat "$scratch/began")"
+    wait $!
+    ok "a hanging command's children end with kafops on SIG$signal" flock -w 5 "$scratch/held" true
+done
 
 client '' '' "sasl.oauthbearer.token.command=seq 2000 >&2; printf 'log in first\\\\033[2J' >&2; exit 1"
 alone info "${config[@]}" >"$scratch/answer.log" 2>&1

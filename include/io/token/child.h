@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Runs a program that prints a secret. Thread: any that may wait. */
+/* Runs a program that prints a secret. Thread: any that may wait, one at a time. */
 #ifndef IO_TOKEN_CHILD_H
 #define IO_TOKEN_CHILD_H
 
@@ -20,6 +20,8 @@ struct child {
 /* Appends the program's output. Fails unless it exits with 0 within CHILD_WAIT_MS. */
 bool child_run(struct child *child, struct secret *out, struct err *err)
 	__attribute__((warn_unused_result));
+/* For kafops's exit: kills a program that still runs, with its children. Async-signal-safe. */
+void child_kill(void);
 
 /* From now on, keeps the programs' error output. It may hold secrets, so the default discards it. */
 void child_keep_errors(void);

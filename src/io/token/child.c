@@ -21,10 +21,27 @@
 
 enum { END_WAIT_MS = 2000, END_STEP_MS = 5, CHUNK_BYTES = 1024 };
 
+static atomic_int running; /* the process group of the program, if positive */
 static atomic_bool keeps_errors;
 static pthread_mutex_t kept_lock = PTHREAD_MUTEX_INITIALIZER;
 static char kept[CHUNK_BYTES];
 static size_t n_kept;
+
+/* Leaves the program to waitpid. */
+static bool has_exited(pid_t pid)
+{
+	siginfo_t info = { 0 };
+
+	return waitid(P_PID, (id_t)pid, &info, WEXITED | WNOHANG | WNOWAIT) == 0 && info.si_pid;
+}
+
+void child_kill(void)
+{
+	pid_t pid = atomic_load(&running);
+
+	if (pid > 0 && !has_exited(pid))
+		kill(-pid, SIGKILL);
+}
 
 void child_keep_errors(void)
 {
@@ -113,8 +130,8 @@ static bool keep_errors(int from, bool is_first)
 	return true;
 }
 
-/* Reads the output to its end, and the error output as long as there is some. */
-static bool read_output(int output, int errors, struct secret *out, struct err *err)
+/* Reads until the output ends, or the program does: its children may keep the output open. */
+static bool read_output(pid_t pid, int output, int errors, struct secret *out, struct err *err)
 {
 	struct pollfd fds[] = { { output, POLLIN, 0 }, { errors, POLLIN, 0 } };
 	mono_ms begun = clock_mono();
@@ -122,13 +139,16 @@ static bool read_output(int output, int errors, struct secret *out, struct err *
 	bool is_first = true;
 
 	while (out->n <= CHILD_OUTPUT_MAX_BYTES) {
-		dur_ms left = CHILD_WAIT_MS - mono_since(clock_mono(), begun);
+		bool is_over = has_exited(pid);
 		ssize_t n;
 
-		if (left <= 0)
+		if (mono_since(clock_mono(), begun) >= CHILD_WAIT_MS)
 			return err_set(err, ERR_TIMEOUT, "the command didn't end within %d s",
 				CHILD_WAIT_MS / 1000);
-		if (poll(fds, 2, (int)left) <= 0)
+		n = poll(fds, 2, is_over ? 0 : END_STEP_MS);
+		if (n == 0 && is_over)
+			return true;
+		if (n <= 0)
 			continue;
 		if (fds[1].revents) {
 			fds[1].fd = keep_errors(errors, is_first) ? errors : -1;
@@ -188,11 +208,12 @@ bool child_run(struct child *child, struct secret *out, struct err *err)
 		execute(child->argv, env, output[1], errors[1]);
 	if (pid < 0)
 		err_set(err, ERR_IO, "can't start the command: %s", strerror(errno));
+	atomic_store(&running, pid);
 	child->status = -1;
 	mem_free(&env);
 	close_open(output[1]);
 	close_open(errors[1]);
-	has_ended = pid > 0 && read_output(output[0], errors[0], out, err) &&
+	has_ended = pid > 0 && read_output(pid, output[0], errors[0], out, err) &&
 		wait_for_exit(pid, &status, err);
 	close_open(output[0]);
 	close_open(errors[0]);
@@ -200,5 +221,6 @@ bool child_run(struct child *child, struct secret *out, struct err *err)
 		kill(-pid, SIGKILL);
 		waitpid(pid, NULL, 0);
 	}
+	atomic_store(&running, 0);
 	return has_ended && check_status(child, status, err);
 }

@@ -296,6 +296,14 @@ static void hidden_error_output_stays_writable_after_the_command(void **state)
 	assert_string_equal(said, "alive\n");
 }
 
+static void a_background_child_may_keep_the_output_open(void **state)
+{
+	assert_int_equal(mkfifo("next", 0600), 0);
+	secret_set(&login.token_command, "cat next & echo token");
+	assert_gets(0, "token");
+	offer("");
+}
+
 static void a_child_gets_a_changed_environment(void **state)
 {
 	const char *argv[] = { "sh", "-c", "echo $SET-$SETS-$GONE; exit 4", NULL };
@@ -333,6 +341,7 @@ static void the_end_is_exp_or_else_expires_in(void **state)
 		{ "{\"exp\":null}", "60", 1700000060000 },
 		{ "no JSON", "\"60\"", 1700000060000 },
 		{ "{}", "0", 0 },
+		{ "{\"exp\":1700000030,\"id\":99999999999999999999}", "60", 1700000030000 },
 	};
 	char text[512];
 
@@ -343,6 +352,12 @@ static void the_end_is_exp_or_else_expires_in(void **state)
 		assert_true(decode(201, text));
 		assert_int_equal(got.end.ms, cases[i].end);
 	}
+}
+
+static void an_answer_may_have_a_bom_and_huge_numbers(void **state)
+{
+	assert_true(decode(200, "\xef\xbb\xbf{\"access_token\":\"t\"}"));
+	assert_true(decode(200, "{\"access_token\":\"t\",\"id\":99999999999999999999}"));
 }
 
 static void only_known_codes_of_a_server_are_shown(void **state)
@@ -402,8 +417,10 @@ UNIT_MAIN()
 		TEST(a_text_that_quotes_the_token_is_hidden),
 		TEST(a_command_that_gives_no_token_is_a_sentence),
 		TEST(hidden_error_output_stays_writable_after_the_command),
+		TEST(a_background_child_may_keep_the_output_open),
 		TEST(a_child_gets_a_changed_environment),
 		TEST(the_end_is_exp_or_else_expires_in),
+		TEST(an_answer_may_have_a_bom_and_huge_numbers),
 		TEST(only_known_codes_of_a_server_are_shown),
 	};
 
