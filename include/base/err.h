@@ -13,7 +13,7 @@
 
 #include <stdbool.h>
 
-enum { ERR_TEXT_MAX = 256 };
+enum { ERR_TEXT_MAX = 512 };
 
 enum err_code {
 	ERR_NONE = 0,
@@ -30,7 +30,7 @@ enum err_code {
 
 struct err {
 	enum err_code code;
-	char text[ERR_TEXT_MAX]; /* NUL-terminated, printable (base/utf8), cut with "..." when too long */
+	char text[ERR_TEXT_MAX]; /* NUL-terminated, printable (base/utf8), shortened by str_copy_message */
 };
 
 void err_init(struct err *err);

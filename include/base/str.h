@@ -13,12 +13,18 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* Copies `src` into dst[size], always terminated. False when it was cut. */
+/* Copies `src` into dst[size], always terminated. False when it was cut, which never splits a character. */
 bool str_copy(char *dst, size_t size, const char *src) __attribute__((warn_unused_result));
 /* The same of at most n bytes; stops at a NUL, as strndup(3) does. */
 bool str_copyn(char *dst, size_t size, const char *src, size_t n) __attribute__((warn_unused_result));
 /* snprintf that says whether all of it fitted. */
 bool str_printf(char *dst, size_t size, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
+/* Copies a message. If it doesn't fit, "..." replaces the middle of long words, then the middle of the message. The advice at its end stays. */
+void str_copy_message(char *dst, size_t size, const char *message);
+/* For a value in a message: at most `max` bytes of whole characters, then "..." if there are more. Valid until the block ends. */
+#define STR_QUOTE(s, max) STR_QUOTEN(s, SIZE_MAX, max)
+#define STR_QUOTEN(s, n, max) str_quote((char[(max) + sizeof("...")]){ 0 }, max, s, n)
+const char *str_quote(char *dst, size_t max, const char *s, size_t n);
 
 /* Either may be NULL, which equals NULL alone. */
 bool str_same(const char *a, const char *b);

@@ -15,7 +15,7 @@
 /* What is null for want of their word is worth a warning: they were to be asked. */
 bool batch_brokers_were_asked(const struct batch_job *job);
 
-enum { BATCH_WHY_MAX = 320 };
+enum { BATCH_WHY_MAX = 576 };
 /* Its log dirs. NULL when they are not known as they are now, though they may have been before: `why` gets the reason, a clause without
  * subject or full stop ("it is down"). */
 const struct disks *batch_disks(const struct batch_job *job, const struct broker *br, char why[BATCH_WHY_MAX]);

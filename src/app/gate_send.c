@@ -52,7 +52,7 @@ static void say_end(struct gate *g)
 			done == 1 ? " is" : "s are",
 			command_done(ops, g->opt.facts(g->opt.ctx).cl, true));
 	if (sum.n_refused > 0)
-		strbuf_printf(message(g, true), "%zu refused or not sent: %.200s", sum.n_refused,
+		strbuf_printf(message(g, true), "%zu refused or not sent: %s", sum.n_refused,
 			first_refusal(cm));
 	if (unknown > 0)
 		strbuf_printf(message(g, true),

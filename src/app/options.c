@@ -127,7 +127,7 @@ static bool set_delay(struct options *opt, enum option_id id, const char *value,
 static bool set_since(struct options *opt, enum option_id id, const char *value, struct err *err)
 {
 	return units_parse_moment(value, clock_wall(), &opt->since) ||
-		err_set(err, ERR_USAGE, "\"%.40s\" is not a time. Write 10m, 02:10 or 2026-01-02T02:10:00Z", value);
+		err_set(err, ERR_USAGE, "\"%s\" is not a time. Write 10m, 02:10 or 2026-01-02T02:10:00Z", STR_QUOTE(value, 40));
 }
 
 static bool set_watch_for(struct options *opt, enum option_id id, const char *value, struct err *err)
@@ -388,7 +388,7 @@ void options_note_value(struct options *opt, enum option_id id, const char *valu
 /* `value` NULL: none, or not to be shown. */
 static bool wrap_value(struct err *err, const char *name, const char *value)
 {
-	return err_wrap(err, "%s%s%s", name, value != NULL ? " " : "", value != NULL ? value : "");
+	return err_wrap(err, "%s%s%s", name, value != NULL ? " " : "", value != NULL ? STR_QUOTE(value, 120) : "");
 }
 
 bool options_set(struct options *opt, enum option_id id, const char *value, const char *by, enum options_origin origin, struct err *err)

@@ -6,6 +6,7 @@
 #include "app/reach.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
@@ -403,7 +404,7 @@ static bool read_digest(struct reach *re, const char *path, struct err *err)
 
 static void note_options(struct reach *re, const struct options *opt)
 {
-	char text[ERR_TEXT_MAX];
+	char text[PATH_MAX + 2 * CONFIG_VALUE_MAX + ERR_TEXT_MAX];
 
 	for (size_t i = 0; options_note(opt, i, text, sizeof(text)); i++)
 		note(&re->notes, "%s", text);

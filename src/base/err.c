@@ -7,28 +7,17 @@
 
 #include <assert.h>
 #include <stdarg.h>
-#include <string.h>
 
 #include "base/str.h"
 #include "base/utf8.h"
 
-static const char err_cut_mark[] = "...";
-
 static void err_store(struct err *err, const struct strbuf *raw)
 {
 	struct strbuf clean;
-	size_t n;
 
 	strbuf_init(&clean);
 	utf8_printable(&clean, raw->s, raw->len, false);
-	n = clean.len;
-	if (n >= sizeof(err->text))
-		n = utf8_begin(clean.s, sizeof(err->text) - sizeof(err_cut_mark));
-	memcpy(err->text, clean.s, n);
-	if (n < clean.len)
-		memcpy(err->text + n, err_cut_mark, sizeof(err_cut_mark));
-	else
-		err->text[n] = '\0';
+	str_copy_message(err->text, sizeof(err->text), clean.s);
 	strbuf_fini(&clean);
 }
 

@@ -228,7 +228,8 @@ static enum walk_kind decode_word(struct json_walk *wk, struct walk_value *value
 	json_t *v;
 
 	if (is_whole && digits[0] == '0' && digits[1]) {
-		fault(wk, value->place, "JSON allows no leading zero in %.40s. Remove it.", word);
+		fault(wk, value->place, "JSON allows no leading zero in %s. Remove it.",
+			STR_QUOTE(word, 40));
 		return WALK_BROKEN;
 	}
 	if (is_whole)
@@ -237,8 +238,8 @@ static enum walk_kind decode_word(struct json_walk *wk, struct walk_value *value
 	v = json_read(word, wk->text.len, NULL);
 	if (!v) {
 		fault(wk, value->place,
-			"%.40s isn't a JSON value. Write a number, or text in double quotes.",
-			word);
+			"%s isn't a JSON value. Write a number, or text in double quotes.",
+			STR_QUOTE(word, 40));
 		return WALK_BROKEN;
 	}
 	json_decref(v);
@@ -276,8 +277,8 @@ static bool read_field_name(struct json_walk *wk, struct letter le)
 	else
 		return give_up(wk, "a field name or '}'");
 	if (is_bare)
-		fault(wk, wk->field_place, "A field name needs double quotes: \"%.40s\".",
-			wk->text.s);
+		fault(wk, wk->field_place, "A field name needs double quotes: \"%s\".",
+			STR_QUOTE(wk->text.s, 40));
 	le = skip_blanks(wk);
 	if (wk->is_lost || le.plain != ':')
 		return give_up(wk, "':' after the field name");

@@ -12,10 +12,21 @@
 
 #include "base/mem.h"
 #include "base/units.h"
+#include "base/utf8.h"
 
 enum { STRBUF_FIRST_BYTES = 64 };
 
 static char strbuf_nothing[1];
+
+static const char cut_mark[] = "...";
+
+/* The length of s[0..n) without an incomplete character at its end. */
+static size_t whole_characters(const char *s, size_t n)
+{
+	size_t last = n > 0 ? utf8_begin(s, n - 1) : 0;
+
+	return n - last < 4 && !utf8_is_valid(s + last, n - last) ? last : n;
+}
 
 bool str_copy(char *dst, size_t size, const char *src)
 {
@@ -32,7 +43,7 @@ bool str_copyn(char *dst, size_t size, const char *src, size_t n)
 	len = strnlen(src, n < size ? n : size);
 	fits = len < size;
 	if (!fits)
-		len = size - 1;
+		len = whole_characters(src, size - 1);
 	memcpy(dst, src, len);
 	dst[len] = '\0';
 	return fits;
@@ -48,7 +59,59 @@ bool str_printf(char *dst, size_t size, const char *fmt, ...)
 	n = vsnprintf(dst, size, fmt, ap);
 	va_end(ap);
 	assert(n >= 0);
+	if ((size_t)n >= size)
+		dst[whole_characters(dst, size - 1)] = '\0';
 	return (size_t)n < size;
+}
+
+const char *str_quote(char *dst, size_t max, const char *s, size_t n)
+{
+	if (!str_copyn(dst, max + 1, s, n))
+		memcpy(dst + strlen(dst), cut_mark, sizeof(cut_mark));
+	return dst;
+}
+
+/* Moves s[0..n) to `to`, without its middle if it has more than `max` bytes. Returns the new length. */
+static size_t move_ends(char *to, const char *s, size_t n, size_t max)
+{
+	size_t mark = sizeof(cut_mark) - 1, head, tail;
+
+	if (n <= max) {
+		memmove(to, s, n);
+		return n;
+	}
+	head = whole_characters(s, max * 2 / 5);
+	for (tail = max - head - mark; tail > 0 && (s[n - tail] & 0xc0) == 0x80;)
+		tail--;
+	memmove(to, s, head);
+	memcpy(to + head, cut_mark, mark);
+	memmove(to + head + mark, s + n - tail, tail);
+	return head + mark + tail;
+}
+
+void str_copy_message(char *dst, size_t size, const char *message)
+{
+	enum { WORD_MOST = 240, WORD_LEAST = 60 };
+	char *text = mem_strdup(message);
+	size_t len = strlen(text);
+
+	assert(size > WORD_LEAST);
+	/* From the left, because a long word of the advice may be part of a command. */
+	for (size_t max = WORD_MOST; max >= WORD_LEAST && len >= size; max /= 2) {
+		char *to = text;
+
+		for (const char *word = text; *word;) {
+			size_t n = *word == ' ' ? 1 : strcspn(word, " ");
+			size_t kept = move_ends(to, word, n, len >= size ? max : n);
+
+			len -= n - kept;
+			to += kept;
+			word += n;
+		}
+		*to = '\0';
+	}
+	dst[move_ends(dst, text, len, size - 1)] = '\0';
+	mem_free(&text);
 }
 
 const char *str_counted_so_far(struct arena *ar, uint64_t n, bool is_whole, const char *noun)

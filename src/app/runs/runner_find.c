@@ -106,7 +106,7 @@ static void report_ambiguous(const struct runner *rn, const char *name, size_t n
 			const struct run_slot *slot = rn->slots[i];
 
 			if (!has_name(slot, name) || slot_is_open(slot) != is_open ||
-				text.len + strlen(slot->id) > ERR_TEXT_MAX - MORE_TEXT_MAX)
+				text.len + strlen(slot->id) > ERR_TEXT_MAX / 2 - MORE_TEXT_MAX)
 				continue;
 			strbuf_printf(&text, " %s%s%s", slot->id, is_open ? " (open)" : "",
 				--n > 0 ? "," : "");

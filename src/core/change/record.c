@@ -323,7 +323,7 @@ static bool read_phase(const json_t *obj, enum record_phase *out, struct err *er
 			*out = (enum record_phase)ph;
 			return true;
 		}
-	return err_set(err, ERR_FORMAT, "phase: unknown value \"%.20s\"", s);
+	return err_set(err, ERR_FORMAT, "phase: unknown value \"%s\"", STR_QUOTE(s, 20));
 }
 
 static bool read_outcome(const json_t *obj, int *out, struct err *err)
@@ -337,7 +337,7 @@ static bool read_outcome(const json_t *obj, int *out, struct err *err)
 		if (strcmp(record_outcome_name(i), s) == 0)
 			*out = i;
 	return s == NULL || *out != RECORD_NO_OUTCOME ||
-		err_set(err, ERR_FORMAT, "outcome: unknown value \"%.20s\"", s);
+		err_set(err, ERR_FORMAT, "outcome: unknown value \"%s\"", STR_QUOTE(s, 20));
 }
 
 /* A member that is missing or null keeps its value. */

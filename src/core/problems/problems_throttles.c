@@ -29,11 +29,11 @@ static void see_left(const struct problem_scan *scan, const struct throttle *to)
 	si.advice = to->setting == THROTTLE_DIR_RATE ? &dir_advice : &advice;
 	si.plan = command.s;
 	if (to->topic != NULL)
-		problems_see(scan->tr, &si, "%s of the topic is %.60s, but none of these replicas is being moved.", name, to->value);
+		problems_see(scan->tr, &si, "%s of the topic is %s, but none of these replicas is being moved.", name, STR_QUOTE(to->value, 60));
 	else if (to->broker != BROKER_NONE)
-		problems_see(scan->tr, &si, "%s of the broker is %.60s, but no replica is being moved.", name, to->value);
+		problems_see(scan->tr, &si, "%s of the broker is %s, but no replica is being moved.", name, STR_QUOTE(to->value, 60));
 	else
-		problems_see(scan->tr, &si, "%s of all brokers (<default>) is %.60s, but no replica is being moved.", name, to->value);
+		problems_see(scan->tr, &si, "%s of all brokers (<default>) is %s, but no replica is being moved.", name, STR_QUOTE(to->value, 60));
 	strbuf_fini(&command);
 }
 

@@ -315,9 +315,9 @@ static bool parse_option(struct goal *goal, const char *option, bool is_stored, 
 	goal->had_replicas = after_word(option, "selected") && !str_ends(option, "topics");
 	return (is_stored && goal->had_selection) ||
 		err_set(err, ERR_USAGE,
-			"--%.40s is no limit of a goal. Use --to, --exclude-brokers, "
+			"--%s is no limit of a goal. Use --to, --exclude-brokers, "
 			"--exclude-topic, --tolerance or --max-bytes",
-			option);
+			STR_QUOTE(option, 40));
 }
 
 static bool parse(

@@ -79,13 +79,14 @@ bool reader_value(
 		return true;
 	if (value->kind == WALK_STRING)
 		reader_report(rd, value->place, SEVERITY_ERROR, "wrong-type",
-			"%s must be %s, not the string \"%.40s\".", what,
+			"%s must be %s, not the string \"%s\".", what,
 			kind == WALK_INTEGER ? "a number without quotes" : kind_names[kind],
-			rd->wk.text.s);
+			STR_QUOTE(rd->wk.text.s, 40));
 	else if (value->kind != WALK_BROKEN)
 		reader_report(rd, value->place, SEVERITY_ERROR, "wrong-type",
-			"%s must be %s, not %.40s.", what, kind_names[kind],
-			value->kind < WALK_STRING ? kind_names[value->kind] : rd->wk.text.s);
+			"%s must be %s, not %s.", what, kind_names[kind],
+			value->kind < WALK_STRING ? kind_names[value->kind]
+						  : STR_QUOTE(rd->wk.text.s, 40));
 	json_walk_skip(&rd->wk, value);
 	return false;
 }
@@ -150,7 +151,8 @@ static void report_unknown(struct plan_reader *rd, const char *const *names)
 	if (meant)
 		str_printf(hint, sizeof(hint), " Did you mean \"%s\"?", meant);
 	reader_report(rd, rd->wk.field_place, SEVERITY_WARNING, "unknown-field",
-		"The unknown field \"%.40s\" is ignored, here and below.%s", typed, hint);
+		"The unknown field \"%s\" is ignored, here and below.%s", STR_QUOTE(typed, 40),
+		hint);
 }
 
 bool reader_next_field(struct plan_reader *rd, struct reader_object *object)

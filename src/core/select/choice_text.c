@@ -77,8 +77,8 @@ static bool take_line(struct names *nm, const char *line, size_t n, size_t numbe
 		return err_set(err, ERR_FORMAT, "line %zu has a zero byte. A list of topics is a text file with one name per line", number);
 	column = (size_t)(line - begin) + 1;
 	if (!str_copyn(name, sizeof(name), line, n) || !topic_name_is_legal(name))
-		return err_set(err, ERR_FORMAT, "line %zu, column %zu: \"%.*s%s\" can't be a topic's name. Write one name per line", number, column,
-			       n > 40 ? 40 : (int)n, line, n > 40 ? "..." : "");
+		return err_set(err, ERR_FORMAT, "line %zu, column %zu: \"%s\" can't be a topic's name. Write one name per line", number, column,
+			       STR_QUOTEN(line, n, 40));
 	if (map_find(nm->seen, name) == NULL)
 		map_set(nm->seen, name, arena_strdup(nm->ar, name));
 	return true;

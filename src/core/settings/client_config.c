@@ -406,8 +406,8 @@ static bool check_some_known(const struct properties *pp, struct err *err)
 		if (!near)
 			near = behind_prefix(key);
 		if (near)
-			return err_set(err, ERR_FORMAT, "line %u: unknown setting %.80s. Did you mean %s? The file has no setting that kafops knows, so kafops doesn't use it",
-				       pp->v[i].key_at.line, shown_key(&pp->v[i], true), near);
+			return err_set(err, ERR_FORMAT, "line %u: unknown setting %s. Did you mean %s? The file has no setting that kafops knows, so kafops doesn't use it",
+				       pp->v[i].key_at.line, STR_QUOTE(shown_key(&pp->v[i], true), 80), near);
 	}
 	return pp->n == 0 || err_set(err, ERR_FORMAT, "the file has no setting of Kafka's clients, such as security.protocol. Is it the right file?");
 }
@@ -436,8 +436,8 @@ static bool read_protocol(struct config_build *cb, struct err *err)
 			cb->cc->protocol = (enum client_protocol)i;
 			return true;
 		}
-	return !text || config_fail(cb, SETTING_PROTOCOL, ERR_USAGE, err, "unknown protocol \"%.64s\". Use PLAINTEXT, SSL, "
-				    "SASL_PLAINTEXT or SASL_SSL", text);
+	return !text || config_fail(cb, SETTING_PROTOCOL, ERR_USAGE, err, "unknown protocol \"%s\". Use PLAINTEXT, SSL, "
+				    "SASL_PLAINTEXT or SASL_SSL", STR_QUOTE(text, 64));
 }
 
 static bool read_timeout(struct config_build *cb, struct err *err)
@@ -446,8 +446,8 @@ static bool read_timeout(struct config_build *cb, struct err *err)
 	int64_t ms = CLIENT_REQUEST_TIMEOUT_DEFAULT_MS;
 
 	if (text && !str_to_i64(text, 1, INT_MAX, &ms))
-		return config_fail(cb, SETTING_REQUEST_TIMEOUT, ERR_USAGE, err, "\"%.32s\" is not a number of milliseconds "
-				   "(1 to %d)", text, INT_MAX);
+		return config_fail(cb, SETTING_REQUEST_TIMEOUT, ERR_USAGE, err, "\"%s\" is not a number of milliseconds "
+				   "(1 to %d)", STR_QUOTE(text, 32), INT_MAX);
 	cb->cc->request_timeout_ms = ms;
 	return true;
 }

@@ -43,8 +43,8 @@ static bool read_mechanism(struct config_build *cb, struct err *err)
 			cb->cc->login.mechanism = (enum client_mechanism)i;
 			return true;
 		}
-	return !text || config_fail(cb, SETTING_MECHANISM, ERR_USAGE, err, "unknown mechanism \"%.64s\". Use PLAIN, "
-				    "SCRAM-SHA-256, SCRAM-SHA-512, GSSAPI, OAUTHBEARER or AWS_MSK_IAM", text);
+	return !text || config_fail(cb, SETTING_MECHANISM, ERR_USAGE, err, "unknown mechanism \"%s\". Use PLAIN, "
+				    "SCRAM-SHA-256, SCRAM-SHA-512, GSSAPI, OAUTHBEARER or AWS_MSK_IAM", STR_QUOTE(text, 64));
 }
 
 /* The options that count, and that the module is one that can do the mechanism. */
@@ -61,8 +61,8 @@ static bool check_module(const struct config_build *cb, const struct jaas *ja, c
 {
 	if (jaas_module_is(ja, module) || (other && jaas_module_is(ja, other)))
 		return true;
-	return config_fail(cb, SETTING_JAAS, ERR_USAGE, err, "sasl.mechanism %s needs the login module %s, not %.80s",
-			   client_mechanism_name(cb->cc->login.mechanism), module, ja->module);
+	return config_fail(cb, SETTING_JAAS, ERR_USAGE, err, "sasl.mechanism %s needs the login module %s, not %s",
+			   client_mechanism_name(cb->cc->login.mechanism), module, STR_QUOTE(ja->module, 80));
 }
 
 static char *option(const struct jaas *ja, const char *name)

@@ -58,15 +58,15 @@ static bool check_option(const struct config_build *cb, const char *name, struct
 			return true;
 	if (str_starts(name, "awsRole"))
 		return config_fail(cb, SETTING_JAAS, ERR_UNSUPPORTED, err,
-			"kafops can't assume a role (%.32s). Add a profile with role_arn and "
+			"kafops can't assume a role (%s). Add a profile with role_arn and "
 			"source_profile to ~/.aws/config, and replace the awsRole options with "
 			"awsProfileName=\"NAME\"",
-			name);
+			STR_QUOTE(name, 32));
 	return strncasecmp(name, "aws", 3) != 0 ||
 		config_fail(cb, SETTING_JAAS, ERR_UNSUPPORTED, err,
-			"the unknown option %.32s may choose an AWS identity. Remove it. To choose "
+			"the unknown option %s may choose an AWS identity. Remove it. To choose "
 			"an identity, use awsProfileName=\"NAME\"",
-			name);
+			STR_QUOTE(name, 32));
 }
 
 bool config_read_msk(struct config_build *cb, const struct jaas *ja, struct err *err)

@@ -118,9 +118,9 @@ static bool check_flow(const struct config_build *cb, struct err *err)
 				pr->key_at.line, pr->key_at.column);
 		if (is_other)
 			return err_set(err, ERR_UNSUPPORTED,
-				"line %u, column %u: %.60s: kafops supports only client "
+				"line %u, column %u: %s: kafops supports only client "
 				"credentials with a secret. " USE_COMMAND,
-				pr->key_at.line, pr->key_at.column, pr->key);
+				pr->key_at.line, pr->key_at.column, STR_QUOTE(pr->key, 60));
 	}
 	return true;
 }

@@ -21,8 +21,6 @@
 #define PREFIX "config.providers"
 #define CLASSES "org.apache.kafka.common.config.provider."
 
-enum { ALIAS_MAX = 64 };
-
 /* ${alias:path:key}; without a path, path.n is 0. */
 struct placeholder {
 	struct span alias, path, key;
@@ -266,7 +264,7 @@ static const struct provider *find_provider(const struct config_build *cb, enum 
 {
 	const char *class = parameter(cb->pp, alias, ".class");
 	struct span name = { class, class ? strlen(class) : 0 };
-	int n = (int)(alias.n < ALIAS_MAX ? alias.n : ALIAS_MAX);
+	int n = (int)alias.n;
 
 	if (!is_declared(cb->pp, alias)) {
 		config_fail(cb, setting, ERR_USAGE, err,
@@ -291,7 +289,7 @@ static const struct provider *find_provider(const struct config_build *cb, enum 
 		    "can't resolve ${%.*s:...}: kafops has no %.*s, only Kafka's file, directory "
 		    "and "
 		    "environment providers. Write the value as env:NAME or file:PATH", n, alias.s,
-			    (int)(name.n < 50 ? name.n : 50), name.s);
+			    (int)name.n, name.s);
 	return NULL;
 }
 

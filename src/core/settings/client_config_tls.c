@@ -93,8 +93,8 @@ static bool read_check_host(struct config_build *cb, struct err *err)
 	if (cb->cc->tls.must_check_host)
 		return true;
 	if (*text != '\0' && strcasecmp(text, "none") != 0)
-		return config_fail(cb, SETTING_CHECK_HOST, ERR_USAGE, err, "unknown value \"%.32s\". Use https to check the "
-				   "broker's name against its certificate, or an empty value to skip this check", text);
+		return config_fail(cb, SETTING_CHECK_HOST, ERR_USAGE, err, "unknown value \"%s\". Use https to check the "
+				   "broker's name against its certificate, or an empty value to skip this check", STR_QUOTE(text, 32));
 	config_note(cb->cc, config_value(cb, SETTING_CHECK_HOST)->at, "kafops doesn't check that a broker's name fits its certificate");
 	return true;
 }
@@ -137,8 +137,8 @@ static bool read_versions(struct config_build *cb, struct err *err)
 		s += strspn(s, ", \t\r\n");
 		n = strcspn(s, ", \t\r\n");
 		if (n > 0 && version_bit(s, n) == 0 && !is_old_version(s, n))
-			return config_fail(cb, SETTING_TLS_VERSIONS, ERR_USAGE, err, "unknown TLS version \"%.*s\". Use TLSv1.3, "
-					   "TLSv1.2, TLSv1.1 or TLSv1", (int)(n < 32 ? n : 32), s);
+			return config_fail(cb, SETTING_TLS_VERSIONS, ERR_USAGE, err, "unknown TLS version \"%s\". Use TLSv1.3, "
+					   "TLSv1.2, TLSv1.1 or TLSv1", STR_QUOTEN(s, n, 32));
 		bits |= n > 0 ? version_bit(s, n) : 0;
 	}
 	if (s && bits == 0)

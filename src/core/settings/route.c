@@ -79,8 +79,8 @@ static bool add_entry(struct route *rt, struct span text, struct err *err)
 	size_t at;
 
 	if (left.n == 0 || right.n == 0 || span_has(right, '='))
-		return err_set(err, ERR_USAGE, "\"%.*s\" is not " MAP_FORM,
-			text.n < QUOTED_MAX ? (int)text.n : QUOTED_MAX, text.s);
+		return err_set(err, ERR_USAGE, "\"%s\" is not " MAP_FORM,
+			STR_QUOTEN(text.s, text.n, QUOTED_MAX));
 	if (!read_address(left, &form, &entry.advertised, err) ||
 		!read_address(right, &form, &entry.local, err))
 		return false;

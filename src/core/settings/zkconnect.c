@@ -49,7 +49,7 @@ static bool refuse_comma(struct span whole, struct err *err)
 /* As PathUtils.validatePath. `sp` begins with a slash. */
 static bool read_chroot(struct span sp, struct zkconnect *zc, struct err *err)
 {
-	int n = (int)(sp.n < 128 ? sp.n : 128); /* as much as is shown */
+	const char *quote = STR_QUOTEN(sp.s, sp.n, 128);
 
 	if (sp.n <= 1)
 		return true; /* a bare slash is none */
@@ -59,12 +59,12 @@ static bool read_chroot(struct span sp, struct zkconnect *zc, struct err *err)
 	for (struct span rest = { sp.s + 1, sp.n - 1 }, part;; rest = span_behind(rest, part)) {
 		part = span_until(rest, '/');
 		if (part.n == 0)
-			return err_set(err, ERR_USAGE, "the chroot \"%.*s\" %s", n, sp.s,
+			return err_set(err, ERR_USAGE, "the chroot \"%s\" %s", quote,
 				       rest.n == 0 ? "ends with a slash. Remove the slash" :
 				       "has two slashes in a row");
 		if (part.s[0] == '.' && (part.n == 1 || (part.n == 2 && part.s[1] == '.')))
-			return err_set(err, ERR_USAGE, "the chroot \"%.*s\" has a relative part "
-				       "\"%.*s\"", n, sp.s, (int)part.n, part.s);
+			return err_set(err, ERR_USAGE, "the chroot \"%s\" has a relative part "
+				       "\"%.*s\"", quote, (int)part.n, part.s);
 		if (part.n == rest.n)
 			break;
 	}

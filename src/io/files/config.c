@@ -212,14 +212,14 @@ static bool check_kind(struct config_reader *rd, const struct key *key, size_t a
 
 	switch (key->kind) {
 	case YES_NO:
-		return take_yes_no(text) || refuse(rd, at, "%s is yes or no, not \"%s\"", key->name, text);
+		return take_yes_no(text) || refuse(rd, at, "%s is yes or no, not \"%s\"", key->name, STR_QUOTE(text, 60));
 	case NUMBER:
 		if (!str_to_i64(text, key->min, key->max, &number))
-			return refuse(rd, at, "%s is a number from %lld to %lld, not \"%s\"", key->name, (long long)key->min, (long long)key->max, text);
+			return refuse(rd, at, "%s is a number from %lld to %lld, not \"%s\"", key->name, (long long)key->min, (long long)key->max, STR_QUOTE(text, 60));
 		return true;
 	case TINT:
 		return take_word(text, tints, sizeof(tints) / sizeof(tints[0])) ||
-		       refuse(rd, at, "%s is red, green, yellow, blue, magenta or cyan, not \"%s\"", key->name, text);
+		       refuse(rd, at, "%s is red, green, yellow, blue, magenta or cyan, not \"%s\"", key->name, STR_QUOTE(text, 60));
 	default:
 		return true;
 	}

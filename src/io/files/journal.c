@@ -49,7 +49,7 @@ const char *journal_remedy(int error)
 
 static bool fail(const char *path, int error, struct err *err)
 {
-	return err_set(err, ERR_IO, "can't write to the journal %.150s: %s. %s", path, strerror(error), journal_remedy(error));
+	return err_set(err, ERR_IO, "can't write to the journal %s: %s. %s", path, strerror(error), journal_remedy(error));
 }
 
 /* ---- opening ---------------------------------------------------------------------------------- */
@@ -110,7 +110,7 @@ static int open_file(const char *path, struct err *err)
 		return -1;
 	}
 	if (fstat(fd, &st) != 0 || !S_ISREG(st.st_mode)) {
-		err_set(err, ERR_IO, "can't write to the journal %.150s: it is not a regular file. Move it away", path);
+		err_set(err, ERR_IO, "can't write to the journal %s: it is not a regular file. Move it away", path);
 		close(fd);
 		return -1;
 	}

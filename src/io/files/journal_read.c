@@ -27,7 +27,7 @@ struct reading {
 
 static bool fail(const char *path, int error, struct err *err)
 {
-	return err_set(err, ERR_IO, "can't read the journal %.150s: %s. %s", path, strerror(error), journal_remedy(error));
+	return err_set(err, ERR_IO, "can't read the journal %s: %s. %s", path, strerror(error), journal_remedy(error));
 }
 
 static void end_line(struct reading *re)
@@ -116,7 +116,7 @@ static int open_file(const char *path, struct err *err)
 	}
 	if (fstat(fd, &st) == 0 && S_ISREG(st.st_mode))
 		return fd;
-	err_set(err, ERR_IO, "can't read the journal %.150s: it is not a regular file. Move it away", path);
+	err_set(err, ERR_IO, "can't read the journal %s: it is not a regular file. Move it away", path);
 	close(fd);
 	return -1;
 }

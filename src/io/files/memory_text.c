@@ -312,7 +312,7 @@ static bool read_attempt(const json_t *obj, struct history_attempt *at, struct e
 			at->trigger = i;
 			return true;
 		}
-	return err_set(err, ERR_FORMAT, "trigger: \"%.40s\" is not known", trigger);
+	return err_set(err, ERR_FORMAT, "trigger: \"%s\" is not known", STR_QUOTE(trigger, 40));
 }
 
 static bool read_attempts(const json_t *arr, struct deletion_history *wi, struct err *err)
@@ -426,7 +426,7 @@ static bool read_head(const json_t *top, const char *cluster_id, struct err *err
 		return err_set(err, ERR_UNSUPPORTED, "has version %lld. This kafops reads version %d", (long long)version, MEMORY_VERSION);
 	if (!json_need_str(top, "cluster", &cluster, err))
 		return false;
-	return strcmp(cluster, cluster_id) == 0 || err_set(err, ERR_FORMAT, "belongs to another cluster, %.64s", cluster);
+	return strcmp(cluster, cluster_id) == 0 || err_set(err, ERR_FORMAT, "belongs to another cluster, %s", STR_QUOTE(cluster, 64));
 }
 
 bool memory_parse(const char *text, size_t n, const char *cluster_id, struct history_list *out, struct err *err)

@@ -48,7 +48,7 @@ static bool word_index(const char *s, const char *const *words, size_t n, const 
 	for (*out = 0; *out < n; ++*out)
 		if (strcmp(words[*out], s) == 0)
 			return true;
-	return err_set(err, ERR_FORMAT, "%s: unknown value \"%.40s\"", what, s);
+	return err_set(err, ERR_FORMAT, "%s: unknown value \"%s\"", what, STR_QUOTE(s, 40));
 }
 
 bool trace_need_word(const json_t *obj, const char *key, const char *const *words, size_t n, size_t *out, struct err *err)
@@ -130,7 +130,7 @@ static struct event *read_children(const json_t *obj, const char *path, enum zno
 	if (rc != ZNODE_OK || get_children(obj, &names, err)) {
 		ev = event_from_children(path, rc, why, (const char *const *)names.v, names.n, st, w->epoch, w->seen, w->wall);
 		if (ev == NULL)
-			err_set(err, ERR_FORMAT, "path: \"%.80s\" is not a path that kafops reads", path);
+			err_set(err, ERR_FORMAT, "path: \"%s\" is not a path that kafops reads", STR_QUOTE(path, 80));
 		else
 			event_keep_raw(ev, path, rc, NULL, 0, (const char *const *)names.v, names.n);
 	}
@@ -152,7 +152,7 @@ static struct event *read_data(const json_t *obj, const char *path, enum znode_r
 		const char *bytes = found ? data.s : NULL;
 		ev = event_from_znode(path, rc, why, bytes, data.len, st, w->epoch, w->seen, w->wall);
 		if (ev == NULL)
-			err_set(err, ERR_FORMAT, "path: \"%.80s\" is not a path that kafops reads", path);
+			err_set(err, ERR_FORMAT, "path: \"%s\" is not a path that kafops reads", STR_QUOTE(path, 80));
 		else
 			event_keep_raw(ev, path, rc, bytes, data.len, NULL, 0);
 	}

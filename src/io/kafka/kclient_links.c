@@ -46,8 +46,8 @@ void klink_tell(struct klink *ln)
 	li.map = ln->map;
 	li.is_held = ln->is_held;
 	servers_text(ln->host, ln->port, li.address, sizeof(li.address));
-	if ((ln->state != LINK_UP || ln->is_silent) && !str_copy(li.error, sizeof(li.error), klink_why(ln, ln->map == LINK_MAP_WRONG ? &ln->map_err : &ln->err)))
-		li.error[sizeof(li.error) - 1] = '\0';
+	if (ln->state != LINK_UP || ln->is_silent)
+		str_copy_message(li.error, sizeof(li.error), klink_why(ln, ln->map == LINK_MAP_WRONG ? &ln->map_err : &ln->err));
 	ln->told_at = ln->kc->now;
 	kclient_emit(ln->kc, event_link(klink_broker(ln), &li, ln->kc->now, clock_wall()));
 }

@@ -14,8 +14,6 @@
 #include "kclient_parts.h"
 #include "kconn.h"
 
-enum { REFUSAL_KEPT = ERR_TEXT_MAX - 48 }; /* leaves room for the time of the next login */
-
 mono_ms klogin_due(const struct klink *ln)
 {
 	const struct kclient *kc = ln->kc;
@@ -114,8 +112,8 @@ bool klogin_refused(struct klink *ln)
 	ln->retry_at = (mono_ms){ kc->now.ms + wait };
 	if (!kc->opt.once) {
 		err_init(&ln->err);
-		err_set(&ln->err, said.code, "%.*s. " NEXT_LOGIN_TEXT " %s; :reconnect tries now",
-			REFUSAL_KEPT, said.text, units_dur(text, wait));
+		err_set(&ln->err, said.code, "%s. " NEXT_LOGIN_TEXT " %s; :reconnect tries now",
+			said.text, units_dur(text, wait));
 	}
 	return is_for_all;
 }

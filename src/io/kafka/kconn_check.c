@@ -67,8 +67,9 @@ static bool on_metadata(struct kconn *kc, const struct metadata *md)
 	if (!*kc->cluster_id)
 		*kc->cluster_id = mem_strdup_or_null(md->cluster_id);
 	if (!str_same(*kc->cluster_id, md->cluster_id)) {
-		kc->found = arena_printf(kc->memory, "cluster %.40s, not to cluster %.40s",
-			md->cluster_id ? md->cluster_id : "(no id)", *kc->cluster_id);
+		kc->found = arena_printf(kc->memory, "cluster %s, not to cluster %s",
+			STR_QUOTE(md->cluster_id ? md->cluster_id : "(no id)", 40),
+			STR_QUOTE(*kc->cluster_id, 40));
 		return end(kc, LINK_MAP_WRONG);
 	}
 	if (kc->is_bootstrap)

@@ -96,7 +96,7 @@ static bool refuse_login(struct kconn *kc, const struct wire_authenticate *au)
 	}
 	kc->is_login_refused = !token || !token_refused(token, clock_wall());
 	kc->err.code = kc->is_login_refused ? ERR_REFUSED : ERR_NET;
-	return err_wrap(&kc->err, "the broker refused the login%s%.64s (%s, sasl.jaas.config)", user ? " as " : "", user ? user : "", mechanism(kc));
+	return err_wrap(&kc->err, "the broker refused the login%s%s (%s, sasl.jaas.config)", user ? " as " : "", STR_QUOTE(user ? user : "", 64), mechanism(kc));
 }
 
 bool kconn_login_on_token(struct kconn *kc, int16_t version, struct wire_reader *rd)

@@ -22,6 +22,7 @@
 #include "socks.h"
 
 enum { NAME_MAX_BYTES = ZKCONNECT_HOST_MAX + 16, NAMED_MAX = 3, CALLER_PREFIX_BYTES = 20 };
+enum { LINK_ERROR_MAX = 256 }; /* of struct link_info */
 
 struct attempt {
 	int fd; /* -1: free */
@@ -131,7 +132,7 @@ static void advise_map(struct net *nt)
 
 	zkserver_text(&nt->server, address, sizeof(address));
 	str_printf(advice, sizeof(advice), "Add --map-address %s=HOST:PORT", address);
-	if (stop && CALLER_PREFIX_BYTES + strlen(cause.text) + strlen(advice) >= ERR_TEXT_MAX)
+	if (stop && CALLER_PREFIX_BYTES + strlen(cause.text) + strlen(advice) >= LINK_ERROR_MAX)
 		*stop = '\0';
 	err_init(&nt->err);
 	err_set(&nt->err, cause.code, "%s. %s", cause.text, advice);

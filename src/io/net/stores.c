@@ -219,7 +219,7 @@ static void put_conversion(struct strbuf *out, const char *from, const char *to)
 	strbuf_fini(&new_store);
 }
 
-/* Always false. An err holds so much and no more: first the new store leaves its folder, then a word stands for the path. */
+/* Always false. Leaves room for the name of the settings file: first the new store leaves its folder, then a word stands for the path. */
 static bool refuse_jceks(const char *path, struct err *err)
 {
 	const char *slash = strrchr(path, '/');
@@ -227,9 +227,9 @@ static bool refuse_jceks(const char *path, struct err *err)
 
 	strbuf_init(&text);
 	put_conversion(&text, path, path);
-	if (text.len >= ERR_TEXT_MAX)
+	if (text.len >= ERR_TEXT_MAX / 2)
 		put_conversion(&text, path, slash ? slash + 1 : path);
-	if (text.len >= ERR_TEXT_MAX)
+	if (text.len >= ERR_TEXT_MAX / 2)
 		put_conversion(&text, "STORE", "STORE");
 	err_set(err, ERR_UNSUPPORTED, "%s", text.s);
 	strbuf_fini(&text);

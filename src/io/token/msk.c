@@ -128,8 +128,8 @@ static bool explain_failure(const char *profile, int status, const struct err *w
 			"no AWS credentials: this aws has no command configure export-credentials. "
 			"Install AWS CLI 2.9 or later. %s",
 			other_way);
-	return err_set(err, why->code, "aws configure export-credentials%s%.64s: %s",
-		profile ? " --profile " : "", profile ? profile : "", why->text);
+	return err_set(err, why->code, "aws configure export-credentials%s%s: %s",
+		profile ? " --profile " : "", STR_QUOTE(profile ? profile : "", 64), why->text);
 }
 
 static bool from_tool(
@@ -206,9 +206,9 @@ static bool find_region(
 	secret_fini(&text);
 	return is_found ||
 		err_set(err, ERR_REFUSED,
-			"the AWS region is unknown: it isn't part of the broker's name %.80s. Set "
+			"the AWS region is unknown: it isn't part of the broker's name %s. Set "
 			"AWS_REGION to the cluster's region, such as eu-west-1",
-			request->host);
+			STR_QUOTE(request->host, 80));
 }
 
 /* ---- the source ---- */

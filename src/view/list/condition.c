@@ -123,9 +123,9 @@ static void read_racks(struct condition *cond, const char *list, const struct cl
 		return;
 	if (example)
 		complain(cond,
-			"No broker reports the rack %.60s. Type a whole name, for example "
-			"rack:%.60s",
-			list, example);
+			"No broker reports the rack %s. Type a whole name, for example "
+			"rack:%s",
+			STR_QUOTE(list, 60), STR_QUOTE(example, 60));
 	else
 		complain(cond, "No broker reports a rack.");
 }
@@ -182,8 +182,8 @@ void condition_set(struct condition *cond, const struct query_word *word,
 		if (word->quoted || name == 0 || !word->text[name] ||
 			!strchr(QUERY_SIGNS, word->text[name]))
 			return;
-		complain(cond, "The filter has no field named %.*s.", name < 60 ? name : 60,
-			word->text);
+		complain(cond, "The filter has no field named %s.",
+			STR_QUOTEN(word->text, (size_t)name, 60));
 		name_conditions(cond, fields);
 	} else if (!field_of_word(fields, kinds[word->field].word)) {
 		complain(cond, "The rows of this list have no %s.", kinds[word->field].name);
@@ -191,7 +191,7 @@ void condition_set(struct condition *cond, const struct query_word *word,
 	} else if (read_value(cond, word, cl)) {
 		cond->field = field_of_word(fields, kinds[word->field].word);
 	} else {
-		complain(cond, "Can't read %.60s. Type %s, for example %s", word->text,
+		complain(cond, "Can't read %s. Type %s, for example %s", STR_QUOTE(word->text, 60),
 			word->field == QUERY_SIZE           ? "> or < and a size"
 				: word->field == QUERY_RACK ? "a colon and a rack"
 							    : "a colon and a broker id",

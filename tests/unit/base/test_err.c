@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "base/str.h"
 #include "base/utf8.h"
 #include "tests/lib/unit.h"
 
@@ -62,14 +63,29 @@ static void text_that_just_fits_is_not_cut(void **state)
 	assert_string_equal(err.text, text);
 }
 
-static void long_text_is_cut_with_dots(void **state)
+static void a_long_quote_is_shortened_and_the_advice_stays(void **state)
 {
 	struct err err;
 
 	err_init(&err);
-	err_set(&err, ERR_IO, "%0*d", 1000, 7);
-	assert_int_equal(strlen(err.text), ERR_TEXT_MAX - 1);
-	assert_string_equal(err.text + ERR_TEXT_MAX - 5, "0...");
+	err_set(&err, ERR_IO, "kafops has no %0*d. Write env:NAME", 1000, 7);
+	err_wrap(&err, "/etc/%0*d/client.properties: line 3", 1000, 0);
+	assert_true(str_starts(err.text, "/etc/0"));
+	assert_non_null(strstr(err.text, "0/client.properties: line 3: kafops has no 0"));
+	assert_non_null(strstr(err.text, "0...0"));
+	assert_true(str_ends(err.text, "07. Write env:NAME"));
+}
+
+static void quotes_and_copies_end_with_a_whole_character(void **state)
+{
+	char text[6];
+
+	assert_string_equal(STR_QUOTE("生产", 6), "生产");
+	assert_string_equal(STR_QUOTE("生产", 5), "生...");
+	assert_false(str_copy(text, sizeof(text), "生产"));
+	assert_string_equal(text, "生");
+	assert_false(str_printf(text, sizeof(text), "a%s", "生产"));
+	assert_string_equal(text, "a生");
 }
 
 static void cut_does_not_tear_a_character(void **state)
@@ -86,7 +102,6 @@ static void cut_does_not_tear_a_character(void **state)
 			memcpy(text + at, "\xe2\x82\xac", 4);
 		err_set(&err, ERR_IO, "%s", text);
 		assert_true(utf8_is_valid(err.text, strlen(err.text)));
-		assert_true(strlen(err.text) > ERR_TEXT_MAX - 5);
 		assert_non_null(strstr(err.text, "\xac..."));
 	}
 }
@@ -101,7 +116,7 @@ static void wrapping_again_and_again_stays_bounded(void **state)
 		err_wrap(&err, "level %d", i);
 	assert_true(strlen(err.text) < ERR_TEXT_MAX);
 	assert_memory_equal(err.text, "level 99: level 98: ", 20);
-	assert_string_equal(err.text + strlen(err.text) - 3, "...");
+	assert_true(str_ends(err.text, "level 0: core"));
 }
 
 static void hostile_bytes_become_marks(void **state)
@@ -123,7 +138,8 @@ UNIT_MAIN()
 		cmocka_unit_test(wrap_may_quote_its_own_text),
 		cmocka_unit_test(null_err_is_allowed),
 		cmocka_unit_test(text_that_just_fits_is_not_cut),
-		cmocka_unit_test(long_text_is_cut_with_dots),
+		cmocka_unit_test(a_long_quote_is_shortened_and_the_advice_stays),
+		cmocka_unit_test(quotes_and_copies_end_with_a_whole_character),
 		cmocka_unit_test(cut_does_not_tear_a_character),
 		cmocka_unit_test(wrapping_again_and_again_stays_bounded),
 		cmocka_unit_test(hostile_bytes_become_marks),

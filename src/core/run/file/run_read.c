@@ -231,8 +231,8 @@ static void read_fields(struct run_reader *rd, struct walk_value object,
 		if (fields == run_fields && str_same(name, "version"))
 			expect(rd, json_walk_value(&rd->wk).n == rd->version,
 				"\"version\" appears twice.");
-		else if (expect(rd, fields[i].name != NULL, "The field \"%.40s\" is unknown.",
-				 name) &&
+		else if (expect(rd, fields[i].name != NULL, "The field \"%s\" is unknown.",
+				 STR_QUOTE(name, 40)) &&
 			expect(rd, !(seen >> i & 1), "\"%s\" appears twice.", name))
 			read_value(rd, &fields[i], record);
 		seen |= UINT64_C(1) << i;
@@ -299,8 +299,9 @@ static bool complete(struct run *run, struct err *err)
 		if (i > 0 && plan_entry_cmp(&part[-1].target, &part->target) >= 0)
 			return refuse(err,
 				arena_printf(run->ar,
-					"Partition %.100s:%d is out of order or appears twice.",
-					part->target.topic, part->target.partition));
+					"Partition %s:%d is out of order or appears twice.",
+					STR_QUOTE(part->target.topic, 100),
+					part->target.partition));
 		part->original.topic = part->target.topic;
 		part->original.partition = part->target.partition;
 		run->by_state[part->state]++;
