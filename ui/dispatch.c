@@ -297,6 +297,8 @@ static void console_accept(struct console *co)
 	case PROMPT_PATTERN:
 	case PROMPT_CONFIRM: break;
 	default:
+		if (!*line)
+			console_filter(co, "");
 		tablewin_saved_fini(&co->before_tw);
 		if (query_star_hint(&screens_top(&co->st)->qu, hint))
 			console_say(co, false, "%s", hint);

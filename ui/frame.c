@@ -121,7 +121,7 @@ struct frame_tab {
 };
 
 /* Drops names until the views fit into `room`: first the help, which the line of keys names too, then views without
- * a mark, then the others. A view keeps its digit and its mark. */
+ * a mark, then the others. A view keeps its key and its mark. */
 static void frame_fit_tabs(struct frame_tab tabs[CONSOLE_VIEWS], int room)
 {
 	static const char order[] = "?876549321";
@@ -136,7 +136,7 @@ static void frame_fit_tabs(struct frame_tab tabs[CONSOLE_VIEWS], int room)
 			if (*v[i].key != order[step % strlen(order)] || tabs[i].is_here || tabs[i].needs_look != (step >= strlen(order)))
 				continue;
 			tabs[i].has_name = false;
-			used -= (int)strlen(v[i].name) + (v[i].action == ACTION_HELP ? 2 : 0);
+			used -= (int)strlen(v[i].name);
 		}
 	}
 }
@@ -163,8 +163,7 @@ static void frame_views(struct console *co, const struct layout *lo)
 	for (size_t i = 0; i < n; i++) {
 		const char *text = arena_printf(co->ar, "%s%s%s", v[i].key, tabs[i].has_name ? v[i].name : "", tabs[i].needs_look ? "!" : "");
 
-		if (tabs[i].has_name || v[i].action != ACTION_HELP)
-			x += canvas_put(x, lo->views, canvas_columns(text), tabs[i].is_here ? STYLE_PLACE : STYLE_NORMAL, text) + 1;
+		x += canvas_put(x, lo->views, canvas_columns(text), tabs[i].is_here ? STYLE_PLACE : STYLE_NORMAL, text) + 1;
 		co->view_ends[i] = x - 1;
 	}
 	w = canvas_columns(note) <= lo->width - x ? canvas_columns(note) : canvas_columns(brief);

@@ -179,7 +179,7 @@ console_also "${console[@]}"
 wait_text 'Run grow is paused'
 console_select 0
 send :runs Enter Enter c
-wait_text 'Continue it?'
+wait_text 'Resume it?'
 send yes Enter
 poll saved_mode_is grow active
 console_select 1

@@ -174,7 +174,7 @@ lose_terminal_and_resume()
     keys 7 Enter
     wait_text 'No process drives this run'
     keys c
-    wait_text 'Continue it?'
+    wait_text 'Resume it?'
     answer yes
     ok '... and resumes it' wait_text -E "RUNNING +drain-$drained: 2 of 3 done, 1 moving"
     keys t

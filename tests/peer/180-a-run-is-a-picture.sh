@@ -44,6 +44,7 @@ console_also --operate --bootstrap-server "$address"
 wait_text t1
 keys 7
 ok '7 opens the run that another process drives' wait_text -E 'PAUSED +swap: 1 of 2 done'
+ok '... where text and key hint say resume' eval "screen_has 'Press c to resume' && screen_has 'c resume'"
 keys +
 ok '+ proposes a quarter more' wait_text 'throttle: 12.5MiB/s'
 keys +

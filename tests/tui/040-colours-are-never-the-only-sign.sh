@@ -46,4 +46,11 @@ ok "a locale that is not UTF-8 means --ascii" golden hostile-ascii-80x24
 more=
 up TERM=xterm-256color
 ok "the start keeps the terminal's palette" eval 'has_colours && ! raw_has "]104"'
+
+# styled TEXT: the first line with TEXT, with @ for each change of style.
+styled() { tmx capture-pane -pe | grep -m1 -F -- "$1" | sed -E $'s/(\x1b\\[[0-9;]*m)+/@/g; s/^@//; s/[@ ]*$//'; }
+is "the cursor row has one style" "$(styled '> ' | tr -cd '>@')" '>'
+keys 3 Down
+is "only the state of a broker that is down has a colour" "$(styled kafka03 | grep -o '@down@')" @down@
+ok "line 2 keeps the help's key next to marks" screen_has -E '^1overview 2topics! .* 9events \?'
 done_testing

@@ -30,6 +30,13 @@ keys Enter
 ok '... also when it is taken' wait_message '* is not a wildcard'
 keys Escape; wait_text '14 topics'
 
+keys / orders Enter / web Enter
+ok '/ starts a new filter' screen_has ' /web/ '
+keys / Escape
+ok '... Esc keeps the old one' screen_has ' /web/ '
+keys / Enter
+ok '... and an empty one shows all rows' screen_has -E '^ 14 topics'
+
 # ---- any column in three keys ----
 order_is() { keys s; wait_text 'Sort by which column?'; keys "$1"; poll screen_has "$2" || { show_state; return 1; }; }
 ok 's and a letter sort by a column' order_is p 'PARTS↓'
@@ -163,12 +170,11 @@ ok '... and in a broker' poll differ
 # ---- colour ----
 console_start replay "$TRACES/cluster.trace" --at 13
 wait_text web.sessions
-ok 'offline is red, also under the cursor' eval 'painted "> tmp.load-test" | grep -q "31m"'
-ok '... which is reversed' eval 'painted "> tmp.load-test" | grep -q "7m"'
+ok 'the cursor row is reversed' eval 'painted "> tmp.load-test" | grep -q "7m"'
 ok 'degraded is yellow' eval 'painted "  audit.log" | grep -q "38;5;136m"'
 ok '... and not red' eval '! painted "  audit.log" | grep -q "31m"'
 keys Down Down; wait_cursor audit.log
-ok '... also under the cursor' eval 'painted "> audit.log" | grep -q "38;5;136m"'
+ok 'offline is red' eval 'painted tmp.load-test | grep -q "31moffline"'
 console_start MALLOC_PERTURB_=65 replay "$TRACES/disks.trace" --at 8
 wait_text web.clicks
 keys P Enter

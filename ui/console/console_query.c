@@ -57,7 +57,7 @@ void console_filter_open(struct console *co)
 	co->before = sc->qu;
 	tablewin_saved_fini(&co->before_tw);
 	co->before_tw = tablewin_save(&sc->tw);
-	prompt_open(&co->pr, PROMPT_FILTER, sc->qu.text);
+	prompt_open(&co->pr, PROMPT_FILTER, "");
 	if (sc->frozen)
 		prompt_note(&co->pr, "paused: press P to see the result");
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Throttle, pause, continue and stop. A run that this console doesn't drive needs a "yes" first. */
+/* Throttle, pause, resume and stop. A run that this console doesn't drive needs a "yes" first. */
 #include "core/change/move_commands.h"
 #include "core/run/run_counts.h"
 #include "core/run/unmet.h"
@@ -13,7 +13,7 @@ static const struct {
 	[ORDER_DIR_THROTTLE] = { NULL, "New throttle requested." },
 	[ORDER_PAUSE] = { "Pause it? (yes or no) ",
 		"Pause requested. A paused run doesn't finish without kafops." },
-	[ORDER_CONTINUE] = { "Continue it? (yes or no) ", "Requested to continue the run." },
+	[ORDER_CONTINUE] = { "Resume it? (yes or no) ", "Requested to resume the run." },
 	[ORDER_STOP] = { "Stop it? (yes or no) ",
 		"Stop requested. The partitions that are moving will finish." },
 	[ORDER_CANCEL_FULL] = { "Cancel these copies? (yes or no) ", "Cancel requested." },

@@ -50,7 +50,8 @@ static attr_t canvas_attrs(unsigned style, short *pair)
 	attr_t a = A_NORMAL;
 
 	*pair = 0;
-	switch (style & ~(unsigned)STYLE_CURSOR) {
+	switch (style) {
+	case STYLE_CURSOR: a = A_REVERSE; break;
 	case STYLE_WRONG: a = A_BOLD; *pair = CANVAS_PAIR_WRONG; break;
 	case STYLE_BANNER: a = A_BOLD; *pair = CANVAS_PAIR_WRONG; break;
 	case STYLE_DEGRADED: a = canvas.color && COLORS < CANVAS_COLORS_MANY ? A_NORMAL : A_BOLD; *pair = CANVAS_PAIR_DEGRADED; break;
@@ -61,12 +62,10 @@ static attr_t canvas_attrs(unsigned style, short *pair)
 	case STYLE_PLACE: a = A_BOLD; *pair = CANVAS_PAIR_PLACE; break;
 	case STYLE_TINT ... STYLE_TINT_LAST:
 		a = A_BOLD;
-		*pair = (short)(CANVAS_PAIR_TINT + (int)(style & ~(unsigned)STYLE_CURSOR) - STYLE_TINT);
+		*pair = (short)(CANVAS_PAIR_TINT + (int)style - STYLE_TINT);
 		break;
 	default: break;
 	}
-	if (style & STYLE_CURSOR)
-		a = (a & ~A_DIM) | A_REVERSE; /* dim and reverse together can't be read */
 	if (!canvas.color)
 		*pair = 0;
 	return a;

@@ -26,7 +26,7 @@ enum canvas_style {
 	STYLE_OPERATE,    /* reversed: changes are allowed */
 	STYLE_TINT,       /* bold, in a colour the operator chose: + 0 red, green, yellow, blue, magenta, cyan */
 	STYLE_TINT_LAST = STYLE_TINT + 5,
-	STYLE_CURSOR = 0x80 /* or-ed: the cursor row, reversed; a colour becomes the background */
+	STYLE_CURSOR      /* reversed, without a colour: the cursor row */
 };
 
 void canvas_init(bool ascii, bool color);

@@ -239,7 +239,9 @@ static unsigned tablewin_style(unsigned cell, unsigned row, bool cursor)
 	static const unsigned styles[] = { STYLE_NORMAL, STYLE_WRONG, STYLE_BUSY, STYLE_DIM, STYLE_DIM, STYLE_DEGRADED, STYLE_STRONG };
 	unsigned s = cell ? cell : row;
 
-	return (s < sizeof(styles) / sizeof(styles[0]) ? styles[s] : STYLE_NORMAL) | (cursor ? STYLE_CURSOR : 0);
+	if (cursor)
+		return STYLE_CURSOR;
+	return s < sizeof(styles) / sizeof(styles[0]) ? styles[s] : STYLE_NORMAL;
 }
 
 static void tablewin_paint_header(const struct tablewin_cols *tc, int x, int y, int width)

@@ -179,7 +179,7 @@ static void put_row(struct diagnosis *dg, const char *label, const char *address
 	size_t used;
 
 	strbuf_printf(&dg->text, "%-*s ", LABEL_COLUMNS - 1, label);
-	used = utf8_shorten(&dg->text, address, width, 0, true);
+	used = utf8_shorten(&dg->text, address, width, 0, false);
 	strbuf_printf(&dg->text, "%*s%s\n", (int)(width - used) + 1, "", cells);
 }
 

@@ -67,7 +67,7 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 		advise(fo,
 			arena_printf(fo->ar, "To %s: %s --continue",
 				run->mode == RUN_PAUSED ? "end the pause"
-							: "continue at your own risk",
+							: "resume at your own risk",
 				reassign_command(re, "--control", entry)));
 	for (size_t i = 0; run->mode != RUN_PAUSED && (mv = moves_at(re->job->world.moves, i));
 		i++) {

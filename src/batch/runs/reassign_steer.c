@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The modes of `kafops reassign` for moves that have begun: --resume, --control and --cancel. */
 #include "core/run/unmet.h"
+#include "core/throttles/throttle_advice.h"
 #include "reassign.h"
 #include "view/runs/run_report.h"
 
@@ -45,19 +46,18 @@ static void note_orders(struct reassign *re)
 	static const char *const verbs[] = { [ORDER_THROTTLE] = "set the throttle to ",
 		[ORDER_DIR_THROTTLE] = "set the log-dir throttle to ",
 		[ORDER_PAUSE] = "pause the run",
-		[ORDER_CONTINUE] = "continue the run",
+		[ORDER_CONTINUE] = "resume the run",
 		[ORDER_STOP] = "stop after the partitions that are moving",
 		[ORDER_CLOSE] = "close the run",
 		[ORDER_SAME_TOPICS] = "confirm that the topics were not recreated" };
 	struct order_list orders = orders_of(re->opt);
-	char bytes[UNITS_TEXT_MAX];
 
 	for (size_t i = 0; i < orders.n; i++) {
 		const struct run_order *order = &orders.v[i];
 		const char *rate = order->verb <= ORDER_DIR_THROTTLE ? "none" : "";
 
 		if (order->rate > 0)
-			rate = arena_printf(re->ar, "%s/s", units_bytes(bytes, order->rate));
+			rate = throttle_rate_text(order->rate, re->ar);
 		batch_note(re->job,
 			arena_printf(re->ar, "%s %s%s.",
 				re->opt->execute ? "Accepted:" : "This would", verbs[order->verb],

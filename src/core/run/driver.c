@@ -6,6 +6,7 @@
 #include "core/change/address_map.h"
 #include "core/reassign/plan_goal.h"
 #include "core/run/run_counts.h"
+#include "core/throttles/throttle_advice.h"
 #include "drive.h"
 
 struct driver *driver_new(struct run *run)
@@ -70,11 +71,9 @@ static mono_ms after_lag(const struct driver *dr, wall_ms sent_at, dur_ms lag)
 
 static const char *throttle_text(struct driver *dr, const char *between, int64_t rate)
 {
-	char text[UNITS_TEXT_MAX];
+	const char *text = throttle_rate_text(rate, dr->scratch);
 
-	return rate
-		? drive_text(dr, " Throttle between %s: %s/s.", between, units_bytes(text, rate))
-		: "";
+	return rate ? drive_text(dr, " Throttle between %s: %s.", between, text) : "";
 }
 
 static void begin(struct driver *dr)
@@ -306,7 +305,7 @@ static void report(struct driver *dr, bool is_sending)
 		dr->status.blocker = NULL;
 	note_blocker(dr);
 	if (dr->run->mode == RUN_PAUSED && !drive_is_closing(dr))
-		drive_block(dr, "The run is paused. It doesn't finish until you continue it.");
+		drive_block(dr, "The run is paused. It doesn't finish until you resume it.");
 	dr->status.pace = dr->may_start ? dr->pace : NULL;
 	if (dr->status.phase != before && dr->status.phase >= DRIVER_SUBMITTED)
 		conclude(dr);

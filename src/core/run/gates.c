@@ -60,7 +60,7 @@ static const char *gate_of_topic(struct driver *dr, const struct topic *tp)
 		if (!part || part->state == PART_WAITING || part->state >= PART_DONE)
 			return drive_text(dr,
 				"%s:%d is now %s. The run waits until the partition recovers, or "
-				"until you continue the run.",
+				"until you resume the run.",
 				tp->name, pt->id,
 				worse & PT_UNDER_MIN ? "under min ISR" : "under-replicated");
 	}
@@ -78,7 +78,7 @@ static const char *gate_of_broker(struct driver *dr, struct broker_memo *memo)
 		!(memo->was_reachable && is_silent))
 		return NULL;
 	return drive_text(dr,
-		"Broker %d is %s. The run waits until the broker returns, or until you continue "
+		"Broker %d is %s. The run waits until the broker returns, or until you resume "
 		"the run without it.",
 		memo->id, is_silent ? "unreachable" : "down");
 }
@@ -237,7 +237,7 @@ const char *gates_of_dir(
 	if (vo.limit >= 0 && vo.used > vo.limit && !dr->accepts_fill) {
 		dr->is_at_fill_limit = true;
 		return drive_text(dr,
-			"%s of broker %d is more than %d %% full. Free space there, or continue "
+			"%s of broker %d is more than %d %% full. Free space there, or resume "
 			"the run up to %d %%.",
 			dir->path, broker, plan_fill_percent(&fa), PLAN_FULL_PERCENT);
 	}

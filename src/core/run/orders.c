@@ -2,6 +2,7 @@
 /* Records the operator's orders in the run. The next steps carry them out. */
 #include "core/run/run_counts.h"
 #include "core/run/unmet.h"
+#include "core/throttles/throttle_advice.h"
 #include "drive.h"
 
 static void set_mode(struct driver *dr, enum run_mode mode, const char *text)
@@ -15,16 +16,15 @@ static bool set_throttle(struct driver *dr, const struct run_order *order, struc
 {
 	struct plan_settings *settings = &dr->run->settings.plan;
 	bool is_for_dirs = order->verb == ORDER_DIR_THROTTLE;
-	char rate[UNITS_TEXT_MAX];
 
 	if (order->rate < 0)
 		return err_set(err, ERR_USAGE, "A throttle can't be negative.");
 	*(is_for_dirs ? &settings->dir_throttle : &settings->throttle) = order->rate;
 	dr->n_orders++;
 	measure_retry(dr);
-	run_note(dr->run, dr->wall, SEVERITY_INFO, "The throttle%s is now %s%s.",
+	run_note(dr->run, dr->wall, SEVERITY_INFO, "The throttle%s is now %s.",
 		is_for_dirs ? " between log dirs" : "",
-		order->rate ? units_bytes(rate, order->rate) : "off", order->rate ? "/s" : "")
+		order->rate ? throttle_rate_text(order->rate, dr->scratch) : "off")
 		->kind = is_for_dirs && !run_has_copy(dr->run, COPY_BETWEEN_DIRS) ? NOTE_RATE
 										  : NOTE_THROTTLE;
 	return true;
@@ -42,15 +42,15 @@ static bool go_on(struct driver *dr, struct err *err)
 		dr->run->is_throttle_broken = false;
 		dr->accepts_excess = true;
 		run_note(dr->run, dr->wall, SEVERITY_WARNING,
-			"Continued, although the throttle doesn't hold.");
+			"Resumed, although the throttle doesn't hold.");
 	} else if (dr->run->mode == RUN_ACTIVE && dr->status.has_closed_gate &&
 		!cluster_is_stale(dr->cl)) {
 		dr->accepts_fill |= dr->may_start && dr->is_at_fill_limit;
 		gates_set(dr);
 		run_note(dr->run, dr->wall, SEVERITY_WARNING,
-			"Continued in spite of the closed gate.");
+			"Resumed in spite of the closed gate.");
 	}
-	set_mode(dr, RUN_ACTIVE, "Continued.");
+	set_mode(dr, RUN_ACTIVE, "Resumed.");
 	return true;
 }
 

@@ -94,9 +94,7 @@ static struct value get_replicas(const struct item *it)
 
 static struct value get_under(const struct item *it)
 {
-	return value_styled(CELL_WRONG,
-		value_so_far(
-			cluster_counts_are_whole(it->cl), VALUE_COUNT, it->br->under_followers));
+	return value_so_far(cluster_counts_are_whole(it->cl), VALUE_COUNT, it->br->under_followers);
 }
 
 /* Room for all replicas and a "?", so that a change of state moves no column. */
@@ -293,8 +291,6 @@ static void style(const struct item *it, struct row *row)
 		row->cells[i] = (struct cell){ "", CELL_NORMAL };
 	if (fact_is_old(it->cl, &it->br->reg))
 		row_set_old(row);
-	else if (alive(it) == KNOW_ABSENT)
-		row->style = CELL_WRONG;
 }
 
 static void describe(struct view *view)

@@ -312,8 +312,6 @@ static void style(const struct item *it, struct row *row)
 {
 	if (is_old(it).n)
 		row_set_old(row);
-	else if (it->dir && it->dir->error)
-		row->style = CELL_WRONG;
 }
 
 static void title_old(struct view *view)

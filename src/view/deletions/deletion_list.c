@@ -79,11 +79,7 @@ static struct value get_replicas(const struct item *it)
 /* The number of replicas in the phase it->arg. */
 static struct value get_in_phase(const struct item *it)
 {
-	static const uint8_t styles[PHASES] = {
-		[PHASE_WAITING] = CELL_WRONG, [PHASE_RUNNING] = CELL_BUSY
-	};
-
-	return value_styled(styles[it->arg], replica_count(it, deletion(it)->n_by_phase[it->arg]));
+	return replica_count(it, deletion(it)->n_by_phase[it->arg]);
 }
 
 static size_t phase_width(const struct item *it)

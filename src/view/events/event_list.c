@@ -149,7 +149,10 @@ static const char *search_text(const struct item *it)
 
 static void style(const struct item *it, struct row *row)
 {
-	row->style = event_sign(it->of).style;
+	uint8_t of_sign = event_sign(it->of).style;
+
+	row->cells[view_column(&event_list, "event")].style = of_sign;
+	row->style = of_sign == CELL_DIM ? CELL_DIM : CELL_NORMAL;
 }
 
 static void copy(const struct view *view, const char *key, struct strbuf *out)

@@ -95,7 +95,7 @@ static const char *key_of(const struct item *it, int32_t *partition)
 static void style(const struct item *it, struct row *row)
 {
 	if (went_offline(it->of))
-		row->style = CELL_WRONG;
+		row->cells[view_column(&event_row_list, "text")].style = CELL_WRONG;
 }
 
 static void copy(const struct view *view, const char *key, struct strbuf *out)

@@ -388,7 +388,7 @@ static void describe_run(struct view *view, const struct run_entry *entry)
 	if (!problem && entry->status)
 		problem = entry->status->blocker;
 	if (!problem && entry->run->mode == RUN_PAUSED)
-		problem = "A paused run doesn't finish without kafops. Press c to continue it.";
+		problem = "A paused run doesn't finish without kafops. Press c to resume it.";
 	if (problem)
 		view_line(view, CELL_DEGRADED, "%s", problem);
 }

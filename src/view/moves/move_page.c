@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The page of one move: why it waits, what helps, its replicas and its phases. */
+#include "core/throttles/throttle_advice.h"
 #include "view/moves/run_text.h"
 
 static const char *replica_text(
@@ -106,9 +107,8 @@ static void describe(struct view *view)
 	if (mv->n_copies > 0)
 		page_text(pg, "COPIED", move_progress_text(mv, view->now, pg->text), CELL_NORMAL);
 	if (mv->throttle < INT64_MAX)
-		page_printf(pg, "THROTTLE", CELL_NORMAL,
-			"%s/s, shared with the broker's other copies",
-			units_bytes(text, mv->throttle));
+		page_printf(pg, "THROTTLE", CELL_NORMAL, "%s, shared with the broker's other copies",
+			throttle_rate_text(mv->throttle, pg->text));
 	if (move_is_between_dirs(mv))
 		describe_dirs(view, mv);
 	else

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "core/run/run_counts.h"
+#include "core/throttles/throttle_advice.h"
 
 bool run_entry_is_open(const struct run_entry *entry)
 {
@@ -192,9 +193,7 @@ const char *run_end_text(const struct progress *pr, wall_ms now, struct arena *a
 
 static const char *rate_text(int64_t rate, const char *scope, struct arena *ar)
 {
-	char bytes[UNITS_TEXT_MAX];
-
-	return rate > 0 ? arena_printf(ar, "%s/s %s", units_bytes(bytes, rate), scope) : NULL;
+	return rate > 0 ? arena_printf(ar, "%s %s", throttle_rate_text(rate, ar), scope) : NULL;
 }
 
 const char *run_throttle_text(const struct run *run, struct arena *ar)

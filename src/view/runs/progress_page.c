@@ -22,9 +22,9 @@ static const char *next_text(
 		return run_stalled_text(entry, view->page.text);
 	if (entry->status && entry->status->has_full_dir)
 		return "Press F to cancel the copies into the full disk, or free space and press c "
-		       "to continue.";
+		       "to resume.";
 	if (run->mode == RUN_PAUSED)
-		return "Press c to continue. A paused run doesn't finish without kafops, and "
+		return "Press c to resume. A paused run doesn't finish without kafops, and "
 		       "stays paused after you quit.";
 	if (entry->held == HELD_BY_NONE)
 		return run_keys_text(run, view->cl, view->page.text);
@@ -32,17 +32,17 @@ static const char *next_text(
 		return "kafops restores the original replicas, then the throttles.";
 	if (run->mode == RUN_STOPPING)
 		return "The moving partitions finish, and no others start. Then kafops restores "
-		       "the throttles. Press c to continue the run instead.";
+		       "the throttles. Press c to resume the run instead.";
 	if (run_awaits_confirmation(run))
 		return "The run stops after the moving partitions. Press c to confirm its topics.";
 	if (run_needs_continue(run))
 		return "The run stops after the moving partitions. Press t to set the throttle "
-		       "again and retry, or c to continue at your own risk.";
+		       "again and retry, or c to resume at your own risk.";
 	if (entry->status && entry->status->has_closed_gate)
-		return "The run continues by itself when this is resolved. Press c to continue "
+		return "The run resumes by itself when this is resolved. Press c to resume "
 		       "anyway.";
 	if (entry->status && entry->status->blocker)
-		return "The run continues by itself when this is resolved.";
+		return "The run resumes by itself when this is resolved.";
 	return after_stuck;
 }
 

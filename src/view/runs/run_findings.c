@@ -82,7 +82,7 @@ const char *run_keys_text(const struct run *run, const struct cluster *cl, struc
 		keys = "Press c to confirm its topics and resume the run, or C to cancel these "
 		       "partitions.";
 	else if (run->mode == RUN_ACTIVE && run_needs_continue(run))
-		keys = "The throttle doesn't hold. Press c to continue at your own risk, t to set "
+		keys = "The throttle doesn't hold. Press c to resume at your own risk, t to set "
 		       "it again and retry, or C to cancel these partitions.";
 	else if (run->by_state[PART_WAITING] + run_count_started(run) == 0)
 		keys = "When all brokers are up, press c to restore the throttles and end the "

@@ -57,7 +57,7 @@ struct value partition_get_under_since(const struct item *it)
 {
 	if (!(it->pt->flags & PT_KNOWN) || !(it->pt->flags & PT_UNDER))
 		return value_none(it->pt->flags & PT_KNOWN);
-	return value_styled(CELL_DEGRADED, value_since(it->pt->under_since));
+	return value_since(it->pt->under_since);
 }
 
 static const struct disk_replica *replica_on(const struct item *it, int32_t broker)
@@ -108,8 +108,7 @@ struct value partition_get_isr(const struct item *it)
 	strbuf_init(&sb);
 	strbuf_put_numbers(&sb, pt->isr, pt->n_isr);
 	strbuf_put(&sb, pt->n_isr ? "" : "-");
-	return value_ranked(
-		0, pt->flags & PT_UNDER_MIN ? CELL_DEGRADED : CELL_NORMAL, item_take(it, &sb));
+	return value_text(item_take(it, &sb));
 }
 
 static void put_where(struct strbuf *sb, const struct item *it, int32_t id)

@@ -52,15 +52,14 @@ static struct value get_state_for(const struct item *it)
 	if (lasted < MINUTE_MS)
 		return value_ranked(0, state_style(state), since.exact ? "<1m" : NULL);
 	return value_printf(
-		it, 0, state_style(state), "%s%s", since.exact ? "" : "≥", units_age(age, lasted));
+		it, 0, CELL_NORMAL, "%s%s", since.exact ? "" : "≥", units_age(age, lasted));
 }
 
 /* The number of partitions that have the flag it->arg. */
 static struct value get_flagged(const struct item *it)
 {
-	return value_styled(it->arg == PT_OFFLINE ? CELL_WRONG : CELL_DEGRADED,
-		value_so_far(topic_count_is_whole(it->tp, it->arg), VALUE_COUNT,
-			topic_count(&it->tp->counts, it->arg)));
+	return value_so_far(topic_count_is_whole(it->tp, it->arg), VALUE_COUNT,
+		topic_count(&it->tp->counts, it->arg));
 }
 
 /* Room for all partitions and a "?", so that a change of state moves no column. */
@@ -111,9 +110,8 @@ static struct value get_worst_isr(const struct item *it)
 	if (!pt)
 		return value_unknown();
 	factor = partition_rf(pt);
-	return value_printf(it, (int64_t)pt->n_isr * (REPLICAS_MAX + 1) - factor,
-		pt->n_isr < factor ? CELL_DEGRADED : CELL_NORMAL, "%d/%d%s", pt->n_isr, factor,
-		doubt(it));
+	return value_printf(it, (int64_t)pt->n_isr * (REPLICAS_MAX + 1) - factor, CELL_NORMAL,
+		"%d/%d%s", pt->n_isr, factor, doubt(it));
 }
 
 static struct value get_leaders(const struct item *it)

@@ -165,7 +165,7 @@ static void stops_until_continued(struct world *w)
 	size_t n_before = 0;
 
 	for (size_t i = 0; i < run->n_notes; i++)
-		for (size_t k = 0; str_starts(run->notes[i].text, "Continued") && k < run->n_parts;
+		for (size_t k = 0; str_starts(run->notes[i].text, "Resumed,") && k < run->n_parts;
 			k++)
 			n_before += run->parts[k].sent_at.ms < run->notes[i].at.ms;
 	if (w->processes->n_stops != 1 || n_before > 4 || !run->rates->excess)

@@ -116,7 +116,7 @@ static void find_excess(struct plan *out, const struct run *run)
 	if (run->is_throttle_broken && run->by_state[PART_WAITING] > 0)
 		plan_report(out, NULL, SEVERITY_ERROR, "throttle-broken",
 			"The throttle doesn't hold, so no more partitions start. Set the throttle "
-			"again to retry, or continue at your own risk.");
+			"again to retry, or resume at your own risk.");
 }
 
 static bool has_own_entry(const struct run *run, const struct topic *tp)
