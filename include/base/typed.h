@@ -12,10 +12,17 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct secret;
 
 /* Replaces what is in `out`. */
 void typed_text(const char *data, size_t n, bool blanks_too, struct secret *out);
+
+/* For typed values. Both read at most `n` bytes, and ignore blanks around the value. */
+/* Whether it is `word`, in any case and with _ for -. */
+bool typed_is(const char *s, size_t n, const char *word);
+/* The number from 0 to INT32_MAX, or -1. */
+int32_t typed_number(const char *s, size_t n);
 
 #endif

@@ -4,7 +4,9 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "base/oddchar.h"
 #include "base/secret.h"
+#include "base/str.h"
 #include "base/utf8.h"
 
 enum encoding { UTF_8, UTF_16_LITTLE, UTF_16_BIG };
@@ -85,4 +87,30 @@ void typed_text(const char *data, size_t n, bool blanks_too, struct secret *out)
 		}
 		is_after_return = cp == '\r' && decoded >= 0;
 	}
+}
+
+/* Only blanks are left of s[0..n) from `at` on. */
+static bool ends_at(const char *s, size_t n, const char *at)
+{
+	const char *end = s + strnlen(s, n);
+
+	return at <= end && oddchar_skip_blanks(at) >= end;
+}
+
+bool typed_is(const char *s, size_t n, const char *word)
+{
+	const char *at = oddchar_skip_blanks(s);
+
+	for (; *word; word++, at++)
+		if ((*at == '_' ? '-' : str_lower(*at)) != *word)
+			return false;
+	return ends_at(s, n, at);
+}
+
+int32_t typed_number(const char *s, size_t n)
+{
+	const char *at = oddchar_skip_blanks(s);
+	size_t n_digits = strspn(at, "0123456789");
+
+	return ends_at(s, n, at + n_digits) ? str_number(at, n_digits) : -1;
 }

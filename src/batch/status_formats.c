@@ -108,12 +108,35 @@ static void put_reasons(struct strbuf *out, const struct status_answer *answer)
 			answer->cl->n_partitions, answer->cl->n_partitions == 1 ? "" : "s");
 }
 
+static bool is_off(struct threshold threshold)
+{
+	return threshold.is_set && threshold.from == 0;
+}
+
+/* In Nagios, a threshold of 0 means "above 0". Here it means off, so the line says so. */
+static void put_ignored(struct strbuf *out, const struct thresholds *th)
+{
+	for (enum health_kind kind = 0; kind < HEALTH_KINDS; kind++) {
+		struct threshold warning = th->warning[kind], critical = th->critical[kind];
+		const char *name = health_kind_name(kind);
+
+		if (!is_off(warning) && !is_off(critical))
+			continue;
+		if (critical.from > 0)
+			strbuf_printf(out, " (%s ignored below %d)", name, (int)critical.from);
+		else
+			strbuf_printf(out, " (%s %s)", name,
+				warning.from > 0 ? "never critical" : "ignored");
+	}
+}
+
 void status_put_nagios(struct strbuf *out, const struct status_answer *answer)
 {
 	static const char *const words[] = { "OK", "WARNING", "CRITICAL", "UNKNOWN" };
 
 	strbuf_printf(out, "KAFOPS %s - ", words[answer->level]);
 	put_reasons(out, answer);
+	put_ignored(out, answer->thresholds);
 	strbuf_put(out, " |");
 	put_performance(out, answer, HEALTH_UNDER_REPLICATED);
 	put_performance(out, answer, HEALTH_OFFLINE);

@@ -27,6 +27,8 @@ ok '... whose line names what is unchecked' grep -q '^KAFOPS WARNING - 1 under-r
 is '... with its count in the performance data' "$(plugin | plugin_values | value_of under_replicated)" 1
 is '... that a threshold raises' "$(status --critical under-replicated=1)" '2 ["critical","under-replicated"]'
 is '... or ignores' "$(status --warning under-replicated=0)" '0 ["ok"]'
+ok '... which the line says' grep -qF '(under-replicated ignored) |' <(plugin --critical under-replicated=0)
+ok '... also for one level' grep -qF '(offline never critical) |' <(plugin --warning offline=1 --critical offline=off)
 state down-2
 is 'a broker that is down is critical' "$(status)" '2 ["critical","broker-down"]'
 state dead-2

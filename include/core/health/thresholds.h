@@ -15,7 +15,7 @@ struct thresholds {
 	} warning[HEALTH_KINDS], critical[HEALTH_KINDS];
 };
 
-/* Parses "KIND=N[,KIND=N...]" into `warning` or `critical` of a struct thresholds. */
+/* Parses "KIND=N[,KIND=N...]" into `warning` or `critical` of a struct thresholds. off is 0. */
 bool thresholds_parse(struct threshold *of, const char *text, struct err *err)
 	__attribute__((warn_unused_result));
 enum health_level thresholds_level(

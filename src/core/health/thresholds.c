@@ -4,19 +4,22 @@
 #include <string.h>
 
 #include "base/err.h"
-#include "base/str.h"
+#include "base/typed.h"
 
 static bool parse_one(struct threshold *of, const char *text, size_t len, struct err *err)
 {
-	for (enum health_kind kind = 0; kind < HEALTH_KINDS; kind++) {
-		const char *name = health_kind_name(kind);
-		size_t at = strlen(name) + 1;
+	size_t at = strcspn(text, "=") + 1;
 
-		if (!str_starts(text, name) || text[at - 1] != '=')
+	for (enum health_kind kind = 0; at <= len && kind < HEALTH_KINDS; kind++) {
+		const char *name = health_kind_name(kind);
+
+		if (!typed_is(text, at - 1, name))
 			continue;
-		of[kind] = (struct threshold){ true, str_number(text + at, len - at) };
+		of[kind] = (struct threshold){ true, typed_number(text + at, len - at) };
+		if (typed_is(text + at, len - at, "off"))
+			of[kind].from = 0;
 		if (of[kind].from < 0)
-			return err_set(err, ERR_USAGE, "write a number, such as %s=1", name);
+			return err_set(err, ERR_USAGE, "write a number or off, such as %s=1", name);
 		if (of[kind].from == 0 && health_kind_level(kind) == HEALTH_UNKNOWN)
 			return err_set(err, ERR_USAGE,
 				"%s can't be ignored, because an unknown state is never ok", name);
