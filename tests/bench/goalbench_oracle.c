@@ -102,8 +102,11 @@ static int64_t distance(const struct trial *tr, struct limits li, const int64_t 
 {
 	int64_t sum = 0;
 
-	for (int i = 0; balances(tr) && i < tr->n_nodes; i++)
-		sum += positive(loads[i] - li.high) + positive(li.low - loads[i]);
+	for (int i = 0; balances(tr) && i < tr->n_nodes; i++) {
+		int64_t outside = positive(loads[i] - li.high) + positive(li.low - loads[i]);
+
+		sum += tr->kind == GOAL_SPREAD_LEADERS ? outside * outside : outside;
+	}
 	return sum;
 }
 

@@ -81,6 +81,28 @@ bool goal_can_receive(struct goal_context *gc, const struct ids *brokers)
 	return ok;
 }
 
+void goal_evict_cordoned(struct placement *pm, struct part *part)
+{
+	for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+		if (re->node != NOWHERE && pm->nodes[re->node].is_cordoned) {
+			re->is_evicted = true;
+			placement_move(pm, re, NOWHERE);
+		}
+}
+
+static void complete_lists(struct placement *pm)
+{
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
+		bool changes = part->needs_entry;
+
+		for (int i = 0; i < part->n; i++)
+			changes |= part->replicas[i].node == NOWHERE;
+		if (changes)
+			goal_evict_cordoned(pm, part);
+	}
+	place_replicas(pm);
+}
+
 static void send_to_replacement(struct goal_context *gc, struct replica *re, int32_t id)
 {
 	int node = (int)cluster_broker_place(gc->cl, id);
@@ -145,7 +167,7 @@ void goal_drain(struct goal_context *gc)
 		return;
 	for (uint32_t i = 0; i < gc->goal->brokers.n; i++)
 		drain_broker(gc, i);
-	place_replicas(&gc->pm);
+	complete_lists(&gc->pm);
 }
 
 static bool is_target(const struct goal_context *gc, const struct replica *re)
@@ -180,7 +202,7 @@ static bool has_enough_targets(struct goal_context *gc)
 static void place_topic(struct placement *view, void *ctx)
 {
 	(void)ctx;
-	place_replicas(view);
+	complete_lists(view);
 	for (struct part *part = view->parts; part < view->parts + view->n_parts; part++) {
 		part->is_fixed |= !replica_is_copy(part->replicas);
 		for (int i = 0; i < part->n; i++)
@@ -259,7 +281,7 @@ void goal_replace_lost(struct goal_context *gc)
 			if (goal_is_lost(gc, re) && goal_may_move(gc, re))
 				placement_move(&gc->pm, re, NOWHERE);
 	}
-	place_replicas(&gc->pm);
+	complete_lists(&gc->pm);
 }
 
 /*
@@ -344,10 +366,10 @@ void goal_set_factor(struct goal_context *gc)
 		for (size_t i = 0; i < leaders.n; i++)
 			shrink(gc, leaders.v[i]->part);
 	}
-	place_replicas(pm);
+	complete_lists(pm);
 }
 
-bool goal_has_cordoned_replica(const struct goal_context *gc, const struct part *part)
+static bool has_cordoned_replica(const struct goal_context *gc, const struct part *part)
 {
 	for (int i = 0; i < part->n; i++)
 		if (gc->pm.nodes[part->replicas[i].home].is_cordoned)
@@ -367,7 +389,7 @@ void goal_leave_out_busy(struct goal_context *gc, bool copies)
 		} else if (!part->is_fixed && copies && goal_has_lost_replica(gc, part)) {
 			part->is_fixed = true;
 			n_dead++;
-		} else if (!part->is_fixed && goal_has_cordoned_replica(gc, part)) {
+		} else if (!part->is_fixed && has_cordoned_replica(gc, part)) {
 			part->is_fixed = true;
 			n_cordoned++;
 		}

@@ -224,6 +224,17 @@ static void report_unplaced(
 {
 	char what[80] = "a new replica";
 
+	for (int i = 0; i < re->part->n; i++) {
+		if (!re->part->replicas[i].is_evicted)
+			continue;
+		plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
+			"Kafka refuses a new list that keeps a cordoned broker, and too few other "
+			"brokers can take a replica. Change cordoned.log.dirs of broker %d, or add "
+			"or allow more brokers.",
+			gc->pm.nodes[re->part->replicas[i].home].id)
+			->brief = "no broker left";
+		return;
+	}
 	if (re->only != NOWHERE)
 		str_printf(
 			what, sizeof(what), "the replica on broker %d", gc->pm.nodes[re->only].id);
@@ -316,9 +327,27 @@ static void write_partition(struct goal_context *gc, const struct part *part)
 		report_unplaced(gc, &entry, unplaced);
 }
 
+static void report_evicted(struct goal_context *gc, int node)
+{
+	size_t n = 0;
+
+	for (const struct part *part = gc->pm.parts; part < gc->pm.parts + gc->pm.n_parts; part++)
+		for (const struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+			n += re->home == node && re->is_evicted && replica_is_copy(re);
+	if (n > 0)
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "cordoned-moved",
+			"The plan also moves %s off broker %d. All its log dirs are cordoned, so "
+			"Kafka refuses a new list that keeps this broker.",
+			str_counted(gc->plan->ar, n, "replica"), gc->pm.nodes[node].id)
+			->broker = gc->pm.nodes[node].id;
+}
+
 void broker_placement_write(struct goal_context *gc)
 {
 	for (size_t i = 0; i < gc->pm.n_parts; i++)
 		if (is_changed(&gc->pm.parts[i]))
 			write_partition(gc, &gc->pm.parts[i]);
+	for (int node = 0; node < gc->pm.n_nodes; node++)
+		if (gc->pm.nodes[node].is_cordoned)
+			report_evicted(gc, node);
 }

@@ -70,8 +70,8 @@ bool goal_can_receive(struct goal_context *gc, const struct ids *brokers);
 bool goal_may_move(const struct goal_context *gc, const struct replica *re);
 bool goal_is_lost(const struct goal_context *gc, const struct replica *re);
 bool goal_has_lost_replica(const struct goal_context *gc, const struct part *part);
-/* Kafka refuses a new list that keeps such a replica. */
-bool goal_has_cordoned_replica(const struct goal_context *gc, const struct part *part);
+/* The partition's list changes, and Kafka refuses a new list that keeps a cordoned broker. */
+void goal_evict_cordoned(struct placement *pm, struct part *part);
 /* Fixes the partitions that can't change now. With `copies`, also those with a lost replica. */
 void goal_leave_out_busy(struct goal_context *gc, bool copies);
 /* Runs `fn` on the view of each topic with a partition that isn't fixed. */

@@ -20,6 +20,7 @@ struct freeing {
 	struct movable_log *v; /* heaviest first */
 	size_t n;
 	int64_t movable, freed;
+	bool may_evict, has_evicted; /* replicas on other brokers that are cordoned */
 };
 
 static bool is_anywhere(const struct replica *re)
@@ -74,14 +75,21 @@ static int other_dir(const struct freeing *fr, const struct part *part)
 		: NOWHERE;
 }
 
-/* A move to another broker would wait for a lost replica, and be refused for a cordoned one. */
+static bool needs_eviction(const struct freeing *fr, const struct part *part)
+{
+	for (const struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+		if (re->home != fr->node && fr->pm->nodes[re->home].is_cordoned)
+			return true;
+	return false;
+}
+
+/* A move to another broker would wait for a lost replica. */
 static bool has_place(const struct freeing *fr, const struct replica *re)
 {
 	if (other_dir(fr, re->part) != NOWHERE)
 		return true;
 	if (goal_has_lost_replica(fr->gc, re->part) || re->part->pt->flags & PT_OFFLINE ||
-		(!fr->pm->nodes[fr->node].is_cordoned &&
-			goal_has_cordoned_replica(fr->gc, re->part)))
+		(!fr->may_evict && needs_eviction(fr, re->part)))
 		return false;
 	for (int node = 0; node < fr->pm->n_nodes; node++)
 		if (placement_accepts(fr->pm, re, node))
@@ -127,6 +135,8 @@ static void move_out(struct freeing *fr, struct replica *re)
 	re->home_disk = other_dir(fr, re->part);
 	if (re->home_disk == NOWHERE) {
 		placement_move(fr->pm, re, NOWHERE);
+		goal_evict_cordoned(fr->pm, re->part);
+		fr->has_evicted |= needs_eviction(fr, re->part);
 		return;
 	}
 	struct disk *disk = &fr->pm->nodes[fr->node].disks[re->home_disk];
@@ -135,6 +145,18 @@ static void move_out(struct freeing *fr, struct replica *re)
 	disk->bytes += re->part->bytes;
 	disk->n_empty += re->part->bytes == 0;
 	re->part->needs_entry = true;
+}
+
+/* Returns the whole partition to its brokers unless each replica has a place. */
+static bool keep_if_placed(struct placement *pm, struct part *part)
+{
+	bool is_placed = true;
+
+	for (int i = 0; i < part->n; i++)
+		is_placed &= is_anywhere(&part->replicas[i]);
+	for (int i = 0; !is_placed && i < part->n; i++)
+		placement_move(pm, &part->replicas[i], part->replicas[i].home);
+	return is_placed;
 }
 
 /* Replicas that each have a place may not fit together. Returns false if none was chosen. */
@@ -152,9 +174,7 @@ static bool free_more(struct freeing *fr)
 			continue;
 		log->is_chosen = false;
 		log->was_tried = has_chosen = true;
-		if (log->re->node == NOWHERE)
-			placement_move(fr->pm, log->re, fr->node);
-		else
+		if (keep_if_placed(fr->pm, log->re->part))
 			fr->freed += log->bytes;
 	}
 	return has_chosen;
@@ -174,14 +194,19 @@ static void free_bytes(struct freeing *fr)
 			->broker = goal->brokers.v[0];
 		return;
 	}
-	for (int i = 0; i < ROUNDS_MAX && fr->freed < goal->bytes && free_more(fr); i++)
-		continue;
+	/* An eviction copies more than it frees, so it is the last resort. */
+	for (int pass = 0; pass < 2; pass++) {
+		fr->may_evict = pass > 0;
+		for (int i = 0; i < ROUNDS_MAX && fr->freed < goal->bytes && free_more(fr); i++)
+			continue;
+	}
 	if (fr->freed < goal->bytes)
 		plan_report(fr->gc->plan, NULL, SEVERITY_ERROR, "cannot-free",
 			"Can't free %s: kafops found a place for only %s. The other log dirs and "
 			"brokers would be more than %d %% full, have these partitions already, or "
-			"may not receive replicas. Give a smaller size, or add capacity.",
-			wanted, units_bytes(possible, fr->freed), plan_fill_percent(fr->gc->fa))
+			"may not receive replicas.%s Give a smaller size, or add capacity.",
+			wanted, units_bytes(possible, fr->freed), plan_fill_percent(fr->gc->fa),
+			fr->has_evicted ? " Replicas on cordoned brokers must move too." : "")
 			->broker = goal->brokers.v[0];
 }
 

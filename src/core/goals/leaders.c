@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Spreads the preferred leaders. Objective, in this order: the smallest total distance of the
- * brokers' numbers of leaders from the band, the fewest partitions with another preferred leader.
- * In the view of a topic, the distance of all topics' leaders from `all_leaders` comes second.
+ * brokers' numbers of leaders from the band, even numbers outside the band, the fewest partitions
+ * with another preferred leader. In the view of a topic, the distance of all topics' leaders from
+ * `all_leaders` comes before the fewest partitions.
  *
  * The result is exact at any size: it is a minimum-cost flow, found by successive shortest paths.
  * An edge from broker a to broker b is a partition that a leads and b could lead. The edge costs 1
@@ -29,6 +30,7 @@ struct flow {
 	int64_t *reach; /* the least cost of bringing one more leader to each node */
 	int64_t least;  /* the cost of the cheapest path */
 	bool *is_visited;
+	bool squares_distances;
 };
 
 static uint32_t *stack_of(const struct flow *fl, int from, int to, int cost)
@@ -89,7 +91,9 @@ static int64_t node_cost(const struct flow *fl, int node, int change)
 {
 	const struct band *all = fl->pm->all_leaders;
 	int now = fl->pm->nodes[node].n_leaders, total = now + fl->pm->nodes[node].other_leaders;
-	int64_t steps = band_distance(fl->band, now + change) - band_distance(fl->band, now);
+	int64_t before = band_distance(fl->band, now);
+	int64_t after = band_distance(fl->band, now + change);
+	int64_t steps = fl->squares_distances ? after * after - before * before : after - before;
 
 	if (all) /* the two ends of a path can't make up for one step of the topic */
 		steps = 3 * steps + band_distance(*all, total + change) -
@@ -183,6 +187,13 @@ static int64_t distance_of(const struct flow *fl)
 	return distance;
 }
 
+static void improve(struct flow *fl)
+{
+	while (find_costs(fl))
+		for (int from; (from = first_node(fl)) != NOWHERE;)
+			pass_on(fl, from);
+}
+
 int64_t spread_leaders(struct placement *pm)
 {
 	struct flow fl = { .pm = pm, .band = placement_leader_band(pm), .n_edges = 1 };
@@ -197,9 +208,11 @@ int64_t spread_leaders(struct placement *pm)
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
 		if (!part->is_fixed && pm->nodes[part->replicas[0].node].is_up)
 			add_edges(&fl, part);
-	while (find_costs(&fl))
-		for (int from; (from = first_node(&fl)) != NOWHERE;)
-			pass_on(&fl, from);
+	improve(&fl);
+	/* Squares alone would reach the same objective, but with a search for each distance. */
+	fl.squares_distances = distance_of(&fl) > 1;
+	if (fl.squares_distances)
+		improve(&fl);
 	mem_free(&fl.stacks);
 	mem_free(&fl.pairs);
 	mem_free(&fl.edges);

@@ -46,6 +46,7 @@ struct replica {
 	int home_disk;  /* where the goal has put it at home; else NOWHERE */
 	int only;       /* the only node that it may go to; NOWHERE: any */
 	bool is_lost;   /* so it can't lead; set by the goal that keeps such replicas */
+	bool is_evicted; /* it moves only because its broker is cordoned */
 };
 
 /* A node with an old copy of a partition, which may be of an earlier topic. */

@@ -743,6 +743,47 @@ static void freeing_space_leaves_partitions_with_a_cordoned_replica(void **state
 	expect(GOAL_FREE, "1:/d1=10", "t1=3");
 }
 
+static void a_list_that_changes_loses_its_cordoned_replica(void **state)
+{
+	given("-----", "1,2 2,3", 10);
+	fixture_plan_broker(fp, 2)->cordoned_dirs = 1;
+	expect(GOAL_DRAIN, "1", "t0=4,5 warning:cordoned-moved");
+	expect(GOAL_REPLACE, "1=5", "t0=5,4 warning:cordoned-moved");
+	expect(GOAL_FREE, "1:/d1=all", "t0=4,5 warning:cordoned-moved");
+	expect(GOAL_FREE, "1:/d1=10", "t0=4,5 warning:cordoned-moved");
+	expect(GOAL_FREE, "1:/d1=10 --to 4", "error:cannot-free");
+	assert_non_null(strstr(plan->findings->text, "cordoned"));
+	make(GOAL_FACTOR, "3");
+	assert_int_equal(plan->n, 2);
+	assert_int_equal(entries_with(2, 3), 0);
+	fixture_plan_broker(fp, 1)->is_down = true;
+	expect(GOAL_REPLACE_LOST, NULL, "t0=4,5 warning:cordoned-moved");
+	expect(GOAL_REPLACE_LOST, "--to 4", "t0=4,2 error:cannot-place");
+	assert_non_null(strstr(plan->findings->text, "cordoned.log.dirs of broker 2"));
+}
+
+static void all_is_a_size_in_any_case(void **state)
+{
+	given("--", "1", 10);
+	expect(GOAL_FREE, "1:/d1= ALL ", "t0=2");
+	assert_string_equal(plan->goal, "free 1:/d1=all");
+}
+
+/* Brokers 4 to 6 lower the mean, and can't take a leader. */
+static void leaders_end_even_outside_the_band_too(void **state)
+{
+	given("------", "3,1,2 3,1,2 3,1,2 3,1,2 3,1 3,1 3,1 3,1 1 2 4 5 6", 10);
+	make(GOAL_DEMOTE, "3");
+	assert_int_equal(ends_with("t", 1, 1), 5);
+	clean_up(state);
+	given("-----", "1,2 1,2 1,2 1,2 1,2 1,2 1,2 1,2 1,2 1,2 3 4 5", 10);
+	make(GOAL_SPREAD_LEADERS, NULL);
+	assert_int_equal(ends_with("t", 1, 1), 5);
+	select_topic("t");
+	make(GOAL_SPREAD_LEADERS, NULL);
+	assert_int_equal(ends_with("t", 1, 1), 5);
+}
+
 static void lost_replicas_are_replaced_if_a_leader_remains(void **state)
 {
 	given("-----", "1,2 2,3/d2 2,3 1", 10);
@@ -874,6 +915,9 @@ UNIT_MAIN()
 		TEST(a_balance_of_one_broker_is_not_called_met),
 		TEST(a_smaller_factor_makes_no_excluded_broker_the_leader),
 		TEST(freeing_space_leaves_partitions_with_a_cordoned_replica),
+		TEST(a_list_that_changes_loses_its_cordoned_replica),
+		TEST(all_is_a_size_in_any_case),
+		TEST(leaders_end_even_outside_the_band_too),
 		TEST(lost_replicas_are_replaced_if_a_leader_remains),
 		TEST(space_is_freed_with_the_fewest_bytes),
 		TEST(space_is_freed_into_other_dirs_and_then_onto_other_brokers),
