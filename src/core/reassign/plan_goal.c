@@ -3,6 +3,7 @@
 #include "core/reassign/plan_goal.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "base/ascii.h"
 #include "base/mem.h"
@@ -158,7 +159,7 @@ static bool read_dir_and_size(struct goal *goal, const char *s)
 	*size++ = '\0';
 	goal->bytes = GOAL_FREE_ALL;
 	str_tidy_path(goal->dir);
-	return str_same(oddchar_skip_blanks(size), "all") || read_size(size, &goal->bytes);
+	return strcasecmp(oddchar_skip_blanks(size), "all") == 0 || read_size(size, &goal->bytes);
 }
 
 static bool read_tenths(const char *s, int *out)
