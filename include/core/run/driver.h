@@ -40,6 +40,7 @@ struct driver_status {
 	bool has_full_dir;   /* the run has paused; ORDER_CANCEL_FULL helps */
 	bool has_closed_gate; /* ORDER_CONTINUE accepts what the blocker names */
 	const char *pace;     /* why fewer partitions move than `parallel` allows; may be NULL */
+	bool is_measuring;    /* that reason is the wait for the producers' rates */
 };
 
 enum run_need { NEEDS_PARTITIONS, NEEDS_CONFIGS, NEEDS_MARKS, RUN_NEEDS };

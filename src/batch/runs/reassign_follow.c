@@ -61,7 +61,7 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 		advise(fo, progress_floor_text(&pr, fo->ar));
 	if (entry->error || entry->status->blocker)
 		advise(fo, entry->error ? entry->error : entry->status->blocker);
-	else if (entry->status->pace && !fo->has_bar)
+	else if (entry->status->pace && (!fo->has_bar || entry->status->is_measuring))
 		advise(fo, entry->status->pace);
 	if (run->mode == RUN_PAUSED || entry->status->has_closed_gate)
 		advise(fo,

@@ -12,6 +12,7 @@ enum {
 	CHOICE = 256,          /* candidates beyond the free slots */
 	BLOCKED_MAX = 2000,    /* partitions to look past, while others move */
 	MEASURE_MS = 30000,    /* writes that aren't measured by then never will be */
+	HELD_SECONDS = 10,     /* a log is assumed to hold the writes of at least this time */
 	SCHEDULE_MS = 1000,
 	DIR_QUEUE_SECONDS = 10, /* of moves between log dirs that may wait on a broker */
 	DIR_SPEED = 10 << 20    /* assumed for that, without a throttle */
@@ -85,6 +86,9 @@ static int64_t writes_of(const struct driver *dr, const struct task *task)
 		(!dr->fa->growth || task->part->bytes < IDLE_BYTES ||
 			drive_is_past(dr, dr->began_at, MEASURE_MS)))
 		return 0;
+	/* Copies of under a second would leave the throttle unused if they went one at a time. */
+	if (writes < 0 && task->part->bytes < dr->run->settings.plan.throttle)
+		return task->part->bytes / HELD_SECONDS;
 	return writes;
 }
 
@@ -331,6 +335,7 @@ static bool leaves_enough_rate(struct round *rd, const struct candidate *ca)
 
 	if (limit == SHARE_ADMITTED || rd->dr->pace)
 		return limit == SHARE_ADMITTED;
+	rd->dr->status.is_measuring = limit != SHARE_FETCHES && rd->is_measuring;
 	if (limit == SHARE_FETCHES)
 		rd->dr->pace = "kafops starts more partitions when these are done. More at once "
 			       "would exceed the throttle.";
@@ -415,7 +420,7 @@ void schedule_tasks(struct driver *dr)
 		*(dr->tasks[i]->is_small ? &rd.n_free_small : &rd.n_free) -=
 			dr->tasks[i]->holds_slot;
 	dr->schedule_at.ms = dr->now.ms + SCHEDULE_MS;
-	dr->is_at_fill_limit = false;
+	dr->is_at_fill_limit = dr->status.is_measuring = false;
 	dr->pace = NULL;
 	/* Small partitions go in large requests. */
 	if (rd.n_free > 0 && rd.n_free_small >= SMALL_MAX / 2)

@@ -168,7 +168,7 @@ static struct run_lanes put_open(struct view *view, const struct run_entry *entr
 	if (pg->n_rows > 0 && lanes.n > 0)
 		page_gap(pg);
 	for (size_t i = 0; entry->status && i < lanes.n; i++)
-		if (lanes.v[i].has_work && !lanes.v[i].has_started)
+		if (entry->status->is_measuring || (lanes.v[i].has_work && !lanes.v[i].has_started))
 			pace = entry->status->pace;
 	lanes = run_put_lanes(view, entry->run, lanes,
 		view->height > 0
