@@ -33,13 +33,14 @@ check_demo()
     is "scripts/demo --shot${1:+ $1} exits with status 0" "$status" 0 || diag <"$scratch/demo.log"
     for size in '80 24' '160 50'; do
         ok "the overview of a cluster with 3 brokers is printed, ${size/ / x }" \
-            printed overview "$size" 'Brokers +3(/3)? ' 'Topics +[1-9]' 'Log dirs +[0-9]'
+            printed overview "$size" '^ HEALTHY' 'Brokers +3/3 ' 'Topics +[1-9]' 'Log dirs +6( |$)'
         ok "the list of topics is printed, ${size/ / x }" printed topics "$size" 'TOPIC +PARTS' 'audit\.access +6 +3 '
         ok "a topic with its partitions is printed, ${size/ / x }" printed topic "$size" 'orders\.events' ' 11 +[1-3]\*? '
         ok "the list of brokers is printed, ${size/ / x }" \
             printed brokers "$size" ' 1 127\.0\.0\.1:[0-9]+' ' 2 127\.0\.0\.1:[0-9]+' ' 3 127\.0\.0\.1:[0-9]+'
         ok "the help is printed, ${size/ / x }" printed help "$size" 'KEY +MEANS' 'Enter +open'
     done
+    is 'all 10 screens are live' "$(grep -c '^kafops .* live ' "$scratch/screens")" 10
     # Whatever the demo started has our mark in its environment.
     is 'the cluster of the demo is stopped' "$(grep -las -- "DEMO_MARK=$scratch" /proc/[0-9]*/environ)" ''
 }
