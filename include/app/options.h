@@ -85,7 +85,7 @@ struct options {
 	bool exclude_internal, with_replicas;
 	struct thresholds thresholds; /* of status */
 	enum until until;
-	const char *nodes, *accept;   /* of safe-to-stop */
+	const char *nodes;            /* of safe-to-stop */
 	/* plans */
 	struct plan_settings plan;
 	struct dir_size *dir_sizes;   /* owns plan.sizes */

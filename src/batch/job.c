@@ -230,7 +230,7 @@ enum verdict batch_wants_partition(const struct batch_job *job, const struct top
 	unsigned flag = wanted_flag(opt);
 
 	if (flag)
-		return health_verdict(pt, flag);
+		return health_tool_verdict(pt, flag);
 	return opt->with_overrides ? wants_overrides(tp) : VERDICT_YES;
 }
 

@@ -42,7 +42,8 @@ enum {
 	PT_NO_STATE     = 1 << 13, /* there is no state node: no leader was ever elected */
 	PT_AT_MIN_OPEN  = 1 << 14, /* has no live leader, so it is under min; the effective min.insync.replicas isn't known, so it may be at min, too */
 	PT_STOPS_CONTROLLERS = 1 << 15, /* no controller can start with the state node's data */
-	PT_FLAGS        = 16
+	PT_MIN_CAPPED   = 1 << 16, /* has fewer replicas than min.insync.replicas, and its leader asks only for those */
+	PT_FLAGS        = 17
 };
 
 /* Since when a verdict holds: exact where it was seen to begin; found so, at least since the last write of what decides it (or,
@@ -81,7 +82,7 @@ struct partition {
 	int32_t *ids;      /* replicas, then adding, then removing, back to back */
 	int32_t *isr;
 	uint16_t n_replicas, n_adding, n_removing, n_isr;
-	uint16_t flags;    /* PT_* */
+	uint32_t flags;    /* PT_* */
 	bool recovering;   /* leader_recovery_state 1: after an unclean election */
 	bool stops_controllers; /* the state node's data does; kept while metadata fills in for the node */
 	struct fact state; /* of the state node; source SOURCE_BROKERS: their metadata, as the node isn't known */
@@ -406,8 +407,13 @@ const struct broker *cluster_broker_returned_as(const struct cluster *cl, const 
 /* How many are known to be registered. */
 size_t cluster_brokers_up(const struct cluster *cl);
 
-/* min.insync.replicas in force: the override, else what the leader's broker says. -1 unknown. */
+/* The setting min.insync.replicas: the override, else what the leader's broker says. -1 unknown. */
 int32_t cluster_min_isr(const struct cluster *cl, const struct topic *tp, const struct partition *pt);
+/*
+ * The in-sync replicas that `leader` needs for a list of `n_replicas`, including those that a move adds or removes. -1 unknown.
+ * A leader of unknown version counts as one that doesn't cap the setting.
+ */
+int32_t cluster_min_isr_in_force(const struct cluster *cl, const struct topic *tp, int32_t leader, int32_t n_replicas);
 /* unclean.leader.election.enable is known to be on for this partition. */
 bool cluster_elects_uncleanly(const struct cluster *cl, const struct topic *tp, const struct partition *pt);
 /* The broker's log dirs are known (now or before), and if the replica isn't in them, it can't lie in one that is offline: nothing is listed of those. */

@@ -5,8 +5,8 @@
  *
  *   offline       no leader, no state node, or the leader isn't registered (TopicCommand, unavailable)
  *   under         some member of replicas that isn't being added is not in the ISR
- *   under-min     no live leader, or |ISR| < min.insync.replicas
- *   at-min        |ISR| == min.insync.replicas, with a leader or without, as kafka-topics has it (the brokers' metric asks for one)
+ *   under-min     no live leader, or |ISR| < the min ISR in force (cluster_min_isr_in_force)
+ *   at-min        |ISR| == the min ISR in force, with a leader or without, as kafka-topics has it (the brokers' metric asks for one)
  *   not-preferred leader is not the first replica, unless that one is being added and not yet in the ISR
  *   moving        something is being added or removed
  *
@@ -24,12 +24,16 @@
 #include "core/cluster/cluster.h"
 
 /* PT_* for one partition of `tp` in `cl`; 0 while its state isn't known (PT_MOVING apart). */
-uint16_t health_partition(const struct cluster *cl, const struct topic *tp, const struct partition *pt);
+uint32_t health_partition(const struct cluster *cl, const struct topic *tp, const struct partition *pt);
 
 /* Whether a verdict holds for a partition. Open while its state isn't known, and offline while it isn't known whether the leader
  * is up; under-min then too, and that and at-min while min.insync.replicas isn't known. */
 enum verdict { VERDICT_NO, VERDICT_YES, VERDICT_UNDECIDED };
 enum verdict health_verdict(const struct partition *pt, unsigned flag);
+/* As kafka-topics decides it, which compares with the setting even if the leader caps it. */
+enum verdict health_tool_verdict(const struct partition *pt, unsigned flag);
+/* The partition works, and is under min ISR as soon as a move adds so many replicas. Also true if only the version is unknown. */
+bool health_move_stops(const struct cluster *cl, const struct topic *tp, const struct partition *pt, int32_t n_added);
 /* The flags of partitions with a known state that leave the verdict `flag` open. */
 unsigned health_doubts(unsigned flag);
 /* One of these partitions has such a flag. */

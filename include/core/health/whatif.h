@@ -56,7 +56,8 @@ struct effect {
 	int32_t leader, next_leader; /* BROKER_NONE: none; the quorum's next leader is unknown */
 	struct ids isr_after;        /* the in-sync replicas that keep running */
 	int32_t n_replicas;          /* when a move has ended */
-	int32_t min_isr;             /* or the quorum's majority; -1: unknown */
+	int32_t min_isr;             /* in force, or the quorum's majority; -1: unknown */
+	int32_t min_isr_setting;     /* which more replicas would bring into force */
 	bool is_lasting;             /* waiting doesn't help */
 	bool is_accepted;
 };

@@ -27,6 +27,9 @@ enum pattern_match { PATTERN_NO, PATTERN_YES, PATTERN_GAVE_UP };
 /* PATTERN_GAVE_UP: a match limit was reached ("err" says so). */
 enum pattern_match pattern_test(struct pattern *pn, const char *name, struct err *err);
 
+/* Extends the text of a pattern, which may be empty, so that it also matches this topic. */
+void pattern_add_topic(struct strbuf *text, const char *topic);
+
 /* People type "orders*" as in a shell. Appends the pattern that was probably meant, "orders.*", to `out`. False: no star of that kind. */
 bool pattern_star_meant(const char *typed, struct strbuf *out);
 /* Looks for the syntax of shells, lists and string literals in a valid pattern. Returns the rule

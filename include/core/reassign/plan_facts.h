@@ -28,6 +28,7 @@ struct plan_settings {
 	dur_ms within;                  /* choose the throttle for this time; 0: none */
 	bool is_throttle_given, is_dir_throttle_given; /* by an option, even as "none" */
 	bool reuses_old_copies;
+	const char *accept; /* a pattern of the topics that a move may stop; NULL: none */
 };
 
 struct plan_facts {

@@ -9,6 +9,7 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
+#include "core/cluster/kafka_version.h"
 
 const struct topic *cluster_topic_find(const struct cluster *cl, const char *name)
 {
@@ -254,15 +255,27 @@ bool topic_config_is_broken(const struct topic *tp)
 	return tp->config_fact.know == KNOW_UNREADABLE && tp->config_fact.source != SOURCE_BROKERS;
 }
 
-int32_t cluster_min_isr(const struct cluster *cl, const struct topic *tp, const struct partition *pt)
+static int32_t min_isr_setting(const struct cluster *cl, const struct topic *tp, int32_t leader)
 {
 	const struct broker *br;
 
 	/* Overrides that aren't known are not none. */
-	if (tp->min_isr >= 0 || pt->leader < 0 || tp->config_fact.know == KNOW_UNREADABLE || tp->config_fact.know == KNOW_UNKNOWN)
+	if (tp->min_isr >= 0 || leader < 0 || tp->config_fact.know == KNOW_UNREADABLE || tp->config_fact.know == KNOW_UNKNOWN)
 		return tp->min_isr;
-	br = cluster_broker_find(cl, pt->leader);
+	br = cluster_broker_find(cl, leader);
 	return br != NULL ? br->min_isr : -1;
+}
+
+int32_t cluster_min_isr(const struct cluster *cl, const struct topic *tp, const struct partition *pt)
+{
+	return min_isr_setting(cl, tp, pt->leader);
+}
+
+int32_t cluster_min_isr_in_force(const struct cluster *cl, const struct topic *tp, int32_t leader, int32_t n_replicas)
+{
+	int32_t setting = min_isr_setting(cl, tp, leader);
+
+	return setting > n_replicas && kafka_caps_min_isr(cl, leader) == KNOW_PRESENT ? n_replicas : setting;
 }
 
 bool cluster_elects_uncleanly(const struct cluster *cl, const struct topic *tp, const struct partition *pt)

@@ -4,6 +4,7 @@
 
 #include <assert.h>
 
+#include "core/cluster/kafka_version.h"
 #include "core/cluster/types/ids.h"
 
 static bool isr_has(const struct partition *pt, int32_t id)
@@ -38,22 +39,24 @@ static bool is_off_preferred(const struct partition *pt)
 	return !is_adding(pt, pt->ids[0]) || isr_has(pt, pt->ids[0]);
 }
 
-static uint16_t min_isr_flags(const struct cluster *cl, const struct topic *tp, const struct partition *pt, enum know alive)
+static uint32_t min_isr_flags(const struct cluster *cl, const struct topic *tp, const struct partition *pt, enum know alive)
 {
-	int32_t min_isr = cluster_min_isr(cl, tp, pt);
+	int32_t min_isr = cluster_min_isr_in_force(cl, tp, pt->leader, pt->n_replicas);
+	bool is_capped = min_isr == pt->n_replicas && min_isr < cluster_min_isr(cl, tp, pt);
 
 	if (alive == KNOW_ABSENT && tp->deleting)
 		return 0;
 	if (min_isr < 0)
 		return alive == KNOW_ABSENT ? PT_UNDER_MIN | PT_AT_MIN_OPEN : PT_MIN_UNKNOWN;
 	/* At min asks for no leader (TopicCommand, isAtMinIsrPartitions), so without one it may be both. */
-	return (alive == KNOW_ABSENT || pt->n_isr < min_isr ? PT_UNDER_MIN : 0) | (pt->n_isr == min_isr ? PT_AT_MIN : 0);
+	return (alive == KNOW_ABSENT || pt->n_isr < min_isr ? PT_UNDER_MIN : 0) | (pt->n_isr == min_isr ? PT_AT_MIN : 0) |
+		(is_capped ? PT_MIN_CAPPED : 0);
 }
 
-uint16_t health_partition(const struct cluster *cl, const struct topic *tp, const struct partition *pt)
+uint32_t health_partition(const struct cluster *cl, const struct topic *tp, const struct partition *pt)
 {
 	enum know alive = pt->leader >= 0 ? cluster_broker_alive(cl, pt->leader) : KNOW_ABSENT;
-	uint16_t flags = 0;
+	uint32_t flags = 0;
 
 	if (pt->n_adding > 0 || pt->n_removing > 0)
 		flags |= PT_MOVING;
@@ -120,6 +123,21 @@ enum verdict health_verdict(const struct partition *pt, unsigned flag)
 	if (pt->flags & flag)
 		return VERDICT_YES;
 	return pt->flags & health_doubts(flag) ? VERDICT_UNDECIDED : VERDICT_NO;
+}
+
+enum verdict health_tool_verdict(const struct partition *pt, unsigned flag)
+{
+	if ((pt->flags & PT_MIN_CAPPED) && (flag == PT_UNDER_MIN || flag == PT_AT_MIN))
+		return flag == PT_UNDER_MIN ? VERDICT_YES : VERDICT_NO;
+	return health_verdict(pt, flag);
+}
+
+bool health_move_stops(const struct cluster *cl, const struct topic *tp, const struct partition *pt, int32_t n_added)
+{
+	/* Only the cap rises with the list, and a partition at its cap needs all its replicas. */
+	return n_added > 0 && pt->n_isr == pt->n_replicas && !(pt->flags & PT_OFFLINE) &&
+		pt->n_isr < cluster_min_isr_in_force(cl, tp, pt->leader, pt->n_replicas + n_added) &&
+		kafka_caps_min_isr(cl, pt->leader) != KNOW_ABSENT;
 }
 
 enum topic_state health_topic(const struct topic *tp)

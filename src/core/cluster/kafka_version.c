@@ -36,6 +36,16 @@ int broker_least_version(const struct broker *br)
 	return least > br->link.least_version ? least : br->link.least_version;
 }
 
+enum know broker_is_at_least(const struct broker *br, int version)
+{
+	if (!br)
+		return KNOW_UNKNOWN;
+	if (broker_least_version(br) >= version)
+		return KNOW_PRESENT;
+	return br->link.least_version > 0 || broker_protocol_version(br) > 0 ? KNOW_ABSENT
+									     : KNOW_UNKNOWN;
+}
+
 /* KAFKA-13972. It needs the protocol of 2.6, and brokers don't report their patch version. */
 bool broker_keeps_cancelled_copies(const struct broker *br)
 {
@@ -52,4 +62,16 @@ bool broker_hides_failed_dirs(const struct broker *br)
 bool kafka_marks_moves(const struct cluster *cl, const struct topic *tp)
 {
 	return tp->json_version >= 2 || cl->reassigning_fact.know == KNOW_PRESENT;
+}
+
+enum know kafka_caps_min_isr(const struct cluster *cl, int32_t leader)
+{
+	return broker_is_at_least(cluster_broker_find(cl, leader), KAFKA_VERSION(3, 7));
+}
+
+const char *kafka_stopped_clients(const struct cluster *cl, int32_t leader)
+{
+	return kafka_caps_min_isr(cl, leader) == KNOW_ABSENT
+		? "producers with acks=all"
+		: "producers with acks=all and all consumers";
 }

@@ -33,6 +33,7 @@ static const struct {
 	[HEALTH_DELETION_WAITING] = { "deletion-waiting", HEALTH_OK },
 	[HEALTH_MOVE_STUCK] = { "move-stuck", HEALTH_OK },
 	[HEALTH_LEFTOVER_THROTTLE] = { "leftover-throttle", HEALTH_OK },
+	[HEALTH_FEW_REPLICAS] = { "few-replicas", HEALTH_OK },
 	[HEALTH_PROBLEM] = { "problem", HEALTH_OK },
 	[HEALTH_NOT_PREFERRED] = { "not-preferred", HEALTH_OK },
 };
@@ -174,6 +175,8 @@ static void find_partitions(struct survey *su)
 		"under min ISR");
 	add_counted(su, HEALTH_UNDER_REPLICATED, partitions(su, PT_UNDER), "under-replicated",
 		"under-replicated");
+	add_counted(su, HEALTH_FEW_REPLICAS, partitions(su, PT_MIN_CAPPED),
+		"partition has RF < min ISR", "partitions have RF < min ISR");
 	add_counted(su, HEALTH_NOT_PREFERRED, partitions(su, PT_NOT_PREFERRED),
 		"leader not preferred", "leaders not preferred");
 	if (su->in->moves)
@@ -294,6 +297,7 @@ static void mark_undecided(struct survey *su)
 	of[HEALTH_BROKER_DOWN].is_undecided = !cluster_brokers_are_known(cl);
 	of[HEALTH_OFFLINE].is_undecided = lacks_states;
 	of[HEALTH_UNDER_MIN_ISR].is_undecided = lacks_states || partitions(su, PT_MIN_UNKNOWN) > 0;
+	of[HEALTH_FEW_REPLICAS].is_undecided = of[HEALTH_UNDER_MIN_ISR].is_undecided;
 	of[HEALTH_UNDER_REPLICATED].is_undecided = lacks_states;
 	of[HEALTH_NOT_PREFERRED].is_undecided = lacks_states;
 	of[HEALTH_DELETION_WAITING].is_undecided = cluster_traits(cl)->hides_queues;

@@ -115,17 +115,6 @@ static void elect(struct stop_survey *su, const struct topic *tp, const struct p
 			effect->next_leader = pt->ids[i];
 }
 
-/* Each broker has its own default, and the leader's counts. */
-static int32_t min_isr_after(const struct stop_survey *su, const struct topic *tp,
-	const struct partition *pt, int32_t next_leader)
-{
-	struct partition after = *pt;
-
-	if (next_leader != BROKER_NONE)
-		after.leader = next_leader;
-	return cluster_min_isr(su->cl, tp, &after);
-}
-
 static void doubt_min_isr(struct stop_survey *su, const struct topic *tp, int32_t leader)
 {
 	bool has_config = fact_is_known(&tp->config_fact);
@@ -223,14 +212,19 @@ static void survey_partition(struct stop_survey *su, const struct topic *tp,
 
 	elect(su, tp, pt, &base);
 	base.n_replicas = targets.n;
-	base.min_isr = min_isr_after(su, tp, pt, base.next_leader);
-	int32_t n_after = (int32_t)base.isr_after.n, needed = base.min_isr > 1 ? base.min_isr : 1;
+	/* Each broker has its own default and version, and the leader's count. */
+	int32_t leader = base.next_leader != BROKER_NONE ? base.next_leader : pt->leader;
+	int32_t n_after = (int32_t)base.isr_after.n;
+	int32_t at_end = cluster_min_isr_in_force(su->cl, tp, leader, targets.n);
+	int32_t needed = at_end > 1 ? at_end : 1;
 	/* The move can end without the stopped replica, and then removes others from the ISR. */
 	bool ends_short = targets.n_stopping > 0 && !stalls && targets.n_surviving < needed;
 
+	base.min_isr = cluster_min_isr_in_force(su->cl, tp, leader, pt->n_replicas);
+	base.min_isr_setting = cluster_min_isr(su->cl, tp, &(struct partition){ .leader = leader });
 	if (n_after == 0)
 		harm = add_leaderless(su, tp, pt, &base);
-	else if (n_after < needed || ends_short)
+	else if (n_after < base.min_isr || ends_short)
 		harm = add(su, &base, EFFECT_UNDER_MIN_ISR);
 	else if (n_after == base.min_isr && has_any(&su->question->nodes, pt->isr, pt->n_isr))
 		add(su, &base, EFFECT_AT_MIN_ISR);

@@ -12,6 +12,7 @@
 #include "base/str.h"
 #include "core/cluster/metadata.h"
 #include "core/settings/servers.h"
+#include "core/cluster/kafka_version.h"
 #include "model_priv.h"
 
 enum { UNKNOWN_TOPIC_OR_PARTITION = 3 };
@@ -163,7 +164,7 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 	struct turn tu = { is_alone, te->ev->seen_wall, te->ev->seen_wall };
 	bool fills = may_fill(&pt->state), changed = false;
 	bool differs = !fills && differs_from_state(&te->md->cl, pt, mp);
-	uint16_t flags = pt->flags;
+	uint32_t flags = pt->flags;
 
 	if (!fills && !differs && mp->n_offline == 0 && pt->reported == NULL)
 		return false; /* nearly all, nearly always */
@@ -597,8 +598,14 @@ static void take_bootstrap_link(struct cluster *cl, const struct link_info *link
 	cl->bootstrap.v[at] = *link;
 }
 
+static bool caps_min_isr(const struct model *md, int32_t broker)
+{
+	return kafka_caps_min_isr(&md->cl, broker) == KNOW_PRESENT;
+}
+
 void model_link(struct model *md, struct event *ev)
 {
+	bool was_capping = caps_min_isr(md, ev->id);
 	struct broker *br;
 
 	md->bits |= CHG_LINKS;
@@ -617,6 +624,8 @@ void model_link(struct model *md, struct event *ev)
 	}
 	br->link = *ev->u.link;
 	md->cl.n_links_up += br->link.state == LINK_UP;
+	if (br->leaders > 0 && caps_min_isr(md, ev->id) != was_capping)
+		model_judge_led(md, br->id, ev);
 }
 
 void model_reassigning(struct model *md, struct event *ev)
@@ -647,6 +656,7 @@ void model_reassigning(struct model *md, struct event *ev)
 void model_broker_settings(struct model *md, struct event *ev)
 {
 	struct broker *br = model_broker_need(md, ev->id);
+	bool was_capping = caps_min_isr(md, ev->id);
 	const char *min_isr;
 	int64_t n = -1;
 
@@ -665,7 +675,7 @@ void model_broker_settings(struct model *md, struct event *ev)
 	min_isr = kafka_config_find(&br->settings, "min.insync.replicas");
 	if (min_isr == NULL || !str_to_i64(min_isr, 1, INT32_MAX, &n))
 		n = -1;
-	if (br->min_isr == (int32_t)n)
+	if (br->min_isr == (int32_t)n && caps_min_isr(md, ev->id) == was_capping)
 		return;
 	br->min_isr = (int32_t)n;
 	model_judge_led(md, br->id, ev);

@@ -7,7 +7,7 @@
 
 /* ---- counts ------------------------------------------------------------------- */
 
-static void tally_flags(struct topic_counts *c, uint16_t flags, int sign)
+static void tally_flags(struct topic_counts *c, uint32_t flags, int sign)
 {
 	for (unsigned rest = flags; rest != 0; rest &= rest - 1)
 		c->by_flag[__builtin_ctz(rest)] += (uint32_t)sign;
@@ -107,7 +107,7 @@ static wall_ms under_min_from(const struct topic *tp, const struct partition *pt
 /* What a partition's verdict was, and what it is judged again for. */
 struct judgement {
 	const struct partition *pt;
-	uint16_t old;
+	uint32_t old;
 	const struct turn *tu;
 	bool was_sure;
 };
@@ -127,7 +127,7 @@ static void since_keep(struct since *si, const struct judgement *ju, unsigned fl
 	si->at = si->exact ? ju->tu->at : found.ms != 0 ? found : ju->tu->seen;
 }
 
-static void set_flags(const struct cluster *cl, const struct topic *tp, struct partition *pt, uint16_t flags, const struct turn *tu)
+static void set_flags(const struct cluster *cl, const struct topic *tp, struct partition *pt, uint32_t flags, const struct turn *tu)
 {
 	struct judgement ju = { pt, pt->flags, tu, tu->was_sure && tp->node.epoch == cl->zk.epoch && pt->state.epoch == cl->zk.epoch };
 
@@ -150,7 +150,7 @@ void model_judge(struct model *md, struct topic *tp, struct partition *pt, const
 /* Judges a partition again where only its surroundings changed; true when the verdict did. */
 static bool rejudge(struct model *md, struct topic *tp, struct partition *pt, const struct turn *tu)
 {
-	uint16_t fresh = health_partition(&md->cl, tp, pt);
+	uint32_t fresh = health_partition(&md->cl, tp, pt);
 	/* The brokers' counts depend on no other flag. */
 	void (*tally)(struct model *, struct topic *, const struct partition *, int) =
 		(fresh ^ pt->flags) & (PT_UNDER | PT_KNOWN) ? model_tally : tally_verdicts;

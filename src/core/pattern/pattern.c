@@ -225,3 +225,10 @@ const char *pattern_library(void)
 	pcre2_config(PCRE2_CONFIG_VERSION, text + n);
 	return text;
 }
+
+void pattern_add_topic(struct strbuf *text, const char *topic)
+{
+	strbuf_put(text, text->len > 0 ? "|" : "");
+	for (const char *ch = topic; *ch; ch++)
+		strbuf_printf(text, "%s%c", *ch == '.' ? "\\" : "", *ch);
+}

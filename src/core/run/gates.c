@@ -7,7 +7,7 @@ enum { UNHEALTHY = PT_UNDER | PT_UNDER_MIN };
 
 struct topic_health {
 	size_t n;
-	uint16_t flags[];
+	uint32_t flags[];
 };
 
 static bool has_unhealthy(const struct topic_counts *counts)

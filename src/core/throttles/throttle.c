@@ -331,9 +331,7 @@ static int serves_cmp(const void *a, const void *b)
 
 enum know throttle_default_acts(const struct broker *br)
 {
-	if (broker_least_version(br) >= KAFKA_VERSION(3, 9))
-		return KNOW_PRESENT;
-	return br->link.least_version > 0 || broker_protocol_version(br) > 0 ? KNOW_ABSENT : KNOW_UNKNOWN;
+	return broker_is_at_least(br, KAFKA_VERSION(3, 9));
 }
 
 /* A rate of <default> serves what it would on each broker without one of its own. */

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/kafka_version.h"
 #include "core/cluster/unlisted.h"
 #include "core/pattern/pattern.h"
 
@@ -80,7 +81,20 @@ static const struct effect *find_blocker(const struct whatif *wi, const char *to
 	return NULL;
 }
 
-static const char *harm_text(const struct whatif *wi, struct arena *ar)
+/* During an upgrade the leaders differ, and the worse case counts. */
+static void put_stopped_clients(struct strbuf *sb, const struct cluster *cl, const struct whatif *wi)
+{
+	const struct effect *worst = NULL;
+
+	for (size_t i = 0; i < wi->n; i++)
+		if (wi->effects[i].kind == EFFECT_UNDER_MIN_ISR && !wi->effects[i].is_accepted &&
+			(!worst || kafka_caps_min_isr(cl, worst->next_leader) == KNOW_ABSENT))
+			worst = &wi->effects[i];
+	if (worst)
+		strbuf_printf(sb, " That stops %s.", kafka_stopped_clients(cl, worst->next_leader));
+}
+
+static const char *harm_text(const struct cluster *cl, const struct whatif *wi, struct arena *ar)
 {
 	const struct effect *quorum = find_blocker(wi, QUORUM_TOPIC);
 	struct strbuf sb;
@@ -92,6 +106,7 @@ static const char *harm_text(const struct whatif *wi, struct arena *ar)
 			quorum->isr_after.n);
 	for (enum effect_kind kind = EFFECT_UNCLEAN_LEADER; kind < EFFECT_AT_MIN_ISR; kind++)
 		put_harm(&sb, wi, kind, false, ar);
+	put_stopped_clients(&sb, cl, wi);
 	if (find_blocker(wi, "__consumer_offsets"))
 		strbuf_put(&sb, " Consumer groups would fail.");
 	if (find_blocker(wi, "__transaction_state"))
@@ -138,6 +153,12 @@ static const char *lasting_advice(const struct whatif *wi, size_t n_nodes, struc
 	if (!worst || worst->kind == EFFECT_QUORUM_LOST)
 		return n_nodes > 1 ? "Stop fewer controllers at a time, or add controllers."
 				   : "Add controllers, or plan for an outage.";
+	if (worst->min_isr_setting > worst->n_replicas)
+		return arena_printf(ar,
+			"Topic %s has %s and min.insync.replicas %d. Give it %lld replicas, "
+			"or plan for an outage.",
+			worst->topic, str_counted(ar, (uint64_t)worst->n_replicas, "replica"),
+			worst->min_isr_setting, worst->min_isr_setting + (long long)n_nodes);
 	return arena_printf(ar, "Topic %s has %s%s. %s%s, or plan for an outage.", worst->topic,
 		str_counted(ar, (uint64_t)worst->n_replicas, "replica"),
 		worst->min_isr > 1 ? arena_printf(ar, " and min ISR %d", worst->min_isr) : "",
@@ -163,9 +184,7 @@ static const char *accept_advice(
 			continue;
 		last = effect->topic;
 		n++;
-		strbuf_put(&pattern, pattern.len > 0 ? "|" : "");
-		for (const char *ch = last; *ch; ch++)
-			strbuf_printf(&pattern, "%s%c", *ch == '.' ? "\\" : "", *ch);
+		pattern_add_topic(&pattern, last);
 	}
 	strbuf_init(&sb);
 	strbuf_put(&sb, "To accept the outage, use --accept ");
@@ -314,7 +333,7 @@ struct whatif_text whatif_text_of(
 		[STOP_NEVER] = "NEVER SAFE   Waiting won't make it safe to stop",
 		[STOP_UNKNOWN] = "UNKNOWN   kafops can't tell whether it is safe to stop" };
 	struct whatif_text text = { .doubt = "",
-		.harm = harm_text(wi, ar),
+		.harm = harm_text(question->cl, wi, ar),
 		.advice = "",
 		.accept = wi->verdict == STOP_NEVER ? accept_advice(question, wi, ar) : "",
 		.rest = rest_text(wi, ar),

@@ -98,13 +98,13 @@ static size_t find_hosts(const struct cluster *cl, const struct deletion *dl, st
 	return n;
 }
 
-static void count_partition(const struct partition *pt, int32_t min_isr, struct restart *hosts, size_t n)
+static void count_partition(const struct partition *pt, struct restart *hosts, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {
 		if (!ids_has(pt->isr, pt->n_isr, hosts[i].broker))
 			continue;
 		hosts[i].offline += pt->n_isr == 1;
-		hosts[i].read_only += pt->n_isr > 1 && pt->n_isr == min_isr;
+		hosts[i].read_only += pt->n_isr > 1 && (pt->flags & PT_AT_MIN);
 	}
 }
 
@@ -112,7 +112,7 @@ static void count_restarts(const struct cluster *cl, struct restart *hosts, size
 {
 	for (size_t i = 0; i < cl->n_topics; i++)
 		for (size_t k = 0; k < cl->topics[i]->n_parts && !cl->topics[i]->deleting; k++)
-			count_partition(&cl->topics[i]->parts[k], cluster_min_isr(cl, cl->topics[i], &cl->topics[i]->parts[k]), hosts, n);
+			count_partition(&cl->topics[i]->parts[k], hosts, n);
 }
 
 /* The one that does the least harm; another election least of all. */
