@@ -105,10 +105,10 @@ libcore_a_SOURCES = \
 	src/core/reassign/plan_check_throttle.c \
 	src/core/reassign/plan_check_whole.c \
 	include/core/reassign/plan_json.h \
-	src/core/reassign/plan_json_write.c \
-	src/core/reassign/plan_json.c \
-	src/core/reassign/plan_json_paste.h src/core/reassign/plan_json_paste.c \
-	src/core/reassign/plan_json_reader.h src/core/reassign/plan_json_reader.c \
+	src/core/reassign/json/plan_json_write.c \
+	src/core/reassign/json/plan_json.c \
+	src/core/reassign/json/plan_json_paste.h src/core/reassign/json/plan_json_paste.c \
+	src/core/reassign/json/plan_json_reader.h src/core/reassign/json/plan_json_reader.c \
 	include/core/reassign/plan_edit.h src/core/reassign/plan_edit.c \
 	include/core/reassign/plan_draft.h src/core/reassign/plan_draft.c \
 	include/core/throttles/throttle.h src/core/throttles/throttle.c src/core/throttles/throttle_command.c src/core/throttles/throttle_list.c \
