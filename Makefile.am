@@ -105,6 +105,7 @@ libcore_a_SOURCES = \
 	src/core/reassign/plan_check_throttle.c \
 	src/core/reassign/plan_check_whole.c \
 	include/core/reassign/plan_json.h \
+	include/core/reassign/plan_outage.h src/core/reassign/plan_check_min_isr.c \
 	src/core/reassign/json/plan_json_write.c \
 	src/core/reassign/json/plan_json.c \
 	src/core/reassign/json/plan_json_paste.h src/core/reassign/json/plan_json_paste.c \

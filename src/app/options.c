@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/oddchar.h"
 #include "base/str.h"
+#include "core/pattern/pattern.h"
 #include "io/clock.h"
 #include "io/zookeeper/zk.h"
 
@@ -294,10 +295,21 @@ bool options_add_dir_size(struct options *opt, const char *value, struct err *er
 	return true;
 }
 
+static bool set_accept(struct options *opt, const char *value, struct err *err)
+{
+	struct pattern *pattern = pattern_new(value, err);
+
+	opt->plan.accept = pattern ? value : NULL;
+	pattern_free(&pattern);
+	return opt->plan.accept != NULL;
+}
+
 static bool set_plan(struct options *opt, enum option_id id, const char *value, struct err *err)
 {
 	int64_t *rate = id == OPT_THROTTLE ? &opt->plan.throttle : &opt->plan.dir_throttle;
 
+	if (id == OPT_ACCEPT)
+		return set_accept(opt, value, err);
 	if (id == OPT_WITHIN)
 		return need_duration(value, 1000, 365LL * 86400000, &opt->plan.within, err);
 	if (id == OPT_LOG_DIR_SIZE)

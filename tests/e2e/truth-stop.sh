@@ -111,10 +111,11 @@ run_loop()
 
 manual_loop() { sed -n '/^    for broker in /,/^    done$/p' "$top_srcdir/doc/monitoring.md"; }
 
+# restart_in MODE [OPTION]
 restart_in()
 {
     local pids="$BROKER1_PID $BROKER2_PID $BROKER3_PID"
-    run_loop "$1" "$(manual_loop)"
+    run_loop "$1" "$(manual_loop | sed "s/--wait/& ${2:-}/")"
     env_again
     is "$1: the loop of the manual ends with 0" "$status" 0
     is '... and has restarted each broker' "$(xargs -n 1 <<<"$pids $BROKER1_PID $BROKER2_PID $BROKER3_PID" | sort -u | wc -l)" 6
@@ -124,7 +125,18 @@ restart_in()
     report "$1" restart "$figures"
 }
 
-scenario_restart() { restart_in "${modes[0]}"; }
+# From Kafka 3.7 on, a topic with one replica and min.insync.replicas=2 is healthy.
+scenario_restart()
+{
+    local accept
+    [ "$version" != 2.5.1 ] || { restart_in "${modes[0]}"; return; }
+    must sandbox make solo 1 @2 min.insync.replicas=2
+    poll prints '3 never' verdict "${modes[0]}" 2
+    accept=$(in_mode "${modes[0]}" safe-to-stop 2 | grep -o -- '--accept .*')
+    is 'a single replica needs the option that kafops prints' "$accept" '--accept solo'
+    restart_in "${modes[0]}" "$accept"
+    must sandbox kafka topics --delete --topic solo
+}
 
 scenario_restart_alone()
 {

@@ -4,6 +4,7 @@
 
 #include "app/planfile.h"
 #include "core/reassign/forecast.h"
+#include "core/reassign/plan_outage.h"
 #include "planner_parts.h"
 #include "ui/terminal/term.h"
 
@@ -200,6 +201,21 @@ static void planner_continue(struct console *co)
 			&co->st, &commands_page, session_zookeeper(co->ss), session_now(co->ss));
 }
 
+static void toggle_outage(struct console *co)
+{
+	struct plan_form *form = &co->planner->form;
+	struct plan_outages outages = plan_outages_of(form->ed->check, co->key_ar);
+
+	if (outages.n == 0) {
+		console_say(co, false, "The check has found no outage to accept.");
+		return;
+	}
+	plan_form_accept(form, outages.accept);
+	if (outages.accept)
+		console_say(co, false, "The run may stop %s. Press A again to revoke that.",
+			str_counted(co->key_ar, outages.n, "topic"));
+}
+
 static void open_finding(struct console *co)
 {
 	struct plan_ui *pl = co->planner;
@@ -277,6 +293,9 @@ static bool run_action(struct console *co, enum action a, const char *arg)
 		return true;
 	case ACTION_PLAN_THROTTLE:
 		ask_throttle(co);
+		return true;
+	case ACTION_PLAN_OUTAGE:
+		toggle_outage(co);
 		return true;
 	case ACTION_PLAN_COMMANDS:
 		planner_continue(co);

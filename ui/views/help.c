@@ -130,7 +130,7 @@ static void help_states(const struct help_sink *si)
 {
 	static const struct { enum topic_state st; const char *help; } states[] = {
 		{ TOPIC_OFFLINE, "a partition has no live leader: no reads, no writes" },
-		{ TOPIC_UNDER_MIN, "below min.insync.replicas: writes with acks=all fail" },
+		{ TOPIC_UNDER_MIN, "acks=all fails; from Kafka 3.7 on, consumers stop too" },
 		{ TOPIC_UNDER, "a replica is out of sync" },
 		{ TOPIC_UNREADABLE, "its data in ZooKeeper can't be read" },
 		{ TOPIC_DELETING, "queued for deletion" },

@@ -26,6 +26,8 @@ const char *pattern_prepared(const struct pattern *pn);
 enum pattern_match { PATTERN_NO, PATTERN_YES, PATTERN_GAVE_UP };
 /* PATTERN_GAVE_UP: a match limit was reached ("err" says so). */
 enum pattern_match pattern_test(struct pattern *pn, const char *name, struct err *err);
+/* False also if `pn` is NULL or the match gave up. */
+bool pattern_matches(struct pattern *pn, const char *name);
 
 /* Extends the text of a pattern, which may be empty, so that it also matches this topic. */
 void pattern_add_topic(struct strbuf *text, const char *topic);

@@ -57,6 +57,8 @@ enum old_copy plan_old_copy(const struct cluster *cl, const struct topic *tp,
 int32_t plan_deletion_blocker(const struct cluster *cl, const struct topic *tp);
 /* The settings, with the plan's own throttles where the operator has given none. */
 struct plan_settings plan_settings_for(const struct plan *plan, struct plan_settings given);
+/* Compiles `accept`. NULL: no outage is accepted. */
+struct pattern *plan_accepted_new(const struct plan_settings *settings);
 int plan_fill_percent(const struct plan_facts *fa);
 /* If the broker and the settings both give a size, the size that leaves less room counts. */
 struct volume plan_volume(const struct plan_facts *fa, int32_t broker, const struct disk_dir *dir);

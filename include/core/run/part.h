@@ -30,6 +30,8 @@ const char *part_cancel_refusal(
 /* The partition needs a change on a broker whose id kafops can't check. NULL: it doesn't. */
 const char *part_map_refusal(const struct run *run, const struct run_part *part,
 	const struct cluster *cl, struct arena *ar);
+/* Its start would put the partition under min ISR until a copy is in sync. */
+bool part_would_stop(const struct run_part *part, const struct cluster *cl);
 /* Reports what forbids both a run and a cancel. */
 void part_check_cluster(struct plan *out, const struct cluster *cl);
 

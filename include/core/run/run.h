@@ -130,6 +130,7 @@ struct run {
 	struct run_settings settings;
 	enum run_mode mode;
 	bool only_cancels;           /* from run_new_cancel */
+	bool refuses_outages;        /* unless accepted; false in runs before version 6 */
 	bool is_cancelled_elsewhere; /* another tool has cancelled one of its moves */
 	bool is_throttle_broken;     /* exceeded twice; the run waits for ORDER_CONTINUE */
 	bool is_unconfirmed; /* its topics can't be identified; it waits for ORDER_SAME_TOPICS */

@@ -10,6 +10,12 @@ struct plan_line {
 	enum severity severity; /* for the colour */
 	const char *topic;      /* the partition that the line is about; NULL: none */
 	int32_t partition;
+	enum {
+		LINE_FACT,
+		LINE_ADVICE,  /* this and the following are about the errors */
+		LINE_COMMAND, /* for a shell, so it isn't wrapped */
+		LINE_OPTION   /* the console has a key for it */
+	} role;
 };
 
 struct plan_lines {
@@ -19,7 +25,8 @@ struct plan_lines {
 
 /* "214 partitions change, 980 GiB to copy; 1 error, 2 warnings" */
 const char *plan_summary_text(const struct plan_totals *totals, struct arena *ar);
-/* The first `per_kind` findings of each kind, then "and 132 more". Wrapped at `width` columns. */
+/* The first `per_kind` findings of each kind, then "and 132 more". Wrapped at `width` columns.
+ * The advice about outages follows the errors. */
 struct plan_lines plan_finding_lines(
 	const struct plan_check *ck, size_t per_kind, int width, struct arena *ar);
 /* "4h45m to 5h30m", or why the time is unknown. */

@@ -37,6 +37,7 @@ struct plan_form {
 	struct strset topics;     /* the scope that it was made with */
 	struct err draft_error;   /* why the draft lacks the last edits */
 	struct plan_progress progress; /* at the last whole check */
+	char *accepted; /* owns fa.settings.accept, unless that is from the options */
 	bool is_saved;
 	bool has_chosen_throttle; /* else the proposed throttle applies */
 
@@ -59,6 +60,8 @@ void plan_form_fini(struct plan_form *form);
 void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *name);
 /* The rate also applies between log dirs, unless the options have a rate for that. */
 bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err *err);
+/* Copies the pattern of the topics that this plan may stop. NULL: none. */
+void plan_form_accept(struct plan_form *form, const char *pattern);
 /* Call this after a step that changed `n` partitions. */
 void plan_form_edited(struct plan_form *form, size_t n);
 /* Follows the cluster. Checks a plan that is shown in slices, and returns true if more are due. */

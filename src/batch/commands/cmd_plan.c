@@ -5,6 +5,7 @@
 #include "app/planfile.h"
 #include "base/utf8.h"
 #include "batch/plan_request.h"
+#include "core/reassign/plan_outage.h"
 #include "view/plans/forecast_text.h"
 #include "view/plans/plan_fields.h"
 
@@ -79,6 +80,22 @@ static json_t *forecast_json(struct forecast fc)
 	return object;
 }
 
+static json_t *outages_json(struct plan_outages outages)
+{
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < outages.n; i++) {
+		json_t *object = json_object();
+
+		json_put(object, "topic", json_text(outages.v[i].topic));
+		json_put(object, "accepted", json_boolean(outages.v[i].is_accepted));
+		json_put(object, "lower_command", json_text(outages.v[i].lower));
+		json_put(object, "restore_command", json_text(outages.v[i].restore));
+		json_push(list, object);
+	}
+	return list;
+}
+
 struct finding_list {
 	struct printer *pr;
 	size_t n;
@@ -113,6 +130,8 @@ static void put_envelope_fields(struct batch_job *job, struct printer *pr)
 		put_finding(&rq->plan->findings[i], &list);
 	print_json(pr, "],\"forecast\":",
 		rq->ck ? forecast_json(forecast_of(rq->ck, job->ar)) : json_null());
+	print_json(pr, ",\"outages\":",
+		rq->ck ? outages_json(plan_outages_of(rq->ck, job->ar)) : json_null());
 }
 
 static void put_paragraph(struct strbuf *out, struct plan_lines lines)

@@ -73,8 +73,7 @@ static bool prepare(struct batch_job *job, struct err *err)
 			err, ERR_USAGE, "'%.80s' is not a list of ids, such as 3,4", opt->nodes);
 	if (opt->watch_for > 0 && !opt->wait)
 		return err_set(err, ERR_USAGE, "--for needs --wait");
-	if (opt->plan.accept && !(stop->question.accepted = pattern_new(opt->plan.accept, err)))
-		return err_wrap(err, "--accept");
+	stop->question.accepted = plan_accepted_new(&opt->plan);
 	return true;
 }
 

@@ -160,8 +160,8 @@ static void check_effects(struct check *ck, const struct topic *tp, const struct
 			pt->ids[0]);
 	if ((pt->flags & PT_UNDER_MIN) && !(pt->flags & PT_OFFLINE))
 		check_warn(ck, "under-min-isr",
-			"Already under min ISR, which stops producers with acks=all. The election "
-			"doesn't change that.");
+			"Already under min ISR, which stops %s. The election doesn't change that.",
+			kafka_stopped_clients(ck->cl, pt->leader));
 	check_dir_moves(ck, tp, pt);
 }
 

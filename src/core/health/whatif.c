@@ -251,10 +251,8 @@ static void survey_topic(struct stop_survey *su, const struct topic *tp)
 {
 	const struct stop_question *question = su->question;
 	struct effect base = { .next_leader = BROKER_NONE, .min_isr = -1 };
-	struct err ignored = { 0 };
 
-	base.is_accepted = question->accepted &&
-		pattern_test(question->accepted, tp->name, &ignored) == PATTERN_YES;
+	base.is_accepted = pattern_matches(question->accepted, tp->name);
 	if (tp->node.know != KNOW_PRESENT && !base.is_accepted)
 		doubt_unread(su, tp, tp->why);
 	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++) {

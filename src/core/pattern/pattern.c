@@ -226,6 +226,11 @@ const char *pattern_library(void)
 	return text;
 }
 
+bool pattern_matches(struct pattern *pn, const char *name)
+{
+	return pn && pattern_test(pn, name, &(struct err){ 0 }) == PATTERN_YES;
+}
+
 void pattern_add_topic(struct strbuf *text, const char *topic)
 {
 	strbuf_put(text, text->len > 0 ? "|" : "");

@@ -165,7 +165,8 @@ static int32_t spare_broker(const struct cluster *cl, const struct partition *pt
 static bool put_move(struct strbuf *plan, const struct cluster *cl, const struct topic *tp, const struct partition *pt, int32_t from, int32_t to)
 {
 	struct ids replicas = { NULL, 0 };
-	bool can_move = health_verdict(pt, PT_OFFLINE) == VERDICT_NO && !(pt->flags & PT_MOVING) && !ids_has(pt->ids, pt->n_replicas, to);
+	bool can_move = health_verdict(pt, PT_OFFLINE) == VERDICT_NO && !(pt->flags & PT_MOVING) && !ids_has(pt->ids, pt->n_replicas, to) &&
+		!health_move_stops(cl, tp, pt, 1);
 
 	for (uint32_t i = 0; i < pt->n_replicas && can_move; i++) {
 		ids_push(&replicas, pt->ids[i] == from ? to : pt->ids[i]);

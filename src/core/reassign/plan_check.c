@@ -6,6 +6,7 @@
 #include "base/array.h"
 #include "base/map.h"
 #include "base/str.h"
+#include "core/pattern/pattern.h"
 #include "plan_check_impl.h"
 
 static void add_factor(struct factor_sums *sums, int64_t factor, int sign)
@@ -207,6 +208,7 @@ void plan_check_free(struct plan_check **pp)
 	map_free(&ck->topics, free_topic);
 	loads_free(&ck->loads);
 	ids_fini(&ck->racks);
+	pattern_free(&ck->accepted);
 	goal_terms_fini(&ck->terms);
 	throttle_facts_fini(&ck->throttles);
 	arena_free(&ck->scratch);
@@ -339,6 +341,8 @@ void plan_check_later(struct plan_check *ck)
 	plan_free(&ck->requested);
 	ck->requested = plan_of_znode(&ck->fa->cl->zk.reassign);
 	read_racks(ck);
+	pattern_free(&ck->accepted);
+	ck->accepted = plan_accepted_new(&ck->fa->settings);
 	goal_terms_read(&ck->terms, ck->plan->goal);
 	throttle_facts_read(&ck->throttles, ck->fa->cl);
 	loads_read_pending(ck->loads, ck->fa->cl);

@@ -346,23 +346,6 @@ static void check_old_plan(struct report *rp, const struct entry_diff *df)
 			ids_text(entry->replicas, entry->n_replicas, rp->ar));
 }
 
-/* Brokers may differ in min.insync.replicas, so a new leader alone can make a list too short. */
-static void check_min_isr(struct report *rp, const struct entry_diff *df)
-{
-	int n = df->entry->n_replicas, now = cluster_min_isr(df->cl, df->tp, df->pt);
-	bool is_worse = n < df->n_present || (now >= 0 && df->n_present >= now);
-
-	if (n >= df->min_isr || (!is_worse && df->change != PLAN_MOVE) ||
-		!report_found(rp, is_worse ? KIND_BELOW_MIN_ISR : KIND_STAYS_BELOW_MIN_ISR))
-		return;
-	report_text(rp, BROKER_NONE, BRIEF("min ISR is %d", df->min_isr),
-		"The list has %s, but min.insync.replicas is %d. %s stops producers with acks=all "
-		"or, as on Kafka 3.9, silently gives them fewer copies. Add replicas or lower the "
-		"setting.",
-		str_counted(rp->ar, (size_t)n, "replica"), df->min_isr,
-		is_worse ? "The plan" : "The partition has too few already, which");
-}
-
 static void check_replication(struct report *rp, const struct entry_diff *df)
 {
 	int n = df->entry->n_replicas;
@@ -373,8 +356,8 @@ static void check_replication(struct report *rp, const struct entry_diff *df)
 			report_text(rp, BROKER_NONE, "no spare replica",
 				"The partition keeps only %d replica%s. %s", n, plural,
 				n == 1 ? "If its disk fails, the data is lost."
-				       : "The loss of one broker stops producers with acks=all "
-					 "(min.insync.replicas).");
+				       : arena_printf(rp->ar, "The loss of one broker stops %s.",
+						 kafka_stopped_clients(df->cl, df->pt->leader)));
 	}
 	if (n != df->n_present && report_found(rp, KIND_MIXED_REPLICATION))
 		report_text(rp, BROKER_NONE,

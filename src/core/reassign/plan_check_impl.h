@@ -28,6 +28,7 @@ enum mark {
 	MARK_ADDS,
 	MARK_CHANGES_DIR,
 	MARK_BLOCKED, /* the move waits for a replica or a leader */
+	MARK_STOPS,   /* the partition is under min ISR during its copy */
 	MARKS
 };
 
@@ -61,7 +62,8 @@ struct check_row {
 	uint32_t n_steps, n_kinds;
 	uint16_t n_present, n_target;    /* both 0 with MARK_INVALID and MARK_UNREAD */
 	int32_t leader_now, leader_then; /* preferred; set if n_target is */
-	uint8_t change, marks;
+	uint16_t marks;
+	uint8_t change;
 };
 
 /* A finding of reader or goal about a partition. */
@@ -98,6 +100,7 @@ struct plan_check {
 	size_t n_inherited;
 	struct ids racks; /* one live broker of each rack */
 	struct goal_terms terms;
+	struct pattern *accepted; /* settings.accept; may be NULL */
 	struct throttle_facts throttles;
 	struct arena *scratch; /* cleared by diff_init */
 
@@ -126,7 +129,7 @@ struct entry_diff {
 	bool is_too_long; /* the replica list is too long to examine */
 	bool is_valid;    /* the partition exists, and the list names different brokers */
 	enum plan_change change;
-	int32_t min_isr; /* -1: unknown */
+	int32_t min_isr; /* the setting after the move; -1: unknown */
 	uint16_t n_present, n_added;
 	int32_t present[REPLICAS_MAX];
 };
@@ -179,6 +182,10 @@ void check_entry_rules(struct report *rp, const struct entry_diff *df);
 void check_whole_rules(struct report *rp, const struct plan_check *ck);
 /* Apart from the other rules, because it comes first among the warnings. */
 void check_named_dirs(struct report *rp, const struct plan_check *ck);
+
+/* plan_check_min_isr.c, for valid entries */
+bool diff_stops_partition(const struct entry_diff *df);
+void check_min_isr(struct report *rp, const struct entry_diff *df);
 
 /* plan_check_goal.c */
 /* Replaces the terms. `goal` may be NULL. */

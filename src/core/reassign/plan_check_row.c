@@ -200,6 +200,7 @@ struct check_row *row_new(struct plan_check *ck, size_t at)
 	if (ids_has(ck->terms.drained.v, ck->terms.drained.n, row->leader_now))
 		row->leader_now = row->leader_then;
 	row->marks |= (df.change == PLAN_MOVE && df.min_isr < 0) << MARK_NO_MIN_ISR;
+	row->marks |= diff_stops_partition(&df) << MARK_STOPS;
 	row->marks |= is_blocked(row) << MARK_BLOCKED;
 	add_steps(ck, row, &df);
 	return row;

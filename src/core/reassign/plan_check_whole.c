@@ -199,7 +199,7 @@ static void check_known(struct report *rp, const struct plan_check *ck)
 	if (n[MARK_NO_MIN_ISR] && report_found(rp, KIND_MIN_ISR_UNKNOWN))
 		report_text(rp, BROKER_NONE, NULL,
 			"min.insync.replicas is unknown for %s%s. Not checked: whether the plan "
-			"leaves enough replicas.",
+			"stops clients.",
 			partitions_text(rp, n[MARK_NO_MIN_ISR]),
 			cluster_was_read(ck->fa->cl) || cluster_traits(ck->fa->cl)->polls_configs
 				? ""

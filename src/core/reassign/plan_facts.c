@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "base/err.h"
+#include "core/pattern/pattern.h"
 #include "base/str.h"
 
 /* 255, less "-", and ".<32 hex digits>-future" (Kafka's Log.logFutureDirName). */
@@ -64,6 +66,11 @@ struct plan_settings plan_settings_for(const struct plan *plan, struct plan_sett
 	if (!given.is_dir_throttle_given && given.dir_throttle == 0)
 		given.dir_throttle = plan->dir_throttle;
 	return given;
+}
+
+struct pattern *plan_accepted_new(const struct plan_settings *settings)
+{
+	return settings->accept ? pattern_new(settings->accept, &(struct err){ 0 }) : NULL;
 }
 
 int plan_fill_percent(const struct plan_facts *fa)

@@ -6,6 +6,7 @@
 #include "base/array.h"
 #include "base/map.h"
 #include "base/str.h"
+#include "core/pattern/pattern.h"
 #include "core/change/move_commands.h"
 #include "core/cluster/unlisted.h"
 #include "core/run/part.h"
@@ -163,6 +164,7 @@ struct driver {
 	struct broker_memo *brokers; /* sorted by id */
 	size_t n_brokers;
 	struct map *settings;  /* setting_memo */
+	struct pattern *accepted; /* settings.plan.accept; may be NULL */
 	struct map *unhealthy; /* by topic, when the gates were set */
 	struct measured_copy *copies;
 	size_t n_copies, cap_copies;
@@ -262,6 +264,8 @@ bool dirs_are_as_planned(const struct driver *dr, const struct run_part *part);
 void gates_set(struct driver *dr);
 const char *gates_of_cluster(struct driver *dr);
 /* Also ends a partition that can never start. */
+/* gates_of_task compares this task with the min.insync.replicas of its topic. */
+bool gates_need_config(const struct driver *dr, const struct task *task);
 const char *gates_of_task(struct driver *dr, const struct task *task);
 /* The log dir that receives a copy for target replica `i`, or NULL. */
 const struct disk_dir *gates_target_dir(

@@ -18,6 +18,7 @@ struct driver *driver_new(struct run *run)
 	dr->scratch = arena_new(0);
 	dr->settings = map_new();
 	dr->unhealthy = map_new();
+	dr->accepted = plan_accepted_new(&run->settings.plan);
 	dr->task_of = mem_array(run->n_parts + 1, sizeof(*dr->task_of));
 	dr->status.phase = run->ended_at.ms ? DRIVER_ENDED : DRIVER_MOVING;
 	strbuf_init(&dr->noted);
@@ -47,6 +48,7 @@ void driver_free(struct driver **pp)
 	mem_free(&dr->brokers);
 	mem_free(&dr->copies);
 	map_free(&dr->settings, setting_memo_free);
+	pattern_free(&dr->accepted);
 	map_free(&dr->unhealthy, drive_free_value);
 	strbuf_fini(&dr->noted);
 	strbuf_fini(&dr->gate);

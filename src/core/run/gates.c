@@ -159,6 +159,34 @@ static const char *gate_of_replica(struct driver *dr, struct run_part *part, siz
 	return NULL;
 }
 
+bool gates_need_config(const struct driver *dr, const struct task *task)
+{
+	const struct run_part *part = task->part;
+	const struct partition *pt = part_lookup(dr->cl, &part->target);
+
+	if (part->target.n_replicas < part->original.n_replicas)
+		return true;
+	/* A config that can't be requested only delays a move that keeps enough replicas. */
+	return pt && part->state == PART_WAITING && !part_keeps_replicas(part) &&
+		kafka_caps_min_isr(dr->cl, pt->leader) == KNOW_PRESENT &&
+		!drive_is_past(dr, task->added_at, SETTLE_MS);
+}
+
+/* After a resume, the leader's version can be unknown for a moment. */
+static const char *gate_of_outage(struct driver *dr, const struct task *task)
+{
+	if (!dr->run->refuses_outages || !part_would_stop(task->part, dr->cl) ||
+		pattern_matches(dr->accepted, task->tp->name))
+		return NULL;
+	if (kafka_caps_min_isr(dr->cl, task->pt->leader) == KNOW_UNKNOWN)
+		return drive_text(dr, "The move may stop %s:%d. It waits until broker %d answers.",
+			task->tp->name, task->pt->id, task->pt->leader);
+	return refuse(dr, task->part,
+		drive_text(dr, "min.insync.replicas is now %d, so the move would stop %s.",
+			cluster_min_isr(dr->cl, task->tp, task->pt),
+			kafka_stopped_clients(dr->cl, task->pt->leader)));
+}
+
 const char *gates_of_task(struct driver *dr, const struct task *task)
 {
 	struct run_part *part = task->part;
@@ -182,7 +210,7 @@ const char *gates_of_task(struct driver *dr, const struct task *task)
 			"%s:%d has no leader to copy from. Bring a replica back, or cancel this "
 			"partition.",
 			task->tp->name, task->pt->id);
-	return why;
+	return why ? why : gate_of_outage(dr, task);
 }
 
 /* Kafka's choice for a new log (LogManager.nextLogDirs). */

@@ -61,7 +61,7 @@ static void add_task(struct run_needs *needs, const struct driver *dr, const str
 
 	add(needs, NEEDS_PARTITIONS, (struct poll_subject){ .topic = target->topic });
 	add_marks(needs, dr, task->part);
-	if (is_throttled || target->n_replicas < task->part->original.n_replicas)
+	if (is_throttled || gates_need_config(dr, task))
 		add(needs, NEEDS_CONFIGS, (struct poll_subject){ .topic = target->topic });
 }
 

@@ -105,3 +105,14 @@ const char *part_map_refusal(const struct run *run, const struct run_part *part,
 	}
 	return NULL;
 }
+
+bool part_would_stop(const struct run_part *part, const struct cluster *cl)
+{
+	const struct topic *tp = cluster_topic_find(cl, part->target.topic);
+	const struct partition *pt = topic_partition_find(tp, part->target.partition);
+	int32_t n_added = 0;
+
+	for (size_t i = 0; pt && i < part->target.n_replicas; i++)
+		n_added += !ids_has(pt->ids, pt->n_replicas, part->target.replicas[i]);
+	return pt && health_move_stops(cl, tp, pt, n_added);
+}

@@ -186,6 +186,11 @@ static void add_partition(struct driver *dr, struct command *cm, struct task *ta
 		command_add_reassignment(cm, dr->cl, to->topic, to->partition, to->replicas,
 			task->need == NEED_CANCEL ? 0 : to->n_replicas);
 	if (task->need == NEED_START) {
+		if (part_would_stop(part, dr->cl))
+			run_note(dr->run, dr->wall, SEVERITY_WARNING,
+				"%s:%d stops its clients until the copy is in sync. A cancel, or "
+				"min.insync.replicas=%d, ends that sooner.",
+				to->topic, to->partition, task->pt->n_isr);
 		drive_set_state(dr, part, PART_SUBMITTED);
 		part->sent_at = dr->wall;
 		part->epoch = task->pt->leader_epoch;
@@ -200,9 +205,8 @@ bool task_is_checked(const struct driver *dr, const struct task *task)
 	if (tp->is_replaced || !task_shows(dr, task, task->added_at, -LAG_MS) ||
 		!task_shows(dr, task, dr->now, -SETTLE_MS))
 		return false;
-	/* gates_of_task needs min.insync.replicas. */
 	if (cluster_traits(dr->cl)->polls_configs && tp->config_fact.know == KNOW_UNKNOWN &&
-		task->part->target.n_replicas < task->part->original.n_replicas)
+		gates_need_config(dr, task))
 		return false;
 	return !identity_is_guessed(&tp->identity) ||
 		drive_is_past(dr, task->added_at, SETTLE_MS) ||

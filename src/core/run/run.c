@@ -123,6 +123,8 @@ struct run *run_new(const struct plan *plan, const struct cluster *cl,
 	}
 	run->settings = *settings;
 	run->settings.plan.sizes = sizes;
+	run->settings.plan.accept = copy_text(run->ar, settings->plan.accept);
+	run->refuses_outages = true;
 	for (size_t i = 0; i < plan->n; i++)
 		add_part(run, &plan->v[i], cl, &demoted);
 	ids_fini(&demoted);

@@ -19,7 +19,9 @@ static struct plan_lines finding_lines(struct view *view)
 	int width = (int)page_columns(&view->page);
 	struct plan_lines lines = plan_finding_lines(ck, FINDINGS_PER_KIND, width, view->kept);
 
-	if (lines.n > ERROR_LINES && lines.v[ERROR_LINES].severity == SEVERITY_ERROR)
+	if (lines.n > ERROR_LINES &&
+		(lines.v[ERROR_LINES].severity == SEVERITY_ERROR ||
+			lines.v[ERROR_LINES].role != LINE_FACT))
 		return plan_finding_lines(ck, 1, width, view->kept);
 	return lines;
 }
@@ -55,10 +57,20 @@ static const char *key_of(const struct plan_line *line, size_t number, struct ar
 
 static void put_findings(struct page *pg, struct plan_lines lines, bool wants_errors)
 {
-	for (size_t i = 0; i < lines.n; i++)
-		if ((lines.v[i].severity == SEVERITY_ERROR) == wants_errors)
-			page_row(pg, key_of(&lines.v[i], i, pg->text), "", lines.v[i].text,
-				plan_severity_style(lines.v[i].severity));
+	for (size_t i = 0; i < lines.n; i++) {
+		const struct plan_line *line = &lines.v[i];
+
+		if ((line->severity == SEVERITY_ERROR || line->role != LINE_FACT) != wants_errors)
+			continue;
+		if (line->role == LINE_COMMAND)
+			page_command(pg, "", line->text, "-");
+		else if (line->role == LINE_OPTION)
+			page_row(pg, "", "", "         To accept the outage instead, press A.",
+				CELL_NORMAL);
+		else
+			page_row(pg, key_of(line, i, pg->text), "", line->text,
+				plan_severity_style(line->severity));
+	}
 }
 
 static void put_lines(struct page *pg, struct plan_lines lines)

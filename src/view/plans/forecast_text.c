@@ -7,9 +7,11 @@
 #include "base/array.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/reassign/plan_outage.h"
 #include "view/list/table.h"
 
 enum { LABEL_COLUMNS = 9, TEXT_COLUMNS_MIN = 20, FORECAST_COLUMNS = 78, DIR_COLUMNS = 17 };
+enum { OUTAGES_SHOWN = 20 };
 
 struct writer {
 	struct arena *ar;
@@ -136,6 +138,41 @@ static bool add_finding(const struct plan_finding *finding, void *ctx)
 	return true;
 }
 
+static const struct plan_line advice = { .partition = -1, .role = LINE_ADVICE };
+static const struct plan_line command = { .partition = -1, .role = LINE_COMMAND };
+
+static void add_config_commands(struct writer *wr, struct plan_outages outages, bool restores)
+{
+	size_t n = 0;
+
+	for (const struct plan_outage *it = outages.v; it < outages.v + outages.n; it++)
+		if (!it->is_accepted && n++ < OUTAGES_SHOWN)
+			add_line(wr, command,
+				arena_printf(wr->ar, "  %s", restores ? it->restore : it->lower));
+	if (n > OUTAGES_SHOWN)
+		add_wrapped(wr, advice, "",
+			arena_printf(wr->ar, "and %s, which kafops plan --json lists",
+				str_counted(wr->ar, n - OUTAGES_SHOWN, "more command")));
+}
+
+static void add_outage_advice(struct writer *wr, const struct plan_check *ck)
+{
+	struct plan_outages outages = plan_outages_of(ck, wr->ar);
+	struct strbuf option;
+
+	if (!outages.accept)
+		return;
+	add_wrapped(wr, advice, "DO", "To avoid the outage, lower min ISR before the run:");
+	add_config_commands(wr, outages, false);
+	add_wrapped(wr, advice, "", "Keep this, and restore min ISR after the run:");
+	add_config_commands(wr, outages, true);
+	strbuf_init(&option);
+	strbuf_printf(&option, "%*sTo accept the outage instead, use --accept ", LABEL_COLUMNS, "");
+	strbuf_put_shell(&option, outages.accept);
+	add_line(wr, (struct plan_line){ .partition = -1, .role = LINE_OPTION },
+		strbuf_to_arena(&option, wr->ar));
+}
+
 struct plan_lines plan_finding_lines(
 	const struct plan_check *ck, size_t per_kind, int width, struct arena *ar)
 {
@@ -155,6 +192,9 @@ struct plan_lines plan_finding_lines(
 				arena_printf(ar, "and %s more like this",
 					units_count(count, (int64_t)(group->n - per_kind))));
 		mem_free(&group->lines.v);
+		if (group->severity == SEVERITY_ERROR &&
+			(g + 1 == groups.n || group[1].severity != SEVERITY_ERROR))
+			add_outage_advice(&wr, ck);
 	}
 	mem_free(&groups.v);
 	return take_lines(&wr);

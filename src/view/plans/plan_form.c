@@ -43,6 +43,7 @@ void plan_form_fini(struct plan_form *form)
 		mem_free(&form->limits[i]);
 	strset_fini(&form->topics);
 	mem_free(&form->drafts.v);
+	mem_free(&form->accepted);
 }
 
 static void set_name(struct plan_form *form, const char *text)
@@ -118,10 +119,14 @@ bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err
 
 void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *name)
 {
+	bool has_old_consent = form->fa.settings.accept != form->options.accept;
+
 	set_name(form, name);
 	plan_editor_free(&form->ed);
 	form->ed = ed;
 	form->fa.settings = plan_settings_for(ed->plan, form->options);
+	if (has_old_consent)
+		plan_check_all(ed->check);
 	form->has_chosen_throttle = form->fa.settings.throttle > 0 || form->options.within > 0 ||
 		form->options.is_throttle_given;
 	form->path[0] = '\0';
@@ -174,6 +179,14 @@ void plan_form_check(struct plan_form *form)
 		start_check(form);
 	plan_check_work(form->ed->check, SIZE_MAX);
 	finish_check(form);
+}
+
+void plan_form_accept(struct plan_form *form, const char *pattern)
+{
+	mem_free(&form->accepted);
+	form->fa.settings.accept = form->accepted = mem_strdup_or_null(pattern);
+	form->is_stale = true;
+	plan_form_check(form);
 }
 
 bool plan_form_has_started(const struct plan_form *form)

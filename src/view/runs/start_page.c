@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Step 4 before the confirmation: what kafops and Kafka will do, and where it is safe to stop. */
+#include "core/reassign/plan_outage.h"
 #include "core/run/run_check.h"
 #include "core/run/run_counts.h"
 #include "view/plans/forecast_text.h"
@@ -62,7 +63,7 @@ static const char *kafkas_part(const struct run *run)
 	return "Changes the order of the replicas at once. No data is copied or deleted.";
 }
 
-static void put_steps(struct page *pg, const struct run *run)
+static void put_steps(struct page *pg, const struct run *run, size_t n_stopped)
 {
 	bool has_copies = run_has_copy(run, COPY_BETWEEN_BROKERS);
 	bool has_dirs = run_has_copy(run, COPY_BETWEEN_DIRS);
@@ -72,7 +73,13 @@ static void put_steps(struct page *pg, const struct run *run)
 		"step. Waits if a broker is lost or a disk fills. At the end verifies the result%s "
 		"and restores the throttles.",
 		has_dirs && !has_copies ? "" : ", elects new preferred leaders");
-	page_text(pg, "KAFKA", kafkas_part(run), CELL_NORMAL);
+	if (n_stopped > 0)
+		page_printf(pg, "OUTAGE", CELL_WRONG,
+			"The clients of %s stop until the copy is in sync. A pause or a low "
+			"throttle prolongs that.",
+			str_counted(pg->text, n_stopped, "partition"));
+	else
+		page_text(pg, "KAFKA", kafkas_part(run), CELL_NORMAL);
 	page_text(pg, "STOP",
 		"You can pause, stop, cancel or quit at any time. After you quit, Kafka finishes "
 		"the moving partitions, and you can resume the rest.",
@@ -96,7 +103,7 @@ static void describe(struct view *view)
 		page_text(pg, "TIME", state->time, state->never ? CELL_WRONG : CELL_NORMAL);
 		page_gap(pg);
 	}
-	put_steps(pg, run);
+	put_steps(pg, run, plan_stopped_partitions(view->world->form->ed->check));
 }
 
 const struct view_type start_page = {

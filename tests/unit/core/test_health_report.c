@@ -6,6 +6,7 @@
 #include <cmocka.h>
 
 #include "base/err.h"
+#include "core/cluster/kafka_version.h"
 #include "core/health/thresholds.h"
 #include "core/problems/problems.h"
 #include "tests/lib/fixture.h"
@@ -68,6 +69,25 @@ static void a_critical_problem_of_unknown_age_is_not_healthy(void **state)
 	assert_string_equal(report_after(0).summary, "suspected: leftover reassignment entry");
 	assert_int_equal(status_after(0), HEALTH_UNKNOWN);
 	assert_int_equal(status_after(30000), HEALTH_CRITICAL);
+}
+
+static void link_with_version(int version)
+{
+	struct link_info link = { .state = LINK_UP, .least_version = version };
+
+	model_apply(fx->md, event_link(1, &link, (mono_ms){ fx->at }, fixture_now(fx)));
+}
+
+static void few_replicas_are_minor_only_if_the_leader_is_known_to_cap_min_isr(void **state)
+{
+	fixture_znode(
+		fx, "/config/topics/a", "{\"version\":1,\"config\":{\"min.insync.replicas\":\"3\"}}");
+	assert_int_equal(status_after(0), HEALTH_CRITICAL);
+	link_with_version(KAFKA_VERSION(3, 7));
+	assert_int_equal(status_after(0), HEALTH_OK);
+	assert_int_equal(report_after(0).of[HEALTH_FEW_REPLICAS].count, 1);
+	link_with_version(KAFKA_VERSION(3, 5));
+	assert_int_equal(status_after(0), HEALTH_CRITICAL);
 }
 
 static void an_ignored_finding_does_not_hide_a_suspected_problem(void **state)
@@ -169,6 +189,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		CLAIM(a_critical_problem_of_unknown_age_is_not_healthy),
+		CLAIM(few_replicas_are_minor_only_if_the_leader_is_known_to_cap_min_isr),
 		CLAIM(an_ignored_finding_does_not_hide_a_suspected_problem),
 		CLAIM(an_unreadable_controller_is_not_counted_as_working),
 		CLAIM(a_new_critical_problem_may_still_pass),

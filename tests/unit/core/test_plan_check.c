@@ -234,10 +234,44 @@ CLAIM(min_isr_counts_where_the_replicas_change)
 	assert_list(
 		"1", "W:fewer-replicas W:no-spare-replica W:mixed-replication", "only 1 replica.");
 	configure("topics/t", "min.insync.replicas", "2");
+	assert_list("1", "E:below-min-isr W:fewer-replicas W:mixed-replication", "fewer copies");
+	fixture_plan_broker(fp, 1)->version = "3.6";
+	apply();
 	assert_list("1", "E:below-min-isr W:fewer-replicas W:mixed-replication", "stops producers");
 	configure("topics/t", "min.insync.replicas", "3");
 	assert_list("1,4", "W:below-min-isr", "2 replicas, but min.insync.replicas is 3");
 	assert_list("2,1", "I:order-only", "");
+}
+
+CLAIM(a_move_that_raises_the_min_isr_in_force_is_an_error_unless_accepted)
+{
+	facts.settings.throttle = MB;
+	configure("topics/t", "min.insync.replicas", "3");
+	assert_list("1,4", "E:outage", "and all consumers for about 1m40s");
+	assert_found("E:outage", "--entity-name t --add-config min.insync.replicas=2");
+	assert_found("E:outage", "--entity-name t --add-config min.insync.replicas=3");
+	facts.settings.accept = "other";
+	assert_found("E:outage", "use --accept t");
+	facts.settings.accept = "other,t";
+	assert_found("W:outage", "from 2 to 3");
+	assert_list("1/d2,2", "", "");
+}
+
+CLAIM(an_outage_is_assumed_if_the_version_is_unknown)
+{
+	fixture_plan_broker(fp, 1)->version = NULL;
+	fixture_plan_broker(fp, 1)->min_isr = 3;
+	apply();
+	assert_list("1,4", "E:outage W:below-min-isr", "If this is Kafka 3.7 or later");
+	assert_found("E:outage W:below-min-isr", "--delete-config min.insync.replicas");
+}
+
+CLAIM(a_move_that_repairs_a_stopped_partition_is_no_outage)
+{
+	configure("topics/t", "min.insync.replicas", "3");
+	fixture_plan_broker(fp, 2)->is_down = true;
+	apply();
+	assert_list("1,4", "", "");
 }
 
 CLAIM(a_new_factor_for_the_whole_topic_is_no_finding)
@@ -516,6 +550,9 @@ CLAIM(a_new_leader_with_a_higher_min_isr_stops_producers)
 {
 	fixture_plan_broker(fp, 2)->min_isr = 3;
 	apply();
+	assert_list("2,1", "I:order-only", "");
+	fixture_plan_broker(fp, 2)->version = "3.6";
+	apply();
 	assert_list("2,1", "E:below-min-isr I:order-only", "stops producers");
 }
 
@@ -746,6 +783,9 @@ UNIT_MAIN()
 		WORLD_TEST(
 			a_partition_with_a_future_replica_is_refused_unless_the_entry_does_nothing),
 		WORLD_TEST(min_isr_counts_where_the_replicas_change),
+		WORLD_TEST(a_move_that_raises_the_min_isr_in_force_is_an_error_unless_accepted),
+		WORLD_TEST(an_outage_is_assumed_if_the_version_is_unknown),
+		WORLD_TEST(a_move_that_repairs_a_stopped_partition_is_no_outage),
 		WORLD_TEST(a_new_factor_for_the_whole_topic_is_no_finding),
 		WORLD_TEST(a_plan_is_old_if_the_replicas_are_neither_origin_nor_target),
 		WORLD_TEST(sharing_a_rack_is_a_warning_if_it_can_be_avoided),

@@ -73,7 +73,7 @@ static void the_sample_is_written_as_it_was_read(void **state)
 	assert_int_equal(run->parts[0].original.replicas[0], 1);
 	strbuf_init(&out);
 	run_write(run, &out);
-	*strchr(sample, '1') = '5'; /* the version */
+	*strchr(sample, '1') = '6'; /* the version */
 	assert_string_equal(strbuf_to_arena(&out, ar), sample);
 }
 
@@ -99,7 +99,7 @@ static void a_plan_is_not_called_a_damaged_run(void **state)
 static void damage_is_named(void **state)
 {
 	static const char *const cases[][3] = {
-		{ "\"version\":1", "\"more\":[],\"version\":6", "A newer kafops" },
+		{ "\"version\":1", "\"more\":[],\"version\":7", "A newer kafops" },
 		{ "paused", "pausd", "line 10, column 1. \"mode\" has an invalid value" },
 		{ "\"throttle\"", "\"throtle\"", "\"throtle\" is unknown" },
 		{ "\"host\"", "\"user\"", "\"user\" appears twice" },
@@ -320,7 +320,7 @@ static void a_cancel_says_when_it_stops_producers_or_risks_data(void **state)
 	assert_string_equal(kinds(run_check_cancel(NULL, &facts)), "order-unknown");
 	fixture_plan_partition(fp, "t", 0)->out_of_sync = 4;
 	fixture_plan_apply(fp);
-	assert_finds(run_check_cancel(NULL, &facts), "below-min-isr", "acks=all stay stopped");
+	assert_finds(run_check_cancel(NULL, &facts), "below-min-isr", "consumers stay stopped");
 	assert_finds(run_check_cancel(NULL, &facts), "out-of-sync", "its failure loses data");
 	fixture_znode(fp->fx, "/brokers/topics/t/partitions/0/state",
 		"{\"controller_epoch\":1,\"leader\":2,\"version\":1,\"leader_epoch\":9,\"isr\":[2,"
@@ -615,6 +615,65 @@ static void a_cancel_that_stops_producers_says_so(void **state)
 	assert_non_null(strstr(kinds(run_check_cancel(NULL, &facts)), "below-min-isr"));
 }
 
+static void raise_min_isr(void)
+{
+	fixture_znode(fp->fx, "/config/topics/t",
+		"{\"version\":1,\"config\":{\"min.insync.replicas\":\"3\"}}");
+}
+
+static void a_cancel_is_judged_by_the_list_that_it_leaves(void **state)
+{
+	raise_min_isr();
+	start_foreign_move();
+	assert_string_equal(kinds(run_check_cancel(NULL, &facts)), "ends-outage order-unknown");
+	fixture_plan_broker(fp, 2)->version = "3.6";
+	fixture_plan_apply(fp);
+	assert_finds(run_check_cancel(NULL, &facts), "below-min-isr", "acks=all stay stopped");
+}
+
+/* Through its file, after min.insync.replicas has risen above the replication factor. */
+static enum part_state resume_with(const char *accept, bool refuses_outages)
+{
+	struct strbuf file;
+
+	make_paused_run(1);
+	assert_true(run->refuses_outages);
+	run->settings.plan.accept = accept;
+	run->refuses_outages = refuses_outages;
+	strbuf_init(&file);
+	run_write(run, &file);
+	driver_free(&driver);
+	run_free(&run);
+	run = run_read(file.s, file.len, NULL);
+	strbuf_fini(&file);
+	driver = driver_new(run);
+	raise_min_isr();
+	continue_run();
+	command_free(&(struct command *){ driver_step(driver, &facts) });
+	return run->parts[0].state;
+}
+
+static void a_run_starts_no_outage_that_was_not_accepted(void **state)
+{
+	assert_int_equal(resume_with("other", true), PART_FAILED);
+	assert_non_null(strstr(run->parts[0].error, "would stop producers"));
+}
+
+static void a_resumed_run_knows_what_was_accepted(void **state)
+{
+	assert_int_equal(resume_with("t", true), PART_SUBMITTED);
+}
+
+static void an_older_run_continues_and_reports_the_outage(void **state)
+{
+	size_t n_warnings = 0;
+
+	assert_int_equal(resume_with(NULL, false), PART_SUBMITTED);
+	for (size_t i = 0; i < run->n_notes; i++)
+		n_warnings += str_starts(run->notes[i].text, "t:0 stops its clients");
+	assert_int_equal(n_warnings, 1);
+}
+
 static void a_throttle_without_waiting_is_a_warning(void **state)
 {
 	make_run((struct run_settings){ .no_wait = true, .plan.throttle = 1000000 });
@@ -703,6 +762,10 @@ UNIT_MAIN()
 		TEST(a_partition_fails_if_its_target_reports_an_old_copy_later),
 		TEST(an_old_copy_that_the_check_accepted_stops_no_partition),
 		TEST(a_cancel_that_stops_producers_says_so),
+		TEST(a_cancel_is_judged_by_the_list_that_it_leaves),
+		TEST(a_run_starts_no_outage_that_was_not_accepted),
+		TEST(a_resumed_run_knows_what_was_accepted),
+		TEST(an_older_run_continues_and_reports_the_outage),
 		TEST(a_throttle_without_waiting_is_a_warning),
 		TEST(an_undo_leaves_out_a_recreated_topic),
 		TEST(each_goal_is_checked_at_the_end),

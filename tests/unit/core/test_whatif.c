@@ -158,6 +158,19 @@ static void one_of_three_replicas_can_stop_and_two_never(void **unused)
 	assert_string_equal(stopping("1,2,3"), "never: a offline! 1>-1 []");
 }
 
+static void consumers_stop_under_min_isr_from_kafka_3_7_on(void **unused)
+{
+	with_zookeeper(TOPIC("a", "1,2") STATE("a", "1", "1,2") MIN_ISR("a", "3"));
+	stopping("2");
+	assert_true(str_ends(whatif_text_of(&question, &wi, ar).harm, "with acks=all."));
+	assert_int_equal(wi.effects[0].min_isr, 3);
+	connect_brokers("3.7");
+	stopping("2");
+	assert_true(str_ends(whatif_text_of(&question, &wi, ar).harm, "and all consumers."));
+	assert_int_equal(wi.effects[0].min_isr, 2);
+	assert_non_null(strstr(whatif_text_of(&question, &wi, ar).advice, "Give it 4 replicas"));
+}
+
 static void a_replica_that_is_out_of_sync_is_worth_waiting_for(void **unused)
 {
 	with_zookeeper(ORDERS("1,2"));
@@ -382,7 +395,8 @@ static void the_advised_pattern_accepts_all_lasting_harm(void **unused)
 	text = text_accepting(NULL);
 	assert_string_equal(text.harm,
 		"1 partition would be offline: a.b. "
-		"1 partition would be online but under min ISR: c.");
+		"1 partition would be online but under min ISR: c. "
+		"That stops producers with acks=all.");
 	assert_null(strstr(text.advice, "--accept"));
 	assert_string_equal(text.accept, "To accept the outage, use --accept 'a\\.b|c'");
 	assert_string_equal(
@@ -441,6 +455,7 @@ UNIT_MAIN()
 		TEST(a_broker_that_lags_behind_the_controllers_proves_nothing),
 		TEST(a_kraft_move_can_end_without_a_kept_replica),
 		TEST(the_advised_pattern_accepts_all_lasting_harm),
+		TEST(consumers_stop_under_min_isr_from_kafka_3_7_on),
 		TEST(many_topics_get_no_pattern),
 		TEST(only_ids_with_commas_are_a_list),
 	};

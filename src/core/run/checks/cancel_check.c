@@ -50,28 +50,39 @@ const char *part_cancel_refusal(
 	       "back first, or let the move finish.";
 }
 
-/* The cancel removes the added replicas from the ISR. */
-static void check_producers(struct plan *out, const struct plan_entry *entry,
+/* The cancel removes the added replicas from the ISR, and from the list that caps min ISR. */
+static void check_clients(struct plan *out, const struct plan_entry *entry,
 	const struct cluster *cl, const struct ids *serving)
 {
+	const struct topic *tp = cluster_topic_find(cl, entry->topic);
 	const struct partition *pt = part_lookup(cl, entry);
-	int32_t min_isr = cluster_min_isr(cl, cluster_topic_find(cl, entry->topic), pt), n_now = 0;
+	int32_t n_now = 0, n_after = (int32_t)serving->n;
+	bool keeps_leader = n_after == 0 || ids_has(serving->v, serving->n, pt->leader);
+	int32_t leader = keeps_leader ? pt->leader : serving->v[0];
+	int32_t min_isr = cluster_min_isr_in_force(cl, tp, leader, entry->n_replicas);
+	const char *clients = kafka_stopped_clients(cl, leader);
 
 	for (size_t i = 0; i < pt->n_isr; i++)
 		n_now += partition_is_served_by(cl, pt, pt->isr[i]);
-	if ((int32_t)serving->n < min_isr)
+	bool is_stopped = n_now < cluster_min_isr_in_force(cl, tp, pt->leader, pt->n_replicas);
+
+	if (n_after < min_isr)
 		plan_report(out, entry, SEVERITY_WARNING, "below-min-isr",
-			"%s: %s in sync afterwards, and min.insync.replicas is %d. %s",
-			n_now >= min_isr ? "The cancel stops producers with acks=all"
-					 : "Producers with acks=all stay stopped",
-			serving->n == 1 ? "1 replica is"
-					: arena_printf(out->ar, "%u replicas are", serving->n),
-			min_isr, "Consider letting the move finish.");
-	else if (min_isr < 0 && (int32_t)serving->n < n_now)
+			"%s %s%s: it leaves %s in sync, and min ISR is %d. %s",
+			is_stopped ? "After the cancel," : "The cancel stops", clients,
+			is_stopped ? " stay stopped" : "",
+			str_counted(out->ar, serving->n, "replica"), min_isr,
+			pt->n_replicas - pt->n_removing < min_isr
+				? "The move doesn't help either."
+				: "Consider letting the move finish.");
+	else if (min_isr < 0 && n_after < n_now)
 		plan_report(out, entry, SEVERITY_WARNING, "below-min-isr",
-			"The cancel may stop producers with acks=all: it leaves %s in sync, and "
-			"min.insync.replicas is unknown.",
-			str_counted(out->ar, serving->n, "replica"));
+			"The cancel may stop %s: it leaves %s in sync, and min.insync.replicas is "
+			"unknown.",
+			clients, str_counted(out->ar, serving->n, "replica"));
+	else if (min_isr >= 0 && is_stopped)
+		plan_report(out, entry, SEVERITY_INFO, "ends-outage",
+			"The move has stopped %s. The cancel ends that outage.", clients);
 }
 
 static void check_originals(
@@ -84,7 +95,7 @@ static void check_originals(
 	for (size_t i = 0; i < entry->n_replicas; i++)
 		if (partition_is_served_by(cl, pt, entry->replicas[i]))
 			ids_push(&serving, entry->replicas[i]);
-	check_producers(out, entry, cl, &serving);
+	check_clients(out, entry, cl, &serving);
 	if (cluster_isr_delay(cl) > 0 && ids_has(partition_adding(pt), pt->n_adding, pt->leader))
 		plan_report(out, entry, SEVERITY_WARNING, "isr-late",
 			"The leader is a new replica. Before Kafka 2.7, brokers report a change of "

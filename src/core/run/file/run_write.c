@@ -158,6 +158,8 @@ const struct run_field run_fields[] = {
 	{ "log_dir_throttle", FIELD_I64, MAY(run, settings.plan.dir_throttle) },
 	{ "within_ms", FIELD_I64, MAY(run, settings.plan.within) },
 	{ "fill_percent", FIELD_I32, MAY(run, settings.plan.fill_percent), .max = 100 },
+	{ "refuses_outages", FIELD_BOOL, MAY(run, refuses_outages) },
+	{ "accept", FIELD_TEXT, MAY(run, settings.plan.accept) },
 	{ "parallel", FIELD_I32, MAY(run, settings.parallel) },
 	{ "no_wait", FIELD_BOOL, MAY(run, settings.no_wait) },
 	{ "no_elect", FIELD_BOOL, MAY(run, settings.no_elect) },

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The topics that a plan stops during their copy, and how to avoid or accept that. Pure. */
+#ifndef CORE_REASSIGN_PLAN_OUTAGE_H
+#define CORE_REASSIGN_PLAN_OUTAGE_H
+
+#include "core/reassign/plan_check.h"
+
+struct plan_outage {
+	const char *topic;
+	const char *lower, *restore; /* kafka-configs commands for min.insync.replicas */
+	bool is_accepted;
+};
+
+struct plan_outages {
+	struct plan_outage *v;
+	size_t n;
+	const char *accept; /* a pattern for all of them; NULL: all are accepted already */
+};
+
+/* All lists and texts are in `ar`. */
+struct plan_outages plan_outages_of(const struct plan_check *ck, struct arena *ar);
+/* The partitions that the plan stops, accepted or not. */
+size_t plan_stopped_partitions(const struct plan_check *ck);
+
+#endif
