@@ -31,6 +31,9 @@ must sandbox kafka topics --delete --topic audit
 if lists_fenced; then
     ok 'fenced brokers are down, as in kafka-cluster' poll brokers_agree
     ok '... with their rack' prints old items 'select(.broker == 3).rack' brokers
+else
+    is_named() { exits_with 0 brokers && grep -q 'Brokers 2, 3 stopped' "$scratch/batch.log"; }
+    ok 'stopped brokers without replicas are named' poll is_named
 fi
 
 ok 'the dry run accepts a retired broker' poll exits_with 0 unregister 3

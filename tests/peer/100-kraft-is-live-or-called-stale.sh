@@ -13,6 +13,19 @@ is 'two of three controllers give a complete answer' "$(answer_of .complete topi
 is '... and brokers lists all three' \
     "$(answer_of '[.controllers[] | .id, .role, .lag]' brokers)" '0 [101,"leader",0,102,"follower",0,103,"lost",40]'
 is '... and --watch ends with 0' "$(answer_of .snapshot.complete moves --watch --for 0.2s)" '0 true'
+state kraft voter-lost voter-observes
+is 'a controller that runs as an observer is lost' "$(answer_of '.controllers[2].role' brokers)" '0 "lost"'
+ok '... and brokers names the repair' warns 'remove-controller.*add-controller on node 103'
+read -r _ port _ <"$scratch/ports"
+state kraft shrunk behind-2
+is 'the Metadata of a broker that lags is read again from another broker' \
+    "$(address=127.0.0.1:$port answer_of '.items[].under_replicated' topics --topic t1)" '0 1'
+state kraft shrunk behind-2 down-1
+is '... and is incomplete if there is no other' "$(address=127.0.0.1:$port answer_of .complete topics)" '5 false'
+ok '... and the answer says why' warns 'lag behind the controllers'
+address=127.0.0.1:$port delete t0 >/dev/null
+is '... and nothing is deleted' "$(requests delete)" 0
+ok '... for that reason' warns 'lag behind the controllers'
 state kraft minority
 is 'one of three does not' "$(answer_of .complete topics)" '5 false'
 is '... nor does --watch end with 0' "$(answer_of .snapshot.complete moves --watch --for 0.2s)" '5 false'

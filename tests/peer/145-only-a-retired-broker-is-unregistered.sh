@@ -30,12 +30,15 @@ while read -r fault reason; do
     ok "$fault is refused" is_refused 4 "$reason"
 done <<END
 fenced-fetches may be running
-fenced-replica has 1 replica
+fenced-replica has 1 replica. Replace .* --replace-lost
+fenced-only without a leader .t1:0.. Start the broker .* delete its topic."
 fenced-target 1 reassignment
 forbid-reassignments may be moving
 forbid-quorum whether the broker still runs
 minority controllers don't answer
 END
+state kraft fenced fenced-only fenced-replica
+ok 'only replicas with live copies can be replaced' is_refused 4 'give up the data.* other replicas .* --replace-lost'
 state kraft fenced fenced-answers
 is 'a fenced broker that answers stays' "$(unregister 4)" '1 ["failed",true]'
 ok '... with the reason' warns 'still answers at 127.0.0.1'
@@ -57,7 +60,8 @@ is 'without an answer, the list shows the outcome' "$(unregister 4)" '0 ["unregi
 register
 state kraft fenced lack-cluster
 is 'before Kafka 4.0, a fenced broker is not listed' "$(answer_of '[.items[].broker]' brokers)" '0 [1,2]'
-is '... but can be unregistered' "$(unregister 4)" '0 ["unregistered",null]'
+ok '... but is named while the quorum remembers it' warns 'Broker 4 stopped.* unregister 4'
+is '... and can be unregistered' "$(unregister 4)" '0 ["unregistered",null]'
 is '... and Kafka refuses an unknown id' "$(unregister 4)" '1 ["failed",null]'
 
 register

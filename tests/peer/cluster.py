@@ -27,6 +27,7 @@ The words in FOLDER/state take effect with the next request:
   no-ticks          the controller writes no record when nothing changes
   new-epoch         the controllers have held another election
   voter-lost        controller 103 has stopped fetching
+  voter-observes    ... and fetches as an observer
   minority          102 too, so the applied offset stands
   frozen            the applied offset stands, and forwarded requests get no answer
   delete-hangs      a deletion gets no answer, and is executed when the word is removed
@@ -38,6 +39,7 @@ The words in FOLDER/state take effect with the next request:
   fenced-answers    ... and still answers at its address
   fenced-fetches    ... and still fetches the metadata log
   fenced-replica    ... and has a replica of t0
+  fenced-only       ... and has the only replica of t1
   fenced-target     ... and is the target of a move of a topic that Metadata omits
   unregister-lost   the answer to UnregisterBroker is lost
   kafka-3.7         the brokers offer the Fetch of Kafka 3.7
@@ -46,6 +48,7 @@ The words in FOLDER/state take effect with the next request:
   down-2            Metadata omits broker 2
   deletion-disabled the controller refuses deletions
   retention         t0 has another override
+  tiered            t0 uses tiered storage
   throttled         t2 has throttled replicas
   leaderless        all topics but t0 also have the partitions of LEADERLESS, on the dead brokers 3 and 4
   no-eligible       ... and no replica of them is eligible
@@ -227,6 +230,8 @@ def quorum(broker, body):
     voters = [pack("iqqqb", number, end - 40 * (number in lost), 90000 - 20000 * (number in lost), 0, 0)
               for number in (103, 101, 102)]
     observer = pack("iqqqb", 4, end, 90000 if has("fenced-fetches") else 70000, 0, 0)
+    if has("voter-observes"):
+        observer = pack("iqqqb", 103, end, 90000, 0, 0)
     return (pack("bhbb", 0, 0, 2, 19) + b"__cluster_metadata" + pack("bihiiqb", 2, 0, 0, 101, epoch, end, 4)
             + b"".join(voters) + b"\2" + observer + pack("bbb", 0, 0, 0))
 
@@ -281,7 +286,7 @@ def metadata_with_ids(broker, body):
     count = take(body, "b") - 1
     names = topics if count < 0 else [take_name() for _ in range(count)]
     brokers = [pack("i", number) + compact("127.0.0.1") + pack("ibb", listener.getsockname()[1], 0, 0)
-               for number, listener in live().items()]
+               for number, listener in live().items() if not has(f"down-{number}")]
     return (pack("bi", 0, 0) + compact_array(brokers) + compact(cluster_id(broker)) + pack("i", controller())
             + compact_array([topic(name) for name in names if name not in queued]) + pack("ib", 0, 0))
 
@@ -303,6 +308,8 @@ def metadata(broker, body):
                    + (ids(4) if has("lack-eligible") else ids()) + ids(3, 4)
                    for number in LEADERLESS if has("leaderless") and name != "t0"]
         led = pack("hiii", 0, 0, 1, 0) + replicas + isr + ids()
+        if name == "t1" and has("fenced-only"):
+            led = pack("hiii", 5, 0, -1, 0) + ids(4) * 3
         return pack("h", 0) + text(name) + b"\0" + array([led] + offline)
 
     advertised = {number: listener.getsockname() for number, listener in live().items()} | addresses("at")
@@ -362,6 +369,8 @@ def settings_of(broker, kind, name):
         own = [("min.insync.replicas", "2", FROM_TOPIC)] if name == "t1" else []
         if name == "t0" and has("retention") and not (broker == 2 and has("behind-2")):
             own += [("retention.ms", "7200000", FROM_TOPIC)]
+        if name == "t0" and has("tiered"):
+            own += [("remote.storage.enable", "true", FROM_TOPIC)]
         if name == "t2" and has("throttled"):
             own += [("leader.replication.throttled.replicas", "0:1", FROM_TOPIC)]
         return [("segment.ms", "1", FROM_DEFAULT)] + own
@@ -371,10 +380,11 @@ def settings_of(broker, kind, name):
     rates = [(RATE, "5000" if has("rate") else None, FROM_BROKER)] if name == "1" and any_rate else []
     protocol = [("inter.broker.protocol.version", version, FROM_DEFAULT)
                 for version in ("2.6", "2.8") if has(f"protocol-{version}")]
+    tiered = [("remote.log.storage.system.enable", "true", FROM_DEFAULT)] if has("tiered") else []
     inter = addresses("inter").get(broker)
     listener = inter and [("inter.broker.listener.name", "INNER", FROM_DEFAULT),
                           ("advertised.listeners", "INNER2://:1, inner://" + ":".join(inter), FROM_DEFAULT)]
-    return [("min.insync.replicas", "1", FROM_DEFAULT)] + rates + protocol + (listener or [])
+    return [("min.insync.replicas", "1", FROM_DEFAULT)] + rates + protocol + tiered + (listener or [])
 
 
 def configs(broker, body):

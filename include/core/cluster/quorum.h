@@ -14,6 +14,8 @@ struct strbuf;
 
 /* A quiet controller writes a record, the tick, every 500 ms. Voters fetch at least as often. */
 enum {
+	QUORUM_TICK_MS = 500,
+	USUAL_LAG_RECORDS = 2, /* a broker learns the high watermark only with its next fetch */
 	STANDSTILL_CHECK_MS = 1000, /* without a tick for so long, kafops queries the quorum */
 	FIRST_TICK_MS = 1500,       /* a login that may not query it waits so long for a tick */
 	STANDSTILL_MS = 2000,
@@ -37,6 +39,7 @@ struct quorum {
 	struct voter *voters; /* sorted by id */
 	size_t n_voters;
 	struct ids observers; /* brokers that have fetched within VOTER_LOST_MS, so they run */
+	struct ids stopped; /* the other observers; the leader forgets them after 5 minutes */
 };
 
 /* Why the brokers' answers may be old. */
@@ -66,12 +69,17 @@ struct kraft_facts {
 	enum standstill standstill;
 	struct fact fenced_fact; /* of broker.registration; absent before Kafka 4.0 */
 	char *fenced_why;
+	struct ids unregistered; /* by this process */
 };
 
 void quorum_fini(struct quorum *quorum);
 /* NULL: this node is no controller. */
 const struct voter *quorum_voter_find(const struct quorum *quorum, int32_t id);
 bool voter_is_lost(const struct voter *voter);
+/* The node runs, but as an observer: a dynamic quorum knows a voter by its directory id. */
+bool voter_is_observer(const struct quorum *quorum, const struct voter *voter);
+/* A broker with a lower applied offset lags behind this answer. */
+int64_t quorum_least_offset(const struct quorum *quorum);
 /* More than half of the voters have fetched within this time. */
 bool quorum_has_majority(const struct quorum *quorum, dur_ms within);
 /* Appends "controller 103 lost" for each. Returns how many are lost. */

@@ -53,6 +53,11 @@ void schedule_follow(struct schedule *sched, const struct needs *needs);
 void schedule_compare(struct schedule *sched, const struct needs *old, const struct needs *needs);
 /* The cluster runs in KRaft mode. Call it before the first request. */
 void schedule_kraft(struct schedule *sched);
+/* The applied offset that a broker reported when kafops connected; -1: none. */
+void schedule_handshake(struct schedule *sched, int32_t id, int64_t offset, mono_ms now);
+/* Takes quorum_least_offset. If the first Metadata is older, the first round waits STANDSTILL_MS
+ * for a broker that has this offset, and requests Metadata again. */
+void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms now);
 /* Takes the applied offset of a broker. False: the model doesn't need this answer. */
 bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_ms now);
 /* True: the offset is late, as behind a slow request, and the model must check for a standstill. */

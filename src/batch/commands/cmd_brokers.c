@@ -14,6 +14,8 @@ static const char *const table_fields[] = { "broker", "state", "host", "port", "
 
 static void add_controllers(struct batch_job *job)
 {
+	const struct quorum *quorum = &job->cl->kraft.quorum;
+	const char *stopped = quorum_stopped_text(job->cl, job->ar);
 	struct strbuf lost;
 
 	job->controllers = quorum_json(job->cl);
@@ -26,6 +28,14 @@ static void add_controllers(struct batch_job *job)
 	if (quorum_put_lost(&lost, job->cl))
 		batch_note(job, lost.s);
 	strbuf_fini(&lost);
+	for (size_t i = 0; i < quorum->n_voters; i++) {
+		const char *advice = quorum_observer_advice(job->cl, quorum->voters[i].id, job->ar);
+
+		if (advice)
+			batch_warn(job, "%s", advice);
+	}
+	if (stopped)
+		batch_warn(job, "%s", stopped);
 }
 
 static void run(struct batch_job *job)

@@ -85,24 +85,67 @@ static void check_down(struct check *ck, int32_t id, const struct broker *br)
 		check_error(ck, "not-registered", "Broker %d is not registered.", id);
 }
 
+/* A partition without a leader can't move. */
+static const char *move_advice(struct check *ck, const struct broker *br)
+{
+	struct arena *ar = ck->out.text;
+	const char *example = NULL;
+	size_t n_offline = 0, n_only = 0;
+
+	if (br->up)
+		return arena_printf(
+			ar, "Move all replicas to other brokers first: kafops plan --drain %d", br->id);
+	for (size_t i = 0; i < ck->cl->n_topics; i++) {
+		const struct topic *tp = ck->cl->topics[i];
+
+		for (size_t k = 0; k < tp->n_parts; k++) {
+			const struct partition *pt = &tp->parts[k];
+
+			if (pt->leader >= 0 || !ids_has(pt->ids, pt->n_replicas, br->id))
+				continue;
+			if (n_offline++ == 0)
+				example = arena_printf(ar, "%s:%d", tp->name, pt->id);
+			n_only += pt->n_replicas == 1;
+		}
+	}
+	const char *replace = arena_printf(ar,
+		"Replace the %sreplicas from their live copies: kafops plan --replace-lost",
+		example ? "other " : "");
+
+	if (!example)
+		return replace;
+	return arena_printf(ar,
+		"%s can't move without a leader (%s%s). Start %s and move the data, "
+		"or give up the data and delete %s.%s%s",
+		str_counted(ar, n_offline, "partition"), n_offline > 1 ? "such as " : "", example,
+		n_only < n_offline ? "the brokers that kafops describe names" : "the broker", n_offline > 1 ? "their topics" : "its topic",
+		n_offline < br->replicas ? " " : "", n_offline < br->replicas ? replace : "");
+}
+
 /* The controller also lists the moves of topics that the login may not describe. */
 static void check_replicas(struct check *ck, int32_t id, const struct broker *br)
 {
 	const struct reassigning_list *moves = &ck->cl->reassigning;
-	size_t n_moves = 0;
+	size_t n_moves = 0, n_offline = 0;
 
-	for (size_t i = 0; i < moves->n; i++)
-		n_moves += ids_has(moves->v[i].as.replicas.v, moves->v[i].as.replicas.n, id);
-	if (n_moves > 0)
+	for (size_t i = 0; i < moves->n; i++) {
+		const struct partition *pt = topic_partition_find(
+			cluster_topic_find(ck->cl, moves->v[i].topic), moves->v[i].as.partition);
+
+		if (!ids_has(moves->v[i].as.replicas.v, moves->v[i].as.replicas.n, id))
+			continue;
+		n_moves++;
+		n_offline += pt && pt->leader < 0 && ids_has(pt->ids, pt->n_replicas, id);
+	}
+	if (n_moves > n_offline)
 		check_error(ck, "has-replicas",
 			"Broker %d is part of %s. Wait for the moves off this broker, and cancel "
 			"the moves to it.",
 			id, str_counted(ck->out.text, n_moves, "reassignment"));
 	else if (br && br->replicas > 0)
 		check_error(ck, "has-replicas",
-			"Broker %d has %s. Move all replicas to other brokers first: kafops plan "
-			"--drain %d",
-			id, str_counted(ck->out.text, br->replicas, "replica"), id);
+			"Broker %d has %s. %s",
+			id, str_counted(ck->out.text, br->replicas, "replica"), move_advice(ck, br));
 }
 
 static void warn_of_limits(struct check *ck, int32_t id)

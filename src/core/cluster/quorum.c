@@ -10,6 +10,7 @@ void quorum_fini(struct quorum *quorum)
 	mem_free(&quorum->voters);
 	quorum->n_voters = 0;
 	ids_fini(&quorum->observers);
+	ids_fini(&quorum->stopped);
 }
 
 const struct voter *quorum_voter_find(const struct quorum *quorum, int32_t id)
@@ -28,6 +29,16 @@ static bool has_fetched(const struct voter *voter, dur_ms within)
 bool voter_is_lost(const struct voter *voter)
 {
 	return !has_fetched(voter, VOTER_LOST_MS);
+}
+
+bool voter_is_observer(const struct quorum *quorum, const struct voter *voter)
+{
+	return voter_is_lost(voter) && ids_has(quorum->observers.v, quorum->observers.n, voter->id);
+}
+
+int64_t quorum_least_offset(const struct quorum *quorum)
+{
+	return quorum->high_watermark - 1 - USUAL_LAG_RECORDS;
 }
 
 bool quorum_has_majority(const struct quorum *quorum, dur_ms within)

@@ -30,16 +30,26 @@ static enum standstill explain_standstill(const struct kraft_facts *kraft, mono_
 	return quorum->has_uncommitted ? STANDSTILL_QUORUM : STANDSTILL_NONE;
 }
 
+/* A batch command has only one answer of the quorum. */
+static bool stays_behind(const struct kraft_facts *kraft, mono_ms now)
+{
+	return kraft->advanced.ms && kraft->quorum_fact.know == KNOW_PRESENT &&
+		kraft->applied < quorum_least_offset(&kraft->quorum) &&
+		(kraft->lags || mono_since(now, kraft->quorum_fact.seen) >= STANDSTILL_MS);
+}
+
 static enum standstill standstill_of(const struct kraft_facts *kraft, mono_ms now)
 {
 	enum know know = kraft->quorum_fact.know;
 	dur_ms stood = kraft->advanced.ms ? mono_since(now, kraft->advanced) : 0;
 
 	if (kraft->has_advanced && stood < STANDSTILL_MS)
-		return kraft->lags ? STANDSTILL_BROKER : STANDSTILL_NONE;
+		return kraft->lags || stays_behind(kraft, now) ? STANDSTILL_BROKER : STANDSTILL_NONE;
 	if (kraft->is_quorum_silent ||
 		(know == KNOW_PRESENT && !quorum_has_majority(&kraft->quorum, VOTER_LOST_MS)))
 		return STANDSTILL_QUORUM;
+	if (stays_behind(kraft, now))
+		return STANDSTILL_BROKER;
 	if (stood < (know == KNOW_UNREADABLE ? FIRST_TICK_MS : STANDSTILL_MS))
 		return STANDSTILL_NONE;
 	return explain_standstill(kraft, now);
@@ -191,6 +201,7 @@ void model_unregistered(struct model *md, int32_t id)
 {
 	struct broker *br = model_broker_find(md, id);
 
+	ids_add(&md->cl.kraft.unregistered, id);
 	if (!br || md->cl.kraft.fenced_fact.know == KNOW_PRESENT)
 		return;
 	forget_if_retired(br);

@@ -72,6 +72,8 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 		return;
 	}
 	fw->sent &= ~(1u << request->kind);
+	if (ev->kind == EV_QUORUM && ev->know == KNOW_PRESENT)
+		schedule_quorum(kc->polls, quorum_least_offset(&ev->u.quorum), kc->now);
 	schedule_answered(kc->polls, request->kind, BROKER_NONE, answer->n,
 		ev->know == KNOW_UNREADABLE && ev->doubt == DOUBT_NONE, kc->now);
 	kclient_emit(kc, ev);

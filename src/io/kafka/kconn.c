@@ -283,6 +283,11 @@ bool kconn_is_kraft(const struct kconn *kc)
 	return kc->versions && wire_versions_are_kraft(kc->versions);
 }
 
+int64_t kconn_applied_offset(const struct kconn *kc)
+{
+	return kc->versions->features_epoch;
+}
+
 bool kconn_choose(const struct kconn *kc, enum wire_api api, int16_t *version, struct err *err)
 {
 	assert(kc->versions != NULL);

@@ -82,6 +82,8 @@ static struct quorum quorum_of(const struct wire_quorum *body)
 	for (size_t i = 0; i < body->n_observers; i++)
 		if (body->observers[i].last_fetch >= now - VOTER_LOST_MS)
 			ids_push(&quorum.observers, body->observers[i].id);
+		else if (body->observers[i].id >= 0)
+			ids_push(&quorum.stopped, body->observers[i].id);
 	quorum.has_uncommitted = end > body->high_watermark;
 	quorum.high_watermark = body->high_watermark < 0 ? 0 : body->high_watermark;
 	qsort(quorum.voters, quorum.n_voters, sizeof(*quorum.voters), voter_cmp);

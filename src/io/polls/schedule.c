@@ -13,6 +13,12 @@ enum { LEAVE_MS = 1500, FULL_SOON_MS = 100, STANDSTILL_REPORT_MS = 200 };
 /* Other brokers may apply a change HINT_SPREAD_MS later. The rate is for all brokers together. */
 enum { HINT_SPREAD_MS = 500, HINT_BYTES_PER_S = 100 * 1000 };
 
+/* A broker's applied offset. `seen` {0}: unknown. */
+struct known_offset {
+	int64_t offset;
+	mono_ms seen;
+};
+
 /* One poll, at one broker or for the cluster. */
 struct slot {
 	enum poll_kind kind;
@@ -22,6 +28,7 @@ struct slot {
 	int n_not_controller;        /* such answers in a row */
 	size_t n_subjects, n_left;   /* of a sweep: all, and those not yet sent */
 	dur_ms took;                 /* the last answer */
+	struct known_offset view; /* the last answer is at least this new */
 	bool is_open, is_overdue, is_refused, is_first_over, is_given_up;
 };
 
@@ -32,6 +39,7 @@ struct polled_broker {
 	bool is_useless; /* its Metadata was */
 	bool is_silent;  /* it gets no more requests until it answers */
 	mono_ms throttled_until;
+	struct known_offset handshake;
 	struct slot slots[POLL_KINDS];
 };
 
@@ -55,6 +63,7 @@ struct schedule {
 		mono_ms chosen;   /* when `preferred` last changed */
 		mono_ms hinted;   /* the last change hint */
 		mono_ms reported; /* when the model last got an offset */
+		struct known_offset least; /* by the first answer of the quorum */
 	} kraft;
 	struct slot cluster[POLL_KINDS];
 	struct polled_broker **brokers;
@@ -198,6 +207,39 @@ static bool awaits_tick(const struct schedule *sched)
 		mono_since(sched->kraft.reported, hint->stepped) < FIRST_TICK_MS;
 }
 
+/* The last answer lacks more of the metadata log than the ticks since then. */
+static bool is_behind(const struct schedule *sched, enum poll_kind kind)
+{
+	const struct slot *slot = &sched->cluster[kind];
+	const struct known_offset *least = &sched->kraft.least;
+	int64_t n_ticks = dur_longer(least->seen.ms - slot->view.seen.ms, 0) / QUORUM_TICK_MS;
+
+	return (kind == POLL_METADATA || kind == POLL_FENCED) && slot->view.seen.ms &&
+		!slot->is_refused && slot->view.offset < least->offset - n_ticks;
+}
+
+static bool awaits_catch_up(const struct schedule *sched)
+{
+	const struct slot *slot = &sched->cluster[POLL_APPLIED];
+
+	return !slot->is_refused && !slot->is_given_up &&
+		(is_behind(sched, POLL_METADATA) || is_behind(sched, POLL_FENCED));
+}
+
+/* The model drops the answer of a broker that is behind another one. */
+static bool has_caught_up(const struct schedule *sched)
+{
+	const struct hint *hint = &sched->kraft.hint;
+
+	return hint->offset >= sched->kraft.least.offset && hint->offset == hint->newest;
+}
+
+static bool needs_offset_once(const struct schedule *sched)
+{
+	return awaits_tick(sched) ||
+		(awaits_catch_up(sched) && !sched->cluster[POLL_METADATA].is_open);
+}
+
 static bool is_due(const struct schedule *sched, const struct slot *slot, mono_ms now)
 {
 	enum poll_when when = poll_types[slot->kind]->when;
@@ -207,7 +249,9 @@ static bool is_due(const struct schedule *sched, const struct slot *slot, mono_m
 	if (when == POLL_ON_DEMAND)
 		return sched->seeks_controller && is_watched && !slot->is_open;
 	if (slot->kind == POLL_APPLIED && sched->once)
-		return !slot->is_open && awaits_tick(sched) && now.ms >= due_at(sched, slot).ms;
+		return !slot->is_open && needs_offset_once(sched) && now.ms >= due_at(sched, slot).ms;
+	if (is_behind(sched, slot->kind) && has_caught_up(sched))
+		return !slot->is_open;
 	if (slot->is_open || !(sched->polls >> slot->kind & 1) ||
 		(slot->is_first_over && slot->n_left == 0 && (sched->once || !is_watched)))
 		return false;
@@ -439,6 +483,16 @@ static dur_ms rest_after(const struct schedule *sched, const struct slot *slot, 
 	return (took + 1) * slot->timer.pace->slow; /* times are rounded down */
 }
 
+static void note_view(const struct schedule *sched, struct slot *slot, mono_ms now)
+{
+	const struct polled_broker *br = find(sched, slot->at);
+
+	if (br && !slot->is_first_over)
+		slot->view = br->handshake;
+	else if (br && br->id == sched->kraft.source && has_caught_up(sched))
+		slot->view = (struct known_offset){ sched->kraft.hint.offset, now };
+}
+
 void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, size_t bytes,
 	bool is_refused, mono_ms now)
 {
@@ -448,6 +502,7 @@ void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, 
 
 	if (!slot || !slot->is_open || (slot->at != id && !is_guarded(sched, slot)))
 		return;
+	note_view(sched, slot, now);
 	timer = &slot->timer;
 	sched->bytes[kind] -= timer->bytes;
 	timer->bytes = is_refused ? 0 : bytes;
@@ -468,6 +523,29 @@ void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, 
 		sched->begun = (mono_ms){ 0 };
 	if (kind == POLL_METADATA || kind == POLL_CONTROLLER)
 		sched->seeks_controller = false;
+}
+
+void schedule_handshake(struct schedule *sched, int32_t id, int64_t offset, mono_ms now)
+{
+	struct polled_broker *br = find(sched, id);
+
+	if (br && offset >= 0)
+		br->handshake = (struct known_offset){ offset, now };
+}
+
+void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms now)
+{
+	if (!sched->kraft.least.seen.ms)
+		sched->kraft.least = (struct known_offset){ least_offset, now };
+}
+
+/* Tries the brokers in turn. When the time is over, the model reports the lag. */
+static void seek_newer_view(struct schedule *sched, int32_t id, mono_ms now)
+{
+	if (mono_since(now, sched->kraft.least.seen) >= STANDSTILL_MS)
+		sched->kraft.least.offset = 0;
+	else
+		prefer_next(sched, id, now);
 }
 
 bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_ms now)
@@ -496,6 +574,10 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 	}
 	if (mono_since(now, mono_latest(hint->stepped, sched->kraft.chosen)) > LEAVE_MS)
 		prefer_next(sched, id, now);
+	if (awaits_catch_up(sched) && offset < sched->kraft.least.offset) {
+		seek_newer_view(sched, id, now);
+		is_news = true;
+	}
 	if (is_news)
 		sched->kraft.reported = now;
 	return is_news;
@@ -621,7 +703,7 @@ static bool is_awaited(const struct schedule *sched, const struct slot *slot)
 	enum poll_when when = poll_types[slot->kind]->when;
 
 	if (slot->kind == POLL_APPLIED)
-		return awaits_tick(sched);
+		return awaits_tick(sched) || awaits_catch_up(sched);
 	if (when == POLL_SWEEP)
 		return sched->once && (sched->polls >> slot->kind & 1) && !slot->is_overdue &&
 			!slot->is_refused &&

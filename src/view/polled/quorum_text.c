@@ -45,7 +45,10 @@ bool quorum_put_voters(struct strbuf *sb, const struct cluster *cl, struct arena
 		const struct voter *voter = &quorum->voters[i];
 
 		text = text_of(quorum, voter);
-		if (voter_is_lost(voter)) {
+		if (voter_is_observer(quorum, voter)) {
+			strbuf_printf(sb, "; node %d lost (now an observer)", voter->id);
+			has_lost = true;
+		} else if (voter_is_lost(voter)) {
 			strbuf_printf(sb, "; node %d lost (lag %s, %s)", voter->id, text.lag,
 				voter->silence < 0 ? "no contact" : text.contact);
 			has_lost = true;
@@ -80,10 +83,53 @@ const char *quorum_unknown_text(const struct cluster *cl, struct arena *ar)
 	return text;
 }
 
+const char *quorum_stopped_text(const struct cluster *cl, struct arena *ar)
+{
+	const struct kraft_facts *kraft = &cl->kraft;
+	const struct quorum *quorum = &kraft->quorum;
+	struct ids nodes = { 0 };
+	const char *text = NULL;
+
+	if (count_voters(cl) == 0 || kraft->fenced_fact.know != KNOW_ABSENT)
+		return NULL;
+	for (size_t i = 0; i < quorum->stopped.n; i++) {
+		int32_t id = quorum->stopped.v[i];
+
+		if (!cluster_broker_find(cl, id) && !quorum_voter_find(quorum, id) &&
+			!ids_has(quorum->observers.v, quorum->observers.n, id) &&
+			!ids_has(kraft->unregistered.v, kraft->unregistered.n, id))
+			ids_add(&nodes, id);
+	}
+	ids_sort(&nodes);
+	if (nodes.n > 0)
+		text = arena_printf(ar,
+			"Broker%s %s stopped, and may still be registered. If retired: kafops "
+			"unregister %d",
+			nodes.n == 1 ? "" : "s", ids_listed(&nodes, 8, ar), nodes.v[0]);
+	ids_fini(&nodes);
+	return text;
+}
+
+/* A broker can forward remove-controller to a former leader, and doesn't retry it. */
+const char *quorum_observer_advice(const struct cluster *cl, int32_t id, struct arena *ar)
+{
+	const struct voter *voter = quorum_voter_find(&cl->kraft.quorum, id);
+
+	if (count_voters(cl) == 0 || !voter || !voter_is_observer(&cl->kraft.quorum, voter))
+		return NULL;
+	return arena_printf(ar,
+		"Controller %d runs as an observer without a vote, because its metadata dir is new. "
+		"Use kafka-metadata-quorum.sh --bootstrap-controller: first remove-controller with "
+		"the old directory id (the Follower in describe --replication), then "
+		"add-controller on node %d.",
+		id, id);
+}
+
 void quorum_describe(struct view *view)
 {
 	const struct kraft_facts *kraft = &view->cl->kraft;
 	struct arena *ar = arena_new(0);
+	const char *stopped = quorum_stopped_text(view->cl, ar);
 	struct ids silent = { 0 };
 
 	/* A killed broker stays listed until a controller fences it. */
@@ -96,6 +142,8 @@ void quorum_describe(struct view *view)
 	if (kraft->quorum_fact.know == KNOW_UNREADABLE)
 		view_line(view, kraft->is_quorum_silent ? CELL_WRONG : CELL_DIM,
 			"Controllers unknown: %s", quorum_unknown_text(view->cl, ar));
+	if (stopped)
+		view_line(view, CELL_BUSY, "%s", stopped);
 	ids_fini(&silent);
 	arena_free(&ar);
 	if (count_voters(view->cl) > 0 && brokers_are_all_lost(view->cl)) {
@@ -109,6 +157,10 @@ void quorum_describe(struct view *view)
 		view_line(view, voter_is_lost(voter) ? CELL_WRONG : CELL_NORMAL,
 			"controller %-5d %-9s lag %-6s last contact %s", voter->id, text.role,
 			text.lag, text.contact);
+		if (voter_is_observer(&kraft->quorum, voter))
+			view_line(view, CELL_NORMAL,
+				"  It runs as an observer, and needs remove-controller, then "
+				"add-controller.");
 	}
 }
 
