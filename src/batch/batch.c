@@ -171,7 +171,7 @@ static void open_parts(struct batch_job *job, struct session *ss)
 static void explain_no_topic(struct answer *an)
 {
 	if (an->command == &cmd_deletions && an->job.cl->kraft.is_on) {
-		batch_note(&an->job, "In KRaft mode, this command lists only deletions with an unknown outcome or with stray folders.");
+		batch_note(&an->job, "In KRaft mode, this command lists only deletions with an unknown outcome, and topics with stray folders.");
 		return;
 	}
 	batch_hint_part(&an->job);
@@ -260,7 +260,7 @@ static void hint_at_info(const struct answer *an)
 static const char *why_no_items(const struct answer *an)
 {
 	if (an->command == &cmd_deletions && an->job.cl->kraft.is_on && an->env.complete)
-		return "no deletion is pending, and kafops expects no stray folders";
+		return "no deletion is pending, and kafops has noted no stray folders from its own deletions and runs on this host";
 	if (an->command->nothing && an->env.complete)
 		return an->command->nothing;
 	if (an->command == &cmd_deletions && cluster_traits(an->job.cl)->hides_queues && !an->job.pattern)

@@ -45,7 +45,7 @@ if [ "$version" = 3.3.2 ]; then
 fi
 
 ok 'a plan that leaves the dead broker warns' said 'Broker 2 is down, so 1 copy'
-must sandbox kafka reassign-partitions --execute --reassignment-json-file "$scratch/plan"
+must exits_with 0 reassign --reassignment-json-file "$scratch/plan" --operate --execute --expect-partitions 1
 ok 'a dead broker does not block a deletion' deletes orders
 ok '... which warns about its copies' said 'Broker 2 is down, so 2 copies'
 must deletes orders-1
@@ -58,6 +58,9 @@ poll has_command orders
 must sh "$scratch/command"
 is 'the command spares the recreated topic, and the strays of other topics' "$(folders)" \
     'orders-0 orders-1-0-stray orders-moved-0-stray'
-must exits_with 0 deletions --dismiss --topic orders
+ok 'the stray of a run is listed, too' has_command orders-moved
+must sh "$scratch/command"
+is '... and its command removes it' "$(folders)" 'orders-0 orders-1-0-stray'
+must exits_with 0 deletions --dismiss --topic orders,orders-moved
 ok 'a dismissed deletion is no longer listed' prints orders-1 items .topic deletions
 done_testing

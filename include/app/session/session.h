@@ -58,6 +58,8 @@ const struct port_write *session_port(const struct session *ss);
 void session_on_outcome(struct session *ss, void (*fn)(void *ctx, const struct outcome *oc), void *ctx);
 /* Call it before DeleteTopics is sent. Without ZooKeeper, it saves the replicas of the topics, which no broker shows afterwards. */
 void session_note_deletion(struct session *ss, const struct request *rq);
+/* Call it before AlterPartitionReassignments is sent. It saves the stray folders that the moves will leave. */
+void session_note_moves(struct session *ss, const struct request *rq);
 /* Forgets the stray folders of the deletion with this request id. */
 void session_dismiss_strays(struct session *ss, const char *topic, uint64_t request_id);
 /* The saved deletions can't be read, so some may be missing. */

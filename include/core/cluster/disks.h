@@ -95,4 +95,11 @@ int64_t disk_bytes_plus(int64_t a, int64_t b);
 int disk_percent(int64_t used, int64_t total);
 int64_t disks_size(const struct disks *ds);       /* bytes over all dirs */
 
+struct cluster;
+struct topic;
+
+/* With tiered storage, the log dirs have only a part of the data. False if the setting is unknown. */
+bool cluster_has_tiering(const struct cluster *cl);
+bool topic_is_tiered(const struct topic *tp);
+
 #endif

@@ -60,6 +60,8 @@ enum history_end {
 	HISTORY_GONE,            /* topic node and marker are gone */
 	HISTORY_RECREATED,       /* the same, and the name came back with another czxid */
 	HISTORY_MARKER_GONE,     /* the marker was removed, but the same topic still exists. core/deletion/deletion decides whether it was refused, removed by hand or resurrected */
+	HISTORY_REASSIGNED_AWAY, /* no deletion: in KRaft mode, kafops requested to move these replicas off a broker or log dir that is down.
+	                          * A replica is `gone` when it has left the assignment */
 	HISTORY_NOT_DELETED      /* of a request: Kafka refused it, didn't execute it, or lists the same topic again */
 };
 
@@ -125,7 +127,7 @@ void history_free(struct deletion_history **pp);
 static inline int64_t history_key(const struct deletion_history *wi) { return wi->request.id != 0 ? wi->marked.ms : wi->czxid; }
 /* Not ended, as far as this one tells: marker or topic node may go on. */
 bool history_is_live(const struct deletion_history *wi);
-/* The topic is deleted, and it left stray folders that the operator hasn't dismissed. */
+/* The deletion or move left stray folders that the operator hasn't dismissed. */
 bool history_has_strays(const struct deletion_history *wi);
 /* Takes over what another one of the same deletion has seen and this one has not (or later, or earlier where the first time counts).
  * True when that was anything. */
@@ -138,6 +140,8 @@ const char *history_dir_name(const char *dir);
 bool history_attempt_add(struct deletion_history *wi, const struct history_attempt *at);
 /* The replicas seen gone. */
 uint32_t history_gone(const struct deletion_history *wi);
+/* Adds a copy of it. */
+void history_replica_add(struct deletion_history *wi, const struct history_replica *wr);
 /* NULL when that replica is not part of it. */
 const struct history_replica *history_replica_find(const struct deletion_history *wi, int32_t partition, int32_t broker);
 

@@ -39,7 +39,7 @@ struct quorum {
 	struct voter *voters; /* sorted by id */
 	size_t n_voters;
 	struct ids observers; /* brokers that have fetched within VOTER_LOST_MS, so they run */
-	struct ids stopped; /* the other observers; the leader forgets them after 5 minutes */
+	struct ids stopped;   /* the other observers; the leader forgets them after 5 minutes */
 };
 
 /* Why the brokers' answers may be old. */
@@ -65,7 +65,7 @@ struct kraft_facts {
 	int32_t broker;          /* the broker that gives Metadata */
 	int64_t applied, newest; /* its applied offset, and the highest of any broker so far */
 	mono_ms advanced;        /* when `newest` was first seen; {0}: no offset is known */
-	bool has_advanced; /* `newest` has risen at least once */
+	bool has_advanced;       /* `newest` has risen at least once */
 	enum standstill standstill;
 	struct fact fenced_fact; /* of broker.registration; absent before Kafka 4.0 */
 	char *fenced_why;

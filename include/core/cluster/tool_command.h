@@ -20,5 +20,7 @@ bool tool_word_is_plain(const char *s);
 /* The value of --bootstrap-server, and --command-config where the listener needs it: of this broker, or of another one while it isn't
  * reachable (BROKER_NONE: of any). */
 void tool_put_server(struct strbuf *out, const struct cluster *cl, int32_t broker);
+/* For kafka-leader-election, which knows --command-config only from Kafka 4.2 on. */
+void tool_put_election_server(struct strbuf *out, const struct cluster *cl, int32_t broker);
 
 #endif

@@ -57,6 +57,7 @@ enum deletion_state {
 	DELETION_RESURRECTED,     /* the same topic is alive again, emptied (T10b) */
 	DELETION_REFUSED,         /* the controller took the marker away and kept the topic (T13) */
 	DELETION_MARKER_REMOVED,  /* somebody took the marker away, and nothing more is known */
+	DELETION_REASSIGNED,      /* in KRaft mode: the topic stays, but a move leaves stray folders (K4) */
 	DELETION_STATES
 };
 

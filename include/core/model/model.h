@@ -71,6 +71,8 @@ void model_changes_clear(struct model *md);
 void model_remember(struct model *md, struct deletion_history *wi);
 /* Without ZooKeeper, kafops is about to request the deletion of this topic. `id` is that of the request, and of its EV_OUTCOME. */
 void model_request_deletion(struct model *md, const char *topic, uint64_t id, wall_ms now);
+/* kafops is about to request a move or its cancel (no `target`). Notes the stray folders that it will leave. */
+void model_request_move(struct model *md, const char *topic, int32_t partition, const struct ids *target, uint64_t id, wall_ms now);
 /* Forgets the stray folders of the deletion that this request began. */
 void model_dismiss_strays(struct model *md, const char *topic, uint64_t id, wall_ms now);
 /* After the last model_remember: ends the requested deletions that the cluster shows as ended. */

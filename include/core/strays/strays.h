@@ -58,7 +58,7 @@ bool strays_are_possible(const struct cluster *cl);
 void strays_add(struct strays *strays, struct arena *ar, struct stray stray);
 void strays_add_topic(
 	struct strays *strays, struct arena *ar, const struct cluster *cl, const struct topic *tp);
-/* Says how to remove the strays of a deleted topic, by the brokers' present state. */
+/* Says how to remove the strays of a topic, by the brokers' present state. */
 void strays_advise(struct strays *strays, struct arena *ar, const struct cluster *cl,
 	const char *topic, const char *topic_id);
 /* Compares the results of two calls of strays_advise for one deletion. */

@@ -48,6 +48,8 @@ static void will_send(void *ctx, const struct request *rq)
 {
 	if (rq->api == REQUEST_DELETE_TOPICS)
 		session_note_deletion(((struct operate *)ctx)->ss, rq);
+	else if (rq->api == REQUEST_ALTER_REASSIGNMENTS)
+		session_note_moves(((struct operate *)ctx)->ss, rq);
 }
 
 void operate_init(struct operate *op, const struct options *opt, struct session *ss)

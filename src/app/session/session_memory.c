@@ -10,6 +10,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/change/request.h"
+#include "core/cluster/health.h"
+#include "core/strays/strays.h"
 #include "io/clock.h"
 #include "io/files/memory.h"
 
@@ -28,12 +30,23 @@ static void remember(void *ctx, struct deletion_history *wi)
 	model_remember(ss->model, wi);
 }
 
+/* It changes when a move leaves a stray folder. */
+static uint64_t count_away(const struct cluster *cl)
+{
+	uint64_t n = topic_count(&cl->totals, PT_UNDER);
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		n += cl->brokers[i]->up ? 0 : cl->brokers[i]->replicas;
+	return cl->kraft.is_on ? n : 0;
+}
+
 static void read_now(struct session *ss)
 {
 	struct keeper *ke = &ss->live.keeper;
 	struct err err = { 0 };
 
 	ke->topics_gen = model_cluster(ss->model)->topics_gen;
+	ke->n_away = count_away(model_cluster(ss->model));
 	if (memory_read(ke->memory, remember, ss, &err)) {
 		model_requests_settle(ss->model);
 		return;
@@ -116,7 +129,7 @@ void keeper_turn(struct session *ss)
 	    (ke->cluster_id == NULL || strcmp(ke->cluster_id, cl->cluster_id) != 0))
 		begin(ss, cl->cluster_id);
 	/* Another kafops on this host saves its request before the topic leaves Metadata. */
-	if (ke->memory != NULL && !cluster_traits(cl)->has_markers && ke->topics_gen != cl->topics_gen)
+	if (ke->memory != NULL && !cluster_traits(cl)->has_markers && (ke->topics_gen != cl->topics_gen || ke->n_away != count_away(cl)))
 		read_now(ss);
 	if (ke->memory == NULL)
 		return;
@@ -127,19 +140,41 @@ void keeper_turn(struct session *ss)
 		write_now(ss);
 }
 
-void session_note_deletion(struct session *ss, const struct request *rq)
+static void write_and_wait(struct session *ss)
 {
 	struct keeper *ke = &ss->live.keeper;
 
-	if (cluster_traits(model_cluster(ss->model))->has_markers)
-		return;
-	for (size_t i = 0; i < rq->n; i++)
-		model_request_deletion(ss->model, rq->items[i].topic, rq->id, clock_wall());
 	if (ke->memory == NULL)
 		return;
 	memory_wait(ke->memory);
 	write_now(ss);
 	memory_wait(ke->memory);
+}
+
+void session_note_deletion(struct session *ss, const struct request *rq)
+{
+	if (cluster_traits(model_cluster(ss->model))->has_markers)
+		return;
+	for (size_t i = 0; i < rq->n; i++)
+		model_request_deletion(ss->model, rq->items[i].topic, rq->id, clock_wall());
+	write_and_wait(ss);
+}
+
+void session_note_moves(struct session *ss, const struct request *rq)
+{
+	const struct cluster *cl = model_cluster(ss->model);
+	struct keeper *ke = &ss->live.keeper;
+
+	if (!strays_are_possible(cl))
+		return;
+	ke->is_on = true; /* kafops reassign needs the file only now */
+	keeper_turn(ss);
+	if (ke->memory != NULL)
+		read_now(ss); /* another kafops may have dismissed earlier strays */
+	for (const struct command_item *it = rq->items; it < rq->items + rq->n; it++)
+		model_request_move(ss->model, it->topic, it->partition, &it->target, rq->id, clock_wall());
+	if (is_dirty(cl))
+		write_and_wait(ss);
 }
 
 void session_dismiss_strays(struct session *ss, const char *topic, uint64_t request_id)
@@ -158,9 +193,7 @@ bool session_save_deletions(struct session *ss, struct err *err)
 
 	if (ke->memory == NULL)
 		return err_set(err, ERR_IO, "kafops can't use its file of deletions");
-	memory_wait(ke->memory);
-	write_now(ss);
-	memory_wait(ke->memory);
+	write_and_wait(ss);
 	ke->is_writing = false;
 	ke->is_due = !memory_written(ke->memory, err);
 	return !ke->is_due;

@@ -29,6 +29,7 @@ struct keeper {
 	bool has_failed;         /* that was said */
 	bool is_unread;          /* the file was damaged or can't be read */
 	uint64_t topics_gen;     /* of the cluster at the last reading */
+	uint64_t n_away;         /* the replicas that were down or out of sync then */
 	mono_ms next;            /* not before */
 };
 

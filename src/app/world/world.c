@@ -127,10 +127,12 @@ static void need_command_configs(struct world *world)
 {
 	const struct change *change = world->op.change;
 	bool is_open = change && (change_is_open(change) || change_running(change));
+	bool may_be_tiered = is_open && change->cm->ops == &command_delete_topics &&
+		cluster_has_tiering(session_cluster(world->ss));
 	struct topic_names names = { 0 };
 
 	for (size_t i = 0; is_open && i < change->cm->n_items; i++)
-		if (change->cm->items[i].setting)
+		if (change->cm->items[i].setting || may_be_tiered)
 			add_name(&names, change->cm->items[i].topic);
 	session_need_configs(world->ss, CONFIGS_FOR_COMMAND, names.v, names.n);
 	mem_free(&names.v);

@@ -290,8 +290,8 @@ struct delete_progress {
 	size_t n_gone, n_open, n_bad;
 	size_t n_unconfirmed;    /* without ZooKeeper: the brokers can't show the end */
 	const char *unconfirmed; /* the first of these */
-	size_t n_recreated;    /* of n_gone: the name exists again */
-	const char *recreated; /* the first of these */
+	size_t n_recreated;      /* of n_gone: the name exists again */
+	const char *recreated;   /* the first of these */
 };
 
 static struct delete_progress progress_of(struct batch_change *bc, struct arena *ar)
@@ -427,6 +427,7 @@ static int act(struct batch_job *job)
 	bool is_in_progress;
 	int status;
 
+	job->lacks_configs = false; /* the check warns of it, and no field depends on a config */
 	batch_change_init(&bc, job, &command_delete_topics);
 	leave_out_repeats(&bc);
 	add_unlisted(&bc);
@@ -440,6 +441,11 @@ static int act(struct batch_job *job)
 	return status == EXIT_DONE && is_in_progress ? EXIT_IN_PROGRESS : status;
 }
 
+static bool may_be_tiered(struct batch_job *job, const struct topic *tp)
+{
+	return cluster_has_tiering(job->cl) && batch_wants_name(job, tp);
+}
+
 const struct batch_command cmd_delete = {
 	.list = BATCH_TOPICS,
 	.fields = fields,
@@ -447,6 +453,7 @@ const struct batch_command cmd_delete = {
 	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING,
 	.needs_brokers = true,
 	.remembers = true,
+	.reads_config = may_be_tiered,
 	.parts = WORLD_DELETIONS | WORLD_GATE,
 	.act = act,
 };

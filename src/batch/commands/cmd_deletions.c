@@ -36,7 +36,7 @@ static void end_strays(struct batch_job *job, size_t n)
 	else if (n > 0 && !session_save_deletions(job->world.ss, &err))
 		batch_fail(job, arena_printf(job->ar, "Can't dismiss the stray folders: %s", err.text));
 	else if (n > 0)
-		batch_note(job, arena_printf(job->ar, "Dismissed the stray folders of %s. kafops removed no folder.", str_counted(job->ar, n, "deletion")));
+		batch_note(job, arena_printf(job->ar, "Dismissed the stray folders of %s. kafops removed no folder.", str_counted(job->ar, n, "topic")));
 }
 
 static void run(struct batch_job *job)

@@ -210,6 +210,7 @@ static const char *end_event(enum deletion_state st)
 	case DELETION_DONE: return "done";
 	case DELETION_RECREATED: return "recreated";
 	case DELETION_RESURRECTED: return "resurrected";
+	case DELETION_REASSIGNED: return "reassigned";
 	case DELETION_REFUSED: return "refused";
 	default: return "marker-removed";
 	}
@@ -229,7 +230,7 @@ static void look_one(struct looking *lk, const struct cluster *cl, const struct 
 		to = mem_zalloc(sizeof(*to));
 		to->state = dl->state;
 		map_set(lk->dw->told, key, to);
-		if (!dl->is_unmarked)
+		if (!dl->is_unmarked && dl->state != DELETION_REASSIGNED)
 			tell_state(lk, dl, dl->is_immediate ? "requested" : "queued", NULL);
 	} else if (!is_end && deletion_state_is_end(to->state)) { /* its marker was put again */
 		tell_state(lk, dl, "queued", deletion_state_name(to->state));

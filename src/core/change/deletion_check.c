@@ -126,7 +126,7 @@ static void check_allowed(struct check *ck, const struct topic *tp)
 	if (tp->internal)
 		check_warn(ck, "internal",
 			"Kafka itself stores its data in this topic. Deleting it loses the data of "
-			"all consumer groups or transactions, and can stop consumers and "
+			"all groups, transactions or tiered topics, and can stop consumers and "
 			"producers.");
 	if (pr > PROTECTION_NONE)
 		check_warn(
@@ -328,6 +328,18 @@ static void check_writers(struct check *ck, const struct topic *tp)
 	}
 }
 
+static void check_tiered(struct check *ck, const struct topic *tp)
+{
+	if (topic_is_tiered(tp))
+		check_warn(ck, "remote-data",
+			"Tiered storage is on, so the remote data is deleted too. The size counts "
+			"only local data.");
+	else if (!fact_is_known(&tp->config_fact) && cluster_has_tiering(ck->cl))
+		check_warn(ck, "remote-data",
+			"remote.storage.enable is unknown. If it is on, the remote data is deleted "
+			"too. The size counts only local data.");
+}
+
 static void check_standing(struct check *ck, const struct topic *tp, const struct deletion *de)
 {
 	const struct deletion_checker *own = ck->own;
@@ -365,6 +377,7 @@ static void check_topic(struct check *ck, const struct topic *tp)
 		check_length(ck, tp);
 		check_orphans(ck, tp);
 	}
+	check_tiered(ck, tp);
 	check_writers(ck, tp);
 }
 
@@ -422,7 +435,8 @@ static void check_strays(struct check *ck)
 		check_warn(ck, "stray-folders",
 			"%s%s Afterwards, view 4 and `kafops deletions` show what to do.",
 			br && map_lacks(ck->cl, br)
-				? arena_printf(ck->out.text, "The address map lacks broker %d. ", br->id)
+				? arena_printf(
+					  ck->out.text, "The address map lacks broker %d. ", br->id)
 				: "",
 			stray_warning(ck->out.text, &strays.v[i]));
 	}
@@ -461,6 +475,10 @@ static void check_groups(struct check *ck, const struct appraisal *ap)
 		check_warn(ck, "consumer-groups-unknown", "%s", unknown);
 	else if (ap->n_groups == 0)
 		check_info(ck, "no-consumer-groups", "%s", found);
+	if (cluster_topic_find(ck->cl, "__share_group_state"))
+		check_warn(ck, "share-groups-unknown",
+			"This cluster uses share groups, and kafops can't see which topics they "
+			"read. Check that with kafka-share-groups.sh.");
 }
 
 static int entry_cmp(const void *a, const void *b)

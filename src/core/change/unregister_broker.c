@@ -93,8 +93,8 @@ static const char *move_advice(struct check *ck, const struct broker *br)
 	size_t n_offline = 0, n_only = 0;
 
 	if (br->up)
-		return arena_printf(
-			ar, "Move all replicas to other brokers first: kafops plan --drain %d", br->id);
+		return arena_printf(ar,
+			"Move all replicas to other brokers first: kafops plan --drain %d", br->id);
 	for (size_t i = 0; i < ck->cl->n_topics; i++) {
 		const struct topic *tp = ck->cl->topics[i];
 
@@ -118,8 +118,9 @@ static const char *move_advice(struct check *ck, const struct broker *br)
 		"%s can't move without a leader (%s%s). Start %s and move the data, "
 		"or give up the data and delete %s.%s%s",
 		str_counted(ar, n_offline, "partition"), n_offline > 1 ? "such as " : "", example,
-		n_only < n_offline ? "the brokers that kafops describe names" : "the broker", n_offline > 1 ? "their topics" : "its topic",
-		n_offline < br->replicas ? " " : "", n_offline < br->replicas ? replace : "");
+		n_only < n_offline ? "the brokers that kafops describe names" : "the broker",
+		n_offline > 1 ? "their topics" : "its topic", n_offline < br->replicas ? " " : "",
+		n_offline < br->replicas ? replace : "");
 }
 
 /* The controller also lists the moves of topics that the login may not describe. */
@@ -143,9 +144,8 @@ static void check_replicas(struct check *ck, int32_t id, const struct broker *br
 			"the moves to it.",
 			id, str_counted(ck->out.text, n_moves, "reassignment"));
 	else if (br && br->replicas > 0)
-		check_error(ck, "has-replicas",
-			"Broker %d has %s. %s",
-			id, str_counted(ck->out.text, br->replicas, "replica"), move_advice(ck, br));
+		check_error(ck, "has-replicas", "Broker %d has %s. %s", id,
+			str_counted(ck->out.text, br->replicas, "replica"), move_advice(ck, br));
 }
 
 static void warn_of_limits(struct check *ck, int32_t id)

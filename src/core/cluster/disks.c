@@ -7,6 +7,8 @@
 
 #include "base/array.h"
 #include "base/mem.h"
+#include "base/str.h"
+#include "core/cluster/cluster.h"
 #include "core/cluster/types/ids.h"
 
 enum { KAFKA_STORAGE_ERROR = 56 };
@@ -330,4 +332,23 @@ struct disk_dir *disks_dir(const struct disks *ds, const char *path)
 		if (strcmp(ds->dirs[i].path, path) == 0)
 			return &ds->dirs[i];
 	return NULL;
+}
+
+/* Kafka ignores case and blanks, and accepts only true and false. */
+static bool is_true(const char *value)
+{
+	return value && str_casefind(value, "true");
+}
+
+bool cluster_has_tiering(const struct cluster *cl)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (is_true(broker_setting(cl->brokers[i], "remote.log.storage.system.enable")))
+			return true;
+	return false;
+}
+
+bool topic_is_tiered(const struct topic *tp)
+{
+	return is_true(kafka_config_find(&tp->config, "remote.storage.enable"));
 }

@@ -56,7 +56,8 @@ bool history_is_live(const struct deletion_history *wi)
 
 bool history_has_strays(const struct deletion_history *wi)
 {
-	if ((wi->end != HISTORY_GONE && wi->end != HISTORY_RECREATED) || wi->request.id == 0 || wi->request.dismissed.ms != 0)
+	if ((wi->end != HISTORY_GONE && wi->end != HISTORY_RECREATED && wi->end != HISTORY_REASSIGNED_AWAY) ||
+	    wi->request.id == 0 || wi->request.dismissed.ms != 0)
 		return false;
 	for (size_t i = 0; i < wi->n_replicas; i++)
 		if (wi->replicas[i].stray)
@@ -230,7 +231,7 @@ static bool replica_merge(struct history_replica *wr, const struct history_repli
 	return changed;
 }
 
-static void replica_insert(struct deletion_history *wi, const struct history_replica *wr)
+void history_replica_add(struct deletion_history *wi, const struct history_replica *wr)
 {
 	size_t at = partition_place(wi, wr->partition);
 
@@ -253,7 +254,7 @@ static bool replicas_merge(struct deletion_history *wi, const struct deletion_hi
 			changed |= replica_merge(&wi->replicas[is - wi->replicas], wr);
 			continue;
 		}
-		replica_insert(wi, wr);
+		history_replica_add(wi, wr);
 		changed = true;
 	}
 	return changed;

@@ -32,7 +32,7 @@ static const struct endpoint *endpoint_of(const struct cluster *cl, int32_t brok
 	return first;
 }
 
-void tool_put_server(struct strbuf *out, const struct cluster *cl, int32_t broker)
+static void put_server(struct strbuf *out, const struct cluster *cl, int32_t broker, const char *option)
 {
 	const struct endpoint *ep = endpoint_of(cl, broker);
 	char server[SERVER_TEXT_MAX];
@@ -45,5 +45,15 @@ void tool_put_server(struct strbuf *out, const struct cluster *cl, int32_t broke
 	strbuf_put_shell(out, server);
 	/* Without it the tool speaks plain text, and hangs at a listener that doesn't. */
 	if (!str_same(ep->protocol, "PLAINTEXT"))
-		strbuf_put(out, " --command-config client.properties");
+		strbuf_printf(out, " %s client.properties", option);
+}
+
+void tool_put_server(struct strbuf *out, const struct cluster *cl, int32_t broker)
+{
+	put_server(out, cl, broker, "--command-config");
+}
+
+void tool_put_election_server(struct strbuf *out, const struct cluster *cl, int32_t broker)
+{
+	put_server(out, cl, broker, "--admin.config");
 }

@@ -541,6 +541,8 @@ const struct deletion *deletions_find(const struct deletions *ds, const char *to
 	for (size_t i = first_entry(ds, topic); is_of(ds, i, topic); i++) {
 		const struct deletion *de = &ds->v[i]->de;
 
+		if (de->state == DELETION_REASSIGNED)
+			continue;
 		if (!deletion_state_is_end(de->state))
 			return de;
 		if (found == NULL || de->ended_at.ms >= found->ended_at.ms)

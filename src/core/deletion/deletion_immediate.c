@@ -11,10 +11,17 @@ static void say(const struct deletion_analysis *an, char **field, const char *te
 	*field = arena_strdup(an->ar, text);
 }
 
+static bool is_removed(const struct deletion *de, const struct history_replica *replica)
+{
+	if (de->state == DELETION_REASSIGNED)
+		return replica->gone.ms != 0;
+	return de->state == DELETION_DONE || de->state == DELETION_RECREATED;
+}
+
 static void put_replica(struct deletion_analysis *an, const struct history_replica *from,
 	struct deletion_replica *to)
 {
-	bool is_deleted = an->de->state == DELETION_DONE || an->de->state == DELETION_RECREATED;
+	bool is_deleted = is_removed(an->de, from);
 
 	*to = (struct deletion_replica){ .partition = from->partition,
 		.broker = from->broker,
@@ -30,7 +37,7 @@ static void put_replica(struct deletion_analysis *an, const struct history_repli
 	to->phase_certainty = CERTAINTY_LIKELY;
 	say(an, &to->evidence,
 		is_deleted ? "The broker removes the replica when it applies the deletion."
-			   : "Metadata listed the topic.");
+			   : "Metadata listed the replica.");
 }
 
 static void put_strays(struct deletion_analysis *an)
@@ -41,11 +48,15 @@ static void put_strays(struct deletion_analysis *an)
 	for (size_t i = 0; i < an->hist->n_replicas; i++) {
 		const struct history_replica *replica = &an->hist->replicas[i];
 
+		if (!is_removed(de, replica))
+			continue;
 		strays_add(&de->strays, an->ar,
 			(struct stray){ replica->stray, replica->partition, replica->broker,
 				replica->dir, replica->size_bytes });
 		n += replica->stray != STRAY_NONE;
 	}
+	if (n == 0)
+		return;
 	strays_advise(&de->strays, an->ar, an->snap->cl, de->topic, de->identity.topic_id);
 	de->why = arena_printf(an->ar, "%s expected on broker %d%s",
 		str_counted(an->ar, n, "stray"), de->strays.v[0].broker,
@@ -62,6 +73,20 @@ static void describe_deleted(struct deletion_analysis *an)
 	say(an, &an->de->end_reason,
 		is_recreated ? "The topic was deleted. Then a topic with the same name was created."
 			     : "The topic was deleted.");
+	if (history_has_strays(an->hist))
+		put_strays(an);
+}
+
+static void describe_reassigned(struct deletion_analysis *an)
+{
+	bool has_moved = history_gone(an->hist) > 0;
+
+	deletion_set(an, DELETION_REASSIGNED, CERTAINTY_CERTAIN, "K4");
+	say(an, &an->de->why, has_moved ? "" : "no replica has moved");
+	an->de->end_reason = arena_printf(an->ar,
+		"kafops %s replicas off a broker or log dir that was down. That doesn't delete the "
+		"topic.",
+		has_moved ? "moved" : "requested to move");
 	if (history_has_strays(an->hist))
 		put_strays(an);
 }
@@ -103,6 +128,8 @@ void deletion_immediate(struct deletion_analysis *an)
 			an->hist->request.answered.ms ? "outcome unknown" : "no answer yet");
 		say(an, &de->next,
 			"The controller has not confirmed the request. It may still execute it.");
+	} else if (an->hist->end == HISTORY_REASSIGNED_AWAY) {
+		describe_reassigned(an);
 	} else if (an->hist->end == HISTORY_NOT_DELETED) {
 		describe_not_deleted(an);
 	} else {

@@ -12,6 +12,7 @@ const char *deletion_state_name(enum deletion_state st)
 	static const char *const names[DELETION_STATES] = {
 		[DELETION_QUEUED] = "queued", [DELETION_RUNNING] = "running", [DELETION_WAITING] = "waiting", [DELETION_FINISHING] = "finishing",
 		[DELETION_REQUESTED] = "requested", [DELETION_DONE] = "done", [DELETION_RECREATED] = "recreated", [DELETION_RESURRECTED] = "resurrected",
+		[DELETION_REASSIGNED] = "reassigned",
 		[DELETION_REFUSED] = "refused", [DELETION_MARKER_REMOVED] = "marker-removed",
 	};
 

@@ -51,7 +51,7 @@ const struct deletion_history *cluster_history_find(const struct cluster *cl, co
 	const struct deletion_history *best = NULL;
 
 	for (size_t at = place(cl, topic, INT64_MIN); is_of(cl, at, topic); at++)
-		if (best == NULL || is_nearer(cl->histories[at], best))
+		if (cl->histories[at]->end != HISTORY_REASSIGNED_AWAY && (best == NULL || is_nearer(cl->histories[at], best)))
 			best = cl->histories[at];
 	return best;
 }

@@ -44,7 +44,8 @@ static enum standstill standstill_of(const struct kraft_facts *kraft, mono_ms no
 	dur_ms stood = kraft->advanced.ms ? mono_since(now, kraft->advanced) : 0;
 
 	if (kraft->has_advanced && stood < STANDSTILL_MS)
-		return kraft->lags || stays_behind(kraft, now) ? STANDSTILL_BROKER : STANDSTILL_NONE;
+		return kraft->lags || stays_behind(kraft, now) ? STANDSTILL_BROKER
+							       : STANDSTILL_NONE;
 	if (kraft->is_quorum_silent ||
 		(know == KNOW_PRESENT && !quorum_has_majority(&kraft->quorum, VOTER_LOST_MS)))
 		return STANDSTILL_QUORUM;

@@ -154,6 +154,85 @@ void model_deletion_queue(struct model *md, struct event *ev)
 	}
 }
 
+/* ---- the stray folders of moves ---- */
+
+/* The moves of a topic share one history until it is dismissed. NULL: no room. */
+static struct deletion_history *need_moves(struct model *md, const struct topic *tp, uint64_t id)
+{
+	struct deletion_history *hist;
+
+	for (size_t i = 0; i < md->cl.n_histories; i++) {
+		hist = md->cl.histories[i];
+		if (hist->end == HISTORY_REASSIGNED_AWAY && !hist->request.dismissed.ms &&
+			str_same(hist->topic, tp->name) && !has_other_id(hist, tp))
+			return hist;
+	}
+	hist = history_new(tp->name, 0);
+	hist->request = (struct history_request){ .id = id, .topic = tp->identity };
+	hist->request.topic.serial = ++md->serial; /* a later deletion has the topic's serial */
+	hist->marked = hist->first_seen = hist->ended = md->seen;
+	hist->end = HISTORY_REASSIGNED_AWAY;
+	return model_history_add(md, hist) ? hist : NULL;
+}
+
+static void note_moved(struct model *md, struct deletion_history *hist, struct stray stray)
+{
+	struct history_replica replica = { stray.partition, stray.broker,
+		mem_strdup_or_null(stray.dir), stray.bytes, .gone_epoch = -1,
+		.dir_failed_epoch = -1, .stray = (uint8_t)stray.cause };
+
+	if (!history_replica_find(hist, stray.partition, stray.broker))
+		history_replica_add(hist, &replica);
+	mem_free(&replica.dir);
+	hist->changed = md->seen;
+	model_history_touch(md, hist);
+}
+
+void model_request_move(struct model *md, const char *topic, int32_t partition,
+	const struct ids *target, uint64_t id, wall_ms now)
+{
+	const struct topic *tp = cluster_topic_find(&md->cl, topic);
+	const struct partition *pt = topic_partition_find(tp, partition);
+
+	md->seen = now;
+	for (size_t i = 0; pt && i < pt->n_replicas; i++) {
+		struct stray stray = stray_of(&md->cl, tp, pt, pt->ids[i]);
+		bool is_removed = target->n > 0
+			? !ids_has(target->v, target->n, pt->ids[i])
+			: ids_has(partition_adding(pt), pt->n_adding, pt->ids[i]);
+		struct deletion_history *hist =
+			is_removed && stray.cause != STRAY_NONE ? need_moves(md, tp, id) : NULL;
+
+		if (hist)
+			note_moved(md, hist, stray);
+	}
+}
+
+/* Drops the history if all moves were refused or cancelled. */
+static void settle_moves(struct model *md, struct deletion_history *hist)
+{
+	const struct cluster *cl = &md->cl;
+	const struct topic *tp = cluster_topic_find(cl, hist->topic);
+	bool is_needed = md->seen.ms - hist->changed.ms < FORWARDED_RETRY_MS ||
+		!cluster_shows_moves(cl) || cluster_is_stale(cl);
+
+	for (size_t i = 0; i < hist->n_replicas; i++) {
+		struct history_replica *replica = &hist->replicas[i];
+		const struct partition *pt = topic_partition_find(tp, replica->partition);
+
+		if (!replica->gone.ms &&
+			(!pt || has_other_id(hist, tp) ||
+				!ids_has(pt->ids, pt->n_replicas, replica->broker))) {
+			replica->gone = md->seen;
+			model_history_touch(md, hist);
+		}
+		is_needed |= replica->gone.ms || (pt && (pt->flags & PT_MOVING)) ||
+			cluster_listed_move(cl, hist->topic, replica->partition);
+	}
+	if (!is_needed)
+		model_dismiss_strays(md, hist->topic, hist->request.id, md->seen);
+}
+
 /* ---- the end ---- */
 
 static bool is_down(const struct cluster *cl, int32_t broker)
@@ -257,6 +336,8 @@ void model_requests_settle(struct model *md)
 	for (size_t i = 0; i < cl->n_histories; i++) {
 		struct deletion_history *hist = cl->histories[i];
 
+		if (hist->end == HISTORY_REASSIGNED_AWAY && !hist->request.dismissed.ms)
+			settle_moves(md, hist);
 		if (!is_open_request(hist))
 			continue;
 		/* Another process has deleted a later topic of this name. */

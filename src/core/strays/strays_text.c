@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/health.h"
 
 /* Kafka shortens a longer topic name, so that the folder's name fits into 255 bytes. */
 enum { NAME_KEPT = 200 };
@@ -90,6 +91,7 @@ static void advise(struct stray_place *place, struct arena *ar, const struct clu
 	const char *topic, const char *topic_id)
 {
 	const struct broker *br = cluster_broker_find(cl, place->broker);
+	const struct topic *tp = cluster_topic_find(cl, topic);
 
 	if (cluster_broker_registered(cl, place->broker) == KNOW_ABSENT) {
 		place->advice = arena_printf(ar,
@@ -106,6 +108,11 @@ static void advise(struct stray_place *place, struct arena *ar, const struct clu
 			"Repair the log dir and restart broker %d first. It renames the folders to "
 			"-stray, and kafops then shows the command that removes them.",
 			place->broker);
+	} else if (tp && *topic_id && str_same(tp->identity.topic_id, topic_id) &&
+		topic_count(&tp->counts, PT_OFFLINE) > 0) {
+		place->advice =
+			"Keep these folders while the topic has offline partitions. They may "
+			"have the last copy of some records.";
 	} else if (!*topic_id) {
 		place->advice = arena_printf(ar,
 			"Remove this topic's folders that end in -stray from the log dirs of "

@@ -14,8 +14,8 @@
 #include "core/cluster/history.h"
 #include "core/strays/strays.h"
 
-/* Version 2 adds `request`, and version 3 `stray`, `deleted` and `dismissed`. A file gets the lowest version that fits. */
-enum { MEMORY_VERSION = 3, WORDS = 5 };
+/* Version 2 adds `request`, version 3 `stray`, `deleted` and `dismissed`, and version 4 `reassigned`. A file gets the lowest version that fits. */
+enum { MEMORY_VERSION = 4, WORDS = 5 };
 
 static const char *const trigger_words[WORDS] = {
 	[HISTORY_MARKED] = "marked", [HISTORY_BROKER_STARTED] = "broker started", [HISTORY_CONTROLLER] = "controller elected",
@@ -133,6 +133,7 @@ static json_t *history_object(const struct deletion_history *wi)
 	put_true(obj, "was_alive", wi->was_alive);
 	put_true(obj, "marker_gone", wi->end == HISTORY_MARKER_GONE);
 	put_true(obj, "deleted", wi->end == HISTORY_GONE || wi->end == HISTORY_RECREATED);
+	put_true(obj, "reassigned", wi->end == HISTORY_REASSIGNED_AWAY);
 	put_number(obj, "end_controller", wi->end_controller, BROKER_NONE);
 	put_number(obj, "end_enabled", wi->end_enabled, -1);
 	put_true(obj, "end_is_open", wi->end_is_open);
@@ -157,6 +158,8 @@ static int newest_first(const void *a, const void *b)
 
 static int version_of(const struct deletion_history *wi)
 {
+	if (wi->end == HISTORY_REASSIGNED_AWAY)
+		return 4;
 	for (size_t i = 0; i < wi->n_replicas; i++)
 		if (wi->replicas[i].stray)
 			return 3;
@@ -388,6 +391,8 @@ static bool read_fields(const json_t *obj, struct deletion_history *wi, struct e
 	wi->end = is_true(obj, "marker_gone") ? HISTORY_MARKER_GONE : HISTORY_OPEN;
 	if (is_true(obj, "deleted") && json_object_get(obj, "request") != NULL)
 		wi->end = HISTORY_GONE;
+	if (is_true(obj, "reassigned") && json_object_get(obj, "request") != NULL)
+		wi->end = HISTORY_REASSIGNED_AWAY;
 	if ((wi->end == HISTORY_OPEN) != (wi->ended.ms == 0))
 		return err_set(err, ERR_FORMAT, "ended: does not go with marker_gone");
 	return read_request(obj, wi, err) && (replicas == NULL || read_replicas(replicas, wi, err)) && (attempts == NULL || read_attempts(attempts, wi, err));

@@ -28,6 +28,7 @@ static const char *const keys[] = {
 	"log.segment.delete.delay.ms",
 	"min.insync.replicas",
 	"num.partitions",
+	"remote.log.storage.system.enable",
 	"replica.alter.log.dirs.io.max.bytes.per.second",
 	"replica.fetch.max.bytes",
 	"replica.lag.time.max.ms",

@@ -28,7 +28,7 @@ struct slot {
 	int n_not_controller;        /* such answers in a row */
 	size_t n_subjects, n_left;   /* of a sweep: all, and those not yet sent */
 	dur_ms took;                 /* the last answer */
-	struct known_offset view; /* the last answer is at least this new */
+	struct known_offset view;    /* the last answer is at least this new */
 	bool is_open, is_overdue, is_refused, is_first_over, is_given_up;
 };
 
@@ -60,9 +60,9 @@ struct schedule {
 				   Metadata */
 		int32_t preferred;
 		struct hint hint;
-		mono_ms chosen;   /* when `preferred` last changed */
-		mono_ms hinted;   /* the last change hint */
-		mono_ms reported; /* when the model last got an offset */
+		mono_ms chosen;            /* when `preferred` last changed */
+		mono_ms hinted;            /* the last change hint */
+		mono_ms reported;          /* when the model last got an offset */
 		struct known_offset least; /* by the first answer of the quorum */
 	} kraft;
 	struct slot cluster[POLL_KINDS];
@@ -249,7 +249,8 @@ static bool is_due(const struct schedule *sched, const struct slot *slot, mono_m
 	if (when == POLL_ON_DEMAND)
 		return sched->seeks_controller && is_watched && !slot->is_open;
 	if (slot->kind == POLL_APPLIED && sched->once)
-		return !slot->is_open && needs_offset_once(sched) && now.ms >= due_at(sched, slot).ms;
+		return !slot->is_open && needs_offset_once(sched) &&
+			now.ms >= due_at(sched, slot).ms;
 	if (is_behind(sched, slot->kind) && has_caught_up(sched))
 		return !slot->is_open;
 	if (slot->is_open || !(sched->polls >> slot->kind & 1) ||

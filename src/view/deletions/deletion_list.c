@@ -28,6 +28,7 @@ static const uint8_t state_ranks[DELETION_STATES] = {
 	[DELETION_MARKER_REMOVED] = 4,
 	[DELETION_RECREATED] = 5,
 	[DELETION_DONE] = 5,
+	[DELETION_REASSIGNED] = 5,
 };
 
 static const struct deletion *deletion(const struct item *it)
@@ -443,12 +444,13 @@ static void describe_immediate(struct view *view)
 
 	if (view->qu.n_words > 0)
 		view_title(view, "%s shown; ", view_shown(view));
-	view_title(view, "%s by kafops on this host", view_counted(view, view->n_all, "deletion"));
+	view_title(view, "%s deleted or moved from this host",
+		view_counted(view, view->n_all, "topic"));
 	if (n > 0)
 		view_title(view, ", %s with stray folders", view_count(view, n));
 	view_line(view, CELL_DIM,
 		n > 0 ? STRAYS_UNSEEN : "In KRaft mode, Kafka deletes a topic at once.");
-	view_empty(view, "No deletion is pending, and kafops expects no stray folders");
+	view_empty(view, "No stray folders noted from kafops's deletions and runs on this host");
 }
 
 static void describe(struct view *view)

@@ -118,7 +118,8 @@ const char *quorum_observer_advice(const struct cluster *cl, int32_t id, struct 
 	if (count_voters(cl) == 0 || !voter || !voter_is_observer(&cl->kraft.quorum, voter))
 		return NULL;
 	return arena_printf(ar,
-		"Controller %d runs as an observer without a vote, because its metadata dir is new. "
+		"Controller %d runs as an observer without a vote, because its metadata dir is "
+		"new. "
 		"Use kafka-metadata-quorum.sh --bootstrap-controller: first remove-controller with "
 		"the old directory id (the Follower in describe --replication), then "
 		"add-controller on node %d.",

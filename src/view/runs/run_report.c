@@ -285,7 +285,10 @@ static void put_tool(struct run_reporter *rp, const char *tool, const char *rest
 
 	strbuf_init(&line);
 	strbuf_printf(&line, "  kafka-%s.sh --bootstrap-server ", tool);
-	tool_put_server(&line, rp->cl, BROKER_NONE);
+	if (str_same(tool, "leader-election"))
+		tool_put_election_server(&line, rp->cl, BROKER_NONE);
+	else
+		tool_put_server(&line, rp->cl, BROKER_NONE);
 	strbuf_put(&line, " \\");
 	put_line(rp, strbuf_to_arena(&line, rp->ar));
 	put_line(rp, arena_printf(rp->ar, "    %s", rest));

@@ -41,7 +41,7 @@ static void put_size(struct strbuf *sb, const struct cluster *cl, const struct t
 	char text[UNITS_TEXT_MAX];
 
 	if (tp->size_bytes > 0 || (tp->n_sized > 0 && cluster_size_is_whole(cl, tp)))
-		strbuf_printf(sb, "   %s", units_bytes_so_far(text, tp->size_bytes, cluster_size_is_whole(cl, tp)));
+		strbuf_printf(sb, "   %s%s", units_bytes_so_far(text, tp->size_bytes, cluster_size_is_whole(cl, tp)), topic_is_tiered(tp) ? " local" : "");
 }
 
 /* "   min.insync.replicas 2 (default)": what the leaders' own settings say where the topic has no override; "1 to 2" where they differ. */

@@ -86,6 +86,22 @@ static struct value get_size(const struct item *it)
 	return value_size(it, is_whole, it->tp->size_bytes);
 }
 
+static struct value get_marked_size(const struct item *it)
+{
+	char size[UNITS_TEXT_MAX];
+
+	if (it->form == FORM_DATA || it->form == FORM_ORDER || !topic_is_tiered(it->tp) ||
+		it->tp->n_sized == 0)
+		return get_size(it);
+	units_bytes_so_far(size, it->tp->size_bytes, cluster_size_is_whole(it->cl, it->tp));
+	return value_text(item_printf(it, "%s local", size));
+}
+
+static size_t size_width(const struct item *it)
+{
+	return topic_is_tiered(it->tp) ? sizeof("1.0 KiB? local") - 1 : 0;
+}
+
 static struct value get_created(const struct item *it)
 {
 	return value_time(VALUE_AGE, it->tp->created);
@@ -189,7 +205,8 @@ static const struct field fields[] = {
 		.width = flagged_width, .json = "under_replicated" },
 	{ get_flagged, "OFFL", "offline", FIELD_AMOUNT, PT_OFFLINE, .min = 4, .fit = 16, .need = 1,
 		.width = flagged_width, .json = "offline" },
-	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 8, .need = 5, .json = "size_bytes" },
+	{ get_marked_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 8, .fit = 16, .width = size_width,
+		.need = 5, .json = "size_bytes" },
 	{ get_created, "AGE", "age", FIELD_AMOUNT, .min = 4, .need = 6, .has_data = view_has_times,
 		.json = "created_at" },
 	{ get_worst_isr, "WORST ISR", "worst_isr", FIELD_RIGHT, .min = 9, .need = 7 },

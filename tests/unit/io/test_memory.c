@@ -450,7 +450,7 @@ static void a_request_comes_back_from_a_file_of_its_own(void **state)
 
 static void a_file_of_a_newer_version_is_left_alone(void **state)
 {
-	static const char newer[] = "{\"kafops_memory\":4,\"cluster\":\"newer\",\"things\":[]}";
+	static const char newer[] = "{\"kafops_memory\":5,\"cluster\":\"newer\",\"things\":[]}";
 	struct memory *me = open_of("newer");
 	struct deletion_history *wi = deletion("a", 1);
 	struct history_list l = { NULL, 0 };

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "base/array.h"
+#include "base/mem.h"
 #include "base/str.h"
 #include "tests/lib/fixture_plan.h"
 #include "tests/lib/unit.h"
@@ -80,6 +81,16 @@ static void drain_all(void)
 	fixture_plan_apply(fp);
 	end_parts(0, PART_DONE);
 	run->goal_result = "Broker 1 is empty.";
+}
+
+static void the_election_tool_gets_the_option_that_all_versions_know(void **state)
+{
+	struct endpoint *endpoint = fixture_cluster(fp->fx)->brokers[0]->info.endpoints;
+
+	drain_all();
+	mem_free(&endpoint->protocol);
+	endpoint->protocol = mem_strdup("SSL");
+	assert_true(reports("--admin.config client.properties \\\n    --election-type"));
 }
 
 static void a_finished_run_says_who_moved_what_and_how_to_undo_it(void **state)
@@ -412,6 +423,9 @@ UNIT_MAIN()
 			the_report_says_whether_the_throttle_held, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			the_timeline_does_not_repeat_the_table_of_rates, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_election_tool_gets_the_option_that_all_versions_know, set_up,
+			tear_down),
 		cmocka_unit_test_setup_teardown(the_timeline_shows_each_new_day, set_up, tear_down),
 	};
 

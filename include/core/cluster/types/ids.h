@@ -78,7 +78,7 @@ struct assignment {
 void assignment_fini(struct assignment *as);
 
 /* Kafka's internal set, by literal name (Topic.INTERNAL_TOPICS; 3.9 adds
- * __share_group_state). A leading "__" alone does not make a topic internal. */
+ * __share_group_state, __remote_log_metadata). A leading "__" alone does not make a topic internal. */
 bool topic_is_internal(const char *name);
 
 /* Kafka takes it as a topic's name (Topic.validate). ZooKeeper takes more. */

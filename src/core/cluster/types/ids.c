@@ -88,11 +88,11 @@ int ids_cmp(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-/* Topic.java, INTERNAL_TOPICS: the first two in every version, the last in 3.9. */
+/* Topic.java, INTERNAL_TOPICS: the first two in every version, the third in 3.9. Tiered storage needs the last. */
 bool topic_is_internal(const char *name)
 {
 	static const char *const internal[] = {
-		"__consumer_offsets", "__transaction_state", "__share_group_state"
+		"__consumer_offsets", "__transaction_state", "__share_group_state", "__remote_log_metadata"
 	};
 
 	for (size_t i = 0; i < sizeof internal / sizeof internal[0]; i++)

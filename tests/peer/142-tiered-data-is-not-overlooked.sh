@@ -1,0 +1,19 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+brokers_up t0,t1,_tmp,__remote_log_metadata,__share_group_state
+state kraft tiered
+is 'a pattern spares the index of the remote data' \
+    "$(answer_of '[.items[] | select(.action == "would-delete").topic]' delete --topic '_.*')" '5 ["_tmp"]'
+ok 'the check says that it lacks the share groups' warns 'uses share groups'
+remote='[.items[] | select(.findings | tostring | test("remote data is deleted too")).topic]'
+is 'deleting a tiered topic warns of its remote data' "$(answer_of "$remote" delete --topic 't.')" '0 ["t0"]'
+is 'only its size is marked as local' "$(alone topics 2>&1 | awk '/KiB local/ { print $1 }')" t0
+is '... and is still a number in JSON' "$(answer_of '.items[].size_bytes' topics --topic t0)" '0 2000'
+console_start --bootstrap-server "$address" --view topics
+ok '... and the console marks it, too' wait_text -E 't0 .* KiB local'
+state kraft tiered forbid-t1
+is 'a topic whose config is unknown may be tiered' "$(answer_of "$remote" delete --topic t1)" '0 ["t1"]'
+done_testing
