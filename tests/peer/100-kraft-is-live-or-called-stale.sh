@@ -16,6 +16,9 @@ is '... and --watch ends with 0' "$(answer_of .snapshot.complete moves --watch -
 state kraft voter-lost voter-observes
 is 'a controller that runs as an observer is lost' "$(answer_of '.controllers[2].role' brokers)" '0 "lost"'
 ok '... and brokers names the repair' warns 'remove-controller.*add-controller on node 103'
+alone safe-to-stop 102 2>&1 | tr '\n' ' ' >"$scratch/answer.log"
+ok '... as safe-to-stop does' warns 'WAIT.*remove-controller.*add-controller'
+is '... which does not call it down' "$(grep -cE 'Start or repair|Down already' "$scratch/answer.log")" 0
 read -r _ port _ <"$scratch/ports"
 state kraft shrunk behind-2
 is 'the Metadata of a broker that lags is read again from another broker' \

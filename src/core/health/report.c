@@ -94,7 +94,8 @@ static void find_problems(struct survey *su)
 
 static void find_deletions(struct survey *su)
 {
-	static const char *const internal[] = { "__consumer_offsets", "__transaction_state" };
+	static const char *const internal[] = { "__consumer_offsets", "__transaction_state",
+		"__remote_log_metadata" };
 	const struct deletions *deletions = su->in->deletions;
 	size_t n_waiting = 0;
 

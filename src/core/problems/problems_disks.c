@@ -110,7 +110,7 @@ static void see_orphan(const struct problem_scan *scan, const struct broker *br,
 
 /* ---- a broker under a new id ----------------------------------------------------------------------------------- */
 
-#define RESTORE_ID "stop it, write the old id as broker.id into server.properties and into meta.properties of each log dir, and start it. "
+#define RESTORE_ID "stop it, write the old id as broker.id (KRaft: node.id) into server.properties and into meta.properties of each log dir, and start it. "
 
 static const struct problem_advice old_id_advice = {
 	"Replicas that are assigned to the old id stay out of sync, and deletions of their topics wait, until a broker with the old id is up.",

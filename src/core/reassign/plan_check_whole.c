@@ -363,7 +363,7 @@ static void check_strays(struct report *rp, const struct plan_check *ck)
 	for (size_t i = 0; i < strays.n; i++)
 		if (report_found(rp, KIND_STRAY_FOLDERS))
 			report_text(rp, strays.v[i].broker, NULL,
-				"%s Remove such folders by hand after the broker's next start.",
+				"%s After a run, kafops deletions shows how to remove them.",
 				stray_warning(ar, &strays.v[i]));
 	arena_free(&ar);
 }

@@ -6,6 +6,7 @@
 #include "core/cluster/kafka_version.h"
 #include "core/cluster/unlisted.h"
 #include "core/pattern/pattern.h"
+#include "view/polled/quorum_text.h"
 
 enum { NODES_SHOWN = 8, TOPICS_SHOWN = 2, PATTERN_TOPICS_MAX = 8 };
 
@@ -111,6 +112,10 @@ static const char *harm_text(const struct cluster *cl, const struct whatif *wi, 
 		strbuf_put(&sb, " Consumer groups would fail.");
 	if (find_blocker(wi, "__transaction_state"))
 		strbuf_put(&sb, " Transactions would fail.");
+	if (find_blocker(wi, "__share_group_state"))
+		strbuf_put(&sb, " Share groups would fail.");
+	if (find_blocker(wi, "__remote_log_metadata"))
+		strbuf_put(&sb, " Tiered storage would stall.");
 	return strbuf_to_arena(&sb, ar);
 }
 
@@ -199,11 +204,23 @@ static const char *accept_advice(
 
 static const char *wait_advice(const struct cluster *cl, const struct whatif *wi, struct arena *ar)
 {
+	struct ids to_start = { 0 };
 	struct strbuf sb;
 
 	strbuf_init(&sb);
-	if (wi->to_start.n > 0)
-		strbuf_printf(&sb, "Start or repair %s first.", nodes_text(cl, &wi->to_start, ar));
+	for (size_t i = 0; i < wi->to_start.n; i++) {
+		const char *advice = quorum_observer_advice(cl, wi->to_start.v[i], ar);
+
+		if (advice)
+			strbuf_printf(&sb, "%s%s", sb.len > 0 ? " " : "", advice);
+		else
+			ids_push(&to_start, wi->to_start.v[i]);
+	}
+	if (to_start.n > 0) {
+		begin_sentence(&sb);
+		strbuf_printf(&sb, "Start or repair %s first.", nodes_text(cl, &to_start, ar));
+	}
+	ids_fini(&to_start);
 	if (wi->to_sync.n > 0) {
 		begin_sentence(&sb);
 		strbuf_printf(&sb, "Wait until %s %s caught up.", nodes_text(cl, &wi->to_sync, ar),
@@ -310,6 +327,7 @@ static const char *down_text(const struct stop_question *question, struct arena 
 	}
 	for (size_t i = 0; i < cl->kraft.quorum.n_voters; i++)
 		if (voter_is_lost(&cl->kraft.quorum.voters[i]) &&
+			!voter_is_observer(&cl->kraft.quorum, &cl->kraft.quorum.voters[i]) &&
 			!cluster_broker_find(cl, cl->kraft.quorum.voters[i].id))
 			ids_push(&down, cl->kraft.quorum.voters[i].id);
 	strbuf_init(&sb);
