@@ -39,6 +39,7 @@ libcore_a_SOURCES = \
 	include/core/select/choice.h src/core/select/choice.c src/core/select/choice_text.c \
 	include/core/settings/client_config.h src/core/settings/client_config.c \
 	src/core/settings/client_config_parts.h src/core/settings/client_config_login.c src/core/settings/client_config_msk.c src/core/settings/client_config_oauth.c src/core/settings/client_config_providers.c src/core/settings/client_config_tls.c \
+	src/core/settings/client_config_strimzi.c src/core/settings/client_config_unsecured.c \
 	include/core/cluster/assignment.h src/core/cluster/assignment.c \
 	include/core/cluster/cluster.h src/core/cluster/cluster.c \
 	include/core/change/command.h include/core/change/commands.def src/core/change/command.c \

@@ -14,8 +14,8 @@
 
 version=${1:-4.4.0}
 chapters=("${@:2}")
-[ $# -gt 1 ] || chapters=(start_renewals jks oauth token_command proxy map swapped_map unchecked_map
-    no_secret_leaks check_renewals)
+[ $# -gt 1 ] || chapters=(start_renewals jks oauth strimzi token_command proxy map swapped_map
+    unchecked_map no_secret_leaks check_renewals)
 
 # In ZooKeeper mode, the brokers alone can only be polled.
 live=' 3/3 brokers .* (live|polled [0-9] s)'
@@ -160,6 +160,12 @@ oauth()
     ok "Kafka's tool works with the OAuth example" kafka_lists_topics
     do_jobs oauth outlast_tokens
     quit
+}
+
+strimzi()
+{
+    use_file "Strimzi's OAuth handler" "$KAFKA_OAUTH"
+    ok "a file for Strimzi's handler reaches all brokers" exits_with 0 dirs
 }
 
 # The token server's own folder has the lifetime of 30 s.

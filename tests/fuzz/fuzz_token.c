@@ -38,7 +38,7 @@ static void fuzz_way(int which, size_t way, const uint8_t *bytes, size_t n)
 	secret_setn(way < WAY_TOKEN ? &body : &token.text, bytes, n);
 	if (way == WAY_CLAIMS)
 		make_jwt(&token.text, bytes, n);
-	if ((way >= WAY_TOKEN || token_decode_answer(status, &body, now, &token, &err)) &&
+	if ((way >= WAY_TOKEN || token_decode_answer("URL", status, &body, now, &token, &err)) &&
 		token_decode(&token, &err)) {
 		assert(way != WAY_REFUSAL && token.text.n > 0 && token.text.n <= TOKEN_MAX_BYTES);
 		assert(token.end.ms >= 0 && token.end.ms < INT64_MAX / 1000); /* librdkafka's µs */

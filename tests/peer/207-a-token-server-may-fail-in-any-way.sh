@@ -15,9 +15,10 @@ token_server()
 token_server "$oauth" --tls "$certs/good.pem" "$certs/good.key"
 token_server "$scratch/mutual" --tls "$certs/good.pem" "$certs/good.key" --client-ca "$certs/ca.pem"
 token_server "$scratch/plain"
+token_server "$scratch/misnamed" --tls "$certs/wrong-host.pem" "$certs/wrong-host.key"
 brokers_up 3
 state oauth
-for folder in oauth mutual plain; do poll test -s "$scratch/$folder/port"; done
+for folder in oauth mutual plain misnamed; do poll test -s "$scratch/$folder/port"; done
 server=localhost:$(cat "$oauth/port")
 trust="ssl.truststore.location=\"$certs/ca.pem\""
 config=(--command-config "$scratch/client.properties")
@@ -86,6 +87,29 @@ ok '... which the JAAS line names' topics
 client "https://$server/token" "$store=wrong"
 ok 'a wrong store password fails' fails 'sasl.jaas.config: .*wrong password'
 is '... before any connection' "$(token_requests) $(requests '')" '0 0'
+
+# strimzi URL JAAS-OPTIONS
+strimzi()
+{
+    client '' "oauth.token.endpoint.uri=\"$1\" oauth.client.id=ops oauth.client.secret=ops-secret $2" \
+        sasl.login.callback.handler.class=io.strimzi.kafka.oauth.client.JaasClientOauthLoginCallbackHandler
+}
+strimzi "https://$server/token" "oauth.$trust oauth.scope=s oauth.audience=\"a b\" oauth.sasl.extension.pool=p"
+ok "a file for Strimzi's handler logs in" topics
+is '... with its scope and audience' "$(cut -d ' ' -f 3- "$oauth/requests")" \
+    'ops grant_type=client_credentials&scope=s&audience=a+b'
+ok '... and its extension' has_requests 'sasl pool=p$' 2
+ok '... and a variable wins over its option' fails 401 OAUTH_CLIENT_ID=other
+strimzi "https://$server/token" ''
+ok "... and advice has Strimzi's names" fails 'option oauth.ssl.truststore.location inside'
+misnamed=https://localhost:$(cat "$scratch/misnamed/port")/token
+strimzi "$misnamed" "oauth.$trust"
+ok "... and the server's name is checked" fails 'for another host name'
+strimzi "$misnamed" "oauth.$trust oauth.ssl.endpoint.identification.algorithm=\"\""
+ok '... unless the file turns that off' topics
+strimzi '' oauth.access.token=given
+topics
+ok '... and a token in the file is sent as it is' grep -qx 'OAUTHBEARER given' "$scratch/logins"
 
 # As a proxy, the plain token server refuses CONNECT.
 proxy=http://u:proxy-secret@127.0.0.1:$(cat "$scratch/plain/port")

@@ -66,11 +66,18 @@ struct client_tls {
 	char *ciphers;                   /* names by IANA or OpenSSL, comma or colon between; NULL for the library's own */
 };
 
+/* For advice: what the file's login handler calls these settings of the token server. */
+struct client_token_names {
+	const char *url, *trust, *connect, *read;
+	const char *keystore;            /* NULL: the handler has none */
+};
+
 /* Where OAuth client credentials get a token (KIP-768). */
 struct client_token_server {
 	char *name;                      /* "token server HOST:PORT"; NULL: none */
-	struct secret url, id, secret, scope;
-	bool has_tls, must_urlencode;
+	const struct client_token_names *names; /* static */
+	struct secret url, id, secret, scope, audience;
+	bool has_tls, must_urlencode, skips_host_check;
 	dur_ms connect_ms, read_ms;      /* time-outs; 0: none */
 	dur_ms backoff_ms, retries_ms;   /* the first wait for a retry, and all of them */
 	struct client_tls tls;           /* only the stores; app/reach opens them and sets their pem */
@@ -90,9 +97,11 @@ struct client_login {
 	bool use_keytab;
 	/* OAUTHBEARER: one of these sources. */
 	struct client_token_server server;
+	struct secret token;
 	char *token_file;
 	struct secret token_command;     /* a shell line that prints the token: may hold a password */
-	char *unsecured_subject;         /* of a token that nobody signed, for tests (KIP-255) */
+	char *unsecured_claims;          /* of an unsigned token, for tests (KIP-255): a JSON object without the times */
+	int64_t unsecured_life_s;
 	bool is_msk;                     /* or Amazon MSK's IAM, also for sasl.mechanism AWS_MSK_IAM */
 	char *aws_profile;               /* of is_msk; NULL for AWS's default credentials */
 	struct secret extensions;        /* of OAUTHBEARER (KIP-342): each NAME=VALUE and a byte 01 */

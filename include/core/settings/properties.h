@@ -49,6 +49,7 @@ struct property {
 	struct secret value;              /* UTF-8, always set, no NUL within */
 	struct properties_place key_at;
 	struct properties_place value_at; /* of its first character; where it would stand when it is empty */
+	struct properties_place stray_blank; /* the line ends in a backslash and blanks, which begin here; else {0, 0} */
 	bool is_raw;                      /* key or value hold a character past ASCII that is not written as \uXXXX */
 	size_t later;                     /* index of the next entry with this key, which wins over this one; else PROPERTIES_NONE */
 };

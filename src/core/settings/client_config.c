@@ -20,6 +20,8 @@
 #include "client_config_parts.h"
 #include "jaas.h"
 
+#define STRAY_BLANK_TEXT "a blank follows the backslash, so the value doesn't continue on the next line. Remove the blank"
+
 enum { NEAR_LOOKUPS_MAX = 64 }; /* each compares with every known name */
 
 static const char *const protocol_names[] = {
@@ -74,6 +76,12 @@ static void mask_quoted(struct strbuf *text)
 	*text = masked;
 }
 
+bool config_blame_blank(const struct client_value *cv, struct err *err)
+{
+	return cv->stray_blank.line > 0 &&
+	       err_set(err, ERR_FORMAT, "line %u, column %u: %s: " STRAY_BLANK_TEXT, cv->stray_blank.line, cv->stray_blank.column, cv->key);
+}
+
 bool config_fail(const struct config_build *cb, enum setting setting, enum err_code code, struct err *err, const char *fmt, ...)
 {
 	const struct client_value *cv = config_value(cb, setting);
@@ -86,6 +94,7 @@ bool config_fail(const struct config_build *cb, enum setting setting, enum err_c
 	va_end(ap);
 	if (cv->is_fetched)
 		mask_quoted(&text);
+	config_blame_blank(cv, err);
 	if (cv->key)
 		err_set(err, code, "line %u, column %u: %s: %s", cv->at.line, cv->at.column, cv->key, text.s);
 	else
@@ -266,6 +275,22 @@ static bool has_blank_ends(const struct secret *sc)
 	return sc->n > 0 && ((unsigned char)sc->bytes[0] <= ' ' || (unsigned char)sc->bytes[sc->n - 1] <= ' ');
 }
 
+/* No error, because Kafka reads the same value, and the first part of a list may work. */
+static void warn_stray_blank(struct client_config *cc, struct client_value *cv, struct properties_place at)
+{
+	cv->stray_blank = at;
+	config_note(cc, at, "%s: " STRAY_BLANK_TEXT, cv->key);
+	cc->notes[cc->n_notes - 1].is_warning = true;
+}
+
+static bool ends_inside_pem(const char *text)
+{
+	for (; (text = strstr(text, "-----BEGIN")) != NULL; text++)
+		if (!strstr(text, "-----END"))
+			return true;
+	return false;
+}
+
 static bool keep_value(struct config_build *cb, enum setting setting, const struct property *pr, size_t entry, struct err *err)
 {
 	struct client_value *cv = &cb->values[setting];
@@ -276,13 +301,17 @@ static bool keep_value(struct config_build *cb, enum setting setting, const stru
 			    pr->key, pr->key_at.line);
 		cb->cc->settings[cv->entry].use = CLIENT_OVERRIDDEN;
 	}
-	*cv = (struct client_value){ pr->key, pr->key_at, pr->value_at, entry, cv->v, false };
+	*cv = (struct client_value){ pr->key, pr->key_at, pr->value_at, entry, cv->v, false, { 0, 0 } };
+	if (pr->stray_blank.line > 0 && !is_password(setting))
+		warn_stray_blank(cb->cc, cv, pr->stray_blank);
 	secret_setn(&cv->v, secret_reveal(&pr->value), pr->value.n);
 	if (config_key_find(pr->key)->shown == CONFIG_SHOWN && config_text_has_secret(secret_reveal(&cv->v)))
 		return config_fail(cb, setting, ERR_FORMAT, err, "the value includes another setting. Write each setting on a line of its own, "
 				   "without a backslash at the end");
 	if (!is_password(setting))
 		trim(&cv->v); /* before, for Kafka cuts what stands in the file */
+	if (cv->stray_blank.line > 0 && ends_inside_pem(secret_reveal(&cv->v)))
+		return config_blame_blank(cv, err);
 	if (!config_expand(cb, setting, &is_expanded, err))
 		return false;
 	if (is_expanded && !is_password(setting))
@@ -511,6 +540,7 @@ static void copy_server(const struct client_token_server *from, struct client_to
 	copy_secret(&from->id, &to->id);
 	copy_secret(&from->secret, &to->secret);
 	copy_secret(&from->scope, &to->scope);
+	copy_secret(&from->audience, &to->audience);
 	client_tls_copy(&from->tls, &to->tls);
 }
 
@@ -521,6 +551,7 @@ static void server_fini(struct client_token_server *server)
 	secret_fini(&server->id);
 	secret_fini(&server->secret);
 	secret_fini(&server->scope);
+	secret_fini(&server->audience);
 	client_tls_fini(&server->tls);
 }
 
@@ -536,7 +567,8 @@ void client_login_copy(const struct client_login *from, struct client_login *to)
 	copy_server(&from->server, &to->server);
 	to->token_file = mem_strdup_or_null(from->token_file);
 	copy_secret(&from->token_command, &to->token_command);
-	to->unsecured_subject = mem_strdup_or_null(from->unsecured_subject);
+	copy_secret(&from->token, &to->token);
+	to->unsecured_claims = mem_strdup_or_null(from->unsecured_claims);
 	to->aws_profile = mem_strdup_or_null(from->aws_profile);
 	copy_secret(&from->extensions, &to->extensions);
 }
@@ -552,7 +584,8 @@ void client_login_fini(struct client_login *lg)
 	server_fini(&lg->server);
 	mem_free(&lg->token_file);
 	secret_fini(&lg->token_command);
-	mem_free(&lg->unsecured_subject);
+	secret_fini(&lg->token);
+	mem_free(&lg->unsecured_claims);
 	mem_free(&lg->aws_profile);
 	secret_fini(&lg->extensions);
 }

@@ -47,14 +47,29 @@ static bool read_mechanism(struct config_build *cb, struct err *err)
 				    "SCRAM-SHA-256, SCRAM-SHA-512, GSSAPI, OAUTHBEARER or AWS_MSK_IAM", STR_QUOTE(text, 64));
 }
 
-/* The options that count, and that the module is one that can do the mechanism. */
+/* The line after the value, if it looks like an option: NAME="VALUE". Otherwise 0. */
+static unsigned lost_line(const struct config_build *cb, const struct client_value *cv)
+{
+	const struct property *next = cv->entry + 1 < cb->pp->n ? &cb->pp->v[cv->entry + 1] : NULL;
+
+	if (!next || str_ends(secret_reveal(&cv->v), ";") || config_key_find(next->key))
+		return 0;
+	return strpbrk(secret_reveal(&next->value), "\"';") ? next->key_at.line : 0;
+}
+
 static bool read_jaas(struct config_build *cb, struct jaas *ja, struct err *err)
 {
 	const struct client_value *cv = config_value(cb, SETTING_JAAS);
+	struct err why = { 0 };
 
-	if (jaas_read(secret_reveal(&cv->v), ja, err))
+	if (jaas_read(secret_reveal(&cv->v), ja, &why))
 		return true;
-	return err_wrap(err, "line %u, column %u: %s", cv->value_at.line, cv->value_at.column, cv->key);
+	config_blame_blank(cv, err);
+	err_wrap(&why, "line %u, column %u: %s", cv->value_at.line, cv->value_at.column, cv->key);
+	if (lost_line(cb, cv) > 0)
+		return err_set(err, why.code, "%s (if line %u continues the value, end the line above it with a backslash)", why.text,
+			       lost_line(cb, cv));
+	return err_set(err, why.code, "%s", why.text);
 }
 
 static bool check_module(const struct config_build *cb, const struct jaas *ja, const char *module, const char *other, struct err *err)
@@ -186,9 +201,10 @@ static void mark_other_ways(struct config_build *cb)
 	const struct client_login *lg = &cb->cc->login;
 
 	for (enum setting s = SETTING_TOKEN_ID; s <= SETTING_TOKEN_CA_PEM; s++)
-		mark_ignored(cb, s, s == SETTING_TOKEN_EXTENSIONS ? lg->extensions.n > 0 : lg->server.name != NULL);
-	mark_ignored(cb, SETTING_TOKEN_URL, !lg->unsecured_subject);
-	mark_ignored(cb, SETTING_LOGIN_HANDLER, lg->server.name || config_is_msk(cb));
+		mark_ignored(cb, s, s == SETTING_TOKEN_EXTENSIONS ? lg->extensions.n > 0 :
+			     lg->server.name && (!cb->is_strimzi || s == SETTING_TOKEN_URLENCODE));
+	mark_ignored(cb, SETTING_TOKEN_URL, !lg->unsecured_claims && !cb->is_strimzi);
+	mark_ignored(cb, SETTING_LOGIN_HANDLER, lg->server.name || cb->is_strimzi || config_is_msk(cb));
 	mark_ignored(cb, SETTING_CLIENT_HANDLER, config_is_msk(cb));
 }
 

@@ -16,7 +16,6 @@
 
 #define LETTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
 #define DIGITS "0123456789"
-#define USE_COMMAND "Set sasl.oauthbearer.token.command to a command that prints the token"
 
 enum { TIMEOUT_MS = 10000, BACKOFF_MS = 100, BACKOFF_MAX_MS = 10000 };
 
@@ -52,6 +51,17 @@ static bool add_extension(
 	return true;
 }
 
+/* The name of the extension that a JAAS option sets, or NULL. Each handler has its own prefix. */
+static const char *extension_of(const struct config_build *cb, const char *option)
+{
+	if (str_starts(option, "oauth.sasl.extension."))
+		return option + strlen("oauth.sasl.extension.");
+	if (str_starts(option, "extension_") ||
+		(cb->cc->login.unsecured_claims && str_starts(option, "unsecuredLoginExtension_")))
+		return strchr(option, '_') + 1;
+	return NULL;
+}
+
 static bool read_extensions(struct config_build *cb, const struct jaas *ja, struct err *err)
 {
 	const char *list = config_text(cb, SETTING_TOKEN_EXTENSIONS);
@@ -59,9 +69,11 @@ static bool read_extensions(struct config_build *cb, const struct jaas *ja, stru
 	bool is_ok = true;
 
 	for (size_t i = 0; is_ok && i < ja->n; i++) {
-		if (!str_starts(ja->v[i].name, "extension_"))
+		const char *name = extension_of(cb, ja->v[i].name);
+
+		if (!name)
 			continue;
-		secret_set(&pair, ja->v[i].name + strlen("extension_"));
+		secret_set(&pair, name);
 		secret_putc(&pair, '=');
 		secret_putn(&pair, secret_reveal(&ja->v[i].value), ja->v[i].value.n);
 		is_ok = add_extension(cb, SETTING_JAAS, &pair, err);
@@ -110,16 +122,9 @@ static bool check_flow(const struct config_build *cb, struct err *err)
 		}
 		is_other = is_other && value.n > 0 && pr->later == PROPERTIES_NONE;
 		secret_fini(&value);
-		if (is_other && strstr(secret_reveal(&pr->value), "io.strimzi.kafka.oauth.client."))
-			return err_set(err, ERR_UNSUPPORTED,
-				"line %u, column %u: Strimzi's login handler isn't supported. "
-				"Remove this line. Replace the oauth.* options with clientId, "
-				"clientSecret and the setting sasl.oauthbearer.token.endpoint.url",
-				pr->key_at.line, pr->key_at.column);
 		if (is_other)
 			return err_set(err, ERR_UNSUPPORTED,
-				"line %u, column %u: %s: kafops supports only client "
-				"credentials with a secret. " USE_COMMAND,
+				"line %u, column %u: %s: " OTHER_FLOW_TEXT,
 				pr->key_at.line, pr->key_at.column, STR_QUOTE(pr->key, 60));
 	}
 	return true;
@@ -165,8 +170,8 @@ static bool read_url(struct config_build *cb, const char *url, struct err *err)
 		address = address_of(url);
 	if (!address)
 		return config_fail(cb, SETTING_TOKEN_URL, ERR_USAGE, err,
-			"write the URL as https://HOST[:PORT]/PATH, or file:///PATH for a file "
-			"with the token");
+			"write the URL as https://HOST[:PORT]/PATH%s",
+			cb->is_strimzi ? "" : ", or file:///PATH for a file with the token");
 	if (!server->has_tls && !is_loopback(address))
 		config_note(cb->cc, config_value(cb, SETTING_TOKEN_URL)->at,
 			"the client secret goes to %s without encryption. Use an https URL",
@@ -228,6 +233,21 @@ static bool read_tuning(const struct config_build *cb, struct err *err)
 		read_ms(cb, SETTING_TOKEN_BACKOFF_MAX, BACKOFF_MAX_MS, &server->retries_ms, err);
 }
 
+bool config_read_token_server(struct config_build *cb, const struct jaas *ja, struct err *err)
+{
+	static const struct client_token_names names = {
+		.url = "sasl.oauthbearer.token.endpoint.url",
+		.trust = "ssl.truststore.location",
+		.connect = "sasl.login.connect.timeout.ms",
+		.read = "sasl.login.read.timeout.ms",
+		.keystore = "ssl.keystore.location",
+	};
+
+	cb->cc->login.server.names = &names;
+	return read_url(cb, config_text(cb, SETTING_TOKEN_URL), err) &&
+		read_credentials(cb, ja, err) && read_tuning(cb, err);
+}
+
 /* The stores for the token server are JAAS options. The file's own ssl.* are for the brokers. */
 static bool read_stores(struct config_build *cb, const struct jaas *ja, struct err *err)
 {
@@ -275,7 +295,6 @@ static bool wants_server(const struct config_build *cb)
 
 static bool read_source(struct config_build *cb, const struct jaas *ja, struct err *err)
 {
-	const struct secret *subject = jaas_find(ja, "unsecuredLoginStringClaim_sub");
 	const char *url = config_text(cb, SETTING_TOKEN_URL);
 	struct client_login *login = &cb->cc->login;
 
@@ -285,10 +304,10 @@ static bool read_source(struct config_build *cb, const struct jaas *ja, struct e
 	}
 	if (url && strncasecmp(url, "file:", 5) == 0)
 		return read_token_file(cb, url + 5, err);
-	if (subject && subject->n > 0 && !(url && wants_server(cb))) {
-		login->unsecured_subject = mem_strdup(secret_reveal(subject));
-		return true;
-	}
+	if (config_is_strimzi(cb, ja))
+		return config_read_strimzi(cb, ja, err);
+	if (config_is_unsecured(ja) && !(url && wants_server(cb)))
+		return config_read_unsecured(cb, ja, err);
 	if (!check_flow(cb, err))
 		return false;
 	if (!url)
@@ -296,11 +315,16 @@ static bool read_source(struct config_build *cb, const struct jaas *ja, struct e
 			"this setting is missing. Name the token server (https://HOST/PATH), a "
 			"file with the token (file:///PATH), or a command in "
 			"sasl.oauthbearer.token.command");
-	return read_url(cb, url, err) && read_credentials(cb, ja, err) && read_tuning(cb, err) &&
+	return config_read_token_server(cb, ja, err) &&
 		(!login->server.has_tls || read_stores(cb, ja, err));
 }
 
 bool config_read_oauth(struct config_build *cb, const struct jaas *ja, struct err *err)
 {
-	return read_source(cb, ja, err) && read_extensions(cb, ja, err);
+	if (!read_source(cb, ja, err))
+		return false;
+	if (config_is_unsecured(ja) && !cb->cc->login.unsecured_claims)
+		config_note(cb->cc, config_value(cb, SETTING_JAAS)->at,
+			"kafops ignores the unsecuredLogin options: the token has another source");
+	return read_extensions(cb, ja, err);
 }

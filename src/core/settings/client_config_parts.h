@@ -7,6 +7,8 @@
 #include "core/settings/client_config.h"
 #include "core/settings/config_keys.h"
 
+#define OTHER_FLOW_TEXT "kafops supports only client credentials with a secret. Set sasl.oauthbearer.token.command to a command that prints the token"
+
 struct jaas;
 
 /* The value of a setting that has a meaning here. */
@@ -16,6 +18,7 @@ struct client_value {
 	size_t entry;                     /* index of its client_setting */
 	struct secret v;                  /* fetched and trimmed */
 	bool is_fetched;                  /* it did not stand in the file */
+	struct properties_place stray_blank; /* as in struct property */
 };
 
 struct config_build {
@@ -24,6 +27,7 @@ struct config_build {
 	struct client_value values[SETTINGS];
 	client_fetch *fetch;
 	void *ctx;
+	bool is_strimzi;                  /* the token is from the options of Strimzi's handler */
 };
 
 static inline const struct client_value *config_value(const struct config_build *cb, enum setting setting)
@@ -50,6 +54,8 @@ char *config_take(const struct config_build *cb, enum setting setting);
 bool config_fail(const struct config_build *cb, enum setting setting, enum err_code code, struct err *err, const char *fmt, ...)
 	__attribute__((format(printf, 5, 6)));
 void config_note(struct client_config *cc, struct properties_place at, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
+/* Always false. Sets `err` if a blank after a backslash has ended the value early. */
+bool config_blame_blank(const struct client_value *cv, struct err *err);
 /* "true" or "false", in any case; without the setting, `otherwise`. */
 bool config_bool(const struct config_build *cb, enum setting setting, bool otherwise, bool *out, struct err *err)
 	__attribute__((warn_unused_result));
@@ -74,5 +80,13 @@ bool config_read_tls(struct config_build *cb, struct err *err) __attribute__((wa
 /* The part of the login for OAUTHBEARER, and the stores of TLS. */
 bool config_read_oauth(struct config_build *cb, const struct jaas *ja, struct err *err) __attribute__((warn_unused_result));
 bool config_read_stores(const struct config_build *cb, struct client_tls *tls, struct err *err) __attribute__((warn_unused_result));
+/* All of cc->login.server but its stores. */
+bool config_read_token_server(struct config_build *cb, const struct jaas *ja, struct err *err) __attribute__((warn_unused_result));
+
+/* Other sources of a token. */
+bool config_is_strimzi(const struct config_build *cb, const struct jaas *ja);
+bool config_read_strimzi(struct config_build *cb, const struct jaas *ja, struct err *err) __attribute__((warn_unused_result));
+bool config_is_unsecured(const struct jaas *ja);
+bool config_read_unsecured(struct config_build *cb, const struct jaas *ja, struct err *err) __attribute__((warn_unused_result));
 
 #endif

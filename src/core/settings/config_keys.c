@@ -39,7 +39,8 @@ const char *config_setting_name(enum setting setting)
 
 bool config_text_has_secret(const char *text)
 {
-	static const char *const words[] = { "password", "passphrase", "secret", "Secret", "jaas.config", "keystore.key", "key.pem", "user.info" };
+	static const char *const words[] = { "password", "passphrase", "secret", "Secret", "jaas.config", "keystore.key", "key.pem", "user.info",
+					     "access.token", "refresh.token", "client.assertion" };
 
 	for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++)
 		for (const char *at = text; (at = strstr(at, words[i])) != NULL;) {

@@ -453,7 +453,9 @@ static bool is_shown(const char *name)
 		"username", "tokenauth", "serviceName", "principal", "keyTab", "useKeyTab", "storeKey", "useTicketCache",
 		"ticketCache", "renewTGT", "doNotPrompt", "refreshKrb5Config", "isInitiator", "debug", "clientId", "scope",
 		"unsecuredLoginPrincipalClaimName", "unsecuredLoginLifetimeSeconds", "unsecuredLoginStringClaim_sub",
-		"awsProfileName", "awsRoleArn", "awsStsRegion", "awsDebugCreds", NULL
+		"awsProfileName", "awsRoleArn", "awsStsRegion", "awsDebugCreds",
+		"oauth.client.id", "oauth.scope", "oauth.audience", "oauth.ssl.truststore.location", "oauth.ssl.truststore.type",
+		"oauth.access.token.location", NULL
 	};
 	const struct config_key *row = config_key_find(name); /* ssl.* for a token server */
 
@@ -463,9 +465,10 @@ static bool is_shown(const char *name)
 static bool is_name_known(const char *name)
 {
 	static const char *const list[] = { "password", "clientSecret", "useFirstPass", "tryFirstPass", "storePass",
-		"clearPass", "unsecuredLoginScopeClaimName", "unsecuredLoginListClaim_scope", NULL };
+		"clearPass", NULL };
 
-	return is_shown(name) || in_list(name, list) || config_key_find(name) || str_starts(name, "extension_");
+	return is_shown(name) || in_list(name, list) || config_key_find(name) || str_starts(name, "extension_") ||
+	       str_starts(name, "oauth.") || str_starts(name, "unsecuredLogin");
 }
 
 static void put_value(struct strbuf *out, const char *s)

@@ -15,6 +15,7 @@
 #include "base/err.h"
 #include "base/map.h"
 #include "base/mem.h"
+#include "base/oddchar.h"
 #include "base/str.h"
 #include "base/utf8.h"
 
@@ -262,6 +263,22 @@ static bool is_raw(const struct line *ln)
 	return false;
 }
 
+static bool looks_blank(int32_t c)
+{
+	return is_blank(c) || (oddchar_of(c) && oddchar_of(c)->plain == ' ');
+}
+
+static struct properties_place stray_blank(const struct line *ln)
+{
+	size_t end = ln->n, n_backslashes = 0;
+
+	while (end > 0 && looks_blank(ln->v[end - 1].c))
+		end--;
+	while (n_backslashes < end && ln->v[end - 1 - n_backslashes].c == '\\')
+		n_backslashes++;
+	return end < ln->n && n_backslashes % 2 == 1 ? ln->v[end].at : (struct properties_place){ 0, 0 };
+}
+
 static struct property *new_entry(struct properties *pp)
 {
 	if (pp->n % 64 == 0) /* grows in steps; holds pointers to secrets, not their bytes */
@@ -294,6 +311,7 @@ static bool add_entry(struct properties *pp, const struct line *ln, struct prope
 	pr->key_at = ln->n > 0 ? ln->v[0].at : begin;
 	pr->value_at = ct.value < ln->n ? ln->v[ct.value].at : end;
 	pr->is_raw = is_raw(ln);
+	pr->stray_blank = stray_blank(ln);
 	secret_init(&key);
 	is_ok = convert(ln->v, ct.key_end, &key, err) &&
 		(key.n <= PROPERTIES_KEY_MAX ||

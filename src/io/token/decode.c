@@ -99,18 +99,17 @@ static const char *known_error(const json_t *answer)
 	return "";
 }
 
-static bool fail_status(int status, const char *code, struct err *err)
+static bool fail_status(const char *url_setting, int status, const char *code, struct err *err)
 {
 	/* Java's UNRETRYABLE_HTTP_CODES */
 	bool is_final =
 		(status >= 400 && status <= 415 && status != 408) || status == 501 || status == 505;
-	const char *advice = "Check sasl.oauthbearer.token.endpoint.url";
+	const char *advice = NULL;
 
 	if (status >= 300 && status < 400)
 		return err_set(err, ERR_REFUSED,
-			"HTTP status %d. kafops follows no redirect. Write the final URL in "
-			"sasl.oauthbearer.token.endpoint.url",
-			status);
+			"HTTP status %d. kafops follows no redirect. Write the final URL in %s",
+			status, url_setting);
 	if (str_same(code, "invalid_scope"))
 		advice = "Check the scope";
 	else if (status == 401 || str_same(code, "invalid_client"))
@@ -119,11 +118,14 @@ static bool fail_status(int status, const char *code, struct err *err)
 		advice = "Try again later";
 	else if (*code || status == 400 || status == 403)
 		advice = "Check the scope, and that this client may use client credentials";
+	if (!advice)
+		return err_set(err, ERR_REFUSED, "HTTP status %d. Check %s", status, url_setting);
 	return err_set(err, is_final ? ERR_REFUSED : ERR_NET, "HTTP status %d%s%s. %s", status,
 		*code ? ", " : "", code, advice);
 }
 
-static bool take_token(const json_t *answer, wall_ms now, struct token *out, struct err *err)
+static bool take_token(const char *url_setting, const json_t *answer, wall_ms now,
+	struct token *out, struct err *err)
 {
 	const json_t *text = json_object_get(answer, "access_token");
 	int64_t life = seconds_as_ms(json_object_get(answer, "expires_in"));
@@ -131,21 +133,21 @@ static bool take_token(const json_t *answer, wall_ms now, struct token *out, str
 	if (json_string_length(text) == 0)
 		text = json_object_get(answer, "id_token");
 	if (json_string_length(text) == 0)
-		return err_set(err, ERR_FORMAT,
-			"the answer %s. Check sasl.oauthbearer.token.endpoint.url",
-			answer ? "has no access_token" : "isn't a JSON object");
+		return err_set(err, ERR_FORMAT, "the answer %s. Check %s",
+			answer ? "has no access_token" : "isn't a JSON object", url_setting);
 	secret_setn(&out->text, json_string_value(text), json_string_length(text));
 	/* An expires_in of 0 means that the token doesn't expire. */
 	out->end.ms = life > 1 ? now.ms + life : 0;
 	return true;
 }
 
-bool token_decode_answer(
-	int status, const struct secret *body, wall_ms now, struct token *out, struct err *err)
+bool token_decode_answer(const char *url_setting, int status, const struct secret *body,
+	wall_ms now, struct token *out, struct err *err)
 {
 	json_t *answer = json_read_loosely(secret_reveal(body), body->n);
-	bool is_ok = status == 200 || status == 201 ? take_token(answer, now, out, err)
-						    : fail_status(status, known_error(answer), err);
+	bool is_ok = status == 200 || status == 201
+		? take_token(url_setting, answer, now, out, err)
+		: fail_status(url_setting, status, known_error(answer), err);
 
 	json_decref(answer);
 	return is_ok;

@@ -11,7 +11,7 @@ bool token_decode(struct token *token, struct err *err) __attribute__((warn_unus
  * Takes the token from a server's answer (RFC 6749, 5.1), and its end from expires_in.
  * ERR_NET: the HTTP status is one that Java retries.
  */
-bool token_decode_answer(int status, const struct secret *body, wall_ms now, struct token *out,
-	struct err *err) __attribute__((warn_unused_result));
+bool token_decode_answer(const char *url_setting, int status, const struct secret *body,
+	wall_ms now, struct token *out, struct err *err) __attribute__((warn_unused_result));
 
 #endif

@@ -163,6 +163,8 @@ static void set_request(struct http_transfer *transfer, const struct http_post *
 	curl.easy_setopt(handle, CURLOPT_XFERINFODATA, transfer);
 	curl.easy_setopt(handle, CURLOPT_NOPROGRESS, 0L);
 	curl.easy_setopt(handle, CURLOPT_ERRORBUFFER, transfer->detail);
+	if (server->skips_host_check)
+		curl.easy_setopt(handle, CURLOPT_SSL_VERIFYHOST, 0L);
 	/* A proxy could read the secret in plain HTTP. */
 	if (!server->has_tls)
 		curl.easy_setopt(handle, CURLOPT_PROXY, "");
@@ -194,8 +196,9 @@ static bool fail_certificate(const struct http_transfer *transfer, struct err *e
 	if (str_casefind(detail, "subject name"))
 		return err_set(err, ERR_REFUSED, "its certificate is for another host name");
 	return err_set(err, ERR_REFUSED,
-		"its certificate isn't trusted. Name its CA with the option "
-		"ssl.truststore.location inside sasl.jaas.config");
+		"its certificate isn't trusted. Name its CA with the option %s inside "
+		"sasl.jaas.config",
+		transfer->server->names->trust);
 }
 
 /* libcurl's detail is never shown: it may quote the server, or a proxy's password. */
@@ -204,6 +207,8 @@ static bool fail_transfer(const struct http_transfer *transfer, CURLcode code, s
 	const struct client_token_server *server = transfer->server;
 	const char *proxy = server->has_tls ? proxy_variable() : NULL;
 	bool is_late = code == CURLE_OPERATION_TIMEDOUT || code == CURLE_ABORTED_BY_CALLBACK;
+	bool wants_certificate =
+		strstr(transfer->detail, "alert") && strstr(transfer->detail, "certificate");
 	char limit[UNITS_TEXT_MAX];
 
 	if (code == CURLE_WRITE_ERROR)
@@ -212,15 +217,20 @@ static bool fail_transfer(const struct http_transfer *transfer, CURLcode code, s
 	if (code == CURLE_PEER_FAILED_VERIFICATION)
 		fail_certificate(transfer, err);
 	else if (is_late && transfer->connected_at.ms != 0)
-		err_set(err, ERR_TIMEOUT, "no answer within %s (sasl.login.read.timeout.ms)",
-			units_limit(limit, bounded(server->read_ms)));
+		err_set(err, ERR_TIMEOUT, "no answer within %s (%s)",
+			units_limit(limit, bounded(server->read_ms)), server->names->read);
 	else if (is_late)
-		err_set(err, ERR_TIMEOUT, "no connection within %s (sasl.login.connect.timeout.ms)",
-			units_limit(limit, bounded(server->connect_ms)));
-	else if (strstr(transfer->detail, "alert") && strstr(transfer->detail, "certificate"))
+		err_set(err, ERR_TIMEOUT, "no connection within %s (%s)",
+			units_limit(limit, bounded(server->connect_ms)), server->names->connect);
+	else if (wants_certificate && !server->names->keystore)
+		err_set(err, ERR_REFUSED,
+			"it requires a client certificate, and this login handler has no option "
+			"for one. Use Kafka's OAuthBearerLoginCallbackHandler");
+	else if (wants_certificate)
 		err_set(err, ERR_REFUSED,
 			"it requires a valid client certificate. Name one with the option "
-			"ssl.keystore.location inside sasl.jaas.config");
+			"%s inside sasl.jaas.config",
+			server->names->keystore);
 	else
 		err_set(err, ERR_NET, "%s", curl.easy_strerror(code));
 	return proxy ? err_wrap(err, "with %s set", proxy) : false;

@@ -3,6 +3,7 @@
 #include "source.h"
 
 #include <poll.h>
+#include <string.h>
 
 #include "base/err.h"
 #include "decode.h"
@@ -18,6 +19,13 @@ static void put_encoded(struct secret *out, const struct secret *text)
 	secret_put_escaped(out, secret_reveal(text), ".-*_ ");
 }
 
+static void put_field(struct secret *form, const char *prefix, const struct secret *value)
+{
+	if (value->n > 0)
+		secret_putn(form, prefix, strlen(prefix));
+	put_encoded(form, value);
+}
+
 static void fill_post(struct http_post *post)
 {
 	const struct client_token_server *server = post->server;
@@ -29,10 +37,9 @@ static void fill_post(struct http_post *post)
 		secret_set(&post->user, secret_reveal(&server->id));
 		secret_set(&post->password, secret_reveal(&server->secret));
 	}
-	secret_set(&post->form,
-		server->scope.n > 0 ? "grant_type=client_credentials&scope="
-				    : "grant_type=client_credentials");
-	put_encoded(&post->form, &server->scope);
+	secret_set(&post->form, "grant_type=client_credentials");
+	put_field(&post->form, "&scope=", &server->scope);
+	put_field(&post->form, "&audience=", &server->audience);
 }
 
 static bool attempt(const struct http_post *post, wall_ms now, struct token *out, struct err *err)
@@ -40,7 +47,7 @@ static bool attempt(const struct http_post *post, wall_ms now, struct token *out
 	struct secret answer = { 0 };
 	long status = 0;
 	bool is_ok = http_send(post, &status, &answer, err) &&
-		token_decode_answer((int)status, &answer, now, out, err);
+		token_decode_answer(post->server->names->url, (int)status, &answer, now, out, err);
 
 	secret_fini(&answer);
 	return is_ok;

@@ -12,8 +12,6 @@
 #include "io/slurp.h"
 #include "io/token/child.h"
 
-enum { UNSECURED_LIFE_S = 3600 };
-
 static const char command_setting[] = "sasl.oauthbearer.token.command";
 
 static bool run_command(const struct secret *line, struct token *out, struct err *err)
@@ -34,14 +32,13 @@ static void put_jwt_part(struct secret *out, const char *json)
 }
 
 /* As OAuthBearerUnsecuredLoginCallbackHandler makes it. */
-static void make_unsecured(const char *subject, wall_ms now, struct token *out)
+static void make_unsecured(const struct client_login *how, wall_ms now, struct token *out)
 {
-	json_t *claims = json_object();
+	json_t *claims = json_read(how->unsecured_claims, strlen(how->unsecured_claims), NULL);
 	struct strbuf text;
 
-	json_put(claims, "sub", json_text(subject ? subject : ""));
 	json_put(claims, "iat", json_integer(now.ms / 1000));
-	json_put(claims, "exp", json_integer(now.ms / 1000 + UNSECURED_LIFE_S));
+	json_put(claims, "exp", json_integer(now.ms / 1000 + how->unsecured_life_s));
 	strbuf_init(&text);
 	json_write(&text, claims);
 	put_jwt_part(&out->text, "{\"alg\":\"none\"}");
@@ -62,7 +59,10 @@ bool token_fetch(const struct token_request *request, struct token *out, struct 
 		return run_command(&how->token_command, out, err);
 	if (how->server.name)
 		return token_server_fetch(request, out, err);
-	make_unsecured(how->unsecured_subject, request->now, out);
+	if (how->unsecured_claims)
+		make_unsecured(how, request->now, out);
+	else
+		secret_set(&out->text, secret_reveal(&how->token));
 	return true;
 }
 

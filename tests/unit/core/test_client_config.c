@@ -292,7 +292,7 @@ static void a_token_comes_from_a_file_a_command_or_nowhere(void **state)
 	assert_hidden(&cc, "pa55");
 	client_config_fini(&cc);
 	read_text(TOKEN "sasl.jaas.config=" OAUTH " required unsecuredLoginStringClaim_sub=\"ops\";\n", &cc);
-	assert_string_equal(cc.login.unsecured_subject, "ops");
+	assert_string_equal(cc.login.unsecured_claims, "{\"sub\":\"ops\"}");
 	client_config_fini(&cc);
 }
 

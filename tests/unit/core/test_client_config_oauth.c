@@ -20,6 +20,9 @@
 #define CLIENT "clientId=ops clientSecret=pa55 "
 #define HANDLER "sasl.login.callback.handler.class="
 #define KAFKA "org.apache.kafka.common.security.oauthbearer."
+#define STRIMZI HANDLER "io.strimzi.kafka.oauth.client.JaasClientOauthLoginCallbackHandler\n"
+#define OAUTH "oauth.token.endpoint.uri='https://sso/t' oauth.client.id=a oauth.client.secret=pa55 "
+#define SUBJECT "unsecuredLoginStringClaim_sub=x "
 
 static struct client_config config;
 static const struct client_token_server *const server = &config.login.server;
@@ -99,7 +102,50 @@ static void without_its_handler_java_makes_an_unsigned_token(void **state)
 	assert_null(server->name);
 	assert_true(reads(IDP JAAS(CLIENT "unsecuredLoginStringClaim_sub=x") HANDLER KAFKA
 		"OAuthBearerLoginCallbackHandler\n"));
-	assert_null(config.login.unsecured_subject);
+	assert_null(config.login.unsecured_claims);
+}
+
+static void an_unsigned_token_has_all_claims_of_the_options(void **state)
+{
+	assert_true(reads(JAAS("unsecuredLoginPrincipalClaimName=u unsecuredLoginStringClaim_u=x "
+			       "unsecuredLoginListClaim_l='|a|b' unsecuredLoginNumberClaim_n='7' "
+			       "unsecuredLoginLifetimeSeconds='60' unsecuredLoginExtension_e=f")));
+	assert_string_equal(
+		config.login.unsecured_claims, "{\"u\":\"x\",\"l\":[\"a\",\"b\"],\"n\":7}");
+	assert_int_equal(config.login.unsecured_life_s, 60);
+	assert_string_equal(secret_reveal(&config.login.extensions), "e=f\001");
+}
+
+static void the_options_of_strimzi_work(void **state)
+{
+	assert_true(reads(IDP STRIMZI JAAS(OAUTH
+		"oauth.scope=s oauth.read.timeout.seconds='20' "
+		"oauth.ssl.truststore.location='/own' oauth.ssl.truststore.password=pa55")));
+	assert_client("a", "pa55", "s");
+	assert_string_equal(server->name, "token server sso");
+	assert_int_equal(config.settings[2].use, CLIENT_NO_MEANING);
+	assert_int_equal(server->read_ms, 20000);
+	assert_string_equal(server->tls.trust.location, "/own");
+	assert_string_equal(secret_reveal(&server->tls.trust.password), "pa55");
+	assert_false(server->must_urlencode);
+	assert_true(reads(JAAS(OAUTH "oauth.client.secret='pa55+'")) && server->must_urlencode);
+	assert_true(reads(STRIMZI JAAS("oauth.access.token.location='/token'")));
+	assert_string_equal(config.login.token_file, "/token");
+}
+
+static void a_broken_continuation_names_its_line(void **state)
+{
+	assert_false(reads(IDP JAAS("\\\nclientId=a \\ \t\r\nclientSecret='pa55'")));
+	assert_true(str_starts(why.text, "line 5, column 13: sasl.jaas.config: a blank follows"));
+	assert_false(reads(JAAS(CLIENT) URL "\\ \nhttps://idp/token"));
+	assert_non_null(strstr(why.text, "url: a blank follows the backslash"));
+	assert_false(reads("ssl.truststore.certificates=-----BEGIN CERTIFICATE-----\\ \nMIIB"));
+	assert_non_null(strstr(why.text, "certificates: a blank follows"));
+	assert_false(reads(IDP JAAS("clientId=a\nclientSecret='pa55'")));
+	assert_non_null(strstr(why.text, "if line 5 continues the value"));
+	assert_true(reads(IDP JAAS(CLIENT) "bootstrap.servers=a:1,\\ \nb:1"));
+	assert_true(config.notes[0].is_warning && config.notes[0].at.line == 5);
+	assert_true(reads(IDP JAAS(CLIENT) "client.id=a\\\\ \n") && config.n_notes == 0);
 }
 
 static void a_command_takes_the_place_of_a_foreign_handler(void **state)
@@ -128,8 +174,16 @@ static void what_would_log_in_differently_is_refused(void **state)
 		{ URL "https:///t", "write the URL as" },
 		{ URL "u:pa55@h/t", "write the URL as" },
 		{ URL "https://u:pa55/pa55?pa55,pa55@h/t", "write the URL as" },
-		{ HANDLER "io.strimzi.kafka.oauth.client.JaasClientOauthLoginCallbackHandler",
-			"line 3, column 1: Strimzi's login handler isn't supported. Remove" },
+		{ STRIMZI, "needs the option oauth.token.endpoint.uri" },
+		{ JAAS(OAUTH "oauth.client.secret=''"), "needs the option oauth.client.secret" },
+		{ JAAS(OAUTH "oauth.refresh.token=pa55"), "oauth.refresh.token: kafops supports" },
+		{ JAAS(OAUTH "oauth.password.grant.username=a"), "supports only" },
+		{ JAAS(OAUTH "oauth.read.timeout.seconds='5s'"), "a number of seconds" },
+		{ JAAS(SUBJECT "unsecuredLoginLifetime='60'"), "LoginLifetime is unknown" },
+		{ JAAS(SUBJECT "unsecuredLoginLifetimeSeconds='1h'"), "must be a whole number" },
+		{ JAAS(SUBJECT "unsecuredLoginNumberClaim_n=x"), "Claim_n must be a number" },
+		{ JAAS(SUBJECT "unsecuredLoginNumberClaim_exp='1'"), "Claim_exp can't be set" },
+		{ JAAS(SUBJECT "unsecuredLoginPrincipalClaimName=uid"), "StringClaim_uid" },
 		{ HANDLER "com.example.LoginCallbackHandler",
 			"line 3, column 1: sasl."
 			"login.callback.handler.class: kafops supports only client credentials" },
@@ -165,6 +219,9 @@ UNIT_MAIN()
 		TEST(the_names_of_librdkafka_work),
 		TEST(the_token_server_has_its_own_stores),
 		TEST(without_its_handler_java_makes_an_unsigned_token),
+		TEST(an_unsigned_token_has_all_claims_of_the_options),
+		TEST(the_options_of_strimzi_work),
+		TEST(a_broken_continuation_names_its_line),
 		TEST(a_command_takes_the_place_of_a_foreign_handler),
 		TEST(plain_http_gets_a_warning_unless_it_stays_on_this_machine),
 		TEST(what_would_log_in_differently_is_refused),

@@ -257,8 +257,8 @@ static void a_keytab_without_the_principal_is_a_sentence(void **state)
 
 static void a_denied_token_is_answered_as_the_rfc_says(void **state)
 {
-	char subject[] = "ops";
-	struct client_login lg = { .mechanism = CLIENT_OAUTHBEARER, .unsecured_subject = subject };
+	char claims[] = "{}";
+	struct client_login lg = { .mechanism = CLIENT_OAUTHBEARER, .unsecured_claims = claims, .unsecured_life_s = 3600 };
 	static const char denied[] = "{\"status\":\"invalid_token\"}";
 	struct sasl_login *sl;
 	struct secret out;

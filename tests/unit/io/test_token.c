@@ -239,10 +239,11 @@ static void a_rotated_file_is_read_at_once(void **state)
 
 static void a_token_without_a_source_is_unsigned(void **state)
 {
-	char subject[] = "ops";
+	char claims[] = "{\"sub\":\"ops\"}";
 
 	secret_fini(&login.token_command);
-	login.unsecured_subject = subject;
+	login.unsecured_claims = claims;
+	login.unsecured_life_s = 3600;
 	/* {"alg":"none"}.{"sub":"ops","iat":1700000000,"exp":1700003600}. */
 	assert_gets(0,
 		"eyJhbGciOiJub25lIn0.eyJzdWIiOiJvcHMiLCJpYXQiOjE3MDAwMDAwMDAsImV4cCI6MTcwMDAwMzYw"
@@ -324,7 +325,8 @@ static bool decode(int status, const char *text)
 
 	err_init(&why);
 	secret_set(&body, text);
-	is_ok = token_decode_answer(status, &body, at(0), &got, &why) && token_decode(&got, &why);
+	is_ok = token_decode_answer("endpoint.url", status, &body, at(0), &got, &why) &&
+		token_decode(&got, &why);
 	secret_fini(&body);
 	return is_ok;
 }
