@@ -139,6 +139,15 @@ state lack-reassignments forbid-metadata
 is 'rights that no answer shows are unknown' \
     "$(answer_of '[.items[] | select(.name | startswith("right_")).value]' info | cut -d' ' -f2)" '[null,"ok",null]'
 
+mkdir controller
+echo kraft lack-metadata >controller/state
+LD_PRELOAD='' "$top_srcdir/tests/peer/cluster.py" controller 0 >controller/log 2>&1 &
+at_exit "kill $!"
+poll test -s controller/address
+state kraft "at-2=$(cat controller/address)"
+table --bootstrap-server "$address"
+ok "a broker that advertises a controller's port is named" says 'Check advertised.listeners of broker 2.'
+ok '... and the client needs no other address' lacks "Use a broker's address"
 state at-1=one.invalid:9092 at-2=two.invalid:9092
 table --bootstrap-server "$address"
 is 'the last line is the result' "$(tail -n 1 all)" 'Result: kafops reaches no broker; brokers 1, 2 stop at the name.'

@@ -325,8 +325,16 @@ static const char *login_advice(struct diagnosis *dg, const char *error, const c
 
 static const char *advice_of(struct diagnosis *dg, const struct stopped *group)
 {
+	const struct server *first = group->v[0];
 	const char *file = reach_file(dg->job->reach);
 
+	/* Other client settings would break the connection that works. */
+	if (first->broker && dg->entry && (first->step == STEP_TLS || first->step == STEP_KAFKA))
+		return arena_printf(dg->ar,
+			"The client settings work for %s. Check %sadvertised.listeners of %s. "
+			"The address must lead to a working broker listener for %s.",
+			dg->entry->address, first->local ? "the forward, and " : "", group->who,
+			client_protocol_name(dg->config->protocol));
 	file = file ? file : "a file for --command-config";
 	switch (group->v[0]->step) {
 	case STEP_TLS:

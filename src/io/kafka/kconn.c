@@ -149,7 +149,8 @@ static bool on_versions(struct kconn *kc, int16_t version, struct wire_reader *r
 	}
 	kc->versions = vs;
 	if (is_controller(vs))
-		return err_set(&kc->err, ERR_UNSUPPORTED, "this is the port of a KRaft controller, not of a broker. Use a broker's address");
+		return err_set(&kc->err, ERR_UNSUPPORTED, "this is the port of a KRaft controller, not of a broker. %s",
+			       kc->is_bootstrap ? "Use a broker's address" : "Check this broker's advertised.listeners");
 	if (kc->login && !kc->waits_for_turn)
 		return kconn_login_begin(kc);
 	if (!kc->login)
