@@ -154,21 +154,53 @@ static size_t count_matches(const struct cluster *cl, const char *typed)
 	return n;
 }
 
+/* The next entry of a list such as "a|b", or NULL. Inside brackets, the text before a bar is no pattern. */
+static struct pattern *next_entry(const char **rest)
+{
+	const char *begin = *rest += strspn(*rest, "|");
+	struct pattern *entry = NULL;
+
+	while (!entry && **rest != '\0') {
+		char *text;
+
+		*rest += 1 + strcspn(*rest + 1, "|");
+		text = mem_strndup(begin, (size_t)(*rest - begin));
+		entry = pattern_new(text, NULL);
+		mem_free(&text);
+	}
+	return entry;
+}
+
+/* Quotes and flags reach beyond a bar, so such a pattern is no list. */
+static const char *list_of(const struct batch_job *job)
+{
+	const char *list = job->pattern && job->has_match ? pattern_prepared(job->pattern) : "";
+
+	return strstr(list, "\\Q") || strstr(list, "(?") ? "" : list;
+}
+
 void batch_warn_unmatched(struct batch_job *job)
 {
-	const char *rest = job->has_match ? pattern_prepared(job->pattern) : "";
+	const char *rest = list_of(job);
 
-	/* Inside brackets or quotes, a bar doesn't separate patterns. */
-	if (strpbrk(rest, "([") || strstr(rest, "\\|") || strstr(rest, "\\Q"))
-		return;
-	while (*(rest += strspn(rest, "|")) != '\0') {
-		char *part = mem_strndup(rest, strcspn(rest, "|"));
+	for (struct pattern *entry; (entry = next_entry(&rest)) != NULL; pattern_free(&entry))
+		if (count_matches(job->cl, pattern_prepared(entry)) == 0)
+			batch_warn(job, "no topic matches %s", pattern_prepared(entry));
+}
 
-		if (count_matches(job->cl, part) == 0)
-			batch_warn(job, "no topic matches %s", part);
-		rest += strlen(part);
-		mem_free(&part);
+const char *batch_unmatched(struct batch_job *job, const char *const *names, size_t n)
+{
+	const char *rest = list_of(job), *found = NULL;
+
+	for (struct pattern *entry; (entry = next_entry(&rest)) != NULL; pattern_free(&entry)) {
+		bool has_match = false;
+
+		for (size_t i = 0; i < n && !has_match; i++)
+			has_match = pattern_test(entry, names[i], NULL) == PATTERN_YES;
+		if (!has_match && count_matches(job->cl, pattern_prepared(entry)) == 0)
+			found = arena_printf(job->ar, "%s%s%s", found ? found : "", found ? "," : "", pattern_prepared(entry));
 	}
+	return found;
 }
 
 void batch_hint_star(struct batch_job *job)

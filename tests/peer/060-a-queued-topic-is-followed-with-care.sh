@@ -22,4 +22,11 @@ is '... also if it has ended since' "$(delete t1 --wait)" '0 "already-queued"'
 is "--wait can't confirm the deletion of a topic whose brokers are unknown" "$(delete t1 --wait)" '5 '
 ok '... and says so' warns "Can't confirm that t1 is deleted"
 is 'without --wait, no topic matches' "$(delete t1)" '1 '
+is "--wait can't confirm a list with an unlisted topic" "$(delete 't(2|x),t1' --wait)" '5 "requested"'
+ok '... and names only that topic' warns "Can't confirm that t1 is deleted"
+state healthy
+delete t3 >/dev/null
+state deleted
+is '... nor can kafops wait' "$(answer_of .complete wait --until deleted --topic t3,t1 | cut -c1)" 5
+ok '... which names it too' warns ' t1: '
 done_testing

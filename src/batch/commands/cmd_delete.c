@@ -365,14 +365,33 @@ static void say_unconfirmed(struct batch_change *bc, const struct delete_progres
 	bc->has_failed = true;
 }
 
+/* The part of --topic that has no item although it may name a topic, or NULL. */
+static const char *unknown_topics(struct batch_change *bc)
+{
+	const struct command *cm = bc->cm;
+	size_t n = cm->n_items + cm->n_left_out;
+	const char **names = arena_alloc(bc->job->ar, (n + 1) * sizeof(*names));
+	const struct traits *traits = cluster_traits(bc->job->cl);
+
+	if (!bc->job->has_match)
+		return traits->hides_queues ? bc->job->opt->topic_pattern : NULL;
+	for (size_t i = 0; i < n; i++)
+		names[i] = (i < cm->n_items ? cm->items[i] : cm->left_out[i - cm->n_items]).topic;
+	return traits->hides_topics ? batch_unmatched(bc->job, names, n) : NULL;
+}
+
 /* A topic that isn't listed may be queued, and only a request of kafops names its brokers. */
 static void say_unknown(struct batch_change *bc)
 {
+	const char *unknown = bc->job->is_undecided ? NULL : unknown_topics(bc);
+
+	if (unknown == NULL)
+		return;
 	batch_warn(bc->job,
 		"Can't confirm that %s is deleted: no listed topic matches, and kafops doesn't "
 		"know its brokers. The brokers don't list topics that are being deleted, or that "
 		"this login may not describe. See kafops dirs --replicas.",
-		bc->job->opt->topic_pattern);
+		unknown);
 	bc->job->is_undecided = bc->has_failed = true;
 }
 
@@ -404,9 +423,7 @@ static bool follow(struct batch_change *bc)
 		wait_for_clients(bc, left);
 		pr = progress_of(bc, ar);
 	}
-	if (!bc->job->has_match && !bc->job->is_undecided &&
-		deletion_is_unconfirmed(bc->job->cl, NULL))
-		say_unknown(bc);
+	say_unknown(bc);
 	if (pr.n_recreated > 0)
 		say_recreated(bc, &pr);
 	if (pr.n_unconfirmed > 0)

@@ -143,7 +143,8 @@ static void check_deletions(struct waiting *wa)
 	struct batch_job *job = wa->job;
 	const struct deletions *all = job->world.deletions;
 	const struct cluster *cl = job->cl;
-	bool is_followed = false;
+	const char **followed = mem_array(deletions_count(all) + 1, sizeof(*followed)), *unknown;
+	size_t n_followed = 0;
 
 	for (size_t i = 0; i < deletions_count(all); i++) {
 		const struct deletion *de = deletions_at(all, i);
@@ -151,7 +152,7 @@ static void check_deletions(struct waiting *wa)
 		if (de != deletions_find(all, de->topic) || !is_relevant(wa, de) ||
 			!wants(wa, de->topic))
 			continue;
-		is_followed = true;
+		followed[n_followed++] = de->topic;
 		check_deletion(wa, de);
 	}
 	for (size_t i = 0; i < cl->n_topics; i++) {
@@ -166,8 +167,10 @@ static void check_deletions(struct waiting *wa)
 	for (size_t i = 0; job->pattern && !cluster_traits(cl)->hides_queues && i < cl->n_brokers;
 		i++)
 		check_unlisted(wa, cl->brokers[i]->disks);
-	if (cluster_traits(cl)->hides_queues && (!is_followed || !job->pattern))
-		add_failed(wa, NULL, DELETIONS_UNKNOWN);
+	unknown = wa->n_pending == 0 ? batch_unmatched(job, followed, n_followed) : NULL;
+	mem_free(&followed);
+	if (cluster_traits(cl)->hides_queues && (n_followed == 0 || !job->pattern || unknown))
+		add_failed(wa, unknown, DELETIONS_UNKNOWN);
 	else if (!job->pattern && cluster_deletion_queue(cl, NULL) == KNOW_UNREADABLE)
 		add_failed(wa, NULL, "can't read the queue of deletions");
 }
