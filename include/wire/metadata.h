@@ -12,7 +12,7 @@
  *  - a partition without a leader has error 5, brokers of 2.4 to 2.6 say 72 in v6 and above
  *    (KAFKA-10312); its lists are valid all the same;
  *  - when all topics are asked for, those we may not see are silently missing.
- * Source: MetadataRequest.json, MetadataResponse.json, 2.5 to 3.9. Authorized operations are not asked for.
+ * Source: MetadataRequest.json, MetadataResponse.json, 2.5 to 3.9.
  * Thread: any (pure).
  */
 #ifndef WIRE_METADATA_H
@@ -25,6 +25,8 @@ struct arena;
 
 /* `topics` NULL is all of them, n 0 none (brokers and controller alone). */
 void wire_metadata_encode(struct wire_writer *wr, int16_t version, const char *const *topics, size_t n);
+/* The same, and asks for the authorized operations of these topics (KIP-430). */
+void wire_metadata_encode_rights(struct wire_writer *wr, int16_t version, const char *const *topics, size_t n);
 bool wire_metadata_decode(struct wire_reader *rd, int16_t version, struct arena *ar, struct metadata *out, struct err *err)
 	__attribute__((warn_unused_result));
 

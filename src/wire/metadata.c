@@ -14,7 +14,7 @@ enum {
 	PARTITION_CLASSIC = 2 + 4 + 4 + 4 + 4, PARTITION_COMPACT = 2 + 4 + 4 + 4 + 1 + 1 + 1 + 1
 };
 
-void wire_metadata_encode(struct wire_writer *wr, int16_t version, const char *const *topics, size_t n)
+static void encode(struct wire_writer *wr, int16_t version, const char *const *topics, size_t n, bool with_rights)
 {
 	assert(version >= 4);
 	if (topics)
@@ -31,8 +31,18 @@ void wire_metadata_encode(struct wire_writer *wr, int16_t version, const char *c
 	if (version >= 8 && version <= 10)
 		wire_put_bool(wr, false); /* IncludeClusterAuthorizedOperations */
 	if (version >= 8)
-		wire_put_bool(wr, false); /* IncludeTopicAuthorizedOperations */
+		wire_put_bool(wr, with_rights); /* IncludeTopicAuthorizedOperations */
 	wire_put_tags(wr);
+}
+
+void wire_metadata_encode(struct wire_writer *wr, int16_t version, const char *const *topics, size_t n)
+{
+	encode(wr, version, topics, n, false);
+}
+
+void wire_metadata_encode_rights(struct wire_writer *wr, int16_t version, const char *const *topics, size_t n)
+{
+	encode(wr, version, topics, n, true);
 }
 
 static void read_broker(struct wire_pass *ps)
@@ -82,7 +92,7 @@ static void read_topic(struct wire_pass *ps)
 		read_partition(ps);
 	tp.n_partitions = ps->kinds[PARTITIONS].n - first;
 	if (ps->version >= 8)
-		wire_get_i32(rd, "topic's authorized operations");
+		tp.operations = wire_get_i32(rd, "topic's authorized operations");
 	wire_skip_tags(rd);
 	*(struct md_topic *)wire_pass_next(ps, TOPICS) = tp;
 }

@@ -26,7 +26,7 @@ looked()
     looks=
 }
 # kinds NAME TOPIC: of its findings about writes and groups.
-kinds() { jq -ner --arg t "$2" 'input.items[] | select(.topic == $t) | [.findings[].kind | select(test("write|group|auto-create"))] | sort | join(" ")' "$scratch/$1.out" || echo 'no such item'; }
+kinds() { jq -ner --arg t "$2" 'input.items[] | select(.topic == $t) | [.findings[].kind | select(test("write|group|auto-create|right"))] | sort | join(" ")' "$scratch/$1.out" || echo 'no such item'; }
 warnings() { jq -r '.warnings[]' "$scratch/$1.out" | grep -E 'write|group'; }
 # group NAME TOPIC: commits offsets on it.
 group() { sandbox kafka consumer-groups --group "$1" --topic "$2" --reset-offsets --to-latest --execute >"$scratch/group.out" 2>&1 || diag <"$scratch/group.out"; }
@@ -94,7 +94,7 @@ looked
 told
 is 'a user without rights on groups is told that they are not known, and why' "$(warnings watcher)" \
     "warning: Can't tell which consumer groups have offsets on this topic: no permission: this user needs DESCRIBE on the groups."
-is '... of writes it is told all the same' "$(kinds watcher team.quiet)" no-writes
+is '... of writes it is told all the same, and of the missing right to delete' "$(kinds watcher team.quiet)" 'no-delete-right no-writes'
 ok 'who may not see topics is told so' eval 'warnings nobody | grep -q "tell whether this topic receives writes: .*needs DESCRIBE on them"'
 ok 'a wrong password is told as the reason' eval 'warnings wrong | grep -q "SCRAM-SHA-256"'
 ok '... once for each' test "$(warnings wrong | wc -l)" = 2

@@ -45,6 +45,8 @@ ok 'without DESCRIBE on the cluster, the partitions are those of kafka-topics' p
 ok '... and the list of brokers is incomplete' exits_with 5 brokers
 ok '... because the controllers are unknown' said "can't read the controllers: .*DESCRIBE on the cluster"
 is '... and no broker is called the controller' "$(items 'select(.name == "controller").value' info)" null
+batch delete --topic orders --timeout 5s >"$scratch/batch.log" 2>&1
+ok 'a dry run names the missing right' said 'lacks the right DELETE'
 ok 'the controller refuses a deletion by this login' exits_with 1 "${delete[@]}" orders
 ok '... and the answer has the reason' said 'the ACL for DELETE'
 

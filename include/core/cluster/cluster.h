@@ -139,6 +139,7 @@ struct topic {
 	int64_t size_bytes;       /* sum over the current replicas that brokers found in their log dirs; cluster_size_is_whole */
 	uint32_t n_sized;         /* how many */
 	bool md_visible;          /* an answer to Metadata listed it, or said by its name that the broker knows none: we have the right to see it */
+	uint8_t may_delete;       /* enum know: this login's right, queried before a deletion; unreadable: the broker doesn't say */
 	uint8_t md_missing;       /* answers to Metadata in a row that did not list it, up to 255 */
 	wall_ms md_missing_since; /* of the first of them */
 	bool dirty;               /* stands in the model's list of changed topics, at dirty_at */

@@ -36,6 +36,7 @@ struct md_topic {
 	uint8_t id[MD_UUID_BYTES]; /* v12, else all zero */
 	struct md_partition *partitions; /* [n_partitions], within the answer's array */
 	uint32_t n_partitions;
+	int32_t operations;          /* a bit for each AclOperation that the login may use; only if requested, v8+ */
 };
 
 /* All pointers lead into one arena. Order is the broker's until metadata_sort. */

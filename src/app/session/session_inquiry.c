@@ -23,6 +23,19 @@ void session_inquire_end(struct session *ss)
 {
 	rdk_end(&ss->live.inquiry.rd);
 	ss->live.inquiry.fn = NULL;
+	poll_subjects_fini(&ss->live.needs.subjects[POLL_RIGHTS]);
+}
+
+/* librdkafka can't ask for the login's rights, so a poll does. Each inquiry asks again. */
+static void need_rights(struct session *ss, const struct command *cm)
+{
+	struct poll_subject *topics = mem_array(cm->n_items + 1, sizeof(*topics));
+
+	for (size_t i = 0; i < cm->n_items; i++)
+		topics[i] = (struct poll_subject){ cm->items[i].topic, .version = (int64_t)ss->live.inquiry.id };
+	poll_subjects_fill(&ss->live.needs.subjects[POLL_RIGHTS], topics, cm->n_items);
+	mem_free(&topics);
+	live_pass_needs(ss);
 }
 
 /* ---- of whom ------------------------------------------------------------------------------ */
@@ -123,6 +136,7 @@ bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(vo
 	mem_free(&servers);
 	if (!is_begun)
 		return false;
+	need_rights(ss, cm);
 	kclient_recheck_map(ss->live.kafka);
 	ss->live.inquiry.fn = fn;
 	ss->live.inquiry.ctx = ctx;

@@ -340,6 +340,16 @@ static void check_tiered(struct check *ck, const struct topic *tp)
 			"too. The size counts only local data.");
 }
 
+/* No error: a KRaft controller also accepts DELETE on the cluster, which no broker reports. */
+static void check_right(struct check *ck, const struct topic *tp)
+{
+	if (tp->may_delete == KNOW_ABSENT && !ck->cm->ops->to_zookeeper)
+		check_warn(ck, "no-delete-right",
+			"This login lacks the right DELETE on the topic, so Kafka will refuse%s. "
+			"Ask for that ACL, or use another login.",
+			ck->cl->kraft.is_on ? ", unless the login has ALL on the cluster" : "");
+}
+
 static void check_standing(struct check *ck, const struct topic *tp, const struct deletion *de)
 {
 	const struct deletion_checker *own = ck->own;
@@ -368,6 +378,7 @@ static void check_topic(struct check *ck, const struct topic *tp)
 		skip_queued(ck, de);
 		return;
 	}
+	check_right(ck, tp);
 	check_asked(ck);
 	check_moving(ck, tp);
 	if (!ck->cl->kraft.is_on) { /* in KRaft mode, nothing blocks a deletion */

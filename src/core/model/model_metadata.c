@@ -687,3 +687,29 @@ void model_brokers_asked(struct model *md, struct event *ev)
 	model_text_take(&md->cl.asked_why, &ev->why);
 	md->bits |= CHG_LINKS;
 }
+
+/* A listed topic may be described, so without that bit the broker reports no operations at all. */
+static enum know may_delete(const struct md_topic *reported)
+{
+	enum { ACL_DELETE = 1 << 6, ACL_DESCRIBE = 1 << 8 };
+
+	if (!(reported->operations & ACL_DESCRIBE))
+		return KNOW_UNREADABLE;
+	return reported->operations & ACL_DELETE ? KNOW_PRESENT : KNOW_ABSENT;
+}
+
+void model_rights(struct model *md, struct event *ev)
+{
+	enum { TOPIC_AUTHORIZATION_FAILED = 29 };
+
+	for (uint32_t i = 0; ev->know == KNOW_PRESENT && i < ev->u.metadata->md.n_topics; i++) {
+		const struct md_topic *reported = &ev->u.metadata->md.topics[i];
+		struct topic *tp = map_find(md->cl.topic_by_name, reported->name);
+		enum know right = reported->error == TOPIC_AUTHORIZATION_FAILED ? KNOW_ABSENT : may_delete(reported);
+
+		if (tp == NULL || tp->may_delete == right)
+			continue;
+		tp->may_delete = (uint8_t)right;
+		model_topic_mark(md, tp);
+	}
+}

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The polls of Metadata: all topics, the topics on view, no topic, and queued deletions. */
+/* The polls of Metadata: all topics, the topics on view, no topic, queued deletions, and rights. */
 #include "base/mem.h"
 #include "io/polls/poll.h"
 #include "wire/metadata.h"
@@ -14,6 +14,11 @@ static void encode_all(struct wire_writer *wr, const struct poll_request *reques
 static void encode_named(struct wire_writer *wr, const struct poll_request *request)
 {
 	wire_metadata_encode(wr, request->version, request->topics, request->n);
+}
+
+static void encode_rights(struct wire_writer *wr, const struct poll_request *request)
+{
+	wire_metadata_encode_rights(wr, request->version, request->topics, request->n);
 }
 
 static struct event *decode(
@@ -75,5 +80,18 @@ const struct poll_type poll_queued = {
 	.pace = { .every = 5000, .hot = 2000, .bytes_per_s = BYTES_PER_S },
 	.asked_with = ASK_METADATA,
 	.encode = encode_named,
+	.decode = decode,
+};
+
+/* The broker checks every operation on every topic, so this asks only before a deletion. */
+const struct poll_type poll_rights = {
+	.api = WIRE_METADATA,
+	.target = POLL_TO_ANY,
+	.when = POLL_SWEEP,
+	.pace = { .every = 60000 },
+	.asked_with = ASK_METADATA,
+	.is_second_round = true,
+	.throttles_since = 6,
+	.encode = encode_rights,
 	.decode = decode,
 };

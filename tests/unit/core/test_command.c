@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/appraisal.h"
+#include "core/cluster/metadata.h"
 #include "core/deletion/deletion.h"
 #include "core/pattern/pattern.h"
 #include "core/pattern/policy.h"
@@ -247,6 +248,32 @@ static void the_check_says_that_clients_can_create_an_idle_topic_again(void **st
 	not_found(w, "auto-create-enabled", NULL);
 	fixture_said(w->fx, "settings 1 auto.create.topics.enable=true\n");
 	assert_has(found(w, SEVERITY_WARNING, "auto-create-enabled", NULL), "can create it again");
+	world_free(w);
+}
+
+static void report_rights(struct world *w, int32_t operations)
+{
+	struct event *ev = event_of_broker(EV_RIGHTS, 1, NULL, (mono_ms){ 1 }, (wall_ms){ 1 });
+	struct md_topic topic = { .name = "payments_eu", .operations = operations };
+
+	ev->u.metadata = mem_zalloc(sizeof(*ev->u.metadata));
+	*ev->u.metadata = (struct metadata_answer){ .arena = arena_new(0),
+		.md = { .topics = &topic, .n_topics = 1 } };
+	model_apply(w->fx->md, ev);
+}
+
+static void a_missing_right_is_a_warning_only_if_kafka_reports_it(void **state)
+{
+	enum { DELETE = 1 << 6, DESCRIBE = 1 << 8 };
+	struct world *w = world_new(&command_delete_topics);
+
+	choose(w, "payments_eu", true);
+	report_rights(w, INT32_MIN);
+	not_found(w, "no-delete-right", "payments_eu");
+	report_rights(w, DESCRIBE);
+	assert_has(found(w, SEVERITY_WARNING, "no-delete-right", "payments_eu"), "will refuse");
+	report_rights(w, DESCRIBE | DELETE);
+	not_found(w, "no-delete-right", "payments_eu");
 	world_free(w);
 }
 
@@ -1012,6 +1039,7 @@ UNIT_MAIN()
 		cmocka_unit_test(moving_the_controller_wants_a_word_and_the_clusters_name),
 		cmocka_unit_test(nothing_stands_against_a_topic_that_is_well),
 		cmocka_unit_test(the_check_says_that_clients_can_create_an_idle_topic_again),
+		cmocka_unit_test(a_missing_right_is_a_warning_only_if_kafka_reports_it),
 		cmocka_unit_test(an_orphan_survives_the_deletion_and_can_expose_data),
 		cmocka_unit_test(no_topic_is_nothing_to_do),
 		cmocka_unit_test(another_cluster_than_the_profiles_is_refused),
