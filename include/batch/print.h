@@ -39,6 +39,7 @@ struct item_stream {
 	void (*load)(void *ctx, size_t at, struct value *values);
 	const struct field_set *fields; /* of these values */
 	size_t max_columns; /* of the table; a first or last cell that is too wide gets its own line */
+	const char *heading; /* printable lines above the table; may be NULL */
 	size_t cell_columns; /* unless 0, a wider cell widens only its own row */
 };
 

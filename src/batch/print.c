@@ -510,6 +510,8 @@ bool print_envelope(FILE *out, enum output form, const struct envelope *env, con
 
 	strbuf_init(&pr.text);
 	strbuf_init(&pr.messages);
+	if (form == OUTPUT_TABLE && env->stream.heading)
+		strbuf_put(&pr.text, env->stream.heading);
 	if (form == OUTPUT_JSON)
 		put_json(&pr, env);
 	else if (form == OUTPUT_TSV)

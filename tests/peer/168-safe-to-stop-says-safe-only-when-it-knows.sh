@@ -18,7 +18,10 @@ is 'min ISR 2 with two replicas is never safe, so --wait returns' "$(verdict 2 -
 is '... unless the topic is accepted' "$(verdict 2 --accept t1)" "$safe"
 is '... which stays listed' "$(jq -c '.items[1]' "$scratch/answer.log")" \
     '{"topic":"t1","partition":0,"effect":"under-min-isr","leader":1,"next_leader":1,"isr_after":[1],"lasting":true,"accepted":true,"min_isr":2}'
-ok 'the table ends with the verdict and advice' grep -q 'Topic t1 has 2 replicas and min ISR 2' <(alone safe-to-stop 2)
+alone safe-to-stop 2 >"$scratch/table"
+is 'the verdict comes first' "$(head -c 10 "$scratch/table")" 'NEVER SAFE'
+is '... and only harmful effects have rows' "$(awk '/^t[0-9] / { print $3 }' "$scratch/table")" under-min-isr
+ok 'the verdict has advice' grep -q 'Topic t1 has 2 replicas and min ISR 2' <(alone safe-to-stop 2)
 ok '... which names the topics to accept' grep -q 'use --accept t1$' <(alone safe-to-stop 2)
 ok 'no leader is a dash in the table' grep -Eq '^t1 +0 +offline +1 +- ' <(alone safe-to-stop 1,2)
 is '... and -1 in JSON' "$(answer_of '[.items[] | select(.effect == "offline")][0].next_leader' safe-to-stop 1,2)" '3 -1'

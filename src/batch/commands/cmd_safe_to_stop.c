@@ -12,17 +12,20 @@ static const char *const fields[] = { "topic", "partition", "effect", "leader", 
 static const char *const table_fields[] = { "topic", "partition=PART", "effect", "leader",
 	"next_leader=NEXT", "isr_after", "min_isr=MIN", "lasting", "accepted", NULL };
 
+enum { SCREEN_ROWS = 15 }; /* more rows can scroll the verdict away */
+
 struct stop_job {
 	struct stop_question question;
 	struct whatif wi;
 	struct whatif_text text; /* in wi.ar */
+	struct effect *rows;     /* those to print; wi owns them */
 };
 
 static void load(void *ctx, size_t at, struct value *values)
 {
 	struct batch_job *job = ctx;
 
-	batch_load(job, (struct item){ .of = &job->stop->wi.effects[at] }, values);
+	batch_load(job, (struct item){ .of = &job->stop->rows[at] }, values);
 }
 
 static void put_line(struct strbuf *out, const char *text)
@@ -31,22 +34,8 @@ static void put_line(struct strbuf *out, const char *text)
 		utf8_put_line(out, text, false);
 }
 
-/* The verdict follows the table, where a long one can't scroll it away. */
-static void put_verdict(void *ctx, struct printer *pr)
+static void put_verdict(struct strbuf *out, const struct stop_job *stop)
 {
-	const struct batch_job *job = ctx;
-	const struct stop_job *stop = job->stop;
-	enum stop_verdict verdict = stop->wi.verdict;
-	struct strbuf *out = job->opt->output == OUTPUT_TABLE ? &pr->text : &pr->messages;
-
-	if (job->opt->output == OUTPUT_JSON) {
-		print_json(pr,
-			",\"safe\":", batch_bool(verdict != STOP_UNKNOWN, verdict == STOP_SAFE));
-		print_json(pr, ",\"verdict\":", json_text(stop_verdict_name(verdict)));
-		return;
-	}
-	if (job->opt->output == OUTPUT_TABLE && stop->wi.n > 0)
-		strbuf_putc(out, '\n');
 	put_line(out, stop->text.headline);
 	put_line(out, stop->text.doubt);
 	put_line(out, stop->text.harm);
@@ -56,6 +45,41 @@ static void put_verdict(void *ctx, struct printer *pr)
 	put_line(out, stop->text.rest);
 }
 
+static void put_rest(void *ctx, struct printer *pr)
+{
+	const struct batch_job *job = ctx;
+	enum stop_verdict verdict = job->stop->wi.verdict;
+
+	if (job->opt->output == OUTPUT_JSON) {
+		print_json(pr,
+			",\"safe\":", batch_bool(verdict != STOP_UNKNOWN, verdict == STOP_SAFE));
+		print_json(pr, ",\"verdict\":", json_text(stop_verdict_name(verdict)));
+	} else if (job->opt->output != OUTPUT_TABLE) {
+		put_verdict(&pr->messages, job->stop);
+	} else if (job->stream.n_items > SCREEN_ROWS) {
+		strbuf_putc(&pr->text, '\n');
+		put_line(&pr->text, job->stop->text.headline);
+	}
+}
+
+/* The verdict comes first. It counts the harmless effects, so they need no rows. */
+static void prepare_table(struct batch_job *job)
+{
+	struct whatif *wi = &job->stop->wi;
+	struct strbuf heading;
+	size_t n = 0;
+
+	job->stop->rows = arena_alloc(wi->ar, (wi->n + 1) * sizeof(*wi->effects));
+	for (size_t i = 0; i < wi->n; i++)
+		if (wi->effects[i].kind < EFFECT_AT_MIN_ISR)
+			job->stop->rows[n++] = wi->effects[i];
+	strbuf_init(&heading);
+	put_verdict(&heading, job->stop);
+	strbuf_put(&heading, n > 0 ? "\n" : "");
+	job->stream.heading = strbuf_to_arena(&heading, wi->ar);
+	job->stream.n_items = n;
+}
+
 static bool prepare(struct batch_job *job, struct err *err)
 {
 	const struct options *opt = job->opt;
@@ -63,14 +87,14 @@ static bool prepare(struct batch_job *job, struct err *err)
 
 	stop->question.policy = &opt->policy;
 	job->stream = (struct item_stream){
-		.ctx = job, .load = load, .put_rest = put_verdict, .fields = batch_fields(job)
+		.ctx = job, .load = load, .put_rest = put_rest, .fields = batch_fields(job)
 	};
 	if (!opt->nodes)
 		return err_set(
 			err, ERR_USAGE, "which brokers? Write their ids: kafops safe-to-stop 3,4");
 	if (!whatif_parse_nodes(opt->nodes, &stop->question.nodes))
-		return err_set(
-			err, ERR_USAGE, "'%.80s' is not a list of ids, such as 3,4", opt->nodes);
+		return err_set(err, ERR_USAGE, "'%s' is not a list of ids, such as 3,4",
+			STR_QUOTE(opt->nodes, 80));
 	if (opt->watch_for > 0 && !opt->wait)
 		return err_set(err, ERR_USAGE, "--for needs --wait");
 	stop->question.accepted = plan_accepted_new(&opt->plan);
@@ -159,6 +183,9 @@ static int safe_to_stop(struct batch_job *job)
 	await_verdict(job);
 	job->stream.n_items = stop->wi.n;
 	stop->text = whatif_text_of(&stop->question, &stop->wi, stop->wi.ar);
+	stop->rows = stop->wi.effects;
+	if (job->opt->output == OUTPUT_TABLE)
+		prepare_table(job);
 	if (job->loop.signal)
 		return exit_status_of_signal(job->loop.signal);
 	if (stop->wi.verdict == STOP_SAFE)
