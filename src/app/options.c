@@ -12,6 +12,7 @@
 #include "base/mem.h"
 #include "base/oddchar.h"
 #include "base/str.h"
+#include "base/typed.h"
 #include "core/pattern/pattern.h"
 #include "io/clock.h"
 #include "io/zookeeper/zk.h"
@@ -133,7 +134,6 @@ static bool set_since(struct options *opt, enum option_id id, const char *value,
 
 static bool set_watch_for(struct options *opt, enum option_id id, const char *value, struct err *err)
 {
-	(void)id;
 	return need_duration(value, 1, 30LL * 86400000, &opt->watch_for, err);
 }
 
@@ -144,9 +144,7 @@ static bool set_timeout(struct options *opt, enum option_id id, const char *valu
 
 static bool set_at(struct options *opt, enum option_id id, const char *value, struct err *err)
 {
-	if (!units_parse_dur(value, &opt->at))
-		return err_set(err, ERR_USAGE, "not a time: write 500ms, 10s, 2m, 1h, or a number of seconds");
-	return true;
+	return need_duration(value, 0, INT64_MAX, &opt->at, err);
 }
 
 static bool set_speed(struct options *opt, enum option_id id, const char *value, struct err *err)
@@ -154,7 +152,7 @@ static bool set_speed(struct options *opt, enum option_id id, const char *value,
 	char *end;
 	double v = strtod(value, &end);
 
-	if (end == value || *end != '\0' || !(v == 0 || (v >= 0.01 && v <= 10000)))
+	if (end == value || !(*end == '\0' || typed_is(end, SIZE_MAX, "x")) || !(v == 0 || (v >= 0.01 && v <= 10000)))
 		return err_set(err, ERR_USAGE, "not 0 and not a number from 0.01 to 10000");
 	opt->speed = v;
 	return true;
@@ -167,7 +165,7 @@ static int pick(const char *value, const char *const *words, struct err *err)
 	size_t len = 0;
 
 	for (int i = 0; words[i] != NULL; i++) {
-		if (strcmp(value, words[i]) == 0)
+		if (typed_is(value, SIZE_MAX, words[i]))
 			return i;
 		if (str_printf(list + len, sizeof(list) - len, "%s%s", i ? ", " : "", words[i]))
 			len = strlen(list);
@@ -234,7 +232,8 @@ static bool set_use(struct options *opt, enum option_id id, const char *value, s
 
 static bool need_number(const char *value, int min, int max, int64_t *out, struct err *err)
 {
-	return str_to_i64(value, min, max, out) || err_set(err, ERR_USAGE, "not a number from %d to %d", min, max);
+	*out = typed_number(value, SIZE_MAX);
+	return (*out >= min && *out <= max) || err_set(err, ERR_USAGE, "not a number from %d to %d", min, max);
 }
 
 static bool set_start(struct options *opt, enum option_id id, const char *value, struct err *err)
@@ -265,7 +264,7 @@ static bool parse_place(const char *text, const char *end, struct dir_size *size
 	if (*text != '/') {
 		size_t len = strcspn(text, ":=");
 
-		size->broker = str_number(text, len);
+		size->broker = typed_number(text, len);
 		if (size->broker < 0)
 			return false;
 		if (text + len == end)
@@ -315,13 +314,13 @@ static bool set_plan(struct options *opt, enum option_id id, const char *value, 
 	if (id == OPT_LOG_DIR_SIZE)
 		return options_add_dir_size(opt, value, err);
 	if (id == OPT_MAX_FILL) {
-		opt->plan.fill_percent = str_number(value, strlen(value) - str_ends(value, "%"));
+		opt->plan.fill_percent = typed_number(value, strlen(value) - str_ends(value, "%"));
 		return (opt->plan.fill_percent >= 1 && opt->plan.fill_percent <= PLAN_FULL_PERCENT) ||
 			err_set(err, ERR_USAGE, "not a number from 1 to %d", PLAN_FULL_PERCENT);
 	}
 	*rate = 0;
 	*(id == OPT_THROTTLE ? &opt->plan.is_throttle_given : &opt->plan.is_dir_throttle_given) = true;
-	return strcasecmp(value, "none") == 0 || (units_parse_bytes(value, rate) && *rate > 0) ||
+	return typed_is(value, SIZE_MAX, "none") || (units_parse_bytes(value, rate) && *rate > 0) ||
 		err_set(err, ERR_USAGE, "write bytes per second above 0, such as 50000000 or 50MB");
 }
 
@@ -582,9 +581,9 @@ static bool take_option(struct options *opt, int argc, char **argv, int *i, stru
 
 static bool take_broker(struct options *opt, const char *word, struct err *err)
 {
-	int64_t id;
+	int32_t id = typed_number(word, SIZE_MAX);
 
-	if (!str_to_i64(word, 0, INT32_MAX, &id))
+	if (id < 0)
 		return err_set(err, ERR_USAGE, "'%s' is not a broker id. Write one id, such as: kafops unregister 4", word);
 	opt->broker = (int32_t)id;
 	return true;
@@ -735,7 +734,7 @@ static void guess_command_and_output(struct options *opt, int argc, char **argv)
 {
 	opt->command = command_ahead(opt, argc, argv, 0);
 	for (int i = 1; i < argc; i++)
-		if (str_same(argv[i], "--output=nagios") || (str_same(argv[i - 1], "--output") && str_same(argv[i], "nagios")))
+		if (typed_is(argv[i], SIZE_MAX, "--output=nagios") || (str_same(argv[i - 1], "--output") && typed_is(argv[i], SIZE_MAX, "nagios")))
 			opt->output = OUTPUT_NAGIOS;
 }
 

@@ -7,6 +7,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/typed.h"
 #include "base/utf8.h"
 #include "batch/reported.h"
 #include "core/cluster/health.h"
@@ -29,14 +30,12 @@ static bool only_one_filter(const struct options *opt, struct err *err)
 
 static bool check_delete(const struct options *opt, struct err *err)
 {
-	int64_t n;
-
 	if (!opt->topic_pattern)
 		return err_set(err, ERR_USAGE, "which topics? Write --topic PATTERN");
 	if (opt->execute && !opt->expect_count)
 		return err_set(err, ERR_USAGE, "--execute needs --expect-count N, the number of topics to delete. To see the number, run delete without --execute, which only shows what would be deleted");
-	if (opt->expect_count && !str_to_i64(opt->expect_count, 0, INT64_MAX, &n))
-		return err_set(err, ERR_USAGE, "--expect-count %.40s is not a number", opt->expect_count);
+	if (opt->expect_count && typed_number(opt->expect_count, SIZE_MAX) < 0)
+		return err_set(err, ERR_USAGE, "--expect-count %s is not a number", STR_QUOTE(opt->expect_count, 40));
 	if (opt->wait && !opt->execute)
 		return err_set(err, ERR_USAGE, "--wait needs --execute");
 	return true;

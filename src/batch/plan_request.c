@@ -96,7 +96,7 @@ static bool parse_goal(struct goal *goal, int source, const struct options *opt,
 	const char *arg = source == GOAL_TO ? opt->to : opt->goal_arg;
 
 	if (!goal_parse(goal, source, arg, err))
-		return err_wrap(err, "--%s %.40s", goal_name(source), arg);
+		return err_wrap(err, "--%s %s", goal_name(source), STR_QUOTE(arg, 40));
 	for (enum goal_limit limit = 0; limit < GOAL_LIMITS; limit++)
 		if (limit_value(opt, source, limit) &&
 			!goal_set_limit(goal, limit, limit_value(opt, source, limit), err)) {

@@ -2,6 +2,7 @@
 /* Asks a question in the prompt, and passes the answer to the function that the question names. */
 #include "ui/console/console.h"
 
+#include "base/typed.h"
 #include "ui/terminal/term.h"
 
 void console_ask(struct console *co, struct ui_question question, const char *text)
@@ -14,7 +15,7 @@ void console_ask(struct console *co, struct ui_question question, const char *te
 
 bool console_is_yes(const char *text)
 {
-	return str_same(text, "y") || str_same(text, "yes");
+	return typed_is(text, SIZE_MAX, "y") || typed_is(text, SIZE_MAX, "yes");
 }
 
 bool console_is_count(const char *text, size_t n, struct err *err)

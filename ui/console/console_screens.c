@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/typed.h"
 #include "ui/views/help.h"
 #include "ui/views/scr_confirm.h"
 #include "view/overview/overview_views.h"
@@ -33,7 +34,7 @@ const struct console_view *console_views(size_t *n)
 const struct console_view *console_view_named(const char *name)
 {
 	for (size_t i = 0; i < sizeof(views) / sizeof(views[0]); i++)
-		if (!strcmp(views[i].name, name))
+		if (typed_is(name, SIZE_MAX, views[i].name))
 			return &views[i];
 	return NULL;
 }

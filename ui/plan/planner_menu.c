@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/oddchar.h"
+#include "base/typed.h"
 #include "core/run/unmet.h"
 #include "planner_parts.h"
 
@@ -100,7 +101,7 @@ static bool answer_add(struct console *co, const char *text, struct err *err)
 {
 	bool adds = console_is_yes(text);
 
-	if (!adds && !str_same(text, "n") && !str_same(text, "no"))
+	if (!adds && !typed_is(text, SIZE_MAX, "n") && !typed_is(text, SIZE_MAX, "no"))
 		return err_set(err, ERR_USAGE, "Type yes or no.");
 	if (adds && plan_edit_source_error(co->planner->form.ed))
 		return err_set(err, ERR_REFUSED,

@@ -7,6 +7,7 @@
 
 #include "app/exit.h"
 #include "base/mem.h"
+#include "base/typed.h"
 #include "core/cluster/appraisal.h"
 #include "view/changes/finding_text.h"
 
@@ -59,9 +60,9 @@ static void warn_findings(struct batch_job *job, const struct findings *fs, bool
 static bool is_expected(struct batch_change *bc, const struct command_words *words)
 {
 	const struct options *opt = bc->job->opt;
-	int64_t n = (int64_t)bc->cm->n_items, expected;
+	int64_t n = (int64_t)bc->cm->n_items;
 
-	if (words->answer != NULL && !str_to_i64(opt->expect_count, n, n, &expected)) {
+	if (words->answer != NULL && typed_number(opt->expect_count, SIZE_MAX) != n) {
 		batch_warn(bc->job, "Nothing was sent: --expect-count is %s, but %s would be %s.",
 			opt->expect_count,
 			str_counted(bc->cm->text, bc->cm->n_items, bc->cm->ops->noun),

@@ -6,6 +6,7 @@
 #include "base/array.h"
 #include "base/err.h"
 #include "base/str.h"
+#include "base/typed.h"
 #include "core/cluster/health.h"
 #include "core/cluster/kafka_version.h"
 #include "core/cluster/unlisted.h"
@@ -475,7 +476,7 @@ bool whatif_parse_nodes(const char *text, struct ids *nodes)
 	*nodes = (struct ids){ 0 };
 	do {
 		size_t len = strcspn(text, ",");
-		int32_t id = str_number(text, len);
+		int32_t id = typed_number(text, len);
 
 		if (id < 0) {
 			ids_fini(nodes);

@@ -85,8 +85,7 @@ static bool rewrite(const struct pattern *pn, struct strbuf *text, struct err *e
 	size_t at;
 
 	return pattern_rewrite(pn->prepared, text, &at, err) ||
-	       (*pn->prepared && err_wrap(err, "pattern \"%.80s%s\", column %zu", pn->typed, strlen(pn->typed) > 80 ? "..." : "",
-					  typed_column(pn->typed, at)));
+	       (*pn->prepared && err_wrap(err, "pattern \"%s\", column %zu", STR_QUOTE(pn->typed, 80), typed_column(pn->typed, at)));
 }
 
 /* ---- compiling and matching ----------------------------------------------- */
@@ -110,8 +109,7 @@ static bool compile(struct pattern *pn, const struct strbuf *text, struct err *e
 	if (pn->code)
 		return true;
 	pcre2_get_error_message(code, why, sizeof(why));
-	return err_set(err, ERR_USAGE, "pattern \"%.80s%s\": %s", pn->typed,
-		       strlen(pn->typed) > 80 ? "..." : "", (const char *)why);
+	return err_set(err, ERR_USAGE, "pattern \"%s\": %s", STR_QUOTE(pn->typed, 80), (const char *)why);
 }
 
 static void make_ready(struct pattern *pn)

@@ -157,7 +157,7 @@ static bool unknown_key(struct config_reader *rd, size_t at, const char *name)
 static const struct key *key_find(const char *name)
 {
 	for (size_t i = 0; i < KEYS; i++)
-		if (strcasecmp(keys[i].name, name) == 0)
+		if (typed_is(name, SIZE_MAX, keys[i].name))
 			return &keys[i];
 	return NULL;
 }
@@ -214,6 +214,8 @@ static bool check_kind(struct config_reader *rd, const struct key *key, size_t a
 	case YES_NO:
 		return take_yes_no(text) || refuse(rd, at, "%s is yes or no, not \"%s\"", key->name, STR_QUOTE(text, 60));
 	case NUMBER:
+		if (str_ends(key->name, "-percent") && str_ends(text, "%") && (number = typed_number(text, strlen(text) - 1)) >= 0)
+			str_printf(text, CONFIG_VALUE_MAX + 1, "%d", (int)number);
 		if (!str_to_i64(text, key->min, key->max, &number))
 			return refuse(rd, at, "%s is a number from %lld to %lld, not \"%s\"", key->name, (long long)key->min, (long long)key->max, STR_QUOTE(text, 60));
 		return true;

@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "base/oddchar.h"
+#include "base/typed.h"
 #include "view/text/disk_text.h"
 
 static const char separators[] = ", []", digits[] = "0123456789";
@@ -102,7 +103,7 @@ static const char *path_of(const struct disks *ds, const char *typed, struct are
 	for (size_t i = 0; ds && i < ds->n_dirs; i++)
 		if (str_same(disk_dir_label(ds, i, ar), name))
 			return ds->dirs[i].path;
-	return str_same(name, "any") ? NULL : name;
+	return typed_is(name, SIZE_MAX, "any") ? NULL : name;
 }
 
 /* True if "4:disk 2" is one log dir, and not "4:disk" and the start of "2:d1". */
@@ -160,7 +161,7 @@ bool plan_input_dirs(struct plan_editor *ed, struct plan_key key, const char *te
 		const char *word =
 			is_one_dir(ed, text) ? text : arena_strndup(ed->ar, text, dir_length(text));
 
-		if (!str_same(word, "any") && !read_dir(ed, &entry, word, dirs, err))
+		if (!typed_is(word, SIZE_MAX, "any") && !read_dir(ed, &entry, word, dirs, err))
 			return oddchar_explain(word, err);
 		text += strlen(word);
 	}

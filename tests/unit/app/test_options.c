@@ -439,6 +439,21 @@ static void a_refusal_names_a_character_that_only_looks_right(void **state)
 	assert_refused("\xe2\x80\x93json", "unknown command \xe2\x80\x93json; see kafops --help. The text has a long dash (U+2013)");
 }
 
+static void values_may_have_capitals_and_blanks(void **state)
+{
+	struct options opt;
+
+	assert_taken("wait --until Moved --output JSON", &opt);
+	assert_true(opt.until == UNTIL_MOVED && opt.output == OUTPUT_JSON);
+	options_fini(&opt);
+	assert_taken("reassign --expect-partitions \t12 --max-fill 80\u00a0%", &opt);
+	assert_true(opt.expect_partitions == 12 && opt.plan.fill_percent == 80);
+	options_fini(&opt);
+	assert_taken("replay file --speed 2x", &opt);
+	assert_true(opt.speed == 2);
+	options_fini(&opt);
+}
+
 UNIT_MAIN()
 {
 	static const char *const variables[] = {
@@ -447,6 +462,7 @@ UNIT_MAIN()
 		"KAFOPS_CONFIG", "XDG_CONFIG_HOME",
 	};
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(values_may_have_capitals_and_blanks),
 		cmocka_unit_test(the_option_that_was_meant_is_offered),
 		cmocka_unit_test(what_other_tools_take_is_answered_by_the_line_to_write),
 		cmocka_unit_test(what_is_too_far_is_not_offered),

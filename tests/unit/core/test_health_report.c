@@ -149,6 +149,8 @@ static void thresholds_set_the_level_from_a_count_on(void **state)
 		{ NULL, "broker-down=2", HEALTH_BROKER_DOWN, "0122" },
 		{ NULL, "broker-down=0", HEALTH_BROKER_DOWN, "0000" },
 		{ "broker-down=0", "broker-down=3", HEALTH_BROKER_DOWN, "0002" },
+		{ NULL, "broker-down=off", HEALTH_BROKER_DOWN, "0000" },
+		{ "offline=OFF, Broker_Down = 2", NULL, HEALTH_BROKER_DOWN, "0011" },
 		{ "offline=0", NULL, HEALTH_BROKER_DOWN, "0222" },
 		{ "offline=1,problem=2", NULL, HEALTH_PROBLEM, "0011" },
 		{ NULL, "problem=2", HEALTH_PROBLEM, "0022" },
@@ -173,7 +175,8 @@ static void thresholds_set_the_level_from_a_count_on(void **state)
 static void a_malformed_threshold_is_refused(void **state)
 {
 	static const char *const texts[] = { "", "offline", "offline=", "offline=-1", "offline=1x",
-		"offline=1,", "offline,problem=1", "offline=99999999999", "off=1", "stale=0" };
+		"offline=1,", "offline,problem=1", "offline=99999999999", "off=1", "stale=0",
+		"stale=off", "offline=1 2" };
 
 	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
 		struct thresholds th = { 0 };

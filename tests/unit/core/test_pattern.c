@@ -371,9 +371,18 @@ static void handed_cases_select_the_demanded_sets(void **state)
 		check_case(ids[i]);
 }
 
+static void a_long_pattern_is_quoted_in_whole_characters(void **state)
+{
+	struct err err = { 0 };
+
+	assert_null(pattern_new("生产环境生产环境生产环境生产环境生产环境生产环境生产环境", &err));
+	assert_non_null(strstr(err.text, "生产...\", column 1: "));
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_long_pattern_is_quoted_in_whole_characters),
 		cmocka_unit_test(a_pattern_is_prepared_as_kafka_does),
 		cmocka_unit_test(an_empty_pattern_is_refused),
 		cmocka_unit_test(an_overlong_pattern_is_refused),

@@ -423,7 +423,7 @@ static void only_ids_with_commas_are_a_list(void **unused)
 
 	for (size_t i = 0; i < sizeof(bad) / sizeof(bad[0]); i++)
 		assert_false(whatif_parse_nodes(bad[i], &question.nodes));
-	assert_true(whatif_parse_nodes("4,0,4", &question.nodes));
+	assert_true(whatif_parse_nodes("4, 0,4 ", &question.nodes));
 	assert_string_equal(ids_text(question.nodes.v, question.nodes.n, ar), "0,4");
 }
 
