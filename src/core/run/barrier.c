@@ -9,7 +9,7 @@
  */
 #include "barrier.h"
 
-enum { ROUNDS = 2, SLOW_MS = 1000 };
+enum { ROUNDS = 2, REPEATS_MAX = 4, SLOW_MS = 1000 };
 
 static bool is_hidden(const struct rate_view *rv)
 {
@@ -121,14 +121,19 @@ static bool is_slow(struct driver *dr, const struct rate_view *rv)
 		mono_since(rv->br->settings_fact.seen, memo->answered_at) > SLOW_MS;
 }
 
-/* A slow broker may have more than one older notification, so it gets the rounds twice. */
+/* Each older notification can end one round. So the rounds repeat while the broker is slow. */
 static void end_round(struct driver *dr, const struct rate_view *rv)
 {
 	struct barrier *ba = &rv->memo->barrier;
-	bool repeats = ba->n_rounds == 1 && !ba->is_repeated &&
-		!drive_is_past(dr, drive_broker(dr, rv->id)->slow_at, PATIENCE_MS);
+	mono_ms slow_at = drive_broker(dr, rv->id)->slow_at;
+	bool repeats = ba->n_rounds == 1 && ba->n_repeats < REPEATS_MAX &&
+		(ba->n_repeats > 0 ? drive_is_past(dr, ba->repeated_at, (dur_ms)ROUNDS * SLOW_MS)
+				   : !drive_is_past(dr, slow_at, PATIENCE_MS));
 
-	ba->is_repeated |= repeats;
+	if (repeats) {
+		ba->n_repeats++;
+		ba->repeated_at = dr->now;
+	}
 	ba->waiting_since.ms = 0;
 	begin_round(dr, rv, repeats ? ROUNDS : ba->n_rounds - 1);
 	if (ba->n_rounds == 0)
@@ -146,7 +151,7 @@ static void begin_if_due(struct driver *dr, const struct rate_view *rv)
 	if (!is_due || (uses_marker(rv) && (has_marker(rv) || is_marker_taken(dr, rv))))
 		return;
 	ba->is_by_marker = uses_marker(rv);
-	ba->is_repeated = false;
+	ba->n_repeats = 0;
 	ba->began_at = dr->now;
 	if (ba->is_by_marker)
 		marker_memo(dr, rv)->marker_user = ba;

@@ -110,7 +110,9 @@ struct barrier {
 	int n_rounds; /* left */
 	int64_t probe;
 	int64_t had_rate; /* what the broker showed when the round began */
-	bool is_by_marker, is_repeated;
+	int n_repeats;
+	mono_ms repeated_at;
+	bool is_by_marker;
 	bool is_in_force; /* the broker shows the wanted rate, or a lower one */
 };
 

@@ -67,6 +67,8 @@ void check_submission(struct world *w, struct sim_part *pt, const struct replica
 		fail(w, "twice: the controller accepted %s again", pt->name);
 	if (pt->foreign_target.n && w->now > pt->foreign_at + REACTION_MS && !w->is_working_off)
 		fail(w, "foreign: kafops overwrote another tool's change of %s", pt->name);
+	if (pt->foreign_target.n && replicas_same(target, &pt->target))
+		pt->foreign_at = INT32_MAX; /* the move is the run's now, so it may cancel it */
 }
 
 void check_discarded(struct world *w, const struct sim_part *pt, int32_t id)

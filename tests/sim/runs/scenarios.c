@@ -153,6 +153,12 @@ static void sets_own_rate(struct world *w, const struct action *ac)
 	publish_broker(w, 2);
 }
 
+static void has_backlog(struct world *w, const struct action *ac)
+{
+	for (int i = 0; i < 6; i++)
+		configs_lag(w, ac);
+}
+
 static void ignores_rates(struct world *w, const struct action *ac)
 {
 	w->ignores_rates = true;
@@ -303,5 +309,7 @@ const struct scenario scenarios[] = {
 	DRAIN("self-test: a wrong order is found", swaps_followers, .moments = BIT(AT_RESTORE),
 		.failure = "result"),
 	DRAIN("the run finishes although a broker's cache is late", cache_stalls),
+	{ "no copy starts while its broker works off older configs", large_copy, has_backlog,
+		.moments = BIT(AT_START) | BIT(AT_RATE) },
 };
 const size_t n_scenarios = COUNT(scenarios);
