@@ -235,20 +235,24 @@ static void put_throttles(struct run_reporter *rp)
 static void put_measured(struct run_reporter *rp)
 {
 	char mean[UNITS_TEXT_MAX], peak[UNITS_TEXT_MAX], throttle[UNITS_TEXT_MAX];
+	bool has_changed = run_has_changed_throttle(rp->run);
 
 	begin_section(
 		rp, "Measured copy rates. Kafka allows a burst, so a short copy can be faster");
 	for (size_t i = 0; i < rp->run->n_rates; i++) {
 		const struct run_rate *rate = &rp->run->rates[i];
+		const char *verdict = rate->excess ? " (exceeded)" : " (held)";
 
-		if (run_rate_mean(rate) >= 0)
-			put(rp, "", "broker %d%s: mean %s/s, peak %s/s, throttle %s/s%s",
-				rate->broker,
-				rate->setting == THROTTLE_DIR_RATE ? ", log dirs" : "",
-				units_bytes(mean, run_rate_mean(rate)),
-				units_bytes(peak, run_rate_peak(rate)),
-				units_bytes(throttle, rate->throttle),
-				rate->excess ? " (exceeded)" : " (held)");
+		if (run_rate_mean(rate) < 0)
+			continue;
+		put(rp, "", "broker %d%s: mean %s/s, peak %s/s, %sthrottle %s/s%s", rate->broker,
+			rate->setting == THROTTLE_DIR_RATE ? ", log dirs" : "",
+			units_bytes(mean, run_rate_mean(rate)),
+			units_bytes(peak, run_rate_peak(rate)), has_changed ? "last " : "",
+			units_bytes(throttle, rate->throttle),
+			has_changed && rate->excess ? "" : verdict);
+		if (has_changed && rate->excess) /* which names the throttle of its time */
+			put(rp, "", "(exceeded) %s", rate->excess);
 	}
 }
 

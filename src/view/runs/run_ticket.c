@@ -89,7 +89,7 @@ static struct moved moved_by(const struct run *run)
 }
 
 /* The run keeps only its latest rates. The earlier ones are in the transcript. */
-static bool has_changed_throttle(const struct run *run)
+bool run_has_changed_throttle(const struct run *run)
 {
 	for (size_t i = 0; i < run->n_notes; i++)
 		if (run->notes[i].kind == NOTE_THROTTLE)
@@ -105,8 +105,8 @@ static const char *moved_text(const struct run *run, struct arena *ar)
 	if (moved.bytes > 0)
 		size = arena_printf(ar, "%s%s as sized at the start",
 			moved.is_whole ? "" : "at least ", bytes_text(moved.bytes, ar));
-	return arena_printf(ar, "%s; %sthrottle %s", size, has_changed_throttle(run) ? "last " : "",
-		run_throttle_text(run, ar));
+	return arena_printf(ar, "%s; %sthrottle %s", size,
+		run_has_changed_throttle(run) ? "last " : "", run_throttle_text(run, ar));
 }
 
 /* NULL if the run has measured none. It measures only throttled copies. */
@@ -136,7 +136,7 @@ static const char *rates_text(const struct run *run, struct arena *ar)
 		broker = arena_printf(ar, "fastest broker %d: mean %s/s, peak %s/s%s",
 			fastest->broker, bytes_text(run_rate_mean(fastest), ar),
 			bytes_text(run_rate_peak(fastest), ar),
-			has_changed_throttle(run) ? " while throttled" : "");
+			run_has_changed_throttle(run) ? " while throttled" : "");
 	if (overall && broker)
 		return arena_printf(ar, "%s; %s", overall, broker);
 	return overall ? overall : broker ? broker : "not measured";

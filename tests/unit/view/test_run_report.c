@@ -366,6 +366,10 @@ static void the_report_says_whether_the_throttle_held(void **state)
 	assert_false(reports("exceeded"));
 	run->rates->excess = "Broker 3 copied 90 MiB in 5s";
 	assert_true(reports("Broker 3 copied 90 MiB") && reports("(exceeded)"));
+	run_note(run, run->started_at, SEVERITY_INFO, "The throttle is now 1.0 MiB/s.")->kind =
+		NOTE_THROTTLE;
+	assert_false(reports("1.0 MiB/s (exceeded)"));
+	assert_true(reports("(exceeded) Broker 3 copied 90 MiB"));
 }
 
 static void the_timeline_does_not_repeat_the_table_of_rates(void **state)
