@@ -181,6 +181,7 @@ libcore_a_SOURCES = \
 	include/core/run/run_check.h src/core/run/checks/run_check.c \
 	include/core/run/shares.h src/core/run/shares.c \
 	include/core/run/unmet.h src/core/run/checks/unmet.c \
+	include/core/run/reversal.h src/core/run/checks/reversal.c \
 	src/core/run/checks/cancel_check.c \
 	src/core/run/barrier.h src/core/run/barrier.c \
 	src/core/run/dirs.c \

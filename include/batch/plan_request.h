@@ -14,6 +14,8 @@ struct plan_request {
 	struct plan *plan;
 	struct plan_facts facts;
 	struct plan_check *ck; /* NULL until the plan is made and checked */
+	size_t *listed;        /* the entries that the table shows; NULL: all */
+	size_t n_listed;
 };
 
 /* Checks the options and reads the files. A fault inside a file is a finding, not a failure. */
@@ -22,6 +24,12 @@ void plan_request_free(struct plan_request **pp);
 /* Makes and checks the plan. Returns false if the cluster wasn't read, or no topic matches. */
 bool plan_request_check(struct plan_request *rq, struct batch_job *job);
 
+/*
+ * Sets the number of items. A table has the entries that change, and then the others that have a
+ * warning or an error. plan_print_entry gives the index of an item's entry.
+ */
+void plan_print_select(struct batch_job *job);
+size_t plan_print_entry(const struct batch_job *job, size_t item);
 /* What `kafops plan` prints for job->plan, as the functions of an item_stream. `ctx` is the job. */
 json_t *plan_print_item(void *ctx, size_t at);
 void plan_print_rest(void *ctx, struct printer *pr);

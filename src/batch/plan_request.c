@@ -5,6 +5,7 @@
 #include "app/planfile.h"
 #include "configs.h"
 #include "core/reassign/plan_edit.h"
+#include "core/run/reversal.h"
 
 enum { FROM_FILE = GOAL_KINDS, SOURCES };
 
@@ -152,6 +153,7 @@ void plan_request_free(struct plan_request **pp)
 	plan_free(&(*pp)->plan);
 	strset_fini(&(*pp)->topics);
 	goal_fini(&(*pp)->goal);
+	mem_free(&(*pp)->listed);
 	mem_free(pp);
 }
 
@@ -226,6 +228,8 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 		goal_plan(rq->plan, &rq->goal, &rq->facts);
 	else if (opt->any_log_dir)
 		plan_use_any_dirs(rq->plan, job->cl);
+	if (rq->has_goal)
+		reversal_check(rq->plan, &rq->goal, job->cl, job->world.facts.runs, job->now);
 	if (opt->output_file)
 		plan_add_origins(rq->plan, job->cl);
 	check_cluster_id(rq->plan, job);

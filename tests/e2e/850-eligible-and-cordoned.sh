@@ -49,6 +49,7 @@ poll kafka_refuses 'are cordoned'
 plan kept 3,1
 ok '... also if it only keeps its replica' finds broker-cordoned
 ok '... as Kafka does' kafka_refuses 'all its log directories are cordoned'
+ok 'a goal moves that replica too' prints '1,2' items '.target_replicas | sort | join(",")' plan --topic kept --replication-factor 2
 ok 'a drain avoids both' prints "2 $BROKER2_DIR/d2" planned --drain 1
 ok '... and Kafka accepts that plan' execute
 ok '... and ends it' poll prints "$BROKER2_DIR/d2" items .log_dir dirs --replicas --topic moved

@@ -53,6 +53,8 @@ ok 'the cluster becomes healthy' exits_with 0 wait --until healthy --for 60
 before=$(layout)
 
 ok 'a rebalance runs' carries_out --rebalance --tolerance 20
+is '... and its JSON says that the balance is met' \
+    "$(batch reassign --report "$run" --json | jq '.runs[0].balanced')" true
 # shellcheck disable=SC2016  # fields of awk
 {
     ok '... and each broker is within the tolerance' poll dirs_show '{ on[$2] += $4; mean += $4 / 4 }
@@ -75,6 +77,8 @@ ok 'a rebalance runs' carries_out --rebalance --tolerance 20
     is '... and names the partition without another replica' \
         "$(jq -r '.findings[] | select(.kind == "no-successor") | .topic' plan.json)" single
     ok '... and broker 1 leads only that one' poll kafka_shows '$2 == 1 { print $1 }' single-0
+    ok '... and a goal that would undo it names the run' \
+        grep -q "Run $run .*--exclude-brokers 1" <(batch plan --spread-leaders --json)
     before=${before/odd-0 1 1,3/odd-0 3 3,1}
     ok '... and the undo gives the leaders back' is_undone
 

@@ -53,7 +53,8 @@ flock "$lock"
 after 'the draft of another console stays there' 'it is open in another console' 7 G Enter Enter
 exec {lock}<&-
 after 'a draft survives a hang-up' '1 error' Enter
-after 'a new plan keeps the earlier plan' 'drain-1 is now under Drafts' q G Up Enter
+after '... with its throttle' '50 MiB/s' c
+after 'a new plan keeps the earlier plan' 'drain-1 is now under Drafts' q q G Up Enter
 resize 44 24
 after 'a matrix shows the brokers that fit' '2 of 3 brokers shown' m
 after '... and Right the others' 'NEW       2   3' Right
@@ -83,12 +84,12 @@ pasted "$(cat "$top_srcdir"/tests/cases/G-01*)"
 ok 'two pasted plans under other headings are refused' wait_text 'The text has 2 plans'
 
 folder=$(dirname "$(drafts drain-1 | head -n 1)")
-echo 'kafops-draft 2' | tee "$folder/later.1.draft" >"$folder/later.2.spare"
+echo 'kafops-draft 3' | tee "$folder/later.1.draft" >"$folder/later.2.spare"
 echo 'kafops-draft 1' >"$folder/killed.3.spare"
 console 8
 after 'a draft of a later format is not opened' 'open the draft: a later version' 7 G Enter Enter
 after '... or discarded' 'discard the draft: a later version' D yes Enter
-ok '... or changed' test "$(cat "$folder"/later.*)" = $'kafops-draft 2\nkafops-draft 2'
+ok '... or changed' test "$(cat "$folder"/later.*)" = $'kafops-draft 3\nkafops-draft 3'
 ok 'the spare file of a killed console is deleted' test ! -e "$folder/killed.3.spare"
 
 plan_of '"replicas":[3,2]},{"topic":"web.clicks","partition":1,"replicas":["1"]' >bad.json

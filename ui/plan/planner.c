@@ -157,6 +157,7 @@ static bool set_throttle(struct console *co, const char *text, struct err *err)
 {
 	if (!plan_form_set_throttle(&co->planner->form, text, err))
 		return false;
+	planner_keep_draft(co);
 	if (co->planner->continues)
 		planner_continue(co);
 	return true;
@@ -211,6 +212,7 @@ static void toggle_outage(struct console *co)
 		return;
 	}
 	plan_form_accept(form, outages.accept);
+	planner_keep_draft(co);
 	if (outages.accept)
 		console_say(co, false, "The run may stop %s. Press A again to revoke that.",
 			str_counted(co->key_ar, outages.n, "topic"));

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/oddchar.h"
+#include "core/run/reversal.h"
 #include "planner_parts.h"
 
 enum { SIZES_MAX_AGE_MS = 10 * 60 * 1000 };
@@ -109,9 +110,12 @@ static void begin_added(struct console *co, struct plan *plan)
 	struct plan_form *form = &co->planner->form;
 	const char *before = str_counted(co->key_ar, form->ed->plan->n, "partition");
 	bool was_saved = form->is_saved;
+	struct plan_editor *ed = plan_editor_new(plan, &form->fa);
+	struct plan_choices choices = form->ed->choices;
 
-	planner_begin(
-		co, plan_editor_new(plan, &form->fa), arena_strdup(co->key_ar, form->name), NULL);
+	choices.accept = NULL; /* the addition may stop more partitions */
+	plan_edit_choose(ed, choices);
+	planner_begin(co, ed, arena_strdup(co->key_ar, form->name), NULL);
 	strset_fini(&form->topics);
 	console_say(co, false, "Added to the plan, which had %s.%s", before,
 		was_saved || form->draft_error.code ? "" : " A draft keeps that state.");
@@ -127,6 +131,7 @@ static bool make_plan(struct console *co, const char *text, struct err *err)
 	struct plan *plan = pl->adds ? plan_edit_snapshot(pl->form.ed, &goal) : plan_new();
 
 	goal_plan(plan, &goal, &pl->form.fa);
+	reversal_check(plan, &goal, pl->form.fa.cl, co->world.facts.runs, session_now(co->ss));
 	goal_fini(&goal);
 	const struct plan_finding *failure = plan->n == 0 || pl->adds ? failure_of(plan) : NULL;
 

@@ -4,7 +4,8 @@
  *
  * The first line is "kafops-draft N", where N is the format. Every format must keep this line.
  * Each record is a line "KIND BYTES HASH" and that many bytes of JSON. A "finding" of the goal or
- * the reader comes before the "plan". An edit is a "remove" and then a "set". Pure.
+ * the reader comes before the "plan". An edit is a "remove" and then a "set". From format 2 on,
+ * "choices" can come between edits, and the last such record counts. Pure.
  */
 #ifndef CORE_REASSIGN_PLAN_DRAFT_H
 #define CORE_REASSIGN_PLAN_DRAFT_H
@@ -25,6 +26,7 @@ struct draft_list {
 
 void plan_draft_put_plan(struct strbuf *out, const struct plan *plan);
 void plan_draft_put_patch(struct strbuf *out, const struct plan_patch *patch);
+void plan_draft_put_choices(struct strbuf *out, const struct plan_choices *choices);
 /* `start` needs only the first line. */
 bool plan_draft_has_later_format(const char *start);
 /* Restores all that precedes the first damaged record. NULL: a damaged plan, or a later format. */

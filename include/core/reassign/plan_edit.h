@@ -26,6 +26,15 @@ struct plan_patch {
 	struct plan_entries set, remove;
 };
 
+/* What the operator has chosen for the plan's run. See struct plan_settings. */
+struct plan_choices {
+	bool has_throttle; /* even if it is "none" */
+	int64_t throttle;
+	dur_ms within;
+	int64_t dir_throttle; /* 0: not set separately */
+	const char *accept;
+};
+
 struct plan_editor {
 	struct plan *plan;
 	struct plan_check *check;
@@ -37,6 +46,7 @@ struct plan_editor {
 	size_t n_done, n_steps, cap_steps;
 	struct plan_key last; /* a partition of the last step that was done, undone or redone */
 	struct strbuf draft;  /* the caller appends this to the draft's file, and clears it */
+	struct plan_choices choices;
 };
 
 /* Sets `from` to the present replicas where a file had none. Call it before the check. */
@@ -45,6 +55,8 @@ void plan_add_origins(struct plan *plan, const struct cluster *cl);
 /* Takes the plan, and borrows the facts. */
 struct plan_editor *plan_editor_new(struct plan *plan, const struct plan_facts *fa);
 void plan_editor_free(struct plan_editor **pp);
+/* Copies the choices, also into the draft. Undo doesn't change them. */
+void plan_edit_choose(struct plan_editor *ed, struct plan_choices choices);
 
 /* The partition's entry, else its present assignment in `ar`. False if it has neither. */
 bool plan_edit_entry(const struct plan_editor *ed, struct plan_key key, struct arena *ar,

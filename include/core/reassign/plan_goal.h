@@ -85,6 +85,12 @@ bool goal_fills_brokers(enum goal_kind kind);
 /* The goal changes only the order of replicas, so it needs no sizes. */
 bool goal_only_reorders(enum goal_kind kind);
 bool goal_empties_dir(const struct goal *goal);
+/* Of brokers or of log dirs. */
+bool goal_is_balance(enum goal_kind kind);
+/* The goal moves replicas or leaders off its `brokers`, or out of its log dir. */
+bool goal_relieves(const struct goal *goal);
+/* The goal or its limits name the broker as a target. */
+bool goal_names_target(const struct goal *goal, int32_t broker);
 /*
  * Checks only the argument's form. Limits may follow the argument: "8 --to 11,12". On failure there
  * is nothing to free.
@@ -105,6 +111,8 @@ const char *goal_argument(const struct goal *goal, struct arena *ar);
 void goal_put_short_name(struct strbuf *out, const char *text, size_t max);
 /* Ends the text of a goal for a selection that it can't name: " --selected 3 replicas". */
 #define GOAL_SELECTED " --selected "
+/* Begins the text of the plan that undoes a run. */
+#define GOAL_UNDO "undo "
 /* Separates the goals of a plan that was made in several steps. */
 #define GOAL_SEPARATOR " and --"
 /*

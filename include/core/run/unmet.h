@@ -22,6 +22,8 @@ bool run_may_close(const struct run *run, const struct cluster *cl, struct err *
 void goal_count_staying(struct run *run, const struct cluster *cl);
 /* At the end of a run. Also sets is_goal_missed. */
 const char *goal_result(struct run *run, const struct cluster *cl);
+/* Whether the cluster now has the balance that the run was for. False: no such goal, or unknown. */
+bool goal_check_balance(const struct run *run, const struct cluster *cl, bool *is_balanced);
 /* The replica's move between log dirs is being cancelled, or the broker has refused that. */
 void run_set_uncleaned(struct run *run, const struct cluster *cl, const struct run_part *part,
 	int32_t broker, bool is_uncleaned);

@@ -18,12 +18,37 @@ static const char *const fields[] = { "topic", "partition", "replicas", "log_dir
 static const char *const table_fields[] = { "topic", "partition=PART", "replicas=NOW",
 	"target_replicas=NEW", "change", "bytes_to_copy=COPY", "target_log_dirs=LOG DIRS", NULL };
 
+void plan_print_select(struct batch_job *job)
+{
+	struct plan_request *rq = job->plan;
+
+	job->stream.n_items = rq->plan->n;
+	if (job->opt->output != OUTPUT_TABLE)
+		return;
+	rq->listed = mem_array(rq->plan->n + 1, sizeof(*rq->listed));
+	for (size_t i = 0; i < rq->plan->n; i++)
+		if (plan_check_effect(rq->ck, i).change != PLAN_NONE)
+			rq->listed[rq->n_listed++] = i;
+	for (size_t i = 0; i < rq->plan->n; i++) {
+		struct plan_effect effect = plan_check_effect(rq->ck, i);
+
+		if (effect.change == PLAN_NONE && effect.severity != SEVERITY_INFO)
+			rq->listed[rq->n_listed++] = i;
+	}
+	job->stream.n_items = rq->n_listed;
+}
+
+size_t plan_print_entry(const struct batch_job *job, size_t item)
+{
+	return job->plan->listed ? job->plan->listed[item] : item;
+}
+
 json_t *plan_print_item(void *ctx, size_t at)
 {
 	struct batch_job *job = ctx;
 	struct item it = { .cl = job->cl, .ar = job->ar };
 
-	plan_item_load(&it, job->plan->plan, job->plan->ck, at);
+	plan_item_load(&it, job->plan->plan, job->plan->ck, plan_print_entry(job, at));
 	return batch_item(job, it);
 }
 
@@ -33,7 +58,7 @@ static void load_item(void *ctx, size_t at, struct value *values)
 	struct item it = { .cl = job->cl, .ar = job->ar };
 
 	arena_clear(job->ar);
-	plan_item_load(&it, job->plan->plan, job->plan->ck, at);
+	plan_item_load(&it, job->plan->plan, job->plan->ck, plan_print_entry(job, at));
 	batch_load(job, it, values);
 }
 
@@ -183,6 +208,9 @@ void plan_print_rest(void *ctx, struct printer *pr)
 	if (form == OUTPUT_TABLE && rq->ck && rq->plan->n > 0) {
 		struct forecast fc = forecast_of(rq->ck, job->ar);
 
+		if (rq->listed && rq->n_listed < rq->plan->n)
+			strbuf_printf(&pr->text, "Not listed: %s without a change.\n",
+				str_counted(job->ar, rq->plan->n - rq->n_listed, "partition"));
 		strbuf_putc(&pr->text, '\n');
 		put_paragraph(&pr->text, forecast_lines(&fc, job->ar));
 	}
@@ -225,7 +253,7 @@ static void run(struct batch_job *job)
 {
 	if (!plan_request_check(job->plan, job))
 		return;
-	job->stream.n_items = job->plan->plan->n;
+	plan_print_select(job);
 	job->is_refused = plan_check_totals(job->plan->ck).n_errors > 0;
 	if (job->is_refused && job->opt->output == OUTPUT_PLAN)
 		batch_note(job, "the plan was not printed, because it has errors");

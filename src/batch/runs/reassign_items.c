@@ -37,7 +37,7 @@ static void put_replicas(json_t *item, struct batch_job *job, const struct plan_
 static json_t *make_item(void *ctx, size_t at)
 {
 	struct reassign *re = ctx;
-	const struct reassign_row *row = &re->rows[at];
+	const struct reassign_row *row = &re->rows[re->shows_plan ? plan_print_entry(re->job, at) : at];
 	json_t *item = json_object(),
 	       *planned = re->shows_plan ? plan_print_item(re->job, at) : NULL;
 	char id[RECORD_ID_MAX];
@@ -107,10 +107,11 @@ static void add_rates(json_t *list, const struct run *run)
 	}
 }
 
-static json_t *run_json(const struct run_entry *entry)
+static json_t *run_json(const struct run_entry *entry, const struct cluster *cl)
 {
 	json_t *item = json_object(), *timeline = json_array();
 	const struct run *run = entry->run;
+	bool is_balanced = false, knows_balance = goal_check_balance(run, cl, &is_balanced);
 
 	for (size_t i = 0; i < run->n_notes; i++) {
 		const struct run_note *note = &run->notes[i];
@@ -129,6 +130,7 @@ static json_t *run_json(const struct run_entry *entry)
 	json_put(item, "goal_result", json_text(run->goal_result));
 	json_put(item, "report", json_text(entry->report_path));
 	json_put(item, "timeline", timeline);
+	json_put(item, "balanced", batch_bool(knows_balance, is_balanced));
 	return item;
 }
 
@@ -148,7 +150,7 @@ static void put_runs(struct reassign *re, struct printer *pr)
 	for (size_t i = 0; list && i < list->n; i++) {
 		if (!reassign_names_run(re, &list->v[i]))
 			continue;
-		json_push(runs, run_json(&list->v[i]));
+		json_push(runs, run_json(&list->v[i], re->job->cl));
 		add_unmet(unmet, list->v[i].run, re->job->cl);
 		add_rates(rates, list->v[i].run);
 	}

@@ -65,6 +65,7 @@ static void show_plan(struct reassign *re, bool is_refused)
 		else if (effect.change == PLAN_NONE)
 			row->state = PART_DONE;
 	}
+	plan_print_select(re->job);
 }
 
 /* With Kafka's tool, people repeat --execute to change the throttle. */

@@ -90,22 +90,12 @@ bool goal_has_relieved(const struct goal_context *gc, int32_t broker, const char
 {
 	for (size_t i = 0; i < gc->n_earlier_goals; i++) {
 		const struct goal *goal = &gc->earlier_goals[i];
-		bool relieves =
-			goal_drains_brokers(goal->kind) || goal->kind == GOAL_DEMOTE || goal->dir;
 
-		if (relieves && str_same(goal->dir, path) &&
+		if (goal_relieves(goal) && str_same(goal->dir, path) &&
 			ids_has(goal->brokers.v, goal->brokers.n, broker))
 			return true;
 	}
 	return false;
-}
-
-bool goal_names_target(const struct goal *goal, int32_t broker)
-{
-	return (goal_fills_brokers(goal->kind) &&
-		       ids_has(goal->brokers.v, goal->brokers.n, broker)) ||
-		ids_has(goal->replacements.v, goal->replacements.n, broker) ||
-		ids_has(goal->targets.v, goal->targets.n, broker);
 }
 
 bool goal_skips_deletion(struct goal_context *gc, const struct topic *tp)

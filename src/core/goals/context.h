@@ -41,8 +41,6 @@ void goal_each_pending_log(const struct goal_context *gc, pending_log_fn *fn, vo
 int goal_default_dir(const struct disks *ds);
 /* An earlier goal moves replicas or leaders off the broker, or with a `path` out of its log dir. */
 bool goal_has_relieved(const struct goal_context *gc, int32_t broker, const char *path);
-/* The goal or its limits name the broker as a target. */
-bool goal_names_target(const struct goal *goal, int32_t broker);
 /* For a partition that the goal would change. Warns once per topic. */
 bool goal_skips_deletion(struct goal_context *gc, const struct topic *tp);
 struct disk goal_disk(const struct goal_context *gc, int32_t broker, const struct disk_dir *dir);

@@ -12,7 +12,7 @@
 #include "core/reassign/plan_json.h"
 
 #define MAGIC "kafops-draft "
-enum { FORMAT = 1 };
+enum { FORMAT = 2 };
 
 struct draft_reader {
 	const char *at, *end; /* *end is NUL */
@@ -38,10 +38,21 @@ static void put_entries(struct strbuf *out, const char *kind, const struct plan 
 	put_record(out, kind, &body);
 }
 
+/* Takes the object. */
+static void put_object(struct strbuf *out, const char *kind, json_t *object)
+{
+	struct strbuf body;
+
+	strbuf_init(&body);
+	json_write(&body, object);
+	strbuf_putc(&body, '\n');
+	json_decref(object);
+	put_record(out, kind, &body);
+}
+
 static void put_finding(struct strbuf *out, const struct plan_finding *fi)
 {
 	json_t *object = json_object();
-	struct strbuf body;
 
 	json_put(object, "severity", json_integer(fi->severity));
 	json_put(object, "kind", json_text(fi->kind));
@@ -54,11 +65,19 @@ static void put_finding(struct strbuf *out, const struct plan_finding *fi)
 	json_put(object, "brief", json_text(fi->brief));
 	if (fi->n_staying > 0)
 		json_put(object, "staying", json_integer((int64_t)fi->n_staying));
-	strbuf_init(&body);
-	json_write(&body, object);
-	strbuf_putc(&body, '\n');
-	json_decref(object);
-	put_record(out, "finding", &body);
+	put_object(out, "finding", object);
+}
+
+void plan_draft_put_choices(struct strbuf *out, const struct plan_choices *choices)
+{
+	json_t *object = json_object();
+
+	if (choices->has_throttle)
+		json_put(object, "throttle", json_integer(choices->throttle));
+	json_put(object, "within_ms", json_integer(choices->within));
+	json_put(object, "log_dir_throttle", json_integer(choices->dir_throttle));
+	json_put(object, "accept", json_text(choices->accept));
+	put_object(out, "choices", object);
 }
 
 void plan_draft_put_plan(struct strbuf *out, const struct plan *plan)
@@ -66,7 +85,7 @@ void plan_draft_put_plan(struct strbuf *out, const struct plan *plan)
 	strbuf_printf(out, MAGIC "%d\n", FORMAT);
 	for (size_t i = 0; i < plan->n_findings; i++)
 		put_finding(out, &plan->findings[i]);
-	put_entries(out, "plan", &(struct plan){ .v = plan->v, .n = plan->n, .goal = plan->goal });
+	put_entries(out, "plan", plan);
 }
 
 void plan_draft_put_patch(struct strbuf *out, const struct plan_patch *patch)
@@ -140,6 +159,27 @@ static void read_findings(struct draft_reader rd, struct plan *plan)
 	}
 }
 
+static int64_t amount(const json_t *object, const char *key)
+{
+	int64_t n = json_integer_value(json_object_get(object, key));
+
+	return n > 0 ? n : 0;
+}
+
+static bool read_choices(struct draft_reader *rd, struct plan_editor *ed)
+{
+	if (!read_record(rd, "choices"))
+		return false;
+	json_t *object = json_read_object(rd->body, rd->size, NULL);
+
+	plan_edit_choose(ed,
+		(struct plan_choices){ json_is_integer(json_object_get(object, "throttle")),
+			amount(object, "throttle"), amount(object, "within_ms"),
+			amount(object, "log_dir_throttle"), string(object, "accept") });
+	json_decref(object);
+	return true;
+}
+
 static bool read_edit(struct draft_reader *rd, struct plan_editor *ed)
 {
 	struct plan *remove = read_entries(rd, "remove");
@@ -185,8 +225,9 @@ struct plan_editor *plan_draft_read(
 	struct draft_reader start = { .at = text->s, .end = text->s + text->len }, rd;
 	struct plan_editor *ed;
 	struct plan *plan;
+	long format = read_format(&start.at);
 
-	*is_whole = read_format(&start.at) == FORMAT;
+	*is_whole = format >= 1 && format <= FORMAT;
 	if (!*is_whole)
 		return NULL;
 	rd = start;
@@ -199,6 +240,6 @@ struct plan_editor *plan_draft_read(
 	read_findings(start, plan);
 	ed = plan_editor_new(plan, fa);
 	while (*is_whole && rd.at < rd.end)
-		*is_whole = read_edit(&rd, ed);
+		*is_whole = read_choices(&rd, ed) || read_edit(&rd, ed);
 	return ed;
 }

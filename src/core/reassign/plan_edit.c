@@ -177,6 +177,13 @@ struct plan *plan_edit_snapshot(const struct plan_editor *ed, const struct goal 
 	return plan;
 }
 
+void plan_edit_choose(struct plan_editor *ed, struct plan_choices choices)
+{
+	ed->choices = choices;
+	ed->choices.accept = choices.accept ? arena_strdup(ed->plan->ar, choices.accept) : NULL;
+	plan_draft_put_choices(&ed->draft, &choices);
+}
+
 /* ---- staging ---- */
 
 void plan_edit_remove(struct plan_editor *ed, struct plan_key key)

@@ -93,6 +93,24 @@ bool goal_empties_dir(const struct goal *goal)
 	return goal->kind == GOAL_DRAIN_DIR || goal->bytes == GOAL_FREE_ALL;
 }
 
+bool goal_is_balance(enum goal_kind kind)
+{
+	return goal_balances_brokers(kind) || kind == GOAL_BALANCE_DIRS;
+}
+
+bool goal_relieves(const struct goal *goal)
+{
+	return goal_drains_brokers(goal->kind) || goal->kind == GOAL_DEMOTE || goal->dir;
+}
+
+bool goal_names_target(const struct goal *goal, int32_t broker)
+{
+	return (goal_fills_brokers(goal->kind) &&
+		       ids_has(goal->brokers.v, goal->brokers.n, broker)) ||
+		ids_has(goal->replacements.v, goal->replacements.n, broker) ||
+		ids_has(goal->targets.v, goal->targets.n, broker);
+}
+
 /* ---- reading ---- */
 
 /* The readers move *s past what they read, and past the blanks around it. */

@@ -242,7 +242,7 @@ struct plan *run_inverse(const struct run *run, const struct cluster *cl)
 	struct plan *plan = plan_new();
 	const char *dirs[REPLICAS_MAX];
 
-	plan->goal = arena_printf(plan->ar, "undo %s", run->goal ? run->goal : "plan");
+	plan->goal = arena_printf(plan->ar, GOAL_UNDO "%s", run->goal ? run->goal : "plan");
 	for (size_t at = 0; at < run->n_parts; at++) {
 		const struct run_part *part = &run->parts[at];
 		struct plan_entry entry = part->original;

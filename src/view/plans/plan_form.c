@@ -71,13 +71,42 @@ static int64_t update_throttle(struct plan_form *form)
 		rate = forecast_of_traffic(form->ed->check, ar).throttle;
 	}
 	/* The rate between log dirs follows the other rate, unless it was set separately. */
-	if (!form->options.is_dir_throttle_given && form->options.dir_throttle == 0 &&
+	if (form->ed->choices.dir_throttle > 0)
+		settings->dir_throttle = form->ed->choices.dir_throttle;
+	else if (!form->options.is_dir_throttle_given && form->options.dir_throttle == 0 &&
 		(saved->dir_throttle == 0 || rate != saved->throttle))
 		settings->dir_throttle = rate > 0 ? rate : 0;
 	else
 		settings->dir_throttle = plan_settings_for(saved, form->options).dir_throttle;
 	arena_free(&ar);
 	return rate;
+}
+
+static void keep_choices(struct plan_form *form)
+{
+	const struct plan_settings *settings = &form->fa.settings;
+	int64_t dir_throttle = form->ed->choices.dir_throttle;
+
+	plan_edit_choose(form->ed,
+		(struct plan_choices){ form->has_chosen_throttle, settings->throttle,
+			settings->within, dir_throttle ? dir_throttle : form->options.dir_throttle,
+			settings->accept });
+}
+
+/* The choices of a draft come before the options, as they did when the operator made them. */
+static void restore_choices(struct plan_form *form)
+{
+	struct plan_choices choices = form->ed->choices;
+
+	if (choices.has_throttle) {
+		form->fa.settings.throttle = choices.throttle;
+		form->fa.settings.within = choices.within;
+		form->has_chosen_throttle = true;
+	}
+	if (choices.accept)
+		plan_form_accept(form, choices.accept);
+	else if (form->has_chosen_throttle || form->options.dir_throttle || form->options.accept)
+		keep_choices(form);
 }
 
 bool plan_form_accepts_time(struct plan_form *form)
@@ -108,8 +137,10 @@ bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err
 	}
 	form->has_chosen_throttle = true;
 	form->version++;
-	if (update_throttle(form) > 0 || form->fa.settings.within == 0)
+	if (update_throttle(form) > 0 || form->fa.settings.within == 0) {
+		keep_choices(form);
 		return true;
+	}
 	form->fa.settings = before;
 	form->has_chosen_throttle = had_chosen;
 	return err_set(err, ERR_USAGE,
@@ -138,6 +169,7 @@ void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *
 	strset_fill(&form->topics, (const char *const *)form->scope.topics.v, form->scope.topics.n);
 	map_clear(form->selected, NULL);
 	growth_sample(form->growth, form->fa.cl);
+	restore_choices(form);
 	update_throttle(form);
 }
 
@@ -185,6 +217,7 @@ void plan_form_accept(struct plan_form *form, const char *pattern)
 {
 	mem_free(&form->accepted);
 	form->fa.settings.accept = form->accepted = mem_strdup_or_null(pattern);
+	keep_choices(form);
 	form->is_stale = true;
 	plan_form_check(form);
 }

@@ -151,6 +151,24 @@ static void valid_files_are_accepted(void **state)
 		"preferred leader 1 -> 3, no data");
 }
 
+static void the_table_lists_changes_first_and_counts_harmless_rows(void **state)
+{
+	struct fixture_plan *fp = fixture_plan_new(2);
+
+	fixture_plan_topic(fp, "alone", "1", 10);
+	fixture_plan_topic(fp, "pair", "1,2", 10);
+	cluster = fixture_plan_apply(fp);
+	plan("--demote 1", NULL);
+	assert_prints("\npair ");
+	assert_non_null(strstr(strstr(output, "\npair "), "\nalone "));
+	plan("--broker-list 1 --topic alone", NULL);
+	assert_prints("Not listed: 1 partition without a change.");
+	assert_null(strstr(output, "\nalone "));
+	plan("--broker-list 1 --topic alone --output tsv", NULL);
+	assert_prints("alone\t0");
+	fixture_plan_free(&fp);
+}
+
 static void generate_case(const char *name)
 {
 	json_t *input = json_load_file(fixture_case(name), 0, NULL);
@@ -511,6 +529,8 @@ UNIT_MAIN()
 			the_same_list_for_every_partition_is_a_warning, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			an_old_copy_on_a_target_needs_an_option, set_up, tear_down),
+		cmocka_unit_test_setup_teardown(
+			the_table_lists_changes_first_and_counts_harmless_rows, set_up, tear_down),
 		cmocka_unit_test_setup_teardown(
 			a_plan_over_the_limit_is_refused_before_it_is_parsed, set_up, tear_down),
 	};

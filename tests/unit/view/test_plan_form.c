@@ -381,8 +381,41 @@ static void a_draft_remembers_which_replicas_the_goal_leaves(void **state)
 	assert_int_equal(plan_check_totals(form.ed->check).n_warnings, n_warnings);
 }
 
+static void reopen_draft(void)
+{
+	bool is_whole;
+
+	plan_form_take(&form, plan_draft_read(&form.ed->draft, &form.fa, &is_whole), "x");
+	assert_true(is_whole);
+}
+
+static void a_draft_keeps_its_throttles_and_accepted_outages(void **state)
+{
+	edit(a0, "1,4");
+	reopen_draft();
+	assert_false(form.has_chosen_throttle);
+	assert_true(plan_form_set_throttle(&form, "3MB", NULL));
+	plan_form_accept(&form, "a");
+	edit(a1, "2,4");
+	form.options.dir_throttle = 7000;
+	reopen_draft();
+	form.options.dir_throttle = 0;
+	reopen_draft();
+	assert_int_equal(form.fa.settings.throttle, 3000000);
+	assert_int_equal(form.fa.settings.dir_throttle, 7000);
+	assert_string_equal(form.fa.settings.accept, "a");
+	assert_true(plan_form_set_throttle(&form, "4h", NULL));
+	plan_form_accept(&form, NULL);
+	reopen_draft();
+	assert_int_equal(form.fa.settings.within, 4 * 3600 * 1000);
+	assert_null(form.fa.settings.accept);
+	assert_true(plan_form_set_throttle(&form, "none", NULL));
+	reopen_draft();
+	assert_true(form.has_chosen_throttle && form.fa.settings.throttle == 0);
+}
+
 /* Later versions must still read this sample, so never edit it. */
-static void a_draft_of_format_1_is_read_and_written_unchanged(void **state)
+static void a_draft_of_format_1_is_read_whole(void **state)
 {
 	char sample[] =
 		"kafops-draft 1\n"
@@ -410,8 +443,9 @@ static void a_draft_of_format_1_is_read_and_written_unchanged(void **state)
 	assert_true(is_whole);
 	plan_form_take(&form, ed, "x");
 	assert_string_equal(entries(ed), "a 0 1,5 5:d2;");
-	assert_string_equal(ed->draft.s, sample);
 	*strchr(sample, '1') = '2';
+	assert_string_equal(ed->draft.s, sample);
+	*strchr(sample, '2') = '3';
 	assert_null(plan_draft_read(&text, &form.fa, &is_whole));
 }
 
@@ -589,7 +623,8 @@ UNIT_MAIN()
 		TEST(a_cut_draft_keeps_its_whole_edits),
 		TEST(a_draft_keeps_the_errors_of_the_goal),
 		TEST(a_draft_remembers_which_replicas_the_goal_leaves),
-		TEST(a_draft_of_format_1_is_read_and_written_unchanged),
+		TEST(a_draft_keeps_its_throttles_and_accepted_outages),
+		TEST(a_draft_of_format_1_is_read_whole),
 		TEST(the_matrix_reaches_the_last_of_60_brokers),
 		TEST(the_commands_fit_the_version_of_kafka),
 		TEST(a_plan_that_is_unsafe_for_the_tool_says_how_kafops_runs_it),

@@ -4,6 +4,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/unlisted.h"
+#include "core/goals/goal.h"
+#include "core/run/part.h"
 #include "core/run/unmet.h"
 #include "goal_state.h"
 
@@ -206,4 +208,66 @@ const char *run_goal_text(const struct run *run, const struct cluster *cl, struc
 	ck.is_later = true;
 	return arena_printf(
 		ar, "Now: %s When the run ended: %s", describe(&ck, false), run->goal_result);
+}
+
+/* A new leader's last report may be from the middle of its copy. */
+static bool has_partial_size(const struct run *run, const struct cluster *cl)
+{
+	for (const struct run_part *part = run->parts; part < run->parts + run->n_parts; part++) {
+		const struct partition *pt = part_lookup(cl, &part->target);
+
+		if (!pt || !part_adds(part, pt->leader) || part->copied >= part->bytes)
+			continue;
+		struct replica_logs logs = part_logs(cl, &part->target, pt->leader);
+
+		if (logs.current && logs.br->disks_seen.ms < part->ended_at.ms)
+			return true;
+	}
+	return false;
+}
+
+static bool has_kind(const struct plan *plan, const char *kind)
+{
+	for (size_t i = 0; i < plan->n_findings; i++)
+		if (str_same(plan->findings[i].kind, kind))
+			return true;
+	return false;
+}
+
+/* Only the goal knows its bands, so it plans again. The run's topics stand for a selection. */
+static bool plan_again(
+	const struct run *run, const struct cluster *cl, struct goal goal, bool *is_balanced)
+{
+	const char **names = mem_array(run->n_parts + 1, sizeof(*names));
+	struct plan *plan = plan_new();
+	struct strset topics = { 0 };
+
+	for (size_t i = 0; i < run->n_parts; i++)
+		names[i] = run->parts[i].target.topic;
+	strset_fill(&topics, names, run->n_parts);
+	goal.topics = goal.had_selection ? &topics : NULL;
+	goal_plan(plan, &goal, &(struct plan_facts){ cl, .settings = run->settings.plan });
+	*is_balanced = plan->n == 0 && !has_kind(plan, "not-balanced") &&
+		!has_kind(plan, "leaders-not-balanced");
+	bool is_known = !plan_has_error(plan) && !has_kind(plan, "planned-by-count");
+
+	strset_fini(&topics);
+	plan_free(&plan);
+	mem_free(&names);
+	return is_known;
+}
+
+bool goal_check_balance(const struct run *run, const struct cluster *cl, bool *is_balanced)
+{
+	const char *rest = run->goal;
+	struct goal goal;
+
+	if (!run->ended_at.ms || !goal_read(&goal, &rest))
+		return false;
+	bool is_known = goal_is_balance(goal.kind) && !rest && !goal.had_replicas &&
+		cluster_assignments_are_whole(cl) && !has_partial_size(run, cl) &&
+		plan_again(run, cl, goal, is_balanced);
+
+	goal_fini(&goal);
+	return is_known;
 }

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Warns if the plan of a goal would undo a run that is open or has ended within a week. Pure. */
+#ifndef CORE_RUN_REVERSAL_H
+#define CORE_RUN_REVERSAL_H
+
+#include "core/reassign/plan_goal.h"
+#include "core/run/run_list.h"
+
+/* Call it after goal_plan. `runs` may be NULL. */
+void reversal_check(struct plan *plan, const struct goal *goal, const struct cluster *cl,
+	const struct run_list *runs, wall_ms now);
+
+#endif

@@ -1,0 +1,218 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Goals and runs together: plans that undo a run, the balance after a run, and its first step. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "base/str.h"
+#include "core/goals/goal.h"
+#include "core/reassign/growth.h"
+#include "core/run/reversal.h"
+#include "core/run/unmet.h"
+#include "tests/lib/fixture_plan.h"
+#include "tests/lib/unit.h"
+
+enum { RUNS_MAX = 4, DAY_MS = 24 * 3600 * 1000 };
+
+static struct fixture_plan *fp;
+static const struct cluster *cl;
+static struct plan *plan;
+static struct run *runs[RUNS_MAX];
+static struct run_entry entries[RUNS_MAX];
+static struct run_list list = { .v = entries };
+static wall_ms now;
+
+static int set_up(void **state)
+{
+	fp = fixture_plan_new(3);
+	fixture_plan_topic(fp, "t", "1,2 2,3 3,1 1,3 2,1 3,2", 100000);
+	now.ms = FIXTURE_START;
+	return 0;
+}
+
+static int tear_down(void **state)
+{
+	while (list.n > 0)
+		run_free(&runs[--list.n]);
+	plan_free(&plan);
+	fixture_plan_free(&fp);
+	return 0;
+}
+
+/* Returns the warning about a run, or "". */
+static const char *make(const char *text)
+{
+	struct strset topics = { 0 };
+	struct goal goal;
+
+	cl = fixture_plan_apply(fp);
+	plan_free(&plan);
+	plan = plan_new();
+	assert_true(goal_read(&goal, &text));
+	strset_fill(&topics, (const char *[]){ "t" }, 1);
+	goal.topics = goal.had_selection ? &topics : NULL;
+	goal_plan(plan, &goal, &(struct plan_facts){ .cl = cl });
+	reversal_check(plan, &goal, cl, &list, now);
+	goal_fini(&goal);
+	strset_fini(&topics);
+	assert_false(plan_has_error(plan));
+	for (size_t i = 0; i < plan->n_findings; i++)
+		if (str_same(plan->findings[i].kind, "undoes-run"))
+			return plan->findings[i].text;
+	return "";
+}
+
+static struct run *start(void)
+{
+	now.ms += 1000;
+	entries[list.n].run = runs[list.n] = run_new(plan, cl, &(struct run_settings){ 0 }, now);
+	return runs[list.n++];
+}
+
+static struct run *carry_out(const char *goal)
+{
+	if (goal)
+		make(goal);
+	struct run *run = start();
+
+	assert_true(run->n_parts > 0);
+	for (struct run_part *part = run->parts; part < run->parts + run->n_parts; part++) {
+		const struct plan_entry *to = &part->target;
+		struct fixture_partition *pt = fixture_plan_partition(fp, to->topic, to->partition);
+
+		pt->n_replicas = to->n_replicas;
+		for (size_t i = 0; i < to->n_replicas; i++) {
+			pt->replicas[i] = to->replicas[i];
+			pt->dirs[i] = str_same(plan_dir(to, i), "/d2");
+		}
+		part->state = PART_DONE;
+	}
+	run->ended_at = now;
+	cl = fixture_plan_apply(fp);
+	return run;
+}
+
+static void assert_warns(const char *goal, const char *words)
+{
+	const char *text = make(goal);
+
+	if (!strstr(text, runs[0]->id) || !strstr(text, words))
+		fail_msg("%s gives \"%s\"", goal, text);
+}
+
+static void leaders_on_a_demoted_broker_are_a_warning_for_a_week(void **state)
+{
+	carry_out("demote 3");
+	assert_warns("rebalance", "2 leaders there. To avoid that, plan with --exclude-brokers 3.");
+	assert_warns("spread-leaders --exclude-brokers 1", "--exclude-brokers 1,3.");
+	assert_warns("demote 2", "--exclude-brokers 3.");
+	assert_string_equal(make("demote 2 --exclude-brokers 3"), "");
+	now.ms += 8 * DAY_MS;
+	assert_string_equal(make("rebalance"), "");
+}
+
+static void a_drain_counts_until_a_later_run_fills_the_broker(void **state)
+{
+	carry_out("drain 3");
+	assert_warns("drain 2", "--exclude-brokers 3.");
+	assert_warns("add 3", "leave broker 3 out of the goal");
+	carry_out("add 3 --max-bytes 100kB");
+	assert_string_equal(make("drain 2"), "");
+}
+
+static void a_run_that_was_undone_no_longer_counts(void **state)
+{
+	struct run *run = carry_out("demote 3");
+
+	plan_free(&plan);
+	plan = run_inverse(run, cl);
+	carry_out(NULL);
+	assert_string_equal(make("demote 2"), "");
+	assert_string_equal(make("demote 3"), "");
+}
+
+static void a_balance_that_refills_a_log_dir_is_a_warning(void **state)
+{
+	fixture_plan_dirs(fp, 2, 0);
+	carry_out("drain-dir 3:/d1");
+	assert_warns("balance-dirs 3", "log dir /d1 of broker 3");
+	assert_string_equal(make("balance-dirs 2"), "");
+}
+
+static void a_topic_that_was_moved_can_be_excluded(void **state)
+{
+	fixture_plan_topic(fp, "u", "3", 10);
+	carry_out("to 1,2 --topic t");
+	assert_warns("rebalance", "--exclude-topic t");
+	assert_warns("rebalance --exclude-topic u.*", "--exclude-topic 'u.*,t'");
+	assert_string_equal(make("rebalance --exclude-topic t"), "");
+}
+
+static void a_factor_that_goes_back_is_a_warning(void **state)
+{
+	carry_out("replication-factor 3");
+	assert_warns("replication-factor 2", "for 6 partitions");
+	assert_string_equal(make("demote 1"), "");
+}
+
+static void a_finished_balance_says_whether_it_is_met(void **state)
+{
+	bool is_balanced = true;
+
+	assert_false(goal_check_balance(carry_out("drain 3"), cl, &is_balanced));
+	assert_true(goal_check_balance(carry_out("add 3 --max-bytes 100kB"), cl, &is_balanced));
+	assert_false(is_balanced);
+	assert_true(goal_check_balance(carry_out("rebalance"), cl, &is_balanced));
+	assert_true(is_balanced);
+	fixture_plan_topic(fp, "huge", "1", 90000000);
+	assert_true(goal_check_balance(carry_out("rebalance"), cl, &is_balanced));
+	assert_false(is_balanced);
+}
+
+static bool is_held_back(struct driver *driver, const struct run_facts *facts)
+{
+	struct command *cm = driver_step(driver, facts);
+
+	command_free(&cm);
+	return driver_status(driver)->pace != NULL;
+}
+
+static void a_raised_throttle_starts_small_partitions_before_writes_are_measured(void **state)
+{
+	fixture_plan_topic(fp, "u", "1 1 1", 4000000);
+	make("replace 1=3 --exclude-topic t");
+	struct run *run = start();
+	struct driver *driver = driver_new(run);
+	struct growth *growth = growth_new();
+	struct run_facts facts = { cl, growth, .now = now, .mono = { fp->fx->at + 1 } };
+
+	run->settings.plan.throttle = 2000000;
+	assert_true(is_held_back(driver, &facts));
+	assert_true(driver_status(driver)->is_measuring);
+	assert_true(driver_order(
+		driver, &facts, &(struct run_order){ ORDER_THROTTLE, .rate = 50000000 }, NULL));
+	assert_false(is_held_back(driver, &facts));
+	driver_free(&driver);
+	growth_free(&growth);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+UNIT_MAIN()
+{
+	const struct CMUnitTest tests[] = {
+		TEST(leaders_on_a_demoted_broker_are_a_warning_for_a_week),
+		TEST(a_drain_counts_until_a_later_run_fills_the_broker),
+		TEST(a_run_that_was_undone_no_longer_counts),
+		TEST(a_balance_that_refills_a_log_dir_is_a_warning),
+		TEST(a_topic_that_was_moved_can_be_excluded),
+		TEST(a_factor_that_goes_back_is_a_warning),
+		TEST(a_finished_balance_says_whether_it_is_met),
+		TEST(a_raised_throttle_starts_small_partitions_before_writes_are_measured),
+	};
+
+	return cmocka_run_group_tests_name("core/run_goals", tests, NULL, NULL);
+}
