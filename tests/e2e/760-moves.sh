@@ -63,6 +63,9 @@ reassign
 sandbox move-dir audit.log "$source" "$to"
 ok 'the copy is followed' reaches orders ".phase == \"copying\" and .adding_replicas == [$target] and .bytes_done > 0"
 ok 'so is the log-dir move' reaches audit.log ".from_dir == \"$from\" and .to_dir == \"$to\" and .offset_lag > 0"
+keys 6
+ok 'view 6 shows the copy in its target dir' wait_text -E "${to##*/} +online .*[0-9]% audit.log"
+keys 5
 is '--topic selects moves' "$(ask moves --topic audit.log | jq -c '[.items[].kind]')" '["log-dir"]'
 
 sandbox kill-broker "$target" >/dev/null

@@ -175,6 +175,7 @@ static void help_marks(const struct help_sink *si)
 	help_entry(si, "1.2 TiB?", "at least: some brokers have not reported yet");
 	help_entry(si, "≤03:09", "at 03:09 or earlier: kafops started after the change");
 	help_entry(si, "≥2h", "for 2 hours or longer, for the same reason");
+	help_entry(si, "63% logs-3 +2", "INCOMING column: a copy from another log dir, and 2 more");
 	help_entry(si, "2/3", "DIRS column: 2 of 3 log dirs are online");
 }
 

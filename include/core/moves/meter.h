@@ -33,6 +33,9 @@ struct pace {
 void meter_add(struct meter *meter, mono_ms at, int64_t bytes);
 /* Bytes per second; -1 until the samples cover QUOTA_WINDOW_MS. */
 int64_t meter_rate(const struct meter *meter);
+/* The rate to show: from the second sample on, and too rough for decisions. `limit` is what the
+ * throttle allows. -1: unknown. */
+int64_t meter_early_rate(const struct meter *meter, int64_t limit);
 /* True if the samples show a rate above `limit`, by more than one jump. */
 bool meter_exceeds(const struct meter *meter, int64_t limit);
 /* `limit`, unless the samples show a rate below `metered`, the limit while they were taken. */

@@ -201,7 +201,7 @@ static int64_t rate_copy(
 	if (rate > 0 && rate <= copy->writes)
 		move_block(mv, MOVE_WRITES, copy->broker, (struct since){ 0 });
 	*eta = copy_eta(all, copy);
-	return rate;
+	return meter_early_rate(&copy->meter, copy->throttle);
 }
 
 static int64_t sum_if_known(int64_t a, int64_t b)

@@ -180,7 +180,7 @@ static void add_to_history(const struct moves *all, struct inflow *inflow)
 	for (int64_t step = now; step > before.last_step && step > now - HISTORY_STEPS; step--)
 		inflow->history[step % HISTORY_STEPS] = rate_in_step(&before, step);
 	if (inflow->used.ms) /* also in a short gap between two copies */
-		*rate = meter_rate(&inflow->meter);
+		*rate = meter_early_rate(&inflow->meter, inflow->throttle);
 	else if (!broker_reports_sizes(all->cl, inflow->broker))
 		*rate = -1;
 	else

@@ -36,6 +36,21 @@ int64_t meter_rate(const struct meter *meter)
 		(double)span);
 }
 
+/* Less than a window can miss the jump of a throttled copy, or hold all of it. */
+int64_t meter_early_rate(const struct meter *meter, int64_t limit)
+{
+	dur_ms span = span_of(meter);
+	double bytes, rate, least;
+
+	if (span == 0 || span >= QUOTA_WINDOW_MS)
+		return meter_rate(meter);
+	bytes = (double)(meter->v[meter->n - 1].bytes - meter->v[0].bytes);
+	rate = bytes * 1000 / (double)span;
+	rate = rate < (double)limit ? rate : (double)limit;
+	least = bytes * 1000 / QUOTA_WINDOW_MS;
+	return bytes > 0 ? (int64_t)(rate > least ? rate : least) : -1;
+}
+
 bool meter_exceeds(const struct meter *meter, int64_t limit)
 {
 	double span = (double)span_of(meter);

@@ -29,6 +29,7 @@ struct tally {
 	struct copy_lane *lanes; /* by broker, then by kind; one more broker for the unknown ones */
 	size_t n_runs, n_other_moves;
 	bool is_on_hold; /* the end depends on an operator */
+	bool is_blocked; /* a closed gate lets no partition start */
 };
 
 static struct copy_lane *lane_of(struct tally *ta, int32_t broker, int kind)
@@ -198,6 +199,7 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 	ta->is_on_hold |= run->mode == RUN_PAUSED || run->mode == RUN_CANCELLING ||
 		(has_waiting && entry->held == HELD_BY_NONE);
 	ta->pr.has_all_times &= !(has_waiting && entry->status && entry->status->blocker);
+	ta->is_blocked |= entry->status && entry->status->has_closed_gate;
 	ta->n_runs++;
 }
 
@@ -303,7 +305,7 @@ static void add_lane(struct tally *ta, struct copy_lane lane, int32_t broker, in
 {
 	const struct inflow *inflow =
 		kind == LANE_SENT ? NULL : inflow_find(ta->all, broker, kind == COPY_BETWEEN_DIRS);
-	int64_t rate = inflow ? meter_rate(&inflow->meter) : -1;
+	int64_t rate = inflow ? meter_early_rate(&inflow->meter, inflow->throttle) : -1;
 	struct eta eta;
 
 	if (kind != LANE_SENT) {
@@ -374,14 +376,16 @@ static struct run_lane run_lane_of(struct tally *ta, const struct run *run, int3
 	struct run_lane out = { id, kind == COPY_BETWEEN_DIRS, lane->has_work, lane->has_started,
 		!lane->lacks_sizes, .left = lane->left,
 		.throttle = throttle_now(run, lane, inflow, kind) };
+	/* A run of small partitions is between two copies most of the time. */
+	bool has_next = lane->has_work && !ta->is_on_hold && !ta->is_blocked;
 
 	inflow_read_history(ta->all, (mono_ms){ ta->now.ms - ta->all->clock }, &out);
 	out.rate = out.history[HISTORY_STEPS - 1];
 	if (lane->has_started && !broker_reports_sizes(ta->cl, id))
 		out.rate = -1;
-	else if (inflow && inflow->n_copies > 0)
+	else if (inflow && (inflow->n_copies > 0 || has_next))
 		out.is_measuring = out.rate < 0 && !ta->pr.stuck;
-	else if (!lane->has_started) /* the history keeps the rate between two copies */
+	else if (!lane->has_started)
 		out.rate = 0;
 	return out;
 }

@@ -80,6 +80,14 @@ static void block_without_leader(struct moves *all, struct move *mv, const struc
 			(struct since){ mv->pickup.at, pt->offline_since.exact });
 }
 
+/* Polls can show a move before its entry in the throttle list. That must not reset the rate. */
+static bool follows_throttled_copy(const struct moves *all, const struct copy *copy)
+{
+	const struct inflow *inflow = inflow_find(all, copy->broker, false);
+
+	return !copy->has_grown && inflow && inflow->throttle < INT64_MAX;
+}
+
 /* Returns true if the replica is in sync. */
 static bool follow_replica(struct moves *all, struct move *mv, const struct topic *tp,
 	const struct partition *pt, const struct under_lists *lists, int32_t broker)
@@ -108,7 +116,7 @@ static bool follow_replica(struct moves *all, struct move *mv, const struct topi
 		copy->has_leader_throttle = why.sides & UNDER_LEADER_LIST;
 		copy->throttle = why.cause == UNDER_THROTTLED ? why.rate : INT64_MAX;
 		copy->broker_throttle = INT64_MAX;
-		if (why.sides & UNDER_FOLLOWER_LIST)
+		if ((why.sides & UNDER_FOLLOWER_LIST) || follows_throttled_copy(all, copy))
 			throttle_rate_on(
 				all->cl, broker, THROTTLE_FOLLOWER_RATE, &copy->broker_throttle);
 		copy->patience = why.sides ? THROTTLED_STALL_MS : STALL_MS;

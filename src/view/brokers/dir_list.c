@@ -12,13 +12,13 @@
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
 
-enum { BAR_COLUMNS = 10 };
+enum { BAR_COLUMNS = 10, SHORT_PATH = 14 /* leaves room for INCOMING at 80 columns */ };
 
 struct dir_totals {
 	size_t *ends;                /* by broker: the index after its last row */
 	size_t n_brokers, n_unknown; /* brokers */
-	size_t n_dirs, n_offline, n_errors, n_cordoned, n_orphans;
-	bool has_volumes;   /* Kafka reports them since 3.3 */
+	size_t n_dirs, n_offline, n_errors, n_cordoned, n_orphans, n_future;
+	bool has_volumes; /* Kafka reports them since 3.3 */
 };
 
 /* A broker doesn't report the content of a log dir that has an error. */
@@ -140,7 +140,39 @@ static struct value get_future(const struct item *it)
 {
 	if (!is_read(it))
 		return value_unknown();
-	return value_styled(CELL_BUSY, value_of(VALUE_COUNT, it->dir->n_future));
+	return value_of(VALUE_COUNT, it->dir->n_future);
+}
+
+static bool has_futures(const struct view *view)
+{
+	return ((const struct dir_totals *)view->state)->n_future > 0;
+}
+
+/* "63% orders-3 +2": the copy from another log dir that is furthest along, and how many follow. */
+static struct value get_incoming(const struct item *it)
+{
+	const struct disks *ds = it->br->disks;
+	const struct disk_replica *first = NULL;
+	int most = -1;
+
+	for (size_t i = 0; is_read(it) && it->dir->n_future > 0 && i < ds->n_replicas; i++) {
+		const struct disk_replica *dr = &ds->replicas[i];
+
+		if (!dr->is_future || &ds->dirs[dr->dir] != it->dir)
+			continue;
+		int done =
+			disk_future_percent(disks_replica(ds, dr->topic, dr->partition, false), dr);
+
+		if (!first || done > most) {
+			first = dr;
+			most = done;
+		}
+	}
+	if (!first)
+		return value_none(is_read(it));
+	return value_printf(it, most, CELL_BUSY, "%s%% %s-%d%s",
+		most < 0 ? "?" : item_number(it, most), first->topic, first->partition,
+		it->dir->n_future > 1 ? item_printf(it, " +%u", it->dir->n_future - 1) : "");
 }
 
 static size_t unlisted_in(const struct item *it)
@@ -225,6 +257,8 @@ static const struct field fields[] = {
 		.need = 9, .width = host_width },
 	{ get_why, "WHY", "why", FIELD_GROWS | FIELD_BY_TEXT | FIELD_IF_ANY, .min = 20, .fit = 44,
 		.max = 240, .need = 1 },
+	{ get_incoming, "INCOMING", "incoming", FIELD_GROWS | FIELD_NEEDS_DATA, .min = 15,
+		.max = 60, .need = 3, .has_data = has_futures },
 	{ get_error, .json = "error" },
 	{ is_cordoned, .json = "cordoned" },
 	{ has_error, .word = "offline", "is offline, or has another error" },
@@ -258,6 +292,7 @@ static size_t count(struct view *view)
 			all->n_errors += ds->dirs[j].error != 0;
 			all->n_offline += disk_dir_is_offline(&ds->dirs[j]);
 			all->n_cordoned += ds->dirs[j].is_cordoned;
+			all->n_future += ds->dirs[j].n_future;
 			all->n_orphans += ds->dirs[j].n_orphans;
 			all->has_volumes |= ds->dirs[j].total_bytes > 0;
 		}
@@ -335,11 +370,14 @@ static void describe(struct view *view)
 {
 	const struct dir_totals *all = view->state;
 	const char *dirs = view_counted(view, all->n_dirs, "log dir");
+	struct column *path = view_column_at(view, view_column(&dir_list, "dir"));
 	size_t n_unlisted = unlisted_total(view->cl);
 
 	/* The numbers of known log dirs matter more. Enter shows the whole reason. */
 	if (all->n_dirs > 0)
 		view_narrow(view, "why");
+	if (all->n_future > 0 && path->min > SHORT_PATH)
+		path->min = SHORT_PATH;
 	if (view->qu.n_words > 0)
 		view_title(view, "%s shown; ", view_shown(view));
 	view_title(view, "%s, %s, %s offline", view_counted(view, all->n_brokers, "broker"), dirs,

@@ -107,7 +107,8 @@ static void describe(struct view *view)
 	if (mv->n_copies > 0)
 		page_text(pg, "COPIED", move_progress_text(mv, view->now, pg->text), CELL_NORMAL);
 	if (mv->throttle < INT64_MAX)
-		page_printf(pg, "THROTTLE", CELL_NORMAL, "%s, shared with the broker's other copies",
+		page_printf(pg, "THROTTLE", CELL_NORMAL,
+			"%s, shared with the broker's other copies",
 			throttle_rate_text(mv->throttle, pg->text));
 	if (move_is_between_dirs(mv))
 		describe_dirs(view, mv);

@@ -104,6 +104,11 @@ static void put_history(
 	sparkline_put(out, &line, 0);
 }
 
+static bool is_idle(const struct run_lane *lane)
+{
+	return !lane->has_started && lane->rate <= 0 && !lane->is_measuring;
+}
+
 /* The bar's scale: the broker's throttle, or the fastest rate. */
 static const char *gauge_text(const struct lane_table *table, const struct run_lane *lane)
 {
@@ -111,20 +116,24 @@ static const char *gauge_text(const struct lane_table *table, const struct run_l
 	int64_t throttle = is_paused ? throttle_of(table->run, lane) : lane->throttle;
 	int64_t scale = throttle > 0 ? throttle : table->fastest;
 	const char *remark = "", *own = rate_text(table, throttle);
+	int64_t sign = scale / table->bar + 1, shown;
 
 	if (!lane->has_work)
 		return "no copy left";
 	if (cluster_broker_alive(table->view->cl, lane->broker) == KNOW_ABSENT)
 		return "broker is down";
-	if (is_paused || !lane->has_started)
+	if (is_paused || is_idle(lane))
 		remark = is_paused ? "paused" : "waiting";
 	else if (throttle > 0 && !str_same(own, rate_text(table, throttle_of(table->run, lane))))
 		remark = arena_printf(table->ar, "of %s", own);
+	if (lane->rate < 0 && !is_idle(lane)) /* an empty bar would mean that nothing arrives */
+		return remark;
 	/* To the nearest sign, because a throttled copy stays just below its throttle. */
-	return arena_printf(table->ar, "%s %s",
-		table_bar(table->ar, disk_bytes_plus(lane->rate, scale / table->bar / 2), scale,
-			table->bar),
-		remark);
+	shown = disk_bytes_plus(lane->rate, sign / 2);
+	if (lane->rate > 0 && shown < sign)
+		shown = sign;
+	return arena_printf(
+		table->ar, "%s %s", table_bar(table->ar, shown, scale, table->bar), remark);
 }
 
 static enum cell_style style_of(
@@ -139,20 +148,19 @@ static enum cell_style style_of(
 		return CELL_WRONG;
 	if (used >= plan_fill_percent(&fa))
 		return CELL_DEGRADED;
-	return lane->has_started && table->run->mode != RUN_PAUSED ? CELL_BUSY : CELL_NORMAL;
+	return !is_idle(lane) && table->run->mode != RUN_PAUSED ? CELL_BUSY : CELL_NORMAL;
 }
 
 static void put_lane(const struct lane_table *table, const struct run_lane *lane)
 {
 	int used = percent_used(table, cluster_broker_find(table->view->cl, lane->broker));
 	enum cell_style style = style_of(table, lane, used);
-	bool is_idle = !lane->has_started && lane->rate <= 0;
 	const char *rate = lane->is_measuring ? "measuring" : rate_text(table, lane->rate);
 	char left[UNITS_TEXT_MAX];
 	struct strbuf row;
 
 	strbuf_init(&row);
-	strbuf_printf(&row, "%6d %10s  %-*s ", lane->broker, is_idle ? "-" : rate,
+	strbuf_printf(&row, "%6d %10s  %-*s ", lane->broker, is_idle(lane) ? "-" : rate,
 		table->bar + REMARK_COLUMNS, gauge_text(table, lane));
 	put_history(&row, table, lane);
 	strbuf_printf(&row, " %9s %5s",

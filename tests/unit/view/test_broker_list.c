@@ -103,7 +103,7 @@ static void a_broker_that_goes_is_down_since_then(void **state)
 	assert_string_equal(ro.cells[1].text, "b3.example:9092");
 	assert_string_equal(ro.cells[2].text, "down");
 	assert_string_equal(ro.cells[4].text, "22:13:57");
-	assert_int_equal(ro.style, CELL_WRONG);
+	assert_int_equal(ro.cells[2].style, CELL_WRONG);
 	memset(&ro, 0, sizeof(ro));
 	tb->fill(tb, 1, &ro, ar);
 	assert_string_equal(ro.cells[0].text, "5");

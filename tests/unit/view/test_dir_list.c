@@ -74,13 +74,13 @@ static void offline_dirs_come_first_then_the_fullest(void **state)
 	assert_string_equal(view_table(vm)->title, "3 brokers, 5 log dirs, 1 offline; 1 orphan");
 	assert_int_equal(view_table(vm)->title_style, CELL_WRONG);
 	assert_string_equal(view_table(vm)->sort_text, "by use, then broker");
-	assert_text(vm, 80,
-		"  BROKER DIR      STATE    USED                SIZE   FREE REPL FUTURE ORPH\n"
-		"       3 /data/d2 offline  ?                      ?      ?    ?      ?    ?\n"
-		"       2 /data/d1 online   [#########-]  91%   1.8T   184G    2      0    0\n"
-		"       8 /data/d1 online   [#######---]  71%   1.4T   573G    2      0    1\n"
-		"       8 /data/d2 online   [#---------]   9%     7B   1.8T    0      1    0\n"
-		"       3 /data/d1 online   [----------]   1%   1.8G   1.0T    1      0    0\n");
+	assert_text(vm, 92,
+		"  BROKER DIR      STATE    USED                SIZE   FREE REPL FUTURE ORPH INCOMING\n"
+		"       3 /data/d2 offline  ?                      ?      ?    ?      ?    ? ?\n"
+		"       2 /data/d1 online   [#########-]  91%   1.8T   184G    2      0    0 -\n"
+		"       8 /data/d1 online   [#######---]  71%   1.4T   573G    2      0    1 -\n"
+		"       8 /data/d2 online   [#---------]   9%     7B   1.8T    0      1    0 0% orders-1\n"
+		"       3 /data/d1 online   [----------]   1%   1.8G   1.0T    1      0    0 -\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }

@@ -272,7 +272,7 @@ static void the_time_left_skips_the_burst_and_counts_writes(void **state)
 	load("RP-05-api-style.zktree");
 	sizes(1000, 0);
 	sizes(1010, 390);
-	assert_int_equal(sizes(1020, 410)->progress.rate, -1);
+	assert_int_equal(sizes(1020, 410)->progress.rate, 2 * MB);
 	assert_int_equal(sizes(1030, 430)->progress.rate, 2 * MB);
 	assert_in_range(update()->progress.eta.likely.ms - fixture_now(fx).ms, 590000, 600000);
 	assert_shows(&move_list, "1.9 MiB/s, 7-13m left");
@@ -870,8 +870,10 @@ static void a_broker_has_its_rate_against_its_throttle_and_over_time(void **stat
 	throttle_target(12 << 20);
 	sizes(1000, 100);
 	assert_shows(&progress_page, "THROTTLE 12 MiB/s");
-	assert_shows(&progress_page, "4  measuring  [----------]  ");
-	for (int i = 2; i <= 9; i++)
+	assert_shows(&progress_page, "4  measuring      ");
+	sizes(1000, 200);
+	assert_shows(&progress_page, "4  9.5 MiB/s  [########--]  ");
+	for (int i = 3; i <= 9; i++)
 		sizes(1000, 100 * i);
 	assert_shows(&progress_page, "4  9.5 MiB/s  [########--]  ");
 	run->settings.plan.throttle = 24 << 20;
@@ -882,14 +884,55 @@ static void a_broker_has_its_rate_against_its_throttle_and_over_time(void **stat
 	assert_shows(&progress_page, "] paused");
 }
 
-static void a_broker_between_two_copies_has_no_rate(void **state)
+static void a_broker_between_two_copies_keeps_its_rate(void **state)
 {
 	start_run();
 	for (int i = 1; i <= 9; i++)
 		sizes(1000, 100 * i);
 	play("RP-08-normal.events", 4, 6);
 	set_part(0, PART_DONE);
+	assert_shows(&progress_page, "4  9.5 MiB/s  [#");
+	sizes(1000, 1000);
+	sizes(1000, 1000);
+	sizes(1000, 1000);
 	assert_shows(&progress_page, "4          -  [----------] waiting");
+}
+
+static void a_move_that_is_seen_before_its_throttle_keeps_the_brokers_rate(void **state)
+{
+	start_run();
+	throttle_target(12 << 20);
+	set("/config/topics/orders",
+		"{\"version\":1,\"config\":{\"follower.replication.throttled.replicas\":\"0:4\"}}");
+	for (int i = 1; i <= 3; i++)
+		sizes(1000, 100 * i);
+	set(ORDERS "/partitions/1/state",
+		"{\"controller_epoch\":7,\"leader\":2,\"version\":1,\"leader_epoch\":9,"
+		"\"isr\":[2,3]}");
+	set(ORDERS,
+		"{\"version\":2,\"partitions\":{\"0\":[4,2,3,1],\"1\":[2,3,4]},"
+		"\"adding_replicas\":{\"0\":[4],\"1\":[4]},\"removing_replicas\":{\"0\":[1]}}");
+	assert_shows(&progress_page, "4  9.5 MiB/s  [#");
+}
+
+static void a_slow_copy_fills_one_sign_of_its_bar(void **state)
+{
+	start_run();
+	throttle_target(12 << 20);
+	for (int i = 1; i <= 3; i++)
+		sizes(1000, i);
+	assert_shows(&progress_page, "98 KiB/s  [#---------]");
+}
+
+static void an_early_rate_is_not_fooled_by_the_jumps_of_a_throttle(void **state)
+{
+	struct meter meter = { { { { 1000 }, MB }, { { 6000 }, 12 * MB } }, .n = 2 };
+
+	assert_int_equal(meter_early_rate(&meter, INT64_MAX), 11 * MB / 5);
+	assert_int_equal(meter_early_rate(&meter, MB), MB);
+	assert_int_equal(meter_early_rate(&meter, 1000), MB);
+	meter.v[1].bytes = MB;
+	assert_int_equal(meter_early_rate(&meter, MB), -1);
 }
 
 static void a_run_names_the_leader_throttle_that_slows_it(void **state)
@@ -1133,7 +1176,10 @@ UNIT_MAIN()
 		TEST(a_run_says_what_it_needs),
 		TEST(the_page_has_a_bar_and_the_time_of_day_of_the_end),
 		TEST(a_broker_has_its_rate_against_its_throttle_and_over_time),
-		TEST(a_broker_between_two_copies_has_no_rate),
+		TEST(a_broker_between_two_copies_keeps_its_rate),
+		TEST(a_slow_copy_fills_one_sign_of_its_bar),
+		TEST(a_move_that_is_seen_before_its_throttle_keeps_the_brokers_rate),
+		TEST(an_early_rate_is_not_fooled_by_the_jumps_of_a_throttle),
 		TEST(a_run_names_the_leader_throttle_that_slows_it),
 		TEST(a_run_says_that_it_restored_an_earlier_throttle),
 		TEST(a_cancel_that_worked_says_so),
