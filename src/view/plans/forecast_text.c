@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/reassign/plan_outage.h"
+#include "core/throttles/throttle_advice.h"
 #include "view/list/table.h"
 
 enum { LABEL_COLUMNS = 9, TEXT_COLUMNS_MIN = 20, FORECAST_COLUMNS = 78, DIR_COLUMNS = 17 };
@@ -216,7 +217,7 @@ static const char *copy_text(const struct forecast *fc, struct arena *ar)
 		fc->changes_dirs ? " and between log dirs" : "");
 	if (fc->throttle <= 0)
 		return fc->limit.setting ? targets : arena_printf(ar, "%s, no throttle", targets);
-	return arena_printf(ar, "%s, at most %s/s%s", targets, bytes_text(ar, fc->throttle),
+	return arena_printf(ar, "%s, at most %s%s", targets, throttle_rate_text(fc->throttle, ar),
 		n_targets > 1 ? " each" : "");
 }
 
@@ -293,7 +294,7 @@ static const char *dir_text(struct arena *ar, const struct forecast_dir *dir, si
 	size_t used;
 
 	strbuf_init(&path);
-	used = utf8_shorten(&path, dir->path, columns, 0, true);
+	used = utf8_shorten(&path, dir->path, columns, 0, false);
 	text = arena_printf(ar, "%s%*s %5s %5s %5s", path.s, (int)(columns - used), "",
 		fill_text(ar, dir->now, dir->total), fill_text(ar, dir->peak, dir->total),
 		fill_text(ar, dir->final, dir->total));

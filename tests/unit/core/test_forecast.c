@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The forecast of a plan, the measured rates behind it, and its text. */
+#include "core/throttles/throttle_advice.h"
 #include "plan_world.h"
 #include "tests/lib/unit.h"
 
@@ -38,13 +39,32 @@ CLAIM(the_text_shows_each_affected_broker)
 	assert_string_equal(plan_summary_text(&totals, ar),
 		"1 partition changes, 191 MiB to copy; 0 errors, 0 warnings");
 	assert_string_equal(forecast_text(),
-		"Copy     191 MiB to 1 broker and between log dirs, at most 977 KiB/s\n"
+		"Copy     191 MiB to 1 broker and between log dirs, at most 1 MB/s (977 KiB/s)\n"
 		"Time     1m29s to 3m51s, longer if producers write (not measured)\n\n"
 		"BROKER    REPLICAS     LEADERS    IN   OUT LOG DIR             NOW  PEAK   END\n"
 		"     1         1>0         1>0     0   95M /d1                 10%   10%    0%\n"
 		"     2           2           1     0     0 /d1                 20%   20%   10%\n"
 		"                                           /d2                  0%   10%   10%\n"
 		"     4         0>1         0>1   95M     0 /d1                  0%   10%   10%\n");
+}
+
+CLAIM(a_throttle_is_echoed_in_the_unit_that_was_typed)
+{
+	assert_string_equal(throttle_rate_text(100000, ar), "100 kB/s (98 KiB/s)");
+	assert_string_equal(throttle_rate_text(2500000000, ar), "2.5 GB/s (2.3 GiB/s)");
+	assert_string_equal(throttle_rate_text(50 << 10, ar), "50 KiB/s");
+	assert_string_equal(throttle_rate_text(12 << 20, ar), "12 MiB/s");
+	assert_string_equal(throttle_rate_text(500, ar), "500 B/s");
+}
+
+CLAIM(a_long_path_is_cut_with_an_ellipsis)
+{
+	struct forecast fc;
+
+	set("t", 0, "4,2");
+	fc = forecast();
+	fc.brokers[0].dirs[0].path = "/var/lib/kafka/volumes/first/data";
+	assert_non_null(strstr(forecast_lines(&fc, ar).v[4].text, "…"));
 }
 
 CLAIM(the_console_shows_the_bytes_of_every_broker_before_and_after)
@@ -298,6 +318,8 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		WORLD_TEST(the_text_shows_each_affected_broker),
+		WORLD_TEST(a_throttle_is_echoed_in_the_unit_that_was_typed),
+		WORLD_TEST(a_long_path_is_cut_with_an_ellipsis),
 		WORLD_TEST(the_console_shows_the_bytes_of_every_broker_before_and_after),
 		WORLD_TEST(disk_use_is_rounded_down_as_in_the_list_of_log_dirs),
 		WORLD_TEST(findings_of_one_kind_are_counted_and_wrapped),
