@@ -276,6 +276,7 @@ libview_a_SOURCES = \
 	include/view/text/event_text.h src/view/text/event_text.c \
 	include/view/topics/partition_fields.h src/view/topics/partition_fields.c \
 	src/view/topics/partition_list.c \
+	src/view/topics/partition_page.c \
 	include/view/zookeeper/session_text.h src/view/zookeeper/session_text.c \
 	include/view/topics/preview_text.h src/view/topics/preview_text.c \
 	src/view/topics/topic_head.h src/view/topics/topic_head.c \

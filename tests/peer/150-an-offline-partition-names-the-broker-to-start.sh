@@ -32,7 +32,11 @@ keys 2
 ok '... the topics are listed' wait_text t2
 keys Enter
 ok '... and so does the topic' wait_text 'Start broker 3 first: 2 offline partitions are waiting for it.'
-ok '... which warns where no replica is eligible' wait_text '1 partition has only the last leader, broker 4. Records may be lost.'
+keys Enter
+ok 'Enter on the first partition names its eligible replica' wait_text 'can lead: it is an eligible leader replica'
+keys Escape Down Down Enter
+ok '... and warns where no replica is eligible' wait_text 'can lead as the last leader, but records may be lost'
+keys Escape
 state kraft leaderless no-eligible
 ok 'the console notices that a replica is no longer eligible' wait_text 'Start broker 4 first: 3 offline'
 done_testing

@@ -113,7 +113,7 @@ ok '/leader 1 finds a topic that broker 1 leads' wait_text ' 1 of 14 topics'
 filter 'audit leader 2'
 ok '... and /leader 2 does not' wait_text ' 0 of 14 topics'
 filter inventory; keys Enter; wait_text 'PART LEADER'
-ok 'a topic explains its signs' wait_message '* not preferred   ! broker down'
+ok 'a topic explains its signs' wait_message '! broker down   * not preferred'
 filter 'leader 2'
 ok '/leader 2 in a topic: the partitions that broker 2 leads' column_is 1 0
 filter leader:1

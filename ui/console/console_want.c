@@ -6,6 +6,7 @@
 #include "core/health/whatif.h"
 #include "core/moves/moves.h"
 #include "view/plans/plan_form.h"
+#include "view/topics/partition_fields.h"
 
 enum { CONSOLE_WANT_MAX = 512 };
 
@@ -38,8 +39,11 @@ void console_want(struct console *co)
 	const struct screen *sc = screens_top(&co->st);
 	const struct table *tb = view_table(sc->view);
 	const char *names[CONSOLE_WANT_MAX];
+	struct view_target topic;
 	size_t n = 0;
 
+	if (sc->type == &partition_page && partition_enter_topic(sc->view, sc->view->arg, &topic))
+		names[n++] = topic.arg;
 	if (sc->type == &partition_list)
 		names[n++] = sc->view->arg;
 	for (size_t i = 0; sc->type == &topic_list && i < sc->tw.page && n < CONSOLE_WANT_MAX && sc->tw.top + i < tb->n_rows; i++)

@@ -23,7 +23,7 @@ void start_order_fini(struct start_order *order);
 /* "Start broker 3 first: 2 offline partitions are waiting for it.", or NULL. */
 const char *start_order_text(const struct start_order *order, struct arena *ar);
 
-/* Head lines: the broker to start first, and all brokers that can lead. */
+/* A head line with the broker to start first. */
 void eligible_describe(struct view *view, const struct topic *tp);
 
 #endif

@@ -17,8 +17,10 @@ struct topic;
 /* ", all missing broker 7"; of several causes the most common first: ": 180 missing brokers 3, 7; 32 throttled on broker 5 to
  * 1.0 MiB/s, 12 GiB left". `n` partitions are under-replicated. Nothing when no cause is known. */
 void under_put_short(struct strbuf *sb, const struct under_causes *uc, size_t n);
-/* What to do about one cause of a topic's, and the command where there is one; several lines, "\n" between them. Nothing for causes
- * that `under_put_short` says all of. */
+/* The cause on one broker, from the causes of one partition. False if there is none. */
+bool under_put_replica(struct strbuf *sb, const struct under_causes *uc, int32_t broker);
+/* What to do about one cause of a topic's, and the command where there is one; several lines, "\n" between them. Only for
+ * partitions that have a leader. */
 void under_put_advice(struct strbuf *sb, const struct cluster *cl, const struct topic *tp, const struct under_causes *uc, enum under_cause cause);
 
 #endif

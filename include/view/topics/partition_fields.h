@@ -5,6 +5,8 @@
 
 #include "view/list/view.h"
 
+extern const struct view_type partition_page;
+
 /* The worst state that applies. */
 enum topic_state partition_state(const struct partition *pt);
 enum cell_style state_style(enum topic_state state);
@@ -27,7 +29,7 @@ struct value partition_get_where(const struct item *it);
 /* For batch: each replica with its state and log dir, followed by its future replicas. */
 struct value partition_get_replica_states(const struct item *it);
 
-/* For `enter`: opens the topic of a key such as "orders-3". */
+/* For `enter`: opens the topic of a key such as "orders-3", at that partition. */
 bool partition_enter_topic(const struct view *view, const char *key, struct view_target *to);
 
 #endif

@@ -120,6 +120,16 @@ void under_put_short(struct strbuf *sb, const struct under_causes *uc, size_t n)
 	}
 }
 
+bool under_put_replica(struct strbuf *sb, const struct under_causes *uc, int32_t broker)
+{
+	for (size_t i = 0; i < uc->n; i++)
+		if (uc->v[i].broker == broker) {
+			put_cause(sb, uc->v[i].cause, &uc->v[i], 1);
+			return true;
+		}
+	return false;
+}
+
 /* The topic's lists are removed and not the rates: those may serve others, and without a list they limit nothing. */
 static void put_throttle_advice(struct strbuf *sb, const struct cluster *cl, const struct topic *tp, const struct under_item *v, size_t n)
 {
@@ -152,18 +162,22 @@ void under_put_advice(struct strbuf *sb, const struct cluster *cl, const struct 
 	if (!v)
 		return;
 	switch (cause) {
+	case UNDER_BROKER_DOWN:
+		put_brokers(sb, "Start ", v, n);
+		strbuf_put(sb, ". If a broker is lost for good, choose \"Replace lost replicas\" in view 7.");
+		break;
+	case UNDER_COPYING:
+		put_brokers(sb, "Wait for the copy to ", v, n);
+		strbuf_putc(sb, '.');
+		break;
 	case UNDER_MOVE_WAITS:
-		strbuf_put(sb, "The new replicas are complete. The move ends when the missing broker is back,\n"
+		strbuf_put(sb, "The new replicas are complete. The move ends when the missing broker is back, "
 			"or when you reassign the partition to brokers that are up.");
 		break;
-	case UNDER_NO_LEADER:
-		strbuf_put(sb, "In-sync replicas are up, but the controller elects no leader. See Other problems in view 1.");
-		break;
 	case UNDER_DIR_OFFLINE:
-		strbuf_put(sb, topic_count(&cl->totals, PT_OFFLINE) > 0 ?
-			"Repair the disk without losing its data: it may have the only copy of the partitions that are offline.\n"
-			"Then restart the broker. A restart alone doesn't help." :
-			"Repair the disk first, then restart the broker. A restart alone doesn't help.");
+		put_brokers(sb, "Repair the disk of ", v, n);
+		strbuf_printf(sb, "%s. Check :safe-to-stop %d, then restart that broker. A restart alone doesn't help.",
+			topic_count(&cl->totals, PT_OFFLINE) > 0 ? " without losing its data" : "", v[0].broker);
 		break;
 	case UNDER_SILENT:
 		strbuf_printf(sb, "Check the broker on its host: it is registered in %s, but doesn't answer kafops.\n"

@@ -231,5 +231,6 @@ bool partition_enter_topic(const struct view *view, const char *key, struct view
 	const char *dash = strrchr(key, '-');
 
 	to->type = &partition_list;
-	return dash && str_copyn(to->arg, sizeof(to->arg), key, (size_t)(dash - key));
+	return dash && str_copyn(to->arg, sizeof(to->arg), key, (size_t)(dash - key)) &&
+		str_copy(to->key, sizeof(to->key), dash + 1);
 }

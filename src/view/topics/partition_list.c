@@ -31,10 +31,9 @@ static struct value get_leader(const struct item *it)
 	if (it->form == FORM_DATA)
 		return value_of(VALUE_NUMBER, pt->leader < 0 ? BROKER_NONE : pt->leader);
 	if (pt->flags & PT_NO_LEADER)
-		return value_ranked(
-			pt->leader, pt->flags & PT_OFFLINE ? CELL_WRONG : CELL_BUSY, "none");
+		return value_ranked(pt->leader, CELL_NORMAL, "none");
 	if (cluster_broker_alive(it->cl, pt->leader) == KNOW_ABSENT)
-		return value_printf(it, pt->leader, CELL_WRONG, "%d!", pt->leader);
+		return value_printf(it, pt->leader, CELL_NORMAL, "%d!", pt->leader);
 	if ((pt->flags & PT_ALIVE_UNKNOWN) && it->form == FORM_SCREEN)
 		sign = "?";
 	return value_printf(it, pt->leader, CELL_NORMAL, "%d%s", pt->leader, sign);
@@ -43,22 +42,18 @@ static struct value get_leader(const struct item *it)
 static struct value get_replicas(const struct item *it)
 {
 	const struct partition *pt = it->pt;
-	enum cell_style style = pt->flags & PT_MOVING ? CELL_BUSY : CELL_NORMAL;
 
 	if (it->form == FORM_DATA)
 		return value_ids(pt->ids, pt->n_replicas);
 	if (pt->n_replicas == 0)
-		return value_ranked(RANK_LAST, CELL_WRONG, "none");
-	return value_ranked(pt->ids[0], pt->flags & PT_UNDER ? CELL_DEGRADED : style,
-		partition_replicas_text(it));
+		return value_ranked(RANK_LAST, CELL_NORMAL, "none");
+	return value_ranked(pt->ids[0], CELL_NORMAL, partition_replicas_text(it));
 }
 
 static struct value get_isr(const struct item *it)
 {
 	if ((it->pt->flags & PT_UNREADABLE) && it->form == FORM_SCREEN)
 		return value_printf(it, 0, CELL_WRONG, "unreadable: %s", why_text(it->pt->why));
-	if (it->pt->n_isr == 0)
-		return value_styled(CELL_WRONG, partition_get_isr(it));
 	return partition_get_isr(it);
 }
 
@@ -245,12 +240,12 @@ static const struct field fields[] = {
 		.max = LIST_MAX, .width = replicas_width, .json = "replicas" },
 	{ get_isr, "ISR", "isr", FIELD_GROWS, .min = 3, .fit = LIST_FIT, .max = LIST_MAX,
 		.width = isr_width, .json = "isr" },
-	{ partition_get_under_since, "UNDER SINCE", "under_since", .min = 11, .need = 1 },
+	{ partition_get_under_since, "UNDER SINCE", "under_since", .min = 11, .need = 4 },
 	{ partition_get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 8, .need = 2,
 		.has_data = view_has_disks },
 	{ partition_get_where, "WHERE", "where", FIELD_GROWS, .min = 8, .fit = LIST_FIT,
 		.max = LIST_MAX, .need = 3, .width = where_width, .has_data = view_has_disks },
-	{ get_state, "STATE", "state", .min = 10, .need = 4, .json = "state" },
+	{ get_state, "STATE", "state", .min = 10, .need = 1, .json = "state" },
 	{ get_leader_epoch, "EPOCH", "leader_epoch", FIELD_AMOUNT, .min = 6, .need = 5,
 		.json = "leader_epoch" },
 	{ get_controller_epoch, "CTRL EPOCH", "controller_epoch", FIELD_AMOUNT, .min = 10,
@@ -343,12 +338,19 @@ static bool place(const struct item *it, struct row_place *out)
 	return true;
 }
 
+/* Only a problem changes a row's place. */
+static struct value order(const struct item *it)
+{
+	enum topic_state state = partition_state(it->pt);
+
+	return value_of(
+		VALUE_NUMBER, state <= TOPIC_UNREADABLE && !it->tp->deleting ? state : TOPIC_OK);
+}
+
 static void style(const struct item *it, struct row *row)
 {
 	if (fact_is_old(it->cl, &it->pt->state))
 		row_set_old(row);
-	else if (it->pt->flags & PT_OFFLINE)
-		row->style = CELL_WRONG;
 	else if (fact_is_provisional(it->cl, &it->pt->state))
 		row->style = CELL_DIM;
 }
@@ -377,6 +379,15 @@ static void describe_missing(struct view *view, wall_ms deleted)
 	}
 }
 
+/* The help has the signs that don't fit. */
+static void explain_sign(struct view *view, const char *entry)
+{
+	size_t used = view->legend ? strlen(view->legend) + strlen("   ") : 0;
+
+	if (used + strlen(entry) < (size_t)view->page.width)
+		view_legend(view, entry);
+}
+
 static void explain_signs(struct view *view, const struct topic *tp)
 {
 	static const char *const signs[] = { [REPLICA_IN_SYNC] = NULL,
@@ -392,13 +403,13 @@ static void explain_signs(struct view *view, const struct topic *tp)
 	for (size_t i = 0; i < tp->n_parts; i++)
 		for (size_t j = 0; j < tp->parts[i].n_replicas; j++)
 			seen |= 1u << health_replica(view->cl, &tp->parts[i], tp->parts[i].ids[j]);
-	if (topic_count(&tp->counts, PT_NOT_PREFERRED) > 0)
-		view_legend(view, "* not preferred");
 	for (size_t i = 0; i < sizeof(signs) / sizeof(signs[0]); i++)
 		if (signs[i] && (seen & 1u << i))
-			view_legend(view, signs[i]);
+			explain_sign(view, signs[i]);
+	if (topic_count(&tp->counts, PT_NOT_PREFERRED) > 0)
+		explain_sign(view, "* not preferred");
 	if (!is_sized || (tp->n_sized > 0 && topic_count(&tp->counts, PT_NO_LEADER) > 0))
-		view_legend(view, "size? at least");
+		explain_sign(view, "size? at least");
 }
 
 static void describe(struct view *view)
@@ -428,14 +439,22 @@ static void copy(const struct view *view, const char *key, struct strbuf *out)
 	strbuf_printf(out, "%s-%s", view->arg, key);
 }
 
+static bool enter(const struct view *view, const char *key, struct view_target *to)
+{
+	to->type = &partition_page;
+	return str_printf(to->arg, sizeof(to->arg), "%s-%s", view->arg, key);
+}
+
 const struct view_type partition_list = {
 	.tab = "topics",
 	.where = IN_TOPIC,
 	.asks = ASK_METADATA | ASK_DISKS,
 	.state_size = sizeof(struct opened_topic),
 	.rebuild_on = CHG_TOPICS | CHG_BROKERS | CHG_DISKS,
+	.describe_on = VIEW_WIDTH,
 	.is_outdated = is_outdated,
 	.describe = describe,
+	.enter = enter,
 	.copy = copy,
 	.fields = fields,
 	.noun = "partition",
@@ -444,7 +463,8 @@ const struct view_type partition_list = {
 	.key = key_of,
 	.topic_word = topic_word,
 	.place = place,
-	.order_text = "by partition",
+	.order = order,
+	.order_text = "worst first",
 	.tie_text = "partition",
 	.style = style,
 };

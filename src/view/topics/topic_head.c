@@ -104,16 +104,6 @@ static void put_since(struct strbuf *sb, const struct view *view, const struct t
 		strbuf_printf(sb, " since %s%s", units_moment(text, since.at, view->now), since.exact ? "" : " or earlier");
 }
 
-/* "12 under-replicated since 03:09:51, all missing broker 7" */
-static void put_under(struct strbuf *sb, const struct view *view, const struct topic *tp, const struct under_causes *uc, size_t n)
-{
-	char text[UNITS_TEXT_MAX];
-
-	strbuf_printf(sb, "%s under-replicated", units_count(text, (int64_t)n));
-	put_since(sb, view, tp, PT_UNDER);
-	under_put_short(sb, uc, n);
-}
-
 static void put_count(struct strbuf *sb, const struct topic *tp, unsigned flag, const char *words)
 {
 	uint32_t n = topic_count(&tp->counts, flag);
@@ -128,19 +118,22 @@ static void head_health(struct view *view, const struct topic *tp, const struct 
 {
 	uint32_t under = topic_count(&tp->counts, PT_UNDER), known = topic_count(&tp->counts, PT_KNOWN);
 	uint32_t unreadable = topic_count(&tp->counts, PT_UNREADABLE);
+	bool is_offline = topic_count(&tp->counts, PT_OFFLINE) > 0, has_cause;
 	enum cell_style style = CELL_NORMAL;
 	char text[UNITS_TEXT_MAX];
 
 	put_count(sb, tp, PT_OFFLINE, "offline");
 	put_since(sb, view, tp, PT_OFFLINE);
 	put_count(sb, tp, PT_UNDER_MIN, "under min ISR");
-	if (under > 0) {
-		strbuf_put(sb, sb->len ? ", " : "");
-		put_under(sb, view, tp, uc, under);
-	}
+	has_cause = sb->len == 0 && under_causes_is_one(uc);
+	put_count(sb, tp, PT_UNDER, "under-replicated");
+	if (!is_offline)
+		put_since(sb, view, tp, PT_UNDER);
+	if (has_cause)
+		under_put_short(sb, uc, under);
 	put_count(sb, tp, PT_UNREADABLE, "unreadable");
 	if (sb->len > 0)
-		style = CELL_WRONG;
+		style = is_offline || unreadable > 0 ? CELL_WRONG : CELL_DEGRADED;
 	put_count(sb, tp, PT_MOVING, "moving");
 	put_count(sb, tp, PT_ALIVE_UNKNOWN, "with unknown leader state");
 	if (sb->len == 0 && known == tp->n_parts && tp->n_parts > 0)
@@ -149,11 +142,17 @@ static void head_health(struct view *view, const struct topic *tp, const struct 
 		strbuf_put(sb, "no partitions");
 	if (known + unreadable < tp->n_parts)
 		strbuf_printf(sb, "%s%s not read yet", sb->len ? ", " : "", units_count(text, (int64_t)(tp->n_parts - known - unreadable)));
-	put_count(sb, tp, PT_NOT_PREFERRED, "not preferred");
+	if (style == CELL_NORMAL)
+		put_count(sb, tp, PT_NOT_PREFERRED, "not preferred");
 	head_put(view, sb, style);
+	if (!has_cause && uc->n > 0) {
+		strbuf_put(sb, "Under-replicated");
+		under_put_short(sb, uc, under);
+		head_put(view, sb, CELL_NORMAL);
+	}
 }
 
-/* "The offline partitions are waiting for broker 3. It may have the only copy.": they get a leader when it starts. */
+/* "The offline partitions are waiting for broker 3.": they get a leader when it starts. */
 static void head_waiting(struct view *view, const struct topic *tp, struct strbuf *sb)
 {
 	struct ids down = { NULL, 0 };
@@ -166,25 +165,10 @@ static void head_waiting(struct view *view, const struct topic *tp, struct strbu
 		ids_sort(&down);
 		strbuf_printf(sb, "The offline partition%s waiting for ", topic_count(&tp->counts, PT_OFFLINE) == 1 ? " is" : "s are");
 		brokers_put(sb, &down);
-		strbuf_put(sb, down.n == 1 ? ". It may have the only copy." : ". They may have the only copies.");
-		head_put(view, sb, CELL_WRONG);
+		strbuf_putc(sb, '.');
+		head_put(view, sb, CELL_NORMAL);
 	}
 	ids_fini(&down);
-}
-
-/* What to do, of each cause for which there is something. */
-static void head_advice(struct view *view, const struct topic *tp, const struct under_causes *uc, struct strbuf *sb)
-{
-	for (int c = 0; c < UNDER_CAUSES; c++) {
-		under_put_advice(sb, view->cl, tp, uc, (enum under_cause)c);
-		for (const char *at = sb->s; *at; at += *at == '\n') {
-			size_t len = strcspn(at, "\n");
-
-			view_line(view, CELL_NORMAL, "%.*s", (int)len, at);
-			at += len;
-		}
-		strbuf_clear(sb);
-	}
 }
 
 static const struct partition *first_with(const struct topic *tp, unsigned flag)
@@ -193,6 +177,15 @@ static const struct partition *first_with(const struct topic *tp, unsigned flag)
 		if (tp->parts[i].flags & flag)
 			return &tp->parts[i];
 	return NULL;
+}
+
+static void head_capped(struct view *view, const struct topic *tp)
+{
+	const struct partition *pt = first_with(tp, PT_MIN_CAPPED);
+
+	if (pt)
+		view_line(view, CELL_NORMAL, "The min ISR in force is %d for partitions with %s.",
+			  cluster_min_isr_in_force(view->cl, tp, pt->leader, pt->n_replicas), view_counted(view, pt->n_replicas, "replica"));
 }
 
 static void head_unreadable(struct view *view, const struct topic *tp)
@@ -243,8 +236,6 @@ static void head_identity(struct view *view, const struct topic *tp, struct strb
 	if (tp->node.know != KNOW_PRESENT)
 		return;
 	strbuf_printf(sb, "topic id %s", tp->topic_id ? tp->topic_id : identity_is_guessed(&tp->identity) ? "not reported" : "-");
-	if (!view_has_times(view))
-		strbuf_printf(sb, ", times unknown %s", cluster_traits(view->cl)->gap);
 	if (tp->created.ms)
 		strbuf_printf(sb, ", created %s ago", units_dur(text, view->now.ms - tp->created.ms));
 	if (tp->last_change.ms)
@@ -265,8 +256,8 @@ void topic_head(struct view *view, const struct topic *tp, wall_ms recreated)
 		eligible_describe(view, tp);
 	else
 		head_waiting(view, tp, &sb);
-	head_advice(view, tp, &causes, &sb);
 	head_warnings(view, tp, recreated, &sb);
+	head_capped(view, tp);
 	head_unreadable(view, tp);
 	head_overrides(view, tp, &sb);
 	head_identity(view, tp, &sb);

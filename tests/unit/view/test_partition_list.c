@@ -9,7 +9,7 @@
 #include "base/utf8.h"
 #include "tests/lib/fixture.h"
 #include "tests/lib/unit.h"
-#include "view/list/view.h"
+#include "view/topics/partition_fields.h"
 
 static void update(struct view *vm, struct fixture *fx, const struct query *qu)
 {
@@ -100,7 +100,7 @@ static void a_healthy_topic_says_so(void **state)
 		"      1      2  2 3 4    2,3,4 -           ok              5   22:13:36\n"
 		"      2      3  3 4 1    3,4,1 -           ok              5   22:13:37\n");
 	assert_string_equal(view_table(vm)->title, "orders   3 partitions   RF 3   min.insync.replicas 2");
-	assert_string_equal(view_table(vm)->sort_text, "by partition");
+	assert_string_equal(view_table(vm)->sort_text, "worst first");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -116,15 +116,15 @@ static void a_dead_broker_is_named_with_the_time(void **state)
 	update(vm, fx, &qu);
 	assert_text(vm, 56,
 		"orders.events   5 partitions   RF 3   min.insync.replicas 2\n"
-		"3 under-replicated since 22:13:33, all missing broker 7, 1 moving, 1 not preferred\n"
+		"3 under-replicated since 22:13:33, all missing broker 7, 1 moving\n"
 		"retention.ms 86400000\n"
 		"topic id Q2hlY2tNZUlmWW91Q2FuIQ, created 10s ago, last change 0s ago\n"
-		"   PART LEADER  REPLICAS     ISR      UNDER SINCE\n"
-		"      0      4  4 7! 9       4,9      22:13:33\n"
-		"      1      9  9 4 7!       9,4      22:13:34\n"
-		"      2     2*  7! 2 4       2,4      22:13:35\n"
-		"      3      2  2 4 9        2,4,9    -\n"
-		"      4      5  5 9 8- 11+   5,9,8    -\n");
+		"   PART LEADER  REPLICAS     ISR      STATE\n"
+		"      0      4  4 7! 9       4,9      under\n"
+		"      1      9  9 4 7!       9,4      under\n"
+		"      2     2*  7! 2 4       2,4      under\n"
+		"      3      2  2 4 9        2,4,9    ok\n"
+		"      4      5  5 9 8- 11+   5,9,8    moving\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -137,18 +137,18 @@ static void a_time_that_is_a_bound_is_marked(void **state)
 
 	fixture_load(fx, fixture_case("fixture-a.zktree"));
 	update(vm, fx, &qu);
-	assert_text(vm, 44,
+	assert_text(vm, 55,
 		"legacy.audit   2 partitions   RF 2\n"
-		"2 under-replicated since 22:13:44 or earlier, all missing broker 5, 1 not preferred\n"
+		"2 under-replicated since 22:13:44 or earlier, all missing broker 5\n"
 		"topic id 5vJ1kqUqTfW0pJm3c9b2Aw, created 13s ago, last change 11s ago\n"
-		"   PART LEADER  REPLICAS ISR UNDER SINCE\n"
-		"      0      4  4 5!     4   \xe2\x89\xa4" "22:13:44\n"
-		"      1     1*  5! 1     1   \xe2\x89\xa4" "22:13:45\n");
+		"   PART LEADER  REPLICAS ISR UNDER SINCE STATE\n"
+		"      0      4  4 5!     4   \xe2\x89\xa4" "22:13:44   under\n"
+		"      1     1*  5! 1     1   \xe2\x89\xa4" "22:13:45   under\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
 
-static void a_partition_without_leader_is_wrong_all_along(void **state)
+static void a_partition_without_leader_comes_first_with_a_red_state(void **state)
 {
 	struct fixture *fx = fixture_new();
 	struct view *vm = view_new(&partition_list, fx->world, "orders");
@@ -162,10 +162,13 @@ static void a_partition_without_leader_is_wrong_all_along(void **state)
 	set_state(fx, "orders", 1, -1, "3");
 	update(vm, fx, &qu);
 	head(vm, lines);
-	assert_string_equal(lines[1].text, "1 offline since 22:13:57, 1 under min ISR, 1 under-replicated since 22:13:57, no leader elected, 1 not preferred");
+	assert_string_equal(lines[1].text, "1 offline since 22:13:57, 1 under min ISR, 1 under-replicated");
+	assert_string_equal(lines[2].text, "Under-replicated, no leader elected");
 	memset(&ro, 0, sizeof(ro));
-	tb->fill(tb, 1, &ro, ar);
-	assert_int_equal(ro.style, CELL_WRONG);
+	tb->fill(tb, 0, &ro, ar);
+	assert_int_equal(ro.style, CELL_NORMAL);
+	for (size_t col = 0; col < tb->n_cols; col++)
+		assert_int_equal(ro.cells[col].style == CELL_WRONG, col == 7);
 	assert_string_equal(ro.cells[1].text, "none");
 	assert_string_equal(ro.cells[2].text, "2~ 3 4~");
 	assert_string_equal(ro.cells[7].text, "offline");
@@ -188,7 +191,7 @@ static void found_offline_is_a_bound_and_a_moving_controller_moves_it_not(void *
 		set_state(fx, "a", 0, -1, "1");
 		update(vm, fx, &qu);
 		head(vm, lines);
-		assert_string_equal(lines[1].text, "1 offline since 22:13:25 or earlier, 1 under min ISR, 1 not preferred");
+		assert_string_equal(lines[1].text, "1 offline since 22:13:25 or earlier, 1 under min ISR");
 	}
 	view_free(&vm);
 	fixture_free(&fx);
@@ -209,12 +212,12 @@ static void offline_partitions_name_the_brokers_they_are_waiting_for(void **stat
 	set_state(fx, "a", 2, 1, "1");
 	update(vm, fx, &qu);
 	head(vm, lines);
-	assert_string_equal(lines[2].text, "The offline partitions are waiting for brokers 3, 9. They may have the only copies.");
+	assert_string_equal(lines[3].text, "The offline partitions are waiting for brokers 3, 9.");
 	set_state(fx, "a", 0, -1, "1");
 	set_state(fx, "a", 1, 1, "1");
 	update(vm, fx, &qu);
 	head(vm, lines);
-	assert_null(strstr(lines[2].text, "waiting")); /* broker 1 is up: the controller is late, no broker is missing */
+	assert_null(strstr(lines[3].text, "waiting")); /* broker 1 is up: the controller is late, no broker is missing */
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -282,13 +285,13 @@ static void what_is_not_read_yet_is_a_question_mark(void **state)
 	fixture_znode(fx, "/brokers/topics/a", "{\"version\":1,\"partitions\":{\"0\":[1,2],\"1\":[2,1]}}");
 	set_state(fx, "a", 0, 1, "1,2");
 	update(vm, fx, &qu);
-	assert_text(vm, 44,
+	assert_text(vm, 55,
 		"a   2 partitions   RF 2\n"
 		"1 not read yet\n"
 		"topic id -, created 1s ago, last change 0s ago\n"
-		"   PART LEADER  REPLICAS ISR UNDER SINCE\n"
-		"      0      1  1 2      1,2 -\n"
-		"      1      ?  2? 1?    ?   ?\n");
+		"   PART LEADER  REPLICAS ISR UNDER SINCE STATE\n"
+		"      0      1  1 2      1,2 -           ok\n"
+		"      1      ?  2? 1?    ?   ?           ?\n");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -412,6 +415,51 @@ static void widths_hang_on_the_assignment_alone(void **state)
 	fixture_free(&fx);
 }
 
+/* Enter on a partition of topic t opens a page with these texts, in this order. */
+static void assert_page(struct fixture *fx, const char *partition, const char *const *expected)
+{
+	struct view *list = view_new(&partition_list, fx->world, "t"), *vm;
+	struct view_target to = { 0 };
+	struct strbuf out;
+
+	assert_true(partition_list.enter(list, partition, &to));
+	vm = view_new(to.type, fx->world, to.arg);
+	view_resize(vm, 120);
+	update(vm, fx, NULL);
+	strbuf_init(&out);
+	strbuf_printf(&out, "%s\n%s", view_table(vm)->title, view_table(vm)->empty);
+	table_print(view_table(vm), 120, 0, view_table(vm)->n_rows, false, &out);
+	for (const char *rest = out.s; *expected; expected++)
+		if (!(rest = strstr(rest, *expected)))
+			fail_msg("no \"%s\" in:\n%s", *expected, out.s);
+	strbuf_fini(&out);
+	view_free(&vm);
+	view_free(&list);
+}
+
+static void a_partitions_page_explains_each_replica(void **state)
+{
+	struct fixture *fx = fixture_new();
+
+	fixture_children(fx, "/brokers/ids", (const char *const[]){ "1", "2", NULL });
+	fixture_children(fx, "/brokers/topics", (const char *const[]){ "t", NULL });
+	fixture_znode(fx, "/config/topics/t", "{\"version\":1,\"config\":{\"min.insync.replicas\":\"2\"}}");
+	fixture_znode(fx, "/brokers/topics/t", "{\"version\":1,\"partitions\":{\"0\":[3,1004,1],\"1\":[2],\"2\":[1,3],\"3\":[1],\"4\":[1]}}");
+	set_state(fx, "t", 0, -1, "1004");
+	set_state(fx, "t", 1, -1, "2");
+	set_state(fx, "t", 2, 1, "1");
+	set_state(fx, "t", 3, 1, "1");
+	fixture_said(fx, "dir /d1\ndir /d2 error=56\ndisks 2\n");
+	assert_page(fx, "0", (const char *const[]){ "t 0   offline since", "  Broker 1004 is down. The", "Start broker 1004",
+		"BROKER 3     down", "can't lead", "BROKER 1004  down", "can lead: it was in sync", "BROKER 1     up", "can't lead", NULL });
+	assert_page(fx, "1", (const char *const[]){ "Repair the disk of broker 2 without losing", "log dir offline", "/d2", NULL });
+	assert_page(fx, "2", (const char *const[]){ "1 of 2 replicas is in sync. Min ISR is 2, so producers", "Start broker 3", "leader", "down", NULL });
+	assert_page(fx, "3", (const char *const[]){ "under-min", "lower the topic's min.insync.replicas", NULL });
+	assert_page(fx, "4", (const char *const[]){ "isn't known yet", "BROKER 1  unknown", NULL });
+	assert_page(fx, "5", (const char *const[]){ "no longer lists", NULL });
+	fixture_free(&fx);
+}
+
 /* Of a topic on brokers 4 and 9, both up, whose replica on 9 is out of sync. */
 static void assert_advice(const char *configs, const char *said, const char *const *expected)
 {
@@ -429,9 +477,8 @@ static void assert_advice(const char *configs, const char *said, const char *con
 	fixture_load_text(fx, tree.s);
 	fixture_said(fx, said);
 	update(vm, fx, &qu);
-	head(vm, lines);
-	for (size_t i = 0; expected[i]; i++)
-		assert_string_equal(lines[2 + i].text, expected[i]);
+	assert_in_range(head(vm, lines), 3, 4); /* title, health, overrides and id */
+	assert_page(fx, "0", expected);
 	strbuf_fini(&tree);
 	view_free(&vm);
 	fixture_free(&fx);
@@ -447,18 +494,18 @@ static void a_leftover_throttle_comes_with_the_command_that_removes_it(void **st
 		"A throttle holds the replicas back for at least 1h. No move needs it. To remove it:",
 		"  kafka-configs --bootstrap-server b4:9092 --alter \\",
 		"    --entity-type topics --entity-name t \\",
-		"    --delete-config follower.replication.throttled.replicas", NULL });
+		"    --delete-config follower.replication.throttled.replicas", "throttled on broker 9", NULL });
 }
 
 /* A restart would not help, and can do harm. */
 static void for_a_log_dir_offline_the_disk_comes_before_a_restart(void **state)
 {
 	assert_advice("", "dir /d1\ndir /d2 error=56\ndisks 9\n",
-		(const char *const[]){ "Repair the disk first, then restart the broker. A restart alone doesn't help.", NULL });
+		(const char *const[]){ "Repair the disk of broker 9. Check :safe-to-stop 9, then restart that broker.", NULL });
 	assert_advice("/brokers/topics/u\t{\"version\":1,\"partitions\":{\"0\":[9]}}\n"
 		"/brokers/topics/u/partitions/0/state\t{\"controller_epoch\":7,\"leader\":-1,\"version\":1,\"leader_epoch\":5,\"isr\":[9]}\n",
 		"dir /d1\ndir /d2 error=56\ndisks 9\n",
-		(const char *const[]){ "Repair the disk without losing its data: it may have the only copy of the partitions that are offline.", NULL });
+		(const char *const[]){ "Repair the disk of broker 9 without losing its data.", NULL });
 }
 
 static void different_brokers_are_counted(void **state)
@@ -477,7 +524,7 @@ static void different_brokers_are_counted(void **state)
 	set_state(fx, "t", 3, 5, "5,8");
 	update(vm, fx, &qu);
 	head(vm, lines);
-	assert_string_equal(lines[1].text, "4 under-replicated since 22:13:25 or earlier, out of sync on brokers 2, 4, 9, cause unknown, 2 not preferred");
+	assert_string_equal(lines[1].text, "4 under-replicated since 22:13:25 or earlier, out of sync on brokers 2, 4, 9, cause unknown");
 	view_free(&vm);
 	fixture_free(&fx);
 }
@@ -568,7 +615,7 @@ UNIT_MAIN()
 		cmocka_unit_test(a_healthy_topic_says_so),
 		cmocka_unit_test(a_dead_broker_is_named_with_the_time),
 		cmocka_unit_test(a_time_that_is_a_bound_is_marked),
-		cmocka_unit_test(a_partition_without_leader_is_wrong_all_along),
+		cmocka_unit_test(a_partition_without_leader_comes_first_with_a_red_state),
 		cmocka_unit_test(found_offline_is_a_bound_and_a_moving_controller_moves_it_not),
 		cmocka_unit_test(offline_partitions_name_the_brokers_they_are_waiting_for),
 		cmocka_unit_test(partitions_that_a_filter_could_not_decide_are_counted),
@@ -582,6 +629,7 @@ UNIT_MAIN()
 		cmocka_unit_test(a_leftover_throttle_comes_with_the_command_that_removes_it),
 		cmocka_unit_test(for_a_log_dir_offline_the_disk_comes_before_a_restart),
 		cmocka_unit_test(different_brokers_are_counted),
+		cmocka_unit_test(a_partitions_page_explains_each_replica),
 		cmocka_unit_test(a_partition_has_its_leaders_size_and_where_its_replicas_lie),
 		cmocka_unit_test(a_replica_in_an_offline_dir_has_its_mark),
 		cmocka_unit_test(without_an_override_min_isr_is_the_brokers_own),
