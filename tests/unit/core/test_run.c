@@ -636,19 +636,18 @@ static enum part_state resume_with(const char *accept, bool refuses_outages)
 {
 	struct strbuf file;
 
-	make_paused_run(1);
+	entry(0, 1, 3, NULL);
+	run = run_new(plan, facts.cl, &(struct run_settings){ .plan.accept = accept }, facts.now);
 	assert_true(run->refuses_outages);
-	run->settings.plan.accept = accept;
 	run->refuses_outages = refuses_outages;
 	strbuf_init(&file);
 	run_write(run, &file);
-	driver_free(&driver);
 	run_free(&run);
 	run = run_read(file.s, file.len, NULL);
 	strbuf_fini(&file);
 	driver = driver_new(run);
 	raise_min_isr();
-	continue_run();
+	set_time();
 	command_free(&(struct command *){ driver_step(driver, &facts) });
 	return run->parts[0].state;
 }
