@@ -81,6 +81,7 @@ libcore_a_SOURCES = \
 	include/core/timeline/causes.h src/core/timeline/causes.c \
 	include/core/timeline/own_changes.h src/core/timeline/own_changes.c \
 	include/core/timeline/reconstruct.h src/core/timeline/reconstruct.c src/core/timeline/clues.h src/core/timeline/clues.c \
+	include/core/timeline/recall.h src/core/timeline/recall.c \
 	include/core/timeline/saved_state.h src/core/timeline/saved_state.c \
 	include/core/timeline/timeline_text.h src/core/timeline/timeline_text.c \
 	src/core/timeline/lines.h src/core/timeline/lines.c src/core/timeline/subjects.h src/core/timeline/subjects.c \
@@ -117,7 +118,7 @@ libcore_a_SOURCES = \
 	include/core/throttles/throttle_effect.h src/core/throttles/throttle_effect.c \
 	include/core/throttles/throttle_advice.h src/core/throttles/throttle_advice.c \
 	include/core/cluster/transitions.h src/core/cluster/transitions.c \
-	src/core/model/model_transitions.h src/core/model/model_transitions.c \
+	src/core/model/model_transitions.h src/core/model/model_transitions.c src/core/model/model_losses.c src/core/model/model_recall.c \
 	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
 	include/core/cluster/eligible.h \
 	include/core/cluster/quorum.h src/core/cluster/quorum.c src/core/model/model_kraft.c \

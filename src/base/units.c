@@ -279,6 +279,7 @@ static int64_t units_read_time_unit(const char **s)
 		{ { "m", "min", "mins", "minute", "minutes" }, MINUTE_MS },
 		{ { "h", "hr", "hrs", "hour", "hours" }, HOUR_MS },
 		{ { "d", "day", "days" }, DAY_MS },
+		{ { "w", "week", "weeks" }, 7 * DAY_MS },
 	};
 	const char *name = *s;
 	size_t n;
@@ -313,7 +314,7 @@ static bool units_add_time(const char **s, int64_t *unit_ms, dur_ms *sum)
 
 	if (!units_read_digits(s, 18, &whole, &unused))
 		return false;
-	/* Nine digits of a day in milliseconds still fit. */
+	/* Nine digits of a week in milliseconds still fit. */
 	if (**s == '.' && (++*s, !units_read_digits(s, 9, &part, &digits)))
 		return false;
 	*s = oddchar_skip_blanks(*s);

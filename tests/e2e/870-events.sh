@@ -135,4 +135,28 @@ if [ -n "${KAFOPS_ZK:-}" ]; then
     ok 'with a history, it has the values too' found zookeeper config-changed 'orders retention.ms: 86400000 to 3600000'
     is '... and repeats no recorded event' "$(grep -c 'controller-changed\|short' zookeeper.afterwards)" 0
 fi
+
+for name in "${names[@]}"; do
+    is "$name: nothing so far was a loss" "$(cat "$name.out" "$name.afterwards" | grep -c data-lost)" 0
+done
+printf '%s\n' "behind 1 @$victim" "wiped 1 @$victim" | must sandbox make
+must sandbox fill wiped 1000000
+rm ./*.out
+record alone --bootstrap-server "$KAFOPS_BOOTSTRAP"
+[ -z "${KAFOPS_ZK:-}" ] || record zookeeper --zookeeper "$KAFOPS_ZK"
+must sandbox stop-broker "$victim"
+rm "$KAFOPS_SANDBOX_DIR/broker-$victim"/d?/wiped-0/0*
+# The new replica has no leader to copy from.
+printf '{"partitions":[{"topic":"behind","partition":0,"replicas":[%d]}]}' "$survivor" >plan
+must sandbox kafka reassign-partitions --reassignment-json-file plan --execute
+must sandbox kafka leader-election --election-type unclean --topic behind --partition 0
+must sandbox start-broker "$victim"
+told "data-lost $victim"
+for name in "${names[@]}"; do
+    is "$name: an unclean election and an emptied copy are losses" \
+        "$(jq -r 'select(.event == "data-lost" and .cause == null) | .topic, .after' "$name.out" | xargs)" "behind $survivor wiped 0"
+done
+must batch wait --until healthy --for 120
+ok '... which the headline remembers' grep -q 'HEALTHY.*records may be lost' \
+    <(isolated env XDG_STATE_HOME="$scratch/alone" "$KAFOPS" status --bootstrap-server "$KAFOPS_BOOTSTRAP" </dev/null)
 done_testing

@@ -34,6 +34,33 @@ printf 'event\tisr-shrunk\t%s\t0\t99\t2\t2\t0\t1\t1\t0\t0\t0\tt1\nuntil\t%s\n' "
 state shrunk
 is "a killed writer's last event is not reconstructed again" "$(changes)" '0 ["isr-shrunk"]'
 
+truncate -s 300M "$file"
+ok 'a history that is too large has its limit and a remedy' grep -q '256 MiB.*remove or rename' <(alone events --since 1w 2>&1)
+
+state down-2 shrunk
+record
+# This moves the recording to 2020-09-13.
+sed -Ei 's/\t[0-9]{7}([0-9]{6})(\t|$)/\t1600000\1\2/' "$file"
+ok 'a broker is down at least since the first recording' grep -qE 'down.* since .*[0-9]y ago' <(alone status 2>&1)
+
+state healthy
+rm -r "${file%/*}"
+env -i "${harness_env[@]}" JITTER_ONLY=none JITTER_STEP="$scratch/step" LD_PRELOAD="$top_builddir/tests/tools/jitter.so" \
+    ASAN_OPTIONS=detect_leaks=0:verify_asan_link_order=0 "$KAFOPS" events --watch --bootstrap-server "$address" >/dev/null 2>&1 &
+writer=$!
+at_exit "kill $writer 2>/dev/null"
+poll test -s "$file"
+ln -s 86400 "$scratch/step"
+state controller-2
+poll grep -q controller-changed "$file"
+kill "$writer"
+wait "$writer"
+is 'a step of the clock is no suspension' "$(grep -c suspended "$file")" 0
+is "--since leaves out tomorrow's events, and says so" \
+    "$(answer_of '[.items[].event, (.warnings[] | test("1 event dated in the future"))]' events --since 0s)" '0 ["gap",true]'
+is '... but keeps them in order after an event that matches' "$(answer_of '[.items[].event]' events --since 1h)" \
+    '0 ["gap","controller-changed","gap"]'
+
 limited=(--command-config "$scratch/limited.properties")
 echo client.id=limited >"$scratch/limited.properties"
 state kraft

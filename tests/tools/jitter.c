@@ -5,6 +5,7 @@
  *
  *   JITTER_MS    the longest pause (default: 5)
  *   JITTER_ONLY  a function's name: pause only after that function, but always, and for JITTER_MS
+ *   JITTER_STEP  a symbolic link whose target is a number: the wall clock is so many seconds ahead
  */
 #include <dlfcn.h>
 #include <errno.h>
@@ -20,7 +21,7 @@
 enum { PAUSE_ONE_IN = 4 };
 
 static long longest_us = 5000;
-static const char *only;
+static const char *only, *step;
 
 __attribute__((constructor)) static void read_environment(void)
 {
@@ -29,6 +30,7 @@ __attribute__((constructor)) static void read_environment(void)
 	if (ms)
 		longest_us = strtol(ms, NULL, 10) * 1000;
 	only = getenv("JITTER_ONLY");
+	step = getenv("JITTER_STEP");
 }
 
 static long pause_us(const char *function)
@@ -71,10 +73,24 @@ WITH_PAUSE(ssize_t, write, (int fd, const void *buf, size_t n), (fd, buf, n))
 WITH_PAUSE(ssize_t, send, (int fd, const void *buf, size_t n, int flags), (fd, buf, n, flags))
 WITH_PAUSE(ssize_t, recv, (int fd, void *buf, size_t n, int flags), (fd, buf, n, flags))
 WITH_PAUSE(int, poll, (struct pollfd * fds, nfds_t nfds, int timeout), (fds, nfds, timeout))
-WITH_PAUSE(int, clock_gettime, (clockid_t clock_id, struct timespec *tp), (clock_id, tp))
 WITH_PAUSE(int, close, (int fd), (fd))
 WITH_PAUSE(int, pthread_cond_signal, (pthread_cond_t * cond), (cond))
 WITH_PAUSE(int, pthread_cond_broadcast, (pthread_cond_t * cond), (cond))
+
+__attribute__((visibility("default"))) int clock_gettime(clockid_t clock_id, struct timespec *tp)
+{
+	union {
+		void *symbol;
+		int (*call)(clockid_t, struct timespec *);
+	} next = { dlsym(RTLD_NEXT, "clock_gettime") };
+	int result = next.call(clock_id, tp);
+	char seconds[32] = "";
+
+	if (step && clock_id == CLOCK_REALTIME && readlink(step, seconds, sizeof(seconds) - 1) > 0)
+		tp->tv_sec += strtol(seconds, NULL, 10);
+	pause_after("clock_gettime");
+	return result;
+}
 
 /* Pauses without the lock, like a thread that the scheduler wakes late. */
 __attribute__((visibility("default"))) int pthread_cond_wait(

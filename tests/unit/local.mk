@@ -56,6 +56,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_servers.c \
 	tests/unit/core/test_throttle.c \
 	tests/unit/core/test_kraft.c \
+	tests/unit/core/test_data_lost.c \
 	tests/unit/core/test_timeline.c \
 	tests/unit/core/test_transitions.c \
 	tests/unit/core/test_health_report.c \

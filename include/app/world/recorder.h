@@ -22,6 +22,8 @@ void recorder_restart(struct recorder *rc);
 const struct timeline *recorder_timeline(const struct recorder *rc);
 /* True if the timeline has changed. Call it before the ring of transitions overflows. */
 bool recorder_update(struct recorder *rc);
+/* Gives the model the times at which its present problems began. Adds to the model's changes. */
+void recorder_recall(struct recorder *rc);
 /* The session's time until recorder_update is due; -1: never. */
 dur_ms recorder_wait(const struct recorder *rc);
 

@@ -46,14 +46,6 @@ enum {
 	PT_FLAGS        = 17
 };
 
-/* Since when a verdict holds: exact where it was seen to begin; found so, at least since the last write of what decides it (or,
- * where a leader's broker is down, since that was noticed). It stays while the verdict does, as
- * far as every write was seen. {0} while it doesn't hold. */
-struct since {
-	wall_ms at;
-	bool exact;
-};
-
 /*
  * What the brokers' metadata says of a partition beyond its state node: kept where it differs, or names replicas whose log dir
  * is offline. The state node is the owner's word (struct partition); this is the other one.
@@ -85,6 +77,7 @@ struct partition {
 	uint32_t flags;    /* PT_* */
 	bool recovering;   /* leader_recovery_state 1: after an unclean election */
 	bool stops_controllers; /* the state node's data does; kept while metadata fills in for the node */
+	int32_t state_version; /* of the state node */
 	struct fact state; /* of the state node; source SOURCE_BROKERS: their metadata, as the node isn't known */
 	char *why;         /* state unreadable: why */
 	wall_ms changed;   /* mtime of the state node */
@@ -157,6 +150,7 @@ struct broker {
 	struct identity identity; /* of its last registration; the czxid is the broker epoch */
 	wall_ms since;            /* up: ctime of the registration; down: when that was seen; {0} unknown */
 	bool since_exact;         /* false: at least since then */
+	struct since recalled;    /* the same by the history, which may be older than this process; only for display */
 	uint32_t leaders, replicas, under_followers; /* counts over all partitions read so far */
 	struct fact config_fact;  /* of /config/brokers/N */
 	char *config_why;
@@ -177,6 +171,8 @@ struct broker {
 	struct kafka_config settings; /* in force on it (DescribeConfigs), those that kafops looks at */
 	int32_t min_isr;          /* min.insync.replicas among them, -1 unknown */
 };
+
+static inline struct since broker_known_since(const struct broker *br) { return br->recalled.at.ms ? br->recalled : (struct since){ br->since, br->since_exact }; }
 
 /* The config of a broker that nothing else tells of. */
 struct broker_config {

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "core/cluster/identity.h"
+#include "core/cluster/types/ids.h"
 #include "base/units.h"
 
 struct disk_dir {
@@ -24,8 +25,12 @@ struct disk_dir {
 	uint32_t n_future;
 	uint32_t n_orphans;          /* by the model */
 	wall_ms failed;              /* by the model: when it was first seen with an error; {0}: it has none */
+	struct since recalled;       /* by the model: when it failed, by the history; see disk_dir_since */
 	int32_t failed_epoch;        /* by the model: the controller's epoch then, -1 unknown */
 };
+
+/* When the dir failed. */
+static inline struct since disk_dir_since(const struct disk_dir *dir) { return dir->recalled.at.ms ? dir->recalled : (struct since){ dir->failed, false }; }
 
 struct disk_replica {
 	const char *topic;           /* shared by all replicas of the topic; owned by the disks */
@@ -37,8 +42,12 @@ struct disk_replica {
 	bool is_orphan;              /* by the model: ZooKeeper assigns it not to this broker, and its topic is not queued for deletion */
 	uint8_t orphan_polls;        /* by the model: answers in a row in which it was one, up to 255 */
 	bool has_not_grown;          /* by the model: the answer before had the same size */
+	bool is_volatile;            /* by the model: it has lost much of its size while the broker ran */
 	uint32_t origin;             /* by the model: disk_origin of the topic that the replica was assigned to when first listed; 0: not judged yet */
 };
+
+/* At least a quarter is gone. */
+static inline bool disk_has_shrunk(int64_t before, int64_t after) { return after >= 0 && after < before && before - after >= before / 4; }
 
 enum { DISK_ORIGIN_UNKNOWN = 1 }; /* it was an orphan already */
 
@@ -59,6 +68,8 @@ struct disks {
 	size_t n_twice;              /* replicas for which disks_is_twice holds */
 	dur_ms round_trip;           /* from the request to the answer; 0 in a trace */
 	mono_ms last_activity;       /* by the model: of the cluster when the answer arrived */
+	mono_ms broker_returned;     /* by the model: the broker came up again after this answer; {0}: it didn't */
+	bool was_unreachable;        /* by the model: the broker, after this answer */
 };
 
 enum { DISK_DIRS_MAX = 4096 };  /* per broker, bound on input */

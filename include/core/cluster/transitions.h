@@ -25,6 +25,8 @@ enum transition_kind {
 	TRANSITION_CONFIG,           /* topic, broker or neither (the default), and name; text */
 	TRANSITION_LOG_DIR,          /* broker, name; number: Kafka's error code, 0 if online */
 	TRANSITION_DELETION,         /* topic; number: 1 while it has a deletion marker */
+	TRANSITION_UNCLEAN_ELECTION, /* topic, partition; number: the leader, ids: the ISR */
+	TRANSITION_SHORTER_COPY,     /* topic, partition, broker; bytes */
 };
 
 struct transition_value {
@@ -32,6 +34,7 @@ struct transition_value {
 	uint32_t n_ids;
 	const int32_t *ids;
 	const char *text; /* NULL: not set. Secrets are masked */
+	int64_t bytes;
 };
 
 struct transition {
@@ -39,8 +42,8 @@ struct transition {
 	int32_t partition, broker; /* broker is BROKER_NONE in a config of no single broker */
 	const char *topic, *name;  /* may be NULL */
 	struct transition_value before, after;
-	wall_ms at;      /* when kafops received the change */
-	dur_ms unseen;   /* of a polled topic config: how long before `at` it was last read */
+	wall_ms at;          /* when kafops received the change */
+	dur_ms unseen;       /* of a polled topic config: how long before `at` it was last read */
 	size_t n_partitions; /* that a deleted topic had */
 };
 

@@ -80,6 +80,11 @@ void model_requests_settle(struct model *md);
 /* What the histories hold now is kept (io/files/memory): none is dirty any more. */
 void model_histories_kept(struct model *md);
 
+/* By the history, the broker has been up or down, or its log dir (not NULL) offline, since then. Both must exist. */
+void model_recall_broker(struct model *md, int32_t broker, const char *dir, struct since since);
+/* The same for a partition that has the flag PT_OFFLINE, PT_UNDER_MIN or PT_UNDER. The model keeps a better time. */
+void model_recall_partition(struct model *md, const char *topic, int32_t partition, unsigned flag, struct since since);
+
 /* Call it when a run opens or ends, and with {0} before `runs.ctx` is freed. */
 void model_set_runs(struct model *md, struct run_lookup runs);
 

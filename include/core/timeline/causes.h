@@ -28,6 +28,8 @@ struct causes {
 
 /* Reads the new transitions, and closes the events that are complete. */
 void causes_read(struct causes *cs, wall_ms now);
+/* Skips the transitions of a gap, except those that can't be reconstructed. */
+void causes_skip(struct causes *cs);
 /* Until causes_read can close an event; -1: none is open. */
 dur_ms causes_wait(const struct causes *cs, wall_ms now);
 /* Closes all events. causes_read can go on afterwards. */

@@ -7,6 +7,8 @@
 #include "core/timeline/store.h"
 #include "core/world/world_facts.h"
 
+enum { SHORTEST_GAP_MS = 5000 }; /* a shorter gap is an event only if something changed in it */
+
 struct timeline_gap {
 	wall_ms from, to; /* from {0}: nothing was ever recorded */
 	const char *why;

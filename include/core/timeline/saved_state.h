@@ -25,6 +25,7 @@ struct saved_fact {
 	const char *value;            /* NULL: unknown */
 	int32_t leader, leader_epoch; /* of a partition */
 	const char *replicas;
+	const char *eligible;         /* with the last known leader; NULL: unknown */
 	uint32_t first_part, n_parts; /* of a topic */
 	bool is_explained;            /* an event has shown its present value */
 };

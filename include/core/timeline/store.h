@@ -37,6 +37,7 @@ struct timeline {
 	size_t n_samples, cap_samples;
 	uint64_t version;    /* grows with each change */
 	const char *warning; /* borrowed */
+	wall_ms now;         /* {0}: unknown */
 };
 
 void timeline_fini(struct timeline *tl);

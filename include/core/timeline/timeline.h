@@ -34,6 +34,8 @@ enum timeline_kind {
 	TIMELINE_DIR_ONLINE,
 	TIMELINE_KAFOPS_CHANGE, /* name: the command; user; after: its effect */
 	TIMELINE_GAP, /* nothing was recorded from `from` ({0}: ever) to `at`; name: why */
+	/* Without a broker: unclean elections. Else shorter copies; before, after: their bytes. */
+	TIMELINE_DATA_LOST,
 	TIMELINE_KINDS
 };
 
@@ -46,8 +48,13 @@ struct timeline_row {
 	int32_t leader_before, leader_after; /* a broker, BROKER_NONE or LEADER_UNKNOWN */
 	wall_ms at;
 	const char *topic;
-	const char *before, *after; /* the ISR, as "4,5,9"; the replicas of a move; a setting */
+	const char *before, *after; /* the ISR, as "4,5,9"; replicas of a move; a setting; bytes */
 };
+
+static inline bool timeline_row_has_bytes(const struct timeline_row *row)
+{
+	return row->kind == TIMELINE_DATA_LOST && row->leader_after == LEADER_UNKNOWN;
+}
 
 struct timeline_event {
 	uint64_t id; /* never 0, never reused, and constant while the timeline has the event */
@@ -71,7 +78,7 @@ struct timeline_event {
 
 enum timeline_measure { MEASURE_OFFLINE, MEASURE_UNDER_MIN, MEASURE_UNDER, MEASURES };
 
-/* A time during which a measure was above 0. */
+/* A time during which a measure was above 0. It can include gaps. */
 struct timeline_outage {
 	int32_t peak;          /* partitions */
 	wall_ms from;          /* {0}: it began at an unknown time */
@@ -94,15 +101,18 @@ int32_t timeline_peak(
 /* The last outage that lasted beyond `since`. False: none is known. */
 bool timeline_last_outage(const struct timeline *tl, enum timeline_measure measure, wall_ms since,
 	struct timeline_outage *out);
-/* Of those outages, the one with the most partitions times length. Returns how many there were. */
-size_t timeline_worst_outage(const struct timeline *tl, enum timeline_measure measure,
-	wall_ms since, struct timeline_outage *out);
+/* Of those outages, the one with the most partitions times length. */
+void timeline_worst_outage(const struct timeline *tl, enum timeline_measure measure, wall_ms since,
+	struct timeline_outage *out);
 
 /* Why events are not being saved or could not be loaded, as sentences. NULL: no problem. */
 const char *timeline_warning(const struct timeline *tl);
 
+/* The clock has stepped back since `at` was noted, so the real time is unknown. */
+bool timeline_is_future(wall_ms at, wall_ms now);
+
 const char *timeline_kind_name(enum timeline_kind kind); /* "broker-down" */
-/* An error if partitions or a log dir went offline, a warning for other bad news. */
+/* An error if partitions or a log dir went offline, or data was lost. Other bad news warns. */
 enum severity timeline_severity(const struct timeline_event *ev);
 
 #endif

@@ -11,7 +11,9 @@
 #include "core/change/record.h"
 #include "core/timeline/causes.h"
 #include "core/timeline/own_changes.h"
+#include "core/timeline/recall.h"
 #include "core/timeline/reconstruct.h"
+#include "io/clock.h"
 #include "io/files/journal.h"
 
 enum {
@@ -19,7 +21,6 @@ enum {
 	LONGEST_SLEEP_MS = 1500,
 	SUSPENDED_MS = 15000, /* between two updates */
 	WAKE_MS = 3000,       /* until the connections show what a suspension did to them */
-	SHORTEST_GAP_MS = 5000,
 	FOLLOW_MS = TIMELINE_SKEW_MS + CAUSE_LONGEST_MS + ARCHIVE_HEARTBEAT_MS,
 	COMPARE_MS = 600000, /* after a gap, for configs that are still unknown */
 	JOURNAL_TAIL_BYTES = 1 << 20
@@ -46,9 +47,10 @@ struct recorder {
 	struct timeline_gap gap;
 	struct strbuf state; /* of the cluster, when the gap began */
 	struct journal_place journal;
-	uint64_t runs_version, reported;
+	uint64_t runs_version, reported, recalled;
 	wall_ms now; /* of the last update, like `mono` */
 	mono_ms mono, next_tick, awake;
+	int64_t boot_ms; /* of the last update; counts a suspension, and no step of the clock */
 };
 
 static bool is_replay(const struct recorder *rc)
@@ -125,8 +127,7 @@ static void fill_gap(struct recorder *rc)
 {
 	struct timeline_gap *gap = &rc->gap;
 	wall_ms until = rc->archive.reader.until;
-	/* A time far ahead is from before the clock stepped back. */
-	bool is_covered = until.ms >= gap->to.ms && until.ms <= rc->now.ms + TIMELINE_SKEW_MS;
+	bool is_covered = until.ms >= gap->to.ms && !timeline_is_future(until, rc->now);
 
 	archive_unfollow(&rc->archive);
 	if (!is_covered) {
@@ -138,6 +139,8 @@ static void fill_gap(struct recorder *rc)
 
 		gap->from = wall_latest(recorded, gap->before.at);
 		gap->from = gap->from.ms < gap->to.ms ? gap->from : (wall_ms){ gap->to.ms - 1 };
+		if (timeline_is_future(recorded, rc->now))
+			recorded.ms = 0;
 		gap->lost = dur_longer(gap->from.ms - recorded.ms, 0);
 		gap->login = archive_login(&rc->archive);
 		reconstruct_gap(&rc->tl, rc->facts, gap);
@@ -170,7 +173,7 @@ static void confirm_gap(struct recorder *rc)
 static void end_gap(struct recorder *rc)
 {
 	if (rc->phase == RECORDER_BLIND)
-		rc->causes.position = rc->facts->cl->transitions.end;
+		causes_skip(&rc->causes);
 	/* If the clock has stepped back, the file has old events with later times. */
 	if (rc->phase == RECORDER_STARTING)
 		archive_follow(&rc->archive);
@@ -183,8 +186,10 @@ static void end_gap(struct recorder *rc)
 
 static void notice_suspension(struct recorder *rc, wall_ms before)
 {
-	bool was_suspended = before.ms && rc->now.ms - before.ms > SUSPENDED_MS && !is_replay(rc);
+	int64_t boot_ms = is_replay(rc) ? 0 : clock_boot_ms();
+	bool was_suspended = before.ms && boot_ms - rc->boot_ms > SUSPENDED_MS;
 
+	rc->boot_ms = boot_ms;
 	if (!was_suspended && !session_is_looking_away(rc->ss))
 		return;
 	rc->awake = (mono_ms){ rc->mono.ms + WAKE_MS };
@@ -288,7 +293,7 @@ bool recorder_update(struct recorder *rc)
 	wall_ms before = rc->now;
 	uint64_t reported = rc->reported;
 
-	rc->now = session_now(rc->ss);
+	rc->now = rc->tl.now = session_now(rc->ss);
 	rc->mono = session_mono(rc->ss);
 	notice_suspension(rc, before);
 	update_phase(rc);
@@ -302,6 +307,19 @@ bool recorder_update(struct recorder *rc)
 		archive_save(&rc->archive, rc->now, rc->mono);
 	rc->reported = rc->tl.version;
 	return rc->reported != reported;
+}
+
+void recorder_recall(struct recorder *rc)
+{
+	uint64_t version = rc->tl.version + rc->facts->cl->n_disks + rc->facts->cl->structure_gen;
+
+	if (is_replay(rc) || !sees_cluster(rc) || rc->recalled == version)
+		return;
+	rc->recalled = version;
+	recall_broker_times(&rc->tl, session_model(rc->ss));
+	/* The model has seen each later change of a partition itself. */
+	if (mono_since(rc->mono, rc->since) < FOLLOW_MS)
+		recall_partition_times(&rc->tl, session_model(rc->ss));
 }
 
 dur_ms recorder_wait(const struct recorder *rc)

@@ -49,8 +49,11 @@ void world_restart(struct world *world)
 
 void world_record(struct world *world)
 {
-	if (world->recorder && recorder_update(world->recorder))
+	if (!world->recorder)
+		return;
+	if (recorder_update(world->recorder))
 		note_change(world, WORLD_EVENTS);
+	recorder_recall(world->recorder);
 }
 
 static void infer(struct world *world)
@@ -67,12 +70,12 @@ static void infer(struct world *world)
 		note_change(world, WORLD_DELETIONS);
 	if (world->moves && moves_update(world->moves, cl, ch, mono, now))
 		note_change(world, WORLD_MOVES);
-	world_record(world);
 	world->has_begun = true;
 }
 
 static void on_replay_step(void *ctx)
 {
+	world_record(ctx);
 	infer(ctx);
 	note_change(ctx, WORLD_CLOCK);
 }
@@ -153,6 +156,7 @@ void world_drive(struct world *world)
 
 void world_update(struct world *world)
 {
+	world_record(world);
 	struct changes ch = session_changes(world->ss);
 	bool has_news = world->op.has_news;
 

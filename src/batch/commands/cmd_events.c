@@ -49,8 +49,9 @@ static const char *leader_text(int32_t leader, struct arena *ar)
 
 static void put_values(json_t *item, const struct timeline_row *row, struct arena *ar)
 {
-	bool is_leader =
-		row->kind == TIMELINE_LEADER_CHANGED || row->kind == TIMELINE_PARTITION_CHANGED;
+	bool is_leader = row->kind == TIMELINE_LEADER_CHANGED ||
+		row->kind == TIMELINE_PARTITION_CHANGED ||
+		(row->kind == TIMELINE_DATA_LOST && !timeline_row_has_bytes(row));
 
 	json_put(item, "before",
 		json_text(is_leader ? leader_text(row->leader_before, ar) : row->before));
@@ -151,12 +152,19 @@ static void list_events(struct batch_job *job)
 	const struct timeline *tl = job->world.facts.timeline;
 	struct event_items *items = arena_alloc(job->ar, sizeof(*items));
 	const struct timeline_event *ev;
-	size_t n = 0;
+	size_t n = 0, n_untimed = 0;
+	bool has_begun = job->opt->since.ms == 0;
 
 	items->is_table = job->opt->output == OUTPUT_TABLE && !job->opt->watch;
 	items->v = arena_alloc(job->ar,
 		(tl->n + (job->opt->with_partitions ? tl->n_rows : 0) + 1) * sizeof(*items->v));
 	for (size_t i = 0; (ev = timeline_at(tl, i)); i++) {
+		/* Of an event with a wrong time, only its place in the order is known. */
+		if (!has_begun && timeline_is_future(ev->at, job->now)) {
+			n_untimed += wants_event(job, ev);
+			continue;
+		}
+		has_begun |= ev->at.ms >= job->opt->since.ms;
 		/* --watch prints an open event when it is complete. */
 		if (ev->at.ms < job->opt->since.ms || (ev->is_open && job->opt->watch) ||
 			!wants_event(job, ev))
@@ -169,6 +177,11 @@ static void list_events(struct batch_job *job)
 	job->stream = (struct item_stream){ stream_item, .ctx = items, .n_items = n };
 	for (size_t i = 0; job->pattern && i < job->cl->n_topics; i++)
 		batch_wants_name(job, job->cl->topics[i]); /* a topic without events is no error */
+	if (n_untimed > 0)
+		batch_warn(job,
+			"--since leaves out %s dated in the future, because the clock has stepped "
+			"back",
+			str_counted(job->ar, n_untimed, "event"));
 	if (timeline_warning(tl))
 		batch_warn(job, "%s", timeline_warning(tl));
 	if (!job->cl->cluster_id && !job->opt->policy.expected_cluster_id)
@@ -238,7 +251,7 @@ static size_t watch_topics(const struct batch_job *job, const char **names, size
 }
 
 static const struct watch_ops watch_events = { watch_begin, watch_end, watch_look, watch_topics,
-	.also_asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS };
+	.also_asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_ELIGIBLE };
 
 const struct batch_command cmd_events = { .list = BATCH_NO_LIST,
 	.nothing = "no event in this time",

@@ -84,7 +84,7 @@ static struct broker_stamp stamp_of(const struct broker_status *bs)
 	texts = hash_text(texts, broker_setting(br, "delete.topic.enable"));
 	texts = hash_text(texts, kafka_config_find(&br->settings, "log.segment.delete.delay.ms"));
 	return (struct broker_stamp){
-		.id = bs->id, .reach = bs->reach, .n_unread = bs->n_unread, .since = br->since.ms, .czxid = br->identity.czxid, .told = bs->told.ms,
+		.id = bs->id, .reach = bs->reach, .n_unread = bs->n_unread, .since = broker_known_since(br).at.ms, .czxid = br->identity.czxid, .told = bs->told.ms,
 		.answered = bs->reach == BROKER_SILENT ? br->link.last_answer.ms : 0, .silent = bs->silent.ms, .texts = texts,
 	};
 }

@@ -99,8 +99,8 @@ static void block(struct deletion_analysis *an, const struct history_replica *hr
 			hr->broker, is_dir ? deletion_bad_dir(bs, hr) : NULL, 1);
 
 	if (verdict->cause == BLOCKER_BROKER_DOWN && bs != NULL) {
-		bl->since = bs->br->since;
-		bl->since_exact = bs->br->since_exact;
+		bl->since = broker_known_since(bs->br).at;
+		bl->since_exact = broker_known_since(bs->br).exact;
 	}
 }
 

@@ -152,7 +152,7 @@ static void block_by_replica(struct deletion_analysis *an, const struct history_
 	switch (rv->cause) {
 	case BLOCKER_BROKER_DOWN:
 		bl = deletion_block(an, BLOCKER_BROKER_DOWN, (enum certainty)rv->phase_certainty, hr->broker, NULL, 1);
-		since(bl, bs->br->since, bs->br->since_exact);
+		since(bl, broker_known_since(bs->br).at, broker_known_since(bs->br).exact);
 		break;
 	case BLOCKER_BROKER_SILENT:
 		bl = deletion_block(an, BLOCKER_BROKER_SILENT, rv->phase == PHASE_RUNNING ? (enum certainty)rv->phase_certainty : CERTAINTY_LIKELY, hr->broker, NULL, 1);

@@ -199,8 +199,8 @@ static void say_reachability(struct say *sy, const struct deletion_analysis *an,
 	sy->s[0] = 'B';
 	switch (bs->reach) {
 	case BROKER_IS_DOWN:
-		say_text(sy, bs->br->since.ms != 0 ? " has been down" : " is down");
-		say_since(sy, an->snap, bs->br->since, bs->br->since_exact);
+		say_text(sy, broker_known_since(bs->br).at.ms != 0 ? " has been down" : " is down");
+		say_since(sy, an->snap, broker_known_since(bs->br).at, broker_known_since(bs->br).exact);
 		break;
 	case BROKER_SILENT:
 		say_text(sy, " is registered, but kafops can't connect to it");

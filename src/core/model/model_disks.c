@@ -190,7 +190,7 @@ static bool is_same_without_orphans(struct disk_run before, struct disk_run now)
 	return true;
 }
 
-static void carry_over(struct disk_run before, struct disk_run now)
+static void carry_over(struct disk_run before, struct disk_run now, bool has_run)
 {
 	for (size_t i = 0, j = 0; i < now.n; i++) {
 		while (j < before.n && before.v[j].partition < now.v[i].partition)
@@ -199,6 +199,7 @@ static void carry_over(struct disk_run before, struct disk_run now)
 			continue;
 		now.v[i].origin = before.v[j].origin;
 		now.v[i].has_not_grown = now.v[i].size_bytes == before.v[j].size_bytes;
+		now.v[i].is_volatile = before.v[j].is_volatile || (has_run && disk_has_shrunk(before.v[j].size_bytes, now.v[i].size_bytes));
 	}
 }
 
@@ -218,7 +219,7 @@ static void merge(struct model *md, struct broker *br, struct disks *fresh)
 			break;
 		resize(md, by <= 0 ? before.v[0].topic : now.v[0].topic, by <= 0 ? before : none, by >= 0 ? now : none);
 		if (by == 0)
-			carry_over(before, now);
+			carry_over(before, now, !old->was_unreachable && old->broker_returned.ms == 0);
 		if (by > 0 || (by == 0 && !(has_same_owners && is_same_without_orphans(before, now))))
 			flag_run(md, fresh, br->id, by == 0 ? before : none, now);
 		i += by <= 0 ? before.n : 0;
@@ -256,6 +257,13 @@ static void keep_lost(struct broker *br, const struct disk_dir *dir)
 		add_replicas(lost, br->lost, -1);
 	add_replicas(lost, br->disks, (int)(dir - br->disks->dirs));
 	disks_finish(lost);
+	for (struct disk_replica *dr = lost->replicas; dr != NULL && dr < lost->replicas + lost->n_replicas; dr++) {
+		const struct disk_replica *was = disks_replica(br->disks, dr->topic, dr->partition, false);
+
+		was = was != NULL ? was : disks_replica(br->lost, dr->topic, dr->partition, false);
+		dr->origin = was->origin;
+		dr->is_volatile = was->is_volatile;
+	}
 	disks_free(&br->lost);
 	br->lost = lost;
 	br->lost_seen = br->disks_seen;
@@ -272,6 +280,8 @@ static void note_failures(struct model *md, struct broker *br, struct disks *fre
 			continue;
 		dir->failed = was != NULL && was->error != 0 ? was->failed : md->seen;
 		dir->failed_epoch = was != NULL && was->error != 0 ? was->failed_epoch : cluster_controller_epoch(&md->cl);
+		if (was != NULL)
+			dir->recalled = was->recalled;
 		if (was != NULL && was->error == 0)
 			keep_lost(br, was);
 	}
@@ -306,6 +316,7 @@ void model_disks(struct model *md, struct event *ev)
 	md->cl.brokers_seen = ev->seen;
 	if (ev->know != KNOW_PRESENT)
 		return;
+	model_note_shorter_copies(md, br, ev->u.disks);
 	merge(md, br, ev->u.disks);
 	note_failures(md, br, ev->u.disks);
 	md->cl.n_disks += br->disks == NULL;

@@ -127,7 +127,7 @@ static bool fill_state(const struct telling *te, const struct topic *tp, struct 
 	bool changed = is_new_state(pt, mp);
 
 	if (changed)
-		model_note_state(te->md, tp, pt, mp->leader, mp->isr, mp->n_isr);
+		model_note_state(te->md, tp, pt, (struct new_state){ mp->leader, mp->leader_epoch, mp->isr, .n_isr = mp->n_isr });
 	pt->leader = mp->leader;
 	pt->leader_epoch = mp->leader_epoch;
 	pt->controller_epoch = -1;
@@ -623,6 +623,8 @@ void model_link(struct model *md, struct event *ev)
 		ev->u.link->is_kraft = br->link.is_kraft;
 	}
 	br->link = *ev->u.link;
+	if (br->disks != NULL && cluster_broker_accepts(br) == KNOW_ABSENT)
+		br->disks->was_unreachable = true;
 	md->cl.n_links_up += br->link.state == LINK_UP;
 	if (br->leaders > 0 && caps_min_isr(md, ev->id) != was_capping)
 		model_judge_led(md, br->id, ev);

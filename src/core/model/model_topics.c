@@ -471,7 +471,9 @@ void model_state(struct model *md, struct event *ev)
 	if (was_written_unseen(pt, ev)) /* and may have been well in between */
 		pt->offline_since = pt->under_since = pt->under_min_since = (struct since){ { 0 }, false };
 	if (ev->know == KNOW_PRESENT)
-		model_note_state(md, tp, pt, ev->u.state.leader, ev->u.state.isr.v, ev->u.state.isr.n);
+		model_note_state(md, tp, pt, (struct new_state){ ev->u.state.leader, ev->u.state.leader_epoch, ev->u.state.isr.v, ev->u.state.isr.n,
+			ev->stat.version == (int64_t)pt->state_version + 1, ev->u.state.recovering });
+	pt->state_version = ev->stat.version;
 	partition_take_state(pt, ev);
 	model_reported_meets_state(pt);
 	model_judge(md, tp, pt, &tu);

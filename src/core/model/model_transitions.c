@@ -4,7 +4,7 @@
 #include "core/cluster/assignment.h"
 #include "model_priv.h"
 
-static void append(struct model *md, struct transition tr)
+void model_note(struct model *md, struct transition tr)
 {
 	tr.at = md->seen;
 	if (md->was_read)
@@ -16,20 +16,24 @@ void model_note_number(struct model *md, struct transition tr, int32_t before, i
 	tr.before.number = before;
 	tr.after.number = after;
 	if (before != after)
-		append(md, tr);
+		model_note(md, tr);
 }
 
 void model_note_topic(struct model *md, enum transition_kind kind, const struct topic *tp)
 {
-	append(md, (struct transition){ kind, .topic = tp->name, .n_partitions = tp->n_parts });
+	model_note(md, (struct transition){ kind, .topic = tp->name, .n_partitions = tp->n_parts });
 }
 
-void model_note_broker(struct model *md, const struct broker *br, bool is_up)
+void model_note_broker(struct model *md, struct broker *br, bool is_up)
 {
 	enum transition_kind kind = is_up ? TRANSITION_BROKER_UP : TRANSITION_BROKER_DOWN;
 
-	if (br->up != is_up)
-		append(md, (struct transition){ kind, .broker = br->id });
+	if (br->up == is_up)
+		return;
+	model_note(md, (struct transition){ kind, .broker = br->id });
+	br->recalled = (struct since){ 0 };
+	if (is_up && br->disks)
+		br->disks->broker_returned = md->seen_mono;
 }
 
 void model_note_controller(struct model *md, int32_t broker, int64_t czxid)
@@ -40,37 +44,40 @@ void model_note_controller(struct model *md, int32_t broker, int64_t czxid)
 	tr.before.number =
 		cl->controller_fact.know == KNOW_PRESENT ? cl->controller.broker : BROKER_NONE;
 	if (tr.before.number != broker || (broker >= 0 && czxid != cl->zk.controller_term.czxid))
-		append(md, tr);
+		model_note(md, tr);
 }
 
 /* Two sources can disagree for a moment, so only values from one source are compared. */
-void model_note_state(struct model *md, const struct topic *tp, const struct partition *pt,
-	int32_t leader, const int32_t *isr, uint32_t n_isr)
+void model_note_state(
+	struct model *md, const struct topic *tp, const struct partition *pt, struct new_state to)
 {
 	struct transition tr = { TRANSITION_LEADER, pt->id, .topic = tp->name };
 
 	if (!fact_is_known(&pt->state) || pt->state.source != md->source)
 		return;
-	model_note_number(md, tr, pt->leader, leader);
+	model_note_number(md, tr, pt->leader, to.leader);
 	tr.kind = TRANSITION_ISR;
 	tr.before = (struct transition_value){ .n_ids = pt->n_isr, .ids = pt->isr };
-	tr.after = (struct transition_value){ .n_ids = n_isr, .ids = isr };
-	if (!ids_same_set(pt->isr, pt->n_isr, isr, n_isr))
-		append(md, tr);
+	tr.after = (struct transition_value){ .n_ids = to.n_isr, .ids = to.isr };
+	if (!ids_same_set(pt->isr, pt->n_isr, to.isr, to.n_isr))
+		model_note(md, tr);
+	tr.kind = TRANSITION_UNCLEAN_ELECTION;
+	if (model_is_unclean_election(md, tp, pt, &to))
+		model_note_number(md, tr, pt->leader, to.leader);
 }
 
 void model_note_assignment(struct model *md, const struct topic *tp, const struct partition *pt,
 	const struct assignment *as)
 {
 	struct transition tr = { TRANSITION_ASSIGNMENT, pt->id, .topic = tp->name,
-		.before = { partition_is_moving(pt), pt->n_replicas, pt->ids, NULL },
-		.after = {
-			as->adding.n + as->removing.n > 0, as->replicas.n, as->replicas.v, NULL } };
+		.before = { partition_is_moving(pt), pt->n_replicas, .ids = pt->ids },
+		.after = { as->adding.n + as->removing.n > 0, as->replicas.n,
+			.ids = as->replicas.v } };
 
 	if (tp->n_parts > 0 && tp->node.source == md->source &&
 		(tr.before.number != tr.after.number ||
 			!ids_same(pt->ids, pt->n_replicas, as->replicas.v, as->replicas.n)))
-		append(md, tr);
+		model_note(md, tr);
 }
 
 void model_note_config(struct model *md, const char *topic, int32_t broker,
@@ -88,6 +95,6 @@ void model_note_config(struct model *md, const char *topic, int32_t broker,
 		tr.before.text = kafka_config_find(before, tr.name);
 		tr.after.text = after ? kafka_config_find(after, tr.name) : NULL;
 		if (i < before->n ? !str_same(tr.before.text, tr.after.text) : !tr.before.text)
-			append(md, tr);
+			model_note(md, tr);
 	}
 }

@@ -117,7 +117,7 @@ bool move_block_if_down(const struct cluster *cl, struct move *mv, int32_t broke
 
 	if (!br || cluster_broker_alive(cl, broker) != KNOW_ABSENT)
 		return false;
-	move_block(mv, MOVE_BROKER_DOWN, broker, (struct since){ br->since, br->since_exact });
+	move_block(mv, MOVE_BROKER_DOWN, broker, broker_known_since(br));
 	return true;
 }
 

@@ -304,6 +304,8 @@ static void scan_dirs(const struct problem_scan *scan, const struct broker *br)
 
 		if (!disk_dir_is_offline(dir))
 			continue;
+		si.since = dir->recalled.at;
+		si.since_exact = dir->recalled.exact;
 		si.place = dir->path;
 		problems_see(scan->tr, &si, "The broker can't use the dir (KAFKA_STORAGE_ERROR). Of the broker's %u replicas, %u "
 			"are probably in this dir.", n_assigned, n_missed);

@@ -503,6 +503,41 @@ static void take_state(struct causes *cs, const struct transition *tr)
 		add_gain(cs, TIMELINE_LEADER_CHANGED, BROKER_NONE, row);
 }
 
+/* ---- lost data ---- */
+
+static void take_unclean_election(struct causes *cs, const struct transition *tr)
+{
+	char before[IDS_MAX], after[IDS_MAX];
+
+	timeline_add_row(cs->tl, join(cs, TIMELINE_DATA_LOST, BROKER_NONE, tr->at),
+		(struct timeline_row){ TIMELINE_DATA_LOST, tr->partition, tr->before.number,
+			tr->after.number, tr->at, tr->topic,
+			subject_ids(before, tr->before.ids, tr->before.n_ids),
+			subject_ids(after, tr->after.ids, tr->after.n_ids) });
+}
+
+/* Adds to the event's sum, and returns the text for the row. */
+static const char *add_bytes(const char **sum, int64_t bytes, char out[UNITS_TEXT_MAX])
+{
+	str_printf(out, UNITS_TEXT_MAX, "%lld",
+		(long long)disk_bytes_plus(*sum ? strtoll(*sum, NULL, 10) : 0, bytes));
+	timeline_set_text(sum, out);
+	str_printf(out, UNITS_TEXT_MAX, "%lld", (long long)bytes);
+	return out;
+}
+
+static void take_shorter_copy(struct causes *cs, const struct transition *tr)
+{
+	struct timeline_entry *en = join(cs, TIMELINE_DATA_LOST, tr->broker, tr->at);
+	struct timeline_row row = row_of(TIMELINE_DATA_LOST, tr);
+	char before[UNITS_TEXT_MAX], after[UNITS_TEXT_MAX];
+
+	row.partition = tr->partition;
+	row.before = add_bytes(&en->ev.before, tr->before.bytes, before);
+	row.after = add_bytes(&en->ev.after, tr->after.bytes, after);
+	timeline_add_row(cs->tl, en, row);
+}
+
 /* ---- all ---- */
 
 static void take_overflow(struct causes *cs, wall_ms now)
@@ -556,6 +591,12 @@ static void take(struct causes *cs, const struct transition *tr, wall_ms now)
 	case TRANSITION_DELETION:
 		take_deletion(cs, tr);
 		break;
+	case TRANSITION_UNCLEAN_ELECTION:
+		take_unclean_election(cs, tr);
+		break;
+	case TRANSITION_SHORTER_COPY:
+		take_shorter_copy(cs, tr);
+		break;
 	}
 }
 
@@ -582,6 +623,15 @@ void causes_read(struct causes *cs, wall_ms now)
 	close_complete(cs, now);
 	purge_moves(cs, now);
 	cs->last = now;
+}
+
+void causes_skip(struct causes *cs)
+{
+	const struct transition *tr;
+
+	while ((tr = transitions_next(&cs->facts->cl->transitions, &cs->position)))
+		if (tr->kind == TRANSITION_SHORTER_COPY)
+			take_shorter_copy(cs, tr);
 }
 
 dur_ms causes_wait(const struct causes *cs, wall_ms now)

@@ -112,9 +112,21 @@ void own_changes_add_record(struct timeline *tl, const struct record *re)
 		timeline_close(tl, en);
 }
 
+/* After the clock has stepped back, a later time of the run can be earlier than its start. */
+static bool has_started(const struct run *run, wall_ms by)
+{
+	const wall_ms times[] = { run->watched_until, run->ended_at,
+		run->n_notes > 0 ? run->notes[run->n_notes - 1].at : run->started_at };
+
+	for (size_t i = 0; i < sizeof(times) / sizeof(*times); i++)
+		if (times[i].ms && times[i].ms <= by.ms)
+			return true;
+	return run->started_at.ms <= by.ms;
+}
+
 static bool is_active(const struct run *run, wall_ms from, wall_ms to)
 {
-	return run && run->started_at.ms <= to.ms + LAG_MS &&
+	return run && has_started(run, (wall_ms){ to.ms + LAG_MS }) &&
 		(!run->ended_at.ms || run->ended_at.ms + LAG_MS >= from.ms);
 }
 

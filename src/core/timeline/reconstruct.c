@@ -130,7 +130,7 @@ static void supersede_all(const struct timeline *tl, struct timeline_gap *gap)
 		bool is_old =
 			since.ms <= gap->to.ms && ev->at.ms > gap->to.ms + 2 * CAUSE_LONGEST_MS;
 
-		if (last.ms <= since.ms || is_old || ev->run)
+		if (last.ms <= since.ms || is_old || ev->run || ev->kind == TIMELINE_DATA_LOST)
 			continue;
 		supersede_rows(gap, ev);
 		if (ev->kind == TIMELINE_BROKER_UP || ev->kind == TIMELINE_BROKER_DOWN)
@@ -409,6 +409,23 @@ static struct clue find_cause(struct gap_search *gs, const struct topic *tp,
 	return clue;
 }
 
+/* As in the model: without a leader the ISR can't grow, and there was only one election. */
+static void find_unclean_election(struct gap_search *gs, const struct topic *tp,
+	const struct partition *pt, const struct saved_fact *old, const char *isr)
+{
+	const char *clean = old->value && !*old->value ? old->eligible : old->value;
+
+	if (!clean || old->leader != BROKER_NONE || pt->leader < 0 || old->leader_epoch < 0 ||
+		pt->leader_epoch != (int64_t)old->leader_epoch + 1 ||
+		subject_ids_have(clean, pt->leader))
+		return;
+	struct clue clue = clue_of(gs, TIMELINE_DATA_LOST, pt->changed);
+
+	clue.row = (struct timeline_row){ clue.kind, pt->id, BROKER_NONE, pt->leader, clue.at,
+		tp->name, old->value, arena_strdup(gs->ar, isr) };
+	add(gs, clue);
+}
+
 static void compare_partition(struct gap_search *gs, const struct topic *tp,
 	const struct partition *pt, const struct saved_fact *old)
 {
@@ -422,6 +439,7 @@ static void compare_partition(struct gap_search *gs, const struct topic *tp,
 		(old->leader_epoch != pt->leader_epoch && old->leader_epoch >= 0 &&
 			pt->leader_epoch >= 0);
 
+	find_unclean_election(gs, tp, pt, old, isr);
 	if (!has_changed(gs, old, pt->changed, differs) ||
 		own_changes_move(
 			gs->runs, tp->name, pt->id, clue.from.ms ? clue.from : clue.at, clue.at))
@@ -562,8 +580,12 @@ void reconstruct_gap(struct timeline *tl, const struct world_facts *facts, struc
 	compare_configs_and_dirs(&gs);
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		add_broker(&gs, tl, &gs.brokers[i]);
+	bool is_empty = gs.clues.n == 0 && gap->before.at.ms && !gap->why &&
+		gap->to.ms - gap->from.ms + gap->lost < SHORTEST_GAP_MS;
+
 	clues_to_events(&gs.clues, tl);
-	add_gap(tl, gap);
+	if (!is_empty)
+		add_gap(tl, gap);
 	mem_free(&gap->before.parts);
 	mem_free(&gs.brokers);
 	arena_free(&gs.ar);

@@ -8,6 +8,7 @@
 
 /* Between a broker's death and the elections, all of its partitions look offline. */
 enum { SHORTEST_MS = 2000 };
+enum { LONG_GAP_MS = 3600000 };
 
 void timeline_put_sample(struct timeline *tl, struct timeline_sample sample)
 {
@@ -70,6 +71,29 @@ int32_t timeline_peak(
 	return peak;
 }
 
+static bool is_long_gap(const struct timeline_sample *sample, enum timeline_measure measure)
+{
+	return sample->counts[measure] < 0 && sample[1].at.ms - sample->at.ms > LONG_GAP_MS;
+}
+
+/*
+ * The previous sample of the outage that ends before `end`, or else `at`. An outage that is there
+ * on both sides of a gap is one outage, unless the gap is long and the counts differ.
+ */
+static size_t continued_from(
+	const struct timeline_sample *v, enum timeline_measure measure, size_t at, size_t end)
+{
+	bool is_long = false;
+	size_t i = at;
+
+	while (i > 0 && v[i - 1].counts[measure] < 0)
+		is_long |= is_long_gap(&v[--i], measure);
+	if (i == 0 || v[i - 1].counts[measure] == 0 || (at < end && v[i - 1].is_reconstructed) ||
+		(is_long && v[i - 1].counts[measure] != v[at].counts[measure]))
+		return at;
+	return i - 1;
+}
+
 /* Finds the last outage in the first *n samples, and leaves in *n the samples before it. */
 static bool outage_before(const struct timeline *tl, enum timeline_measure measure, wall_ms since,
 	size_t *n, struct timeline_outage *out)
@@ -89,14 +113,17 @@ static bool outage_before(const struct timeline *tl, enum timeline_measure measu
 	*out = (struct timeline_outage){ .to = known < tl->n_samples ? v[known].at : (wall_ms){ 0 },
 		.is_end_exact =
 			known == end && (end == tl->n_samples || !v[end].is_reconstructed) };
-	for (begin = end; begin > 0 && v[begin - 1].counts[measure] > 0; begin--) {
-		if (v[begin - 1].counts[measure] > out->peak)
-			out->peak = v[begin - 1].counts[measure];
-		out->is_reconstructed |= v[begin - 1].is_reconstructed;
+	for (begin = end; (known = continued_from(v, measure, begin, end)) < begin; begin = known) {
+		if (v[known].counts[measure] > out->peak) {
+			out->peak = v[known].counts[measure];
+			out->is_reconstructed = v[known].is_reconstructed;
+		} else if (v[known].counts[measure] == out->peak) {
+			out->is_reconstructed &= v[known].is_reconstructed;
+		}
 	}
 	if (begin > 0 && v[begin - 1].counts[measure] == 0)
 		out->from = v[begin].at;
-	*n = begin;
+	*n = begin > 0 && is_long_gap(&v[begin - 1], measure) ? 0 : begin;
 	return out->to.ms == 0 || out->to.ms > since.ms;
 }
 
@@ -108,8 +135,8 @@ bool timeline_last_outage(const struct timeline *tl, enum timeline_measure measu
 	return outage_before(tl, measure, since, &n, out);
 }
 
-size_t timeline_worst_outage(const struct timeline *tl, enum timeline_measure measure,
-	wall_ms since, struct timeline_outage *out)
+void timeline_worst_outage(const struct timeline *tl, enum timeline_measure measure, wall_ms since,
+	struct timeline_outage *out)
 {
 	struct timeline_outage outage;
 	size_t n = tl->n_samples, n_outages = 0;
@@ -125,5 +152,4 @@ size_t timeline_worst_outage(const struct timeline *tl, enum timeline_measure me
 			*out = outage;
 		}
 	}
-	return n_outages;
 }

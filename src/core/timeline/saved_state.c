@@ -55,6 +55,8 @@ static void put_fact(struct strbuf *out, enum saved_subject subject, struct save
 		line_put_number(out, fact.leader_epoch);
 		line_put_text(out, fact.replicas);
 	}
+	if (fact.eligible)
+		line_put_text(out, fact.eligible);
 	strbuf_putc(out, '\n');
 }
 
@@ -81,6 +83,17 @@ static void put_broker(
 				.value = saved_state_config(&br->config, ar) });
 }
 
+static const char *eligible_text(const struct eligible *eligible, struct arena *ar)
+{
+	char replicas[IDS_MAX], last[IDS_MAX];
+
+	if (!eligible || !eligible->is_known)
+		return NULL;
+	subject_ids(replicas, eligible->replicas.v, eligible->replicas.n);
+	subject_ids(last, eligible->last_known.v, eligible->last_known.n);
+	return arena_printf(ar, "%s%s%s", replicas, *replicas && *last ? "," : "", last);
+}
+
 /* The lines after that of a topic leave its name out. */
 static void put_topic(
 	struct strbuf *out, const struct cluster *cl, const struct topic *tp, struct arena *ar)
@@ -98,7 +111,8 @@ static void put_topic(
 			(struct saved_fact){ NULL, pt->id, pt->changed,
 				fact_is_known(&pt->state) ? saved_state_isr(pt, isr) : NULL,
 				pt->leader, pt->leader_epoch,
-				.replicas = subject_ids(replicas, pt->ids, pt->n_replicas) });
+				.replicas = subject_ids(replicas, pt->ids, pt->n_replicas),
+				.eligible = eligible_text(pt->eligible, ar) });
 }
 
 void saved_state_write(const struct cluster *cl, const char *login, wall_ms now, struct strbuf *out)
@@ -164,7 +178,8 @@ struct saved_fact *saved_state_need(
 static void take_fact(struct saved_state *state, struct saved_line *line, struct saved_fact **topic)
 {
 	struct saved_fact fact = { line->fields[2] ? line->fields[2] : "", line_number(line, 1, -1),
-		.value = line->fields[4], .replicas = line->fields[7] };
+		.value = line->fields[4], .replicas = line->fields[7],
+		.eligible = line->fields[8] };
 	enum saved_subject subject = 0;
 
 	while (subject < SAVED_SUBJECTS && !str_same(words[subject], line->fields[0]))

@@ -49,6 +49,21 @@ const char *subject_ids(char out[IDS_MAX], const int32_t *ids, size_t n)
 	return out;
 }
 
+bool subject_ids_have(const char *ids, int32_t id)
+{
+	char number[NUMBER_MAX];
+	size_t len = (size_t)(put_number(number, id) - number);
+
+	for (; *ids; ids += *ids == ',') {
+		size_t n = strcspn(ids, ",");
+
+		if (n == len && memcmp(ids, number, len) == 0)
+			return true;
+		ids += n;
+	}
+	return false;
+}
+
 const char *subject_host(const struct cluster *cl, int32_t broker)
 {
 	const struct broker *br = cluster_broker_find(cl, broker);

@@ -11,6 +11,7 @@ enum { KEY_MAX = ZNODE_NAME_MAX + 32, IDS_MAX = 128 };
 const char *subject_key(char key[KEY_MAX], const char *topic, int32_t partition);
 /* "4,5,9". A list that is too long loses its end. */
 const char *subject_ids(char out[IDS_MAX], const int32_t *ids, size_t n);
+bool subject_ids_have(const char *ids, int32_t id);
 /* NULL: unknown. */
 const char *subject_host(const struct cluster *cl, int32_t broker);
 /* Why a topic that is missing may still exist, or NULL. */

@@ -40,7 +40,7 @@ static const char *const kind_names[TIMELINE_KINDS] = { "broker-up", "broker-dow
 	"controller-changed", "leader-changed", "isr-shrunk", "isr-expanded", "partition-changed",
 	"partitions-added", "topic-created", "topic-deleted", "topic-recreated", "config-changed",
 	"move-started", "move-ended", "deletion-started", "deletion-ended", "dir-offline",
-	"dir-online", "kafops-change", "gap" };
+	"dir-online", "kafops-change", "gap", "data-lost" };
 
 const char *timeline_kind_name(enum timeline_kind kind)
 {
@@ -49,12 +49,17 @@ const char *timeline_kind_name(enum timeline_kind kind)
 
 enum severity timeline_severity(const struct timeline_event *ev)
 {
-	if (ev->n_offline > 0 || ev->kind == TIMELINE_DIR_OFFLINE)
+	if (ev->n_offline > 0 || ev->kind == TIMELINE_DIR_OFFLINE || ev->kind == TIMELINE_DATA_LOST)
 		return SEVERITY_ERROR;
 	if (ev->kind == TIMELINE_BROKER_DOWN || ev->kind == TIMELINE_ISR_SHRUNK ||
 		(ev->kind == TIMELINE_CONTROLLER_CHANGED && ev->broker == BROKER_NONE))
 		return SEVERITY_WARNING;
 	return SEVERITY_INFO;
+}
+
+bool timeline_is_future(wall_ms at, wall_ms now)
+{
+	return now.ms && at.ms > now.ms + TIMELINE_SKEW_MS;
 }
 
 size_t timeline_count(const struct timeline *tl)
@@ -190,11 +195,15 @@ static void make_room_for_event(struct timeline *tl)
 /* ---- events ---- */
 
 /* What a process sees stays in the order of its arrival, even if the clock steps back. */
-static bool goes_before(const struct timeline_entry *en, const struct timeline_entry *other)
+static bool goes_before(
+	const struct timeline_entry *en, const struct timeline_entry *other, wall_ms now)
 {
 	bool is_found_later = en->ev.is_reconstructed || en->ev.run ||
 		en->ev.kind == TIMELINE_KAFOPS_CHANGE || en->ev.kind == TIMELINE_GAP;
 
+	if (timeline_is_future(other->ev.at, now) ||
+		(en->ev.run && str_same(en->ev.run, other->ev.run)))
+		return false;
 	return en->ev.at.ms < other->ev.at.ms && (is_found_later || (en->file && !other->file));
 }
 
@@ -217,7 +226,7 @@ struct timeline_entry *timeline_open_saved(
 	en->ev.after = copy_text(ev->after, TEXT_MAX);
 	en->ev.run = copy_text(ev->run, TEXT_MAX);
 	en->ev.user = copy_text(ev->user, TEXT_MAX);
-	while (at > 0 && goes_before(en, tl->v[at - 1]))
+	while (at > 0 && goes_before(en, tl->v[at - 1], tl->now))
 		at--;
 	array_push(tl->v, tl->n, tl->cap);
 	memmove(tl->v + at + 1, tl->v + at, (tl->n - 1 - at) * sizeof(*tl->v));

@@ -84,9 +84,13 @@ bool events_file_follow(
 	}
 	if (ef->followed < 0 || fstat(ef->followed, &st) != 0)
 		return teamfile_fail("read", ef->history, err);
-	if (!S_ISREG(st.st_mode) || st.st_size > FILE_MAX_BYTES)
-		return err_set(err, ERR_IO, "can't read %s: %s", ef->history,
-			S_ISREG(st.st_mode) ? "it is too large" : "not a regular file");
+	if (!S_ISREG(st.st_mode))
+		return err_set(err, ERR_IO, "can't read %s: not a regular file", ef->history);
+	if (st.st_size > FILE_MAX_BYTES)
+		return err_set(err, ERR_IO,
+			"the history is over the limit of %d MiB. To begin a new history, "
+			"remove or rename this file and restart kafops: %s",
+			FILE_MAX_BYTES >> 20, ef->history);
 	while (offset < (size_t)st.st_size &&
 		(n = pread(ef->followed, chunk, sizeof(chunk), (off_t)offset)) > 0) {
 		strbuf_putn(out, chunk, (size_t)n);

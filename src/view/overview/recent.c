@@ -88,23 +88,20 @@ static const char *recall_outage(
 	struct timeline_outage outage;
 	const char *text, *count;
 	char number[UNITS_TEXT_MAX];
-	size_t n;
 
 	if (!timeline_last_outage(tl, measure, since, &outage) || !outage.to.ms)
 		return NULL;
-	n = timeline_worst_outage(tl, measure, since, &outage);
+	timeline_worst_outage(tl, measure, since, &outage);
 	count = arena_printf(view->kept, "%s%s", bound_text(tl, measure, &outage),
 		units_count(number, outage.peak));
-	text = arena_printf(view->kept, "was %s %s%s", count, span_text(view, &outage),
-		n > 1 ? arena_printf(view->kept, ", worst of %zu", n) : "");
+	text = arena_printf(view->kept, "was %s %s", count, span_text(view, &outage));
 	if (*line->text)
 		append(view, &text, line->text);
 	line->text = text;
 	line->text_style = line->text_style == CELL_DIM ? CELL_NORMAL : line->text_style;
 	line->is_past = true;
-	return arena_printf(view->kept, "%s %s %s %s%s", count, verb_text(outage.peak),
-		measures[measure].state, brief_span_text(view, &outage),
-		n > 1 ? arena_printf(view->kept, " (worst of %zu)", n) : "");
+	return arena_printf(view->kept, "%s %s %s %s", count, verb_text(outage.peak),
+		measures[measure].state, brief_span_text(view, &outage));
 }
 
 /* The recent events of brokers that are up now. */
@@ -126,6 +123,7 @@ static struct restarts find_restarts(const struct view *view)
 		const struct timeline_event *ev = timeline_at(tl, i);
 
 		if ((ev->kind != TIMELINE_BROKER_UP && ev->kind != TIMELINE_BROKER_DOWN) ||
+			timeline_is_future(ev->at, view->now) ||
 			cluster_broker_alive(view->cl, ev->broker) != KNOW_PRESENT)
 			continue;
 		ids_add(ev->kind == TIMELINE_BROKER_UP ? &found.started : &found.down, ev->broker);
@@ -188,6 +186,31 @@ static const char *recall_brokers(const struct view *view, struct overview_line 
 	return text;
 }
 
+/* "records may be lost in orders (03:12)", or "". */
+static const char *recall_losses(const struct view *view)
+{
+	const struct timeline *tl = view->world->timeline;
+	const struct timeline_event *last = NULL;
+	bool is_one_topic = true;
+	char at[UNITS_TEXT_MAX];
+
+	for (size_t i = timeline_count(tl); i-- > 0;) {
+		const struct timeline_event *ev = timeline_at(tl, i);
+
+		if (view->now.ms - ev->at.ms > RECENT_MS)
+			break;
+		if (ev->kind != TIMELINE_DATA_LOST)
+			continue;
+		last = last ? last : ev;
+		is_one_topic &= ev->topic && str_same(ev->topic, last->topic);
+	}
+	if (!last)
+		return "";
+	return arena_printf(view->kept, "records may be lost in %s (%s%.5s)",
+		is_one_topic ? last->topic : "several topics", last->from.ms ? "≤" : "",
+		units_clock(at, last->at));
+}
+
 const char *recent_describe(const struct view *view, struct overview_line *lines, size_t n)
 {
 	const char *headline = "", *text;
@@ -202,5 +225,6 @@ const char *recent_describe(const struct view *view, struct overview_line *lines
 	text = recall_brokers(view, line_named(lines, n, "brokers"));
 	if (text)
 		append(view, &headline, text);
-	return headline;
+	text = recall_losses(view);
+	return *text ? text : headline;
 }

@@ -58,8 +58,8 @@ bool broker_is_controller(const struct cluster *cl, const struct broker *br)
 
 struct since broker_since(const struct cluster *cl, const struct broker *br)
 {
-	if (br->since.ms || cluster_broker_alive(cl, br->id) != KNOW_ABSENT)
-		return (struct since){ br->since, br->since_exact };
+	if (broker_known_since(br).at.ms || cluster_broker_alive(cl, br->id) != KNOW_ABSENT)
+		return broker_known_since(br);
 	return (struct since){ cl->broker_ids_since, false };
 }
 

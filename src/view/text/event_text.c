@@ -34,6 +34,21 @@ static const char *setting_text(const char *before, const char *after, struct ar
 	return before ? arena_printf(ar, "removed, was %s", value_text(before)) : "removed";
 }
 
+static const char *size_text(const char *number, struct arena *ar)
+{
+	int64_t bytes;
+
+	return number && str_to_i64(number, 0, INT64_MAX, &bytes)
+		? units_bytes(arena_alloc(ar, UNITS_TEXT_MAX), bytes)
+		: "?";
+}
+
+static const char *sizes_text(const char *before, const char *after, struct arena *ar)
+{
+	return arena_printf(
+		ar, "shrank from %s to %s", size_text(before, ar), size_text(after, ar));
+}
+
 const char *event_row_text(const struct timeline_row *row, struct arena *ar)
 {
 	bool is_move = row->kind == TIMELINE_MOVE_STARTED || row->kind == TIMELINE_MOVE_ENDED ||
@@ -41,6 +56,8 @@ const char *event_row_text(const struct timeline_row *row, struct arena *ar)
 	const char *list = is_move ? "replicas" : "ISR";
 	struct strbuf out;
 
+	if (timeline_row_has_bytes(row))
+		return sizes_text(row->before, row->after, ar);
 	if (row->kind == TIMELINE_CONFIG_CHANGED && (row->before || row->after))
 		return setting_text(row->before, row->after, ar);
 	strbuf_init(&out);
@@ -123,6 +140,17 @@ static const char *states_text(const struct timeline_event *ev, struct arena *ar
 			: ev->kind == TIMELINE_ISR_SHRUNK ? "left the ISR of"
 							  : "stopped leading",
 		what, effects);
+}
+
+static const char *loss_text(const struct timeline_event *ev, struct arena *ar)
+{
+	const char *what = partitions_text(ev, ar);
+
+	if (ev->broker != BROKER_NONE)
+		return arena_printf(ar, "%s %s (only in-sync copy, broker %d)", what,
+			sizes_text(ev->before, ev->after, ar), ev->broker);
+	return arena_printf(ar, "%s: unclean election%s, records may be lost", what,
+		ev->n_rows == 1 ? arena_printf(ar, " of broker %d", ev->rows->leader_after) : "");
 }
 
 static const char *controller_text(const struct timeline_event *ev, struct arena *ar)
@@ -229,6 +257,8 @@ static const char *what_text(const struct timeline_event *ev, struct arena *ar)
 						 : ev->name ? ev->name
 							    : "?",
 					 by_text(ev, ar));
+	case TIMELINE_DATA_LOST:
+		return loss_text(ev, ar);
 	case TIMELINE_GAP:
 		return gap_text(ev, ar);
 	default:

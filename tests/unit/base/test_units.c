@@ -182,7 +182,7 @@ static void durations_are_read(void **state)
 {
 	const struct { const char *s; dur_ms d; } cases[] = {
 		{ "500ms", 500 }, { "10s", 10 * SEC }, { "2m", 2 * MIN }, { "1h", HOUR },
-		{ "1d", DAY }, { "7", 7 * SEC }, { "0.5", 500 }, { "1.5h", 90 * MIN },
+		{ "1d", DAY }, { "1w", 7 * DAY }, { "2 weeks 1d", 15 * DAY }, { "7", 7 * SEC }, { "0.5", 500 }, { "1.5h", 90 * MIN },
 		{ "0", 0 }, { "0.0", 0 }, { "0.001", 1 }, { "0.123456789d", 10666666 },
 		{ "1h30m", 90 * MIN }, { "90min", 90 * MIN }, { "2H", 2 * HOUR }, { "3h05m", 185 * MIN },
 		{ " 1 hour 30 Minutes ", 90 * MIN }, { "2d4h", 52 * HOUR }, { "10\xc2\xa0sec", 10 * SEC },
@@ -199,7 +199,7 @@ static void durations_are_read(void **state)
 static void what_is_no_duration_is_refused(void **state)
 {
 	static const char *const bad[] = {
-		"", "s", "-1s", "+1s", "1h30", "1h1h", "2m1h", "1,5h", "1 2", "1:30", ".5", "5.", "1.s", "1.2.3", "1w",
+		"", "s", "-1s", "+1s", "1h30", "1h1h", "2m1h", "1,5h", "1 2", "1:30", ".5", "5.", "1.s", "1.2.3", "1d1w",
 		"1month", "1e3", "0.0001", "0.5ms", "9223372036854775807", "999999999999999999d",
 		"99999999999999999999", "0.1234567891", "nan", "inf", "0x1",
 	};

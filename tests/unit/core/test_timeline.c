@@ -13,6 +13,7 @@
 #include "core/run/run_list.h"
 #include "core/timeline/causes.h"
 #include "core/timeline/own_changes.h"
+#include "core/timeline/recall.h"
 #include "core/timeline/reconstruct.h"
 #include "core/timeline/timeline_text.h"
 #include "tests/lib/fixture.h"
@@ -615,11 +616,69 @@ static void the_saved_state_adds_old_values_and_deleted_topics(void **unused)
 			GAP);
 }
 
-static void a_gap_within_a_second_has_no_range(void **unused)
+static void a_short_gap_is_an_event_only_if_something_changed(void **unused)
 {
 	begin_gap(true);
 	gap.from = (wall_ms){ FIXTURE_START + 999600 };
-	assert_string_equal(end_gap(), "gap not recorded for less than a second\n");
+	assert_string_equal(end_gap(), "");
+	begin_gap(true);
+	gap.from = (wall_ms){ FIXTURE_START + 999600 };
+	children("/brokers/topics", NAMES("a"));
+	assert_non_null(strstr(end_gap(), "gap not recorded for less than a second\n"));
+}
+
+static void an_unclean_election_accompanies_the_new_leader(void **unused)
+{
+	state("a", 1, -1, "2");
+	news();
+	epoch++;
+	state("a", 1, 1, "1");
+	assert_string_equal(news(),
+		"leader-changed a 1: leader none to 1, ISR 2 to 1\n"
+		"data-lost a 1: unclean election of broker 1, records may be lost\n");
+	assert_int_equal(timeline_severity(timeline_at(&tl, tl.n - 1)), SEVERITY_ERROR);
+}
+
+static void a_run_stays_in_order_when_the_clock_steps_back(void **unused)
+{
+	struct run_part part = { .target = { "b", (int32_t[]){ 1 }, .n_replicas = 1 } };
+	struct run run = { "r", .started_at = { fixture_now(fx).ms + 3600000 },
+		.watched_until = fixture_now(fx), .parts = &part, .n_parts = 1,
+		.by_state[PART_DONE] = 1 };
+	struct run_list runs = { &(struct run_entry){ .run = &run }, .n = 1 };
+
+	fx->world->runs = &runs;
+	move_b_to_broker_1();
+	run.ended_at = fixture_now(fx);
+	own_changes_add_runs(&tl, &runs);
+	assert_string_equal(news(), "move-started run r: 1 partition\nmove-ended run r: 1 done\n");
+}
+
+static void a_new_process_has_the_times_of_the_history(void **unused)
+{
+	fixture_said(fx, "dir /d\ndisks 1\ndir /d error=56\ndisks 1\n");
+	int64_t at = fixture_now(fx).ms;
+
+	kill_broker_2();
+	news();
+	fixture_free(&fx);
+	fx = fixture_new();
+	fx->at = 1000000;
+	model_set_mode(fx->md, MODE_BROKERS);
+	fixture_said(fx,
+		"lives 1\nsays a 0 leader=1 replicas=1,2 isr=1\nsays b 0 leader=-1 replicas=2 "
+		"isr=2\n"
+		"metadata 1 all controller=1\nreassigning 1\ndir /d error=56\ndisks 1\n");
+	recall_broker_times(&tl, fx->md);
+	recall_partition_times(&tl, fx->md);
+	const struct cluster *cl = fixture_cluster(fx);
+	const struct since times[] = { broker_known_since(cl->brokers[1]),
+		disk_dir_since(cl->brokers[0]->disks->dirs), cl->topics[0]->parts->under_since,
+		cl->topics[1]->parts->offline_since, cl->topics[1]->parts->under_min_since };
+
+	for (size_t i = 0; i < sizeof(times) / sizeof(*times); i++)
+		assert_int_equal(times[i].at.ms, at);
+	assert_true(times[0].exact && times[1].exact && times[2].exact && times[3].exact);
 }
 
 static void a_change_that_was_recorded_after_the_saved_state_is_not_repeated(void **unused)
@@ -696,7 +755,10 @@ UNIT_MAIN()
 		TEST(zookeeper_remembers_a_restart_and_what_was_offline_until_then),
 		TEST(the_partitions_of_a_dead_broker_show_when_it_died),
 		TEST(the_saved_state_adds_old_values_and_deleted_topics),
-		TEST(a_gap_within_a_second_has_no_range),
+		TEST(a_short_gap_is_an_event_only_if_something_changed),
+		TEST(an_unclean_election_accompanies_the_new_leader),
+		TEST(a_run_stays_in_order_when_the_clock_steps_back),
+		TEST(a_new_process_has_the_times_of_the_history),
 		TEST(a_change_that_was_recorded_after_the_saved_state_is_not_repeated),
 		cmocka_unit_test_setup_teardown(
 			without_zookeeper_a_change_has_a_range_of_times, begin_empty, end),

@@ -546,13 +546,14 @@ static void an_answer_that_comes_twice_ends_the_connection_and_it_begins_anew(vo
 {
 	struct call ca;
 
-	begin(&ca, ASK_DISKS, HELLO EXPECT_DISKS "answer " DISKS_BODY "; again; bye;" HELLO "bye", NULL);
+	begin(&ca, ASK_DISKS, HELLO EXPECT_DISKS "answer " DISKS_BODY "; again; bye;" HELLO EXPECT_DISKS "answer " DISKS_BODY "; bye", NULL);
 	ca.opt.once = false;
 	start_registered(&ca);
 	hear_present(&ca, EV_DISKS, 3);
 	hear_link(&ca, 3, LINK_UP);
 	hear_link(&ca, 3, LINK_FAILED);
 	hear_link(&ca, 3, LINK_UP);
+	hear_present(&ca, EV_DISKS, 3);
 	end(&ca);
 }
 
@@ -616,7 +617,7 @@ static void a_connection_that_was_lost_is_wanted_back_until_it_is_up(void **stat
 {
 	struct call ca;
 
-	begin(&ca, ASK_DISKS, HELLO EXPECT_DISKS "answer " DISKS_BODY "; cut; accept; cut; accept; cut;" HELLO "bye", NULL);
+	begin(&ca, ASK_DISKS, HELLO EXPECT_DISKS "answer " DISKS_BODY "; cut; accept; cut; accept; cut;" HELLO EXPECT_DISKS "answer " DISKS_BODY "; bye", NULL);
 	ca.opt.once = false;
 	ca.times.pace[POLL_DISKS].every = 1000000; /* nothing is due there */
 	start_registered(&ca);
@@ -625,6 +626,7 @@ static void a_connection_that_was_lost_is_wanted_back_until_it_is_up(void **stat
 	for (int i = 0; i < 3; i++)
 		hear_link(&ca, 3, LINK_FAILED);
 	hear_link(&ca, 3, LINK_UP);
+	hear_present(&ca, EV_DISKS, 3);
 	end(&ca);
 }
 

@@ -533,7 +533,7 @@ static void a_poll_is_out_once(void **state)
 	schedule_free(&kp);
 }
 
-static void settings_are_asked_for_when_a_broker_is_back(void **state)
+static void settings_and_log_dirs_are_requested_when_a_broker_is_back(void **state)
 {
 	struct world wo;
 
@@ -545,7 +545,7 @@ static void settings_are_asked_for_when_a_broker_is_back(void **state)
 	schedule_link(wo.kp, 0, LINK_UP, wo.now);
 	serve(&wo);
 	assert_int_equal(total(&wo, POLL_SETTINGS), 1);
-	assert_int_equal(total(&wo, POLL_DISKS), 0);
+	assert_int_equal(total(&wo, POLL_DISKS), 1);
 	schedule_free(&wo.kp);
 }
 
@@ -1127,7 +1127,7 @@ UNIT_MAIN()
 		cmocka_unit_test(nobody_looking_means_nothing_asked_until_somebody_looks_again),
 		cmocka_unit_test(answers_that_nobody_takes_are_as_good_as_nobody_looking),
 		cmocka_unit_test(a_poll_is_out_once),
-		cmocka_unit_test(settings_are_asked_for_when_a_broker_is_back),
+		cmocka_unit_test(settings_and_log_dirs_are_requested_when_a_broker_is_back),
 		cmocka_unit_test(another_controller_is_looked_for_when_it_moved),
 		cmocka_unit_test(where_metadata_is_large_it_is_asked_who_the_controller_is),
 		cmocka_unit_test(who_wants_silence_is_left_alone_and_metadata_comes_of_another),

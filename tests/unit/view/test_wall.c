@@ -133,7 +133,7 @@ static void a_small_outage_does_not_hide_a_larger_one(void **state)
 	set_offline(sc, 21, 0);
 	show(sc, 80, 18, 30);
 	assert_shows(sc, "12 partitions were offline from ");
-	assert_shows(sc, " (2m), worst of 2");
+	assert_shows(sc, " (2m)");
 	show(sc, 80, 18, 75);
 	assert_shows(sc, "1 partition was offline from ");
 	assert_null(strstr(show(sc, 80, 18, 82)->title, "was offline"));
@@ -148,8 +148,29 @@ static void a_short_outage_does_not_hide_a_longer_one(void **state)
 		set_offline(sc, 10 * i, 3);
 		set_offline(sc, 10 * i + (i == 2 ? 5 : 1), 0);
 	}
-	assert_non_null(strstr(show(sc, 80, 18, 40)->title, " (worst of 3)"));
-	assert_shows(sc, " (5m), worst of 3");
+	assert_null(strstr(show(sc, 80, 18, 40)->title, "worst"));
+	assert_shows(sc, " (5m)");
+}
+
+static void an_outage_on_both_sides_of_a_gap_is_one_outage(void **state)
+{
+	static const int32_t counts[] = { 0, 3, -1, 3, -1, 4, 0 };
+	struct screen *sc = *state;
+
+	for (int i = 0; i < 7; i++)
+		set_offline(sc, i, counts[i]);
+	show(sc, 80, 18, 10);
+	assert_shows(sc, "4 partitions were offline from ");
+	assert_shows(sc, " (5m)");
+}
+
+static void the_headline_remembers_lost_data_for_an_hour(void **state)
+{
+	struct screen *sc = *state;
+
+	add_event(sc, 0, TIMELINE_DATA_LOST, 1);
+	assert_non_null(strstr(show(sc, 80, 18, 59)->title, "records may be lost"));
+	assert_null(strstr(show(sc, 80, 18, 61)->title, "lost"));
 }
 
 static void few_rows_keep_the_problem_of_the_last_hour(void **state)
@@ -290,6 +311,10 @@ UNIT_MAIN()
 			an_outage_between_gaps_gets_no_exact_times, begin, end),
 		cmocka_unit_test_setup_teardown(
 			a_short_outage_does_not_hide_a_longer_one, begin, end),
+		cmocka_unit_test_setup_teardown(
+			an_outage_on_both_sides_of_a_gap_is_one_outage, begin, end),
+		cmocka_unit_test_setup_teardown(
+			the_headline_remembers_lost_data_for_an_hour, begin, end),
 		cmocka_unit_test_setup_teardown(
 			few_rows_keep_the_problem_of_the_last_hour, begin, end),
 		cmocka_unit_test_setup_teardown(

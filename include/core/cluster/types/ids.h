@@ -39,6 +39,14 @@ struct fact {
 	mono_ms seen;
 };
 
+/* Since when a verdict holds: exact where it was seen to begin; found so, at least since the last write of what decides it (or,
+ * where a leader's broker is down, since that was noticed). It stays while the verdict does, as
+ * far as every write was seen. {0} while it doesn't hold. */
+struct since {
+	wall_ms at;
+	bool exact;
+};
+
 /* It was read: the value is there, or is known not to be. */
 static inline bool fact_is_known(const struct fact *fa) { return fa->know == KNOW_PRESENT || fa->know == KNOW_ABSENT; }
 
