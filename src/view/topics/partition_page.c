@@ -8,7 +8,7 @@
 #include "view/text/under_text.h"
 #include "view/topics/partition_fields.h"
 
-struct subject {
+struct opened_partition {
 	struct view *view;
 	struct page *pg;
 	const struct cluster *cl;
@@ -19,24 +19,24 @@ struct subject {
 	const char *label; /* of the next advice */
 };
 
-static const char *since_text(const struct subject *su, struct since since)
+static const char *since_text(const struct opened_partition *op, struct since since)
 {
 	char at[UNITS_TEXT_MAX];
 
 	if (!since.at.ms)
 		return "";
-	return arena_printf(su->pg->text, " since %s%s", units_moment(at, since.at, su->view->now),
+	return arena_printf(op->pg->text, " since %s%s", units_moment(at, since.at, op->view->now),
 		since.exact ? "" : " or earlier");
 }
 
-static bool is_down(const struct subject *su, int32_t id)
+static bool is_down(const struct opened_partition *op, int32_t id)
 {
-	return cluster_broker_alive(su->cl, id) == KNOW_ABSENT;
+	return cluster_broker_alive(op->cl, id) == KNOW_ABSENT;
 }
 
-static bool has_failed_dir(const struct subject *su, int32_t id)
+static bool has_failed_dir(const struct opened_partition *op, int32_t id)
 {
-	return !is_down(su, id) && health_is_in_offline_dir(su->cl, su->tp, su->pt, id);
+	return !is_down(op, id) && health_is_in_offline_dir(op->cl, op->tp, op->pt, id);
 }
 
 /* If the candidates are unknown, any replica may be one. */
@@ -49,110 +49,110 @@ static bool may_lead(const struct partition *pt, int32_t id)
 
 /* ---- why, and what to do ---- */
 
-static void advise(struct subject *su, const char *text)
+static void advise(struct opened_partition *op, const char *text)
 {
-	page_text(su->pg, su->label, text, CELL_HEADING);
-	su->label = "";
+	page_text(op->pg, op->label, text, CELL_HEADING);
+	op->label = "";
 }
 
 /* "Broker 4 is down. A log dir of broker 2 is offline.", of the replicas that may lead. */
-static const char *offline_reason(const struct subject *su)
+static const char *offline_reason(const struct opened_partition *op)
 {
 	const char *text = "";
 
-	for (size_t i = 0; i < su->pt->n_replicas; i++) {
-		int32_t id = su->pt->ids[i];
+	for (size_t i = 0; i < op->pt->n_replicas; i++) {
+		int32_t id = op->pt->ids[i];
 
-		if (may_lead(su->pt, id) && (is_down(su, id) || has_failed_dir(su, id)))
-			text = arena_printf(su->pg->text,
-				is_down(su, id) ? "%sBroker %d is down. "
+		if (may_lead(op->pt, id) && (is_down(op, id) || has_failed_dir(op, id)))
+			text = arena_printf(op->pg->text,
+				is_down(op, id) ? "%sBroker %d is down. "
 						: "%sA log dir of broker %d is offline. ",
 				text, id);
 	}
 	return text;
 }
 
-static void describe_offline(struct subject *su)
+static void describe_offline(struct opened_partition *op)
 {
-	const char *reason = offline_reason(su);
+	const char *reason = offline_reason(op);
 	size_t n_ways = 0;
 
-	page_printf(su->pg, "WHY", CELL_NORMAL,
+	page_printf(op->pg, "WHY", CELL_NORMAL,
 		"%sThe partition has no leader, so clients can't read or write it.", reason);
-	for (size_t i = 0; i < su->pt->n_replicas; i++) {
-		int32_t id = su->pt->ids[i];
+	for (size_t i = 0; i < op->pt->n_replicas; i++) {
+		int32_t id = op->pt->ids[i];
 
-		if (may_lead(su->pt, id) && is_down(su, id))
-			advise(su,
-				arena_printf(su->pg->text, "%s broker %d with its data.",
+		if (may_lead(op->pt, id) && is_down(op, id))
+			advise(op,
+				arena_printf(op->pg->text, "%s broker %d with its data.",
 					n_ways++ ? "Or start" : "Start", id));
 	}
-	for (size_t i = 0; i < su->pt->n_replicas; i++) {
-		int32_t id = su->pt->ids[i];
+	for (size_t i = 0; i < op->pt->n_replicas; i++) {
+		int32_t id = op->pt->ids[i];
 
-		if (may_lead(su->pt, id) && has_failed_dir(su, id))
-			advise(su,
-				arena_printf(su->pg->text,
+		if (may_lead(op->pt, id) && has_failed_dir(op, id))
+			advise(op,
+				arena_printf(op->pg->text,
 					"%s the disk of broker %d without losing its data. Check "
 					":safe-to-stop %d, then restart the broker.",
 					n_ways++ ? "Or repair" : "Repair", id, id));
 	}
 	if (n_ways == 0)
-		advise(su, "If no leader is elected soon, check the controller in view 1.");
-	if (su->pt->n_replicas > 1 && cluster_elects_uncleanly(su->cl, su->tp, su->pt))
-		page_text(su->pg, "RISK",
+		advise(op, "If no leader is elected soon, check the controller in view 1.");
+	if (op->pt->n_replicas > 1 && cluster_elects_uncleanly(op->cl, op->tp, op->pt))
+		page_text(op->pg, "RISK",
 			"Unclean elections are on. Kafka may elect a replica that lacks records.",
 			CELL_NORMAL);
 }
 
 /* The lines of a command are indented, and must not be wrapped. */
-static void advise_on(struct subject *su, enum under_cause cause)
+static void advise_on(struct opened_partition *op, enum under_cause cause)
 {
 	struct strbuf sb;
 
 	strbuf_init(&sb);
-	under_put_advice(&sb, su->cl, su->tp, &su->causes, cause);
+	under_put_advice(&sb, op->cl, op->tp, &op->causes, cause);
 	for (const char *rest = sb.s; *rest; rest += *rest == '\n') {
-		const char *line = arena_strndup(su->pg->text, rest, strcspn(rest, "\n"));
+		const char *line = arena_strndup(op->pg->text, rest, strcspn(rest, "\n"));
 
 		if (*line == ' ')
-			page_wide_row(su->pg, line, CELL_NORMAL);
+			page_wide_row(op->pg, line, CELL_NORMAL);
 		else
-			advise(su, line);
+			advise(op, line);
 		rest += strlen(line);
 	}
 	strbuf_fini(&sb);
 }
 
-static const char *effect_text(const struct subject *su)
+static const char *effect_text(const struct opened_partition *op)
 {
-	const char *clients = kafka_stopped_clients(su->cl, su->pt->leader);
+	const char *clients = kafka_stopped_clients(op->cl, op->pt->leader);
 
-	if (su->min_isr < 0)
+	if (op->min_isr < 0)
 		return "Min ISR is unknown.";
-	if (su->pt->n_isr < su->min_isr)
+	if (op->pt->n_isr < op->min_isr)
 		return arena_printf(
-			su->pg->text, "Min ISR is %d, so %s are stopped.", su->min_isr, clients);
-	return arena_printf(su->pg->text, "Min ISR is %d%s.", su->min_isr,
-		su->pt->n_isr == su->min_isr ? ", so no replica is spare" : "");
+			op->pg->text, "Min ISR is %d, so %s are stopped.", op->min_isr, clients);
+	return arena_printf(op->pg->text, "Min ISR is %d%s.", op->min_isr,
+		op->pt->n_isr == op->min_isr ? ", so no replica is spare" : "");
 }
 
-static void describe_online(struct subject *su)
+static void describe_online(struct opened_partition *op)
 {
-	const struct partition *pt = su->pt;
+	const struct partition *pt = op->pt;
 
-	page_printf(su->pg, pt->flags & (PT_UNDER | PT_UNDER_MIN) ? "WHY" : "ISR", CELL_NORMAL,
+	page_printf(op->pg, pt->flags & (PT_UNDER | PT_UNDER_MIN) ? "WHY" : "ISR", CELL_NORMAL,
 		"%d of %s %s in sync. %s", pt->n_isr,
-		view_counted(su->view, pt->n_replicas, "replica"), pt->n_isr == 1 ? "is" : "are",
-		effect_text(su));
+		view_counted(op->view, pt->n_replicas, "replica"), pt->n_isr == 1 ? "is" : "are",
+		effect_text(op));
 	for (enum under_cause cause = 0; cause < UNDER_CAUSES; cause++)
-		advise_on(su, cause);
-	if (su->min_isr > pt->n_replicas)
-		advise(su, "Add replicas in view 7, or lower the topic's min.insync.replicas.");
+		advise_on(op, cause);
+	if (op->min_isr > pt->n_replicas)
+		advise(op, "Add replicas in view 7, or lower the topic's min.insync.replicas.");
 	if (pt->flags & PT_MOVING)
-		advise(su, "Press 5 to follow the move, to change its throttle or to cancel it.");
+		advise(op, "Press 5 to follow the move, to change its throttle or to cancel it.");
 	if (pt->flags & PT_RECOVERING)
-		page_text(su->pg, "RISK",
+		page_text(op->pg, "RISK",
 			"The leader is recovering from an unclean election. Records may be lost.",
 			CELL_NORMAL);
 }
@@ -174,33 +174,33 @@ static const char *candidacy_text(const struct partition *pt, int32_t id)
 	return "can lead: it was in sync";
 }
 
-static const char *condition_text(const struct subject *su, int32_t id)
+static const char *condition_text(const struct opened_partition *op, int32_t id)
 {
-	const struct broker *br = cluster_broker_find(su->cl, id);
-	enum replica_state state = health_replica(su->cl, su->pt, id);
+	const struct broker *br = cluster_broker_find(op->cl, id);
+	enum replica_state state = health_replica(op->cl, op->pt, id);
 	struct strbuf sb;
 
-	if (is_down(su, id))
+	if (is_down(op, id))
 		return arena_printf(
-			su->pg->text, "down%s", br ? since_text(su, broker_since(su->cl, br)) : "");
-	if (has_failed_dir(su, id))
+			op->pg->text, "down%s", br ? since_text(op, broker_since(op->cl, br)) : "");
+	if (has_failed_dir(op, id))
 		return "log dir offline";
-	if (su->pt->flags & PT_OFFLINE)
-		return broker_state_word(cluster_broker_alive(su->cl, id));
+	if (op->pt->flags & PT_OFFLINE)
+		return broker_state_word(cluster_broker_alive(op->cl, id));
 	strbuf_init(&sb);
-	strbuf_put(&sb, id == su->pt->leader ? "leader, " : "");
-	if (!under_put_replica(&sb, &su->causes, id))
+	strbuf_put(&sb, id == op->pt->leader ? "leader, " : "");
+	if (!under_put_replica(&sb, &op->causes, id))
 		strbuf_put(&sb, health_replica_word(state));
-	return strbuf_to_arena(&sb, su->pg->text);
+	return strbuf_to_arena(&sb, op->pg->text);
 }
 
 /* A broker doesn't say which replicas a failed log dir has, so all its failed ones are named. */
-static const char *place_text(const struct subject *su, const struct broker *br)
+static const char *place_text(const struct opened_partition *op, const struct broker *br)
 {
 	const struct disks *ds = br->disks;
 	const struct disk_replica *dr =
-		ds ? disks_replica(ds, su->tp->name, su->pt->id, false) : NULL;
-	const char *address = broker_address_text(br, su->pg->text), *separator = "   ";
+		ds ? disks_replica(ds, op->tp->name, op->pt->id, false) : NULL;
+	const char *address = broker_address_text(br, op->pg->text), *separator = "   ";
 	char size[UNITS_TEXT_MAX];
 	struct strbuf sb;
 
@@ -209,55 +209,55 @@ static const char *place_text(const struct subject *su, const struct broker *br)
 	if (dr)
 		strbuf_printf(&sb, "   %s   %s%s", ds->dirs[dr->dir].path,
 			dr->size_bytes < 0 ? "?" : units_bytes(size, dr->size_bytes),
-			broker_disks_are_old(su->cl, br) ? " (last known)" : "");
-	for (size_t i = 0; !dr && ds && has_failed_dir(su, br->id) && i < ds->n_dirs; i++)
+			broker_disks_are_old(op->cl, br) ? " (last known)" : "");
+	for (size_t i = 0; !dr && ds && has_failed_dir(op, br->id) && i < ds->n_dirs; i++)
 		if (disk_dir_is_offline(&ds->dirs[i])) {
 			strbuf_printf(&sb, "%s%s", separator, ds->dirs[i].path);
 			separator = " or ";
 		}
-	return strbuf_to_arena(&sb, su->pg->text);
+	return strbuf_to_arena(&sb, op->pg->text);
 }
 
-static void describe_replica(const struct subject *su, int32_t id)
+static void describe_replica(const struct opened_partition *op, int32_t id)
 {
-	const struct broker *br = cluster_broker_find(su->cl, id);
-	const char *label = arena_printf(su->pg->text, "BROKER %d", id);
-	enum cell_style style = health_misses(su->pt, id) ? CELL_DEGRADED : CELL_NORMAL;
-	bool is_offline = su->pt->flags & PT_OFFLINE;
+	const struct broker *br = cluster_broker_find(op->cl, id);
+	const char *label = arena_printf(op->pg->text, "BROKER %d", id);
+	enum cell_style style = health_misses(op->pt, id) ? CELL_DEGRADED : CELL_NORMAL;
+	bool is_offline = op->pt->flags & PT_OFFLINE;
 
-	if (is_down(su, id) || has_failed_dir(su, id))
+	if (is_down(op, id) || has_failed_dir(op, id))
 		style = CELL_WRONG;
 	else if (is_offline)
 		style = CELL_NORMAL;
-	page_gap(su->pg);
-	page_text(su->pg, label, condition_text(su, id), style);
+	page_gap(op->pg);
+	page_text(op->pg, label, condition_text(op, id), style);
 	if (is_offline)
-		page_text(su->pg, "", candidacy_text(su->pt, id), CELL_NORMAL);
+		page_text(op->pg, "", candidacy_text(op->pt, id), CELL_NORMAL);
 	if (br)
-		page_text(su->pg, "", place_text(su, br), CELL_DIM);
+		page_text(op->pg, "", place_text(op, br), CELL_DIM);
 }
 
-static void describe_state(struct subject *su)
+static void describe_state(struct opened_partition *op)
 {
-	const struct partition *pt = su->pt;
-	enum topic_state state = su->tp->deleting ? TOPIC_DELETING : partition_state(pt);
+	const struct partition *pt = op->pt;
+	enum topic_state state = op->tp->deleting ? TOPIC_DELETING : partition_state(pt);
 	const struct since times[TOPIC_OK + 1] = { [TOPIC_OFFLINE] = pt->offline_since,
 		[TOPIC_UNDER_MIN] = pt->under_min_since,
 		[TOPIC_UNDER] = pt->under_since };
 
-	view_title(su->view, "   %s%s", health_topic_word(state), since_text(su, times[state]));
-	view_title_style(su->view, state_style(state));
+	view_title(op->view, "   %s%s", health_topic_word(state), since_text(op, times[state]));
+	view_title_style(op->view, state_style(state));
 	if (state == TOPIC_DELETING)
-		advise(su, "The topic is queued for deletion. Press 4 to follow it.");
+		advise(op, "The topic is queued for deletion. Press 4 to follow it.");
 	else if (state == TOPIC_UNREADABLE)
-		page_printf(su->pg, "WHY", CELL_NORMAL, "Its state can't be read: %s",
+		page_printf(op->pg, "WHY", CELL_NORMAL, "Its state can't be read: %s",
 			why_text(pt->why));
 	else if (state == TOPIC_UNKNOWN || !(pt->flags & PT_KNOWN))
-		page_text(su->pg, "WHY", "The leader's state isn't known yet.", CELL_NORMAL);
+		page_text(op->pg, "WHY", "The leader's state isn't known yet.", CELL_NORMAL);
 	else if (state == TOPIC_OFFLINE)
-		describe_offline(su);
+		describe_offline(op);
 	else
-		describe_online(su);
+		describe_online(op);
 }
 
 static void fit_labels(struct page *pg, const struct partition *pt)
@@ -274,27 +274,27 @@ static void fit_labels(struct page *pg, const struct partition *pt)
 
 static void describe(struct view *view)
 {
-	struct subject su = { view, &view->page, view->cl, .label = "DO" };
+	struct opened_partition op = { view, &view->page, view->cl, .label = "DO" };
 	struct view_target name = { 0 };
 	int64_t number;
 
 	if (partition_enter_topic(view, view->arg, &name) &&
 		str_to_i64(name.key, 0, INT32_MAX, &number)) {
-		su.tp = cluster_topic_find(su.cl, name.arg);
-		su.pt = topic_partition_find(su.tp, (int32_t)number);
+		op.tp = cluster_topic_find(op.cl, name.arg);
+		op.pt = topic_partition_find(op.tp, (int32_t)number);
 	}
 	view_title(view, "%s %s", name.arg, name.key);
-	if (!su.pt) {
+	if (!op.pt) {
 		view_empty(view, "The cluster no longer lists this partition.");
 		return;
 	}
-	su.min_isr = cluster_min_isr_in_force(su.cl, su.tp, su.pt->leader, su.pt->n_replicas);
-	under_causes_add_partition(&su.causes, su.cl, su.tp, su.pt);
-	fit_labels(su.pg, su.pt);
-	describe_state(&su);
-	for (size_t i = 0; i < su.pt->n_replicas; i++)
-		describe_replica(&su, su.pt->ids[i]);
-	under_causes_fini(&su.causes);
+	op.min_isr = cluster_min_isr_in_force(op.cl, op.tp, op.pt->leader, op.pt->n_replicas);
+	under_causes_add_partition(&op.causes, op.cl, op.tp, op.pt);
+	fit_labels(op.pg, op.pt);
+	describe_state(&op);
+	for (size_t i = 0; i < op.pt->n_replicas; i++)
+		describe_replica(&op, op.pt->ids[i]);
+	under_causes_fini(&op.causes);
 }
 
 const struct view_type partition_page = {
