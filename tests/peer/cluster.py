@@ -47,6 +47,7 @@ The words in FOLDER/state take effect with the next request:
   inter-2=HOST:PORT broker 2 has this inter-broker address
   down-2            Metadata omits broker 2
   deletion-disabled the controller refuses deletions
+  few-replicas      t0 has min.insync.replicas=3
   retention         t0 has another override
   tiered            t0 uses tiered storage
   throttled         t2 has throttled replicas
@@ -367,6 +368,8 @@ def reassignments(broker, body):
 def settings_of(broker, kind, name):
     if kind == TOPIC:
         own = [("min.insync.replicas", "2", FROM_TOPIC)] if name == "t1" else []
+        if name == "t0" and has("few-replicas"):
+            own += [("min.insync.replicas", "3", FROM_TOPIC)]
         if name == "t0" and has("retention") and not (broker == 2 and has("behind-2")):
             own += [("retention.ms", "7200000", FROM_TOPIC)]
         if name == "t0" and has("tiered"):

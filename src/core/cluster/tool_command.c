@@ -32,6 +32,15 @@ static const struct endpoint *endpoint_of(const struct cluster *cl, int32_t brok
 	return first;
 }
 
+/* Metadata names no protocol. Its addresses are of the listener that kafops connects to. */
+static bool is_plain(const struct cluster *cl, const struct endpoint *ep)
+{
+	for (size_t i = 0; str_same(ep->protocol, "") && i < cl->n_brokers; i++)
+		if (cl->brokers[i]->link.is_plain)
+			return true;
+	return str_same(ep->protocol, "PLAINTEXT");
+}
+
 static void put_server(struct strbuf *out, const struct cluster *cl, int32_t broker, const char *option)
 {
 	const struct endpoint *ep = endpoint_of(cl, broker);
@@ -44,7 +53,7 @@ static void put_server(struct strbuf *out, const struct cluster *cl, int32_t bro
 	endpoint_text(ep, server, sizeof(server));
 	strbuf_put_shell(out, server);
 	/* Without it the tool speaks plain text, and hangs at a listener that doesn't. */
-	if (!str_same(ep->protocol, "PLAINTEXT"))
+	if (!is_plain(cl, ep))
 		strbuf_printf(out, " %s client.properties", option);
 }
 

@@ -42,6 +42,7 @@ void klink_tell(struct klink *ln)
 		li.least_version = kconn_least_version(ln->conn);
 		li.is_kraft = kconn_is_kraft(ln->conn);
 	}
+	li.is_plain = ln->kc->opt.config->protocol == CLIENT_PLAINTEXT;
 	li.step = ln->step;
 	li.map = ln->map;
 	li.is_held = ln->is_held;

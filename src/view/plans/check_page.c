@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Step 3 of a plan: its findings and its forecast. */
+#include <string.h>
+
 #include "view/plans/forecast_text.h"
 #include "view/plans/plan_form.h"
 
@@ -63,7 +65,7 @@ static void put_findings(struct page *pg, struct plan_lines lines, bool wants_er
 		if ((line->severity == SEVERITY_ERROR || line->role != LINE_FACT) != wants_errors)
 			continue;
 		if (line->role == LINE_COMMAND)
-			page_command(pg, "", line->text, "-");
+			page_command(pg, "", line->text + strspn(line->text, " "), "-");
 		else if (line->role == LINE_OPTION)
 			page_row(pg, "", "", "         To accept the outage instead, press A.",
 				CELL_NORMAL);
