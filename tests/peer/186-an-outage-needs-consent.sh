@@ -13,13 +13,13 @@ echo '{"partitions":[{"topic":"t0","partition":0,"replicas":[1,3]}]}' >plan.json
 run=(reassign --reassignment-json-file plan.json --throttle 1MB)
 outages='[.outages[] | .topic, .accepted]'
 
-is 'the cluster is healthy' "$(answer_of '[.items[].kind] | index("few-replicas") != null' status)" '0 true'
+is 'the cluster is healthy' "$(answer_of '[.items[].findings[].kind] | index("few-replicas") != null' status)" '0 true'
 is 'the filter of kafka-topics lists the partition' \
     "$(answer_of '[.items[].topic]' describe --under-min-isr-partitions)" '0 ["t0"]'
 is 'the run is refused' \
     "$(answer_of "$outages" "${run[@]}" --operate --execute --expect-partitions 1)" '3 ["t0",false]'
 is '... and sends nothing' "$(requests 'reassign\b')$(requests alter-configs)" 00
-not_ok '... and its commands need no client file for a plain listener' warns command-config
+ok '... and its commands need no client file for a plain listener' eval '! warns command-config'
 is '--accept allows it' "$(answer_of "$outages" "${run[@]}" --accept 't.')" '0 ["t0",true]'
 ok 'a bad pattern is named' says_once --accept 1 "$KAFOPS" "${run[@]}" --accept '('
 
@@ -29,16 +29,13 @@ wait_text 'all in sync'
 answer ":plan $scratch/plan.json"
 wait_text 'stops clients'
 keys c
-screen >&2
 ok 'the check shows the command that avoids the outage' screen_has 'min.insync.replicas=2'
 keys A
-screen >&2
 ok 'A accepts the outage' screen_has '0 errors'
 keys A
 ok '... and revokes that' screen_has '1 error'
 keys A g Enter
 ok 'the last page before the run repeats the outage' wait_text 'OUTAGE'
-screen >&2
 keys Enter
 answer 1
 ok 'the run starts' poll has_requests 'reassign\b' 1

@@ -214,7 +214,7 @@ static void toggle_outage(struct console *co)
 	plan_form_accept(form, outages.accept);
 	planner_keep_draft(co);
 	if (outages.accept)
-		console_say(co, false, "The run may stop %s. Press A again to revoke that.",
+		console_say(co, false, "The run may stop %s.",
 			str_counted(co->key_ar, outages.n, "topic"));
 }
 
