@@ -130,6 +130,7 @@ libcore_a_SOURCES = \
 	include/core/problems/problems.h src/core/problems/problems_parts.h src/core/problems/problems.c src/core/problems/problems_rules.c \
 	src/core/problems/problems_configs.c src/core/problems/problems_controller.c src/core/problems/problems_disks.c src/core/problems/problems_list.c src/core/problems/problems_lost.c \
 	src/core/problems/problems_poison.c src/core/problems/problems_throttles.c src/core/problems/problems_metadata.c \
+	include/core/health/causes.h src/core/health/causes.c \
 	include/core/health/report.h src/core/health/report.c \
 	include/core/health/thresholds.h src/core/health/thresholds.c \
 	include/core/problems/held_replicas.h src/core/problems/held_replicas.c \
@@ -259,6 +260,7 @@ libview_a_SOURCES = \
 	src/view/moves/move_page.c \
 	include/view/overview/overview_facts.h src/view/overview/overview_facts.c \
 	src/view/overview/overview_lines.h src/view/overview/overview_lines.c \
+	src/view/overview/cause_rows.h src/view/overview/cause_rows.c \
 	src/view/overview/overview_page.c \
 	src/view/overview/recent.h src/view/overview/recent.c \
 	src/view/overview/wall.h src/view/overview/wall.c \

@@ -223,7 +223,9 @@ static void frame_title(const struct console *co, const struct layout *lo)
 	}
 	if (!str_copyn(text, sizeof(text), tb->title, frame_title_len(tb->title, lo->width - x)))
 		text[0] = '\0';
-	title = x - 1 + canvas_put(x, lo->title, lo->width - x, frame_cell(tb->title_style), text);
+	title = x - 1 + canvas_put(x, lo->title, lo->width - x, tb->title_styled ? STYLE_NORMAL : frame_cell(tb->title_style), text);
+	if (tb->title_styled && str_copyn(text, sizeof(text), tb->title, tb->title_styled))
+		canvas_put(x, lo->title, canvas_columns(text), frame_cell(tb->title_style), text);
 	if (sc->type->is_text && tb->n_rows > sc->tw.page)
 		str_printf(right, sizeof(right), "lines %zu to %zu of %zu", sc->tw.top + 1, sc->tw.top + sc->tw.page, tb->n_rows);
 	else

@@ -222,7 +222,7 @@ silent_broker()
     begun=$(now_ms)
     # Longer than in_time allows, so that its limit decides.
     WAIT=90 ok 'a broker that hangs is said before it times out' \
-        wait_text -E '^. *Brokers .* 3 doesn.t answer: no answer to [A-Za-z]+'
+        wait_text -E '^. Broker 3 .*doesn.t answer: no answer to [A-Za-z]+'
     ok '... and in time' in_time 'the sentence' $(($(now_ms) - begun)) 15000
     sandbox resume-broker 3
     ok '... and no more when it answers again' poll answered

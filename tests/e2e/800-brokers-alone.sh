@@ -88,7 +88,7 @@ set_config topics orders retention.ms=7200000
 ok '... and a config change' wait_text 'retention.ms 7200000'
 keys 1
 ok 'the overview is healthy for what it knows' wait_text -E '^ HEALTHY +as the brokers report it$'
-ok "... and doesn't claim that no deletion is queued" screen_has -E '^. Deletions +\? '
+ok "... and doesn't claim that no deletion is queued" screen_lacks -E '^. Deletions '
 compare healthy
 is 'info has the mode' "$(alone info --json | jq -r '.items[] | select(.name == "mode").value')" brokers
 is '... also with ZooKeeper' "$(items 'select(.name == "mode").value' info)" zookeeper
@@ -115,7 +115,7 @@ compare 'a failed log dir'
 diag "a dead broker (at $SECONDS s)"
 must sandbox stop-broker "$stopped"
 keys 1
-ok 'the overview names the dead broker' wait_text -E "Brokers +2/3 ! broker $stopped .* down"
+ok 'the overview names the dead broker' wait_text -E "^. Broker $stopped .*is down"
 ok '... and the partition that is offline' wait_text -E '^. Offline +[1-3] ! '
 ok '... and the partitions under min ISR' wait_text -E '^. Under min ISR +[3-5] ! '
 compare 'a dead broker'
@@ -137,5 +137,6 @@ console_start --bootstrap-server "$KAFOPS_BOOTSTRAP"
 ok 'while no broker answers, a new console says why' wait_text -E 'last error .*refused'
 ok '... and what it tries' screen_has "Connecting to Kafka ($KAFOPS_BOOTSTRAP)"
 console_start --zookeeper "$KAFOPS_ZK" --from zookeeper --view overview
+keys / dirs Enter
 ok '--from zookeeper queries no broker' wait_text -E '^. Log dirs +\? +brokers not queried'
 done_testing

@@ -63,7 +63,7 @@ ok '... which are those of kafka-topics, on all pages' agree kafops_eligible kaf
 must sandbox start-broker 3
 ok 'a broker that was killed is no longer eligible' poll prints 'moved:2 safe:2' waiting
 keys 1
-ok 'the overview names the broker to start' wait_text -E 'Offline +6 .*start broker 2 first'
+ok 'the overview names the broker to start' wait_text -E 'Start broker 2( first)?, and keep its data'
 must sandbox start-broker 2
 ok '... and that broker gives all partitions a leader' wait_text -E 'Offline +0'
 done_testing

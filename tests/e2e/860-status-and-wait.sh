@@ -43,7 +43,7 @@ ok '... and soon counts the offline partition' poll prints '2 1 2 2 1 1 8' figur
 ok '... also through the brokers alone' poll prints '2 1 2 2 1 1 8' figures alone
 batch status >text.log 2>status.log
 diag <text.log
-ok 'the text names the partition' grep -qE '^ +Offline +1 ! .*single 0' text.log
+ok 'the text names the topic' grep -qx ' *1 offline: single' text.log
 ok 'wait ends with 4 meanwhile' exits_with 4 wait --until healthy --for 1
 ok 'a topic that exists is not deleted' exits_with 4 wait --until deleted --topic old --for 1
 must sandbox kafka topics --delete --topic old
@@ -75,4 +75,23 @@ ok 'wait follows a run through all its batches' exits_with 0 wait --until moved 
 diag <batch.log
 ok '... to its end' exits_with 0 reassign --verify --reassignment-json-file plan
 wait "$run"
+
+# tells_incident COMMAND...: it prints both causes, their topics and their steps, and cuts no line.
+# Kafka 4.4.0 keeps the leader of a replica that has just moved into the failed log dir.
+tells_incident()
+{
+    "$@" 2>/dev/null | tr -s ' \n' ' ' >incident.log
+    ! grep -q '…' incident.log &&
+        grep -qE 'Broker 3 [^ ]* ?is down.* 1 offline: single .*Start broker 3' incident.log &&
+        grep -qE 'of broker 2 is offline.* (offline|unusable leader): logs.* keep its data.* Restart broker 2' incident.log
+}
+
+if [ -n "${KAFOPS_ZK:-}" ]; then cluster=(--zookeeper "$KAFOPS_ZK"); else cluster=(--bootstrap-server "$KAFOPS_BOOTSTRAP"); fi
+console_start 80x24 KAFOPS_VIEW=overview "${cluster[@]}"
+dir=$(alone dirs --replicas --topic logs --json | jq -r '[.items[] | select(.broker == 2)][0].log_dir')
+must sandbox fail-dir 2 "${dir: -1}"
+must sandbox kill-broker 3
+ok 'one screen tells a dead broker and a failed log dir' poll tells_incident screen
+show_screen
+ok '... and so does status' poll tells_incident batch status
 done_testing

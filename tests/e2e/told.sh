@@ -11,11 +11,14 @@ began=$SECONDS
 
 # ---- what is told ----
 
-# told: "kind: subject" of each row below the line of problems (standard input: a screen, or what w wrote), sorted.
+# told: "kind: subject" of each problem, among the causes or below "Other problems"
+# (standard input: a screen, or what w wrote), sorted.
 told()
 {
-    awk '/^. *Other problems / { on = 1; next } on && !NF { exit } on' |
-        sed -E 's/^.{4}[^ ]+ +(! +)?//; s/   .*//; s/ +$//' | LC_ALL=C sort
+    sed -nE 's/ +$//; s/^. Critical: //p
+        s/^. Log dir (.*) of (broker [0-9]+) is offline.*/log dir offline: \2, \1/p
+        /^. *Other problems /,/^$/{ /^. {3}[^ ]/{ s/^.{4}[^ ]+ +(! +)?//; s/   .*//; p; }; }' |
+        LC_ALL=C sort
 }
 
 told_is() { screen_has -E '^. *Other problems +[0-9]+( |$)' && [ "$(screen | told)" = "$1" ]; }
@@ -46,43 +49,43 @@ expect_truths()
     return 1
 }
 
-cursor_line() { screen | grep -n -m1 '^>' | cut -d: -f1; }
-cursor_has_left() { [ "$(cursor_line)" != "$1" ]; }
-
-# to_last_problem: moves the cursor there from the top, because the events below can change.
-to_last_problem()
+# open_problem NAME: moves the cursor there from the top, and presses Enter.
+open_problem()
 {
-    local line last
-    keys g && wait_text -E '^> Brokers' || return
-    last=$(screen | awk '/^. *Other problems / { on = 1 } on && !NF { print NR - 1; exit }')
-    while line=$(cursor_line) && [ "${line:-0}" -lt "$last" ]; do
-        [ -z "$line" ] || { keys Down && poll cursor_has_left "$line"; } || return
+    local row
+    keys g
+    for ((row = 0; row < LINES; row++)); do
+        if [ "$(screen | grep -E '^>|^. *Other problems ' | told)" = "$1" ]; then
+            keys Enter
+            return
+        fi
+        keys Down
     done
+    diag "no row for: $1"
+    return 1
 }
 
 # opens TEXT...: Enter on the only row says what it is, what happens next, what to do, and each TEXT.
 opens()
 {
     local text status=0
-    to_last_problem && keys Enter
+    open_problem "$(screen | told)" || return
     for text in '^. What ' '^. Effect ' '^. Do ' "$@"; do wait_text -E "$text" || { status=1; break; }; done
     keys Escape
     wait_text -E '^. *Other problems ' && return "$status"
 }
 
-# opens_each NAME...: the same of the last rows, upwards: each is about another of them.
+# opens_each NAME...: the same for each of these problems.
 opens_each()
 {
     local name text
-    to_last_problem
     : >"$scratch/opened"
     for name; do
-        keys Enter
+        open_problem "$name" || return
         for text in '^. What ' '^. Effect ' '^. Do '; do wait_text -E "$text" || return; done
         screen >>"$scratch/opened"
         keys Escape
         wait_text -E '^. *Other problems ' || return
-        keys Up
     done
     for name; do
         grep -Eq "^ (CRITICAL +)?$name *\$" "$scratch/opened" && continue

@@ -69,8 +69,8 @@ lose_broker_and_controller()
 {
     must sandbox stop-broker "$stopped"
     keys 1
-    ok 'the overview names the dead broker' wait_text -E "Brokers +2/3 ! broker $stopped .* down"
-    ok '... and the ISRs that shrank' wait_text -E "Under-replicated +7 ! .* 4 topics, all missing broker $stopped"
+    ok 'the overview names the dead broker' wait_text -E "^. Broker $stopped .*is down"
+    ok '... and the ISRs that shrank' wait_text -E "Under-replicated +7 ! in 4 topics"
     ok '... and the new controller' poll console_names_leader
     ok 'kafops brokers reports the lost controller' poll prints 'follower leader lost' roles
     ok 'kafops describe agrees with kafka-topics' poll partitions_agree

@@ -68,8 +68,8 @@ follow_changes_by_others()
 show_dead_broker()
 {
     must sandbox stop-broker "$stopped"
-    ok 'the overview names the dead broker' wait_text -E "Brokers +2/3 ! broker $stopped .* down"
-    ok '... and the ISRs that shrank' wait_text -E "Under-replicated +7 ! .* 4 topics, all missing broker $stopped"
+    ok 'the overview names the dead broker' wait_text -E "^. Broker $stopped .*is down"
+    ok '... and the ISRs that shrank' wait_text -E "Under-replicated +7 ! in 4 topics"
     ok '... and the leaders that moved' wait_text -E "Not preferred +3 .* all prefer broker $stopped"
     ok 'kafops describe agrees with kafka-topics' poll partitions_agree
     is 'kafops topics lists the under-replicated topics' \

@@ -28,7 +28,10 @@ ok 'a controller without ticks is no standstill' poll screen_lacks STALE
 state kraft voter-lost
 keys 1
 ok 'a lost controller is unhealthy' wait_text -E 'UNHEALTHY.*controller 103'
+ok '... with the next step' screen_has 'Start node 103.'
+keys / Deletions Enter
 ok '... and no deletion can be queued' screen_has -E 'Deletions +0'
+keys Escape
 keys 3
 ok '... and the brokers view shows its lag and last contact' wait_text -E '103 +lost +lag 40 +last contact 2[0-9]s ago'
 keys 2

@@ -27,7 +27,7 @@ is 'before Kafka 3.9, the last ISR counts' "$(waiting)" '0 [[4],[4],[4],[4],[4],
 state kraft leaderless
 console_start --bootstrap-server "$address"
 keys 1
-ok 'the overview names the broker' wait_text -E 'Offline +6 .*start broker 3 first'
+ok 'the overview names the broker' wait_text -E 'Start broker 3( first)?, and keep its data'
 keys 2
 ok '... the topics are listed' wait_text t2
 keys Enter

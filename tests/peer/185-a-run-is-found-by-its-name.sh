@@ -22,6 +22,9 @@ plan_of t0 '"goal":"drain 2",' && begin
 plan_of t1 '' && begin
 is '--runs has the names' "$(runs)" '0 ["drain-2","plan"]'
 ok '... also in its table' grep -q '^drain-2  *drain-2-2' <(alone reassign --runs)
+is 'status has the runs as a minor finding' \
+    "$(answer_of '[.items[].findings[] | select(.kind == "run-unfinished") | .severity, .count]' status)" '0 ["info",2]'
+ok '... and names them in its text' grep -q '^  Run drain-2 is ' <(alone status)
 is '--cancel RUN has only the partitions of that run' "$(answer_of '[.items[].topic]' reassign --cancel drain-2)" '0 ["t0"]'
 is 'a name may be that of a command' "$(answer_of '[.items[].topic]' reassign --resume plan)" '0 ["t1"]'
 is 'an unknown name cancels nothing' "$(answer_of .items reassign --cancel drain --operate --execute)" '1 []'

@@ -66,7 +66,7 @@ done
 look overview-well 40 10 5 cluster
 look overview-unwell 40 10 13 cluster
 look overview-further 40 10 13 cluster Down Down Down Down Down
-look overview-truth 40 10 5 unwell G Enter
+look overview-truth 40 10 5 unwell / c.empty Enter Enter
 look dirs 40 10 13 disks 6
 look dir 40 10 13 disks 6 Down Enter
 look topics-unwell 40 10 13 cluster

@@ -129,11 +129,11 @@ ok '/leader 2 in broker 1: the replicas that follow broker 2' column_is 2 0
 console_start KAFOPS_VIEW= replay "$TRACES/cluster.trace" --at 13
 wait_text Under-replicated
 ok 'the overview explains a ? after a number' wait_message 'there might be more'
-keys Down Down Down Enter
+keys Down Down Down Down Enter
 ok 'the overview opens the topics that a line is about' wait_text '/offline/'
 keys 2
 ok '2 shows all of them' wait_text 'web.sessions'
-keys 1 Enter; keys 1 Home Down Down Down Enter; wait_text '/offline/'
+keys 1 Enter; keys 1 Home Down Down Down Down Enter; wait_text '/offline/'
 keys Escape
 ok 'Esc goes back to the line at once' wait_text Under-replicated
 keys / Other Enter Enter

@@ -14,6 +14,7 @@ struct frozen_row {
 	uint8_t style;
 	char mark;
 	bool is_wide;
+	uint16_t from, to;
 };
 
 struct frozen {
@@ -40,7 +41,8 @@ static void frozen_fill(const struct table *tb, size_t i, struct row *out, struc
 
 	(void)ar;
 	assert(i < tb->n_rows);
-	*out = (struct row){ .style = fz->rows[i].style, .mark = fz->rows[i].mark, .is_wide = fz->rows[i].is_wide };
+	*out = (struct row){ .style = fz->rows[i].style, .mark = fz->rows[i].mark, .is_wide = fz->rows[i].is_wide,
+		.from = fz->rows[i].from, .to = fz->rows[i].to };
 	memcpy(out->cells, fz->cells + i * tb->n_cols, tb->n_cols * sizeof(out->cells[0]));
 }
 
@@ -71,6 +73,8 @@ static void frozen_copy_row(struct frozen *fz, const struct table *tb, size_t i,
 	fz->rows[i].style = row.style;
 	fz->rows[i].mark = row.mark;
 	fz->rows[i].is_wide = row.is_wide;
+	fz->rows[i].from = row.from;
+	fz->rows[i].to = row.to;
 	for (size_t c = 0; c < tb->n_cols; c++) {
 		cells[c] = row.cells[c];
 		if (cells[c].text)

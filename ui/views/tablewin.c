@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/str.h"
 #include "base/strset.h"
 #include "base/utf8.h"
 #include "ui/terminal/canvas.h"
@@ -318,6 +319,20 @@ static size_t tablewin_keep(const struct tablewin_names *na, size_t col, const c
 	return utf8_difference(text, at > na->set.v ? at[-1] : NULL, at + 1 < na->set.v + na->set.n ? at[1] : NULL);
 }
 
+static void tablewin_paint_wide(const struct row *row, bool cursor, int x, int y, int width)
+{
+	const struct cell *ce = &row->cells[0];
+	char part[TABLE_CUT_MAX];
+	int before;
+
+	canvas_put(x, y, width, tablewin_style(row->to ? CELL_NORMAL : ce->style, row->style, cursor), ce->text);
+	if (!row->to || !str_copyn(part, sizeof(part), ce->text, row->to))
+		return;
+	before = canvas_columns(part) - canvas_columns(part + row->from);
+	if (canvas_columns(part) <= width)
+		canvas_put(x + before, y, canvas_columns(part + row->from), tablewin_style(ce->style, row->style, cursor), part + row->from);
+}
+
 static void tablewin_paint_row(const struct tablewin *tw, const struct tablewin_cols *tc, const struct tablewin_names *na, const struct row *row,
 	bool cursor, int x, int y, int width)
 {
@@ -333,7 +348,7 @@ static void tablewin_paint_row(const struct tablewin *tw, const struct tablewin_
 		mark[0] = '>';
 	canvas_put(x, y, cursor ? width : TABLEWIN_MARK, base, tw->has_cursor || mark[0] != ' ' ? mark : "");
 	if (row->is_wide) {
-		canvas_put(at, y, width - TABLEWIN_MARK, tablewin_style(row->cells[0].style, row->style, cursor), row->cells[0].text);
+		tablewin_paint_wide(row, cursor, at, y, width - TABLEWIN_MARK);
 		return;
 	}
 	for (size_t i = 0; i < tc->tb.n_cols; i++) {

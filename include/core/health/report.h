@@ -6,6 +6,8 @@
 #include "base/mem.h"
 #include "core/cluster/cluster.h"
 
+struct run_entry;
+
 enum headline { HEADLINE_HEALTHY, HEADLINE_UNHEALTHY, HEADLINE_UNKNOWN };
 
 /* The values are the exit statuses of a monitoring plugin. */
@@ -31,6 +33,7 @@ enum health_kind {
 	HEALTH_INTERNAL_DELETED,
 	HEALTH_DELETION_WAITING,
 	HEALTH_MOVE_STUCK,
+	HEALTH_RUN_UNFINISHED,
 	HEALTH_LEFTOVER_THROTTLE,
 	HEALTH_FEW_REPLICAS,
 	HEALTH_PROBLEM,
@@ -61,6 +64,8 @@ struct health_input {
 	/* Each costs a pass over the topics, so the caller keeps them. */
 	size_t n_leftover; /* throttles.n_leftover */
 	size_t n_unlisted; /* unlisted_total */
+
+	const struct run_list *runs; /* may be NULL */
 };
 
 /* The texts are in `ar`. */
@@ -68,6 +73,11 @@ struct health_report health_report_of(const struct health_input *in, struct aren
 
 /* False: the data is stale, so the count of this kind is an old one. */
 bool health_is_current(const struct health_report *report, enum health_kind kind);
+
+/* The run is open, and no process drives it. */
+bool health_run_is_unfinished(const struct run_entry *entry);
+/* It has set a rate, and hasn't restored it. */
+bool health_run_throttles(const struct run_entry *entry);
 
 const char *headline_word(enum headline headline);   /* "HEALTHY" */
 const char *health_kind_name(enum health_kind kind); /* "under-replicated" */

@@ -55,6 +55,7 @@ struct row {
 	uint8_t style;          /* of the whole row where a cell says CELL_NORMAL */
 	char mark;              /* first column: ' ', '*' selected, 'E' error */
 	bool is_wide;           /* the first cell takes the whole width, and the others are empty */
+	uint16_t from, to;      /* in a wide row, only these bytes get the style; 0, 0: all */
 };
 
 struct table {
@@ -67,6 +68,7 @@ struct table {
 	char sort_text[64];                   /* right of the title line, "by URP, then name" */
 	char empty[TABLE_TITLE_MAX];          /* why there is no row */
 	uint8_t title_style;
+	size_t title_styled;                  /* only so many bytes get the style; 0: all */
 	/* Cells of row i; strings live in `ar` or longer. Only right after an update: cells are made from the cluster as it is. */
 	void (*fill)(const struct table *tb, size_t i, struct row *out, struct arena *ar);
 	/* The key of row i: survives sorting and filtering. Borrowed until the next update, or call where a view says so. `key` and

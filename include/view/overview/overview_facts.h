@@ -13,8 +13,8 @@
 
 #include "base/str.h"
 #include "core/cluster/cluster.h"
+#include "core/health/causes.h"
 #include "core/problems/problems.h"
-#include "core/problems/under_cause.h"
 
 struct changes;
 struct throttles_memo;
@@ -33,11 +33,12 @@ struct overview_sums {
 	struct overview_sum of[OVERVIEW_KINDS];
 	/* Partitions that lack nobody in the ISR but replicas that are being added: Kafka's own metric counts them as under-replicated. */
 	uint32_t only_moving;
-	struct under_causes causes; /* why partitions are under-replicated */
+	struct health_causes causes; /* of the hurt partitions */
 	/* The broker that all partitions off their preferred leader prefer; BROKER_NONE: there are none; OVERVIEW_SEVERAL. */
 	int32_t prefers;
 	/* the rest is its own */
-	uint64_t silent;
+	uint64_t faults;
+	struct ids failed;
 	struct overview_tally *tallies;
 	size_t n_tallies;
 	uint64_t gen;
@@ -53,8 +54,6 @@ struct overview_dirs {
 	size_t n_brokers;              /* which did */
 	size_t n_dirs, n_offline;
 	size_t n_future;               /* replicas that are being copied into one from another of the same broker, by what can be asked */
-	const struct broker *offline;  /* the first with an offline dir, and that dir; NULL: none */
-	const struct disk_dir *offline_dir;
 	const struct broker *fullest;  /* with the fullest volume and its dir; NULL: none tells the volume's size */
 	const struct disk_dir *fullest_dir;
 	int fullest_used;              /* thousandths (disk_dir_used) */

@@ -8,8 +8,12 @@
 /* Terminal widths: narrower ones get shorter texts, wider ones more lines and details. */
 enum { OVERVIEW_NARROW = 60, OVERVIEW_WIDE = 120 };
 
-/* A row's key names its line (overview_lines.c), or is "problem:" and a problem's key. */
+/* A row's key names its line (overview_lines.c), or is "problem:" and a problem's key.
+ * With the argument OVERVIEW_AS_TEXT, nothing is left out, and the height counts only events. */
 extern const struct view_type overview_page;
+#define OVERVIEW_AS_TEXT "text"
+/* All causes, if the overview has no room for them. */
+extern const struct view_type cause_page;
 /* The argument is a problem's key. The page stays when the problem is solved. */
 extern const struct view_type problem_page;
 

@@ -21,8 +21,6 @@ bool polled_banner(const struct cluster *cl, char *out, size_t size);
 void polled_put_connecting(struct strbuf *sb, const struct cluster *cl, const char *servers);
 /* Adds the head line "`what` unknown: why" if a broker refuses this poll. */
 void polled_explain(struct view *view, enum poll_kind kind, const char *what);
-/* Adds the legend "`what` unknown without ZooKeeper". */
-void polled_legend(struct view *view, const char *what);
 
 /* For a field's `has_data`: see struct traits. */
 bool view_has_times(const struct view *view);

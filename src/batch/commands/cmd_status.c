@@ -10,7 +10,7 @@
 
 enum {
 	TEXT_WIDTH = 100, /* the overview chooses its words for this width */
-	TEXT_ROWS = 22,   /* leaves room for the last 6 events, but not for the wall screen */
+	TEXT_EVENTS = 6,
 	PRINT_WIDTH = 1000
 };
 
@@ -59,7 +59,7 @@ static struct health_report report_of(const struct batch_job *job)
 		struct health_input in = { job->cl, world->policy, world->problems,
 			world->deletions, world->moves,
 			problems_throttles_of(world->problems, job->cl)->n_leftover,
-			unlisted_total(job->cl) };
+			unlisted_total(job->cl), world->runs };
 
 		report = health_report_of(&in, job->ar);
 	}
@@ -91,10 +91,10 @@ static void put_text(struct strbuf *out, struct batch_job *job, const struct sta
 		arena_printf(job->ar, "%s at %s: %s", answer->name, units_rfc3339(at, job->now),
 			status_level_name(answer->level)),
 		false);
-	view = job->cl ? view_new(&overview_page, &job->world.facts, NULL) : NULL;
+	view = job->cl ? view_new(&overview_page, &job->world.facts, OVERVIEW_AS_TEXT) : NULL;
 	if (view) {
 		view_resize(view, TEXT_WIDTH);
-		view_set_terminal(view, TEXT_ROWS, false);
+		view_set_terminal(view, TEXT_EVENTS, false);
 		view_update(view, NULL, &all, job->now);
 	}
 	/* The page adds the last outage to HEALTHY. It doesn't know that a source has failed. */

@@ -65,7 +65,7 @@ static void check_health(struct waiting *wa)
 	struct batch_job *job = wa->job;
 	const struct world_facts *world = &job->world.facts;
 	struct health_input in = { job->cl, world->policy, world->problems, world->deletions,
-		world->moves, 0, 0 };
+		.moves = world->moves };
 	struct health_report report = health_report_of(&in, job->ar);
 
 	/* Without ZooKeeper, a topic's min ISR is unknown until its config is requested. */

@@ -107,7 +107,7 @@ static void check(struct check *ck)
 	else if (plan->n > 0)
 		check_warn(ck, "entries-left-over",
 			"/admin/reassign_partitions has %zu entr%s that the next controller will "
-			"execute. See Other problems in view 1.",
+			"execute. See view 1.",
 			plan->n, plan->n == 1 ? "y" : "ies");
 }
 

@@ -9,6 +9,7 @@
 #include "core/moves/moves.h"
 #include "core/pattern/policy.h"
 #include "core/problems/problems.h"
+#include "core/run/run_list.h"
 
 static const struct {
 	const char *name;
@@ -32,6 +33,7 @@ static const struct {
 	[HEALTH_INTERNAL_DELETED] = { "internal-topic-deleted", HEALTH_OK },
 	[HEALTH_DELETION_WAITING] = { "deletion-waiting", HEALTH_OK },
 	[HEALTH_MOVE_STUCK] = { "move-stuck", HEALTH_OK },
+	[HEALTH_RUN_UNFINISHED] = { "run-unfinished", HEALTH_OK },
 	[HEALTH_LEFTOVER_THROTTLE] = { "leftover-throttle", HEALTH_OK },
 	[HEALTH_FEW_REPLICAS] = { "few-replicas", HEALTH_OK },
 	[HEALTH_PROBLEM] = { "problem", HEALTH_OK },
@@ -121,6 +123,37 @@ static void find_deletions(struct survey *su)
 	}
 	add_counted(
 		su, HEALTH_DELETION_WAITING, n_waiting, "deletion waiting", "deletions waiting");
+}
+
+bool health_run_is_unfinished(const struct run_entry *entry)
+{
+	return entry->run && entry->run->ended_at.ms == 0 &&
+		(entry->held == HELD_BY_NONE || entry->is_stalled);
+}
+
+bool health_run_throttles(const struct run_entry *entry)
+{
+	for (size_t i = 0; i < entry->run->n_rates; i++)
+		if (!entry->run->rates[i].is_restored)
+			return true;
+	return false;
+}
+
+static void find_runs(struct survey *su)
+{
+	const struct run_list *runs = su->in->runs;
+
+	su->of[HEALTH_RUN_UNFINISHED].is_undecided = !runs || runs->error;
+	for (size_t i = 0; runs && i < runs->n; i++) {
+		const struct run_entry *entry = &runs->v[i];
+
+		if (health_run_is_unfinished(entry))
+			add(su, HEALTH_RUN_UNFINISHED, 1,
+				arena_printf(su->ar, "run %.*s is unfinished%s",
+					(int)run_name_length(entry->id), entry->id,
+					health_run_throttles(entry) ? ", and its throttles are set"
+								    : ""));
+	}
 }
 
 static void find_controllers(struct survey *su)
@@ -367,6 +400,7 @@ struct health_report health_report_of(const struct health_input *in, struct aren
 
 	find_problems(&su);
 	find_deletions(&su);
+	find_runs(&su);
 	find_controllers(&su);
 	find_brokers(&su);
 	find_partitions(&su);

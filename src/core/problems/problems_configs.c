@@ -21,7 +21,7 @@
 	"remove an override instead, check the brokers' default: it can delete records earlier. "
 #define AFTER_TYPE \
 	"Kafka's config tool can't repair the node. If partitions still have no leader afterwards, " \
-	"see Other problems in view 1: kafops then offers to move the controller."
+	"see view 1: kafops then offers to move the controller."
 #define BEFORE_VALUE "Don't stop or restart a broker before the config is corrected. "
 #define AFTER_VALUE "Kafka's config tool can't repair the node: the brokers reject its request."
 

@@ -321,7 +321,6 @@ static void describe(struct view *view)
 	}
 	quorum_describe(view);
 	polled_explain(view, POLL_DISKS, "Sizes and log dirs");
-	polled_legend(view, "start times, listeners and epochs");
 
 	if (cl->broker_ids_fact.know == KNOW_UNREADABLE)
 		view_empty(view, "/brokers/ids can't be read: %s", why_text(cl->broker_ids_why));

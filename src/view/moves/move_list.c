@@ -426,6 +426,7 @@ static void describe(struct view *view)
 	struct progress pr = progress_of(view->world->moves, view->world->runs, NULL, view->now);
 	size_t n_unreported = count_unreported(view->cl);
 	const char *gap = moves_gap_text(view->cl, view->page.text);
+	const struct run_entry *open = run_entry_open_at(view->world->runs, 0);
 
 	view->is_partial = !cluster_was_read(view->cl) || !cluster_assignments_are_whole(view->cl);
 	view_title(view, "%s", view_so_far(view, sum->n_active, !view->is_partial, "move"));
@@ -454,6 +455,10 @@ static void describe(struct view *view)
 			cluster_traits(view->cl)->origin);
 	else if (gap)
 		view_empty(view, "No move is known.");
+	else if (open)
+		view_empty(view,
+			"Nothing moves now, but run %s isn't finished. Press r for the runs.",
+			run_entry_name(open, view->page.text));
 	else
 		view_empty(view, "No %s is in progress. Press 7 to plan one%s.",
 			n_unreported ? "reassignment" : "move",

@@ -17,7 +17,7 @@ enum { THROTTLES_NAMED = 4, THROTTLE_NAME_SHOWN = 260 };
 /* One topic's share, by its index in cluster.topics; holds while topics_gen stays. */
 struct overview_tally {
 	struct since since[OVERVIEW_MOVING];
-	struct under_causes causes;  /* why it is under-replicated */
+	struct topic_harms harms;
 	uint32_t only_moving;
 	int32_t prefers;             /* as overview_sums.prefers */
 	bool has[OVERVIEW_KINDS];
@@ -52,16 +52,9 @@ static int32_t preferred_by_all(const struct topic *tp)
 	return prefers;
 }
 
-static void find_causes(struct overview_tally *ta, const struct cluster *cl, const struct topic *tp)
+static struct overview_tally tally_of(const struct overview_sums *os, const struct cluster *cl, const struct topic *tp)
 {
-	under_causes_clear(&ta->causes);
-	under_causes_add_topic(&ta->causes, cl, tp);
-}
-
-/* `causes` is an empty sum, whose room is used again. */
-static struct overview_tally tally_of(const struct cluster *cl, const struct topic *tp, struct under_causes causes)
-{
-	struct overview_tally ta = { .causes = causes, .prefers = BROKER_NONE };
+	struct overview_tally ta = { .prefers = BROKER_NONE };
 
 	for (int k = 0; k < OVERVIEW_KINDS; k++) {
 		ta.has[k] = topic_count(&tp->counts, overview_flags[k]) > 0;
@@ -72,7 +65,7 @@ static struct overview_tally tally_of(const struct cluster *cl, const struct top
 		ta.only_moving += lacks_only_added(&tp->parts[i]);
 	if (topic_count(&tp->counts, PT_NOT_PREFERRED) > 0)
 		ta.prefers = preferred_by_all(tp);
-	find_causes(&ta, cl, tp);
+	topic_harms_find(&ta.harms, cl, tp, &os->failed);
 	return ta;
 }
 
@@ -89,17 +82,17 @@ static void sum_add(struct overview_sum *su, const struct overview_tally *ta, in
 	su->since.exact &= ta->since[k].exact;
 }
 
-static void sums_add_up(struct overview_sums *os)
+static void sums_add_up(struct overview_sums *os, const struct cluster *cl)
 {
 	for (int k = 0; k < OVERVIEW_KINDS; k++)
 		os->of[k] = (struct overview_sum){ .n_topics = 0 };
 	os->only_moving = 0;
 	os->prefers = BROKER_NONE;
-	under_causes_clear(&os->causes);
+	os->causes.n = 0;
 	for (size_t i = 0; i < os->n_tallies; i++) {
 		int32_t prefers = os->tallies[i].prefers;
 
-		under_causes_add(&os->causes, &os->tallies[i].causes);
+		health_causes_add(&os->causes, cl->topics[i]->name, &os->tallies[i].harms);
 		if (prefers != BROKER_NONE)
 			os->prefers = os->prefers == BROKER_NONE || os->prefers == prefers ? prefers : OVERVIEW_SEVERAL;
 		for (int k = 0; k < OVERVIEW_KINDS; k++)
@@ -111,37 +104,52 @@ static void sums_add_up(struct overview_sums *os)
 static void tallies_fini(struct overview_sums *os)
 {
 	for (size_t i = 0; i < os->n_tallies; i++)
-		under_causes_fini(&os->tallies[i].causes);
+		topic_harms_fini(&os->tallies[i].harms);
 	mem_free(&os->tallies);
 	os->n_tallies = 0;
 }
 
-/* The same number as long as the same brokers are silent. */
-static uint64_t silent_brokers(const struct cluster *cl)
+/* True if other brokers are silent, or if a broker with an offline log dir has answered again. */
+static bool update_faults(struct overview_sums *os, const struct cluster *cl)
 {
-	uint64_t sum = 0;
+	uint64_t before = os->faults;
 
-	for (size_t i = 0; i < cl->n_brokers; i++)
-		sum = sum * 31 + (cluster_broker_is_silent(cl, cl->brokers[i]) ? i + 1 : 0);
-	return sum;
+	os->faults = 0;
+	ids_fini(&os->failed);
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+
+		os->faults = os->faults * 31 + (cluster_broker_is_silent(cl, br) ? i + 1 : 0);
+		if (br->up && br->disks && disks_offline(br->disks) > 0) {
+			ids_push(&os->failed, br->id);
+			os->faults += (uint64_t)br->disks_seen.ms;
+		}
+	}
+	return os->faults != before;
 }
 
-/* Causes of topics that did not change themselves: all where a broker came, went or fell silent, else those that are more than a
+static bool lacks_only_down_followers(const struct overview_tally *ta)
+{
+	for (size_t i = 0; i < ta->harms.n; i++)
+		if (ta->harms.v[i].kind != CAUSE_BROKER_DOWN)
+			return false;
+	return !ta->has[OVERVIEW_OFFLINE];
+}
+
+/* Causes of topics that did not change themselves: all where a broker came, went or has a new fault, else those that are more than a
  * broker that is down. True when any was looked at. */
 static bool look_at_causes(struct overview_sums *os, const struct cluster *cl, uint32_t bits)
 {
-	uint64_t silent = silent_brokers(cl);
-	bool is_all = (bits & CHG_BROKERS) || silent != os->silent, any = false;
+	bool is_all = update_faults(os, cl) || (bits & CHG_BROKERS), any = false;
 
-	os->silent = silent;
 	if (!is_all && !(bits & cause_bits))
 		return false;
 	for (size_t i = 0; i < os->n_tallies; i++) {
 		struct overview_tally *ta = &os->tallies[i];
 
-		if (!ta->has[OVERVIEW_UNDER] || (!is_all && ta->causes.n_topics[UNDER_BROKER_DOWN] > 0 && under_causes_is_one(&ta->causes)))
+		if (!is_all && lacks_only_down_followers(ta))
 			continue;
-		find_causes(ta, cl, cl->topics[i]);
+		topic_harms_find(&ta->harms, cl, cl->topics[i], &os->failed);
 		any = true;
 	}
 	return any;
@@ -156,10 +164,10 @@ void overview_sums_update(struct overview_sums *os, const struct cluster *cl, co
 		os->tallies = mem_array(cl->n_topics + 1, sizeof(*os->tallies));
 		os->n_tallies = cl->n_topics;
 		os->gen = cl->topics_gen;
-		os->silent = silent_brokers(cl);
+		update_faults(os, cl);
 		for (size_t i = 0; i < cl->n_topics; i++)
-			os->tallies[i] = tally_of(cl, cl->topics[i], (struct under_causes){ .n = 0 });
-		sums_add_up(os);
+			os->tallies[i] = tally_of(os, cl, cl->topics[i]);
+		sums_add_up(os, cl);
 		return;
 	}
 	any = look_at_causes(os, cl, ch->bits);
@@ -169,11 +177,11 @@ void overview_sums_update(struct overview_sums *os, const struct cluster *cl, co
 
 		if (!is_there)
 			continue;
-		under_causes_clear(&os->tallies[at].causes);
-		os->tallies[at] = tally_of(cl, cl->topics[at], os->tallies[at].causes);
+		topic_harms_fini(&os->tallies[at].harms);
+		os->tallies[at] = tally_of(os, cl, cl->topics[at]);
 	}
 	if (any || ch->n_topics > 0)
-		sums_add_up(os);
+		sums_add_up(os, cl);
 }
 
 void overview_sums_init(struct overview_sums *os)
@@ -184,7 +192,8 @@ void overview_sums_init(struct overview_sums *os)
 void overview_sums_fini(struct overview_sums *os)
 {
 	tallies_fini(os);
-	under_causes_fini(&os->causes);
+	ids_fini(&os->failed);
+	health_causes_fini(&os->causes);
 }
 
 /* ---- brokers -------------------------------------------------------------------- */
@@ -196,10 +205,7 @@ static void dirs_add(struct overview_dirs *od, const struct broker *br, const st
 	od->n_dirs++;
 	od->size_bytes = disk_bytes_plus(od->size_bytes, dir->size_bytes);
 	if (disk_dir_is_offline(dir)) {
-		if (od->n_offline++ == 0) {
-			od->offline = br;
-			od->offline_dir = dir;
-		}
+		od->n_offline++;
 		return;
 	}
 	if (used >= 0 && (!od->fullest || used > od->fullest_used)) {

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "overview_lines.h"
 
+#include <string.h>
+
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
-#include "core/change/address_map.h"
 #include "core/cluster/health.h"
 #include "core/cluster/polls.h"
 #include "core/deletion/deletion.h"
@@ -16,34 +17,25 @@
 #include "view/overview/overview_facts.h"
 #include "view/list/table.h"
 #include "view/text/topic_facts.h"
-#include "view/text/under_text.h"
 #include "view/overview/overview_views.h"
-#include "view/polled/eligible_text.h"
 #include "view/polled/quorum_text.h"
 #include "view/zookeeper/session_text.h"
 
 enum {
-	TEXT_INDENT = 28,     /* the columns of the label and the count */
-	SINCE_COLUMNS = 16,   /* "since 03:09:51", then what else there is */
+	STATE_COLUMNS = 16,   /* of the ZooKeeper session */
 	NAMED = 4,            /* things named one by one */
 	DIR_SHOWN = 18        /* bytes of a log dir's path */
 };
 
 /* ---- pieces of a line ------------------------------------------------------------ */
 
-/* "since 03:09:51"; narrow "03:09:51". */
-static void put_since(struct strbuf *sb, const struct overview_look *lo, struct since si)
+size_t overview_fit(const char *text, size_t columns)
 {
-	bool is_narrow = lo->width < OVERVIEW_NARROW;
-	char text[UNITS_TEXT_MAX];
+	size_t n = utf8_fit_words(text, columns), most = utf8_fit(text, columns), line = strcspn(text, "\n");
 
-	if (!si.at.ms)
-		strbuf_put(sb, is_narrow ? "?" : "since ?");
-	else
-		strbuf_printf(sb, "%s%s", is_narrow ? "" : "since ", units_since(text, si.at, si.exact, lo->now));
-	do
-		strbuf_putc(sb, ' ');
-	while (!is_narrow && utf8_columns(sb->s) < SINCE_COLUMNS);
+	if (line <= most)
+		return line;
+	return n > most && most > 0 ? most : n;
 }
 
 static void set_count(const struct overview_look *lo, struct overview_line *li, int64_t n, bool is_whole, enum cell_style style)
@@ -69,85 +61,10 @@ static void set_unreadable(const struct overview_look *lo, struct overview_line 
 
 /* ---- brokers, controller, topics, ZooKeeper ----------------------------------------- */
 
-enum silence { SILENT_UNMAPPED, SILENT_WRONGLY_MAPPED, SILENT_OTHERWISE, NOT_SILENT };
-
-static enum silence silence_of(const struct cluster *cl, const struct broker *br)
-{
-	if (br->link.map == LINK_MAP_WRONG)
-		return SILENT_WRONGLY_MAPPED;
-	if (map_lacks(cl, br))
-		return SILENT_UNMAPPED;
-	return cluster_broker_is_silent(cl, br) ? SILENT_OTHERWISE : NOT_SILENT;
-}
-
-/* "broker 2 doesn't answer: refused (kafka02:9092)"; of several "brokers 2, 5 don't answer". */
-static void put_silent(struct strbuf *sb, const struct overview_look *lo, enum silence silence)
-{
-	static const char *const verbs[NOT_SILENT][2] = {
-		[SILENT_UNMAPPED] = { " is missing from the address map", " are missing from the address map" },
-		[SILENT_WRONGLY_MAPPED] = { " is wrongly mapped", " are wrongly mapped" },
-		[SILENT_OTHERWISE] = { " doesn't answer", " don't answer" },
-	};
-	const struct broker *last = NULL;
-	struct ids silent = { NULL, 0 };
-
-	for (size_t i = 0; i < lo->cl->n_brokers; i++)
-		if (silence_of(lo->cl, lo->cl->brokers[i]) == silence) {
-			last = lo->cl->brokers[i];
-			ids_push(&silent, last->id);
-		}
-	if (!last)
-		return;
-	strbuf_put(sb, sb->len ? "; " : "");
-	brokers_put(sb, &silent);
-	strbuf_put(sb, verbs[silence][silent.n > 1]);
-	if (silence == SILENT_OTHERWISE && silent.n == 1 && last->link.error[0])
-		broker_put_reason(sb, last->link.error);
-	ids_fini(&silent);
-}
-
-/* A line for each entry that the address map lacks or has wrong, at most NAMED. Returns how many. */
-static size_t map_lines(const struct overview_look *lo, struct overview_line *out, struct strbuf *sb)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; i < lo->cl->n_brokers && n < NAMED; i++) {
-		const struct broker *br = lo->cl->brokers[i];
-		enum silence silence = silence_of(lo->cl, br);
-
-		if (silence == SILENT_UNMAPPED)
-			strbuf_printf(sb, "Add --map-address %s=HOST:PORT", br->link.address);
-		else if (silence == SILENT_WRONGLY_MAPPED)
-			broker_put_wrong_entry(sb, br->link.error);
-		else
-			continue;
-		out[n++] = (struct overview_line){ .key = arena_printf(lo->text, "map:%d", br->id), .count = "", .text = "",
-			.label = arena_printf(lo->text, "  %s", sb->s), .text_style = CELL_WRONG, .is_live = true, .is_wide = true };
-		strbuf_clear(sb);
-	}
-	return n;
-}
-
-/* "; now id 1001": what looks like two brokers is one. */
-static void put_returned(struct strbuf *sb, const struct overview_look *lo, size_t n_down)
-{
-	for (size_t i = 0; i < lo->cl->n_brokers; i++) {
-		const struct broker *br = cluster_broker_returned_as(lo->cl, lo->cl->brokers[i]);
-
-		if (!br)
-			continue;
-		if (n_down == 1)
-			strbuf_printf(sb, "; now id %d", br->id);
-		else
-			strbuf_printf(sb, "; %d has the new id %d", lo->cl->brokers[i]->id, br->id);
-		return;
-	}
-}
-
 static void line_brokers(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	const struct cluster *cl = lo->cl;
-	size_t up = cluster_brokers_up(cl), down = cl->n_brokers - up;
+	size_t up = cluster_brokers_up(cl), down = cl->n_brokers - up, silent = 0;
 
 	if (cl->broker_ids_fact.know == KNOW_UNREADABLE) {
 		set_unreadable(lo, li, "/brokers/ids", cl->broker_ids_why);
@@ -163,13 +80,13 @@ static void line_brokers(const struct overview_look *lo, struct overview_line *l
 		return;
 	}
 	li->count = arena_printf(lo->text, "%zu/%zu", up, cl->n_brokers);
-	if (brokers_put_down(sb, cl, lo->now, lo->width >= OVERVIEW_NARROW, lo->width - TEXT_INDENT))
-		put_returned(sb, lo, down);
-	if (cl->n_brokers == 0)
-		strbuf_put(sb, "no broker is registered");
-	for (enum silence silence = 0; silence < NOT_SILENT; silence++)
-		put_silent(sb, lo, silence);
-	if (sb->len > 0)
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		silent += cluster_broker_is_silent(cl, cl->brokers[i]);
+	if (down > 0)
+		strbuf_printf(sb, "%zu down", down);
+	if (silent > 0)
+		strbuf_printf(sb, "%s%zu unreachable", down > 0 ? ", " : "", silent);
+	if (sb->len > 0 || cl->n_brokers == 0)
 		li->count_style = li->text_style = CELL_WRONG;
 	else
 		strbuf_put(sb, "all up");
@@ -184,7 +101,7 @@ static void line_controller(const struct overview_look *lo, struct overview_line
 		set_unreadable(lo, li, "/controller", cl->controller_why);
 		return;
 	case KNOW_UNKNOWN:
-		set_unknown(li, cl->kraft.quorum_why ? quorum_unknown_text(cl, lo->text) : "not read yet");
+		set_unknown(li, cluster_awaits_controller(cl) ? "no answer" : cl->kraft.quorum_why ? quorum_unknown_text(cl, lo->text) : "not read yet");
 		return;
 	case KNOW_ABSENT:
 		li->count = "-";
@@ -198,10 +115,7 @@ static void line_controller(const struct overview_look *lo, struct overview_line
 	if (cl->kraft.is_on) {
 		if (quorum_put_voters(sb, cl, lo->text))
 			li->count_style = li->text_style = CELL_WRONG;
-	} else if (!cluster_traits(cl)->knows_times) {
-		li->text = arena_printf(lo->text, "time of its election unknown %s", cluster_traits(cl)->gap);
-		li->text_style = CELL_DIM;
-	} else {
+	} else if (cluster_traits(cl)->knows_times) {
 		zktext_put_elections(sb, cl, lo->now);
 	}
 }
@@ -241,8 +155,12 @@ static void line_topics(const struct overview_look *lo, struct overview_line *li
 
 static void line_zookeeper(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
+	if (cluster_traits(lo->cl)->znode_refusal) {
+		li->key = NULL;
+		return;
+	}
 	li->is_live = true;
-	li->text_style = (uint8_t)zktext_put_session(sb, lo->cl, SINCE_COLUMNS);
+	li->text_style = (uint8_t)zktext_put_session(sb, lo->cl, STATE_COLUMNS);
 }
 
 /* ---- partitions ------------------------------------------------------------------------ */
@@ -258,17 +176,14 @@ static void put_topics(struct strbuf *sb, const struct overview_look *lo, const 
 		strbuf_printf(sb, "%s topics", units_count(text, (int64_t)su->n_topics));
 }
 
-/* "payments.ledger 3, 11", "4 topics, such as payments.ledger 3, 11": a narrow screen cuts off the names, not the count. */
-static void put_partitions(struct strbuf *sb, const struct overview_look *lo, const struct overview_sum *su, unsigned flag)
+/* "in 4 topics since 03:09:51". Without ZooKeeper, a bound would only be the start of kafops. */
+static void put_extent(struct strbuf *sb, const struct overview_look *lo, const struct overview_sum *su)
 {
-	const struct topic *tp = lo->cl->topics[su->first];
-
 	char text[UNITS_TEXT_MAX];
 
-	if (su->n_topics > 1)
-		strbuf_printf(sb, "%s topics, such as ", units_count(text, (int64_t)su->n_topics));
-	strbuf_printf(sb, "%s ", tp->name);
-	topic_put_partitions(sb, tp, flag);
+	strbuf_printf(sb, "in %s", str_counted(lo->text, su->n_topics, "topic"));
+	if (su->since.at.ms && lo->width >= OVERVIEW_NARROW && (su->since.exact || cluster_traits(lo->cl)->knows_times))
+		strbuf_printf(sb, " since %s", units_since(text, su->since.at, su->since.exact, lo->now));
 }
 
 static const char *config_refusal(const struct cluster *cl)
@@ -294,40 +209,25 @@ static bool set_verdict(const struct overview_look *lo, struct overview_line *li
 	return false;
 }
 
-static void put_first_broker(struct strbuf *sb, const struct cluster *cl)
-{
-	struct start_order order = { 0 };
-
-	for (size_t i = 0; i < cl->n_topics; i++)
-		start_order_add_topic(&order, cl, cl->topics[i]);
-	if (order.most > 0)
-		strbuf_printf(sb, "start broker %d first; ", order.first);
-	start_order_fini(&order);
-}
-
 static void line_offline(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	const struct overview_sum *su = &lo->sums->of[OVERVIEW_OFFLINE];
 
 	if (!set_verdict(lo, li, PT_OFFLINE, CELL_WRONG, sb) || su->n_topics == 0)
 		return;
-	put_since(sb, lo, su->since);
-	put_first_broker(sb, lo->cl);
-	put_partitions(sb, lo, su, PT_OFFLINE);
+	put_extent(sb, lo, su);
 }
 
 static void line_under_min(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	const struct overview_sum *su = &lo->sums->of[OVERVIEW_UNDER_MIN];
 	uint32_t n_offline = topic_count(&lo->cl->totals, PT_OFFLINE);
-	char count[UNITS_TEXT_MAX];
 
 	if (!set_verdict(lo, li, PT_UNDER_MIN, CELL_DEGRADED, sb) || su->n_topics == 0)
 		return;
-	put_since(sb, lo, su->since);
-	put_topics(sb, lo, su);
+	put_extent(sb, lo, su);
 	if (n_offline > 0 && lo->width >= OVERVIEW_NARROW)
-		strbuf_printf(sb, "; includes %s offline", units_count(count, n_offline));
+		strbuf_put(sb, "; includes offline");
 }
 
 static void line_under(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
@@ -336,9 +236,7 @@ static void line_under(const struct overview_look *lo, struct overview_line *li,
 
 	if (!set_verdict(lo, li, PT_UNDER, CELL_DEGRADED, sb) || su->n_topics == 0)
 		return;
-	put_since(sb, lo, su->since);
-	put_topics(sb, lo, su);
-	under_put_short(sb, &lo->sums->causes, topic_count(&lo->cl->totals, PT_UNDER));
+	put_extent(sb, lo, su);
 }
 
 static void line_only_moving(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
@@ -381,7 +279,7 @@ static void line_not_preferred(const struct overview_look *lo, struct overview_l
 
 /* ---- what is under way ----------------------------------------------------------------- */
 
-/* "3 waiting, 1 running, oldest 2d4h: broker 7 down". False: none of them is queued. */
+/* "3 waiting, 1 running, oldest 2d4h". False: none of them is queued. */
 static bool put_deletions(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	const struct deletion *oldest = NULL;
@@ -400,7 +298,7 @@ static bool put_deletions(const struct overview_look *lo, struct overview_line *
 	deletion_put_counts(sb, "", lo->deletions);
 	if (oldest->marked_at.ms)
 		strbuf_printf(sb, ", oldest %s", units_dur(age, lo->now.ms - oldest->marked_at.ms));
-	if (oldest->why && *oldest->why)
+	if (oldest->state != DELETION_WAITING && oldest->why && *oldest->why)
 		strbuf_printf(sb, ": %s", oldest->why);
 	if (oldest->state == DELETION_WAITING)
 		li->count_style = li->text_style = CELL_DEGRADED;
@@ -416,7 +314,7 @@ static void line_followed_deletions(const struct overview_look *lo, struct overv
 		n += !deletion_state_is_end(deletions_at(lo->deletions, i)->state);
 	set_count(lo, li, n, false, CELL_BUSY);
 	if (!put_deletions(lo, li, sb))
-		set_unknown(li, "queue unknown without ZooKeeper");
+		li->key = NULL;
 }
 
 static void line_deletions(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
@@ -521,33 +419,33 @@ static void line_dirs(const struct overview_look *lo, struct overview_line *li, 
 	}
 	set_count(lo, li, (int64_t)od->n_dirs, od->n_brokers == cl->n_brokers, CELL_NORMAL);
 	if (od->n_offline > 0) {
-		strbuf_printf(sb, "%zu offline: ", od->n_offline);
-		put_dir(sb, od->offline, od->offline_dir);
-		if (od->n_offline > 1)
-			strbuf_printf(sb, " and %zu more", od->n_offline - 1);
+		strbuf_printf(sb, "%zu offline", od->n_offline);
 		li->count_style = li->text_style = CELL_WRONG;
 	}
 	if (lo->n_unlisted > 0)
 		strbuf_printf(sb, "%s%zu replica%s not listed", sb->len ? "; " : "", lo->n_unlisted, lo->n_unlisted == 1 ? "" : "s");
 	if (od->fullest) {
-		strbuf_printf(sb, "%sfullest %d %%: ", sb->len ? "; " : "", od->fullest_used / 10);
-		put_dir(sb, od->fullest, od->fullest_dir);
+		bool has_room = sb->len == 0 || lo->width >= OVERVIEW_WIDE;
+
+		strbuf_printf(sb, "%sfullest %d %%%s", sb->len ? "; " : "", od->fullest_used / 10, has_room ? ": " : "");
+		if (has_room)
+			put_dir(sb, od->fullest, od->fullest_dir);
 	}
-	if (od->n_brokers < cl->n_brokers)
+	if (od->n_brokers < cluster_brokers_up(cl))
 		strbuf_printf(sb, "%s%zu of %zu brokers reported theirs", sb->len ? "; " : "", od->n_brokers, cl->n_brokers);
 }
 
-/* "reassignment node without a list, 3 orphan replicas" */
+/* "1 leftover throttle, 3 orphan replicas" */
 static void put_kinds(struct strbuf *sb, const struct overview_look *lo)
 {
-	size_t n = problems_count(lo->problems), said = 0;
+	size_t n = lo->n_others, said = 0;
 
 	for (size_t i = 0, end; i < n; i = end) {
-		enum problem_kind kind = problems_at(lo->problems, i)->kind;
+		enum problem_kind kind = lo->others[i]->kind;
 		size_t findings = 0;
 
-		for (end = i; end < n && problems_at(lo->problems, end)->kind == kind; end++)
-			findings += problems_at(lo->problems, end)->n_own;
+		for (end = i; end < n && lo->others[end]->kind == kind; end++)
+			findings += lo->others[end]->n_own;
 		if (said++ >= NAMED)
 			continue;
 		strbuf_put(sb, said > 1 ? ", " : "");
@@ -559,23 +457,21 @@ static void put_kinds(struct strbuf *sb, const struct overview_look *lo)
 
 static void line_problems(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	size_t n = lo->problems ? problems_count(lo->problems) : 0;
+	size_t n = lo->n_others;
 
 	set_count(lo, li, (int64_t)n, lo->problems && cluster_was_read(lo->cl) && !cluster_traits(lo->cl)->unchecked, CELL_DEGRADED);
 	if (n == 0 && cluster_traits(lo->cl)->unchecked)
-		li->text = cluster_traits(lo->cl)->unchecked;
+		li->key = NULL;
 	if (n == 0)
 		return;
 	put_kinds(sb, lo);
-	if (problems_at(lo->problems, 0)->is_poison)
-		li->count_style = li->text_style = CELL_WRONG;
 }
 
 /* ---- all of them -------------------------------------------------------------------------- */
 
 struct line_def {
 	const char *key, *label; /* "": a gap */
-	/* What it writes to `sb` becomes the line's text. */
+	/* What it writes to `sb` becomes the line's text. It clears the key of a line that says nothing in this mode. */
 	void (*make)(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb);
 	bool only_wide;
 };
@@ -599,7 +495,7 @@ static const struct line_def line_defs[] = {
 	{ "dirs", "Log dirs", line_dirs, false },
 	{ "truths", "Other problems", line_problems, false },
 };
-_Static_assert(sizeof(line_defs) / sizeof(line_defs[0]) + NAMED <= OVERVIEW_LINES_MAX, "room for every line");
+_Static_assert(sizeof(line_defs) / sizeof(line_defs[0]) <= OVERVIEW_LINES_MAX, "room for every line");
 
 size_t overview_lines(const struct overview_look *lo, struct overview_line out[OVERVIEW_LINES_MAX])
 {
@@ -620,9 +516,7 @@ size_t overview_lines(const struct overview_look *lo, struct overview_line out[O
 		if (sb.len > 0)
 			li->text = arena_strdup(lo->text, sb.s);
 		strbuf_clear(&sb);
-		n++;
-		if (line_defs[i].make == line_brokers)
-			n += map_lines(lo, &out[n], &sb);
+		n += li->key != NULL;
 	}
 	strbuf_fini(&sb);
 	return n;

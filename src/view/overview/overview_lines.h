@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The lines of the overview, from the cluster as it is: what, how many, and since when, where, of whom. Each is always there,
- * whatever its value.
+ * The counters of the overview. They don't repeat the causes above them.
  * Thread: UI thread; pure.
  */
 #ifndef VIEW_OVERVIEW_OVERVIEW_LINES_H
@@ -32,6 +31,15 @@ struct overview_line {
 	bool is_live;         /* never old: it is about the connection itself */
 	bool is_wide;         /* the label takes the whole width, in `text_style` */
 	bool is_past;         /* the text is about an outage that has ended */
+	bool continues;       /* it belongs to the row above */
+	size_t from, to;      /* of a wide row: only these bytes of the label get the style; 0, 0: all */
+	const struct view_type *opens; /* with `arg`; NULL: the key decides */
+	const char *arg;
+};
+
+struct overview_rows {
+	struct overview_line *v;
+	size_t n, cap;
 };
 
 struct overview_look {
@@ -47,7 +55,12 @@ struct overview_look {
 	const struct moves *moves;          /* NULL: their progress is unknown */
 	const struct run_list *runs;        /* may be NULL */
 	size_t n_unlisted;    /* replicas on disk whose topic Metadata omits */
+	const struct problem **others; /* the problems that are not among the causes */
+	size_t n_others;
 };
+
+/* The bytes of `text` for one row: up to a newline, and whole words if possible. */
+size_t overview_fit(const char *text, size_t columns);
 
 /* How many. */
 size_t overview_lines(const struct overview_look *lo, struct overview_line out[OVERVIEW_LINES_MAX]);

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The overview: the verdict as its title, fixed lines, one line per problem, and the wall.
+ * The overview: the verdict as its title, its causes, counters, other problems, and the wall.
  * It uses the list engine for its columns, but isn't sorted. it->of is a struct overview_line.
  */
 #include <string.h>
 
+#include "base/array.h"
 #include "base/utf8.h"
+#include "cause_rows.h"
 #include "core/health/report.h"
 #include "core/problems/problems.h"
 #include "core/throttles/throttle.h"
@@ -18,6 +20,9 @@
 #include "wall.h"
 
 enum { PROBLEM_COLUMNS = 52 }; /* for a problem's kind and subject, before its details */
+enum { LABEL_COLUMNS = 17, COUNT_COLUMNS = 5, MARKS_AND_GAPS = 6 };
+/* The causes leave room for all counters only if they still get CAUSE_ROWS. */
+enum { CAUSE_ROWS = 15, FEWEST_COUNTER_ROWS = 3, ALL_COUNTER_ROWS = 20 };
 
 struct overview_state {
 	struct overview_sums sums;
@@ -25,10 +30,11 @@ struct overview_state {
 	struct overview_throttles throttles;
 	struct throttles_memo memo; /* used while there is no list of problems to share one */
 	struct overview_look look;
-	struct overview_line *lines;
-	size_t n_lines;
+	struct health_report report; /* its texts are in view->kept */
+	struct health_causes causes;
+	struct overview_rows rows;
 	const char *recent; /* for the headline */
-	size_t n_unlisted; /* kept, because counting looks up each topic of each broker */
+	size_t n_unlisted;  /* kept, because counting looks up each topic of each broker */
 };
 
 static const struct overview_line *line_of(const struct item *it)
@@ -57,6 +63,8 @@ static struct value get_mark(const struct item *it)
 {
 	const struct overview_line *line = it->of;
 
+	if (line->continues)
+		return value_text("");
 	if (line->count_style == CELL_WRONG || line->text_style == CELL_WRONG)
 		return value_ranked(0, CELL_WRONG, "!");
 	if (line->count_style == CELL_DEGRADED || line->text_style == CELL_DEGRADED)
@@ -64,40 +72,60 @@ static struct value get_mark(const struct item *it)
 	return value_text("");
 }
 
+/* The count and the mark carry the colour. */
 static struct value get_text(const struct item *it)
 {
-	return value_ranked(0, line_of(it)->text_style, line_of(it)->text);
+	const struct overview_line *line = it->of;
+
+	return value_ranked(0, line->text_style == CELL_DIM ? CELL_DIM : CELL_NORMAL, line->text);
 }
 
 static const struct field fields[] = {
-	{ field_text, "", "line", .min = 17, .arg = offsetof(struct overview_line, label) },
-	{ get_count, "", "count", FIELD_RIGHT, .min = 5, .fit = 24, .width = count_width },
+	{ field_text, "", "line", .min = LABEL_COLUMNS,
+		.arg = offsetof(struct overview_line, label) },
+	{ get_count, "", "count", FIELD_RIGHT, .min = COUNT_COLUMNS, .fit = 24,
+		.width = count_width },
 	{ get_mark, "", "mark", .min = 1, .need = 1 },
 	{ get_text, "", "text", FIELD_GROWS, .min = 14, .max = 400 },
 	{ 0 },
 };
 
+static bool is_text(const struct view *view)
+{
+	return str_same(view->arg, OVERVIEW_AS_TEXT);
+}
+
+/* For the text of a counter. A narrow terminal cuts it, because rows are scarce there too. */
+static size_t text_columns(const struct view *view)
+{
+	size_t count = count_width(&(struct item){ .cl = view->cl });
+
+	if (is_text(view) || view->page.width < OVERVIEW_NARROW)
+		return INT16_MAX;
+	return (size_t)view->page.width - LABEL_COLUMNS - MARKS_AND_GAPS -
+		(count > COUNT_COLUMNS ? count : COUNT_COLUMNS) - view->is_ascii; /* for "<=" */
+}
+
 /* "03:09:51  ! orphan replica: payments 3 on broker 2" */
 static struct overview_line problem_line(const struct view *view, const struct problem *problem)
 {
-	uint8_t style = problem->is_poison ? CELL_WRONG : CELL_DEGRADED;
 	const char *text = arena_printf(view->kept, "%s%s%s", problem_kind_name(problem->kind),
 		*problem->subject ? ": " : "", problem->subject);
 	char since[UNITS_TEXT_MAX];
 
 	if (view->page.width >= OVERVIEW_WIDE) {
 		int gap = PROBLEM_COLUMNS - (int)utf8_columns(text);
-
-		text = arena_printf(
+		const char *longer = arena_printf(
 			view->kept, "%s%*s%s", text, gap > 3 ? gap : 3, "", problem->what);
+
+		text = utf8_columns(longer) <= text_columns(view) ? longer : text;
 	}
 	units_since(since, problem->since, problem->since_exact, view->now);
 	return (struct overview_line){ .key = arena_printf(view->kept, "problem:%s", problem->key),
 		.label = arena_printf(view->kept, "  %s", since),
 		.count = "",
 		.text = text,
-		.count_style = style,
-		.text_style = style };
+		.count_style = CELL_DEGRADED };
 }
 
 static void open_overview(struct view *view)
@@ -115,6 +143,8 @@ static void close_overview(struct view *view)
 	overview_sums_fini(&ov->sums);
 	overview_throttles_fini(&ov->throttles);
 	throttles_memo_fini(&ov->memo);
+	health_causes_fini(&ov->causes);
+	mem_free(&ov->rows.v);
 }
 
 /* The sums follow every change, so that the lines cost little. */
@@ -133,49 +163,174 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	return view->reasons & VIEW_ANY_CHANGE;
 }
 
-/* Problems take rows from the events first, so that the rest of the wall stays in place. */
-static size_t put_below(struct view *view, struct overview_line *out, int room, size_t n_problems)
+static void find_causes(struct view *view)
 {
-	struct wall_layout layout = wall_layout_of(room, view->cl->n_brokers);
+	struct overview_state *ov = view->state;
+	const struct world_facts *world = view->world;
+	struct health_input in = { view->cl, world->policy, world->problems, world->deletions,
+		world->moves, ov->throttles.n_left, ov->n_unlisted, world->runs };
 
-	for (size_t i = 0; i < n_problems; i++)
-		out[i] = problem_line(view, problems_at(view->world->problems, i));
-	layout.events -= (int)n_problems;
+	ov->report = health_report_of(&in, view->kept);
+	health_causes_of(&ov->causes, &ov->sums.causes, &in, &ov->report);
+	ov->rows.n = 0;
+}
+
+static void find_other_problems(struct view *view)
+{
+	size_t n = view->world->problems ? problems_count(view->world->problems) : 0;
+	struct overview_state *ov = view->state;
+
+	ov->look.others = arena_alloc(view->kept, (n + 1) * sizeof(const struct problem *));
+	for (size_t i = 0; i < n; i++) {
+		const struct problem *problem = problems_at(view->world->problems, i);
+		bool is_cause = false;
+
+		for (size_t j = 0; j < ov->causes.n; j++)
+			is_cause |= ov->causes.v[j].problem == problem;
+		if (!is_cause)
+			ov->look.others[ov->look.n_others++] = problem;
+	}
+}
+
+/* Wraps the line's text. */
+static void put_line(struct view *view, struct overview_line line)
+{
+	struct overview_state *ov = view->state;
+	const char *rest = line.text;
+
+	do {
+		size_t n = overview_fit(rest, text_columns(view));
+
+		line.text = arena_strndup(view->kept, rest, n);
+		*array_push(ov->rows.v, ov->rows.n, ov->rows.cap) = line;
+		rest += n + strspn(rest + n, " \n");
+		line.key = line.label = line.count = "";
+		line.continues = true;
+	} while (*rest);
+}
+
+/* Counters give way to the causes in this order. The last two ranks scroll instead. */
+enum rank { RANK_EMPTY, RANK_GAP, RANK_BACKGROUND, RANK_REPEATED, RANK_ACTIVE, RANK_HARM };
+
+static enum rank rank_of(const struct overview_line *line)
+{
+	static const struct {
+		const char *key;
+		enum rank rank;
+	} ranks[] = { { "", RANK_GAP }, { "only-moving", RANK_EMPTY }, { "at-min", RANK_EMPTY },
+		{ "zookeeper", RANK_BACKGROUND }, { "topics", RANK_BACKGROUND },
+		{ "controller", RANK_BACKGROUND }, { "brokers", RANK_REPEATED },
+		{ "dirs", RANK_REPEATED }, { "offline", RANK_HARM }, { "under-min", RANK_HARM },
+		{ "under", RANK_HARM } };
+
+	if (line->text_style == CELL_WRONG && line->count_style != CELL_WRONG)
+		return RANK_ACTIVE; /* something can't be read */
+	for (size_t i = 0; i < sizeof(ranks) / sizeof(ranks[0]); i++)
+		if (str_same(line->key, ranks[i].key))
+			return ranks[i].rank;
+	return line->count_style == CELL_DIM && !*line->text ? RANK_EMPTY : RANK_ACTIVE;
+}
+
+static void put_counters(
+	struct view *view, const struct overview_line *lines, size_t n, enum rank least)
+{
+	const struct overview_state *ov = view->state;
+
+	for (size_t i = 0; i < n; i++)
+		if (rank_of(&lines[i]) >= least)
+			put_line(view, lines[i]);
+	for (size_t i = 0; i < ov->look.n_others; i++)
+		put_line(view, problem_line(view, ov->look.others[i]));
+}
+
+/* Rows beyond the usual ones come from the events first, so that the rest stays in place. */
+static void put_wall(struct view *view, size_t n_usual)
+{
+	struct overview_state *ov = view->state;
+	struct wall_layout layout =
+		wall_layout_of(view->height - (int)n_usual, view->cl->n_brokers);
+
+	layout.events -= (int)(ov->rows.n - n_usual);
 	if (layout.events < WALL_EVENTS_MIN)
-		layout = wall_layout_of(room - (int)n_problems, view->cl->n_brokers);
-	return n_problems + (view->world->timeline ? wall_rows(view, layout, out + n_problems) : 0);
+		layout = wall_layout_of(view->height - (int)ov->rows.n, view->cl->n_brokers);
+	if (is_text(view))
+		layout = (struct wall_layout){ .events = view->height, .is_text = true };
+	if (!view->world->timeline || view->height <= 0)
+		return;
+	array_reserve(ov->rows.v, ov->rows.cap, ov->rows.n + (size_t)view->height);
+	ov->rows.n += wall_rows(view, layout, ov->rows.v + ov->rows.n);
+}
+
+static size_t room_for_causes(int height, size_t n_problems)
+{
+	if (height >= CAUSE_ROWS + ALL_COUNTER_ROWS + (int)n_problems)
+		return (size_t)height - ALL_COUNTER_ROWS - n_problems;
+	if (height >= CAUSE_ROWS + FEWEST_COUNTER_ROWS)
+		return CAUSE_ROWS;
+	return height > FEWEST_COUNTER_ROWS ? (size_t)height - FEWEST_COUNTER_ROWS : 1;
 }
 
 static size_t count(struct view *view)
 {
-	size_t n_problems = view->world->problems ? problems_count(view->world->problems) : 0, n;
+	bool is_limited = view->height > 0 && !is_text(view) && !*view->qu.text;
+	struct overview_line lines[OVERVIEW_LINES_MAX];
 	struct overview_state *ov = view->state;
+	enum rank least = RANK_EMPTY;
+	size_t n, first;
 
+	find_causes(view);
 	ov->dirs = overview_dirs(view->cl);
 	ov->look = (struct overview_look){ view->cl, &ov->sums, &ov->dirs, &ov->throttles,
 		view->world->problems, view->world->deletions, view->now, view->page.width,
-		view->kept, view->world->moves, view->world->runs, ov->n_unlisted };
-	n = OVERVIEW_LINES_MAX + n_problems + (size_t)(view->height > 0 ? view->height : 0);
-	ov->lines = arena_alloc(view->kept, n * sizeof(*ov->lines));
-	n = overview_lines(&ov->look, ov->lines);
-	ov->recent = recent_describe(view, ov->lines, n);
-	ov->n_lines = n + put_below(view, ov->lines + n, view->height - (int)n, n_problems);
-	return ov->n_lines;
+		view->kept, view->world->moves, view->world->runs, .n_unlisted = ov->n_unlisted };
+	find_other_problems(view);
+	n = overview_lines(&ov->look, lines);
+	ov->recent = recent_describe(view, lines, n);
+	cause_rows_put(&ov->rows, view, &ov->causes,
+		is_limited ? room_for_causes(view->height, ov->look.n_others) : 0);
+	if (ov->rows.n > 0 &&
+		(!is_limited || ov->rows.n + FEWEST_COUNTER_ROWS < (size_t)view->height))
+		put_line(view, (struct overview_line){ "", "", "", .text = "" });
+	first = ov->rows.n;
+	put_counters(view, lines, n, least);
+	while (is_limited && first > 0 && ov->rows.n > (size_t)view->height &&
+		least < RANK_ACTIVE) {
+		ov->rows.n = first;
+		put_counters(view, lines, n, ++least);
+	}
+	if (least == RANK_EMPTY)
+		put_wall(view, n);
+	return ov->rows.n;
 }
 
-/* The filter is plain text here, because the lines contain the filter words. */
+static size_t count_causes(struct view *view)
+{
+	struct overview_state *ov = view->state;
+
+	find_causes(view);
+	cause_rows_put(&ov->rows, view, &ov->causes, 0);
+	return ov->rows.n;
+}
+
+/* The filter is plain text here, because the lines contain the filter words. Rows that continue
+ * each other pass or fail together. */
 static bool load(struct item *it)
 {
 	const struct overview_state *ov = it->view->state;
-	const struct overview_line *line = &ov->lines[it->at];
+	const struct overview_line *line = &ov->rows.v[it->at];
 	const char *filter = it->view->qu.text;
 
 	it->of = line;
-	return !*filter ||
-		(*line->key &&
-			str_casefind(
-				item_printf(it, "%s %s %s", line->label, line->count, line->text),
-				filter));
+	while (line->continues)
+		line--;
+	if (!*filter || !*line->key)
+		return !*filter;
+	do {
+		if (str_casefind(item_printf(it, "%s %s %s", line->label, line->count, line->text),
+			    filter))
+			return true;
+	} while (++line < ov->rows.v + ov->rows.n && line->continues);
+	return false;
 }
 
 static const char *key_of(const struct item *it, int32_t *partition)
@@ -187,7 +342,9 @@ static void style(const struct item *it, struct row *row)
 {
 	row->is_wide = line_of(it)->is_wide;
 	if (row->is_wide)
-		row->style = line_of(it)->text_style;
+		row->cells[0].style = line_of(it)->text_style;
+	row->from = (uint16_t)line_of(it)->from;
+	row->to = (uint16_t)line_of(it)->to;
 	if (cluster_is_stale(it->cl) && cluster_was_read(it->cl) && !line_of(it)->is_live)
 		row_set_old(row);
 }
@@ -198,20 +355,16 @@ static void set_headline(struct view *view)
 		[HEADLINE_UNHEALTHY] = CELL_WRONG,
 		[HEADLINE_UNKNOWN] = CELL_DEGRADED };
 	const struct overview_state *ov = view->state;
-	const struct world_facts *world = view->world;
-	struct health_input in = { view->cl, world->policy, world->problems, world->deletions,
-		world->moves, ov->throttles.n_left, ov->n_unlisted };
-	struct arena *ar = arena_new(0);
-	struct health_report report = health_report_of(&in, ar);
+	const struct health_report *report = &ov->report;
 	const char *first, *second;
 
-	view_title_style(view, styles[report.headline]);
+	view_title_style(view, styles[report->headline]);
 	/* A narrow title loses its end, and a problem that lasts matters more than a past one. */
-	first = report.headline == HEADLINE_HEALTHY ? ov->recent : report.summary;
-	second = report.headline == HEADLINE_HEALTHY ? report.summary : ov->recent;
-	view_title(view, "%s%s%s%s%s", headline_word(report.headline),
+	first = report->headline == HEADLINE_HEALTHY ? ov->recent : report->summary;
+	second = report->headline == HEADLINE_HEALTHY ? report->summary : ov->recent;
+	view_title(view, "%s%s%s%s%s", headline_word(report->headline),
 		*first || *second ? "   " : "", first, *first && *second ? "; " : "", second);
-	arena_free(&ar);
+	view->page.tb.title_styled = strlen(headline_word(report->headline));
 }
 
 static void describe(struct view *view)
@@ -220,11 +373,11 @@ static void describe(struct view *view)
 
 	set_headline(view);
 	view_empty(view, "no line matches /%s/", view->qu.text);
-	for (size_t i = 0; i < ov->n_lines; i++) {
-		const struct overview_line *line = &ov->lines[i];
+	for (size_t i = 0; i < ov->rows.n; i++) {
+		const struct overview_line *line = &ov->rows.v[i];
 
 		if (line->count[0] != '?' && str_ends(line->count, "?"))
-			view_legend(view, "? after a number: there might be more");
+			view_legend(view, "1? there might be more");
 		if (strstr(line->text, "≤") || strstr(line->label, "≤"))
 			view_legend(view, "≤ at that time or earlier");
 		if (str_starts(line->key, "event:") && strstr(line->label, " r "))
@@ -246,12 +399,21 @@ const struct view_type *view_named(const char *name)
 	return NULL;
 }
 
-static bool is_past(const struct overview_state *ov, const char *key)
+static void describe_causes(struct view *view)
 {
-	for (size_t i = 0; i < ov->n_lines; i++)
-		if (str_same(ov->lines[i].key, key))
-			return ov->lines[i].is_past;
-	return false;
+	const struct overview_state *ov = view->state;
+
+	view_title(view, "%s, worst first", view_counted(view, ov->causes.n, "cause"));
+	if (ov->causes.n > 0)
+		view_empty(view, "no cause matches /%s/", view->qu.text);
+}
+
+static const struct overview_line *line_find(const struct overview_state *ov, const char *key)
+{
+	for (size_t i = 0; *key && i < ov->rows.n; i++)
+		if (str_same(ov->rows.v[i].key, key))
+			return &ov->rows.v[i];
+	return NULL;
 }
 
 /* A line opens the topics that it counts, the events that it recalls, or the list of its name. */
@@ -262,10 +424,13 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 	} topics[] = { { "offline", "offline" }, { "under-min", "under-min" }, { "under", "under" },
 		{ "only-moving", "moving" }, { "at-min", "at-min" },
 		{ "not-preferred", "not-preferred" } };
+	const struct overview_line *line = line_find(view->state, key);
 	const struct cluster *cl = view->cl;
 
 	if (str_starts(key, "problem:"))
 		return view_target_set(to, &problem_page, key + strlen("problem:"));
+	if (line && line->opens)
+		return view_target_set(to, line->opens, line->arg);
 	if (str_starts(key, "event:"))
 		return view_target_set(to, &event_row_list, key + strlen("event:"));
 	if (str_starts(key, "run:"))
@@ -278,7 +443,7 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 		to->type = &broker_replica_list;
 		return str_printf(to->arg, sizeof(to->arg), "%d", cl->controller.broker);
 	}
-	if (is_past(view->state, key)) {
+	if (line && line->is_past) {
 		*to = (struct view_target){ &event_list,
 			.filter = str_same(key, "offline") ? "offline" : "" };
 		return true;
@@ -302,6 +467,22 @@ const struct view_type overview_page = {
 	.enter = enter,
 	.fields = fields,
 	.count = count,
+	.load = load,
+	.key = key_of,
+	.style = style,
+};
+
+const struct view_type cause_page = {
+	.tab = "overview",
+	.where = IN_OVERVIEW,
+	.state_size = sizeof(struct overview_state),
+	.open = open_overview,
+	.close = close_overview,
+	.is_outdated = is_outdated,
+	.describe = describe_causes,
+	.enter = enter,
+	.fields = fields,
+	.count = count_causes,
 	.load = load,
 	.key = key_of,
 	.style = style,

@@ -16,7 +16,7 @@
 
 enum { HEADING_ROWS = 2, SPARKLINES = 2, BROKERS_MIN = 3 };
 /* MARGIN is the cursor's. The fixed lines have their texts at INDENT. */
-enum { MARGIN = 2, INDENT = 26, TIME_COLUMNS = 11 };
+enum { MARGIN = 2, INDENT = 26, TIME_COLUMNS = 11, CLOCK_COLUMNS = 8, USUAL_KIND_COLUMNS = 13 };
 enum { BAR_MIN = 5, BAR_MAX = 40, RUN_BAR = 20 };
 
 struct wall {
@@ -25,6 +25,8 @@ struct wall {
 	struct overview_line *rows;
 	size_t n;
 	struct strbuf text; /* of the next row */
+	size_t from, to;    /* its state word */
+	bool is_text;
 };
 
 static int least(int a, int b)
@@ -32,10 +34,11 @@ static int least(int a, int b)
 	return a < b ? a : b;
 }
 
-/* Gives a part rows up to `want`. Each costs `cost` rows, and the first also a heading. */
+/* Gives rows up to `want` to a part of `cost` blocks. The first row also pays for the heading, and
+ * for the gaps between the blocks. */
 static void grow(int *room, int *rows, int want, int cost)
 {
-	int heading = *rows == 0 ? HEADING_ROWS : 0;
+	int heading = *rows == 0 ? HEADING_ROWS + cost - 1 : 0;
 	int more = least(want - *rows, (*room - heading) / cost);
 
 	if (more <= 0)
@@ -71,8 +74,29 @@ static void end_row(struct wall *wall, const char *key, enum cell_style style)
 {
 	wall->rows[wall->n++] = (struct overview_line){ key, arena_strdup(wall->ar, wall->text.s),
 		"", "", .text_style = style, .is_live = !str_starts(key, "broker:"),
-		.is_wide = true };
+		.is_wide = true, .from = wall->from, .to = wall->to };
 	strbuf_clear(&wall->text);
+	wall->from = wall->to = 0;
+}
+
+/* Only the text from byte `from` to here gets the row's style. */
+static void end_state(struct wall *wall, size_t from)
+{
+	wall->from = from;
+	wall->to = wall->text.len;
+}
+
+/* Leaves out the last clauses of a row that is too long. Enter shows them. */
+static void put_clauses(struct wall *wall, const char *text)
+{
+	int room = wall->view->page.width - MARGIN - (int)utf8_columns(wall->text.s) -
+		wall->view->is_ascii;
+	size_t n = wall->is_text ? strlen(text) : utf8_fit(text, room > 0 ? (size_t)room : 0);
+
+	while (n > 0 && text[n] && !(strchr(",;:", text[n]) && text[n + 1] == ' ') &&
+		!str_starts(text + n, " ("))
+		n--;
+	strbuf_putn(&wall->text, text, n > 0 ? n : strlen(text));
 }
 
 static void add_blank_row(struct wall *wall)
@@ -99,11 +123,19 @@ static void put_cell(struct wall *wall, const char *text, int width, bool is_rig
 static void put_event(struct wall *wall, const struct timeline_event *ev)
 {
 	const char *time = event_time_text(ev, wall->view->now, wall->ar);
+	bool is_aligned = wall->is_text || wall->view->page.width >= OVERVIEW_WIDE;
 	struct cell sign = event_sign(ev);
+	size_t from;
 
-	put_cell(wall, time, TIME_COLUMNS, false);
-	strbuf_printf(&wall->text, "%1s %-*s %s", sign.text, EVENT_KIND_COLUMNS,
-		timeline_kind_name(ev->kind), event_text(ev, wall->ar));
+	put_cell(wall, time,
+		is_aligned || utf8_columns(time) > CLOCK_COLUMNS ? TIME_COLUMNS : CLOCK_COLUMNS,
+		false);
+	from = wall->text.len;
+	strbuf_printf(&wall->text, "%1s %-*s ", sign.text,
+		is_aligned ? EVENT_KIND_COLUMNS : USUAL_KIND_COLUMNS, timeline_kind_name(ev->kind));
+	if (sign.style != CELL_DIM)
+		end_state(wall, from);
+	put_clauses(wall, event_text(ev, wall->ar));
 	end_row(wall, arena_printf(wall->ar, "event:%llu", (unsigned long long)ev->id), sign.style);
 }
 
@@ -147,8 +179,10 @@ static void put_run(struct wall *wall, const struct run_entry *entry)
 
 	put_cell(wall, arena_printf(wall->ar, "Run %s", run_entry_name(entry, wall->ar)),
 		INDENT - 1, false);
-	strbuf_printf(&wall->text, "%-10s %s  %s", state.text,
-		run_bar_text(entry->run, &pr, RUN_BAR, wall->ar),
+	strbuf_put(&wall->text, state.text);
+	end_state(wall, wall->text.len - strlen(state.text));
+	strbuf_printf(&wall->text, "%*s %s  %s", (int)(strlen("unfinished") - strlen(state.text)),
+		"", run_bar_text(entry->run, &pr, RUN_BAR, wall->ar),
 		run_done_text(entry->run, view->cl, wall->ar));
 	if (pr.n_stuck > 0)
 		strbuf_printf(&wall->text, ", %zu stuck", pr.n_stuck);
@@ -234,13 +268,18 @@ static void put_sparkline(
 	struct sparkline line = { values, axis.cells, peak, height, wall->view->is_ascii };
 	char number[UNITS_TEXT_MAX];
 	const char *most = arena_printf(wall->ar, "max %s", units_count(number, peak));
+	size_t first = 0; /* the cells before the first bar are ASCII */
 
+	while (peak > 0 && values[first] <= 0)
+		first++;
 	for (int y = height - 1; y >= 0; y--) {
 		const char *label = measure == MEASURE_OFFLINE ? "offline" : "under-repl.";
 
 		strbuf_printf(&wall->text, "%-11s %12s  ", y == 0 ? label : "",
 			y == height - 1 && peak > 0 ? most : "");
 		sparkline_put(&wall->text, &line, y);
+		if (peak > 0)
+			end_state(wall, INDENT + first);
 		end_row(wall, "", peak > 0 ? style : CELL_DIM);
 	}
 }
@@ -255,6 +294,7 @@ static void put_last_hour(struct wall *wall, int height)
 	add_blank_row(wall);
 	put_axis(wall, axis);
 	put_sparkline(wall, axis, MEASURE_OFFLINE, height);
+	add_blank_row(wall);
 	put_sparkline(wall, axis, MEASURE_UNDER, height);
 }
 
@@ -265,8 +305,8 @@ static const struct {
 	const char *name;
 	int width, from_width;
 } columns[] = { { "broker", 6, 0 }, { "state", 5, 0 }, { "since", 11, 100 },
-	{ "address", 0, OVERVIEW_WIDE }, { "rack", 4, 0 }, { "leaders", 8, 0 }, { "replicas", 9, 0 },
-	{ "under_replicated_followers", 8, 0 }, { "bytes", 9, 0 } };
+	{ "address", 0, OVERVIEW_WIDE }, { "rack", 4, 0 }, { "leaders", 8, 0 },
+	{ "replicas", 9, 0 }, { "under_replicated_followers", 8, 0 }, { "bytes", 9, 0 } };
 
 enum { COLUMNS = sizeof(columns) / sizeof(columns[0]) };
 
@@ -371,13 +411,22 @@ static enum cell_style put_disks(
 static void put_broker(struct wall *wall, const struct broker_table *table, const struct broker *br)
 {
 	struct item it = broker_item(wall, br);
+	bool is_down = cluster_broker_alive(it.cl, br->id) == KNOW_ABSENT;
 	enum cell_style style;
+	size_t from;
 
-	for (size_t i = 0; i < COLUMNS; i++)
+	for (size_t i = 0; i < COLUMNS; i++) {
+		from = wall->text.len;
 		if (table->widths[i] > 0)
 			put_cell(wall, field_cell(table->fields[i], &it).text, table->widths[i],
 				table->fields[i]->flags & FIELD_RIGHT);
+		if (str_same(columns[i].name, is_down ? "state" : "under_replicated_followers"))
+			end_state(wall, from);
+	}
+	from = wall->text.len;
 	style = put_disks(wall, table, br);
+	if (style == CELL_WRONG && !is_down)
+		end_state(wall, from);
 	end_row(wall, arena_printf(wall->ar, "broker:%d", br->id), style);
 }
 
@@ -429,7 +478,7 @@ static void put_brokers(struct wall *wall, int rows)
 
 size_t wall_rows(struct view *view, struct wall_layout layout, struct overview_line *out)
 {
-	struct wall wall = { view, view->kept, .rows = out };
+	struct wall wall = { view, view->kept, .rows = out, .is_text = layout.is_text };
 
 	strbuf_init(&wall.text);
 	if (layout.has_headings)

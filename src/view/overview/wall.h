@@ -16,6 +16,7 @@ enum { WALL_EVENTS_MIN = 3 }; /* rows that problems and runs leave to the events
 struct wall_layout {
 	int events, chart, brokers; /* `chart` is the height of one sparkline */
 	bool has_headings;
+	bool is_text; /* rows may be longer than the width */
 };
 
 /* `room` is the number of free rows. */

@@ -18,6 +18,15 @@ static const char *connect_error(const struct cluster *cl)
 	return cl->asked_fact.know == KNOW_UNREADABLE ? why_text(cl->asked_why) : NULL;
 }
 
+/* The broker that kafops followed has failed, and another one is about to take its place. */
+static bool is_switching(const struct cluster *cl)
+{
+	const struct broker *source = cluster_broker_find(cl, cl->kraft.broker);
+
+	return cl->kraft.has_advanced && cl->kraft.standstill == STANDSTILL_NONE && source &&
+		source->link.state == LINK_FAILED && cl->n_links_up > 0 && !cl->foreign_id;
+}
+
 enum cell_style polled_state(const struct cluster *cl, mono_ms now, char *out, size_t size)
 {
 	/* In KRaft mode, the applied offset shows each change at once. */
@@ -37,9 +46,14 @@ enum cell_style polled_state(const struct cluster *cl, mono_ms now, char *out, s
 		str_printf(out, size, "polled %lld s", seconds);
 		return age >= LATE_MS ? CELL_BUSY : CELL_NORMAL;
 	}
+	if (is_switching(cl) && age < STANDSTILL_MS) {
+		str_printf(out, size, "reconnecting");
+		return CELL_BUSY;
+	}
 	/* Brokers that still answer repeat their caches, whose age is unknown. */
-	if (cl->n_links_up > 0 && cl->metadata_fact.know == KNOW_PRESENT && age < LATE_MS &&
-		!cl->kraft.has_advanced)
+	if (seconds == 0 ||
+		(cl->n_links_up > 0 && cl->metadata_fact.know == KNOW_PRESENT && age < LATE_MS &&
+			!cl->kraft.has_advanced))
 		str_printf(out, size, "STALE");
 	else
 		str_printf(out, size, "STALE %lld s", seconds);
@@ -51,7 +65,7 @@ bool polled_banner(const struct cluster *cl, char *out, size_t size)
 	const char *tunnel = brokers_tunnel_error(cl);
 	const char *advice = tunnel ? strstr(tunnel, ". ") : NULL;
 
-	if (!cluster_was_read(cl) || !cluster_cache_doubt(cl))
+	if (!cluster_was_read(cl) || !cluster_cache_doubt(cl) || is_switching(cl))
 		return false;
 	if (cl->foreign_id)
 		str_printf(out, size, "ANOTHER CLUSTER: the brokers have id %s, not %s",
@@ -81,7 +95,8 @@ void polled_put_connecting(struct strbuf *sb, const struct cluster *cl, const ch
 		return;
 	strbuf_printf(sb, "Connecting to Kafka (%s)", servers);
 	if (connect_error(cl))
-		strbuf_printf(sb, "\n\nlast error  %s\n\n%s Press q to quit.\n"
+		strbuf_printf(sb,
+			"\n\nlast error  %s\n\n%s Press q to quit.\n"
 			"kafops info, with the same options, shows where it stops and what to try.",
 			connect_error(cl), retry_text(cl));
 }
@@ -92,14 +107,6 @@ void polled_explain(struct view *view, enum poll_kind kind, const char *what)
 
 	if (why)
 		view_line(view, CELL_DIM, "%s unknown: %s", what, why);
-}
-
-void polled_legend(struct view *view, const char *what)
-{
-	const char *gap = cluster_traits(view->cl)->gap;
-
-	if (gap)
-		view_legend(view, arena_printf(view->page.text, "%s unknown %s", what, gap));
 }
 
 bool view_has_times(const struct view *view)

@@ -323,8 +323,6 @@ static void describe(struct view *view)
 	polled_explain(view, POLL_DISKS, "Sizes");
 	polled_explain(view, POLL_REASSIGNING, "Moves");
 	polled_explain(view, POLL_TOPIC_CONFIGS, "Overrides and min ISR");
-	polled_legend(view,
-		cluster_traits(view->cl)->hides_queues ? "ages and queued deletions" : "ages");
 	if (view_table(view)->n_rows > 0)
 		return;
 	if (cl->zk.root.know == KNOW_ABSENT)

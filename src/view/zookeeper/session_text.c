@@ -31,6 +31,8 @@ enum cell_style zktext_state(const struct cluster *cl, mono_ms now, char out[SES
 		return polled_state(cl, now, out, size);
 	if (zk->conn.state != CONN_UP && !zk->loaded_once)
 		str_printf(out, size, zk->conn.state == CONN_CLOSED ? "closed" : "connecting");
+	else if (zk->conn.state != CONN_UP && quiet < 1000)
+		str_printf(out, size, "STALE");
 	else if (zk->conn.state != CONN_UP)
 		str_printf(out, size, "STALE %lld s", quiet / 1000);
 	else if (!zk->loaded && total == 0)
@@ -105,8 +107,7 @@ static void put_warning(struct strbuf *sb, const struct cluster *cl, wall_ms wal
 	else if (zk->reassign_fact.know == KNOW_PRESENT &&
 		(zk->reassign.shape == ZK_REASSIGN_NO_LIST ||
 			zk->reassign.shape == ZK_REASSIGN_QUOTED_IDS))
-		strbuf_put(sb,
-			"The next controller election will fail. See Other problems in view 1.");
+		strbuf_put(sb, "The next controller election will fail. See view 1.");
 	else if (cluster_has_left_zookeeper(cl))
 		strbuf_put(sb, "MOVED TO KRAFT: ZooKeeper only has an old copy of this cluster");
 	else if (cluster_in_migration(cl))
@@ -155,12 +156,6 @@ enum cell_style zktext_put_session(struct strbuf *sb, const struct cluster *cl, 
 	bool is_up = co->state == CONN_UP;
 	char text[UNITS_TEXT_MAX];
 
-	if (cluster_is_polled(cl)) {
-		strbuf_printf(sb, "not used: %s",
-			cl->kraft.is_on ? "the cluster runs in KRaft mode"
-					: "kafops polls the brokers");
-		return CELL_DIM;
-	}
 	strbuf_printf(sb, "%-*s%s", columns, is_up ? "connected" : "no session",
 		co->server[0] ? co->server : "not tried to connect yet");
 	if (is_up && co->latency >= 0)

@@ -170,7 +170,7 @@ static const char *text_of(const struct view_type *type)
 			if (*row.cells[col].text)
 				text = arena_printf(ar, "%s %s", text, row.cells[col].text);
 	}
-	text = arena_strdup(ar, text);
+	text = arena_printf(ar, "%s%s", text, tb->n_rows ? "" : tb->empty);
 	view_free(&view);
 	problems_free(&problems);
 	return text;
@@ -654,6 +654,27 @@ static void a_growing_partition_counts_its_planned_bytes(void **state)
 	start_run();
 	sizes(3000, 2500);
 	assert_int_equal(progress_of(all, NULL, &entry, now()).sum.done, 1000 * MB);
+}
+
+static void a_run_without_a_process_is_named(void **state)
+{
+	struct run_rate rate = { .broker = 4 };
+
+	start_run();
+	assert_lacks(&overview_page, "unfinished");
+	play("RP-08-normal.events", 4, 6);
+	entry.held = HELD_BY_NONE;
+	run->rates = &rate;
+	run->n_rates = 1;
+	assert_shows(&overview_page, "Run drain-1 is unfinished");
+	assert_shows(&overview_page, "Its throttles are still set.");
+	rate.is_restored = true;
+	assert_lacks(&overview_page, "throttles are");
+	run->rates = NULL;
+	run->n_rates = 0;
+	moves_free(&all);
+	all = moves_new();
+	assert_shows(&move_list, "run drain-1 isn't finished");
 }
 
 static void all_screens_show_the_numbers_of_the_run(void **state)
@@ -1158,6 +1179,7 @@ UNIT_MAIN()
 		TEST(a_cancelled_move_leaves_the_total),
 		TEST(times_survive_a_step_of_the_wall_clock),
 		TEST(a_step_of_the_wall_clock_does_not_change_how_long_a_move_is_listed),
+		TEST(a_run_without_a_process_is_named),
 		TEST(all_screens_show_the_numbers_of_the_run),
 		TEST(a_partition_that_kafka_has_moved_is_neither_moving_nor_done),
 		TEST(the_bytes_of_a_run_survive_a_new_process),

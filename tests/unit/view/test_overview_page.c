@@ -79,8 +79,26 @@ static void assert_line(const struct over *ov, const char *key, const char *coun
 	struct row ro = row_of(ov, key, ar);
 
 	assert_string_equal(ro.cells[1].text, count);
+	for (size_t i = ov->tb->find(ov->tb, key) + 1; i < ov->tb->n_rows && !*ov->tb->key(ov->tb, i); i++) {
+		struct row next = { 0 };
+
+		ov->tb->fill(ov->tb, i, &next, ar);
+		if (*next.cells[3].text)
+			ro.cells[3].text = arena_printf(ar, "%s %s", ro.cells[3].text, next.cells[3].text);
+	}
 	assert_string_equal(ro.cells[3].text, text);
 	arena_free(&ar);
+}
+
+static void assert_shows(const struct over *ov, const char *text)
+{
+	struct strbuf out;
+
+	strbuf_init(&out);
+	table_print(ov->tb, 80, 0, ov->tb->n_rows, false, &out);
+	if (!strstr(out.s, text))
+		fail_msg("no \"%s\" in:\n%s", text, out.s);
+	strbuf_fini(&out);
 }
 
 static unsigned style_of(const struct over *ov, const char *key)
@@ -230,13 +248,17 @@ static void a_broker_down_is_not_well_and_says_what_of_it(void **state)
 	assert_int_equal(ov.tb->title_style, CELL_WRONG);
 	assert_text(&ov, 80,
 		"\n"
-		"  Brokers             2/3 ! broker 3 (b3.example) down since 22:13:45\n"
+		"  Broker 3 (b3.example) is down since 22:13:45\n"
+		"    1 offline: b\n"
+		"    Start broker 3, and keep its data: the offline partitions need it.\n"
+		"\n"
+		"  Brokers             2/3 ! 1 down\n"
 		"  Controller            1   for 17s\n"
 		"  Topics                2   3 partitions, 8 replicas\n"
 		"\n"
-		"  Offline               1 ! since 22:13:45  b 0\n"
-		"  Under min ISR         1 ! since 22:13:45  b; includes 1 offline\n"
-		"  Under-replicated      3 ! since 22:13:46  2 topics, all missing broker 3\n"
+		"  Offline               1 ! in 1 topic since 22:13:45\n"
+		"  Under min ISR         1 ! in 1 topic since 22:13:45; includes offline\n"
+		"  Under-replicated      3 ! in 2 topics since 22:13:46\n"
 		"    by reassignment     0\n"
 		"  At min ISR            2\n"
 		"  Not preferred         1   33.3 % of the partitions\n"
@@ -249,7 +271,7 @@ static void a_broker_down_is_not_well_and_says_what_of_it(void **state)
 	over_free(&ov);
 }
 
-static void several_offline_topics_are_counted_before_one_is_named(void **state)
+static void several_offline_topics_are_named(void **state)
 {
 	struct over ov = over_new();
 
@@ -258,19 +280,19 @@ static void several_offline_topics_are_counted_before_one_is_named(void **state)
 	lose_broker_3(ov.fx);
 	fixture_znode(ov.fx, "/brokers/topics/a/partitions/1/state", "{\"controller_epoch\":1,\"leader\":-1,\"version\":1,\"leader_epoch\":1,\"isr\":[3]}");
 	look(&ov, "");
-	assert_line(&ov, "offline", "2", "since 22:13:45  2 topics, such as a 1");
+	assert_shows(&ov, "2 offline: a, b");
 	over_free(&ov);
 }
 
-static void narrow_keeps_what_and_how_many_and_since(void **state)
+static void narrow_keeps_what_and_how_many(void **state)
 {
 	struct over ov = over_new();
 
 	fixture_load_text(ov.fx, healthy);
 	lose_broker_3(ov.fx);
 	view_resize(ov.vm, 40);
-	look(&ov, "offline");
-	assert_text(&ov, 40, "\n  Offline               1 22:13:45 b 0\n");
+	look(&ov, "offline 1");
+	assert_text(&ov, 40, "\n  Offline               1 in 1 topic\n");
 	/* What is wrong stands among the first lines, without gaps above. */
 	look(&ov, "");
 	assert_int_equal(ov.tb->find(ov.tb, "offline"), ov.tb->find(ov.tb, "topics") + 1);
@@ -341,20 +363,20 @@ static void a_copy_between_log_dirs_is_a_move(void **state)
 	over_free(&ov);
 }
 
-static void all_miss_is_said_only_when_all_do(void **state)
+static void each_broker_that_is_out_of_sync_is_one_cause(void **state)
 {
 	struct over ov = over_new();
 
 	fixture_load_text(ov.fx, healthy);
 	fixture_znode(ov.fx, "/brokers/topics/a/partitions/0/state", "{\"controller_epoch\":1,\"leader\":1,\"version\":1,\"leader_epoch\":1,\"isr\":[1,2]}");
 	look(&ov, "");
-	assert_line(&ov, "under", "1", "since 22:13:45  a, out of sync on broker 3, cause unknown");
+	assert_shows(&ov, "3 (b3.example) is out of sync\n    1 under-replicated: a\n    The cause is unknown");
 	fixture_znode(ov.fx, "/brokers/topics/b/partitions/0/state", "{\"controller_epoch\":1,\"leader\":2,\"version\":1,\"leader_epoch\":1,\"isr\":[2]}");
 	look(&ov, "");
-	assert_line(&ov, "under", "2", "since 22:13:45  2 topics, out of sync on broker 3, cause unknown");
+	assert_shows(&ov, "3 (b3.example) is out of sync\n    1 under min ISR: b");
 	fixture_znode(ov.fx, "/brokers/topics/a/partitions/0/state", "{\"controller_epoch\":1,\"leader\":1,\"version\":1,\"leader_epoch\":1,\"isr\":[1,3]}");
 	look(&ov, "");
-	assert_line(&ov, "under", "2", "since 22:13:45  2 topics, out of sync on brokers 2, 3, cause unknown");
+	assert_shows(&ov, "2 (b2.example) is out of sync\n    1 under-replicated: a");
 	over_free(&ov);
 }
 
@@ -383,7 +405,7 @@ static void log_dirs_say_which_is_offline_and_which_is_fullest(void **state)
 	tell_disks(&ov, 2, "/data/d1", 0, 1000, 400);
 	tell_disks(&ov, 3, "/data/d2", 56, -1, -1);
 	look(&ov, "");
-	assert_line(&ov, "dirs", "3", "1 offline: broker 3 /data/d2; fullest 91 %: broker 1 /data/d1");
+	assert_line(&ov, "dirs", "3", "1 offline; fullest 91 %");
 	assert_int_equal(style_of(&ov, "dirs"), CELL_WRONG);
 	assert_line(&ov, "topics", "2", "3 partitions, 8 replicas, 9.0 GiB?");
 	assert_true(strstr(ov.tb->title, "1 log dir offline") != NULL);
@@ -433,7 +455,7 @@ static void of_a_long_path_the_end_stays(void **state)
 	tell_disks(&ov, 3, "/d1", 0, -1, -1);
 	tell_disks(&ov, 1, "/srv/storage/kafka/cluster-7/broker-1/d1", 56, -1, -1);
 	look(&ov, "");
-	assert_line(&ov, "dirs", "3", "1 offline: broker 1 …/broker-1/d1");
+	assert_shows(&ov, "Log dir /srv/storage/kafka/cluster-7/broker-1/d1 of broker 1 is offline");
 	over_free(&ov);
 }
 
@@ -447,20 +469,20 @@ static void a_registered_broker_that_does_not_answer_is_named(void **state)
 	tell_disks(&ov, 3, "/data/d1", 0, -1, -1);
 	fixture_said(ov.fx, "link 1 up\nlink 2 up\nlink 3 failed 10.0.0.3:9092: refused\nasked\n");
 	look(&ov, "");
-	assert_line(&ov, "brokers", "3/3", "broker 3 doesn't answer: refused (10.0.0.3:9092)");
+	assert_shows(&ov, "Broker 3 (b3.example) doesn't answer: refused (10.0.0.3:9092)");
 	assert_int_equal(style_of(&ov, "brokers"), CELL_WRONG);
 	assert_string_equal(ov.tb->title, "UNHEALTHY   1 broker doesn't answer");
 	fixture_said(ov.fx, "link 2 failed refused\n");
 	look(&ov, "");
-	assert_line(&ov, "brokers", "3/3", "brokers 2, 3 don't answer");
+	assert_line(&ov, "brokers", "3/3", "2 unreachable");
 	assert_string_equal(ov.tb->title, "UNHEALTHY   2 brokers don't answer");
 	/* One that hangs is connected all the same. */
 	fixture_said(ov.fx, "link 3 up no answer to Metadata within 5s\n");
 	look(&ov, "");
-	assert_line(&ov, "brokers", "3/3", "brokers 2, 3 don't answer");
+	assert_line(&ov, "brokers", "3/3", "2 unreachable");
 	fixture_said(ov.fx, "link 2 up\n");
 	look(&ov, "");
-	assert_line(&ov, "brokers", "3/3", "broker 3 doesn't answer: no answer to Metadata within 5s");
+	assert_shows(&ov, "Broker 3 (b3.example) doesn't answer: no answer to Metadata within 5s");
 	assert_string_equal(ov.tb->title, "UNHEALTHY   1 broker doesn't answer");
 	fixture_said(ov.fx, "link 2 failed refused\nlink 3 failed refused\n");
 	/* None is left to tell one from our own way to them: the frame says so. */
@@ -540,19 +562,19 @@ static void the_cause_of_under_replication_follows_the_brokers(void **state)
 	fixture_znode(ov.fx, "/config/topics/a", "{\"version\":1,\"config\":{\"follower.replication.throttled.replicas\":\"0:3\"}}");
 	fixture_znode(ov.fx, "/brokers/topics/a/partitions/0/state", "{\"controller_epoch\":1,\"leader\":1,\"version\":1,\"leader_epoch\":1,\"isr\":[1,2]}");
 	look(&ov, "");
-	assert_line(&ov, "under", "1", "since 22:13:47  a, out of sync on broker 3, cause unknown");
+	assert_shows(&ov, "3 (b3.example) is out of sync\n    1 under-replicated: a\n    The cause is unknown");
 	fixture_znode(ov.fx, "/config/brokers/3", "{\"version\":1,\"config\":{\"follower.replication.throttled.rate\":\"1048576\"}}");
 	look(&ov, "");
-	assert_line(&ov, "under", "1", "since 22:13:47  a, throttled on broker 3 to 1.0 MiB/s");
+	assert_shows(&ov, "A throttle limits the copy to 1.0 MiB/s");
 	fixture_said(ov.fx, "dir /d1\nholds a 0 size=3145728\ndisks 1\ndir /d1\nholds a 0 size=1048576\ndisks 3\n");
 	look(&ov, "");
-	assert_line(&ov, "under", "1", "since 22:13:47  a, throttled on broker 3 to 1.0 MiB/s, 2.0 MiB left");
+	assert_shows(&ov, "at least 2.0 MiB behind");
 	fixture_said(ov.fx, "link 1 up\nlink 2 up\nlink 3 failed refused\n");
 	look(&ov, "");
-	assert_line(&ov, "under", "1", "since 22:13:47  a, no answer from broker 3");
+	assert_shows(&ov, "doesn't answer: refused\n    1 under-replicated: a");
 	fixture_children(ov.fx, "/brokers/ids", (const char *const[]){ "1", "2", NULL });
 	look(&ov, "");
-	assert_line(&ov, "under", "1", "since 22:13:47  a, missing broker 3");
+	assert_shows(&ov, "Broker 3 (b3.example) is down");
 	over_free(&ov);
 }
 
@@ -591,15 +613,14 @@ static void disagreements_are_counted_and_listed_poison_first(void **state)
 
 	spoil(&ov);
 	assert_true(str_starts(ov.tb->title, "UNHEALTHY   reassignment node without a list"));
-	assert_line(&ov, "truths", "2", "1 reassignment node without a list, 1 deletion marker without a topic");
-	assert_int_equal(ov.tb->n_rows, ov.tb->find(ov.tb, "truths") + 3);
-	assert_true(str_starts(ov.tb->key(ov.tb, ov.tb->n_rows - 2), "problem:"));
-	assert_int_equal(style_of(&ov, ov.tb->key(ov.tb, ov.tb->n_rows - 2)), CELL_WRONG);
+	assert_shows(&ov, "Critical: reassignment node without a list");
+	assert_true(str_starts(ov.tb->key(ov.tb, 0), "problem:"));
+	assert_int_equal(ov.tb->n_rows, ov.tb->find(ov.tb, "truths") + 2);
 	assert_int_equal(style_of(&ov, ov.tb->key(ov.tb, ov.tb->n_rows - 1)), CELL_DEGRADED);
 	look(&ov, "marker");
 	assert_text(&ov, 80,
 		"\n"
-		"  Other problems        2 ! 1 reassignment node without a list, 1 deletion mark\xe2\x80\xa6\n"
+		"  Other problems        1 ! 1 deletion marker without a topic\n"
 		"    ≤22:13:46             ! deletion marker without a topic: nosuch\n");
 	view_resize(ov.vm, 160);
 	look(&ov, "nosuch");
@@ -667,7 +688,7 @@ static void text_of_a_disagreement_wraps_at_any_width(void **state)
 	struct view *vm;
 
 	spoil(&ov);
-	vm = view_new(&problem_page, ov.fx->world, ov.tb->key(ov.tb, ov.tb->n_rows - 2) + strlen("problem:"));
+	vm = view_new(&problem_page, ov.fx->world, ov.tb->key(ov.tb, 0) + strlen("problem:"));
 	for (int width = 1; width < 300; width += 7) {
 		view_resize(vm, width);
 		ov.fx->world->versions.problems++;
@@ -902,12 +923,12 @@ UNIT_MAIN()
 		cmocka_unit_test(a_command_that_answers_once_reports_a_new_topic_as_it_is),
 		cmocka_unit_test(at_min_isr_says_how_many_partitions_are_offline),
 		cmocka_unit_test(a_broker_down_is_not_well_and_says_what_of_it),
-		cmocka_unit_test(several_offline_topics_are_counted_before_one_is_named),
-		cmocka_unit_test(narrow_keeps_what_and_how_many_and_since),
+		cmocka_unit_test(several_offline_topics_are_named),
+		cmocka_unit_test(narrow_keeps_what_and_how_many),
 		cmocka_unit_test(changes_give_what_a_new_look_gives),
 		cmocka_unit_test(replicas_being_added_are_counted_apart),
 		cmocka_unit_test(a_copy_between_log_dirs_is_a_move),
-		cmocka_unit_test(all_miss_is_said_only_when_all_do),
+		cmocka_unit_test(each_broker_that_is_out_of_sync_is_one_cause),
 		cmocka_unit_test(log_dirs_say_which_is_offline_and_which_is_fullest),
 		cmocka_unit_test(what_brokers_may_not_tell_is_not_well_without_a_word),
 		cmocka_unit_test(of_a_long_path_the_end_stays),

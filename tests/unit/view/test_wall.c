@@ -119,7 +119,7 @@ static void a_broker_that_is_down_is_shown_if_not_all_fit(void **state)
 	fixture_znode(sc->fx, "/brokers/topics/t", "{\"version\":1,\"partitions\":{\"0\":[77]}}");
 	tb = show(sc, 120, 34, 0);
 	assert_true(tb->find(tb, "broker:77") < tb->n_rows);
-	assert_shows(sc, "and 29 more brokers");
+	assert_shows(sc, "and 28 more brokers");
 }
 
 static void a_small_outage_does_not_hide_a_larger_one(void **state)

@@ -1,0 +1,336 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "core/health/causes.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/array.h"
+#include "core/cluster/assignment.h"
+#include "core/cluster/health.h"
+#include "core/deletion/deletion.h"
+#include "core/moves/moves.h"
+#include "core/problems/problems.h"
+#include "core/problems/under_cause.h"
+#include "core/run/run_list.h"
+
+/* ---- one topic ---- */
+
+static void backlog_add(struct backlog *sum, struct backlog more)
+{
+	sum->bytes = disk_bytes_plus(sum->bytes, more.bytes);
+	sum->throttle = more.throttle < sum->throttle ? more.throttle : sum->throttle;
+	sum->is_unexplained |= more.is_unexplained;
+}
+
+static struct topic_harm *blame(struct topic_harms *harms, const struct partition *pt,
+	enum health_cause_kind kind, int32_t broker)
+{
+	enum harm harm = pt->flags & PT_UNDER_MIN ? HARM_UNDER_MIN : HARM_UNDER;
+	size_t i = 0;
+
+	while (i < harms->n && (harms->v[i].kind != kind || harms->v[i].broker != broker))
+		i++;
+	if (i == harms->n) {
+		array_insert(harms->v, harms->n, i);
+		harms->v[i] = (struct topic_harm){ kind, broker, .backlog.throttle = INT64_MAX };
+	}
+	if (kind == CAUSE_DIR_OFFLINE && broker == pt->leader)
+		harm = HARM_UNUSABLE;
+	harms->v[i].n_partitions[pt->flags & PT_OFFLINE ? HARM_OFFLINE : harm]++;
+	return &harms->v[i];
+}
+
+/* Only a replica that can become the leader ends the outage. */
+static void blame_offline(struct topic_harms *harms, const struct cluster *cl,
+	const struct topic *tp, const struct partition *pt)
+{
+	struct ids candidates = health_candidates(pt);
+	bool is_explained = false;
+
+	if (candidates.n == 0)
+		candidates = (struct ids){ pt->ids, pt->n_replicas };
+	for (size_t i = 0; i < candidates.n; i++) {
+		int32_t id = candidates.v[i];
+		bool is_down = cluster_broker_alive(cl, id) == KNOW_ABSENT;
+
+		if (!is_down && !health_is_in_offline_dir(cl, tp, pt, id))
+			continue;
+		blame(harms, pt, is_down ? CAUSE_BROKER_DOWN : CAUSE_DIR_OFFLINE, id);
+		is_explained = true;
+	}
+	if (!is_explained)
+		blame(harms, pt, CAUSE_NO_LEADER, BROKER_NONE);
+}
+
+static void blame_followers(struct topic_harms *harms, const struct cluster *cl,
+	const struct topic *tp, const struct partition *pt, const struct under_lists *lists)
+{
+	for (size_t i = 0; i < pt->n_replicas; i++) {
+		struct under_item it = { .broker = pt->ids[i], .cause = UNDER_BROKER_DOWN };
+
+		if (!health_misses(pt, it.broker))
+			continue;
+		if (cluster_broker_alive(cl, it.broker) != KNOW_ABSENT)
+			under_cause_of_replica(cl, tp, pt, lists, &it);
+		if (it.cause == UNDER_BROKER_DOWN)
+			blame(harms, pt, CAUSE_BROKER_DOWN, it.broker);
+		else if (it.cause == UNDER_DIR_OFFLINE)
+			blame(harms, pt, CAUSE_DIR_OFFLINE, it.broker);
+		else if (it.cause == UNDER_SILENT)
+			blame(harms, pt, CAUSE_BROKER_SILENT, it.broker);
+		else
+			backlog_add(&blame(harms, pt, CAUSE_LAGGING, it.broker)->backlog,
+				(struct backlog){ it.bytes, it.rate, it.cause == UNDER_UNKNOWN });
+	}
+}
+
+/* All replicas are in sync, except those that a move adds. */
+static void blame_assignment(
+	struct topic_harms *harms, const struct cluster *cl, const struct partition *pt)
+{
+	for (size_t i = 0; i < pt->n_adding; i++)
+		if (cluster_broker_alive(cl, partition_adding(pt)[i]) == KNOW_ABSENT) {
+			blame(harms, pt, CAUSE_BROKER_DOWN, partition_adding(pt)[i]);
+			return;
+		}
+	blame(harms, pt, partition_is_copying(pt) ? CAUSE_MOVE_HOLDS : CAUSE_FEW_REPLICAS,
+		BROKER_NONE);
+}
+
+void topic_harms_find(struct topic_harms *harms, const struct cluster *cl, const struct topic *tp,
+	const struct ids *failed)
+{
+	struct under_lists lists;
+
+	topic_harms_fini(harms);
+	if (tp->deleting ||
+		failed->n + topic_count(&tp->counts, PT_UNDER) +
+				topic_count(&tp->counts, PT_UNDER_MIN) ==
+			0)
+		return;
+	lists = under_lists_of(tp);
+	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
+		if (pt->flags & PT_OFFLINE)
+			blame_offline(harms, cl, tp, pt);
+		else if (ids_has(failed->v, failed->n, pt->leader) &&
+			health_is_in_offline_dir(cl, tp, pt, pt->leader))
+			blame(harms, pt, CAUSE_DIR_OFFLINE, pt->leader);
+		else if (pt->flags & PT_UNDER)
+			blame_followers(harms, cl, tp, pt, &lists);
+		else if (pt->flags & PT_UNDER_MIN)
+			blame_assignment(harms, cl, pt);
+	}
+	under_lists_fini(&lists);
+}
+
+void topic_harms_fini(struct topic_harms *harms)
+{
+	mem_free(&harms->v);
+	harms->n = 0;
+}
+
+/* ---- all topics ---- */
+
+static struct health_cause *find(const struct health_causes *all, enum health_cause_kind kind,
+	int32_t broker, size_t variant)
+{
+	for (size_t i = 0; i < all->n; i++)
+		if (all->v[i].kind == kind && all->v[i].broker == broker &&
+			all->v[i].variant == variant)
+			return &all->v[i];
+	return NULL;
+}
+
+static struct health_cause *add(
+	struct health_causes *all, enum health_cause_kind kind, int32_t broker, size_t variant)
+{
+	struct health_cause *cause = find(all, kind, broker, variant);
+
+	if (cause)
+		return cause;
+	cause = array_push(all->v, all->n, all->cap);
+	*cause = (struct health_cause){ kind, broker, variant, .backlog.throttle = INT64_MAX };
+	return cause;
+}
+
+static void hurt_add(struct hurt *hurt, const char *topic, uint32_t n)
+{
+	size_t at = HURT_NAMED;
+
+	hurt->n_partitions += n;
+	hurt->n_topics += n > 0;
+	for (; at > 0 && hurt->worst[at - 1].n_partitions < n; at--)
+		if (at < HURT_NAMED)
+			hurt->worst[at] = hurt->worst[at - 1];
+	if (at < HURT_NAMED)
+		hurt->worst[at] = (struct hurt_topic){ topic, n };
+}
+
+void health_causes_add(
+	struct health_causes *sum, const char *topic, const struct topic_harms *harms)
+{
+	for (size_t i = 0; i < harms->n; i++) {
+		struct health_cause *cause = add(sum, harms->v[i].kind, harms->v[i].broker, 0);
+
+		for (enum harm harm = 0; harm < HARMS; harm++)
+			hurt_add(&cause->hurt[harm], topic, harms->v[i].n_partitions[harm]);
+		backlog_add(&cause->backlog, harms->v[i].backlog);
+	}
+}
+
+/* ---- the report's findings ---- */
+
+static void add_brokers(struct health_causes *all, const struct cluster *cl)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+
+		if (cluster_broker_alive(cl, br->id) == KNOW_ABSENT)
+			add(all, CAUSE_BROKER_DOWN, br->id, 0);
+		else if (br->disks && disks_offline(br->disks) > 0)
+			add(all, CAUSE_DIR_OFFLINE, br->id, 0);
+		if (cluster_broker_is_silent(cl, br) || br->link.map == LINK_MAP_WRONG)
+			add(all, CAUSE_BROKER_SILENT, br->id, 0);
+	}
+}
+
+static struct health_cause *failed_broker(const struct health_causes *all, int32_t id)
+{
+	struct health_cause *cause = find(all, CAUSE_BROKER_DOWN, id, 0);
+
+	return cause ? cause : find(all, CAUSE_BROKER_SILENT, id, 0);
+}
+
+static void add_controllers(struct health_causes *all, const struct quorum *quorum)
+{
+	for (size_t i = 0; i < quorum->n_voters; i++) {
+		struct health_cause *cause = failed_broker(all, quorum->voters[i].id);
+
+		if (!voter_is_lost(&quorum->voters[i]))
+			continue;
+		if (cause)
+			cause->is_lost_controller = true;
+		else
+			add(all, CAUSE_CONTROLLER_LOST, quorum->voters[i].id, 0);
+	}
+}
+
+/* Takes over the partitions that only lack an election. */
+static void explain_no_leader(struct health_causes *all, struct health_cause *cause)
+{
+	const struct health_cause *effect = find(all, CAUSE_NO_LEADER, BROKER_NONE, 0);
+
+	if (!effect)
+		return;
+	cause->hurt[HARM_OFFLINE] = effect->hurt[HARM_OFFLINE];
+	array_remove(all->v, all->n, (size_t)(effect - all->v));
+}
+
+static void add_problems(struct health_causes *all, const struct problems *problems)
+{
+	for (size_t i = 0; problems && i < problems_count(problems); i++) {
+		const struct problem *problem = problems_at(problems, i);
+		struct health_cause *cause = NULL;
+
+		if (problem->is_poison)
+			cause = add(all, CAUSE_PROBLEM, BROKER_NONE, i);
+		else if (problem->kind == PROBLEM_DIR_OFFLINE)
+			cause = find(all, CAUSE_DIR_OFFLINE, problem->broker, 0);
+		if (!cause)
+			continue;
+		cause->problem = problem;
+		if (problem->kind == PROBLEM_NO_CONTROLLER || problem->kind == PROBLEM_NO_ELECTION)
+			explain_no_leader(all, cause);
+	}
+}
+
+static void add_move(struct health_causes *all, const struct move *mv)
+{
+	struct health_cause *cause = find(all, CAUSE_BROKER_DOWN, mv->waits_for, 0);
+
+	if (!cause && (mv->blocker == MOVE_DIR_OFFLINE || mv->blocker == MOVE_NO_LEADER))
+		cause = find(all, CAUSE_DIR_OFFLINE, mv->waits_for, 0);
+	if (!cause && mv->blocker == MOVE_CONTROLLER)
+		cause = find(all, CAUSE_NO_CONTROLLER, BROKER_NONE, 0);
+	if (!cause)
+		cause = add(all, CAUSE_MOVE_STUCK, mv->waits_for, mv->blocker);
+	if (cause->n_moves++ == 0)
+		cause->move = mv;
+}
+
+static void add_deletion(struct health_causes *all, const struct deletion *dl)
+{
+	enum blocker_kind kind = dl->n_blockers > 0 ? dl->blockers[0].kind : BLOCKER_UNKNOWN;
+	int32_t broker = dl->n_blockers > 0 ? dl->blockers[0].broker : BROKER_NONE;
+	struct health_cause *cause = NULL;
+
+	if (kind == BLOCKER_BROKER_DOWN || kind == BLOCKER_BROKER_SILENT)
+		cause = failed_broker(all, broker);
+	else if (kind == BLOCKER_LOG_DIR_OFFLINE)
+		cause = find(all, CAUSE_DIR_OFFLINE, broker, 0);
+	else if (kind == BLOCKER_CONTROLLER_ABSENT)
+		cause = find(all, CAUSE_NO_CONTROLLER, BROKER_NONE, 0);
+	if (!cause)
+		cause = add(all, CAUSE_DELETION_WAITING, broker, kind);
+	if (cause->n_deletions++ == 0)
+		cause->deletion = dl;
+}
+
+static void add_blocked_work(
+	struct health_causes *all, const struct health_input *in, const struct health_finding *of)
+{
+	for (size_t i = 0; of[HEALTH_MOVE_STUCK].count > 0 && moves_at(in->moves, i); i++)
+		if (moves_at(in->moves, i)->phase == MOVE_STUCK)
+			add_move(all, moves_at(in->moves, i));
+	for (size_t i = 0;
+		of[HEALTH_DELETION_WAITING].count > 0 && i < deletions_count(in->deletions); i++)
+		if (deletions_at(in->deletions, i)->state == DELETION_WAITING)
+			add_deletion(all, deletions_at(in->deletions, i));
+	for (size_t i = 0; of[HEALTH_RUN_UNFINISHED].count > 0 && i < in->runs->n; i++)
+		if (health_run_is_unfinished(&in->runs->v[i]))
+			add(all, CAUSE_RUN_UNFINISHED, BROKER_NONE, i)->run = &in->runs->v[i];
+}
+
+static int worst_first(const void *left, const void *right)
+{
+	const struct health_cause *a = left, *b = right;
+	bool leads = a->kind < CAUSE_BROKER_DOWN || b->kind < CAUSE_BROKER_DOWN;
+
+	for (enum harm harm = 0; harm < HARM_UNDER && !leads; harm++)
+		if (a->hurt[harm].n_partitions != b->hurt[harm].n_partitions)
+			return a->hurt[harm].n_partitions > b->hurt[harm].n_partitions ? -1 : 1;
+	if (a->kind != b->kind)
+		return a->kind < b->kind ? -1 : 1;
+	if (a->broker != b->broker)
+		return a->broker < b->broker ? -1 : 1;
+	return (a->variant > b->variant) - (a->variant < b->variant);
+}
+
+void health_causes_of(struct health_causes *out, const struct health_causes *sum,
+	const struct health_input *in, const struct health_report *report)
+{
+	const struct health_finding *of = report->of;
+
+	out->n = 0;
+	for (size_t i = 0; i < sum->n; i++)
+		*array_push(out->v, out->n, out->cap) = sum->v[i];
+	if (of[HEALTH_NO_CONTROLLER].count > 0)
+		explain_no_leader(out, add(out, CAUSE_NO_CONTROLLER, BROKER_NONE, 0));
+	if (of[HEALTH_NO_BROKERS].count > 0)
+		add(out, CAUSE_NO_BROKERS, BROKER_NONE, 0);
+	if (of[HEALTH_INTERNAL_DELETING].count > 0)
+		add(out, CAUSE_INTERNAL_DELETING, BROKER_NONE, 0);
+	add_brokers(out, in->cl);
+	if (of[HEALTH_CONTROLLER_DOWN].count > 0)
+		add_controllers(out, &in->cl->kraft.quorum);
+	add_problems(out, in->problems);
+	add_blocked_work(out, in, of);
+	if (out->n > 1)
+		qsort(out->v, out->n, sizeof(*out->v), worst_first);
+}
+
+void health_causes_fini(struct health_causes *causes)
+{
+	mem_free(&causes->v);
+	causes->n = causes->cap = 0;
+}

@@ -1,0 +1,546 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* `kafops status` prints these texts too, so the advice names commands and views, not keys. */
+#include "cause_rows.h"
+
+#include <string.h>
+
+#include "base/array.h"
+#include "base/utf8.h"
+#include "core/change/address_map.h"
+#include "core/cluster/kafka_version.h"
+#include "core/deletion/deletion.h"
+#include "core/problems/problems.h"
+#include "view/moves/run_text.h"
+#include "view/overview/overview_views.h"
+#include "view/polled/quorum_text.h"
+#include "view/runs/run_views.h"
+#include "view/text/broker_facts.h"
+
+enum { MARGIN = 2, INDENT = 2, COLUMNS_MIN = 30, STEP_ROWS = 3, DIRS_NAMED = 2, VOTERS_NAMED = 9 };
+
+struct writer {
+	const struct view *view;
+	const struct cluster *cl;
+	struct arena *ar;
+	size_t columns; /* of an indented row */
+	bool is_limited;
+	const struct health_cause *first_to_start; /* of several brokers that are down */
+};
+
+/* The title is `subject`, `state` and `rest`. What doesn't apply is NULL. */
+struct cause_text {
+	const char *subject, *state, *rest;
+	const char *detail, *step;
+	const struct view_type *opens;
+	const char *arg;
+};
+
+/* ---- phrases ---- */
+
+/* Only a name that is longer than a whole row loses its middle. */
+static const char *name_text(const struct writer *wr, const char *name)
+{
+	size_t most = wr->columns - strlen("()");
+	struct strbuf sb;
+
+	strbuf_init(&sb);
+	utf8_shorten(
+		&sb, name, utf8_columns(name) <= most ? most : most / 2, 0, wr->view->is_ascii);
+	return strbuf_to_arena(&sb, wr->ar);
+}
+
+static const char *since_text(const struct writer *wr, struct since since)
+{
+	char time[UNITS_TEXT_MAX];
+
+	if (!since.at.ms)
+		return "";
+	return arena_printf(wr->ar, " since %s%s", units_moment(time, since.at, wr->view->now),
+		since.exact ? "" : " or earlier");
+}
+
+/* A text that begins with "Broker 4 (kafka04.example)" and `verb`, and opens that broker. */
+static struct cause_text about_broker(const struct writer *wr, int32_t id, const char *verb)
+{
+	const struct broker *br = cluster_broker_find(wr->cl, id);
+	const struct endpoint *ep = br && br->has_info ? broker_main_endpoint(&br->info) : NULL;
+	const char *host = ep && ep->host && *ep->host
+		? arena_printf(wr->ar, " (%s)", name_text(wr, ep->host))
+		: "";
+
+	return (struct cause_text){ arena_printf(wr->ar, "Broker %d%s%s", id, host, verb),
+		.opens = &broker_replica_list, .arg = arena_printf(wr->ar, "%d", id) };
+}
+
+static const char *more_text(const struct writer *wr, size_t n, const char *noun)
+{
+	return n == 0 ? "" : arena_printf(wr->ar, " and %s", str_counted(wr->ar, n, noun));
+}
+
+/* "20 offline: orders.events, payments.ledger and 6 more topics" */
+static const char *hurt_text(const struct writer *wr, const struct hurt *hurt, enum harm harm)
+{
+	static const char *const states[HARMS] = { "offline", "with an unusable leader",
+		"under min ISR", "under-replicated" };
+	char count[UNITS_TEXT_MAX];
+	const char *text =
+		arena_printf(wr->ar, "%s %s: %s", units_count(count, (int64_t)hurt->n_partitions),
+			states[harm], name_text(wr, hurt->worst[0].name));
+	size_t n_left = hurt->n_topics - 1;
+
+	for (size_t i = 1; i < hurt->n_topics && i < HURT_NAMED; i++) {
+		const char *longer =
+			arena_printf(wr->ar, "%s, %s", text, name_text(wr, hurt->worst[i].name));
+
+		if (utf8_columns(longer) + strlen(more_text(wr, n_left - 1, "more topic")) >
+			wr->columns)
+			continue;
+		text = longer;
+		n_left--;
+	}
+	return arena_printf(wr->ar, "%s%s", text, more_text(wr, n_left, "more topic"));
+}
+
+static const char open_step[] =
+	"Open this line in view 1, and read the steps before you change anything.";
+
+/* A part of a procedure can do harm, so a long one is left to its page. */
+static const char *whole_step(const struct writer *wr, const char *step)
+{
+	if (wr->is_limited && utf8_columns(step) > STEP_ROWS * wr->columns)
+		return open_step;
+	return step;
+}
+
+/* ---- brokers and log dirs ---- */
+
+static const char *start_step(
+	const struct writer *wr, const struct health_cause *cause, const struct broker *br)
+{
+	const struct broker *returned = cluster_broker_returned_as(wr->cl, br);
+
+	if (returned)
+		return arena_printf(wr->ar,
+			"It is back with the new id %d. Check its id in server.properties and "
+			"meta.properties.",
+			returned->id);
+	if (cause->hurt[HARM_OFFLINE].n_partitions > 0)
+		return arena_printf(wr->ar,
+			"Start broker %d%s, and keep its data: the offline partitions need it.",
+			br->id, cause == wr->first_to_start ? " first" : "");
+	if (!cluster_counts_are_whole(wr->cl) || (br->replicas == 0 && !wr->cl->kraft.is_on))
+		return arena_printf(wr->ar, "Start broker %d.", br->id);
+	if (cause->move)
+		return arena_printf(wr->ar,
+			"Start broker %d. If it is lost for good, cancel its moves in view 5.",
+			br->id);
+	if (br->replicas == 0)
+		return arena_printf(wr->ar,
+			"Start broker %d. If it is retired, run kafops unregister %d.", br->id,
+			br->id);
+	return arena_printf(wr->ar,
+		"Start broker %d. If it is lost for good, run kafops plan --replace-lost.", br->id);
+}
+
+static struct cause_text broker_down(const struct writer *wr, const struct health_cause *cause)
+{
+	const struct broker *br = cluster_broker_find(wr->cl, cause->broker);
+	struct cause_text text = about_broker(wr, cause->broker, " is");
+
+	text.state = "down";
+	if (!br) /* only an ISR names it */
+		return text;
+	text.rest = since_text(wr, broker_since(wr->cl, br));
+	if (br->disks && disks_offline(br->disks) > 0)
+		text.detail = "It had an offline log dir. Check its disks before the start.";
+	text.step = start_step(wr, cause, br);
+	return text;
+}
+
+static struct cause_text broker_silent(const struct writer *wr, const struct health_cause *cause)
+{
+	const struct broker *br = cluster_broker_find(wr->cl, cause->broker);
+	struct cause_text text = about_broker(wr, br->id, "");
+	struct strbuf sb;
+
+	strbuf_init(&sb);
+	if (br->link.map == LINK_MAP_WRONG) {
+		text.state = "is wrongly mapped";
+		broker_put_wrong_entry(&sb, br->link.error);
+		text.step = arena_printf(wr->ar, "%s. Correct --map-address.", sb.s);
+	} else if (map_lacks(wr->cl, br)) {
+		text.state = "is missing";
+		text.rest = " from the address map";
+		text.step =
+			arena_printf(wr->ar, "Add --map-address %s=HOST:PORT", br->link.address);
+	} else {
+		text.state = "doesn't answer";
+		if (br->link.error[0])
+			broker_put_reason(&sb, br->link.error);
+		text.rest = arena_strdup(wr->ar, sb.s);
+		text.step =
+			"Check that the broker runs. kafops info shows where the connection stops.";
+	}
+	strbuf_fini(&sb);
+	return text;
+}
+
+static struct cause_text dir_offline(const struct writer *wr, const struct health_cause *cause)
+{
+	const struct broker *br = cluster_broker_find(wr->cl, cause->broker);
+	struct cause_text text = { .state = "offline", .opens = &dir_list };
+	bool may_be_only_copy = cause->hurt[HARM_UNUSABLE].n_partitions > 0 ||
+		cause->hurt[HARM_OFFLINE].n_partitions > 0 || !cluster_counts_are_whole(wr->cl);
+	const char *paths = "";
+	size_t n = 0;
+
+	for (size_t i = 0; br && br->disks && i < br->disks->n_dirs; i++) {
+		const struct disk_dir *dir = &br->disks->dirs[i];
+
+		if (!disk_dir_is_offline(dir) || n++ >= DIRS_NAMED)
+			continue;
+		paths = arena_printf(
+			wr->ar, "%s%s %s", paths, n > 1 ? "," : "", name_text(wr, dir->path));
+		text.rest = n > 1 ? NULL : since_text(wr, disk_dir_since(dir));
+	}
+	if (n > DIRS_NAMED)
+		paths = arena_printf(wr->ar, "%s and %zu more", paths, n - DIRS_NAMED);
+	text.subject = arena_printf(wr->ar,
+		n > 1 ? "Log dirs%s of broker %d are" : "Log dir%s of broker %d is", paths,
+		cause->broker);
+	text.step = arena_printf(wr->ar,
+		"Repair the disk%sRestart broker %d when kafops safe-to-stop %d allows it.",
+		may_be_only_copy ? ", and keep its data: it may be the only copy.\n" : ". ",
+		cause->broker, cause->broker);
+	if (br && broker_hides_failed_dirs(br)) {
+		text.detail = "Before Kafka 3.7, the partitions that it leads from there get no "
+			      "new leader.";
+		text.step = arena_printf(wr->ar,
+			"Stop broker %d. Repair the disk and keep its data, then start the broker.",
+			br->id);
+	}
+	return text;
+}
+
+static struct cause_text lagging(const struct writer *wr, const struct health_cause *cause)
+{
+	struct cause_text text = about_broker(wr, cause->broker, " is");
+	const struct backlog *backlog = &cause->backlog;
+	char bytes[UNITS_TEXT_MAX];
+
+	text.state = "out of sync";
+	if (backlog->bytes > 0)
+		text.rest = arena_printf(
+			wr->ar, ", at least %s behind", units_bytes(bytes, backlog->bytes));
+	if (backlog->throttle < INT64_MAX)
+		text.step = arena_printf(wr->ar,
+			"A throttle limits the copy to %s/s. Review it with kafops throttles.",
+			units_bytes(bytes, backlog->throttle));
+	else if (backlog->is_unexplained)
+		text.step = "The cause is unknown. If it lasts, read its server.log and run kafops "
+			    "info.";
+	else
+		text.step = "It is copying. Stop no other broker until it is in sync.";
+	return text;
+}
+
+static struct cause_text no_brokers(const struct writer *wr, const struct health_cause *cause)
+{
+	return (struct cause_text){ "The cluster has", "no broker",
+		.step = "Start the brokers. If they run, read their server.log.",
+		.opens = &broker_list };
+}
+
+/* ---- controllers ---- */
+
+static struct cause_text no_controller(const struct writer *wr, const struct health_cause *cause)
+{
+	const struct quorum *quorum = &wr->cl->kraft.quorum;
+	struct cause_text text = { "The cluster has", "no working controller",
+		.detail = "No partition gets a new leader, and no topic can be changed.",
+		.step = "Check ZooKeeper, then read controller.log on the brokers.",
+		.opens = &broker_list };
+	struct ids voters = { 0 };
+
+	for (size_t i = 0; i < quorum->n_voters; i++)
+		ids_push(&voters, quorum->voters[i].id);
+	if (voters.n > 0)
+		text.step = arena_printf(wr->ar,
+			"Start or repair the controllers: the quorum needs %zu of node%s %s.",
+			quorum->n_voters / 2 + 1, voters.n == 1 ? "" : "s",
+			ids_listed(&voters, VOTERS_NAMED, wr->ar));
+	else if (wr->cl->kraft.is_on)
+		text.step = "Start or repair the controllers: more than half of them must work.";
+	else if (cluster_brokers_up(wr->cl) == 0)
+		text.step = "Start the brokers. The first one becomes the controller.";
+	else if (cluster_awaits_controller(wr->cl) && cluster_has_unchecked_map(wr->cl))
+		text.step = "Check --map-address first, then ZooKeeper and the brokers' "
+			    "controller.log.";
+	ids_fini(&voters);
+	return text;
+}
+
+static const char *quorum_text(const struct writer *wr)
+{
+	const struct quorum *quorum = &wr->cl->kraft.quorum;
+	size_t n = 0;
+
+	for (size_t i = 0; i < quorum->n_voters; i++)
+		n += !voter_is_lost(&quorum->voters[i]);
+	return arena_printf(wr->ar, "The quorum has %zu of %zu controllers, and needs %zu.", n,
+		quorum->n_voters, quorum->n_voters / 2 + 1);
+}
+
+static struct cause_text controller_lost(const struct writer *wr, const struct health_cause *cause)
+{
+	const char *step = quorum_observer_advice(wr->cl, cause->broker, wr->ar);
+
+	if (!step)
+		step = arena_printf(wr->ar,
+			"Start node %d. If it runs, read its log. Stop no other controller.",
+			cause->broker);
+	return (struct cause_text){ arena_printf(wr->ar, "Controller %d is", cause->broker), "lost",
+		.detail = quorum_text(wr), .step = step, .opens = &broker_list };
+}
+
+static struct cause_text critical_problem(const struct writer *wr, const struct health_cause *cause)
+{
+	const struct problem *problem = cause->problem;
+
+	return (struct cause_text){ NULL, "Critical",
+		arena_printf(wr->ar, ": %s%s%s", problem_kind_name(problem->kind),
+			*problem->subject ? ": " : "", problem->subject),
+		.step = problem->moves_controller ? open_step : whole_step(wr, problem->mends) };
+}
+
+/* ---- partitions, moves, deletions and runs ---- */
+
+static struct cause_text no_leader(const struct writer *wr, const struct health_cause *cause)
+{
+	return (struct cause_text){ "The controller has elected", "no leader",
+		.step = "If this lasts, run kafops dirs, and read the controller's log.",
+		.opens = &partition_list, .arg = cause->hurt[HARM_OFFLINE].worst[0].name };
+}
+
+static struct cause_text move_holds(const struct writer *wr, const struct health_cause *cause)
+{
+	return (struct cause_text){ "Moving partitions are", "under min ISR",
+		" until their new replicas are in sync",
+		.step = "Raise the throttle, or lower the topics' min.insync.replicas until then.",
+		.opens = &move_list };
+}
+
+static struct cause_text few_replicas(const struct writer *wr, const struct health_cause *cause)
+{
+	return (struct cause_text){ "Partitions have", "fewer replicas",
+		" than min.insync.replicas",
+		.step = "Lower the topics' min.insync.replicas, or add replicas.",
+		.opens = &partition_list, .arg = cause->hurt[HARM_UNDER_MIN].worst[0].name };
+}
+
+static const char *moves_text(const struct writer *wr, const struct health_cause *cause)
+{
+	return arena_printf(wr->ar, "move of %s %d%s", name_text(wr, cause->move->topic),
+		cause->move->partition, more_text(wr, cause->n_moves - 1, "more partition"));
+}
+
+static const char *deletions_text(const struct writer *wr, const struct health_cause *cause)
+{
+	return arena_printf(wr->ar, "deletion of %s%s", name_text(wr, cause->deletion->topic),
+		more_text(wr, cause->n_deletions - 1, "more topic"));
+}
+
+static struct cause_text move_stuck(const struct writer *wr, const struct health_cause *cause)
+{
+	return (struct cause_text){ arena_printf(wr->ar, "The %s is", moves_text(wr, cause)),
+		"stuck", .detail = move_advice(wr->cl, cause->move, wr->ar).why,
+		.step = "Open the move in view 5 to see how to continue or cancel it.",
+		.opens = &move_page, .arg = cause->move->key };
+}
+
+static struct cause_text deletion_waiting(const struct writer *wr, const struct health_cause *cause)
+{
+	const struct deletion *dl = cause->deletion;
+
+	return (struct cause_text){ arena_printf(wr->ar, "The %s is", deletions_text(wr, cause)),
+		"waiting", *dl->why ? arena_printf(wr->ar, ": %s", dl->why) : NULL,
+		.step = whole_step(wr, *dl->act ? dl->act : dl->next), .opens = &deletion_list };
+}
+
+static struct cause_text internal_deleting(
+	const struct writer *wr, const struct health_cause *cause)
+{
+	return (struct cause_text){ "An internal topic is", "being deleted",
+		.detail =
+			"Consumer offsets, transactions or the index of tiered data will be lost.",
+		.step = "Warn the owners of the clients, and follow it with kafops deletions.",
+		.opens = &deletion_list };
+}
+
+static struct cause_text run_unfinished(const struct writer *wr, const struct health_cause *cause)
+{
+	const struct run_entry *entry = cause->run;
+
+	return (struct cause_text){ arena_printf(
+					    wr->ar, "Run %s is", run_entry_name(entry, wr->ar)),
+		run_entry_state(entry).text,
+		arena_printf(wr->ar, ": %s", run_done_text(entry->run, wr->cl, wr->ar)),
+		health_run_throttles(entry) ? "Its throttles are still set." : NULL,
+		entry->is_stalled && entry->holder
+			? arena_printf(
+				  wr->ar, "Continue or end %s, which drives it.", entry->holder)
+			: "Resume or cancel it in view 7 of kafops --operate.",
+		&progress_page, entry->id };
+}
+
+static struct cause_text (*const texts[CAUSE_KINDS])(
+	const struct writer *, const struct health_cause *) = {
+	[CAUSE_NO_CONTROLLER] = no_controller,
+	[CAUSE_PROBLEM] = critical_problem,
+	[CAUSE_INTERNAL_DELETING] = internal_deleting,
+	[CAUSE_BROKER_DOWN] = broker_down,
+	[CAUSE_DIR_OFFLINE] = dir_offline,
+	[CAUSE_BROKER_SILENT] = broker_silent,
+	[CAUSE_NO_BROKERS] = no_brokers,
+	[CAUSE_CONTROLLER_LOST] = controller_lost,
+	[CAUSE_NO_LEADER] = no_leader,
+	[CAUSE_MOVE_HOLDS] = move_holds,
+	[CAUSE_FEW_REPLICAS] = few_replicas,
+	[CAUSE_LAGGING] = lagging,
+	[CAUSE_MOVE_STUCK] = move_stuck,
+	[CAUSE_DELETION_WAITING] = deletion_waiting,
+	[CAUSE_RUN_UNFINISHED] = run_unfinished,
+};
+
+/* ---- rows ---- */
+
+/* Wraps line.label. Only a title has a key, and only its first row isn't indented. */
+static void put_wrapped(
+	struct overview_rows *rows, const struct writer *wr, struct overview_line line)
+{
+	const char *text = line.label;
+
+	for (size_t at = 0; text && text[at]; at += strspn(text + at, " \n")) {
+		size_t indent = at == 0 && *line.key ? 0 : INDENT;
+		size_t n = overview_fit(text + at, wr->columns + INDENT - indent);
+		size_t from = line.from > at ? line.from : at,
+		       to = line.to < at + n ? line.to : at + n;
+		struct overview_line *row = array_push(rows->v, rows->n, rows->cap);
+
+		*row = line;
+		row->key = at == 0 ? line.key : "";
+		row->label = arena_printf(wr->ar, "%*s%.*s", (int)indent, "", (int)n, text + at);
+		row->count = row->text = "";
+		row->is_wide = true;
+		row->from = from < to ? from - at + indent : 0;
+		row->to = from < to ? to - at + indent : 0;
+		if (line.to > 0 && row->to == 0)
+			row->text_style = CELL_NORMAL;
+		at += n;
+	}
+}
+
+static void put_text(struct overview_rows *rows, const struct writer *wr, const char *text,
+	enum cell_style style)
+{
+	put_wrapped(rows, wr, (struct overview_line){ "", text, .text_style = style });
+}
+
+static void put_title(struct overview_rows *rows, const struct writer *wr,
+	const struct health_cause *cause, const struct cause_text *text)
+{
+	const char *subject = text->subject ? arena_printf(wr->ar, "%s ", text->subject) : "";
+	bool has_failed =
+		cause->kind <= CAUSE_NO_LEADER || cause->hurt[HARM_UNDER_MIN].n_partitions > 0;
+	struct overview_line title = { arena_printf(wr->ar, "cause:%d:%d:%zu", (int)cause->kind,
+					       cause->broker, cause->variant),
+		arena_printf(wr->ar, "%s%s%s", subject, text->state, text->rest ? text->rest : ""),
+		.text_style = has_failed ? CELL_WRONG : CELL_DEGRADED, .from = strlen(subject),
+		.to = strlen(subject) + strlen(text->state), .opens = text->opens,
+		.arg = arena_strdup(wr->ar, text->arg ? text->arg : "") };
+
+	/* Keeps "since" and its time in one row. */
+	if (text->rest && *text->rest == ' ' && utf8_columns(title.label) > wr->columns + INDENT &&
+		utf8_columnsn(title.label, title.to) <= wr->columns + INDENT)
+		title.label = arena_printf(wr->ar, "%s%s\n%s", subject, text->state, text->rest);
+	if (cause->problem)
+		title.key = arena_printf(wr->ar, "problem:%s", cause->problem->key);
+	put_wrapped(rows, wr, title);
+}
+
+static void put_effects(
+	struct overview_rows *rows, const struct writer *wr, const struct health_cause *cause)
+{
+	size_t first = rows->n;
+
+	/* Clients don't notice under-replication, so it is named only if nothing is worse. */
+	for (enum harm harm = 0; harm < HARMS; harm++)
+		if (cause->hurt[harm].n_topics > 0 && (harm != HARM_UNDER || rows->n == first))
+			put_text(rows, wr, hurt_text(wr, &cause->hurt[harm], harm), CELL_NORMAL);
+	if (cause->is_lost_controller)
+		put_text(rows, wr,
+			arena_printf(wr->ar, "It is a controller too. %s", quorum_text(wr)),
+			CELL_NORMAL);
+	if (cause->move && cause->kind != CAUSE_MOVE_STUCK)
+		put_text(rows, wr, arena_printf(wr->ar, "It blocks the %s.", moves_text(wr, cause)),
+			CELL_NORMAL);
+	if (cause->deletion && cause->kind != CAUSE_DELETION_WAITING)
+		put_text(rows, wr,
+			arena_printf(wr->ar, "It blocks the %s.", deletions_text(wr, cause)),
+			CELL_NORMAL);
+}
+
+static void put_cause(
+	struct overview_rows *rows, const struct writer *wr, const struct health_cause *cause)
+{
+	struct cause_text text = texts[cause->kind](wr, cause);
+	size_t first = rows->n;
+
+	put_title(rows, wr, cause, &text);
+	put_effects(rows, wr, cause);
+	put_text(rows, wr, text.detail, CELL_NORMAL);
+	put_text(rows, wr, text.step, CELL_HEADING);
+	for (size_t i = first; i < rows->n; i++) {
+		rows->v[i].continues = i > first;
+		rows->v[i].is_live = cause->kind == CAUSE_BROKER_SILENT ||
+			(cause->kind == CAUSE_NO_CONTROLLER && cluster_awaits_controller(wr->cl));
+	}
+}
+
+static const struct health_cause *first_to_start(const struct health_causes *causes)
+{
+	const struct health_cause *first = NULL;
+
+	for (size_t i = 0; i < causes->n; i++) {
+		if (causes->v[i].kind != CAUSE_BROKER_DOWN)
+			continue;
+		if (first)
+			return first;
+		first = &causes->v[i];
+	}
+	return NULL;
+}
+
+void cause_rows_put(struct overview_rows *rows, const struct view *view,
+	const struct health_causes *causes, size_t room)
+{
+	int columns = view->page.width - MARGIN - INDENT;
+	struct writer wr = { view, view->cl, view->kept,
+		(size_t)(columns < COLUMNS_MIN ? COLUMNS_MIN : columns), room > 0,
+		first_to_start(causes) };
+
+	for (size_t i = 0; i < causes->n; i++) {
+		size_t before = rows->n;
+
+		put_cause(rows, &wr, &causes->v[i]);
+		if (i == 0 || room == 0 || rows->n + (i + 1 < causes->n) <= room)
+			continue;
+		rows->n = before;
+		put_wrapped(rows, &wr,
+			(struct overview_line){ "causes",
+				arena_printf(wr.ar, "%s. Press Enter here to list all.",
+					str_counted(wr.ar, causes->n - i, "more cause")),
+				.opens = &cause_page, .arg = "" });
+		return;
+	}
+}
