@@ -97,9 +97,9 @@ static void put_text(struct strbuf *out, struct batch_job *job, const struct sta
 		view_set_terminal(view, TEXT_EVENTS, false);
 		view_update(view, NULL, &all, job->now);
 	}
-	/* The page adds the last outage to HEALTHY. It doesn't know that a source has failed. */
+	/* The page adds recent outages and losses. It doesn't know that a source has failed. */
 	utf8_put_line(out,
-		view && report->headline == HEADLINE_HEALTHY
+		view && !job->failure
 			? view_table(view)->title
 			: arena_printf(job->ar, "%s   %s", headline_word(report->headline),
 				  report->summary),

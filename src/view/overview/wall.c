@@ -150,10 +150,32 @@ static const struct timeline_event *recent_problem(const struct view *view)
 
 		if (view->now.ms - ev->at.ms > RECENT_MS)
 			break;
-		if (timeline_severity(ev) > (worst ? timeline_severity(worst) : SEVERITY_INFO))
+		if (!timeline_is_future(ev->at, view->now) &&
+			timeline_severity(ev) > (worst ? timeline_severity(worst) : SEVERITY_INFO))
 			worst = ev;
 	}
 	return worst;
+}
+
+static bool has_only_gaps(const struct timeline *tl)
+{
+	for (size_t i = 0; i < timeline_count(tl); i++)
+		if (timeline_at(tl, i)->kind != TIMELINE_GAP)
+			return false;
+	return true;
+}
+
+static const char *no_events_text(const struct wall *wall)
+{
+	const struct timeline *tl = wall->view->world->timeline;
+	size_t n = timeline_count(tl);
+
+	if (n == 0)
+		return "none";
+	return has_only_gaps(tl)
+		? arena_printf(wall->ar, "none since %s",
+			  event_time_text(timeline_at(tl, n - 1), wall->view->now, wall->ar))
+		: "";
 }
 
 /* A recent problem keeps the last row, so that its recovery doesn't push it out. */
@@ -162,6 +184,8 @@ static void put_events(struct wall *wall, int rows)
 	const struct timeline *tl = wall->view->world->timeline;
 	const struct timeline_event *problem = recent_problem(wall->view);
 
+	if (has_only_gaps(tl))
+		return;
 	for (size_t i = timeline_count(tl); i > 0 && rows > 0; rows--) {
 		const struct timeline_event *ev = timeline_at(tl, --i);
 
@@ -206,7 +230,7 @@ static void put_events_and_runs(struct wall *wall, int rows)
 	rows -= n_runs + (n_runs > 0);
 	add_blank_row(wall);
 	put_cell(wall, "LAST EVENTS", INDENT - 1, false);
-	strbuf_put(&wall->text, warning ? warning : timeline_count(world->timeline) ? "" : "none");
+	strbuf_put(&wall->text, warning ? warning : no_events_text(wall));
 	end_row(wall, "", warning ? CELL_WRONG : CELL_HEADING);
 	end = wall->n + (size_t)rows + (n_runs > 0);
 	put_events(wall, rows);
