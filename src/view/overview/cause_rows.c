@@ -18,7 +18,7 @@
 
 enum { MARGIN = 2, INDENT = 2, COLUMNS_MIN = 30, STEP_ROWS = 3, DIRS_NAMED = 2, VOTERS_NAMED = 9 };
 
-struct writer {
+struct cause_writer {
 	const struct view *view;
 	const struct cluster *cl;
 	struct arena *ar;
@@ -38,7 +38,7 @@ struct cause_text {
 /* ---- phrases ---- */
 
 /* Only a name that is longer than a whole row loses its middle. */
-static const char *name_text(const struct writer *wr, const char *name)
+static const char *name_text(const struct cause_writer *wr, const char *name)
 {
 	size_t most = wr->columns - strlen("()");
 	struct strbuf sb;
@@ -49,7 +49,7 @@ static const char *name_text(const struct writer *wr, const char *name)
 	return strbuf_to_arena(&sb, wr->ar);
 }
 
-static const char *since_text(const struct writer *wr, struct since since)
+static const char *since_text(const struct cause_writer *wr, struct since since)
 {
 	char time[UNITS_TEXT_MAX];
 
@@ -60,7 +60,7 @@ static const char *since_text(const struct writer *wr, struct since since)
 }
 
 /* A text that begins with "Broker 4 (kafka04.example)" and `verb`, and opens that broker. */
-static struct cause_text about_broker(const struct writer *wr, int32_t id, const char *verb)
+static struct cause_text about_broker(const struct cause_writer *wr, int32_t id, const char *verb)
 {
 	const struct broker *br = cluster_broker_find(wr->cl, id);
 	const struct endpoint *ep = br && br->has_info ? broker_main_endpoint(&br->info) : NULL;
@@ -72,13 +72,13 @@ static struct cause_text about_broker(const struct writer *wr, int32_t id, const
 		.opens = &broker_replica_list, .arg = arena_printf(wr->ar, "%d", id) };
 }
 
-static const char *more_text(const struct writer *wr, size_t n, const char *noun)
+static const char *more_text(const struct cause_writer *wr, size_t n, const char *noun)
 {
 	return n == 0 ? "" : arena_printf(wr->ar, " and %s", str_counted(wr->ar, n, noun));
 }
 
 /* "20 offline: orders.events, payments.ledger and 6 more topics" */
-static const char *hurt_text(const struct writer *wr, const struct hurt *hurt, enum harm harm)
+static const char *hurt_text(const struct cause_writer *wr, const struct hurt *hurt, enum harm harm)
 {
 	static const char *const states[HARMS] = { "offline", "with an unusable leader",
 		"under min ISR", "under-replicated" };
@@ -105,7 +105,7 @@ static const char open_step[] =
 	"Open this line in view 1, and read the steps before you change anything.";
 
 /* A part of a procedure can do harm, so a long one is left to its page. */
-static const char *whole_step(const struct writer *wr, const char *step)
+static const char *whole_step(const struct cause_writer *wr, const char *step)
 {
 	if (wr->is_limited && utf8_columns(step) > STEP_ROWS * wr->columns)
 		return open_step;
@@ -115,7 +115,7 @@ static const char *whole_step(const struct writer *wr, const char *step)
 /* ---- brokers and log dirs ---- */
 
 static const char *start_step(
-	const struct writer *wr, const struct health_cause *cause, const struct broker *br)
+	const struct cause_writer *wr, const struct health_cause *cause, const struct broker *br)
 {
 	const struct broker *returned = cluster_broker_returned_as(wr->cl, br);
 
@@ -142,7 +142,8 @@ static const char *start_step(
 		"Start broker %d. If it is lost for good, run kafops plan --replace-lost.", br->id);
 }
 
-static struct cause_text broker_down(const struct writer *wr, const struct health_cause *cause)
+static struct cause_text broker_down(
+	const struct cause_writer *wr, const struct health_cause *cause)
 {
 	const struct broker *br = cluster_broker_find(wr->cl, cause->broker);
 	struct cause_text text = about_broker(wr, cause->broker, " is");
@@ -157,7 +158,8 @@ static struct cause_text broker_down(const struct writer *wr, const struct healt
 	return text;
 }
 
-static struct cause_text broker_silent(const struct writer *wr, const struct health_cause *cause)
+static struct cause_text broker_silent(
+	const struct cause_writer *wr, const struct health_cause *cause)
 {
 	const struct broker *br = cluster_broker_find(wr->cl, cause->broker);
 	struct cause_text text = about_broker(wr, br->id, "");
@@ -185,7 +187,8 @@ static struct cause_text broker_silent(const struct writer *wr, const struct hea
 	return text;
 }
 
-static struct cause_text dir_offline(const struct writer *wr, const struct health_cause *cause)
+static struct cause_text dir_offline(
+	const struct cause_writer *wr, const struct health_cause *cause)
 {
 	const struct broker *br = cluster_broker_find(wr->cl, cause->broker);
 	struct cause_text text = { .state = "offline", .opens = &dir_list };
@@ -222,7 +225,7 @@ static struct cause_text dir_offline(const struct writer *wr, const struct healt
 	return text;
 }
 
-static struct cause_text lagging(const struct writer *wr, const struct health_cause *cause)
+static struct cause_text lagging(const struct cause_writer *wr, const struct health_cause *cause)
 {
 	struct cause_text text = about_broker(wr, cause->broker, " is");
 	const struct backlog *backlog = &cause->backlog;
@@ -244,7 +247,7 @@ static struct cause_text lagging(const struct writer *wr, const struct health_ca
 	return text;
 }
 
-static struct cause_text no_brokers(const struct writer *wr, const struct health_cause *cause)
+static struct cause_text no_brokers(const struct cause_writer *wr, const struct health_cause *cause)
 {
 	return (struct cause_text){ "The cluster has", "no broker",
 		.step = "Start the brokers. If they run, read their server.log.",
@@ -253,7 +256,8 @@ static struct cause_text no_brokers(const struct writer *wr, const struct health
 
 /* ---- controllers ---- */
 
-static struct cause_text no_controller(const struct writer *wr, const struct health_cause *cause)
+static struct cause_text no_controller(
+	const struct cause_writer *wr, const struct health_cause *cause)
 {
 	const struct quorum *quorum = &wr->cl->kraft.quorum;
 	struct cause_text text = { "The cluster has", "no working controller",
@@ -280,7 +284,7 @@ static struct cause_text no_controller(const struct writer *wr, const struct hea
 	return text;
 }
 
-static const char *quorum_text(const struct writer *wr)
+static const char *quorum_text(const struct cause_writer *wr)
 {
 	const struct quorum *quorum = &wr->cl->kraft.quorum;
 	size_t n = 0;
@@ -291,7 +295,8 @@ static const char *quorum_text(const struct writer *wr)
 		quorum->n_voters, quorum->n_voters / 2 + 1);
 }
 
-static struct cause_text controller_lost(const struct writer *wr, const struct health_cause *cause)
+static struct cause_text controller_lost(
+	const struct cause_writer *wr, const struct health_cause *cause)
 {
 	const char *step = quorum_observer_advice(wr->cl, cause->broker, wr->ar);
 
@@ -303,7 +308,8 @@ static struct cause_text controller_lost(const struct writer *wr, const struct h
 		.detail = quorum_text(wr), .step = step, .opens = &broker_list };
 }
 
-static struct cause_text critical_problem(const struct writer *wr, const struct health_cause *cause)
+static struct cause_text critical_problem(
+	const struct cause_writer *wr, const struct health_cause *cause)
 {
 	const struct problem *problem = cause->problem;
 
@@ -315,14 +321,14 @@ static struct cause_text critical_problem(const struct writer *wr, const struct 
 
 /* ---- partitions, moves, deletions and runs ---- */
 
-static struct cause_text no_leader(const struct writer *wr, const struct health_cause *cause)
+static struct cause_text no_leader(const struct cause_writer *wr, const struct health_cause *cause)
 {
 	return (struct cause_text){ "The controller has elected", "no leader",
 		.step = "If this lasts, run kafops dirs, and read the controller's log.",
 		.opens = &partition_list, .arg = cause->hurt[HARM_OFFLINE].worst[0].name };
 }
 
-static struct cause_text move_holds(const struct writer *wr, const struct health_cause *cause)
+static struct cause_text move_holds(const struct cause_writer *wr, const struct health_cause *cause)
 {
 	return (struct cause_text){ "Moving partitions are", "under min ISR",
 		" until their new replicas are in sync",
@@ -330,7 +336,8 @@ static struct cause_text move_holds(const struct writer *wr, const struct health
 		.opens = &move_list };
 }
 
-static struct cause_text few_replicas(const struct writer *wr, const struct health_cause *cause)
+static struct cause_text few_replicas(
+	const struct cause_writer *wr, const struct health_cause *cause)
 {
 	return (struct cause_text){ "Partitions have", "fewer replicas",
 		" than min.insync.replicas",
@@ -338,19 +345,19 @@ static struct cause_text few_replicas(const struct writer *wr, const struct heal
 		.opens = &partition_list, .arg = cause->hurt[HARM_UNDER_MIN].worst[0].name };
 }
 
-static const char *moves_text(const struct writer *wr, const struct health_cause *cause)
+static const char *moves_text(const struct cause_writer *wr, const struct health_cause *cause)
 {
 	return arena_printf(wr->ar, "move of %s %d%s", name_text(wr, cause->move->topic),
 		cause->move->partition, more_text(wr, cause->n_moves - 1, "more partition"));
 }
 
-static const char *deletions_text(const struct writer *wr, const struct health_cause *cause)
+static const char *deletions_text(const struct cause_writer *wr, const struct health_cause *cause)
 {
 	return arena_printf(wr->ar, "deletion of %s%s", name_text(wr, cause->deletion->topic),
 		more_text(wr, cause->n_deletions - 1, "more topic"));
 }
 
-static struct cause_text move_stuck(const struct writer *wr, const struct health_cause *cause)
+static struct cause_text move_stuck(const struct cause_writer *wr, const struct health_cause *cause)
 {
 	return (struct cause_text){ arena_printf(wr->ar, "The %s is", moves_text(wr, cause)),
 		"stuck", .detail = move_advice(wr->cl, cause->move, wr->ar).why,
@@ -358,7 +365,8 @@ static struct cause_text move_stuck(const struct writer *wr, const struct health
 		.opens = &move_page, .arg = cause->move->key };
 }
 
-static struct cause_text deletion_waiting(const struct writer *wr, const struct health_cause *cause)
+static struct cause_text deletion_waiting(
+	const struct cause_writer *wr, const struct health_cause *cause)
 {
 	const struct deletion *dl = cause->deletion;
 
@@ -368,7 +376,7 @@ static struct cause_text deletion_waiting(const struct writer *wr, const struct 
 }
 
 static struct cause_text internal_deleting(
-	const struct writer *wr, const struct health_cause *cause)
+	const struct cause_writer *wr, const struct health_cause *cause)
 {
 	return (struct cause_text){ "An internal topic is", "being deleted",
 		.detail =
@@ -377,7 +385,8 @@ static struct cause_text internal_deleting(
 		.opens = &deletion_list };
 }
 
-static struct cause_text run_unfinished(const struct writer *wr, const struct health_cause *cause)
+static struct cause_text run_unfinished(
+	const struct cause_writer *wr, const struct health_cause *cause)
 {
 	const struct run_entry *entry = cause->run;
 
@@ -394,7 +403,7 @@ static struct cause_text run_unfinished(const struct writer *wr, const struct he
 }
 
 static struct cause_text (*const texts[CAUSE_KINDS])(
-	const struct writer *, const struct health_cause *) = {
+	const struct cause_writer *, const struct health_cause *) = {
 	[CAUSE_NO_CONTROLLER] = no_controller,
 	[CAUSE_PROBLEM] = critical_problem,
 	[CAUSE_INTERNAL_DELETING] = internal_deleting,
@@ -416,7 +425,7 @@ static struct cause_text (*const texts[CAUSE_KINDS])(
 
 /* Wraps line.label. Only a title has a key, and only its first row isn't indented. */
 static void put_wrapped(
-	struct overview_rows *rows, const struct writer *wr, struct overview_line line)
+	struct overview_rows *rows, const struct cause_writer *wr, struct overview_line line)
 {
 	const char *text = line.label;
 
@@ -440,13 +449,13 @@ static void put_wrapped(
 	}
 }
 
-static void put_text(struct overview_rows *rows, const struct writer *wr, const char *text,
+static void put_text(struct overview_rows *rows, const struct cause_writer *wr, const char *text,
 	enum cell_style style)
 {
 	put_wrapped(rows, wr, (struct overview_line){ "", text, .text_style = style });
 }
 
-static void put_title(struct overview_rows *rows, const struct writer *wr,
+static void put_title(struct overview_rows *rows, const struct cause_writer *wr,
 	const struct health_cause *cause, const struct cause_text *text)
 {
 	const char *subject = text->subject ? arena_printf(wr->ar, "%s ", text->subject) : "";
@@ -469,7 +478,7 @@ static void put_title(struct overview_rows *rows, const struct writer *wr,
 }
 
 static void put_effects(
-	struct overview_rows *rows, const struct writer *wr, const struct health_cause *cause)
+	struct overview_rows *rows, const struct cause_writer *wr, const struct health_cause *cause)
 {
 	size_t first = rows->n;
 
@@ -491,7 +500,7 @@ static void put_effects(
 }
 
 static void put_cause(
-	struct overview_rows *rows, const struct writer *wr, const struct health_cause *cause)
+	struct overview_rows *rows, const struct cause_writer *wr, const struct health_cause *cause)
 {
 	struct cause_text text = texts[cause->kind](wr, cause);
 	size_t first = rows->n;
@@ -525,7 +534,7 @@ void cause_rows_put(struct overview_rows *rows, const struct view *view,
 	const struct health_causes *causes, size_t room)
 {
 	int columns = view->page.width - MARGIN - INDENT;
-	struct writer wr = { view, view->cl, view->kept,
+	struct cause_writer wr = { view, view->cl, view->kept,
 		(size_t)(columns < COLUMNS_MIN ? COLUMNS_MIN : columns), room > 0,
 		first_to_start(causes) };
 
