@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds the JSON in a file, which may be pasted output of kafka-reassign-partitions. Pure. */
-#ifndef CORE_REASSIGN_PLAN_JSON_PASTE_H
-#define CORE_REASSIGN_PLAN_JSON_PASTE_H
+#ifndef CORE_REASSIGN_JSON_PLAN_JSON_PASTE_H
+#define CORE_REASSIGN_JSON_PLAN_JSON_PASTE_H
 
 #include "base/json_walk.h"
 #include "core/reassign/plan_json.h"

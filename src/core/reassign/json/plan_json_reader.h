@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Reads typed values and named fields, and reports their faults as findings of a plan. Pure. */
-#ifndef CORE_REASSIGN_PLAN_JSON_READER_H
-#define CORE_REASSIGN_PLAN_JSON_READER_H
+#ifndef CORE_REASSIGN_JSON_PLAN_JSON_READER_H
+#define CORE_REASSIGN_JSON_PLAN_JSON_READER_H
 
 #include "base/json_walk.h"
 #include "core/reassign/plan.h"
