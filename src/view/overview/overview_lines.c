@@ -332,7 +332,7 @@ static void line_deletions(const struct overview_look *lo, struct overview_line 
 	}
 	set_count(lo, li, (int64_t)n, cluster_deletion_queue(cl, NULL) != KNOW_UNKNOWN, CELL_BUSY);
 	if (n_strays > 0)
-		strbuf_printf(sb, "stray folders expected from %zu deleted topic%s", n_strays, n_strays == 1 ? "" : "s");
+		strbuf_printf(sb, "stray folders expected from %zu topic%s", n_strays, n_strays == 1 ? "" : "s");
 	if (n == 0 || put_deletions(lo, li, sb))
 		return;
 	for (size_t i = 0; i < n && i < NAMED; i++)

@@ -33,8 +33,8 @@ struct overview_state {
 	struct health_report report; /* its texts are in view->kept */
 	struct health_causes causes;
 	struct overview_rows rows;
-	const char *recent; /* for the headline */
-	size_t n_unlisted;  /* kept, because counting looks up each topic of each broker */
+	const char *recent, *losses; /* for the headline */
+	size_t n_unlisted;           /* kept, because counting looks up each topic of each broker */
 };
 
 static const struct overview_line *line_of(const struct item *it)
@@ -286,6 +286,7 @@ static size_t count(struct view *view)
 	find_other_problems(view);
 	n = overview_lines(&ov->look, lines);
 	ov->recent = recent_describe(view, lines, n);
+	ov->losses = recent_losses(view);
 	cause_rows_put(&ov->rows, view, &ov->causes,
 		is_limited ? room_for_causes(view->height, ov->look.n_others) : 0);
 	if (ov->rows.n > 0 &&
@@ -362,6 +363,11 @@ static void set_headline(struct view *view)
 	/* A narrow title loses its end, and a problem that lasts matters more than a past one. */
 	first = report->headline == HEADLINE_HEALTHY ? ov->recent : report->summary;
 	second = report->headline == HEADLINE_HEALTHY ? report->summary : ov->recent;
+	/* No cause below the headline shows lost records. */
+	if (*ov->losses) {
+		first = ov->losses;
+		second = report->summary;
+	}
 	view_title(view, "%s%s%s%s%s", headline_word(report->headline),
 		*first || *second ? "   " : "", first, *first && *second ? "; " : "", second);
 	view->page.tb.title_styled = strlen(headline_word(report->headline));

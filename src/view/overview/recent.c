@@ -186,15 +186,14 @@ static const char *recall_brokers(const struct view *view, struct overview_line 
 	return text;
 }
 
-/* "records may be lost in orders (03:12)", or "". */
-static const char *recall_losses(const struct view *view)
+const char *recent_losses(const struct view *view)
 {
 	const struct timeline *tl = view->world->timeline;
 	const struct timeline_event *last = NULL;
 	bool is_one_topic = true;
 	char at[UNITS_TEXT_MAX];
 
-	for (size_t i = timeline_count(tl); i-- > 0;) {
+	for (size_t i = tl ? timeline_count(tl) : 0; i-- > 0;) {
 		const struct timeline_event *ev = timeline_at(tl, i);
 
 		if (view->now.ms - ev->at.ms > RECENT_MS)
@@ -225,6 +224,5 @@ const char *recent_describe(const struct view *view, struct overview_line *lines
 	text = recall_brokers(view, line_named(lines, n, "brokers"));
 	if (text)
 		append(view, &headline, text);
-	text = recall_losses(view);
-	return *text ? text : headline;
+	return headline;
 }

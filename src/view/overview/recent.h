@@ -11,5 +11,7 @@ enum { RECENT_MS = 3600000 };
 /* Adds the recent past to the fixed lines that show no problem now. Returns the same for the
  * headline: "12 partitions were offline from 03:09 to 03:11", or "". Texts are in view->kept. */
 const char *recent_describe(const struct view *view, struct overview_line *lines, size_t n);
+/* "records may be lost in orders (03:12)", or "". */
+const char *recent_losses(const struct view *view);
 
 #endif

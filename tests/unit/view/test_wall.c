@@ -169,7 +169,9 @@ static void the_headline_remembers_lost_data_for_an_hour(void **state)
 	struct screen *sc = *state;
 
 	add_event(sc, 0, TIMELINE_DATA_LOST, 1);
-	assert_non_null(strstr(show(sc, 80, 18, 59)->title, "records may be lost"));
+	assert_non_null(strstr(show(sc, 80, 18, 58)->title, "records may be lost"));
+	fixture_znode(sc->fx, "/controller", NULL);
+	assert_true(str_starts(show(sc, 80, 18, 59)->title, "UNHEALTHY   records may be lost"));
 	assert_null(strstr(show(sc, 80, 18, 61)->title, "lost"));
 }
 
