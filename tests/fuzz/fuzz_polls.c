@@ -90,7 +90,7 @@ static void fuzz_answer(enum poll_kind poll, int16_t version, const uint8_t *fra
 	event_free(&ev);
 }
 
-enum { N_WAYS = 48 }; /* at least the versions of all polls; the spare ways repeat the first ones */
+enum { N_WAYS = 64 }; /* at least the versions of all polls; the spare ways repeat the first ones */
 
 static size_t n_versions(enum poll_kind poll)
 {

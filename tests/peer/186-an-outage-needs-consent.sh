@@ -21,7 +21,7 @@ is 'the run is refused' \
 is '... and sends nothing' "$(requests 'reassign\b')$(requests alter-configs)" 00
 ok '... and its commands need no client file for a plain listener' eval '! warns command-config'
 is '--accept allows it' "$(answer_of "$outages" "${run[@]}" --accept 't.')" '0 ["t0",true]'
-ok 'a bad pattern is named' says_once --accept 1 "$KAFOPS" "${run[@]}" --accept '('
+ok 'a bad pattern is named' says_once --accept 2 "$KAFOPS" "${run[@]}" --accept '('
 
 console_env+=(XDG_STATE_HOME="$XDG_STATE_HOME")
 console_start --bootstrap-server "$address" --operate --throttle 1MB

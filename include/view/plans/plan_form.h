@@ -37,7 +37,7 @@ struct plan_form {
 	struct strset topics;     /* the scope that it was made with */
 	struct err draft_error;   /* why the draft lacks the last edits */
 	struct plan_progress progress; /* at the last whole check */
-	char *accepted; /* owns fa.settings.accept, unless that is from the options */
+	char *accepted; /* owns fa.settings.accept */
 	bool is_saved;
 	bool has_chosen_throttle; /* else the proposed throttle applies */
 

@@ -105,7 +105,7 @@ static void restore_choices(struct plan_form *form)
 	}
 	if (choices.accept)
 		plan_form_accept(form, choices.accept);
-	else if (form->has_chosen_throttle || form->options.dir_throttle || form->options.accept)
+	else if (form->has_chosen_throttle || form->options.dir_throttle)
 		keep_choices(form);
 }
 
@@ -150,7 +150,7 @@ bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err
 
 void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *name)
 {
-	bool has_old_consent = form->fa.settings.accept != form->options.accept;
+	bool has_old_consent = form->fa.settings.accept != NULL;
 
 	set_name(form, name);
 	plan_editor_free(&form->ed);

@@ -128,7 +128,7 @@ static void keys_are_looked_up_by_place(void **state)
 {
 	assert_int_equal(keymap_find(IN_TOPICS, KEYS_ENTER), ACTION_OPEN);
 	assert_int_equal(keymap_find(IN_BROKERS, KEYS_ENTER), ACTION_OPEN);
-	assert_int_equal(keymap_find(IN_TOPIC, KEYS_ENTER), ACTION_NONE);
+	assert_int_equal(keymap_find(IN_TOPIC, KEYS_ENTER), ACTION_OPEN);
 	assert_int_equal(keymap_find(IN_OVERVIEW, KEYS_ENTER), ACTION_OPEN);
 	assert_int_equal(keymap_find(IN_OVERVIEW, 's'), ACTION_NONE);
 	assert_int_equal(keymap_find(IN_TOPIC, '1'), ACTION_VIEW_OVERVIEW);
@@ -157,6 +157,8 @@ static void labels_fit_into_eighty_columns(void **state)
 		for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++) {
 			const struct action_row *ar = keymap_row(a);
 
+			if (ar->where == IN_CANCELLING && places[p] == IN_TOPIC)
+				continue; /* it displaces another key, but only during a move */
 			if ((ar->where & places[p]) && *ar->label && a != ACTION_COMMAND && (a != ACTION_REASSIGN || places[p] != IN_TOPICS))
 				columns += strcspn(ar->keys, " ") + 1 + utf8_columns(ar->label) + 1;
 		}
