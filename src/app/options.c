@@ -585,7 +585,7 @@ static bool take_broker(struct options *opt, const char *word, struct err *err)
 
 	if (id < 0)
 		return err_set(err, ERR_USAGE, "'%s' is not a broker id. Write one id, such as: kafops unregister 4", word);
-	opt->broker = (int32_t)id;
+	opt->broker = id;
 	return true;
 }
 

@@ -195,7 +195,7 @@ const char *batch_unmatched(struct batch_job *job, const char *const *names, siz
 		bool has_match = false;
 
 		for (size_t i = 0; i < n && !has_match; i++)
-			has_match = pattern_test(entry, names[i], NULL) == PATTERN_YES;
+			has_match = pattern_matches(entry, names[i]);
 		if (!has_match && count_matches(job->cl, pattern_prepared(entry)) == 0)
 			found = arena_printf(job->ar, "%s%s%s", found ? found : "", found ? "," : "", pattern_prepared(entry));
 	}

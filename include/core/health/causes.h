@@ -54,8 +54,7 @@ struct topic_harms {
 	size_t n;
 };
 
-/* `failed` lists the brokers with an offline log dir. Without one, a healthy topic costs nothing.
- */
+/* `failed` lists the brokers with an offline log dir. If empty, healthy topics are skipped. */
 void topic_harms_find(struct topic_harms *harms, const struct cluster *cl, const struct topic *tp,
 	const struct ids *failed);
 void topic_harms_fini(struct topic_harms *harms);

@@ -18,7 +18,7 @@ const char *quorum_unknown_text(const struct cluster *cl, struct arena *ar);
 void quorum_describe(struct view *view);
 /* Names the stopped brokers that only the quorum shows, before Kafka 4.0. NULL: none. */
 const char *quorum_stopped_text(const struct cluster *cl, struct arena *ar);
-/* How a controller that runs as an observer gets its vote back. NULL: this node is none. */
+/* How a controller that runs as an observer gets its vote back. NULL for any other node. */
 const char *quorum_observer_advice(const struct cluster *cl, int32_t id, struct arena *ar);
 /* The field `controllers` of batch commands, which is JSON's null if they are unknown. */
 json_t *quorum_json(const struct cluster *cl);

@@ -35,6 +35,7 @@ const char *run_report_counts(const struct run *run, const struct cluster *cl, s
 #define RUN_SUSPEND_WARNING \
 	"the run is suspended too. Kafka keeps copying, but no partition starts, no disk is " \
 	"watched, and no other kafops can steer the run. Type fg to continue."
+
 bool run_has_changed_throttle(const struct run *run);
 
 #endif

@@ -30,7 +30,7 @@ static void remember(void *ctx, struct deletion_history *wi)
 	model_remember(ss->model, wi);
 }
 
-/* It changes when a move leaves a stray folder. */
+/* The count changes when a move leaves a stray folder. */
 static uint64_t count_away(const struct cluster *cl)
 {
 	uint64_t n = topic_count(&cl->totals, PT_UNDER);

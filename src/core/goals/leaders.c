@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Spreads the preferred leaders. Objective, in this order: the smallest total distance of the
- * brokers' numbers of leaders from the band, even numbers outside the band, the fewest partitions
+ * brokers' numbers of leaders from the band, an even spread outside it, the fewest partitions
  * with another preferred leader. In the view of a topic, the distance of all topics' leaders from
  * `all_leaders` comes before the fewest partitions.
  *

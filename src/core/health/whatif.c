@@ -213,7 +213,7 @@ static void survey_partition(struct stop_survey *su, const struct topic *tp,
 
 	elect(su, tp, pt, &base);
 	base.n_replicas = targets.n;
-	/* Each broker has its own default and version, and the leader's count. */
+	/* Brokers can differ in their default and version. The leader decides. */
 	int32_t leader = base.next_leader != BROKER_NONE ? base.next_leader : pt->leader;
 	int32_t n_after = (int32_t)base.isr_after.n;
 	int32_t at_end = cluster_min_isr_in_force(su->cl, tp, leader, targets.n);

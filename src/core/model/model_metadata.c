@@ -10,12 +10,12 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/kafka_version.h"
 #include "core/cluster/metadata.h"
 #include "core/settings/servers.h"
-#include "core/cluster/kafka_version.h"
 #include "model_priv.h"
 
-enum { UNKNOWN_TOPIC_OR_PARTITION = 3 };
+enum { UNKNOWN_TOPIC_OR_PARTITION = 3, TOPIC_AUTHORIZATION_FAILED = 29 };
 
 /* The owner has not said it, so the brokers may. */
 static bool may_fill(const struct fact *fa)
@@ -702,8 +702,6 @@ static enum know may_delete(const struct md_topic *reported)
 
 void model_rights(struct model *md, struct event *ev)
 {
-	enum { TOPIC_AUTHORIZATION_FAILED = 29 };
-
 	for (uint32_t i = 0; ev->know == KNOW_PRESENT && i < ev->u.metadata->md.n_topics; i++) {
 		const struct md_topic *reported = &ev->u.metadata->md.topics[i];
 		struct topic *tp = map_find(md->cl.topic_by_name, reported->name);

@@ -226,7 +226,7 @@ const char *pattern_library(void)
 
 bool pattern_matches(struct pattern *pn, const char *name)
 {
-	return pn && pattern_test(pn, name, &(struct err){ 0 }) == PATTERN_YES;
+	return pn && pattern_test(pn, name, NULL) == PATTERN_YES;
 }
 
 void pattern_add_topic(struct strbuf *text, const char *topic)

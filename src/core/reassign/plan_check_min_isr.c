@@ -32,8 +32,9 @@ static const char *duration_text(const struct entry_diff *df, struct arena *ar)
 	dur_ms time = (dur_ms)(seconds < COPY_SECONDS_MAX ? seconds : COPY_SECONDS_MAX) * 1000;
 
 	return arena_printf(ar, "for %s%s",
-		seconds < QUOTA_WINDOW_SECONDS ? "some seconds"
-					       : arena_printf(ar, "about %s", units_dur(text, time)),
+		seconds < QUOTA_WINDOW_SECONDS
+			? "some seconds"
+			: arena_printf(ar, "about %s", units_dur(text, time)),
 		df->ck->by_mark[MARK_ADDS] > 1 ? ", or longer next to other copies" : "");
 }
 

@@ -363,7 +363,7 @@ static void check_strays(struct report *rp, const struct plan_check *ck)
 	for (size_t i = 0; i < strays.n; i++)
 		if (report_found(rp, KIND_STRAY_FOLDERS))
 			report_text(rp, strays.v[i].broker, NULL,
-				"%s After a run, kafops deletions shows how to remove them.",
+				"%s After a run, kafops deletions shows what to remove.",
 				stray_warning(ar, &strays.v[i]));
 	arena_free(&ar);
 }

@@ -4,9 +4,8 @@
 
 #include <string.h>
 
-#include "base/err.h"
-#include "core/pattern/pattern.h"
 #include "base/str.h"
+#include "core/pattern/pattern.h"
 
 /* 255, less "-", and ".<32 hex digits>-future" (Kafka's Log.logFutureDirName). */
 enum { FUTURE_NAME_MAX = 214 };
@@ -70,7 +69,7 @@ struct plan_settings plan_settings_for(const struct plan *plan, struct plan_sett
 
 struct pattern *plan_accepted_new(const struct plan_settings *settings)
 {
-	return settings->accept ? pattern_new(settings->accept, &(struct err){ 0 }) : NULL;
+	return settings->accept ? pattern_new(settings->accept, NULL) : NULL;
 }
 
 int plan_fill_percent(const struct plan_facts *fa)

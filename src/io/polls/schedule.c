@@ -207,7 +207,7 @@ static bool awaits_tick(const struct schedule *sched)
 		mono_since(sched->kraft.reported, hint->stepped) < FIRST_TICK_MS;
 }
 
-/* The last answer lacks more of the metadata log than the ticks since then. */
+/* The last answer lags behind the quorum by more records than ticks can explain. */
 static bool is_behind(const struct schedule *sched, enum poll_kind kind)
 {
 	const struct slot *slot = &sched->cluster[kind];

@@ -119,9 +119,8 @@ const char *quorum_observer_advice(const struct cluster *cl, int32_t id, struct 
 		return NULL;
 	return arena_printf(ar,
 		"Controller %d runs as an observer without a vote, because its metadata dir is "
-		"new. "
-		"Use kafka-metadata-quorum.sh --bootstrap-controller: first remove-controller with "
-		"the old directory id (the Follower in describe --replication), then "
+		"new. Use kafka-metadata-quorum.sh --bootstrap-controller: first remove-controller "
+		"with the old directory id (the Follower in describe --replication), then "
 		"add-controller on node %d.",
 		id, id);
 }

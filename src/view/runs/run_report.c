@@ -251,7 +251,7 @@ static void put_measured(struct run_reporter *rp)
 			units_bytes(peak, run_rate_peak(rate)), has_changed ? "last " : "",
 			units_bytes(throttle, rate->throttle),
 			has_changed && rate->excess ? "" : verdict);
-		if (has_changed && rate->excess) /* which names the throttle of its time */
+		if (has_changed && rate->excess) /* this text has the throttle of that time */
 			put(rp, "", "(exceeded) %s", rate->excess);
 	}
 }
