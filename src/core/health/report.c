@@ -97,7 +97,7 @@ static void find_problems(struct survey *su)
 static void find_deletions(struct survey *su)
 {
 	static const char *const internal[] = { "__consumer_offsets", "__transaction_state",
-		"__remote_log_metadata" };
+		"__share_group_state", "__remote_log_metadata" };
 	const struct deletions *deletions = su->in->deletions;
 	size_t n_waiting = 0;
 

@@ -265,9 +265,9 @@ bool dirs_are_as_planned(const struct driver *dr, const struct run_part *part);
 /* gates.c. The texts say why a partition must wait; NULL: it needn't. */
 void gates_set(struct driver *dr);
 const char *gates_of_cluster(struct driver *dr);
-/* Also ends a partition that can never start. */
 /* gates_of_task compares this task with the min.insync.replicas of its topic. */
 bool gates_need_config(const struct driver *dr, const struct task *task);
+/* Also ends a partition that can never start. */
 const char *gates_of_task(struct driver *dr, const struct task *task);
 /* The log dir that receives a copy for target replica `i`, or NULL. */
 const struct disk_dir *gates_target_dir(

@@ -48,7 +48,7 @@ static bool go_on(struct driver *dr, struct err *err)
 		dr->accepts_fill |= dr->may_start && dr->is_at_fill_limit;
 		gates_set(dr);
 		run_note(dr->run, dr->wall, SEVERITY_WARNING,
-			"Resumed in spite of the closed gate.");
+			"Resumed without waiting for the cluster.");
 	}
 	set_mode(dr, RUN_ACTIVE, "Resumed.");
 	return true;

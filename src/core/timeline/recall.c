@@ -118,16 +118,19 @@ struct onset {
 	unsigned open; /* the flags whose beginning is not found yet */
 };
 
-/* Without a leader, the default of any broker has to do. -1: unknown. */
+/* Without a leader, any running broker stands in for it. -1: unknown. */
 static int32_t min_isr_of(const struct cluster *cl, const struct onset *onset)
 {
-	struct partition pt = *onset->pt;
-	int32_t min_isr = cluster_min_isr(cl, onset->tp, &pt);
+	const struct topic *tp = onset->tp;
+	const struct partition *pt = onset->pt;
+	int32_t min_isr = -1;
 
-	for (size_t i = 0; min_isr < 0 && onset->pt->leader < 0 && i < cl->n_brokers; i++) {
-		pt.leader = cl->brokers[i]->id;
-		min_isr = cluster_min_isr(cl, onset->tp, &pt);
-	}
+	if (pt->leader >= 0)
+		return cluster_min_isr_in_force(cl, tp, pt->leader, pt->n_replicas);
+	for (size_t i = 0; min_isr < 0 && i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up)
+			min_isr =
+				cluster_min_isr_in_force(cl, tp, cl->brokers[i]->id, pt->n_replicas);
 	return min_isr;
 }
 

@@ -198,7 +198,7 @@ const char *recent_losses(const struct view *view)
 
 		if (view->now.ms - ev->at.ms > RECENT_MS)
 			break;
-		if (ev->kind != TIMELINE_DATA_LOST)
+		if (ev->kind != TIMELINE_DATA_LOST || timeline_is_future(ev->at, view->now))
 			continue;
 		last = last ? last : ev;
 		is_one_topic &= ev->topic && str_same(ev->topic, last->topic);

@@ -165,7 +165,7 @@ static void add_outage_advice(struct writer *wr, const struct plan_check *ck)
 		return;
 	add_wrapped(wr, advice, "DO", "To avoid the outage, lower min ISR before the run:");
 	add_config_commands(wr, outages, false);
-	add_wrapped(wr, advice, "", "Save this command, which restores min ISR after the run:");
+	add_wrapped(wr, advice, "", "Copy this now, to restore min ISR after the run:");
 	add_config_commands(wr, outages, true);
 	strbuf_init(&option);
 	strbuf_printf(&option, "%*sTo accept the outage instead, use --accept ", LABEL_COLUMNS, "");

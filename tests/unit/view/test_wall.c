@@ -173,6 +173,8 @@ static void the_headline_remembers_lost_data_for_an_hour(void **state)
 	fixture_znode(sc->fx, "/controller", NULL);
 	assert_true(str_starts(show(sc, 80, 18, 59)->title, "UNHEALTHY   records may be lost"));
 	assert_null(strstr(show(sc, 80, 18, 61)->title, "lost"));
+	add_event(sc, 24 * 60, TIMELINE_DATA_LOST, 1);
+	assert_null(strstr(show(sc, 80, 18, 62)->title, "lost"));
 }
 
 static void few_rows_keep_the_problem_of_the_last_hour(void **state)
