@@ -28,7 +28,8 @@ static const char *duration_text(const struct entry_diff *df, struct arena *ar)
 		return arena_printf(ar, "for up to %s", units_limit(text, settings->within));
 	if (settings->throttle <= 0)
 		return arena_printf(ar, "for the whole copy of %s", units_bytes(text, bytes));
-	double seconds = (double)bytes * df->n_added / (double)settings->throttle;
+	int64_t rate = settings->throttle / df->n_added;
+	double seconds = (double)bytes / (double)(rate > THROTTLE_FLOOR ? rate : THROTTLE_FLOOR);
 	dur_ms time = (dur_ms)(seconds < COPY_SECONDS_MAX ? seconds : COPY_SECONDS_MAX) * 1000;
 
 	return arena_printf(ar, "for %s%s",

@@ -144,7 +144,8 @@ void timeline_worst_outage(const struct timeline *tl, enum timeline_measure meas
 
 	while (outage_before(tl, measure, since, &n, &outage)) {
 		/* An unknown start counts as the earliest possible one. */
-		wall_ms from = outage.from.ms ? outage.from : since;
+		wall_ms gap = n > 0 ? wall_latest(tl->samples[n - 1].at, since) : since;
+		wall_ms from = outage.from.ms ? outage.from : gap;
 		double harm = (double)outage.peak * (double)(outage.to.ms - from.ms);
 
 		if (n_outages++ == 0 || harm > most) {

@@ -8,7 +8,7 @@
 #include "core/pattern/pattern.h"
 #include "view/polled/quorum_text.h"
 
-enum { NODES_SHOWN = 8, TOPICS_SHOWN = 2, PATTERN_TOPICS_MAX = 8 };
+enum { NODES_SHOWN = 8, TOPICS_SHOWN = 2, PATTERN_SHOWN_BYTES = 2000 };
 
 static const struct {
 	const char *noun, *text;
@@ -193,7 +193,7 @@ static const char *accept_advice(
 	}
 	strbuf_init(&sb);
 	strbuf_put(&sb, "To accept the outage, use --accept ");
-	if (n <= PATTERN_TOPICS_MAX)
+	if (pattern.len <= PATTERN_SHOWN_BYTES)
 		strbuf_put_shell(&sb, pattern.s);
 	else
 		strbuf_printf(

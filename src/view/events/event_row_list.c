@@ -150,6 +150,10 @@ static void describe(struct view *view)
 		event_time_text(ev, view->now, ar), units_rfc3339(utc, ev->at));
 	view_title_style(view, event_sign(ev).style);
 	view_line(view, CELL_NORMAL, "%s", event_text(ev, ar));
+	if (ev->kind == TIMELINE_DATA_LOST)
+		view_line(view, CELL_NORMAL,
+			"If a stopped broker has a copy, save it now: the broker's start truncates "
+			"it.");
 	if (ev->is_reconstructed)
 		view_line(view, CELL_DIM,
 			"kafops didn't see this happen. Earlier changes may be missing.");

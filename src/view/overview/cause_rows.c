@@ -211,9 +211,14 @@ static struct cause_text dir_offline(
 	text.subject = arena_printf(wr->ar,
 		n > 1 ? "Log dirs%s of broker %d are" : "Log dir%s of broker %d is", paths,
 		cause->broker);
+	/* safe-to-stop never allows the stop of a broker that a stopped partition needs. */
 	text.step = arena_printf(wr->ar,
-		"Repair the disk%sRestart broker %d when kafops safe-to-stop %d allows it.",
-		may_be_only_copy ? ", and keep its data: it may be the only copy.\n" : ". ",
+		may_be_only_copy || cause->hurt[HARM_UNDER_MIN].n_partitions > 0
+			? "Repair the disk%s\nRestart broker %d next. kafops safe-to-stop %d shows "
+			  "what that stops."
+			: "Repair the disk%s Restart broker %d when kafops safe-to-stop %d allows "
+			  "it.",
+		may_be_only_copy ? ", and keep its data: it may be the only copy." : ".",
 		cause->broker, cause->broker);
 	if (br && broker_hides_failed_dirs(br)) {
 		text.detail = "Before Kafka 3.7, the partitions that it leads from there get no "
@@ -332,7 +337,7 @@ static struct cause_text move_holds(const struct cause_writer *wr, const struct 
 {
 	return (struct cause_text){ "Moving partitions are", "under min ISR",
 		" until their new replicas are in sync",
-		.step = "Raise the throttle, or lower the topics' min.insync.replicas until then.",
+		.step = "Lower the topics' min.insync.replicas, or speed up or cancel the moves.",
 		.opens = &move_list };
 }
 

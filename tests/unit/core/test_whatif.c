@@ -406,7 +406,7 @@ static void the_advised_pattern_accepts_all_lasting_harm(void **unused)
 	assert_non_null(strstr(text.rest, "You accept that 1 partition would be offline: a.b."));
 }
 
-static void many_topics_get_no_pattern(void **unused)
+static void only_a_very_long_pattern_is_not_printed(void **unused)
 {
 	const char *topics = "";
 
@@ -414,7 +414,9 @@ static void many_topics_get_no_pattern(void **unused)
 		topics = arena_printf(
 			ar, "%s" TOPIC("t%d", "1") STATE("t%d", "1", "1"), topics, i, i);
 	with_zookeeper(topics);
-	assert_non_null(strstr(text_accepting(NULL).accept, "matches all 20 topics"));
+	assert_non_null(strstr(text_accepting(NULL).accept, "|t19"));
+	assert_non_null(
+		strstr(text_accepting(arena_printf(ar, "%01990d", 0)).accept, "matches all 20 topics"));
 }
 
 static void only_ids_with_commas_are_a_list(void **unused)
@@ -456,7 +458,7 @@ UNIT_MAIN()
 		TEST(a_kraft_move_can_end_without_a_kept_replica),
 		TEST(the_advised_pattern_accepts_all_lasting_harm),
 		TEST(consumers_stop_under_min_isr_from_kafka_3_7_on),
-		TEST(many_topics_get_no_pattern),
+		TEST(only_a_very_long_pattern_is_not_printed),
 		TEST(only_ids_with_commas_are_a_list),
 	};
 

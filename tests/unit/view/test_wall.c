@@ -164,6 +164,17 @@ static void an_outage_on_both_sides_of_a_gap_is_one_outage(void **state)
 	assert_shows(sc, " (5m)");
 }
 
+static void an_outage_that_began_in_a_short_gap_hides_no_worse_one(void **state)
+{
+	static const int32_t counts[] = { 0, -1, 3, 0, 20, 0 };
+	struct screen *sc = *state;
+
+	for (int i = 0; i < 6; i++)
+		set_offline(sc, i, counts[i]);
+	show(sc, 80, 18, 10);
+	assert_shows(sc, "20 partitions were offline from ");
+}
+
 static void the_headline_remembers_lost_data_for_an_hour(void **state)
 {
 	struct screen *sc = *state;
@@ -317,6 +328,8 @@ UNIT_MAIN()
 			a_short_outage_does_not_hide_a_longer_one, begin, end),
 		cmocka_unit_test_setup_teardown(
 			an_outage_on_both_sides_of_a_gap_is_one_outage, begin, end),
+		cmocka_unit_test_setup_teardown(
+			an_outage_that_began_in_a_short_gap_hides_no_worse_one, begin, end),
 		cmocka_unit_test_setup_teardown(
 			the_headline_remembers_lost_data_for_an_hour, begin, end),
 		cmocka_unit_test_setup_teardown(
