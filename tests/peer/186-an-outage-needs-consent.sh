@@ -23,6 +23,15 @@ ok '... and its commands need no client file for a plain listener' eval '! warns
 is '--accept allows it' "$(answer_of "$outages" "${run[@]}" --accept 't.')" '0 ["t0",true]'
 ok 'a bad pattern is named' says_once --accept 2 "$KAFOPS" "${run[@]}" --accept '('
 
+folder=$XDG_STATE_HOME/kafops/runs/scripted
+mkdir -p "$folder"
+jq -n --argjson now "$(now_ms)" '{version: 5, id: "old", ended_at: 0, cluster_id: "scripted", started_at: $now,
+    mode: "active", log_dir_sizes: [], rates: [], lists: [], notes: [],
+    partitions: [{topic: "t0", partition: 0, replicas: [1, 3], from: [1, 2], state: "waiting"}]}' >"$folder/old.json"
+is 'an older run can be resumed' "$(answer_of '[.items[].state]' reassign --resume old)" '0 ["waiting"]'
+ok '... and its dry run names the outage' warns 'will stop the clients of topic t0'
+rm "$folder/old.json"
+
 console_env+=(XDG_STATE_HOME="$XDG_STATE_HOME")
 console_start --bootstrap-server "$address" --operate --throttle 1MB
 wait_text 'all in sync'

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The modes of `kafops reassign` for moves that have begun: --resume, --control and --cancel. */
+#include "../configs.h"
+#include "core/pattern/pattern.h"
+#include "core/run/part.h"
 #include "core/run/unmet.h"
 #include "core/throttles/throttle_advice.h"
 #include "reassign.h"
@@ -81,6 +84,50 @@ static int show_dry_run(struct reassign *re, const struct run *run, const char *
 	return EXIT_DONE;
 }
 
+/* Turns the loop, so earlier entries of the run list become invalid. */
+static void read_waiting_configs(struct reassign *re, const struct run *run)
+{
+	struct plan *waiting = plan_new();
+
+	for (size_t i = 0; i < run->n_parts; i++)
+		if (run->parts[i].state == PART_WAITING)
+			plan_set(waiting, &run->parts[i].target);
+	batch_read_plan_configs(re->job, waiting);
+	plan_free(&waiting);
+}
+
+/* The run's check didn't know these: it was of an older kafops, or the setting has risen since. */
+static void warn_of_outages(struct reassign *re, const struct run *run)
+{
+	struct pattern *accepted = plan_accepted_new(&run->settings.plan);
+	const char *last = NULL;
+
+	for (const struct run_part *part = run->parts; part < run->parts + run->n_parts; part++) {
+		if (part->state != PART_WAITING || str_same(last, part->target.topic) ||
+			!part_would_stop(part, re->job->cl) ||
+			pattern_matches(accepted, part->target.topic))
+			continue;
+		last = part->target.topic;
+		batch_warn(re->job, "%s %s. Lower its min.insync.replicas to %d until the run ends.",
+			run->refuses_outages ? "The run will refuse the moves that would stop topic"
+					     : "The run will stop the clients of topic",
+			last, part->original.n_replicas);
+	}
+	pattern_free(&accepted);
+}
+
+static int preview_resume(struct reassign *re, const struct run_entry *entry, const char *id)
+{
+	read_waiting_configs(re, entry->run);
+	entry = reassign_find(re, id);
+	if (!entry)
+		return EXIT_FAILED;
+	if (!re->opt->has_same_topics && run_unidentified(entry->run, re->job->cl))
+		batch_warn(re->job, RUN_UNCONFIRMED " To confirm, add --same-topics.");
+	warn_of_outages(re, entry->run);
+	return show_dry_run(re, entry->run, "resume the run");
+}
+
 int reassign_resume(struct reassign *re)
 {
 	const struct run_entry *entry = reassign_find(re, re->opt->run);
@@ -102,11 +149,8 @@ int reassign_resume(struct reassign *re)
 	if (entry->held == HELD_BY_OTHER)
 		return reassign_refuse(re, "%s drives run %s. To steer the run, use --control.",
 			entry->holder, id);
-	if (!re->opt->execute && !re->opt->has_same_topics &&
-		run_unidentified(entry->run, re->job->cl))
-		batch_warn(re->job, RUN_UNCONFIRMED " To confirm, add --same-topics.");
 	if (!re->opt->execute)
-		return show_dry_run(re, entry->run, "resume the run");
+		return preview_resume(re, entry, id);
 	if (!runner_resume(re->runner, id, &err) || !give_orders(re, id, &err))
 		return reassign_fail(re, &err);
 	return reassign_follow(re, id);

@@ -61,6 +61,7 @@ struct task {
 	bool is_small, holds_slot;
 	bool lacks_throttle;
 	bool is_put_back;
+	bool is_outage_noted;
 	struct dir_task dirs[];
 };
 
@@ -314,6 +315,8 @@ const char *measure_gate(
 
 /* watch.c. Call it at least once a second, also while the data is stale. */
 void watch_cluster(struct driver *dr);
+/* Warns once that the move stops its partition. */
+void watch_note_outage(struct driver *dr, struct task *task);
 
 /* requests.c. Finds out whether the controller may still execute a request without an answer. */
 void requests_follow_queue(struct driver *dr);

@@ -40,6 +40,10 @@ static void follow_moving(struct driver *dr, struct task *task)
 	struct run_part *part = task->part;
 
 	drive_set_state(dr, part, PART_COPYING);
+	if (!part->is_cancelling && task->pt->n_adding > 0 &&
+		(task->pt->flags & (PT_UNDER_MIN | PT_UNDER | PT_OFFLINE)) == PT_UNDER_MIN &&
+		kafka_caps_min_isr(dr->cl, task->pt->leader) == KNOW_PRESENT)
+		watch_note_outage(dr, task);
 	if (!part->is_cancelling || !require(task, NEED_CANCEL))
 		return;
 	const char *why =

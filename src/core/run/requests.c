@@ -187,10 +187,7 @@ static void add_partition(struct driver *dr, struct command *cm, struct task *ta
 			task->need == NEED_CANCEL ? 0 : to->n_replicas);
 	if (task->need == NEED_START) {
 		if (part_would_stop(part, dr->cl))
-			run_note(dr->run, dr->wall, SEVERITY_WARNING,
-				"%s:%d stops its clients until the copy is in sync. A cancel, or "
-				"min.insync.replicas=%d, ends that sooner.",
-				to->topic, to->partition, task->pt->n_isr);
+			watch_note_outage(dr, task);
 		drive_set_state(dr, part, PART_SUBMITTED);
 		part->sent_at = dr->wall;
 		part->epoch = task->pt->leader_epoch;

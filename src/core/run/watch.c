@@ -96,3 +96,13 @@ void watch_cluster(struct driver *dr)
 		run->gen++;
 	}
 }
+
+void watch_note_outage(struct driver *dr, struct task *task)
+{
+	if (!task->is_outage_noted)
+		run_note(dr->run, dr->wall, SEVERITY_WARNING,
+			"%s:%d stops its clients until the copy is in sync. A cancel, or "
+			"min.insync.replicas=%d, ends that sooner.",
+			task->tp->name, task->pt->id, task->pt->n_isr);
+	task->is_outage_noted = true;
+}

@@ -673,6 +673,21 @@ static void an_older_run_continues_and_reports_the_outage(void **state)
 	assert_int_equal(n_warnings, 1);
 }
 
+static void a_run_reports_an_outage_that_begins_during_a_copy(void **state)
+{
+	entry(0, 4, 2, NULL);
+	run = run_new(plan, facts.cl, &(struct run_settings){ 0 }, facts.now);
+	driver = driver_new(run);
+	start_foreign_move();
+	step_to_the_end();
+	size_t n_before = run->n_notes;
+
+	raise_min_isr();
+	step_to_the_end();
+	assert_int_equal(run->n_notes, n_before + 1);
+	assert_true(str_starts(run->notes[n_before].text, "t:0 stops its clients"));
+}
+
 static void a_throttle_without_waiting_is_a_warning(void **state)
 {
 	make_run((struct run_settings){ .no_wait = true, .plan.throttle = 1000000 });
@@ -765,6 +780,7 @@ UNIT_MAIN()
 		TEST(a_run_starts_no_outage_that_was_not_accepted),
 		TEST(a_resumed_run_knows_what_was_accepted),
 		TEST(an_older_run_continues_and_reports_the_outage),
+		TEST(a_run_reports_an_outage_that_begins_during_a_copy),
 		TEST(a_throttle_without_waiting_is_a_warning),
 		TEST(an_undo_leaves_out_a_recreated_topic),
 		TEST(each_goal_is_checked_at_the_end),
