@@ -88,6 +88,13 @@ static void blame_followers(struct topic_harms *harms, const struct cluster *cl,
 static void blame_assignment(
 	struct topic_harms *harms, const struct cluster *cl, const struct partition *pt)
 {
+	const struct broker *leader = cluster_broker_find(cl, pt->leader);
+
+	/* Without the leader's version, the verdict is only the worse case. */
+	if (leader && cluster_broker_is_silent(cl, leader)) {
+		blame(harms, pt, CAUSE_BROKER_SILENT, leader->id);
+		return;
+	}
 	for (size_t i = 0; i < pt->n_adding; i++)
 		if (cluster_broker_alive(cl, partition_adding(pt)[i]) == KNOW_ABSENT) {
 			blame(harms, pt, CAUSE_BROKER_DOWN, partition_adding(pt)[i]);

@@ -51,8 +51,20 @@ static struct since time_of(const struct timeline *tl, const struct timeline_eve
 
 /* ---- brokers and log dirs ---- */
 
+/* A log dir can fail in a gap or between two polls, without an event. But it changes the counts. */
+static wall_ms unchanged_from(const struct timeline *tl, const struct cluster *cl)
+{
+	wall_ms offline = steady_from(tl, MEASURE_OFFLINE, topic_count(&cl->totals, PT_OFFLINE));
+	wall_ms under = steady_from(tl, MEASURE_UNDER, topic_count(&cl->totals, PT_UNDER));
+
+	if (!offline.ms || !under.ms || !unhealthy_from(tl).ms)
+		return (wall_ms){ 0 };
+	return wall_latest(offline, under);
+}
+
 /* `dir` NULL: of the broker. */
-static struct since failed_since(const struct timeline *tl, int32_t broker, const char *dir)
+static struct since failed_since(
+	const struct timeline *tl, const struct cluster *cl, int32_t broker, const char *dir)
 {
 	for (size_t i = tl->n; i-- > 0;) {
 		const struct timeline_event *ev = &tl->v[i]->ev;
@@ -64,7 +76,7 @@ static struct since failed_since(const struct timeline *tl, int32_t broker, cons
 		if (ev->kind == (dir ? TIMELINE_DIR_ONLINE : TIMELINE_BROKER_UP))
 			return (struct since){ 0 };
 	}
-	return (struct since){ unhealthy_from(tl), false };
+	return (struct since){ dir ? unchanged_from(tl, cl) : unhealthy_from(tl), false };
 }
 
 /* A restart can hide in a gap, so only later starts count. */
@@ -97,13 +109,13 @@ void recall_broker_times(const struct timeline *tl, struct model *md)
 		const struct broker *br = cl->brokers[i];
 
 		if (cluster_broker_alive(cl, br->id) == KNOW_ABSENT)
-			model_recall_broker(md, br->id, NULL, failed_since(tl, br->id, NULL));
+			model_recall_broker(md, br->id, NULL, failed_since(tl, cl, br->id, NULL));
 		for (size_t d = 0; br->disks && d < br->disks->n_dirs; d++) {
 			const char *path = br->disks->dirs[d].path;
 
 			if (br->disks->dirs[d].error)
 				model_recall_broker(
-					md, br->id, path, failed_since(tl, br->id, path));
+					md, br->id, path, failed_since(tl, cl, br->id, path));
 		}
 	}
 }

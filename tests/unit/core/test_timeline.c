@@ -654,6 +654,22 @@ static void a_run_stays_in_order_when_the_clock_steps_back(void **unused)
 	assert_string_equal(news(), "move-started run r: 1 partition\nmove-ended run r: 1 done\n");
 }
 
+static void a_failed_dir_does_not_get_the_time_of_an_earlier_outage(void **state)
+{
+	kill_broker_2();
+	news();
+	timeline_sample_cluster(&tl, fixture_cluster(fx), fixture_now(fx));
+	fixture_free(&fx);
+	fx = fixture_new();
+	fx->at = 1000000;
+	model_set_mode(fx->md, MODE_BROKERS);
+	fixture_said(fx,
+		"lives 1\nsays a 0 leader=-1 replicas=1,2 isr=1\nsays b 0 leader=-1 replicas=2 "
+		"isr=2\nmetadata 1 all controller=1\nreassigning 1\ndir /d error=56\ndisks 1\n");
+	recall_broker_times(&tl, fx->md);
+	assert_int_equal(fixture_cluster(fx)->brokers[0]->disks->dirs->recalled.at.ms, 0);
+}
+
 static void a_new_process_has_the_times_of_the_history(void **unused)
 {
 	fixture_said(fx, "dir /d\ndisks 1\ndir /d error=56\ndisks 1\n");
@@ -758,6 +774,7 @@ UNIT_MAIN()
 		TEST(a_short_gap_is_an_event_only_if_something_changed),
 		TEST(an_unclean_election_accompanies_the_new_leader),
 		TEST(a_run_stays_in_order_when_the_clock_steps_back),
+		TEST(a_failed_dir_does_not_get_the_time_of_an_earlier_outage),
 		TEST(a_new_process_has_the_times_of_the_history),
 		TEST(a_change_that_was_recorded_after_the_saved_state_is_not_repeated),
 		cmocka_unit_test_setup_teardown(

@@ -174,6 +174,16 @@ static void a_missing_controller_explains_a_missing_election(void **state)
 	expect("Broker 4 is down");
 }
 
+static void a_silent_leader_is_no_reason_to_lower_min_isr(void **state)
+{
+	add_topic("solo", "1", 1, "1");
+	fixture_load_text(fx, tree.s);
+	fixture_said(fx, "link 2 up\nlink 1 failed\n");
+	show();
+	assert_null(strstr(screen, "Lower the"));
+	expect("1 under min ISR: solo");
+}
+
 static void an_assignment_can_hold_a_partition_under_min_isr(void **state)
 {
 	static const char move[] =
@@ -225,6 +235,7 @@ UNIT_MAIN()
 		TEST(long_names_cut_no_row_and_hide_no_step),
 		TEST(a_leader_that_stays_in_a_failed_log_dir_is_named),
 		TEST(a_missing_controller_explains_a_missing_election),
+		TEST(a_silent_leader_is_no_reason_to_lower_min_isr),
 		TEST(an_assignment_can_hold_a_partition_under_min_isr),
 		TEST(a_change_of_the_followed_broker_is_not_shown_as_stale),
 	};
