@@ -395,7 +395,7 @@ libapp_a_SOURCES = \
 	src/app/runs/runner_turn.c
 
 libbatch_a_SOURCES = \
-	src/batch/asking.h src/batch/asking.c src/batch/configs.h src/batch/configs.c \
+	src/batch/asking.h src/batch/asking.c include/batch/configs.h src/batch/configs.c \
 	include/batch/batch.h include/batch/commands.def src/batch/batch.c \
 	src/batch/commands/deletion_item.h src/batch/commands/deletion_item.c \
 	include/batch/job.h src/batch/job.c \

@@ -7,7 +7,7 @@
 #include "base/str.h"
 #include "batch/job.h"
 #include "batch/watch.h"
-#include "configs.h"
+#include "batch/configs.h"
 #include "core/change/address_map.h"
 #include "core/settings/servers.h"
 #include "view/zookeeper/session_text.h"

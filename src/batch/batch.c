@@ -23,7 +23,7 @@
 #include "batch/print.h"
 #include "batch/status_formats.h"
 #include "batch/watch.h"
-#include "configs.h"
+#include "batch/configs.h"
 #include "core/change/record.h"
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"

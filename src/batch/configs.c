@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "configs.h"
+#include "batch/configs.h"
 
 #include "base/mem.h"
 #include "batch/plan_request.h"

@@ -3,7 +3,7 @@
 #include "batch/plan_request.h"
 
 #include "app/planfile.h"
-#include "configs.h"
+#include "batch/configs.h"
 #include "core/reassign/plan_edit.h"
 #include "core/run/reversal.h"
 

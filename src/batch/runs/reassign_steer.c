@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The modes of `kafops reassign` for moves that have begun: --resume, --control and --cancel. */
-#include "../configs.h"
+#include "batch/configs.h"
 #include "core/pattern/pattern.h"
 #include "core/run/part.h"
 #include "core/run/unmet.h"
