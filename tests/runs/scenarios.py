@@ -120,7 +120,7 @@ def target_dies(t):
     t.revive(t.b)
     t.shows("copying")
     run.finish()
-    for line in "brokers: 20 KiB/s", f"Broker {t.b} went down", f"Broker {t.b} is up again":
+    for line in "brokers: 20 kB/s", f"Broker {t.b} went down", f"Broker {t.b} is up again":
         assert line in " ".join(run.report().split()), run.report()
     catches_false_events(t)
 
