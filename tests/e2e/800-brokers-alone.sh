@@ -131,7 +131,7 @@ ok 'the console ends' ended_with 0
 
 console_start replay --view overview --speed 0 "$scratch/trace"
 ok 'the replay ends in the same state' wait_text 'STALE: no answer from the brokers'
-ok '... with the dead broker' screen_has "missing broker $stopped"
+ok '... with the dead broker' screen_has -E "Broker $stopped .*is down"
 
 console_start --bootstrap-server "$KAFOPS_BOOTSTRAP"
 ok 'while no broker answers, a new console says why' wait_text -E 'last error .*refused'
