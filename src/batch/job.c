@@ -127,7 +127,7 @@ bool batch_job_found_no_topic(const struct batch_job *job, struct err *err)
 {
 	if (!job->pattern || job->has_match || job->is_undecided)
 		return false;
-	err_set(err, ERR_NOT_FOUND, "no topic matches %s", job->opt->topic_pattern);
+	err_set(err, ERR_NOT_FOUND, "no topic matches %s", STR_QUOTE(job->opt->topic_pattern, 200));
 	return true;
 }
 
