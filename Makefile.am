@@ -36,6 +36,7 @@ libbase_a_SOURCES = \
 libcore_a_SOURCES = \
 	include/core/change/address_map.h src/core/change/address_map.c \
 	include/core/cluster/appraisal.h src/core/cluster/appraisal.c \
+	include/core/cluster/behaviour.h src/core/cluster/behaviour.c \
 	include/core/select/choice.h src/core/select/choice.c src/core/select/choice_text.c \
 	include/core/settings/client_config.h src/core/settings/client_config.c \
 	src/core/settings/client_config_parts.h src/core/settings/client_config_login.c src/core/settings/client_config_msk.c src/core/settings/client_config_oauth.c src/core/settings/client_config_providers.c src/core/settings/client_config_tls.c \
@@ -123,7 +124,6 @@ libcore_a_SOURCES = \
 	include/core/cluster/eligible.h \
 	include/core/cluster/quorum.h src/core/cluster/quorum.c src/core/model/model_kraft.c \
 	include/core/cluster/offsets.h src/core/cluster/offsets.c \
-	src/core/cluster/traits.c \
 	include/core/health/whatif.h src/core/health/whatif.c \
 	include/core/cluster/unlisted.h src/core/cluster/unlisted.c \
 	include/core/strays/strays.h src/core/strays/strays.c src/core/strays/strays_text.c \
@@ -138,7 +138,6 @@ libcore_a_SOURCES = \
 	include/core/problems/inter_broker.h src/core/problems/inter_broker.c \
 	include/core/problems/under_cause.h src/core/problems/under_cause.c \
 	include/core/cluster/history.h src/core/cluster/history.c src/core/model/model_history.c src/core/model/model_attempts.c src/core/model/model_clock.c src/core/model/model_refuser.c src/core/model/model_observe.c \
-	include/core/cluster/kafka_version.h src/core/cluster/kafka_version.c \
 	include/core/settings/zkconnect.h src/core/settings/zkconnect.c \
 	include/core/zookeeper/zkdata.h src/core/zookeeper/zkdata.c \
 	src/core/zookeeper/zkdata_read.h src/core/zookeeper/zkdata_assign.c src/core/zookeeper/zkdata_broker.c src/core/zookeeper/zkdata_secrets.c \

@@ -335,11 +335,16 @@ expect "an API that writes reads" "$named" "wire_delete_topics: no such row that
 expect "the encoder has another name" "$named" "wire_delete_topics: kafka_write.o does not call it"
 run "an encoder that nobody calls"
 
-put src/core/model/knows.c 'cluster_is_polled(cl)'
+put src/core/model/knows.c 'cl->mode'
+put src/core/cluster/behaviour.c 'KAFKA_VERSION(3, 7)'
 put src/app/session/session_live.c 'MODE_BROKERS'
-for word in MODE_KRAFT cluster_is_polled 'cl->mode' SOURCE_BROKERS fact.source czxid zk.conn zk.clock_ahead; do
+for word in MODE_KRAFT 'cl->mode' is_kraft KAFKA_VERSION least_version; do
+	echo "$word" >>"$src/src/core/cluster/asks.c"
+	expect "core reads $word" "only the sources, the model" "src/core/cluster/asks.c:$(wc -l <"$src/src/core/cluster/asks.c"):$word"
+done
+for word in SOURCE_BROKERS fact.source czxid zk.conn zk.clock_ahead; do
 	echo "$word" >>"$src/src/view/asks.c"
-	expect "a view reads $word" "only 8 other files" "src/view/asks.c:$(wc -l <"$src/src/view/asks.c"):$word"
+	expect "a view reads $word" "only 7 other files" "src/view/asks.c:$(wc -l <"$src/src/view/asks.c"):$word"
 done
 run "sources of facts"
 

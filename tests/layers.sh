@@ -156,21 +156,26 @@ includes_where "other angled headers are libc's" \
 
 # ---- sources of facts --------------------------------------------------------
 
-# The wiring, the field czxid of files and output, and the command that deletes /controller.
-# Every other file asks core/cluster: a fact, freshness.h, identity.h or cluster_traits.
-may_see_source='src/app/session/session_live.c
-src/batch/commands/cmd_info.c
-src/batch/commands/deletion_item.c
-src/core/change/move_controller.c
-src/core/change/record.c
-src/core/run/file/run_write.c
-src/view/brokers/broker_list.c
-src/view/deletions/deletion_list.c'
-source_words='\b(SOURCE|MODE)_(ZOOKEEPER|BROKERS|KRAFT)\b|cluster_is_polled|(\bcl|cluster\([^()]*\))->mode\b|czxid'
-source_words+='|fact(\.|->)(source|epoch)\b|zk\.(epoch|conn|load|clock_ahead|is_clock_seen|newest_write)'
-(cd "$top_srcdir" && cut -f2 "$scratch/files" | grep -vE '/(zookeeper|cluster|model|deletion|problems|files)/' |
-	grep -vxF "$may_see_source" | xargs grep -noE "$source_words" /dev/null) >"$scratch/bad"
-claim "only 8 other files see the mode, a fact's source, czxid, or ZooKeeper's session or clock" "$scratch/bad"
+# words_only_in NAME WORDS PATHS: only PATHS may contain WORDS (both patterns).
+words_only_in() {
+	(cd "$top_srcdir" && cut -f2 "$scratch/files" | grep -vE "$3" | xargs grep -noE "$2" /dev/null) >"$scratch/bad"
+	claim "$1" "$scratch/bad"
+}
+
+# Every other file names a behaviour of core/cluster/behaviour.h. The three headers define the words.
+mode_words='\bMODE_(ZOOKEEPER|BROKERS|KRAFT)\b|(\bcl|\bcluster|cluster\([^()]*\))(->|\.)mode\b|\bis_kraft\b'
+mode_words+='|\bKAFKA_VERSION\b|least_version\b|"inter\.broker\.protocol\.version"'
+may_see_mode='^(src|include)/(io|wire|core/model)/|^src/app/session/session_live\.c$|^src/core/cluster/behaviour\.c$'
+may_see_mode+='|^include/core/cluster/(cluster|event|types/broker_info)\.h$'
+words_only_in "only the sources, the model and behaviour.c know the mode or a Kafka version" "$mode_words" "$may_see_mode"
+
+# The exceptions wire the sources, have the field czxid of files and output, or delete /controller.
+# Every other file asks core/cluster: a fact, freshness.h or identity.h.
+source_words='\bSOURCE_(ZOOKEEPER|BROKERS)\b|czxid|fact(\.|->)(source|epoch)\b'
+source_words+='|zk\.(epoch|conn|load|clock_ahead|is_clock_seen|newest_write)'
+may_see_source='/(zookeeper|cluster|model|deletion|problems|files)/'
+may_see_source+='|/(session_live|deletion_item|move_controller|record|run_write|broker_list|deletion_list)\.c$'
+words_only_in "only 7 other files see a fact's source, czxid, or ZooKeeper's session or clock" "$source_words" "$may_see_source"
 
 # ---- symbols -----------------------------------------------------------------
 # $scratch/symbols: object, undefined symbol.

@@ -81,7 +81,7 @@ static void console_open_topic(struct console *co, const char *name)
 	if (!*name)
 		console_say(co, true, "Name a topic, for example :topic orders");
 	else if (!cluster_topic_find(session_cluster(co->ss), name))
-		console_say(co, true, cluster_traits(session_cluster(co->ss))->hides_topics ? "The brokers list no topic named %s." : "No topic is named %s.", name);
+		console_say(co, true, behaviour_of(session_cluster(co->ss))->hides_topics ? "The brokers list no topic named %s." : "No topic is named %s.", name);
 	else
 		console_open(co, &partition_list, name);
 }

@@ -95,7 +95,7 @@ static void record_decision(struct gate *g, struct record *re, const struct comm
 		return;
 	re->request = words.request;
 	if (!cm->ops->to_zookeeper && fa->cl->controller_fact.know == KNOW_PRESENT &&
-		!fa->cl->kraft.is_on)
+		!behaviour_of(fa->cl)->forwards_changes)
 		re->broker = fa->cl->controller.broker;
 	re->controller_epoch = cluster_controller_epoch(fa->cl);
 }
@@ -132,7 +132,7 @@ bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struc
 		.who = *g->opt.who,
 		.cluster_id = fa.cl->cluster_id,
 		.zookeeper = g->opt.zookeeper,
-		.cluster_mode = fa.cl->kraft.is_on ? cluster_traits(fa.cl)->mode : NULL,
+		.cluster_mode = behaviour_of(fa.cl)->has_quorum ? behaviour_of(fa.cl)->name : NULL,
 		.mode = g->opt.port != NULL ? "operate" : "read-only",
 		.command = cm->ops->name,
 		.danger = (int)cm->ops->danger,

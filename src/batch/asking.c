@@ -93,7 +93,7 @@ static void set_brokers_timed_out(const struct cluster *cl, const char *within, 
 		err_set(err, ERR_TIMEOUT, "not all brokers answered within %s; broker %d: %s", within, br->id, br->link.error);
 	else
 		err_set(err, ERR_TIMEOUT, "not all brokers answered within %s. Allow more time with --timeout%s", within,
-			cluster_traits(cl)->timeout_advice);
+			behaviour_of(cl)->has_znodes ? ", or leave the brokers out with --from zookeeper" : "");
 }
 
 /* ---- waiting ------------------------------------------------------------------------------- */

@@ -13,7 +13,6 @@
 #include "app/exit.h"
 #include "app/reach.h"
 #include "app/session/session.h"
-#include "core/cluster/kafka_version.h"
 #include "core/cluster/unlisted.h"
 #include "base/err.h"
 #include "base/str.h"
@@ -116,7 +115,7 @@ static void warn_no_topics(struct answer *an)
 	const struct cluster *cl = an->job.cl;
 	size_t n;
 
-	if (!cluster_traits(cl)->hides_topics || cl->n_topics > 0 || cl->topics_fact.know != KNOW_PRESENT || an->command->list != BATCH_TOPICS)
+	if (!behaviour_of(cl)->hides_topics || cl->n_topics > 0 || cl->topics_fact.know != KNOW_PRESENT || an->command->list != BATCH_TOPICS)
 		return;
 	n = unlisted_total(cl);
 	if (n > 0 || cl->n_disks == 0)
@@ -170,13 +169,13 @@ static void open_parts(struct batch_job *job, struct session *ss)
 
 static void explain_no_topic(struct answer *an)
 {
-	if (an->command == &cmd_deletions && an->job.cl->kraft.is_on) {
+	if (an->command == &cmd_deletions && behaviour_of(an->job.cl)->deletes_at_once) {
 		batch_note(&an->job, "In KRaft mode, this command lists only deletions with an unknown outcome, and topics with stray folders.");
 		return;
 	}
 	batch_hint_part(&an->job);
-	if (cluster_traits(an->job.cl)->hides_topics)
-		batch_note(&an->job, an->job.cl->kraft.is_on ? "The brokers don't list topics that this login may not describe." :
+	if (behaviour_of(an->job.cl)->hides_topics)
+		batch_note(&an->job, behaviour_of(an->job.cl)->deletes_at_once ? "The brokers don't list topics that this login may not describe." :
 			   "The brokers don't list topics that are being deleted, or that this login may not describe.");
 }
 
@@ -259,11 +258,11 @@ static void hint_at_info(const struct answer *an)
 
 static const char *why_no_items(const struct answer *an)
 {
-	if (an->command == &cmd_deletions && an->job.cl->kraft.is_on && an->env.complete)
+	if (an->command == &cmd_deletions && behaviour_of(an->job.cl)->deletes_at_once && an->env.complete)
 		return "no deletion is pending, and kafops has noted no stray folders from its own deletions and runs on this host";
 	if (an->command->nothing && an->env.complete)
 		return an->command->nothing;
-	if (an->command == &cmd_deletions && cluster_traits(an->job.cl)->hides_queues && !an->job.pattern)
+	if (an->command == &cmd_deletions && behaviour_of(an->job.cl)->hides_queues && !an->job.pattern)
 		return "no deletion that kafops knows of is in progress";
 	return json_array_size(an->job.warnings) > 0 ? "no certain match; see the warnings" : "nothing matches";
 }

@@ -405,7 +405,7 @@ static void warn_unread_configs(struct batch_job *job)
 		batch_warn(job, "/config/brokers can't be read: %s", why_text(cl->zk.config_brokers_why));
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->config_fact.know == KNOW_UNREADABLE)
-			batch_warn(job, cluster_traits(cl)->polls_configs ? "can't read the rates of broker %d: %s" : "/config/brokers/%d can't be read: %s",
+			batch_warn(job, behaviour_of(cl)->is_polled ? "can't read the rates of broker %d: %s" : "/config/brokers/%d can't be read: %s",
 				cl->brokers[i]->id, why_text(cl->brokers[i]->config_why));
 	for (size_t i = 0; i < cl->n_configs_only; i++)
 		if (cl->configs_only[i].fact.know == KNOW_UNREADABLE)

@@ -100,7 +100,8 @@ int watch_run(struct batch_job *job, const struct envelope *env, struct err *err
 		return EXIT_DONE;
 	/* With ZooKeeper, scripts rely on 0. */
 	if (wa.error == 0)
-		return wa.was_stale && job->cl->kraft.is_on ? EXIT_SOME_FAILED : EXIT_DONE;
+		return wa.was_stale && behaviour_of(job->cl)->has_quorum ? EXIT_SOME_FAILED
+									 : EXIT_DONE;
 	err_set(err, ERR_IO, "standard output: %s", strerror(wa.error));
 	return EXIT_FAILED;
 }

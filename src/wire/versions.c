@@ -5,7 +5,7 @@
 
 #include "wire/code.h"
 #include "wire/pass.h"
-#include "core/cluster/kafka_version.h"
+#include "core/cluster/types/broker_info.h"
 
 enum { RANGES };
 enum { FEATURES_EPOCH_TAG = 1 };

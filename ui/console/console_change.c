@@ -140,13 +140,15 @@ bool console_change_key(struct console *co, const struct term_event *ev)
 
 void console_change_znode(struct console *co)
 {
-	const char *refusal = cluster_traits(session_cluster(co->ss))->znode_refusal;
+	const struct behaviour *kafka = behaviour_of(session_cluster(co->ss));
 
 	if (co->world.op.change->step != CHANGE_CHECKED || !co->world.op.change->offers_fallback) {
 		console_say(co, true,
-			refusal ? "z writes to ZooKeeper, so %s."
-				: "z works only when Kafka can't delete the topic on request.",
-			refusal);
+			kafka->has_znodes
+				? "z works only when Kafka can't delete the topic on request."
+				: kafka->hides_zookeeper
+				? "z writes to ZooKeeper, so it needs --zookeeper."
+				: "z writes to ZooKeeper, so it doesn't work in KRaft mode.");
 		return;
 	}
 	gate_fall_back(co->world.op.gate);
@@ -252,8 +254,8 @@ bool console_key_works(const struct console *co, enum action a)
 	if (a == ACTION_ELECT || a == ACTION_ELECT_PARTITION || a == ACTION_ELECT_ALL)
 		return offers_election(co, a);
 	if (a == ACTION_UNREGISTER)
-		return session_cluster(co->ss)->kraft.is_on && cursor_broker(co) != NULL &&
-			!cursor_broker(co)->up;
+		return behaviour_of(session_cluster(co->ss))->keeps_registrations &&
+			cursor_broker(co) != NULL && !cursor_broker(co)->up;
 	if (a == ACTION_STRAYS_COPY || a == ACTION_STRAYS_DISMISS)
 		return sc->type == &stray_page && opened_strays(co) != NULL;
 	if (a == ACTION_TOGGLE_ITEM)

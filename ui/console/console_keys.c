@@ -24,7 +24,7 @@ static const struct console_view *view_with_key(int32_t key)
 void console_say_elsewhere(struct console *co, int32_t key)
 {
 	const struct console_view *v = view_with_key(key);
-	uint64_t opened = session_cluster(co->ss)->kraft.is_on ? IN_STRAYS : IN_DELETION;
+	uint64_t opened = behaviour_of(session_cluster(co->ss))->deletes_at_once ? IN_STRAYS : IN_DELETION;
 	char text[KEYMAP_KEY_MAX];
 
 	keymap_key_text(key, text);

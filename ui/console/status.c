@@ -5,7 +5,6 @@
 
 #include "app/session/session.h"
 #include "core/change/address_map.h"
-#include "core/cluster/kafka_version.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/deletion/deletion.h"
@@ -92,7 +91,7 @@ enum cell_style status_controller(const struct cluster *cl, char out[STATUS_WORD
 	if (cluster_controller_epoch(cl) >= 0)
 		str_printf(out, STATUS_WORD_MAX, "ctrl %s e%d", id, cluster_controller_epoch(cl));
 	else
-		str_printf(out, STATUS_WORD_MAX, "ctrl %s%s", id, cluster_traits(cl)->knows_registrations ? " e?" : "");
+		str_printf(out, STATUS_WORD_MAX, "ctrl %s%s", id, behaviour_of(cl)->has_znodes ? " e?" : "");
 	return absent && !cluster_is_stale(cl) ? CELL_WRONG : CELL_NORMAL;
 }
 

@@ -41,7 +41,7 @@ static const char *missing_facts(const struct console *co)
 		str_printf(co->planner->waiting, sizeof(co->planner->waiting),
 			"Waiting for %s, because the assignment may have changed. Press Enter to "
 			"plan with the stale assignment.",
-			cluster_traits(cl)->origin);
+			behaviour_of(cl)->origin);
 		return co->planner->waiting;
 	}
 	if (goal_only_reorders(co->planner->goal))

@@ -79,7 +79,7 @@ static bool check_again(struct console *co)
 	if (cluster_is_stale(plan->fa.cl))
 		why = arena_printf(co->ar,
 			"Can't check the plan, because %s's data isn't up to date.",
-			cluster_traits(plan->fa.cl)->origin);
+			behaviour_of(plan->fa.cl)->origin);
 	else if (totals.n_errors > 0 || plan_has_error(ru->form.findings))
 		why = "The run can't start until the errors are resolved.";
 	else if (ru->form.run->n_parts == 0)

@@ -38,9 +38,8 @@ void runs_fini(struct console *co)
 const char *runs_refusal(const struct console *co)
 {
 	const struct cluster *cl = session_cluster(co->ss);
-	int version = plan_least_version(cl);
 
-	if (version > 0 && version < KAFKA_VERSION(2, 4))
+	if (kafka_lacks_move_api(cl))
 		return "kafops runs plans from Kafka 2.4 on.";
 	if (session_replay(co->ss).is_replay) /* with --operate, the runner refuses the last step */
 		return co->opt->operate ? NULL : "Read-only: this is a recording.";

@@ -117,7 +117,7 @@ void runs_steer(struct console *co, enum run_verb verb)
 			"Partitions that copy into a full disk keep their original replicas. %s"
 			"After a cancelled move between log dirs, retention and compaction stay "
 			"off for that replica until its broker restarts. %s",
-			session_cluster(co->ss)->kraft.is_on
+			!behaviour_of(session_cluster(co->ss))->may_keep_cancelled
 				? ""
 				: "On Kafka 2.6.0 to 3.4.0 this frees no space. ",
 			help);

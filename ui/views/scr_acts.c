@@ -26,7 +26,7 @@ static void scr_acts_put(struct page *pg, const struct cluster *cl, const struct
 		page_text(pg, "", "Enter shows the effect, and what to type. Nothing is sent before that.", CELL_DIM);
 	else
 		page_text(pg, "ACTION", "kafops has no action for this deletion.", CELL_NORMAL);
-	if (!cluster_traits(cl)->has_markers)
+	if (!behaviour_of(cl)->has_znodes)
 		return;
 	page_gap(pg);
 	page_text(pg, "NOTE", "Don't remove the deletion marker in /admin/delete_topics. That doesn't cancel the deletion, and after the next controller election the topic "

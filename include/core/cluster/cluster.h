@@ -13,6 +13,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "core/cluster/behaviour.h"
 #include "core/cluster/disks.h"
 #include "core/cluster/event.h"
 #include "core/cluster/freshness.h"
@@ -233,8 +234,8 @@ struct zookeeper_facts {
 	struct strset markers;   /* children of /admin/delete_topics, sorted */
 };
 
-/* Who owns assignments, leaders and ISRs. */
-enum cluster_mode { MODE_ZOOKEEPER, MODE_BROKERS };
+/* Where the facts come from. A broker's answer turns MODE_BROKERS into MODE_KRAFT. Read behaviour_of() instead. */
+enum cluster_mode { MODE_ZOOKEEPER, MODE_BROKERS, MODE_KRAFT };
 
 struct cluster {
 	enum cluster_mode mode;
@@ -347,28 +348,6 @@ const struct partition *cluster_partition_find(const struct cluster *cl, const c
 /* A topic that isn't in `topics` doesn't exist. Metadata omits forbidden and queued topics, so only ZooKeeper shows this. */
 bool cluster_lists_all_topics(const struct cluster *cl);
 
-/* What kafops can know of this kind of cluster, and the words for it. Prefer a fact if one fits.
- * Where Kafka itself behaves differently in KRaft mode, read `kraft.is_on`. */
-struct traits {
-	bool hides_topics;          /* a topic that isn't listed may still exist */
-	bool hides_queues;          /* the controller has queues, as of deletions, that kafops can't read */
-	bool has_markers;           /* markers show every deletion; without them, kafops follows its own requests */
-	bool knows_times;           /* the time of a change is known without having seen the change */
-	bool knows_registrations;   /* of brokers and the controller: all listeners, and epochs */
-	bool polls_configs;         /* configs arrive only on request, and only from brokers that are up */
-	const char *mode;           /* as `info` prints it */
-	const char *origin;         /* after "the data from" */
-	const char *gap;            /* after "times unknown"; NULL: they are known */
-	const char *unchecked;      /* why some problems are never found, or NULL */
-	const char *znode_refusal;  /* after "writes to ZooKeeper, so"; NULL: kafops can write there */
-	const char *moves_unread;   /* why a throttle may still be in use */
-	const char *id_advice;      /* if the cluster id is unknown */
-	const char *timeout_advice; /* after "Allow more time with --timeout" */
-};
-
-const struct traits *cluster_traits(const struct cluster *cl);
-/* Only for the folders that may look at a source (tests/layers.sh). Others ask cluster_traits. */
-static inline bool cluster_is_polled(const struct cluster *cl) { return cl->mode == MODE_BROKERS; }
 /* -1: unknown. */
 int32_t cluster_controller_epoch(const struct cluster *cl);
 /* Whether the list of queued deletions was read. *why (may be NULL) says why it is unreadable. */

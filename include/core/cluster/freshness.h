@@ -21,6 +21,8 @@ bool cluster_is_observed(const struct cluster *cl, mono_ms since);
 const char *cluster_stale_reason(const struct cluster *cl);
 /* Why, as sentences for an operator whose change is refused. */
 const char *cluster_stale_advice(const struct cluster *cl);
+/* What to do if the cluster id is unknown. */
+const char *cluster_id_advice(const struct cluster *cl);
 /* The brokers answer, but their data is stale because no controller works. */
 bool cluster_awaits_controller(const struct cluster *cl);
 /* Why the data is stale if it comes from the brokers' caches, or NULL. */

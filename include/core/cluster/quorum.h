@@ -55,7 +55,6 @@ enum registration { REGISTRATION_NONE, REGISTRATION_FENCED, REGISTRATION_ACTIVE 
 
 /* All zero unless the cluster runs in KRaft mode. */
 struct kraft_facts {
-	bool is_on;
 	struct fact quorum_fact;
 	char *quorum_why;
 	struct quorum quorum; /* the last one that was read */

@@ -174,7 +174,7 @@ const struct deletion *deletions_find(const struct deletions *ds, const char *to
 /* Without ZooKeeper, a topic counts as deleted only if each of its brokers has reported that. `de` NULL: its brokers are unknown. */
 static inline bool deletion_is_unconfirmed(const struct cluster *cl, const struct deletion *de)
 {
-	return cluster_traits(cl)->hides_queues && (de == NULL || de->is_untraceable || (de->state == DELETION_DONE && de->orphans != 0));
+	return behaviour_of(cl)->hides_queues && (de == NULL || de->is_untraceable || (de->state == DELETION_DONE && de->orphans != 0));
 }
 
 /* Names, static: of kafops-output(5) ("broker-down", "waiting", "not-begun", "certain"), and Kafka's ("ReplicaDeletionStarted") with a short form ("Started"). */

@@ -4,7 +4,6 @@
 #define CORE_REASSIGN_PLAN_FACTS_H
 
 #include "core/cluster/assignment.h"
-#include "core/cluster/kafka_version.h"
 #include "core/reassign/plan.h"
 #include "core/reassign/plan_moves.h"
 
@@ -81,7 +80,5 @@ struct ids plan_unknown_racks(const struct cluster *cl);
 const char *plan_rack(const struct broker *br);
 /* False if the name of the future replica's folder would be too long for a file system. */
 bool plan_can_name_dir(const char *topic, int32_t partition);
-/* Up to Kafka 2.6, a broker with an offline log dir creates no new log. True if in doubt. */
-bool plan_refuses_replicas(const struct broker *br);
 
 #endif

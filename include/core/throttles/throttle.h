@@ -34,8 +34,6 @@ enum throttle_setting {
 };
 /* "leader.replication.throttled.rate": Kafka's name. Static. */
 const char *throttle_setting_name(enum throttle_setting setting);
-/* Whether a rate of <default> limits the broker: only from Kafka 3.9.0 on (KAFKA-10190). KNOW_UNKNOWN: its version is unknown. */
-enum know throttle_default_acts(const struct broker *br);
 /* The rate in force on a broker: its own, else that of all brokers if it acts; INT64_MAX: none limits it. False: not known. */
 bool throttle_rate_on(const struct cluster *cl, int32_t id, enum throttle_setting setting, int64_t *rate);
 

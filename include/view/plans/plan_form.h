@@ -37,7 +37,7 @@ struct plan_form {
 	struct strset topics;     /* the scope that it was made with */
 	struct err draft_error;   /* why the draft lacks the last edits */
 	struct plan_progress progress; /* at the last whole check */
-	char *accepted; /* owns fa.settings.accept */
+	char *accepted;                /* owns fa.settings.accept */
 	bool is_saved;
 	bool has_chosen_throttle; /* else the proposed throttle applies */
 
@@ -73,9 +73,6 @@ bool plan_form_has_started(const struct plan_form *form);
 bool plan_form_names_dirs(const struct plan_form *form);
 /* A time to finish in can take the place of a rate. */
 bool plan_form_accepts_time(struct plan_form *form);
-
-/* Of the oldest broker whose version is known; 0 if there is none. */
-int plan_least_version(const struct cluster *cl);
 
 /* A row's key is "topic-partition". plan_key_parse gives a NULL topic for any other text. */
 const char *plan_key_text(struct plan_key key, struct arena *ar);

@@ -22,7 +22,7 @@ void polled_put_connecting(struct strbuf *sb, const struct cluster *cl, const ch
 /* Adds the head line "`what` unknown: why" if a broker refuses this poll. */
 void polled_explain(struct view *view, enum poll_kind kind, const char *what);
 
-/* For a field's `has_data`: see struct traits. */
+/* For a field's `has_data`: see struct behaviour. */
 bool view_has_times(const struct view *view);
 bool view_has_registrations(const struct view *view);
 

@@ -55,7 +55,7 @@ static bool has_folder(struct runner *rn, struct err *err)
 	if (rn->cluster_id == NULL)
 		return err_set(err, ERR_NOT_FOUND,
 			"runs are stored by cluster id, and the id is unknown. %s",
-			cluster_traits(session_cluster(rn->op->ss))->id_advice);
+			cluster_id_advice(session_cluster(rn->op->ss)));
 	return rn->folder != NULL || err_set(err, rn->error.code, "%s", rn->error.text);
 }
 
@@ -143,7 +143,7 @@ bool runner_update(struct runner *rn, const struct changes *ch)
 	if (!rn->has_news)
 		return false;
 	session_follow_moves(rn->op->ss, runner_is_busy(rn));
-	if (cluster_traits(session_cluster(rn->op->ss))->polls_configs)
+	if (behaviour_of(session_cluster(rn->op->ss))->is_polled)
 		pass_needs(rn);
 	runner_publish(rn, NULL);
 	rn->has_news = false;

@@ -206,7 +206,7 @@ static bool share_batch(struct session *ss)
 	struct live *li = &ss->live;
 	size_t n = 0;
 
-	if (!cl->kraft.is_on || li->configs.repeats || li->may_write)
+	if (!behaviour_of(cl)->has_quorum || li->configs.repeats || li->may_write)
 		return false;
 	int32_t *brokers = mem_array(cl->n_brokers + 1, sizeof(*brokers));
 
@@ -242,7 +242,7 @@ void configs_choose(struct session *ss)
 			add_needed(&batch, ss, user, now);
 	if (configs->repeats && !ss->live.needs.is_idle)
 		add_fill(&batch, configs, cl, now);
-	if (configs->repeats && !cl->kraft.is_on)
+	if (configs->repeats && !behaviour_of(cl)->has_quorum)
 		add_probe(&batch, cl, subjects);
 	poll_subjects_fill(subjects, batch.v, batch.n);
 }

@@ -37,7 +37,7 @@ static uint64_t count_away(const struct cluster *cl)
 
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		n += cl->brokers[i]->up ? 0 : cl->brokers[i]->replicas;
-	return cl->kraft.is_on ? n : 0;
+	return behaviour_of(cl)->deletes_at_once ? n : 0;
 }
 
 static void read_now(struct session *ss)
@@ -71,7 +71,7 @@ static void begin(struct session *ss, const char *cluster_id)
 	mem_free(&ke->cluster_id);
 	ke->cluster_id = mem_strdup(cluster_id);
 	ke->is_due = ke->is_writing = ke->has_failed = ke->is_unread = false;
-	ke->memory = (cluster_traits(model_cluster(ss->model))->has_markers ? memory_open : memory_open_requests)(cluster_id, &err);
+	ke->memory = (behaviour_of(model_cluster(ss->model))->has_znodes ? memory_open : memory_open_requests)(cluster_id, &err);
 	if (ke->memory == NULL)
 		say(ss, "Can't save the history of deletions", &err);
 	else
@@ -129,7 +129,7 @@ void keeper_turn(struct session *ss)
 	    (ke->cluster_id == NULL || strcmp(ke->cluster_id, cl->cluster_id) != 0))
 		begin(ss, cl->cluster_id);
 	/* Another kafops on this host saves its request before the topic leaves Metadata. */
-	if (ke->memory != NULL && !cluster_traits(cl)->has_markers && (ke->topics_gen != cl->topics_gen || ke->n_away != count_away(cl)))
+	if (ke->memory != NULL && !behaviour_of(cl)->has_znodes && (ke->topics_gen != cl->topics_gen || ke->n_away != count_away(cl)))
 		read_now(ss);
 	if (ke->memory == NULL)
 		return;
@@ -153,7 +153,7 @@ static void write_and_wait(struct session *ss)
 
 void session_note_deletion(struct session *ss, const struct request *rq)
 {
-	if (cluster_traits(model_cluster(ss->model))->has_markers)
+	if (behaviour_of(model_cluster(ss->model))->has_znodes)
 		return;
 	for (size_t i = 0; i < rq->n; i++)
 		model_request_deletion(ss->model, rq->items[i].topic, rq->id, clock_wall());

@@ -62,7 +62,7 @@ static void need_deletions(struct needs *needs, const struct cluster *cl, bool m
 			hot_until(history->request.id ? history->changed : history->first_seen);
 		add_hosts(hosts, cl, history);
 	}
-	if (cluster_traits(cl)->has_markers)
+	if (behaviour_of(cl)->has_znodes)
 		poll_subjects_fill(&needs->subjects[POLL_QUEUED], topics, n);
 	else if (may_validate)
 		poll_subjects_fill(&needs->subjects[POLL_DELETION_QUEUE], topics, n);
@@ -77,7 +77,7 @@ static bool knows_deletions(const struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
 
-	if (cluster_traits(cl)->has_markers)
+	if (behaviour_of(cl)->has_znodes)
 		return cluster_deletion_queue(cl, NULL) != KNOW_UNKNOWN;
 	return cl->metadata_fact.know != KNOW_UNKNOWN || cl->asked_fact.know != KNOW_UNKNOWN;
 }
@@ -133,14 +133,14 @@ void live_pass_needs(struct session *ss)
 
 	if (li->kafka == NULL)
 		return;
-	needs->has_controller = cluster_traits(cl)->knows_registrations &&
+	needs->has_controller = behaviour_of(cl)->has_znodes &&
 		fact_is_confirmed(cl, &cl->controller_fact) && cl->controller.broker != BROKER_NONE;
 	needs->controller = cl->controller.broker;
 	needs->quiet_from = is_busy ? (mono_ms){ 0 } : cluster_quiet_from(cl);
 	/* The first round of a batch command waits for the queue, even if the queue is empty. */
 	if (knows_deletions(ss) && (!needs->has_subjects || has_changed))
 		need_deletions(needs, cl, li->may_validate);
-	if (cl->kraft.is_on)
+	if (behaviour_of(cl)->empties_isr)
 		need_eligible(needs, cl);
 	configs_choose(ss);
 	kclient_need(li->kafka, needs);

@@ -111,7 +111,7 @@ void archive_read_state(const struct archive *ar, struct saved_state *state)
 
 const char *archive_login(const struct archive *ar)
 {
-	return cluster_traits(ar->cl)->hides_topics ? ar->command_config : NULL;
+	return behaviour_of(ar->cl)->hides_topics ? ar->command_config : NULL;
 }
 
 void archive_write_state(const struct archive *ar, wall_ms now, struct strbuf *out)

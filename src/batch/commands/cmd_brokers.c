@@ -61,7 +61,7 @@ static void run(struct batch_job *job)
 			"under-replicated followers are left out");
 	if (cl->controller_fact.know == KNOW_UNREADABLE)
 		batch_warn(job, "can't read /controller: %s", why_text(cl->controller_why));
-	if (cl->kraft.is_on)
+	if (behaviour_of(cl)->has_quorum)
 		add_controllers(job);
 }
 

@@ -39,8 +39,8 @@ static void leave_out_repeats(struct batch_change *bc)
 		const struct earlier_request *er = &it->earlier;
 		int32_t epoch = cluster_controller_epoch(fa.cl);
 		/* A KRaft broker sends the request to the next controller, too. */
-		bool is_new_controller =
-			!fa.cl->kraft.is_on && epoch >= 0 && er->epoch >= 0 && er->epoch != epoch;
+		bool is_new_controller = !behaviour_of(fa.cl)->forwards_changes && epoch >= 0 &&
+			er->epoch >= 0 && er->epoch != epoch;
 
 		if (cluster_topic_find(fa.cl, it->topic)->deleting)
 			command_leave_out(it, ITEM_NOT_NEEDED, "already-queued",
@@ -56,7 +56,7 @@ static void leave_out_repeats(struct batch_change *bc)
 					(unsigned long long)er->id,
 					units_moment(until,
 						(wall_ms){ er->at.ms + INTENT_HOLDS_MS }, fa.now),
-					cluster_traits(fa.cl)->knows_registrations
+					behaviour_of(fa.cl)->has_znodes
 						? ", unless another broker becomes the controller"
 						: ""));
 	}
@@ -67,7 +67,7 @@ static void add_unlisted(struct batch_change *bc)
 {
 	const struct deletions *ds = bc->job->world.deletions;
 
-	for (size_t i = 0; cluster_traits(bc->job->cl)->hides_queues && i < deletions_count(ds);
+	for (size_t i = 0; behaviour_of(bc->job->cl)->hides_queues && i < deletions_count(ds);
 		i++) {
 		const struct deletion *de = deletions_at(ds, i);
 		/* --wait also reports a deletion that has ended since the last command. */
@@ -133,7 +133,7 @@ static enum deletion_state state_of(const struct batch_change *bc, const struct 
 		return DELETION_FINISHING;
 	if (de != NULL)
 		return de->state == DELETION_DONE && is_other ? DELETION_RECREATED : de->state;
-	if (cluster_traits(bc->job->cl)->hides_queues)
+	if (behaviour_of(bc->job->cl)->hides_queues)
 		return DELETION_QUEUED;
 	return tp == NULL ? DELETION_DONE : is_other ? DELETION_RECREATED : DELETION_QUEUED;
 }
@@ -194,7 +194,7 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 		json_put(out, "size_bytes",
 			json_text(units_bytes_so_far(size, it->size_bytes, false)));
 	json_put(out, "findings", list);
-	if (bc->job->cl->kraft.is_on)
+	if (behaviour_of(bc->job->cl)->deletes_at_once)
 		json_put(out, "strays", strays_of(bc, it));
 	if (bc->job->opt->wait && is_queued(it))
 		json_put(out, "state", json_text(deletion_state_name(state_of(bc, it))));
@@ -321,7 +321,7 @@ static struct delete_progress progress_of(struct batch_change *bc, struct arena 
 			pr.n_gone++;
 			continue;
 		}
-		if (bc->job->cl->kraft.is_on)
+		if (behaviour_of(bc->job->cl)->deletes_at_once)
 			why = "a broker still lists it";
 		else if (de != NULL)
 			why = arena_printf(ar, "%s%s%s", deletion_state_name(de->state),
@@ -371,13 +371,13 @@ static const char *unknown_topics(struct batch_change *bc)
 	const struct command *cm = bc->cm;
 	size_t n = cm->n_items + cm->n_left_out;
 	const char **names = arena_alloc(bc->job->ar, (n + 1) * sizeof(*names));
-	const struct traits *traits = cluster_traits(bc->job->cl);
+	const struct behaviour *kafka = behaviour_of(bc->job->cl);
 
 	if (!bc->job->has_match)
-		return traits->hides_queues ? bc->job->opt->topic_pattern : NULL;
+		return kafka->hides_queues ? bc->job->opt->topic_pattern : NULL;
 	for (size_t i = 0; i < n; i++)
 		names[i] = (i < cm->n_items ? cm->items[i] : cm->left_out[i - cm->n_items]).topic;
-	return traits->hides_topics ? batch_unmatched(bc->job, names, n) : NULL;
+	return kafka->hides_topics ? batch_unmatched(bc->job, names, n) : NULL;
 }
 
 /* A topic that isn't listed may be queued, and only a request of kafops names its brokers. */

@@ -44,13 +44,13 @@ static void run(struct batch_job *job)
 	const struct deletions *ds = job->world.deletions;
 	size_t more = cluster_unfollowed(job->cl), n_strays = 0;
 
-	if (job->cl->kraft.is_on)
+	if (behaviour_of(job->cl)->deletes_at_once)
 		job->table_fields = immediate_fields;
-	if (cluster_traits(job->cl)->hides_queues) {
+	if (behaviour_of(job->cl)->hides_queues) {
 		batch_warn(job, DELETIONS_UNKNOWN);
 		job->is_undecided = true;
 	}
-	if (job->cl->kraft.is_on && session_lacks_deletions(job->world.ss)) {
+	if (behaviour_of(job->cl)->deletes_at_once && session_lacks_deletions(job->world.ss)) {
 		batch_warn(job, "kafops can't read its file of deletions, so the list may lack stray folders");
 		job->is_undecided = true;
 	}

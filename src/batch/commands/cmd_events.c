@@ -186,7 +186,7 @@ static void list_events(struct batch_job *job)
 		batch_warn(job, "%s", timeline_warning(tl));
 	if (!job->cl->cluster_id && !job->opt->policy.expected_cluster_id)
 		batch_warn(job, "the history is stored by cluster id, and the id is unknown. %s",
-			cluster_traits(job->cl)->id_advice);
+			cluster_id_advice(job->cl));
 }
 
 static void *watch_begin(struct batch_job *job)

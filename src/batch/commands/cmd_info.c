@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops info: every option with what set it, then what was found of the cluster. */
-#include "core/cluster/kafka_version.h"
 #include "base/err.h"
 #include "app/reach.h"
 #include "base/str.h"
@@ -107,7 +106,7 @@ static void put_cluster(struct batch_job *job)
 	const struct cluster *cl = job->cl;
 	bool has_topics = cl->topics_fact.know == KNOW_PRESENT, has_brokers = cluster_brokers_are_known(cl);
 
-	put_text(job, "mode", cluster_traits(cl)->mode);
+	put_text(job, "mode", behaviour_of(cl)->name);
 	put_text(job, "cluster_id", cl->cluster_id);
 	put_count(job, "controller", cl->controller_fact.know == KNOW_PRESENT, cl->controller.broker);
 	put_json(job, "controller_since", batch_time(cl->controller_fact.know == KNOW_PRESENT ? cl->zk.controller_since : (wall_ms){ 0 }), "cluster");
@@ -136,7 +135,7 @@ static void put_session(struct batch_job *job)
 	json_object_foreach(items, name, value)
 		put_json(job, name, json_incref(value), "session");
 	json_decref(items);
-	if (!job->stats && job->cl->mode == MODE_ZOOKEEPER)
+	if (!job->stats && behaviour_of(job->cl)->has_znodes)
 		return;
 	put_json(job, "zookeeper_watches", job->stats ? json_integer((json_int_t)job->stats->watches) : json_null(), "session");
 	put_json(job, "zookeeper_reads", job->stats ? json_integer((json_int_t)job->stats->reads) : json_null(), "session");

@@ -150,7 +150,7 @@ static void list_throttles(struct batch_job *job)
 	for (size_t i = 0; i < all.n; i++)
 		batch_add(job, (struct item){ .of = &all.v[i], .extra = &held });
 	batch_warn_throttles(job, &all);
-	for (size_t i = 0; cluster_traits(job->cl)->polls_configs && i < job->cl->n_brokers; i++)
+	for (size_t i = 0; behaviour_of(job->cl)->is_polled && i < job->cl->n_brokers; i++)
 		if (!job->cl->brokers[i]->up)
 			batch_warn(job, "the rates of broker %d are unknown, because it is down",
 				job->cl->brokers[i]->id);

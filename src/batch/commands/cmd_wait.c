@@ -108,7 +108,7 @@ static void check_deletion(struct waiting *wa, const struct deletion *de)
 	const char *state = deletion_state_name(de->state);
 
 	/* Without ZooKeeper, the last step is the controller's, which no broker reports. */
-	if (cluster_traits(cl)->hides_queues && de->state == DELETION_FINISHING)
+	if (behaviour_of(cl)->hides_queues && de->state == DELETION_FINISHING)
 		return;
 	if (deletion_is_unconfirmed(cl, de))
 		add_failed(wa, de->topic,
@@ -164,12 +164,12 @@ static void check_deletions(struct waiting *wa)
 				tp->deleting ? "queued"
 					     : "the topic exists, and isn't being deleted");
 	}
-	for (size_t i = 0; job->pattern && !cluster_traits(cl)->hides_queues && i < cl->n_brokers;
+	for (size_t i = 0; job->pattern && !behaviour_of(cl)->hides_queues && i < cl->n_brokers;
 		i++)
 		check_unlisted(wa, cl->brokers[i]->disks);
 	unknown = wa->n_pending == 0 ? batch_unmatched(job, followed, n_followed) : NULL;
 	mem_free(&followed);
-	if (cluster_traits(cl)->hides_queues && (n_followed == 0 || !job->pattern || unknown))
+	if (behaviour_of(cl)->hides_queues && (n_followed == 0 || !job->pattern || unknown))
 		add_failed(wa, unknown, DELETIONS_UNKNOWN);
 	else if (!job->pattern && cluster_deletion_queue(cl, NULL) == KNOW_UNREADABLE)
 		add_failed(wa, NULL, "can't read the queue of deletions");

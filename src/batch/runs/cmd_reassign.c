@@ -245,7 +245,7 @@ static int check_access(struct reassign *re)
 			"the brokers belong to another cluster. Check --bootstrap-server and "
 			"--zookeeper.");
 	if (!cluster_was_read(cl))
-		return reassign_refuse(re, "kafops can't read %s.", cluster_traits(cl)->origin);
+		return reassign_refuse(re, "kafops can't read %s.", behaviour_of(cl)->origin);
 	if (cluster_moves_failure(cl) &&
 		(re->mode == &modes[RESUME] || re->mode == &modes[CONTROL]))
 		return reassign_refuse(re, "kafops can't tell which partitions are moving: %s.",

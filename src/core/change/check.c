@@ -7,7 +7,6 @@
 #include "base/array.h"
 #include "base/hash.h"
 #include "core/change/address_map.h"
-#include "core/cluster/kafka_version.h"
 #include "core/pattern/policy.h"
 
 struct finding *check_say(
@@ -68,7 +67,7 @@ bool check_controller(struct check *ck, const char *task)
 	const struct broker *br = cluster_broker_find(cl, cl->controller.broker);
 
 	/* Any KRaft broker takes the request. Without a controller, the data is stale. */
-	if (cl->kraft.is_on)
+	if (behaviour_of(cl)->forwards_changes)
 		return true;
 	if (cl->controller_fact.know == KNOW_UNREADABLE)
 		check_error(ck, "no-controller",
@@ -177,9 +176,12 @@ struct findings command_check(const struct command *cm, const struct command_fac
 	check_identity(&ck);
 	check_freshness(&ck);
 	check_migration(&ck);
-	if (cm->ops->to_zookeeper && cluster_traits(fa->cl)->znode_refusal)
-		check_error(&ck, "needs-zookeeper", "This change writes to ZooKeeper, so %s.",
-			cluster_traits(fa->cl)->znode_refusal);
+	if (cm->ops->to_zookeeper && !behaviour_of(fa->cl)->has_znodes)
+		check_error(&ck, "needs-zookeeper",
+			behaviour_of(fa->cl)->hides_zookeeper
+				? "This change writes to ZooKeeper, so it needs --zookeeper."
+				: "This change writes to ZooKeeper, so it doesn't work in KRaft "
+				  "mode.");
 	else
 		cm->ops->check(&ck);
 	retitle(&ck);

@@ -15,7 +15,7 @@ static bool is_recent(const struct command_facts *fa, wall_ms changed)
 	int64_t least_ms = (int64_t)fa->po->leftover_minutes * 60000;
 
 	if (changed.ms == 0)
-		return least_ms > 0 && cluster_traits(fa->cl)->knows_times;
+		return least_ms > 0 && behaviour_of(fa->cl)->knows_times;
 	return least_ms > 0 && cluster_age(fa->cl, changed, fa->now) < least_ms;
 }
 
@@ -114,7 +114,7 @@ static void check_throttle(struct check *ck, const struct topic *tp)
 /* No move has followed the list, and only this host's clock says that the list is old. */
 static bool is_age_unconfirmed(const struct command_facts *fa, const struct topic *tp)
 {
-	if (!cluster_traits(fa->cl)->knows_times)
+	if (!behaviour_of(fa->cl)->knows_times)
 		return tp->config_changed.ms == 0 && fa->po->leftover_minutes > 0;
 	return tp->changed.ms <= tp->config_changed.ms &&
 		!cluster_confirms_age(
@@ -130,7 +130,7 @@ static void check_ages(struct check *ck)
 
 		if (tp == NULL || !is_age_unconfirmed(ck->fa, tp))
 			continue;
-		if (!cluster_traits(ck->cl)->knows_times) {
+		if (!behaviour_of(ck->cl)->knows_times) {
 			check_warn(ck, "age-unconfirmed",
 				"Brokers don't report when a throttle was set. If a tool has just "
 				"set these throttles, its moves will run at full speed.");
@@ -202,7 +202,7 @@ static const char *evidence(
 		kafka_config_find(tp ? &tp->config : &br->config, it->setting) != NULL)
 		return NULL;
 	return arena_printf(ar, "removed: no answer, but %s no longer has the setting",
-		cluster_traits(cl)->origin);
+		behaviour_of(cl)->origin);
 }
 
 static struct command_words words(

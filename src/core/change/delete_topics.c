@@ -58,7 +58,7 @@ static struct command_words words(
 
 static bool is_immediate(const struct command_ops *ops, const struct cluster *cl)
 {
-	return ops == &command_delete_topics && cl->kraft.is_on;
+	return ops == &command_delete_topics && behaviour_of(cl)->deletes_at_once;
 }
 
 const char *command_done(const struct command_ops *ops, const struct cluster *cl, bool is_long)

@@ -25,7 +25,7 @@ struct deletion_checker {
 /* Brokers don't list a topic that is queued for deletion either. */
 static void say_gone(struct check *ck)
 {
-	if (!cluster_traits(ck->cl)->hides_topics)
+	if (!behaviour_of(ck->cl)->hides_topics)
 		check_error(ck, "gone", "The topic no longer exists. Remove it from the selection.")
 			->text_of_many =
 			"These topics no longer exist. Remove them from the selection.";
@@ -153,7 +153,7 @@ static void check_moving(struct check *ck, const struct topic *tp)
 		ids_add(&entries, own->entries[at].partition);
 	strbuf_init(&server);
 	tool_put_server(&server, ck->cl, BROKER_NONE);
-	if (moving.n > 0 && ck->cl->kraft.is_on)
+	if (moving.n > 0 && behaviour_of(ck->cl)->deletes_at_once)
 		check_warn(ck, "under-reassignment",
 			"%s %s being reassigned. The deletion ends the reassignment, but doesn't "
 			"remove its throttle.",
@@ -235,26 +235,6 @@ static void check_blocked(struct check *ck, const struct topic *tp, bool is_dir)
  */
 enum { RENAMED_ADDS = 41, FILE_NAME_MAX = 255 };
 
-/* Reads digits, at most 1,000; leaves *s behind them. */
-static int read_number(const char **s)
-{
-	int n = 0;
-
-	for (; **s >= '0' && **s <= '9'; (*s)++)
-		n = n < 1000 ? n * 10 + (**s - '0') : n;
-	return n;
-}
-
-/* "2.8-IV1". A broker can't speak a protocol that is newer than itself, so
- * inter.broker.protocol.version is the least that its version can be. */
-static bool is_after_2_2(const struct broker *br)
-{
-	const char *value = br != NULL ? broker_setting(br, "inter.broker.protocol.version") : NULL;
-	int major = value != NULL ? read_number(&value) : 0;
-
-	return major > 2 || (major == 2 && *value++ == '.' && read_number(&value) > 2);
-}
-
 static void check_length(struct check *ck, const struct topic *tp)
 {
 	struct ids unsure = { NULL, 0 };
@@ -268,7 +248,8 @@ static void check_length(struct check *ck, const struct topic *tp)
 		return;
 	for (size_t i = 0; i < tp->n_parts; i++)
 		for (size_t j = 0; j < tp->parts[i].n_replicas; j++)
-			if (!is_after_2_2(cluster_broker_find(ck->cl, tp->parts[i].ids[j])))
+			if (broker_may_fail_long_names(
+				    cluster_broker_find(ck->cl, tp->parts[i].ids[j])))
 				ids_add(&unsure, tp->parts[i].ids[j]);
 	if (unsure.n > 0)
 		check_warn(ck, "long-name",
@@ -347,7 +328,9 @@ static void check_right(struct check *ck, const struct topic *tp)
 		check_warn(ck, "no-delete-right",
 			"This login lacks the right DELETE on the topic, so Kafka will refuse%s. "
 			"Ask for that ACL, or use another login.",
-			ck->cl->kraft.is_on ? ", unless the login has ALL on the cluster" : "");
+			behaviour_of(ck->cl)->deletes_at_once
+				? ", unless the login has ALL on the cluster"
+				: "");
 }
 
 static void check_standing(struct check *ck, const struct topic *tp, const struct deletion *de)
@@ -381,7 +364,7 @@ static void check_topic(struct check *ck, const struct topic *tp)
 	check_right(ck, tp);
 	check_asked(ck);
 	check_moving(ck, tp);
-	if (!ck->cl->kraft.is_on) { /* in KRaft mode, nothing blocks a deletion */
+	if (!behaviour_of(ck->cl)->deletes_at_once) { /* in KRaft mode, nothing blocks a deletion */
 		check_blocked(ck, tp, false);
 		check_blocked(ck, tp, true);
 		check_standing(ck, tp, de);
@@ -404,7 +387,7 @@ static void check_enabled(struct check *ck)
 	struct ids others = { NULL, 0 };
 
 	/* Only the value on a KRaft controller counts, and no broker reports that. */
-	if (cl->kraft.is_on)
+	if (behaviour_of(cl)->has_quorum)
 		return;
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->id != controller && cl->brokers[i]->up &&
@@ -535,7 +518,7 @@ void deletion_check(struct check *ck, void (*check_way)(struct check *, enum top
 		return;
 	}
 	check_enabled(ck);
-	if (ck->cl->kraft.is_on)
+	if (behaviour_of(ck->cl)->deletes_at_once)
 		check_strays(ck);
 	else
 		check_limits(ck);
@@ -587,7 +570,7 @@ const char *deletion_shown(
 {
 	const struct topic *tp = cluster_topic_find(cl, it->topic);
 
-	if (cluster_traits(cl)->hides_topics && !topic_is(tp, &it->identity))
+	if (behaviour_of(cl)->hides_topics && !topic_is(tp, &it->identity))
 		return arena_printf(ar, "%s: no answer, but the brokers no longer list the topic",
 			command_done(&command_delete_topics, cl, true));
 	if (!cluster_lists_all_topics(cl))

@@ -4,7 +4,6 @@
 
 #include "core/change/move_commands.h"
 #include "core/cluster/health.h"
-#include "core/cluster/kafka_version.h"
 
 static const char *id_text(struct arena *ar, int32_t broker)
 {
@@ -139,8 +138,7 @@ static void check_dir_moves(struct check *ck, const struct topic *tp, const stru
 
 	for (size_t i = 0; i < pt->n_replicas; i++)
 		if (cluster_disk_replica(ck->cl, pt->ids[i], tp->name, pt->id, true, NULL) &&
-			broker_least_version(cluster_broker_find(ck->cl, pt->ids[i])) <
-				KAFKA_VERSION(3, 8))
+			broker_may_stop_cleaning(cluster_broker_find(ck->cl, pt->ids[i])))
 			ids_add(&brokers, pt->ids[i]);
 	if (brokers.n > 0)
 		check_warn(ck, "dir-move",
@@ -194,7 +192,7 @@ static const char *evidence(
 	if (pt == NULL || !is_preferred(pt))
 		return NULL;
 	return arena_printf(ar, "elected: no answer, but %s shows the preferred leader",
-		cluster_traits(cl)->origin);
+		behaviour_of(cl)->origin);
 }
 
 static struct command_words words(

@@ -68,7 +68,7 @@ static const char *evidence(
 	if (it->target.n == 0 ? pt->flags & PT_MOVING
 			      : !partition_heads_for(pt, it->target.v, it->target.n))
 		return NULL;
-	return arena_printf(ar, "no answer, but %s shows %s", cluster_traits(cl)->origin,
+	return arena_printf(ar, "no answer, but %s shows %s", behaviour_of(cl)->origin,
 		it->target.n == 0 ? "no move" : "the requested replicas");
 }
 

@@ -35,7 +35,7 @@ static const char *evidence(
 	const struct command_item *it, const struct cluster *cl, struct arena *ar)
 {
 	return is_in_place(it, cl) && !str_same(it->before, it->after)
-		? arena_printf(ar, "no answer, but %s shows the change", cluster_traits(cl)->origin)
+		? arena_printf(ar, "no answer, but %s shows the change", behaviour_of(cl)->origin)
 		: NULL;
 }
 

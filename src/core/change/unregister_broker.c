@@ -172,7 +172,7 @@ static void check(struct check *ck)
 	int32_t id = ck->cm->items[0].retired->id;
 	const struct broker *br = cluster_broker_find(ck->cl, id);
 
-	if (!ck->cl->kraft.is_on) {
+	if (!behaviour_of(ck->cl)->keeps_registrations) {
 		check_error(ck, "needs-kraft",
 			"Only a KRaft cluster keeps the registration of a stopped broker. This "
 			"cluster uses ZooKeeper, so there is nothing to unregister.");

@@ -9,7 +9,6 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
-#include "core/cluster/kafka_version.h"
 
 const struct topic *cluster_topic_find(const struct cluster *cl, const char *name)
 {
@@ -75,7 +74,7 @@ int8_t broker_may_delete(const struct broker *br)
 
 bool topic_moves_are_known(const struct cluster *cl, const struct topic *tp)
 {
-	return cl->mode == MODE_BROKERS ? cl->reassigning_fact.know == KNOW_PRESENT : tp->node.source == SOURCE_ZOOKEEPER;
+	return behaviour_of(cl)->is_polled ? cl->reassigning_fact.know == KNOW_PRESENT : tp->node.source == SOURCE_ZOOKEEPER;
 }
 
 static int move_cmp(const struct reassigning *move, const char *topic, int32_t partition)
@@ -104,7 +103,7 @@ bool topic_is_from_brokers(const struct topic *tp, const struct partition *pt)
 
 bool topic_is_provisional(const struct cluster *cl, const struct topic *tp)
 {
-	return cl->mode == MODE_ZOOKEEPER && topic_is_from_brokers(tp, NULL);
+	return behaviour_of(cl)->has_znodes && topic_is_from_brokers(tp, NULL);
 }
 
 const struct partition *topic_partition_find(const struct topic *tp, int32_t id)
@@ -141,7 +140,7 @@ enum know cluster_deletion_queue(const struct cluster *cl, const char **why)
 {
 	if (why != NULL)
 		*why = why_text(cl->zk.markers_why);
-	return cl->kraft.is_on ? KNOW_ABSENT : (enum know)cl->zk.markers_fact.know;
+	return behaviour_of(cl)->deletes_at_once ? KNOW_ABSENT : (enum know)cl->zk.markers_fact.know;
 }
 
 bool cluster_brokers_are_known(const struct cluster *cl)
@@ -285,7 +284,7 @@ bool cluster_elects_uncleanly(const struct cluster *cl, const struct topic *tp, 
 	const struct broker *br = cluster_broker_find(cl, cl->controller.broker);
 
 	/* A separate controller isn't queried, but usually shares the brokers' default. */
-	if (!br && cl->kraft.is_on)
+	if (!br && behaviour_of(cl)->has_quorum)
 		br = cluster_broker_find(cl, pt->leader);
 	if (!value)
 		value = broker_setting(br, key);
@@ -321,7 +320,7 @@ bool cluster_owner_is_known(const struct cluster *cl, const char *topic)
 {
 	const struct topic *tp = cluster_topic_find(cl, topic);
 
-	if (cl->mode == MODE_BROKERS)
+	if (behaviour_of(cl)->is_polled)
 		return tp != NULL && tp->node.know == KNOW_PRESENT && topic_moves_are_known(cl, tp);
 	if (cl->topics_fact.source != SOURCE_ZOOKEEPER || !is_read(&cl->zk.markers_fact))
 		return false;
@@ -399,7 +398,7 @@ bool cluster_replica_is_refused(const struct cluster *cl, int32_t broker, const 
 	const struct disk_replica *dr = has_unused ? disks_replica(br->disks, topic, partition, false) : NULL;
 
 	/* Only a broker in ZooKeeper mode refuses a log for its topic id. */
-	if (dr == NULL || dr->lag != -1 || cl->kraft.is_on || cluster_broker_alive(cl, broker) != KNOW_PRESENT)
+	if (dr == NULL || dr->lag != -1 || behaviour_of(cl)->sets_old_copies_aside || cluster_broker_alive(cl, broker) != KNOW_PRESENT)
 		return false;
 	dur_ms uptime = br->disks_seen.ms - br->since.ms; /* by two clocks */
 

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "core/cluster/cluster.h"
-#include "core/cluster/kafka_version.h"
 
 enum {
 	CACHE_LAG_MS = 500,        /* from the controller to a broker's Metadata, usually */
@@ -40,7 +39,7 @@ static const struct staleness no_controller_or_wrong_map = {
 /* On KRaft, a bootstrap server can answer all that a batch command needs. */
 static bool has_lost_brokers(const struct cluster *cl)
 {
-	bool has_tried = !cl->kraft.is_on;
+	bool has_tried = !behaviour_of(cl)->has_quorum;
 
 	for (size_t i = 0; cl->n_links_up == 0 && i < cl->n_brokers; i++)
 		has_tried |= cl->brokers[i]->link.address[0] != '\0';
@@ -67,7 +66,7 @@ static struct staleness staleness_of_brokers(const struct cluster *cl)
 		(cl->kraft.advanced.ms && source && source->link.error[0]))
 		return (struct staleness){ "no answer from the brokers",
 			"No broker answers, so the data may be old. Try again when one answers." };
-	if (cl->kraft.is_on)
+	if (behaviour_of(cl)->has_quorum)
 		return standstills[cl->kraft.standstill];
 	if (cl->controller_fact.know != KNOW_PRESENT || !controller || cl->lacks_controller ||
 		cluster_broker_is_silent(cl, controller))
@@ -81,14 +80,14 @@ static struct staleness staleness_of_brokers(const struct cluster *cl)
 
 bool cluster_is_stale(const struct cluster *cl)
 {
-	if (cl->mode == MODE_BROKERS)
+	if (behaviour_of(cl)->is_polled)
 		return staleness_of_brokers(cl).reason != NULL;
 	return cl->zk.conn.state != CONN_UP || !cl->zk.loaded;
 }
 
 bool cluster_is_observed(const struct cluster *cl, mono_ms since)
 {
-	if (cl->mode != MODE_BROKERS)
+	if (!behaviour_of(cl)->is_polled)
 		return !cluster_is_stale(cl);
 	return cluster_was_read(cl) && !cl->foreign_id && !has_lost_brokers(cl) &&
 		cl->metadata_fact.know == KNOW_PRESENT && cl->metadata_fact.seen.ms >= since.ms;
@@ -96,7 +95,7 @@ bool cluster_is_observed(const struct cluster *cl, mono_ms since)
 
 const char *cluster_stale_reason(const struct cluster *cl)
 {
-	if (cl->mode == MODE_BROKERS)
+	if (behaviour_of(cl)->is_polled)
 		return staleness_of_brokers(cl).reason;
 	if (cl->zk.conn.state == CONN_UP)
 		return cl->zk.loaded_once ? "reading again" : "still reading";
@@ -105,12 +104,18 @@ const char *cluster_stale_reason(const struct cluster *cl)
 
 const char *cluster_stale_advice(const struct cluster *cl)
 {
-	if (cl->mode == MODE_BROKERS)
+	if (behaviour_of(cl)->is_polled)
 		return staleness_of_brokers(cl).advice;
 	if (cl->zk.conn.state == CONN_UP)
 		return "kafops is still reading ZooKeeper. Try again in a moment.";
 	return "No ZooKeeper session, so the data may be old. Try again when the connection is "
 	       "live.";
+}
+
+const char *cluster_id_advice(const struct cluster *cl)
+{
+	return behaviour_of(cl)->has_znodes ? "Check that kafops can read /cluster/id in ZooKeeper"
+					    : "Check that a broker answers";
 }
 
 bool cluster_awaits_controller(const struct cluster *cl)
@@ -123,7 +128,7 @@ bool cluster_awaits_controller(const struct cluster *cl)
 
 const char *cluster_cache_doubt(const struct cluster *cl)
 {
-	return cluster_is_polled(cl) ? cluster_stale_reason(cl) : NULL;
+	return behaviour_of(cl)->is_polled ? cluster_stale_reason(cl) : NULL;
 }
 
 /* Only a successful request for a topic's config makes a broker read ZooKeeper. */
@@ -131,7 +136,7 @@ const char *cluster_probe_failure(const struct cluster *cl)
 {
 	const char *refusal = NULL;
 
-	if (cl->mode != MODE_BROKERS || cl->kraft.is_on || cluster_is_stale(cl))
+	if (!behaviour_of(cl)->hides_zookeeper || cluster_is_stale(cl))
 		return NULL;
 	if (cl->topic_configs_fact.know == KNOW_UNREADABLE)
 		return why_text(cl->topic_configs_why);
@@ -146,7 +151,7 @@ const char *cluster_probe_failure(const struct cluster *cl)
 
 bool cluster_was_read(const struct cluster *cl)
 {
-	if (cl->mode == MODE_BROKERS)
+	if (behaviour_of(cl)->is_polled)
 		return cl->topics_fact.know == KNOW_PRESENT &&
 			(cl->reassigning_fact.know != KNOW_UNKNOWN || cl->kraft.standstill ||
 				cl->asked_fact.know != KNOW_UNKNOWN);
@@ -157,7 +162,7 @@ bool cluster_is_reading(const struct cluster *cl, unsigned *done, unsigned *tota
 {
 	*done = cl->zk.load_done;
 	*total = cl->zk.load_total;
-	return cl->mode == MODE_ZOOKEEPER && !cl->zk.loaded && *total > 0;
+	return behaviour_of(cl)->has_znodes && !cl->zk.loaded && *total > 0;
 }
 
 bool cluster_lacks_quorum(const struct cluster *cl)
@@ -174,7 +179,7 @@ bool fact_is_old(const struct cluster *cl, const struct fact *fact)
 
 bool fact_is_provisional(const struct cluster *cl, const struct fact *fact)
 {
-	return fact->source == SOURCE_BROKERS && cl->mode == MODE_ZOOKEEPER;
+	return fact->source == SOURCE_BROKERS && behaviour_of(cl)->has_znodes;
 }
 
 bool fact_is_confirmed(const struct cluster *cl, const struct fact *fact)
@@ -184,19 +189,19 @@ bool fact_is_confirmed(const struct cluster *cl, const struct fact *fact)
 
 bool znode_is_unread(const struct cluster *cl, const struct fact *fact)
 {
-	return cl->mode == MODE_ZOOKEEPER && !fact_is_known(fact);
+	return behaviour_of(cl)->has_znodes && !fact_is_known(fact);
 }
 
 mono_ms fact_as_of(const struct cluster *cl, const struct fact *fact, mono_ms now)
 {
-	if (cl->mode == MODE_ZOOKEEPER)
+	if (!behaviour_of(cl)->is_polled)
 		return now;
 	return (mono_ms){ fact->round_trip < UINT16_MAX ? fact->seen.ms - fact->round_trip : 0 };
 }
 
 mono_ms partition_as_of(const struct cluster *cl, const struct partition *pt, mono_ms now)
 {
-	if (cl->mode == MODE_ZOOKEEPER)
+	if (!behaviour_of(cl)->is_polled)
 		return now;
 	if (pt->held_since.ms) /* the replicas are older than the state */
 		return (mono_ms){ 0 };
@@ -207,23 +212,22 @@ mono_ms partition_as_of(const struct cluster *cl, const struct partition *pt, mo
 
 bool fact_is_current(const struct cluster *cl, const struct fact *fact, mono_ms since, mono_ms now)
 {
-	return cl->mode == MODE_ZOOKEEPER ||
+	return !behaviour_of(cl)->is_polled ||
 		(fact_as_of(cl, fact, now).ms >= since.ms &&
 			mono_since(now, fact->seen) <= CURRENT_MS);
 }
 
 dur_ms cluster_isr_delay(const struct cluster *cl)
 {
-	for (size_t i = 0; cl->mode == MODE_BROKERS && i < cl->n_brokers; i++)
-		if (cl->brokers[i]->up && !cl->kraft.is_on &&
-			broker_protocol_version(cl->brokers[i]) < KAFKA_VERSION(2, 7))
+	for (size_t i = 0; behaviour_of(cl)->hides_zookeeper && i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up && broker_reports_isr_late(cl->brokers[i]) != KNOW_ABSENT)
 			return ISR_DELAY_MS;
 	return 0;
 }
 
 dur_ms cluster_cache_delay(const struct cluster *cl)
 {
-	return cl->mode == MODE_ZOOKEEPER ? 0 : LONG_CACHE_LAG_MS;
+	return behaviour_of(cl)->is_polled ? LONG_CACHE_LAG_MS : 0;
 }
 
 bool broker_rates_are_late(const struct broker *br)
@@ -238,7 +242,7 @@ bool cluster_knows_requested_moves(const struct cluster *cl)
 
 bool cluster_shows_moves(const struct cluster *cl)
 {
-	return cl->mode == MODE_ZOOKEEPER || cl->reassigning_fact.know == KNOW_PRESENT;
+	return behaviour_of(cl)->has_znodes || cl->reassigning_fact.know == KNOW_PRESENT;
 }
 
 const char *cluster_moves_failure(const struct cluster *cl)

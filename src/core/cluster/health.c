@@ -4,7 +4,6 @@
 
 #include <assert.h>
 
-#include "core/cluster/kafka_version.h"
 #include "core/cluster/types/ids.h"
 
 static bool isr_has(const struct partition *pt, int32_t id)

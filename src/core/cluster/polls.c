@@ -78,7 +78,7 @@ const char *poll_refusal(const struct cluster *cl, enum poll_kind kind)
 {
 	const char *why = poll_failure(cl, NULL, kind);
 
-	if (!cluster_is_polled(cl) || cluster_is_stale(cl))
+	if (!behaviour_of(cl)->is_polled || cluster_is_stale(cl))
 		return NULL;
 	if (kind == POLL_REASSIGNING && cl->reassigning_fact.know == KNOW_UNREADABLE)
 		return why_text(cl->reassigning_why);

@@ -58,7 +58,7 @@ int64_t unlisted_replicas(const struct cluster *cl, const struct broker *br, con
 
 size_t unlisted_last_seen(const struct cluster *cl, const struct broker *br, const char *dir)
 {
-	return cluster_traits(cl)->hides_topics && br->disks ? count_replicas(cl, br, dir) : 0;
+	return behaviour_of(cl)->hides_topics && br->disks ? count_replicas(cl, br, dir) : 0;
 }
 
 size_t unlisted_total(const struct cluster *cl)

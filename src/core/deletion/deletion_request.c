@@ -270,7 +270,7 @@ void deletion_of_request(struct deletion_analysis *an)
 	de->why = de->next = de->act = arena_strdup(an->ar, "");
 	an->cap = an->snap->is_fresh || an->hist->end != HISTORY_OPEN ? CERTAINTY_CERTAIN
 								      : CERTAINTY_LIKELY;
-	if (an->snap->cl->kraft.is_on)
+	if (behaviour_of(an->snap->cl)->deletes_at_once)
 		deletion_immediate(an);
 	else if (an->hist->end == HISTORY_OPEN)
 		describe_open(an);

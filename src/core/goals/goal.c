@@ -81,7 +81,7 @@ static void check_goal(struct goal_context *gc)
 		plan_report(gc->plan, NULL, SEVERITY_ERROR, "cluster-unknown",
 			"The list of brokers or of topics is unknown. Plan again when kafops can "
 			"read both from %s.",
-			cluster_traits(gc->cl)->origin);
+			behaviour_of(gc->cl)->origin);
 		return;
 	}
 	check_brokers(gc, &gc->goal->brokers);

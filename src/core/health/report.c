@@ -327,15 +327,15 @@ static void mark_undecided(struct survey *su)
 	}
 	of[HEALTH_NO_CONTROLLER].is_undecided = !fact_is_known(&cl->controller_fact);
 	of[HEALTH_CONTROLLER_DOWN].is_undecided =
-		cl->kraft.is_on && cl->kraft.quorum_fact.know != KNOW_PRESENT;
+		behaviour_of(cl)->has_quorum && cl->kraft.quorum_fact.know != KNOW_PRESENT;
 	of[HEALTH_BROKER_DOWN].is_undecided = !cluster_brokers_are_known(cl);
 	of[HEALTH_OFFLINE].is_undecided = lacks_states;
 	of[HEALTH_UNDER_MIN_ISR].is_undecided = lacks_states || partitions(su, PT_MIN_UNKNOWN) > 0;
 	of[HEALTH_FEW_REPLICAS].is_undecided = of[HEALTH_UNDER_MIN_ISR].is_undecided;
 	of[HEALTH_UNDER_REPLICATED].is_undecided = lacks_states;
 	of[HEALTH_NOT_PREFERRED].is_undecided = lacks_states;
-	of[HEALTH_DELETION_WAITING].is_undecided = cluster_traits(cl)->hides_queues;
-	of[HEALTH_INTERNAL_DELETING].is_undecided = cluster_traits(cl)->hides_queues;
+	of[HEALTH_DELETION_WAITING].is_undecided = behaviour_of(cl)->hides_queues;
+	of[HEALTH_INTERNAL_DELETING].is_undecided = behaviour_of(cl)->hides_queues;
 	of[HEALTH_MOVE_STUCK].is_undecided = !cluster_shows_moves(cl);
 }
 
@@ -367,7 +367,7 @@ static void judge_stale(struct survey *su, struct health_report *report)
 
 static void judge(struct survey *su, struct health_report *report)
 {
-	bool is_polled = cluster_traits(su->cl)->hides_topics;
+	bool is_polled = behaviour_of(su->cl)->hides_topics;
 	const char *suspected = su->in->problems ? problems_suspected(su->in->problems) : NULL;
 
 	mark_undecided(su);

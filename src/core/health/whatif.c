@@ -8,7 +8,6 @@
 #include "base/str.h"
 #include "base/typed.h"
 #include "core/cluster/health.h"
-#include "core/cluster/kafka_version.h"
 #include "core/cluster/unlisted.h"
 #include "core/pattern/pattern.h"
 #include "core/pattern/policy.h"
@@ -157,7 +156,7 @@ static bool stalls_move(
 {
 	if (!(pt->flags & PT_MOVING) || targets.n_stopping == 0)
 		return false;
-	return !su->cl->kraft.is_on || pt->n_adding == 0 ||
+	return !behaviour_of(su->cl)->ends_moves_early || pt->n_adding == 0 ||
 		has_any(&su->question->nodes, partition_adding(pt), pt->n_adding);
 }
 
@@ -370,7 +369,7 @@ static void check_controller(struct stop_survey *su)
 	const struct problems *problems = su->question->problems;
 	const struct cluster *cl = su->cl;
 
-	if (!cl->kraft.is_on && !cluster_in_migration(cl) &&
+	if (!behaviour_of(cl)->has_quorum && !cluster_in_migration(cl) &&
 		(cl->controller_fact.know != KNOW_PRESENT || cluster_controller_is_denied(cl) ||
 			!runs(su, cl->controller.broker)))
 		doubt(su, STOP_NO_CONTROLLER, BROKER_NONE, NULL);
@@ -382,14 +381,14 @@ static void check_controller(struct stop_survey *su)
 static void check_broker(struct stop_survey *su, const struct broker *br)
 {
 	const struct cluster *cl = su->cl;
-	int version = broker_protocol_version(br);
+	enum know is_late = broker_reports_isr_late(br);
 
 	if (cluster_broker_accepts(br) == KNOW_UNKNOWN)
 		doubt(su, STOP_PENDING, br->id, NULL);
-	if (cluster_broker_accepts(br) == KNOW_PRESENT && version < KAFKA_VERSION(2, 7) &&
+	if (cluster_broker_accepts(br) == KNOW_PRESENT && is_late != KNOW_ABSENT &&
 		cluster_isr_delay(cl) > 0 &&
 		doubt(su, STOP_LATE_ISR, br->id, poll_failure(cl, br, POLL_SETTINGS)))
-		su->wi->is_doubt_lasting = version > 0;
+		su->wi->is_doubt_lasting = is_late == KNOW_PRESENT;
 	if (!stops(su, br->id))
 		return;
 	int64_t n_unlisted = unlisted_replicas(cl, br, NULL);
@@ -436,7 +435,7 @@ static struct whatif whatif_of(const struct stop_question *question)
 	check_freshness(&su);
 	check_ids(&su);
 	check_controller(&su);
-	if (cl->kraft.is_on)
+	if (behaviour_of(cl)->has_quorum)
 		check_kraft(&su);
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->up)

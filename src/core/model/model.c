@@ -594,7 +594,7 @@ void model_reset(struct model *md)
 	struct run_lookup runs = md->cl.runs;
 	uint64_t gen = md->cl.topics_gen, facts = md->cl.facts_gen, structure = md->cl.structure_gen;
 	bool waits_for_new = md->waits_for_new;
-	enum cluster_mode mode = md->cl.mode;
+	enum cluster_mode mode = md->cl.mode == MODE_KRAFT ? MODE_BROKERS : md->cl.mode;
 	uint64_t position = md->cl.transitions.end + 1; /* behind it, every reader gets a gap */
 
 	model_fini(md);

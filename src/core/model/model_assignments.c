@@ -63,7 +63,7 @@ static struct assignment merged(const struct cluster *cl, const char *topic, str
 {
 	const struct assignment *move = cluster_listed_move(cl, topic, mp->partition);
 
-	if (cl->mode == MODE_BROKERS && model_is_behind(pt, mp))
+	if (cl->mode != MODE_ZOOKEEPER && model_is_behind(pt, mp))
 		return assignment_of(pt);
 	if (pt && !move && cl->reassigning_fact.know == KNOW_PRESENT && may_be_moving(pt, mp)) {
 		dur_ms patience = looks_unfinished(pt, mp) ? cluster_cache_delay(cl) : 0;

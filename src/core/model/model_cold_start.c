@@ -12,7 +12,7 @@ enum { FILL_MS = 10000 };
 
 void model_suspect_start(struct model *md)
 {
-	md->may_be_starting = md->cl.mode == MODE_BROKERS && !md->cl.kraft.is_on;
+	md->may_be_starting = md->cl.mode == MODE_BROKERS;
 	md->controlled_since = (mono_ms){ 0 };
 }
 

@@ -33,7 +33,7 @@ static bool is_unclean_failover(const struct cluster *cl, const struct topic *tp
 	const struct partition *pt, const struct new_state *to)
 {
 	/* Kafka 4.0 has added both the list of fenced brokers and eligible replicas. */
-	if (cl->kraft.is_on && cl->kraft.fenced_fact.know != KNOW_ABSENT &&
+	if (cl->mode == MODE_KRAFT && cl->kraft.fenced_fact.know != KNOW_ABSENT &&
 		(pt->flags & (PT_UNDER_MIN | PT_MIN_UNKNOWN)) && cluster_min_isr(cl, tp, pt) != 1)
 		return false;
 	for (size_t i = 0; i < pt->n_isr; i++)

@@ -10,7 +10,6 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster/kafka_version.h"
 #include "core/cluster/metadata.h"
 #include "core/settings/servers.h"
 #include "model_priv.h"
@@ -160,7 +159,7 @@ static bool differs_from_state(const struct cluster *cl, const struct partition 
 
 static bool take_partition(const struct telling *te, struct topic *tp, struct partition *pt, const struct md_partition *mp)
 {
-	bool is_alone = te->md->cl.mode == MODE_BROKERS;
+	bool is_alone = te->md->cl.mode != MODE_ZOOKEEPER;
 	struct turn tu = { is_alone, te->ev->seen_wall, te->ev->seen_wall };
 	bool fills = may_fill(&pt->state), changed = false;
 	bool differs = !fills && differs_from_state(&te->md->cl, pt, mp);
@@ -194,9 +193,9 @@ static bool fill_node(const struct telling *te, struct topic *tp, const struct m
 	te->md->cl.n_topics_read -= tp->node.know == KNOW_PRESENT;
 	tp->node = model_fact(te->ev);
 	te->md->cl.n_topics_read += 1;
-	if (te->md->cl.mode == MODE_BROKERS)
+	if (te->md->cl.mode != MODE_ZOOKEEPER)
 		model_identify(te->md, tp, mt);
-	if (te->md->cl.mode == MODE_BROKERS && changed)
+	if (te->md->cl.mode != MODE_ZOOKEEPER && changed)
 		model_disks_reflag(te->md, tp->name);
 	return changed;
 }
@@ -302,7 +301,7 @@ static void take_told(const struct telling *te, const struct md_topic *mt)
 	}
 	if (mt->n_partitions > 0)
 		model_observe_report(te->md, te->ev, mt->name, KNOW_PRESENT);
-	if (tp != NULL && cl->mode == MODE_BROKERS && model_is_recreated(te->md, tp, mt, te->ev)) {
+	if (tp != NULL && cl->mode != MODE_ZOOKEEPER && model_is_recreated(te->md, tp, mt, te->ev)) {
 		model_topic_remove(te->md, tp);
 		tp = NULL;
 	}
@@ -384,7 +383,7 @@ static bool fill_broker(const struct telling *te, const struct md_broker *mb)
 
 	if (!is_same_info(br, mb))
 		te->md->bits |= CHG_BROKERS;
-	if (!was_up && te->md->cl.mode == MODE_BROKERS) {
+	if (!was_up && te->md->cl.mode != MODE_ZOOKEEPER) {
 		br->identity = (struct identity){ .serial = ++te->md->serial };
 		br->since_exact = cluster_brokers_are_known(&te->md->cl);
 		br->since = br->since_exact ? te->ev->seen_wall : (wall_ms){ 0 };
@@ -428,7 +427,7 @@ static void take_brokers(const struct telling *te)
 		br->reg = model_fact(te->ev);
 		br->reg.know = KNOW_ABSENT;
 		br->since = te->ev->seen_wall;
-		br->since_exact = cl->mode == MODE_BROKERS;
+		br->since_exact = cl->mode != MODE_ZOOKEEPER;
 	}
 	if (cl->broker_ids_fact.know == KNOW_UNKNOWN)
 		cl->broker_ids_since = te->ev->seen_wall;
@@ -519,7 +518,7 @@ static bool take_head(const struct telling *te)
 	if (model_is_older_view(te->md, te->ev) || !take_cluster_id(te))
 		return false;
 	take_brokers(te);
-	if (!te->md->cl.kraft.is_on) /* else Metadata names a random broker */
+	if (te->md->cl.mode != MODE_KRAFT) /* else Metadata names a random broker */
 		take_controller(te);
 	return true;
 }
@@ -609,7 +608,8 @@ void model_link(struct model *md, struct event *ev)
 	struct broker *br;
 
 	md->bits |= CHG_LINKS;
-	md->cl.kraft.is_on |= ev->u.link->is_kraft && md->cl.mode != MODE_ZOOKEEPER;
+	if (ev->u.link->is_kraft && md->cl.mode == MODE_BROKERS)
+		md->cl.mode = MODE_KRAFT;
 	if (ev->id == BROKER_NONE) {
 		take_bootstrap_link(&md->cl, ev->u.link);
 		return;
@@ -649,7 +649,7 @@ void model_reassigning(struct model *md, struct event *ev)
 		memset(&ev->u.reassigning, 0, sizeof(ev->u.reassigning));
 		model_assign_listed(md, ev);
 	}
-	if (cl->mode == MODE_BROKERS && !was_known) {
+	if (cl->mode != MODE_ZOOKEEPER && !was_known) {
 		cl->structure_gen++;
 		model_disks_reflag_all(md);
 	}
@@ -664,7 +664,7 @@ void model_broker_settings(struct model *md, struct event *ev)
 
 	md->cl.brokers_seen = ev->seen;
 	br->settings_fact = model_fact(ev);
-	if (md->cl.mode == MODE_BROKERS)
+	if (md->cl.mode != MODE_ZOOKEEPER)
 		model_reported_configs(md, br, ev);
 	model_text_take(&br->settings_why, &ev->why);
 	md->bits |= CHG_BROKERS | CHG_METADATA;

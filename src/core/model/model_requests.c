@@ -63,7 +63,7 @@ void model_request_deletion(struct model *md, const char *topic, uint64_t id, wa
 	const struct topic *tp = cluster_topic_find(&md->cl, topic);
 	struct deletion_history *hist = model_history_live(md, topic);
 
-	if (!cluster_is_polled(&md->cl) || tp == NULL)
+	if (md->cl.mode == MODE_ZOOKEEPER || tp == NULL)
 		return;
 	md->seen = now;
 	if (hist != NULL && hist->request.was_unlisted) {
@@ -317,7 +317,7 @@ static void settle(struct model *md, struct deletion_history *hist)
 		hist->request.was_unlisted = true;
 		model_history_moved(md, hist);
 	}
-	if (md->cl.kraft.is_on && hist->request.was_unlisted)
+	if (md->cl.mode == MODE_KRAFT && hist->request.was_unlisted)
 		end = tp != NULL && has_other_id(hist, tp) ? HISTORY_RECREATED : HISTORY_GONE;
 	else if (tp != NULL)
 		end = end_while_listed(md, hist, tp);
@@ -331,7 +331,7 @@ void model_requests_settle(struct model *md)
 {
 	struct cluster *cl = &md->cl;
 
-	if (!cluster_is_polled(cl) || cl->topics_fact.know != KNOW_PRESENT)
+	if (cl->mode == MODE_ZOOKEEPER || cl->topics_fact.know != KNOW_PRESENT)
 		return;
 	for (size_t i = 0; i < cl->n_histories; i++) {
 		struct deletion_history *hist = cl->histories[i];

@@ -86,7 +86,7 @@ void model_note_config(struct model *md, const char *topic, int32_t broker,
 	struct transition tr = { TRANSITION_CONFIG, .broker = broker, .topic = topic };
 	const struct topic *tp = topic ? cluster_topic_find(&md->cl, topic) : NULL;
 
-	if (tp && cluster_is_polled(&md->cl))
+	if (tp && md->cl.mode != MODE_ZOOKEEPER)
 		tr.unseen = mono_since(md->seen_mono, tp->config_fact.seen);
 	if (before->bad_key || (after && after->bad_key)) /* its settings are unknown */
 		return;

@@ -2,7 +2,6 @@
 /* Finds reassignments in the topic nodes and in /admin/reassign_partitions, with their phases. */
 #include "core/cluster/assignment.h"
 #include "core/cluster/health.h"
-#include "core/cluster/kafka_version.h"
 #include "core/problems/under_cause.h"
 #include "moves_parts.h"
 
@@ -122,7 +121,7 @@ static bool follow_replica(struct moves *all, struct move *mv, const struct topi
 		copy->patience = why.sides ? THROTTLED_STALL_MS : STALL_MS;
 		copy_sample(all, mv, copy);
 		copy->has_old_log |= copy->size > 0 && is_report_older(all, mv, tp, broker) &&
-			!all->cl->kraft.is_on;
+			!behaviour_of(all->cl)->sets_old_copies_aside;
 		mv->n_synced += is_synced;
 	} else if (!is_synced && pt->state.know == KNOW_PRESENT) {
 		move_block(mv, MOVE_KEPT_REPLICA, broker, (struct since){ 0 });
@@ -133,7 +132,7 @@ static bool follow_replica(struct moves *all, struct move *mv, const struct topi
 /* Most KRaft versions end a move without its kept replicas, unless the move leaves fewer. */
 static bool may_end_without_kept(const struct cluster *cl, const struct partition *pt)
 {
-	for (size_t i = 0; cl->kraft.is_on && i < pt->n_adding; i++)
+	for (size_t i = 0; behaviour_of(cl)->ends_moves_early && i < pt->n_adding; i++)
 		if (!ids_has(pt->isr, pt->n_isr, partition_adding(pt)[i]))
 			return true;
 	return false;
@@ -151,7 +150,7 @@ static void follow(struct moves *all, struct move *mv, const struct topic *tp,
 	if (!mv->copies)
 		start_copies(mv, pt);
 	/* KRaft empties the ISR, and the eligible replicas come with a later answer. */
-	if (pt->leader >= 0 || mv->n_steps == 0 || !cl->kraft.is_on)
+	if (pt->leader >= 0 || mv->n_steps == 0 || !behaviour_of(cl)->empties_isr)
 		mv->last_leader = pt->leader;
 	move_found(all, mv, MOVE_COPYING);
 	if (tp->deleting && pt->leader < 0)

@@ -55,7 +55,7 @@ bool inter_broker_address(const struct cluster *cl, const struct broker *br, str
 {
 	const char *name = listener_name(cl), *list = broker_setting(br, "advertised.listeners");
 
-	if (cluster_traits(cl)->knows_registrations)
+	if (behaviour_of(cl)->has_znodes)
 		return find_registered(br, name, out);
 	if (!list || !list[0])
 		list = broker_setting(br, "listeners");
@@ -77,7 +77,7 @@ static bool note_partition(const struct cluster *cl, const struct partition *pt,
 			continue;
 		lags = is_needed[cluster_broker_place(cl, pt->leader)] = true;
 		/* With ZooKeeper, the controller connects to the follower to start its copy. */
-		is_needed[cluster_broker_place(cl, pt->ids[i])] |= !cl->kraft.is_on;
+		is_needed[cluster_broker_place(cl, pt->ids[i])] |= !behaviour_of(cl)->has_quorum;
 	}
 	return lags;
 }

@@ -396,7 +396,7 @@ bool problems_zk_says(const struct cluster *cl, const struct fact *fact)
 
 bool problems_owner_says(const struct cluster *cl, const struct fact *fact)
 {
-	return cluster_is_polled(cl) ? fact_is_known(fact) : problems_zk_says(cl, fact);
+	return behaviour_of(cl)->is_polled ? fact_is_known(fact) : problems_zk_says(cl, fact);
 }
 
 bool problems_just_started(const struct problem_scan *scan, int32_t broker)

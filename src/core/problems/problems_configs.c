@@ -145,7 +145,7 @@ void scan_configs(const struct problem_scan *scan)
 {
 	const struct cluster *cl = scan->cl;
 
-	if (cluster_is_polled(cl)) /* brokers report only configs that they could read */
+	if (behaviour_of(cl)->is_polled) /* brokers report only configs that they could read */
 		return;
 	for (size_t i = 0; i < cl->n_topics; i++) {
 		scan_topic(scan, cl->topics[i]);

@@ -145,13 +145,13 @@ static void see_no_election(const struct problem_scan *scan, const struct stuck 
 	struct sighting si = SIGHTING(PROBLEM_NO_ELECTION);
 	struct strbuf sb;
 
-	si.place = cluster_is_polled(scan->cl) ? "controller" : "/controller"; /* one finding, whatever partitions there are */
-	si.advice = scan->cl->kraft.is_on ? &quorum_advice : cluster_is_polled(scan->cl) ? &no_election_advice : NULL;
+	si.place = behaviour_of(scan->cl)->is_polled ? "controller" : "/controller"; /* one finding, whatever partitions there are */
+	si.advice = behaviour_of(scan->cl)->has_quorum ? &quorum_advice : behaviour_of(scan->cl)->is_polled ? &no_election_advice : NULL;
 	si.since = st->partition->offline_since.at;
 	si.since_exact = st->partition->offline_since.exact;
 	strbuf_init(&sb);
 	put_stuck(&sb, st);
-	problems_see(scan->tr, &si, "%s The controller, %s %d, doesn't elect one.", sb.s, scan->cl->kraft.is_on ? "node" : "broker", scan->cl->controller.broker);
+	problems_see(scan->tr, &si, "%s The controller, %s %d, doesn't elect one.", sb.s, behaviour_of(scan->cl)->has_quorum ? "node" : "broker", scan->cl->controller.broker);
 	strbuf_fini(&sb);
 }
 
@@ -168,7 +168,7 @@ void scan_elections(const struct problem_scan *scan)
 		return;
 	}
 	st = stuck_of(cl);
-	if (!cluster_is_polled(cl) && (cluster_broker_alive(cl, cl->controller.broker) == KNOW_ABSENT || (st.n > 0 && cluster_controller_is_denied(cl))))
+	if (!behaviour_of(cl)->is_polled && (cluster_broker_alive(cl, cl->controller.broker) == KNOW_ABSENT || (st.n > 0 && cluster_controller_is_denied(cl))))
 		see_idle(scan, &st);
 	else if (st.n > 0)
 		see_no_election(scan, &st);

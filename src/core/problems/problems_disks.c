@@ -71,7 +71,7 @@ static const struct problem_advice *orphan_advice(const struct cluster *cl, int3
 {
 	if (pt != NULL && (pt->flags & PT_OFFLINE))
 		return &only_copy_advice;
-	if (cluster_is_polled(cl))
+	if (behaviour_of(cl)->is_polled)
 		return &unassigned_advice;
 	if (problems_was_deleted(cl, dr->topic))
 		return &deleted_advice;
@@ -88,7 +88,7 @@ static void see_orphan(const struct problem_scan *scan, const struct broker *br,
 	const struct topic *tp = cluster_topic_find(scan->cl, dr->topic);
 	const struct partition *pt = topic_partition_find(tp, dr->partition);
 	struct sighting si = SIGHTING(tp != NULL ? PROBLEM_ORPHAN_ADOPTED : PROBLEM_ORPHAN_REPLICA);
-	const char *owner = cluster_is_polled(scan->cl) ? "Metadata" : "ZooKeeper";
+	const char *owner = behaviour_of(scan->cl)->is_polled ? "Metadata" : "ZooKeeper";
 	char size[UNITS_TEXT_MAX], has[IDS_TEXT_MAX];
 
 	si.topic = dr->topic;
@@ -333,7 +333,7 @@ static void scan_refused(const struct problem_scan *scan, const struct broker *b
 	si.broker = br->id;
 	si.is_harmless = pt->leader != br->id;
 	si.key = si.is_harmless ? NULL : "leader";
-	si.advice = cluster_is_polled(scan->cl) ? &refused_advice : NULL;
+	si.advice = behaviour_of(scan->cl)->is_polled ? &refused_advice : NULL;
 	if (br->disks_fact.know == KNOW_PRESENT)
 		si.answer = br->disks_fact.seen;
 	problems_see(scan->tr, &si, "The %s has the replica in %s, but doesn't use it (offset lag -1). Its topic id probably differs from the one in ZooKeeper.",
@@ -360,7 +360,7 @@ void scan_disks(const struct problem_scan *scan)
 
 			if (dr->is_orphan && dr->orphan_polls > 0)
 				see_orphan(scan, br, dr);
-			if (dr->lag == -1 && !dr->is_future && !cl->kraft.is_on)
+			if (dr->lag == -1 && !dr->is_future && !behaviour_of(cl)->sets_old_copies_aside)
 				scan_refused(scan, br, dr);
 			if (disks_is_twice(ds, j))
 				see_twice(scan, br, dr, dr - 1);

@@ -147,7 +147,7 @@ static char *find_loss(const struct cluster *cl, int min_polls)
 	char *text = NULL;
 	struct lost ls = { 0 };
 
-	if (cluster_is_polled(cl)) /* Metadata omits topics, and has no times that would explain an orphan */
+	if (behaviour_of(cl)->is_polled) /* Metadata omits topics, and has no times that would explain an orphan */
 		return NULL;
 	ls.names = map_new();
 	strbuf_init(&ls.first);

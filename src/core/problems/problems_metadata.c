@@ -4,7 +4,6 @@
 #include "base/str.h"
 #include "core/cluster/assignment.h"
 #include "core/cluster/health.h"
-#include "core/cluster/kafka_version.h"
 #include "problems_parts.h"
 
 /* ---- the cluster ------------------------------------------------------------------------------- */
@@ -253,7 +252,7 @@ static void scan_rewritten(const struct problem_scan *scan, const struct topic *
 void scan_topics(const struct problem_scan *scan)
 {
 	const struct cluster *cl = scan->cl;
-	bool uses_ids = broker_protocol_version(cluster_broker_find(cl, cl->controller.broker)) >= KAFKA_VERSION(2, 8);
+	bool uses_ids = kafka_assigns_topic_ids(cl);
 
 	scan_elections(scan);
 	for (size_t i = 0; i < cl->n_topics; i++) {

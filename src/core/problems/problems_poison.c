@@ -7,7 +7,6 @@
 
 #include "base/str.h"
 #include "core/cluster/assignment.h"
-#include "core/cluster/kafka_version.h"
 #include "problems_parts.h"
 
 static const char reassign_path[] = "/admin/reassign_partitions";

@@ -213,7 +213,7 @@ static void see_no_leader(struct under_causes *uc, const struct cluster *cl, con
 {
 	struct under_item it = { .n_partitions = 1, .rate = INT64_MAX };
 	struct ids candidates = health_candidates(pt);
-	bool has_left_isr = pt->n_isr == 0 && cl->kraft.is_on;
+	bool has_left_isr = pt->n_isr == 0 && behaviour_of(cl)->empties_isr;
 	size_t n = 0;
 
 	for (size_t i = 0; i < candidates.n; i++) {

@@ -79,7 +79,7 @@ int64_t configured_rate(
 	const char *value = kafka_config_find(&br->config, key);
 	int64_t rate;
 
-	if (!value && throttle_default_acts(br) == KNOW_PRESENT)
+	if (!value && broker_obeys_default_rate(br) == KNOW_PRESENT)
 		value = kafka_config_find(&cl->default_config, key);
 	return value && str_to_i64(value, 0, RATE_MAX, &rate) ? rate : -1;
 }
@@ -401,8 +401,7 @@ static void set_times(struct forecast *fc, const struct timing *tm)
 struct rounds_time forecast_rounds(const struct cluster *cl, size_t n, uint32_t parallel)
 {
 	size_t at_once = parallel ? parallel : RUN_PARALLEL;
-	dur_ms rounds =
-		cluster_traits(cl)->polls_configs ? (dur_ms)((n + at_once - 1) / at_once) : 0;
+	dur_ms rounds = behaviour_of(cl)->is_polled ? (dur_ms)((n + at_once - 1) / at_once) : 0;
 
 	return (struct rounds_time){ rounds * ROUND_LEAST_MS, rounds * ROUND_LIKELY_MS,
 		rounds * ROUND_MOST_MS };

@@ -60,8 +60,8 @@ static void check_exists(struct report *rp, const struct entry_diff *df)
 		if (report_found(rp, KIND_UNKNOWN_TOPIC))
 			report_text(rp, BROKER_NONE, "no such topic", "Topic \"%s\" %s. %s",
 				df->entry->topic,
-				cluster_traits(df->cl)->hides_topics ? "isn't listed"
-								     : "doesn't exist",
+				behaviour_of(df->cl)->hides_topics ? "isn't listed"
+								   : "doesn't exist",
 				topic_advice(rp, df));
 	} else if (tp && !df->pt && tp->node.know == KNOW_PRESENT) {
 		if (report_found(rp, KIND_UNKNOWN_PARTITION))
@@ -125,7 +125,7 @@ static void check_alive(
 			"refuses a plan that names this broker. Start it or replace it.",
 			id,
 			df->change != PLAN_MOVE ? ""
-				: df->cl->kraft.is_on
+				: behaviour_of(df->cl)->ends_moves_early
 				? "The move may wait until the replica is back in sync, and "
 				: "Kafka completes the move only when the replica is back in sync, "
 				  "and ");
@@ -222,7 +222,7 @@ static void check_dir(
 
 static void check_accepts_replica(struct report *rp, const struct broker *br)
 {
-	if (plan_refuses_replicas(br) && report_found(rp, KIND_NEW_REPLICA_BLOCKED))
+	if (broker_may_refuse_replicas(br) && report_found(rp, KIND_NEW_REPLICA_BLOCKED))
 		report_text(rp, br->id, BRIEF("%d has an offline dir", br->id),
 			"Broker %d has an offline log dir and reports no version after Kafka 2.6. "
 			"Such a broker creates no new replica, so the move would be stuck. Repair "

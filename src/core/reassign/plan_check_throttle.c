@@ -97,7 +97,7 @@ static bool hides_rate(
 			cl->zk.config_brokers_fact.know != KNOW_UNREADABLE))
 		return false;
 	return !broker_own_rate(br, throttle_setting_name(setting), &rate) ||
-		broker_least_version(br) < KAFKA_VERSION(2, 5);
+		broker_may_hide_rates(br);
 }
 
 /* Without ZooKeeper. A run can restore a hidden rate only if it wasn't set, or another run has it.
@@ -127,7 +127,7 @@ static void check_rate_shown(struct report *rp, const struct cluster *cl, const 
 static void check_rate(struct report *rp, const struct cluster *cl, const struct broker *br,
 	enum throttle_setting setting, struct ids *unread)
 {
-	if (cluster_traits(cl)->polls_configs)
+	if (behaviour_of(cl)->is_polled)
 		check_rate_shown(rp, cl, br, setting);
 	else if (hides_rate(cl, br, setting))
 		ids_push(unread, br->id);

@@ -201,7 +201,7 @@ static void check_known(struct report *rp, const struct plan_check *ck)
 			"min.insync.replicas is unknown for %s%s. Not checked: whether the plan "
 			"stops clients.",
 			partitions_text(rp, n[MARK_NO_MIN_ISR]),
-			cluster_was_read(ck->fa->cl) || cluster_traits(ck->fa->cl)->polls_configs
+			cluster_was_read(ck->fa->cl) || behaviour_of(ck->fa->cl)->is_polled
 				? ""
 				: ", because topic overrides are in ZooKeeper");
 }
@@ -261,7 +261,8 @@ static void check_targets(struct report *rp, const struct plan_check *ck)
 			ids_push(&no_dirs, br->id);
 		if (has_dirs && !check_dirs(rp, ck, br))
 			ids_push(&no_volume, br->id);
-		if (gains && has_dirs && disks_offline(br->disks) && !plan_refuses_replicas(br))
+		if (gains && has_dirs && disks_offline(br->disks) &&
+			!broker_may_refuse_replicas(br))
 			ids_push(&offline, br->id);
 		if (gains && broker_keeps_cancelled_copies(br))
 			ids_push(&keeping, br->id);
@@ -269,7 +270,7 @@ static void check_targets(struct report *rp, const struct plan_check *ck)
 			ids_push(&unsupported, br->id);
 	}
 	report_brokers(rp, KIND_DIRS_UNKNOWN, &no_dirs, "The log dirs are unknown or stale on",
-		cl->kraft.is_on
+		behaviour_of(cl)->has_cordons
 			? "Not checked: whether the log dirs exist, are online, aren't cordoned "
 			  "and have room now."
 			: "Not checked: whether the log dirs exist, are online and have room now, "
@@ -296,13 +297,13 @@ static void check_dir_moves(struct report *rp, const struct plan_check *ck)
 {
 	struct ids old = { 0 };
 
-	if (ck->fa->is_for_run || ck->fa->cl->kraft.is_on)
+	if (ck->fa->is_for_run || !behaviour_of(ck->fa->cl)->may_break_dir_moves)
 		return;
 	for (size_t i = 0; i < ck->fa->cl->n_brokers; i++) {
 		const struct broker *br = ck->fa->cl->brokers[i];
 
 		if (br->disks && loads_count(ck->loads, br->id, STEP_DIR_IN) > 0 &&
-			broker_least_version(br) < KAFKA_VERSION(3, 9))
+			broker_may_stall_dir_moves(br))
 			ids_push(&old, br->id);
 	}
 	report_brokers(rp, KIND_DIR_MOVE_MAY_STALL, &old,
@@ -321,14 +322,12 @@ void check_named_dirs(struct report *rp, const struct plan_check *ck)
 {
 	struct ids unsafe = { 0 };
 
-	if (ck->fa->is_for_run || ck->fa->cl->kraft.is_on)
+	if (ck->fa->is_for_run || !behaviour_of(ck->fa->cl)->may_break_dir_moves)
 		return;
 	for (size_t i = 0; i < ck->fa->cl->n_brokers; i++) {
 		const struct broker *br = ck->fa->cl->brokers[i];
-		int version = broker_least_version(br);
 
-		if (br->disks && br->disks->n_dirs > 1 && loads_named(ck->loads, br->id) > 0 &&
-			version >= KAFKA_VERSION(2, 6) && version < KAFKA_VERSION(3, 9))
+		if (broker_breaks_named_dirs(br) && loads_named(ck->loads, br->id) > 0)
 			ids_push(&unsafe, br->id);
 	}
 	report_brokers(rp, KIND_NAMED_DIR_UNSAFE, &unsafe,

@@ -34,7 +34,7 @@ enum old_copy plan_old_copy(const struct cluster *cl, const struct topic *tp,
 	const struct disk_replica *log;
 
 	/* A KRaft broker sets an old copy aside when it starts. */
-	if (ids_has(pt->ids, pt->n_replicas, broker) || cl->kraft.is_on)
+	if (ids_has(pt->ids, pt->n_replicas, broker) || behaviour_of(cl)->sets_old_copies_aside)
 		return OLD_COPY_NONE;
 	log = cluster_disk_replica(cl, broker, tp->name, pt->id, false, NULL);
 	if (!log)
@@ -123,12 +123,6 @@ bool plan_can_name_dir(const char *topic, int32_t partition)
 	for (; partition >= 10; partition /= 10)
 		length++;
 	return length <= FUTURE_NAME_MAX;
-}
-
-bool plan_refuses_replicas(const struct broker *br)
-{
-	return br->disks && disks_offline(br->disks) > 0 &&
-		broker_least_version(br) < KAFKA_VERSION(2, 7);
 }
 
 bool plan_entry_is_outdated(const struct plan_entry *entry, const struct partition *pt)

@@ -37,7 +37,7 @@ const char *drive_text(struct driver *dr, const char *fmt, ...)
 
 const char *drive_cause(struct driver *dr, const char *why)
 {
-	return why && cluster_traits(dr->cl)->polls_configs ? drive_text(dr, ": %s", why) : "";
+	return why && behaviour_of(dr->cl)->is_polled ? drive_text(dr, ": %s", why) : "";
 }
 
 void drive_block(struct driver *dr, const char *text)

@@ -339,7 +339,7 @@ static const char *why_halted(struct driver *dr)
 		return refusal;
 	return drive_text(dr,
 		"The data from %s is stale%s. kafops sends nothing until it is up to date.",
-		cluster_traits(cl)->origin, drive_cause(dr, cluster_cache_doubt(cl)));
+		behaviour_of(cl)->origin, drive_cause(dr, cluster_cache_doubt(cl)));
 }
 
 struct command *driver_step(struct driver *dr, const struct run_facts *fa)

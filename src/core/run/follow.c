@@ -68,7 +68,7 @@ static bool ends_with_removed(const struct driver *dr, const struct task *task, 
 	for (size_t i = 0; i < original->n_replicas; i++)
 		if (!ids_has(target->replicas, target->n_replicas, original->replicas[i]))
 			ids[removed.n++] = original->replicas[i];
-	if (dr->cl->kraft.is_on)
+	if (behaviour_of(dr->cl)->sorts_removed)
 		ids_sort(&removed);
 	return ids_same(ids, removed.n, task->pt->ids + at, task->pt->n_replicas - at);
 }
@@ -280,15 +280,15 @@ bool follow_is_unlisted(const struct driver *dr, const struct run_part *part)
 static const char *unread_text(struct driver *dr, const struct topic *tp)
 {
 	if (cluster_shows_moves(dr->cl))
-		return drive_text(dr, "Can't read topic %s from %s.", tp->name,
-			cluster_traits(dr->cl)->origin);
+		return drive_text(
+			dr, "Can't read topic %s from %s.", tp->name, behaviour_of(dr->cl)->origin);
 	return drive_text(dr, "Can't tell which partitions are moving: %s.",
 		why_text(dr->cl->reassigning_why));
 }
 
 static const char *deleted_text(const struct driver *dr, const struct topic *tp)
 {
-	if (!cluster_traits(dr->cl)->hides_topics)
+	if (!behaviour_of(dr->cl)->hides_topics)
 		return "The topic was deleted.";
 	return tp ? "The topic was deleted and recreated. kafops leaves the new topic alone."
 		  : "Brokers no longer list the topic. It was deleted, or the login may not "

@@ -150,7 +150,7 @@ static const char *gate_of_replica(struct driver *dr, struct run_part *part, siz
 		return refuse(dr, part,
 			drive_text(dr, "Log dir %s of broker %d %s.", wanted, id,
 				dir ? "is offline" : "doesn't exist"));
-	if (is_added ? plan_refuses_replicas(br) : disks_offline(br->disks) > 0)
+	if (is_added ? broker_may_refuse_replicas(br) : disks_offline(br->disks) > 0)
 		return refuse(dr, part,
 			drive_text(dr,
 				"No copy can start on broker %d while one of its log dirs is "

@@ -80,8 +80,9 @@ static void take_left_out(struct driver *dr, const struct command *cm)
 
 int32_t request_receiver(const struct driver *dr, const struct command_item *it)
 {
-	return it->broker != BROKER_NONE || dr->cl->kraft.is_on ? it->broker
-								: dr->cl->controller.broker;
+	return it->broker != BROKER_NONE || behaviour_of(dr->cl)->forwards_changes
+		? it->broker
+		: dr->cl->controller.broker;
 }
 
 bool driver_await(struct driver *dr, const struct run_facts *fa, const struct command *cm)
@@ -105,7 +106,7 @@ bool driver_await(struct driver *dr, const struct run_facts *fa, const struct co
 
 bool request_is_forwarded(const struct driver *dr, const struct command *cm)
 {
-	return dr->cl->kraft.is_on && cm->ops != &command_move_log_dirs;
+	return behaviour_of(dr->cl)->forwards_changes && cm->ops != &command_move_log_dirs;
 }
 
 static void take_forwarded(struct driver *dr, const struct command *cm)
@@ -155,7 +156,7 @@ void requests_follow_queue(struct driver *dr)
 	if (dr->cl->reassigning_asked.ms > dr->unanswered_at.ms) {
 		dr->unanswered_at.ms = 0;
 		dr->flushed_at = dr->now;
-	} else if (dr->n_tasks > 0 && !dr->cl->kraft.is_on &&
+	} else if (dr->n_tasks > 0 && !behaviour_of(dr->cl)->forwards_changes &&
 		drive_is_past(dr, dr->unanswered_at, 2 * POLL_MS)) {
 		drive_block(dr,
 			drive_text(dr,
@@ -202,7 +203,7 @@ bool task_is_checked(const struct driver *dr, const struct task *task)
 	if (tp->is_replaced || !task_shows(dr, task, task->added_at, -LAG_MS) ||
 		!task_shows(dr, task, dr->now, -SETTLE_MS))
 		return false;
-	if (cluster_traits(dr->cl)->polls_configs && tp->config_fact.know == KNOW_UNKNOWN &&
+	if (behaviour_of(dr->cl)->is_polled && tp->config_fact.know == KNOW_UNKNOWN &&
 		gates_need_config(dr, task))
 		return false;
 	return !identity_is_guessed(&tp->identity) ||

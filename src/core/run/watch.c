@@ -87,7 +87,7 @@ void watch_cluster(struct driver *dr)
 	has_news |= record(dr, &run->offline, &dr->decided_at[0], PT_OFFLINE);
 	has_news |= record(dr, &run->under_min, &dr->decided_at[1], PT_UNDER_MIN);
 	run->unwatched = disk_bytes_plus(run->unwatched, gap);
-	run->was_polled |= cluster_traits(dr->cl)->hides_topics;
+	run->was_polled |= behaviour_of(dr->cl)->hides_topics;
 	run->lacked_min_isr |= topic_count(&dr->cl->totals, PT_MIN_UNKNOWN) > 0;
 	run->watched_until = dr->wall;
 	dr->watched_at = dr->now;

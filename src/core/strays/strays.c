@@ -7,18 +7,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
-#include "core/cluster/kafka_version.h"
 
 /* ---- one replica ---- */
-
-/* The version of a broker that is down is unknown, so the newest broker counts. */
-static bool keeps_strays(const struct cluster *cl)
-{
-	for (size_t i = 0; cl->kraft.is_on && i < cl->n_brokers; i++)
-		if (cl->brokers[i]->link.least_version >= KAFKA_VERSION(3, 7))
-			return true;
-	return false;
-}
 
 static enum stray_cause broker_cause(const struct cluster *cl, const struct broker *br)
 {
@@ -34,7 +24,7 @@ bool strays_are_possible(const struct cluster *cl)
 
 	for (size_t i = 0; !is_away && i < cl->n_brokers; i++)
 		is_away = broker_cause(cl, cl->brokers[i]) != STRAY_NONE;
-	return is_away && keeps_strays(cl);
+	return is_away && kafka_keeps_strays(cl);
 }
 
 static const char *only_offline_dir(const struct disks *disks)
@@ -67,7 +57,7 @@ struct stray stray_of(const struct cluster *cl, const struct topic *tp, const st
 		stray.cause = STRAY_DIR_OFFLINE;
 		stray.dir = only_offline_dir(br->disks);
 	}
-	if (stray.cause == STRAY_NONE || !keeps_strays(cl))
+	if (stray.cause == STRAY_NONE || !kafka_keeps_strays(cl))
 		return (struct stray){ .cause = STRAY_NONE };
 	find_log(&stray, br->lost, tp->name);
 	find_log(&stray, br->disks, tp->name);
@@ -121,7 +111,7 @@ void strays_add(struct strays *strays, struct arena *ar, struct stray stray)
 void strays_add_topic(
 	struct strays *strays, struct arena *ar, const struct cluster *cl, const struct topic *tp)
 {
-	for (size_t i = 0; tp && cl->kraft.is_on && i < tp->n_parts; i++)
+	for (size_t i = 0; tp && behaviour_of(cl)->deletes_at_once && i < tp->n_parts; i++)
 		for (size_t j = 0; j < tp->parts[i].n_replicas; j++)
 			strays_add(
 				strays, ar, stray_of(cl, tp, &tp->parts[i], tp->parts[i].ids[j]));

@@ -15,7 +15,6 @@
 #include "core/cluster/assignment.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
-#include "core/cluster/kafka_version.h"
 #include "core/cluster/unlisted.h"
 
 static const char *const names[THROTTLE_SETTINGS] = {
@@ -35,6 +34,12 @@ static const char others_unknown[] = "some topic configs can't be read, and may 
 static const char version_unknown[] = "a default rate has no effect before Kafka 3.9, and the version of a broker is unknown";
 static const char topics_unlisted[] = "the broker may have replicas of topics that aren't listed, and these may use the rate";
 static const char lists_unknown[] = "the throttled replicas of a moving topic are unknown";
+
+static const char *moves_unread(const struct cluster *cl)
+{
+	return behaviour_of(cl)->has_znodes ? "some topics or /admin/reassign_partitions can't be read, so a move may be running"
+					    : "the controller hasn't listed its reassignments, so a move may be running";
+}
 
 const char *throttle_setting_name(enum throttle_setting setting)
 {
@@ -297,7 +302,7 @@ static void serve_moves(const struct scan *sc, struct throttle *to, int32_t brok
 	enum throttle_setting list = to->setting == THROTTLE_LEADER_RATE ? THROTTLE_LEADER_LIST : THROTTLE_FOLLOWER_LIST;
 
 	if (!sc->is_whole)
-		set_doubt(to, cluster_traits(sc->cl)->moves_unread);
+		set_doubt(to, moves_unread(sc->cl));
 	if (unlisted_moves(sc->cl, broker) > 0)
 		set_doubt(to, topics_unlisted);
 	for (size_t i = first_share(sc, broker); i < sc->n_shares && sc->shares[i].broker == broker; i++) {
@@ -329,22 +334,17 @@ static int serves_cmp(const void *a, const void *b)
 	return x->partition != y->partition ? (x->partition < y->partition ? -1 : 1) : (x->broker > y->broker) - (x->broker < y->broker);
 }
 
-enum know throttle_default_acts(const struct broker *br)
-{
-	return broker_is_at_least(br, KAFKA_VERSION(3, 9));
-}
-
 /* A rate of <default> serves what it would on each broker without one of its own. */
 static void serve_default(const struct scan *sc, struct throttle *to)
 {
 	const struct cluster *cl = sc->cl;
 
 	if (!cluster_brokers_are_known(cl))
-		set_doubt(to, cluster_traits(sc->cl)->moves_unread);
+		set_doubt(to, moves_unread(sc->cl));
 	to->is_ignored = cluster_brokers_up(cl) > 0;
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
-		enum know acts = throttle_default_acts(br);
+		enum know acts = broker_obeys_default_rate(br);
 		size_t n_before = to->n_serves;
 
 		to->is_ignored &= acts == KNOW_ABSENT || !br->up;
@@ -363,7 +363,7 @@ static void serve_default(const struct scan *sc, struct throttle *to)
 static void serve_none(const struct scan *sc, struct throttle *to)
 {
 	if (!sc->is_whole || !cluster_brokers_are_known(sc->cl))
-		set_doubt(to, cluster_traits(sc->cl)->moves_unread);
+		set_doubt(to, moves_unread(sc->cl));
 }
 
 /* br NULL: of <default> (`id` BROKER_NONE), or of a broker that isn't there. */
@@ -409,7 +409,7 @@ static void look_at_brokers(struct scan *sc)
 		bool is_there = bc == NULL || (br != NULL && br->id < bc->id);
 
 		/* Only ZooKeeper knows the rates of a broker that is down. */
-		if (!is_there || br->up || !cluster_traits(cl)->polls_configs)
+		if (!is_there || br->up || !behaviour_of(cl)->is_polled)
 			sc->out->n_unread += !fact_is_known(is_there ? &br->config_fact : &bc->fact);
 		if (is_there)
 			look_at_rates(sc, &br->config, br->id, br);
@@ -455,7 +455,7 @@ static void look_at_list(struct scan *sc, const struct topic *tp, enum throttle_
 		return;
 	}
 	if (tp->node.know != KNOW_PRESENT || !topic_moves_are_known(sc->cl, tp) || !cluster_knows_requested_moves(sc->cl))
-		set_doubt(to, cluster_traits(sc->cl)->moves_unread);
+		set_doubt(to, moves_unread(sc->cl));
 	mt = moving_find(sc, tp->name);
 	for (size_t i = 0; mt != NULL && i < mt->n; i++)
 		if (is_served(sc, &sc->v[mt->first + i], setting))
@@ -625,9 +625,9 @@ bool throttle_rate_on(const struct cluster *cl, int32_t id, enum throttle_settin
 	*rate = INT64_MAX;
 	if (!br || !fact_is_known(&br->config_fact))
 		return false;
-	if (!text && throttle_default_acts(br) != KNOW_ABSENT) {
+	if (!text && broker_obeys_default_rate(br) != KNOW_ABSENT) {
 		text = kafka_config_find(&cl->default_config, throttle_setting_name(setting));
-		if (text && throttle_default_acts(br) == KNOW_UNKNOWN)
+		if (text && broker_obeys_default_rate(br) == KNOW_UNKNOWN)
 			return false;
 	}
 	return !text || str_to_i64(text, 0, INT64_MAX, rate);

@@ -103,7 +103,7 @@ void recall_broker_times(const struct timeline *tl, struct model *md)
 {
 	const struct cluster *cl = model_cluster(md);
 
-	if (!cluster_traits(cl)->knows_times)
+	if (!behaviour_of(cl)->knows_times)
 		recall_starts(tl, md);
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
@@ -141,8 +141,8 @@ static int32_t min_isr_of(const struct cluster *cl, const struct onset *onset)
 		return cluster_min_isr_in_force(cl, tp, pt->leader, pt->n_replicas);
 	for (size_t i = 0; min_isr < 0 && i < cl->n_brokers; i++)
 		if (cl->brokers[i]->up)
-			min_isr =
-				cluster_min_isr_in_force(cl, tp, cl->brokers[i]->id, pt->n_replicas);
+			min_isr = cluster_min_isr_in_force(
+				cl, tp, cl->brokers[i]->id, pt->n_replicas);
 	return min_isr;
 }
 

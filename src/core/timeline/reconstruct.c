@@ -50,7 +50,7 @@ static wall_ms time_of(const struct gap_search *gs, wall_ms stamp)
 {
 	wall_ms to = gs->gap->to;
 
-	if (stamp.ms <= 0 || !cluster_traits(gs->cl)->knows_times)
+	if (stamp.ms <= 0 || !behaviour_of(gs->cl)->knows_times)
 		return (wall_ms){ 0 };
 	return (wall_ms){ to.ms - dur_longer(cluster_age(gs->cl, stamp, to), 0) };
 }
@@ -370,7 +370,7 @@ static bool was_offline(const struct gap_search *gs, const struct topic *tp,
 		return summary_of(gs, pt->leader)->clue.at.ms != 0;
 	if (pt->n_replicas > 1)
 		return false;
-	if (cluster_traits(gs->cl)->knows_times)
+	if (behaviour_of(gs->cl)->knows_times)
 		return has_restarted(gs, tp, pt, pt->leader);
 	return old->value && old->leader_epoch >= 0 && pt->leader_epoch - old->leader_epoch >= 2;
 }

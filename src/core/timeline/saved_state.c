@@ -63,7 +63,7 @@ static void put_fact(struct strbuf *out, enum saved_subject subject, struct save
 /* Without ZooKeeper, the model's times only say when kafops saw a change. */
 static wall_ms stamp_of(const struct cluster *cl, wall_ms at)
 {
-	return cluster_traits(cl)->knows_times ? at : (wall_ms){ 0 };
+	return behaviour_of(cl)->knows_times ? at : (wall_ms){ 0 };
 }
 
 static void put_broker(

@@ -74,7 +74,7 @@ const char *subject_host(const struct cluster *cl, int32_t broker)
 
 const char *subject_deletion_doubt(const struct cluster *cl)
 {
-	return cluster_traits(cl)->hides_topics ? "the brokers no longer list it" : NULL;
+	return behaviour_of(cl)->hides_topics ? "the brokers no longer list it" : NULL;
 }
 
 bool subject_is_throttle(const char *setting)

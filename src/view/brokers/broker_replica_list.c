@@ -256,7 +256,7 @@ static void head_settings(struct view *view, const struct broker *br)
 			&sb, "%s%s %s", i ? "  " : "", br->config.v[i].key, br->config.v[i].value);
 	if (sb.len > 0)
 		view_line(view, CELL_NORMAL, "overrides %s", sb.s);
-	else if (cluster_traits(view->cl)->polls_configs && br->up &&
+	else if (behaviour_of(view->cl)->is_polled && br->up &&
 		br->config_fact.know == KNOW_UNREADABLE)
 		view_line(view, CELL_DIM, "overrides unknown: %s", why_text(br->config_why));
 	strbuf_fini(&sb);
@@ -269,9 +269,9 @@ static void describe(struct view *view)
 	const char *replicas;
 
 	view_empty(view, "No topic %shas a replica on broker %d.",
-		cluster_traits(view->cl)->hides_topics ? "that the brokers list "
-			: is_whole                     ? ""
-						       : "read so far ",
+		behaviour_of(view->cl)->hides_topics ? "that the brokers list "
+			: is_whole                   ? ""
+						     : "read so far ",
 		id_of(view));
 	if (!br) {
 		view_title(view, "broker %d   not registered, and no topic has a replica on it",

@@ -54,7 +54,7 @@ static struct value get_size(const struct item *it)
 static struct value is_unlisted(const struct item *it)
 {
 	return value_of(VALUE_BOOL,
-		cluster_traits(it->cl)->hides_topics &&
+		behaviour_of(it->cl)->hides_topics &&
 			topic_is_unlisted(it->cl, replica(it)->topic));
 }
 
@@ -87,7 +87,7 @@ static struct value get_role(const struct item *it)
 
 static size_t role_width(const struct item *it)
 {
-	return cluster_traits(it->cl)->hides_topics ? strlen("not listed") : 0;
+	return behaviour_of(it->cl)->hides_topics ? strlen("not listed") : 0;
 }
 
 static struct value is_deleting(const struct item *it)

@@ -3,7 +3,6 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster/kafka_version.h"
 #include "core/cluster/unlisted.h"
 #include "core/pattern/pattern.h"
 #include "view/polled/quorum_text.h"
@@ -83,7 +82,8 @@ static const struct effect *find_blocker(const struct whatif *wi, const char *to
 }
 
 /* During an upgrade the leaders differ, and the worse case counts. */
-static void put_stopped_clients(struct strbuf *sb, const struct cluster *cl, const struct whatif *wi)
+static void put_stopped_clients(
+	struct strbuf *sb, const struct cluster *cl, const struct whatif *wi)
 {
 	const struct effect *worst = NULL;
 

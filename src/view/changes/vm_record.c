@@ -123,7 +123,7 @@ static const char *now_by_brokers(const struct view *vm, const struct deletion *
 		return "now: a topic with this name is listed";
 	if (de != NULL && !deletion_state_is_end(de->state))
 		return arena_printf(vm->page.text, "now: not deleted yet%s%s", *de->why ? ", " : "", de->why);
-	if (vm->cl->kraft.is_on)
+	if (behaviour_of(vm->cl)->deletes_at_once)
 		return "now: not listed, so deleted or hidden from this login";
 	return "now: not listed, so deleted, still queued or hidden from this login";
 }
@@ -137,7 +137,7 @@ static const char *now_of(const struct view *vm, const struct record *re, const 
 	if (re->cluster_id == NULL || cl->cluster_id == NULL || strcmp(re->cluster_id, cl->cluster_id) != 0 || cluster_is_stale(cl) || !record_ops(re)->deletes_topics)
 		return NULL;
 	tp = cluster_topic_find(cl, it->topic);
-	if (!cluster_traits(cl)->has_markers)
+	if (!behaviour_of(cl)->has_znodes)
 		return now_by_brokers(vm, requested_by(vm, re, it), tp);
 	if (tp == NULL)
 		return "now: the topic no longer exists";
@@ -152,7 +152,7 @@ static const char *gone_of(const struct view *vm, const struct record *re, const
 	const struct cluster *cl = vm->cl;
 	const struct topic *tp;
 
-	if (!cluster_traits(cl)->has_markers)
+	if (!behaviour_of(cl)->has_znodes)
 		return now_of(vm, re, it);
 	if (now_of(vm, re, it) == NULL || !cluster_lists_all_topics(cl))
 		return NULL;

@@ -264,7 +264,7 @@ static struct value is_blocked(const struct item *it)
 
 static bool can_wait(const struct view *view)
 {
-	return !view->cl->kraft.is_on;
+	return !behaviour_of(view->cl)->deletes_at_once;
 }
 
 static const struct field fields[] = {
@@ -423,7 +423,7 @@ static void title(struct view *view)
 	strbuf_init(&states);
 	deletion_put_counts(&states, ": ", view->world->deletions);
 	view_title(view, "%s %s%s", view_counted(view, queued, "topic"),
-		cluster_traits(view->cl)->hides_queues ? "queued by kafops" : "queued", states.s);
+		behaviour_of(view->cl)->hides_queues ? "queued by kafops" : "queued", states.s);
 	strbuf_fini(&states);
 	if (replicas > 0)
 		view_title(view, "; %s of %s replicas left", view_count(view, replicas - done),
@@ -463,7 +463,7 @@ static void describe(struct view *view)
 		return;
 	}
 	title(view);
-	if (cluster_traits(view->cl)->hides_queues) {
+	if (behaviour_of(view->cl)->hides_queues) {
 		view_line(view, CELL_DIM,
 			"Only deletions that kafops requested on this host. Others need "
 			"ZooKeeper.");

@@ -286,7 +286,7 @@ static void put_replica(struct view *view, const struct deletion_replica *re)
 {
 	struct arena *ar = view->page.text;
 	char size[UNITS_TEXT_MAX], when[UNITS_TEXT_MAX];
-	bool has_states = cluster_traits(view->cl)->has_markers;
+	const struct behaviour *kafka = behaviour_of(view->cl);
 
 	page_row(&view->page, arena_printf(ar, "broker:%d", re->broker), "REPLICA",
 		arena_printf(ar, "on broker %d%s%s: %s", re->broker,
@@ -294,16 +294,18 @@ static void put_replica(struct view *view, const struct deletion_replica *re)
 			re->is_removing ? ", being removed" : "", deletion_replica_text(re, ar)),
 		CELL_NORMAL);
 	page_text(&view->page, "PHASE",
-		!has_states && re->phase == PHASE_UNKNOWN
+		!kafka->has_znodes && re->phase == PHASE_UNKNOWN
 			? "unknown"
 			: arena_printf(ar, "%s (%s)",
 				  deletion_phase_name((enum deletion_phase)re->phase),
 				  deletion_certainty_text(re->phase_certainty)),
 		deletion_replica_style(re));
 	page_text(&view->page, "STATE",
-		!has_states ? arena_printf(ar, "unknown %s", cluster_traits(view->cl)->gap)
-			    : arena_printf(ar, "%s (%s)", rsm_state_name((enum rsm_state)re->state),
-				      deletion_certainty_text(re->certainty)),
+		kafka->has_znodes
+			? arena_printf(ar, "%s (%s)", rsm_state_name((enum rsm_state)re->state),
+				  deletion_certainty_text(re->certainty))
+			: kafka->hides_zookeeper ? "unknown without ZooKeeper"
+						 : "unknown in KRaft mode",
 		CELL_NORMAL);
 	page_text(&view->page, "SEEN", re->evidence, CELL_NORMAL);
 	if (re->phase == PHASE_DONE)

@@ -452,7 +452,7 @@ static void describe(struct view *view)
 	describe_leftovers(view);
 	if (view->is_partial)
 		view_empty(view, "No move found so far. kafops hasn't read all topics from %s.",
-			cluster_traits(view->cl)->origin);
+			behaviour_of(view->cl)->origin);
 	else if (gap)
 		view_empty(view, "No move is known.");
 	else if (open)

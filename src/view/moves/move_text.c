@@ -136,7 +136,7 @@ static struct move_advice blocker_advice(
 
 	if (id == BROKER_NONE && mv->blocker != MOVE_DELETING)
 		return mv->blocker == MOVE_CONTROLLER ? no_controller : no_isr;
-	if (mv->blocker == MOVE_CONTROLLER && cl->kraft.is_on)
+	if (mv->blocker == MOVE_CONTROLLER && behaviour_of(cl)->has_quorum)
 		ad = idle_quorum;
 	if (mv->blocker == MOVE_SHARED_RATE)
 		ad.why = sharers_text(cl, id, ar);
@@ -184,7 +184,7 @@ static struct move_advice cancel_advice(
 	return (struct move_advice){ arena_printf(ar, "now %s", result),
 		arena_printf(
 			ar, "The move was cancelled or replaced. The replicas are now %s.", result),
-		cl->kraft.is_on
+		!behaviour_of(cl)->may_keep_cancelled
 			? NULL
 			: "Kafka 2.6 to 3.4.0 leaves the partial copy on the target's disk.",
 		"Check the order of the replicas. A cancel can change it, and with it the "

@@ -7,7 +7,6 @@
 #include "base/array.h"
 #include "base/utf8.h"
 #include "core/change/address_map.h"
-#include "core/cluster/kafka_version.h"
 #include "core/deletion/deletion.h"
 #include "core/problems/problems.h"
 #include "view/moves/run_text.h"
@@ -128,7 +127,8 @@ static const char *start_step(
 		return arena_printf(wr->ar,
 			"Start broker %d%s, and keep its data: the offline partitions need it.",
 			br->id, cause == wr->first_to_start ? " first" : "");
-	if (!cluster_counts_are_whole(wr->cl) || (br->replicas == 0 && !wr->cl->kraft.is_on))
+	if (!cluster_counts_are_whole(wr->cl) ||
+		(br->replicas == 0 && !behaviour_of(wr->cl)->keeps_registrations))
 		return arena_printf(wr->ar, "Start broker %d.", br->id);
 	if (cause->move)
 		return arena_printf(wr->ar,
@@ -278,7 +278,7 @@ static struct cause_text no_controller(
 			"Start or repair the controllers: the quorum needs %zu of node%s %s.",
 			quorum->n_voters / 2 + 1, voters.n == 1 ? "" : "s",
 			ids_listed(&voters, VOTERS_NAMED, wr->ar));
-	else if (wr->cl->kraft.is_on)
+	else if (behaviour_of(wr->cl)->has_quorum)
 		text.step = "Start or repair the controllers: more than half of them must work.";
 	else if (cluster_brokers_up(wr->cl) == 0)
 		text.step = "Start the brokers. The first one becomes the controller.";

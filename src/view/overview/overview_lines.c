@@ -112,10 +112,10 @@ static void line_controller(const struct overview_look *lo, struct overview_line
 		break;
 	}
 	li->count = arena_printf(lo->text, "%d", cl->controller.broker);
-	if (cl->kraft.is_on) {
+	if (behaviour_of(cl)->has_quorum) {
 		if (quorum_put_voters(sb, cl, lo->text))
 			li->count_style = li->text_style = CELL_WRONG;
-	} else if (cluster_traits(cl)->knows_times) {
+	} else if (behaviour_of(cl)->knows_times) {
 		zktext_put_elections(sb, cl, lo->now);
 	}
 }
@@ -155,7 +155,7 @@ static void line_topics(const struct overview_look *lo, struct overview_line *li
 
 static void line_zookeeper(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	if (cluster_traits(lo->cl)->znode_refusal) {
+	if (!behaviour_of(lo->cl)->has_znodes) {
 		li->key = NULL;
 		return;
 	}
@@ -182,7 +182,7 @@ static void put_extent(struct strbuf *sb, const struct overview_look *lo, const 
 	char text[UNITS_TEXT_MAX];
 
 	strbuf_printf(sb, "in %s", str_counted(lo->text, su->n_topics, "topic"));
-	if (su->since.at.ms && lo->width >= OVERVIEW_NARROW && (su->since.exact || cluster_traits(lo->cl)->knows_times))
+	if (su->since.at.ms && lo->width >= OVERVIEW_NARROW && (su->since.exact || behaviour_of(lo->cl)->knows_times))
 		strbuf_printf(sb, " since %s", units_since(text, su->since.at, su->since.exact, lo->now));
 }
 
@@ -322,7 +322,7 @@ static void line_deletions(const struct overview_look *lo, struct overview_line 
 	const struct cluster *cl = lo->cl;
 	size_t n = cl->zk.markers.n, n_strays = deletions_with_strays(lo->deletions);
 
-	if (cluster_traits(cl)->hides_queues) {
+	if (behaviour_of(cl)->hides_queues) {
 		line_followed_deletions(lo, li, sb);
 		return;
 	}
@@ -385,7 +385,7 @@ static void line_throttles(const struct overview_look *lo, struct overview_line 
 		strbuf_printf(sb, "%s%s", sb->len ? "; " : "", config_refusal(lo->cl));
 	else if (ot->n_unread > 0 && cluster_was_read(lo->cl))
 		strbuf_printf(sb, "%s%zu config%s %s", sb->len ? "; " : "", ot->n_unread, ot->n_unread == 1 ? "" : "s",
-			cluster_traits(lo->cl)->polls_configs ? "unknown" : "can't be read");
+			behaviour_of(lo->cl)->is_polled ? "unknown" : "can't be read");
 }
 
 /* "broker 2 …/broker-2/d1": dirs of a broker differ at their ends. */
@@ -459,8 +459,8 @@ static void line_problems(const struct overview_look *lo, struct overview_line *
 {
 	size_t n = lo->n_others;
 
-	set_count(lo, li, (int64_t)n, lo->problems && cluster_was_read(lo->cl) && !cluster_traits(lo->cl)->unchecked, CELL_DEGRADED);
-	if (n == 0 && cluster_traits(lo->cl)->unchecked)
+	set_count(lo, li, (int64_t)n, lo->problems && cluster_was_read(lo->cl) && behaviour_of(lo->cl)->has_znodes, CELL_DEGRADED);
+	if (n == 0 && !behaviour_of(lo->cl)->has_znodes)
 		li->key = NULL;
 	if (n == 0)
 		return;

@@ -443,7 +443,7 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 		return view_target_set(to, &progress_page, key + strlen("run:"));
 	if (str_starts(key, "broker:"))
 		return view_enter_named(view, key, to);
-	if (str_same(key, "controller") && cl->kraft.is_on)
+	if (str_same(key, "controller") && behaviour_of(cl)->has_quorum)
 		return view_target_set(to, view_named("brokers"), "");
 	if (str_same(key, "controller") && cl->controller_fact.know == KNOW_PRESENT) {
 		to->type = &broker_replica_list;

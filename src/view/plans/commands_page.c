@@ -7,12 +7,6 @@
 #include "core/reassign/forecast.h"
 #include "view/plans/plan_form.h"
 
-/* Up to 2.5 the tool needs --zookeeper. From 2.6 on it refuses that next to --bootstrap-server. */
-static bool needs_zookeeper(const struct cluster *cl)
-{
-	return plan_least_version(cl) > 0 && plan_least_version(cl) < KAFKA_VERSION(2, 6);
-}
-
 static void put_throttles(struct strbuf *out, const struct plan_form *form, const char *gap)
 {
 	struct arena *ar = arena_new(0);
@@ -36,7 +30,7 @@ static void put_command(
 	strbuf_printf(out, "kafka-reassign-partitions.sh --%s", action);
 	if (str_same(action, "execute"))
 		put_throttles(out, view->world->form, gap);
-	if (needs_zookeeper(view->cl)) {
+	if (kafka_tool_needs_zookeeper(view->cl) == KNOW_PRESENT) {
 		strbuf_printf(out, "%s--zookeeper ", gap);
 		strbuf_put_shell(out, view->arg);
 	}
@@ -180,15 +174,16 @@ static void describe(struct view *view)
 			"At the end, elect the new preferred leaders: in the overview, press E on "
 			"the line \"Not preferred\". This needs --operate.",
 			CELL_NORMAL);
-	if (needs_zookeeper(view->cl))
+	if (kafka_tool_needs_zookeeper(view->cl) == KNOW_PRESENT)
 		page_text(pg, "", "With the tool of Kafka 2.6 or newer, leave out --zookeeper.",
 			CELL_NORMAL);
-	if (plan_least_version(view->cl) == 0)
+	if (kafka_tool_needs_zookeeper(view->cl) == KNOW_UNKNOWN)
 		page_text(pg, "",
 			"Kafka's version is unknown. The tool of Kafka 2.5 or older also needs "
 			"--zookeeper.",
 			CELL_DEGRADED);
-	if (phase == PLAN_NOT_RUNNING && view->cl->reassigning.n > 0 && !needs_zookeeper(view->cl))
+	if (phase == PLAN_NOT_RUNNING && view->cl->reassigning.n > 0 &&
+		kafka_tool_needs_zookeeper(view->cl) != KNOW_PRESENT)
 		page_text(pg, "",
 			"Partitions are moving now. To start more moves next to them, add "
 			"--additional.",

@@ -285,19 +285,6 @@ enum cell_style plan_severity_style(enum severity severity)
 	return styles[severity];
 }
 
-int plan_least_version(const struct cluster *cl)
-{
-	int least = 0;
-
-	for (size_t i = 0; i < cl->n_brokers; i++) {
-		int version = cl->brokers[i]->up ? broker_least_version(cl->brokers[i]) : 0;
-
-		if (version > 0 && (least == 0 || version < least))
-			least = version;
-	}
-	return least;
-}
-
 void plan_put_steps(struct view *view, int step)
 {
 	static const char *const steps[] = { "Goal", "Plan", "Check", "Run", "Verify", NULL };

@@ -11,7 +11,7 @@ void start_order_add(
 {
 	struct ids candidates = health_candidates(pt);
 
-	if (!(pt->flags & PT_OFFLINE) || !cl->kraft.is_on)
+	if (!(pt->flags & PT_OFFLINE) || !behaviour_of(cl)->empties_isr)
 		return;
 	if (!order->n_waiting)
 		order->n_waiting = mem_array(cl->n_brokers + 1, sizeof(*order->n_waiting));
@@ -32,7 +32,7 @@ void start_order_add(
 void start_order_add_topic(
 	struct start_order *order, const struct cluster *cl, const struct topic *tp)
 {
-	if (topic_count(&tp->counts, PT_OFFLINE) == 0 || !cl->kraft.is_on)
+	if (topic_count(&tp->counts, PT_OFFLINE) == 0 || !behaviour_of(cl)->empties_isr)
 		return;
 	for (size_t i = 0; i < tp->n_parts; i++)
 		start_order_add(order, cl, &tp->parts[i]);

@@ -111,10 +111,10 @@ void polled_explain(struct view *view, enum poll_kind kind, const char *what)
 
 bool view_has_times(const struct view *view)
 {
-	return cluster_traits(view->cl)->knows_times;
+	return behaviour_of(view->cl)->knows_times;
 }
 
 bool view_has_registrations(const struct view *view)
 {
-	return cluster_traits(view->cl)->knows_registrations;
+	return behaviour_of(view->cl)->has_znodes;
 }

@@ -133,7 +133,7 @@ void quorum_describe(struct view *view)
 	struct ids silent = { 0 };
 
 	/* A killed broker stays listed until a controller fences it. */
-	for (size_t i = 0; kraft->is_on && i < view->cl->n_brokers; i++)
+	for (size_t i = 0; behaviour_of(view->cl)->has_quorum && i < view->cl->n_brokers; i++)
 		if (cluster_broker_is_silent(view->cl, view->cl->brokers[i]))
 			ids_push(&silent, view->cl->brokers[i]->id);
 	if (silent.n > 0)

@@ -342,7 +342,7 @@ static void put_commands(struct run_reporter *rp)
 	put(rp, "",
 		"Unlike kafops, Kafka's tool starts all moves at once, and removes the "
 		"throttle rates of all brokers at the end.%s",
-		rp->cl && rp->cl->kraft.is_on
+		rp->cl && !behaviour_of(rp->cl)->may_break_dir_moves
 			? ""
 			: " On Kafka 2.6 to 3.8, keep --any-log-dir, or the tool can take "
 			  "a log dir offline.");

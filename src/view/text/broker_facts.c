@@ -48,7 +48,7 @@ const char *broker_listeners_text(const struct broker *br, struct arena *ar)
 
 bool broker_listeners_are_known(const struct cluster *cl, const struct broker *br)
 {
-	return cluster_traits(cl)->knows_registrations || (br->info.n_endpoints > 0 && br->info.endpoints[0].listener[0] != '\0');
+	return behaviour_of(cl)->has_znodes || (br->info.n_endpoints > 0 && br->info.endpoints[0].listener[0] != '\0');
 }
 
 bool broker_is_controller(const struct cluster *cl, const struct broker *br)

@@ -181,7 +181,7 @@ void under_put_advice(struct strbuf *sb, const struct cluster *cl, const struct 
 		break;
 	case UNDER_SILENT:
 		strbuf_printf(sb, "Check the broker on its host: it is registered in %s, but doesn't answer kafops.\n"
-			"kafops info shows where the connection stops.", cluster_traits(cl)->origin);
+			"kafops info shows where the connection stops.", behaviour_of(cl)->origin);
 		break;
 	case UNDER_UNKNOWN:
 		strbuf_put(sb, "If it stays out of sync, run kafops info to try the inter-broker addresses.");

@@ -69,8 +69,7 @@ static struct value state_number(const struct item *it, int32_t n)
 		return value_if(it->pt->flags & PT_KNOWN, VALUE_NUMBER, n);
 	if (it->pt->state.know != KNOW_PRESENT)
 		return value_none(it->pt->state.know == KNOW_ABSENT);
-	return value_if(
-		n >= 0 || (!item_is_batch(it) && cluster_traits(it->cl)->knows_registrations),
+	return value_if(n >= 0 || (!item_is_batch(it) && behaviour_of(it->cl)->has_znodes),
 		VALUE_NUMBER, n);
 }
 
@@ -86,7 +85,7 @@ static struct value get_controller_epoch(const struct item *it)
 
 static struct value get_changed(const struct item *it)
 {
-	if (it->form == FORM_ORDER || !cluster_traits(it->cl)->knows_times)
+	if (it->form == FORM_ORDER || !behaviour_of(it->cl)->knows_times)
 		return value_time(VALUE_AGE, it->pt->changed);
 	return it->pt->changed.ms ? value_time(VALUE_TIME, it->pt->changed) : state_number(it, 0);
 }
@@ -171,7 +170,8 @@ static struct value get_last_known(const struct item *it)
 
 static struct value get_waiting_for(const struct item *it)
 {
-	if (it->pt->n_isr == 0 && it->cl->kraft.is_on && health_candidates(it->pt).n == 0)
+	if (it->pt->n_isr == 0 && behaviour_of(it->cl)->empties_isr &&
+		health_candidates(it->pt).n == 0)
 		return value_unknown();
 	return it->pt->flags & PT_KNOWN ? replicas_where(it, is_awaited) : value_unknown();
 }
@@ -360,7 +360,7 @@ static void describe_missing(struct view *view, wall_ms deleted)
 	char when[UNITS_TEXT_MAX];
 
 	view_title_style(view, CELL_WRONG);
-	if (cluster_traits(view->cl)->hides_topics && cluster_was_read(view->cl)) {
+	if (behaviour_of(view->cl)->hides_topics && cluster_was_read(view->cl)) {
 		view_title(view, "not listed");
 		if (deleted.ms)
 			view_title(view, " since %s", units_moment(when, deleted, view->now));

@@ -2,7 +2,6 @@
 /* The page of a partition such as "orders-3": why it is offline or degraded, and what to do. */
 #include <string.h>
 
-#include "core/cluster/kafka_version.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
 #include "view/text/under_text.h"

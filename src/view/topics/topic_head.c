@@ -252,7 +252,7 @@ void topic_head(struct view *view, const struct topic *tp, wall_ms recreated)
 	set_title(view, tp, &sb);
 	under_causes_add_topic(&causes, view->cl, tp);
 	head_health(view, tp, &causes, &sb);
-	if (view->cl->kraft.is_on)
+	if (behaviour_of(view->cl)->empties_isr)
 		eligible_describe(view, tp);
 	else
 		head_waiting(view, tp, &sb);

@@ -338,7 +338,7 @@ static void describe(struct view *view)
 			"/brokers/topics doesn't exist: this is not the root of a Kafka cluster.");
 	else if (cl->topics_fact.know == KNOW_UNKNOWN)
 		view_empty(view, "The list of topics hasn't been read yet.");
-	else if (cluster_traits(cl)->hides_topics)
+	else if (behaviour_of(cl)->hides_topics)
 		view_empty(view,
 			"The brokers list no topics. They list only topics on which this login has "
 			"the right DESCRIBE.");

@@ -27,7 +27,7 @@ enum cell_style zktext_state(const struct cluster *cl, mono_ms now, char out[SES
 	bool is_silent = zk->conn.last_answer.ms && quiet >= SILENT_MS;
 	size_t size = SESSION_WORD_MAX;
 
-	if (cluster_is_polled(cl))
+	if (behaviour_of(cl)->is_polled)
 		return polled_state(cl, now, out, size);
 	if (zk->conn.state != CONN_UP && !zk->loaded_once)
 		str_printf(out, size, zk->conn.state == CONN_CLOSED ? "closed" : "connecting");

@@ -6,7 +6,6 @@
 #include <cmocka.h>
 
 #include "base/err.h"
-#include "core/cluster/kafka_version.h"
 #include "core/health/thresholds.h"
 #include "core/problems/problems.h"
 #include "tests/lib/fixture.h"
@@ -80,8 +79,8 @@ static void link_with_version(int version)
 
 static void few_replicas_are_minor_only_if_the_leader_is_known_to_cap_min_isr(void **state)
 {
-	fixture_znode(
-		fx, "/config/topics/a", "{\"version\":1,\"config\":{\"min.insync.replicas\":\"3\"}}");
+	fixture_znode(fx, "/config/topics/a",
+		"{\"version\":1,\"config\":{\"min.insync.replicas\":\"3\"}}");
 	assert_int_equal(status_after(0), HEALTH_CRITICAL);
 	link_with_version(KAFKA_VERSION(3, 7));
 	assert_int_equal(status_after(0), HEALTH_OK);

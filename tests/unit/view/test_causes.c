@@ -204,8 +204,8 @@ static void an_assignment_can_hold_a_partition_under_min_isr(void **state)
 static void a_change_of_the_followed_broker_is_not_shown_as_stale(void **state)
 {
 	struct broker source = { .id = 1, .link = { .state = LINK_FAILED, .error = "closed" } };
-	struct cluster cl = { .mode = MODE_BROKERS,
-		.kraft = { .is_on = true, .broker = 1, .advanced = { 1 }, .has_advanced = true },
+	struct cluster cl = { .mode = MODE_KRAFT,
+		.kraft = { .broker = 1, .advanced = { 1 }, .has_advanced = true },
 		.topics_fact.know = KNOW_PRESENT,
 		.reassigning_fact.know = KNOW_PRESENT,
 		.metadata_fact.know = KNOW_PRESENT,

@@ -5,6 +5,8 @@
 
 #include "core/settings/client_config.h"
 
+#define KAFKA_VERSION(major, minor) (100 * (major) + (minor))
+
 struct endpoint {
 	char *listener; /* "INTERNAL"; "" in Metadata */
 	char *protocol; /* from listener_security_protocol_map, else the listener's name */

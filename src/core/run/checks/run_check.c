@@ -10,13 +10,6 @@
 #include "core/cluster/unlisted.h"
 #include "core/run/part.h"
 
-static bool is_before_2_4(const struct broker *br)
-{
-	int least = broker_least_version(br);
-
-	return least > 0 && least < KAFKA_VERSION(2, 4);
-}
-
 void part_check_cluster(struct plan *out, const struct cluster *cl)
 {
 	const char *refusal = map_refusal(cl, out->ar);
@@ -35,7 +28,7 @@ void part_check_cluster(struct plan *out, const struct cluster *cl)
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 
-		if (!br->up || !is_before_2_4(br))
+		if (!br->up || !broker_lacks_move_api(br))
 			continue;
 		plan_report(out, NULL, SEVERITY_ERROR, "old-kafka",
 			"Broker %d runs a Kafka before 2.4, which has no API to start or cancel a "

@@ -1,0 +1,199 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Derives the behaviours from the mode, and from the Kafka versions of the brokers. */
+#include "core/cluster/behaviour.h"
+
+#include "core/cluster/cluster.h"
+
+enum { REGISTRATION_WITH_FEATURES = 5 }; /* KIP-584, Kafka 2.7 */
+
+static const struct behaviour by_mode[] = {
+	[MODE_ZOOKEEPER] = { "zookeeper", "ZooKeeper", .has_znodes = true, .knows_times = true,
+		.may_keep_cancelled = true, .may_break_dir_moves = true },
+	[MODE_BROKERS] = { "brokers", "Kafka", .is_polled = true, .hides_topics = true,
+		.hides_queues = true, .hides_zookeeper = true, .may_keep_cancelled = true,
+		.may_break_dir_moves = true },
+	[MODE_KRAFT] = { "kraft", "Kafka", .is_polled = true, .hides_topics = true,
+		.has_quorum = true, .forwards_changes = true, .deletes_at_once = true,
+		.keeps_registrations = true, .empties_isr = true, .has_cordons = true,
+		.sets_old_copies_aside = true, .ends_moves_early = true, .sorts_removed = true },
+};
+
+const struct behaviour *behaviour_of(const struct cluster *cl)
+{
+	return &by_mode[cl->mode];
+}
+
+/* ---- versions; 0 is unknown ---- */
+
+static int read_part(const char **text)
+{
+	int part = 0;
+
+	for (int i = 0; i < 2 && **text >= '0' && **text <= '9'; i++)
+		part = part * 10 + *(*text)++ - '0';
+	return part;
+}
+
+static int protocol_version(const struct broker *br)
+{
+	const char *text = broker_setting(br, "inter.broker.protocol.version"); /* "2.8-IV1" */
+	int major;
+
+	if (!text)
+		return 0;
+	major = read_part(&text);
+	return *text++ == '.' ? KAFKA_VERSION(major, read_part(&text)) : 0;
+}
+
+/* The broker runs this version or a later one. */
+static int least_version(const struct broker *br)
+{
+	int least = protocol_version(br);
+
+	if (br->has_info && br->info.json_version >= REGISTRATION_WITH_FEATURES &&
+		least < KAFKA_VERSION(2, 7))
+		least = KAFKA_VERSION(2, 7);
+	return least > br->link.least_version ? least : br->link.least_version;
+}
+
+/* Of the running brokers whose version is known. */
+static int oldest_version(const struct cluster *cl)
+{
+	int oldest = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		int version = cl->brokers[i]->up ? least_version(cl->brokers[i]) : 0;
+
+		if (version > 0 && (oldest == 0 || version < oldest))
+			oldest = version;
+	}
+	return oldest;
+}
+
+static enum know is_before(int version, int limit)
+{
+	if (version == 0)
+		return KNOW_UNKNOWN;
+	return version < limit ? KNOW_PRESENT : KNOW_ABSENT;
+}
+
+/* A registration alone can't show that a broker is older. */
+static enum know is_at_least(const struct broker *br, int version)
+{
+	if (!br)
+		return KNOW_UNKNOWN;
+	if (least_version(br) >= version)
+		return KNOW_PRESENT;
+	return br->link.least_version > 0 || protocol_version(br) > 0 ? KNOW_ABSENT : KNOW_UNKNOWN;
+}
+
+/* ---- the cluster ---- */
+
+enum know kafka_caps_min_isr(const struct cluster *cl, int32_t leader)
+{
+	return is_at_least(cluster_broker_find(cl, leader), KAFKA_VERSION(3, 7));
+}
+
+const char *kafka_stopped_clients(const struct cluster *cl, int32_t leader)
+{
+	return kafka_caps_min_isr(cl, leader) == KNOW_ABSENT
+		? "producers with acks=all"
+		: "producers with acks=all and all consumers";
+}
+
+bool kafka_marks_moves(const struct cluster *cl, const struct topic *tp)
+{
+	return tp->json_version >= 2 || cl->reassigning_fact.know == KNOW_PRESENT;
+}
+
+/* The version of a broker that is down is unknown, so the newest broker counts. */
+bool kafka_keeps_strays(const struct cluster *cl)
+{
+	for (size_t i = 0; cl->mode == MODE_KRAFT && i < cl->n_brokers; i++)
+		if (cl->brokers[i]->link.least_version >= KAFKA_VERSION(3, 7))
+			return true;
+	return false;
+}
+
+bool kafka_assigns_topic_ids(const struct cluster *cl)
+{
+	const struct broker *controller = cluster_broker_find(cl, cl->controller.broker);
+
+	return protocol_version(controller) >= KAFKA_VERSION(2, 8);
+}
+
+bool kafka_lacks_move_api(const struct cluster *cl)
+{
+	return is_before(oldest_version(cl), KAFKA_VERSION(2, 4)) == KNOW_PRESENT;
+}
+
+enum know kafka_tool_needs_zookeeper(const struct cluster *cl)
+{
+	return is_before(oldest_version(cl), KAFKA_VERSION(2, 6));
+}
+
+bool kafka_tool_may_break_dirs(const struct cluster *cl)
+{
+	return behaviour_of(cl)->may_break_dir_moves && oldest_version(cl) < KAFKA_VERSION(3, 9);
+}
+
+/* ---- one broker ---- */
+
+bool broker_lacks_move_api(const struct broker *br)
+{
+	return is_before(least_version(br), KAFKA_VERSION(2, 4)) == KNOW_PRESENT;
+}
+
+enum know broker_obeys_default_rate(const struct broker *br)
+{
+	return is_at_least(br, KAFKA_VERSION(3, 9));
+}
+
+enum know broker_reports_isr_late(const struct broker *br)
+{
+	return is_before(protocol_version(br), KAFKA_VERSION(2, 7));
+}
+
+/* KAFKA-13972. It needs the protocol of 2.6, and brokers don't report their patch version. */
+bool broker_keeps_cancelled_copies(const struct broker *br)
+{
+	return !br->link.is_kraft && protocol_version(br) >= KAFKA_VERSION(2, 6) &&
+		least_version(br) <= KAFKA_VERSION(3, 4);
+}
+
+bool broker_hides_failed_dirs(const struct broker *br)
+{
+	return br->link.is_kraft && br->disks && br->disks->n_dirs > 1 &&
+		least_version(br) < KAFKA_VERSION(3, 7);
+}
+
+bool broker_breaks_named_dirs(const struct broker *br)
+{
+	return br->disks && br->disks->n_dirs > 1 && least_version(br) >= KAFKA_VERSION(2, 6) &&
+		least_version(br) < KAFKA_VERSION(3, 9);
+}
+
+bool broker_may_refuse_replicas(const struct broker *br)
+{
+	return br->disks && disks_offline(br->disks) > 0 && least_version(br) < KAFKA_VERSION(2, 7);
+}
+
+bool broker_may_fail_long_names(const struct broker *br)
+{
+	return protocol_version(br) <= KAFKA_VERSION(2, 2);
+}
+
+bool broker_may_hide_rates(const struct broker *br)
+{
+	return least_version(br) < KAFKA_VERSION(2, 5);
+}
+
+bool broker_may_stall_dir_moves(const struct broker *br)
+{
+	return least_version(br) < KAFKA_VERSION(3, 9);
+}
+
+bool broker_may_stop_cleaning(const struct broker *br)
+{
+	return least_version(br) < KAFKA_VERSION(3, 8);
+}
