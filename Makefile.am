@@ -490,7 +490,7 @@ FORCE:
 CLEANFILES = commit.h $(EXTRA_PROGRAMS) $(EXTRA_LIBRARIES)
 
 # ---- packages ---------------------------------------------------------------
-EXTRA_DIST = README LICENSE include/README scripts .ci/run .clang-format .clang-tidy
+EXTRA_DIST = README LICENSE include/README src/core/deletion/rules.md scripts .ci/run .clang-format .clang-tidy
 # A tarball has no git history, so the commit is in a file there.
 # The tarball also gets all of tests/, without what a build in the source folder leaves there.
 dist-hook:

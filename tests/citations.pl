@@ -58,7 +58,7 @@ sub path_exists {
 my @files;
 find({ no_chdir => 1, wanted => sub { push @files, $_ if -f } }, @roots);
 my %is_file = map { basename($_) => 1 } @files;
-my %is_rule = map { $_ => 1 } read_file('doc/deletion-rules.md') =~ /^\| ($rule_code) \|/mg;
+my %is_rule = map { $_ => 1 } read_file('src/core/deletion/rules.md') =~ /^\| ($rule_code) \|/mg;
 my %is_heading;
 for my $page (grep { /\.md$/ } @files) {
     $is_heading{ basename($page) . '#' . anchor($_) } = 1 for read_file($page) =~ /^#+ (.*)/mg;
@@ -89,6 +89,10 @@ for my $path (sort grep { /$source/ } @files) {
     }
     while (/([\w-]+\.md)(?:#([\w-]+)|[,:]\s+"([A-Z][a-z][^"]*)")/g) {
         my $heading = "$1#" . anchor($2 // $3);
+        $report->("no such heading: $heading") unless $is_heading{$heading};
+    }
+    while (/\]\((#[\w-]+)\)/g) {
+        my $heading = basename($path) . $1;
         $report->("no such heading: $heading") unless $is_heading{$heading};
     }
 }

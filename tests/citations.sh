@@ -40,9 +40,9 @@ rejects() {
     is "the check reports $1: ${3//#/ }" "$(sample "$1" "$2")" "$1:1: $3"
 }
 
-mkdir -p "$scratch"/{doc,include,man,scripts,src/base,tests,ui}
+mkdir -p "$scratch"/{doc,include,man,scripts,src/base,src/core/deletion,tests,ui}
 touch "$scratch"/{README,man/kafops.1,src/base/str.c}
-printf '## Topic rules\n| T1 | Queued |\n' >"$scratch/doc/deletion-rules.md"
+printf '## Topic rules\n| T1 | Queued |\n' >"$scratch/src/core/deletion/rules.md"
 
 rejects src/a.c '/* reference 2.13 */' 'outside document: reference 2.13'
 rejects src/a.c '/* Reference\n * section 7 */' 'outside document: Reference section 7'
@@ -54,12 +54,13 @@ rejects tests/a.sh '# see old_name.c.' 'no such file: old_name.c'
 rejects src/a.c '/* src/base/old.c */' 'no such path: src/base/old.c'
 rejects src/a.c '/* base/old */' 'no such path: base/old'
 rejects src/a.c '/* kafops-old(5) */' 'no such manual: kafops-old(5)'
-rejects doc/a.md '[a](deletion-rules.md#old)' 'no such heading: deletion-rules.md#old'
-rejects src/a.c '/* doc/deletion-rules.md, "Old" */' 'no such heading: deletion-rules.md#old'
+rejects doc/a.md '[a](rules.md#old)' 'no such heading: rules.md#old'
+rejects src/a.c '/* core/deletion/rules.md, "Old" */' 'no such heading: rules.md#old'
+rejects doc/a.md '[a](#old)' 'no such heading: a.md#old'
 rejects src/a.c '/* T1, T1b */' 'undefined rule: T1b'
 rejects src/a.c 'rule = "R13";' 'undefined rule: R13'
 is 'the check accepts citations that exist' "$(sample src/a.c \
-    '/* T1, doc/deletion-rules.md#topic-rules, base/str, base/s*, str.c, kafops(1). */')" ''
+    '/* T1, core/deletion/rules.md#topic-rules, base/str, base/s*, str.c, kafops(1). */')" ''
 is 'the check ignores strings and public sources' "$(sample src/a.c \
     's = "/* batch.md */"; /* a new reference, by design; RFC 7628, section 3.1 */')" ''
 

@@ -96,7 +96,7 @@ comes_back()
     moved_by "$1" 'broker 2 registered'
 }
 
-# Whether it deleted its replica before it died can't be known (P1 in doc/deletion-rules.md): its session went after the marker came.
+# Whether it deleted its replica before it died can't be known (P1 in core/deletion/rules.md): its session went after the marker came.
 truth_killed_inside()
 {
     sandbox kill-broker 2

@@ -128,7 +128,7 @@ told_or_missed() { told "$1" "[.events[]? | select(. == \"$2\")] | length > 0" |
 ended_unreported() { ! lines "$1" | grep -q . && reached "$1-0" '[0-9]+' NonExistentReplica; }
 was_missed() { told "$1" 'all(.events[]?; . != "queued")'; }
 
-# at_rest TOPIC [BROKER...]: the phase of every replica is certain, but for those on brokers of which an outsider can't know (doc/deletion-rules.md#lookalikes). How
+# at_rest TOPIC [BROKER...]: the phase of every replica is certain, but for those on brokers of which an outsider can't know (core/deletion/rules.md#lookalikes). How
 # many are is kept for the share.
 at_rest()
 {

@@ -2,7 +2,7 @@
 /*
  * What the controller holds of replicas and partitions, what it sends to brokers for a change of it, and what it writes into the topic's nodes
  * (kafka.controller.ReplicaStateMachine, PartitionStateMachine).
- * See doc/kafka-in-zookeeper.md#replica-states.
+ * See core/deletion/rules.md#replica-states.
  */
 #include <string.h>
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Infers how a deletion ended and what is left on disk (doc/deletion-rules.md#without-a-marker). */
+/* Infers how a deletion ended and what is left on disk (rules.md#without-a-marker). */
 #include <string.h>
 
 #include "base/str.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Describes a deletion that kafops requested in KRaft mode (doc/deletion-rules.md#in-kraft-mode).
+ * Describes a deletion that kafops requested in KRaft mode (rules.md#in-kraft-mode).
  * The controller deletes a topic in one step, so only the answer and the stray folders matter.
  */
 #include "base/str.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Infers whether the controller holds a topic as ineligible (doc/deletion-rules.md#ineligible). */
+/* Infers whether the controller holds a topic as ineligible (rules.md#ineligible). */
 #include "deletion_parts.h"
 
 static void conclude(struct deletion_analysis *an, bool is_ineligible, bool is_certain)

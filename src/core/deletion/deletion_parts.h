@@ -8,7 +8,7 @@
  *   verdict   the rule that fits one replica                           deletion_replica.c
  *   deletion  the rule that fits the topic, and its blockers           deletion_topic.c
  * deletion_end.c does the last step for a topic without a marker. deletion_words.c and
- * deletion_advice.c write the sentences. doc/deletion-rules.md defines the rules and their codes.
+ * deletion_advice.c write the sentences. rules.md defines the rules and their codes.
  *
  * Times: those of nodes are ZooKeeper's clock, those of answers ours. Where only "since the last change" counts, a change that is seen to
  * come counts from then by the monotonic clock, so that a difference between the two hurts at the first update only.
@@ -141,7 +141,7 @@ mono_ms deletion_comes_at(const struct deletion_analysis *an);
 
 /* ---- a replica -------------------------------------------------------------------------------- */
 
-/* The lookalikes that the evidence can name (doc/deletion-rules.md#lookalikes). */
+/* The lookalikes that the evidence can name (rules.md#lookalikes). */
 enum lookalike {
 	LOOKALIKE_NONE = 0,
 	LOOKALIKE_BUSY_OR_SKIPPED,           /* P0 */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Infers how far the deletion of one replica is (doc/deletion-rules.md#replica-rules).
+ * Infers how far the deletion of one replica is (rules.md#replica-rules).
  *
  * Two sureties: of the phase, which an operator needs, and of the controller's own state. Where it is only the
  * latter that an outsider can't know (P3, P4: what waits is Offline, Online or Ineligible), the phase is certain all the same.

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Infers the state of a deletion that kafops requested without ZooKeeper
- * (doc/deletion-rules.md#without-zookeeper). The controller's replica states stay unknown.
+ * (rules.md#without-zookeeper). The controller's replica states stay unknown.
  */
 #include "base/str.h"
 #include "deletion_parts.h"

@@ -87,7 +87,7 @@ static bool is_taken_up(const struct snapshot *snap, const struct deletion_histo
 }
 
 /* The controller reads all markers at once. If it has processed a later marker, it has seen this
- * marker too (P0 and P14 in doc/deletion-rules.md). */
+ * marker too (P0 and P14 in rules.md). */
 bool snapshot_is_processed(const struct snapshot *snap, const struct deletion_history *hist)
 {
 	return hist->marked.ms != 0 && snap->processed.ms > hist->marked.ms;

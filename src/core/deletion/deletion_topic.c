@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Infers the state and the blockers of a deletion (doc/deletion-rules.md#with-a-marker).
+ * Infers the state and the blockers of a deletion (rules.md#with-a-marker).
  * deletion_end.c handles topics without a marker, and deletion_advice.c writes the sentences.
  */
 #include <string.h>

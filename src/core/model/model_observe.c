@@ -2,7 +2,7 @@
 /*
  * What is seen of a deletion while it goes on or waits: its replicas by what their brokers list, what a pass leaves in state nodes, and
  * whether the controller still lists the topic.
- * See doc/kafka-in-zookeeper.md#signature-of-a-pass and doc/deletion-rules.md#lookalikes.
+ * See doc/kafka-in-zookeeper.md#signature-of-a-pass and core/deletion/rules.md#lookalikes.
  */
 #include <string.h>
 

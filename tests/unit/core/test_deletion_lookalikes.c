@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * core/deletion/deletion, deletions that look alike from outside (doc/deletion-rules.md#lookalikes).
+ * core/deletion/deletion, deletions that look alike from outside (core/deletion/rules.md#lookalikes).
  * Of each pair: what both look like gives one
  * word, that is certain of nothing the pair leaves open, and names the other; and where a fact tells them apart, it does.
  */

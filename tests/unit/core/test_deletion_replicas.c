@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Tests each rule of doc/deletion-rules.md#replica-rules. */
+/* Tests each rule of core/deletion/rules.md#replica-rules. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Tests doc/deletion-rules.md#topic-rules, the advice and the attempts.
+/* Tests core/deletion/rules.md#topic-rules, the advice and the attempts.
  * test_deletion_lookalikes.c tests the remaining rules. */
 #include <setjmp.h>
 #include <stdarg.h>
