@@ -3,6 +3,9 @@
  * Gives orders to a run. Those for another process are files in the run's work folder. The holder
  * removes such a file after it has saved the run, and leaves a second file if it refuses.
  * The sender withdraws an order that isn't taken in time, so that it can't act hours later.
+ *
+ * An order is not a command. It changes the goal in the run file, and the holder derives commands
+ * from that goal: none, or many over hours. Each passes the gate without a question.
  */
 #include "runner_parts.h"
 

@@ -3,6 +3,9 @@
  * Broker registrations. Kafka: BrokerIdZNode.decode in kafka.zk.ZkData,
  * EndPoint.createEndPoint (up to 3.8) and SocketServerConfigs (3.9),
  * ListenerName.normalised, SecurityProtocol.forName. `features` is not read.
+ *
+ * Version 2 adds `endpoints`, 3 `rack`, 4 `listener_security_protocol_map`, and 5 `features`.
+ * A broker writes 2 before IBP 0.10.0-IV1, 4 before 2.7-IV0, and else 5.
  */
 #include "core/zookeeper/zkdata.h"
 
