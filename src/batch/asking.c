@@ -8,6 +8,7 @@
 #include "batch/job.h"
 #include "batch/watch.h"
 #include "batch/configs.h"
+#include "batch/wait.h"
 #include "core/change/address_map.h"
 #include "core/settings/servers.h"
 #include "view/zookeeper/session_text.h"
@@ -165,12 +166,11 @@ static void time_out(struct asking *as, const struct session *ss, dur_ms timeout
 
 static void wait_for_all(struct asking *as, struct batch_job *job, dur_ms timeout)
 {
-	struct loop *loop = &job->loop;
-	const struct session *ss = loop->world->ss;
-	mono_ms begun = session_mono(ss);
+	const struct session *ss = job->world.ss;
+	mono_ms deadline = batch_deadline(job, timeout);
 	bool has_topics = false;
 
-	for (dur_ms left = 0; loop_turn(loop, dur_sooner(left, LOOK_EVERY_MS));) {
+	for (dur_ms every = 0; batch_wait(job, deadline, every) && !job->loop.signal; every = LOOK_EVERY_MS) {
 		look(as, ss);
 		if (is_settled(&as->zookeeper) && is_settled(&as->brokers))
 			return;
@@ -178,12 +178,9 @@ static void wait_for_all(struct asking *as, struct batch_job *job, dur_ms timeou
 			has_topics = true;
 			batch_request_configs_early(job);
 		}
-		left = timeout - mono_since(session_mono(ss), begun);
-		if (left <= 0) {
-			time_out(as, ss, timeout);
-			return;
-		}
 	}
+	if (!job->loop.signal)
+		time_out(as, ss, timeout);
 }
 
 void asking_nobody(struct asking *as)

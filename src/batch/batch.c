@@ -21,6 +21,7 @@
 #include "batch/job.h"
 #include "batch/print.h"
 #include "batch/status_formats.h"
+#include "batch/wait.h"
 #include "batch/watch.h"
 #include "batch/configs.h"
 #include "core/change/record.h"
@@ -406,8 +407,7 @@ static int run_with_session(struct answer *an, struct session *ss)
 	if (an->job.loop.signal != 0)
 		return exit_status_of_signal(an->job.loop.signal);
 	session_tick(ss);
-	an->job.mono = session_mono(ss);
-	an->job.now = session_now(ss);
+	batch_date_answer(&an->job);
 	an->job.links = an->asking.brokers.is_asked ? cl : NULL;
 	note_failure(an);
 	if (an->command->outlasts_failures) {

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "batch/plan_request.h"
+#include "batch/wait.h"
 
 enum { REQUEST_TOPICS = 200 };
 
@@ -24,25 +25,20 @@ static void warn_refused(struct batch_job *job)
 static bool read_configs(struct batch_job *job, const char *const *topics, size_t n, bool is_probe)
 {
 	struct session *ss = job->world.ss;
-	mono_ms begun = session_mono(ss);
+	mono_ms deadline = batch_deadline(job, job->opt->timeout);
 	char limit[UNITS_TEXT_MAX];
 	const char *why;
 	size_t n_unread;
 
 	session_need_configs(ss, CONFIGS_FOR_BATCH, topics, n);
-	for (;;) {
-		dur_ms left = job->opt->timeout - mono_since(session_mono(ss), begun);
-
+	do {
 		why = poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS);
 		n_unread = session_unread_configs(ss, CONFIGS_FOR_BATCH);
-		if (n_unread == 0 || why || left <= 0 || !loop_turn(&job->loop, left))
-			break;
-	}
+	} while (n_unread > 0 && !why && batch_wait(job, deadline, -1));
 	if (!is_probe)
 		warn_refused(job);
 	session_need_configs(ss, CONFIGS_FOR_BATCH, NULL, 0);
-	job->mono = session_mono(ss);
-	job->now = session_now(ss);
+	batch_date_answer(job);
 	if (n_unread == 0 || job->lacks_configs || (is_probe && why && !cluster_is_stale(job->cl)))
 		return n_unread == 0;
 	job->lacks_configs = true;

@@ -9,6 +9,7 @@
 #include "app/exit.h"
 #include "base/err.h"
 #include "base/str.h"
+#include "batch/wait.h"
 
 enum { TOPICS_MAX = 200 };
 
@@ -71,8 +72,7 @@ static void look(void *ctx, const struct changes *ch)
 
 	if (job->loop.signal || job->loop.has_lost_reader)
 		return;
-	job->mono = session_mono(job->world.ss);
-	job->now = session_now(job->world.ss);
+	batch_date_answer(job);
 	report_freshness(wa);
 	wa->ops->look(wa->self, job, ch, put_line, wa);
 	session_want(job->world.ss, names,
@@ -82,15 +82,13 @@ static void look(void *ctx, const struct changes *ch)
 int watch_run(struct batch_job *job, const struct envelope *env, struct err *err)
 {
 	struct watch wa = { .job = job, .ops = job->command->watch };
-	dur_ms limit = job->opt->watch_for > 0 ? job->opt->watch_for : INT64_MAX;
-	mono_ms begun = job->mono;
+	mono_ms deadline = batch_deadline_of_for(job, job->mono);
 
 	put_snapshot(&wa, env);
 	wa.self = wa.ops->begin ? wa.ops->begin(job) : NULL;
 	look(&wa, NULL);
 	job->loop = (struct loop){ &job->world, &wa, .show = look, .n_outputs = 1 };
-	while (!wa.error && !job->loop.has_lost_reader && mono_since(job->mono, begun) < limit &&
-		loop_turn(&job->loop, limit - mono_since(job->mono, begun)))
+	while (!wa.error && !job->loop.has_lost_reader && batch_wait(job, deadline, -1))
 		continue;
 	if (wa.ops->end)
 		wa.ops->end(&wa.self);

@@ -174,6 +174,7 @@ tests_unit_batch_unit_SOURCES = \
 	tests/unit/batch/test_batch_items.c \
 	tests/unit/batch/test_batch_print.c \
 	tests/unit/batch/test_batch_reported.c \
+	tests/unit/batch/test_batch_wait.c \
 	tests/unit/batch/test_cmd_plan.c \
 	tests/unit/batch/test_cmd_reassign.c \
 	tests/unit/batch/test_deletion_item.c \

@@ -11,7 +11,7 @@
 #include "core/cluster/appraisal.h"
 #include "view/changes/finding_text.h"
 
-enum { TURN_MS = 1000, STOPPING_MS = 5000, APPRAISE_MS = (APPRAISAL_TOTAL_S + 1) * 1000 };
+enum { STOPPING_MS = 5000, APPRAISE_MS = (APPRAISAL_TOTAL_S + 1) * 1000 };
 
 void batch_change_init(
 	struct batch_change *bc, struct batch_job *job, const struct command_ops *ops)
@@ -29,11 +29,6 @@ void batch_change_init(
 				str_same(pattern, job->cl->topics[i]->name));
 	command_set_aside(bc->cm);
 	batch_warn_unmatched(job);
-}
-
-void batch_change_turn(struct batch_change *bc, dur_ms most_ms)
-{
-	loop_turn(&bc->job->loop, most_ms < 0 ? 0 : dur_sooner(most_ms, TURN_MS));
 }
 
 /* Findings about items are warnings only next to a table, which has no column for them. */
@@ -94,7 +89,7 @@ static void execute(struct batch_change *bc)
 	const struct command_words *words = &cg->findings.words;
 	enum gate_verdict verdict = gate_accept(bc->op->gate);
 	char text[GATE_TEXT_MAX];
-	mono_ms stopped;
+	mono_ms deadline;
 
 	if (verdict == GATE_OK && is_expected(bc, words))
 		verdict = gate_confirm(bc->op->gate, words->answer, words->cluster);
@@ -106,13 +101,13 @@ static void execute(struct batch_change *bc)
 			"again.");
 	bc->job->sent_id = change_running(cg);
 	bc->is_refused = !change_running(cg);
-	while (change_running(cg) && bc->job->loop.signal == 0)
-		batch_change_turn(bc, TURN_MS);
+	while (change_running(cg) && batch_wait(bc->job, BATCH_NO_DEADLINE, CHANGE_TURN_MS))
+		continue;
 	/* After a signal, waits a little for the answer to the current request. */
 	gate_stop(bc->op->gate);
-	stopped = session_mono(bc->op->ss);
-	while (change_running(cg) && mono_since(session_mono(bc->op->ss), stopped) <= STOPPING_MS)
-		batch_change_turn(bc, TURN_MS);
+	deadline = batch_deadline(bc->job, STOPPING_MS);
+	while (change_running(cg) && batch_wait_despite_signal(bc->job, deadline, CHANGE_TURN_MS))
+		continue;
 	if (gate_take_message(bc->op->gate, text, sizeof(text), &bc->has_failed) && bc->has_failed)
 		batch_warn(bc->job, "%s", text);
 }
@@ -123,6 +118,7 @@ void batch_change_run(struct batch_change *bc)
 	const struct findings *fs = &bc->op->change->findings;
 	dur_ms most = opt->execute ? 0 : opt->timeout < APPRAISE_MS ? opt->timeout : APPRAISE_MS;
 	struct findings left_out;
+	mono_ms deadline;
 
 	operate_begin(bc->op, bc->cm, most);
 	left_out = command_left_out(bc->cm);
@@ -136,8 +132,9 @@ void batch_change_run(struct batch_change *bc)
 		gate_drop(bc->op->gate);
 		return;
 	}
-	while (operate_is_appraising(bc->op) && bc->job->loop.signal == 0)
-		batch_change_turn(bc, most - mono_since(session_mono(bc->op->ss), bc->job->mono));
+	deadline = batch_deadline(bc->job, most);
+	while (operate_is_appraising(bc->op) && batch_wait(bc->job, deadline, CHANGE_TURN_MS))
+		continue;
 	warn_findings(bc->job, fs, false);
 	warn_findings(bc->job, fs, true);
 	if (opt->execute)

@@ -3,7 +3,9 @@
 #ifndef BATCH_COMMANDS_CHANGE_H
 #define BATCH_COMMANDS_CHANGE_H
 
-#include "batch/job.h"
+#include "batch/wait.h"
+
+enum { CHANGE_TURN_MS = 1000 /* the longest sleep of a command that waits for a change */ };
 
 struct batch_change {
 	struct batch_job *job;
@@ -19,8 +21,6 @@ void batch_change_init(
 	struct batch_change *bc, struct batch_job *job, const struct command_ops *ops);
 /* Checks the command. With --execute, sends it and waits for the outcome. */
 void batch_change_run(struct batch_change *bc);
-/* Waits for news, at most `most_ms` or a second. */
-void batch_change_turn(struct batch_change *bc, dur_ms most_ms);
 
 /* How a command prints an item. */
 struct batch_change_form {

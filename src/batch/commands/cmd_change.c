@@ -109,11 +109,11 @@ static void confirm_unregistered(struct batch_change *bc)
 {
 	struct batch_job *job = bc->job;
 	int32_t id = job->opt->broker;
-	mono_ms begun = session_mono(bc->op->ss);
+	mono_ms deadline = batch_deadline(job, UNREGISTER_WAIT_MS);
 
-	while (cluster_broker_registered(job->cl, id) == KNOW_PRESENT && job->loop.signal == 0 &&
-		mono_since(session_mono(bc->op->ss), begun) < UNREGISTER_WAIT_MS)
-		batch_change_turn(bc, UNREGISTER_WAIT_MS);
+	while (cluster_broker_registered(job->cl, id) == KNOW_PRESENT &&
+		batch_wait(job, deadline, CHANGE_TURN_MS))
+		continue;
 	if (cluster_broker_registered(job->cl, id) == KNOW_ABSENT) {
 		batch_note(job, arena_printf(job->ar, "Kafka no longer lists broker %d.", id));
 	} else if (cluster_broker_registered(job->cl, id) == KNOW_UNKNOWN) {

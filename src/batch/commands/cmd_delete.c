@@ -395,32 +395,25 @@ static void say_unknown(struct batch_change *bc)
 	bc->job->is_undecided = bc->has_failed = true;
 }
 
-static void wait_for_clients(struct batch_change *bc, dur_ms most)
+static void wait_for_clients(struct batch_job *job, mono_ms deadline)
 {
-	mono_ms begun = session_mono(bc->op->ss);
-
-	most = most < RECHECK_MS ? most : RECHECK_MS;
-	for (dur_ms left = most; left > 0 && bc->job->loop.signal == 0;
-		left = most - mono_since(session_mono(bc->op->ss), begun))
-		batch_change_turn(bc, left);
+	deadline = mono_earliest(deadline, batch_deadline(job, RECHECK_MS));
+	while (batch_wait(job, deadline, CHANGE_TURN_MS))
+		continue;
 }
 
 /* True: some deletions are still in progress. */
 static bool follow(struct batch_change *bc)
 {
-	dur_ms limit = bc->job->opt->watch_for > 0 ? bc->job->opt->watch_for : INT64_MAX,
-	       left = limit;
-	mono_ms begun = session_mono(bc->op->ss);
+	mono_ms deadline = batch_deadline_of_for(bc->job, session_mono(bc->op->ss));
 	struct arena *ar = arena_new(0);
 	struct delete_progress pr;
 
-	while ((pr = progress_of(bc, ar)).n_open > 0 && bc->job->loop.signal == 0 && left > 0) {
-		batch_change_turn(bc, left);
-		left = limit - mono_since(session_mono(bc->op->ss), begun);
+	while ((pr = progress_of(bc, ar)).n_open > 0 &&
+		batch_wait(bc->job, deadline, CHANGE_TURN_MS))
 		arena_clear(ar);
-	}
 	if (pr.n_gone > pr.n_recreated && cluster_auto_creates(bc->job->cl) != KNOW_ABSENT) {
-		wait_for_clients(bc, left);
+		wait_for_clients(bc->job, deadline);
 		pr = progress_of(bc, ar);
 	}
 	say_unknown(bc);

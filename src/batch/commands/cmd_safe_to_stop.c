@@ -4,6 +4,7 @@
 #include "base/err.h"
 #include "base/utf8.h"
 #include "batch/job.h"
+#include "batch/wait.h"
 #include "core/pattern/pattern.h"
 #include "view/brokers/whatif_text.h"
 
@@ -120,8 +121,7 @@ static void ask_again(struct batch_job *job)
 	session_need_configs(job->world.ss, CONFIGS_FOR_WHATIF, topics, n);
 	session_want(job->world.ss, NULL, 0, whatif_list.asks);
 	mem_free(&topics);
-	job->mono = session_mono(job->world.ss);
-	job->now = session_now(job->world.ss);
+	batch_date_answer(job);
 	whatif_update(&stop->wi, &stop->question);
 }
 
@@ -157,18 +157,17 @@ static void await_verdict(struct batch_job *job)
 {
 	const struct options *opt = job->opt;
 	const struct whatif *wi = &job->stop->wi;
-	dur_ms limit = !opt->wait ? opt->timeout : opt->watch_for > 0 ? opt->watch_for : INT64_MAX;
+	mono_ms deadline = opt->wait ? batch_deadline_of_for(job, job->begun)
+				     : (mono_ms){ job->begun.ms + opt->timeout };
 	bool has_said = opt->output == OUTPUT_JSON;
 
 	for (ask_again(job); is_reading(job) || (opt->wait && may_become_safe(wi));
 		ask_again(job)) {
-		dur_ms left = limit - mono_since(job->mono, job->begun);
-
 		if (!has_said && !is_reading(job)) {
 			say_waiting(job);
 			has_said = true;
 		}
-		if (left <= 0 || !loop_turn(&job->loop, left))
+		if (!batch_wait(job, deadline, -1) || job->loop.signal)
 			return;
 	}
 }

@@ -2,6 +2,7 @@
 /* kafops wait: follows the cluster until it is healthy, or until deletions or moves have ended. */
 #include "app/exit.h"
 #include "batch/job.h"
+#include "batch/wait.h"
 #include "core/cluster/unlisted.h"
 #include "core/deletion/deletion.h"
 #include "core/health/report.h"
@@ -275,7 +276,7 @@ static bool is_other_cluster(const struct batch_job *job)
 static void follow(struct waiting *wa)
 {
 	struct batch_job *job = wa->job;
-	mono_ms end = { job->opt->watch_for > 0 ? job->begun.ms + job->opt->watch_for : INT64_MAX };
+	mono_ms end = batch_deadline_of_for(job, job->begun);
 	mono_ms next_say = job->mono;
 	char said[ERR_TEXT_MAX] = "";
 
@@ -290,10 +291,9 @@ static void follow(struct waiting *wa)
 			str_printf(said, sizeof(said), "%s", why);
 			next_say.ms = job->mono.ms + SAY_EVERY_MS;
 		}
-		loop_turn(&job->loop, dur_sooner(CHECK_EVERY_MS, mono_since(end, job->mono)));
-		job->mono = session_mono(job->world.ss);
+		batch_wait(job, end, CHECK_EVERY_MS);
+		batch_date_answer(job);
 	}
-	job->now = session_now(job->world.ss);
 }
 
 static int act(struct batch_job *job)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "batch/wait.h"
 #include "diagnosis_parts.h"
 #include "view/text/broker_facts.h"
 
@@ -124,13 +125,10 @@ void diagnosis_make(struct batch_job *job)
 {
 	struct diagnosis dg = { job, job->links, reach_config(job->reach), &job->opt->route,
 		.ar = arena_new(0) };
-	dur_ms limit = job->cl ? extra_time(job) : 0;
-	mono_ms end = { session_mono(job->world.ss).ms + limit };
+	mono_ms deadline = batch_deadline(job, job->cl ? extra_time(job) : 0);
 
 	steps_find(&dg);
-	while (awaits_bootstrap(&dg) && session_mono(job->world.ss).ms < end.ms &&
-		!job->loop.signal) {
-		loop_turn(&job->loop, TURN_MS);
+	while (awaits_bootstrap(&dg) && batch_wait(job, deadline, TURN_MS)) {
 		arena_clear(dg.ar);
 		steps_find(&dg);
 	}

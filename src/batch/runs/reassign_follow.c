@@ -7,6 +7,7 @@
 
 #include "base/fd.h"
 #include "base/map.h"
+#include "batch/wait.h"
 #include "core/run/run_counts.h"
 #include "core/run/unmet.h"
 #include "reassign.h"
@@ -165,18 +166,17 @@ static void protect_disks(struct follower *fo)
 	}
 }
 
-static void turn(struct follower *fo, dur_ms wait)
+static bool turn(struct follower *fo, mono_ms deadline, dur_ms every)
 {
-	struct batch_job *job = fo->re->job;
-
-	loop_turn(&job->loop, dur_sooner(wait, TURN_MS));
-	job->mono = session_mono(job->world.ss);
-	job->now = session_now(job->world.ss);
+	if (!batch_wait_despite_signal(fo->re->job, deadline, every))
+		return false;
+	batch_date_answer(fo->re->job);
 	fo->has_bar = reassign_line_works();
 	say_news(fo);
 	protect_disks(fo);
 	draw_bar(fo);
 	arena_clear(fo->ar);
+	return true;
 }
 
 /* JSON has warnings only in the envelope, which may have no reader. */
@@ -190,11 +190,11 @@ static void warn_aloud(struct reassign *re, const char *text)
 static int end_early(struct follower *fo)
 {
 	struct reassign *re = fo->re;
-	mono_ms begun = re->job->mono;
+	mono_ms deadline = batch_deadline(re->job, LAST_ANSWER_MS);
 
 	runner_stop(re->runner);
-	while (runner_is_sending(re->runner) && mono_since(re->job->mono, begun) < LAST_ANSWER_MS)
-		turn(fo, TURN_MS / 4);
+	while (runner_is_sending(re->runner) && turn(fo, deadline, TURN_MS / 4))
+		continue;
 	reassign_line_erase();
 	if (exit_signal() != 0) {
 		warn_aloud(re, "Interrupted.");
@@ -244,7 +244,7 @@ int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 		.since = re->job->now,
 		.line_at = re->job->mono,
 		.line_gap = FIRST_LINE_MS };
-	dur_ms limit = re->opt->watch_for > 0 ? re->opt->watch_for : INT64_MAX;
+	mono_ms deadline = batch_deadline_of_for(re->job, re->begun);
 	int status = EXIT_DONE;
 
 	if (runner_is_busy(re->runner))
@@ -253,15 +253,11 @@ int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 	strbuf_init(&fo.said);
 	strbuf_init(&fo.saying);
 	exit_on_restore(reassign_line_erase);
-	turn(&fo, 0);
-	while (status == EXIT_DONE && !is_done(re, ctx)) {
-		dur_ms left = limit - mono_since(re->job->mono, re->begun);
-
-		if (exit_signal() != 0 || re->job->loop.has_lost_reader || left <= 0)
+	turn(&fo, BATCH_NO_DEADLINE, 0);
+	while (status == EXIT_DONE && !is_done(re, ctx))
+		if (exit_signal() != 0 || re->job->loop.has_lost_reader ||
+			!turn(&fo, deadline, TURN_MS))
 			status = end_early(&fo);
-		else
-			turn(&fo, left);
-	}
 	reassign_line_erase();
 	exit_on_restore(NULL);
 	strbuf_fini(&fo.said);

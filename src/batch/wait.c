@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The only place where a batch command turns the loop. */
+#include "batch/wait.h"
+
+mono_ms batch_deadline(const struct batch_job *job, dur_ms limit)
+{
+	return (mono_ms){ session_mono(job->world.ss).ms + limit };
+}
+
+mono_ms batch_deadline_of_for(const struct batch_job *job, mono_ms since)
+{
+	dur_ms limit = job->opt->watch_for;
+
+	return limit > 0 ? (mono_ms){ since.ms + limit } : BATCH_NO_DEADLINE;
+}
+
+bool batch_wait_despite_signal(struct batch_job *job, mono_ms deadline, dur_ms every)
+{
+	dur_ms left = mono_since(deadline, session_mono(job->world.ss));
+
+	if (left <= 0)
+		return false;
+	loop_turn(&job->loop, dur_sooner(left, every));
+	return true;
+}
+
+bool batch_wait(struct batch_job *job, mono_ms deadline, dur_ms every)
+{
+	return !job->loop.signal && batch_wait_despite_signal(job, deadline, every);
+}
+
+void batch_date_answer(struct batch_job *job)
+{
+	job->mono = session_mono(job->world.ss);
+	job->now = session_now(job->world.ss);
+}
