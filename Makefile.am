@@ -351,7 +351,7 @@ libio_a_SOURCES = \
 	src/io/token/source.h src/io/token/source.c src/io/token/server.c \
 	include/io/token/token.h src/io/token/token.c \
 	include/io/slurp.h src/io/slurp.c \
-	include/io/files/state_dir.h src/io/files/state_dir.c \
+	include/io/files/statefile.h src/io/files/statefile.c \
 	include/io/net/stores.h src/io/net/stores.c \
 	src/io/net/stores_parts.h src/io/net/stores_jks.c src/io/net/stores_p12.c src/io/net/stores_pem.c \
 	include/io/files/trace.h src/io/files/trace.c \
@@ -401,6 +401,7 @@ libbatch_a_SOURCES = \
 	include/batch/print.h src/batch/print.c \
 	include/batch/usage.h src/batch/usage.c \
 	include/batch/watch.h src/batch/watch.c \
+	include/batch/wait.h src/batch/wait.c \
 	include/batch/diagnosis.h src/batch/diagnosis/diagnosis_parts.h src/batch/diagnosis/diagnosis.c \
 	src/batch/diagnosis/advice.c src/batch/diagnosis/replication.c src/batch/diagnosis/rights.c \
 	src/batch/diagnosis/steps.c \

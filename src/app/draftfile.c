@@ -4,18 +4,14 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "base/array.h"
 #include "base/fd.h"
-#include "io/files/state_dir.h"
+#include "io/files/statefile.h"
 
 #define NEEDED ".draft"
 #define SPARE ".spare"
@@ -36,21 +32,13 @@ static bool fail(const char *path, struct err *err)
 
 static bool folder_of(const char *cluster_id, char folder[PATH_MAX], struct err *err)
 {
-	struct strbuf name;
-	bool is_ok;
-
-	strbuf_init(&name);
-	strbuf_put(&name, "drafts/");
-	state_dir_put_id(&name, cluster_id);
-	is_ok = state_dir_path(folder, PATH_MAX - NAME_MAX, name.s, err);
-	strbuf_fini(&name);
-	return is_ok;
+	return statefile_path(folder, PATH_MAX - NAME_MAX, "drafts", cluster_id, err);
 }
 
 /* On a file system without locks, every draft counts as free. */
 static bool try_lock(int fd, int how)
 {
-	return flock(fd, how | LOCK_NB) == 0 || errno != EWOULDBLOCK;
+	return statefile_lock(fd, how, 0) || errno != EWOULDBLOCK;
 }
 
 struct draftfile *draftfile_create(const char *cluster_id, const char *name, struct err *err)
@@ -58,9 +46,11 @@ struct draftfile *draftfile_create(const char *cluster_id, const char *name, str
 	struct draftfile df = { 0 };
 	char folder[PATH_MAX];
 
-	if (!folder_of(cluster_id, folder, err) || !state_dir_make(folder, err))
+	if (!folder_of(cluster_id, folder, err))
 		return NULL;
 	str_printf(df.path, sizeof(df.path), "%s/%s.XXXXXX" SPARE, folder, name);
+	if (!statefile_make_parents(df.path, err))
+		return NULL;
 	df.fd = mkostemps(df.path, SUFFIX_LENGTH, O_CLOEXEC);
 	if (df.fd < 0) {
 		fail(folder, err);
@@ -86,7 +76,7 @@ static bool claim(int fd, const char *path, struct err *err)
 
 struct draftfile *draftfile_open(const char *path, struct err *err)
 {
-	struct draftfile df = { .fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK) };
+	struct draftfile df = { .fd = open(path, FD_READ_FLAGS) };
 
 	if (df.fd < 0) {
 		fail(path, err);
@@ -113,12 +103,9 @@ static bool copy_records(const struct draftfile *df, int fd)
 /* The open file still has the content of a draft that was removed. */
 static bool recreate(struct draftfile *df, struct err *err)
 {
-	char folder[PATH_MAX];
 	int fd;
 
-	str_printf(
-		folder, sizeof(folder), "%.*s", (int)(strrchr(df->path, '/') - df->path), df->path);
-	if (!state_dir_make(folder, err))
+	if (!statefile_make_parents(df->path, err))
 		return false;
 	fd = open(df->path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 	if (fd < 0)
@@ -168,11 +155,10 @@ void draftfile_close(struct draftfile **pp)
 
 static bool is_locked(const char *path)
 {
-	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	int fd = open(path, FD_READ_FLAGS);
 	bool is_free = fd < 0 || try_lock(fd, LOCK_SH);
 
-	if (fd >= 0)
-		close(fd);
+	fd_close(fd);
 	return !is_free;
 }
 

@@ -3,13 +3,13 @@
 #include "app/planfile.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
+#include <stdint.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "app/exit.h"
+#include "base/fd.h"
 #include "core/reassign/plan_json.h"
 #include "io/files/userfile.h"
 
@@ -54,7 +54,6 @@ static bool wait_for_input(int fd, struct err *err)
 
 static bool read_all(int fd, bool may_wait, struct strbuf *text, struct err *err)
 {
-	char chunk[64 * 1024];
 	struct stat st;
 
 	if (fstat(fd, &st) != 0)
@@ -66,15 +65,14 @@ static bool read_all(int fd, bool may_wait, struct strbuf *text, struct err *err
 	if (st.st_size > PLAN_FILE_MAX_BYTES)
 		return too_large(err);
 	while (S_ISREG(st.st_mode) || wait_for_input(fd, err)) {
-		ssize_t n = read(fd, chunk, sizeof(chunk));
+		ssize_t n = fd_read_some(fd, SIZE_MAX, text);
 
 		if (n < 0 && (errno == EINTR || errno == EAGAIN))
 			continue;
 		if (n <= 0)
 			return n == 0 || fail(err);
-		if (text->len + (size_t)n > PLAN_FILE_MAX_BYTES)
+		if (text->len > PLAN_FILE_MAX_BYTES)
 			return too_large(err);
-		strbuf_putn(text, chunk, (size_t)n);
 	}
 	return false;
 }
@@ -87,10 +85,9 @@ static bool read_path(const char *path, bool may_wait, struct strbuf *text, stru
 
 	if (!userfile_path(path, full, err))
 		return false;
-	fd = open(full, O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
+	fd = open(full, FD_READ_FLAGS);
 	is_ok = fd >= 0 ? read_all(fd, may_wait, text, err) : fail(err);
-	if (fd >= 0)
-		close(fd);
+	fd_close(fd);
 	return is_ok || err_wrap(err, "can't read %s", path);
 }
 

@@ -144,6 +144,7 @@ tests_unit_io_unit_SOURCES = \
 	tests/unit/io/test_rdk.c \
 	tests/unit/io/test_sasl.c \
 	tests/unit/io/test_sasl_first.c \
+	tests/unit/io/test_statefile.c \
 	tests/unit/io/test_stores.c \
 	tests/unit/io/test_token.c \
 	tests/unit/io/test_trace.c \

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * A cluster's history file, its saved state and their lock (kafops-events(5)). Any process reads
- * them, and the holder of the lock writes them. Thread: UI thread. Each write has its own thread.
+ * them, and the holder of the lock writes them. Thread: UI thread. Each write is a statefile_task.
  */
 #ifndef IO_FILES_EVENTS_FILE_H
 #define IO_FILES_EVENTS_FILE_H

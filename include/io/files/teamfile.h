@@ -48,7 +48,10 @@ int teamfile_create(const char *path);
 bool teamfile_write(const char *path, const struct strbuf *text, struct err *err);
 /* Replaces `to` atomically, and syncs its folder. A failure removes `from`. */
 bool teamfile_rename(const char *from, const char *to, struct err *err);
-/* Both steps, with a temporary file next to `path`. */
+/* Both steps. The temporary file has the name `path` with this suffix. */
+bool teamfile_save_via(
+	const char *path, const char *suffix, const struct strbuf *text, struct err *err);
+/* The same, with a suffix of this process. */
 bool teamfile_save(const char *path, const struct strbuf *text, struct err *err);
 
 #endif

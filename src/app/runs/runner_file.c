@@ -5,18 +5,17 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/thread.h"
+#include "io/files/statefile.h"
 
 enum { HEAD_BYTES = 4096, LARGE_BYTES = 256 * 1024, FILE_MAX_BYTES = 256 * 1024 * 1024 };
 
 struct run_io {
-	struct thread *thread;
+	struct statefile_task task;
 	const struct run_slot *slot; /* the thread reads only its id, path, text and lease */
 	const char *cluster_id;      /* NULL: saving */
 	uint64_t gen;
 	struct run *run;
 	struct file_stamp stamp;
-	struct err err;
 };
 
 const char *slot_path(const struct run_slot *slot, const char *name, char out[PATH_MAX])
@@ -91,14 +90,15 @@ static void load(void *arg)
 
 	io->run = runfile_read(io->slot->path, io->cluster_id, &why);
 	if (why.code == ERR_FORMAT)
-		err_set(&io->err, why.code,
+		err_set(&io->task.err, why.code,
 			"%s Check the moves and throttles, then remove the file.", why.text);
 	else
-		io->err = why;
+		io->task.err = why;
 	if (io->run == NULL || str_same(io->run->id, io->slot->id))
 		return;
-	err_set(&io->err, ERR_FORMAT, "%s.json is a copy of run %s. Move it out of the runs folder",
-		io->slot->id, io->run->id);
+	err_set(&io->task.err, ERR_FORMAT,
+		"%s.json is a copy of run %s. Move it out of the runs folder", io->slot->id,
+		io->run->id);
 	run_free(&io->run);
 }
 
@@ -109,11 +109,11 @@ static void save(void *arg)
 	char name[32], temporary[PATH_MAX];
 
 	str_printf(name, sizeof(name), "%ld.new", (long)getpid());
-	if (!teamfile_write(slot_path(io->slot, name, temporary), &io->slot->text, &io->err))
+	if (!teamfile_write(slot_path(io->slot, name, temporary), &io->slot->text, &io->task.err))
 		return;
-	if (!lease_renew(io->slot->lease, &io->err))
+	if (!lease_renew(io->slot->lease, &io->task.err))
 		teamfile_remove(temporary);
-	else if (teamfile_rename(temporary, io->slot->path, &io->err))
+	else if (teamfile_rename(temporary, io->slot->path, &io->task.err))
 		io->stamp = teamfile_stamp(io->slot->path);
 }
 
@@ -126,8 +126,7 @@ static struct run_io *io_new(struct run_slot *slot)
 
 static void io_start(struct run_io *io, void (*work)(void *arg), size_t size)
 {
-	io->thread = size > LARGE_BYTES ? thread_start(work, io) : NULL;
-	if (io->thread == NULL)
+	if (size <= LARGE_BYTES || !statefile_task_start(&io->task, work, io))
 		work(io);
 }
 
@@ -162,18 +161,17 @@ bool slot_finish_io(struct runner *rn, struct run_slot *slot, bool waits)
 
 	if (io == NULL)
 		return true;
-	if (io->thread != NULL && !waits && !thread_is_done(io->thread))
+	if (!waits && statefile_task_is_busy(&io->task))
 		return false;
-	if (io->thread != NULL)
-		thread_join(&io->thread);
-	slot->error = io->err;
+	statefile_task_wait(&io->task);
+	slot->error = io->task.err;
 	slot->stamp = io->stamp;
 	if (io->cluster_id != NULL) {
 		driver_free(&slot->driver);
 		run_free(&slot->run);
 		slot->run = io->run;
 		slot->has_ended |= slot->run != NULL && !slot_is_open(slot);
-	} else if (io->err.code == ERR_NONE) {
+	} else if (io->task.err.code == ERR_NONE) {
 		slot->saved_gen = io->gen;
 	} else if (slot->driver != NULL) {
 		err_wrap(&slot->error, "nothing is sent until the run file can be saved");

@@ -44,9 +44,7 @@ static void follow_to_folder(struct runner *rn, const char *path)
 	if (str_ends(folder, name) && !runner_is_busy(rn)) {
 		while (rn->n_slots > 0)
 			folder_remove(rn, rn->slots[rn->n_slots - 1]);
-		mem_free(&rn->root);
 		mem_free(&rn->folder);
-		rn->root = mem_strndup(folder, (size_t)(strrchr(folder, '/') - folder) + 1);
 		rn->folder = mem_strdup(folder);
 		rn->has_left_folder = true;
 		rn->stamp = (struct file_stamp){ 0 };

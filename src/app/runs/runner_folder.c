@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "io/files/state_dir.h"
+#include "io/files/statefile.h"
 #include "io/files/userfile.h"
 
 /* Limits for the ended runs in the list. The latest run doesn't count against ENDED_BYTES. */
@@ -15,7 +15,7 @@ enum { STAMP_TICK_MS = 2000 };
 
 void folder_open(struct runner *rn, const char *cluster_id)
 {
-	char given[USERFILE_PATH_MAX], root[PATH_MAX];
+	char given[USERFILE_PATH_MAX], root[PATH_MAX], id[PATH_MAX];
 	struct strbuf path;
 
 	rn->cluster_id = mem_strdup(cluster_id);
@@ -23,18 +23,15 @@ void folder_open(struct runner *rn, const char *cluster_id)
 	err_init(&rn->error);
 	bool is_found = rn->opt->runs_dir != NULL
 		? userfile_path(rn->opt->runs_dir, given, &rn->error)
-		: state_dir_path(given, sizeof(given), "runs", &rn->error);
+		: statefile_path(given, sizeof(given), "runs", NULL, &rn->error);
 
 	if (!is_found || !teamfile_resolve(given, root, &rn->error)) {
 		err_wrap(&rn->error, "can't find the runs folder");
 		return;
 	}
 	strbuf_init(&path);
-	strbuf_printf(&path, "%s/", root);
-	state_dir_put_id(&path, cluster_id);
-	rn->root = mem_strdup(root);
-	rn->folder = mem_strdup(path.s);
-	strbuf_fini(&path);
+	strbuf_printf(&path, "%s/%s", root, statefile_id(id, cluster_id));
+	rn->folder = strbuf_take(&path);
 }
 
 void folder_close(struct runner *rn)
@@ -43,13 +40,13 @@ void folder_close(struct runner *rn)
 		folder_remove(rn, rn->slots[rn->n_slots - 1]);
 	mem_free(&rn->slots);
 	mem_free(&rn->cluster_id);
-	mem_free(&rn->root);
 	mem_free(&rn->folder);
 }
 
 bool folder_make(const struct runner *rn, struct err *err)
 {
-	return (state_dir_make(rn->root, err) || err_wrap(err, "can't create the runs folder")) &&
+	return (statefile_make_parents(rn->folder, err) ||
+		       err_wrap(err, "can't create the runs folder")) &&
 		teamfile_make_folder(rn->folder, err);
 }
 

@@ -58,7 +58,7 @@ struct runner {
 	struct operate *op;
 	const struct growth *growth;
 	char *cluster_id;
-	char *root, *folder;  /* of all clusters, and of this one. NULL: `error` says why */
+	char *folder;         /* of this cluster. NULL: `error` says why */
 	bool has_left_folder; /* `folder` isn't the one that the options name */
 	struct file_stamp stamp;
 	mono_ms stamp_seen; /* when `stamp` changed; {0}: the names are up to date */

@@ -2,47 +2,39 @@
 /* Appended lines aren't synced. A crash of the host only makes the next gap longer. */
 #include "io/files/events_file.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "base/fd.h"
 #include "base/mem.h"
-#include "base/thread.h"
 #include "io/files/lease.h"
-#include "io/files/state_dir.h"
+#include "io/files/statefile.h"
 #include "io/files/teamfile.h"
 
-enum { FILE_MAX_BYTES = 256 << 20, HEAD_BYTES = 64, CHUNK_BYTES = 65536 };
+enum { FILE_MAX_BYTES = 256 << 20, HEAD_BYTES = 64 };
 
 struct events_file {
-	char folder[PATH_MAX], history[PATH_MAX], state[PATH_MAX], lock[PATH_MAX];
+	char history[PATH_MAX], state[PATH_MAX], lock[PATH_MAX];
 	int followed; /* stays open, so that no new file gets its inode */
 	struct lease *lease;
-	struct thread *thread;
-	struct events_write write; /* the thread's, like `error` and `lease` */
-	struct err error;
+	struct statefile_task task;
+	struct events_write write; /* the task's, like `lease` */
 };
 
 struct events_file *events_file_open(const char *cluster_id, struct err *err)
 {
 	struct events_file *ef = mem_zalloc(sizeof(*ef));
-	char given[PATH_MAX];
-	struct strbuf id;
+	char given[PATH_MAX], folder[PATH_MAX], id[PATH_MAX];
 
 	ef->followed = -1;
-	strbuf_init(&id);
-	state_dir_put_id(&id, cluster_id);
-	if (!state_dir_path(given, sizeof(given), "events", err) ||
-		!teamfile_resolve(given, ef->folder, err) ||
-		!str_printf(ef->history, PATH_MAX, "%s/%s.events", ef->folder, id.s) ||
-		!str_printf(ef->state, PATH_MAX, "%s/%s.state", ef->folder, id.s) ||
-		!str_printf(ef->lock, PATH_MAX, "%s/%s.lock", ef->folder, id.s)) {
+	statefile_id(id, cluster_id);
+	if (!statefile_path(given, sizeof(given), "events", NULL, err) ||
+		!teamfile_resolve(given, folder, err) ||
+		!str_printf(ef->history, PATH_MAX, "%s/%s.events", folder, id) ||
+		!str_printf(ef->state, PATH_MAX, "%s/%s.state", folder, id) ||
+		!str_printf(ef->lock, PATH_MAX, "%s/%s.lock", folder, id)) {
 		err_set(err, ERR_USAGE, "the cluster id is too long for a file name");
 		mem_free(&ef);
 	}
-	strbuf_fini(&id);
 	return ef;
 }
 
@@ -63,23 +55,20 @@ const char *events_file_path(const struct events_file *ef)
 
 void events_file_unfollow(struct events_file *ef)
 {
-	if (ef->followed >= 0)
-		close(ef->followed);
+	fd_close(ef->followed);
 	ef->followed = -1;
 }
 
 bool events_file_follow(
 	struct events_file *ef, size_t offset, struct strbuf *out, bool *is_new, struct err *err)
 {
-	char chunk[CHUNK_BYTES];
 	struct stat st;
-	ssize_t n = 0;
 
 	*is_new = ef->followed < 0 || fstat(ef->followed, &st) != 0 ||
 		(int64_t)st.st_ino != teamfile_stamp(ef->history).inode;
 	if (*is_new) {
 		events_file_unfollow(ef);
-		ef->followed = teamfile_open(ef->history, O_RDONLY | O_NOCTTY | O_NONBLOCK);
+		ef->followed = teamfile_open(ef->history, FD_READ_FLAGS);
 		offset = 0;
 	}
 	if (ef->followed < 0 || fstat(ef->followed, &st) != 0)
@@ -91,12 +80,11 @@ bool events_file_follow(
 			"the history is over the limit of %d MiB. To begin a new history, "
 			"remove or rename this file and restart kafops: %s",
 			FILE_MAX_BYTES >> 20, ef->history);
-	while (offset < (size_t)st.st_size &&
-		(n = pread(ef->followed, chunk, sizeof(chunk), (off_t)offset)) > 0) {
-		strbuf_putn(out, chunk, (size_t)n);
-		offset += (size_t)n;
-	}
-	return n >= 0 || teamfile_fail("read", ef->history, err);
+	if (offset >= (size_t)st.st_size)
+		return true;
+	return (lseek(ef->followed, (off_t)offset, SEEK_SET) >= 0 &&
+		       fd_read(ef->followed, (size_t)st.st_size - offset, out)) ||
+		teamfile_fail("read", ef->history, err);
 }
 
 bool events_file_read_head(const struct events_file *ef, struct strbuf *out, struct err *err)
@@ -118,7 +106,7 @@ bool events_file_has_writer(const struct events_file *ef)
 
 bool events_file_lock(struct events_file *ef, struct err *err)
 {
-	if (teamfile_stamp(ef->lock).inode || state_dir_make(ef->folder, err))
+	if (teamfile_stamp(ef->lock).inode || statefile_make_parents(ef->lock, err))
 		ef->lease = lease_take(ef->lock, true, err);
 	return ef->lease != NULL;
 }
@@ -147,19 +135,14 @@ static bool append(const char *path, const struct strbuf *text, struct err *err)
 	bool is_ok = (fd >= 0 && fd_write_all(fd, text->s, text->len)) ||
 		teamfile_fail("write", path, err);
 
-	if (fd >= 0)
-		close(fd);
+	fd_close(fd);
 	return is_ok;
 }
 
 /* The lock allows a fixed name, so a killed writer leaves no pile of temporary files. */
 static bool replace(const char *path, const struct strbuf *text, struct err *err)
 {
-	char temporary[PATH_MAX + 8];
-
-	str_printf(temporary, sizeof(temporary), "%s.new", path);
-	teamfile_remove(temporary);
-	return teamfile_write(temporary, text, err) && teamfile_rename(temporary, path, err);
+	return teamfile_save_via(path, ".new", text, err);
 }
 
 static void write_all(void *arg)
@@ -167,10 +150,10 @@ static void write_all(void *arg)
 	struct events_file *ef = arg;
 	struct events_write *write = &ef->write;
 
-	if (lease_renew(ef->lease, &ef->error) &&
-		(write->is_whole ? replace : append)(ef->history, &write->history, &ef->error) &&
+	if (lease_renew(ef->lease, &ef->task.err) &&
+		(write->is_whole ? replace : append)(ef->history, &write->history, &ef->task.err) &&
 		write->state.len > 0)
-		replace(ef->state, &write->state, &ef->error);
+		replace(ef->state, &write->state, &ef->task.err);
 	strbuf_fini(&write->history);
 	strbuf_fini(&write->state);
 }
@@ -178,23 +161,16 @@ static void write_all(void *arg)
 void events_file_write(struct events_file *ef, struct events_write *write)
 {
 	ef->write = *write;
-	ef->thread = thread_start(write_all, ef);
-	if (!ef->thread)
+	if (!statefile_task_start(&ef->task, write_all, ef))
 		write_all(ef);
 }
 
 bool events_file_is_busy(struct events_file *ef)
 {
-	return ef->thread && !thread_is_done(ef->thread);
+	return statefile_task_is_busy(&ef->task);
 }
 
 bool events_file_finish(struct events_file *ef, struct err *err)
 {
-	if (ef->thread)
-		thread_join(&ef->thread);
-	bool is_ok =
-		ef->error.code == ERR_NONE || err_set(err, ef->error.code, "%s", ef->error.text);
-
-	err_init(&ef->error);
-	return is_ok;
+	return statefile_task_finish(&ef->task, err);
 }

@@ -3,24 +3,19 @@
 #include "io/files/journal.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
-#include <time.h>
-#include <unistd.h>
 
 #include "base/err.h"
 #include "base/fd.h"
 #include "base/str.h"
 #include "core/change/record.h"
-#include "io/clock.h"
-#include "io/files/state_dir.h"
+#include "io/files/statefile.h"
 
 bool journal_default_path(char out[JOURNAL_PATH_MAX], struct err *err)
 {
-	return state_dir_path(out, JOURNAL_PATH_MAX, "journal", err) || err_wrap(err, "can't find a folder for the journal");
+	return statefile_path(out, JOURNAL_PATH_MAX, "journal", NULL, err) || err_wrap(err, "can't find a folder for the journal");
 }
 
 const char *journal_remedy(int error)
@@ -54,82 +49,28 @@ static bool fail(const char *path, int error, struct err *err)
 
 /* ---- opening ---------------------------------------------------------------------------------- */
 
-static bool make_folders(const char *path, struct err *err)
-{
-	char folder[JOURNAL_PATH_MAX];
-
-	if (!str_copy(folder, sizeof(folder), path))
-		return fail(path, ENAMETOOLONG, err);
-	for (char *s = strchr(folder + 1, '/'); s != NULL; s = strchr(s + 1, '/')) {
-		*s = '\0';
-		if (mkdir(folder, 0700) != 0 && errno != EEXIST)
-			return fail(folder, errno, err);
-		*s = '/';
-	}
-	return true;
-}
-
-/* A new name is on the disk when its folder is. */
-static bool sync_folder(const char *path)
-{
-	char folder[JOURNAL_PATH_MAX];
-	char *slash;
-	bool ok;
-	int fd;
-
-	if (!str_copy(folder, sizeof(folder), path) || (slash = strrchr(folder, '/')) == NULL)
-		return true;
-	slash[slash == folder] = '\0';
-	fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-	if (fd < 0)
-		return false;
-	ok = fsync(fd) == 0 || errno == EINVAL; /* a file system that has no such thing */
-	close(fd);
-	return ok;
-}
-
 /* Read and write: the last byte is looked at. Without O_NONBLOCK a pipe in its place would hold us. */
 static int open_file(const char *path, struct err *err)
 {
 	enum { FLAGS = O_RDWR | O_APPEND | O_CLOEXEC | O_NOCTTY | O_NONBLOCK };
 	int fd = open(path, FLAGS);
-	struct stat st;
+	bool is_new = fd < 0 && errno == ENOENT;
+	struct err why = { 0 };
 
-	if (fd < 0 && errno == ENOENT) {
-		if (!make_folders(path, err))
-			return -1;
+	if (is_new && !statefile_make_parents(path, &why)) {
+		err_set(err, ERR_IO, "can't write to the journal %s. %s", why.text, journal_remedy(errno));
+		return -1;
+	}
+	if (is_new)
 		fd = open(path, FLAGS | O_CREAT, 0600);
-		if (fd >= 0 && !sync_folder(path)) {
-			fail(path, errno, err);
-			close(fd);
-			return -1;
-		}
-	}
-	if (fd < 0) {
+	if (fd < 0 || (is_new && !statefile_sync_parent(path)))
 		fail(path, errno, err);
-		return -1;
-	}
-	if (fstat(fd, &st) != 0 || !S_ISREG(st.st_mode)) {
+	else if (fd_is_regular(fd))
+		return fd;
+	else
 		err_set(err, ERR_IO, "can't write to the journal %s: it is not a regular file. Move it away", path);
-		close(fd);
-		return -1;
-	}
-	return fd;
-}
-
-static bool lock(int fd, const char *path, struct err *err)
-{
-	static const struct timespec pause = { .tv_nsec = 1000000 };
-	mono_ms begun = clock_mono();
-
-	while (flock(fd, LOCK_EX | LOCK_NB) != 0) {
-		if (errno != EWOULDBLOCK && errno != EINTR)
-			return fail(path, errno, err);
-		if (mono_since(clock_mono(), begun) > JOURNAL_LOCK_MS)
-			return fail(path, EWOULDBLOCK, err);
-		nanosleep(&pause, NULL);
-	}
-	return true;
+	fd_close(fd);
+	return -1;
 }
 
 /* ---- writing ----------------------------------------------------------------------------------- */
@@ -193,7 +134,7 @@ bool journal_write(const char *path, const struct record *re, struct err *err)
 	if (line.len > JOURNAL_LINE_MAX_BYTES || re->n_items > RECORD_ITEMS_MAX || re->n_findings > RECORD_ITEMS_MAX)
 		ok = err_set(err, ERR_LIMIT, "too many topics for one journal record (%zu items, %zu bytes). Select fewer topics at a time", re->n_items, line.len);
 	else
-		ok = lock(fd, path, err) && append(fd, path, &line, err);
+		ok = (statefile_lock(fd, LOCK_EX, JOURNAL_LOCK_MS) || fail(path, errno, err)) && append(fd, path, &line, err);
 	strbuf_fini(&line);
 	close(fd);
 	return ok;

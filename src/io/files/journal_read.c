@@ -3,18 +3,14 @@
 #include "io/files/journal.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
-#include <time.h>
-#include <unistd.h>
 
 #include "base/err.h"
-#include "base/mem.h"
+#include "base/fd.h"
 #include "base/str.h"
 #include "core/change/record.h"
-#include "io/clock.h"
+#include "io/files/statefile.h"
 
 enum { CHUNK_BYTES = 64 * 1024 };
 
@@ -69,12 +65,8 @@ static void take(struct reading *re, const char *data, size_t n, uint64_t at)
 /* How far it goes, at a moment when nobody writes, or after having waited a little for that. */
 static bool size_of(int fd, struct stat *st)
 {
-	static const struct timespec pause = { .tv_nsec = 1000000 };
-	mono_ms begun = clock_mono();
-	bool is_locked;
+	bool is_locked = statefile_lock(fd, LOCK_SH, JOURNAL_LOOK_MS);
 
-	while (!(is_locked = flock(fd, LOCK_SH | LOCK_NB) == 0) && errno == EWOULDBLOCK && mono_since(clock_mono(), begun) < JOURNAL_LOOK_MS)
-		nanosleep(&pause, NULL);
 	if (fstat(fd, st) != 0)
 		return false;
 	if (is_locked)
@@ -82,43 +74,21 @@ static bool size_of(int fd, struct stat *st)
 	return true;
 }
 
-static bool read_to(int fd, uint64_t end, struct reading *re, int *error)
+static bool read_to(int fd, uint64_t end, struct reading *re, const char *path, struct err *err)
 {
-	char *chunk = mem_alloc(CHUNK_BYTES);
-	uint64_t at = re->line_at;
-	ssize_t n = 0;
+	bool ok = lseek(fd, (off_t)re->line_at, SEEK_SET) >= 0 || fail(path, errno, err);
+	struct strbuf chunk;
 
-	while (at < end) {
-		uint64_t rest = end - at;
-
-		n = pread(fd, chunk, rest < CHUNK_BYTES ? (size_t)rest : CHUNK_BYTES, (off_t)at);
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n <= 0)
+	strbuf_init(&chunk);
+	for (uint64_t at = re->line_at; ok && at < end; at += chunk.len) {
+		strbuf_clear(&chunk);
+		ok = fd_read(fd, end - at < CHUNK_BYTES ? (size_t)(end - at) : CHUNK_BYTES, &chunk) || fail(path, errno, err);
+		if (chunk.len == 0)
 			break;
-		take(re, chunk, (size_t)n, at);
-		at += (uint64_t)n;
+		take(re, chunk.s, chunk.len, at);
 	}
-	*error = errno;
-	mem_free(&chunk);
-	return n >= 0;
-}
-
-static int open_file(const char *path, struct err *err)
-{
-	int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
-	struct stat st;
-
-	if (fd < 0) {
-		if (errno != ENOENT)
-			fail(path, errno, err);
-		return -1;
-	}
-	if (fstat(fd, &st) == 0 && S_ISREG(st.st_mode))
-		return fd;
-	err_set(err, ERR_IO, "can't read the journal %s: it is not a regular file. Move it away", path);
-	close(fd);
-	return -1;
+	strbuf_fini(&chunk);
+	return ok;
 }
 
 static bool is_another(const struct journal_place *pl, const struct stat *st)
@@ -138,23 +108,22 @@ struct journal_place journal_tail(const char *path, uint64_t bytes)
 bool journal_read(const char *path, struct journal_place *place, const struct journal_reader *rd, bool *is_new, struct err *err)
 {
 	struct reading re = { .rd = rd };
-	struct err why;
+	int fd = open(path, FD_READ_FLAGS);
 	struct stat st;
-	int error = 0, fd;
-	bool ok;
+	bool ok = fd >= 0 || errno == ENOENT || fail(path, errno, err);
 
-	err_init(&why);
-	fd = open_file(path, &why);
+	if (fd >= 0 && !fd_is_regular(fd))
+		ok = err_set(err, ERR_IO, "can't read the journal %s: it is not a regular file. Move it away", path);
 	if (is_new != NULL)
-		*is_new = fd < 0 && place->inode != 0;
-	if (fd < 0) {
+		*is_new = (fd < 0 || !ok) && place->inode != 0;
+	if (fd < 0 || !ok) {
 		*place = (struct journal_place){ .offset = 0 };
-		return why.code == ERR_NONE || err_set(err, why.code, "%s", why.text);
+		fd_close(fd);
+		return ok;
 	}
 	if (!size_of(fd, &st)) {
-		error = errno;
-		close(fd);
-		return fail(path, error, err);
+		fd_close(fd);
+		return fail(path, errno, err);
 	}
 	if (is_another(place, &st)) {
 		if (is_new != NULL)
@@ -163,7 +132,7 @@ bool journal_read(const char *path, struct journal_place *place, const struct jo
 	}
 	re.line_at = place->offset;
 	strbuf_init(&re.line);
-	ok = read_to(fd, (uint64_t)st.st_size, &re, &error);
+	ok = read_to(fd, (uint64_t)st.st_size, &re, path, err);
 	if (ok && re.is_too_long) { /* an interrupted write never leaves such a long line */
 		end_line(&re);
 		re.line_at = (uint64_t)st.st_size;
@@ -172,5 +141,5 @@ bool journal_read(const char *path, struct journal_place *place, const struct jo
 	place->is_torn = re.line.len > 0;
 	strbuf_fini(&re.line);
 	close(fd);
-	return ok || fail(path, error, err);
+	return ok;
 }

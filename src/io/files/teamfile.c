@@ -4,19 +4,17 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "base/array.h"
 #include "base/fd.h"
 #include "io/clock.h"
+#include "io/files/statefile.h"
 
-enum { TO_READ = O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK, SHOWN_PATH_MAX = 130 };
+enum { SHOWN_PATH_MAX = 130 };
 
 bool teamfile_fail(const char *verb, const char *path, struct err *err)
 {
@@ -45,16 +43,6 @@ bool teamfile_resolve(const char *path, char out[PATH_MAX], struct err *err)
 		err_set(err, ERR_USAGE, "the path is too long");
 }
 
-/* Keeps errno. */
-static void close_quietly(int fd)
-{
-	int error = errno;
-
-	if (fd >= 0)
-		close(fd);
-	errno = error;
-}
-
 static int open_in(int folder, const char *name, int flags)
 {
 	int fd = openat(folder, name, flags | O_NOFOLLOW | O_CLOEXEC, 0600);
@@ -76,7 +64,7 @@ static int open_parent(const char *path, const char **name)
 			continue;
 		int next = open_in(folder, part, O_PATH | O_DIRECTORY);
 
-		close_quietly(folder);
+		fd_close(folder);
 		folder = next;
 	}
 	*name = path;
@@ -89,7 +77,7 @@ int teamfile_open(const char *path, int flags)
 	int folder = open_parent(path, &name);
 	int fd = folder >= 0 ? open_in(folder, *name ? name : ".", flags) : -1;
 
-	close_quietly(folder);
+	fd_close(folder);
 	return fd;
 }
 
@@ -101,27 +89,27 @@ bool teamfile_remove(const char *path)
 		(unlinkat(folder, name, 0) == 0 ||
 			(errno == EISDIR && unlinkat(folder, name, AT_REMOVEDIR) == 0));
 
-	close_quietly(folder);
+	fd_close(folder);
 	return is_ok;
 }
 
 int teamfile_pin(const char *path)
 {
-	int fd = teamfile_open(path, TO_READ);
+	int fd = teamfile_open(path, FD_READ_FLAGS);
 
-	if (fd >= 0 && (flock(fd, LOCK_SH | LOCK_NB) == 0 || errno != EWOULDBLOCK) &&
+	if (fd >= 0 && (statefile_lock(fd, LOCK_SH, 0) || errno != EWOULDBLOCK) &&
 		teamfile_stamp(path).inode != 0)
 		return fd;
-	close_quietly(fd);
+	fd_close(fd);
 	return -1;
 }
 
 bool teamfile_withdraw(const char *path)
 {
 	int fd = teamfile_open(path, O_RDWR | O_NOCTTY | O_NONBLOCK);
-	bool is_ok = fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0 && teamfile_remove(path);
+	bool is_ok = fd >= 0 && statefile_lock(fd, LOCK_EX, 0) && teamfile_remove(path);
 
-	close_quietly(fd);
+	fd_close(fd);
 	return is_ok;
 }
 
@@ -132,14 +120,14 @@ static int64_t nanoseconds(struct timespec ts)
 
 struct file_stamp teamfile_stamp(const char *path)
 {
-	int fd = teamfile_open(path, TO_READ); /* makes NFS refresh its cached attributes */
+	int fd = teamfile_open(path, FD_READ_FLAGS); /* makes NFS refresh its cached attributes */
 	struct stat st;
 
 	if (fd < 0 && errno != ENOENT)
 		fd = teamfile_open(path, O_PATH);
 	bool exists = fd >= 0 && fstat(fd, &st) == 0;
 
-	close_quietly(fd);
+	fd_close(fd);
 	if (!exists)
 		return (struct file_stamp){ 0 };
 	return (struct file_stamp){ (int64_t)st.st_ino, st.st_size, nanoseconds(st.st_mtim),
@@ -151,22 +139,15 @@ bool teamfile_is_same(struct file_stamp a, struct file_stamp b)
 	return memcmp(&a, &b, sizeof(a)) == 0;
 }
 
-static const char *parent_of(const char *path, char out[PATH_MAX])
-{
-	const char *slash = strrchr(path, '/');
-
-	return slash && str_copyn(out, PATH_MAX, path, (size_t)(slash - path) + 1) ? out : ".";
-}
-
 /* A user who can't write to the folder gets the local clock, and can't take a lock anyway. */
 int64_t teamfile_now(const char *path)
 {
 	char parent[PATH_MAX];
-	int fd = teamfile_open(parent_of(path, parent), TO_READ);
+	int fd = teamfile_open(statefile_parent(parent, path), FD_READ_FLAGS);
 	struct stat st;
 	bool is_stamped = fd >= 0 && futimens(fd, NULL) == 0 && fstat(fd, &st) == 0;
 
-	close_quietly(fd);
+	fd_close(fd);
 	return is_stamped ? st.st_mtime : clock_wall().ms / 1000;
 }
 
@@ -176,7 +157,7 @@ static void inherit(int fd, const char *path, mode_t most)
 	char parent[PATH_MAX];
 	struct stat st;
 
-	if (stat(parent_of(path, parent), &st) == 0 && !(st.st_mode & S_ISVTX) &&
+	if (stat(statefile_parent(parent, path), &st) == 0 && !(st.st_mode & S_ISVTX) &&
 		fchown(fd, (uid_t)-1, st.st_gid) == 0)
 		fchmod(fd, (st.st_mode | S_IRWXU) & most);
 }
@@ -184,13 +165,10 @@ static void inherit(int fd, const char *path, mode_t most)
 static bool sync_parent(const char *path, struct err *err)
 {
 	char parent[PATH_MAX];
-	int fd = teamfile_open(parent_of(path, parent), TO_READ);
-	bool is_ok = (fd >= 0 && (fsync(fd) == 0 || errno == EINVAL)) ||
-		teamfile_fail("write", path, err);
 
-	if (fd >= 0)
-		close(fd);
-	return is_ok;
+	return statefile_sync_folder(
+		       teamfile_open(statefile_parent(parent, path), FD_READ_FLAGS)) ||
+		teamfile_fail("write", path, err);
 }
 
 bool teamfile_make_folder(const char *path, struct err *err)
@@ -200,8 +178,8 @@ bool teamfile_make_folder(const char *path, struct err *err)
 	bool is_new = folder >= 0 && mkdirat(folder, name, 0700) == 0;
 
 	if (is_new || (folder >= 0 && errno == EEXIST))
-		fd = open_in(folder, name, TO_READ | O_DIRECTORY);
-	close_quietly(folder);
+		fd = open_in(folder, name, FD_READ_FLAGS | O_DIRECTORY);
+	fd_close(folder);
 	if (fd < 0)
 		return teamfile_fail("create", path, err);
 	if (is_new)
@@ -212,7 +190,7 @@ bool teamfile_make_folder(const char *path, struct err *err)
 
 bool teamfile_list(const char *folder, const char *suffix, struct strset *out, struct err *err)
 {
-	int fd = teamfile_open(folder, TO_READ | O_DIRECTORY);
+	int fd = teamfile_open(folder, FD_READ_FLAGS | O_DIRECTORY);
 	DIR *dir = fd >= 0 ? fdopendir(fd) : NULL;
 	bool is_ok = dir != NULL || errno == ENOENT || teamfile_fail("read", folder, err);
 	struct arena *ar = arena_new(0);
@@ -226,42 +204,24 @@ bool teamfile_list(const char *folder, const char *suffix, struct strset *out, s
 	if (dir != NULL)
 		closedir(dir);
 	else
-		close_quietly(fd);
+		fd_close(fd);
 	strset_fill(out, names, n);
 	mem_free(&names);
 	arena_free(&ar);
 	return is_ok;
 }
 
-static bool read_up_to(int fd, size_t most, struct strbuf *out)
-{
-	char chunk[32 * 1024];
-
-	while (most > 0) {
-		ssize_t n = read(fd, chunk, most < sizeof(chunk) ? most : sizeof(chunk));
-
-		if (n < 0 && errno == EINTR)
-			continue;
-		if (n <= 0)
-			return n == 0;
-		strbuf_putn(out, chunk, (size_t)n);
-		most -= (size_t)n;
-	}
-	return true;
-}
-
 bool teamfile_read(const char *path, size_t most, struct strbuf *out, struct err *err)
 {
-	int fd = teamfile_open(path, TO_READ);
-	struct stat st;
+	int fd = teamfile_open(path, FD_READ_FLAGS);
 	bool is_ok;
 
 	if (fd < 0)
 		return teamfile_fail("read", path, err);
-	if (fstat(fd, &st) == 0 && !S_ISREG(st.st_mode))
+	if (!fd_is_regular(fd))
 		is_ok = err_set(err, ERR_IO, "can't read %s: not a regular file", path);
 	else
-		is_ok = read_up_to(fd, most, out) || teamfile_fail("read", path, err);
+		is_ok = fd_read(fd, most, out) || teamfile_fail("read", path, err);
 	close(fd);
 	return is_ok;
 }
@@ -287,17 +247,13 @@ int teamfile_create(const char *path)
 bool teamfile_write(const char *path, const struct strbuf *text, struct err *err)
 {
 	int fd = teamfile_create(path);
-	bool is_ok;
 
-	if (fd < 0)
-		return teamfile_fail("write", path, err);
-	is_ok = (fd_write_all(fd, text->s, text->len) && fsync(fd) == 0) ||
-		teamfile_fail("write", path, err);
-	if (close(fd) != 0)
-		is_ok = teamfile_fail("write", path, err);
-	if (!is_ok)
+	if (fd >= 0 && statefile_fill(fd, text))
+		return true;
+	teamfile_fail("write", path, err);
+	if (fd >= 0)
 		teamfile_remove(path);
-	return is_ok;
+	return false;
 }
 
 bool teamfile_rename(const char *from, const char *to, struct err *err)
@@ -307,8 +263,8 @@ bool teamfile_rename(const char *from, const char *to, struct err *err)
 	bool is_renamed = old_folder >= 0 && new_folder >= 0 &&
 		renameat(old_folder, old_name, new_folder, new_name) == 0;
 
-	close_quietly(old_folder);
-	close_quietly(new_folder);
+	fd_close(old_folder);
+	fd_close(new_folder);
 	if (is_renamed)
 		return sync_parent(to, err);
 	teamfile_fail("write", to, err);
@@ -316,11 +272,20 @@ bool teamfile_rename(const char *from, const char *to, struct err *err)
 	return false;
 }
 
-bool teamfile_save(const char *path, const struct strbuf *text, struct err *err)
+bool teamfile_save_via(
+	const char *path, const char *suffix, const struct strbuf *text, struct err *err)
 {
 	char temporary[PATH_MAX + 32];
 
-	str_printf(temporary, sizeof(temporary), "%s.%ld.tmp", path, (long)getpid());
+	str_printf(temporary, sizeof(temporary), "%s%s", path, suffix);
 	teamfile_remove(temporary);
 	return teamfile_write(temporary, text, err) && teamfile_rename(temporary, path, err);
+}
+
+bool teamfile_save(const char *path, const struct strbuf *text, struct err *err)
+{
+	char suffix[32];
+
+	str_printf(suffix, sizeof(suffix), ".%ld.tmp", (long)getpid());
+	return teamfile_save_via(path, suffix, text, err);
 }

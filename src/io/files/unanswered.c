@@ -2,17 +2,14 @@
 #include "io/files/unanswered.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
-#include "base/str.h"
-#include "io/files/state_dir.h"
+#include "base/fd.h"
+#include "io/files/statefile.h"
 
 enum { LINE_MAX_BYTES = 64, UNKNOWN_BROKER = INT32_MAX };
 
@@ -52,19 +49,6 @@ bool unanswered_parse(struct unanswered_note *note, char *text)
 	return text != NULL;
 }
 
-static bool find_path(struct unanswered_note *note, const char *cluster_id, struct err *err)
-{
-	struct strbuf name;
-	bool is_ok;
-
-	strbuf_init(&name);
-	strbuf_put(&name, "unanswered/");
-	state_dir_put_id(&name, cluster_id && cluster_id[0] ? cluster_id : "unknown");
-	is_ok = state_dir_path(note->path, sizeof(note->path), name.s, err);
-	strbuf_fini(&name);
-	return is_ok;
-}
-
 static bool is_newer(const char *text)
 {
 	static const char name[] = "kafops-unanswered ";
@@ -78,7 +62,7 @@ static bool replace_damaged(struct unanswered_note *note, struct err *err)
 	struct stat file;
 
 	if (fstat(note->fd, &file) != 0)
-		return err_set(err, ERR_IO, "%s: %s", note->path, strerror(errno));
+		return statefile_fail(note->path, err);
 	note->v[note->n++] = (struct unanswered_entry){ .broker = UNKNOWN_BROKER,
 		.sent = { file.st_mtime > 0 ? (int64_t)file.st_mtime * 1000 : 0 } };
 	return true;
@@ -88,28 +72,26 @@ static bool replace_damaged(struct unanswered_note *note, struct err *err)
 static bool load(
 	struct unanswered_note *note, const char *cluster_id, bool creates, struct err *err)
 {
-	char folder[PATH_MAX], text[(UNANSWERED_MAX + 1) * LINE_MAX_BYTES];
+	const char *id = cluster_id && cluster_id[0] ? cluster_id : "unknown";
+	char text[(UNANSWERED_MAX + 1) * LINE_MAX_BYTES];
 	ssize_t n;
 
 	note->fd = -1;
 	note->n = 0;
-	if (!find_path(note, cluster_id, err))
-		return false;
-	if (creates &&
-		!(state_dir_path(folder, sizeof(folder), "unanswered", err) &&
-			state_dir_make(folder, err)))
+	if (!statefile_path(note->path, sizeof(note->path), "unanswered", id, err) ||
+		(creates && !statefile_make_parents(note->path, err)))
 		return false;
 	note->fd =
 		open(note->path, O_RDWR | O_CLOEXEC | O_NOFOLLOW | (creates ? O_CREAT : 0), 0600);
 	if (note->fd < 0)
-		return err_set(err, ERR_IO, "%s: %s", note->path, strerror(errno));
-	if (flock(note->fd, LOCK_EX | LOCK_NB) != 0)
+		return statefile_fail(note->path, err);
+	if (!statefile_lock(note->fd, LOCK_EX, 0))
 		return errno == EWOULDBLOCK
 			? err_set(err, ERR_REFUSED, "%s is locked by another process", note->path)
-			: err_set(err, ERR_IO, "%s: %s", note->path, strerror(errno));
+			: statefile_fail(note->path, err);
 	n = pread(note->fd, text, sizeof(text) - 1, 0);
 	if (n < 0)
-		return err_set(err, ERR_IO, "%s: %s", note->path, strerror(errno));
+		return statefile_fail(note->path, err);
 	text[n] = '\0';
 	if (unanswered_parse(note, text))
 		return true;
@@ -136,15 +118,9 @@ static bool store(const struct unanswered_note *note, struct err *err)
 	errno = ENOSPC; /* the cause of a short write */
 	is_ok = (pwrite(note->fd, text.s, text.len, 0) == (ssize_t)text.len &&
 			ftruncate(note->fd, (off_t)text.len) == 0) ||
-		err_set(err, ERR_IO, "%s: %s", note->path, strerror(errno));
+		statefile_fail(note->path, err);
 	strbuf_fini(&text);
 	return is_ok;
-}
-
-static void release(struct unanswered_note *note)
-{
-	if (note->fd >= 0)
-		close(note->fd);
 }
 
 static size_t count_at(const struct unanswered_note *note, int32_t broker)
@@ -238,7 +214,7 @@ enum unanswered_verdict unanswered_claim(
 		verdict = claim(&note, request, brokers, n, err);
 	else
 		verdict = err->code == ERR_REFUSED ? UNANSWERED_LOCKED : UNANSWERED_FAILED;
-	release(&note);
+	fd_close(note.fd);
 	return verdict;
 }
 
@@ -260,7 +236,7 @@ bool unanswered_clear(const struct unanswered_request *request, bool has_read_zo
 		note.n = n;
 		store(&note, &err); /* after a failure, the next claim reports the cause */
 	}
-	release(&note);
+	fd_close(note.fd);
 	return err.code != ERR_REFUSED;
 }
 
@@ -272,7 +248,7 @@ bool unanswered_is_open(const struct unanswered_request *request)
 
 	for (size_t i = 0; i < note.n; i++)
 		is_open |= !note.v[i].is_excused && note.v[i].sent.ms == request->sent.ms;
-	release(&note);
+	fd_close(note.fd);
 	return is_open;
 }
 
@@ -286,6 +262,6 @@ bool unanswered_is_overdue(const char *cluster_id, wall_ms now)
 	for (size_t i = 0; i < note.n; i++)
 		is_overdue |=
 			!note.v[i].is_excused && age(&note.v[i], now) >= UNANSWERED_OVERDUE_MS;
-	release(&note);
+	fd_close(note.fd);
 	return is_overdue;
 }

@@ -10,7 +10,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "base/fd.h"
+#include "io/files/statefile.h"
 
 static bool fail(const char *path, struct err *err)
 {
@@ -119,14 +119,15 @@ static bool write_file(const char *full, const char *path, bool overwrite, const
 		replaces ? 0600 : 0666);
 	if (fd < 0)
 		return fail(path, err);
-	is_ok = !replaces || keep_access(fd, full, &old) ||
-		err_set(err, ERR_IO,
+	if (replaces && !keep_access(fd, full, &old)) {
+		close(fd);
+		is_ok = err_set(err, ERR_IO,
 			"can't write %s: kafops can't keep its group and mode. Choose another name",
 			path);
-	is_ok = is_ok && ((fd_write_all(fd, sb->s, sb->len) && fsync(fd) == 0) || fail(path, err));
-	if (close(fd) != 0 && is_ok)
-		is_ok = fail(path, err);
-	is_ok = is_ok && put_there(temporary, full, path, overwrite, err);
+	} else {
+		is_ok = (statefile_fill(fd, sb) || fail(path, err)) &&
+			put_there(temporary, full, path, overwrite, err);
+	}
 	if (!is_ok || !overwrite)
 		unlink(temporary);
 	return is_ok;
