@@ -13,18 +13,26 @@
 
 struct envelope;
 
-/* What a command tells. `self` is what `begin` made. Only `look` is required. */
+struct watch {
+	struct batch_job *job;
+	void *state;                 /* the command's; NULL at the first look */
+	int error;                   /* errno of a line that could not be written */
+	bool was_stale;
+};
+
+/* Prints the line, and takes it. `watch` is the struct watch. False: the output takes no more. */
+bool watch_print(void *watch, json_t *line);
+
+/* What a command tells. Only `look` is required. */
 struct watch_ops {
-	void *(*begin)(struct batch_job *job);
-	void (*end)(void **self);
-	/* Looks at what a turn changed (NULL: the snapshot) and calls `tell`, which takes the line; false from it: no more can be taken. */
-	void (*look)(void *self, struct batch_job *job, const struct changes *ch, bool (*tell)(void *ctx, json_t *line), void *ctx);
+	/* Prints what a turn has changed. The first look follows the snapshot, and its `ch` is NULL. */
+	void (*look)(struct watch *wa, const struct changes *ch);
+	void (*end)(void *state);
 	/* The topics that matter most, at most `max`, borrowed until the next look. */
 	size_t (*topics)(const struct batch_job *job, const char **names, size_t max);
 	unsigned asks;               /* ASK_*: asked for often */
 	unsigned also_asks;          /* ASK_*: what the command needs only with --watch */
 };
-extern const struct watch_ops watch_deletions;
 
 /* Prints the first line and goes on. Returns the status to end with; *err is set where it says why. */
 int watch_run(struct batch_job *job, const struct envelope *env, struct err *err);

@@ -13,17 +13,9 @@
 
 enum { TOPICS_MAX = 200 };
 
-struct watch {
-	struct batch_job *job;
-	const struct watch_ops *ops;
-	void *self;
-	int error; /* errno of a line that could not be written */
-	bool was_stale;
-};
-
-static bool put_line(void *ctx, json_t *line)
+bool watch_print(void *watch, json_t *line)
 {
-	struct watch *wa = ctx;
+	struct watch *wa = watch;
 	struct strbuf out;
 
 	strbuf_init(&out);
@@ -43,7 +35,7 @@ static void put_snapshot(struct watch *wa, const struct envelope *env)
 
 	json_put(line, "at", batch_time(wa->job->now));
 	json_put(line, "snapshot", envelope_json(env));
-	(void)put_line(wa, line);
+	(void)watch_print(wa, line);
 }
 
 /* Otherwise dead brokers would look like a cluster without changes. */
@@ -68,30 +60,30 @@ static void look(void *ctx, const struct changes *ch)
 {
 	struct watch *wa = ctx;
 	struct batch_job *job = wa->job;
+	const struct watch_ops *ops = job->command->watch;
 	const char *names[TOPICS_MAX];
 
 	if (job->loop.signal || job->loop.has_lost_reader)
 		return;
 	batch_date_answer(job);
 	report_freshness(wa);
-	wa->ops->look(wa->self, job, ch, put_line, wa);
-	session_want(job->world.ss, names,
-		wa->ops->topics ? wa->ops->topics(job, names, TOPICS_MAX) : 0, wa->ops->asks);
+	ops->look(wa, ch);
+	session_want(job->world.ss, names, ops->topics ? ops->topics(job, names, TOPICS_MAX) : 0,
+		ops->asks);
 }
 
 int watch_run(struct batch_job *job, const struct envelope *env, struct err *err)
 {
-	struct watch wa = { .job = job, .ops = job->command->watch };
+	struct watch wa = { .job = job };
 	mono_ms deadline = batch_deadline_of_for(job, job->mono);
 
 	put_snapshot(&wa, env);
-	wa.self = wa.ops->begin ? wa.ops->begin(job) : NULL;
 	look(&wa, NULL);
 	job->loop = (struct loop){ &job->world, &wa, .show = look, .n_outputs = 1 };
 	while (!wa.error && !job->loop.has_lost_reader && batch_wait(job, deadline, -1))
 		continue;
-	if (wa.ops->end)
-		wa.ops->end(&wa.self);
+	if (wa.state)
+		job->command->watch->end(wa.state);
 	if (job->loop.signal)
 		return exit_status_of_signal(job->loop.signal);
 	if (wa.error == EPIPE || (wa.error == 0 && job->loop.has_lost_reader))

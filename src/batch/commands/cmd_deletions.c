@@ -76,50 +76,26 @@ static void run(struct batch_job *job)
 
 /* ---- --watch ------------------------------------------------------------------------------------ */
 
-struct watching {
-	struct deletion_watch *dw;
-	struct batch_job *job;
-	bool (*tell)(void *ctx, json_t *line);
-	void *ctx;
-};
-
-static void *watch_begin(struct batch_job *job)
+static void watch_end(void *state)
 {
-	struct watching *wt = mem_zalloc(sizeof(*wt));
+	struct deletion_watch *dw = state;
 
-	wt->dw = deletion_watch_new();
-	wt->job = job;
-	return wt;
+	deletion_watch_free(&dw);
 }
 
-static void watch_end(void **self)
+static bool watch_wants(void *watch, const char *topic)
 {
-	struct watching *wt = *self;
-
-	deletion_watch_free(&wt->dw);
-	mem_free(self);
+	return batch_wants_text(((struct watch *)watch)->job, topic, topic_is_internal(topic));
 }
 
-static bool watch_wants(void *ctx, const char *topic)
+static void watch_look(struct watch *wa, const struct changes *ch)
 {
-	return batch_wants_text(((struct watching *)ctx)->job, topic, topic_is_internal(topic));
-}
+	const struct batch_job *job = wa->job;
 
-static bool watch_tell(void *ctx, json_t *line)
-{
-	struct watching *wt = ctx;
-
-	return wt->tell(wt->ctx, line);
-}
-
-static void watch_look(void *self, struct batch_job *job, const struct changes *ch, bool (*tell)(void *ctx, json_t *line), void *ctx)
-{
-	struct watching *wt = self;
-
-	wt->tell = tell;
-	wt->ctx = ctx;
+	if (!wa->state)
+		wa->state = deletion_watch_new();
 	if ((job->world.changed & WORLD_DELETIONS) || !ch || (ch->bits & (CHG_CLUSTER | CHG_TOPICS)))
-		(void)deletion_watch_look(wt->dw, job->cl, job->world.deletions, job->now, watch_wants, watch_tell, wt);
+		(void)deletion_watch_look(wa->state, job->cl, job->world.deletions, job->now, watch_wants, watch_print, wa);
 }
 
 static size_t watch_topics(const struct batch_job *job, const char **names, size_t max)
@@ -133,8 +109,8 @@ static size_t watch_topics(const struct batch_job *job, const char **names, size
 	return n;
 }
 
-const struct watch_ops watch_deletions = {
-	.begin = watch_begin, .end = watch_end, .look = watch_look, .topics = watch_topics, .asks = ASK_DISKS | ASK_METADATA,
+static const struct watch_ops watch_deletions = {
+	.end = watch_end, .look = watch_look, .topics = watch_topics, .asks = ASK_DISKS | ASK_METADATA,
 };
 
 const struct batch_command cmd_deletions = {

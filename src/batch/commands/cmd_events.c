@@ -189,45 +189,40 @@ static void list_events(struct batch_job *job)
 			cluster_id_advice(job->cl));
 }
 
-static void *watch_begin(struct batch_job *job)
+static void watch_end(void *state)
 {
-	struct event_watch *watch = mem_zalloc(sizeof(*watch));
-
-	watch->printed = job->world.facts.timeline->version;
-	return watch;
+	mem_free(&state);
 }
 
-static void watch_end(void **self)
+static bool print_event(struct watch *wa, const struct timeline_event *ev)
 {
-	mem_free(self);
-}
-
-static bool print_event(struct batch_job *job, const struct timeline_event *ev,
-	bool (*print)(void *ctx, json_t *line), void *ctx)
-{
-	bool is_ok = print(ctx, item_of((struct event_item){ ev, NULL }, false));
+	bool is_ok = watch_print(wa, item_of((struct event_item){ ev, NULL }, false));
 
 	for (size_t i = 0; is_ok && i < ev->n_rows; i++)
-		if (wants_row(job, &ev->rows[i]))
-			is_ok = print(ctx, item_of((struct event_item){ ev, &ev->rows[i] }, false));
+		if (wants_row(wa->job, &ev->rows[i]))
+			is_ok = watch_print(
+				wa, item_of((struct event_item){ ev, &ev->rows[i] }, false));
 	return is_ok;
 }
 
-static void watch_look(void *self, struct batch_job *job, const struct changes *ch,
-	bool (*print)(void *ctx, json_t *line), void *ctx)
+static void watch_look(struct watch *wa, const struct changes *ch)
 {
-	const struct timeline *tl = job->world.facts.timeline;
+	const struct timeline *tl = wa->job->world.facts.timeline;
 	const char *warning = timeline_warning(tl) ? timeline_warning(tl) : "";
-	struct event_watch *watch = self;
+	struct event_watch *watch = wa->state;
 
+	if (!watch) {
+		watch = wa->state = mem_zalloc(sizeof(*watch));
+		watch->printed = tl->version;
+	}
 	if (*warning && !str_same(warning, watch->warning))
 		batch_say(warning);
 	str_printf(watch->warning, sizeof(watch->warning), "%s", warning);
 	for (size_t i = 0; watch->printed != tl->version && i < tl->n; i++) {
 		const struct timeline_entry *en = tl->v[i];
 
-		if (en->version > watch->printed && !en->ev.is_open && wants_event(job, &en->ev) &&
-			!print_event(job, &en->ev, print, ctx))
+		if (en->version > watch->printed && !en->ev.is_open &&
+			wants_event(wa->job, &en->ev) && !print_event(wa, &en->ev))
 			return;
 	}
 	watch->printed = tl->version;
@@ -250,7 +245,7 @@ static size_t watch_topics(const struct batch_job *job, const char **names, size
 	return n;
 }
 
-static const struct watch_ops watch_events = { watch_begin, watch_end, watch_look, watch_topics,
+static const struct watch_ops watch_events = { watch_look, watch_end, watch_topics,
 	.also_asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_ELIGIBLE };
 
 const struct batch_command cmd_events = { .list = BATCH_NO_LIST,

@@ -112,15 +112,16 @@ static json_t *event_of(struct batch_job *job, const struct move *mv)
 	return line;
 }
 
-static void watch_look(void *self, struct batch_job *job, const struct changes *ch,
-	bool (*print)(void *ctx, json_t *line), void *ctx)
+static void watch_look(struct watch *wa, const struct changes *ch)
 {
+	struct batch_job *job = wa->job;
 	const struct move *mv;
 
 	if (!(job->world.changed & WORLD_MOVES))
 		return;
 	for (size_t i = 0; (mv = moves_at(job->world.moves, i)); i++)
-		if (mv->news != MOVE_NO_NEWS && wants(job, mv) && !print(ctx, event_of(job, mv)))
+		if (mv->news != MOVE_NO_NEWS && wants(job, mv) &&
+			!watch_print(wa, event_of(job, mv)))
 			return;
 }
 

@@ -47,18 +47,17 @@ struct told {
 	struct told_replica *replicas;
 	size_t n_replicas;
 	bool node_gone, is_ineligible;
-	uint64_t turn;
 };
 
 struct deletion_watch {
 	struct map *told;            /* "topic/identity" -> struct told */
-	uint64_t turn;
 	bool is_begun;
 	uint64_t position;           /* in the cluster's transitions */
 };
 
 struct looking {
 	struct deletion_watch *dw;
+	struct map *earlier;         /* dw->told of the last look. What stays in it is no longer listed */
 	wall_ms now;
 	bool (*tell)(void *ctx, json_t *line);
 	void *ctx;
@@ -225,17 +224,18 @@ static void look_one(struct looking *lk, const struct cluster *cl, const struct 
 
 	str_printf(key, sizeof(key), "%s/%s", dl->topic, identity_text(&dl->identity, id));
 	to = map_find(lk->dw->told, key);
+	if (to == NULL)
+		to = map_remove(lk->earlier, key);
 	is_new = to == NULL;
 	if (is_new) {
 		to = mem_zalloc(sizeof(*to));
 		to->state = dl->state;
-		map_set(lk->dw->told, key, to);
 		if (!dl->is_unmarked && dl->state != DELETION_REASSIGNED)
 			tell_state(lk, dl, dl->is_immediate ? "requested" : "queued", NULL);
 	} else if (!is_end && deletion_state_is_end(to->state)) { /* its marker was put again */
 		tell_state(lk, dl, "queued", deletion_state_name(to->state));
 	}
-	to->turn = lk->dw->turn;
+	map_set(lk->dw->told, key, to);
 	look_attempts(lk, to, dl);
 	if (node_gone && !to->node_gone && dl->identity.czxid != 0)
 		tell(lk, line_new(lk, "znode-gone", dl));
@@ -267,32 +267,12 @@ static void look_controller(struct looking *lk, const struct cluster *cl)
 	tell(lk, line);
 }
 
-/* What is no longer told of at all. */
-static void forget(struct deletion_watch *dw)
-{
-	struct map_iter it = map_iter(dw->told);
-	const char *key;
-	void *value;
-	struct strbuf gone;
-
-	strbuf_init(&gone);
-	while (map_next(&it, &key, &value))
-		if (((struct told *)value)->turn != dw->turn)
-			strbuf_putn(&gone, key, strlen(key) + 1);
-	for (size_t at = 0; at < gone.len; at += strlen(gone.s + at) + 1) {
-		struct told *to = map_remove(dw->told, gone.s + at);
-
-		told_free(to);
-	}
-	strbuf_fini(&gone);
-}
-
 bool deletion_watch_look(struct deletion_watch *dw, const struct cluster *cl, const struct deletions *ds, wall_ms now,
 	bool (*wants)(void *ctx, const char *topic), bool (*tell_line)(void *ctx, json_t *line), void *ctx)
 {
-	struct looking lk = { .dw = dw, .now = now, .tell = tell_line, .ctx = ctx };
+	struct looking lk = { .dw = dw, .earlier = dw->told, .now = now, .tell = tell_line, .ctx = ctx };
 
-	dw->turn++;
+	dw->told = map_new();
 	look_controller(&lk, cl);
 	for (size_t i = 0; i < deletions_count(ds); i++) {
 		const struct deletion *dl = deletions_at(ds, i);
@@ -301,7 +281,7 @@ bool deletion_watch_look(struct deletion_watch *dw, const struct cluster *cl, co
 			continue;
 		look_one(&lk, cl, dl);
 	}
-	forget(dw);
+	map_free(&lk.earlier, told_free);
 	dw->is_begun = true;
 	return !lk.is_full;
 }
