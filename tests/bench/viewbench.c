@@ -350,7 +350,8 @@ static struct query query_of(const char *text, int col)
 /* The worst night: every partition misses broker 3, which is down. */
 static void bench_overview(struct model *md, const struct query *qu, size_t topics, size_t partitions)
 {
-	struct view *vm = view_new(&overview_page, &(struct world_facts){ .cl = model_cluster(md) }, NULL);
+	struct problems *problems = problems_new();
+	struct view *vm = view_new(&overview_page, &(struct world_facts){ .cl = model_cluster(md), .problems = problems }, NULL);
 	struct changes log_dirs = { .bits = CHG_DISKS };
 	double all[ROUNDS], changed[ROUNDS], disks[ROUNDS];
 	static const char *const ids[] = { "1", "2" };
@@ -381,6 +382,7 @@ static void bench_overview(struct model *md, const struct query *qu, size_t topi
 	report("view.overview.update_of_20", changed);
 	report("view.overview.log_dirs", disks);
 	view_free(&vm);
+	problems_free(&problems);
 }
 
 static size_t argument(int argc, char **argv, int i, size_t otherwise)
@@ -417,7 +419,8 @@ static void bench_storm(const struct query *qu)
 	static struct event *events[DRAINED];
 	struct model *md = model_new();
 	struct timeline tl = { 0 };
-	struct world_facts world = { .cl = model_cluster(md), .timeline = &tl };
+	struct problems *problems = problems_new();
+	struct world_facts world = { .cl = model_cluster(md), .problems = problems, .timeline = &tl };
 	struct causes causes = { &tl, .facts = &world };
 	struct view *vm = view_new(&overview_page, &world, NULL);
 	double all[ROUNDS], frame[ROUNDS];
@@ -466,6 +469,7 @@ static void bench_storm(const struct query *qu)
 	report("view.storm.all", all);
 	report("view.storm.frame", frame);
 	view_free(&vm);
+	problems_free(&problems);
 	timeline_fini(&tl);
 	model_free(&md);
 }

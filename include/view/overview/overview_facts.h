@@ -11,13 +11,11 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/health/causes.h"
-#include "core/problems/problems.h"
 
 struct changes;
-struct throttles_memo;
+struct view;
 
 enum { OVERVIEW_SEVERAL = -2 };
 enum overview_kind { OVERVIEW_OFFLINE, OVERVIEW_UNDER_MIN, OVERVIEW_UNDER, OVERVIEW_MOVING, OVERVIEW_KINDS };
@@ -29,6 +27,15 @@ struct overview_sum {
 	struct since since;  /* the earliest of them, a bound where one of them has only that; {0}: none, or of OVERVIEW_MOVING */
 };
 
+/* Replication throttles (core/throttles/throttle) that limit something. */
+struct overview_throttles {
+	size_t n, n_left;      /* set; of these left over by moves that are over */
+	size_t n_unused;       /* no move needs them either, and they may be meant to stay */
+	size_t n_unread;       /* config nodes that are not known: more may be set there */
+	char *left;            /* where: "broker 2, topic orders and 3 more" */
+};
+
+/* All zero at first. */
 struct overview_sums {
 	struct overview_sum of[OVERVIEW_KINDS];
 	/* Partitions that lack nobody in the ISR but replicas that are being added: Kafka's own metric counts them as under-replicated. */
@@ -36,6 +43,8 @@ struct overview_sums {
 	struct health_causes causes; /* of the hurt partitions */
 	/* The broker that all partitions off their preferred leader prefer; BROKER_NONE: there are none; OVERVIEW_SEVERAL. */
 	int32_t prefers;
+	struct overview_throttles throttles;
+	size_t n_unlisted; /* replicas on disk whose topic Metadata omits */
 	/* the rest is its own */
 	uint64_t faults;
 	struct ids failed;
@@ -44,10 +53,9 @@ struct overview_sums {
 	uint64_t gen;
 };
 
-void overview_sums_init(struct overview_sums *os);
 void overview_sums_fini(struct overview_sums *os);
 /* `ch` as in view_update. */
-void overview_sums_update(struct overview_sums *os, const struct cluster *cl, const struct changes *ch);
+void overview_sums_update(struct overview_sums *os, const struct view *view, const struct changes *ch);
 
 /* The log dirs that brokers have told of, now or before. */
 struct overview_dirs {
@@ -60,23 +68,5 @@ struct overview_dirs {
 	int64_t size_bytes;            /* in all of them */
 };
 struct overview_dirs overview_dirs(const struct cluster *cl);
-
-/* Replication throttles (core/throttles/throttle) that limit something. */
-struct overview_throttles {
-	size_t n, n_left;      /* set; of these left over by moves that are over */
-	size_t n_unused;       /* no move needs them either, and they may be meant to stay */
-	size_t n_unread;       /* config nodes that are not known: more may be set there */
-	struct strbuf left;    /* where: "broker 2, topic orders and 3 more" */
-};
-void overview_throttles_init(struct overview_throttles *ot);
-void overview_throttles_fini(struct overview_throttles *ot);
-/* Costs a pass over all topics, unless `me` has it from another one who asked. */
-void overview_throttles_look(struct overview_throttles *ot, struct throttles_memo *me, const struct cluster *cl);
-
-/* "3 orphan replicas" */
-void overview_put_kind(struct strbuf *sb, enum problem_kind kind, size_t n);
-
-/* The verdict is open for no partition of the cluster, so that its total is no lower bound. */
-bool overview_is_whole(const struct cluster *cl, unsigned flag);
 
 #endif

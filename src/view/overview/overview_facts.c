@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "view/overview/overview_facts.h"
 
-#include <string.h>
-
 #include "base/mem.h"
 #include "core/cluster/assignment.h"
 #include "core/cluster/health.h"
-#include "core/model/model.h"
+#include "core/cluster/unlisted.h"
 #include "core/throttles/throttle.h"
 #include "core/problems/problems.h"
+#include "view/list/view.h"
 #include "view/text/disk_text.h"
 #include "view/text/topic_facts.h"
 
@@ -16,7 +15,7 @@ enum { THROTTLES_NAMED = 4, THROTTLE_NAME_SHOWN = 260 };
 
 /* One topic's share, by its index in cluster.topics; holds while topics_gen stays. */
 struct overview_tally {
-	struct since since[OVERVIEW_MOVING];
+	struct since since[OVERVIEW_KINDS];
 	struct topic_harms harms;
 	uint32_t only_moving;
 	int32_t prefers;             /* as overview_sums.prefers */
@@ -37,19 +36,10 @@ static bool lacks_only_added(const struct partition *pt)
 	return (pt->flags & (PT_KNOWN | PT_UNDER)) == PT_KNOWN && partition_is_copying(pt);
 }
 
-/* The one broker that all partitions off their preferred leader prefer. */
-static int32_t preferred_by_all(const struct topic *tp)
+/* Joins two values of overview_sums.prefers. */
+static int32_t preferred_by_both(int32_t a, int32_t b)
 {
-	int32_t prefers = BROKER_NONE;
-
-	for (size_t i = 0; i < tp->n_parts; i++) {
-		if (!(tp->parts[i].flags & PT_NOT_PREFERRED))
-			continue;
-		if (prefers != BROKER_NONE && prefers != tp->parts[i].ids[0])
-			return OVERVIEW_SEVERAL;
-		prefers = tp->parts[i].ids[0];
-	}
-	return prefers;
+	return a == BROKER_NONE ? b : b == BROKER_NONE || a == b ? a : OVERVIEW_SEVERAL;
 }
 
 static struct overview_tally tally_of(const struct overview_sums *os, const struct cluster *cl, const struct topic *tp)
@@ -63,8 +53,9 @@ static struct overview_tally tally_of(const struct overview_sums *os, const stru
 	}
 	for (size_t i = 0; ta.has[OVERVIEW_MOVING] && i < tp->n_parts; i++)
 		ta.only_moving += lacks_only_added(&tp->parts[i]);
-	if (topic_count(&tp->counts, PT_NOT_PREFERRED) > 0)
-		ta.prefers = preferred_by_all(tp);
+	for (size_t i = 0; topic_count(&tp->counts, PT_NOT_PREFERRED) > 0 && i < tp->n_parts; i++)
+		if (tp->parts[i].flags & PT_NOT_PREFERRED)
+			ta.prefers = preferred_by_both(ta.prefers, tp->parts[i].ids[0]);
 	topic_harms_find(&ta.harms, cl, tp, &os->failed);
 	return ta;
 }
@@ -75,8 +66,6 @@ static void sum_add(struct overview_sum *su, const struct overview_tally *ta, in
 		return;
 	if (su->n_topics++ == 0)
 		*su = (struct overview_sum){ 1, index, { { 0 }, true } };
-	if (k >= OVERVIEW_MOVING)
-		return;
 	if (ta->since[k].at.ms && (!su->since.at.ms || ta->since[k].at.ms < su->since.at.ms))
 		su->since.at = ta->since[k].at;
 	su->since.exact &= ta->since[k].exact;
@@ -90,11 +79,8 @@ static void sums_add_up(struct overview_sums *os, const struct cluster *cl)
 	os->prefers = BROKER_NONE;
 	os->causes.n = 0;
 	for (size_t i = 0; i < os->n_tallies; i++) {
-		int32_t prefers = os->tallies[i].prefers;
-
 		health_causes_add(&os->causes, cl->topics[i]->name, &os->tallies[i].harms);
-		if (prefers != BROKER_NONE)
-			os->prefers = os->prefers == BROKER_NONE || os->prefers == prefers ? prefers : OVERVIEW_SEVERAL;
+		os->prefers = preferred_by_both(os->prefers, os->tallies[i].prefers);
 		for (int k = 0; k < OVERVIEW_KINDS; k++)
 			sum_add(&os->of[k], &os->tallies[i], k, i);
 		os->only_moving += os->tallies[i].only_moving;
@@ -155,7 +141,7 @@ static bool look_at_causes(struct overview_sums *os, const struct cluster *cl, u
 	return any;
 }
 
-void overview_sums_update(struct overview_sums *os, const struct cluster *cl, const struct changes *ch)
+static void update_topics(struct overview_sums *os, const struct cluster *cl, const struct changes *ch)
 {
 	bool any;
 
@@ -182,18 +168,6 @@ void overview_sums_update(struct overview_sums *os, const struct cluster *cl, co
 	}
 	if (any || ch->n_topics > 0)
 		sums_add_up(os, cl);
-}
-
-void overview_sums_init(struct overview_sums *os)
-{
-	*os = (struct overview_sums){ .n_tallies = 0 };
-}
-
-void overview_sums_fini(struct overview_sums *os)
-{
-	tallies_fini(os);
-	ids_fini(&os->failed);
-	health_causes_fini(&os->causes);
 }
 
 /* ---- brokers -------------------------------------------------------------------- */
@@ -236,67 +210,49 @@ struct overview_dirs overview_dirs(const struct cluster *cl)
 
 /* ---- throttles -------------------------------------------------------------------- */
 
-void overview_throttles_init(struct overview_throttles *ot)
+static void count_throttles(struct overview_throttles *ot, const struct throttles *th)
 {
-	*ot = (struct overview_throttles){ .n = 0 };
-	strbuf_init(&ot->left);
-}
-
-void overview_throttles_fini(struct overview_throttles *ot)
-{
-	strbuf_fini(&ot->left);
-}
-
-/* Of one owner they stand in a row. */
-static bool is_same_owner(const struct throttle *a, const struct throttle *b)
-{
-	return a->broker == b->broker && (a->topic == b->topic || (a->topic && b->topic && !strcmp(a->topic, b->topic)));
-}
-
-void overview_throttles_look(struct overview_throttles *ot, struct throttles_memo *me, const struct cluster *cl)
-{
-	const struct throttles *th = throttles_memo_of(me, cl);
 	const struct throttle *last = NULL;
 	char name[THROTTLE_NAME_SHOWN];
+	struct strbuf left;
 	size_t owners = 0;
 
-	ot->n = ot->n_unused = 0;
-	ot->n_left = th->n_leftover;
-	ot->n_unread = th->n_unread;
-	strbuf_clear(&ot->left);
+	mem_free(&ot->left);
+	*ot = (struct overview_throttles){ .n_left = th->n_leftover, .n_unread = th->n_unread };
+	strbuf_init(&left);
 	for (size_t i = 0; i < th->n; i++) {
 		const struct throttle *to = &th->v[i];
 
 		ot->n += to->use != THROTTLE_EMPTY;
 		ot->n_unused += to->use == THROTTLE_UNUSED;
-		if (to->use != THROTTLE_LEFT || (last && is_same_owner(last, to)))
+		/* The throttles of one broker or topic follow each other. */
+		if (to->use != THROTTLE_LEFT || (last && last->broker == to->broker && str_same(last->topic, to->topic)))
 			continue;
 		last = to;
 		if (owners++ < THROTTLES_NAMED)
-			strbuf_printf(&ot->left, "%s%s %s", owners > 1 ? ", " : "", throttle_scope(to), throttle_name(to, name, sizeof(name)));
+			strbuf_printf(&left, "%s%s %s", owners > 1 ? ", " : "", throttle_scope(to), throttle_name(to, name, sizeof(name)));
 	}
 	if (owners > THROTTLES_NAMED)
-		strbuf_printf(&ot->left, " and %zu more", owners - THROTTLES_NAMED);
+		strbuf_printf(&left, " and %zu more", owners - THROTTLES_NAMED);
+	ot->left = strbuf_take(&left);
 }
 
-/* ---- problems ------------------------------------------------------------------------ */
+/* ---- all ---- */
 
-void overview_put_kind(struct strbuf *sb, enum problem_kind kind, size_t n)
+/* The throttles and the unlisted replicas each cost a pass over the topics. */
+void overview_sums_update(struct overview_sums *os, const struct view *view, const struct changes *ch)
 {
-	const char *one = problem_kind_name(kind), *many = problem_kind_names(kind);
-
-	/* What there can be only one of is not counted: "no working controller". */
-	if (strcmp(one, many) == 0)
-		strbuf_put(sb, one);
-	else
-		strbuf_printf(sb, "%zu %s", n, n == 1 ? one : many);
+	if (view->reasons & VIEW_THROTTLE_CHANGES)
+		count_throttles(&os->throttles, problems_throttles_of(view->world->problems, view->cl));
+	if (view->reasons & (CHG_DISKS | CHG_TOPICS | CHG_BROKERS | CHG_CLUSTER))
+		os->n_unlisted = unlisted_total(view->cl);
+	update_topics(os, view->cl, ch);
 }
 
-/* ---- all partitions --------------------------------------------------------------------- */
-
-bool overview_is_whole(const struct cluster *cl, unsigned flag)
+void overview_sums_fini(struct overview_sums *os)
 {
-	if (flag == PT_MOVING) /* the assignments alone decide */
-		return cluster_assignments_are_whole(cl) && cluster_shows_moves(cl);
-	return !health_count_is_open(&cl->totals, flag) && cluster_counts_are_whole(cl);
+	tallies_fini(os);
+	ids_fini(&os->failed);
+	health_causes_fini(&os->causes);
+	mem_free(&os->throttles.left);
 }

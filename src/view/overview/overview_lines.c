@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "base/mem.h"
-#include "base/str.h"
 #include "base/utf8.h"
 #include "core/cluster/health.h"
 #include "core/cluster/polls.h"
@@ -14,8 +12,6 @@
 #include "view/text/broker_facts.h"
 #include "view/deletions/deletion_text.h"
 #include "view/text/disk_text.h"
-#include "view/overview/overview_facts.h"
-#include "view/list/table.h"
 #include "view/text/topic_facts.h"
 #include "view/overview/overview_views.h"
 #include "view/polled/quorum_text.h"
@@ -148,14 +144,14 @@ static void line_topics(const struct overview_look *lo, struct overview_line *li
 	set_count(lo, li, (int64_t)cl->n_topics, cl->topics_fact.know != KNOW_UNKNOWN, CELL_NORMAL);
 	strbuf_printf(sb, "%s partition%s, ", units_count_so_far(text, (int64_t)cl->n_partitions, is_whole), is_whole && cl->n_partitions == 1 ? "" : "s");
 	strbuf_printf(sb, "%s replica%s", units_count_so_far(text, (int64_t)cl->n_replicas, is_whole), is_whole && cl->n_replicas == 1 ? "" : "s");
-	if (lo->dirs->n_brokers > 0 && lo->dirs->n_brokers == cl->n_brokers)
-		strbuf_printf(sb, ", %s%s", units_bytes(text, lo->dirs->size_bytes), lo->dirs->n_offline > 0 ? "?" : "");
+	if (lo->dirs.n_brokers > 0 && lo->dirs.n_brokers == cl->n_brokers)
+		strbuf_printf(sb, ", %s%s", units_bytes(text, lo->dirs.size_bytes), lo->dirs.n_offline > 0 ? "?" : "");
 	put_unreadable(lo, li, sb);
 }
 
 static void line_zookeeper(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	if (!behaviour_of(lo->cl)->has_znodes) {
+	if (!behaviour_of(lo->cl)->has_znodes || lo->width < OVERVIEW_WIDE) {
 		li->key = NULL;
 		return;
 	}
@@ -165,17 +161,6 @@ static void line_zookeeper(const struct overview_look *lo, struct overview_line 
 
 /* ---- partitions ------------------------------------------------------------------------ */
 
-/* "payments.ledger", "96 topics" */
-static void put_topics(struct strbuf *sb, const struct overview_look *lo, const struct overview_sum *su)
-{
-	char text[UNITS_TEXT_MAX];
-
-	if (su->n_topics == 1)
-		strbuf_put(sb, lo->cl->topics[su->first]->name);
-	else
-		strbuf_printf(sb, "%s topics", units_count(text, (int64_t)su->n_topics));
-}
-
 /* "in 4 topics since 03:09:51". Without ZooKeeper, a bound would only be the start of kafops. */
 static void put_extent(struct strbuf *sb, const struct overview_look *lo, const struct overview_sum *su)
 {
@@ -184,6 +169,14 @@ static void put_extent(struct strbuf *sb, const struct overview_look *lo, const 
 	strbuf_printf(sb, "in %s", str_counted(lo->text, su->n_topics, "topic"));
 	if (su->since.at.ms && lo->width >= OVERVIEW_NARROW && (su->since.exact || behaviour_of(lo->cl)->knows_times))
 		strbuf_printf(sb, " since %s", units_since(text, su->since.at, su->since.exact, lo->now));
+}
+
+/* The verdict is open for no partition of the cluster, so that its total is no lower bound. */
+static bool count_is_whole(const struct cluster *cl, unsigned flag)
+{
+	if (flag == PT_MOVING) /* the assignments alone decide */
+		return cluster_assignments_are_whole(cl) && cluster_shows_moves(cl);
+	return !health_count_is_open(&cl->totals, flag) && cluster_counts_are_whole(cl);
 }
 
 static const char *config_refusal(const struct cluster *cl)
@@ -197,52 +190,41 @@ static const char *config_refusal(const struct cluster *cl)
 static bool set_verdict(const struct overview_look *lo, struct overview_line *li, unsigned flag, enum cell_style style, struct strbuf *sb)
 {
 	uint32_t n = topic_count(&lo->cl->totals, flag), doubts = topic_count(&lo->cl->totals, PT_MIN_UNKNOWN);
-	char text[UNITS_TEXT_MAX];
 
-	set_count(lo, li, n, overview_is_whole(lo->cl, flag), style);
+	set_count(lo, li, n, count_is_whole(lo->cl, flag), style);
 	if (n > 0)
 		return true;
 	if (flag == PT_UNDER_MIN && doubts > 0 && config_refusal(lo->cl))
 		strbuf_put(sb, config_refusal(lo->cl));
 	else if (flag == PT_UNDER_MIN && doubts > 0)
-		strbuf_printf(sb, "min.insync.replicas is unknown for %s partition%s", units_count(text, doubts), doubts == 1 ? "" : "s");
+		strbuf_printf(sb, "min.insync.replicas is unknown for %s", str_counted(lo->text, doubts, "partition"));
 	return false;
 }
 
 static void line_offline(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	const struct overview_sum *su = &lo->sums->of[OVERVIEW_OFFLINE];
-
-	if (!set_verdict(lo, li, PT_OFFLINE, CELL_WRONG, sb) || su->n_topics == 0)
-		return;
-	put_extent(sb, lo, su);
+	if (set_verdict(lo, li, PT_OFFLINE, CELL_WRONG, sb))
+		put_extent(sb, lo, &lo->sums->of[OVERVIEW_OFFLINE]);
 }
 
 static void line_under_min(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	const struct overview_sum *su = &lo->sums->of[OVERVIEW_UNDER_MIN];
-	uint32_t n_offline = topic_count(&lo->cl->totals, PT_OFFLINE);
-
-	if (!set_verdict(lo, li, PT_UNDER_MIN, CELL_DEGRADED, sb) || su->n_topics == 0)
+	if (!set_verdict(lo, li, PT_UNDER_MIN, CELL_DEGRADED, sb))
 		return;
-	put_extent(sb, lo, su);
-	if (n_offline > 0 && lo->width >= OVERVIEW_NARROW)
+	put_extent(sb, lo, &lo->sums->of[OVERVIEW_UNDER_MIN]);
+	if (topic_count(&lo->cl->totals, PT_OFFLINE) > 0 && lo->width >= OVERVIEW_NARROW)
 		strbuf_put(sb, "; includes offline");
 }
 
 static void line_under(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	const struct overview_sum *su = &lo->sums->of[OVERVIEW_UNDER];
-
-	if (!set_verdict(lo, li, PT_UNDER, CELL_DEGRADED, sb) || su->n_topics == 0)
-		return;
-	put_extent(sb, lo, su);
+	if (set_verdict(lo, li, PT_UNDER, CELL_DEGRADED, sb))
+		put_extent(sb, lo, &lo->sums->of[OVERVIEW_UNDER]);
 }
 
 static void line_only_moving(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	(void)sb;
-	set_count(lo, li, lo->sums->only_moving, cluster_counts_are_whole(lo->cl) && overview_is_whole(lo->cl, PT_MOVING), CELL_BUSY);
+	set_count(lo, li, lo->sums->only_moving, cluster_counts_are_whole(lo->cl) && cluster_shows_moves(lo->cl), CELL_BUSY);
 	if (lo->sums->only_moving > 0)
 		li->text = "not counted above";
 }
@@ -285,8 +267,8 @@ static bool put_deletions(const struct overview_look *lo, struct overview_line *
 	const struct deletion *oldest = NULL;
 	char age[UNITS_TEXT_MAX];
 
-	for (size_t i = 0; lo->deletions && i < deletions_count(lo->deletions); i++) {
-		const struct deletion *dl = deletions_at(lo->deletions, i);
+	for (size_t i = 0; lo->world->deletions && i < deletions_count(lo->world->deletions); i++) {
+		const struct deletion *dl = deletions_at(lo->world->deletions, i);
 
 		if (deletion_state_is_end(dl->state) || (oldest && oldest->state == DELETION_WAITING && dl->state != DELETION_WAITING))
 			continue;
@@ -295,7 +277,7 @@ static bool put_deletions(const struct overview_look *lo, struct overview_line *
 	}
 	if (!oldest)
 		return false;
-	deletion_put_counts(sb, "", lo->deletions);
+	deletion_put_counts(sb, "", lo->world->deletions);
 	if (oldest->marked_at.ms)
 		strbuf_printf(sb, ", oldest %s", units_dur(age, lo->now.ms - oldest->marked_at.ms));
 	if (oldest->state != DELETION_WAITING && oldest->why && *oldest->why)
@@ -310,8 +292,8 @@ static void line_followed_deletions(const struct overview_look *lo, struct overv
 {
 	int64_t n = 0;
 
-	for (size_t i = 0; lo->deletions && i < deletions_count(lo->deletions); i++)
-		n += !deletion_state_is_end(deletions_at(lo->deletions, i)->state);
+	for (size_t i = 0; lo->world->deletions && i < deletions_count(lo->world->deletions); i++)
+		n += !deletion_state_is_end(deletions_at(lo->world->deletions, i)->state);
 	set_count(lo, li, n, false, CELL_BUSY);
 	if (!put_deletions(lo, li, sb))
 		li->key = NULL;
@@ -320,7 +302,7 @@ static void line_followed_deletions(const struct overview_look *lo, struct overv
 static void line_deletions(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	const struct cluster *cl = lo->cl;
-	size_t n = cl->zk.markers.n, n_strays = deletions_with_strays(lo->deletions);
+	size_t n = cl->zk.markers.n, n_strays = deletions_with_strays(lo->world->deletions);
 
 	if (behaviour_of(cl)->hides_queues) {
 		line_followed_deletions(lo, li, sb);
@@ -347,10 +329,10 @@ static void line_moves(const struct overview_look *lo, struct overview_line *li,
 	const struct cluster *cl = lo->cl;
 	const struct overview_sum *su = &lo->sums->of[OVERVIEW_MOVING];
 	bool has_entries = cl->zk.reassign_fact.know == KNOW_PRESENT && cl->zk.reassign.n > 0;
-	const struct move_totals *sum = lo->moves ? moves_totals(lo->moves) : NULL;
-	struct progress pr = sum ? progress_of(lo->moves, lo->runs, NULL, lo->now) : (struct progress){ 0 };
+	const struct move_totals *sum = lo->world->moves ? moves_totals(lo->world->moves) : NULL;
+	struct progress pr = sum ? progress_of(lo->world->moves, lo->world->runs, NULL, lo->now) : (struct progress){ 0 };
 
-	set_count(lo, li, (int64_t)(sum ? sum->n_active : topic_count(&cl->totals, PT_MOVING) + lo->dirs->n_future), overview_is_whole(cl, PT_MOVING), CELL_BUSY);
+	set_count(lo, li, (int64_t)(sum ? sum->n_active : topic_count(&cl->totals, PT_MOVING) + lo->dirs.n_future), count_is_whole(cl, PT_MOVING), CELL_BUSY);
 	if (sum && (sum->by_phase[MOVE_STUCK] > 0 || (pr.has_work && (pr.sum.total > 0 || pr.left > 0)))) {
 		if (sum->by_phase[MOVE_STUCK] > 0)
 			strbuf_printf(sb, "%zu stuck; ", sum->by_phase[MOVE_STUCK]);
@@ -359,9 +341,9 @@ static void line_moves(const struct overview_look *lo, struct overview_line *li,
 		return;
 	}
 	if (su->n_topics > 0)
-		put_topics(sb, lo, su);
-	if (lo->dirs->n_future > 0)
-		strbuf_printf(sb, "%s%zu between log dirs", sb->len ? ", " : "", lo->dirs->n_future);
+		strbuf_put(sb, su->n_topics == 1 ? cl->topics[su->first]->name : str_counted(lo->text, su->n_topics, "topic"));
+	if (lo->dirs.n_future > 0)
+		strbuf_printf(sb, "%s%zu between log dirs", sb->len ? ", " : "", lo->dirs.n_future);
 	if (has_entries)
 		strbuf_printf(sb, "%s%zu in /admin/reassign_partitions", sb->len ? ", " : "", cl->zk.reassign.n);
 	if (sb->len > 0)
@@ -372,11 +354,11 @@ static void line_moves(const struct overview_look *lo, struct overview_line *li,
 
 static void line_throttles(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	const struct overview_throttles *ot = lo->throttles;
+	const struct overview_throttles *ot = &lo->sums->throttles;
 
 	set_count(lo, li, (int64_t)ot->n, cluster_was_read(lo->cl) && ot->n_unread == 0, CELL_NORMAL);
 	if (ot->n_left > 0) {
-		strbuf_printf(sb, "%zu leftover: %s", ot->n_left, ot->left.s);
+		strbuf_printf(sb, "%zu leftover: %s", ot->n_left, ot->left);
 		li->count_style = li->text_style = CELL_DEGRADED;
 	} else if (ot->n_unused > 0) {
 		strbuf_printf(sb, "%zu not used by a move, may be set on purpose", ot->n_unused);
@@ -407,7 +389,7 @@ static const char *unknown_dirs_text(const struct overview_look *lo)
 
 static void line_dirs(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	const struct overview_dirs *od = lo->dirs;
+	const struct overview_dirs *od = &lo->dirs;
 	const struct cluster *cl = lo->cl;
 
 	if (od->n_brokers == 0) {
@@ -422,8 +404,8 @@ static void line_dirs(const struct overview_look *lo, struct overview_line *li, 
 		strbuf_printf(sb, "%zu offline", od->n_offline);
 		li->count_style = li->text_style = CELL_WRONG;
 	}
-	if (lo->n_unlisted > 0)
-		strbuf_printf(sb, "%s%zu replica%s not listed", sb->len ? "; " : "", lo->n_unlisted, lo->n_unlisted == 1 ? "" : "s");
+	if (lo->sums->n_unlisted > 0)
+		strbuf_printf(sb, "%s%zu replica%s not listed", sb->len ? "; " : "", lo->sums->n_unlisted, lo->sums->n_unlisted == 1 ? "" : "s");
 	if (od->fullest) {
 		bool has_room = sb->len == 0 || lo->width >= OVERVIEW_WIDE;
 
@@ -442,6 +424,7 @@ static void put_kinds(struct strbuf *sb, const struct overview_look *lo)
 
 	for (size_t i = 0, end; i < n; i = end) {
 		enum problem_kind kind = lo->others[i]->kind;
+		const char *one = problem_kind_name(kind), *many = problem_kind_names(kind);
 		size_t findings = 0;
 
 		for (end = i; end < n && lo->others[end]->kind == kind; end++)
@@ -449,7 +432,10 @@ static void put_kinds(struct strbuf *sb, const struct overview_look *lo)
 		if (said++ >= NAMED)
 			continue;
 		strbuf_put(sb, said > 1 ? ", " : "");
-		overview_put_kind(sb, kind, findings);
+		/* What there can be only one of is not counted: "no working controller". */
+		if (!str_same(one, many))
+			strbuf_printf(sb, "%zu ", findings);
+		strbuf_put(sb, findings == 1 ? one : many);
 	}
 	if (said > NAMED)
 		strbuf_printf(sb, " and %zu more kinds", said - NAMED);
@@ -459,11 +445,9 @@ static void line_problems(const struct overview_look *lo, struct overview_line *
 {
 	size_t n = lo->n_others;
 
-	set_count(lo, li, (int64_t)n, lo->problems && cluster_was_read(lo->cl) && behaviour_of(lo->cl)->has_znodes, CELL_DEGRADED);
+	set_count(lo, li, (int64_t)n, cluster_was_read(lo->cl) && behaviour_of(lo->cl)->has_znodes, CELL_DEGRADED);
 	if (n == 0 && !behaviour_of(lo->cl)->has_znodes)
 		li->key = NULL;
-	if (n == 0)
-		return;
 	put_kinds(sb, lo);
 }
 
@@ -473,27 +457,27 @@ struct line_def {
 	const char *key, *label; /* "": a gap */
 	/* What it writes to `sb` becomes the line's text. It clears the key of a line that says nothing in this mode. */
 	void (*make)(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb);
-	bool only_wide;
+	enum overview_rank rank;
 };
 
 static const struct line_def line_defs[] = {
-	{ "brokers", "Brokers", line_brokers, false },
-	{ "controller", "Controller", line_controller, false },
-	{ "topics", "Topics", line_topics, false },
-	{ "zookeeper", "ZooKeeper", line_zookeeper, true },
-	{ "", "", NULL, false },
-	{ "offline", "Offline", line_offline, false },
-	{ "under-min", "Under min ISR", line_under_min, false },
-	{ "under", "Under-replicated", line_under, false },
-	{ "only-moving", "  by reassignment", line_only_moving, false },
-	{ "at-min", "At min ISR", line_at_min, false },
-	{ "not-preferred", "Not preferred", line_not_preferred, false },
-	{ "", "", NULL, false },
-	{ "deletions", "Deletions", line_deletions, false },
-	{ "moves", "Moves", line_moves, false },
-	{ "throttles", "Throttles", line_throttles, false },
-	{ "dirs", "Log dirs", line_dirs, false },
-	{ "truths", "Other problems", line_problems, false },
+	{ "brokers", "Brokers", line_brokers, RANK_REPEATED },
+	{ "controller", "Controller", line_controller, RANK_BACKGROUND },
+	{ "topics", "Topics", line_topics, RANK_BACKGROUND },
+	{ "zookeeper", "ZooKeeper", line_zookeeper, RANK_BACKGROUND },
+	{ "", "", NULL, RANK_GAP },
+	{ "offline", "Offline", line_offline, RANK_HARM },
+	{ "under-min", "Under min ISR", line_under_min, RANK_HARM },
+	{ "under", "Under-replicated", line_under, RANK_HARM },
+	{ "only-moving", "  by reassignment", line_only_moving, RANK_EMPTY },
+	{ "at-min", "At min ISR", line_at_min, RANK_EMPTY },
+	{ "not-preferred", "Not preferred", line_not_preferred, RANK_ACTIVE },
+	{ "", "", NULL, RANK_GAP },
+	{ "deletions", "Deletions", line_deletions, RANK_ACTIVE },
+	{ "moves", "Moves", line_moves, RANK_ACTIVE },
+	{ "throttles", "Throttles", line_throttles, RANK_ACTIVE },
+	{ "dirs", "Log dirs", line_dirs, RANK_REPEATED },
+	{ "truths", "Other problems", line_problems, RANK_ACTIVE },
 };
 _Static_assert(sizeof(line_defs) / sizeof(line_defs[0]) <= OVERVIEW_LINES_MAX, "room for every line");
 
@@ -506,11 +490,9 @@ size_t overview_lines(const struct overview_look *lo, struct overview_line out[O
 	for (size_t i = 0; i < sizeof(line_defs) / sizeof(line_defs[0]); i++) {
 		struct overview_line *li = &out[n];
 
-		if (line_defs[i].only_wide && lo->width < OVERVIEW_WIDE)
-			continue;
 		if (!line_defs[i].make && lo->width < OVERVIEW_NARROW) /* a row is worth more there */
 			continue;
-		*li = (struct overview_line){ .key = line_defs[i].key, .label = line_defs[i].label, .count = "", .text = "" };
+		*li = (struct overview_line){ .key = line_defs[i].key, .label = line_defs[i].label, .count = "", .text = "", .rank = line_defs[i].rank };
 		if (line_defs[i].make)
 			line_defs[i].make(lo, li, &sb);
 		if (sb.len > 0)

@@ -6,21 +6,13 @@
 #ifndef VIEW_OVERVIEW_OVERVIEW_LINES_H
 #define VIEW_OVERVIEW_OVERVIEW_LINES_H
 
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
-
-#include "base/units.h"
-
-struct arena;
-struct cluster;
-struct deletions;
-struct overview_dirs;
-struct overview_sums;
-struct overview_throttles;
-struct problems;
+#include "view/list/view.h"
+#include "view/overview/overview_facts.h"
 
 enum { OVERVIEW_LINES_MAX = 24 };
+
+/* Counters give way to the causes in this order. The last two ranks scroll instead. */
+enum overview_rank { RANK_EMPTY, RANK_GAP, RANK_BACKGROUND, RANK_REPEATED, RANK_ACTIVE, RANK_HARM };
 
 struct overview_line {
 	const char *key;      /* "" is a gap; static, the keys of view/overview/overview_views.h */
@@ -35,6 +27,7 @@ struct overview_line {
 	size_t from, to;      /* of a wide row: only these bytes of the label get the style; 0, 0: all */
 	const struct view_type *opens; /* with `arg`; NULL: the key decides */
 	const char *arg;
+	enum overview_rank rank; /* of a counter that shows something */
 };
 
 struct overview_rows {
@@ -44,17 +37,12 @@ struct overview_rows {
 
 struct overview_look {
 	const struct cluster *cl;
+	const struct world_facts *world; /* its deletions, moves and runs may be NULL */
 	const struct overview_sums *sums;
-	const struct overview_dirs *dirs;
-	const struct overview_throttles *throttles;
-	const struct problems *problems;    /* NULL: none was looked for yet */
-	const struct deletions *deletions; /* NULL: only the names of the queued topics are known */
+	struct overview_dirs dirs;
 	wall_ms now;
 	int width;            /* of the terminal: OVERVIEW_NARROW and OVERVIEW_WIDE, view/overview/overview_views.h */
 	struct arena *text;   /* takes the texts */
-	const struct moves *moves;          /* NULL: their progress is unknown */
-	const struct run_list *runs;        /* may be NULL */
-	size_t n_unlisted;    /* replicas on disk whose topic Metadata omits */
 	const struct problem **others; /* the problems that are not among the causes */
 	size_t n_others;
 };

@@ -10,10 +10,8 @@
 #include "cause_rows.h"
 #include "core/health/report.h"
 #include "core/problems/problems.h"
-#include "core/throttles/throttle.h"
 #include "overview_lines.h"
 #include "recent.h"
-#include "view/overview/overview_facts.h"
 #include "view/overview/overview_views.h"
 #include "view/polled/polled_text.h"
 #include "view/runs/run_views.h"
@@ -26,15 +24,11 @@ enum { CAUSE_ROWS = 15, FEWEST_COUNTER_ROWS = 3, ALL_COUNTER_ROWS = 20 };
 
 struct overview_state {
 	struct overview_sums sums;
-	struct overview_dirs dirs;
-	struct overview_throttles throttles;
-	struct throttles_memo memo; /* used while there is no list of problems to share one */
 	struct overview_look look;
 	struct health_report report; /* its texts are in view->kept */
 	struct health_causes causes;
 	struct overview_rows rows;
 	const char *recent, *losses; /* for the headline */
-	size_t n_unlisted;           /* kept, because counting looks up each topic of each broker */
 };
 
 static const struct overview_line *line_of(const struct item *it)
@@ -128,21 +122,11 @@ static struct overview_line problem_line(const struct view *view, const struct p
 		.count_style = CELL_DEGRADED };
 }
 
-static void open_overview(struct view *view)
-{
-	struct overview_state *ov = view->state;
-
-	overview_sums_init(&ov->sums);
-	overview_throttles_init(&ov->throttles);
-}
-
 static void close_overview(struct view *view)
 {
 	struct overview_state *ov = view->state;
 
 	overview_sums_fini(&ov->sums);
-	overview_throttles_fini(&ov->throttles);
-	throttles_memo_fini(&ov->memo);
 	health_causes_fini(&ov->causes);
 	mem_free(&ov->rows.v);
 }
@@ -152,14 +136,7 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 {
 	struct overview_state *ov = view->state;
 
-	if (view->reasons & VIEW_THROTTLE_CHANGES)
-		overview_throttles_look(&ov->throttles,
-			view->world->problems ? problems_throttles(view->world->problems)
-					      : &ov->memo,
-			view->cl);
-	if (view->reasons & (CHG_DISKS | CHG_TOPICS | CHG_BROKERS | CHG_CLUSTER))
-		ov->n_unlisted = unlisted_total(view->cl);
-	overview_sums_update(&ov->sums, view->cl, ch);
+	overview_sums_update(&ov->sums, view, ch);
 	return view->reasons & VIEW_ANY_CHANGE;
 }
 
@@ -168,7 +145,7 @@ static void find_causes(struct view *view)
 	struct overview_state *ov = view->state;
 	const struct world_facts *world = view->world;
 	struct health_input in = { view->cl, world->policy, world->problems, world->deletions,
-		world->moves, ov->throttles.n_left, ov->n_unlisted, world->runs };
+		world->moves, ov->sums.throttles.n_left, ov->sums.n_unlisted, world->runs };
 
 	ov->report = health_report_of(&in, view->kept);
 	health_causes_of(&ov->causes, &ov->sums.causes, &in, &ov->report);
@@ -177,7 +154,7 @@ static void find_causes(struct view *view)
 
 static void find_other_problems(struct view *view)
 {
-	size_t n = view->world->problems ? problems_count(view->world->problems) : 0;
+	size_t n = problems_count(view->world->problems);
 	struct overview_state *ov = view->state;
 
 	ov->look.others = arena_alloc(view->kept, (n + 1) * sizeof(const struct problem *));
@@ -209,30 +186,17 @@ static void put_line(struct view *view, struct overview_line line)
 	} while (*rest);
 }
 
-/* Counters give way to the causes in this order. The last two ranks scroll instead. */
-enum rank { RANK_EMPTY, RANK_GAP, RANK_BACKGROUND, RANK_REPEATED, RANK_ACTIVE, RANK_HARM };
-
-static enum rank rank_of(const struct overview_line *line)
+static enum overview_rank rank_of(const struct overview_line *line)
 {
-	static const struct {
-		const char *key;
-		enum rank rank;
-	} ranks[] = { { "", RANK_GAP }, { "only-moving", RANK_EMPTY }, { "at-min", RANK_EMPTY },
-		{ "zookeeper", RANK_BACKGROUND }, { "topics", RANK_BACKGROUND },
-		{ "controller", RANK_BACKGROUND }, { "brokers", RANK_REPEATED },
-		{ "dirs", RANK_REPEATED }, { "offline", RANK_HARM }, { "under-min", RANK_HARM },
-		{ "under", RANK_HARM } };
+	bool is_empty = line->count_style == CELL_DIM && !*line->text;
 
 	if (line->text_style == CELL_WRONG && line->count_style != CELL_WRONG)
 		return RANK_ACTIVE; /* something can't be read */
-	for (size_t i = 0; i < sizeof(ranks) / sizeof(ranks[0]); i++)
-		if (str_same(line->key, ranks[i].key))
-			return ranks[i].rank;
-	return line->count_style == CELL_DIM && !*line->text ? RANK_EMPTY : RANK_ACTIVE;
+	return line->rank == RANK_ACTIVE && is_empty ? RANK_EMPTY : line->rank;
 }
 
 static void put_counters(
-	struct view *view, const struct overview_line *lines, size_t n, enum rank least)
+	struct view *view, const struct overview_line *lines, size_t n, enum overview_rank least)
 {
 	const struct overview_state *ov = view->state;
 
@@ -275,14 +239,12 @@ static size_t count(struct view *view)
 	bool is_limited = view->height > 0 && !is_text(view) && !*view->qu.text;
 	struct overview_line lines[OVERVIEW_LINES_MAX];
 	struct overview_state *ov = view->state;
-	enum rank least = RANK_EMPTY;
+	enum overview_rank least = RANK_EMPTY;
 	size_t n, first;
 
 	find_causes(view);
-	ov->dirs = overview_dirs(view->cl);
-	ov->look = (struct overview_look){ view->cl, &ov->sums, &ov->dirs, &ov->throttles,
-		view->world->problems, view->world->deletions, view->now, view->page.width,
-		view->kept, view->world->moves, view->world->runs, .n_unlisted = ov->n_unlisted };
+	ov->look = (struct overview_look){ view->cl, view->world, &ov->sums,
+		overview_dirs(view->cl), view->now, view->page.width, .text = view->kept };
 	find_other_problems(view);
 	n = overview_lines(&ov->look, lines);
 	ov->recent = recent_describe(view, lines, n);
@@ -466,7 +428,6 @@ const struct view_type overview_page = {
 	.tab = "overview",
 	.where = IN_OVERVIEW,
 	.state_size = sizeof(struct overview_state),
-	.open = open_overview,
 	.close = close_overview,
 	.is_outdated = is_outdated,
 	.describe = describe,
@@ -482,7 +443,6 @@ const struct view_type cause_page = {
 	.tab = "overview",
 	.where = IN_OVERVIEW,
 	.state_size = sizeof(struct overview_state),
-	.open = open_overview,
 	.close = close_overview,
 	.is_outdated = is_outdated,
 	.describe = describe_causes,

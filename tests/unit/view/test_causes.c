@@ -7,6 +7,7 @@
 
 #include <cmocka.h>
 
+#include "core/problems/problems.h"
 #include "tests/lib/fixture.h"
 #include "tests/lib/unit.h"
 #include "view/overview/overview_views.h"
@@ -15,6 +16,7 @@
 enum { WIDTH = 80, ROWS = 18 };
 
 static struct fixture *fx;
+static struct problems *problems;
 static struct arena *ar;
 static struct strbuf tree;
 static struct view *view;
@@ -23,6 +25,7 @@ static const char *screen;
 static int set_up(void **state)
 {
 	fx = fixture_new();
+	fx->world->problems = problems = problems_new();
 	ar = arena_new(0);
 	view = view_new(&overview_page, fx->world, NULL);
 	strbuf_init(&tree);
@@ -40,6 +43,7 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
 	view_free(&view);
+	problems_free(&problems);
 	fixture_free(&fx);
 	arena_free(&ar);
 	strbuf_fini(&tree);

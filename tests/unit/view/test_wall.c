@@ -8,6 +8,7 @@
 
 #include "base/err.h"
 #include "core/moves/progress.h"
+#include "core/problems/problems.h"
 #include "core/timeline/store.h"
 #include "tests/lib/fixture.h"
 #include "tests/lib/unit.h"
@@ -17,6 +18,7 @@ enum { BROKERS = 30, MINUTE = 60000 };
 
 struct screen {
 	struct fixture *fx;
+	struct problems *problems;
 	struct timeline tl;
 	struct view *view;
 	struct strbuf text;
@@ -33,6 +35,7 @@ static int begin(void **state)
 	strbuf_put(&sc->text, "/controller\t{\"version\":1,\"brokerid\":1}\n");
 	sc->fx = fixture_new();
 	fixture_load_text(sc->fx, sc->text.s);
+	sc->fx->world->problems = sc->problems = problems_new();
 	sc->fx->world->timeline = &sc->tl;
 	sc->view = view_new(&overview_page, sc->fx->world, NULL);
 	return 0;
@@ -43,6 +46,7 @@ static int end(void **state)
 	struct screen *sc = *state;
 
 	view_free(&sc->view);
+	problems_free(&sc->problems);
 	timeline_fini(&sc->tl);
 	fixture_free(&sc->fx);
 	strbuf_fini(&sc->text);
