@@ -92,18 +92,18 @@ static bool check_options(const struct options *opt, int source, struct err *err
 	return !wrong || err_set(err, ERR_USAGE, "%s", wrong);
 }
 
-static bool parse_goal(struct goal *goal, int source, const struct options *opt, struct err *err)
+static bool parse_goal(
+	struct plan_request *rq, int source, const struct options *opt, struct err *err)
 {
+	struct goal *goal = &rq->goal;
 	const char *arg = source == GOAL_TO ? opt->to : opt->goal_arg;
 
-	if (!goal_parse(goal, source, arg, err))
+	if (!goal_parse(goal, source, arg, rq->plan->ar, err))
 		return err_wrap(err, "--%s %s", goal_name(source), STR_QUOTE(arg, 40));
 	for (enum goal_limit limit = 0; limit < GOAL_LIMITS; limit++)
 		if (limit_value(opt, source, limit) &&
-			!goal_set_limit(goal, limit, limit_value(opt, source, limit), err)) {
-			goal_fini(goal);
+			!goal_set_limit(goal, limit, limit_value(opt, source, limit), err))
 			return false;
-		}
 	goal->start = (int32_t)opt->start;
 	goal->shift = (int32_t)opt->shift;
 	goal->ignores_racks = opt->ignores_racks;
@@ -130,17 +130,15 @@ static bool read_file(struct plan_request *rq, const struct options *opt, struct
 struct plan_request *plan_request_new(const struct options *opt, struct err *err)
 {
 	struct plan_request *rq;
-	struct goal goal = { 0 };
 	int source = FROM_FILE;
 
-	if (!find_source(opt, &source, err) || !check_options(opt, source, err) ||
-		(source != FROM_FILE && !parse_goal(&goal, source, opt, err)))
+	if (!find_source(opt, &source, err) || !check_options(opt, source, err))
 		return NULL;
 	rq = mem_zalloc(sizeof(*rq));
-	rq->goal = goal;
 	rq->has_goal = source != FROM_FILE;
 	rq->plan = plan_new();
-	if ((opt->plan_file || opt->topics_file) && !read_file(rq, opt, err))
+	if ((rq->has_goal && !parse_goal(rq, source, opt, err)) ||
+		((opt->plan_file || opt->topics_file) && !read_file(rq, opt, err)))
 		plan_request_free(&rq);
 	return rq;
 }
@@ -152,7 +150,6 @@ void plan_request_free(struct plan_request **pp)
 	plan_check_free(&(*pp)->ck);
 	plan_free(&(*pp)->plan);
 	strset_fini(&(*pp)->topics);
-	goal_fini(&(*pp)->goal);
 	mem_free(&(*pp)->listed);
 	mem_free(pp);
 }

@@ -176,11 +176,10 @@ static struct plan *make_plan(const struct trial *tr, const struct cluster *cl, 
 
 	strbuf_init(&arg);
 	put_argument(&arg, tr);
-	require(goal_parse(&goal, tr->kind, arg.s, NULL), "the goal is valid");
+	require(goal_parse(&goal, tr->kind, arg.s, plan->ar, NULL), "the goal is valid");
 	strbuf_fini(&arg);
 	goal.topics = tr->kind == GOAL_TO ? &topic : NULL;
 	goal_plan(plan, &goal, &(struct plan_facts){ .cl = cl });
-	goal_fini(&goal);
 	strbuf_init(json);
 	plan_write(json, plan, true);
 	return plan;

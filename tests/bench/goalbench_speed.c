@@ -103,7 +103,7 @@ static bool measure_job(const struct job *job, const struct plan_facts *fa)
 	double start = now_ms();
 	struct plan *plan = plan_new();
 	struct goal goal;
-	bool ok = goal_parse(&goal, job->kind, job->arg, NULL);
+	bool ok = goal_parse(&goal, job->kind, job->arg, plan->ar, NULL);
 
 	select_topics(&topics, fa->cl, (size_t)job->n_topics);
 	goal.topics = topics.n > 0 ? &topics : NULL;
@@ -114,7 +114,6 @@ static bool measure_job(const struct job *job, const struct plan_facts *fa)
 	printf("goal_%s_memory\t%ld\tMB\n", job->name, peak_mb() - before);
 	if (job->kind == GOAL_DRAIN)
 		ok &= measure_file(*plan, fa);
-	goal_fini(&goal);
 	strset_fini(&topics);
 	plan_free(&plan);
 	return ok;

@@ -125,7 +125,7 @@ static bool save_file(struct console *co, const char *path, struct err *err)
 /* With --operate, the check is for a run with kafops and doesn't have this warning. */
 static const char *save_help(const struct plan_form *form)
 {
-	if (plan_form_names_dirs(form) && kafka_tool_may_break_dirs(form->fa.cl))
+	if (plan_names_dirs(form->ed->plan) && kafka_tool_may_break_dirs(form->fa.cl))
 		return "The plan names log dirs. Run the file with kafops: on Kafka 2.6 to 3.8, "
 		       "kafka-reassign-partitions can take a log dir offline with such a plan.";
 	return "The file works with kafka-reassign-partitions and with kafops.";

@@ -170,12 +170,11 @@ static bool replace(struct console *co, const char *text, struct err *err)
 	struct plan_keys keys = targets_of(co);
 	struct goal goal;
 
-	if (!goal_parse(&goal, GOAL_REPLACE, text, err))
+	if (!goal_parse(&goal, GOAL_REPLACE, text, co->key_ar, err))
 		return false;
 	for (size_t i = 0; i < keys.n; i++)
 		plan_edit_replace(
 			co->planner->form.ed, keys.v[i], &goal.brokers, &goal.replacements);
-	goal_fini(&goal);
 	commit(co, "changed");
 	return true;
 }

@@ -56,13 +56,6 @@ static const char *missing_facts(const struct console *co)
 
 /* ---- making the plan ---- */
 
-/* "--to" is also the start of "--tolerance". */
-static bool has_limit(const char *text, enum goal_limit limit, struct arena *ar)
-{
-	return strstr(text, arena_printf(ar, "--%s ", goal_limit_name(limit))) ||
-		strstr(text, arena_printf(ar, "--%s=", goal_limit_name(limit)));
-}
-
 /* A limit that is typed after the argument replaces the same limit of the menu. */
 static bool read_goal(const struct console *co, struct goal *goal, struct err *err)
 {
@@ -70,16 +63,14 @@ static bool read_goal(const struct console *co, struct goal *goal, struct err *e
 	const struct plan_scope *scope = &pl->form.scope;
 	struct err refusal = { 0 };
 
-	if (!goal_parse(goal, pl->goal, pl->subject, err))
+	if (!goal_parse(goal, pl->goal, pl->subject, co->key_ar, err))
 		return false;
 	for (enum goal_limit limit = 0; limit < GOAL_LIMITS; limit++) {
 		if (pl->form.limits[limit] && goal_takes_limit(pl->goal, limit) &&
-			!has_limit(pl->subject, limit, co->ar) &&
-			!goal_set_limit(goal, limit, pl->form.limits[limit], &refusal)) {
-			goal_fini(goal);
+			!goal->has_limit[limit] &&
+			!goal_set_limit(goal, limit, pl->form.limits[limit], &refusal))
 			return err_set(err, ERR_USAGE, "%s. Press Esc and l to change the limits.",
 				refusal.text);
-		}
 	}
 	goal->topics = scope->topics.n > 0 ? &scope->topics : NULL;
 	goal->replicas = scope->replicas;
@@ -132,7 +123,6 @@ static bool make_plan(struct console *co, const char *text, struct err *err)
 
 	goal_plan(plan, &goal, &pl->form.fa);
 	reversal_check(plan, &goal, pl->form.fa.cl, co->world.facts.runs, session_now(co->ss));
-	goal_fini(&goal);
 	const struct plan_finding *failure = plan->n == 0 || pl->adds ? failure_of(plan) : NULL;
 
 	if (failure) {
@@ -143,13 +133,7 @@ static bool make_plan(struct console *co, const char *text, struct err *err)
 	} else if (pl->adds) {
 		begin_added(co, plan);
 	} else {
-		const char *limits = strstr(plan->goal, " --");
-
-		planner_begin(co, plan_editor_new(plan, &pl->form.fa),
-			limits ? arena_strndup(
-					 co->key_ar, plan->goal, (size_t)(limits - plan->goal))
-			       : plan->goal,
-			NULL);
+		planner_begin(co, plan_editor_new(plan, &pl->form.fa), plan->goal.title, NULL);
 	}
 	return true;
 }
@@ -179,7 +163,6 @@ static bool start(struct console *co, enum goal_kind kind, const char *text, str
 		pl->goal = asked;
 		return false;
 	}
-	goal_fini(&goal);
 	pl->sizes_since = oldest_useful_report(co);
 	console_ask(co, (struct ui_question){ "waiting ", .answer = make_plan }, "");
 	planner_goal_update(co);
@@ -224,9 +207,8 @@ static bool answer_dir(struct console *co, const char *text, struct err *err)
 
 	if (equals)
 		return start(co, GOAL_FREE, arena_printf(co->key_ar, "%s%s", dir, equals), err);
-	if (!goal_parse(&goal, GOAL_DRAIN_DIR, dir, err))
+	if (!goal_parse(&goal, GOAL_DRAIN_DIR, dir, co->key_ar, err))
 		return false;
-	goal_fini(&goal);
 	co->planner->subject = dir;
 	console_ask(co, size, "all");
 	co->pr.is_proposed = true;
@@ -279,13 +261,12 @@ static const char *empty_brokers(const struct console *co)
 
 	if (!cluster_was_read(cl) || form->limits[LIMIT_TO] ||
 		!goal_parse(&goal, GOAL_REBALANCE, goal_limits_text(form, GOAL_KINDS, co->key_ar),
-			NULL))
+			co->key_ar, NULL))
 		return "";
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->up && cl->brokers[i]->replicas == 0 &&
-			!ids_has(goal.excluded.v, goal.excluded.n, cl->brokers[i]->id))
+			!goal_excludes(&goal, cl->brokers[i]->id))
 			ids[n++] = cl->brokers[i]->id;
-	goal_fini(&goal);
 	return n > 0 ? ids_text(ids, n, co->key_ar) : "";
 }
 

@@ -19,12 +19,11 @@ static bool set_limit(struct console *co, const char *text, struct err *err)
 	text = oddchar_skip_blanks(text);
 	limits[pl->limit] = *text ? mem_strdup(text) : NULL;
 	if (!goal_parse(&goal, GOAL_REBALANCE, goal_limits_text(&pl->form, GOAL_KINDS, co->key_ar),
-		    err)) {
+		    co->key_ar, err)) {
 		mem_free(&limits[pl->limit]);
 		limits[pl->limit] = before;
 		return false;
 	}
-	goal_fini(&goal);
 	mem_free(&before);
 	return true;
 }
@@ -172,20 +171,18 @@ void planner_undo_run(struct console *co, const struct run_entry *entry)
 
 void planner_plan_again(struct console *co, const struct run_entry *entry)
 {
-	const char *text = entry && entry->run ? entry->run->goal : NULL;
-	struct goal goal;
+	struct plan_goal goal = entry && entry->run ? entry->run->goal : (struct plan_goal){ 0 };
 
 	if (!planner_may_drop(co))
 		return;
 	planner_enter(co, false);
-	if (!goal_read(&goal, &text))
+	if (goal.n == 0)
 		return;
-	if (goal.had_selection)
+	if (goal.v->had_selection)
 		console_say(co, false,
 			"The run was for a selection. Select the rows again, and press R there.");
 	else
-		planner_propose_goal(co, goal.kind, goal_argument(&goal, co->key_ar));
-	if (text && !goal.had_selection)
-		console_say(co, false, "This is the run's first goal. Then came --%s.", text);
-	goal_fini(&goal);
+		planner_propose_goal(co, goal.v->kind, goal_argument(goal.v, co->key_ar));
+	if (goal.later && !goal.v->had_selection)
+		console_say(co, false, "This is the run's first goal. Then came --%s.", goal.later);
 }

@@ -167,17 +167,16 @@ static struct cell menu_hint(const struct console *co)
 static const char *row_help(const struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
-	const char *goal = co->planner->form.ed->plan->goal, *now = "";
-	const char *option = goal ? strstr(goal, " --") : NULL;
+	const struct plan_goal *goal = &co->planner->form.ed->plan->goal;
+	const char *now = "";
 	struct item it;
 
 	if (view_item(sc->view, screen_key(sc), &it) && it.pt)
 		now = arena_printf(co->ar, "Now on %s. ", plan_places_text(&it, false));
 	return arena_printf(co->ar,
 		"%s%s. More: r replace, d log dirs, m matrix, a all rows, Space select.", now,
-		option && !str_starts(option, GOAL_SELECTED)
-			? arena_printf(co->ar, "Goal: --%s", goal)
-			: "The first broker of NEW is the preferred leader");
+		goal->has_options ? arena_printf(co->ar, "Goal: --%s", goal->text)
+				  : "The first broker of NEW is the preferred leader");
 }
 
 static struct plan_footer form_footer(const struct console *co)
@@ -190,13 +189,11 @@ static struct plan_footer form_footer(const struct console *co)
 	const struct screen *sc = screens_top(&co->st);
 	size_t n_selected = map_count(co->planner->form.selected);
 	size_t n_topics = co->planner->form.topics.n;
-	const char *goal = co->planner->form.ed->plan->goal;
-	const char *only = goal ? strstr(goal, GOAL_SELECTED) : NULL;
+	const struct plan_goal *goal = &co->planner->form.ed->plan->goal;
+	const char *only = goal->later ? NULL : goal->selection;
 	struct item it;
 
-	if (only)
-		only = strstr(goal, GOAL_SEPARATOR) ? NULL : only + strlen(GOAL_SELECTED);
-	else if (n_topics > 0)
+	if (!goal->selection && n_topics > 0)
 		only = str_counted(co->ar, n_topics, "topic");
 	if (plan_form_has_started(&co->planner->form))
 		footer.hint.text = "Next: press c, then Enter, to follow or verify the plan.";

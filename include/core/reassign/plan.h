@@ -30,12 +30,31 @@ struct plan_finding {
 	const char *text;  /* sentences: what, why, what to do. Without partition and position */
 	const char *brief; /* a few words for a row of the form: "broker 2 twice"; may be NULL */
 	size_t n_staying;  /* replicas that a drain leaves on `broker`, as the text explains */
+	const char *run;   /* the id of a run that the plan would undo; NULL: none */
+};
+
+/* What a plan is for. Files store only the text, and plan_goal_read derives the rest from it. */
+struct plan_goal {
+	const char *text;      /* "drain 8 --to 11 and --demote 3"; NULL: no goal */
+	const char *title;     /* the text up to its first option: "drain 8" */
+	const char *later;     /* the text after the first goal: "demote 3"; NULL: none */
+	const char *selection; /* that the text only counts: "3 replicas"; NULL: none */
+	bool has_options;      /* the title is followed by more than such a selection */
+	bool is_undo;          /* of a run */
+
+	const struct goal *v; /* none for an undo, or for a text that kafops didn't write */
+	size_t n;
+	const struct goal *only;    /* whose limits apply; NULL: several goals, or none */
+	const struct goal *emptier; /* the first that empties a whole log dir; NULL: none */
+	struct ids drained, demoted, targets;
+	bool chooses_brokers; /* the operator didn't name the targets */
+	bool sets_leaders;    /* so one broker may get many leaders on purpose */
 };
 
 struct plan {
 	struct plan_entry *v; /* sorted by topic and partition, each partition once */
 	size_t n, cap;
-	const char *goal;               /* "drain 8,9"; NULL: none */
+	struct plan_goal goal;
 	int64_t throttle, dir_throttle; /* saved with the plan, in bytes per second; 0: none */
 	/* What only the file's reader or the goal can find. The check reports these, too. */
 	struct plan_finding *findings;
@@ -60,6 +79,11 @@ void plan_set(struct plan *plan, const struct plan_entry *entry);
 void plan_append(struct plan *plan, const struct plan_entry *entry);
 void plan_remove(struct plan *plan, const char *topic, int32_t partition);
 
+static inline bool plan_entry_has(const struct plan_entry *entry, int32_t broker)
+{
+	return ids_has(entry->replicas, entry->n_replicas, broker);
+}
+
 /* The log dir that the entry names for its replica `i`, or NULL for "any". */
 static inline const char *plan_dir(const struct plan_entry *entry, size_t i)
 {
@@ -68,8 +92,11 @@ static inline const char *plan_dir(const struct plan_entry *entry, size_t i)
 
 /* The same for the replica on `broker`. Also NULL if the entry has no such replica. */
 const char *plan_dir_on(const struct plan_entry *entry, int32_t broker);
-/* Copies the `dirs` of an entry. */
-const char *const *plan_copy_dirs(struct arena *ar, const struct plan_entry *entry);
+/* Some entry names a log dir. */
+bool plan_names_dirs(const struct plan *plan);
+/* Copies the lists of an entry. The result borrows `topic`. */
+struct plan_entry plan_entry_copy(
+	const struct plan_entry *entry, const char *topic, struct arena *ar);
 
 /* Adds a finding about `entry`, or about the whole plan if that is NULL. The caller may fill in
  * the rest until the next call. */
@@ -79,5 +106,6 @@ struct plan_finding *plan_report(struct plan *plan, const struct plan_entry *ent
 /* These read only plan->findings. */
 bool plan_has_finding(const struct plan *plan, enum severity severity);
 bool plan_has_error(const struct plan *plan);
+bool plan_has_kind(const struct plan *plan, const char *kind);
 
 #endif

@@ -5,7 +5,7 @@
 
 #include "base/err.h"
 #include "base/strset.h"
-#include "core/cluster/types/ids.h"
+#include "core/reassign/plan.h"
 
 struct replica_name;
 struct strbuf;
@@ -41,9 +41,10 @@ enum { GOAL_TOLERANCE = 50, GOAL_FREE_ALL = -1 };
 
 struct goal {
 	enum goal_kind kind;
+	struct arena *ar;        /* has the lists and texts */
 	struct ids brokers;      /* in the order given */
 	struct ids replacements; /* one for each of `brokers` */
-	char *dir;
+	const char *dir;
 	int32_t factor;
 	int64_t bytes; /* to free, or GOAL_FREE_ALL */
 
@@ -52,9 +53,10 @@ struct goal {
 	struct ids excluded;   /* these receive neither replicas nor leaders */
 	int tolerance;         /* of a balance, in tenths of a percent */
 	int64_t max_bytes;     /* that a balance copies; 0: no limit */
-	char *excluded_topics; /* a pattern; NULL: none */
+	const char *excluded_topics; /* a pattern; NULL: none */
+	bool has_limit[GOAL_LIMITS];
 
-	/* Set by goal_read, because the text doesn't have the whole selection. */
+	/* Set by plan_goal_read, because the text doesn't have the whole selection. */
 	bool had_selection; /* the text names selected topics, partitions or replicas */
 	bool had_replicas;  /* partitions or replicas */
 
@@ -80,8 +82,6 @@ bool goal_takes_limit(enum goal_kind kind, enum goal_limit limit);
 bool goal_balances_brokers(enum goal_kind kind);
 /* The goal moves replicas off its `brokers`. */
 bool goal_drains_brokers(enum goal_kind kind);
-/* The goal moves replicas onto its `brokers`. */
-bool goal_fills_brokers(enum goal_kind kind);
 /* The goal changes only the order of replicas, so it needs no sizes. */
 bool goal_only_reorders(enum goal_kind kind);
 bool goal_empties_dir(const struct goal *goal);
@@ -91,17 +91,15 @@ bool goal_is_balance(enum goal_kind kind);
 bool goal_relieves(const struct goal *goal);
 /* The goal or its limits name the broker as a target. */
 bool goal_names_target(const struct goal *goal, int32_t broker);
-/*
- * Checks only the argument's form. Limits may follow the argument: "8 --to 11,12". On failure there
- * is nothing to free.
- */
-bool goal_parse(struct goal *goal, enum goal_kind kind, const char *arg, struct err *err);
-/* Refuses a limit that doesn't fit the goal or contradicts it. The caller still frees the goal. */
+/* The broker is one of `brokers`. */
+bool goal_names(const struct goal *goal, int32_t broker);
+bool goal_excludes(const struct goal *goal, int32_t broker);
+/* Checks only the argument's form. Limits may follow the argument: "8 --to 11,12". */
+bool goal_parse(
+	struct goal *goal, enum goal_kind kind, const char *arg, struct arena *ar, struct err *err);
+/* Refuses a limit that doesn't fit the goal or contradicts it. */
 bool goal_set_limit(struct goal *goal, enum goal_limit limit, const char *arg, struct err *err);
-void goal_fini(struct goal *goal);
 
-/* For plan->goal: "drain 8 --to 11,12", "rebalance --topic orders". */
-const char *goal_text(const struct goal *goal, struct arena *ar);
 /* The argument and the limits, as goal_parse reads them: "8 --to 11,12". */
 const char *goal_argument(const struct goal *goal, struct arena *ar);
 /*
@@ -109,18 +107,12 @@ const char *goal_argument(const struct goal *goal, struct arena *ar);
  * "free 3:/srv/kafka/d2=all" becomes "free-3-kafka-d2". `text` may be any text, or NULL.
  */
 void goal_put_short_name(struct strbuf *out, const char *text, size_t max);
-/* Ends the text of a goal for a selection that it can't name: " --selected 3 replicas". */
-#define GOAL_SELECTED " --selected "
-/* Begins the text of the plan that undoes a run. */
-#define GOAL_UNDO "undo "
-/* Separates the goals of a plan that was made in several steps. */
-#define GOAL_SEPARATOR " and --"
-/*
- * Reads the next goal of a plan's text, and moves *text, which may be NULL, past it. Returns false
- * at the end, and for texts such as "undo drain 8". Then there is nothing to free.
- */
-bool goal_read(struct goal *goal, const char **text);
-/* The brokers that the goals of a plan's text demote. The caller frees the list. */
-struct ids goal_demoted(const char *text);
+
+/* These put all of the result into `ar`. `text` may be any text, or NULL. */
+struct plan_goal plan_goal_read(const char *text, struct arena *ar);
+/* For a plan that was made in several steps. `earlier` may be cleared. */
+struct plan_goal plan_goal_add(
+	const struct plan_goal *earlier, const struct goal *goal, struct arena *ar);
+struct plan_goal plan_goal_undo(const struct plan_goal *done, struct arena *ar);
 
 #endif

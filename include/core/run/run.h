@@ -123,7 +123,7 @@ struct run_note {
 struct run {
 	const char *id; /* "drain-8-20260102-030405"; valid as a file name */
 	const char *cluster_id;
-	const char *goal;        /* as in the plan; NULL: none */
+	struct plan_goal goal;   /* as in the plan */
 	const char *user, *host; /* that started the run */
 	wall_ms started_at;
 	wall_ms ended_at; /* 0 while anything moves, remains to be sent, or must be restored */

@@ -21,7 +21,6 @@ void run_check_start(
  * "cleaning-off", "dir-offline", "order-unknown", "data-stays", "old-kafka", "no-zookeeper".
  */
 struct plan *run_check_cancel(const struct plan *partitions, const struct run_facts *fa);
-bool run_has_finding(const struct plan *plan, const char *kind);
 
 struct comparison {
 	/* PART_DONE: as planned. PART_COPYING: moving there. PART_FAILED: differs. PART_UNKNOWN. */

@@ -70,7 +70,6 @@ bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_
 void plan_form_check(struct plan_form *form);
 /* The plan is running or done, and has no errors but its own moves. */
 bool plan_form_has_started(const struct plan_form *form);
-bool plan_form_names_dirs(const struct plan_form *form);
 /* A time to finish in can take the place of a rate. */
 bool plan_form_accepts_time(struct plan_form *form);
 

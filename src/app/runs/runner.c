@@ -319,7 +319,7 @@ enum gate_verdict runner_accept_cancel(struct runner *rn, struct plan **shown)
 	struct plan *fresh = run_check_cancel(*shown, &fa);
 
 	for (size_t i = 0; i < fresh->n_findings; i++) {
-		if (!run_has_finding(*shown, fresh->findings[i].kind)) {
+		if (!plan_has_kind(*shown, fresh->findings[i].kind)) {
 			plan_free(shown);
 			*shown = fresh;
 			return GATE_CHANGED;

@@ -155,7 +155,7 @@ int reassign_list_runs(struct reassign *re)
 
 		json_put(item, "run", json_text(entry->id));
 		json_put(item, "state", json_text(reassign_run_state(entry)));
-		json_put(item, "goal", json_text(run->goal));
+		json_put(item, "goal", json_text(run->goal.text));
 		json_put(item, "user", json_text(run->user));
 		json_put(item, "started_at", batch_time(run->started_at));
 		json_put(item, "ended_at", batch_time(run->ended_at));

@@ -266,14 +266,9 @@ void goal_balance(struct goal_context *gc)
 
 /* ---- demoting ---- */
 
-static bool is_demoted(const struct goal_context *gc, int32_t broker)
-{
-	return ids_has(gc->goal->brokers.v, gc->goal->brokers.n, broker);
-}
-
 static bool is_on_demoted(const struct goal_context *gc, const struct replica *re)
 {
-	return is_demoted(gc, gc->pm.nodes[re->node].id);
+	return goal_names(gc->goal, gc->pm.nodes[re->node].id);
 }
 
 static bool needs_demotion(const struct goal_context *gc, const struct part *part)
@@ -282,7 +277,7 @@ static bool needs_demotion(const struct goal_context *gc, const struct part *par
 		if (is_on_demoted(gc, &part->replicas[i - 1]) &&
 			!is_on_demoted(gc, &part->replicas[i]))
 			return true;
-	return is_on_demoted(gc, part->replicas) || is_demoted(gc, part->pt->leader);
+	return is_on_demoted(gc, part->replicas) || goal_names(gc->goal, part->pt->leader);
 }
 
 /* Of the replicas that can lead, the one on the broker with the fewest leaders; or NOWHERE. */
@@ -312,7 +307,8 @@ static void demote(struct goal_context *gc, struct part *part)
 	for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
 		re->is_lost = goal_is_lost(gc, re);
 	bool keeps_first = !is_on_demoted(gc, part->replicas) &&
-		(!is_demoted(gc, part->pt->leader) || placement_can_lead(&gc->pm, part->replicas));
+		(!goal_names(gc->goal, part->pt->leader) ||
+			placement_can_lead(&gc->pm, part->replicas));
 	int first = keeps_first ? 0 : successor(&gc->pm, part);
 
 	part->needs_entry = true;
@@ -335,8 +331,8 @@ void goal_demote(struct goal_context *gc)
 		part->is_fixed |= !needs_demotion(gc, part);
 	goal_leave_out_busy(gc, false);
 	for (struct node *node = pm->nodes; node < pm->nodes + pm->n_nodes; node++)
-		node->is_up &=
-			node->n_replicas > 0 && !node->is_excluded && !is_demoted(gc, node->id);
+		node->is_up &= node->n_replicas > 0 && !node->is_excluded &&
+			!goal_names(gc->goal, node->id);
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
 		if (!part->is_fixed)
 			demote(gc, part);

@@ -25,8 +25,8 @@ static void read_broker(struct goal_context *gc, int at)
 	node->id = br->id;
 	node->is_up = cluster_broker_alive(gc->cl, br->id) == KNOW_PRESENT;
 	node->is_cordoned = node->is_up && disks_are_cordoned(br->disks);
-	node->is_excluded = ids_has(goal->excluded.v, goal->excluded.n, br->id) ||
-		(goal_has_relieved(gc, br->id, NULL) && !is_named);
+	node->is_excluded =
+		goal_excludes(goal, br->id) || (goal_has_relieved(gc, br->id, NULL) && !is_named);
 	node->is_open = node->is_up && !node->is_cordoned && !node->is_excluded &&
 		!(br->disks && disks_offline(br->disks)) &&
 		(is_named || (goal->targets.n == 0 && goal->kind != GOAL_TO));
@@ -258,7 +258,7 @@ static void report_unplaced(
 			return;
 		}
 	if (gc->goal->targets.n > 0 || gc->goal->excluded.n > 0 || gc->goal->kind == GOAL_TO ||
-		gc->n_earlier_goals > 0) {
+		gc->earlier.goal.n > 0) {
 		plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
 			"Can't place %s: every broker that the plan may use already has a replica "
 			"or can't receive one. Allow more brokers (--to, --exclude-brokers), then "

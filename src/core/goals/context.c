@@ -88,11 +88,10 @@ int goal_default_dir(const struct disks *ds)
 
 bool goal_has_relieved(const struct goal_context *gc, int32_t broker, const char *path)
 {
-	for (size_t i = 0; i < gc->n_earlier_goals; i++) {
-		const struct goal *goal = &gc->earlier_goals[i];
+	for (size_t i = 0; i < gc->earlier.goal.n; i++) {
+		const struct goal *goal = &gc->earlier.goal.v[i];
 
-		if (goal_relieves(goal) && str_same(goal->dir, path) &&
-			ids_has(goal->brokers.v, goal->brokers.n, broker))
+		if (goal_relieves(goal) && str_same(goal->dir, path) && goal_names(goal, broker))
 			return true;
 	}
 	return false;

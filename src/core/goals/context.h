@@ -11,9 +11,7 @@ struct goal_context {
 	const struct goal *goal;
 	const struct plan_facts *fa;
 	const struct cluster *cl;
-	struct plan earlier;        /* the entries that the plan had before */
-	struct goal *earlier_goals; /* and their goals */
-	size_t n_earlier_goals;
+	struct plan earlier;           /* the entries that the plan had before, and their goals */
 	struct replica_name *replicas; /* goal->replicas, sorted */
 	bool is_by_topic;              /* the operator has selected what to move */
 	struct placement pm;

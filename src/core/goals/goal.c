@@ -173,14 +173,12 @@ static void select_topics(struct goal_context *gc, struct strset *topics)
 static void set_earlier_aside(struct goal_context *gc)
 {
 	struct plan *plan = gc->plan;
-	const char *text = plan->goal;
-	size_t cap = 0;
 
-	gc->earlier = (struct plan){ plan->v, plan->n, .goal = plan->n ? plan->goal : NULL };
+	gc->earlier = (struct plan){ plan->v, .n = plan->n };
+	if (plan->n > 0)
+		gc->earlier.goal = plan->goal;
 	plan->v = NULL;
 	plan->n = plan->cap = 0;
-	for (struct goal goal; gc->earlier.n > 0 && goal_read(&goal, &text);)
-		*array_push(gc->earlier_goals, gc->n_earlier_goals, cap) = goal;
 }
 
 static void merge_earlier(struct goal_context *gc)
@@ -188,10 +186,6 @@ static void merge_earlier(struct goal_context *gc)
 	struct plan *plan = gc->plan;
 	size_t n_new = plan->n;
 
-	if (gc->earlier.goal)
-		plan->goal = n_new == 0 ? gc->earlier.goal
-					: arena_printf(plan->ar, "%s" GOAL_SEPARATOR "%s",
-						  gc->earlier.goal, plan->goal);
 	for (size_t i = 0; i < gc->earlier.n; i++) {
 		struct plan_entry entry = gc->earlier.v[i];
 
@@ -201,9 +195,6 @@ static void merge_earlier(struct goal_context *gc)
 	if (plan->n > n_new)
 		qsort(plan->v, plan->n, sizeof(*plan->v), plan_entry_cmp);
 	mem_free(&gc->earlier.v);
-	for (size_t i = 0; i < gc->n_earlier_goals; i++)
-		goal_fini(&gc->earlier_goals[i]);
-	mem_free(&gc->earlier_goals);
 }
 
 static void make_entries(struct goal_context *gc)
@@ -238,7 +229,6 @@ void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_fac
 		.is_by_topic = goal->topics || goal->n_replicas > 0 };
 
 	set_earlier_aside(&gc);
-	plan->goal = goal_text(goal, plan->ar);
 	gc.replicas = mem_array(goal->n_replicas + 1, sizeof(*gc.replicas));
 	for (size_t i = 0; i < goal->n_replicas; i++)
 		gc.replicas[i] = goal->replicas[i];
@@ -251,6 +241,8 @@ void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_fac
 		check_goal(&gc);
 	if (!plan_has_error(plan))
 		make_entries(&gc);
+	if (plan->n > 0 || !gc.earlier.goal.text)
+		plan->goal = plan_goal_add(&gc.earlier.goal, goal, plan->ar);
 	merge_earlier(&gc);
 	strset_fini(&topics);
 	mem_free(&gc.replicas);

@@ -501,9 +501,6 @@ void forecast_keep_throttles(struct plan_check *ck)
 	struct forecast fc = forecast_of_traffic(ck, ar);
 
 	ck->plan->throttle = fc.throttle;
-	ck->plan->dir_throttle = 0;
-	for (size_t i = 0; i < ck->plan->n; i++)
-		if (ck->plan->v[i].dirs)
-			ck->plan->dir_throttle = ck->fa->settings.dir_throttle;
+	ck->plan->dir_throttle = plan_names_dirs(ck->plan) ? ck->fa->settings.dir_throttle : 0;
 	arena_free(&ar);
 }

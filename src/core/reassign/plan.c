@@ -74,7 +74,7 @@ static const int32_t *copy_ids(struct arena *ar, const int32_t *ids, size_t n)
 	return n > 0 ? memcpy(arena_alloc(ar, n * sizeof(*ids)), ids, n * sizeof(*ids)) : NULL;
 }
 
-const char *const *plan_copy_dirs(struct arena *ar, const struct plan_entry *entry)
+static const char *const *copy_dirs(struct arena *ar, const struct plan_entry *entry)
 {
 	const char **dirs = NULL;
 
@@ -88,17 +88,26 @@ const char *const *plan_copy_dirs(struct arena *ar, const struct plan_entry *ent
 	return dirs;
 }
 
+struct plan_entry plan_entry_copy(
+	const struct plan_entry *entry, const char *topic, struct arena *ar)
+{
+	struct plan_entry copy = *entry;
+
+	copy.topic = topic;
+	copy.replicas = copy_ids(ar, entry->replicas, entry->n_replicas);
+	copy.from = copy_ids(ar, entry->from, entry->n_from);
+	copy.dirs = copy_dirs(ar, entry);
+	return copy;
+}
+
 /* `at` is the index that the copy will get. */
 static struct plan_entry copy_entry(struct plan *plan, size_t at, const struct plan_entry *entry)
 {
 	bool shares_topic = at > 0 && str_same(plan->v[at - 1].topic, entry->topic);
-	struct plan_entry copy = *entry;
 
-	copy.topic = shares_topic ? plan->v[at - 1].topic : arena_strdup(plan->ar, entry->topic);
-	copy.replicas = copy_ids(plan->ar, entry->replicas, entry->n_replicas);
-	copy.from = copy_ids(plan->ar, entry->from, entry->n_from);
-	copy.dirs = plan_copy_dirs(plan->ar, entry);
-	return copy;
+	return plan_entry_copy(entry,
+		shares_topic ? plan->v[at - 1].topic : arena_strdup(plan->ar, entry->topic),
+		plan->ar);
 }
 
 void plan_append(struct plan *plan, const struct plan_entry *entry)
@@ -158,6 +167,22 @@ bool plan_has_finding(const struct plan *plan, enum severity severity)
 bool plan_has_error(const struct plan *plan)
 {
 	return plan_has_finding(plan, SEVERITY_ERROR);
+}
+
+bool plan_has_kind(const struct plan *plan, const char *kind)
+{
+	for (size_t i = 0; i < plan->n_findings; i++)
+		if (str_same(plan->findings[i].kind, kind))
+			return true;
+	return false;
+}
+
+bool plan_names_dirs(const struct plan *plan)
+{
+	for (size_t i = 0; i < plan->n; i++)
+		if (plan->v[i].dirs)
+			return true;
+	return false;
 }
 
 const char **plan_topic_names(const struct plan *plan, size_t *n)

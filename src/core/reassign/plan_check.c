@@ -209,7 +209,6 @@ void plan_check_free(struct plan_check **pp)
 	loads_free(&ck->loads);
 	ids_fini(&ck->racks);
 	pattern_free(&ck->accepted);
-	goal_terms_fini(&ck->terms);
 	throttle_facts_fini(&ck->throttles);
 	arena_free(&ck->scratch);
 	mem_free(pp);
@@ -343,7 +342,6 @@ void plan_check_later(struct plan_check *ck)
 	read_racks(ck);
 	pattern_free(&ck->accepted);
 	ck->accepted = plan_accepted_new(&ck->fa->settings);
-	goal_terms_read(&ck->terms, ck->plan->goal);
 	throttle_facts_read(&ck->throttles, ck->fa->cl);
 	loads_read_pending(ck->loads, ck->fa->cl);
 	ck->n_due = ck->n_rows;

@@ -7,59 +7,6 @@
 #include "core/cluster/unlisted.h"
 #include "plan_check_impl.h"
 
-void goal_terms_fini(struct goal_terms *terms)
-{
-	ids_fini(&terms->drained);
-	ids_fini(&terms->demoted);
-	ids_fini(&terms->named);
-	goal_fini(&terms->only);
-	mem_free(&terms->dir);
-}
-
-static void add_all(struct ids *to, const struct ids *from)
-{
-	for (uint32_t i = 0; i < from->n; i++)
-		ids_add(to, from->v[i]);
-}
-
-static void add_terms(struct goal_terms *terms, const struct goal *goal)
-{
-	enum goal_kind kind = goal->kind;
-	bool drains = goal_drains_brokers(kind);
-
-	terms->chooses_brokers |= drains || kind == GOAL_FACTOR || kind == GOAL_FIX_RACKS ||
-		kind == GOAL_REPLACE_LOST || kind == GOAL_FREE;
-	terms->balances_leaders |= goal_balances_brokers(kind) || kind == GOAL_DEMOTE;
-	add_all(&terms->named, &goal->replacements);
-	add_all(&terms->named, &goal->targets);
-	if (goal_fills_brokers(kind))
-		add_all(&terms->named, &goal->brokers);
-	if (drains && !goal->had_replicas)
-		add_all(&terms->drained, &goal->brokers);
-	if (goal_empties_dir(goal) && !goal->had_selection && !terms->dir) {
-		terms->dir_broker = goal->brokers.v[0];
-		terms->dir = mem_strdup(goal->dir);
-	}
-}
-
-void goal_terms_read(struct goal_terms *terms, const char *goal)
-{
-	const char *rest = goal;
-	struct goal one;
-
-	goal_terms_fini(terms);
-	*terms = (struct goal_terms){ .demoted = goal_demoted(goal) };
-	for (bool is_first = true; goal_read(&one, &rest); is_first = false) {
-		add_terms(terms, &one);
-		if (is_first && !rest)
-			terms->only = one;
-		else
-			goal_fini(&one);
-	}
-	/* This undo is meant to give one broker many leaders. */
-	terms->balances_leaders |= goal && str_starts(goal, "undo demote ");
-}
-
 /* Like report_found. An entry that the goal couldn't place has its error already. */
 static bool report_missed(struct report *rp, const struct entry_diff *df)
 {
@@ -73,17 +20,22 @@ static bool report_missed(struct report *rp, const struct entry_diff *df)
 	return report_found(rp, KIND_GOAL_MISSED);
 }
 
-static bool has(const struct ids *list, int32_t id)
+static bool is_target(const struct plan_check *ck, int32_t id)
 {
-	return ids_has(list->v, list->n, id);
+	return ids_has(ck->plan->goal.targets.v, ck->plan->goal.targets.n, id);
 }
 
-static void check_limits(struct report *rp, const struct entry_diff *df, size_t i)
+static bool is_demoted(const struct plan_check *ck, int32_t id)
 {
-	const struct goal *goal = &df->ck->terms.only;
+	return ids_has(ck->plan->goal.demoted.v, ck->plan->goal.demoted.n, id);
+}
+
+static void check_limits(
+	struct report *rp, const struct entry_diff *df, const struct goal *goal, size_t i)
+{
 	int32_t id = df->entry->replicas[i];
-	bool is_unnamed = !has(&df->ck->terms.named, id);
-	bool is_barred = has(&goal->excluded, id) || (goal->targets.n > 0 && is_unnamed);
+	bool is_unnamed = !is_target(df->ck, id);
+	bool is_barred = goal_excludes(goal, id) || (goal->targets.n > 0 && is_unnamed);
 
 	if (goal->kind == GOAL_TO)
 		is_barred = is_unnamed && (diff_adds(df, i) || !goal->had_replicas);
@@ -109,11 +61,11 @@ static bool can_lead(const struct entry_diff *df, size_t i)
 /* The run elects the first replica, also on an excluded broker. */
 static bool can_succeed(const struct entry_diff *df, size_t i)
 {
-	const struct goal_terms *terms = &df->ck->terms;
+	const struct goal *only = df->ck->plan->goal.only;
 	int32_t id = df->entry->replicas[i];
 
-	return can_lead(df, i) && !has(&terms->demoted, id) &&
-		(i == 0 || !has(&terms->only.excluded, id));
+	return can_lead(df, i) && !is_demoted(df->ck, id) &&
+		(i == 0 || !only || !goal_excludes(only, id));
 }
 
 static bool has_other_in_sync(const struct entry_diff *df, int32_t id)
@@ -134,12 +86,11 @@ static bool has_successor(const struct entry_diff *df)
 
 static void check_demotion(struct report *rp, const struct entry_diff *df)
 {
-	const struct ids *demoted = &df->ck->terms.demoted;
 	int32_t first = df->entry->replicas[0], leader = df->pt->leader;
-	int32_t id = has(demoted, leader) ? leader : first;
+	int32_t id = is_demoted(df->ck, leader) ? leader : first;
 	const char *role = id == leader ? "leader" : "preferred leader";
 
-	if (!has(demoted, id))
+	if (!is_demoted(df->ck, id))
 		return;
 	if (!has_successor(df) && has_other_in_sync(df, id)) {
 		if (report_found(rp, KIND_NO_SUCCESSOR))
@@ -170,31 +121,32 @@ static void check_demotion(struct report *rp, const struct entry_diff *df)
 
 void check_entry_goal(struct report *rp, const struct entry_diff *df)
 {
-	const struct goal_terms *terms = &df->ck->terms;
+	const struct plan_goal *goal = &df->ck->plan->goal;
 	const struct plan_entry *entry = df->entry;
+	int32_t factor = goal->only ? goal->only->factor : 0;
 
-	if (terms->only.factor > 0 && entry->n_replicas != terms->only.factor &&
-		report_missed(rp, df))
-		report_text(rp, BROKER_NONE,
-			arena_printf(rp->ar, "goal is factor %d", terms->only.factor),
+	if (factor > 0 && entry->n_replicas != factor && report_missed(rp, df))
+		report_text(rp, BROKER_NONE, arena_printf(rp->ar, "goal is factor %d", factor),
 			"The list has %s, but the goal is %d.",
-			str_counted(rp->ar, entry->n_replicas, "replica"), terms->only.factor);
+			str_counted(rp->ar, entry->n_replicas, "replica"), factor);
 	check_demotion(rp, df);
 	for (size_t i = 0; i < entry->n_replicas; i++) {
 		int32_t id = entry->replicas[i];
 
-		check_limits(rp, df, i);
-		if (ids_has(terms->drained.v, terms->drained.n, id) && report_missed(rp, df))
+		if (goal->only)
+			check_limits(rp, df, goal->only, i);
+		if (ids_has(goal->drained.v, goal->drained.n, id) && report_missed(rp, df))
 			report_text(rp, id, arena_printf(rp->ar, "%d is drained", id),
 				"Broker %d is in the list, but the goal is to empty it. Choose "
 				"another broker.",
 				id);
-		if (terms->dir && id == terms->dir_broker &&
-			str_same(diff_final_dir(df, i), terms->dir) && report_missed(rp, df))
+		if (goal->emptier && goal_names(goal->emptier, id) &&
+			str_same(diff_final_dir(df, i), goal->emptier->dir) &&
+			report_missed(rp, df))
 			report_text(rp, id, "in the drained dir",
 				"The replica on broker %d ends in %s, but the goal is to empty "
 				"that log dir. Choose another log dir.",
-				id, terms->dir);
+				id, goal->emptier->dir);
 	}
 }
 
@@ -274,10 +226,11 @@ static void check_broker_emptied(struct report *rp, const struct plan_check *ck,
 		report_not_empty(rp, ck, id, n);
 }
 
-static void check_dir_emptied(struct report *rp, const struct plan_check *ck)
+static void check_dir_emptied(
+	struct report *rp, const struct plan_check *ck, const struct goal *goal)
 {
-	const struct broker *br = cluster_broker_find(ck->fa->cl, ck->terms.dir_broker);
-	const struct disk_dir *dir = br ? disks_dir(br->disks, ck->terms.dir) : NULL;
+	const struct broker *br = cluster_broker_find(ck->fa->cl, goal->brokers.v[0]);
+	const struct disk_dir *dir = br ? disks_dir(br->disks, goal->dir) : NULL;
 
 	if (!dir)
 		return;
@@ -302,8 +255,7 @@ static void check_empty_targets(struct report *rp, const struct plan_check *ck)
 		const struct broker *br = ck->fa->cl->brokers[i];
 
 		if (loads_count(ck->loads, br->id, STEP_ADD) > 0 &&
-			br->replicas <= loads_leaving(ck->loads, br->id) &&
-			!has(&ck->terms.named, br->id))
+			br->replicas <= loads_leaving(ck->loads, br->id) && !is_target(ck, br->id))
 			ids_push(&empty, br->id);
 	}
 	report_brokers(rp, KIND_EMPTY_TARGET, &empty, "The plan puts replicas on empty",
@@ -335,17 +287,19 @@ static void check_unlisted(struct report *rp, const struct cluster *cl, int32_t 
 
 void check_whole_goal(struct report *rp, const struct plan_check *ck)
 {
-	for (uint32_t i = 0; i < ck->terms.drained.n; i++)
-		check_unlisted(rp, ck->fa->cl, ck->terms.drained.v[i], NULL);
-	if (ck->terms.dir)
-		check_unlisted(rp, ck->fa->cl, ck->terms.dir_broker, ck->terms.dir);
+	const struct plan_goal *goal = &ck->plan->goal;
+
+	for (uint32_t i = 0; i < goal->drained.n; i++)
+		check_unlisted(rp, ck->fa->cl, goal->drained.v[i], NULL);
+	if (goal->emptier)
+		check_unlisted(rp, ck->fa->cl, goal->emptier->brokers.v[0], goal->emptier->dir);
 	/* A plan that never had an entry is explained by the goal's own findings. */
 	if (map_count(ck->topics) == 0 || ck->by_severity[SEVERITY_ERROR])
 		return;
-	for (uint32_t i = 0; i < ck->terms.drained.n; i++)
-		check_broker_emptied(rp, ck, ck->terms.drained.v[i]);
-	if (ck->terms.dir)
-		check_dir_emptied(rp, ck);
-	if (ck->terms.chooses_brokers)
+	for (uint32_t i = 0; i < goal->drained.n; i++)
+		check_broker_emptied(rp, ck, goal->drained.v[i]);
+	if (goal->emptier)
+		check_dir_emptied(rp, ck, goal->emptier);
+	if (goal->chooses_brokers)
 		check_empty_targets(rp, ck);
 }

@@ -72,16 +72,6 @@ struct inherited {
 	struct plan_entry entry; /* as it was; cleared if there was none */
 };
 
-/* What the text of a plan's goal demands. */
-struct goal_terms {
-	struct ids drained, demoted, named; /* `named` as targets */
-	struct goal only; /* whose limits apply; cleared if the plan has several goals or none */
-	char *dir;        /* to drain on `dir_broker`; NULL: none */
-	int32_t dir_broker;
-	bool chooses_brokers; /* the operator didn't name the targets */
-	bool balances_leaders;
-};
-
 /* What the rules for the throttle would otherwise search all topics for. */
 struct throttle_facts {
 	struct strset topics; /* with a list of throttled replicas, or an unreadable config */
@@ -98,8 +88,7 @@ struct plan_check {
 	struct plan *requested;      /* the content of /admin/reassign_partitions */
 	struct inherited *inherited; /* sorted by partition */
 	size_t n_inherited;
-	struct ids racks; /* one live broker of each rack */
-	struct goal_terms terms;
+	struct ids racks;         /* one live broker of each rack */
 	struct pattern *accepted; /* settings.accept; may be NULL */
 	struct throttle_facts throttles;
 	struct arena *scratch; /* cleared by diff_init */
@@ -128,6 +117,7 @@ struct entry_diff {
 	const struct partition *pt;
 	bool is_too_long; /* the replica list is too long to examine */
 	bool is_valid;    /* the partition exists, and the list names different brokers */
+	bool stops;       /* it is valid, and the partition is under min ISR during its copy */
 	enum plan_change change;
 	int32_t min_isr; /* the setting after the move; -1: unknown */
 	uint16_t n_present, n_added;
@@ -184,13 +174,9 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck);
 void check_named_dirs(struct report *rp, const struct plan_check *ck);
 
 /* plan_check_min_isr.c, for valid entries */
-bool diff_stops_partition(const struct entry_diff *df);
 void check_min_isr(struct report *rp, const struct entry_diff *df);
 
 /* plan_check_goal.c */
-/* Replaces the terms. `goal` may be NULL. */
-void goal_terms_read(struct goal_terms *terms, const char *goal);
-void goal_terms_fini(struct goal_terms *terms);
 void check_entry_goal(struct report *rp, const struct entry_diff *df);
 void check_whole_goal(struct report *rp, const struct plan_check *ck);
 

@@ -10,11 +10,6 @@
 
 enum { COPY_SECONDS_MAX = INT32_MAX };
 
-bool diff_stops_partition(const struct entry_diff *df)
-{
-	return health_move_stops(df->cl, df->tp, df->pt, df->n_added);
-}
-
 /* The leader sends all copies of the partition under one throttle. */
 static const char *duration_text(const struct entry_diff *df, struct arena *ar)
 {
@@ -79,7 +74,7 @@ static void check_after_move(struct report *rp, const struct entry_diff *df)
 
 void check_min_isr(struct report *rp, const struct entry_diff *df)
 {
-	if (diff_stops_partition(df))
+	if (df->stops)
 		check_during_move(rp, df);
 	if (df->entry->n_replicas < df->min_isr)
 		check_after_move(rp, df);

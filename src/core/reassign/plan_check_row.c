@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/health.h"
 #include "plan_check_impl.h"
 
 /* Lists up to this length are examined even if the cluster has fewer brokers. */
@@ -56,7 +57,8 @@ static enum plan_change change_of(const struct entry_diff *df)
 	for (size_t i = 0; i < entry->n_replicas; i++)
 		if (diff_changes_dir(df, i))
 			return PLAN_DIR;
-	return plan_entry_demotes(entry, df->pt, &df->ck->terms.demoted) ? PLAN_LEADER : PLAN_NONE;
+	return plan_entry_demotes(entry, df->pt, &df->ck->plan->goal.demoted) ? PLAN_LEADER
+									      : PLAN_NONE;
 }
 
 /* Without an override the leader's setting counts, so the new preferred leader comes first. */
@@ -89,6 +91,7 @@ void diff_init(struct entry_diff *df, const struct plan_check *ck, size_t at)
 	}
 	df->change = change_of(df);
 	df->min_isr = df->is_valid ? min_isr_of(df) : -1;
+	df->stops = df->is_valid && health_move_stops(df->cl, df->tp, df->pt, df->n_added);
 }
 
 static void add_step(
@@ -197,10 +200,10 @@ struct check_row *row_new(struct plan_check *ck, size_t at)
 	row->leader_then = cluster_broker_find(df.cl, df.entry->replicas[0]) ? df.entry->replicas[0]
 									     : row->leader_now;
 	/* A drain has to hand on these leaders, so they count as unchanged. */
-	if (ids_has(ck->terms.drained.v, ck->terms.drained.n, row->leader_now))
+	if (ids_has(ck->plan->goal.drained.v, ck->plan->goal.drained.n, row->leader_now))
 		row->leader_now = row->leader_then;
 	row->marks |= (df.change == PLAN_MOVE && df.min_isr < 0) << MARK_NO_MIN_ISR;
-	row->marks |= diff_stops_partition(&df) << MARK_STOPS;
+	row->marks |= df.stops << MARK_STOPS;
 	row->marks |= is_blocked(row) << MARK_BLOCKED;
 	add_steps(ck, row, &df);
 	return row;

@@ -53,6 +53,7 @@ static void check_other_moves(struct report *rp, const struct plan_check *ck)
 /* Names an internal topic if there is one, because the operator may not have thought of it. */
 static void check_fewer_replicas(struct report *rp, const struct plan_check *ck)
 {
+	const struct goal *only = ck->plan->goal.only;
 	const struct topic *example = NULL;
 	size_t n_topics = 0;
 
@@ -74,7 +75,7 @@ static void check_fewer_replicas(struct report *rp, const struct plan_check *ck)
 		partitions_text(rp, ck->n_shrunk),
 		n_topics > 1 ? str_counted(rp->ar, n_topics, "topic") : "topic",
 		n_topics > 1 ? ", including" : "", example ? example->name : "?",
-		n_topics > 1 && ck->terms.only.factor > 0
+		n_topics > 1 && only && only->factor > 0
 			? " To change only some topics, select them (--topic)."
 			: "");
 }
@@ -86,7 +87,7 @@ static void check_leader_spread(struct report *rp, const struct plan_check *ck)
 	struct leader_spread spread = loads_leader_spread(ck->loads);
 	size_t n = spread.n_then;
 
-	if (ck->terms.balances_leaders || n <= FEW_LEADERS || n <= spread.most_now ||
+	if (ck->plan->goal.sets_leaders || n <= FEW_LEADERS || n <= spread.most_now ||
 		(n < spread.total && (n * 2 <= spread.total || n < spread.most_now * 2)))
 		return;
 	if (report_found(rp, KIND_LEADERS_ON_ONE_BROKER))

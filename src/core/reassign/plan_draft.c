@@ -65,6 +65,8 @@ static void put_finding(struct strbuf *out, const struct plan_finding *fi)
 	json_put(object, "brief", json_text(fi->brief));
 	if (fi->n_staying > 0)
 		json_put(object, "staying", json_integer((int64_t)fi->n_staying));
+	if (fi->run)
+		json_put(object, "run", json_text(fi->run));
 	put_object(out, "finding", object);
 }
 
@@ -149,11 +151,12 @@ static void read_findings(struct draft_reader rd, struct plan *plan)
 		if (kind && text && severity <= SEVERITY_ERROR) {
 			struct plan_finding *added = plan_report(
 				plan, &about, severity, arena_strdup(plan->ar, kind), "%s", text);
-			const char *brief = string(fi, "brief");
+			const char *brief = string(fi, "brief"), *run = string(fi, "run");
 
 			added->broker = number(fi, "broker");
 			added->n_staying = (uint32_t)number(fi, "staying");
 			added->brief = brief ? arena_strdup(plan->ar, brief) : NULL;
+			added->run = run ? arena_strdup(plan->ar, run) : NULL;
 		}
 		json_decref(fi);
 	}

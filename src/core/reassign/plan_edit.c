@@ -140,8 +140,7 @@ struct plan_copy {
 static bool is_kept(const struct plan_finding *finding, const struct goal *next)
 {
 	if (finding->n_staying > 0)
-		return !goal_drains_brokers(next->kind) ||
-			!ids_has(next->brokers.v, next->brokers.n, finding->broker);
+		return !goal_drains_brokers(next->kind) || !goal_names(next, finding->broker);
 	return finding->severity == SEVERITY_WARNING;
 }
 
@@ -160,6 +159,7 @@ static bool copy_finding(const struct plan_finding *finding, void *ctx)
 		copy->text = arena_strdup(ar, finding->text);
 		copy->topic = finding->topic ? arena_strdup(ar, finding->topic) : NULL;
 		copy->brief = finding->brief ? arena_strdup(ar, finding->brief) : NULL;
+		copy->run = finding->run ? arena_strdup(ar, finding->run) : NULL;
 	}
 	return true;
 }
@@ -170,7 +170,7 @@ struct plan *plan_edit_snapshot(const struct plan_editor *ed, const struct goal 
 
 	for (size_t i = 0; i < ed->plan->n; i++)
 		plan_append(plan, &ed->plan->v[i]);
-	plan->goal = ed->plan->goal ? arena_strdup(plan->ar, ed->plan->goal) : NULL;
+	plan->goal = plan_goal_read(ed->plan->goal.text, plan->ar);
 	plan->throttle = ed->plan->throttle;
 	plan->dir_throttle = ed->plan->dir_throttle;
 	plan_check_skim(ed->check, 0, copy_finding, &(struct plan_copy){ ed->plan, plan, next });

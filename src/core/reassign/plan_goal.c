@@ -1,16 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads and writes the text of a goal and of its limits. */
+/* The only file that reads and writes the text of goals and of their limits. */
 #include "core/reassign/plan_goal.h"
 
 #include <string.h>
 #include <strings.h>
 
+#include "base/array.h"
 #include "base/ascii.h"
-#include "base/mem.h"
 #include "base/oddchar.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/pattern/pattern.h"
+
+#define OPTION " --"
+#define SELECTED " --selected " /* ends a goal that can't name its selection: "3 replicas" */
+#define SEPARATOR " and --"     /* between the goals of a plan that was made in several steps */
+#define UNDO "undo "
 
 enum { TOLERANCE_MAX = 1000, NAMED_TOPICS_MAX = 3 };
 enum {
@@ -78,7 +83,8 @@ bool goal_drains_brokers(enum goal_kind kind)
 	return kind == GOAL_DRAIN || kind == GOAL_REPLACE;
 }
 
-bool goal_fills_brokers(enum goal_kind kind)
+/* The goal moves replicas onto its `brokers`. */
+static bool fills_brokers(enum goal_kind kind)
 {
 	return kind == GOAL_ADD || kind == GOAL_TO;
 }
@@ -103,10 +109,19 @@ bool goal_relieves(const struct goal *goal)
 	return goal_drains_brokers(goal->kind) || goal->kind == GOAL_DEMOTE || goal->dir;
 }
 
+bool goal_names(const struct goal *goal, int32_t broker)
+{
+	return ids_has(goal->brokers.v, goal->brokers.n, broker);
+}
+
+bool goal_excludes(const struct goal *goal, int32_t broker)
+{
+	return ids_has(goal->excluded.v, goal->excluded.n, broker);
+}
+
 bool goal_names_target(const struct goal *goal, int32_t broker)
 {
-	return (goal_fills_brokers(goal->kind) &&
-		       ids_has(goal->brokers.v, goal->brokers.n, broker)) ||
+	return (fills_brokers(goal->kind) && goal_names(goal, broker)) ||
 		ids_has(goal->replacements.v, goal->replacements.n, broker) ||
 		ids_has(goal->targets.v, goal->targets.n, broker);
 }
@@ -132,35 +147,52 @@ static bool read_char(const char **s, char c)
 	return true;
 }
 
-static bool read_broker(const char **s, struct ids *list)
+/* A list is full when its length is a power of two. */
+static void append(struct ids *list, int32_t id, struct arena *ar)
+{
+	size_t size = list->n * sizeof(id);
+
+	if (list->n == 0)
+		list->v = arena_alloc(ar, sizeof(id));
+	else if ((list->n & (list->n - 1)) == 0)
+		list->v = memcpy(arena_alloc(ar, 2 * size), list->v, size);
+	list->v[list->n++] = id;
+}
+
+static bool read_broker(const char **s, struct ids *list, struct arena *ar)
 {
 	int32_t id;
 
 	if (!read_number(s, &id))
 		return false;
-	ids_push(list, id);
+	append(list, id, ar);
 	return true;
 }
 
 /* With `replacements`, each item is OLD=NEW. */
-static bool read_list(const char *s, struct ids *brokers, struct ids *replacements)
+static bool read_list(
+	const char *s, struct ids *brokers, struct ids *replacements, struct arena *ar)
 {
 	do {
-		if (!read_broker(&s, brokers) ||
-			(replacements && !(read_char(&s, '=') && read_broker(&s, replacements))))
+		if (!read_broker(&s, brokers, ar) ||
+			(replacements &&
+				!(read_char(&s, '=') && read_broker(&s, replacements, ar))))
 			return false;
 	} while (read_char(&s, ','));
 	return !*s;
 }
 
-static bool read_dir(struct goal *goal, const char *s)
+/* Returns goal->dir, or NULL. */
+static char *read_dir(struct goal *goal, const char *s)
 {
-	if (!read_broker(&s, &goal->brokers) || !read_char(&s, ':') ||
+	if (!read_broker(&s, &goal->brokers, goal->ar) || !read_char(&s, ':') ||
 		*oddchar_skip_blanks(s) != '/')
-		return false;
-	goal->dir = mem_strdup(oddchar_skip_blanks(s));
-	str_tidy_path(goal->dir);
-	return true;
+		return NULL;
+	char *dir = arena_strdup(goal->ar, oddchar_skip_blanks(s));
+
+	str_tidy_path(dir);
+	goal->dir = dir;
+	return dir;
 }
 
 static bool read_size(const char *s, int64_t *out)
@@ -170,13 +202,13 @@ static bool read_size(const char *s, int64_t *out)
 
 static bool read_dir_and_size(struct goal *goal, const char *s)
 {
-	char *size = read_dir(goal, s) ? strrchr(goal->dir, '=') : NULL;
+	char *dir = read_dir(goal, s), *size = dir ? strrchr(dir, '=') : NULL;
 
 	if (!size)
 		return false;
 	*size++ = '\0';
 	goal->bytes = GOAL_FREE_ALL;
-	str_tidy_path(goal->dir);
+	str_tidy_path(dir);
 	return strcasecmp(oddchar_skip_blanks(size), "all") == 0 || read_size(size, &goal->bytes);
 }
 
@@ -219,11 +251,11 @@ static const char *read_argument(struct goal *goal, const char *s)
 			       "3:/data/d2=500GB or 3:/data/d2=all";
 		return NULL;
 	case GOAL_REPLACE:
-		if (!read_list(s, &goal->brokers, &goal->replacements))
+		if (!read_list(s, &goal->brokers, &goal->replacements, goal->ar))
 			return "broker ids as OLD=NEW, such as 8=11 or 8=11,9=12";
 		return NULL;
 	default:
-		return read_list(s, &goal->brokers, NULL) ? NULL : broker_list;
+		return read_list(s, &goal->brokers, NULL, goal->ar) ? NULL : broker_list;
 	}
 }
 
@@ -232,9 +264,9 @@ static const char *read_limit(struct goal *goal, enum goal_limit limit, const ch
 {
 	switch (limit) {
 	case LIMIT_TO:
-		return read_list(s, &goal->targets, NULL) ? NULL : broker_list;
+		return read_list(s, &goal->targets, NULL, goal->ar) ? NULL : broker_list;
 	case LIMIT_EXCLUDE_BROKERS:
-		return read_list(s, &goal->excluded, NULL) ? NULL : broker_list;
+		return read_list(s, &goal->excluded, NULL, goal->ar) ? NULL : broker_list;
 	case LIMIT_TOLERANCE:
 		if (!read_tenths(s, &goal->tolerance))
 			return "a percentage from 0 to 100, such as 10 or 2.5";
@@ -242,8 +274,7 @@ static const char *read_limit(struct goal *goal, enum goal_limit limit, const ch
 	case LIMIT_MAX_BYTES:
 		return read_size(s, &goal->max_bytes) ? NULL : "a size above 0, such as 500GB";
 	default:
-		mem_free(&goal->excluded_topics);
-		goal->excluded_topics = mem_strdup(s);
+		goal->excluded_topics = arena_strdup(goal->ar, s);
 		return NULL;
 	}
 }
@@ -277,7 +308,7 @@ static bool are_apart(const struct ids *a, const struct ids *b, const char *role
 static bool is_consistent(const struct goal *goal, struct err *err)
 {
 	const struct ids none = { 0 }, *named = &goal->brokers;
-	bool drains = goal_drains_brokers(goal->kind), fills = goal_fills_brokers(goal->kind);
+	bool drains = goal_drains_brokers(goal->kind), fills = fills_brokers(goal->kind);
 	const char *excluded = "a target and excluded";
 
 	return has_no_repeat(named, err) && has_no_repeat(&goal->targets, err) &&
@@ -296,6 +327,7 @@ bool goal_set_limit(struct goal *goal, enum goal_limit limit, const char *arg, s
 	bool is_ok =
 		is_as_expected(read_limit(goal, limit, arg), arg, err) && is_consistent(goal, err);
 
+	goal->has_limit[limit] = true;
 	if (is_ok && limit == LIMIT_EXCLUDE_TOPIC) {
 		struct pattern *pattern = pattern_new(arg, err);
 
@@ -305,15 +337,15 @@ bool goal_set_limit(struct goal *goal, enum goal_limit limit, const char *arg, s
 	return is_ok || err_wrap(err, "--%s", limits[limit].name);
 }
 
-/* Ends `s` before its first option. Returns the option without its dashes, or NULL. */
-static char *cut_at_option(char *s)
+/* Ends `s` before the first `mark`. Returns what follows that mark, or NULL. */
+static char *cut_at(char *s, const char *mark)
 {
-	char *at = strstr(s, " --");
+	char *at = strstr(s, mark);
 
 	if (!at)
 		return NULL;
 	*at = '\0';
-	return at + strlen(" --");
+	return at + strlen(mark);
 }
 
 /* Returns what follows the word, or NULL if `s` doesn't start with it. */
@@ -339,74 +371,110 @@ static bool parse_option(struct goal *goal, const char *option, bool is_stored, 
 			STR_QUOTE(option, 40));
 }
 
-static bool parse(
-	struct goal *goal, enum goal_kind kind, const char *arg, bool is_stored, struct err *err)
+static bool parse(struct goal *goal, enum goal_kind kind, const char *arg, bool is_stored,
+	struct arena *ar, struct err *err)
 {
-	struct strbuf text;
+	char *text = arena_printf(ar, " %s", arg ? arg : ""), *next = cut_at(text, OPTION);
+	const char *value = text + !!*text;
 
-	*goal = (struct goal){
-		.kind = kind, .tolerance = GOAL_TOLERANCE, .start = -1, .shift = -1
-	};
-	strbuf_init(&text);
-	strbuf_printf(&text, " %s", arg ? arg : "");
-	char *next = cut_at_option(text.s);
-	const char *value = text.s + !!*text.s;
+	*goal = (struct goal){ kind, ar, .tolerance = GOAL_TOLERANCE, .start = -1, .shift = -1 };
 	bool is_ok =
 		is_as_expected(read_argument(goal, value), value, err) && is_consistent(goal, err);
 
 	while (is_ok && next) {
 		const char *option = next;
 
-		next = cut_at_option(next);
+		next = cut_at(next, OPTION);
 		is_ok = parse_option(goal, option, is_stored, err);
 	}
-	strbuf_fini(&text);
-	if (!is_ok)
-		goal_fini(goal);
 	return is_ok;
 }
 
-bool goal_parse(struct goal *goal, enum goal_kind kind, const char *arg, struct err *err)
+bool goal_parse(
+	struct goal *goal, enum goal_kind kind, const char *arg, struct arena *ar, struct err *err)
 {
-	return parse(goal, kind, arg, false, err);
+	return parse(goal, kind, arg, false, ar, err);
 }
 
-bool goal_read(struct goal *goal, const char **text)
+static bool parse_stored(struct goal *goal, const char *text, struct arena *ar)
 {
-	if (!*text)
-		return false;
-	const char *end = strstr(*text, GOAL_SEPARATOR);
-	char *first = mem_strdup(*text);
-	bool is_ok = false;
-
-	if (end)
-		first[end - *text] = '\0';
-	*text = end ? end + strlen(GOAL_SEPARATOR) : NULL;
-	for (enum goal_kind kind = 0; kind < GOAL_KINDS && !is_ok; kind++)
-		is_ok = after_word(first, goal_name(kind)) &&
-			parse(goal, kind, after_word(first, goal_name(kind)), true, NULL);
-	mem_free(&first);
-	return is_ok;
+	for (enum goal_kind kind = 0; kind < GOAL_KINDS; kind++)
+		if (after_word(text, goal_name(kind)))
+			return parse(goal, kind, after_word(text, goal_name(kind)), true, ar, NULL);
+	return false;
 }
 
-struct ids goal_demoted(const char *text)
+static void add_all(struct ids *to, const struct ids *from, struct arena *ar)
 {
-	struct ids demoted = { 0 };
-
-	for (struct goal goal; goal_read(&goal, &text); goal_fini(&goal))
-		for (uint32_t i = 0; goal.kind == GOAL_DEMOTE && i < goal.brokers.n; i++)
-			ids_add(&demoted, goal.brokers.v[i]);
-	return demoted;
+	for (uint32_t i = 0; i < from->n; i++)
+		if (!ids_has(to->v, to->n, from->v[i]))
+			append(to, from->v[i], ar);
 }
 
-void goal_fini(struct goal *goal)
+static void sum_up(struct plan_goal *all, const struct goal *goal)
 {
-	ids_fini(&goal->brokers);
-	ids_fini(&goal->replacements);
-	ids_fini(&goal->targets);
-	ids_fini(&goal->excluded);
-	mem_free(&goal->dir);
-	mem_free(&goal->excluded_topics);
+	enum goal_kind kind = goal->kind;
+	bool drains = goal_drains_brokers(kind);
+
+	all->chooses_brokers |= drains || kind == GOAL_FACTOR || kind == GOAL_FIX_RACKS ||
+		kind == GOAL_REPLACE_LOST || kind == GOAL_FREE;
+	all->sets_leaders |= goal_balances_brokers(kind) || kind == GOAL_DEMOTE;
+	add_all(&all->targets, &goal->replacements, goal->ar);
+	add_all(&all->targets, &goal->targets, goal->ar);
+	if (fills_brokers(kind))
+		add_all(&all->targets, &goal->brokers, goal->ar);
+	if (drains && !goal->had_replicas)
+		add_all(&all->drained, &goal->brokers, goal->ar);
+	if (kind == GOAL_DEMOTE)
+		add_all(&all->demoted, &goal->brokers, goal->ar);
+	if (goal_empties_dir(goal) && !goal->had_selection && !all->emptier)
+		all->emptier = goal;
+}
+
+/* Stops at the first goal that it can't read. */
+static void read_goals(struct plan_goal *all, struct arena *ar)
+{
+	struct goal *v = NULL, goal;
+	size_t cap = 0;
+
+	for (char *text = arena_strdup(ar, all->text), *next; text; text = next) {
+		next = cut_at(text, SEPARATOR);
+		if (!parse_stored(&goal, text, ar))
+			break;
+		*array_push(v, all->n, cap) = goal;
+	}
+	if (v)
+		all->v = memcpy(arena_alloc(ar, all->n * sizeof(*v)), v, all->n * sizeof(*v));
+	mem_free(&v);
+}
+
+static const char *text_after(const char *text, const char *mark)
+{
+	const char *at = strstr(text, mark);
+
+	return at ? at + strlen(mark) : NULL;
+}
+
+struct plan_goal plan_goal_read(const char *text, struct arena *ar)
+{
+	struct plan_goal all = { 0 };
+
+	if (!text)
+		return all;
+	const char *option = strstr(text, OPTION);
+
+	all.text = arena_strdup(ar, text);
+	all.title = option ? arena_strndup(ar, text, (size_t)(option - text)) : all.text;
+	all.later = text_after(all.text, SEPARATOR);
+	all.selection = text_after(all.text, SELECTED);
+	all.has_options = option && !str_starts(option, SELECTED);
+	all.is_undo = str_starts(text, UNDO);
+	all.sets_leaders = str_starts(text, UNDO "demote ");
+	read_goals(&all, ar);
+	all.only = all.later ? NULL : all.v;
+	for (size_t i = 0; i < all.n; i++)
+		sum_up(&all, &all.v[i]);
+	return all;
 }
 
 /* ---- writing ---- */
@@ -477,13 +545,13 @@ static void put_selection(struct strbuf *out, const struct goal *goal, struct ar
 	const struct strset *topics = goal->topics;
 
 	if (goal->n_replicas > 0)
-		strbuf_printf(out, GOAL_SELECTED "%s",
+		strbuf_printf(out, SELECTED "%s",
 			str_counted(ar, goal->n_replicas,
 				goal->replicas->broker == BROKER_NONE ? "partition" : "replica"));
 	else if (!topics || !names_topics(goal->kind))
 		return;
 	else if (topics->n > NAMED_TOPICS_MAX)
-		strbuf_printf(out, GOAL_SELECTED "%s", str_counted(ar, topics->n, "topic"));
+		strbuf_printf(out, SELECTED "%s", str_counted(ar, topics->n, "topic"));
 	else
 		for (size_t i = 0; i < topics->n; i++)
 			strbuf_printf(out, "%s%s", i ? "," : " --topic ", topics->v[i]);
@@ -498,22 +566,30 @@ const char *goal_argument(const struct goal *goal, struct arena *ar)
 	return oddchar_skip_blanks(strbuf_to_arena(&text, ar));
 }
 
-const char *goal_text(const struct goal *goal, struct arena *ar)
+struct plan_goal plan_goal_add(
+	const struct plan_goal *earlier, const struct goal *goal, struct arena *ar)
 {
 	struct strbuf text;
 
 	strbuf_init(&text);
+	if (earlier->text)
+		strbuf_printf(&text, "%s" SEPARATOR, earlier->text);
 	strbuf_put(&text, goal_name(goal->kind));
 	put_argument(&text, goal, ar);
 	put_selection(&text, goal, ar);
-	return strbuf_to_arena(&text, ar);
+	return plan_goal_read(strbuf_to_arena(&text, ar), ar);
+}
+
+struct plan_goal plan_goal_undo(const struct plan_goal *done, struct arena *ar)
+{
+	return plan_goal_read(arena_printf(ar, UNDO "%s", done->text ? done->text : "plan"), ar);
 }
 
 /* Skips all but the last two folders of a log dir, and words that tell no plans apart. */
 static const char *skip_filler(const char *text)
 {
-	if (str_starts(text, GOAL_SELECTED))
-		return text + strlen(GOAL_SELECTED) - 1;
+	if (str_starts(text, SELECTED))
+		return text + strlen(SELECTED) - 1;
 	if (str_starts(text, "=all"))
 		return skip_filler(text + strlen("=all"));
 	if (!str_starts(text, ":/"))

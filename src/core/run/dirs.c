@@ -14,6 +14,8 @@ enum {
 
 #define RESUMES " After the broker's restart, Kafka may continue the move without a throttle."
 
+static const char dir_is_offline[] = "The broker has an offline log dir." RESUMES;
+
 struct dir_replica {
 	struct task *task;
 	struct dir_task *dt;
@@ -120,7 +122,7 @@ static void explain_missing_move(struct driver *dr, const struct dir_replica *re
 	if (re->logs.current && !re->logs.future && disks_offline(re->logs.br->disks) == 0)
 		run_set_uncleaned(dr->run, dr->cl, re->task->part, re->id, true);
 	if (disks_offline(re->logs.br->disks) > 0)
-		give_up(dr, re, "The broker has an offline log dir." RESUMES);
+		re->dt->attempt.error = dir_is_offline;
 	else if (re->logs.current && re->logs.future)
 		give_up(dr, re,
 			drive_text(dr, "A request outside this run moves it to %s.",
@@ -191,7 +193,7 @@ static const char *failure_of(struct driver *dr, const struct dir_replica *re)
 {
 	const struct disks *ds = re->logs.br ? re->logs.br->disks : NULL;
 	const char *why = re->dt->attempt.error;
-	bool may_resume = ds && disks_offline(ds) > 0 && !str_ends(why, RESUMES);
+	bool may_resume = ds && disks_offline(ds) > 0 && why != dir_is_offline;
 
 	return drive_text(dr, "The replica on broker %d %s %s: %s%s%s", re->id,
 		re->logs.current ? "didn't reach" : "wasn't seen in", re->wanted, why,

@@ -136,7 +136,6 @@ struct setting_memo {
 struct driver {
 	struct run *run;
 	struct driver_status status;
-	struct ids demoted;         /* by the goal */
 	const struct run_facts *fa; /* with the next three: valid during a call */
 	const struct cluster *cl;
 	mono_ms now;

@@ -4,7 +4,6 @@
 
 #include "base/hash.h"
 #include "core/change/address_map.h"
-#include "core/reassign/plan_goal.h"
 #include "core/run/run_counts.h"
 #include "core/throttles/throttle_advice.h"
 #include "drive.h"
@@ -14,7 +13,6 @@ struct driver *driver_new(struct run *run)
 	struct driver *dr = mem_zalloc(sizeof(*dr));
 
 	dr->run = run;
-	dr->demoted = goal_demoted(run->goal);
 	dr->scratch = arena_new(0);
 	dr->settings = map_new();
 	dr->unhealthy = map_new();
@@ -42,7 +40,6 @@ void driver_free(struct driver **pp)
 	for (size_t i = 0; i < dr->n_tasks; i++)
 		mem_free(&dr->tasks[i]);
 	mem_free(&dr->tasks);
-	ids_fini(&dr->demoted);
 	mem_free(&dr->task_of);
 	mem_free(&dr->queue);
 	mem_free(&dr->brokers);

@@ -148,7 +148,7 @@ static bool wants_election(const struct driver *dr, const struct task *task)
 
 	return !dr->run->settings.no_elect && first != task->pt->leader &&
 		(first != task->part->original.replicas[0] ||
-			plan_entry_demotes(&task->part->target, task->pt, &dr->demoted));
+			plan_entry_demotes(&task->part->target, task->pt, &dr->run->goal.demoted));
 }
 
 /* Only for the replicas that the run is responsible for: added ones, and the new leader. */

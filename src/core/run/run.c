@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/reassign/plan_goal.h"
 #include "core/run/part.h"
+#include "core/run/run_counts.h"
 #include "core/run/unmet.h"
 
 enum { ID_GOAL_MAX = 32 };
@@ -38,7 +39,7 @@ static struct run *begin(const char *goal, size_t n_parts, const struct cluster 
 
 	run->ar = arena_new(0);
 	run->id = make_id(run->ar, goal, now);
-	run->goal = copy_text(run->ar, goal);
+	run->goal = plan_goal_read(goal, run->ar);
 	run->cluster_id = copy_text(run->ar, cl->cluster_id);
 	run->started_at = run->watched_until = now;
 	run->parts = mem_array(n_parts + 1, sizeof(*run->parts));
@@ -46,34 +47,7 @@ static struct run *begin(const char *goal, size_t n_parts, const struct cluster 
 	return run;
 }
 
-static struct plan_entry copy_entry(
-	struct arena *ar, const char *topic, const struct plan_entry *entry)
-{
-	int32_t *ids = arena_alloc(ar, (entry->n_replicas + 1U) * sizeof(*ids));
-
-	for (size_t i = 0; i < entry->n_replicas; i++)
-		ids[i] = entry->replicas[i];
-	return (struct plan_entry){ topic, ids, plan_copy_dirs(ar, entry),
-		.partition = entry->partition, .n_replicas = entry->n_replicas };
-}
-
-/* The replicas that need a copy, from another broker or from another log dir. */
-static size_t count_copies(const struct plan_entry *target, const struct plan_entry *original)
-{
-	size_t n = target->n_replicas;
-
-	for (size_t i = 0; i < target->n_replicas; i++)
-		for (size_t k = 0; k < original->n_replicas; k++)
-			if (original->replicas[k] == target->replicas[i]) {
-				n -= !plan_dir(target, i) ||
-					str_same(target->dirs[i], original->dirs[k]);
-				break;
-			}
-	return n;
-}
-
-static void add_part(struct run *run, const struct plan_entry *target, const struct cluster *cl,
-	const struct ids *demoted)
+static void add_part(struct run *run, const struct plan_entry *target, const struct cluster *cl)
 {
 	const struct topic *tp = cluster_topic_find(cl, target->topic);
 	const struct partition *pt = part_lookup(cl, target);
@@ -87,16 +61,19 @@ static void add_part(struct run *run, const struct plan_entry *target, const str
 	original.n_replicas = partition_origin(pt, ids);
 	for (size_t i = 0; i < original.n_replicas; i++)
 		dirs[i] = part_logs(cl, target, ids[i]).dir;
-	size_t n_copies = count_copies(target, &original);
+	size_t n_copies = part_count_copies(&(struct run_part){ *target, .original = original });
 
-	if (n_copies == 0 && part_is_at(pt, target) && !plan_entry_demotes(target, pt, demoted))
+	if (n_copies == 0 && part_is_at(pt, target) &&
+		!plan_entry_demotes(target, pt, &run->goal.demoted))
 		return;
 	bool shares_topic = run->n_parts > 0 && str_same(part[-1].target.topic, tp->name);
 	const char *topic = shares_topic ? part[-1].target.topic : arena_strdup(run->ar, tp->name);
 	int64_t size = plan_partition_bytes(cl, tp, pt);
+	struct plan_entry bare = { NULL, target->replicas, target->dirs, .partition = pt->id,
+		.n_replicas = target->n_replicas };
 
-	part->target = copy_entry(run->ar, topic, target);
-	part->original = copy_entry(run->ar, topic, &original);
+	part->target = plan_entry_copy(&bare, topic, run->ar);
+	part->original = plan_entry_copy(&original, topic, run->ar);
 	part->identity = tp->identity;
 	for (size_t i = 0; i < target->n_replicas; i++)
 		part->reuses_old_copy |=
@@ -112,8 +89,7 @@ static void add_part(struct run *run, const struct plan_entry *target, const str
 struct run *run_new(const struct plan *plan, const struct cluster *cl,
 	const struct run_settings *settings, wall_ms now)
 {
-	struct run *run = begin(plan->goal, plan->n, cl, now);
-	struct ids demoted = goal_demoted(plan->goal);
+	struct run *run = begin(plan->goal.text, plan->n, cl, now);
 	struct dir_size *sizes =
 		arena_alloc(run->ar, (settings->plan.n_sizes + 1) * sizeof(*sizes));
 
@@ -126,8 +102,7 @@ struct run *run_new(const struct plan *plan, const struct cluster *cl,
 	run->settings.plan.accept = copy_text(run->ar, settings->plan.accept);
 	run->refuses_outages = true;
 	for (size_t i = 0; i < plan->n; i++)
-		add_part(run, &plan->v[i], cl, &demoted);
-	ids_fini(&demoted);
+		add_part(run, &plan->v[i], cl);
 	goal_count_staying(run, cl);
 	return run;
 }
@@ -149,7 +124,7 @@ struct run *run_new_cancel(const struct plan *partitions, const struct cluster *
 			dirs[i] = part_logs(cl, &target, ids[i]).future_dir;
 		target.replicas = ids;
 		target.dirs = dirs;
-		add_part(run, &target, cl, &(struct ids){ 0 });
+		add_part(run, &target, cl);
 	}
 	plan_free(&moving);
 	return run;
@@ -242,7 +217,7 @@ struct plan *run_inverse(const struct run *run, const struct cluster *cl)
 	struct plan *plan = plan_new();
 	const char *dirs[REPLICAS_MAX];
 
-	plan->goal = arena_printf(plan->ar, GOAL_UNDO "%s", run->goal ? run->goal : "plan");
+	plan->goal = plan_goal_undo(&run->goal, plan->ar);
 	for (size_t at = 0; at < run->n_parts; at++) {
 		const struct run_part *part = &run->parts[at];
 		struct plan_entry entry = part->original;

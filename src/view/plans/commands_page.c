@@ -15,7 +15,7 @@ static void put_throttles(struct strbuf *out, const struct plan_form *form, cons
 
 	if (rate > 0)
 		strbuf_printf(out, " --throttle %" PRId64, rate);
-	if (dir_rate > 0 && plan_form_names_dirs(form))
+	if (dir_rate > 0 && plan_names_dirs(form->ed->plan))
 		strbuf_printf(out, "%s--replica-alter-log-dirs-throttle %" PRId64, gap, dir_rate);
 	arena_free(&ar);
 }

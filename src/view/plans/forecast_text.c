@@ -244,17 +244,20 @@ const char *forecast_time_text(const struct forecast *fc, struct arena *ar)
 		fc->knows_writes ? "" : ", longer if producers write (not measured)");
 }
 
-static void add_totals(struct writer *wr, const struct forecast *fc)
+/* `hint` follows the time if that needs a throttle. */
+static void add_totals(struct writer *wr, const struct forecast *fc, const char *hint)
 {
 	const struct plan_line warning = { .severity = SEVERITY_WARNING, .partition = -1 };
 	struct arena *ar = wr->ar;
+	const char *time = forecast_time_text(fc, ar);
 
 	add_wrapped(wr, plain, "Copy", copy_text(fc, ar));
 	if (fc->n_left_out > 0)
 		add_wrapped(wr, plain, "",
 			arena_printf(ar, "not counted: %s with errors",
 				str_counted(ar, fc->n_left_out, "partition")));
-	add_wrapped(wr, fc->never ? warning : plain, "Time", forecast_time_text(fc, ar));
+	add_wrapped(wr, fc->never ? warning : plain, "Time",
+		time == no_throttle ? arena_printf(ar, "%s%s", time, hint) : time);
 	if (fc->limit.setting)
 		add_wrapped(wr, warning, "",
 			arena_printf(ar,
@@ -436,7 +439,7 @@ struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar)
 {
 	struct writer wr = { .ar = ar, .width = FORECAST_COLUMNS };
 
-	add_totals(&wr, fc);
+	add_totals(&wr, fc, "");
 	add_table(&wr, fc);
 	return take_lines(&wr);
 }
@@ -445,10 +448,7 @@ struct plan_lines forecast_total_lines(const struct forecast *fc, struct arena *
 {
 	struct writer wr = { .ar = ar, .width = FORECAST_COLUMNS };
 
-	add_totals(&wr, fc);
-	for (size_t i = 0; i < wr.n; i++)
-		if (str_ends(wr.v[i].text, no_throttle))
-			wr.v[i].text = arena_printf(ar, "%s. Press t to set one.", wr.v[i].text);
+	add_totals(&wr, fc, ". Press t to set one.");
 	return take_lines(&wr);
 }
 

@@ -227,14 +227,6 @@ bool plan_form_has_started(const struct plan_form *form)
 	return form->progress.phase != PLAN_NOT_RUNNING && form->progress.n_errors == 0;
 }
 
-bool plan_form_names_dirs(const struct plan_form *form)
-{
-	for (size_t i = 0; i < form->ed->plan->n; i++)
-		if (form->ed->plan->v[i].dirs)
-			return true;
-	return false;
-}
-
 bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_shown, mono_ms now)
 {
 	bool is_paced;

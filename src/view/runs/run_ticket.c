@@ -206,7 +206,7 @@ void run_ticket(const struct run_entry *entry, const struct cluster *cl, struct 
 	const char *const lines[][2] = {
 		{ "Run", run->id },
 		{ "Cluster", or_unknown(run->cluster_id) },
-		{ "Goal", run->goal ? run->goal : "not stated in the plan" },
+		{ "Goal", run->goal.text ? run->goal.text : "not stated in the plan" },
 		{ "Started",
 			arena_printf(ar, "%s UTC by %s on %s", time_text(run->started_at, ar),
 				or_unknown(run->user), or_unknown(run->host)) },

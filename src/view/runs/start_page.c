@@ -36,7 +36,7 @@ static void put_verdict(struct view *view)
 			"The cluster has changed, and the plan can't run. Press Esc to see why.");
 	else if (!plan_has_error(form->findings))
 		view_line(view, CELL_BUSY, "Nothing has been sent yet. Press Enter to confirm.");
-	else if (!form->is_additional && run_has_finding(form->findings, "other-moves"))
+	else if (!form->is_additional && plan_has_kind(form->findings, "other-moves"))
 		view_line(view, CELL_WRONG,
 			"Other moves are in progress. Press 5 to see them, or a to run next to "
 			"them.");
@@ -52,9 +52,9 @@ static bool removes_replicas(const struct run *run)
 	return false;
 }
 
-static const char *kafkas_part(const struct run *run)
+static const char *kafkas_part(const struct run *run, bool copies)
 {
-	if (run_has_copy(run, COPY_BETWEEN_BROKERS) || run_has_copy(run, COPY_BETWEEN_DIRS))
+	if (copies)
 		return "Copies each replica, and deletes the old copy only when the new copy has "
 		       "caught up. Clients continue to read and write.";
 	if (removes_replicas(run))
@@ -63,23 +63,20 @@ static const char *kafkas_part(const struct run *run)
 	return "Changes the order of the replicas at once. No data is copied or deleted.";
 }
 
-static void put_steps(struct page *pg, const struct run *run, size_t n_stopped)
+static void put_steps(struct page *pg, size_t n_stopped, bool elects, const char *kafka)
 {
-	bool has_copies = run_has_copy(run, COPY_BETWEEN_BROKERS);
-	bool has_dirs = run_has_copy(run, COPY_BETWEEN_DIRS);
-
 	page_printf(pg, "KAFOPS", CELL_NORMAL,
 		"Saves the current replicas and throttles, then starts the partitions step by "
 		"step. Waits if a broker is lost or a disk fills. At the end verifies the result%s "
 		"and restores the throttles.",
-		has_dirs && !has_copies ? "" : ", elects new preferred leaders");
+		elects ? ", elects new preferred leaders" : "");
 	if (n_stopped > 0)
 		page_printf(pg, "OUTAGE", CELL_WRONG,
 			"The clients of %s stop until the copy is in sync. A pause or a low "
 			"throttle prolongs that.",
 			str_counted(pg->text, n_stopped, "partition"));
 	else
-		page_text(pg, "KAFKA", kafkas_part(run), CELL_NORMAL);
+		page_text(pg, "KAFKA", kafka, CELL_NORMAL);
 	page_text(pg, "STOP",
 		"You can pause, stop, cancel or quit at any time. After you quit, Kafka finishes "
 		"the moving partitions, and you can resume the rest.",
@@ -91,19 +88,22 @@ static void describe(struct view *view)
 	const struct start_state *state = view->state;
 	const struct run *run = view->world->run_form->run;
 	struct page *pg = &view->page;
-	const char *throttle = run_throttle_text(run, pg->text);
+	bool has_copies = run_has_copy(run, COPY_BETWEEN_BROKERS);
+	bool has_dirs = run_has_copy(run, COPY_BETWEEN_DIRS);
+	int64_t rate = has_copies ? run->settings.plan.throttle : run->settings.plan.dir_throttle;
 
 	plan_describe_step(view, 4);
 	put_verdict(view);
 	run_put_findings(pg, view->world->run_form->findings);
-	if (run_has_copy(run, COPY_BETWEEN_BROKERS) || run_has_copy(run, COPY_BETWEEN_DIRS)) {
-		page_printf(pg, "THROTTLE",
-			str_starts(throttle, "none") ? CELL_DEGRADED : CELL_NORMAL,
-			"%s. Press t to change it, now or later.", throttle);
+	if (has_copies || has_dirs) {
+		page_printf(pg, "THROTTLE", rate > 0 ? CELL_NORMAL : CELL_DEGRADED,
+			"%s. Press t to change it, now or later.",
+			run_throttle_text(run, pg->text));
 		page_text(pg, "TIME", state->time, state->never ? CELL_WRONG : CELL_NORMAL);
 		page_gap(pg);
 	}
-	put_steps(pg, run, plan_stopped_partitions(view->world->form->ed->check));
+	put_steps(pg, plan_stopped_partitions(view->world->form->ed->check),
+		has_copies || !has_dirs, kafkas_part(run, has_copies || has_dirs));
 }
 
 const struct view_type start_page = {

@@ -7,6 +7,7 @@
 #include "core/model/model.h"
 #include "core/reassign/growth.h"
 #include "core/reassign/plan_check.h"
+#include "core/reassign/plan_goal.h"
 #include "tests/sim/runs/world.h"
 
 enum { RESUME_MS = 10000, CLOSE_MS = 1800000 };
@@ -140,7 +141,7 @@ static struct plan *plan_of(struct process *pr)
 {
 	struct plan *plan = plan_new();
 
-	plan->goal = pr->number == 1 ? "drain 1" : NULL;
+	plan->goal = plan_goal_read(pr->number == 1 ? "drain 1" : NULL, plan->ar);
 	EACH_PART (pr->w, pt) {
 		const char *dirs[BROKERS];
 

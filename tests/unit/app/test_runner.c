@@ -726,7 +726,7 @@ static void a_new_kind_of_finding_needs_another_confirmation_of_the_cancel(void 
 	fixture_plan_partition(fp, "two", 0)->out_of_sync = 8;
 	fixture_plan_apply(fp);
 	assert_int_equal(runner_confirm_cancel(bob.rn, &shown, "", &err), GATE_CHANGED);
-	assert_true(run_has_finding(shown, "out-of-sync"));
+	assert_true(plan_has_kind(shown, "out-of-sync"));
 	assert_false(runner_is_busy(bob.rn));
 
 	assert_int_equal(runner_confirm_cancel(bob.rn, &shown, "", &err), GATE_OK);

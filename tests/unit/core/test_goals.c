@@ -56,12 +56,11 @@ static void make(enum goal_kind kind, const char *arg)
 		plan = plan_new();
 	}
 	plan->n_findings = 0;
-	assert_true(goal_parse(&goal, kind, arg, NULL));
+	assert_true(goal_parse(&goal, kind, arg, plan->ar, NULL));
 	goal.replicas = replicas;
 	goal.n_replicas = n_replicas;
 	goal.topics = selection.n ? &selection : NULL;
 	goal_plan(plan, &goal, &(struct plan_facts){ .cl = fixture_plan_apply(fp) });
-	goal_fini(&goal);
 }
 
 /* Entries as "t0=1,2/d2", then findings as "warning:kind". */
@@ -102,13 +101,13 @@ static void malformed_arguments_are_refused(void **state)
 		"1=2" };
 	struct goal goal;
 
-	(void)state;
+	plan = plan_new();
 	for (size_t i = 0; i < sizeof(lists) / sizeof(*lists); i++)
-		assert_false(goal_parse(&goal, GOAL_DRAIN, lists[i], NULL));
-	assert_false(goal_parse(&goal, GOAL_REPLACE, "1", NULL));
-	assert_false(goal_parse(&goal, GOAL_REPLACE, "1=2,2=3", NULL));
-	assert_false(goal_parse(&goal, GOAL_FACTOR, "0", NULL));
-	assert_false(goal_parse(&goal, GOAL_DRAIN_DIR, "1:data", NULL));
+		assert_false(goal_parse(&goal, GOAL_DRAIN, lists[i], plan->ar, NULL));
+	assert_false(goal_parse(&goal, GOAL_REPLACE, "1", plan->ar, NULL));
+	assert_false(goal_parse(&goal, GOAL_REPLACE, "1=2,2=3", plan->ar, NULL));
+	assert_false(goal_parse(&goal, GOAL_FACTOR, "0", plan->ar, NULL));
+	assert_false(goal_parse(&goal, GOAL_DRAIN_DIR, "1:data", plan->ar, NULL));
 }
 
 static void a_plan_records_its_goal_and_origin(void **state)
@@ -116,7 +115,7 @@ static void a_plan_records_its_goal_and_origin(void **state)
 	(void)state;
 	given("----", "1,2", 10);
 	expect(GOAL_REPLACE, " 1 = 4, 2=3", "t0=4,3");
-	assert_string_equal(plan->goal, "replace 1=4,2=3");
+	assert_string_equal(plan->goal.text, "replace 1=4,2=3");
 	assert_int_equal(plan->v[0].n_from, 2);
 	assert_int_equal(plan->v[0].from[0], 1);
 }
@@ -531,17 +530,56 @@ static void the_text_of_a_goal_keeps_its_limits(void **state)
 	static const char *const texts[] = { "drain 8 --to 11,12 --exclude-topic (a|b).*",
 		"rebalance --exclude-brokers 3 --tolerance 2.5 --max-bytes 500GB",
 		"free 3:/a=b=2TiB", "free 3:/a=all", "demote 3,4", "replace-lost", "to 2,4" };
-	struct goal goal;
 
 	plan = plan_new();
 	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++) {
-		const char *text = texts[i];
+		struct plan_goal read = plan_goal_read(texts[i], plan->ar);
 
-		assert_true(goal_read(&goal, &text));
-		assert_string_equal(goal_text(&goal, plan->ar), texts[i]);
-		goal_fini(&goal);
+		assert_non_null(read.only);
+		assert_string_equal(plan_goal_add(&plan->goal, read.only, plan->ar).text, texts[i]);
 	}
-	assert_false(goal_read(&goal, &(const char *){ "undo drain 8" }));
+	assert_int_equal(plan_goal_read("undo drain 8", plan->ar).n, 0);
+}
+
+static void several_goals_are_summed_up(void **state)
+{
+	plan = plan_new();
+	struct plan_goal all = plan_goal_read(
+		"drain 1,2,3,4,5 --to 9 and --demote 6 and --replace 5=7 and --free 8:/d=all",
+		plan->ar);
+
+	assert_int_equal(all.n, 4);
+	assert_null(all.only);
+	assert_string_equal(all.title, "drain 1,2,3,4,5");
+	assert_string_equal(all.later, "demote 6 and --replace 5=7 and --free 8:/d=all");
+	assert_string_equal(ids_text(all.drained.v, all.drained.n, plan->ar), "1,2,3,4,5");
+	assert_string_equal(ids_text(all.targets.v, all.targets.n, plan->ar), "9,7");
+	assert_string_equal(ids_text(all.demoted.v, all.demoted.n, plan->ar), "6");
+	assert_ptr_equal(all.emptier, &all.v[3]);
+	assert_true(all.has_options);
+}
+
+static void a_selection_or_an_undo_drains_no_broker(void **state)
+{
+	plan = plan_new();
+	struct plan_goal some = plan_goal_read("drain 1 --selected 3 replicas", plan->ar);
+	struct plan_goal undo = plan_goal_undo(&some, plan->ar);
+
+	assert_string_equal(some.selection, "3 replicas");
+	assert_false(some.has_options || some.is_undo);
+	assert_string_equal(undo.text, "undo drain 1 --selected 3 replicas");
+	assert_true(undo.is_undo);
+	assert_int_equal(some.drained.n + undo.drained.n, 0);
+}
+
+static void a_foreign_text_stays_and_demands_nothing(void **state)
+{
+	plan = plan_new();
+	struct plan_goal foreign = plan_goal_read("drain the old rack", plan->ar);
+
+	assert_string_equal(foreign.text, "drain the old rack");
+	assert_int_equal(foreign.n, 0);
+	assert_null(foreign.only);
 }
 
 static void limits_must_fit_the_cluster(void **state)
@@ -766,7 +804,7 @@ static void all_is_a_size_in_any_case(void **state)
 {
 	given("--", "1", 10);
 	expect(GOAL_FREE, "1:/d1= ALL ", "t0=2");
-	assert_string_equal(plan->goal, "free 1:/d1=all");
+	assert_string_equal(plan->goal.text, "free 1:/d1=all");
 }
 
 /* Brokers 4 to 6 lower the mean, and can't take a leader. */
@@ -841,7 +879,7 @@ static void a_goal_moves_only_the_selected_replicas(void **state)
 	select_replica(0, 1);
 	expect(GOAL_DRAIN, "1 --to 3", "t0=3,2 t2=3,2 info:not-selected");
 	expect(GOAL_FREE, "1:/d1=all", "t0=1/d2,2 t2=1/d2,2");
-	assert_string_equal(plan->goal, "free 1:/d1=all --selected 2 replicas");
+	assert_string_equal(plan->goal.text, "free 1:/d1=all --selected 2 replicas");
 	expect(GOAL_DRAIN_DIR, "1:/d1", "t0=1/d2,2 t2=1/d2,2");
 	expect(GOAL_TO, "4", "t0=4,2 t2=4,2");
 	n_replicas = 0;
@@ -858,7 +896,7 @@ static void a_second_goal_starts_where_the_first_ends(void **state)
 	expect(GOAL_DRAIN, "1 --to 3", "t0=3/d2,2 t1=2,3/d2");
 	expect(GOAL_DRAIN, "2", "t0=3/d2,4 t1=4,3/d2");
 	assert_int_equal(plan->v[0].from[0], 1);
-	assert_string_equal(plan->goal, "drain-dir 3:/d1 and --drain 1 --to 3 and --drain 2");
+	assert_string_equal(plan->goal.text, "drain-dir 3:/d1 and --drain 1 --to 3 and --drain 2");
 }
 
 UNIT_MAIN()
@@ -902,6 +940,9 @@ UNIT_MAIN()
 		TEST(the_totals_of_the_leaders_come_second_to_a_selected_topic),
 		TEST(a_dropped_preferred_leader_is_followed_by_an_in_sync_replica),
 		TEST(the_text_of_a_goal_keeps_its_limits),
+		TEST(several_goals_are_summed_up),
+		TEST(a_selection_or_an_undo_drains_no_broker),
+		TEST(a_foreign_text_stays_and_demands_nothing),
 		TEST(limits_must_fit_the_cluster),
 		TEST(limits_choose_the_targets_and_the_topics),
 		TEST(a_rebalance_keeps_to_its_limits),

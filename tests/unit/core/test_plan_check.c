@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Each kind of finding of a plan's check, and when it stays away. */
+#include "core/reassign/plan_goal.h"
 #include "plan_world.h"
 #include "tests/lib/unit.h"
 
@@ -418,10 +419,10 @@ CLAIM(a_drain_that_leaves_replicas_is_a_warning)
 {
 	fixture_plan_topic(fp, "u", "4", MB);
 	apply();
-	plan->goal = "drain 9,2";
+	plan->goal = plan_goal_read("drain 9,2", plan->ar);
 	assert_list("1,4", "W:broker-not-empty", "t 1: Broker 2 still has 1 partition ");
 	set("t", 1, "4,3");
-	plan->goal = "replace 2=4";
+	plan->goal = plan_goal_read("replace 2=4", plan->ar);
 	assert_found("", "");
 }
 
@@ -432,7 +433,7 @@ CLAIM(a_move_off_a_drained_broker_neither_counts_nor_hides_other_replicas)
 	fixture_plan_partition(fp, "moving", 0)->removing = 1 << 2;
 	apply();
 	plan_check_free(&check);
-	plan->goal = "drain 2";
+	plan->goal = plan_goal_read("drain 2", plan->ar);
 	plan_report(plan, NULL, SEVERITY_WARNING, "left-out", "Already moving.")->broker = 2;
 	check = plan_check_new(plan, &facts);
 	assert_list("1,4", "W:left-out W:broker-not-empty W:other-moves", "still has 1 partition ");
@@ -473,11 +474,11 @@ CLAIM(a_named_dir_of_a_new_replica_is_unsafe_with_the_newer_tool)
 
 CLAIM(an_entry_that_misses_the_goal_is_marked)
 {
-	plan->goal = "drain 1";
+	plan->goal = plan_goal_read("drain 1", plan->ar);
 	assert_list("1,3", "W:broker-not-empty W:goal-missed", "t 0: Broker 1 is in the list");
-	plan->goal = "replication-factor 3";
+	plan->goal = plan_goal_read("replication-factor 3", plan->ar);
 	assert_found("W:goal-missed", "2 replicas, but the goal is 3");
-	plan->goal = "drain-dir 2:/d1";
+	plan->goal = plan_goal_read("drain-dir 2:/d1", plan->ar);
 	assert_list("1,2/d2", "W:dir-not-empty", "still has 1 replica ");
 	set("t", 1, "2/d2,3");
 	assert_found("", "");
@@ -489,15 +490,15 @@ CLAIM(a_drain_names_a_queued_deletion_as_the_cause)
 	fixture_plan_topic(fp, "u", "1", MB);
 	apply();
 	fixture_children(fp->fx, "/admin/delete_topics", (const char *[]){ "u", NULL });
-	plan->goal = "drain 1";
+	plan->goal = plan_goal_read("drain 1", plan->ar);
 	assert_list("3,2", "W:broker-not-empty", "queued for deletion");
 }
 
 CLAIM(filling_an_empty_broker_is_a_warning_unless_the_goal_names_it)
 {
-	plan->goal = "drain 1";
+	plan->goal = plan_goal_read("drain 1", plan->ar);
 	assert_list("4,2", "W:empty-target", "broker 4");
-	plan->goal = "add 4";
+	plan->goal = plan_goal_read("add 4", plan->ar);
 	assert_found("", "");
 }
 
@@ -684,15 +685,15 @@ CLAIM(a_deletion_that_waits_for_the_drained_broker_is_named)
 	fixture_plan_broker(fp, 1)->is_down = true;
 	apply();
 	fixture_children(fp->fx, "/admin/delete_topics", (const char *[]){ "u", NULL });
-	plan->goal = "replace 1=3";
+	plan->goal = plan_goal_read("replace 1=3", plan->ar);
 	assert_list("3,2", "W:broker-not-empty", "is waiting for this broker");
 }
 
 CLAIM(a_replacement_names_only_one_empty_broker)
 {
-	plan->goal = "replace 1=4";
+	plan->goal = plan_goal_read("replace 1=4", plan->ar);
 	assert_list("4,2", "", "");
-	plan->goal = "replace 1=2";
+	plan->goal = plan_goal_read("replace 1=2", plan->ar);
 	assert_found("W:empty-target", "broker 4");
 }
 
@@ -724,7 +725,7 @@ CLAIM(a_topic_id_that_was_replaced_can_stop_producers)
 
 CLAIM(a_demotion_names_the_partitions_that_keep_their_leader)
 {
-	plan->goal = "demote 1";
+	plan->goal = plan_goal_read("demote 1", plan->ar);
 	assert_list("2,1", "I:order-only", "1 -> 2");
 	assert_list("1,2", "W:goal-missed I:no-change", "Broker 1 stays the leader");
 	fixture_plan_partition(fp, "t", 0)->out_of_sync = 1 << 1;
@@ -734,7 +735,7 @@ CLAIM(a_demotion_names_the_partitions_that_keep_their_leader)
 
 CLAIM(a_replica_in_an_offline_dir_is_no_successor)
 {
-	plan->goal = "demote 1";
+	plan->goal = plan_goal_read("demote 1", plan->ar);
 	fixture_plan_partition(fp, "t", 0)->dirs[1] = 1;
 	fixture_plan_broker(fp, 2)->offline_dirs = 1 << 1;
 	fixture_plan_apply(fp);
@@ -745,18 +746,18 @@ CLAIM(a_replica_in_an_offline_dir_is_no_successor)
 
 CLAIM(a_successor_that_the_goal_bars_is_not_called_missing)
 {
-	plan->goal = "demote 1,2";
+	plan->goal = plan_goal_read("demote 1,2", plan->ar);
 	assert_list("1,2", "W:no-successor I:no-change", "demotes or excludes");
-	plan->goal = "demote 1 --exclude-brokers 2";
+	plan->goal = plan_goal_read("demote 1 --exclude-brokers 2", plan->ar);
 	assert_list("1,2", "W:no-successor I:no-change", "demotes or excludes");
 }
 
 CLAIM(an_edit_against_a_limit_of_the_goal_is_a_warning)
 {
-	plan->goal = "rebalance --exclude-brokers 3";
+	plan->goal = plan_goal_read("rebalance --exclude-brokers 3", plan->ar);
 	assert_list("1,3", "W:goal-missed", "doesn't allow it as a target");
 	assert_list("1,4", "", "");
-	plan->goal = "to 2,4 --topic t";
+	plan->goal = plan_goal_read("to 2,4 --topic t", plan->ar);
 	assert_list("1,4", "W:goal-missed", "Broker 1 is in the list");
 }
 

@@ -80,7 +80,7 @@ static void the_draft_has_its_finding_its_plan_and_its_edit(void **state)
 	struct plan_editor *ed = plan_draft_read(&draft, &fa, &is_whole);
 
 	assert_true(is_whole);
-	assert_string_equal(ed->plan->goal, "drain 1");
+	assert_string_equal(ed->plan->goal.text, "drain 1");
 	assert_int_equal(ed->plan->n, 8);
 	assert_int_equal(ed->plan->findings[0].n_staying, 41);
 	assert_int_equal(ed->plan->v[0].replicas[0], 2);

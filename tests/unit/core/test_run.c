@@ -10,6 +10,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/reassign/plan_goal.h"
 #include "core/run/run_check.h"
 #include "core/run/shares.h"
 #include "core/run/unmet.h"
@@ -210,7 +211,7 @@ static void make_run(struct run_settings settings)
 	entry(0, 1, 2, "/d1");
 	entry(1, 3, 2, NULL);
 	entry(2, 3, 2, "/d2");
-	plan->goal = "Drain-dir 2:/var/lib/kafka/D1";
+	plan->goal = plan_goal_read("Drain-dir 2:/var/lib/kafka/D1", plan->ar);
 	run = run_new(plan, facts.cl, &settings, facts.now);
 }
 
@@ -387,7 +388,7 @@ static void a_move_out_of_a_cordoned_log_dir_cannot_be_cancelled(void **state)
 static void drain_one_partition(void)
 {
 	entry(0, 3, 2, NULL);
-	plan->goal = "drain 1";
+	plan->goal = plan_goal_read("drain 1", plan->ar);
 	run = run_new(plan, facts.cl, &(struct run_settings){ .no_elect = true }, facts.now);
 	driver = driver_new(run);
 	fixture_plan_partition(fp, "t", 0)->replicas[0] = 3;
@@ -735,7 +736,7 @@ static void each_goal_is_checked_at_the_end(void **state)
 	drain_one_partition();
 	step_to_the_end();
 	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
-		run->goal = cases[i].goal;
+		run->goal = plan_goal_read(cases[i].goal, run->ar);
 		assert_string_equal(goal_result(run, facts.cl), cases[i].result);
 		assert_int_equal(run->is_goal_missed, cases[i].is_missed);
 	}

@@ -85,9 +85,8 @@ static const char *drain(int64_t throttle)
 	const char *text = "";
 	struct goal goal;
 
-	assert_true(goal_parse(&goal, GOAL_DRAIN, "1", NULL));
+	assert_true(goal_parse(&goal, GOAL_DRAIN, "1", plan->ar, NULL));
 	goal_plan(plan, &goal, &fa);
-	goal_fini(&goal);
 	run = run_new(plan, cl, &(struct run_settings){ .plan = fa.settings }, now.now);
 	run_check_start(plan, run, &now, false);
 	struct plan_check *check = plan_check_new(plan, &fa);
@@ -219,7 +218,7 @@ CLAIM(an_undo_warns_of_topics_that_it_cannot_identify)
 	plan_free(&plan);
 	plan = run_inverse(run, cl);
 	assert_int_equal(plan->n, 1);
-	assert_true(run_has_finding(plan, "topics-unconfirmed"));
+	assert_true(plan_has_kind(plan, "topics-unconfirmed"));
 }
 
 CLAIM(an_unlisted_topic_is_not_called_deleted_while_a_broker_has_it)
@@ -515,9 +514,8 @@ CLAIM(a_demotion_elects_where_the_order_is_right_already)
 
 	for (int i = 0; i < 10; i++) /* until the model believes the new list */
 		poll("leader=2 epoch=1 replicas=1,2 isr=1,2 id=1");
-	assert_true(goal_parse(&goal, GOAL_DEMOTE, "2", NULL));
+	assert_true(goal_parse(&goal, GOAL_DEMOTE, "2", plan->ar, NULL));
 	goal_plan(plan, &goal, &fa);
-	goal_fini(&goal);
 	struct plan_check *check = plan_check_new(plan, &fa);
 
 	assert_int_equal(plan_check_effect(check, 0).change, PLAN_LEADER);

@@ -46,17 +46,19 @@ static int tear_down(void **state)
 static const char *make(const char *text)
 {
 	struct strset topics = { 0 };
-	struct goal goal;
 
 	cl = fixture_plan_apply(fp);
 	plan_free(&plan);
 	plan = plan_new();
-	assert_true(goal_read(&goal, &text));
+	struct plan_goal read = plan_goal_read(text, plan->ar);
+
+	assert_int_equal(read.n, 1);
+	struct goal goal = read.v[0];
+
 	strset_fill(&topics, (const char *[]){ "t" }, 1);
 	goal.topics = goal.had_selection ? &topics : NULL;
 	goal_plan(plan, &goal, &(struct plan_facts){ .cl = cl });
 	reversal_check(plan, &goal, cl, &list, now);
-	goal_fini(&goal);
 	strset_fini(&topics);
 	assert_false(plan_has_error(plan));
 	for (size_t i = 0; i < plan->n_findings; i++)

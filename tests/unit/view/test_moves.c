@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/problems/problems.h"
+#include "core/reassign/plan_goal.h"
 #include "core/run/run_check.h"
 #include "tests/lib/casefile.h"
 #include "tests/lib/fixture_logdirs.h"
@@ -574,7 +575,7 @@ static void start_run(void)
 	struct plan *plan = plan_new();
 
 	load("fixture-a.zktree");
-	plan->goal = "drain 1";
+	plan->goal = plan_goal_read("drain 1", plan->ar);
 	for (int32_t i = 0; i < 2; i++)
 		plan_set(plan,
 			&(struct plan_entry){

@@ -232,7 +232,7 @@ static void a_snapshot_has_the_edits_and_the_warnings_that_still_count(void **st
 	struct plan_entry entry = { "a", (int32_t[]){ 1, 5 }, .n_replicas = 2 };
 	struct plan *plan = plan_new();
 
-	plan->goal = "drain 2";
+	plan->goal = plan_goal_read("drain 2", plan->ar);
 	plan_set(plan, &entry);
 	plan_report(plan, &entry, SEVERITY_WARNING, "edited", "This ends with the edit.");
 	plan_report(plan, NULL, SEVERITY_WARNING, "left-out", "This stays.");
@@ -241,7 +241,7 @@ static void a_snapshot_has_the_edits_and_the_warnings_that_still_count(void **st
 	plan = plan_edit_snapshot(form.ed, &(struct goal){ .kind = GOAL_FIX_RACKS });
 	plan_form_take(&form, plan_editor_new(plan, &form.fa), "x");
 	assert_string_equal(entries(form.ed), "a 0 1,4 any;");
-	assert_string_equal(form.ed->plan->goal, "drain 2");
+	assert_string_equal(form.ed->plan->goal.text, "drain 2");
 	assert_int_equal(form.ed->plan->n_findings, 1);
 	assert_string_equal(form.ed->plan->findings[0].text, "This stays.");
 }
@@ -250,13 +250,12 @@ static void add_drain(const char *broker, struct replica_name replica)
 {
 	struct goal goal;
 
-	assert_true(goal_parse(&goal, GOAL_DRAIN, broker, NULL));
+	assert_true(goal_parse(&goal, GOAL_DRAIN, broker, form.ed->plan->ar, NULL));
 	goal.replicas = &replica;
 	goal.n_replicas = 1;
 	struct plan *plan = plan_edit_snapshot(form.ed, &goal);
 
 	goal_plan(plan, &goal, &form.fa);
-	goal_fini(&goal);
 	plan_form_take(&form, plan_editor_new(plan, &form.fa), "x");
 }
 
@@ -371,10 +370,9 @@ static void a_draft_remembers_which_replicas_the_goal_leaves(void **state)
 	bool is_whole;
 
 	strset_fill(&form.scope.topics, (const char *[]){ "a" }, 1);
-	assert_true(goal_parse(&goal, GOAL_DRAIN, "1", NULL));
+	assert_true(goal_parse(&goal, GOAL_DRAIN, "1", plan->ar, NULL));
 	goal.topics = &form.scope.topics;
 	goal_plan(plan, &goal, &form.fa);
-	goal_fini(&goal);
 	plan_form_take(&form, plan_editor_new(plan, &form.fa), "x");
 	n_warnings = plan_check_totals(form.ed->check).n_warnings;
 	plan_form_take(&form, plan_draft_read(&form.ed->draft, &form.fa, &is_whole), "x");

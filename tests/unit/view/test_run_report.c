@@ -10,6 +10,7 @@
 #include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/reassign/plan_goal.h"
 #include "tests/lib/fixture_plan.h"
 #include "tests/lib/unit.h"
 #include "view/runs/run_report.h"
@@ -27,7 +28,7 @@ static int set_up(void **state)
 
 	fp = fixture_plan_new(3);
 	clock_ms = 0;
-	plan->goal = "drain 1";
+	plan->goal = plan_goal_read("drain 1", plan->ar);
 	for (int32_t i = 0; i < PARTS; i++) {
 		*fixture_plan_partition(fp, "orders", i) =
 			(struct fixture_partition){ { 1, 2 }, .n_replicas = 2, .bytes = 1024 };

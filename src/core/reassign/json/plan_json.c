@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "base/array.h"
+#include "core/reassign/plan_goal.h"
 #include "plan_json_paste.h"
 #include "plan_json_reader.h"
 
@@ -266,7 +267,9 @@ static enum plan_text read_top(
 		if (top.field == TOP_VERSION) {
 			read_version(rd);
 		} else if (top.field == TOP_GOAL) {
-			into->goal = reader_string(rd, "\"goal\"", SEVERITY_WARNING, into->ar);
+			into->goal = plan_goal_read(
+				reader_string(rd, "\"goal\"", SEVERITY_WARNING, into->ar),
+				into->ar);
 		} else if (top.field == TOP_THROTTLE) {
 			into->throttle = read_rate(rd);
 		} else if (top.field == TOP_DIR_THROTTLE) {
@@ -311,7 +314,7 @@ static enum plan_text read_text(struct plan *plan, const char *text, size_t n, e
 		found = PLAN_TEXT_UNREADABLE;
 	if (found != PLAN_TEXT_PLAN) {
 		into->n = 0;
-		into->goal = NULL;
+		into->goal = (struct plan_goal){ 0 };
 		into->throttle = into->dir_throttle = 0;
 	}
 	reader_fini(&rd);

@@ -34,9 +34,9 @@ static void put_entry(struct strbuf *out, const struct plan_entry *entry, bool w
 void plan_write(struct strbuf *out, const struct plan *plan, bool with_origin)
 {
 	strbuf_put(out, "{\"version\":1,");
-	if (with_origin && plan->goal) {
+	if (with_origin && plan->goal.text) {
 		strbuf_put(out, "\"goal\":");
-		json_write_text(out, plan->goal);
+		json_write_text(out, plan->goal.text);
 		strbuf_putc(out, ',');
 	}
 	if (with_origin && plan->throttle > 0)

@@ -177,14 +177,6 @@ static void check_partition(struct plan *out, const struct plan_entry *entry,
 	check_dirs(out, entry, cl);
 }
 
-bool run_has_finding(const struct plan *plan, const char *kind)
-{
-	for (size_t i = 0; i < plan->n_findings; i++)
-		if (str_same(plan->findings[i].kind, kind))
-			return true;
-	return false;
-}
-
 struct plan *run_check_cancel(const struct plan *partitions, const struct run_facts *fa)
 {
 	struct plan *out = part_list_moving(partitions, fa->cl);

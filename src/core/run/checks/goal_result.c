@@ -151,41 +151,45 @@ static bool is_drain(const struct goal *goal)
 void goal_count_staying(struct run *run, const struct cluster *cl)
 {
 	struct identity newest = { 0 };
-	const char *text = run->goal;
 	size_t cap = 0;
 
 	for (size_t t = 0; t < cl->n_topics; t++)
 		if (!identity_is_known(&newest) ||
 			identity_is_newer(&cl->topics[t]->identity, &newest))
 			newest = cl->topics[t]->identity;
-	for (struct goal goal; goal_read(&goal, &text); goal_fini(&goal))
-		for (size_t i = 0; is_drain(&goal) && i < goal.brokers.n; i++) {
-			int32_t id = goal.brokers.v[i];
+	for (size_t g = 0; g < run->goal.n; g++) {
+		const struct goal *goal = &run->goal.v[g];
+
+		for (size_t i = 0; is_drain(goal) && i < goal->brokers.n; i++) {
+			int32_t id = goal->brokers.v[i];
 			struct run_staying staying = { id,
-				(int32_t)remainder_of(run, cl, id, goal.dir).n_outside, newest };
+				(int32_t)remainder_of(run, cl, id, goal->dir).n_outside, newest };
 
 			if (!staying_on(run, id))
 				*array_push(run->staying, run->n_staying, cap) = staying;
 		}
+	}
 }
 
 /* Screens ask again and again, so a balance, which reads every size, is only checked at the end. */
 static const char *describe(struct goal_check *ck, bool is_at_end)
 {
-	const char *text = ck->run->goal;
 	bool is_whole = true;
 	struct strbuf out;
 
 	strbuf_init(&out);
-	for (struct goal goal; goal_read(&goal, &text); goal_fini(&goal)) {
-		for (size_t i = 0; is_drain(&goal) && i < goal.brokers.n; i++)
-			ck->is_missed |= !put_result(&out, ck, goal.brokers.v[i], goal.dir);
-		if (goal_balances_brokers(goal.kind) && !is_at_end)
+	for (size_t g = 0; g < ck->run->goal.n; g++) {
+		const struct goal *goal = &ck->run->goal.v[g];
+
+		for (size_t i = 0; is_drain(goal) && i < goal->brokers.n; i++)
+			ck->is_missed |= !put_result(&out, ck, goal->brokers.v[i], goal->dir);
+		if (goal_balances_brokers(goal->kind) && !is_at_end)
 			is_whole = false;
-		else if (!is_drain(&goal))
-			goal_put_state(&out, ck, &goal);
+		else if (!is_drain(goal))
+			goal_put_state(&out, ck, goal);
 	}
-	text = strbuf_to_arena(&out, ck->ar);
+	const char *text = strbuf_to_arena(&out, ck->ar);
+
 	return is_whole && *text ? text : NULL;
 }
 
@@ -226,14 +230,6 @@ static bool has_partial_size(const struct run *run, const struct cluster *cl)
 	return false;
 }
 
-static bool has_kind(const struct plan *plan, const char *kind)
-{
-	for (size_t i = 0; i < plan->n_findings; i++)
-		if (str_same(plan->findings[i].kind, kind))
-			return true;
-	return false;
-}
-
 /* Only the goal knows its bands, so it plans again. The run's topics stand for a selection. */
 static bool plan_again(
 	const struct run *run, const struct cluster *cl, struct goal goal, bool *is_balanced)
@@ -247,9 +243,9 @@ static bool plan_again(
 	strset_fill(&topics, names, run->n_parts);
 	goal.topics = goal.had_selection ? &topics : NULL;
 	goal_plan(plan, &goal, &(struct plan_facts){ cl, .settings = run->settings.plan });
-	*is_balanced = plan->n == 0 && !has_kind(plan, "not-balanced") &&
-		!has_kind(plan, "leaders-not-balanced");
-	bool is_known = !plan_has_error(plan) && !has_kind(plan, "planned-by-count");
+	*is_balanced = plan->n == 0 && !plan_has_kind(plan, "not-balanced") &&
+		!plan_has_kind(plan, "leaders-not-balanced");
+	bool is_known = !plan_has_error(plan) && !plan_has_kind(plan, "planned-by-count");
 
 	strset_fini(&topics);
 	plan_free(&plan);
@@ -259,15 +255,9 @@ static bool plan_again(
 
 bool goal_check_balance(const struct run *run, const struct cluster *cl, bool *is_balanced)
 {
-	const char *rest = run->goal;
-	struct goal goal;
+	const struct goal *goal = run->goal.only;
 
-	if (!run->ended_at.ms || !goal_read(&goal, &rest))
-		return false;
-	bool is_known = goal_is_balance(goal.kind) && !rest && !goal.had_replicas &&
+	return run->ended_at.ms && goal && goal_is_balance(goal->kind) && !goal->had_replicas &&
 		cluster_assignments_are_whole(cl) && !has_partial_size(run, cl) &&
-		plan_again(run, cl, goal, is_balanced);
-
-	goal_fini(&goal);
-	return is_known;
+		plan_again(run, cl, *goal, is_balanced);
 }

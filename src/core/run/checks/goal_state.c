@@ -5,18 +5,11 @@
  */
 #include "goal_state.h"
 
-#include <string.h>
-
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
 
 enum { NAMED_TOPICS_MAX = 3 };
-
-static bool has(const struct ids *list, int32_t id)
-{
-	return ids_has(list->v, list->n, id);
-}
 
 static const char *counted(const struct goal_check *ck, size_t n, const char *noun)
 {
@@ -60,7 +53,7 @@ static void put_remains(struct strbuf *out, struct goal_check *ck, struct remain
 static bool has_other_in_sync(const struct goal *goal, const struct partition *pt)
 {
 	for (size_t i = 0; i < pt->n_isr; i++)
-		if (!has(&goal->brokers, pt->isr[i]) && !has(&goal->excluded, pt->isr[i]))
+		if (!goal_names(goal, pt->isr[i]) && !goal_excludes(goal, pt->isr[i]))
 			return true;
 	return false;
 }
@@ -141,7 +134,7 @@ static void put_targets(struct strbuf *out, struct goal_check *ck, const struct 
 		last = tp ? tp : last;
 		for (size_t p = 0; tp && p < tp->n_parts; p++)
 			for (size_t i = 0; i < tp->parts[p].n_replicas; i++)
-				n_elsewhere += !has(&goal->brokers, tp->parts[p].ids[i]);
+				n_elsewhere += !goal_names(goal, tp->parts[p].ids[i]);
 	}
 	if (!last)
 		return;
@@ -229,7 +222,7 @@ static struct broker_range range_of(const struct goal_check *ck, const struct go
 		const struct broker *br = ck->cl->brokers[i];
 		int64_t value = ta->brokers[i][measure];
 
-		if (!br->up || br->replicas == 0 || has(&goal->excluded, br->id) ||
+		if (!br->up || br->replicas == 0 || goal_excludes(goal, br->id) ||
 			(goal->kind == GOAL_SPREAD_LEADERS && ta->brokers[i][REPLICAS] == 0))
 			continue;
 		range.least = value < range.least ? value : range.least;
@@ -298,8 +291,7 @@ void goal_put_state(struct strbuf *out, struct goal_check *ck, const struct goal
 		put_leaders(&text, ck, goal, goal->brokers.v[i]);
 	if (goal->kind == GOAL_REPLACE_LOST)
 		put_lost(&text, ck, goal);
-	else if (goal->kind == GOAL_TO && !goal->had_replicas &&
-		!strstr(ck->run->goal, GOAL_SEPARATOR))
+	else if (goal->kind == GOAL_TO && !goal->had_replicas && ck->run->goal.only)
 		put_targets(&text, ck, goal);
 	else if (goal->kind == GOAL_FREE)
 		put_freed(&text, ck, goal);

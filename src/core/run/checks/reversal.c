@@ -2,15 +2,11 @@
 /* Finds the recent runs that a new plan would undo, and the limit of its goal that avoids this. */
 #include "core/run/reversal.h"
 
-#include <string.h>
-
 #include "base/array.h"
 #include "base/str.h"
 #include "core/run/part.h"
 
 enum { RECENT_MS = 7 * 24 * 3600 * 1000, NAMED_TOPICS_MAX = 8 };
-
-static const char finding_kind[] = "undoes-run";
 
 /* One run, compared with the new plan. */
 struct reversal {
@@ -28,11 +24,6 @@ struct relief {
 	int32_t broker;
 };
 
-static bool has(const struct plan_entry *entry, int32_t broker)
-{
-	return ids_has(entry->replicas, entry->n_replicas, broker);
-}
-
 static int32_t first_of(const struct plan_entry *entry)
 {
 	return entry->n_replicas > 0 ? entry->replicas[0] : BROKER_NONE;
@@ -49,8 +40,7 @@ static bool is_in_effect(const struct cluster *cl, const struct run_part *part)
 
 static bool matters(const struct run *run, const struct cluster *cl, wall_ms now)
 {
-	if (!run || (run->goal && str_starts(run->goal, GOAL_UNDO)) ||
-		run->mode == RUN_CANCELLING ||
+	if (!run || run->goal.is_undo || run->mode == RUN_CANCELLING ||
 		(run->ended_at.ms && now.ms - run->ended_at.ms > RECENT_MS))
 		return false;
 	for (size_t i = 0; i < run->n_parts; i++)
@@ -63,10 +53,18 @@ static bool matters(const struct run *run, const struct cluster *cl, wall_ms now
 static bool is_reported(const struct plan *plan, const struct run *run)
 {
 	for (size_t i = 0; i < plan->n_findings; i++)
-		if (str_same(plan->findings[i].kind, finding_kind) &&
-			strstr(plan->findings[i].text, run->id))
+		if (str_same(plan->findings[i].run, run->id))
 			return true;
 	return false;
+}
+
+static void warn(const struct reversal *rv, int32_t broker, const char *text)
+{
+	struct plan_finding *fi =
+		plan_report(rv->plan, NULL, SEVERITY_WARNING, "undoes-run", "%s", text);
+
+	fi->broker = broker;
+	fi->run = arena_strdup(rv->plan->ar, rv->run->id);
 }
 
 static struct plan_entry origin_of(const struct plan_entry *entry)
@@ -80,7 +78,7 @@ static bool refills(const struct cluster *cl, struct relief relief, struct plan_
 	const struct plan_entry *after)
 {
 	int32_t id = relief.broker;
-	bool adds = has(after, id) && !has(&before, id);
+	bool adds = plan_entry_has(after, id) && !plan_entry_has(&before, id);
 
 	if (relief.goal->kind == GOAL_DEMOTE)
 		return first_of(after) == id && first_of(&before) != id;
@@ -134,11 +132,13 @@ static void check_relief(struct reversal *rv, struct relief relief)
 		return;
 	const char *noun = relief.goal->kind == GOAL_DEMOTE ? "leader" : "replica";
 
-	plan_report(plan, NULL, SEVERITY_WARNING, finding_kind,
-		"Run %s moved %ss off %sbroker %d, and this plan puts %s there. To avoid that, %s.",
-		rv->run->id, noun, dir ? arena_printf(plan->ar, "log dir %s of ", dir) : "",
-		relief.broker, str_counted(plan->ar, n, noun), broker_advice(rv, relief.broker))
-		->broker = relief.broker;
+	warn(rv, relief.broker,
+		arena_printf(plan->ar,
+			"Run %s moved %ss off %sbroker %d, and this plan puts %s there. To avoid "
+			"that, %s.",
+			rv->run->id, noun, dir ? arena_printf(plan->ar, "log dir %s of ", dir) : "",
+			relief.broker, str_counted(plan->ar, n, noun),
+			broker_advice(rv, relief.broker)));
 }
 
 /* ---- partitions ---- */
@@ -153,13 +153,14 @@ static bool takes_back(
 		int32_t id = old->replicas[i];
 		const char *dir = plan_dir_on(entry, id);
 
-		if ((has(entry, id) && !has(now, id)) ||
+		if ((plan_entry_has(entry, id) && !plan_entry_has(now, id)) ||
 			(dir && str_same(dir, plan_dir(old, i)) && plan_dir_on(now, id) &&
 				!str_same(dir, plan_dir_on(now, id))))
 			return true;
 	}
 	for (size_t i = 0; i < now->n_replicas; i++)
-		if (!has(old, now->replicas[i]) && !has(entry, now->replicas[i]) &&
+		if (!plan_entry_has(old, now->replicas[i]) &&
+			!plan_entry_has(entry, now->replicas[i]) &&
 			(!goal || goal_names_target(goal, now->replicas[i])))
 			return true;
 	return (now->n_replicas - old->n_replicas) * (entry->n_replicas - now->n_replicas) < 0 ||
@@ -228,25 +229,26 @@ static void check_partitions(struct reversal *rv, const struct goal *goal)
 			n += part && takes_back(part, goal, entry);
 	}
 	if (n > 0)
-		plan_report(plan, NULL, SEVERITY_WARNING, finding_kind,
-			"This plan undoes run %s for %s. To leave that run's topics as they are, "
-			"plan with --exclude-topic %s",
-			rv->run->id, str_counted(plan->ar, n, "partition"), topic_advice(rv));
+		warn(rv, BROKER_NONE,
+			arena_printf(plan->ar,
+				"This plan undoes run %s for %s. To leave that run's topics as "
+				"they are, "
+				"plan with --exclude-topic %s",
+				rv->run->id, str_counted(plan->ar, n, "partition"),
+				topic_advice(rv)));
 }
 
 static void check_run(struct reversal *rv)
 {
-	const char *text = rv->run->goal;
-	bool has_goal = false;
+	for (size_t g = 0; g < rv->run->goal.n; g++) {
+		const struct goal *goal = &rv->run->goal.v[g];
 
-	for (struct goal goal; goal_read(&goal, &text); goal_fini(&goal)) {
-		has_goal = true;
-		for (uint32_t i = 0; goal_relieves(&goal) && i < goal.brokers.n; i++)
-			check_relief(rv, (struct relief){ &goal, goal.brokers.v[i] });
-		if (!goal_relieves(&goal))
-			check_partitions(rv, &goal);
+		for (uint32_t i = 0; goal_relieves(goal) && i < goal->brokers.n; i++)
+			check_relief(rv, (struct relief){ goal, goal->brokers.v[i] });
+		if (!goal_relieves(goal))
+			check_partitions(rv, goal);
 	}
-	if (!has_goal)
+	if (rv->run->goal.n == 0)
 		check_partitions(rv, NULL);
 }
 

@@ -6,6 +6,7 @@
 
 #include "base/array.h"
 #include "base/json_walk.h"
+#include "core/reassign/plan_goal.h"
 #include "run_format.h"
 
 #define TIME_MAX INT64_C(253402300799999) /* the end of the year 9999 */
@@ -242,45 +243,34 @@ static void read_fields(struct run_reader *rd, struct walk_value object,
 			fields[i].name);
 }
 
-/* 0: none. A newer file must be reported as newer, whatever else it holds. */
-static int64_t find_version(const char *text, size_t len)
+/* What tells a run file from a plan, and from a newer file, whatever else that holds. */
+struct file_head {
+	int64_t version; /* 0: none */
+	bool has_id, has_partitions;
+};
+
+static struct file_head read_head(const char *text, size_t len)
 {
+	struct file_head head = { 0 };
 	struct json_walk wk;
-	int64_t version = 0;
 
 	json_walk_init(&wk, text, len);
 	struct walk_value top = json_walk_value(&wk);
 
-	while (!version && top.kind == WALK_OBJECT && json_walk_next(&wk, &top)) {
-		bool is_version = str_same(wk.text.s, "version");
+	while (!(head.version && head.has_id) && top.kind == WALK_OBJECT &&
+		json_walk_next(&wk, &top)) {
+		bool is_version = !head.version && str_same(wk.text.s, "version");
+
+		head.has_id |= str_same(wk.text.s, "id") || str_same(wk.text.s, "cluster_id");
+		head.has_partitions |= str_same(wk.text.s, "partitions");
 		struct walk_value value = json_walk_value(&wk);
 
 		if (is_version && value.kind == WALK_INTEGER)
-			version = value.n;
+			head.version = value.n;
 		json_walk_skip(&wk, &value);
 	}
 	json_walk_fini(&wk);
-	return version;
-}
-
-/* A plan has "partitions" too, but no "id". */
-static bool is_plan(const char *text, size_t len)
-{
-	bool has_partitions = false, has_id = false;
-	struct json_walk wk;
-
-	json_walk_init(&wk, text, len);
-	struct walk_value top = json_walk_value(&wk);
-
-	while (!has_id && top.kind == WALK_OBJECT && json_walk_next(&wk, &top)) {
-		has_id = str_same(wk.text.s, "id") || str_same(wk.text.s, "cluster_id");
-		has_partitions |= str_same(wk.text.s, "partitions");
-		struct walk_value value = json_walk_value(&wk);
-
-		json_walk_skip(&wk, &value);
-	}
-	json_walk_fini(&wk);
-	return has_partitions && !has_id;
+	return head;
 }
 
 static bool refuse(struct err *err, const char *what)
@@ -315,6 +305,7 @@ static bool complete(struct run *run, struct err *err)
 			if (run->rates[i].broker == run->rates[k].broker &&
 				run->rates[i].setting == run->rates[k].setting)
 				return refuse(err, "A setting in \"rates\" appears twice.");
+	run->goal = plan_goal_read(run->goal.text, run->ar);
 	run->cap_rates = run->n_rates;
 	run->cap_notes = run->n_noted = run->n_notes;
 	return true;
@@ -353,13 +344,14 @@ struct run *run_read(const char *text, size_t len, struct err *err)
 {
 	struct run *run = mem_zalloc(sizeof(*run));
 	struct run_reader rd = { .ar = arena_new(0) };
+	struct file_head head = read_head(text, len);
 
 	run->ar = rd.ar;
 	json_walk_init(&rd.wk, text, len);
 	rd.wk.on_fault = on_fault;
 	rd.wk.ctx = &rd;
-	if (!read_run(&rd, run, find_version(text, len))) {
-		if (rd.err.code == ERR_FORMAT && is_plan(text, len))
+	if (!read_run(&rd, run, head.version)) {
+		if (rd.err.code == ERR_FORMAT && head.has_partitions && !head.has_id)
 			err_set(err, ERR_FORMAT,
 				"This is a plan, not a run file. To find the run's id, use kafops "
 				"reassign --runs.");

@@ -124,7 +124,7 @@ const struct run_field run_fields[] = {
 	{ "id", FIELD_TEXT, MUST(run, id) },
 	{ "ended_at", FIELD_TIME, MUST(run, ended_at) }, /* early: app/runs peeks at it */
 	{ "cluster_id", FIELD_TEXT, MAY(run, cluster_id) },
-	{ "goal", FIELD_TEXT, MAY(run, goal) },
+	{ "goal", FIELD_TEXT, MAY(run, goal.text) },
 	{ "user", FIELD_TEXT, MAY(run, user) },
 	{ "host", FIELD_TEXT, MAY(run, host) },
 	{ "started_at", FIELD_TIME, MUST(run, started_at) },
