@@ -425,10 +425,12 @@ libbatch_a_SOURCES = \
 	src/batch/runs/reassign_start.c \
 	src/batch/runs/reassign_steer.c
 
-libui_a_SOURCES = ui/terminal/actions.def \
+libui_a_SOURCES = \
+	ui/terminal/actions.def \
 	ui/terminal/canvas.h ui/terminal/canvas.c \
 	ui/dispatch.h ui/dispatch.c \
 	ui/console/console_replay.c ui/console/console_select.c \
+	ui/console/tabs.c ui/console/tabs.h \
 	ui/console/console.h ui/console/console_change.c ui/console/console_marks.c ui/console/console_out.c ui/console/console_want.c ui/console/console_keys.c ui/console/console_pattern.c ui/console/console_query.c \
 	ui/console/console_file.c \
 	ui/console/console_message.c ui/console/console_question.c ui/console/console_screens.c \

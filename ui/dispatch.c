@@ -5,7 +5,6 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "app/audit.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -399,28 +398,6 @@ static void console_prompt_key(struct console *co, const struct term_event *ev)
 
 /* ---- keys and mouse ---------------------------------------------------------------------- */
 
-bool console_needs_look(const struct console *co, const char *view)
-{
-	if (!strcmp(view, "journal"))
-		return co->unknown_at.ms != 0 && session_now(co->ss).ms - co->unknown_at.ms < AUDIT_UNKNOWN_MS;
-	if (!strcmp(view, "moves"))
-		return moves_totals(co->world.moves)->by_phase[MOVE_STUCK] > 0;
-	if (!strcmp(view, "plan"))
-		return runs_need_attention(co);
-	return status_needs_look(session_cluster(co->ss), co->world.deletions, view);
-}
-
-static void console_click_view(struct console *co, int x)
-{
-	size_t n, i = 0;
-	const struct console_view *views = console_views(&n);
-
-	while (i < n && x > co->view_ends[i])
-		i++;
-	if (i < n && x < co->view_ends[i])
-		console_act(co, views[i].action, "");
-}
-
 static void console_click(struct console *co, int x, int y)
 {
 	struct screen *sc = screens_top(&co->st);
@@ -428,7 +405,8 @@ static void console_click(struct console *co, int x, int y)
 	size_t which;
 
 	if (y == 1) {
-		console_click_view(co, x);
+		if (tab_painted_at(co, x))
+			console_act(co, tab_painted_at(co, x)->action, "");
 		return;
 	}
 	switch (tablewin_hit(&sc->tw, tb, co->width, x, y - co->table_y, &which)) {
@@ -493,7 +471,7 @@ void console_key(struct console *co, const struct term_event *ev)
 
 /* ---- all ------------------------------------------------------------------------------ */
 
-void console_init(struct console *co, struct session *ss, const struct options *opt, const struct console_view *first)
+void console_init(struct console *co, struct session *ss, const struct options *opt, const struct tab *first)
 {
 	char note[CONSOLE_MESSAGE_MAX];
 

@@ -7,12 +7,10 @@
 
 /* `first` is the view to begin with. */
 void console_init(struct console *co, struct session *ss, const struct options *opt,
-	const struct console_view *first);
+	const struct tab *first);
 void console_fini(struct console *co);
 void console_key(struct console *co, const struct term_event *ev);
 /* Brings the screen up to date, after an update of the world. */
 void console_update(struct console *co, const struct changes *ch);
-/* The view of this name gets a "!" in line 2. */
-bool console_needs_look(const struct console *co, const char *view);
 
 #endif

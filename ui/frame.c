@@ -116,39 +116,11 @@ static void frame_status(const struct console *co, const struct layout *lo)
 
 /* ---- lines 2 and 3 ------------------------------------------------------------- */
 
-struct frame_tab {
-	bool has_name, is_here, needs_look;
-};
-
-/* Drops names until the views fit into `room`: first the help, which the line of keys names too, then views without
- * a mark, then the others. A view keeps its key and its mark. */
-static void frame_fit_tabs(struct frame_tab tabs[CONSOLE_VIEWS], int room)
-{
-	static const char order[] = "?876549321";
-	size_t n;
-	const struct console_view *v = console_views(&n);
-	int used = 0;
-
-	for (size_t i = 0; i < n; i++)
-		used += (i > 0) + 1 + (int)strlen(v[i].name) + tabs[i].needs_look;
-	for (size_t step = 0; step < 2 * strlen(order); step++) {
-		for (size_t i = 0; i < n && used > room; i++) {
-			if (*v[i].key != order[step % strlen(order)] || tabs[i].is_here || tabs[i].needs_look != (step >= strlen(order)))
-				continue;
-			tabs[i].has_name = false;
-			used -= (int)strlen(v[i].name);
-		}
-	}
-}
-
 static void frame_views(struct console *co, const struct layout *lo)
 {
 	const struct screen *sc = screens_top(&co->st);
 	char note[STATUS_TEXT_MAX], brief[STATUS_WORD_MAX], clock[UNITS_TEXT_MAX];
-	struct frame_tab tabs[CONSOLE_VIEWS];
-	size_t n;
-	const struct console_view *v = console_views(&n);
-	int x = 0, w;
+	int x, w;
 
 	status_replay_state(co->ss, session_cluster(co->ss), session_mono(co->ss), note, brief);
 	if (!session_replay(co->ss).is_replay)
@@ -157,15 +129,7 @@ static void frame_views(struct console *co, const struct layout *lo)
 		str_printf(note, sizeof(note), "PAUSED at %s, P resumes", units_clock(clock, sc->frozen_at));
 		str_printf(brief, sizeof(brief), "PAUSED");
 	}
-	for (size_t i = 0; i < n; i++)
-		tabs[i] = (struct frame_tab){ true, str_same(v[i].name, sc->type->tab), console_needs_look(co, v[i].name) };
-	frame_fit_tabs(tabs, lo->width - (*brief ? canvas_columns(brief) + 1 : 0));
-	for (size_t i = 0; i < n; i++) {
-		const char *text = arena_printf(co->ar, "%s%s%s", v[i].key, tabs[i].has_name ? v[i].name : "", tabs[i].needs_look ? "!" : "");
-
-		x += canvas_put(x, lo->views, canvas_columns(text), tabs[i].is_here ? STYLE_PLACE : STYLE_NORMAL, text) + 1;
-		co->view_ends[i] = x - 1;
-	}
+	x = tabs_paint(co, lo->views, lo->width - (*brief ? canvas_columns(brief) + 1 : 0));
 	w = canvas_columns(note) <= lo->width - x ? canvas_columns(note) : canvas_columns(brief);
 	if (w > 0 && w <= lo->width - x)
 		canvas_put_right(lo->width - w, lo->views, w, sc->frozen ? STYLE_BANNER : STYLE_NORMAL, w == canvas_columns(note) ? note : brief);
@@ -195,11 +159,8 @@ static bool frame_banner(const struct console *co, char banner[STATUS_TEXT_MAX])
 /* One of the numbered views: its title can be spared. That of anything else names what is open. */
 static bool frame_is_view(const struct screen *sc)
 {
-	size_t n;
-	const struct console_view *v = console_views(&n);
-
-	for (size_t i = 0; i < n; i++)
-		if (v[i].type == sc->type)
+	for (size_t i = 0; tab_at(i); i++)
+		if (tab_at(i)->type == sc->type)
 			return true;
 	return false;
 }

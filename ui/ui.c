@@ -181,12 +181,9 @@ static void ui_loop(struct ui *ui)
 
 static void ui_say_no_view(const struct options *opt)
 {
-	size_t n;
-	const struct console_view *v = console_views(&n);
-
 	fprintf(stderr, "kafops: %s: no view is named %s. Views: ", options_source(opt, OPT_VIEW), opt->view);
-	for (size_t i = 0; i < n; i++)
-		fprintf(stderr, "%s%s", i == 0 ? "" : ", ", v[i].name);
+	for (size_t i = 0; tab_at(i); i++)
+		fprintf(stderr, "%s%s", i == 0 ? "" : ", ", tab_name(tab_at(i)));
 	fputc('\n', stderr);
 }
 
@@ -203,7 +200,7 @@ static void ui_say_unanswered(const struct console *co)
 int ui_run(struct session *ss, const struct options *opt)
 {
 	struct ui ui = { .tick = -1 };
-	const struct console_view *first = console_view_named(opt->view ? opt->view : "overview");
+	const struct tab *first = tab_named(opt->view ? opt->view : "overview");
 	struct err err;
 	int sig;
 

@@ -17,6 +17,7 @@
 #include "core/select/preview.h"
 #include "ui/terminal/keymap.h"
 #include "ui/console/prompt.h"
+#include "ui/console/tabs.h"
 #include "ui/views/screen.h"
 #include "ui/views/tablewin.h"
 #include "view/list/selection.h"
@@ -26,7 +27,7 @@
 struct console;
 struct term_event;
 
-enum { CONSOLE_MESSAGE_MAX = 640, CONSOLE_VIEWS = 10 };
+enum { CONSOLE_MESSAGE_MAX = 640 };
 
 struct ui_question {
 	const char *label, *help;
@@ -74,16 +75,9 @@ struct console {
 	uint64_t quit_told;              /* the request that has no answer yet, of which was said that another q leaves it alone; 0 none */
 	int width, height;               /* of the terminal, as last painted */
 	int table_y;                     /* line of the table's header, as last painted */
-	int view_ends[CONSOLE_VIEWS];    /* the column after each entry of line 2, as last painted */
+	int tab_ends[TABS_MAX];          /* the column after each tab of line 2, as last painted */
 	struct arena *ar;                /* scratch */
 	struct arena *key_ar;            /* cleared before each action, so it lasts as long as a question */
-};
-
-/* The views of line 2, by number. */
-struct console_view {
-	const char *key, *name;
-	enum action action;
-	const struct view_type *type;
 };
 
 /* console_message.c */
@@ -106,9 +100,6 @@ void console_sort_reverse(struct console *co);
 void console_sort_letters(const struct table *tb, char out[TABLE_COLUMNS_MAX]);
 
 /* console_screens.c */
-const struct console_view *console_views(size_t *n);
-/* NULL: there is none of that name. */
-const struct console_view *console_view_named(const char *name);
 /* Where keys are looked up now: IN_*. */
 uint64_t console_where(const struct console *co);
 bool console_is_frozen(struct console *co); /* and says so */

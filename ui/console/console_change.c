@@ -70,7 +70,7 @@ static bool show_verdict(struct console *co, enum gate_verdict verdict)
 static void show_result(struct console *co)
 {
 	const struct command_ops *ops = co->world.op.change->cm->ops;
-	const struct view_type *view = ops->opens_view ? console_view_named(ops->view)->type : NULL;
+	const struct view_type *view = ops->opens_view ? tab_named(ops->view)->type : NULL;
 
 	if (view != NULL && !screens_pop_to(&co->st, view, session_now(co->ss)))
 		screens_push(&co->st, view, NULL, session_now(co->ss));

@@ -7,23 +7,22 @@
 #include "ui/terminal/term.h"
 
 /* The view where the key has a meaning of its own; NULL: it has none, or the key works in many places. */
-static const struct console_view *view_with_key(int32_t key)
+static const struct tab *view_with_key(int32_t key)
 {
-	size_t n;
-	const struct console_view *v = console_views(&n);
+	const struct tab *tab;
 
-	for (size_t i = 0; i < n; i++) {
-		enum action a = keymap_find(v[i].type->where, key);
+	for (size_t i = 0; (tab = tab_at(i)); i++) {
+		enum action a = keymap_find(tab->type->where, key);
 
-		if (a != ACTION_NONE && keymap_row(a)->where == v[i].type->where)
-			return &v[i];
+		if (a != ACTION_NONE && keymap_row(a)->where == tab->type->where)
+			return tab;
 	}
 	return NULL;
 }
 
 void console_say_elsewhere(struct console *co, int32_t key)
 {
-	const struct console_view *v = view_with_key(key);
+	const struct tab *v = view_with_key(key);
 	uint64_t opened = behaviour_of(session_cluster(co->ss))->deletes_at_once ? IN_STRAYS : IN_DELETION;
 	char text[KEYMAP_KEY_MAX];
 
@@ -33,7 +32,7 @@ void console_say_elsewhere(struct console *co, int32_t key)
 	else if ((console_where(co) & IN_DELETIONS) && keymap_find(opened, key) != ACTION_NONE)
 		console_say(co, false, "%s works in an opened deletion. Press Enter to open one.", text);
 	else if (v && v->type->where != IN_HELP)
-		console_say(co, false, "%s does nothing here. It works in %s: press %s.", text, v->name, v->key);
+		console_say(co, false, "%s does nothing here. It works in %s: press %s.", text, tab_name(v), v->key);
 	else
 		console_say(co, false, "%s does nothing here. Press ? for the keys.", text);
 }

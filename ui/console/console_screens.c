@@ -4,40 +4,7 @@
 
 #include <string.h>
 
-#include "base/typed.h"
-#include "ui/views/help.h"
 #include "ui/views/scr_confirm.h"
-#include "view/overview/overview_views.h"
-#include "view/plans/plan_form.h"
-
-static const struct console_view views[] = {
-	{ "1", "overview", ACTION_VIEW_OVERVIEW, &overview_page },
-	{ "2", "topics", ACTION_VIEW_TOPICS, &topic_list },
-	{ "3", "brokers", ACTION_VIEW_BROKERS, &broker_list },
-	{ "4", "deletions", ACTION_VIEW_DELETIONS, &deletion_list },
-	{ "5", "moves", ACTION_VIEW_MOVES, &move_list },
-	{ "6", "dirs", ACTION_VIEW_DIRS, &dir_list },
-	{ "7", "plan", ACTION_VIEW_PLAN, &goal_page },
-	{ "8", "journal", ACTION_VIEW_JOURNAL, &journal_list },
-	{ "9", "events", ACTION_VIEW_EVENTS, &event_list },
-	{ "?", "help", ACTION_HELP, &help_page },
-};
-
-_Static_assert(sizeof(views) / sizeof(views[0]) == CONSOLE_VIEWS, "line 2 has room for each");
-
-const struct console_view *console_views(size_t *n)
-{
-	*n = sizeof(views) / sizeof(views[0]);
-	return views;
-}
-
-const struct console_view *console_view_named(const char *name)
-{
-	for (size_t i = 0; i < sizeof(views) / sizeof(views[0]); i++)
-		if (typed_is(name, SIZE_MAX, views[i].name))
-			return &views[i];
-	return NULL;
-}
 
 uint64_t console_where(const struct console *co)
 {

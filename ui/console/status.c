@@ -7,7 +7,6 @@
 #include "core/change/address_map.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
-#include "core/deletion/deletion.h"
 #include "core/cluster/health.h"
 #include "core/pattern/policy.h"
 #include "view/text/broker_facts.h"
@@ -96,25 +95,6 @@ enum cell_style status_controller(const struct cluster *cl, char out[STATUS_WORD
 }
 
 /* ---- line 2 ------------------------------------------------------------------ */
-
-static bool status_has_waiting(const struct deletions *ds)
-{
-	for (size_t i = 0; i < deletions_count(ds); i++)
-		if (deletions_at(ds, i)->state == DELETION_WAITING || deletions_at(ds, i)->state == DELETION_RESURRECTED)
-			return true;
-	return false;
-}
-
-bool status_needs_look(const struct cluster *cl, const struct deletions *ds, const char *view)
-{
-	if (!strcmp(view, "topics"))
-		return topic_count(&cl->totals, PT_OFFLINE) + topic_count(&cl->totals, PT_UNDER_MIN) + topic_count(&cl->totals, PT_UNDER) > 0;
-	if (!strcmp(view, "brokers"))
-		return cluster_brokers_are_known(cl) && cluster_brokers_up(cl) < cl->n_brokers;
-	if (!strcmp(view, "deletions"))
-		return status_has_waiting(ds);
-	return !strcmp(view, "dirs") && overview_dirs(cl).n_offline > 0;
-}
 
 void status_dirs_age(const struct cluster *cl, mono_ms now, char out[STATUS_TEXT_MAX], char brief[STATUS_WORD_MAX])
 {

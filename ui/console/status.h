@@ -29,9 +29,6 @@ enum cell_style status_brokers(const struct cluster *cl, char out[STATUS_WORD_MA
 /* "ctrl 1 e5", "ctrl - e5", "ctrl ?". */
 enum cell_style status_controller(const struct cluster *cl, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX]);
 
-/* Something is wrong that the view of that name (line 2) tells more of: it is marked. */
-bool status_needs_look(const struct cluster *cl, const struct deletions *ds, const char *view);
-
 /* "sizes and log dirs 4m old", in brief "sizes 4m old": the oldest answer of a connected broker, from one minute on. Otherwise "". */
 void status_dirs_age(const struct cluster *cl, mono_ms now, char out[STATUS_TEXT_MAX], char brief[STATUS_WORD_MAX]);
 

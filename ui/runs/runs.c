@@ -270,16 +270,6 @@ void runs_follow(struct console *co)
 			session_mono(co->ss).ms >= co->runs->quit_at.ms;
 }
 
-bool runs_need_attention(const struct console *co)
-{
-	const struct run_entry *entry;
-
-	for (size_t i = 0; (entry = run_entry_open_at(co->runs->list, i)); i++)
-		if (run_entry_state(entry).style == CELL_DEGRADED)
-			return true;
-	return false;
-}
-
 /* ---- quitting ---- */
 
 static const char *after_quit(const struct run *run)

@@ -36,8 +36,6 @@ void runs_follow(struct console *co);
 /* Returns false if the action isn't about runs or moves. */
 bool runs_act(struct console *co, enum action a);
 bool runs_key_works(const struct console *co, enum action a);
-/* A run is paused, waiting or unfinished. */
-bool runs_need_attention(const struct console *co);
 
 /* Opens the page of a run. */
 void runs_open(struct console *co, const char *id);

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The numbered views, and their tabs in line 2 of the screen. */
+#ifndef UI_CONSOLE_TABS_H
+#define UI_CONSOLE_TABS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "ui/terminal/keymap.h"
+
+struct console;
+
+enum { TABS_MAX = 12 };
+
+struct tab {
+	const char *key;
+	enum action action; /* its row in actions.def has the view's name */
+	const struct view_type *type;
+	int rank; /* if line 2 is too narrow, the lowest rank loses its name first */
+	bool (*needs_attention)(const struct console *co); /* the tab gets a "!"; may be NULL */
+};
+
+/* NULL after the last tab. */
+const struct tab *tab_at(size_t i);
+const struct tab *tab_named(const char *name);
+const char *tab_name(const struct tab *tab);
+/* Paints the tabs into `width` columns if they can fit. Returns the first free column. */
+int tabs_paint(struct console *co, int y, int width);
+/* The tab that was last painted at this column, or NULL. */
+const struct tab *tab_painted_at(const struct console *co, int x);
+
+#endif
