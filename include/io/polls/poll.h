@@ -27,6 +27,14 @@ enum poll_when {
 
 enum poll_on_kraft { POLL_ALSO_ON_KRAFT, POLL_ONLY_ON_KRAFT, POLL_NOT_ON_KRAFT };
 
+/* On KRaft: what the schedule must know about the answering broker's view of the log. */
+enum poll_view {
+	POLL_VIEW_ANY,
+	POLL_VIEW_KNOWN,             /* the poll goes to the broker whose offset is followed */
+	POLL_VIEW_KNOWN_IF_REPEATED, /* the same, except in a command that reads once */
+	POLL_VIEW_CURRENT,           /* known, and a first answer that lags is requested again */
+};
+
 struct poll_request {
 	int16_t version;
 	int32_t broker;
@@ -56,20 +64,24 @@ struct poll_type {
 	struct poll_pace pace_alone; /* without ZooKeeper, if it differs */
 	struct poll_pace pace_kraft; /* on KRaft, if it differs from that */
 	enum poll_on_kraft on_kraft;
-	dur_ms hint_apart; /* not 0: due after a change hint, but this long after the last poll */
-	bool is_forwarded;           /* by a KRaft broker (io/kafka/forwarded.h) */
-	bool is_only_alone;          /* never sent when kafops has ZooKeeper */
-	bool needs_operate;          /* it validates a change */
-	bool needs_zookeeper;        /* on the broker (io/kafka/guarded.h); not with POLL_TO_EACH */
-	bool is_second_round;        /* a batch command waits for it itself, after the first round */
-	bool follows_metadata;       /* without ZooKeeper, it goes out with each Metadata request */
-	unsigned asked_with;         /* ASK_* that turn it on, besides its own bit */
-	unsigned often_with;         /* with ZooKeeper, other ASK_* that make it frequent */
-	bool follows_reconnect;      /* due when a broker is back, which may have restarted */
+	enum poll_view view;
+	dur_ms hint_apart;       /* not 0: due after a hint, but this long after the last poll */
+	dur_ms silent;           /* replaces poll_times.silent, if it isn't 0 */
+	bool follows_hints;      /* for its pace, a hint (hint.h) counts as a change */
+	bool needs_checked_map;  /* a wrong broker behind the address map would answer it, too */
+	bool is_forwarded;       /* by a KRaft broker (io/kafka/forwarded.h) */
+	bool is_only_alone;      /* never sent with ZooKeeper; implied by POLL_ONLY_ON_KRAFT */
+	bool needs_operate;      /* it validates a change */
+	bool needs_zookeeper;    /* on the broker (io/kafka/guarded.h); not with POLL_TO_EACH */
+	bool is_second_round;    /* a batch command waits for it itself, after the first round */
+	bool follows_metadata;   /* without ZooKeeper, it goes out with each Metadata request */
+	unsigned asked_with;     /* ASK_* that turn it on, besides its own bit */
+	unsigned often_with;     /* with ZooKeeper, other ASK_* that make it frequent */
+	bool follows_reconnect;  /* due when a broker is back, which may have restarted */
 	bool is_optional;        /* a broker without the API gives an absent fact, not a failure */
 	int16_t throttles_since; /* the first version whose client waits for a quota (KIP-219) */
 	const char *forbidden;   /* names the missing right, and what is unknown without it */
-	const char *forbidden_alone; /* without ZooKeeper; short, because screens show it in a row */
+	const char *forbidden_alone; /* without ZooKeeper; short enough for a row of a screen */
 	/* With needs_zookeeper: the broker has read ZooKeeper for this answer. May be NULL. */
 	bool (*has_read_zookeeper)(const struct event *ev);
 	void (*encode)(struct wire_writer *wr, const struct poll_request *request);

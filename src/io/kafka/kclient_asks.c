@@ -204,8 +204,9 @@ static dur_ms expected(const struct klink *ln, const struct kask *as)
 
 static dur_ms silence_limit(const struct klink *ln, const struct kask *as)
 {
-	return dur_longer(expected(ln, as) * SILENT_TIMES_LAST,
-		as->kind == POLL_APPLIED ? STANDSTILL_MS : ln->kc->times.silent);
+	dur_ms own = poll_types[as->kind]->silent;
+
+	return dur_longer(expected(ln, as) * SILENT_TIMES_LAST, own ? own : ln->kc->times.silent);
 }
 
 mono_ms kasks_silent_at(const struct klink *ln)
@@ -317,8 +318,7 @@ static void ask(struct klink *ln, enum poll_kind kind)
 	struct err err;
 
 	err_init(&err);
-	/* Of the polls to each broker, only this one gets an answer from the wrong broker, too. */
-	if (kind == POLL_DISKS && ln->map == LINK_MAP_UNCHECKED)
+	if (poll_types[kind]->needs_checked_map && ln->map == LINK_MAP_UNCHECKED)
 		err_set(&err, ERR_REFUSED, MAP_UNCHECKED_TEXT, ln->id);
 	if (err.code || !request_choose(kc, ln->conn, poll_types[kind]->api, &version, &err)) {
 		on_unsupported(ln, kind, &err);

@@ -58,6 +58,7 @@ const struct poll_type poll_disks = {
 		.quiet_bytes_per_s = 50 * 1000,
 		.after_change = 300,
 		.apart = 5000 },
+	.needs_checked_map = true,
 	.follows_reconnect = true,
 	.throttles_since = 1,
 	.forbidden = "no permission for DescribeLogDirs (needs DESCRIBE on the cluster). "

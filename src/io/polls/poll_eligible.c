@@ -58,7 +58,6 @@ const struct poll_type poll_eligible = {
 	.when = POLL_SWEEP,
 	.pace = { .every = ELIGIBLE_REFRESH_MS },
 	.on_kraft = POLL_ONLY_ON_KRAFT,
-	.is_only_alone = true,
 	.is_second_round = true,
 	.is_optional = true,
 	.encode = encode,

@@ -38,8 +38,8 @@ const struct poll_type poll_applied = {
 	.api = WIRE_API_VERSIONS,
 	.target = POLL_TO_ANY,
 	.pace = { .every = 125 },
+	.silent = STANDSTILL_MS,
 	.on_kraft = POLL_ONLY_ON_KRAFT,
-	.is_only_alone = true,
 	.asked_with = ASK_METADATA,
 	.throttles_since = INT16_MAX,
 	.forbidden = "the broker refuses ApiVersions",
@@ -117,7 +117,6 @@ const struct poll_type poll_quorum = {
 	/* During a standstill, the schedule notes a change again and again. */
 	.pace = { .every = 3000, .often = 700, .after_change = 1, .apart = 800 },
 	.on_kraft = POLL_ONLY_ON_KRAFT,
-	.is_only_alone = true,
 	.is_forwarded = true,
 	.asked_with = ASK_METADATA,
 	.throttles_since = INT16_MAX,
@@ -155,8 +154,9 @@ const struct poll_type poll_fenced = {
 	.api = WIRE_DESCRIBE_CLUSTER,
 	.target = POLL_TO_ANY,
 	.pace = { .every = 5000, .after_change = 1, .apart = 500 },
+	.view = POLL_VIEW_CURRENT,
+	.follows_hints = true,
 	.on_kraft = POLL_ONLY_ON_KRAFT,
-	.is_only_alone = true,
 	.is_optional = true, /* before Kafka 4.0 */
 	.forbidden = "the broker refuses DescribeCluster",
 	.encode = encode_fenced,

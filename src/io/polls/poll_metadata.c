@@ -47,6 +47,8 @@ const struct poll_type poll_metadata = {
 		.after_change = 100 },
 	/* Changes come as hints, so the regular request only covers a missed one. */
 	.pace_kraft = { .every = 5000, .slow = 50, .after_change = 1, .apart = 50 },
+	.view = POLL_VIEW_CURRENT,
+	.follows_hints = true,
 	.throttles_since = 6,
 	.encode = encode_all,
 	.decode = decode,
@@ -59,6 +61,8 @@ const struct poll_type poll_topics = {
 	.pace = { .every = 5000, .bytes_per_s = BYTES_PER_S },
 	.pace_alone = { .every = 1000, .bytes_per_s = ALONE_BYTES_PER_S, .after_change = 100 },
 	.pace_kraft = { .every = 60000, .hot = 1000, .after_change = 1, .apart = 300 },
+	.view = POLL_VIEW_KNOWN,
+	.follows_hints = true,
 	.asked_with = ASK_METADATA,
 	.encode = encode_named,
 	.decode = decode,
@@ -68,6 +72,7 @@ const struct poll_type poll_controller = {
 	.api = WIRE_METADATA,
 	.target = POLL_TO_ANY,
 	.when = POLL_ON_DEMAND,
+	.view = POLL_VIEW_KNOWN,
 	.encode = encode_named,
 	.decode = decode,
 };

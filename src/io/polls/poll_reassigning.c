@@ -66,6 +66,7 @@ const struct poll_type poll_reassigning = {
 	.pace = { .every = 5000 },
 	.pace_alone = { .every = 2000, .bytes_per_s = 500 * 1000 },
 	.pace_kraft = { .every = 5000, .bytes_per_s = 500 * 1000, .after_change = 1, .apart = 250 },
+	.follows_hints = true,
 	.is_forwarded = true,
 	/* Metadata alone shows a replica that is being added as out of sync. */
 	.follows_metadata = true,

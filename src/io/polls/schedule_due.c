@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* When a poll is due, and when the next one follows an answer. */
+#include "schedule_parts.h"
+
+enum { HICCUP_MS = 250, HICCUP_TIMES = 4 };
+
+struct poll_times poll_times_usual(void)
+{
+	struct poll_times times = {
+		.slow = 5,
+		.refused = 30000,
+		.login_first = 5 * 60 * 1000,
+		.login_most = 60 * 60 * 1000,
+		.next_candidate = 1000,
+		.backoff_first = 250,
+		.backoff_most = 30000,
+		.idle = 60000,
+		.tell = 5000,
+		.silent = 5000,
+		.unread = 5000,
+		.overdue = 5000,
+	};
+
+	for (int k = 0; k < POLL_KINDS; k++)
+		times.pace[k] = poll_types[k]->pace;
+	return times;
+}
+
+struct poll_times poll_times_alone(void)
+{
+	struct poll_times times = poll_times_usual();
+
+	times.is_alone = true;
+	for (int k = 0; k < POLL_KINDS; k++)
+		if (poll_types[k]->pace_alone.every)
+			times.pace[k] = poll_types[k]->pace_alone;
+	return times;
+}
+
+static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
+{
+	const struct timer *timer = &slot->timer;
+	/* Metadata slows down only where the topics on view have a poll of their own. */
+	bool is_quiet = sched->quiet_from.ms && timer->sent.ms >= sched->quiet_from.ms &&
+		(slot->owner || timer->wait > timer->pace->every);
+
+	if (slot->n_left > 0 && !slot->is_refused)
+		return (mono_ms){ 0 };
+	mono_ms due = timer_due(timer, is_quiet ? sched->bytes[slot->kind] : 0);
+
+	return due.ms ? mono_earliest(due, kraft_due_after_hint(sched, slot)) : due;
+}
+
+static bool is_guard_busy(const struct schedule *sched)
+{
+	for (int k = 0; k < POLL_KINDS; k++)
+		if (poll_types[k]->needs_zookeeper && sched->cluster[k].is_open)
+			return true;
+	return false;
+}
+
+bool slot_is_due(const struct schedule *sched, const struct slot *slot, mono_ms now)
+{
+	enum poll_when when = slot->type->when;
+	bool is_watched = !sched->is_idle && !sched->is_unread;
+	dur_ms metadata_interval = timer_interval(&sched->metadata->timer);
+
+	if (when == POLL_ON_DEMAND)
+		return sched->seeks_controller && is_watched && !slot->is_open;
+	if (slot == sched->kraft.applied && sched->once)
+		return !slot->is_open && kraft_awaits_offset(sched, sched->metadata->is_open) &&
+			now.ms >= due_at(sched, slot).ms;
+	if (kraft_has_newer_view(sched, slot))
+		return !slot->is_open;
+	if (slot->is_open || !(sched->polls >> slot->kind & 1) ||
+		(slot->is_first_over && slot->n_left == 0 && (sched->once || !is_watched)))
+		return false;
+	/* Without ZooKeeper, Metadata of no topic still shows the brokers and the controller. */
+	if (when != POLL_ALWAYS && !slot->timer.has_subjects &&
+		!(when == POLL_BETWEEN_METADATA && sched->times.is_alone && !sched->once))
+		return false;
+	if (is_guarded(sched, slot) && (!has_metadata(sched) || is_guard_busy(sched)))
+		return false;
+	if (when == POLL_BETWEEN_METADATA &&
+		(!is_watched || !has_metadata(sched) ||
+			(metadata_interval <= slot->timer.pace->every && !sched->kraft.is_on)))
+		return false;
+	return now.ms >= due_at(sched, slot).ms;
+}
+
+static void hasten_followers(struct schedule *sched, mono_ms now)
+{
+	for (int k = 0; k < POLL_KINDS; k++) {
+		struct timer *timer = &sched->cluster[k].timer;
+		dur_ms least = dur_longer(timer->wait, timer->pace->every / 4);
+
+		if (poll_types[k]->follows_metadata && mono_since(now, timer->sent) >= least)
+			timer->due = (mono_ms){ 0 };
+	}
+}
+
+static void open_slot(struct schedule *sched, struct slot *slot, int32_t id, mono_ms now)
+{
+	slot->is_open = true;
+	slot->timer.sent = now;
+	slot->at = id;
+	if (slot->type->when == POLL_SWEEP) {
+		size_t n = slot->n_left > 0 ? slot->n_left : slot->n_subjects;
+
+		slot->n_left = n > POLL_SUBJECTS_MAX ? n - POLL_SUBJECTS_MAX : 0;
+	}
+}
+
+bool schedule_next(struct schedule *sched, mono_ms now, enum poll_kind *kind, int32_t *id)
+{
+	for (size_t i = 0; i < sched->n_slots; i++) {
+		struct slot *slot = sched->slots[i];
+
+		if (!slot_is_due(sched, slot, now) || !target_choose(sched, slot, now, id))
+			continue;
+		*kind = slot->kind;
+		open_slot(sched, slot, *id, now);
+		if (sched->times.is_alone && poll_whole(*kind) == POLL_METADATA)
+			hasten_followers(sched, now);
+		return true;
+	}
+	return false;
+}
+
+mono_ms schedule_deadline(const struct schedule *sched, mono_ms now)
+{
+	mono_ms first = mono_earliest(kraft_offset_late_at(sched), target_deadline(sched, now));
+
+	/* A poll that is due now waits for a connection. */
+	for (size_t i = 0; i < sched->n_slots; i++) {
+		mono_ms at = due_at(sched, sched->slots[i]);
+
+		if (at.ms > now.ms && slot_is_due(sched, sched->slots[i], at))
+			first = mono_earliest(first, at);
+	}
+	return first;
+}
+
+/* The least time between two requests, by how long the answer took. */
+static dur_ms rest_after(const struct schedule *sched, const struct slot *slot, dur_ms took)
+{
+	/* The answer may have waited for another request, for ZooKeeper or for a controller. */
+	if (is_guarded(sched, slot) || is_forwarded(sched, slot) || slot == sched->kraft.applied)
+		return 0;
+	if (!slot->timer.pace->slow)
+		return took * sched->times.slow;
+	/* One pause of the broker must not freeze the view for minutes. */
+	if (slot->is_first_over)
+		took = dur_sooner(took, dur_longer(slot->took * HICCUP_TIMES, HICCUP_MS));
+	return (took + 1) * slot->timer.pace->slow; /* times are rounded down */
+}
+
+void slot_plan(struct schedule *sched, struct slot *slot, size_t bytes, mono_ms now)
+{
+	struct timer *timer = &slot->timer;
+	int64_t rate = timer->pace->bytes_per_s;
+	dur_ms took = mono_since(now, timer->sent);
+
+	sched->bytes[slot->kind] -= timer->bytes;
+	timer->bytes = slot->is_refused ? 0 : bytes;
+	sched->bytes[slot->kind] += timer->bytes;
+	timer->wait =
+		dur_longer(rate ? (int64_t)bytes * 1000 / rate : 0, rest_after(sched, slot, took));
+	if (slot->is_refused)
+		timer->wait = dur_longer(timer->wait, sched->times.refused);
+	slot->took = took;
+	timer_plan(timer, slot->owner && !slot->is_first_over, &sched->seed);
+}
+
+dur_ms schedule_jitter(struct schedule *sched, dur_ms wait)
+{
+	return pace_jitter(wait, &sched->seed);
+}
+
+dur_ms schedule_retry(struct schedule *sched, dur_ms *backoff, bool is_refused, mono_ms now)
+{
+	dur_ms wait;
+
+	*backoff = dur_doubled(*backoff, sched->times.backoff_first, sched->times.backoff_most);
+	wait = is_refused ? dur_longer(*backoff, sched->times.refused) : *backoff;
+	return pace_align(now, schedule_jitter(sched, wait), wait);
+}
+
+bool schedule_read(struct schedule *sched, bool has_unread, uint64_t takes, mono_ms now)
+{
+	if (!has_unread || takes != sched->takes || sched->taken.ms == 0) {
+		sched->takes = takes;
+		sched->taken = now;
+	}
+	sched->is_unread = mono_since(now, sched->taken) >= sched->times.unread;
+	return !sched->is_unread;
+}

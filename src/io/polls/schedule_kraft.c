@@ -1,0 +1,173 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Follows the KRaft log by a broker's applied offset: hints, standstills and lagging brokers. */
+#include "schedule_parts.h"
+
+/* A broker whose applied offset stands for LEAVE_MS may be busy. */
+enum { LEAVE_MS = 1500, FULL_SOON_MS = 100, STANDSTILL_REPORT_MS = 200 };
+/* Other brokers may apply a change HINT_SPREAD_MS later. The rate is for all brokers together. */
+enum { HINT_SPREAD_MS = 500, HINT_BYTES_PER_S = 100 * 1000 };
+
+mono_ms kraft_due_after_hint(const struct schedule *sched, const struct slot *slot)
+{
+	dur_ms apart = slot->type->hint_apart;
+	dur_ms rest = dur_longer(
+		slot->timer.wait, (dur_ms)sched->bytes[slot->kind] * 1000 / HINT_BYTES_PER_S);
+
+	if (!apart || !sched->kraft.hinted.ms ||
+		slot->timer.sent.ms >= sched->kraft.hinted.ms + HINT_SPREAD_MS)
+		return (mono_ms){ 0 };
+	return (mono_ms){ slot->timer.sent.ms + dur_longer(apart, rest) };
+}
+
+mono_ms kraft_offset_late_at(const struct schedule *sched)
+{
+	const struct slot *slot = sched->kraft.applied;
+	mono_ms last = mono_latest(slot->timer.sent, sched->kraft.reported);
+
+	if (!slot->is_open || !sched->kraft.hint.stepped.ms)
+		return (mono_ms){ 0 };
+	return (mono_ms){ dur_longer(sched->kraft.hint.stepped.ms + STANDSTILL_CHECK_MS,
+		last.ms + STANDSTILL_REPORT_MS) };
+}
+
+static bool is_offset_readable(const struct schedule *sched)
+{
+	return !sched->kraft.applied->is_refused && !sched->kraft.applied->is_given_up;
+}
+
+/* A login that may not query the quorum knows only by a tick that the controllers work. */
+static bool awaits_tick(const struct schedule *sched)
+{
+	const struct hint *hint = &sched->kraft.hint;
+
+	return sched->kraft.quorum->is_refused && !hint->has_stepped && is_offset_readable(sched) &&
+		mono_since(sched->kraft.reported, hint->stepped) < FIRST_TICK_MS;
+}
+
+/* The last answer lags behind the quorum by more records than ticks can explain. */
+static bool is_behind(const struct schedule *sched, const struct slot *slot)
+{
+	const struct known_offset *least = &sched->kraft.least;
+	int64_t n_ticks = dur_longer(least->seen.ms - slot->view.seen.ms, 0) / QUORUM_TICK_MS;
+
+	return slot->type->view == POLL_VIEW_CURRENT && slot->view.seen.ms && !slot->is_refused &&
+		slot->view.offset < least->offset - n_ticks;
+}
+
+static bool awaits_catch_up(const struct schedule *sched)
+{
+	for (int k = 0; k < POLL_KINDS; k++)
+		if (is_behind(sched, &sched->cluster[k]))
+			return is_offset_readable(sched);
+	return false;
+}
+
+/* The model drops the answer of a broker that is behind another one. */
+static bool has_caught_up(const struct schedule *sched)
+{
+	const struct hint *hint = &sched->kraft.hint;
+
+	return hint->offset >= sched->kraft.least.offset && hint->offset == hint->newest;
+}
+
+bool kraft_awaits_offset(const struct schedule *sched, bool is_metadata_open)
+{
+	return awaits_tick(sched) || (awaits_catch_up(sched) && !is_metadata_open);
+}
+
+bool kraft_has_newer_view(const struct schedule *sched, const struct slot *slot)
+{
+	return is_behind(sched, slot) && has_caught_up(sched);
+}
+
+bool kraft_lacks_offset(const struct schedule *sched, const struct slot *slot, int32_t id)
+{
+	enum poll_view view = slot->type->view;
+
+	if (view == POLL_VIEW_ANY || (view == POLL_VIEW_KNOWN_IF_REPEATED && sched->once))
+		return false;
+	return sched->kraft.hint.stepped.ms && has_metadata(sched) && id != sched->kraft.source;
+}
+
+void kraft_note_view(const struct schedule *sched, struct slot *slot, mono_ms now)
+{
+	const struct polled_broker *br = target_find(sched, slot->at);
+
+	if (br && !slot->is_first_over)
+		slot->view = br->handshake;
+	else if (br && br->id == sched->kraft.source && has_caught_up(sched))
+		slot->view = (struct known_offset){ sched->kraft.hint.offset, now };
+}
+
+void schedule_handshake(struct schedule *sched, int32_t id, int64_t offset, mono_ms now)
+{
+	struct polled_broker *br = target_find(sched, id);
+
+	if (br && offset >= 0)
+		br->handshake = (struct known_offset){ offset, now };
+}
+
+void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms now)
+{
+	if (!sched->kraft.least.seen.ms)
+		sched->kraft.least = (struct known_offset){ least_offset, now };
+}
+
+/* Tries the brokers in turn. When the time is over, the model reports the lag. */
+static void seek_newer_view(struct schedule *sched, int32_t id, mono_ms now)
+{
+	if (mono_since(now, sched->kraft.least.seen) >= STANDSTILL_MS)
+		sched->kraft.least.offset = 0;
+	else
+		target_prefer_next(sched, id, now);
+}
+
+/* A part of Metadata is needless if all of it comes soon. */
+static void take_hint(struct schedule *sched, mono_ms now)
+{
+	sched->kraft.hinted = now;
+	for (struct slot *slot = sched->cluster; slot < sched->cluster + POLL_KINDS; slot++)
+		if (slot->type->follows_hints &&
+			(slot->type->when != POLL_BETWEEN_METADATA ||
+				mono_since(timer_due(&sched->metadata->timer, 0), now) >
+					FULL_SOON_MS))
+			timer_note_change(&slot->timer, now);
+}
+
+bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_ms now)
+{
+	struct hint *hint = &sched->kraft.hint;
+	bool is_news = id != sched->kraft.source || offset != hint->offset || !hint->has_stepped;
+
+	if (id != sched->kraft.source)
+		sched->kraft.chosen = now;
+	sched->kraft.source = id;
+	if (id != sched->kraft.preferred && target_best(sched, now) == target_find(sched, id))
+		sched->kraft.preferred = id;
+	if (hint_take(hint, offset, now))
+		take_hint(sched, now);
+	if (mono_since(now, hint->stepped) > STANDSTILL_CHECK_MS) {
+		timer_note_change(&sched->kraft.quorum->timer, now);
+		is_news |= mono_since(now, sched->kraft.reported) >= STANDSTILL_REPORT_MS;
+	}
+	if (mono_since(now, mono_latest(hint->stepped, sched->kraft.chosen)) > LEAVE_MS)
+		target_prefer_next(sched, id, now);
+	if (awaits_catch_up(sched) && offset < sched->kraft.least.offset) {
+		seek_newer_view(sched, id, now);
+		is_news = true;
+	}
+	if (is_news)
+		sched->kraft.reported = now;
+	return is_news;
+}
+
+bool schedule_report_late_offset(struct schedule *sched, mono_ms now)
+{
+	mono_ms at = kraft_offset_late_at(sched);
+
+	if (!at.ms || now.ms < at.ms)
+		return false;
+	timer_note_change(&sched->kraft.quorum->timer, now);
+	sched->kraft.reported = now;
+	return true;
+}

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The state of a schedule, and what its files share. */
+#ifndef IO_POLLS_SCHEDULE_PARTS_H
+#define IO_POLLS_SCHEDULE_PARTS_H
+
+#include "io/polls/hint.h"
+#include "io/polls/schedule.h"
+
+/* A broker's applied offset. `seen` {0}: unknown. */
+struct known_offset {
+	int64_t offset;
+	mono_ms seen;
+};
+
+/* One poll, at one broker or for the cluster. */
+struct slot {
+	enum poll_kind kind;
+	const struct poll_type *type;
+	struct timer timer;
+	struct polled_broker *owner; /* NULL: the cluster's */
+	int32_t at;                  /* the broker that has the open request */
+	int n_not_controller;        /* such answers in a row */
+	size_t n_subjects, n_left;   /* of a sweep: all, and those not yet sent */
+	dur_ms took;                 /* the last answer */
+	struct known_offset view;    /* the last answer is at least this new */
+	bool is_open, is_overdue, is_refused, is_first_over, is_given_up;
+};
+
+struct polled_broker {
+	int32_t id;
+	enum link_state link;
+	bool has_failed; /* since it was listed or last up */
+	bool is_useless; /* its Metadata was */
+	bool is_silent;  /* it gets no more requests until it answers */
+	mono_ms throttled_until;
+	struct known_offset handshake;
+	struct slot slots[POLL_KINDS];
+};
+
+struct schedule {
+	struct poll_times times;
+	unsigned asks, polls; /* all that are wanted, and those that fit the cluster */
+	bool once, has_brokers, is_idle, is_unread;
+	uint64_t seed, takes;
+	mono_ms taken; /* when `takes` last rose */
+	mono_ms quiet_from;
+	mono_ms begun;            /* of the search for a broker that gives Metadata; {0}: none */
+	size_t bytes[POLL_KINDS]; /* of the last answers of all brokers */
+	int32_t controller, named_controller;
+	bool seeks_controller;
+	struct {
+		bool is_on;
+		struct slot *applied, *quorum;
+		int32_t source; /* its applied offset is followed, and it gives Metadata */
+		int32_t preferred;
+		struct hint hint;
+		mono_ms chosen;            /* when `preferred` last changed */
+		mono_ms hinted;            /* the last change hint */
+		mono_ms reported;          /* when the model last got an offset */
+		struct known_offset least; /* by the first answer of the quorum */
+	} kraft;
+	struct slot cluster[POLL_KINDS], *metadata;
+	struct polled_broker **brokers;
+	size_t n_brokers;
+	struct slot **slots; /* all that are in use: the cluster's, then each broker's */
+	size_t n_slots;
+};
+
+static inline bool is_guarded(const struct schedule *sched, const struct slot *slot)
+{
+	return slot->type->needs_zookeeper && !sched->kraft.is_on;
+}
+
+static inline bool is_forwarded(const struct schedule *sched, const struct slot *slot)
+{
+	return slot->type->is_forwarded && sched->kraft.is_on;
+}
+
+static inline bool is_bootstrap(const struct polled_broker *br)
+{
+	return br->id < BROKER_NONE;
+}
+
+static inline bool has_metadata(const struct schedule *sched)
+{
+	return sched->metadata->is_first_over;
+}
+
+/* schedule_due.c */
+bool slot_is_due(const struct schedule *sched, const struct slot *slot, mono_ms now);
+/* Plans the next request after an answer of this size. */
+void slot_plan(struct schedule *sched, struct slot *slot, size_t bytes, mono_ms now);
+
+/* schedule_target.c */
+struct polled_broker *target_find(const struct schedule *sched, int32_t id);
+struct polled_broker *target_best(const struct schedule *sched, mono_ms now);
+/* Sets *id as schedule_next does. False: no broker can take the poll now. */
+bool target_choose(const struct schedule *sched, const struct slot *slot, mono_ms now, int32_t *id);
+/* Each broker that could answer has failed. */
+bool target_is_lost(const struct schedule *sched, const struct slot *slot);
+/* When a quota ends, or the next broker is tried for Metadata; {0}: never. */
+mono_ms target_deadline(const struct schedule *sched, mono_ms now);
+/* The connected broker after `id` gets the polls for any broker. */
+void target_prefer_next(struct schedule *sched, int32_t id, mono_ms now);
+
+/* schedule_kraft.c */
+/* {0}: the last poll has shown the last change. */
+mono_ms kraft_due_after_hint(const struct schedule *sched, const struct slot *slot);
+/* {0}: no request for the applied offset is open. */
+mono_ms kraft_offset_late_at(const struct schedule *sched);
+/* The first round needs another applied offset. */
+bool kraft_awaits_offset(const struct schedule *sched, bool is_metadata_open);
+/* The last answer was behind the quorum, and the broker has caught up since. */
+bool kraft_has_newer_view(const struct schedule *sched, const struct slot *slot);
+/* The model couldn't tell how new an answer of this broker is. */
+bool kraft_lacks_offset(const struct schedule *sched, const struct slot *slot, int32_t id);
+void kraft_note_view(const struct schedule *sched, struct slot *slot, mono_ms now);
+
+#endif

@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Which broker gets a poll, and which brokers need a connection. */
+#include "schedule_parts.h"
+
+struct polled_broker *target_find(const struct schedule *sched, int32_t id)
+{
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		if (sched->brokers[i] && sched->brokers[i]->id == id)
+			return sched->brokers[i];
+	return NULL;
+}
+
+static bool goes_to_any(const struct schedule *sched, const struct slot *slot)
+{
+	return slot->type->target == POLL_TO_ANY || is_forwarded(sched, slot);
+}
+
+static bool takes_requests(const struct polled_broker *br, mono_ms now)
+{
+	return br->link == LINK_UP && !br->is_silent && now.ms >= br->throttled_until.ms;
+}
+
+static bool is_usable(const struct polled_broker *br)
+{
+	return !br->has_failed && !br->is_useless;
+}
+
+static bool is_any_usable(const struct schedule *sched)
+{
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		if (is_usable(sched->brokers[i]))
+			return true;
+	return false;
+}
+
+/* If a new controller hangs, the other brokers still report the old one. */
+static int32_t latest_controller(const struct schedule *sched)
+{
+	return sched->named_controller != BROKER_NONE ? sched->named_controller : sched->controller;
+}
+
+static int preference(const struct schedule *sched, const struct polled_broker *br)
+{
+	/* Brokers' caches differ, so the model would jump back and forth between them. */
+	bool was_last = sched->times.is_alone && br->id == sched->metadata->at;
+
+	if (sched->kraft.is_on)
+		return is_bootstrap(br) ? 0 : br->id == sched->kraft.preferred ? 3 : 1;
+	return is_bootstrap(br) ? 0 : br->id == latest_controller(sched) ? 3 : was_last ? 2 : 1;
+}
+
+struct polled_broker *target_best(const struct schedule *sched, mono_ms now)
+{
+	struct polled_broker *best = NULL;
+
+	for (size_t i = 0; i < sched->n_brokers; i++) {
+		struct polled_broker *br = sched->brokers[i];
+
+		if (takes_requests(br, now) && (has_metadata(sched) || !br->is_useless) &&
+			(!best || preference(sched, br) > preference(sched, best)))
+			best = br;
+	}
+	return best;
+}
+
+/* The preferred usable broker is tried first, and one more after each `next_candidate`. */
+static bool is_candidate(const struct schedule *sched, const struct polled_broker *br, mono_ms now)
+{
+	dur_ms rank = 0, tried = 1;
+	bool is_earlier = true;
+
+	if (!is_usable(br))
+		return !is_any_usable(sched);
+	if (sched->begun.ms && sched->times.next_candidate > 0)
+		tried += mono_since(now, sched->begun) / sched->times.next_candidate;
+	for (size_t i = 0; i < sched->n_brokers; i++) {
+		const struct polled_broker *other = sched->brokers[i];
+		int lead = preference(sched, other) - preference(sched, br);
+
+		is_earlier = is_earlier && other != br;
+		rank += is_usable(other) && (lead > 0 || (lead == 0 && is_earlier));
+	}
+	return rank < tried;
+}
+
+/* The broker that should get the poll, connected or not. NULL: unknown. */
+static struct polled_broker *target_of(const struct schedule *sched, const struct slot *slot)
+{
+	if (slot->owner)
+		return slot->owner;
+	if (sched->kraft.is_on)
+		return target_find(sched, sched->kraft.preferred);
+	if (slot->type->target == POLL_TO_CONTROLLER)
+		return has_metadata(sched) ? target_find(sched, sched->controller) : NULL;
+	return target_find(sched, latest_controller(sched));
+}
+
+bool target_choose(const struct schedule *sched, const struct slot *slot, mono_ms now, int32_t *id)
+{
+	const struct polled_broker *br =
+		goes_to_any(sched, slot) ? target_best(sched, now) : target_of(sched, slot);
+
+	if (is_guarded(sched, slot) ? br && now.ms < br->throttled_until.ms
+				    : !br || !takes_requests(br, now) ||
+				kraft_lacks_offset(sched, slot, br->id))
+		return false;
+	*id = is_guarded(sched, slot) || is_forwarded(sched, slot) ? BROKER_NONE : br->id;
+	return true;
+}
+
+bool target_is_lost(const struct schedule *sched, const struct slot *slot)
+{
+	const struct polled_broker *br = target_of(sched, slot);
+
+	if (goes_to_any(sched, slot))
+		return !is_any_usable(sched);
+	return has_metadata(sched) && (!br || br->has_failed);
+}
+
+bool schedule_needs(const struct schedule *sched, int32_t id, mono_ms now)
+{
+	const struct polled_broker *br = target_find(sched, id);
+
+	for (int k = 0; br && k < POLL_KINDS; k++) {
+		enum poll_target target = poll_types[k]->target;
+		const struct slot *slot =
+			target == POLL_TO_EACH ? &br->slots[k] : &sched->cluster[k];
+
+		if (is_guarded(sched, slot) || !slot_is_due(sched, slot, now))
+			continue;
+		if (!is_bootstrap(br) && target_of(sched, slot) == br)
+			return true;
+		if (goes_to_any(sched, slot) && !target_best(sched, now) &&
+			is_candidate(sched, br, now))
+			return true;
+	}
+	return false;
+}
+
+mono_ms target_deadline(const struct schedule *sched, mono_ms now)
+{
+	dur_ms step = dur_longer(sched->times.next_candidate, 1);
+	dur_ms steps = mono_since(now, sched->begun) / step + 1;
+	mono_ms first = { 0 };
+
+	for (size_t i = 0; i < sched->n_brokers; i++)
+		if (sched->brokers[i]->throttled_until.ms > now.ms)
+			first = mono_earliest(first, sched->brokers[i]->throttled_until);
+	if (sched->begun.ms && (size_t)steps < sched->n_brokers && is_any_usable(sched) &&
+		slot_is_due(sched, sched->metadata, now) && !target_best(sched, now))
+		first = mono_earliest(first, (mono_ms){ sched->begun.ms + steps * step });
+	return first;
+}
+
+void target_prefer_next(struct schedule *sched, int32_t id, mono_ms now)
+{
+	size_t at = 0;
+
+	while (at < sched->n_brokers && sched->brokers[at]->id != id)
+		at++;
+	sched->kraft.chosen = now;
+	for (size_t i = 1; i < sched->n_brokers; i++) {
+		const struct polled_broker *br = sched->brokers[(at + i) % sched->n_brokers];
+
+		if (takes_requests(br, now) && !is_bootstrap(br)) {
+			sched->kraft.preferred = br->id;
+			return;
+		}
+	}
+}
+
+void schedule_controller(struct schedule *sched, int32_t id)
+{
+	sched->controller = id;
+}
+
+void schedule_throttled(struct schedule *sched, int32_t id, dur_ms wait, mono_ms now)
+{
+	struct polled_broker *br = target_find(sched, id);
+	mono_ms until = { now.ms + dur_sooner(wait, SCHEDULE_THROTTLE_MAX_MS) };
+
+	if (br && wait > 0)
+		br->throttled_until = mono_latest(br->throttled_until, until);
+}
