@@ -327,6 +327,10 @@ libio_a_SOURCES = \
 	include/io/polls/pace.h src/io/polls/pace.c \
 	include/io/polls/poll.h src/io/polls/poll.c \
 	include/io/polls/schedule.h src/io/polls/schedule.c \
+	src/io/polls/schedule_due.c \
+	src/io/polls/schedule_target.c \
+	src/io/polls/schedule_parts.h \
+	src/io/polls/schedule_kraft.c \
 	src/io/polls/poll_deletion_queue.c \
 	src/io/polls/poll_disks.c src/io/polls/poll_eligible.c \
 	include/io/polls/hint.h src/io/polls/hint.c src/io/polls/poll_kraft.c \
@@ -340,7 +344,7 @@ libio_a_SOURCES = \
 	include/io/net/net.h src/io/net/net.c src/io/net/socks.h src/io/net/socks.c \
 	include/io/net/net_tls.h src/io/net/net_tls_parts.h src/io/net/net_tls.c src/io/net/net_tls_check.c src/io/net/net_tls_trust.c src/io/net/net_tls_why.c \
 	include/io/write/port_write.h src/io/write/port_write.c \
-	include/io/kafka/rdk.h src/io/kafka/rdk_parts.h src/io/kafka/rdk.c src/io/kafka/rdk_config.c src/io/kafka/rdk_groups.c src/io/kafka/rdk_offsets.c src/io/kafka/rdk_route.c \
+	include/io/rdk/rdk.h src/io/rdk/rdk_parts.h src/io/rdk/rdk.c src/io/rdk/rdk_config.c src/io/rdk/rdk_groups.c src/io/rdk/rdk_offsets.c src/io/rdk/rdk_route.c \
 	include/io/net/sasl.h src/io/net/sasl.c \
 	include/io/net/sasl_first.h src/io/net/sasl_first.c \
 	include/io/net/sasl_kerberos.h src/io/net/sasl_kerberos.c \

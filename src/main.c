@@ -19,7 +19,7 @@
 #include "batch/usage.h"
 #include "commit.h"
 #include "io/clock.h"
-#include "io/kafka/rdk.h"
+#include "io/rdk/rdk.h"
 #include "io/token/child.h"
 #include "ui/terminal/term.h"
 #include "ui/ui.h"

@@ -71,9 +71,9 @@ make_plain_tree() {
 	put src/core/pattern/pattern.c '#include <pcre2.h>'
 	put src/io/zookeeper/zk.c '#include <zookeeper/zookeeper.h>' '  #  include "core/change/port_write.h"'
 	put src/io/zookeeper/zk_write.c '#include "io/zookeeper/zk_write.h"'
-	put src/io/kafka/rdk.c '#include "rdk_parts.h"'
-	put src/io/kafka/rdk_groups.c '#include <librdkafka/rdkafka.h>'
-	put src/io/kafka/rdk_parts.h '#include <librdkafka/rdkafka.h>'
+	put src/io/rdk/rdk.c '#include "rdk_parts.h"'
+	put src/io/rdk/rdk_groups.c '#include <librdkafka/rdkafka.h>'
+	put src/io/rdk/rdk_parts.h '#include <librdkafka/rdkafka.h>'
 	put src/io/net/net_tls.c '#include <openssl/ssl.h>'
 	put src/io/net/net_tls_parts.h '#include <openssl/ssl.h>'
 	put src/io/net/stores_parts.h '#include <openssl/x509.h>'
@@ -240,7 +240,7 @@ plant ui/tablewin.c '#include <curses.h>' "curses only"
 plant ui/terminal/term.h '#include <ncursesw/curses.h>' "curses only"
 plant src/app/j.c '#include <term.h>' "curses only"
 plant src/io/kclient.c '#include <librdkafka/rdkafka.h>' "librdkafka only"
-plant include/io/kafka/rdk.h '#include <librdkafka/rdkafka.h>' "librdkafka only"
+plant include/io/rdk/rdk.h '#include <librdkafka/rdkafka.h>' "librdkafka only"
 plant src/io/kconn.c '#include <openssl/ssl.h>' "OpenSSL only"
 plant src/io/net/net.c '#include <openssl/ssl.h>' "OpenSSL only"
 plant include/io/net/stores.h '#include <openssl/x509.h>' "OpenSSL only"

@@ -135,7 +135,7 @@ library "curses only in ui/terminal/canvas.c and term*.c" \
 	'^(ncursesw?\/)?(n?curses|ncurses_dll|panel|form|menu|eti|term|termcap|unctrl)\.h$' \
 	'^ui\/terminal\/(canvas|term|term_keys)\.c$'
 library "librdkafka only in io/rdk" '^(librdkafka\/|rdkafka)' \
-	'^(src\/io\/kafka\/rdk[a-z0-9_]*\.c|src\/io\/kafka\/rdk_parts\.h)$'
+	'^(src\/io\/rdk\/rdk[a-z0-9_]*\.c|src\/io\/rdk\/rdk_parts\.h)$'
 library "OpenSSL only in io/net_tls*, io/stores* and io/msk_sign" '^openssl\/' \
 	'^(src\/io\/net\/(net_tls|stores)[a-z0-9_]*\.c|src\/io\/net\/(net_tls|stores)_parts\.h|src\/io\/token\/msk_sign\.c)$'
 library "Cyrus SASL only in io/sasl" '^sasl\/' '^(src|include)\/io\/net\/(sasl|portable)\.[ch]$'

@@ -6,7 +6,7 @@
 #include "base/json.h"
 #include "core/pattern/pattern.h"
 #include "io/net/net_tls.h"
-#include "io/kafka/rdk.h"
+#include "io/rdk/rdk.h"
 #include "io/net/sasl.h"
 #include "io/net/sasl_kerberos.h"
 #include "io/token/http.h"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# What is asked of brokers before topics are deleted (io/kafka/rdk, app/session/operate), on Kafka 2.5.1, 2.8.2 and 3.9.1: a topic under load is told as written to, a
+# What is asked of brokers before topics are deleted (io/rdk, app/session/operate), on Kafka 2.5.1, 2.8.2 and 3.9.1: a topic under load is told as written to, a
 # quiet one as quiet; a consumer group with offsets is named; a user without rights is told as one that may not see groups. In the console it is told
 # while the question is open, and who confirms sooner has "not known yet" in the journal.
 

@@ -67,7 +67,7 @@ bool session_lacks_deletions(const struct session *ss);
 /* Saves the deletions now, and waits for the disk. */
 bool session_save_deletions(struct session *ss, struct err *err) __attribute__((warn_unused_result));
 
-/* Brokers can be asked what io/kafka/rdk asks: not in a replay, not without them. */
+/* Brokers can be asked what io/rdk asks: not in a replay, not without them. */
 bool session_can_inquire(const struct session *ss);
 /* Asks it of the command's topics, and hands `fn` what is told, until session_inquire_end or the next one. False: it can't be asked now. */
 bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(void *ctx, const struct appraisal *ap), void *ctx, struct err *err)

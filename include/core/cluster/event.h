@@ -64,7 +64,7 @@ enum event_kind {
 #define POLL(id, type, event, ...) event, /* id: the broker that answered */
 #include "core/cluster/polls.def"
 	EV_BROKERS_ASKED,    /* each of what was to be asked at first was answered or given up. Unreadable: no broker could be reached */
-	EV_APPRAISAL,        /* u.appraised: how far an inquiry about topics is (io/kafka/rdk). For who began it: the model has no use for it, and no trace holds it */
+	EV_APPRAISAL,        /* u.appraised: how far an inquiry about topics is (io/rdk). For who began it: the model has no use for it, and no trace holds it */
 	EV_OUTCOME           /* u.outcome: what came of a request that changes the cluster. For the gate, and for a requested deletion. No trace holds it */
 };
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * The TLS of one connection, for io/net/net: the same calls as on a socket, none of which waits.
- * Also what io/kafka/rdk needs so that librdkafka accepts the same certificates as our own connections.
+ * Also what io/rdk needs so that librdkafka accepts the same certificates as our own connections.
  */
 #ifndef IO_NET_NET_TLS_H
 #define IO_NET_NET_TLS_H

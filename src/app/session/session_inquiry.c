@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Questions about topics that librdkafka asks (io/kafka/rdk): of whom, and of which partitions. */
+/* Questions about topics that librdkafka asks (io/rdk): of whom, and of which partitions. */
 #include "app/reach.h"
 #include "session_parts.h"
 #include "base/mem.h"
@@ -10,7 +10,7 @@
 #include "core/change/command.h"
 #include "core/settings/servers.h"
 #include "io/kafka/kclient.h"
-#include "io/kafka/rdk.h"
+#include "io/rdk/rdk.h"
 
 static const char offsets_topic[] = "__consumer_offsets";
 

@@ -16,7 +16,7 @@
 #include "io/clock.h"
 #include "io/evq.h"
 #include "io/kafka/kclient.h"
-#include "io/kafka/rdk.h"
+#include "io/rdk/rdk.h"
 #include "io/files/trace.h"
 #include "io/zookeeper/zk.h"
 

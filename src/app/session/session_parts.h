@@ -33,7 +33,7 @@ struct keeper {
 	mono_ms next;            /* not before */
 };
 
-/* A question of io/kafka/rdk. */
+/* A question of io/rdk. */
 struct inquiry {
 	struct rdk *rd;          /* NULL: none */
 	uint64_t id;             /* of the last one; what is told of others is passed over */

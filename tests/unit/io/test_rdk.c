@@ -3,7 +3,7 @@
  * End offsets against librdkafka's mock cluster, which knows nothing of consumer groups; these against a small broker of the test's own
  * (groups_broker.h), with 5,000 of them and with none that may be seen.
  */
-#include "io/kafka/rdk.h"
+#include "io/rdk/rdk.h"
 
 #include <poll.h>
 #include <setjmp.h>

@@ -23,8 +23,8 @@
  * Thread: UI thread, or any one at a time; nothing here waits, but rdk_are_over. librdkafka's own threads run none of our code but the
  * callbacks that log, judge certificates, and connect over a route.
  */
-#ifndef IO_KAFKA_RDK_H
-#define IO_KAFKA_RDK_H
+#ifndef IO_RDK_RDK_H
+#define IO_RDK_RDK_H
 
 #include <stdbool.h>
 #include <stddef.h>

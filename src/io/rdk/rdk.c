@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* An inquiry from its beginning to its end: the thread, the handle, the login, and what is told. */
-#include "io/kafka/rdk.h"
+#include "io/rdk/rdk.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -19,7 +19,7 @@
 #include "core/cluster/event.h"
 #include "io/clock.h"
 #include "io/evq.h"
-#include "io/kafka/kclient.h"
+#include "io/polls/needs.h"
 #include "rdk_parts.h"
 #include "io/net/sasl_first.h"
 #include "io/token/token.h"

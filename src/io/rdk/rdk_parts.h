@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What the files of io/kafka/rdk share, and nobody else: an inquiry, while its thread runs.
+ * What the files of io/rdk share, and nobody else: an inquiry, while its thread runs.
  *
  * [inquiry's thread] settings → handle → login → list of groups asked → end offsets (waits, in steps of half a second) → groups' answers are
  * served until it is time → end offsets again → told → handle destroyed.
  */
-#ifndef IO_KAFKA_RDK_PARTS_H
-#define IO_KAFKA_RDK_PARTS_H
+#ifndef IO_RDK_RDK_PARTS_H
+#define IO_RDK_RDK_PARTS_H
 
 #include <pthread.h>
 #include <stdatomic.h>
@@ -17,7 +17,7 @@
 #include "base/strset.h"
 #include "core/cluster/appraisal.h"
 #include "core/settings/client_config.h"
-#include "io/kafka/rdk.h"
+#include "io/rdk/rdk.h"
 
 struct map;
 
