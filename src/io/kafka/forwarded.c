@@ -5,7 +5,6 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/quorum.h"
-#include "io/clock.h"
 #include "request.h"
 
 struct forwarded {
@@ -43,12 +42,8 @@ static void fail(struct forwarded *fw, unsigned polls, enum doubt doubt, const c
 	for (enum poll_kind kind = 0; kind < POLL_KINDS; kind++) {
 		if (!(polls >> kind & 1))
 			continue;
-		struct event *ev = event_of_broker(
-			poll_event_kind(kind), BROKER_NONE, why, kc->now, clock_wall());
-
 		log_put(LOG_WARN, "kclient", "%s: %s", poll_name(kind), why);
-		ev->doubt = (uint8_t)doubt;
-		kclient_emit(kc, ev);
+		request_fail(kc, kind, BROKER_NONE, doubt, why);
 		schedule_answered(kc->polls, kind, BROKER_NONE, 0, doubt == DOUBT_NONE, kc->now);
 	}
 	fw->due &= ~polls;
@@ -173,13 +168,10 @@ void forwarded_turn(struct forwarded *fw)
 			send_request(fw, kind);
 }
 
-size_t forwarded_poll(const struct forwarded *fw, struct pollfd *fds, mono_ms *until)
+void forwarded_watch(const struct forwarded *fw)
 {
 	if (fw->conn ? fw->has_output || (fw->due && kconn_state(fw->conn) == KCONN_READY)
 		     : fw->due)
-		*until = fw->kc->now;
-	if (!fw->conn)
-		return 0;
-	*until = mono_earliest(*until, kconn_deadline(fw->conn));
-	return kconn_poll(fw->conn, fds);
+		kclient_wake_at(fw->kc, fw->kc->now);
+	kclient_watch(fw->kc, fw->conn, NULL);
 }

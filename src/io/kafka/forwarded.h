@@ -10,14 +10,12 @@
 #include "core/cluster/polls.h"
 
 struct kclient;
-struct pollfd;
 
 struct forwarded *forwarded_new(struct kclient *kc);
 void forwarded_free(struct forwarded **pp);
 /* The schedule has opened this poll. */
 void forwarded_begin(struct forwarded *fw, enum poll_kind kind);
 void forwarded_turn(struct forwarded *fw);
-/* Fills at most NET_FDS_MAX of `fds`, and returns how many. May make *until earlier. */
-size_t forwarded_poll(const struct forwarded *fw, struct pollfd *fds, mono_ms *until);
+void forwarded_watch(const struct forwarded *fw); /* as kclient_watch */
 
 #endif

@@ -75,12 +75,8 @@ static void enter(struct guarded *guard, enum guarded_step step, dur_ms wait)
 
 static void report(struct guarded *guard, enum poll_kind kind, enum doubt doubt, const char *why)
 {
-	struct event *ev = event_of_broker(
-		poll_event_kind(kind), guard->request.broker, why, guard->kc->now, clock_wall());
-
 	log_put(LOG_WARN, "kclient", "%s: %s", poll_name(poll_whole(kind)), why);
-	ev->doubt = (uint8_t)doubt;
-	kclient_emit(guard->kc, ev);
+	request_fail(guard->kc, kind, guard->request.broker, doubt, why);
 }
 
 /* Ends the poll without an answer. */
@@ -338,14 +334,13 @@ void guarded_turn(struct guarded *guard)
 		check_overdue(guard);
 }
 
-size_t guarded_poll(const struct guarded *guard, struct pollfd *fds, mono_ms *until)
+void guarded_watch(const struct guarded *guard)
 {
-	*until = mono_earliest(*until,
-		guard->must_clear ? (mono_ms){ guard->kc->now.ms + NOTE_RETRY_MS } : guard->due);
-	if (!guard->conn)
-		return 0;
-	*until = mono_earliest(*until, kconn_deadline(guard->conn));
-	return kconn_poll(guard->conn, fds);
+	struct kclient *kc = guard->kc;
+
+	kclient_wake_at(
+		kc, guard->must_clear ? (mono_ms){ kc->now.ms + NOTE_RETRY_MS } : guard->due);
+	kclient_watch(kc, guard->conn, NULL);
 }
 
 void guarded_free(struct guarded **pp)

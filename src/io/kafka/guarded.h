@@ -12,7 +12,6 @@
 #include "core/cluster/polls.h"
 
 struct kclient;
-struct pollfd;
 
 struct guarded *guarded_new(struct kclient *kc);
 /* Waits a moment for an open request, so that a normal exit leaves nothing in the note. */
@@ -22,7 +21,6 @@ void guarded_take_metadata(struct guarded *guard, const struct metadata *md);
 /* The schedule has opened this poll. */
 void guarded_begin(struct guarded *guard, enum poll_kind kind);
 void guarded_turn(struct guarded *guard);
-/* Fills at most NET_FDS_MAX of `fds`, and returns how many. May move *until forward. */
-size_t guarded_poll(const struct guarded *guard, struct pollfd *fds, mono_ms *until);
+void guarded_watch(const struct guarded *guard); /* as kclient_watch */
 
 #endif

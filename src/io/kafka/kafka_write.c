@@ -8,7 +8,6 @@
 #include "io/kafka/kafka_write.h"
 
 #include <assert.h>
-#include <poll.h>
 #include <string.h>
 
 #include "base/log.h"
@@ -498,22 +497,9 @@ struct kconn *kafka_write_conn(const struct kafka_write *kw)
 	return kw->conn;
 }
 
-size_t kafka_write_poll(const struct kafka_write *kw, struct pollfd *fds, mono_ms *until)
+void kafka_write_watch(struct kafka_write *kw)
 {
-	*until = (mono_ms){ 0 };
-	if (!kw->conn)
-		return 0;
-	*until = kw->is_ready ? kw->kc->now : kconn_deadline(kw->conn);
-	return kconn_poll(kw->conn, fds);
-}
-
-void kafka_write_polled(struct kafka_write *kw, const struct pollfd *fds)
-{
-	struct pollfd mine[NET_FDS_MAX];
-	size_t n = kw->conn ? kconn_poll(kw->conn, mine) : 0;
-
-	for (size_t i = 0; i < n; i++)
-		kw->is_ready = kw->is_ready || fds[i].revents != 0;
+	kclient_watch(kw->kc, kw->conn, &kw->is_ready);
 }
 
 /* ---- life --------------------------------------------------------------------------------------------- */

@@ -10,6 +10,7 @@
 #include <sys/random.h>
 #include <unistd.h>
 
+#include "base/array.h"
 #include "base/mem.h"
 #include "base/thread.h"
 #include "core/cluster/event.h"
@@ -18,9 +19,10 @@
 #include "guarded.h"
 #include "io/clock.h"
 #include "io/evq.h"
+#include "io/net/net.h"
 #include "kclient_parts.h"
 
-enum { FULL_WAIT_MS = 500 };
+enum { FULL_WAIT_MS = 500, LONGEST_WAIT_MS = 60000 };
 
 void kclient_emit(struct kclient *kc, struct event *ev)
 {
@@ -58,7 +60,8 @@ struct kconn_where kclient_where(struct kclient *kc, int32_t broker, const char 
 	return (struct kconn_where){ broker, host, port, kc->opt.tls,
 		.login = client_protocol_has_sasl(config->protocol) ? &config->login : NULL,
 		.client_id = kc->client_id, .ready_timeout_ms = kclient_patience(kc),
-		.route = &config->route, .cluster_id = &kc->cluster_id, .was_answered = kc->was_answered };
+		.route = &config->route, .cluster_id = &kc->cluster_id,
+		.was_answered = kc->was_answered };
 }
 
 void kclient_wake(struct kclient *kc)
@@ -113,34 +116,53 @@ void kclient_recheck_map(struct kclient *kc)
 	kclient_wake(kc);
 }
 
+void kclient_wake_at(struct kclient *kc, mono_ms at)
+{
+	kc->until = mono_earliest(kc->until, at);
+}
+
+static void watch_fd(struct kclient *kc, struct pollfd fd, bool *mark)
+{
+	array_reserve(kc->marks, kc->cap_marks, kc->n_fds + 1);
+	kc->marks[kc->n_fds] = mark;
+	*array_push(kc->fds, kc->n_fds, kc->cap_fds) = fd;
+}
+
+void kclient_watch(struct kclient *kc, const struct kconn *conn, bool *is_ready)
+{
+	struct pollfd fds[NET_FDS_MAX];
+
+	if (!conn)
+		return;
+	kclient_wake_at(kc, is_ready && *is_ready ? kc->now : kconn_deadline(conn));
+	for (size_t i = 0, n = kconn_poll(conn, fds); i < n; i++)
+		watch_fd(kc, fds[i], is_ready);
+}
+
 static void wait_for_something(struct kclient *kc, bool is_held)
 {
-	mono_ms until, write_due = { 0 };
 	uint64_t count;
-	size_t n = 1 + klinks_poll(kc, 1, &until), n_links = n;
-	dur_ms left;
-	int rc;
 
+	kc->n_fds = 0;
+	kc->until = is_held ? (mono_ms){ kc->now.ms + FULL_WAIT_MS }
+			    : schedule_deadline(kc->polls, kc->now);
+	watch_fd(kc, (struct pollfd){ .fd = kc->wake, .events = POLLIN }, NULL);
+	klinks_watch(kc);
 	if (kc->write)
-		n += kafka_write_poll(kc->write, &kc->fds[n], &write_due);
-	until = mono_earliest(until, write_due);
-	n += guarded_poll(kc->guard, &kc->fds[n], &until);
-	n += forwarded_poll(kc->forwarded, &kc->fds[n], &until);
-	n += recheck_poll(kc, n, &until);
-	if (is_held)
-		until = mono_earliest(until, (mono_ms){ kc->now.ms + FULL_WAIT_MS });
-	else
-		until = mono_earliest(until, schedule_deadline(kc->polls, kc->now));
-	left = until.ms - clock_mono().ms;
-	kc->fds[0] = (struct pollfd){ .fd = kc->wake, .events = POLLIN };
-	rc = poll(kc->fds, n, !until.ms ? -1 : left <= 0 ? 0 : left < 60000 ? (int)left : 60000);
-	if (rc > 0 && kc->fds[0].revents && read(kc->wake, &count, sizeof(count)) < 0)
+		kafka_write_watch(kc->write);
+	guarded_watch(kc->guard);
+	forwarded_watch(kc->forwarded);
+	for (size_t i = 0; i < kc->recheck.n; i++)
+		kclient_watch(kc, kc->recheck.conns[i], NULL);
+	dur_ms left = dur_sooner(dur_longer(kc->until.ms - clock_mono().ms, 0), LONGEST_WAIT_MS);
+	int n_ready = poll(kc->fds, kc->n_fds, kc->until.ms ? (int)left : -1);
+
+	for (size_t i = 0; n_ready > 0 && i < kc->n_fds; i++)
+		if (kc->fds[i].revents && kc->marks[i])
+			*kc->marks[i] = true;
+	if (n_ready > 0 && kc->fds[0].revents && read(kc->wake, &count, sizeof(count)) < 0)
 		assert(errno == EAGAIN || errno == EINTR);
 	kc->now = clock_mono();
-	if (rc > 0)
-		klinks_polled(kc, 1);
-	if (rc > 0 && kc->write)
-		kafka_write_polled(kc->write, &kc->fds[n_links]);
 }
 
 static void thread_main(void *arg)
@@ -199,6 +221,7 @@ static void kclient_destroy(void *arg)
 	mem_free(&kc->client_id);
 	mem_free(&kc->cluster_id);
 	mem_free(&kc->fds);
+	mem_free(&kc->marks);
 	close(kc->wake);
 	pthread_mutex_destroy(&kc->lock);
 	pthread_mutex_destroy(&kc->out_lock);

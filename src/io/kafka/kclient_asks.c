@@ -30,21 +30,10 @@ void kasks_note(struct kclient *kc, const struct err *err)
 		kc->best = *err;
 }
 
-static void tell_unreadable(
-	struct kclient *kc, enum poll_kind kind, int32_t broker, const char *why)
-{
-	kclient_emit(
-		kc, event_of_broker(poll_event_kind(kind), broker, why, kc->now, clock_wall()));
-}
-
 static void doubt_controller(
 	struct kclient *kc, enum poll_kind kind, int32_t broker, const char *why)
 {
-	struct event *ev =
-		event_of_broker(poll_event_kind(kind), broker, why, kc->now, clock_wall());
-
-	ev->doubt = kc->opt.is_alone ? DOUBT_CONTROLLER : DOUBT_NONE;
-	kclient_emit(kc, ev);
+	request_fail(kc, kind, broker, kc->opt.is_alone ? DOUBT_CONTROLLER : DOUBT_NONE, why);
 }
 
 static void tell_no_controller(struct kclient *kc, enum poll_kind kind)
@@ -86,9 +75,9 @@ void kasks_give_up(struct kclient *kc, const struct klink *ln, unsigned kinds)
 		if (!((kinds & kc->opt.asks) >> k & 1) || poll_whole(k) != k)
 			continue;
 		if (ln)
-			tell_unreadable(kc, k, ln->id, klink_why(ln, &ln->err));
+			request_fail(kc, k, ln->id, DOUBT_NONE, klink_why(ln, &ln->err));
 		else if (poll_types[k]->target == POLL_TO_ANY || kc->is_kraft)
-			tell_unreadable(kc, k, BROKER_NONE, best_why(kc, why));
+			request_fail(kc, k, BROKER_NONE, DOUBT_NONE, best_why(kc, why));
 		else
 			tell_no_controller(kc, k);
 	}
@@ -160,7 +149,7 @@ static void on_no_event(struct kask *as, const struct err *err)
 	/* In the first round, another broker may give usable Metadata. */
 	if (poll_whole(as->kind) != POLL_METADATA ||
 		(as->kind == POLL_METADATA && kc->has_metadata))
-		tell_unreadable(kc, as->kind, klink_broker(ln), err->text);
+		request_fail(kc, as->kind, klink_broker(ln), DOUBT_NONE, err->text);
 }
 
 static void on_event(struct kask *as, struct event *ev, size_t bytes)
@@ -342,7 +331,7 @@ void kasks_send(struct kclient *kc)
 	int32_t id;
 
 	if (schedule_report_late_offset(kc->polls, kc->now))
-		tell_unreadable(kc, POLL_APPLIED, BROKER_NONE, "no answer yet");
+		request_fail(kc, POLL_APPLIED, BROKER_NONE, DOUBT_NONE, "no answer yet");
 	while (schedule_next(kc->polls, kc->now, &kind, &id)) {
 		if (id != BROKER_NONE)
 			ask(klink_find(kc, id), kind);

@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The connections: to whom, when again after a failure, and what is told of them. */
 #include <assert.h>
-#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/array.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -15,7 +13,6 @@
 #include "io/clock.h"
 #include "kclient_parts.h"
 #include "kconn.h"
-#include "io/net/net.h"
 
 /* ---- telling ------------------------------------------------------------------------------ */
 
@@ -356,38 +353,16 @@ void klinks_turn(struct kclient *kc)
 	let_go_of_bootstrap(kc);
 }
 
-size_t klinks_poll(struct kclient *kc, size_t at, mono_ms *until)
+void klinks_watch(struct kclient *kc)
 {
-	size_t n = at;
-
-	*until = (mono_ms){ 0 };
-	array_reserve(kc->fds, kc->cap_fds, at + (kc->n_links + 3) * NET_FDS_MAX); /* also for kafka_write, guarded and forwarded */
-	for (size_t i = 0; i < kc->n_links; i++) {
-		const struct klink *ln = kc->links[i];
-		mono_ms due = { 0 };
-
-		if (ln->conn)
-			due = ln->is_ready ? kc->now : mono_earliest(kconn_deadline(ln->conn), kasks_silent_at(ln));
-		else if (is_wanted(ln))
-			due = retry_due(ln).ms ? retry_due(ln) : kc->now;
-		*until = mono_earliest(*until, due);
-		if (ln->conn)
-			n += kconn_poll(ln->conn, &kc->fds[n]);
-	}
-	return n - at;
-}
-
-void klinks_polled(struct kclient *kc, size_t at)
-{
-	struct pollfd mine[NET_FDS_MAX];
-
 	for (size_t i = 0; i < kc->n_links; i++) {
 		struct klink *ln = kc->links[i];
-		size_t n = ln->conn ? kconn_poll(ln->conn, mine) : 0;
 
-		for (size_t k = 0; k < n; k++)
-			ln->is_ready = ln->is_ready || kc->fds[at + k].revents != 0;
-		at += n;
+		kclient_watch(kc, ln->conn, &ln->is_ready);
+		if (ln->conn)
+			kclient_wake_at(kc, kasks_silent_at(ln));
+		else if (is_wanted(ln))
+			kclient_wake_at(kc, retry_due(ln).ms ? retry_due(ln) : kc->now);
 	}
 }
 

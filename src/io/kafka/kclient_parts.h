@@ -110,8 +110,10 @@ struct kclient {
 	atomic_bool wants_retry;  /* kclient_retry was called */
 	atomic_bool wants_recheck; /* kclient_recheck_map was called */
 	struct err refused;       /* guarded by lock: why the login was refused, as long as no broker accepts it */
-	struct pollfd *fds;
-	size_t cap_fds;
+	struct pollfd *fds;       /* of the next wait */
+	bool **marks;             /* for each of them, what an event sets; may be NULL */
+	size_t n_fds, cap_fds, cap_marks;
+	mono_ms until;            /* the end of that wait; {0}: none */
 };
 
 /* ---- kclient ---- */
@@ -121,6 +123,9 @@ void kclient_emit(struct kclient *kc, struct event *ev);
 dur_ms kclient_patience(const struct kclient *kc);
 /* For a new connection with the client's settings. */
 struct kconn_where kclient_where(struct kclient *kc, int32_t broker, const char *host, int port);
+/* The next wait ends when `conn` can go on, which also sets *is_ready. Both may be NULL. */
+void kclient_watch(struct kclient *kc, const struct kconn *conn, bool *is_ready);
+void kclient_wake_at(struct kclient *kc, mono_ms at); /* {0}: never */
 /* Ends the wait of the kafka thread. Thread: any. */
 void kclient_wake(struct kclient *kc);
 
@@ -137,9 +142,7 @@ const struct klink *klinks_find_map(const struct kclient *kc, enum link_map map)
 /* `conn` is not a link, and has failed. If its login was refused, all logins pause, and links that are not up end.
  * If it found the map wrong, its link fails, too. */
 void klinks_take_failure(struct kclient *kc, const struct kconn *conn, const struct err *why);
-/* How many descriptors kc->fds holds from `at` on, and until when to wait for them ({0}: for ever). */
-size_t klinks_poll(struct kclient *kc, size_t at, mono_ms *until);
-void klinks_polled(struct kclient *kc, size_t at);
+void klinks_watch(struct kclient *kc); /* as kclient_watch */
 void klink_tell(struct klink *ln);
 int32_t klink_broker(const struct klink *ln); /* BROKER_NONE for a bootstrap server */
 /* Without the "broker 3: " where the event says which. */
@@ -180,9 +183,7 @@ void kafka_write_take_inbox(struct kafka_write *kw);
 /* As far as possible without waiting. */
 void kafka_write_turn(struct kafka_write *kw);
 struct kconn *kafka_write_conn(const struct kafka_write *kw); /* NULL between requests */
-/* Fills fds[0..NET_FDS_MAX), returns how many, and until when to wait for them ({0}: for ever). */
-size_t kafka_write_poll(const struct kafka_write *kw, struct pollfd *fds, mono_ms *until);
-void kafka_write_polled(struct kafka_write *kw, const struct pollfd *fds);
+void kafka_write_watch(struct kafka_write *kw); /* as kclient_watch */
 /* Tells of all that is not over. To be called before kafka_write_free by the kafka thread when it ends. */
 void kafka_write_end(struct kafka_write *kw);
 void kafka_write_free(struct kafka_write **pp);

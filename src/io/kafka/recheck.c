@@ -1,11 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "recheck.h"
 
-#include <poll.h>
-
-#include "base/array.h"
 #include "base/mem.h"
-#include "io/net/net.h"
 #include "kclient_parts.h"
 
 void recheck_begin(struct kclient *kc)
@@ -38,18 +34,6 @@ void recheck_turn(struct kclient *kc)
 		kconn_free(&conn);
 		recheck->conns[i] = recheck->conns[--recheck->n];
 	}
-}
-
-size_t recheck_poll(struct kclient *kc, size_t at, mono_ms *until)
-{
-	size_t n = at;
-
-	array_reserve(kc->fds, kc->cap_fds, at + kc->recheck.n * NET_FDS_MAX);
-	for (size_t i = 0; i < kc->recheck.n; i++) {
-		n += kconn_poll(kc->recheck.conns[i], &kc->fds[n]);
-		*until = mono_earliest(*until, kconn_deadline(kc->recheck.conns[i]));
-	}
-	return n - at;
 }
 
 void recheck_end(struct recheck *recheck)

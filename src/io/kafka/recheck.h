@@ -8,8 +8,6 @@
 
 #include <stddef.h>
 
-#include "base/units.h"
-
 struct kclient;
 struct kconn;
 
@@ -22,8 +20,6 @@ struct recheck {
 void recheck_begin(struct kclient *kc);
 /* A wrong entry fails its link. */
 void recheck_turn(struct kclient *kc);
-/* Fills kc->fds from `at` on, returns how many, and may move *until earlier. */
-size_t recheck_poll(struct kclient *kc, size_t at, mono_ms *until);
 void recheck_end(struct recheck *recheck);
 
 #endif

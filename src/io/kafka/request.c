@@ -74,3 +74,13 @@ struct event *request_decode(struct kclient *kc, enum poll_kind kind, int32_t id
 	schedule_throttled(kc->polls, id, throttle, now);
 	return ev;
 }
+
+void request_fail(
+	struct kclient *kc, enum poll_kind kind, int32_t broker, enum doubt doubt, const char *why)
+{
+	struct event *ev =
+		event_of_broker(poll_event_kind(kind), broker, why, kc->now, clock_wall());
+
+	ev->doubt = (uint8_t)doubt;
+	kclient_emit(kc, ev);
+}

@@ -15,5 +15,8 @@ void request_encode(const struct kclient *kc, enum poll_kind kind, int32_t broke
 /* As poll_decode. Also passes a quota to the schedule. `id` is the schedule's id of the broker. */
 struct event *request_decode(struct kclient *kc, enum poll_kind kind, int32_t id, mono_ms sent,
 	const struct kconn_answer *answer, struct err *err);
+/* Queues an unreadable event for this poll. */
+void request_fail(
+	struct kclient *kc, enum poll_kind kind, int32_t broker, enum doubt doubt, const char *why);
 
 #endif
