@@ -89,7 +89,7 @@ void disks_finish(struct disks *ds);
 struct disk_dir *disks_dir(const struct disks *ds, const char *path);
 /* The replicas of a topic, *n of them; NULL when none. */
 const struct disk_replica *disks_topic(const struct disks *ds, const char *topic, size_t *n);
-/* One replica; NULL when it isn't there. With more than one future replica the first by dir. */
+/* One replica; NULL when it isn't there. With more than one future replica the first by dir. `ds` may be NULL. */
 const struct disk_replica *disks_replica(const struct disks *ds, const char *topic, int32_t partition, bool is_future);
 /* The replica at `i` is one that the broker lists already: of the same kind in another dir, or a future one where its current one is. */
 bool disks_is_twice(const struct disks *ds, size_t i);

@@ -341,7 +341,7 @@ const struct disk_replica *cluster_disk_replica(const struct cluster *cl, int32_
 const char *cluster_replica_dir(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition, bool is_future)
 {
 	const struct broker *br = cluster_broker_find(cl, broker);
-	const struct disk_replica *re = br != NULL && br->disks != NULL ? disks_replica(br->disks, topic, partition, is_future) : NULL;
+	const struct disk_replica *re = br != NULL ? disks_replica(br->disks, topic, partition, is_future) : NULL;
 
 	return re != NULL ? br->disks->dirs[re->dir].path : NULL;
 }

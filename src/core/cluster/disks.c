@@ -241,6 +241,8 @@ const struct disk_replica *disks_topic(const struct disks *ds, const char *topic
 
 const struct disk_replica *disks_replica(const struct disks *ds, const char *topic, int32_t partition, bool is_future)
 {
+	if (ds == NULL)
+		return NULL;
 	for (size_t i = first_from(ds, topic, partition); i < ds->n_replicas; i++) {
 		const struct disk_replica *dr = &ds->replicas[i];
 

@@ -82,13 +82,6 @@ static struct assignment merged(const struct cluster *cl, const char *topic, str
 	return (struct assignment){ mp->partition, .replicas = { borrowed, mp->n_replicas } };
 }
 
-static struct partition *find_partition(struct topic *tp, int32_t id)
-{
-	const struct partition *pt = topic_partition_find(tp, id);
-
-	return pt ? &tp->parts[pt - tp->parts] : NULL;
-}
-
 /* Frees `list`. */
 static bool assign(struct model *md, struct topic *tp, struct assignment *list, size_t n,
 	const struct event *ev)
@@ -113,8 +106,9 @@ bool model_assign_reported(
 	struct assignment *list = mem_array(mt->n_partitions + 1, sizeof(*list));
 
 	for (uint32_t i = 0; i < mt->n_partitions; i++)
-		list[i] = merged(&md->cl, tp->name, find_partition(tp, mt->partitions[i].partition),
-			&mt->partitions[i], ev->seen);
+		list[i] = merged(&md->cl, tp->name,
+			model_partition_find(tp, mt->partitions[i].partition), &mt->partitions[i],
+			ev->seen);
 	return assign(md, tp, list, mt->n_partitions, ev);
 }
 

@@ -15,10 +15,8 @@
 
 static size_t place(const struct cluster *cl, int32_t id, bool *is_there)
 {
-	size_t at = 0;
+	size_t at = lower_bound(i, cl->n_configs_only, cl->configs_only[i].id < id);
 
-	while (at < cl->n_configs_only && cl->configs_only[at].id < id)
-		at++;
 	*is_there = at < cl->n_configs_only && cl->configs_only[at].id == id;
 	return at;
 }
@@ -31,6 +29,7 @@ static void entry_fini(struct broker_config *bc)
 
 static void drop(struct cluster *cl, size_t at)
 {
+	entry_fini(&cl->configs_only[at]);
 	array_remove(cl->configs_only, cl->n_configs_only, at);
 }
 
@@ -59,7 +58,7 @@ void model_broker_config_meet(struct model *md, struct broker *br)
 	br->config_why = cl->configs_only[at].why;
 	br->config_changed = cl->configs_only[at].changed;
 	br->config = cl->configs_only[at].config;
-	drop(cl, at);
+	array_remove(cl->configs_only, cl->n_configs_only, at);
 }
 
 void model_broker_config_leave(struct model *md, struct broker *br)
@@ -102,10 +101,8 @@ static void take_only(struct model *md, int32_t id, struct event *ev)
 	size_t at = place(cl, id, &is_there);
 
 	if (ev->know == KNOW_ABSENT) {
-		if (is_there) {
-			entry_fini(&cl->configs_only[at]);
+		if (is_there)
 			drop(cl, at);
-		}
 		return;
 	}
 	bc = need(cl, id);
@@ -123,7 +120,7 @@ static void note_dir_rate(struct broker *br, const struct kafka_config *config, 
 	const char *fresh = ev->know == KNOW_PRESENT ? kafka_config_find(config, name) : NULL;
 	bool was_known = fact_is_known(&br->config_fact);
 
-	if (was_known && fresh != NULL && (old == NULL || strcmp(old, fresh) != 0))
+	if (was_known && fresh != NULL && !str_same(old, fresh))
 		br->dir_rate_seen = ev->seen;
 }
 
@@ -180,10 +177,8 @@ void model_broker_configs_list(struct model *md, struct event *ev)
 		take_config(md, br->id, &br->config, NULL);
 	}
 	for (size_t i = cl->n_configs_only; i-- > 0;)
-		if (!is_listed(ev, cl->configs_only[i].id)) {
-			entry_fini(&cl->configs_only[i]);
+		if (!is_listed(ev, cl->configs_only[i].id))
 			drop(cl, i);
-		}
 	if (ev->know != KNOW_PRESENT || !strset_has(&ev->u.list, "<default>"))
 		take_config(md, BROKER_NONE, &cl->default_config, NULL);
 }

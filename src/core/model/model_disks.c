@@ -32,6 +32,14 @@ static struct disk_run run_at(const struct disks *ds, size_t at)
 	return r;
 }
 
+static struct disk_run run_of(const struct disks *ds, const char *name)
+{
+	size_t n = 0;
+	const struct disk_replica *first = ds != NULL ? disks_topic(ds, name, &n) : NULL;
+
+	return (struct disk_run){ n > 0 ? &ds->replicas[first - ds->replicas] : NULL, n };
+}
+
 /* ---- orphans -------------------------------------------------------------------------- */
 
 /* What is known of a name that lies on disks. */
@@ -91,14 +99,8 @@ void model_disks_reflag(struct model *md, const char *name)
 	if (cl->n_disks == 0)
 		return;
 	ow = owner_of(cl, name);
-	for (size_t i = 0; i < cl->n_brokers; i++) {
-		struct broker *br = cl->brokers[i];
-		size_t n = 0;
-		const struct disk_replica *of = br->disks != NULL ? disks_topic(br->disks, name, &n) : NULL;
-
-		if (n > 0)
-			reflag_run(md, br, run_at(br->disks, (size_t)(of - br->disks->replicas)), &ow);
-	}
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		reflag_run(md, cl->brokers[i], run_of(cl->brokers[i]->disks, name), &ow);
 }
 
 void model_disks_reflag_all(struct model *md)
@@ -146,16 +148,8 @@ static void resize(struct model *md, const char *name, struct disk_run before, s
 
 void model_disks_size_topic(struct model *md, struct topic *tp)
 {
-	const struct cluster *cl = &md->cl;
-
-	for (size_t i = 0; cl->n_disks > 0 && i < cl->n_brokers; i++) {
-		const struct disks *ds = cl->brokers[i]->disks;
-		size_t n = 0;
-		const struct disk_replica *of = ds != NULL ? disks_topic(ds, tp->name, &n) : NULL;
-
-		if (n > 0)
-			resize(md, tp->name, (struct disk_run){ NULL, 0 }, run_at(ds, (size_t)(of - ds->replicas)));
-	}
+	for (size_t i = 0; md->cl.n_disks > 0 && i < md->cl.n_brokers; i++)
+		resize(md, tp->name, (struct disk_run){ NULL, 0 }, run_of(md->cl.brokers[i]->disks, tp->name));
 }
 
 /* Which are orphans, and for how many answers they have been. Both runs are of one name, in one order. */

@@ -231,10 +231,10 @@ void model_eligible(struct model *md, struct event *ev)
 	for (size_t i = 0; ev->know == KNOW_PRESENT && i < ev->u.eligible.n; i++) {
 		struct eligible_entry *entry = &ev->u.eligible.v[i];
 		struct topic *tp = map_find(md->cl.topic_by_name, entry->topic);
-		const struct partition *pt = topic_partition_find(tp, entry->partition);
+		struct partition *pt = model_partition_find(tp, entry->partition);
 
 		if (pt)
-			take_eligible(md, tp, &tp->parts[pt - tp->parts], entry, ev->seen);
+			take_eligible(md, tp, pt, entry, ev->seen);
 		for (size_t p = 0; tp && entry->partition < 0 && p < tp->n_parts; p++)
 			take_eligible(md, tp, &tp->parts[p], entry, ev->seen);
 	}

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/str.h"
 #include "core/cluster/metadata.h"
 #include "model_priv.h"
 
@@ -20,7 +21,7 @@ static void listed(struct history_replica *wr, const struct disks *ds, const str
 {
 	const char *dir = ds->dirs[dr->dir].path;
 
-	if (wr->dir == NULL || strcmp(wr->dir, dir) != 0) {
+	if (!str_same(wr->dir, dir)) {
 		mem_free(&wr->dir);
 		wr->dir = mem_strdup(dir);
 	}
@@ -33,7 +34,7 @@ static void listed(struct history_replica *wr, const struct disks *ds, const str
 /* It lay in a dir that failed before there was a history. What is kept of such a dir may be of an earlier topic of the name. */
 static void find_lost(struct history_replica *wr, const struct broker *br, const struct topic *tp)
 {
-	const struct disk_replica *dr = br->lost != NULL ? disks_replica(br->lost, tp->name, wr->partition, false) : NULL;
+	const struct disk_replica *dr = disks_replica(br->lost, tp->name, wr->partition, false);
 	const struct disk_dir *dir = dr != NULL ? disks_dir(br->disks, br->lost->dirs[dr->dir].path) : NULL;
 
 	if (dir == NULL || dir->error == 0 || tp->created.ms > br->lost_seen.ms)
@@ -140,7 +141,7 @@ static bool unlisted(const struct model *md, struct history_replica *wr, const s
 /* True when that is news; that it grew is none: while nothing is deleted it is written to. */
 static bool seen_listed(const struct model *md, struct history_replica *wr, const struct disks *ds, const struct disk_replica *dr)
 {
-	bool is_news = wr->gone.ms != 0 || wr->dir_failed.ms != 0 || wr->dir == NULL || strcmp(wr->dir, ds->dirs[dr->dir].path) != 0;
+	bool is_news = wr->gone.ms != 0 || wr->dir_failed.ms != 0 || !str_same(wr->dir, ds->dirs[dr->dir].path);
 
 	if (wr->gone.ms != 0 && dr->size_bytes == 0)
 		wr->refilled = true;

@@ -75,6 +75,7 @@ struct topic *model_topic_add(struct model *md, const char *name, enum transitio
 void model_topic_remove(struct model *md, struct topic *tp);          /* frees it */
 /* `list` is sorted, and may borrow from the topic's partitions. */
 void model_topic_assign(struct model *md, struct topic *tp, const struct assignment *list, size_t n, const struct event *ev);
+struct partition *model_partition_find(struct topic *tp, int32_t id); /* `tp` may be NULL */
 void model_topic_set_min_isr(struct topic *tp);
 void waiting_config_free(void *p);
 

@@ -17,7 +17,7 @@ void model_recall_partition(
 	struct model *md, const char *topic, int32_t partition, unsigned flag, struct since since)
 {
 	struct topic *tp = map_find(md->cl.topic_by_name, topic);
-	struct partition *pt = &tp->parts[topic_partition_find(tp, partition) - tp->parts];
+	struct partition *pt = model_partition_find(tp, partition);
 	struct since *old = flag == PT_OFFLINE ? &pt->offline_since
 		: flag == PT_UNDER             ? &pt->under_since
 					       : &pt->under_min_since;

@@ -84,6 +84,13 @@ static struct topic *topic_new(struct model *md, const char *name, enum transiti
 	return tp;
 }
 
+struct partition *model_partition_find(struct topic *tp, int32_t id)
+{
+	const struct partition *pt = topic_partition_find(tp, id);
+
+	return pt != NULL ? &tp->parts[pt - tp->parts] : NULL;
+}
+
 static void partition_fini(struct partition *pt)
 {
 	mem_free(&pt->ids);
@@ -284,16 +291,6 @@ static void topic_merge_parts(struct model *md, struct topic *tp, const struct a
 	tp->n_parts = n;
 }
 
-/* Another node under the same name: nothing known of the partitions holds any more. */
-static void topic_forget_states(struct model *md, struct topic *tp)
-{
-	model_note_topic(md, TRANSITION_TOPIC_RECREATED, tp);
-	for (size_t i = 0; i < tp->n_parts; i++)
-		partition_fini(&tp->parts[i]);
-	mem_free(&tp->parts);
-	tp->n_parts = 0;
-}
-
 static void topic_summarise(struct topic *tp)
 {
 	tp->rf = tp->n_parts > 0 ? partition_rf(&tp->parts[0]) : -1;
@@ -306,8 +303,11 @@ static void topic_take_stat(struct model *md, struct topic *tp, const struct eve
 {
 	struct identity now = { .czxid = ev->stat.czxid };
 
-	if (topic_replaces(tp, &now))
-		topic_forget_states(md, tp);
+	/* Another node under the same name: nothing known of the partitions holds any more. */
+	if (topic_replaces(tp, &now)) {
+		model_note_topic(md, TRANSITION_TOPIC_RECREATED, tp);
+		free_partitions(tp);
+	}
 	if (now.czxid != tp->identity.czxid)
 		model_topic_is_new(md, tp, ev);
 	if (tp->topic_id != NULL && strlen(tp->topic_id) == TOPIC_ID_LENGTH)
@@ -351,7 +351,7 @@ static void topic_note_id(struct model *md, struct topic *tp, const struct event
 		mem_free(&tp->former_id);
 		return;
 	}
-	if (str_same(id, tp->topic_id) || (id == NULL && tp->topic_id == NULL))
+	if (str_same(id, tp->topic_id))
 		return;
 	if (tp->former_id == NULL && id != NULL && tp->topic_id != NULL && topic_count(&tp->counts, PT_UNDER) > 0)
 		return; /* probably an operator repairs a fault from before kafops started */
@@ -458,13 +458,11 @@ static bool was_written_unseen(const struct partition *pt, const struct event *e
 void model_state(struct model *md, struct event *ev)
 {
 	struct topic *tp = map_find(md->cl.topic_by_name, ev->name);
-	const struct partition *found = topic_partition_find(tp, ev->id);
-	struct partition *pt, was;
+	struct partition *pt = model_partition_find(tp, ev->id), was;
 	struct turn tu;
 
-	if (found == NULL)
+	if (pt == NULL)
 		return;
-	pt = &tp->parts[found - tp->parts];
 	was = *pt;
 	tu = model_turn(ev, pt->state.epoch == ev->epoch);
 	model_tally(md, tp, pt, -1);
@@ -581,7 +579,7 @@ static void take_markers(struct model *md, struct event *ev, bool was_read)
 		if (!strset_has(&old, md->cl.zk.markers.v[i]))
 			set_deleting(md, md->cl.zk.markers.v[i], true, ev);
 	model_history_markers(md, &old, was_read);
-	model_list_take(&old, NULL);
+	strset_fini(&old);
 }
 
 void model_markers(struct model *md, struct event *ev)

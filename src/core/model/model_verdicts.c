@@ -215,14 +215,12 @@ void model_wait_for_new_topics(struct model *md)
 
 void model_topic_is_new(struct model *md, struct topic *tp, const struct event *ev)
 {
-	wall_ms made = ev->stat.ctime;
-	dur_ms age;
+	dur_ms age = cluster_age(&md->cl, ev->stat.ctime, ev->seen_wall);
 
 	tp->creating_until = (wall_ms){ 0 };
-	if (!md->waits_for_new || cluster_age(&md->cl, made, ev->seen_wall) >= MODEL_CREATING_MS)
+	if (!md->waits_for_new || age >= MODEL_CREATING_MS)
 		return;
 	/* ZooKeeper's clock may be ahead of ours: that must not hide a problem for longer. */
-	age = cluster_age(&md->cl, made, ev->seen_wall);
 	tp->creating_until.ms = ev->seen_wall.ms - (age > 0 ? age : 0) + MODEL_CREATING_MS;
 	creating_note(md, tp);
 }

@@ -73,8 +73,7 @@ void dir_move_missing(struct moves *all, struct move *mv)
 	const struct broker *br = cluster_broker_find(all->cl, mv->broker);
 	const struct disks *ds = br ? br->disks : NULL;
 	const struct disk_dir *to = disks_dir(ds, mv->to_dir);
-	const struct disk_replica *current =
-		ds ? disks_replica(ds, mv->topic, mv->partition, false) : NULL;
+	const struct disk_replica *current = disks_replica(ds, mv->topic, mv->partition, false);
 
 	mv->offset_lag = -1;
 	if (is_unassigned(all->cl, (struct replica_name){ mv->topic, mv->partition, mv->broker }))

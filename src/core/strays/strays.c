@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/assignment.h"
 #include "core/cluster/health.h"
 
 /* ---- one replica ---- */
@@ -37,8 +38,7 @@ static const char *only_offline_dir(const struct disks *disks)
 
 static void find_log(struct stray *stray, const struct disks *disks, const char *topic)
 {
-	const struct disk_replica *log =
-		disks ? disks_replica(disks, topic, stray->partition, false) : NULL;
+	const struct disk_replica *log = disks_replica(disks, topic, stray->partition, false);
 
 	if (log) {
 		stray->dir = disks->dirs[log->dir].path;
@@ -50,10 +50,9 @@ struct stray stray_of(const struct cluster *cl, const struct topic *tp, const st
 	int32_t broker)
 {
 	const struct broker *br = cluster_broker_find(cl, broker);
-	const struct reported_state *state = pt->reported;
 	struct stray stray = { br ? broker_cause(cl, br) : STRAY_NONE, pt->id, broker, NULL, -1 };
 
-	if (br && br->up && state && ids_has(state->offline, state->n_offline, broker)) {
+	if (br && br->up && partition_is_offline_on(pt, broker)) {
 		stray.cause = STRAY_DIR_OFFLINE;
 		stray.dir = only_offline_dir(br->disks);
 	}

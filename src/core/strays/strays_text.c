@@ -57,7 +57,6 @@ const char *stray_warning(struct arena *ar, const struct stray_place *place)
 static const char *removal_command(
 	struct arena *ar, const struct disks *disks, const char *topic, const char *topic_id)
 {
-	const char *command;
 	struct strbuf text;
 
 	strbuf_init(&text);
@@ -73,9 +72,7 @@ static const char *removal_command(
 	strbuf_put(&text, " -exec grep -qsF ");
 	strbuf_put_shell(&text, arena_printf(ar, "topic_id: %s", topic_id));
 	strbuf_put(&text, " {}/partition.metadata ';' -print -exec rm -r {} +");
-	command = arena_strdup(ar, text.s);
-	strbuf_fini(&text);
-	return command;
+	return strbuf_to_arena(&text, ar);
 }
 
 static bool is_still_offline(const struct stray_place *place, const struct disks *disks)

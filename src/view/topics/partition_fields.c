@@ -116,8 +116,8 @@ static void put_where(struct strbuf *sb, const struct item *it, int32_t id)
 	const struct broker *br = cluster_broker_find(it->cl, id);
 	const struct disks *ds = br ? br->disks : NULL;
 	const char *topic = it->tp->name;
-	const struct disk_replica *now = ds ? disks_replica(ds, topic, it->pt->id, false) : NULL;
-	const struct disk_replica *future = ds ? disks_replica(ds, topic, it->pt->id, true) : NULL;
+	const struct disk_replica *now = disks_replica(ds, topic, it->pt->id, false);
+	const struct disk_replica *future = disks_replica(ds, topic, it->pt->id, true);
 	int percent = disk_future_percent(now, future);
 
 	strbuf_printf(sb, "%s%d:", sb->len ? " " : "", id);
@@ -200,12 +200,11 @@ static void put_places(const struct item *it, int32_t id, json_t *list, struct s
 	const struct disks *ds = br ? broker_current_disks(it->cl, br) : NULL;
 	struct replica_place place = { id, health_replica_word(health_replica(it->cl, it->pt, id)),
 		ds, NULL, it->pt };
-	const struct disk_replica *first =
-		ds ? disks_replica(ds, it->tp->name, it->pt->id, false) : NULL;
+	const struct disk_replica *first = disks_replica(ds, it->tp->name, it->pt->id, false);
 
 	if (!first) {
 		put_place(&place, list, sb);
-		first = ds ? disks_replica(ds, it->tp->name, it->pt->id, true) : NULL;
+		first = disks_replica(ds, it->tp->name, it->pt->id, true);
 	}
 	for (place.dr = first; first && place.dr < ds->replicas + ds->n_replicas &&
 		place.dr->topic == first->topic && place.dr->partition == first->partition;

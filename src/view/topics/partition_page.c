@@ -197,8 +197,7 @@ static const char *condition_text(const struct opened_partition *op, int32_t id)
 static const char *place_text(const struct opened_partition *op, const struct broker *br)
 {
 	const struct disks *ds = br->disks;
-	const struct disk_replica *dr =
-		ds ? disks_replica(ds, op->tp->name, op->pt->id, false) : NULL;
+	const struct disk_replica *dr = disks_replica(ds, op->tp->name, op->pt->id, false);
 	const char *address = broker_address_text(br, op->pg->text), *separator = "   ";
 	char size[UNITS_TEXT_MAX];
 	struct strbuf sb;
