@@ -31,4 +31,14 @@ static inline bool ascii_is_alnum_or(char c, const char *set)
 	return ascii_is_letter(c) || ascii_is_digit(c) || ascii_is_one_of(c, set);
 }
 
+/* Java's String.trim: drops blanks and control characters around the *n bytes at `s`. */
+static inline const char *ascii_trim(const char *s, size_t *n)
+{
+	while (*n > 0 && (unsigned char)s[*n - 1] <= ' ')
+		--*n;
+	for (; *n > 0 && (unsigned char)*s <= ' '; --*n)
+		s++;
+	return s;
+}
+
 #endif

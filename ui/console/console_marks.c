@@ -121,7 +121,7 @@ void console_mark_range(struct console *co)
 		return;
 	}
 	if (console_range(co, &from, &to)) {
-		choice_mark_span(co->marks, session_cluster(co->ss), &co->opt->policy, console_row_name, tb, from, to, &tally);
+		choice_mark_span(co->marks, session_cluster(co->ss), &co->opt->policy, console_row_name, tb, from, to, false, &tally);
 		console_range_drop(co);
 		console_marks_say(co, &tally);
 		return;
@@ -138,21 +138,20 @@ void console_mark_all(struct console *co, bool inverts)
 	if (console_is_frozen(co))
 		return;
 	console_range_drop(co);
-	(inverts ? choice_invert_span : choice_mark_span)(co->marks, session_cluster(co->ss), &co->opt->policy, console_row_name, tb, 0, tb->n_rows, &tally);
+	choice_mark_span(co->marks, session_cluster(co->ss), &co->opt->policy, console_row_name, tb, 0, tb->n_rows, inverts, &tally);
 	console_marks_say(co, &tally);
 }
 
 void console_mark_none(struct console *co)
 {
 	size_t n = choice_count(co->marks);
-	char count[UNITS_TEXT_MAX];
 
 	if (console_is_frozen(co))
 		return;
 	choice_clear(co->marks);
 	console_range_drop(co);
 	console_marks_count(co);
-	console_say(co, false, "%s topic%s unselected", units_count(count, (int64_t)n), n == 1 ? "" : "s");
+	console_say(co, false, "%s unselected", str_counted(co->ar, n, "topic"));
 }
 
 /* How many selected topics the filter hides. They are deleted too. */
@@ -177,21 +176,21 @@ void console_marks_text(const struct console *co, char *out, size_t size)
 {
 	const struct view *view = screens_top(&co->st)->view;
 	const struct choice_totals *ct = &co->marked;
-	char topics[UNITS_TEXT_MAX], parts[UNITS_TEXT_MAX], bytes[UNITS_TEXT_MAX], hidden[UNITS_TEXT_MAX + 32] = "";
+	char topics[UNITS_TEXT_MAX], bytes[UNITS_TEXT_MAX], hidden[UNITS_TEXT_MAX + 32] = "";
 	size_t from, to, n_hidden;
 
 	str_printf(out, size, "%s%s", selection_text(view, co->ar), view->selection.n > 0 ? "   A all  U none" : "");
 	if (screens_top(&co->st)->type != &topic_list)
 		return;
 	if (co->range_from && console_range(co, &from, &to))
-		str_printf(out, size, "range of %s row%s: press v to select it, Esc to cancel", units_count(topics, (int64_t)(to - from)), to - from == 1 ? "" : "s");
+		str_printf(out, size, "range of %s: press v to select it, Esc to cancel", str_counted(co->ar, to - from, "row"));
 	if (out[0] != '\0' || ct->topics == 0)
 		return;
 	n_hidden = count_hidden(co);
 	if (n_hidden > 0)
 		str_printf(hidden, sizeof(hidden), ", %s hidden by the filter", units_count(topics, (int64_t)n_hidden));
-	str_printf(out, size, "%s topic%s selected%s: %s partition%s, %s", units_count(topics, (int64_t)ct->topics), ct->topics == 1 ? "" : "s", hidden,
-		   units_count(parts, (int64_t)ct->partitions), ct->partitions == 1 ? "" : "s", units_bytes_so_far(bytes, ct->bytes, ct->is_whole));
+	str_printf(out, size, "%s selected%s: %s, %s", str_counted(co->ar, ct->topics, "topic"), hidden,
+		   str_counted(co->ar, ct->partitions, "partition"), units_bytes_so_far(bytes, ct->bytes, ct->is_whole));
 }
 
 /* ---- files ---------------------------------------------------------------------------------- */

@@ -45,18 +45,16 @@ enum { UNDER_LEADER_LIST = 1, UNDER_FOLLOWER_LIST = 2 };
 
 struct under_causes {
 	struct under_item *v;    /* sorted by cause, broker */
-	size_t n, cap;
+	size_t n;
 	uint32_t n_partitions[UNDER_CAUSES]; /* each once, on however many brokers it has the cause */
 	uint32_t n_topics[UNDER_CAUSES];
 };
 
 /* {0} is an empty one. */
 void under_causes_fini(struct under_causes *uc);
-void under_causes_clear(struct under_causes *uc);
-/* Adds the causes of one partition, of a whole topic, and those of another sum. */
+/* Adds the causes of one partition, or of a whole topic. */
 void under_causes_add_partition(struct under_causes *uc, const struct cluster *cl, const struct topic *tp, const struct partition *pt);
 void under_causes_add_topic(struct under_causes *uc, const struct cluster *cl, const struct topic *tp);
-void under_causes_add(struct under_causes *uc, const struct under_causes *more);
 /* The items of one cause, *n of them; NULL when there is none. */
 const struct under_item *under_causes_of(const struct under_causes *uc, enum under_cause cause, size_t *n);
 /* All partitions have the same cause. */

@@ -81,12 +81,9 @@ struct choice_mark *choice_list(const struct choice *ch, size_t *n);
 
 /* A list of names, by index, that a view shows. */
 typedef const char *choice_name_fn(const void *list, size_t i);
-/* Marks all from `from` to before `to`; names that the cluster does not have are passed over. Adds to `tally`. */
+/* Marks all from `from` to before `to`, or inverts their marks; names that the cluster does not have are passed over. Adds to `tally`. */
 void choice_mark_span(struct choice *ch, const struct cluster *cl, const struct policy *po, choice_name_fn *at, const void *list,
-	size_t from, size_t to, struct choice_tally *tally);
-/* Turns each of them round. */
-void choice_invert_span(struct choice *ch, const struct cluster *cl, const struct policy *po, choice_name_fn *at, const void *list,
-	size_t from, size_t to, struct choice_tally *tally);
+	size_t from, size_t to, bool inverts, struct choice_tally *tally);
 /* Counts a topic that is struck out. */
 void choice_tally_strike(struct choice_tally *tally, enum choice_why why, const char *name);
 /* "D skips 2 internal (__consumer_offsets, __transaction_state), 1 protected (team12.ledger)"; nothing where nothing was. */

@@ -56,7 +56,7 @@ struct throttle {
 	const char *owner;   /* "broker 3", "topic orders" or "all brokers" */
 	const char *value;   /* as it stands; hostile text */
 	struct replica_name *serves; /* sorted by topic, partition, broker; what is known of them. A list's have no broker */
-	size_t n_serves;
+	size_t n_serves, cap_serves;
 	bool is_whole;       /* those are all */
 	bool is_ignored;     /* a rate of <default> that no live broker obeys */
 	enum throttle_use use;
@@ -73,15 +73,13 @@ struct throttles {
 
 struct throttles throttles_of(const struct cluster *cl);
 void throttles_fini(struct throttles *th);
-/* The same for several who ask between two events: found once, and borrowed from the memo. {0} is an empty one. */
+/* The same for several who ask between two events: found once, and borrowed from the memo. {0} is an empty one. Its owner frees `th`. */
 struct throttles_memo {
 	struct throttles th;
-	bool is_made;
 	uint64_t facts_gen, structure_gen; /* of the cluster when it was made */
 	unsigned n_made;     /* times so far, for tests */
 };
 const struct throttles *throttles_memo_of(struct throttles_memo *me, const struct cluster *cl);
-void throttles_memo_fini(struct throttles_memo *me);
 
 /* The complete command that removes these settings of one topic or broker, and nothing else: `settings` is a sum of 1 << THROTTLE_*. With
  * `before` ("  ") it goes over several lines, each at most as wide as one setting needs, and each begins with that. */

@@ -38,29 +38,22 @@ struct pattern {
 
 /* ---- preparing ------------------------------------------------------------ */
 
-static bool is_quote(char c)
-{
-	return c == '"' || c == '\'';
-}
+static const char quotes[] = "\"'";
 
 /* trim, comma to bar, no blanks, no quotes round it: in this order. */
 static char *prepare(const char *typed)
 {
-	size_t n = strlen(typed), from = 0;
+	size_t n = strlen(typed), from;
+	const char *s = ascii_trim(typed, &n);
 	struct strbuf sb;
 	char *prepared;
 
-	while (n > 0 && (unsigned char)typed[n - 1] <= ' ')
-		n--;
-	while (from < n && (unsigned char)typed[from] <= ' ')
-		from++;
 	strbuf_init(&sb);
-	for (; from < n; from++)
-		if (typed[from] != ' ')
-			strbuf_putc(&sb, typed[from] == ',' ? '|' : typed[from]);
-	for (from = 0; from < sb.len && is_quote(sb.s[from]); from++)
-		;
-	for (n = sb.len; n > from && is_quote(sb.s[n - 1]); n--)
+	for (size_t i = 0; i < n; i++)
+		if (s[i] != ' ')
+			strbuf_putc(&sb, s[i] == ',' ? '|' : s[i]);
+	from = strspn(sb.s, quotes);
+	for (n = sb.len; n > from && ascii_is_one_of(sb.s[n - 1], quotes); n--)
 		;
 	prepared = mem_strndup(sb.s + from, n - from);
 	strbuf_fini(&sb);

@@ -61,13 +61,11 @@ bool policy_expects_other_cluster(const struct policy *po, const char *cluster_i
 enum protection policy_protection(const struct policy *po, const char *topic, const char **rule)
 {
 	const char *unused;
-	struct err why;
 
 	rule = rule != NULL ? rule : &unused;
 	*rule = NULL;
-	err_init(&why);
 	for (size_t i = 0; i < po->n_protected; i++)
-		if (pattern_test(po->protected_topics[i], topic, &why) != PATTERN_NO) {
+		if (pattern_test(po->protected_topics[i], topic, NULL) != PATTERN_NO) {
 			*rule = pattern_prepared(po->protected_topics[i]);
 			return PROTECTION_PROFILE;
 		}

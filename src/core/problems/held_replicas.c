@@ -16,7 +16,6 @@ struct held_replica {
 struct held_replicas held_replicas_of(const struct cluster *cl)
 {
 	struct held_replicas held = { 0 };
-	struct under_causes causes = { .n = 0 };
 
 	for (size_t t = 0; t < cl->n_topics; t++) {
 		const struct topic *tp = cl->topics[t];
@@ -24,19 +23,19 @@ struct held_replicas held_replicas_of(const struct cluster *cl)
 		if (tp->config.n == 0 || topic_count(&tp->counts, PT_UNDER) == 0)
 			continue;
 		for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
+			struct under_causes causes = { .n = 0 };
 			const struct under_item *v;
 			size_t n;
 
-			under_causes_clear(&causes);
 			under_causes_add_partition(&causes, cl, tp, pt);
 			v = under_causes_of(&causes, UNDER_THROTTLED, &n);
 			for (size_t i = 0; i < n; i++)
 				*array_push(held.v, held.n, held.cap) =
 					(struct held_replica){ { tp->name, pt->id, v[i].broker },
 						pt->leader, v[i].sides };
+			under_causes_fini(&causes);
 		}
 	}
-	under_causes_fini(&causes);
 	return held;
 }
 

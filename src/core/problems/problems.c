@@ -127,7 +127,7 @@ void problems_see(struct problems *tr, const struct sighting *si, const char *fm
 		fo->since = si->since;
 		fo->since_exact = si->since_exact;
 	}
-	set_text(tr, fo, &fo->plan, si->plan != NULL ? mem_strdup(si->plan) : NULL);
+	set_text(tr, fo, &fo->plan, mem_strdup_or_null(si->plan));
 	set_advice(tr, fo, si->advice != NULL ? si->advice : &rule->advice);
 	count_answer(fo, si);
 	strbuf_init(&what);
@@ -139,22 +139,19 @@ void problems_see(struct problems *tr, const struct sighting *si, const char *fm
 
 /* ---- ripening --------------------------------------------------------------------------------- */
 
-static void restart(struct problems *tr, struct found *fo)
-{
-	if (fo->is_ripe)
-		return;
-	fo->first = tr->mono;
-	fo->answers = 0;
-}
-
 void problems_restart(struct problems *tr, enum problem_kind kind)
 {
 	struct map_iter it = map_iter(tr->by_key);
 	void *p;
 
-	while (map_next(&it, NULL, &p))
-		if (((struct found *)p)->kind == kind)
-			restart(tr, p);
+	while (map_next(&it, NULL, &p)) {
+		struct found *fo = p;
+
+		if (fo->kind == kind && !fo->is_ripe) {
+			fo->first = tr->mono;
+			fo->answers = 0;
+		}
+	}
 }
 
 static void restart_all(struct problems *tr, bool by_controller)
@@ -257,7 +254,7 @@ void problems_free(struct problems **pp)
 		return;
 	map_free(&(*pp)->by_key, found_free);
 	problem_list_fini(&(*pp)->list);
-	throttles_memo_fini((*pp)->throttles);
+	throttles_fini(&(*pp)->throttles->th);
 	mem_free(&(*pp)->throttles);
 	mem_free(pp);
 }
@@ -314,12 +311,6 @@ bool problems_update(struct problems *tr, const struct cluster *cl, const struct
 	return tr->is_changed;
 }
 
-static void sooner(dur_ms *wait, dur_ms d)
-{
-	if (*wait < 0 || d < *wait)
-		*wait = d > 0 ? d : 0;
-}
-
 dur_ms problems_wait(const struct problems *tr, mono_ms mono)
 {
 	struct map_iter it = map_iter(tr->by_key);
@@ -333,10 +324,10 @@ dur_ms problems_wait(const struct problems *tr, mono_ms mono)
 		const struct found *fo = p;
 
 		if (!fo->is_ripe && fo->answers >= problem_rules[fo->kind].answers)
-			sooner(&wait, fo->hold - mono_since(mono, fo->first));
+			wait = dur_sooner(wait, dur_longer(fo->hold - mono_since(mono, fo->first), 0));
 	}
 	if (over.ms != 0)
-		sooner(&wait, mono_since(over, mono));
+		wait = dur_sooner(wait, dur_longer(mono_since(over, mono), 0));
 	return wait;
 }
 

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/ascii.h"
 #include "base/mem.h"
 #include "base/str.h"
 
@@ -61,16 +62,6 @@ static const struct value_rule *rule_of(const char *key)
 		if (strcmp(value_rules[i].key, key) == 0)
 			return &value_rules[i];
 	return NULL;
-}
-
-/* String.trim: the text without blanks and control characters around it. */
-static const char *trimmed(const char *s, size_t *n)
-{
-	while (*n > 0 && (unsigned char)s[*n - 1] <= ' ')
-		--*n;
-	while (*n > 0 && (unsigned char)*s <= ' ')
-		s++, --*n;
-	return s;
 }
 
 static bool is_word(const char *s, size_t n, const char *word)
@@ -154,7 +145,7 @@ static bool is_list(const char *s, const struct value_rule *rule)
 {
 	do {
 		size_t len = strcspn(s, ","), n = len;
-		const char *item = trimmed(s, &n);
+		const char *item = ascii_trim(s, &n);
 
 		if (!is_item(item, n, rule))
 			return false;
@@ -167,7 +158,7 @@ bool topic_config_is_valid(const char *key, const char *value)
 {
 	const struct value_rule *rule = rule_of(key);
 	size_t n = strlen(value);
-	const char *s = trimmed(value, &n);
+	const char *s = ascii_trim(value, &n);
 
 	if (rule == NULL)
 		return true;
@@ -185,7 +176,7 @@ bool topic_config_is_valid(const char *key, const char *value)
 	case VALUE_REPLICAS:
 		/* Kafka 2.4 ignores the items after a leading star. */
 		n = strcspn(s, ",");
-		s = trimmed(s, &n);
+		s = ascii_trim(s, &n);
 		return is_word(s, n, "*") || is_list(s, rule);
 	default:
 		return is_number(s, n, rule);

@@ -20,16 +20,6 @@ void under_causes_fini(struct under_causes *uc)
 	memset(uc, 0, sizeof(*uc));
 }
 
-void under_causes_clear(struct under_causes *uc)
-{
-	struct under_item *v = uc->v;
-	size_t cap = uc->cap;
-
-	memset(uc, 0, sizeof(*uc));
-	uc->v = v;
-	uc->cap = cap;
-}
-
 /* Where the item stands, or would. */
 static size_t place_of(const struct under_causes *uc, uint8_t cause, int32_t broker, bool *is_there)
 {
@@ -46,10 +36,8 @@ static void add_item(struct under_causes *uc, const struct under_item *more)
 	struct under_item *it;
 
 	if (!is_there) {
-		array_reserve(uc->v, uc->cap, uc->n + 1);
-		memmove(uc->v + at + 1, uc->v + at, (uc->n - at) * sizeof(*uc->v));
+		array_insert(uc->v, uc->n, at);
 		uc->v[at] = *more;
-		uc->n++;
 		return;
 	}
 	it = &uc->v[at];
@@ -59,16 +47,6 @@ static void add_item(struct under_causes *uc, const struct under_item *more)
 	it->has_all_bytes &= more->has_all_bytes;
 	it->rate = more->rate < it->rate ? more->rate : it->rate;
 	it->bytes += more->bytes;
-}
-
-void under_causes_add(struct under_causes *uc, const struct under_causes *more)
-{
-	for (size_t i = 0; i < more->n; i++)
-		add_item(uc, &more->v[i]);
-	for (int c = 0; c < UNDER_CAUSES; c++) {
-		uc->n_partitions[c] += more->n_partitions[c];
-		uc->n_topics[c] += more->n_topics[c];
-	}
 }
 
 const struct under_item *under_causes_of(const struct under_causes *uc, enum under_cause cause, size_t *n)
@@ -271,7 +249,7 @@ void under_causes_add_partition(struct under_causes *uc, const struct cluster *c
 
 void under_causes_add_topic(struct under_causes *uc, const struct cluster *cl, const struct topic *tp)
 {
-	struct under_causes of = { .n = 0 };
+	const struct under_causes before = *uc;
 	struct under_lists li;
 
 	if (topic_count(&tp->counts, PT_UNDER) == 0)
@@ -279,10 +257,8 @@ void under_causes_add_topic(struct under_causes *uc, const struct cluster *cl, c
 	li = under_lists_of(tp);
 	for (size_t i = 0; i < tp->n_parts; i++)
 		if (tp->parts[i].flags & PT_UNDER)
-			see_partition(&of, cl, tp, &tp->parts[i], &li);
+			see_partition(uc, cl, tp, &tp->parts[i], &li);
 	for (int c = 0; c < UNDER_CAUSES; c++)
-		of.n_topics[c] = of.n_partitions[c] > 0;
-	under_causes_add(uc, &of);
+		uc->n_topics[c] += uc->n_partitions[c] > before.n_partitions[c];
 	under_lists_fini(&li);
-	under_causes_fini(&of);
 }

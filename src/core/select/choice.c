@@ -190,28 +190,17 @@ void choice_mark_counted(struct choice *ch, const struct policy *po, const struc
 }
 
 void choice_mark_span(struct choice *ch, const struct cluster *cl, const struct policy *po, choice_name_fn *at, const void *list,
-	size_t from, size_t to, struct choice_tally *tally)
-{
-	for (size_t i = from; i < to; i++) {
-		const struct topic *tp = cluster_topic_find(cl, at(list, i));
-
-		if (tp != NULL && !choice_has(ch, tp))
-			choice_mark_counted(ch, po, tp, tally);
-	}
-}
-
-void choice_invert_span(struct choice *ch, const struct cluster *cl, const struct policy *po, choice_name_fn *at, const void *list,
-	size_t from, size_t to, struct choice_tally *tally)
+	size_t from, size_t to, bool inverts, struct choice_tally *tally)
 {
 	for (size_t i = from; i < to; i++) {
 		const struct topic *tp = cluster_topic_find(cl, at(list, i));
 
 		if (tp == NULL)
 			continue;
-		if (choice_has(ch, tp))
-			tally->unmarked += choice_unmark(ch, tp->name);
-		else
+		if (!choice_has(ch, tp))
 			choice_mark_counted(ch, po, tp, tally);
+		else if (inverts)
+			tally->unmarked += choice_unmark(ch, tp->name);
 	}
 }
 

@@ -40,8 +40,7 @@ void choice_put_text(const struct choice *ch, const struct cluster *cl, const ch
 /* ---- read ------------------------------------------------------------------------------ */
 
 struct names {
-	struct map *seen;    /* name to itself */
-	struct arena *ar;
+	struct map *seen;    /* of the names; the values mean nothing */
 	char cluster_id[64];
 };
 
@@ -79,8 +78,7 @@ static bool take_line(struct names *nm, const char *line, size_t n, size_t numbe
 	if (!str_copyn(name, sizeof(name), line, n) || !topic_name_is_legal(name))
 		return err_set(err, ERR_FORMAT, "line %zu, column %zu: \"%s\" can't be a topic's name. Write one name per line", number, column,
 			       STR_QUOTEN(line, n, 40));
-	if (map_find(nm->seen, name) == NULL)
-		map_set(nm->seen, name, arena_strdup(nm->ar, name));
+	map_set(nm->seen, name, nm);
 	return true;
 }
 
@@ -123,7 +121,7 @@ static void mark_names(struct choice *ch, const struct cluster *cl, const struct
 bool choice_take_text(struct choice *ch, const struct cluster *cl, const struct policy *po, const char *text, size_t n,
 	struct choice_loaded *out, struct err *err)
 {
-	struct names nm = { .seen = map_new(), .ar = arena_new(0) };
+	struct names nm = { .seen = map_new() };
 	struct secret plain;
 	bool is_ok = n <= CHOICE_FILE_MAX_BYTES ||
 		     err_set(err, ERR_LIMIT, "the file has more than %d bytes, too many for a list of topics", CHOICE_FILE_MAX_BYTES);
@@ -139,6 +137,5 @@ bool choice_take_text(struct choice *ch, const struct cluster *cl, const struct 
 		mark_names(ch, cl, po, &nm, out);
 	}
 	map_free(&nm.seen, NULL);
-	arena_free(&nm.ar);
 	return is_ok;
 }

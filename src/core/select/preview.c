@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/model/model.h"
@@ -27,10 +28,9 @@ struct previewer {
 	const struct cluster *cl;
 	const struct policy *po;
 	struct arena *names;
-	struct preview_entry *v;     /* by name, as in the cluster */
+	struct preview_entry *v;     /* by name, as in the cluster; NULL before the first load */
 	size_t n;
 	uint64_t gen;        /* of the list of topics */
-	bool is_filled;
 	uint32_t *hits;      /* what the last look would mark */
 	size_t n_hits;
 	bool is_whole;       /* that look went to the end */
@@ -101,13 +101,13 @@ static void load(struct previewer *pv)
 	arena_free(&pv->names);
 	mem_free(&pv->v);
 	mem_free(&pv->hits);
-	*pv = (struct previewer){ .cl = pv->cl, .po = pv->po, .names = names, .v = v, .n = n, .gen = pv->cl->topics_gen, .is_filled = true };
+	*pv = (struct previewer){ .cl = pv->cl, .po = pv->po, .names = names, .v = v, .n = n, .gen = pv->cl->topics_gen };
 	pv->hits = mem_array(n + 1, sizeof(*pv->hits));
 }
 
 bool previewer_update(struct previewer *pv, const struct changes *changes)
 {
-	if (!pv->is_filled || pv->gen != pv->cl->topics_gen || pv->n != pv->cl->n_topics) {
+	if (pv->v == NULL || pv->gen != pv->cl->topics_gen || pv->n != pv->cl->n_topics) {
 		load(pv);
 		return true;
 	}
@@ -140,7 +140,7 @@ static enum choice_why why_not(const struct previewer *pv, struct preview_entry 
 static bool is_plain(const char *s)
 {
 	for (; *s; s++)
-		if (!((*s >= 'a' && *s <= 'z') || (*s >= 'A' && *s <= 'Z') || (*s >= '0' && *s <= '9') || strchr("._-|", *s)))
+		if (!ascii_is_alnum_or(*s, "._-|"))
 			return false;
 	return true;
 }
@@ -168,7 +168,7 @@ static void put_escaped(struct strbuf *sb, const char *plain)
 }
 
 /* A name may be typed as it stands, and its dots then take any character. */
-static void hint_dots(const char *prepared, size_t n_literal, const char *other, size_t n_match, struct strbuf *out)
+static void hint_dots(const char *prepared, size_t n_literal, const char *other, struct strbuf *out)
 {
 	if (n_literal == 0) {
 		strbuf_printf(out, "No topic is named `%s`. As a pattern it matches `%s`, because \".\" is any character", prepared, other);
@@ -229,14 +229,11 @@ struct literal {
 /* How many it would mark; 0, too, where that can't be said in time. */
 static size_t count_taken(struct previewer *pv, const char *typed, bool (*is_late)(void *ctx), void *ctx)
 {
-	struct err err;
-	struct pattern *pn;
+	struct pattern *pn = pattern_new(typed, NULL);
 	size_t n = 0;
 
-	err_init(&err);
-	pn = pattern_new(typed, &err);
 	for (size_t i = 0; pn != NULL && i < pv->n; i++) {
-		enum pattern_match found = i % NAMES_PER_ASK == 0 && is_late(ctx) ? PATTERN_GAVE_UP : pattern_test(pn, pv->v[i].name, &err);
+		enum pattern_match found = i % NAMES_PER_ASK == 0 && is_late(ctx) ? PATTERN_GAVE_UP : pattern_test(pn, pv->v[i].name, NULL);
 
 		if (found == PATTERN_GAVE_UP) {
 			n = 0;
@@ -266,11 +263,9 @@ static void set_hint(const struct previewer *pv, const char *prepared, const str
 {
 	struct strbuf sb;
 
-	if (!is_plain(prepared))
-		return;
 	strbuf_init(&sb);
 	if (li->other != NULL && (li->n > 0 || strchr(prepared, '|') == NULL))
-		hint_dots(prepared, li->n, li->other, out->n_match, &sb);
+		hint_dots(prepared, li->n, li->other, &sb);
 	else if (out->n_match == 0)
 		hint_part(pv, prepared, &sb);
 	if (!str_copy(out->hint, sizeof(out->hint), sb.s))
@@ -299,10 +294,8 @@ static void take(struct previewer *pv, size_t i, struct preview *out)
 	pv->hits[pv->n_hits++] = (uint32_t)i;
 }
 
-static void note_literal(struct literal *li, const char *prepared, bool plain, const char *name)
+static void note_literal(struct literal *li, const char *prepared, const char *name)
 {
-	if (!plain)
-		return;
 	if (is_alternative(prepared, name))
 		li->n++;
 	else if (li->other == NULL)
@@ -323,7 +316,7 @@ static size_t stem_len(const char *name, size_t common)
 
 	if (name[len] != '\0')
 		return len + 1;
-	while (len > common && name[len - 1] >= '0' && name[len - 1] <= '9')
+	while (len > common && ascii_is_digit(name[len - 1]))
 		len--;
 	return len;
 }
@@ -400,21 +393,23 @@ static void walk(struct previewer *pv, struct pattern *pn, bool (*is_late)(void 
 		if (found == PATTERN_NO)
 			continue;
 		out->n_match++;
-		note_literal(&li, prepared, plain, name);
+		if (plain)
+			note_literal(&li, prepared, name);
 		take(pv, out->n_looked, out);
 	}
 	pv->is_whole = true;
 	set_names(pv, out);
 	if (out->n_match == 0)
 		hint_star(pv, prepared, is_late, ctx, out);
-	set_hint(pv, prepared, &li, out);
+	if (plain)
+		set_hint(pv, prepared, &li, out);
 }
 
 void previewer_look(struct previewer *pv, const char *typed, bool (*is_late)(void *ctx), void *ctx, struct preview *out)
 {
 	struct pattern *pn;
 
-	if (!pv->is_filled)
+	if (pv->v == NULL)
 		load(pv);
 	*out = (struct preview){ .takes.is_whole = true, .n_topics = pv->n, .cluster_partitions = pv->cl->n_partitions };
 	err_init(&out->err);

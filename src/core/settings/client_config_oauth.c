@@ -10,6 +10,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/ascii.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "jaas.h"
@@ -22,10 +23,7 @@ enum { TIMEOUT_MS = 10000, BACKOFF_MS = 100, BACKOFF_MAX_MS = 10000 };
 /* As String.trim of Java. */
 static void set_trimmed(struct secret *out, const char *text, size_t n)
 {
-	for (; n > 0 && (unsigned char)*text <= ' '; n--)
-		text++;
-	while (n > 0 && (unsigned char)text[n - 1] <= ' ')
-		n--;
+	text = ascii_trim(text, &n);
 	secret_setn(out, text, n);
 }
 

@@ -181,7 +181,7 @@ static void gather_moves(struct scan *sc)
 		for (size_t p = 0; p < tp->n_parts; p++) {
 			const struct zk_move *asked = is_ordered ? asked_for(sc, tp, &tp->parts[p]) : NULL;
 
-			if (asked != NULL || tp->parts[p].n_adding + tp->parts[p].n_removing > 0)
+			if (asked != NULL || partition_is_moving(&tp->parts[p]))
 				add_move(sc, &tp->parts[p], asked);
 		}
 	}
@@ -245,10 +245,7 @@ static bool is_throttled(const struct scan *sc, const struct moving *mo, enum th
 
 static void add_serves(struct throttle *to, const char *topic, int32_t partition, int32_t broker)
 {
-	/* Grows by doubling from 8: full exactly at 0 and at each power of two from 8 on. */
-	if (to->n_serves == 0 || (to->n_serves >= 8 && (to->n_serves & (to->n_serves - 1)) == 0))
-		to->serves = mem_realloc_array(to->serves, to->n_serves ? to->n_serves * 2 : 8, sizeof(*to->serves));
-	to->serves[to->n_serves++] = (struct replica_name){ topic, partition, broker };
+	*array_push(to->serves, to->n_serves, to->cap_serves) = (struct replica_name){ topic, partition, broker };
 }
 
 static struct throttle *add_throttle(struct scan *sc, enum throttle_setting setting, int32_t broker, const char *topic, const char *value)
@@ -599,22 +596,14 @@ const struct throttles *throttles_memo_of(struct throttles_memo *me, const struc
 {
 	bool is_still_empty = me->th.n + me->th.n_unread == 0 && me->structure_gen == cl->structure_gen;
 
-	if (me->is_made && (is_still_empty || me->facts_gen == cl->facts_gen))
+	if (me->th.names != NULL && (is_still_empty || me->facts_gen == cl->facts_gen))
 		return &me->th;
-	throttles_memo_fini(me);
+	throttles_fini(&me->th);
 	me->th = throttles_of(cl);
-	me->is_made = true;
 	me->facts_gen = cl->facts_gen;
 	me->structure_gen = cl->structure_gen;
 	me->n_made++;
 	return &me->th;
-}
-
-void throttles_memo_fini(struct throttles_memo *me)
-{
-	if (me->is_made)
-		throttles_fini(&me->th);
-	me->is_made = false;
 }
 
 bool throttle_rate_on(const struct cluster *cl, int32_t id, enum throttle_setting setting, int64_t *rate)

@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/err.h"
 #include "base/map.h"
 #include "base/mem.h"
@@ -203,9 +204,6 @@ static void say(struct zk_reassign *re, enum zk_reassign_shape shape, const char
  * null and "" are 0. */
 static bool coerce_int(const json_t *v, int32_t *out)
 {
-	const char *s;
-	size_t n;
-
 	*out = 0;
 	if (!v || json_is_null(v))
 		return true;
@@ -218,12 +216,9 @@ static bool coerce_int(const json_t *v, int32_t *out)
 		return true;
 	}
 	if (json_is_string(v)) {
-		s = json_string_value(v);
-		n = json_string_length(v);
-		while (n > 0 && (unsigned char)s[n - 1] <= ' ')
-			n--;
-		while (n > 0 && (unsigned char)*s <= ' ')
-			s++, n--;
+		size_t n = json_string_length(v);
+		const char *s = ascii_trim(json_string_value(v), &n);
+
 		return n == 0 || zkread_parse_int(s, n, out);
 	}
 	if (!zkread_is_int32(v))

@@ -14,42 +14,34 @@
 #include "zkdata_read.h"
 
 static const struct shape {
-	enum zkpath_kind kind;
 	const char *path;
 	const char *word;
 	bool is_list;
 } shapes[] = {
-	{ ZKPATH_ROOT, "/", "root", false },
-	{ ZKPATH_BROKER_IDS, "/brokers/ids", "broker list", true },
-	{ ZKPATH_BROKER, "/brokers/ids/#", "broker", false },
-	{ ZKPATH_TOPICS, "/brokers/topics", "topic list", true },
-	{ ZKPATH_TOPIC, "/brokers/topics/%", "topic", false },
-	{ ZKPATH_STATE, "/brokers/topics/%/partitions/#/state", "partition state", false },
-	{ ZKPATH_CONTROLLER, "/controller", "controller", false },
-	{ ZKPATH_CONTROLLER_EPOCH, "/controller_epoch", "controller epoch", false },
-	{ ZKPATH_CLUSTER_ID, "/cluster/id", "cluster id", false },
-	{ ZKPATH_DELETE_TOPICS, "/admin/delete_topics", "pending deletions", true },
-	{ ZKPATH_MARKER, "/admin/delete_topics/%", "deletion marker", false },
-	{ ZKPATH_REASSIGN, "/admin/reassign_partitions", "pending reassignment", false },
-	{ ZKPATH_ELECTION, "/admin/preferred_replica_election", "preferred leader election", false },
-	{ ZKPATH_CONFIG_TOPICS, "/config/topics", "topic config list", true },
-	{ ZKPATH_TOPIC_CONFIG, "/config/topics/%", "topic config", false },
-	{ ZKPATH_CONFIG_BROKERS, "/config/brokers", "broker config list", true },
-	{ ZKPATH_BROKER_CONFIG, "/config/brokers/%", "broker config", false },
-	{ ZKPATH_CONFIG_CHANGES, "/config/changes", "config changes", true },
-	{ ZKPATH_FEATURE, "/feature", "feature", false },
-	{ ZKPATH_MIGRATION, "/migration", "migration", false }
+	[ZKPATH_OTHER] = { NULL, "other", false },
+	[ZKPATH_ROOT] = { "/", "root", false },
+	[ZKPATH_BROKER_IDS] = { "/brokers/ids", "broker list", true },
+	[ZKPATH_BROKER] = { "/brokers/ids/#", "broker", false },
+	[ZKPATH_TOPICS] = { "/brokers/topics", "topic list", true },
+	[ZKPATH_TOPIC] = { "/brokers/topics/%", "topic", false },
+	[ZKPATH_STATE] = { "/brokers/topics/%/partitions/#/state", "partition state", false },
+	[ZKPATH_CONTROLLER] = { "/controller", "controller", false },
+	[ZKPATH_CONTROLLER_EPOCH] = { "/controller_epoch", "controller epoch", false },
+	[ZKPATH_CLUSTER_ID] = { "/cluster/id", "cluster id", false },
+	[ZKPATH_DELETE_TOPICS] = { "/admin/delete_topics", "pending deletions", true },
+	[ZKPATH_MARKER] = { "/admin/delete_topics/%", "deletion marker", false },
+	[ZKPATH_REASSIGN] = { "/admin/reassign_partitions", "pending reassignment", false },
+	[ZKPATH_ELECTION] = { "/admin/preferred_replica_election", "preferred leader election", false },
+	[ZKPATH_CONFIG_TOPICS] = { "/config/topics", "topic config list", true },
+	[ZKPATH_TOPIC_CONFIG] = { "/config/topics/%", "topic config", false },
+	[ZKPATH_CONFIG_BROKERS] = { "/config/brokers", "broker config list", true },
+	[ZKPATH_BROKER_CONFIG] = { "/config/brokers/%", "broker config", false },
+	[ZKPATH_CONFIG_CHANGES] = { "/config/changes", "config changes", true },
+	[ZKPATH_FEATURE] = { "/feature", "feature", false },
+	[ZKPATH_MIGRATION] = { "/migration", "migration", false }
 };
 
 enum { N_SHAPES = sizeof(shapes) / sizeof(shapes[0]) };
-
-static const struct shape *shape_find(enum zkpath_kind kind)
-{
-	for (size_t i = 0; i < N_SHAPES; i++)
-		if (shapes[i].kind == kind)
-			return &shapes[i];
-	return NULL;
-}
 
 /* A decimal as ZooKeeper children of Kafka have it: no sign, no leading zero, 31 bits. */
 static bool read_canonical(const char *s, size_t n, int32_t *out)
@@ -83,8 +75,8 @@ static bool shape_match(const struct shape *sh, const char *path, struct zkpath 
 
 struct zkpath zkpath_parse(const char *path)
 {
-	for (size_t i = 0; i < N_SHAPES; i++) {
-		struct zkpath zp = { .kind = shapes[i].kind, .name = NULL, .name_len = 0, .id = -1 };
+	for (size_t i = ZKPATH_OTHER + 1; i < N_SHAPES; i++) {
+		struct zkpath zp = { .kind = (enum zkpath_kind)i, .name = NULL, .name_len = 0, .id = -1 };
 		if (shape_match(&shapes[i], path, &zp))
 			return zp;
 	}
@@ -102,12 +94,11 @@ static bool is_name(const char *name)
 
 bool zkpath_build(char out[ZKPATH_MAX], enum zkpath_kind kind, const char *name, int32_t id)
 {
-	const struct shape *sh = shape_find(kind);
 	size_t len = 0;
 
-	assert(sh != NULL);
+	assert(kind != ZKPATH_OTHER);
 	out[0] = '\0';
-	for (const char *q = sh->path; *q != '\0'; q++) {
+	for (const char *q = shapes[kind].path; *q != '\0'; q++) {
 		char digits[16];
 		const char *add = q;
 		size_t n = 1;
@@ -139,14 +130,10 @@ refused:
 
 bool zkpath_is_list(enum zkpath_kind kind)
 {
-	const struct shape *sh = shape_find(kind);
-
-	return sh && sh->is_list;
+	return shapes[kind].is_list;
 }
 
 const char *zkpath_kind_name(enum zkpath_kind kind)
 {
-	const struct shape *sh = shape_find(kind);
-
-	return sh ? sh->word : "other";
+	return shapes[kind].word;
 }

@@ -162,7 +162,7 @@ static void a_span_selects_all_and_names_what_a_deletion_skips(void **state)
 	struct choice_tally tally = { 0 };
 
 	choice_mark(be->ch, topic(be, "a"), true);
-	choice_mark_span(be->ch, be->cl, &be->po, topic_at, be->cl, 0, be->cl->n_topics, &tally);
+	choice_mark_span(be->ch, be->cl, &be->po, topic_at, be->cl, 0, be->cl->n_topics, false, &tally);
 	assert_marked(be, "__consumer_offsets a* b c gold.x old");
 	assert_int_equal(tally.marked, 5);
 	assert_struck(&tally, "D skips 1 internal (__consumer_offsets), 1 protected (gold.x), 1 already queued (old)");
@@ -174,11 +174,11 @@ static void inverting_twice_gives_the_same_marks(void **state)
 	struct choice_tally tally = { 0 };
 
 	choice_mark(be->ch, topic(be, "b"), false);
-	choice_invert_span(be->ch, be->cl, &be->po, topic_at, be->cl, 0, be->cl->n_topics, &tally);
+	choice_mark_span(be->ch, be->cl, &be->po, topic_at, be->cl, 0, be->cl->n_topics, true, &tally);
 	assert_marked(be, "__consumer_offsets a c gold.x old");
 	assert_int_equal(tally.marked, 5);
 	assert_int_equal(tally.unmarked, 1);
-	choice_invert_span(be->ch, be->cl, &be->po, topic_at, be->cl, 0, be->cl->n_topics, &tally);
+	choice_mark_span(be->ch, be->cl, &be->po, topic_at, be->cl, 0, be->cl->n_topics, true, &tally);
 	assert_marked(be, "b");
 }
 

@@ -114,7 +114,7 @@ static void only_a_changed_znode_starts_a_search_for_the_first_throttle(void **s
 	assert_int_equal(memo.n_made, 1);
 	fixture_znode(fx, "/config/topics/a", CONFIG("leader.replication.throttled.replicas", "*"));
 	assert_int_equal(throttles_memo_of(&memo, fixture_cluster(fx))->n, 1);
-	throttles_memo_fini(&memo);
+	throttles_fini(&memo.th);
 	fixture_free(&fx);
 }
 
