@@ -23,10 +23,8 @@ static void export_table(struct strbuf *out, const struct table *tb, bool ascii)
 
 	strbuf_init(&text);
 	for (size_t i = 0; i < tb->n_rows; i++) {
-		struct row row = { 0 };
+		struct row row = table_row(tb, i, ar);
 
-		arena_clear(ar);
-		tb->fill(tb, i, &row, ar);
 		for (size_t col = 0; col < tb->n_cols; col++) {
 			const char *cell = row.cells[col].text;
 

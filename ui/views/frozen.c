@@ -64,11 +64,9 @@ static size_t frozen_find(const struct table *tb, const char *key)
 
 static void frozen_copy_row(struct frozen *fz, const struct table *tb, size_t i, struct arena *scratch)
 {
-	struct row row = { .mark = ' ' };
+	struct row row = table_row(tb, i, scratch);
 	struct cell *cells = fz->cells + i * tb->n_cols;
 
-	arena_clear(scratch);
-	tb->fill(tb, i, &row, scratch);
 	fz->rows[i].key = arena_strdup(fz->ar, tb->key(tb, i));
 	fz->rows[i].style = row.style;
 	fz->rows[i].mark = row.mark;

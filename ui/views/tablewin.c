@@ -188,17 +188,19 @@ void tablewin_saved_fini(struct tablewin_saved *saved)
 
 /* ---- columns --------------------------------------------------------------------- */
 
-/* The table without the columns shifted out, and their widths. map[i] is the column of the whole table. */
+/* The table without the columns shifted out, their widths, and where they begin. map[i] is the column of the whole table. */
 struct tablewin_cols {
 	struct table tb;
 	struct column cols[TABLE_COLUMNS_MAX];
 	uint16_t widths[TABLE_COLUMNS_MAX];
+	int x[TABLE_COLUMNS_MAX];
 	size_t map[TABLE_COLUMNS_MAX];
 };
 
 static void tablewin_cols(const struct tablewin *tw, const struct table *tb, int width, struct tablewin_cols *tc)
 {
 	size_t n = 0;
+	int x = TABLEWIN_MARK;
 
 	for (size_t i = 0; i < tb->n_cols; i++) {
 		if (i > 0 && i <= tw->shift)
@@ -210,6 +212,10 @@ static void tablewin_cols(const struct tablewin *tw, const struct table *tb, int
 	tc->tb.cols = tc->cols;
 	tc->tb.n_cols = n;
 	table_layout(&tc->tb, width > 0 ? (size_t)width : 0, tc->widths);
+	for (size_t i = 0; i < n; i++) {
+		tc->x[i] = x;
+		x += tc->widths[i] + (tc->widths[i] > 0);
+	}
 }
 
 static bool tablewin_hides(const struct tablewin_cols *tc)
@@ -247,13 +253,11 @@ static unsigned tablewin_style(unsigned cell, unsigned row, bool cursor)
 
 static void tablewin_paint_header(const struct tablewin_cols *tc, int x, int y, int width)
 {
-	int at = x + TABLEWIN_MARK;
-
 	for (size_t i = 0; i < tc->tb.n_cols; i++) {
 		const struct column *co = &tc->cols[i];
 		bool sorted = tc->tb.sort_col >= 0 && (size_t)tc->tb.sort_col == tc->map[i];
 		unsigned style = sorted ? STYLE_PLACE : STYLE_STRONG;
-		int w = tc->widths[i];
+		int at = x + tc->x[i], w = tc->widths[i];
 
 		if (!w)
 			continue;
@@ -267,7 +271,6 @@ static void tablewin_paint_header(const struct tablewin_cols *tc, int x, int y, 
 
 			canvas_put(at + (used < w ? used : w), y, 1, style, tc->tb.sort_desc ? "↓" : "↑");
 		}
-		at += w + 1;
 	}
 }
 
@@ -338,23 +341,22 @@ static void tablewin_paint_row(const struct tablewin *tw, const struct tablewin_
 {
 	unsigned base = tablewin_style(CELL_NORMAL, row->style, cursor);
 	char mark[2] = { row->mark ? row->mark : ' ', '\0' };
-	int at = x + TABLEWIN_MARK;
 
 	if (!tw->has_cursor && tablewin_is_title(row)) {
-		canvas_put(at, y, width - TABLEWIN_MARK, STYLE_STRONG, row->cells[0].text);
+		canvas_put(x + TABLEWIN_MARK, y, width - TABLEWIN_MARK, STYLE_STRONG, row->cells[0].text);
 		return;
 	}
 	if (cursor && mark[0] == ' ')
 		mark[0] = '>';
 	canvas_put(x, y, cursor ? width : TABLEWIN_MARK, base, tw->has_cursor || mark[0] != ' ' ? mark : "");
 	if (row->is_wide) {
-		tablewin_paint_wide(row, cursor, at, y, width - TABLEWIN_MARK);
+		tablewin_paint_wide(row, cursor, x + TABLEWIN_MARK, y, width - TABLEWIN_MARK);
 		return;
 	}
 	for (size_t i = 0; i < tc->tb.n_cols; i++) {
 		const struct cell *ce = &row->cells[tc->map[i]];
 		unsigned style = tablewin_style(ce->style, row->style, cursor);
-		int w = tc->widths[i];
+		int at = x + tc->x[i], w = tc->widths[i];
 		char cut[TABLE_CUT_MAX];
 
 		if (!w)
@@ -364,7 +366,6 @@ static void tablewin_paint_row(const struct tablewin *tw, const struct tablewin_
 		else
 			canvas_put(at, y, w, style, table_cut(&tc->cols[i], ce->text ? ce->text : "", (size_t)w,
 							      ce->text ? tablewin_keep(na, i, ce->text) : 0, false, cut));
-		at += w + 1;
 	}
 }
 
@@ -380,10 +381,8 @@ void tablewin_paint(const struct tablewin *tw, const struct table *tb, int x, in
 	tablewin_paint_header(&tc, x, y, width);
 	na = tablewin_names(tw, &tc, (size_t)(height - 1), ar);
 	for (size_t i = 0; i < (size_t)(height - 1) && tw->top + i < tb->n_rows; i++) {
-		struct row row = { .mark = ' ' };
+		struct row row = table_row(tb, tw->top + i, ar);
 
-		arena_clear(ar);
-		tb->fill(tb, tw->top + i, &row, ar);
 		tablewin_paint_row(tw, &tc, &na, &row, tw->has_cursor && tw->top + i == tw->row && *tb->key(tb, tw->row),
 				   x, y + 1 + (int)i, width);
 	}
@@ -393,14 +392,12 @@ void tablewin_paint(const struct tablewin *tw, const struct table *tb, int x, in
 int tablewin_column_x(const struct tablewin *tw, const struct table *tb, int width, size_t col, int *columns)
 {
 	struct tablewin_cols tc;
-	int at = TABLEWIN_MARK;
 
 	tablewin_cols(tw, tb, width, &tc);
 	for (size_t i = 0; i < tc.tb.n_cols; i++) {
 		*columns = tc.widths[i];
 		if (*columns > 0 && tc.map[i] == col)
-			return at;
-		at += *columns + (*columns > 0);
+			return tc.x[i];
 	}
 	return -1;
 }
@@ -408,7 +405,6 @@ int tablewin_column_x(const struct tablewin *tw, const struct table *tb, int wid
 enum tablewin_hit tablewin_hit(const struct tablewin *tw, const struct table *tb, int width, int dx, int dy, size_t *which)
 {
 	struct tablewin_cols tc;
-	int at = TABLEWIN_MARK;
 
 	if (dy > 0) {
 		*which = tw->top + (size_t)dy - 1;
@@ -418,13 +414,10 @@ enum tablewin_hit tablewin_hit(const struct tablewin *tw, const struct table *tb
 		return TABLEWIN_NOTHING;
 	tablewin_cols(tw, tb, width, &tc);
 	for (size_t i = 0; i < tc.tb.n_cols; i++) {
-		if (!tc.widths[i])
-			continue;
-		if (dx >= at && dx <= at + tc.widths[i]) {
+		if (tc.widths[i] > 0 && dx >= tc.x[i] && dx <= tc.x[i] + tc.widths[i]) {
 			*which = tc.map[i];
 			return TABLEWIN_HEADER;
 		}
-		at += tc.widths[i] + 1;
 	}
 	return TABLEWIN_NOTHING;
 }

@@ -84,6 +84,8 @@ struct table {
 void row_put(struct row *ro, size_t col, const char *text, enum cell_style style);
 /* Every cell and the row itself: what is in it is old. */
 void row_set_old(struct row *ro);
+/* The cells of row i. Clears `ar` first. */
+struct row table_row(const struct table *tb, size_t i, struct arena *ar);
 /* The order and its words, from the query: `own` where no column of the table is sorted by ("worst, then name"), else "by URP,
  * then TIE", without the tie for column `tie_col`, which has none (-1: all have). */
 void table_set_sort(struct table *tb, const struct query *qu, const char *own, int tie_col, const char *tie);

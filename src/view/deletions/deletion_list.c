@@ -478,8 +478,7 @@ static void describe(struct view *view)
 
 static bool enter(const struct view *view, const char *key, struct view_target *to)
 {
-	to->type = can_wait(view) ? &deletion_page : &stray_page;
-	return str_copy(to->arg, sizeof(to->arg), key);
+	return view_target_set(to, can_wait(view) ? &deletion_page : &stray_page, key);
 }
 
 static void copy(const struct view *view, const char *key, struct strbuf *out)

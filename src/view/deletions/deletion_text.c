@@ -147,7 +147,6 @@ const char *deletion_act_text(const struct cluster *cl, const struct deletion *d
 {
 	struct restart hosts[HOSTS_MAX];
 	const struct restart *it;
-	char a[UNITS_TEXT_MAX];
 	const char *text = arena_printf(ar, "%s%s", returned_text(cl, dl, ar), dl->act);
 	size_t n;
 
@@ -161,11 +160,10 @@ const char *deletion_act_text(const struct cluster *cl, const struct deletion *d
 	if (n > 1)
 		text = arena_printf(ar, "%s Broker %d is the best choice.", text, it->broker);
 	if (it->offline > 0)
-		text = arena_printf(ar, "%s During the restart, %s partition%s will be offline, because broker %d has the only in-sync replica.", text,
-				    units_count(a, (int64_t)it->offline), it->offline == 1 ? "" : "s", it->broker);
+		text = arena_printf(ar, "%s During the restart, %s will be offline, because broker %d has the only in-sync replica.", text,
+				    str_counted(ar, it->offline, "partition"), it->broker);
 	if (it->read_only > 0)
-		text = arena_printf(ar, "%s Producers can't write to %s partition%s during the restart (under min ISR).", text, units_count(a, (int64_t)it->read_only),
-				    it->read_only == 1 ? "" : "s");
+		text = arena_printf(ar, "%s Producers can't write to %s during the restart (under min ISR).", text, str_counted(ar, it->read_only, "partition"));
 	return text;
 }
 

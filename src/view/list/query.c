@@ -44,21 +44,16 @@ static enum verdict query_is_internal(const struct topic *tp)
 	return query_verdict(tp->internal);
 }
 
-static bool query_knows_config(const struct topic *tp)
-{
-	return fact_is_known(&tp->config_fact);
-}
-
 static enum verdict query_has_overrides(const struct topic *tp)
 {
-	return query_knows_config(tp) ? query_verdict(tp->config.n > 0) : VERDICT_UNDECIDED;
+	return fact_is_known(&tp->config_fact) ? query_verdict(tp->config.n > 0) : VERDICT_UNDECIDED;
 }
 
 static enum verdict query_is_unreadable(const struct topic *tp)
 {
 	if (tp->node.know == KNOW_UNREADABLE || topic_config_is_broken(tp) || topic_count(&tp->counts, PT_UNREADABLE) > 0)
 		return VERDICT_YES;
-	return topic_is_whole(tp) && query_knows_config(tp) ? VERDICT_NO : VERDICT_UNDECIDED;
+	return topic_is_whole(tp) && fact_is_known(&tp->config_fact) ? VERDICT_NO : VERDICT_UNDECIDED;
 }
 
 static enum verdict query_is_ok(const struct topic *tp)
@@ -100,11 +95,6 @@ void query_init(struct query *qu)
 }
 
 /* ---- parsing ------------------------------------------------------------- */
-
-static bool query_is_blank(char c)
-{
-	return c == ' ' || c == '\t';
-}
 
 static uint8_t query_lookup(const char *text)
 {
@@ -154,8 +144,7 @@ static void query_take_word(const char **s, struct query_word *qw)
 		return;
 	quoted = *at == '"';
 	at += quoted;
-	for (end = at; *end && (quoted ? *end != '"' : !query_is_blank(*end));)
-		end++;
+	end = at + strcspn(at, quoted ? "\"" : " \t");
 	*s = end + (quoted && *end);
 	qw->quoted = quoted;
 	/* Fits: the whole text does. */
@@ -171,13 +160,9 @@ bool query_set_text(struct query *qu, const char *text, struct err *err)
 	query_init(&fresh);
 	if (!str_copy(fresh.text, sizeof(fresh.text), text))
 		return err_set(err, ERR_LIMIT, "the filter is longer than %d bytes", QUERY_TEXT_MAX - 1);
-	for (const char *s = text;;) {
+	for (const char *s = text + strspn(text, " \t"); *s; s += strspn(s, " \t")) {
 		struct query_word qw;
 
-		while (query_is_blank(*s))
-			s++;
-		if (!*s)
-			break;
 		query_take_word(&s, &qw);
 		if (!qw.text[0])
 			continue; /* a lone "!" or quote: about to become something */

@@ -28,6 +28,15 @@ void row_set_old(struct row *ro)
 	ro->style = CELL_OLD;
 }
 
+struct row table_row(const struct table *tb, size_t i, struct arena *ar)
+{
+	struct row ro = { .mark = ' ' };
+
+	arena_clear(ar);
+	tb->fill(tb, i, &ro, ar);
+	return ro;
+}
+
 void table_set_sort(struct table *tb, const struct query *qu, const char *own, int tie_col, const char *tie)
 {
 	int col = qu->sort_col >= 0 && (size_t)qu->sort_col < tb->n_cols ? qu->sort_col : -1;
@@ -251,11 +260,8 @@ void table_print(const struct table *tb, size_t width, size_t first, size_t coun
 	table_layout(tb, width, widths);
 	table_put_line(tb, width, widths, NULL, ascii, out);
 	for (size_t i = first; i < tb->n_rows && i - first < count; i++) {
-		struct row ro;
+		struct row ro = table_row(tb, i, ar);
 
-		memset(&ro, 0, sizeof(ro));
-		arena_clear(ar);
-		tb->fill(tb, i, &ro, ar);
 		table_put_line(tb, width, widths, &ro, ascii, out);
 	}
 	arena_free(&ar);
@@ -300,11 +306,8 @@ void table_tsv(const struct table *tb, struct strbuf *out)
 		strbuf_printf(out, "%s%s", i ? "\t" : "", tb->cols[i].name);
 	strbuf_putc(out, '\n');
 	for (size_t i = 0; i < tb->n_rows; i++) {
-		struct row ro;
+		struct row ro = table_row(tb, i, ar);
 
-		memset(&ro, 0, sizeof(ro));
-		arena_clear(ar);
-		tb->fill(tb, i, &ro, ar);
 		for (size_t c = 0; c < tb->n_cols; c++) {
 			if (c)
 				strbuf_putc(out, '\t');
