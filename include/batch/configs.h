@@ -7,8 +7,8 @@
 
 /* Metadata alone decides which topics the second round needs. */
 bool batch_expects_configs(const struct batch_job *job);
-/* Then this starts the second round during the first, which doesn't wait for it. */
-void batch_request_configs_early(struct batch_job *job);
+/* Then this starts the second round during the first. False: it is too early for that. */
+bool batch_request_configs_early(struct batch_job *job);
 /* Both wait, at most --timeout, and warn if configs stay unknown. With ZooKeeper they do nothing.
  */
 void batch_read_command_configs(struct batch_job *job);

@@ -168,16 +168,13 @@ static void wait_for_all(struct asking *as, struct batch_job *job, dur_ms timeou
 {
 	const struct session *ss = job->world.ss;
 	mono_ms deadline = batch_deadline(job, timeout);
-	bool has_topics = false;
+	bool has_requested = false;
 
 	for (dur_ms every = 0; batch_wait(job, deadline, every) && !job->loop.signal; every = LOOK_EVERY_MS) {
 		look(as, ss);
 		if (is_settled(&as->zookeeper) && is_settled(&as->brokers))
 			return;
-		if (!has_topics && job->cl->topics_fact.know == KNOW_PRESENT) {
-			has_topics = true;
-			batch_request_configs_early(job);
-		}
+		has_requested = has_requested || batch_request_configs_early(job);
 	}
 	if (!job->loop.signal)
 		time_out(as, ss, timeout);

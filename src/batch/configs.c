@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "batch/plan_request.h"
 #include "batch/wait.h"
+#include "core/cluster/behaviour.h"
 
 enum { REQUEST_TOPICS = 200 };
 
@@ -78,24 +79,72 @@ static void probe_zookeeper(struct batch_job *job)
 	}
 }
 
-/* The caller frees the array. `is_needed` may be NULL. */
+/* Kafka 3.7 caps the min ISR, so no config can make a partition with a full ISR under-min. */
+static bool state_needs_config(const struct cluster *cl, const struct topic *tp)
+{
+	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
+		if (pt->n_isr < pt->n_replicas || (pt->flags & PT_OFFLINE) ||
+			kafka_caps_min_isr(cl, pt->leader) != KNOW_PRESENT)
+			return true;
+	return false;
+}
+
+/* After a refusal, all topics are read, so that the warning can count them. */
+static bool reads_for_state(const struct batch_job *job)
+{
+	const struct options *opt = job->opt;
+
+	return job->command == &cmd_describe && !opt->under_min_isr && !opt->at_min_isr &&
+		!opt->with_overrides && !poll_refusal(job->cl, POLL_TOPIC_CONFIGS);
+}
+
+/*
+ * The caller frees the array. `is_needed` may be NULL. The first topic is never left out, because
+ * its answer shows that ZooKeeper works, and that the login may read configs.
+ */
 static const char **select_topics(struct batch_job *job,
 	bool (*is_needed)(struct batch_job *, const struct topic *), size_t *n)
 {
 	const struct cluster *cl = job->cl;
 	const char **topics = mem_array(cl->n_topics + 1, sizeof(*topics));
+	bool is_for_state = reads_for_state(job);
 
 	*n = 0;
 	for (size_t i = 0; is_needed && i < cl->n_topics; i++)
-		if (is_needed(job, cl->topics[i]))
+		if (is_needed(job, cl->topics[i]) &&
+			(*n == 0 || !is_for_state || state_needs_config(cl, cl->topics[i])))
 			topics[(*n)++] = cl->topics[i]->name;
 	return topics;
 }
 
-static bool is_drained(struct batch_job *job, const struct topic *tp)
+static bool read_selected(struct batch_job *job,
+	bool (*is_needed)(struct batch_job *, const struct topic *), bool is_probe)
+{
+	size_t n;
+	const char **topics = select_topics(job, is_needed, &n);
+	bool is_read = read_configs(job, topics, n, is_probe);
+
+	mem_free(&topics);
+	return is_read;
+}
+
+/* The goals whose topics follow from Metadata: a drain of all topics, and Kafka's layout. */
+static bool foresees_plan(const struct batch_job *job)
+{
+	const struct plan_request *rq = job->plan;
+
+	return rq && rq->has_goal &&
+		(rq->goal.kind == GOAL_KAFKA_LAYOUT ||
+			(rq->goal.kind == GOAL_DRAIN && !job->pattern && !job->opt->topics_file));
+}
+
+static bool is_planned(struct batch_job *job, const struct topic *tp)
 {
 	const struct ids *brokers = &job->plan->goal.brokers;
 
+	if (job->plan->goal.kind == GOAL_KAFKA_LAYOUT)
+		return job->pattern ? batch_wants_name(job, tp)
+				    : strset_has(&job->plan->topics, tp->name);
 	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
 		for (uint32_t i = 0; i < brokers->n; i++)
 			if (ids_has(pt->ids, pt->n_replicas, brokers->v[i]))
@@ -103,65 +152,63 @@ static bool is_drained(struct batch_job *job, const struct topic *tp)
 	return false;
 }
 
-static bool drains_all(const struct batch_job *job)
-{
-	return job->plan && job->plan->has_goal && job->plan->goal.kind == GOAL_DRAIN &&
-		!job->pattern && !job->opt->topics_file;
-}
-
 bool batch_expects_configs(const struct batch_job *job)
 {
 	const struct options *opt = job->opt;
 
-	return drains_all(job) ||
+	return foresees_plan(job) ||
 		(job->command->reads_config == batch_prints_topic && !opt->under_replicated &&
 			!opt->unavailable && !opt->under_min_isr && !opt->at_min_isr);
 }
 
-void batch_request_configs_early(struct batch_job *job)
+bool batch_request_configs_early(struct batch_job *job)
 {
+	const struct cluster *cl = job->cl;
 	size_t n;
 
 	if (!session_polls_configs(job->world.ss) || !batch_expects_configs(job))
-		return;
-	const char **topics =
-		select_topics(job, drains_all(job) ? is_drained : batch_prints_topic, &n);
+		return true;
+	/* Only the connection to a leader shows whether it caps the min ISR. */
+	if (cl->topics_fact.know != KNOW_PRESENT ||
+		(reads_for_state(job) && cl->n_links_up < cluster_brokers_up(cl)))
+		return false;
+	const char **topics = select_topics(job, job->plan ? is_planned : batch_prints_topic, &n);
 
 	if (n <= REQUEST_TOPICS) {
 		session_need_configs(job->world.ss, CONFIGS_FOR_BATCH, topics, n);
-		job->has_early_configs = n > 0 && drains_all(job) && !job->command->act;
+		job->has_early_configs = n > 0 && job->plan && !job->command->act;
 	}
 	mem_free(&topics);
+	return true;
 }
 
 void batch_read_command_configs(struct batch_job *job)
 {
-	size_t n;
-
 	if (!session_polls_configs(job->world.ss) || job->has_early_configs)
 		return;
-	const char **topics = select_topics(job, job->command->reads_config, &n);
-
-	if (read_configs(job, topics, n, false) &&
+	if (reads_for_state(job))
+		read_selected(job, batch_prints_topic, true);
+	if (!job->lacks_configs && read_selected(job, job->command->reads_config, false) &&
 		(job->opt->execute || session_has_overdue_request(job->world.ss)))
 		probe_zookeeper(job);
-	mem_free(&topics);
 	if (job->plan)
 		batch_read_plan_configs(job, job->plan->plan);
 }
 
 void batch_read_plan_configs(struct batch_job *job, const struct plan *plan)
 {
-	const char **topics;
 	size_t n;
 
 	if (!job->world.ss || !session_polls_configs(job->world.ss))
 		return;
 	/* An empty plan waits too, or the exit could leave its request in the note. */
-	bool is_probe = job->has_early_configs && plan->n == 0;
+	if (job->has_early_configs && plan->n == 0) {
+		read_selected(job, is_planned, true);
+		return;
+	}
+	const char **topics = plan_topic_names(plan, &n);
 
-	topics = is_probe ? select_topics(job, is_drained, &n) : plan_topic_names(plan, &n);
-	read_configs(job, topics, n, is_probe);
+	read_configs(job, topics, n, false);
 	mem_free(&topics);
 }
 

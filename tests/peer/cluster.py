@@ -189,12 +189,12 @@ def api_versions(broker, body):
     offered += [pack("hhhb", key, 0, 1, 0) for key in (43, 45) if has("movable")]
     offered += [pack("hhhb", 44, 0, 0, 0)] if has("movable") else []
     offered += [pack("hhhb", key, 0, 1, 0) for key in (17, 36) if has("oauth")]
+    offered += [pack("hhhb", 1, 0, 16, 0)] if has("kafka-3.7") else []
     tags = b"\0"
     if has("kraft"):
         offered += [pack("hhhb", 18, 0, 5 if has("kafka-4.4") else 3, 0), pack("hhhb", 55, 0, 1, 0)]
         offered += [pack("hhhb", 60, 0, 1 if has("lack-cluster") else 2, 0), pack("hhhb", 64, 0, 0, 0)]
         offered += [] if has("lack-eligible") else [pack("hhhb", 75, 0, 0, 0)]
-        offered += [pack("hhhb", 1, 0, 16, 0)] if has("kafka-3.7") else []
         tags = pack("bbbq", 1, 1, 8, 1 if broker == 2 and has("behind-2") else applied)
     return pack("hb", 0, len(offered) + 1) + b"".join(offered) + pack("i", 0) + tags
 
