@@ -31,20 +31,32 @@ bool unlisted_topic_remains(const struct cluster *cl, const char *topic)
 	return false;
 }
 
+static size_t count_of_topic(const struct disks *disks, const char *topic, const char *dir)
+{
+	size_t n_logs, n = 0;
+	const struct disk_replica *logs = disks_topic(disks, topic, &n_logs);
+
+	for (size_t i = 0; i < n_logs; i++)
+		n += dir ? str_same(disks->dirs[logs[i].dir].path, dir) : !logs[i].is_future;
+	return n;
+}
+
+/* The overview counts after each answer of a broker, so this walks both sorted lists together. */
 static size_t count_replicas(const struct cluster *cl, const struct broker *br, const char *dir)
 {
-	const char *topic = NULL;
-	bool counts = false;
-	size_t n = 0;
+	size_t n = 0, at = 0;
 
-	for (size_t i = 0; i < br->disks->n_replicas; i++) {
-		const struct disk_replica *log = &br->disks->replicas[i];
+	for (size_t i = 0; i < br->disks->n_names; i++) {
+		const char *name = br->disks->names[i];
+		int order = 1;
 
-		if (log->topic != topic)
-			counts = topic_is_unlisted(cl, log->topic);
-		topic = log->topic;
-		n += counts &&
-			(dir ? str_same(br->disks->dirs[log->dir].path, dir) : !log->is_future);
+		while (at < cl->n_topics &&
+			(order = topic_name_cmp(cl->topics[at]->name, name)) < 0)
+			at++;
+		if (order == 0)
+			at++;
+		else if (topic_is_unlisted(cl, name))
+			n += count_of_topic(br->disks, name, dir);
 	}
 	return n;
 }
