@@ -44,8 +44,9 @@ struct wire_reader {
 };
 
 void wire_reader_init(struct wire_reader *rd, const void *data, size_t n, bool is_flexible);
-bool wire_reader_ok(const struct wire_reader *rd);
-size_t wire_reader_left(const struct wire_reader *rd);
+static inline bool wire_reader_ok(const struct wire_reader *rd) { return rd->err.code == ERR_NONE; }
+static inline size_t wire_reader_left(const struct wire_reader *rd) { return rd->n - rd->at; }
+static inline uint32_t wire_be32(const uint8_t *p) { return (uint32_t)p[0] << 24 | (uint32_t)p[1] << 16 | (uint32_t)p[2] << 8 | p[3]; }
 /* Sets the sticky error, of a field that begins at byte `at`: "<what> at byte .. of ..: ". */
 void wire_reader_fail(struct wire_reader *rd, enum err_code code, const char *what, size_t at, const char *fmt, ...)
 	__attribute__((format(printf, 5, 6)));

@@ -18,7 +18,7 @@ enum { WIRE_KINDS_MAX = 4, WIRE_ELEMENT_MAX_BYTES = 128 };
 
 /* One flat array. */
 struct wire_flat {
-	size_t element_bytes; /* given by the codec; all else is ours */
+	size_t element_bytes; /* known after the first element */
 	uint32_t n;           /* elements so far in this pass */
 	char *v;              /* NULL in the first pass */
 };
@@ -33,7 +33,8 @@ struct wire_pass {
 
 /* Room for the next element of a kind, zeroed in the second pass; in the first one a scratch that the
  * next call gives again. */
-void *wire_pass_next(struct wire_pass *ps, int kind);
+void *wire_pass_next(struct wire_pass *ps, int kind, size_t size);
+#define WIRE_PASS_ADD(ps, kind, element) (*(typeof(element) *)wire_pass_next(ps, kind, sizeof(element)) = (element))
 /* Where the next element will be, NULL in the first pass and when none will ever be. */
 void *wire_pass_here(struct wire_pass *ps, int kind);
 /* A list of INT32 into a kind of int32_t. Stores where it begins; NULL when it is empty. */
@@ -43,7 +44,7 @@ uint32_t wire_pass_ids(struct wire_pass *ps, int kind, const int32_t **v, const 
  * consumed exactly. On failure *out is all zero, nothing was taken from `ar`, and the text begins with
  * API and version. */
 typedef void wire_read_fn(struct wire_pass *ps, void *out);
-bool wire_pass_twice(struct wire_pass *ps, enum wire_api api, wire_read_fn *read, void *out, size_t size, struct err *err)
-	__attribute__((warn_unused_result));
+bool wire_pass_twice(struct wire_reader *rd, int16_t version, struct arena *ar, enum wire_api api, wire_read_fn *read, void *out,
+	size_t size, struct err *err) __attribute__((warn_unused_result));
 
 #endif

@@ -30,16 +30,6 @@ void wire_reader_init(struct wire_reader *rd, const void *data, size_t n, bool i
 	err_init(&rd->err);
 }
 
-bool wire_reader_ok(const struct wire_reader *rd)
-{
-	return rd->err.code == ERR_NONE;
-}
-
-size_t wire_reader_left(const struct wire_reader *rd)
-{
-	return rd->n - rd->at;
-}
-
 void wire_reader_fail(struct wire_reader *rd, enum err_code code, const char *what, size_t at, const char *fmt, ...)
 {
 	char text[ERR_TEXT_MAX];
@@ -76,11 +66,6 @@ static const uint8_t *take(struct wire_reader *rd, size_t n, const char *what)
 	return p;
 }
 
-static uint32_t be32(const uint8_t *p)
-{
-	return (uint32_t)p[0] << 24 | (uint32_t)p[1] << 16 | (uint32_t)p[2] << 8 | p[3];
-}
-
 int8_t wire_get_i8(struct wire_reader *rd, const char *what)
 {
 	const uint8_t *p = take(rd, 1, what);
@@ -99,14 +84,14 @@ int32_t wire_get_i32(struct wire_reader *rd, const char *what)
 {
 	const uint8_t *p = take(rd, 4, what);
 
-	return p ? (int32_t)be32(p) : 0;
+	return p ? (int32_t)wire_be32(p) : 0;
 }
 
 int64_t wire_get_i64(struct wire_reader *rd, const char *what)
 {
 	const uint8_t *p = take(rd, 8, what);
 
-	return p ? (int64_t)((uint64_t)be32(p) << 32 | be32(p + 4)) : 0;
+	return p ? (int64_t)((uint64_t)wire_be32(p) << 32 | wire_be32(p + 4)) : 0;
 }
 
 bool wire_get_bool(struct wire_reader *rd, const char *what)

@@ -27,16 +27,13 @@ struct wire_result *wire_result_next(struct wire_pass *ps, struct wire_results *
 {
 	if (results->n++ == 0)
 		results->v = wire_pass_here(ps, 0);
-	return wire_pass_next(ps, 0);
+	return wire_pass_next(ps, 0, sizeof(struct wire_result));
 }
 
 bool wire_change_decode(const struct wire_change *codec, struct wire_reader *rd, int16_t version,
 	struct arena *ar, struct wire_results *out, struct err *err)
 {
-	struct wire_pass ps = { .rd = rd, .ar = ar, .version = version };
-
-	ps.kinds[0].element_bytes = sizeof(struct wire_result);
-	return wire_pass_twice(&ps, codec->api, codec->read, out, sizeof(*out), err);
+	return wire_pass_twice(rd, version, ar, codec->api, codec->read, out, sizeof(*out), err);
 }
 
 void wire_put_partitions(struct wire_writer *wr, const struct request *rq, wire_item_fn *put_rest)

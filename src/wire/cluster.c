@@ -38,7 +38,7 @@ static void read_answer(struct wire_pass *ps, void *out)
 	md->brokers = wire_pass_here(ps, 0);
 	md->n_brokers = wire_get_count(rd, BROKER_BYTES, BROKER_BYTES, "brokers");
 	for (uint32_t i = 0; i < md->n_brokers && wire_reader_ok(rd); i++)
-		read_broker(ps, wire_pass_next(ps, 0));
+		read_broker(ps, wire_pass_next(ps, 0, sizeof(struct md_broker)));
 	wire_get_i32(rd, "authorized operations");
 	wire_skip_tags(rd);
 }
@@ -46,8 +46,6 @@ static void read_answer(struct wire_pass *ps, void *out)
 bool wire_cluster_decode(struct wire_reader *rd, int16_t version, struct arena *ar,
 	struct wire_cluster *out, struct err *err)
 {
-	struct wire_pass ps = { .rd = rd, .ar = ar, .version = version };
-
-	ps.kinds[0].element_bytes = sizeof(struct md_broker);
-	return wire_pass_twice(&ps, WIRE_DESCRIBE_CLUSTER, read_answer, out, sizeof(*out), err);
+	return wire_pass_twice(
+		rd, version, ar, WIRE_DESCRIBE_CLUSTER, read_answer, out, sizeof(*out), err);
 }

@@ -42,7 +42,7 @@ void wire_configs_encode(struct wire_writer *wr, int16_t version, const struct w
 
 static void read_synonym(struct wire_pass *ps)
 {
-	struct wire_synonym *sy = wire_pass_next(ps, SYNONYMS);
+	struct wire_synonym *sy = wire_pass_next(ps, SYNONYMS, sizeof(*sy));
 
 	sy->name = wire_get_name(ps->rd, ps->ar, "synonym");
 	sy->value = wire_get_text_or_null(ps->rd, ps->ar, "synonym's value");
@@ -78,7 +78,7 @@ static void read_config(struct wire_pass *ps)
 		wire_get_string_or_null(ps->rd, "documentation");
 	}
 	wire_skip_tags(ps->rd);
-	*(struct wire_config *)wire_pass_next(ps, CONFIGS) = cfg;
+	WIRE_PASS_ADD(ps, CONFIGS, cfg);
 }
 
 static void read_resource(struct wire_pass *ps)
@@ -94,7 +94,7 @@ static void read_resource(struct wire_pass *ps)
 	for (uint32_t i = 0; i < rs.n_configs && wire_reader_ok(ps->rd); i++)
 		read_config(ps);
 	wire_skip_tags(ps->rd);
-	*(struct wire_config_resource *)wire_pass_next(ps, RESOURCES) = rs;
+	WIRE_PASS_ADD(ps, RESOURCES, rs);
 }
 
 static void read_answer(struct wire_pass *ps, void *out)
@@ -111,10 +111,5 @@ static void read_answer(struct wire_pass *ps, void *out)
 
 bool wire_configs_decode(struct wire_reader *rd, int16_t version, struct arena *ar, struct wire_configs *out, struct err *err)
 {
-	struct wire_pass ps = { .rd = rd, .ar = ar, .version = version };
-
-	ps.kinds[RESOURCES].element_bytes = sizeof(struct wire_config_resource);
-	ps.kinds[CONFIGS].element_bytes = sizeof(struct wire_config);
-	ps.kinds[SYNONYMS].element_bytes = sizeof(struct wire_synonym);
-	return wire_pass_twice(&ps, WIRE_DESCRIBE_CONFIGS, read_answer, out, sizeof(*out), err);
+	return wire_pass_twice(rd, version, ar, WIRE_DESCRIBE_CONFIGS, read_answer, out, sizeof(*out), err);
 }

@@ -49,7 +49,7 @@ static void read_partition(struct wire_pass *ps)
 	part.n_last_known = read_ids(ps, &part.last_known, "last known eligible replicas");
 	read_ids(ps, &unused, "offline replicas");
 	wire_skip_tags(ps->rd);
-	*(struct wire_eligible_part *)wire_pass_next(ps, PARTITIONS) = part;
+	WIRE_PASS_ADD(ps, PARTITIONS, part);
 }
 
 static void read_topic(struct wire_pass *ps)
@@ -66,7 +66,7 @@ static void read_topic(struct wire_pass *ps)
 		read_partition(ps);
 	wire_get_i32(ps->rd, "authorized operations");
 	wire_skip_tags(ps->rd);
-	*(struct wire_eligible_topic *)wire_pass_next(ps, TOPICS) = topic;
+	WIRE_PASS_ADD(ps, TOPICS, topic);
 }
 
 static void read_answer(struct wire_pass *ps, void *out)
@@ -91,10 +91,6 @@ static void read_answer(struct wire_pass *ps, void *out)
 bool wire_eligible_decode(struct wire_reader *rd, int16_t version, struct arena *ar,
 	struct wire_eligible *out, struct err *err)
 {
-	struct wire_pass ps = { .rd = rd, .ar = ar, .version = version };
-
-	ps.kinds[TOPICS].element_bytes = sizeof(struct wire_eligible_topic);
-	ps.kinds[PARTITIONS].element_bytes = sizeof(struct wire_eligible_part);
-	ps.kinds[IDS].element_bytes = sizeof(int32_t);
-	return wire_pass_twice(&ps, WIRE_DESCRIBE_PARTITIONS, read_answer, out, sizeof(*out), err);
+	return wire_pass_twice(
+		rd, version, ar, WIRE_DESCRIBE_PARTITIONS, read_answer, out, sizeof(*out), err);
 }

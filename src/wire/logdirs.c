@@ -32,7 +32,7 @@ static void read_replica(struct wire_pass *ps)
 	re.is_future = wire_get_bool(ps->rd, "is future");
 	wire_skip_tags(ps->rd);
 	if (re.partition >= 0)
-		*(struct wire_replica *)wire_pass_next(ps, REPLICAS) = re;
+		WIRE_PASS_ADD(ps, REPLICAS, re);
 }
 
 static void read_topic(struct wire_pass *ps)
@@ -48,7 +48,7 @@ static void read_topic(struct wire_pass *ps)
 		read_replica(ps);
 	tp.n_replicas = ps->kinds[REPLICAS].n - first;
 	wire_skip_tags(ps->rd);
-	*(struct wire_logdir_topic *)wire_pass_next(ps, TOPICS) = tp;
+	WIRE_PASS_ADD(ps, TOPICS, tp);
 }
 
 static void read_dir(struct wire_pass *ps)
@@ -68,7 +68,7 @@ static void read_dir(struct wire_pass *ps)
 	if (ps->version >= 5)
 		dir.is_cordoned = wire_get_bool(ps->rd, "is cordoned");
 	wire_skip_tags(ps->rd);
-	*(struct wire_logdir *)wire_pass_next(ps, DIRS) = dir;
+	WIRE_PASS_ADD(ps, DIRS, dir);
 }
 
 static void read_answer(struct wire_pass *ps, void *out)
@@ -91,12 +91,7 @@ static void read_answer(struct wire_pass *ps, void *out)
 
 bool wire_logdirs_decode(struct wire_reader *rd, int16_t version, struct arena *ar, struct wire_logdirs *out, struct err *err)
 {
-	struct wire_pass ps = { .rd = rd, .ar = ar, .version = version };
-
-	ps.kinds[DIRS].element_bytes = sizeof(struct wire_logdir);
-	ps.kinds[TOPICS].element_bytes = sizeof(struct wire_logdir_topic);
-	ps.kinds[REPLICAS].element_bytes = sizeof(struct wire_replica);
-	return wire_pass_twice(&ps, WIRE_DESCRIBE_LOG_DIRS, read_answer, out, sizeof(*out), err);
+	return wire_pass_twice(rd, version, ar, WIRE_DESCRIBE_LOG_DIRS, read_answer, out, sizeof(*out), err);
 }
 
 bool wire_logdirs_is_refused(const struct wire_logdirs *ld)

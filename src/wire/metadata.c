@@ -47,7 +47,7 @@ void wire_metadata_encode_rights(struct wire_writer *wr, int16_t version, const 
 
 static void read_broker(struct wire_pass *ps)
 {
-	struct md_broker *br = wire_pass_next(ps, BROKERS);
+	struct md_broker *br = wire_pass_next(ps, BROKERS, sizeof(*br));
 
 	br->id = wire_get_i32(ps->rd, "broker id");
 	br->host = wire_get_name(ps->rd, ps->ar, "host");
@@ -71,7 +71,7 @@ static void read_partition(struct wire_pass *ps)
 		pt.n_offline = wire_pass_ids(ps, IDS, &pt.offline, "offline replicas");
 	wire_skip_tags(ps->rd);
 	if (pt.partition >= 0)
-		*(struct md_partition *)wire_pass_next(ps, PARTITIONS) = pt;
+		WIRE_PASS_ADD(ps, PARTITIONS, pt);
 }
 
 static void read_topic(struct wire_pass *ps)
@@ -94,7 +94,7 @@ static void read_topic(struct wire_pass *ps)
 	if (ps->version >= 8)
 		tp.operations = wire_get_i32(rd, "topic's authorized operations");
 	wire_skip_tags(rd);
-	*(struct md_topic *)wire_pass_next(ps, TOPICS) = tp;
+	WIRE_PASS_ADD(ps, TOPICS, tp);
 }
 
 static void read_answer(struct wire_pass *ps, void *out)
@@ -122,11 +122,5 @@ static void read_answer(struct wire_pass *ps, void *out)
 
 bool wire_metadata_decode(struct wire_reader *rd, int16_t version, struct arena *ar, struct metadata *out, struct err *err)
 {
-	struct wire_pass ps = { .rd = rd, .ar = ar, .version = version };
-
-	ps.kinds[BROKERS].element_bytes = sizeof(struct md_broker);
-	ps.kinds[TOPICS].element_bytes = sizeof(struct md_topic);
-	ps.kinds[PARTITIONS].element_bytes = sizeof(struct md_partition);
-	ps.kinds[IDS].element_bytes = sizeof(int32_t);
-	return wire_pass_twice(&ps, WIRE_METADATA, read_answer, out, sizeof(*out), err);
+	return wire_pass_twice(rd, version, ar, WIRE_METADATA, read_answer, out, sizeof(*out), err);
 }

@@ -37,7 +37,7 @@ static void read_topic(struct wire_pass *ps)
 		one.offset = wire_get_i64(ps->rd, "offset");
 		wire_get_i32(ps->rd, "leader epoch");
 		if (one.partition >= 0)
-			*(struct wire_offset *)wire_pass_next(ps, 0) = one;
+			WIRE_PASS_ADD(ps, 0, one);
 	}
 }
 
@@ -57,8 +57,6 @@ static void read_answer(struct wire_pass *ps, void *out)
 bool wire_offsets_decode(struct wire_reader *rd, int16_t version, struct arena *ar,
 	struct wire_offsets *out, struct err *err)
 {
-	struct wire_pass ps = { .rd = rd, .ar = ar, .version = version };
-
-	ps.kinds[0].element_bytes = sizeof(struct wire_offset);
-	return wire_pass_twice(&ps, WIRE_LIST_OFFSETS, read_answer, out, sizeof(*out), err);
+	return wire_pass_twice(
+		rd, version, ar, WIRE_LIST_OFFSETS, read_answer, out, sizeof(*out), err);
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "wire/quorum.h"
 
-#include "wire/pass.h"
 #include "wire/code.h"
+#include "wire/pass.h"
 
 enum { TOPIC_BYTES = 3, PARTITION_BYTES = 4 + 2 + 4 + 4 + 8 + 3, REPLICA_BYTES = 4 + 3 * 8 + 1 };
 
@@ -33,7 +33,8 @@ static uint32_t read_replicas(struct wire_pass *ps, struct wire_voter **list, co
 
 	*list = wire_pass_here(ps, 0);
 	for (uint32_t i = 0; i < n && wire_reader_ok(ps->rd); i++)
-		*(struct wire_voter *)wire_pass_next(ps, 0) = read_replica(ps->rd);
+		*(struct wire_voter *)wire_pass_next(ps, 0, sizeof(struct wire_voter)) =
+			read_replica(ps->rd);
 	return n;
 }
 
@@ -77,8 +78,6 @@ static void read_answer(struct wire_pass *ps, void *out)
 bool wire_quorum_decode(struct wire_reader *rd, int16_t version, struct arena *ar,
 	struct wire_quorum *out, struct err *err)
 {
-	struct wire_pass ps = { .rd = rd, .ar = ar, .version = version };
-
-	ps.kinds[0].element_bytes = sizeof(struct wire_voter);
-	return wire_pass_twice(&ps, WIRE_DESCRIBE_QUORUM, read_answer, out, sizeof(*out), err);
+	return wire_pass_twice(
+		rd, version, ar, WIRE_DESCRIBE_QUORUM, read_answer, out, sizeof(*out), err);
 }

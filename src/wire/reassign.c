@@ -25,7 +25,7 @@ static void read_partition(struct wire_pass *ps)
 	ra.n_removing = wire_pass_ids(ps, IDS, &ra.removing, "removing replicas");
 	wire_skip_tags(ps->rd);
 	if (ra.partition >= 0)
-		*(struct wire_reassignment *)wire_pass_next(ps, PARTITIONS) = ra;
+		WIRE_PASS_ADD(ps, PARTITIONS, ra);
 }
 
 static void read_topic(struct wire_pass *ps)
@@ -41,7 +41,7 @@ static void read_topic(struct wire_pass *ps)
 		read_partition(ps);
 	tp.n_partitions = ps->kinds[PARTITIONS].n - first;
 	wire_skip_tags(ps->rd);
-	*(struct wire_reassign_topic *)wire_pass_next(ps, TOPICS) = tp;
+	WIRE_PASS_ADD(ps, TOPICS, tp);
 }
 
 static void read_answer(struct wire_pass *ps, void *out)
@@ -62,10 +62,5 @@ static void read_answer(struct wire_pass *ps, void *out)
 
 bool wire_reassign_decode_list(struct wire_reader *rd, int16_t version, struct arena *ar, struct wire_reassignments *out, struct err *err)
 {
-	struct wire_pass ps = { .rd = rd, .ar = ar, .version = version };
-
-	ps.kinds[TOPICS].element_bytes = sizeof(struct wire_reassign_topic);
-	ps.kinds[PARTITIONS].element_bytes = sizeof(struct wire_reassignment);
-	ps.kinds[IDS].element_bytes = sizeof(int32_t);
-	return wire_pass_twice(&ps, WIRE_LIST_REASSIGNMENTS, read_answer, out, sizeof(*out), err);
+	return wire_pass_twice(rd, version, ar, WIRE_LIST_REASSIGNMENTS, read_answer, out, sizeof(*out), err);
 }

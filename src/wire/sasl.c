@@ -18,15 +18,12 @@ static void read_handshake(struct wire_pass *ps, void *out)
 	hs->mechanisms = wire_pass_here(ps, MECHANISMS);
 	hs->n_mechanisms = wire_get_count(ps->rd, 2, 1, "mechanisms");
 	for (uint32_t i = 0; i < hs->n_mechanisms && wire_reader_ok(ps->rd); i++)
-		*(const char **)wire_pass_next(ps, MECHANISMS) = wire_get_name(ps->rd, ps->ar, "mechanism");
+		*(const char **)wire_pass_next(ps, MECHANISMS, sizeof(const char *)) = wire_get_name(ps->rd, ps->ar, "mechanism");
 }
 
 bool wire_sasl_decode_handshake(struct wire_reader *rd, int16_t version, struct arena *ar, struct wire_handshake *out, struct err *err)
 {
-	struct wire_pass ps = { .rd = rd, .ar = ar, .version = version };
-
-	ps.kinds[MECHANISMS].element_bytes = sizeof(const char *);
-	return wire_pass_twice(&ps, WIRE_SASL_HANDSHAKE, read_handshake, out, sizeof(*out), err);
+	return wire_pass_twice(rd, version, ar, WIRE_SASL_HANDSHAKE, read_handshake, out, sizeof(*out), err);
 }
 
 void wire_sasl_encode_token(struct wire_writer *wr, int16_t version, const void *token, size_t n)
@@ -49,7 +46,5 @@ static void read_token(struct wire_pass *ps, void *out)
 
 bool wire_sasl_decode_token(struct wire_reader *rd, int16_t version, struct arena *ar, struct wire_authenticate *out, struct err *err)
 {
-	struct wire_pass ps = { .rd = rd, .ar = ar, .version = version };
-
-	return wire_pass_twice(&ps, WIRE_SASL_AUTHENTICATE, read_token, out, sizeof(*out), err);
+	return wire_pass_twice(rd, version, ar, WIRE_SASL_AUTHENTICATE, read_token, out, sizeof(*out), err);
 }

@@ -26,7 +26,7 @@ static void read_answer(struct wire_pass *ps, void *out)
 	answer->throttle_ms = wire_get_i32(ps->rd, "throttle time");
 	answer->n = wire_get_count(ps->rd, 2 + 2 + 2, 1 + 2 + 1 + 1, "topics");
 	for (uint32_t i = 0; i < answer->n && wire_reader_ok(ps->rd); i++) {
-		struct wire_validated *result = wire_pass_next(ps, 0);
+		struct wire_validated *result = wire_pass_next(ps, 0, sizeof(*result));
 
 		result->topic = wire_get_name(ps->rd, ps->ar, "topic");
 		result->error = wire_get_i16(ps->rd, "topic's error code");
@@ -39,8 +39,6 @@ static void read_answer(struct wire_pass *ps, void *out)
 bool wire_validate_decode(struct wire_reader *rd, int16_t version, struct arena *ar,
 	struct wire_validation *out, struct err *err)
 {
-	struct wire_pass ps = { .rd = rd, .ar = ar, .version = version };
-
-	ps.kinds[0].element_bytes = sizeof(struct wire_validated);
-	return wire_pass_twice(&ps, WIRE_CREATE_PARTITIONS, read_answer, out, sizeof(*out), err);
+	return wire_pass_twice(
+		rd, version, ar, WIRE_CREATE_PARTITIONS, read_answer, out, sizeof(*out), err);
 }

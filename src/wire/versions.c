@@ -43,7 +43,7 @@ static void read_answer(struct wire_pass *ps, void *out)
 	vs->n = wire_get_count(rd, 6, 7, "API keys");
 	vs->v = wire_pass_here(ps, RANGES);
 	for (uint32_t i = 0; i < vs->n && wire_reader_ok(rd); i++) {
-		struct wire_range *range = wire_pass_next(ps, RANGES);
+		struct wire_range *range = wire_pass_next(ps, RANGES, sizeof(*range));
 
 		range->key = wire_get_i16(rd, "API key");
 		range->min = wire_get_i16(rd, "lowest version");
@@ -57,10 +57,7 @@ static void read_answer(struct wire_pass *ps, void *out)
 
 bool wire_versions_decode(struct wire_reader *rd, int16_t version, struct arena *ar, struct wire_versions *out, struct err *err)
 {
-	struct wire_pass ps = { .rd = rd, .ar = ar, .version = version };
-
-	ps.kinds[RANGES].element_bytes = sizeof(struct wire_range);
-	return wire_pass_twice(&ps, WIRE_API_VERSIONS, read_answer, out, sizeof(*out), err);
+	return wire_pass_twice(rd, version, ar, WIRE_API_VERSIONS, read_answer, out, sizeof(*out), err);
 }
 
 int wire_versions_least_kafka(const struct wire_versions *vs)
