@@ -11,8 +11,9 @@ enum { REQUEST_TOPICS = 200 };
 /* One warning for all topics, because the reason is nearly always the same missing right. */
 static void warn_refused(struct batch_job *job)
 {
-	const struct topic *first;
-	size_t n = session_refused_configs(job->world.ss, CONFIGS_FOR_BATCH, &first);
+	struct config_counts counts = session_count_configs(job->world.ss, CONFIGS_FOR_BATCH);
+	const struct topic *first = counts.first_refused;
+	size_t n = counts.n_refused;
 
 	if (n == 0 || job->lacks_configs)
 		return;
@@ -34,7 +35,7 @@ static bool read_configs(struct batch_job *job, const char *const *topics, size_
 	session_need_configs(ss, CONFIGS_FOR_BATCH, topics, n);
 	do {
 		why = poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS);
-		n_unread = session_unread_configs(ss, CONFIGS_FOR_BATCH);
+		n_unread = session_count_configs(ss, CONFIGS_FOR_BATCH).n_unread;
 	} while (n_unread > 0 && !why && batch_wait(job, deadline, -1));
 	if (!is_probe)
 		warn_refused(job);

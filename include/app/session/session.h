@@ -88,10 +88,9 @@ enum config_user { CONFIGS_FOR_COMMAND, CONFIGS_FOR_VIEW, CONFIGS_FOR_BATCH, CON
 bool session_polls_configs(const struct session *ss);
 /* Replaces the topics of this user. Repeating a call is cheap. */
 void session_need_configs(struct session *ss, enum config_user user, const char *const *topics, size_t n);
-/* How many of them have had no answer yet. */
-size_t session_unread_configs(const struct session *ss, enum config_user user);
-/* How many of them the broker has refused, and the first. */
-size_t session_refused_configs(const struct session *ss, enum config_user user, const struct topic **first);
+/* How many of them have had no answer yet, and how many the broker has refused. */
+struct config_counts { size_t n_unread, n_refused; const struct topic *first_refused; };
+struct config_counts session_count_configs(const struct session *ss, enum config_user user);
 /* A request of any process is overdue (io/files/unanswered). */
 bool session_has_overdue_request(const struct session *ss);
 /* Nobody looks until the next session_want: brokers are asked nothing. */

@@ -304,34 +304,20 @@ void session_need_configs(
 	live_pass_needs(ss);
 }
 
-size_t session_unread_configs(const struct session *ss, enum config_user user)
+struct config_counts session_count_configs(const struct session *ss, enum config_user user)
 {
 	const struct poll_subjects *subjects = &ss->live.configs.of[user];
-	size_t n = 0;
+	struct config_counts counts = { 0 };
 
 	for (size_t i = 0; i < subjects->n; i++) {
 		const struct topic *tp =
 			cluster_topic_find(session_cluster(ss), subjects->v[i].topic);
 
-		n += tp && !tp->config_asked.ms;
+		counts.n_unread += tp && !tp->config_asked.ms;
+		if (tp && tp->config_fact.know == KNOW_UNREADABLE && counts.n_refused++ == 0)
+			counts.first_refused = tp;
 	}
-	return n;
-}
-
-size_t session_refused_configs(
-	const struct session *ss, enum config_user user, const struct topic **first)
-{
-	const struct poll_subjects *subjects = &ss->live.configs.of[user];
-	size_t n = 0;
-
-	for (size_t i = 0; i < subjects->n; i++) {
-		const struct topic *tp =
-			cluster_topic_find(session_cluster(ss), subjects->v[i].topic);
-
-		if (tp && tp->config_fact.know == KNOW_UNREADABLE && n++ == 0)
-			*first = tp;
-	}
-	return n;
+	return counts;
 }
 
 bool session_has_overdue_request(const struct session *ss)

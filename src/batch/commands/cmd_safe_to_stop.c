@@ -132,7 +132,7 @@ static bool is_reading(const struct batch_job *job)
 
 	if (wi->doubt == STOP_STALE || wi->doubt == STOP_UNREACHED)
 		return false;
-	if (session_unread_configs(job->world.ss, CONFIGS_FOR_WHATIF) > 0 &&
+	if (session_count_configs(job->world.ss, CONFIGS_FOR_WHATIF).n_unread > 0 &&
 		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS))
 		return true;
 	return wi->verdict == STOP_UNKNOWN &&

@@ -64,17 +64,22 @@ void model_reported_meets_state(struct partition *pt)
 		set_differs(pt, wd, false);
 }
 
+static bool is_told(const struct metadata *says, int32_t id)
+{
+	for (uint32_t i = 0; i < says->n_brokers; i++)
+		if (says->brokers[i].id == id)
+			return true;
+	return false;
+}
+
 /* The ids among those it calls offline whose brokers it counts as living: what is offline there is a dir. */
 static uint16_t dirs_offline(const struct metadata *md, const struct md_partition *mp, int32_t *out)
 {
 	uint16_t n = 0;
 
 	for (uint32_t i = 0; i < model_bounded(mp->n_offline); i++)
-		for (uint32_t j = 0; j < md->n_brokers; j++)
-			if (md->brokers[j].id == mp->offline[i]) {
-				out[n++] = mp->offline[i];
-				break;
-			}
+		if (is_told(md, mp->offline[i]))
+			out[n++] = mp->offline[i];
 	return n;
 }
 
@@ -395,14 +400,6 @@ static bool fill_broker(const struct telling *te, const struct md_broker *mb)
 	if (!was_up)
 		model_history_broker(te->md, br);
 	return !was_up;
-}
-
-static bool is_told(const struct metadata *says, int32_t id)
-{
-	for (uint32_t i = 0; i < says->n_brokers; i++)
-		if (says->brokers[i].id == id)
-			return true;
-	return false;
 }
 
 /* Without ZooKeeper's list, who is up is what the brokers say. */
