@@ -29,21 +29,24 @@ bool balance_into(struct placement *pm, struct band band)
 		return true;
 	struct replicas all = placement_select(pm, can_help);
 
+	/* Each pass over the replicas misses the cache, so the loops do all that they can. */
 	ba.set.v = all.v;
+	ba.best = placement_array(pm, all.n, struct spot);
 	for (size_t i = 0; i < all.n; i++)
-		if (pm->nodes[all.v[i]->home].is_up)
+		if (pm->nodes[all.v[i]->home].is_up) {
+			ba.best[ba.set.n] = replica_spot(all.v[i]);
 			ba.set.v[ba.set.n++] = all.v[i];
-	ba.best = placement_array(pm, ba.set.n, struct spot);
-	placement_save(ba.set, ba.best);
+		}
 	balance_greedily(&ba);
 	balance_exactly(&ba);
-	placement_restore(pm, ba.set, ba.best);
 
 	struct replicas copies = { ba.set.v, 0 };
 
-	for (size_t i = 0; i < ba.set.n; i++)
+	for (size_t i = 0; i < ba.set.n; i++) {
+		placement_put(pm, ba.set.v[i], ba.best[i]);
 		if (replica_is_copy(ba.set.v[i]))
 			copies.v[copies.n++] = ba.set.v[i];
+	}
 	even_out(pm, copies);
 	for (int i = 0; i < pm->n_nodes; i++)
 		if (pm->nodes[i].is_up && band_distance(ba.band, pm->nodes[i].load) > 0)

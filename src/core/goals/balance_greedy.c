@@ -8,10 +8,14 @@
  * all sizes and not only the busiest partitions. The second takes the heaviest first, which packs
  * better. Both handle huge replicas badly, so further attempts decide about those first.
  */
+#include <string.h>
+
 #include "balancer.h"
+#include "base/array.h"
 
 enum { ATTEMPTS_MAX = 200, LARGE_SET = 1000, HUGE_SET = 100000 };
 enum { ALL_STEPS = 10000000, ATTEMPT_STEPS = 50000, LAST_ATTEMPT_STEPS = 3000000 };
+enum { PREFETCH = 24 }; /* replicas ahead; by weight, they are scattered in memory */
 
 /* A part of greedy.queue: the replicas whose home is one node. */
 struct range {
@@ -47,20 +51,38 @@ static bool is_fuller(const struct node *a, const struct node *b)
 	return a->load != b->load ? a->load > b->load : a->other_load > b->other_load;
 }
 
-static void sort_nodes(struct greedy *gr)
+/* The node comes before its equals, or after them. */
+static void insert_node(struct greedy *gr, int node, bool is_first)
 {
-	const struct node *nodes = gr->pm->nodes;
+	const struct node *nodes = gr->pm->nodes, *new = &nodes[node];
+	int *order = gr->order;
 
-	for (int i = 1; i < gr->n_up; i++) {
-		int node = gr->order[i], at = i;
+	if (!new->is_up)
+		return;
+	size_t n = (size_t)gr->n_up++;
+	size_t at = lower_bound(i, n,
+		is_first ? is_fuller(new, &nodes[order[i]]) : !is_fuller(&nodes[order[i]], new));
 
-		for (; at > 0 && is_fuller(&nodes[gr->order[at - 1]], &nodes[node]); at--)
-			gr->order[at] = gr->order[at - 1];
-		gr->order[at] = node;
-	}
+	memmove(&order[at + 1], &order[at], (n - at) * sizeof(*order));
+	order[at] = node;
 }
 
-static struct score score_after(const struct greedy *gr, const struct replica *re, int node)
+/* After a move, the order is that of a stable sort, at a fraction of its cost. */
+static void reorder(struct greedy *gr, int from, int to)
+{
+	int n = 0, *order = gr->order;
+
+	for (int i = 0, end = gr->n_up; i < end; i++) {
+		int node = order[n] = order[i];
+
+		n += (node != from) & (node != to);
+	}
+	gr->n_up = n;
+	insert_node(gr, from, false);
+	insert_node(gr, to, true);
+}
+
+static inline struct score score_after(const struct greedy *gr, const struct replica *re, int node)
 {
 	int64_t weight = re->part->weight, from = load_of(gr, re->node), to = load_of(gr, node);
 	struct score score = gr->score;
@@ -73,9 +95,11 @@ static struct score score_after(const struct greedy *gr, const struct replica *r
 
 static void move(struct greedy *gr, struct replica *re, int node)
 {
+	int from = re->node;
+
 	gr->score = score_after(gr, re, node);
 	placement_move(gr->pm, re, node);
-	sort_nodes(gr);
+	reorder(gr, from, node);
 }
 
 static bool keeps_racks(const struct placement *pm, struct replica *re, int node)
@@ -198,7 +222,7 @@ static bool try_pair(struct greedy *gr, struct replica *first, int node)
 		}
 	}
 	placement_put(gr->pm, first, was);
-	sort_nodes(gr);
+	reorder(gr, node, was.node);
 	gr->score = bar;
 	return false;
 }
@@ -240,6 +264,10 @@ static void fill_queue(struct greedy *gr, bool shuffles)
 			? range->first + random_below(gr, range->end - range->first)
 			: last;
 
+		if (i + 2 * PREFETCH < gr->set.n) {
+			__builtin_prefetch(gr->set.v[i + 2 * PREFETCH]);
+			__builtin_prefetch(&gr->set.v[i + PREFETCH]->part->weight);
+		}
 		gr->queue[last] = gr->queue[at];
 		gr->queue[at] = (struct queued){ re, re->part->weight };
 	}
@@ -291,13 +319,16 @@ static long attempt(struct greedy *gr, struct balancer *ba, bool shuffles, long 
 	gr->steps = budget;
 	while (improve_singly(gr) || improve_in_pairs(gr))
 		continue;
-	if (score_is_better(gr->score, ba->best_score)) {
+	bool is_best = score_is_better(gr->score, ba->best_score);
+
+	if (is_best)
 		ba->best_score = gr->score;
-		placement_save(ba->set, ba->best);
-	}
-	for (size_t i = 0; i < gr->set.n; i++)
+	for (size_t i = 0; i < gr->set.n; i++) {
+		if (is_best)
+			ba->best[i] = replica_spot(gr->set.v[i]);
 		if (replica_is_copy(gr->set.v[i]))
 			move(gr, gr->set.v[i], gr->set.v[i]->home);
+	}
 	return spent + budget - gr->steps;
 }
 
@@ -312,7 +343,7 @@ static void prepare(struct greedy *gr)
 	for (int i = 0; i < pm->n_nodes; i++) {
 		if (!pm->nodes[i].is_up)
 			continue;
-		gr->order[gr->n_up++] = i;
+		insert_node(gr, i, false);
 		gr->ranges[i].first = first;
 		first += (size_t)pm->nodes[i].n_replicas;
 		excess += above(load_of(gr, i), gr->band.high);
@@ -323,14 +354,25 @@ static void prepare(struct greedy *gr)
 	gr->leader_band = placement_leader_band(pm);
 }
 
+/* If each topic must stay even, often no replica may go anywhere. */
+static bool has_move(const struct greedy *gr)
+{
+	for (size_t i = 0; i < gr->set.n; i++)
+		for (int node = 0; node < gr->pm->n_nodes; node++)
+			if (may_go(gr->pm, gr->set.v[i], node))
+				return true;
+	return false;
+}
+
 void balance_greedily(struct balancer *ba)
 {
 	struct greedy gr = { ba->pm, ba->set, ba->band, .score = ba->best_score };
 	long steps = larger(ALL_STEPS / ba->pm->n_sharing, 1);
 	long each = (steps < ATTEMPT_STEPS ? steps : ATTEMPT_STEPS) + (long)gr.set.n;
 
+	if (!has_move(&gr))
+		return;
 	prepare(&gr);
-	sort_nodes(&gr);
 	for (int i = 0; i < ATTEMPTS_MAX && steps > 0 && !is_good_enough(&gr, ba->best_score);
 		i++) {
 		size_t n = 1 + random_below(&gr, 2 * (size_t)gr.n_up);

@@ -17,6 +17,7 @@ enum { COSTS = 3, NO_EDGE = 2 };
 /* An element of a stack of edges. It is out of date if its partition has another leader now. */
 struct edge {
 	struct replica *to;
+	uint32_t part; /* its index */
 	uint32_t next; /* 0 ends the stack */
 };
 
@@ -26,6 +27,7 @@ struct flow {
 	uint32_t *stacks; /* for each source, target and cost */
 	uint64_t *pairs;  /* a bit for each source and target that has ever had an edge */
 	struct edge *edges;
+	int *leading; /* the node that leads each partition; saves two cache misses for each edge */
 	size_t n_edges, cap_edges;
 	int64_t *reach; /* the least cost of bringing one more leader to each node */
 	int64_t least;  /* the cost of the cheapest path */
@@ -59,14 +61,17 @@ static int next_target(const struct flow *fl, int from, int to)
 static void add_edges(struct flow *fl, struct part *part)
 {
 	int from = part->replicas[part->leader].node, original = part->replicas[0].home;
+	uint32_t at = (uint32_t)(part - fl->pm->parts);
 
+	fl->leading[at] = from;
 	for (struct replica *re = part->replicas; re < part->replicas + part->n; re++) {
-		if (re->node == from || (re->node != original && !placement_can_lead(fl->pm, re)))
+		if (re->node == from || (re->node != original && !re->can_lead))
 			continue;
 		uint32_t *stack =
 			stack_of(fl, from, re->node, (from == original) - (re->node == original));
 
-		*array_push(fl->edges, fl->n_edges, fl->cap_edges) = (struct edge){ re, *stack };
+		*array_push(fl->edges, fl->n_edges, fl->cap_edges) =
+			(struct edge){ re, at, *stack };
 		*stack = (uint32_t)fl->n_edges - 1;
 		*pairs_of(fl, from, re->node) |= UINT64_C(1) << re->node % 64;
 	}
@@ -77,12 +82,9 @@ static int edge_cost(struct flow *fl, int from, int to)
 {
 	for (int cost = -1; cost < NO_EDGE; cost++)
 		for (uint32_t *top = stack_of(fl, from, to, cost); *top;
-			*top = fl->edges[*top].next) {
-			const struct part *part = fl->edges[*top].to->part;
-
-			if (part->replicas[part->leader].node == from)
+			*top = fl->edges[*top].next)
+			if (fl->leading[fl->edges[*top].part] == from)
 				return cost;
-		}
 	return NO_EDGE;
 }
 
@@ -151,11 +153,16 @@ static bool pass_on(struct flow *fl, int from)
 {
 	fl->is_visited[from] = true;
 	for (int to; (to = next_node(fl, from)) != NOWHERE;) {
-		struct replica *re = fl->edges[*stack_of(fl, from, to, edge_cost(fl, from, to))].to;
+		struct edge edge = fl->edges[*stack_of(fl, from, to, edge_cost(fl, from, to))];
+		struct part *part = &fl->pm->parts[edge.part];
 
+		/* In a large cluster, these cache misses take most of the time. */
+		__builtin_prefetch(part);
+		__builtin_prefetch(edge.to);
+		__builtin_prefetch(&fl->edges[edge.next]);
 		if (fl->reach[to] + node_cost(fl, to, 1) == fl->least || pass_on(fl, to)) {
-			placement_set_leader(fl->pm, re->part, (int)(re - re->part->replicas));
-			add_edges(fl, re->part);
+			placement_set_leader(fl->pm, part, (int)(edge.to - part->replicas));
+			add_edges(fl, part);
 			fl->is_visited[from] = false;
 			return true;
 		}
@@ -205,9 +212,14 @@ int64_t spread_leaders(struct placement *pm)
 	fl.pairs = mem_array(n, (n / 64 + 1) * sizeof(*fl.pairs));
 	fl.reach = mem_array(n, sizeof(*fl.reach));
 	fl.is_visited = mem_array(n, sizeof(*fl.is_visited));
-	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
-		if (!part->is_fixed && pm->nodes[part->replicas[0].node].is_up)
-			add_edges(&fl, part);
+	fl.leading = mem_array(pm->n_parts + 1, sizeof(*fl.leading));
+	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
+		if (part->is_fixed || !pm->nodes[part->replicas[0].node].is_up)
+			continue;
+		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+			re->can_lead = placement_can_lead(pm, re);
+		add_edges(&fl, part);
+	}
 	improve(&fl);
 	/* Squares alone would reach the same objective, but with a search for each distance. */
 	fl.squares_distances = distance_of(&fl) > 1;
@@ -216,6 +228,7 @@ int64_t spread_leaders(struct placement *pm)
 	mem_free(&fl.stacks);
 	mem_free(&fl.pairs);
 	mem_free(&fl.edges);
+	mem_free(&fl.leading);
 	mem_free(&fl.reach);
 	mem_free(&fl.is_visited);
 	return distance_of(&fl);

@@ -84,38 +84,49 @@ void placement_set_weight(struct placement *pm, struct part *part, int64_t weigh
 	part->weight = weight;
 }
 
+/* A copy of all that placement_select needs, because sorted partitions are scattered in memory. */
+struct sort_key {
+	int64_t weight, bytes;
+	struct replica *replicas;
+	uint32_t part;
+	uint16_t n, n_wanted;
+};
+
 static int heaviest_first(const void *a, const void *b)
 {
-	const struct part *x = *(struct part *const *)a, *y = *(struct part *const *)b;
+	const struct sort_key *x = a, *y = b;
 
 	if (x->weight != y->weight)
 		return x->weight > y->weight ? -1 : 1;
 	if (x->bytes != y->bytes)
 		return x->bytes > y->bytes ? -1 : 1;
-	return (x > y) - (x < y);
+	return (x->part > y->part) - (x->part < y->part);
 }
 
 struct replicas placement_select(struct placement *pm, bool (*is_wanted)(const struct replica *))
 {
-	struct part **parts = mem_array(pm->n_parts + 1, sizeof(*parts));
-	size_t n_parts = 0, n = 0;
+	struct sort_key *keys = mem_array(pm->n_parts + 1, sizeof(*keys));
+	size_t n_keys = 0, n = 0;
 
-	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
-		size_t before = n;
+	for (uint32_t p = 0; p < pm->n_parts; p++) {
+		const struct part *part = &pm->parts[p];
+		uint16_t n_wanted = 0;
 
 		for (int i = 0; i < part->n && !part->is_fixed; i++)
-			n += is_wanted(&part->replicas[i]);
-		if (n > before)
-			parts[n_parts++] = part;
+			n_wanted += is_wanted(&part->replicas[i]);
+		if (n_wanted > 0)
+			keys[n_keys++] = (struct sort_key){ part->weight, part->bytes,
+				part->replicas, p, (uint16_t)part->n, n_wanted };
+		n += n_wanted;
 	}
 	struct replicas set = { placement_array(pm, n, struct replica *), 0 };
 
-	qsort(parts, n_parts, sizeof(*parts), heaviest_first);
-	for (size_t p = 0; p < n_parts; p++)
-		for (int i = 0; i < parts[p]->n; i++)
-			if (is_wanted(&parts[p]->replicas[i]))
-				set.v[set.n++] = &parts[p]->replicas[i];
-	mem_free(&parts);
+	qsort(keys, n_keys, sizeof(*keys), heaviest_first);
+	for (const struct sort_key *key = keys; key < keys + n_keys; key++)
+		for (int i = 0; i < key->n; i++)
+			if (key->n_wanted == key->n || is_wanted(&key->replicas[i]))
+				set.v[set.n++] = &key->replicas[i];
+	mem_free(&keys);
 	return set;
 }
 

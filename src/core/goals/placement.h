@@ -47,6 +47,7 @@ struct replica {
 	int only;       /* the only node that it may go to; NOWHERE: any */
 	bool is_lost;   /* so it can't lead; set by the goal that keeps such replicas */
 	bool is_evicted; /* it moves only because its broker is cordoned */
+	bool can_lead;   /* placement_can_lead, during spread_leaders */
 };
 
 /* A node with an old copy of a partition, which may be of an earlier topic. */

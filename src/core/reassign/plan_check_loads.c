@@ -63,8 +63,11 @@ void loads_free(struct plan_loads **pp)
 
 static struct broker_load *load_of(struct plan_loads *loads, int32_t id)
 {
-	size_t at = lower_bound(i, loads->n, loads->v[i].id < id);
+	/* Most clusters number their brokers without gaps. */
+	size_t at = loads->n > 0 ? (size_t)id - (size_t)loads->v[0].id : 0;
 
+	if (at >= loads->n || loads->v[at].id != id)
+		at = lower_bound(i, loads->n, loads->v[i].id < id);
 	if (at == loads->n || loads->v[at].id != id) {
 		array_insert(loads->v, loads->n, at);
 		loads->v[at].id = id;
