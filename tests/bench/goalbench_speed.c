@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Processor time and memory of plans for 200,000 partitions with 3 replicas on 60 brokers. */
+#include <float.h>
 #include <malloc.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -14,6 +15,7 @@
 #include "tests/lib/fixture_plan.h"
 
 enum { BROKERS = 60, NEW_BROKERS = 3, TOPICS = 10000, PARTITIONS = 20, FILE_ENTRIES = 20000 };
+enum { TURNS = 3 };
 
 static const struct job {
 	const char *name;
@@ -96,26 +98,62 @@ static void select_topics(struct strset *topics, const struct cluster *cl, size_
 	mem_free(&names);
 }
 
-static bool measure_job(const struct job *job, const struct plan_facts *fa)
+static struct plan *make_plan(const struct job *job, const struct plan_facts *fa)
 {
 	struct strset topics = { 0 };
-	long before = peak_mb();
-	double start = now_ms();
 	struct plan *plan = plan_new();
 	struct goal goal;
-	bool ok = goal_parse(&goal, job->kind, job->arg, plan->ar, NULL);
 
+	if (!goal_parse(&goal, job->kind, job->arg, plan->ar, NULL))
+		return plan;
 	select_topics(&topics, fa->cl, (size_t)job->n_topics);
 	goal.topics = topics.n > 0 ? &topics : NULL;
 	goal_plan(plan, &goal, fa);
+	strset_fini(&topics);
+	return plan;
+}
+
+static double checked_ms(const struct job *job, const struct plan_facts *fa)
+{
+	double start = now_ms();
+	struct plan *plan = make_plan(job, fa);
+
+	passes_check(plan, fa);
+	double took = now_ms() - start;
+
+	plan_free(&plan);
+	return took;
+}
+
+/* The machine's speed varies, so job and drain take turns, and the best time of each counts. */
+static double in_drains(const struct job *job, const struct plan_facts *fa)
+{
+	double best[2] = { DBL_MAX, DBL_MAX };
+
+	for (int i = 0; i < 2 * TURNS; i++) {
+		double took = checked_ms(i % 2 ? job : &jobs[0], fa);
+
+		best[i % 2] = took < best[i % 2] ? took : best[i % 2];
+	}
+	return best[1] / best[0];
+}
+
+static bool measure_job(const struct job *job, const struct plan_facts *fa)
+{
+	long before = peak_mb();
+	double start = now_ms();
+	struct plan *plan = make_plan(job, fa);
+
 	printf("goal_%s_made\t%.0f\tms\n", job->name, now_ms() - start);
-	ok &= passes_check(plan, fa);
+	bool ok = passes_check(plan, fa);
+
 	printf("goal_%s_checked\t%.0f\tms\n", job->name, now_ms() - start);
 	printf("goal_%s_memory\t%ld\tMB\n", job->name, peak_mb() - before);
 	if (job->kind == GOAL_DRAIN)
 		ok &= measure_file(*plan, fa);
-	strset_fini(&topics);
 	plan_free(&plan);
+	if (job->kind == GOAL_REBALANCE && !*job->arg && job->n_topics % TOPICS == 0)
+		printf("goal_%s_drains\t%.2f\tx\n", job->name, in_drains(job, fa));
 	return ok;
 }
 
