@@ -93,22 +93,25 @@ libcore_a_SOURCES = \
 	include/core/settings/servers.h src/core/settings/span.h src/core/settings/servers.c \
 	include/core/cluster/severity.h \
 	include/core/reassign/plan.h src/core/reassign/plan.c \
+	src/core/reassign/check/forecast.c \
+	src/core/reassign/check/plan_check.c \
+	src/core/reassign/check/plan_check_entry.c \
+	src/core/reassign/check/plan_check_whole.c \
+	src/core/reassign/check/plan_check_throttle.c \
+	src/core/reassign/check/plan_check_report.c \
+	src/core/reassign/check/plan_check_row.c \
+	src/core/reassign/check/plan_check_min_isr.c \
+	src/core/reassign/check/plan_check_loads.c \
+	src/core/reassign/check/plan_check_kinds.def \
+	src/core/reassign/check/plan_check_impl.h \
+	src/core/reassign/check/plan_check_goal.c \
 	include/core/reassign/plan_facts.h src/core/reassign/plan_facts.c \
-	include/core/reassign/forecast.h src/core/reassign/forecast.c \
+	include/core/reassign/forecast.h \
 	include/core/reassign/growth.h src/core/reassign/growth.c \
-	include/core/reassign/plan_check.h src/core/reassign/plan_check.c \
-	src/core/reassign/plan_check_impl.h \
-	src/core/reassign/plan_check_kinds.def \
-	src/core/reassign/plan_check_entry.c \
-	src/core/reassign/plan_check_loads.c \
-	src/core/reassign/plan_check_report.c \
-	src/core/reassign/plan_check_row.c \
+	include/core/reassign/plan_check.h \
 	include/core/reassign/plan_moves.h src/core/reassign/plan_moves.c \
-	src/core/reassign/plan_check_goal.c \
-	src/core/reassign/plan_check_throttle.c \
-	src/core/reassign/plan_check_whole.c \
 	include/core/reassign/plan_json.h \
-	include/core/reassign/plan_outage.h src/core/reassign/plan_check_min_isr.c \
+	include/core/reassign/plan_outage.h \
 	src/core/reassign/json/plan_json_write.c \
 	src/core/reassign/json/plan_json.c \
 	src/core/reassign/json/plan_json_paste.h src/core/reassign/json/plan_json_paste.c \

@@ -304,7 +304,7 @@ def run(version):
         offline_dir(cluster)
         dead_broker(cluster)
     with claim("every kind of error of the check has a test"):
-        table = (HERE / "../../src/core/reassign/plan_check_kinds.def").read_text()
+        table = (HERE / "../../src/core/reassign/check/plan_check_kinds.def").read_text()
         kinds = set(re.findall(r'"(.+)", ERROR', table))
         kinds.remove("new-replica-blocked")  # only up to Kafka 2.6
         kinds.remove("throttle-unreadable")  # a limit of kafops, not of Kafka
