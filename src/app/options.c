@@ -5,7 +5,6 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>
-#include <strings.h>
 
 #include "base/array.h"
 #include "base/err.h"
@@ -17,12 +16,17 @@
 #include "io/clock.h"
 #include "io/zookeeper/zk.h"
 
-enum kind { FLAG, TEXT, CUSTOM };
+enum kind { FLAG, TEXT, TIME, NUMBER, WORD, SHORT_FOR, CUSTOM };
+#define DAY_MS 86400000LL
 
 struct option_row {
-	const char *name, *arg, *env, *commands, *help;
-	enum kind kind;
+	const char *name, *arg, *env, *commands;
 	size_t offset;
+	enum kind kind;
+	int64_t min, max;         /* of a TIME or NUMBER; `min` is also the value of the first WORD */
+	const char *const *words; /* NULL-terminated */
+	enum option_id main;      /* SHORT_FOR sets this option to `value` */
+	const char *value;
 	bool (*set)(struct options *opt, enum option_id id, const char *value, struct err *err);
 };
 
@@ -116,35 +120,10 @@ static bool need_duration(const char *value, dur_ms min, dur_ms max, dur_ms *out
 	return true;
 }
 
-static bool set_zk_session_timeout(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	return need_duration(value, 1000, 600000, &opt->zk_session_timeout, err);
-}
-
-static bool set_delay(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	return need_duration(value, 100, 60000, &opt->delay, err);
-}
-
 static bool set_since(struct options *opt, enum option_id id, const char *value, struct err *err)
 {
 	return units_parse_moment(value, clock_wall(), &opt->since) ||
 		err_set(err, ERR_USAGE, "\"%s\" is not a time. Write 10m, 02:10 or 2026-01-02T02:10:00Z", STR_QUOTE(value, 40));
-}
-
-static bool set_watch_for(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	return need_duration(value, 1, 30LL * 86400000, &opt->watch_for, err);
-}
-
-static bool set_timeout(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	return need_duration(value, 100, 86400000, &opt->timeout, err);
-}
-
-static bool set_at(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	return need_duration(value, 0, INT64_MAX, &opt->at, err);
 }
 
 static bool set_speed(struct options *opt, enum option_id id, const char *value, struct err *err)
@@ -158,51 +137,20 @@ static bool set_speed(struct options *opt, enum option_id id, const char *value,
 	return true;
 }
 
-/* Index of `value` in a NULL-terminated list of words, -1 when absent (and the error set). */
-static int pick(const char *value, const char *const *words, struct err *err)
+static bool need_word(const char *value, const struct option_row *row, int *out, struct err *err)
 {
 	char list[128] = "";
 	size_t len = 0;
 
-	for (int i = 0; words[i] != NULL; i++) {
-		if (typed_is(value, SIZE_MAX, words[i]))
-			return i;
-		if (str_printf(list + len, sizeof(list) - len, "%s%s", i ? ", " : "", words[i]))
+	for (int i = 0; row->words[i] != NULL; i++) {
+		if (typed_is(value, SIZE_MAX, row->words[i])) {
+			*out = (int)row->min + i;
+			return true;
+		}
+		if (str_printf(list + len, sizeof(list) - len, "%s%s", i ? ", " : "", row->words[i]))
 			len = strlen(list);
 	}
-	err_set(err, ERR_USAGE, "is not one of: %s", list);
-	return -1;
-}
-
-static bool set_color(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	static const char *const words[] = { "auto", "always", "never", NULL };
-	int i = id == OPT_NO_COLOR ? COLOR_NEVER : pick(value, words, err);
-
-	if (i < 0)
-		return false;
-	opt->color = (enum color_mode)i;
-	return true;
-}
-
-static bool set_output(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	static const char *const words[] = { "table", "tsv", "json", "plan", "nagios", "prometheus", NULL };
-	int i = id == OPT_JSON ? OUTPUT_JSON : pick(value, words, err);
-
-	if (i < 0)
-		return false;
-	opt->output = (enum output)i;
-	return true;
-}
-
-static bool set_until(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	static const char *const words[] = { "healthy", "deleted", "moved", NULL };
-	int i = pick(value, words, err);
-
-	opt->until = i < 0 ? UNTIL_HEALTHY : (enum until)i;
-	return i >= 0;
+	return err_set(err, ERR_USAGE, "is not one of: %s", list);
 }
 
 static bool set_thresholds(struct options *opt, enum option_id id, const char *value, struct err *err)
@@ -210,50 +158,10 @@ static bool set_thresholds(struct options *opt, enum option_id id, const char *v
 	return thresholds_parse(id == OPT_WARNING ? opt->thresholds.warning : opt->thresholds.critical, value, err);
 }
 
-static bool set_from(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	static const char *const words[] = { "both", "zookeeper", "brokers", NULL };
-	int i = pick(value, words, err);
-
-	if (i < 0)
-		return false;
-	opt->from = (enum from)i;
-	return true;
-}
-
-static bool set_use(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	static const char *const words[] = { "current", "proposed", NULL };
-	int i = pick(value, words, err);
-
-	opt->use = i == 0 ? PLAN_USE_CURRENT : PLAN_USE_PROPOSED;
-	return i >= 0;
-}
-
 static bool need_number(const char *value, int min, int max, int64_t *out, struct err *err)
 {
 	*out = typed_number(value, SIZE_MAX);
 	return (*out >= min && *out <= max) || err_set(err, ERR_USAGE, "not a number from %d to %d", min, max);
-}
-
-static bool set_start(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	return need_number(value, 0, PARTITIONS_MAX, &opt->start, err);
-}
-
-static bool set_shift(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	return need_number(value, 0, PARTITIONS_MAX, &opt->shift, err);
-}
-
-static bool set_expect_partitions(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	return need_number(value, 0, INT32_MAX, &opt->expect_partitions, err);
-}
-
-static bool set_parallel(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	return need_number(value, 1, PARTITIONS_MAX, &opt->parallel, err);
 }
 
 /* Reads "BROKER:DIR", "BROKER" or "DIR". */
@@ -309,8 +217,6 @@ static bool set_plan(struct options *opt, enum option_id id, const char *value, 
 
 	if (id == OPT_ACCEPT)
 		return set_accept(opt, value, err);
-	if (id == OPT_WITHIN)
-		return need_duration(value, 1000, 365LL * 86400000, &opt->plan.within, err);
 	if (id == OPT_LOG_DIR_SIZE)
 		return options_add_dir_size(opt, value, err);
 	if (id == OPT_MAX_FILL) {
@@ -326,12 +232,16 @@ static bool set_plan(struct options *opt, enum option_id id, const char *value, 
 
 /* ---- the table ------------------------------------------------------------------------ */
 
-#define SET_FLAG(field) NULL
-#define SET_TEXT(field) NULL
-#define SET_CUSTOM(field) set_##field
+#define AS_FLAG .kind = FLAG
+#define AS_TEXT .kind = TEXT
+#define AS_TIME(least, most) .kind = TIME, .min = (least), .max = (most)
+#define AS_NUMBER(least, most) .kind = NUMBER, .min = (least), .max = (most)
+#define AS_WORD(first, ...) .kind = WORD, .min = (first), .words = (const char *const[]){ __VA_ARGS__, NULL }
+#define AS_SHORT_FOR(id, text) .kind = SHORT_FOR, .main = OPT_##id, .value = (text)
+#define AS_CUSTOM(fn) .kind = CUSTOM, .set = (fn)
 static const struct option_row rows[] = {
 #define OPTION(id, name, arg, env, kind, field, commands, help) \
-	[OPT_##id] = { name, arg, env, commands, help, kind, offsetof(struct options, field), SET_##kind(field) },
+	[OPT_##id] = { name, arg, env, commands, offsetof(struct options, field), AS_##kind },
 #include "app/options.def"
 };
 
@@ -375,20 +285,6 @@ static bool is_known(const char *command)
 	return false;
 }
 
-/* --json, of --output. */
-static bool is_short_for_a_value(const struct option_row *row)
-{
-	return row->kind == CUSTOM && row->arg == NULL;
-}
-
-static enum option_id main_option(const struct option_row *row)
-{
-	for (int i = 0; i < OPTIONS_COUNT; i++)
-		if (rows[i].offset == row->offset && !is_short_for_a_value(&rows[i]))
-			return (enum option_id)i;
-	return OPTIONS_COUNT;
-}
-
 void options_note_value(struct options *opt, enum option_id id, const char *value, const char *by, enum options_origin origin)
 {
 	opt->value[id] = value;
@@ -402,25 +298,45 @@ static bool wrap_value(struct err *err, const char *name, const char *value)
 	return err_wrap(err, "%s%s%s", name, value != NULL ? " " : "", value != NULL ? STR_QUOTE(value, 120) : "");
 }
 
+static bool set_field(struct options *opt, enum option_id id, const char *value, struct err *err)
+{
+	const struct option_row *row = &rows[id];
+	void *field = (char *)opt + row->offset;
+
+	switch (row->kind) {
+	case FLAG:
+		*(bool *)field = true;
+		return true;
+	case TEXT:
+		*(const char **)field = value;
+		return true;
+	case TIME:
+		return need_duration(value, row->min, row->max, field, err);
+	case NUMBER:
+		return need_number(value, (int)row->min, (int)row->max, field, err);
+	case WORD:
+		return need_word(value, row, field, err);
+	case SHORT_FOR:
+		return need_word(row->value, &rows[row->main], field, err);
+	default:
+		return row->set(opt, id, value, err);
+	}
+}
+
 bool options_set(struct options *opt, enum option_id id, const char *value, const char *by, enum options_origin origin, struct err *err)
 {
 	const struct option_row *row = &rows[id];
-	char *field = (char *)opt + row->offset;
 	/* These may hold a password, or be too long for a message. */
 	bool is_quoted = id != OPT_ZK_AUTH && id != OPT_PROXY && id != OPT_MAP_ADDRESS;
 
-	if (row->kind == FLAG)
-		*(bool *)field = true;
-	else if (row->kind == TEXT)
-		*(const char **)(void *)field = value;
-	else if (!row->set(opt, id, value, err))
+	if (!set_field(opt, id, value, err))
 		return wrap_value(err, origin == BY_FILE ? row->name + strspn(row->name, "-") : by, is_quoted ? value : NULL);
 	if (id != OPT_MAP_ADDRESS)
 		options_note_value(opt, id, value != NULL ? value : "yes", by, origin);
 	else if (opt->set_by[id] == NULL)
 		options_note_value(opt, id, opt->map_text, by, origin);
-	if (is_short_for_a_value(row))
-		options_note_value(opt, main_option(row), id == OPT_JSON ? "json" : "never", by, origin);
+	if (row->kind == SHORT_FOR)
+		options_note_value(opt, row->main, row->value, by, origin);
 	return true;
 }
 
@@ -756,32 +672,21 @@ bool options_parse(int argc, char **argv, struct options *out, struct err *err)
 
 static const char *default_text(const struct options *opt, enum option_id id)
 {
-	switch (id) {
-	case OPT_CONFIG:
-		return opt->config.file != NULL ? opt->config.file : "";
-	case OPT_ZK_SESSION_TIMEOUT:
-		return "10s";
-	case OPT_MAX_FILL:
-		return "85";
-	case OPT_SPEED:
-		return "1";
-	case OPT_COLOR:
-		return "auto";
-	case OPT_DELAY:
-		return "1s";
-	case OPT_VIEW:
-		return "overview";
-	case OPT_OUTPUT:
-		return "table";
-	case OPT_FROM:
-		return "both";
-	case OPT_TIMEOUT:
+	static const char *const texts[OPTIONS_COUNT] = {
+		[OPT_ZK_SESSION_TIMEOUT] = "10s",
+		[OPT_MAX_FILL] = "85",
+		[OPT_DELAY] = "1s",
+		[OPT_VIEW] = "overview",
+		[OPT_READ_ONLY] = "yes",
+	};
+
+	if (id == OPT_CONFIG && opt->config.file != NULL)
+		return opt->config.file;
+	if (id == OPT_TIMEOUT)
 		return is_quick_info(opt) ? "5s" : "30s";
-	case OPT_READ_ONLY:
-		return "yes";
-	default:
-		return rows[id].arg == NULL ? "no" : "";
-	}
+	if (rows[id].kind == WORD)
+		return rows[id].words[0];
+	return texts[id] != NULL ? texts[id] : rows[id].arg == NULL ? "no" : "";
 }
 
 const char *options_source(const struct options *opt, enum option_id id)
@@ -798,7 +703,7 @@ void options_each(const struct options *opt, void (*fn)(const char *name, const 
 	for (int i = 0; i < OPTIONS_COUNT; i++) {
 		const struct option_row *row = &rows[i];
 
-		if (i == OPT_HELP || i == OPT_VERSION || is_short_for_a_value(row) || !(applies(row, "console") || applies(row, "info")))
+		if (i == OPT_HELP || i == OPT_VERSION || row->kind == SHORT_FOR || !(applies(row, "console") || applies(row, "info")))
 			continue;
 		strbuf_clear(&by);
 		if (opt->value[i] == NULL)
