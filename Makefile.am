@@ -44,15 +44,20 @@ libcore_a_SOURCES = \
 	include/core/cluster/assignment.h src/core/cluster/assignment.c \
 	include/core/cluster/cluster.h src/core/cluster/cluster.c \
 	include/core/change/command.h include/core/change/commands.def src/core/change/command.c \
+	src/core/change/commands/clear_throttles.c \
+	src/core/change/commands/unregister_broker.c \
+	src/core/change/commands/throttle_move.c \
+	src/core/change/commands/set_throttles.c \
+	src/core/change/commands/reassign_partitions.c \
+	src/core/change/commands/mark_topics.c \
+	src/core/change/commands/move_controller.c \
+	src/core/change/commands/move_log_dirs.c \
+	src/core/change/commands/elect_leaders.c \
+	src/core/change/commands/delete_topics.c \
+	src/core/change/commands/deletion_check.c src/core/change/commands/deletion_check.h \
 	src/core/change/command_difference.c \
 	include/core/change/change.h include/core/change/request.h \
-	src/core/change/check.h src/core/change/check.c \
-	src/core/change/deletion_check.h src/core/change/deletion_check.c \
-	src/core/change/delete_topics.c \
-	src/core/change/mark_topics.c \
-	src/core/change/move_controller.c \
-	src/core/change/elect_leaders.c src/core/change/unregister_broker.c \
-	src/core/change/clear_throttles.c \
+	src/core/change/check.c include/core/change/check.h \
 	src/core/settings/config_keys.def include/core/settings/config_keys.h src/core/settings/config_keys.c \
 	include/core/deletion/deletion.h src/core/deletion/deletion_parts.h src/core/deletion/deletion.c src/core/deletion/deletion_replica.c src/core/deletion/deletion_topic.c \
 	src/core/deletion/deletion_snapshot.c src/core/deletion/deletion_end.c src/core/deletion/deletion_request.c src/core/deletion/deletion_immediate.c src/core/deletion/deletion_meantime.c src/core/deletion/deletion_words.c src/core/deletion/deletion_advice.c \
@@ -175,11 +180,7 @@ libcore_a_SOURCES = \
 	include/core/run/run_counts.h src/core/run/run_counts.c \
 	src/core/moves/reassignments.c \
 	include/core/change/move_commands.h \
-	src/core/change/move_log_dirs.c \
 	src/core/change/obstacle.c \
-	src/core/change/reassign_partitions.c \
-	src/core/change/set_throttles.c \
-	src/core/change/throttle_move.c \
 	include/core/run/driver.h src/core/run/driver.c \
 	include/core/run/run.h src/core/run/run.c \
 	include/core/run/run_check.h src/core/run/checks/run_check.c \

@@ -2,8 +2,8 @@
 /*
  * A command that changes a cluster: its table of functions, its items and its check. Pure.
  *
- * To add a command, write one file like src/core/change/elect_leaders.c and add its row to
- * commands.def. If its items have values, follow set_throttles.c. A new Kafka API also needs a
+ * To add a command, write one file like src/core/change/commands/elect_leaders.c and add its row
+ * to commands.def. If its items have values, follow set_throttles.c. A new Kafka API also needs a
  * codec, see wire/change.h. include/README says where its key and its batch command go.
  */
 #ifndef CORE_CHANGE_COMMAND_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Runs the check of a command, with the rules that apply to every command. */
-#include "check.h"
+#include "core/change/check.h"
 
 #include <stdlib.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Leaves out single items: by the same rule when they are added and before they are sent. */
-#include "check.h"
+#include "core/change/check.h"
 
 #include "base/array.h"
 #include "core/change/address_map.h"

@@ -3,7 +3,7 @@
  * Removes the registration of a retired broker from a KRaft cluster. Kafka checks nothing: it also
  * removes a running broker, which then doesn't register again.
  */
-#include "check.h"
+#include "core/change/check.h"
 #include "core/cluster/unlisted.h"
 
 /* NULL: unknown, or the broker that replaced it would answer there. */

@@ -5,7 +5,7 @@
  * A list is merged here and set as a whole. APPEND is no option: for a topic without the key, Kafka
  * 2.5 fails, and 2.6 to 3.3 store ",0:1", which throttles nothing.
  */
-#include "check.h"
+#include "core/change/check.h"
 
 #include <string.h>
 

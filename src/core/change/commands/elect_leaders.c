@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Makes the preferred replica, the first of a partition's list, its leader. */
-#include "check.h"
+#include "core/change/check.h"
 
 #include "core/change/move_commands.h"
 #include "core/cluster/health.h"

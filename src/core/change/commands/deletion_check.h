@@ -3,7 +3,7 @@
 #ifndef CORE_CHANGE_DELETION_CHECK_H
 #define CORE_CHANGE_DELETION_CHECK_H
 
-#include "check.h"
+#include "core/change/check.h"
 
 /* Whether the brokers know a topic. If they don't, DeleteTopics answers error 3. */
 enum topic_standing { TOPIC_KNOWN, TOPIC_NEVER_ELECTED, TOPIC_MARKER_REMOVED };

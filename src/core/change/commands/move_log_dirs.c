@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Requests a log dir for replicas that a broker has, or is about to get. */
-#include "check.h"
+#include "core/change/check.h"
 
 #include "core/change/move_commands.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Gives partitions a new list of replicas, or cancels their moves. */
-#include "check.h"
+#include "core/change/check.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Deletes /controller, so that the brokers elect a controller. */
-#include "check.h"
+#include "core/change/check.h"
 #include "core/cluster/health.h"
 #include "core/cluster/outcome.h"
 #include "core/deletion/deletion.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Finds the settings that give one running move another rate. */
-#include "check.h"
+#include "core/change/check.h"
 
 #include <inttypes.h>
 

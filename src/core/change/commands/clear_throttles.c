@@ -3,7 +3,7 @@
  * Removes the throttles that moves have left behind (THROTTLE_LEFT). A broker's rate is leftover
  * only while a topic's list names the broker. The rates sort first, so they are removed first.
  */
-#include "check.h"
+#include "core/change/check.h"
 
 #include "core/change/address_map.h"
 #include "core/pattern/policy.h"
