@@ -84,13 +84,8 @@ static void record_decision(struct gate *g, struct record *re, const struct comm
 	re->id = g->last_id = id > g->last_id ? id : g->last_id + 1;
 	re->effect = words.effect;
 	re->text = g->change.refused;
-	re->findings = mem_array(fs->n + 1, sizeof(*re->findings));
-	for (; re->n_findings < fs->n; re->n_findings++) {
-		const struct finding *fi = &fs->v[re->n_findings];
-
-		re->findings[re->n_findings] = (struct record_finding){ severity_name(fi->severity),
-			fi->kind, fi->topic, fi->text, fi->cause, (int64_t)fi->n_replicas };
-	}
+	re->findings = fs->v;
+	re->n_findings = fs->n;
 	if (re->phase != RECORD_INTENT)
 		return;
 	re->request = words.request;
@@ -158,7 +153,6 @@ bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struc
 	ok = (is_outcome && re.n_items == 0) || write_parts(g, re, err);
 	g->change.id = ok || is_outcome ? re.id : 0;
 	mem_free(&re.items);
-	mem_free(&re.findings);
 	return ok;
 }
 

@@ -44,9 +44,11 @@ const struct command_item *command_append(
 const struct topic *command_item_topic(const struct command_item *it, const struct cluster *cl);
 /* Skips each item that has an obstacle now. */
 void check_obstacles(struct check *ck);
-struct obstacle obstacle_of_partition(const struct command_item *it, const struct topic *tp);
-struct obstacle obstacle_of_broker(const struct cluster *cl, int32_t broker, struct arena *ar);
+#define NO_OBSTACLE ((struct finding){ .kind = NULL })
+struct finding obstacle_new(const char *kind, const char *text);
+struct finding obstacle_of_partition(const struct command_item *it, const struct topic *tp);
+struct finding obstacle_of_broker(const struct cluster *cl, int32_t broker, struct arena *ar);
 /* For a request that goes to this one broker. */
-struct obstacle obstacle_of_receiver(const struct cluster *cl, int32_t broker, struct arena *ar);
+struct finding obstacle_of_receiver(const struct cluster *cl, int32_t broker, struct arena *ar);
 
 #endif

@@ -42,9 +42,20 @@ struct command_words {
 	const char *cluster; /* the cluster's name, if it must be typed next; "" if unknown */
 };
 
-/* Why an item can't be sent. {0}: it can. */
-struct obstacle {
-	const char *kind, *text;
+/* A result of a check. The journal has the fields up to `n_replicas`. */
+struct finding {
+	enum severity severity;
+	const char *kind;          /* for scripts: "under-reassignment" */
+	const char *topic;         /* name of the item or topic; NULL: the command as a whole */
+	const char *text;          /* what, why, and what to do */
+	const char *cause;         /* why a deletion will wait: "Broker 3 is down."; else NULL */
+	size_t n_replicas;         /* that it will wait for */
+	struct ids brokers;        /* of these replicas, sorted */
+	const char *text_of_many;  /* `text` for several topics; NULL: `text` fits */
+	struct command_item *item; /* valid until command_set_aside; NULL: none */
+	bool skips;                /* the item isn't sent, but the others are */
+	bool is_volatile;          /* the text changes by itself, so the digest ignores it */
+	uint64_t digest;
 };
 
 struct command_ops {
@@ -73,8 +84,9 @@ struct command_ops {
 	void (*check)(struct check *ck);
 	struct command_words (*words)(
 		const struct command *cm, const struct command_facts *fa, struct arena *ar);
-	/* For command_append and check_obstacles. `tp` is NULL if the item's topic was deleted. */
-	struct obstacle (*obstacle)(const struct command_item *it, const struct cluster *cl,
+	/* For command_append and check_obstacles: why the item can't be sent, or a finding without
+	 * a kind. `tp` is NULL if the item's topic was deleted. */
+	struct finding (*obstacle)(const struct command_item *it, const struct cluster *cl,
 		const struct topic *tp, struct arena *ar);
 	/* Optional. False: an earlier request in the journal forbids this item. */
 	bool (*allows)(const struct command_item *it, wall_ms now, struct err *err);
@@ -146,21 +158,6 @@ const char *command_size_text(struct arena *ar, const struct command_totals *sum
 const char *command_names(struct arena *ar, const struct command *cm);
 /* The profile's name, else the first six characters of the cluster id; "" if unknown. */
 const char *command_cluster_name(struct arena *ar, const struct command_facts *fa);
-
-struct finding {
-	enum severity severity;
-	const char *kind;          /* for scripts: "under-reassignment" */
-	const char *topic;         /* name of the item or topic; NULL: the command as a whole */
-	const char *text;          /* what, why, and what to do */
-	const char *text_of_many;  /* the same for several topics; NULL: `text` fits */
-	struct command_item *item; /* valid until command_set_aside; NULL: none */
-	bool skips;                /* the item isn't sent, but the others are */
-	bool is_volatile;          /* the text changes by itself, so the digest ignores it */
-	const char *cause;         /* why a deletion will wait: "Broker 3 is down."; else NULL */
-	struct ids brokers;        /* that it will wait for, sorted */
-	size_t n_replicas;         /* on these brokers */
-	uint64_t digest;
-};
 
 /* The result of a check. Errors come first, then warnings, each sorted by topic. */
 struct findings {

@@ -62,12 +62,6 @@ static inline const char *record_item_name(const struct record_item *it)
 	return it->name != NULL ? it->name : it->topic;
 }
 
-struct record_finding {
-	const char *severity, *kind, *topic, *text; /* topic NULL: of the command as a whole */
-	const char *cause;     /* as in struct finding; NULL also in records of earlier releases */
-	int64_t replicas;      /* that wait because of `cause` */
-};
-
 struct record {
 	uint64_t id;           /* one command's; 16 hexadecimal digits in JSON */
 	wall_ms at;
@@ -84,7 +78,7 @@ struct record {
 	const char *pattern;         /* that chose the topics; NULL: none */
 	struct record_item *items;
 	size_t n_items;
-	struct record_finding *findings;
+	struct finding *findings;    /* when read, `kind` and `text` may be NULL */
 	size_t n_findings;
 	const char *request;         /* what is sent, or was; NULL: nothing */
 	const char *way;             /* "api" or "znode"; NULL: none */

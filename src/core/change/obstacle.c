@@ -31,7 +31,7 @@ const struct topic *command_item_topic(const struct command_item *it, const stru
 const struct command_item *command_append(
 	struct command *cm, const struct cluster *cl, struct command_item *it)
 {
-	struct obstacle ob = { 0 };
+	struct finding ob = NO_OBSTACLE;
 	struct command_item *place;
 
 	if (it->reason == NULL && cm->ops->obstacle != NULL)
@@ -48,7 +48,7 @@ const struct command_item *command_append(
 
 static void check_obstacle(struct check *ck, const struct topic *tp)
 {
-	struct obstacle ob = ck->cm->ops->obstacle(
+	struct finding ob = ck->cm->ops->obstacle(
 		ck->item, ck->cl, command_item_topic(ck->item, ck->cl), ck->out.text);
 
 	if (ob.kind != NULL)
@@ -60,26 +60,31 @@ void check_obstacles(struct check *ck)
 	check_items(ck, check_obstacle, "Nothing would change.");
 }
 
-struct obstacle obstacle_of_partition(const struct command_item *it, const struct topic *tp)
+struct finding obstacle_new(const char *kind, const char *text)
+{
+	return (struct finding){ SEVERITY_WARNING, kind, .text = text, .skips = true };
+}
+
+struct finding obstacle_of_partition(const struct command_item *it, const struct topic *tp)
 {
 	if (topic_partition_find(tp, it->partition) == NULL)
-		return (struct obstacle){ "partition-changed", "The partition no longer exists." };
+		return obstacle_new("partition-changed", "The partition no longer exists.");
 	if (tp->deleting)
-		return (struct obstacle){ "deleting", "The topic is being deleted." };
-	return (struct obstacle){ 0 };
+		return obstacle_new("deleting", "The topic is being deleted.");
+	return NO_OBSTACLE;
 }
 
-struct obstacle obstacle_of_broker(const struct cluster *cl, int32_t broker, struct arena *ar)
+struct finding obstacle_of_broker(const struct cluster *cl, int32_t broker, struct arena *ar)
 {
 	if (cluster_broker_alive(cl, broker) != KNOW_ABSENT)
-		return (struct obstacle){ 0 };
-	return (struct obstacle){ "broker-down", arena_printf(ar, "Broker %d is down.", broker) };
+		return NO_OBSTACLE;
+	return obstacle_new("broker-down", arena_printf(ar, "Broker %d is down.", broker));
 }
 
-struct obstacle obstacle_of_receiver(const struct cluster *cl, int32_t broker, struct arena *ar)
+struct finding obstacle_of_receiver(const struct cluster *cl, int32_t broker, struct arena *ar)
 {
 	const char *refusal = map_refusal_of_broker(cl, broker, ar);
 
-	return refusal != NULL ? (struct obstacle){ "broker-unchecked", refusal }
+	return refusal != NULL ? obstacle_new("broker-unchecked", refusal)
 			       : obstacle_of_broker(cl, broker, ar);
 }

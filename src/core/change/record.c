@@ -17,8 +17,8 @@ const char *const record_fields[] = { "v", "id", "at", "phase", "user", "pid", "
 	"cluster_id", "zookeeper", "mode", "command", "danger", "effect", "pattern", "items",
 	"findings", "request", "way", "broker", "controller_epoch", "text", NULL };
 
-/* An EXTRA is a text, and an EXTRA64 a number, that is written only if it is set. */
-enum member_type { TEXT, EXTRA, INT32, INT64, EXTRA64, OUTCOME };
+/* An EXTRA is a text, and a COUNT a size_t, that is written only if it is set. */
+enum member_type { TEXT, EXTRA, INT32, INT64, COUNT, OUTCOME, SEVERITY };
 
 struct record_member {
 	const char *key; /* NULL ends a table */
@@ -54,12 +54,12 @@ static const struct record_member item_members[] = {
 };
 
 static const struct record_member finding_members[] = {
-	{ "severity", TEXT, .offset = offsetof(struct record_finding, severity) },
-	{ "kind", TEXT, .offset = offsetof(struct record_finding, kind) },
-	{ "topic", TEXT, .offset = offsetof(struct record_finding, topic) },
-	{ "text", TEXT, .offset = offsetof(struct record_finding, text) },
-	{ "cause", EXTRA, .offset = offsetof(struct record_finding, cause) },
-	{ "replicas", EXTRA64, .offset = offsetof(struct record_finding, replicas), 0 },
+	{ "severity", SEVERITY, .offset = offsetof(struct finding, severity) },
+	{ "kind", TEXT, .offset = offsetof(struct finding, kind) },
+	{ "topic", TEXT, .offset = offsetof(struct finding, topic) },
+	{ "text", TEXT, .offset = offsetof(struct finding, text) },
+	{ "cause", EXTRA, .offset = offsetof(struct finding, cause) },
+	{ "replicas", COUNT, .offset = offsetof(struct finding, n_replicas) },
 	{ 0 },
 };
 
@@ -145,7 +145,10 @@ void record_append(struct record *re, const struct record *part)
 	re->findings = mem_realloc_array(
 		re->findings, re->n_findings + part->n_findings + 1, sizeof(*re->findings));
 	for (size_t i = 0; i < part->n_findings; i++) {
-		re->findings[re->n_findings] = part->findings[i];
+		const struct finding *fi = &part->findings[i];
+
+		re->findings[re->n_findings] = (struct finding){ fi->severity, fi->kind, fi->topic,
+			fi->text, fi->cause, .n_replicas = fi->n_replicas };
 		each_text_in(&re->findings[re->n_findings++], finding_members, copy_text);
 	}
 }
@@ -235,11 +238,15 @@ static json_t *put_members(json_t *obj, const void *base, const struct record_me
 	for (; m->key != NULL; m++) {
 		const void *at = (const char *)base + m->offset;
 
-		if (m->type == INT32 || m->type == INT64 || m->type == EXTRA64) {
+		if (m->type == INT32 || m->type == INT64) {
 			int64_t n = m->type == INT32 ? *(const int32_t *)at : *(const int64_t *)at;
 
-			if (n != m->null || m->type != EXTRA64)
-				json_put(obj, m->key, n != m->null ? json_integer(n) : json_null());
+			json_put(obj, m->key, n != m->null ? json_integer(n) : json_null());
+		} else if (m->type == COUNT) {
+			if (*(const size_t *)at > 0)
+				json_put(obj, m->key, json_integer((int64_t) * (const size_t *)at));
+		} else if (m->type == SEVERITY) {
+			json_put(obj, m->key, json_text(severity_name(*(const enum severity *)at)));
 		} else if (m->type == OUTCOME) {
 			json_put(obj, m->key, json_text(record_outcome_name(*(const int *)at)));
 		} else if (m->type == TEXT || *(const char *const *)at != NULL) {
@@ -340,6 +347,16 @@ static bool read_outcome(const json_t *obj, int *out, struct err *err)
 		err_set(err, ERR_FORMAT, "outcome: unknown value \"%s\"", STR_QUOTE(s, 20));
 }
 
+/* An unknown name counts as the worst. */
+static enum severity severity_of(const char *name)
+{
+	enum severity sv = SEVERITY_INFO;
+
+	while (sv < SEVERITY_ERROR && !str_same(name, severity_name(sv)))
+		sv++;
+	return sv;
+}
+
 /* A member that is missing or null keeps its value. */
 static bool read_members(
 	const json_t *obj, void *base, const struct record_member *m, struct err *err)
@@ -355,8 +372,18 @@ static bool read_members(
 
 			ok = json_opt_i64(obj, m->key, m->min, m->max, &n, err);
 			*(int32_t *)at = (int32_t)n;
-		} else if (m->type == INT64 || m->type == EXTRA64) {
+		} else if (m->type == INT64) {
 			ok = json_opt_i64(obj, m->key, INT64_MIN, INT64_MAX, at, err);
+		} else if (m->type == COUNT) {
+			int64_t n = 0;
+
+			ok = json_opt_i64(obj, m->key, INT64_MIN, INT64_MAX, &n, err);
+			*(size_t *)at = n > 0 ? (size_t)n : 0;
+		} else if (m->type == SEVERITY) {
+			const char *name = NULL;
+
+			ok = json_opt_str(obj, m->key, &name, err);
+			*(enum severity *)at = severity_of(name);
 		} else if (m->type == OUTCOME) {
 			ok = read_outcome(obj, at, err);
 		} else {

@@ -8,11 +8,17 @@
 #include "base/utf8.h"
 #include "core/change/command.h"
 
+/* An edited journal may lack a finding's kind or text. */
+static const char *or_unknown(const char *text)
+{
+	return text != NULL && *text ? text : "unknown";
+}
+
 /* What two findings have in common that stand together. */
 static void put_key(const struct finding *fi, struct strbuf *key)
 {
 	strbuf_clear(key);
-	strbuf_printf(key, "%d %s: %s", (int)fi->severity, fi->kind, fi->cause != NULL ? fi->cause : fi->text);
+	strbuf_printf(key, "%d %s: %s", (int)fi->severity, or_unknown(fi->kind), fi->cause != NULL ? fi->cause : or_unknown(fi->text));
 }
 
 static void add(struct finding_group *fg, const struct finding *fi)
@@ -94,5 +100,5 @@ void finding_group_text(const struct finding_group *fg, size_t n_topics, struct 
 		put_names(fg, out);
 		strbuf_put(out, ": ");
 	}
-	strbuf_put(out, fg->n > 1 && fi->text_of_many != NULL ? fi->text_of_many : fi->text);
+	strbuf_put(out, fg->n > 1 && fi->text_of_many != NULL ? fi->text_of_many : or_unknown(fi->text));
 }

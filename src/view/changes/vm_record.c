@@ -61,45 +61,21 @@ static void push_head(struct view *vm, const struct record *re)
 		page_text(&vm->page, "Refused", or_unknown(re->text), CELL_WRONG);
 }
 
-static enum severity severity_of(const char *name)
-{
-	for (enum severity sv = SEVERITY_INFO; name != NULL && sv < SEVERITY_ERROR; sv++)
-		if (strcmp(name, severity_name(sv)) == 0)
-			return sv;
-	return SEVERITY_ERROR;
-}
-
-static void push_groups(struct view *vm, const struct record *re, const struct finding *v)
+static void push_findings(struct view *vm, const struct record *re)
 {
 	size_t n;
-	struct finding_group *groups = finding_groups(v, re->n_findings, &n);
+	struct finding_group *groups = finding_groups(re->findings, re->n_findings, &n);
 	struct strbuf text;
 
 	strbuf_init(&text);
 	for (size_t i = 0; i < n; i++) {
 		strbuf_clear(&text);
-		strbuf_printf(&text, "%s: ", or_unknown(re->findings[groups[i].first - v].severity));
+		strbuf_printf(&text, "%s: ", severity_name(groups[i].first->severity));
 		finding_group_text(&groups[i], 0, &text);
 		page_text(&vm->page, i == 0 ? "Findings" : "", text.s, CELL_NORMAL);
 	}
 	strbuf_fini(&text);
 	mem_free(&groups);
-}
-
-static void push_findings(struct view *vm, const struct record *re)
-{
-	struct finding *v = mem_array(re->n_findings + 1, sizeof(*v));
-
-	for (size_t i = 0; i < re->n_findings; i++) {
-		const struct record_finding *fi = &re->findings[i];
-
-		v[i] = (struct finding){
-			.severity = severity_of(fi->severity), .kind = or_unknown(fi->kind), .topic = fi->topic, .text = or_unknown(fi->text),
-			.cause = fi->cause, .n_replicas = fi->replicas > 0 ? (size_t)fi->replicas : 0,
-		};
-	}
-	push_groups(vm, re, v);
-	mem_free(&v);
 }
 
 /* ---- what came of it -------------------------------------------------------------------------------- */

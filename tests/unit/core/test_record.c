@@ -83,7 +83,7 @@ static void what_is_written_is_read_back(void **state)
 	re->controller_epoch = 8;
 	re->n_findings = 1;
 	re->findings = mem_array(1, sizeof(*re->findings));
-	re->findings[0] = (struct record_finding){ mem_strdup("warning"), mem_strdup("migration"), NULL, mem_strdup("It is."), mem_strdup("Broker 3 is down."), 2 };
+	re->findings[0] = (struct finding){ SEVERITY_WARNING, mem_strdup("migration"), NULL, mem_strdup("It is."), mem_strdup("Broker 3 is down."), .n_replicas = 2 };
 	copy = record_copy(re);
 	back = and_back(copy);
 	strbuf_init(&a);
@@ -92,7 +92,7 @@ static void what_is_written_is_read_back(void **state)
 	record_write(back, &b);
 	assert_string_equal(a.s, b.s);
 	assert_string_equal(back->findings[0].cause, "Broker 3 is down.");
-	assert_int_equal(back->findings[0].replicas, 2);
+	assert_int_equal(back->findings[0].n_replicas, 2);
 	assert_true(back->at.ms == re->at.ms);
 	assert_string_equal(back->items[1].topic, "b\x1b[2J");
 	strbuf_fini(&a);

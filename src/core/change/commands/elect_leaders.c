@@ -15,61 +15,52 @@ static bool is_preferred(const struct partition *pt)
 	return pt->n_replicas > 0 && pt->leader == pt->ids[0] && !(pt->flags & PT_OFFLINE);
 }
 
-/* Why the preferred replica can't become the leader: the kind and `text`. NULL: it can. */
-static const char *obstacle(const struct cluster *cl, const struct topic *tp,
-	const struct partition *pt, struct arena *ar, const char **text)
+/* Why the preferred replica can't become the leader. */
+static struct finding obstacle(const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, struct arena *ar)
 {
-	const struct broker *br;
+	if (tp->deleting)
+		return obstacle_new("deleting", "The topic is being deleted.");
+	if (!(pt->flags & PT_KNOWN) || pt->n_replicas == 0)
+		return obstacle_new("unread", "The partition's state is unknown.");
 
-	if (tp->deleting) {
-		*text = "The topic is being deleted.";
-		return "deleting";
-	}
-	if (!(pt->flags & PT_KNOWN) || pt->n_replicas == 0) {
-		*text = "The partition's state is unknown.";
-		return "unread";
-	}
-	if (cluster_broker_alive(cl, pt->ids[0]) == KNOW_ABSENT) {
-		*text = arena_printf(ar, "The preferred broker %d is down.", pt->ids[0]);
-		return "preferred-down";
-	}
-	if (!ids_has(pt->isr, pt->n_isr, pt->ids[0])) {
-		*text = arena_printf(
-			ar, "The preferred replica on broker %d is not in sync.", pt->ids[0]);
-		return "preferred-not-in-sync";
-	}
+	int32_t id = pt->ids[0];
+	const struct broker *br = cluster_broker_find(cl, id);
+
+	if (cluster_broker_alive(cl, id) == KNOW_ABSENT)
+		return obstacle_new(
+			"preferred-down", arena_printf(ar, "The preferred broker %d is down.", id));
+	if (!ids_has(pt->isr, pt->n_isr, id))
+		return obstacle_new("preferred-not-in-sync",
+			arena_printf(ar, "The preferred replica on broker %d is not in sync.", id));
 	/* The controller would elect a dead broker until its ZooKeeper session expires. */
-	br = cluster_broker_find(cl, pt->ids[0]);
-	if (br != NULL && cluster_broker_is_silent(cl, br)) {
-		*text = arena_printf(ar, "The preferred broker %d doesn't answer.", br->id);
-		return "preferred-silent";
-	}
-	if (health_is_in_offline_dir(cl, tp, pt, pt->ids[0])) {
-		*text = arena_printf(ar,
-			"The preferred replica on broker %d is in an offline log dir. Electing it "
-			"would stop producers.",
-			pt->ids[0]);
-		return "preferred-dir-offline";
-	}
-	if (cluster_topic_id_differs(cl, tp)) {
-		*text = "The topic's id has changed, so brokers refuse a new leader. An election "
-			"would stop producers.";
-		return "topic-id-changed";
-	}
-	return NULL;
+	if (br != NULL && cluster_broker_is_silent(cl, br))
+		return obstacle_new("preferred-silent",
+			arena_printf(ar, "The preferred broker %d doesn't answer.", id));
+	if (health_is_in_offline_dir(cl, tp, pt, id))
+		return obstacle_new("preferred-dir-offline",
+			arena_printf(ar,
+				"The preferred replica on broker %d is in an offline log dir. "
+				"Electing it would stop producers.",
+				id));
+	if (cluster_topic_id_differs(cl, tp))
+		return obstacle_new("topic-id-changed",
+			"The topic's id has changed, so brokers refuse a new leader. An election "
+			"would stop producers.");
+	return NO_OBSTACLE;
 }
 
 static void describe(struct command *cm, const struct cluster *cl, const struct topic *tp,
 	const struct partition *pt, struct command_item *it)
 {
-	const char *reason, *text;
+	struct finding ob;
 
 	it->before = pt->flags & PT_KNOWN ? id_text(cm->text, pt->leader) : NULL;
 	it->after = pt->n_replicas > 0 ? id_text(cm->text, pt->ids[0]) : NULL;
 	if (is_preferred(pt))
 		command_leave_out(it, ITEM_NOT_NEEDED, "not-needed", NULL);
-	else if ((reason = obstacle(cl, tp, pt, cm->text, &text)) != NULL)
-		command_leave_out(it, ITEM_EXCLUDED, reason, text);
+	else if ((ob = obstacle(cl, tp, pt, cm->text)).kind != NULL)
+		command_leave_out(it, ITEM_EXCLUDED, ob.kind, ob.text);
 	else
 		it->detail = arena_printf(cm->text, "leader %s -> %s",
 			pt->leader != BROKER_NONE ? it->before : "none", it->after);
@@ -81,7 +72,7 @@ const struct command_item *command_add_election(
 	struct command_item it =
 		command_item_of(cm, cl, (struct replica_name){ topic, partition, BROKER_NONE });
 	const struct topic *tp = command_item_topic(&it, cl);
-	struct obstacle ob = obstacle_of_partition(&it, tp);
+	struct finding ob = obstacle_of_partition(&it, tp);
 
 	if (ob.kind != NULL)
 		command_leave_out(&it, ITEM_EXCLUDED, ob.kind, ob.text);
@@ -167,11 +158,14 @@ static void check_effects(struct check *ck, const struct topic *tp, const struct
 static void check_partition(struct check *ck, const struct topic *tp)
 {
 	const struct partition *pt = partition_of(ck->item, tp);
-	const char *text = "The partition was deleted or reassigned after you selected it.";
-	const char *kind = pt ? obstacle(ck->cl, tp, pt, ck->out.text, &text) : "partition-changed";
+	struct finding ob = pt
+		? obstacle(ck->cl, tp, pt, ck->out.text)
+		: obstacle_new("partition-changed",
+			  "The partition was deleted or reassigned after you selected it.");
 
-	if (kind != NULL)
-		check_warn(ck, kind, "%s kafops leaves the leader as it is.", text)->skips = true;
+	if (ob.kind != NULL)
+		check_warn(ck, ob.kind, "%s kafops leaves the leader as it is.", ob.text)->skips =
+			true;
 	else
 		check_effects(ck, tp, pt);
 }

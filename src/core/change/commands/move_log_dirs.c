@@ -22,10 +22,10 @@ const struct command_item *command_add_log_dir(
 	return command_append(cm, cl, &it);
 }
 
-static struct obstacle obstacle(const struct command_item *it, const struct cluster *cl,
+static struct finding obstacle(const struct command_item *it, const struct cluster *cl,
 	const struct topic *tp, struct arena *ar)
 {
-	struct obstacle ob = obstacle_of_partition(it, tp);
+	struct finding ob = obstacle_of_partition(it, tp);
 
 	return ob.kind != NULL ? ob : obstacle_of_receiver(cl, it->broker, ar);
 }

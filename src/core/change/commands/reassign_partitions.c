@@ -32,19 +32,19 @@ static bool is_original(const struct partition *pt, int32_t broker)
 		!ids_has(partition_adding(pt), pt->n_adding, broker);
 }
 
-static struct obstacle obstacle(const struct command_item *it, const struct cluster *cl,
+static struct finding obstacle(const struct command_item *it, const struct cluster *cl,
 	const struct topic *tp, struct arena *ar)
 {
-	struct obstacle ob = obstacle_of_partition(it, tp);
+	struct finding ob = obstacle_of_partition(it, tp);
 	const struct partition *pt;
 
 	if (ob.kind != NULL)
 		return ob;
 	pt = topic_partition_find(tp, it->partition);
 	if (partition_cancel_loses_data(cl, pt, it->target.v, it->target.n))
-		return (struct obstacle){ "no-original-in-sync",
+		return obstacle_new("no-original-in-sync",
 			"No original replica is alive and in sync, so a cancel could lose data. "
-			"Wait until an original replica is in sync." };
+			"Wait until an original replica is in sync.");
 	for (size_t i = 0; ob.kind == NULL && i < it->target.n; i++)
 		if (!is_original(pt, it->target.v[i]))
 			ob = obstacle_of_broker(cl, it->target.v[i], ar);

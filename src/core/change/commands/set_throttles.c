@@ -125,24 +125,24 @@ const struct command_item *command_add_followers(struct command *cm, const struc
 	return append(cm, cl, &it, edit->writes_again);
 }
 
-static struct obstacle obstacle(const struct command_item *it, const struct cluster *cl,
+static struct finding obstacle(const struct command_item *it, const struct cluster *cl,
 	const struct topic *tp, struct arena *ar)
 {
-	struct obstacle ob = { 0 };
+	struct finding ob = NO_OBSTACLE;
 	const char *value;
 
 	if (it->broker != BROKER_NONE)
 		ob = obstacle_of_receiver(cl, it->broker, ar);
 	else if (tp == NULL)
-		ob = (struct obstacle){ "topic-changed", "The topic no longer exists." };
+		ob = obstacle_new("topic-changed", "The topic no longer exists.");
 	if (ob.kind != NULL || str_same(it->setting, SETTING_BARRIER) ||
 		(str_same(it->before, SETTING_HIDDEN) && is_hidden(it, cl)))
 		return ob;
 	if (!read_value(it, cl, &value))
-		return (struct obstacle){ "unread", "Can't read the current value." };
+		return obstacle_new("unread", "Can't read the current value.");
 	if (!str_same(value, it->before))
-		return (struct obstacle){ "throttle-changed",
-			"The throttle has just changed. kafops leaves it as it is." };
+		return obstacle_new("throttle-changed",
+			"The throttle has just changed. kafops leaves it as it is.");
 	return ob;
 }
 
