@@ -49,6 +49,9 @@ struct wire_change {
 	void (*read)(struct wire_pass *ps, void *results);
 	const struct wire_meaning *meanings;
 	const char *find_out; /* how the operator finds out an unknown outcome */
+	bool is_local;        /* a KRaft broker doesn't forward the request to the controllers */
+	/* Optional. Adds what an answer proves about the cluster. */
+	void (*conclude)(const struct request *rq, struct outcome *oc);
 };
 
 extern const struct wire_change wire_delete_topics;
@@ -57,8 +60,6 @@ extern const struct wire_change wire_alter_configs;
 extern const struct wire_change wire_alter_reassignments;
 extern const struct wire_change wire_alter_log_dirs;
 extern const struct wire_change wire_unregister_broker;
-
-enum { WIRE_NOT_REGISTERED = 102 }; /* an error of UnregisterBroker */
 
 /* All pointers of `out` lead into the arena. */
 bool wire_change_decode(const struct wire_change *codec, struct wire_reader *rd, int16_t version,

@@ -4,8 +4,7 @@
 
 #include "core/cluster/outcome.h"
 
-/* The controller writes several znodes for each partition before it answers a reassignment. */
-enum { REQUEST_TIMEOUT_MS = 15000, REASSIGN_ITEM_MS = 50 };
+enum { REQUEST_TIMEOUT_MS = 15000 };
 
 /* ---- messages ---- */
 
@@ -135,7 +134,7 @@ static bool send_group(struct gate *g, const struct command *group, wall_ms now)
 {
 	struct command_item *items = mem_array(group->n_items, sizeof(*items));
 	struct request rq = { g->change.id, group->ops->api, TO_ZOOKEEPER, group->items[0].broker,
-		REQUEST_TIMEOUT_MS, items, 0 };
+		REQUEST_TIMEOUT_MS, items, 0, group->ops->refreshes };
 	struct err err = { 0 };
 	bool is_sent;
 
@@ -144,8 +143,7 @@ static bool send_group(struct gate *g, const struct command *group, wall_ms now)
 	for (size_t i = 0; i < group->n_items; i++)
 		if (group->items[i].state == ITEM_PENDING)
 			items[rq.n++] = group->items[i];
-	if (rq.api == REQUEST_ALTER_REASSIGNMENTS)
-		rq.timeout_ms += (dur_ms)rq.n * REASSIGN_ITEM_MS;
+	rq.timeout_ms += (dur_ms)rq.n * group->ops->item_ms;
 	is_sent = rq.n > 0 && gate_hand_over(g, &rq, &err);
 	if (rq.n > 0 && !is_sent)
 		stop(g, err.text);

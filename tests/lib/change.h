@@ -21,7 +21,7 @@ static inline struct request *topics_request(
 	for (size_t i = 0; i < n; i++)
 		items[i] = (struct command_item){ names[i], names[i], PARTITION_NONE,
 			.broker = BROKER_NONE };
-	rq = (struct request){ id, api, to, BROKER_NONE, timeout_ms, items, n };
+	rq = (struct request){ id, api, to, BROKER_NONE, timeout_ms, items, .n = n };
 	return &rq;
 }
 

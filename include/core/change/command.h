@@ -63,8 +63,11 @@ struct command_ops {
 	enum danger danger;
 	enum request_api api;
 	bool to_zookeeper; /* else a request goes to its items' broker, or to the controller */
-	size_t group; /* items in a request, but a topic is never split; 0: policy.group_topics */
-	bool needs_order;    /* no request follows one in which an item failed */
+	size_t group;   /* items in a request, but a topic is never split; 0: policy.group_topics */
+	dur_ms item_ms; /* what each item adds to the time-out of a request */
+	unsigned
+		refreshes; /* ASK_*: the polls that show the change, and are sent sooner after it */
+	bool needs_order;  /* no request follows one in which an item failed */
 	bool is_per_broker;  /* a broker that refuses or doesn't answer doesn't stop the others */
 	bool deletes_topics; /* the check needs an appraisal and the earlier requests */
 	bool can_deselect;   /* the operator may leave out single items; needs check_items */

@@ -91,6 +91,7 @@ struct request {
 	dur_ms timeout_ms;                /* how long the broker may work on it; > 0 */
 	const struct command_item *items; /* those of one topic are next to each other */
 	size_t n;
+	unsigned refreshes; /* as in command_ops */
 };
 
 #endif

@@ -153,5 +153,7 @@ struct outcome *kafka_outcome_answered(const struct wire_change *codec, const st
 	}
 	strbuf_fini(&text);
 	mem_free(&sorted);
+	if (codec->conclude != NULL)
+		codec->conclude(rq, oc);
 	return oc;
 }

@@ -166,7 +166,7 @@ static void over(struct kafka_write *kw, struct outcome *oc)
 /* A KRaft broker passes it to the controllers, and retries for a minute after kafops has disconnected. */
 static bool is_forwarded(const struct kafka_write *kw)
 {
-	return kw->kc->is_kraft && kw->rq->what.api != REQUEST_ALTER_LOG_DIRS;
+	return kw->kc->is_kraft && !kw->rq->codec->is_local;
 }
 
 /* Ends the request without an answer. */
@@ -436,6 +436,19 @@ static void conn_turn(struct kafka_write *kw)
 		give_up(kw, err.text);
 }
 
+/* Makes the polls that show the change due. The session chooses the topics whose configs are read. */
+static void refresh(struct kafka_write *kw, struct outcome *oc)
+{
+	const struct request *rq = &kw->rq->what;
+
+	for (enum poll_kind kind = 0; kind < POLL_KINDS; kind++)
+		if (rq->refreshes >> kind & 1)
+			schedule_changed(kw->kc->polls, kind, rq->broker, kw->kc->now);
+	for (size_t i = 0; (rq->refreshes & ASK_TOPIC_CONFIGS) && i < oc->n; i++)
+		if (rq->items[i].topic[0] != '\0')
+			oc->items[i].configured_topic = mem_strdup(rq->items[i].topic);
+}
+
 /* What is due after a turn of the connection. */
 static void act(struct kafka_write *kw)
 {
@@ -446,22 +459,7 @@ static void act(struct kafka_write *kw)
 
 		kconn_free(&kw->conn);
 		kw->oc = NULL;
-		for (size_t i = 0; kw->rq->what.api == REQUEST_ALTER_CONFIGS && i < oc->n; i++)
-			oc->items[i].configured_topic = mem_strdup_or_null(kw->rq->what.items[i].topic[0] ? kw->rq->what.items[i].topic : NULL);
-		if (kw->rq->what.api == REQUEST_ALTER_CONFIGS)
-			schedule_changed(kw->kc->polls, POLL_SETTINGS, kw->rq->what.broker, kw->kc->now);
-		if (kw->rq->what.api == REQUEST_ALTER_REASSIGNMENTS || kw->rq->what.api == REQUEST_ELECT_LEADERS) {
-			schedule_changed(kw->kc->polls, POLL_METADATA, BROKER_NONE, kw->kc->now);
-			schedule_changed(kw->kc->polls, POLL_TOPICS, BROKER_NONE, kw->kc->now);
-		}
-		if (kw->rq->what.api == REQUEST_UNREGISTER_BROKER) {
-			oc->has_unregistered = oc->items[0].code == OUTCOME_DONE || oc->items[0].kafka_error == WIRE_NOT_REGISTERED;
-			oc->unregistered = kw->rq->what.items[0].retired->id;
-			schedule_changed(kw->kc->polls, POLL_FENCED, BROKER_NONE, kw->kc->now);
-		}
-		/* A run measures the effect of a rate. */
-		if (kw->rq->what.to == TO_BROKER)
-			schedule_changed(kw->kc->polls, POLL_DISKS, kw->rq->what.broker, kw->kc->now);
+		refresh(kw, oc);
 		tell(kw, &kw->rq, oc);
 	}
 }

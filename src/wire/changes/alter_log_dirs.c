@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "wire/pass.h"
 #include "wire/change.h"
+#include "wire/pass.h"
 
 static int by_dir(const void *a, const void *b)
 {
@@ -82,4 +82,5 @@ const struct wire_change wire_alter_log_dirs = {
 	.read = read_answer,
 	.meanings = meanings,
 	.find_out = "the broker's log dirs show whether the request was executed",
+	.is_local = true,
 };

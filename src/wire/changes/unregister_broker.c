@@ -6,6 +6,8 @@
 #include "wire/change.h"
 #include "wire/pass.h"
 
+enum { NOT_REGISTERED = 102 };
+
 static void encode(struct wire_writer *wr, const struct request *rq)
 {
 	wire_put_i32(wr, rq->items[0].retired->id);
@@ -23,10 +25,17 @@ static void read_answer(struct wire_pass *ps, void *out)
 	*wire_result_next(ps, results) = (struct wire_result){ .name = "", .is_broker = true };
 }
 
+static void conclude(const struct request *rq, struct outcome *oc)
+{
+	oc->has_unregistered =
+		oc->items[0].code == OUTCOME_DONE || oc->items[0].kafka_error == NOT_REGISTERED;
+	oc->unregistered = rq->items[0].retired->id;
+}
+
 static const struct wire_meaning meanings[] = {
 	{ 0, OUTCOME_DONE, "unregistered", 0 },
 	{ 31, OUTCOME_REFUSED, "no permission: the ACL for ALTER on the cluster is missing", 0 },
-	{ WIRE_NOT_REGISTERED, OUTCOME_REFUSED, "no broker with this id is registered", 0 },
+	{ NOT_REGISTERED, OUTCOME_REFUSED, "no broker with this id is registered", 0 },
 	{ 0 },
 };
 
@@ -37,4 +46,5 @@ const struct wire_change wire_unregister_broker = {
 	.read = read_answer,
 	.meanings = meanings,
 	.find_out = "repeat the command to see whether the broker is still registered",
+	.conclude = conclude,
 };

@@ -224,6 +224,7 @@ const struct command_ops command_clear_throttles = {
 	.danger = DANGER_REVERSIBLE,
 	.api = REQUEST_ALTER_CONFIGS,
 	.group = 100,
+	.refreshes = ASK_SETTINGS | ASK_TOPIC_CONFIGS | ASK_DISKS,
 	.needs_order = true, /* without its lists, a rate would no longer count as leftover */
 	.can_deselect = true,
 	.key = "C",

@@ -207,6 +207,7 @@ const struct command_ops command_elect_leaders = {
 	.danger = DANGER_REVERSIBLE,
 	.api = REQUEST_ELECT_LEADERS,
 	.group = 500,
+	.refreshes = ASK_METADATA | ASK_TOPICS,
 	.key = "E",
 	.view = "topics",
 	.noun = "leader",

@@ -60,6 +60,7 @@ const struct command_ops command_move_log_dirs = {
 	.danger = DANGER_REVERSIBLE,
 	.api = REQUEST_ALTER_LOG_DIRS,
 	.group = 5000,
+	.refreshes = ASK_DISKS,
 	.is_per_broker = true,
 	.key = "R",
 	.view = "moves",

@@ -95,6 +95,9 @@ const struct command_ops command_reassign_partitions = {
 	.danger = DANGER_REVERSIBLE,
 	.api = REQUEST_ALTER_REASSIGNMENTS,
 	.group = 5000,
+	.item_ms =
+		50, /* the controller writes several znodes for each partition before it answers */
+	.refreshes = ASK_METADATA | ASK_TOPICS,
 	.key = "R",
 	.view = "moves",
 	.noun = "partition",

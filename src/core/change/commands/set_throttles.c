@@ -166,6 +166,8 @@ const struct command_ops command_set_throttles = {
 	.danger = DANGER_REVERSIBLE,
 	.api = REQUEST_ALTER_CONFIGS,
 	.group = 1000,
+	.refreshes =
+		ASK_SETTINGS | ASK_TOPIC_CONFIGS | ASK_DISKS, /* a run measures a rate's effect */
 	.is_per_broker = true,
 	.can_deselect = true,
 	.key = "t",

@@ -216,6 +216,7 @@ const struct command_ops command_unregister_broker = {
 	.danger = DANGER_DISRUPTIVE,
 	.api = REQUEST_UNREGISTER_BROKER,
 	.group = 1,
+	.refreshes = ASK_FENCED,
 	.key = "U",
 	.view = "brokers",
 	.noun = "broker",
