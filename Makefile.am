@@ -35,6 +35,7 @@ libbase_a_SOURCES = \
 
 libcore_a_SOURCES = \
 	include/core/change/address_map.h src/core/change/address_map.c \
+	include/core/change/undo.h src/core/change/undo.c \
 	include/core/cluster/appraisal.h src/core/cluster/appraisal.c \
 	include/core/cluster/behaviour.h src/core/cluster/behaviour.c \
 	include/core/select/choice.h src/core/select/choice.c src/core/select/choice_text.c \
@@ -439,6 +440,7 @@ libui_a_SOURCES = \
 	ui/dispatch.h ui/dispatch.c \
 	ui/console/console_replay.c ui/console/console_select.c \
 	ui/console/tabs.c ui/console/tabs.h \
+	ui/console/console_command.c \
 	ui/console/console.h ui/console/console_change.c ui/console/console_marks.c ui/console/console_out.c ui/console/console_want.c ui/console/console_keys.c ui/console/console_pattern.c ui/console/console_query.c \
 	ui/console/console_file.c \
 	ui/console/console_message.c ui/console/console_question.c ui/console/console_screens.c \

@@ -162,7 +162,7 @@ static void console_quit(struct console *co)
 static void console_act(struct console *co, enum action a, const char *arg)
 {
 	arena_clear(co->key_ar);
-	if (planner_act(co, a, arg) || runs_act(co, a))
+	if (planner_act(co, a, arg) || runs_act(co, a) || console_command_act(co, a, arg))
 		return;
 	switch (a) {
 	case ACTION_OPEN:
@@ -171,16 +171,9 @@ static void console_act(struct console *co, enum action a, const char *arg)
 		break;
 	case ACTION_EVENT_TOPIC: console_enter_to(co, event_topic_target, "This event is not about a single topic. Enter lists its partitions."); break;
 	case ACTION_EVENT_BROKER: console_enter_to(co, event_broker_target, "This event is not about a single broker."); break;
-	case ACTION_DELETE: console_delete(co); break;
-	case ACTION_ELECT:
-	case ACTION_ELECT_PARTITION:
-	case ACTION_ELECT_ALL: console_elect(co, a); break;
-	case ACTION_CLEAR_LEFTOVER: console_change_cluster(co, &command_clear_throttles); break;
 	case ACTION_SAFE_TO_STOP: console_open_whatif(co, arg); break;
-	case ACTION_UNREGISTER: console_unregister(co); break;
 	case ACTION_ACTS: console_acts(co); break;
 	case ACTION_STRAYS_DISMISS: console_dismiss(co); break;
-	case ACTION_MOVE_CONTROLLER: console_move_controller(co); break;
 	case ACTION_GO_ON: console_change_go_on(co); break;
 	case ACTION_BY_ZNODE: console_change_znode(co); break;
 	case ACTION_TOGGLE_ITEM: console_change_toggle(co); break;

@@ -39,7 +39,7 @@ enum color_mode { COLOR_AUTO, COLOR_ALWAYS, COLOR_NEVER };
 struct options {
 	const char *command;          /* NULL: the console */
 	const char *replay_file;      /* kafops replay FILE */
-	int32_t broker;               /* kafops unregister BROKER; -1: not given */
+	const char *subject, *parameter; /* of a change, as `name` and `parameter` of struct command_subject; NULL: not given */
 	bool has_zookeeper;
 	char zookeeper[1024];         /* as given */
 	struct zkconnect connect;

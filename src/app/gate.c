@@ -7,6 +7,7 @@
 #include "base/array.h"
 #include "core/change/intents.h"
 #include "core/change/port_write.h"
+#include "core/change/undo.h"
 #include "core/cluster/outcome.h"
 #include "core/model/model.h"
 #include "core/pattern/policy.h"
@@ -54,10 +55,12 @@ bool gate_hand_over(struct gate *g, const struct request *rq, struct err *err)
 
 /* ---- the journal ---- */
 
-static struct record_item record_item_of(const struct command_item *it)
+static struct record_item record_item_of(
+	const struct command_ops *ops, const struct command_item *it)
 {
 	struct record_item out = { it->topic, it->identity, -1, -1, it->size_bytes,
-		RECORD_NO_OUTCOME, it->kafka_error, it->text, NULL, it->before, it->after };
+		RECORD_NO_OUTCOME, it->kafka_error, it->text, NULL, it->before,
+		.after = it->after };
 
 	if (it->detail != NULL) {
 		out.name = it->name;
@@ -66,6 +69,8 @@ static struct record_item record_item_of(const struct command_item *it)
 		out.partitions = it->n_partitions;
 		out.replicas = it->n_replicas;
 	}
+	if (ops->inverse != NULL && !ops->has_no_keys)
+		undo_put_key(&out, it);
 	if (it->state == ITEM_DONE || it->state == ITEM_UNKNOWN)
 		out.outcome = it->state == ITEM_DONE ? OUTCOME_DONE : OUTCOME_UNKNOWN;
 	else if (it->state == ITEM_FAILED || it->state == ITEM_NOT_SENT)
@@ -141,7 +146,7 @@ bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struc
 	size_t cap = 0;
 
 	for (size_t i = 0; i < cm->n_items; i++) {
-		struct record_item it = record_item_of(&cm->items[i]);
+		struct record_item it = record_item_of(cm->ops, &cm->items[i]);
 
 		if (is_outcome && (cm->items[i].is_journaled || it.outcome == RECORD_NO_OUTCOME))
 			continue;

@@ -497,12 +497,9 @@ static bool take_option(struct options *opt, int argc, char **argv, int *i, stru
 
 static bool take_broker(struct options *opt, const char *word, struct err *err)
 {
-	int32_t id = typed_number(word, SIZE_MAX);
-
-	if (id < 0)
-		return err_set(err, ERR_USAGE, "'%s' is not a broker id. Write one id, such as: kafops unregister 4", word);
-	opt->broker = id;
-	return true;
+	opt->subject = word;
+	return typed_number(word, SIZE_MAX) >= 0 ||
+		err_set(err, ERR_USAGE, "'%s' is not a broker id. Write one id, such as: kafops unregister 4", word);
 }
 
 static bool take_word(struct options *opt, const char *word, bool only_words, struct err *err)
@@ -519,7 +516,7 @@ static bool take_word(struct options *opt, const char *word, bool only_words, st
 		opt->command = word;
 	else if (strcmp(opt->command, "replay") == 0 && opt->replay_file == NULL)
 		opt->replay_file = word;
-	else if (strcmp(opt->command, "unregister") == 0 && opt->broker < 0)
+	else if (strcmp(opt->command, "unregister") == 0 && opt->subject == NULL)
 		return take_broker(opt, word, err);
 	else if (strcmp(opt->command, "safe-to-stop") == 0 && opt->nodes == NULL)
 		opt->nodes = word;
@@ -565,7 +562,7 @@ static bool check(const struct options *opt, struct err *err)
 				opt->command != NULL ? "kafops " : "the console", opt->command != NULL ? command : "");
 	if (opt->command != NULL && strcmp(opt->command, "replay") == 0 && (opt->replay_file == NULL || opt->replay_file[0] == '\0'))
 		return err_set(err, ERR_USAGE, "replay needs a file: kafops replay FILE");
-	if (str_same(command, "unregister") && opt->broker < 0)
+	if (str_same(command, "unregister") && opt->subject == NULL)
 		return err_set(err, ERR_USAGE, "which broker? Write its id: kafops unregister BROKER");
 	if (opt->output == OUTPUT_PLAN && !word_in("plan reassign", command))
 		return err_set(err, ERR_USAGE, "--output plan works only with kafops plan and kafops reassign");
@@ -589,7 +586,6 @@ static void defaults(struct options *opt)
 	opt->delay = 1000;
 	opt->timeout = 30000;
 	opt->speed = 1;
-	opt->broker = -1;
 	opt->at = opt->start = opt->shift = opt->expect_partitions = -1;
 	policy_init(&opt->policy);
 }

@@ -523,6 +523,10 @@ int batch_run(const struct options *opt, struct reach *reach)
 	if (!batch_job_init(&an.job, opt, NULL, &err))
 		return batch_give_up(opt, err.text, EXIT_USAGE);
 	an.job.command = an.command;
+	if (an.command->check_usage && !an.command->check_usage(&an.job, &err)) {
+		batch_job_fini(&an.job);
+		return batch_give_up(opt, err.text, EXIT_USAGE);
+	}
 	an.job.reach = an.reach = reach;
 	warn_settings(&an);
 	/* After the change, a warning about a mistyped `protected` line would come too late. */

@@ -50,8 +50,6 @@ bool batch_job_init(struct batch_job *job, const struct options *opt, const stru
 		return false;
 	if (opt->command && strcmp(opt->command, "delete") == 0 && !check_delete(opt, err))
 		return false;
-	if (str_same(opt->command, "elect") && !opt->topic_pattern)
-		return err_set(err, ERR_USAGE, "which topics? Write --topic PATTERN, or --topic '.*' for all");
 	if (str_same(opt->command, "throttles") && opt->execute && !opt->clear_leftover)
 		return err_set(err, ERR_USAGE, "throttles --execute needs --clear-leftover");
 	if (str_same(opt->command, "events") && opt->watch_for > 0 && !opt->watch)

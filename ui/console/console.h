@@ -51,6 +51,7 @@ struct console {
 	struct previewer *previewer;     /* while a pattern is being typed, else NULL */
 	struct preview preview;          /* its last look */
 	bool asks_cluster;               /* the confirmation is at its second question */
+	const struct command_key *asking; /* the command whose parameter is being typed */
 	struct plan_ui *planner;
 	struct run_ui *runs;
 	struct prompt pr;
@@ -161,21 +162,29 @@ void console_pattern_close(struct console *co);
 void console_pattern_update(struct console *co, const struct changes *ch);
 
 /* console_change.c: changes of the cluster, through app/gate */
-void console_change_begin(struct console *co, struct command *cm);
-void console_delete(struct console *co);        /* the marked topics, else the one under the cursor */
-void console_elect(struct console *co, enum action a);
-void console_change_cluster(struct console *co, const struct command_ops *ops); /* a command that selects its items itself */
-void console_move_controller(struct console *co);
-void console_unregister(struct console *co); /* the broker under the cursor */
-void console_acts(struct console *co);          /* what would help a deletion */
-void console_dismiss(struct console *co);       /* the stray folders of the opened deletion */
-bool console_acts_enter(struct console *co);    /* false: that is not on view */
+const char *console_shortened(struct console *co, const char *text, size_t columns); /* in scratch memory */
+void console_change_begin(struct console *co, struct command *cm, enum action a); /* takes `cm`; its pages name the key of `a` */
 void console_change_go_on(struct console *co);
 void console_change_znode(struct console *co);
 bool console_change_key(struct console *co, const struct term_event *ev); /* while it is typed; true: nothing else is done */
 void console_change_stop(struct console *co);
 void console_change_toggle(struct console *co);
 void console_change_update(struct console *co); /* what the facts do to it */
+
+/* console_command.c: the keys that begin a change */
+struct subject_source;
+extern const struct subject_source on_topics;
+/* A CHANGE row of actions.def. */
+struct command_key {
+	enum action action;
+	const struct command_ops *ops;
+	const struct subject_source *on;
+};
+void console_command_start(struct console *co, const struct command_key *key, const char *typed); /* asks for a parameter if `typed` is "" */
+bool console_command_act(struct console *co, enum action a, const char *typed); /* false: `a` begins no change */
+void console_acts(struct console *co);          /* what would help a deletion */
+bool console_acts_enter(struct console *co);    /* false: that is not on view */
+void console_dismiss(struct console *co);       /* the stray folders of the opened deletion */
 bool console_key_works(const struct console *co, enum action a); /* there; now, too: nothing stops while nothing is sent */
 
 /* console_keys.c */

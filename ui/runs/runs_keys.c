@@ -25,7 +25,7 @@ static void lead_on(struct console *co, enum action a)
 	if (a == ACTION_RUN_MOVES)
 		screens_push(&co->st, &move_list, NULL, session_now(co->ss));
 	else if (a == ACTION_LEFTOVER_THROTTLES)
-		console_change_cluster(co, &command_clear_throttles);
+		console_command_act(co, ACTION_CLEAR_LEFTOVER, "");
 	else if (a == ACTION_LEFTOVER_REPLICAS)
 		open_leftover_replicas(co);
 	else if (!entry)

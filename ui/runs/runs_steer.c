@@ -172,7 +172,7 @@ static bool set_move_throttle(struct console *co, const char *text, struct err *
 	cm = command_throttle_move(session_cluster(co->ss),
 		(struct replica_name){ mv->topic, mv->partition, mv->broker }, rate, err);
 	if (cm)
-		console_change_begin(co, cm);
+		console_change_begin(co, cm, ACTION_RUN_THROTTLE);
 	return cm != NULL;
 }
 

@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * A command that changes a cluster: its table of functions, its items and its check. Pure.
- *
- * To add a command, write one file like src/core/change/commands/elect_leaders.c and add its row
- * to commands.def. If its items have values, follow set_throttles.c. A new Kafka API also needs a
- * codec, see wire/change.h. include/README says where its key and its batch command go.
+ * include/README says how to add a command.
  */
 #ifndef CORE_CHANGE_COMMAND_H
 #define CORE_CHANGE_COMMAND_H
@@ -42,6 +39,21 @@ struct command_words {
 	const char *cluster; /* the cluster's name, if it must be typed next; "" if unknown */
 };
 
+/* What the operator has chosen for a command. Without `topic` and `name`: the whole cluster. */
+struct command_subject {
+	const struct topic *topic;
+	const char *name;      /* of something that isn't a topic, such as a broker's id */
+	const char *parameter; /* as typed, and valid; NULL if the command has none */
+	bool by_hand;          /* as in command_item */
+	bool is_under_cursor;  /* the topic is not part of a selection */
+};
+
+/* A value that the operator gives: at a prompt, after `:NAME`, or in an option. */
+struct command_parameter {
+	const char *question, *help; /* of the prompt */
+	bool (*is_valid)(const char *text, struct err *err);
+};
+
 /* A result of a check. The journal has the fields up to `n_replicas`. */
 struct finding {
 	enum severity severity;
@@ -73,17 +85,25 @@ struct command_ops {
 	bool can_deselect;   /* the operator may leave out single items; needs check_items */
 	bool has_format_1;   /* of the journal: only for the commands of the first release */
 	const struct command_ops *fallback; /* offered for the same items if the check fails */
+	const struct command_parameter *parameter; /* NULL: none */
+	/* Sets the items' `before` again; see undo.h. NULL: the command has no undo. */
+	const struct command_ops *inverse;
+	bool has_no_keys; /* its items in the journal keep their released form, which undo can't
+			     read */
 
-	const char *key;              /* that starts it in the console */
-	const char *view;             /* of the console, which shows the result */
-	bool opens_view;              /* afterwards; else the console returns to where it was */
-	const char *noun;             /* of an item: "topic" */
-	const char *done, *done_long; /* "queued", "queued for deletion" */
-	const char *summary[3];       /* by enum outcome_code, in place of the number of items */
+	const char *view; /* of the console, which shows the result */
+	bool opens_view;  /* afterwards; else the console returns to where it was */
+	const char *noun; /* of an item: "topic" */
+	const char *done,
+		*done_long;     /* "queued", "queued for deletion"; the long one is optional */
+	uint8_t detail_columns; /* that the page keeps for an item's `detail`; 0: 16 */
+	const char *summary[3]; /* by enum outcome_code, in place of the number of items */
 
-	/* Adds the items for a topic (NULL: the cluster). NULL: see move_commands.h. */
-	void (*select)(struct command *cm, const struct command_facts *fa, const struct topic *tp,
-		bool by_hand);
+	/* Optional. Whether the line of keys offers the command. Called for each frame. */
+	bool (*is_offered)(const struct cluster *cl, const struct command_subject *subject);
+	/* Adds the items for one subject. NULL: see move_commands.h. */
+	void (*select)(struct command *cm, const struct command_facts *fa,
+		const struct command_subject *subject);
 	void (*check)(struct check *ck);
 	struct command_words (*words)(
 		const struct command *cm, const struct command_facts *fa, struct arena *ar);
@@ -118,6 +138,7 @@ struct command {
 	const char *pattern; /* that selected the topics; borrowed; NULL: none */
 	struct arena *text;  /* owns the strings of the items */
 	bool is_partly_sent; /* in the check between two requests */
+	const char *key;     /* that the console's pages name as its start; static */
 	const char *run;     /* the id of the run that sends it; borrowed; NULL: none */
 };
 
@@ -129,15 +150,13 @@ struct command_item *command_add(struct command *cm, const char *topic, int32_t 
 /* The same for a whole topic. NULL: the cluster has no topic with this name. */
 struct command_item *command_add_topic(
 	struct command *cm, const struct cluster *cl, const char *name, bool by_hand);
-/* A command_unregister_broker for this id, which the cluster may not have. */
-struct command *command_unregister(const struct cluster *cl, int32_t broker);
 /* The item about the same thing as `like`, or NULL. */
 const struct command_item *command_item_find(
 	const struct command *cm, const struct command_item *like);
 /* Drops the items that aren't about one of these partitions. */
 void command_keep_partitions(struct command *cm, const struct ids *partitions);
 bool command_has_topic(const struct command *cm, const char *topic);
-/* By broker, with BROKER_NONE last; then by topic, partition and setting. */
+/* By broker, with BROKER_NONE last; then by topic, partition, setting and consumer group. */
 int command_item_cmp(const void *a, const void *b);
 /* `state` is ITEM_EXCLUDED or ITEM_NOT_NEEDED. The strings must live as long as the command. */
 void command_leave_out(

@@ -54,6 +54,10 @@ struct record_item {
 	const char *text;            /* the sentence that came with the outcome; NULL: none */
 	/* Only if the item is not a whole topic; else NULL, and not written. */
 	const char *name, *before, *after;
+	/* What an undo needs to find the item again. Only written with `has_key`. */
+	bool has_key;
+	int32_t partition, broker;   /* -1: none */
+	const char *topic_id, *setting, *consumer_group;
 };
 
 /* Unique in the record: "orders", "orders:3". */

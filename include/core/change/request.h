@@ -61,6 +61,7 @@ struct command_item {
 	int32_t partition; /* PARTITION_NONE if none */
 	int32_t broker;    /* that must get the request; BROKER_NONE: the command's usual target */
 	const char *setting;        /* NULL if none */
+	const char *consumer_group; /* NULL if none */
 	struct identity identity;   /* of the topic or znode: a recreated one is another item */
 	const char *before, *after; /* the values, for the journal; NULL: none */
 	const char *detail;         /* the same for the screen; NULL for a whole topic */

@@ -27,14 +27,15 @@ enum {
 #define NEEDS_DESCRIBE_CONFIGS "needs DESCRIBE_CONFIGS on the cluster"
 
 struct poll_subject {
-	const char *topic; /* NULL: the broker itself */
+	const char *topic; /* NULL: the consumer group, or else the broker itself */
 	int32_t partition;
 	int32_t broker;    /* the broker to ask, if the poll goes to each broker */
 	mono_ms hot_until; /* the poll is most frequent until then */
 	int64_t version;   /* for POLL_SWEEP, a subject with another version is a new one */
+	const char *consumer_group; /* NULL: none */
 };
 
-/* Sorted by broker, topic and partition, without duplicates. Owns the names. */
+/* Sorted by broker, consumer group, topic and partition, without duplicates. Owns the names. */
 struct poll_subjects {
 	struct poll_subject *v;
 	size_t n;

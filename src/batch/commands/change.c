@@ -5,30 +5,78 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/audit.h"
 #include "app/exit.h"
 #include "base/mem.h"
 #include "base/typed.h"
+#include "core/change/undo.h"
 #include "core/cluster/appraisal.h"
 #include "view/changes/finding_text.h"
 
 enum { STOPPING_MS = 5000, APPRAISE_MS = (APPRAISAL_TOTAL_S + 1) * 1000 };
 
-void batch_change_init(
-	struct batch_change *bc, struct batch_job *job, const struct command_ops *ops)
+bool batch_change_check_usage(const struct batch_job *job, struct err *err)
 {
+	const struct batch_change_form *form = job->command->change;
+	const struct command_parameter *parameter = form->ops->parameter;
+	const struct options *opt = job->opt;
+	uint64_t id;
+
+	if (opt->value[OPT_UNDO] && (opt->topic_pattern || opt->parameter))
+		return err_set(err, ERR_USAGE,
+			"--undo reads the topics and values from the journal. Remove their "
+			"options");
+	if (opt->value[OPT_UNDO])
+		return record_id_parse(opt->value[OPT_UNDO], &id) ||
+			err_set(err, ERR_USAGE,
+				"--undo needs the id of a change. See kafops journal");
+	if (form->no_topic && !opt->topic_pattern)
+		return err_set(err, ERR_USAGE, "%s", form->no_topic);
+	return !parameter || parameter->is_valid(opt->parameter ? opt->parameter : "", err);
+}
+
+void batch_change_init(struct batch_change *bc, struct batch_job *job)
+{
+	const struct command_ops *ops = job->command->change->ops;
 	const char *pattern = job->opt->topic_pattern;
 	struct command_facts fa = operate_facts(&job->world.op);
+	struct command_subject subject = { .name = job->opt->subject,
+		.parameter = job->opt->parameter };
 
 	*bc = (struct batch_change){ .job = job, .op = &job->world.op, .cm = command_new(ops) };
 	bc->cm->pattern = pattern;
 	if (pattern == NULL)
-		ops->select(bc->cm, &fa, NULL, false);
-	for (size_t i = 0; pattern != NULL && i < job->cl->n_topics; i++)
-		if (batch_wants_name(job, job->cl->topics[i]))
-			ops->select(bc->cm, &fa, job->cl->topics[i],
-				str_same(pattern, job->cl->topics[i]->name));
+		ops->select(bc->cm, &fa, &subject);
+	for (size_t i = 0; pattern != NULL && i < job->cl->n_topics; i++) {
+		subject.topic = job->cl->topics[i];
+		subject.by_hand = str_same(pattern, subject.topic->name);
+		if (batch_wants_name(job, subject.topic))
+			ops->select(bc->cm, &fa, &subject);
+	}
 	command_set_aside(bc->cm);
 	batch_warn_unmatched(job);
+}
+
+/* False: the job has failed. */
+static bool init_undo(struct batch_change *bc, struct batch_job *job)
+{
+	struct audit *journal = audit_new();
+	struct err err = { 0 };
+	uint64_t id = 0;
+
+	*bc = (struct batch_change){ .job = job, .op = &job->world.op };
+	record_id_parse(job->opt->value[OPT_UNDO], &id);
+	audit_refresh(journal);
+
+	struct audit_state read = audit_state(journal);
+
+	if (read.error == NULL)
+		bc->cm = command_undo(job->command->change->ops->inverse, read.records, read.n, id,
+			job->cl, &err);
+	if (bc->cm == NULL)
+		batch_fail(job, read.error != NULL ? read.error : err.text);
+	audit_free(&journal);
+	return bc->cm != NULL;
 }
 
 /* Findings about items are warnings only next to a table, which has no column for them. */
@@ -146,9 +194,10 @@ void batch_change_run(struct batch_change *bc)
 			bc->job, "Nothing was sent. To make this change, add: --operate --execute");
 }
 
-static const char *action_of(const struct batch_change *bc, const struct batch_change_form *form,
-	const struct command_item *it, const char **error)
+static const char *action_of(
+	const struct batch_change *bc, const struct command_item *it, const char **error)
 {
+	const struct batch_change_form *form = bc->job->command->change;
 	const struct change *cg = bc->op->change;
 	bool is_refused = bc->is_refused || cg->stopped != NULL;
 
@@ -165,20 +214,35 @@ static const char *action_of(const struct batch_change *bc, const struct batch_c
 	return is_refused ? "refused" : form->would;
 }
 
-static void put_item(struct batch_change *bc, const struct batch_change_form *form,
-	const struct command_item *it)
+/* Null for a field that isn't a plain member of the item. */
+static json_t *member_of(
+	const struct batch_change_form *form, const struct command_item *it, const char *field)
 {
+	if (str_same(field, "topic"))
+		return json_text(it->topic);
+	if (str_same(field, "partition"))
+		return batch_count(it->partition != PARTITION_NONE, it->partition);
+	if (str_same(field, "setting"))
+		return json_text(it->setting);
+	if (str_same(field, form->before))
+		return json_text(it->before);
+	return str_same(field, form->after) ? json_text(it->after) : json_null();
+}
+
+static void put_item(struct batch_change *bc, const struct command_item *it)
+{
+	const struct batch_change_form *form = bc->job->command->change;
 	json_t *out = json_object();
 	const char *error = NULL;
 	char id[RECORD_ID_MAX];
 
 	for (const char *const *field = bc->job->command->fields; *field != NULL; field++)
-		json_put(out, *field, json_null());
-	json_put(out, "action", json_text(action_of(bc, form, it, &error)));
+		json_put(out, *field, member_of(form, it, *field));
+	json_put(out, "action", json_text(action_of(bc, it, &error)));
 	json_put(out, "error", json_text(error));
 	if (bc->op->change->id != 0 && it->reason == NULL)
 		json_put(out, "journal_id", json_text(record_id_text(id, bc->op->change->id)));
-	if (form->fill(bc, it, out))
+	if (form->fill == NULL || form->fill(bc, it, out))
 		json_push(bc->job->items, out);
 	else
 		json_decref(out);
@@ -203,7 +267,7 @@ static int status_of(const struct batch_change *bc)
 	return bc->has_failed || has_excluded ? EXIT_SOME_FAILED : EXIT_DONE;
 }
 
-int batch_change_end(struct batch_change *bc, const struct batch_change_form *form)
+int batch_change_end(struct batch_change *bc)
 {
 	const struct command *cm = bc->cm;
 	int status = status_of(bc);
@@ -213,21 +277,23 @@ int batch_change_end(struct batch_change *bc, const struct batch_change_form *fo
 	for (size_t i = 0, k = 0; i < cm->n_items || k < cm->n_left_out;)
 		if (k == cm->n_left_out ||
 			(i < cm->n_items && command_item_cmp(&cm->items[i], &cm->left_out[k]) < 0))
-			put_item(bc, form, &cm->items[i++]);
+			put_item(bc, &cm->items[i++]);
 		else
-			put_item(bc, form, &cm->left_out[k++]);
+			put_item(bc, &cm->left_out[k++]);
 	world_close(&bc->job->world);
 	return status;
 }
 
-int batch_change(
-	struct batch_job *job, const struct command_ops *ops, const struct batch_change_form *form)
+int batch_change(struct batch_job *job)
 {
 	struct batch_change bc;
 
-	batch_change_init(&bc, job, ops);
+	if (job->opt->value[OPT_UNDO] == NULL)
+		batch_change_init(&bc, job);
+	else if (!init_undo(&bc, job))
+		return EXIT_FAILED;
 	batch_change_run(&bc);
-	return batch_change_end(&bc, form);
+	return batch_change_end(&bc);
 }
 
 void batch_warn_ignored_runs(struct batch_job *job)

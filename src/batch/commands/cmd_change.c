@@ -16,8 +16,6 @@ static json_t *broker_of(const char *text)
 /* A table omits the partitions that have their preferred leader. */
 static bool fill_election(const struct batch_change *bc, const struct command_item *it, json_t *out)
 {
-	json_put(out, "topic", json_text(it->topic));
-	json_put(out, "partition", batch_count(it->partition != PARTITION_NONE, it->partition));
 	json_put(out, "leader", broker_of(it->before));
 	json_put(out, "preferred", broker_of(it->after));
 	if (it->kafka_error == ELECTION_NOT_NEEDED)
@@ -25,13 +23,9 @@ static bool fill_election(const struct batch_change *bc, const struct command_it
 	return it->state != ITEM_NOT_NEEDED || bc->job->opt->output != OUTPUT_TABLE;
 }
 
-static int elect(struct batch_job *job)
-{
-	static const struct batch_change_form form = { "would-elect", "elected", "not-needed",
-		fill_election };
-
-	return batch_change(job, &command_elect_leaders, &form);
-}
+static const struct batch_change_form election = { &command_elect_leaders, "would-elect", "elected",
+	"not-needed", .no_topic = "which topics? Write --topic PATTERN, or --topic '.*' for all",
+	.fill = fill_election };
 
 const struct batch_command cmd_elect = {
 	.list = BATCH_TOPICS,
@@ -44,7 +38,9 @@ const struct batch_command cmd_elect = {
 	.asks = ASK_METADATA | ASK_SETTINGS | ASK_DISKS,
 	.needs_brokers = true,
 	.parts = WORLD_DELETIONS | WORLD_GATE,
-	.act = elect,
+	.change = &election,
+	.check_usage = batch_change_check_usage,
+	.act = batch_change,
 };
 
 static bool fill_throttle(const struct batch_change *bc, const struct command_item *it, json_t *out)
@@ -54,15 +50,14 @@ static bool fill_throttle(const struct batch_change *bc, const struct command_it
 	str_printf(broker, sizeof(broker), "%d", it->broker);
 	json_put(out, "scope", json_text(it->broker != BROKER_NONE ? "broker" : "topic"));
 	json_put(out, "name", json_text(it->broker != BROKER_NONE ? broker : it->topic));
-	json_put(out, "setting", json_text(it->setting));
-	json_put(out, "value", json_text(it->before));
 	return true;
 }
 
+static const struct batch_change_form removal = { &command_clear_throttles, "would-remove",
+	"removed", "not-needed", .before = "value", .fill = fill_throttle };
+
 static int clear_leftover(struct batch_job *job)
 {
-	static const struct batch_change_form form = { "would-remove", "removed", "not-needed",
-		fill_throttle };
 	struct throttles all = throttles_of(job->cl);
 
 	job->is_undecided = all.n_unread > 0;
@@ -72,7 +67,7 @@ static int clear_leftover(struct batch_job *job)
 			"throttles.");
 	throttles_fini(&all);
 	batch_warn_ignored_runs(job);
-	return batch_change(job, &command_clear_throttles, &form);
+	return batch_change(job);
 }
 
 const struct batch_command cmd_clear_leftover = {
@@ -86,6 +81,7 @@ const struct batch_command cmd_clear_leftover = {
 	.asks_alone = ASK_DISKS, /* only log dirs show the topics that are not listed */
 	.parts = WORLD_DELETIONS | WORLD_RUNS,
 	.reads_config = batch_any_topic,
+	.change = &removal,
 	.act = clear_leftover,
 };
 
@@ -108,7 +104,7 @@ static bool fill_broker(const struct batch_change *bc, const struct command_item
 static void confirm_unregistered(struct batch_change *bc)
 {
 	struct batch_job *job = bc->job;
-	int32_t id = job->opt->broker;
+	int32_t id = bc->cm->items[0].retired->id;
 	mono_ms deadline = batch_deadline(job, UNREGISTER_WAIT_MS);
 
 	while (cluster_broker_registered(job->cl, id) == KNOW_PRESENT &&
@@ -129,17 +125,18 @@ static void confirm_unregistered(struct batch_change *bc)
 	}
 }
 
+static const struct batch_change_form unregistration = { &command_unregister_broker,
+	"would-unregister", "unregistered", .fill = fill_broker };
+
 static int unregister(struct batch_job *job)
 {
-	static const struct batch_change_form form = { "would-unregister", "unregistered", NULL,
-		fill_broker };
-	struct batch_change bc = { job, &job->world.op,
-		.cm = command_unregister(job->cl, job->opt->broker) };
+	struct batch_change bc;
 
+	batch_change_init(&bc, job);
 	batch_change_run(&bc);
 	if (bc.cm->items[0].state == ITEM_DONE)
 		confirm_unregistered(&bc);
-	return batch_change_end(&bc, &form);
+	return batch_change_end(&bc);
 }
 
 const struct batch_command cmd_unregister = {
@@ -149,5 +146,6 @@ const struct batch_command cmd_unregister = {
 	.table_fields = (const char *const[]){ "broker", "action", "registered", "error", NULL },
 	.asks_alone = ASK_FENCED | ASK_DISKS, /* log dirs show the topics that are not listed */
 	.parts = WORLD_DELETIONS | WORLD_GATE,
+	.change = &unregistration,
 	.act = unregister,
 };

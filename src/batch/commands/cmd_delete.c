@@ -184,7 +184,6 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 			json_push(
 				list, finding_of(severity_name(fi->severity), fi->kind, fi->text));
 	}
-	json_put(out, "topic", json_text(it->topic));
 	json_put(out, "way", json_text("api"));
 	json_put(out, "partitions", batch_count(is_in, it->n_partitions));
 	json_put(out, "replicas", batch_count(is_in, it->n_replicas));
@@ -429,16 +428,17 @@ static bool follow(struct batch_change *bc)
 	return pr.n_open > 0;
 }
 
+static const struct batch_change_form form = { &command_delete_topics, "would-delete", "requested",
+	"already-queued", .fill = fill };
+
 static int act(struct batch_job *job)
 {
-	static const struct batch_change_form form = { "would-delete", "requested",
-		"already-queued", fill };
 	struct batch_change bc;
 	bool is_in_progress;
 	int status;
 
 	job->lacks_configs = false; /* the check warns of it, and no field depends on a config */
-	batch_change_init(&bc, job, &command_delete_topics);
+	batch_change_init(&bc, job);
 	leave_out_repeats(&bc);
 	add_unlisted(&bc);
 	batch_change_run(&bc);
@@ -447,7 +447,7 @@ static int act(struct batch_job *job)
 	if (!job->opt->execute && bc.op->change->findings.n_errors == 0)
 		delete_say_dry_run(job, bc.cm);
 	is_in_progress = job->opt->wait && !bc.is_refused && follow(&bc);
-	status = batch_change_end(&bc, &form);
+	status = batch_change_end(&bc);
 	return status == EXIT_DONE && is_in_progress ? EXIT_IN_PROGRESS : status;
 }
 
@@ -465,5 +465,6 @@ const struct batch_command cmd_delete = {
 	.remembers = true,
 	.reads_config = may_be_tiered,
 	.parts = WORLD_DELETIONS | WORLD_GATE,
+	.change = &form,
 	.act = act,
 };

@@ -48,7 +48,11 @@ int command_item_cmp(const void *a, const void *b)
 		return (uint32_t)x->broker < (uint32_t)y->broker ? -1 : 1;
 	if (order == 0)
 		order = ids_cmp(&x->partition, &y->partition);
-	return order == 0 && x->setting != NULL ? strcmp(x->setting, y->setting) : order;
+	if (order == 0 && x->setting != NULL)
+		order = strcmp(x->setting, y->setting);
+	if (order == 0 && x->consumer_group != NULL)
+		order = strcmp(x->consumer_group, y->consumer_group);
+	return order;
 }
 
 struct command_item *command_add(struct command *cm, const char *topic, int32_t partition,

@@ -53,6 +53,15 @@ static const struct record_member item_members[] = {
 	{ 0 },
 };
 
+static const struct record_member key_members[] = {
+	{ "partition", INT32, .offset = offsetof(struct record_item, partition), -1, 0, INT32_MAX },
+	{ "broker", INT32, .offset = offsetof(struct record_item, broker), -1, 0, INT32_MAX },
+	{ "topic_id", EXTRA, .offset = offsetof(struct record_item, topic_id) },
+	{ "setting", EXTRA, .offset = offsetof(struct record_item, setting) },
+	{ "group", EXTRA, .offset = offsetof(struct record_item, consumer_group) },
+	{ 0 },
+};
+
 static const struct record_member finding_members[] = {
 	{ "severity", SEVERITY, .offset = offsetof(struct finding, severity) },
 	{ "kind", TEXT, .offset = offsetof(struct finding, kind) },
@@ -101,12 +110,18 @@ static void each_text_in(void *base, const struct record_member *m, void (*fn)(c
 			fn((void *)((char *)base + m->offset));
 }
 
+static void each_text_of_item(struct record_item *it, void (*fn)(const char **))
+{
+	each_text_in(it, item_members, fn);
+	each_text_in(it, key_members, fn);
+}
+
 static void each_text(struct record *re, void (*fn)(const char **))
 {
 	each_text_in(re, top_members, fn);
 	each_text_in(&re->who, user_members, fn);
 	for (size_t i = 0; i < re->n_items; i++)
-		each_text_in(&re->items[i], item_members, fn);
+		each_text_of_item(&re->items[i], fn);
 	for (size_t i = 0; i < re->n_findings; i++)
 		each_text_in(&re->findings[i], finding_members, fn);
 }
@@ -140,7 +155,7 @@ void record_append(struct record *re, const struct record *part)
 		mem_realloc_array(re->items, re->n_items + part->n_items + 1, sizeof(*re->items));
 	for (size_t i = 0; i < part->n_items; i++) {
 		re->items[re->n_items] = part->items[i];
-		each_text_in(&re->items[re->n_items++], item_members, copy_text);
+		each_text_of_item(&re->items[re->n_items++], copy_text);
 	}
 	re->findings = mem_realloc_array(
 		re->findings, re->n_findings + part->n_findings + 1, sizeof(*re->findings));
@@ -263,8 +278,12 @@ json_t *record_json(const struct record *re)
 
 	for (size_t i = 0; record_fields[i] != NULL; i++) /* fixes the order */
 		json_put(obj, record_fields[i], json_null());
-	for (size_t i = 0; i < re->n_items; i++)
-		json_push(items, put_members(json_object(), &re->items[i], item_members));
+	for (size_t i = 0; i < re->n_items; i++) {
+		const struct record_item *it = &re->items[i];
+		json_t *item = put_members(json_object(), it, item_members);
+
+		json_push(items, it->has_key ? put_members(item, it, key_members) : item);
+	}
 	for (size_t i = 0; i < re->n_findings; i++)
 		json_push(findings, put_members(json_object(), &re->findings[i], finding_members));
 	json_put(obj, "v", json_integer(re->is_format_2 ? 2 : 1));
@@ -414,9 +433,12 @@ static bool read_parts(const json_t *obj, struct record *re, struct err *err)
 	re->items = re->n_items > 0 ? mem_array(re->n_items, sizeof(*re->items)) : NULL;
 	for (size_t i = 0; i < re->n_items; i++) {
 		struct record_item *it = &re->items[i];
+		const json_t *item = json_array_get(items, i);
 
-		it->partitions = it->replicas = it->size_bytes = -1;
-		if (!read_members(json_array_get(items, i), it, item_members, err))
+		it->partitions = it->replicas = it->size_bytes = it->partition = it->broker = -1;
+		it->has_key = json_object_get(item, "partition") != NULL;
+		if (!read_members(item, it, item_members, err) ||
+			(it->has_key && !read_members(item, it, key_members, err)))
 			return err_wrap(err, "items[%zu]", i);
 		if (it->topic == NULL)
 			it->topic = mem_strdup("");

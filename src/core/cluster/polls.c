@@ -7,14 +7,23 @@
 #include "base/mem.h"
 #include "core/cluster/cluster.h"
 
+static int name_cmp(const char *a, const char *b)
+{
+	return a == b ? 0 : strcmp(a ? a : "", b ? b : "");
+}
+
 int poll_subject_cmp(const void *a, const void *b)
 {
 	const struct poll_subject *x = a, *y = b;
-	int by_topic = strcmp(x->topic ? x->topic : "", y->topic ? y->topic : "");
 
 	if (x->broker != y->broker)
 		return x->broker < y->broker ? -1 : 1;
-	return by_topic ? by_topic : (x->partition > y->partition) - (x->partition < y->partition);
+
+	int order = name_cmp(x->consumer_group, y->consumer_group);
+
+	if (order == 0)
+		order = name_cmp(x->topic, y->topic);
+	return order ? order : (x->partition > y->partition) - (x->partition < y->partition);
 }
 
 void poll_subjects_fill(struct poll_subjects *subjects, const struct poll_subject *v, size_t n)
@@ -30,6 +39,7 @@ void poll_subjects_fill(struct poll_subjects *subjects, const struct poll_subjec
 	for (size_t i = 0; i < n_valid; i++) {
 		if (n_kept == 0 || poll_subject_cmp(&copy[n_kept - 1], &copy[i]) != 0) {
 			copy[n_kept] = copy[i];
+			copy[n_kept].consumer_group = mem_strdup_or_null(copy[i].consumer_group);
 			copy[n_kept++].topic = mem_strdup_or_null(copy[i].topic);
 		}
 		copy[n_kept - 1].hot_until =
@@ -51,8 +61,10 @@ void poll_subjects_fill_topics(struct poll_subjects *subjects, const char *const
 
 void poll_subjects_fini(struct poll_subjects *subjects)
 {
-	while (subjects->n > 0)
+	while (subjects->n > 0) {
 		mem_free(&subjects->v[--subjects->n].topic);
+		mem_free(&subjects->v[subjects->n].consumer_group);
+	}
 	mem_free(&subjects->v);
 }
 

@@ -9,13 +9,7 @@
 #include "view/changes/appraisal_text.h"
 #include "view/changes/finding_text.h"
 
-enum {
-	SHORT_LIST = 6,
-	FINDINGS_SHOWN = 4,
-	DETAIL_COLUMNS = 16,
-	TWO_RATES_COLUMNS = 24,
-	NUMBERS_COLUMNS = 46
-};
+enum { SHORT_LIST = 6, FINDINGS_SHOWN = 4, DETAIL_COLUMNS = 16, NUMBERS_COLUMNS = 46 };
 
 /* All that one page is made of. */
 struct confirm_page {
@@ -67,8 +61,8 @@ static void put_items(struct confirm_page *cp)
 	       rest = cp->cm->items[0].detail != NULL ? DETAIL_COLUMNS : NUMBERS_COLUMNS;
 	size_t columns;
 
-	if (cp->cm->ops == &command_set_throttles)
-		rest = TWO_RATES_COLUMNS;
+	if (cp->cm->ops->detail_columns > 0)
+		rest = cp->cm->ops->detail_columns;
 	columns = name_columns(cp->cm, room > rest ? room - rest : 0);
 
 	for (size_t i = 0; i < cp->cm->n_items; i++) {
@@ -168,7 +162,7 @@ static size_t put_findings(struct confirm_page *cp, enum severity sv, const char
 	if (n > most)
 		page_text(cp->pg, sv == SEVERITY_WARNING ? "!" : "",
 			arena_printf(cp->ar, "%zu more. Press Esc, then %s to see all.", n - most,
-				cp->cm->ops->key),
+				cp->cm->key),
 			CELL_DIM);
 	if (n > 0 && most == SIZE_MAX)
 		page_gap(cp->pg);
@@ -197,8 +191,8 @@ static const char *put_check(struct confirm_page *cp)
 
 	put_alert(cp, "NOT SENT", cg->refused);
 	put_alert(cp,
-		arena_printf(cp->ar, "CHANGED since you pressed %s. Nothing was sent.",
-			cp->cm->ops->key),
+		arena_printf(
+			cp->ar, "CHANGED since you pressed %s. Nothing was sent.", cp->cm->key),
 		cg->difference.s);
 	errors = put_findings(cp, SEVERITY_ERROR, "ERRORS");
 	warnings = put_findings(cp, SEVERITY_WARNING, "WARNINGS");

@@ -13,6 +13,7 @@
 #include "core/change/intents.h"
 #include "core/change/move_commands.h"
 #include "core/change/port_write.h"
+#include "core/change/undo.h"
 #include "core/cluster/outcome.h"
 #include "core/pattern/policy.h"
 #include "tests/lib/fixture.h"
@@ -37,6 +38,8 @@ struct gate_bench {
 	const struct change *cg;
 	struct intents index;
 	struct strbuf journal, sent;
+	struct record *last;    /* as read from the journal */
+	struct request request; /* the last one, without its items */
 	struct outcome *answer; /* to the last request */
 };
 
@@ -52,13 +55,12 @@ static bool write_record(void *ctx, const struct record *re, struct err *err)
 {
 	struct gate_bench *be = ctx;
 	size_t at = be->journal.len;
-	struct record *back;
 
 	record_write(re, &be->journal);
 	assert_true(re->n_items <= RECORD_PART_MAX);
-	assert_true(record_read(be->journal.s + at, be->journal.len - at, &back, err));
-	intents_take(&be->index, back);
-	record_free(&back);
+	record_free(&be->last);
+	assert_true(record_read(be->journal.s + at, be->journal.len - at, &be->last, err));
+	intents_take(&be->index, be->last);
 	return true;
 }
 
@@ -68,6 +70,7 @@ static bool send_request(void *ctx, const struct request *rq, struct err *err)
 
 	assert_non_null(intents_find(&be->index, rq->id));
 	assert_int_equal(rq->to, rq->broker == BROKER_NONE ? TO_CONTROLLER : TO_BROKER);
+	be->request = *rq;
 	be->answer = outcome_new(rq->id, rq->n);
 	strbuf_printf(&be->sent, "to %d:", rq->broker);
 	for (size_t i = 0; i < rq->n; i++) {
@@ -112,6 +115,7 @@ static int tear_down(void **state)
 
 	gate_free(&be->gate);
 	outcome_free(&be->answer);
+	record_free(&be->last);
 	intents_fini(&be->index);
 	strbuf_fini(&be->journal);
 	strbuf_fini(&be->sent);
@@ -127,7 +131,9 @@ static const struct command *begin(
 	struct command_facts fa = facts(be);
 	struct command *cm = command_new(ops);
 
-	ops->select(cm, &fa, topic != NULL ? cluster_topic_find(fa.cl, topic) : NULL, false);
+	ops->select(cm, &fa,
+		&(struct command_subject){
+			.topic = topic != NULL ? cluster_topic_find(fa.cl, topic) : NULL });
 	assert_true(gate_begin(be->gate, cm));
 	return cm;
 }
@@ -685,6 +691,143 @@ static void the_throttles_of_an_open_run_are_left_alone(void **state)
 	assert_non_null(strstr(err.text, "Run drain-1"));
 }
 
+static void a_request_has_the_polls_and_the_time_of_its_command(void **state)
+{
+	struct gate_bench *be = *state;
+	struct command *cm = command_new(&command_reassign_partitions);
+
+	reassign(be, cm, 0, 4);
+	reassign(be, cm, 1, 4);
+	submit(be, cm);
+	assert_int_equal(be->request.refreshes, ASK_METADATA | ASK_TOPICS);
+	assert_int_equal(be->request.timeout_ms, 15000 + 2 * 50);
+}
+
+static void items_of_two_consumer_groups_differ(void **state)
+{
+	struct command_item a = { .topic = "orders", .consumer_group = "audit" }, b = a;
+
+	assert_int_equal(command_item_cmp(&a, &b), 0);
+	b.consumer_group = "billing";
+	assert_true(command_item_cmp(&a, &b) < 0);
+}
+
+/* ---- undo ---- */
+
+/* The same command, with keys in the journal. */
+static struct command *with_keys(const struct command_ops *ops)
+{
+	static struct command_ops copy;
+
+	copy = *ops;
+	copy.has_no_keys = false;
+	return command_new(&copy);
+}
+
+/* Broker 1 has the rate 1000, and no follower rate. */
+static void set_rates(struct gate_bench *be, struct command *cm, enum outcome_code code)
+{
+	command_add_rate(cm, facts(be).cl, 1, THROTTLE_LEADER_RATE, "7000");
+	command_add_rate(cm, facts(be).cl, 1, THROTTLE_FOLLOWER_RATE, "8000");
+	submit(be, cm);
+	answer(be, code);
+	fixture_znode(be->fx, "/config/brokers/1",
+		"{\"version\":1,\"config\":{\"" RATE "\":\"7000\",\"" FOLLOWER_RATE
+		"\":\"8000\"}}");
+}
+
+static struct command *undo_last(struct gate_bench *be, struct err *err)
+{
+	const struct record *records[] = { be->last };
+
+	return command_undo(&command_set_throttles, records, 1, be->cg->id, facts(be).cl, err);
+}
+
+static void an_undo_sends_the_previous_values_from_the_journal(void **state)
+{
+	struct gate_bench *be = *state;
+
+	set_rates(be, with_keys(&command_set_throttles), OUTCOME_DONE);
+	strbuf_clear(&be->sent);
+	submit(be, undo_last(be, NULL));
+	assert_string_equal(be->sent.s, "to 1: broker 1 " FOLLOWER_RATE "; broker 1 " RATE ";");
+	assert_null(be->cg->cm->items[0].after);
+	assert_string_equal(be->cg->cm->items[1].setting, RATE);
+	assert_string_equal(be->cg->cm->items[1].after, "1000");
+}
+
+static void an_undo_leaves_a_value_that_has_changed_since(void **state)
+{
+	struct gate_bench *be = *state;
+
+	set_rates(be, with_keys(&command_set_throttles), OUTCOME_DONE);
+	fixture_znode(be->fx, "/config/brokers/1", CONFIG(RATE, "7000"));
+
+	struct command *cm = undo_last(be, NULL);
+
+	assert_int_equal(cm->n_items, 1);
+	assert_string_equal(cm->left_out[0].setting, FOLLOWER_RATE);
+	assert_string_equal(cm->left_out[0].reason, "throttle-changed");
+	command_free(&cm);
+}
+
+static void a_removed_list_is_set_again_unless_its_topic_was_recreated(void **state)
+{
+	struct gate_bench *be = *state;
+	struct command *cm = with_keys(&command_set_throttles);
+	const struct follower_edit edit = { .remove = &(struct replica_name){ NULL, 0, 4 },
+		.n_remove = 1 };
+
+	fixture_znode(be->fx, "/config/topics/orders", CONFIG(FOLLOWERS, "0:4"));
+	command_add_followers(cm, facts(be).cl, "orders", &edit);
+	submit(be, cm);
+	answer(be, OUTCOME_DONE);
+	fixture_znode(be->fx, "/config/topics/orders", CONFIG(LIST, "0:1"));
+	cm = undo_last(be, NULL);
+	assert_int_equal(cm->n_items, 1);
+	assert_string_equal(cm->items[0].after, "0:4");
+	command_free(&cm);
+	fixture_children(be->fx, "/brokers/topics", (const char *const[]){ NULL });
+	fixture_children(be->fx, "/brokers/topics", (const char *const[]){ "orders", NULL });
+	fixture_znode(be->fx, ORDERS, "{\"version\":1,\"partitions\":{\"0\":[1,2]}}");
+	cm = undo_last(be, NULL);
+	assert_string_equal(cm->left_out[0].reason, "recreated");
+	command_free(&cm);
+}
+
+static void a_refused_change_has_no_undo(void **state)
+{
+	struct gate_bench *be = *state;
+	struct err err = { 0 };
+
+	set_rates(be, with_keys(&command_set_throttles), OUTCOME_REFUSED);
+	assert_null(undo_last(be, &err));
+	assert_int_equal(err.code, ERR_NOT_FOUND);
+}
+
+static void a_change_of_another_cluster_has_no_undo(void **state)
+{
+	struct gate_bench *be = *state;
+	struct err err = { 0 };
+
+	set_rates(be, with_keys(&command_set_throttles), OUTCOME_DONE);
+	mem_free(&be->last->cluster_id);
+	be->last->cluster_id = mem_strdup("another");
+	assert_null(undo_last(be, &err));
+	assert_non_null(strstr(err.text, "this cluster"));
+}
+
+static void released_commands_write_no_keys_and_have_no_undo(void **state)
+{
+	struct gate_bench *be = *state;
+	struct err err = { 0 };
+
+	set_rates(be, command_new(&command_set_throttles), OUTCOME_DONE);
+	assert_null(strstr(be->journal.s, "\"setting\""));
+	assert_null(undo_last(be, &err));
+	assert_int_equal(err.code, ERR_REFUSED);
+}
+
 #define CLAIM(fn) cmocka_unit_test_setup_teardown(fn, set_up, tear_down)
 
 UNIT_MAIN()
@@ -723,6 +866,14 @@ UNIT_MAIN()
 		CLAIM(our_own_removal_does_not_make_the_other_throttles_new),
 		CLAIM(an_election_has_a_format_that_the_first_release_skips),
 		CLAIM(a_large_election_is_journaled_in_parts),
+		CLAIM(a_request_has_the_polls_and_the_time_of_its_command),
+		CLAIM(items_of_two_consumer_groups_differ),
+		CLAIM(an_undo_sends_the_previous_values_from_the_journal),
+		CLAIM(an_undo_leaves_a_value_that_has_changed_since),
+		CLAIM(a_removed_list_is_set_again_unless_its_topic_was_recreated),
+		CLAIM(a_refused_change_has_no_undo),
+		CLAIM(a_change_of_another_cluster_has_no_undo),
+		CLAIM(released_commands_write_no_keys_and_have_no_undo),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

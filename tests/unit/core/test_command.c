@@ -39,7 +39,7 @@ static struct world *world_new(const struct command_ops *kind)
 	policy_init(&w->po);
 	w->cm = command_new(kind);
 	if (kind == &command_move_controller)
-		kind->select(w->cm, &(struct command_facts){ .cl = fixture_cluster(w->fx) }, NULL, true);
+		kind->select(w->cm, &(struct command_facts){ .cl = fixture_cluster(w->fx) }, &(struct command_subject){ NULL });
 	return w;
 }
 
@@ -141,11 +141,24 @@ static void every_command_has_a_name_and_a_danger_level(void **state)
 	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++) {
 		assert_ptr_equal(command_ops_find(all[i]->name), all[i]);
 		assert_in_range(all[i]->danger, DANGER_REVERSIBLE, DANGER_DESTROYS);
-		assert_true(all[i]->key && all[i]->view && all[i]->noun && all[i]->done && all[i]->done_long);
+		assert_true(all[i]->view && all[i]->noun && all[i]->done);
+		assert_true(!all[i]->inverse || all[i]->inverse->obstacle);
 	}
 	assert_int_equal(command_ops_find("delete-topics")->danger, DANGER_DESTROYS);
 	assert_int_equal(command_ops_find("mark-topics")->danger, DANGER_DESTROYS);
 	assert_int_equal(command_ops_find("move-controller")->danger, DANGER_DESTROYS);
+}
+
+static void a_poll_has_each_consumer_group_once(void **state)
+{
+	const struct poll_subject v[] = { { .consumer_group = "billing" }, { .consumer_group = "audit" }, { .consumer_group = "billing" } };
+	struct poll_subjects subjects = { 0 };
+
+	poll_subjects_fill(&subjects, v, 3);
+	assert_int_equal(subjects.n, 2);
+	assert_string_equal(subjects.v[0].consumer_group, "audit");
+	assert_ptr_not_equal(subjects.v[0].consumer_group, v[1].consumer_group);
+	poll_subjects_fini(&subjects);
 }
 
 static void typed(struct world *w, const char *first, const char *second)
@@ -1032,6 +1045,7 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_topic_is_in_a_command_once_and_sorted),
 		cmocka_unit_test(it_is_described_in_one_line),
+		cmocka_unit_test(a_poll_has_each_consumer_group_once),
 		cmocka_unit_test(every_command_has_a_name_and_a_danger_level),
 		cmocka_unit_test(one_topic_wants_its_name_and_several_their_count),
 		cmocka_unit_test(many_topics_or_partitions_want_the_clusters_name_too),

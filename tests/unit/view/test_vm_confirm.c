@@ -48,7 +48,7 @@ static void begin(struct bench *be)
 		};
 	}
 	be->found[41] = (struct finding){ .severity = SEVERITY_WARNING, .kind = "last-writes", .topic = be->names[40], .text = written };
-	be->cm = (struct command){ .ops = &command_delete_topics, .items = be->topics, .n_items = 60 };
+	be->cm = (struct command){ .ops = &command_delete_topics, .items = be->topics, .n_items = 60, .key = "D" };
 	be->cg = (struct change){ .step = CHANGE_CONFIRMING, .cm = &be->cm };
 	strbuf_init(&be->cg.difference);
 	be->cg.findings = (struct findings){ .v = be->found, .n = 60, .n_warnings = 60, .words = { .title = "Delete", .warning = "This can't be undone." } };

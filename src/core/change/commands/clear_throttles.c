@@ -73,7 +73,7 @@ static void add_throttle(struct command *cm, const struct command_facts *fa,
 }
 
 static void select_leftover(
-	struct command *cm, const struct command_facts *fa, const struct topic *tp, bool by_hand)
+	struct command *cm, const struct command_facts *fa, const struct command_subject *subject)
 {
 	struct throttles all = throttles_of(fa->cl);
 	struct ids recent = { NULL, 0 }, needed = { NULL, 0 };
@@ -183,7 +183,7 @@ static void check(struct check *ck)
 	struct command *now = ck->own = command_new(ck->cm->ops);
 
 	now->is_partly_sent = ck->cm->is_partly_sent;
-	select_leftover(now, ck->fa, NULL, false);
+	select_leftover(now, ck->fa, NULL);
 	check_controller(ck, "get the request");
 	check_items(ck, check_throttle, "There is no leftover throttle that can be removed now.");
 	check_ages(ck);
@@ -227,11 +227,11 @@ const struct command_ops command_clear_throttles = {
 	.refreshes = ASK_SETTINGS | ASK_TOPIC_CONFIGS | ASK_DISKS,
 	.needs_order = true, /* without its lists, a rate would no longer count as leftover */
 	.can_deselect = true,
-	.key = "C",
+	.inverse = &command_set_throttles,
+	.has_no_keys = true,
 	.view = "throttles",
 	.noun = "throttle",
 	.done = "removed",
-	.done_long = "removed",
 	.select = select_leftover,
 	.check = check,
 	.words = words,

@@ -5,12 +5,15 @@
 #include "deletion_check.h"
 
 static void select_topic(
-	struct command *cm, const struct command_facts *fa, const struct topic *tp, bool by_hand)
+	struct command *cm, const struct command_facts *fa, const struct command_subject *subject)
 {
+	const struct topic *tp = subject->topic;
+	bool by_hand = subject->by_hand;
 	struct command_item *it = command_add_topic(cm, fa->cl, tp->name, by_hand);
 	enum choice_why why = choice_may(fa->po, tp, by_hand);
 
-	if (why != CHOICE_OK)
+	/* For a single topic, the check gives the reason as an error. */
+	if (why != CHOICE_OK && !subject->is_under_cursor)
 		command_leave_out(it, why == CHOICE_QUEUED ? ITEM_NOT_NEEDED : ITEM_EXCLUDED,
 			choice_why_word(why),
 			choice_why_text(cm->text, fa->po, tp->name, by_hand, why));
@@ -63,7 +66,9 @@ static bool is_immediate(const struct command_ops *ops, const struct cluster *cl
 
 const char *command_done(const struct command_ops *ops, const struct cluster *cl, bool is_long)
 {
-	return is_immediate(ops, cl) ? TEXT_DELETED : is_long ? ops->done_long : ops->done;
+	if (is_immediate(ops, cl))
+		return TEXT_DELETED;
+	return is_long && ops->done_long != NULL ? ops->done_long : ops->done;
 }
 
 const char *command_answer_text(
@@ -88,7 +93,6 @@ const struct command_ops command_delete_topics = {
 	.api = REQUEST_DELETE_TOPICS,
 	.deletes_topics = true,
 	.fallback = &command_mark_topics,
-	.key = "D",
 	.view = "deletions",
 	.opens_view = true,
 	.noun = "topic",

@@ -101,12 +101,18 @@ static void select_topic(
 }
 
 static void select_partitions(
-	struct command *cm, const struct command_facts *fa, const struct topic *tp, bool by_hand)
+	struct command *cm, const struct command_facts *fa, const struct command_subject *subject)
 {
-	if (tp != NULL)
-		select_topic(cm, fa->cl, tp, true);
-	for (size_t i = 0; tp == NULL && i < fa->cl->n_topics; i++)
+	if (subject->topic != NULL)
+		select_topic(cm, fa->cl, subject->topic, true);
+	for (size_t i = 0; subject->topic == NULL && i < fa->cl->n_topics; i++)
 		select_topic(cm, fa->cl, fa->cl->topics[i], false);
+}
+
+static bool is_offered(const struct cluster *cl, const struct command_subject *subject)
+{
+	return topic_count(subject->topic ? &subject->topic->counts : &cl->totals,
+		       PT_NOT_PREFERRED) > 0;
 }
 
 /* NULL: the partition no longer exists, or it prefers another broker than when it was selected. */
@@ -208,11 +214,10 @@ const struct command_ops command_elect_leaders = {
 	.api = REQUEST_ELECT_LEADERS,
 	.group = 500,
 	.refreshes = ASK_METADATA | ASK_TOPICS,
-	.key = "E",
 	.view = "topics",
 	.noun = "leader",
 	.done = "elected",
-	.done_long = "elected",
+	.is_offered = is_offered,
 	.select = select_partitions,
 	.check = check,
 	.words = words,

@@ -69,7 +69,6 @@ const struct command_ops command_mark_topics = {
 	.to_zookeeper = true,
 	.group = 1,
 	.deletes_topics = true,
-	.key = "D",
 	.view = "deletions",
 	.opens_view = true,
 	.noun = "topic",

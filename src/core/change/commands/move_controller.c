@@ -8,7 +8,7 @@
 #define NO_CONTROLLER "After an election no broker could work as the controller"
 
 static void select_controller(
-	struct command *cm, const struct command_facts *fa, const struct topic *tp, bool by_hand)
+	struct command *cm, const struct command_facts *fa, const struct command_subject *subject)
 {
 	command_add(cm, "", PARTITION_NONE, BROKER_NONE, NULL)->identity =
 		fa->cl->zk.controller_term;
@@ -141,12 +141,10 @@ const struct command_ops command_move_controller = {
 	.api = REQUEST_DELETE_CONTROLLER,
 	.to_zookeeper = true,
 	.group = 1,
-	.key = "a",
 	.view = "deletions",
 	.opens_view = true,
 	.noun = "request",
 	.done = "done",
-	.done_long = "done",
 	.summary[OUTCOME_DONE] = "/controller is deleted, and the brokers elect a controller",
 	.summary[OUTCOME_REFUSED] = "The controller was not moved",
 	.summary[OUTCOME_UNKNOWN] = "OUTCOME UNKNOWN: /controller may be deleted",

@@ -98,11 +98,9 @@ const struct command_ops command_reassign_partitions = {
 	.item_ms =
 		50, /* the controller writes several znodes for each partition before it answers */
 	.refreshes = ASK_METADATA | ASK_TOPICS,
-	.key = "R",
 	.view = "moves",
 	.noun = "partition",
 	.done = "submitted",
-	.done_long = "submitted",
 	.check = check,
 	.words = words,
 	.obstacle = obstacle,

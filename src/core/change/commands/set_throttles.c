@@ -170,11 +170,12 @@ const struct command_ops command_set_throttles = {
 		ASK_SETTINGS | ASK_TOPIC_CONFIGS | ASK_DISKS, /* a run measures a rate's effect */
 	.is_per_broker = true,
 	.can_deselect = true,
-	.key = "t",
+	.inverse = &command_set_throttles,
+	.has_no_keys = true,
+	.detail_columns = 24, /* two rates */
 	.view = "throttles",
 	.noun = "throttle",
 	.done = "changed",
-	.done_long = "changed",
 	.check = check_obstacles,
 	.words = words,
 	.obstacle = obstacle,

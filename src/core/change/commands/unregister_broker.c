@@ -3,6 +3,7 @@
  * Removes the registration of a retired broker from a KRaft cluster. Kafka checks nothing: it also
  * removes a running broker, which then doesn't register again.
  */
+#include "base/typed.h"
 #include "core/change/check.h"
 #include "core/cluster/unlisted.h"
 
@@ -18,9 +19,19 @@ static const struct endpoint *own_address(const struct cluster *cl, const struct
 	return own;
 }
 
-struct command *command_unregister(const struct cluster *cl, int32_t broker)
+static bool is_offered(const struct cluster *cl, const struct command_subject *subject)
 {
-	struct command *cm = command_new(&command_unregister_broker);
+	const struct broker *br = cluster_broker_find(cl, typed_number(subject->name, SIZE_MAX));
+
+	return behaviour_of(cl)->keeps_registrations && br != NULL && !br->up;
+}
+
+/* The subject is a broker id, which the cluster may not have. */
+static void select_broker(
+	struct command *cm, const struct command_facts *fa, const struct command_subject *subject)
+{
+	const struct cluster *cl = fa->cl;
+	int32_t broker = typed_number(subject->name, SIZE_MAX);
 	struct command_item *it = command_add(cm, "", PARTITION_NONE, BROKER_NONE, NULL);
 	struct retired_broker *retired = arena_alloc(cm->text, sizeof(*retired));
 	const struct endpoint *address = own_address(cl, cluster_broker_find(cl, broker));
@@ -34,7 +45,6 @@ struct command *command_unregister(const struct cluster *cl, int32_t broker)
 	it->retired = retired;
 	it->name = arena_printf(cm->text, "broker %d", broker);
 	it->detail = address ? it->before : "";
-	return cm;
 }
 
 static void check_data(struct check *ck)
@@ -217,11 +227,11 @@ const struct command_ops command_unregister_broker = {
 	.api = REQUEST_UNREGISTER_BROKER,
 	.group = 1,
 	.refreshes = ASK_FENCED,
-	.key = "U",
 	.view = "brokers",
 	.noun = "broker",
 	.done = "unregistered",
-	.done_long = "unregistered",
+	.is_offered = is_offered,
+	.select = select_broker,
 	.check = check,
 	.words = words,
 	.evidence = evidence,

@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Turns the outcomes of a change in the journal into the items of its inverse. */
+#include "core/change/undo.h"
+
+#include "base/err.h"
+#include "core/change/check.h"
+#include "core/cluster/outcome.h"
+
+void undo_put_key(struct record_item *out, const struct command_item *it)
+{
+	out->has_key = true;
+	out->identity = it->identity;
+	out->topic_id = it->identity.topic_id[0] != '\0' ? it->identity.topic_id : NULL;
+	out->partition = it->partition;
+	out->broker = it->broker;
+	out->setting = it->setting;
+	out->consumer_group = it->consumer_group;
+}
+
+static const char *copy(struct command *cm, const char *text)
+{
+	return text != NULL ? arena_strdup(cm->text, text) : NULL;
+}
+
+static void add_inverse(struct command *cm, const struct cluster *cl, const struct record_item *was)
+{
+	struct command_item it = command_item_of(
+		cm, cl, (struct replica_name){ was->topic, was->partition, was->broker });
+	struct identity topic = was->identity;
+
+	str_printf(
+		topic.topic_id, sizeof(topic.topic_id), "%s", was->topic_id ? was->topic_id : "");
+	it.name = copy(cm, record_item_name(was));
+	it.setting = copy(cm, was->setting);
+	it.consumer_group = copy(cm, was->consumer_group);
+	it.before = copy(cm, was->after);
+	it.after = copy(cm, was->before);
+	it.detail = arena_printf(cm->text, "%s -> %s", it.before ? it.before : "not set",
+		it.after ? it.after : "not set");
+	if (identity_differs(&it.identity, &topic))
+		command_leave_out(&it, ITEM_EXCLUDED, "recreated",
+			"The topic was deleted and recreated after the change.");
+	else if (str_same(it.after, SETTING_HIDDEN))
+		command_leave_out(&it, ITEM_EXCLUDED, "unread", "The previous value is unknown.");
+	command_append(cm, cl, &it);
+}
+
+static bool add_record(
+	struct command *cm, const struct cluster *cl, const struct record *re, struct err *err)
+{
+	if (cl->cluster_id == NULL || !str_same(re->cluster_id, cl->cluster_id))
+		return err_set(err, ERR_REFUSED,
+			"The journal doesn't show that the change was made in this cluster.");
+	for (const struct record_item *it = re->items; it < re->items + re->n_items; it++) {
+		if (record_ops(re)->inverse != cm->ops || !it->has_key)
+			return err_set(err, ERR_REFUSED, "%s can't undo a change of %s.",
+				cm->ops->name, re->command ? re->command : "an unknown command");
+		if (it->outcome == OUTCOME_DONE || it->outcome == OUTCOME_UNKNOWN)
+			add_inverse(cm, cl, it);
+	}
+	return true;
+}
+
+struct command *command_undo(const struct command_ops *inverse, const struct record *const *records,
+	size_t n, uint64_t id, const struct cluster *cl, struct err *err)
+{
+	struct command *cm = command_new(inverse);
+	bool is_ok = true;
+
+	for (size_t i = 0; is_ok && i < n; i++)
+		if (records[i]->id == id && records[i]->phase == RECORD_OUTCOME)
+			is_ok = add_record(cm, cl, records[i], err);
+	if (is_ok && cm->n_items + cm->n_left_out == 0)
+		is_ok = err_set(err, ERR_NOT_FOUND,
+			"The journal has no executed change with this id. See kafops journal.");
+	if (!is_ok)
+		command_free(&cm);
+	return cm;
+}

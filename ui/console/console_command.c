@@ -1,0 +1,306 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The keys that begin a change: finds the subjects on the screen, and asks for the parameter. */
+#include "ui/console/console.h"
+
+#include <string.h>
+
+#include "base/mem.h"
+#include "base/typed.h"
+#include "core/moves/moves.h"
+#include "ui/views/scr_acts.h"
+#include "view/deletions/deletion_views.h"
+#include "view/overview/overview_views.h"
+
+/* ---- subjects ---- */
+
+struct subject_source {
+	/* Fills in the subject under the cursor; false: there is none. NULL: the whole cluster. */
+	bool (*find)(const struct console *co, struct command_subject *subject);
+	const char *without;   /* the message if there is no subject; may be NULL */
+	bool takes_topics;     /* the selected topics replace the subject */
+	bool takes_partitions; /* only the items of the selected rows stay */
+	bool ends_range;       /* of topics that v has begun */
+	bool ignores_pause;    /* the subject doesn't depend on a row */
+};
+
+/* NULL: the list is empty. */
+static const char *cursor_key(const struct console *co)
+{
+	return tablewin_key(&screens_top(&co->st)->tw, screen_table(screens_top(&co->st)));
+}
+
+/* The list also has rows for controllers. */
+static bool find_broker(const struct console *co, struct command_subject *subject)
+{
+	subject->name = cursor_key(co);
+	return subject->name != NULL &&
+		cluster_broker_find(
+			session_cluster(co->ss), typed_number(subject->name, SIZE_MAX)) != NULL;
+}
+
+/* The opened topic, else the topic under the cursor. */
+static bool find_topic(const struct console *co, struct command_subject *subject)
+{
+	const char *name =
+		console_where(co) & IN_TOPIC ? screens_top(&co->st)->view->arg : cursor_key(co);
+
+	subject->topic = name != NULL ? cluster_topic_find(session_cluster(co->ss), name) : NULL;
+	subject->by_hand = subject->is_under_cursor = true;
+	return subject->topic != NULL;
+}
+
+static bool is_on_not_preferred(const struct console *co, struct command_subject *subject)
+{
+	return str_same(cursor_key(co), "not-preferred");
+}
+
+static bool is_controller_problem(const struct console *co, struct command_subject *subject)
+{
+	const struct screen *sc = screens_top(&co->st);
+
+	return sc->type == &problem_page && problem_page_moves_controller(sc->view);
+}
+
+static const struct subject_source on_cluster = { NULL };
+static const struct subject_source on_broker = { .find = find_broker };
+const struct subject_source on_topics = { find_topic, .takes_topics = true, .ends_range = true };
+static const struct subject_source on_partitions = { find_topic, .takes_partitions = true,
+	.ends_range = true };
+static const struct subject_source on_not_preferred = { is_on_not_preferred,
+	"To elect leaders, press E on the line Not preferred.", .ends_range = true };
+static const struct subject_source on_controller_problem = { is_controller_problem,
+	"moving the controller doesn't solve this problem", .ignores_pause = true };
+
+static const struct command_key command_keys[ACTION_COUNT] = {
+#define CHANGE(id, name, keys, label, where, help, command, subjects) \
+	[ACTION_##id] = { ACTION_##id, &command_##command, &(subjects) },
+#include "ui/terminal/actions.def"
+};
+
+/* For selected topics, the subject is the cluster. */
+static bool find_subject(
+	const struct console *co, const struct subject_source *on, struct command_subject *subject)
+{
+	if (on->find == NULL || (on->takes_topics && choice_count(co->marks) > 0))
+		return true;
+	return on->find(co, subject);
+}
+
+static bool is_offered(const struct console *co, const struct command_key *key)
+{
+	struct command_subject subject = { NULL };
+	bool has_subject = find_subject(co, key->on, &subject);
+
+	if (key->ops->is_offered == NULL) /* an empty list keeps its line of keys */
+		return has_subject || key->on->without == NULL;
+	return has_subject && key->ops->is_offered(session_cluster(co->ss), &subject);
+}
+
+/* ---- from a key to the check ---- */
+
+static void say_missing(struct console *co, const char *topic)
+{
+	console_say(co, true, "%s no longer exists.", console_shortened(co, topic, 50));
+}
+
+static void select_topics(struct console *co, struct command *cm, const char *parameter)
+{
+	struct command_facts fa = operate_facts(&co->world.op);
+	size_t n;
+	struct choice_mark *marks = choice_list(co->marks, &n);
+
+	for (size_t i = 0; i < n; i++) {
+		struct command_subject subject = { cluster_topic_find(fa.cl, marks[i].name),
+			.parameter = parameter, .by_hand = marks[i].by_hand };
+
+		if (subject.topic != NULL)
+			cm->ops->select(cm, &fa, &subject);
+		else
+			say_missing(co, marks[i].name);
+	}
+	mem_free(&marks);
+}
+
+static void keep_selected_partitions(struct console *co, struct command *cm)
+{
+	struct row_places rows = console_selection(co);
+	struct ids partitions = { 0 };
+
+	for (size_t i = 0; i < rows.n; i++)
+		ids_push(&partitions, rows.v[i].partition);
+	command_keep_partitions(cm, &partitions);
+	ids_fini(&partitions);
+}
+
+static void begin(
+	struct console *co, const struct command_key *key, const struct command_subject *subject)
+{
+	struct command_facts fa = operate_facts(&co->world.op);
+	struct command *cm = command_new(key->ops);
+
+	if (key->on->takes_topics && subject->topic == NULL)
+		select_topics(co, cm, subject->parameter);
+	else
+		key->ops->select(cm, &fa, subject);
+	if (key->on->takes_partitions)
+		keep_selected_partitions(co, cm);
+	console_change_begin(co, cm, key->action);
+}
+
+/* The subject is found again, because its topic may have been deleted while the operator typed. */
+static bool take_parameter(struct console *co, const char *text, struct err *err)
+{
+	struct command_subject subject = { .parameter = text };
+
+	if (!co->asking->ops->parameter->is_valid(text, err))
+		return false;
+	if (!find_subject(co, co->asking->on, &subject))
+		return err_set(err, ERR_NOT_FOUND,
+			"The row no longer exists. Nothing was sent. Press Esc.");
+	begin(co, co->asking, &subject);
+	return true;
+}
+
+static void ask_parameter(struct console *co, const struct command_key *key, const char *typed)
+{
+	const struct command_parameter *parameter = key->ops->parameter;
+	struct err err = { 0 };
+
+	co->asking = key;
+	if (*typed == '\0')
+		console_ask(co,
+			(struct ui_question){
+				parameter->question, parameter->help, .answer = take_parameter },
+			"");
+	else if (!take_parameter(co, typed, &err))
+		console_say(co, true, "%s", err.text);
+}
+
+void console_command_start(struct console *co, const struct command_key *key, const char *typed)
+{
+	struct command_subject subject = { NULL };
+
+	if (!key->on->ignores_pause && console_is_frozen(co))
+		return;
+	if (key->on->ends_range)
+		console_range_drop(co);
+	if (key->on->takes_partitions && console_selection(co).n == 0)
+		return;
+
+	bool has_subject = find_subject(co, key->on, &subject);
+
+	if (has_subject && key->ops->parameter != NULL)
+		ask_parameter(co, key, typed);
+	else if (has_subject)
+		begin(co, key, &subject);
+	else if (key->on->without != NULL)
+		console_say(co, false, "%s", key->on->without);
+	else if (key->on->takes_topics && cursor_key(co) != NULL)
+		say_missing(co, cursor_key(co));
+}
+
+bool console_command_act(struct console *co, enum action a, const char *typed)
+{
+	if (command_keys[a].ops != NULL)
+		console_command_start(co, &command_keys[a], typed);
+	return command_keys[a].ops != NULL;
+}
+
+/* ---- the actions for an opened deletion ---- */
+
+void console_acts(struct console *co)
+{
+	struct screen *sc = screens_top(&co->st);
+	const char *key = sc->view->arg;
+	char arg[VIEW_ARG_MAX];
+
+	if (key && sc->type != &scr_acts && str_copyn(arg, sizeof(arg), key, strcspn(key, "#")))
+		screens_push(&co->st, &scr_acts, arg, session_now(co->ss));
+}
+
+/* For the topic of this deletion, even if another topic has its name now. */
+static void begin_marker(struct console *co, const char *topic, const struct identity *id)
+{
+	struct command *cm = command_new(&command_mark_topics);
+	struct command_item *it = command_add_topic(cm, session_cluster(co->ss), topic, true);
+
+	if (it == NULL) {
+		say_missing(co, topic);
+		command_free(&cm);
+		return;
+	}
+	it->identity = *id;
+	console_change_begin(co, cm, ACTION_DELETE);
+}
+
+bool console_acts_enter(struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st);
+	const char *key = cursor_key(co);
+	char topic[DELETION_TOPIC_MAX];
+	struct identity id;
+
+	if (sc->type != &scr_acts || key == NULL)
+		return false;
+	if (str_same(key, SCR_ACTS_CONTROLLER))
+		begin(co, &command_keys[ACTION_MOVE_CONTROLLER], &(struct command_subject){ NULL });
+	else if (str_same(key, SCR_ACTS_MARKER) && deletion_key_parse(sc->view->arg, topic, &id))
+		begin_marker(co, topic, &id);
+	return true;
+}
+
+/* The opened deletion, if it has stray folders. */
+static const struct deletion *opened_strays(const struct console *co)
+{
+	const struct deletion *de =
+		deletion_by_key(co->world.deletions, screens_top(&co->st)->view->arg);
+
+	return de != NULL && de->strays.n > 0 ? de : NULL;
+}
+
+void console_dismiss(struct console *co)
+{
+	const struct deletion *de = opened_strays(co);
+	struct err err = { 0 };
+
+	if (de == NULL) {
+		console_say(co, false, "This deletion has no stray folders to dismiss.");
+		return;
+	}
+	session_dismiss_strays(co->ss, de->topic, de->request_id);
+	screens_pop(&co->st, session_now(co->ss));
+	if (session_save_deletions(co->ss, &err))
+		console_say(co, false, "Dismissed. kafops removed no folder.");
+	else
+		console_say(co, true, "Dismissed only in this console: %s", err.text);
+}
+
+/* ---- the line of keys ---- */
+
+bool console_key_works(const struct console *co, enum action a)
+{
+	const struct screen *sc = screens_top(&co->st);
+	const struct change *cg = co->world.op.change;
+
+	if (command_keys[a].ops != NULL)
+		return is_offered(co, &command_keys[a]);
+	if (a == ACTION_FILTER)
+		return !(sc->type->where &
+			(IN_GOALS | IN_CHECKED | IN_COMMANDS | IN_CANCEL | IN_PROGRESS |
+				IN_REPORT));
+	if (a == ACTION_SELECT_STUCK)
+		return moves_totals(co->world.moves)->by_phase[MOVE_STUCK] > 0;
+	if (a == ACTION_SELECT_ROW)
+		return screen_table(sc)->n_rows > 0;
+	if (a == ACTION_COPY_COMMAND)
+		return sc->type == &problem_page && problem_page_has_command(sc->view);
+	if (a == ACTION_STRAYS_COPY || a == ACTION_STRAYS_DISMISS)
+		return sc->type == &stray_page && opened_strays(co) != NULL;
+	if (a == ACTION_TOGGLE_ITEM)
+		return change_can_deselect(cg);
+	if (a == ACTION_GO_ON)
+		return cg->step == CHANGE_DONE ||
+			(cg->step == CHANGE_CHECKED && cg->findings.n_errors == 0 &&
+				!cg->read_only);
+	return a != ACTION_STOP || cg->step == CHANGE_SENDING;
+}
