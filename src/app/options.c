@@ -348,7 +348,7 @@ bool options_is_command(const char *word)
 }
 
 /* The command of an option that is not known may stand behind it, and then what the option takes is not known. */
-static const char *command_ahead(const struct options *opt, int argc, char **argv, int i)
+static const char *command_ahead(const struct options *opt, int argc, const char *const *argv, int i)
 {
 	if (opt->command != NULL)
 		return opt->command;
@@ -459,7 +459,7 @@ static bool is_only_for_plans(const struct option_row *row)
 	return row->commands != NULL && (str_starts(row->commands, "plan") || str_same(row->commands, "reassign"));
 }
 
-static bool take_option(struct options *opt, int argc, char **argv, int *i, struct err *err)
+static bool take_option(struct options *opt, int argc, const char *const *argv, int *i, struct err *err)
 {
 	const char *arg = argv[*i], *eq = strchr(arg, '=');
 	enum option_id id = option_find(arg, eq != NULL ? (size_t)(eq - arg) : strlen(arg));
@@ -601,7 +601,7 @@ void options_fini(struct options *opt)
 	policy_fini(&opt->policy);
 }
 
-bool options_parse_words(int argc, char **argv, struct options *out, struct err *err)
+bool options_parse_words(int argc, const char *const *argv, struct options *out, struct err *err)
 {
 	bool only_words = false;
 
@@ -642,7 +642,7 @@ static bool take_others(struct options *opt, struct err *err)
 }
 
 /* The error may have come before these words. */
-static void guess_command_and_output(struct options *opt, int argc, char **argv)
+static void guess_command_and_output(struct options *opt, int argc, const char *const *argv)
 {
 	opt->command = command_ahead(opt, argc, argv, 0);
 	for (int i = 1; i < argc; i++)
@@ -650,8 +650,9 @@ static void guess_command_and_output(struct options *opt, int argc, char **argv)
 			opt->output = OUTPUT_NAGIOS;
 }
 
-bool options_parse(int argc, char **argv, struct options *out, struct err *err)
+bool options_parse(int argc, char **words, struct options *out, struct err *err)
 {
+	const char *const *argv = (const char *const *)words;
 	bool is_ok = options_parse_words(argc, argv, out, err);
 
 	if (!is_ok) {

@@ -79,7 +79,7 @@ static void take_topic(struct command_line *ln, const char *name, bool is_option
 }
 
 /* Takes argv[i], and what follows if it is the value of an option. Returns the last index taken. */
-static int take_word(struct command_line *ln, int argc, char **argv, int i)
+static int take_word(struct command_line *ln, int argc, const char *const *argv, int i)
 {
 	bool is_own = ln->is_reassign && str_same(argv[i], "--list");
 	const struct habit *ha = is_own ? NULL : habit_find(argv[i]);
@@ -112,27 +112,17 @@ static int take_word(struct command_line *ln, int argc, char **argv, int i)
 /* The same words, checked as a command line. */
 static bool is_valid(const struct command_line *ln)
 {
-	static char program[] = "kafops", topic[] = "--topic";
-	char **argv = mem_array(ln->n + 5, sizeof(*argv));
+	const char **argv = mem_array(ln->n + 4, sizeof(*argv));
 	struct options opt;
-	struct err err;
+	struct err err = { 0 };
 	bool ok;
-	int argc = 0;
 
-	err_init(&err);
-	argv[argc++] = program;
-	argv[argc++] = mem_strdup(ln->command);
-	for (size_t i = 0; i < ln->n; i++)
-		argv[argc++] = mem_strdup(ln->words[i]);
-	if (ln->topics.len > 0) {
-		argv[argc++] = topic;
-		argv[argc++] = mem_strdup(ln->topics.s);
-	}
-	ok = options_parse_words(argc, argv, &opt, &err);
+	argv[1] = ln->command;
+	memcpy(argv + 2, ln->words, ln->n * sizeof(*argv));
+	argv[ln->n + 2] = "--topic";
+	argv[ln->n + 3] = ln->topics.s;
+	ok = options_parse_words((int)ln->n + (ln->topics.len > 0 ? 4 : 2), argv, &opt, &err);
 	options_fini(&opt);
-	for (int i = 1; i < argc; i++)
-		if (argv[i] != topic)
-			mem_free(&argv[i]);
 	mem_free(&argv);
 	return ok;
 }
@@ -146,7 +136,7 @@ static bool is_unsafe_guess(const struct command_line *ln)
 		!ln->has_topic_word;
 }
 
-bool options_offer(int argc, char **argv, struct err *err)
+bool options_offer(int argc, const char *const *argv, struct err *err)
 {
 	struct command_line ln = { .words = mem_array((size_t)argc * 2 + 1, sizeof(*ln.words)) };
 	struct strbuf text;

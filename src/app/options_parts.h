@@ -15,7 +15,7 @@ bool options_take_profile(struct options *opt, struct err *err);
 void options_each_policy(const struct options *opt, void (*fn)(const char *name, const char *value, const char *set_by, void *ctx), void *ctx);
 
 /* Whether the command line by itself is right, without environment and profile. `out` is the caller's to options_fini either way. */
-bool options_parse_words(int argc, char **argv, struct options *out, struct err *err);
+bool options_parse_words(int argc, const char *const *argv, struct options *out, struct err *err);
 bool options_is_command(const char *word);
 /* Of an option's name or alias. */
 bool options_takes_value(const char *name);
@@ -24,6 +24,6 @@ bool options_takes_value(const char *name);
 bool options_add_dir_size(struct options *opt, const char *value, struct err *err);
 
 /* options_habit.c: after an error of usage. If the line is right once it is written as kafops has it, the error says how. */
-bool options_offer(int argc, char **argv, struct err *err);
+bool options_offer(int argc, const char *const *argv, struct err *err);
 
 #endif
