@@ -40,7 +40,7 @@ static enum goal_kind likely_goal(const struct cluster *cl, const char *origin)
 	size_t colon = strcspn(origin, ":");
 	const struct broker *br = cluster_broker_find(cl, str_number(origin, colon));
 	const struct disk_dir *dir =
-		br && origin[colon] ? disks_dir_find(br->disks, origin + colon + 1, NULL) : NULL;
+		br && origin[colon] ? disks_dir(br->disks, origin + colon + 1) : NULL;
 
 	if (!br)
 		return GOAL_REBALANCE;

@@ -186,6 +186,7 @@ json_t *value_to_json(struct value value);
 /* A getter for a `const char *` member of it->of. The field's `arg` is the member's offset.
  * Without FIELD_BY_TEXT, it sorts in the order of the entities. */
 struct value field_text(const struct item *it);
+struct value field_bool(const struct item *it); /* the same for a `bool` member */
 struct value field_broker_id(const struct item *it);
 
 /* Each of these reads a field of an item, and sets it->arg for that. */

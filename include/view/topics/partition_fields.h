@@ -29,6 +29,8 @@ struct value partition_get_where(const struct item *it);
 /* For batch: each replica with its state and log dir, followed by its future replicas. */
 struct value partition_get_replica_states(const struct item *it);
 
+/* For `style`: dims a row whose state is old or provisional. */
+void partition_style(const struct item *it, struct row *row);
 /* For `enter`: opens the topic of a key such as "orders-3", at that partition. */
 bool partition_enter_topic(const struct view *view, const char *key, struct view_target *to);
 

@@ -2,9 +2,7 @@
 /* Verdicts on partitions and topics (doc/kafka-in-zookeeper.md#health). */
 #include "core/cluster/health.h"
 
-#include <assert.h>
-
-#include "core/cluster/types/ids.h"
+#include "core/cluster/assignment.h"
 
 static bool isr_has(const struct partition *pt, int32_t id)
 {
@@ -57,7 +55,7 @@ uint32_t health_partition(const struct cluster *cl, const struct topic *tp, cons
 	enum know alive = pt->leader >= 0 ? cluster_broker_alive(cl, pt->leader) : KNOW_ABSENT;
 	uint32_t flags = 0;
 
-	if (pt->n_adding > 0 || pt->n_removing > 0)
+	if (partition_is_moving(pt))
 		flags |= PT_MOVING;
 	if (pt->stops_controllers)
 		flags |= PT_STOPS_CONTROLLERS;
@@ -193,7 +191,7 @@ enum replica_state health_replica(const struct cluster *cl, const struct partiti
 {
 	if (cluster_broker_alive(cl, broker) == KNOW_ABSENT)
 		return REPLICA_BROKER_DOWN;
-	if (pt->reported != NULL && ids_has(pt->reported->offline, pt->reported->n_offline, broker))
+	if (partition_is_offline_on(pt, broker))
 		return REPLICA_DIR_OFFLINE;
 	if (!fact_is_known(&pt->state))
 		return REPLICA_UNKNOWN;

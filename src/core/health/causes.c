@@ -2,7 +2,6 @@
 #include "core/health/causes.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/array.h"
 #include "core/cluster/assignment.h"
@@ -107,13 +106,12 @@ static void blame_assignment(
 void topic_harms_find(struct topic_harms *harms, const struct cluster *cl, const struct topic *tp,
 	const struct ids *failed)
 {
+	uint32_t n_hurt =
+		topic_count(&tp->counts, PT_UNDER) + topic_count(&tp->counts, PT_UNDER_MIN);
 	struct under_lists lists;
 
 	topic_harms_fini(harms);
-	if (tp->deleting ||
-		failed->n + topic_count(&tp->counts, PT_UNDER) +
-				topic_count(&tp->counts, PT_UNDER_MIN) ==
-			0)
+	if (tp->deleting || (n_hurt == 0 && failed->n == 0))
 		return;
 	lists = under_lists_of(tp);
 	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {

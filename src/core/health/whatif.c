@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/array.h"
-#include "base/err.h"
 #include "base/str.h"
 #include "base/typed.h"
 #include "core/cluster/health.h"
@@ -17,8 +16,7 @@ enum {
 	VOTER_FETCH_MS = 1500, /* a voter fetches at least every 500 ms */
 	/* The leader holds a fetch for 500 ms, and then records it again, also for a dead voter. */
 	VOTER_HELD_MS = 750,
-	VOTER_LAG_RECORDS = 100, /* fits into one fetch */
-	BROKER_LAG_RECORDS = 2   /* the ticks between two polls */
+	VOTER_LAG_RECORDS = 100 /* fits into one fetch */
 };
 
 struct stop_survey {
@@ -93,11 +91,6 @@ static bool survives(const struct stop_survey *su, const struct topic *tp,
 		cluster_replica_is_sized(su->cl, id, tp->name, pt->id);
 }
 
-static bool is_target(const struct partition *pt, int32_t id)
-{
-	return !ids_has(partition_removing(pt), pt->n_removing, id);
-}
-
 /* The controller elects the first of the replicas that is in the ISR. */
 static void elect(struct stop_survey *su, const struct topic *tp, const struct partition *pt,
 	struct effect *effect)
@@ -139,7 +132,7 @@ static struct targets targets_of(
 	struct targets targets = { 0 };
 
 	for (const int32_t *id = pt->ids; id && id < pt->ids + pt->n_replicas; id++) {
-		if (!is_target(pt, *id))
+		if (ids_has(partition_removing(pt), pt->n_removing, *id))
 			continue;
 		targets.n++;
 		targets.n_stopping += stops(su, *id);
@@ -359,7 +352,7 @@ static void check_kraft(struct stop_survey *su)
 		doubt(su, STOP_NO_QUORUM, BROKER_NONE, kraft->quorum_why))
 		su->wi->is_doubt_lasting =
 			kraft->quorum_fact.know == KNOW_UNREADABLE && !kraft->is_quorum_silent;
-	if (kraft->applied < kraft->quorum.high_watermark - 1 - BROKER_LAG_RECORDS)
+	if (kraft->applied < quorum_least_offset(&kraft->quorum))
 		doubt(su, STOP_LAGGING, BROKER_NONE, NULL);
 }
 

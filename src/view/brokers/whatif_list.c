@@ -6,6 +6,8 @@
 #include "view/brokers/whatif_text.h"
 #include "view/list/view.h"
 
+#define MEMBER(name) .arg = offsetof(struct effect, name)
+
 enum { LABEL_COLUMNS = 5 };
 
 struct opened_whatif {
@@ -16,11 +18,6 @@ struct opened_whatif {
 static const struct effect *effect_of(const struct item *it)
 {
 	return it->of;
-}
-
-static struct value get_topic(const struct item *it)
-{
-	return value_text(effect_of(it)->topic);
 }
 
 static struct value get_partition(const struct item *it)
@@ -71,21 +68,11 @@ static struct value get_min_isr(const struct item *it)
 	return value_if(effect_of(it)->min_isr >= 0, VALUE_NUMBER, effect_of(it)->min_isr);
 }
 
-static struct value is_lasting(const struct item *it)
-{
-	return value_of(VALUE_BOOL, effect_of(it)->is_lasting);
-}
-
 static struct value get_lasting_sign(const struct item *it)
 {
 	bool is = effect_of(it)->is_lasting;
 
 	return value_ranked(!is, CELL_NORMAL, is ? "yes" : effect_blocks(it->of) ? "no" : "");
-}
-
-static struct value is_accepted(const struct item *it)
-{
-	return value_of(VALUE_BOOL, effect_of(it)->is_accepted);
 }
 
 static struct value is_unsafe(const struct item *it)
@@ -104,8 +91,8 @@ static struct value get_leaders(const struct item *it)
 }
 
 static const struct field fields[] = {
-	{ get_topic, "TOPIC", "topic", FIELD_NAME | FIELD_SEARCH | FIELD_BY_TEXT, .min = 10,
-		.fit = 22, .max = 256, .json = "topic" },
+	{ field_text, "TOPIC", "topic", FIELD_NAME | FIELD_SEARCH | FIELD_BY_TEXT, MEMBER(topic),
+		.min = 10, .fit = 22, .max = 256, .json = "topic" },
 	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 5, .json = "partition" },
 	{ get_effect, "EFFECT", "effect", FIELD_SEARCH, .min = 15, .json = "effect" },
 	{ get_lasting_sign, "LASTING", "lasting", .min = 7, .need = 1 },
@@ -116,9 +103,10 @@ static const struct field fields[] = {
 	{ get_isr_after, "ISR AFTER", "isr_after", FIELD_GROWS, .min = 9, .fit = 12, .max = 256,
 		.need = 2, .json = "isr_after" },
 	{ get_min_isr, "MIN", "min_isr", FIELD_RIGHT, .min = 3, .need = 5, .json = "min_isr" },
-	{ is_accepted, .json = "accepted" },
+	{ field_bool, MEMBER(is_accepted), .json = "accepted" },
 	{ is_unsafe, .word = "unsafe", "makes the stop unsafe" },
-	{ is_lasting, .json = "lasting", .word = "lasting", "doesn't end by waiting" },
+	{ field_bool, MEMBER(is_lasting), .json = "lasting", .word = "lasting",
+		"doesn't end by waiting" },
 	LEADER_CONDITION(get_leaders),
 	{ 0 },
 };

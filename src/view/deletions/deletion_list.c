@@ -61,11 +61,6 @@ static struct value get_ineligible(const struct item *it)
 	return value_ranked(2, CELL_DIM, is_certain ? "no" : NULL);
 }
 
-static struct value is_ineligible(const struct item *it)
-{
-	return value_of(VALUE_BOOL, deletion(it)->is_ineligible);
-}
-
 static struct value replica_count(const struct item *it, size_t n)
 {
 	return value_if(
@@ -301,7 +296,7 @@ static const struct field fields[] = {
 	{ field_text, .json = "end_reason", .arg = offsetof(struct deletion, end_reason) },
 	{ get_state, .word = "waiting",
 		"a replica is waiting for a broker, a log dir or another event" },
-	{ is_ineligible, .word = "ineligible",
+	{ field_bool, .arg = offsetof(struct deletion, is_ineligible), .word = "ineligible",
 		"the controller holds the topic as ineligible for deletion "
 		"(ReplicaDeletionIneligible), and retries only after certain events" },
 	{ get_state, .word = "queued", "the controller has not started the deletion" },

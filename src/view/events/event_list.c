@@ -84,11 +84,6 @@ static struct value has_severity(const struct item *it)
 		timeline_severity(ev) >= it->arg || (ev->is_reconstructed && ev->n_online > 0));
 }
 
-static struct value is_reconstructed(const struct item *it)
-{
-	return value_of(VALUE_BOOL, event_of(it)->is_reconstructed);
-}
-
 static struct value get_brokers(const struct item *it)
 {
 	return condition_one_broker(it, event_of(it)->broker);
@@ -105,7 +100,8 @@ static const struct field fields[] = {
 		"partitions or a log dir went offline" },
 	{ has_severity, .arg = SEVERITY_WARNING, .word = "problem",
 		"something went down, offline or out of sync" },
-	{ is_reconstructed, .word = "reconstructed", "kafops didn't see it happen" },
+	{ field_bool, .arg = offsetof(struct timeline_event, is_reconstructed),
+		.word = "reconstructed", "kafops didn't see it happen" },
 	BROKER_CONDITION(get_brokers),
 	{ 0 },
 };

@@ -16,11 +16,6 @@ static const struct timeline_row *row_of(const struct item *it)
 	return it->of;
 }
 
-static struct value get_topic(const struct item *it)
-{
-	return value_text(row_of(it)->topic);
-}
-
 static struct value get_partition(const struct item *it)
 {
 	return row_of(it)->partition < 0 ? value_none(true)
@@ -56,8 +51,8 @@ static struct value get_order(const struct item *it)
 }
 
 static const struct field fields[] = {
-	{ get_topic, "TOPIC", "topic", FIELD_NAME | FIELD_BY_TEXT | FIELD_SEARCH, .min = 12,
-		.fit = 24, .max = TOPIC_NAME_MAX },
+	{ field_text, "TOPIC", "topic", FIELD_NAME | FIELD_BY_TEXT | FIELD_SEARCH,
+		offsetof(struct timeline_row, topic), .min = 12, .fit = 24, .max = TOPIC_NAME_MAX },
 	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 4, .fit = 7 },
 	{ get_time, "TIME", "time", .min = 10, .need = 1 },
 	{ get_text, "CHANGE", "text", FIELD_BY_TEXT | FIELD_GROWS | FIELD_SEARCH, .min = 36,

@@ -129,6 +129,11 @@ struct value field_text(const struct item *it)
 	return value_ranked((int64_t)it->at, CELL_NORMAL, *(const char *const *)member);
 }
 
+struct value field_bool(const struct item *it)
+{
+	return value_of(VALUE_BOOL, *(const bool *)((const char *)it->of + it->arg));
+}
+
 struct value field_broker_id(const struct item *it)
 {
 	return value_of(VALUE_NUMBER, it->br->id);

@@ -133,19 +133,19 @@ static bool is_leaving(const struct plan_entry *entry, int32_t broker, const cha
 const char *plan_places_text(const struct item *it, bool only_leaving)
 {
 	int32_t ids[REPLICAS_MAX];
-	size_t n = replicas_of(it, NOW, ids), at;
+	size_t n = replicas_of(it, NOW, ids);
 	struct strbuf sb;
 
 	strbuf_init(&sb);
 	for (size_t i = 0; i < n; i++) {
 		const struct broker *br = cluster_broker_find(it->cl, ids[i]);
-		const char *dir =
-			cluster_replica_dir(it->cl, ids[i], it->tp->name, it->pt->id, false);
-		bool is_known = br && dir && disks_dir_find(br->disks, dir, &at);
+		const struct disk_replica *dr =
+			cluster_disk_replica(it->cl, ids[i], it->tp->name, it->pt->id, false, NULL);
+		const char *dir = dr ? br->disks->dirs[dr->dir].path : NULL;
 
 		if (!only_leaving || is_leaving(it->of, ids[i], dir))
 			strbuf_printf(&sb, "%s%d:%s", sb.len ? " " : "", ids[i],
-				is_known ? disk_dir_label(br->disks, at, it->ar) : "?");
+				dr ? disk_dir_label(br->disks, dr->dir, it->ar) : "?");
 	}
 	return item_take(it, &sb);
 }

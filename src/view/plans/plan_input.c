@@ -30,11 +30,11 @@ const char *plan_dirs_text(
 	for (size_t i = 0; i < entry->n_replicas; i++) {
 		const struct disks *ds = disks_of(cl, entry->replicas[i]);
 		const char *path = entry->dirs[i];
-		size_t at;
+		const struct disk_dir *dir = path ? disks_dir(ds, path) : NULL;
 
 		if (path)
 			strbuf_printf(&sb, "%s%d:%s", sb.len ? " " : "", entry->replicas[i],
-				disks_dir_find(ds, path, &at) ? disk_dir_label(ds, at, ar) : path);
+				dir ? disk_dir_label(ds, (size_t)(dir - ds->dirs), ar) : path);
 	}
 	return strbuf_to_arena(&sb, ar);
 }
@@ -109,11 +109,11 @@ static const char *path_of(const struct disks *ds, const char *typed, struct are
 /* True if "4:disk 2" is one log dir, and not "4:disk" and the start of "2:d1". */
 static bool is_one_dir(struct plan_editor *ed, const char *text)
 {
-	size_t colon = strcspn(text, ":"), at;
+	size_t colon = strcspn(text, ":");
 	const struct disks *ds = disks_of(ed->cl, str_number(text, colon));
 	const char *path = text[colon] ? path_of(ds, text + colon + 1, ed->ar) : NULL;
 
-	return path && disks_dir_find(ds, path, &at);
+	return path && disks_dir(ds, path);
 }
 
 const char *plan_input_path(const struct cluster *cl, const char *text, struct arena *ar)

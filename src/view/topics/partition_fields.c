@@ -225,6 +225,14 @@ struct value partition_get_replica_states(const struct item *it)
 	return list ? value_json(list) : value_text(text);
 }
 
+void partition_style(const struct item *it, struct row *row)
+{
+	if (fact_is_old(it->cl, &it->pt->state))
+		row_set_old(row);
+	else if (fact_is_provisional(it->cl, &it->pt->state))
+		row->style = CELL_DIM;
+}
+
 bool partition_enter_topic(const struct view *view, const char *key, struct view_target *to)
 {
 	const char *dash = strrchr(key, '-');

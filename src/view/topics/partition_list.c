@@ -3,7 +3,6 @@
  * The partitions of one topic, and the fields of `kafops describe`.
  * The view's argument is the topic's name. A row's key is the partition's number.
  */
-#include "base/array.h"
 #include "core/cluster/assignment.h"
 #include "core/cluster/types/ids.h"
 #include "topic_head.h"
@@ -209,7 +208,7 @@ static size_t label_width(const struct item *it, int32_t id)
 {
 	const struct opened_topic *opened = it->view->state;
 	const struct cluster *cl = it->cl;
-	size_t at = lower_bound(i, cl->n_brokers, cl->brokers[i]->id < id);
+	size_t at = cluster_broker_place(cl, id);
 
 	if (at == cl->n_brokers || cl->brokers[at]->id != id)
 		return 1;
@@ -347,14 +346,6 @@ static struct value order(const struct item *it)
 		VALUE_NUMBER, state <= TOPIC_UNREADABLE && !it->tp->deleting ? state : TOPIC_OK);
 }
 
-static void style(const struct item *it, struct row *row)
-{
-	if (fact_is_old(it->cl, &it->pt->state))
-		row_set_old(row);
-	else if (fact_is_provisional(it->cl, &it->pt->state))
-		row->style = CELL_DIM;
-}
-
 static void describe_missing(struct view *view, wall_ms deleted)
 {
 	char when[UNITS_TEXT_MAX];
@@ -466,5 +457,5 @@ const struct view_type partition_list = {
 	.order = order,
 	.order_text = "worst first",
 	.tie_text = "partition",
-	.style = style,
+	.style = partition_style,
 };
