@@ -4,12 +4,16 @@
 #define BASE_FD_H
 
 #include <fcntl.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "base/str.h"
 
 /* Without O_NONBLOCK, open() would wait for the writer of a pipe that has the file's name. */
 enum { FD_READ_FLAGS = O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK };
+
+/* Like strerror, for any thread. Valid until the block ends. */
+#define ERRNO_TEXT(error) strerror_r(error, (char[128]){ 0 }, 128)
 
 /* Continues after short and interrupted writes. */
 bool fd_write_all(int fd, const char *data, size_t size);

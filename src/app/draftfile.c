@@ -25,9 +25,7 @@ struct draftfile {
 
 static bool fail(const char *path, struct err *err)
 {
-	char reason[128];
-
-	return err_set(err, ERR_IO, "%s (%s)", strerror_r(errno, reason, sizeof(reason)), path);
+	return err_set(err, ERR_IO, "%s (%s)", ERRNO_TEXT(errno), path);
 }
 
 static bool folder_of(const char *cluster_id, char folder[PATH_MAX], struct err *err)

@@ -7,14 +7,13 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/fd.h"
 #include "base/mem.h"
 #include "io/files/userfile.h"
 
 static bool fail(struct err *err)
 {
-	char reason[128];
-
-	return err_set(err, ERR_IO, "%s", strerror_r(errno, reason, sizeof(reason)));
+	return err_set(err, ERR_IO, "%s", ERRNO_TEXT(errno));
 }
 
 static bool matches(const char *name, const char *start)

@@ -16,9 +16,8 @@
 static bool fail(struct err *err)
 {
 	enum err_code code = errno == ENOENT || errno == ENOTDIR ? ERR_NOT_FOUND : ERR_IO;
-	char reason[128];
 
-	return err_set(err, code, "%s", strerror_r(errno, reason, sizeof(reason)));
+	return err_set(err, code, "%s", ERRNO_TEXT(errno));
 }
 
 /* Parsing and checking millions of entries takes many seconds. Counting them doesn't. */

@@ -2,21 +2,19 @@
 #include "io/slurp.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include "base/err.h"
+#include "base/fd.h"
 #include "base/secret.h"
 
 static bool fail(const char *path, struct err *err)
 {
 	enum err_code code = errno == ENOENT || errno == ENOTDIR ? ERR_NOT_FOUND : ERR_IO;
-	char reason[128];
 
-	return err_set(err, code, "%s: %s", path, strerror_r(errno, reason, sizeof(reason)));
+	return err_set(err, code, "%s: %s", path, ERRNO_TEXT(errno));
 }
 
 static bool is_pipe(int fd)

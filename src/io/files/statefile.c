@@ -60,9 +60,8 @@ const char *statefile_parent(char out[PATH_MAX], const char *path)
 bool statefile_fail(const char *path, struct err *err)
 {
 	int error = errno;
-	char reason[128];
 
-	err_set(err, ERR_IO, "%s: %s", path, strerror_r(error, reason, sizeof(reason)));
+	err_set(err, ERR_IO, "%s: %s", path, ERRNO_TEXT(error));
 	errno = error;
 	return false;
 }

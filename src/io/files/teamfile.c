@@ -20,12 +20,11 @@ bool teamfile_fail(const char *verb, const char *path, struct err *err)
 {
 	const char *tail = str_path_tail(path, SHOWN_PATH_MAX);
 	int error = errno;
-	char reason[128];
 
 	return err_set(err, error == ENOENT ? ERR_NOT_FOUND : ERR_IO, "can't %s %s%s: %s", verb,
 		tail == path ? "" : "...", tail,
 		error == ELOOP ? "the path has a link, and kafops follows none in the runs folder"
-			       : strerror_r(error, reason, sizeof(reason)));
+			       : ERRNO_TEXT(error));
 }
 
 bool teamfile_resolve(const char *path, char out[PATH_MAX], struct err *err)

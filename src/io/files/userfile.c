@@ -3,22 +3,18 @@
 #include "io/files/userfile.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <sys/xattr.h>
-#include <unistd.h>
 
+#include "base/fd.h"
 #include "io/files/statefile.h"
 
 static bool fail(const char *path, struct err *err)
 {
-	char reason[128];
-
-	return err_set(
-		err, ERR_IO, "can't write %s: %s", path, strerror_r(errno, reason, sizeof(reason)));
+	return err_set(err, ERR_IO, "can't write %s: %s", path, ERRNO_TEXT(errno));
 }
 
 bool userfile_path(const char *path, char out[USERFILE_PATH_MAX], struct err *err)
@@ -39,19 +35,15 @@ static bool find_place(
 	char full[USERFILE_PATH_MAX], const char *path, bool overwrite, struct err *err)
 {
 	struct stat st;
-	char *real;
-	bool fits;
+	char real[PATH_MAX];
 
 	if (lstat(full, &st) != 0)
 		return errno == ENOENT || fail(path, err);
 	if (!overwrite)
 		return err_set(err, ERR_REFUSED, "%s already exists", path);
-	real = realpath(full, NULL);
-	if (real == NULL)
+	if (realpath(full, real) == NULL)
 		return fail(path, err);
-	fits = str_copy(full, USERFILE_PATH_MAX, real);
-	free(real);
-	if (!fits)
+	if (!str_copy(full, USERFILE_PATH_MAX, real))
 		return err_set(err, ERR_USAGE, "the file name is too long");
 	if (stat(full, &st) != 0)
 		return fail(path, err);
