@@ -6,15 +6,14 @@
 #include "app/exit.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <pthread.h>
 #include <signal.h>
 #include <stdarg.h>
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
-#include <unistd.h>
 
+#include "base/fd.h"
 #include "base/mem.h"
 #include "io/token/child.h"
 
@@ -47,22 +46,28 @@ static void restore_terminal(void)
 static void wake(void)
 {
 	int saved = errno;
-	ssize_t n = write(wake_pipe[1], "x", 1); /* a full pipe wakes as well */
 
-	(void)n;
+	fd_write_all(wake_pipe[1], "x", 1); /* a full pipe wakes as well */
 	errno = saved;
+}
+
+static void handle(int sig, void (*fn)(int), int flags)
+{
+	struct sigaction sa = { .sa_handler = fn, .sa_flags = flags };
+
+	sigemptyset(&sa.sa_mask);
+	sigaction(sig, &sa, NULL);
 }
 
 static void die_of(int sig)
 {
-	struct sigaction sa = { .sa_handler = SIG_DFL };
 	sigset_t set;
 
 	child_kill();
 	/* A core_pattern with a pipe ignores RLIMIT_CORE. Done earlier, this would also lock out debuggers. */
 	if (forbids_core)
 		prctl(PR_SET_DUMPABLE, 0);
-	sigaction(sig, &sa, NULL);
+	handle(sig, SIG_DFL, 0);
 	sigemptyset(&set);
 	sigaddset(&set, sig);
 	pthread_sigmask(SIG_UNBLOCK, &set, NULL);
@@ -97,27 +102,24 @@ static void on_continue(int sig)
 	wake();
 }
 
-static void on_crash(int sig)
+/* Of a program that has crashed or is out of memory, in any thread: async-signal-safe calls only. */
+static void last_words(const char *text)
 {
-	static const char text[] = "kafops: crashed (signal ";
-	char digits[] = "00).\n";
-	ssize_t n;
-
 	restore_terminal();
-	digits[0] = (char)('0' + sig / 10 % 10);
-	digits[1] = (char)('0' + sig % 10);
-	n = write(STDERR_FILENO, text, sizeof(text) - 1);
-	n = write(STDERR_FILENO, digits, sizeof(digits) - 1);
-	(void)n;
-	die_of(sig);
+	child_kill();
+	fd_write_all(STDERR_FILENO, "kafops: ", strlen("kafops: "));
+	fd_write_all(STDERR_FILENO, text, strlen(text));
+	fd_write_all(STDERR_FILENO, "\n", 1);
 }
 
-static void handle(int sig, void (*fn)(int), int flags)
+static void on_crash(int sig)
 {
-	struct sigaction sa = { .sa_handler = fn, .sa_flags = flags };
+	char text[] = "crashed (signal 00).", *digits = strchr(text, '0');
 
-	sigemptyset(&sa.sa_mask);
-	sigaction(sig, &sa, NULL);
+	digits[0] = (char)('0' + sig / 10 % 10);
+	digits[1] = (char)('0' + sig % 10);
+	last_words(text);
+	die_of(sig);
 }
 
 /* A crash on an overrun stack needs another one to run the handler on. */
@@ -127,17 +129,6 @@ static void use_other_stack(void)
 	stack_t ss = { .ss_sp = stack, .ss_size = sizeof(stack) };
 
 	sigaltstack(&ss, NULL);
-}
-
-static bool open_pipe(void)
-{
-	if (pipe(wake_pipe) != 0)
-		return false;
-	for (int i = 0; i < 2; i++) {
-		fcntl(wake_pipe[i], F_SETFL, fcntl(wake_pipe[i], F_GETFL) | O_NONBLOCK);
-		fcntl(wake_pipe[i], F_SETFD, FD_CLOEXEC);
-	}
-	return true;
 }
 
 static void set_blocked(int how)
@@ -151,25 +142,12 @@ static void set_blocked(int how)
 	pthread_sigmask(how, &set, NULL);
 }
 
-/* Of a program out of memory, in any thread: async-signal-safe calls only. */
-static void last_words(const char *text)
-{
-	ssize_t n;
-
-	restore_terminal();
-	child_kill();
-	n = write(STDERR_FILENO, "kafops: ", 8);
-	n = write(STDERR_FILENO, text, strlen(text));
-	n = write(STDERR_FILENO, "\n", 1);
-	(void)n;
-}
-
 bool exit_init(void)
 {
 	struct sigaction hangup;
 
 	is_nohup = sigaction(SIGHUP, NULL, &hangup) == 0 && hangup.sa_handler == SIG_IGN;
-	if (!open_pipe())
+	if (pipe2(wake_pipe, O_NONBLOCK | O_CLOEXEC) != 0)
 		return false;
 	set_blocked(SIG_BLOCK);
 	use_other_stack();
