@@ -228,53 +228,39 @@ static bool check_kind(struct config_reader *rd, const struct key *key, size_t a
 }
 
 /* A file that the file names: ~/ is the home folder, and a relative name begins at the file's own folder. */
-static char *resolve_name(const char *file, const char *name)
+static void put_resolved(struct strbuf *out, const char *file, const char *name)
 {
 	const char *home = getenv("HOME"), *slash = strrchr(file, '/');
-	struct strbuf sb;
 
-	strbuf_init(&sb);
-	if (str_starts(name, "~/") && home != NULL && home[0] != '\0') {
-		strbuf_put(&sb, home);
-		strbuf_put(&sb, name + 1);
-	} else {
-		if (name[0] != '/' && slash != NULL)
-			strbuf_putn(&sb, file, (size_t)(slash - file) + 1);
-		strbuf_put(&sb, name);
-	}
-	return strbuf_take(&sb);
-}
-
-static char *resolve(const struct config *cf, const struct key *key, const char *text)
-{
-	size_t scheme = strcspn(text, ":");
-	struct strbuf sb;
-	char *name;
-
-	if (key->kind == FILE_NAME)
-		return resolve_name(cf->file, text);
-	if (key->kind != SCHEME_FILE || strncmp(text, "digest:", 7) != 0 || text[7] == '\0')
-		return mem_strdup(text);
-	name = resolve_name(cf->file, text + scheme + 1);
-	strbuf_init(&sb);
-	strbuf_putn(&sb, text, scheme + 1);
-	strbuf_put(&sb, name);
-	mem_free(&name);
-	return strbuf_take(&sb);
+	if (str_starts(name, "~/") && home != NULL && home[0] != '\0')
+		strbuf_printf(out, "%s%s", home, name + 1);
+	else if (name[0] != '/' && slash != NULL)
+		strbuf_printf(out, "%.*s/%s", (int)(slash - file), file, name);
+	else
+		strbuf_put(out, name);
 }
 
 static void keep_value(struct config_reader *rd, const struct key *key, size_t at, const char *text)
 {
+	static const char digest[] = "digest:";
 	struct config *cf = rd->cf;
-	struct strbuf place;
+	struct strbuf value, place;
 
+	strbuf_init(&value);
+	if (key->kind == FILE_NAME) {
+		put_resolved(&value, cf->file, text);
+	} else if (key->kind == SCHEME_FILE && str_starts(text, digest) && !str_same(text, digest)) {
+		strbuf_put(&value, digest);
+		put_resolved(&value, cf->file, text + strlen(digest));
+	} else {
+		strbuf_put(&value, text);
+	}
 	strbuf_init(&place);
 	strbuf_printf(&place, "%s:%u", cf->file, rd->number);
 	cf->v = mem_realloc_array(cf->v, cf->n + 1, sizeof(*cf->v));
 	cf->v[cf->n++] = (struct config_value){
-		.key = key->name, .text = resolve(cf, key, text), .place = strbuf_take(&place), .line = rd->number, .column = column_of(rd, at),
+		.key = key->name, .text = strbuf_take(&value), .place = strbuf_take(&place), .line = rd->number, .column = column_of(rd, at),
 	};
-	strbuf_fini(&place);
 }
 
 static bool take_value(struct config_reader *rd, const struct key *key, size_t key_at, size_t at)
@@ -439,8 +425,5 @@ char *config_default_file(void)
 		strbuf_printf(&sb, "%s/kafops/config", xdg);
 	else if (home != NULL && home[0] != '\0')
 		strbuf_printf(&sb, "%s/.config/kafops/config", home);
-	if (sb.len > 0)
-		return strbuf_take(&sb);
-	strbuf_fini(&sb);
-	return NULL;
+	return sb.len > 0 ? strbuf_take(&sb) : NULL;
 }
