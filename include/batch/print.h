@@ -43,11 +43,6 @@ struct item_stream {
 	size_t cell_columns; /* unless 0, a wider cell widens only its own row */
 };
 
-static inline bool item_stream_is_set(const struct item_stream *stream)
-{
-	return stream->item || stream->load;
-}
-
 struct envelope {
 	const char *command;
 	const char *cluster_id;      /* NULL unknown */

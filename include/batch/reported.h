@@ -15,18 +15,13 @@
 /* What is null for want of their word is worth a warning: they were to be asked. */
 bool batch_brokers_were_asked(const struct batch_job *job);
 
-enum { BATCH_WHY_MAX = 576 };
-/* Its log dirs. NULL when they are not known as they are now, though they may have been before: `why` gets the reason, a clause without
- * subject or full stop ("it is down"). */
-const struct disks *batch_disks(const struct batch_job *job, const struct broker *br, char why[BATCH_WHY_MAX]);
+/* Why broker_current_disks has none: a clause without a full stop ("the broker is down"). It may be in job->ar. */
+const char *batch_disks_why(const struct batch_job *job, const struct broker *br);
 
 /* Warns of a broker that was to be asked, is up, and whose log dirs are not known. */
 void batch_warn_disks(struct batch_job *job, const struct broker *br);
 /* Warns if brokers have many topics that ZooKeeper lost. */
 void batch_warn_data_loss(struct batch_job *job);
-
-
-
 
 /* Topics whose sizes are not known; warned of in one sentence that names the brokers that are missing. */
 struct batch_unsized {

@@ -31,7 +31,7 @@ static void write_if_above(struct printer *pr, size_t bytes)
 
 static size_t count_items(const struct envelope *env)
 {
-	return item_stream_is_set(&env->stream) ? env->stream.n_items : json_array_size(env->items);
+	return env->stream.item || env->stream.load ? env->stream.n_items : json_array_size(env->items);
 }
 
 /* One item: a JSON object, or values. A value is a number, ids, a text that no format escapes, or JSON. */
@@ -184,24 +184,12 @@ static void put_json(struct printer *pr, const struct envelope *env)
 
 static void put_scalar(struct strbuf *out, const json_t *v)
 {
-	switch (json_typeof(v)) {
-	case JSON_STRING:
+	if (json_is_string(v))
 		strbuf_put(out, json_string_value(v));
-		break;
-	case JSON_INTEGER:
+	else if (json_is_integer(v))
 		strbuf_put_number(out, json_integer_value(v));
-		break;
-	case JSON_TRUE:
-		strbuf_put(out, "true");
-		break;
-	case JSON_FALSE:
-		strbuf_put(out, "false");
-		break;
-	case JSON_NULL:
-		break;
-	default:
+	else if (!json_is_null(v))
 		json_write(out, v);
-	}
 }
 
 /* The first two fields of an object: "3:in-sync". */
@@ -217,11 +205,6 @@ static void put_pair(struct strbuf *out, json_t *v)
 		strbuf_put(out, n++ ? ":" : "");
 		put_scalar(out, field);
 	}
-}
-
-static bool holds_objects(const json_t *list)
-{
-	return json_array_size(list) > 0 && json_is_object(json_array_get(list, 0));
 }
 
 static void put_list(struct strbuf *out, const json_t *list)
@@ -282,14 +265,10 @@ static void put_tsv_value(struct strbuf *out, json_t *v)
 	/* Unknown is empty; this is known. */
 	if ((json_is_array(v) && json_array_size(v) == 0) || (json_is_object(v) && json_object_size(v) == 0))
 		strbuf_put(&text, "none");
-	else if (json_is_array(v) && holds_objects(v))
+	else if (json_is_object(json_array_get(v, 0)))
 		json_write(&text, v);
-	else if (json_is_array(v))
-		put_list(&text, v);
-	else if (json_is_object(v))
-		put_object(&text, v);
 	else if (v)
-		put_scalar(&text, v);
+		put_value(&text, v);
 	table_put_tsv(out, text.s);
 	strbuf_fini(&text);
 }

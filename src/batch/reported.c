@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/cluster/disks.h"
 #include "core/cluster/health.h"
+#include "view/text/disk_text.h"
 #include "view/text/topic_facts.h"
 #include "base/mem.h"
 #include "core/problems/problems.h"
@@ -20,44 +21,31 @@ bool batch_brokers_were_asked(const struct batch_job *job)
 
 /* ---- log dirs ---------------------------------------------------------------------- */
 
-static void why_unknown(const struct batch_job *job, const struct broker *br, char why[BATCH_WHY_MAX])
+const char *batch_disks_why(const struct batch_job *job, const struct broker *br)
 {
 	const struct cluster *cl = job->cl;
 
+	if (cluster_broker_alive(cl, br->id) == KNOW_ABSENT)
+		return "the broker is down";
+	if (br->disks_fact.know == KNOW_UNREADABLE)
+		return why_text(br->disks_why);
 	if (cl->foreign_id != NULL)
-		str_printf(why, BATCH_WHY_MAX, "the brokers that answer belong to another cluster, %s", cl->foreign_id);
-	else if (!batch_brokers_were_asked(job))
-		str_printf(why, BATCH_WHY_MAX, "the brokers were not queried");
-	else if (br->link.error[0])
-		str_printf(why, BATCH_WHY_MAX, "%s: %s", br->link.address[0] ? br->link.address : "no connection", br->link.error);
-	else if (cl->asked_fact.know == KNOW_UNREADABLE)
-		str_printf(why, BATCH_WHY_MAX, "no broker could be reached: %s", why_text(cl->asked_why));
-	else
-		str_printf(why, BATCH_WHY_MAX, "the broker didn't answer");
-}
-
-const struct disks *batch_disks(const struct batch_job *job, const struct broker *br, char why[BATCH_WHY_MAX])
-{
-	why[0] = '\0';
-	if (cluster_broker_alive(job->cl, br->id) == KNOW_ABSENT)
-		str_printf(why, BATCH_WHY_MAX, "the broker is down");
-	else if (br->disks_fact.know == KNOW_UNREADABLE)
-		str_printf(why, BATCH_WHY_MAX, "%s", why_text(br->disks_why));
-	else if (br->disks == NULL)
-		why_unknown(job, br, why);
-	return why[0] ? NULL : br->disks;
+		return arena_printf(job->ar, "the brokers that answer belong to another cluster, %s", cl->foreign_id);
+	if (!batch_brokers_were_asked(job))
+		return "the brokers were not queried";
+	if (br->link.error[0])
+		return arena_printf(job->ar, "%s: %s", br->link.address[0] ? br->link.address : "no connection", br->link.error);
+	if (cl->asked_fact.know == KNOW_UNREADABLE)
+		return arena_printf(job->ar, "no broker could be reached: %s", why_text(cl->asked_why));
+	return "the broker didn't answer";
 }
 
 /* That a broker is down is said by its state; that it can't be asked or refuses, for all such brokers by asking_warn. */
 void batch_warn_disks(struct batch_job *job, const struct broker *br)
 {
-	char why[BATCH_WHY_MAX];
-
-	if (!batch_brokers_were_asked(job) || br->disks_fact.know == KNOW_UNREADABLE ||
-	    cluster_broker_alive(job->cl, br->id) == KNOW_ABSENT)
-		return;
-	if (batch_disks(job, br, why) == NULL)
-		batch_warn(job, "can't read the log dirs of broker %d: %s", br->id, why);
+	if (br->disks == NULL && batch_brokers_were_asked(job) && br->disks_fact.know != KNOW_UNREADABLE &&
+	    cluster_broker_alive(job->cl, br->id) != KNOW_ABSENT)
+		batch_warn(job, "can't read the log dirs of broker %d: %s", br->id, batch_disks_why(job, br));
 }
 
 /* ---- sizes ------------------------------------------------------------------------------ */
@@ -88,12 +76,11 @@ bool batch_is_sized(const struct batch_job *job, struct batch_unsized *un, const
 static void put_missing(const struct batch_job *job, struct strbuf *out, int32_t id)
 {
 	const struct broker *br = cluster_broker_find(job->cl, id);
-	char why[BATCH_WHY_MAX];
-	const struct disks *ds = br != NULL ? batch_disks(job, br, why) : NULL;
+	const struct disks *ds = br != NULL ? broker_current_disks(job->cl, br) : NULL;
 
 	strbuf_printf(out, " broker %d (", id);
 	if (ds == NULL)
-		strbuf_put(out, br != NULL ? why : "unknown broker");
+		strbuf_put(out, br != NULL ? batch_disks_why(job, br) : "unknown broker");
 	for (size_t i = 0, n = 0; ds != NULL && i < ds->n_dirs; i++)
 		if (disk_dir_is_offline(&ds->dirs[i]))
 			strbuf_printf(out, "%s%s", n++ ? ", " : "offline: ", ds->dirs[i].path);
@@ -103,7 +90,6 @@ static void put_missing(const struct batch_job *job, struct strbuf *out, int32_t
 void batch_warn_unsized(struct batch_job *job, struct batch_unsized *un)
 {
 	enum { NAMED_MAX = 8 };
-	char count[UNITS_TEXT_MAX];
 	struct strbuf names;
 
 	strbuf_init(&names);
@@ -115,8 +101,8 @@ void batch_warn_unsized(struct batch_job *job, struct batch_unsized *un)
 	if (un->brokers.n > NAMED_MAX)
 		strbuf_printf(&names, " and %u more", un->brokers.n - NAMED_MAX);
 	if (un->topics > 0)
-		batch_warn(job, "the size of %s topic%s is incomplete, because kafops can't read the log dirs of%s",
-			   units_count(count, (int64_t)un->topics), un->topics == 1 ? "" : "s", names.len ? names.s : " all brokers");
+		batch_warn(job, "the size of %s is incomplete, because kafops can't read the log dirs of%s",
+			   str_counted(job->ar, un->topics, "topic"), names.len ? names.s : " all brokers");
 	strbuf_fini(&names);
 	ids_fini(&un->brokers);
 	un->topics = 0;

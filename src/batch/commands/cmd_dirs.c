@@ -9,6 +9,7 @@
 #include "batch/reported.h"
 #include "core/cluster/disks.h"
 #include "view/polled/polled_text.h"
+#include "view/text/disk_text.h"
 
 static const char *const fields[] = { "broker", "log_dir", "state", "error", "size_bytes",
 	"replicas", "future_replicas", "orphans", "total_bytes", "usable_bytes", "cordoned", NULL };
@@ -170,8 +171,8 @@ static void run(struct batch_job *job)
 	batch_warn_data_loss(job);
 	for (size_t i = 0; i < job->cl->n_brokers; i++) {
 		const struct broker *br = job->cl->brokers[i];
-		char why[BATCH_WHY_MAX];
-		const struct disks *ds = batch_disks(job, br, why);
+		const struct disks *ds = broker_current_disks(job->cl, br);
+		const char *why = ds ? NULL : batch_disks_why(job, br);
 
 		if (ds == NULL && job->opt->with_replicas)
 			found_add(&fs, (struct found_replica){ .br = br });

@@ -68,17 +68,12 @@ static const char *feature_text(const struct cluster *cl)
 static void put_settings(struct batch_job *job)
 {
 	const struct client_config *cc = reach_config(job->reach);
-	struct strbuf place;
 
-	strbuf_init(&place);
 	for (size_t i = 0; i < cc->n_settings; i++) {
 		const struct client_setting *st = &cc->settings[i];
 
-		strbuf_clear(&place);
-		strbuf_printf(&place, "%s:%u", reach_file(job->reach), st->at.line);
-		put_json(job, st->key, json_text(st->shown), place.s);
+		put_json(job, st->key, json_text(st->shown), arena_printf(job->ar, "%s:%u", reach_file(job->reach), st->at.line));
 	}
-	strbuf_fini(&place);
 }
 
 static void warn_of_reach(struct batch_job *job)
@@ -148,14 +143,10 @@ static void put_link(struct batch_job *job, const struct broker *br)
 		[LINK_NONE] = "none", [LINK_CONNECTING] = "connecting", [LINK_UP] = "up", [LINK_FAILED] = "failed",
 	};
 	const struct link_info *li = &br->link;
-	char name[40];
 
-	str_printf(name, sizeof(name), "broker_%d_address", (int)br->id);
-	put_json(job, name, json_text(li->address[0] ? li->address : NULL), "brokers");
-	str_printf(name, sizeof(name), "broker_%d_connection", (int)br->id);
-	put_json(job, name, json_text(states[li->state]), "brokers");
-	str_printf(name, sizeof(name), "broker_%d_error", (int)br->id);
-	put_json(job, name, json_text(li->error[0] ? li->error : NULL), "brokers");
+	put_json(job, arena_printf(job->ar, "broker_%d_address", br->id), json_text(li->address[0] ? li->address : NULL), "brokers");
+	put_json(job, arena_printf(job->ar, "broker_%d_connection", br->id), json_text(states[li->state]), "brokers");
+	put_json(job, arena_printf(job->ar, "broker_%d_error", br->id), json_text(li->error[0] ? li->error : NULL), "brokers");
 }
 
 static void run(struct batch_job *job)

@@ -134,11 +134,6 @@ static char *blockers_key(const struct deletion *dl)
 	return strbuf_take(&sb);
 }
 
-static json_t *ineligible_json(const struct deletion *dl)
-{
-	return dl->ineligible_certainty == CERTAINTY_CERTAIN ? json_boolean(dl->is_ineligible) : json_null();
-}
-
 static const struct told_replica *told_find(const struct told *to, const struct deletion_replica *re, size_t hint)
 {
 	if (hint < to->n_replicas && to->replicas[hint].partition == re->partition && to->replicas[hint].broker == re->broker)
@@ -193,7 +188,7 @@ static void look_blockers(struct looking *lk, struct told *to, const struct dele
 	if (strcmp(key, to->blockers ? to->blockers : "") != 0 || is_ineligible != to->is_ineligible) {
 		json_t *line = line_new(lk, dl->n_blockers > 0 ? "blocked" : "unblocked", dl);
 
-		json_put(line, "ineligible", ineligible_json(dl));
+		json_put(line, "ineligible", batch_bool(dl->ineligible_certainty == CERTAINTY_CERTAIN, dl->is_ineligible));
 		json_put(line, "blockers", deletion_blockers_json(dl));
 		json_put(line, "next_trigger", json_text(dl->next && *dl->next ? dl->next : NULL));
 		tell(lk, line);
@@ -201,18 +196,6 @@ static void look_blockers(struct looking *lk, struct told *to, const struct dele
 	mem_free(&to->blockers);
 	to->blockers = key;
 	to->is_ineligible = is_ineligible;
-}
-
-static const char *end_event(enum deletion_state st)
-{
-	switch (st) {
-	case DELETION_DONE: return "done";
-	case DELETION_RECREATED: return "recreated";
-	case DELETION_RESURRECTED: return "resurrected";
-	case DELETION_REASSIGNED: return "reassigned";
-	case DELETION_REFUSED: return "refused";
-	default: return "marker-removed";
-	}
 }
 
 static void look_one(struct looking *lk, const struct cluster *cl, const struct deletion *dl)
@@ -245,7 +228,7 @@ static void look_one(struct looking *lk, const struct cluster *cl, const struct 
 		look_replicas(lk, to, dl);
 	}
 	if (is_end && (to->state != dl->state || is_new))
-		tell_state(lk, dl, end_event(dl->state), dl->is_unmarked && is_new ? NULL : deletion_state_name(to->state));
+		tell_state(lk, dl, deletion_state_name(dl->state), dl->is_unmarked && is_new ? NULL : deletion_state_name(to->state));
 	to->state = dl->state;
 }
 
