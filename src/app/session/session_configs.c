@@ -109,11 +109,11 @@ static void add_needed(
 }
 
 /* Moves and missing replicas come first, because their throttle and min ISR are of interest. */
-static enum fill_rank rank_of(const struct topic *tp)
+static enum fill_rank rank_of(const struct topic_counts *counts)
 {
-	if (topic_count(&tp->counts, PT_MOVING) > 0)
+	if (topic_count(counts, PT_MOVING) > 0)
 		return RANK_MOVING;
-	return topic_count(&tp->counts, PT_UNDER) > 0 ? RANK_UNDER : RANK_REST;
+	return topic_count(counts, PT_UNDER) > 0 ? RANK_UNDER : RANK_REST;
 }
 
 /* A removed throttle must not stay on the screen as a leftover. */
@@ -136,11 +136,11 @@ static void choose_fill(struct config_needs *configs, const struct cluster *cl, 
 	struct poll_subject chosen[FILL_TOPICS];
 	size_t n = 0;
 
-	for (enum fill_rank rank = 0; rank <= last; rank++)
+	for (enum fill_rank rank = rank_of(&cl->totals); rank <= last; rank++)
 		for (size_t i = 0; i < cl->n_topics && n < FILL_TOPICS; i++) {
 			const struct topic *tp = cl->topics[i];
 
-			if (rank_of(tp) == rank &&
+			if (rank_of(&tp->counts) == rank &&
 				is_due(configs, tp, fill_refresh(configs, tp, rank), cl->n_topics,
 					now))
 				chosen[n++] = (struct poll_subject){ .topic = tp->name,
