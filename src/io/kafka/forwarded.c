@@ -13,7 +13,6 @@ struct forwarded {
 	int32_t broker;     /* of the last connection, as the schedule names it */
 	size_t n_failures;  /* each one moves on to the next broker */
 	unsigned due, sent; /* ASK_* */
-	bool has_output;
 	struct forwarded_request {
 		struct forwarded *fw;
 		enum poll_kind kind;
@@ -93,7 +92,6 @@ static void send_request(struct forwarded *fw, enum poll_kind kind)
 	fw->requests[kind] = (struct forwarded_request){ fw, kind, kc->now };
 	fw->due &= ~(1u << kind);
 	fw->sent |= 1u << kind;
-	fw->has_output = true;
 	if (!kconn_send(fw->conn, kc->now, deadline(fw), on_answer, &fw->requests[kind], &err))
 		fail(fw, 1u << kind, DOUBT_NONE, err.text);
 }
@@ -158,7 +156,6 @@ void forwarded_turn(struct forwarded *fw)
 		connect_broker(fw);
 	if (!fw->conn)
 		return;
-	fw->has_output = false;
 	if (!kconn_on_ready(fw->conn, fw->kc->now, &err)) {
 		lose_connection(fw, &err);
 		return;
@@ -170,8 +167,7 @@ void forwarded_turn(struct forwarded *fw)
 
 void forwarded_watch(const struct forwarded *fw)
 {
-	if (fw->conn ? fw->has_output || (fw->due && kconn_state(fw->conn) == KCONN_READY)
-		     : fw->due)
+	if (fw->due && (!fw->conn || kconn_state(fw->conn) == KCONN_READY))
 		kclient_wake_at(fw->kc, fw->kc->now);
 	kclient_watch(fw->kc, fw->conn, NULL);
 }
