@@ -177,7 +177,7 @@ struct value value_time(enum value_type type, wall_ms at);
 struct value value_since(struct since since);
 /* A sum of sizes. A batch table shows the known part, like the screen. */
 struct value value_size(const struct item *it, bool is_whole, int64_t bytes);
-struct value value_json(json_t *json); /* takes `json` */
+struct value value_json(json_t *json);                /* takes `json` */
 struct value value_ids(const int32_t *ids, size_t n); /* borrows `ids` */
 /* For batch: objects in JSON, and "orders:0 orders:1 orders:2 and 40 more" in a table. */
 struct value value_replicas(const struct item *it, const struct replica_name *v, size_t n);
