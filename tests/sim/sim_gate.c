@@ -235,7 +235,7 @@ void sim_console_move_controller(struct sim *si)
 	struct command *cm = command_new(&command_move_controller);
 	struct command_facts fa = facts(si);
 
-	cm->ops->select(cm, &fa, &(struct command_subject){ NULL });
+	cm->ops->select(cm, &fa, &(struct command_subject){ .topic = NULL });
 	submit(si, &cm);
 }
 

@@ -61,7 +61,7 @@ static bool is_controller_problem(const struct console *co, struct command_subje
 	return sc->type == &problem_page && problem_page_moves_controller(sc->view);
 }
 
-static const struct subject_source on_cluster = { NULL };
+static const struct subject_source on_cluster = { .find = NULL };
 static const struct subject_source on_broker = { .find = find_broker };
 const struct subject_source on_topics = { find_topic, .takes_topics = true, .ends_range = true };
 static const struct subject_source on_partitions = { find_topic, .takes_partitions = true,
@@ -88,7 +88,7 @@ static bool find_subject(
 
 static bool is_offered(const struct console *co, const struct command_key *key)
 {
-	struct command_subject subject = { NULL };
+	struct command_subject subject = { .topic = NULL };
 	bool has_subject = find_subject(co, key->on, &subject);
 
 	if (key->ops->is_offered == NULL) /* an empty list keeps its line of keys */
@@ -178,7 +178,7 @@ static void ask_parameter(struct console *co, const struct command_key *key, con
 
 void console_command_start(struct console *co, const struct command_key *key, const char *typed)
 {
-	struct command_subject subject = { NULL };
+	struct command_subject subject = { .topic = NULL };
 
 	if (!key->on->ignores_pause && console_is_frozen(co))
 		return;
@@ -243,7 +243,8 @@ bool console_acts_enter(struct console *co)
 	if (sc->type != &scr_acts || key == NULL)
 		return false;
 	if (str_same(key, SCR_ACTS_CONTROLLER))
-		begin(co, &command_keys[ACTION_MOVE_CONTROLLER], &(struct command_subject){ NULL });
+		begin(co, &command_keys[ACTION_MOVE_CONTROLLER],
+			&(struct command_subject){ .topic = NULL });
 	else if (str_same(key, SCR_ACTS_MARKER) && deletion_key_parse(sc->view->arg, topic, &id))
 		begin_marker(co, topic, &id);
 	return true;

@@ -144,7 +144,7 @@ static struct world *world_new(const struct command_ops *kind, bool operate)
 	w->cm = command_new(kind);
 	w->cg = gate_change(w->g);
 	if (kind == &command_move_controller)
-		kind->select(w->cm, &(struct command_facts){ .cl = fixture_cluster(w->fx) }, &(struct command_subject){ NULL });
+		kind->select(w->cm, &(struct command_facts){ .cl = fixture_cluster(w->fx) }, &(struct command_subject){ .topic = NULL });
 	return w;
 }
 

@@ -525,7 +525,7 @@ static void a_run_leaves_the_change_of_the_operator_alone(void **state)
 	struct command *cm = command_new(&command_move_controller);
 	struct command_facts fa = operate_facts(&ann.op);
 
-	cm->ops->select(cm, &fa, &(struct command_subject){ NULL });
+	cm->ops->select(cm, &fa, &(struct command_subject){ .topic = NULL });
 	assert_true(operate_begin(&ann.op, cm, 0));
 	start(&ann, "one", 0);
 	pass(&ann, 0);

@@ -39,7 +39,7 @@ static struct world *world_new(const struct command_ops *kind)
 	policy_init(&w->po);
 	w->cm = command_new(kind);
 	if (kind == &command_move_controller)
-		kind->select(w->cm, &(struct command_facts){ .cl = fixture_cluster(w->fx) }, &(struct command_subject){ NULL });
+		kind->select(w->cm, &(struct command_facts){ .cl = fixture_cluster(w->fx) }, &(struct command_subject){ .topic = NULL });
 	return w;
 }
 
