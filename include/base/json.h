@@ -29,6 +29,8 @@ enum { JSON_INPUT_MAX_BYTES = 16 * 1024 * 1024, JSON_DEPTH_MAX = 64 };
  * JSON_DEPTH_MAX: ERR_LIMIT.
  * Caller owns the result (json_decref). */
 json_t *json_read(const char *data, size_t n, struct err *err) __attribute__((warn_unused_result));
+/* Removes from an error of json_read the bytes at which the parser stopped. Always returns false. */
+bool json_hide_quote(struct err *err);
 /* The same, and the top must be an object. */
 json_t *json_read_object(const char *data, size_t n, struct err *err) __attribute__((warn_unused_result));
 /* For another program's text: skips a BOM, and reads all numbers as reals. NULL if it is no object. */

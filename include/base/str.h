@@ -30,6 +30,8 @@ const char *str_quote(char *dst, size_t max, const char *s, size_t n);
 bool str_same(const char *a, const char *b);
 bool str_starts(const char *s, const char *prefix);
 bool str_ends(const char *s, const char *suffix);
+/* For "%.*s": the length of the first sentence. The period before a second sentence doesn't count. */
+int str_sentence(const char *s);
 /* Spells a typed path as brokers report theirs: no blanks around it, no double or final slash. */
 void str_tidy_path(char *path);
 /* The end of a path that tells most: from a '/' on, at most `max` bytes, but its last component at least. `path` itself when all of it fits. */

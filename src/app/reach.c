@@ -240,49 +240,19 @@ static bool read_file(struct reach *re, struct err *err)
 static bool wrap_setting(const struct reach *re, const char *name, struct err *err)
 {
 	const struct client_setting *st = name ? setting_find(&re->config, name) : NULL;
+	/* An error about a file begins with the path, and any other error with the setting that it blames. */
+	bool has_key = st && str_same(st->key, err->setting) && !str_ends(st->key, ".location");
 	char place[ERR_TEXT_MAX];
 	bool fits;
 
 	if (st)
 		fits = str_printf(place, sizeof(place), "%s: line %u, column %u%s%s", re->file, st->at.line, st->at.column,
-				  str_starts(err->text, st->key) ? "" : ": ", str_starts(err->text, st->key) ? "" : st->key);
+				  has_key ? "" : ": ", has_key ? "" : st->key);
 	else
 		fits = str_printf(place, sizeof(place), "%s", re->file ? re->file : "--command-config");
 	if (fits && strlen(place) + 2 + strlen(err->text) < sizeof(err->text))
 		err_wrap(err, "%s", place);
 	return false;
-}
-
-/* One file may be both stores. The trust store is opened first, so it is to blame only if it doesn't open. */
-static bool is_shared_and_trusted(const struct client_tls *tls, wall_ms now)
-{
-	struct store_trust trust;
-
-	if (!tls->trust.location || !str_same(tls->trust.location, tls->keystore.location) || !stores_open_trust(&tls->trust, now, &trust, NULL))
-		return false;
-	store_trust_fini(&trust);
-	return true;
-}
-
-/* Of the setting that an error of io/net/net or io/net/stores is about: they name the file, or begin with the setting itself. */
-static const char *blamed_setting(const struct client_tls *tls, wall_ms now, const struct err *err)
-{
-	const struct { const char *path, *name; } places[] = {
-		{ is_shared_and_trusted(tls, now) ? NULL : tls->trust.location, "ssl.truststore.location" },
-		{ tls->keystore.location, "ssl.keystore.location" },
-		{ tls->key.location, "ssl.key.location" }, { tls->chain.location, "ssl.certificate.location" },
-	};
-	static const char *const names[] = {
-		"ssl.truststore.certificates", "ssl.keystore.key", "ssl.keystore.certificate.chain", "ssl.cipher.suites",
-	};
-
-	for (size_t i = 0; i < sizeof(places) / sizeof(places[0]); i++)
-		if (places[i].path && strstr(err->text, places[i].path) != NULL)
-			return places[i].name;
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++)
-		if (str_starts(err->text, names[i]))
-			return names[i];
-	return NULL;
 }
 
 /* ---- what it points to -------------------------------------------------------------------- */
@@ -295,7 +265,7 @@ static bool open_tls(struct reach *re, wall_ms now, struct err *err)
 		return true;
 	re->tls = net_tls_new(&re->config.tls, now, err);
 	if (!re->tls)
-		return wrap_setting(re, blamed_setting(&re->config.tls, now, err), err);
+		return wrap_setting(re, err->setting, err);
 	for (size_t i = 0; (text = net_tls_note(re->tls, i)) != NULL; i++)
 		note(&re->notes, "%s", text);
 	return true;

@@ -7,6 +7,7 @@
 
 #include <assert.h>
 #include <stdarg.h>
+#include <string.h>
 
 #include "base/str.h"
 #include "base/utf8.h"
@@ -24,24 +25,53 @@ static void err_store(struct err *err, const struct strbuf *raw)
 void err_init(struct err *err)
 {
 	err->code = ERR_NONE;
+	err->causes = 0;
+	err->setting = NULL;
 	err->text[0] = '\0';
+}
+
+__attribute__((format(printf, 4, 0))) static void err_vset(
+	struct err *err, enum err_code code, unsigned causes, const char *fmt, va_list ap)
+{
+	struct strbuf raw;
+
+	assert(code != ERR_NONE);
+	if (!err || err->code != ERR_NONE)
+		return;
+	strbuf_init(&raw);
+	strbuf_vprintf(&raw, fmt, ap);
+	err->code = code;
+	err->causes = causes;
+	err->setting = NULL;
+	err_store(err, &raw);
+	strbuf_fini(&raw);
 }
 
 bool err_set(struct err *err, enum err_code code, const char *fmt, ...)
 {
-	struct strbuf raw;
 	va_list ap;
 
-	assert(code != ERR_NONE);
-	if (!err || err->code != ERR_NONE)
-		return false;
-	strbuf_init(&raw);
 	va_start(ap, fmt);
-	strbuf_vprintf(&raw, fmt, ap);
+	err_vset(err, code, 0, fmt, ap);
 	va_end(ap);
-	err->code = code;
-	err_store(err, &raw);
-	strbuf_fini(&raw);
+	return false;
+}
+
+bool err_because(struct err *err, enum err_code code, unsigned causes, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	err_vset(err, code, causes, fmt, ap);
+	va_end(ap);
+	return false;
+}
+
+bool err_copy(struct err *err, const struct err *from)
+{
+	assert(from->code != ERR_NONE);
+	if (err && err->code == ERR_NONE)
+		*err = *from;
 	return false;
 }
 
@@ -61,5 +91,19 @@ bool err_wrap(struct err *err, const char *fmt, ...)
 	strbuf_put(&raw, err->text);
 	err_store(err, &raw);
 	strbuf_fini(&raw);
+	return false;
+}
+
+const char *err_unwrap(const char *text)
+{
+	const char *end = strstr(text, ": ");
+
+	return end ? end + 2 : text;
+}
+
+bool err_blame(struct err *err, const char *setting)
+{
+	if (err)
+		err->setting = setting;
 	return false;
 }

@@ -76,6 +76,15 @@ json_t *json_read(const char *data, size_t n, struct err *err)
 	return v;
 }
 
+bool json_hide_quote(struct err *err)
+{
+	char *quote = err ? strstr(err->text, " near '") : NULL; /* jansson's words */
+
+	if (quote)
+		*quote = '\0';
+	return false;
+}
+
 json_t *json_read_object(const char *data, size_t n, struct err *err)
 {
 	json_t *v = json_read(data, n, err);

@@ -144,6 +144,13 @@ bool str_ends(const char *s, const char *suffix)
 	return n >= m && memcmp(s + n - m, suffix, m) == 0;
 }
 
+int str_sentence(const char *s)
+{
+	const char *end = strstr(s, ". ");
+
+	return (int)(end ? (size_t)(end - s) : strlen(s));
+}
+
 const char *str_path_tail(const char *path, size_t max)
 {
 	size_t len = strlen(path);

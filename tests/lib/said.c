@@ -256,6 +256,8 @@ static struct event *do_link(struct said *sd, mono_ms seen, wall_ms wall)
 	info.state = strcmp(state, "up") == 0 ? LINK_UP : strcmp(state, "failed") == 0 ? LINK_FAILED : LINK_CONNECTING;
 	for (size_t i = 3; *word(sd, i); i++)
 		str_printf(info.error + strlen(info.error), sizeof(info.error) - strlen(info.error), "%s%s", i > 3 ? " " : "", word(sd, i));
+	if (str_ends(word(sd, 3), ":")) /* the address */
+		info.reason_at = (uint8_t)(strlen(word(sd, 3)) + 1);
 	return event_link((int32_t)to_number(sd, word(sd, 1)), &info, seen, wall);
 }
 

@@ -134,6 +134,7 @@ tests_unit_io_unit_SOURCES = \
 	tests/unit/io/test_kconn.c \
 	tests/unit/io/test_schedule.c \
 	tests/unit/io/test_unanswered.c \
+	tests/unit/io/test_wording.c \
 	tests/unit/io/test_lease.c \
 	tests/unit/io/test_memory.c \
 	tests/unit/io/test_msk.c \

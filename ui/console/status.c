@@ -151,7 +151,7 @@ static void status_wrong_map(const struct cluster *cl, char out[STATUS_TEXT_MAX]
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		n += cl->brokers[i]->link.map == LINK_MAP_WRONG;
 	strbuf_init(&sb);
-	broker_put_wrong_entry(&sb, map_error(cl));
+	broker_put_wrong_entry(&sb, map_wrong_link(cl));
 	if (n > 1)
 		str_printf(out, STATUS_TEXT_MAX, "%s; %zu more in the overview", sb.s, n - 1);
 	else

@@ -21,6 +21,8 @@ struct cluster;
 
 /* An entry that is wrong, and what to do, without a full stop. NULL: none is known to be wrong. */
 const char *map_error(const struct cluster *cl);
+/* The link that has that error. */
+const struct link_info *map_wrong_link(const struct cluster *cl);
 /* The broker's own address can't be reached, and kafops reaches the others only through the map. */
 bool map_lacks(const struct cluster *cl, const struct broker *br);
 /* Why no change may be sent: an entry is wrong, or its first check is in progress. Or NULL. */

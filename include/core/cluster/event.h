@@ -85,9 +85,6 @@ enum link_map {
 	LINK_MAP_WRONG      /* to another broker or cluster, as link_info.error says */
 };
 
-/* In link_info.error while kafops waits after a refused login; the wait follows. */
-#define NEXT_LOGIN_TEXT "Next login in"
-
 /* The connection to one broker as the adapter sees it. */
 struct link_info {
 	uint8_t state;           /* enum link_state; LINK_FAILED: tried again after a while */
@@ -101,7 +98,10 @@ struct link_info {
 	uint8_t step;            /* enum link_step: where `error` happened; without one, the step in progress */
 	bool is_held;            /* kafops itself stopped at `step`: `error` is the refused login of another connection */
 	char address[160];       /* "kafka3.example:9093" */
-	char error[256];         /* last error, a sentence; "" when none. Of LINK_UP: what has had no answer for too long */
+	uint16_t causes;         /* of `error`: bits of enum err_cause */
+	uint8_t reason_at;       /* where `error` goes on after this link's address; 0 if it names none. A wrong map: at the local side */
+	bool has_via;            /* the address in `error` also names a mapped address or the proxy */
+	char error[LINK_ERROR_MAX]; /* last error, a sentence; "" when none. Of LINK_UP: what has had no answer for too long */
 };
 
 /* A reassignment that the controller has under way (ListPartitionReassignments). */
@@ -136,10 +136,22 @@ enum conn_state {
 
 enum conn_loss { CONN_LOSS_NONE = 0, CONN_LOSS_DROPPED, CONN_LOSS_EXPIRED, CONN_LOSS_AUTH };
 
+/* Why an attempt to connect to ZooKeeper failed. */
+enum conn_cause {
+	CONN_CAUSE_OTHER = 0,
+	CONN_CAUSE_NAME,          /* a host name doesn't resolve */
+	CONN_CAUSE_REFUSED,       /* nothing listens on the port */
+	CONN_CAUSE_UNREACHABLE,
+	CONN_CAUSE_OTHER_SERVICE, /* the port accepts connections, but ZooKeeper doesn't answer there */
+	CONN_CAUSE_CLOSED,        /* by the server */
+	CONN_CAUSES
+};
+
 /* The ZooKeeper session as the adapter sees it. */
 struct conn_info {
 	uint8_t state;           /* enum conn_state */
 	uint8_t loss;            /* enum conn_loss: how the session before this one was lost */
+	uint8_t cause;           /* enum conn_cause, of `error` */
 	bool readonly_server;    /* the server is cut off from its quorum: data may be old */
 	bool is_refused;         /* by every server of the list, for a second or longer, or for want of a login: a batch command need not wait */
 	int32_t tries;           /* attempts since the last session */
@@ -190,6 +202,7 @@ struct event {
 	int32_t id;          /* broker or partition, -1 when none */
 	char *name;          /* topic or entity, NULL when none */
 	char *why;           /* when unreadable */
+	bool is_forbidden;   /* as in struct fact */
 	bool stops_controllers; /* unreadable for Kafka, too, and no controller can start with it (zk_stops_controllers) */
 	struct znode_stat stat;
 	union {

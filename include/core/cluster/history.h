@@ -51,6 +51,7 @@ struct history_attempt {
 	bool effect_seen;        /* state nodes or log dirs changed after it, and before the next one */
 	uint32_t done, left;     /* replicas seen gone, and not, when it was at rest; both 0 while it is not, or where that was not seen */
 	wall_ms rested;          /* nothing changed any more since (so for HISTORY_REST_MS, or until the next one); {0}: not over. What is seen later takes it back */
+	bool is_blocked_by_broker; /* `why` is a broker that is down, or its offline log dir */
 	char why[HISTORY_WHY_MAX]; /* what held up those left then, as far as it was in sight (a broker down, a log dir offline, a reassignment):
 	                          * "broker 3 down", valid UTF-8 where a path is; "" nothing was */
 };

@@ -104,6 +104,7 @@ struct deletion_attempt {
 	bool is_seen;                    /* its effect was seen; false: inferred from what set it off */
 	char *trigger;                   /* "requested", "broker 9 registered", "controller 2 elected" */
 	char *outcome;                   /* "8 deleted, 4 ineligible: broker 7 down"; NULL: not over */
+	size_t why_at;                   /* of the colon in `outcome`; 0: it has no reason */
 };
 
 /* What `act` advises, where it can be done here, or needs a check of what else it does. */

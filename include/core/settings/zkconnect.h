@@ -27,7 +27,4 @@ struct zkconnect {
  * show the right form. */
 bool zkconnect_parse(const char *s, struct zkconnect *out, struct err *err) __attribute__((warn_unused_result));
 
-/* What to check after a connection failed with `error` (conn_info.error). Static; "" for none. */
-const char *zkconnect_advice(const char *error);
-
 #endif

@@ -34,6 +34,8 @@ bool token_get(const struct client_login *how, const char *host, wall_ms now, st
 
 /* Where the token comes from, for messages: a path or a setting. Borrowed from `how`. */
 const char *token_origin(const struct client_login *how);
+/* The bits of enum err_cause that each failure of that origin has. */
+unsigned token_causes(const struct client_login *how);
 
 /*
  * A broker has refused this token. Drops it and returns true: the next token is worth a try.

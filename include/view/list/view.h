@@ -49,6 +49,8 @@ struct row_place {
 	struct value size; /* VALUE_BYTES if it is known */
 };
 
+enum { VIEW_SIGNS_MAX = 8 };
+
 struct view {
 	const struct view_type *type;
 	char *arg;   /* what was opened, such as a topic's name; NULL if nothing */
@@ -76,6 +78,8 @@ struct view {
 	size_t n_head;
 	struct cell foot[VIEW_FOOT_MAX]; /* the lines below the table */
 	size_t n_foot;
+	const char *explained[VIEW_SIGNS_MAX]; /* the entries of the legend */
+	size_t n_explained;
 	const char *legend; /* explains the signs in the table; NULL if there are none */
 
 	/* See view/list/selection.h. */
@@ -190,8 +194,8 @@ void view_append(struct view *view, const char *fmt, ...) __attribute__((format(
 /* Adds a sign and its meaning to the legend, unless the legend has it. */
 void view_legend(struct view *view, const char *entry);
 void view_empty(struct view *view, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
-/* Sets the reason for an empty list to "6 topics, none match /x/". `all` is "6 topics". */
-void view_no_match(struct view *view, const char *all);
+/* Sets the reason for an empty list to "6 topics, none match /x/". */
+void view_no_match(struct view *view, size_t n, bool is_whole, const char *noun);
 /* For a list that sets widths or titles itself. */
 struct column *view_column_at(struct view *view, int col);
 /* Lets a column of a list widen only into spare room. */

@@ -29,21 +29,20 @@ struct since broker_since(const struct cluster *cl, const struct broker *br);
 const char *broker_state_word(enum know alive);
 
 /* An error of its connection: "kafka02:9092: refused" as ": refused (kafka02:9092)", so that what is cut off is the address. */
-void broker_put_reason(struct strbuf *sb, const char *error);
+void broker_put_reason(struct strbuf *sb, const struct link_info *link);
 /* The brokers are the only source, and none answers any more. */
 bool brokers_are_all_lost(const struct cluster *cl);
 /* If no broker answers and a tunnel has failed: its error without the addresses. Else NULL. */
 const char *brokers_tunnel_error(const struct cluster *cl);
 /* Of the error of a wrong entry of the map: "127.0.0.1:19002 leads to broker 3, not to broker 2". */
-void broker_put_wrong_entry(struct strbuf *sb, const char *error);
+void broker_put_wrong_entry(struct strbuf *sb, const struct link_info *link);
 
 /* "broker 7", "brokers 3, 7", "brokers 1, 2, 3, 4 and 5 more" */
 void brokers_put(struct strbuf *sb, const struct ids *l);
 /* "broker names don't resolve here", or the like, if advertised addresses are why kafops can't connect. Else NULL. */
 const char *brokers_address_trouble(const struct cluster *cl);
-/* "broker 7 down since 03:09:51", "brokers 3, 7 down since 03:09:51": the time is that of the first. With room for it the host of a
- * single one is named. False: none is down.
- * "or earlier" is written out if the text then fits into `columns`. */
-bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, bool has_room, int columns);
+/* "broker 7 down since 03:09:51", "brokers 3, 7 down since 03:09:51": the time is that of the first. False: none is down.
+ * "or earlier" is written out, and the time is there at all, only if the text then fits into `columns`. */
+bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, int columns);
 
 #endif

@@ -231,7 +231,7 @@ static void advise_network(struct diagnosis *dg, const struct stopped *group)
 	} else {
 		advise_advertised(dg, group);
 	}
-	if (strstr(first->error, "the tunnel closed"))
+	if (first->causes & BECAUSE_TUNNEL_CLOSED)
 		diagnosis_say(dg, 2,
 			"If it does, the port may be a listener with another security.protocol "
 			"than %s.",
@@ -256,24 +256,24 @@ static void advise_proxy(struct diagnosis *dg)
 /* Returns false if kafops has no advice for this error. */
 static bool advise_certificates(struct diagnosis *dg, const struct server *sv)
 {
-	const char *error = sv->error;
 	const struct reach *reach = dg->job->reach;
 	struct strbuf names;
 	bool is_said = true;
 
 	strbuf_init(&names);
-	if (strstr(error, "client certificate") && reach_put_identity(&names, reach)) {
+	if ((sv->causes & BECAUSE_CLIENT_CERTIFICATE) && reach_put_identity(&names, reach)) {
 		diagnosis_say(dg, 2, "The client certificate is %s.", names.s);
 		diagnosis_say(dg, 2,
 			"The certificate must be valid, and the broker's trust store needs that "
 			"issuer. Add the issuer there, or use a certificate from a CA that the "
 			"broker trusts.");
-	} else if (strstr(error, "isn't in the trust store") && reach_put_trust(&names, reach)) {
+	} else if ((sv->causes & BECAUSE_UNTRUSTED) && reach_put_trust(&names, reach)) {
 		diagnosis_say(dg, 2, "The trust store has %s.", names.s);
 		diagnosis_say(dg, 2,
 			"Get this cluster's CA certificate from its operators, and add it to the "
 			"trust store.");
-	} else if (strstr(error, ", not for ") && !sv->broker && host_is_loopback(sv->at.host)) {
+	} else if ((sv->causes & BECAUSE_WRONG_HOST) && !sv->broker &&
+		host_is_loopback(sv->at.host)) {
 		diagnosis_say(dg, 2,
 			"If this is a forwarded port, keep the check. Name the broker as it "
 			"advertises itself, and map that address:");
@@ -307,17 +307,17 @@ static void put_command_errors(struct diagnosis *dg)
 	strbuf_fini(&text);
 }
 
-static const char *login_advice(struct diagnosis *dg, const char *error, const char *file)
+static const char *login_advice(struct diagnosis *dg, unsigned causes, const char *file)
 {
 	if (!client_protocol_has_sasl(dg->config->protocol))
 		return arena_printf(dg->ar,
 			"For a login, set security.protocol to SASL_%s, sasl.mechanism and "
 			"sasl.jaas.config in %s.",
 			client_protocol_has_tls(dg->config->protocol) ? "SSL" : "PLAINTEXT", file);
-	if (strstr(error, "sasl.oauthbearer.token.command") || strstr(error, "the command exited"))
+	if (causes & BECAUSE_TOKEN_COMMAND)
 		return "Check that the command works in your shell.";
 	return arena_printf(dg->ar, "Check the sasl.* settings in %s.%s", file,
-		strstr(error, "refused the login") && !dg->entry
+		(causes & BECAUSE_LOGIN_REFUSED) && !dg->entry
 			? " kafops has tried the login only once, because each refusal can count "
 			  "towards locking the account."
 			: "");
@@ -341,7 +341,7 @@ static const char *advice_of(struct diagnosis *dg, const struct stopped *group)
 		return arena_printf(
 			dg->ar, "Check security.protocol and the ssl.* settings in %s.", file);
 	case STEP_LOGIN:
-		return login_advice(dg, group->v[0]->error, file);
+		return login_advice(dg, first->causes, file);
 	case STEP_ID:
 		return "kafops sends no change while an entry of the map is wrong.";
 	case STEP_DONE:
@@ -373,7 +373,7 @@ static const char *put_group(struct diagnosis *dg, const struct stopped *group)
 		advise_network(dg, group);
 	else if (step == STEP_LOGIN || !advise_certificates(dg, group->v[0]))
 		diagnosis_say(dg, 2, "%s", advice_of(dg, group));
-	if (dg->job->opt->timeout < AMPLE_TIMEOUT_MS && strstr(group->v[0]->error, "timed out"))
+	if (dg->job->opt->timeout < AMPLE_TIMEOUT_MS && (group->v[0]->causes & BECAUSE_TIME_LIMIT))
 		diagnosis_say(dg, 2, "If this step is only slow, use --timeout 30s.");
 	strbuf_putc(&dg->text, '\n');
 	return stop;

@@ -23,6 +23,7 @@ struct server {
 	const struct link_info *link;
 	enum link_step step; /* the first that hasn't passed */
 	const char *error;   /* without the address; NULL: `step` hasn't failed */
+	unsigned causes;     /* of `error`: bits of enum err_cause */
 };
 
 struct diagnosis {

@@ -1,32 +1,24 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What this login may read, judged by the answers to the polls of kafops info. */
-#include <string.h>
-
 #include "core/settings/client_config.h"
 #include "diagnosis_parts.h"
 
-static enum result judge(const struct fact *fact, const char *why, const char *refusal)
+static enum result judge(const struct fact *fact)
 {
 	if (fact->know == KNOW_PRESENT)
 		return RESULT_OK;
-	return fact->know == KNOW_UNREADABLE && why && strstr(why, refusal) ? RESULT_FAILED
-									    : RESULT_UNKNOWN;
-}
-
-static enum result configs_on(const struct broker *br)
-{
-	return judge(&br->settings_fact, br->settings_why, NEEDS_DESCRIBE_CONFIGS);
+	return fact->is_forbidden ? RESULT_FAILED : RESULT_UNKNOWN;
 }
 
 void rights_find(struct diagnosis *dg)
 {
 	const struct cluster *cl = dg->cl;
 
-	dg->describe = judge(&cl->reassigning_fact, cl->reassigning_why, NEEDS_DESCRIBE);
+	dg->describe = judge(&cl->reassigning_fact);
 	dg->describe_configs = RESULT_UNKNOWN;
 	for (size_t i = 0; i < cl->n_brokers && dg->describe_configs != RESULT_FAILED; i++)
-		if (configs_on(cl->brokers[i]) != RESULT_UNKNOWN)
-			dg->describe_configs = configs_on(cl->brokers[i]);
+		if (judge(&cl->brokers[i]->settings_fact) != RESULT_UNKNOWN)
+			dg->describe_configs = judge(&cl->brokers[i]->settings_fact);
 }
 
 bool rights_are_lacking(const struct diagnosis *dg)
@@ -36,7 +28,7 @@ bool rights_are_lacking(const struct diagnosis *dg)
 
 enum result rights_on(const struct diagnosis *dg, const struct broker *br)
 {
-	enum result configs = configs_on(br);
+	enum result configs = judge(&br->settings_fact);
 
 	return dg->describe == RESULT_FAILED || configs == RESULT_OK ? dg->describe : configs;
 }

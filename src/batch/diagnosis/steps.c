@@ -20,27 +20,20 @@ const char *step_title(enum link_step step)
 	return titles[step];
 }
 
-/* Errors begin with "ADDRESS: " or "ADDRESS via ...: ". */
-static const char *without_address(const char *error, const char *address)
-{
-	const char *at = *address ? strstr(error, address) : NULL;
-	const char *rest = at ? strstr(at + strlen(address), ": ") : NULL;
-
-	return rest && (at == error || str_starts(error, "bootstrap server")) ? rest + 2 : error;
-}
-
 static void add(struct diagnosis *dg, struct server sv)
 {
 	const struct link_info *link = sv.link;
 
 	sv.local = route_find(dg->route, sv.at.host, sv.at.port);
 	sv.step = link->step;
-	if (link->error[0] && !link->is_held)
-		sv.error = without_address(link->error, sv.address);
-	else if (link->state == LINK_CONNECTING && !link->is_held && sv.step != STEP_NONE)
+	if (link->error[0] && !link->is_held) {
+		sv.error = link->error + (link->map == LINK_MAP_WRONG ? 0 : link->reason_at);
+		sv.causes = link->causes;
+	} else if (link->state == LINK_CONNECTING && !link->is_held && sv.step != STEP_NONE) {
 		sv.error = "no answer yet when kafops stopped waiting";
-	else if (link->is_held && sv.step == STEP_DONE)
+	} else if (link->is_held && sv.step == STEP_DONE) {
 		sv.step = STEP_NONE;
+	}
 	if (!dg->entry && server_is_reached(&sv))
 		dg->entry = &dg->servers[dg->n_servers];
 	dg->n_brokers += sv.broker != NULL;

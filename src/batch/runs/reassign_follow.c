@@ -26,7 +26,7 @@ struct follower {
 	dur_ms line_gap;
 	bool has_bar; /* one line shows the progress, and advice is printed only once */
 	mono_ms drawn_at;
-	struct strbuf said, saying; /* the texts of the previous and of this round */
+	struct map *said, *saying; /* sets: the texts of the previous and of this round */
 };
 
 static void say_at(struct follower *fo, wall_ms at, const char *text)
@@ -35,13 +35,13 @@ static void say_at(struct follower *fo, wall_ms at, const char *text)
 
 	reassign_line_erase();
 	batch_say(arena_printf(fo->ar, "%s %s", units_clock(clock, at), text));
-	strbuf_put(&fo->saying, text);
+	map_set(fo->saying, text, fo);
 }
 
 static void advise(struct follower *fo, const char *text)
 {
-	if (fo->has_bar && (strstr(fo->said.s, text) || strstr(fo->saying.s, text)))
-		strbuf_put(&fo->saying, text);
+	if (fo->has_bar && (map_find(fo->said, text) || map_find(fo->saying, text)))
+		map_set(fo->saying, text, fo);
 	else
 		say_at(fo, fo->re->job->now, text);
 }
@@ -123,9 +123,9 @@ static void say_news(struct follower *fo)
 	if (is_due) {
 		fo->line_at = job->mono;
 		fo->line_gap = dur_doubled(fo->line_gap, FIRST_LINE_MS, LINE_MS);
-		strbuf_clear(&fo->said);
-		strbuf_put(&fo->said, fo->saying.s);
-		strbuf_clear(&fo->saying);
+		map_free(&fo->said, NULL);
+		fo->said = fo->saying;
+		fo->saying = map_new();
 	}
 }
 
@@ -241,6 +241,8 @@ int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 	struct follower fo = { .re = re,
 		.ar = arena_new(0),
 		.n_said = map_new(),
+		.said = map_new(),
+		.saying = map_new(),
 		.since = re->job->now,
 		.line_at = re->job->mono,
 		.line_gap = FIRST_LINE_MS };
@@ -250,8 +252,6 @@ int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 	if (runner_is_busy(re->runner))
 		warn_at_suspend();
 	re->job->loop.n_outputs = re->is_nohup ? 0 : 2;
-	strbuf_init(&fo.said);
-	strbuf_init(&fo.saying);
 	exit_on_restore(reassign_line_erase);
 	turn(&fo, BATCH_NO_DEADLINE, 0);
 	while (status == EXIT_DONE && !is_done(re, ctx))
@@ -260,8 +260,8 @@ int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 			status = end_early(&fo);
 	reassign_line_erase();
 	exit_on_restore(NULL);
-	strbuf_fini(&fo.said);
-	strbuf_fini(&fo.saying);
+	map_free(&fo.said, NULL);
+	map_free(&fo.saying, NULL);
 	map_free(&fo.n_said, NULL);
 	arena_free(&fo.ar);
 	return status;

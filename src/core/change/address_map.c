@@ -17,9 +17,14 @@ static const struct link_info *find_link(const struct cluster *cl, enum link_map
 	return NULL;
 }
 
+const struct link_info *map_wrong_link(const struct cluster *cl)
+{
+	return find_link(cl, LINK_MAP_WRONG);
+}
+
 const char *map_error(const struct cluster *cl)
 {
-	const struct link_info *wrong = find_link(cl, LINK_MAP_WRONG);
+	const struct link_info *wrong = map_wrong_link(cl);
 
 	return wrong ? wrong->error : NULL;
 }

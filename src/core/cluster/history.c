@@ -129,6 +129,7 @@ static bool attempt_merge(struct history_attempt *at, const struct history_attem
 		at->rested = other->rested;
 		at->done = other->done;
 		at->left = other->left;
+		at->is_blocked_by_broker = other->is_blocked_by_broker;
 		memcpy(at->why, other->why, sizeof(at->why));
 	}
 	return was.trigger != at->trigger || was.id != at->id || was.effect_seen != at->effect_seen || was.rested.ms != at->rested.ms;

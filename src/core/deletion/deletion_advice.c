@@ -459,11 +459,11 @@ static bool has_left_ineligible(const struct deletion_analysis *an, const struct
 {
 	if (ha->left == 0 || ha->trigger == HISTORY_CONTROLLER || an->hist->request.id != 0)
 		return false;
-	return is_current ? an->de->is_ineligible : str_starts(ha->why, "broker");
+	return is_current ? an->de->is_ineligible : ha->is_blocked_by_broker;
 }
 
 /* What holds it up now holds up the last attempt, while it goes on; of the others it is kept. */
-static char *outcome_text(struct deletion_analysis *an, const struct history_attempt *ha, bool is_last)
+static char *outcome_text(struct deletion_analysis *an, const struct history_attempt *ha, bool is_last, size_t *why_at)
 {
 	bool is_end = deletion_state_is_end(an->de->state);
 	const char *why = is_last && !is_end ? an->de->why : ha->why;
@@ -485,6 +485,7 @@ static char *outcome_text(struct deletion_analysis *an, const struct history_att
 		say_text(&sy, has_left_ineligible(an, ha, is_last && !is_end) ? " ineligible" : " left");
 	}
 	if (why[0] != '\0' && ha->left > 0) {
+		*why_at = sy.n;
 		say_text(&sy, ": ");
 		say_text(&sy, why);
 	}
@@ -524,9 +525,11 @@ void deletion_attempts(struct deletion_analysis *an)
 	de->n_attempts = count_attempts(an);
 	if (de->is_followed || count_seen(hist, de->n_attempts) > 0)
 		de->tries = count_seen(hist, de->n_attempts);
-	for (size_t i = 0; i < de->n_attempts; i++)
-		de->attempts[i] = (struct deletion_attempt){
-			.began = hist->attempts[i].at, .is_seen = hist->attempts[i].effect_seen, .trigger = trigger_text(an, &hist->attempts[i]),
-			.outcome = outcome_text(an, &hist->attempts[i], i + 1 == de->n_attempts),
-		};
+	for (size_t i = 0; i < de->n_attempts; i++) {
+		const struct history_attempt *ha = &hist->attempts[i];
+		struct deletion_attempt *at = &de->attempts[i];
+
+		*at = (struct deletion_attempt){ .began = ha->at, .is_seen = ha->effect_seen, .trigger = trigger_text(an, ha) };
+		at->outcome = outcome_text(an, ha, i + 1 == de->n_attempts, &at->why_at);
+	}
 }

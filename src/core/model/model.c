@@ -17,7 +17,8 @@
 
 struct fact model_fact(const struct event *ev)
 {
-	return (struct fact){ .know = ev->know, .source = ev->source, .round_trip = ev->round_trip, .epoch = ev->epoch, .seen = ev->seen };
+	return (struct fact){ .know = ev->know, .source = ev->source, .is_forbidden = ev->is_forbidden,
+		.round_trip = ev->round_trip, .epoch = ev->epoch, .seen = ev->seen };
 }
 
 void model_text_take(char **dst, char **src)

@@ -68,6 +68,7 @@ bool model_attempt_note(const struct model *md, struct deletion_history *wi)
 		strbuf_printf(&sb, "broker %d: %s offline", failed->broker, history_dir_name(failed->dir));
 	else if (is_moving(md, wi))
 		strbuf_put(&sb, "the topic is moving");
+	last->is_blocked_by_broker = n > 0 || failed != NULL;
 	differs = history_attempt_say(last, sb.s);
 	strbuf_fini(&sb);
 	return differs;

@@ -168,6 +168,7 @@ void model_history_moved(struct model *md, struct deletion_history *wi)
 		last->done = last->left = 0;
 		last->rested = (wall_ms){ 0 };
 		last->why[0] = '\0';
+		last->is_blocked_by_broker = false;
 	}
 	due_at(md, md->seen.ms + HISTORY_REST_MS);
 	model_history_touch(md, wi);
@@ -352,6 +353,7 @@ void model_history_end(struct model *md, struct deletion_history *wi, enum histo
 		last->done = (uint32_t)wi->n_replicas; /* Kafka takes the node away when all are (TopicDeletionManager.completeDeleteTopic) */
 		last->left = 0;
 		last->why[0] = '\0';
+		last->is_blocked_by_broker = false;
 	}
 	if (how == HISTORY_MARKER_GONE)
 		model_refuser_note(md, wi);

@@ -32,12 +32,12 @@ static const char broker_next[] = "A broker that uses this config exits with an 
 static const char broker_mends[] = "Don't restart these brokers before the node is corrected. Read the node, and write it again with `set` and without this value. "
 	"Kafka's config tool can't do it, because it can't read the node.";
 
-static const struct problem_advice type_advice = { topic_next, BY_COMMAND AFTER_TYPE, SET_COMMAND, false };
-static const struct problem_advice type_manual_advice = { topic_next, BY_HAND AFTER_TYPE, GET_COMMAND, false };
-static const struct problem_advice value_advice = { value_next, BEFORE_VALUE BY_COMMAND AFTER_VALUE, SET_COMMAND, false };
-static const struct problem_advice value_manual_advice = { value_next, BEFORE_VALUE BY_HAND AFTER_VALUE, GET_COMMAND, false };
+static const struct problem_advice type_advice = { topic_next, BY_COMMAND AFTER_TYPE, .command = SET_COMMAND };
+static const struct problem_advice type_manual_advice = { topic_next, BY_HAND AFTER_TYPE, .command = GET_COMMAND };
+static const struct problem_advice value_advice = { value_next, BEFORE_VALUE BY_COMMAND AFTER_VALUE, .command = SET_COMMAND };
+static const struct problem_advice value_manual_advice = { value_next, BEFORE_VALUE BY_HAND AFTER_VALUE, .command = GET_COMMAND };
 /* Values in these nodes can be secrets: they are not shown. */
-static const struct problem_advice broker_advice = { broker_next, broker_mends, "zookeeper-shell {zk} get {place}", false };
+static const struct problem_advice broker_advice = { broker_next, broker_mends, .command = "zookeeper-shell {zk} get {place}" };
 
 /*
  * Returns the node with all values corrected. An override is never dropped, because the default can

@@ -14,28 +14,28 @@ static const struct problem_advice absent_advice = {
 	"election, and check that the brokers reach ZooKeeper. When the cause is fixed and /controller still doesn't exist, create and delete it: this "
 	"starts an election. Don't restart or stop a broker before a controller works: the partitions that it leads would go offline.",
 	"zookeeper-shell {zk} create /controller '{\"version\":1,\"brokerid\":-1,\"timestamp\":\"0\"}'\n"
-	"zookeeper-shell {zk} delete /controller", false,
+	"zookeeper-shell {zk} delete /controller", .moves_controller = false,
 };
 
 static const struct problem_advice denied_advice = {
 	"If the broker doesn't work as controller, partitions get no new leader when another broker fails.",
 	"This usually ends within a second of an election, in a very large cluster within a minute. If it stays, move the controller: press a. "
 	"Don't restart brokers before that: the partitions that they lead could go offline.",
-	NULL, true,
+	NULL, .moves_controller = true,
 };
 
 static const struct problem_advice no_election_advice = {
 	"Clients can't read or write these partitions until the controller elects a leader.",
 	"Look in controller.log of the controller for an error at this time, and correct its cause. If the partitions stay offline, another broker must "
 	"become the controller. kafops can do that only with --zookeeper. Don't restart the brokers that hold the in-sync replicas.",
-	NULL, false,
+	.command = NULL,
 };
 
 static const struct problem_advice quorum_advice = {
 	"Clients can't read or write these partitions until the controller elects a leader.",
 	"Look in the log of the active controller for an error at this time, and correct its cause. Check whether the brokers of the in-sync replicas are "
 	"shutting down: the controller doesn't elect them then.",
-	NULL, false,
+	.command = NULL,
 };
 
 /* ---- partitions that could have a leader --------------------------------------------------------------- */

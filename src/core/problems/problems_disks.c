@@ -19,7 +19,7 @@ static const struct problem_advice deleted_advice = {
 	"The replica stays on the disk, also after a restart. If a topic of this name is created again and this broker gets the partition, up to "
 	"Kafka 2.8 the old records appear in the new topic. Later versions refuse the replica.",
 	"The topic was deleted. To free the space, " MOVE_AWAY,
-	MOVE_COMMAND, false,
+	.command = MOVE_COMMAND,
 };
 
 static const struct problem_advice unsure_advice = {
@@ -27,7 +27,7 @@ static const struct problem_advice unsure_advice = {
 	"Delete nothing before you know why the topic is missing. Was it deleted on purpose? If not, check that the broker uses the right ZooKeeper and chroot "
 	"(zookeeper.connect), that ZooKeeper's data was not restored from an old backup, and that no one deleted the topic's node by hand. "
 	"If it was deleted on purpose, " MOVE_AWAY,
-	NULL, false,
+	.command = NULL,
 };
 
 static const struct problem_advice moved_advice = {
@@ -35,35 +35,35 @@ static const struct problem_advice moved_advice = {
 	"The replica is probably left from a move or from an earlier topic of this name. First make sure that the assigned replicas are in sync. Then "
 	MOVE_AWAY " Removing it under a running broker can take the whole log dir offline. Don't reassign the partition to this broker and back, "
 	"unless you know that the replica is of this topic: that can expose data of a deleted topic.",
-	MOVE_COMMAND, false,
+	.command = MOVE_COMMAND,
 };
 
 static const struct problem_advice own_copy_advice = {
 	"The replica stays on the disk, also after a restart. If this broker gets the partition again, it begins with these records.",
 	"A move of this topic left the replica. To remove it without a restart, add this broker to the partition's replicas, wait until it is in sync, "
 	"and remove it again. Or " MOVE_AWAY " Removing it under a running broker can take the whole log dir offline.",
-	MOVE_COMMAND, false,
+	.command = MOVE_COMMAND,
 };
 
 static const struct problem_advice only_copy_advice = {
 	"The partition has no leader, so this replica may be the newest copy of its records.",
 	"Keep the replica. First bring the brokers and log dirs back to which the partition is assigned. If their data is lost, copy this directory to a "
 	"safe place before you do anything else.",
-	NULL, false,
+	.command = NULL,
 };
 
 static const struct problem_advice other_records_advice = {
 	"The assigned replicas may not have these records, even if they are in sync. This replica may be the only copy.",
 	"Delete nothing before you know where the replica comes from. If ZooKeeper lost the topic and a client created it again, copy this directory to a "
 	"safe place. If you are sure that you don't need the records, " MOVE_AWAY,
-	NULL, false,
+	.command = NULL,
 };
 
 static const struct problem_advice unassigned_advice = {
 	"The replica stays on the disk. The assigned replicas may not have its records.",
 	"The replica is left over from a move or from an earlier topic of this name. Without ZooKeeper, kafops can't tell which. Delete nothing before you know "
 	"where it comes from. If you are sure that you don't need the records, " MOVE_AWAY,
-	NULL, false,
+	.command = NULL,
 };
 
 static const struct problem_advice *orphan_advice(const struct cluster *cl, int32_t broker, const struct disk_replica *dr, const struct topic *tp,
@@ -116,23 +116,23 @@ static const struct problem_advice old_id_advice = {
 	"Replicas that are assigned to the old id stay out of sync, and deletions of their topics wait, until a broker with the old id is up.",
 	"Give the broker its old id back: " RESTORE_ID
 	"If the log dirs are new and empty, first check for offline partitions: the old disks may have the only copy of their records.",
-	NULL, false,
+	.command = NULL,
 };
 
 static const struct problem_advice way_back_advice = {
 	"Partitions whose only in-sync replica has the old id stay offline until a broker with the old id is up. A reassignment can't move them.",
 	"The broker needs its old id back. First move the replicas of broker {broker} to other brokers, where possible. Wait until the moves are done and "
 	"no partition has broker {broker} as its only in-sync replica. Check that the broker has its old disks. Then " RESTORE_ID
-	"Don't enable unclean leader election." NEEDS_2_6,
-	PLAN_COMMAND " --execute --additional", false,
+	"Don't enable unclean leader election.",
+	PLAN_COMMAND " --execute --additional", .needs_2_6 = true,
 };
 
 static const struct problem_advice new_id_advice = {
 	"Replicas that are assigned to the old id stay out of sync until they are reassigned. Deletions of their topics wait for the old id.",
 	"The broker already has replicas under the new id, so keep this id. Reassign the replicas of the old id to it, up to 40 partitions at a time. You can't "
 	"reassign offline partitions or topics that are being deleted. For these, start another broker with the old id. It needs the old disks if any "
-	"partition is offline." NEEDS_2_6,
-	PLAN_COMMAND " --execute --additional", false,
+	"partition is offline.",
+	PLAN_COMMAND " --execute --additional", .needs_2_6 = true,
 };
 
 /* An offline partition waits for the old id, and `br` has its records or may have them. */
@@ -288,7 +288,7 @@ static const struct problem_advice unreported_dir_advice = {
 	"clients can't use them.",
 	"Stop the broker, so that its partitions get new leaders. Save the dir if it has the only copy of a partition. Then repair the disk, and start "
 	"the broker. Use one log dir per broker until you have upgraded.",
-	NULL, false,
+	.command = NULL,
 };
 
 static void scan_dirs(const struct problem_scan *scan, const struct broker *br)
@@ -317,7 +317,7 @@ static const struct problem_advice refused_advice = {
 	"Compare the topic's id with the file partition.metadata of each replica. If only this replica differs, it belongs to a deleted topic: stop its "
 	"broker while the other replicas are in sync, move the directory out of the log dir, and start the broker. If all replicas agree on another id, "
 	"the topic's node in ZooKeeper needs a repair: ask the operator of ZooKeeper. If no id differs, see state-change.log of the broker.",
-	NULL, false,
+	.command = NULL,
 };
 
 static void scan_refused(const struct problem_scan *scan, const struct broker *br, const struct disk_replica *dr)

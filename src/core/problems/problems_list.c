@@ -210,6 +210,7 @@ static const char *commands(struct problem_list *tl, const struct joined *jo)
 {
 	const char *text = jo->first->advice->command;
 	struct strbuf sb, line;
+	size_t last = 0; /* where the last command begins in `sb` */
 
 	if (text == NULL || strstr(text, "{plan}") != NULL)
 		return text != NULL && jo->first->plan == NULL ? "" : fill(tl, jo, text);
@@ -222,8 +223,11 @@ static const char *commands(struct problem_list *tl, const struct joined *jo)
 		strbuf_clear(&line);
 		if (fo->advice->command != NULL && (fo->plan != NULL || strstr(fo->advice->command, "{data}") == NULL))
 			fill_into(tl, &one, fo->advice->command, &line);
-		if (!str_ends(sb.s, line.s))
-			strbuf_printf(&sb, "%s%s", sb.len > 0 ? "\n" : "", line.s);
+		if (line.len == 0 || str_same(sb.s + last, line.s))
+			continue;
+		strbuf_put(&sb, sb.len > 0 ? "\n" : "");
+		last = sb.len;
+		strbuf_put(&sb, line.s);
 	}
 	strbuf_fini(&line);
 	return strbuf_to_arena(&sb, tl->text);
@@ -309,8 +313,8 @@ static void put_problem(struct problem_list *tl, const struct joined *jo, struct
 		.moves_controller = first->advice->moves_controller, .broker = jo->broker, .partition = jo->partition,
 		.topic = jo->topic != NULL ? arena_strdup(tl->text, jo->topic) : NULL,
 	};
-	if (t->command[0] == '\0' && str_ends(t->mends, NEEDS_2_6))
-		t->mends = arena_strndup(tl->text, t->mends, strlen(t->mends) - strlen(NEEDS_2_6));
+	if (t->command[0] != '\0' && first->advice->needs_2_6)
+		t->mends = arena_printf(tl->text, "%s The command needs the tools of Kafka 2.6 or later.", t->mends);
 	put_since(jo, t);
 	put_parts(tl, jo, t);
 }

@@ -23,6 +23,7 @@ struct lost {
 	size_t n_recreated;      /* topics whose name is in ZooKeeper again */
 	int64_t size_bytes;
 	bool has_offsets;
+	bool names_offsets;      /* in `first` */
 };
 
 static void add_name(struct lost *ls, const struct cluster *cl, const char *name)
@@ -32,8 +33,10 @@ static void add_name(struct lost *ls, const struct cluster *cl, const char *name
 	map_set(ls->names, name, ls);
 	ls->n_recreated += cluster_topic_find(cl, name) != NULL;
 	ls->has_offsets |= str_same(name, "__consumer_offsets");
-	if (map_count(ls->names) <= LOST_NAMED)
-		strbuf_printf(&ls->first, "%s%s", ls->first.len > 0 ? ", " : "", name);
+	if (map_count(ls->names) > LOST_NAMED)
+		return;
+	strbuf_printf(&ls->first, "%s%s", ls->first.len > 0 ? ", " : "", name);
+	ls->names_offsets = ls->has_offsets;
 }
 
 bool problems_was_deleted(const struct cluster *cl, const char *topic)
@@ -134,7 +137,7 @@ static char *describe_loss(const struct lost *ls)
 	else
 		strbuf_put(&text, "still listed by brokers");
 	strbuf_printf(&text, ", but not in ZooKeeper: %s%s%s. ", ls->first.s, n > LOST_NAMED ? " and others" : "",
-		ls->has_offsets && strstr(ls->first.s, "__consumer_offsets") == NULL ? ", also __consumer_offsets" : "");
+		ls->has_offsets && !ls->names_offsets ? ", also __consumer_offsets" : "");
 	if (ls->n_recreated > 0)
 		strbuf_printf(&text, "For %zu of them, ZooKeeper has a new topic with the same name. ", ls->n_recreated);
 	strbuf_put(&text, "ZooKeeper lost its data, or the brokers use another ZooKeeper or chroot than before.");

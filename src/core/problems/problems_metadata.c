@@ -87,14 +87,14 @@ static const struct problem_advice node_advice = {
 	UNTIL_ELECTION,
 	CORRECT_NODE "The node needs `partitions`: an object with a list of broker ids, as numbers, for each partition. Keep the replicas that the partitions have. "
 	"`topic_id` must be the id in the file partition.metadata of the topic's replicas. If no replica has this file, remove `topic_id`.",
-	"zookeeper-shell {zk} get /brokers/topics/{topic}", false,
+	.command = "zookeeper-shell {zk} get /brokers/topics/{topic}",
 };
 
 static const struct problem_advice state_advice = {
 	UNTIL_ELECTION,
 	CORRECT_NODE "The node needs `leader`, `leader_epoch` and `controller_epoch` as numbers, and `isr` as a list of numbers. Change only what is wrong. "
 	"If `leader_epoch` is missing, take the last one in the file leader-epoch-checkpoint of the leader's replica.",
-	"zookeeper-shell {zk} get /brokers/topics/{topic}/partitions/{partition}/state", false,
+	.command = "zookeeper-shell {zk} get /brokers/topics/{topic}/partitions/{partition}/state",
 };
 
 /* Also where the brokers' metadata has filled in for the node. */
@@ -268,8 +268,8 @@ void scan_topics(const struct problem_scan *scan)
 
 static const struct problem_advice theirs_advice = {
 	"ZooKeeper has nothing about this move, so the next election of a controller drops it. Until then it can block what waits for the end of moves.",
-	"This usually ends with the move. If it stays, cancel the move." NEEDS_2_6,
-	PLAN_COMMAND " --cancel --preserve-throttles", false,
+	"This usually ends with the move. If it stays, cancel the move.",
+	PLAN_COMMAND " --cancel --preserve-throttles", .needs_2_6 = true,
 };
 
 static struct sighting move_sighting(const struct cluster *cl, const char *topic, int32_t partition, const char *key)
@@ -363,7 +363,7 @@ void scan_moves(const struct problem_scan *scan)
 static const struct problem_advice silent_advice = {
 	"The controller doesn't answer. The marker stays until the controller works again, or another broker becomes the controller.",
 	"Look at the machine of the controller: long pauses of the JVM, a full disk, overload. If the controller stays silent, move it to another broker: press a.",
-	NULL, true,
+	NULL, .moves_controller = true,
 };
 
 static void scan_marker(const struct problem_scan *scan, const char *name)

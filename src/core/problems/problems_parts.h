@@ -35,6 +35,7 @@ struct problem_advice {
 	const char *next, *mends;
 	const char *command;   /* a command a line; NULL: none. With {plan} one for all findings, else one for each */
 	bool moves_controller; /* the console offers to move the controller */
+	bool needs_2_6;        /* the command needs the tools of Kafka 2.6 */
 };
 /* The first line of commands with a plan: for PLANS_MAX partitions at once. The file has a name that is hardly another plan's: it is overwritten. */
 enum { PLANS_MAX = 40 };
@@ -42,7 +43,6 @@ enum { PLANS_MAX = 40 };
 #define PLAN_COMMAND "echo '{\"version\":1,\"partitions\":[{plan}]}' >kafops-plan.json\n" REASSIGN_COMMAND " --reassignment-json-file kafops-plan.json"
 
 #define WITHOUT_ELECTIONS "When a broker fails, its partitions get no new leader. No topic is created, moved or deleted."
-#define NEEDS_2_6 " The command needs the tools of Kafka 2.6 or later."
 
 /* Which findings of a kind with the same advice are one problem. */
 enum problem_join { JOIN_ALL, JOIN_BROKER, JOIN_NONE };

@@ -16,21 +16,21 @@ static const char reassign_path[] = "/admin/reassign_partitions";
 
 static const struct problem_advice done_advice = {
 	REFUSES_PLANS,
-	"The next election of a controller removes the entry. To remove it now, reassign the partition to the replicas that it has." NEEDS_2_6,
-	PLAN_COMMAND " --execute --additional", false,
+	"The next election of a controller removes the entry. To remove it now, reassign the partition to the replicas that it has.",
+	PLAN_COMMAND " --execute --additional", .needs_2_6 = true,
 };
 
 static const struct problem_advice void_advice = {
 	REFUSES_PLANS,
 	"The next reassignment with --bootstrap-server removes the node, and so does the next election of a controller. Nothing needs to be done.",
-	NULL, false,
+	.command = NULL,
 };
 
 static const struct problem_advice homeless_advice = {
 	"The next election of a controller removes the entry. If a topic of this name is created before that, the election moves its replicas "
 	"as the entry says.",
 	"Don't create a topic of this name before the next election. If you need it now, create the topic, then reassign the partition to the replicas that it got.",
-	NULL, false,
+	.command = NULL,
 };
 
 /* ---- the node as a whole --------------------------------------------------------------------- */

@@ -28,7 +28,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.advice = {
 			WITHOUT_ELECTIONS,
 			"Move the controller: press a. Don't restart or stop a broker before a controller works: the partitions that it leads would go offline.",
-			NULL, true,
+			NULL, .moves_controller = true,
 		},
 	},
 	[PROBLEM_DATA_LOST] = {
@@ -41,19 +41,19 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"(snapshot and transaction log) from before the loss, then start the brokers. Before the start, compare the cluster id in ZooKeeper with "
 			"cluster.id in meta.properties of each log dir. If the ids differ, ZooKeeper doesn't have the old data yet: don't edit or delete "
 			"meta.properties. Without a backup, leave the brokers running and copy all log dirs to a safe place first.",
-			"zookeeper-shell {zk} get /cluster/id", false,
+			.command = "zookeeper-shell {zk} get /cluster/id",
 		},
 	},
 	[PROBLEM_CONFIG_TYPE] = {
 		.name = "config that Kafka can't read", .names = "configs that Kafka can't read", .group = GROUP_CONFIGS, .is_poison = true,
 		.causes = KIND(NO_ELECTION),
 		.many = "{n} configs in ZooKeeper have a value that is no JSON string. Kafka can't read any of these configs.",
-		.advice = { "", "", NULL, false },
+		.advice = { "", "", .command = NULL },
 	},
 	[PROBLEM_CONFIG_VALUE] = {
 		.name = "config value that Kafka rejects", .names = "config values that Kafka rejects", .group = GROUP_CONFIGS, .is_poison = true,
 		.many = "{n} settings of topics have a value that Kafka rejects.",
-		.advice = { "", "", NULL, false },
+		.advice = { "", "", .command = NULL },
 	},
 	[PROBLEM_REASSIGN_NO_LIST] = {
 		.name = "reassignment node without a list", .names = "reassignment nodes without a list", .group = GROUP_REASSIGN, .is_poison = true,
@@ -63,7 +63,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"about ten times a second, until the node is deleted.",
 			"Delete the node before the next election. Moves in progress continue. Submit new moves with --bootstrap-server, not with "
 			"--zookeeper: the controller may not notice a new node.",
-			"zookeeper-shell {zk} delete /admin/reassign_partitions", false,
+			.command = "zookeeper-shell {zk} delete /admin/reassign_partitions",
 		},
 	},
 	[PROBLEM_REASSIGN_QUOTED] = {
@@ -73,9 +73,9 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"The controller, at the latest the next one, copies the strings into the topic node. After that, the next election of a controller fails, and "
 			"so does each one after it.",
 			"Before the next election, reassign these partitions to the replicas that they have now, in the same order. This removes the entries. "
-			"PLAN.json names each partition of the node with these replicas, as numbers." NEEDS_2_6,
+			"PLAN.json names each partition of the node with these replicas, as numbers.",
 			"zookeeper-shell {zk} get /admin/reassign_partitions\n"
-			REASSIGN_COMMAND " --reassignment-json-file PLAN.json --execute --additional", false,
+			REASSIGN_COMMAND " --reassignment-json-file PLAN.json --execute --additional", .needs_2_6 = true,
 		},
 	},
 	[PROBLEM_TOPIC_QUOTED] = {
@@ -87,15 +87,15 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"leader, and no topic is created, moved or deleted.",
 			"Don't restart the controller. Before the next election, reassign the partitions to the replicas that they had. This repairs the node, although "
 			"the tool reports an unexpected error. After an election, or if the tool gets no answer (Kafka 2.5), write the node by hand: "
-			"broker ids as numbers, no adding and no removing replicas. Then move the controller." NEEDS_2_6,
-			PLAN_COMMAND " --execute --additional", false,
+			"broker ids as numbers, no adding and no removing replicas. Then move the controller.",
+			PLAN_COMMAND " --execute --additional", .needs_2_6 = true,
 		},
 	},
 	[PROBLEM_TOPIC_TYPE] = {
 		.name = "topic data that Kafka can't read", .names = "topic data that Kafka can't read", .group = GROUP_TOPICS, .is_poison = true,
 		.causes = KIND(ELECTION_STORM),
 		.many = "{n} nodes in /brokers/topics have data that Kafka can't read.",
-		.advice = { "", "", NULL, false },
+		.advice = { "", "", .command = NULL },
 	},
 	[PROBLEM_TOPIC_NEGATIVE] = {
 		.name = "negative partition number", .names = "negative partition numbers", .group = GROUP_TOPICS, .is_poison = true,
@@ -106,7 +106,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"Don't restart brokers yet. Write the node again without this partition, with `set`. Then move the controller: press a. After that, restart "
 			"the partition's brokers one by one, while no partition is under-replicated. While a broker is stopped, move the partition's directory out "
 			"of its log dirs (the name has two hyphens before the number).",
-			"zookeeper-shell {zk} get /brokers/topics/{topic}", true,
+			"zookeeper-shell {zk} get /brokers/topics/{topic}", .moves_controller = true,
 		},
 	},
 	[PROBLEM_EPOCH_TYPE] = {
@@ -116,7 +116,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"created, moved or deleted.",
 			"Don't restart the controller. Write a number that is larger than each epoch before: controller.log of the brokers has the last "
 			"one. With a smaller number, brokers ignore the next controller.",
-			"zookeeper-shell {zk} set /controller_epoch NUMBER", false,
+			.command = "zookeeper-shell {zk} set /controller_epoch NUMBER",
 		},
 	},
 	[PROBLEM_ELECTION_TYPE] = {
@@ -125,7 +125,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.advice = {
 			"After the next election of a controller, each new controller fails at once, many times a second, until the node is deleted.",
 			"Delete the node. It is only a request to elect preferred leaders. To repeat the request, use kafka-leader-election.",
-			"zookeeper-shell {zk} delete /admin/preferred_replica_election", false,
+			.command = "zookeeper-shell {zk} delete /admin/preferred_replica_election",
 		},
 	},
 	[PROBLEM_REASSIGN_LEFTOVER] = {
@@ -135,9 +135,8 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.advice = {
 			"The next election of a controller executes the entry as a new reassignment.",
 			"Reassign the partition to the replicas that it has now, in the same order. This removes the entry. If the move is still wanted, name "
-			"the new replicas instead. All brokers in the plan must be up. Don't delete the node: the controller may not notice the next one."
-			NEEDS_2_6,
-			PLAN_COMMAND " --execute --additional", false,
+			"the new replicas instead. All brokers in the plan must be up. Don't delete the node: the controller may not notice the next one.",
+			PLAN_COMMAND " --execute --additional", .needs_2_6 = true,
 		},
 	},
 	[PROBLEM_ELECTION_STORM] = {
@@ -148,7 +147,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"Fix the other critical problems in this list first: they can be the cause. Otherwise look in controller.log for the error after "
 			"each election, and in server.log for lost ZooKeeper sessions (long pauses of the JVM, a slow ensemble). Don't restart brokers: "
 			"the partitions that they lead would go offline.",
-			NULL, false,
+			.command = NULL,
 		},
 	},
 	[PROBLEM_NO_ELECTION] = {
@@ -158,7 +157,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"Clients can't read or write these partitions until the controller elects a leader.",
 			"Look in controller.log of the controller for an error at this time, and correct its cause. Then, or if there is no error, move the "
 			"controller: press a. Don't restart the brokers that hold the in-sync replicas.",
-			NULL, true,
+			NULL, .moves_controller = true,
 		},
 	},
 	[PROBLEM_TOPIC_ID_MISSING] = {
@@ -167,7 +166,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.advice = {
 			"The next controller gives the topic a new id. Then brokers refuse their replicas, which can stop producers (KAFKA-14190).",
 			"Don't restart or move the controller. " RESTORE_TOPIC_ID "Don't use tools older than Kafka 2.8 with --zookeeper: they remove the id.",
-			GET_TOPIC, false,
+			.command = GET_TOPIC,
 		},
 	},
 	[PROBLEM_TOPIC_ID_CHANGED] = {
@@ -177,7 +176,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"Brokers refuse a new leader for the topic, and a broker that restarts refuses its replicas. This can stop producers (KAFKA-14190).",
 			"Don't restart brokers or elect leaders yet. " RESTORE_TOPIC_ID "Then move the controller: press a. "
 			"If the ids are the same, ignore this problem.",
-			GET_TOPIC, true,
+			GET_TOPIC, .moves_controller = true,
 		},
 	},
 	[PROBLEM_REPLICA_REFUSED] = {
@@ -190,7 +189,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"write that id into the node, with `set`, and move the controller. If only this replica differs, it is of a deleted topic: stop its "
 			"broker while the other replicas are in sync, move the directory out of the log dir, and start the broker. If no id differs, see "
 			"state-change.log of the broker.",
-			GET_TOPIC, false,
+			.command = GET_TOPIC,
 		},
 	},
 	[PROBLEM_CLOCK] = {
@@ -198,7 +197,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.advice = {
 			"Ages and durations on the screen are wrong by the difference. kafops corrects for a fast clock before it removes a leftover throttle.",
 			"Check the time synchronization of this host and of the ZooKeeper servers.",
-			NULL, false,
+			.command = NULL,
 		},
 	},
 	[PROBLEM_FOREIGN_BROKERS] = {
@@ -207,7 +206,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"kafops ignores what these brokers report. Log dirs, sizes and the controller's moves are unknown.",
 			"Start kafops with the bootstrap servers of the cluster that uses this ZooKeeper. If they are right, check where the host names and ports in "
 			"/brokers/ids lead from this machine (DNS, tunnels), and whether the brokers use another ZooKeeper or chroot.",
-			"zookeeper-shell {zk} get /cluster/id", false,
+			.command = "zookeeper-shell {zk} get /cluster/id",
 		},
 	},
 	[PROBLEM_CONTROLLER_DIFFERS] = {
@@ -217,33 +216,33 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"Clients of that broker send requests for the controller to the wrong broker, which refuses them.",
 			"This usually ends within a second of an election. If it stays, check whether the controller reaches that broker (network, listener, "
 			"errors in controller.log). If it does, restart that broker, not the controller. First make sure that no partition is under-replicated.",
-			NULL, false,
+			.command = NULL,
 		},
 	},
 	[PROBLEM_NEW_ID] = {
 		.name = "broker with a new id", .names = "brokers with a new id", .group = GROUP_DISKS, .join = JOIN_BROKER, .hold = 15 * SECOND,
 		.causes = KIND(ORPHAN_ADOPTED),
-		.advice = { "", "", NULL, false },
+		.advice = { "", "", .command = NULL },
 	},
 	[PROBLEM_ZOMBIE_REASSIGNMENT] = {
 		.name = "stuck reassignment", .names = "stuck reassignments", .group = GROUP_MOVES, .hold = 15 * SECOND, .answers = 3, .by_controller = true,
 		.many = "{n} partitions have adding or removing replicas in ZooKeeper, but the controller doesn't list them as moving.",
 		.advice = {
 			"The controller doesn't work on it. The next election of a controller resumes the move.",
-			"Submit the move again, or reassign the partition to the replicas that you want instead." NEEDS_2_6,
-			PLAN_COMMAND " --execute --additional", false,
+			"Submit the move again, or reassign the partition to the replicas that you want instead.",
+			PLAN_COMMAND " --execute --additional", .needs_2_6 = true,
 		},
 	},
 	[PROBLEM_ORPHAN_REPLICA] = {
 		.name = "orphan replica", .names = "orphan replicas", .group = GROUP_DISKS, .join = JOIN_BROKER, .hold = 45 * SECOND, .answers = 2,
 		.many = "Broker {broker} has {n} replicas on its disks whose topics don't exist in ZooKeeper.",
-		.advice = { "", "", NULL, false },
+		.advice = { "", "", .command = NULL },
 	},
 	[PROBLEM_ORPHAN_ADOPTED] = {
 		.name = "orphan replica of an existing topic", .names = "orphan replicas of existing topics", .group = GROUP_DISKS, .join = JOIN_BROKER,
 		.hold = 45 * SECOND, .answers = 2,
 		.many = "Broker {broker} has {n} replicas on its disks that ZooKeeper assigns to other brokers.",
-		.advice = { "", "", NULL, false },
+		.advice = { "", "", .command = NULL },
 	},
 	[PROBLEM_NO_STATE_NODES] = {
 		.name = "topic without a leader election", .names = "topics without a leader election", .group = GROUP_TOPICS, .hold = MINUTE, .by_controller = true,
@@ -252,7 +251,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"Clients can't read or write these partitions, and brokers don't list them. A deletion fails with \"unknown topic or partition\".",
 			"The controller elects a leader when one of the assigned brokers is up. Start these brokers. If one is up, look in controller.log for "
 			"the name of the topic.",
-			NULL, false,
+			.command = NULL,
 		},
 	},
 	[PROBLEM_MARKER_WITHOUT_TOPIC] = {
@@ -262,7 +261,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"A working controller removes such a marker at once. This controller has not seen it, is busy, or can't remove it because the marker has child nodes.",
 			"Wait: the marker is removed with the next deletion or the next election. If it stays, look for child nodes of the marker. If it "
 			"has any, delete the child nodes, not the marker.",
-			"zookeeper-shell {zk} ls /admin/delete_topics/{topic}", false,
+			.command = "zookeeper-shell {zk} ls /admin/delete_topics/{topic}",
 		},
 	},
 	[PROBLEM_METADATA_LISTS_GONE] = {
@@ -274,7 +273,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"This usually means that someone deleted the topic's node by hand. Don't restart brokers before you know whether the topic is needed. If it is, "
 			"copy its records now, with a consumer. If it isn't, restart the brokers that list it, one by one, while no partition is "
 			"under-replicated. Its replicas then show as orphan replicas.",
-			NULL, false,
+			.command = NULL,
 		},
 	},
 	[PROBLEM_METADATA_MISSES] = {
@@ -285,7 +284,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"election of a controller before the end, the topic comes back empty.",
 			"If the topic should be deleted, wait, or delete it again when it is back. If not, don't start brokers that are down and hold a replica: "
 			"they would delete it. Copy its directories from their log dirs first, then look in controller.log for the name of the topic.",
-			NULL, false,
+			.command = NULL,
 		},
 	},
 	[PROBLEM_STATE_DIFFERS] = {
@@ -296,7 +295,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"This usually ends when the leader or ISR changes next. If it stays, check whether the controller reaches that broker (network, errors in "
 			"controller.log). If someone wrote the state node by hand, or the controller works and reaches the broker, let another broker "
 			"become the controller: it reads ZooKeeper again and updates all brokers.",
-			NULL, true,
+			NULL, .moves_controller = true,
 		},
 	},
 	[PROBLEM_DIR_OFFLINE] = {
@@ -308,7 +307,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"First check for offline partitions: this dir may hold the only copy of their records. If so, save the dir before you replace the "
 			"disk. Then look for the disk error in the broker's server.log, repair and mount the disk or mount an empty one, and restart the "
 			"broker. It copies what is missing from the leaders. Partitions without another in-sync replica are offline during the restart.",
-			NULL, false,
+			.command = NULL,
 		},
 	},
 	[PROBLEM_DUPLICATE_FUTURE] = {
@@ -318,12 +317,12 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"At its next start the broker may stop with an error about duplicate log directories.",
 			"Cancel the copy: move the replica to the log dir that it is in now. If the broker then still lists both, stop the broker while no "
 			"partition is under-replicated, move the directory whose name ends in -future out of the log dir, and start the broker.",
-			NULL, false,
+			.command = NULL,
 		},
 	},
 	[PROBLEM_THROTTLE_LEFT] = {
 		.name = "throttle without a move", .names = "throttles without a move", .group = GROUP_THROTTLES, .hold = 5 * MINUTE,
 		.many = "{n} replication throttles are set, but no replica is being moved.",
-		.advice = { "", "", NULL, false },
+		.advice = { "", "", .command = NULL },
 	},
 };

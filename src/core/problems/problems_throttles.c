@@ -13,7 +13,7 @@ static const char dir_next[] = "It limits the next move between the log dirs of 
 static const char mends[] = "If no move is about to start, remove it. Don't use kafka-reassign-partitions --verify for this: it also removes throttles that "
 	"are set on purpose, on all brokers.";
 
-static const struct problem_advice advice = { next, mends, "{data}", false }, dir_advice = { dir_next, mends, "{data}", false };
+static const struct problem_advice advice = { next, mends, .command = "{data}" }, dir_advice = { dir_next, mends, .command = "{data}" };
 
 static void see_left(const struct problem_scan *scan, const struct throttle *to)
 {

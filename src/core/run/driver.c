@@ -222,11 +222,9 @@ static void conclude(struct driver *dr)
 
 static void note_end_of_blocker(struct driver *dr)
 {
-	const char *rest = strstr(dr->noted.s, ". ");
-
 	if (dr->noted.len > 0 && !dr->run->is_closed)
 		run_note(dr->run, dr->wall, SEVERITY_INFO, "Warning resolved: \"%.*s\"",
-			rest ? (int)(rest - dr->noted.s) + 1 : (int)dr->noted.len, dr->noted.s)
+			str_sentence(dr->noted.s) + 1, dr->noted.s)
 			->kind = NOTE_UNBLOCKED;
 	strbuf_clear(&dr->noted);
 	dr->noted_error = 0;

@@ -101,7 +101,7 @@ bool config_fail(const struct config_build *cb, enum setting setting, enum err_c
 		err_set(err, code, "%s: %s", config_setting_name(setting), text.s);
 	oddchar_explain(text.s, err); /* only what the message quotes, never a secret */
 	strbuf_fini(&text);
-	return false;
+	return err_blame(err, config_setting_name(setting));
 }
 
 void config_note(struct client_config *cc, struct properties_place at, const char *fmt, ...)

@@ -69,7 +69,7 @@ static bool read_jaas(struct config_build *cb, struct jaas *ja, struct err *err)
 	if (lost_line(cb, cv) > 0)
 		return err_set(err, why.code, "%s (if line %u continues the value, end the line above it with a backslash)", why.text,
 			       lost_line(cb, cv));
-	return err_set(err, why.code, "%s", why.text);
+	return err_copy(err, &why);
 }
 
 static bool check_module(const struct config_build *cb, const struct jaas *ja, const char *module, const char *other, struct err *err)

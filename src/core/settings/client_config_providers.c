@@ -313,7 +313,7 @@ static bool resolve(struct config_build *cb, enum setting setting, const struct 
 				   pv->name, n, ph->alias.s);
 	if (pv->resolve(cb, setting, ph, out, err))
 		return true;
-	if (err && !str_starts(err->text, "line "))
+	if (err && !err->setting) /* config_fail has named the place */
 		err_wrap(err, "line %u, column %u: %s", cv->value_at.line, cv->value_at.column,
 			 cv->key);
 	return false;

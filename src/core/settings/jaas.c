@@ -404,7 +404,7 @@ bool jaas_read(const char *s, struct jaas *out, struct err *err)
 		err_set(err, ERR_FORMAT, "character %u: replace %s (U+%04X) with %s", tk.odd.at, oddchar_of(tk.odd.c)->name,
 			(unsigned)tk.odd.c, oddchar_of(tk.odd.c)->plain == ' ' ? "a space" : "\"");
 	else if (!is_ok)
-		err_set(err, why.code, "%s", why.text);
+		err_copy(err, &why);
 	secret_fini(&tk.text);
 	if (!is_ok)
 		jaas_fini(out);

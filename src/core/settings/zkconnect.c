@@ -109,22 +109,3 @@ bool zkconnect_parse(const char *s, struct zkconnect *out, struct err *err)
 	*out = zc;
 	return true;
 }
-
-#define FORWARD "Behind a jump host, ZooKeeper needs a plain port forward."
-
-/* Recordings have only the text of an error, so the text decides. */
-const char *zkconnect_advice(const char *error)
-{
-	if (strstr(error, "resolve"))
-		return "Check the name. This host can't resolve it. " FORWARD;
-	if (strstr(error, "refused"))
-		return "Does ZooKeeper run there, and is that its client port? " FORWARD;
-	if (strstr(error, "no route") || strstr(error, "unreachable") || strstr(error, "no answer"))
-		return FORWARD;
-	if (strstr(error, "not a ZooKeeper") || strstr(error, "does not answer") ||
-	    strstr(error, "not as ZooKeeper") /* in old recordings */)
-		return "Is that ZooKeeper's client port, without TLS?";
-	if (strstr(error, "by the server"))
-		return "Is that ZooKeeper's client port, without TLS? Is maxClientCnxns reached?";
-	return "";
-}

@@ -396,16 +396,6 @@ static void take_setting(struct kafka_config *cfg, enum zk_entity entity, const 
 	cfg->bad_kind = json_kind(value);
 }
 
-/* Always false. The parser quotes the bytes it stopped at, which may be part of a password. */
-static bool hide_quoted(struct err *err)
-{
-	char *quoted = err ? strstr(err->text, " near '") : NULL;
-
-	if (quoted)
-		*quoted = '\0';
-	return false;
-}
-
 /* ConfigEntityZNode.decode looks for an object in an object and is content with
  * neither; no data is no overrides. Broken JSON is too for Kafka: we say so. */
 static bool decode_config(enum zk_entity entity, const char *data, size_t n, struct kafka_config *out,
@@ -421,7 +411,7 @@ static bool decode_config(enum zk_entity entity, const char *data, size_t n, str
 	}
 	top = zkread_value(data, n, err);
 	if (!top)
-		return hide_quoted(err);
+		return json_hide_quote(err); /* it may be part of a password */
 	config = json_object_get(top, "config");
 	if (json_object_size(config) > 0) {
 		cfg.v = mem_array(json_object_size(config), sizeof(*cfg.v));

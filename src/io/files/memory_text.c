@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The text of a memory file, both ways. What is read is checked as anything from outside: it may be damaged, or edited. */
 #include "memory_parts.h"
+#include "wording.h"
 
 #include <string.h>
 
@@ -307,6 +308,7 @@ static bool read_attempt(const json_t *obj, struct history_attempt *at, struct e
 		return false;
 	if (why != NULL)
 		(void)history_attempt_say(at, why);
+	at->is_blocked_by_broker = wording_blames_broker(at->why);
 	mem_free(&why);
 	at->at.ms = when;
 	at->effect_seen = is_true(obj, "effect");

@@ -23,6 +23,7 @@
 #include "core/zookeeper/zkpath.h"
 #include "trace_parts.h"
 #include "trace_words.h"
+#include "wording.h"
 
 enum { CHUNK_BYTES = 64 * 1024 };
 
@@ -233,6 +234,7 @@ static struct event *read_conn(const json_t *obj, const struct when *w, struct e
 	ci.readonly_server = json_is_true(json_object_get(obj, "readonly_server"));
 	if (age >= 0)
 		ci.last_answer.ms = age < w->seen.ms ? w->seen.ms - age : 1;
+	wording_explain_conn(&ci);
 	return event_conn(w->epoch, w->seen, w->wall, &ci);
 }
 

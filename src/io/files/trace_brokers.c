@@ -14,6 +14,7 @@
 #include "trace_parts.h"
 #include "trace_words.h"
 #include "wire/buf.h"
+#include "wording.h"
 
 static const char TOO_LARGE[] = "the answer was too large for a trace";
 
@@ -159,6 +160,7 @@ static struct event *read_link(const json_t *obj, int32_t broker, mono_ms seen, 
 			li.step = (uint8_t)step;
 	if (age >= 0)
 		li.last_answer.ms = age < seen.ms ? seen.ms - age : 1;
+	wording_explain_link(&li);
 	return event_link(broker, &li, seen, wall);
 }
 

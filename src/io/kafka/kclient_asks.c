@@ -42,7 +42,7 @@ static void tell_no_controller(struct kclient *kc, enum poll_kind kind)
 	char why[ERR_TEXT_MAX];
 
 	if (ln)
-		str_printf(why, sizeof(why), "%s", klink_why(ln, &ln->err));
+		str_printf(why, sizeof(why), "%s", klink_why(ln));
 	else if (!kc->has_metadata)
 		str_printf(why, sizeof(why), "no broker reports which broker is the controller");
 	else if (kc->controller == BROKER_NONE)
@@ -75,7 +75,7 @@ void kasks_give_up(struct kclient *kc, const struct klink *ln, unsigned kinds)
 		if (!((kinds & kc->opt.asks) >> k & 1) || poll_whole(k) != k)
 			continue;
 		if (ln)
-			request_fail(kc, k, ln->id, DOUBT_NONE, klink_why(ln, &ln->err));
+			request_fail(kc, k, ln->id, DOUBT_NONE, klink_why(ln));
 		else if (poll_types[k]->target == POLL_TO_ANY || kc->is_kraft)
 			request_fail(kc, k, BROKER_NONE, DOUBT_NONE, best_why(kc, why));
 		else
@@ -224,6 +224,7 @@ void kasks_note_silence(struct klink *ln)
 	}
 	as = oldest_out(ln);
 	err_init(&ln->err);
+	ln->is_err_own = false;
 	err_set(&ln->err, ERR_TIMEOUT, "no answer to %s within %s",
 		wire_api_get(poll_types[as->kind]->api)->name,
 		silence_limit(ln, as) < 1000 ? units_limit(within, silence_limit(ln, as))
@@ -275,7 +276,8 @@ static void on_answer(void *ctx, const struct kconn_answer *an)
 }
 
 /* The broker lacks the API, or its answer could be another broker's. Reported once a connection. */
-static void on_unsupported(struct klink *ln, enum poll_kind kind, const struct err *err)
+static void on_unsupported(
+	struct klink *ln, enum poll_kind kind, const struct err *err, const char *why)
 {
 	struct kclient *kc = ln->kc;
 	bool is_told = ln->unsupported >> kind & 1;
@@ -292,7 +294,7 @@ static void on_unsupported(struct klink *ln, enum poll_kind kind, const struct e
 	if (is_told)
 		return;
 	ev = event_of_broker(poll_event_kind(kind), klink_broker(ln),
-		poll_types[kind]->is_optional ? NULL : klink_why(ln, err), kc->now, clock_wall());
+		poll_types[kind]->is_optional ? NULL : why, kc->now, clock_wall());
 	if (poll_types[kind]->is_optional)
 		ev->know = KNOW_ABSENT;
 	kclient_emit(kc, ev);
@@ -307,10 +309,14 @@ static void ask(struct klink *ln, enum poll_kind kind)
 	struct err err;
 
 	err_init(&err);
-	if (poll_types[kind]->needs_checked_map && ln->map == LINK_MAP_UNCHECKED)
+	if (poll_types[kind]->needs_checked_map && ln->map == LINK_MAP_UNCHECKED) {
 		err_set(&err, ERR_REFUSED, MAP_UNCHECKED_TEXT, ln->id);
-	if (err.code || !request_choose(kc, ln->conn, poll_types[kind]->api, &version, &err)) {
-		on_unsupported(ln, kind, &err);
+		on_unsupported(ln, kind, &err, err.text);
+		return;
+	}
+	if (!request_choose(kc, ln->conn, poll_types[kind]->api, &version, &err)) {
+		/* The event names the broker. */
+		on_unsupported(ln, kind, &err, ln->id >= 0 ? err_unwrap(err.text) : err.text);
 		return;
 	}
 	as->asked = kc->now;

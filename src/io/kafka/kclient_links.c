@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "core/cluster/event.h"
 #include "core/settings/client_config.h"
+#include "core/settings/route.h"
 #include "core/settings/servers.h"
 #include "io/clock.h"
 #include "kclient_parts.h"
@@ -21,13 +22,33 @@ int32_t klink_broker(const struct klink *ln)
 	return ln->id < BROKER_NONE ? BROKER_NONE : ln->id;
 }
 
-const char *klink_why(const struct klink *ln, const struct err *err)
+/* Without the "broker 3: " of the link's own connection. */
+static const char *without_name(const struct klink *ln, const struct err *err, bool is_own)
 {
-	char prefix[40];
+	return is_own && ln->id >= 0 ? err_unwrap(err->text) : err->text;
+}
 
-	if (ln->id >= 0 && str_printf(prefix, sizeof(prefix), "broker %d: ", (int)ln->id) && str_starts(err->text, prefix))
-		return err->text + strlen(prefix);
-	return err->text;
+const char *klink_why(const struct klink *ln)
+{
+	return without_name(ln, &ln->err, ln->is_err_own);
+}
+
+/* The error of a connection reads "NAME: ADDRESS: reason", or "NAME: ADDRESS=LOCAL reason" if the map is wrong. */
+static void put_error(const struct klink *ln, struct link_info *li)
+{
+	const struct route *route = &ln->kc->opt.config->route;
+	bool is_wrong = ln->map == LINK_MAP_WRONG, is_own = is_wrong || ln->is_err_own;
+	const struct err *err = is_wrong ? &ln->map_err : &ln->err;
+	const char *address, *equals;
+
+	str_copy_message(li->error, sizeof(li->error), without_name(ln, err, is_own));
+	li->causes = (uint16_t)err->causes;
+	if (!is_own || !li->error[0])
+		return;
+	address = ln->id >= 0 ? li->error : err_unwrap(li->error);
+	equals = address + strcspn(address, "= ");
+	li->reason_at = (uint8_t)((!is_wrong ? err_unwrap(address) : *equals == '=' ? equals + 1 : address) - li->error);
+	li->has_via = !is_wrong && (route_proxy(route) || route_find(route, ln->host, ln->port));
 }
 
 void klink_tell(struct klink *ln)
@@ -45,7 +66,7 @@ void klink_tell(struct klink *ln)
 	li.is_held = ln->is_held;
 	servers_text(ln->host, ln->port, li.address, sizeof(li.address));
 	if (ln->state != LINK_UP || ln->is_silent)
-		str_copy_message(li.error, sizeof(li.error), klink_why(ln, ln->map == LINK_MAP_WRONG ? &ln->map_err : &ln->err));
+		put_error(ln, &li);
 	ln->told_at = ln->kc->now;
 	kclient_emit(ln->kc, event_link(klink_broker(ln), &li, ln->kc->now, clock_wall()));
 }
@@ -163,7 +184,7 @@ static void tell_failed(struct klink *ln)
 }
 
 /* They would be refused, too, and each refusal counts. */
-static void hold_links(struct kclient *kc, const struct klink *except, const struct err *why)
+static void hold_links(struct kclient *kc, const struct klink *except, int32_t refuser, const struct err *why)
 {
 	for (size_t i = 0; i < kc->n_links; i++) {
 		struct klink *other = kc->links[i];
@@ -172,8 +193,10 @@ static void hold_links(struct kclient *kc, const struct klink *except, const str
 			continue;
 		other->is_held = !kc->opt.diagnoses || other->err.code == ERR_NONE || other->is_held;
 		kconn_free(&other->conn);
-		if (other->is_held)
+		if (other->is_held) {
 			other->err = *why;
+			other->is_err_own = other->id >= 0 && other->id == refuser;
+		}
 		tell_failed(other);
 	}
 }
@@ -187,6 +210,7 @@ static void fail_as_wrong(struct klink *ln, const struct err *why)
 	ln->is_held = false;
 	ln->map = LINK_MAP_WRONG;
 	ln->err = ln->map_err = *why;
+	ln->is_err_own = true;
 	kasks_note(ln->kc, why);
 	plan_retry(ln);
 	tell_failed(ln);
@@ -200,7 +224,7 @@ void klinks_take_failure(struct kclient *kc, const struct kconn *conn, const str
 	if (!kconn_is_login_refused(conn))
 		return;
 	klogin_hold(kc, why);
-	hold_links(kc, NULL, why);
+	hold_links(kc, NULL, kconn_broker(conn), why);
 }
 
 static void on_failure(struct klink *ln, const struct err *err)
@@ -219,6 +243,7 @@ static void on_failure(struct klink *ln, const struct err *err)
 	}
 	log_put(LOG_WARN, "kclient", "%s", err->text);
 	ln->err = *err;
+	ln->is_err_own = true;
 	if (!is_login && !was_up && ln->map != LINK_MAP_WRONG && take_next_listener(ln)) {
 		connect_link(ln);
 		return;
@@ -230,7 +255,7 @@ static void on_failure(struct klink *ln, const struct err *err)
 	kasks_note(kc, err);
 	plan_retry(ln);
 	if (is_login && klogin_refused(ln))
-		hold_links(kc, ln, &ln->err);
+		hold_links(kc, ln, ln->id, &ln->err);
 	tell_failed(ln);
 }
 

@@ -76,7 +76,7 @@ bool kclient_is_login_refused(struct kclient *kc, struct err *err)
 	refused = kc->refused;
 	pthread_mutex_unlock(&kc->lock);
 	if (refused.code != ERR_NONE)
-		return !err_set(err, refused.code, "%s", refused.text);
+		return !err_copy(err, &refused);
 	return atomic_load(&kc->is_login_open) && !err_set(err, ERR_REFUSED, "no broker has accepted the login yet. Try again in a moment");
 }
 
@@ -112,8 +112,8 @@ bool klogin_refused(struct klink *ln)
 	ln->retry_at = (mono_ms){ kc->now.ms + wait };
 	if (!kc->opt.once) {
 		err_init(&ln->err);
-		err_set(&ln->err, said.code, "%s. " NEXT_LOGIN_TEXT " %s; :reconnect tries now",
-			said.text, units_dur(text, wait));
+		err_because(&ln->err, said.code, said.causes | BECAUSE_LOGIN_PAUSED,
+			"%s. Next login in %s; :reconnect tries now", said.text, units_dur(text, wait));
 	}
 	return is_for_all;
 }

@@ -60,6 +60,7 @@ struct klink {
 	mono_ms up_at, last_answer, told_at;
 	dur_ms latency;           /* -1 unknown */
 	struct err err;           /* of the last failure */
+	bool is_err_own;          /* a connection to this broker has wrapped `err` with its name and address */
 	dur_ms login_wait;        /* after this broker alone refused the login; 0: it did not */
 	size_t n_tried;           /* listeners, since it was last up */
 	unsigned unsupported;     /* bits of enum poll_kind: told that it does not offer it */
@@ -145,8 +146,8 @@ void klinks_take_failure(struct kclient *kc, const struct kconn *conn, const str
 void klinks_watch(struct kclient *kc); /* as kclient_watch */
 void klink_tell(struct klink *ln);
 int32_t klink_broker(const struct klink *ln); /* BROKER_NONE for a bootstrap server */
-/* Without the "broker 3: " where the event says which. */
-const char *klink_why(const struct klink *ln, const struct err *err);
+/* ln->err, without the "broker 3: " where the event says which. */
+const char *klink_why(const struct klink *ln);
 
 /* ---- kclient_login ---- */
 /* When this connection may begin, for the sake of its login; {0}: at any time. */

@@ -39,12 +39,12 @@ static void tell(struct flights *fs, const struct err *err)
 	}
 }
 
-/* kc->err is set; from io/net/net with "host:port" already. */
+/* kc->err is set. It is wrapped with the address, unless the map is wrong, and then with the name. */
 static void failed(struct kconn *kc)
 {
 	if (kc->map == LINK_MAP_WRONG)
 		kconn_check_explain(kc);
-	else if (!str_starts(kc->err.text, net_name(kc->net)))
+	else if (!(kc->err.causes & BECAUSE_CONNECTION))
 		err_wrap(&kc->err, "%s", net_name(kc->net));
 	err_wrap(&kc->err, "%s", kc->name);
 	kc->state = KCONN_FAILED;
@@ -87,7 +87,7 @@ static bool fail_late(struct kconn *kc, const struct flight *fl)
 
 	if (net_is_tunnel_silent(kc->net))
 		return net_tunnel_late(kc->net, fl->limit_ms, &kc->err);
-	return err_set(&kc->err, ERR_TIMEOUT, "timed out: no answer to %s within %s", wire_api_get(fl->api)->name,
+	return err_because(&kc->err, ERR_TIMEOUT, BECAUSE_TIME_LIMIT, "timed out: no answer to %s within %s", wire_api_get(fl->api)->name,
 		       units_limit(within, fl->limit_ms));
 }
 
@@ -240,7 +240,7 @@ bool kconn_on_ready(struct kconn *kc, mono_ms now, struct err *err)
 	kc->now = now;
 	if (kc->state != KCONN_FAILED)
 		take_turn(kc);
-	return kc->state != KCONN_FAILED || err_set(err, kc->err.code, "%s", kc->err.text);
+	return kc->state != KCONN_FAILED || err_copy(err, &kc->err);
 }
 
 size_t kconn_poll(const struct kconn *kc, struct pollfd *fds)
@@ -305,7 +305,7 @@ bool kconn_send(struct kconn *kc, mono_ms now, dur_ms timeout_ms, kconn_on_answe
 {
 	assert(answer != NULL);
 	if (kc->state == KCONN_FAILED)
-		return err_set(err, kc->err.code, "%s", kc->err.text);
+		return err_copy(err, &kc->err);
 	kc->now = now;
 	return kconn_put(kc, timeout_ms, answer, ctx, err) || err_wrap(err, "%s", kc->name);
 }
@@ -359,6 +359,11 @@ enum link_map kconn_map(const struct kconn *kc)
 bool kconn_goes_to(const struct kconn *kc, int32_t broker, const char *host, int port)
 {
 	return kc->broker == broker && kc->port == port && strcmp(kc->host, host) == 0;
+}
+
+int32_t kconn_broker(const struct kconn *kc)
+{
+	return kc->broker;
 }
 
 const char *kconn_name(const struct kconn *kc)

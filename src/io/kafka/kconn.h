@@ -79,6 +79,7 @@ enum link_step kconn_step(const struct kconn *kc); /* in progress, or the one th
 /* LINK_MAP_PENDING until the check has a result. With LINK_MAP_WRONG, the connection fails. */
 enum link_map kconn_map(const struct kconn *kc);
 bool kconn_goes_to(const struct kconn *kc, int32_t broker, const char *host, int port);
+int32_t kconn_broker(const struct kconn *kc); /* BROKER_NONE: a bootstrap server */
 const char *kconn_name(const struct kconn *kc); /* "broker 3", "bootstrap server" */
 size_t kconn_poll(const struct kconn *kc, struct pollfd *fds); /* fds[NET_FDS_MAX], as net_poll */
 mono_ms kconn_deadline(const struct kconn *kc);

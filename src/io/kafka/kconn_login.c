@@ -96,6 +96,7 @@ static bool refuse_login(struct kconn *kc, const struct wire_authenticate *au)
 	}
 	kc->is_login_refused = !token || !token_refused(token, clock_wall());
 	kc->err.code = kc->is_login_refused ? ERR_REFUSED : ERR_NET;
+	kc->err.causes |= BECAUSE_LOGIN_REFUSED;
 	return err_wrap(&kc->err, "the broker refused the login%s%s (%s, sasl.jaas.config)", user ? " as " : "", STR_QUOTE(user ? user : "", 64), mechanism(kc));
 }
 

@@ -22,7 +22,6 @@
 #include "socks.h"
 
 enum { NAME_MAX_BYTES = ZKCONNECT_HOST_MAX + 16, NAMED_MAX = 3, CALLER_PREFIX_BYTES = 20 };
-enum { LINK_ERROR_MAX = 256 }; /* of struct link_info */
 
 struct attempt {
 	int fd; /* -1: free */
@@ -101,9 +100,10 @@ static const char *reason(int sys_errno, char *buf, size_t size)
 
 enum net_io net_socket_error(int sys_errno, struct err *err)
 {
+	bool is_late = sys_errno == ETIMEDOUT;
 	char buf[128];
 
-	err_set(err, sys_errno == ETIMEDOUT ? ERR_TIMEOUT : ERR_NET, "%s", reason(sys_errno, buf, sizeof(buf)));
+	err_because(err, is_late ? ERR_TIMEOUT : ERR_NET, is_late ? BECAUSE_TIME_LIMIT : 0, "%s", reason(sys_errno, buf, sizeof(buf)));
 	return NET_IO_FAILED;
 }
 
@@ -127,21 +127,21 @@ static void let_go(struct net *nt)
 static void advise_map(struct net *nt)
 {
 	char address[NAME_MAX_BYTES], advice[2 * NAME_MAX_BYTES];
-	struct err cause = nt->err;
-	char *stop = strstr(cause.text, ". ");
+	struct err why = nt->err;
 
 	zkserver_text(&nt->server, address, sizeof(address));
 	str_printf(advice, sizeof(advice), "Add --map-address %s=HOST:PORT", address);
-	if (stop && CALLER_PREFIX_BYTES + strlen(cause.text) + strlen(advice) >= LINK_ERROR_MAX)
-		*stop = '\0';
+	if (CALLER_PREFIX_BYTES + strlen(why.text) + strlen(advice) >= LINK_ERROR_MAX)
+		why.text[str_sentence(why.text)] = '\0';
 	err_init(&nt->err);
-	err_set(&nt->err, cause.code, "%s. %s", cause.text, advice);
+	err_because(&nt->err, why.code, why.causes, "%s. %s", why.text, advice);
 }
 
 /* nt->err is set. */
 static void failed(struct net *nt)
 {
 	err_wrap(&nt->err, "%s", nt->name);
+	nt->err.causes |= BECAUSE_CONNECTION;
 	if (nt->lacks_map && (nt->step == STEP_NAME || nt->step == STEP_TCP))
 		advise_map(nt);
 	let_go(nt);
@@ -185,7 +185,7 @@ static void fail_refused(struct net *nt)
 	if (nt->is_tunnel)
 		strbuf_put(&text, nt->has_proxy ? ". Start the proxy (ssh -D), or check --proxy" :
 						  ". Start the port forward, or check --map-address");
-	err_set(&nt->err, ERR_NET, "%s", text.s);
+	err_because(&nt->err, ERR_NET, nt->why[0] == ETIMEDOUT ? BECAUSE_TIME_LIMIT : 0, "%s", text.s);
 	strbuf_fini(&text);
 	failed(nt);
 }
@@ -196,17 +196,17 @@ static void fail_late(struct net *nt)
 
 	units_limit(within, nt->timeout_ms);
 	if (nt->state == NET_RESOLVING)
-		err_set(&nt->err, ERR_TIMEOUT, "timed out: no answer from the name server within %s", within);
+		err_because(&nt->err, ERR_TIMEOUT, BECAUSE_TIME_LIMIT, "timed out: no answer from the name server within %s", within);
 	else if (nt->step == STEP_PROXY)
-		err_set(&nt->err, ERR_TIMEOUT, "timed out: no answer from the proxy within %s. Check that --proxy names a running SOCKS5 proxy",
+		err_because(&nt->err, ERR_TIMEOUT, BECAUSE_TIME_LIMIT, "timed out: no answer from the proxy within %s. Check that --proxy names a running SOCKS5 proxy",
 			within);
 	else if (nt->step == STEP_TCP)
-		err_set(&nt->err, ERR_TIMEOUT, "timed out: %scan't connect within %s. The host is down, or a firewall blocks the port",
+		err_because(&nt->err, ERR_TIMEOUT, BECAUSE_TIME_LIMIT, "timed out: %scan't connect within %s. The host is down, or a firewall blocks the port",
 			nt->has_proxy ? "the proxy " : "", within);
 	else if (net_is_tunnel_silent(nt))
 		(void)net_tunnel_late(nt, nt->timeout_ms, &nt->err);
 	else
-		err_set(&nt->err, ERR_TIMEOUT, "timed out: no answer to the TLS handshake within %s. Does this port use TLS?",
+		err_because(&nt->err, ERR_TIMEOUT, BECAUSE_TIME_LIMIT, "timed out: no answer to the TLS handshake within %s. Does this port use TLS?",
 			within);
 	failed(nt);
 }
@@ -220,7 +220,7 @@ static void note_closed(struct net *nt, const char *if_direct)
 		return;
 	}
 	nt->step = STEP_TCP;
-	err_set(&nt->err, ERR_NET, "the tunnel closed the connection before the broker answered. Check that its far end reaches the broker, "
+	err_because(&nt->err, ERR_NET, BECAUSE_TUNNEL_CLOSED, "the tunnel closed the connection before the broker answered. Check that its far end reaches the broker, "
 		"then the client settings");
 }
 
@@ -513,7 +513,7 @@ bool net_tunnel_late(struct net *nt, dur_ms limit_ms, struct err *err)
 	char within[UNITS_TEXT_MAX];
 
 	nt->step = STEP_TCP;
-	return err_set(err, ERR_TIMEOUT, "timed out: no answer through the tunnel within %s. Check that its far end reaches the broker, "
+	return err_because(err, ERR_TIMEOUT, BECAUSE_TIME_LIMIT, "timed out: no answer through the tunnel within %s. Check that its far end reaches the broker, "
 		       "then the client settings", units_limit(within, limit_ms));
 }
 
@@ -571,7 +571,7 @@ bool net_on_ready(struct net *nt, mono_ms now, struct err *err)
 		step_handshaking(nt);
 	if (nt->state < NET_OPEN && now.ms >= nt->until.ms)
 		fail_late(nt);
-	return nt->state != NET_FAILED || err_set(err, nt->err.code, "%s", nt->err.text);
+	return nt->state != NET_FAILED || err_copy(err, &nt->err);
 }
 
 /* Of a read or write in NET_OPEN. */
@@ -590,7 +590,7 @@ static bool finish(struct net *nt, enum net_io io, int sys_errno, size_t *n, str
 	if (!nt->err.code)
 		return true;
 	failed(nt);
-	return err_set(err, nt->err.code, "%s", nt->err.text);
+	return err_copy(err, &nt->err);
 }
 
 bool net_read(struct net *nt, void *buf, size_t size, size_t *n, struct err *err)
@@ -600,7 +600,7 @@ bool net_read(struct net *nt, void *buf, size_t size, size_t *n, struct err *err
 
 	*n = 0;
 	if (nt->state == NET_FAILED)
-		return err_set(err, nt->err.code, "%s", nt->err.text);
+		return err_copy(err, &nt->err);
 	assert(nt->state == NET_OPEN);
 	io = nt->session ? net_session_read(nt->session, buf, size, n, &nt->err) :
 			   net_socket_read(nt->fd, buf, size, n, &sys_errno);
@@ -626,7 +626,7 @@ bool net_write(struct net *nt, const void *bytes, size_t size, size_t *n, struct
 
 	*n = 0;
 	if (nt->state == NET_FAILED)
-		return err_set(err, nt->err.code, "%s", nt->err.text);
+		return err_copy(err, &nt->err);
 	assert(nt->state == NET_OPEN);
 	io = nt->session ? net_session_write(nt->session, bytes, size, n, &nt->err) :
 			   net_socket_write(nt->fd, bytes, size, n, &sys_errno);

@@ -117,7 +117,7 @@ bool net_tls_set_trust(struct net_tls *tls, const struct client_tls *from, wall_
 	if (!tls->has_own_trust)
 		return use_system(tls, err);
 	if (from->trust.location && net_tls_is_folder(from->trust.location))
-		return use_folder(tls, from->trust.location, err);
+		return use_folder(tls, from->trust.location, err) || err_blame(err, "ssl.truststore.location");
 	if (!stores_open_trust(&from->trust, now, &trust, err))
 		return false;
 	trust_pem(store, trust.pem);

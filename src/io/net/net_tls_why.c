@@ -145,11 +145,12 @@ static void put_wrong_host(struct strbuf *out, const struct net_session *ns, X50
 		      ns->host);
 }
 
-static void put_untrusted(struct strbuf *out, const struct net_session *ns, const char *what, const X509_NAME *name)
+static unsigned put_untrusted(struct strbuf *out, const struct net_session *ns, const char *what, const X509_NAME *name)
 {
 	strbuf_put(out, what);
 	put_name(out, name);
 	strbuf_printf(out, ") %s", whose_trust(ns));
+	return ns->tls->has_own_trust ? BECAUSE_UNTRUSTED : 0;
 }
 
 /* Java refuses the same ones (jdk.certpath.disabledAlgorithms). */
@@ -169,7 +170,8 @@ static void put_weak(struct strbuf *out, const struct net_session *ns, int fault
 		strbuf_put(out, ", or put its CA into a trust store (ssl.truststore.location)");
 }
 
-static void put_fault(struct strbuf *out, const struct net_session *ns, int fault, X509 *x, int depth)
+/* Returns bits of enum err_cause. */
+static unsigned put_fault(struct strbuf *out, const struct net_session *ns, int fault, X509 *x, int depth)
 {
 	switch (fault) {
 	case X509_V_ERR_CERT_HAS_EXPIRED:
@@ -179,18 +181,15 @@ static void put_fault(struct strbuf *out, const struct net_session *ns, int faul
 	case X509_V_ERR_HOSTNAME_MISMATCH:
 	case X509_V_ERR_IP_ADDRESS_MISMATCH:
 		put_wrong_host(out, ns, x);
-		break;
+		return BECAUSE_WRONG_HOST;
 	case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
-		put_untrusted(out, ns, "the broker's self-signed certificate (", X509_get_subject_name(x));
-		break;
+		return put_untrusted(out, ns, "the broker's self-signed certificate (", X509_get_subject_name(x));
 	case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
-		put_untrusted(out, ns, "the CA of the broker's certificate (", X509_get_subject_name(x));
-		break;
+		return put_untrusted(out, ns, "the CA of the broker's certificate (", X509_get_subject_name(x));
 	case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT:
 	case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
 	case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE:
-		put_untrusted(out, ns, "the CA of the broker's certificate (", X509_get_issuer_name(x));
-		break;
+		return put_untrusted(out, ns, "the CA of the broker's certificate (", X509_get_issuer_name(x));
 	case X509_V_ERR_EE_KEY_TOO_SMALL:
 	case X509_V_ERR_CA_MD_TOO_WEAK:
 		put_weak(out, ns, fault, x);
@@ -200,26 +199,28 @@ static void put_fault(struct strbuf *out, const struct net_session *ns, int faul
 		put_name(out, X509_get_subject_name(x));
 		strbuf_printf(out, ") is refused: %s", X509_verify_cert_error_string(fault));
 	}
+	return 0;
 }
 
 void net_tls_blame(struct net_session *ns, X509_STORE_CTX *sc)
 {
 	X509 *x = X509_STORE_CTX_get_current_cert(sc);
+	unsigned causes = 0;
 	struct strbuf text;
 
 	strbuf_init(&text);
 	if (x)
-		put_fault(&text, ns, X509_STORE_CTX_get_error(sc), x, X509_STORE_CTX_get_error_depth(sc));
+		causes = put_fault(&text, ns, X509_STORE_CTX_get_error(sc), x, X509_STORE_CTX_get_error_depth(sc));
 	else
 		strbuf_put(&text, X509_verify_cert_error_string(X509_STORE_CTX_get_error(sc)));
-	err_set(&ns->unverified, ERR_REFUSED, "%s", text.s);
+	err_because(&ns->unverified, ERR_REFUSED, causes, "%s", text.s);
 	strbuf_fini(&text);
 }
 
 /* ---- the rest of the handshake ------------------------------------------------------- */
 
-/* NULL for an alert that says nothing to an operator. */
-static const char *alert_text(const struct net_session *ns, int alert)
+/* NULL unless the alert can be about the client certificate. */
+static const char *certificate_alert_text(const struct net_session *ns, int alert)
 {
 	switch (alert) {
 	case SSL_AD_BAD_CERTIFICATE:
@@ -235,18 +236,27 @@ static const char *alert_text(const struct net_session *ns, int alert)
 		return "the client certificate is revoked (ssl.keystore.location)";
 	case SSL_AD_UNKNOWN_CA:
 		return "the broker doesn't trust the CA of the client certificate (ssl.keystore.location)";
-	case SSL_AD_PROTOCOL_VERSION:
-		return "the broker supports none of the TLS versions in ssl.enabled.protocols";
 	case SSL_AD_HANDSHAKE_FAILURE:
 	case SSL_AD_INSUFFICIENT_SECURITY:
 		return ns->tls->has_identity ? "the broker refuses the handshake. It supports none of the ciphers (ssl.cipher.suites), or it refuses the client certificate" :
 			"the broker refuses the handshake. It supports none of the ciphers (ssl.cipher.suites), or it requires a client certificate (ssl.keystore.location)";
+	default:
+		return NULL;
+	}
+}
+
+/* NULL for an alert that says nothing to an operator. */
+static const char *alert_text(const struct net_session *ns, int alert)
+{
+	switch (alert) {
+	case SSL_AD_PROTOCOL_VERSION:
+		return "the broker supports none of the TLS versions in ssl.enabled.protocols";
 	case SSL_AD_UNRECOGNIZED_NAME:
 		return "the broker doesn't accept this host name";
 	case SSL_AD_ACCESS_DENIED:
 		return "the broker denies access";
 	default:
-		return NULL;
+		return certificate_alert_text(ns, alert);
 	}
 }
 
@@ -280,14 +290,15 @@ static void explain_reason(const struct net_session *ns, struct err *err)
 {
 	unsigned long queued = ERR_peek_error();
 	int reason = ERR_GET_LIB(queued) == ERR_LIB_SSL ? ERR_GET_REASON(queued) : 0;
-	const char *alert = alert_text(ns, reason - SSL_AD_REASON_OFFSET), *why = ERR_reason_error_string(queued);
+	int alert = reason - SSL_AD_REASON_OFFSET;
+	const char *why = ERR_reason_error_string(queued);
 
 	if (reason == SSL_R_UNSUPPORTED_PROTOCOL || reason == SSL_R_WRONG_SSL_VERSION || reason == SSL_R_WRONG_VERSION_NUMBER)
-		alert = alert_text(ns, SSL_AD_PROTOCOL_VERSION);
-	if (!alert && is_garbage(ns, reason))
-		alert = alert_text(ns, SSL_AD_CERTIFICATE_REQUIRED);
-	if (alert)
-		err_set(err, ERR_REFUSED, "TLS: %s", alert);
+		alert = SSL_AD_PROTOCOL_VERSION;
+	if (!alert_text(ns, alert) && is_garbage(ns, reason))
+		alert = SSL_AD_CERTIFICATE_REQUIRED;
+	if (alert_text(ns, alert))
+		err_because(err, ERR_REFUSED, certificate_alert_text(ns, alert) ? BECAUSE_CLIENT_CERTIFICATE : 0, "TLS: %s", alert_text(ns, alert));
 	else
 		err_set(err, ERR_NET, "TLS: %s", why ? why : "the handshake failed");
 }
@@ -295,7 +306,7 @@ static void explain_reason(const struct net_session *ns, struct err *err)
 void net_tls_explain(const struct net_session *ns, struct err *err)
 {
 	if (ns->unverified.code)
-		err_set(err, ns->unverified.code, "%s", ns->unverified.text);
+		err_copy(err, &ns->unverified);
 	else if (!explain_no_tls(ns, err))
 		explain_reason(ns, err);
 }
@@ -306,9 +317,9 @@ bool net_tls_explain_end(const struct net_session *ns, struct err *err)
 	if (!ns->was_asked || ns->was_read)
 		return false;
 	if (ns->tls->has_identity)
-		err_set(err, ERR_NET, "the broker closed the connection after it received the client certificate. Does it trust the certificate (ssl.keystore.location)?");
+		err_because(err, ERR_NET, BECAUSE_CLIENT_CERTIFICATE, "the broker closed the connection after it received the client certificate. Does it trust the certificate (ssl.keystore.location)?");
 	else
-		err_set(err, ERR_NET, "the broker closed the connection without a client certificate. If it requires one, set ssl.keystore.location");
+		err_because(err, ERR_NET, BECAUSE_CLIENT_CERTIFICATE, "the broker closed the connection without a client certificate. If it requires one, set ssl.keystore.location");
 	return true;
 }
 
@@ -398,5 +409,5 @@ bool net_tls_set_ciphers(struct net_tls *tls, const char *names, unsigned *versi
 	strbuf_fini(&su.new_ones);
 	strbuf_fini(&su.old_ones);
 	SSL_CTX_free(su.probe);
-	return is_ok;
+	return is_ok || err_blame(err, "ssl.cipher.suites");
 }

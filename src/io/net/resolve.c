@@ -192,6 +192,7 @@ static void collect(struct resolve_lookup *lu, struct resolve_result *out)
 
 		if (!qu->is_done || qu->rc != 0)
 			out->why[i] = why_text(qu);
+		out->has_unknown_name |= qu->is_done && (qu->rc == EAI_NONAME || qu->rc == EAI_NODATA || qu->rc == EAI_AGAIN);
 		for (const struct addrinfo *ai = qu->is_done ? qu->found : NULL; ai != NULL; ai = ai->ai_next)
 			add_addr(out, i, ai);
 	}

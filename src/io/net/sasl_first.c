@@ -173,7 +173,7 @@ bool sasl_first_take(struct sasl_first *sf, struct sasl_login **login, struct se
 {
 	assert(sasl_first_is_done(sf));
 	if (!sf->is_ok)
-		return err_set(err, sf->err.code, "%s", sf->err.text);
+		return err_copy(err, &sf->err);
 	*login = sf->login;
 	sf->login = NULL;
 	secret_move(token, &sf->token);
@@ -187,9 +187,9 @@ bool sasl_first_fails_late(const struct sasl_first *sf, dur_ms waited_ms, struct
 
 	units_limit(within, waited_ms);
 	if (sf->how.mechanism == CLIENT_GSSAPI)
-		return err_set(err, ERR_TIMEOUT, "timed out: GSSAPI: no Kerberos ticket within %s. The KDC doesn't answer (krb5.conf names the KDCs)", within);
-	return err_set(err, ERR_TIMEOUT, "timed out: no token within %s (%s)%s", within, token_origin(&sf->how),
-		       sf->how.server.name ? ". To wait longer, raise --timeout and request.timeout.ms" : "");
+		return err_because(err, ERR_TIMEOUT, BECAUSE_TIME_LIMIT, "timed out: GSSAPI: no Kerberos ticket within %s. The KDC doesn't answer (krb5.conf names the KDCs)", within);
+	return err_because(err, ERR_TIMEOUT, BECAUSE_TIME_LIMIT | token_causes(&sf->how), "timed out: no token within %s (%s)%s", within,
+			   token_origin(&sf->how), sf->how.server.name ? ". To wait longer, raise --timeout and request.timeout.ms" : "");
 }
 
 void sasl_first_exit(int status)

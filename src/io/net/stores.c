@@ -407,7 +407,7 @@ bool stores_open_trust(const struct client_material *from, wall_ms now, struct s
 	store_items_fini(&it);
 	if (!is_ok)
 		store_trust_fini(out);
-	return is_ok;
+	return is_ok || err_blame(err, from->location ? "ssl.truststore.location" : how.name);
 }
 
 void store_trust_fini(struct store_trust *tr)
@@ -565,7 +565,7 @@ static bool open_keystore(const struct client_tls *tls, wall_ms now, struct stor
 	out->is_legacy = it.legacy.ctx != NULL;
 	store_items_fini(&trust);
 	store_items_fini(&it);
-	return is_ok;
+	return is_ok || err_blame(err, "ssl.keystore.location");
 }
 
 static bool open_pair(const struct client_tls *tls, wall_ms now, struct store_identity *out, struct err *err)
@@ -575,14 +575,18 @@ static bool open_pair(const struct client_tls *tls, wall_ms now, struct store_id
 	struct store_how chain_how = { .password = &tls->key_password, .password_setting = "ssl.key.password" };
 	struct store_items key = { .n_certs = 0 }, chain = { .n_certs = 0 };
 	enum store_kind ignored;
-	bool is_ok = open_items(&tls->key, &key_how, "ssl.keystore.key", &out->kind, &key, &out->notes, err) &&
-		     open_items(&tls->chain, &chain_how, "ssl.keystore.certificate.chain", &ignored, &chain, &out->notes, err) &&
-		     choose_identity(&chain, &key, NULL, &key_how, now, out, err);
+	const char *blamed = tls->key.location ? "ssl.key.location" : "ssl.keystore.key";
+	bool is_ok = open_items(&tls->key, &key_how, blamed, &out->kind, &key, &out->notes, err);
 
+	if (is_ok && !open_items(&tls->chain, &chain_how, "ssl.keystore.certificate.chain", &ignored, &chain, &out->notes, err)) {
+		blamed = tls->chain.location ? "ssl.certificate.location" : chain_how.name;
+		is_ok = false;
+	}
+	is_ok = is_ok && choose_identity(&chain, &key, NULL, &key_how, now, out, err);
 	out->is_legacy = key.legacy.ctx != NULL;
 	store_items_fini(&chain);
 	store_items_fini(&key);
-	return is_ok;
+	return is_ok || err_blame(err, blamed);
 }
 
 bool stores_has_identity(const struct client_tls *tls)

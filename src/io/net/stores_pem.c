@@ -232,5 +232,5 @@ bool store_read_pem(const struct secret *bytes, const struct store_how *how, str
 	}
 	if (own.code == ERR_NONE)
 		return true;
-	return err_set(err, own.code, "%s", own.text);
+	return err_copy(err, &own);
 }

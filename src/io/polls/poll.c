@@ -78,10 +78,14 @@ struct event *poll_error(
 	const struct poll_type *type = poll_types[answer->poll];
 	struct err why;
 
-	if (wire_code_act(code) == WIRE_ACT_FORBIDDEN)
-		return poll_event(answer,
+	if (wire_code_act(code) == WIRE_ACT_FORBIDDEN) {
+		struct event *ev = poll_event(answer,
 			answer->is_alone && type->forbidden_alone ? type->forbidden_alone
 								  : type->forbidden);
+
+		ev->is_forbidden = true;
+		return ev;
+	}
 	if (wire_code_act(code) == WIRE_ACT_CONTROLLER && type->target == POLL_TO_CONTROLLER) {
 		err_set(err, ERR_NOT_FOUND, "broker %d is not the controller", (int)answer->broker);
 		return NULL;

@@ -185,7 +185,8 @@ static bool check_status(struct child *child, int status, struct err *err)
 		return err_set(err, ERR_IO, "signal %d ended the command", WTERMSIG(status));
 	child->status = WEXITSTATUS(status);
 	return child->status == 0 ||
-		err_set(err, ERR_IO, "the command exited with status %d%s", child->status,
+		err_because(err, ERR_IO, BECAUSE_TOKEN_COMMAND,
+			"the command exited with status %d%s", child->status,
 			atomic_load(&keeps_errors)
 				? ""
 				: ". kafops info on a terminal shows its error output");

@@ -128,7 +128,7 @@ static bool explain_failure(const char *profile, int status, const struct err *w
 			"no AWS credentials: this aws has no command configure export-credentials. "
 			"Install AWS CLI 2.9 or later. %s",
 			other_way);
-	return err_set(err, why->code, "aws configure export-credentials%s%s: %s",
+	return err_because(err, why->code, why->causes, "aws configure export-credentials%s%s: %s",
 		profile ? " --profile " : "", STR_QUOTE(profile ? profile : "", 64), why->text);
 }
 

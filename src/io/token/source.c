@@ -76,3 +76,8 @@ const char *token_origin(const struct client_login *how)
 		return command_setting;
 	return how->server.name ? how->server.name : "sasl.jaas.config";
 }
+
+unsigned token_causes(const struct client_login *how)
+{
+	return token_origin(how) == command_setting ? BECAUSE_TOKEN_COMMAND : 0;
+}

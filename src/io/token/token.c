@@ -128,6 +128,7 @@ static void fetch_thread(void *arg)
 
 	if (is_ok && !(token_decode(&token, &err) && check_life(&token, now, &err)))
 		is_ok = err_wrap(&err, "%s", token_origin(&fetch->how));
+	err.causes |= token_causes(&fetch->how);
 	pthread_mutex_lock(&lock);
 	if (is_ok)
 		keep_token(&token, fetch->now);
@@ -190,9 +191,10 @@ bool token_get(const struct client_login *how, const char *host, wall_ms now, st
 		secret_set(&out->text, secret_reveal(&shared.token.text));
 		out->end = shared.token.end;
 	} else if (!shared.fetch && shared.failure.code != ERR_NONE) {
-		err_set(err, shared.failure.code, "%s", shared.failure.text);
+		err_copy(err, &shared.failure);
 	} else {
-		err_set(err, ERR_TIMEOUT, "timed out: no token yet (%s)", token_origin(how));
+		err_because(err, ERR_TIMEOUT, BECAUSE_TIME_LIMIT | token_causes(how),
+			"timed out: no token yet (%s)", token_origin(how));
 	}
 	pthread_mutex_unlock(&lock);
 	return is_ok;

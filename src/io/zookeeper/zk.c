@@ -120,8 +120,8 @@ static struct zk_handle *handle_open(struct zk *zk, unsigned attempt, bool with_
 	errnum = errno;
 	pthread_mutex_lock(&zk->lock);
 	zk->h = NULL;
-	if (!str_printf(zk->conn.error, sizeof(zk->conn.error), "can't start the ZooKeeper client: %s", strerror(errnum)))
-		zk->conn.error[sizeof(zk->conn.error) - 1] = '\0';
+	str_printf(zk->conn.error, sizeof(zk->conn.error), "can't start the ZooKeeper client: %s", strerror(errnum));
+	zk->conn.cause = CONN_CAUSE_OTHER;
 	zk->conn.tries++;
 	zk_tell_failure(zk);
 	pthread_mutex_unlock(&zk->lock);
@@ -203,7 +203,7 @@ static bool resolve(struct zk *zk)
 	old = zk->addrs;
 	zk->addrs = res;
 	if (zk->unresolved[0] != '\0') {
-		zk_set_error(zk, zk->unresolved);
+		zk_set_error(zk, res.has_unknown_name ? CONN_CAUSE_NAME : CONN_CAUSE_OTHER, zk->unresolved);
 		if (!ok) {
 			zk->conn.tries++;
 			zkserver_text(&zc->servers[0], zk->conn.server, sizeof(zk->conn.server));
@@ -321,7 +321,7 @@ static void note_silent(struct zk *zk, unsigned attempt)
 	pthread_mutex_lock(&zk->lock);
 	if (zk->failures == 0 && zk->addrs.n > 0) {
 		zk_set_server(zk, 1 + zk->addrs.v[attempt % zk->addrs.n].server);
-		zk_set_error(zk, zk_silence_text(zk));
+		zk_set_silence(zk);
 		zk->conn.tries++;
 		zk_tell_failure(zk);
 	}

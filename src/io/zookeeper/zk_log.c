@@ -76,25 +76,25 @@ static bool log_line_server(const char *text, const char *words, char addr[RESOL
 	return str_copyn(addr, RESOLVE_TEXT_MAX, at, n);
 }
 
-static const char *failure_text(const struct zk *zk, int errnum, char *buf, size_t size)
+static void set_failure(struct zk *zk, int errnum)
 {
-	switch (errnum) {
-	case ECONNREFUSED:
-		return "refused";
-	case ETIMEDOUT:
-		return zk_silence_text(zk);
-	case EHOSTDOWN: /* what the library makes of an end of file */
-		return "closed by the server";
-	case ECONNRESET:
-	case EPIPE:
-		return "reset by the server";
-	case EHOSTUNREACH:
-		return "no route to the host";
-	case ENETUNREACH:
-		return "network unreachable";
-	default:
-		return strerror_r(errnum, buf, size);
-	}
+	static const struct { int errnum; enum conn_cause cause; const char *text; } failures[] = {
+		{ ECONNREFUSED, CONN_CAUSE_REFUSED, "refused" },
+		{ EHOSTDOWN, CONN_CAUSE_CLOSED, "closed by the server" }, /* what the library makes of an end of file */
+		{ ECONNRESET, CONN_CAUSE_CLOSED, "reset by the server" },
+		{ EPIPE, CONN_CAUSE_CLOSED, "reset by the server" },
+		{ EHOSTUNREACH, CONN_CAUSE_UNREACHABLE, "no route to the host" },
+		{ ENETUNREACH, CONN_CAUSE_UNREACHABLE, "network unreachable" },
+	};
+	char buf[80];
+
+	if (errnum == ETIMEDOUT)
+		zk_set_silence(zk);
+	else
+		zk_set_error(zk, CONN_CAUSE_OTHER, strerror_r(errnum, buf, sizeof(buf)));
+	for (size_t i = 0; i < sizeof(failures) / sizeof(failures[0]); i++)
+		if (failures[i].errnum == errnum)
+			zk_set_error(zk, failures[i].cause, failures[i].text);
 }
 
 /* Not who answers there has changed, only that this one's connection has ended. */
@@ -121,7 +121,7 @@ static void on_taken(struct zk *zk, const char *addr)
 		zk->tried = 1 + ad->server;
 		if (zk->conn.error[0] == '\0') {
 			zk_set_server(zk, zk->tried);
-			zk_set_error(zk, zk_silence_text(zk));
+			zk_set_silence(zk);
 			zk_tell_later(zk);
 		}
 	}
@@ -140,7 +140,6 @@ static void on_answered(struct zk *zk, const char *addr)
 static void on_failure(struct zk *zk, const char *addr, int errnum)
 {
 	const struct resolve_addr *ad;
-	char buf[80];
 
 	pthread_mutex_lock(&zk->lock);
 	ad = resolve_find(&zk->addrs, addr);
@@ -148,7 +147,7 @@ static void on_failure(struct zk *zk, const char *addr, int errnum)
 		zk->tried = 1 + ad->server;
 		if (zk->stranger != zk->tried || !is_end_of_connection(errnum)) {
 			zk->stranger = 0;
-			zk_set_error(zk, failure_text(zk, errnum, buf, sizeof(buf)));
+			set_failure(zk, errnum);
 		}
 		zk->is_taken = false;
 		if (zk->conn.state == CONN_CONNECTING) {

@@ -138,9 +138,9 @@ void zk_emit(struct zk *zk, struct event *ev);
 void zk_tell_conn(struct zk *zk);
 /* The same for failures, of which there may be many: at most two a second. */
 void zk_tell_failure(struct zk *zk);
-void zk_set_error(struct zk *zk, const char *text);
+void zk_set_error(struct zk *zk, enum conn_cause cause, const char *text);
 /* "no answer", or what is known besides. */
-const char *zk_silence_text(const struct zk *zk);
+void zk_set_silence(struct zk *zk);
 /* The same in half a second, unless something else is told before: what a good server lets one see for a moment only. */
 void zk_tell_later(struct zk *zk);
 void zk_set_server(struct zk *zk, size_t server); /* 1 + its number; 0 leaves it */

@@ -50,7 +50,7 @@ void zk_tell_pause(struct zk *zk, dur_ms d)
 	pthread_mutex_lock(&zk->lock);
 	if (str_printf(error, sizeof(error), "%s; next try in %lld s", co->error[0] ? co->error : "ends each session at once",
 		       (long long)(d + 500) / 1000)) {
-		zk_set_error(zk, error);
+		zk_set_error(zk, co->cause, error);
 		zk_tell_failure(zk);
 	}
 	pthread_mutex_unlock(&zk->lock);

@@ -62,7 +62,7 @@ void zk_handle_lost(struct zk_handle *h, int state)
 		zk->conn.session_timeout = 0;
 		zk->conn.session_id = 0;
 		if (zk->conn.loss == CONN_LOSS_AUTH) {
-			zk_set_error(zk, login_text(zk, state));
+			zk_set_error(zk, CONN_CAUSE_OTHER, login_text(zk, state));
 			zk->conn.is_refused = true;
 		}
 		zk_tell_conn(zk);
@@ -362,7 +362,7 @@ static void handle_stranger(struct zk_handle *h)
 		zk->is_lost = true;
 		zk->stranger = zk->tried;
 		zk_set_server(zk, zk->tried);
-		zk_set_error(zk, "is not a ZooKeeper server");
+		zk_set_error(zk, CONN_CAUSE_OTHER_SERVICE, "is not a ZooKeeper server");
 		zk->conn.tries++;
 		zk->failures++;
 		zk_tell_failure(zk);
@@ -402,7 +402,7 @@ static void handle_up(struct zk_handle *h, zhandle_t *zh, int state)
 	zk->conn.session_timeout = zoo_recv_timeout(zh);
 	zk->conn.session_id = zoo_client_id(zh)->client_id;
 	zk_set_server(zk, server_of(zk, zh));
-	zk_set_error(zk, "");
+	zk_set_error(zk, CONN_CAUSE_OTHER, "");
 	zk->is_taken = zk->awaits_watcher = false;
 	zk->stranger = 0;
 	log_put(LOG_INFO, "zk", "session 0x%llx up at %s%s, epoch %u", (unsigned long long)zk->conn.session_id, zk->conn.server,

@@ -50,9 +50,12 @@ void zk_tell_later(struct zk *zk)
 	pthread_cond_signal(&zk->changed);
 }
 
-const char *zk_silence_text(const struct zk *zk)
+void zk_set_silence(struct zk *zk)
 {
-	return zk->is_taken ? "accepts the connection, but does not answer" : "no answer";
+	if (zk->is_taken)
+		zk_set_error(zk, CONN_CAUSE_OTHER_SERVICE, "accepts the connection, but does not answer");
+	else
+		zk_set_error(zk, CONN_CAUSE_UNREACHABLE, "no answer");
 }
 
 void zk_set_text(char *out, size_t size, const char *s)
@@ -61,8 +64,9 @@ void zk_set_text(char *out, size_t size, const char *s)
 		log_put(LOG_DEBUG, "zk", "cut: %s", s);
 }
 
-void zk_set_error(struct zk *zk, const char *text)
+void zk_set_error(struct zk *zk, enum conn_cause cause, const char *text)
 {
+	zk->conn.cause = (uint8_t)cause;
 	zk_set_text(zk->conn.error, sizeof(zk->conn.error), text);
 }
 

@@ -281,7 +281,7 @@ static void describe(struct view *view)
 	}
 	replicas = view_so_far(view, br->replicas, is_whole, "replica");
 	if (view->qu.n_words > 0 && br->replicas > 0)
-		view_no_match(view, replicas);
+		view_no_match(view, br->replicas, is_whole, "replica");
 	title(view, br);
 	head_waiting(view, br->id);
 	head_counts(view, br, replicas);

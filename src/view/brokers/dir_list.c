@@ -400,7 +400,7 @@ static void describe(struct view *view)
 	view_title_style(view, all->n_errors > 0 ? CELL_WRONG : CELL_NORMAL);
 
 	if (view->n_all > 0)
-		view_no_match(view, dirs);
+		view_no_match(view, all->n_dirs, true, "log dir");
 	else if (all->n_brokers > 0)
 		view_empty(view, "The brokers report no log dirs.");
 	else if (cluster_brokers_are_known(view->cl))

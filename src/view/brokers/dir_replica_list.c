@@ -357,7 +357,7 @@ static void describe(struct view *view)
 		view_empty(view, "Broker %d doesn't report the replicas of a log dir that %s.", id,
 			disk_dir_is_offline(dir) ? "is offline" : "has an error");
 	else if (view->n_all > 0)
-		view_no_match(view, view_counted(view, view->n_all, "replica"));
+		view_no_match(view, view->n_all, true, "replica");
 	else
 		view_empty(view, "This log dir has no replicas.");
 }

@@ -344,7 +344,7 @@ static void describe(struct view *view)
 		view_title(view, ", %s older records not shown", view_count(view, jf->n_left_out));
 	view_empty(view, "No change was requested from this account on this host");
 	if (view->n_all > 0)
-		view_no_match(view, all);
+		view_no_match(view, rows->n_commands, true, "command");
 }
 
 #define JOURNAL_LIST \

@@ -113,7 +113,7 @@ static size_t put_abreast(struct view *view, const struct deletion *dl, size_t i
 			deletion_replica_text(re, view->page.text));
 		enum cell_style mine = deletion_replica_style(re);
 
-		if (str_ends(text, "?"))
+		if (re->phase == PHASE_UNKNOWN || re->phase_certainty != CERTAINTY_CERTAIN)
 			view_legend(
 				view, "? not certain; press Enter on a partition for the evidence");
 		strbuf_put(sb, text);
@@ -203,10 +203,9 @@ static size_t put_attempts(struct view *view, const struct deletion *dl, size_t 
 		char *text = arena_printf(pg->text, "%-*s  %-*s  %s", when_width,
 			units_moment(when, at->began, view->now), width, at->trigger,
 			at->outcome ? at->outcome : "in progress");
-		char *cause = strstr(text, ": ");
 
-		if (cause && utf8_columns(text) > page_columns(pg))
-			*cause = '\0';
+		if (at->why_at > 0 && utf8_columns(text) > page_columns(pg))
+			text[strlen(text) - strlen(at->outcome + at->why_at)] = '\0';
 		page_row(pg, "", arena_printf(pg->text, "%8zu", i + 1), text,
 			at->outcome ? CELL_NORMAL : CELL_BUSY);
 	}

@@ -102,13 +102,14 @@ static void describe(struct view *view)
 	view->page.tb.title_style = CELL_NORMAL;
 	view->n_head = view->n_foot = 0;
 	view->legend = NULL;
+	view->n_explained = 0;
 	if (view->list) {
 		list_set_widths(view->list);
 		view->page.tb.empty[0] = '\0';
 	}
 	view->type->describe(view);
 	if (view->type->noun && view->n_all > 0)
-		view_no_match(view, view_all(view));
+		view_no_match(view, view->n_all, !view->is_partial, view->type->noun);
 	if (view->list)
 		explain_filter(view);
 	if (view->page.tb.vm == &view->page) /* else the rows come from elsewhere */
@@ -259,10 +260,13 @@ void view_append(struct view *view, const char *fmt, ...)
 
 void view_legend(struct view *view, const char *entry)
 {
-	if (!view->legend)
-		view->legend = arena_strdup(view->page.text, entry);
-	else if (!strstr(view->legend, entry))
-		view->legend = arena_printf(view->page.text, "%s   %s", view->legend, entry);
+	for (size_t i = 0; i < view->n_explained; i++)
+		if (str_same(view->explained[i], entry))
+			return;
+	assert(view->n_explained < VIEW_SIGNS_MAX);
+	entry = view->explained[view->n_explained++] = arena_strdup(view->page.text, entry);
+	view->legend = view->legend ? arena_printf(view->page.text, "%s   %s", view->legend, entry)
+				    : entry;
 }
 
 void view_empty(struct view *view, const char *fmt, ...)
@@ -274,10 +278,10 @@ void view_empty(struct view *view, const char *fmt, ...)
 	va_end(ap);
 }
 
-void view_no_match(struct view *view, const char *all)
+void view_no_match(struct view *view, size_t n, bool is_whole, const char *noun)
 {
-	view_empty(view, "%s, none match%s /%s/%s", all, str_ends(all, "s") ? "" : "es",
-		view->qu.text,
+	view_empty(view, "%s, none match%s /%s/%s", view_so_far(view, n, is_whole, noun),
+		n == 1 && is_whole ? "es" : "", view->qu.text,
 		view->type->topic_word || has_conditions(view) ? view_undecided(view) : "");
 }
 

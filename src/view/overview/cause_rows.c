@@ -168,7 +168,7 @@ static struct cause_text broker_silent(
 	strbuf_init(&sb);
 	if (br->link.map == LINK_MAP_WRONG) {
 		text.state = "is wrongly mapped";
-		broker_put_wrong_entry(&sb, br->link.error);
+		broker_put_wrong_entry(&sb, &br->link);
 		text.step = arena_printf(wr->ar, "%s. Correct --map-address.", sb.s);
 	} else if (map_lacks(wr->cl, br)) {
 		text.state = "is missing";
@@ -178,7 +178,7 @@ static struct cause_text broker_silent(
 	} else {
 		text.state = "doesn't answer";
 		if (br->link.error[0])
-			broker_put_reason(&sb, br->link.error);
+			broker_put_reason(&sb, &br->link);
 		text.rest = arena_strdup(wr->ar, sb.s);
 		text.step =
 			"Check that the broker runs. kafops info shows where the connection stops.";

@@ -23,6 +23,7 @@ struct overview_line {
 	bool is_live;         /* never old: it is about the connection itself */
 	bool is_wide;         /* the label takes the whole width, in `text_style` */
 	bool is_past;         /* the text is about an outage that has ended */
+	bool is_reconstructed; /* an event that has the sign r */
 	bool continues;       /* it belongs to the row above */
 	size_t from, to;      /* of a wide row: only these bytes of the label get the style; 0, 0: all */
 	const struct view_type *opens; /* with `arg`; NULL: the key decides */

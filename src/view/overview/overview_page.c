@@ -348,7 +348,7 @@ static void describe(struct view *view)
 			view_legend(view, "1? there might be more");
 		if (strstr(line->text, "≤") || strstr(line->label, "≤"))
 			view_legend(view, "≤ at that time or earlier");
-		if (str_starts(line->key, "event:") && strstr(line->label, " r "))
+		if (line->is_reconstructed)
 			view_legend(view, "r reconstructed");
 	}
 }

@@ -137,6 +137,7 @@ static void put_event(struct wall *wall, const struct timeline_event *ev)
 		end_state(wall, from);
 	put_clauses(wall, event_text(ev, wall->ar));
 	end_row(wall, arena_printf(wall->ar, "event:%llu", (unsigned long long)ev->id), sign.style);
+	wall->rows[wall->n - 1].is_reconstructed = ev->is_reconstructed && ev->kind != TIMELINE_GAP;
 }
 
 /* The newest of the worst events of the last hour. NULL: none was a problem. */

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/err.h"
 #include "view/list/view.h"
 #include "view/text/broker_facts.h"
 
@@ -63,7 +64,6 @@ enum cell_style polled_state(const struct cluster *cl, mono_ms now, char *out, s
 bool polled_banner(const struct cluster *cl, char *out, size_t size)
 {
 	const char *tunnel = brokers_tunnel_error(cl);
-	const char *advice = tunnel ? strstr(tunnel, ". ") : NULL;
 
 	if (!cluster_was_read(cl) || !cluster_cache_doubt(cl) || is_switching(cl))
 		return false;
@@ -71,8 +71,8 @@ bool polled_banner(const struct cluster *cl, char *out, size_t size)
 		str_printf(out, size, "ANOTHER CLUSTER: the brokers have id %s, not %s",
 			cl->foreign_id, cl->cluster_id);
 	else if (tunnel)
-		str_printf(out, size, "STALE: %.*s. The data may be old.",
-			(int)(advice ? (size_t)(advice - tunnel) : strlen(tunnel)), tunnel);
+		str_printf(out, size, "STALE: %.*s. The data may be old.", str_sentence(tunnel),
+			tunnel);
 	else
 		str_printf(out, size, "STALE: %s. The data may be old.", cluster_stale_reason(cl));
 	return true;
@@ -83,7 +83,7 @@ static const char *retry_text(const struct cluster *cl)
 	bool waits = false;
 
 	for (size_t i = 0; i < cl->bootstrap.n; i++)
-		waits |= strstr(cl->bootstrap.v[i].error, NEXT_LOGIN_TEXT) != NULL;
+		waits |= (cl->bootstrap.v[i].causes & BECAUSE_LOGIN_PAUSED) != 0;
 	return waits ? "kafops waits 5 minutes or longer before the next login, because refused "
 		       "logins can lock the account. :reconnect tries now."
 		     : "kafops keeps trying.";

@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/cluster/cluster.h"
 
 enum { ENDPOINT_TEXT_MAX = 320 };
@@ -68,16 +69,11 @@ const char *broker_state_word(enum know alive)
 	return alive == KNOW_PRESENT ? "up" : alive == KNOW_ABSENT ? "down" : "?";
 }
 
-void broker_put_reason(struct strbuf *sb, const char *error)
+void broker_put_reason(struct strbuf *sb, const struct link_info *link)
 {
-	const char *end = strstr(error, ": "), *port = end;
-
-	while (port && port > error && port[-1] >= '0' && port[-1] <= '9')
-		port--;
-	if (end && port < end && port > error && port[-1] == ':')
-		strbuf_printf(sb, ": %s (%.*s)", end + 2, (int)(end - error), error);
-	else
-		strbuf_printf(sb, ": %s", error);
+	strbuf_printf(sb, ": %s", link->error + link->reason_at);
+	if (link->reason_at > 0)
+		strbuf_printf(sb, " (%.*s)", link->reason_at - (int)strlen(": "), link->error);
 }
 
 bool brokers_are_all_lost(const struct cluster *cl)
@@ -88,21 +84,19 @@ bool brokers_are_all_lost(const struct cluster *cl)
 const char *brokers_tunnel_error(const struct cluster *cl)
 {
 	for (size_t i = 0; cl->n_links_up == 0 && i < cl->n_brokers; i++) {
-		const char *error = cl->brokers[i]->link.error, *via = strstr(error, " via "), *end = strstr(error, ": ");
+		const struct link_info *link = &cl->brokers[i]->link;
 
-		if (cl->brokers[i]->up && via && end && via < end)
-			return end + 2;
+		if (cl->brokers[i]->up && link->has_via)
+			return link->error + link->reason_at;
 	}
 	return NULL;
 }
 
-void broker_put_wrong_entry(struct strbuf *sb, const char *error)
+void broker_put_wrong_entry(struct strbuf *sb, const struct link_info *link)
 {
-	const char *leads = strstr(error, " leads to "), *from = leads ? leads : error, *end = strstr(from, ". ");
+	const char *entry = link->error + link->reason_at;
 
-	while (from > error && from[-1] != '=' && from[-1] != ' ')
-		from--;
-	strbuf_putn(sb, from, end ? (size_t)(end - from) : strlen(from));
+	strbuf_printf(sb, "%.*s", str_sentence(entry), entry);
 }
 
 void brokers_put(struct strbuf *sb, const struct ids *l)
@@ -130,11 +124,23 @@ const char *brokers_address_trouble(const struct cluster *cl)
 	return n_closed > 0 && n_closed == cluster_brokers_up(cl) ? "can't reach the brokers' addresses" : NULL;
 }
 
-bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, bool has_room, int columns)
+/* As much as fits into `columns`. */
+static void put_down_since(struct strbuf *sb, struct since first, wall_ms now, int columns)
+{
+	char text[UNITS_TEXT_MAX], since[2 * UNITS_TEXT_MAX];
+
+	if ((int)(sb->len + sizeof(" since 03:09:51 or earlier")) <= columns)
+		str_printf(since, sizeof(since), " since %s%s", units_moment(text, first.at, now), first.exact ? "" : " or earlier");
+	else
+		str_printf(since, sizeof(since), " since %s", units_since(text, first.at, first.exact, now));
+	if ((int)(utf8_columns(sb->s) + utf8_columns(since)) <= columns)
+		strbuf_put(sb, since);
+}
+
+bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, int columns)
 {
 	struct since first = { { 0 }, true };
 	struct ids down = { NULL, 0 };
-	char text[UNITS_TEXT_MAX];
 	bool is_any;
 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
@@ -148,18 +154,11 @@ bool brokers_put_down(struct strbuf *sb, const struct cluster *cl, wall_ms now, 
 	}
 	is_any = down.n > 0;
 	if (is_any) {
-		const struct broker *br = cluster_broker_find(cl, down.v[0]);
-		const struct endpoint *ep = has_room && down.n == 1 && br->has_info ? broker_main_endpoint(&br->info) : NULL;
-
 		brokers_put(sb, &down);
-		if (ep && ep->host && ep->host[0])
-			strbuf_printf(sb, " (%s)", ep->host);
 		strbuf_put(sb, " down");
-		if (first.at.ms && (int)(sb->len + sizeof(" since 03:09:51 or earlier")) <= columns)
-			strbuf_printf(sb, " since %s%s", units_moment(text, first.at, now), first.exact ? "" : " or earlier");
-		else if (first.at.ms)
-			strbuf_printf(sb, " since %s", units_since(text, first.at, first.exact, now));
 	}
+	if (first.at.ms)
+		put_down_since(sb, first, now, columns);
 	ids_fini(&down);
 	return is_any;
 }

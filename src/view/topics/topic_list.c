@@ -273,11 +273,8 @@ static bool title_problems(struct view *view)
 		view_title(view, "; ");
 	strbuf_init(&down);
 	room = view->page.width - (int)strlen(view_table(view)->title) - 1;
-	if (brokers_put_down(&down, view->cl, view->now, false, room)) {
-		const char *since = strstr(down.s, " since ");
-		bool fits = !since || (int)utf8_columns(down.s) <= room;
-
-		view_title(view, "%.*s; ", fits ? (int)down.len : (int)(since - down.s), down.s);
+	if (brokers_put_down(&down, view->cl, view->now, room)) {
+		view_title(view, "%s; ", down.s);
 		is_wrong = true;
 	}
 	strbuf_fini(&down);
@@ -330,7 +327,7 @@ static void describe(struct view *view)
 			"Write the chroot once, after the last server, for example "
 			"zk1:2181,zk2:2181/kafka");
 	else if (view->n_all > 0)
-		view_no_match(view, view_counted(view, view->n_all, "topic"));
+		view_no_match(view, view->n_all, true, "topic");
 	else if (cl->topics_fact.know == KNOW_UNREADABLE)
 		view_empty(view, "/brokers/topics can't be read: %s", why_text(cl->topics_why));
 	else if (cl->topics_fact.know == KNOW_ABSENT)

@@ -4,13 +4,23 @@
 #include <string.h>
 
 #include "base/err.h"
-#include "core/settings/zkconnect.h"
 #include "view/polled/polled_text.h"
 
 /* A probe goes out every 2 s, so silence means that two have had no answer. */
 enum { SILENT_MS = 5000, OTHER_CLUSTER_MS = 600000, HOUR_MS = 3600000 };
 
 #define OPEN_BROKERS "Open the cluster with --bootstrap-server, and without --zookeeper"
+#define FORWARD "Behind a jump host, ZooKeeper needs a plain port forward."
+#define CLIENT_PORT "Is that ZooKeeper's client port, without TLS?"
+
+static const char *const advice_for[CONN_CAUSES] = {
+	[CONN_CAUSE_OTHER] = "",
+	[CONN_CAUSE_NAME] = "Check the name. This host can't resolve it. " FORWARD,
+	[CONN_CAUSE_REFUSED] = "Does ZooKeeper run there, and is that its client port? " FORWARD,
+	[CONN_CAUSE_UNREACHABLE] = FORWARD,
+	[CONN_CAUSE_OTHER_SERVICE] = CLIENT_PORT,
+	[CONN_CAUSE_CLOSED] = CLIENT_PORT " Is maxClientCnxns reached?",
+};
 
 /* Since the last answer, or since the state began if there was none. */
 static dur_ms silence(const struct zookeeper_facts *zk, mono_ms now)
@@ -134,7 +144,7 @@ bool zktext_banner(const struct cluster *cl, mono_ms now, wall_ms wall, char out
 void zktext_put_connecting(struct strbuf *sb, const struct cluster *cl, const char *servers)
 {
 	const struct conn_info *co = &cl->zk.conn;
-	const char *advice = zkconnect_advice(co->error);
+	const char *advice = advice_for[co->cause];
 
 	if (cluster_has_left_zookeeper(cl))
 		strbuf_put(sb, "No broker is registered in ZooKeeper any more.\n" OPEN_BROKERS ".");
@@ -243,7 +253,7 @@ bool zktext_check(
 	const struct cluster *cl, const char *servers, const char *within, struct err *err)
 {
 	const struct conn_info *co = &cl->zk.conn;
-	const char *advice = zkconnect_advice(co->error), *stop = *advice ? ". " : "";
+	const char *advice = advice_for[co->cause], *stop = *advice ? ". " : "";
 	char tries[SESSION_WORD_MAX] = "";
 
 	if (!check_root(cl, servers, err))

@@ -23,6 +23,26 @@ static void first_failure_wins(void **state)
 	assert_string_equal(err.text, "no answer from zk1");
 }
 
+static void causes_survive_wrapping_and_copying(void **state)
+{
+	struct err err = { 0 }, copy = { 0 };
+
+	err_because(&err, ERR_TIMEOUT, BECAUSE_TIME_LIMIT, "late");
+	err_because(&err, ERR_NET, BECAUSE_TUNNEL_CLOSED, "a later failure");
+	err_wrap(&err, "kafka1:9092");
+	err_blame(&err, "ssl.key.location");
+	assert_false(err_copy(&copy, &err));
+	assert_int_equal(copy.causes, BECAUSE_TIME_LIMIT);
+	assert_string_equal(copy.setting, "ssl.key.location");
+	assert_string_equal(err_unwrap(copy.text), "late");
+
+	err_init(&err);
+	err_set(&err, ERR_IO, "another failure");
+	err_copy(&err, &copy);
+	assert_int_equal(err.causes, 0);
+	assert_null(err.setting);
+}
+
 static void wrap_reads_from_the_outside_in(void **state)
 {
 	struct err err;
@@ -134,6 +154,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(first_failure_wins),
+		cmocka_unit_test(causes_survive_wrapping_and_copying),
 		cmocka_unit_test(wrap_reads_from_the_outside_in),
 		cmocka_unit_test(wrap_may_quote_its_own_text),
 		cmocka_unit_test(null_err_is_allowed),

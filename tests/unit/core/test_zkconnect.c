@@ -251,15 +251,6 @@ static void handed_cases_are_read_as_demanded(void **state)
 	}
 }
 
-static void the_error_of_an_old_recording_gets_the_same_advice(void **state)
-{
-	static const char advice[] = "Is that ZooKeeper's client port, without TLS?";
-
-	assert_string_equal(zkconnect_advice("is not a ZooKeeper server"), advice);
-	assert_string_equal(zkconnect_advice("answers, but not as ZooKeeper does"), advice);
-	assert_string_equal(zkconnect_advice("refuses the credentials of --zk-auth"), "");
-}
-
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -279,7 +270,6 @@ UNIT_MAIN()
 		cmocka_unit_test(bounds_are_kept),
 		cmocka_unit_test(a_failure_leaves_the_result_alone),
 		cmocka_unit_test(handed_cases_are_read_as_demanded),
-		cmocka_unit_test(the_error_of_an_old_recording_gets_the_same_advice),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -806,6 +806,9 @@ static void hear_refused(struct call *ca, int32_t id)
 
 	if (!strstr(ev->u.link->error, "the broker refused the login as ops (PLAIN, sasl.jaas.config): bad. Next login in 5m"))
 		fail_msg("%s", ev->u.link->error);
+	assert_int_equal(ev->u.link->causes, BECAUSE_LOGIN_REFUSED | BECAUSE_LOGIN_PAUSED);
+	if (!ev->u.link->is_held)
+		assert_true(str_starts(ev->u.link->error + ev->u.link->reason_at, "the broker refused"));
 	event_free(&ev);
 }
 

@@ -179,6 +179,8 @@ static void what_is_kept_comes_back_whole(void **state)
 	assert_int_equal(l.v[0]->attempts[0].rested.ms, 1400);
 	assert_string_equal(l.v[0]->attempts[0].why, "broker 9: dir \u2026/d1 offline");
 	assert_string_equal(l.v[0]->attempts[1].why, "");
+	assert_true(l.v[0]->attempts[0].is_blocked_by_broker);
+	assert_false(l.v[0]->attempts[1].is_blocked_by_broker);
 	history_list_fini(&l);
 	memory_close(&me);
 	history_free(&wi);

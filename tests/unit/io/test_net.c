@@ -115,6 +115,21 @@ static struct net_tls *tls_of(const char *trust, struct client_tls *from)
 	return tls;
 }
 
+/* An error has the cause that its words name, and no other. */
+static void assert_causes(const struct err *err)
+{
+	static const struct { const char *words; unsigned cause; } rows[] = {
+		{ "timed out", BECAUSE_TIME_LIMIT }, { "the tunnel closed", BECAUSE_TUNNEL_CLOSED },
+		{ "isn't in the trust store", BECAUSE_UNTRUSTED }, { ", not for ", BECAUSE_WRONG_HOST },
+		{ "client certificate", BECAUSE_CLIENT_CERTIFICATE },
+	};
+	unsigned causes = BECAUSE_CONNECTION;
+
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++)
+		causes |= strstr(err->text, rows[i].words) ? rows[i].cause : 0;
+	assert_int_equal(err->causes, causes);
+}
+
 /* "127.0.0.1:PORT: " before the text. */
 static void assert_told(const struct net *nt, const struct err *err, enum err_code code, const char *text)
 {
@@ -123,6 +138,7 @@ static void assert_told(const struct net *nt, const struct err *err, enum err_co
 	(void)str_printf(whole, sizeof(whole), "%s: %s", net_name(nt), text);
 	assert_string_equal(err->text, whole);
 	assert_int_equal(err->code, code);
+	assert_causes(err);
 }
 
 static void assert_begins(const struct net *nt, const struct err *err, enum err_code code, const char *text)
@@ -133,6 +149,7 @@ static void assert_begins(const struct net *nt, const struct err *err, enum err_
 	if (!str_starts(err->text, whole))
 		fail_msg("%s\n does not begin with %s", err->text, whole);
 	assert_int_equal(err->code, code);
+	assert_causes(err);
 }
 
 /* ---- TCP ------------------------------------------------------------------------------ */

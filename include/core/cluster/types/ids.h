@@ -33,7 +33,8 @@ enum source { SOURCE_NONE = 0, SOURCE_ZOOKEEPER, SOURCE_BROKERS };
 /* What stands behind a value: source, connection epoch and time of the last answer. */
 struct fact {
 	uint8_t know;      /* enum know */
-	uint8_t source;    /* enum source */
+	unsigned source : 7;   /* enum source */
+	bool is_forbidden : 1; /* unreadable because the login lacks a right */
 	uint16_t round_trip; /* brokers: milliseconds from the request to `seen`, up to UINT16_MAX */
 	uint32_t epoch;    /* ZooKeeper: of the connection; older than the cluster's: not yet read again. Brokers: 0 */
 	mono_ms seen;

@@ -3,6 +3,8 @@
 #ifndef CORE_CLUSTER_TYPES_STEP_H
 #define CORE_CLUSTER_TYPES_STEP_H
 
+enum { LINK_ERROR_MAX = 256 }; /* bytes that a link keeps of its error */
+
 enum link_step {
 	STEP_NONE,  /* not begun, or unknown */
 	STEP_PROXY, /* the proxy's own name, port and greeting */
