@@ -417,11 +417,10 @@ void batch_warn_throttles(struct batch_job *job, const struct throttles *all)
 {
 	for (size_t i = 0; i < all->n; i++) {
 		const struct throttle *to = &all->v[i];
-		char name[ZNODE_NAME_MAX + 1];
 
 		if (to->use == THROTTLE_UNCERTAIN)
-			batch_warn(job, "%s %s, %s: unknown whether a move needs it: %s", throttle_scope(to),
-				   throttle_name(to, name, sizeof(name)), throttle_setting_name(to->setting), to->why);
+			batch_warn(job, "%s %s, %s: unknown whether a move needs it: %s", to->scope,
+				   to->name, throttle_setting_name(to->setting), to->why);
 	}
 	warn_unread_configs(job);
 	job->is_undecided |= all->n_unread > 0 || job->cl->zk.config_topics_fact.know == KNOW_UNREADABLE;

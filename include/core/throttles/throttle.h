@@ -52,7 +52,7 @@ struct throttle {
 	enum throttle_setting setting;
 	int32_t broker;      /* BROKER_NONE: a topic's, or <default> */
 	const char *topic;   /* NULL: a broker's */
-	const char *scope, *name, *setting_name; /* as throttle_scope, throttle_name and throttle_setting_name return them */
+	const char *scope, *name, *setting_name; /* "broker" or "topic", and the names as Kafka has them ("3", "<default>") */
 	const char *owner;   /* "broker 3", "topic orders" or "all brokers" */
 	const char *value;   /* as it stands; hostile text */
 	struct replica_name *serves; /* sorted by topic, partition, broker; what is known of them. A list's have no broker */
@@ -84,10 +84,6 @@ const struct throttles *throttles_memo_of(struct throttles_memo *me, const struc
 /* The complete command that removes these settings of one topic or broker, and nothing else: `settings` is a sum of 1 << THROTTLE_*. With
  * `before` ("  ") it goes over several lines, each at most as wide as one setting needs, and each begins with that. */
 void throttle_put_command(struct strbuf *out, const struct cluster *cl, const struct throttle *to, unsigned settings, const char *before);
-
-/* "broker" or "topic"; the entity's name as Kafka has it ("3", "<default>", the topic), at most size - 1 bytes of it. */
-const char *throttle_scope(const struct throttle *to);
-const char *throttle_name(const struct throttle *to, char *out, size_t size);
 
 /*
  * A list of throttled replicas as brokers read it (ThrottledReplicaListValidator, TopicConfigHandler.parseThrottledPartitions):

@@ -46,20 +46,6 @@ const char *throttle_setting_name(enum throttle_setting setting)
 	return names[setting];
 }
 
-const char *throttle_scope(const struct throttle *to)
-{
-	return to->topic != NULL ? "topic" : "broker";
-}
-
-const char *throttle_name(const struct throttle *to, char *out, size_t size)
-{
-	if (to->topic == NULL && to->broker != BROKER_NONE)
-		str_printf(out, size, "%d", to->broker);
-	else
-		str_printf(out, size, "%s", to->topic != NULL ? to->topic : "<default>");
-	return out;
-}
-
 /* ---- what moves ---------------------------------------------------------------------------- */
 
 /* Of one topic: a list of each side. An unread config, or a value that can't be read, is not no list. */
@@ -251,11 +237,10 @@ static void add_serves(struct throttle *to, const char *topic, int32_t partition
 static struct throttle *add_throttle(struct scan *sc, enum throttle_setting setting, int32_t broker, const char *topic, const char *value)
 {
 	struct throttle *to = array_push(sc->out->v, sc->out->n, sc->cap_out);
-	char id[16];
 
 	*to = (struct throttle){ setting, broker, topic, .setting_name = names[setting], .value = value, .is_whole = true };
-	to->scope = throttle_scope(to);
-	to->name = topic ? topic : arena_strdup(sc->out->names, throttle_name(to, id, sizeof(id)));
+	to->scope = topic ? "topic" : "broker";
+	to->name = topic ? topic : broker == BROKER_NONE ? "<default>" : arena_printf(sc->out->names, "%d", broker);
 	to->owner = topic || broker != BROKER_NONE ? arena_printf(sc->out->names, "%s %s", to->scope, to->name) : "all brokers";
 	return to;
 }

@@ -7,7 +7,6 @@
 
 void throttle_put_command(struct strbuf *out, const struct cluster *cl, const struct throttle *to, unsigned settings, const char *before)
 {
-	char name[ZNODE_NAME_MAX + 1];
 	struct strbuf next;
 
 	strbuf_init(&next);
@@ -17,12 +16,14 @@ void throttle_put_command(struct strbuf *out, const struct cluster *cl, const st
 		strbuf_putc(&next, ' ');
 	strbuf_printf(out, "%skafka-configs --bootstrap-server ", before ? before : "");
 	tool_put_server(out, cl, to->broker);
-	strbuf_printf(out, " --alter%s--entity-type %ss ", next.s, throttle_scope(to));
-	if (to->topic == NULL && to->broker == BROKER_NONE) {
-		strbuf_put(out, "--entity-default");
+	strbuf_printf(out, " --alter%s--entity-type ", next.s);
+	if (to->topic != NULL) {
+		strbuf_put(out, "topics --entity-name ");
+		strbuf_put_shell(out, to->topic);
+	} else if (to->broker != BROKER_NONE) {
+		strbuf_printf(out, "brokers --entity-name %d", to->broker);
 	} else {
-		strbuf_put(out, "--entity-name ");
-		strbuf_put_shell(out, throttle_name(to, name, sizeof(name)));
+		strbuf_put(out, "brokers --entity-default");
 	}
 	for (int st = 0; st < THROTTLE_SETTINGS; st++)
 		if (settings & (1u << st))

@@ -213,7 +213,6 @@ struct overview_dirs overview_dirs(const struct cluster *cl)
 static void count_throttles(struct overview_throttles *ot, const struct throttles *th)
 {
 	const struct throttle *last = NULL;
-	char name[THROTTLE_NAME_SHOWN];
 	struct strbuf left;
 	size_t owners = 0;
 
@@ -230,7 +229,7 @@ static void count_throttles(struct overview_throttles *ot, const struct throttle
 			continue;
 		last = to;
 		if (owners++ < THROTTLES_NAMED)
-			strbuf_printf(&left, "%s%s %s", owners > 1 ? ", " : "", throttle_scope(to), throttle_name(to, name, sizeof(name)));
+			strbuf_printf(&left, "%s%s %s", owners > 1 ? ", " : "", to->scope, to->name);
 	}
 	if (owners > THROTTLES_NAMED)
 		strbuf_printf(&left, " and %zu more", owners - THROTTLES_NAMED);

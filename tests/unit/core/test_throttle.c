@@ -21,13 +21,12 @@ static char *throttles_text(const struct fixture *fx)
 {
 	struct throttles th = throttles_of(fixture_cluster(fx));
 	struct strbuf out;
-	char name[300];
 
 	strbuf_init(&out);
 	for (size_t i = 0; i < th.n; i++) {
 		const struct throttle *to = &th.v[i];
 
-		strbuf_printf(&out, "%s %s %s=%s %s", throttle_scope(to), throttle_name(to, name, sizeof(name)),
+		strbuf_printf(&out, "%s %s %s=%s %s", to->scope, to->name,
 			throttle_setting_name(to->setting), to->value, uses[to->use]);
 		for (size_t j = 0; j < to->n_serves; j++) {
 			strbuf_printf(&out, " %s/%d", to->serves[j].topic, to->serves[j].partition);
