@@ -182,31 +182,33 @@ libcore_a_SOURCES = \
 	src/core/moves/reassignments.c \
 	include/core/change/move_commands.h \
 	src/core/change/obstacle.c \
-	include/core/run/driver.h src/core/run/driver.c \
+	include/core/run/driver.h \
+	src/core/run/driver/barrier.c src/core/run/driver/barrier.h \
+	src/core/run/driver/watch.c \
+	src/core/run/driver/schedule.c \
+	src/core/run/driver/settings.c \
+	src/core/run/driver/rates.c \
+	src/core/run/driver/requests.c \
+	src/core/run/driver/orders.c \
+	src/core/run/driver/needs.c \
+	src/core/run/driver/measure.c \
+	src/core/run/driver/lists.c \
+	src/core/run/driver/gates.c \
+	src/core/run/driver/follow.c \
+	src/core/run/driver/dirs.c \
+	src/core/run/driver/drive.c src/core/run/driver/drive.h \
+	src/core/run/driver/driver.c \
 	include/core/run/run.h src/core/run/run.c \
 	include/core/run/run_check.h src/core/run/checks/run_check.c \
 	include/core/run/shares.h src/core/run/shares.c \
 	include/core/run/unmet.h src/core/run/checks/unmet.c \
 	include/core/run/reversal.h src/core/run/checks/reversal.c \
 	src/core/run/checks/cancel_check.c \
-	src/core/run/barrier.h src/core/run/barrier.c \
-	src/core/run/dirs.c \
-	src/core/run/drive.h src/core/run/drive.c \
-	src/core/run/follow.c \
-	src/core/run/gates.c \
 	src/core/run/checks/goal_result.c src/core/run/checks/goal_state.c src/core/run/checks/goal_state.h \
-	src/core/run/lists.c \
-	src/core/run/measure.c \
-	src/core/run/watch.c \
-	src/core/run/needs.c src/core/run/orders.c \
 	include/core/run/part.h src/core/run/part.c \
-	src/core/run/rates.c \
-	src/core/run/requests.c \
 	src/core/run/file/run_format.h \
 	src/core/run/file/run_read.c \
 	src/core/run/file/run_write.c \
-	src/core/run/schedule.c \
-	src/core/run/settings.c \
 	include/core/run/run_list.h src/core/run/run_list.c
 
 libwire_a_SOURCES = \
