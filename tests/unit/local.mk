@@ -186,6 +186,7 @@ test_programs += tests/unit/ui/unit
 tests_unit_ui_unit_LDADD = $(FIXTURES) libui.a $(APP_LIBS) $(NCURSES_LIBS) $(CMOCKA_LIBS)
 tests_unit_ui_unit_SOURCES = \
 	tests/lib/unit.c \
+	tests/unit/ui/test_console_command.c \
 	tests/unit/ui/test_escape.c \
 	tests/unit/ui/test_journal_source.c \
 	tests/unit/ui/test_keymap.c \
