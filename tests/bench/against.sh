@@ -5,7 +5,6 @@
 #
 #   against.sh COMMIT
 #
-# The commit is configured like this build. Its program is kept in against/ for the next run.
 # ROUNDS: turns of each program (default: 9). IDLE_SECONDS: how long consoles idle (default: 30).
 
 # shellcheck source=lib.sh
@@ -14,20 +13,7 @@
 rounds=${ROUNDS:-9}
 commit=$(git -C "$top_srcdir" rev-parse --quiet --verify --short "${1:?}^{commit}") ||
     bail_out "$1 is not a commit"
-options=$("$top_builddir/config.status" --config)
-declare -A programs=(
-    [old]=$top_builddir/against/$commit-$(cksum <<<"$options" | cut -d' ' -f1)/kafops
-    [new]=$KAFOPS
-)
-
-build_old()
-(
-    unset MAKEFLAGS MFLAGS
-    mkdir "$scratch/source" && cd "$scratch/source" &&
-        git -C "$top_srcdir" archive "$commit" | tar -x &&
-        autoreconf -fi && eval "./configure $options" && make -j"$(nproc)" kafops &&
-        install -D kafops "${programs[old]}"
-)
+declare -A programs=([new]=$KAFOPS)
 
 # measure WHO LABEL FIGURES ARGUMENTS...: runs ptybench once and keeps the numbers that it prints.
 # FIGURES names these numbers in their order, separated by commas.
@@ -100,10 +86,7 @@ idle()
 }
 
 printf 'against %s, medians of %s\n\n' "$commit" "$rounds"
-if [ ! -x "${programs[old]}" ] && ! build_old >"$scratch/build.log" 2>&1; then
-    tail -n 20 "$scratch/build.log"
-    bail_out "can't build $commit"
-fi
+programs[old]=$(program_of "$commit") || bail_out "can't build $commit"
 bench_zookeeper
 serve small refusing --topics 1000 --partitions 6
 seed_timed_topic small

@@ -52,7 +52,7 @@ alone_large()
     note 'brokers alone, 200,000 partitions x 3 on 12 brokers; Metadata takes 200 ms; medians of 3'
     read -r cpu resident _ < <(KAFOPS_VIEW='' "$bench/ptybench" idle "${IDLE_SECONDS:-60}" \
         "$KAFOPS" --bootstrap-server "$bootstrap")
-    note "the console idles at $cpu % of a core"
+    figure '... the idle console' "$cpu" '%core' '<' 1
     figure "... the console's memory" "$(megabytes <<<"$resident")" MB '<' 200
     figure "... least time between two full Metadata / the answer's" "$(awk '
         $1 != "metadata" { next }

@@ -7,17 +7,18 @@
 # tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools and kcat.
 #
 #   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events
-#                           and, without ZooKeeper: alone (on mdserve, no JVM), alone-real, and kraft (kraft-small
-#                           and kraft-large). All without a name
+#                           and, without ZooKeeper: alone (on mdserve, no JVM), alone-real, kraft (kraft-small
+#                           and kraft-large), and topics (topics-zookeeper and topics-kraft). All without a name
 #
 # IDLE_SECONDS: how long large clusters idle (default: up to 300, to include the rarest poll).
 
 . "$(dirname "$0")/lib.sh"
 . "$(dirname "$0")/alone.sh"
 . "$(dirname "$0")/kraft.sh"
+. "$(dirname "$0")/topics.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events alone alone-real kraft}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events alone alone-real kraft topics}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -348,6 +349,14 @@ fi
 
 if wanted kraft || wanted kraft-large; then
     kraft_large
+fi
+
+if wanted topics || wanted topics-zookeeper; then
+    many_topics 'brokers alone, Kafka 3.9.1' 3.9.1
+fi
+
+if wanted topics || wanted topics-kraft; then
+    many_topics 'KRaft, Kafka 4.4.0' 4.4.0 --kraft
 fi
 
 if wanted view; then
