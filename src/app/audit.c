@@ -79,15 +79,13 @@ static void keep_later(struct audit_unknown *un, const struct record *re)
 	str_printf(un->command, sizeof(un->command), "%.30s", re->command != NULL ? re->command : "?");
 }
 
-static void take_record(void *ctx, struct record *re, uint64_t offset)
+static void take_record(void *ctx, struct record *re)
 {
 	struct audit *au = ctx;
 
-	(void)offset;
 	intents_take(&au->open, re);
-	for (size_t i = 0; re->phase == RECORD_OUTCOME && i < re->n_items; i++)
-		if (re->items[i].outcome == OUTCOME_UNKNOWN)
-			keep_later(&au->unknown, re);
+	if (re->phase == RECORD_OUTCOME && record_count(re, OUTCOME_UNKNOWN) > 0)
+		keep_later(&au->unknown, re);
 	if (au->is_index) {
 		record_free(&re);
 		return;

@@ -111,7 +111,7 @@ static void fuzz_draft(int which, size_t way, const uint8_t *bytes, size_t n)
 	strbuf_fini(&repaired);
 }
 
-static void take_record(void *ctx, struct record *re, uint64_t offset)
+static void take_record(void *ctx, struct record *re)
 {
 	struct strbuf line;
 

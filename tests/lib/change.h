@@ -27,19 +27,15 @@ static inline struct request *topics_request(
 
 #define delete_request(...) topics_request(REQUEST_DELETE_TOPICS, __VA_ARGS__)
 
-static inline void index_record(void *ctx, struct record *re, uint64_t offset)
+static inline void index_record(void *ctx, struct record *re)
 {
 	intents_take(ctx, re);
 	record_free(&re);
 }
 
-static inline void skip_bad_line(void *ctx, uint64_t offset, const char *why)
-{
-}
-
 static inline bool journal_open_intents(const char *path, struct intents *out, struct err *err)
 {
-	struct journal_reader reader = { out, index_record, skip_bad_line };
+	struct journal_reader reader = { out, .record = index_record };
 
 	intents_init(out);
 	return journal_read(path, &(struct journal_place){ 0 }, &reader, NULL, err);

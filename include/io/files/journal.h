@@ -39,8 +39,8 @@ bool journal_check(const char *path, struct err *err);
 /* What is called for each line. */
 struct journal_reader {
 	void *ctx;
-	void (*record)(void *ctx, struct record *re, uint64_t offset);      /* takes `re` */
-	void (*bad)(void *ctx, uint64_t offset, const char *why);           /* a line that is no record; `why` is a clause */
+	void (*record)(void *ctx, struct record *re);                       /* takes `re` */
+	void (*bad)(void *ctx, uint64_t offset, const char *why);           /* a line that is no record; `why` is a clause. May be NULL */
 };
 
 /* Where reading stands. */

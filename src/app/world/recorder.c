@@ -237,7 +237,7 @@ static void follow_cluster_id(struct recorder *rc)
 	archive_open(&rc->archive, id);
 }
 
-static void take_record(void *ctx, struct record *re, uint64_t offset)
+static void take_record(void *ctx, struct record *re)
 {
 	struct recorder *rc = ctx;
 
@@ -246,14 +246,10 @@ static void take_record(void *ctx, struct record *re, uint64_t offset)
 	record_free(&re);
 }
 
-static void skip_line(void *ctx, uint64_t offset, const char *why)
-{
-}
-
 /* Every kafops of this account appends to the journal, also one that records no events. */
 static void read_own_changes(struct recorder *rc)
 {
-	struct journal_reader reader = { rc, take_record, skip_line };
+	struct journal_reader reader = { rc, .record = take_record };
 	char path[JOURNAL_PATH_MAX];
 
 	if (rc->runs_version != rc->facts->versions.runs)

@@ -29,14 +29,13 @@ static bool fail(const char *path, int error, struct err *err)
 static void end_line(struct reading *re)
 {
 	struct record *record;
-	struct err why;
+	struct err why = { 0 };
 
-	err_init(&why);
 	if (re->is_too_long)
-		re->rd->bad(re->rd->ctx, re->line_at, "it is longer than 16 MiB, the limit for a line");
-	else if (record_read(re->line.s, re->line.len, &record, &why))
-		re->rd->record(re->rd->ctx, record, re->line_at);
-	else if (re->line.len > 0)
+		err_set(&why, ERR_LIMIT, "it is longer than 16 MiB, the limit for a line");
+	else if (re->line.len > 0 && record_read(re->line.s, re->line.len, &record, &why))
+		re->rd->record(re->rd->ctx, record);
+	if (why.code != ERR_NONE && re->rd->bad != NULL)
 		re->rd->bad(re->rd->ctx, re->line_at, why.text);
 	strbuf_clear(&re->line);
 	re->is_too_long = false;

@@ -111,9 +111,9 @@ struct seen {
 };
 static struct seen seen;
 
-static void see_record(void *ctx, struct record *re, uint64_t offset)
+static void see_record(void *ctx, struct record *re)
 {
-	(void)ctx, (void)offset;
+	(void)ctx;
 	assert_true(seen.n < SEEN_MAX);
 	seen.ids[seen.n++] = re->id;
 	record_free(&re);
