@@ -65,9 +65,8 @@ void reassign_keep_check(struct reassign *re);
 void reassign_warn_unmet(struct reassign *re, const struct run *run);
 
 /* reassign_follow.c */
-typedef bool reassign_until(struct reassign *re, const void *ctx);
 /* Drives the runs and prints their progress. Returns EXIT_DONE, or why it has ended early. */
-int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx);
+int reassign_wait(struct reassign *re, bool (*is_done)(const struct reassign *re));
 /* Stores and prints the report of a run that this process drove, and says what remains. */
 void reassign_leave(struct reassign *re, const struct run_entry *entry);
 /* Says what is left of each run that no process drives, and how to finish it. */

@@ -236,7 +236,7 @@ static void warn_at_suspend(void)
 			NULL);
 }
 
-int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
+int reassign_wait(struct reassign *re, bool (*is_done)(const struct reassign *re))
 {
 	struct follower fo = { .re = re,
 		.ar = arena_new(0),
@@ -254,7 +254,7 @@ int reassign_wait(struct reassign *re, reassign_until *is_done, const void *ctx)
 	re->job->loop.n_outputs = re->is_nohup ? 0 : 2;
 	exit_on_restore(reassign_line_erase);
 	turn(&fo, BATCH_NO_DEADLINE, 0);
-	while (status == EXIT_DONE && !is_done(re, ctx))
+	while (status == EXIT_DONE && !is_done(re))
 		if (exit_signal() != 0 || re->job->loop.has_lost_reader ||
 			!turn(&fo, deadline, TURN_MS))
 			status = end_early(&fo);
@@ -363,14 +363,14 @@ int reassign_status(const struct run *run, enum driver_phase phase)
 	return run->ended_at.ms != 0 || phase == DRIVER_SUBMITTED ? EXIT_DONE : EXIT_IN_PROGRESS;
 }
 
-static bool is_idle(struct reassign *re, const void *ctx)
+static bool is_idle(const struct reassign *re)
 {
 	return !runner_is_busy(re->runner);
 }
 
 int reassign_follow(struct reassign *re, const char *id)
 {
-	int status = reassign_wait(re, is_idle, NULL);
+	int status = reassign_wait(re, is_idle);
 	const struct run_entry *entry = reassign_find(re, id);
 
 	if (!entry)

@@ -171,14 +171,14 @@ static bool has_orders(const struct reassign *re)
 	return false;
 }
 
-static bool is_carried_out(struct reassign *re, const void *ctx)
+static bool is_carried_out(const struct reassign *re)
 {
 	return is_late(re) || (!has_orders(re) && !runner_is_sending(re->runner));
 }
 
-static bool is_closed(struct reassign *re, const void *ctx)
+static bool is_closed(const struct reassign *re)
 {
-	return is_late(re) || (is_carried_out(re, NULL) && !runner_is_busy(re->runner));
+	return is_late(re) || (is_carried_out(re) && !runner_is_busy(re->runner));
 }
 
 /* Reports on each run that got an order. `status` is that of the wait. */
@@ -257,8 +257,7 @@ int reassign_control(struct reassign *re)
 	/* Without another process, this one must wait for the moves to restore the throttles. */
 	if (re->opt->stops && runner_is_busy(re->runner))
 		return reassign_follow(re, id);
-	status = end_orders(
-		re, reassign_wait(re, re->opt->closes ? is_closed : is_carried_out, NULL));
+	status = end_orders(re, reassign_wait(re, re->opt->closes ? is_closed : is_carried_out));
 	if (status == EXIT_DONE && !re->opt->closes)
 		status = check_throttles(re, id);
 	if (status == EXIT_DONE)
@@ -300,7 +299,7 @@ static bool has_refused_cancel(const struct reassign *re)
 }
 
 /* A move that continues may take hours, so the operator learns of the refusal at once. */
-static bool is_cancelled(struct reassign *re, const void *ctx)
+static bool is_cancelled(const struct reassign *re)
 {
 	if (runner_is_busy(re->runner) && !has_refused_cancel(re))
 		return false;
@@ -310,7 +309,7 @@ static bool is_cancelled(struct reassign *re, const void *ctx)
 		if (part && part->is_cancelling && part->state < PART_DONE)
 			return is_late(re);
 	}
-	return is_carried_out(re, NULL);
+	return is_carried_out(re);
 }
 
 static void find_owners(struct reassign *re)
@@ -468,7 +467,7 @@ int reassign_cancel(struct reassign *re)
 	if (!runner_cancel(re->runner, re->plan, &err))
 		batch_warn(re->job, "%s", err.text);
 	find_owners(re);
-	status = end_orders(re, reassign_wait(re, is_cancelled, NULL));
+	status = end_orders(re, reassign_wait(re, is_cancelled));
 	warn_unmet_of_others(re);
 	outcome = take_outcomes(re);
 	return status == EXIT_DONE || status == EXIT_REFUSED ? outcome : status;
