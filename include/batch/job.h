@@ -113,7 +113,7 @@ void batch_job_fini(struct batch_job *job);
 enum { BATCH_WARNINGS_MAX = 20 };
 void batch_warn(struct batch_job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Nothing to worry about, but good to know: for people. */
-void batch_note(struct batch_job *job, const char *text);
+void batch_note(struct batch_job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Prints "kafops: TEXT" on standard error at once. */
 void batch_say(const char *text);
 void batch_job_end(struct batch_job *job);
@@ -124,7 +124,9 @@ void batch_fail(struct batch_job *job, const char *text);
  * batch_job_end removes the items made before. */
 bool batch_wants_name(struct batch_job *job, const struct topic *tp);
 /* The same of a name that may be no topic's. */
-bool batch_wants_text(struct batch_job *job, const char *name, bool is_internal);
+bool batch_wants_text(struct batch_job *job, const char *name);
+/* Sets has_match if one of the cluster's topics matches, for a command that has no item for some topics. */
+void batch_match_topics(struct batch_job *job);
 /* False: the pattern can't be decided for one of the cluster's topics, so the command must not run. */
 bool batch_job_decide(struct batch_job *job) __attribute__((warn_unused_result));
 
@@ -165,10 +167,9 @@ json_t *batch_item(struct batch_job *job, struct item it);
 void batch_load(struct batch_job *job, struct item it, struct value *values);
 /* The command's fields. */
 const struct field_set *batch_fields(struct batch_job *job);
-/* Adds an item in which every field is null. The result is borrowed, to fill in what is known. */
-json_t *batch_add_unknown(struct batch_job *job);
 
 /* Values. */
+json_t *batch_nulls(const char *const *fields);            /* an item in which every field is null */
 json_t *batch_time(wall_ms at);                            /* RFC 3339, null when unknown */
 json_t *batch_bool(bool is_known, bool value);
 json_t *batch_count(bool is_known, int64_t n);

@@ -83,19 +83,20 @@ void batch_job_fini(struct batch_job *job)
 	memset(job, 0, sizeof(*job));
 }
 
-bool batch_wants_text(struct batch_job *job, const char *name, bool is_internal)
+bool batch_wants_text(struct batch_job *job, const char *name)
 {
+	bool is_excluded = job->opt->exclude_internal && topic_is_internal(name);
 	struct err err;
 
-	if (job->has_given_up || (job->opt->exclude_internal && is_internal && !job->pattern))
+	if (job->has_given_up)
 		return false;
 	if (!job->pattern)
-		return true;
+		return !is_excluded;
 	err_init(&err);
 	switch (pattern_test(job->pattern, name, &err)) {
 	case PATTERN_YES:
 		job->has_match = true;
-		return !(job->opt->exclude_internal && is_internal);
+		return !is_excluded;
 	case PATTERN_GAVE_UP:
 		job->has_given_up = job->is_undecided = true;
 		batch_warn(job, "No topic is selected: %s. Write --topic without a repeat inside a repeat, such as (a+)+.", err.text);
@@ -108,15 +109,20 @@ bool batch_wants_text(struct batch_job *job, const char *name, bool is_internal)
 
 bool batch_wants_name(struct batch_job *job, const struct topic *tp)
 {
-	return batch_wants_text(job, tp->name, tp->internal);
+	return batch_wants_text(job, tp->name);
+}
+
+void batch_match_topics(struct batch_job *job)
+{
+	for (size_t i = 0; job->pattern && i < job->cl->n_topics; i++)
+		batch_wants_name(job, job->cl->topics[i]);
 }
 
 bool batch_job_decide(struct batch_job *job)
 {
 	bool had_match = job->has_match;
 
-	for (size_t i = 0; job->pattern && i < job->cl->n_topics && !job->has_given_up; i++)
-		(void)batch_wants_name(job, job->cl->topics[i]);
+	batch_match_topics(job);
 	job->has_match = had_match; /* the command says which names count */
 	return !job->has_given_up;
 }
@@ -214,7 +220,7 @@ void batch_hint_star(struct batch_job *job)
 		strbuf_put(&text, "In a pattern, * repeats the character before it. For any text write .* as in --topic ");
 		strbuf_put_shell(&text, meant.s);
 		strbuf_printf(&text, ", which matches %zu topic%s.", n, n == 1 ? "" : "s");
-		batch_note(job, text.s);
+		batch_note(job, "%s", text.s);
 	}
 	strbuf_fini(&text);
 	strbuf_fini(&meant);
@@ -233,7 +239,7 @@ void batch_hint_part(struct batch_job *job)
 		strbuf_printf(&text, "The whole name must match. %zu topic%s %s: --topic ", n,
 			      at_start ? n == 1 ? " starts with" : "s start with" : n == 1 ? " contains" : "s contain", job->opt->topic_pattern);
 		strbuf_put_shell(&text, meant.s);
-		batch_note(job, text.s);
+		batch_note(job, "%s", text.s);
 	}
 	strbuf_fini(&text);
 	strbuf_fini(&meant);
@@ -283,32 +289,38 @@ enum verdict batch_wants_topic(const struct batch_job *job, const struct topic *
 
 /* ---- warnings -------------------------------------------------------------------- */
 
-void batch_warn(struct batch_job *job, const char *fmt, ...)
+__attribute__((format(printf, 2, 0)))
+static void push_printable(json_t *texts, const char *fmt, va_list ap)
 {
 	struct strbuf text, safe;
-	va_list ap;
 
-	if (job->n_warned++ >= BATCH_WARNINGS_MAX)
-		return;
 	strbuf_init(&text);
 	strbuf_init(&safe);
-	va_start(ap, fmt);
 	strbuf_vprintf(&text, fmt, ap);
-	va_end(ap);
 	utf8_printable(&safe, text.s, text.len, false);
-	json_push(job->warnings, json_text(safe.s));
+	json_push(texts, json_text(safe.s));
 	strbuf_fini(&safe);
 	strbuf_fini(&text);
 }
 
-void batch_note(struct batch_job *job, const char *text)
+void batch_warn(struct batch_job *job, const char *fmt, ...)
 {
-	struct strbuf safe;
+	va_list ap;
 
-	strbuf_init(&safe);
-	utf8_printable(&safe, text, strlen(text), false);
-	json_push(job->notes, json_text(safe.s));
-	strbuf_fini(&safe);
+	if (job->n_warned++ >= BATCH_WARNINGS_MAX)
+		return;
+	va_start(ap, fmt);
+	push_printable(job->warnings, fmt, ap);
+	va_end(ap);
+}
+
+void batch_note(struct batch_job *job, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	push_printable(job->notes, fmt, ap);
+	va_end(ap);
 }
 
 void batch_say(const char *text)
@@ -329,20 +341,13 @@ void batch_fail(struct batch_job *job, const char *text)
 
 static void warn_left_out(struct batch_job *job, size_t partitions, size_t topics, const char *why)
 {
-	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX], text[256];
-
-	if (topics == 0)
-		return;
-	str_printf(text, sizeof(text), "left out %s partition%s of %s topic%s: %s", units_count(a, (int64_t)partitions),
-		   partitions == 1 ? "" : "s", units_count(b, (int64_t)topics), topics == 1 ? "" : "s", why);
-	json_push(job->warnings, json_text(text));
+	if (topics > 0)
+		json_push(job->warnings, json_text(arena_printf(job->ar, "left out %s of %s: %s", str_counted(job->ar, partitions, "partition"),
+						      str_counted(job->ar, topics, "topic"), why)));
 }
 
 void batch_job_end(struct batch_job *job)
 {
-	size_t more = job->n_warned > BATCH_WARNINGS_MAX ? job->n_warned - BATCH_WARNINGS_MAX : 0;
-	char text[64];
-
 	if (job->has_given_up) {
 		json_array_clear(job->items);
 		job->stream.n_items = 0;
@@ -352,10 +357,8 @@ void batch_job_end(struct batch_job *job)
 	warn_left_out(job, job->no_min.partitions, job->no_min.topics,
 		      batch_brokers_were_asked(job) ? "min.insync.replicas is unknown. The topics don't set it, and their leaders didn't report it"
 						    : "min.insync.replicas is unknown. The topics don't set it, and the brokers' default isn't in ZooKeeper");
-	if (more == 0)
-		return;
-	str_printf(text, sizeof(text), "and %zu more warnings", more);
-	json_push(job->warnings, json_text(text));
+	if (job->n_warned > BATCH_WARNINGS_MAX)
+		json_push(job->warnings, json_text(arena_printf(job->ar, "and %zu more warnings", job->n_warned - BATCH_WARNINGS_MAX)));
 }
 
 void batch_undecided(struct batch_job *job, const struct topic *tp, size_t n)
@@ -467,18 +470,16 @@ void batch_add(struct batch_job *job, struct item it)
 	json_push(job->items, batch_item(job, it));
 }
 
-json_t *batch_add_unknown(struct batch_job *job)
+/* ---- values ---------------------------------------------------------------------- */
+
+json_t *batch_nulls(const char *const *fields)
 {
-	const struct field_set *set = batch_fields(job);
 	json_t *item = json_object();
 
-	for (size_t i = 0; i < set->n; i++)
-		json_put(item, set->v[i]->json, json_null());
-	json_push(job->items, item);
+	for (; *fields; fields++)
+		json_put(item, *fields, json_null());
 	return item;
 }
-
-/* ---- values ---------------------------------------------------------------------- */
 
 json_t *batch_time(wall_ms at)
 {

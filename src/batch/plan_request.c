@@ -172,7 +172,7 @@ static void select_entries(struct plan *plan, struct batch_job *job)
 	size_t n = 0;
 
 	for (size_t i = 0; i < plan->n; i++)
-		if (batch_wants_text(job, plan->v[i].topic, false))
+		if (batch_wants_text(job, plan->v[i].topic))
 			plan->v[n++] = plan->v[i];
 	plan->n = n;
 	job->has_match |= plan_has_error(plan); /* the topic may be in an unreadable part */
@@ -194,10 +194,9 @@ static void note_saved_rate(struct batch_job *job, int64_t rate, const char *opt
 
 	if (rate > 0)
 		batch_note(job,
-			arena_printf(job->ar,
-				"The plan file has a throttle of %s/s. To override it, add --%s "
-				"RATE or none.",
-				units_bytes(text, rate), option));
+			"The plan file has a throttle of %s/s. To override it, add --%s "
+			"RATE or none.",
+			units_bytes(text, rate), option);
 }
 
 bool plan_request_check(struct plan_request *rq, struct batch_job *job)

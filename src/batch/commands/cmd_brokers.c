@@ -26,7 +26,7 @@ static void add_controllers(struct batch_job *job)
 	}
 	strbuf_init(&lost);
 	if (quorum_put_lost(&lost, job->cl))
-		batch_note(job, lost.s);
+		batch_note(job, "%s", lost.s);
 	strbuf_fini(&lost);
 	for (size_t i = 0; i < quorum->n_voters; i++) {
 		const char *advice = quorum_observer_advice(job->cl, quorum->voters[i].id, job->ar);

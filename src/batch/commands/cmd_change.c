@@ -111,7 +111,7 @@ static void confirm_unregistered(struct batch_change *bc)
 		batch_wait(job, deadline, CHANGE_TURN_MS))
 		continue;
 	if (cluster_broker_registered(job->cl, id) == KNOW_ABSENT) {
-		batch_note(job, arena_printf(job->ar, "Kafka no longer lists broker %d.", id));
+		batch_note(job, "Kafka no longer lists broker %d.", id);
 	} else if (cluster_broker_registered(job->cl, id) == KNOW_UNKNOWN) {
 		batch_note(job,
 			"The controller accepted the request. kafops can't confirm it, because it "

@@ -76,7 +76,7 @@ static void add_unlisted(struct batch_change *bc)
 
 		if (de->request_id == 0 || (deletion_state_is_end(de->state) && !is_awaited) ||
 			cluster_topic_find(bc->job->cl, de->topic) != NULL ||
-			!batch_wants_text(bc->job, de->topic, topic_is_internal(de->topic)))
+			!batch_wants_text(bc->job, de->topic))
 			continue;
 		command_leave_out(command_add(bc->cm, de->topic, PARTITION_NONE, BROKER_NONE, NULL),
 			ITEM_NOT_NEEDED, "already-queued",
@@ -97,7 +97,7 @@ static void note_limits(struct batch_change *bc)
 
 	for (size_t i = 0; i < fs->n; i++)
 		if (is_limit(&fs->v[i]))
-			batch_note(bc->job, fs->v[i].text);
+			batch_note(bc->job, "%s", fs->v[i].text);
 }
 
 static json_t *finding_of(const char *severity, const char *kind, const char *text)
@@ -213,10 +213,10 @@ static void note_appraisal(struct batch_change *bc)
 	/* What is a warning of the command as a whole was said as such. */
 	if (!appraisal_text_writes(ap, bc->cm->n_items, session_mono(bc->op->ss), &text) ||
 		ap->n_active > 0)
-		batch_note(bc->job, text.s);
+		batch_note(bc->job, "%s", text.s);
 	strbuf_clear(&text);
 	if (!appraisal_text_groups(ap, bc->cm->n_items, &text))
-		batch_note(bc->job, text.s);
+		batch_note(bc->job, "%s", text.s);
 	strbuf_fini(&text);
 }
 
@@ -235,7 +235,7 @@ void delete_say_dry_run(struct batch_job *job, const struct command *cm)
 		strbuf_put(&text, " --expect-cluster ");
 		strbuf_put_shell(&text, cluster);
 	}
-	batch_note(job, text.s);
+	batch_note(job, "%s", text.s);
 	strbuf_fini(&text);
 }
 
@@ -279,7 +279,7 @@ void delete_say_followed(struct batch_job *job, size_t n_gone, size_t n_open, si
 		strbuf_printf(&sb, ", %zu not deleted yet", n_open);
 	if (n_bad > 0)
 		strbuf_printf(&sb, ", %zu won't be deleted", n_bad);
-	batch_note(job, sb.s);
+	batch_note(job, "%s", sb.s);
 	strbuf_fini(&sb);
 }
 

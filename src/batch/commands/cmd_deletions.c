@@ -20,9 +20,9 @@ static void note_strays(struct batch_job *job, const struct deletion *dl)
 		const struct stray_place *place = &dl->strays.v[i];
 		bool is_as_next = i + 1 < dl->strays.n && str_same(place->advice, place[1].advice);
 
-		batch_note(job, arena_printf(job->ar, "%s: %s.%s%s", dl->topic, stray_place_text(job->ar, place), is_as_next ? "" : " ", is_as_next ? "" : place->advice));
+		batch_note(job, "%s: %s.%s%s", dl->topic, stray_place_text(job->ar, place), is_as_next ? "" : " ", is_as_next ? "" : place->advice);
 		if (place->command != NULL && !is_as_next)
-			batch_note(job, place->command);
+			batch_note(job, "%s", place->command);
 	}
 }
 
@@ -36,7 +36,7 @@ static void end_strays(struct batch_job *job, size_t n)
 	else if (n > 0 && !session_save_deletions(job->world.ss, &err))
 		batch_fail(job, arena_printf(job->ar, "Can't dismiss the stray folders: %s", err.text));
 	else if (n > 0)
-		batch_note(job, arena_printf(job->ar, "Dismissed the stray folders of %s. kafops removed no folder.", str_counted(job->ar, n, "topic")));
+		batch_note(job, "Dismissed the stray folders of %s. kafops removed no folder.", str_counted(job->ar, n, "topic"));
 }
 
 static void run(struct batch_job *job)
@@ -59,7 +59,7 @@ static void run(struct batch_job *job)
 	for (size_t i = 0; i < deletions_count(ds); i++) {
 		const struct deletion *dl = deletions_at(ds, i);
 
-		if (!batch_wants_text(job, dl->topic, topic_is_internal(dl->topic)))
+		if (!batch_wants_text(job, dl->topic))
 			continue;
 		if (job->opt->output == OUTPUT_JSON || job->opt->watch)
 			json_push(job->items, batch_deletion_item(dl));
@@ -85,7 +85,7 @@ static void watch_end(void *state)
 
 static bool watch_wants(void *watch, const char *topic)
 {
-	return batch_wants_text(((struct watch *)watch)->job, topic, topic_is_internal(topic));
+	return batch_wants_text(((struct watch *)watch)->job, topic);
 }
 
 static void watch_look(struct watch *wa, const struct changes *ch)

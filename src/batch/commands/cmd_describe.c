@@ -87,7 +87,7 @@ static void note_first_broker(struct batch_job *job)
 			start_order_add(&order, job->cl, job->partitions.v[i].pt);
 	text = start_order_text(&order, job->ar);
 	if (text)
-		batch_note(job, text);
+		batch_note(job, "%s", text);
 	start_order_fini(&order);
 }
 

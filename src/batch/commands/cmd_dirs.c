@@ -44,8 +44,9 @@ static bool *owners_known(const struct cluster *cl, const struct disks *ds)
 static void add_unknown(
 	struct batch_job *job, const struct broker *br, const char *path, const char *why)
 {
-	json_t *item = batch_add_unknown(job);
+	json_t *item = batch_nulls(job->opt->with_replicas ? detail_fields : fields);
 
+	json_push(job->items, item);
 	json_put(item, "broker", json_integer(br->id));
 	json_put(item, "log_dir", json_text(path));
 	if (why) {
@@ -114,7 +115,7 @@ static void find_replicas(
 		const struct disk_replica *dr = &ds->replicas[i];
 
 		if (i == 0 || dr->topic != ds->replicas[i - 1].topic) {
-			is_wanted = batch_wants_text(job, dr->topic, topic_is_internal(dr->topic));
+			is_wanted = batch_wants_text(job, dr->topic);
 			has_owner = cluster_owner_is_known(job->cl, dr->topic);
 		}
 		if (is_wanted)
@@ -142,13 +143,6 @@ static void put_replicas(struct batch_job *job, struct founds *fs)
 			add_unknown(job, fo->br, fo->path, NULL);
 	}
 	mem_free(&fs->v);
-}
-
-/* A topic that matches and has no replica anywhere is no slip of the pattern. */
-static void match_topics(struct batch_job *job)
-{
-	for (size_t i = 0; job->pattern && i < job->cl->n_topics; i++)
-		batch_wants_name(job, job->cl->topics[i]);
 }
 
 /* ---- all -------------------------------------------------------------------------------- */
@@ -189,7 +183,7 @@ static void run(struct batch_job *job)
 			warn_offline(job, br, ds);
 	}
 	put_replicas(job, &fs);
-	match_topics(job);
+	batch_match_topics(job); /* a topic without a replica anywhere is no error */
 	if (n_unlisted > 0)
 		batch_warn(job, "%zu replica%s on disk %s %s", n_unlisted,
 			n_unlisted == 1 ? "" : "s", n_unlisted == 1 ? "is" : "are",

@@ -89,10 +89,8 @@ static json_t *item_of(struct event_item it, bool is_table)
 	const struct timeline_event *ev = it.ev;
 	wall_ms at = it.row ? it.row->at : ev->at;
 	struct arena *ar = arena_new(1024);
-	json_t *item = json_object();
+	json_t *item = is_table ? json_object() : batch_nulls(event_fields);
 
-	for (const char *const *field = event_fields; !is_table && *field; field++)
-		json_put(item, *field, json_null());
 	json_put(item, "at", is_table ? local_time(at) : batch_time(at));
 	json_put(item, "broker", batch_count(ev->broker != BROKER_NONE, ev->broker));
 	json_put(item, "reconstructed", json_boolean(ev->is_reconstructed));
@@ -122,7 +120,7 @@ static json_t *item_of(struct event_item it, bool is_table)
 
 static bool wants_topic(struct batch_job *job, const char *topic)
 {
-	return !job->pattern || (topic && batch_wants_text(job, topic, topic_is_internal(topic)));
+	return !job->pattern || (topic && batch_wants_text(job, topic));
 }
 
 static bool wants_row(struct batch_job *job, const struct timeline_row *row)
@@ -175,8 +173,7 @@ static void list_events(struct batch_job *job)
 				items->v[n++] = (struct event_item){ ev, &ev->rows[r] };
 	}
 	job->stream = (struct item_stream){ stream_item, .ctx = items, .n_items = n };
-	for (size_t i = 0; job->pattern && i < job->cl->n_topics; i++)
-		batch_wants_name(job, job->cl->topics[i]); /* a topic without events is no error */
+	batch_match_topics(job); /* a topic without events is no error */
 	if (n_untimed > 0)
 		batch_warn(job,
 			"--since leaves out %s dated in the future, because the clock has stepped "

@@ -15,11 +15,6 @@ static const char *const move_fields[] = { "topic", "partition", "phase", "addin
 static const char *const move_columns[] = { "topic", "partition=PART", "move", "percent=DONE",
 	"bytes_total=SIZE", "phase", "why", NULL };
 
-static bool wants(struct batch_job *job, const struct move *mv)
-{
-	return batch_wants_text(job, mv->topic, topic_is_internal(mv->topic));
-}
-
 /* --watch prints JSON, whatever --output says. */
 static json_t *item_of(struct batch_job *job, const struct move *mv)
 {
@@ -80,7 +75,7 @@ static void list_moves(struct batch_job *job)
 	const struct move *mv;
 
 	for (size_t i = 0; (mv = moves_at(all, i)); i++)
-		if (wants(job, mv))
+		if (batch_wants_text(job, mv->topic))
 			json_push(job->items, item_of(job, mv));
 	warn_unknown(job);
 	if (json_array_size(job->items) > 0 &&
@@ -120,7 +115,7 @@ static void watch_look(struct watch *wa, const struct changes *ch)
 	if (!(job->world.changed & WORLD_MOVES))
 		return;
 	for (size_t i = 0; (mv = moves_at(job->world.moves, i)); i++)
-		if (mv->news != MOVE_NO_NEWS && wants(job, mv) &&
+		if (mv->news != MOVE_NO_NEWS && batch_wants_text(job, mv->topic) &&
 			!watch_print(wa, event_of(job, mv)))
 			return;
 }

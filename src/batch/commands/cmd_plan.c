@@ -244,7 +244,7 @@ static void save(struct batch_job *job, const char *path)
 	if (job->is_refused)
 		batch_warn(job, "%s was not written, because the plan has errors", path);
 	else if (planfile_save(path, true, job->plan->plan, &err))
-		batch_note(job, arena_printf(job->ar, "saved the plan in %s%s", path, remark));
+		batch_note(job, "saved the plan in %s%s", path, remark);
 	else
 		batch_fail(job, err.text);
 }

@@ -46,11 +46,6 @@ static void add_failed(struct waiting *wa, const char *topic, const char *why)
 		wa->failed = topic ? arena_printf(wa->job->ar, "%s: %s", topic, why) : why;
 }
 
-static bool wants(struct waiting *wa, const char *topic)
-{
-	return batch_wants_text(wa->job, topic, topic_is_internal(topic));
-}
-
 /* Only a topic's config shows that the brokers reach ZooKeeper. */
 static bool awaits_first_config(const struct batch_job *job)
 {
@@ -132,7 +127,7 @@ static void check_unlisted(struct waiting *wa, const struct disks *disks)
 	for (size_t i = 0; disks && i < disks->n_replicas && wa->n_pending == 0; i++) {
 		const char *topic = disks->replicas[i].topic;
 
-		if (unlisted_topic_remains(wa->job->cl, topic) && wants(wa, topic))
+		if (unlisted_topic_remains(wa->job->cl, topic) && batch_wants_text(wa->job, topic))
 			add_pending(wa, topic,
 				"a broker still has a replica. The login may not describe the "
 				"topic, or it is being deleted");
@@ -151,7 +146,7 @@ static void check_deletions(struct waiting *wa)
 		const struct deletion *de = deletions_at(all, i);
 
 		if (de != deletions_find(all, de->topic) || !is_relevant(wa, de) ||
-			!wants(wa, de->topic))
+			!batch_wants_text(wa->job, de->topic))
 			continue;
 		followed[n_followed++] = de->topic;
 		check_deletion(wa, de);
@@ -159,7 +154,7 @@ static void check_deletions(struct waiting *wa)
 	for (size_t i = 0; i < cl->n_topics; i++) {
 		const struct topic *tp = cl->topics[i];
 
-		if ((job->pattern || tp->deleting) && wants(wa, tp->name) &&
+		if ((job->pattern || tp->deleting) && batch_wants_text(wa->job, tp->name) &&
 			!is_relevant(wa, deletions_find(all, tp->name)))
 			add_pending(wa, tp->name,
 				tp->deleting ? "queued"
@@ -188,7 +183,8 @@ static void check_runs(struct waiting *wa)
 			const struct run_entry *entry =
 				run_list_owner(runs, tp->name, tp->parts[j].id);
 
-			if (entry && entry->held != HELD_BY_NONE && wants(wa, tp->name)) {
+			if (entry && entry->held != HELD_BY_NONE &&
+				batch_wants_text(wa->job, tp->name)) {
 				add_pending(wa, tp->name,
 					arena_printf(
 						wa->job->ar, "run %s is in progress", entry->id));
@@ -225,7 +221,7 @@ static void check_moves(struct waiting *wa)
 	const struct move *mv;
 
 	for (size_t i = 0; (mv = moves_at(job->world.moves, i)); i++)
-		if (mv->phase < MOVE_CANCELLED && wants(wa, mv->topic))
+		if (mv->phase < MOVE_CANCELLED && batch_wants_text(wa->job, mv->topic))
 			add_pending(wa, mv->topic,
 				wa->n_pending > 0
 					? ""
@@ -321,7 +317,7 @@ static int act(struct batch_job *job)
 								: EXIT_SOME_FAILED;
 	units_dur(waited, mono_since(job->mono, job->begun));
 	if (status == EXIT_DONE)
-		batch_note(job, arena_printf(job->ar, "%s after %s", until, waited));
+		batch_note(job, "%s after %s", until, waited);
 	else if (status == EXIT_IN_PROGRESS)
 		batch_warn(job, "not %s after %s: %s", until, waited, why);
 	else

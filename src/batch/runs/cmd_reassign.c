@@ -209,15 +209,12 @@ void reassign_note_dry_run(struct reassign *re, const char *deed, int64_t count,
 {
 	const struct options *opt = re->opt;
 
-	batch_note(re->job,
-		arena_printf(re->ar, "Nothing was sent. To %s,%s add:%s --execute%s%s", deed,
-			opt->read_only ? " remove --read-only, and" : "",
-			opt->operate ? "" : " --operate",
-			count < 0 || opt->expect_partitions >= 0
-				? ""
-				: arena_printf(
-					  re->ar, " --expect-partitions %lld", (long long)count),
-			more));
+	batch_note(re->job, "Nothing was sent. To %s,%s add:%s --execute%s%s", deed,
+		opt->read_only ? " remove --read-only, and" : "", opt->operate ? "" : " --operate",
+		count < 0 || opt->expect_partitions >= 0
+			? ""
+			: arena_printf(re->ar, " --expect-partitions %lld", (long long)count),
+		more);
 }
 
 /* The gate checks this too, but an order to another process doesn't pass our gate. */

@@ -320,9 +320,9 @@ void reassign_note_open_runs(struct reassign *re)
 
 		batch_warn(re->job, "Run %s is still open. Left: %s.", entry->id,
 			run_left_text(entry->run, re->job->cl, re->ar));
-		batch_note(re->job, resume_text(re, entry));
+		batch_note(re->job, "%s", resume_text(re, entry));
 		if (closing)
-			batch_note(re->job, closing);
+			batch_note(re->job, "%s", closing);
 	}
 }
 
@@ -347,7 +347,7 @@ void reassign_leave(struct reassign *re, const struct run_entry *entry)
 	if (re->opt->output == OUTPUT_TABLE)
 		run_report(entry, options, re->job->cl, path == NULL, &re->rest.text);
 	if (path)
-		batch_note(re->job, arena_printf(re->ar, "The report is saved in %s", path));
+		batch_note(re->job, "The report is saved in %s", path);
 	else
 		batch_warn(re->job, "%s", err.text);
 	strbuf_fini(&report);

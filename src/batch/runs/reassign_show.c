@@ -27,10 +27,8 @@ static void note_remains(struct reassign *re)
 	if (!run_entry_open_at(list, 0) &&
 		(throttles.n_leftover > 0 ||
 			(throttles.n_unread > 0 && !cluster_lists_all_topics(re->job->cl))))
-		batch_note(re->job,
-			arena_printf(re->ar,
-				"--verify removes no throttles. To see the leftovers: %s",
-				reassign_other_command(re, "throttles --clear-leftover")));
+		batch_note(re->job, "--verify removes no throttles. To see the leftovers: %s",
+			reassign_other_command(re, "throttles --clear-leftover"));
 	throttles_fini(&throttles);
 }
 
@@ -53,10 +51,8 @@ int reassign_verify(struct reassign *re)
 			row->error = found.text;
 		n[row->state]++;
 	}
-	batch_note(re->job,
-		arena_printf(re->ar, "%zu as planned, %zu in progress, %zu different, %zu unknown",
-			n[PART_DONE], n[PART_COPYING] + n[PART_WAITING], n[PART_FAILED],
-			n[PART_UNKNOWN]));
+	batch_note(re->job, "%zu as planned, %zu in progress, %zu different, %zu unknown",
+		n[PART_DONE], n[PART_COPYING] + n[PART_WAITING], n[PART_FAILED], n[PART_UNKNOWN]);
 	note_remains(re);
 	re->job->is_undecided |= n[PART_UNKNOWN] > 0;
 	if (n[PART_FAILED] + n[PART_UNKNOWN] > 0)
@@ -97,9 +93,8 @@ int reassign_list(struct reassign *re)
 	if (re->n_rows == 0 && !re->job->is_undecided && !gap)
 		batch_note(re->job, "no reassignment is in progress");
 	if (moves_totals(re->job->world.moves)->n_active > 0)
-		batch_note(re->job,
-			arena_printf(re->ar, "for progress, blockers and log-dir moves, use: %s",
-				reassign_other_command(re, "moves")));
+		batch_note(re->job, "for progress, blockers and log-dir moves, use: %s",
+			reassign_other_command(re, "moves"));
 	return EXIT_DONE;
 }
 

@@ -75,15 +75,13 @@ static void note_owner(struct reassign *re)
 
 	if (owner && owner->held == HELD_BY_OTHER)
 		batch_note(re->job,
-			arena_printf(re->ar,
-				"A run already moves partitions of this plan. To change its "
-				"throttle: %s --throttle RATE",
-				reassign_command(re, "--control", owner)));
+			"A run already moves partitions of this plan. To change its "
+			"throttle: %s --throttle RATE",
+			reassign_command(re, "--control", owner));
 	else if (owner)
 		batch_note(re->job,
-			arena_printf(re->ar,
-				"An interrupted run has partitions of this plan. To resume it: %s",
-				reassign_command(re, "--resume", owner)));
+			"An interrupted run has partitions of this plan. To resume it: %s",
+			reassign_command(re, "--resume", owner));
 }
 
 /* The options for the rates that come from the plan file, so that a printed command shows them. */

@@ -61,20 +61,17 @@ static void note_orders(struct reassign *re)
 
 		if (order->rate > 0)
 			rate = throttle_rate_text(order->rate, re->ar);
-		batch_note(re->job,
-			arena_printf(re->ar, "%s %s%s.",
-				re->opt->execute ? "Accepted:" : "This would", verbs[order->verb],
-				rate));
+		batch_note(re->job, "%s %s%s.", re->opt->execute ? "Accepted:" : "This would",
+			verbs[order->verb], rate);
 	}
 }
 
 static int show_dry_run(struct reassign *re, const struct run *run, const char *deed)
 {
 	reassign_add_run(re, run);
-	batch_note(re->job,
-		arena_printf(re->ar, "Run %s, as last saved: %s. Left: %s.", run->id,
-			run_report_counts(run, re->job->cl, re->ar),
-			run_left_text(run, re->job->cl, re->ar)));
+	batch_note(re->job, "Run %s, as last saved: %s. Left: %s.", run->id,
+		run_report_counts(run, re->job->cl, re->ar),
+		run_left_text(run, re->job->cl, re->ar));
 	note_orders(re);
 	if (re->opt->closes)
 		batch_note(re->job, RUN_CLOSE_EFFECT);
@@ -108,7 +105,8 @@ static void warn_of_outages(struct reassign *re, const struct run *run)
 			pattern_matches(accepted, part->target.topic))
 			continue;
 		last = part->target.topic;
-		batch_warn(re->job, "%s %s. Lower its min.insync.replicas to %d until the run ends.",
+		batch_warn(re->job,
+			"%s %s. Lower its min.insync.replicas to %d until the run ends.",
 			run->refuses_outages ? "The run will refuse the moves that would stop topic"
 					     : "The run will stop the clients of topic",
 			last, part->original.n_replicas);
@@ -139,7 +137,7 @@ int reassign_resume(struct reassign *re)
 	id = arena_strdup(re->ar, entry->id);
 	if (!run_entry_is_open(entry)) {
 		reassign_add_run(re, entry->run);
-		batch_note(re->job, arena_printf(re->ar, "Nothing to do: run %s has ended.", id));
+		batch_note(re->job, "Nothing to do: run %s has ended.", id);
 		reassign_warn_unmet(re, entry->run);
 		return reassign_status(entry->run, DRIVER_ENDED);
 	}
@@ -440,11 +438,9 @@ static int take_outcomes(struct reassign *re)
 	}
 	n_cancelled = count_rows(re, PART_CANCELLED);
 	n_done = count_rows(re, PART_DONE);
-	batch_note(re->job,
-		arena_printf(re->ar,
-			"%zu cancelled, %zu finished before the cancel, %zu not cancelled%s",
-			n_cancelled, n_done, re->n_rows - n_cancelled - n_done,
-			n_pending > 0 ? " yet" : ""));
+	batch_note(re->job, "%zu cancelled, %zu finished before the cancel, %zu not cancelled%s",
+		n_cancelled, n_done, re->n_rows - n_cancelled - n_done,
+		n_pending > 0 ? " yet" : "");
 	if (n_cancelled + n_done + n_pending == re->n_rows)
 		return n_pending > 0 ? EXIT_IN_PROGRESS : EXIT_DONE;
 	batch_note(re->job, "To cancel the rest, fix the cause and repeat this command.");
