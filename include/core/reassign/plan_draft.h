@@ -5,7 +5,8 @@
  * The first line is "kafops-draft N", where N is the format. Every format must keep this line.
  * Each record is a line "KIND BYTES HASH" and that many bytes of JSON. A "finding" of the goal or
  * the reader comes before the "plan". An edit is a "remove" and then a "set". From format 2 on,
- * "choices" can come between edits, and the last such record counts. Pure.
+ * "choices" can come between edits, and the last such record counts. From format 3 on, a
+ * finding can name the "run" that the plan would undo. Pure.
  */
 #ifndef CORE_REASSIGN_PLAN_DRAFT_H
 #define CORE_REASSIGN_PLAN_DRAFT_H
