@@ -206,6 +206,8 @@ const char *view_count(const struct view *view, size_t n);                     /
 const char *view_counted(const struct view *view, size_t n, const char *noun); /* "2 topics" */
 /* "2? topics" unless the count is whole. */
 const char *view_so_far(const struct view *view, size_t n, bool is_whole, const char *noun);
+/* " since 03:09:51", " since 03:09:51 or earlier", or "" if the time is unknown. */
+const char *view_since(const struct view *view, struct since since);
 const char *view_all(const struct view *view);   /* "6 topics", before the filter; needs `noun` */
 const char *view_shown(const struct view *view); /* the number of rows */
 const char *view_undecided(const struct view *view); /* ", 3 unknown" or "" */

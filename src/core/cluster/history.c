@@ -28,8 +28,7 @@ struct deletion_history *history_copy(const struct deletion_history *wi)
 	if (wi->n_replicas > 0)
 		out->replicas = mem_dup(wi->replicas, wi->n_replicas * sizeof(*wi->replicas));
 	for (size_t i = 0; i < wi->n_replicas; i++)
-		if (wi->replicas[i].dir != NULL)
-			out->replicas[i].dir = mem_strdup(wi->replicas[i].dir);
+		out->replicas[i].dir = mem_strdup_or_null(wi->replicas[i].dir);
 	if (wi->n_attempts > 0)
 		out->attempts = mem_dup(wi->attempts, wi->n_attempts * sizeof(*wi->attempts));
 	return out;
@@ -108,13 +107,6 @@ static struct history_attempt *attempt_find(const struct deletion_history *wi, c
 	return NULL;
 }
 
-/* The first one tells how it began, the last ones how it stands. */
-static void drop_one(struct deletion_history *wi)
-{
-	memmove(&wi->attempts[1], &wi->attempts[2], (--wi->n_attempts - 1) * sizeof(*wi->attempts));
-	wi->n_dropped++;
-}
-
 /* Both are of one attempt. */
 static bool attempt_merge(struct history_attempt *at, const struct history_attempt *other)
 {
@@ -168,17 +160,17 @@ bool history_attempt_add(struct deletion_history *wi, const struct history_attem
 			is->id = at->id;
 		return false;
 	}
-	wi->attempts = mem_realloc_array(wi->attempts, wi->n_attempts + 1, sizeof(*wi->attempts));
 	while (i > 0 && wi->attempts[i - 1].at.ms > at->at.ms)
 		i--;
-	memmove(&wi->attempts[i + 1], &wi->attempts[i], (wi->n_attempts - i) * sizeof(*wi->attempts));
+	array_insert(wi->attempts, wi->n_attempts, i);
 	wi->attempts[i] = *at;
-	wi->n_attempts++;
 	for (size_t k = 0; k + 1 < wi->n_attempts; k++)
 		if (wi->attempts[k].rested.ms == 0)
 			wi->attempts[k].rested = wi->attempts[k + 1].at;
-	if (wi->n_attempts > HISTORY_ATTEMPTS_MAX)
-		drop_one(wi);
+	if (wi->n_attempts > HISTORY_ATTEMPTS_MAX) { /* the first one shows how it began, the last ones how it stands */
+		array_remove(wi->attempts, wi->n_attempts, 1);
+		wi->n_dropped++;
+	}
 	return true;
 }
 
@@ -240,8 +232,7 @@ void history_replica_add(struct deletion_history *wi, const struct history_repli
 		at++;
 	array_insert(wi->replicas, wi->n_replicas, at);
 	wi->replicas[at] = *wr;
-	if (wr->dir != NULL)
-		wi->replicas[at].dir = mem_strdup(wr->dir);
+	wi->replicas[at].dir = mem_strdup_or_null(wr->dir);
 }
 
 static bool replicas_merge(struct deletion_history *wi, const struct deletion_history *other)

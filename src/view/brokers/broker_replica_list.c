@@ -144,21 +144,10 @@ static enum verdict topic_word(const struct item *it, const struct query_word *w
 static bool place(const struct item *it, struct row_place *out)
 {
 	int32_t id = id_of(it->view);
-	const struct disk_replica *dr =
-		cluster_disk_replica(it->cl, id, it->tp->name, it->pt->id, false, NULL);
 
-	*out = (struct row_place){ it->tp->name, it->pt->id, id, .size = get_size(it) };
-	if (dr)
-		out->dir = cluster_broker_find(it->cl, id)->disks->dirs[dr->dir].path;
+	*out = (struct row_place){ it->tp->name, it->pt->id, id,
+		cluster_replica_dir(it->cl, id, it->tp->name, it->pt->id, false), get_size(it) };
 	return true;
-}
-
-static void style(const struct item *it, struct row *row)
-{
-	if (fact_is_old(it->cl, &it->pt->state))
-		row_set_old(row);
-	else if (fact_is_provisional(it->cl, &it->pt->state))
-		row->style = CELL_DIM;
 }
 
 /* "broker 7   kafka07.example:9092   down since 03:09:51" */
@@ -166,14 +155,11 @@ static void title(struct view *view, const struct broker *br)
 {
 	enum know alive = cluster_broker_alive(view->cl, br->id);
 	const char *address = broker_address_text(br, view->page.text);
-	struct since since = broker_since(view->cl, br);
-	char when[UNITS_TEXT_MAX];
 
 	view_title(view, "broker %d   %s   %s", br->id, address ? address : "address unknown",
 		alive == KNOW_UNKNOWN ? "state unknown" : broker_state_word(alive));
-	if (alive != KNOW_UNKNOWN && since.at.ms)
-		view_title(view, " since %s%s", units_moment(when, since.at, view->now),
-			since.exact ? "" : " or earlier");
+	if (alive != KNOW_UNKNOWN)
+		view_title(view, "%s", view_since(view, broker_since(view->cl, br)));
 	if (broker_is_controller(view->cl, br))
 		view_title(view, "   controller");
 	if (br->has_info && br->info.rack)
@@ -306,5 +292,5 @@ const struct view_type broker_replica_list = {
 	.order_text = "worst, then topic",
 	.tie_text = "topic",
 	.fits_shown = true,
-	.style = style,
+	.style = partition_style,
 };

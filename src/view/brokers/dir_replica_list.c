@@ -13,13 +13,15 @@
 #include "view/text/disk_text.h"
 #include "view/topics/partition_fields.h"
 
+#define MEMBER(name) .arg = offsetof(struct disk_replica, name)
+
 struct opened_dir {
 	int32_t broker;
 	const char *path;
 	/* The report that the rows are made from. Check the pointer before following it. */
 	const struct disks *disks;
 	mono_ms seen;
-	size_t dir;
+	const struct disk_dir *dir; /* in `disks`, or NULL */
 	uint32_t n_orphans;
 	uint32_t *replicas; /* the log dir's indexes in disks->replicas */
 	size_t label_width;
@@ -33,12 +35,6 @@ static const struct disk_replica *replica(const struct item *it)
 static struct value get_path(const struct item *it)
 {
 	return value_text(it->br->disks->dirs[replica(it)->dir].path);
-}
-
-/* A report is sorted by topic and partition. */
-static struct value get_topic(const struct item *it)
-{
-	return value_ranked((int64_t)it->at, CELL_NORMAL, replica(it)->topic);
 }
 
 static struct value get_partition(const struct item *it)
@@ -129,11 +125,6 @@ static struct value get_lag(const struct item *it)
 	return has_lag ? value_of(VALUE_COUNT, dr->lag) : value_none(true);
 }
 
-static struct value is_future(const struct item *it)
-{
-	return value_of(VALUE_BOOL, replica(it)->is_future);
-}
-
 /* `extra` points to a bool: the topic's assignment is known. */
 static struct value is_orphan(const struct item *it)
 {
@@ -168,7 +159,8 @@ static struct value get_brokers(const struct item *it)
 }
 
 static const struct field fields[] = {
-	{ get_topic, "TOPIC", "topic", FIELD_NAME, .min = 8, .fit = 40, .max = 256,
+	/* A report is sorted by topic and partition. */
+	{ field_text, "TOPIC", "topic", FIELD_NAME, MEMBER(topic), .min = 8, .fit = 40, .max = 256,
 		.json = "topic" },
 	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 5, .json = "partition" },
 	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 8, .json = "size_bytes" },
@@ -178,7 +170,7 @@ static const struct field fields[] = {
 	{ get_lag, "LAG", "lag", FIELD_AMOUNT, .min = 11, .need = 2, .json = "offset_lag" },
 	{ field_broker_id, .json = "broker" },
 	{ get_path, .json = "log_dir" },
-	{ is_future, .json = "future" },
+	{ field_bool, MEMBER(is_future), .json = "future" },
 	{ is_orphan, .json = "orphan" },
 	{ get_role, .word = "leader", "leads the partition" },
 	{ get_role, .word = "follower", "follows" },
@@ -198,7 +190,6 @@ static const struct field fields[] = {
 static bool is_outdated(struct view *view, const struct changes *ch)
 {
 	struct opened_dir *opened = view->state, before = *opened;
-	const struct disk_dir *dir;
 	const struct broker *br;
 	char *end;
 
@@ -207,8 +198,8 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	br = cluster_broker_find(view->cl, opened->broker);
 	opened->disks = br ? br->disks : NULL;
 	opened->seen = br ? br->disks_fact.seen : (mono_ms){ 0 };
-	dir = disks_dir_find(opened->disks, opened->path, &opened->dir);
-	opened->n_orphans = dir ? dir->n_orphans : 0;
+	opened->dir = disks_dir(opened->disks, opened->path);
+	opened->n_orphans = opened->dir ? opened->dir->n_orphans : 0;
 	if (!ch || opened->disks != before.disks || opened->seen.ms != before.seen.ms ||
 		opened->n_orphans != before.n_orphans || view_conditions_changed(view, ch))
 		return true;
@@ -222,13 +213,13 @@ static size_t count(struct view *view)
 	const struct disks *ds = opened->disks;
 	size_t n = 0, most;
 
-	if (opened->dir == SIZE_MAX)
+	if (!opened->dir)
 		return 0;
-	most = (size_t)ds->dirs[opened->dir].n_replicas + ds->dirs[opened->dir].n_future;
+	most = (size_t)opened->dir->n_replicas + opened->dir->n_future;
 	opened->replicas = arena_alloc(view->kept, (most + 1) * sizeof(*opened->replicas));
 	opened->label_width = disks_label_columns(ds, view->kept);
 	for (size_t i = 0; i < ds->n_replicas; i++)
-		if (ds->replicas[i].dir == opened->dir && n < most)
+		if (&ds->dirs[ds->replicas[i].dir] == opened->dir && n < most)
 			opened->replicas[n++] = (uint32_t)i;
 	return n;
 }
@@ -322,7 +313,7 @@ static void describe(struct view *view)
 	const struct opened_dir *opened = view->state;
 	int32_t id = opened->broker;
 	const struct broker *br = cluster_broker_find(view->cl, id);
-	const struct disk_dir *dir = disks_dir_find(opened->disks, opened->path, NULL);
+	const struct disk_dir *dir = opened->dir;
 	const char *address = br ? broker_address_text(br, view->page.text) : NULL;
 	const char *why = br ? broker_disks_why(view->cl, br, view->page.text) : NULL;
 	char when[UNITS_TEXT_MAX];

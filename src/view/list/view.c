@@ -300,6 +300,16 @@ const char *view_counted(const struct view *view, size_t n, const char *noun)
 	return view_so_far(view, n, true, noun);
 }
 
+const char *view_since(const struct view *view, struct since since)
+{
+	char at[UNITS_TEXT_MAX];
+
+	if (!since.at.ms)
+		return "";
+	return arena_printf(view->page.text, " since %s%s", units_moment(at, since.at, view->now),
+		since.exact ? "" : " or earlier");
+}
+
 const char *view_all(const struct view *view)
 {
 	return view_so_far(view, view->n_all, !view->is_partial, view->type->noun);

@@ -48,16 +48,6 @@ static const char *name_text(const struct cause_writer *wr, const char *name)
 	return strbuf_to_arena(&sb, wr->ar);
 }
 
-static const char *since_text(const struct cause_writer *wr, struct since since)
-{
-	char time[UNITS_TEXT_MAX];
-
-	if (!since.at.ms)
-		return "";
-	return arena_printf(wr->ar, " since %s%s", units_moment(time, since.at, wr->view->now),
-		since.exact ? "" : " or earlier");
-}
-
 /* A text that begins with "Broker 4 (kafka04.example)" and `verb`, and opens that broker. */
 static struct cause_text about_broker(const struct cause_writer *wr, int32_t id, const char *verb)
 {
@@ -151,7 +141,7 @@ static struct cause_text broker_down(
 	text.state = "down";
 	if (!br) /* only an ISR names it */
 		return text;
-	text.rest = since_text(wr, broker_since(wr->cl, br));
+	text.rest = view_since(wr->view, broker_since(wr->cl, br));
 	if (br->disks && disks_offline(br->disks) > 0)
 		text.detail = "It had an offline log dir. Check its disks before the start.";
 	text.step = start_step(wr, cause, br);
@@ -204,7 +194,7 @@ static struct cause_text dir_offline(
 			continue;
 		paths = arena_printf(
 			wr->ar, "%s%s %s", paths, n > 1 ? "," : "", name_text(wr, dir->path));
-		text.rest = n > 1 ? NULL : since_text(wr, disk_dir_since(dir));
+		text.rest = n > 1 ? NULL : view_since(wr->view, disk_dir_since(dir));
 	}
 	if (n > DIRS_NAMED)
 		paths = arena_printf(wr->ar, "%s and %zu more", paths, n - DIRS_NAMED);

@@ -54,17 +54,6 @@ bool broker_disks_are_old(const struct cluster *cl, const struct broker *br)
 
 /* ---- dirs ---------------------------------------------------------------------------- */
 
-const struct disk_dir *disks_dir_find(const struct disks *ds, const char *path, size_t *at)
-{
-	size_t n = ds ? ds->n_dirs : 0, i = 0;
-
-	while (i < n && strcmp(ds->dirs[i].path, path) != 0)
-		i++;
-	if (at)
-		*at = i < n ? i : SIZE_MAX;
-	return i < n ? &ds->dirs[i] : NULL;
-}
-
 /* Bytes without the slashes at the end. */
 static size_t trimmed(const char *path)
 {

@@ -18,16 +18,6 @@ struct opened_partition {
 	const char *label; /* of the next advice */
 };
 
-static const char *since_text(const struct opened_partition *op, struct since since)
-{
-	char at[UNITS_TEXT_MAX];
-
-	if (!since.at.ms)
-		return "";
-	return arena_printf(op->pg->text, " since %s%s", units_moment(at, since.at, op->view->now),
-		since.exact ? "" : " or earlier");
-}
-
 static bool is_down(const struct opened_partition *op, int32_t id)
 {
 	return cluster_broker_alive(op->cl, id) == KNOW_ABSENT;
@@ -180,8 +170,8 @@ static const char *condition_text(const struct opened_partition *op, int32_t id)
 	struct strbuf sb;
 
 	if (is_down(op, id))
-		return arena_printf(
-			op->pg->text, "down%s", br ? since_text(op, broker_since(op->cl, br)) : "");
+		return arena_printf(op->pg->text, "down%s",
+			br ? view_since(op->view, broker_since(op->cl, br)) : "");
 	if (has_failed_dir(op, id))
 		return "log dir offline";
 	if (op->pt->flags & PT_OFFLINE)
@@ -243,7 +233,8 @@ static void describe_state(struct opened_partition *op)
 		[TOPIC_UNDER_MIN] = pt->under_min_since,
 		[TOPIC_UNDER] = pt->under_since };
 
-	view_title(op->view, "   %s%s", health_topic_word(state), since_text(op, times[state]));
+	view_title(
+		op->view, "   %s%s", health_topic_word(state), view_since(op->view, times[state]));
 	view_title_style(op->view, state_style(state));
 	if (state == TOPIC_DELETING)
 		advise(op, "The topic is queued for deletion. Press 4 to follow it.");

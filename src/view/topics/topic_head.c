@@ -95,15 +95,6 @@ static void head_overrides(struct view *view, const struct topic *tp, struct str
 		head_put(view, sb, CELL_NORMAL);
 }
 
-static void put_since(struct strbuf *sb, const struct view *view, const struct topic *tp, unsigned flag)
-{
-	struct since since = topic_since(tp, flag);
-	char text[UNITS_TEXT_MAX];
-
-	if (since.at.ms)
-		strbuf_printf(sb, " since %s%s", units_moment(text, since.at, view->now), since.exact ? "" : " or earlier");
-}
-
 static void put_count(struct strbuf *sb, const struct topic *tp, unsigned flag, const char *words)
 {
 	uint32_t n = topic_count(&tp->counts, flag);
@@ -123,12 +114,12 @@ static void head_health(struct view *view, const struct topic *tp, const struct 
 	char text[UNITS_TEXT_MAX];
 
 	put_count(sb, tp, PT_OFFLINE, "offline");
-	put_since(sb, view, tp, PT_OFFLINE);
+	strbuf_put(sb, view_since(view, topic_since(tp, PT_OFFLINE)));
 	put_count(sb, tp, PT_UNDER_MIN, "under min ISR");
 	has_cause = sb->len == 0 && under_causes_is_one(uc);
 	put_count(sb, tp, PT_UNDER, "under-replicated");
 	if (!is_offline)
-		put_since(sb, view, tp, PT_UNDER);
+		strbuf_put(sb, view_since(view, topic_since(tp, PT_UNDER)));
 	if (has_cause)
 		under_put_short(sb, uc, under);
 	put_count(sb, tp, PT_UNREADABLE, "unreadable");
