@@ -79,7 +79,6 @@ AC_SUBST([ZOOKEEPER_LIBS])
 AC_SUBST([PORTABLE_LIBS], ["-Wl,--start-group -l:libncursesw.a -l:libtinfo.a -l:libzookeeper_mt.a -l:librdkafka.a \
 -l:libssl.a -l:libcrypto.a -l:libsasl2.a -l:libjansson.a -l:libpcre2-8.a -l:liblz4.a -l:libzstd.a -l:libz.a -Wl,--end-group \
 -lresolv -lm -lpthread -ldl"])
-AC_CHECK_FUNCS([eventfd getrandom])
 
 AC_CONFIG_FILES([Makefile])
 AC_OUTPUT

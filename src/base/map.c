@@ -13,15 +13,12 @@
 #include "base/map.h"
 
 #include <assert.h>
-#include <fcntl.h>
 #include <pthread.h>
 #include <stdint.h>
 #include <string.h>
+#include <sys/random.h>
 #include <time.h>
 #include <unistd.h>
-#ifdef HAVE_GETRANDOM
-#include <sys/random.h>
-#endif
 
 #include "base/mem.h"
 
@@ -46,25 +43,11 @@ static pthread_once_t map_seed_once = PTHREAD_ONCE_INIT;
 
 /* ---- hash ---------------------------------------------------------------- */
 
-static bool map_seed_from_system(void)
-{
-#ifdef HAVE_GETRANDOM
-	return getrandom(map_seed, sizeof(map_seed), 0) == (ssize_t)sizeof(map_seed);
-#else
-	int fd = open("/dev/urandom", O_RDONLY | O_CLOEXEC);
-	bool ok = fd >= 0 && read(fd, map_seed, sizeof(map_seed)) == (ssize_t)sizeof(map_seed);
-
-	if (fd >= 0)
-		close(fd);
-	return ok;
-#endif
-}
-
 static void map_seed_init(void)
 {
 	struct timespec ts;
 
-	if (map_seed_from_system())
+	if (getrandom(map_seed, sizeof(map_seed), 0) == (ssize_t)sizeof(map_seed))
 		return;
 	/* Guessable, but the program lives. */
 	clock_gettime(CLOCK_MONOTONIC, &ts);

@@ -100,25 +100,22 @@ char *units_count(char out[UNITS_TEXT_MAX], int64_t n)
 	return out;
 }
 
+/* `out` is the text of `n`. */
+static char *units_so_far(char out[UNITS_TEXT_MAX], int64_t n, bool is_whole)
+{
+	if (n == 0 && !is_whole)
+		out[0] = '\0';
+	return is_whole ? out : units_append(out, "?");
+}
+
 char *units_count_so_far(char out[UNITS_TEXT_MAX], int64_t n, bool is_whole)
 {
-	char count[UNITS_TEXT_MAX];
-
-	if (is_whole)
-		return units_count(out, n);
-	str_printf(out, UNITS_TEXT_MAX, "%s?", n ? units_count(count, n) : "");
-	return out;
+	return units_so_far(units_count(out, n), n, is_whole);
 }
 
 char *units_bytes_so_far(char out[UNITS_TEXT_MAX], int64_t bytes, bool is_whole)
 {
-	if (bytes == 0 && !is_whole)
-		str_printf(out, UNITS_TEXT_MAX, "?");
-	else if (!is_whole)
-		units_append(units_bytes(out, bytes), "?");
-	else
-		units_bytes(out, bytes);
-	return out;
+	return units_so_far(units_bytes(out, bytes), bytes, is_whole);
 }
 
 /* ---- durations ----------------------------------------------------------- */
@@ -137,36 +134,22 @@ static char *units_long(char out[UNITS_TEXT_MAX], int64_t days)
 	return units_one(out, days / units_year_days, 'y');
 }
 
-/* The smaller unit is left out when it is zero. */
-static char *units_two(char out[UNITS_TEXT_MAX], int64_t n, char unit, int64_t m, const char *fmt_m)
-{
-	size_t len;
-
-	units_one(out, n, unit);
-	len = strlen(out);
-	if (m > 0)
-		str_printf(out + len, UNITS_TEXT_MAX - len, "%02lld%s", (long long)m, fmt_m);
-	return out;
-}
-
 char *units_dur(char out[UNITS_TEXT_MAX], dur_ms d)
 {
-	int64_t s = d < 0 ? 0 : d / SECOND_MS;
-	int64_t m = s / 60, h = m / 60, days = h / 24;
+	long long s = d < 0 ? 0 : d / SECOND_MS;
+	long long m = s / 60, h = m / 60, days = h / 24;
 
 	if (days >= units_days_alone)
 		return units_long(out, days);
-	if (days > 0 && h % 24 > 0) {
-		str_printf(out, UNITS_TEXT_MAX, "%lldd%lldh", (long long)days, (long long)(h % 24));
-		return out;
-	}
-	if (days > 0)
-		return units_one(out, days, 'd');
-	if (h > 0)
-		return units_two(out, h, 'h', m % 60, "m");
-	if (m > 0)
-		return units_two(out, m, 'm', s % 60, "s");
-	return units_one(out, s, 's');
+	if (days > 0 && h % 24 > 0)
+		str_printf(out, UNITS_TEXT_MAX, "%lldd%lldh", days, h % 24);
+	else if (days == 0 && h > 0 && m % 60 > 0)
+		str_printf(out, UNITS_TEXT_MAX, "%lldh%02lldm", h, m % 60);
+	else if (h == 0 && m > 0 && s % 60 > 0)
+		str_printf(out, UNITS_TEXT_MAX, "%lldm%02llds", m, s % 60);
+	else /* the smaller unit is left out when it is zero */
+		units_age(out, d);
+	return out;
 }
 
 char *units_limit(char out[UNITS_TEXT_MAX], dur_ms d)

@@ -119,29 +119,22 @@ static size_t utf8_escape_columns(int32_t cp)
 	return cp > 0xfffff ? 10 : cp > 0xffff ? 9 : 8;
 }
 
-static void utf8_set_piece(struct piece *pc, enum piece_kind kind, size_t columns)
-{
-	pc->kind = kind;
-	pc->columns = columns;
-}
-
 /* Takes the piece at s[0..n), n > 0. `is_first`: nothing stands before it. */
-static void utf8_next_piece(const char *s, size_t n, bool is_first, bool ascii, struct piece *pc)
+static struct piece utf8_next_piece(const char *s, size_t n, bool is_first, bool ascii)
 {
-	int columns;
+	int32_t cp;
+	size_t len = utf8_decode(s, n, &cp);
+	int columns = utf8_cp_columns(cp);
 
-	pc->len = utf8_decode(s, n, &pc->cp);
-	columns = utf8_cp_columns(pc->cp);
-	if (pc->cp < 0)
-		utf8_set_piece(pc, PIECE_BYTE, 4);
-	else if (pc->cp < 0x20 || pc->cp == 0x7f)
-		utf8_set_piece(pc, PIECE_CARET, 2);
-	else if (columns < 0 || (ascii && pc->cp > 0x7f))
-		utf8_set_piece(pc, PIECE_ESCAPE, utf8_escape_columns(pc->cp));
-	else if (columns == 0 && is_first)
-		utf8_set_piece(pc, PIECE_CIRCLED, 1);
-	else
-		utf8_set_piece(pc, PIECE_PLAIN, (size_t)columns);
+	if (cp < 0)
+		return (struct piece){ PIECE_BYTE, cp, len, 4 };
+	if (cp < 0x20 || cp == 0x7f)
+		return (struct piece){ PIECE_CARET, cp, len, 2 };
+	if (columns < 0 || (ascii && cp > 0x7f))
+		return (struct piece){ PIECE_ESCAPE, cp, len, utf8_escape_columns(cp) };
+	if (columns == 0 && is_first)
+		return (struct piece){ PIECE_CIRCLED, cp, len, 1 };
+	return (struct piece){ PIECE_PLAIN, cp, len, (size_t)columns };
 }
 
 /* Walks whole pieces of s[0..n) while they take at most `limit` columns.
@@ -157,7 +150,7 @@ static size_t utf8_walk(const char *s, size_t n, size_t limit, bool ascii, size_
 			pc.len = 1;
 			pc.columns = 1;
 		} else {
-			utf8_next_piece(s + at, n - at, at == 0, ascii, &pc);
+			pc = utf8_next_piece(s + at, n - at, at == 0, ascii);
 		}
 		if (pc.columns > limit - *columns)
 			break;
@@ -254,7 +247,7 @@ void utf8_printable(struct strbuf *out, const char *s, size_t n, bool ascii)
 		at += run;
 		if (at == n)
 			break;
-		utf8_next_piece(s + at, n - at, at == 0, ascii, &pc);
+		pc = utf8_next_piece(s + at, n - at, at == 0, ascii);
 		utf8_print_piece(out, s + at, &pc);
 		at += pc.len;
 	}
@@ -268,19 +261,17 @@ void utf8_put_line(struct strbuf *out, const char *s, bool ascii)
 
 size_t utf8_clip(struct strbuf *out, const char *s, size_t columns, bool ascii)
 {
-	size_t n = strlen(s), used, len;
+	size_t n = strlen(s), used;
 
-	len = utf8_walk(s, n, columns, ascii, &used);
-	if (len < n && columns == 0)
-		return 0;
-	if (len < n) {
-		len = utf8_walk(s, n, columns - 1, ascii, &used);
-		utf8_printable(out, s, len, ascii);
-		strbuf_put(out, ascii ? UTF8_CUT_ASCII : utf8_ellipsis);
-		return used + 1;
+	if (utf8_walk(s, n, columns, ascii, &used) == n) {
+		utf8_printable(out, s, n, ascii);
+		return used;
 	}
-	utf8_printable(out, s, n, ascii);
-	return used;
+	if (columns == 0)
+		return 0;
+	utf8_printable(out, s, utf8_walk(s, n, columns - 1, ascii, &used), ascii);
+	strbuf_put(out, ascii ? UTF8_CUT_ASCII : utf8_ellipsis);
+	return used + 1;
 }
 
 /* ---- shortening ---------------------------------------------------------- */
