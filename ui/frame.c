@@ -201,19 +201,12 @@ static void frame_title(const struct console *co, const struct layout *lo)
 /* Bytes of `s` up to the last blank that leaves at most `width` columns. */
 static size_t frame_fit(const char *s, int width)
 {
-	size_t end = strlen(s), at = 0;
+	size_t end;
 
 	if (canvas_columns(s) <= width)
-		return end;
-	end = 0;
-	while (s[at]) {
-		at += strspn(s + at, " ");
-		at += strcspn(s + at, " ");
-		if ((int)utf8_columnsn(s, at) > width)
-			break;
-		end = at;
-	}
-	return end;
+		return strlen(s);
+	end = utf8_fit_words(s, (size_t)width);
+	return (int)utf8_columnsn(s, end) <= width ? end : 0;
 }
 
 /* A sentence, wrapped; what does not fit into `height` lines ends in a mark. Returns the lines it took; `y` -1: would take. */

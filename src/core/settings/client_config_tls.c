@@ -29,15 +29,6 @@ static bool check_apart(const struct config_build *cb, enum setting a, enum sett
 	return config_fail(cb, b, ERR_USAGE, err, "%s is also set. Remove one of the two", config_value(cb, a)->key);
 }
 
-/* Both or none. */
-static bool check_together(const struct config_build *cb, enum setting a, enum setting b, struct err *err)
-{
-	if (config_is_given(cb, a) == config_is_given(cb, b))
-		return true;
-	return config_fail(cb, config_is_given(cb, a) ? a : b, ERR_USAGE, err, "%s must be set too",
-			   config_setting_name(config_is_given(cb, a) ? b : a));
-}
-
 static bool check_stores(const struct config_build *cb, struct err *err)
 {
 	return check_apart(cb, SETTING_TRUST_LOCATION, SETTING_TRUST_PEM, err) &&
@@ -49,17 +40,17 @@ static bool check_stores(const struct config_build *cb, struct err *err)
 	       check_apart(cb, SETTING_CHAIN_PEM, SETTING_CHAIN_LOCATION, err);
 }
 
-/* A key and its chain, each as PEM or as a file. */
+/* A key and its chain, each as PEM or as a file: both or none. */
 static bool check_pair(const struct config_build *cb, struct err *err)
 {
 	bool has_key = config_is_given(cb, SETTING_KEY_PEM) || config_is_given(cb, SETTING_KEY_LOCATION);
 	bool has_chain = config_is_given(cb, SETTING_CHAIN_PEM) || config_is_given(cb, SETTING_CHAIN_LOCATION);
+	bool is_pem = config_is_given(cb, SETTING_KEY_PEM) || config_is_given(cb, SETTING_CHAIN_PEM);
+	enum setting key = is_pem ? SETTING_KEY_PEM : SETTING_KEY_LOCATION;
+	enum setting chain = is_pem ? SETTING_CHAIN_PEM : SETTING_CHAIN_LOCATION;
 
-	if (has_key == has_chain)
-		return true;
-	return config_is_given(cb, SETTING_KEY_PEM) || config_is_given(cb, SETTING_CHAIN_PEM) ?
-	       check_together(cb, SETTING_KEY_PEM, SETTING_CHAIN_PEM, err) :
-	       check_together(cb, SETTING_KEY_LOCATION, SETTING_CHAIN_LOCATION, err);
+	return has_key == has_chain ||
+	       config_fail(cb, has_key ? key : chain, ERR_USAGE, err, "%s must be set too", config_setting_name(has_key ? chain : key));
 }
 
 bool config_read_stores(const struct config_build *cb, struct client_tls *tls, struct err *err)
@@ -133,18 +124,19 @@ static bool read_versions(struct config_build *cb, struct err *err)
 	const char *s = config_text(cb, SETTING_TLS_VERSIONS);
 	unsigned bits = 0;
 
-	for (size_t n; s && *s; s += n) {
+	if (!s)
+		return true;
+	for (size_t n; *s; s += n) {
 		s += strspn(s, ", \t\r\n");
 		n = strcspn(s, ", \t\r\n");
 		if (n > 0 && version_bit(s, n) == 0 && !is_old_version(s, n))
 			return config_fail(cb, SETTING_TLS_VERSIONS, ERR_USAGE, err, "unknown TLS version \"%s\". Use TLSv1.3, "
 					   "TLSv1.2, TLSv1.1 or TLSv1", STR_QUOTEN(s, n, 32));
-		bits |= n > 0 ? version_bit(s, n) : 0;
+		bits |= version_bit(s, n);
 	}
-	if (s && bits == 0)
+	if (bits == 0)
 		return config_fail(cb, SETTING_TLS_VERSIONS, ERR_USAGE, err, "no supported TLS version is listed. The usual value is TLSv1.2,TLSv1.3");
-	if (s)
-		cb->cc->tls.versions = bits;
+	cb->cc->tls.versions = bits;
 	return true;
 }
 

@@ -12,6 +12,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/err.h"
 #include "base/map.h"
 #include "base/mem.h"
@@ -279,14 +280,6 @@ static struct properties_place stray_blank(const struct line *ln)
 	return end < ln->n && n_backslashes % 2 == 1 ? ln->v[end].at : (struct properties_place){ 0, 0 };
 }
 
-static struct property *new_entry(struct properties *pp)
-{
-	if (pp->n % 64 == 0) /* grows in steps; holds pointers to secrets, not their bytes */
-		pp->v = mem_realloc_array(pp->v, pp->n + 64, sizeof(*pp->v));
-	pp->v[pp->n] = (struct property){ .later = PROPERTIES_NONE };
-	return &pp->v[pp->n++];
-}
-
 /* The map holds indices plus one, for entries move when the array grows. */
 static void index_entry(struct properties *pp, size_t i)
 {
@@ -302,17 +295,18 @@ static bool add_entry(struct properties *pp, const struct line *ln, struct prope
 {
 	struct cut ct = cut_line(ln);
 	struct property *pr;
-	struct secret key;
+	struct secret key = { 0 };
 	bool is_ok;
 
 	if (pp->n == PROPERTIES_ENTRIES_MAX)
 		return fail_at(begin, ERR_LIMIT, "more than 4096 settings", err);
-	pr = new_entry(pp);
+	array_insert(pp->v, pp->n, pp->n); /* moves pointers to secrets, not their bytes */
+	pr = &pp->v[pp->n - 1];
+	pr->later = PROPERTIES_NONE;
 	pr->key_at = ln->n > 0 ? ln->v[0].at : begin;
 	pr->value_at = ct.value < ln->n ? ln->v[ct.value].at : end;
 	pr->is_raw = is_raw(ln);
 	pr->stray_blank = stray_blank(ln);
-	secret_init(&key);
 	is_ok = convert(ln->v, ct.key_end, &key, err) &&
 		(key.n <= PROPERTIES_KEY_MAX ||
 		 fail_at(pr->key_at, ERR_LIMIT, "the setting's name has more than 512 bytes", err)) &&
@@ -391,8 +385,7 @@ void properties_fini(struct properties *pp)
 		secret_fini(&pp->v[i].value);
 	}
 	mem_free(&pp->v);
-	if (pp->last)
-		map_free(&pp->last, NULL);
+	map_free(&pp->last, NULL);
 	*pp = (struct properties){ .v = NULL };
 }
 

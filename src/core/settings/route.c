@@ -122,9 +122,7 @@ void route_settle(struct route *rt)
 void route_copy(const struct route *from, struct route *to)
 {
 	*to = *from;
-	to->map = from->n_map > 0 ? mem_array(from->n_map, sizeof(*to->map)) : NULL;
-	for (size_t i = 0; i < from->n_map; i++)
-		to->map[i] = from->map[i];
+	to->map = from->n_map > 0 ? mem_dup(from->map, from->n_map * sizeof(*to->map)) : NULL;
 }
 
 void route_fini(struct route *rt)

@@ -18,7 +18,7 @@
 #include "io/net/sasl_kerberos.h"
 #include "io/token/token.h"
 
-enum { N_CALLBACKS = 5, SAID_MAX = 160 };
+enum { N_CALLBACKS = 5, SAID_MAX = 155 };
 
 struct sasl_login {
 	struct client_login how;
@@ -29,7 +29,7 @@ struct sasl_login {
 	sasl_secret_t *password;        /* Cyrus's form of it, wiped with the login */
 	struct token token;             /* OAUTHBEARER */
 	bool was_started, was_denied;
-	char said[SAID_MAX];            /* by the broker, of a token that it denied */
+	char said[SAID_MAX + sizeof("...")]; /* by the broker, of a token that it denied */
 };
 
 /* ---- Cyrus's memory and locks --------------------------------------------------------------- */
@@ -220,7 +220,6 @@ static void put_bearer(const struct sasl_login *sl, struct secret *out)
 /* Section 3.2.3: a broker that denies says why, in JSON, and wants a ^A before it fails. */
 static bool step_bearer(struct sasl_login *sl, const void *in, size_t n, struct secret *out, bool *is_done, struct err *err)
 {
-	*is_done = false;
 	if (!sl->was_started) {
 		put_bearer(sl, out);
 		return true;
@@ -231,8 +230,7 @@ static bool step_bearer(struct sasl_login *sl, const void *in, size_t n, struct 
 	*is_done = n == 0;
 	if (n > 0) {
 		sl->was_denied = true;
-		if (!str_copyn(sl->said, sizeof(sl->said) - 4, in, n))
-			memcpy(sl->said + strlen(sl->said), "...", 4);
+		str_quote(sl->said, SAID_MAX, in, n);
 		secret_setn(out, "\001", 1);
 	}
 	return true;

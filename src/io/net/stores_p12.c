@@ -24,7 +24,7 @@ static const char trusted_oid[] = "2.16.840.1.113894.746875.1.1";
 struct pkcs12 {
 	PKCS12 *p12;
 	struct secret password; /* the form that opened it */
-	bool is_null;           /* no password at all, which isn't the empty one */
+	bool is_null;           /* no password at all, which isn't the empty one; `password` is empty then */
 	bool has_unread;        /* enciphered contents that were passed over for want of a password */
 	bool wants_legacy;      /* a key that isn't deciphered, perhaps for want of a cipher */
 	const struct store_how *how;
@@ -84,12 +84,9 @@ static bool add_cert(struct pkcs12 *pk, const PKCS12_SAFEBAG *bag, struct err *e
 /* Java's keytool has one password for all; other tools may give a key its own. */
 static PKCS8_PRIV_KEY_INFO *decipher_key(const struct pkcs12 *pk, const PKCS12_SAFEBAG *bag)
 {
-	const char *password = password_of(pk);
-	PKCS8_PRIV_KEY_INFO *p8 = PKCS12_decrypt_skey_ex(bag, password, password ? (int)pk->password.n : 0,
-							 pk->it->legacy.ctx, NULL);
-	struct secret other;
+	PKCS8_PRIV_KEY_INFO *p8 = PKCS12_decrypt_skey_ex(bag, password_of(pk), (int)pk->password.n, pk->it->legacy.ctx, NULL);
+	struct secret other = { 0 };
 
-	secret_init(&other);
 	for (unsigned i = 0; !p8 && store_password(pk->how->key_password, i, &other); i++)
 		p8 = PKCS12_decrypt_skey_ex(bag, secret_reveal(&other), (int)other.n, pk->it->legacy.ctx, NULL);
 	secret_fini(&other);
@@ -151,8 +148,6 @@ static bool add_bags(struct pkcs12 *pk, const STACK_OF(PKCS12_SAFEBAG) *bags, un
 /* NULL when it can't be read; what is neither plain nor enciphered by password is no bag (an empty stack). */
 static STACK_OF(PKCS12_SAFEBAG) *unpack(struct pkcs12 *pk, PKCS7 *p7)
 {
-	const char *password = password_of(pk);
-
 	switch (OBJ_obj2nid(p7->type)) {
 	case NID_pkcs7_data:
 		return PKCS12_unpack_p7data(p7);
@@ -161,7 +156,7 @@ static STACK_OF(PKCS12_SAFEBAG) *unpack(struct pkcs12 *pk, PKCS7 *p7)
 			pk->has_unread = true;
 			return sk_PKCS12_SAFEBAG_new_null();
 		}
-		return PKCS12_unpack_p7encdata(p7, password, password ? (int)pk->password.n : 0);
+		return PKCS12_unpack_p7encdata(p7, password_of(pk), (int)pk->password.n);
 	default:
 		return sk_PKCS12_SAFEBAG_new_null();
 	}
@@ -193,9 +188,9 @@ static enum outcome read_contents(struct pkcs12 *pk, struct err *err)
 
 /* ---- the integrity check --------------------------------------------------------------- */
 
-static bool is_mac_right(struct pkcs12 *pk, const char *password, size_t n)
+static bool refuse_password(const struct store_how *how, struct err *err)
 {
-	return PKCS12_verify_mac(pk->p12, password, (int)n) == 1;
+	return err_set(err, ERR_REFUSED, "%s: wrong password for the store. Check %s", how->name, how->password_setting);
 }
 
 /* Without a password Java checks nothing and reads what is not enciphered. */
@@ -206,15 +201,14 @@ static bool find_password(struct pkcs12 *pk, struct err *err)
 	if (!secret_is_set(pk->how->password))
 		return true;
 	for (unsigned i = 0; store_password(pk->how->password, i, &pk->password); i++) {
-		if (!has_mac || is_mac_right(pk, secret_reveal(&pk->password), pk->password.n))
+		if (!has_mac || PKCS12_verify_mac(pk->p12, secret_reveal(&pk->password), (int)pk->password.n) == 1)
 			return true;
-		pk->is_null = pk->password.n == 0 && is_mac_right(pk, NULL, 0);
+		pk->is_null = pk->password.n == 0 && PKCS12_verify_mac(pk->p12, NULL, 0) == 1;
 		if (pk->is_null)
 			return true;
 	}
 	if (ERR_GET_REASON(ERR_peek_last_error()) == PKCS12_R_MAC_VERIFY_FAILURE || ERR_peek_last_error() == 0)
-		return err_set(err, ERR_REFUSED, "%s: wrong password for the store. Check %s", pk->how->name,
-			       pk->how->password_setting);
+		return refuse_password(pk->how, err);
 	return err_set(err, ERR_UNSUPPORTED, "%s: OpenSSL doesn't support the store's integrity check",
 		       pk->how->name);
 }
@@ -234,21 +228,6 @@ static bool parse(struct pkcs12 *pk, const struct secret *bytes, struct err *err
 	return err_set(err, ERR_FORMAT, "%s: the PKCS12 store is damaged or incomplete", pk->how->name);
 }
 
-static bool read_with_legacy(struct pkcs12 *pk, const struct secret *bytes, struct err *err)
-{
-	enum outcome how;
-
-	if (!store_legacy_load(&pk->it->legacy, pk->how, err) || !parse(pk, bytes, err))
-		return false;
-	how = read_contents(pk, err);
-	if (how == NOT_DECIPHERED && PKCS12_mac_present(pk->p12))
-		return err_set(err, ERR_UNSUPPORTED, "%s: can't decrypt the store. Create it again with keytool -importkeystore or openssl pkcs12 -export", pk->how->name);
-	if (how == NOT_DECIPHERED)
-		return err_set(err, ERR_REFUSED, "%s: wrong password for the store. Check %s", pk->how->name,
-			       pk->how->password_setting);
-	return how == READ;
-}
-
 static bool read_store(struct pkcs12 *pk, const struct secret *bytes, struct err *err)
 {
 	enum outcome how;
@@ -256,11 +235,17 @@ static bool read_store(struct pkcs12 *pk, const struct secret *bytes, struct err
 	if (!parse(pk, bytes, err) || !find_password(pk, err))
 		return false;
 	how = read_contents(pk, err);
-	if (how == NOT_DECIPHERED) {
+	if (how == NOT_DECIPHERED) { /* once more, with the old ciphers */
 		store_items_fini(pk->it);
-		return read_with_legacy(pk, bytes, err);
+		if (!store_legacy_load(&pk->it->legacy, pk->how, err) || !parse(pk, bytes, err))
+			return false;
+		how = read_contents(pk, err);
 	}
-	return how == READ;
+	if (how != NOT_DECIPHERED)
+		return how == READ;
+	if (!PKCS12_mac_present(pk->p12))
+		return refuse_password(pk->how, err);
+	return err_set(err, ERR_UNSUPPORTED, "%s: can't decrypt the store. Create it again with keytool -importkeystore or openssl pkcs12 -export", pk->how->name);
 }
 
 bool store_read_pkcs12(const struct secret *bytes, const struct store_how *how, struct store_items *it, struct err *err)
