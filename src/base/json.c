@@ -110,27 +110,15 @@ json_t *json_read_loosely(const char *data, size_t n)
 	return NULL;
 }
 
+static const char *const json_kinds[] = {
+	[JSON_OBJECT] = "an object", [JSON_ARRAY] = "an array", [JSON_STRING] = "a string",
+	[JSON_INTEGER] = "a number", [JSON_REAL] = "a number",
+	[JSON_TRUE] = "a boolean", [JSON_FALSE] = "a boolean", [JSON_NULL] = "null",
+};
+
 const char *json_kind(const json_t *v)
 {
-	if (!v)
-		return "nothing";
-	switch (json_typeof(v)) {
-	case JSON_OBJECT:
-		return "an object";
-	case JSON_ARRAY:
-		return "an array";
-	case JSON_STRING:
-		return "a string";
-	case JSON_INTEGER:
-	case JSON_REAL:
-		return "a number";
-	case JSON_TRUE:
-	case JSON_FALSE:
-		return "a boolean";
-	case JSON_NULL:
-		return "null";
-	}
-	return "an unknown value";
+	return v ? json_kinds[json_typeof(v)] : "nothing";
 }
 
 /* ---- getters ------------------------------------------------------------- */
@@ -175,28 +163,23 @@ static bool json_whole(const json_t *v, int64_t *out)
 	return (double)*out == real;
 }
 
-/* A value that is itself an integer. `what` names it in the error. */
-static bool json_to_i64(const json_t *v, const char *what, int64_t min, int64_t max, int64_t *out, struct err *err)
-{
-	int64_t n;
-
-	if (!json_is_number(v))
-		return json_wrong_kind(what, "a number", v, err);
-	if (!json_whole(v, &n))
-		return err_set(err, ERR_FORMAT, "%s: expected a whole number, found %.17g",
-			       what, json_real_value(v));
-	if (n < min || n > max)
-		return err_set(err, ERR_FORMAT, "%s: %lld is not between %lld and %lld", what,
-			       (long long)n, (long long)min, (long long)max);
-	*out = n;
-	return true;
-}
-
 bool json_need_i64(const json_t *obj, const char *key, int64_t min, int64_t max, int64_t *out, struct err *err)
 {
 	const json_t *v = json_need(obj, key, err);
+	int64_t n;
 
-	return v && json_to_i64(v, key, min, max, out, err);
+	if (!v)
+		return false;
+	if (!json_is_number(v))
+		return json_wrong_kind(key, "a number", v, err);
+	if (!json_whole(v, &n))
+		return err_set(err, ERR_FORMAT, "%s: expected a whole number, found %.17g",
+			       key, json_real_value(v));
+	if (n < min || n > max)
+		return err_set(err, ERR_FORMAT, "%s: %lld is not between %lld and %lld", key,
+			       (long long)n, (long long)min, (long long)max);
+	*out = n;
+	return true;
 }
 
 bool json_opt_i64(const json_t *obj, const char *key, int64_t min, int64_t max, int64_t *out, struct err *err)
@@ -204,14 +187,23 @@ bool json_opt_i64(const json_t *obj, const char *key, int64_t min, int64_t max, 
 	return json_is_missing(obj, key) || json_need_i64(obj, key, min, max, out, err);
 }
 
+/* The value of a field that must be there and have this type; NULL after an error. */
+static json_t *json_need_type(const json_t *obj, const char *key, json_type type, struct err *err)
+{
+	json_t *v = json_need(obj, key, err);
+
+	if (!v || json_typeof(v) == type)
+		return v;
+	json_wrong_kind(key, json_kinds[type], v, err);
+	return NULL;
+}
+
 bool json_need_str(const json_t *obj, const char *key, const char **out, struct err *err)
 {
-	const json_t *v = json_need(obj, key, err);
+	const json_t *v = json_need_type(obj, key, JSON_STRING, err);
 
 	if (!v)
 		return false;
-	if (!json_is_string(v))
-		return json_wrong_kind(key, "a string", v, err);
 	/* It would end there for us, and not for the one who wrote it. */
 	if (strlen(json_string_value(v)) != json_string_length(v))
 		return err_set(err, ERR_FORMAT, "%s: the string has a zero byte", key);
@@ -226,14 +218,11 @@ bool json_opt_str(const json_t *obj, const char *key, const char **out, struct e
 
 bool json_need_obj(const json_t *obj, const char *key, json_t **out, struct err *err)
 {
-	json_t *v = json_need(obj, key, err);
+	json_t *v = json_need_type(obj, key, JSON_OBJECT, err);
 
-	if (!v)
-		return false;
-	if (!json_is_object(v))
-		return json_wrong_kind(key, "an object", v, err);
-	*out = v;
-	return true;
+	if (v)
+		*out = v;
+	return v != NULL;
 }
 
 bool json_opt_obj(const json_t *obj, const char *key, json_t **out, struct err *err)
@@ -243,14 +232,11 @@ bool json_opt_obj(const json_t *obj, const char *key, json_t **out, struct err *
 
 bool json_need_arr(const json_t *obj, const char *key, json_t **out, struct err *err)
 {
-	json_t *v = json_need(obj, key, err);
+	json_t *v = json_need_type(obj, key, JSON_ARRAY, err);
 
-	if (!v)
-		return false;
-	if (!json_is_array(v))
-		return json_wrong_kind(key, "an array", v, err);
-	*out = v;
-	return true;
+	if (v)
+		*out = v;
+	return v != NULL;
 }
 
 bool json_opt_arr(const json_t *obj, const char *key, json_t **out, struct err *err)
