@@ -1,22 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * One `lookup` is shared by its caller and the threads that ask, each holding a
- * reference: a thread that is still waiting for a name server when its caller
- * has lost patience finishes in its own time and frees what is left.
- * [caller] starts a thread for each name → [thread] asks, stores, signals →
- * [caller] takes what is there.
+ * Each name has a lookup with a thread. If that thread still waits for a name server when its caller
+ * gives up, it finishes in its own time and frees the lookup.
  */
 #include "io/net/resolve.h"
 
 #include <arpa/inet.h>
 #include <netdb.h>
-#include <pthread.h>
-#include <stdint.h>
 #include <string.h>
 #include <sys/eventfd.h>
-#include <unistd.h>
 
 #include "base/err.h"
+#include "base/fd.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/thread.h"
@@ -25,77 +20,39 @@
 
 enum { WAIT_ALL_MS = 5000, WAIT_REST_MS = 1000, WAIT_STEP_MS = 50 };
 
-struct question {
-	struct resolve_lookup *of;
-	char host[ZKCONNECT_HOST_MAX];
-	char port[8];
-	bool is_done;
-	int rc; /* of getaddrinfo */
+struct resolve_lookup {
+	struct zkserver server;
+	struct thread *thread; /* NULL: it had its answer at once */
+	int wake;              /* an eventfd that is written when it is done, or -1 */
+	atomic_bool is_done;   /* set after the two fields below */
+	int rc;                /* of getaddrinfo */
 	struct addrinfo *found;
 };
 
-struct resolve_lookup {
-	pthread_mutex_t lock;
-	pthread_cond_t answered;
-	size_t refs, n, n_done, n_found;
-	int wake; /* an eventfd that is written when all are done; -1 where the caller waits on `answered` */
-	struct question v[];
-};
-
-static void lookup_unref(struct resolve_lookup *lu)
+static void lookup_free(void *arg)
 {
-	bool is_last;
+	struct resolve_lookup *lu = arg;
 
-	pthread_mutex_lock(&lu->lock);
-	is_last = --lu->refs == 0;
-	pthread_mutex_unlock(&lu->lock);
-	if (!is_last)
-		return;
-	for (size_t i = 0; i < lu->n; i++)
-		if (lu->v[i].found != NULL)
-			freeaddrinfo(lu->v[i].found);
-	if (lu->wake >= 0)
-		close(lu->wake);
-	pthread_cond_destroy(&lu->answered);
-	pthread_mutex_destroy(&lu->lock);
+	if (lu->found != NULL)
+		freeaddrinfo(lu->found);
+	fd_close(lu->wake);
 	mem_free(&lu);
 }
 
-static void wake(const struct resolve_lookup *lu)
-{
-	const uint64_t one = 1;
-
-	/* The counter can't be full: this is written once. */
-	if (lu->wake >= 0 && lu->n_done == lu->n && write(lu->wake, &one, sizeof(one)) < 0)
-		return;
-}
-
-static void ask(struct question *qu)
+static void ask(void *arg)
 {
 	/* No AI_ADDRCONFIG: it would hide ::1 on a machine without other IPv6. */
 	struct addrinfo hints = { .ai_family = AF_UNSPEC, .ai_socktype = SOCK_STREAM };
+	struct resolve_lookup *lu = arg;
 	struct addrinfo *found = NULL;
-	struct resolve_lookup *lu = qu->of;
-	int rc = getaddrinfo(qu->host, qu->port, &hints, &found);
+	char port[sizeof("-2147483648")];
 
-	pthread_mutex_lock(&lu->lock);
-	qu->rc = rc;
-	qu->found = rc == 0 ? found : NULL;
-	qu->is_done = true;
-	lu->n_done++;
-	lu->n_found += rc == 0;
-	pthread_cond_signal(&lu->answered);
-	wake(lu);
-	pthread_mutex_unlock(&lu->lock);
-}
-
-static void ask_thread(void *arg)
-{
-	struct question *qu = arg;
-	struct resolve_lookup *lu = qu->of;
-
-	ask(qu);
-	lookup_unref(lu);
+	str_printf(port, sizeof(port), "%d", lu->server.port);
+	lu->rc = getaddrinfo(lu->server.host, port, &hints, &found);
+	lu->found = lu->rc == 0 ? found : NULL;
+	atomic_store(&lu->is_done, true);
+	if (lu->wake >= 0)
+		(void)eventfd_write(lu->wake, 1); /* once, so the counter can't be full */
 }
 
 static bool is_numeric(const char *host)
@@ -109,64 +66,48 @@ static bool is_numeric(const char *host)
 	return true;
 }
 
-static void start(struct question *qu)
+/* Takes `wake`. */
+static struct resolve_lookup *lookup_start(const struct zkserver *server, int wake)
 {
-	struct resolve_lookup *lu = qu->of;
+	struct resolve_lookup *lu = mem_zalloc(sizeof(*lu));
 
-	if (!is_numeric(qu->host)) {
-		pthread_mutex_lock(&lu->lock);
-		lu->refs++;
-		pthread_mutex_unlock(&lu->lock);
-		if (thread_start_released(ask_thread, qu))
-			return;
-		lookup_unref(lu);
-	}
-	ask(qu);
-}
-
-static struct resolve_lookup *lookup_new(const struct zkserver *servers, size_t n)
-{
-	struct resolve_lookup *lu = mem_zalloc(sizeof(*lu) + n * sizeof(lu->v[0]));
-
-	pthread_mutex_init(&lu->lock, NULL);
-	thread_cond_init(&lu->answered);
-	lu->refs = 1;
-	lu->wake = -1;
-	lu->n = n;
-	for (size_t i = 0; i < n; i++) {
-		lu->v[i].of = lu;
-		if (!str_copy(lu->v[i].host, sizeof(lu->v[i].host), servers[i].host) ||
-		    !str_printf(lu->v[i].port, sizeof(lu->v[i].port), "%d", servers[i].port))
-			lu->v[i].host[0] = '\0'; /* won't resolve */
-	}
+	lu->server = *server;
+	lu->wake = wake;
+	if (!is_numeric(server->host))
+		lu->thread = thread_start(ask, lu);
+	if (lu->thread == NULL)
+		ask(lu);
 	return lu;
 }
 
-static void lookup_wait(struct resolve_lookup *lu, const atomic_bool *stop)
+static void wait_for_all(struct resolve_lookup *const *all, size_t n, const atomic_bool *stop)
 {
 	mono_ms begin = clock_mono();
 
-	pthread_mutex_lock(&lu->lock);
-	while (lu->n_done < lu->n && !atomic_load(stop)) {
+	while (!atomic_load(stop)) {
 		dur_ms waited = mono_since(clock_mono(), begin);
-		mono_ms until = { begin.ms + waited + WAIT_STEP_MS };
+		struct thread *pending = NULL;
+		bool has_found = false;
 
-		if (waited >= WAIT_ALL_MS || (lu->n_found > 0 && waited >= WAIT_REST_MS))
-			break;
-		thread_cond_wait(&lu->answered, &lu->lock, until);
+		for (size_t i = 0; i < n; i++) {
+			if (atomic_load(&all[i]->is_done))
+				has_found |= all[i]->rc == 0;
+			else
+				pending = all[i]->thread;
+		}
+		if (pending == NULL || waited >= (has_found ? WAIT_REST_MS : WAIT_ALL_MS))
+			return;
+		thread_wait(pending, (mono_ms){ begin.ms + waited + WAIT_STEP_MS });
 	}
-	pthread_mutex_unlock(&lu->lock);
 }
 
-static const char *why_text(const struct question *qu)
+static const char *why_text(int rc)
 {
-	if (!qu->is_done)
-		return "the name server doesn't answer";
-	if (qu->rc == EAI_NONAME || qu->rc == EAI_NODATA)
+	if (rc == EAI_NONAME || rc == EAI_NODATA)
 		return "can't resolve the host name";
-	if (qu->rc == EAI_AGAIN)
+	if (rc == EAI_AGAIN)
 		return "can't resolve the host name at the moment";
-	return gai_strerror(qu->rc);
+	return gai_strerror(rc);
 }
 
 static void add_addr(struct resolve_result *res, size_t server, const struct addrinfo *ai)
@@ -183,45 +124,44 @@ static void add_addr(struct resolve_result *res, size_t server, const struct add
 }
 
 /* What there is by now. */
-static void collect(struct resolve_lookup *lu, struct resolve_result *out)
+static void collect(struct resolve_lookup *const *all, size_t n, struct resolve_result *out)
 {
 	memset(out, 0, sizeof(*out));
-	pthread_mutex_lock(&lu->lock);
-	for (size_t i = 0; i < lu->n; i++) {
-		const struct question *qu = &lu->v[i];
+	for (size_t i = 0; i < n; i++) {
+		const struct resolve_lookup *lu = all[i];
 
-		if (!qu->is_done || qu->rc != 0)
-			out->why[i] = why_text(qu);
-		out->has_unknown_name |= qu->is_done && (qu->rc == EAI_NONAME || qu->rc == EAI_NODATA || qu->rc == EAI_AGAIN);
-		for (const struct addrinfo *ai = qu->is_done ? qu->found : NULL; ai != NULL; ai = ai->ai_next)
+		if (!atomic_load(&lu->is_done)) {
+			out->why[i] = "the name server doesn't answer";
+			continue;
+		}
+		if (lu->rc != 0)
+			out->why[i] = why_text(lu->rc);
+		out->has_unknown_name |= lu->rc == EAI_NONAME || lu->rc == EAI_NODATA || lu->rc == EAI_AGAIN;
+		for (const struct addrinfo *ai = lu->found; ai != NULL; ai = ai->ai_next)
 			add_addr(out, i, ai);
 	}
-	pthread_mutex_unlock(&lu->lock);
 }
 
 void resolve_servers(const struct zkserver *servers, size_t n, const atomic_bool *stop, struct resolve_result *out)
 {
-	struct resolve_lookup *lu = lookup_new(servers, n);
+	struct resolve_lookup *all[SERVERS_MAX] = { NULL };
 
 	for (size_t i = 0; i < n; i++)
-		start(&lu->v[i]);
-	lookup_wait(lu, stop);
-	collect(lu, out);
-	lookup_unref(lu);
+		all[i] = lookup_start(&servers[i], -1);
+	wait_for_all(all, n, stop);
+	collect(all, n, out);
+	for (size_t i = 0; i < n; i++)
+		resolve_end(&all[i]);
 }
 
 struct resolve_lookup *resolve_begin(const struct zkserver *server, struct err *err)
 {
-	struct resolve_lookup *lu = lookup_new(server, 1);
+	int wake = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
 
-	lu->wake = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
-	if (lu->wake < 0) {
-		lookup_unref(lu);
-		err_set(err, ERR_IO, "no descriptor is left for the name lookup");
-		return NULL;
-	}
-	start(&lu->v[0]);
-	return lu;
+	if (wake >= 0)
+		return lookup_start(server, wake);
+	err_set(err, ERR_IO, "no descriptor is left for the name lookup");
+	return NULL;
 }
 
 int resolve_fd(const struct resolve_lookup *lu)
@@ -231,20 +171,18 @@ int resolve_fd(const struct resolve_lookup *lu)
 
 bool resolve_take(struct resolve_lookup *lu, struct resolve_result *out)
 {
-	bool is_done;
-
-	pthread_mutex_lock(&lu->lock);
-	is_done = lu->n_done == lu->n;
-	pthread_mutex_unlock(&lu->lock);
-	if (is_done)
-		collect(lu, out);
-	return is_done;
+	if (!atomic_load(&lu->is_done))
+		return false;
+	collect(&lu, 1, out);
+	return true;
 }
 
 void resolve_end(struct resolve_lookup **pp)
 {
-	if (*pp != NULL)
-		lookup_unref(*pp);
+	if (*pp != NULL && (*pp)->thread != NULL)
+		thread_release(&(*pp)->thread, lookup_free);
+	else if (*pp != NULL)
+		lookup_free(*pp);
 	*pp = NULL;
 }
 

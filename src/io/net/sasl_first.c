@@ -4,13 +4,13 @@
 #include <assert.h>
 #include <pthread.h>
 #include <stdatomic.h>
-#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/eventfd.h>
 #include <unistd.h>
 
 #include "base/err.h"
+#include "base/fd.h"
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/thread.h"
@@ -19,10 +19,10 @@
 #include "io/token/token.h"
 
 struct sasl_first {
-	pthread_mutex_t lock; /* for refs and is_done; what is_done tells of is written before */
-	int refs;             /* the caller's and the thread's */
+	atomic_int refs;      /* the caller's and the thread's */
 	int wake;             /* eventfd, -1 without a thread */
-	bool is_done, is_ok, is_last;
+	atomic_bool is_done;  /* set after the results are written */
+	bool is_ok, is_last;
 	struct client_login how;
 	char *host;
 	wall_ms now;
@@ -45,49 +45,20 @@ static bool has_to_wait(const struct client_login *how)
 
 static void unref(struct sasl_first *sf)
 {
-	bool is_last;
-
-	pthread_mutex_lock(&sf->lock);
-	is_last = --sf->refs == 0;
-	pthread_mutex_unlock(&sf->lock);
-	if (!is_last)
+	if (atomic_fetch_sub(&sf->refs, 1) > 1)
 		return;
-	if (sf->wake >= 0)
-		close(sf->wake);
+	fd_close(sf->wake);
 	sasl_login_free(&sf->login);
 	secret_fini(&sf->token);
 	client_login_fini(&sf->how);
 	mem_free(&sf->host);
-	pthread_mutex_destroy(&sf->lock);
 	mem_free(&sf);
-}
-
-static bool is_wanted(struct sasl_first *sf)
-{
-	bool is;
-
-	pthread_mutex_lock(&sf->lock);
-	is = sf->refs > 1;
-	pthread_mutex_unlock(&sf->lock);
-	return is;
 }
 
 static void step(struct sasl_first *sf)
 {
 	sf->login = sasl_login_new(&sf->how, sf->host, sf->now, &sf->err);
 	sf->is_ok = sf->login && sasl_login_step(sf->login, NULL, 0, &sf->token, &sf->is_last, &sf->err);
-}
-
-static void done(struct sasl_first *sf)
-{
-	const uint64_t one = 1;
-
-	pthread_mutex_lock(&sf->lock);
-	sf->is_done = true;
-	/* The counter can't be full: this is written once. */
-	if (sf->wake >= 0 && write(sf->wake, &one, sizeof(one)) < 0)
-		assert(!"an eventfd takes a 1");
-	pthread_mutex_unlock(&sf->lock);
 }
 
 static void step_thread(void *arg)
@@ -97,11 +68,12 @@ static void step_thread(void *arg)
 
 	if (is_kerberos)
 		pthread_mutex_lock(&kerberos);
-	if (is_wanted(sf))
+	if (atomic_load(&sf->refs) > 1) /* the caller still wants the login */
 		step(sf);
 	if (is_kerberos)
 		pthread_mutex_unlock(&kerberos);
-	done(sf);
+	atomic_store(&sf->is_done, true);
+	(void)eventfd_write(sf->wake, 1); /* once, so the counter can't be full */
 	unref(sf);
 	atomic_fetch_sub(&n_threads, 1);
 }
@@ -123,14 +95,11 @@ struct sasl_first *sasl_first_begin(const struct client_login *how, const char *
 {
 	struct sasl_first *sf = mem_zalloc(sizeof(*sf));
 
-	pthread_mutex_init(&sf->lock, NULL);
 	sf->refs = 1;
 	sf->wake = -1;
 	client_login_copy(how, &sf->how);
 	sf->host = mem_strdup(host);
 	sf->now = now;
-	secret_init(&sf->token);
-	err_init(&sf->err);
 	if (!has_to_wait(how)) {
 		step(sf);
 		sf->is_done = true;
@@ -156,12 +125,7 @@ void sasl_first_end(struct sasl_first **pp)
 
 bool sasl_first_is_done(struct sasl_first *sf)
 {
-	bool is;
-
-	pthread_mutex_lock(&sf->lock);
-	is = sf->is_done;
-	pthread_mutex_unlock(&sf->lock);
-	return is;
+	return atomic_load(&sf->is_done);
 }
 
 int sasl_first_fd(const struct sasl_first *sf)
