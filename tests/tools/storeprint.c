@@ -52,6 +52,15 @@ static void write_file(const char *name, const char *text)
 	}
 }
 
+static const char *const kind_names[] = {
+	[STORE_UNKNOWN] = "unknown",
+	[STORE_PEM] = "PEM",
+	[STORE_PKCS12] = "PKCS12",
+	[STORE_DER] = "DER",
+	[STORE_JKS] = "JKS",
+	[STORE_JCEKS] = "JCEKS",
+};
+
 static void print_notes(const struct store_notes *notes)
 {
 	for (size_t i = 0; i < notes->n; i++)
@@ -66,7 +75,7 @@ static bool print_trust(const struct client_tls *tls, struct err *err)
 		return true;
 	if (!stores_open_trust(&tls->trust, clock_wall(), &tr, err))
 		return false;
-	printf("trust %s %zu%s\n", store_kind_name(tr.kind), tr.n, tr.is_legacy ? " legacy" : "");
+	printf("trust %s %zu%s\n", kind_names[tr.kind], tr.n, tr.is_legacy ? " legacy" : "");
 	print_notes(&tr.notes);
 	write_file("trust.pem", tr.pem);
 	store_trust_fini(&tr);
@@ -81,7 +90,7 @@ static bool print_identity(const struct client_tls *tls, struct err *err)
 		return true;
 	if (!stores_open_identity(tls, clock_wall(), &si, err))
 		return false;
-	printf("identity %s %zu%s\n", store_kind_name(si.kind), si.n_chain, si.is_legacy ? " legacy" : "");
+	printf("identity %s %zu%s\n", kind_names[si.kind], si.n_chain, si.is_legacy ? " legacy" : "");
 	print_notes(&si.notes);
 	write_file("chain.pem", si.chain_pem);
 	write_file("key.pem", secret_reveal(&si.key_pem));

@@ -47,8 +47,6 @@ enum store_kind {
 
 /* By the first bytes; PEM may have text before it, as openssl writes it. */
 enum store_kind store_kind_of(const void *bytes, size_t n);
-/* "PKCS12" ... Static storage. */
-const char *store_kind_name(enum store_kind kind);
 
 /* Sentences about what is no error: an expired certificate, a key that everybody may read. They quote names from
  * certificates, so they are made printable like any text from outside. */

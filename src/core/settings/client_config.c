@@ -12,6 +12,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/ascii.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/oddchar.h"
@@ -205,16 +206,10 @@ static bool is_location(enum setting setting)
 	       setting == SETTING_TOKEN_CA;
 }
 
-/* String.trim of Java: all up to the blank. */
-static void trim(struct secret *sc)
+void config_set_trimmed(struct secret *out, const char *text, size_t n)
 {
-	const char *s = secret_reveal(sc), *end = s + sc->n;
-
-	while (s < end && (unsigned char)*s <= ' ')
-		s++;
-	while (end > s && (unsigned char)end[-1] <= ' ')
-		end--;
-	secret_setn(sc, s, (size_t)(end - s));
+	text = ascii_trim(text, &n);
+	secret_setn(out, text, n);
 }
 
 void config_drop_line_end(struct secret *sc)
@@ -309,13 +304,13 @@ static bool keep_value(struct config_build *cb, enum setting setting, const stru
 		return config_fail(cb, setting, ERR_FORMAT, err, "the value includes another setting. Write each setting on a line of its own, "
 				   "without a backslash at the end");
 	if (!is_password(setting))
-		trim(&cv->v); /* before, for Kafka cuts what stands in the file */
+		config_set_trimmed(&cv->v, secret_reveal(&cv->v), cv->v.n); /* before, for Kafka cuts what stands in the file */
 	if (cv->stray_blank.line > 0 && ends_inside_pem(secret_reveal(&cv->v)))
 		return config_blame_blank(cv, err);
 	if (!config_expand(cb, setting, &is_expanded, err))
 		return false;
 	if (is_expanded && !is_password(setting))
-		trim(&cv->v);
+		config_set_trimmed(&cv->v, secret_reveal(&cv->v), cv->v.n);
 	if (is_expanded ? !check_fetched(cb, setting, "the config provider", err) : !fetch_value(cb, setting, err))
 		return false;
 	cv->is_fetched = is_expanded || is_reference(secret_reveal(&pr->value));

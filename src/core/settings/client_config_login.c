@@ -141,18 +141,14 @@ static bool password_from_settings(struct config_build *cb, struct err *err)
 static bool read_service(struct config_build *cb, const struct jaas *ja, struct err *err)
 {
 	struct client_login *lg = &cb->cc->login;
-	char *other = option(ja, "serviceName");
+	const char *setting = config_text(cb, SETTING_KRB_SERVICE);
 
-	lg->service = config_take(cb, SETTING_KRB_SERVICE);
-	if (lg->service && other && strcmp(lg->service, other) != 0) {
-		mem_free(&other);
+	lg->service = option(ja, "serviceName");
+	if (!lg->service)
+		lg->service = config_take(cb, SETTING_KRB_SERVICE);
+	else if (setting && *setting && strcmp(lg->service, setting) != 0)
 		return config_fail(cb, SETTING_KRB_SERVICE, ERR_USAGE, err,
 				   "serviceName in sasl.jaas.config has another value. Remove one of the two");
-	}
-	if (lg->service)
-		mem_free(&other);
-	else
-		lg->service = other;
 	if (!lg->service && ja->module)
 		return config_fail(cb, SETTING_KRB_SERVICE, ERR_USAGE, err, "this setting is missing. Set it to the brokers' "
 				   "Kerberos service name, usually kafka");

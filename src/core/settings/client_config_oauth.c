@@ -10,7 +10,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/ascii.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "jaas.h"
@@ -19,13 +18,6 @@
 #define DIGITS "0123456789"
 
 enum { TIMEOUT_MS = 10000, BACKOFF_MS = 100, BACKOFF_MAX_MS = 10000 };
-
-/* As String.trim of Java. */
-static void set_trimmed(struct secret *out, const char *text, size_t n)
-{
-	text = ascii_trim(text, &n);
-	secret_setn(out, text, n);
-}
 
 /* ---- extensions ---- */
 
@@ -80,7 +72,7 @@ static bool read_extensions(struct config_build *cb, const struct jaas *ja, stru
 	while (is_ok && list && *list) {
 		size_t n = strcspn(list, ",");
 
-		set_trimmed(&pair, list, n);
+		config_set_trimmed(&pair, list, n);
 		is_ok = pair.n == 0 || add_extension(cb, SETTING_TOKEN_EXTENSIONS, &pair, err);
 		list += n + (list[n] == ',');
 	}
@@ -112,7 +104,7 @@ static bool check_flow(const struct config_build *cb, struct err *err)
 		struct secret value = { 0 };
 		bool is_other = false;
 
-		set_trimmed(&value, secret_reveal(&pr->value), pr->value.n);
+		config_set_trimmed(&value, secret_reveal(&pr->value), pr->value.n);
 		for (size_t k = 0; k < sizeof(flows) / sizeof(flows[0]) && !is_other; k++) {
 			is_other = str_starts(pr->key, flows[k].prefix);
 			for (size_t j = 0; is_other && j < 2 && flows[k].allowed[j]; j++)
@@ -192,7 +184,7 @@ static bool read_credential(const struct config_build *cb, enum setting setting,
 		config_is_given(cb, setting) ? &config_value(cb, setting)->v : option;
 
 	if (from)
-		set_trimmed(out, secret_reveal(from), from->n);
+		config_set_trimmed(out, secret_reveal(from), from->n);
 	return out->n > 0;
 }
 

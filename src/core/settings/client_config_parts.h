@@ -60,6 +60,8 @@ bool config_blame_blank(const struct client_value *cv, struct err *err);
 bool config_bool(const struct config_build *cb, enum setting setting, bool otherwise, bool *out, struct err *err)
 	__attribute__((warn_unused_result));
 
+/* As String.trim of Java. `text` may be in `out`. */
+void config_set_trimmed(struct secret *out, const char *text, size_t n);
 /* Without one line end, as a file has it behind a password. */
 void config_drop_line_end(struct secret *sc);
 

@@ -114,14 +114,12 @@ static bool is_allowed(struct config_build *cb, struct span alias, const char *p
 {
 	const char *allowed = parameter(cb->pp, alias, ".param.allowed.paths");
 	struct span list = { allowed, allowed ? strlen(allowed) : 0 };
-	struct secret real, folder;
-	bool is_ok = true;
+	struct secret real = { 0 }, folder = { 0 };
+	bool is_ok;
 
 	*out = list.n == 0;
 	if (*out)
 		return true;
-	secret_init(&real);
-	secret_init(&folder);
 	is_ok = cb->fetch(cb->ctx, CLIENT_VALUE_REAL_PATH, path, &real, err);
 	while (is_ok && list.n > 0 && !*out) {
 		struct span entry = span_until(list, ','), name = span_trim(entry);
@@ -165,10 +163,9 @@ static bool resolve_file(struct config_build *cb, enum setting setting,
 	char *path = mem_strndup(ph->path.s, ph->path.n), *key = mem_strndup(ph->key.s, ph->key.n);
 	struct properties pp = { .v = NULL };
 	const struct property *pr = NULL;
-	struct secret bytes;
+	struct secret bytes = { 0 };
 	bool is_ok;
 
-	secret_init(&bytes);
 	is_ok = read_file(cb, setting, ph->alias, path, path, &bytes, err) &&
 		(properties_read(secret_reveal(&bytes), bytes.n, &pp, err) ||
 		 err_wrap(err, "%s", path));
@@ -322,14 +319,12 @@ static bool resolve(struct config_build *cb, enum setting setting, const struct 
 bool config_expand(struct config_build *cb, enum setting setting, bool *is_expanded,
 		   struct err *err)
 {
-	struct secret *value = &cb->values[setting].v, whole, part;
+	struct secret *value = &cb->values[setting].v, whole = { 0 }, part = { 0 };
 	const char *s = secret_reveal(value);
 	struct placeholder ph;
 	bool is_ok = true;
 
 	*is_expanded = false;
-	secret_init(&whole);
-	secret_init(&part);
 	while (is_ok && find_placeholder(s, &ph)) {
 		secret_putn(&whole, s, (size_t)(ph.begin - s));
 		secret_set(&part, "");

@@ -140,15 +140,7 @@ static void skip_blanks(struct tokens *tk)
 	}
 }
 
-/* What an octal escape gives: that code point, at most 0377. */
-static void put_octal(struct secret *out, int32_t cp)
-{
-	if (cp >= 0x80)
-		secret_putc(out, (char)(0xc0 | (cp >> 6)));
-	secret_putc(out, (char)(cp >= 0x80 ? 0x80 | (cp & 0x3f) : cp));
-}
-
-/* One to three octal digits, at most \377. */
+/* The code point of one to three octal digits, at most \377. */
 static int32_t take_octal(struct tokens *tk)
 {
 	int32_t first = take(tk) - '0', c = first;
@@ -166,7 +158,7 @@ static void take_escape(struct tokens *tk)
 	const char *s = tk->s, *found = c > 0 && c < 0x80 ? strchr(names, c) : NULL;
 
 	if (c >= '0' && c <= '7') {
-		put_octal(&tk->text, take_octal(tk));
+		secret_put_utf8(&tk->text, (uint32_t)take_octal(tk));
 	} else if (found) {
 		take(tk);
 		secret_putc(&tk->text, values[found - names]);
@@ -355,12 +347,11 @@ static bool read_option(struct tokens *tk, struct jaas *ja, struct err *err)
 {
 	const char *need = "write each option as NAME=\"VALUE\" and separate options with spaces";
 	unsigned begin = tk->begin;
-	struct secret name;
+	struct secret name = { 0 };
 	bool is_ok;
 
 	if (tk->kind != TOKEN_TEXT || tk->text.n == 0 || has_nul(&tk->text))
 		return fail_open(tk, begin, need, err);
-	secret_init(&name);
 	secret_move(&name, &tk->text);
 	next(tk);
 	if (!is_char(tk, '='))

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "base/err.h"
+#include "base/fd.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/settings/route.h"
@@ -114,12 +115,10 @@ static void let_go(struct net *nt)
 	net_session_free(&nt->session);
 	resolve_end(&nt->lookup);
 	for (size_t i = 0; i < NET_FDS_MAX; i++) {
-		if (nt->attempts[i].fd >= 0)
-			close(nt->attempts[i].fd);
+		fd_close(nt->attempts[i].fd);
 		nt->attempts[i].fd = -1;
 	}
-	if (nt->fd >= 0)
-		close(nt->fd);
+	fd_close(nt->fd);
 	nt->fd = -1;
 }
 
@@ -309,8 +308,7 @@ static void begin_attempt(struct net *nt, struct attempt *at, size_t address)
 		return;
 	}
 	nt->why[address] = errno;
-	if (fd >= 0)
-		close(fd);
+	fd_close(fd);
 }
 
 /* A free slot; *n_busy counts the others. */

@@ -70,6 +70,8 @@ X509 *net_tls_next_cert(BIO *bio);
 
 /* Ciphers of ssl.cipher.suites into tls->ctx and old_ciphers; takes from *versions (CLIENT_TLS_*) what has none left. */
 bool net_tls_set_ciphers(struct net_tls *tls, const char *names, unsigned *versions, struct err *err) __attribute__((warn_unused_result));
+/* Appends at most `max` bytes of a name: "CN=ca.example,O=Example". False for an empty name. */
+bool net_tls_put_name(struct strbuf *out, const X509_NAME *name, size_t max);
 /* Appends a date of a certificate: "2026-01-02". */
 void net_tls_put_day(struct strbuf *out, const ASN1_TIME *at);
 

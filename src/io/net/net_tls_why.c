@@ -20,12 +20,12 @@ enum { NAMES_MAX = 4, NAME_MAX_BYTES = 80, RECORD_FIRST = 20, RECORD_LAST = 23 }
 
 /* ---- certificates ------------------------------------------------------------------- */
 
-static void put_cut(struct strbuf *out, const char *s, size_t n)
+static void put_cut(struct strbuf *out, const char *s, size_t n, size_t max)
 {
-	strbuf_putn(out, s, n < NAME_MAX_BYTES ? n : NAME_MAX_BYTES);
+	strbuf_putn(out, s, n < max ? n : max);
 }
 
-static void put_name(struct strbuf *out, const X509_NAME *name)
+bool net_tls_put_name(struct strbuf *out, const X509_NAME *name, size_t max)
 {
 	BIO *bio = BIO_new(BIO_s_mem());
 	char *text;
@@ -34,10 +34,15 @@ static void put_name(struct strbuf *out, const X509_NAME *name)
 	X509_NAME_print_ex(bio, name, 0, XN_FLAG_RFC2253 & ~(unsigned long)ASN1_STRFLGS_ESC_MSB);
 	n = BIO_get_mem_data(bio, &text);
 	if (n > 0)
-		put_cut(out, text, (size_t)n);
-	else
-		strbuf_put(out, "(no name)");
+		put_cut(out, text, (size_t)n, max);
 	BIO_free(bio);
+	return n > 0;
+}
+
+static void put_name(struct strbuf *out, const X509_NAME *name)
+{
+	if (!net_tls_put_name(out, name, NAME_MAX_BYTES))
+		strbuf_put(out, "(no name)");
 }
 
 void net_tls_put_day(struct strbuf *out, const ASN1_TIME *at)
@@ -73,7 +78,7 @@ static int put_alternatives(struct strbuf *out, const GENERAL_NAMES *names)
 			continue;
 		strbuf_put(out, n > 1 ? ", " : "");
 		if (gn->type == GEN_DNS)
-			put_cut(out, (const char *)gn->d.dNSName->data, (size_t)gn->d.dNSName->length);
+			put_cut(out, (const char *)gn->d.dNSName->data, (size_t)gn->d.dNSName->length, NAME_MAX_BYTES);
 		else
 			put_ip(out, gn->d.iPAddress);
 	}

@@ -15,6 +15,7 @@
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
 
+#include "base/ascii.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -23,17 +24,7 @@
 #include "net_tls_parts.h"
 #include "stores_parts.h"
 
-enum { EXPIRED_NAMED_MAX = 8 };
-
-static const char *const kind_names[] = {
-	[STORE_UNKNOWN] = "unknown", [STORE_PEM] = "PEM", [STORE_PKCS12] = "PKCS12",
-	[STORE_DER] = "DER", [STORE_JKS] = "JKS", [STORE_JCEKS] = "JCEKS",
-};
-
-const char *store_kind_name(enum store_kind kind)
-{
-	return (size_t)kind < sizeof(kind_names) / sizeof(kind_names[0]) ? kind_names[kind] : "?";
-}
+enum { EXPIRED_NAMED_MAX = 8, NAME_MAX_BYTES = 200 };
 
 /* ---- first bytes ------------------------------------------------------------------- */
 
@@ -89,19 +80,10 @@ void store_notes_move(struct store_notes *to, struct store_notes *from)
 	from->n = 0;
 }
 
-/* "CN=ca.example,O=Example"; in `out`. */
+/* "CN=ca.example,O=Example"; in `out`, which is empty. */
 static const char *name_text(const X509_NAME *name, struct strbuf *out)
 {
-	BIO *bio = BIO_new(BIO_s_mem());
-	char *text;
-	long n;
-
-	strbuf_clear(out);
-	X509_NAME_print_ex(bio, name, 0, XN_FLAG_RFC2253 & ~(unsigned long)ASN1_STRFLGS_ESC_MSB);
-	n = BIO_get_mem_data(bio, &text);
-	if (n > 0)
-		strbuf_putn(out, text, (size_t)n < 200 ? (size_t)n : 200);
-	BIO_free(bio);
+	net_tls_put_name(out, name, NAME_MAX_BYTES);
 	return out->s;
 }
 
@@ -182,24 +164,14 @@ bool store_legacy_load(struct store_legacy *lg, const struct store_how *how, str
 	return err_set(err, ERR_UNSUPPORTED, "%s: the store uses old ciphers, and OpenSSL's legacy provider isn't installed. Convert the store with keytool -importkeystore of Java 17", how->name);
 }
 
-static bool is_blank(char c)
-{
-	return (unsigned char)c <= ' ';
-}
-
 bool store_password(const struct secret *password, unsigned i, struct secret *out)
 {
-	const char *s = secret_reveal(password), *end = s + password->n;
+	size_t n = password->n;
+	const char *s = i == 0 ? secret_reveal(password) : ascii_trim(secret_reveal(password), &n);
 
-	if (i == 1) {
-		while (s < end && is_blank(*s))
-			s++;
-		while (end > s && is_blank(end[-1]))
-			end--;
-	}
-	if (i > 1 || (i == 1 && (size_t)(end - s) == password->n))
+	if (i > 1 || (i == 1 && n == password->n))
 		return false;
-	secret_setn(out, s, (size_t)(end - s));
+	secret_setn(out, s, n);
 	return true;
 }
 
@@ -267,29 +239,18 @@ static bool read_items(const struct secret *bytes, const struct store_how *how, 
 	}
 }
 
-/* The bytes of `cm`, from its file or from memory. */
-static bool get_bytes(const struct client_material *cm, struct store_how *how, const char *pem_setting, struct secret *bytes,
-		      bool *others_may_read, struct err *err)
-{
-	*others_may_read = false;
-	if (cm->location) {
-		how->name = cm->location;
-		return slurp_file(cm->location, STORE_MAX_BYTES, bytes, others_may_read, err);
-	}
-	how->name = pem_setting;
-	secret_setn(bytes, secret_reveal(&cm->pem), cm->pem.n);
-	return true;
-}
-
+/* Reads `cm` from its file or from memory. */
 static bool open_items(const struct client_material *cm, struct store_how *how, const char *pem_setting,
 		       enum store_kind *kind, struct store_items *it, struct store_notes *notes, struct err *err)
 {
-	bool others_may_read;
-	struct secret bytes;
-	bool is_ok;
+	bool others_may_read = false, is_ok;
+	struct secret bytes = { 0 };
 
-	secret_init(&bytes);
-	is_ok = get_bytes(cm, how, pem_setting, &bytes, &others_may_read, err) && read_items(&bytes, how, kind, it, err);
+	how->name = cm->location ? cm->location : pem_setting;
+	if (cm->location)
+		is_ok = slurp_file(cm->location, STORE_MAX_BYTES, &bytes, &others_may_read, err) && read_items(&bytes, how, kind, it, err);
+	else
+		is_ok = read_items(&cm->pem, how, kind, it, err);
 	secret_fini(&bytes);
 	ERR_clear_error();
 	if (is_ok && it->n_shrouded > 0 && others_may_read)

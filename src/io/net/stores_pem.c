@@ -43,14 +43,12 @@ static unsigned line_of(const struct pem *pm, const char *at)
 
 /* ---- blocks ------------------------------------------------------------------------ */
 
-/* The next block from `s` on. False with err, or without when there is none. */
-static bool next_block(const struct pem *pm, const char *s, struct block *bl, struct err *err)
+/* `begin` is at a begin_mark. */
+static bool read_block(const struct pem *pm, const char *begin, struct block *bl, struct err *err)
 {
-	const char *begin = strstr(s, begin_mark), *end;
+	const char *end;
 	char closing[128];
 
-	if (!begin)
-		return false;
 	bl->line = line_of(pm, begin);
 	bl->label = begin + strlen(begin_mark);
 	end = strstr(bl->label, dashes);
@@ -206,12 +204,11 @@ static bool add_cert(struct pem *pm, const struct block *bl, const struct secret
 static bool add_block(struct pem *pm, const struct block *bl, struct err *err)
 {
 	bool is_cert = label_ends(bl, "CERTIFICATE"), is_key = label_ends(bl, "PRIVATE KEY");
-	struct secret text;
-	bool is_ok = true;
+	struct secret text = { 0 };
+	bool is_ok;
 
 	if (!is_cert && !is_key)
 		return true; /* revocation lists, parameters */
-	secret_init(&text);
 	is_ok = rewrite(pm, bl, &text, err) && (is_cert ? add_cert(pm, bl, &text, err) : add_key(pm, bl, &text, err));
 	secret_fini(&text);
 	return is_ok;
@@ -220,17 +217,10 @@ static bool add_block(struct pem *pm, const struct block *bl, struct err *err)
 bool store_read_pem(const struct secret *bytes, const struct store_how *how, struct store_items *it, struct err *err)
 {
 	struct pem pm = { how, it, secret_reveal(bytes) };
-	const char *s = pm.start;
-	struct err own;
 	struct block bl = { .label = NULL };
 
-	err_init(&own);
-	while (next_block(&pm, s, &bl, &own)) {
-		if (!add_block(&pm, &bl, &own))
-			break;
-		s = bl.next;
-	}
-	if (own.code == ERR_NONE)
-		return true;
-	return err_copy(err, &own);
+	for (const char *at = strstr(pm.start, begin_mark); at; at = strstr(bl.next, begin_mark))
+		if (!read_block(&pm, at, &bl, err) || !add_block(&pm, &bl, err))
+			return false;
+	return true;
 }

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "base/err.h"
+#include "base/fd.h"
 #include "base/mem.h"
 #include "base/secret.h"
 #include "base/str.h"
@@ -192,12 +193,6 @@ static bool check_status(struct child *child, int status, struct err *err)
 				: ". kafops info on a terminal shows its error output");
 }
 
-static void close_open(int fd)
-{
-	if (fd >= 0)
-		close(fd);
-}
-
 bool child_run(struct child *child, struct secret *out, struct err *err)
 {
 	const char **env = environment_new(child->env);
@@ -212,12 +207,12 @@ bool child_run(struct child *child, struct secret *out, struct err *err)
 	atomic_store(&running, pid);
 	child->status = -1;
 	mem_free(&env);
-	close_open(output[1]);
-	close_open(errors[1]);
+	fd_close(output[1]);
+	fd_close(errors[1]);
 	has_ended = pid > 0 && read_output(pid, output[0], errors[0], out, err) &&
 		wait_for_exit(pid, &status, err);
-	close_open(output[0]);
-	close_open(errors[0]);
+	fd_close(output[0]);
+	fd_close(errors[0]);
 	if (pid > 0 && !has_ended) {
 		kill(-pid, SIGKILL);
 		waitpid(pid, NULL, 0);

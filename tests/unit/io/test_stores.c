@@ -47,7 +47,7 @@ static void a_store_is_known_by_its_first_bytes(void **state)
 
 	for (size_t i = 0; i < COUNT(cases); i++)
 		if (store_kind_of(cases[i].s, cases[i].n) != cases[i].kind)
-			fail_msg("case %zu: %s", i, store_kind_name(store_kind_of(cases[i].s, cases[i].n)));
+			fail_msg("case %zu: kind %d", i, (int)store_kind_of(cases[i].s, cases[i].n));
 }
 
 static void assert_pem_refused(const char *pem, enum err_code code, const char *text)
