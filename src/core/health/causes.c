@@ -90,7 +90,8 @@ static void blame_assignment(
 	const struct broker *leader = cluster_broker_find(cl, pt->leader);
 
 	/* Without the leader's version, the verdict is only the worse case. */
-	if (leader && cluster_broker_is_silent(cl, leader)) {
+	if (leader && cluster_broker_is_silent(cl, leader) &&
+		kafka_caps_min_isr(cl, leader->id) == KNOW_UNKNOWN) {
 		blame(harms, pt, CAUSE_BROKER_SILENT, leader->id);
 		return;
 	}

@@ -188,6 +188,16 @@ static void a_silent_leader_is_no_reason_to_lower_min_isr(void **state)
 	expect("1 under min ISR: solo");
 }
 
+static void a_silent_leader_of_a_known_version_does_not_hide_few_replicas(void **state)
+{
+	add_topic("solo", "1", 1, "1");
+	fixture_load_text(fx, tree.s);
+	fixture_said(fx, "settings 1 inter.broker.protocol.version=2.8\n");
+	fixture_said(fx, "link 2 up\nlink 1 failed\n");
+	show();
+	expect("fewer replicas than min.insync.replicas\n    1 under min ISR: solo");
+}
+
 static void an_assignment_can_hold_a_partition_under_min_isr(void **state)
 {
 	static const char move[] =
@@ -240,6 +250,7 @@ UNIT_MAIN()
 		TEST(a_leader_that_stays_in_a_failed_log_dir_is_named),
 		TEST(a_missing_controller_explains_a_missing_election),
 		TEST(a_silent_leader_is_no_reason_to_lower_min_isr),
+		TEST(a_silent_leader_of_a_known_version_does_not_hide_few_replicas),
 		TEST(an_assignment_can_hold_a_partition_under_min_isr),
 		TEST(a_change_of_the_followed_broker_is_not_shown_as_stale),
 	};
