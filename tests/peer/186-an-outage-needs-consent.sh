@@ -30,6 +30,12 @@ jq -n --argjson now "$(now_ms)" '{version: 5, id: "old", ended_at: 0, cluster_id
     partitions: [{topic: "t0", partition: 0, replicas: [1, 3], from: [1, 2], state: "waiting"}]}' >"$folder/old.json"
 is 'an older run can be resumed' "$(answer_of '[.items[].state]' reassign --resume old)" '0 ["waiting"]'
 ok '... and its dry run names the outage' warns 'will stop the clients of topic t0'
+state kraft movable kafka-3.7 few-replicas mixed-replicas
+jq '.partitions += [.partitions[0] | .partition = 1 | .from = [1]]' "$folder/old.json" >mixed.json
+mv mixed.json "$folder/old.json"
+is 'so can a run with lists of two lengths' "$(answer_of '.items | length' reassign --resume old)" '0 2'
+ok '... and the advice saves the shorter list' warns 'min.insync.replicas to 1 '
+state kraft movable kafka-3.7 few-replicas
 rm "$folder/old.json"
 
 console_env+=(XDG_STATE_HOME="$XDG_STATE_HOME")

@@ -48,6 +48,7 @@ The words in FOLDER/state take effect with the next request:
   down-2            Metadata omits broker 2
   deletion-disabled the controller refuses deletions
   few-replicas      t0 has min.insync.replicas=3
+  mixed-replicas    with movable, t0 also has partition 1, only on broker 1
   retention         t0 has another override
   tiered            t0 uses tiered storage
   throttled         t2 has throttled replicas
@@ -280,8 +281,10 @@ def metadata_with_ids(broker, body):
     def topic(name):
         replicas = compact_array([pack("i", number) for number in assigned[name]])
         led = pack("hiii", 0, 0, assigned[name][0], 0) + replicas * 2 + b"\1\0"
+        solo = pack("hiii", 0, 1, 1, 0) + compact_array([pack("i", 1)]) * 2 + b"\1\0"
+        partitions = [led, solo] if name == "t0" and has("mixed-replicas") else [led]
         return (pack("h", 0) + compact(name) + pack("qq?", 7, topics.index(name), False)
-                + compact_array([led]) + pack("ib", 0, 0))
+                + compact_array(partitions) + pack("ib", 0, 0))
 
     body.read(1)
     count = take(body, "b") - 1

@@ -93,23 +93,38 @@ static void read_waiting_configs(struct reassign *re, const struct run *run)
 	plan_free(&waiting);
 }
 
-/* The run's check didn't know these: it was of an older kafops, or the setting has risen since. */
+/* Advances `at` to the next topic. 0: no waiting move would stop this topic. */
+static int32_t shortest_list_to_stop(const struct run *run, const struct cluster *cl, size_t *at)
+{
+	const char *topic = run->parts[*at].target.topic;
+	int32_t shortest = 0;
+
+	for (; *at < run->n_parts && str_same(run->parts[*at].target.topic, topic); ++*at) {
+		const struct run_part *part = &run->parts[*at];
+
+		if (part->state == PART_WAITING && part_would_stop(part, cl) &&
+			(!shortest || part->original.n_replicas < shortest))
+			shortest = part->original.n_replicas;
+	}
+	return shortest;
+}
+
+/* The run's check missed these outages: an older kafops made it, or min ISR has risen since. */
 static void warn_of_outages(struct reassign *re, const struct run *run)
 {
 	struct pattern *accepted = plan_accepted_new(&run->settings.plan);
-	const char *last = NULL;
 
-	for (const struct run_part *part = run->parts; part < run->parts + run->n_parts; part++) {
-		if (part->state != PART_WAITING || str_same(last, part->target.topic) ||
-			!part_would_stop(part, re->job->cl) ||
-			pattern_matches(accepted, part->target.topic))
+	for (size_t at = 0; at < run->n_parts;) {
+		const char *topic = run->parts[at].target.topic;
+		int32_t shortest = shortest_list_to_stop(run, re->job->cl, &at);
+
+		if (shortest == 0 || pattern_matches(accepted, topic))
 			continue;
-		last = part->target.topic;
 		batch_warn(re->job,
 			"%s %s. Lower its min.insync.replicas to %d until the run ends.",
 			run->refuses_outages ? "The run will refuse the moves that would stop topic"
 					     : "The run will stop the clients of topic",
-			last, part->original.n_replicas);
+			topic, shortest);
 	}
 	pattern_free(&accepted);
 }
