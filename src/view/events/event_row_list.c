@@ -147,8 +147,8 @@ static void describe(struct view *view)
 	view_line(view, CELL_NORMAL, "%s", event_text(ev, ar));
 	if (ev->kind == TIMELINE_DATA_LOST)
 		view_line(view, CELL_NORMAL,
-			"If a stopped broker has a copy, save it now: the broker's start truncates "
-			"it.");
+			"If a stopped broker has a copy, save the copy now. The broker "
+			"truncates it at its start.");
 	if (ev->is_reconstructed)
 		view_line(view, CELL_DIM,
 			"kafops didn't see this happen. Earlier changes may be missing.");

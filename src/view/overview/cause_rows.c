@@ -110,7 +110,8 @@ static const char *start_step(
 
 	if (returned)
 		return arena_printf(wr->ar,
-			"It is back with the new id %d. Check its id in server.properties and "
+			"The broker is back with the new id %d. Check its id in server.properties "
+			"and "
 			"meta.properties.",
 			returned->id);
 	if (cause->hurt[HARM_OFFLINE].n_partitions > 0)

@@ -101,8 +101,8 @@ void watch_note_outage(struct driver *dr, struct task *task)
 {
 	if (!task->is_outage_noted)
 		run_note(dr->run, dr->wall, SEVERITY_WARNING,
-			"%s:%d stops its clients until the copy is in sync. A cancel, or "
-			"min.insync.replicas=%d, ends that sooner.",
+			"%s:%d stops its clients until the copy is in sync. To end that sooner, "
+			"cancel the move or set min.insync.replicas=%d.",
 			task->tp->name, task->pt->id, task->pt->n_isr);
 	task->is_outage_noted = true;
 }
