@@ -161,6 +161,8 @@ bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struc
 	return ok;
 }
 
+enum { REFUSAL_MAX = 600 }; /* bytes of a finding that a refusal quotes */
+
 /* A refusal that isn't journaled. */
 static enum gate_verdict decline(struct gate *g, const char *what, const char *why)
 {
@@ -334,6 +336,7 @@ static enum gate_verdict pass(struct gate *g, enum change_step step)
 	enum gate_verdict verdict = GATE_OK;
 	struct err err = { 0 };
 
+	cg->n_repeated = 0;
 	if (cg->step != step) {
 		cg->refused = "This confirmation has expired. Start again.";
 		return GATE_REFUSED;
@@ -349,9 +352,11 @@ static enum gate_verdict pass(struct gate *g, enum change_step step)
 		const struct finding *fi = &cg->findings.v[0];
 		const char *more = cg->findings.n_errors > 1 ? " There are more errors." : "";
 
+		if (fi->topic == NULL && strlen(fi->text) <= REFUSAL_MAX)
+			cg->n_repeated = strlen(fi->text);
 		return refuse(g,
-			arena_printf(cm->text, "%.249s%s%.600s%s", fi->topic ? fi->topic : "",
-				fi->topic ? ": " : "", fi->text, more));
+			arena_printf(cm->text, "%.249s%s%.*s%s", fi->topic ? fi->topic : "",
+				fi->topic ? ": " : "", REFUSAL_MAX, fi->text, more));
 	}
 	for (size_t i = 0; cm->ops->allows != NULL && i < cm->n_items; i++)
 		if (!cm->ops->allows(&cm->items[i], fa.now, &err))
@@ -394,6 +399,7 @@ static enum gate_verdict start_sending(struct gate *g)
 	for (size_t i = 0; i < cg->cm->n_items; i++) { /* the operator may try again */
 		cg->cm->items[i].state = ITEM_PENDING;
 		cg->cm->items[i].text = NULL;
+		cg->cm->items[i].is_unsent = false;
 	}
 	restart(g);
 	return decline(g, "Nothing was sent: ", why);

@@ -30,7 +30,7 @@ static const char *first_refusal(const struct command *cm)
 {
 	for (const struct command_item *it = cm->items; it < cm->items + cm->n_items; it++)
 		if ((it->state == ITEM_FAILED || it->state == ITEM_NOT_SENT) && it->text != NULL)
-			return outcome_reason(it->text);
+			return command_item_why(it);
 	return "";
 }
 
@@ -94,6 +94,7 @@ static void hold_back(struct gate *g, struct command_item *it, const char *why)
 	if (it->state != ITEM_PENDING)
 		return;
 	it->state = ITEM_NOT_SENT;
+	it->is_unsent = true;
 	it->text = arena_printf(g->change.cm->text, "not sent: %s", why);
 }
 
@@ -240,12 +241,13 @@ static void take_outcome(
 		it->state = answer->code == OUTCOME_DONE ? ITEM_DONE : ITEM_FAILED;
 	it->kafka_error = answer->kafka_error;
 	it->text = command_answer_text(ops, g->opt.facts(g->opt.ctx).cl, it);
+	it->is_unsent = it->text == NULL && answer->is_unsent;
 	if (it->text == NULL && answer->text != NULL)
 		it->text = arena_strdup(g->change.cm->text, answer->text);
 	if (it->state == ITEM_FAILED && !ops->is_per_broker &&
 		(answer->is_for_all || ops->needs_order))
 		stop(g,
-			it->text != NULL ? outcome_reason(it->text)
+			it->text != NULL ? command_item_why(it)
 					 : "the next request would be refused, too");
 }
 

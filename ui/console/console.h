@@ -64,6 +64,7 @@ struct console {
 	char message[CONSOLE_MESSAGE_MAX];
 	bool is_bad;                     /* the message is about something that failed */
 	bool is_until_deleted;           /* the message says that topics are queued: it goes when they are deleted */
+	bool is_until_unchanged;         /* the message says what has changed since the check: it goes when that is undone */
 	bool is_shown;                   /* it has been on the screen: the next key may take it away */
 	uint64_t until_answer;           /* the message is about this request, and ends with its answer; 0: it isn't */
 	bool is_hint;                    /* the message answers a key */

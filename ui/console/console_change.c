@@ -13,8 +13,6 @@
 #include "ui/views/scr_confirm.h"
 #include "view/overview/overview_views.h"
 
-#define SINCE_THE_CHECK "Changed since you pressed "
-
 enum { APPRAISE_MS = 14000 };
 
 /* Shows the page from its first line. */
@@ -201,12 +199,13 @@ static void take_news(struct console *co, enum gate_verdict news)
 	}
 	if (news != GATE_CHANGED)
 		return;
-	if (*lines == '\0' && str_starts(co->message, SINCE_THE_CHECK))
+	if (*lines == '\0' && co->is_until_unchanged)
 		co->message[0] = '\0';
 	if (asks) {
 		prompt_close(&co->pr, false);
-		console_say(co, true, SINCE_THE_CHECK "%s: %.*s", co->world.op.change->cm->key,
-			(int)strcspn(lines, "\n"), lines);
+		console_say(co, true, "Changed since you pressed %s: %.*s",
+			co->world.op.change->cm->key, (int)strcspn(lines, "\n"), lines);
+		co->is_until_unchanged = true;
 	}
 	console_change_page(co);
 }

@@ -22,7 +22,7 @@ void console_say(struct console *co, bool is_bad, const char *fmt, ...)
 	vsnprintf(co->message, sizeof(co->message), fmt, ap);
 	va_end(ap);
 	co->is_bad = is_bad;
-	co->is_until_deleted = false;
+	co->is_until_deleted = co->is_until_unchanged = false;
 	co->until_answer = 0;
 	co->is_hint = false;
 	co->shown_at = (mono_ms){ 0 };

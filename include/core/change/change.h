@@ -22,6 +22,7 @@ struct change {
 	const char *read_only;    /* why nothing can be sent; NULL: it can */
 	bool offers_fallback;     /* the check fails, and that of cm->ops->fallback passes */
 	const char *refused;      /* why the gate refused the last step; NULL: it didn't */
+	size_t n_repeated;        /* bytes at its start that repeat an error of the whole command */
 	const char *stopped;      /* why no more requests are sent; NULL: not stopped */
 	uint64_t id;              /* of the intent or the refusal in the journal; 0: none */
 };

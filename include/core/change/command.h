@@ -161,6 +161,8 @@ int command_item_cmp(const void *a, const void *b);
 /* `state` is ITEM_EXCLUDED or ITEM_NOT_NEEDED. The strings must live as long as the command. */
 void command_leave_out(
 	struct command_item *it, enum item_state state, const char *reason, const char *text);
+/* The part of its text that says why, for after words like "refused or not sent". */
+const char *command_item_why(const struct command_item *it);
 /* Moves the items that are left out from `items` to `left_out`, and sorts `items`. */
 void command_set_aside(struct command *cm);
 size_t command_group(const struct command *cm, const struct policy *po);

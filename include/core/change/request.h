@@ -78,6 +78,7 @@ struct command_item {
 	enum item_state state;
 	const char *reason; /* why it is left out, for scripts: "internal" */
 	const char *text;   /* explains the state; may be NULL */
+	bool is_unsent;     /* as in struct outcome_item */
 	int16_t kafka_error;
 	wall_ms sent_at;
 	bool is_deselected; /* by the operator, on the page of the check */

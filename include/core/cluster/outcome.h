@@ -31,6 +31,7 @@ struct outcome_item {
 	uint8_t code;       /* enum outcome_code */
 	int16_t kafka_error; /* the answer's; 0 none */
 	bool is_for_all;    /* refused for a reason that holds for whatever would be asked for next */
+	bool is_unsent;     /* `text` is a reason, wrapped with "nothing was sent" or the like (err_unwrap) */
 	char *text;         /* one sentence for the operator, with the broker's own words when it said any; NULL: none */
 };
 
@@ -42,9 +43,6 @@ struct outcome {
 	bool has_unregistered; /* by the answer, the broker `unregistered` is no longer registered */
 	int32_t unregistered;
 };
-
-/* The part of an item's text that says why, for after words like "refused or not sent". Points into `text`. */
-const char *outcome_reason(const char *text);
 
 struct outcome *outcome_new(uint64_t id, size_t n);   /* items zeroed */
 void outcome_free(struct outcome **pp);

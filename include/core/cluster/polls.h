@@ -22,10 +22,6 @@ enum {
 	ASK_ALL = (1 << POLL_KINDS) - 1
 };
 
-/* Part of the reason of each poll that a broker refuses because the login lacks this right. */
-#define NEEDS_DESCRIBE "needs DESCRIBE on the cluster"
-#define NEEDS_DESCRIBE_CONFIGS "needs DESCRIBE_CONFIGS on the cluster"
-
 struct poll_subject {
 	const char *topic; /* NULL: the consumer group, or else the broker itself */
 	int32_t partition;

@@ -123,10 +123,8 @@ static bool is_expected(struct batch_change *bc, const struct command_words *wor
 /* Doesn't repeat an error of the whole command, which warn_findings has reported. */
 static void warn_refused(struct batch_job *job, const struct change *cg)
 {
-	const struct finding *first = cg->findings.n_errors > 0 ? &cg->findings.v[0] : NULL;
-
-	if (first != NULL && first->topic == NULL && str_starts(cg->refused, first->text))
-		batch_warn(job, "Nothing was sent.%s", cg->refused + strlen(first->text));
+	if (cg->n_repeated > 0)
+		batch_warn(job, "Nothing was sent.%s", cg->refused + cg->n_repeated);
 	else
 		batch_warn(job, "%s", cg->refused);
 }

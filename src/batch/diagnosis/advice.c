@@ -245,7 +245,8 @@ static void advise_proxy(struct diagnosis *dg)
 	const struct zkserver *proxy = route_proxy(dg->route);
 
 	if (!host_is_loopback(proxy->host)) {
-		diagnosis_say(dg, 2, "No broker was tried. Check --proxy, and that the proxy runs.");
+		diagnosis_say(
+			dg, 2, "No broker was tried. Check --proxy, and that the proxy runs.");
 		return;
 	}
 	diagnosis_say(dg, 2, "No broker was tried. To start the proxy through a host JUMP:");
@@ -278,7 +279,8 @@ static bool advise_certificates(struct diagnosis *dg, const struct server *sv)
 			"If this is a forwarded port, keep the check. Name the broker as it "
 			"advertises itself, and map that address:");
 		put_kafops(dg, "BROKER:PORT");
-		put_option(dg, "--map-address", arena_printf(dg->ar, "BROKER:PORT=%s", sv->address));
+		put_option(
+			dg, "--map-address", arena_printf(dg->ar, "BROKER:PORT=%s", sv->address));
 		diagnosis_command(dg, NULL);
 	} else {
 		is_said = false;

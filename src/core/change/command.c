@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/array.h"
+#include "base/err.h"
 #include "base/str.h"
 #include "core/pattern/policy.h"
 
@@ -135,6 +136,11 @@ void command_leave_out(
 	it->state = state;
 	it->reason = reason;
 	it->text = text;
+}
+
+const char *command_item_why(const struct command_item *it)
+{
+	return it->is_unsent ? err_unwrap(it->text) : it->text;
 }
 
 void command_set_aside(struct command *cm)

@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "core/cluster/outcome.h"
 
-#include <string.h>
-
 #include "base/mem.h"
-#include "base/str.h"
 #include "core/cluster/types/ids.h"
 
 /* By their numbers in org.apache.kafka.common.protocol.Errors. */
@@ -31,16 +28,6 @@ unsigned outcome_meaning(int16_t kafka_error)
 		if (errors[i].error == kafka_error)
 			return errors[i].meaning;
 	return 0;
-}
-
-const char *outcome_reason(const char *text)
-{
-	static const char *const begins[] = { "not sent: ", "nothing was sent: ", "nothing was changed: " };
-
-	for (size_t i = 0; i < sizeof(begins) / sizeof(begins[0]); i++)
-		if (str_starts(text, begins[i]))
-			return text + strlen(begins[i]);
-	return text;
 }
 
 struct outcome *outcome_new(uint64_t id, size_t n)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The words of released files. No other file searches for words that kafops wrote. */
+/* The words of released files. Only this file derives a cause from a text of kafops. */
 #include "wording.h"
 
 #include <string.h>

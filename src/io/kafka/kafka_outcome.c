@@ -20,7 +20,7 @@ struct outcome *kafka_outcome_of_all(
 	for (size_t i = 0; i < rq->n; i++) {
 		oc->items[i].name = mem_strdup(rq->items[i].name);
 		oc->items[i].code = (uint8_t)code;
-		oc->items[i].is_for_all = code == OUTCOME_REFUSED;
+		oc->items[i].is_for_all = oc->items[i].is_unsent = code == OUTCOME_REFUSED;
 		oc->items[i].text = mem_strdup_or_null(text);
 	}
 	return oc;

@@ -178,8 +178,11 @@ static void give_up(struct kafka_write *kw, const char *why)
 	const char *text = is_sent ? arena_printf(rq->ar, "sent, no answer: %s; %s", why,
 				   is_forwarded(kw) ? "the controllers may still execute the request within a minute" : rq->codec->find_out)
 				   : arena_printf(rq->ar, "nothing was %s: %s", kw->moves > 0 ? "done" : "sent", why);
+	struct outcome *oc = kafka_outcome_of_all(&rq->what, is_sent ? OUTCOME_UNKNOWN : OUTCOME_REFUSED, text);
 
-	over(kw, kafka_outcome_of_all(&rq->what, is_sent ? OUTCOME_UNKNOWN : OUTCOME_REFUSED, text));
+	for (size_t i = 0; i < oc->n && kw->moves > 0; i++)
+		oc->items[i].is_unsent = false; /* a broker has got it, but wasn't the controller */
+	over(kw, oc);
 }
 
 /* ---- whom to ask ----------------------------------------------------------------------------- */

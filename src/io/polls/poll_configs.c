@@ -161,9 +161,9 @@ const struct poll_type poll_settings = {
 	.often_with = ASK_DISKS,
 	.follows_reconnect = true,
 	.throttles_since = 2,
-	.forbidden = "no permission for DescribeConfigs (" NEEDS_DESCRIBE_CONFIGS "). "
+	.forbidden = "no permission for DescribeConfigs (needs DESCRIBE_CONFIGS on the cluster). "
 		     "The settings of running brokers stay unknown",
-	.forbidden_alone = "this login " NEEDS_DESCRIBE_CONFIGS,
+	.forbidden_alone = "this login needs DESCRIBE_CONFIGS on the cluster",
 	.encode = encode_settings,
 	.decode = decode_settings,
 };

@@ -72,9 +72,9 @@ const struct poll_type poll_reassigning = {
 	.follows_metadata = true,
 	.is_optional = true, /* before Kafka 2.4 */
 	.forbidden =
-		"no permission for ListPartitionReassignments (" NEEDS_DESCRIBE "). "
+		"no permission for ListPartitionReassignments (needs DESCRIBE on the cluster). "
 		"kafops reads reassignments only from ZooKeeper",
-	.forbidden_alone = "this login " NEEDS_DESCRIBE,
+	.forbidden_alone = "this login needs DESCRIBE on the cluster",
 	.encode = encode,
 	.decode = decode,
 };

@@ -83,7 +83,7 @@ static void tell(struct zk *zk, struct zk_change *ch, enum outcome_code code, co
 	strbuf_vprintf(&sb, fmt, ap);
 	va_end(ap);
 	log_put(code == OUTCOME_DONE ? LOG_INFO : LOG_WARN, "zk_write", "request %llu: %s: %s", (unsigned long long)ch->id, ch->path, sb.s);
-	oc->items[0] = (struct outcome_item){ .name = mem_strdup(ch->name), .code = (uint8_t)code, .text = strbuf_take(&sb) };
+	oc->items[0] = (struct outcome_item){ .name = mem_strdup(ch->name), .code = (uint8_t)code, .is_unsent = code == OUTCOME_REFUSED, .text = strbuf_take(&sb) };
 	zk_emit(zk, event_outcome(oc, clock_mono(), clock_wall()));
 	change_free(&ch);
 }

@@ -9,6 +9,7 @@
 #include "base/map.h"
 #include "base/utf8.h"
 #include "core/cluster/outcome.h"
+#include "journal_wording.h"
 #include "view/changes/journal_views.h"
 
 enum { CLUSTER_COLUMNS = 7, NAME_COLUMNS = 40 };
@@ -20,7 +21,7 @@ struct journal_row {
 	const char *id;
 	wall_ms at;
 	const char *texts[TEXTS];
-	unsigned outcomes; /* HAS_* */
+	unsigned outcomes;                   /* HAS_* */
 	struct journal_row *commands, *next; /* a run has a linked list of its commands */
 
 	/* Valid only while the rows are made. */
@@ -129,30 +130,14 @@ static void put_outcome(struct strbuf *out, const struct view *view, struct jour
 		out, row->done, record_ops(re)->deletes_topics ? "accepted" : record_ops(re)->done);
 }
 
-/* The effect as it was shown. Long names are shortened so that they still differ. */
 static void put_what(struct strbuf *out, const struct journal_row *row)
 {
 	const struct record *re = row->first;
-	const char *rest = re->effect ? re->effect : "";
 	bool has_reason = re->phase != RECORD_INTENT && re->text;
 
 	if (has_reason)
 		strbuf_printf(out, "%s%s", re->text, record_separator(re));
-	for (size_t i = 0; i < re->n_items; i++) {
-		const char *name = re->items[i].topic, *at;
-
-		if (strlen(name) <= NAME_COLUMNS)
-			continue;
-		if (!(at = strstr(rest, name)))
-			break;
-		strbuf_putn(out, rest, (size_t)(at - rest));
-		utf8_shorten(out, name, NAME_COLUMNS,
-			utf8_difference(name, i > 0 ? re->items[i - 1].topic : NULL,
-				i + 1 < re->n_items ? re->items[i + 1].topic : NULL),
-			false);
-		rest = at + strlen(name);
-	}
-	strbuf_put(out, rest);
+	journal_put_effect(out, re, NAME_COLUMNS);
 	if (!has_reason && row->why)
 		strbuf_printf(out, "; %s", row->why);
 }

@@ -6,6 +6,7 @@
 #include "base/utf8.h"
 #include "core/cluster/appraisal.h"
 #include "core/cluster/outcome.h"
+#include "journal_wording.h"
 #include "view/changes/appraisal_text.h"
 #include "view/changes/finding_text.h"
 
@@ -266,9 +267,9 @@ static void put_outcome(struct confirm_page *cp, const struct command_item *it, 
 	size_t width = utf8_columns(it->name), gap = width < columns ? columns - width + 2 : 2;
 
 	if (it->text != NULL)
-		text = str_starts(it->text, text)
+		text = journal_text_has_state(it->text, text)
 			? it->text
-			: arena_printf(cp->ar, "%s: %s", text, outcome_reason(it->text));
+			: arena_printf(cp->ar, "%s: %s", text, command_item_why(it));
 	text = arena_printf(cp->ar, "%s%*s%s", it->name, width > 0 ? (int)gap : 0, "", text);
 	page_text(cp->pg, states[it->state].style == CELL_WRONG ? "E" : "", text,
 		states[it->state].style);

@@ -10,6 +10,7 @@
 #include "core/change/command.h"
 #include "core/cluster/outcome.h"
 #include "core/deletion/deletion.h"
+#include "journal_wording.h"
 #include "view/changes/finding_text.h"
 #include "view/list/page.h"
 
@@ -145,7 +146,7 @@ static void push_item(struct view *vm, const struct record *re, const struct rec
 
 	strbuf_init(&out);
 	strbuf_printf(&out, "%s%s", record_item_name(it), *record_item_name(it) ? ": " : "");
-	if (it->text == NULL || !str_starts(it->text, word)) /* "queued for deletion" has the word */
+	if (it->text == NULL || !journal_text_has_state(it->text, word))
 		strbuf_printf(&out, "%s%s", word, it->text != NULL ? ": " : "");
 	strbuf_put(&out, it->text != NULL ? it->text : "");
 	if (it->kafka_error != 0 && (it->outcome != OUTCOME_DONE || !re->is_format_2))

@@ -430,6 +430,7 @@ static void the_reason_to_stop_says_only_once_that_nothing_was_sent(void **state
 
 	confirm(be);
 	be->answer->items[0].text = mem_strdup("nothing was sent: broker 1 is unreachable");
+	be->answer->items[0].is_unsent = true;
 	answer(be, OUTCOME_REFUSED);
 	assert_string_equal(cm->items[1].text, "not sent: broker 1 is unreachable");
 }

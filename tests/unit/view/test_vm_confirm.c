@@ -189,7 +189,7 @@ static void that_nothing_was_sent_is_said_once(void **state)
 	be.cg.step = CHANGE_DONE;
 	be.cm.n_items = 2;
 	for (size_t i = 0; i < 2; i++)
-		be.topics[i] = (struct command_item){ .name = "t", .state = ITEM_NOT_SENT, .text = texts[i] };
+		be.topics[i] = (struct command_item){ .name = "t", .state = ITEM_NOT_SENT, .text = texts[i], .is_unsent = true };
 	assert_true(remade(&be));
 	assert_in_range(line_of(&be, "refused or not sent: stopped by the user"), 1, 14);
 	assert_in_range(line_of(&be, "refused or not sent: no broker is the controller"), 1, 14);

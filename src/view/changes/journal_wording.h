@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Lays out the texts of a journal record. The format has only the texts, so this searches them. */
+#ifndef VIEW_CHANGES_JOURNAL_WORDING_H
+#define VIEW_CHANGES_JOURNAL_WORDING_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct record;
+struct strbuf;
+
+/* Does an item's text begin with the word for its state, as "elected: no answer, but ..." does? */
+bool journal_text_has_state(const char *text, const char *state);
+/* The effect as it was shown. Names over `columns` are shortened so that they still differ. */
+void journal_put_effect(struct strbuf *out, const struct record *re, size_t columns);
+
+#endif
