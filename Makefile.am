@@ -244,6 +244,7 @@ libview_a_SOURCES = \
 	include/view/changes/appraisal_text.h src/view/changes/appraisal_text.c \
 	include/view/changes/finding_text.h src/view/changes/finding_text.c \
 	src/view/changes/journal_list.c \
+	src/view/changes/journal_wording.c src/view/changes/journal_wording.h \
 	include/view/changes/journal_views.h \
 	include/view/changes/vm_confirm.h src/view/changes/vm_confirm.c \
 	src/view/changes/vm_record.c \

@@ -348,6 +348,17 @@ for word in SOURCE_BROKERS fact.source czxid zk.conn zk.clock_ahead; do
 done
 run "sources of facts"
 
+put src/io/files/wording.c 'strstr(conn->error, "no route");'
+put src/view/layout.c 'str_ends(why, ".") || str_starts(key, "topic:") || str_ends(path, ".json");'
+for search in 'strstr(s, "timed out")' 'strstr(s, "refused")' 'strstr(s, ": ")' 'str_starts(err->text, prefix)' \
+	'str_ends(f(a, "(")->why, SUFFIX)' $'strncmp(\n\tlink.error, name, n)' 'memmem(s, n, "is down", 7)'; do
+	echo >>"$src/src/view/searches.c"
+	expect "a view calls ${search//$'\n'/}" "no file searches a text" \
+		"src/view/searches.c:$(($(wc -l <"$src/src/view/searches.c") + 1)):${search%%(*}"
+	echo "$search" >>"$src/src/view/searches.c"
+done
+run "searches"
+
 for n in $(seq 21); do put "src/core/full/$n.c" ''; done
 expect "21 files" "no folder has more" "src/core/full: 21"
 put include/core/a/a.h '#include "core/b/b.h"' 'struct twice {'

@@ -177,6 +177,68 @@ may_see_source='/(zookeeper|cluster|model|deletion|problems|files)/'
 may_see_source+='|/(session_live|deletion_item|move_controller|record|run_write|broker_list|deletion_list)\.c$'
 words_only_in "only 7 other files see a fact's source, czxid, or ZooKeeper's session or clock" "$source_words" "$may_see_source"
 
+# ---- searches ----------------------------------------------------------------
+# Code decides by causes (base/err.h), so that a text can be reworded. A search is suspect if it
+# looks for words or for the end of a clause, or if it looks into something with the name of a text.
+# A search for a sign alone, such as a final period, is layout.
+
+# These files read what a library, a broker, the system or the user wrote.
+may_search='^src/base/(json|str)\.c$|^src/wire/code\.c$|^src/io/zookeeper/zk_log\.c$'
+may_search+='|^src/io/kafka/kconn_check\.c$|/rdk(_route)?\.c$|^src/io/net/(sasl_kerberos|stores(_pem)?)\.c$'
+may_search+='|^src/io/token/(http|token)\.c$|^src/io/files/(config|lease)\.c$'
+may_search+='|^src/core/settings/(client_config(_oauth)?|config_keys)\.c$|^src/core/model/model_losses\.c$'
+may_search+='|^src/view/plans/plan_input\.c$|^ui/dispatch\.c$'
+# These parse a format of kafops, or released files that have only a text.
+may_search+='|^src/base/err\.c$|^src/core/reassign/plan_goal\.c$|^src/io/files/(unanswered|wording)\.c$'
+may_search+='|^src/core/timeline/timeline_text\.c$|^src/view/changes/journal_wording\.c$'
+# These replace a sign for an ASCII terminal, or compare two dates.
+may_search+='|^ui/terminal/canvas\.c$|^src/view/list/table\.c$|^src/view/runs/run_ticket\.c$'
+
+(cd "$top_srcdir" && cut -f2 "$scratch/files" | grep '\.c$' | grep -vE "$may_search" | xargs awk '
+	function is_suspect(name, haystack, needle) {
+		if (haystack == "key" || needle ~ /[}]"$/)
+			return 0 # the key of a row, or a placeholder
+		if (needle ~ /^"[:.] "$/ || needle ~ /"[^"]*([A-Za-z] | [A-Za-z])[^"]*"/)
+			return 1
+		if (needle ~ /^"[^A-Za-z]*"$/ || (name == "str_casefind" && needle !~ /"/))
+			return 0 # a sign, or the filter that the user typed
+		if (name ~ /^(strstr|strcasestr|memmem)$/ && needle ~ /^"[A-Za-z]+"$/)
+			return 1
+		return haystack ~ /(^|[^a-z])(text|error|why|message|reason|refused|blocker|label|title|legend|mends|shown)($|[^a-z_])/
+	}
+	# Puts the arguments of the call that `s` continues into arg[1], arg[2], ...
+	function split_arguments(s,    i, c, n, depth, is_quoted) {
+		split("", arg)
+		for (i = n = 1; i <= length(s) && depth >= 0; i++) {
+			c = substr(s, i, 1)
+			if (c == "\\")
+				c = substr(s, i++, 2)
+			else if (c == "\"")
+				is_quoted = !is_quoted
+			else if (!is_quoted)
+				depth += (c == "(") - (c == ")")
+			if (c == "," && !is_quoted && depth == 0)
+				n++
+			else if (depth >= 0 && (arg[n] != "" || c !~ /[ \t]/))
+				arg[n] = arg[n] c
+		}
+	}
+	function check_file(    k, rest, name) {
+		for (k = 1; k in line; k++)
+			for (rest = line[k]; match(rest, /(strstr|strcasestr|memmem|strncmp|strncasecmp|str_starts|str_ends|str_casefind)\(/);) {
+				name = substr(rest, RSTART, RLENGTH - 1)
+				rest = substr(rest, RSTART + RLENGTH)
+				split_arguments(rest (k + 1 in line ? line[k + 1] : ""))
+				if (is_suspect(name, arg[1], arg[name == "memmem" ? 3 : 2]))
+					print file ":" k ":" name
+			}
+		split("", line)
+	}
+	FNR == 1 { check_file(); file = FILENAME }
+	{ line[FNR] = $0 }
+	END { check_file() }' /dev/null) >"$scratch/bad" 2>&1
+claim "no file searches a text that kafops wrote" "$scratch/bad"
+
 # ---- symbols -----------------------------------------------------------------
 # $scratch/symbols: object, undefined symbol.
 
