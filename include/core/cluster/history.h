@@ -28,7 +28,7 @@ struct history_replica {
 	wall_ms listed;          /* the last answer that listed it; {0} never */
 	wall_ms gone;            /* the first answer after that, or (in answers since the marker was seen) ever, that told every dir without error, or at least
 	                          * `dir`, and did not list it; {0}: not so, or it was listed again since. An offline dir that is taken out of the broker's
-	                          * configuration looks the same: then dir_failed stands beside it (P21 in doc/deletion-rules.md) */
+	                          * configuration looks the same: then dir_failed stands beside it (P21 in core/deletion/rules.md) */
 	int32_t gone_epoch;      /* controller epoch then; -1 unknown */
 	wall_ms dir_failed;      /* its dir was seen to be offline, or with another error; {0} no, or it was listed again since */
 	int32_t dir_failed_epoch;

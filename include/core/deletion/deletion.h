@@ -2,7 +2,7 @@
 /*
  * How far the deletion of a topic is, and why it doesn't go on: inferred from what ZooKeeper, the brokers and their disks
  * say, and from what was seen since it was asked for (core/cluster/history).
- * doc/deletion-rules.md defines the rules and their codes.
+ * core/deletion/rules.md defines the rules and their codes.
  * The controller's own states (kafka.controller.ReplicaStateMachine) are in its memory
  * alone: they are told with how sure that is, and where another situation looks the same from outside, with that one.
  * What is not known (a source not asked, refused or silent, data that is old) is never made certain.
@@ -78,7 +78,7 @@ struct deletion_replica {
 	uint8_t phase, phase_certainty;  /* enum deletion_phase, enum certainty */
 	uint8_t state, certainty;        /* enum rsm_state, enum certainty */
 	bool is_adding, is_removing;
-	const char *rule;                /* code in doc/deletion-rules.md, "R1b"; static */
+	const char *rule;                /* code in core/deletion/rules.md, "R1b"; static */
 	char *evidence;                  /* sentences: what was seen, when; and what looks the same, with what would tell it apart */
 	char *dir;                       /* where it was last seen; NULL: never */
 	int64_t size_bytes;              /* when last seen there; -1 never */
@@ -115,7 +115,7 @@ struct deletion {
 	struct identity identity;        /* of the topic; unknown if it was deleted before kafops looked */
 	enum deletion_state state;
 	uint8_t certainty;               /* of the state */
-	const char *rule;                /* code in doc/deletion-rules.md, "T4"; static */
+	const char *rule;                /* code in core/deletion/rules.md, "T4"; static */
 	bool is_ineligible;              /* the controller holds the topic as ineligible */
 	uint8_t ineligible_certainty;    /* of is_ineligible, also when it is false */
 	wall_ms marked_at;               /* ctime of the marker; {0} unknown */
