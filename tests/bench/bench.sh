@@ -320,6 +320,8 @@ if wanted plan; then
     diag <"$scratch/plan"
     largest() { grep -E "^($1)\s" "$scratch/plan" | cut -f 2 | sort -n | tail -n 1; }
     figure '200,000 partitions: a drain is planned and checked' "$(largest goal_drain_checked)" ms '<' 1000
+    figure '... --rebalance / the drain' "$(largest goal_rebalance_drains)" x '<=' 2
+    figure '... --rebalance with --topic for all / the drain' "$(largest goal_rebalance_each_topic_drains)" x '<=' 2
     figure '... the slowest goal' "$(largest 'goal_\w+_checked')" ms '<' 1000
     figure '... more memory, the largest goal' "$(largest 'goal_\w+_memory')" MB '<' 100
     figure '... the slowest key in the form' "$(largest 'form.(cursor|type|commit|undo|recheck|within)')" ms '<' 20
