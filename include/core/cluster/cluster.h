@@ -224,7 +224,7 @@ struct zookeeper_facts {
 	bool controller_epoch_is_bad; /* it has data that is no number: no controller can start after the next election */
 	struct fact feature_fact; struct zk_feature feature; char *feature_why;
 	wall_ms epoch_rises[EPOCH_RISES]; /* when the controller epoch was written, newest first, as far as each was seen; {0} none */
-	struct fact migration_fact; struct zk_migration migration; char *migration_why;
+	struct fact migration_fact; char *migration_why;
 	struct fact reassign_fact; struct zk_reassign reassign; char *reassign_why;
 	char *election_bad;          /* what is wrong with /admin/preferred_replica_election, so that no controller can start; NULL: nothing */
 	wall_ms reassign_changed;    /* mtime of /admin/reassign_partitions; {0} unknown or none */
@@ -288,7 +288,7 @@ struct cluster {
 	struct fact reassigning_fact; char *reassigning_why;
 	struct reassigning_list reassigning; /* what the controller has under way */
 	mono_ms reassigning_asked;   /* when that request was sent: the controller has processed all earlier requests */
-	struct fact eligible_fact; char *eligible_why; /* of the last request; absent: the broker is too old */
+	struct fact eligible_fact; /* of the last request; absent: the broker is too old */
 	struct fact topic_configs_fact; char *topic_configs_why; /* of the last request; unreadable: why configs stay unknown or old */
 	bool skips_topic_configs;    /* DOUBT_NOT_SENT: no source has failed */
 	uint64_t n_config_answers;

@@ -118,11 +118,10 @@ static inline bool item_is_batch(const struct item *it)
 	return it->form >= FORM_TABLE;
 }
 
-/* Texts that live in it->ar. item_take frees the buffer. */
+/* Texts that live in it->ar. */
 const char *item_printf(const struct item *it, const char *fmt, ...)
 	__attribute__((format(printf, 2, 3)));
 const char *item_number(const struct item *it, int32_t n);
-const char *item_take(const struct item *it, struct strbuf *sb);
 
 static inline struct value value_if(bool is_known, enum value_type type, int64_t n)
 {

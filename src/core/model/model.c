@@ -90,8 +90,7 @@ static void broker_free(struct model *md, struct broker *br)
 	md->cl.n_links_up -= br->link.state == LINK_UP;
 	kafka_config_fini(&br->settings);
 	mem_free(&br->settings_why);
-	if (br->has_info)
-		broker_info_fini(&br->info);
+	broker_info_fini(&br->info);
 	kafka_config_fini(&br->config);
 	mem_free(&br->config_why);
 	mem_free(&br->why);
@@ -212,8 +211,7 @@ static void on_broker(struct model *md, struct event *ev)
 		}
 	}
 	if (ev->know == KNOW_PRESENT) {
-		if (br->has_info)
-			broker_info_fini(&br->info);
+		broker_info_fini(&br->info);
 		br->info = ev->u.broker;
 		br->has_info = true;
 		memset(&ev->u.broker, 0, sizeof(ev->u.broker));
@@ -271,8 +269,7 @@ static void on_controller(struct model *md, struct event *ev)
 
 void model_broker_forget_info(struct broker *br)
 {
-	if (br->has_info)
-		broker_info_fini(&br->info);
+	broker_info_fini(&br->info);
 	br->has_info = br->up = false;
 	br->since = (wall_ms){ 0 };
 }
@@ -376,8 +373,7 @@ static void on_feature(struct model *md, struct event *ev)
 
 static void on_migration(struct model *md, struct event *ev)
 {
-	if (take_fact(md, ev, &md->cl.zk.migration_fact, &md->cl.zk.migration_why))
-		md->cl.zk.migration = ev->u.migration;
+	take_fact(md, ev, &md->cl.zk.migration_fact, &md->cl.zk.migration_why);
 }
 
 /* NULL: the event is only a hint, or it is for an inquiry. */
@@ -524,8 +520,8 @@ static void model_fini(struct model *md)
 	mem_free(&cl->brokers);
 	model_broker_configs_clear(md);
 	zk_reassign_fini(&cl->zk.reassign);
-	model_list_take(&cl->zk.markers, NULL);
-	model_list_take(&md->configs, NULL);
+	strset_fini(&cl->zk.markers);
+	strset_fini(&md->configs);
 	mem_free(&cl->cluster_id);
 	mem_free(&cl->cluster_id_why);
 	mem_free(&cl->cluster_id_before);
@@ -552,7 +548,6 @@ static void model_fini(struct model *md)
 	mem_free(&cl->foreign_id);
 	mem_free(&cl->reassigning_why);
 	mem_free(&cl->topic_configs_why);
-	mem_free(&cl->eligible_why);
 	reassigning_list_fini(&cl->reassigning);
 	for (size_t i = 0; i < cl->n_md_only; i++)
 		mem_free(&cl->md_only[i].name);

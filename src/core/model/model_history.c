@@ -81,6 +81,12 @@ static void take_out(struct model *md, size_t at)
 	md->bits |= CHG_DELETIONS;
 }
 
+static void drop(struct model *md, size_t at)
+{
+	history_free(&md->cl.histories[at]);
+	take_out(md, at);
+}
+
 static void put_in(struct model *md, struct deletion_history *wi)
 {
 	struct cluster *cl = &md->cl;
@@ -111,7 +117,6 @@ static size_t ended_first(const struct cluster *cl, bool unmarked, size_t *n)
 /* Makes room for one more. False: all go on. */
 static bool make_room(struct model *md, bool unmarked)
 {
-	struct deletion_history *wi;
 	size_t n, first;
 
 	if (!unmarked && md->cl.n_histories < HISTORIES_MAX)
@@ -121,9 +126,7 @@ static bool make_room(struct model *md, bool unmarked)
 		return true;
 	if (n == 0)
 		return false;
-	wi = md->cl.histories[first];
-	take_out(md, first);
-	history_free(&wi);
+	drop(md, first);
 	return true;
 }
 
@@ -289,13 +292,10 @@ static void begin(struct model *md, const char *name, bool came)
 	size_t at = place(&md->cl, name, czxid);
 	struct deletion_history *wi;
 
-	if (is_of(&md->cl, at, name) && md->cl.histories[at]->czxid == czxid) { /* an earlier one without a topic, say */
-		wi = md->cl.histories[at];
-		take_out(md, at);
-		history_free(&wi);
-	} else if (!make_room(md, false)) {
+	if (is_of(&md->cl, at, name) && md->cl.histories[at]->czxid == czxid) /* an earlier one without a topic, say */
+		drop(md, at);
+	else if (!make_room(md, false))
 		return;
-	}
 	wi = history_new(name, czxid);
 	wi->first_seen = wi->changed = md->seen;
 	wi->came = came;
@@ -468,24 +468,17 @@ void model_history_vanished(struct model *md, const struct topic *tp)
 void model_history_disprove(struct model *md, const char *name)
 {
 	const struct deletion_history *last = cluster_history_find(&md->cl, name);
-	struct deletion_history *hist;
-	size_t at;
 
 	if (last == NULL || !last->is_unmarked || history_is_live(last) || md->seen.ms - last->ended.ms <= UNMARKED_MS)
 		return;
-	at = place(&md->cl, name, last->czxid);
-	hist = md->cl.histories[at];
-	take_out(md, at);
-	history_free(&hist);
+	drop(md, place(&md->cl, name, last->czxid));
 }
 
 void model_history_markers(struct model *md, const struct strset *old, bool was_read)
 {
 	const struct strset *now = &md->cl.zk.markers;
 
-	for (size_t i = md->cl.n_histories; i-- > 0;)
-		if (i < md->cl.n_histories)
-			settle_name(md, md->cl.histories[i]->topic);
+	model_history_topics(md);
 	for (size_t i = 0; i < now->n; i++)
 		need(md, now->v[i], was_read && !strset_has(old, now->v[i]));
 }
@@ -658,7 +651,6 @@ void model_history_due(struct model *md)
 				due_at(md, wi->ended.ms + HISTORY_KEPT_MS > md->seen.ms ? wi->ended.ms + HISTORY_KEPT_MS : md->seen.ms + 60000);
 			continue;
 		}
-		take_out(md, i);
-		history_free(&wi);
+		drop(md, i);
 	}
 }

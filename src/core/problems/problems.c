@@ -73,7 +73,6 @@ static struct found *found_new(struct problems *tr, const struct sighting *si, c
 		.subject = strbuf_take(&subject), .broker = si->broker, .partition = si->partition, .since = tr->now,
 		.topic = mem_strdup_or_null(si->topic), .place = mem_strdup_or_null(si->place),
 	};
-	fo->group = problem_rules[si->kind].group;
 	fo->first = tr->mono;
 	fo->may_be_old = tr->is_frozen;
 	tr->is_changed |= problem_rules[si->kind].causes != 0; /* what it may cause is held back */
@@ -215,7 +214,7 @@ static void scan_group(const struct problem_scan *scan, enum problem_group group
 	while (map_next(&it, NULL, &p)) {
 		struct found *fo = p;
 
-		if (fo->group == group && !fo->is_seen)
+		if (problem_rules[fo->kind].group == group && !fo->is_seen)
 			forget(scan->tr, fo);
 	}
 }
@@ -272,7 +271,7 @@ static void freeze(struct problems *tr, const struct cluster *cl)
 
 static void scan_again(struct problems *tr, const struct cluster *cl, uint32_t bits)
 {
-	struct problem_scan scan = { tr, cl, tr->mono, tr->now, &tr->storm, &tr->n_idle };
+	struct problem_scan scan = { tr, cl, tr->now, &tr->storm, &tr->n_idle };
 
 	if (tr->is_frozen) {
 		restart_all(tr, false);

@@ -13,24 +13,19 @@
 
 /* ---- order ---------------------------------------------------------------------------------- */
 
-static int by_number(int64_t a, int64_t b)
-{
-	return (a > b) - (a < b);
-}
-
 static int found_cmp(const void *a, const void *b)
 {
 	const struct found *p = *(struct found *const *)a, *q = *(struct found *const *)b;
 	int by = q->is_poison - p->is_poison;
 
 	if (by == 0)
-		by = by_number(p->kind, q->kind);
+		by = (int)p->kind - (int)q->kind;
 	if (by == 0)
 		by = topic_name_cmp(p->topic != NULL ? p->topic : "", q->topic != NULL ? q->topic : "");
 	if (by == 0)
-		by = by_number(p->partition, q->partition);
+		by = ids_cmp(&p->partition, &q->partition);
 	if (by == 0)
-		by = by_number(p->broker, q->broker);
+		by = ids_cmp(&p->broker, &q->broker);
 	return by != 0 ? by : strcmp(p->key, q->key);
 }
 
@@ -105,11 +100,6 @@ struct joined {
 	int32_t partition, broker;
 };
 
-static const char *common(const char *a, const char *b)
-{
-	return a != NULL && b != NULL && strcmp(a, b) == 0 ? a : NULL;
-}
-
 static void join(struct joined *jo, struct found *fo)
 {
 	*array_push(jo->v, jo->n, jo->cap) = fo;
@@ -118,8 +108,8 @@ static void join(struct joined *jo, struct found *fo)
 		*jo = (struct joined){ fo, jo->v, jo->n, jo->cap, 1, fo->topic, fo->place, fo->partition, fo->broker };
 	} else if (fo->kind == jo->first->kind) {
 		jo->n_own++;
-		jo->topic = common(jo->topic, fo->topic);
-		jo->place = common(jo->place, fo->place);
+		jo->topic = str_same(jo->topic, fo->topic) ? jo->topic : NULL;
+		jo->place = str_same(jo->place, fo->place) ? jo->place : NULL;
 		jo->partition = jo->partition == fo->partition && jo->topic != NULL ? fo->partition : -1;
 		jo->broker = jo->broker == fo->broker ? fo->broker : BROKER_NONE;
 	}

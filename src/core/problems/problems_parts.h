@@ -84,7 +84,6 @@ struct sighting {
 /* One finding as it is kept (core/problems/problems.c). Ripe ones are listed. */
 struct found {
 	enum problem_kind kind;
-	enum problem_group group;
 	char *key;             /* of this finding alone */
 	char *subject, *what;
 	char *topic, *place;   /* NULL: none */
@@ -140,7 +139,6 @@ mono_ms storm_end(const struct storm *st);
 struct problem_scan {
 	struct problems *tr;
 	const struct cluster *cl;
-	mono_ms mono;
 	wall_ms now;
 	const struct storm *storm;
 	size_t *n_idle;       /* entries of /admin/reassign_partitions that nothing ran at the last look */

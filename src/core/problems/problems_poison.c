@@ -35,36 +35,15 @@ static const struct problem_advice homeless_advice = {
 
 /* ---- the node as a whole --------------------------------------------------------------------- */
 
-static struct sighting node_sighting(const struct cluster *cl, enum problem_kind kind)
+static void see_node(const struct problem_scan *scan, enum problem_kind kind, const char *what)
 {
 	struct sighting si = SIGHTING(kind);
 
 	si.place = reassign_path;
-	si.since = cl->zk.reassign_changed;
-	return si;
-}
-
-static void see_void_node(const struct problem_scan *scan)
-{
-	struct sighting si = node_sighting(scan->cl, PROBLEM_REASSIGN_LEFTOVER);
-
-	si.is_harmless = true;
-	si.advice = &void_advice;
-	problems_see(scan->tr, &si, "The controller ignores the node: %s.", scan->cl->zk.reassign.why);
-}
-
-static void see_no_list(const struct problem_scan *scan)
-{
-	struct sighting si = node_sighting(scan->cl, PROBLEM_REASSIGN_NO_LIST);
-
-	problems_see(scan->tr, &si, "The node has no list that a controller can read: %s.", scan->cl->zk.reassign.why);
-}
-
-static void see_quoted(const struct problem_scan *scan)
-{
-	struct sighting si = node_sighting(scan->cl, PROBLEM_REASSIGN_QUOTED);
-
-	problems_see(scan->tr, &si, "The node has broker ids as strings: %s.", scan->cl->zk.reassign.why);
+	si.since = scan->cl->zk.reassign_changed;
+	si.is_harmless = kind == PROBLEM_REASSIGN_LEFTOVER;
+	si.advice = si.is_harmless ? &void_advice : NULL;
+	problems_see(scan->tr, &si, "%s: %s.", what, scan->cl->zk.reassign.why);
 }
 
 /* ---- its entries ------------------------------------------------------------------------------- */
@@ -163,14 +142,14 @@ void scan_reassign(const struct problem_scan *scan)
 	}
 	switch (cl->zk.reassign.shape) {
 	case ZK_REASSIGN_NO_LIST:
-		see_no_list(scan);
+		see_node(scan, PROBLEM_REASSIGN_NO_LIST, "The node has no list that a controller can read");
 		break;
 	case ZK_REASSIGN_QUOTED_IDS:
-		see_quoted(scan);
+		see_node(scan, PROBLEM_REASSIGN_QUOTED, "The node has broker ids as strings");
 		break;
 	case ZK_REASSIGN_EMPTY:
 	case ZK_REASSIGN_IGNORED:
-		see_void_node(scan);
+		see_node(scan, PROBLEM_REASSIGN_LEFTOVER, "The controller ignores the node");
 		break;
 	case ZK_REASSIGN_OK:
 		scan_entries(scan);

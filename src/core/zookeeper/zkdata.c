@@ -292,13 +292,11 @@ void zk_state_fini(struct zk_state *s)
 
 bool zk_stops_controllers(const char *data, size_t n, const struct err *why)
 {
-	struct err ignored;
 	json_t *v;
 
 	if (why->code != ERR_FORMAT || n == 0)
 		return why->code == ERR_FORMAT;
-	err_init(&ignored);
-	v = zkread_value(data, n, &ignored);
+	v = zkread_value(data, n, NULL);
 	json_decref(v);
 	return v != NULL;
 }

@@ -297,7 +297,7 @@ static const char *search_text(const struct item *it)
 	put_texts(&sb, row_of(it));
 	for (const struct journal_row *row = row_of(it)->commands; row; row = row->next)
 		put_texts(&sb, row);
-	return item_take(it, &sb);
+	return strbuf_to_arena(&sb, it->ar);
 }
 
 static void describe(struct view *view)

@@ -106,7 +106,7 @@ static struct value get_phases(const struct item *it)
 			strbuf_printf(&sb, "%s%u %s", sb.len ? ", " : "", dl->n_by_phase[order[i]],
 				order[i] == PHASE_NOT_BEGUN ? "not begun"
 							    : deletion_phase_name(order[i]));
-	return value_text(item_take(it, &sb));
+	return value_text(strbuf_to_arena(&sb, it->ar));
 }
 
 static struct value get_left(const struct item *it)

@@ -140,7 +140,7 @@ static const char *search_text(const struct item *it)
 		strbuf_putc(&sb, ' ');
 		strbuf_put(&sb, ev->rows[i].topic);
 	}
-	return item_take(it, &sb);
+	return strbuf_to_arena(&sb, it->ar);
 }
 
 static void style(const struct item *it, struct row *row)

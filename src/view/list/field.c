@@ -37,14 +37,6 @@ const char *item_number(const struct item *it, int32_t n)
 	return text;
 }
 
-const char *item_take(const struct item *it, struct strbuf *sb)
-{
-	const char *text = arena_strndup(it->ar, sb->s, sb->len);
-
-	strbuf_fini(sb);
-	return text;
-}
-
 struct value value_printf(
 	const struct item *it, int64_t rank, enum cell_style style, const char *fmt, ...)
 {
@@ -284,7 +276,7 @@ const char *field_search_text(const struct field *fields, struct item *it)
 		strbuf_put(&sb, sb.len > 0 ? " " : "");
 		strbuf_put(&sb, text_of(value, it->now, buf));
 	}
-	return item_take(it, &sb);
+	return strbuf_to_arena(&sb, it->ar);
 }
 
 const struct field *field_of_word(const struct field *fields, const char *word)

@@ -85,8 +85,8 @@ static struct value get_replicas(const struct item *it)
 		strbuf_put(&sb, i ? "," : "");
 		strbuf_put(&sb, item_number(it, ids[i]));
 	}
-	return value_ranked(
-		n ? ids[0] : RANK_LAST, is_same ? CELL_DIM : CELL_NORMAL, item_take(it, &sb));
+	return value_ranked(n ? ids[0] : RANK_LAST, is_same ? CELL_DIM : CELL_NORMAL,
+		strbuf_to_arena(&sb, it->ar));
 }
 
 /* The replicas that only the side it->arg has. */
@@ -147,7 +147,7 @@ const char *plan_places_text(const struct item *it, bool only_leaving)
 			strbuf_printf(&sb, "%s%d:%s", sb.len ? " " : "", ids[i],
 				dr ? disk_dir_label(br->disks, dr->dir, it->ar) : "?");
 	}
-	return item_take(it, &sb);
+	return strbuf_to_arena(&sb, it->ar);
 }
 
 static struct value get_sources(const struct item *it)
@@ -218,7 +218,7 @@ static struct value get_finding(const struct item *it)
 	strbuf_init(&sb);
 	if (it->of && it->form != FORM_ORDER)
 		plan_check_entry(checked->ck, checked->at, put_first_finding, &sb);
-	return value_ranked(severity, styles[severity], item_take(it, &sb));
+	return value_ranked(severity, styles[severity], strbuf_to_arena(&sb, it->ar));
 }
 
 static struct value get_severity(const struct item *it)

@@ -91,7 +91,7 @@ const char *partition_replicas_text(const struct item *it)
 	for (size_t i = 0; i < pt->n_replicas; i++)
 		strbuf_printf(&sb, "%s%d%s", i ? separator : "", pt->ids[i],
 			health_replica_mark(health_replica(it->cl, pt, pt->ids[i])));
-	return item_take(it, &sb);
+	return strbuf_to_arena(&sb, it->ar);
 }
 
 struct value partition_get_isr(const struct item *it)
@@ -108,7 +108,7 @@ struct value partition_get_isr(const struct item *it)
 	strbuf_init(&sb);
 	strbuf_put_numbers(&sb, pt->isr, pt->n_isr);
 	strbuf_put(&sb, pt->n_isr ? "" : "-");
-	return value_text(item_take(it, &sb));
+	return value_text(strbuf_to_arena(&sb, it->ar));
 }
 
 static void put_where(struct strbuf *sb, const struct item *it, int32_t id)
@@ -142,7 +142,7 @@ struct value partition_get_where(const struct item *it)
 	strbuf_init(&sb);
 	for (size_t i = 0; i < it->pt->n_replicas; i++)
 		put_where(&sb, it, it->pt->ids[i]);
-	return value_text(item_take(it, &sb));
+	return value_text(strbuf_to_arena(&sb, it->ar));
 }
 
 /* A replica and its place on disk. */
@@ -221,7 +221,7 @@ struct value partition_get_replica_states(const struct item *it)
 	strbuf_init(&sb);
 	for (size_t i = 0; i < it->pt->n_replicas; i++)
 		put_places(it, it->pt->ids[i], list, &sb);
-	text = item_take(it, &sb);
+	text = strbuf_to_arena(&sb, it->ar);
 	return list ? value_json(list) : value_text(text);
 }
 

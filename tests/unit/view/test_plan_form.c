@@ -94,7 +94,7 @@ static const char *shown(const struct view_type *type, const char *filter)
 	view_update(view, NULL, &qu, fixture_now(fp->fx));
 	strbuf_init(&text);
 	table_print(view_table(view), 80, 0, 30, true, &text);
-	return item_take(&(struct item){ .ar = ar }, &text);
+	return strbuf_to_arena(&text, ar);
 }
 
 static void assert_has(const char *text, const char *part)
