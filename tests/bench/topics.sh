@@ -37,6 +37,7 @@ many_topics()
     kafka_up "$2" 3 "${@:3}"
     for first in $(seq 1 20 200); do
         seq -f 'bench-%g 10 3' "$first" $((first + 19)) | sandbox make || bail_out "can't create the topics"
+        [ "${3:-}" != --kraft ] || sandbox sync || bail_out "the brokers haven't applied the topics"
     done
     for port in "$BROKER3_PORT" "$BROKER2_PORT" "$BROKER1_PORT"; do
         bootstrap=127.0.0.1:$port
