@@ -288,7 +288,7 @@ struct cluster {
 	struct fact reassigning_fact; char *reassigning_why;
 	struct reassigning_list reassigning; /* what the controller has under way */
 	mono_ms reassigning_asked;   /* when that request was sent: the controller has processed all earlier requests */
-	struct fact eligible_fact; /* of the last request; absent: the broker is too old */
+	struct fact eligible_fact; char *eligible_why; /* of the last request; absent: the broker is too old */
 	struct fact topic_configs_fact; char *topic_configs_why; /* of the last request; unreadable: why configs stay unknown or old */
 	bool skips_topic_configs;    /* DOUBT_NOT_SENT: no source has failed */
 	uint64_t n_config_answers;

@@ -548,6 +548,7 @@ static void model_fini(struct model *md)
 	mem_free(&cl->foreign_id);
 	mem_free(&cl->reassigning_why);
 	mem_free(&cl->topic_configs_why);
+	mem_free(&cl->eligible_why);
 	reassigning_list_fini(&cl->reassigning);
 	for (size_t i = 0; i < cl->n_md_only; i++)
 		mem_free(&cl->md_only[i].name);

@@ -227,6 +227,7 @@ static void take_eligible(struct model *md, struct topic *tp, struct partition *
 void model_eligible(struct model *md, struct event *ev)
 {
 	md->cl.eligible_fact = model_fact(ev);
+	model_text_take(&md->cl.eligible_why, &ev->why);
 	for (size_t i = 0; ev->know == KNOW_PRESENT && i < ev->u.eligible.n; i++) {
 		struct eligible_entry *entry = &ev->u.eligible.v[i];
 		struct topic *tp = map_find(md->cl.topic_by_name, entry->topic);
