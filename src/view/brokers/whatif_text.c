@@ -161,9 +161,10 @@ static const char *lasting_advice(const struct whatif *wi, size_t n_nodes, struc
 	if (worst->min_isr_setting > worst->n_replicas)
 		return arena_printf(ar,
 			"Topic %s has %s and min.insync.replicas %d. Give it %lld replicas, "
-			"or plan for an outage.",
+			"or plan for an outage. During that move, lower the setting to %d.",
 			worst->topic, str_counted(ar, (uint64_t)worst->n_replicas, "replica"),
-			worst->min_isr_setting, worst->min_isr_setting + (long long)n_nodes);
+			worst->min_isr_setting, worst->min_isr_setting + (long long)n_nodes,
+			(int)worst->n_replicas);
 	return arena_printf(ar, "Topic %s has %s%s. %s%s, or plan for an outage.", worst->topic,
 		str_counted(ar, (uint64_t)worst->n_replicas, "replica"),
 		worst->min_isr > 1 ? arena_printf(ar, " and min ISR %d", worst->min_isr) : "",

@@ -169,6 +169,8 @@ static void consumers_stop_under_min_isr_from_kafka_3_7_on(void **unused)
 	assert_true(str_ends(whatif_text_of(&question, &wi, ar).harm, "and all consumers."));
 	assert_int_equal(wi.effects[0].min_isr, 2);
 	assert_non_null(strstr(whatif_text_of(&question, &wi, ar).advice, "Give it 4 replicas"));
+	assert_non_null(
+		strstr(whatif_text_of(&question, &wi, ar).advice, "lower the setting to 2"));
 }
 
 static void a_replica_that_is_out_of_sync_is_worth_waiting_for(void **unused)
@@ -415,8 +417,8 @@ static void only_a_very_long_pattern_is_not_printed(void **unused)
 			ar, "%s" TOPIC("t%d", "1") STATE("t%d", "1", "1"), topics, i, i);
 	with_zookeeper(topics);
 	assert_non_null(strstr(text_accepting(NULL).accept, "|t19"));
-	assert_non_null(
-		strstr(text_accepting(arena_printf(ar, "%01990d", 0)).accept, "matches all 20 topics"));
+	assert_non_null(strstr(
+		text_accepting(arena_printf(ar, "%01990d", 0)).accept, "matches all 20 topics"));
 }
 
 static void only_ids_with_commas_are_a_list(void **unused)
