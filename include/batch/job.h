@@ -56,7 +56,7 @@ struct batch_job {
 	bool has_match;                    /* a topic whose name matches the pattern was met, whatever the filters say of it */
 	bool is_undecided;                 /* a filter asked for could not be decided for something */
 	uint64_t sent_id;                  /* of the journal: a change was sent under it; 0 none was */
-	bool has_early_configs;            /* a drain has requested its configs, and waits for them when it has planned */
+	bool has_early_configs;            /* the plan has requested its configs, and waits for them when it is made */
 	bool lacks_configs;                /* a warning says that needed topic configs are unknown */
 	bool has_given_up;                 /* the pattern can't be decided for a name: nothing is selected, whatever else matches */
 	bool is_refused;                   /* the check found an error: exit status 3 */
