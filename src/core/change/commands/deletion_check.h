@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What the two ways to delete topics share: a request to Kafka, or a marker in ZooKeeper. */
-#ifndef CORE_CHANGE_DELETION_CHECK_H
-#define CORE_CHANGE_DELETION_CHECK_H
+#ifndef CORE_CHANGE_COMMANDS_DELETION_CHECK_H
+#define CORE_CHANGE_COMMANDS_DELETION_CHECK_H
 
 #include "core/change/check.h"
 

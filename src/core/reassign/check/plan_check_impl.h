@@ -4,8 +4,8 @@
  * rows. To check an entry again, it subtracts the old row and adds a new one. Texts aren't stored:
  * the rules run again when a caller wants them.
  */
-#ifndef CORE_REASSIGN_PLAN_CHECK_IMPL_H
-#define CORE_REASSIGN_PLAN_CHECK_IMPL_H
+#ifndef CORE_REASSIGN_CHECK_PLAN_CHECK_IMPL_H
+#define CORE_REASSIGN_CHECK_PLAN_CHECK_IMPL_H
 
 #include "core/reassign/forecast.h"
 #include "core/reassign/plan_goal.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What rates.c and barrier.c share. */
-#ifndef CORE_RUN_BARRIER_H
-#define CORE_RUN_BARRIER_H
+#ifndef CORE_RUN_DRIVER_BARRIER_H
+#define CORE_RUN_DRIVER_BARRIER_H
 
 #include "drive.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What the files of the driver share. Nothing here is saved: it can be lost at any moment. */
-#ifndef CORE_RUN_DRIVE_H
-#define CORE_RUN_DRIVE_H
+#ifndef CORE_RUN_DRIVER_DRIVE_H
+#define CORE_RUN_DRIVER_DRIVE_H
 
 #include "base/array.h"
 #include "base/map.h"
