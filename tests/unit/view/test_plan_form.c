@@ -442,8 +442,11 @@ static void a_draft_of_format_1_is_read_whole(void **state)
 	plan_form_take(&form, ed, "x");
 	assert_string_equal(entries(ed), "a 0 1,5 5:d2;");
 	*strchr(sample, '1') = '2';
-	assert_string_equal(ed->draft.s, sample);
+	plan_form_take(&form, ed = plan_draft_read(&text, &form.fa, &is_whole), "x");
+	assert_true(is_whole);
 	*strchr(sample, '2') = '3';
+	assert_string_equal(ed->draft.s, sample);
+	*strchr(sample, '3') = '4';
 	assert_null(plan_draft_read(&text, &form.fa, &is_whole));
 }
 
