@@ -69,7 +69,6 @@ static unsigned frame_tint(const char *tint)
 static void frame_status_texts(const struct console *co, struct frame_piece fp[PIECES])
 {
 	const struct cluster *cl = session_cluster(co->ss);
-	char clock[UNITS_TEXT_MAX];
 
 	str_printf(fp[PIECE_NAME].full, STATUS_WORD_MAX, "kafops");
 	status_name(cl, &co->opt->policy, fp[PIECE_CLUSTER].full, fp[PIECE_CLUSTER].brief);
@@ -83,7 +82,7 @@ static void frame_status_texts(const struct console *co, struct frame_piece fp[P
 		fp[PIECE_CONN].style = frame_cell(zktext_state(cl, session_mono(co->ss), fp[PIECE_CONN].full));
 	str_printf(fp[PIECE_MODE].full, STATUS_WORD_MAX, "%s", status_mode(cl, &co->opt->policy));
 	fp[PIECE_MODE].style = status_operates(cl, &co->opt->policy) ? STYLE_OPERATE : STYLE_NORMAL;
-	str_printf(fp[PIECE_CLOCK].full, STATUS_WORD_MAX, "%s", units_clock(clock, session_now(co->ss)));
+	str_printf(fp[PIECE_CLOCK].full, STATUS_WORD_MAX, "%s", UNITS_CLOCK(session_now(co->ss)));
 }
 
 static void frame_status(const struct console *co, const struct layout *lo)
@@ -119,14 +118,14 @@ static void frame_status(const struct console *co, const struct layout *lo)
 static void frame_views(struct console *co, const struct layout *lo)
 {
 	const struct screen *sc = screens_top(&co->st);
-	char note[STATUS_TEXT_MAX], brief[STATUS_WORD_MAX], clock[UNITS_TEXT_MAX];
+	char note[STATUS_TEXT_MAX], brief[STATUS_WORD_MAX];
 	int x, w;
 
 	status_replay_state(co->ss, session_cluster(co->ss), session_mono(co->ss), note, brief);
 	if (!session_replay(co->ss).is_replay)
 		status_dirs_age(session_cluster(co->ss), session_mono(co->ss), note, brief);
 	if (sc->frozen) {
-		str_printf(note, sizeof(note), "PAUSED at %s, P resumes", units_clock(clock, sc->frozen_at));
+		str_printf(note, sizeof(note), "PAUSED at %s, P resumes", UNITS_CLOCK(sc->frozen_at));
 		str_printf(brief, sizeof(brief), "PAUSED");
 	}
 	x = tabs_paint(co, lo->views, lo->width - (*brief ? canvas_columns(brief) + 1 : 0));

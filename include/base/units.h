@@ -64,6 +64,20 @@ char *units_moment(char out[UNITS_TEXT_MAX], wall_ms at, wall_ms now);
 /* The same of when something began: "≤03:09:51" where that is only known to be then or earlier. */
 char *units_since(char out[UNITS_TEXT_MAX], wall_ms at, bool is_exact, wall_ms now);
 
+/* The same as arguments of printf and the like. The text is valid only until the block ends. */
+#define UNITS_TEXT ((char[UNITS_TEXT_MAX]){ 0 })
+#define UNITS_BYTES(bytes) units_bytes(UNITS_TEXT, bytes)
+#define UNITS_BYTES_SO_FAR(bytes, is_whole) units_bytes_so_far(UNITS_TEXT, bytes, is_whole)
+#define UNITS_COUNT(n) units_count(UNITS_TEXT, n)
+#define UNITS_COUNT_SO_FAR(n, is_whole) units_count_so_far(UNITS_TEXT, n, is_whole)
+#define UNITS_DUR(d) units_dur(UNITS_TEXT, d)
+#define UNITS_LIMIT(d) units_limit(UNITS_TEXT, d)
+#define UNITS_AGE(d) units_age(UNITS_TEXT, d)
+#define UNITS_RFC3339(at) units_rfc3339(UNITS_TEXT, at)
+#define UNITS_CLOCK(at) units_clock(UNITS_TEXT, at)
+#define UNITS_MOMENT(at, now) units_moment(UNITS_TEXT, at, now)
+#define UNITS_SINCE(at, is_exact, now) units_since(UNITS_TEXT, at, is_exact, now)
+
 /* "500ms", "10s", "90 min", "2H", "1h30m", "1d", a bare number is seconds (a fraction allowed: "0.5";
  * what is finer than a millisecond is cut off, unless nothing would be left). */
 bool units_parse_dur(const char *s, dur_ms *out) __attribute__((warn_unused_result));

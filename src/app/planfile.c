@@ -25,13 +25,12 @@ static bool check_entries(const struct strbuf *text, struct err *err)
 {
 	static const char key[] = "\"topic\"";
 	const char *at = text->s, *end = text->s + text->len;
-	char limit[UNITS_TEXT_MAX];
 
 	for (int n = 0; (at = memmem(at, (size_t)(end - at), key, sizeof(key) - 1)); at++)
 		if (++n > PLAN_FILE_MAX_ENTRIES)
 			return err_set(err, ERR_LIMIT,
 				"it has more than %s entries, the limit for a plan. Split the file",
-				units_count(limit, PLAN_FILE_MAX_ENTRIES));
+				UNITS_COUNT(PLAN_FILE_MAX_ENTRIES));
 	return true;
 }
 

@@ -149,7 +149,6 @@ static size_t log_trimmed(const struct strbuf *text)
 void log_put(enum log_level level, const char *area, const char *fmt, ...)
 {
 	struct strbuf text, line;
-	char time_text[UNITS_TEXT_MAX];
 	int errno_before = errno;
 	va_list ap;
 
@@ -160,7 +159,7 @@ void log_put(enum log_level level, const char *area, const char *fmt, ...)
 	strbuf_vprintf(&text, fmt, ap);
 	va_end(ap);
 	strbuf_init(&line);
-	strbuf_printf(&line, "%s %s %s: ", units_rfc3339(time_text, log_now()),
+	strbuf_printf(&line, "%s %s %s: ", UNITS_RFC3339(log_now()),
 		      log_level_names[level], area);
 	utf8_printable(&line, text.s, log_trimmed(&text), false);
 	strbuf_putc(&line, '\n');

@@ -116,9 +116,7 @@ void str_copy_message(char *dst, size_t size, const char *message)
 
 const char *str_counted_so_far(struct arena *ar, uint64_t n, bool is_whole, const char *noun)
 {
-	char count[UNITS_TEXT_MAX];
-
-	return arena_printf(ar, "%s %s%s", units_count_so_far(count, (int64_t)n, is_whole), noun,
+	return arena_printf(ar, "%s %s%s", UNITS_COUNT_SO_FAR((int64_t)n, is_whole), noun,
 		n == 1 && is_whole ? "" : "s");
 }
 

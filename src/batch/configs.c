@@ -28,7 +28,6 @@ static bool read_configs(struct batch_job *job, const char *const *topics, size_
 {
 	struct session *ss = job->world.ss;
 	mono_ms deadline = batch_deadline(job, job->opt->timeout);
-	char limit[UNITS_TEXT_MAX];
 	const char *why;
 	size_t n_unread;
 
@@ -53,7 +52,7 @@ static bool read_configs(struct batch_job *job, const char *const *topics, size_
 		batch_warn(job,
 			"the configs of %zu topic%s were not read within %s. Allow more time with "
 			"--timeout, or select fewer topics",
-			n_unread, n_unread == 1 ? "" : "s", units_limit(limit, job->opt->timeout));
+			n_unread, n_unread == 1 ? "" : "s", UNITS_LIMIT(job->opt->timeout));
 	return false;
 }
 

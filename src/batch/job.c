@@ -483,9 +483,7 @@ json_t *batch_nulls(const char *const *fields)
 
 json_t *batch_time(wall_ms at)
 {
-	char text[UNITS_TEXT_MAX];
-
-	return at.ms ? json_text(units_rfc3339(text, at)) : json_null();
+	return at.ms ? json_text(UNITS_RFC3339(at)) : json_null();
 }
 
 json_t *batch_bool(bool is_known, bool value)

@@ -190,13 +190,11 @@ static void check_cluster_id(struct plan *plan, const struct batch_job *job)
 
 static void note_saved_rate(struct batch_job *job, int64_t rate, const char *option)
 {
-	char text[UNITS_TEXT_MAX];
-
 	if (rate > 0)
 		batch_note(job,
 			"The plan file has a throttle of %s/s. To override it, add --%s "
 			"RATE or none.",
-			units_bytes(text, rate), option);
+			UNITS_BYTES(rate), option);
 }
 
 bool plan_request_check(struct plan_request *rq, struct batch_job *job)

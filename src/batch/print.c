@@ -97,7 +97,6 @@ static void put_plain(struct strbuf *out, const struct value *value)
 
 static json_t *head_json(const struct envelope *env)
 {
-	char taken_at[UNITS_TEXT_MAX];
 	json_t *sources = json_object(), *top = json_object();
 
 	json_put(sources, "zookeeper", json_text(env->zookeeper));
@@ -105,7 +104,7 @@ static json_t *head_json(const struct envelope *env)
 	json_put(top, "kafops", json_integer(1));
 	json_put(top, "command", json_text(env->command));
 	json_put(top, "cluster_id", json_text(env->cluster_id));
-	json_put(top, "taken_at", json_text(units_rfc3339(taken_at, env->taken_at)));
+	json_put(top, "taken_at", json_text(UNITS_RFC3339(env->taken_at)));
 	json_put(top, "sources", sources);
 	json_put(top, "complete", json_boolean(env->complete));
 	json_put(top, "warnings", json_incref(env->warnings));
@@ -368,7 +367,6 @@ static struct value find_value(struct print_column *co, const struct print_row *
 static size_t load_cell(struct print_table *tb, struct print_column *co, const struct print_row *row)
 {
 	struct value value = row ? find_value(co, row) : value_text(co->title);
-	char size[UNITS_TEXT_MAX];
 
 	strbuf_clear(&tb->cell);
 	if (value.type == VALUE_JSON && json_is_integer(value.json))
@@ -379,7 +377,7 @@ static size_t load_cell(struct print_table *tb, struct print_column *co, const s
 		return utf8_columnsn(tb->cell.s, tb->cell.len);
 	}
 	if (co->is_bytes && value.type == VALUE_NUMBER)
-		strbuf_put(&tb->cell, units_bytes(size, value.n));
+		strbuf_put(&tb->cell, UNITS_BYTES(value.n));
 	else
 		put_plain(&tb->cell, &value);
 	co->is_right &= !row || value.type == VALUE_NUMBER;

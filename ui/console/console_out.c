@@ -55,10 +55,9 @@ static void console_about(const struct console *co, char *out, size_t size)
 	const struct cluster *cl = session_cluster(co->ss);
 	const struct screen *sc = screens_top(&co->st);
 	const char *filter = sc->qu.text;
-	char at[UNITS_TEXT_MAX];
 
 	str_printf(out, size, "cluster %s at %s, %s%s%s%s, %s", cl->cluster_id ? cl->cluster_id : "?", session_address(co->ss),
-		   units_rfc3339(at, sc->frozen ? sc->frozen_at : session_now(co->ss)), *filter ? ", /" : "", filter, *filter ? "/" : "",
+		   UNITS_RFC3339(sc->frozen ? sc->frozen_at : session_now(co->ss)), *filter ? ", /" : "", filter, *filter ? "/" : "",
 		   screen_table(sc)->sort_text);
 }
 

@@ -20,11 +20,10 @@ bool console_is_yes(const char *text)
 
 bool console_is_count(const char *text, size_t n, struct err *err)
 {
-	char count[UNITS_TEXT_MAX];
 	int64_t typed;
 
 	return str_to_i64(text, (int64_t)n, (int64_t)n, &typed) ||
-		str_same(text, units_count(count, (int64_t)n)) ||
+		str_same(text, UNITS_COUNT((int64_t)n)) ||
 		err_set(err, ERR_USAGE,
 			"That isn't the number of partitions. Nothing was sent. Try again, or "
 			"press Esc.");

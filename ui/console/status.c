@@ -163,7 +163,6 @@ bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall,
 {
 	mono_ms from = cl->brokers_seen.ms ? cl->brokers_seen : cl->asked_fact.seen;
 	const char *why = status_link_error(cl);
-	char clock[UNITS_TEXT_MAX];
 
 	if (map_error(cl)) {
 		status_wrong_map(cl, out);
@@ -189,30 +188,29 @@ bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall,
 	if (!why)
 		return false; /* connections that nothing is to be asked over are closed */
 	str_printf(out, STATUS_TEXT_MAX, "NO BROKER ANSWERS since %s: %s",
-		   units_moment(clock, (wall_ms){ now_wall.ms - (from.ms ? mono_since(now, from) : 0) }, now_wall), why);
+		   UNITS_MOMENT((wall_ms){ now_wall.ms - (from.ms ? mono_since(now, from) : 0) }, now_wall), why);
 	return true;
 }
 
 bool status_replay(const struct session *ss, char out[STATUS_WORD_MAX])
 {
 	struct replay_info re = session_replay(ss);
-	char at[UNITS_TEXT_MAX];
 
 	if (re.is_replay)
-		str_printf(out, STATUS_WORD_MAX, "REPLAY %s", units_dur(at, re.at));
+		str_printf(out, STATUS_WORD_MAX, "REPLAY %s", UNITS_DUR(re.at));
 	return re.is_replay;
 }
 
 void status_replay_state(const struct session *ss, const struct cluster *cl, mono_ms now, char out[STATUS_TEXT_MAX], char brief[STATUS_WORD_MAX])
 {
 	struct replay_info re = session_replay(ss);
-	char length[UNITS_TEXT_MAX], conn[STATUS_WORD_MAX];
+	char conn[STATUS_WORD_MAX];
 
 	out[0] = brief[0] = '\0';
 	if (!re.is_replay)
 		return;
 	str_printf(brief, STATUS_WORD_MAX, "%s", re.at_end ? "end of replay" : re.paused ? "paused" : "playing");
-	str_printf(out, STATUS_TEXT_MAX, "%s, %s long", brief, units_dur(length, re.length));
+	str_printf(out, STATUS_TEXT_MAX, "%s, %s long", brief, UNITS_DUR(re.length));
 	if (zktext_state(cl, now, conn) == CELL_NORMAL)
 		return;
 	str_printf(out, STATUS_TEXT_MAX, "%s, %s", conn, brief);

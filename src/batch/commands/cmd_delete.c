@@ -28,7 +28,7 @@ static void leave_out_repeats(struct batch_change *bc)
 	struct command_facts fa = operate_facts(bc->op);
 	struct err err = { 0 };
 	const struct intents *index = audit_index(bc->op->journal, &err);
-	char at[UNITS_TEXT_MAX], until[UNITS_TEXT_MAX];
+	char until[UNITS_TEXT_MAX];
 
 	if (index != NULL)
 		intents_recall(index, bc->cm, &fa);
@@ -52,7 +52,7 @@ static void leave_out_repeats(struct batch_change *bc)
 					"%s already requested this deletion at %s (journal "
 					"%016llx), outcome unknown. A broker may still execute "
 					"that request, so kafops doesn't repeat it before %s%s.",
-					er->by, units_moment(at, er->at, fa.now),
+					er->by, UNITS_MOMENT(er->at, fa.now),
 					(unsigned long long)er->id,
 					units_moment(until,
 						(wall_ms){ er->at.ms + INTENT_HOLDS_MS }, fa.now),
@@ -163,7 +163,6 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 	const struct appraisal *ap = operate_facts(bc->op).ap;
 	bool is_in = it->reason == NULL;
 	json_t *list = json_array();
-	char size[UNITS_TEXT_MAX];
 
 	if (it->state == ITEM_NOT_NEEDED)
 		json_push(list, finding_of("info", "already-queued", it->text));
@@ -190,8 +189,7 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 	json_put(out, "size_bytes", batch_count(is_in && it->size_is_whole, it->size_bytes));
 	if (is_in && !it->size_is_whole && it->size_bytes > 0 &&
 		bc->job->opt->output == OUTPUT_TABLE)
-		json_put(out, "size_bytes",
-			json_text(units_bytes_so_far(size, it->size_bytes, false)));
+		json_put(out, "size_bytes", json_text(UNITS_BYTES_SO_FAR(it->size_bytes, false)));
 	json_put(out, "findings", list);
 	if (behaviour_of(bc->job->cl)->deletes_at_once)
 		json_put(out, "strays", strays_of(bc, it));

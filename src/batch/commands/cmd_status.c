@@ -84,11 +84,10 @@ static void put_text(struct strbuf *out, struct batch_job *job, const struct sta
 {
 	const struct health_report *report = &answer->report;
 	struct query all = { 0 };
-	char at[UNITS_TEXT_MAX];
 	struct view *view;
 
 	utf8_put_line(out,
-		arena_printf(job->ar, "%s at %s: %s", answer->name, units_rfc3339(at, job->now),
+		arena_printf(job->ar, "%s at %s: %s", answer->name, UNITS_RFC3339(job->now),
 			status_level_name(answer->level)),
 		false);
 	view = job->cl ? view_new(&overview_page, &job->world.facts, OVERVIEW_AS_TEXT) : NULL;
@@ -99,10 +98,9 @@ static void put_text(struct strbuf *out, struct batch_job *job, const struct sta
 	}
 	/* The page adds recent outages and losses. It doesn't know that a source has failed. */
 	utf8_put_line(out,
-		view && !job->failure
-			? view_table(view)->title
-			: arena_printf(job->ar, "%s   %s", headline_word(report->headline),
-				  report->summary),
+		view && !job->failure ? view_table(view)->title
+				      : arena_printf(job->ar, "%s   %s",
+						headline_word(report->headline), report->summary),
 		false);
 	if (view)
 		table_print(view_table(view), PRINT_WIDTH, 0, view_table(view)->n_rows, false, out);

@@ -31,10 +31,8 @@ struct follower {
 
 static void say_at(struct follower *fo, wall_ms at, const char *text)
 {
-	char clock[UNITS_TEXT_MAX];
-
 	reassign_line_erase();
-	batch_say(arena_printf(fo->ar, "%s %s", units_clock(clock, at), text));
+	batch_say(arena_printf(fo->ar, "%s %s", UNITS_CLOCK(at), text));
 	map_set(fo->saying, text, fo);
 }
 

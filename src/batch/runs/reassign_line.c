@@ -67,7 +67,6 @@ static const char *line_text(
 	struct progress pr = progress_of(re->job->world.moves, NULL, entry, re->job->now);
 	int bar = columns / 7 < BAR_MAX ? columns / 7 : BAR_MAX;
 	const char *line = run_bar_text(run, &pr, bar > BAR_MIN ? bar : BAR_MIN, ar), *whole;
-	char rate[UNITS_TEXT_MAX];
 
 	line = with_piece(line, pr.stuck ? "stuck" : run_entry_state(entry).text, columns, ar);
 	line = with_piece(line,
@@ -79,8 +78,7 @@ static const char *line_text(
 	whole = with_piece(line, progress_text(&pr, re->job->now, ar), columns, ar);
 	if (whole != line || pr.sum.rate < 0)
 		return whole;
-	return with_piece(
-		line, arena_printf(ar, "%s/s", units_bytes(rate, pr.sum.rate)), columns, ar);
+	return with_piece(line, arena_printf(ar, "%s/s", UNITS_BYTES(pr.sum.rate)), columns, ar);
 }
 
 void reassign_line_draw(struct reassign *re, const struct run_entry *entry, struct arena *ar)

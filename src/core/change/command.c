@@ -183,12 +183,9 @@ struct command_totals command_totals(const struct command *cm)
 
 const char *command_size_text(struct arena *ar, const struct command_totals *sum)
 {
-	char size[UNITS_TEXT_MAX];
-
 	if (sum->bytes < 0 || (sum->bytes == 0 && !sum->is_whole))
 		return "size unknown";
-	return arena_printf(
-		ar, "%s%s", sum->is_whole ? "" : "at least ", units_bytes(size, sum->bytes));
+	return arena_printf(ar, "%s%s", sum->is_whole ? "" : "at least ", UNITS_BYTES(sum->bytes));
 }
 
 const char *command_names(struct arena *ar, const struct command *cm)

@@ -143,7 +143,6 @@ static void put_held(struct difference *df, const char *kind, bool is_dir)
 {
 	struct ids was = { NULL, 0 }, is = { NULL, 0 }, came = { NULL, 0 }, went = { NULL, 0 };
 	size_t before = held_by(df->before, kind, &was), now = held_by(df->now, kind, &is), more = now > before ? now - before : now;
-	char count[UNITS_TEXT_MAX];
 	struct strbuf text;
 
 	strbuf_init(&text);
@@ -152,13 +151,13 @@ static void put_held(struct difference *df, const char *kind, bool is_dir)
 	ids_put(&text, &came, IDS_MAX);
 	if (came.n > 0)
 		put_line(df, "%sbroker%s %s %s %s: %s replica%s will wait", is_dir ? "a log dir of " : "", came.n == 1 ? "" : "s", text.s, is_dir || came.n == 1 ? "is" : "are",
-			 is_dir ? "offline" : "down", units_count(count, (int64_t)more), more == 1 ? "" : "s");
+			 is_dir ? "offline" : "down", UNITS_COUNT((int64_t)more), more == 1 ? "" : "s");
 	strbuf_clear(&text);
 	ids_put(&text, &went, IDS_MAX);
 	if (went.n > 0)
 		put_line(df, "the deletion no longer waits for %sbroker%s %s", is_dir ? "a log dir of " : "", went.n == 1 ? "" : "s", text.s);
 	if (came.n + went.n == 0 && before != now)
-		put_line(df, "%s replica%s will wait for %s (before: %zu)", units_count(count, (int64_t)now), now == 1 ? "" : "s",
+		put_line(df, "%s replica%s will wait for %s (before: %zu)", UNITS_COUNT((int64_t)now), now == 1 ? "" : "s",
 			 is_dir ? "offline log dirs" : "brokers that are down", before);
 	strbuf_fini(&text);
 	ids_fini(&was);
@@ -184,7 +183,6 @@ typedef bool told_fn(const struct difference *df, const struct finding *fi);
 
 static void put_topics(struct difference *df, const struct findings *in, told_fn *is_told, const char *kind, const char *one, const char *more)
 {
-	char count[UNITS_TEXT_MAX];
 	struct strbuf names;
 	size_t n = 0;
 
@@ -198,7 +196,7 @@ static void put_topics(struct difference *df, const struct findings *in, told_fn
 	if (n == 1)
 		put_line(df, "%s %s", names.s, one);
 	else if (n > 1)
-		put_line(df, "%s topics %s: %s%s", units_count(count, (int64_t)n), more, names.s, n > NAMED_MAX ? " and others" : "");
+		put_line(df, "%s topics %s: %s%s", UNITS_COUNT((int64_t)n), more, names.s, n > NAMED_MAX ? " and others" : "");
 	strbuf_fini(&names);
 }
 

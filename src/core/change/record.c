@@ -274,7 +274,7 @@ static json_t *put_members(json_t *obj, const void *base, const struct record_me
 json_t *record_json(const struct record *re)
 {
 	json_t *obj = json_object(), *items = json_array(), *findings = json_array();
-	char id[RECORD_ID_MAX], at[UNITS_TEXT_MAX];
+	char id[RECORD_ID_MAX];
 
 	for (size_t i = 0; record_fields[i] != NULL; i++) /* fixes the order */
 		json_put(obj, record_fields[i], json_null());
@@ -288,7 +288,7 @@ json_t *record_json(const struct record *re)
 		json_push(findings, put_members(json_object(), &re->findings[i], finding_members));
 	json_put(obj, "v", json_integer(re->is_format_2 ? 2 : 1));
 	json_put(obj, "id", json_text(record_id_text(id, re->id)));
-	json_put(obj, "at", json_text(units_rfc3339(at, re->at)));
+	json_put(obj, "at", json_text(UNITS_RFC3339(re->at)));
 	json_put(obj, "phase", json_text(record_phase_name(re->phase)));
 	json_put(obj, "user", put_members(json_object(), &re->who, user_members));
 	json_put(obj, "items", items);

@@ -133,7 +133,6 @@ const char *appraisal_groups_question(size_t n)
 const char *appraisal_groups_found(struct arena *ar, const struct appraisal *ap, size_t n)
 {
 	enum { NAMED_MAX = 8 };
-	char more[UNITS_TEXT_MAX];
 	const char *names;
 
 	if (ap->n_groups == 0)
@@ -143,14 +142,12 @@ const char *appraisal_groups_found(struct arena *ar, const struct appraisal *ap,
 		names = arena_printf(ar, "%s, %s", names, ap->groups[i]);
 	if (ap->n_groups > NAMED_MAX)
 		names = arena_printf(ar, "%s and %s more", names,
-			units_count(more, (int64_t)(ap->n_groups - NAMED_MAX)));
+			UNITS_COUNT((int64_t)(ap->n_groups - NAMED_MAX)));
 	return arena_printf(ar, "Consumer groups with offsets on %s: %s.", these(n), names);
 }
 
 const char *appraisal_groups_unknown(struct arena *ar, const struct appraisal *ap, size_t n)
 {
-	char seen[UNITS_TEXT_MAX], total[UNITS_TEXT_MAX];
-
 	if (!ap->groups_known)
 		return cannot_tell(ar, appraisal_groups_question(n), ap->why_groups);
 	if (ap->groups_seen == ap->groups_total && ap->why_groups == NULL)
@@ -162,7 +159,7 @@ const char *appraisal_groups_unknown(struct arena *ar, const struct appraisal *a
 			ap->why_groups, these(n));
 	return arena_printf(ar,
 		"Checked %s of %s consumer groups. Others may have offsets on %s, too%s.",
-		units_count(seen, (int64_t)ap->groups_seen),
-		units_count(total, (int64_t)ap->groups_total), these(n),
+		UNITS_COUNT((int64_t)ap->groups_seen),
+		UNITS_COUNT((int64_t)ap->groups_total), these(n),
 		ap->why_groups ? arena_printf(ar, " (%s)", ap->why_groups) : "");
 }

@@ -369,11 +369,10 @@ bool cluster_confirms_age(const struct cluster *cl, wall_ms at, dur_ms age)
 const char *cluster_clock_text(const struct cluster *cl, char out[CLOCK_TEXT_MAX])
 {
 	dur_ms by = cl->zk.clock_ahead < 0 ? -cl->zk.clock_ahead : cl->zk.clock_ahead;
-	char text[UNITS_TEXT_MAX];
 
 	if (by == 0)
 		return "";
-	str_printf(out, CLOCK_TEXT_MAX, "This host's clock is %s %s ZooKeeper's.", units_age(text, by + 5000), cl->zk.clock_ahead > 0 ? "ahead of" : "behind");
+	str_printf(out, CLOCK_TEXT_MAX, "This host's clock is %s %s ZooKeeper's.", UNITS_AGE(by + 5000), cl->zk.clock_ahead > 0 ? "ahead of" : "behind");
 	return out;
 }
 

@@ -138,13 +138,12 @@ void goal_reserve_room(struct disk *disk, int64_t bytes)
 void goal_report_no_room(struct goal_context *gc, const struct plan_entry *entry,
 	const struct replica *re, const char *what)
 {
-	char size[UNITS_TEXT_MAX];
 	bool is_sized = plan_partition_bytes(gc->cl, re->part->tp, re->part->pt) >= 0;
 
 	plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
 		"Can't place %s (%s): every log dir that could take it would be more than %d %% "
 		"full. Free disk space or add capacity, then plan again.",
-		what, is_sized ? units_bytes(size, re->part->bytes) : "size unknown",
+		what, is_sized ? UNITS_BYTES(re->part->bytes) : "size unknown",
 		plan_fill_percent(gc->fa))
 		->brief = "no room";
 }

@@ -183,14 +183,14 @@ static bool free_more(struct freeing *fr)
 static void free_bytes(struct freeing *fr)
 {
 	const struct goal *goal = fr->gc->goal;
-	char wanted[UNITS_TEXT_MAX], possible[UNITS_TEXT_MAX];
+	char wanted[UNITS_TEXT_MAX];
 
 	units_bytes(wanted, goal->bytes);
 	if (goal->bytes > fr->movable) {
 		plan_report(fr->gc->plan, NULL, SEVERITY_ERROR, "cannot-free",
 			"Can't free %s: the replicas in %s that may move have only %s. Give a "
 			"smaller size, or \"all\".",
-			wanted, goal->dir, units_bytes(possible, fr->movable))
+			wanted, goal->dir, UNITS_BYTES(fr->movable))
 			->broker = goal->brokers.v[0];
 		return;
 	}
@@ -205,7 +205,7 @@ static void free_bytes(struct freeing *fr)
 			"Can't free %s: kafops found a place for only %s. The other log dirs and "
 			"brokers would be more than %d %% full, have these partitions already, or "
 			"may not receive replicas.%s Give a smaller size, or add capacity.",
-			wanted, units_bytes(possible, fr->freed), plan_fill_percent(fr->gc->fa),
+			wanted, UNITS_BYTES(fr->freed), plan_fill_percent(fr->gc->fa),
 			fr->has_evicted ? " Replicas on cordoned brokers must move too." : "")
 			->broker = goal->brokers.v[0];
 }

@@ -63,11 +63,9 @@ static void add(struct survey *su, enum health_kind kind, size_t count, const ch
 static void add_counted(
 	struct survey *su, enum health_kind kind, size_t count, const char *one, const char *many)
 {
-	char number[UNITS_TEXT_MAX];
-
 	if (count > 0)
 		add(su, kind, count,
-			arena_printf(su->ar, "%s %s", units_count(number, (int64_t)count),
+			arena_printf(su->ar, "%s %s", UNITS_COUNT((int64_t)count),
 				count == 1 ? one : many));
 }
 

@@ -100,9 +100,7 @@ static struct stuck stuck_of(const struct cluster *cl)
 /* "12 partitions have no leader although an in-sync replica is up, for example pay 0." */
 static void put_stuck(struct strbuf *sb, const struct stuck *st)
 {
-	char count[UNITS_TEXT_MAX];
-
-	strbuf_printf(sb, "%s partition%s no leader although an in-sync replica is up%s%s %d.", units_count(count, (int64_t)st->n),
+	strbuf_printf(sb, "%s partition%s no leader although an in-sync replica is up%s%s %d.", UNITS_COUNT((int64_t)st->n),
 		st->n == 1 ? " has" : "s have", st->n == 1 ? ": " : ", for example ", st->topic->name, st->partition->id);
 }
 

@@ -143,8 +143,6 @@ static void put_plan(const struct joined *jo, struct strbuf *sb)
 
 static void put_value(const struct problem_list *tl, const struct joined *jo, const char *name, size_t n, struct strbuf *sb)
 {
-	char count[UNITS_TEXT_MAX];
-
 	if (strncmp(name, "topic", n) == 0)
 		put_name(sb, jo->topic, "TOPIC");
 	else if (strncmp(name, "place", n) == 0)
@@ -162,7 +160,7 @@ static void put_value(const struct problem_list *tl, const struct joined *jo, co
 	else if (strncmp(name, "zk", n) == 0)
 		strbuf_put(sb, tl->zk);
 	else
-		strbuf_put(sb, units_count(count, (int64_t)jo->n_own));
+		strbuf_put(sb, UNITS_COUNT((int64_t)jo->n_own));
 }
 
 /* Braces in a template are placeholders where a small letter follows; JSON has none there. */
@@ -241,7 +239,6 @@ static void put_short(struct strbuf *sb, const struct joined *jo, const struct f
 static const char *subject_of(struct problem_list *tl, const struct joined *jo)
 {
 	enum { NAMED = 2 };
-	char count[UNITS_TEXT_MAX];
 	struct strbuf sb;
 
 	if (jo->n_own == 1)
@@ -252,7 +249,7 @@ static const char *subject_of(struct problem_list *tl, const struct joined *jo)
 		put_short(&sb, jo, jo->v[i]);
 	}
 	if (jo->n_own > NAMED)
-		strbuf_printf(&sb, " and %s more", units_count(count, (int64_t)(jo->n_own - NAMED)));
+		strbuf_printf(&sb, " and %s more", UNITS_COUNT((int64_t)(jo->n_own - NAMED)));
 	if (jo->broker != BROKER_NONE)
 		strbuf_printf(&sb, " on broker %d", jo->broker);
 	return strbuf_to_arena(&sb, tl->text);

@@ -127,13 +127,12 @@ static bool is_loss(const struct lost *ls, const struct cluster *cl)
 static char *describe_loss(const struct lost *ls)
 {
 	size_t n = map_count(ls->names);
-	char count[UNITS_TEXT_MAX], size[UNITS_TEXT_MAX];
 	struct strbuf text;
 
 	strbuf_init(&text);
-	strbuf_printf(&text, "%s %s ", units_count(count, (int64_t)n), n == 1 ? "topic is" : "topics are");
+	strbuf_printf(&text, "%s %s ", UNITS_COUNT((int64_t)n), n == 1 ? "topic is" : "topics are");
 	if (ls->n_brokers > 0)
-		strbuf_printf(&text, "on the disks of %zu broker%s (%s)", ls->n_brokers, ls->n_brokers == 1 ? "" : "s", units_bytes(size, ls->size_bytes));
+		strbuf_printf(&text, "on the disks of %zu broker%s (%s)", ls->n_brokers, ls->n_brokers == 1 ? "" : "s", UNITS_BYTES(ls->size_bytes));
 	else
 		strbuf_put(&text, "still listed by brokers");
 	strbuf_printf(&text, ", but not in ZooKeeper: %s%s%s. ", ls->first.s, n > LOST_NAMED ? " and others" : "",

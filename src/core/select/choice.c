@@ -162,7 +162,6 @@ void choice_tally_strike(struct choice_tally *tally, enum choice_why why, const 
 void choice_tally_text(const struct choice_tally *tally, struct strbuf *out)
 {
 	const char *before = "D skips ";
-	char count[UNITS_TEXT_MAX];
 
 	for (int why = CHOICE_OK + 1; why < CHOICE_WHYS; why++) {
 		size_t n = tally->n_struck[why];
@@ -171,7 +170,7 @@ void choice_tally_text(const struct choice_tally *tally, struct strbuf *out)
 			continue;
 		if (why == CHOICE_UNREAD)
 			before = *before == ',' ? "; not selected: " : "not selected: ";
-		strbuf_printf(out, "%s%s %s (", before, units_count(count, (int64_t)n), choice_why_word((enum choice_why)why));
+		strbuf_printf(out, "%s%s %s (", before, UNITS_COUNT((int64_t)n), choice_why_word((enum choice_why)why));
 		for (size_t i = 0; i < n && i < CHOICE_NAMES_SHOWN; i++)
 			strbuf_printf(out, "%s%s", i > 0 ? ", " : "", tally->struck[why][i]);
 		strbuf_put(out, n > CHOICE_NAMES_SHOWN ? ", ...)" : ")");

@@ -18,7 +18,6 @@ static const char cluster_words[] = "# cluster ";
 void choice_put_text(const struct choice *ch, const struct cluster *cl, const char *profile, wall_ms now, struct strbuf *out,
 	size_t *n_left_out)
 {
-	char at[UNITS_TEXT_MAX];
 	size_t n;
 	struct choice_mark *list = choice_list(ch, &n);
 
@@ -27,7 +26,7 @@ void choice_put_text(const struct choice *ch, const struct cluster *cl, const ch
 	strbuf_printf(out, "%s%s\n", cluster_words, cl->cluster_id != NULL && topic_name_is_legal(cl->cluster_id) ? cl->cluster_id : "?");
 	if (profile != NULL)
 		strbuf_printf(out, "# profile %s\n", profile);
-	strbuf_printf(out, "# saved %s\n", units_rfc3339(at, now));
+	strbuf_printf(out, "# saved %s\n", UNITS_RFC3339(now));
 	for (size_t i = 0; i < n; i++) {
 		if (topic_name_is_legal(list[i].name))
 			strbuf_printf(out, "%s\n", list[i].name);

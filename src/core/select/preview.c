@@ -208,7 +208,6 @@ size_t preview_part_meant(const struct cluster *cl, const char *prepared, bool *
 
 static void hint_part(const struct previewer *pv, const char *prepared, struct strbuf *out)
 {
-	char count[UNITS_TEXT_MAX];
 	struct strbuf meant;
 	bool at_start;
 	size_t n;
@@ -216,7 +215,7 @@ static void hint_part(const struct previewer *pv, const char *prepared, struct s
 	strbuf_init(&meant);
 	n = preview_part_meant(pv->cl, prepared, &at_start, &meant);
 	if (n > 0)
-		strbuf_printf(out, "The whole name must match. %s %s: type %s", units_count(count, (int64_t)n),
+		strbuf_printf(out, "The whole name must match. %s %s: type %s", UNITS_COUNT((int64_t)n),
 			      at_start ? n == 1 ? "name starts with this" : "names start with this" : n == 1 ? "name contains this" : "names contain this", meant.s);
 	strbuf_fini(&meant);
 }
@@ -247,14 +246,13 @@ static size_t count_taken(struct previewer *pv, const char *typed, bool (*is_lat
 
 static void hint_star(struct previewer *pv, const char *prepared, bool (*is_late)(void *ctx), void *ctx, struct preview *out)
 {
-	char count[UNITS_TEXT_MAX];
 	struct strbuf meant;
 	size_t n;
 
 	strbuf_init(&meant);
 	n = pattern_star_meant(prepared, &meant) ? count_taken(pv, meant.s, is_late, ctx) : 0;
 	if (n > 0 && !str_printf(out->hint, sizeof(out->hint), "`*` repeats the character before it. Any text is `.*`: `%s` matches %s", meant.s,
-				 units_count(count, (int64_t)n)))
+				 UNITS_COUNT((int64_t)n)))
 		out->hint[0] = '\0';
 	strbuf_fini(&meant);
 }

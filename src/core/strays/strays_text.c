@@ -19,11 +19,9 @@ const char *stray_cause_name(enum stray_cause cause)
 
 static const char *copies_text(struct arena *ar, const struct stray_place *place)
 {
-	char count[UNITS_TEXT_MAX], size[UNITS_TEXT_MAX];
-
-	return arena_printf(ar, "%s %s (%s)", units_count(count, (int64_t)place->n),
+	return arena_printf(ar, "%s %s (%s)", UNITS_COUNT((int64_t)place->n),
 		place->n == 1 ? "copy" : "copies",
-		place->bytes < 0 ? "size unknown" : units_bytes(size, place->bytes));
+		place->bytes < 0 ? "size unknown" : UNITS_BYTES(place->bytes));
 }
 
 const char *stray_place_text(struct arena *ar, const struct stray_place *place)

@@ -31,14 +31,13 @@ const char *throttle_rate_text(int64_t rate, struct arena *ar)
 const char *throttle_limit_text(const struct throttle *to, struct arena *ar)
 {
 	int64_t rate = throttle_rate(to);
-	char text[UNITS_TEXT_MAX];
 	struct throttle_list list;
 	const char *limit = "all";
 
 	if (rate == INT64_MAX)
 		return "unlimited";
 	if (rate >= 0)
-		return arena_printf(ar, "%s/s", units_bytes(text, rate));
+		return arena_printf(ar, "%s/s", UNITS_BYTES(rate));
 	if (!to->topic || !throttle_list_parse(to->value, &list))
 		return to->value;
 	if (!list.is_all)
@@ -68,7 +67,6 @@ const char *throttle_advice(const struct cluster *cl, const struct policy *po,
 	const struct throttle *to, wall_ms now, struct arena *ar)
 {
 	bool is_one = to->n_serves == 1;
-	char text[UNITS_TEXT_MAX];
 
 	/* Runs throttle no leaders. */
 	if (to->run != NULL && to->setting != THROTTLE_LEADER_RATE &&
@@ -83,7 +81,7 @@ const char *throttle_advice(const struct cluster *cl, const struct policy *po,
 			       "only this one:";
 		return arena_printf(ar,
 			"Looks leftover, but was set %s ago: a move may still start. To remove it:",
-			units_dur(text, age_of(cl, to, now)));
+			UNITS_DUR(age_of(cl, to, now)));
 	case THROTTLE_UNUSED:
 		if (to->topic)
 			return "Not leftover: moves don't throttle all replicas. If unintended, "
@@ -92,8 +90,8 @@ const char *throttle_advice(const struct cluster *cl, const struct policy *po,
 	case THROTTLE_SERVES:
 		return arena_printf(ar,
 			"%s running %s it. To remove it and let %s run at full speed:",
-			units_count(text, (int64_t)to->n_serves),
-			is_one ? "move uses" : "moves use", is_one ? "it" : "them");
+			UNITS_COUNT((int64_t)to->n_serves), is_one ? "move uses" : "moves use",
+			is_one ? "it" : "them");
 	case THROTTLE_BESIDE:
 		return "Set together with a throttle that running moves use. To remove it:";
 	case THROTTLE_EMPTY:

@@ -141,7 +141,6 @@ static dur_ms time_of(struct trace_writer *tw, const struct event *ev)
 struct trace_writer *trace_create(const char *path, const char *zookeeper, wall_ms started_at, struct err *err)
 {
 	struct trace_writer *tw;
-	char at[UNITS_TEXT_MAX];
 	json_t *obj;
 	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 
@@ -158,7 +157,7 @@ struct trace_writer *trace_create(const char *path, const char *zookeeper, wall_
 	obj = json_object();
 	json_put(obj, "kafops_trace", json_integer(TRACE_VERSION));
 	json_put(obj, "program", json_text(PACKAGE_STRING));
-	json_put(obj, "started_at", json_text(units_rfc3339(at, started_at)));
+	json_put(obj, "started_at", json_text(UNITS_RFC3339(started_at)));
 	json_put(obj, "zookeeper", json_text(zookeeper));
 	if (!write_line(tw, obj, err)) {
 		unlink(path); /* ours: it was not there before */

@@ -160,7 +160,6 @@ static enum unanswered_verdict judge(const struct unanswered_note *note,
 	size_t n_open = 0, n_at_broker = count_at(note, broker);
 	bool has_changed = true;
 	dur_ms newest = -1, oldest = 0;
-	char since[UNITS_TEXT_MAX];
 
 	for (const struct unanswered_entry *entry = note->v; entry < note->v + note->n; entry++) {
 		if (entry->is_excused)
@@ -178,7 +177,7 @@ static enum unanswered_verdict judge(const struct unanswered_note *note,
 	err_set(err, ERR_TIMEOUT,
 		"not queried, because a request that needs ZooKeeper has had no answer for %s, "
 		"and more would block the brokers. If ZooKeeper works again, remove %s",
-		units_dur(since, oldest), note->path);
+		UNITS_DUR(oldest), note->path);
 	return UNANSWERED_OVERDUE;
 }
 

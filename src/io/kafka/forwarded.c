@@ -132,14 +132,14 @@ static void connect_broker(struct forwarded *fw)
 
 static void lose_connection(struct forwarded *fw, const struct err *err)
 {
-	char why[ERR_TEXT_MAX], within[UNITS_TEXT_MAX];
+	char why[ERR_TEXT_MAX];
 	bool was_waiting = fw->sent && err->code == ERR_TIMEOUT;
 
 	klinks_take_failure(fw->kc, fw->conn, err);
 	kconn_free(&fw->conn);
 	fw->n_failures++;
 	str_printf(why, sizeof(why), "no answer from the controllers within %s",
-		units_limit(within, deadline(fw)));
+		UNITS_LIMIT(deadline(fw)));
 	fail(fw, fw->due | fw->sent, DOUBT_CONTROLLER, was_waiting ? why : err->text);
 }
 

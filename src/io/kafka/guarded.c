@@ -261,13 +261,13 @@ static void report_overdue(struct guarded *guard)
 {
 	struct kclient *kc = guard->kc;
 	unsigned held = schedule_overdue(kc->polls);
-	char why[ERR_TEXT_MAX], within[UNITS_TEXT_MAX];
+	char why[ERR_TEXT_MAX];
 
 	str_printf(why, sizeof(why),
 		"broker %d hasn't answered %s within %s. The broker needs ZooKeeper for that, so "
 		"ZooKeeper may be down",
 		(int)guard->request.broker, wire_api_get(poll_types[guard->kind]->api)->name,
-		units_limit(within, kc->times.overdue));
+		UNITS_LIMIT(kc->times.overdue));
 	for (enum poll_kind kind = 0; kind < POLL_KINDS; kind++)
 		if (held >> kind & 1)
 			report(guard, kind, DOUBT_ZOOKEEPER, why);

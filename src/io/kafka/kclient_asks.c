@@ -212,7 +212,6 @@ mono_ms kasks_silent_at(const struct klink *ln)
 void kasks_note_silence(struct klink *ln)
 {
 	mono_ms at = kasks_silent_at(ln), now = ln->kc->now;
-	char within[UNITS_TEXT_MAX];
 	const struct kask *as;
 
 	if (!at.ms || now.ms < at.ms)
@@ -227,8 +226,8 @@ void kasks_note_silence(struct klink *ln)
 	ln->is_err_own = false;
 	err_set(&ln->err, ERR_TIMEOUT, "no answer to %s within %s",
 		wire_api_get(poll_types[as->kind]->api)->name,
-		silence_limit(ln, as) < 1000 ? units_limit(within, silence_limit(ln, as))
-					     : units_dur(within, silence_limit(ln, as)));
+		silence_limit(ln, as) < 1000 ? UNITS_LIMIT(silence_limit(ln, as))
+					     : UNITS_DUR(silence_limit(ln, as)));
 	log_put(LOG_WARN, "kclient", "%s: %s", kconn_name(ln->conn), ln->err.text);
 	ln->is_silent = true;
 	schedule_silent(ln->kc->polls, ln->id, true, now);

@@ -100,7 +100,6 @@ bool klogin_refused(struct klink *ln)
 {
 	struct kclient *kc = ln->kc;
 	bool is_for_all = !is_any_up(kc, ln) || !kc->is_login_proven;
-	char text[UNITS_TEXT_MAX];
 	struct err said = ln->err;
 	dur_ms wait;
 
@@ -113,7 +112,7 @@ bool klogin_refused(struct klink *ln)
 	if (!kc->opt.once) {
 		err_init(&ln->err);
 		err_because(&ln->err, said.code, said.causes | BECAUSE_LOGIN_PAUSED,
-			"%s. Next login in %s; :reconnect tries now", said.text, units_dur(text, wait));
+			"%s. Next login in %s; :reconnect tries now", said.text, UNITS_DUR(wait));
 	}
 	return is_for_all;
 }

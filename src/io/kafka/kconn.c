@@ -83,12 +83,10 @@ bool kconn_closed(struct kconn *kc)
 
 static bool fail_late(struct kconn *kc, const struct flight *fl)
 {
-	char within[UNITS_TEXT_MAX];
-
 	if (net_is_tunnel_silent(kc->net))
 		return net_tunnel_late(kc->net, fl->limit_ms, &kc->err);
 	return err_because(&kc->err, ERR_TIMEOUT, BECAUSE_TIME_LIMIT, "timed out: no answer to %s within %s", wire_api_get(fl->api)->name,
-		       units_limit(within, fl->limit_ms));
+		       UNITS_LIMIT(fl->limit_ms));
 }
 
 /* ---- the opening ------------------------------------------------------------------------ */

@@ -508,11 +508,9 @@ const char *net_other_end(const struct net *nt)
 
 bool net_tunnel_late(struct net *nt, dur_ms limit_ms, struct err *err)
 {
-	char within[UNITS_TEXT_MAX];
-
 	nt->step = STEP_TCP;
 	return err_because(err, ERR_TIMEOUT, BECAUSE_TIME_LIMIT, "timed out: no answer through the tunnel within %s. Check that its far end reaches the broker, "
-		       "then the client settings", units_limit(within, limit_ms));
+		       "then the client settings", UNITS_LIMIT(limit_ms));
 }
 
 const char *net_name(const struct net *nt)

@@ -98,13 +98,12 @@ bool rdk_offsets_have_any(const struct rdk *rd)
 /* Why the answer is incomplete, as a phrase. */
 static char *why_unknown(const struct rdk *rd, bool is_answered)
 {
-	char n[UNITS_TEXT_MAX];
 	struct strbuf text;
 
 	if (!is_answered)
 		return mem_strdup(rd->offsets.code != ERR_NONE ? rd->offsets.text : "the brokers didn't answer in time");
 	strbuf_init(&text);
-	strbuf_printf(&text, "%s partition%s no leader", units_count(n, (int64_t)rd->n_leaderless), rd->n_leaderless == 1 ? " has" : "s have");
+	strbuf_printf(&text, "%s partition%s no leader", UNITS_COUNT((int64_t)rd->n_leaderless), rd->n_leaderless == 1 ? " has" : "s have");
 	return strbuf_take(&text);
 }
 

@@ -209,7 +209,6 @@ static bool fail_transfer(const struct http_transfer *transfer, CURLcode code, s
 	bool is_late = code == CURLE_OPERATION_TIMEDOUT || code == CURLE_ABORTED_BY_CALLBACK;
 	bool wants_certificate =
 		strstr(transfer->detail, "alert") && strstr(transfer->detail, "certificate");
-	char limit[UNITS_TEXT_MAX];
 
 	if (code == CURLE_WRITE_ERROR)
 		return err_set(err, ERR_LIMIT, "the answer has more than %d KiB. Check the URL",
@@ -218,10 +217,10 @@ static bool fail_transfer(const struct http_transfer *transfer, CURLcode code, s
 		fail_certificate(transfer, err);
 	else if (is_late && transfer->connected_at.ms != 0)
 		err_set(err, ERR_TIMEOUT, "no answer within %s (%s)",
-			units_limit(limit, bounded(server->read_ms)), server->names->read);
+			UNITS_LIMIT(bounded(server->read_ms)), server->names->read);
 	else if (is_late)
 		err_set(err, ERR_TIMEOUT, "no connection within %s (%s)",
-			units_limit(limit, bounded(server->connect_ms)), server->names->connect);
+			UNITS_LIMIT(bounded(server->connect_ms)), server->names->connect);
 	else if (wants_certificate && !server->names->keystore)
 		err_set(err, ERR_REFUSED,
 			"it requires a client certificate, and this login handler has no option "

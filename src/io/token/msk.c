@@ -59,11 +59,9 @@ static bool read_end(const char *text, wall_ms now, wall_ms *out)
 
 static bool check_end(wall_ms end, wall_ms now, const char *advice, struct err *err)
 {
-	char when[UNITS_TEXT_MAX];
-
 	return end.ms == 0 || end.ms - now.ms >= LEFT_MIN_MS ||
 		err_set(err, ERR_REFUSED, "the AWS credentials %s at %s. %s",
-			end.ms > now.ms ? "expire" : "expired", units_rfc3339(when, end), advice);
+			end.ms > now.ms ? "expire" : "expired", UNITS_RFC3339(end), advice);
 }
 
 static bool from_environment(wall_ms now, struct msk_credentials *out, struct err *err)

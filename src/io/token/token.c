@@ -82,13 +82,12 @@ static void set_end(wall_ms end)
 static bool check_life(const struct token *token, wall_ms now, struct err *err)
 {
 	dur_ms left = token->end.ms - now.ms;
-	char ago[UNITS_TEXT_MAX];
 
 	if (token->end.ms == 0 || left >= LIFE_MIN_MS)
 		return true;
 	return err_set(err, ERR_FORMAT,
 		"the token %s%s%s. Either it is old, or this machine's clock is ahead",
-		left > 0 ? "is about to expire" : "expired ", left > 0 ? "" : units_age(ago, -left),
+		left > 0 ? "is about to expire" : "expired ", left > 0 ? "" : UNITS_AGE(-left),
 		left > 0 ? "" : " ago");
 }
 

@@ -297,7 +297,6 @@ static void describe(struct view *view)
 {
 	const struct cluster *cl = view->cl;
 	size_t up = cluster_brokers_up(cl);
-	char text[UNITS_TEXT_MAX];
 
 	if (view->qu.n_words > 0)
 		view_title(view, "%s of ", view_shown(view));
@@ -312,7 +311,7 @@ static void describe(struct view *view)
 		view_title(view, "; controller %d", cl->controller.broker);
 		if (cl->zk.controller_since.ms)
 			view_title(view, " for %s",
-				units_dur(text, view->now.ms - cl->zk.controller_since.ms));
+				UNITS_DUR(view->now.ms - cl->zk.controller_since.ms));
 	} else if (cl->controller_fact.know == KNOW_ABSENT) {
 		view_title(view, "; no controller");
 		view_title_style(view, CELL_WRONG);

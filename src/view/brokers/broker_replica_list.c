@@ -190,14 +190,13 @@ static void head_waiting(struct view *view, int32_t id)
 static void head_counts(struct view *view, const struct broker *br, const char *replicas)
 {
 	bool has_states = cluster_counts_are_whole(view->cl), is_filtered = view->qu.n_words > 0;
-	char text[UNITS_TEXT_MAX];
 
 	view_line(view, br->under_followers > 0 ? CELL_DEGRADED : CELL_NORMAL, "%s%s%s%s, %s",
 		is_filtered ? view_shown(view) : "", is_filtered ? " of " : "", replicas,
 		view_undecided(view), view_so_far(view, br->leaders, has_states, "leader"));
 	if (br->under_followers > 0)
 		view_append(view, ", %s out of sync",
-			units_count_so_far(text, br->under_followers, has_states));
+			UNITS_COUNT_SO_FAR(br->under_followers, has_states));
 }
 
 /* "1.8 TiB in 3 log dirs, 1 offline" */
@@ -205,14 +204,13 @@ static void head_disks(struct view *view, const struct broker *br)
 {
 	const char *why = broker_disks_why(view->cl, br, view->page.text);
 	enum cell_style plain = why ? CELL_DIM : CELL_NORMAL;
-	char text[UNITS_TEXT_MAX];
 
 	if (br->disks) {
 		size_t offline = disks_offline(br->disks);
 		size_t unlisted = unlisted_last_seen(view->cl, br, NULL);
 
 		view_line(view, offline > 0 ? CELL_WRONG : plain, "%s in %s",
-			units_bytes(text, disks_size(br->disks)),
+			UNITS_BYTES(disks_size(br->disks)),
 			view_counted(view, br->disks->n_dirs, "log dir"));
 		if (offline > 0)
 			view_append(view, ", %zu offline", offline);
@@ -223,7 +221,7 @@ static void head_disks(struct view *view, const struct broker *br)
 		}
 		if (why)
 			view_append(view, "; last known data, as of %s: %s",
-				units_moment(text, br->disks_seen, view->now), why);
+				UNITS_MOMENT(br->disks_seen, view->now), why);
 	} else if (why && br->disks_fact.know == KNOW_UNREADABLE) {
 		view_line(view, CELL_DIM, "log dirs unknown: %s", why);
 	}

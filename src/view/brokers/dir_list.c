@@ -218,16 +218,15 @@ static size_t host_width(const struct item *it)
 static struct value get_why(const struct item *it)
 {
 	const char *why = broker_disks_why(it->cl, it->br, it->ar);
-	char when[UNITS_TEXT_MAX];
 
 	/* The head has a refusal once. */
 	if (why && str_same(why, poll_refusal(it->cl, POLL_DISKS)))
-		why = it->dir ? item_printf(it, "as of %s",
-					units_moment(when, it->br->disks_seen, it->now))
-			      : NULL;
+		why = it->dir
+			? item_printf(it, "as of %s", UNITS_MOMENT(it->br->disks_seen, it->now))
+			: NULL;
 	else if (why && is_old(it).n)
 		why = item_printf(
-			it, "%s; as of %s", why, units_moment(when, it->br->disks_seen, it->now));
+			it, "%s; as of %s", why, UNITS_MOMENT(it->br->disks_seen, it->now));
 	else if (!why && it->dir && it->dir->error && !disk_dir_is_offline(it->dir))
 		why = item_printf(it, "Kafka error %d", it->dir->error);
 	else if (!why && unlisted_in(it) > 0)

@@ -287,13 +287,12 @@ static void style(const struct item *it, struct row *row)
 static void head_content(struct view *view, const struct broker *br, const struct disk_dir *dir)
 {
 	size_t unlisted = unlisted_last_seen(view->cl, br, dir->path);
-	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
 
 	view_line(view, CELL_NORMAL, "%s", "");
 	if (view->qu.n_words > 0)
 		view_append(view, "%s of %s shown%s; ", view_shown(view),
 			view_count(view, view->n_all), view_undecided(view));
-	view_append(view, "%s in %s", units_bytes(a, dir->size_bytes),
+	view_append(view, "%s in %s", UNITS_BYTES(dir->size_bytes),
 		view_counted(view, dir->n_replicas, "replica"));
 	if (dir->n_future > 0)
 		view_append(view, ", %s future", view_count(view, dir->n_future));
@@ -305,7 +304,7 @@ static void head_content(struct view *view, const struct broker *br, const struc
 	}
 	if (disk_dir_used(dir) >= 0)
 		view_append(view, "; the disk is %d%% full, %s of %s free", disk_dir_used(dir) / 10,
-			units_bytes(a, dir->usable_bytes), units_bytes(b, dir->total_bytes));
+			UNITS_BYTES(dir->usable_bytes), UNITS_BYTES(dir->total_bytes));
 }
 
 static void describe(struct view *view)
@@ -316,7 +315,6 @@ static void describe(struct view *view)
 	const struct disk_dir *dir = opened->dir;
 	const char *address = br ? broker_address_text(br, view->page.text) : NULL;
 	const char *why = br ? broker_disks_why(view->cl, br, view->page.text) : NULL;
-	char when[UNITS_TEXT_MAX];
 
 	view_title(view, "broker %d   %s", id, opened->path[0] ? opened->path : "log dirs unknown");
 	if (dir || opened->path[0])
@@ -333,7 +331,7 @@ static void describe(struct view *view)
 		head_content(view, br, dir);
 	if (why && br->disks)
 		view_line(view, CELL_DIM, "last known data, as of %s: %s",
-			units_moment(when, br->disks_seen, view->now), why);
+			UNITS_MOMENT(br->disks_seen, view->now), why);
 	else if (why)
 		view_line(view, CELL_DIM, "%s", why);
 

@@ -10,11 +10,9 @@
 
 static void put_active(const struct appraisal *ap, struct strbuf *out)
 {
-	char more[UNITS_TEXT_MAX];
-
 	strbuf_printf(out, "%s", ap->active[0]);
 	if (ap->n_active > 1)
-		strbuf_printf(out, " and %s more", units_count(more, (int64_t)ap->n_active - 1));
+		strbuf_printf(out, " and %s more", UNITS_COUNT((int64_t)ap->n_active - 1));
 	strbuf_printf(out, " received writes in the last %d s.", APPRAISAL_APART_S);
 }
 

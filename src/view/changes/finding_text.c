@@ -65,8 +65,6 @@ enum { NAME_COLUMNS = 60 };
 /* One name is shown whole; of several, each is short enough to see the others. */
 static void put_names(const struct finding_group *fg, struct strbuf *out)
 {
-	char more[UNITS_TEXT_MAX];
-
 	for (size_t i = 0; i < fg->n_names; i++) {
 		const char *name = fg->names[i], *before = i > 0 ? fg->names[i - 1] : NULL, *after = i + 1 < fg->n_names ? fg->names[i + 1] : NULL;
 
@@ -77,17 +75,16 @@ static void put_names(const struct finding_group *fg, struct strbuf *out)
 			(void)utf8_shorten(out, name, NAME_COLUMNS, utf8_difference(name, before, after), false);
 	}
 	if (fg->n > fg->n_names)
-		strbuf_printf(out, " and %s more", units_count(more, (int64_t)(fg->n - fg->n_names)));
+		strbuf_printf(out, " and %s more", UNITS_COUNT((int64_t)(fg->n - fg->n_names)));
 }
 
 void finding_group_text(const struct finding_group *fg, size_t n_topics, struct strbuf *out)
 {
 	const struct finding *fi = fg->first;
 	bool is_named = fg->n_names > 0 && fg->n != n_topics;
-	char replicas[UNITS_TEXT_MAX];
 
 	if (fg->n > 1 && fi->cause != NULL) {
-		strbuf_printf(out, "%s The deletion will wait for the %s replicas there", fi->cause, units_count(replicas, (int64_t)fg->n_replicas));
+		strbuf_printf(out, "%s The deletion will wait for the %s replicas there", fi->cause, UNITS_COUNT((int64_t)fg->n_replicas));
 		if (is_named) {
 			strbuf_put(out, " (");
 			put_names(fg, out);

@@ -45,15 +45,12 @@ static size_t name_columns(const struct command *cm, size_t most)
 
 static const char *detail_of(struct arena *ar, const struct command_item *it)
 {
-	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX], c[UNITS_TEXT_MAX];
-
 	if (it->detail != NULL)
 		return it->detail;
-	return arena_printf(ar, "%5s partition%s %6s replica%s  %s",
-		units_count(a, it->n_partitions), it->n_partitions == 1 ? " " : "s",
-		units_count(b, it->n_replicas), it->n_replicas == 1 ? " " : "s",
-		it->size_bytes < 0 ? "?"
-				   : units_bytes_so_far(c, it->size_bytes, it->size_is_whole));
+	return arena_printf(ar, "%5s partition%s %6s replica%s  %s", UNITS_COUNT(it->n_partitions),
+		it->n_partitions == 1 ? " " : "s", UNITS_COUNT(it->n_replicas),
+		it->n_replicas == 1 ? " " : "s",
+		it->size_bytes < 0 ? "?" : UNITS_BYTES_SO_FAR(it->size_bytes, it->size_is_whole));
 }
 
 static void put_items(struct confirm_page *cp)
@@ -98,11 +95,10 @@ static const char *share_of(struct arena *ar, uint64_t part, uint64_t all)
 static void put_totals(struct confirm_page *cp)
 {
 	struct command_totals sum = command_totals(cp->cm);
-	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
 	size_t all = cp->fa->cl->n_partitions;
 
 	put(cp, CELL_NORMAL, "%s%s of %s partitions%s, %s.", cp->cm->n_items > 1 ? "Together " : "",
-		units_count(a, (int64_t)sum.partitions), units_count(b, (int64_t)all),
+		UNITS_COUNT((int64_t)sum.partitions), UNITS_COUNT((int64_t)all),
 		share_of(cp->ar, sum.partitions, all), command_size_text(cp->ar, &sum));
 }
 

@@ -29,9 +29,7 @@ static void push_text(struct view *vm, const char *label, const char *s)
 
 static const char *moment(struct view *vm, wall_ms at)
 {
-	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
-
-	return arena_printf(vm->page.text, "%s (%s)", units_moment(a, at, vm->now), units_rfc3339(b, at));
+	return arena_printf(vm->page.text, "%s (%s)", UNITS_MOMENT(at, vm->now), UNITS_RFC3339(at));
 }
 
 static const char *or_unknown(const char *s)

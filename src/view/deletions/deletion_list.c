@@ -396,7 +396,6 @@ static void title(struct view *view)
 {
 	size_t by_state[DELETION_STATES] = { 0 }, queued = 0, replicas = 0, done = 0;
 	size_t more = cluster_unfollowed(view->cl);
-	char text[UNITS_TEXT_MAX];
 	struct strbuf states;
 	bool is_whole = true;
 	int64_t bytes = 0;
@@ -424,7 +423,7 @@ static void title(struct view *view)
 		view_title(view, "; %s of %s replicas left", view_count(view, replicas - done),
 			view_count(view, replicas));
 	if (queued > 0 && (bytes > 0 || is_whole))
-		view_title(view, ", %s", units_bytes_so_far(text, bytes, is_whole));
+		view_title(view, ", %s", UNITS_BYTES_SO_FAR(bytes, is_whole));
 	if (more > 0)
 		view_title(view, "; %s more queued, not shown", view_count(view, more));
 	if (view->n_all > queued)

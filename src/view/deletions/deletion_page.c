@@ -30,16 +30,15 @@ static void put_blocker(struct view *view, const struct deletion *dl,
 	const char *unsure = is_fact || is_certain
 		? ""
 		: arena_printf(ar, " (%s)", deletion_certainty_text(bl->certainty));
-	char ago[UNITS_TEXT_MAX], n[UNITS_TEXT_MAX], all[UNITS_TEXT_MAX];
 	char *text = bl->since.ms ? arena_printf(ar, "%s for %s%s%s.", bl->lasting,
 					    bl->since_exact ? "" : "at least ",
-					    units_dur(ago, view->now.ms - bl->since.ms), unsure)
+					    UNITS_DUR(view->now.ms - bl->since.ms), unsure)
 				  : arena_printf(ar, "%s%s.", bl->text, unsure);
 
 	text[0] = (char)toupper((unsigned char)text[0]);
 	if (bl->n_replicas > 0)
 		text = arena_printf(ar, "%s %s of the %s replicas %s%s waiting for it.", text,
-			units_count(n, bl->n_replicas), units_count(all, (int64_t)dl->n_replicas),
+			UNITS_COUNT(bl->n_replicas), UNITS_COUNT((int64_t)dl->n_replicas),
 			bl->n_replicas == 1 ? "is" : "are", is_fact && !is_certain ? doubt : "");
 	page_text(&view->page, label, text, CELL_WRONG);
 }
@@ -47,7 +46,6 @@ static void put_blocker(struct view *view, const struct deletion *dl,
 /* With the names that the controller's log and metrics use. */
 static const char *ineligible_text(const struct deletion *dl, struct arena *ar)
 {
-	char text[UNITS_TEXT_MAX];
 	int64_t n = 0;
 
 	if (!dl->is_ineligible)
@@ -58,14 +56,13 @@ static const char *ineligible_text(const struct deletion *dl, struct arena *ar)
 		return "The controller probably holds the topic as ineligible for deletion.";
 	if (n == 0)
 		return "The controller holds the topic as ineligible for deletion.";
-	return arena_printf(ar, "%s replica%s went to ReplicaDeletionIneligible.",
-		units_count(text, n), n == 1 ? "" : "s");
+	return arena_printf(ar, "%s replica%s went to ReplicaDeletionIneligible.", UNITS_COUNT(n),
+		n == 1 ? "" : "s");
 }
 
 static void put_why(struct view *view, const struct deletion *dl)
 {
 	struct page *pg = &view->page;
-	char left[UNITS_TEXT_MAX];
 
 	for (size_t i = 0; i < dl->n_blockers; i++)
 		put_blocker(view, dl, &dl->blockers[i], i == 0 ? "WHY" : "");
@@ -75,7 +72,7 @@ static void put_why(struct view *view, const struct deletion *dl)
 	if (dl->space_free_at.ms > view->now.ms)
 		page_text(pg, "NEXT",
 			arena_printf(pg->text, "The disk space is free in %s.",
-				units_dur(left, dl->space_free_at.ms - view->now.ms)),
+				UNITS_DUR(dl->space_free_at.ms - view->now.ms)),
 			CELL_NORMAL);
 	page_text(pg, "DO", deletion_act_text(view->cl, dl, pg->text), CELL_NORMAL);
 }
@@ -185,12 +182,11 @@ static size_t put_attempts(struct view *view, const struct deletion *dl, size_t 
 {
 	struct page *pg = &view->page;
 	int when_width = 8, width = 7;
-	char when[UNITS_TEXT_MAX];
 	size_t to = from > most ? from - most : 0;
 
 	for (size_t i = to; i < from; i++) {
 		int n = (int)strlen(dl->attempts[i].trigger);
-		int k = (int)strlen(units_moment(when, dl->attempts[i].began, view->now));
+		int k = (int)strlen(UNITS_MOMENT(dl->attempts[i].began, view->now));
 
 		width = n > width ? n : width;
 		when_width = k > when_width ? k : when_width;
@@ -201,7 +197,7 @@ static size_t put_attempts(struct view *view, const struct deletion *dl, size_t 
 	for (size_t i = from; i-- > to;) {
 		const struct deletion_attempt *at = &dl->attempts[i];
 		char *text = arena_printf(pg->text, "%-*s  %-*s  %s", when_width,
-			units_moment(when, at->began, view->now), width, at->trigger,
+			UNITS_MOMENT(at->began, view->now), width, at->trigger,
 			at->outcome ? at->outcome : "in progress");
 
 		if (at->why_at > 0 && utf8_columns(text) > page_columns(pg))
@@ -241,16 +237,15 @@ static void put_bar(struct view *view, const struct deletion *dl)
 {
 	size_t done = dl->n_by_phase[PHASE_DONE];
 	int room = view->page.width < 80 ? 10 : view->page.width < 100 ? 24 : BAR_COLUMNS;
-	char n[UNITS_TEXT_MAX], all[UNITS_TEXT_MAX];
 
 	if (dl->n_replicas == 0 || deletion_state_is_end(dl->state))
 		return;
 	view_line(view, CELL_NORMAL, "%s  %s of %s replica%s deleted",
 		table_bar(view->page.text, (int64_t)done, (int64_t)dl->n_replicas, room),
-		units_count(n, (int64_t)done), units_count(all, (int64_t)dl->n_replicas),
+		UNITS_COUNT((int64_t)done), UNITS_COUNT((int64_t)dl->n_replicas),
 		dl->n_replicas == 1 ? "" : "s");
 	if (dl->bytes_left >= 0)
-		view_append(view, ", %s left", units_bytes(n, dl->bytes_left));
+		view_append(view, ", %s left", UNITS_BYTES(dl->bytes_left));
 }
 
 /* The attempts follow the advice, unless long advice would push them off the first screen. */
@@ -284,7 +279,6 @@ static void put_page(struct view *view, const struct deletion *dl)
 static void put_replica(struct view *view, const struct deletion_replica *re)
 {
 	struct arena *ar = view->page.text;
-	char size[UNITS_TEXT_MAX], when[UNITS_TEXT_MAX];
 	const struct behaviour *kafka = behaviour_of(view->cl);
 
 	page_row(&view->page, arena_printf(ar, "broker:%d", re->broker), "REPLICA",
@@ -315,9 +309,8 @@ static void put_replica(struct view *view, const struct deletion_replica *re)
 	else if (re->dir)
 		page_text(&view->page, "DISK",
 			arena_printf(ar, "%s in %s, as of %s",
-				re->size_bytes < 0 ? "unknown size"
-						   : units_bytes(size, re->size_bytes),
-				re->dir, units_moment(when, re->size_seen, view->now)),
+				re->size_bytes < 0 ? "unknown size" : UNITS_BYTES(re->size_bytes),
+				re->dir, UNITS_MOMENT(re->size_seen, view->now)),
 			CELL_NORMAL);
 	page_gap(&view->page);
 }
@@ -326,8 +319,6 @@ static void put_replica(struct view *view, const struct deletion_replica *re)
 
 static void title_state(struct view *view, const struct deletion *dl)
 {
-	char text[UNITS_TEXT_MAX];
-
 	view_title(view, "   %s", deletion_state_name(dl->state));
 	if (has_no_topic(view, dl))
 		view_title(view, ", no such topic");
@@ -335,10 +326,9 @@ static void title_state(struct view *view, const struct deletion *dl)
 		view_title(view, ", ineligible for deletion%s",
 			dl->ineligible_certainty == CERTAINTY_CERTAIN ? "" : "?");
 	if (dl->marked_at.ms)
-		view_title(view, "   requested %s ago",
-			units_dur(text, view->now.ms - dl->marked_at.ms));
+		view_title(view, "   requested %s ago", UNITS_DUR(view->now.ms - dl->marked_at.ms));
 	if (dl->ended_at.ms)
-		view_title(view, ", ended %s", units_moment(text, dl->ended_at, view->now));
+		view_title(view, ", ended %s", UNITS_MOMENT(dl->ended_at, view->now));
 	view_title_style(view, deletion_state_style(dl));
 }
 

@@ -9,7 +9,6 @@ void deletion_put_counts(struct strbuf *sb, const char *lead, const struct delet
 {
 	static const uint8_t order[] = { DELETION_WAITING, DELETION_QUEUED, DELETION_RUNNING, DELETION_FINISHING };
 	size_t by_state[DELETION_STATES] = { 0 }, ineligible = 0, unsure = 0;
-	char count[UNITS_TEXT_MAX];
 
 	for (size_t i = 0; all && i < deletions_count(all); i++) {
 		const struct deletion *dl = deletions_at(all, i);
@@ -21,11 +20,11 @@ void deletion_put_counts(struct strbuf *sb, const char *lead, const struct delet
 	for (size_t i = 0; i < sizeof(order); i++) {
 		if (by_state[order[i]] == 0)
 			continue;
-		strbuf_printf(sb, "%s%s %s", lead, units_count(count, (int64_t)by_state[order[i]]), deletion_state_name((enum deletion_state)order[i]));
+		strbuf_printf(sb, "%s%s %s", lead, UNITS_COUNT((int64_t)by_state[order[i]]), deletion_state_name((enum deletion_state)order[i]));
 		lead = ", ";
 	}
 	if (ineligible > 0)
-		strbuf_printf(sb, " (%s ineligible%s)", units_count(count, (int64_t)ineligible), unsure > 0 ? "?" : "");
+		strbuf_printf(sb, " (%s ineligible%s)", UNITS_COUNT((int64_t)ineligible), unsure > 0 ? "?" : "");
 }
 
 size_t deletions_with_strays(const struct deletions *all)
@@ -55,8 +54,6 @@ enum cell_style deletion_state_style(const struct deletion *dl)
 
 static const char *end_text(const struct deletion *dl, wall_ms now, struct arena *ar)
 {
-	char left[UNITS_TEXT_MAX];
-
 	if (dl->is_unmarked)
 		return "no marker seen";
 	if (dl->state == DELETION_DONE && !identity_is_known(&dl->identity))
@@ -65,7 +62,7 @@ static const char *end_text(const struct deletion *dl, wall_ms now, struct arena
 		return dl->certainty == CERTAINTY_CERTAIN ? "deletion disabled" : "deletion disabled?";
 	if (dl->orphans > 0)
 		return arena_printf(ar, "%d orphan replica%s left", dl->orphans, dl->orphans == 1 ? "" : "s");
-	return dl->space_free_at.ms > now.ms ? arena_printf(ar, "disk space free in %s", units_dur(left, dl->space_free_at.ms - now.ms)) : "";
+	return dl->space_free_at.ms > now.ms ? arena_printf(ar, "disk space free in %s", UNITS_DUR(dl->space_free_at.ms - now.ms)) : "";
 }
 
 const char *deletion_why_text(const struct deletion *dl, wall_ms now, struct arena *ar)

@@ -34,14 +34,13 @@ static void describe(struct view *view)
 {
 	const struct deletion *de = deletion_by_key(view->world->deletions, view->arg);
 	struct page *pg = &view->page;
-	char when[UNITS_TEXT_MAX];
 
 	view_empty(view, "kafops doesn't follow this deletion any more");
 	view_title(view, "%.*s", (int)strcspn(view->arg, "/"), view->arg);
 	if (!de)
 		return;
 	view_title(view, "   %s   requested %s ago", deletion_state_name(de->state),
-		units_dur(when, view->now.ms - de->marked_at.ms));
+		UNITS_DUR(view->now.ms - de->marked_at.ms));
 	page_text(pg, "RESULT", de->end_reason ? de->end_reason : de->next, CELL_NORMAL);
 	page_text(pg, "DO", de->act, CELL_NORMAL);
 	for (size_t i = 0; i < de->strays.n; i++)

@@ -162,14 +162,12 @@ static void copy(const struct view *view, const char *key, struct strbuf *out)
 static void describe(struct view *view)
 {
 	const struct timeline *tl = view->world->timeline;
-	char since[UNITS_TEXT_MAX];
 
 	if (view->qu.n_words > 0)
 		view_title(view, "%s of ", view_shown(view));
 	view_title(view, "%s", view_all(view));
 	if (view->n_all > 0) {
-		view_title(view, "; oldest %s",
-			units_moment(since, timeline_at(tl, 0)->at, view->now));
+		view_title(view, "; oldest %s", UNITS_MOMENT(timeline_at(tl, 0)->at, view->now));
 		view_legend(view, "! problem   r reconstructed afterwards   ? not recorded");
 	}
 	if (tl && timeline_warning(tl))

@@ -134,7 +134,6 @@ static void describe(struct view *view)
 {
 	const struct timeline_event *ev = event_named(view, view->arg);
 	struct arena *ar = view->page.text;
-	char utc[UNITS_TEXT_MAX];
 
 	if (!ev) {
 		view_title(view, "Event");
@@ -142,7 +141,7 @@ static void describe(struct view *view)
 		return;
 	}
 	view_title(view, "%s   %s (%s)", timeline_kind_name(ev->kind),
-		event_time_text(ev, view->now, ar), units_rfc3339(utc, ev->at));
+		event_time_text(ev, view->now, ar), UNITS_RFC3339(ev->at));
 	view_title_style(view, event_sign(ev).style);
 	view_line(view, CELL_NORMAL, "%s", event_text(ev, ar));
 	if (ev->kind == TIMELINE_DATA_LOST)

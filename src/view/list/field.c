@@ -145,8 +145,6 @@ static bool is_unknown(struct value value)
 
 json_t *value_to_json(struct value value)
 {
-	char text[UNITS_TEXT_MAX];
-
 	if (is_missing(value) || value.is_bound)
 		return json_null();
 	switch (value.type) {
@@ -154,7 +152,7 @@ json_t *value_to_json(struct value value)
 		return json_boolean(value.n);
 	case VALUE_TIME:
 	case VALUE_AGE:
-		return json_text(units_rfc3339(text, (wall_ms){ value.n }));
+		return json_text(UNITS_RFC3339((wall_ms){ value.n }));
 	case VALUE_TEXT:
 		return json_text(value.text);
 	case VALUE_IDS:

@@ -146,17 +146,16 @@ struct row_places selection_places(const struct view *view, const char *cursor, 
 const char *selection_text(const struct view *view, struct arena *ar)
 {
 	const struct selection_totals *sum = &view->selection;
-	char text[UNITS_TEXT_MAX];
 	const char *hidden = "";
 
 	if (sum->n == 0)
 		return "";
 	if (sum->n_hidden > 0)
 		hidden = arena_printf(
-			ar, ", %s hidden by the filter", units_count(text, (int64_t)sum->n_hidden));
+			ar, ", %s hidden by the filter", UNITS_COUNT((int64_t)sum->n_hidden));
 	return arena_printf(ar, "%s selected%s: %s",
 		str_counted(ar, sum->n, view->type->noun ? view->type->noun : "replica"), hidden,
 		sum->n_unsized > 0 && sum->bytes == 0
 			? "size unknown"
-			: units_bytes_so_far(text, sum->bytes, sum->n_unsized == 0));
+			: UNITS_BYTES_SO_FAR(sum->bytes, sum->n_unsized == 0));
 }

@@ -302,11 +302,9 @@ const char *view_counted(const struct view *view, size_t n, const char *noun)
 
 const char *view_since(const struct view *view, struct since since)
 {
-	char at[UNITS_TEXT_MAX];
-
 	if (!since.at.ms)
 		return "";
-	return arena_printf(view->page.text, " since %s%s", units_moment(at, since.at, view->now),
+	return arena_printf(view->page.text, " since %s%s", UNITS_MOMENT(since.at, view->now),
 		since.exact ? "" : " or earlier");
 }
 

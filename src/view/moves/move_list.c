@@ -77,13 +77,12 @@ static struct value get_bar(const struct item *it)
 static struct value get_rate(const struct item *it)
 {
 	const int64_t *rate = member(it);
-	char text[UNITS_TEXT_MAX];
 
 	if (*rate < 0 || *rate == INT64_MAX)
 		return value_none(*rate > 0 || !move_is_active(it->of));
 	if (it->form == FORM_DATA || *rate == 0)
 		return value_of(VALUE_COUNT, *rate);
-	return value_printf(it, *rate, CELL_NORMAL, "%s/s", units_bytes(text, *rate));
+	return value_printf(it, *rate, CELL_NORMAL, "%s/s", UNITS_BYTES(*rate));
 }
 
 static struct value get_left(const struct item *it)
@@ -116,17 +115,15 @@ static struct value get_state(const struct item *it)
 	const struct move *mv = it->of;
 	const char *text = mv->phase == MOVE_WAITING ? "waiting" : move_phase_name(mv->phase),
 		   *brief;
-	char time[UNITS_TEXT_MAX];
 
 	if (it->form == FORM_ORDER)
 		return get_phase(it);
 	if (mv->stalled.at.ms && it->now.ms - mv->stalled.at.ms >= 1000)
-		text = item_printf(
-			it, "%s %s", text, units_age(time, it->now.ms - mv->stalled.at.ms));
+		text = item_printf(it, "%s %s", text, UNITS_AGE(it->now.ms - mv->stalled.at.ms));
 	else if (mv->phase == MOVE_DONE && it->view && awaits_verification(it->view, mv))
 		text = "to verify";
 	else if (move_has_ended(mv))
-		text = item_printf(it, "%s %s", text, units_clock(time, move_phase_since(mv)));
+		text = item_printf(it, "%s %s", text, UNITS_CLOCK(move_phase_since(mv)));
 	brief = move_advice(it->cl, mv, it->ar).brief;
 	return value_styled(
 		move_style(mv), value_text(brief ? item_printf(it, "%s: %s", text, brief) : text));
@@ -404,8 +401,6 @@ static size_t count_unreported(const struct cluster *cl)
 
 static void describe_old_sizes(struct view *view)
 {
-	char age[UNITS_TEXT_MAX];
-
 	for (size_t i = 0; i < view->cl->n_brokers; i++) {
 		const struct broker *br = view->cl->brokers[i];
 		dur_ms time = view->now.ms - moves_wall(view->world->moves, br->disks_fact.seen).ms;
@@ -414,7 +409,7 @@ static void describe_old_sizes(struct view *view)
 			view_line(view, CELL_DIM,
 				"Sizes of broker %d are %s old. Slow or large brokers are queried "
 				"less often.",
-				br->id, units_age(age, time));
+				br->id, UNITS_AGE(time));
 			return;
 		}
 	}

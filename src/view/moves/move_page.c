@@ -11,7 +11,6 @@ static const char *replica_text(
 	const struct broker *br = cluster_broker_find(view->cl, id);
 	const struct endpoint *endpoint = br ? broker_main_endpoint(&br->info) : NULL;
 	const char *state = "out of sync", *role = "kept";
-	char size[UNITS_TEXT_MAX];
 
 	if (cluster_broker_alive(view->cl, id) == KNOW_ABSENT)
 		state = "down";
@@ -24,7 +23,7 @@ static const char *replica_text(
 	else if (move_is_active(mv) && ids_has(mv->removing.v, mv->removing.n, id))
 		role = "to be removed";
 	return arena_printf(view->page.text, "%-4d %-11s  %-13s %8s  %s", id, state, role,
-		re ? units_bytes(size, re->size_bytes) : "?",
+		re ? UNITS_BYTES(re->size_bytes) : "?",
 		endpoint && endpoint->host ? endpoint->host : "");
 }
 
@@ -55,17 +54,14 @@ static void describe_dirs(struct view *view, const struct move *mv)
 
 static void describe_steps(struct page *pg, const struct move *mv, wall_ms now)
 {
-	char at[UNITS_TEXT_MAX], time[UNITS_TEXT_MAX];
-
 	for (size_t i = 0; i < mv->n_steps; i++) {
 		const struct move_step *step = &mv->steps[i];
-		const char *note = i == 0
-			? "when kafops first saw the move"
-			: arena_printf(pg->text, "after %s",
-				  units_dur(time, step->at.ms - mv->steps[0].at.ms));
+		const char *note = i == 0 ? "when kafops first saw the move"
+					  : arena_printf(pg->text, "after %s",
+						    UNITS_DUR(step->at.ms - mv->steps[0].at.ms));
 
 		page_printf(pg, i ? "" : "PHASES", CELL_NORMAL, "%s %s %s",
-			units_moment(at, step->at, now), move_phase_name(step->phase), note);
+			UNITS_MOMENT(step->at, now), move_phase_name(step->phase), note);
 	}
 }
 
@@ -86,7 +82,6 @@ static void describe(struct view *view)
 	const struct move *mv = moves_find(view->world->moves, view->arg);
 	struct page *pg = &view->page;
 	struct move_advice advice;
-	char text[UNITS_TEXT_MAX];
 
 	if (!mv) {
 		view_title(view, "%s", view->arg);
@@ -96,7 +91,7 @@ static void describe(struct view *view)
 	view_title(view, "%s %d   %s", mv->topic, mv->partition, move_phase_name(mv->phase));
 	if (mv->stalled.at.ms)
 		view_title(view, " since %s",
-			units_since(text, mv->stalled.at, mv->stalled.exact, view->now));
+			UNITS_SINCE(mv->stalled.at, mv->stalled.exact, view->now));
 	view_title_style(view, move_style(mv));
 	advice = move_advice(view->cl, mv, pg->text);
 	page_text(pg, "WHY", advice.why, move_style(mv));

@@ -313,12 +313,11 @@ const char *progress_text(const struct progress *pr, wall_ms now, struct arena *
 {
 	const char *text = bytes_text(pr, ar), *left = move_eta_text(pr->sum.eta, now, ar);
 	dur_ms least = pr->sum.eta.earliest.ms - now.ms;
-	char number[UNITS_TEXT_MAX];
 
 	if (pr->sum.rate >= 0)
-		text = arena_printf(ar, "%s, %s/s", text, units_bytes(number, pr->sum.rate));
+		text = arena_printf(ar, "%s, %s/s", text, UNITS_BYTES(pr->sum.rate));
 	if (!pr->has_all_times)
-		left = least >= 1000 ? arena_printf(ar, "over %s", units_age(number, least)) : NULL;
+		left = least >= 1000 ? arena_printf(ar, "over %s", UNITS_AGE(least)) : NULL;
 	return left ? arena_printf(ar, "%s, %s left", text, left) : text;
 }
 
@@ -332,14 +331,12 @@ const char *move_progress_text(const struct move *mv, wall_ms now, struct arena 
 
 const char *progress_floor_text(const struct progress *pr, struct arena *ar)
 {
-	char rate[UNITS_TEXT_MAX];
-
 	if (!pr || pr->floor == 0)
 		return "Each paused copy still receives about 1 MiB every 11 s.";
 	return arena_printf(ar,
 		"Paused copies still receive about %s/s: 1 MiB each every 11 s, and a broker up to "
 		"10 MiB from each leader.",
-		units_bytes(rate, pr->floor));
+		UNITS_BYTES(pr->floor));
 }
 
 const char *moves_gap_text(const struct cluster *cl, struct arena *ar)

@@ -123,21 +123,18 @@ size_t run_count_started(const struct run *run)
 
 static void put_count(struct strbuf *out, size_t n, const char *state)
 {
-	char count[UNITS_TEXT_MAX];
-
 	if (n > 0)
-		strbuf_printf(out, ", %s %s", units_count(count, (int64_t)n), state);
+		strbuf_printf(out, ", %s %s", UNITS_COUNT((int64_t)n), state);
 }
 
 const char *run_done_text(const struct run *run, const struct cluster *cl, struct arena *ar)
 {
 	struct run_counts counts = run_counts_of(run, cl);
-	char done[UNITS_TEXT_MAX], all[UNITS_TEXT_MAX];
 	struct strbuf text;
 
 	strbuf_init(&text);
-	strbuf_printf(&text, "%s of %s done", units_count(done, (int64_t)run->by_state[PART_DONE]),
-		units_count(all, (int64_t)run->n_parts));
+	strbuf_printf(&text, "%s of %s done", UNITS_COUNT((int64_t)run->by_state[PART_DONE]),
+		UNITS_COUNT((int64_t)run->n_parts));
 	put_count(&text, counts.moving, "moving");
 	put_count(&text, counts.starting, "starting");
 	put_count(&text, counts.to_verify, "to verify");
@@ -163,9 +160,7 @@ const char *run_bar_text(
 
 static const char *minute_text(wall_ms at, struct arena *ar)
 {
-	char clock[UNITS_TEXT_MAX];
-
-	return arena_printf(ar, "%.5s", units_clock(clock, at));
+	return arena_printf(ar, "%.5s", UNITS_CLOCK(at));
 }
 
 /* A time of day alone is clear only within a day. After three days, it says nothing. */
@@ -176,7 +171,6 @@ const char *run_end_text(const struct progress *pr, wall_ms now, struct arena *a
 	const char *first = minute_text(wall_latest(eta->earliest, now), ar);
 	const char *last = minute_text((wall_ms){ eta->latest.ms + MINUTE_MS - 1 }, ar);
 	wall_ms end = pr->has_all_times ? eta->latest : eta->earliest;
-	char time[UNITS_TEXT_MAX];
 
 	if (end.ms <= now.ms)
 		return "end unknown";
@@ -186,9 +180,9 @@ const char *run_end_text(const struct progress *pr, wall_ms now, struct arena *a
 	end = pr->has_all_times ? eta->likely : end;
 	if (end.ms - now.ms >= 3 * (dur_ms)DAY_MS)
 		return arena_printf(ar, "ends in %s %s", pr->has_all_times ? "about" : "over",
-			units_age(time, end.ms - now.ms));
+			UNITS_AGE(end.ms - now.ms));
 	return arena_printf(ar, "ends %s %s, in %s", pr->has_all_times ? "near" : "after",
-		minute_text(end, ar), units_age(time, end.ms - now.ms));
+		minute_text(end, ar), UNITS_AGE(end.ms - now.ms));
 }
 
 static const char *rate_text(int64_t rate, const char *scope, struct arena *ar)

@@ -71,9 +71,8 @@ static const char *hurt_text(const struct cause_writer *wr, const struct hurt *h
 {
 	static const char *const states[HARMS] = { "offline", "with an unusable leader",
 		"under min ISR", "under-replicated" };
-	char count[UNITS_TEXT_MAX];
 	const char *text =
-		arena_printf(wr->ar, "%s %s: %s", units_count(count, (int64_t)hurt->n_partitions),
+		arena_printf(wr->ar, "%s %s: %s", UNITS_COUNT((int64_t)hurt->n_partitions),
 			states[harm], name_text(wr, hurt->worst[0].name));
 	size_t n_left = hurt->n_topics - 1;
 
@@ -225,16 +224,15 @@ static struct cause_text lagging(const struct cause_writer *wr, const struct hea
 {
 	struct cause_text text = about_broker(wr, cause->broker, " is");
 	const struct backlog *backlog = &cause->backlog;
-	char bytes[UNITS_TEXT_MAX];
 
 	text.state = "out of sync";
 	if (backlog->bytes > 0)
-		text.rest = arena_printf(
-			wr->ar, ", at least %s behind", units_bytes(bytes, backlog->bytes));
+		text.rest =
+			arena_printf(wr->ar, ", at least %s behind", UNITS_BYTES(backlog->bytes));
 	if (backlog->throttle < INT64_MAX)
 		text.step = arena_printf(wr->ar,
 			"A throttle limits the copy to %s/s. Review it with kafops throttles.",
-			units_bytes(bytes, backlog->throttle));
+			UNITS_BYTES(backlog->throttle));
 	else if (backlog->is_unexplained)
 		text.step = "The cause is unknown. If it lasts, read its server.log and run kafops "
 			    "info.";

@@ -36,9 +36,7 @@ size_t overview_fit(const char *text, size_t columns)
 
 static void set_count(const struct overview_look *lo, struct overview_line *li, int64_t n, bool is_whole, enum cell_style style)
 {
-	char text[UNITS_TEXT_MAX];
-
-	li->count = arena_strdup(lo->text, units_count_so_far(text, n, is_whole));
+	li->count = arena_strdup(lo->text, UNITS_COUNT_SO_FAR(n, is_whole));
 	li->count_style = li->text_style = (uint8_t)(n == 0 ? CELL_DIM : style);
 }
 
@@ -135,17 +133,16 @@ static void line_topics(const struct overview_look *lo, struct overview_line *li
 {
 	const struct cluster *cl = lo->cl;
 	bool is_whole = cluster_assignments_are_whole(cl);
-	char text[UNITS_TEXT_MAX];
 
 	if (cl->topics_fact.know == KNOW_UNREADABLE) {
 		set_unreadable(lo, li, "/brokers/topics", cl->topics_why);
 		return;
 	}
 	set_count(lo, li, (int64_t)cl->n_topics, cl->topics_fact.know != KNOW_UNKNOWN, CELL_NORMAL);
-	strbuf_printf(sb, "%s partition%s, ", units_count_so_far(text, (int64_t)cl->n_partitions, is_whole), is_whole && cl->n_partitions == 1 ? "" : "s");
-	strbuf_printf(sb, "%s replica%s", units_count_so_far(text, (int64_t)cl->n_replicas, is_whole), is_whole && cl->n_replicas == 1 ? "" : "s");
+	strbuf_printf(sb, "%s partition%s, ", UNITS_COUNT_SO_FAR((int64_t)cl->n_partitions, is_whole), is_whole && cl->n_partitions == 1 ? "" : "s");
+	strbuf_printf(sb, "%s replica%s", UNITS_COUNT_SO_FAR((int64_t)cl->n_replicas, is_whole), is_whole && cl->n_replicas == 1 ? "" : "s");
 	if (lo->dirs.n_brokers > 0 && lo->dirs.n_brokers == cl->n_brokers)
-		strbuf_printf(sb, ", %s%s", units_bytes(text, lo->dirs.size_bytes), lo->dirs.n_offline > 0 ? "?" : "");
+		strbuf_printf(sb, ", %s%s", UNITS_BYTES(lo->dirs.size_bytes), lo->dirs.n_offline > 0 ? "?" : "");
 	put_unreadable(lo, li, sb);
 }
 
@@ -164,11 +161,9 @@ static void line_zookeeper(const struct overview_look *lo, struct overview_line 
 /* "in 4 topics since 03:09:51". Without ZooKeeper, a bound would only be the start of kafops. */
 static void put_extent(struct strbuf *sb, const struct overview_look *lo, const struct overview_sum *su)
 {
-	char text[UNITS_TEXT_MAX];
-
 	strbuf_printf(sb, "in %s", str_counted(lo->text, su->n_topics, "topic"));
 	if (su->since.at.ms && lo->width >= OVERVIEW_NARROW && (su->since.exact || behaviour_of(lo->cl)->knows_times))
-		strbuf_printf(sb, " since %s", units_since(text, su->since.at, su->since.exact, lo->now));
+		strbuf_printf(sb, " since %s", UNITS_SINCE(su->since.at, su->since.exact, lo->now));
 }
 
 /* The verdict is open for no partition of the cluster, so that its total is no lower bound. */
@@ -231,7 +226,6 @@ static void line_only_moving(const struct overview_look *lo, struct overview_lin
 
 static void line_at_min(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	char count[UNITS_TEXT_MAX];
 	int64_t n_offline = 0;
 
 	if (!set_verdict(lo, li, PT_AT_MIN, CELL_NORMAL, sb) || topic_count(&lo->cl->totals, PT_OFFLINE) == 0)
@@ -245,7 +239,7 @@ static void line_at_min(const struct overview_look *lo, struct overview_line *li
 	}
 	if (n_offline == 0)
 		return;
-	strbuf_printf(sb, "includes %s offline, counted by the last ISR", units_count(count, n_offline));
+	strbuf_printf(sb, "includes %s offline, counted by the last ISR", UNITS_COUNT(n_offline));
 }
 
 static void line_not_preferred(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
@@ -265,7 +259,6 @@ static void line_not_preferred(const struct overview_look *lo, struct overview_l
 static bool put_deletions(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
 	const struct deletion *oldest = NULL;
-	char age[UNITS_TEXT_MAX];
 
 	for (size_t i = 0; lo->world->deletions && i < deletions_count(lo->world->deletions); i++) {
 		const struct deletion *dl = deletions_at(lo->world->deletions, i);
@@ -279,7 +272,7 @@ static bool put_deletions(const struct overview_look *lo, struct overview_line *
 		return false;
 	deletion_put_counts(sb, "", lo->world->deletions);
 	if (oldest->marked_at.ms)
-		strbuf_printf(sb, ", oldest %s", units_dur(age, lo->now.ms - oldest->marked_at.ms));
+		strbuf_printf(sb, ", oldest %s", UNITS_DUR(lo->now.ms - oldest->marked_at.ms));
 	if (oldest->state != DELETION_WAITING && oldest->why && *oldest->why)
 		strbuf_printf(sb, ": %s", oldest->why);
 	if (oldest->state == DELETION_WAITING)

@@ -62,7 +62,7 @@ static void push_text(struct view *view, const char *label, const char *s, enum 
 
 static void push_since(struct view *view, const struct last_seen *last)
 {
-	char a[UNITS_TEXT_MAX], b[UNITS_TEXT_MAX];
+	char a[UNITS_TEXT_MAX];
 	const char *text;
 	dur_ms lasted;
 
@@ -81,7 +81,7 @@ static void push_since(struct view *view, const struct last_seen *last)
 	else
 		text = arena_printf(view->page.text,
 			last->problem.since_exact ? "%s, for %s" : "%s or earlier, for at least %s",
-			a, units_dur(b, lasted));
+			a, UNITS_DUR(lasted));
 	push_text(view, "Since", text, CELL_NORMAL);
 }
 
@@ -116,7 +116,6 @@ static void push_open(struct view *view, size_t at, const char *label, const cha
 static void push_parts(struct view *view, const struct last_seen *last)
 {
 	const struct problem *t = &last->problem;
-	char count[UNITS_TEXT_MAX];
 
 	for (size_t i = 0; i < t->n_parts; i++) {
 		const struct problem_part *pa = &t->parts[i];
@@ -129,7 +128,7 @@ static void push_parts(struct view *view, const struct last_seen *last)
 	if (t->n > t->n_parts)
 		page_row(&view->page, "", "",
 			arena_printf(view->page.text, "and %s more",
-				units_count(count, (int64_t)(t->n - t->n_parts))),
+				UNITS_COUNT((int64_t)(t->n - t->n_parts))),
 			CELL_DIM);
 }
 

@@ -22,13 +22,11 @@ static const char *time_text(const struct view *view, wall_ms at, bool is_exact)
 static const char *span_text(const struct view *view, const struct timeline_outage *outage)
 {
 	const char *to = time_text(view, outage->to, outage->is_end_exact);
-	char length[UNITS_TEXT_MAX];
 
 	if (!outage->from.ms)
 		return arena_printf(view->kept, "until %s, start unknown", to);
 	return arena_printf(view->kept, "from %s to %s (%s%s)", time_text(view, outage->from, true),
-		to, outage->is_end_exact ? "" : "≤",
-		units_dur(length, outage->to.ms - outage->from.ms));
+		to, outage->is_end_exact ? "" : "≤", UNITS_DUR(outage->to.ms - outage->from.ms));
 }
 
 /* "from 03:09 to 03:11" */
@@ -87,13 +85,12 @@ static const char *recall_outage(
 	const struct timeline *tl = view->world->timeline;
 	struct timeline_outage outage;
 	const char *text, *count;
-	char number[UNITS_TEXT_MAX];
 
 	if (!timeline_last_outage(tl, measure, since, &outage) || !outage.to.ms)
 		return NULL;
 	timeline_worst_outage(tl, measure, since, &outage);
-	count = arena_printf(view->kept, "%s%s", bound_text(tl, measure, &outage),
-		units_count(number, outage.peak));
+	count = arena_printf(
+		view->kept, "%s%s", bound_text(tl, measure, &outage), UNITS_COUNT(outage.peak));
 	text = arena_printf(view->kept, "was %s %s", count, span_text(view, &outage));
 	if (*line->text)
 		append(view, &text, line->text);
@@ -191,7 +188,6 @@ const char *recent_losses(const struct view *view)
 	const struct timeline *tl = view->world->timeline;
 	const struct timeline_event *last = NULL;
 	bool is_one_topic = true;
-	char at[UNITS_TEXT_MAX];
 
 	for (size_t i = tl ? timeline_count(tl) : 0; i-- > 0;) {
 		const struct timeline_event *ev = timeline_at(tl, i);
@@ -207,7 +203,7 @@ const char *recent_losses(const struct view *view)
 		return "";
 	return arena_printf(view->kept, "records may be lost in %s (%s%.5s)",
 		is_one_topic ? last->topic : "several topics", last->from.ms ? "≤" : "",
-		units_clock(at, last->at));
+		UNITS_CLOCK(last->at));
 }
 
 const char *recent_describe(const struct view *view, struct overview_line *lines, size_t n)

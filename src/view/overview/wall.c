@@ -259,12 +259,11 @@ static void put_axis(struct wall *wall, struct axis axis)
 		int64_t from = axis.start + i * axis.step;
 		int64_t tick = (from + TICK_MS - 1) / TICK_MS * TICK_MS;
 		int gap = INDENT + i - (int)wall->text.len;
-		char clock[UNITS_TEXT_MAX];
 
 		if (tick < from + axis.step && gap >= 0 &&
 			INDENT + i + (int)strlen("|03:10") + MARGIN <= wall->view->page.width)
-			strbuf_printf(&wall->text, "%*s|%.5s", gap, "",
-				units_clock(clock, (wall_ms){ tick }));
+			strbuf_printf(
+				&wall->text, "%*s|%.5s", gap, "", UNITS_CLOCK((wall_ms){ tick }));
 	}
 	end_row(wall, "", CELL_HEADING);
 }
@@ -291,8 +290,7 @@ static void put_sparkline(
 	enum cell_style style = measure == MEASURE_OFFLINE ? CELL_WRONG : CELL_DEGRADED;
 	int64_t values[CELLS_MAX], peak = read_values(wall->view, axis, measure, values);
 	struct sparkline line = { values, axis.cells, peak, height, wall->view->is_ascii };
-	char number[UNITS_TEXT_MAX];
-	const char *most = arena_printf(wall->ar, "max %s", units_count(number, peak));
+	const char *most = arena_printf(wall->ar, "max %s", UNITS_COUNT(peak));
 	size_t first = 0; /* the cells before the first bar are ASCII */
 
 	while (peak > 0 && values[first] <= 0)

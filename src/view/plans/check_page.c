@@ -85,7 +85,6 @@ static void describe(struct view *view)
 {
 	struct plan_totals totals = plan_check_totals(view->world->form->ed->check);
 	const struct check_lines *lines = view->state;
-	char rate[UNITS_TEXT_MAX];
 
 	plan_describe_step(view, 3);
 	if (plan_form_has_started(view->world->form)) {
@@ -97,7 +96,7 @@ static void describe(struct view *view)
 	if (lines->proposed_throttle > 0 && view->world->form->fa.settings.within == 0)
 		view_line(view, CELL_NORMAL,
 			"Proposed throttle: %s/s, from measured copies. Press t to change it.",
-			units_bytes(rate, lines->proposed_throttle));
+			UNITS_BYTES(lines->proposed_throttle));
 	if (totals.n_errors == 0 && totals.n_changed > 0)
 		page_row(&view->page, PLAN_ROW_CONTINUE, "",
 			view->world->form->refusal

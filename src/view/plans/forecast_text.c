@@ -179,7 +179,6 @@ struct plan_lines plan_finding_lines(
 {
 	struct writer wr = { .ar = ar, .width = width };
 	struct groups groups = { .per_kind = per_kind, .empty = wr };
-	char count[UNITS_TEXT_MAX];
 
 	plan_check_skim(ck, per_kind, add_finding, &groups);
 	for (size_t g = 0; g < groups.n; g++) {
@@ -191,7 +190,7 @@ struct plan_lines plan_finding_lines(
 		if (group->n > per_kind)
 			add_wrapped(&wr, more, "",
 				arena_printf(ar, "and %s more like this",
-					units_count(count, (int64_t)(group->n - per_kind))));
+					UNITS_COUNT((int64_t)(group->n - per_kind))));
 		mem_free(&group->lines.v);
 		if (group->severity == SEVERITY_ERROR &&
 			(g + 1 == groups.n || group[1].severity != SEVERITY_ERROR))
@@ -223,7 +222,7 @@ static const char *copy_text(const struct forecast *fc, struct arena *ar)
 
 const char *forecast_time_text(const struct forecast *fc, struct arena *ar)
 {
-	char least[UNITS_TEXT_MAX], most[UNITS_TEXT_MAX];
+	char least[UNITS_TEXT_MAX];
 
 	if (fc->never)
 		return arena_printf(ar,
@@ -240,7 +239,7 @@ const char *forecast_time_text(const struct forecast *fc, struct arena *ar)
 	units_dur(least, fc->seconds_min * 1000);
 	if (fc->seconds_max < 0)
 		return arena_printf(ar, "at least %s; the rate of some copies is unknown", least);
-	return arena_printf(ar, "%s to %s%s", least, units_dur(most, fc->seconds_max * 1000),
+	return arena_printf(ar, "%s to %s%s", least, UNITS_DUR(fc->seconds_max * 1000),
 		fc->knows_writes ? "" : ", longer if producers write (not measured)");
 }
 
@@ -395,14 +394,12 @@ static struct broker_bytes bytes_of(const struct forecast_broker *br, bool is_af
 /* Only an empty broker has an empty bar. */
 static const char *bar_text(struct arena *ar, struct broker_bytes bytes, int64_t most, int columns)
 {
-	char size[UNITS_TEXT_MAX];
 	int64_t signs =
 		bytes.known > 0 ? (int64_t)((double)bytes.known * columns / (double)most + 0.5) : 0;
 
 	if (!bytes.is_whole && bytes.known == 0)
 		return arena_printf(ar, "%8s  %*s", "?", columns + 2, "");
-	return arena_printf(ar, "%8s%c %s", units_bytes(size, bytes.known),
-		bytes.is_whole ? ' ' : '?',
+	return arena_printf(ar, "%8s%c %s", UNITS_BYTES(bytes.known), bytes.is_whole ? ' ' : '?',
 		table_bar(ar, signs + (bytes.known > 0 && signs == 0), columns, columns));
 }
 

@@ -77,11 +77,9 @@ static void put_run(struct view *view, const struct run_entry *entry)
 static void put_draft(struct view *view, const struct draft_info *draft)
 {
 	struct arena *ar = view->page.text;
-	char time[UNITS_TEXT_MAX];
-	const char *state = draft->is_open
-		? "open in another console"
-		: arena_printf(ar, "last changed %s ago",
-			  units_age(time, view->now.ms - draft->changed.ms));
+	const char *state = draft->is_open ? "open in another console"
+					   : arena_printf(ar, "last changed %s ago",
+						     UNITS_AGE(view->now.ms - draft->changed.ms));
 
 	page_row(&view->page, arena_strdup(ar, draft->path), "Open a draft",
 		arena_printf(ar, "%s, %s", draft->name, state),

@@ -19,7 +19,6 @@ static size_t count_voters(const struct cluster *cl)
 static struct voter_text text_of(const struct quorum *quorum, const struct voter *voter)
 {
 	struct voter_text text = { voter_is_lost(voter) ? "lost" : "follower", "?", "unknown" };
-	char ago[UNITS_TEXT_MAX];
 
 	if (voter->id == quorum->leader)
 		text.role = "leader";
@@ -27,7 +26,7 @@ static struct voter_text text_of(const struct quorum *quorum, const struct voter
 		str_printf(text.lag, sizeof(text.lag), "%lld", (long long)voter->lag);
 	if (voter->silence >= 0)
 		str_printf(text.contact, sizeof(text.contact), "%s ago",
-			units_dur(ago, voter->silence / 1000 * 1000));
+			UNITS_DUR(voter->silence / 1000 * 1000));
 	return text;
 }
 
@@ -172,13 +171,12 @@ json_t *quorum_json(const struct cluster *cl)
 		const struct voter *voter = &cl->kraft.quorum.voters[i];
 		wall_ms contact = { cl->kraft.quorum_seen.ms - voter->silence };
 		json_t *item = json_object();
-		char time[UNITS_TEXT_MAX];
 
 		json_put(item, "id", json_integer(voter->id));
 		json_put(item, "role", json_text(text_of(&cl->kraft.quorum, voter).role));
 		json_put(item, "lag", voter->lag < 0 ? json_null() : json_integer(voter->lag));
 		json_put(item, "last_contact",
-			json_text(voter->silence < 0 ? NULL : units_rfc3339(time, contact)));
+			json_text(voter->silence < 0 ? NULL : UNITS_RFC3339(contact)));
 		json_push(list, item);
 	}
 	return list;

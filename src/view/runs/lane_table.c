@@ -39,11 +39,9 @@ static int by_kind_and_broker(const void *a, const void *b)
 
 static const char *rate_text(const struct lane_table *table, int64_t rate)
 {
-	char text[UNITS_TEXT_MAX];
-
 	if (rate <= 0)
 		return rate < 0 ? "?" : "0";
-	return arena_printf(table->ar, "%s/s", units_bytes(text, rate));
+	return arena_printf(table->ar, "%s/s", UNITS_BYTES(rate));
 }
 
 static int64_t throttle_of(const struct run *run, const struct run_lane *lane)
@@ -156,7 +154,6 @@ static void put_lane(const struct lane_table *table, const struct run_lane *lane
 	int used = percent_used(table, cluster_broker_find(table->view->cl, lane->broker));
 	enum cell_style style = style_of(table, lane, used);
 	const char *rate = lane->is_measuring ? "measuring" : rate_text(table, lane->rate);
-	char left[UNITS_TEXT_MAX];
 	struct strbuf row;
 
 	strbuf_init(&row);
@@ -166,7 +163,7 @@ static void put_lane(const struct lane_table *table, const struct run_lane *lane
 	strbuf_printf(&row, " %9s %5s",
 		lane->left == 0 && !lane->has_all_sizes
 			? "?"
-			: units_bytes_so_far(left, lane->left, lane->has_all_sizes),
+			: UNITS_BYTES_SO_FAR(lane->left, lane->has_all_sizes),
 		used < 0 ? "?" : arena_printf(table->ar, "%d%%", used));
 	page_wide_row(&table->view->page, strbuf_to_arena(&row, table->ar), style);
 }

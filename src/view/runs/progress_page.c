@@ -72,12 +72,10 @@ static const char *put_stuck(struct view *view, const struct progress *pr)
 
 static void put_leader_throttle(struct page *pg, const struct progress *pr)
 {
-	char rate[UNITS_TEXT_MAX];
-
 	page_printf(pg, "SLOW", CELL_DEGRADED,
 		"Broker %d has a leader throttle of %s/s that this run didn't set. It slows the "
 		"copies from that broker. Type :throttles to see how to remove it.",
-		pr->leader, units_bytes(rate, pr->leader_rate));
+		pr->leader, UNITS_BYTES(pr->leader_rate));
 }
 
 static void put_errors(struct page *pg, const struct run *run)
@@ -204,11 +202,10 @@ static const char *restore_text(const struct run *run, struct arena *ar)
 static void put_result(struct view *view, const struct run *run)
 {
 	struct page *pg = &view->page;
-	char took[UNITS_TEXT_MAX], at[UNITS_TEXT_MAX];
 	size_t n_done = run->by_state[PART_DONE];
 
-	view_append(view, "; ended %s, after %s", units_moment(at, run->ended_at, view->now),
-		units_dur(took, run->ended_at.ms - run->started_at.ms));
+	view_append(view, "; ended %s, after %s", UNITS_MOMENT(run->ended_at, view->now),
+		UNITS_DUR(run->ended_at.ms - run->started_at.ms));
 	page_text(pg, "GOAL", run_goal_text(run, view->cl, pg->text),
 		run->is_goal_missed ? CELL_DEGRADED : CELL_NORMAL);
 	if (n_done > 0)

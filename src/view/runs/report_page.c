@@ -51,7 +51,6 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	struct report_state *state = view->state;
 	struct page *pg = &state->page;
 	bool is_open = run_entry_is_open(run_entry_named(view->world->runs, view->arg));
-	char at[UNITS_TEXT_MAX];
 	struct strbuf text;
 
 	if (is_open == state->is_open && !(view->reasons & VIEW_WIDTH))
@@ -72,7 +71,7 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	strbuf_fini(&text);
 	page_end(pg);
 	str_printf(pg->tb.title, sizeof(pg->tb.title), "Report as of %s. Press w to save it.",
-		units_clock(at, view->now));
+		UNITS_CLOCK(view->now));
 	return true;
 }
 

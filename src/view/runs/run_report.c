@@ -71,9 +71,7 @@ static void begin_section(struct run_reporter *rp, const char *heading)
 
 static const char *date_text(struct run_reporter *rp, wall_ms at)
 {
-	char text[UNITS_TEXT_MAX];
-
-	return arena_printf(rp->ar, "%.10s", units_rfc3339(text, at));
+	return arena_printf(rp->ar, "%.10s", UNITS_RFC3339(at));
 }
 
 static const char *clock_text(struct run_reporter *rp, wall_ms at)
@@ -234,7 +232,6 @@ static void put_throttles(struct run_reporter *rp)
 
 static void put_measured(struct run_reporter *rp)
 {
-	char mean[UNITS_TEXT_MAX], peak[UNITS_TEXT_MAX], throttle[UNITS_TEXT_MAX];
 	bool has_changed = run_has_changed_throttle(rp->run);
 
 	begin_section(
@@ -247,9 +244,8 @@ static void put_measured(struct run_reporter *rp)
 			continue;
 		put(rp, "", "broker %d%s: mean %s/s, peak %s/s, %sthrottle %s/s%s", rate->broker,
 			rate->setting == THROTTLE_DIR_RATE ? ", log dirs" : "",
-			units_bytes(mean, run_rate_mean(rate)),
-			units_bytes(peak, run_rate_peak(rate)), has_changed ? "last " : "",
-			units_bytes(throttle, rate->throttle),
+			UNITS_BYTES(run_rate_mean(rate)), UNITS_BYTES(run_rate_peak(rate)),
+			has_changed ? "last " : "", UNITS_BYTES(rate->throttle),
 			has_changed && rate->excess ? "" : verdict);
 		if (has_changed && rate->excess) /* this text has the throttle of that time */
 			put(rp, "", "(exceeded) %s", rate->excess);

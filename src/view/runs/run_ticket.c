@@ -36,15 +36,13 @@ static const char *short_time_text(const struct run *run, wall_ms at, struct are
 
 static const char *end_text(const struct run *run, struct arena *ar)
 {
-	char took[UNITS_TEXT_MAX];
-
 	if (run->ended_at.ms == 0)
 		return run->mode == RUN_PAUSED ? "not yet, the run is paused"
 					       : "not yet, the run is open";
 	return arena_printf(ar, "%s UTC, after %s", time_text(run->ended_at, ar),
 		run->ended_at.ms < run->started_at.ms
 			? "a change of the clock"
-			: units_dur(took, run->ended_at.ms - run->started_at.ms));
+			: UNITS_DUR(run->ended_at.ms - run->started_at.ms));
 }
 
 /* The result has the goal, and an open run is expected to have its throttles. */

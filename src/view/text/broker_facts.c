@@ -127,12 +127,12 @@ const char *brokers_address_trouble(const struct cluster *cl)
 /* As much as fits into `columns`. */
 static void put_down_since(struct strbuf *sb, struct since first, wall_ms now, int columns)
 {
-	char text[UNITS_TEXT_MAX], since[2 * UNITS_TEXT_MAX];
+	char since[2 * UNITS_TEXT_MAX];
 
 	if ((int)(sb->len + sizeof(" since 03:09:51 or earlier")) <= columns)
-		str_printf(since, sizeof(since), " since %s%s", units_moment(text, first.at, now), first.exact ? "" : " or earlier");
+		str_printf(since, sizeof(since), " since %s%s", UNITS_MOMENT(first.at, now), first.exact ? "" : " or earlier");
 	else
-		str_printf(since, sizeof(since), " since %s", units_since(text, first.at, first.exact, now));
+		str_printf(since, sizeof(since), " since %s", UNITS_SINCE(first.at, first.exact, now));
 	if ((int)(utf8_columns(sb->s) + utf8_columns(since)) <= columns)
 		strbuf_put(sb, since);
 }

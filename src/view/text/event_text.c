@@ -99,7 +99,6 @@ static const char *partitions_text(const struct timeline_event *ev, struct arena
 /* ": 2 partitions offline, 70 new leaders" */
 static const char *effects_text(const struct timeline_event *ev, bool has_total, struct arena *ar)
 {
-	char total[UNITS_TEXT_MAX];
 	struct strbuf out;
 
 	strbuf_init(&out);
@@ -112,7 +111,7 @@ static const char *effects_text(const struct timeline_event *ev, bool has_total,
 	if (has_total && ev->n_partitions > ev->n_offline + ev->n_online)
 		put_clause(&out,
 			arena_printf(ar, "%s changed",
-				out.len ? units_count(total, ev->n_partitions)
+				out.len ? UNITS_COUNT(ev->n_partitions)
 					: str_counted(ar, ev->n_partitions, "partition")));
 	if (ev->n_leaders > 0)
 		put_clause(&out, str_counted(ar, ev->n_leaders, "new leader"));

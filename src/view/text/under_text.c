@@ -41,16 +41,13 @@ static struct left left_of(const struct under_item *v, size_t n)
 
 static void put_left(struct strbuf *sb, struct left le)
 {
-	char text[UNITS_TEXT_MAX];
-
 	if (le.bytes > 0)
-		strbuf_printf(sb, ", %s%s left", le.is_whole ? "" : "at least ", units_bytes(text, le.bytes));
+		strbuf_printf(sb, ", %s%s left", le.is_whole ? "" : "at least ", UNITS_BYTES(le.bytes));
 }
 
 static void put_cause(struct strbuf *sb, enum under_cause cause, const struct under_item *v, size_t n)
 {
 	struct left le = left_of(v, n);
-	char text[UNITS_TEXT_MAX];
 
 	switch (cause) {
 	case UNDER_BROKER_DOWN:
@@ -72,7 +69,7 @@ static void put_cause(struct strbuf *sb, enum under_cause cause, const struct un
 	case UNDER_THROTTLED:
 		strbuf_put(sb, "throttled");
 		put_brokers(sb, " on ", v, n);
-		strbuf_printf(sb, " to %s/s", units_bytes(text, le.rate));
+		strbuf_printf(sb, " to %s/s", UNITS_BYTES(le.rate));
 		put_left(sb, le);
 		break;
 	case UNDER_COPYING:
@@ -102,7 +99,6 @@ void under_put_short(struct strbuf *sb, const struct under_causes *uc, size_t n)
 	for (size_t said = 0; ; said++) {
 		enum under_cause next = UNDER_CAUSES;
 		const struct under_item *v;
-		char count[UNITS_TEXT_MAX];
 		size_t n_items;
 
 		for (int c = 0; c < UNDER_CAUSES; c++)
@@ -115,7 +111,7 @@ void under_put_short(struct strbuf *sb, const struct under_causes *uc, size_t n)
 		if (under_causes_is_one(uc))
 			strbuf_put(sb, next == UNDER_BROKER_DOWN && is_all(v, n_items, n) ? ", all " : ", ");
 		else
-			strbuf_printf(sb, "%s%s ", said ? "; " : ": ", units_count(count, uc->n_partitions[next]));
+			strbuf_printf(sb, "%s%s ", said ? "; " : ": ", UNITS_COUNT(uc->n_partitions[next]));
 		put_cause(sb, next, v, n_items);
 	}
 }
@@ -135,14 +131,13 @@ static void put_throttle_advice(struct strbuf *sb, const struct cluster *cl, con
 {
 	const struct throttle of_topic = { .topic = tp->name, .broker = BROKER_NONE };
 	struct left le = left_of(v, n);
-	char text[UNITS_TEXT_MAX];
 	unsigned sides = 0;
 
 	for (size_t i = 0; i < n; i++)
 		sides |= v[i].sides;
 	strbuf_put(sb, "A throttle holds the replicas back");
 	if (le.rate > 0 && le.is_whole && le.bytes > 0)
-		strbuf_printf(sb, " for at least %s", units_dur(text, le.bytes / le.rate * 1000 + 1000));
+		strbuf_printf(sb, " for at least %s", UNITS_DUR(le.bytes / le.rate * 1000 + 1000));
 	else if (le.rate == 0)
 		strbuf_put(sb, " for good: its rate is 0");
 	if (v[0].is_needed) {

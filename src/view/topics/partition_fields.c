@@ -169,7 +169,6 @@ static void put_place(const struct replica_place *place, json_t *list, struct st
 	const char *path = dr ? place->ds->dirs[dr->dir].path : NULL;
 	int64_t size = dr ? dr->size_bytes : -1, lag = dr ? dr->lag : -1;
 	bool is_future = dr && dr->is_future;
-	char text[UNITS_TEXT_MAX];
 
 	if (list) {
 		json_t *one = json_object();
@@ -189,9 +188,9 @@ static void put_place(const struct replica_place *place, json_t *list, struct st
 	if (path)
 		strbuf_printf(sb, " %s", path);
 	if (size >= 0)
-		strbuf_printf(sb, " %s", units_bytes(text, size));
+		strbuf_printf(sb, " %s", UNITS_BYTES(size));
 	if (lag >= 0 && is_future)
-		strbuf_printf(sb, " lag %s", units_count(text, lag));
+		strbuf_printf(sb, " lag %s", UNITS_COUNT(lag));
 }
 
 static void put_places(const struct item *it, int32_t id, json_t *list, struct strbuf *sb)

@@ -189,14 +189,13 @@ static const char *place_text(const struct opened_partition *op, const struct br
 	const struct disks *ds = br->disks;
 	const struct disk_replica *dr = disks_replica(ds, op->tp->name, op->pt->id, false);
 	const char *address = broker_address_text(br, op->pg->text), *separator = "   ";
-	char size[UNITS_TEXT_MAX];
 	struct strbuf sb;
 
 	strbuf_init(&sb);
 	strbuf_put(&sb, address ? address : "address unknown");
 	if (dr)
 		strbuf_printf(&sb, "   %s   %s%s", ds->dirs[dr->dir].path,
-			dr->size_bytes < 0 ? "?" : units_bytes(size, dr->size_bytes),
+			dr->size_bytes < 0 ? "?" : UNITS_BYTES(dr->size_bytes),
 			broker_disks_are_old(op->cl, br) ? " (last known)" : "");
 	for (size_t i = 0; !dr && ds && has_failed_dir(op, br->id) && i < ds->n_dirs; i++)
 		if (disk_dir_is_offline(&ds->dirs[i])) {

@@ -43,33 +43,28 @@ static void percent(char out[UNITS_TEXT_MAX], uint64_t part, uint64_t all)
 
 static void put_count(struct strbuf *sb, uint64_t n, const char *one, const char *more)
 {
-	char count[UNITS_TEXT_MAX];
-
-	strbuf_printf(sb, "%s %s", units_count(count, (int64_t)n), n == 1 ? one : more);
+	strbuf_printf(sb, "%s %s", UNITS_COUNT((int64_t)n), n == 1 ? one : more);
 }
 
 static void put_late(const struct preview *pr, struct strbuf *sb)
 {
-	char looked[UNITS_TEXT_MAX], all[UNITS_TEXT_MAX];
-
-	strbuf_printf(sb, " so far, %s of %s checked. Press Enter to check all", units_count(looked, (int64_t)pr->n_looked), units_count(all, (int64_t)pr->n_topics));
+	strbuf_printf(sb, " so far, %s of %s checked. Press Enter to check all", UNITS_COUNT((int64_t)pr->n_looked), UNITS_COUNT((int64_t)pr->n_topics));
 }
 
 /* "60 topics (5.0 % of all), 480 partitions (2.6 %), 1.2 TiB" */
 static void put_amount(const struct preview *pr, struct strbuf *sb)
 {
-	char size[UNITS_TEXT_MAX], topics[UNITS_TEXT_MAX], parts[UNITS_TEXT_MAX];
+	char topics[UNITS_TEXT_MAX], parts[UNITS_TEXT_MAX];
 
 	percent(topics, pr->takes.topics, pr->n_topics);
 	percent(parts, pr->takes.partitions, pr->cluster_partitions);
 	strbuf_printf(sb, " (%s of all), ", topics);
 	put_count(sb, pr->takes.partitions, "partition", "partitions");
-	strbuf_printf(sb, " (%s), %s", parts, units_bytes_so_far(size, pr->takes.bytes, pr->takes.is_whole));
+	strbuf_printf(sb, " (%s), %s", parts, UNITS_BYTES_SO_FAR(pr->takes.bytes, pr->takes.is_whole));
 }
 
 static void put_takes(const struct preview *pr, struct preview_line *li)
 {
-	char all[UNITS_TEXT_MAX];
 	struct strbuf sb;
 
 	strbuf_init(&sb);
@@ -81,7 +76,7 @@ static void put_takes(const struct preview *pr, struct preview_line *li)
 	else if (pr->n_match > 0)
 		strbuf_put(&sb, " to select: the matches are not read yet");
 	else
-		strbuf_printf(&sb, " match, of %s", units_count(all, (int64_t)pr->n_topics));
+		strbuf_printf(&sb, " match, of %s", UNITS_COUNT((int64_t)pr->n_topics));
 	put(li, pr->is_late ? CELL_BUSY : CELL_NORMAL, sb.s);
 	strbuf_fini(&sb);
 }
@@ -131,7 +126,6 @@ static void put_name(struct strbuf *sb, const char *name, const char *before, co
 /* "a b c, 56 more and z" */
 static void compose_ends(const struct preview *pr, size_t n_first, size_t n_last, size_t width, struct strbuf *sb)
 {
-	char count[UNITS_TEXT_MAX];
 	size_t more = pr->takes.topics - n_first - n_last;
 
 	strbuf_clear(sb);
@@ -140,7 +134,7 @@ static void compose_ends(const struct preview *pr, size_t n_first, size_t n_last
 		put_name(sb, pr->first[i], i > 0 ? pr->first[i - 1] : NULL, i + 1 < pr->n_first ? pr->first[i + 1] : NULL, width);
 	}
 	if (more > 0)
-		strbuf_printf(sb, "%s %s more", n_last > 0 ? "," : " and", units_count(count, (int64_t)more));
+		strbuf_printf(sb, "%s %s more", n_last > 0 ? "," : " and", UNITS_COUNT((int64_t)more));
 	for (size_t i = n_last; i-- > 0;) {
 		strbuf_put(sb, i + 1 == n_last ? " and " : " ");
 		put_name(sb, from_end(pr, i), from_end(pr, i + 1), i > 0 ? from_end(pr, i - 1) : NULL, width);
@@ -175,7 +169,6 @@ static bool compose_names(const struct preview *pr, size_t n, size_t width, stru
 /* "team13.evidence, 60 begin with team13.events. (team13.events.a to team13.events.z)" */
 static void compose_stems(const struct preview *pr, size_t n, bool with_names, size_t width, struct strbuf *sb)
 {
-	char count[UNITS_TEXT_MAX];
 	size_t left = pr->takes.topics;
 
 	strbuf_clear(sb);
@@ -186,13 +179,13 @@ static void compose_stems(const struct preview *pr, size_t n, bool with_names, s
 		if (st->n == 1)
 			put_name(sb, st->first, NULL, NULL, width);
 		else
-			strbuf_printf(sb, "%s begin with %.*s", units_count(count, (int64_t)st->n), (int)st->len, st->first);
+			strbuf_printf(sb, "%s begin with %.*s", UNITS_COUNT((int64_t)st->n), (int)st->len, st->first);
 		if (st->n > 1 && with_names)
 			strbuf_printf(sb, " (%s to %s)", st->first, st->last);
 		left -= st->n;
 	}
 	if (left > 0)
-		strbuf_printf(sb, " and %s more", units_count(count, (int64_t)left));
+		strbuf_printf(sb, " and %s more", UNITS_COUNT((int64_t)left));
 }
 
 /* Names that have few like them are told apart. False: there are none, or no room. */

@@ -38,10 +38,8 @@ static void put_rf(struct strbuf *sb, const struct topic *tp)
 /* "1.2 TiB": of all replicas; "1.2 TiB?" while some broker has not reported. Nothing before any has. */
 static void put_size(struct strbuf *sb, const struct cluster *cl, const struct topic *tp)
 {
-	char text[UNITS_TEXT_MAX];
-
 	if (tp->size_bytes > 0 || (tp->n_sized > 0 && cluster_size_is_whole(cl, tp)))
-		strbuf_printf(sb, "   %s%s", units_bytes_so_far(text, tp->size_bytes, cluster_size_is_whole(cl, tp)), topic_is_tiered(tp) ? " local" : "");
+		strbuf_printf(sb, "   %s%s", UNITS_BYTES_SO_FAR(tp->size_bytes, cluster_size_is_whole(cl, tp)), topic_is_tiered(tp) ? " local" : "");
 }
 
 /* "   min.insync.replicas 2 (default)": what the leaders' own settings say where the topic has no override; "1 to 2" where they differ. */
@@ -98,10 +96,9 @@ static void head_overrides(struct view *view, const struct topic *tp, struct str
 static void put_count(struct strbuf *sb, const struct topic *tp, unsigned flag, const char *words)
 {
 	uint32_t n = topic_count(&tp->counts, flag);
-	char text[UNITS_TEXT_MAX];
 
 	if (n > 0)
-		strbuf_printf(sb, "%s%s %s", sb->len ? ", " : "", units_count(text, n), words);
+		strbuf_printf(sb, "%s%s %s", sb->len ? ", " : "", UNITS_COUNT(n), words);
 }
 
 /* The line that is always there: what is wrong, or that nothing is. */
@@ -111,7 +108,6 @@ static void head_health(struct view *view, const struct topic *tp, const struct 
 	uint32_t unreadable = topic_count(&tp->counts, PT_UNREADABLE);
 	bool is_offline = topic_count(&tp->counts, PT_OFFLINE) > 0, has_cause;
 	enum cell_style style = CELL_NORMAL;
-	char text[UNITS_TEXT_MAX];
 
 	put_count(sb, tp, PT_OFFLINE, "offline");
 	strbuf_put(sb, view_since(view, topic_since(tp, PT_OFFLINE)));
@@ -132,7 +128,7 @@ static void head_health(struct view *view, const struct topic *tp, const struct 
 	if (sb->len == 0 && tp->n_parts == 0 && tp->node.know == KNOW_PRESENT)
 		strbuf_put(sb, "no partitions");
 	if (known + unreadable < tp->n_parts)
-		strbuf_printf(sb, "%s%s not read yet", sb->len ? ", " : "", units_count(text, (int64_t)(tp->n_parts - known - unreadable)));
+		strbuf_printf(sb, "%s%s not read yet", sb->len ? ", " : "", UNITS_COUNT((int64_t)(tp->n_parts - known - unreadable)));
 	if (style == CELL_NORMAL)
 		put_count(sb, tp, PT_NOT_PREFERRED, "not preferred");
 	head_put(view, sb, style);
@@ -212,25 +208,21 @@ static void head_warnings(struct view *view, const struct topic *tp, wall_ms rec
 	if (tp->quoted_ids)
 		view_line(view, CELL_WRONG, "The topic's node has broker ids as strings. The next controller can't start until this is fixed.");
 	if (recreated.ms) {
-		char text[UNITS_TEXT_MAX];
-
 		strbuf_printf(sb, "recreated %s: the topic that you opened was deleted",
-			      units_moment(text, recreated, view->now));
+			      UNITS_MOMENT(recreated, view->now));
 		head_put(view, sb, CELL_WRONG);
 	}
 }
 
 static void head_identity(struct view *view, const struct topic *tp, struct strbuf *sb)
 {
-	char text[UNITS_TEXT_MAX];
-
 	if (tp->node.know != KNOW_PRESENT)
 		return;
 	strbuf_printf(sb, "topic id %s", tp->topic_id ? tp->topic_id : identity_is_guessed(&tp->identity) ? "not reported" : "-");
 	if (tp->created.ms)
-		strbuf_printf(sb, ", created %s ago", units_dur(text, view->now.ms - tp->created.ms));
+		strbuf_printf(sb, ", created %s ago", UNITS_DUR(view->now.ms - tp->created.ms));
 	if (tp->last_change.ms)
-		strbuf_printf(sb, ", last change %s ago", units_dur(text, view->now.ms - tp->last_change.ms));
+		strbuf_printf(sb, ", last change %s ago", UNITS_DUR(view->now.ms - tp->last_change.ms));
 	head_put(view, sb, CELL_DIM);
 }
 

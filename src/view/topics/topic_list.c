@@ -43,7 +43,6 @@ static struct value get_state_for(const struct item *it)
 	enum topic_state state = health_topic(it->tp);
 	struct since since = topic_state_since(it->tp);
 	dur_ms lasted = it->now.ms - since.at.ms;
-	char age[UNITS_TEXT_MAX];
 
 	if (since.at.ms == 0)
 		return value_none(state == TOPIC_OK);
@@ -51,8 +50,7 @@ static struct value get_state_for(const struct item *it)
 		return value_time(VALUE_AGE, since.at);
 	if (lasted < MINUTE_MS)
 		return value_ranked(0, state_style(state), since.exact ? "<1m" : NULL);
-	return value_printf(
-		it, 0, CELL_NORMAL, "%s%s", since.exact ? "" : "≥", units_age(age, lasted));
+	return value_printf(it, 0, CELL_NORMAL, "%s%s", since.exact ? "" : "≥", UNITS_AGE(lasted));
 }
 
 /* The number of partitions that have the flag it->arg. */

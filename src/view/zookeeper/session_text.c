@@ -164,7 +164,6 @@ enum cell_style zktext_put_session(struct strbuf *sb, const struct cluster *cl, 
 {
 	const struct conn_info *co = &cl->zk.conn;
 	bool is_up = co->state == CONN_UP;
-	char text[UNITS_TEXT_MAX];
 
 	strbuf_printf(sb, "%-*s%s", columns, is_up ? "connected" : "no session",
 		co->server[0] ? co->server : "not tried to connect yet");
@@ -172,7 +171,7 @@ enum cell_style zktext_put_session(struct strbuf *sb, const struct cluster *cl, 
 		strbuf_printf(sb, ", answers in %lld ms", (long long)co->latency);
 	if (is_up && co->session_id)
 		strbuf_printf(sb, ", session 0x%llx, timeout %s",
-			(unsigned long long)co->session_id, units_dur(text, co->session_timeout));
+			(unsigned long long)co->session_id, UNITS_DUR(co->session_timeout));
 	if (!is_up && co->error[0])
 		strbuf_printf(sb, ": %s", co->error);
 	return is_up ? CELL_NORMAL : CELL_WRONG;
@@ -182,7 +181,6 @@ void zktext_put_elections(struct strbuf *sb, const struct cluster *cl, wall_ms n
 {
 	const wall_ms *rises = cl->zk.epoch_rises, since = cl->zk.controller_since;
 	dur_ms age = now.ms > since.ms ? now.ms - since.ms : 0;
-	char text[UNITS_TEXT_MAX];
 	size_t n = 0;
 
 	if (cluster_in_migration(cl)) {
@@ -191,7 +189,7 @@ void zktext_put_elections(struct strbuf *sb, const struct cluster *cl, wall_ms n
 	}
 	while (n < EPOCH_RISES && rises[n].ms && now.ms - rises[n].ms < HOUR_MS)
 		n++;
-	strbuf_printf(sb, "for %s", since.ms ? units_dur(text, age) : "?");
+	strbuf_printf(sb, "for %s", since.ms ? UNITS_DUR(age) : "?");
 	if (n > 0)
 		strbuf_printf(sb, ", %s%zu change%s in the last hour",
 			n == EPOCH_RISES ? "at least " : "", n, n == 1 ? "" : "s");

@@ -123,8 +123,6 @@ static bool is_age_unconfirmed(const struct command_facts *fa, const struct topi
 
 static void check_ages(struct check *ck)
 {
-	char set[UNITS_TEXT_MAX], now[UNITS_TEXT_MAX];
-
 	for (size_t i = 0; i < ck->cm->n_items; i++) {
 		const struct topic *tp = cluster_topic_find(ck->cl, ck->cm->items[i].topic);
 
@@ -141,8 +139,8 @@ static void check_ages(struct check *ck)
 			"followed. "
 			"Only this host's clock (%s) says that the list is old. If that clock is "
 			"fast, a move may be about to start.",
-			tp->name, units_moment(set, tp->config_changed, ck->fa->now),
-			units_moment(now, ck->fa->now, ck->fa->now))
+			tp->name, UNITS_MOMENT(tp->config_changed, ck->fa->now),
+			UNITS_MOMENT(ck->fa->now, ck->fa->now))
 			->is_volatile = true;
 		return;
 	}

@@ -84,11 +84,9 @@ static bool is_queued(const struct topic *tp, const struct deletion *de, wall_ms
 static void skip_queued(struct check *ck, const struct deletion *de)
 {
 	bool has_time = de != NULL && de->marked_at.ms != 0, waits = de != NULL && *de->why;
-	char at[UNITS_TEXT_MAX];
 	struct finding *fi = check_info(ck, "already-queued",
 		"Already queued for deletion%s%s%s%s. kafops doesn't request the deletion again.",
-		has_time ? " since " : "",
-		has_time ? units_moment(at, de->marked_at, ck->fa->now) : "",
+		has_time ? " since " : "", has_time ? UNITS_MOMENT(de->marked_at, ck->fa->now) : "",
 		waits ? ", waiting: " : "", waits ? de->why : "");
 
 	fi->skips = fi->is_volatile = true;

@@ -27,19 +27,16 @@ static void check(struct check *ck)
 /* A marker never bypasses a refusal by Kafka, nor a request that Kafka may still refuse. */
 static bool allows(const struct command_item *it, wall_ms now, struct err *err)
 {
-	char at[UNITS_TEXT_MAX];
-
 	if (it->earlier.id != 0)
 		return err_set(err, ERR_REFUSED,
 			"%.249s: the outcome of the deletion request at %s is unknown. Wait until "
 			"ten minutes after it, then check again.",
-			it->name, units_moment(at, it->earlier.at, now));
+			it->name, UNITS_MOMENT(it->earlier.at, now));
 	if (it->earlier.refusal != 0)
 		return err_set(err, ERR_REFUSED,
 			"%.249s: Kafka refused to delete this topic (error %d, %s). kafops doesn't "
 			"bypass that with a deletion marker.",
-			it->name, it->earlier.refusal,
-			units_moment(at, it->earlier.refused_at, now));
+			it->name, it->earlier.refusal, UNITS_MOMENT(it->earlier.refused_at, now));
 	return true;
 }
 

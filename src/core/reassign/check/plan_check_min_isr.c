@@ -15,22 +15,20 @@ static const char *duration_text(const struct entry_diff *df, struct arena *ar)
 {
 	const struct plan_settings *settings = &df->ck->fa->settings;
 	int64_t bytes = plan_partition_bytes(df->cl, df->tp, df->pt);
-	char text[UNITS_TEXT_MAX];
 
 	if (bytes < 0)
 		return "for the whole copy";
 	if (settings->throttle <= 0 && settings->within > 0)
-		return arena_printf(ar, "for up to %s", units_limit(text, settings->within));
+		return arena_printf(ar, "for up to %s", UNITS_LIMIT(settings->within));
 	if (settings->throttle <= 0)
-		return arena_printf(ar, "for the whole copy of %s", units_bytes(text, bytes));
+		return arena_printf(ar, "for the whole copy of %s", UNITS_BYTES(bytes));
 	int64_t rate = settings->throttle / df->n_added;
 	double seconds = (double)bytes / (double)(rate > THROTTLE_FLOOR ? rate : THROTTLE_FLOOR);
 	dur_ms time = (dur_ms)(seconds < COPY_SECONDS_MAX ? seconds : COPY_SECONDS_MAX) * 1000;
 
 	return arena_printf(ar, "for %s%s",
-		seconds < QUOTA_WINDOW_SECONDS
-			? "some seconds"
-			: arena_printf(ar, "about %s", units_dur(text, time)),
+		seconds < QUOTA_WINDOW_SECONDS ? "some seconds"
+					       : arena_printf(ar, "about %s", UNITS_DUR(time)),
 		df->ck->by_mark[MARK_ADDS] > 1 ? ", or longer next to other copies" : "");
 }
 

@@ -74,7 +74,6 @@ static void check_missing(struct report *rp, const struct plan_check *ck)
 static void check_floor(struct report *rp, const struct plan_check *ck)
 {
 	int64_t rate = ck->fa->settings.throttle;
-	char given[UNITS_TEXT_MAX], lowest[UNITS_TEXT_MAX];
 
 	if (rate > 0 && rate < THROTTLE_FLOOR && report_found(rp, KIND_THROTTLE_TOO_LOW))
 		report_text(rp, BROKER_NONE, NULL,
@@ -83,7 +82,7 @@ static void check_floor(struct report *rp, const struct plan_check *ck)
 			"broker, "
 			"or "
 			"set a rate of at least 100kB.",
-			units_bytes(given, rate), units_bytes(lowest, THROTTLE_FLOOR));
+			UNITS_BYTES(rate), UNITS_BYTES(THROTTLE_FLOOR));
 }
 
 /* With zookeeper.set.acl, only brokers may read /config/brokers. Up to 2.5.0 they hide a rate. */

@@ -103,7 +103,6 @@ static void check_within(struct report *rp, const struct plan_check *ck)
 {
 	dur_ms within = ck->fa->settings.within;
 	const char *why = NULL;
-	char given[UNITS_TEXT_MAX];
 
 	if (within <= 0 || (rp->fn && rp->severity != kind_severity(KIND_WITHIN_MISSED)))
 		return;
@@ -118,7 +117,7 @@ static void check_within(struct report *rp, const struct plan_check *ck)
 			: "Allow the time that the forecast shows.";
 	if (why && report_found(rp, KIND_WITHIN_MISSED))
 		report_text(rp, BROKER_NONE, NULL, "The plan may not finish within %s. %s",
-			units_dur(given, within), why);
+			UNITS_DUR(within), why);
 	arena_free(&ar);
 }
 
@@ -212,7 +211,6 @@ static void check_fill(
 {
 	double percent = 100.0 * (double)use->peak / (double)use->volume.total;
 	bool is_full = percent > PLAN_FULL_PERCENT;
-	char peak[UNITS_TEXT_MAX], total[UNITS_TEXT_MAX];
 
 	if ((is_full || use->peak > use->volume.limit) &&
 		report_found(rp, is_full ? KIND_DIR_FULL : KIND_DIR_NEARLY_FULL)) {
@@ -223,8 +221,8 @@ static void check_fill(
 
 		report_text(rp, broker, NULL,
 			"Broker %d %s reaches %d %% during the copy (%s of %s).%s", broker, path,
-			disk_percent(use->peak, use->volume.total), units_bytes(peak, use->peak),
-			units_bytes(total, use->volume.total), is_full ? advice : "");
+			disk_percent(use->peak, use->volume.total), UNITS_BYTES(use->peak),
+			UNITS_BYTES(use->volume.total), is_full ? advice : "");
 	}
 }
 

@@ -53,13 +53,11 @@ void reader_init(struct plan_reader *rd, struct plan *plan, const char *text, si
 
 void reader_fini(struct plan_reader *rd)
 {
-	char count[UNITS_TEXT_MAX];
-
 	for (int severity = SEVERITY_ERROR; severity > SEVERITY_INFO; severity--)
 		if (rd->n_found[severity] > READER_FINDINGS_MAX)
 			plan_report(rd->plan, NULL, severity, "more-findings",
 				"The file has %s %ss in its format. Only the first %d are listed.",
-				units_count(count, (int64_t)rd->n_found[severity]),
+				UNITS_COUNT((int64_t)rd->n_found[severity]),
 				severity_name(severity), READER_FINDINGS_MAX);
 	json_walk_fini(&rd->wk);
 }

@@ -156,7 +156,6 @@ static void put_freed(struct strbuf *out, struct goal_check *ck, const struct go
 	int32_t id = goal->brokers.v[0];
 	int64_t bytes = 0;
 	size_t n = 0;
-	char size[UNITS_TEXT_MAX];
 
 	for (size_t at = 0; at < ck->run->n_parts; at++) {
 		const struct run_part *part = &ck->run->parts[at];
@@ -172,10 +171,10 @@ static void put_freed(struct strbuf *out, struct goal_check *ck, const struct go
 		bytes = disk_bytes_plus(bytes, part->state == PART_DONE ? part->bytes : 0);
 	}
 	strbuf_printf(out, " The run moved %s (%s) out of log dir %s of broker %d.",
-		counted(ck, n, "replica"), units_bytes(size, bytes), goal->dir, id);
+		counted(ck, n, "replica"), UNITS_BYTES(bytes), goal->dir, id);
 	if (bytes < goal->bytes - goal->bytes / 10) {
 		ck->is_missed = true;
-		strbuf_printf(out, " The goal was %s.", units_bytes(size, goal->bytes));
+		strbuf_printf(out, " The goal was %s.", UNITS_BYTES(goal->bytes));
 	}
 }
 
@@ -236,11 +235,10 @@ static const char *range_text(
 	const struct goal_check *ck, struct broker_range range, const char *noun)
 {
 	const char *most = counted(ck, (size_t)range.most, noun);
-	char least[UNITS_TEXT_MAX];
 
 	return range.least == range.most
 		? most
-		: arena_printf(ck->ar, "%s to %s", units_count(least, range.least), most);
+		: arena_printf(ck->ar, "%s to %s", UNITS_COUNT(range.least), most);
 }
 
 /* Of one topic, or of all if `tp` is NULL. Sizes keep changing, so a balance is never missed. */
@@ -249,7 +247,6 @@ static void put_balance(struct strbuf *out, const struct goal_check *ck, const s
 {
 	size_t n = ck->cl->n_brokers + 1;
 	struct broker_tally ta = { .brokers = mem_array(n, sizeof(*ta.brokers)) };
-	char least[UNITS_TEXT_MAX], most[UNITS_TEXT_MAX];
 
 	for (size_t t = 0; t < (tp ? 1 : ck->cl->n_topics); t++)
 		add_topic(&ta, ck->cl, tp ? tp : ck->cl->topics[t]);
@@ -265,7 +262,7 @@ static void put_balance(struct strbuf *out, const struct goal_check *ck, const s
 		strbuf_printf(out, " of topic %s", tp->name);
 	if (goal->kind != GOAL_SPREAD_LEADERS && !ta.has_unsized && bytes.most > 0)
 		strbuf_printf(out, " with %s to %s, at most %.1f %% from the mean",
-			units_bytes(least, bytes.least), units_bytes(most, bytes.most),
+			UNITS_BYTES(bytes.least), UNITS_BYTES(bytes.most),
 			100 * (above > below ? above : below) / bytes.mean);
 	strbuf_put(out, ".");
 	mem_free(&ta.brokers);

@@ -154,7 +154,6 @@ static void find_lists(struct plan *out, const struct run *run, const struct clu
 static void find_leftovers(struct plan *out, const struct run_part *part, const struct cluster *cl)
 {
 	const struct plan_entry *entry = part->state == PART_DONE ? &part->original : &part->target;
-	char size[UNITS_TEXT_MAX];
 
 	for (size_t i = 0; i < entry->n_replicas; i++) {
 		int32_t id = entry->replicas[i];
@@ -178,7 +177,7 @@ static void find_leftovers(struct plan *out, const struct run_part *part, const 
 
 		plan_report(out, entry, SEVERITY_WARNING, "leftover-replica",
 			"Broker %d keeps a leftover replica of %s. %s", id,
-			units_bytes(size, log->size_bytes),
+			UNITS_BYTES(log->size_bytes),
 			topic_is(tp, &part->identity) && part->sent_at.ms != 0
 				? "To remove it, reassign the partition to that broker and back. "
 				  "Don't delete its folder while the broker runs."

@@ -92,12 +92,10 @@ void measure_add_copies(struct driver *dr)
 static const char *excess_text(
 	struct driver *dr, const struct run_rate *rate, int64_t bytes, dur_ms time)
 {
-	char size[UNITS_TEXT_MAX], took[UNITS_TEXT_MAX], throttle[UNITS_TEXT_MAX];
-
 	return drive_text(dr, "Broker %d copied %s%s in %s, although the throttle was %s/s.",
-		rate->broker, units_bytes(size, bytes),
+		rate->broker, UNITS_BYTES(bytes),
 		rate->setting == THROTTLE_DIR_RATE ? " between its log dirs" : "",
-		units_dur(took, time + 999), units_bytes(throttle, rate->throttle));
+		UNITS_DUR(time + 999), UNITS_BYTES(rate->throttle));
 }
 
 static void react(struct driver *dr, struct run_rate *rate, struct gauge *ga)
