@@ -69,10 +69,9 @@ static int run_console(const struct options *opt, struct reach *reach)
 {
 	struct session_ask ask = session_ask_all;
 	struct session *ss;
-	struct err err;
+	struct err err = { 0 };
 	int status;
 
-	err_init(&err);
 	if (!check_console(opt, reach, &err)) {
 		fprintf(stderr, "kafops: %s\n", err.text);
 		return EXIT_USAGE;
@@ -136,12 +135,11 @@ static void fill_descriptors(void)
 int main(int argc, char **argv)
 {
 	struct options opt;
-	struct err err;
+	struct err err = { 0 };
 	int status;
 
 	fill_descriptors();
 	mem_return_large();
-	err_init(&err);
 	setlocale(LC_CTYPE, "");
 	if (!exit_init()) {
 		perror("kafops: no pipe for signals");

@@ -78,9 +78,8 @@ static int64_t ui_tick(const struct ui *ui, mono_ms real, dur_ms *wait)
 static void ui_take_message(struct console *co)
 {
 	char text[CONSOLE_MESSAGE_MAX];
-	struct err err;
+	struct err err = { 0 };
 
-	err_init(&err);
 	if (console_is_unread(co))
 		return; /* one after the other */
 	if (session_take_message(co->ss, text, sizeof(text)))
@@ -201,10 +200,9 @@ int ui_run(struct session *ss, const struct options *opt)
 {
 	struct ui ui = { .tick = -1 };
 	const struct tab *first = tab_named(opt->view ? opt->view : "overview");
-	struct err err;
+	struct err err = { 0 };
 	int sig;
 
-	err_init(&err);
 	if (!first) {
 		ui_say_no_view(opt);
 		return EXIT_USAGE;

@@ -124,9 +124,8 @@ bool audit_refresh(struct audit *au)
 	struct journal_reader rd = { .ctx = au, .record = take_record, .bad = take_bad };
 	uint64_t before = au->version;
 	bool was_torn = au->place.is_torn, is_new = false, ok;
-	struct err err;
+	struct err err = { 0 };
 
-	err_init(&err);
 	ok = (au->path[0] != '\0' || journal_default_path(au->path, &err)) && journal_read(au->path, &au->place, &rd, &is_new, &err);
 	if (ok && is_new)
 		ok = read_anew(au, &rd, &err);

@@ -115,9 +115,8 @@ static void settle(struct asked *sd, const char *text)
 static void look(struct asking *as, const struct session *ss)
 {
 	const struct cluster *cl = session_cluster(ss);
-	struct err err;
+	struct err err = { 0 };
 
-	err_init(&err);
 	if (!is_settled(&as->zookeeper)) {
 		if (!zktext_check(cl, session_zookeeper(ss), NULL, &err))
 			asked_fail(&as->zookeeper, &err);
@@ -150,10 +149,9 @@ static void time_out(struct asking *as, const struct session *ss, dur_ms timeout
 {
 	const struct cluster *cl = session_cluster(ss);
 	char within[UNITS_TEXT_MAX];
-	struct err err;
+	struct err err = { 0 };
 
 	units_limit(within, timeout);
-	err_init(&err);
 	if (!is_settled(&as->zookeeper) && !zktext_check(cl, session_zookeeper(ss), within, &err))
 		asked_fail(&as->zookeeper, &err);
 	look(as, ss);

@@ -147,11 +147,10 @@ static void answer_failed(struct answer *an, struct asked *source, const struct 
 /* Brokers repeat their caches, so an answer alone doesn't show that the data is fresh. */
 static void check_freshness(struct answer *an)
 {
-	struct err why;
+	struct err why = { 0 };
 
 	if (!cluster_cache_doubt(an->job.cl) || an->asking.brokers.has_failed)
 		return;
-	err_init(&why);
 	err_set(&why, ERR_NET, "the data may be old: %s", cluster_stale_reason(an->job.cl));
 	answer_failed(an, &an->asking.brokers, &why);
 }
@@ -202,9 +201,8 @@ static void answer_after_waiting(struct answer *an, struct session *ss)
 
 static void answer_make(struct answer *an, struct session *ss)
 {
-	struct err err;
+	struct err err = { 0 };
 
-	err_init(&err);
 	an->env.complete = !asking_warn(&an->asking, &an->job);
 	if (an->command->act == NULL) /* the check of a change reports a wrong cluster itself */
 		an->env.complete &= is_expected_cluster(an);
@@ -331,9 +329,8 @@ static bool is_info_of_file(const struct answer *an)
 static int answer_print(struct answer *an)
 {
 	const struct options *opt = an->job.opt;
-	struct err err;
+	struct err err = { 0 };
 
-	err_init(&err);
 	answer_end(an);
 	if (!print_envelope(stdout, opt->output, &an->env,
 			    an->job.table_fields ? an->job.table_fields :
@@ -364,10 +361,9 @@ static int answer_print(struct answer *an)
 /* The answer as the first line, and then what changes. */
 static int answer_watch(struct answer *an)
 {
-	struct err err;
+	struct err err = { 0 };
 	int status;
 
-	err_init(&err);
 	answer_end(an);
 	status = watch_run(&an->job, &an->env, &err);
 	if (err.code != ERR_NONE)
@@ -444,10 +440,9 @@ static int run_with_session(struct answer *an, struct session *ss)
 /* Input may come from a pipe or a terminal, so a signal must end the wait. */
 static int prepare(struct answer *an)
 {
-	struct err err;
+	struct err err = { 0 };
 	bool is_ok;
 
-	err_init(&err);
 	exit_unblock();
 	is_ok = an->command->prepare(&an->job, &err);
 	exit_block();
@@ -462,13 +457,12 @@ static int prepare(struct answer *an)
 static int run_command(struct answer *an, const struct options *opt)
 {
 	struct session *ss;
-	struct err err;
+	struct err err = { 0 };
 	bool tests_file = opt->output == OUTPUT_TABLE && opt->from != FROM_ZOOKEEPER && reach_bootstrap(an->reach)->n > 0;
 	int status;
 
 	if (an->command->is_local || (an->command == &cmd_info && reach_error(an->reach)) || (is_info_of_file(an) && !tests_file))
 		return run_without_cluster(an);
-	err_init(&err);
 	if (!asking_init(&an->asking, opt, an->reach, an->command, &err))
 		return batch_give_up(opt, err.text, EXIT_USAGE);
 	if (an->command->prepare && (status = prepare(an)) != EXIT_DONE)
@@ -501,12 +495,11 @@ bool batch_does_without_reach(const char *command)
 int batch_run(const struct options *opt, struct reach *reach)
 {
 	struct answer an;
-	struct err err;
+	struct err err = { 0 };
 	int status;
 
 	memset(&an, 0, sizeof(an));
 	an.acted = -1;
-	err_init(&err);
 	an.command = opt->clear_leftover ? &cmd_clear_leftover : opt->list_runs ? &cmd_runs : command_find(opt->command);
 	if (!an.command) {
 		batch_say("unknown command; see kafops --help");

@@ -86,13 +86,12 @@ void batch_job_fini(struct batch_job *job)
 bool batch_wants_text(struct batch_job *job, const char *name)
 {
 	bool is_excluded = job->opt->exclude_internal && topic_is_internal(name);
-	struct err err;
+	struct err err = { 0 };
 
 	if (job->has_given_up)
 		return false;
 	if (!job->pattern)
 		return !is_excluded;
-	err_init(&err);
 	switch (pattern_test(job->pattern, name, &err)) {
 	case PATTERN_YES:
 		job->has_match = true;
@@ -139,10 +138,9 @@ bool batch_job_found_no_topic(const struct batch_job *job, struct err *err)
 static size_t count_matches(const struct cluster *cl, const char *typed)
 {
 	struct pattern *pn;
-	struct err err;
+	struct err err = { 0 };
 	size_t n = 0;
 
-	err_init(&err);
 	pn = pattern_new(typed, &err);
 	for (size_t i = 0; pn && i < cl->n_topics; i++) {
 		enum pattern_match found = pattern_test(pn, cl->topics[i]->name, &err);

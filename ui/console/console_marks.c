@@ -198,9 +198,8 @@ void console_marks_text(const struct console *co, char *out, size_t size)
 void console_marks_save(struct console *co, const char *path, bool overwrite)
 {
 	size_t n = choice_count(co->marks), left_out;
-	struct err err;
+	struct err err = { 0 };
 
-	err_init(&err);
 	if (!*path) {
 		console_say(co, true, "Name a file, for example :save-selection team12.txt");
 	} else if (n == 0) {
@@ -249,9 +248,8 @@ static void console_say_loaded(struct console *co, const struct choice_loaded *l
 void console_marks_load(struct console *co, const char *path)
 {
 	struct choice_loaded lo;
-	struct err err;
+	struct err err = { 0 };
 
-	err_init(&err);
 	if (!*path)
 		console_say(co, true, "Name a file, for example :load-selection team12.txt");
 	else if (!markfile_load(path, co->marks, session_cluster(co->ss), &co->opt->policy, &lo, &err))

@@ -79,10 +79,9 @@ void console_write(struct console *co, const char *path, bool overwrite)
 	struct screen *sc = screens_top(&co->st);
 	struct cell head[VIEW_HEAD_MAX];
 	char about[CONSOLE_ABOUT_MAX];
-	struct err err;
+	struct err err = { 0 };
 	size_t n;
 
-	err_init(&err);
 	console_about(co, about, sizeof(about));
 	view_update(sc->view, &none, &sc->qu, session_now(co->ss)); /* the cells must be of this turn */
 	n = screen_head(sc, head);

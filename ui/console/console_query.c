@@ -12,9 +12,8 @@ void console_filter(struct console *co, const char *text)
 {
 	struct screen *sc = screens_top(&co->st);
 	char hint[QUERY_HINT_MAX];
-	struct err err;
+	struct err err = { 0 };
 
-	err_init(&err);
 	if (!query_set_text(&sc->qu, text, &err)) {
 		if (co->pr.kind == PROMPT_FILTER)
 			prompt_note(&co->pr, err.text);

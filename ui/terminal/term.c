@@ -194,10 +194,9 @@ static bool term_check_terminfo(const char *name, struct err *err)
 /* Reads the terminal's description: the host's, or else our own. */
 static bool term_find(const char *name, struct err *err)
 {
-	struct err missing;
+	struct err missing = { 0 };
 	int ret = 0;
 
-	err_init(&missing);
 	if (term_check_terminfo(name, &missing) && setupterm(name, STDOUT_FILENO, &ret) == OK)
 		return true;
 	if (terminfo_use_own(name) && setupterm(name, STDOUT_FILENO, &ret) == OK)

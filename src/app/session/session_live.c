@@ -130,9 +130,8 @@ void live_close(struct live *li)
 
 static void record(struct session *ss, const struct event *ev)
 {
-	struct err err;
+	struct err err = { 0 };
 
-	err_init(&err);
 	if (ss->live.record == NULL || trace_write(ss->live.record, ev, &err))
 		return;
 	trace_close(&ss->live.record);

@@ -64,9 +64,8 @@ static void read_now(struct session *ss)
 static void begin(struct session *ss, const char *cluster_id)
 {
 	struct keeper *ke = &ss->live.keeper;
-	struct err err;
+	struct err err = { 0 };
 
-	err_init(&err);
 	memory_close(&ke->memory);
 	mem_free(&ke->cluster_id);
 	ke->cluster_id = mem_strdup(cluster_id);
@@ -102,11 +101,10 @@ static void write_now(struct session *ss)
 static void hear(struct session *ss)
 {
 	struct keeper *ke = &ss->live.keeper;
-	struct err err;
+	struct err err = { 0 };
 
 	if (!ke->is_writing || memory_is_busy(ke->memory))
 		return;
-	err_init(&err);
 	ke->is_writing = false;
 	if (memory_written(ke->memory, &err)) {
 		ke->has_failed = false;

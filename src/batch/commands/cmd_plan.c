@@ -237,9 +237,8 @@ static void save(struct batch_job *job, const char *path)
 	const char *remark = job->plan->plan->n > 0
 		? ""
 		: ". It has no partitions, so kafops and Kafka's tool will refuse the file";
-	struct err err;
+	struct err err = { 0 };
 
-	err_init(&err);
 	forecast_keep_throttles(job->plan->ck);
 	if (job->is_refused)
 		batch_warn(job, "%s was not written, because the plan has errors", path);

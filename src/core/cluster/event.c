@@ -331,11 +331,10 @@ struct event *event_from_znode(const char *path, enum znode_rc rc, const char *r
 	uint32_t epoch, mono_ms seen, wall_ms wall)
 {
 	struct event *ev = from_path(path, rc, rc_text, stat, epoch, seen, wall);
-	struct err err;
+	struct err err = { 0 };
 
 	if (ev == NULL || ev->know != KNOW_PRESENT)
 		return ev;
-	err_init(&err);
 	if (!decode(ev, data != NULL ? data : "", data != NULL ? len : 0, &err)) {
 		memset(&ev->u, 0, sizeof(ev->u));
 		ev->know = KNOW_UNREADABLE;

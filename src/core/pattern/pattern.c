@@ -123,7 +123,7 @@ static void make_ready(struct pattern *pn)
 
 struct pattern *pattern_new(const char *typed, struct err *err)
 {
-	struct err why;
+	struct err why = { 0 };
 	struct strbuf text;
 	struct pattern *pn;
 	bool ok;
@@ -133,7 +133,6 @@ struct pattern *pattern_new(const char *typed, struct err *err)
 			PATTERN_MAX_BYTES);
 		return NULL;
 	}
-	err_init(&why);
 	pn = mem_zalloc(sizeof(*pn));
 	pn->typed = mem_strdup(typed);
 	pn->prepared = prepare(typed);

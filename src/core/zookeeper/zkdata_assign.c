@@ -391,10 +391,9 @@ static void read_reassign(json_t *top, struct zk_reassign *re)
 void zk_reassign_decode(const char *data, size_t n, struct zk_reassign *out)
 {
 	struct zk_reassign re = { .shape = ZK_REASSIGN_OK };
-	struct err err;
+	struct err err = { 0 };
 	json_t *top;
 
-	err_init(&err);
 	if (n == 0)
 		say(&re, ZK_REASSIGN_EMPTY, "empty data, so the controller ignores the node");
 	else if (!(top = zkread_value(data, n, &err)))

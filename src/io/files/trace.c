@@ -349,7 +349,7 @@ static bool read_line(struct trace *tr, off_t at, const struct strbuf *line, str
 	json_t *obj = json_read_object(line->s, line->len, err);
 	dur_ms last = tr->n > 0 ? tr->lines[tr->n - 1].t : 0;
 	struct event *ev;
-	struct err bad;
+	struct err bad = { 0 };
 	int64_t t = 0;
 	bool ok;
 
@@ -358,7 +358,6 @@ static bool read_line(struct trace *tr, off_t at, const struct strbuf *line, str
 	if (tr->zookeeper == NULL) {
 		ok = read_header(tr, obj, err);
 	} else {
-		err_init(&bad);
 		ok = json_need_i64(obj, "t", 0, INT64_MAX / 4, &t, &bad);
 		if (t < last)
 			t = last;
@@ -513,13 +512,12 @@ struct event *trace_event(const struct trace *tr, size_t i)
 {
 	const struct trace_line *ln;
 	struct event *ev;
-	struct err err;
+	struct err err = { 0 };
 	json_t *obj;
 	char *text;
 
 	assert(i < tr->n);
 	ln = &tr->lines[i];
-	err_init(&err);
 	text = mem_alloc(ln->len);
 	obj = pread(tr->fd, text, ln->len, ln->at) == (ssize_t)ln->len ? json_read_object(text, ln->len, &err) : NULL;
 	mem_free(&text);

@@ -328,11 +328,10 @@ static void on_who(void *ctx, const struct kconn_answer *an)
 {
 	struct kafka_write *kw = ctx;
 	struct metadata md;
-	struct err err;
+	struct err err = { 0 };
 
 	if (an->err)
 		return; /* the turn sees to it */
-	err_init(&err);
 	if (wire_metadata_decode(an->rd, an->version, kw->rq->ar, &md, &err))
 		take_who(kw, &md);
 	else
@@ -346,11 +345,10 @@ static void on_answer(void *ctx, const struct kconn_answer *an)
 	struct kafka_write *kw = ctx;
 	const struct kwrite_request *rq = kw->rq;
 	struct wire_results ds;
-	struct err err;
+	struct err err = { 0 };
 
 	if (an->err)
 		return;
-	err_init(&err);
 	if (!wire_change_decode(rq->codec, an->rd, an->version, rq->ar, &ds, &err)) {
 		give_up(kw, err.text);
 	} else if (is_forwarded(kw) && kafka_outcome_lost_controller(&ds)) {
@@ -420,10 +418,9 @@ static bool send_request(struct kafka_write *kw, struct err *err)
 
 static void conn_turn(struct kafka_write *kw)
 {
-	struct err err;
+	struct err err = { 0 };
 
 	kw->is_ready = false;
-	err_init(&err);
 	if (!kconn_on_ready(kw->conn, kw->kc->now, &err)) {
 		klinks_take_failure(kw->kc, kw->conn, &err);
 		if (kw->step == KWRITE_SENT && is_forwarded(kw) && err.code == ERR_TIMEOUT)

@@ -305,9 +305,8 @@ static void ask(struct klink *ln, enum poll_kind kind)
 	struct kask *as = &ln->asks[kind];
 	bool is_own = poll_types[kind]->target == POLL_TO_EACH;
 	int16_t version;
-	struct err err;
+	struct err err = { 0 };
 
-	err_init(&err);
 	if (poll_types[kind]->needs_checked_map && ln->map == LINK_MAP_UNCHECKED) {
 		err_set(&err, ERR_REFUSED, MAP_UNCHECKED_TEXT, ln->id);
 		on_unsupported(ln, kind, &err, err.text);

@@ -267,10 +267,9 @@ static void tell_step(struct klink *ln)
 
 static void turn(struct klink *ln)
 {
-	struct err err;
+	struct err err = { 0 };
 
 	ln->is_ready = ln->has_lost = false;
-	err_init(&err);
 	if (!kconn_on_ready(ln->conn, ln->kc->now, &err))
 		(kconn_map(ln->conn) == LINK_MAP_WRONG ? fail_as_wrong : on_failure)(ln, &err);
 	else if (ln->state == LINK_CONNECTING && kconn_state(ln->conn) == KCONN_READY)

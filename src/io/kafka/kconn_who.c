@@ -52,10 +52,9 @@ static bool end(struct kconn *kc)
 
 bool kconn_hear_who(struct kconn *kc)
 {
-	struct err ignored;
+	struct err ignored = { 0 };
 	size_t n;
 
-	err_init(&ignored);
 	if (!net_on_ready(kc->net, kc->now, &ignored) || kc->now.ms >= kc->until.ms)
 		return end(kc);
 	if (net_state(kc->net) != NET_OPEN)

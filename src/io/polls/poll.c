@@ -76,7 +76,7 @@ struct event *poll_error(
 	const struct poll_answer *answer, int16_t code, const char *message, struct err *err)
 {
 	const struct poll_type *type = poll_types[answer->poll];
-	struct err why;
+	struct err why = { 0 };
 
 	if (wire_code_act(code) == WIRE_ACT_FORBIDDEN) {
 		struct event *ev = poll_event(answer,
@@ -90,7 +90,6 @@ struct event *poll_error(
 		err_set(err, ERR_NOT_FOUND, "broker %d is not the controller", (int)answer->broker);
 		return NULL;
 	}
-	err_init(&why);
 	wire_code_err(code, message, &why);
 	err_wrap(&why, "%s", wire_api_get(type->api)->name);
 	return poll_event(answer, why.text);

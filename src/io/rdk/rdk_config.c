@@ -156,11 +156,10 @@ static int on_cert(rd_kafka_t *rk, const char *broker, int32_t id, int *fault, i
 	const char *colon = strrchr(broker, ':');
 	size_t skip = broker[0] == '[', length = colon != NULL ? (size_t)(colon - broker) : strlen(broker);
 	char host[SERVER_HOST_MAX];
-	struct err err;
+	struct err err = { 0 };
 
 	(void)rk;
 	(void)id;
-	err_init(&err);
 	if (str_copyn(host, sizeof(host), broker + skip, length - 2 * skip) && net_tls_check_cert(rd->checker, host, depth, fault, der, n, &err))
 		return 1;
 	pthread_mutex_lock(&rd->lock);
