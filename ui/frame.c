@@ -250,10 +250,9 @@ static int frame_head(const struct console *co, const struct screen *sc, const s
 /* Until the cluster answers: what kafops tries, and why it fails. False: there is something to show. */
 static bool frame_connecting(const struct console *co, const struct layout *lo)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 	int y = 1;
 
-	strbuf_init(&sb);
 	if (*session_zookeeper(co->ss))
 		zktext_put_connecting(&sb, session_cluster(co->ss), session_zookeeper(co->ss));
 	if (sb.len == 0)
@@ -264,7 +263,6 @@ static bool frame_connecting(const struct console *co, const struct layout *lo)
 		y += frame_paragraph(lo->content + y, lo->width, lo->content_height - y, y > 1 ? STYLE_NORMAL : STYLE_STRONG, arena_strndup(co->ar, s, len));
 		s += len + (s[len] != '\0');
 	}
-	strbuf_fini(&sb);
 	return y > 1;
 }
 

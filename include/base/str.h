@@ -68,6 +68,11 @@ struct strbuf {
 	size_t cap;
 };
 
+/* Declares an empty buffer that is freed when its block ends. Don't copy it by assignment. */
+#define SCOPED_STRBUF(name) \
+	struct strbuf name __attribute__((cleanup(strbuf_fini))) = { .s = strbuf_nothing }
+extern char strbuf_nothing[1];
+
 void strbuf_init(struct strbuf *sb);
 void strbuf_fini(struct strbuf *sb);
 void strbuf_clear(struct strbuf *sb);

@@ -13,14 +13,10 @@
 bool markfile_save(const char *path, bool overwrite, const struct choice *ch, const struct cluster *cl, const struct policy *po, wall_ms now,
 	size_t *n_left_out, struct err *err)
 {
-	struct strbuf sb;
-	bool is_ok;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	choice_put_text(ch, cl, po->profile, now, &sb, n_left_out);
-	is_ok = userfile_save(path, overwrite, &sb, err);
-	strbuf_fini(&sb);
-	return is_ok;
+	return userfile_save(path, overwrite, &sb, err);
 }
 
 bool markfile_export(const char *path, bool overwrite, const struct strbuf *text, struct err *err)

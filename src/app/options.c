@@ -94,17 +94,15 @@ static bool set_bootstrap_server(struct options *opt, enum option_id id, const c
 
 static bool set_route(struct options *opt, enum option_id id, const char *value, struct err *err)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
 	if (id == OPT_PROXY)
 		return route_set_proxy(&opt->route, value, err);
 	if (!route_add_map(&opt->route, value, err))
 		return false;
-	strbuf_init(&text);
 	route_put_map(&opt->route, &text);
 	mem_free(&opt->map_text);
 	opt->value[id] = opt->map_text = strbuf_take(&text);
-	strbuf_fini(&text);
 	return true;
 }
 
@@ -692,9 +690,8 @@ const char *options_source(const struct options *opt, enum option_id id)
 void options_each(const struct options *opt, void (*fn)(const char *name, const char *value, const char *set_by, void *ctx), void *ctx)
 {
 	static const char *const origins[] = { [BY_OPTION] = "option ", [BY_VARIABLE] = "variable ", [BY_FILE] = "" };
-	struct strbuf by;
+	SCOPED_STRBUF(by);
 
-	strbuf_init(&by);
 	for (int i = 0; i < OPTIONS_COUNT; i++) {
 		const struct option_row *row = &rows[i];
 
@@ -707,6 +704,5 @@ void options_each(const struct options *opt, void (*fn)(const char *name, const 
 			strbuf_printf(&by, "%s%s", origins[opt->origin[i]], opt->set_by[i]);
 		fn(row->name + strspn(row->name, "-"), opt->value[i] != NULL ? opt->value[i] : default_text(opt, (enum option_id)i), by.s, ctx);
 	}
-	strbuf_fini(&by);
 	options_each_policy(opt, fn, ctx);
 }

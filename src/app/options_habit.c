@@ -139,7 +139,7 @@ static bool is_unsafe_guess(const struct command_line *ln)
 bool options_offer(int argc, const char *const *argv, struct err *err)
 {
 	struct command_line ln = { .words = mem_array((size_t)argc * 2 + 1, sizeof(*ln.words)) };
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	bool is_offered;
 
 	strbuf_init(&ln.topics);
@@ -154,7 +154,6 @@ bool options_offer(int argc, const char *const *argv, struct err *err)
 	}
 	is_offered = ln.is_changed && ln.command != NULL && !is_unsafe_guess(&ln) && is_valid(&ln);
 	if (is_offered) {
-		strbuf_init(&text);
 		strbuf_printf(&text, "%.*s. Write: kafops %s", (int)strcspn(err->text, ";"), err->text, ln.command);
 		for (size_t i = 0; i < ln.n; i++) {
 			strbuf_putc(&text, ' ');
@@ -166,7 +165,6 @@ bool options_offer(int argc, const char *const *argv, struct err *err)
 		}
 		err_init(err);
 		err_set(err, ERR_USAGE, "%s", text.s);
-		strbuf_fini(&text);
 	}
 	strbuf_fini(&ln.topics);
 	mem_free(&ln.words);

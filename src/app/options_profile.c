@@ -28,14 +28,12 @@ static void put_names(const struct config *cf, struct strbuf *out)
 static bool ask_which(const struct options *opt, struct err *err)
 {
 	struct config cf;
-	struct strbuf names;
+	SCOPED_STRBUF(names);
 
 	if (!config_read(opt->config_file, NULL, &cf, err))
 		return err_wrap(err, "--config");
-	strbuf_init(&names);
 	put_names(&cf, &names);
 	err_set(err, ERR_USAGE, "--config %s: which profile? Add --cluster NAME. The file has %s", cf.file, cf.n_names > 0 ? names.s : "none");
-	strbuf_fini(&names);
 	config_fini(&cf);
 	return false;
 }
@@ -138,17 +136,15 @@ void options_profiles_text(const struct options *opt, char *out, size_t size)
 {
 	char *file = opt->config_file != NULL ? mem_strdup(opt->config_file) : config_default_file();
 	struct config cf;
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
 	out[0] = '\0';
 	if (file == NULL)
 		return;
 	if (config_read(file, NULL, &cf, NULL)) {
-		strbuf_init(&text);
 		put_names(&cf, &text);
 		if (cf.n_names > 0)
 			str_printf(out, size, ". Or name a profile with --cluster NAME: %s", text.s);
-		strbuf_fini(&text);
 		config_fini(&cf);
 	}
 	mem_free(&file);

@@ -112,15 +112,11 @@ bool planfile_read_stream(const char *path, struct strbuf *text, struct err *err
 bool planfile_save(const char *path, bool overwrite, const struct plan *plan, struct err *err)
 {
 	char full[USERFILE_PATH_MAX];
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	struct stat st;
-	bool is_ok;
 
 	if (userfile_path(path, full, NULL) && stat(full, &st) == 0 && S_ISDIR(st.st_mode))
 		return err_set(err, ERR_IO, "can't write %s: this is a folder. Name a file", path);
-	strbuf_init(&text);
 	plan_write(&text, plan, true);
-	is_ok = userfile_save(path, overwrite, &text, err);
-	strbuf_fini(&text);
-	return is_ok;
+	return userfile_save(path, overwrite, &text, err);
 }

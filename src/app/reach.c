@@ -52,11 +52,10 @@ struct reach {
 static void note(struct reach_texts *texts, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 static void note(struct reach_texts *texts, const char *fmt, ...)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	bool is_new = texts->n < NOTES_MAX;
 	va_list ap;
 
-	strbuf_init(&text);
 	va_start(ap, fmt);
 	strbuf_vprintf(&text, fmt, ap);
 	va_end(ap);
@@ -66,7 +65,6 @@ static void note(struct reach_texts *texts, const char *fmt, ...)
 		log_put(LOG_WARN, "reach", "%s", text.s);
 		texts->v[texts->n++] = strbuf_take(&text);
 	}
-	strbuf_fini(&text);
 }
 
 static void note_readable(struct reach *re, const char *path)
@@ -167,9 +165,8 @@ static void note_no_protocol(struct reach *re)
 static void note_unused(struct reach *re, enum client_use use, const char *what)
 {
 	const struct client_config *cc = &re->config;
-	struct strbuf list;
+	SCOPED_STRBUF(list);
 
-	strbuf_init(&list);
 	for (size_t i = 0; i < cc->n_settings; i++) {
 		const struct client_setting *st = &cc->settings[i];
 
@@ -180,7 +177,6 @@ static void note_unused(struct reach *re, enum client_use use, const char *what)
 	}
 	if (list.len > 0)
 		note(&re->notes, "%s: %s: %s", re->file, what, list.s);
-	strbuf_fini(&list);
 }
 
 static void note_settings(struct reach *re)

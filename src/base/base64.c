@@ -70,17 +70,15 @@ bool base64_read(struct strbuf *out, const char *s)
 void base64_put_field(json_t *obj, const char *key, const char *data, size_t len)
 {
 	char key64[32];
-	struct strbuf b64;
+	SCOPED_STRBUF(b64);
 
 	if (memchr(data, '\0', len) == NULL && utf8_is_valid(data, len)) {
 		json_put(obj, key, json_text(data));
 		return;
 	}
-	strbuf_init(&b64);
 	base64_write(&b64, data, len);
 	if (str_printf(key64, sizeof(key64), "%s64", key))
 		json_put(obj, key64, json_text(b64.s));
-	strbuf_fini(&b64);
 }
 
 bool base64_get_field(

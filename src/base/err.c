@@ -14,12 +14,10 @@
 
 static void err_store(struct err *err, const struct strbuf *raw)
 {
-	struct strbuf clean;
+	SCOPED_STRBUF(clean);
 
-	strbuf_init(&clean);
 	utf8_printable(&clean, raw->s, raw->len, false);
 	str_copy_message(err->text, sizeof(err->text), clean.s);
-	strbuf_fini(&clean);
 }
 
 void err_init(struct err *err)
@@ -33,18 +31,16 @@ void err_init(struct err *err)
 __attribute__((format(printf, 4, 0))) static void err_vset(
 	struct err *err, enum err_code code, unsigned causes, const char *fmt, va_list ap)
 {
-	struct strbuf raw;
+	SCOPED_STRBUF(raw);
 
 	assert(code != ERR_NONE);
 	if (!err || err->code != ERR_NONE)
 		return;
-	strbuf_init(&raw);
 	strbuf_vprintf(&raw, fmt, ap);
 	err->code = code;
 	err->causes = causes;
 	err->setting = NULL;
 	err_store(err, &raw);
-	strbuf_fini(&raw);
 }
 
 bool err_set(struct err *err, enum err_code code, const char *fmt, ...)
@@ -77,20 +73,18 @@ bool err_copy(struct err *err, const struct err *from)
 
 bool err_wrap(struct err *err, const char *fmt, ...)
 {
-	struct strbuf raw;
+	SCOPED_STRBUF(raw);
 	va_list ap;
 
 	if (!err)
 		return false;
 	assert(err->code != ERR_NONE);
-	strbuf_init(&raw);
 	va_start(ap, fmt);
 	strbuf_vprintf(&raw, fmt, ap);
 	va_end(ap);
 	strbuf_put(&raw, ": ");
 	strbuf_put(&raw, err->text);
 	err_store(err, &raw);
-	strbuf_fini(&raw);
 	return false;
 }
 

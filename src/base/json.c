@@ -259,27 +259,23 @@ static const char *json_as_utf8(const char *s, struct strbuf *scratch)
 
 json_t *json_text(const char *s)
 {
-	struct strbuf scratch;
+	SCOPED_STRBUF(scratch);
 	json_t *v;
 
 	if (!s)
 		return json_null();
-	strbuf_init(&scratch);
 	v = json_string(json_as_utf8(s, &scratch));
 	assert(v);
-	strbuf_fini(&scratch);
 	return v;
 }
 
 void json_put(json_t *obj, const char *key, json_t *v)
 {
-	struct strbuf scratch;
+	SCOPED_STRBUF(scratch);
 	int failed;
 
-	strbuf_init(&scratch);
 	failed = json_object_set_new(obj, json_as_utf8(key, &scratch), v);
 	assert(!failed);
-	strbuf_fini(&scratch);
 }
 
 void json_push(json_t *arr, json_t *v)
@@ -329,18 +325,16 @@ static void json_put_safely(struct strbuf *out, const char *s, size_t n)
 void json_write(struct strbuf *out, const json_t *v)
 {
 	const size_t flags = JSON_COMPACT | JSON_ENCODE_ANY;
-	struct strbuf raw;
+	SCOPED_STRBUF(raw);
 	int failed;
 
 	if (json_is_null(v) || json_is_boolean(v)) { /* jansson would allocate for each */
 		strbuf_put(out, json_is_null(v) ? "null" : json_is_true(v) ? "true" : "false");
 		return;
 	}
-	strbuf_init(&raw);
 	failed = json_dump_callback(v, json_take_chunk, &raw, flags);
 	assert(!failed);
 	json_put_safely(out, raw.s, raw.len);
-	strbuf_fini(&raw);
 }
 
 void json_write_text(struct strbuf *out, const char *s)

@@ -148,23 +148,20 @@ static size_t log_trimmed(const struct strbuf *text)
 
 void log_put(enum log_level level, const char *area, const char *fmt, ...)
 {
-	struct strbuf text, line;
+	SCOPED_STRBUF(text);
+	SCOPED_STRBUF(line);
 	int errno_before = errno;
 	va_list ap;
 
 	if (!log_wants(level))
 		return;
-	strbuf_init(&text);
 	va_start(ap, fmt);
 	strbuf_vprintf(&text, fmt, ap);
 	va_end(ap);
-	strbuf_init(&line);
 	strbuf_printf(&line, "%s %s %s: ", UNITS_RFC3339(log_now()),
 		      log_level_names[level], area);
 	utf8_printable(&line, text.s, log_trimmed(&text), false);
 	strbuf_putc(&line, '\n');
 	log_write(&line);
-	strbuf_fini(&line);
-	strbuf_fini(&text);
 	errno = errno_before;
 }

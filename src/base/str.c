@@ -16,7 +16,7 @@
 
 enum { STRBUF_FIRST_BYTES = 64 };
 
-static char strbuf_nothing[1];
+char strbuf_nothing[1];
 
 static const char cut_mark[] = "...";
 

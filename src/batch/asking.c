@@ -234,19 +234,17 @@ static bool warn_poll(struct batch_job *job, enum poll_kind kind)
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const char *why = poll_failure(cl, cl->brokers[i], kind);
 		bool is_first = why != NULL && cl->brokers[i]->link.map != LINK_MAP_WRONG; /* see warn_map */
-		struct strbuf ids;
+		SCOPED_STRBUF(ids);
 		size_t n = 0;
 
 		for (size_t j = 0; is_first && j < i; j++)
 			is_first = !str_same(poll_failure(cl, cl->brokers[j], kind), why);
 		if (!is_first)
 			continue;
-		strbuf_init(&ids);
 		for (size_t j = i; j < cl->n_brokers; j++)
 			if (str_same(poll_failure(cl, cl->brokers[j], kind), why))
 				strbuf_printf(&ids, "%s%d", n++ > 0 ? ", " : "", cl->brokers[j]->id);
 		batch_warn(job, "can't read the %s of broker%s %s: %s", poll_name(kind), n == 1 ? "" : "s", ids.s, why);
-		strbuf_fini(&ids);
 		has_failed = true;
 	}
 	return has_failed;

@@ -47,17 +47,15 @@ int batch_give_up(const struct options *opt, const char *why, int status)
 {
 	struct status_answer answer = { .thresholds = &opt->thresholds, .level = HEALTH_UNKNOWN,
 		.report = { .headline = HEADLINE_UNKNOWN, .summary = why, .of[HEALTH_STALE].count = 1 } };
-	struct strbuf line;
+	SCOPED_STRBUF(line);
 
 	batch_say(why);
 	if (!str_same(opt->command, "status"))
 		return status;
-	strbuf_init(&line);
 	if (opt->output == OUTPUT_NAGIOS) /* a monitoring system shows only standard output */
 		status_put_nagios(&line, &answer);
 	fputs(line.s, stdout);
 	fflush(stdout);
-	strbuf_fini(&line);
 	return HEALTH_UNKNOWN;
 }
 

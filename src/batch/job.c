@@ -206,13 +206,12 @@ const char *batch_unmatched(struct batch_job *job, const char *const *names, siz
 
 void batch_hint_star(struct batch_job *job)
 {
-	struct strbuf meant, text;
+	SCOPED_STRBUF(meant);
+	SCOPED_STRBUF(text);
 	size_t n;
 
 	if (!job->pattern || !job->cl)
 		return;
-	strbuf_init(&meant);
-	strbuf_init(&text);
 	n = pattern_star_meant(pattern_prepared(job->pattern), &meant) ? count_matches(job->cl, meant.s) : 0;
 	if (n > count_matches(job->cl, job->opt->topic_pattern)) {
 		strbuf_put(&text, "In a pattern, * repeats the character before it. For any text write .* as in --topic ");
@@ -220,18 +219,15 @@ void batch_hint_star(struct batch_job *job)
 		strbuf_printf(&text, ", which matches %zu topic%s.", n, n == 1 ? "" : "s");
 		batch_note(job, "%s", text.s);
 	}
-	strbuf_fini(&text);
-	strbuf_fini(&meant);
 }
 
 void batch_hint_part(struct batch_job *job)
 {
-	struct strbuf meant, text;
+	SCOPED_STRBUF(meant);
+	SCOPED_STRBUF(text);
 	bool at_start;
 	size_t n;
 
-	strbuf_init(&meant);
-	strbuf_init(&text);
 	n = preview_part_meant(job->cl, pattern_prepared(job->pattern), &at_start, &meant);
 	if (n > 0) {
 		strbuf_printf(&text, "The whole name must match. %zu topic%s %s: --topic ", n,
@@ -239,8 +235,6 @@ void batch_hint_part(struct batch_job *job)
 		strbuf_put_shell(&text, meant.s);
 		batch_note(job, "%s", text.s);
 	}
-	strbuf_fini(&text);
-	strbuf_fini(&meant);
 }
 
 static enum verdict wants_overrides(const struct topic *tp)
@@ -290,15 +284,12 @@ enum verdict batch_wants_topic(const struct batch_job *job, const struct topic *
 __attribute__((format(printf, 2, 0)))
 static void push_printable(json_t *texts, const char *fmt, va_list ap)
 {
-	struct strbuf text, safe;
+	SCOPED_STRBUF(text);
+	SCOPED_STRBUF(safe);
 
-	strbuf_init(&text);
-	strbuf_init(&safe);
 	strbuf_vprintf(&text, fmt, ap);
 	utf8_printable(&safe, text.s, text.len, false);
 	json_push(texts, json_text(safe.s));
-	strbuf_fini(&safe);
-	strbuf_fini(&text);
 }
 
 void batch_warn(struct batch_job *job, const char *fmt, ...)
@@ -323,12 +314,10 @@ void batch_note(struct batch_job *job, const char *fmt, ...)
 
 void batch_say(const char *text)
 {
-	struct strbuf safe;
+	SCOPED_STRBUF(safe);
 
-	strbuf_init(&safe);
 	utf8_printable(&safe, text, strlen(text), false);
 	fprintf(stderr, "kafops: %s\n", safe.s);
-	strbuf_fini(&safe);
 }
 
 void batch_fail(struct batch_job *job, const char *text)

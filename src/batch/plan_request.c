@@ -113,17 +113,15 @@ static bool parse_goal(
 
 static bool read_file(struct plan_request *rq, const struct options *opt, struct err *err)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	bool is_ok;
 
-	strbuf_init(&text);
 	is_ok = planfile_read_stream(
 		opt->plan_file ? opt->plan_file : opt->topics_file, &text, err);
 	if (is_ok && opt->plan_file)
 		plan_read(rq->plan, text.s, text.len, opt->use);
 	else if (is_ok)
 		plan_read_topics(rq->plan, text.s, text.len, &rq->topics);
-	strbuf_fini(&text);
 	return is_ok;
 }
 

@@ -254,13 +254,12 @@ static void put_value(struct strbuf *out, json_t *v)
 
 static void put_tsv_value(struct strbuf *out, json_t *v)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
 	if (json_is_null(v) || json_is_boolean(v) || json_is_integer(v)) {
 		put_scalar(out, v);
 		return;
 	}
-	strbuf_init(&text);
 	/* Unknown is empty; this is known. */
 	if ((json_is_array(v) && json_array_size(v) == 0) || (json_is_object(v) && json_object_size(v) == 0))
 		strbuf_put(&text, "none");
@@ -269,7 +268,6 @@ static void put_tsv_value(struct strbuf *out, json_t *v)
 	else if (v)
 		put_value(&text, v);
 	table_put_tsv(out, text.s);
-	strbuf_fini(&text);
 }
 
 static void put_tsv_row(struct strbuf *out, const struct print_row *row)

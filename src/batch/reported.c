@@ -90,9 +90,8 @@ static void put_missing(const struct batch_job *job, struct strbuf *out, int32_t
 void batch_warn_unsized(struct batch_job *job, struct batch_unsized *un)
 {
 	enum { NAMED_MAX = 8 };
-	struct strbuf names;
+	SCOPED_STRBUF(names);
 
-	strbuf_init(&names);
 	ids_sort(&un->brokers);
 	for (uint32_t i = 0; i < un->brokers.n && i < NAMED_MAX; i++) {
 		strbuf_put(&names, i ? "," : "");
@@ -103,7 +102,6 @@ void batch_warn_unsized(struct batch_job *job, struct batch_unsized *un)
 	if (un->topics > 0)
 		batch_warn(job, "the size of %s is incomplete, because kafops can't read the log dirs of%s",
 			   str_counted(job->ar, un->topics, "topic"), names.len ? names.s : " all brokers");
-	strbuf_fini(&names);
 	ids_fini(&un->brokers);
 	un->topics = 0;
 }
@@ -140,17 +138,14 @@ static void put_leader(struct strbuf *out, int32_t leader, const int32_t *isr, s
 
 void batch_warn_reported(struct batch_job *job, const struct topic *tp, const struct partition *pt)
 {
-	struct strbuf ours, theirs;
+	SCOPED_STRBUF(ours);
+	SCOPED_STRBUF(theirs);
 
 	if (!differs_for_certain(pt))
 		return;
-	strbuf_init(&ours);
-	strbuf_init(&theirs);
 	put_leader(&ours, pt->leader, pt->isr, pt->n_isr);
 	put_leader(&theirs, pt->reported->leader, pt->reported->isr, pt->reported->n_isr);
 	batch_warn(job, "%s partition %d: ZooKeeper has %s, but broker %d reports %s. This can be a passing difference, so run the command again", tp->name, pt->id, ours.s, pt->reported->from, theirs.s);
-	strbuf_fini(&ours);
-	strbuf_fini(&theirs);
 }
 
 void batch_warn_all_reported(struct batch_job *job, const struct topic *tp)

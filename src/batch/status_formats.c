@@ -53,16 +53,14 @@ static bool has_value(const struct status_answer *answer, enum health_kind kind)
 /* Nagios reads performance data after a bar, and shows a semicolon as a colon. */
 static void put_plugin_text(struct strbuf *out, const char *text)
 {
-	struct strbuf safe;
+	SCOPED_STRBUF(safe);
 
-	strbuf_init(&safe);
 	utf8_printable(&safe, text, strlen(text), true);
 	for (const char *at = safe.s; *at; at++)
 		if (*at == '|')
 			strbuf_put(out, "\\x7c");
 		else
 			strbuf_putn(out, *at == ';' ? "," : at, 1);
-	strbuf_fini(&safe);
 }
 
 static void put_performance(
@@ -169,15 +167,13 @@ static void put_sample(struct gauges *ga, const char *label, const char *value, 
 
 static void put_label_value(struct strbuf *out, const char *text)
 {
-	struct strbuf safe;
+	SCOPED_STRBUF(safe);
 
-	strbuf_init(&safe);
 	utf8_printable(&safe, text, strlen(text), false);
 	for (const char *at = safe.s; *at; at++) {
 		strbuf_put(out, *at == '"' || *at == '\\' ? "\\" : "");
 		strbuf_putc(out, *at);
 	}
-	strbuf_fini(&safe);
 }
 
 static void put_sizes(struct gauges *ga, const struct cluster *cl)

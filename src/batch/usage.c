@@ -80,9 +80,8 @@ static void put_names(struct strbuf *text, size_t at)
 static void put_option(FILE *out, size_t at)
 {
 	const struct usage_option *op = &options[at];
-	struct strbuf head;
+	SCOPED_STRBUF(head);
 
-	strbuf_init(&head);
 	put_names(&head, at);
 	if (op->arg)
 		strbuf_printf(&head, " %s", op->arg);
@@ -90,7 +89,6 @@ static void put_option(FILE *out, size_t at)
 		strbuf_printf(&head, "   $%s", op->env);
 	put_wrapped(out, NAME_INDENT, head.s);
 	put_wrapped(out, TEXT_INDENT, op->help);
-	strbuf_fini(&head);
 }
 
 /* The page "connect" explains the shared groups, and every other page its own options. */
@@ -116,9 +114,8 @@ static void put_groups(FILE *out, const char *page)
 static void put_shared_names(FILE *out, const char *page)
 {
 	bool is_shared = false;
-	struct strbuf names;
+	SCOPED_STRBUF(names);
 
-	strbuf_init(&names);
 	for (size_t i = 0; i < OPTIONS; i++) {
 		if (options[i].group) {
 			is_shared = options[i].is_shared;
@@ -129,7 +126,6 @@ static void put_shared_names(FILE *out, const char *page)
 	}
 	fputs("\nShared options (see kafops help connect)\n", out);
 	put_wrapped(out, NAME_INDENT, names.s);
-	strbuf_fini(&names);
 }
 
 static void put_page(FILE *out, size_t at)

@@ -16,16 +16,14 @@ enum { TOPICS_MAX = 200 };
 bool watch_print(void *watch, json_t *line)
 {
 	struct watch *wa = watch;
-	struct strbuf out;
+	SCOPED_STRBUF(out);
 
-	strbuf_init(&out);
 	json_write(&out, line);
 	strbuf_putc(&out, '\n');
 	json_decref(line);
 	errno = 0;
 	if (fwrite(out.s, 1, out.len, stdout) != out.len || fflush(stdout) != 0)
 		wa->error = errno ? errno : EIO;
-	strbuf_fini(&out);
 	return wa->error == 0;
 }
 

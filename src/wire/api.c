@@ -58,13 +58,11 @@ static void put_versions(struct strbuf *sb, uint32_t versions)
 
 static bool no_common(const struct wire_api_row *row, const struct wire_range *offer, struct err *err)
 {
-	struct strbuf ours;
+	SCOPED_STRBUF(ours);
 
-	strbuf_init(&ours);
 	put_versions(&ours, row->versions);
 	err_set(err, ERR_UNSUPPORTED, "%s: the broker supports versions %d to %d, kafops supports %s", row->name,
 		offer->min, offer->max, ours.s);
-	strbuf_fini(&ours);
 	return false;
 }
 

@@ -29,9 +29,8 @@ static void console_change_page(struct console *co)
 
 const char *console_shortened(struct console *co, const char *text, size_t columns)
 {
-	struct strbuf out;
+	SCOPED_STRBUF(out);
 
-	strbuf_init(&out);
 	(void)utf8_shorten(&out, text, columns, 0, false);
 	return strbuf_to_arena(&out, co->ar);
 }

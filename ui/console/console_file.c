@@ -44,14 +44,12 @@ static bool append(struct lineedit *le, const char *text)
 
 static void note_names(struct console *co, const struct file_names *names)
 {
-	struct strbuf note;
+	SCOPED_STRBUF(note);
 
-	strbuf_init(&note);
 	strbuf_printf(&note, "%s:", str_counted(co->ar, names->n, "file"));
 	for (size_t i = 0; i < names->some.n; i++)
 		strbuf_printf(&note, "  %s", names->some.v[i]);
 	prompt_note(&co->pr, note.s);
-	strbuf_fini(&note);
 }
 
 bool console_complete_file(struct console *co)

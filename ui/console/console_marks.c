@@ -67,14 +67,12 @@ void console_mark(struct console *co)
 void console_marks_say(struct console *co, const struct choice_tally *tally)
 {
 	char text[CONSOLE_MESSAGE_MAX];
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	console_marks_count(co);
 	console_marks_text(co, text, sizeof(text));
-	strbuf_init(&sb);
 	choice_tally_text(tally, &sb);
 	console_say(co, false, "%s%s%s", text[0] ? text : "no topic selected", sb.len ? "; " : "", sb.s);
-	strbuf_fini(&sb);
 }
 
 static const char *console_row_name(const void *list, size_t i)
@@ -221,9 +219,8 @@ static void console_say_loaded(struct console *co, const struct choice_loaded *l
 {
 	const char *id = session_cluster(co->ss)->cluster_id;
 	bool is_foreign = lo->cluster_id[0] && id && strcmp(lo->cluster_id, id) != 0;
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	strbuf_printf(&sb, "%zu of %zu topic%s selected", lo->tally.marked, lo->n_names, lo->n_names == 1 ? "" : "s");
 	if (is_foreign)
 		strbuf_printf(&sb, "; SAVED ON ANOTHER CLUSTER (%.6s)", lo->cluster_id);
@@ -242,7 +239,6 @@ static void console_say_loaded(struct console *co, const struct choice_loaded *l
 			break;
 		}
 	console_say(co, is_foreign || lo->n_gone > 0, "%s", sb.s);
-	strbuf_fini(&sb);
 }
 
 void console_marks_load(struct console *co, const char *path)

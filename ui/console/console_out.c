@@ -16,7 +16,7 @@ void console_copy(struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
 	const char *key = tablewin_key(&sc->tw, screen_table(sc));
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	if (!key && !(sc->type->is_text && sc->type->copy)) {
 		console_say(co, true, "Nothing to copy here.");
@@ -26,7 +26,6 @@ void console_copy(struct console *co)
 		console_say(co, true, "Copying is disabled by %s.", options_source(co->opt, OPT_NO_CLIPBOARD));
 		return;
 	}
-	strbuf_init(&sb);
 	if (sc->type->copy)
 		sc->type->copy(sc->view, key, &sb);
 	else
@@ -37,7 +36,6 @@ void console_copy(struct console *co)
 		console_say(co, false, "Sent to the clipboard, if the terminal allows it: %s", key ? sb.s : "the summary");
 	else
 		console_say(co, true, "Not copied: the text is too long.");
-	strbuf_fini(&sb);
 }
 
 void console_write_open(struct console *co)
@@ -63,14 +61,10 @@ static void console_about(const struct console *co, char *out, size_t size)
 
 static bool console_write_text(const struct view *view, const char *path, bool overwrite, struct err *err)
 {
-	struct strbuf text;
-	bool is_saved;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	view->type->write(view, &text);
-	is_saved = markfile_export(path, overwrite, &text, err);
-	strbuf_fini(&text);
-	return is_saved;
+	return markfile_export(path, overwrite, &text, err);
 }
 
 void console_write(struct console *co, const char *path, bool overwrite)

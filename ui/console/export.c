@@ -19,9 +19,8 @@ static void export_table(struct strbuf *out, const struct table *tb, bool ascii)
 	size_t longest[TABLE_COLUMNS_MAX] = { 0 };
 	struct table fitted = *tb;
 	struct arena *ar = arena_new(0);
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	for (size_t i = 0; i < tb->n_rows; i++) {
 		struct row row = table_row(tb, i, ar);
 
@@ -48,7 +47,6 @@ static void export_table(struct strbuf *out, const struct table *tb, bool ascii)
 	}
 	fitted.cols = cols;
 	table_print(&fitted, EXPORT_WIDTH, 0, tb->n_rows, ascii, out);
-	strbuf_fini(&text);
 	arena_free(&ar);
 }
 
@@ -70,15 +68,11 @@ bool export_write(const char *path, bool overwrite, const char *about, const str
 	size_t n_head, bool ascii, struct err *err)
 {
 	const char *ending = strrchr(path, '.');
-	struct strbuf sb;
-	bool ok;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	if (ending && strcasecmp(ending, ".tsv") == 0)
 		table_tsv(tb, &sb);
 	else
 		export_text(&sb, about, tb, head, n_head, ascii);
-	ok = markfile_export(path, overwrite, &sb, err);
-	strbuf_fini(&sb);
-	return ok;
+	return markfile_export(path, overwrite, &sb, err);
 }

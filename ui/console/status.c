@@ -146,17 +146,15 @@ static const char *status_link_error(const struct cluster *cl)
 static void status_wrong_map(const struct cluster *cl, char out[STATUS_TEXT_MAX])
 {
 	size_t n = 0;
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		n += cl->brokers[i]->link.map == LINK_MAP_WRONG;
-	strbuf_init(&sb);
 	broker_put_wrong_entry(&sb, map_wrong_link(cl));
 	if (n > 1)
 		str_printf(out, STATUS_TEXT_MAX, "%s; %zu more in the overview", sb.s, n - 1);
 	else
 		str_printf(out, STATUS_TEXT_MAX, "%s. Correct --map-address", sb.s);
-	strbuf_fini(&sb);
 }
 
 bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall, char out[STATUS_TEXT_MAX])

@@ -70,7 +70,7 @@ bool planner_may_drop(struct console *co)
 void planner_report_unsaved(struct console *co)
 {
 	const struct plan_form *form = &co->planner->form;
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
 	if (!is_unsaved(form))
 		return;
@@ -82,11 +82,9 @@ void planner_report_unsaved(struct console *co)
 		return;
 	}
 	plan_edit_cancel(form->ed);
-	strbuf_init(&text);
 	plan_write(&text, form->ed->plan, true);
 	fprintf(stderr, "%skafops: can't keep a draft: %s. The unsaved plan is printed above.\n",
 		text.s, form->draft_error.text);
-	strbuf_fini(&text);
 }
 
 void planner_begin(struct console *co, struct plan_editor *ed, const char *name, const char *path)

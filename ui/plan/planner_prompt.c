@@ -45,10 +45,8 @@ static void each_completion(void *ctx, prompt_take_fn *take, void *take_ctx)
 /* The prompt would join pasted lines, and "2\n3" must not become broker 23. */
 static enum prompt_result paste_list(struct console *co, const struct term_event *ev)
 {
-	struct strbuf list;
-	enum prompt_result result;
+	SCOPED_STRBUF(list);
 
-	strbuf_init(&list);
 	for (char *rest = arena_strndup(co->ar, ev->text, ev->n); rest;) {
 		const char *word = strsep(&rest, "\r\n\t");
 
@@ -56,9 +54,7 @@ static enum prompt_result paste_list(struct console *co, const struct term_event
 			strbuf_putc(&list, ',');
 		strbuf_put(&list, word);
 	}
-	result = prompt_paste(&co->pr, list.s, list.len);
-	strbuf_fini(&list);
-	return result;
+	return prompt_paste(&co->pr, list.s, list.len);
 }
 
 void planner_answer_key(struct console *co, const struct term_event *ev)
@@ -123,19 +119,17 @@ static struct plan_footer question_footer(const struct console *co)
 	const struct plan_ui *pl = co->planner;
 	struct plan_footer footer = { .text.text = co->question.help, .height = FOOTER_HEIGHT };
 	struct completions words = completions_of(co);
-	struct strbuf line;
+	SCOPED_STRBUF(line);
 
 	if (co->mistake.code)
 		footer.text = (struct cell){ co->mistake.text, CELL_WRONG };
 	else if (pl->form.is_typing)
 		put_finding(co, &footer.text);
-	strbuf_init(&line);
 	strbuf_put(&line, "Tab completes:");
 	for (size_t i = 0; i < words.n && line.len < (size_t)co->width; i++)
 		strbuf_printf(&line, " %s", words.v[i]);
 	if (words.n > 0 && !co->pr.is_proposed)
 		footer.hint = (struct cell){ arena_strdup(co->ar, line.s), CELL_BUSY };
-	strbuf_fini(&line);
 	return footer;
 }
 

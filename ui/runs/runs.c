@@ -203,16 +203,14 @@ static void announce_end(struct console *co, const struct run_entry *entry)
 	const char *text = run_ended_text(entry, co->ar);
 	const char *path, *unmet;
 	struct err err = { 0 };
-	struct strbuf report;
+	SCOPED_STRBUF(report);
 
 	if (!entry->run || entry->error) {
 		console_say(co, true, "%s %s", text, why_text(entry->error));
 		return;
 	}
-	strbuf_init(&report);
 	run_report(entry, co->runs->list->options, session_cluster(co->ss), true, &report);
 	path = runner_save_report(co->world.runner, entry->id, &report, &err);
-	strbuf_fini(&report);
 	unmet = unmet_text(co, entry->run);
 	console_say(co, !path || *unmet || state.style == CELL_WRONG, "%s%s %s: %s", text, unmet,
 		path ? "Report" : "Can't save the report", path ? path : err.text);

@@ -102,17 +102,13 @@ static const char *canvas_map(const char *text)
 
 int canvas_columns(const char *text)
 {
-	struct strbuf sb;
-	int n;
+	SCOPED_STRBUF(sb);
 
 	text = canvas_map(text);
 	if (!canvas.ascii)
 		return (int)utf8_columns(text);
-	strbuf_init(&sb);
 	utf8_printable(&sb, text, strlen(text), true);
-	n = (int)sb.len;
-	strbuf_fini(&sb);
-	return n;
+	return (int)sb.len;
 }
 
 /* One character and what combines with it, at x. The C library may know other widths than base/utf8, and

@@ -45,15 +45,13 @@ struct run *runfile_read(const char *path, const char *cluster_id, struct err *e
 {
 	const char *slash = strrchr(path, '/');
 	struct run *run = NULL;
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	if (teamfile_read_whole(path, FILE_MAX_BYTES, &text, err)) {
 		run = run_read(text.s, text.len, err);
 		if (run == NULL)
 			err_wrap(err, "can't read %s", slash ? slash + 1 : path);
 	}
-	strbuf_fini(&text);
 	if (run != NULL && !str_same(run->cluster_id, cluster_id)) {
 		err_set(err, ERR_REFUSED,
 			"run %s belongs to cluster %s, but this is cluster %s. "
@@ -69,9 +67,8 @@ bool runfile_has_ended(const char *path)
 	static const char key[] = "\"ended_at\":";
 	const char *value = NULL;
 	bool has_ended = false;
-	struct strbuf head;
+	SCOPED_STRBUF(head);
 
-	strbuf_init(&head);
 	if (teamfile_read(path, HEAD_BYTES, &head, NULL))
 		value = strstr(head.s, key);
 	/* After a second brace, the key may be that of a partition. */
@@ -79,7 +76,6 @@ bool runfile_has_ended(const char *path)
 		value += strlen(key);
 		has_ended = strspn(value + strspn(value, " \""), "123456789") > 0;
 	}
-	strbuf_fini(&head);
 	return has_ended;
 }
 

@@ -12,10 +12,9 @@ enum { MORE_TEXT_MAX = 48 }; /* of " (open), or 12 more in the runs folder" */
 static struct run_slot *only_open(const struct runner *rn, struct err *err)
 {
 	struct run_slot *found = NULL, *unreadable = NULL;
-	struct strbuf ids;
+	SCOPED_STRBUF(ids);
 	size_t n = 0;
 
-	strbuf_init(&ids);
 	for (size_t i = 0; i < rn->n_slots; i++) {
 		if (slot_is_open(rn->slots[i])) {
 			found = rn->slots[i];
@@ -31,7 +30,6 @@ static struct run_slot *only_open(const struct runner *rn, struct err *err)
 		err_set(err, ERR_NOT_FOUND,
 			"there is no open run in %s. For a run elsewhere, name its file",
 			rn->folder);
-	strbuf_fini(&ids);
 	return found;
 }
 
@@ -95,9 +93,8 @@ static bool has_name(const struct run_slot *slot, const char *name)
 /* Open runs first, then from the latest. An error has room for only a few ids. */
 static void report_ambiguous(const struct runner *rn, const char *name, size_t n, struct err *err)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	strbuf_printf(&text, "%zu runs have this name. Use an id:", n);
 	for (int is_open = 1; is_open >= 0; is_open--) {
 		for (size_t i = rn->n_slots; i-- > 0;) {
@@ -113,7 +110,6 @@ static void report_ambiguous(const struct runner *rn, const char *name, size_t n
 	if (n > 0)
 		strbuf_printf(&text, " or %zu more in the runs folder", n);
 	err_set(err, ERR_USAGE, "%s", text.s);
-	strbuf_fini(&text);
 }
 
 /* Runs that have ended count too, so a name never changes its meaning unnoticed. */

@@ -16,7 +16,7 @@ enum { STAMP_TICK_MS = 2000 };
 void folder_open(struct runner *rn, const char *cluster_id)
 {
 	char given[USERFILE_PATH_MAX], root[PATH_MAX], id[PATH_MAX];
-	struct strbuf path;
+	SCOPED_STRBUF(path);
 
 	rn->cluster_id = mem_strdup(cluster_id);
 	rn->has_news = true;
@@ -29,7 +29,6 @@ void folder_open(struct runner *rn, const char *cluster_id)
 		err_wrap(&rn->error, "can't find the runs folder");
 		return;
 	}
-	strbuf_init(&path);
 	strbuf_printf(&path, "%s/%s", root, statefile_id(id, cluster_id));
 	rn->folder = strbuf_take(&path);
 }

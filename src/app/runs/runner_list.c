@@ -39,10 +39,9 @@ static void put_option(struct strbuf *out, const struct options *opt, enum optio
 
 struct run_options runner_options(const struct options *opt, struct arena *ar)
 {
-	struct strbuf cluster, folder;
+	SCOPED_STRBUF(cluster);
+	SCOPED_STRBUF(folder);
 
-	strbuf_init(&cluster);
-	strbuf_init(&folder);
 	if (opt->cluster != NULL)
 		put_option(&cluster, opt, OPT_CONFIG, "config", ar);
 	put_option(&cluster, opt, OPT_CLUSTER, "cluster", ar);

@@ -71,10 +71,9 @@ bool orders_read_one(const json_t *item, struct run_order *order, struct err *er
 json_t *orders_read_file(const char *path, struct err *err)
 {
 	json_t *doc = NULL, *list = NULL;
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	int64_t version;
 
-	strbuf_init(&text);
 	if (teamfile_read_whole(path, JSON_INPUT_MAX_BYTES, &text, err))
 		doc = json_read_object(text.s, text.len, err);
 	if (doc != NULL && json_need_i64(doc, "version", 1, ORDERS_VERSION, &version, err) &&
@@ -83,7 +82,6 @@ json_t *orders_read_file(const char *path, struct err *err)
 	else
 		err_wrap(err, "the kafops that drives the run can't read the order");
 	json_decref(doc);
-	strbuf_fini(&text);
 	return list;
 }
 
@@ -161,16 +159,14 @@ static bool send_orders(struct runner *rn, struct run_slot *slot, const struct r
 	int64_t now = session_now(rn->op->ss).ms;
 	char name[64], path[PATH_MAX];
 	struct err why = { 0 };
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	bool is_ok;
 
 	rn->last_order = now > rn->last_order ? now : rn->last_order + 1;
 	str_printf(
 		name, sizeof(name), "%015lld-%ld.order", (long long)rn->last_order, (long)getpid());
-	strbuf_init(&text);
 	write_orders(orders, n, &text);
 	is_ok = teamfile_save(slot_path(slot, name, path), &text, &why);
-	strbuf_fini(&text);
 	if (!is_ok)
 		return folder_fail(&why, err);
 	*array_push(slot->sent, slot->n_sent, slot->cap_sent) = mem_strdup(path);

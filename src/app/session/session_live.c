@@ -196,14 +196,12 @@ static void say_no_endpoint(struct session *ss, const struct broker *br, enum cl
 {
 	struct link_info info = { .state = LINK_FAILED, .latency = -1 };
 	struct event *ev;
-	struct strbuf has;
+	SCOPED_STRBUF(has);
 
-	strbuf_init(&has);
 	for (size_t i = 0; i < br->info.n_endpoints; i++)
 		strbuf_printf(&has, "%s%s", i > 0 ? ", " : "", br->info.endpoints[i].protocol);
 	str_printf(info.error, sizeof(info.error), "no listener for security.protocol %s, only for %s",
 		   client_protocol_name(protocol), has.len > 0 ? has.s : "none");
-	strbuf_fini(&has);
 	ev = event_link(br->id, &info, clock_mono(), clock_wall());
 	record(ss, ev);
 	model_apply(ss->model, ev);

@@ -59,12 +59,11 @@ void archive_follow(struct archive *ar)
 	struct timeline_reader *rd = &ar->reader;
 	size_t n_damaged = rd->n_damaged;
 	struct err err = { 0 };
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	bool is_new;
 
 	if (!ar->file)
 		return;
-	strbuf_init(&text);
 	if (events_file_follow(ar->file, rd->offset, &text, &is_new, &err)) {
 		if (is_new) {
 			timeline_close_saved(ar->tl);
@@ -75,7 +74,6 @@ void archive_follow(struct archive *ar)
 		}
 		timeline_read(ar->tl, rd, text.s, text.len, &err);
 	}
-	strbuf_fini(&text);
 	if (err.code == ERR_FORMAT || rd->n_damaged > n_damaged)
 		warn(ar, "Some events are lost, because the history file was damaged",
 			events_file_path(ar->file));
@@ -98,13 +96,11 @@ bool archive_has_writer(const struct archive *ar)
 void archive_read_state(const struct archive *ar, struct saved_state *state)
 {
 	struct err err = { 0 };
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	if (ar->file && events_file_read_state(ar->file, &text, &err) &&
 		!saved_state_read(state, &text, &err))
 		log_put(LOG_WARN, "events", "can't use the saved state: %s", err.text);
-	strbuf_fini(&text);
 }
 
 /* ---- writing ---- */
@@ -135,12 +131,10 @@ static void check_head(struct archive *ar)
 {
 	struct timeline_reader nothing = { .file = 1 };
 	struct err err = { 0 };
-	struct strbuf head;
+	SCOPED_STRBUF(head);
 
-	strbuf_init(&head);
 	if (events_file_read_head(ar->file, &head, &err))
 		timeline_read(ar->tl, &nothing, head.s, head.len, &err);
-	strbuf_fini(&head);
 	if (err.code == ERR_FORMAT)
 		events_file_set_aside(ar->file);
 	else if (err.code != ERR_NONE && err.code != ERR_NOT_FOUND)

@@ -84,9 +84,8 @@ static void warn_findings(struct batch_job *job, const struct findings *fs, bool
 {
 	size_t n;
 	struct finding_group *groups = finding_groups(fs->v, fs->n, &n);
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	for (size_t i = 0; i < n && (!of_items || job->opt->output == OUTPUT_TABLE); i++) {
 		if ((groups[i].n_names > 0) != of_items ||
 			groups[i].first->severity == SEVERITY_INFO)
@@ -95,7 +94,6 @@ static void warn_findings(struct batch_job *job, const struct findings *fs, bool
 		finding_group_text(&groups[i], 0, &text);
 		batch_warn(job, "%s: %s", severity_name(groups[i].first->severity), text.s);
 	}
-	strbuf_fini(&text);
 	mem_free(&groups);
 }
 

@@ -16,7 +16,7 @@ static void add_controllers(struct batch_job *job)
 {
 	const struct quorum *quorum = &job->cl->kraft.quorum;
 	const char *stopped = quorum_stopped_text(job->cl, job->ar);
-	struct strbuf lost;
+	SCOPED_STRBUF(lost);
 
 	job->controllers = quorum_json(job->cl);
 	if (job->cl->kraft.quorum_fact.know == KNOW_UNREADABLE) {
@@ -24,10 +24,8 @@ static void add_controllers(struct batch_job *job)
 			job, "can't read the controllers: %s", why_text(job->cl->kraft.quorum_why));
 		job->is_undecided = true;
 	}
-	strbuf_init(&lost);
 	if (quorum_put_lost(&lost, job->cl))
 		batch_note(job, "%s", lost.s);
-	strbuf_fini(&lost);
 	for (size_t i = 0; i < quorum->n_voters; i++) {
 		const char *advice = quorum_observer_advice(job->cl, quorum->voters[i].id, job->ar);
 

@@ -203,11 +203,10 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 static void note_appraisal(struct batch_change *bc)
 {
 	const struct appraisal *ap = operate_facts(bc->op).ap;
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
 	if (ap == NULL)
 		return;
-	strbuf_init(&text);
 	/* What is a warning of the command as a whole was said as such. */
 	if (!appraisal_text_writes(ap, bc->cm->n_items, session_mono(bc->op->ss), &text) ||
 		ap->n_active > 0)
@@ -215,16 +214,14 @@ static void note_appraisal(struct batch_change *bc)
 	strbuf_clear(&text);
 	if (!appraisal_text_groups(ap, bc->cm->n_items, &text))
 		batch_note(bc->job, "%s", text.s);
-	strbuf_fini(&text);
 }
 
 void delete_say_dry_run(struct batch_job *job, const struct command *cm)
 {
 	struct command_facts fa = { .cl = job->cl, .po = &job->opt->policy };
 	const char *cluster = cm->ops->words(cm, &fa, cm->text).cluster;
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	strbuf_printf(&text,
 		"Nothing was sent. To delete %s (%s), add: --operate --execute --expect-count %zu",
 		str_counted(cm->text, cm->n_items, "topic"),
@@ -234,7 +231,6 @@ void delete_say_dry_run(struct batch_job *job, const struct command *cm)
 		strbuf_put_shell(&text, cluster);
 	}
 	batch_note(job, "%s", text.s);
-	strbuf_fini(&text);
 }
 
 /* ---- --wait ---- */
@@ -269,16 +265,14 @@ void delete_say_left(struct batch_job *job, const struct delete_left *left, size
 
 void delete_say_followed(struct batch_job *job, size_t n_gone, size_t n_open, size_t n_bad)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	strbuf_printf(&sb, "%zu topic%s deleted", n_gone, n_gone == 1 ? "" : "s");
 	if (n_open > 0)
 		strbuf_printf(&sb, ", %zu not deleted yet", n_open);
 	if (n_bad > 0)
 		strbuf_printf(&sb, ", %zu won't be deleted", n_bad);
 	batch_note(job, "%s", sb.s);
-	strbuf_fini(&sb);
 }
 
 /* The topics that are queued, by this command or before it. */

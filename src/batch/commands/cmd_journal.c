@@ -38,19 +38,15 @@ static void put_outcome(struct strbuf *out, const struct record *re)
 static json_t *what(const struct record *re, const struct intents *open)
 {
 	const struct record *in = intents_find(open, re->id);
-	struct strbuf out;
-	json_t *v;
+	SCOPED_STRBUF(out);
 
-	strbuf_init(&out);
 	if (re->phase == RECORD_OUTCOME)
 		put_outcome(&out, re);
 	else if (re->phase == RECORD_INTENT)
 		strbuf_printf(&out, "%s%s", re->effect != NULL ? re->effect : "", in != NULL ? "; OUTCOME UNKNOWN" : "");
 	else
 		strbuf_printf(&out, "%s%s%s", re->text != NULL ? re->text : "", record_separator(re), re->effect != NULL ? re->effect : "");
-	v = json_text(out.s);
-	strbuf_fini(&out);
-	return v;
+	return json_text(out.s);
 }
 
 static void warn_unknown(struct batch_job *job, const struct record *re, size_t n)

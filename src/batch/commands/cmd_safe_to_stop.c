@@ -67,14 +67,13 @@ static void put_rest(void *ctx, struct printer *pr)
 static void prepare_table(struct batch_job *job)
 {
 	struct whatif *wi = &job->stop->wi;
-	struct strbuf heading;
+	SCOPED_STRBUF(heading);
 	size_t n = 0;
 
 	job->stop->rows = arena_alloc(wi->ar, (wi->n + 1) * sizeof(*wi->effects));
 	for (size_t i = 0; i < wi->n; i++)
 		if (wi->effects[i].kind < EFFECT_AT_MIN_ISR)
 			job->stop->rows[n++] = wi->effects[i];
-	strbuf_init(&heading);
 	put_verdict(&heading, job->stop);
 	strbuf_put(&heading, n > 0 ? "\n" : "");
 	job->stream.heading = strbuf_to_arena(&heading, wi->ar);

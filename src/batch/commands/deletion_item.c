@@ -125,9 +125,8 @@ static void tell_state(struct looking *lk, const struct deletion *dl, const char
 
 static char *blockers_key(const struct deletion *dl)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	for (size_t i = 0; i < dl->n_blockers; i++)
 		strbuf_printf(&sb, "%d/%d/%d/%d/%s;", (int)dl->blockers[i].kind, (int)dl->blockers[i].certainty, dl->blockers[i].broker,
 			      dl->blockers[i].partition, dl->blockers[i].log_dir ? dl->blockers[i].log_dir : "");

@@ -258,10 +258,9 @@ static void advise_proxy(struct diagnosis *dg)
 static bool advise_certificates(struct diagnosis *dg, const struct server *sv)
 {
 	const struct reach *reach = dg->job->reach;
-	struct strbuf names;
+	SCOPED_STRBUF(names);
 	bool is_said = true;
 
-	strbuf_init(&names);
 	if ((sv->causes & BECAUSE_CLIENT_CERTIFICATE) && reach_put_identity(&names, reach)) {
 		diagnosis_say(dg, 2, "The client certificate is %s.", names.s);
 		diagnosis_say(dg, 2,
@@ -285,7 +284,6 @@ static bool advise_certificates(struct diagnosis *dg, const struct server *sv)
 	} else {
 		is_said = false;
 	}
-	strbuf_fini(&names);
 	return is_said;
 }
 
@@ -293,11 +291,10 @@ static bool advise_certificates(struct diagnosis *dg, const struct server *sv)
 static void put_command_errors(struct diagnosis *dg)
 {
 	const char *lines[COMMAND_LINES_MAX];
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	char *rest = NULL;
 	size_t n = 0;
 
-	strbuf_init(&text);
 	reach_put_command_errors(&text);
 	for (char *line = strtok_r(arena_strdup(dg->ar, text.s), "\r\n", &rest); line;
 		line = strtok_r(NULL, "\r\n", &rest))
@@ -306,7 +303,6 @@ static void put_command_errors(struct diagnosis *dg)
 		diagnosis_say(dg, 2, "The command's error output ends with:");
 	for (size_t i = n > COMMAND_LINES_MAX ? n - COMMAND_LINES_MAX : 0; i < n; i++)
 		diagnosis_say(dg, 4, "| %s", lines[i % COMMAND_LINES_MAX]);
-	strbuf_fini(&text);
 }
 
 static const char *login_advice(struct diagnosis *dg, unsigned causes, const char *file)

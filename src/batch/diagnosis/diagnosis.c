@@ -37,14 +37,13 @@ const char *result_word(enum result result)
 
 void diagnosis_say(struct diagnosis *dg, int indent, const char *fmt, ...)
 {
-	struct strbuf safe;
+	SCOPED_STRBUF(safe);
 	const char *text;
 	va_list ap;
 
 	va_start(ap, fmt);
 	text = arena_vprintf(dg->ar, fmt, ap);
 	va_end(ap);
-	strbuf_init(&safe);
 	utf8_printable(&safe, text, strlen(text), false);
 	for (text = safe.s; *text; text += strspn(text, " ")) {
 		size_t n = utf8_fit_words(text, (size_t)(COLUMNS - indent));
@@ -52,7 +51,6 @@ void diagnosis_say(struct diagnosis *dg, int indent, const char *fmt, ...)
 		strbuf_printf(&dg->text, "%*s%.*s\n", indent, "", (int)n, text);
 		text += n;
 	}
-	strbuf_fini(&safe);
 }
 
 void diagnosis_command(struct diagnosis *dg, const char *words)
@@ -75,9 +73,8 @@ void diagnosis_command(struct diagnosis *dg, const char *words)
 
 const char *diagnosis_quoted(struct diagnosis *dg, const char *word)
 {
-	struct strbuf quoted;
+	SCOPED_STRBUF(quoted);
 
-	strbuf_init(&quoted);
 	strbuf_put_shell(&quoted, word);
 	return strbuf_to_arena(&quoted, dg->ar);
 }
@@ -92,9 +89,8 @@ const char *diagnosis_address(struct diagnosis *dg, const struct zkserver *serve
 
 const char *diagnosis_brokers(struct diagnosis *dg, const struct ids *ids)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	brokers_put(&text, ids);
 	return strbuf_to_arena(&text, dg->ar);
 }

@@ -155,9 +155,8 @@ static const char *cells_of(struct diagnosis *dg, const struct server *sv)
 		[RESULT_NOT_REACHED] = "-",
 		[RESULT_NOT_USED] = "n/a",
 		[RESULT_UNKNOWN] = "?" };
-	struct strbuf cells;
+	SCOPED_STRBUF(cells);
 
-	strbuf_init(&cells);
 	for (enum link_step step = STEP_PROXY; step < LINK_STEPS; step++)
 		if (has_column(dg, step))
 			strbuf_printf(&cells, " %-*s",

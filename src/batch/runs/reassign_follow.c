@@ -328,7 +328,7 @@ void reassign_leave(struct reassign *re, const struct run_entry *entry)
 {
 	struct run_options options = runner_list(re->runner)->options;
 	struct err err = { 0 };
-	struct strbuf report;
+	SCOPED_STRBUF(report);
 	const char *path;
 
 	if (entry->status && entry->status->phase == DRIVER_LEFT_OPEN && entry->status->blocker)
@@ -339,7 +339,6 @@ void reassign_leave(struct reassign *re, const struct run_entry *entry)
 		warn_open(re, entry);
 		return;
 	}
-	strbuf_init(&report);
 	run_report(entry, options, re->job->cl, true, &report);
 	path = runner_save_report(re->runner, entry->id, &report, &err);
 	if (re->opt->output == OUTPUT_TABLE)
@@ -348,7 +347,6 @@ void reassign_leave(struct reassign *re, const struct run_entry *entry)
 		batch_note(re->job, "The report is saved in %s", path);
 	else
 		batch_warn(re->job, "%s", err.text);
-	strbuf_fini(&report);
 }
 
 int reassign_status(const struct run *run, enum driver_phase phase)

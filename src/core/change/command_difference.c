@@ -143,9 +143,8 @@ static void put_held(struct difference *df, const char *kind, bool is_dir)
 {
 	struct ids was = { NULL, 0 }, is = { NULL, 0 }, came = { NULL, 0 }, went = { NULL, 0 };
 	size_t before = held_by(df->before, kind, &was), now = held_by(df->now, kind, &is), more = now > before ? now - before : now;
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	ids_less(&is, &was, &came);
 	ids_less(&was, &is, &went);
 	ids_put(&text, &came, IDS_MAX);
@@ -159,7 +158,6 @@ static void put_held(struct difference *df, const char *kind, bool is_dir)
 	if (came.n + went.n == 0 && before != now)
 		put_line(df, "%s replica%s will wait for %s (before: %zu)", UNITS_COUNT((int64_t)now), now == 1 ? "" : "s",
 			 is_dir ? "offline log dirs" : "brokers that are down", before);
-	strbuf_fini(&text);
 	ids_fini(&was);
 	ids_fini(&is);
 	ids_fini(&came);
@@ -183,10 +181,9 @@ typedef bool told_fn(const struct difference *df, const struct finding *fi);
 
 static void put_topics(struct difference *df, const struct findings *in, told_fn *is_told, const char *kind, const char *one, const char *more)
 {
-	struct strbuf names;
+	SCOPED_STRBUF(names);
 	size_t n = 0;
 
-	strbuf_init(&names);
 	for (size_t i = 0; i < in->n; i++) {
 		const struct finding *fi = &in->v[i];
 
@@ -197,7 +194,6 @@ static void put_topics(struct difference *df, const struct findings *in, told_fn
 		put_line(df, "%s %s", names.s, one);
 	else if (n > 1)
 		put_line(df, "%s topics %s: %s%s", UNITS_COUNT((int64_t)n), more, names.s, n > NAMED_MAX ? " and others" : "");
-	strbuf_fini(&names);
 }
 
 /* It says what the deletion would wait for: a broker that is down, or a log dir that is offline. */

@@ -317,9 +317,8 @@ static struct event *from_path(const char *path, enum znode_rc rc, const char *r
 
 static char *bad_config_text(const struct kafka_config *cfg)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	strbuf_printf(&sb, "%s: expected a string, found %s", cfg->bad_key, cfg->bad_kind);
 	if (cfg->n_bad > 1)
 		strbuf_printf(&sb, " (and %zu more like it)", cfg->n_bad - 1);

@@ -27,14 +27,12 @@ struct dir_context {
 
 static void report_unknown_dir(struct goal_context *gc, const struct broker *br)
 {
-	struct strbuf paths;
+	SCOPED_STRBUF(paths);
 
-	strbuf_init(&paths);
 	for (size_t i = 0; i < br->disks->n_dirs; i++)
 		strbuf_printf(&paths, "%s%s", i ? ", " : "", br->disks->dirs[i].path);
 	plan_report(gc->plan, NULL, SEVERITY_ERROR, "unknown-dir",
 		"Broker %d has no log dir %s. It has %s.", br->id, gc->goal->dir, paths.s);
-	strbuf_fini(&paths);
 }
 
 static bool has_target_dir(const struct disks *ds, const char *drained)

@@ -160,14 +160,13 @@ static void find_controllers(struct survey *su)
 	const struct cluster *cl = su->cl;
 	bool is_problem = problems && problems_poison(problems) > 0 &&
 		problems_at(problems, 0)->kind == PROBLEM_NO_CONTROLLER;
-	struct strbuf lost;
+	SCOPED_STRBUF(lost);
 	size_t n_lost;
 
 	if (cluster_awaits_controller(cl))
 		add(su, HEALTH_NO_CONTROLLER, 1, cluster_stale_reason(cl));
 	else if (cl->controller_fact.know == KNOW_ABSENT && cl->n_brokers > 0 && !is_problem)
 		add(su, HEALTH_NO_CONTROLLER, 1, "no controller");
-	strbuf_init(&lost);
 	n_lost = quorum_put_lost(&lost, cl);
 	add(su, HEALTH_CONTROLLER_DOWN, n_lost, strbuf_to_arena(&lost, su->ar));
 }

@@ -56,12 +56,10 @@ bool model_attempt_note(const struct model *md, struct deletion_history *wi)
 	const struct history_replica *failed = find_failed(wi);
 	int32_t down[NAMED_MAX];
 	size_t n = find_down(&md->cl, wi, down);
-	struct strbuf sb;
-	bool differs;
+	SCOPED_STRBUF(sb);
 
 	if (last == NULL || last->left == 0)
 		return false;
-	strbuf_init(&sb);
 	if (n > 0)
 		say_down(&sb, down, n);
 	else if (failed != NULL)
@@ -69,9 +67,7 @@ bool model_attempt_note(const struct model *md, struct deletion_history *wi)
 	else if (is_moving(md, wi))
 		strbuf_put(&sb, "the topic is moving");
 	last->is_blocked_by_broker = n > 0 || failed != NULL;
-	differs = history_attempt_say(last, sb.s);
-	strbuf_fini(&sb);
-	return differs;
+	return history_attempt_say(last, sb.s);
 }
 
 void model_attempts_lost(struct model *md)

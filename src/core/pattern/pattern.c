@@ -45,19 +45,15 @@ static char *prepare(const char *typed)
 {
 	size_t n = strlen(typed), from;
 	const char *s = ascii_trim(typed, &n);
-	struct strbuf sb;
-	char *prepared;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	for (size_t i = 0; i < n; i++)
 		if (s[i] != ' ')
 			strbuf_putc(&sb, s[i] == ',' ? '|' : s[i]);
 	from = strspn(sb.s, quotes);
 	for (n = sb.len; n > from && ascii_is_one_of(sb.s[n - 1], quotes); n--)
 		;
-	prepared = mem_strndup(sb.s + from, n - from);
-	strbuf_fini(&sb);
-	return prepared;
+	return mem_strndup(sb.s + from, n - from);
 }
 
 /* The column in `typed`, from 1, of an offset in the prepared pattern. */
@@ -124,7 +120,7 @@ static void make_ready(struct pattern *pn)
 struct pattern *pattern_new(const char *typed, struct err *err)
 {
 	struct err why = { 0 };
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	struct pattern *pn;
 	bool ok;
 
@@ -136,9 +132,7 @@ struct pattern *pattern_new(const char *typed, struct err *err)
 	pn = mem_zalloc(sizeof(*pn));
 	pn->typed = mem_strdup(typed);
 	pn->prepared = prepare(typed);
-	strbuf_init(&text);
 	ok = rewrite(pn, &text, &why) && compile(pn, &text, &why);
-	strbuf_fini(&text);
 	if (ok) {
 		make_ready(pn);
 	} else {

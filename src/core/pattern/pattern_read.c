@@ -64,17 +64,15 @@ struct pattern_reader {
 __attribute__((format(printf, 3, 4)))
 static bool refuse(struct pattern_reader *rd, size_t at, const char *fmt, ...)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	va_list ap;
 
-	strbuf_init(&text);
 	va_start(ap, fmt);
 	strbuf_vprintf(&text, fmt, ap);
 	va_end(ap);
 	if (rd->err->code == ERR_NONE)
 		rd->error_at = at;
 	err_set(rd->err, ERR_USAGE, "%s", text.s);
-	strbuf_fini(&text);
 	return false;
 }
 

@@ -61,14 +61,12 @@ const char *pattern_find_typo(const char *typed, struct strbuf *meant)
 	bool is_bracketed = typed[0] == '[' && strchr(typed, ']') == typed + n - 1;
 	char *inner = is_bracketed ? mem_strndup(typed + 1, n - 2) : mem_strdup(typed);
 	const char *rule = NULL;
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	for (const char *s = inner; *s != '\0';)
 		s += copy_token(s, &text, &rule);
 	if (pattern_star_meant(text.s, meant))
 		rule = wildcard_rule;
-	strbuf_fini(&text);
 	mem_free(&inner);
 	return is_bracketed ? "Brackets match a single character" : rule;
 }

@@ -64,9 +64,8 @@ static void put_subject(struct strbuf *sb, const struct sighting *si)
 static struct found *found_new(struct problems *tr, const struct sighting *si, const char *key)
 {
 	struct found *fo = mem_zalloc(sizeof(*fo));
-	struct strbuf subject;
+	SCOPED_STRBUF(subject);
 
-	strbuf_init(&subject);
 	put_subject(&subject, si);
 	*fo = (struct found){
 		.kind = si->kind, .is_poison = problem_rules[si->kind].is_poison && !si->is_harmless, .key = mem_strdup(key),
@@ -110,11 +109,11 @@ static void count_answer(struct found *fo, const struct sighting *si)
 void problems_see(struct problems *tr, const struct sighting *si, const char *fmt, ...)
 {
 	const struct problem_rule *rule = &problem_rules[si->kind];
-	struct strbuf key, what;
+	SCOPED_STRBUF(key);
+	SCOPED_STRBUF(what);
 	struct found *fo;
 	va_list ap;
 
-	strbuf_init(&key);
 	put_key(&key, si);
 	fo = map_find(tr->by_key, key.s);
 	if (fo == NULL)
@@ -129,7 +128,6 @@ void problems_see(struct problems *tr, const struct sighting *si, const char *fm
 	set_text(tr, fo, &fo->plan, mem_strdup_or_null(si->plan));
 	set_advice(tr, fo, si->advice != NULL ? si->advice : &rule->advice);
 	count_answer(fo, si);
-	strbuf_init(&what);
 	va_start(ap, fmt);
 	strbuf_vprintf(&what, fmt, ap);
 	va_end(ap);

@@ -46,7 +46,7 @@ static const struct problem_advice broker_advice = { broker_next, broker_mends, 
 static char *corrected_node(const struct kafka_setting *settings, size_t n, struct strbuf *note)
 {
 	json_t *top = json_object(), *config = json_object();
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	bool is_complete = true;
 
 	for (size_t i = 0; i < n && is_complete; i++) {
@@ -61,12 +61,10 @@ static char *corrected_node(const struct kafka_setting *settings, size_t n, stru
 	}
 	json_put(top, "version", json_integer(1));
 	json_put(top, "config", config);
-	strbuf_init(&text);
 	json_write(&text, top);
 	json_decref(top);
 	if (is_complete && strchr(text.s, '\'') == NULL)
 		return strbuf_take(&text);
-	strbuf_fini(&text);
 	return NULL;
 }
 
@@ -80,7 +78,7 @@ static void scan_topic(const struct problem_scan *scan, const struct topic *tp)
 {
 	struct sighting si = SIGHTING(PROBLEM_CONFIG_TYPE);
 	char path[300], *node;
-	struct strbuf note;
+	SCOPED_STRBUF(note);
 
 	if (tp->config.bad_key == NULL)
 		return;
@@ -88,12 +86,10 @@ static void scan_topic(const struct problem_scan *scan, const struct topic *tp)
 	si.topic = tp->name;
 	si.place = tp->config.bad_key;
 	si.since = tp->config_changed;
-	strbuf_init(&note);
 	node = corrected_node(tp->config.intended, tp->config.n_intended, &note);
 	si.advice = node != NULL ? &type_advice : &type_manual_advice;
 	si.plan = node;
 	see_bad(scan, &si, path, &tp->config, note.s);
-	strbuf_fini(&note);
 	mem_free(&node);
 }
 
@@ -117,10 +113,9 @@ static void scan_broker(const struct problem_scan *scan, int32_t broker, const s
 static void see_rejected(const struct problem_scan *scan, const struct topic *tp, const char *key)
 {
 	struct sighting si = SIGHTING(PROBLEM_CONFIG_VALUE);
-	struct strbuf expected;
+	SCOPED_STRBUF(expected);
 	char *node;
 
-	strbuf_init(&expected);
 	topic_config_put_expected(&expected, key);
 	strbuf_putc(&expected, '.');
 	node = corrected_node(tp->config.v, tp->config.n, &expected);
@@ -130,7 +125,6 @@ static void see_rejected(const struct problem_scan *scan, const struct topic *tp
 	si.advice = node != NULL ? &value_advice : &value_manual_advice;
 	si.plan = node;
 	problems_see(scan->tr, &si, "/config/topics/%s: %s must be %s", tp->name, key, expected.s);
-	strbuf_fini(&expected);
 	mem_free(&node);
 }
 

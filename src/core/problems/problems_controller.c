@@ -117,11 +117,10 @@ static void see_idle(const struct problem_scan *scan, const struct stuck *st)
 {
 	const struct cluster *cl = scan->cl;
 	struct sighting si = SIGHTING(PROBLEM_NO_CONTROLLER);
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	si.place = "/controller";
 	si.since = cl->controller_denied_since;
-	strbuf_init(&sb);
 	if (cluster_broker_alive(cl, cl->controller.broker) == KNOW_ABSENT) {
 		si.since = (wall_ms){ 0 };
 		strbuf_printf(&sb, "/controller names broker %d, which is down.", cl->controller.broker);
@@ -135,22 +134,19 @@ static void see_idle(const struct problem_scan *scan, const struct stuck *st)
 		put_stuck(&sb, st);
 	}
 	problems_see(scan->tr, &si, "%s", sb.s);
-	strbuf_fini(&sb);
 }
 
 static void see_no_election(const struct problem_scan *scan, const struct stuck *st)
 {
 	struct sighting si = SIGHTING(PROBLEM_NO_ELECTION);
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	si.place = behaviour_of(scan->cl)->is_polled ? "controller" : "/controller"; /* one finding, whatever partitions there are */
 	si.advice = behaviour_of(scan->cl)->has_quorum ? &quorum_advice : behaviour_of(scan->cl)->is_polled ? &no_election_advice : NULL;
 	si.since = st->partition->offline_since.at;
 	si.since_exact = st->partition->offline_since.exact;
-	strbuf_init(&sb);
 	put_stuck(&sb, st);
 	problems_see(scan->tr, &si, "%s The controller, %s %d, doesn't elect one.", sb.s, behaviour_of(scan->cl)->has_quorum ? "node" : "broker", scan->cl->controller.broker);
-	strbuf_fini(&sb);
 }
 
 void scan_elections(const struct problem_scan *scan)

@@ -199,15 +199,14 @@ static void see_new_id(const struct problem_scan *scan, const struct broker *old
 	struct sighting si = SIGHTING(PROBLEM_NEW_ID);
 	uint32_t n = cluster_replicas_held_for(scan->cl, br, old->id);
 	char before[64];
-	struct strbuf plan, what;
+	SCOPED_STRBUF(plan);
+	SCOPED_STRBUF(what);
 
 	str_printf(before, sizeof(before), "before: broker %d", old->id);
 	si.broker = br->id;
 	si.place = before;
 	si.since = br->since;
 	si.since_exact = br->since_exact;
-	strbuf_init(&plan);
-	strbuf_init(&what);
 	if (br->replicas == 0) {
 		si.advice = &old_id_advice;
 	} else if (needs_old_id(scan->cl, old->id, br)) {
@@ -224,8 +223,6 @@ static void see_new_id(const struct problem_scan *scan, const struct broker *old
 	else
 		strbuf_put(&what, "it has the same address.");
 	problems_see(scan->tr, &si, "%s", what.s);
-	strbuf_fini(&plan);
-	strbuf_fini(&what);
 }
 
 static void scan_ids(const struct problem_scan *scan)

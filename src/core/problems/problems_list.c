@@ -184,11 +184,10 @@ static void fill_into(const struct problem_list *tl, const struct joined *jo, co
 
 static const char *fill(struct problem_list *tl, const struct joined *jo, const char *text)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	if (text == NULL)
 		return "";
-	strbuf_init(&sb);
 	fill_into(tl, jo, text, &sb);
 	return strbuf_to_arena(&sb, tl->text);
 }
@@ -197,13 +196,12 @@ static const char *fill(struct problem_list *tl, const struct joined *jo, const 
 static const char *commands(struct problem_list *tl, const struct joined *jo)
 {
 	const char *text = jo->first->advice->command;
-	struct strbuf sb, line;
+	SCOPED_STRBUF(sb);
+	SCOPED_STRBUF(line);
 	size_t last = 0; /* where the last command begins in `sb` */
 
 	if (text == NULL || strstr(text, "{plan}") != NULL)
 		return text != NULL && jo->first->plan == NULL ? "" : fill(tl, jo, text);
-	strbuf_init(&sb);
-	strbuf_init(&line);
 	for (size_t i = 0; i < jo->n_own && i < PLANS_MAX; i++) {
 		struct found *fo = jo->v[i];
 		const struct joined one = { fo, &fo, 1, 1, 1, fo->topic, fo->place, fo->partition, fo->broker };
@@ -217,7 +215,6 @@ static const char *commands(struct problem_list *tl, const struct joined *jo)
 		last = sb.len;
 		strbuf_put(&sb, line.s);
 	}
-	strbuf_fini(&line);
 	return strbuf_to_arena(&sb, tl->text);
 }
 
@@ -239,11 +236,10 @@ static void put_short(struct strbuf *sb, const struct joined *jo, const struct f
 static const char *subject_of(struct problem_list *tl, const struct joined *jo)
 {
 	enum { NAMED = 2 };
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	if (jo->n_own == 1)
 		return arena_strdup(tl->text, jo->first->subject);
-	strbuf_init(&sb);
 	for (size_t i = 0; i < jo->n_own && i < NAMED; i++) {
 		strbuf_put(&sb, i == 0 ? "" : jo->n_own == NAMED ? " and " : ", ");
 		put_short(&sb, jo, jo->v[i]);
@@ -385,11 +381,10 @@ static bool set_address(char **address, struct strbuf *text)
 
 bool problem_list_connect(struct problem_list *tl, const struct cluster *cl)
 {
-	struct strbuf kafka, zk;
+	SCOPED_STRBUF(kafka);
+	SCOPED_STRBUF(zk);
 	bool is_changed;
 
-	strbuf_init(&kafka);
-	strbuf_init(&zk);
 	tool_put_server(&kafka, cl, BROKER_NONE);
 	strbuf_printf(&zk, "%s%s", cl->zk.conn.server[0] != '\0' ? cl->zk.conn.server : TOOL_ADDRESS_UNKNOWN, cl->zk.conn.server[0] != '\0' ? cl->zk.conn.chroot : "");
 	is_changed = set_address(&tl->kafka, &kafka);

@@ -127,9 +127,8 @@ static bool is_loss(const struct lost *ls, const struct cluster *cl)
 static char *describe_loss(const struct lost *ls)
 {
 	size_t n = map_count(ls->names);
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	strbuf_printf(&text, "%s %s ", UNITS_COUNT((int64_t)n), n == 1 ? "topic is" : "topics are");
 	if (ls->n_brokers > 0)
 		strbuf_printf(&text, "on the disks of %zu broker%s (%s)", ls->n_brokers, ls->n_brokers == 1 ? "" : "s", UNITS_BYTES(ls->size_bytes));

@@ -60,15 +60,13 @@ static void see_quoted(const struct problem_scan *scan, const struct topic *tp)
 {
 	struct sighting si = topic_sighting(PROBLEM_TOPIC_QUOTED, tp);
 
-	struct strbuf plan;
+	SCOPED_STRBUF(plan);
 
 	si.since = tp->changed;
-	strbuf_init(&plan);
 	for (size_t i = 0; i < tp->n_parts; i++)
 		put_origin(&plan, tp, &tp->parts[i]);
 	si.plan = plan.len > 0 ? plan.s : NULL;
 	problems_see(scan->tr, &si, "/brokers/topics/%s has broker ids as strings (\"1\" instead of 1).", tp->name);
-	strbuf_fini(&plan);
 }
 
 static void see_negative(const struct problem_scan *scan, const struct topic *tp)
@@ -295,16 +293,14 @@ static void see_unlisted(const struct problem_scan *scan, const struct topic *tp
 {
 	struct sighting si = move_sighting(scan->cl, tp->name, pt->id, "unlisted");
 	char adding[IDS_TEXT_MAX], removing[IDS_TEXT_MAX];
-	struct strbuf plan;
+	SCOPED_STRBUF(plan);
 
 	si.since = tp->changed;
-	strbuf_init(&plan);
 	put_target(&plan, tp, pt);
 	si.plan = plan.len > 0 ? plan.s : NULL;
 	problems_see(scan->tr, &si, "The topic node has adding replicas %s and removing replicas %s, but the controller, broker %d, doesn't list the partition as moving.",
 		problems_ids(adding, partition_adding(pt), pt->n_adding), problems_ids(removing, partition_removing(pt), pt->n_removing),
 		scan->cl->controller.broker);
-	strbuf_fini(&plan);
 }
 
 /* The answer must be younger than the node's reading. */
@@ -327,13 +323,12 @@ static void scan_listed(const struct problem_scan *scan, const struct reassignin
 	const struct partition *pt = topic_partition_find(tp, mv->as.partition);
 	struct sighting si = move_sighting(cl, mv->topic, mv->as.partition, "listed");
 	char adding[IDS_TEXT_MAX], removing[IDS_TEXT_MAX];
-	struct strbuf plan;
+	SCOPED_STRBUF(plan);
 
 	if (tp != NULL ? tp->deleting || !problems_zk_says(cl, &tp->node) : !problems_zk_says(cl, &cl->topics_fact))
 		return;
 	if (pt != NULL && pt->n_adding + pt->n_removing > 0)
 		return;
-	strbuf_init(&plan);
 	if (mv->as.replicas.n > 0)
 		problems_plan(&plan, mv->topic, mv->as.partition, mv->as.replicas.v, mv->as.replicas.n);
 	si.plan = plan.len > 0 ? plan.s : NULL;
@@ -341,7 +336,6 @@ static void scan_listed(const struct problem_scan *scan, const struct reassignin
 	problems_see(scan->tr, &si, "The controller, broker %d, lists the partition as moving (adding %s, removing %s), but %s.", cl->controller.broker,
 		problems_ids(adding, mv->as.adding.v, mv->as.adding.n), problems_ids(removing, mv->as.removing.v, mv->as.removing.n),
 		pt != NULL ? "the topic node has neither" : tp != NULL ? "the topic node has no such partition" : "ZooKeeper has no such topic");
-	strbuf_fini(&plan);
 }
 
 void scan_moves(const struct problem_scan *scan)

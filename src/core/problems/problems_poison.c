@@ -75,11 +75,10 @@ static void see_idle(const struct problem_scan *scan, const struct zk_move *mv, 
 	struct sighting si = entry_sighting(scan->cl, mv, is_done ? "done" : "idle");
 	char wanted[IDS_TEXT_MAX], has[IDS_TEXT_MAX];
 
-	struct strbuf plan;
+	SCOPED_STRBUF(plan);
 
 	problems_ids(wanted, mv->replicas.v, mv->replicas.n);
 	problems_ids(has, pt->ids, pt->n_replicas);
-	strbuf_init(&plan);
 	problems_plan(&plan, mv->topic, pt->id, pt->ids, pt->n_replicas);
 	si.plan = plan.len > 0 ? plan.s : NULL;
 	if (is_done) {
@@ -91,7 +90,6 @@ static void see_idle(const struct problem_scan *scan, const struct zk_move *mv, 
 	} else {
 		problems_see(scan->tr, &si, "%s wants replicas %s. The partition has %s, and the controller doesn't move it.", reassign_path, wanted, has);
 	}
-	strbuf_fini(&plan);
 }
 
 /* True when nothing runs the entry, as far as is known. */

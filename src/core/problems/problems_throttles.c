@@ -19,9 +19,8 @@ static void see_left(const struct problem_scan *scan, const struct throttle *to)
 {
 	struct sighting si = SIGHTING(PROBLEM_THROTTLE_LEFT);
 	const char *name = throttle_setting_name(to->setting);
-	struct strbuf command;
+	SCOPED_STRBUF(command);
 
-	strbuf_init(&command);
 	throttle_put_command(&command, scan->cl, to, 1u << to->setting, NULL);
 	si.topic = to->topic;
 	si.broker = to->broker;
@@ -34,7 +33,6 @@ static void see_left(const struct problem_scan *scan, const struct throttle *to)
 		problems_see(scan->tr, &si, "%s of the broker is %s, but no replica is being moved.", name, STR_QUOTE(to->value, 60));
 	else
 		problems_see(scan->tr, &si, "%s of all brokers (<default>) is %s, but no replica is being moved.", name, STR_QUOTE(to->value, 60));
-	strbuf_fini(&command);
 }
 
 void scan_throttles(const struct problem_scan *scan)

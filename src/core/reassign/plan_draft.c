@@ -20,20 +20,17 @@ struct draft_reader {
 	size_t size;
 };
 
-/* Frees `body`. */
-static void put_record(struct strbuf *out, const char *kind, struct strbuf *body)
+static void put_record(struct strbuf *out, const char *kind, const struct strbuf *body)
 {
 	strbuf_printf(out, "%s %zu %" PRIx64 "\n", kind, body->len,
 		hash_bytes(HASH_START, body->s, body->len));
 	strbuf_putn(out, body->s, body->len);
-	strbuf_fini(body);
 }
 
 static void put_entries(struct strbuf *out, const char *kind, const struct plan *plan)
 {
-	struct strbuf body;
+	SCOPED_STRBUF(body);
 
-	strbuf_init(&body);
 	plan_write(&body, plan, true);
 	put_record(out, kind, &body);
 }
@@ -41,9 +38,8 @@ static void put_entries(struct strbuf *out, const char *kind, const struct plan 
 /* Takes the object. */
 static void put_object(struct strbuf *out, const char *kind, json_t *object)
 {
-	struct strbuf body;
+	SCOPED_STRBUF(body);
 
-	strbuf_init(&body);
 	json_write(&body, object);
 	strbuf_putc(&body, '\n');
 	json_decref(object);

@@ -559,9 +559,8 @@ static void put_selection(struct strbuf *out, const struct goal *goal, struct ar
 
 const char *goal_argument(const struct goal *goal, struct arena *ar)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	put_argument(&text, goal, ar);
 	return oddchar_skip_blanks(strbuf_to_arena(&text, ar));
 }
@@ -569,9 +568,8 @@ const char *goal_argument(const struct goal *goal, struct arena *ar)
 struct plan_goal plan_goal_add(
 	const struct plan_goal *earlier, const struct goal *goal, struct arena *ar)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	if (earlier->text)
 		strbuf_printf(&text, "%s" SEPARATOR, earlier->text);
 	strbuf_put(&text, goal_name(goal->kind));

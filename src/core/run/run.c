@@ -15,9 +15,8 @@ enum { ID_GOAL_MAX = 32 };
 static const char *make_id(struct arena *ar, const char *goal, wall_ms now)
 {
 	char at[UNITS_TEXT_MAX];
-	struct strbuf id;
+	SCOPED_STRBUF(id);
 
-	strbuf_init(&id);
 	goal_put_short_name(&id, goal, ID_GOAL_MAX);
 	for (size_t i = 0; i < id.len; i++)
 		id.s[i] = str_lower(id.s[i]);

@@ -208,16 +208,14 @@ size_t preview_part_meant(const struct cluster *cl, const char *prepared, bool *
 
 static void hint_part(const struct previewer *pv, const char *prepared, struct strbuf *out)
 {
-	struct strbuf meant;
+	SCOPED_STRBUF(meant);
 	bool at_start;
 	size_t n;
 
-	strbuf_init(&meant);
 	n = preview_part_meant(pv->cl, prepared, &at_start, &meant);
 	if (n > 0)
 		strbuf_printf(out, "The whole name must match. %s %s: type %s", UNITS_COUNT((int64_t)n),
 			      at_start ? n == 1 ? "name starts with this" : "names start with this" : n == 1 ? "name contains this" : "names contain this", meant.s);
-	strbuf_fini(&meant);
 }
 
 struct literal {
@@ -246,29 +244,25 @@ static size_t count_taken(struct previewer *pv, const char *typed, bool (*is_lat
 
 static void hint_star(struct previewer *pv, const char *prepared, bool (*is_late)(void *ctx), void *ctx, struct preview *out)
 {
-	struct strbuf meant;
+	SCOPED_STRBUF(meant);
 	size_t n;
 
-	strbuf_init(&meant);
 	n = pattern_star_meant(prepared, &meant) ? count_taken(pv, meant.s, is_late, ctx) : 0;
 	if (n > 0 && !str_printf(out->hint, sizeof(out->hint), "`*` repeats the character before it. Any text is `.*`: `%s` matches %s", meant.s,
 				 UNITS_COUNT((int64_t)n)))
 		out->hint[0] = '\0';
-	strbuf_fini(&meant);
 }
 
 static void set_hint(const struct previewer *pv, const char *prepared, const struct literal *li, struct preview *out)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	if (li->other != NULL && (li->n > 0 || strchr(prepared, '|') == NULL))
 		hint_dots(prepared, li->n, li->other, &sb);
 	else if (out->n_match == 0)
 		hint_part(pv, prepared, &sb);
 	if (!str_copy(out->hint, sizeof(out->hint), sb.s))
 		out->hint[0] = '\0';
-	strbuf_fini(&sb);
 }
 
 /* ---- a look --------------------------------------------------------------------------- */

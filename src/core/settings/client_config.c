@@ -86,10 +86,9 @@ bool config_blame_blank(const struct client_value *cv, struct err *err)
 bool config_fail(const struct config_build *cb, enum setting setting, enum err_code code, struct err *err, const char *fmt, ...)
 {
 	const struct client_value *cv = config_value(cb, setting);
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	va_list ap;
 
-	strbuf_init(&text);
 	va_start(ap, fmt);
 	strbuf_vprintf(&text, fmt, ap);
 	va_end(ap);
@@ -101,18 +100,16 @@ bool config_fail(const struct config_build *cb, enum setting setting, enum err_c
 	else
 		err_set(err, code, "%s: %s", config_setting_name(setting), text.s);
 	oddchar_explain(text.s, err); /* only what the message quotes, never a secret */
-	strbuf_fini(&text);
 	return err_blame(err, config_setting_name(setting));
 }
 
 void config_note(struct client_config *cc, struct properties_place at, const char *fmt, ...)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	va_list ap;
 
 	if (cc->n_notes == CLIENT_NOTES_MAX)
 		return;
-	strbuf_init(&text);
 	va_start(ap, fmt);
 	strbuf_vprintf(&text, fmt, ap);
 	va_end(ap);
@@ -133,9 +130,8 @@ bool config_bool(const struct config_build *cb, enum setting setting, bool other
 /* Without what stands before an @, and without a query: either may hold a password, with any characters. */
 static char *shown_url(const char *s)
 {
-	struct strbuf out;
+	SCOPED_STRBUF(out);
 
-	strbuf_init(&out);
 	while (*s) {
 		const char *scheme = strstr(s, "://"), *host = scheme && !memchr(s, '@', (size_t)(scheme - s)) ? scheme + 3 : s;
 		const char *end = strstr(host, ",http"), *at, *query;
@@ -157,10 +153,9 @@ static char *shown_url(const char *s)
 
 static char *shown_login(const char *s)
 {
-	struct strbuf out;
+	SCOPED_STRBUF(out);
 	struct jaas ja;
 
-	strbuf_init(&out);
 	if (jaas_read(s, &ja, NULL))
 		jaas_put_masked(&out, &ja);
 	else

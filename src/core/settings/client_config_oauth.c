@@ -114,8 +114,8 @@ static bool check_flow(const struct config_build *cb, struct err *err)
 		secret_fini(&value);
 		if (is_other)
 			return err_set(err, ERR_UNSUPPORTED,
-				"line %u, column %u: %s: " OTHER_FLOW_TEXT,
-				pr->key_at.line, pr->key_at.column, STR_QUOTE(pr->key, 60));
+				"line %u, column %u: %s: " OTHER_FLOW_TEXT, pr->key_at.line,
+				pr->key_at.column, STR_QUOTE(pr->key, 60));
 	}
 	return true;
 }
@@ -153,7 +153,7 @@ static bool read_url(struct config_build *cb, const char *url, struct err *err)
 	struct client_token_server *server = &cb->cc->login.server;
 	size_t n_notes = cb->cc->n_notes;
 	char *address = NULL;
-	struct strbuf name;
+	SCOPED_STRBUF(name);
 
 	server->has_tls = strncasecmp(url, "https://", 8) == 0;
 	if (server->has_tls || strncasecmp(url, "http://", 7) == 0)
@@ -168,7 +168,6 @@ static bool read_url(struct config_build *cb, const char *url, struct err *err)
 			address);
 	if (cb->cc->n_notes > n_notes)
 		cb->cc->notes[n_notes].is_warning = true;
-	strbuf_init(&name);
 	strbuf_printf(&name, "token server %s", address);
 	server->name = strbuf_take(&name);
 	secret_set(&server->url, url);

@@ -65,12 +65,10 @@ static bool find_placeholder(const char *s, struct placeholder *ph)
 static const char *parameter(const struct properties *pp, struct span alias, const char *what)
 {
 	const struct property *pr;
-	struct strbuf key;
+	SCOPED_STRBUF(key);
 
-	strbuf_init(&key);
 	strbuf_printf(&key, PREFIX ".%.*s%s", (int)alias.n, alias.s, what);
 	pr = properties_find(pp, key.s);
-	strbuf_fini(&key);
 	return pr ? secret_reveal(&pr->value) : NULL;
 }
 
@@ -189,7 +187,7 @@ static bool resolve_directory(struct config_build *cb, enum setting setting,
 			      const struct placeholder *ph, struct secret *out, struct err *err)
 {
 	char *folder = mem_strndup(ph->path.s, ph->path.n);
-	struct strbuf path;
+	SCOPED_STRBUF(path);
 	bool is_ok;
 
 	if (memchr(ph->key.s, '/', ph->key.n) != NULL || ph->key.n == 0) {
@@ -199,12 +197,10 @@ static bool resolve_directory(struct config_build *cb, enum setting setting,
 				   "folder: ${%.*s:/FOLDER:FILE}",
 				   (int)ph->alias.n, ph->alias.s);
 	}
-	strbuf_init(&path);
 	strbuf_printf(&path, "%s/%.*s", folder, (int)ph->key.n, ph->key.s);
 	is_ok = read_file(cb, setting, ph->alias, folder, path.s, out, err);
 	if (is_ok)
 		config_drop_line_end(out);
-	strbuf_fini(&path);
 	mem_free(&folder);
 	return is_ok;
 }

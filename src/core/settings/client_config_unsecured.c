@@ -104,9 +104,8 @@ bool config_read_unsecured(struct config_build *cb, const struct jaas *ja, struc
 {
 	json_t *claims = json_object();
 	bool is_ok = read_claims(cb, ja, claims, err);
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	json_write(&text, claims);
 	cb->cc->login.unsecured_claims = strbuf_take(&text);
 	json_decref(claims);

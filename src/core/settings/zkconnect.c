@@ -20,11 +20,10 @@ static const char right_form[] = "host:port,host:port/chroot";
  * servers first and, when all have the same chroot, that once. */
 static bool refuse_comma(struct span whole, struct err *err)
 {
-	struct strbuf form;
+	SCOPED_STRBUF(form);
 	struct span chroot = { NULL, 0 };
 	bool is_same = true;
 
-	strbuf_init(&form);
 	for (struct span rest = whole, entry; rest.n > 0; rest = span_behind(rest, entry)) {
 		entry = span_until(rest, ',');
 		struct span server = span_until(span_trim(entry), '/');
@@ -42,7 +41,6 @@ static bool refuse_comma(struct span whole, struct err *err)
 	else
 		strbuf_put(&form, "/chroot");
 	err_set(err, ERR_USAGE, "write the chroot once, after the last server: %s", form.s);
-	strbuf_fini(&form);
 	return false;
 }
 

@@ -55,9 +55,8 @@ const char *stray_warning(struct arena *ar, const struct stray_place *place)
 static const char *removal_command(
 	struct arena *ar, const struct disks *disks, const char *topic, const char *topic_id)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	strbuf_put(&text, disks ? "find -H" : "find .");
 	for (size_t i = 0; disks && i < disks->n_dirs; i++) {
 		if (disks->dirs[i].error || disks->dirs[i].path[0] != '/')

@@ -7,9 +7,8 @@
 
 void throttle_put_command(struct strbuf *out, const struct cluster *cl, const struct throttle *to, unsigned settings, const char *before)
 {
-	struct strbuf next;
+	SCOPED_STRBUF(next);
 
-	strbuf_init(&next);
 	if (before)
 		strbuf_printf(&next, " \\\n%s  ", before);
 	else
@@ -28,5 +27,4 @@ void throttle_put_command(struct strbuf *out, const struct cluster *cl, const st
 	for (int st = 0; st < THROTTLE_SETTINGS; st++)
 		if (settings & (1u << st))
 			strbuf_printf(out, "%s--delete-config %s", next.s, throttle_setting_name((enum throttle_setting)st));
-	strbuf_fini(&next);
 }

@@ -145,17 +145,15 @@ bool throttle_list_edit(const char **text, const struct follower_edit *edit, str
 {
 	const char *before = *text != NULL ? *text : "";
 	struct throttle_list old;
-	struct strbuf out;
+	SCOPED_STRBUF(out);
 	size_t n_changes;
 
 	if (!throttle_list_parse(before, &old))
 		return false;
-	strbuf_init(&out);
 	n_changes = put_kept(&out, before, edit);
 	n_changes += put_added(&out, &old, edit);
 	if (n_changes > 0 || (edit->writes_again && old.n > 0))
 		*text = out.len > 0 || edit->keeps_key ? arena_strdup(ar, out.s) : NULL;
-	strbuf_fini(&out);
 	throttle_list_fini(&old);
 	return true;
 }

@@ -25,9 +25,8 @@ static struct timeline_entry *open_once(struct timeline *tl, const struct timeli
 
 static const char *result_of(const struct run *run, struct arena *ar)
 {
-	struct strbuf out;
+	SCOPED_STRBUF(out);
 
-	strbuf_init(&out);
 	for (enum part_state state = PART_STATES; state-- > 0;)
 		if (run->by_state[state] > 0)
 			strbuf_printf(&out, "%s%zu %s", out.len ? ", " : "", run->by_state[state],

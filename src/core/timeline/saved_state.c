@@ -17,11 +17,10 @@ static const char *const words[SAVED_SUBJECTS] = { "controller", "broker", "dir"
 
 const char *saved_state_config(const struct kafka_config *config, struct arena *ar)
 {
-	struct strbuf out;
+	SCOPED_STRBUF(out);
 
 	if (config->n == 0)
 		return "";
-	strbuf_init(&out);
 	for (size_t i = 0; i < config->n; i++)
 		strbuf_printf(&out, "%s=%.*s\n", config->v[i].key,
 			(int)strcspn(config->v[i].value, "\n"), config->v[i].value);

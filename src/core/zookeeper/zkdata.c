@@ -82,15 +82,13 @@ json_t *zkread_object(const char *data, size_t n, struct err *err)
 
 bool zkread_unexpected(const char *what, const char *expected, const json_t *v, struct err *err)
 {
-	struct strbuf found;
+	SCOPED_STRBUF(found);
 
-	strbuf_init(&found);
 	if (json_is_number(v))
 		json_write(&found, v);
 	else
 		strbuf_put(&found, json_kind(v));
 	err_set(err, ERR_FORMAT, "%s: expected %s, found %s", what, expected, found.s);
-	strbuf_fini(&found);
 	return false;
 }
 
@@ -160,10 +158,9 @@ static bool read_id(const json_t *v, bool *quoted, int32_t *out)
 static bool bad_ids(const char *field, const char *key, size_t at, const json_t *element,
 		    const json_t *list, struct err *err)
 {
-	struct strbuf what;
+	SCOPED_STRBUF(what);
 	int32_t ignored;
 
-	strbuf_init(&what);
 	strbuf_put(&what, field);
 	if (key)
 		strbuf_printf(&what, ".%s", key);
@@ -176,7 +173,6 @@ static bool bad_ids(const char *field, const char *key, size_t at, const json_t 
 		strbuf_printf(&what, "[%zu]", at);
 		zkread_int32(element, what.s, &ignored, err);
 	}
-	strbuf_fini(&what);
 	return false;
 }
 
@@ -203,11 +199,10 @@ bool zkread_ids(const json_t *v, const char *field, const char *key, bool *quote
 
 char *zkread_text(const json_t *v)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
 	if (json_is_string(v) && !memchr(json_string_value(v), '\0', json_string_length(v)))
 		return mem_strdup(json_string_value(v));
-	strbuf_init(&text);
 	json_write(&text, v);
 	return strbuf_take(&text);
 }
@@ -378,12 +373,10 @@ static void take_setting(struct kafka_config *cfg, enum zk_entity entity, const 
 			 const json_t *value)
 {
 	struct kafka_setting *setting = &cfg->v[cfg->n++];
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	setting->key = mem_strdup(key);
 	setting->value = put_as_string(&text, value) ? mem_strdup(zk_setting_shown(entity, key, text.s)) : NULL;
-	strbuf_fini(&text);
 	if (json_is_string(value))
 		return;
 	cfg->n_bad++;

@@ -179,13 +179,12 @@ void zk_topic_fini(struct zk_topic *t)
 __attribute__((format(printf, 3, 4)))
 static void say(struct zk_reassign *re, enum zk_reassign_shape shape, const char *fmt, ...)
 {
-	struct strbuf raw, clean;
+	SCOPED_STRBUF(raw);
+	SCOPED_STRBUF(clean);
 	size_t n;
 	va_list ap;
 
 	re->shape = shape;
-	strbuf_init(&raw);
-	strbuf_init(&clean);
 	va_start(ap, fmt);
 	strbuf_vprintf(&raw, fmt, ap);
 	va_end(ap);
@@ -196,8 +195,6 @@ static void say(struct zk_reassign *re, enum zk_reassign_shape shape, const char
 			;
 	memcpy(re->why, clean.s, n);
 	re->why[n] = '\0';
-	strbuf_fini(&raw);
-	strbuf_fini(&clean);
 }
 
 /* Jackson's coercion to int: fractions are cut off, numbers may be quoted,
@@ -315,9 +312,8 @@ static void read_targets(const json_t *list, size_t at, struct ids *out, struct 
 static void read_moves(const json_t *list, struct zk_reassign *re)
 {
 	struct map *seen = map_new();
-	struct strbuf key;
+	SCOPED_STRBUF(key);
 
-	strbuf_init(&key);
 	re->v = mem_array(json_array_size(list), sizeof(*re->v));
 	for (size_t i = 0; i < json_array_size(list); i++) {
 		const json_t *element = json_array_get(list, i);
@@ -340,7 +336,6 @@ static void read_moves(const json_t *list, struct zk_reassign *re)
 			map_set(seen, key.s, &re->v[re->n++]);
 		}
 	}
-	strbuf_fini(&key);
 	map_free(&seen, NULL);
 }
 

@@ -147,7 +147,7 @@ static json_t *masked(enum zk_entity entity, const char *key, json_t *value)
 char *zk_config_masked(enum zk_entity entity, const char *data, size_t n)
 {
 	json_t *top = zkread_value(data, n, NULL), *config = json_object_get(top, "config"), *value, *out;
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 	const char *key;
 
 	if (!top)
@@ -162,7 +162,6 @@ char *zk_config_masked(enum zk_entity entity, const char *data, size_t n)
 			json_put(shown, key, masked(entity, key, value));
 		json_put(out, "config", shown);
 	}
-	strbuf_init(&sb);
 	json_write(&sb, out);
 	json_decref(out);
 	json_decref(top);

@@ -68,15 +68,13 @@ static unsigned column_of(const struct config_reader *rd, size_t at)
 __attribute__((format(printf, 3, 4)))
 static bool refuse(struct config_reader *rd, size_t at, const char *fmt, ...)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	va_list ap;
 
-	strbuf_init(&text);
 	va_start(ap, fmt);
 	strbuf_vprintf(&text, fmt, ap);
 	va_end(ap);
 	err_set(rd->err, ERR_FORMAT, "%s: line %u, column %u: %s", rd->cf->file, rd->number, column_of(rd, at), text.s);
-	strbuf_fini(&text);
 	return false;
 }
 
@@ -244,9 +242,9 @@ static void keep_value(struct config_reader *rd, const struct key *key, size_t a
 {
 	static const char digest[] = "digest:";
 	struct config *cf = rd->cf;
-	struct strbuf value, place;
+	SCOPED_STRBUF(value);
+	SCOPED_STRBUF(place);
 
-	strbuf_init(&value);
 	if (key->kind == FILE_NAME) {
 		put_resolved(&value, cf->file, text);
 	} else if (key->kind == SCHEME_FILE && str_starts(text, digest) && !str_same(text, digest)) {
@@ -255,7 +253,6 @@ static void keep_value(struct config_reader *rd, const struct key *key, size_t a
 	} else {
 		strbuf_put(&value, text);
 	}
-	strbuf_init(&place);
 	strbuf_printf(&place, "%s:%u", cf->file, rd->number);
 	cf->v = mem_realloc_array(cf->v, cf->n + 1, sizeof(*cf->v));
 	cf->v[cf->n++] = (struct config_value){
@@ -339,13 +336,11 @@ static bool take_line(struct config_reader *rd)
 
 static bool no_such_profile(const struct config *cf, const char *profile, struct err *err)
 {
-	struct strbuf list;
+	SCOPED_STRBUF(list);
 
-	strbuf_init(&list);
 	for (size_t i = 0; i < cf->n_names; i++)
 		strbuf_printf(&list, "%s%s", i == 0 ? ". It has " : i + 1 == cf->n_names ? " and " : ", ", cf->names[i]);
 	err_set(err, ERR_NOT_FOUND, "%s has no profile %s%s", cf->file, profile, list.s);
-	strbuf_fini(&list);
 	return false;
 }
 
@@ -418,9 +413,8 @@ void config_fini(struct config *cf)
 char *config_default_file(void)
 {
 	const char *xdg = getenv("XDG_CONFIG_HOME"), *home = getenv("HOME");
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	if (xdg != NULL && xdg[0] == '/') /* the XDG base directory specification: a relative one is to be ignored */
 		strbuf_printf(&sb, "%s/kafops/config", xdg);
 	else if (home != NULL && home[0] != '\0')

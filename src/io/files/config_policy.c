@@ -92,16 +92,14 @@ void config_file_note(const struct config *cf, size_t i, char *out, size_t size)
 
 bool config_value_warning(const struct config_value *cv, char *out, size_t size)
 {
-	struct strbuf meant;
+	SCOPED_STRBUF(meant);
 	const char *rule;
 
 	if (strcmp(cv->key, "protected") != 0)
 		return false;
-	strbuf_init(&meant);
 	rule = pattern_find_typo(cv->text, &meant);
 	if (rule)
 		str_printf(out, size, "%s: this line may protect nothing. %s. Write: protected = %s",
 			   cv->place, rule, meant.len > 0 ? meant.s : "PATTERN");
-	strbuf_fini(&meant);
 	return rule != NULL;
 }

@@ -121,13 +121,12 @@ bool journal_check(const char *path, struct err *err)
 
 bool journal_write(const char *path, const struct record *re, struct err *err)
 {
-	struct strbuf line;
+	SCOPED_STRBUF(line);
 	int fd = open_file(path, err);
 	bool ok;
 
 	if (fd < 0)
 		return false;
-	strbuf_init(&line);
 	strbuf_putc(&line, '\n');
 	record_write(re, &line);
 	strbuf_putc(&line, '\n');
@@ -135,7 +134,6 @@ bool journal_write(const char *path, const struct record *re, struct err *err)
 		ok = err_set(err, ERR_LIMIT, "too many topics for one journal record (%zu items, %zu bytes). Select fewer topics at a time", re->n_items, line.len);
 	else
 		ok = (statefile_lock(fd, LOCK_EX, JOURNAL_LOCK_MS) || fail(path, errno, err)) && append(fd, path, &line, err);
-	strbuf_fini(&line);
 	close(fd);
 	return ok;
 }

@@ -76,9 +76,8 @@ static bool size_of(int fd, struct stat *st)
 static bool read_to(int fd, uint64_t end, struct reading *re, const char *path, struct err *err)
 {
 	bool ok = lseek(fd, (off_t)re->line_at, SEEK_SET) >= 0 || fail(path, errno, err);
-	struct strbuf chunk;
+	SCOPED_STRBUF(chunk);
 
-	strbuf_init(&chunk);
 	for (uint64_t at = re->line_at; ok && at < end; at += chunk.len) {
 		strbuf_clear(&chunk);
 		ok = fd_read(fd, end - at < CHUNK_BYTES ? (size_t)(end - at) : CHUNK_BYTES, &chunk) || fail(path, errno, err);
@@ -86,7 +85,6 @@ static bool read_to(int fd, uint64_t end, struct reading *re, const char *path, 
 			break;
 		take(re, chunk.s, chunk.len, at);
 	}
-	strbuf_fini(&chunk);
 	return ok;
 }
 

@@ -98,17 +98,15 @@ static void set_aside(const char *path, struct err *err)
 static bool read_file(const struct memory *me, struct history_list *out, struct err *err)
 {
 	int fd = open(me->path, FD_READ_FLAGS | O_NOFOLLOW);
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
 	*out = (struct history_list){ 0 };
 	if (fd < 0 && errno == ENOENT)
 		return true;
-	strbuf_init(&text);
 	bool is_ok = read_text(fd, me->path, &text, err) &&
 		memory_parse(text.s, text.len, me->cluster_id, out, err);
 
 	fd_close(fd);
-	strbuf_fini(&text);
 	if (is_ok)
 		return true;
 	if (err->code == ERR_FORMAT || err->code == ERR_LIMIT)
@@ -182,7 +180,7 @@ static void merge(struct history_list *ours, struct history_list *theirs)
 static void save_merged(struct memory *me, struct err *err)
 {
 	struct history_list theirs;
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
 	if (!read_file(me, &theirs, err)) {
 		if (err->code != ERR_FORMAT)
@@ -197,10 +195,8 @@ static void save_merged(struct memory *me, struct err *err)
 			statefile_fail(me->path, err);
 		return;
 	}
-	strbuf_init(&text);
 	memory_text(&text, me->cluster_id, &me->list, MEMORY_MAX_BYTES);
 	statefile_save(me->path, &text, err);
-	strbuf_fini(&text);
 }
 
 static bool needs_write(const struct memory *me)

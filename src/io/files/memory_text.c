@@ -185,16 +185,14 @@ void memory_text(struct strbuf *out, const char *cluster_id, const struct histor
 	strbuf_put(out, ",\"deletions\":[");
 	for (size_t i = 0; i < l->n; i++) {
 		json_t *obj = history_object(order[i]);
-		struct strbuf line;
+		SCOPED_STRBUF(line);
 
-		strbuf_init(&line);
 		json_write(&line, obj);
 		if (out->len + line.len + 8 <= max_bytes) {
 			strbuf_put(out, before);
 			strbuf_putn(out, line.s, line.len);
 			before = ",\n";
 		}
-		strbuf_fini(&line);
 		json_decref(obj);
 	}
 	strbuf_put(out, "\n]}\n");
@@ -207,17 +205,15 @@ void memory_text(struct strbuf *out, const char *cluster_id, const struct histor
 /* NULL without an error where it isn't there. */
 static bool get_name(const json_t *obj, const char *key, size_t max, char **out, struct err *err)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 	bool found, ok;
 
-	strbuf_init(&sb);
 	ok = base64_get_field(obj, key, &sb, &found, err);
 	if (ok && strlen(sb.s) != sb.len)
 		ok = err_set(err, ERR_FORMAT, "%s64: is not base64 of a name", key);
 	if (ok && found && (sb.len == 0 || sb.len > max))
 		ok = err_set(err, ERR_FORMAT, "%s: is empty or too long", key);
 	*out = ok && found ? strbuf_take(&sb) : NULL;
-	strbuf_fini(&sb);
 	return ok;
 }
 

@@ -98,15 +98,13 @@ static bool get_children(const json_t *obj, struct strset *names, struct err *er
 		names->v = mem_array(json_array_size(use), sizeof(*names->v));
 	for (size_t i = 0; i < json_array_size(use); i++) {
 		const char *s = json_string_value(json_array_get(use, i));
-		struct strbuf sb;
+		SCOPED_STRBUF(sb);
 
 		if (s == NULL)
 			return err_set(err, ERR_FORMAT, "children[%zu]: expected a string", i);
-		strbuf_init(&sb);
 		if (use == arr)
 			strbuf_put(&sb, s);
 		else if (!base64_read(&sb, s) || memchr(sb.s, '\0', sb.len) != NULL) {
-			strbuf_fini(&sb);
 			return err_set(err, ERR_FORMAT, "children64[%zu]: is not base64 of a name", i);
 		}
 		names->v[names->n++] = strbuf_take(&sb);
@@ -145,10 +143,9 @@ static struct event *read_data(const json_t *obj, const char *path, enum znode_r
 	const struct znode_stat *st, const struct when *w, struct err *err)
 {
 	struct event *ev = NULL;
-	struct strbuf data;
+	SCOPED_STRBUF(data);
 	bool found;
 
-	strbuf_init(&data);
 	if (base64_get_field(obj, "data", &data, &found, err)) {
 		const char *bytes = found ? data.s : NULL;
 		ev = event_from_znode(path, rc, why, bytes, data.len, st, w->epoch, w->seen, w->wall);
@@ -157,7 +154,6 @@ static struct event *read_data(const json_t *obj, const char *path, enum znode_r
 		else
 			event_keep_raw(ev, path, rc, bytes, data.len, NULL, 0);
 	}
-	strbuf_fini(&data);
 	return ev;
 }
 
@@ -165,12 +161,11 @@ static struct event *read_znode(const json_t *obj, bool is_list, const struct wh
 {
 	struct event *ev = NULL;
 	struct znode_stat st;
-	struct strbuf path;
+	SCOPED_STRBUF(path);
 	const char *why = NULL;
 	bool found = false;
 	size_t rc;
 
-	strbuf_init(&path);
 	if (base64_get_field(obj, "path", &path, &found, err) && trace_need_word(obj, "rc", trace_rc_words, TRACE_N_WORDS(trace_rc_words), &rc, err) &&
 	    json_opt_str(obj, "why", &why, err) && get_stat(obj, &st, err)) {
 		if (!found || is_list != zkpath_is_list(zkpath_parse(path.s).kind))
@@ -180,7 +175,6 @@ static struct event *read_znode(const json_t *obj, bool is_list, const struct wh
 		else
 			ev = read_data(obj, path.s, (enum znode_rc)rc, why, &st, w, err);
 	}
-	strbuf_fini(&path);
 	return ev;
 }
 
@@ -255,15 +249,13 @@ static struct event *read_progress(const json_t *obj, const struct when *w, stru
 static struct event *read_root(const json_t *obj, const struct when *w, struct err *err)
 {
 	struct event *ev;
-	struct strbuf missing;
+	SCOPED_STRBUF(missing);
 	const char *why = NULL;
 	bool found;
 	size_t rc;
 
-	strbuf_init(&missing);
 	if (!trace_need_word(obj, "rc", trace_rc_words, TRACE_N_WORDS(trace_rc_words), &rc, err) ||
 	    !json_opt_str(obj, "why", &why, err) || !base64_get_field(obj, "missing", &missing, &found, err)) {
-		strbuf_fini(&missing);
 		return NULL;
 	}
 	ev = event_new(EV_ROOT, w->epoch, w->seen, w->wall);
@@ -272,7 +264,6 @@ static struct event *read_root(const json_t *obj, const struct when *w, struct e
 		ev->why = mem_strdup(why);
 	if (found)
 		ev->name = strbuf_take(&missing);
-	strbuf_fini(&missing);
 	return ev;
 }
 

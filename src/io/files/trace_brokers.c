@@ -76,7 +76,7 @@ static void put_link(json_t *obj, const struct event *ev)
 
 static void put_answer(json_t *obj, const struct event_raw *raw)
 {
-	struct strbuf b64;
+	SCOPED_STRBUF(b64);
 
 	json_put(obj, "api", json_integer(raw->api));
 	json_put(obj, "version", json_integer(raw->version));
@@ -84,10 +84,8 @@ static void put_answer(json_t *obj, const struct event_raw *raw)
 		json_put(obj, "all", json_true());
 	if (raw->is_alone)
 		json_put(obj, "alone", json_true());
-	strbuf_init(&b64);
 	base64_write(&b64, raw->data, raw->len);
 	json_put(obj, "body64", json_text(b64.s));
-	strbuf_fini(&b64);
 }
 
 static void put_rc(json_t *obj, const struct event *ev)
@@ -185,7 +183,7 @@ static struct event *read_answer(const json_t *obj, int32_t broker, mono_ms seen
 	struct poll_answer an = { .broker = broker, .seen = seen, .seen_wall = wall, .is_alone = json_is_true(json_object_get(obj, "alone")) };
 	const char *s, *what = NULL;
 	struct event *ev = NULL;
-	struct strbuf body;
+	SCOPED_STRBUF(body);
 	int64_t key, version;
 
 	if (!json_need_i64(obj, "api", 0, INT16_MAX, &key, err) || !json_need_i64(obj, "version", 0, INT16_MAX, &version, err) ||
@@ -197,12 +195,10 @@ static struct event *read_answer(const json_t *obj, int32_t broker, mono_ms seen
 		return NULL;
 	if (an.poll == POLL_METADATA && !json_is_true(json_object_get(obj, "all")))
 		an.poll = POLL_TOPICS;
-	strbuf_init(&body);
 	if (base64_read(&body, s))
 		ev = answer_of(an, &body, err);
 	else
 		err_set(err, ERR_FORMAT, "body64: is not base64");
-	strbuf_fini(&body);
 	return ev;
 }
 

@@ -55,16 +55,14 @@ static void put_children(json_t *obj, const struct event_raw *raw)
 		is_text = is_text && utf8_is_valid(raw->children[i], strlen(raw->children[i]));
 	for (size_t i = 0; i < raw->n_children; i++) {
 		const char *name = raw->children[i];
-		struct strbuf b64;
+		SCOPED_STRBUF(b64);
 
 		if (is_text) {
 			json_push(arr, json_text(name));
 			continue;
 		}
-		strbuf_init(&b64);
 		base64_write(&b64, name, strlen(name));
 		json_push(arr, json_text(b64.s));
-		strbuf_fini(&b64);
 	}
 	json_put(obj, is_text ? "children" : "children64", arr);
 }

@@ -106,21 +106,17 @@ static bool load(
 
 static bool store(const struct unanswered_note *note, struct err *err)
 {
-	struct strbuf text;
-	bool is_ok;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	strbuf_put(&text, note->n > 0 ? header : "");
 	for (const struct unanswered_entry *entry = note->v; entry < note->v + note->n; entry++)
 		strbuf_printf(&text, "%" PRId32 " %" PRId64 " %" PRIu64 " %d\n", entry->broker,
 			entry->sent.ms, entry->fingerprint, entry->is_excused);
 	strbuf_put(&text, note->n > 0 ? footer : "");
 	errno = ENOSPC; /* the cause of a short write */
-	is_ok = (pwrite(note->fd, text.s, text.len, 0) == (ssize_t)text.len &&
-			ftruncate(note->fd, (off_t)text.len) == 0) ||
+	return (pwrite(note->fd, text.s, text.len, 0) == (ssize_t)text.len &&
+		       ftruncate(note->fd, (off_t)text.len) == 0) ||
 		statefile_fail(note->path, err);
-	strbuf_fini(&text);
-	return is_ok;
 }
 
 static size_t count_at(const struct unanswered_note *note, int32_t broker)

@@ -121,10 +121,9 @@ struct outcome *kafka_outcome_answered(const struct wire_change *codec, const st
 	struct outcome *oc = kafka_outcome_of_all(rq, OUTCOME_UNKNOWN, NULL);
 	const struct wire_result of_all = { .error = results->error, .message = results->message };
 	const struct wire_result **sorted = sort_results(results);
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
 	oc->broker = broker;
-	strbuf_init(&text);
 	for (size_t i = 0; i < rq->n; i++) {
 		const struct wire_result *result = results->error != 0
 			? &of_all
@@ -151,7 +150,6 @@ struct outcome *kafka_outcome_answered(const struct wire_change *codec, const st
 		}
 		it->text = strbuf_take(&text);
 	}
-	strbuf_fini(&text);
 	mem_free(&sorted);
 	if (codec->conclude != NULL)
 		codec->conclude(rq, oc);

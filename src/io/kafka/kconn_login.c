@@ -121,14 +121,12 @@ bool kconn_login_on_token(struct kconn *kc, int16_t version, struct wire_reader 
 
 static bool refuse_mechanism(struct kconn *kc, const struct wire_handshake *hs)
 {
-	struct strbuf others;
+	SCOPED_STRBUF(others);
 
-	strbuf_init(&others);
 	for (uint32_t i = 0; i < hs->n_mechanisms; i++)
 		strbuf_printf(&others, "%s%s", i > 0 ? ", " : "", hs->mechanisms[i]);
 	err_set(&kc->err, ERR_REFUSED, "this port doesn't support %s. Set sasl.mechanism to one of these: %s", mechanism(kc),
 		hs->n_mechanisms > 0 ? others.s : "none");
-	strbuf_fini(&others);
 	return false;
 }
 

@@ -172,9 +172,8 @@ static void put_one_address(const struct net *nt, struct strbuf *out)
 
 static void fail_refused(struct net *nt)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	if (nt->is_tunnel && nt->why[0] == ECONNREFUSED)
 		strbuf_printf(&text, "the %s refuses the connection", nt->has_proxy ? "proxy" : "forwarded port");
 	else if (nt->addresses.n == 1 || nt->is_tunnel)
@@ -185,7 +184,6 @@ static void fail_refused(struct net *nt)
 		strbuf_put(&text, nt->has_proxy ? ". Start the proxy (ssh -D), or check --proxy" :
 						  ". Start the port forward, or check --map-address");
 	err_because(&nt->err, ERR_NET, nt->why[0] == ETIMEDOUT ? BECAUSE_TIME_LIMIT : 0, "%s", text.s);
-	strbuf_fini(&text);
 	failed(nt);
 }
 

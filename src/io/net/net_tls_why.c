@@ -211,15 +211,13 @@ void net_tls_blame(struct net_session *ns, X509_STORE_CTX *sc)
 {
 	X509 *x = X509_STORE_CTX_get_current_cert(sc);
 	unsigned causes = 0;
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	if (x)
 		causes = put_fault(&text, ns, X509_STORE_CTX_get_error(sc), x, X509_STORE_CTX_get_error_depth(sc));
 	else
 		strbuf_put(&text, X509_verify_cert_error_string(X509_STORE_CTX_get_error(sc)));
 	err_because(&ns->unverified, ERR_REFUSED, causes, "%s", text.s);
-	strbuf_fini(&text);
 }
 
 /* ---- the rest of the handshake ------------------------------------------------------- */

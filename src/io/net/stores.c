@@ -54,12 +54,11 @@ enum store_kind store_kind_of(const void *bytes, size_t n)
 static void note(struct store_notes *notes, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 static void note(struct store_notes *notes, const char *fmt, ...)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 	va_list ap;
 
 	if (notes->n == STORE_NOTES_MAX)
 		return;
-	strbuf_init(&text);
 	va_start(ap, fmt);
 	strbuf_vprintf(&text, fmt, ap);
 	va_end(ap);
@@ -93,17 +92,14 @@ static bool note_validity(struct store_notes *notes, const char *name, const X50
 	time_t at = (time_t)(now.ms / 1000);
 	bool is_over = X509_cmp_time(X509_get0_notAfter(x), &at) < 0;
 	bool is_early = X509_cmp_time(X509_get0_notBefore(x), &at) > 0;
-	struct strbuf who, day;
+	SCOPED_STRBUF(who);
+	SCOPED_STRBUF(day);
 
 	if (now.ms == 0 || (!is_over && !is_early))
 		return false;
-	strbuf_init(&who);
-	strbuf_init(&day);
 	net_tls_put_day(&day, is_over ? X509_get0_notAfter(x) : X509_get0_notBefore(x));
 	note(notes, "%s: the certificate of %s %s %s", name, name_text(X509_get_subject_name(x), &who),
 	     is_over ? "expired on" : "isn't valid before", day.s);
-	strbuf_fini(&day);
-	strbuf_fini(&who);
 	return true;
 }
 
@@ -179,32 +175,28 @@ bool store_password(const struct secret *password, unsigned i, struct secret *ou
 
 static void put_conversion(struct strbuf *out, const char *from, const char *to)
 {
-	struct strbuf new_store;
+	SCOPED_STRBUF(new_store);
 
-	strbuf_init(&new_store);
 	strbuf_printf(&new_store, "%s.p12", to);
 	strbuf_clear(out);
 	strbuf_put(out, "only Java can open a JCEKS store. Convert it once: keytool -importkeystore -srcstoretype JCEKS -srckeystore ");
 	strbuf_put_shell(out, from);
 	strbuf_put(out, " -deststoretype PKCS12 -destkeystore ");
 	strbuf_put_shell(out, new_store.s);
-	strbuf_fini(&new_store);
 }
 
 /* Always false. Leaves room for the name of the settings file: first the new store leaves its folder, then a word stands for the path. */
 static bool refuse_jceks(const char *path, struct err *err)
 {
 	const char *slash = strrchr(path, '/');
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	put_conversion(&text, path, path);
 	if (text.len >= ERR_TEXT_MAX / 2)
 		put_conversion(&text, path, slash ? slash + 1 : path);
 	if (text.len >= ERR_TEXT_MAX / 2)
 		put_conversion(&text, "STORE", "STORE");
 	err_set(err, ERR_UNSUPPORTED, "%s", text.s);
-	strbuf_fini(&text);
 	return false;
 }
 
@@ -460,15 +452,12 @@ static unsigned rank_cert(const struct store_items *certs, size_t own, const str
 
 static void note_choice(struct store_notes *notes, const char *name, size_t n_keys, const X509 *x)
 {
-	struct strbuf subject, issuer;
+	SCOPED_STRBUF(subject);
+	SCOPED_STRBUF(issuer);
 
-	strbuf_init(&subject);
-	strbuf_init(&issuer);
 	note(notes, "%s: the store has %zu private keys. kafops uses the key of %s, issued by %s. To use another key, put it into "
 	     "a store of its own", name, n_keys, name_text(X509_get_subject_name(x), &subject),
 	     name_text(X509_get_issuer_name(x), &issuer));
-	strbuf_fini(&subject);
-	strbuf_fini(&issuer);
 }
 
 /* `certs` and `keys` are the same where a store holds both. Of equal keys the first is chosen. */

@@ -337,9 +337,8 @@ static void thread_main(void *ctx)
 
 static char *join_servers(const struct broker_address *v, size_t n)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	for (size_t i = 0; i < n; i++) {
 		bool is_v6 = strchr(v[i].host, ':') != NULL;
 

@@ -139,14 +139,10 @@ static bool set_identity(struct rdk *rd, rd_kafka_conf_t *conf, struct err *err)
 /* Those of TLS 1.3 can't be chosen: all are offered. Security level 0 is for what Java accepts; on_cert judges the rest. */
 static bool set_ciphers(const struct rdk *rd, rd_kafka_conf_t *conf, struct err *err)
 {
-	struct strbuf list;
-	bool is_ok;
+	SCOPED_STRBUF(list);
 
-	strbuf_init(&list);
 	strbuf_printf(&list, "%s:@SECLEVEL=0", net_tls_ciphers(rd->checker));
-	is_ok = set(conf, "ssl.cipher.suites", list.s, err);
-	strbuf_fini(&list);
-	return is_ok;
+	return set(conf, "ssl.cipher.suites", list.s, err);
 }
 
 /* Thread: any of librdkafka's. */

@@ -98,11 +98,10 @@ bool rdk_offsets_have_any(const struct rdk *rd)
 /* Why the answer is incomplete, as a phrase. */
 static char *why_unknown(const struct rdk *rd, bool is_answered)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
 	if (!is_answered)
 		return mem_strdup(rd->offsets.code != ERR_NONE ? rd->offsets.text : "the brokers didn't answer in time");
-	strbuf_init(&text);
 	strbuf_printf(&text, "%s partition%s no leader", UNITS_COUNT((int64_t)rd->n_leaderless), rd->n_leaderless == 1 ? " has" : "s have");
 	return strbuf_take(&text);
 }

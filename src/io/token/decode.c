@@ -30,21 +30,18 @@ static int64_t seconds_as_ms(const json_t *value)
 static json_t *read_claims(const char *text)
 {
 	const char *begin = strchr(text, '.'), *end = begin ? strchr(begin + 1, '.') : NULL;
-	struct strbuf standard, bytes;
+	SCOPED_STRBUF(standard);
+	SCOPED_STRBUF(bytes);
 	json_t *claims = NULL;
 
 	if (!end || strchr(end + 1, '.'))
 		return NULL;
-	strbuf_init(&standard);
-	strbuf_init(&bytes);
 	for (const char *c = begin + 1; c < end; c++)
 		strbuf_putc(&standard, (char)(*c == '-' ? '+' : *c == '_' ? '/' : *c));
 	while (standard.len % 4 != 0)
 		strbuf_putc(&standard, '=');
 	if (base64_read(&bytes, standard.s))
 		claims = json_read_loosely(bytes.s, bytes.len);
-	strbuf_fini(&standard);
-	strbuf_fini(&bytes);
 	return claims;
 }
 

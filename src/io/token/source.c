@@ -35,15 +35,13 @@ static void put_jwt_part(struct secret *out, const char *json)
 static void make_unsecured(const struct client_login *how, wall_ms now, struct token *out)
 {
 	json_t *claims = json_read(how->unsecured_claims, strlen(how->unsecured_claims), NULL);
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
 	json_put(claims, "iat", json_integer(now.ms / 1000));
 	json_put(claims, "exp", json_integer(now.ms / 1000 + how->unsecured_life_s));
-	strbuf_init(&text);
 	json_write(&text, claims);
 	put_jwt_part(&out->text, "{\"alg\":\"none\"}");
 	put_jwt_part(&out->text, text.s);
-	strbuf_fini(&text);
 	json_decref(claims);
 }
 

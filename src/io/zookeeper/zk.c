@@ -79,9 +79,8 @@ enum {
 /* `n` addresses without brackets round IPv6, as the library wants it; a scope stays. Begins with the address of number `first`. */
 static char *host_list(const struct resolve_result *addrs, unsigned first, size_t n)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	for (size_t i = 0; i < n; i++) {
 		const struct resolve_addr *ad = &addrs->v[(first + i) % addrs->n];
 		char host[NI_MAXHOST], port[NI_MAXSERV];
@@ -173,9 +172,8 @@ static void note_unresolved(struct zk *zk, const struct resolve_result *res)
 {
 	const struct zkconnect *zc = &zk->opt.connect;
 	const char *why = NULL;
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	for (size_t i = 0; i < zc->n_servers; i++) {
 		if (res->why[i] == NULL)
 			continue;
@@ -186,7 +184,6 @@ static void note_unresolved(struct zk *zk, const struct resolve_result *res)
 	if (why != NULL)
 		strbuf_printf(&sb, ": %s", why);
 	zk_set_text(zk->unresolved, sizeof(zk->unresolved), sb.s);
-	strbuf_fini(&sb);
 }
 
 /* False when no server has an address. */

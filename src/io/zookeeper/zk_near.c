@@ -76,11 +76,10 @@ static void look_below(struct zk_near *near, const struct near_read *rd, const s
 static char *found_text(const struct zk_near *near)
 {
 	size_t n = near->n_found < FOUND_MAX ? near->n_found : FOUND_MAX;
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	if (n == 0)
 		return NULL;
-	strbuf_init(&sb);
 	strbuf_put(&sb, n == 1 ? "There is one at " : "There are some at ");
 	for (size_t i = 0; i < n; i++) {
 		const char *path = near->reads[near->found[i]].path;

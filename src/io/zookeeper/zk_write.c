@@ -74,11 +74,10 @@ static void tell(struct zk *zk, struct zk_change *ch, enum outcome_code code, co
 static void tell(struct zk *zk, struct zk_change *ch, enum outcome_code code, const char *fmt, ...)
 {
 	struct outcome *oc = outcome_new(ch->id, 1);
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 	va_list ap;
 
 	leave_out(zk, ch);
-	strbuf_init(&sb);
 	va_start(ap, fmt);
 	strbuf_vprintf(&sb, fmt, ap);
 	va_end(ap);

@@ -230,11 +230,10 @@ static void head_disks(struct view *view, const struct broker *br)
 static void head_settings(struct view *view, const struct broker *br)
 {
 	const char *listeners = broker_listeners_text(br, view->page.text);
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	if (listeners && broker_listeners_are_known(view->cl, br))
 		view_line(view, CELL_DIM, "listeners %s", listeners);
-	strbuf_init(&sb);
 	for (size_t i = 0; i < br->config.n; i++)
 		strbuf_printf(
 			&sb, "%s%s %s", i ? "  " : "", br->config.v[i].key, br->config.v[i].value);
@@ -243,7 +242,6 @@ static void head_settings(struct view *view, const struct broker *br)
 	else if (behaviour_of(view->cl)->is_polled && br->up &&
 		br->config_fact.know == KNOW_UNREADABLE)
 		view_line(view, CELL_DIM, "overrides unknown: %s", why_text(br->config_why));
-	strbuf_fini(&sb);
 }
 
 static void describe(struct view *view)

@@ -351,17 +351,15 @@ static void style(const struct item *it, struct row *row)
 static void title_old(struct view *view)
 {
 	struct ids old = { NULL, 0 };
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	for (size_t i = 0; i < view->cl->n_brokers; i++)
 		if (broker_disks_are_old(view->cl, view->cl->brokers[i]))
 			ids_push(&old, view->cl->brokers[i]->id);
 	if (old.n == 0)
 		return;
-	strbuf_init(&sb);
 	brokers_put(&sb, &old);
 	view_title(view, "; %s: last known data", sb.s);
-	strbuf_fini(&sb);
 	ids_fini(&old);
 }
 

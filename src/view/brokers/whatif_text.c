@@ -98,9 +98,8 @@ static void put_stopped_clients(
 static const char *harm_text(const struct cluster *cl, const struct whatif *wi, struct arena *ar)
 {
 	const struct effect *quorum = find_blocker(wi, QUORUM_TOPIC);
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	if (quorum)
 		strbuf_printf(&sb, "The quorum needs %d of %s, and would have %u.", quorum->min_isr,
 			str_counted(ar, (uint64_t)quorum->n_replicas, "controller"),
@@ -122,9 +121,8 @@ static const char *harm_text(const struct cluster *cl, const struct whatif *wi, 
 static const char *rest_text(const struct whatif *wi, struct arena *ar)
 {
 	size_t counts[EFFECT_KINDS] = { 0 };
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	for (const struct effect *effect = wi->effects; effect && effect < wi->effects + wi->n;
 		effect++) {
 		if (effect->kind == EFFECT_LEADER_MOVES && effect->next_leader == BROKER_NONE)
@@ -177,12 +175,12 @@ static const char *accept_advice(
 	const struct stop_question *question, const struct whatif *wi, struct arena *ar)
 {
 	const char *last = NULL;
-	struct strbuf pattern, sb;
+	SCOPED_STRBUF(pattern);
+	SCOPED_STRBUF(sb);
 	size_t n = 0;
 
 	if (find_blocker(wi, QUORUM_TOPIC))
 		return "";
-	strbuf_init(&pattern);
 	strbuf_put(&pattern, question->accepted ? pattern_prepared(question->accepted) : "");
 	for (const struct effect *effect = wi->effects; effect && effect < wi->effects + wi->n;
 		effect++) {
@@ -192,23 +190,20 @@ static const char *accept_advice(
 		n++;
 		pattern_add_topic(&pattern, last);
 	}
-	strbuf_init(&sb);
 	strbuf_put(&sb, "To accept the outage, use --accept ");
 	if (pattern.len <= PATTERN_SHOWN_BYTES)
 		strbuf_put_shell(&sb, pattern.s);
 	else
 		strbuf_printf(
 			&sb, "with a pattern that matches all %zu topics with lasting harm.", n);
-	strbuf_fini(&pattern);
 	return strbuf_to_arena(&sb, ar);
 }
 
 static const char *wait_advice(const struct cluster *cl, const struct whatif *wi, struct arena *ar)
 {
 	struct ids to_start = { 0 };
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	for (size_t i = 0; i < wi->to_start.n; i++) {
 		const char *advice = quorum_observer_advice(cl, wi->to_start.v[i], ar);
 
@@ -316,7 +311,7 @@ static const char *down_text(const struct stop_question *question, struct arena 
 {
 	const struct cluster *cl = question->cl;
 	struct ids down = { 0 }, silent = { 0 };
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		int32_t id = cl->brokers[i]->id;
@@ -331,7 +326,6 @@ static const char *down_text(const struct stop_question *question, struct arena 
 			!voter_is_observer(&cl->kraft.quorum, &cl->kraft.quorum.voters[i]) &&
 			!cluster_broker_find(cl, cl->kraft.quorum.voters[i].id))
 			ids_push(&down, cl->kraft.quorum.voters[i].id);
-	strbuf_init(&sb);
 	if (down.n > 0)
 		strbuf_printf(&sb, "Down already: %s.", nodes_text(cl, &down, ar));
 	if (silent.n > 0) {

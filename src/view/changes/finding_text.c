@@ -35,10 +35,9 @@ struct finding_group *finding_groups(const struct finding *v, size_t n, size_t *
 {
 	struct finding_group *groups = n > 0 ? mem_array(n, sizeof(*groups)) : NULL;
 	struct map *by_key = map_new();
-	struct strbuf key;
+	SCOPED_STRBUF(key);
 
 	*n_groups = 0;
-	strbuf_init(&key);
 	for (size_t i = 0; i < n; i++) {
 		struct finding_group *fg = NULL;
 
@@ -53,7 +52,6 @@ struct finding_group *finding_groups(const struct finding *v, size_t n, size_t *
 		}
 		add(fg, &v[i]);
 	}
-	strbuf_fini(&key);
 	map_free(&by_key, NULL);
 	return groups;
 }

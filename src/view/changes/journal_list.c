@@ -146,14 +146,13 @@ static void set_texts(struct view *view, struct journal_row *row)
 {
 	const struct record *re = row->first;
 	struct arena *ar = view->kept;
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	row->texts[TEXT_USER] = re->who.login ? arena_strdup(ar, re->who.login) : "?";
 	row->texts[TEXT_HOST] = re->who.host ? arena_strdup(ar, re->who.host) : "?";
 	row->texts[TEXT_COMMAND] = re->command ? arena_strdup(ar, re->command) : "?";
 	row->texts[TEXT_CLUSTER] =
 		re->cluster_id ? arena_strndup(ar, re->cluster_id, CLUSTER_COLUMNS - 1) : "?";
-	strbuf_init(&sb);
 	put_outcome(&sb, view, row);
 	row->texts[TEXT_OUTCOME] = arena_strdup(ar, sb.s);
 	strbuf_clear(&sb);
@@ -165,7 +164,7 @@ static void set_texts(struct view *view, struct journal_row *row)
 static void set_run_texts(struct view *view, struct journal_row *run)
 {
 	size_t n = 0, unknown = 0, sending = 0, refused = 0;
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	for (const struct journal_row *row = run->commands; row; row = row->next, n++) {
 		run->outcomes |= row->outcomes;
@@ -176,7 +175,6 @@ static void set_run_texts(struct view *view, struct journal_row *run)
 		else if (row->outcomes & HAS_REFUSED)
 			refused++;
 	}
-	strbuf_init(&sb);
 	put_count(&sb, unknown, "unknown");
 	put_count(&sb, refused, "refused");
 	put_count(&sb, sending, "sending");
@@ -291,9 +289,8 @@ static void put_texts(struct strbuf *out, const struct journal_row *row)
 /* The name of a topic also finds the run that moved it. */
 static const char *search_text(const struct item *it)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	put_texts(&sb, row_of(it));
 	for (const struct journal_row *row = row_of(it)->commands; row; row = row->next)
 		put_texts(&sb, row);

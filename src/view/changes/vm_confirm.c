@@ -109,13 +109,11 @@ static void put_group(struct page *pg, const char *before, const struct finding_
 {
 	static const char *const labels[] = { "", "!", "E" };
 	static const enum cell_style styles[] = { CELL_DIM, CELL_BUSY, CELL_WRONG };
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	strbuf_put(&text, before);
 	finding_group_text(fg, n_items, &text);
 	page_text(pg, labels[sv], text.s, styles[sv]);
-	strbuf_fini(&text);
 }
 
 static void put_left_out(struct confirm_page *cp)

@@ -64,16 +64,14 @@ static void push_findings(struct view *vm, const struct record *re)
 {
 	size_t n;
 	struct finding_group *groups = finding_groups(re->findings, re->n_findings, &n);
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	for (size_t i = 0; i < n; i++) {
 		strbuf_clear(&text);
 		strbuf_printf(&text, "%s: ", severity_name(groups[i].first->severity));
 		finding_group_text(&groups[i], 0, &text);
 		page_text(&vm->page, i == 0 ? "Findings" : "", text.s, CELL_NORMAL);
 	}
-	strbuf_fini(&text);
 	mem_free(&groups);
 }
 
@@ -140,9 +138,8 @@ static void push_item(struct view *vm, const struct record *re, const struct rec
 	bool is_unknown = it->outcome == RECORD_NO_OUTCOME || it->outcome == OUTCOME_UNKNOWN;
 	const char *word = is_unknown ? "OUTCOME UNKNOWN" : it->outcome == OUTCOME_DONE ? record_done(re) : "refused";
 	const char *now = is_unknown ? now_of(vm, re, it) : it->outcome == OUTCOME_DONE ? gone_of(vm, re, it) : NULL;
-	struct strbuf out;
+	SCOPED_STRBUF(out);
 
-	strbuf_init(&out);
 	strbuf_printf(&out, "%s%s", record_item_name(it), *record_item_name(it) ? ": " : "");
 	if (it->text == NULL || !journal_text_has_state(it->text, word))
 		strbuf_printf(&out, "%s%s", word, it->text != NULL ? ": " : "");
@@ -157,7 +154,6 @@ static void push_item(struct view *vm, const struct record *re, const struct rec
 		strbuf_printf(&out, "%s %s", is_unknown ? ";" : ",", now);
 	page_text_keyed(&vm->page, *it->topic ? arena_printf(vm->page.text, "topic:%s", it->topic) : "", label, arena_strdup(vm->page.text, out.s),
 		   is_unknown ? CELL_WRONG : CELL_NORMAL);
-	strbuf_fini(&out);
 }
 
 static void push_outcome(struct view *vm, const struct record *re)

@@ -89,7 +89,7 @@ static struct value get_phases(const struct item *it)
 	static const uint8_t order[] = { PHASE_DONE, PHASE_WAITING, PHASE_RUNNING, PHASE_NOT_BEGUN,
 		PHASE_UNKNOWN };
 	const struct deletion *dl = it->of;
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	if (dl->n_replicas == 0)
 		return value_unknown();
@@ -100,7 +100,6 @@ static struct value get_phases(const struct item *it)
 			json_put(counts, deletion_phase_name(i), json_integer(dl->n_by_phase[i]));
 		return value_json(counts);
 	}
-	strbuf_init(&sb);
 	for (size_t i = 0; i < sizeof(order); i++)
 		if (dl->n_by_phase[order[i]] > 0)
 			strbuf_printf(&sb, "%s%u %s", sb.len ? ", " : "", dl->n_by_phase[order[i]],
@@ -396,7 +395,7 @@ static void title(struct view *view)
 {
 	size_t by_state[DELETION_STATES] = { 0 }, queued = 0, replicas = 0, done = 0;
 	size_t more = cluster_unfollowed(view->cl);
-	struct strbuf states;
+	SCOPED_STRBUF(states);
 	bool is_whole = true;
 	int64_t bytes = 0;
 
@@ -414,7 +413,6 @@ static void title(struct view *view)
 	}
 	if (view->qu.n_words > 0)
 		view_title(view, "%s shown; ", view_shown(view));
-	strbuf_init(&states);
 	deletion_put_counts(&states, ": ", view->world->deletions);
 	view_title(view, "%s %s%s", view_counted(view, queued, "topic"),
 		behaviour_of(view->cl)->hides_queues ? "queued by kafops" : "queued", states.s);

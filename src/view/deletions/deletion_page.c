@@ -138,10 +138,9 @@ static void put_rows(struct view *view, const struct deletion *dl, const size_t 
 
 	for (size_t i = 0; i < dl->n_replicas;) {
 		enum cell_style style;
-		struct strbuf sb;
+		SCOPED_STRBUF(sb);
 		size_t next, n;
 
-		strbuf_init(&sb);
 		next = put_abreast(view, dl, i, widths, &sb, &style);
 		n = sb.len;
 		while (n > 0 && sb.s[n - 1] == ' ')
@@ -151,7 +150,6 @@ static void put_rows(struct view *view, const struct deletion *dl, const size_t 
 				arena_printf(ar, "partition:%d", dl->replicas[i].partition),
 				arena_printf(ar, "%8d", dl->replicas[i].partition),
 				arena_strndup(ar, sb.s, n), style);
-		strbuf_fini(&sb);
 		i = next;
 	}
 }

@@ -14,9 +14,8 @@ enum { LABEL_COLUMNS = 6, PARTITIONS_NAMED = 12 };
 
 static void put_place(struct page *pg, const struct stray_place *place, size_t at)
 {
-	struct strbuf partitions;
+	SCOPED_STRBUF(partitions);
 
-	strbuf_init(&partitions);
 	ids_put(&partitions, &(struct ids){ place->partitions, (uint32_t)place->n },
 		PARTITIONS_NAMED);
 	page_gap(pg);
@@ -24,7 +23,6 @@ static void put_place(struct page *pg, const struct stray_place *place, size_t a
 		arena_printf(pg->text, "%s: partition%s %s", stray_place_text(pg->text, place),
 			place->n == 1 ? "" : "s", partitions.s),
 		CELL_BUSY);
-	strbuf_fini(&partitions);
 	page_text(pg, "DO", place->advice, CELL_NORMAL);
 	if (place->command)
 		page_command(pg, "", place->command, "-/{");

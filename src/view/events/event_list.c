@@ -130,9 +130,8 @@ static const char *key_of(const struct item *it, int32_t *partition)
 static const char *search_text(const struct item *it)
 {
 	const struct timeline_event *ev = it->of;
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	strbuf_put(&sb, event_line(ev, it->now, it->ar));
 	for (size_t i = 0; i < ev->n_rows; i++) {
 		if (i > 0 && str_same(ev->rows[i].topic, ev->rows[i - 1].topic))

@@ -262,9 +262,8 @@ enum verdict field_matches(const struct field *field, struct item *it)
 const char *field_search_text(const struct field *fields, struct item *it)
 {
 	char buf[UNITS_TEXT_MAX];
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	for (const struct field *field = fields; field->get; field++) {
 		struct value value =
 			field->flags & FIELD_SEARCH ? get(field, it) : value_none(true);

@@ -172,13 +172,11 @@ static const char table_at_most[] = "\xe2\x89\xa4";
 
 static const char *table_cut_name(const char *text, size_t width, size_t keep, bool ascii, char buf[TABLE_CUT_MAX])
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 	bool fits;
 
-	strbuf_init(&sb);
 	utf8_shorten(&sb, text, width, keep, ascii);
 	fits = str_copy(buf, TABLE_CUT_MAX, sb.s);
-	strbuf_fini(&sb);
 	return fits ? buf : text;
 }
 
@@ -201,10 +199,9 @@ const char *table_cut(const struct column *co, const char *text, size_t width, s
 /* Cell text in `width` columns, padded on the side it asks for. */
 static void table_put_cell(struct strbuf *out, const char *text, size_t width, bool right, bool ascii)
 {
-	struct strbuf cell;
+	SCOPED_STRBUF(cell);
 	size_t used = 0;
 
-	strbuf_init(&cell);
 	if (ascii && width > 0 && str_starts(text, table_at_most)) {
 		strbuf_putc(&cell, '<');
 		text += strlen(table_at_most);
@@ -216,7 +213,6 @@ static void table_put_cell(struct strbuf *out, const char *text, size_t width, b
 	strbuf_putn(out, cell.s, cell.len);
 	if (!right)
 		table_put_blanks(out, width - used);
-	strbuf_fini(&cell);
 }
 
 /* Drops the blanks after `from` and ends the line. */

@@ -158,10 +158,9 @@ bool view_item(const struct view *view, const char *key, struct item *it)
 
 static size_t head_of_row(const struct item *it, struct cell lines[VIEW_HEAD_MAX])
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 	size_t n = 0;
 
-	strbuf_init(&sb);
 	it->view->type->row_head(it, &sb);
 	for (const char *rest = sb.s; *rest && n < VIEW_HEAD_MAX; rest += *rest == '\n') {
 		size_t len = strcspn(rest, "\n");
@@ -169,7 +168,6 @@ static size_t head_of_row(const struct item *it, struct cell lines[VIEW_HEAD_MAX
 		lines[n++] = (struct cell){ arena_strndup(it->ar, rest, len), CELL_NORMAL };
 		rest += len;
 	}
-	strbuf_fini(&sb);
 	return n;
 }
 
@@ -229,9 +227,8 @@ __attribute__((format(printf, 2, 0))) static void append(
 	struct view *view, const char *fmt, va_list ap)
 {
 	struct cell *line = &view->head[view->n_head - 1];
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	strbuf_put(&sb, line->text);
 	strbuf_vprintf(&sb, fmt, ap);
 	line->text = strbuf_to_arena(&sb, view->page.text);

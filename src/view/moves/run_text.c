@@ -130,9 +130,8 @@ static void put_count(struct strbuf *out, size_t n, const char *state)
 const char *run_done_text(const struct run *run, const struct cluster *cl, struct arena *ar)
 {
 	struct run_counts counts = run_counts_of(run, cl);
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	strbuf_printf(&text, "%s of %s done", UNITS_COUNT((int64_t)run->by_state[PART_DONE]),
 		UNITS_COUNT((int64_t)run->n_parts));
 	put_count(&text, counts.moving, "moving");

@@ -40,9 +40,8 @@ struct cause_text {
 static const char *name_text(const struct cause_writer *wr, const char *name)
 {
 	size_t most = wr->columns - strlen("()");
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	utf8_shorten(
 		&sb, name, utf8_columns(name) <= most ? most : most / 2, 0, wr->view->is_ascii);
 	return strbuf_to_arena(&sb, wr->ar);
@@ -153,9 +152,8 @@ static struct cause_text broker_silent(
 {
 	const struct broker *br = cluster_broker_find(wr->cl, cause->broker);
 	struct cause_text text = about_broker(wr, br->id, "");
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	if (br->link.map == LINK_MAP_WRONG) {
 		text.state = "is wrongly mapped";
 		broker_put_wrong_entry(&sb, &br->link);
@@ -173,7 +171,6 @@ static struct cause_text broker_silent(
 		text.step =
 			"Check that the broker runs. kafops info shows where the connection stops.";
 	}
-	strbuf_fini(&sb);
 	return text;
 }
 

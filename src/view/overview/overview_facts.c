@@ -213,12 +213,11 @@ struct overview_dirs overview_dirs(const struct cluster *cl)
 static void count_throttles(struct overview_throttles *ot, const struct throttles *th)
 {
 	const struct throttle *last = NULL;
-	struct strbuf left;
+	SCOPED_STRBUF(left);
 	size_t owners = 0;
 
 	mem_free(&ot->left);
 	*ot = (struct overview_throttles){ .n_left = th->n_leftover, .n_unread = th->n_unread };
-	strbuf_init(&left);
 	for (size_t i = 0; i < th->n; i++) {
 		const struct throttle *to = &th->v[i];
 

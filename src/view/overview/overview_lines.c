@@ -476,10 +476,9 @@ _Static_assert(sizeof(line_defs) / sizeof(line_defs[0]) <= OVERVIEW_LINES_MAX, "
 
 size_t overview_lines(const struct overview_look *lo, struct overview_line out[OVERVIEW_LINES_MAX])
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 	size_t n = 0;
 
-	strbuf_init(&sb);
 	for (size_t i = 0; i < sizeof(line_defs) / sizeof(line_defs[0]); i++) {
 		struct overview_line *li = &out[n];
 
@@ -493,6 +492,5 @@ size_t overview_lines(const struct overview_look *lo, struct overview_line out[O
 		strbuf_clear(&sb);
 		n += li->key != NULL;
 	}
-	strbuf_fini(&sb);
 	return n;
 }

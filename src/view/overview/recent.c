@@ -137,10 +137,9 @@ static struct restarts find_restarts(const struct view *view)
 
 static const char *brokers_text(const struct view *view, struct ids *ids)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	ids_sort(ids);
-	strbuf_init(&sb);
 	brokers_put(&sb, ids);
 	return strbuf_to_arena(&sb, view->kept);
 }

@@ -53,15 +53,13 @@ static void copy(const struct view *view, const char *key, struct strbuf *out)
 static void put_step(struct view *view, const char *action, const char *heading)
 {
 	struct page *pg = &view->page;
-	struct strbuf command;
+	SCOPED_STRBUF(command);
 
-	strbuf_init(&command);
 	strbuf_put(&command, "  ");
 	put_command(view, action, " \\\n    ", &command);
 	page_text_keyed(pg, action, "", heading, CELL_NORMAL);
 	for (char *rest = command.s; rest;)
 		page_text(pg, "", strsep(&rest, "\n"), CELL_BUSY);
-	strbuf_fini(&command);
 }
 
 static bool changes_preferred_leader(const struct plan *plan)

@@ -159,7 +159,7 @@ static void add_config_commands(struct writer *wr, struct plan_outages outages, 
 static void add_outage_advice(struct writer *wr, const struct plan_check *ck)
 {
 	struct plan_outages outages = plan_outages_of(ck, wr->ar);
-	struct strbuf option;
+	SCOPED_STRBUF(option);
 
 	if (!outages.accept)
 		return;
@@ -167,7 +167,6 @@ static void add_outage_advice(struct writer *wr, const struct plan_check *ck)
 	add_config_commands(wr, outages, false);
 	add_wrapped(wr, advice, "", "Copy this now, to restore min ISR after the run:");
 	add_config_commands(wr, outages, true);
-	strbuf_init(&option);
 	strbuf_printf(&option, "%*sTo accept the outage instead, use --accept ", LABEL_COLUMNS, "");
 	strbuf_put_shell(&option, outages.accept);
 	add_line(wr, (struct plan_line){ .partition = -1, .role = LINE_OPTION },
@@ -291,17 +290,13 @@ static const char *fill_text(struct arena *ar, int64_t bytes, int64_t total)
 
 static const char *dir_text(struct arena *ar, const struct forecast_dir *dir, size_t columns)
 {
-	struct strbuf path;
-	const char *text;
+	SCOPED_STRBUF(path);
 	size_t used;
 
-	strbuf_init(&path);
 	used = utf8_shorten(&path, dir->path, columns, 0, false);
-	text = arena_printf(ar, "%s%*s %5s %5s %5s", path.s, (int)(columns - used), "",
+	return arena_printf(ar, "%s%*s %5s %5s %5s", path.s, (int)(columns - used), "",
 		fill_text(ar, dir->now, dir->total), fill_text(ar, dir->peak, dir->total),
 		fill_text(ar, dir->final, dir->total));
-	strbuf_fini(&path);
-	return text;
 }
 
 static const char *count_change(struct arena *ar, uint32_t now, uint32_t final)

@@ -23,9 +23,8 @@ const struct goal_row limit_rows[GOAL_LIMITS] = {
 
 const char *goal_limits_text(const struct plan_form *form, enum goal_kind kind, struct arena *ar)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	for (enum goal_limit limit = 0; limit < GOAL_LIMITS; limit++)
 		if (form->limits[limit] && (kind == GOAL_KINDS || goal_takes_limit(kind, limit)))
 			strbuf_printf(&text, "%s--%s %s", text.len ? " " : "",

@@ -74,13 +74,12 @@ static struct value get_replicas(const struct item *it)
 	int32_t ids[REPLICAS_MAX];
 	size_t n = replicas_of(it, it->arg, ids);
 	bool is_same = it->arg == NEW && effect_of(it).change == PLAN_NONE;
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	if (it->arg == NOW && !it->pt)
 		return value_none(true);
 	if (item_is_batch(it))
 		return value_copied_ids(it, ids, n);
-	strbuf_init(&sb);
 	for (size_t i = 0; i < n && it->form != FORM_ORDER; i++) {
 		strbuf_put(&sb, i ? "," : "");
 		strbuf_put(&sb, item_number(it, ids[i]));
@@ -134,9 +133,8 @@ const char *plan_places_text(const struct item *it, bool only_leaving)
 {
 	int32_t ids[REPLICAS_MAX];
 	size_t n = replicas_of(it, NOW, ids);
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	for (size_t i = 0; i < n; i++) {
 		const struct broker *br = cluster_broker_find(it->cl, ids[i]);
 		const struct disk_replica *dr =
@@ -211,11 +209,10 @@ static struct value get_finding(const struct item *it)
 	static const enum cell_style styles[] = { CELL_DIM, CELL_DEGRADED, CELL_WRONG };
 	const struct checked *checked = it->extra;
 	enum severity severity = effect_of(it).severity;
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	if (is_running(it))
 		return value_ranked(SEVERITY_INFO, CELL_BUSY, "moving as planned");
-	strbuf_init(&sb);
 	if (it->of && it->form != FORM_ORDER)
 		plan_check_entry(checked->ck, checked->at, put_first_finding, &sb);
 	return value_ranked(severity, styles[severity], strbuf_to_arena(&sb, it->ar));

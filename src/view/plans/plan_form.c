@@ -48,12 +48,10 @@ void plan_form_fini(struct plan_form *form)
 
 static void set_name(struct plan_form *form, const char *text)
 {
-	struct strbuf name;
+	SCOPED_STRBUF(name);
 
-	strbuf_init(&name);
 	goal_put_short_name(&name, text, sizeof(form->name) - 1);
 	str_printf(form->name, sizeof(form->name), "%s", name.s);
-	strbuf_fini(&name);
 }
 
 /* Derives the rates from the operator's choice, and returns the rate between brokers. */

@@ -22,11 +22,10 @@ static const struct disks *disks_of(const struct cluster *cl, int32_t broker)
 const char *plan_dirs_text(
 	const struct cluster *cl, const struct plan_entry *entry, struct arena *ar)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	if (!entry->dirs)
 		return "any";
-	strbuf_init(&sb);
 	for (size_t i = 0; i < entry->n_replicas; i++) {
 		const struct disks *ds = disks_of(cl, entry->replicas[i]);
 		const char *path = entry->dirs[i];

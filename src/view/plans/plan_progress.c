@@ -103,12 +103,11 @@ struct plan_progress plan_progress_of(const struct plan_editor *ed)
 
 const char *plan_progress_text(const struct plan_progress *progress, struct arena *ar)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
 	if (progress->phase == PLAN_DONE)
 		return arena_printf(ar, "The cluster matches the plan: %s as planned",
 			str_counted(ar, progress->n_done, "partition"));
-	strbuf_init(&text);
 	strbuf_printf(&text, "This plan is running: %zu moving, %zu done", progress->n_moving,
 		progress->n_done);
 	if (progress->n_unconfirmed > 0)

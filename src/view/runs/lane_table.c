@@ -154,9 +154,8 @@ static void put_lane(const struct lane_table *table, const struct run_lane *lane
 	int used = percent_used(table, cluster_broker_find(table->view->cl, lane->broker));
 	enum cell_style style = style_of(table, lane, used);
 	const char *rate = lane->is_measuring ? "measuring" : rate_text(table, lane->rate);
-	struct strbuf row;
+	SCOPED_STRBUF(row);
 
-	strbuf_init(&row);
 	strbuf_printf(&row, "%6d %10s  %-*s ", lane->broker, is_idle(lane) ? "-" : rate,
 		table->bar + REMARK_COLUMNS, gauge_text(table, lane));
 	put_history(&row, table, lane);

@@ -51,14 +51,13 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	struct report_state *state = view->state;
 	struct page *pg = &state->page;
 	bool is_open = run_entry_is_open(run_entry_named(view->world->runs, view->arg));
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
 	if (is_open == state->is_open && !(view->reasons & VIEW_WIDTH))
 		return false;
 	state->is_open = is_open;
 	pg->width = view->page.width;
 	page_begin(pg);
-	strbuf_init(&text);
 	put_report(view, false, &text);
 	for (char *rest = text.s; rest && *rest;) {
 		const char *line = strsep(&rest, "\n");
@@ -68,7 +67,6 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 		else
 			page_text(pg, "", line, CELL_NORMAL);
 	}
-	strbuf_fini(&text);
 	page_end(pg);
 	str_printf(pg->tb.title, sizeof(pg->tb.title), "Report as of %s. Press w to save it.",
 		UNITS_CLOCK(view->now));

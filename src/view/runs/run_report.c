@@ -104,9 +104,8 @@ const char *run_report_counts(const struct run *run, const struct cluster *cl, s
 const char *run_command(const struct run_entry *entry, struct run_options options,
 	const char *words, struct arena *ar)
 {
-	struct strbuf line;
+	SCOPED_STRBUF(line);
 
-	strbuf_init(&line);
 	strbuf_printf(&line, "kafops reassign%s%s %s ", options.cluster, options.folder, words);
 	strbuf_put_shell(&line, entry->argument);
 	return strbuf_to_arena(&line, ar);
@@ -116,9 +115,8 @@ const char *run_left_text(const struct run *run, const struct cluster *cl, struc
 {
 	size_t n_open = run_count_started(run) + run->by_state[PART_WAITING];
 	struct ids brokers = { 0 };
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	if (n_open > 0)
 		strbuf_put(&text, str_counted(ar, n_open, "unfinished partition"));
 	for (size_t i = 0; i < run->n_rates; i++)
@@ -157,9 +155,8 @@ const char *run_finding_text(const struct plan_finding *finding, struct arena *a
 static const char *change_text(struct run_reporter *rp, const struct run_part *part)
 {
 	const struct plan_entry *from = &part->original, *to = &part->target;
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	strbuf_printf(&text, "%s %d: %s", to->topic, to->partition,
 		ids_text(from->replicas, from->n_replicas, rp->ar));
 	if (!ids_same(from->replicas, from->n_replicas, to->replicas, to->n_replicas))
@@ -281,9 +278,8 @@ static void put_kafops(struct run_reporter *rp, const char *option, const char *
 
 static void put_tool(struct run_reporter *rp, const char *tool, const char *rest)
 {
-	struct strbuf line;
+	SCOPED_STRBUF(line);
 
-	strbuf_init(&line);
 	strbuf_printf(&line, "  kafka-%s.sh --bootstrap-server ", tool);
 	if (str_same(tool, "leader-election"))
 		tool_put_election_server(&line, rp->cl, BROKER_NONE);

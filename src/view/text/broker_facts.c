@@ -30,11 +30,10 @@ const char *broker_address_text(const struct broker *br, struct arena *ar)
 
 const char *broker_listeners_text(const struct broker *br, struct arena *ar)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	if (!br->has_info || broker_is_unreadable(br))
 		return NULL;
-	strbuf_init(&sb);
 	for (size_t i = 0; i < br->info.n_endpoints; i++) {
 		const struct endpoint *ep = &br->info.endpoints[i];
 		char address[ENDPOINT_TEXT_MAX];

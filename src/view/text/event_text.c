@@ -54,13 +54,12 @@ const char *event_row_text(const struct timeline_row *row, struct arena *ar)
 	bool is_move = row->kind == TIMELINE_MOVE_STARTED || row->kind == TIMELINE_MOVE_ENDED ||
 		row->kind == TIMELINE_PARTITIONS_ADDED;
 	const char *list = is_move ? "replicas" : "ISR";
-	struct strbuf out;
+	SCOPED_STRBUF(out);
 
 	if (timeline_row_has_bytes(row))
 		return sizes_text(row->before, row->after, ar);
 	if (row->kind == TIMELINE_CONFIG_CHANGED && (row->before || row->after))
 		return setting_text(row->before, row->after, ar);
-	strbuf_init(&out);
 	if (row->leader_before != LEADER_UNKNOWN && row->leader_before != row->leader_after)
 		strbuf_printf(&out, "leader %s to %s", leader_text(row->leader_before, ar),
 			leader_text(row->leader_after, ar));
@@ -99,9 +98,8 @@ static const char *partitions_text(const struct timeline_event *ev, struct arena
 /* ": 2 partitions offline, 70 new leaders" */
 static const char *effects_text(const struct timeline_event *ev, bool has_total, struct arena *ar)
 {
-	struct strbuf out;
+	SCOPED_STRBUF(out);
 
-	strbuf_init(&out);
 	if (ev->n_offline > 0)
 		strbuf_printf(&out, "%s offline", str_counted(ar, ev->n_offline, "partition"));
 	if (ev->n_online > 0)

@@ -83,11 +83,10 @@ const char *partition_replicas_text(const struct item *it)
 {
 	const char *separator = item_is_batch(it) ? "," : " ";
 	const struct partition *pt = it->pt;
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	if (it->form == FORM_ORDER)
 		return "";
-	strbuf_init(&sb);
 	for (size_t i = 0; i < pt->n_replicas; i++)
 		strbuf_printf(&sb, "%s%d%s", i ? separator : "", pt->ids[i],
 			health_replica_mark(health_replica(it->cl, pt, pt->ids[i])));
@@ -97,7 +96,7 @@ const char *partition_replicas_text(const struct item *it)
 struct value partition_get_isr(const struct item *it)
 {
 	const struct partition *pt = it->pt;
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	if (!(pt->flags & PT_KNOWN) || it->form == FORM_ORDER)
 		return value_if(pt->flags & PT_KNOWN, VALUE_NUMBER, pt->n_isr);
@@ -105,7 +104,6 @@ struct value partition_get_isr(const struct item *it)
 		return value_text("none");
 	if (item_is_batch(it))
 		return value_ids(pt->isr, pt->n_isr);
-	strbuf_init(&sb);
 	strbuf_put_numbers(&sb, pt->isr, pt->n_isr);
 	strbuf_put(&sb, pt->n_isr ? "" : "-");
 	return value_text(strbuf_to_arena(&sb, it->ar));
@@ -135,11 +133,10 @@ static void put_where(struct strbuf *sb, const struct item *it, int32_t id)
 
 struct value partition_get_where(const struct item *it)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	if (it->form == FORM_ORDER)
 		return partition_get_number(it);
-	strbuf_init(&sb);
 	for (size_t i = 0; i < it->pt->n_replicas; i++)
 		put_where(&sb, it, it->pt->ids[i]);
 	return value_text(strbuf_to_arena(&sb, it->ar));
@@ -215,9 +212,8 @@ struct value partition_get_replica_states(const struct item *it)
 {
 	json_t *list = it->form == FORM_DATA ? json_array() : NULL;
 	const char *text;
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	for (size_t i = 0; i < it->pt->n_replicas; i++)
 		put_places(it, it->pt->ids[i], list, &sb);
 	text = strbuf_to_arena(&sb, it->ar);

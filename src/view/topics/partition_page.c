@@ -97,9 +97,8 @@ static void describe_offline(struct opened_partition *op)
 /* The lines of a command are indented, and must not be wrapped. */
 static void advise_on(struct opened_partition *op, enum under_cause cause)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	under_put_advice(&sb, op->cl, op->tp, &op->causes, cause);
 	for (const char *rest = sb.s; *rest; rest += *rest == '\n') {
 		const char *line = arena_strndup(op->pg->text, rest, strcspn(rest, "\n"));
@@ -110,7 +109,6 @@ static void advise_on(struct opened_partition *op, enum under_cause cause)
 			advise(op, line);
 		rest += strlen(line);
 	}
-	strbuf_fini(&sb);
 }
 
 static const char *effect_text(const struct opened_partition *op)
@@ -167,7 +165,7 @@ static const char *condition_text(const struct opened_partition *op, int32_t id)
 {
 	const struct broker *br = cluster_broker_find(op->cl, id);
 	enum replica_state state = health_replica(op->cl, op->pt, id);
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
 	if (is_down(op, id))
 		return arena_printf(op->pg->text, "down%s",
@@ -176,7 +174,6 @@ static const char *condition_text(const struct opened_partition *op, int32_t id)
 		return "log dir offline";
 	if (op->pt->flags & PT_OFFLINE)
 		return broker_state_word(cluster_broker_alive(op->cl, id));
-	strbuf_init(&sb);
 	strbuf_put(&sb, id == op->pt->leader ? "leader, " : "");
 	if (!under_put_replica(&sb, &op->causes, id))
 		strbuf_put(&sb, health_replica_word(state));
@@ -189,9 +186,8 @@ static const char *place_text(const struct opened_partition *op, const struct br
 	const struct disks *ds = br->disks;
 	const struct disk_replica *dr = disks_replica(ds, op->tp->name, op->pt->id, false);
 	const char *address = broker_address_text(br, op->pg->text), *separator = "   ";
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	strbuf_put(&sb, address ? address : "address unknown");
 	if (dr)
 		strbuf_printf(&sb, "   %s   %s%s", ds->dirs[dr->dir].path,

@@ -65,9 +65,8 @@ static void put_amount(const struct preview *pr, struct strbuf *sb)
 
 static void put_takes(const struct preview *pr, struct preview_line *li)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	put_count(&sb, pr->takes.topics, "topic", "topics");
 	if (pr->is_late)
 		put_late(pr, &sb);
@@ -78,7 +77,6 @@ static void put_takes(const struct preview *pr, struct preview_line *li)
 	else
 		strbuf_printf(&sb, " match, of %s", UNITS_COUNT((int64_t)pr->n_topics));
 	put(li, pr->is_late ? CELL_BUSY : CELL_NORMAL, sb.s);
-	strbuf_fini(&sb);
 }
 
 /* Broken at blanks over the lines there are. */
@@ -207,44 +205,37 @@ static bool find_stems(const struct preview *pr, size_t width, struct strbuf *sb
 /* Over n lines: all names if they fit; else the stems, where these say more, and behind them the first and the last names. */
 static void put_names(const struct preview *pr, size_t width, struct preview_line *lines, size_t n)
 {
-	struct strbuf names, stems;
+	SCOPED_STRBUF(names);
+	SCOPED_STRBUF(stems);
 	size_t at = 0;
 
-	strbuf_init(&names);
-	strbuf_init(&stems);
 	if (!compose_names(pr, n, width, &names) && find_stems(pr, width, &stems)) {
 		put(&lines[at++], CELL_NORMAL, stems.s);
 		if (at < n)
 			(void)compose_names(pr, n - at, width, &names);
 	}
 	put_wrapped(lines + at, n - at, width, CELL_NORMAL, names.s);
-	strbuf_fini(&names);
-	strbuf_fini(&stems);
 }
 
 static void put_struck(const struct preview *pr, struct preview_line *li)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	choice_tally_text(&pr->struck, &sb);
 	put(li, CELL_BUSY, sb.s);
-	strbuf_fini(&sb);
 }
 
 /* ---- all of it --------------------------------------------------------------------------- */
 
 static void put_wrong(const struct preview *pr, size_t width, struct preview_line *lines, size_t n)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	if (pr->is_too_complex)
 		strbuf_printf(&sb, "No topic is selected: %s. Avoid a repeat inside a repeat, such as (a+)+.", pr->err.text);
 	else
 		strbuf_put(&sb, pr->err.text);
 	put_wrapped(lines, n, width, CELL_WRONG, sb.s);
-	strbuf_fini(&sb);
 }
 
 void preview_text(const struct preview *pr, size_t width, struct preview_line *lines, size_t n)

@@ -229,9 +229,8 @@ static void head_identity(struct view *view, const struct topic *tp, struct strb
 void topic_head(struct view *view, const struct topic *tp, wall_ms recreated)
 {
 	struct under_causes causes = { .n = 0 };
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	set_title(view, tp, &sb);
 	under_causes_add_topic(&causes, view->cl, tp);
 	head_health(view, tp, &causes, &sb);
@@ -245,5 +244,4 @@ void topic_head(struct view *view, const struct topic *tp, wall_ms recreated)
 	head_overrides(view, tp, &sb);
 	head_identity(view, tp, &sb);
 	under_causes_fini(&causes);
-	strbuf_fini(&sb);
 }

@@ -254,7 +254,7 @@ static bool title_problems(struct view *view)
 	} states[] = { { PT_OFFLINE, "offline" }, { PT_UNDER_MIN, "under min ISR" },
 		{ PT_UNDER, "under-replicated" }, { PT_UNREADABLE, "unreadable" } };
 	bool is_wrong = false;
-	struct strbuf down;
+	SCOPED_STRBUF(down);
 	int room;
 
 	for (size_t i = 0; i < sizeof(states) / sizeof(states[0]); i++) {
@@ -269,13 +269,11 @@ static bool title_problems(struct view *view)
 	}
 	if (is_wrong)
 		view_title(view, "; ");
-	strbuf_init(&down);
 	room = view->page.width - (int)strlen(view_table(view)->title) - 1;
 	if (brokers_put_down(&down, view->cl, view->now, room)) {
 		view_title(view, "%s; ", down.s);
 		is_wrong = true;
 	}
-	strbuf_fini(&down);
 	return is_wrong;
 }
 

@@ -127,9 +127,8 @@ static void put_warning(struct strbuf *sb, const struct cluster *cl, wall_ms wal
 
 bool zktext_banner(const struct cluster *cl, mono_ms now, wall_ms wall, char out[SESSION_TEXT_MAX])
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	if (cl->zk.conn.state == CONN_UP)
 		put_wrong_root(&sb, cl);
 	else if (cl->zk.loaded_once)
@@ -137,7 +136,6 @@ bool zktext_banner(const struct cluster *cl, mono_ms now, wall_ms wall, char out
 	if (sb.len == 0)
 		put_warning(&sb, cl, wall);
 	str_printf(out, SESSION_TEXT_MAX, "%s", sb.s);
-	strbuf_fini(&sb);
 	return out[0] != '\0';
 }
 

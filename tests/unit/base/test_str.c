@@ -244,6 +244,18 @@ static void take_hands_over_the_text(void **state)
 	strbuf_fini(&sb);
 }
 
+/* LeakSanitizer fails this test if a round keeps its text. */
+static void a_scoped_strbuf_starts_empty_and_frees_itself(void **state)
+{
+	for (int round = 0; round < 3; round++) {
+		SCOPED_STRBUF(sb);
+
+		assert_string_equal(sb.s, "");
+		strbuf_put(&sb, "mine");
+		assert_string_equal(sb.s, "mine");
+	}
+}
+
 static void the_end_of_a_path_is_kept_from_a_slash_on(void **state)
 {
 	assert_string_equal(str_path_tail("/data/d1", 20), "/data/d1");
@@ -275,6 +287,7 @@ UNIT_MAIN()
 		cmocka_unit_test(strbuf_holds_nuls),
 		cmocka_unit_test(a_shell_word_has_quotes_where_it_needs_them),
 		cmocka_unit_test(take_hands_over_the_text),
+		cmocka_unit_test(a_scoped_strbuf_starts_empty_and_frees_itself),
 	};
 
 	return cmocka_run_group_tests_name("str", tests, NULL, NULL);

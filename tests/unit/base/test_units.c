@@ -100,6 +100,7 @@ static void counts_have_commas(void **state)
 	assert_string_equal(units_count(out, 0), "0");
 	assert_string_equal(units_count(out, 999), "999");
 	assert_string_equal(units_count(out, 1204), "1,204");
+	assert_string_not_equal(UNITS_COUNT(1), UNITS_COUNT(2));
 	assert_string_equal(units_count(out, 1000000), "1,000,000");
 	assert_string_equal(units_count(out, -999), "-999");
 	assert_string_equal(units_count(out, -1000), "-1,000");

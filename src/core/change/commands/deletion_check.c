@@ -140,7 +140,7 @@ static void check_moving(struct check *ck, const struct topic *tp)
 	const struct deletion_checker *own = ck->own;
 	size_t at;
 	struct ids moving = { NULL, 0 }, entries = { NULL, 0 };
-	struct strbuf server;
+	SCOPED_STRBUF(server);
 
 	for (size_t i = 0; i < tp->n_parts; i++)
 		if ((tp->parts[i].flags & PT_MOVING) ||
@@ -149,7 +149,6 @@ static void check_moving(struct check *ck, const struct topic *tp)
 	at = lower_bound(i, own->n_entries, topic_name_cmp(own->entries[i].topic, tp->name) < 0);
 	for (; at < own->n_entries && str_same(own->entries[at].topic, tp->name); at++)
 		ids_add(&entries, own->entries[at].partition);
-	strbuf_init(&server);
 	tool_put_server(&server, ck->cl, BROKER_NONE);
 	if (moving.n > 0 && behaviour_of(ck->cl)->deletes_at_once)
 		check_warn(ck, "under-reassignment",
@@ -173,7 +172,6 @@ static void check_moving(struct check *ck, const struct topic *tp)
 			"would apply it to a new topic with the same name. Remove the entry first.",
 			check_ids(ck->out.text, "partition", &entries))
 			->is_volatile = true;
-	strbuf_fini(&server);
 	ids_fini(&moving);
 	ids_fini(&entries);
 }

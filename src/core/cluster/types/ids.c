@@ -57,9 +57,8 @@ bool ids_same_set(const int32_t *a, size_t n_a, const int32_t *b, size_t n_b)
 
 const char *ids_text(const int32_t *v, size_t n, struct arena *ar)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	strbuf_put_numbers(&text, v, n);
 	return strbuf_to_arena(&text, ar);
 }
@@ -74,9 +73,8 @@ void ids_put(struct strbuf *out, const struct ids *l, uint32_t most)
 
 const char *ids_listed(const struct ids *l, uint32_t most, struct arena *ar)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	ids_put(&text, l, most);
 	return strbuf_to_arena(&text, ar);
 }

@@ -24,9 +24,8 @@ static const char *live_brokers(struct report *rp, const struct cluster *cl)
 
 static const char *online_dirs(struct report *rp, const struct disks *ds)
 {
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
-	strbuf_init(&text);
 	for (size_t d = 0; d < ds->n_dirs; d++)
 		if (!disk_dir_is_offline(&ds->dirs[d]))
 			strbuf_printf(&text, "%s%s", text.len ? ", " : "", ds->dirs[d].path);

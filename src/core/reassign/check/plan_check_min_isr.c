@@ -82,9 +82,8 @@ void check_min_isr(struct report *rp, const struct entry_diff *df)
 static const char *config_command(
 	const struct cluster *cl, const char *topic, int32_t min_isr, struct arena *ar)
 {
-	struct strbuf sb;
+	SCOPED_STRBUF(sb);
 
-	strbuf_init(&sb);
 	strbuf_put(&sb, "kafka-configs --bootstrap-server ");
 	tool_put_server(&sb, cl, BROKER_NONE);
 	strbuf_put(&sb, " --alter --entity-type topics --entity-name ");
@@ -116,12 +115,11 @@ struct plan_outages plan_outages_of(const struct plan_check *ck, struct arena *a
 	const struct cluster *cl = ck->fa->cl;
 	struct plan_outages all = { 0 };
 	bool is_accepted = true;
-	struct strbuf pattern;
+	SCOPED_STRBUF(pattern);
 
 	if (plan_stopped_partitions(ck) == 0)
 		return all;
 	all.v = arena_alloc(ar, ck->n_topics * sizeof(*all.v));
-	strbuf_init(&pattern);
 	for (size_t at = 0; at < ck->n_rows;) {
 		const struct topic *tp = cluster_topic_find(cl, ck->plan->v[at].topic);
 		int32_t shortest = shortest_stopped_list(ck, &at);
@@ -137,7 +135,6 @@ struct plan_outages plan_outages_of(const struct plan_check *ck, struct arena *a
 	}
 	if (!is_accepted)
 		all.accept = pattern.len < PATTERN_MAX_BYTES ? arena_strdup(ar, pattern.s) : ".*";
-	strbuf_fini(&pattern);
 	return all;
 }
 

@@ -162,9 +162,8 @@ static void check_rates_readable(struct report *rp, const struct plan_check *ck)
 static const char *removal(struct report *rp, const struct cluster *cl, const char *topic,
 	enum throttle_setting setting)
 {
-	struct strbuf command;
+	SCOPED_STRBUF(command);
 
-	strbuf_init(&command);
 	throttle_put_command(&command, cl,
 		&(struct throttle){ setting, BROKER_NONE, .topic = topic }, 1U << setting, NULL);
 	return strbuf_to_arena(&command, rp->ar);

@@ -307,13 +307,12 @@ static void put_documents(
 static struct plan_finding *report_several(struct plan *plan, const struct json_walk *wk,
 	const struct pasted_output *pa, enum plan_use use)
 {
-	struct strbuf list;
+	SCOPED_STRBUF(list);
 
 	if (pa->n_titles == 0 || pa->n_plans < pa->n_documents)
 		return plan_report(plan, NULL, SEVERITY_ERROR, "several-documents",
 			"A second JSON document begins here. Kafka's tool would ignore it. Keep "
 			"one document, or merge their lists.");
-	strbuf_init(&list);
 	put_documents(&list, wk, pa);
 	return plan_report(plan, NULL, SEVERITY_ERROR, "several-documents",
 		"The text has %zu plans, and kafops can't tell which one you mean: %s. Keep only "

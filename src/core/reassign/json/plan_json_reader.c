@@ -13,14 +13,12 @@ __attribute__((format(printf, 5, 0))) static void report(struct plan_reader *rd,
 	va_list ap)
 {
 	struct plan_entry where = { .partition = -1, .line = place.line, .column = place.column };
-	struct strbuf text;
+	SCOPED_STRBUF(text);
 
 	if (rd->n_found[severity]++ >= READER_FINDINGS_MAX)
 		return;
-	strbuf_init(&text);
 	strbuf_vprintf(&text, fmt, ap);
 	plan_report(rd->plan, &where, severity, kind, "%s", text.s);
-	strbuf_fini(&text);
 }
 
 __attribute__((format(printf, 3, 0))) static void report_syntax(

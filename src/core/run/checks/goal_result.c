@@ -175,9 +175,8 @@ void goal_count_staying(struct run *run, const struct cluster *cl)
 static const char *describe(struct goal_check *ck, bool is_at_end)
 {
 	bool is_whole = true;
-	struct strbuf out;
+	SCOPED_STRBUF(out);
 
-	strbuf_init(&out);
 	for (size_t g = 0; g < ck->run->goal.n; g++) {
 		const struct goal *goal = &ck->run->goal.v[g];
 

@@ -281,9 +281,8 @@ static void put_balances(struct strbuf *out, const struct goal_check *ck, const 
 
 void goal_put_state(struct strbuf *out, struct goal_check *ck, const struct goal *goal)
 {
-	struct strbuf text; /* each sentence begins with a blank */
+	SCOPED_STRBUF(text); /* each sentence begins with a blank */
 
-	strbuf_init(&text);
 	for (uint32_t i = 0; goal->kind == GOAL_DEMOTE && i < goal->brokers.n; i++)
 		put_leaders(&text, ck, goal, goal->brokers.v[i]);
 	if (goal->kind == GOAL_REPLACE_LOST)
@@ -297,5 +296,4 @@ void goal_put_state(struct strbuf *out, struct goal_check *ck, const struct goal
 	if (text.len > 0 && !cluster_assignments_are_whole(ck->cl))
 		strbuf_put(&text, " kafops can't read some topics.");
 	strbuf_put(out, text.s + (text.len > 0 && out->len == 0));
-	strbuf_fini(&text);
 }

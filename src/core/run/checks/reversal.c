@@ -189,7 +189,7 @@ static const char *topic_advice(const struct reversal *rv)
 	const struct run_part *parts = rv->run->parts;
 	struct arena *ar = rv->plan->ar;
 	const char *pattern = rv->goal->excluded_topics;
-	struct strbuf quoted;
+	SCOPED_STRBUF(quoted);
 	size_t n = 0;
 
 	for (size_t i = 0; i < rv->run->n_parts; i++) {
@@ -201,7 +201,6 @@ static const char *topic_advice(const struct reversal *rv)
 			return "PATTERN";
 		pattern = pattern ? arena_printf(ar, "%s,%s", pattern, topic) : topic;
 	}
-	strbuf_init(&quoted);
 	strbuf_put_shell(&quoted, pattern);
 	return strbuf_to_arena(&quoted, ar);
 }
