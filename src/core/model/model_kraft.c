@@ -214,8 +214,11 @@ static void take_eligible(struct model *md, struct topic *tp, struct partition *
 {
 	if (pt->leader >= 0)
 		return;
-	eligible_free(&pt->eligible);
-	pt->eligible = mem_zalloc(sizeof(*pt->eligible));
+	/* An answer from after an election must not erase the list that shows it was unclean. */
+	if (!pt->eligible || entry->partition < 0 || entry->leader_epoch <= pt->leader_epoch) {
+		eligible_free(&pt->eligible);
+		pt->eligible = mem_zalloc(sizeof(*pt->eligible));
+	}
 	if (entry->eligible.is_known && entry->leader_epoch == pt->leader_epoch) {
 		*pt->eligible = entry->eligible;
 		entry->eligible = (struct eligible){ 0 };

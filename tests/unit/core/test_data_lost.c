@@ -116,6 +116,15 @@ static void an_eligible_or_last_known_leader_is_no_loss(void **unused)
 	}
 }
 
+static void an_election_is_a_loss_also_if_the_poll_of_eligible_replicas_sees_it_first(void **unused)
+{
+	metadata("2 3", 1, "leader=-1");
+	eligible(1, 1);
+	epoch++;
+	eligible(2, 2);
+	assert_string_equal(elect_2(0), UNCLEAN);
+}
+
 static void a_polled_failover_is_unclean_only_if_the_topic_allows_that(void **unused)
 {
 	assert_string_equal(elect_2(1), "");
@@ -228,6 +237,7 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		TEST(a_leader_from_outside_the_isr_is_a_loss_unless_a_state_was_missed),
 		TEST(an_eligible_or_last_known_leader_is_no_loss),
+		TEST(an_election_is_a_loss_also_if_the_poll_of_eligible_replicas_sees_it_first),
 		TEST(a_polled_failover_is_unclean_only_if_the_topic_allows_that),
 		TEST(an_unclean_election_in_a_gap_is_reconstructed),
 		TEST(an_only_copy_that_returns_much_shorter_is_a_loss),
