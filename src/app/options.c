@@ -452,7 +452,7 @@ bool options_takes_value(const char *name)
 
 static bool is_only_for_plans(const struct option_row *row)
 {
-	return row->commands != NULL && (str_starts(row->commands, "plan") || str_same(row->commands, "reassign"));
+	return row->commands != NULL && (str_starts(row->commands, "plan") || str_starts(row->commands, "reassign"));
 }
 
 static bool take_option(struct options *opt, int argc, const char *const *argv, int *i, struct err *err)
