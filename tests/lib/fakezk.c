@@ -213,9 +213,9 @@ bool fake_serve(void)
 		if (rq->how == WREAD_CHILDREN)
 			m->children = fake_children(rq->path, &m->n_children);
 	}
-	if (!fake.once && rq->how == WREAD_EXISTS)
+	if (!fake.opt.once && rq->how == WREAD_EXISTS)
 		map_set(fake.data_watches, rq->path, &fake_something);
-	else if (!fake.once && m->rc == ZNODE_OK)
+	else if (!fake.opt.once && m->rc == ZNODE_OK)
 		map_set(rq->how == WREAD_GET ? fake.data_watches : fake.child_watches, rq->path, &fake_something);
 	send_message(m);
 	mem_free(&rq);
@@ -482,9 +482,9 @@ void fake_begin(unsigned window, bool once)
 	fake.requests_end = &fake.requests;
 	fake.inbox_end = &fake.inbox;
 	fake.now_ms = 1000;
-	fake.once = once;
+	fake.opt = (struct zk_options){ .window = window, .once = once };
 	strbuf_init(&fake.log);
-	fake.w = zk_watch_new(&ops, &fake, 7, window, once, false);
+	fake.w = zk_watch_new(&ops, &fake, 7, &fake.opt);
 }
 
 void fake_finish(void)

@@ -183,6 +183,7 @@ static void zk_tick(struct sim *si, int64_t epoch, int64_t from, void *p)
 
 void sim_console_session(struct sim *si, bool up)
 {
+	static const struct zk_options zk_options = { .window = 64 };
 	struct sim_console *co = si->con;
 
 	sim_say(si, "console: session %s", up ? "up" : "lost");
@@ -193,7 +194,7 @@ void sim_console_session(struct sim *si, bool up)
 	}
 	co->epoch++;
 	tell_conn(si, CONN_UP);
-	co->w = zk_watch_new(&ops, si, co->epoch, 64, false, false);
+	co->w = zk_watch_new(&ops, si, co->epoch, &zk_options);
 	zk_watch_start(co->w);
 	sim_after(si, 5000, zk_tick, co->epoch, co->no, NULL);
 }

@@ -133,8 +133,8 @@ const char *session_address(const struct session *ss);
 /* A message for the operator that came up outside any screen (trace can't be written, ...); "" when none; cleared by reading. */
 bool session_take_message(struct session *ss, char *out, size_t size);
 
-/* Watches held, reads in flight and done, for `info`; false in a replay. */
-struct session_stats { size_t watches, in_flight; unsigned long long reads; };
+/* Watches held and reads done, for `info`; false in a replay. */
+struct session_stats { size_t watches; unsigned long long reads; };
 bool session_stats(const struct session *ss, struct session_stats *out);
 
 #endif

@@ -36,6 +36,7 @@ enum zkpath_kind {
 	ZKPATH_FEATURE,           /* /feature                            data */
 	ZKPATH_MIGRATION          /* /migration                          data */
 };
+enum { ZKPATH_KINDS = ZKPATH_MIGRATION + 1 };
 
 struct zkpath {
 	enum zkpath_kind kind;

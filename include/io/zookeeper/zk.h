@@ -47,7 +47,6 @@ void zk_want(struct zk *zk, const char *const *topics, size_t n);
 /* Numbers for `info` and the overview. */
 struct zk_stats {
 	size_t watches;      /* paths watched now */
-	size_t in_flight;
 	uint64_t reads;      /* since the start */
 };
 void zk_get_stats(struct zk *zk, struct zk_stats *out);

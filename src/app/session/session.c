@@ -209,6 +209,6 @@ bool session_stats(const struct session *ss, struct session_stats *out)
 	if (ss->live.zk == NULL)
 		return false;
 	zk_get_stats(ss->live.zk, &st);
-	*out = (struct session_stats){ .watches = st.watches, .in_flight = st.in_flight, .reads = st.reads };
+	*out = (struct session_stats){ .watches = st.watches, .reads = st.reads };
 	return true;
 }

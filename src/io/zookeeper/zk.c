@@ -96,7 +96,8 @@ static char *host_list(const struct resolve_result *addrs, unsigned first, size_
 static struct zk_handle *handle_open(struct zk *zk, unsigned attempt, bool with_readonly)
 {
 	struct zk_handle *h = mem_zalloc(sizeof(*h));
-	int flags = ZOO_NO_LOG_CLIENTENV | (with_readonly ? ZOO_READONLY : 0), errnum;
+	char *hosts;
+	int errnum;
 
 	h->magic = HANDLE_MAGIC;
 	h->zk = zk;
@@ -104,19 +105,18 @@ static struct zk_handle *handle_open(struct zk *zk, unsigned attempt, bool with_
 	pthread_mutex_init(&h->turn, NULL);
 	pthread_mutex_lock(&zk->lock);
 	h->epoch = zk->epoch;
-	h->hosts = host_list(&zk->addrs, attempt, with_readonly ? 1 : zk->addrs.n); /* one: see zk_rounds.c */
+	hosts = host_list(&zk->addrs, attempt, with_readonly ? 1 : zk->addrs.n); /* one: see zk_rounds.c */
 	zk->h = h;
 	zk->is_lost = false;
 	zk->failures = zk->refusals = 0;
 	zk->is_taken = zk->awaits_watcher = false;
 	pthread_mutex_unlock(&zk->lock);
 	zoo_set_debug_level(ZOO_LOG_LEVEL_INFO); /* of the whole process; failures come at ERROR */
-	h->owners_zh = zookeeper_init2(h->hosts, zk_on_event, (int)zk->opt.session_timeout, NULL, h, flags, zk_on_log);
-	if (h->owners_zh != NULL) {
-		zoo_set_servers_resolution_delay(h->owners_zh, -1);
-		return h;
-	}
+	h->owners_zh = zk_client_open(zk, hosts, zk_on_event, h, with_readonly ? ZOO_READONLY : 0, zk_on_log);
 	errnum = errno;
+	mem_free(&hosts);
+	if (h->owners_zh != NULL)
+		return h;
 	pthread_mutex_lock(&zk->lock);
 	zk->h = NULL;
 	str_printf(zk->conn.error, sizeof(zk->conn.error), "can't start the ZooKeeper client: %s", strerror(errnum));
@@ -125,7 +125,6 @@ static struct zk_handle *handle_open(struct zk *zk, unsigned attempt, bool with_
 	zk_tell_failure(zk);
 	pthread_mutex_unlock(&zk->lock);
 	pthread_mutex_destroy(&h->turn);
-	mem_free(&h->hosts);
 	mem_free(&h);
 	return NULL;
 }
@@ -150,8 +149,7 @@ static void handle_close(struct zk *zk, struct zk_handle *h)
 	zk_search_end(zk);
 	zookeeper_close(h->owners_zh); /* joins the library's threads: h is ours alone from here */
 	pthread_mutex_lock(&zk->lock);
-	if (atomic_load(&h->answer_at) > zk->conn.last_answer.ms)
-		zk->conn.last_answer.ms = atomic_load(&h->answer_at);
+	zk->conn.last_answer = mono_latest(zk->conn.last_answer, (mono_ms){ atomic_load(&h->answer_at) });
 	zk->h = NULL;
 	pthread_mutex_unlock(&zk->lock);
 	zk_write_settle(zk);
@@ -159,7 +157,6 @@ static void handle_close(struct zk *zk, struct zk_handle *h)
 	zk_watch_free(&h->watch);
 	mem_free(&h->reads);
 	mem_free(&h->refused);
-	mem_free(&h->hosts);
 	pthread_mutex_destroy(&h->turn);
 	h->magic = 0;
 	mem_free(&h);
@@ -217,7 +214,6 @@ static bool resolve(struct zk *zk)
 /* Waits until `until` or a signal. Tells what was held back when its time has come. Under the lock. */
 static void owner_wait(struct zk *zk, int64_t until)
 {
-
 	if (zk->is_untold) {
 		int64_t due = zk->told_at.ms + TELL_FAILURE_EVERY_MS;
 
@@ -267,7 +263,7 @@ static bool is_attempt_over(struct zk *zk, const struct zk_handle *h, int64_t un
 /* Nothing more is to be read, and what was asked for the latency has been answered. Under the lock. */
 static bool is_over(const struct zk *zk, const struct zk_handle *h)
 {
-	return zk->is_all_read && zk->write == NULL && atomic_load(&h->out) == 0;
+	return zk->is_all_read && !zk->opt.may_write && atomic_load(&h->out) == 0;
 }
 
 static enum session_end owner_run(struct zk *zk, struct zk_handle *h, unsigned attempt)
@@ -277,12 +273,8 @@ static enum session_end owner_run(struct zk *zk, struct zk_handle *h, unsigned a
 
 	pthread_mutex_lock(&zk->lock);
 	while (!atomic_load(&zk->stop) && !is_over(zk, h)) {
-		if (zk->is_lost) {
+		if (zk->is_lost || (!h->is_up && is_attempt_over(zk, h, until))) {
 			out = h->is_up ? OUT_LOST : OUT_NOT_UP;
-			break;
-		}
-		if (!h->is_up && is_attempt_over(zk, h, until)) {
-			out = OUT_NOT_UP;
 			break;
 		}
 		if (h->is_up && clock_mono().ms >= probe_at) {
@@ -292,7 +284,7 @@ static enum session_end owner_run(struct zk *zk, struct zk_handle *h, unsigned a
 			pthread_mutex_lock(&zk->lock);
 			continue;
 		}
-		if (h->is_up && zk_write_has_some(zk)) {
+		if (h->is_up && zk_write_next(zk) != NULL) {
 			pthread_mutex_unlock(&zk->lock);
 			zk_write_begin(h);
 			pthread_mutex_lock(&zk->lock);
@@ -303,6 +295,7 @@ static enum session_end owner_run(struct zk *zk, struct zk_handle *h, unsigned a
 
 			pthread_mutex_unlock(&zk->lock);
 			zk_search_turn(h, hosts);
+			mem_free(&hosts);
 			pthread_mutex_lock(&zk->lock);
 			continue;
 		}
@@ -408,7 +401,7 @@ static void zk_destroy(void *arg)
 	mem_free(&zk->want);
 	resolve_fini(&zk->addrs);
 	secret_fini(&zk->digest);
-	zk_write_free(&zk->write);
+	assert(zk->changes == NULL);
 	pthread_cond_destroy(&zk->changed);
 	pthread_mutex_destroy(&zk->lock);
 	pthread_mutex_destroy(&zk->out_lock);
@@ -464,7 +457,6 @@ struct zk *zk_new(const struct zk_options *opt, struct evq *q, struct err *err)
 	zk->opt.digest = opt->digest != NULL ? &zk->digest : NULL;
 	zk->q = q;
 	zk->epoch = 1;
-	zk->write = opt->may_write ? zk_write_new() : NULL;
 	zk->conn.state = CONN_CONNECTING;
 	zk->conn.latency = -1;
 	str_printf(zk->conn.chroot, sizeof(zk->conn.chroot), "%s", zk->opt.connect.chroot);
@@ -528,9 +520,6 @@ void zk_get_stats(struct zk *zk, struct zk_stats *out)
 	assert(zk->magic == ZK_MAGIC);
 	out->watches = atomic_load(&zk->n_watches);
 	out->reads = atomic_load(&zk->n_reads);
-	pthread_mutex_lock(&zk->lock);
-	out->in_flight = zk->h != NULL ? atomic_load(&zk->h->out) : 0;
-	pthread_mutex_unlock(&zk->lock);
 }
 
 const char *zk_library(void)

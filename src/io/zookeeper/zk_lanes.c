@@ -20,24 +20,15 @@
 #include "base/log.h"
 #include "base/str.h"
 
-/* What the library says of these connections is no news of the session. */
-static void on_log(const char *line)
-{
-	log_put(LOG_DEBUG, "zookeeper", "%s", line);
-}
-
 static void take_event(struct zk_lane *ln, zhandle_t *zh, int type, int state)
 {
 	struct zk_handle *h = ln->h;
 
 	if (h->is_dead || atomic_load(&h->is_closing) || type != ZOO_SESSION_EVENT)
 		return;
-	if (ln->zh != NULL) {
-		if (state != ZOO_CONNECTED_STATE)
-			zk_handle_lost(h, state);
-		return;
-	}
-	if (state != ZOO_CONNECTED_STATE)
+	if (ln->zh != NULL && state != ZOO_CONNECTED_STATE)
+		zk_handle_lost(h, state);
+	if (ln->zh != NULL || state != ZOO_CONNECTED_STATE)
 		return;
 	zk_say_who(h, zh);
 	ln->zh = zh;
@@ -72,10 +63,9 @@ static bool open_lane(struct zk_handle *h, const char *address)
 	struct zk_lane *ln = &h->lanes[1 + h->n_lanes];
 
 	ln->h = h;
-	ln->own = zookeeper_init2(address, on_event, (int)h->zk->opt.session_timeout, NULL, ln, ZOO_NO_LOG_CLIENTENV, on_log);
+	ln->own = zk_client_open(h->zk, address, on_event, ln, 0, zk_on_other_log);
 	if (ln->own == NULL)
 		return false;
-	zoo_set_servers_resolution_delay(ln->own, -1);
 	h->n_lanes++;
 	return true;
 }
@@ -86,7 +76,7 @@ void zk_lanes_open(struct zk_handle *h)
 	bool is_one_under_way = h->n_up < h->n_lanes;
 	size_t wanted = h->n_lanes == 0 ? 1 : ZK_LANES_MORE;
 
-	if (h->zk->write != NULL || h->n_lanes == ZK_LANES_MORE || is_one_under_way || h->is_dead || atomic_load(&h->is_closing) ||
+	if (h->zk->opt.may_write || h->n_lanes == ZK_LANES_MORE || is_one_under_way || h->is_dead || atomic_load(&h->is_closing) ||
 	    !server_address(h, address, sizeof(address)))
 		return;
 	zoo_set_debug_level(ZOO_LOG_LEVEL_ERROR);

@@ -3,7 +3,7 @@
  * What the children of a list mean for the tree: names that are new get a node and are
  * read, those that are gone are dropped; and which topics are to be deleted.
  */
-#include "zk_lists.h"
+#include "zk_tree.h"
 
 #include <string.h>
 
@@ -11,33 +11,30 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "zk_tree.h"
 
 enum { EARLY_TOPICS = 60 /* read in full before the rest, until someone says what is on view */ };
 
 static char is_pending; /* the value of each name in zk_watch.marked */
 
-static struct map *children_of(const struct zk_watch *w, enum zkpath_kind list, enum zkpath_kind *child)
+enum zkpath_kind zk_lists_child_kind(enum zkpath_kind list)
 {
-	switch (list) {
-	case ZKPATH_TOPICS:
-		*child = ZKPATH_TOPIC;
-		return w->topics;
-	case ZKPATH_CONFIG_TOPICS:
-		*child = ZKPATH_TOPIC_CONFIG;
-		return w->topic_configs;
-	case ZKPATH_BROKER_IDS:
-		*child = ZKPATH_BROKER;
-		return w->brokers;
-	case ZKPATH_CONFIG_BROKERS:
-		*child = ZKPATH_BROKER_CONFIG;
-		return w->broker_configs;
-	case ZKPATH_DELETE_TOPICS:
-		*child = ZKPATH_MARKER;
-		return w->no_states ? NULL : w->markers;
-	default:
-		return NULL;
-	}
+	static const enum zkpath_kind kinds[ZKPATH_KINDS] = {
+		[ZKPATH_TOPICS] = ZKPATH_TOPIC,
+		[ZKPATH_CONFIG_TOPICS] = ZKPATH_TOPIC_CONFIG,
+		[ZKPATH_BROKER_IDS] = ZKPATH_BROKER,
+		[ZKPATH_CONFIG_BROKERS] = ZKPATH_BROKER_CONFIG,
+		[ZKPATH_DELETE_TOPICS] = ZKPATH_MARKER,
+	};
+
+	return kinds[list];
+}
+
+static void look_again_at(struct zk_watch *w, enum zkpath_kind kind, const char *name)
+{
+	struct wnode *nd = map_find(w->children[kind], name);
+
+	if (nd != NULL)
+		zk_tree_look_again(w, &nd->path);
 }
 
 /* Whether a child is one we read. The broker's id in *id, else -1. */
@@ -107,8 +104,9 @@ static void drop_unticked(struct zk_watch *w, struct map *mp)
 
 		if (nd->seen != w->list_no) {
 			map_remove(mp, nd->name);
+			/* Once the topic is gone, it matters whether children keep its marker there. */
 			if (nd->path.kind == ZKPATH_TOPIC)
-				zk_tree_marker_again(w, nd->name);
+				look_again_at(w, ZKPATH_MARKER, nd->name);
 			zk_tree_node_drop(w, nd);
 		}
 	}
@@ -125,11 +123,7 @@ static void enter_fresh(struct zk_watch *w, enum zkpath_kind kind, struct wnode 
 		struct wnode *nd = fresh[i];
 
 		nd->is_early = is_first && i < EARLY_TOPICS;
-		if (kind == ZKPATH_TOPIC || kind == ZKPATH_TOPIC_CONFIG)
-			nd->is_wanted = map_find(w->want_set, nd->name) != NULL;
-		if (kind == ZKPATH_TOPIC)
-			nd->is_marked = map_find(w->marked, nd->name) != NULL;
-		is_any_wanted = is_any_wanted || nd->is_wanted;
+		is_any_wanted |= zk_tree_is_wanted(w, &nd->path);
 		zk_tree_path_enter(w, &nd->path);
 	}
 	if (kind == ZKPATH_TOPIC)
@@ -140,12 +134,12 @@ static void enter_fresh(struct zk_watch *w, enum zkpath_kind kind, struct wnode 
 
 static void sync_children(struct zk_watch *w, enum zkpath_kind list, const char *const *names, size_t n_names)
 {
-	enum zkpath_kind kind;
-	struct map *mp = children_of(w, list, &kind);
+	enum zkpath_kind kind = zk_lists_child_kind(list);
+	struct map *mp = w->children[kind];
 	struct wnode **fresh;
 	size_t n;
 
-	if (mp == NULL)
+	if (mp == NULL || (kind == ZKPATH_MARKER && w->opt->no_states))
 		return;
 	w->list_no++;
 	fresh = mem_array(n_names + 1, sizeof(*fresh));
@@ -162,24 +156,13 @@ static void sync_marked(struct zk_watch *w, const char *const *names, size_t n_n
 	struct map *old = w->marked;
 	struct map_iter it = map_iter(old);
 	const char *name;
-	struct wnode *nd;
 
 	w->marked = map_new();
-	for (size_t i = 0; i < n_names; i++) {
+	for (size_t i = 0; i < n_names; i++)
 		map_set(w->marked, names[i], &is_pending);
-		nd = map_find(w->topics, names[i]);
-		if (nd != NULL)
-			nd->is_marked = true;
-	}
-	while (map_next(&it, &name, NULL)) {
-		if (map_find(w->marked, name) != NULL)
-			continue;
-		nd = map_find(w->topics, name);
-		if (nd != NULL) {
-			nd->is_marked = false;
-			zk_tree_look_again(w, &nd->path);
-		}
-	}
+	while (map_next(&it, &name, NULL))
+		if (map_find(w->marked, name) == NULL)
+			look_again_at(w, ZKPATH_TOPIC, name);
 	map_free(&old, NULL);
 }
 

@@ -37,43 +37,36 @@ static enum log_level log_line_level(const char *line, const char **text)
 	return LOG_INFO;
 }
 
-/* "Socket 127.0.0.1:2181 zk retcode=-4, errno=111(Connection refused): ..."; some
- * releases put the address in brackets. */
+/* Some releases put the address in brackets. */
+static bool copy_address(char addr[RESOLVE_TEXT_MAX], const char *at, size_t n)
+{
+	if (n > 2 && at[0] == '[' && at[n - 1] == ']')
+		return str_copyn(addr, RESOLVE_TEXT_MAX, at + 1, n - 2);
+	return str_copyn(addr, RESOLVE_TEXT_MAX, at, n);
+}
+
+/* "Socket 127.0.0.1:2181 zk retcode=-4, errno=111(Connection refused): ..." */
 static bool log_line_failure(const char *text, char addr[RESOLVE_TEXT_MAX], int *errnum)
 {
 	const char *begin = strstr(text, "Socket "), *end = strstr(text, " zk retcode="), *at;
-	size_t n;
 
 	if (begin == NULL || end == NULL || end < begin + 7)
 		return false;
 	begin += 7;
-	n = (size_t)(end - begin);
-	if (n > 2 && begin[0] == '[' && begin[n - 1] == ']') {
-		begin++;
-		n -= 2;
-	}
-	if (!str_copyn(addr, RESOLVE_TEXT_MAX, begin, n))
-		return false;
 	at = strstr(end, "errno=");
 	*errnum = at != NULL ? (int)strtol(at + 6, NULL, 10) : 0;
-	return true;
+	return copy_address(addr, begin, (size_t)(end - begin));
 }
 
 /* The address that follows `words`, as in "initiated connection to server 127.0.0.1:2181". */
 static bool log_line_server(const char *text, const char *words, char addr[RESOLVE_TEXT_MAX])
 {
 	const char *at = strstr(text, words);
-	size_t n;
 
 	if (at == NULL)
 		return false;
 	at += strlen(words);
-	n = strcspn(at, ", \r\n");
-	if (n > 2 && at[0] == '[' && at[n - 1] == ']') {
-		at++;
-		n -= 2;
-	}
-	return str_copyn(addr, RESOLVE_TEXT_MAX, at, n);
+	return copy_address(addr, at, strcspn(at, ", \r\n"));
 }
 
 static void set_failure(struct zk *zk, int errnum)
@@ -109,57 +102,56 @@ static bool is_refusal(int errnum)
 	return errnum == ECONNREFUSED || errnum == EHOSTUNREACH || errnum == ENETUNREACH;
 }
 
-/* Told only if it goes on. Another failure says more. */
-static void on_taken(struct zk *zk, const char *addr)
+/* Told only if it goes on. Another failure says more. Under the lock. */
+static void on_taken(struct zk *zk, const struct resolve_addr *ad)
 {
-	const struct resolve_addr *ad;
-
-	pthread_mutex_lock(&zk->lock);
-	ad = resolve_find(&zk->addrs, addr);
-	if (ad != NULL && zk->h != NULL && !zk->is_lost && !zk->awaits_watcher && zk->conn.state == CONN_CONNECTING) {
-		zk->is_taken = true;
-		zk->tried = 1 + ad->server;
-		if (zk->conn.error[0] == '\0') {
-			zk_set_server(zk, zk->tried);
-			zk_set_silence(zk);
-			zk_tell_later(zk);
-		}
+	zk->is_taken = true;
+	zk->tried = 1 + ad->server;
+	if (zk->conn.error[0] == '\0') {
+		zk_set_server(zk, zk->tried);
+		zk_set_silence(zk);
+		zk_tell_later(zk);
 	}
-	pthread_mutex_unlock(&zk->lock);
 }
 
-/* The library may report a failure before the session watcher has checked the answer. */
-static void on_answered(struct zk *zk, const char *addr)
+/* Under the lock. */
+static void on_failure(struct zk *zk, const struct resolve_addr *ad, int errnum)
 {
-	pthread_mutex_lock(&zk->lock);
-	if (zk->is_taken && resolve_find(&zk->addrs, addr) != NULL)
-		zk->awaits_watcher = true;
-	pthread_mutex_unlock(&zk->lock);
+	zk->tried = 1 + ad->server;
+	if (zk->stranger != zk->tried || !is_end_of_connection(errnum)) {
+		zk->stranger = 0;
+		set_failure(zk, errnum);
+	}
+	zk->is_taken = false;
+	if (zk->conn.state == CONN_CONNECTING) {
+		zk_set_server(zk, zk->tried);
+		zk->conn.tries++;
+		zk->failures++;
+		zk->refusals += is_refusal(errnum);
+		pthread_cond_signal(&zk->changed);
+		zk_tell_failure(zk);
+	}
 }
 
-static void on_failure(struct zk *zk, const char *addr, int errnum)
-{
-	const struct resolve_addr *ad;
+enum log_news { NEWS_FAILURE, NEWS_TAKEN, NEWS_ANSWERED };
 
-	pthread_mutex_lock(&zk->lock);
-	ad = resolve_find(&zk->addrs, addr);
-	if (ad != NULL && zk->h != NULL && !zk->is_lost && !zk->awaits_watcher) {
-		zk->tried = 1 + ad->server;
-		if (zk->stranger != zk->tried || !is_end_of_connection(errnum)) {
-			zk->stranger = 0;
-			set_failure(zk, errnum);
-		}
-		zk->is_taken = false;
-		if (zk->conn.state == CONN_CONNECTING) {
-			zk_set_server(zk, zk->tried);
-			zk->conn.tries++;
-			zk->failures++;
-			zk->refusals += is_refusal(errnum);
-			pthread_cond_signal(&zk->changed);
-			zk_tell_failure(zk);
-		}
+static void pass_on(enum log_news news, const char *addr, int errnum)
+{
+	pthread_mutex_lock(&registry_lock);
+	for (struct zk *zk = registry; zk != NULL; zk = zk->next_registered) {
+		pthread_mutex_lock(&zk->lock);
+		const struct resolve_addr *ad = resolve_find(&zk->addrs, addr);
+		bool is_current = ad != NULL && zk->h != NULL && !zk->is_lost && !zk->awaits_watcher;
+
+		if (news == NEWS_FAILURE && is_current)
+			on_failure(zk, ad, errnum);
+		else if (news == NEWS_TAKEN && is_current && zk->conn.state == CONN_CONNECTING)
+			on_taken(zk, ad);
+		else if (news == NEWS_ANSWERED && ad != NULL && zk->is_taken)
+			zk->awaits_watcher = true; /* the library may report a failure before the session watcher has checked the answer */
+		pthread_mutex_unlock(&zk->lock);
 	}
-	pthread_mutex_unlock(&zk->lock);
+	pthread_mutex_unlock(&registry_lock);
 }
 
 void zk_on_log(const char *line)
@@ -170,15 +162,17 @@ void zk_on_log(const char *line)
 	int errnum = 0;
 
 	log_put(level, "zookeeper", "%s", text);
-	pthread_mutex_lock(&registry_lock);
-	for (struct zk *zk = registry; zk != NULL; zk = zk->next_registered)
-		if (log_line_failure(text, addr, &errnum))
-			on_failure(zk, addr, errnum);
-		else if (log_line_server(text, "initiated connection to server ", addr))
-			on_taken(zk, addr);
-		else if (log_line_server(text, "session establishment complete on server ", addr))
-			on_answered(zk, addr);
-	pthread_mutex_unlock(&registry_lock);
+	if (log_line_failure(text, addr, &errnum))
+		pass_on(NEWS_FAILURE, addr, errnum);
+	else if (log_line_server(text, "initiated connection to server ", addr))
+		pass_on(NEWS_TAKEN, addr, 0);
+	else if (log_line_server(text, "session establishment complete on server ", addr))
+		pass_on(NEWS_ANSWERED, addr, 0);
+}
+
+void zk_on_other_log(const char *line)
+{
+	log_put(LOG_DEBUG, "zookeeper", "%s", line);
 }
 
 void zk_register(struct zk *zk)

@@ -124,8 +124,9 @@ static void on_children(int rc, const struct String_vector *names, const void *d
 	pthread_mutex_unlock(&h->turn);
 }
 
-bool zk_near_begin(struct zk_handle *h, size_t len, zk_near_fn *done)
+bool zk_near_begin(struct zk_handle *h, zk_near_fn *done)
 {
+	size_t len = strlen(h->zk->opt.connect.chroot);
 	char path[ZKCONNECT_CHROOT_MAX];
 
 	zk_near_free(&h->near);

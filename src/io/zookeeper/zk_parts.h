@@ -17,10 +17,10 @@
 #include "io/zookeeper/zk.h"
 #include "zk_watch.h"
 
+struct zk_change;
 struct zk_near;
 struct zk_read;
 struct zk_refused;
-struct zk_write;
 
 enum { ZK_MAGIC = 0x7a6b3031, HANDLE_MAGIC = 0x7a6b6831, TELL_FAILURE_EVERY_MS = 500 /* of attempts to connect */ };
 
@@ -45,7 +45,6 @@ struct zk_handle {
 	struct zk *zk;
 	uint32_t epoch;
 	bool with_readonly;
-	char *hosts;            /* as given to the library */
 
 	zhandle_t *owners_zh;   /* owner */
 	bool is_up;             /* under zk->lock */
@@ -66,17 +65,16 @@ struct zk_handle {
 	bool is_dead;
 	struct zk_watch *watch; /* NULL until the root is there */
 	struct zk_read *reads, *free_reads;
-	size_t n_reads;
 	struct zk_refused *refused;
 	size_t n_refused, cap_refused;
 	unsigned want_seen;
 
 	/* under the turn: the chroot */
 	enum root_state root;
-	size_t root_len;        /* bytes of the prefix being looked at, or told missing */
+	size_t root_len;        /* bytes of the prefix that `root` is about */
+	size_t prefix_len;      /* bytes of the prefix being looked at */
 	bool is_root_reading, is_root_dirty;
 	enum root_state searched_state; /* to be told when the search for Kafka elsewhere is over */
-	size_t searched_len;
 	struct zk_near *near;   /* the last search for Kafka elsewhere; NULL: none */
 };
 
@@ -94,7 +92,7 @@ struct zk {
 	struct zk_handle *h;    /* the one in use */
 	bool is_lost;           /* h is to be replaced */
 	bool is_all_read;       /* of a batch command: no session is needed any more, unless something may be changed */
-	struct zk_write *write; /* NULL: nothing can be changed. What is in it is under the lock, itself not. With it a batch command has one session */
+	struct zk_change *changes; /* without an outcome, oldest first. With opt.may_write a batch command has one session */
 	struct conn_info conn;
 	uint32_t epoch;
 	mono_ms told_at;        /* last EV_CONN */
@@ -112,7 +110,6 @@ struct zk {
 
 	struct {                /* for a server with a quorum, while the session is with one that has none */
 		zhandle_t *zh;  /* owner; NULL: no search goes on */
-		char *hosts;    /* owner */
 		bool is_found;  /* under the lock */
 		mono_ms due;    /* the same: when the next search begins, or this one ends */
 	} search;
@@ -133,7 +130,7 @@ struct zk {
 
 /* Takes `ev`. Thread: any. */
 void zk_emit(struct zk *zk, struct event *ev);
-/* The following six: under zk->lock. */
+/* The following: under zk->lock. */
 /* Tells the state of the connection as it is now. */
 void zk_tell_conn(struct zk *zk);
 /* The same for failures, of which there may be many: at most two a second. */
@@ -154,9 +151,13 @@ void zk_register(struct zk *zk);
 void zk_unregister(struct zk *zk);
 /* Thread: any of the library's, or who calls it. */
 void zk_on_log(const char *line);
+/* For other connections than the session's: their failures are no news of the session. */
+void zk_on_other_log(const char *line);
 
 /* ---- zk_session.c ---- */
 
+/* Starts a handle of the library, which copies `hosts`. NULL: errno says why. */
+zhandle_t *zk_client_open(const struct zk *zk, const char *hosts, watcher_fn watcher, void *ctx, int flags, log_callback_fn log);
 /* The watcher of the session and of every path. Thread: zk completion. */
 void zk_on_event(zhandle_t *zh, int type, int state, const char *path, void *ctx);
 /* Asks for something small. Thread: owner. */
@@ -181,16 +182,16 @@ void zk_say_who(struct zk_handle *h, zhandle_t *zh);
 bool zk_round_failed(struct zk *zk, bool is_refused);
 /* Says that there will be no try for so long, unless that is soon. */
 void zk_tell_pause(struct zk *zk, dur_ms d);
-/* The search is due: it begins, or ends. Takes `hosts`. When a server was found the handle is lost. */
-void zk_search_turn(struct zk_handle *h, char *hosts);
+/* The search is due: it begins, or ends. When a server was found the handle is lost. */
+void zk_search_turn(struct zk_handle *h, const char *hosts);
 void zk_search_end(struct zk *zk);
 
 /* ---- zk_near.c, under the turn ---- */
 
 /* `text` says where a Kafka cluster is ("There is one at /kafka."); NULL when none was found. */
 typedef void zk_near_fn(struct zk_handle *h, const char *text);
-/* Searches around the first `len` bytes of the chroot, and calls `done` once when that is over. False: it can't, and won't call. */
-bool zk_near_begin(struct zk_handle *h, size_t len, zk_near_fn *done);
+/* Searches around the chroot, and calls `done` once when that is over. False: it can't, and won't call. */
+bool zk_near_begin(struct zk_handle *h, zk_near_fn *done);
 void zk_near_free(struct zk_near **pp);
 
 /* ---- zk_reads.c, under the turn ---- */
@@ -212,11 +213,9 @@ void zk_lanes_close(struct zk_handle *h);
 
 /* ---- zk_write.c ---- */
 
-struct zk_write *zk_write_new(void);
-void zk_write_free(struct zk_write **pp);
-/* Something is to be begun. Under zk->lock. */
-bool zk_write_has_some(const struct zk *zk);
-/* Begins it. Thread: owner, with the session up. */
+/* The oldest change that is still to be begun, or NULL. Under zk->lock. */
+struct zk_change *zk_write_next(const struct zk *zk);
+/* Begins them all. Thread: owner, with the session up. */
 void zk_write_begin(struct zk_handle *h);
 /* Tells what has no outcome yet. Thread: owner, when the handle's threads are joined and zk->h is NULL. */
 void zk_write_settle(struct zk *zk);

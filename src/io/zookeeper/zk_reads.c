@@ -158,11 +158,6 @@ static void on_exists(int rc, const struct Stat *st, const void *data)
 
 /* ---- what zk_watch asks for ---- */
 
-static void refuse(struct zk_handle *h, struct wpath *token, enum wread how, int rc)
-{
-	*array_push(h->refused, h->n_refused, h->cap_refused) = (struct zk_refused){ token, how, rc };
-}
-
 static int call_read(struct zk_handle *h, enum wread how, const char *path, struct zk_read *rd)
 {
 	watcher_fn watcher = h->zk->opt.once ? NULL : zk_on_event;
@@ -205,7 +200,7 @@ static bool op_read(void *ctx, enum wread how, const char *path, struct wpath *t
 	read_done(rd);
 	zk_out_minus_one(h);
 	if (rc == ZBADARGUMENTS) {
-		refuse(h, token, how, rc);
+		*array_push(h->refused, h->n_refused, h->cap_refused) = (struct zk_refused){ token, how, rc };
 		return true;
 	}
 	zk_handle_lost(h, ZOO_CONNECTING_STATE);
@@ -241,19 +236,15 @@ static const struct zk_watch_ops watch_ops = { op_read, op_emit, op_mono, op_wal
 void zk_reads_begin(struct zk_handle *h)
 {
 	struct zk *zk = h->zk;
+	size_t n_reads = zk->opt.window * (zk->opt.once ? 1 + ZK_LANES_MORE : 1);
 
-	h->n_reads = zk->opt.window * (zk->opt.once ? 1 + ZK_LANES_MORE : 1);
-	h->reads = mem_array(h->n_reads, sizeof(*h->reads));
-	for (size_t i = 0; i < h->n_reads; i++) {
+	h->reads = mem_array(n_reads, sizeof(*h->reads));
+	for (size_t i = 0; i < n_reads; i++) {
 		h->reads[i].h = h;
 		h->reads[i].next = h->free_reads;
 		h->free_reads = &h->reads[i];
 	}
-	h->watch = zk_watch_new(&watch_ops, h, h->epoch, zk->opt.window, zk->opt.once, zk->opt.keep_raw);
-	if (zk->opt.only_brokers)
-		zk_watch_only_brokers(h->watch);
-	if (zk->opt.no_states)
-		zk_watch_no_states(h->watch);
+	h->watch = zk_watch_new(&watch_ops, h, h->epoch, &zk->opt);
 	zk_reads_take_want(h);
 	zk_watch_start(h->watch);
 	zk_reads_leave(h);

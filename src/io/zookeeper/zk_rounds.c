@@ -10,7 +10,6 @@
 #include "zk_parts.h"
 
 #include "base/log.h"
-#include "base/mem.h"
 #include "base/str.h"
 #include "io/clock.h"
 
@@ -72,37 +71,27 @@ static void on_event(zhandle_t *zh, int type, int state, const char *path, void 
 	pthread_mutex_unlock(&zk->lock);
 }
 
-static void on_log(const char *line)
-{
-	log_put(LOG_DEBUG, "zookeeper", "%s", line);
-}
-
 void zk_search_end(struct zk *zk)
 {
 	if (zk->search.zh != NULL)
 		zookeeper_close(zk->search.zh);
 	zk->search.zh = NULL;
-	mem_free(&zk->search.hosts);
 	zk->search.due.ms = clock_mono().ms + SEARCH_EVERY_MS;
 }
 
-void zk_search_turn(struct zk_handle *h, char *hosts)
+void zk_search_turn(struct zk_handle *h, const char *hosts)
 {
 	struct zk *zk = h->zk;
 	bool is_found;
 
 	if (zk->search.zh == NULL) {
-		zk->search.hosts = hosts;
 		zk->search.is_found = false;
 		zk->search.due.ms = clock_mono().ms + SEARCH_FOR_MS;
-		zk->search.zh = zookeeper_init2(hosts, on_event, (int)zk->opt.session_timeout, NULL, zk, ZOO_NO_LOG_CLIENTENV, on_log);
-		if (zk->search.zh != NULL)
-			zoo_set_servers_resolution_delay(zk->search.zh, -1);
-		else
+		zk->search.zh = zk_client_open(zk, hosts, on_event, zk, 0, zk_on_other_log);
+		if (zk->search.zh == NULL)
 			zk_search_end(zk);
 		return;
 	}
-	mem_free(&hosts);
 	pthread_mutex_lock(&zk->lock);
 	is_found = zk->search.is_found;
 	pthread_mutex_unlock(&zk->lock);

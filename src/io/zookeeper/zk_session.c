@@ -19,6 +19,15 @@ enum {
 	SESSION_TIMEOUT_MOST_MS = 24 * 3600 * 1000 /* no server gives one longer, whatever it was asked for */
 };
 
+zhandle_t *zk_client_open(const struct zk *zk, const char *hosts, watcher_fn watcher, void *ctx, int flags, log_callback_fn log)
+{
+	zhandle_t *zh = zookeeper_init2(hosts, watcher, (int)zk->opt.session_timeout, NULL, ctx, flags | ZOO_NO_LOG_CLIENTENV, log);
+
+	if (zh != NULL)
+		zoo_set_servers_resolution_delay(zh, -1);
+	return zh;
+}
+
 /* ---- losing a session ---- */
 
 /* Dropped, or gone for longer than the server keeps a session. */
@@ -138,38 +147,26 @@ enum znode_rc zk_rc_of(const struct zk_handle *h, int rc, char *text, size_t siz
 
 /* ---- the root ---- */
 
-static void root_tell(struct zk_handle *h, enum root_state state, size_t len, const char *why)
+static void root_tell(struct zk_handle *h, enum root_state state, const char *why)
 {
 	const char *chroot = h->zk->opt.connect.chroot;
 	struct event *ev;
 
-	if (h->root == state && (state == ROOT_PRESENT || h->root_len == len))
+	if (h->root == state && (state == ROOT_PRESENT || h->root_len == h->prefix_len))
 		return;
 	h->root = state;
-	h->root_len = len;
+	h->root_len = h->prefix_len;
 	ev = event_new(EV_ROOT, h->epoch, clock_mono(), clock_wall());
 	ev->know = state == ROOT_PRESENT ? KNOW_PRESENT : state == ROOT_ABSENT ? KNOW_ABSENT : KNOW_UNREADABLE;
 	if (state == ROOT_ABSENT)
-		ev->name = mem_strndup(chroot, len);
-	if (why != NULL)
-		ev->why = mem_strdup(why);
+		ev->name = mem_strndup(chroot, h->prefix_len);
+	ev->why = mem_strdup_or_null(why);
 	zk_emit(h->zk, ev);
 	if (state == ROOT_PRESENT && h->watch == NULL)
 		zk_reads_begin(h);
 }
 
-/* The end of the next component after `at`. */
-static size_t next_prefix(const char *chroot, size_t at)
-{
-	return at + 1 + strcspn(chroot + at + 1, "/");
-}
-
-struct root_read {
-	struct zk_handle *h;
-	size_t len;
-};
-
-static void root_look(struct zk_handle *h, size_t len);
+static void root_look(struct zk_handle *h, size_t known);
 
 /* From 3.8 on a server shows the existence of a node only to those who may read it. What is below has its own rights, so Kafka's
  * clients don't mind, and neither do we: the reads themselves show what we may. */
@@ -183,44 +180,42 @@ static void root_searched(struct zk_handle *h, const char *text)
 {
 	h->is_root_reading = false;
 	if (h->is_root_dirty)
-		root_look(h, next_prefix(h->zk->opt.connect.chroot, 0));
+		root_look(h, 0);
 	else
-		root_tell(h, h->searched_state, h->searched_len, text);
+		root_tell(h, h->searched_state, text);
 }
 
 /* There is no Kafka here: is it near? */
-static void root_search(struct zk_handle *h, enum root_state state, size_t len)
+static void root_search(struct zk_handle *h, enum root_state state)
 {
 	h->searched_state = state;
-	h->searched_len = len;
 	h->is_root_reading = true;
-	if (!zk_near_begin(h, strlen(h->zk->opt.connect.chroot), root_searched))
+	if (!zk_near_begin(h, root_searched))
 		root_searched(h, NULL);
 }
 
 static void on_brokers(int rc, const struct Stat *st, const void *data)
 {
 	struct zk_handle *h = (struct zk_handle *)(uintptr_t)data;
-	size_t len = strlen(h->zk->opt.connect.chroot);
 
 	pthread_mutex_lock(&h->turn);
 	if (zk_answer_begins(h, rc)) {
 		h->is_root_reading = false;
 		if (rc == ZNONODE)
-			root_search(h, ROOT_PRESENT, len);
+			root_search(h, ROOT_PRESENT);
 		else
-			root_tell(h, ROOT_PRESENT, len, NULL);
+			root_tell(h, ROOT_PRESENT, NULL);
 	}
 	pthread_mutex_unlock(&h->turn);
 }
 
 /* The chroot is there. Is Kafka? */
-static void root_found(struct zk_handle *h, size_t len)
+static void root_found(struct zk_handle *h)
 {
 	char path[ZKCONNECT_CHROOT_MAX + sizeof("/brokers")];
 
 	if (h->watch != NULL) { /* all of it is being read already */
-		root_tell(h, ROOT_PRESENT, len, NULL);
+		root_tell(h, ROOT_PRESENT, NULL);
 		return;
 	}
 	str_printf(path, sizeof(path), "%s/brokers", h->zk->opt.connect.chroot);
@@ -233,9 +228,8 @@ static void root_found(struct zk_handle *h, size_t len)
 	zk_handle_lost(h, ZOO_CONNECTING_STATE);
 }
 
-static void root_answered(struct zk_handle *h, int rc, size_t len)
+static void root_answered(struct zk_handle *h, int rc)
 {
-	const char *chroot = h->zk->opt.connect.chroot;
 	const char *why;
 	char text[120];
 
@@ -243,34 +237,32 @@ static void root_answered(struct zk_handle *h, int rc, size_t len)
 		return;
 	h->is_root_reading = false;
 	if (h->is_root_dirty)
-		root_look(h, next_prefix(chroot, 0));
-	else if (is_there(rc) && chroot[len] == '\0')
-		root_found(h, len);
+		root_look(h, 0);
+	else if (is_there(rc) && h->zk->opt.connect.chroot[h->prefix_len] == '\0')
+		root_found(h);
 	else if (is_there(rc))
-		root_look(h, next_prefix(chroot, len));
+		root_look(h, h->prefix_len);
 	else if (zk_rc_of(h, rc, text, sizeof(text), &why) == ZNODE_ABSENT)
-		root_search(h, ROOT_ABSENT, len);
+		root_search(h, ROOT_ABSENT);
 	else
-		root_tell(h, ROOT_UNREADABLE, len, why);
+		root_tell(h, ROOT_UNREADABLE, why);
 }
 
 static void on_root(int rc, const struct Stat *st, const void *data)
 {
-	struct root_read *rr = (struct root_read *)(uintptr_t)data;
-	struct zk_handle *h = rr->h;
+	struct zk_handle *h = (struct zk_handle *)(uintptr_t)data;
 
 	pthread_mutex_lock(&h->turn);
-	root_answered(h, rc, rr->len);
+	root_answered(h, rc);
 	pthread_mutex_unlock(&h->turn);
-	mem_free(&rr);
 }
 
-/* Looks at the first `len` bytes of the chroot, with a watch that fires when
- * the node comes or goes; from there on to the next. */
-static void root_look(struct zk_handle *h, size_t len)
+/* Looks at the node after the first `known` bytes of the chroot, with a watch that fires when
+ * the node comes or goes; from there on to the next. One node is looked at at a time. */
+static void root_look(struct zk_handle *h, size_t known)
 {
+	const char *chroot = h->zk->opt.connect.chroot;
 	char prefix[ZKCONNECT_CHROOT_MAX];
-	struct root_read *rr;
 	const char *why;
 	char text[120];
 	int rc;
@@ -280,33 +272,21 @@ static void root_look(struct zk_handle *h, size_t len)
 		return;
 	}
 	h->is_root_dirty = false;
-	if (!str_copyn(prefix, sizeof(prefix), h->zk->opt.connect.chroot, len))
+	h->prefix_len = known + 1 + strcspn(chroot + known + 1, "/");
+	if (!str_copyn(prefix, sizeof(prefix), chroot, h->prefix_len))
 		return;
-	rr = mem_alloc(sizeof(*rr));
-	*rr = (struct root_read){ h, len };
 	atomic_fetch_add(&h->out, 1);
-	rc = zoo_awexists(h->zh, prefix, h->zk->opt.once ? NULL : zk_on_event, h, on_root, rr);
+	rc = zoo_awexists(h->zh, prefix, h->zk->opt.once ? NULL : zk_on_event, h, on_root, h);
 	h->is_root_reading = rc == ZOK;
 	if (rc == ZOK)
 		return;
-	mem_free(&rr);
 	zk_out_minus_one(h);
 	if (rc != ZBADARGUMENTS) {
 		zk_handle_lost(h, ZOO_CONNECTING_STATE);
 		return;
 	}
 	zk_rc_of(h, rc, text, sizeof(text), &why);
-	root_tell(h, ROOT_UNREADABLE, len, why);
-}
-
-static void root_begin(struct zk_handle *h)
-{
-	const char *chroot = h->zk->opt.connect.chroot;
-
-	if (chroot[0] == '\0')
-		root_found(h, 0);
-	else
-		root_look(h, next_prefix(chroot, 0));
+	root_tell(h, ROOT_UNREADABLE, why);
 }
 
 /* ---- firings and session events ---- */
@@ -318,7 +298,7 @@ static void handle_fired(struct zk_handle *h, const char *path)
 	size_t len = strlen(path), root = strlen(chroot);
 
 	if (len <= root && strncmp(chroot, path, len) == 0 && (chroot[len] == '/' || chroot[len] == '\0')) {
-		root_look(h, next_prefix(chroot, 0));
+		root_look(h, 0);
 	} else if (h->watch != NULL && strncmp(path, chroot, root) == 0 && path[root] == '/') {
 		zk_reads_take_want(h);
 		zk_watch_fired(h->watch, path + root);
@@ -410,7 +390,10 @@ static void handle_up(struct zk_handle *h, zhandle_t *zh, int state)
 	zk_tell_conn(zk);
 	pthread_cond_signal(&zk->changed);
 	pthread_mutex_unlock(&zk->lock);
-	root_begin(h);
+	if (zk->opt.connect.chroot[0] == '\0')
+		root_found(h);
+	else
+		root_look(h, 0);
 }
 
 static void take_event(struct zk_handle *h, zhandle_t *zh, int type, int state, const char *path)

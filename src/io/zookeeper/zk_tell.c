@@ -24,8 +24,7 @@ void zk_tell_conn(struct zk *zk)
 	mono_ms now = clock_mono();
 
 	if (zk->h != NULL)
-		zk->conn.last_answer.ms = atomic_load(&zk->h->answer_at) > zk->conn.last_answer.ms ?
-			atomic_load(&zk->h->answer_at) : zk->conn.last_answer.ms;
+		zk->conn.last_answer = mono_latest(zk->conn.last_answer, (mono_ms){ atomic_load(&zk->h->answer_at) });
 	zk->told_at = now;
 	zk->is_untold = false;
 	zk_emit(zk, event_conn(zk->epoch, now, clock_wall(), &zk->conn));

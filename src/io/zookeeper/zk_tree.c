@@ -10,8 +10,6 @@
  */
 #include "zk_tree.h"
 
-#include <string.h>
-
 #include "base/array.h"
 #include "base/map.h"
 #include "base/mem.h"
@@ -20,51 +18,28 @@ enum { SLOTS_SLACK = 64 };
 
 /* ---- queues ---- */
 
-void zk_tree_queue_remove(struct zk_watch *w, struct wpath *p)
+void zk_tree_queue_remove(struct wpath *p)
 {
-	struct wqueue *q;
-
 	if (p->queue == Q_NONE)
 		return;
-	q = &w->queues[p->queue];
-	if (p->prev != NULL)
-		p->prev->next = p->next;
-	else
-		q->head = p->next;
-	if (p->next != NULL)
-		p->next->prev = p->prev;
-	else
-		q->tail = p->prev;
-	p->prev = p->next = NULL;
+	p->prev->next = p->next;
+	p->next->prev = p->prev;
 	p->queue = Q_NONE;
 }
 
-static void queue_append(struct zk_watch *w, struct wpath *p, enum queue which)
+static void queue_insert(struct wpath *p, enum queue which, struct wpath *after)
 {
-	struct wqueue *q = &w->queues[which];
-
-	p->prev = q->tail;
-	p->next = NULL;
-	if (q->tail != NULL)
-		q->tail->next = p;
-	else
-		q->head = p;
-	q->tail = p;
+	p->prev = after;
+	p->next = after->next;
+	p->prev->next = p->next->prev = p;
 	p->queue = (uint8_t)which;
 }
 
-static void queue_prepend(struct zk_watch *w, struct wpath *p, enum queue which)
+bool zk_tree_is_wanted(const struct zk_watch *w, const struct wpath *p)
 {
-	struct wqueue *q = &w->queues[which];
+	bool is_of_topic = p->kind == ZKPATH_TOPIC || p->kind == ZKPATH_STATE || p->kind == ZKPATH_TOPIC_CONFIG;
 
-	p->next = q->head;
-	p->prev = NULL;
-	if (q->head != NULL)
-		q->head->prev = p;
-	else
-		q->tail = p;
-	q->head = p;
-	p->queue = (uint8_t)which;
+	return is_of_topic && w->n_want > 0 && map_find(w->want_set, p->of->name) != NULL;
 }
 
 static enum queue queue_for(const struct wpath *p)
@@ -72,8 +47,6 @@ static enum queue queue_for(const struct wpath *p)
 	switch ((enum zkpath_kind)p->kind) {
 	case ZKPATH_TOPIC:
 	case ZKPATH_STATE:
-		if (p->of->is_wanted)
-			return Q_WANTED;
 		if (p->flags & P_READ)
 			return Q_AGAIN;
 		if (p->of->is_early)
@@ -81,8 +54,6 @@ static enum queue queue_for(const struct wpath *p)
 		return p->kind == ZKPATH_TOPIC ? Q_TOPICS : Q_STATES;
 	case ZKPATH_TOPIC_CONFIG:
 	case ZKPATH_BROKER_CONFIG:
-		if (p->of->is_wanted)
-			return Q_WANTED;
 		return p->flags & P_READ ? Q_AGAIN : Q_CONFIGS;
 	case ZKPATH_MARKER:
 		return p->flags & P_READ ? Q_AGAIN : Q_EARLY;
@@ -93,17 +64,20 @@ static enum queue queue_for(const struct wpath *p)
 
 void zk_tree_look_again(struct zk_watch *w, struct wpath *p)
 {
-	if (p->flags & P_READING)
+	if (p->flags & P_READING) {
 		p->flags |= P_DIRTY;
-	else if (p->queue == Q_NONE)
-		queue_append(w, p, queue_for(p));
+	} else if (p->queue == Q_NONE) {
+		enum queue which = zk_tree_is_wanted(w, p) ? Q_WANTED : queue_for(p);
+
+		queue_insert(p, which, w->queues[which].prev);
+	}
 }
 
 struct wpath *zk_tree_next_waiting(struct zk_watch *w)
 {
 	for (int q = 0; q < N_QUEUES; q++)
-		if (w->queues[q].head != NULL)
-			return w->queues[q].head;
+		if (w->queues[q].next != &w->queues[q])
+			return w->queues[q].next;
 	return NULL;
 }
 
@@ -122,7 +96,7 @@ void zk_tree_set_counted(struct wpath *p, uint16_t flag, size_t *count, bool on)
 
 void zk_tree_set_armed(struct zk_watch *w, struct wpath *p, bool on)
 {
-	zk_tree_set_counted(p, P_ARMED, &w->n_armed, on && !w->once);
+	zk_tree_set_counted(p, P_ARMED, &w->n_armed, on && !w->opt->once);
 }
 
 void zk_tree_set_failed(struct zk_watch *w, struct wpath *p, bool on)
@@ -139,7 +113,7 @@ void zk_tree_path_enter(struct zk_watch *w, struct wpath *p)
 /* Out of the tree. If it is being read, the answer will be ignored. */
 static void path_drop(struct zk_watch *w, struct wpath *p)
 {
-	zk_tree_queue_remove(w, p);
+	zk_tree_queue_remove(p);
 	zk_tree_set_armed(w, p, false);
 	zk_tree_set_failed(w, p, false);
 	zk_tree_set_counted(p, P_READ, &w->n_read, false);
@@ -151,11 +125,7 @@ static void path_drop(struct zk_watch *w, struct wpath *p)
 
 static void path_init(struct wpath *p, struct wnode *of, enum zkpath_kind kind, int32_t id)
 {
-	memset(p, 0, sizeof(*p));
-	p->of = of;
-	p->id = id;
-	p->kind = (uint8_t)kind;
-	p->queue = Q_NONE;
+	*p = (struct wpath){ .of = of, .id = id, .kind = (uint8_t)kind, .queue = Q_NONE };
 }
 
 struct wnode *zk_tree_node_new(struct zk_watch *w, enum zkpath_kind kind, const char *name, int32_t id)
@@ -163,8 +133,7 @@ struct wnode *zk_tree_node_new(struct zk_watch *w, enum zkpath_kind kind, const 
 	struct wnode *nd = mem_zalloc(sizeof(*nd));
 
 	path_init(&nd->path, nd, kind, id);
-	if (name != NULL)
-		nd->name = mem_strdup(name);
+	nd->name = mem_strdup_or_null(name);
 	nd->next = w->nodes;
 	if (w->nodes != NULL)
 		w->nodes->prev = nd;
@@ -287,7 +256,7 @@ void zk_tree_sync_partitions(struct zk_watch *w, struct wnode *nd, const struct 
 {
 	size_t missing, slots;
 
-	if (w->no_states)
+	if (w->opt->no_states)
 		return;
 	missing = mark_seen(nd, tp);
 	slots = settle_slots(w, nd) + missing;
@@ -301,14 +270,6 @@ void zk_tree_sync_partitions(struct zk_watch *w, struct wnode *nd, const struct 
 	add_partitions(w, nd, tp, missing);
 }
 
-void zk_tree_marker_again(struct zk_watch *w, const char *topic)
-{
-	struct wnode *nd = map_find(w->markers, topic);
-
-	if (nd != NULL)
-		zk_tree_look_again(w, &nd->path);
-}
-
 /* ---- what is on view ---- */
 
 /* If it waits: to the front of those on view. */
@@ -316,8 +277,8 @@ static void hurry(struct zk_watch *w, struct wpath *p)
 {
 	if (p->queue == Q_NONE)
 		return;
-	zk_tree_queue_remove(w, p);
-	queue_prepend(w, p, Q_WANTED);
+	zk_tree_queue_remove(p);
+	queue_insert(p, Q_WANTED, &w->queues[Q_WANTED]);
 }
 
 static void hurry_partitions(struct zk_watch *w, struct wnode *nd)
@@ -327,28 +288,14 @@ static void hurry_partitions(struct zk_watch *w, struct wnode *nd)
 			hurry(w, &ck->p[i - 1]);
 }
 
-static void want_set_flags(struct zk_watch *w, bool on)
-{
-	for (size_t i = 0; i < w->n_want; i++) {
-		struct wnode *tp = map_find(w->topics, w->want[i]);
-		struct wnode *cf = map_find(w->topic_configs, w->want[i]);
-
-		if (tp != NULL)
-			tp->is_wanted = on;
-		if (cf != NULL)
-			cf->is_wanted = on;
-	}
-}
-
 /* From the last to the first, each to the front; a topic before its states, its config last. */
 void zk_tree_want_apply(struct zk_watch *w)
 {
-	want_set_flags(w, true);
 	if (zk_tree_next_waiting(w) == NULL)
 		return;
 	for (size_t i = w->n_want; i > 0; i--) {
-		struct wnode *tp = map_find(w->topics, w->want[i - 1]);
-		struct wnode *cf = map_find(w->topic_configs, w->want[i - 1]);
+		struct wnode *tp = map_find(w->children[ZKPATH_TOPIC], w->want[i - 1]);
+		struct wnode *cf = map_find(w->children[ZKPATH_TOPIC_CONFIG], w->want[i - 1]);
 
 		if (cf != NULL)
 			hurry(w, &cf->path);
@@ -361,7 +308,6 @@ void zk_tree_want_apply(struct zk_watch *w)
 
 void zk_tree_want_clear(struct zk_watch *w)
 {
-	want_set_flags(w, false);
 	for (size_t i = 0; i < w->n_want; i++)
 		mem_free(&w->want[i]);
 	mem_free(&w->want);

@@ -11,7 +11,7 @@
 
 struct map;
 
-enum { ZK_ROOTS = 13, ZK_MARKERS_MAX = 5000 /* markers read and watched; of more only the names are known */ };
+enum { ZK_MARKERS_MAX = 5000 /* markers read and watched; of more only the names are known */ };
 
 /* In the order in which they are served. */
 enum queue {
@@ -64,11 +64,7 @@ struct wnode {
 	int64_t czxid;             /* of a topic, when last read */
 	uint32_t reading;          /* paths of this node being read */
 	uint32_t seen;             /* the last list that named it */
-	bool is_dropped, is_wanted, is_early, is_marked;
-};
-
-struct wqueue {
-	struct wpath *head, *tail;
+	bool is_dropped, is_early;
 };
 
 struct zk_watch {
@@ -76,16 +72,15 @@ struct zk_watch {
 	const struct zk_watch_ops *ops;
 	void *ctx;
 	uint32_t epoch;
+	const struct zk_options *opt;
 	unsigned window;
-	bool once, keep_raw;
-	bool only_brokers, no_states;
-	bool is_started, is_dead, is_loaded, had_topics;
+	bool is_dead, is_loaded, had_topics;
 
 	struct wnode *nodes; /* all of them, the dropped that are still read, too */
-	struct wnode *roots[ZK_ROOTS];
-	struct map *topics, *topic_configs, *brokers, *broker_configs, *markers;
+	struct wnode *roots[ZKPATH_KINDS];
+	struct map *children[ZKPATH_KINDS]; /* their nodes by name; NULL: no list has children of this kind */
 	struct map *marked;  /* topics whose deletion is pending */
-	struct wqueue queues[N_QUEUES];
+	struct wpath queues[N_QUEUES]; /* each is the anchor of a ring: `next` is the first path, `prev` the last */
 	uint32_t list_no;
 
 	char **want;
@@ -100,7 +95,7 @@ struct zk_watch {
 };
 
 /* Takes it out of its queue, if it is in one. */
-void zk_tree_queue_remove(struct zk_watch *w, struct wpath *p);
+void zk_tree_queue_remove(struct wpath *p);
 /* The path whose turn it is; NULL when none waits. */
 struct wpath *zk_tree_next_waiting(struct zk_watch *w);
 /* Has a path read (again): when its turn comes, or after the read under way. */
@@ -123,11 +118,15 @@ void zk_tree_drop_partitions(struct zk_watch *w, struct wnode *nd);
 /* Paths for the partitions of the assignment, and for no others. */
 void zk_tree_sync_partitions(struct zk_watch *w, struct wnode *nd, const struct zk_topic *tp);
 
-/* The topic of this name is gone: whether its marker has children, which keep it there, is looked at again. */
-void zk_tree_marker_again(struct zk_watch *w, const char *topic);
-
+/* A topic on view, or its partition or config. */
+bool zk_tree_is_wanted(const struct zk_watch *w, const struct wpath *p);
 /* Those on view that wait, to the front. */
 void zk_tree_want_apply(struct zk_watch *w);
 void zk_tree_want_clear(struct zk_watch *w);
+
+/* The kind of a list's children; ZKPATH_OTHER: they aren't read. */
+enum zkpath_kind zk_lists_child_kind(enum zkpath_kind list);
+/* A list was read: `names` are its children, none when it isn't there. */
+void zk_lists_sync(struct zk_watch *w, enum zkpath_kind list, const char *const *names, size_t n_names);
 
 #endif

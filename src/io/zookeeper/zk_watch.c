@@ -25,7 +25,6 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "zk_lists.h"
 #include "zk_tree.h"
 
 enum {
@@ -42,9 +41,6 @@ static const uint8_t root_kinds[] = {
 	ZKPATH_DELETE_TOPICS, ZKPATH_REASSIGN, ZKPATH_ELECTION, ZKPATH_CONFIG_TOPICS, ZKPATH_CONFIG_BROKERS,
 	ZKPATH_FEATURE, ZKPATH_MIGRATION, ZKPATH_CONFIG_CHANGES
 };
-
-enum { N_ROOTS = sizeof(root_kinds) / sizeof(root_kinds[0]) };
-_Static_assert((int)N_ROOTS == (int)ZK_ROOTS, "zk_watch.roots has a place for each");
 
 static char in_set; /* the value of each name of a want */
 
@@ -77,7 +73,7 @@ static struct event *fact(struct zk_watch *w, const struct wpath *p, const struc
 	else
 		ev = event_from_znode(path, an->rc, an->rc_text, an->data, an->len, an->stat, w->epoch, seen, wall);
 	assert(ev != NULL);
-	if (w->keep_raw)
+	if (w->opt->keep_raw)
 		event_keep_raw(ev, path, an->rc, an->data, an->len, an->children, an->n_children);
 	return ev;
 }
@@ -105,8 +101,8 @@ static void tell_absent(struct zk_watch *w, struct wpath *p)
 /* A watch of a get does not fire for children: whether a marker has any matters once its topic is gone. */
 static bool may_get_children(const struct zk_watch *w, const struct wpath *p, const struct watch_answer *an)
 {
-	return p->kind == ZKPATH_MARKER && !w->once &&
-		((an->stat != NULL && an->stat->n_children > 0) || map_find(w->topics, p->of->name) == NULL);
+	return p->kind == ZKPATH_MARKER && !w->opt->once &&
+		((an->stat != NULL && an->stat->n_children > 0) || map_find(w->children[ZKPATH_TOPIC], p->of->name) == NULL);
 }
 
 static void note_soon(struct zk_watch *w, struct wpath *p, const struct watch_answer *an)
@@ -119,15 +115,9 @@ static void note_soon(struct zk_watch *w, struct wpath *p, const struct watch_an
 	w->has_soon = true;
 }
 
-static void park(struct zk_watch *w, struct wpath *p)
-{
-	p->flags |= P_PARKED;
-	zk_tree_look_again(w, &p->of->path);
-}
-
 static void answer_list(struct zk_watch *w, struct wpath *p, const struct watch_answer *an)
 {
-	if (an->rc == ZNODE_ABSENT && !w->once) {
+	if (an->rc == ZNODE_ABSENT && !w->opt->once) {
 		p->flags |= P_LOOK;
 		zk_tree_look_again(w, p);
 		return;
@@ -150,7 +140,7 @@ static void unpark(struct zk_watch *w, struct wnode *nd, bool is_made_anew)
 
 			if (!(p->flags & P_PARKED))
 				continue;
-			if (nd->is_marked && !is_made_anew) {
+			if (!is_made_anew && map_find(w->marked, nd->name) != NULL) {
 				tell_absent(w, p);
 				zk_tree_set_failed(w, p, true);
 				continue;
@@ -184,25 +174,15 @@ static void answer_present(struct zk_watch *w, struct wpath *p, const struct wat
 static void answer_missing(struct zk_watch *w, struct wpath *p)
 {
 	zk_tree_set_failed(w, p, false);
-	if (w->once) {
+	if (w->opt->once) {
 		tell_absent(w, p);
-		return;
-	}
-	switch ((enum zkpath_kind)p->kind) {
-	case ZKPATH_TOPIC:
+	} else if (w->children[p->kind] != NULL) {
 		zk_tree_drop_partitions(w, p->of);
 		tell_absent(w, p);
-		break;
-	case ZKPATH_MARKER:
-	case ZKPATH_BROKER:
-	case ZKPATH_TOPIC_CONFIG:
-	case ZKPATH_BROKER_CONFIG:
-		tell_absent(w, p);
-		break;
-	case ZKPATH_STATE:
-		park(w, p);
-		break;
-	default:
+	} else if (p->kind == ZKPATH_STATE) {
+		p->flags |= P_PARKED;
+		zk_tree_look_again(w, &p->of->path);
+	} else {
 		p->flags |= P_LOOK;
 		zk_tree_look_again(w, p);
 	}
@@ -267,7 +247,7 @@ static void send(struct zk_watch *w, struct wpath *p)
 /* Narrow at first: what is on view must not queue behind hundreds of reads for what is not. Nobody views what is read but once. */
 static size_t width(const struct zk_watch *w)
 {
-	return !w->once && w->n_read < NARROW_READS && w->window > NARROW_WINDOW ? NARROW_WINDOW : w->window;
+	return !w->opt->once && w->n_read < NARROW_READS && w->window > NARROW_WINDOW ? NARROW_WINDOW : w->window;
 }
 
 static void pump(struct zk_watch *w)
@@ -277,7 +257,7 @@ static void pump(struct zk_watch *w)
 
 		if (p == NULL)
 			return;
-		zk_tree_queue_remove(w, p);
+		zk_tree_queue_remove(p);
 		send(w, p);
 	}
 }
@@ -338,35 +318,15 @@ void zk_watch_answer(struct zk_watch *w, struct wpath *token, enum wread how, en
 
 /* ---- firings, wants, time ---- */
 
-static struct wnode *find_root(const struct zk_watch *w, enum zkpath_kind kind)
-{
-	for (size_t i = 0; i < N_ROOTS; i++)
-		if (w->roots[i] != NULL && w->roots[i]->path.kind == kind)
-			return w->roots[i];
-	return NULL;
-}
-
 static struct wpath *find_path(const struct zk_watch *w, const char *path)
 {
 	struct zkpath zp = zkpath_parse(path);
 	char name[ZNODE_NAME_MAX + 1];
-	const struct map *mp = NULL;
-	struct wnode *nd;
+	const struct map *mp = w->children[zp.kind == ZKPATH_STATE ? ZKPATH_TOPIC : zp.kind];
+	struct wnode *nd = w->roots[zp.kind];
 
-	if (zp.kind == ZKPATH_TOPIC || zp.kind == ZKPATH_STATE)
-		mp = w->topics;
-	else if (zp.kind == ZKPATH_TOPIC_CONFIG)
-		mp = w->topic_configs;
-	else if (zp.kind == ZKPATH_BROKER_CONFIG)
-		mp = w->broker_configs;
-	else if (zp.kind == ZKPATH_BROKER)
-		mp = w->brokers;
-	else if (zp.kind == ZKPATH_MARKER)
-		mp = w->markers;
-	if (mp == NULL) {
-		nd = find_root(w, zp.kind);
+	if (mp == NULL)
 		return nd != NULL ? &nd->path : NULL;
-	}
 	if (zp.kind == ZKPATH_BROKER ? !str_printf(name, sizeof(name), "%d", (int)zp.id) :
 	    !str_copyn(name, sizeof(name), zp.name, zp.name_len))
 		return NULL;
@@ -413,14 +373,14 @@ static void retry_path(struct zk_watch *w, struct wpath *p)
 
 static void look_soon(struct zk_watch *w)
 {
-	struct map_iter it = map_iter(w->markers);
+	struct map_iter it = map_iter(w->children[ZKPATH_MARKER]);
 	void *value;
 
 	w->has_soon = false;
 	while (map_next(&it, NULL, &value)) {
 		struct wnode *nd = value;
 
-		if ((nd->path.flags & P_SOON) && map_find(w->topics, nd->name) == NULL)
+		if ((nd->path.flags & P_SOON) && map_find(w->children[ZKPATH_TOPIC], nd->name) == NULL)
 			zk_tree_look_again(w, &nd->path);
 		nd->path.flags &= (uint16_t)~P_SOON;
 	}
@@ -448,23 +408,22 @@ void zk_watch_tick(struct zk_watch *w)
 
 /* ---- birth and end ---- */
 
-struct zk_watch *zk_watch_new(const struct zk_watch_ops *ops, void *ctx, uint32_t epoch, unsigned window, bool once, bool keep_raw)
+struct zk_watch *zk_watch_new(const struct zk_watch_ops *ops, void *ctx, uint32_t epoch, const struct zk_options *opt)
 {
 	struct zk_watch *w = mem_zalloc(sizeof(*w));
 
-	assert(window > 0);
+	assert(opt->window > 0);
 	w->magic = WATCH_MAGIC;
 	w->ops = ops;
 	w->ctx = ctx;
 	w->epoch = epoch;
-	w->window = window;
-	w->once = once;
-	w->keep_raw = keep_raw;
-	w->topics = map_new();
-	w->topic_configs = map_new();
-	w->brokers = map_new();
-	w->broker_configs = map_new();
-	w->markers = map_new();
+	w->opt = opt;
+	w->window = opt->window;
+	for (int q = 0; q < N_QUEUES; q++)
+		w->queues[q].prev = w->queues[q].next = &w->queues[q];
+	for (int list = 0; list < ZKPATH_KINDS; list++)
+		if (zk_lists_child_kind(list) != ZKPATH_OTHER)
+			w->children[zk_lists_child_kind(list)] = map_new();
 	w->marked = map_new();
 	w->want_set = map_new();
 	return w;
@@ -480,37 +439,22 @@ void zk_watch_free(struct zk_watch **pp)
 	zk_tree_want_clear(w);
 	while (w->nodes != NULL)
 		zk_tree_node_free(w, w->nodes);
-	map_free(&w->topics, NULL);
-	map_free(&w->topic_configs, NULL);
-	map_free(&w->brokers, NULL);
-	map_free(&w->broker_configs, NULL);
-	map_free(&w->markers, NULL);
+	for (int kind = 0; kind < ZKPATH_KINDS; kind++)
+		map_free(&w->children[kind], NULL);
 	map_free(&w->marked, NULL);
 	map_free(&w->want_set, NULL);
 	w->magic = 0;
 	mem_free(pp);
 }
 
-void zk_watch_only_brokers(struct zk_watch *w)
-{
-	assert(!w->is_started);
-	w->only_brokers = true;
-}
-
-void zk_watch_no_states(struct zk_watch *w)
-{
-	assert(!w->is_started);
-	w->no_states = true;
-}
-
 static bool is_wanted_root(const struct zk_watch *w, enum zkpath_kind kind)
 {
 	/* A hint at what is to come is of no use to who does not stay. */
-	if (w->once && kind == ZKPATH_CONFIG_CHANGES)
+	if (w->opt->once && kind == ZKPATH_CONFIG_CHANGES)
 		return false;
-	if (w->no_states && (kind == ZKPATH_CONFIG_TOPICS || kind == ZKPATH_CONFIG_BROKERS || kind == ZKPATH_CONFIG_CHANGES))
+	if (w->opt->no_states && (kind == ZKPATH_CONFIG_TOPICS || kind == ZKPATH_CONFIG_BROKERS || kind == ZKPATH_CONFIG_CHANGES))
 		return false;
-	return !w->only_brokers || kind == ZKPATH_BROKER_IDS || kind == ZKPATH_CLUSTER_ID;
+	return !w->opt->only_brokers || kind == ZKPATH_BROKER_IDS || kind == ZKPATH_CLUSTER_ID;
 }
 
 void zk_watch_widen(struct zk_watch *w, unsigned more)
@@ -521,14 +465,15 @@ void zk_watch_widen(struct zk_watch *w, unsigned more)
 
 void zk_watch_start(struct zk_watch *w)
 {
-	assert(w->magic == WATCH_MAGIC && !w->is_started);
-	w->is_started = true;
+	assert(w->magic == WATCH_MAGIC && w->nodes == NULL);
 	w->progress_at = w->retry_at = w->ops->mono(w->ctx);
-	for (size_t i = 0; i < N_ROOTS; i++) {
-		if (!is_wanted_root(w, (enum zkpath_kind)root_kinds[i]))
+	for (size_t i = 0; i < sizeof(root_kinds); i++) {
+		enum zkpath_kind kind = root_kinds[i];
+
+		if (!is_wanted_root(w, kind))
 			continue;
-		w->roots[i] = zk_tree_node_new(w, (enum zkpath_kind)root_kinds[i], NULL, -1);
-		zk_tree_path_enter(w, &w->roots[i]->path);
+		w->roots[kind] = zk_tree_node_new(w, kind, NULL, -1);
+		zk_tree_path_enter(w, &w->roots[kind]->path);
 	}
 	pump(w);
 }

@@ -22,6 +22,7 @@
 
 #include "core/cluster/event.h"
 #include "core/zookeeper/zkpath.h"
+#include "io/zookeeper/zk.h"
 
 struct zk_watch;
 struct wpath;                     /* one watched path; opaque token of a read */
@@ -40,13 +41,10 @@ struct zk_watch_ops {
 	bool (*is_full)(void *ctx);
 };
 
-struct zk_watch *zk_watch_new(const struct zk_watch_ops *ops, void *ctx, uint32_t epoch, unsigned window, bool once, bool keep_raw);
+/* Borrows `opt`, which says what to read, and how. */
+struct zk_watch *zk_watch_new(const struct zk_watch_ops *ops, void *ctx, uint32_t epoch, const struct zk_options *opt);
 void zk_watch_free(struct zk_watch **pp);
 
-/* Before the start: nothing but the cluster's id and who its brokers are. */
-void zk_watch_only_brokers(struct zk_watch *w);
-/* Before the start: neither states of partitions nor configs. */
-void zk_watch_no_states(struct zk_watch *w);
 void zk_watch_start(struct zk_watch *w);   /* the session is up */
 /* So many more reads in flight from here on. */
 void zk_watch_widen(struct zk_watch *w, unsigned more);

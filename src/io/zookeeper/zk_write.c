@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The life of a change. [ui] puts it into the inbox → [owner] asks for what must be known first (the parent's access list; the version of
- * /controller_epoch) → [completion] asks on, makes the change → [completion] its answer is told. Between [owner] and the end it stands among
- * `out`: those that the library never answers, for it forgets them when it is closed, are told by [owner] when the handle is gone.
+ * The life of a change. [ui] appends it to zk->changes → [owner] asks for what must be known first (the parent's access list; the version of
+ * /controller_epoch) → [completion] asks on, makes the change → [completion] its answer is told. It stays in the list until
+ * then: those that the library never answers, for it forgets them when it is closed, are told by [owner] when the handle is gone.
  * `is_sent` alone decides what is certain of a failure.
  */
 #include "io/zookeeper/zk_write.h"
@@ -32,7 +32,7 @@ enum change_kind { CHANGE_MARK, CHANGE_MOVE };
 struct zk_change {
 	uint32_t magic;
 	struct zk_change *next;
-	struct zk_handle *h;    /* NULL in the inbox */
+	struct zk_handle *h;    /* NULL until it is begun */
 	uint8_t kind;           /* enum change_kind */
 	bool is_sent;           /* the change itself is with the library */
 	uint64_t id;
@@ -41,12 +41,6 @@ struct zk_change {
 	int32_t epoch_version;  /* of /controller_epoch */
 	char path[PATH_SIZE], other[PATH_SIZE]; /* as the server has them: what is changed; what is looked at first */
 	zoo_op_result_t results[2];
-};
-
-/* Under zk->lock. */
-struct zk_write {
-	struct zk_change *in, **in_end;
-	struct zk_change *out;
 };
 
 /* ---- the end of one ---------------------------------------------------------------------------- */
@@ -58,16 +52,14 @@ static void change_free(struct zk_change **pp)
 	mem_free(pp);
 }
 
-static void leave_out(struct zk *zk, struct zk_change *ch)
+/* The link of the list that points to `ch`, or with NULL its end. Under zk->lock. */
+static struct zk_change **link_to(struct zk *zk, const struct zk_change *ch)
 {
-	struct zk_change **at = &zk->write->out;
+	struct zk_change **at = &zk->changes;
 
-	pthread_mutex_lock(&zk->lock);
-	while (*at != NULL && *at != ch)
+	while (*at != ch)
 		at = &(*at)->next;
-	if (*at == ch)
-		*at = ch->next;
-	pthread_mutex_unlock(&zk->lock);
+	return at;
 }
 
 static void tell(struct zk *zk, struct zk_change *ch, enum outcome_code code, const char *fmt, ...) __attribute__((format(printf, 4, 5)));
@@ -77,7 +69,9 @@ static void tell(struct zk *zk, struct zk_change *ch, enum outcome_code code, co
 	SCOPED_STRBUF(sb);
 	va_list ap;
 
-	leave_out(zk, ch);
+	pthread_mutex_lock(&zk->lock);
+	*link_to(zk, ch) = ch->next;
+	pthread_mutex_unlock(&zk->lock);
 	va_start(ap, fmt);
 	strbuf_vprintf(&sb, fmt, ap);
 	va_end(ap);
@@ -102,12 +96,6 @@ static void tell_lost(struct zk *zk, struct zk_change *ch)
 		tell_unknown(zk, ch, "the ZooKeeper session was lost");
 	else
 		tell(zk, ch, OUTCOME_REFUSED, "nothing was changed: the ZooKeeper session was lost");
-}
-
-/* The library would not take a call: nothing left. */
-static void tell_not_taken(struct zk *zk, struct zk_change *ch, int rc)
-{
-	tell(zk, ch, OUTCOME_REFUSED, "nothing was changed: the ZooKeeper client reports \"%s\" (%d)", zerror(rc), rc);
 }
 
 /* What an answer says against it. What is none of the server's own codes may come from anywhere. */
@@ -141,7 +129,7 @@ static struct zk_change *change_of(const void *data)
 	return ch;
 }
 
-/* After a call that is to be answered: then the change may be over by now, and gone. */
+/* After a call that is to be answered: then the change may be over by now, and gone. A call that the library would not take has not left. */
 static void called(struct zk_change *ch, int rc)
 {
 	struct zk_handle *h;
@@ -149,8 +137,7 @@ static void called(struct zk_change *ch, int rc)
 	if (rc == ZOK)
 		return;
 	h = ch->h;
-	ch->is_sent = false;
-	tell_not_taken(h->zk, ch, rc);
+	tell(h->zk, ch, OUTCOME_REFUSED, "nothing was changed: the ZooKeeper client reports \"%s\" (%d)", zerror(rc), rc);
 	zk_out_minus_one(h);
 }
 
@@ -279,26 +266,23 @@ static void on_epoch(int rc, const struct Stat *st, const void *data)
 
 /* ---- owner -------------------------------------------------------------------------------------------------- */
 
-bool zk_write_has_some(const struct zk *zk)
+struct zk_change *zk_write_next(const struct zk *zk)
 {
-	return zk->write != NULL && zk->write->in != NULL;
+	struct zk_change *ch = zk->changes;
+
+	while (ch != NULL && ch->h != NULL)
+		ch = ch->next;
+	return ch;
 }
 
 static struct zk_change *take(struct zk *zk, struct zk_handle *h)
 {
-	struct zk_write *zw = zk->write;
 	struct zk_change *ch;
 
 	pthread_mutex_lock(&zk->lock);
-	ch = zw->in;
-	if (ch != NULL) {
-		zw->in = ch->next;
-		if (zw->in == NULL)
-			zw->in_end = &zw->in;
+	ch = zk_write_next(zk);
+	if (ch != NULL)
 		ch->h = h;
-		ch->next = zw->out;
-		zw->out = ch;
-	}
 	pthread_mutex_unlock(&zk->lock);
 	return ch;
 }
@@ -314,41 +298,11 @@ void zk_write_begin(struct zk_handle *h)
 	}
 }
 
-static struct zk_change *first_left(struct zk *zk)
-{
-	struct zk_change *ch;
-
-	pthread_mutex_lock(&zk->lock);
-	ch = zk->write->out != NULL ? zk->write->out : zk->write->in;
-	if (ch != NULL && ch == zk->write->in) {
-		zk->write->in = ch->next;
-		if (ch->next == NULL)
-			zk->write->in_end = &zk->write->in;
-	}
-	pthread_mutex_unlock(&zk->lock);
-	return ch;
-}
-
+/* Without a handle, no other thread uses the list. */
 void zk_write_settle(struct zk *zk)
 {
-	struct zk_change *ch;
-
-	while (zk->write != NULL && (ch = first_left(zk)) != NULL)
-		tell_lost(zk, ch);
-}
-
-struct zk_write *zk_write_new(void)
-{
-	struct zk_write *zw = mem_zalloc(sizeof(*zw));
-
-	zw->in_end = &zw->in;
-	return zw;
-}
-
-void zk_write_free(struct zk_write **pp)
-{
-	assert(*pp == NULL || ((*pp)->in == NULL && (*pp)->out == NULL));
-	mem_free(pp);
+	while (zk->changes != NULL)
+		tell_lost(zk, zk->changes);
 }
 
 /* ---- the UI's side --------------------------------------------------------------------------------------------- */
@@ -361,8 +315,7 @@ static bool put(struct zk *zk, struct zk_change *ch, struct err *err)
 	pthread_mutex_lock(&zk->lock);
 	is_up = zk->h != NULL && zk->h->is_up && !zk->is_lost;
 	if (is_up) {
-		*zk->write->in_end = ch;
-		zk->write->in_end = &ch->next;
+		*link_to(zk, NULL) = ch;
 		pthread_cond_signal(&zk->changed);
 	}
 	pthread_mutex_unlock(&zk->lock);
@@ -378,7 +331,7 @@ static struct zk_change *change_new(struct zk *zk, enum change_kind kind, uint64
 	const char *chroot = zk->opt.connect.chroot;
 	bool fits;
 
-	assert(zk->magic == ZK_MAGIC && zk->write != NULL);
+	assert(zk->magic == ZK_MAGIC && zk->opt.may_write);
 	ch->magic = CHANGE_MAGIC;
 	ch->kind = (uint8_t)kind;
 	ch->id = id;

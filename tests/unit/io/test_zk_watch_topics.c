@@ -41,7 +41,7 @@ static void without_states_assignments_and_markers_are_read_and_no_more(void **s
 	fake_put_roots();
 	fake_put_topic("t", 20);
 	fake_put("/admin/delete_topics/t", "");
-	zk_watch_no_states(fake.w);
+	fake.opt.no_states = true;
 	zk_watch_start(fake.w);
 	fake_settle();
 	assert_true(zk_watch_is_loaded(fake.w));
