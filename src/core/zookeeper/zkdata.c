@@ -140,8 +140,7 @@ bool zkread_parse_int(const char *s, size_t n, int32_t *out)
 	return true;
 }
 
-/* One element of a list of ids. */
-static bool read_id(const json_t *v, bool *quoted, int32_t *out)
+bool zkread_id(const json_t *v, bool *quoted, int32_t *out)
 {
 	if (zkread_is_int32(v)) {
 		*out = (int32_t)json_integer_value(v);
@@ -187,7 +186,7 @@ bool zkread_ids(const json_t *v, const char *field, const char *key, bool *quote
 	if (n > 0)
 		ids = mem_array(n, sizeof(*ids));
 	for (size_t i = 0; i < n; i++) {
-		if (!read_id(json_array_get(v, i), quoted, &ids[i])) {
+		if (!zkread_id(json_array_get(v, i), quoted, &ids[i])) {
 			mem_free(&ids);
 			return bad_ids(field, key, i, json_array_get(v, i), v, err);
 		}
@@ -303,15 +302,12 @@ bool zk_controller_decode(const char *data, size_t n, struct zk_controller *out,
 	static const char epoch_key[] = "kraftControllerEpoch";
 	json_t *obj = zkread_object(data, n, err);
 	const json_t *epoch = json_object_get(obj, epoch_key);
-	struct zk_controller co = { .kraft_epoch = -1 };
-	int32_t kraft_epoch = -1;
-	bool ok = obj && zkread_need_int32(obj, "brokerid", &co.broker, err) &&
+	int32_t broker = BROKER_NONE, kraft_epoch = -1;
+	bool ok = obj && zkread_need_int32(obj, "brokerid", &broker, err) &&
 		  (!epoch || zkread_int32(epoch, epoch_key, &kraft_epoch, err));
 
-	if (ok) {
-		co.kraft_epoch = kraft_epoch;
-		*out = co;
-	}
+	if (ok)
+		*out = (struct zk_controller){ broker, kraft_epoch };
 	json_decref(obj);
 	return ok;
 }

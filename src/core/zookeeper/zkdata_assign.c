@@ -157,8 +157,7 @@ bool zk_topic_decode(const char *data, size_t n, struct zk_topic *out, struct er
 	if (ok) {
 		if (zkread_is_int32(version))
 			tp.json_version = (int32_t)json_integer_value(version);
-		if (id)
-			tp.topic_id = mem_strdup(id);
+		tp.topic_id = mem_strdup_or_null(id);
 		*out = tp;
 	}
 	json_decref(node);
@@ -181,7 +180,6 @@ static void say(struct zk_reassign *re, enum zk_reassign_shape shape, const char
 {
 	SCOPED_STRBUF(raw);
 	SCOPED_STRBUF(clean);
-	size_t n;
 	va_list ap;
 
 	re->shape = shape;
@@ -189,12 +187,7 @@ static void say(struct zk_reassign *re, enum zk_reassign_shape shape, const char
 	strbuf_vprintf(&raw, fmt, ap);
 	va_end(ap);
 	utf8_printable(&clean, raw.s, raw.len, false);
-	n = clean.len;
-	if (n >= sizeof(re->why))
-		for (n = sizeof(re->why) - 1; ((unsigned char)clean.s[n] & 0xc0) == 0x80; n--)
-			;
-	memcpy(re->why, clean.s, n);
-	re->why[n] = '\0';
+	(void)!str_copy(re->why, sizeof(re->why), clean.s); /* the end may be cut */
 }
 
 /* Jackson's coercion to int: fractions are cut off, numbers may be quoted,
@@ -218,10 +211,7 @@ static bool coerce_int(const json_t *v, int32_t *out)
 
 		return n == 0 || zkread_parse_int(s, n, out);
 	}
-	if (!zkread_is_int32(v))
-		return false;
-	*out = (int32_t)json_integer_value(v);
-	return true;
+	return zkread_id(v, NULL, out);
 }
 
 /* An unknown field fails the whole (FAIL_ON_UNKNOWN_PROPERTIES). NULL when all are known. */
@@ -294,17 +284,13 @@ static void read_targets(const json_t *list, size_t at, struct ids *out, struct 
 {
 	for (size_t i = 0; i < json_array_size(list); i++) {
 		const json_t *v = json_array_get(list, i);
+		bool is_quoted;
 		int32_t id;
 
-		if (zkread_is_int32(v)) {
-			ids_push(out, (int32_t)json_integer_value(v));
-			continue;
-		}
-		if (re->shape == ZK_REASSIGN_OK)
-			say(re, ZK_REASSIGN_QUOTED_IDS, "partitions[%zu].replicas[%zu] is %s, not a number", at, i, json_is_number(v) ? "no broker id" : json_kind(v));
-		if (json_is_string(v) &&
-		    zkread_parse_int(json_string_value(v), json_string_length(v), &id))
+		if (zkread_id(v, &is_quoted, &id))
 			ids_push(out, id);
+		if (!zkread_is_int32(v) && re->shape == ZK_REASSIGN_OK)
+			say(re, ZK_REASSIGN_QUOTED_IDS, "partitions[%zu].replicas[%zu] is %s, not a number", at, i, json_is_number(v) ? "no broker id" : json_kind(v));
 	}
 }
 
@@ -319,9 +305,8 @@ static void read_moves(const json_t *list, struct zk_reassign *re)
 		const json_t *element = json_array_get(list, i);
 		const json_t *topic = json_object_get(element, "topic");
 		struct zk_move mv = { 0 }, *old;
-		bool fits = coerce_int(json_object_get(element, "partition"), &mv.partition);
 
-		(void)fits; /* can_bind saw to it */
+		coerce_int(json_object_get(element, "partition"), &mv.partition); /* can_bind saw that it fits */
 		mv.topic = json_is_null(topic) || !topic ? mem_strdup("") : zkread_text(topic);
 		read_targets(json_object_get(element, "replicas"), i, &mv.replicas, re);
 		strbuf_clear(&key);

@@ -191,8 +191,7 @@ static bool read_broker(json_t *node, struct broker_info *br, struct err *err)
 	if (!(br->json_version == 1 ? read_host_port : read_endpoints)(node, br, err) ||
 	    !json_opt_str(node, "rack", &rack, err))
 		return false;
-	if (rack)
-		br->rack = mem_strdup(rack);
+	br->rack = mem_strdup_or_null(rack);
 	return true;
 }
 

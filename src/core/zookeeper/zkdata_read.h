@@ -34,10 +34,11 @@ bool zkread_unexpected(const char *what, const char *expected, const json_t *v, 
 /* A list of Ints, as "field[i]" or "field.key[i]" in errors (key may be NULL). With `quoted`, strings that
  * spell an Int are taken too, and *quoted is set when one was. On failure *out is left alone. */
 bool zkread_ids(const json_t *v, const char *field, const char *key, bool *quoted, struct ids *out, struct err *err);
+/* One element of such a list. */
+bool zkread_id(const json_t *v, bool *quoted, int32_t *out);
 
 /* Java's Integer.parseInt: an optional sign, then digits to the end. False when it isn't, or doesn't fit. */
 bool zkread_parse_int(const char *s, size_t n, int32_t *out);
-
 
 /* A copy (mem_free) of a string that holds no NUL; of any other value, its JSON text. */
 char *zkread_text(const json_t *v);

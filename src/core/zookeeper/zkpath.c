@@ -7,9 +7,9 @@
 #include "core/zookeeper/zkpath.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <string.h>
 
-#include "base/str.h"
 #include "core/cluster/types/ids.h"
 #include "zkdata_read.h"
 
@@ -17,7 +17,7 @@ static const struct shape {
 	const char *path;
 	const char *word;
 	bool is_list;
-} shapes[] = {
+} shapes[ZKPATH_KINDS] = {
 	[ZKPATH_OTHER] = { NULL, "other", false },
 	[ZKPATH_ROOT] = { "/", "root", false },
 	[ZKPATH_BROKER_IDS] = { "/brokers/ids", "broker list", true },
@@ -40,8 +40,6 @@ static const struct shape {
 	[ZKPATH_FEATURE] = { "/feature", "feature", false },
 	[ZKPATH_MIGRATION] = { "/migration", "migration", false }
 };
-
-enum { N_SHAPES = sizeof(shapes) / sizeof(shapes[0]) };
 
 /* A decimal as ZooKeeper children of Kafka have it: no sign, no leading zero, 31 bits. */
 static bool read_canonical(const char *s, size_t n, int32_t *out)
@@ -75,7 +73,7 @@ static bool shape_match(const struct shape *sh, const char *path, struct zkpath 
 
 struct zkpath zkpath_parse(const char *path)
 {
-	for (size_t i = ZKPATH_OTHER + 1; i < N_SHAPES; i++) {
+	for (size_t i = ZKPATH_OTHER + 1; i < ZKPATH_KINDS; i++) {
 		struct zkpath zp = { .kind = (enum zkpath_kind)i, .name = NULL, .name_len = 0, .id = -1 };
 		if (shape_match(&shapes[i], path, &zp))
 			return zp;
@@ -92,40 +90,26 @@ static bool is_name(const char *name)
 	       strcmp(name, ".") != 0 && strcmp(name, "..") != 0;
 }
 
+_Static_assert(ZKPATH_MAX > ZNODE_NAME_MAX + 100, "every path fits");
+
 bool zkpath_build(char out[ZKPATH_MAX], enum zkpath_kind kind, const char *name, int32_t id)
 {
-	size_t len = 0;
+	const char *shape = shapes[kind].path;
 
 	assert(kind != ZKPATH_OTHER);
-	out[0] = '\0';
-	for (const char *q = shapes[kind].path; *q != '\0'; q++) {
-		char digits[16];
-		const char *add = q;
-		size_t n = 1;
-
-		if (*q == '%') {
-			assert(name != NULL);
-			if (!is_name(name))
-				goto refused;
-			add = name;
-			n = strlen(name);
-		} else if (*q == '#') {
-			if (id < 0 || !str_printf(digits, sizeof digits, "%d", (int)id))
-				goto refused;
-			add = digits;
-			n = strlen(digits);
-		}
-		if (len + n >= ZKPATH_MAX)
-			goto refused;
-		memcpy(out + len, add, n);
-		len += n;
-		out[len] = '\0';
+	*out = '\0';
+	if ((strchr(shape, '%') != NULL && !is_name(name)) || (strchr(shape, '#') != NULL && id < 0))
+		return false;
+	for (const char *end = out + ZKPATH_MAX; *shape != '\0'; shape++) {
+		if (*shape == '%')
+			out = mempcpy(out, name, strlen(name));
+		else if (*shape == '#')
+			out += snprintf(out, (size_t)(end - out), "%d", (int)id);
+		else
+			*out++ = *shape;
 	}
+	*out = '\0';
 	return true;
-
-refused:
-	out[0] = '\0';
-	return false;
 }
 
 bool zkpath_is_list(enum zkpath_kind kind)
