@@ -65,11 +65,12 @@ enum deletion_state {
  * As kafops-output(5) names them, "broker-down" and so on. No rule sets BLOCKER_REPLICA_ERROR: that a broker answered StopReplica with an error is told to the
  * controller alone (its state-change log has it); what is seen, a replica that stays listed, is told as the blockers that look the same. The name
  * belongs to the batch contract.
+ * In the order in which they count: without a controller nothing else matters; then as an operator would go about it.
  */
 enum blocker_kind {
-	BLOCKER_BROKER_DOWN = 0, BLOCKER_BROKER_SILENT, BLOCKER_LOG_DIR_OFFLINE, BLOCKER_REASSIGNING, BLOCKER_CONTROLLER_ABSENT,
-	BLOCKER_CONTROLLER_SILENT, BLOCKER_DELETION_DISABLED, BLOCKER_NEVER_ELECTED, BLOCKER_REFUSED_STALE, BLOCKER_REPLICA_ERROR,
-	BLOCKER_MARKER_HAS_CHILD, BLOCKER_INELIGIBLE_LEFT_OVER, BLOCKER_NO_TRIGGER, BLOCKER_FORGOTTEN, BLOCKER_NO_SUCH_TOPIC, BLOCKER_UNKNOWN,
+	BLOCKER_CONTROLLER_ABSENT, BLOCKER_MARKER_HAS_CHILD, BLOCKER_BROKER_DOWN, BLOCKER_LOG_DIR_OFFLINE, BLOCKER_REASSIGNING,
+	BLOCKER_CONTROLLER_SILENT, BLOCKER_BROKER_SILENT, BLOCKER_DELETION_DISABLED, BLOCKER_REPLICA_ERROR, BLOCKER_NEVER_ELECTED,
+	BLOCKER_INELIGIBLE_LEFT_OVER, BLOCKER_NO_TRIGGER, BLOCKER_REFUSED_STALE, BLOCKER_FORGOTTEN, BLOCKER_NO_SUCH_TOPIC, BLOCKER_UNKNOWN,
 	BLOCKER_KINDS
 };
 
@@ -79,8 +80,8 @@ struct deletion_replica {
 	uint8_t state, certainty;        /* enum rsm_state, enum certainty */
 	bool is_adding, is_removing;
 	const char *rule;                /* code in core/deletion/rules.md, "R1b"; static */
-	char *evidence;                  /* sentences: what was seen, when; and what looks the same, with what would tell it apart */
-	char *dir;                       /* where it was last seen; NULL: never */
+	const char *evidence;            /* sentences: what was seen, when; and what looks the same, with what would tell it apart */
+	const char *dir;                 /* where it was last seen; NULL: never */
 	int64_t size_bytes;              /* when last seen there; -1 never */
 	wall_ms size_seen;
 };
@@ -90,20 +91,20 @@ struct deletion_blocker {
 	uint8_t certainty;
 	int32_t broker;                  /* BROKER_NONE: none in particular */
 	int32_t partition;               /* -1: none in particular */
-	char *log_dir;                   /* NULL: none */
+	const char *log_dir;             /* NULL: none */
 	uint32_t n_replicas;             /* that wait for it */
 	wall_ms since;                   /* {0} unknown */
 	bool since_exact;
-	char *text;                      /* a clause: "broker 7 (kafka07.example) is down" */
-	char *lasting;                   /* the same before a duration: "broker 7 (kafka07.example) has been down" */
+	const char *text;                /* a clause: "broker 7 (kafka07.example) is down" */
+	const char *lasting;             /* the same before a duration: "broker 7 (kafka07.example) has been down" */
 };
 
 /* One pass of the controller over the topic (a marker seen, a broker's start, a failover, the end of a reassignment). */
 struct deletion_attempt {
 	wall_ms began;
 	bool is_seen;                    /* its effect was seen; false: inferred from what set it off */
-	char *trigger;                   /* "requested", "broker 9 registered", "controller 2 elected" */
-	char *outcome;                   /* "8 deleted, 4 ineligible: broker 7 down"; NULL: not over */
+	const char *trigger;             /* "requested", "broker 9 registered", "controller 2 elected" */
+	const char *outcome;             /* "8 deleted, 4 ineligible: broker 7 down"; NULL: not over */
 	size_t why_at;                   /* of the colon in `outcome`; 0: it has no reason */
 };
 
@@ -135,14 +136,14 @@ struct deletion {
 	struct deletion_attempt *attempts; /* oldest first; also those from before a kafops watched, which the times of nodes tell */
 	size_t n_attempts;
 	int32_t tries;                   /* those that a kafops on this host saw; -1: none was watching */
-	char *why;                       /* short, for a list: "broker 7 down"; "" when it goes on */
-	char *next;                      /* one sentence: which event moves it on; "" at the end */
-	char *act;                       /* one or two: what a person can do; "" nothing is needed */
-	char *meantime;                  /* what holds while it waits: other deletions, clients, disks; "" it does not wait */
+	const char *why;                 /* short, for a list: "broker 7 down"; "" when it goes on */
+	const char *next;                /* one sentence: which event moves it on; "" at the end */
+	const char *act;                 /* one or two: what a person can do; "" nothing is needed */
+	const char *meantime;            /* what holds while it waits: other deletions, clients, disks; "" it does not wait */
 	unsigned acts;                   /* DELETION_ACT_* */
 	int32_t restart;                 /* DELETION_ACT_RESTART: the broker to restart; BROKER_NONE: any that holds a replica */
 	/* At the end. */
-	char *end_reason;                /* one to three sentences: why it ended as it did; NULL: not ended */
+	const char *end_reason;          /* one to three sentences: why it ended as it did; NULL: not ended */
 	wall_ms space_free_at;           /* DELETION_DONE: when the last broker removes its directories; {0} unknown */
 	int32_t orphans;                 /* replicas left on brokers that were not up; -1 unknown */
 	int64_t new_czxid;               /* DELETION_RECREATED */

@@ -5,11 +5,9 @@
  */
 #include "core/deletion/deletion.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/array.h"
-#include "base/hash.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "deletion_parts.h"
@@ -27,22 +25,11 @@ struct deletion_entry {
 	bool is_new, is_stale;  /* needs an analysis */
 };
 
-/* The facts about a broker that the analysis depends on. */
-struct broker_stamp {
-	int32_t id;
-	uint8_t reach;
-	uint16_t n_unread;
-	int64_t since, czxid, told, answered, silent;
-	uint64_t texts;         /* of its error, its name, its settings */
-};
-
 struct deletions {
 	struct deletion_entry **v;       /* as cl->histories */
 	size_t n;
-	struct broker_stamp *stamps; /* of the last update, by id */
-	size_t n_stamps;
 	struct clock_memo memos[CLOCK_MEMOS];
-	struct snapshot was;       /* what hung over all of them at the last update; its pointers are not to be followed */
+	struct snapshot was;       /* what hung over all of them at the last update; its pointers into the cluster are not to be followed */
 	bool is_begun;
 };
 
@@ -66,82 +53,31 @@ void deletions_free(struct deletions **pp)
 	for (size_t i = 0; i < ds->n; i++)
 		entry_free(&ds->v[i]);
 	mem_free(&ds->v);
-	mem_free(&ds->stamps);
+	snapshot_fini(&ds->was);
 	mem_free(pp);
 }
 
 /* ---- what changed ----------------------------------------------------------------------------------------- */
 
-/* When it last answered counts while it is silent only: else it would be news with every answer. */
-static struct broker_stamp stamp_of(const struct broker_status *bs)
+static bool is_changed(const struct deletions *ds, const struct snapshot *snap, int32_t broker)
 {
-	const struct broker *br = bs->br;
-	uint64_t texts = hash_text(HASH_START, bs->name);
+	const struct broker_status *was = snapshot_broker(&ds->was, broker), *is = snapshot_broker(snap, broker);
 
-	if (bs->reach == BROKER_SILENT)
-		texts = hash_text(texts, br->link.error);
-	texts = hash_text(texts, br->disks_why);
-	texts = hash_text(texts, broker_setting(br, "delete.topic.enable"));
-	texts = hash_text(texts, kafka_config_find(&br->settings, "log.segment.delete.delay.ms"));
-	return (struct broker_stamp){
-		.id = bs->id, .reach = bs->reach, .n_unread = bs->n_unread, .since = broker_known_since(br).at.ms, .czxid = br->identity.czxid, .told = bs->told.ms,
-		.answered = bs->reach == BROKER_SILENT ? br->link.last_answer.ms : 0, .silent = bs->silent.ms, .texts = texts,
-	};
+	return was != NULL && is != NULL ? was->stamp != is->stamp : was != is;
 }
 
-static bool same_stamp(const struct broker_stamp *a, const struct broker_stamp *b)
+static bool is_any_changed(const struct deletions *ds, const struct snapshot *snap)
 {
-	return a->reach == b->reach && a->n_unread == b->n_unread && a->since == b->since && a->czxid == b->czxid && a->told == b->told &&
-		a->answered == b->answered && a->silent == b->silent && a->texts == b->texts;
+	for (size_t i = 0; i < snap->n_brokers; i++)
+		if (is_changed(ds, snap, snap->brokers[i].id))
+			return true;
+	return snap->n_brokers != ds->was.n_brokers;
 }
 
-static const struct broker_stamp *stamp_find(const struct deletions *ds, int32_t id)
+static bool has_changed_broker(const struct deletions *ds, const struct snapshot *snap, const struct deletion_history *hist)
 {
-	size_t at = lower_bound(i, ds->n_stamps, ds->stamps[i].id < id);
-
-	return at < ds->n_stamps && ds->stamps[at].id == id ? &ds->stamps[at] : NULL;
-}
-
-/* When a broker fell silent is seen here alone; it goes on when its session is over. */
-static void time_silence(const struct deletions *ds, struct snapshot *snap)
-{
-	for (size_t i = 0; i < snap->n_brokers; i++) {
-		struct broker_status *bs = &snap->brokers[i];
-		const struct broker_stamp *was = stamp_find(ds, bs->id);
-
-		if (bs->reach != BROKER_SILENT && bs->reach != BROKER_IS_DOWN)
-			continue;
-		if (was != NULL && was->silent != 0)
-			bs->silent = (wall_ms){ was->silent };
-		else if (bs->reach == BROKER_SILENT)
-			bs->silent = snap->now;
-	}
-}
-
-/* Ids of the brokers that differ since the last update; also those that are known no more. *n of them, sorted. */
-static int32_t *changed_brokers(const struct deletions *ds, const struct snapshot *snap, size_t *n)
-{
-	int32_t *out = mem_array(snap->n_brokers + ds->n_stamps + 1, sizeof(*out));
-
-	*n = 0;
-	for (size_t i = 0; i < snap->n_brokers; i++) {
-		struct broker_stamp now = stamp_of(&snap->brokers[i]);
-		const struct broker_stamp *was = stamp_find(ds, now.id);
-
-		if (was == NULL || !same_stamp(was, &now))
-			out[(*n)++] = now.id;
-	}
-	for (size_t i = 0; i < ds->n_stamps; i++)
-		if (snapshot_broker(snap, ds->stamps[i].id) == NULL)
-			out[(*n)++] = ds->stamps[i].id;
-	qsort(out, *n, sizeof(*out), ids_cmp);
-	return out;
-}
-
-static bool has_changed_broker(const struct deletion_history *hist, const int32_t *ids, size_t n)
-{
-	for (size_t i = 0; n > 0 && i < hist->n_replicas; i++)
-		if (bsearch(&hist->replicas[i].broker, ids, n, sizeof(*ids), ids_cmp) != NULL)
+	for (size_t i = 0; i < hist->n_replicas; i++)
+		if (is_changed(ds, snap, hist->replicas[i].broker))
 			return true;
 	return false;
 }
@@ -182,29 +118,16 @@ static void mark_stale(struct deletions *ds, const struct snapshot *snap, const 
 	/* Replicas in log dirs become orphans, or are none any more, with these. */
 	bool is_ended = ch != NULL && (ch->bits & CHG_DISKS) != 0 && (ch->bits & (CHG_DELETIONS | CHG_TOPIC | CHG_TOPICS)) != 0;
 	bool is_all = ch == NULL || snapshot_differs(ds, snap) || (ch->bits & of_all) != 0;
-	size_t n;
-	int32_t *ids = changed_brokers(ds, snap, &n);
+	bool is_any_broker = is_any_changed(ds, snap);
 
 	for (size_t i = 0; i < ds->n; i++) {
 		struct deletion_entry *en = ds->v[i];
 
 		en->is_stale |= en->is_new || is_all || (en->due.ms != 0 && en->due.ms <= snap->mono.ms) || en->revision != en->hist->revision ||
-			has_changed_broker(en->hist, ids, n) || (is_ended && deletion_state_is_end(en->de.state));
+			(is_any_broker && has_changed_broker(ds, snap, en->hist)) || (is_ended && deletion_state_is_end(en->de.state));
 	}
 	if (!is_all)
 		mark_named(ds, ch);
-	mem_free(&ids);
-}
-
-static void keep_snapshot(struct deletions *ds, const struct snapshot *snap)
-{
-	ds->is_begun = true;
-	ds->was = *snap;
-	mem_free(&ds->stamps);
-	ds->n_stamps = snap->n_brokers;
-	ds->stamps = snap->n_brokers > 0 ? mem_array(snap->n_brokers, sizeof(*ds->stamps)) : NULL;
-	for (size_t i = 0; i < snap->n_brokers; i++)
-		ds->stamps[i] = stamp_of(&snap->brokers[i]);
 }
 
 /* ---- the list ---------------------------------------------------------------------------------------------- */
@@ -348,27 +271,11 @@ static void begin_analysis(struct deletion_analysis *an, const struct snapshot *
 	time_rest(en, an);
 }
 
-/* When the controller will have heard of the first of the replicas that were just seen gone; {0} none. */
-static mono_ms heard_at(const struct deletion_analysis *an)
-{
-	const struct snapshot *snap = an->snap;
-	mono_ms at = { 0 };
-
-	for (size_t i = 0; i < an->hist->n_replicas; i++) {
-		wall_ms gone = an->hist->replicas[i].gone;
-		int64_t left = wall_latest(gone, an->begun).ms + DELETION_ANSWER_MS - snap->now.ms;
-
-		if (gone.ms != 0 && left > 0 && left <= DELETION_ANSWER_MS)
-			at = mono_earliest(at, (mono_ms){ snap->mono.ms + left });
-	}
-	return at;
-}
-
 /* When time alone may change what is told: the controller has heard, things come to rest, or are stuck. */
 static mono_ms due(const struct deletion_entry *en, const struct deletion_analysis *an)
 {
 	static const dur_ms steps[] = { DELETION_ANSWER_MS, DELETION_SETTLE_MS, DELETION_STUCK_MS };
-	mono_ms heard = mono_earliest(heard_at(an), deletion_comes_at(an));
+	mono_ms heard = deletion_comes_at(an);
 
 	/* Of what may have been forgotten replicas are told as of one that goes on. */
 	if (deletion_state_is_end(an->de->state) && an->de->state != DELETION_MARKER_REMOVED && an->de->state != DELETION_REFUSED)
@@ -385,12 +292,14 @@ static void fill_head(struct deletion *de, const struct deletion_history *hist)
 	de->is_unmarked = hist->is_unmarked;
 	de->is_followed = hist->came && !hist->is_remembered && hist->n_dropped == 0;
 	de->orphans = -1;
+	de->restart = BROKER_NONE;
+	de->why = de->next = de->act = "";
 }
 
 /* An uncertain phase makes the state uncertain. The exception is "done", which also claims that the files are deleted. */
 static void cap_states(struct deletion *de)
 {
-	for (struct deletion_replica *dr = de->replicas; dr && dr < de->replicas + de->n_replicas; dr++)
+	for (struct deletion_replica *dr = de->replicas; dr < de->replicas + de->n_replicas; dr++)
 		if (dr->certainty == CERTAINTY_CERTAIN && dr->phase != PHASE_DONE && dr->phase_certainty != CERTAINTY_CERTAIN)
 			dr->certainty = CERTAINTY_LIKELY;
 }
@@ -456,14 +365,10 @@ static size_t text_bytes(const struct deletion_history *hist)
 /* True when what is told differs from before. */
 static bool analyse_again(struct deletion_entry *en, const struct snapshot *snap)
 {
-	struct deletion_analysis an;
-	struct deletion de;
+	struct deletion de = { 0 };
+	struct deletion_analysis an = { .ar = arena_new(text_bytes(en->hist)), .de = &de };
 	bool differs;
 
-	memset(&an, 0, sizeof(an));
-	memset(&de, 0, sizeof(de));
-	an.ar = arena_new(text_bytes(en->hist));
-	an.de = &de;
 	de.topic = arena_strdup(an.ar, en->hist->topic);
 	de.identity.czxid = en->hist->czxid;
 	begin_analysis(&an, snap, en);
@@ -501,13 +406,13 @@ bool deletions_update(struct deletions *ds, const struct cluster *cl, const stru
 		return false;
 	snap.memos = ds->memos;
 	snapshot_fill(&snap, ds->is_begun ? &ds->was : NULL);
-	time_silence(ds, &snap);
 	mark_stale(ds, &snap, ch);
 	for (size_t i = 0; i < ds->n; i++)
 		if (ds->v[i]->is_stale)
 			differs |= analyse_again(ds->v[i], &snap);
-	keep_snapshot(ds, &snap);
-	snapshot_fini(&snap);
+	snapshot_fini(&ds->was);
+	ds->was = snap;
+	ds->is_begun = true;
 	return differs;
 }
 

@@ -25,20 +25,20 @@ static uint32_t count_of(const struct deletion *de, enum blocker_kind k)
 
 /* ---- sentences with names ------------------------------------------------------------------------------- */
 
+static const char *separator(uint32_t at, uint32_t n)
+{
+	return at == 0 ? "" : at + 1 == n ? " and " : ", ";
+}
+
 /* "broker 7", "brokers 7, 9 and 12": of all blockers of its kind. */
 static void say_brokers(struct say *sy, const struct deletion *de, enum blocker_kind k)
 {
 	uint32_t n = count_of(de, k), at = 0;
 
 	say_text(sy, n == 1 ? "broker " : "brokers ");
-	for (size_t i = 0; i < de->n_blockers; i++) {
-		if (de->blockers[i].kind != k)
-			continue;
-		if (at > 0)
-			say_text(sy, at + 1 == n ? " and " : ", ");
-		say_int(sy, de->blockers[i].broker);
-		at++;
-	}
+	for (size_t i = 0; i < de->n_blockers; i++)
+		if (de->blockers[i].kind == k)
+			say_printf(sy, "%s%d", separator(at++, n), de->blockers[i].broker);
 }
 
 /* "/data/d2", "/data/d2 on broker 3 and /data/d1 on broker 5" */
@@ -51,36 +51,33 @@ static void say_dirs(struct say *sy, const struct deletion *de)
 
 		if (bl->kind != BLOCKER_LOG_DIR_OFFLINE)
 			continue;
-		if (at > 0)
-			say_text(sy, at + 1 == n ? " and " : ", ");
-		say_text(sy, bl->log_dir != NULL ? bl->log_dir : "the log dir");
-		if (n > 1) {
-			say_text(sy, " on broker ");
-			say_int(sy, bl->broker);
-		}
-		at++;
+		say_printf(sy, "%s%s", separator(at++, n), bl->log_dir != NULL ? bl->log_dir : "the log dir");
+		if (n > 1)
+			say_printf(sy, " on broker %d", bl->broker);
 	}
 }
 
 /* In braces: what the blocker is about. {brokers} and {dirs} are those of all blockers of its kind, and {s} ends the verb behind
  * {brokers}. {(id)} is " (broker 3)", or nothing. {is}: "has been" where a duration follows. */
-static void put_word(struct say *sy, const struct deletion_analysis *an, const struct deletion_blocker *bl, const char *name, bool is_lasting)
+static void put_word(struct deletion_analysis *an, const struct deletion_blocker *bl, const char *name, bool is_lasting)
 {
+	const struct broker_status *bs = snapshot_broker(an->snap, bl->broker);
+	struct say *sy = &an->text;
+
 	if (str_starts(name, "brokers}"))
 		say_brokers(sy, an->de, bl->kind);
 	else if (str_starts(name, "s}"))
 		say_text(sy, count_of(an->de, bl->kind) == 1 ? "s" : "");
+	else if (str_starts(name, "broker}") && bs != NULL)
+		say_text(sy, bs->name);
 	else if (str_starts(name, "broker}"))
-		say_broker(sy, snapshot_broker(an->snap, bl->broker), bl->broker);
+		say_printf(sy, "broker %d", bl->broker);
 	else if (str_starts(name, "id}"))
-		say_int(sy, bl->broker);
-	else if (str_starts(name, "(id)}") && bl->broker != BROKER_NONE) {
-		say_text(sy, " (broker ");
-		say_int(sy, bl->broker);
-		say_text(sy, ")");
-	}
+		say_printf(sy, "%d", bl->broker);
+	else if (str_starts(name, "(id)}") && bl->broker != BROKER_NONE)
+		say_printf(sy, " (broker %d)", bl->broker);
 	else if (str_starts(name, "partition}"))
-		say_int(sy, bl->partition);
+		say_printf(sy, "%d", bl->partition);
 	else if (str_starts(name, "dirs}"))
 		say_dirs(sy, an->de);
 	else if (str_starts(name, "dir name}"))
@@ -95,25 +92,25 @@ static void put_word(struct say *sy, const struct deletion_analysis *an, const s
 		say_text(sy, is_lasting ? "has been" : "is");
 }
 
-static void put_words(struct say *sy, const struct deletion_analysis *an, const struct deletion_blocker *bl, const char *text, bool is_lasting)
+static void put_words(struct deletion_analysis *an, const struct deletion_blocker *bl, const char *text, bool is_lasting)
 {
 	while (*text != '\0') {
 		size_t n = strcspn(text, "{");
 
-		say_n(sy, text, n);
+		say_n(&an->text, text, n);
 		text += n;
 		if (*text == '\0')
 			break;
-		put_word(sy, an, bl, text + 1, is_lasting);
+		put_word(an, bl, text + 1, is_lasting);
 		text = strchr(text, '}') + 1;
 	}
 }
 
-void deletion_say(struct say *sy, const struct deletion_analysis *an, const struct deletion_blocker *bl, const char *sentence)
+void deletion_say(struct deletion_analysis *an, const struct deletion_blocker *bl, const char *sentence)
 {
-	if (sy->n > 0)
-		say_text(sy, " ");
-	put_words(sy, an, bl, sentence, false);
+	if (an->text.n > 0)
+		say_text(&an->text, " ");
+	put_words(an, bl, sentence, false);
 }
 
 /* ---- blockers ----------------------------------------------------------------------------------------- */
@@ -153,44 +150,31 @@ static const struct {
 	[BLOCKER_UNKNOWN] = { "cause unknown", "kafops can't tell what the deletion is waiting for", "" },
 };
 
-/* Where the same was inferred without being sure. */
-static const char *unsure_text(const struct deletion_blocker *bl)
+static const char *clause(struct deletion_analysis *an, const struct deletion_blocker *bl, bool is_lasting)
 {
-	if (bl->certainty == CERTAINTY_CERTAIN)
-		return NULL;
-	switch (bl->kind) {
-	case BLOCKER_MARKER_HAS_CHILD: return "the deletion marker may have a child node, and the controller can't remove it then";
-	case BLOCKER_INELIGIBLE_LEFT_OVER: return "the controller has not started the deletion: it is busy, it hangs, or it skips this topic";
-	default: return NULL;
-	}
-}
+	const char *text = words[bl->kind].text;
 
-static char *clause(struct deletion_analysis *an, const struct deletion_blocker *bl, bool is_lasting)
-{
-	const char *unsure = unsure_text(bl), *text = unsure != NULL ? unsure : words[bl->kind].text;
-	struct say sy;
-
+	if (bl->kind == BLOCKER_MARKER_HAS_CHILD && bl->certainty != CERTAINTY_CERTAIN)
+		text = "the deletion marker may have a child node, and the controller can't remove it then";
+	if (bl->kind == BLOCKER_INELIGIBLE_LEFT_OVER && bl->certainty != CERTAINTY_CERTAIN)
+		text = "the controller has not started the deletion: it is busy, it hangs, or it skips this topic";
 	if (bl->kind == BLOCKER_CONTROLLER_SILENT && an->snap->is_denied)
 		text = "/controller in ZooKeeper names {broker}, but this broker doesn't work as controller";
 	if (bl->kind == BLOCKER_LOG_DIR_OFFLINE && bl->log_dir == NULL)
 		text = "a log dir on {broker} {is} offline";
-	say_begin(&sy);
-	put_words(&sy, an, bl, text, is_lasting);
-	return say_take(&sy, an->ar);
+	put_words(an, bl, text, is_lasting);
+	return say_take(an);
 }
 
-static void say_why(struct say *sy, const struct deletion_analysis *an)
+static const char *why_words(const struct deletion_analysis *an, const struct deletion_blocker *bl)
 {
-	const struct deletion_blocker *bl = &an->de->blockers[0];
-
 	if (bl->kind == BLOCKER_LOG_DIR_OFFLINE && count_of(an->de, bl->kind) == 1)
-		put_words(sy, an, bl, "broker {id}: {dir name} offline", false);
-	else if (bl->kind == BLOCKER_CONTROLLER_SILENT && an->snap->is_denied)
-		put_words(sy, an, bl, "controller {id} doesn't work", false);
-	else if (bl->kind == BLOCKER_INELIGIBLE_LEFT_OVER && bl->certainty != CERTAINTY_CERTAIN)
-		say_text(sy, "not started by the controller");
-	else
-		put_words(sy, an, bl, words[bl->kind].why, false);
+		return "broker {id}: {dir name} offline";
+	if (bl->kind == BLOCKER_CONTROLLER_SILENT && an->snap->is_denied)
+		return "controller {id} doesn't work";
+	if (bl->kind == BLOCKER_INELIGIBLE_LEFT_OVER && bl->certainty != CERTAINTY_CERTAIN)
+		return "not started by the controller";
+	return words[bl->kind].why;
 }
 
 /* ---- what to do, by the blocker that counts most ----------------------------------------------------------------- */
@@ -206,22 +190,22 @@ static char *bad_dir_of(const struct broker_status *bs)
 	return NULL;
 }
 
-static void act_broker_down(struct deletion_analysis *an, const struct deletion_blocker *first, struct say *act)
+static void act_broker_down(struct deletion_analysis *an, const struct deletion_blocker *first)
 {
 	for (size_t i = 0; i < an->de->n_blockers; i++) {
 		struct deletion_blocker bl = an->de->blockers[i];
 
 		bl.log_dir = bl.kind == BLOCKER_BROKER_DOWN ? bad_dir_of(snapshot_broker(an->snap, bl.broker)) : NULL;
 		if (bl.log_dir != NULL)
-			deletion_say(act, an, &bl, "Repair log dir {dir} on broker {id} first: it was offline before the broker stopped.");
+			deletion_say(an, &bl, "Repair log dir {dir} on broker {id} first: it was offline before the broker stopped.");
 		if (bl.kind == BLOCKER_BROKER_DOWN && bl.broker == an->snap->keeper)
-			deletion_say(act, an, &bl, "If you need the data of {kept}, copy it from the disks of broker {id} first: the broker deletes it when it starts.");
+			deletion_say(an, &bl, "If you need the data of {kept}, copy it from the disks of broker {id} first: the broker deletes it when it starts.");
 	}
-	deletion_say(act, an, first, "Start {brokers}.");
+	deletion_say(an, first, "Start {brokers}.");
 	if (an->snap->has_offline)
-		deletion_say(act, an, first, "Don't replace a lost broker with an empty one now: it may have the only copy of the partitions that are offline.");
+		deletion_say(an, first, "Don't replace a lost broker with an empty one now: it may have the only copy of the partitions that are offline.");
 	else
-		deletion_say(act, an, first, "If a broker is lost for good, check that no partition of the cluster is offline. Then start an empty broker with the same id.");
+		deletion_say(an, first, "If a broker is lost for good, check that no partition of the cluster is offline. Then start an empty broker with the same id.");
 }
 
 static bool has_other_dir(const struct deletion_analysis *an, const struct deletion_blocker *bl)
@@ -231,28 +215,28 @@ static bool has_other_dir(const struct deletion_analysis *an, const struct delet
 	return bs != NULL && bs->br->disks != NULL && bs->br->disks->n_dirs > bs->n_unread;
 }
 
-static void act_dir(struct deletion_analysis *an, const struct deletion_blocker *bl, struct say *act)
+static void act_dir(struct deletion_analysis *an, const struct deletion_blocker *bl)
 {
 	if (an->snap->has_offline)
-		deletion_say(act, an, bl, "Repair {dirs} without losing its data: it may have the only copy of the partitions that are offline.");
+		deletion_say(an, bl, "Repair {dirs} without losing its data: it may have the only copy of the partitions that are offline.");
 	else if (has_other_dir(an, bl))
-		deletion_say(act, an, bl, "Repair the disk, or remove {dirs} from log.dirs.");
+		deletion_say(an, bl, "Repair the disk, or remove {dirs} from log.dirs.");
 	else
-		deletion_say(act, an, bl, "Repair {dirs}.");
-	deletion_say(act, an, bl, "Then restart {brokers}. A restart alone doesn't help.");
+		deletion_say(an, bl, "Repair {dirs}.");
+	deletion_say(an, bl, "Then restart {brokers}. A restart alone doesn't help.");
 	an->de->restart = bl->broker;
 	an->de->acts |= DELETION_ACT_RESTART;
 }
 
-static void act_move_controller(struct deletion_analysis *an, struct say *act, const char *sentence)
+static void act_move_controller(struct deletion_analysis *an, const char *sentence)
 {
 	struct deletion_blocker bl = { .broker = an->snap->disabled_id };
 
 	if (bl.broker != BROKER_NONE) {
-		deletion_say(act, an, &bl, "Don't move the controller: delete.topic.enable is false on broker {id}, which would stop the deletion halfway.");
+		deletion_say(an, &bl, "Don't move the controller: delete.topic.enable is false on broker {id}, which would stop the deletion halfway.");
 		return;
 	}
-	deletion_say(act, an, &bl, sentence);
+	deletion_say(an, &bl, sentence);
 	an->de->acts |= DELETION_ACT_MOVE_CONTROLLER;
 }
 
@@ -266,34 +250,34 @@ int32_t deletion_down_broker(const struct deletion_analysis *an)
 
 /* Any broker that holds a replica makes the controller retry when it starts: one that is down is better than a restart, and without it another
  * controller doesn't retry. `bl->broker` BROKER_NONE: none in particular. */
-static void act_restart(struct deletion_analysis *an, const struct deletion_blocker *bl, struct say *act, bool may_move)
+static void act_restart(struct deletion_analysis *an, const struct deletion_blocker *bl, bool may_move)
 {
 	struct deletion_blocker down = { .broker = deletion_down_broker(an) };
 
 	if (down.broker != BROKER_NONE) {
-		deletion_say(act, an, &down, "Start broker {id}.");
+		deletion_say(an, &down, "Start broker {id}.");
 		return;
 	}
-	deletion_say(act, an, bl, bl->broker != BROKER_NONE ? "Restart broker {id}." : "Restart one broker that has a replica of the topic.");
+	deletion_say(an, bl, bl->broker != BROKER_NONE ? "Restart broker {id}." : "Restart one broker that has a replica of the topic.");
 	an->de->restart = bl->broker;
 	an->de->acts |= DELETION_ACT_RESTART;
 	if (may_move)
-		act_move_controller(an, act, "If that doesn't help, move the controller: press a.");
+		act_move_controller(an, "If that doesn't help, move the controller: press a.");
 }
 
-static void act_silent(struct deletion_analysis *an, const struct deletion_blocker *bl, struct say *act)
+static void act_silent(struct deletion_analysis *an, const struct deletion_blocker *bl)
 {
 	if (an->snap->is_alone) {
-		deletion_say(act, an, bl, "Check the network and the settings of kafops first: it can't connect to any broker.");
+		deletion_say(an, bl, "Check the network and the settings of kafops first: it can't connect to any broker.");
 		return;
 	}
 	if (bl->kind == BLOCKER_CONTROLLER_SILENT && an->snap->is_denied) {
-		act_move_controller(an, act, "Move the controller: press a. Don't restart a broker before that: the partitions that it leads could go offline.");
+		act_move_controller(an, "Move the controller: press a. Don't restart a broker before that: the partitions that it leads could go offline.");
 		return;
 	}
-	deletion_say(act, an, bl, "Check broker {id} on its host: kafops may only be unable to reach it. If it is stopped, start it. If it hangs, restart it.");
+	deletion_say(an, bl, "Check broker {id} on its host: kafops may only be unable to reach it. If it is stopped, start it. If it hangs, restart it.");
 	if (bl->kind == BLOCKER_CONTROLLER_SILENT)
-		act_move_controller(an, act, "If you can't, move the controller: press a.");
+		act_move_controller(an, "If you can't, move the controller: press a.");
 }
 
 static const char *unknown_next(const struct deletion_analysis *an)
@@ -311,146 +295,112 @@ static const char *unknown_act(const struct deletion_analysis *an)
 		"Search for the topic's name in controller.log on the controller.";
 }
 
-static void say_act(struct deletion_analysis *an, const struct deletion_blocker *bl, struct say *act)
+static void say_act(struct deletion_analysis *an, const struct deletion_blocker *bl)
 {
 	switch (bl->kind) {
-	case BLOCKER_BROKER_DOWN: act_broker_down(an, bl, act); break;
-	case BLOCKER_LOG_DIR_OFFLINE: act_dir(an, bl, act); break;
+	case BLOCKER_BROKER_DOWN: act_broker_down(an, bl); break;
+	case BLOCKER_LOG_DIR_OFFLINE: act_dir(an, bl); break;
 	case BLOCKER_REASSIGNING:
 		if (an->listed == KNOW_UNKNOWN && !an->is_sure) {
-			say_text(act, "Let kafops connect to the controller: only its metadata shows whether the deletion has begun.");
+			deletion_say(an, bl, "Let kafops connect to the controller: only its metadata shows whether the deletion has begun.");
 			break;
 		}
-		act_restart(an, bl, act, false);
-		deletion_say(act, an, bl, "A controller election doesn't help.");
+		act_restart(an, bl, false);
+		deletion_say(an, bl, "A controller election doesn't help.");
 		break;
 	case BLOCKER_CONTROLLER_ABSENT:
-		deletion_say(act, an, bl, an->snap->has_none_up ? "Start the brokers." :
+		deletion_say(an, bl, an->snap->has_none_up ? "Start the brokers." :
 			"Check that the brokers reach ZooKeeper. If they do, controller.log on the brokers shows why no controller can start. Don't restart a "
 			"broker before that: the partitions that it leads would go offline.");
 		break;
 	case BLOCKER_CONTROLLER_SILENT:
-	case BLOCKER_BROKER_SILENT: act_silent(an, bl, act); break;
+	case BLOCKER_BROKER_SILENT: act_silent(an, bl); break;
 	case BLOCKER_MARKER_HAS_CHILD:
-		deletion_say(act, an, bl, bl->certainty == CERTAINTY_CERTAIN ? "Delete the child nodes of /admin/delete_topics/{topic} in ZooKeeper, but not the node itself. See Other problems in view 1 for the command." :
+		deletion_say(an, bl, bl->certainty == CERTAINTY_CERTAIN ? "Delete the child nodes of /admin/delete_topics/{topic} in ZooKeeper, but not the node itself. See Other problems in view 1 for the command." :
 			"Look for child nodes of /admin/delete_topics/{topic} in ZooKeeper and delete them, but not the node itself. See Other problems in view 1 for the command.");
 		break;
 	case BLOCKER_INELIGIBLE_LEFT_OVER:
 		if (bl->certainty != CERTAINTY_CERTAIN)
-			say_text(act, "Create a test topic and delete it. If it stays too, the controller is busy or hangs: see its controller.log. If only this topic stays:");
-		act_restart(an, bl, act, true);
+			deletion_say(an, bl, "Create a test topic and delete it. If it stays too, the controller is busy or hangs: see its controller.log. If only this topic stays:");
+		act_restart(an, bl, true);
 		break;
 	case BLOCKER_NO_TRIGGER:
-	case BLOCKER_REFUSED_STALE: act_restart(an, bl, act, true); break;
+	case BLOCKER_REFUSED_STALE: act_restart(an, bl, true); break;
 	case BLOCKER_NO_SUCH_TOPIC:
-		say_text(act, "Don't create a topic with this name while the marker exists: the controller would delete it. If the marker stays, see controller.log.");
+		deletion_say(an, bl, "Don't create a topic with this name while the marker exists: the controller would delete it. If the marker stays, see controller.log.");
 		break;
-	case BLOCKER_DELETION_DISABLED: say_text(act, ENABLE_DELETION); break;
+	case BLOCKER_DELETION_DISABLED: deletion_say(an, bl, ENABLE_DELETION); break;
 	default: break;
 	}
 }
 
-static void say_blocked(struct deletion_analysis *an, struct say *next, struct say *act)
+static void say_blocked(struct deletion_analysis *an)
 {
-	const struct deletion_blocker *bl = &an->de->blockers[0], *dir = deletion_blocker_of(an->de, BLOCKER_LOG_DIR_OFFLINE);
-	const struct deletion_blocker *silent = deletion_blocker_of(an->de, BLOCKER_CONTROLLER_SILENT);
+	struct deletion *de = an->de;
+	const struct deletion_blocker *bl = &de->blockers[0], *dir = deletion_blocker_of(de, BLOCKER_LOG_DIR_OFFLINE);
+	const struct deletion_blocker *silent = deletion_blocker_of(de, BLOCKER_CONTROLLER_SILENT);
 
+	deletion_say(an, bl, why_words(an, bl));
+	de->why = say_take(an);
 	if (an->snap->in_migration || bl->kind == BLOCKER_UNKNOWN) {
-		say_text(next, unknown_next(an));
-		say_text(act, unknown_act(an));
+		de->next = unknown_next(an);
+		de->act = unknown_act(an);
 		return;
 	}
-	deletion_say(next, an, bl, words[bl->kind].next);
+	deletion_say(an, bl, words[bl->kind].next);
+	de->next = say_take(an);
 	/* All else can wait: what it sets off may need another controller. */
-	if (deletion_blocker_of(an->de, BLOCKER_FORGOTTEN) != NULL) {
-		say_text(act, "Write the deletion marker again: press a. If the controller changes before that, the topic comes back empty.");
-		an->de->acts = DELETION_ACT_PUT_MARKER;
+	if (deletion_blocker_of(de, BLOCKER_FORGOTTEN) != NULL) {
+		de->act = "Write the deletion marker again: press a. If the controller changes before that, the topic comes back empty.";
+		de->acts = DELETION_ACT_PUT_MARKER;
 		return;
 	}
 	if (silent != NULL && bl->kind != BLOCKER_BROKER_DOWN && bl->kind != BLOCKER_MARKER_HAS_CHILD)
 		bl = silent;
-	say_act(an, bl, act);
+	say_act(an, bl);
 	if (bl->kind == BLOCKER_BROKER_DOWN && dir != NULL && silent == NULL)
-		act_dir(an, dir, act);
-}
-
-static void say_going(const struct deletion_analysis *an, struct say *next)
-{
-	switch (an->de->state) {
-	case DELETION_QUEUED:
-		say_text(next, an->snap->in_migration ? unknown_next(an) : "The controller starts the deletion, usually within a second.");
-		break;
-	case DELETION_RUNNING:
-		say_text(next, "The brokers delete their replicas. Then the controller removes the topic from ZooKeeper.");
-		break;
-	case DELETION_FINISHING:
-		say_text(next, "The controller removes the topic from ZooKeeper. The deletion marker is the last node.");
-		break;
-	default:
-		break;
-	}
+		act_dir(an, dir);
+	de->act = say_take(an);
 }
 
 void deletion_advise(struct deletion_analysis *an)
 {
 	struct deletion *de = an->de;
-	struct say why, next, act;
 
-	say_begin(&why);
-	say_begin(&next);
-	say_begin(&act);
-	de->restart = BROKER_NONE;
 	for (size_t i = 0; i < de->n_blockers; i++) {
 		de->blockers[i].text = clause(an, &de->blockers[i], false);
 		de->blockers[i].lasting = clause(an, &de->blockers[i], true);
 	}
 	if (deletion_state_is_end(de->state)) {
-		deletion_say_end(an, &act);
+		deletion_say_end(an);
 	} else if (de->n_blockers > 0) {
-		say_why(&why, an);
-		say_blocked(an, &next, &act);
+		say_blocked(an);
 	} else if (an->node == KNOW_ABSENT && de->identity.czxid == 0) {
-		say_text(&why, words[BLOCKER_NO_SUCH_TOPIC].why);
-		say_text(&next, "There is no such topic. The controller removes the marker.");
-	} else {
-		say_going(an, &next);
+		de->why = words[BLOCKER_NO_SUCH_TOPIC].why;
+		de->next = "There is no such topic. The controller removes the marker.";
+	} else if (de->state == DELETION_QUEUED) {
+		de->next = an->snap->in_migration ? unknown_next(an) : "The controller starts the deletion, usually within a second.";
+	} else if (de->state == DELETION_RUNNING) {
+		de->next = "The brokers delete their replicas. Then the controller removes the topic from ZooKeeper.";
+	} else if (de->state == DELETION_FINISHING) {
+		de->next = "The controller removes the topic from ZooKeeper. The deletion marker is the last node.";
 	}
-	de->why = say_take(&why, an->ar);
-	de->next = say_take(&next, an->ar);
-	de->act = say_take(&act, an->ar);
 }
 
 /* ---- attempts --------------------------------------------------------------------------------------------------------- */
 
-static char *trigger_text(struct deletion_analysis *an, const struct history_attempt *ha)
+static const char *trigger_text(struct deletion_analysis *an, const struct history_attempt *ha)
 {
-	struct say sy;
-
-	say_begin(&sy);
 	switch (ha->trigger) {
-	case HISTORY_MARKED:
-		say_text(&sy, "requested");
-		break;
-	case HISTORY_BROKER_STARTED:
-		say_text(&sy, "broker ");
-		say_int(&sy, ha->id);
-		say_text(&sy, " registered");
-		break;
+	case HISTORY_MARKED: return "requested";
+	case HISTORY_BROKER_STARTED: return arena_printf(an->ar, "broker %d registered", ha->id);
 	case HISTORY_CONTROLLER:
-		say_text(&sy, ha->id == BROKER_NONE ? "a controller" : "controller ");
-		if (ha->id != BROKER_NONE)
-			say_int(&sy, ha->id);
-		say_text(&sy, " elected, epoch ");
-		say_int(&sy, ha->epoch);
-		break;
-	case HISTORY_REASSIGNED:
-		say_text(&sy, "reassignment finished");
-		break;
-	default:
-		say_text(&sy, "found by kafops");
-		break;
+		if (ha->id == BROKER_NONE)
+			return arena_printf(an->ar, "a controller elected, epoch %d", ha->epoch);
+		return arena_printf(an->ar, "controller %d elected, epoch %d", ha->id, ha->epoch);
+	case HISTORY_REASSIGNED: return "reassignment finished";
+	default: return "found by kafops";
 	}
-	return say_take(&sy, an->ar);
 }
 
 /* Replicas on a broker that is down, or in an offline log dir. After an election, the remaining replicas may only have been reset.
@@ -463,33 +413,24 @@ static bool has_left_ineligible(const struct deletion_analysis *an, const struct
 }
 
 /* What holds it up now holds up the last attempt, while it goes on; of the others it is kept. */
-static char *outcome_text(struct deletion_analysis *an, const struct history_attempt *ha, bool is_last, size_t *why_at)
+static const char *outcome_text(struct deletion_analysis *an, const struct history_attempt *ha, bool is_last, size_t *why_at)
 {
 	bool is_end = deletion_state_is_end(an->de->state);
 	const char *why = is_last && !is_end ? an->de->why : ha->why;
-	struct say sy;
 
-	say_begin(&sy);
-	if (is_last && an->de->state == DELETION_REFUSED) {
-		say_text(&sy, "refused");
-		return say_take(&sy, an->ar);
-	}
+	if (is_last && an->de->state == DELETION_REFUSED)
+		return "refused";
 	if (ha->rested.ms == 0)
 		return NULL;
-	if (ha->done + ha->left == 0) {
-		say_text(&sy, ha->effect_seen ? "result unknown" : "no change seen");
-	} else {
-		say_int(&sy, ha->done);
-		say_text(&sy, " deleted, ");
-		say_int(&sy, ha->left);
-		say_text(&sy, has_left_ineligible(an, ha, is_last && !is_end) ? " ineligible" : " left");
-	}
+	if (ha->done + ha->left == 0)
+		say_text(&an->text, ha->effect_seen ? "result unknown" : "no change seen");
+	else
+		say_printf(&an->text, "%u deleted, %u %s", ha->done, ha->left, has_left_ineligible(an, ha, is_last && !is_end) ? "ineligible" : "left");
 	if (why[0] != '\0' && ha->left > 0) {
-		*why_at = sy.n;
-		say_text(&sy, ": ");
-		say_text(&sy, why);
+		*why_at = an->text.n;
+		say_printf(&an->text, ": %s", why);
 	}
-	return say_take(&sy, an->ar);
+	return say_take(an);
 }
 
 /* What comes after its end is none of one that is over. */

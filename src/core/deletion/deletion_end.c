@@ -61,7 +61,7 @@ static void count_orphans(struct deletion_analysis *an)
 static dur_ms delete_delay(const struct deletion_analysis *an, int32_t broker)
 {
 	const struct broker_status *bs = snapshot_broker(an->snap, broker);
-	const char *set = bs != NULL && bs->br != NULL ? kafka_config_find(&bs->br->settings, "log.segment.delete.delay.ms") : NULL;
+	const char *set = bs != NULL ? kafka_config_find(&bs->br->settings, "log.segment.delete.delay.ms") : NULL;
 	dur_ms ms;
 
 	return set != NULL && str_to_i64(set, 0, INT64_C(86400000) * 3650, &ms) ? ms : DELETE_DELAY_MS;
@@ -117,34 +117,19 @@ static const char *evidence_resurrected(const struct deletion_analysis *an, cons
 	return "The replica was deleted, and created again without data.";
 }
 
-static void put_ended(struct deletion_analysis *an, struct deletion_replica *dr, const struct history_replica *hr)
-{
-	const char *text;
-
-	*dr = (struct deletion_replica){
-		.partition = hr->partition, .broker = hr->broker, .rule = an->de->rule, .size_bytes = hr->size_bytes, .size_seen = hr->listed,
-	};
-	text = an->de->state == DELETION_RESURRECTED ? evidence_resurrected(an, hr, dr) : evidence_done(an, left_behind(an, hr), dr);
-	dr->evidence = arena_strdup(an->ar, text);
-	dr->dir = hr->dir != NULL ? arena_strdup(an->ar, hr->dir) : NULL;
-	an->de->n_by_phase[dr->phase]++;
-	if (dr->phase != PHASE_DONE && an->de->bytes_left >= 0)
-		an->de->bytes_left = hr->size_bytes >= 0 ? disk_bytes_plus(an->de->bytes_left, hr->size_bytes) : -1;
-}
-
 static void ended_replicas(struct deletion_analysis *an)
 {
 	struct deletion *de = an->de;
-	size_t n = an->hist->n_replicas;
 
-	de->n_replicas = n;
-	if (n == 0) {
-		de->bytes_left = -1;
-		return;
+	deletion_list_replicas(an, de->rule);
+	for (size_t i = 0; i < de->n_replicas; i++) {
+		const struct history_replica *hr = &an->hist->replicas[i];
+		struct deletion_replica *dr = &de->replicas[i];
+
+		dr->evidence = de->state == DELETION_RESURRECTED ? evidence_resurrected(an, hr, dr) : evidence_done(an, left_behind(an, hr), dr);
 	}
-	de->replicas = arena_alloc(an->ar, n * sizeof(*de->replicas));
-	for (size_t i = 0; i < n; i++)
-		put_ended(an, &de->replicas[i], &an->hist->replicas[i]);
+	deletion_sum_up(de);
+	de->bytes_as_of = (wall_ms){ 0 };
 	/* The operator may have removed the stray folders, and no broker reports them. */
 	if (an->hist->request.dismissed.ms != 0 && de->bytes_left > 0)
 		de->bytes_left = -1;
@@ -205,15 +190,13 @@ static const char *end_act(const struct deletion_analysis *an)
 	}
 }
 
-void deletion_say_end(struct deletion_analysis *an, struct say *act)
+void deletion_say_end(struct deletion_analysis *an)
 {
 	struct deletion_blocker who = { .broker = an->hist->end_controller };
-	struct say reason;
 
-	say_begin(&reason);
-	deletion_say(&reason, an, &who, end_reason(an));
-	an->de->end_reason = say_take(&reason, an->ar);
-	say_text(act, end_act(an));
+	deletion_say(an, &who, end_reason(an));
+	an->de->end_reason = say_take(an);
+	an->de->act = end_act(an);
 }
 
 /* ---- the rules --------------------------------------------------------------------------------------------- */

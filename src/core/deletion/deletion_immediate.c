@@ -6,11 +6,6 @@
 #include "base/str.h"
 #include "deletion_parts.h"
 
-static void say(const struct deletion_analysis *an, char **field, const char *text)
-{
-	*field = arena_strdup(an->ar, text);
-}
-
 static bool is_removed(const struct deletion *de, const struct history_replica *replica)
 {
 	if (de->state == DELETION_REASSIGNED)
@@ -23,21 +18,15 @@ static void put_replica(struct deletion_analysis *an, const struct history_repli
 {
 	bool is_deleted = is_removed(an->de, from);
 
-	*to = (struct deletion_replica){ .partition = from->partition,
-		.broker = from->broker,
-		.rule = "K",
-		.size_bytes = from->size_bytes,
-		.size_seen = from->listed };
+	to->dir = NULL;
 	if (is_deleted && from->stray) {
-		say(an, &to->evidence,
-			"Its broker or log dir was down, so kafops expects a stray folder.");
+		to->evidence = "Its broker or log dir was down, so kafops expects a stray folder.";
 		return;
 	}
 	to->phase = is_deleted ? PHASE_DONE : PHASE_NOT_BEGUN;
 	to->phase_certainty = CERTAINTY_LIKELY;
-	say(an, &to->evidence,
-		is_deleted ? "The broker removes the replica when it applies the deletion."
-			   : "Metadata listed the replica.");
+	to->evidence = is_deleted ? "The broker removes the replica when it applies the deletion."
+				  : "Metadata listed the replica.";
 }
 
 static void put_strays(struct deletion_analysis *an)
@@ -70,9 +59,9 @@ static void describe_deleted(struct deletion_analysis *an)
 
 	deletion_set(
 		an, is_recreated ? DELETION_RECREATED : DELETION_DONE, CERTAINTY_CERTAIN, "K2");
-	say(an, &an->de->end_reason,
-		is_recreated ? "The topic was deleted. Then a topic with the same name was created."
-			     : "The topic was deleted.");
+	an->de->end_reason = is_recreated
+		? "The topic was deleted. Then a topic with the same name was created."
+		: "The topic was deleted.";
 	if (history_has_strays(an->hist))
 		put_strays(an);
 }
@@ -82,7 +71,7 @@ static void describe_reassigned(struct deletion_analysis *an)
 	bool has_moved = history_gone(an->hist) > 0;
 
 	deletion_set(an, DELETION_REASSIGNED, CERTAINTY_CERTAIN, "K4");
-	say(an, &an->de->why, has_moved ? "" : "no replica has moved");
+	an->de->why = has_moved ? "" : "no replica has moved";
 	an->de->end_reason = arena_printf(an->ar,
 		"kafops %s replicas off a broker or log dir that was down. That doesn't delete the "
 		"topic.",
@@ -98,21 +87,16 @@ static void describe_not_deleted(struct deletion_analysis *an)
 
 	deletion_set(
 		an, DELETION_REFUSED, rq->is_refused ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, "K3");
-	say(an, &de->act, "If you want to delete the topic, request it again.");
+	de->act = "If you want to delete the topic, request it again.";
 	if (!rq->is_refused) {
-		say(an, &de->why, "not executed");
-		say(an, &de->end_reason, "The brokers still list the topic.");
+		de->why = "not executed";
+		de->end_reason = "The brokers still list the topic.";
 	} else if (rq->refusal == KAFKA_DELETION_DISABLED) {
-		say(an, &de->why, "deletion disabled");
-		say(an, &de->end_reason, "delete.topic.enable is false on the active controller.");
-		say(an, &de->act, ENABLE_ON_CONTROLLERS ". Then delete the topic again.");
+		de->why = "deletion disabled";
+		de->end_reason = "delete.topic.enable is false on the active controller.";
+		de->act = ENABLE_ON_CONTROLLERS ". Then delete the topic again.";
 	} else {
-		de->why = rq->refusal ? arena_printf(an->ar, "Kafka's error %d", rq->refusal)
-				      : arena_strdup(an->ar, "not sent");
-		de->end_reason = arena_printf(an->ar,
-			"The request was refused or not sent. Record %016llx in the journal has "
-			"the reason.",
-			(unsigned long long)rq->id);
+		deletion_refused(an);
 	}
 }
 
@@ -124,10 +108,7 @@ void deletion_immediate(struct deletion_analysis *an)
 	an->cap = CERTAINTY_CERTAIN;
 	if (an->hist->end == HISTORY_OPEN) {
 		deletion_set(an, DELETION_REQUESTED, CERTAINTY_CERTAIN, "K1");
-		say(an, &de->why,
-			an->hist->request.answered.ms ? "outcome unknown" : "no answer yet");
-		say(an, &de->next,
-			"The controller has not confirmed the request. It may still execute it.");
+		deletion_unanswered(an);
 	} else if (an->hist->end == HISTORY_REASSIGNED_AWAY) {
 		describe_reassigned(an);
 	} else if (an->hist->end == HISTORY_NOT_DELETED) {
@@ -135,8 +116,7 @@ void deletion_immediate(struct deletion_analysis *an)
 	} else {
 		describe_deleted(an);
 	}
-	de->n_replicas = an->hist->n_replicas;
-	de->replicas = arena_alloc(an->ar, (de->n_replicas + 1) * sizeof(*de->replicas));
+	deletion_list_replicas(an, "K");
 	for (size_t i = 0; i < de->n_replicas; i++)
 		put_replica(an, &an->hist->replicas[i], &de->replicas[i]);
 	deletion_sum_up(de);

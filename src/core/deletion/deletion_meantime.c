@@ -28,9 +28,7 @@ static const char *others(const struct deletion *de)
 void deletion_meantime(struct deletion_analysis *an)
 {
 	const struct deletion *de = an->de;
-	struct say sy;
 
-	say_begin(&sy);
 	if (de->n_blockers > 0 && (de->state == DELETION_WAITING || de->state == DELETION_QUEUED)) {
 		const char *sentences[] = {
 			others(de),
@@ -42,7 +40,7 @@ void deletion_meantime(struct deletion_analysis *an)
 
 		for (size_t i = 0; i < sizeof(sentences) / sizeof(sentences[0]); i++)
 			if (sentences[i] != NULL)
-				deletion_say(&sy, an, &de->blockers[0], sentences[i]);
+				deletion_say(an, &de->blockers[0], sentences[i]);
 	}
-	an->de->meantime = say_take(&sy, an->ar);
+	an->de->meantime = say_take(an);
 }

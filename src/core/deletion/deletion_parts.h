@@ -48,6 +48,7 @@ struct broker_status {
 	wall_ms told;          /* that answer; {0} none */
 	wall_ms answered;      /* the last of any kind; {0} none */
 	wall_ms silent;        /* since when it was seen not to answer, or to be down, without a break; {0}: it answers, or that was not seen */
+	uint64_t stamp;        /* a hash of the facts that the analysis depends on */
 	char name[48];         /* "broker 7 (kafka07.example)", cut */
 };
 
@@ -89,7 +90,7 @@ struct snapshot {
 	wall_ms processed;     /* when the youngest marker was put of which is known that this controller has taken it up; {0} none */
 };
 
-/* From snap->cl, mono, now and memos; `was`: the snapshot before, NULL at the first update (its pointers are not followed). */
+/* From snap->cl, mono, now and memos; `was`: the snapshot before, NULL at the first update (its pointers into the cluster are not followed). */
 void snapshot_fill(struct snapshot *snap, const struct snapshot *was);
 void snapshot_fini(struct snapshot *snap);
 const struct broker_status *snapshot_broker(const struct snapshot *snap, int32_t id); /* NULL: nothing is known of it */
@@ -106,6 +107,9 @@ enum sign {
 	SIGN_LEADERLESS,   /* leader -1, otherwise */
 	SIGN_NO_STATE      /* no state node */
 };
+
+/* Text of bounded length. */
+struct say { char s[1536]; size_t n; };
 
 struct deletion_analysis {
 	const struct snapshot *snap;
@@ -131,12 +135,13 @@ struct deletion_analysis {
 	wall_ms begun;               /* the last pass that is known of began then at the earliest */
 	uint8_t cap;                 /* enum certainty: nothing is surer */
 	const char *cap_why;         /* a sentence; NULL: nothing caps */
+	struct say text;             /* being written; empty again after say_take */
 };
 
 enum sign deletion_sign(const struct snapshot *snap, const struct partition *pt);
 bool deletion_is_settled(const struct deletion_analysis *an);
 /* When the first of the moments that ZooKeeper dates in our future has come: only then can it be compared with what we saw; or when the controller will have
- * heard of a broker's start. {0} there is none. */
+ * heard of a broker's start, or of a replica that was just seen gone. {0} there is none. */
 mono_ms deletion_comes_at(const struct deletion_analysis *an);
 
 /* ---- a replica -------------------------------------------------------------------------------- */
@@ -182,10 +187,13 @@ const char *deletion_bad_dir(const struct broker_status *bs, const struct histor
 void deletion_analyse(struct deletion_analysis *an);
 void deletion_of_request(struct deletion_analysis *an); /* in place of it and of deletion_advise, without ZooKeeper */
 void deletion_immediate(struct deletion_analysis *an);  /* the part of deletion_of_request for KRaft mode */
+void deletion_unanswered(struct deletion_analysis *an); /* the texts for a request without an outcome, in both modes */
+void deletion_refused(struct deletion_analysis *an);    /* and for one that was refused or not sent */
 void deletion_ineligible(struct deletion_analysis *an); /* after deletion_analyse */
 void deletion_end(struct deletion_analysis *an);       /* the marker is gone */
 void deletion_after_pass(struct deletion_analysis *an); /* T3 to T7b, after deletion_replicas */
 void deletion_replicas(struct deletion_analysis *an);  /* verdicts of all, with evidence */
+void deletion_list_replicas(struct deletion_analysis *an, const char *rule); /* as the history has them, without verdicts */
 void deletion_sum_up(struct deletion *de);             /* phases and bytes, from its replicas */
 void deletion_order_blockers(struct deletion *de);
 void deletion_set(struct deletion_analysis *an, enum deletion_state st, enum certainty c, const char *rule);
@@ -196,32 +204,27 @@ struct deletion_blocker *deletion_block(struct deletion_analysis *an, enum block
 
 /* ---- words -------------------------------------------------------------------------------------- */
 
-/* Text of bounded length on the caller's stack. */
-struct say { char s[1536]; size_t n; };
-void say_begin(struct say *sy); /* empty */
 void say_n(struct say *sy, const char *text, size_t n);
 /* Tens of thousands of replicas have their evidence written at a time: a literal's length is known when this is compiled. */
 static inline void say_text(struct say *sy, const char *text) { say_n(sy, text, strlen(text)); }
-void say_int(struct say *sy, int64_t n);
-void say_broker(struct say *sy, const struct broker_status *bs, int32_t id); /* "broker 7 (kafka07.example)"; `bs` may be NULL */
-void say_time(struct say *sy, const struct snapshot *snap, wall_ms at); /* "22:13:20", or with the date when over a day ago */
-char *say_take(const struct say *sy, struct arena *ar);
+void say_printf(struct say *sy, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+const char *say_take(struct deletion_analysis *an); /* an->text */
 
 /* The evidence for a verdict. */
-char *deletion_evidence(const struct deletion_analysis *an, const struct history_replica *hr, const struct broker_status *bs, const struct replica_verdict *rv);
+const char *deletion_evidence(struct deletion_analysis *an, const struct history_replica *hr, const struct broker_status *bs, const struct replica_verdict *rv);
 /* The sentence of a lookalike: what looks the same and what would tell it apart. */
 const char *deletion_lookalike_text(enum lookalike lookalike);
 /* Advice of more than one place. */
 #define IF_DISABLED "Where it is false, set it to true and restart the broker. Then delete the topic again."
 #define ENABLE_DELETION "Set delete.topic.enable=true in server.properties of every broker, and restart the brokers one at a time. Then delete the topic again."
-/* A sentence, behind those that are there. What stands in braces is replaced by names: see deletion_advice.c. */
-void deletion_say(struct say *sy, const struct deletion_analysis *an, const struct deletion_blocker *bl, const char *sentence);
+/* A sentence, behind those in an->text. What stands in braces is replaced by names: see deletion_advice.c. */
+void deletion_say(struct deletion_analysis *an, const struct deletion_blocker *bl, const char *sentence);
 /* The first blocker of this kind, or NULL. */
 const struct deletion_blocker *deletion_blocker_of(const struct deletion *de, enum blocker_kind k);
 /* A broker of the topic that is down; BROKER_NONE: none. */
 int32_t deletion_down_broker(const struct deletion_analysis *an);
 void deletion_advise(struct deletion_analysis *an);    /* why, next, act, acts, restart, texts of blockers; end_reason */
-void deletion_say_end(struct deletion_analysis *an, struct say *act); /* of one that ended: end_reason, and what to do */
+void deletion_say_end(struct deletion_analysis *an);   /* of one that ended: end_reason, and what to do */
 void deletion_meantime(struct deletion_analysis *an);  /* that alone */
 void deletion_attempts(struct deletion_analysis *an);  /* from the history; after deletion_advise */
 

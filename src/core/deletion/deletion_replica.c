@@ -19,7 +19,7 @@ enum { SEEN_APART_MS = 5000 }; /* log dirs and state nodes are seen by different
 /* The model keeps step with the last answer; only where it says neither must the log dirs themselves be asked. */
 static enum presence last_presence(const struct deletion_analysis *an, const struct history_replica *hr, const struct broker_status *bs)
 {
-	const struct disks *ds = bs != NULL && bs->br != NULL ? bs->br->disks : NULL;
+	const struct disks *ds = bs != NULL ? bs->br->disks : NULL;
 
 	if (hr->gone.ms != 0)
 		return bs != NULL && bs->n_unread > 0 ? PRESENCE_HIDDEN : PRESENCE_GONE;
@@ -76,12 +76,10 @@ static enum know same_epoch(const struct deletion_analysis *an, int32_t then)
 	return then == an->snap->epoch ? KNOW_PRESENT : KNOW_ABSENT;
 }
 
-/* It was seen not to answer before the marker came, and has not since: no pass can have reached it. */
-static bool is_silent_since_marker(const struct deletion_analysis *an, const struct broker_status *bs)
+/* Of a broker that has been down or silent since then: no pass can have reached it. */
+static bool is_before_marker(const struct deletion_analysis *an, wall_ms since)
 {
-	const struct deletion_history *hist = an->hist;
-
-	return is_before(an, bs->silent, hist->marked) && (!hist->came || is_before(an, bs->silent, hist->first_seen));
+	return is_before(an, since, an->hist->marked) && (!an->hist->came || is_before(an, since, an->hist->first_seen));
 }
 
 /* ---- broker down: R1, R1b, R12 --------------------------------------------------------------------- */
@@ -142,9 +140,7 @@ static bool is_surely_left(const struct deletion_analysis *an, const struct hist
 {
 	wall_ms down = bs->br->since, begun = last_pass_before(an, down);
 
-	if (is_before(an, down, an->hist->marked) && (!an->hist->came || is_before(an, down, an->hist->first_seen)))
-		return true;
-	if (is_down_since_election(an, bs) || is_silent_since_marker(an, bs))
+	if (is_before_marker(an, down) || is_down_since_election(an, bs) || is_before_marker(an, bs->silent))
 		return true;
 	/* Still there when the last pass before its death was long over. */
 	return hr->listed.ms != 0 && begun.ms != 0 && hr->listed.ms >= begun.ms + DELETION_SETTLE_MS;
@@ -208,7 +204,7 @@ static struct replica_verdict judge_down(const struct deletion_analysis *an, con
 
 static bool was_down_when_queued(const struct deletion_analysis *an, const struct broker_status *bs)
 {
-	return is_down_since_election(an, bs) || (is_before(an, bs->br->since, an->hist->marked) && (!an->hist->came || is_before(an, bs->br->since, an->hist->first_seen)));
+	return is_down_since_election(an, bs) || is_before_marker(an, bs->br->since);
 }
 
 /* The broker went while the topic was queued: its replica is to become Ineligible, which is refused for one that is Online. */
@@ -256,7 +252,7 @@ static struct replica_verdict judge_alive(const struct deletion_analysis *an, co
 
 const char *deletion_bad_dir(const struct broker_status *bs, const struct history_replica *hr)
 {
-	const struct disks *ds = bs != NULL && bs->br != NULL ? bs->br->disks : NULL;
+	const struct disks *ds = bs != NULL ? bs->br->disks : NULL;
 	const char *bad = NULL;
 	size_t n = 0;
 
@@ -446,7 +442,7 @@ static struct replica_verdict judge_silent(const struct deletion_analysis *an, c
 		if (same_epoch(an, hr->gone_epoch) == KNOW_PRESENT)
 			rv.phase_certainty = rv.certainty = CERTAINTY_CERTAIN;
 	} else if (is_before(an, bs->answered, an->hist->marked)) {
-		c = is_silent_since_marker(an, bs) && !an->is_halted_else ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
+		c = is_before_marker(an, bs->silent) && !an->is_halted_else ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY;
 		rv = VERDICT("R8", PHASE_RUNNING, c, RSM_DELETION_STARTED, c);
 		rv.cause = BLOCKER_BROKER_SILENT;
 		if (an->rest < DELETION_ANSWER_MS)
@@ -462,7 +458,7 @@ static struct replica_verdict judge_silent(const struct deletion_analysis *an, c
 /* Refused, not asked, or not answered since it registered. */
 static struct replica_verdict judge_untold(const struct deletion_analysis *an, const struct history_replica *hr, const struct broker_status *bs, enum sign sign)
 {
-	wall_ms up = bs->br != NULL ? bs->br->since : (wall_ms){ 0 };
+	wall_ms up = bs->br->since;
 	struct replica_verdict rv = VERDICT("R8b", PHASE_UNKNOWN, CERTAINTY_NONE, RSM_UNKNOWN, CERTAINTY_NONE);
 
 	if (bs->reach == BROKER_STATUS_UNKNOWN)
@@ -494,23 +490,6 @@ static enum lookalike topic_lookalike(const struct deletion_analysis *an, const 
 
 /* ---- all of them ---------------------------------------------------------------------------------------------- */
 
-/* A partition without a state node whose broker is up. */
-static struct replica_verdict judge_no_state(const struct deletion_analysis *an, const struct history_replica *hr)
-{
-	if (is_passed_over(an))
-		return judge_finishing(an, hr);
-	return VERDICT("R3", PHASE_NOT_BEGUN, CERTAINTY_LIKELY, RSM_ONLINE, CERTAINTY_LIKELY);
-}
-
-static struct replica_verdict judge_told(const struct deletion_analysis *an, const struct history_replica *hr, const struct partition *pt, const struct broker_status *bs, enum sign sign)
-{
-	switch (last_presence(an, hr, bs)) {
-	case PRESENCE_GONE: return judge_gone(an, hr, bs, sign);
-	case PRESENCE_HIDDEN: return judge_hidden(an, hr, bs);
-	default: return judge_listed(an, hr, pt, bs);
-	}
-}
-
 static struct replica_verdict judge(const struct deletion_analysis *an, const struct history_replica *hr, const struct partition *pt, const struct broker_status *bs, enum sign sign)
 {
 	if (an->node == KNOW_ABSENT || (pt == NULL && an->tp != NULL && an->tp->node.know == KNOW_PRESENT))
@@ -519,17 +498,21 @@ static struct replica_verdict judge(const struct deletion_analysis *an, const st
 		sign = SIGN_PASSED;
 	if (sign == SIGN_ALIVE || (an->is_untouched && (sign == SIGN_PASSED || sign == SIGN_LEADERLESS)))
 		return judge_alive(an, hr, bs, sign);
-	if (bs == NULL || bs->br == NULL)
+	if (bs == NULL)
 		return VERDICT("R8b", PHASE_UNKNOWN, CERTAINTY_NONE, RSM_UNKNOWN, CERTAINTY_NONE);
 	if (bs->reach == BROKER_IS_DOWN)
 		return judge_down(an, hr, bs, sign);
 	if (sign == SIGN_NO_STATE)
-		return judge_no_state(an, hr);
+		return is_passed_over(an) ? judge_finishing(an, hr) : VERDICT("R3", PHASE_NOT_BEGUN, CERTAINTY_LIKELY, RSM_ONLINE, CERTAINTY_LIKELY);
 	if (bs->reach == BROKER_SILENT)
 		return judge_silent(an, hr, bs, sign);
 	if (bs->reach != BROKER_REPORTS)
 		return judge_untold(an, hr, bs, sign);
-	return judge_told(an, hr, pt, bs, sign);
+	switch (last_presence(an, hr, bs)) {
+	case PRESENCE_GONE: return judge_gone(an, hr, bs, sign);
+	case PRESENCE_HIDDEN: return judge_hidden(an, hr, bs);
+	default: return judge_listed(an, hr, pt, bs);
+	}
 }
 
 /* A broker tells us as soon as it has deleted; its answer to the controller, which makes it Successful, comes a little before or after. One that was

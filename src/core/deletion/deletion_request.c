@@ -108,21 +108,14 @@ static void put_replicas(struct deletion_analysis *an)
 {
 	struct deletion *de = an->de;
 
-	de->n_replicas = an->hist->n_replicas;
-	de->replicas = arena_alloc(an->ar, (de->n_replicas + 1) * sizeof(*de->replicas));
+	deletion_list_replicas(an, "B");
 	for (size_t i = 0; i < de->n_replicas; i++) {
 		const struct history_replica *hr = &an->hist->replicas[i];
 		struct verdict verdict = judge(an, hr, an->brokers[i]);
 
-		de->replicas[i] = (struct deletion_replica){ .partition = hr->partition,
-			.broker = hr->broker,
-			.phase = (uint8_t)verdict.phase,
-			.phase_certainty = (uint8_t)verdict.certainty,
-			.rule = "B",
-			.evidence = arena_strdup(an->ar, verdict.evidence),
-			.dir = hr->dir != NULL ? arena_strdup(an->ar, hr->dir) : NULL,
-			.size_bytes = hr->size_bytes,
-			.size_seen = hr->listed };
+		de->replicas[i].phase = (uint8_t)verdict.phase;
+		de->replicas[i].phase_certainty = (uint8_t)verdict.certainty;
+		de->replicas[i].evidence = verdict.evidence;
 		if (verdict.cause != BLOCKER_KINDS)
 			block(an, hr, an->brokers[i], &verdict);
 	}
@@ -162,9 +155,10 @@ static void set_open_state(struct deletion_analysis *an)
 		deletion_block(an, BLOCKER_UNKNOWN, CERTAINTY_LIKELY, BROKER_NONE, NULL, 0);
 }
 
-static void say(const struct deletion_analysis *an, char **field, const char *text)
+void deletion_unanswered(struct deletion_analysis *an)
 {
-	*field = arena_strdup(an->ar, text);
+	an->de->why = an->hist->request.answered.ms ? "outcome unknown" : "no answer yet";
+	an->de->next = "The controller has not confirmed the request. It may still execute it.";
 }
 
 static void describe_open(struct deletion_analysis *an)
@@ -179,17 +173,14 @@ static void describe_open(struct deletion_analysis *an)
 	deletion_advise(an);
 	refusing = refusing_broker(an);
 	if (is_listed(an) && !rq->is_accepted && !rq->was_unlisted) {
-		say(an, &de->why, rq->answered.ms ? "outcome unknown" : "no answer yet");
-		say(an, &de->next,
-			"The controller has not confirmed the request. It may still execute it.");
+		deletion_unanswered(an);
 	} else if (refusing != NULL && de->n_by_phase[PHASE_WAITING] == 0) {
 		de->is_untraceable = rq->queue == QUEUE_FORBIDDEN;
-		say(an, &de->why, "log dirs unreadable");
+		de->why = "log dirs unreadable";
 		de->next = arena_printf(an->ar, "Can't read the log dirs of broker %d: %s.",
 			refusing->id, why_text(refusing->disks_why));
-		say(an, &de->act,
-			"With --operate and the right ALTER on the topic, kafops asks the "
-			"controller whether the deletion is done.");
+		de->act = "With --operate and the right ALTER on the topic, kafops asks the "
+			  "controller whether the deletion is done.";
 	}
 }
 
@@ -204,14 +195,14 @@ static void describe_done(struct deletion_analysis *an)
 	put_replicas(an);
 	de->orphans = de->n_by_phase[PHASE_DONE] == de->n_replicas ? 0 : -1;
 	if (de->orphans < 0) {
-		say(an, &de->why, "replicas not confirmed");
-		say(an, &de->end_reason,
+		de->why = "replicas not confirmed";
+		de->end_reason =
 			"The controller no longer has the topic, but not every broker has reported "
-			"that its replicas are deleted.");
+			"that its replicas are deleted.";
 	} else {
-		say(an, &de->end_reason,
+		de->end_reason =
 			"The topic was deleted: every broker that had a replica no longer lists "
-			"it.");
+			"it.";
 	}
 }
 
@@ -221,12 +212,24 @@ static void describe_recreated(struct deletion_analysis *an)
 
 	deletion_set(an, DELETION_RECREATED, has_id ? CERTAINTY_CERTAIN : CERTAINTY_LIKELY, "B6");
 	put_replicas(an);
-	say(an, &an->de->end_reason,
-		has_id ? "The topic was deleted. Then a topic with the same name was created."
-		       : "The topic left Metadata and is listed again, so it was probably deleted "
-			 "and recreated. Without topic ids, kafops can't be sure.");
-	say(an, &an->de->act,
-		"If you don't want the new topic, stop the clients that use it. Then delete it.");
+	an->de->end_reason = has_id
+		? "The topic was deleted. Then a topic with the same name was created."
+		: "The topic left Metadata and is listed again, so it was probably deleted "
+		  "and recreated. Without topic ids, kafops can't be sure.";
+	an->de->act =
+		"If you don't want the new topic, stop the clients that use it. Then delete it.";
+}
+
+void deletion_refused(struct deletion_analysis *an)
+{
+	const struct history_request *rq = &an->hist->request;
+
+	an->de->why =
+		rq->refusal ? arena_printf(an->ar, "Kafka's error %d", rq->refusal) : "not sent";
+	an->de->end_reason = arena_printf(an->ar,
+		"The request was refused or not sent. Record %016llx in the journal has the "
+		"reason.",
+		(unsigned long long)rq->id);
 }
 
 static void describe_not_deleted(struct deletion_analysis *an)
@@ -236,26 +239,21 @@ static void describe_not_deleted(struct deletion_analysis *an)
 
 	if (rq->was_unlisted) {
 		deletion_set(an, DELETION_RESURRECTED, CERTAINTY_LIKELY, "B7");
-		say(an, &de->why, "listed again");
-		say(an, &de->end_reason,
+		de->why = "listed again";
+		de->end_reason =
 			"The controller has dropped the deletion, and the same topic is listed "
-			"again. It may have lost its records.");
+			"again. It may have lost its records.";
 	} else if (rq->is_refused) {
 		deletion_set(an, DELETION_REFUSED, CERTAINTY_CERTAIN, "B8");
-		de->why = rq->refusal ? arena_printf(an->ar, "Kafka's error %d", rq->refusal)
-				      : arena_strdup(an->ar, "not sent");
-		de->end_reason = arena_printf(an->ar,
-			"The request was refused or not sent. Record %016llx in the journal has "
-			"the reason.",
-			(unsigned long long)rq->id);
+		deletion_refused(an);
 	} else {
 		deletion_set(an, DELETION_REFUSED, CERTAINTY_LIKELY, "B8");
-		say(an, &de->why, "not executed");
-		say(an, &de->end_reason,
+		de->why = "not executed";
+		de->end_reason =
 			"The topic stayed in Metadata, so Kafka probably didn't execute the "
-			"request.");
+			"request.";
 	}
-	say(an, &de->act, "If you want to delete the topic, request it again.");
+	de->act = "If you want to delete the topic, request it again.";
 	put_replicas(an);
 }
 
@@ -266,8 +264,6 @@ void deletion_of_request(struct deletion_analysis *an)
 	de->identity = an->hist->request.topic;
 	de->request_id = an->hist->request.id;
 	de->is_accepted = an->hist->request.is_accepted;
-	de->restart = BROKER_NONE;
-	de->why = de->next = de->act = arena_strdup(an->ar, "");
 	an->cap = an->snap->is_fresh || an->hist->end != HISTORY_OPEN ? CERTAINTY_CERTAIN
 								      : CERTAINTY_LIKELY;
 	if (behaviour_of(an->snap->cl)->deletes_at_once)

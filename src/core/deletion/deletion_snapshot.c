@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "base/array.h"
+#include "base/hash.h"
 #include "base/str.h"
+#include "core/cluster/health.h"
 #include "deletion_parts.h"
 
 /* ---- brokers --------------------------------------------------------------------------------------- */
@@ -33,7 +35,22 @@ static enum reachability reachability_of(const struct snapshot *snap, const stru
 	return tells(br) ? BROKER_REPORTS : BROKER_NOT_QUERIED;
 }
 
-static void fill_broker(const struct snapshot *snap, struct broker_status *bs, const struct broker *br)
+/* When it last answered counts while it is silent only: else it would be news with every answer. */
+static uint64_t stamp_of(const struct broker_status *bs)
+{
+	const struct broker *br = bs->br;
+	const int64_t numbers[] = { bs->reach, bs->n_unread, broker_known_since(br).at.ms, br->identity.czxid, bs->told.ms, bs->silent.ms };
+	uint64_t hash = hash_text(hash_bytes(HASH_START, numbers, sizeof(numbers)), bs->name);
+
+	if (bs->reach == BROKER_SILENT)
+		hash = hash_text(hash_int(hash, br->link.last_answer.ms), br->link.error);
+	hash = hash_text(hash, br->disks_why);
+	hash = hash_text(hash, broker_setting(br, "delete.topic.enable"));
+	return hash_text(hash, kafka_config_find(&br->settings, "log.segment.delete.delay.ms"));
+}
+
+/* `was`: the broker at the last update, or NULL. */
+static void fill_broker(const struct snapshot *snap, struct broker_status *bs, const struct broker *br, const struct broker_status *was)
 {
 	const struct endpoint *ep = br->has_info ? broker_main_endpoint(&br->info) : NULL;
 
@@ -41,12 +58,17 @@ static void fill_broker(const struct snapshot *snap, struct broker_status *bs, c
 	if (br->disks != NULL) {
 		bs->n_unread = (uint16_t)disks_unread(br->disks);
 		bs->told = br->disks_seen;
-		for (size_t i = 0; i < br->disks->n_dirs; i++)
-			bs->has_future |= br->disks->dirs[i].n_future > 0;
+		bs->has_future = disks_have_futures(br->disks);
 	}
 	bs->answered = wall_of(snap, br->link.last_answer);
 	if (ep == NULL || ep->host == NULL || ep->host[0] == '\0' || !str_printf(bs->name, sizeof(bs->name), "broker %d (%s)", br->id, ep->host))
 		str_printf(bs->name, sizeof(bs->name), "broker %d", br->id);
+	/* When a broker fell silent is seen here alone; it goes on when its session is over. */
+	if (was != NULL && was->silent.ms != 0 && (bs->reach == BROKER_SILENT || bs->reach == BROKER_IS_DOWN))
+		bs->silent = was->silent;
+	else if (bs->reach == BROKER_SILENT)
+		bs->silent = snap->now;
+	bs->stamp = stamp_of(bs);
 }
 
 const struct broker_status *snapshot_broker(const struct snapshot *snap, int32_t id)
@@ -172,11 +194,11 @@ void snapshot_fill(struct snapshot *snap, const struct snapshot *was)
 	snap->is_alone = cl->n_links_up == 0;
 	snap->is_denied = !snap->is_alone && cluster_controller_is_denied(cl);
 	snap->has_none_up = cluster_brokers_are_known(cl) && cluster_brokers_up(cl) == 0;
-	snap->has_offline = cl->totals.by_flag[__builtin_ctz(PT_OFFLINE)] > 0;
+	snap->has_offline = topic_count(&cl->totals, PT_OFFLINE) > 0;
 	snap->n_brokers = cl->n_brokers;
 	snap->brokers = cl->n_brokers > 0 ? mem_array(cl->n_brokers, sizeof(*snap->brokers)) : NULL;
 	for (size_t i = 0; i < cl->n_brokers; i++)
-		fill_broker(snap, &snap->brokers[i], cl->brokers[i]);
+		fill_broker(snap, &snap->brokers[i], cl->brokers[i], was != NULL ? snapshot_broker(was, cl->brokers[i]->id) : NULL);
 	fill_controller(snap, was);
 	fill_history(snap);
 }
@@ -203,10 +225,15 @@ mono_ms deletion_comes_at(const struct deletion_analysis *an)
 
 	sooner(&at, an->snap, an->hist->marked);
 	sooner(&at, an->snap, an->snap->elected);
-	for (size_t i = 0; i < an->hist->n_replicas; i++)
+	for (size_t i = 0; i < an->hist->n_replicas; i++) {
+		wall_ms gone = an->hist->replicas[i].gone, asked = wall_latest(gone, an->begun);
+
+		if (gone.ms != 0 && asked.ms <= an->snap->now.ms)
+			sooner(&at, an->snap, (wall_ms){ asked.ms + DELETION_ANSWER_MS });
 		if (an->brokers[i] != NULL) {
 			sooner(&at, an->snap, an->brokers[i]->br->since);
 			sooner(&at, an->snap, (wall_ms){ an->brokers[i]->br->since.ms + DELETION_ANSWER_MS });
 		}
+	}
 	return at;
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/cluster/assignment.h"
 #include "deletion_parts.h"
 
 /* ---- what its nodes show --------------------------------------------------------------------------- */
@@ -55,7 +56,7 @@ static void count_signs(struct deletion_analysis *an)
 		an->n_leaderless += sign == SIGN_LEADERLESS;
 		an->n_no_state += sign == SIGN_NO_STATE;
 		an->n_unread += sign == SIGN_UNKNOWN;
-		an->is_moving |= pt->n_adding + pt->n_removing > 0;
+		an->is_moving |= partition_is_moving(pt);
 	}
 	for (size_t i = 0; an->n_passed > 0 && i < an->tp->n_parts && !an->is_passed; i++)
 		an->is_passed = deletion_sign(an->snap, &an->tp->parts[i]) == SIGN_PASSED && is_pass_for_sure(an, &an->tp->parts[i]);
@@ -176,7 +177,7 @@ static void block_by_replica(struct deletion_analysis *an, const struct history_
 
 void deletion_sum_up(struct deletion *de)
 {
-	bool is_whole = true;
+	bool is_whole = de->n_replicas > 0 || de->request_id != 0;
 
 	for (size_t i = 0; i < de->n_replicas; i++) {
 		const struct deletion_replica *dr = &de->replicas[i];
@@ -197,12 +198,23 @@ void deletion_sum_up(struct deletion *de)
 	}
 }
 
-/* Few dirs have many replicas: the one before often has the same. */
-static char *dir_text(struct deletion_analysis *an, const char *dir, char *before)
+void deletion_list_replicas(struct deletion_analysis *an, const char *rule)
 {
-	if (dir == NULL)
-		return NULL;
-	return before != NULL && strcmp(before, dir) == 0 ? before : arena_strdup(an->ar, dir);
+	struct deletion *de = an->de;
+	const char *dir = NULL;
+
+	de->n_replicas = an->hist->n_replicas;
+	de->replicas = arena_alloc(an->ar, (de->n_replicas + 1) * sizeof(*de->replicas));
+	for (size_t i = 0; i < de->n_replicas; i++) {
+		const struct history_replica *hr = &an->hist->replicas[i];
+
+		/* Few dirs have many replicas: the one before often has the same. */
+		if (!str_same(dir, hr->dir))
+			dir = hr->dir != NULL ? arena_strdup(an->ar, hr->dir) : NULL;
+		de->replicas[i] = (struct deletion_replica){
+			.partition = hr->partition, .broker = hr->broker, .rule = rule, .dir = dir, .size_bytes = hr->size_bytes, .size_seen = hr->listed,
+		};
+	}
 }
 
 static void put_replica(struct deletion_analysis *an, size_t i)
@@ -213,37 +225,29 @@ static void put_replica(struct deletion_analysis *an, size_t i)
 	const struct broker_status *bs = an->brokers[i];
 	struct replica_verdict rv = deletion_judge(an, hr, pt, bs);
 
-	*dr = (struct deletion_replica){
-		.partition = hr->partition, .broker = hr->broker, .phase = rv.phase, .phase_certainty = rv.phase_certainty,
-		.state = rv.state, .certainty = rv.certainty, .rule = rv.rule, .size_bytes = hr->size_bytes, .size_seen = hr->listed,
-	};
-	if (pt != NULL && pt->n_adding + pt->n_removing > 0) {
+	dr->rule = rv.rule;
+	dr->phase = rv.phase;
+	dr->phase_certainty = rv.phase_certainty;
+	dr->state = rv.state;
+	dr->certainty = rv.certainty;
+	if (pt != NULL && partition_is_moving(pt)) {
 		dr->is_adding = ids_has(partition_adding(pt), pt->n_adding, hr->broker);
 		dr->is_removing = ids_has(partition_removing(pt), pt->n_removing, hr->broker);
 	}
 	/* A replica being added is New until it has joined the ISR. */
 	if (dr->is_adding && dr->certainty > CERTAINTY_LIKELY)
 		dr->certainty = CERTAINTY_LIKELY;
-	dr->dir = dir_text(an, hr->dir, i > 0 ? dr[-1].dir : NULL);
 	dr->evidence = deletion_evidence(an, hr, bs, &rv);
-	if (rv.phase != PHASE_DONE && rv.cause != BLOCKER_KINDS && bs != NULL && bs->br != NULL)
+	if (rv.phase != PHASE_DONE && rv.cause != BLOCKER_KINDS && bs != NULL)
 		block_by_replica(an, hr, bs, &rv);
 }
 
 void deletion_replicas(struct deletion_analysis *an)
 {
-	struct deletion *de = an->de;
-	size_t n = an->hist->n_replicas;
-
-	if (n == 0) {
-		de->bytes_left = -1;
-		return;
-	}
-	de->replicas = arena_alloc(an->ar, n * sizeof(*de->replicas));
-	de->n_replicas = n;
-	for (size_t i = 0; i < n; i++)
+	deletion_list_replicas(an, NULL);
+	for (size_t i = 0; i < an->de->n_replicas; i++)
 		put_replica(an, i);
-	deletion_sum_up(de);
+	deletion_sum_up(an->de);
 }
 
 /* ---- the rules --------------------------------------------------------------------------------------------- */
@@ -283,7 +287,7 @@ static void block_by_move(struct deletion_analysis *an, enum certainty c)
 
 	since(bl, an->tp->changed, false);
 	for (size_t i = 0; i < an->tp->n_parts; i++)
-		if (an->tp->parts[i].n_adding + an->tp->parts[i].n_removing > 0) {
+		if (partition_is_moving(&an->tp->parts[i])) {
 			bl->partition = an->tp->parts[i].id;
 			bl->n_replicas += an->tp->parts[i].n_replicas;
 		}
@@ -455,17 +459,10 @@ static bool is_going(const struct deletion_analysis *an)
 
 /* ---- which blocker counts most --------------------------------------------------------------------------- */
 
-/* Without a controller nothing else matters; what is known before what is supposed; then as an operator would go about it. */
+/* What is known before what is supposed; then by kind. */
 static int rank(const struct deletion_blocker *bl)
 {
-	static const uint8_t by_kind[BLOCKER_KINDS] = {
-		[BLOCKER_CONTROLLER_ABSENT] = 0, [BLOCKER_MARKER_HAS_CHILD] = 1, [BLOCKER_BROKER_DOWN] = 2, [BLOCKER_LOG_DIR_OFFLINE] = 3,
-		[BLOCKER_REASSIGNING] = 4, [BLOCKER_CONTROLLER_SILENT] = 5, [BLOCKER_BROKER_SILENT] = 6, [BLOCKER_DELETION_DISABLED] = 7,
-		[BLOCKER_REPLICA_ERROR] = 8, [BLOCKER_NEVER_ELECTED] = 9, [BLOCKER_INELIGIBLE_LEFT_OVER] = 10, [BLOCKER_NO_TRIGGER] = 11,
-		[BLOCKER_REFUSED_STALE] = 12, [BLOCKER_FORGOTTEN] = 13, [BLOCKER_NO_SUCH_TOPIC] = 14, [BLOCKER_UNKNOWN] = 15,
-	};
-
-	return by_kind[bl->kind] + (bl->certainty < CERTAINTY_LIKELY ? BLOCKER_KINDS : 0);
+	return (int)bl->kind + (bl->certainty < CERTAINTY_LIKELY ? BLOCKER_KINDS : 0);
 }
 
 /* Stable, few. */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Names, and the evidence for what is told of a replica: what was seen, when, and what looks the same. */
+#include <stdio.h>
 #include <string.h>
 
 #include "base/str.h"
@@ -81,46 +82,27 @@ const char *rsm_state_short(enum rsm_state st)
 
 /* ---- text ------------------------------------------------------------------------------------------------ */
 
-void say_begin(struct say *sy)
-{
-	sy->n = 0;
-	sy->s[0] = '\0';
-}
-
 void say_n(struct say *sy, const char *text, size_t n)
 {
 	if (n >= sizeof(sy->s) - sy->n)
 		n = sizeof(sy->s) - sy->n - 1;
 	memcpy(sy->s + sy->n, text, n);
 	sy->n += n;
-	sy->s[sy->n] = '\0';
 }
 
-void say_int(struct say *sy, int64_t n)
+void say_printf(struct say *sy, const char *fmt, ...)
 {
-	char digits[24];
-	size_t at = sizeof(digits);
-	uint64_t u = n < 0 ? 0 - (uint64_t)n : (uint64_t)n;
+	char text[sizeof(sy->s)];
+	va_list ap;
 
-	do
-		digits[--at] = (char)('0' + u % 10);
-	while (u /= 10);
-	if (n < 0)
-		digits[--at] = '-';
-	say_n(sy, digits + at, sizeof(digits) - at);
+	va_start(ap, fmt);
+	vsnprintf(text, sizeof(text), fmt, ap);
+	va_end(ap);
+	say_text(sy, text);
 }
 
-void say_broker(struct say *sy, const struct broker_status *bs, int32_t id)
-{
-	if (bs != NULL) {
-		say_text(sy, bs->name);
-		return;
-	}
-	say_text(sy, "broker ");
-	say_int(sy, id);
-}
-
-void say_time(struct say *sy, const struct snapshot *snap, wall_ms at)
+/* "22:13:20", or with the date when over a day ago */
+static void say_time(struct say *sy, const struct snapshot *snap, wall_ms at)
 {
 	struct clock_memo *memo = &snap->memos[(uint64_t)at.ms % CLOCK_MEMOS];
 	int64_t ago = snap->now.ms - at.ms;
@@ -137,11 +119,11 @@ void say_time(struct say *sy, const struct snapshot *snap, wall_ms at)
 	say_text(sy, memo->text);
 }
 
-char *say_take(const struct say *sy, struct arena *ar)
+const char *say_take(struct deletion_analysis *an)
 {
-	char *text = arena_alloc(ar, sy->n + 1);
+	char *text = memcpy(arena_alloc(an->ar, an->text.n + 1), an->text.s, an->text.n);
 
-	memcpy(text, sy->s, sy->n);
+	an->text.n = 0;
 	return text;
 }
 
@@ -189,13 +171,11 @@ static void say_since(struct say *sy, const struct snapshot *snap, wall_ms at, b
 
 static void say_reachability(struct say *sy, const struct deletion_analysis *an, const struct broker_status *bs, int32_t id)
 {
-	if (bs == NULL || bs->br == NULL || bs->reach == BROKER_STATUS_UNKNOWN) {
-		say_text(sy, "kafops doesn't know whether broker ");
-		say_int(sy, id);
-		say_text(sy, " is up. ");
+	if (bs == NULL || bs->reach == BROKER_STATUS_UNKNOWN) {
+		say_printf(sy, "kafops doesn't know whether broker %d is up. ", id);
 		return;
 	}
-	say_broker(sy, bs, id);
+	say_text(sy, bs->name);
 	sy->s[0] = 'B';
 	switch (bs->reach) {
 	case BROKER_IS_DOWN:
@@ -204,11 +184,8 @@ static void say_reachability(struct say *sy, const struct deletion_analysis *an,
 		break;
 	case BROKER_SILENT:
 		say_text(sy, " is registered, but kafops can't connect to it");
-		if (bs->br->link.error[0] != '\0') {
-			say_text(sy, " (");
-			say_text(sy, bs->br->link.error);
-			say_text(sy, ")");
-		}
+		if (bs->br->link.error[0] != '\0')
+			say_printf(sy, " (%s)", bs->br->link.error);
 		if (bs->answered.ms != 0) {
 			say_text(sy, ". Its last answer came at ");
 			say_time(sy, an->snap, bs->answered);
@@ -272,26 +249,16 @@ static void say_presence(struct say *sy, const struct deletion_analysis *an, con
 	say_text(sy, ". ");
 }
 
-static void say_sign(struct say *sy, const struct deletion_analysis *an, enum sign sign)
+static const char *sign_text(const struct deletion_analysis *an, enum sign sign)
 {
 	switch (sign) {
-	case SIGN_ALIVE:
-		say_text(sy, "The partition has a leader, so its deletion has not begun. ");
-		break;
+	case SIGN_ALIVE: return "The partition has a leader, so its deletion has not begun. ";
 	case SIGN_PASSED:
-		say_text(sy, an->is_untouched ? "The partition has no leader. " :
-			"The partition has no leader and one replica in the ISR, as when its deletion has begun. ");
-		break;
-	case SIGN_LEADERLESS:
-		say_text(sy, "The partition has no leader. ");
-		break;
-	case SIGN_NO_STATE:
-		say_text(sy, "The partition has no state node in ZooKeeper. ");
-		break;
-	default:
-		if (an->node != KNOW_ABSENT)
-			say_text(sy, "kafops has not read the partition's state node. ");
-		break;
+		return an->is_untouched ? "The partition has no leader. " :
+			"The partition has no leader and one replica in the ISR, as when its deletion has begun. ";
+	case SIGN_LEADERLESS: return "The partition has no leader. ";
+	case SIGN_NO_STATE: return "The partition has no state node in ZooKeeper. ";
+	default: return an->node != KNOW_ABSENT ? "kafops has not read the partition's state node. " : "";
 	}
 }
 
@@ -300,28 +267,27 @@ static bool lists_future(const struct deletion_analysis *an, const struct histor
 	return bs != NULL && bs->has_future && disks_replica(bs->br->disks, an->hist->topic, hr->partition, true) != NULL;
 }
 
-char *deletion_evidence(const struct deletion_analysis *an, const struct history_replica *hr, const struct broker_status *bs, const struct replica_verdict *rv)
+const char *deletion_evidence(struct deletion_analysis *an, const struct history_replica *hr, const struct broker_status *bs, const struct replica_verdict *rv)
 {
-	struct say sy;
+	struct say *sy = &an->text;
 
-	say_begin(&sy);
-	say_reachability(&sy, an, bs, hr->broker);
-	say_presence(&sy, an, hr, bs, rv);
-	say_sign(&sy, an, (enum sign)rv->sign);
+	say_reachability(sy, an, bs, hr->broker);
+	say_presence(sy, an, hr, bs, rv);
+	say_text(sy, sign_text(an, (enum sign)rv->sign));
 	if (lists_future(an, hr, bs))
-		say_text(&sy, "The replica is being copied to another log dir. Both copies are deleted together. ");
+		say_text(sy, "The replica is being copied to another log dir. Both copies are deleted together. ");
 	if (rv->also != NULL) {
-		say_text(&sy, rv->also);
-		say_text(&sy, " ");
+		say_text(sy, rv->also);
+		say_text(sy, " ");
 	}
 	for (size_t i = 0; i < sizeof(rv->lookalikes) / sizeof(rv->lookalikes[0]); i++)
 		if (rv->lookalikes[i] != LOOKALIKE_NONE) {
-			say_text(&sy, deletion_lookalike_text((enum lookalike)rv->lookalikes[i]));
-			say_text(&sy, " ");
+			say_text(sy, deletion_lookalike_text((enum lookalike)rv->lookalikes[i]));
+			say_text(sy, " ");
 		}
 	if (an->cap_why != NULL)
-		say_text(&sy, an->cap_why);
-	if (sy.n > 0 && sy.s[sy.n - 1] == ' ')
-		sy.s[--sy.n] = '\0';
-	return say_take(&sy, an->ar);
+		say_text(sy, an->cap_why);
+	if (sy->n > 0 && sy->s[sy->n - 1] == ' ')
+		sy->n--;
+	return say_take(an);
 }
