@@ -91,12 +91,6 @@ static void set_text(struct problems *tr, struct found *fo, char **dst, char *te
 	tr->is_changed |= fo->is_ripe;
 }
 
-static void set_advice(struct problems *tr, struct found *fo, const struct problem_advice *advice)
-{
-	tr->is_changed |= fo->is_ripe && fo->advice != advice;
-	fo->advice = advice;
-}
-
 static void count_answer(struct found *fo, const struct sighting *si)
 {
 	if (si->answers > 0)
@@ -109,6 +103,7 @@ static void count_answer(struct found *fo, const struct sighting *si)
 void problems_see(struct problems *tr, const struct sighting *si, const char *fmt, ...)
 {
 	const struct problem_rule *rule = &problem_rules[si->kind];
+	const struct problem_advice *advice = si->advice != NULL ? si->advice : &rule->advice;
 	SCOPED_STRBUF(key);
 	SCOPED_STRBUF(what);
 	struct found *fo;
@@ -118,7 +113,6 @@ void problems_see(struct problems *tr, const struct sighting *si, const char *fm
 	fo = map_find(tr->by_key, key.s);
 	if (fo == NULL)
 		fo = found_new(tr, si, key.s);
-	strbuf_fini(&key);
 	fo->is_seen = true;
 	fo->hold = si->hold != 0 ? si->hold : rule->hold;
 	if (si->since.ms != 0) {
@@ -126,7 +120,8 @@ void problems_see(struct problems *tr, const struct sighting *si, const char *fm
 		fo->since_exact = si->since_exact;
 	}
 	set_text(tr, fo, &fo->plan, mem_strdup_or_null(si->plan));
-	set_advice(tr, fo, si->advice != NULL ? si->advice : &rule->advice);
+	tr->is_changed |= fo->is_ripe && fo->advice != advice;
+	fo->advice = advice;
 	count_answer(fo, si);
 	va_start(ap, fmt);
 	strbuf_vprintf(&what, fmt, ap);

@@ -25,17 +25,15 @@ static const struct problem_advice denied_advice = {
 };
 
 static const struct problem_advice no_election_advice = {
-	"Clients can't read or write these partitions until the controller elects a leader.",
-	"Look in controller.log of the controller for an error at this time, and correct its cause. If the partitions stay offline, another broker must "
+	.next = "Clients can't read or write these partitions until the controller elects a leader.",
+	.mends = "Look in controller.log of the controller for an error at this time, and correct its cause. If the partitions stay offline, another broker must "
 	"become the controller. kafops can do that only with --zookeeper. Don't restart the brokers that hold the in-sync replicas.",
-	.command = NULL,
 };
 
 static const struct problem_advice quorum_advice = {
-	"Clients can't read or write these partitions until the controller elects a leader.",
-	"Look in the log of the active controller for an error at this time, and correct its cause. Check whether the brokers of the in-sync replicas are "
+	.next = "Clients can't read or write these partitions until the controller elects a leader.",
+	.mends = "Look in the log of the active controller for an error at this time, and correct its cause. Check whether the brokers of the in-sync replicas are "
 	"shutting down: the controller doesn't elect them then.",
-	.command = NULL,
 };
 
 /* ---- partitions that could have a leader --------------------------------------------------------------- */
@@ -65,7 +63,7 @@ static bool is_being_deleted(const struct cluster *cl, const struct topic *tp)
 {
 	const struct deletion_history *wi = cluster_history_find(cl, tp->name);
 
-	return tp->deleting || tp->md_missing > 0 || (wi != NULL && (wi->end == HISTORY_OPEN || wi->end == HISTORY_MARKER_GONE));
+	return tp->deleting || tp->md_missing > 0 || (wi != NULL && history_is_live(wi));
 }
 
 /* Partitions without a leader that an in-sync replica on a broker that is up could lead, and the first of them. */
@@ -102,15 +100,6 @@ static void put_stuck(struct strbuf *sb, const struct stuck *st)
 {
 	strbuf_printf(sb, "%s partition%s no leader although an in-sync replica is up%s%s %d.", UNITS_COUNT((int64_t)st->n),
 		st->n == 1 ? " has" : "s have", st->n == 1 ? ": " : ", for example ", st->topic->name, st->partition->id);
-}
-
-static void see_none(const struct problem_scan *scan)
-{
-	struct sighting si = SIGHTING(PROBLEM_NO_CONTROLLER);
-
-	si.place = "/controller";
-	si.advice = &absent_advice;
-	problems_see(scan->tr, &si, "/controller doesn't exist: none of the %zu brokers that are up is the controller.", cluster_brokers_up(scan->cl));
 }
 
 static void see_idle(const struct problem_scan *scan, const struct stuck *st)
@@ -158,7 +147,8 @@ void scan_elections(const struct problem_scan *scan)
 	if (!problems_owner_says(cl, &cl->controller_fact) || cluster_in_migration(cl) || cluster_brokers_up(cl) == 0)
 		return;
 	if (cl->controller_fact.know == KNOW_ABSENT) {
-		see_none(scan);
+		problems_see(scan->tr, &SIGHTING(PROBLEM_NO_CONTROLLER, .place = "/controller", .advice = &absent_advice),
+			"/controller doesn't exist: none of the %zu brokers that are up is the controller.", cluster_brokers_up(cl));
 		return;
 	}
 	st = stuck_of(cl);

@@ -8,6 +8,11 @@
 #include "problems_parts.h"
 #include "core/reassign/plan_facts.h"
 
+static struct sighting replica_sighting(enum problem_kind kind, const struct broker *br, const struct disk_replica *dr)
+{
+	return (struct sighting){ kind, dr->topic, dr->partition, .broker = br->id };
+}
+
 /* ---- replicas that nothing assigns to their broker -------------------------------------------------------- */
 
 /* A directory is moved, not deleted: that can be undone. */
@@ -23,11 +28,10 @@ static const struct problem_advice deleted_advice = {
 };
 
 static const struct problem_advice unsure_advice = {
-	"The replica stays on the disk. It may be the only copy of the records.",
-	"Delete nothing before you know why the topic is missing. Was it deleted on purpose? If not, check that the broker uses the right ZooKeeper and chroot "
+	.next = "The replica stays on the disk. It may be the only copy of the records.",
+	.mends = "Delete nothing before you know why the topic is missing. Was it deleted on purpose? If not, check that the broker uses the right ZooKeeper and chroot "
 	"(zookeeper.connect), that ZooKeeper's data was not restored from an old backup, and that no one deleted the topic's node by hand. "
 	"If it was deleted on purpose, " MOVE_AWAY,
-	.command = NULL,
 };
 
 static const struct problem_advice moved_advice = {
@@ -46,24 +50,21 @@ static const struct problem_advice own_copy_advice = {
 };
 
 static const struct problem_advice only_copy_advice = {
-	"The partition has no leader, so this replica may be the newest copy of its records.",
-	"Keep the replica. First bring the brokers and log dirs back to which the partition is assigned. If their data is lost, copy this directory to a "
+	.next = "The partition has no leader, so this replica may be the newest copy of its records.",
+	.mends = "Keep the replica. First bring the brokers and log dirs back to which the partition is assigned. If their data is lost, copy this directory to a "
 	"safe place before you do anything else.",
-	.command = NULL,
 };
 
 static const struct problem_advice other_records_advice = {
-	"The assigned replicas may not have these records, even if they are in sync. This replica may be the only copy.",
-	"Delete nothing before you know where the replica comes from. If ZooKeeper lost the topic and a client created it again, copy this directory to a "
+	.next = "The assigned replicas may not have these records, even if they are in sync. This replica may be the only copy.",
+	.mends = "Delete nothing before you know where the replica comes from. If ZooKeeper lost the topic and a client created it again, copy this directory to a "
 	"safe place. If you are sure that you don't need the records, " MOVE_AWAY,
-	.command = NULL,
 };
 
 static const struct problem_advice unassigned_advice = {
-	"The replica stays on the disk. The assigned replicas may not have its records.",
-	"The replica is left over from a move or from an earlier topic of this name. Without ZooKeeper, kafops can't tell which. Delete nothing before you know "
+	.next = "The replica stays on the disk. The assigned replicas may not have its records.",
+	.mends = "The replica is left over from a move or from an earlier topic of this name. Without ZooKeeper, kafops can't tell which. Delete nothing before you know "
 	"where it comes from. If you are sure that you don't need the records, " MOVE_AWAY,
-	.command = NULL,
 };
 
 static const struct problem_advice *orphan_advice(const struct cluster *cl, int32_t broker, const struct disk_replica *dr, const struct topic *tp,
@@ -87,13 +88,10 @@ static void see_orphan(const struct problem_scan *scan, const struct broker *br,
 {
 	const struct topic *tp = cluster_topic_find(scan->cl, dr->topic);
 	const struct partition *pt = topic_partition_find(tp, dr->partition);
-	struct sighting si = SIGHTING(tp != NULL ? PROBLEM_ORPHAN_ADOPTED : PROBLEM_ORPHAN_REPLICA);
+	struct sighting si = replica_sighting(tp != NULL ? PROBLEM_ORPHAN_ADOPTED : PROBLEM_ORPHAN_REPLICA, br, dr);
 	const char *owner = behaviour_of(scan->cl)->is_polled ? "Metadata" : "ZooKeeper";
 	char size[UNITS_TEXT_MAX], has[IDS_TEXT_MAX];
 
-	si.topic = dr->topic;
-	si.partition = dr->partition;
-	si.broker = br->id;
 	si.place = br->disks->dirs[dr->dir].path;
 	si.key = dr->is_future ? "future" : NULL;
 	si.answers = dr->orphan_polls;
@@ -113,10 +111,9 @@ static void see_orphan(const struct problem_scan *scan, const struct broker *br,
 #define RESTORE_ID "stop it, write the old id as broker.id (KRaft: node.id) into server.properties and into meta.properties of each log dir, and start it. "
 
 static const struct problem_advice old_id_advice = {
-	"Replicas that are assigned to the old id stay out of sync, and deletions of their topics wait, until a broker with the old id is up.",
-	"Give the broker its old id back: " RESTORE_ID
+	.next = "Replicas that are assigned to the old id stay out of sync, and deletions of their topics wait, until a broker with the old id is up.",
+	.mends = "Give the broker its old id back: " RESTORE_ID
 	"If the log dirs are new and empty, first check for offline partitions: the old disks may have the only copy of their records.",
-	.command = NULL,
 };
 
 static const struct problem_advice way_back_advice = {
@@ -241,12 +238,9 @@ static void scan_ids(const struct problem_scan *scan)
 
 static void see_twice(const struct problem_scan *scan, const struct broker *br, const struct disk_replica *dr, const struct disk_replica *other)
 {
-	struct sighting si = SIGHTING(PROBLEM_DUPLICATE_FUTURE);
+	struct sighting si = replica_sighting(PROBLEM_DUPLICATE_FUTURE, br, dr);
 	const char *kind = !dr->is_future ? "two current logs" : other->is_future ? "two future logs" : "a current and a future log in the same log dir";
 
-	si.topic = dr->topic;
-	si.partition = dr->partition;
-	si.broker = br->id;
 	si.place = br->disks->dirs[dr->dir].path;
 	if (br->disks_fact.know == KNOW_PRESENT)
 		si.answer = br->disks_fact.seen;
@@ -281,11 +275,10 @@ static bool is_dirs_word(const struct problem_scan *scan, const struct broker *b
 }
 
 static const struct problem_advice unreported_dir_advice = {
-	"Before Kafka 3.7, a KRaft broker doesn't report this to the controller. The partitions that it leads from this dir keep their leader, and "
+	.next = "Before Kafka 3.7, a KRaft broker doesn't report this to the controller. The partitions that it leads from this dir keep their leader, and "
 	"clients can't use them.",
-	"Stop the broker, so that its partitions get new leaders. Save the dir if it has the only copy of a partition. Then repair the disk, and start "
+	.mends = "Stop the broker, so that its partitions get new leaders. Save the dir if it has the only copy of a partition. Then repair the disk, and start "
 	"the broker. Use one log dir per broker until you have upgraded.",
-	.command = NULL,
 };
 
 static void scan_dirs(const struct problem_scan *scan, const struct broker *br)
@@ -310,24 +303,20 @@ static void scan_dirs(const struct problem_scan *scan, const struct broker *br)
 }
 
 static const struct problem_advice refused_advice = {
-	"The replica copies nothing. If it is the leader, producers and consumers can't use the partition.",
-	"Compare the topic's id with the file partition.metadata of each replica. If only this replica differs, it belongs to a deleted topic: stop its "
+	.next = "The replica copies nothing. If it is the leader, producers and consumers can't use the partition.",
+	.mends = "Compare the topic's id with the file partition.metadata of each replica. If only this replica differs, it belongs to a deleted topic: stop its "
 	"broker while the other replicas are in sync, move the directory out of the log dir, and start the broker. If all replicas agree on another id, "
 	"the topic's node in ZooKeeper needs a repair: ask the operator of ZooKeeper. If no id differs, see state-change.log of the broker.",
-	.command = NULL,
 };
 
 static void scan_refused(const struct problem_scan *scan, const struct broker *br, const struct disk_replica *dr)
 {
 	const struct topic *tp = cluster_topic_find(scan->cl, dr->topic);
 	const struct partition *pt = topic_partition_find(tp, dr->partition);
-	struct sighting si = SIGHTING(PROBLEM_REPLICA_REFUSED);
+	struct sighting si = replica_sighting(PROBLEM_REPLICA_REFUSED, br, dr);
 
 	if (pt == NULL || tp->deleting || !ids_has(pt->ids, pt->n_replicas, br->id) || !is_dirs_word(scan, br))
 		return;
-	si.topic = dr->topic;
-	si.partition = dr->partition;
-	si.broker = br->id;
 	si.is_harmless = pt->leader != br->id;
 	si.key = si.is_harmless ? NULL : "leader";
 	si.advice = behaviour_of(scan->cl)->is_polled ? &refused_advice : NULL;

@@ -176,11 +176,9 @@ char *problems_data_loss(const struct cluster *cl)
 
 void scan_lost(const struct problem_scan *scan)
 {
-	struct sighting si = SIGHTING(PROBLEM_DATA_LOST);
 	char *text = find_loss(scan->cl, 1);
 
-	si.place = "/brokers/topics";
 	if (text != NULL)
-		problems_see(scan->tr, &si, "%s", text);
+		problems_see(scan->tr, &SIGHTING(PROBLEM_DATA_LOST, .place = "/brokers/topics"), "%s", text);
 	mem_free(&text);
 }

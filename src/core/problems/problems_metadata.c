@@ -8,73 +8,35 @@
 
 /* ---- the cluster ------------------------------------------------------------------------------- */
 
-static void scan_foreign(const struct problem_scan *scan)
-{
-	const struct cluster *cl = scan->cl;
-	struct sighting si = SIGHTING(PROBLEM_FOREIGN_BROKERS);
-
-	if (cl->foreign_id == NULL || cl->cluster_id == NULL || cl->cluster_id_fact.source == SOURCE_BROKERS)
-		return;
-	si.place = "/cluster/id";
-	problems_see(scan->tr, &si, "ZooKeeper has cluster %s, but the brokers that answer belong to cluster %s.", cl->cluster_id, cl->foreign_id);
-}
-
-static void scan_clock(const struct problem_scan *scan)
-{
-	struct sighting si = SIGHTING(PROBLEM_CLOCK);
-	char text[CLOCK_TEXT_MAX];
-
-	si.place = "this host";
-	if (scan->cl->zk.clock_ahead != 0)
-		problems_see(scan->tr, &si, "%s", cluster_clock_text(scan->cl, text));
-}
-
 void scan_cluster(const struct problem_scan *scan)
 {
-	scan_clock(scan);
-	scan_storm(scan);
-	scan_epoch(scan);
-	scan_election_request(scan);
-	scan_foreign(scan);
+	const struct cluster *cl = scan->cl;
+	char text[CLOCK_TEXT_MAX];
+
+	if (cl->zk.clock_ahead != 0)
+		problems_see(scan->tr, &SIGHTING(PROBLEM_CLOCK, .place = "this host"), "%s", cluster_clock_text(cl, text));
+	if (cl->foreign_id != NULL && cl->cluster_id != NULL && cl->cluster_id_fact.source != SOURCE_BROKERS)
+		problems_see(scan->tr, &SIGHTING(PROBLEM_FOREIGN_BROKERS, .place = "/cluster/id"),
+			"ZooKeeper has cluster %s, but the brokers that answer belong to cluster %s.", cl->cluster_id, cl->foreign_id);
+	scan_next_election(scan);
 	scan_controller(scan);
 }
 
 /* ---- topics ------------------------------------------------------------------------------------ */
 
-static struct sighting topic_sighting(enum problem_kind kind, const struct topic *tp)
-{
-	struct sighting si = SIGHTING(kind);
-
-	si.topic = tp->name;
-	return si;
-}
-
-/* The controller writes the replicas to add, as strings, before those that the partition had. */
-static void put_origin(struct strbuf *plan, const struct topic *tp, const struct partition *pt)
-{
-	if (pt->n_adding > 0 && pt->n_adding < pt->n_replicas)
-		problems_plan(plan, tp->name, pt->id, pt->ids + pt->n_adding, (size_t)pt->n_replicas - pt->n_adding);
-}
-
 static void see_quoted(const struct problem_scan *scan, const struct topic *tp)
 {
-	struct sighting si = topic_sighting(PROBLEM_TOPIC_QUOTED, tp);
+	struct sighting si = SIGHTING(PROBLEM_TOPIC_QUOTED, .topic = tp->name);
 
 	SCOPED_STRBUF(plan);
 
 	si.since = tp->changed;
-	for (size_t i = 0; i < tp->n_parts; i++)
-		put_origin(&plan, tp, &tp->parts[i]);
+	/* The controller writes the replicas to add, as strings, before those that the partition had. */
+	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++)
+		if (pt->n_adding > 0 && pt->n_adding < pt->n_replicas)
+			problems_plan(&plan, tp->name, pt->id, pt->ids + pt->n_adding, (size_t)partition_rf(pt));
 	si.plan = plan.len > 0 ? plan.s : NULL;
 	problems_see(scan->tr, &si, "/brokers/topics/%s has broker ids as strings (\"1\" instead of 1).", tp->name);
-}
-
-static void see_negative(const struct problem_scan *scan, const struct topic *tp)
-{
-	struct sighting si = topic_sighting(PROBLEM_TOPIC_NEGATIVE, tp);
-
-	si.since = tp->changed;
-	problems_see(scan->tr, &si, "/brokers/topics/%s has a partition with the number %d.", tp->name, (int)tp->negative_partition);
 }
 
 #define UNTIL_ELECTION "Partitions work until the next election of a controller. After that no controller can start: no partition gets a new leader, and no topic " \
@@ -98,7 +60,7 @@ static const struct problem_advice state_advice = {
 /* Also where the brokers' metadata has filled in for the node. */
 static void scan_data(const struct problem_scan *scan, const struct topic *tp)
 {
-	struct sighting si = topic_sighting(PROBLEM_TOPIC_TYPE, tp);
+	struct sighting si = SIGHTING(PROBLEM_TOPIC_TYPE, .topic = tp->name);
 
 	if (tp->stops_controllers != NULL) {
 		si.advice = &node_advice;
@@ -117,7 +79,7 @@ static void scan_data(const struct problem_scan *scan, const struct topic *tp)
 
 static void see_no_state(const struct problem_scan *scan, const struct topic *tp, uint32_t n)
 {
-	struct sighting si = topic_sighting(PROBLEM_NO_STATE_NODES, tp);
+	struct sighting si = SIGHTING(PROBLEM_NO_STATE_NODES, .topic = tp->name);
 
 	si.since = tp->changed;
 	if (n == tp->n_parts)
@@ -130,7 +92,7 @@ static void see_no_state(const struct problem_scan *scan, const struct topic *tp
 static void scan_missing(const struct problem_scan *scan, const struct topic *tp)
 {
 	const struct cluster *cl = scan->cl;
-	struct sighting si = topic_sighting(PROBLEM_METADATA_MISSES, tp);
+	struct sighting si = SIGHTING(PROBLEM_METADATA_MISSES, .topic = tp->name);
 
 	if (tp->md_missing == 0 || !tp->md_visible || topic_count(&tp->counts, PT_NO_STATE) > 0 ||
 	    topic_count(&tp->counts, PT_KNOWN) == 0 || cl->metadata_fact.know != KNOW_PRESENT || problems_just_started(scan, cl->metadata_from))
@@ -145,7 +107,7 @@ enum { ISR_HOLD_MS = 90000 };
 
 static void see_differing(const struct problem_scan *scan, const struct topic *tp, const struct partition *pt)
 {
-	struct sighting si = topic_sighting(PROBLEM_STATE_DIFFERS, tp);
+	struct sighting si = SIGHTING(PROBLEM_STATE_DIFFERS, .topic = tp->name);
 	const struct reported_state *wd = pt->reported;
 	char theirs[IDS_TEXT_MAX], ours[IDS_TEXT_MAX];
 
@@ -189,7 +151,8 @@ static void scan_topic(const struct problem_scan *scan, const struct topic *tp)
 	if (tp->quoted_ids && !cluster_in_migration(scan->cl))
 		see_quoted(scan, tp);
 	if (tp->negative_partition != 0)
-		see_negative(scan, tp);
+		problems_see(scan->tr, &SIGHTING(PROBLEM_TOPIC_NEGATIVE, .topic = tp->name, .since = tp->changed),
+			"/brokers/topics/%s has a partition with the number %d.", tp->name, (int)tp->negative_partition);
 	if (tp->deleting)
 		return;
 	if (n_no_state > 0)
@@ -204,7 +167,7 @@ enum { ID_HOLD_MS = 15000 };
 
 static void scan_id(const struct problem_scan *scan, const struct topic *tp, bool uses_ids)
 {
-	struct sighting si = topic_sighting(tp->topic_id != NULL ? PROBLEM_TOPIC_ID_CHANGED : PROBLEM_TOPIC_ID_MISSING, tp);
+	struct sighting si = SIGHTING(tp->topic_id != NULL ? PROBLEM_TOPIC_ID_CHANGED : PROBLEM_TOPIC_ID_MISSING, .topic = tp->name);
 	bool is_former_known = tp->former_id != NULL && *tp->former_id != '\0';
 
 	if (tp->deleting || tp->node.know != KNOW_PRESENT || !problems_zk_says(scan->cl, &tp->node) ||
@@ -227,7 +190,7 @@ enum { BACKFILL_MS = 10000, REJOIN_HOLD_MS = 20000 };
 /* For a change that kafops didn't see. On Kafka 2.8, a replica that stays out of sync after a restart is the only sign. */
 static void scan_rewritten(const struct problem_scan *scan, const struct topic *tp)
 {
-	struct sighting si = topic_sighting(PROBLEM_TOPIC_ID_CHANGED, tp);
+	struct sighting si = SIGHTING(PROBLEM_TOPIC_ID_CHANGED, .topic = tp->name);
 	int64_t elected = scan->cl->zk.controller_since.ms;
 
 	if (tp->created.ms >= elected || tp->changed.ms < elected || tp->changed.ms > elected + BACKFILL_MS || topic_count(&tp->counts, PT_MOVING) > 0)
@@ -281,22 +244,15 @@ static struct sighting move_sighting(const struct cluster *cl, const char *topic
 	return si;
 }
 
-/* What the move would end with. */
-static void put_target(struct strbuf *plan, const struct topic *tp, const struct partition *pt)
-{
-	int32_t to[REPLICAS_MAX];
-
-	problems_plan(plan, tp->name, pt->id, to, partition_target(pt, to));
-}
-
 static void see_unlisted(const struct problem_scan *scan, const struct topic *tp, const struct partition *pt)
 {
 	struct sighting si = move_sighting(scan->cl, tp->name, pt->id, "unlisted");
+	int32_t target[REPLICAS_MAX];
 	char adding[IDS_TEXT_MAX], removing[IDS_TEXT_MAX];
 	SCOPED_STRBUF(plan);
 
 	si.since = tp->changed;
-	put_target(&plan, tp, pt);
+	problems_plan(&plan, tp->name, pt->id, target, partition_target(pt, target)); /* what the move would end with */
 	si.plan = plan.len > 0 ? plan.s : NULL;
 	problems_see(scan->tr, &si, "The topic node has adding replicas %s and removing replicas %s, but the controller, broker %d, doesn't list the partition as moving.",
 		problems_ids(adding, partition_adding(pt), pt->n_adding), problems_ids(removing, partition_removing(pt), pt->n_removing),
@@ -327,10 +283,9 @@ static void scan_listed(const struct problem_scan *scan, const struct reassignin
 
 	if (tp != NULL ? tp->deleting || !problems_zk_says(cl, &tp->node) : !problems_zk_says(cl, &cl->topics_fact))
 		return;
-	if (pt != NULL && pt->n_adding + pt->n_removing > 0)
+	if (pt != NULL && partition_is_moving(pt))
 		return;
-	if (mv->as.replicas.n > 0)
-		problems_plan(&plan, mv->topic, mv->as.partition, mv->as.replicas.v, mv->as.replicas.n);
+	problems_plan(&plan, mv->topic, mv->as.partition, mv->as.replicas.v, mv->as.replicas.n);
 	si.plan = plan.len > 0 ? plan.s : NULL;
 	si.advice = &theirs_advice;
 	problems_see(scan->tr, &si, "The controller, broker %d, lists the partition as moving (adding %s, removing %s), but %s.", cl->controller.broker,

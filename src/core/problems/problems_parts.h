@@ -79,7 +79,8 @@ struct sighting {
 	const struct problem_advice *advice; /* static; NULL: as the rule has it. Those with the same `mends` are joined */
 	const char *plan;    /* for the command: entries of a reassignment, as problems_plan writes them, or the data of a node; NULL: none */
 };
-#define SIGHTING(kind_) (struct sighting){ .kind = (kind_), .partition = -1, .broker = BROKER_NONE }
+/* The kind, and then any members but partition and broker: SIGHTING(PROBLEM_CLOCK, .place = "this host"). */
+#define SIGHTING(...) (struct sighting){ .partition = -1, .broker = BROKER_NONE, .kind = __VA_ARGS__ }
 
 /* One finding as it is kept (core/problems/problems.c). Ripe ones are listed. */
 struct found {
@@ -145,9 +146,7 @@ struct problem_scan {
 };
 void scan_reassign(const struct problem_scan *scan);
 void scan_cluster(const struct problem_scan *scan);
-void scan_epoch(const struct problem_scan *scan);  /* a part of scan_cluster */
-void scan_election_request(const struct problem_scan *scan); /* a part of scan_cluster */
-void scan_storm(const struct problem_scan *scan);  /* a part of scan_cluster */
+void scan_next_election(const struct problem_scan *scan); /* a part of scan_cluster */
 void scan_elections(const struct problem_scan *scan); /* a part of scan_topics */
 void scan_configs(const struct problem_scan *scan);
 void scan_controller(const struct problem_scan *scan); /* a part of scan_cluster */

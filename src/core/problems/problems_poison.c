@@ -21,16 +21,14 @@ static const struct problem_advice done_advice = {
 };
 
 static const struct problem_advice void_advice = {
-	REFUSES_PLANS,
-	"The next reassignment with --bootstrap-server removes the node, and so does the next election of a controller. Nothing needs to be done.",
-	.command = NULL,
+	.next = REFUSES_PLANS,
+	.mends = "The next reassignment with --bootstrap-server removes the node, and so does the next election of a controller. Nothing needs to be done.",
 };
 
 static const struct problem_advice homeless_advice = {
-	"The next election of a controller removes the entry. If a topic of this name is created before that, the election moves its replicas "
+	.next = "The next election of a controller removes the entry. If a topic of this name is created before that, the election moves its replicas "
 	"as the entry says.",
-	"Don't create a topic of this name before the next election. If you need it now, create the topic, then reassign the partition to the replicas that it got.",
-	.command = NULL,
+	.mends = "Don't create a topic of this name before the next election. If you need it now, create the topic, then reassign the partition to the replicas that it got.",
 };
 
 /* ---- the node as a whole --------------------------------------------------------------------- */
@@ -198,34 +196,19 @@ mono_ms storm_end(const struct storm *st)
 	return st->begun.ms != 0 ? (mono_ms){ st->rises[0].ms + CALM_MS } : (mono_ms){ 0 };
 }
 
-void scan_epoch(const struct problem_scan *scan)
+void scan_next_election(const struct problem_scan *scan)
 {
-	const struct cluster *cl = scan->cl;
-	struct sighting si = SIGHTING(PROBLEM_EPOCH_TYPE);
+	const struct zookeeper_facts *zk = &scan->cl->zk;
 
-	if (!cl->zk.controller_epoch_is_bad || cluster_in_migration(cl))
+	if (cluster_in_migration(scan->cl))
 		return;
-	si.place = "/controller_epoch";
-	problems_see(scan->tr, &si, "/controller_epoch must be a decimal number, and it isn't one.");
-}
-
-void scan_election_request(const struct problem_scan *scan)
-{
-	struct sighting si = SIGHTING(PROBLEM_ELECTION_TYPE);
-
-	if (scan->cl->zk.election_bad == NULL || cluster_in_migration(scan->cl))
-		return;
-	si.place = "/admin/preferred_replica_election";
-	problems_see(scan->tr, &si, "Kafka can't read the node: %s.", scan->cl->zk.election_bad);
-}
-
-void scan_storm(const struct problem_scan *scan)
-{
-	struct sighting si = SIGHTING(PROBLEM_ELECTION_STORM);
-
-	if (scan->storm->begun.ms == 0 || cluster_in_migration(scan->cl))
-		return;
-	si.place = "/controller_epoch";
-	si.since = scan->storm->begun;
-	problems_see(scan->tr, &si, "Controllers are elected again and again: the controller epoch is %d now.", scan->cl->zk.controller_epoch);
+	if (scan->storm->begun.ms != 0)
+		problems_see(scan->tr, &SIGHTING(PROBLEM_ELECTION_STORM, .place = "/controller_epoch", .since = scan->storm->begun),
+			"Controllers are elected again and again: the controller epoch is %d now.", zk->controller_epoch);
+	if (zk->controller_epoch_is_bad)
+		problems_see(scan->tr, &SIGHTING(PROBLEM_EPOCH_TYPE, .place = "/controller_epoch"),
+			"/controller_epoch must be a decimal number, and it isn't one.");
+	if (zk->election_bad != NULL)
+		problems_see(scan->tr, &SIGHTING(PROBLEM_ELECTION_TYPE, .place = "/admin/preferred_replica_election"),
+			"Kafka can't read the node: %s.", zk->election_bad);
 }

@@ -143,11 +143,10 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.name = "repeated controller elections", .names = "repeated controller elections", .group = GROUP_CLUSTER, .is_poison = true,
 		.causes = WITHOUT_CONTROLLER | KIND(NO_CONTROLLER),
 		.advice = {
-			"No controller stays long enough to work. " WITHOUT_ELECTIONS,
-			"Fix the other critical problems in this list first: they can be the cause. Otherwise look in controller.log for the error after "
+			.next = "No controller stays long enough to work. " WITHOUT_ELECTIONS,
+			.mends = "Fix the other critical problems in this list first: they can be the cause. Otherwise look in controller.log for the error after "
 			"each election, and in server.log for lost ZooKeeper sessions (long pauses of the JVM, a slow ensemble). Don't restart brokers: "
 			"the partitions that they lead would go offline.",
-			.command = NULL,
 		},
 	},
 	[PROBLEM_NO_ELECTION] = {
@@ -195,9 +194,8 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 	[PROBLEM_CLOCK] = {
 		.name = "clock differs from ZooKeeper's", .names = "clock differs from ZooKeeper's", .group = GROUP_CLUSTER, .hold = 15 * SECOND,
 		.advice = {
-			"Ages and durations on the screen are wrong by the difference. kafops corrects for a fast clock before it removes a leftover throttle.",
-			"Check the time synchronization of this host and of the ZooKeeper servers.",
-			.command = NULL,
+			.next = "Ages and durations on the screen are wrong by the difference. kafops corrects for a fast clock before it removes a leftover throttle.",
+			.mends = "Check the time synchronization of this host and of the ZooKeeper servers.",
 		},
 	},
 	[PROBLEM_FOREIGN_BROKERS] = {
@@ -213,10 +211,9 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.name = "another controller in metadata", .names = "another controller in metadata", .group = GROUP_CLUSTER, .hold = 15 * SECOND,
 		.answers = 3, .by_controller = true,
 		.advice = {
-			"Clients of that broker send requests for the controller to the wrong broker, which refuses them.",
-			"This usually ends within a second of an election. If it stays, check whether the controller reaches that broker (network, listener, "
+			.next = "Clients of that broker send requests for the controller to the wrong broker, which refuses them.",
+			.mends = "This usually ends within a second of an election. If it stays, check whether the controller reaches that broker (network, listener, "
 			"errors in controller.log). If it does, restart that broker, not the controller. First make sure that no partition is under-replicated.",
-			.command = NULL,
 		},
 	},
 	[PROBLEM_NEW_ID] = {
@@ -248,10 +245,9 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.name = "topic without a leader election", .names = "topics without a leader election", .group = GROUP_TOPICS, .hold = MINUTE, .by_controller = true,
 		.many = "{n} topics have partitions that never had a leader.",
 		.advice = {
-			"Clients can't read or write these partitions, and brokers don't list them. A deletion fails with \"unknown topic or partition\".",
-			"The controller elects a leader when one of the assigned brokers is up. Start these brokers. If one is up, look in controller.log for "
+			.next = "Clients can't read or write these partitions, and brokers don't list them. A deletion fails with \"unknown topic or partition\".",
+			.mends = "The controller elects a leader when one of the assigned brokers is up. Start these brokers. If one is up, look in controller.log for "
 			"the name of the topic.",
-			.command = NULL,
 		},
 	},
 	[PROBLEM_MARKER_WITHOUT_TOPIC] = {
@@ -268,23 +264,21 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.name = "topic only in metadata", .names = "topics only in metadata", .group = GROUP_NAMES, .hold = 15 * SECOND, .answers = 3, .by_controller = true,
 		.many = "Brokers still list {n} topics that don't exist in ZooKeeper.",
 		.advice = {
-			"Clients still read and write the topic, but it is lost when the brokers restart or another controller is elected. It can't be created or deleted "
+			.next = "Clients still read and write the topic, but it is lost when the brokers restart or another controller is elected. It can't be created or deleted "
 			"(TOPIC_ALREADY_EXISTS).",
-			"This usually means that someone deleted the topic's node by hand. Don't restart brokers before you know whether the topic is needed. If it is, "
+			.mends = "This usually means that someone deleted the topic's node by hand. Don't restart brokers before you know whether the topic is needed. If it is, "
 			"copy its records now, with a consumer. If it isn't, restart the brokers that list it, one by one, while no partition is "
 			"under-replicated. Its replicas then show as orphan replicas.",
-			.command = NULL,
 		},
 	},
 	[PROBLEM_METADATA_MISSES] = {
 		.name = "topic missing in metadata", .names = "topics missing in metadata", .group = GROUP_TOPICS, .hold = 15 * SECOND, .answers = 3, .by_controller = true,
 		.many = "ZooKeeper has {n} topics without a deletion marker that brokers no longer list.",
 		.advice = {
-			"Clients can't find the topic. If someone removed its deletion marker while it was being deleted, the deletion continues. After an "
+			.next = "Clients can't find the topic. If someone removed its deletion marker while it was being deleted, the deletion continues. After an "
 			"election of a controller before the end, the topic comes back empty.",
-			"If the topic should be deleted, wait, or delete it again when it is back. If not, don't start brokers that are down and hold a replica: "
+			.mends = "If the topic should be deleted, wait, or delete it again when it is back. If not, don't start brokers that are down and hold a replica: "
 			"they would delete it. Copy its directories from their log dirs first, then look in controller.log for the name of the topic.",
-			.command = NULL,
 		},
 	},
 	[PROBLEM_STATE_DIFFERS] = {
@@ -302,22 +296,20 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.name = "log dir offline", .names = "log dirs offline", .group = GROUP_DISKS, .join = JOIN_BROKER,
 		.many = "Broker {broker} can't use {n} of its log dirs (KAFKA_STORAGE_ERROR).",
 		.advice = {
-			"The replicas in the dir are out of sync. Partitions without another in-sync replica have no leader. The dir stays offline until the "
+			.next = "The replicas in the dir are out of sync. Partitions without another in-sync replica have no leader. The dir stays offline until the "
 			"broker restarts, also after the disk is repaired. If its last log dir fails, the broker stops.",
-			"First check for offline partitions: this dir may hold the only copy of their records. If so, save the dir before you replace the "
+			.mends = "First check for offline partitions: this dir may hold the only copy of their records. If so, save the dir before you replace the "
 			"disk. Then look for the disk error in the broker's server.log, repair and mount the disk or mount an empty one, and restart the "
 			"broker. It copies what is missing from the leaders. Partitions without another in-sync replica are offline during the restart.",
-			.command = NULL,
 		},
 	},
 	[PROBLEM_DUPLICATE_FUTURE] = {
 		.name = "replica twice on one broker", .names = "replicas twice on one broker", .group = GROUP_DISKS, .join = JOIN_BROKER, .hold = 45 * SECOND, .answers = 2,
 		.many = "Broker {broker} has {n} replicas twice in its log dirs.",
 		.advice = {
-			"At its next start the broker may stop with an error about duplicate log directories.",
-			"Cancel the copy: move the replica to the log dir that it is in now. If the broker then still lists both, stop the broker while no "
+			.next = "At its next start the broker may stop with an error about duplicate log directories.",
+			.mends = "Cancel the copy: move the replica to the log dir that it is in now. If the broker then still lists both, stop the broker while no "
 			"partition is under-replicated, move the directory whose name ends in -future out of the log dir, and start the broker.",
-			.command = NULL,
 		},
 	},
 	[PROBLEM_THROTTLE_LEFT] = {
