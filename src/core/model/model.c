@@ -28,6 +28,12 @@ void model_text_take(char **dst, char **src)
 	*src = NULL;
 }
 
+void model_take_fact(struct event *ev, struct fact *fact, char **why)
+{
+	*fact = model_fact(ev);
+	model_text_take(why, &ev->why);
+}
+
 uint16_t model_bounded(uint32_t n)
 {
 	return n > REPLICAS_MAX ? REPLICAS_MAX : (uint16_t)n;
@@ -43,15 +49,6 @@ void model_ids_set(int32_t **dst, uint16_t *n_dst, const int32_t *v, uint32_t n)
 	}
 	if (*n_dst > 0)
 		memcpy(*dst, v, *n_dst * sizeof(*v));
-}
-
-void model_list_take(struct strset *dst, struct strset *src)
-{
-	strset_fini(dst);
-	if (src == NULL)
-		return;
-	*dst = *src;
-	memset(src, 0, sizeof(*src));
 }
 
 /* ---- brokers ---------------------------------------------------------------- */
@@ -140,14 +137,18 @@ static bool broker_set_up(struct model *md, struct broker *br, bool up, const st
 	return true;
 }
 
-bool model_broker_id(const char *name, int32_t *id)
+struct ids model_listed_brokers(const struct event *ev)
 {
-	int64_t n;
+	struct ids ids = { 0 };
 
-	if (!str_to_i64(name, 0, INT32_MAX, &n))
-		return false;
-	*id = (int32_t)n;
-	return true;
+	for (size_t i = 0; ev->know == KNOW_PRESENT && i < ev->u.list.n; i++) {
+		int32_t id = str_number(ev->u.list.v[i], SIZE_MAX);
+
+		if (id >= 0)
+			ids_push(&ids, id);
+	}
+	ids_sort(&ids);
+	return ids;
 }
 
 static void on_broker_ids(struct model *md, struct event *ev)
@@ -155,36 +156,26 @@ static void on_broker_ids(struct model *md, struct event *ev)
 	struct cluster *cl = &md->cl;
 	bool first = cl->broker_ids_fact.know != ev->know;
 	bool changed = false, is_lost = false;
-	int32_t *ids = NULL, id;
-	size_t n = 0;
-
+	struct ids ids;
 	if (!cluster_brokers_are_known(cl) || cl->broker_ids_fact.epoch != ev->epoch)
 		cl->broker_ids_since = ev->seen_wall;
-	cl->broker_ids_fact = model_fact(ev);
-	model_text_take(&cl->broker_ids_why, &ev->why);
+	model_take_fact(ev, &cl->broker_ids_fact, &cl->broker_ids_why);
 	md->bits |= CHG_BROKERS;
 	if (ev->know == KNOW_UNREADABLE) {
 		model_judge_led(md, BROKER_NONE, ev);
 		return;
 	}
-	if (ev->know == KNOW_PRESENT && ev->u.list.n > 0) {
-		ids = mem_array(ev->u.list.n, sizeof(*ids));
-		for (size_t i = 0; i < ev->u.list.n; i++)
-			if (model_broker_id(ev->u.list.v[i], &id))
-				ids[n++] = id;
-		if (n > 1)
-			qsort(ids, n, sizeof(*ids), ids_cmp);
-	}
-	for (size_t i = 0; i < n; i++)
-		model_broker_need(md, ids[i]);
+	ids = model_listed_brokers(ev);
+	for (size_t i = 0; i < ids.n; i++)
+		model_broker_need(md, ids.v[i]);
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		struct broker *br = cl->brokers[i];
-		bool up = n > 0 && bsearch(&br->id, ids, n, sizeof(*ids), ids_cmp) != NULL;
+		bool up = ids.n > 0 && bsearch(&br->id, ids.v, ids.n, sizeof(*ids.v), ids_cmp) != NULL;
 
 		is_lost |= br->up && !up;
 		changed |= broker_set_up(md, br, up, ev);
 	}
-	mem_free(&ids);
+	ids_fini(&ids);
 	if (is_lost)
 		model_attempts_lost(md);
 	if (changed || first)
@@ -236,7 +227,6 @@ static void on_conn(struct model *md, struct event *ev)
 
 static void on_loaded(struct model *md, struct event *ev)
 {
-	(void)ev;
 	md->cl.zk.loaded = true;
 	md->cl.zk.loaded_once = true;
 	md->bits |= CHG_CONN | CHG_PROGRESS | CHG_TOPIC;
@@ -245,8 +235,7 @@ static void on_loaded(struct model *md, struct event *ev)
 /* The common part of a single fact; true when there is a payload to take. */
 static bool take_fact(struct model *md, struct event *ev, struct fact *fact, char **why)
 {
-	*fact = model_fact(ev);
-	model_text_take(why, &ev->why);
+	model_take_fact(ev, fact, why);
 	md->bits |= CHG_CLUSTER;
 	return ev->know == KNOW_PRESENT;
 }
@@ -333,9 +322,8 @@ static void on_election(struct model *md, struct event *ev)
 
 static void on_root(struct model *md, struct event *ev)
 {
-	md->cl.zk.root = model_fact(ev);
+	model_take_fact(ev, &md->cl.zk.root, &md->cl.zk.root_why);
 	model_text_take(&md->cl.zk.root_missing, &ev->name);
-	model_text_take(&md->cl.zk.root_why, &ev->why);
 	md->bits |= CHG_CONN;
 }
 
@@ -410,14 +398,6 @@ static void take_doubt(struct model *md, const struct event *ev)
 		md->bits |= CHG_CONN | CHG_CLUSTER;
 }
 
-static void apply(struct model *md, struct event *ev)
-{
-	take_doubt(md, ev);
-	assert(ev->kind < sizeof(handlers) / sizeof(handlers[0]));
-	if (handlers[ev->kind] != NULL)
-		handlers[ev->kind](md, ev);
-}
-
 static void begin_epoch(struct model *md, uint32_t epoch)
 {
 	md->cl.zk.epoch = epoch;
@@ -485,7 +465,10 @@ void model_apply(struct model *md, struct event *ev)
 			begin_epoch(md, ev->epoch);
 		note_znode(&md->cl, ev);
 		model_clock_note(md, ev);
-		apply(md, ev);
+		take_doubt(md, ev);
+		assert(ev->kind < sizeof(handlers) / sizeof(handlers[0]));
+		if (handlers[ev->kind] != NULL)
+			handlers[ev->kind](md, ev);
 		model_requests_settle(md);
 		model_history_due(md);
 	}

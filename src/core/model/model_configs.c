@@ -106,9 +106,8 @@ static void take_only(struct model *md, int32_t id, struct event *ev)
 		return;
 	}
 	bc = need(cl, id);
-	bc->fact = model_fact(ev);
+	model_take_fact(ev, &bc->fact, &bc->why);
 	bc->changed = ev->stat.mtime;
-	model_text_take(&bc->why, &ev->why);
 	take_config(md, id, &bc->config, ev);
 }
 
@@ -126,15 +125,14 @@ static void note_dir_rate(struct broker *br, const struct kafka_config *config, 
 
 void model_broker_config(struct model *md, struct event *ev)
 {
+	int32_t id = str_number(ev->name, SIZE_MAX);
 	struct broker *br;
-	int32_t id;
-
 	md->bits |= CHG_BROKERS;
 	if (strcmp(ev->name, "<default>") == 0) {
 		take_config(md, BROKER_NONE, &md->cl.default_config, ev);
 		return;
 	}
-	if (!model_broker_id(ev->name, &id))
+	if (id < 0)
 		return;
 	br = model_broker_find(md, id);
 	if (br == NULL) {
@@ -143,42 +141,32 @@ void model_broker_config(struct model *md, struct event *ev)
 	}
 	note_dir_rate(br, &ev->u.config, ev);
 	br->config_changed = ev->stat.mtime;
-	br->config_fact = model_fact(ev);
-	model_text_take(&br->config_why, &ev->why);
+	model_take_fact(ev, &br->config_fact, &br->config_why);
 	take_config(md, id, &br->config, ev);
-}
-
-static bool is_listed(const struct event *ev, int32_t broker)
-{
-	int32_t id;
-
-	for (size_t j = 0; ev->know == KNOW_PRESENT && j < ev->u.list.n; j++)
-		if (model_broker_id(ev->u.list.v[j], &id) && id == broker)
-			return true;
-	return false;
 }
 
 void model_broker_configs_list(struct model *md, struct event *ev)
 {
 	struct cluster *cl = &md->cl;
-
-	cl->zk.config_brokers_fact = model_fact(ev);
-	model_text_take(&cl->zk.config_brokers_why, &ev->why);
+	struct ids listed;
+	model_take_fact(ev, &cl->zk.config_brokers_fact, &cl->zk.config_brokers_why);
 	md->bits |= CHG_BROKERS;
 	if (ev->know == KNOW_UNREADABLE)
 		return;
+	listed = model_listed_brokers(ev);
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		struct broker *br = cl->brokers[i];
 
-		if (is_listed(ev, br->id))
+		if (ids_has(listed.v, listed.n, br->id))
 			continue;
 		br->config_fact = model_fact(ev);
 		br->config_fact.know = KNOW_ABSENT;
 		take_config(md, br->id, &br->config, NULL);
 	}
 	for (size_t i = cl->n_configs_only; i-- > 0;)
-		if (!is_listed(ev, cl->configs_only[i].id))
+		if (!ids_has(listed.v, listed.n, cl->configs_only[i].id))
 			drop(cl, i);
+	ids_fini(&listed);
 	if (ev->know != KNOW_PRESENT || !strset_has(&ev->u.list, "<default>"))
 		take_config(md, BROKER_NONE, &cl->default_config, NULL);
 }
@@ -187,10 +175,9 @@ void model_broker_configs_clear(struct model *md)
 {
 	struct cluster *cl = &md->cl;
 
-	for (size_t i = 0; i < cl->n_configs_only; i++)
-		entry_fini(&cl->configs_only[i]);
+	while (cl->n_configs_only > 0)
+		drop(cl, cl->n_configs_only - 1);
 	mem_free(&cl->configs_only);
-	cl->n_configs_only = 0;
 	kafka_config_fini(&cl->default_config);
 }
 
@@ -232,7 +219,6 @@ void model_reported_configs(struct model *md, struct broker *br, struct event *e
 	if (!why && hides_a_rate(&settings->overrides)) {
 		why = "the broker hides the values of its throttle rates, as Kafka does up to 2.5.0";
 		kafka_config_fini(&settings->overrides);
-		settings->overrides = (struct kafka_config){ 0 };
 	}
 	if (ev->know == KNOW_PRESENT) {
 		note_dir_rate(br, &settings->overrides, ev);
@@ -272,8 +258,7 @@ void model_topic_configs(struct model *md, struct event *ev)
 	struct cluster *cl = &md->cl;
 
 	md->bits |= cl->topic_configs_fact.know != ev->know ? CHG_CLUSTER : 0;
-	cl->topic_configs_fact = model_fact(ev);
-	model_text_take(&cl->topic_configs_why, &ev->why);
+	model_take_fact(ev, &cl->topic_configs_fact, &cl->topic_configs_why);
 	cl->skips_topic_configs = ev->doubt == DOUBT_NOT_SENT;
 	cl->n_config_answers++;
 	for (size_t i = 0; i < configs->n; i++) {

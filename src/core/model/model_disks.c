@@ -304,8 +304,7 @@ void model_disks(struct model *md, struct event *ev)
 {
 	struct broker *br = model_broker_need(md, ev->id);
 
-	br->disks_fact = model_fact(ev);
-	model_text_take(&br->disks_why, &ev->why);
+	model_take_fact(ev, &br->disks_fact, &br->disks_why);
 	md->bits |= CHG_DISKS | CHG_BROKERS;
 	md->cl.brokers_seen = ev->seen;
 	if (ev->know != KNOW_PRESENT)

@@ -52,16 +52,15 @@ void model_judge_cache(struct model *md, const struct event *ev);
 /* model.c */
 struct fact model_fact(const struct event *ev);
 void model_text_take(char **dst, char **src);     /* frees *dst, moves *src there */
+void model_take_fact(struct event *ev, struct fact *fact, char **why); /* the fact of `ev`, and takes its reason */
 struct broker *model_broker_need(struct model *md, int32_t id);
 struct broker *model_broker_find(struct model *md, int32_t id);  /* NULL when it isn't there */
-bool model_broker_id(const char *name, int32_t *id); /* false: the name is no id */
+struct ids model_listed_brokers(const struct event *ev); /* the ids among the names of u.list, sorted; the caller frees them */
 void model_brokers_prune(struct model *md);       /* drops those only ever named in assignments that no longer are */
 
 uint16_t model_bounded(uint32_t n);               /* at most REPLICAS_MAX */
 void model_ids_set(int32_t **dst, uint16_t *n_dst, const int32_t *v, uint32_t n); /* copies the first REPLICAS_MAX */
 void model_broker_forget_info(struct broker *br); /* its registration, as if it had never been seen */
-
-void model_list_take(struct strset *dst, struct strset *src); /* frees *dst, moves *src there; src NULL: empties it */
 
 /* model_topics.c */
 void model_topics_list(struct model *md, struct event *ev);

@@ -227,8 +227,7 @@ void model_topics_list(struct model *md, struct event *ev)
 {
 	bool is_other = is_other_word(&md->cl.topics_fact, ev), was_read = topics_are_watched(&md->cl);
 
-	md->cl.topics_fact = model_fact(ev);
-	model_text_take(&md->cl.topics_why, &ev->why);
+	model_take_fact(ev, &md->cl.topics_fact, &md->cl.topics_why);
 	md->bits |= CHG_TOPICS | CHG_COUNTS;
 	if (ev->know == KNOW_PRESENT)
 		topics_merge(md, &ev->u.list, was_read && ev->source == SOURCE_ZOOKEEPER);
@@ -421,29 +420,22 @@ static void partition_take_state(struct partition *pt, struct event *ev)
 {
 	const struct zk_state *zs = &ev->u.state;
 
-	switch ((enum know)ev->know) {
-	case KNOW_PRESENT:
+	if (ev->know == KNOW_PRESENT) {
 		pt->leader = zs->leader;
 		pt->leader_epoch = zs->leader_epoch;
 		pt->controller_epoch = zs->controller_epoch;
 		pt->recovering = zs->recovering;
 		model_ids_set(&pt->isr, &pt->n_isr, zs->isr.v, zs->isr.n);
 		pt->changed = ev->stat.mtime;
-		break;
-	case KNOW_ABSENT: /* never elected */
+	} else if (ev->know == KNOW_ABSENT) { /* never elected */
 		pt->leader = BROKER_NONE;
 		pt->leader_epoch = pt->controller_epoch = -1;
 		pt->recovering = false;
 		model_ids_set(&pt->isr, &pt->n_isr, NULL, 0);
 		pt->changed = (wall_ms){ 0 };
-		break;
-	case KNOW_UNREADABLE:
-	case KNOW_UNKNOWN:
-		break;
 	}
-	pt->state = model_fact(ev);
+	model_take_fact(ev, &pt->state, &pt->why);
 	pt->stops_controllers = ev->stops_controllers;
-	model_text_take(&pt->why, &ev->why);
 }
 
 /* The state told in an earlier epoch isn't the one before this: it was written while nobody looked, perhaps more than once. */
@@ -495,9 +487,8 @@ void model_topic_config(struct model *md, struct event *ev)
 	struct waiting_config *wc = mem_zalloc(sizeof(*wc));
 	struct turn tu;
 
-	wc->fact = model_fact(ev);
+	model_take_fact(ev, &wc->fact, &wc->why);
 	wc->changed = ev->stat.mtime;
-	model_text_take(&wc->why, &ev->why);
 	if (ev->know != KNOW_ABSENT) { /* of an unreadable one: which setting is to blame */
 		wc->config = ev->u.config;
 		memset(&ev->u.config, 0, sizeof(ev->u.config));
@@ -530,17 +521,26 @@ static void topic_drop_config(struct model *md, struct topic *tp, const struct e
 	model_judge_topic(md, tp, &tu);
 }
 
+/* Empty if the node is absent. */
+static struct strset take_list(struct event *ev)
+{
+	struct strset list = ev->u.list;
+
+	ev->u.list = (struct strset){ 0 };
+	return list;
+}
+
 void model_topic_configs_list(struct model *md, struct event *ev)
 {
 	struct map_iter it = map_iter(md->waiting);
 	const char *name;
 
-	md->cl.zk.config_topics_fact = model_fact(ev);
-	model_text_take(&md->cl.zk.config_topics_why, &ev->why);
+	model_take_fact(ev, &md->cl.zk.config_topics_fact, &md->cl.zk.config_topics_why);
 	md->bits |= CHG_CLUSTER;
 	if (ev->know == KNOW_UNREADABLE)
 		return;
-	model_list_take(&md->configs, ev->know == KNOW_PRESENT ? &ev->u.list : NULL);
+	strset_fini(&md->configs);
+	md->configs = take_list(ev);
 	for (size_t i = 0; i < md->cl.n_topics; i++)
 		if (!strset_has(&md->configs, md->cl.topics[i]->name))
 			topic_drop_config(md, md->cl.topics[i], ev);
@@ -568,10 +568,9 @@ static void set_deleting(struct model *md, const char *name, bool deleting, cons
 
 static void take_markers(struct model *md, struct event *ev, bool was_read)
 {
-	struct strset old = { NULL, 0 };
+	struct strset old = md->cl.zk.markers;
 
-	model_list_take(&old, &md->cl.zk.markers);
-	model_list_take(&md->cl.zk.markers, ev->know == KNOW_PRESENT ? &ev->u.list : NULL);
+	md->cl.zk.markers = take_list(ev);
 	for (size_t i = 0; i < old.n; i++)
 		if (!strset_has(&md->cl.zk.markers, old.v[i]))
 			set_deleting(md, old.v[i], false, ev);
@@ -587,8 +586,7 @@ void model_markers(struct model *md, struct event *ev)
 	bool is_other = is_other_word(&md->cl.zk.markers_fact, ev);
 	bool was_read = fact_is_known(&md->cl.zk.markers_fact);
 
-	md->cl.zk.markers_fact = model_fact(ev);
-	model_text_take(&md->cl.zk.markers_why, &ev->why);
+	model_take_fact(ev, &md->cl.zk.markers_fact, &md->cl.zk.markers_why);
 	md->bits |= CHG_DELETIONS;
 	if (ev->know != KNOW_UNREADABLE)
 		take_markers(md, ev, was_read);

@@ -170,22 +170,14 @@ void model_judge_topic(struct model *md, struct topic *tp, const struct turn *tu
 	model_topic_mark(md, tp);
 }
 
-/* Whether the leader's broker was seen to go. */
-static bool leader_was_seen(const struct cluster *cl, const struct partition *pt)
-{
-	const struct broker *br = pt->leader >= 0 ? cluster_broker_find(cl, pt->leader) : NULL;
-
-	return br != NULL && !br->up && br->since_exact;
-}
-
-/* The node read was another than the partition's: only its being noticed has a time. */
+/* The node read was another than the partition's: only its being noticed has a time. That is exact if the leader's broker was seen to go. */
 static bool judge_again(struct model *md, struct topic *tp, struct partition *pt, const struct event *ev)
 {
-	struct turn tu = { leader_was_seen(&md->cl, pt), ev->seen_wall, ev->seen_wall };
+	const struct broker *br = pt->leader >= 0 ? cluster_broker_find(&md->cl, pt->leader) : NULL;
+	struct turn tu = { br != NULL && !br->up && br->since_exact, ev->seen_wall, ev->seen_wall };
 
 	return rejudge(md, tp, pt, &tu);
 }
-
 void model_judge_led(struct model *md, int32_t broker, const struct event *ev)
 {
 	for (size_t i = 0; i < md->cl.n_topics; i++) {
