@@ -205,11 +205,10 @@ bool brokers_share_address(const struct broker *a, const struct broker *b)
 
 uint32_t cluster_replicas_held_for(const struct cluster *cl, const struct broker *br, int32_t other)
 {
-	uint32_t n = 0, n_orphans = 0;
+	bool has_orphans = br->disks != NULL && disks_have_orphans(br->disks);
+	uint32_t n = 0;
 
-	for (size_t i = 0; br->disks != NULL && i < br->disks->n_dirs; i++)
-		n_orphans += br->disks->dirs[i].n_orphans;
-	for (size_t i = 0; n_orphans > 0 && i < br->disks->n_replicas; i++) {
+	for (size_t i = 0; has_orphans && i < br->disks->n_replicas; i++) {
 		const struct disk_replica *dr = &br->disks->replicas[i];
 		const struct topic *tp = !dr->is_future ? cluster_topic_find(cl, dr->topic) : NULL;
 		const struct partition *pt = topic_partition_find(tp, dr->partition);
@@ -421,10 +420,7 @@ enum know cluster_auto_creates(const struct cluster *cl)
 
 static bool is_quiet(const struct disks *ds)
 {
-	for (size_t i = 0; i < ds->n_dirs; i++)
-		if (ds->dirs[i].error != 0 || ds->dirs[i].n_future > 0 || ds->dirs[i].n_orphans > 0)
-			return false;
-	return ds->n_twice == 0;
+	return disks_unread(ds) == 0 && !disks_have_futures(ds) && !disks_have_orphans(ds) && ds->n_twice == 0;
 }
 
 mono_ms cluster_quiet_from(const struct cluster *cl)

@@ -51,18 +51,16 @@ void disks_free(struct disks **pp)
 
 int disks_add_dir(struct disks *ds, const char *path, int16_t error, int64_t total_bytes, int64_t usable_bytes)
 {
-	struct making *mk = making_of(ds);
+	const struct disk_dir *known = disks_dir(ds, path);
 
-	for (size_t i = 0; i < ds->n_dirs; i++)
-		if (strcmp(ds->dirs[i].path, path) == 0)
-			return (int)i;
+	if (known != NULL)
+		return (int)(known - ds->dirs);
 	if (ds->n_dirs >= DISK_DIRS_MAX)
 		return -1;
-	array_reserve(ds->dirs, mk->cap_dirs, ds->n_dirs + 1);
-	ds->dirs[ds->n_dirs] = (struct disk_dir){
+	*array_push(ds->dirs, ds->n_dirs, making_of(ds)->cap_dirs) = (struct disk_dir){
 		.path = mem_strdup(path), .error = error, .total_bytes = total_bytes, .usable_bytes = usable_bytes,
 	};
-	return (int)ds->n_dirs++;
+	return (int)ds->n_dirs - 1;
 }
 
 void disks_add_topic(struct disks *ds, int dir, const char *name)
@@ -102,9 +100,7 @@ static void sort_dirs(struct disks *ds)
 	if (ds->n_dirs > 1)
 		qsort(ds->dirs, ds->n_dirs, sizeof(*ds->dirs), dir_cmp);
 	for (size_t i = 0; i < ds->n_dirs; i++)
-		for (size_t j = 0; j < ds->n_dirs; j++)
-			if (before[i] == ds->dirs[j].path)
-				place[i] = (uint16_t)j;
+		place[i] = (uint16_t)(disks_dir(ds, before[i]) - ds->dirs);
 	for (size_t i = 0; i < ds->n_replicas; i++)
 		ds->replicas[i].dir = place[ds->replicas[i].dir];
 	mem_free(&before);

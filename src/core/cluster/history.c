@@ -6,6 +6,7 @@
 
 #include "base/array.h"
 #include "base/mem.h"
+#include "base/str.h"
 
 struct deletion_history *history_new(const char *topic, int64_t czxid)
 {
@@ -130,14 +131,10 @@ static bool attempt_merge(struct history_attempt *at, const struct history_attem
 bool history_attempt_say(struct history_attempt *at, const char *why)
 {
 	char was[HISTORY_WHY_MAX];
-	size_t n = strlen(why);
 
 	memcpy(was, at->why, sizeof(was));
-	if (n >= sizeof(at->why))
-		for (n = sizeof(at->why) - 1; n > 0 && ((unsigned char)why[n] & 0xC0) == 0x80;)
-			n--;
 	memset(at->why, 0, sizeof(at->why));
-	memcpy(at->why, why, n);
+	(void)!str_copy(at->why, sizeof(at->why), why);
 	return memcmp(was, at->why, sizeof(was)) != 0;
 }
 

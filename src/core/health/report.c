@@ -94,15 +94,12 @@ static void find_problems(struct survey *su)
 
 static void find_deletions(struct survey *su)
 {
-	static const char *const internal[] = { "__consumer_offsets", "__transaction_state",
-		"__share_group_state", "__remote_log_metadata" };
 	const struct deletions *deletions = su->in->deletions;
 	size_t n_waiting = 0;
 
-	for (size_t i = 0; i < sizeof(internal) / sizeof(internal[0]); i++) {
-		const struct topic *tp = cluster_topic_find(su->cl, internal[i]);
-		const struct deletion *dl =
-			deletions ? deletions_find(deletions, internal[i]) : NULL;
+	for (const char *const *name = internal_topics; *name; name++) {
+		const struct topic *tp = cluster_topic_find(su->cl, *name);
+		const struct deletion *dl = deletions ? deletions_find(deletions, *name) : NULL;
 
 		/* A deletion also continues without its marker. */
 		if (tp && (tp->deleting || (dl && !deletion_state_is_end(dl->state))))

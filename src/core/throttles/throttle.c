@@ -94,14 +94,6 @@ bool throttle_list_of(const struct topic *tp, enum throttle_setting setting, str
 	return (text == NULL || throttle_list_parse(text, out)) && fact_is_known(&tp->config_fact);
 }
 
-static struct side side_of(const struct topic *tp, enum throttle_setting setting)
-{
-	struct side si;
-
-	si.is_known = throttle_list_of(tp, setting, &si.list);
-	return si;
-}
-
 static int order_cmp(const void *a, const void *b)
 {
 	const struct zk_move *x = *(const struct zk_move *const *)a, *y = *(const struct zk_move *const *)b;
@@ -145,9 +137,11 @@ static void add_move(struct scan *sc, const struct partition *pt, const struct z
 
 static void add_topic(struct scan *sc, const struct topic *tp)
 {
-	*array_push(sc->topics, sc->n_topics, sc->cap_topics) = (struct moving_topic){
-		tp, sc->n, 0, { side_of(tp, THROTTLE_LEADER_LIST), side_of(tp, THROTTLE_FOLLOWER_LIST) },
-	};
+	struct moving_topic *mt = array_push(sc->topics, sc->n_topics, sc->cap_topics);
+
+	*mt = (struct moving_topic){ .tp = tp, .first = sc->n };
+	for (int i = 0; i < 2; i++)
+		mt->sides[i].is_known = throttle_list_of(tp, THROTTLE_LEADER_LIST + i, &mt->sides[i].list);
 }
 
 static void gather_moves(struct scan *sc)
@@ -341,13 +335,6 @@ static void serve_default(const struct scan *sc, struct throttle *to)
 		qsort(to->serves, to->n_serves, sizeof(*to->serves), serves_cmp);
 }
 
-/* What a broker that nothing else names could serve: it holds no replica, and what isn't registered and assigned copies nothing. */
-static void serve_none(const struct scan *sc, struct throttle *to)
-{
-	if (!sc->is_whole || !cluster_brokers_are_known(sc->cl))
-		set_doubt(to, moves_unread(sc->cl));
-}
-
 /* br NULL: of <default> (`id` BROKER_NONE), or of a broker that isn't there. */
 static void look_at_rate(struct scan *sc, const struct kafka_config *config, int32_t id, const struct broker *br, enum throttle_setting setting)
 {
@@ -366,8 +353,9 @@ static void look_at_rate(struct scan *sc, const struct kafka_config *config, int
 		serve_broker(sc, to, br);
 	else if (id == BROKER_NONE)
 		serve_default(sc, to);
-	else
-		serve_none(sc, to);
+	/* A broker that nothing else names holds no replica, and what isn't registered and assigned copies nothing. */
+	else if (!sc->is_whole || !cluster_brokers_are_known(sc->cl))
+		set_doubt(to, moves_unread(sc->cl));
 	/* Kafka's own default: unlimited (QuotaConfigs.QUOTA_BYTES_PER_SECOND_DEFAULT). */
 	conclude(to, rate == INT64_MAX || to->is_ignored);
 }

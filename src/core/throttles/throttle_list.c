@@ -20,18 +20,12 @@ static int pair_cmp(const void *a, const void *b)
 static bool parse_pair(const char *s, size_t len, int32_t *partition, int32_t *broker)
 {
 	size_t colon = strcspn(s, ":"), n = colon + 1;
-	char part[16], id[16];
-	int64_t p, b;
 
 	if (n >= len || strspn(s, "0123456789") != colon || strspn(s + n, "0123456789") < len - n)
 		return false;
-	if (!str_copyn(part, sizeof(part), s, colon) || !str_copyn(id, sizeof(id), s + n, len - n))
-		return false;
-	if (!str_to_i64(part, 0, INT32_MAX, &p) || !str_to_i64(id, 0, INT32_MAX, &b))
-		return false;
-	*partition = (int32_t)p;
-	*broker = (int32_t)b;
-	return true;
+	*partition = str_number(s, colon);
+	*broker = str_number(s + n, len - n);
+	return *partition >= 0 && *broker >= 0;
 }
 
 static const char blanks[] = " \t\r\n";

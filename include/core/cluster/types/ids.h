@@ -89,7 +89,7 @@ void assignment_fini(struct assignment *as);
 /* Kafka's internal set, by literal name (Topic.INTERNAL_TOPICS; 3.9 adds
  * __share_group_state, __remote_log_metadata). A leading "__" alone does not make a topic internal. */
 bool topic_is_internal(const char *name);
-
+extern const char *const internal_topics[]; /* NULL-terminated */
 /* Kafka takes it as a topic's name (Topic.validate). ZooKeeper takes more. */
 bool topic_name_is_legal(const char *name);
 

@@ -87,14 +87,12 @@ int ids_cmp(const void *a, const void *b)
 }
 
 /* Topic.java, INTERNAL_TOPICS: the first two in every version, the third in 3.9. Tiered storage needs the last. */
+const char *const internal_topics[] = { "__consumer_offsets", "__transaction_state", "__share_group_state", "__remote_log_metadata", NULL };
+
 bool topic_is_internal(const char *name)
 {
-	static const char *const internal[] = {
-		"__consumer_offsets", "__transaction_state", "__share_group_state", "__remote_log_metadata"
-	};
-
-	for (size_t i = 0; i < sizeof internal / sizeof internal[0]; i++)
-		if (strcmp(name, internal[i]) == 0)
+	for (size_t i = 0; internal_topics[i] != NULL; i++)
+		if (strcmp(name, internal_topics[i]) == 0)
 			return true;
 	return false;
 }
