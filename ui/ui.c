@@ -180,7 +180,7 @@ static void ui_loop(struct ui *ui)
 
 static void ui_say_no_view(const struct options *opt)
 {
-	fprintf(stderr, "kafops: %s: no view is named %s. Views: ", options_source(opt, OPT_VIEW), opt->view);
+	fprintf(stderr, "kafops: %s: no view is named %s. Views: ", opt->set_by[OPT_VIEW], opt->view);
 	for (size_t i = 0; tab_at(i); i++)
 		fprintf(stderr, "%s%s", i == 0 ? "" : ", ", tab_name(tab_at(i)));
 	fputc('\n', stderr);

@@ -122,8 +122,6 @@ void options_profiles_text(const struct options *opt, char *out, size_t size);
 bool options_note(const struct options *opt, size_t i, char *out, size_t size);
 /* `command` is "console" for none. */
 bool options_applies(enum option_id id, const char *command);
-/* What set it, as the operator wrote it: "--ascii", "KAFOPS_ASCII"; NULL: nothing did. */
-const char *options_source(const struct options *opt, enum option_id id);
 /* Each option that has a meaning for the console or `info`, in order, for `info`: its name without dashes, the value in use,
  * and what set it: "default", "option --zookeeper", "variable KAFOPS_ZOOKEEPER", "FILE:3"; then what else a profile may say. */
 void options_each(const struct options *opt, void (*fn)(const char *name, const char *value, const char *set_by, void *ctx), void *ctx);

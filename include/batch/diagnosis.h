@@ -3,7 +3,10 @@
 #ifndef BATCH_DIAGNOSIS_H
 #define BATCH_DIAGNOSIS_H
 
-struct batch_job;
+#include "batch/job.h"
+
+/* Adds an item of kafops info, and takes `value`. */
+void info_put(struct batch_job *job, const char *name, json_t *value, const char *set_by);
 
 /* Needs job->links. Makes job->closing for a table, else items. May wait, within --timeout. */
 void diagnosis_make(struct batch_job *job);

@@ -151,6 +151,8 @@ bool batch_moving_topic(struct batch_job *job, const struct topic *tp);
 bool batch_any_topic(struct batch_job *job, const struct topic *tp);
 /* Notes that `n` partitions of it, or the topic itself, could not be decided. */
 void batch_undecided(struct batch_job *job, const struct topic *tp, size_t n);
+/* Warns "can't read WHAT: WHY" if the fact is unreadable. */
+void batch_warn_fact(struct batch_job *job, const struct fact *fact, const char *what, const char *why);
 /* Says what of a topic can't be read. */
 void batch_warn_unreadable(struct batch_job *job, const struct topic *tp);
 

@@ -34,7 +34,7 @@ struct watch_ops {
 	unsigned also_asks;          /* ASK_*: what the command needs only with --watch */
 };
 
-/* Prints the first line and goes on. Returns the status to end with; *err is set where it says why. */
-int watch_run(struct batch_job *job, const struct envelope *env, struct err *err);
+/* Prints the first line and goes on. Returns the status to end with. */
+int watch_run(struct batch_job *job, const struct envelope *env);
 
 #endif

@@ -147,7 +147,7 @@ const struct intents *audit_index(struct audit *au, struct err *err)
 	audit_refresh(au);
 	if (au->error.code == ERR_NONE)
 		return &au->open;
-	err_set(err, au->error.code, "%s", au->error.text);
+	err_copy(err, &au->error);
 	return NULL;
 }
 

@@ -135,18 +135,15 @@ static bool set_speed(struct options *opt, enum option_id id, const char *value,
 
 static bool need_word(const char *value, const struct option_row *row, int *out, struct err *err)
 {
-	char list[128] = "";
-	size_t len = 0;
-
+	SCOPED_STRBUF(list);
 	for (int i = 0; row->words[i] != NULL; i++) {
 		if (typed_is(value, SIZE_MAX, row->words[i])) {
 			*out = (int)row->min + i;
 			return true;
 		}
-		if (str_printf(list + len, sizeof(list) - len, "%s%s", i ? ", " : "", row->words[i]))
-			len = strlen(list);
+		strbuf_printf(&list, "%s%s", i ? ", " : "", row->words[i]);
 	}
-	return err_set(err, ERR_USAGE, "is not one of: %s", list);
+	return err_set(err, ERR_USAGE, "is not one of: %s", list.s);
 }
 
 static bool set_thresholds(struct options *opt, enum option_id id, const char *value, struct err *err)
@@ -262,23 +259,9 @@ static bool word_in(const char *list, const char *word)
 	return false;
 }
 
-static bool applies(const struct option_row *row, const char *command)
-{
-	return row->commands == NULL || command == NULL || word_in(row->commands, command);
-}
-
 bool options_applies(enum option_id id, const char *command)
 {
-	return applies(&rows[id], command);
-}
-
-/* A word that some option names as a command. */
-static bool is_known(const char *command)
-{
-	for (int i = 0; i < OPTIONS_COUNT; i++)
-		if (rows[i].commands != NULL && word_in(rows[i].commands, command))
-			return true;
-	return false;
+	return rows[id].commands == NULL || word_in(rows[id].commands, command);
 }
 
 void options_note_value(struct options *opt, enum option_id id, const char *value, const char *by, enum options_origin origin)
@@ -338,9 +321,13 @@ bool options_set(struct options *opt, enum option_id id, const char *value, cons
 
 /* ---- names ---------------------------------------------------------------------------- */
 
+/* A word that some option names as a command. */
 bool options_is_command(const char *word)
 {
-	return is_known(word) && strcmp(word, "console") != 0;
+	for (int i = 0; i < OPTIONS_COUNT; i++)
+		if (rows[i].commands != NULL && word_in(rows[i].commands, word))
+			return strcmp(word, "console") != 0;
+	return false;
 }
 
 /* The command of an option that is not known may stand behind it, and then what the option takes is not known. */
@@ -383,7 +370,7 @@ static const char *only_longer(const char *typed, const char *command)
 	if (strlen(typed) < 5)
 		return NULL;
 	for (int i = 0; i < OPTIONS_COUNT; i++)
-		if (applies(&rows[i], command) && str_starts(rows[i].name, typed)) {
+		if (options_applies(i, command) && str_starts(rows[i].name, typed)) {
 			if (one != NULL)
 				return NULL;
 			one = rows[i].name;
@@ -400,10 +387,10 @@ static bool unknown_option(const char *arg, const char *command, struct err *err
 	if (!str_copyn(name, sizeof(name), arg, strcspn(arg, "=")))
 		return err_set(err, ERR_USAGE, "unknown option %s; see kafops --help", arg);
 	for (int i = 0; i < OPTIONS_COUNT; i++)
-		if (applies(&rows[i], where))
+		if (options_applies(i, where))
 			guess_try(&gu, rows[i].name, SIZE_MAX);
 	for (size_t i = 0; i < sizeof(aliases) / sizeof(*aliases); i++)
-		if (applies(&rows[aliases[i].id], where))
+		if (options_applies(aliases[i].id, where))
 			guess_try(&gu, aliases[i].name, SIZE_MAX);
 	longer = gu.best[0] == '\0' ? only_longer(name, where) : gu.best;
 	if (longer != NULL)
@@ -471,9 +458,7 @@ static bool take_option(struct options *opt, int argc, const char *const *argv, 
 	if (value == NULL && str_same(rows[id].arg, "[RUN]") &&
 	    (*i + 1 >= argc || argv[*i + 1][0] == '-' || (str_same(argv[*i + 1], "reassign") && opt->command == NULL)))
 		return options_set(opt, id, NULL, rows[id].name, BY_OPTION, err);
-	if (value == NULL && *i + 1 >= argc)
-		return err_set(err, ERR_USAGE, "%s needs a value: %s %s", rows[id].name, rows[id].name, rows[id].arg);
-	if (value == NULL) {
+	if (value == NULL && *i + 1 < argc) {
 		size_t len = strcspn(argv[*i + 1], "=");
 
 		if (option_find(argv[*i + 1], len) != OPTIONS_COUNT)
@@ -481,7 +466,7 @@ static bool take_option(struct options *opt, int argc, const char *const *argv, 
 				(int)len, argv[*i + 1]);
 		value = argv[++*i];
 	}
-	if (value[0] == '\0')
+	if (value == NULL || value[0] == '\0')
 		return err_set(err, ERR_USAGE, "%s needs a value: %s %s", rows[id].name, rows[id].name, rows[id].arg);
 	if (id == OPT_TOPIC && opt->value[id] != NULL)
 		return err_set(err, ERR_USAGE, "--topic is given twice; put a comma between patterns");
@@ -553,7 +538,7 @@ static bool check(const struct options *opt, struct err *err)
 	if (str_same(command, "journal") && opt->value[OPT_BOOTSTRAP_SERVER] != NULL)
 		return err_set(err, ERR_USAGE, "kafops journal reads a local file with the changes of all clusters. Remove %s", opt->set_by[OPT_BOOTSTRAP_SERVER]);
 	for (int i = 0; i < OPTIONS_COUNT; i++)
-		if (opt->value[i] != NULL && !applies(&rows[i], command))
+		if (opt->value[i] != NULL && !options_applies(i, command))
 			return err_set(err, ERR_USAGE, "%s doesn't work with %s%s", opt->set_by[i],
 				opt->command != NULL ? "kafops " : "the console", opt->command != NULL ? command : "");
 	if (opt->command != NULL && strcmp(opt->command, "replay") == 0 && (opt->replay_file == NULL || opt->replay_file[0] == '\0'))
@@ -682,11 +667,6 @@ static const char *default_text(const struct options *opt, enum option_id id)
 	return texts[id] != NULL ? texts[id] : rows[id].arg == NULL ? "no" : "";
 }
 
-const char *options_source(const struct options *opt, enum option_id id)
-{
-	return opt->set_by[id];
-}
-
 void options_each(const struct options *opt, void (*fn)(const char *name, const char *value, const char *set_by, void *ctx), void *ctx)
 {
 	static const char *const origins[] = { [BY_OPTION] = "option ", [BY_VARIABLE] = "variable ", [BY_FILE] = "" };
@@ -695,7 +675,7 @@ void options_each(const struct options *opt, void (*fn)(const char *name, const 
 	for (int i = 0; i < OPTIONS_COUNT; i++) {
 		const struct option_row *row = &rows[i];
 
-		if (i == OPT_HELP || i == OPT_VERSION || row->kind == SHORT_FOR || !(applies(row, "console") || applies(row, "info")))
+		if (i == OPT_HELP || i == OPT_VERSION || row->kind == SHORT_FOR || !(options_applies(i, "console") || options_applies(i, "info")))
 			continue;
 		strbuf_clear(&by);
 		if (opt->value[i] == NULL)

@@ -297,18 +297,15 @@ static void note_protocols(struct reach *re, const struct client_setting *st)
 {
 	const char *name = client_protocol_name(re->config.protocol), *end = re->config.bootstrap;
 
-	while (end && (end = strstr(end, "://")) != NULL) {
+	for (; st && end && (end = strstr(end, "://")) != NULL; end += 3) {
 		const char *begin = end;
 
 		while (begin > re->config.bootstrap && begin[-1] != ',' && (unsigned char)begin[-1] > ' ')
 			begin--;
-		if (st && (size_t)(end - begin) == strlen(name) && memcmp(begin, name, strlen(name)) == 0) {
-			end += 3;
+		if ((size_t)(end - begin) == strlen(name) && memcmp(begin, name, strlen(name)) == 0)
 			continue;
-		}
-		if (st)
-			note(protocol_texts(re), "%s:%u: %s: \"%.*s://\" has no effect. security.protocol is %s", re->file, st->at.line, st->key,
-			     (int)(end - begin), begin, name);
+		note(protocol_texts(re), "%s:%u: %s: \"%.*s://\" has no effect. security.protocol is %s", re->file, st->at.line, st->key,
+		     (int)(end - begin), begin, name);
 		return;
 	}
 }
@@ -399,8 +396,6 @@ struct reach *reach_new(const struct options *opt, wall_ms now)
 
 	re->file = opt->command_config;
 	re->config.request_timeout_ms = CLIENT_REQUEST_TIMEOUT_DEFAULT_MS;
-	err_init(&re->err);
-	secret_init(&re->digest);
 	note_options(re, opt);
 	note_zookeeper_route(re, opt);
 	if (str_same(opt->command, "info") && opt->output == OUTPUT_TABLE && isatty(STDOUT_FILENO))

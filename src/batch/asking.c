@@ -62,39 +62,24 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 
 /* ---- what can go wrong -------------------------------------------------------------------- */
 
-static const char failed_word[] = "failed: ";
-
-void asked_fail(struct asked *sd, const struct err *why)
+const char *asked_text(const struct asked *sd, char out[ASKED_TEXT_MAX])
 {
-	sd->has_failed = true;
-	str_printf(sd->text, sizeof(sd->text), "%s%s", failed_word, why->text);
+	if (!asked_has_failed(sd))
+		return sd->is_asked ? "live" : "not asked";
+	str_printf(out, ASKED_TEXT_MAX, "failed: %s", sd->failure.text);
+	return out;
 }
 
-const char *asked_reason(const struct asked *sd)
-{
-	return sd->text + strlen(failed_word);
-}
-
-/* The first connection that has something to say about itself. */
-static const struct broker *link_with_error(const struct cluster *cl)
+static bool brokers_timed_out(const struct cluster *cl, const char *within, struct err *err)
 {
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->link.error[0] != '\0')
-			return cl->brokers[i];
-	return NULL;
-}
-
-static void set_brokers_timed_out(const struct cluster *cl, const char *within, struct err *err)
-{
-	const struct broker *br = link_with_error(cl);
-
-	if (br == NULL && cl->n_links_up == 0 && cl->bootstrap.n > 0 && cl->bootstrap.v[0].error[0] != '\0')
-		err_set(err, ERR_TIMEOUT, "no broker answered within %s; %s", within, cl->bootstrap.v[0].error);
-	else if (br != NULL)
-		err_set(err, ERR_TIMEOUT, "not all brokers answered within %s; broker %d: %s", within, br->id, br->link.error);
-	else
-		err_set(err, ERR_TIMEOUT, "not all brokers answered within %s. Allow more time with --timeout%s", within,
-			behaviour_of(cl)->has_znodes ? ", or leave the brokers out with --from zookeeper" : "");
+			return err_set(err, ERR_TIMEOUT, "not all brokers answered within %s; broker %d: %s", within, cl->brokers[i]->id,
+				cl->brokers[i]->link.error);
+	if (cl->n_links_up == 0 && cl->bootstrap.n > 0 && cl->bootstrap.v[0].error[0] != '\0')
+		return err_set(err, ERR_TIMEOUT, "no broker answered within %s; %s", within, cl->bootstrap.v[0].error);
+	return err_set(err, ERR_TIMEOUT, "not all brokers answered within %s. Allow more time with --timeout%s", within,
+		behaviour_of(cl)->has_znodes ? ", or leave the brokers out with --from zookeeper" : "");
 }
 
 /* ---- waiting ------------------------------------------------------------------------------- */
@@ -103,86 +88,57 @@ enum { LOOK_EVERY_MS = 1000 /* for not every event wakes (session_fd) */ };
 
 static bool is_settled(const struct asked *sd)
 {
-	return !sd->is_asked || sd->has_failed || sd->text[0] != '\0';
-}
-
-static void settle(struct asked *sd, const char *text)
-{
-	str_printf(sd->text, sizeof(sd->text), "%s", text);
+	return !sd->is_asked || sd->is_done || asked_has_failed(sd);
 }
 
 /* The sources that have said all, or can't. */
-static void look(struct asking *as, const struct session *ss)
+static void look(struct asking *as, const struct batch_job *job)
 {
-	const struct cluster *cl = session_cluster(ss);
-	struct err err = { 0 };
+	const struct session *ss = job->world.ss;
+	const struct cluster *cl = job->cl;
+	struct asked *zookeeper = &as->zookeeper, *brokers = &as->brokers;
 
-	if (!is_settled(&as->zookeeper)) {
-		if (!zktext_check(cl, session_zookeeper(ss), NULL, &err))
-			asked_fail(&as->zookeeper, &err);
-		else if (cluster_was_read(cl)) /* the session of a batch command may be closed by now: what counts is that all was read */
-			settle(&as->zookeeper, "live");
-	}
-	err_init(&err); /* what follows is about the brokers */
+	/* The session of a batch command may be closed by now: what counts is that all was read. */
+	if (!is_settled(zookeeper) && zktext_check(cl, session_zookeeper(ss), NULL, &zookeeper->failure))
+		zookeeper->is_done = cluster_was_read(cl);
 	/* ZooKeeper may say so after the brokers have said all. */
-	if (as->brokers.is_asked && !as->brokers.has_failed && cl->foreign_id != NULL) {
-		err_set(&err, ERR_REFUSED, "the brokers belong to cluster %s, but ZooKeeper has cluster %s", cl->foreign_id, cl->cluster_id);
-		asked_fail(&as->brokers, &err);
-	}
-	if (is_settled(&as->brokers))
+	if (brokers->is_asked && cl->foreign_id != NULL)
+		err_set(&brokers->failure, ERR_REFUSED, "the brokers belong to cluster %s, but ZooKeeper has cluster %s", cl->foreign_id, cl->cluster_id);
+	if (is_settled(brokers))
 		return;
-	if (cluster_has_left_zookeeper(cl)) {
-		settle(&as->brokers, "not asked");
-	} else if (cl->asked_fact.know == KNOW_UNREADABLE) {
-		err_set(&err, ERR_NET, "%s", why_text(cl->asked_why));
-		asked_fail(&as->brokers, &err);
-	} else if (cl->asked_fact.know == KNOW_PRESENT) {
-		if (!(as->ask.brokers & ASK_ELIGIBLE) || !session_awaits_eligible(ss))
-			settle(&as->brokers, "live");
-	} else if (as->zookeeper.has_failed && !session_has_bootstrap(ss)) {
-		err_set(&err, ERR_NET, "not queried, because kafops reads their addresses from ZooKeeper. To query only the brokers, use --bootstrap-server");
-		asked_fail(&as->brokers, &err);
-	}
+	if (cluster_has_left_zookeeper(cl))
+		brokers->is_done = true;
+	else if (cl->asked_fact.know == KNOW_UNREADABLE)
+		err_set(&brokers->failure, ERR_NET, "%s", why_text(cl->asked_why));
+	else if (cl->asked_fact.know == KNOW_PRESENT)
+		brokers->is_done = !(as->ask.brokers & ASK_ELIGIBLE) || !session_awaits_eligible(ss);
+	else if (asked_has_failed(zookeeper) && !has_bootstrap(job->reach))
+		err_set(&brokers->failure, ERR_NET,
+			"not queried, because kafops reads their addresses from ZooKeeper. To query only the brokers, use --bootstrap-server");
 }
 
-static void time_out(struct asking *as, const struct session *ss, dur_ms timeout)
+static void time_out(struct asking *as, const struct batch_job *job, const char *within)
 {
-	const struct cluster *cl = session_cluster(ss);
-	char within[UNITS_TEXT_MAX];
-	struct err err = { 0 };
-
-	units_limit(within, timeout);
-	if (!is_settled(&as->zookeeper) && !zktext_check(cl, session_zookeeper(ss), within, &err))
-		asked_fail(&as->zookeeper, &err);
-	look(as, ss);
-	if (is_settled(&as->brokers))
-		return;
-	err_init(&err);
-	set_brokers_timed_out(cl, within, &err);
-	asked_fail(&as->brokers, &err);
+	if (!is_settled(&as->zookeeper))
+		zktext_check(job->cl, session_zookeeper(job->world.ss), within, &as->zookeeper.failure);
+	look(as, job);
+	if (!is_settled(&as->brokers))
+		brokers_timed_out(job->cl, within, &as->brokers.failure);
 }
 
 static void wait_for_all(struct asking *as, struct batch_job *job, dur_ms timeout)
 {
-	const struct session *ss = job->world.ss;
 	mono_ms deadline = batch_deadline(job, timeout);
 	bool has_requested = false;
 
 	for (dur_ms every = 0; batch_wait(job, deadline, every) && !job->loop.signal; every = LOOK_EVERY_MS) {
-		look(as, ss);
+		look(as, job);
 		if (is_settled(&as->zookeeper) && is_settled(&as->brokers))
 			return;
 		has_requested = has_requested || batch_request_configs_early(job);
 	}
 	if (!job->loop.signal)
-		time_out(as, ss, timeout);
-}
-
-void asking_nobody(struct asking *as)
-{
-	memset(as, 0, sizeof(*as));
-	settle(&as->zookeeper, "not asked");
-	settle(&as->brokers, "not asked");
+		time_out(as, job, UNITS_LIMIT(timeout));
 }
 
 void asking_wait(struct asking *as, struct batch_job *job)
@@ -194,18 +150,15 @@ void asking_wait(struct asking *as, struct batch_job *job)
 		as->brokers = (struct asked){ 0 };
 		as->ask.brokers = 0;
 	}
-	if (!as->zookeeper.is_asked)
-		settle(&as->zookeeper, "not asked");
-	if (!as->brokers.is_asked)
-		settle(&as->brokers, "not asked");
 }
 
 static void renew(struct asked *sd, const char *failure)
 {
 	if (!sd->is_asked)
 		return;
-	sd->has_failed = failure != NULL;
-	str_printf(sd->text, sizeof(sd->text), "%s%s", failure ? failed_word : "", failure ? failure : "live");
+	err_init(&sd->failure);
+	if (failure)
+		err_set(&sd->failure, ERR_NET, "%s", failure);
 }
 
 void asking_renew(struct asking *as, const struct batch_job *job)
@@ -218,7 +171,7 @@ void asking_renew(struct asking *as, const struct batch_job *job)
 
 bool asking_has_answer(const struct asking *as)
 {
-	return (as->zookeeper.is_asked && !as->zookeeper.has_failed) || (as->brokers.is_asked && !as->brokers.has_failed);
+	return (as->zookeeper.is_asked && !asked_has_failed(&as->zookeeper)) || (as->brokers.is_asked && !asked_has_failed(&as->brokers));
 }
 
 /* ---- warnings --------------------------------------------------------------------------------- */
@@ -265,24 +218,24 @@ bool asking_warn(const struct asking *as, struct batch_job *job)
 {
 	bool is_partial = false;
 
-	if (as->zookeeper.has_failed)
-		batch_warn(job, "%s", asked_reason(&as->zookeeper));
-	if (as->brokers.has_failed)
-		batch_warn(job, "brokers: %s", asked_reason(&as->brokers));
+	if (asked_has_failed(&as->zookeeper))
+		batch_warn(job, "%s", as->zookeeper.failure.text);
+	if (asked_has_failed(&as->brokers))
+		batch_warn(job, "brokers: %s", as->brokers.failure.text);
 	if (map_error(job->cl)) {
 		warn_map(job);
 		is_partial = true;
 	}
 	/* Metadata, the first poll, comes last. */
-	for (int k = 1; !as->brokers.has_failed && k <= POLL_KINDS; k++)
+	for (int k = 1; !asked_has_failed(&as->brokers) && k <= POLL_KINDS; k++)
 		if (as->ask.brokers >> k % POLL_KINDS & 1)
 			is_partial |= warn_poll(job, k % POLL_KINDS);
-	if (cluster_moves_failure(job->cl) && !as->brokers.has_failed && (job->command->list != BATCH_NO_LIST || (job->command->asks & ASK_REASSIGNING))) {
+	if (cluster_moves_failure(job->cl) && !asked_has_failed(&as->brokers) && (job->command->list != BATCH_NO_LIST || (job->command->asks & ASK_REASSIGNING))) {
 		if (job->cl->reassigning_fact.know == KNOW_UNREADABLE) {
 			batch_warn(job, "can't read the reassignments: %s", cluster_moves_failure(job->cl));
 			return true;
 		}
 		batch_note(job, "Reassignments are unknown, because brokers report them only from Kafka 2.4 on.");
 	}
-	return is_partial || as->zookeeper.has_failed || as->brokers.has_failed;
+	return is_partial || asked_has_failed(&as->zookeeper) || asked_has_failed(&as->brokers);
 }

@@ -23,12 +23,16 @@ enum { ASKING_PATIENCE_MS = 10000 };
 
 /* What came of a source: not asked, live, or failed and why. */
 struct asked {
-	bool is_asked, has_failed;
-	char text[ERR_TEXT_MAX + 16]; /* "not asked", "live", "failed: why" */
+	bool is_asked;
+	bool is_done;       /* it has reported everything */
+	struct err failure; /* code ERR_NONE: none */
 };
-void asked_fail(struct asked *sd, const struct err *why);
-const char *asked_reason(const struct asked *sd); /* why it has failed */
 
+static inline bool asked_has_failed(const struct asked *sd) { return sd->failure.code != ERR_NONE; }
+
+/* For the envelope: "not asked", "live" or "failed: why". */
+enum { ASKED_TEXT_MAX = ERR_TEXT_MAX + 16 };
+const char *asked_text(const struct asked *sd, char out[ASKED_TEXT_MAX]);
 struct asking {
 	struct session_ask ask;
 	struct asked zookeeper, brokers;
@@ -38,8 +42,6 @@ struct asking {
  * left to ask. */
 bool asking_init(struct asking *as, const struct options *opt, const struct reach *reach, const struct batch_command *command,
 	struct err *err) __attribute__((warn_unused_result));
-/* Nobody is asked. */
-void asking_nobody(struct asking *as);
 /* Waits until every source has said all or has failed, at most --timeout. */
 void asking_wait(struct asking *as, struct batch_job *job);
 /* Replaces the result of each source with its present state. */

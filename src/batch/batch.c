@@ -13,6 +13,7 @@
 #include "app/exit.h"
 #include "app/reach.h"
 #include "app/session/session.h"
+#include "base/mem.h"
 #include "core/cluster/unlisted.h"
 #include "base/err.h"
 #include "base/str.h"
@@ -67,6 +68,7 @@ struct answer {
 	struct reach *reach;
 	struct envelope env;
 	struct asking asking;
+	char sources[2][ASKED_TEXT_MAX]; /* for the envelope */
 	bool is_made;                /* there are items, or it is known that there are none */
 	struct err no_topic;         /* set: no topic has a name as asked for */
 	size_t n_printed;            /* warnings that are on standard error already */
@@ -98,12 +100,9 @@ static void warn_lists(struct batch_job *job)
 
 	if (cl->broker_ids_fact.know == KNOW_UNREADABLE)
 		batch_warn(job, "can't read /brokers/ids: %s. kafops doesn't know which brokers are up", why_text(cl->broker_ids_why));
-	if (cl->topics_fact.know == KNOW_UNREADABLE)
-		batch_warn(job, "can't read /brokers/topics: %s", why_text(cl->topics_why));
-	if (cl->zk.markers_fact.know == KNOW_UNREADABLE)
-		batch_warn(job, "can't read /admin/delete_topics: %s", why_text(cl->zk.markers_why));
-	if (cl->zk.config_topics_fact.know == KNOW_UNREADABLE)
-		batch_warn(job, "can't read /config/topics: %s", why_text(cl->zk.config_topics_why));
+	batch_warn_fact(job, &cl->topics_fact, "/brokers/topics", cl->topics_why);
+	batch_warn_fact(job, &cl->zk.markers_fact, "/admin/delete_topics", cl->zk.markers_why);
+	batch_warn_fact(job, &cl->zk.config_topics_fact, "/config/topics", cl->zk.config_topics_why);
 	if (cluster_lacks_quorum(cl))
 		batch_warn(job, "the ZooKeeper server has lost its quorum, so its data may be old");
 }
@@ -137,7 +136,7 @@ static bool is_expected_cluster(struct answer *an)
 /* A source was asked and has not said all. */
 static void answer_failed(struct answer *an, struct asked *source, const struct err *why)
 {
-	asked_fail(source, why);
+	source->failure = *why;
 	an->env.complete = false;
 	batch_warn(&an->job, "%s", why->text);
 }
@@ -147,7 +146,7 @@ static void check_freshness(struct answer *an)
 {
 	struct err why = { 0 };
 
-	if (!cluster_cache_doubt(an->job.cl) || an->asking.brokers.has_failed)
+	if (!cluster_cache_doubt(an->job.cl) || asked_has_failed(&an->asking.brokers))
 		return;
 	err_set(&why, ERR_NET, "the data may be old: %s", cluster_stale_reason(an->job.cl));
 	answer_failed(an, &an->asking.brokers, &why);
@@ -181,8 +180,10 @@ static void note_failure(struct answer *an)
 {
 	const struct asking *as = &an->asking;
 
-	if (as->zookeeper.has_failed || as->brokers.has_failed)
-		an->job.failure = asked_reason(as->zookeeper.has_failed ? &as->zookeeper : &as->brokers);
+	if (asked_has_failed(&as->zookeeper))
+		an->job.failure = as->zookeeper.failure.text;
+	else if (asked_has_failed(&as->brokers))
+		an->job.failure = as->brokers.failure.text;
 }
 
 /* The cluster may be starting, so a source that has failed so far ends nothing. */
@@ -216,12 +217,12 @@ static void answer_make(struct answer *an, struct session *ss)
 		return;
 	check_freshness(an);
 	open_parts(&an->job, ss);
-	if (!batch_job_decide(&an->job))
-		an->acted = -1;
-	else if (an->command->act != NULL)
-		an->acted = an->command->act(&an->job);
-	else
-		an->command->run(&an->job);
+	if (batch_job_decide(&an->job)) {
+		if (an->command->act != NULL)
+			an->acted = an->command->act(&an->job);
+		else
+			an->command->run(&an->job);
+	}
 	if (an->job.lacks_configs) /* a plan reads its configs later */
 		check_freshness(an);
 	an->env.complete &= !an->job.is_undecided && (!an->job.lacks_configs || an->job.cl->skips_topic_configs);
@@ -236,21 +237,19 @@ static void answer_make(struct answer *an, struct session *ss)
 static void say_failed(const struct answer *an)
 {
 	const struct asking *as = &an->asking;
-	char text[ERR_TEXT_MAX + 32];
 
-	if (as->zookeeper.has_failed)
-		batch_say(asked_reason(&as->zookeeper));
-	if (as->brokers.has_failed && str_printf(text, sizeof(text), "brokers: %s", asked_reason(&as->brokers)))
-		batch_say(text);
+	if (asked_has_failed(&as->zookeeper))
+		batch_say(as->zookeeper.failure.text);
+	if (asked_has_failed(&as->brokers))
+		batch_say(arena_printf(an->job.ar, "brokers: %s", as->brokers.failure.text));
 }
 
 static void hint_at_info(const struct answer *an)
 {
 	const char *trouble = an->job.links && !an->env.complete ? brokers_address_trouble(an->job.links) : NULL;
-	char text[160];
 
-	if (trouble && !an->job.closing && str_printf(text, sizeof(text), "%s. You may need --proxy or --map-address; run kafops info for the commands", trouble))
-		batch_say(text);
+	if (trouble && !an->job.closing)
+		batch_say(arena_printf(an->job.ar, "%s. You may need --proxy or --map-address; run kafops info for the commands", trouble));
 }
 
 static const char *why_no_items(const struct answer *an)
@@ -280,7 +279,7 @@ static void say_warnings(const struct answer *an)
 		batch_say(json_string_value(json_array_get(an->job.warnings, i)));
 	for (size_t i = 0; i < json_array_size(an->job.notes); i++)
 		batch_say(json_string_value(json_array_get(an->job.notes, i)));
-	if (an->no_topic.code != ERR_NONE || !an->is_made || an->job.stream.put_rest || ((an->command->parts & WORLD_DELETIONS) && an->asking.zookeeper.has_failed))
+	if (an->no_topic.code != ERR_NONE || !an->is_made || an->job.stream.put_rest || ((an->command->parts & WORLD_DELETIONS) && asked_has_failed(&an->asking.zookeeper)))
 		return;
 	if (opt->output == OUTPUT_TABLE && json_array_size(an->job.items) + an->job.stream.n_items == 0 && an->command != &cmd_info && !an->job.has_failed && !an->job.has_given_up)
 		batch_say(why_no_items(an));
@@ -298,8 +297,8 @@ static void answer_end(struct answer *an)
 
 	batch_job_end(&an->job);
 	an->env.command = opt->command;
-	an->env.zookeeper = an->asking.zookeeper.text;
-	an->env.brokers = an->asking.brokers.text;
+	an->env.zookeeper = asked_text(&an->asking.zookeeper, an->sources[0]);
+	an->env.brokers = asked_text(&an->asking.brokers, an->sources[1]);
 	an->env.warnings = an->job.warnings;
 	an->env.items = an->job.items;
 	an->env.controllers = an->job.controllers;
@@ -310,12 +309,10 @@ static void answer_end(struct answer *an)
 /* There is no answer to read it in. */
 static void say_sent(const struct answer *an)
 {
-	char id[RECORD_ID_MAX], text[128 + RECORD_ID_MAX];
+	char id[RECORD_ID_MAX];
 
-	if (an->job.sent_id == 0)
-		return;
-	if (str_printf(text, sizeof(text), "the request was sent. See its outcome with kafops journal, record %s", record_id_text(id, an->job.sent_id)))
-		batch_say(text);
+	if (an->job.sent_id != 0)
+		batch_say(arena_printf(an->job.ar, "the request was sent. See its outcome with kafops journal, record %s", record_id_text(id, an->job.sent_id)));
 }
 
 /* Then the exit status of `info` reports only on the file, even if it connects. */
@@ -356,19 +353,6 @@ static int answer_print(struct answer *an)
 	return an->env.complete || (is_info_of_file(an) && !reach_error(an->reach)) ? EXIT_DONE : EXIT_SOME_FAILED;
 }
 
-/* The answer as the first line, and then what changes. */
-static int answer_watch(struct answer *an)
-{
-	struct err err = { 0 };
-	int status;
-
-	answer_end(an);
-	status = watch_run(&an->job, &an->env, &err);
-	if (err.code != ERR_NONE)
-		batch_say(err.text);
-	return status;
-}
-
 /* `info` without a cluster, or without all that is needed to reach it: the options and settings alone. And what tells of this machine. */
 static int run_without_cluster(struct answer *an)
 {
@@ -378,7 +362,7 @@ static int run_without_cluster(struct answer *an)
 	clock_gettime(CLOCK_REALTIME, &now);
 	an->job.cl = NULL;
 	an->env.taken_at = (wall_ms){ (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000 };
-	asking_nobody(&an->asking);
+	an->asking = (struct asking){ 0 };
 	an->is_made = true;
 	an->command->run(&an->job);
 	an->env.complete = why == NULL && !an->job.has_failed;
@@ -430,7 +414,10 @@ static int run_with_session(struct answer *an, struct session *ss)
 		batch_say(message);
 	if (!an->asking.ask.watch)
 		session_stop_polls(ss); /* the connections close while the answer is printed */
-	return an->job.opt->watch && an->is_made && !an->job.has_given_up ? answer_watch(an) : answer_print(an);
+	if (!an->job.opt->watch || !an->is_made || an->job.has_given_up)
+		return answer_print(an);
+	answer_end(an);
+	return watch_run(&an->job, &an->env);
 }
 
 /* ---- the command ----------------------------------------------------------------- */
@@ -492,12 +479,10 @@ bool batch_does_without_reach(const char *command)
 
 int batch_run(const struct options *opt, struct reach *reach)
 {
-	struct answer an;
+	struct answer an = { .reach = reach, .acted = -1 };
 	struct err err = { 0 };
 	int status;
 
-	memset(&an, 0, sizeof(an));
-	an.acted = -1;
 	an.command = opt->clear_leftover ? &cmd_clear_leftover : opt->list_runs ? &cmd_runs : command_find(opt->command);
 	if (!an.command) {
 		batch_say("unknown command; see kafops --help");
@@ -518,7 +503,7 @@ int batch_run(const struct options *opt, struct reach *reach)
 		batch_job_fini(&an.job);
 		return batch_give_up(opt, err.text, EXIT_USAGE);
 	}
-	an.job.reach = an.reach = reach;
+	an.job.reach = reach;
 	warn_settings(&an);
 	/* After the change, a warning about a mistyped `protected` line would come too late. */
 	while (opt->execute && an.n_printed < json_array_size(an.job.warnings))

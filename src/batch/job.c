@@ -18,16 +18,6 @@
 
 /* ---- what was asked for --------------------------------------------------------- */
 
-/* Kafka's tool takes one of these at a time, and so do we: together they could mean "or" as well as "and". */
-static bool only_one_filter(const struct options *opt, struct err *err)
-{
-	int n = opt->under_replicated + opt->unavailable + opt->under_min_isr + opt->at_min_isr + opt->with_overrides;
-
-	if (n > 1)
-		return err_set(err, ERR_USAGE, "use only one of --under-replicated-partitions, --unavailable-partitions, --under-min-isr-partitions, --at-min-isr-partitions and --topics-with-overrides");
-	return true;
-}
-
 static bool check_delete(const struct options *opt, struct err *err)
 {
 	if (!opt->topic_pattern)
@@ -46,9 +36,10 @@ bool batch_job_init(struct batch_job *job, const struct options *opt, const stru
 	memset(job, 0, sizeof(*job));
 	job->opt = opt;
 	job->cl = cl;
-	if (!only_one_filter(opt, err))
-		return false;
-	if (opt->command && strcmp(opt->command, "delete") == 0 && !check_delete(opt, err))
+	/* Kafka's tool takes one of these at a time, and so do we: together they could mean "or" as well as "and". */
+	if (opt->under_replicated + opt->unavailable + opt->under_min_isr + opt->at_min_isr + opt->with_overrides > 1)
+		return err_set(err, ERR_USAGE, "use only one of --under-replicated-partitions, --unavailable-partitions, --under-min-isr-partitions, --at-min-isr-partitions and --topics-with-overrides");
+	if (str_same(opt->command, "delete") && !check_delete(opt, err))
 		return false;
 	if (str_same(opt->command, "throttles") && opt->execute && !opt->clear_leftover)
 		return err_set(err, ERR_USAGE, "throttles --execute needs --clear-leftover");
@@ -58,7 +49,7 @@ bool batch_job_init(struct batch_job *job, const struct options *opt, const stru
 		return err_set(err, ERR_USAGE, "--dismiss needs --topic PATTERN, and doesn't work with --watch. Write --topic '.*' for all");
 	if (opt->clear_leftover && opt->value[OPT_FROM])
 		return err_set(err, ERR_USAGE, "--clear-leftover needs ZooKeeper and the brokers, so it doesn't work with --from");
-	if (opt->command && strcmp(opt->command, "dirs") == 0 && opt->topic_pattern && !opt->with_replicas)
+	if (str_same(opt->command, "dirs") && opt->topic_pattern && !opt->with_replicas)
 		return err_set(err, ERR_USAGE, "dirs --topic needs --replicas");
 	if (opt->topic_pattern && !(job->pattern = pattern_new(opt->topic_pattern, err)))
 		return err_wrap(err, "--topic");
@@ -86,26 +77,21 @@ void batch_job_fini(struct batch_job *job)
 bool batch_wants_text(struct batch_job *job, const char *name)
 {
 	bool is_excluded = job->opt->exclude_internal && topic_is_internal(name);
+	enum pattern_match found;
 	struct err err = { 0 };
 
 	if (job->has_given_up)
 		return false;
 	if (!job->pattern)
 		return !is_excluded;
-	switch (pattern_test(job->pattern, name, &err)) {
-	case PATTERN_YES:
-		job->has_match = true;
-		return !is_excluded;
-	case PATTERN_GAVE_UP:
+	found = pattern_test(job->pattern, name, &err);
+	if (found == PATTERN_GAVE_UP) {
 		job->has_given_up = job->is_undecided = true;
 		batch_warn(job, "No topic is selected: %s. Write --topic without a repeat inside a repeat, such as (a+)+.", err.text);
-		return false;
-	case PATTERN_NO:
-		break;
 	}
-	return false;
+	job->has_match |= found == PATTERN_YES;
+	return found == PATTERN_YES && !is_excluded;
 }
-
 bool batch_wants_name(struct batch_job *job, const struct topic *tp)
 {
 	return batch_wants_text(job, tp->name);
@@ -137,13 +123,11 @@ bool batch_job_found_no_topic(const struct batch_job *job, struct err *err)
 /* 0 as well when the pattern can't be used or gives up. */
 static size_t count_matches(const struct cluster *cl, const char *typed)
 {
-	struct pattern *pn;
-	struct err err = { 0 };
+	struct pattern *pn = pattern_new(typed, NULL);
 	size_t n = 0;
 
-	pn = pattern_new(typed, &err);
 	for (size_t i = 0; pn && i < cl->n_topics; i++) {
-		enum pattern_match found = pattern_test(pn, cl->topics[i]->name, &err);
+		enum pattern_match found = pattern_test(pn, cl->topics[i]->name, NULL);
 
 		if (found == PATTERN_GAVE_UP) {
 			n = 0;
@@ -367,6 +351,12 @@ void batch_undecided(struct batch_job *job, const struct topic *tp, size_t n)
 	} else {
 		batch_warn(job, "%s: left out, because its partitions are unknown", tp->name);
 	}
+}
+
+void batch_warn_fact(struct batch_job *job, const struct fact *fact, const char *what, const char *why)
+{
+	if (fact->know == KNOW_UNREADABLE)
+		batch_warn(job, "can't read %s: %s", what, why_text(why));
 }
 
 void batch_warn_unreadable(struct batch_job *job, const struct topic *tp)

@@ -46,7 +46,7 @@ static bool find_source(const struct options *opt, int *source, struct err *err)
 
 	*source = GOAL_TO; /* which is a limit if there is another goal */
 	for (int i = 0; i < SOURCES; i++) {
-		const char *name = i == GOAL_TO ? NULL : options_source(opt, sources[i]);
+		const char *name = i == GOAL_TO ? NULL : opt->set_by[sources[i]];
 
 		if (name && first)
 			return err_set(err, ERR_USAGE, "a plan has one goal. Use either %s or %s",
@@ -114,15 +114,14 @@ static bool parse_goal(
 static bool read_file(struct plan_request *rq, const struct options *opt, struct err *err)
 {
 	SCOPED_STRBUF(text);
-	bool is_ok;
 
-	is_ok = planfile_read_stream(
-		opt->plan_file ? opt->plan_file : opt->topics_file, &text, err);
-	if (is_ok && opt->plan_file)
+	if (!planfile_read_stream(opt->plan_file ? opt->plan_file : opt->topics_file, &text, err))
+		return false;
+	if (opt->plan_file)
 		plan_read(rq->plan, text.s, text.len, opt->use);
-	else if (is_ok)
+	else
 		plan_read_topics(rq->plan, text.s, text.len, &rq->topics);
-	return is_ok;
+	return true;
 }
 
 struct plan_request *plan_request_new(const struct options *opt, struct err *err)

@@ -50,25 +50,18 @@ void batch_warn_disks(struct batch_job *job, const struct broker *br)
 
 /* ---- sizes ------------------------------------------------------------------------------ */
 
-static void note_unsized(const struct batch_job *job, struct batch_unsized *un, const struct topic *tp)
-{
-	un->topics++;
-	for (size_t i = 0; i < tp->n_parts; i++)
-		for (uint32_t j = 0; j < tp->parts[i].n_replicas; j++) {
-			int32_t id = tp->parts[i].ids[j];
-
-			if (!ids_has(un->brokers.v, un->brokers.n, id) && !cluster_replica_is_sized(job->cl, id, tp->name, tp->parts[i].id))
-				ids_push(&un->brokers, id);
-		}
-}
-
 bool batch_is_sized(const struct batch_job *job, struct batch_unsized *un, const struct topic *tp)
 {
 	if (cluster_size_is_whole(job->cl, tp))
 		return true;
 	/* A topic that can't be read has its own warning. */
-	if (topic_is_read(tp) && batch_brokers_were_asked(job))
-		note_unsized(job, un, tp);
+	if (!topic_is_read(tp) || !batch_brokers_were_asked(job))
+		return false;
+	un->topics++;
+	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++)
+		for (uint32_t i = 0; i < pt->n_replicas; i++)
+			if (!cluster_replica_is_sized(job->cl, pt->ids[i], tp->name, pt->id))
+				ids_add(&un->brokers, pt->ids[i]);
 	return false;
 }
 

@@ -8,6 +8,7 @@
 
 #include "app/exit.h"
 #include "base/err.h"
+#include "base/mem.h"
 #include "base/str.h"
 #include "batch/wait.h"
 
@@ -70,7 +71,7 @@ static void look(void *ctx, const struct changes *ch)
 		ops->asks);
 }
 
-int watch_run(struct batch_job *job, const struct envelope *env, struct err *err)
+int watch_run(struct batch_job *job, const struct envelope *env)
 {
 	struct watch wa = { .job = job };
 	mono_ms deadline = batch_deadline_of_for(job, job->mono);
@@ -90,6 +91,6 @@ int watch_run(struct batch_job *job, const struct envelope *env, struct err *err
 	if (wa.error == 0)
 		return wa.was_stale && behaviour_of(job->cl)->has_quorum ? EXIT_SOME_FAILED
 									 : EXIT_DONE;
-	err_set(err, ERR_IO, "standard output: %s", strerror(wa.error));
+	batch_say(arena_printf(job->ar, "standard output: %s", strerror(wa.error)));
 	return EXIT_FAILED;
 }

@@ -23,7 +23,7 @@ void console_copy(struct console *co)
 		return;
 	}
 	if (co->opt->no_clipboard) {
-		console_say(co, true, "Copying is disabled by %s.", options_source(co->opt, OPT_NO_CLIPBOARD));
+		console_say(co, true, "Copying is disabled by %s.", co->opt->set_by[OPT_NO_CLIPBOARD]);
 		return;
 	}
 	if (sc->type->copy)

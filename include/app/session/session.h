@@ -124,8 +124,6 @@ void session_replay_seek(struct session *ss, dur_ms to);
 /* session_drain calls `fn` as it passes through a trace's time, so that hold times run as they did live. */
 void session_on_replay_step(struct session *ss, void (*fn)(void *ctx), void *ctx);
 
-/* Brokers are reached by bootstrap servers, whatever ZooKeeper says. */
-bool session_has_bootstrap(const struct session *ss);
 /* The ensemble and chroot as given, for titles. */
 const char *session_zookeeper(const struct session *ss);
 /* For screens: the ZooKeeper servers, or else the bootstrap servers. */

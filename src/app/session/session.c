@@ -169,11 +169,6 @@ dur_ms session_wait(const struct session *ss)
 	return ss->play.trace != NULL ? player_wait(&ss->play) : keeper_wait(ss);
 }
 
-bool session_has_bootstrap(const struct session *ss)
-{
-	return ss->live.by_bootstrap;
-}
-
 const char *session_zookeeper(const struct session *ss)
 {
 	return ss->zookeeper;
@@ -188,18 +183,13 @@ const char *session_address(const struct session *ss)
 
 bool session_take_message(struct session *ss, char *out, size_t size)
 {
-	bool has = ss->message[0] != '\0' && size > 0;
-	const char *warning = !has && ss->live.reach ? reach_take_warning(ss->live.reach) : NULL;
+	const char *text = ss->message[0] != '\0' ? ss->message : ss->live.reach ? reach_take_warning(ss->live.reach) : NULL;
 
-	if (warning) {
-		str_printf(out, size, "%s", warning);
-		return true;
-	}
-	if (has) {
-		str_printf(out, size, "%s", ss->message);
-		ss->message[0] = '\0';
-	}
-	return has;
+	if (text == NULL)
+		return false;
+	str_printf(out, size, "%s", text);
+	ss->message[0] = '\0';
+	return true;
 }
 
 bool session_stats(const struct session *ss, struct session_stats *out)

@@ -62,20 +62,6 @@ static struct broker_address *working_addresses(const struct session *ss, size_t
 	return list;
 }
 
-/* The same that the kafka thread asks: librdkafka asks whom it reaches first for the rest. Free the array. */
-static struct broker_address *servers_of(const struct session *ss, size_t *n)
-{
-	const struct bootstrap *bs = reach_bootstrap(ss->live.reach);
-	struct broker_address *out;
-
-	if (!ss->live.by_bootstrap)
-		return working_addresses(ss, n);
-	out = mem_array(bs->n, sizeof(*out));
-	for (*n = 0; *n < bs->n; (*n)++)
-		out[*n] = (struct broker_address){ BROKER_NONE, bs->servers[*n].host, bs->servers[*n].port };
-	return out;
-}
-
 /* ---- of what ------------------------------------------------------------------------------- */
 
 /* Asking for the end offset of a partition without a leader would only wait for one. */
@@ -121,19 +107,20 @@ static bool begin(struct session *ss, const struct command *cm, const struct bro
 
 bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(void *ctx, const struct appraisal *ap), void *ctx, struct err *err)
 {
-	struct broker_address *servers;
+	struct broker_address *working = NULL;
+	size_t n = ss->live.n_bootstrap;
 	bool is_begun;
-	size_t n;
-
 	session_inquire_end(ss);
 	if (kclient_is_login_refused(ss->live.kafka, err))
 		return false; /* librdkafka would send it again */
-	if (!ss->live.by_bootstrap && live_why_no_brokers(ss))
+	if (n == 0 && live_why_no_brokers(ss))
 		return err_set(err, ERR_NOT_FOUND, "%s", live_why_no_brokers(ss));
-	servers = servers_of(ss, &n);
-	is_begun = n > 0 ? begin(ss, cm, servers, n, err) :
+	/* The same servers that the kafka thread asks: librdkafka asks whom it reaches first for the rest. */
+	if (n == 0)
+		working = working_addresses(ss, &n);
+	is_begun = n > 0 ? begin(ss, cm, working ? working : ss->live.bootstrap, n, err) :
 			   err_set(err, ERR_NOT_FOUND, "no registered broker has a %s listener", client_protocol_name(reach_config(ss->live.reach)->protocol));
-	mem_free(&servers);
+	mem_free(&working);
 	if (!is_begun)
 		return false;
 	need_rights(ss, cm);

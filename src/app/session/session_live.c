@@ -48,11 +48,10 @@ static bool open_zookeeper(struct session *ss, const struct options *opt, struct
 static bool open_brokers(struct session *ss, const struct options *opt, struct session_ask ask, struct err *err)
 {
 	const struct bootstrap *bs = reach_bootstrap(ss->live.reach);
-	struct broker_address addresses[SERVERS_MAX];
 	struct kclient_options ko = {
 		.config = reach_config(ss->live.reach),
 		.tls = reach_tls(ss->live.reach),
-		.bootstrap = addresses,
+		.bootstrap = ss->live.bootstrap,
 		.n_bootstrap = bs->n,
 		.client_id = reach_client_id(ss->live.reach),
 		.asks = ask.brokers,
@@ -70,8 +69,8 @@ static bool open_brokers(struct session *ss, const struct options *opt, struct s
 	};
 
 	for (size_t i = 0; i < bs->n; i++)
-		addresses[i] = (struct broker_address){ BROKER_NONE, bs->servers[i].host, bs->servers[i].port };
-	ss->live.by_bootstrap = bs->n > 0;
+		ss->live.bootstrap[i] = (struct broker_address){ BROKER_NONE, bs->servers[i].host, bs->servers[i].port };
+	ss->live.n_bootstrap = bs->n;
 	ss->live.configs = (struct config_needs){ .is_on = ko.is_alone, .repeats = !ko.once, .fills = opt->command == NULL || ask.fills_configs };
 	ss->live.kafka = kclient_new(&ko, ss->live.queue, err);
 	return ss->live.kafka != NULL;
@@ -100,16 +99,6 @@ bool live_open(struct session *ss, const struct options *opt, struct reach *reac
 		(ask.brokers == 0 || open_brokers(ss, opt, ask, err));
 }
 
-static void free_taken(struct live *li)
-{
-	struct event *next;
-
-	for (; li->taken != NULL; li->taken = next) {
-		next = li->taken->next;
-		event_free(&li->taken);
-	}
-}
-
 void live_close(struct live *li)
 {
 	rdk_end(&li->inquiry.rd);
@@ -117,7 +106,10 @@ void live_close(struct live *li)
 	if (!kclient_free(&li->kafka))
 		reach_leave(li->reach);
 	zk_free(&li->zk);
-	free_taken(li);
+	for (struct event *next; li->taken != NULL; li->taken = next) {
+		next = li->taken->next;
+		event_free(&li->taken);
+	}
 	needs_fini(&li->needs);
 	configs_fini(&li->configs);
 	poll_subjects_fini(&li->viewed);
@@ -137,45 +129,6 @@ static void record(struct session *ss, const struct event *ev)
 	trace_close(&ss->live.record);
 	log_put(LOG_ERROR, "session", "recording stopped: %s", err.text);
 	str_printf(ss->message, sizeof(ss->message), "recording stopped: %s", err.text);
-}
-
-/* It may say whom the kafka thread is to ask. */
-static bool is_of_list(const struct event *ev)
-{
-	return ev->kind == EV_BROKER_IDS || ev->kind == EV_BROKER;
-}
-
-/* The next part of the next event. False: there is none. *is_list: the list of brokers may be another one now. */
-static bool take_next(struct session *ss, bool *is_list)
-{
-	struct live *li = &ss->live;
-	struct event *next;
-
-	*is_list = false;
-	if (li->taken == NULL)
-		li->taken = evq_take_some(li->queue, SESSION_DRAIN_CHUNK);
-	if (li->taken == NULL)
-		return false;
-	next = li->taken->next;
-	if (!li->is_begun)
-		record(ss, li->taken);
-	*is_list = is_of_list(li->taken);
-	if (li->taken->kind == EV_CLUSTER_ID && li->taken->know == KNOW_PRESENT) {
-		mem_free(&li->needs.cluster_id);
-		li->needs.cluster_id = mem_strdup(li->taken->u.text);
-	}
-	if (li->taken->kind == EV_APPRAISAL)
-		inquiry_take(ss, li->taken);
-	if (li->taken->kind == EV_APPLIED)
-		configs_take_applied(&li->configs, li->taken);
-	if (li->taken->kind == EV_OUTCOME)
-		configs_take_outcome(&li->configs, li->taken);
-	if (li->taken->kind == EV_OUTCOME && ss->on_outcome != NULL)
-		ss->on_outcome(ss->outcome_ctx, li->taken->u.outcome);
-	li->is_begun = !model_apply_part(ss->model, &li->taken);
-	if (!li->is_begun)
-		li->taken = next;
-	return true;
 }
 
 /* ---- whom the kafka thread asks ------------------------------------------------------------ */
@@ -242,14 +195,18 @@ const char *live_why_no_brokers(const struct session *ss)
 	return cluster_brokers_up(cl) == 0 ? "all brokers are down" : NULL;
 }
 
+/* Passes the list of brokers to the kafka thread, if it has changed and is known in full. */
 static void tell_brokers(struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
 	enum client_protocol protocol = reach_config(ss->live.reach)->protocol;
 	struct needs *needs = &ss->live.needs;
+	struct broker_address *list;
 	size_t n;
-	struct broker_address *list = live_addresses(ss, &n);
 
+	if (ss->live.kafka == NULL || ss->live.n_bootstrap > 0 || !(model_changes(ss->model).bits & CHG_BROKERS) || !brokers_are_read(cl))
+		return;
+	list = live_addresses(ss, &n);
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 
@@ -266,27 +223,52 @@ static void tell_brokers(struct session *ss)
 	mem_free(&list);
 }
 
-/* If it has changed and is known in full. */
-static void look_at_brokers(struct session *ss)
+/* The next part of the next event. False: there is none. */
+static bool take_next(struct session *ss)
 {
-	if (ss->live.kafka != NULL && !ss->live.by_bootstrap && (model_changes(ss->model).bits & CHG_BROKERS) &&
-	    brokers_are_read(model_cluster(ss->model)))
+	struct live *li = &ss->live;
+	struct event *next;
+	bool is_of_list;
+
+	if (li->taken == NULL)
+		li->taken = evq_take_some(li->queue, SESSION_DRAIN_CHUNK);
+	if (li->taken == NULL)
+		return false;
+	next = li->taken->next;
+	if (!li->is_begun)
+		record(ss, li->taken);
+	is_of_list = li->taken->kind == EV_BROKER_IDS || li->taken->kind == EV_BROKER;
+	if (li->taken->kind == EV_CLUSTER_ID && li->taken->know == KNOW_PRESENT) {
+		mem_free(&li->needs.cluster_id);
+		li->needs.cluster_id = mem_strdup(li->taken->u.text);
+	}
+	if (li->taken->kind == EV_APPRAISAL)
+		inquiry_take(ss, li->taken);
+	if (li->taken->kind == EV_APPLIED)
+		configs_take_applied(&li->configs, li->taken);
+	if (li->taken->kind == EV_OUTCOME)
+		configs_take_outcome(&li->configs, li->taken);
+	if (li->taken->kind == EV_OUTCOME && ss->on_outcome != NULL)
+		ss->on_outcome(ss->outcome_ctx, li->taken->u.outcome);
+	li->is_begun = !model_apply_part(ss->model, &li->taken);
+	if (!li->is_begun)
+		li->taken = next;
+	/* Brokers take a while to answer: they begin while the rest is still being read. */
+	if (is_of_list)
 		tell_brokers(ss);
+	return true;
 }
 
 bool live_drain(struct session *ss)
 {
 	mono_ms begun = clock_mono();
-	bool is_more, is_list;
+	bool is_more;
 
 	/* At least one event, even if a starved thread has no time left. */
-	do {
-		is_more = take_next(ss, &is_list);
-		/* Brokers take a while to answer: they begin while the rest is still being read. */
-		if (is_list)
-			look_at_brokers(ss);
-	} while (is_more && mono_since(clock_mono(), begun) < SESSION_DRAIN_MS);
-	look_at_brokers(ss);
+	do
+		is_more = take_next(ss);
+	while (is_more && mono_since(clock_mono(), begun) < SESSION_DRAIN_MS);
+	tell_brokers(ss);
 	keeper_turn(ss);
 	live_pass_needs(ss);
 	return is_more;

@@ -200,14 +200,10 @@ bool session_save_deletions(struct session *ss, struct err *err)
 dur_ms keeper_wait(const struct session *ss)
 {
 	const struct keeper *ke = &ss->live.keeper;
-	dur_ms left;
 
 	if (ke->memory == NULL || !(ke->is_due || ke->is_writing))
 		return -1;
-	if (ke->is_writing)
-		return LOOK_MS;
-	left = mono_since(ke->next, clock_mono());
-	return left > 0 ? left : 0;
+	return ke->is_writing ? LOOK_MS : dur_longer(mono_since(ke->next, clock_mono()), 0);
 }
 
 void keeper_end(struct session *ss)

@@ -5,12 +5,12 @@
 
 #include "app/session/session.h"
 #include "base/err.h"
+#include "io/kafka/kclient.h"
 #include "io/polls/hint.h"
 #include "io/polls/needs.h"
 
 struct appraisal;
 struct evq;
-struct kclient;
 struct memory;
 struct port_write;
 struct rdk;
@@ -74,7 +74,8 @@ struct live {
 	struct poll_subjects viewed, moved; /* the topics on view, and those of the runs */
 	uint64_t wanted;         /* hash of the last session_want; 0: none is in force */
 	bool follows_moves;
-	bool by_bootstrap;       /* brokers are those that the bootstrap servers name */
+	struct broker_address bootstrap[SERVERS_MAX]; /* if there is any, the brokers are those that these name */
+	size_t n_bootstrap;
 };
 
 /* A trace being played. */

@@ -156,7 +156,7 @@ dur_ms player_wait(const struct player *pl)
 {
 	dur_ms gap;
 
-	if (pl->trace == NULL || pl->paused || pl->next >= trace_count(pl->trace))
+	if (pl->paused || pl->next >= trace_count(pl->trace))
 		return -1;
 	gap = trace_time(pl->trace, pl->next) - pl->at;
 	return gap <= 0 ? 0 : (dur_ms)((double)gap / pl->speed) + 1;

@@ -37,12 +37,6 @@ void archive_open(struct archive *ar, const char *cluster_id)
 		warn(ar, "Events are not saved", err.text);
 }
 
-void archive_close(struct archive *ar)
-{
-	events_file_close(&ar->file);
-	*ar = (struct archive){ ar->tl, ar->cl, .command_config = ar->command_config };
-}
-
 /* ---- reading ---- */
 
 /* kafops must not replace a file that it can't read, unless the file is damaged. */

@@ -26,8 +26,6 @@ struct archive {
 };
 
 void archive_open(struct archive *ar, const char *cluster_id);
-void archive_close(struct archive *ar);
-
 /* Adds the file's new events from between reader.from and reader.to. */
 void archive_follow(struct archive *ar);
 void archive_unfollow(struct archive *ar);

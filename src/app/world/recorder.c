@@ -77,7 +77,7 @@ static void stop(struct recorder *rc, bool is_same_cluster)
 	causes_end(&rc->causes);
 	archive_leave(&rc->archive, sees_cluster(rc) ? rc->now : rc->gap.from,
 		sees_cluster(rc) && is_same_cluster);
-	archive_close(&rc->archive);
+	events_file_close(&rc->archive.file);
 	timeline_fini(&rc->tl);
 	saved_state_fini(&rc->gap.before);
 	strbuf_fini(&rc->state);

@@ -115,30 +115,20 @@ void world_close(struct world *world)
 	*world = (struct world){ 0 };
 }
 
-struct topic_names {
-	const char **v;
-	size_t n, cap;
-};
-
-static void add_name(struct topic_names *names, const char *topic)
-{
-	if (names->n == 0 || !str_same(names->v[names->n - 1], topic))
-		*array_push(names->v, names->n, names->cap) = topic;
-}
-
 static void need_command_configs(struct world *world)
 {
 	const struct change *change = world->op.change;
 	bool is_open = change && (change_is_open(change) || change_running(change));
 	bool may_be_tiered = is_open && change->cm->ops == &command_delete_topics &&
 		cluster_has_tiering(session_cluster(world->ss));
-	struct topic_names names = { 0 };
-
+	const char **names = NULL;
+	size_t n = 0, cap = 0;
 	for (size_t i = 0; is_open && i < change->cm->n_items; i++)
-		if (change->cm->items[i].setting || may_be_tiered)
-			add_name(&names, change->cm->items[i].topic);
-	session_need_configs(world->ss, CONFIGS_FOR_COMMAND, names.v, names.n);
-	mem_free(&names.v);
+		if ((change->cm->items[i].setting || may_be_tiered) &&
+			(n == 0 || !str_same(names[n - 1], change->cm->items[i].topic)))
+			*array_push(names, n, cap) = change->cm->items[i].topic;
+	session_need_configs(world->ss, CONFIGS_FOR_COMMAND, names, n);
+	mem_free(&names);
 }
 
 void world_drive(struct world *world)

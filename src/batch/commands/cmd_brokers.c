@@ -14,20 +14,18 @@ static const char *const table_fields[] = { "broker", "state", "host", "port", "
 
 static void add_controllers(struct batch_job *job)
 {
-	const struct quorum *quorum = &job->cl->kraft.quorum;
+	const struct kraft_facts *kraft = &job->cl->kraft;
 	const char *stopped = quorum_stopped_text(job->cl, job->ar);
 	SCOPED_STRBUF(lost);
 
 	job->controllers = quorum_json(job->cl);
-	if (job->cl->kraft.quorum_fact.know == KNOW_UNREADABLE) {
-		batch_warn(
-			job, "can't read the controllers: %s", why_text(job->cl->kraft.quorum_why));
-		job->is_undecided = true;
-	}
+	batch_warn_fact(job, &kraft->quorum_fact, "the controllers", kraft->quorum_why);
+	job->is_undecided |= kraft->quorum_fact.know == KNOW_UNREADABLE;
 	if (quorum_put_lost(&lost, job->cl))
 		batch_note(job, "%s", lost.s);
-	for (size_t i = 0; i < quorum->n_voters; i++) {
-		const char *advice = quorum_observer_advice(job->cl, quorum->voters[i].id, job->ar);
+	for (size_t i = 0; i < kraft->quorum.n_voters; i++) {
+		const char *advice =
+			quorum_observer_advice(job->cl, kraft->quorum.voters[i].id, job->ar);
 
 		if (advice)
 			batch_warn(job, "%s", advice);
@@ -57,8 +55,7 @@ static void run(struct batch_job *job)
 		batch_warn(job,
 			"can't read every partition's state, so the numbers of leaders and "
 			"under-replicated followers are left out");
-	if (cl->controller_fact.know == KNOW_UNREADABLE)
-		batch_warn(job, "can't read /controller: %s", why_text(cl->controller_why));
+	batch_warn_fact(job, &cl->controller_fact, "/controller", cl->controller_why);
 	if (behaviour_of(cl)->has_quorum)
 		add_controllers(job);
 }

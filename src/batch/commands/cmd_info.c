@@ -12,35 +12,19 @@ enum { CELL_COLUMNS = 25 /* two of these and "option --bootstrap-server" fit in 
 
 static const char *const fields[] = { "name", "value", "set_by", NULL };
 
-static void put_json(struct batch_job *job, const char *name, json_t *value, const char *set_by)
-{
-	json_t *item = json_object();
-
-	json_put(item, "name", json_text(name));
-	json_put(item, "value", value);
-	json_put(item, "set_by", json_text(set_by));
-	json_push(job->items, item);
-}
-
 static void put_option(const char *name, const char *value, const char *set_by, void *ctx)
 {
-	put_json(ctx, name, json_text(value && value[0] ? value : NULL), set_by);
+	info_put(ctx, name, json_text(value && value[0] ? value : NULL), set_by);
 }
 
 static void put_text(struct batch_job *job, const char *name, const char *value)
 {
-	put_json(job, name, json_text(value), "cluster");
+	info_put(job, name, json_text(value), "cluster");
 }
 
 static void put_count(struct batch_job *job, const char *name, bool is_known, int64_t n)
 {
-	put_json(job, name, batch_count(is_known, n), "cluster");
-}
-
-static void warn_unreadable(struct batch_job *job, const struct fact *fa, const char *path, const char *why)
-{
-	if (fa->know == KNOW_UNREADABLE)
-		batch_warn(job, "can't read %s: %s", path, why_text(why));
+	info_put(job, name, batch_count(is_known, n), "cluster");
 }
 
 static const char *migration_text(const struct cluster *cl)
@@ -54,14 +38,9 @@ static const char *migration_text(const struct cluster *cl)
 
 static const char *feature_text(const struct cluster *cl)
 {
-	switch ((enum know)cl->zk.feature_fact.know) {
-	case KNOW_PRESENT:
+	if (cl->zk.feature_fact.know == KNOW_PRESENT)
 		return cl->zk.feature.enabled ? "enabled" : "disabled";
-	case KNOW_ABSENT:
-		return "absent";
-	default:
-		return NULL;
-	}
+	return cl->zk.feature_fact.know == KNOW_ABSENT ? "absent" : NULL;
 }
 
 /* Each line of the client settings, those without effect, too (the warnings say why); secrets are masked already. */
@@ -72,7 +51,7 @@ static void put_settings(struct batch_job *job)
 	for (size_t i = 0; i < cc->n_settings; i++) {
 		const struct client_setting *st = &cc->settings[i];
 
-		put_json(job, st->key, json_text(st->shown), arena_printf(job->ar, "%s:%u", reach_file(job->reach), st->at.line));
+		info_put(job, st->key, json_text(st->shown), arena_printf(job->ar, "%s:%u", reach_file(job->reach), st->at.line));
 	}
 }
 
@@ -90,10 +69,10 @@ static void warn_of_reach(struct batch_job *job)
 /* What of --zk-auth and the like is possible at all. */
 static void put_library(struct batch_job *job)
 {
-	put_json(job, "zookeeper_library", json_text(reach_zk_library()), "build");
-	put_json(job, "zookeeper_library_digest", json_true(), "build");
-	put_json(job, "zookeeper_library_tls", json_boolean(reach_zk_has_tls()), "build");
-	put_json(job, "zookeeper_library_sasl", json_boolean(reach_zk_has_sasl()), "build");
+	info_put(job, "zookeeper_library", json_text(reach_zk_library()), "build");
+	info_put(job, "zookeeper_library_digest", json_true(), "build");
+	info_put(job, "zookeeper_library_tls", json_boolean(reach_zk_has_tls()), "build");
+	info_put(job, "zookeeper_library_sasl", json_boolean(reach_zk_has_sasl()), "build");
 }
 
 static void put_cluster(struct batch_job *job)
@@ -104,7 +83,7 @@ static void put_cluster(struct batch_job *job)
 	put_text(job, "mode", behaviour_of(cl)->name);
 	put_text(job, "cluster_id", cl->cluster_id);
 	put_count(job, "controller", cl->controller_fact.know == KNOW_PRESENT, cl->controller.broker);
-	put_json(job, "controller_since", batch_time(cl->controller_fact.know == KNOW_PRESENT ? cl->zk.controller_since : (wall_ms){ 0 }), "cluster");
+	info_put(job, "controller_since", batch_time(cl->controller_fact.know == KNOW_PRESENT ? cl->zk.controller_since : (wall_ms){ 0 }), "cluster");
 	put_count(job, "controller_epoch", cluster_controller_epoch(cl) >= 0, cluster_controller_epoch(cl));
 	put_text(job, "migration", migration_text(cl));
 	put_text(job, "feature_versioning", feature_text(cl));
@@ -113,13 +92,13 @@ static void put_cluster(struct batch_job *job)
 	put_count(job, "topics", has_topics, (int64_t)cl->n_topics);
 	put_count(job, "partitions", has_topics, (int64_t)cl->n_partitions);
 	put_count(job, "replicas", has_topics, (int64_t)cl->n_replicas);
-	warn_unreadable(job, &cl->cluster_id_fact, "/cluster/id", cl->cluster_id_why);
-	warn_unreadable(job, &cl->controller_fact, "/controller", cl->controller_why);
-	warn_unreadable(job, &cl->kraft.quorum_fact, "the controllers", cl->kraft.quorum_why);
-	warn_unreadable(job, &cl->zk.controller_epoch_fact, "/controller_epoch", cl->zk.controller_epoch_why);
-	warn_unreadable(job, &cl->zk.feature_fact, "/feature", cl->zk.feature_why);
-	warn_unreadable(job, &cl->zk.migration_fact, "/migration", cl->zk.migration_why);
-	warn_unreadable(job, &cl->zk.reassign_fact, "/admin/reassign_partitions", cl->zk.reassign_why);
+	batch_warn_fact(job, &cl->cluster_id_fact, "/cluster/id", cl->cluster_id_why);
+	batch_warn_fact(job, &cl->controller_fact, "/controller", cl->controller_why);
+	batch_warn_fact(job, &cl->kraft.quorum_fact, "the controllers", cl->kraft.quorum_why);
+	batch_warn_fact(job, &cl->zk.controller_epoch_fact, "/controller_epoch", cl->zk.controller_epoch_why);
+	batch_warn_fact(job, &cl->zk.feature_fact, "/feature", cl->zk.feature_why);
+	batch_warn_fact(job, &cl->zk.migration_fact, "/migration", cl->zk.migration_why);
+	batch_warn_fact(job, &cl->zk.reassign_fact, "/admin/reassign_partitions", cl->zk.reassign_why);
 }
 
 static void put_session(struct batch_job *job)
@@ -128,12 +107,12 @@ static void put_session(struct batch_job *job)
 	const char *name;
 
 	json_object_foreach(items, name, value)
-		put_json(job, name, json_incref(value), "session");
+		info_put(job, name, json_incref(value), "session");
 	json_decref(items);
 	if (!job->stats && behaviour_of(job->cl)->has_znodes)
 		return;
-	put_json(job, "zookeeper_watches", job->stats ? json_integer((json_int_t)job->stats->watches) : json_null(), "session");
-	put_json(job, "zookeeper_reads", job->stats ? json_integer((json_int_t)job->stats->reads) : json_null(), "session");
+	info_put(job, "zookeeper_watches", job->stats ? json_integer((json_int_t)job->stats->watches) : json_null(), "session");
+	info_put(job, "zookeeper_reads", job->stats ? json_integer((json_int_t)job->stats->reads) : json_null(), "session");
 }
 
 /* How each broker was reached: NAME_address, NAME_connection, NAME_error. */
@@ -144,9 +123,9 @@ static void put_link(struct batch_job *job, const struct broker *br)
 	};
 	const struct link_info *li = &br->link;
 
-	put_json(job, arena_printf(job->ar, "broker_%d_address", br->id), json_text(li->address[0] ? li->address : NULL), "brokers");
-	put_json(job, arena_printf(job->ar, "broker_%d_connection", br->id), json_text(states[li->state]), "brokers");
-	put_json(job, arena_printf(job->ar, "broker_%d_error", br->id), json_text(li->error[0] ? li->error : NULL), "brokers");
+	info_put(job, arena_printf(job->ar, "broker_%d_address", br->id), json_text(li->address[0] ? li->address : NULL), "brokers");
+	info_put(job, arena_printf(job->ar, "broker_%d_connection", br->id), json_text(states[li->state]), "brokers");
+	info_put(job, arena_printf(job->ar, "broker_%d_error", br->id), json_text(li->error[0] ? li->error : NULL), "brokers");
 }
 
 static void run(struct batch_job *job)

@@ -45,11 +45,9 @@ static void warn_unknown(struct batch_job *job)
 		batch_warn_disks(job, cl->brokers[i]);
 	if (!batch_brokers_were_asked(job))
 		batch_note(job, "brokers were not queried, so sizes and log-dir moves are unknown");
-	if (cl->zk.reassign_fact.know == KNOW_UNREADABLE)
-		batch_warn(job, "can't read /admin/reassign_partitions: %s",
-			why_text(cl->zk.reassign_why));
-	else if (cl->zk.reassign_fact.know == KNOW_PRESENT &&
-		cl->zk.reassign.shape != ZK_REASSIGN_OK)
+	batch_warn_fact(
+		job, &cl->zk.reassign_fact, "/admin/reassign_partitions", cl->zk.reassign_why);
+	if (cl->zk.reassign_fact.know == KNOW_PRESENT && cl->zk.reassign.shape != ZK_REASSIGN_OK)
 		batch_warn(job,
 			"/admin/reassign_partitions has no valid plan and blocks new plans: %s",
 			cl->zk.reassign.why);

@@ -11,17 +11,21 @@
 
 enum { EXTRA_WAIT_MS = 3000, RESERVE_MS = 200, TURN_MS = 20 };
 
+void info_put(struct batch_job *job, const char *name, json_t *value, const char *set_by)
+{
+	json_t *item = json_object();
+
+	json_put(item, "name", json_text(name));
+	json_put(item, "value", value);
+	json_put(item, "set_by", json_text(set_by));
+	json_push(job->items, item);
+}
+
 void diagnosis_item(struct diagnosis *dg, const char *key, const char *name, const char *value)
 {
-	json_t *item;
-
-	if (dg->job->opt->output == OUTPUT_TABLE)
-		return;
-	item = json_object();
-	json_put(item, "name", json_text(arena_printf(dg->ar, "%s_%s", key, name)));
-	json_put(item, "value", json_text(value));
-	json_put(item, "set_by", json_text("diagnosis"));
-	json_push(dg->job->items, item);
+	if (dg->job->opt->output != OUTPUT_TABLE)
+		info_put(dg->job, arena_printf(dg->ar, "%s_%s", key, name), json_text(value),
+			"diagnosis");
 }
 
 const char *result_word(enum result result)
