@@ -136,6 +136,7 @@ static bool set_speed(struct options *opt, enum option_id id, const char *value,
 static bool need_word(const char *value, const struct option_row *row, int *out, struct err *err)
 {
 	SCOPED_STRBUF(list);
+
 	for (int i = 0; row->words[i] != NULL; i++) {
 		if (typed_is(value, SIZE_MAX, row->words[i])) {
 			*out = (int)row->min + i;

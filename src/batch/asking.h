@@ -33,6 +33,7 @@ static inline bool asked_has_failed(const struct asked *sd) { return sd->failure
 /* For the envelope: "not asked", "live" or "failed: why". */
 enum { ASKED_TEXT_MAX = ERR_TEXT_MAX + 16 };
 const char *asked_text(const struct asked *sd, char out[ASKED_TEXT_MAX]);
+
 struct asking {
 	struct session_ask ask;
 	struct asked zookeeper, brokers;

@@ -92,6 +92,7 @@ bool batch_wants_text(struct batch_job *job, const char *name)
 	job->has_match |= found == PATTERN_YES;
 	return found == PATTERN_YES && !is_excluded;
 }
+
 bool batch_wants_name(struct batch_job *job, const struct topic *tp)
 {
 	return batch_wants_text(job, tp->name);

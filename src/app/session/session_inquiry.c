@@ -110,6 +110,7 @@ bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(vo
 	struct broker_address *working = NULL;
 	size_t n = ss->live.n_bootstrap;
 	bool is_begun;
+
 	session_inquire_end(ss);
 	if (kclient_is_login_refused(ss->live.kafka, err))
 		return false; /* librdkafka would send it again */

@@ -26,6 +26,7 @@ struct archive {
 };
 
 void archive_open(struct archive *ar, const char *cluster_id);
+
 /* Adds the file's new events from between reader.from and reader.to. */
 void archive_follow(struct archive *ar);
 void archive_unfollow(struct archive *ar);

@@ -14,6 +14,7 @@
 #include "core/timeline/recall.h"
 #include "core/timeline/reconstruct.h"
 #include "io/clock.h"
+#include "io/files/events_file.h"
 #include "io/files/journal.h"
 
 enum {

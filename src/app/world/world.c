@@ -123,6 +123,7 @@ static void need_command_configs(struct world *world)
 		cluster_has_tiering(session_cluster(world->ss));
 	const char **names = NULL;
 	size_t n = 0, cap = 0;
+
 	for (size_t i = 0; is_open && i < change->cm->n_items; i++)
 		if ((change->cm->items[i].setting || may_be_tiered) &&
 			(n == 0 || !str_same(names[n - 1], change->cm->items[i].topic)))

@@ -157,6 +157,7 @@ static void on_broker_ids(struct model *md, struct event *ev)
 	bool first = cl->broker_ids_fact.know != ev->know;
 	bool changed = false, is_lost = false;
 	struct ids ids;
+
 	if (!cluster_brokers_are_known(cl) || cl->broker_ids_fact.epoch != ev->epoch)
 		cl->broker_ids_since = ev->seen_wall;
 	model_take_fact(ev, &cl->broker_ids_fact, &cl->broker_ids_why);

@@ -127,6 +127,7 @@ void model_broker_config(struct model *md, struct event *ev)
 {
 	int32_t id = str_number(ev->name, SIZE_MAX);
 	struct broker *br;
+
 	md->bits |= CHG_BROKERS;
 	if (strcmp(ev->name, "<default>") == 0) {
 		take_config(md, BROKER_NONE, &md->cl.default_config, ev);
@@ -149,6 +150,7 @@ void model_broker_configs_list(struct model *md, struct event *ev)
 {
 	struct cluster *cl = &md->cl;
 	struct ids listed;
+
 	model_take_fact(ev, &cl->zk.config_brokers_fact, &cl->zk.config_brokers_why);
 	md->bits |= CHG_BROKERS;
 	if (ev->know == KNOW_UNREADABLE)

@@ -178,6 +178,7 @@ static bool judge_again(struct model *md, struct topic *tp, struct partition *pt
 
 	return rejudge(md, tp, pt, &tu);
 }
+
 void model_judge_led(struct model *md, int32_t broker, const struct event *ev)
 {
 	for (size_t i = 0; i < md->cl.n_topics; i++) {
