@@ -58,7 +58,7 @@ enum kwrite_step {
 
 struct kafka_write {
 	struct kclient *kc;
-	struct kwrite_request *in, **in_end; /* the inbox; under kc->lock */
+	struct kwrite_request *in; /* the inbox; under kc->lock */
 
 	/* The kafka thread's. */
 	struct kwrite_request *waiting; /* taken from the inbox, in order */
@@ -74,6 +74,13 @@ struct kafka_write {
 };
 
 /* ---- requests ------------------------------------------------------------------------------- */
+
+static void append(struct kwrite_request **list, struct kwrite_request *more)
+{
+	while (*list)
+		list = &(*list)->next;
+	*list = more;
+}
 
 /* What a codec reads of an item. */
 static struct command_item copy_item(struct arena *ar, const struct command_item *it)
@@ -117,8 +124,7 @@ bool kafka_write_send(struct kclient *kc, const struct request *what, struct err
 	for (size_t i = 0; i < what->n; i++)
 		items[i] = copy_item(rq->ar, &what->items[i]);
 	pthread_mutex_lock(&kc->lock);
-	*kw->in_end = rq;
-	kw->in_end = &rq->next;
+	append(&kw->in, rq);
 	pthread_mutex_unlock(&kc->lock);
 	kclient_wake(kc);
 	return true;
@@ -126,13 +132,8 @@ bool kafka_write_send(struct kclient *kc, const struct request *what, struct err
 
 void kafka_write_take_inbox(struct kafka_write *kw)
 {
-	struct kwrite_request **end = &kw->waiting;
-
-	while (*end)
-		end = &(*end)->next;
-	*end = kw->in;
+	append(&kw->waiting, kw->in);
 	kw->in = NULL;
-	kw->in_end = &kw->in;
 }
 
 static struct kwrite_request *take_request(struct kafka_write *kw)
@@ -508,7 +509,6 @@ struct kafka_write *kafka_write_new(struct kclient *kc)
 	struct kafka_write *kw = mem_zalloc(sizeof(*kw));
 
 	kw->kc = kc;
-	kw->in_end = &kw->in;
 	return kw;
 }
 
@@ -519,7 +519,6 @@ void kafka_write_end(struct kafka_write *kw)
 	if (kw->rq) {
 		if (kw->step != KWRITE_OVER)
 			give_up(kw, "kafops exited");
-		kw->step = KWRITE_OVER;
 		act(kw);
 	}
 	pthread_mutex_lock(&kw->kc->lock);

@@ -66,10 +66,7 @@ struct kconn_where kclient_where(struct kclient *kc, int32_t broker, const char 
 
 void kclient_wake(struct kclient *kc)
 {
-	uint64_t one = 1;
-	ssize_t n = write(kc->wake, &one, sizeof(one)); /* a full counter is a wake-up, too */
-
-	(void)n;
+	(void)eventfd_write(kc->wake, 1); /* a full counter is a wake-up, too */
 }
 
 /* Under one lock, so that a change meets the brokers and the controller that were passed before. */
@@ -274,8 +271,6 @@ static void copy_options(struct kclient *kc, const struct kclient_options *opt)
 	for (int k = 0; k < POLL_KINDS; k++)
 		kc->took[k] = -1;
 	kc->write = opt->may_write ? kafka_write_new(kc) : NULL;
-	err_init(&kc->best);
-	err_init(&kc->refused);
 	kc->polls = schedule_new(&kc->times, polls_of(opt), opt->once, seed_of_now());
 }
 
@@ -289,17 +284,11 @@ struct kclient *kclient_new(const struct kclient_options *opt, struct evq *q, st
 	pthread_mutex_init(&kc->lock, NULL);
 	pthread_mutex_init(&kc->out_lock, NULL);
 	kc->wake = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
-	if (kc->wake < 0) {
-		err_set(err, ERR_IO, "can't open a descriptor for the broker connections: %s",
-			strerror(errno));
-		kclient_destroy(kc);
-		return NULL;
-	}
-	kc->thread = thread_start(thread_main, kc);
+	kc->thread = kc->wake >= 0 ? thread_start(thread_main, kc) : NULL;
 	if (kc->thread)
 		return kc;
-	err_set(err, ERR_IO, "can't start a thread for the broker connections: %s",
-		strerror(errno));
+	err_set(err, ERR_IO, "can't %s for the broker connections: %s",
+		kc->wake < 0 ? "open a descriptor" : "start a thread", strerror(errno));
 	kclient_destroy(kc);
 	return NULL;
 }
@@ -314,18 +303,16 @@ void kclient_stop(struct kclient *kc)
 bool kclient_free(struct kclient **pp)
 {
 	struct kclient *kc = *pp;
-	struct thread *thread;
 	bool is_done;
 
 	if (!kc)
 		return true;
 	*pp = NULL;
 	kclient_stop(kc);
-	thread = kc->thread;
-	is_done = thread_wait(thread, (mono_ms){ clock_mono().ms + KCLIENT_FREE_WAIT_MS });
+	is_done = thread_wait(kc->thread, (mono_ms){ clock_mono().ms + KCLIENT_FREE_WAIT_MS });
 	pthread_mutex_lock(&kc->out_lock);
 	kc->q = NULL;
 	pthread_mutex_unlock(&kc->out_lock);
-	thread_release(&thread, kclient_destroy);
+	thread_release(&kc->thread, kclient_destroy);
 	return is_done;
 }

@@ -259,23 +259,19 @@ static void on_failure(struct klink *ln, const struct err *err)
 	tell_failed(ln);
 }
 
-static void tell_step(struct klink *ln)
-{
-	ln->step = (uint8_t)kconn_step(ln->conn);
-	klink_tell(ln);
-}
-
 static void turn(struct klink *ln)
 {
 	struct err err = { 0 };
 
 	ln->is_ready = ln->has_lost = false;
-	if (!kconn_on_ready(ln->conn, ln->kc->now, &err))
+	if (!kconn_on_ready(ln->conn, ln->kc->now, &err)) {
 		(kconn_map(ln->conn) == LINK_MAP_WRONG ? fail_as_wrong : on_failure)(ln, &err);
-	else if (ln->state == LINK_CONNECTING && kconn_state(ln->conn) == KCONN_READY)
+	} else if (ln->state == LINK_CONNECTING && kconn_state(ln->conn) == KCONN_READY) {
 		on_up(ln);
-	else if (ln->kc->opt.diagnoses && ln->err.code == ERR_NONE && ln->step != kconn_step(ln->conn))
-		tell_step(ln);
+	} else if (ln->kc->opt.diagnoses && ln->err.code == ERR_NONE && ln->step != kconn_step(ln->conn)) {
+		ln->step = (uint8_t)kconn_step(ln->conn);
+		klink_tell(ln);
+	}
 }
 
 /* ---- all of them --------------------------------------------------------------------------------- */
@@ -401,7 +397,6 @@ static struct klink *link_new(struct kclient *kc, const struct broker_address *a
 	ln->host = mem_strdup(ad->host);
 	ln->port = ad->port;
 	ln->latency = -1;
-	err_init(&ln->err);
 	for (int k = 0; k < POLL_KINDS; k++)
 		ln->asks[k] = (struct kask){ .ln = ln, .kind = (enum poll_kind)k, .took = -1 };
 	return ln;

@@ -61,10 +61,7 @@ bool klogin_may_try(const struct kclient *kc, int32_t broker, struct err *err)
 static void set_refused(struct kclient *kc, const struct err *err)
 {
 	pthread_mutex_lock(&kc->lock);
-	if (err)
-		kc->refused = *err;
-	else
-		err_init(&kc->refused);
+	kc->refused = err ? *err : (struct err){ 0 };
 	pthread_mutex_unlock(&kc->lock);
 }
 

@@ -26,19 +26,6 @@ enum { REQUEST_MAX_BYTES = 16 * 1024 * 1024 };
 
 /* ---- failing -------------------------------------------------------------------------- */
 
-static void tell(struct flights *fs, const struct err *err)
-{
-	struct flight *fl;
-
-	while ((fl = flights_take(fs)) != NULL) {
-		struct kconn_answer an = { .api = fl->api, .version = fl->version, .err = err };
-
-		if (fl->answer)
-			fl->answer(fl->ctx, &an);
-		flight_free(&fl);
-	}
-}
-
 /* kc->err is set. It is wrapped with the address, unless the map is wrong, and then with the name. */
 static void failed(struct kconn *kc)
 {
@@ -48,18 +35,15 @@ static void failed(struct kconn *kc)
 		err_wrap(&kc->err, "%s", net_name(kc->net));
 	err_wrap(&kc->err, "%s", kc->name);
 	kc->state = KCONN_FAILED;
-	kc->writing = NULL;
 	net_free(&kc->net);
 	sasl_first_end(&kc->first);
-	tell(&kc->own, &kc->err);
-	tell(&kc->flying, &kc->err);
-	tell(&kc->queue, &kc->err);
+	kconn_end_flights(kc, &kc->err);
 }
 
 /* If the connection is closed now. */
 static bool may_lack_login(const struct kconn *kc)
 {
-	return (kc->phase == KCONN_TO_CHECK || kc->phase == KCONN_UP) && !kc->login && !kc->was_answered && kc->flying.n > 0 && kc->n_in == 0;
+	return (kc->phase == KCONN_TO_CHECK || kc->phase == KCONN_UP) && !kc->where.login && !kc->was_answered && kc->flying.n > 0 && kc->n_in == 0;
 }
 
 static const char *when_closed(const struct kconn *kc)
@@ -76,7 +60,7 @@ bool kconn_closed(struct kconn *kc)
 	if (net_step(kc->net) != STEP_KAFKA)
 		return false; /* a tunnel closed it, and kc->err says so */
 	err_init(&kc->err);
-	if (kc->phase == KCONN_TO_HEAR_VERSIONS && !kc->has_tls && !kc->was_answered)
+	if (kc->phase == KCONN_TO_HEAR_VERSIONS && !kc->where.tls && !kc->was_answered)
 		return err_set(&kc->err, ERR_NET, "the server closed the connection without an answer. Does this port use TLS? Check security.protocol");
 	return err_set(&kc->err, ERR_NET, "%s closed the connection%s", net_other_end(kc->net), when_closed(kc));
 }
@@ -95,8 +79,7 @@ struct wire_writer *kconn_begin_own(struct kconn *kc, enum wire_api api, int16_t
 {
 	kc->wr_api = api;
 	kc->wr_version = version;
-	kc->wr_id = ++kc->last_id;
-	wire_request_begin(&kc->wr, api, version, kc->wr_id, kc->client_id);
+	wire_request_begin(&kc->wr, api, version, ++kc->wr_id, kc->where.client_id);
 	return &kc->wr;
 }
 
@@ -148,11 +131,11 @@ static bool on_versions(struct kconn *kc, int16_t version, struct wire_reader *r
 	kc->versions = vs;
 	if (is_controller(vs))
 		return err_set(&kc->err, ERR_UNSUPPORTED, "this is the port of a KRaft controller, not of a broker. %s",
-			       kc->is_bootstrap ? "Use a broker's address" : "Check this broker's advertised.listeners");
-	if (kc->login && !kc->waits_for_turn)
-		return kconn_login_begin(kc);
-	if (!kc->login)
+			       kc->where.broker == BROKER_NONE ? "Use a broker's address" : "Check this broker's advertised.listeners");
+	if (!kc->where.login)
 		return kconn_up(kc);
+	if (!kc->where.waits_for_turn)
+		return kconn_login_begin(kc);
 	kc->phase = KCONN_TO_GET_TURN;
 	return true;
 }
@@ -180,7 +163,7 @@ static bool is_login_due(const struct kconn *kc)
 
 static bool log_in(struct kconn *kc)
 {
-	kc->until = (mono_ms){ kc->now.ms + kc->ready_timeout_ms };
+	kc->until = (mono_ms){ kc->now.ms + kc->where.ready_timeout_ms };
 	return kconn_login_begin(kc);
 }
 
@@ -212,7 +195,7 @@ static enum link_step step_of(const struct kconn *kc)
 	case KCONN_TO_CONNECT:
 		return net_step(kc->net);
 	case KCONN_TO_HEAR_VERSIONS: /* TLS 1.3 refuses a client's certificate after the handshake */
-		return kc->has_tls && net_state(kc->net) == NET_FAILED && !is_closed ? STEP_TLS : net_step(kc->net);
+		return kc->where.tls && net_state(kc->net) == NET_FAILED && !is_closed ? STEP_TLS : net_step(kc->net);
 	case KCONN_TO_HEAR_WHO:
 		return kc->step;
 	case KCONN_TO_CHECK:
@@ -224,20 +207,16 @@ static enum link_step step_of(const struct kconn *kc)
 	}
 }
 
-static void take_turn(struct kconn *kc)
-{
-	bool is_ok = turn(kc);
-
-	kc->step = step_of(kc);
-	if (!is_ok && !kconn_ask_who(kc))
-		failed(kc);
-}
-
 bool kconn_on_ready(struct kconn *kc, mono_ms now, struct err *err)
 {
 	kc->now = now;
-	if (kc->state != KCONN_FAILED)
-		take_turn(kc);
+	if (kc->state != KCONN_FAILED) {
+		bool is_ok = turn(kc);
+
+		kc->step = step_of(kc);
+		if (!is_ok && !kconn_ask_who(kc))
+			failed(kc);
+	}
 	return kc->state != KCONN_FAILED || err_copy(err, &kc->err);
 }
 
@@ -295,7 +274,7 @@ bool kconn_choose(const struct kconn *kc, enum wire_api api, int16_t *version, s
 
 struct wire_writer *kconn_begin(struct kconn *kc, enum wire_api api, int16_t version)
 {
-	assert(kc->versions != NULL && (kc->may_write || wire_api_get(api)->effect != WIRE_WRITES));
+	assert(kc->versions != NULL && (kc->where.may_write || wire_api_get(api)->effect != WIRE_WRITES));
 	return kconn_begin_own(kc, api, version);
 }
 
@@ -356,12 +335,12 @@ enum link_map kconn_map(const struct kconn *kc)
 
 bool kconn_goes_to(const struct kconn *kc, int32_t broker, const char *host, int port)
 {
-	return kc->broker == broker && kc->port == port && strcmp(kc->host, host) == 0;
+	return kc->where.broker == broker && kc->where.port == port && strcmp(kc->where.host, host) == 0;
 }
 
 int32_t kconn_broker(const struct kconn *kc)
 {
-	return kc->broker;
+	return kc->where.broker;
 }
 
 const char *kconn_name(const struct kconn *kc)
@@ -371,54 +350,25 @@ const char *kconn_name(const struct kconn *kc)
 
 /* ---- life ---------------------------------------------------------------------------------------- */
 
-static void set_name(struct kconn *kc, int32_t broker)
-{
-	bool is_whole = broker == BROKER_NONE ? str_copy(kc->name, sizeof(kc->name), "bootstrap server") :
-						str_printf(kc->name, sizeof(kc->name), "broker %d", (int)broker);
-
-	assert(is_whole);
-}
-
 struct kconn *kconn_new(const struct kconn_where *where, mono_ms now)
 {
 	struct kconn *kc = mem_zalloc(sizeof(*kc));
 
 	assert(where->frame_max_bytes <= KCONN_FRAME_MAX_BYTES);
-	err_init(&kc->err);
-	set_name(kc, where->broker);
-	kc->client_id = mem_strdup(where->client_id ? where->client_id : SOFTWARE);
-	kc->login = where->login;
-	kc->route = where->route;
-	kc->waits_for_turn = where->waits_for_turn;
-	kc->host = mem_strdup(where->host);
-	kc->port = where->port;
-	kc->broker = where->broker;
-	kc->cluster_id = where->cluster_id;
+	kc->where = *where;
+	kc->where.host = mem_strdup(where->host);
+	kc->where.client_id = mem_strdup(where->client_id ? where->client_id : SOFTWARE);
+	kc->where.frame_max_bytes = where->frame_max_bytes ? where->frame_max_bytes : KCONN_FRAME_MAX_BYTES;
+	str_printf(kc->name, sizeof(kc->name), where->broker == BROKER_NONE ? "bootstrap server" : "broker %d", (int)where->broker);
 	if (where->cluster_id && route_is_forwarded(where->route, where->host, where->port))
 		kc->map = LINK_MAP_PENDING;
-	kc->is_bootstrap = where->broker == BROKER_NONE;
-	kc->has_tls = where->tls != NULL;
-	kc->may_write = where->may_write;
 	kc->was_answered = where->was_answered;
-	kc->frame_max_bytes = where->frame_max_bytes ? where->frame_max_bytes : KCONN_FRAME_MAX_BYTES;
-	kc->ready_timeout_ms = where->ready_timeout_ms;
 	kc->now = now;
 	kc->until = (mono_ms){ now.ms + where->ready_timeout_ms };
 	kc->memory = arena_new(0);
 	wire_writer_init(&kc->wr, REQUEST_MAX_BYTES);
-	flights_init(&kc->own);
-	flights_init(&kc->queue);
-	flights_init(&kc->flying);
 	kc->net = net_new(where->host, where->port, where->route, where->tls, where->ready_timeout_ms, now);
 	return kc;
-}
-
-static void drop(struct flights *fs)
-{
-	struct flight *fl;
-
-	while ((fl = flights_take(fs)) != NULL)
-		flight_free(&fl);
 }
 
 void kconn_free(struct kconn **pp)
@@ -428,15 +378,13 @@ void kconn_free(struct kconn **pp)
 	if (!kc)
 		return;
 	net_free(&kc->net);
-	drop(&kc->own);
-	drop(&kc->queue);
-	drop(&kc->flying);
+	kconn_end_flights(kc, NULL);
 	wire_writer_fini(&kc->wr);
 	arena_free(&kc->memory);
 	sasl_first_end(&kc->first);
 	sasl_login_free(&kc->sasl);
-	mem_free(&kc->host);
-	mem_free(&kc->client_id);
+	mem_free(&kc->where.host);
+	mem_free(&kc->where.client_id);
 	mem_free(&kc->in);
 	mem_free(pp);
 }

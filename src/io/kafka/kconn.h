@@ -64,8 +64,7 @@ struct kconn_answer {
 	enum wire_api api;
 	int16_t version;
 	struct wire_reader *rd; /* stands on the body, for the codec's decode */
-	const void *frame;      /* all of it, with its header */
-	size_t n;
+	size_t n;               /* bytes of the frame, with its header */
 	const struct err *err;
 };
 /* May send and choose, must not free the kconn. */

@@ -54,7 +54,7 @@ static bool ask_configs(struct kconn *kc)
 
 	if (!choose(kc, WIRE_DESCRIBE_CONFIGS, &version, NULL))
 		return end(kc, LINK_MAP_UNCHECKED);
-	str_printf(name, sizeof(name), "%d", kc->broker);
+	str_printf(name, sizeof(name), "%d", kc->where.broker);
 	wire_configs_encode(
 		kconn_begin_own(kc, WIRE_DESCRIBE_CONFIGS, version), version, &query, 1, false);
 	return kconn_put_own(kc);
@@ -64,21 +64,21 @@ static bool on_metadata(struct kconn *kc, const struct metadata *md)
 {
 	int16_t version;
 
-	if (!*kc->cluster_id)
-		*kc->cluster_id = mem_strdup_or_null(md->cluster_id);
-	if (!str_same(*kc->cluster_id, md->cluster_id)) {
+	if (!*kc->where.cluster_id)
+		*kc->where.cluster_id = mem_strdup_or_null(md->cluster_id);
+	if (!str_same(*kc->where.cluster_id, md->cluster_id)) {
 		kc->found = arena_printf(kc->memory, "cluster %s, not to cluster %s",
 			STR_QUOTE(md->cluster_id ? md->cluster_id : "(no id)", 40),
-			STR_QUOTE(*kc->cluster_id, 40));
+			STR_QUOTE(*kc->where.cluster_id, 40));
 		return end(kc, LINK_MAP_WRONG);
 	}
-	if (kc->is_bootstrap)
+	if (kc->where.broker == BROKER_NONE)
 		return end(kc, LINK_MAP_RIGHT);
 	if (!md->cluster_id || !choose(kc, WIRE_API_VERSIONS, &version, NULL) ||
 		version < WIRE_VERSIONS_CHECK)
 		return ask_configs(kc);
 	wire_versions_encode_check(kconn_begin_own(kc, WIRE_API_VERSIONS, version), "kafops",
-		PACKAGE_VERSION, md->cluster_id, kc->broker);
+		PACKAGE_VERSION, md->cluster_id, kc->where.broker);
 	return kconn_put_own(kc);
 }
 
@@ -87,8 +87,9 @@ static void note_other_broker(struct kconn *kc, int64_t other)
 {
 	kc->map = LINK_MAP_WRONG;
 	kc->found = other == BROKER_NONE
-		? arena_printf(kc->memory, "another broker, not to broker %d", kc->broker)
-		: arena_printf(kc->memory, "broker %d, not to broker %d", (int)other, kc->broker);
+		? arena_printf(kc->memory, "another broker, not to broker %d", kc->where.broker)
+		: arena_printf(
+			  kc->memory, "broker %d, not to broker %d", (int)other, kc->where.broker);
 }
 
 static bool on_versions(struct kconn *kc, const struct wire_versions *vs)
@@ -124,7 +125,7 @@ static bool on_configs(struct kconn *kc, const struct wire_configs *configs)
 	for (const struct wire_config *it = own->configs; it && it < own->configs + own->n_configs;
 		it++)
 		if (str_same(it->name, "broker.id") && it->value &&
-			str_to_i64(it->value, 0, INT32_MAX, &id) && id != kc->broker)
+			str_to_i64(it->value, 0, INT32_MAX, &id) && id != kc->where.broker)
 			note_other_broker(kc, id);
 	return end(kc, own->error == WIRE_NO_ERROR ? LINK_MAP_RIGHT : LINK_MAP_UNCHECKED);
 }
@@ -148,10 +149,10 @@ bool kconn_check_on_answer(struct kconn *kc, const struct flight *fl, struct wir
 
 void kconn_check_explain(struct kconn *kc)
 {
-	const struct zkserver *local = route_find(kc->route, kc->host, kc->port);
+	const struct zkserver *local = route_find(kc->where.route, kc->where.host, kc->where.port);
 	char from[ERR_TEXT_MAX], to[ERR_TEXT_MAX] = "";
 
-	servers_text(kc->host, kc->port, from, sizeof(from));
+	servers_text(kc->where.host, kc->where.port, from, sizeof(from));
 	if (local)
 		servers_text(local->host, local->port, to, sizeof(to));
 	err_init(&kc->err);

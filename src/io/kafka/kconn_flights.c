@@ -2,9 +2,9 @@
 /* Frames out, frames in, and which answer belongs to whom. */
 #include "kconn_parts.h"
 
-#include <assert.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/mem.h"
 #include "io/net/net.h"
 
@@ -12,31 +12,17 @@ enum { IN_FIRST_BYTES = 16 * 1024, IN_GROWTH = 8, IN_KEPT_BYTES = 1024 * 1024 };
 
 /* ---- lists ---------------------------------------------------------------------------- */
 
-void flights_init(struct flights *fs)
+static void flights_put(struct flights *fs, struct flight *fl)
 {
-	*fs = (struct flights){ .end = &fs->first };
+	array_insert(fs->v, fs->n, fs->n);
+	fs->v[fs->n - 1] = fl;
 }
 
-void flights_put(struct flights *fs, struct flight *fl)
+static struct flight *flights_take(struct flights *fs)
 {
-	assert(fl != NULL);
-	fl->next = NULL;
-	*fs->end = fl;
-	fs->end = &fl->next;
-	fs->n++;
-}
+	struct flight *fl = fs->v[0];
 
-struct flight *flights_take(struct flights *fs)
-{
-	struct flight *fl = fs->first;
-
-	if (!fl)
-		return NULL;
-	fs->first = fl->next;
-	if (!fs->first)
-		fs->end = &fs->first;
-	fs->n--;
-	fl->next = NULL;
+	array_remove(fs->v, fs->n, 0);
 	return fl;
 }
 
@@ -48,17 +34,38 @@ static void drop_frame(struct flight *fl)
 	mem_free(&fl->frame);
 }
 
-void flight_free(struct flight **pp)
+static void flight_free(struct flight **pp)
 {
 	drop_frame(*pp);
 	mem_free(pp);
 }
 
+static void flights_end(struct flights *fs, const struct err *err)
+{
+	while (fs->n > 0) {
+		struct flight *fl = flights_take(fs);
+		struct kconn_answer an = { .api = fl->api, .version = fl->version, .err = err };
+
+		if (err && fl->answer)
+			fl->answer(fl->ctx, &an);
+		flight_free(&fl);
+	}
+	mem_free(&fs->v);
+}
+
+void kconn_end_flights(struct kconn *kc, const struct err *err)
+{
+	kc->writing = NULL;
+	flights_end(&kc->own, err);
+	flights_end(&kc->flying, err);
+	flights_end(&kc->queue, err);
+}
+
 static const struct flight *earlier(const struct flights *fs, const struct flight *best)
 {
-	for (const struct flight *fl = fs->first; fl; fl = fl->next)
-		if (!best || fl->until.ms < best->until.ms)
-			best = fl;
+	for (size_t i = 0; i < fs->n; i++)
+		if (!best || fs->v[i]->until.ms < best->until.ms)
+			best = fs->v[i];
 	return best;
 }
 
@@ -106,73 +113,43 @@ bool kconn_put_own(struct kconn *kc)
 
 	if (!fl)
 		return false;
-	fl->limit_ms = kc->ready_timeout_ms;
+	fl->limit_ms = kc->where.ready_timeout_ms;
 	fl->until = kc->until;
 	flights_put(&kc->own, fl);
 	return true;
 }
 
-/* What may go out now: ours first, theirs only when it is ready. */
-static struct flights *next_to_write(const struct kconn *kc)
-{
-	if (kc->own.n > 0)
-		return (struct flights *)(uintptr_t)&kc->own;
-	return kc->phase == KCONN_UP && kc->queue.n > 0 ? (struct flights *)(uintptr_t)&kc->queue : NULL;
-}
-
+/* Our own requests go first. Those of the caller wait until it is ready. */
 bool kconn_has_to_write(const struct kconn *kc)
 {
-	return kc->writing || next_to_write(kc);
-}
-
-static bool write_some(struct kconn *kc, bool *is_blocked)
-{
-	struct flight *fl = kc->writing;
-	size_t n;
-
-	if (!net_write(kc->net, fl->frame + fl->at, fl->n - fl->at, &n, &kc->err))
-		return false;
-	*is_blocked = n == 0;
-	fl->at += n;
-	if (fl->at == fl->n) {
-		drop_frame(fl);
-		kc->writing = NULL;
-	}
-	return true;
+	return kc->writing || kc->own.n > 0 || (kc->phase == KCONN_UP && kc->queue.n > 0);
 }
 
 bool kconn_write(struct kconn *kc)
 {
-	bool is_blocked = false;
-	struct flights *from;
+	for (size_t n = 1; n > 0 && kconn_has_to_write(kc);) {
+		struct flight *fl = kc->writing;
 
-	while (!is_blocked) {
-		from = next_to_write(kc);
-		if (!kc->writing && !from)
-			return true;
-		if (!kc->writing) {
-			kc->writing = flights_take(from);
-			flights_put(&kc->flying, kc->writing);
+		if (!fl) {
+			fl = kc->writing = flights_take(kc->own.n > 0 ? &kc->own : &kc->queue);
+			flights_put(&kc->flying, fl);
 		}
-		if (!write_some(kc, &is_blocked))
+		if (!net_write(kc->net, fl->frame + fl->at, fl->n - fl->at, &n, &kc->err))
 			return net_is_closed(kc->net) ? kconn_closed(kc) : false;
+		fl->at += n;
+		if (fl->at == fl->n) {
+			drop_frame(fl);
+			kc->writing = NULL;
+		}
 	}
 	return true;
 }
 
 /* ---- in ----------------------------------------------------------------------------------- */
 
-static int32_t id_of(const struct kconn *kc)
-{
-	struct wire_reader rd;
-
-	wire_reader_init(&rd, kc->in + WIRE_PREFIX_BYTES, kc->frame_bytes, false);
-	return wire_get_i32(&rd, "correlation id");
-}
-
 static void hand_over(struct kconn *kc, const struct flight *fl, struct wire_reader *rd)
 {
-	struct kconn_answer an = { fl->api, fl->version, rd, kc->in + WIRE_PREFIX_BYTES, kc->frame_bytes, NULL };
+	struct kconn_answer an = { fl->api, fl->version, rd, kc->frame_bytes, NULL };
 
 	kc->was_answered = true;
 	fl->answer(fl->ctx, &an);
@@ -180,12 +157,12 @@ static void hand_over(struct kconn *kc, const struct flight *fl, struct wire_rea
 
 static bool on_frame(struct kconn *kc)
 {
-	struct flight *fl = kc->flying.first;
+	struct flight *fl = kc->flying.n > 0 ? kc->flying.v[0] : NULL;
 	struct wire_reader rd;
 	bool is_ok = true;
 
 	if (!fl || fl == kc->writing)
-		return err_set(&kc->err, ERR_FORMAT, "unexpected answer with the correlation id %d", (int)id_of(kc));
+		return err_set(&kc->err, ERR_FORMAT, "unexpected answer with the correlation id %d", (int)wire_be32(kc->in + WIRE_PREFIX_BYTES));
 	if (!wire_response_begin(&rd, kc->in + WIRE_PREFIX_BYTES, kc->frame_bytes, fl->api, fl->version, fl->id, &kc->err))
 		return false;
 	flights_take(&kc->flying);
@@ -205,9 +182,9 @@ static bool on_prefix(struct kconn *kc)
 		return err_set(&kc->err, ERR_FORMAT, "%s", who);
 	if (!wire_frame_size(kc->in, &kc->frame_bytes, &kc->err))
 		return false;
-	return kc->frame_bytes <= kc->frame_max_bytes ||
+	return kc->frame_bytes <= kc->where.frame_max_bytes ||
 	       err_set(&kc->err, ERR_LIMIT, "the answer has %zu bytes; the limit is %zu. The cluster is too large for kafops, or this isn't a Kafka broker",
-		       kc->frame_bytes, kc->frame_max_bytes);
+		       kc->frame_bytes, kc->where.frame_max_bytes);
 }
 
 /* Room for more of it: grows with what comes, not with what is announced. */

@@ -22,7 +22,7 @@ enum { MECHANISM_OFF = 33, ILLEGAL_STATE = 34, AUTHENTICATION_FAILED = 58, AGAIN
 
 static const char *mechanism(const struct kconn *kc)
 {
-	return client_mechanism_name(kc->login->mechanism);
+	return client_mechanism_name(kc->where.login->mechanism);
 }
 
 bool kconn_login_begin(struct kconn *kc)
@@ -67,10 +67,9 @@ static bool logged_in(struct kconn *kc, int64_t lifetime_ms)
 
 static bool step(struct kconn *kc, const struct wire_span *said, int64_t lifetime_ms)
 {
-	struct secret token;
+	struct secret token = { 0 };
 	bool is_ok;
 
-	secret_init(&token);
 	is_ok = sasl_login_step(kc->sasl, said->s, said->n, &token, &kc->is_login_done, &kc->err);
 	if (is_ok && kc->is_login_done && token.n == 0)
 		is_ok = logged_in(kc, lifetime_ms);
@@ -82,7 +81,7 @@ static bool step(struct kconn *kc, const struct wire_span *said, int64_t lifetim
 
 static bool refuse_login(struct kconn *kc, const struct wire_authenticate *au)
 {
-	const char *user = kc->login->username, *message = au->message ? token_censor(au->message) : NULL;
+	const char *user = kc->where.login->username, *message = au->message ? token_censor(au->message) : NULL;
 	const struct secret *token = sasl_login_token(kc->sasl);
 
 	if (au->error == AUTHENTICATION_FAILED && message && message[0])
@@ -125,9 +124,8 @@ static bool refuse_mechanism(struct kconn *kc, const struct wire_handshake *hs)
 
 	for (uint32_t i = 0; i < hs->n_mechanisms; i++)
 		strbuf_printf(&others, "%s%s", i > 0 ? ", " : "", hs->mechanisms[i]);
-	err_set(&kc->err, ERR_REFUSED, "this port doesn't support %s. Set sasl.mechanism to one of these: %s", mechanism(kc),
+	return err_set(&kc->err, ERR_REFUSED, "this port doesn't support %s. Set sasl.mechanism to one of these: %s", mechanism(kc),
 		hs->n_mechanisms > 0 ? others.s : "none");
-	return false;
 }
 
 static bool refuse_handshake(struct kconn *kc, const struct wire_handshake *hs)
@@ -138,7 +136,7 @@ static bool refuse_handshake(struct kconn *kc, const struct wire_handshake *hs)
 		return err_set(&kc->err, ERR_NET, "the broker refused to renew the login so soon");
 	if (hs->error == ILLEGAL_STATE)
 		return err_set(&kc->err, ERR_REFUSED, "this port needs no login. Set security.protocol to %s",
-			       kc->has_tls ? "SSL" : "PLAINTEXT");
+			       kc->where.tls ? "SSL" : "PLAINTEXT");
 	wire_code_err(hs->error, NULL, &kc->err);
 	return err_wrap(&kc->err, "SaslHandshake");
 }
@@ -157,7 +155,7 @@ bool kconn_login_on_handshake(struct kconn *kc, int16_t version, struct wire_rea
 	kc->phase = KCONN_TO_LOG_IN;
 	kc->is_login_done = false;
 	sasl_login_free(&kc->sasl);
-	kc->first = sasl_first_begin(kc->login, kc->host, clock_wall(), &kc->err);
+	kc->first = sasl_first_begin(kc->where.login, kc->where.host, clock_wall(), &kc->err);
 	return kc->first && kconn_login_on_first(kc);
 }
 
@@ -165,17 +163,16 @@ bool kconn_login_on_handshake(struct kconn *kc, int16_t version, struct wire_rea
 
 bool kconn_login_on_first(struct kconn *kc)
 {
-	struct secret token;
+	struct secret token = { 0 };
 	bool is_ok;
 
 	if (!kc->first)
 		return true;
 	if (!sasl_first_is_done(kc->first))
-		return kc->now.ms < kc->until.ms || sasl_first_fails_late(kc->first, kc->ready_timeout_ms, &kc->err);
-	secret_init(&token);
+		return kc->now.ms < kc->until.ms || sasl_first_fails_late(kc->first, kc->where.ready_timeout_ms, &kc->err);
 	is_ok = sasl_first_take(kc->first, &kc->sasl, &token, &kc->is_login_done, &kc->err) && send_token(kc, &token);
 	/* By the KDC, which counts, too, where it is asked with a key. */
-	kc->is_login_refused = !is_ok && kc->login->use_keytab && kc->err.code == ERR_REFUSED;
+	kc->is_login_refused = !is_ok && kc->where.login->use_keytab && kc->err.code == ERR_REFUSED;
 	secret_fini(&token);
 	sasl_first_end(&kc->first);
 	return is_ok;

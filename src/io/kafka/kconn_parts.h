@@ -8,14 +8,12 @@
 #include "wire/header.h"
 
 struct arena;
-struct client_login;
 struct net;
 struct sasl_first;
 struct sasl_login;
 
 /* A request, from kconn_send to its answer. */
 struct flight {
-	struct flight *next;
 	enum wire_api api;
 	int16_t version;
 	int32_t id;            /* correlation id */
@@ -27,53 +25,43 @@ struct flight {
 	size_t n, at;          /* size, and what of it is written */
 };
 
+/* Oldest first. */
 struct flights {
-	struct flight *first, **end;
+	struct flight **v;
 	size_t n;
 };
 
 enum kconn_phase { KCONN_TO_CONNECT, KCONN_TO_HEAR_VERSIONS, KCONN_TO_GET_TURN, KCONN_TO_SHAKE_HANDS, KCONN_TO_LOG_IN, KCONN_TO_CHECK, KCONN_UP, KCONN_TO_HEAR_WHO };
 
 struct kconn {
+	struct kconn_where where; /* owns its host and client_id */
 	enum kconn_state state;
 	enum kconn_phase phase;
 	enum link_step step;      /* after the last turn */
 	struct err err;
 	char name[32];
-	char *client_id;
 	struct net *net;
-	bool has_tls;
-	bool may_write;
-	size_t frame_max_bytes;
 	mono_ms now;              /* of the turn */
 	mono_ms until;            /* to be ready */
-	dur_ms ready_timeout_ms;
 	struct wire_versions *versions; /* from `memory`; NULL before */
 	struct arena *memory;
 	struct wire_writer wr;    /* the request that is being made */
 	enum wire_api wr_api;
 	int16_t wr_version;
-	int32_t wr_id, last_id;
+	int32_t wr_id;
 	struct flights own, queue, flying; /* ours and theirs, not begun; begun, in the order of the wire */
 	struct flight *writing;   /* the last of `flying`, when it is not written whole */
 	uint8_t *in;              /* a frame with its prefix, as far as it came */
 	size_t n_in, cap_in, frame_bytes; /* frame_bytes: without prefix, 0 when not known yet */
-	const struct client_login *login; /* borrowed; NULL: none */
-	const struct route *route; /* borrowed; NULL: direct */
-	char *host;
 	struct sasl_first *first; /* while our first token is awaited */
 	struct sasl_login *sasl;  /* from then on, while logging in */
-	bool waits_for_turn, has_turn;
+	bool has_turn;
 	bool is_login_done;       /* we are content, the broker isn't yet */
 	bool is_login_refused;    /* user or password */
 	dur_ms session_ms;        /* of the last login; 0: none yet, or unlimited */
 	mono_ms again_at;         /* to log in again; {0}: never */
 	bool was_answered;        /* any request of the caller's, here or over another connection */
-	bool is_bootstrap;
-	int port;
-	int32_t broker;
 	enum link_map map;
-	char **cluster_id;        /* as in struct kconn_where */
 	const char *found;        /* with LINK_MAP_WRONG, after "leads to"; from `memory` */
 	/* While a server that closed the connection is asked who it is (kconn_who). */
 	struct err closed;        /* why it failed */
@@ -83,10 +71,8 @@ struct kconn {
 };
 
 /* ---- kconn_flights ---- */
-void flights_init(struct flights *fs);
-void flights_put(struct flights *fs, struct flight *fl);
-struct flight *flights_take(struct flights *fs); /* NULL when there is none */
-void flight_free(struct flight **pp);
+/* Drops all requests. With `err`, each caller gets that error first. */
+void kconn_end_flights(struct kconn *kc, const struct err *err);
 /* The one whose time is up first, NULL when there is none. */
 const struct flight *kconn_first_due(const struct kconn *kc);
 /* Of what was begun in kc->wr. */

@@ -15,14 +15,14 @@ enum { WHO_MS = 1000 };
 
 bool kconn_ask_who(struct kconn *kc)
 {
-	if (!kc->is_bootstrap || kc->versions || kc->phase > KCONN_TO_HEAR_VERSIONS ||
+	if (kc->where.broker != BROKER_NONE || kc->versions || kc->phase > KCONN_TO_HEAR_VERSIONS ||
 	    !net_is_closed(kc->net))
 		return false;
 	kc->closed = kc->err;
 	err_init(&kc->err);
 	kc->writing = NULL;
 	net_free(&kc->net);
-	kc->net = net_new(kc->host, kc->port, kc->route, NULL, WHO_MS, kc->now);
+	kc->net = net_new(kc->where.host, kc->where.port, kc->where.route, NULL, WHO_MS, kc->now);
 	kc->until = (mono_ms){ kc->now.ms + WHO_MS };
 	kc->phase = KCONN_TO_HEAR_WHO;
 	return true;
