@@ -20,7 +20,7 @@
  * librdkafka can't do all that io/kafka/kclient can: a delegation token, a keytab or a ticket cache of one's own, TLS 1.3 alone. Then both are not
  * known, and why says that.
  *
- * Thread: UI thread, or any one at a time; nothing here waits, but rdk_are_over. librdkafka's own threads run none of our code but the
+ * Thread: UI thread, or any one at a time; nothing here waits. librdkafka's own threads run none of our code but the
  * callbacks that log, judge certificates, and connect over a route.
  */
 #ifndef IO_RDK_RDK_H
@@ -72,8 +72,8 @@ struct rdk *rdk_begin(const struct rdk_options *opt, struct evq *q, struct err *
 /* Nothing is pushed after that. Its thread ends by itself. *pp may be NULL. */
 void rdk_end(struct rdk **pp);
 
-/* Waits until no such thread is left, at most so long. */
-bool rdk_are_over(dur_ms most_ms);
+/* No such thread is left. */
+bool rdk_are_over(void);
 /* exit(3) for a program that asks so: what exit handlers take down is still in use while such a thread ends. Then it flushes what is written
  * and ends at once. */
 void rdk_exit(int status) __attribute__((noreturn));

@@ -4,15 +4,13 @@
 
 #include <assert.h>
 #include <errno.h>
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
+#include "base/fd.h"
 #include "base/log.h"
-#include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/thread.h"
@@ -21,6 +19,7 @@
 #include "io/evq.h"
 #include "io/polls/needs.h"
 #include "rdk_parts.h"
+#include "io/net/net.h"
 #include "io/net/sasl_first.h"
 #include "io/token/token.h"
 
@@ -30,52 +29,16 @@ const struct rdk_times rdk_times_usual = { .apart_ms = APPRAISAL_APART_S * 1000,
 
 /* ---- how many run --------------------------------------------------------------------------- */
 
-static pthread_mutex_t running_lock = PTHREAD_MUTEX_INITIALIZER;
-static pthread_cond_t running_changed = PTHREAD_COND_INITIALIZER;
-static int n_running;
+static atomic_int n_running;
 
-static bool running_add(void)
+bool rdk_are_over(void)
 {
-	bool fits;
-
-	pthread_mutex_lock(&running_lock);
-	fits = n_running < RDK_RUNNING_MAX;
-	n_running += fits;
-	pthread_mutex_unlock(&running_lock);
-	return fits;
-}
-
-static void running_remove(void)
-{
-	pthread_mutex_lock(&running_lock);
-	n_running--;
-	pthread_cond_broadcast(&running_changed);
-	pthread_mutex_unlock(&running_lock);
-}
-
-bool rdk_are_over(dur_ms most_ms)
-{
-	struct timespec until;
-	bool are_over;
-
-	clock_gettime(CLOCK_REALTIME, &until);
-	until.tv_sec += (time_t)(most_ms / 1000);
-	until.tv_nsec += (long)(most_ms % 1000) * 1000000;
-	if (until.tv_nsec >= 1000000000) {
-		until.tv_sec++;
-		until.tv_nsec -= 1000000000;
-	}
-	pthread_mutex_lock(&running_lock);
-	while (n_running > 0 && most_ms > 0 && pthread_cond_timedwait(&running_changed, &running_lock, &until) == 0)
-		;
-	are_over = n_running == 0;
-	pthread_mutex_unlock(&running_lock);
-	return are_over;
+	return atomic_load(&n_running) == 0;
 }
 
 void rdk_exit(int status)
 {
-	if (rdk_are_over(0))
+	if (rdk_are_over())
 		sasl_first_exit(status);
 	fflush(NULL);
 	_exit(status);
@@ -87,13 +50,14 @@ static void rdk_free(struct rdk *rd)
 {
 	assert(rd->magic == RDK_MAGIC);
 	rd->magic = 0;
-	rdk_settings_fini(rd);
+	client_login_fini(&rd->login);
+	client_tls_fini(&rd->tls);
+	route_fini(&rd->route);
+	net_tls_free(&rd->checker);
+	fd_close(rd->chain_fd);
 	rdk_groups_fini(rd);
 	appraisal_fini(&rd->ap);
-	map_free(&rd->topics, NULL);
-	for (size_t i = 0; i < rd->n_names; i++)
-		mem_free(&rd->names[i]);
-	mem_free(&rd->names);
+	strset_fini(&rd->topics);
 	mem_free(&rd->parts);
 	mem_free(&rd->client_id);
 	mem_free(&rd->servers);
@@ -103,12 +67,7 @@ static void rdk_free(struct rdk *rd)
 
 static void rdk_let_go(struct rdk *rd)
 {
-	bool is_last;
-
-	pthread_mutex_lock(&rd->lock);
-	is_last = --rd->refs == 0;
-	pthread_mutex_unlock(&rd->lock);
-	if (is_last)
+	if (atomic_fetch_sub(&rd->refs, 1) == 1)
 		rdk_free(rd);
 }
 
@@ -143,7 +102,6 @@ void rdk_tell(struct rdk *rd)
 /* Thread: any of librdkafka's. */
 static void on_log(const rd_kafka_t *rk, int level, const char *facility, const char *text)
 {
-	(void)rk;
 	/* syslog's: a broker that is down is told by others, so here it is no error. */
 	log_put(level <= 4 ? LOG_WARN : level <= 6 ? LOG_INFO : LOG_DEBUG, "rdk", "%s: %s", facility, token_censor(text));
 }
@@ -176,7 +134,6 @@ static void on_error(rd_kafka_t *rk, int code, const char *text, void *opaque)
 	struct rdk *rd = opaque;
 	struct err untrusted;
 
-	(void)rk;
 	if (rdk_route_explain(rd, text, &rd->trouble))
 		return;
 	pthread_mutex_lock(&rd->lock);
@@ -186,7 +143,7 @@ static void on_error(rd_kafka_t *rk, int code, const char *text, void *opaque)
 	if (code == RD_KAFKA_RESP_ERR__SSL && untrusted.code != ERR_NONE)
 		text = untrusted.text;
 	text = token_censor(text);
-	if (is_fatal(code) && rd->fatal.code == ERR_NONE)
+	if (is_fatal(code))
 		err_set(&rd->fatal, ERR_REFUSED, "%.*s", useful_length(text), text);
 	/* That all are down says less than what one of them said. */
 	if (code != RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN || rd->trouble.code == ERR_NONE) {
@@ -220,7 +177,6 @@ static void on_token(rd_kafka_t *rk, const char *config, void *opaque)
 	char *host = mem_strndup(rd->servers, strcspn(rd->servers, ":"));
 	struct token token = { 0 };
 
-	(void)config;
 	if (token_get(&rd->login, host, clock_wall(), &token, &rd->fatal) && set_token(rd, &token))
 		rd->has_token = true;
 	else
@@ -307,15 +263,6 @@ static void ask_all(struct rdk *rd)
 	rdk_groups_judge(rd);
 }
 
-/* The reason that says most, as a phrase. */
-static void give_up(struct rdk *rd)
-{
-	if (rd->fatal.code != ERR_NONE)
-		appraisal_give_up(&rd->ap, rd->fatal.text);
-	else
-		appraisal_give_up(&rd->ap, "the queries didn't finish in time");
-}
-
 static void thread_main(void *ctx)
 {
 	struct rdk *rd = ctx;
@@ -324,13 +271,13 @@ static void thread_main(void *ctx)
 	rdk_tell(rd);
 	if (open_handle(rd))
 		ask_all(rd);
-	give_up(rd);
+	appraisal_give_up(&rd->ap, rd->fatal.code != ERR_NONE ? rd->fatal.text : "the queries didn't finish in time");
 	rdk_tell(rd);
 	rdk_groups_fini(rd);
 	if (rd->rk != NULL)
 		rd_kafka_destroy_flags(rd->rk, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
 	rdk_let_go(rd);
-	running_remove();
+	atomic_fetch_sub(&n_running, 1);
 }
 
 /* ---- beginning ------------------------------------------------------------------------------------------------- */
@@ -349,19 +296,22 @@ static char *join_servers(const struct broker_address *v, size_t n)
 
 static void copy_topics(struct rdk *rd, const struct rdk_topic *v, size_t n)
 {
+	const char **names = mem_array(n + 1, sizeof(*names));
 	size_t n_parts = 0;
 
-	for (size_t i = 0; i < n; i++)
+	for (size_t i = 0; i < n; i++) {
+		names[i] = v[i].name;
 		n_parts += v[i].n;
-	rd->topics = map_new();
-	rd->names = mem_array(n + 1, sizeof(*rd->names));
+	}
+	strset_fill(&rd->topics, names, n);
+	mem_free(&names);
 	rd->parts = mem_array(n_parts + 1, sizeof(*rd->parts));
 	for (size_t i = 0; i < n; i++) {
-		rd->names[rd->n_names++] = mem_strdup(v[i].name);
-		map_set(rd->topics, rd->names[i], rd->names[i]);
+		const char *topic = *strset_find(&rd->topics, v[i].name);
+
 		rd->n_leaderless += v[i].n_leaderless;
 		for (size_t k = 0; k < v[i].n; k++)
-			rd->parts[rd->n_parts++] = (struct rdk_part){ .topic = i, .id = v[i].partitions[k], .first = -1 };
+			rd->parts[rd->n_parts++] = (struct rdk_part){ .topic = topic, .id = v[i].partitions[k], .first = -1 };
 	}
 }
 
@@ -375,17 +325,16 @@ static struct rdk *rdk_make(const struct rdk_options *opt, struct evq *q)
 	rd->q = q;
 	rd->refs = 2;
 	rd->chain_fd = -1;
-	err_init(&rd->untrusted);
 	rd->times = opt->times != NULL ? *opt->times : rdk_times_usual;
-	rdk_settings_copy(rd, opt->config);
+	rd->protocol = opt->config->protocol;
+	client_login_copy(&opt->config->login, &rd->login);
+	client_tls_copy(&opt->config->tls, &rd->tls);
+	route_copy(&opt->config->route, &rd->route);
 	rd->client_id = mem_strdup(opt->client_id);
 	rd->servers = join_servers(opt->servers, opt->n_servers);
 	rd->has_offsets = opt->has_offsets;
 	copy_topics(rd, opt->topics, opt->n_topics);
 	rd->ap.writes_pending = rd->ap.groups_pending = true;
-	err_init(&rd->fatal);
-	err_init(&rd->trouble);
-	err_init(&rd->offsets);
 	return rd;
 }
 
@@ -394,7 +343,8 @@ struct rdk *rdk_begin(const struct rdk_options *opt, struct evq *q, struct err *
 	struct rdk *rd;
 
 	assert(opt->n_servers > 0);
-	if (!running_add()) {
+	if (atomic_fetch_add(&n_running, 1) >= RDK_RUNNING_MAX) {
+		atomic_fetch_sub(&n_running, 1);
 		err_set(err, ERR_LIMIT, "%d earlier queries are still running. Try again in a few seconds", RDK_RUNNING_MAX);
 		return NULL;
 	}
@@ -402,7 +352,7 @@ struct rdk *rdk_begin(const struct rdk_options *opt, struct evq *q, struct err *
 	if (thread_start_released(thread_main, rd))
 		return rd;
 	err_set(err, ERR_IO, "can't start a thread for the queries: %s", strerror(errno));
-	running_remove();
+	atomic_fetch_sub(&n_running, 1);
 	rdk_free(rd);
 	return NULL;
 }

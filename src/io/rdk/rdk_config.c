@@ -9,7 +9,6 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/settings/servers.h"
@@ -18,26 +17,6 @@
 #include "io/net/net_tls.h"
 #include "rdk_parts.h"
 #include "io/net/stores.h"
-
-/* ---- copies ---------------------------------------------------------------------------- */
-
-void rdk_settings_copy(struct rdk *rd, const struct client_config *cc)
-{
-	rd->protocol = cc->protocol;
-	client_login_copy(&cc->login, &rd->login);
-	client_tls_copy(&cc->tls, &rd->tls);
-	route_copy(&cc->route, &rd->route);
-}
-
-void rdk_settings_fini(struct rdk *rd)
-{
-	client_login_fini(&rd->login);
-	client_tls_fini(&rd->tls);
-	route_fini(&rd->route);
-	net_tls_free(&rd->checker);
-	if (rd->chain_fd >= 0)
-		close(rd->chain_fd);
-}
 
 /* ---- one by one --------------------------------------------------------------------------- */
 
@@ -58,19 +37,9 @@ static bool set(rd_kafka_conf_t *conf, const char *name, const char *value, stru
 	       err_set(err, ERR_UNSUPPORTED, "librdkafka refuses %s: %s", name, text);
 }
 
-struct pair { const char *name, *value; };
-
-static bool set_all(rd_kafka_conf_t *conf, const struct pair *v, size_t n, struct err *err)
-{
-	for (size_t i = 0; i < n; i++)
-		if (!set(conf, v[i].name, v[i].value, err))
-			return false;
-	return true;
-}
-
 static bool set_plain(const struct rdk *rd, rd_kafka_conf_t *conf, struct err *err)
 {
-	const struct pair v[] = {
+	const struct { const char *name, *value; } v[] = {
 		{ "bootstrap.servers", rd->servers },
 		{ "client.id", rd->client_id },
 		{ "security.protocol", client_protocol_name(rd->protocol) },
@@ -87,8 +56,11 @@ static bool set_plain(const struct rdk *rd, rd_kafka_conf_t *conf, struct err *e
 		{ "topic.metadata.refresh.interval.ms", "-1" },
 	};
 
+	for (size_t i = 0; i < sizeof(v) / sizeof(v[0]); i++)
+		if (!set(conf, v[i].name, v[i].value, err))
+			return false;
 	/* Without a group, librdkafka crashes when a coordinator has moved (its issue 5040). kafops never joins this one. */
-	return set_all(conf, v, sizeof(v) / sizeof(v[0]), err) && (!rd->has_offsets || set(conf, "group.id", RDK_NO_GROUP, err));
+	return !rd->has_offsets || set(conf, "group.id", RDK_NO_GROUP, err);
 }
 
 /* ---- TLS ------------------------------------------------------------------------------------- */
@@ -149,18 +121,13 @@ static bool set_ciphers(const struct rdk *rd, rd_kafka_conf_t *conf, struct err 
 static int on_cert(rd_kafka_t *rk, const char *broker, int32_t id, int *fault, int depth, const char *der, size_t n, char *text, size_t size, void *opaque)
 {
 	struct rdk *rd = opaque;
-	const char *colon = strrchr(broker, ':');
-	size_t skip = broker[0] == '[', length = colon != NULL ? (size_t)(colon - broker) : strlen(broker);
 	char host[SERVER_HOST_MAX];
 	struct err err = { 0 };
 
-	(void)rk;
-	(void)id;
-	if (str_copyn(host, sizeof(host), broker + skip, length - 2 * skip) && net_tls_check_cert(rd->checker, host, depth, fault, der, n, &err))
+	if (rdk_host_of(broker, host) && net_tls_check_cert(rd->checker, host, depth, fault, der, n, &err))
 		return 1;
 	pthread_mutex_lock(&rd->lock);
-	if (rd->untrusted.code == ERR_NONE)
-		err_set(&rd->untrusted, ERR_REFUSED, "%s: %s", broker, err.code != ERR_NONE ? err.text : "its name is too long");
+	err_set(&rd->untrusted, ERR_REFUSED, "%s: %s", broker, err.code != ERR_NONE ? err.text : "its name is too long");
 	pthread_mutex_unlock(&rd->lock);
 	(void)str_printf(text, size, "%s", err.text);
 	return 0;
@@ -208,17 +175,11 @@ static bool set_login(struct rdk *rd, rd_kafka_conf_t *conf, struct err *err)
 		return err_set(err, ERR_UNSUPPORTED, "librdkafka can't log in with a delegation token");
 	if (!set(conf, "sasl.mechanisms", client_mechanism_name(rd->login.mechanism), err))
 		return false;
-	switch (rd->login.mechanism) {
-	case CLIENT_PLAIN:
-	case CLIENT_SCRAM_SHA_256:
-	case CLIENT_SCRAM_SHA_512:
-		return set_secret(conf, "sasl.username", rd->login.username, err) && set_secret(conf, "sasl.password", secret_reveal(&rd->login.password), err);
-	case CLIENT_GSSAPI:
+	if (rd->login.mechanism == CLIENT_GSSAPI)
 		return set_kerberos(rd, conf, err);
-	case CLIENT_OAUTHBEARER:
-		break; /* its token comes when librdkafka asks for it */
-	}
-	return true;
+	if (rd->login.mechanism == CLIENT_OAUTHBEARER)
+		return true; /* its token comes when librdkafka asks for it */
+	return set_secret(conf, "sasl.username", rd->login.username, err) && set_secret(conf, "sasl.password", secret_reveal(&rd->login.password), err);
 }
 
 rd_kafka_conf_t *rdk_settings_make(struct rdk *rd, struct err *err)

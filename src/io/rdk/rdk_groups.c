@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/map.h"
 #include "base/mem.h"
 #include "io/clock.h"
 #include "rdk_parts.h"
@@ -58,9 +57,6 @@ void rdk_groups_begin(struct rdk *rd)
 {
 	struct rdk_groups *gr = &rd->groups;
 
-	err_init(&gr->list);
-	err_init(&gr->probe);
-	err_init(&gr->refused);
 	if (!rd->has_offsets) {
 		gr->is_listed = true;
 		return;
@@ -69,7 +65,6 @@ void rdk_groups_begin(struct rdk *rd)
 	gr->queue = rd_kafka_queue_new(rd->rk);
 	ask_list(rd);
 	ask_offsets(rd, RDK_NO_GROUP, PROBE_MARK);
-	gr->is_probe_out = true;
 }
 
 /* ---- answers --------------------------------------------------------------------------------- */
@@ -79,8 +74,6 @@ static void note(const struct rdk *rd, struct err *err, rd_kafka_resp_err_t code
 {
 	bool is_silence = code == RD_KAFKA_RESP_ERR__TIMED_OUT || code == RD_KAFKA_RESP_ERR__TRANSPORT || code == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN;
 
-	if (err->code != ERR_NONE)
-		return;
 	if (is_silence && rd->trouble.code != ERR_NONE)
 		err_set(err, ERR_NET, "%s", rd->trouble.text);
 	else
@@ -117,7 +110,7 @@ static void take_list(struct rdk *rd, rd_kafka_event_t *ev)
 static bool has_any(const struct rdk *rd, const rd_kafka_topic_partition_list_t *list)
 {
 	for (int i = 0; list != NULL && i < list->cnt; i++)
-		if (list->elems[i].err == RD_KAFKA_RESP_ERR_NO_ERROR && list->elems[i].offset >= 0 && map_find(rd->topics, list->elems[i].topic) != NULL)
+		if (list->elems[i].err == RD_KAFKA_RESP_ERR_NO_ERROR && list->elems[i].offset >= 0 && strset_has(&rd->topics, list->elems[i].topic))
 			return true;
 	return false;
 }
@@ -144,7 +137,6 @@ static void take_offsets(struct rdk *rd, rd_kafka_event_t *ev)
 
 	gr->n_out--;
 	if (mark == PROBE_MARK) {
-		gr->is_probe_out = false;
 		if (code == RD_KAFKA_RESP_ERR_GROUP_AUTHORIZATION_FAILED)
 			note(rd, &gr->probe, code, rd_kafka_err2str(code));
 	} else if (code != RD_KAFKA_RESP_ERR_NO_ERROR) {
@@ -170,11 +162,9 @@ bool rdk_groups_are_over(const struct rdk *rd)
 {
 	const struct rdk_groups *gr = &rd->groups;
 
-	if (!rd->ap.groups_pending || gr->queue == NULL)
+	if (!rd->ap.groups_pending || gr->queue == NULL || clock_mono().ms >= gr->until.ms)
 		return true;
-	if (clock_mono().ms >= gr->until.ms)
-		return true;
-	return !gr->is_list_out && !gr->is_probe_out && gr->n_out == 0 && gr->n_asked == gr->names.n;
+	return !gr->is_list_out && gr->n_out == 0 && gr->n_asked == gr->names.n;
 }
 
 static void tell_progress(struct rdk *rd)
@@ -213,17 +203,6 @@ void rdk_groups_turn(struct rdk *rd, dur_ms wait)
 
 /* ---- what is known ------------------------------------------------------------------------------------ */
 
-static const char *why_not(const struct rdk *rd)
-{
-	const struct rdk_groups *gr = &rd->groups;
-
-	if (gr->list.code != ERR_NONE)
-		return gr->list.text;
-	if (gr->refused.code != ERR_NONE)
-		return gr->refused.text;
-	return rd->trouble.code != ERR_NONE ? rd->trouble.text : "the brokers didn't answer in time";
-}
-
 /* Why there may be more; NULL: there are none. */
 static const char *why_more(const struct rdk_groups *gr)
 {
@@ -250,10 +229,11 @@ void rdk_groups_judge(struct rdk *rd)
 			appraisal_add_group(ap, gr->names.v[i]);
 	/* Nothing was seen of any: a list alone tells nothing. */
 	ap->groups_known = gr->is_listed && (gr->n_seen > 0 || (gr->names.n == 0 && gr->probe.code == ERR_NONE));
-	if (ap->groups_known)
-		ap->why_groups = mem_strdup_or_null(why);
-	else
-		ap->why_groups = mem_strdup(gr->probe.code != ERR_NONE ? "no permission: this user needs DESCRIBE on the groups" : why_not(rd));
+	if (!ap->groups_known && gr->probe.code != ERR_NONE)
+		why = "no permission: this user needs DESCRIBE on the groups";
+	else if (!ap->groups_known && why == NULL)
+		why = rd->trouble.code != ERR_NONE ? rd->trouble.text : "the brokers didn't answer in time";
+	ap->why_groups = mem_strdup_or_null(why);
 }
 
 void rdk_groups_fini(struct rdk *rd)

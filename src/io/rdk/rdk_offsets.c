@@ -15,22 +15,19 @@ static rd_kafka_topic_partition_list_t *list_of(const struct rdk *rd, size_t fro
 	rd_kafka_topic_partition_list_t *list = rd_kafka_topic_partition_list_new((int)n);
 
 	for (size_t i = from; i < from + n; i++)
-		rd_kafka_topic_partition_list_add(list, rd->names[rd->parts[i].topic], rd->parts[i].id)->offset = LATEST;
+		rd_kafka_topic_partition_list_add(list, rd->parts[i].topic, rd->parts[i].id)->offset = LATEST;
 	return list;
 }
 
+/* The first reason counts. */
 static void note(struct rdk *rd, const struct rdk_part *part, rd_kafka_resp_err_t code)
 {
-	if (rd->offsets.code != ERR_NONE)
-		return;
 	if (part != NULL)
-		err_set(&rd->offsets, ERR_REFUSED, "%s-%d: %s", rd->names[part->topic], (int)part->id, rd_kafka_err2str(code));
+		err_set(&rd->offsets, ERR_REFUSED, "%s-%d: %s", part->topic, (int)part->id, rd_kafka_err2str(code));
 	else if (code == RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION)
 		err_set(&rd->offsets, ERR_REFUSED, "the brokers report none of these topics. This user needs DESCRIBE on them, or the topics no longer exist");
-	else if (rd->trouble.code != ERR_NONE)
-		err_set(&rd->offsets, ERR_NET, "%s", rd->trouble.text);
 	else
-		err_set(&rd->offsets, ERR_NET, "%s", rd_kafka_err2str(code));
+		err_set(&rd->offsets, ERR_NET, "%s", rd->trouble.code != ERR_NONE ? rd->trouble.text : rd_kafka_err2str(code));
 }
 
 /* The list keeps the order it was made in. */
@@ -113,7 +110,7 @@ void rdk_offsets_judge(struct rdk *rd)
 	if (rd->fatal.code != ERR_NONE)
 		return;
 	for (size_t i = 0; i < rd->n_parts;) {
-		size_t topic = rd->parts[i].topic;
+		const char *topic = rd->parts[i].topic;
 		bool is_up = false;
 
 		for (; i < rd->n_parts && rd->parts[i].topic == topic; i++) {
@@ -121,7 +118,7 @@ void rdk_offsets_judge(struct rdk *rd)
 			is_answered &= rd->parts[i].is_known;
 		}
 		if (is_up)
-			appraisal_add_active(&rd->ap, rd->names[topic]);
+			appraisal_add_active(&rd->ap, topic);
 	}
 	rd->ap.writes_pending = false;
 	rd->ap.writes_known = is_answered && rd->n_leaderless == 0;

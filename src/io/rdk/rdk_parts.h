@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What the files of io/rdk share, and nobody else: an inquiry, while its thread runs.
+ * What the files of io/rdk share: the state of one inquiry.
  *
- * [inquiry's thread] settings → handle → login → list of groups asked → end offsets (waits, in steps of half a second) → groups' answers are
- * served until it is time → end offsets again → told → handle destroyed.
+ * Its thread opens a handle, logs in, requests the list of groups, and queries the end offsets. It serves the answers about groups until
+ * the end offsets are due again, queries them, and waits for the remaining groups. It pushes an event after each of these steps.
  */
 #ifndef IO_RDK_RDK_PARTS_H
 #define IO_RDK_RDK_PARTS_H
@@ -19,12 +19,10 @@
 #include "core/settings/client_config.h"
 #include "io/rdk/rdk.h"
 
-struct map;
-
 enum { RDK_MAGIC = 0x72646b31, RDK_STEP_MS = 500, RDK_TEXT_MAX = 512 };
 
 struct rdk_part {
-	size_t topic;            /* index into names */
+	const char *topic;       /* the string in `topics` */
 	int32_t id;
 	int64_t first;           /* end offset as it was asked first; -1 not known */
 	bool is_up;              /* and more the second time */
@@ -38,10 +36,10 @@ struct rdk_part {
 struct rdk_groups {
 	rd_kafka_queue_t *queue; /* answers; NULL: not begun, or not needed */
 	struct strset names;
-	size_t n_asked, n_seen, n_out;
+	size_t n_asked, n_seen, n_out; /* n_out includes the probe */
 	bool *has_offsets;       /* [names.n] */
 	bool is_listed;          /* the list came */
-	bool is_list_out, is_probe_out;
+	bool is_list_out;
 	struct err list;         /* what is missing from it */
 	struct err probe;        /* this user may not see them all */
 	struct err refused;      /* the first group that could not be looked at */
@@ -51,9 +49,9 @@ struct rdk_groups {
 struct rdk {
 	uint32_t magic;
 	uint64_t id;
-	pthread_mutex_t lock;    /* guards q and refs */
+	pthread_mutex_t lock;    /* guards q */
 	struct evq *q;           /* NULL when nobody listens any more */
-	int refs;                /* its owner's, its thread's */
+	atomic_int refs;         /* its owner's, its thread's */
 	atomic_bool stop;
 	struct rdk_times times;
 
@@ -67,8 +65,7 @@ struct rdk {
 	struct route route;
 	struct err unreached;    /* guarded by lock: why the last connection over the route failed */
 	char *client_id, *servers;
-	char **names;            /* [n_names] topics */
-	size_t n_names;
+	struct strset topics;
 	struct rdk_part *parts;
 	size_t n_parts;
 	size_t n_leaderless;     /* partitions of these topics that aren't in parts */
@@ -77,7 +74,6 @@ struct rdk {
 	/* The thread's. */
 	rd_kafka_t *rk;
 	mono_ms begun;
-	struct map *topics;      /* names, to find them by */
 	struct appraisal ap;     /* as told last */
 	struct rdk_groups groups;
 	bool has_token;
@@ -87,13 +83,12 @@ struct rdk {
 };
 
 /* ---- rdk_config ---- */
-/* All that a thread of its own needs of the settings. */
-void rdk_settings_copy(struct rdk *rd, const struct client_config *cc);
-void rdk_settings_fini(struct rdk *rd);
 /* May wait for a disk. NULL: librdkafka can't do it; ERR_UNSUPPORTED and whatever stores give. */
 rd_kafka_conf_t *rdk_settings_make(struct rdk *rd, struct err *err);
 
 /* ---- rdk_route ---- */
+/* The host of librdkafka's HOST:PORT. Only some IPv6 hosts have brackets. False: it is too long. */
+bool rdk_host_of(const char *name, char host[SERVER_HOST_MAX]);
 /* With a proxy or a map, librdkafka neither resolves a name nor connects by itself. */
 void rdk_route_set(const struct rdk *rd, rd_kafka_conf_t *conf);
 /* Is this error of librdkafka the route's fault? Then `out` is overwritten: librdkafka would blame TLS or a made-up address. */

@@ -34,25 +34,23 @@ static int on_resolve(const char *host, const char *port, const struct addrinfo 
 	return 0;
 }
 
-/* `name` is HOST:PORT. Only some IPv6 hosts have brackets. */
-static struct net *begin(const struct rdk *rd, const char *name)
+bool rdk_host_of(const char *name, char host[SERVER_HOST_MAX])
 {
 	const char *colon = strrchr(name, ':');
-	size_t skip = name[0] == '[';
-	char host[SERVER_HOST_MAX];
+	size_t skip = name[0] == '[', n = colon ? (size_t)(colon - name) : strlen(name);
 
-	if (!colon ||
-		!str_copyn(host, sizeof(host), name + skip, (size_t)(colon - name) - 2 * skip))
-		host[0] = '\0';
-	return net_new(host, colon ? str_number(colon + 1, strlen(colon + 1)) : 0, &rd->route, NULL,
-		CONNECT_MS, clock_mono());
+	return str_copyn(host, SERVER_HOST_MAX, name + skip, n - 2 * skip);
 }
 
 static int on_connect(
 	int fd, const struct sockaddr *address, int size, const char *name, void *opaque)
 {
 	struct rdk *rd = opaque;
-	struct net *nt = begin(rd, name);
+	const char *colon = strrchr(name, ':');
+	char host[SERVER_HOST_MAX];
+	struct net *nt = net_new(colon && rdk_host_of(name, host) ? host : "",
+		colon ? str_number(colon + 1, SIZE_MAX) : 0, &rd->route, NULL, CONNECT_MS,
+		clock_mono());
 	struct pollfd fds[NET_FDS_MAX];
 	struct err err = { 0 };
 	int result = EHOSTUNREACH;

@@ -103,12 +103,21 @@ static void begin(struct world *wo)
 		fail_msg("%s", err.text);
 }
 
+static bool threads_end(void)
+{
+	mono_ms begun = clock_mono();
+
+	while (!rdk_are_over() && mono_since(clock_mono(), begun) < PATIENCE_MS)
+		poll(NULL, 0, 1);
+	return rdk_are_over();
+}
+
 static void world_end(struct world *wo)
 {
 	struct event *ev;
 
 	rdk_end(&wo->rd);
-	assert_true(rdk_are_over(PATIENCE_MS));
+	assert_true(threads_end());
 	if (wo->now)
 		event_free(&wo->now);
 	while ((ev = wo->heard) != NULL) {
@@ -506,7 +515,7 @@ static void nothing_is_told_after_the_end_and_the_thread_goes(void **state)
 	begin(&wo);
 	(void)next(&wo);
 	rdk_end(&wo.rd);
-	assert_true(rdk_are_over(PATIENCE_MS));
+	assert_true(threads_end());
 	event_free(&wo.now);
 	for (struct event *ev = evq_take_some(wo.q, SIZE_MAX), *following; ev; ev = following) {
 		following = ev->next;
