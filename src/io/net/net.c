@@ -81,7 +81,10 @@ enum net_io net_socket_write(int fd, const void *bytes, size_t size, size_t *n, 
 	return socket_result(send(fd, bytes, size, MSG_NOSIGNAL), NET_IO_WANTS_OUT, n, sys_errno);
 }
 
-static const char *reason(int sys_errno, char *buf, size_t size)
+/* Valid until the block ends. */
+#define REASON(sys_errno) reason(sys_errno, ERRNO_TEXT(sys_errno))
+
+static const char *reason(int sys_errno, const char *usual)
 {
 	switch (sys_errno) {
 	case ECONNREFUSED:
@@ -95,16 +98,15 @@ static const char *reason(int sys_errno, char *buf, size_t size)
 	case ECONNRESET:
 		return "the connection was reset";
 	default:
-		return strerror_r(sys_errno, buf, size);
+		return usual;
 	}
 }
 
 enum net_io net_socket_error(int sys_errno, struct err *err)
 {
 	bool is_late = sys_errno == ETIMEDOUT;
-	char buf[128];
 
-	err_because(err, is_late ? ERR_TIMEOUT : ERR_NET, is_late ? BECAUSE_TIME_LIMIT : 0, "%s", reason(sys_errno, buf, sizeof(buf)));
+	err_because(err, is_late ? ERR_TIMEOUT : ERR_NET, is_late ? BECAUSE_TIME_LIMIT : 0, "%s", REASON(sys_errno));
 	return NET_IO_FAILED;
 }
 
@@ -150,12 +152,10 @@ static void failed(struct net *nt)
 /* "none of its 2 addresses answers: 10.0.0.1:9092 timed out; ..." */
 static void put_addresses(const struct net *nt, struct strbuf *out)
 {
-	char buf[128];
-
 	strbuf_printf(out, "can't connect to any of its %zu addresses: ", nt->addresses.n);
 	for (size_t i = 0; i < nt->addresses.n && i < NAMED_MAX; i++)
 		strbuf_printf(out, "%s%s %s", i > 0 ? "; " : "", nt->addresses.v[i].text,
-			      nt->why[i] ? reason(nt->why[i], buf, sizeof(buf)) : "does not answer");
+			      nt->why[i] ? REASON(nt->why[i]) : "does not answer");
 	if (nt->addresses.n > NAMED_MAX)
 		strbuf_put(out, "; ...");
 }
@@ -163,11 +163,10 @@ static void put_addresses(const struct net *nt, struct strbuf *out)
 static void put_one_address(const struct net *nt, struct strbuf *out)
 {
 	const char *text = nt->addresses.v[0].text;
-	char buf[128];
 
 	if (!nt->is_tunnel && strcmp(text, nt->name) != 0)
 		strbuf_printf(out, "%s: ", text);
-	strbuf_put(out, reason(nt->why[0], buf, sizeof(buf)));
+	strbuf_put(out, REASON(nt->why[0]));
 }
 
 static void fail_refused(struct net *nt)
@@ -452,7 +451,6 @@ struct net *net_new(const char *host, int port, const struct route *route, struc
 {
 	struct net *nt = mem_zalloc(sizeof(*nt));
 
-	err_init(&nt->err);
 	nt->fd = -1;
 	for (size_t i = 0; i < NET_FDS_MAX; i++)
 		nt->attempts[i].fd = -1;

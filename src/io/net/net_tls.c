@@ -270,7 +270,6 @@ struct net_session *net_session_new(struct net_tls *tls, const char *host, int f
 
 	ns->tls = tls;
 	ns->fd = fd;
-	err_init(&ns->unverified);
 	ns->ssl = SSL_new(tls->ctx);
 	assert(ns->ssl != NULL && bio != NULL);
 	BIO_set_data(bio, ns);

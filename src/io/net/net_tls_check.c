@@ -250,9 +250,7 @@ bool net_tls_judge(struct net_session *ns, bool is_ok, X509_STORE_CTX *sc)
 	if (is_good && X509_STORE_CTX_get_error_depth(sc) == 0)
 		note_weak(ns, X509_STORE_CTX_get_current_cert(sc));
 	X509_STORE_CTX_set_error(sc, is_good ? X509_V_OK : fault);
-	if (!is_good)
-		net_tls_blame(ns, sc);
-	return is_good;
+	return is_good || net_tls_blame(ns, sc);
 }
 
 /* ---- for librdkafka ---------------------------------------------------------------------- */
@@ -268,7 +266,6 @@ static bool check_chain(struct net_tls *tls, const char *host, X509 *x, struct e
 	X509_STORE_CTX *sc = X509_STORE_CTX_new();
 	bool is_good;
 
-	err_init(&ns.unverified);
 	if (!sc || X509_STORE_CTX_init(sc, SSL_CTX_get_cert_store(tls->ctx), x, tls->seen) != 1 ||
 	    X509_STORE_CTX_set_default(sc, "ssl_server") != 1)
 		assert(!"OpenSSL can check a certificate");

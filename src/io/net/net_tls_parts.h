@@ -14,7 +14,6 @@
 #include "io/net/stores.h"
 
 struct client_tls;
-struct strbuf;
 
 enum { NET_FIRST_BYTES = 4 };
 
@@ -53,8 +52,8 @@ bool net_tls_host_fits(const X509 *x, const char *host);
 /* Which host the certificate must be for, where that is to be checked. */
 bool net_tls_set_host(const struct net_tls *tls, X509_VERIFY_PARAM *param, const char *host);
 
-/* Says in ns->unverified what is wrong with the certificate that `sc` has stopped at. The first fault counts. */
-void net_tls_blame(struct net_session *ns, X509_STORE_CTX *sc);
+/* Says in ns->unverified what is wrong with the certificate that `sc` has stopped at. The first fault counts. Always false. */
+bool net_tls_blame(struct net_session *ns, X509_STORE_CTX *sc);
 /* Why OpenSSL gave up, from its queue of errors and what is known of the peer. */
 void net_tls_explain(const struct net_session *ns, struct err *err);
 /* The peer ended it: true when it is likely that our certificate, or none, is why. */
@@ -70,9 +69,11 @@ X509 *net_tls_next_cert(BIO *bio);
 
 /* Ciphers of ssl.cipher.suites into tls->ctx and old_ciphers; takes from *versions (CLIENT_TLS_*) what has none left. */
 bool net_tls_set_ciphers(struct net_tls *tls, const char *names, unsigned *versions, struct err *err) __attribute__((warn_unused_result));
-/* Appends at most `max` bytes of a name: "CN=ca.example,O=Example". False for an empty name. */
-bool net_tls_put_name(struct strbuf *out, const X509_NAME *name, size_t max);
-/* Appends a date of a certificate: "2026-01-02". */
-void net_tls_put_day(struct strbuf *out, const ASN1_TIME *at);
+/* At most `max` bytes of a name, "CN=ca.example,O=Example", or `if_empty`. Valid until the block ends. */
+#define CERT_NAME(name, max, if_empty) net_tls_name((char[(max) + 1]){ 0 }, (max) + 1, name, if_empty)
+const char *net_tls_name(char *out, size_t size, const X509_NAME *name, const char *if_empty);
+/* A date of a certificate: "2026-01-02". Valid until the block ends. */
+#define CERT_DAY(at) net_tls_day(UNITS_TEXT, at)
+const char *net_tls_day(char out[UNITS_TEXT_MAX], const ASN1_TIME *at);
 
 #endif

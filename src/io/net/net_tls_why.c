@@ -20,39 +20,29 @@ enum { NAMES_MAX = 4, NAME_MAX_BYTES = 80, RECORD_FIRST = 20, RECORD_LAST = 23 }
 
 /* ---- certificates ------------------------------------------------------------------- */
 
-static void put_cut(struct strbuf *out, const char *s, size_t n, size_t max)
-{
-	strbuf_putn(out, s, n < max ? n : max);
-}
+#define SUBJECT(x) CERT_NAME(X509_get_subject_name(x), NAME_MAX_BYTES, "(no name)")
+#define ISSUER(x) CERT_NAME(X509_get_issuer_name(x), NAME_MAX_BYTES, "(no name)")
 
-bool net_tls_put_name(struct strbuf *out, const X509_NAME *name, size_t max)
+const char *net_tls_name(char *out, size_t size, const X509_NAME *name, const char *if_empty)
 {
 	BIO *bio = BIO_new(BIO_s_mem());
-	char *text;
-	long n;
+	int n;
 
 	X509_NAME_print_ex(bio, name, 0, XN_FLAG_RFC2253 & ~(unsigned long)ASN1_STRFLGS_ESC_MSB);
-	n = BIO_get_mem_data(bio, &text);
-	if (n > 0)
-		put_cut(out, text, (size_t)n, max);
+	n = BIO_read(bio, out, (int)size - 1);
+	out[n > 0 ? n : 0] = '\0';
 	BIO_free(bio);
-	return n > 0;
+	return n > 0 ? out : if_empty;
 }
 
-static void put_name(struct strbuf *out, const X509_NAME *name)
-{
-	if (!net_tls_put_name(out, name, NAME_MAX_BYTES))
-		strbuf_put(out, "(no name)");
-}
-
-void net_tls_put_day(struct strbuf *out, const ASN1_TIME *at)
+const char *net_tls_day(char out[UNITS_TEXT_MAX], const ASN1_TIME *at)
 {
 	struct tm tm = { .tm_year = 0 };
 
-	if (ASN1_TIME_to_tm(at, &tm) == 1)
-		strbuf_printf(out, "%04d-%02d-%02d", tm.tm_year + 1900, tm.tm_mon + 1, tm.tm_mday);
-	else
-		strbuf_put(out, "an unreadable date");
+	if (ASN1_TIME_to_tm(at, &tm) != 1)
+		return "an unreadable date";
+	str_printf(out, UNITS_TEXT_MAX, "%04d-%02d-%02d", tm.tm_year + 1900, tm.tm_mon + 1, tm.tm_mday);
+	return out;
 }
 
 static void put_ip(struct strbuf *out, const ASN1_OCTET_STRING *ip)
@@ -78,7 +68,8 @@ static int put_alternatives(struct strbuf *out, const GENERAL_NAMES *names)
 			continue;
 		strbuf_put(out, n > 1 ? ", " : "");
 		if (gn->type == GEN_DNS)
-			put_cut(out, (const char *)gn->d.dNSName->data, (size_t)gn->d.dNSName->length, NAME_MAX_BYTES);
+			strbuf_printf(out, "%.*s", gn->d.dNSName->length < NAME_MAX_BYTES ? gn->d.dNSName->length : NAME_MAX_BYTES,
+				      (const char *)gn->d.dNSName->data);
 		else
 			put_ip(out, gn->d.iPAddress);
 	}
@@ -87,28 +78,13 @@ static int put_alternatives(struct strbuf *out, const GENERAL_NAMES *names)
 	return n;
 }
 
-/* "b1.example, b2.example": what a certificate is for. */
-static void put_for(struct strbuf *out, X509 *x)
-{
-	GENERAL_NAMES *names = X509_get_ext_d2i(x, NID_subject_alt_name, NULL, NULL);
-
-	if (!names || put_alternatives(out, names) == 0)
-		put_name(out, X509_get_subject_name(x));
-	GENERAL_NAMES_free(names);
-}
-
 bool net_tls_put_identity(struct strbuf *out, const struct net_tls *tls)
 {
 	const X509 *x = SSL_CTX_get0_certificate(tls->ctx);
 
-	if (!x)
-		return false;
-	put_name(out, X509_get_subject_name(x));
-	strbuf_put(out, ", issued by ");
-	put_name(out, X509_get_issuer_name(x));
-	strbuf_put(out, ", valid until ");
-	net_tls_put_day(out, X509_get0_notAfter(x));
-	return true;
+	if (x)
+		strbuf_printf(out, "%s, issued by %s, valid until %s", SUBJECT(x), ISSUER(x), CERT_DAY(X509_get0_notAfter(x)));
+	return x != NULL;
 }
 
 bool net_tls_put_trust(struct strbuf *out, const struct net_tls *tls)
@@ -117,107 +93,78 @@ bool net_tls_put_trust(struct strbuf *out, const struct net_tls *tls)
 	STACK_OF(X509) *all = X509_STORE_get1_all_certs(SSL_CTX_get_cert_store(tls->ctx));
 	int n = sk_X509_num(all);
 
-	for (int i = 0; i < n && i < NAMED_MAX; i++) {
-		strbuf_put(out, i > 0 ? "; " : "");
-		put_name(out, X509_get_subject_name(sk_X509_value(all, i)));
-	}
+	for (int i = 0; i < n && i < NAMED_MAX; i++)
+		strbuf_printf(out, "%s%s", i > 0 ? "; " : "", SUBJECT(sk_X509_value(all, i)));
 	if (n > NAMED_MAX)
 		strbuf_printf(out, " and %d more", n - NAMED_MAX);
 	sk_X509_pop_free(all, X509_free);
 	return n > 0;
 }
 
-static const char *whose_trust(const struct net_session *ns)
+static bool blame_host(struct net_session *ns, X509 *x)
 {
-	return ns->tls->has_own_trust ? "isn't in the trust store (ssl.truststore.location)" :
-					"isn't among this machine's CAs. Set ssl.truststore.location";
+	GENERAL_NAMES *names = X509_get_ext_d2i(x, NID_subject_alt_name, NULL, NULL);
+	SCOPED_STRBUF(list);
+
+	if (put_alternatives(&list, names) == 0)
+		strbuf_put(&list, SUBJECT(x));
+	err_because(&ns->unverified, ERR_REFUSED, BECAUSE_WRONG_HOST, "the broker's certificate is for %s, not for %s. Connect by one of these names, "
+		    "or set ssl.endpoint.identification.algorithm to an empty value", list.s, ns->host);
+	GENERAL_NAMES_free(names);
+	return false;
 }
 
-static void put_validity(struct strbuf *out, X509 *x, int depth, bool is_over)
+static bool blame_trust(struct net_session *ns, const char *what, const char *name)
 {
-	strbuf_put(out, depth == 0 ? "the broker's certificate" : "the CA certificate");
-	strbuf_put(out, " (");
-	put_name(out, X509_get_subject_name(x));
-	strbuf_put(out, is_over ? ") expired on " : ") isn't valid before ");
-	net_tls_put_day(out, is_over ? X509_get0_notAfter(x) : X509_get0_notBefore(x));
+	if (ns->tls->has_own_trust)
+		return err_because(&ns->unverified, ERR_REFUSED, BECAUSE_UNTRUSTED, "%s (%s) isn't in the trust store (ssl.truststore.location)", what, name);
+	return err_set(&ns->unverified, ERR_REFUSED, "%s (%s) isn't among this machine's CAs. Set ssl.truststore.location", what, name);
 }
 
-static void put_wrong_host(struct strbuf *out, const struct net_session *ns, X509 *x)
-{
-	strbuf_put(out, "the broker's certificate is for ");
-	put_for(out, x);
-	strbuf_printf(out, ", not for %s. Connect by one of these names, or set ssl.endpoint.identification.algorithm to an empty value",
-		      ns->host);
-}
-
-static unsigned put_untrusted(struct strbuf *out, const struct net_session *ns, const char *what, const X509_NAME *name)
-{
-	strbuf_put(out, what);
-	put_name(out, name);
-	strbuf_printf(out, ") %s", whose_trust(ns));
-	return ns->tls->has_own_trust ? BECAUSE_UNTRUSTED : 0;
-}
-
-/* Java refuses the same ones (jdk.certpath.disabledAlgorithms). */
-static void put_weak(struct strbuf *out, const struct net_session *ns, int fault, X509 *x)
+/* Java refuses the same hashes and short keys (jdk.certpath.disabledAlgorithms). */
+static bool blame_hash(struct net_session *ns, X509 *x)
 {
 	int hash = NID_undef;
 
-	strbuf_put(out, "the certificate (");
-	put_name(out, X509_get_subject_name(x));
-	if (fault == X509_V_ERR_EE_KEY_TOO_SMALL) {
-		strbuf_printf(out, ") has a key of only %d bits. Create a new certificate with a longer key", EVP_PKEY_get_bits(X509_get0_pubkey(x)));
-		return;
-	}
 	(void)X509_get_signature_info(x, &hash, NULL, NULL, NULL);
-	strbuf_printf(out, ") is signed with %s, which is too weak. Create a new one", hash == NID_undef ? "an old hash" : OBJ_nid2sn(hash));
-	if (!ns->tls->has_own_trust && hash == NID_sha1)
-		strbuf_put(out, ", or put its CA into a trust store (ssl.truststore.location)");
+	return err_set(&ns->unverified, ERR_REFUSED, "the certificate (%s) is signed with %s, which is too weak. Create a new one%s", SUBJECT(x),
+		       hash == NID_undef ? "an old hash" : OBJ_nid2sn(hash),
+		       !ns->tls->has_own_trust && hash == NID_sha1 ? ", or put its CA into a trust store (ssl.truststore.location)" : "");
 }
 
-/* Returns bits of enum err_cause. */
-static unsigned put_fault(struct strbuf *out, const struct net_session *ns, int fault, X509 *x, int depth)
+bool net_tls_blame(struct net_session *ns, X509_STORE_CTX *sc)
 {
+	X509 *x = X509_STORE_CTX_get_current_cert(sc);
+	const char *whose = X509_STORE_CTX_get_error_depth(sc) == 0 ? "the broker's" : "the CA";
+	int fault = X509_STORE_CTX_get_error(sc);
+	struct err *err = &ns->unverified;
+
+	if (!x)
+		return err_set(err, ERR_REFUSED, "%s", X509_verify_cert_error_string(fault));
 	switch (fault) {
 	case X509_V_ERR_CERT_HAS_EXPIRED:
+		return err_set(err, ERR_REFUSED, "%s certificate (%s) expired on %s", whose, SUBJECT(x), CERT_DAY(X509_get0_notAfter(x)));
 	case X509_V_ERR_CERT_NOT_YET_VALID:
-		put_validity(out, x, depth, fault == X509_V_ERR_CERT_HAS_EXPIRED);
-		break;
+		return err_set(err, ERR_REFUSED, "%s certificate (%s) isn't valid before %s", whose, SUBJECT(x), CERT_DAY(X509_get0_notBefore(x)));
 	case X509_V_ERR_HOSTNAME_MISMATCH:
 	case X509_V_ERR_IP_ADDRESS_MISMATCH:
-		put_wrong_host(out, ns, x);
-		return BECAUSE_WRONG_HOST;
+		return blame_host(ns, x);
 	case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
-		return put_untrusted(out, ns, "the broker's self-signed certificate (", X509_get_subject_name(x));
+		return blame_trust(ns, "the broker's self-signed certificate", SUBJECT(x));
 	case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
-		return put_untrusted(out, ns, "the CA of the broker's certificate (", X509_get_subject_name(x));
+		return blame_trust(ns, "the CA of the broker's certificate", SUBJECT(x));
 	case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT:
 	case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
 	case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE:
-		return put_untrusted(out, ns, "the CA of the broker's certificate (", X509_get_issuer_name(x));
+		return blame_trust(ns, "the CA of the broker's certificate", ISSUER(x));
 	case X509_V_ERR_EE_KEY_TOO_SMALL:
+		return err_set(err, ERR_REFUSED, "the certificate (%s) has a key of only %d bits. Create a new certificate with a longer key", SUBJECT(x),
+			       EVP_PKEY_get_bits(X509_get0_pubkey(x)));
 	case X509_V_ERR_CA_MD_TOO_WEAK:
-		put_weak(out, ns, fault, x);
-		break;
+		return blame_hash(ns, x);
 	default:
-		strbuf_put(out, "the certificate (");
-		put_name(out, X509_get_subject_name(x));
-		strbuf_printf(out, ") is refused: %s", X509_verify_cert_error_string(fault));
+		return err_set(err, ERR_REFUSED, "the certificate (%s) is refused: %s", SUBJECT(x), X509_verify_cert_error_string(fault));
 	}
-	return 0;
-}
-
-void net_tls_blame(struct net_session *ns, X509_STORE_CTX *sc)
-{
-	X509 *x = X509_STORE_CTX_get_current_cert(sc);
-	unsigned causes = 0;
-	SCOPED_STRBUF(text);
-
-	if (x)
-		causes = put_fault(&text, ns, X509_STORE_CTX_get_error(sc), x, X509_STORE_CTX_get_error_depth(sc));
-	else
-		strbuf_put(&text, X509_verify_cert_error_string(X509_STORE_CTX_get_error(sc)));
-	err_because(&ns->unverified, ERR_REFUSED, causes, "%s", text.s);
 }
 
 /* ---- the rest of the handshake ------------------------------------------------------- */
@@ -269,19 +216,6 @@ static bool is_tls(const struct net_session *ns)
 				    (ns->n_first == 1 || ns->first[1] == 3));
 }
 
-static bool explain_no_tls(const struct net_session *ns, struct err *err)
-{
-	const char *who = net_who_speaks(ns->first, ns->n_first);
-
-	if (is_tls(ns))
-		return false;
-	if (who)
-		err_set(err, ERR_FORMAT, "%s", who);
-	else
-		err_set(err, ERR_FORMAT, "this port doesn't use TLS. Set security.protocol to PLAINTEXT or SASL_PLAINTEXT");
-	return true;
-}
-
 /* Kafka's brokers before 3.x that miss a certificate write what is no TLS where their alert should be (seen: 1.1.1 to 2.8.2 with
  * Java 17, TLS 1.2 and 1.3): zeros from a buffer of SslTransportLayer. */
 static bool is_garbage(const struct net_session *ns, int reason)
@@ -308,10 +242,14 @@ static void explain_reason(const struct net_session *ns, struct err *err)
 
 void net_tls_explain(const struct net_session *ns, struct err *err)
 {
+	const char *who = net_who_speaks(ns->first, ns->n_first);
+
 	if (ns->unverified.code)
 		err_copy(err, &ns->unverified);
-	else if (!explain_no_tls(ns, err))
+	else if (is_tls(ns))
 		explain_reason(ns, err);
+	else
+		err_set(err, ERR_FORMAT, "%s", who ? who : "this port doesn't use TLS. Set security.protocol to PLAINTEXT or SASL_PLAINTEXT");
 }
 
 /* A reset overtakes the alert, when our first request was under way. */

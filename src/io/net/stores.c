@@ -79,27 +79,17 @@ void store_notes_move(struct store_notes *to, struct store_notes *from)
 	from->n = 0;
 }
 
-/* "CN=ca.example,O=Example"; in `out`, which is empty. */
-static const char *name_text(const X509_NAME *name, struct strbuf *out)
-{
-	net_tls_put_name(out, name, NAME_MAX_BYTES);
-	return out->s;
-}
-
 /* True when there was something to say. */
 static bool note_validity(struct store_notes *notes, const char *name, const X509 *x, wall_ms now)
 {
 	time_t at = (time_t)(now.ms / 1000);
 	bool is_over = X509_cmp_time(X509_get0_notAfter(x), &at) < 0;
 	bool is_early = X509_cmp_time(X509_get0_notBefore(x), &at) > 0;
-	SCOPED_STRBUF(who);
-	SCOPED_STRBUF(day);
 
 	if (now.ms == 0 || (!is_over && !is_early))
 		return false;
-	net_tls_put_day(&day, is_over ? X509_get0_notAfter(x) : X509_get0_notBefore(x));
-	note(notes, "%s: the certificate of %s %s %s", name, name_text(X509_get_subject_name(x), &who),
-	     is_over ? "expired on" : "isn't valid before", day.s);
+	note(notes, "%s: the certificate of %s %s %s", name, CERT_NAME(X509_get_subject_name(x), NAME_MAX_BYTES, ""),
+	     is_over ? "expired on" : "isn't valid before", CERT_DAY(is_over ? X509_get0_notAfter(x) : X509_get0_notBefore(x)));
 	return true;
 }
 
@@ -196,8 +186,7 @@ static bool refuse_jceks(const char *path, struct err *err)
 		put_conversion(&text, path, slash ? slash + 1 : path);
 	if (text.len >= ERR_TEXT_MAX / 2)
 		put_conversion(&text, "STORE", "STORE");
-	err_set(err, ERR_UNSUPPORTED, "%s", text.s);
-	return false;
+	return err_set(err, ERR_UNSUPPORTED, "%s", text.s);
 }
 
 static bool read_der(const struct secret *bytes, const struct store_how *how, struct store_items *it, struct err *err)
@@ -452,12 +441,9 @@ static unsigned rank_cert(const struct store_items *certs, size_t own, const str
 
 static void note_choice(struct store_notes *notes, const char *name, size_t n_keys, const X509 *x)
 {
-	SCOPED_STRBUF(subject);
-	SCOPED_STRBUF(issuer);
-
 	note(notes, "%s: the store has %zu private keys. kafops uses the key of %s, issued by %s. To use another key, put it into "
-	     "a store of its own", name, n_keys, name_text(X509_get_subject_name(x), &subject),
-	     name_text(X509_get_issuer_name(x), &issuer));
+	     "a store of its own", name, n_keys, CERT_NAME(X509_get_subject_name(x), NAME_MAX_BYTES, ""),
+	     CERT_NAME(X509_get_issuer_name(x), NAME_MAX_BYTES, ""));
 }
 
 /* `certs` and `keys` are the same where a store holds both. Of equal keys the first is chosen. */

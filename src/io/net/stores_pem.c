@@ -152,11 +152,10 @@ static EVP_PKEY *read_key_once(const struct secret *text, struct password_reques
 /* With every form of the password; then once more with the ciphers of old. */
 static EVP_PKEY *read_key(struct pem *pm, const struct secret *text, bool *was_asked)
 {
-	struct secret password;
+	struct secret password = { 0 };
 	struct password_request as = { &password, false };
 	EVP_PKEY *key = NULL;
 
-	secret_init(&password);
 	for (unsigned round = 0; round < 2 && !key; round++) {
 		if (round > 0 && (!as.was_asked || !store_legacy_load(&pm->it->legacy, pm->how, NULL)))
 			break;
