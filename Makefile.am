@@ -314,7 +314,7 @@ libview_a_SOURCES = \
 
 libio_a_SOURCES = \
 	include/io/net/resolve.h src/io/net/resolve.c \
-	src/io/files/trace_parts.h src/io/files/trace_words.h src/io/files/trace_brokers.c src/io/files/trace_write.c \
+	src/io/files/trace_parts.h src/io/files/trace_brokers.c src/io/files/trace_write.c \
 	src/io/files/wording.c src/io/files/wording.h \
 	src/io/zookeeper/zk_lists.c \
 	src/io/zookeeper/zk_parts.h src/io/zookeeper/zk_lanes.c src/io/zookeeper/zk_log.c src/io/zookeeper/zk_near.c src/io/zookeeper/zk_reads.c src/io/zookeeper/zk_rounds.c src/io/zookeeper/zk_session.c src/io/zookeeper/zk_tell.c \

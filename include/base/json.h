@@ -29,6 +29,8 @@ enum { JSON_INPUT_MAX_BYTES = 16 * 1024 * 1024, JSON_DEPTH_MAX = 64 };
  * JSON_DEPTH_MAX: ERR_LIMIT.
  * Caller owns the result (json_decref). */
 json_t *json_read(const char *data, size_t n, struct err *err) __attribute__((warn_unused_result));
+/* The length of the leading object or array, with the blanks before it. `n` if there is none, or it never closes. */
+size_t json_value_end(const char *data, size_t n);
 /* Removes from an error of json_read the bytes at which the parser stopped. Always returns false. */
 bool json_hide_quote(struct err *err);
 /* The same, and the top must be an object. */
@@ -41,6 +43,8 @@ const char *json_kind(const json_t *v);
 
 bool json_need_i64(const json_t *obj, const char *key, int64_t min, int64_t max, int64_t *out, struct err *err) __attribute__((warn_unused_result));
 bool json_opt_i64(const json_t *obj, const char *key, int64_t min, int64_t max, int64_t *out, struct err *err) __attribute__((warn_unused_result));
+/* From `min` to INT32_MAX. */
+bool json_opt_i32(const json_t *obj, const char *key, int32_t min, int32_t *out, struct err *err) __attribute__((warn_unused_result));
 /* Strings are borrowed from `obj`. One that holds a NUL (\u0000) is a format error. */
 bool json_need_str(const json_t *obj, const char *key, const char **out, struct err *err) __attribute__((warn_unused_result));
 bool json_opt_str(const json_t *obj, const char *key, const char **out, struct err *err) __attribute__((warn_unused_result));

@@ -30,14 +30,16 @@ char *base64_url(char *out, const void *bytes, size_t n)
 	return encode(out, url_digits, bytes, n);
 }
 
-void base64_write(struct strbuf *out, const void *bytes, size_t n)
+json_t *base64_json(const void *bytes, size_t n)
 {
-	static const char *const padding[] = { "", "==", "=" };
-	char *text = encode(mem_alloc(BASE64_SIZE(n)), digits_of, bytes, n);
+	size_t length = (n + 2) / 3 * 4, n_digits = BASE64_SIZE(n) - 1;
+	char *text = encode(mem_alloc(length + 1), digits_of, bytes, n);
+	json_t *v;
 
-	strbuf_put(out, text);
-	strbuf_put(out, padding[n % 3]);
+	memset(text + n_digits, '=', length - n_digits);
+	v = json_stringn(text, length);
 	mem_free(&text);
+	return v;
 }
 
 bool base64_read(struct strbuf *out, const char *s)
@@ -70,15 +72,11 @@ bool base64_read(struct strbuf *out, const char *s)
 void base64_put_field(json_t *obj, const char *key, const char *data, size_t len)
 {
 	char key64[32];
-	SCOPED_STRBUF(b64);
 
-	if (memchr(data, '\0', len) == NULL && utf8_is_valid(data, len)) {
+	if (memchr(data, '\0', len) == NULL && utf8_is_valid(data, len))
 		json_put(obj, key, json_text(data));
-		return;
-	}
-	base64_write(&b64, data, len);
-	if (str_printf(key64, sizeof(key64), "%s64", key))
-		json_put(obj, key64, json_text(b64.s));
+	else if (str_printf(key64, sizeof(key64), "%s64", key))
+		json_put(obj, key64, base64_json(data, len));
 }
 
 bool base64_get_field(

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -22,8 +23,9 @@ __attribute__((constructor)) static void json_use_our_memory(void)
 /* ---- reading ------------------------------------------------------------- */
 
 /* Deepest nesting of brackets outside strings. Counted before the parser runs,
- * because what it returns is freed by recursion as deep as the nesting. */
-static int json_depth(const char *data, size_t n)
+ * because what it returns is freed by recursion as deep as the nesting.
+ * With `end`, it stops after the bracket that closes the first one, and stores that offset. */
+static int json_depth(const char *data, size_t n, size_t *end)
 {
 	int depth = 0, deepest = 0;
 	bool in_string = false;
@@ -31,16 +33,29 @@ static int json_depth(const char *data, size_t n)
 	for (size_t i = 0; i < n; i++) {
 		char c = data[i];
 
-		if (c == '"')
+		if (c == '"') {
 			in_string = !in_string;
-		else if (in_string)
+		} else if (in_string) {
 			i += c == '\\';
-		else if (c == '{' || c == '[')
+		} else if (c == '{' || c == '[') {
 			deepest = ++depth > deepest ? depth : deepest;
-		else if (c == '}' || c == ']')
-			depth--;
+		} else if ((c == '}' || c == ']') && --depth == 0 && end) {
+			*end = i + 1;
+			break;
+		}
 	}
 	return deepest;
+}
+
+size_t json_value_end(const char *data, size_t n)
+{
+	size_t at = 0, end = n;
+
+	while (at < n && ascii_is_one_of(data[at], " \t\r\n"))
+		at++;
+	if (at < n && ascii_is_one_of(data[at], "{["))
+		json_depth(data, n, &end);
+	return end;
 }
 
 /* What jansson does not refuse by itself. */
@@ -57,7 +72,7 @@ static bool json_may_be_read(const char *data, size_t n, struct err *err)
 	nul = memchr(data, '\0', n);
 	if (nul)
 		return err_set(err, ERR_FORMAT, "bad JSON at byte %zu: a zero byte", (size_t)(nul - data));
-	if (json_depth(data, n) > JSON_DEPTH_MAX)
+	if (json_depth(data, n, NULL) > JSON_DEPTH_MAX)
 		return err_set(err, ERR_LIMIT, "the JSON is nested more than %d levels deep", JSON_DEPTH_MAX);
 	return true;
 }
@@ -185,6 +200,15 @@ bool json_need_i64(const json_t *obj, const char *key, int64_t min, int64_t max,
 bool json_opt_i64(const json_t *obj, const char *key, int64_t min, int64_t max, int64_t *out, struct err *err)
 {
 	return json_is_missing(obj, key) || json_need_i64(obj, key, min, max, out, err);
+}
+
+bool json_opt_i32(const json_t *obj, const char *key, int32_t min, int32_t *out, struct err *err)
+{
+	int64_t v = *out;
+	bool is_ok = json_opt_i64(obj, key, min, INT32_MAX, &v, err);
+
+	*out = (int32_t)v;
+	return is_ok;
 }
 
 /* The value of a field that must be there and have this type; NULL after an error. */

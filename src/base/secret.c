@@ -46,9 +46,8 @@ static void grow(struct secret *sc, size_t n)
 
 void secret_setn(struct secret *sc, const void *bytes, size_t n)
 {
-	struct secret fresh;
+	struct secret fresh = { 0 };
 
-	secret_init(&fresh);
 	secret_putn(&fresh, bytes, n);
 	secret_move(sc, &fresh);
 }

@@ -19,37 +19,6 @@
 
 /* ---- shared --------------------------------------------------------------- */
 
-static bool is_blank(char c)
-{
-	return c == ' ' || c == '\t' || c == '\r' || c == '\n';
-}
-
-/* Where the first value ends: after the bracket that closes it. `n` when no
- * bracket does, for the parser to complain. */
-static size_t value_end(const char *data, size_t n)
-{
-	size_t i = 0, depth = 0;
-	bool in_string = false;
-
-	while (i < n && is_blank(data[i]))
-		i++;
-	for (; i < n; i++) {
-		char c = data[i];
-
-		if (c == '"')
-			in_string = !in_string;
-		else if (in_string)
-			i += c == '\\';
-		else if (c == '{' || c == '[')
-			depth++;
-		else if ((c == '}' || c == ']') && depth > 0 && --depth == 0)
-			return i + 1;
-		if (depth == 0)
-			break;
-	}
-	return n;
-}
-
 /* Jackson's readTree and readValue, as Kafka configures them: the first value
  * counts, FAIL_ON_TRAILING_TOKENS is off. */
 json_t *zkread_value(const char *data, size_t n, struct err *err)
@@ -60,7 +29,7 @@ json_t *zkread_value(const char *data, size_t n, struct err *err)
 		data += sizeof(bom);
 		n -= sizeof(bom);
 	}
-	return json_read(data, value_end(data, n), err);
+	return json_read(data, json_value_end(data, n), err);
 }
 
 json_t *zkread_object(const char *data, size_t n, struct err *err)

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "io/files/config.h"
 
-#include <stdarg.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -64,19 +63,13 @@ static unsigned column_of(const struct config_reader *rd, size_t at)
 	return column;
 }
 
-/* Always false. */
-__attribute__((format(printf, 3, 4)))
-static bool refuse(struct config_reader *rd, size_t at, const char *fmt, ...)
+static bool name_place(const struct config_reader *rd, size_t at)
 {
-	SCOPED_STRBUF(text);
-	va_list ap;
-
-	va_start(ap, fmt);
-	strbuf_vprintf(&text, fmt, ap);
-	va_end(ap);
-	err_set(rd->err, ERR_FORMAT, "%s: line %u, column %u: %s", rd->cf->file, rd->number, column_of(rd, at), text.s);
-	return false;
+	return err_wrap(rd->err, "%s: line %u, column %u", rd->cf->file, rd->number, column_of(rd, at));
 }
+
+/* Always false. */
+#define refuse(rd, at, ...) (err_set((rd)->err, ERR_FORMAT, __VA_ARGS__), name_place(rd, at))
 
 static bool is_blank(char c)
 {
@@ -324,9 +317,8 @@ static bool check_bytes(struct config_reader *rd)
 
 static bool take_line(struct config_reader *rd)
 {
-	size_t at;
+	size_t at = past_blanks(rd, 0);
 
-	at = past_blanks(rd, 0);
 	if (at == rd->len || rd->line[at] == '#' || rd->line[at] == ';')
 		return true;
 	if (!check_bytes(rd))
@@ -340,8 +332,7 @@ static bool no_such_profile(const struct config *cf, const char *profile, struct
 
 	for (size_t i = 0; i < cf->n_names; i++)
 		strbuf_printf(&list, "%s%s", i == 0 ? ". It has " : i + 1 == cf->n_names ? " and " : ", ", cf->names[i]);
-	err_set(err, ERR_NOT_FOUND, "%s has no profile %s%s", cf->file, profile, list.s);
-	return false;
+	return err_set(err, ERR_NOT_FOUND, "%s has no profile %s%s", cf->file, profile, list.s);
 }
 
 static bool take_all(struct config_reader *rd, const char *data, size_t n)
@@ -362,12 +353,11 @@ static bool take_all(struct config_reader *rd, const char *data, size_t n)
 bool config_parse(const char *data, size_t n, const char *file, const char *profile, struct config *out, struct err *err)
 {
 	struct config_reader rd = { .cf = out, .wanted = profile, .err = err };
-	struct secret text;
+	struct secret text = { 0 };
 	bool is_ok;
 
 	*out = (struct config){ .file = mem_strdup(file) };
 	is_ok = n <= CONFIG_MAX_BYTES || err_set(err, ERR_LIMIT, "%s: more than %d bytes", file, CONFIG_MAX_BYTES);
-	secret_init(&text);
 	typed_text(data, is_ok ? n : 0, true, &text);
 	is_ok = is_ok && take_all(&rd, secret_reveal(&text), text.n);
 	secret_fini(&text);

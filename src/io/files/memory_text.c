@@ -170,7 +170,6 @@ static int version_of(const struct deletion_history *wi)
 void memory_text(struct strbuf *out, const char *cluster_id, const struct history_list *l, size_t max_bytes)
 {
 	const struct deletion_history **order = mem_array(l->n + 1, sizeof(*order));
-	json_t *id = json_text(cluster_id);
 	const char *before = "\n";
 	int version = 1;
 
@@ -178,10 +177,9 @@ void memory_text(struct strbuf *out, const char *cluster_id, const struct histor
 		order[i] = l->v[i];
 		version = version_of(l->v[i]) > version ? version_of(l->v[i]) : version;
 	}
-	if (l->n > 1)
-		qsort(order, l->n, sizeof(*order), newest_first);
+	qsort(order, l->n, sizeof(*order), newest_first);
 	strbuf_printf(out, "{\"kafops_memory\":%d,\"cluster\":", version);
-	json_write(out, id);
+	json_write_text(out, cluster_id);
 	strbuf_put(out, ",\"deletions\":[");
 	for (size_t i = 0; i < l->n; i++) {
 		json_t *obj = history_object(order[i]);
@@ -196,7 +194,6 @@ void memory_text(struct strbuf *out, const char *cluster_id, const struct histor
 		json_decref(obj);
 	}
 	strbuf_put(out, "\n]}\n");
-	json_decref(id);
 	mem_free(&order);
 }
 
@@ -220,16 +217,6 @@ static bool get_name(const json_t *obj, const char *key, size_t max, char **out,
 static bool get_time(const json_t *obj, const char *key, wall_ms *out, struct err *err)
 {
 	return json_opt_i64(obj, key, 0, INT64_MAX / 4, &out->ms, err);
-}
-
-static bool get_i32(const json_t *obj, const char *key, int32_t min, int32_t *out, struct err *err)
-{
-	int64_t v = *out;
-
-	if (!json_opt_i64(obj, key, min, INT32_MAX, &v, err))
-		return false;
-	*out = (int32_t)v;
-	return true;
 }
 
 static bool get_u32(const json_t *obj, const char *key, uint32_t *out, struct err *err)
@@ -256,8 +243,8 @@ static bool read_replica(const json_t *obj, struct history_replica *wr, struct e
 		return err_set(err, ERR_FORMAT, "expected an object, found %s", json_kind(obj));
 	if (!json_need_i64(obj, "partition", 0, INT32_MAX, &partition, err) || !json_need_i64(obj, "broker", 0, INT32_MAX, &broker, err) ||
 	    !json_opt_i64(obj, "size", 0, INT64_MAX, &wr->size_bytes, err) || !get_time(obj, "listed", &wr->listed, err) ||
-	    !get_time(obj, "gone", &wr->gone, err) || !get_i32(obj, "gone_epoch", 0, &wr->gone_epoch, err) ||
-	    !get_time(obj, "failed", &wr->dir_failed, err) || !get_i32(obj, "failed_epoch", 0, &wr->dir_failed_epoch, err) ||
+	    !get_time(obj, "gone", &wr->gone, err) || !json_opt_i32(obj, "gone_epoch", 0, &wr->gone_epoch, err) ||
+	    !get_time(obj, "failed", &wr->dir_failed, err) || !json_opt_i32(obj, "failed_epoch", 0, &wr->dir_failed_epoch, err) ||
 	    !json_opt_i64(obj, "registration", 0, INT64_MAX, &wr->broker_czxid, err))
 		return false;
 	wr->partition = (int32_t)partition;
@@ -297,7 +284,7 @@ static bool read_attempt(const json_t *obj, struct history_attempt *at, struct e
 	if (!json_is_object(obj))
 		return err_set(err, ERR_FORMAT, "expected an object, found %s", json_kind(obj));
 	if (!json_need_str(obj, "trigger", &trigger, err) || !json_need_i64(obj, "at", 0, INT64_MAX / 4, &when, err) ||
-	    !get_i32(obj, "broker", 0, &at->id, err) || !get_i32(obj, "epoch", 0, &at->epoch, err) ||
+	    !json_opt_i32(obj, "broker", 0, &at->id, err) || !json_opt_i32(obj, "epoch", 0, &at->epoch, err) ||
 	    !get_u32(obj, "done", &at->done, err) || !get_u32(obj, "left", &at->left, err) || !get_time(obj, "rested", &at->rested, err))
 		return false;
 	if (!get_name(obj, "why", HISTORY_WHY_MAX - 1, &why, err))
@@ -339,7 +326,7 @@ static bool read_controller(const json_t *obj, struct deletion_history *wi, stru
 		return true;
 	wi->ctrl_lists = is_true(word, "lists") ? KNOW_PRESENT : KNOW_ABSENT;
 	if (!get_time(word, "since", &wi->ctrl_since, err) || !json_opt_i64(word, "polls", 0, UINT16_MAX, &polls, err) ||
-	    !get_i32(word, "epoch", 0, &wi->ctrl_epoch, err))
+	    !json_opt_i32(word, "epoch", 0, &wi->ctrl_epoch, err))
 		return err_wrap(err, "controller");
 	wi->ctrl_polls = (uint16_t)polls;
 	return true;
@@ -375,12 +362,12 @@ static bool read_fields(const json_t *obj, struct deletion_history *wi, struct e
 
 	if (!json_opt_i64(obj, "czxid", 0, INT64_MAX, &wi->czxid, err) || !json_opt_i64(obj, "marker_czxid", 0, INT64_MAX, &wi->marker_czxid, err) ||
 	    !get_time(obj, "marked", &wi->marked, err) || !get_time(obj, "first_seen", &wi->first_seen, err) ||
-	    !get_i32(obj, "children", 0, &wi->n_children, err) || !get_i32(obj, "epoch_first", 0, &wi->epoch_first, err) ||
+	    !json_opt_i32(obj, "children", 0, &wi->n_children, err) || !json_opt_i32(obj, "epoch_first", 0, &wi->epoch_first, err) ||
 	    !read_controller(obj, wi, err) || !get_time(obj, "pass_seen", &wi->pass_seen, err) || !get_time(obj, "ended", &wi->ended, err) ||
 	    !get_time(obj, "changed", &wi->changed, err) || !get_u32(obj, "dropped", &wi->n_dropped, err) ||
 	    !json_opt_arr(obj, "replicas", &replicas, err) || !json_opt_arr(obj, "attempts", &attempts, err))
 		return false;
-	if (!get_i32(obj, "end_controller", 0, &wi->end_controller, err) || !json_opt_i64(obj, "end_enabled", 0, 1, &enabled, err))
+	if (!json_opt_i32(obj, "end_controller", 0, &wi->end_controller, err) || !json_opt_i64(obj, "end_enabled", 0, 1, &enabled, err))
 		return false;
 	wi->end_enabled = (int8_t)enabled;
 	wi->end_is_open = is_true(obj, "end_is_open");
@@ -393,7 +380,7 @@ static bool read_fields(const json_t *obj, struct deletion_history *wi, struct e
 		wi->end = HISTORY_REASSIGNED_AWAY;
 	if ((wi->end == HISTORY_OPEN) != (wi->ended.ms == 0))
 		return err_set(err, ERR_FORMAT, "ended: does not go with marker_gone");
-	return read_request(obj, wi, err) && (replicas == NULL || read_replicas(replicas, wi, err)) && (attempts == NULL || read_attempts(attempts, wi, err));
+	return read_request(obj, wi, err) && read_replicas(replicas, wi, err) && read_attempts(attempts, wi, err);
 }
 
 static struct deletion_history *read_history(const json_t *obj, struct err *err)
@@ -405,9 +392,7 @@ static struct deletion_history *read_history(const json_t *obj, struct err *err)
 		err_set(err, ERR_FORMAT, "expected an object, found %s", json_kind(obj));
 		return NULL;
 	}
-	if (!get_name(obj, "topic", ZNODE_NAME_MAX, &topic, err))
-		return NULL;
-	if (topic == NULL) {
+	if (!get_name(obj, "topic", ZNODE_NAME_MAX, &topic, err) || topic == NULL) {
 		err_set(err, ERR_FORMAT, "topic: missing");
 		return NULL;
 	}

@@ -178,8 +178,7 @@ void statefile_task_wait(struct statefile_task *task)
 bool statefile_task_finish(struct statefile_task *task, struct err *err)
 {
 	statefile_task_wait(task);
-	bool is_ok =
-		task->err.code == ERR_NONE || err_set(err, task->err.code, "%s", task->err.text);
+	bool is_ok = task->err.code == ERR_NONE || err_copy(err, &task->err);
 
 	err_init(&task->err);
 	return is_ok;

@@ -17,12 +17,12 @@
 #include "base/array.h"
 #include "base/base64.h"
 #include "base/err.h"
+#include "base/fd.h"
 #include "base/json.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/zookeeper/zkpath.h"
 #include "trace_parts.h"
-#include "trace_words.h"
 #include "wording.h"
 
 enum { CHUNK_BYTES = 64 * 1024 };
@@ -43,25 +43,20 @@ struct trace {
 	size_t n, cap;
 };
 
-/* The index of `s` among `words`. */
-static bool word_index(const char *s, const char *const *words, size_t n, const char *what, size_t *out, struct err *err)
-{
-	for (*out = 0; *out < n; ++*out)
-		if (strcmp(words[*out], s) == 0)
-			return true;
-	return err_set(err, ERR_FORMAT, "%s: unknown value \"%s\"", what, STR_QUOTE(s, 40));
-}
-
 bool trace_need_word(const json_t *obj, const char *key, const char *const *words, size_t n, size_t *out, struct err *err)
 {
 	const char *s;
 
-	return json_need_str(obj, key, &s, err) && word_index(s, words, n, key, out, err);
+	if (!json_need_str(obj, key, &s, err))
+		return false;
+	for (*out = 0; *out < n; ++*out)
+		if (strcmp(words[*out], s) == 0)
+			return true;
+	return err_set(err, ERR_FORMAT, "%s: unknown value \"%s\"", key, STR_QUOTE(s, 40));
 }
 
 static bool get_stat(const json_t *obj, struct znode_stat *st, struct err *err)
 {
-	int64_t version = 0, cversion = 0, n_children = -1;
 	json_t *v = NULL;
 
 	memset(st, 0, sizeof(*st));
@@ -69,18 +64,16 @@ static bool get_stat(const json_t *obj, struct znode_stat *st, struct err *err)
 		return false;
 	if (v == NULL)
 		return true;
+	st->n_children = -1;
 	if (!json_opt_i64(v, "czxid", INT64_MIN, INT64_MAX, &st->czxid, err) ||
 	    !json_opt_i64(v, "mzxid", INT64_MIN, INT64_MAX, &st->mzxid, err) ||
 	    !json_opt_i64(v, "ctime", INT64_MIN, INT64_MAX, &st->ctime.ms, err) ||
 	    !json_opt_i64(v, "mtime", INT64_MIN, INT64_MAX, &st->mtime.ms, err) ||
-	    !json_opt_i64(v, "version", INT32_MIN, INT32_MAX, &version, err) ||
-	    !json_opt_i64(v, "cversion", INT32_MIN, INT32_MAX, &cversion, err) ||
-	    !json_opt_i64(v, "n_children", 0, INT32_MAX, &n_children, err) ||
+	    !json_opt_i32(v, "version", INT32_MIN, &st->version, err) ||
+	    !json_opt_i32(v, "cversion", INT32_MIN, &st->cversion, err) ||
+	    !json_opt_i32(v, "n_children", 0, &st->n_children, err) ||
 	    !json_opt_i64(v, "ephemeral_owner", INT64_MIN, INT64_MAX, &st->ephemeral_owner, err))
 		return err_wrap(err, "stat");
-	st->version = (int32_t)version;
-	st->cversion = (int32_t)cversion;
-	st->n_children = (int32_t)n_children;
 	return true;
 }
 
@@ -112,9 +105,8 @@ static bool get_children(const json_t *obj, struct strset *names, struct err *er
 	return true;
 }
 
-/* When and in which epoch, and the times on the trace's clock. */
+/* The epoch of an event, and its times on the trace's clock. */
 struct when {
-	dur_ms t;
 	uint32_t epoch;
 	mono_ms seen;
 	wall_ms wall;
@@ -128,14 +120,10 @@ static struct event *read_children(const json_t *obj, const char *path, enum zno
 
 	if (rc != ZNODE_OK || get_children(obj, &names, err)) {
 		ev = event_from_children(path, rc, why, (const char *const *)names.v, names.n, st, w->epoch, w->seen, w->wall);
-		if (ev == NULL)
-			err_set(err, ERR_FORMAT, "path: \"%s\" is not a path that kafops reads", STR_QUOTE(path, 80));
-		else
+		if (ev != NULL)
 			event_keep_raw(ev, path, rc, NULL, 0, (const char *const *)names.v, names.n);
 	}
-	for (size_t i = 0; i < names.n; i++)
-		mem_free(&names.v[i]);
-	mem_free(&names.v);
+	strset_fini(&names);
 	return ev;
 }
 
@@ -149,9 +137,7 @@ static struct event *read_data(const json_t *obj, const char *path, enum znode_r
 	if (base64_get_field(obj, "data", &data, &found, err)) {
 		const char *bytes = found ? data.s : NULL;
 		ev = event_from_znode(path, rc, why, bytes, data.len, st, w->epoch, w->seen, w->wall);
-		if (ev == NULL)
-			err_set(err, ERR_FORMAT, "path: \"%s\" is not a path that kafops reads", STR_QUOTE(path, 80));
-		else
+		if (ev != NULL)
 			event_keep_raw(ev, path, rc, bytes, data.len, NULL, 0);
 	}
 	return ev;
@@ -174,6 +160,8 @@ static struct event *read_znode(const json_t *obj, bool is_list, const struct wh
 			ev = read_children(obj, path.s, (enum znode_rc)rc, why, &st, w, err);
 		else
 			ev = read_data(obj, path.s, (enum znode_rc)rc, why, &st, w, err);
+		if (ev == NULL) /* unless there is an earlier error */
+			err_set(err, ERR_FORMAT, "path: \"%s\" is not a path that kafops reads", STR_QUOTE(path.s, 80));
 	}
 	return ev;
 }
@@ -208,12 +196,12 @@ static bool get_session_id(const json_t *obj, int64_t *out, struct err *err)
 static struct event *read_conn(const json_t *obj, const struct when *w, struct err *err)
 {
 	struct conn_info ci = { .latency = -1 };
-	int64_t tries = 0, age = -1;
+	int64_t age = -1;
 	size_t state, loss;
 
 	if (!trace_need_word(obj, "state", trace_state_words, TRACE_N_WORDS(trace_state_words), &state, err) ||
 	    !trace_need_word(obj, "loss", trace_loss_words, TRACE_N_WORDS(trace_loss_words), &loss, err) ||
-	    !json_opt_i64(obj, "tries", 0, INT32_MAX, &tries, err) ||
+	    !json_opt_i32(obj, "tries", 0, &ci.tries, err) ||
 	    !json_opt_i64(obj, "last_answer_age", 0, INT64_MAX / 2, &age, err) ||
 	    !json_opt_i64(obj, "latency", -1, INT32_MAX, &ci.latency, err) ||
 	    !json_opt_i64(obj, "session_timeout", 0, INT32_MAX, &ci.session_timeout, err) ||
@@ -224,7 +212,6 @@ static struct event *read_conn(const json_t *obj, const struct when *w, struct e
 		return NULL;
 	ci.state = (uint8_t)state;
 	ci.loss = (uint8_t)loss;
-	ci.tries = (int32_t)tries;
 	ci.readonly_server = json_is_true(json_object_get(obj, "readonly_server"));
 	if (age >= 0)
 		ci.last_answer.ms = age < w->seen.ms ? w->seen.ms - age : 1;
@@ -260,8 +247,7 @@ static struct event *read_root(const json_t *obj, const struct when *w, struct e
 	}
 	ev = event_new(EV_ROOT, w->epoch, w->seen, w->wall);
 	ev->know = rc == ZNODE_ABSENT ? KNOW_ABSENT : rc == ZNODE_OK ? KNOW_PRESENT : KNOW_UNREADABLE;
-	if (why != NULL)
-		ev->why = mem_strdup(why);
+	ev->why = mem_strdup_or_null(why);
 	if (found)
 		ev->name = strbuf_take(&missing);
 	return ev;
@@ -271,7 +257,7 @@ static struct event *read_root(const json_t *obj, const struct when *w, struct e
  * when its kind is not known. */
 static struct event *read_event(const struct trace *tr, const json_t *obj, dur_ms t, struct err *err)
 {
-	struct when w = { .t = t, .seen = { 1 + t }, .wall = { tr->started_at.ms + t } };
+	struct when w = { .seen = { 1 + t }, .wall = { tr->started_at.ms + t } };
 	const char *kind;
 	int64_t epoch = 0;
 
@@ -296,23 +282,10 @@ static struct event *read_event(const struct trace *tr, const json_t *obj, dur_m
 /* "2026-01-02T03:04:05.678Z", the milliseconds may be missing. */
 static bool read_rfc3339(const char *s, wall_ms *out)
 {
-	struct tm tm = { .tm_isdst = 0 };
-	int n = -1, ms = 0;
+	size_t n = strlen(s);
 
-	if (sscanf(s, "%4d-%2d-%2dT%2d:%2d:%2d%n", &tm.tm_year, &tm.tm_mon, &tm.tm_mday,
-		   &tm.tm_hour, &tm.tm_min, &tm.tm_sec, &n) != 6 || n < 0)
-		return false;
-	s += n;
-	if (*s == '.') {
-		n = -1;
-		if (sscanf(s, ".%3d%n", &ms, &n) != 1 || n != 4 || ms < 0)
-			return false;
-		s += n;
-	}
-	tm.tm_year -= 1900;
-	tm.tm_mon -= 1;
-	out->ms = (int64_t)timegm(&tm) * 1000 + ms;
-	return strcmp(s, "Z") == 0 && out->ms >= 0;
+	return (n == sizeof("2026-01-02T03:04:05Z") - 1 || n == sizeof("2026-01-02T03:04:05.678Z") - 1) && s[10] == 'T' && s[n - 1] == 'Z' &&
+	       units_parse_moment(s, (wall_ms){ 0 }, out) && out->ms >= 0;
 }
 
 static bool read_header(struct trace *tr, const json_t *obj, struct err *err)
@@ -335,31 +308,30 @@ static bool read_header(struct trace *tr, const json_t *obj, struct err *err)
 	return true;
 }
 
+/* Checks the line of an event, and adds it to the index unless its kind is unknown. */
+static bool index_line(struct trace *tr, const json_t *obj, struct trace_line line, struct err *err)
+{
+	struct err bad = { 0 };
+	struct event *ev;
+
+	if (!json_need_i64(obj, "t", 0, INT64_MAX / 4, &line.t, err))
+		return false;
+	line.t = dur_longer(line.t, trace_length(tr));
+	ev = read_event(tr, obj, line.t, &bad);
+	if (ev != NULL)
+		*array_push(tr->lines, tr->n, tr->cap) = line;
+	event_free(&ev);
+	return bad.code == ERR_NONE || err_copy(err, &bad);
+}
+
 static bool read_line(struct trace *tr, off_t at, const struct strbuf *line, struct err *err)
 {
 	json_t *obj = json_read_object(line->s, line->len, err);
-	dur_ms last = tr->n > 0 ? tr->lines[tr->n - 1].t : 0;
-	struct event *ev;
-	struct err bad = { 0 };
-	int64_t t = 0;
 	bool ok;
 
 	if (obj == NULL)
 		return tr->zookeeper == NULL ? err_wrap(err, "this is not a kafops trace") : false;
-	if (tr->zookeeper == NULL) {
-		ok = read_header(tr, obj, err);
-	} else {
-		ok = json_need_i64(obj, "t", 0, INT64_MAX / 4, &t, &bad);
-		if (t < last)
-			t = last;
-		ev = ok ? read_event(tr, obj, t, &bad) : NULL;
-		ok = bad.code == ERR_NONE;
-		if (!ok)
-			err_set(err, bad.code, "%s", bad.text);
-		if (ev != NULL)
-			*array_push(tr->lines, tr->n, tr->cap) = (struct trace_line){ at, line->len, t };
-		event_free(&ev);
-	}
+	ok = tr->zookeeper == NULL ? read_header(tr, obj, err) : index_line(tr, obj, (struct trace_line){ at, line->len, 0 }, err);
 	json_decref(obj);
 	return ok;
 }
@@ -455,8 +427,7 @@ void trace_free(struct trace **pp)
 	if (tr == NULL)
 		return;
 	assert(tr->magic == TRACE_MAGIC);
-	if (tr->fd >= 0)
-		close(tr->fd);
+	fd_close(tr->fd);
 	mem_free(&tr->lines);
 	mem_free(&tr->zookeeper);
 	tr->magic = 0;
@@ -503,16 +474,15 @@ struct event *trace_event(const struct trace *tr, size_t i)
 {
 	const struct trace_line *ln;
 	struct event *ev;
-	struct err err = { 0 };
 	json_t *obj;
 	char *text;
 
 	assert(i < tr->n);
 	ln = &tr->lines[i];
 	text = mem_alloc(ln->len);
-	obj = pread(tr->fd, text, ln->len, ln->at) == (ssize_t)ln->len ? json_read_object(text, ln->len, &err) : NULL;
+	obj = pread(tr->fd, text, ln->len, ln->at) == (ssize_t)ln->len ? json_read_object(text, ln->len, NULL) : NULL;
 	mem_free(&text);
-	ev = obj != NULL ? read_event(tr, obj, ln->t, &err) : NULL;
+	ev = obj != NULL ? read_event(tr, obj, ln->t, NULL) : NULL;
 	json_decref(obj);
 	return ev;
 }

@@ -12,7 +12,6 @@
 #include "io/polls/poll.h"
 #include "io/files/trace.h"
 #include "trace_parts.h"
-#include "trace_words.h"
 #include "wire/buf.h"
 #include "wording.h"
 
@@ -42,17 +41,6 @@ static bool has_body(const struct event *ev)
 
 /* ---- writing ------------------------------------------------------------------------- */
 
-const char *trace_brokers_kind(const struct event *ev)
-{
-	if (ev->kind == EV_LINK)
-		return "link";
-	if (ev->kind == EV_BROKERS_ASKED)
-		return "asked";
-	if (poll_of(ev) == POLL_KINDS)
-		return NULL;
-	return has_body(ev) ? "answer" : "unanswered";
-}
-
 static void put_link(json_t *obj, const struct event *ev)
 {
 	const struct link_info *li = ev->u.link;
@@ -76,16 +64,13 @@ static void put_link(json_t *obj, const struct event *ev)
 
 static void put_answer(json_t *obj, const struct event_raw *raw)
 {
-	SCOPED_STRBUF(b64);
-
 	json_put(obj, "api", json_integer(raw->api));
 	json_put(obj, "version", json_integer(raw->version));
 	if (raw->is_all)
 		json_put(obj, "all", json_true());
 	if (raw->is_alone)
 		json_put(obj, "alone", json_true());
-	base64_write(&b64, raw->data, raw->len);
-	json_put(obj, "body64", json_text(b64.s));
+	json_put(obj, "body64", base64_json(raw->data, raw->len));
 }
 
 static void put_rc(json_t *obj, const struct event *ev)
@@ -103,6 +88,10 @@ static void put_rc(json_t *obj, const struct event *ev)
 
 void trace_brokers_put(json_t *obj, const struct event *ev)
 {
+	const char *of_poll = has_body(ev) ? "answer" : "unanswered";
+
+	assert(ev->kind == EV_LINK || ev->kind == EV_BROKERS_ASKED || poll_of(ev) != POLL_KINDS);
+	json_put(obj, "ev", json_text(ev->kind == EV_LINK ? "link" : ev->kind == EV_BROKERS_ASKED ? "asked" : of_poll));
 	if (ev->id != BROKER_NONE)
 		json_put(obj, "broker", json_integer(ev->id));
 	if (ev->kind == EV_LINK) {
@@ -136,22 +125,20 @@ static bool get_cut(const json_t *obj, const char *key, char *out, size_t size, 
 static struct event *read_link(const json_t *obj, int32_t broker, mono_ms seen, wall_ms wall, struct err *err)
 {
 	struct link_info li = { .latency = -1 };
-	int64_t tries = 0, age = -1, least_version = 0;
+	int64_t age = -1;
 	size_t state, map = LINK_UNMAPPED;
 
 	if (!trace_need_word(obj, "state", trace_link_words, TRACE_N_WORDS(trace_link_words), &state, err) ||
 	    (json_object_get(obj, "map") && !trace_need_word(obj, "map", map_words, TRACE_N_WORDS(map_words), &map, err)) ||
-	    !json_opt_i64(obj, "tries", 0, INT32_MAX, &tries, err) ||
+	    !json_opt_i32(obj, "tries", 0, &li.tries, err) ||
 	    !json_opt_i64(obj, "last_answer_age", 0, INT64_MAX / 2, &age, err) ||
 	    !json_opt_i64(obj, "latency", -1, INT32_MAX, &li.latency, err) ||
-	    !json_opt_i64(obj, "least_version", 0, INT32_MAX, &least_version, err) ||
+	    !json_opt_i32(obj, "least_version", 0, &li.least_version, err) ||
 	    !get_cut(obj, "address", li.address, sizeof(li.address), err) ||
 	    !get_cut(obj, "error", li.error, sizeof(li.error), err))
 		return NULL;
 	li.state = (uint8_t)state;
 	li.map = (uint8_t)map;
-	li.tries = (int32_t)tries;
-	li.least_version = (int32_t)least_version;
 	li.is_kraft = json_is_true(json_object_get(obj, "kraft"));
 	for (enum link_step step = 0; step < LINK_STEPS; step++)
 		if (str_same(json_string_value(json_object_get(obj, "step")), link_step_word(step)))
@@ -237,17 +224,17 @@ static struct event *read_unanswered(const json_t *obj, int32_t broker, mono_ms 
 
 struct event *trace_brokers_read(const char *kind, const json_t *obj, mono_ms seen, wall_ms wall, struct err *err)
 {
-	int64_t broker = BROKER_NONE;
+	int32_t broker = BROKER_NONE;
 
-	if (!json_opt_i64(obj, "broker", 0, INT32_MAX, &broker, err))
+	if (!json_opt_i32(obj, "broker", 0, &broker, err))
 		return NULL;
 	if (strcmp(kind, "answer") == 0)
-		return read_answer(obj, (int32_t)broker, seen, wall, err);
+		return read_answer(obj, broker, seen, wall, err);
 	if (strcmp(kind, "link") == 0)
-		return read_link(obj, (int32_t)broker, seen, wall, err);
+		return read_link(obj, broker, seen, wall, err);
 	if (strcmp(kind, "unanswered") == 0)
-		return read_unanswered(obj, (int32_t)broker, seen, wall, err);
+		return read_unanswered(obj, broker, seen, wall, err);
 	if (strcmp(kind, "asked") == 0)
-		return read_rc(obj, EV_BROKERS_ASKED, (int32_t)broker, seen, wall, err);
+		return read_rc(obj, EV_BROKERS_ASKED, broker, seen, wall, err);
 	return NULL;
 }

@@ -8,9 +8,27 @@
 
 #include "base/json.h"
 #include "base/units.h"
+#include "core/cluster/event.h"
 
-struct err;
-struct event;
+enum { TRACE_MAGIC = 0x74726331, TRACE_VERSION = 1 };
+
+/* A day of a busy cluster has a tenth of this. */
+#define TRACE_FILE_MAX_BYTES ((int64_t)4 * 1024 * 1024 * 1024)
+
+static const char *const trace_rc_words[] = {
+	[ZNODE_OK] = "ok", [ZNODE_ABSENT] = "absent", [ZNODE_NO_PERMISSION] = "no permission", [ZNODE_FAILED] = "failed"
+};
+static const char *const trace_state_words[] = {
+	[CONN_STARTING] = "starting", [CONN_CONNECTING] = "connecting", [CONN_UP] = "up", [CONN_CLOSED] = "closed"
+};
+static const char *const trace_loss_words[] = {
+	[CONN_LOSS_NONE] = "none", [CONN_LOSS_DROPPED] = "dropped", [CONN_LOSS_EXPIRED] = "expired", [CONN_LOSS_AUTH] = "auth"
+};
+static const char *const trace_link_words[] = {
+	[LINK_NONE] = "none", [LINK_CONNECTING] = "connecting", [LINK_UP] = "up", [LINK_FAILED] = "failed"
+};
+
+#define TRACE_N_WORDS(words) (sizeof(words) / sizeof((words)[0]))
 
 /* ---- trace ---- */
 /* The index of the word under `key` among `words`. */
@@ -18,9 +36,7 @@ bool trace_need_word(const json_t *obj, const char *key, const char *const *word
 	__attribute__((warn_unused_result));
 
 /* ---- trace_brokers ---- */
-/* The word under "ev" for an event of the brokers; NULL for another one. */
-const char *trace_brokers_kind(const struct event *ev);
-/* Puts all but "t" and "ev". */
+/* Puts all but "t". */
 void trace_brokers_put(json_t *obj, const struct event *ev);
 /* NULL with `err` for a bad line, NULL without for a kind (or an API) that is not known. */
 struct event *trace_brokers_read(const char *kind, const json_t *obj, mono_ms seen, wall_ms wall, struct err *err);

@@ -20,7 +20,6 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "trace_parts.h"
-#include "trace_words.h"
 
 struct trace_writer {
 	uint32_t magic;
@@ -55,14 +54,8 @@ static void put_children(json_t *obj, const struct event_raw *raw)
 		is_text = is_text && utf8_is_valid(raw->children[i], strlen(raw->children[i]));
 	for (size_t i = 0; i < raw->n_children; i++) {
 		const char *name = raw->children[i];
-		SCOPED_STRBUF(b64);
 
-		if (is_text) {
-			json_push(arr, json_text(name));
-			continue;
-		}
-		base64_write(&b64, name, strlen(name));
-		json_push(arr, json_text(b64.s));
+		json_push(arr, is_text ? json_text(name) : base64_json(name, strlen(name)));
 	}
 	json_put(obj, is_text ? "children" : "children64", arr);
 }
@@ -164,27 +157,6 @@ struct trace_writer *trace_create(const char *path, const char *zookeeper, wall_
 	return tw;
 }
 
-/* The word under "ev"; NULL for an event that came without its bytes. */
-static const char *line_kind(const struct event *ev)
-{
-	if (ev->source == SOURCE_BROKERS)
-		return trace_brokers_kind(ev);
-	if (ev->raw != NULL)
-		return ev->raw->kind == RAW_CHILDREN ? "children" : "znode";
-	switch ((enum event_kind)ev->kind) {
-	case EV_CONN:
-		return "conn";
-	case EV_PROGRESS:
-		return "progress";
-	case EV_LOADED:
-		return "loaded";
-	case EV_ROOT:
-		return "root";
-	default:
-		return NULL;
-	}
-}
-
 static void put_root(json_t *obj, const struct event *ev)
 {
 	enum znode_rc rc = ev->know == KNOW_ABSENT ? ZNODE_ABSENT : ev->know == KNOW_UNREADABLE ? ZNODE_FAILED : ZNODE_OK;
@@ -196,32 +168,39 @@ static void put_root(json_t *obj, const struct event *ev)
 		base64_put_field(obj, "missing", ev->name, strlen(ev->name));
 }
 
+static void put_kind(json_t *obj, const char *kind, const struct event *ev)
+{
+	json_put(obj, "ev", json_text(kind));
+	json_put(obj, "epoch", json_integer(ev->epoch));
+}
+
 bool trace_write(struct trace_writer *tw, const struct event *ev, struct err *err)
 {
-	const char *kind = line_kind(ev);
 	json_t *obj;
 
 	assert(tw->magic == TRACE_MAGIC);
 	if (ev->kind == EV_OUTCOME || ev->kind == EV_APPRAISAL)
 		return true; /* a trace holds facts of the cluster; what was asked for stands in the journal */
-	assert(kind != NULL);
 	obj = json_object();
 	json_put(obj, "t", json_integer(time_of(tw, ev)));
-	json_put(obj, "ev", json_text(kind));
 	if (ev->source == SOURCE_BROKERS) {
 		trace_brokers_put(obj, ev);
-		return write_line(tw, obj, err);
-	}
-	json_put(obj, "epoch", json_integer(ev->epoch));
-	if (ev->raw != NULL) {
+	} else if (ev->raw != NULL) {
+		put_kind(obj, ev->raw->kind == RAW_CHILDREN ? "children" : "znode", ev);
 		put_znode(obj, ev);
 	} else if (ev->kind == EV_CONN) {
+		put_kind(obj, "conn", ev);
 		put_conn(obj, ev);
 	} else if (ev->kind == EV_PROGRESS) {
+		put_kind(obj, "progress", ev);
 		json_put(obj, "done", json_integer(ev->u.progress.done));
 		json_put(obj, "total", json_integer(ev->u.progress.total));
 	} else if (ev->kind == EV_ROOT) {
+		put_kind(obj, "root", ev);
 		put_root(obj, ev);
+	} else {
+		assert(ev->kind == EV_LOADED); /* every other event comes with its bytes */
+		put_kind(obj, "loaded", ev);
 	}
 	return write_line(tw, obj, err);
 }

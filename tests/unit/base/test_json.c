@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "base/base64.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -326,6 +327,43 @@ static void what_is_written_reads_back(void **state)
 	json_decref(v);
 }
 
+static void a_value_ends_with_its_closing_bracket(void **state)
+{
+	static const struct {
+		const char *text;
+		size_t end;
+	} cases[] = { { " {\"a\":[\"}\\\"\"]} {}", 14 }, { "[]]", 2 }, { "[[] x", 5 }, { "3 [] x", 6 }, { "", 0 } };
+
+	for (size_t i = 0; i < COUNT(cases); i++)
+		assert_int_equal(json_value_end(cases[i].text, strlen(cases[i].text)), cases[i].end);
+}
+
+static void a_32_bit_field_changes_only_by_a_number_that_fits(void **state)
+{
+	json_t *obj = must_read("{\"fits\":2147483647,\"large\":2147483648}");
+	int32_t n = -1;
+
+	assert_true(json_opt_i32(obj, "missing", 0, &n, NULL));
+	assert_false(json_opt_i32(obj, "large", 0, &n, NULL));
+	assert_int_equal(n, -1);
+	assert_true(json_opt_i32(obj, "fits", 0, &n, NULL));
+	assert_int_equal(n, INT32_MAX);
+	json_decref(obj);
+}
+
+/* RFC 4648, section 10. */
+static void bytes_become_padded_base64(void **state)
+{
+	static const char *const texts[] = { "", "Zg==", "Zm8=", "Zm9v", "Zm9vYg==" };
+
+	for (size_t n = 0; n < COUNT(texts); n++) {
+		json_t *v = base64_json("foob", n);
+
+		assert_string_equal(json_string_value(v), texts[n]);
+		json_decref(v);
+	}
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -346,6 +384,9 @@ UNIT_MAIN()
 		cmocka_unit_test(text_that_is_not_utf8_becomes_printable),
 		cmocka_unit_test(written_json_is_safe_on_a_terminal),
 		cmocka_unit_test(what_is_written_reads_back),
+		cmocka_unit_test(a_value_ends_with_its_closing_bracket),
+		cmocka_unit_test(a_32_bit_field_changes_only_by_a_number_that_fits),
+		cmocka_unit_test(bytes_become_padded_base64),
 	};
 
 	return cmocka_run_group_tests_name("json", tests, NULL, NULL);
