@@ -61,9 +61,8 @@ static bool no_common(const struct wire_api_row *row, const struct wire_range *o
 	SCOPED_STRBUF(ours);
 
 	put_versions(&ours, row->versions);
-	err_set(err, ERR_UNSUPPORTED, "%s: the broker supports versions %d to %d, kafops supports %s", row->name,
+	return err_set(err, ERR_UNSUPPORTED, "%s: the broker supports versions %d to %d, kafops supports %s", row->name,
 		offer->min, offer->max, ours.s);
-	return false;
 }
 
 bool wire_api_choose(enum wire_api api, const struct wire_range *offered, size_t n, int16_t *version, struct err *err)

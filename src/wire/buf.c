@@ -48,9 +48,7 @@ bool wire_reader_end(struct wire_reader *rd, struct err *err)
 {
 	if (wire_reader_ok(rd) && wire_reader_left(rd) > 0)
 		wire_reader_fail(rd, ERR_FORMAT, "the end", rd->at, "%zu bytes are left over", wire_reader_left(rd));
-	if (wire_reader_ok(rd))
-		return true;
-	return err_set(err, rd->err.code, "%s", rd->err.text);
+	return wire_reader_ok(rd) || err_copy(err, &rd->err);
 }
 
 /* The next n bytes, NULL when there aren't so many. */
@@ -296,7 +294,6 @@ void wire_writer_init(struct wire_writer *wr, size_t max_bytes)
 {
 	memset(wr, 0, sizeof(*wr));
 	wr->max = max_bytes;
-	err_init(&wr->err);
 }
 
 void wire_writer_fini(struct wire_writer *wr)
@@ -317,7 +314,7 @@ void wire_writer_clear(struct wire_writer *wr)
 
 bool wire_writer_end(struct wire_writer *wr, struct err *err)
 {
-	return wr->err.code == ERR_NONE || err_set(err, wr->err.code, "%s", wr->err.text);
+	return wr->err.code == ERR_NONE || err_copy(err, &wr->err);
 }
 
 /* Not realloc: what was written may be a password, and is wiped where it was. */

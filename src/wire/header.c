@@ -29,11 +29,8 @@ bool wire_request_end(struct wire_writer *wr, struct err *err)
 
 bool wire_frame_size(const uint8_t prefix[WIRE_PREFIX_BYTES], size_t *n, struct err *err)
 {
-	struct wire_reader rd;
-	int32_t size;
+	int32_t size = (int32_t)wire_be32(prefix);
 
-	wire_reader_init(&rd, prefix, WIRE_PREFIX_BYTES, false);
-	size = wire_get_i32(&rd, "size");
 	if (size < CORRELATION_BYTES)
 		return err_set(err, ERR_FORMAT, "a frame of %d bytes: this is not the Kafka protocol", (int)size);
 	if (size > WIRE_FRAME_MAX_BYTES)
@@ -58,6 +55,6 @@ bool wire_response_begin(struct wire_reader *rd, const void *frame, size_t n, en
 		wire_skip_tags(rd);
 	if (wire_reader_ok(rd))
 		return true;
-	err_set(err, rd->err.code, "%s", rd->err.text);
+	err_copy(err, &rd->err);
 	return err_wrap(err, "%s v%d answer", name, version);
 }

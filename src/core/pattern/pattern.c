@@ -122,7 +122,6 @@ struct pattern *pattern_new(const char *typed, struct err *err)
 	struct err why = { 0 };
 	SCOPED_STRBUF(text);
 	struct pattern *pn;
-	bool ok;
 
 	if (strlen(typed) > PATTERN_MAX_BYTES) {
 		err_set(err, ERR_LIMIT, "a pattern of %zu bytes, the limit is %d", strlen(typed),
@@ -132,11 +131,10 @@ struct pattern *pattern_new(const char *typed, struct err *err)
 	pn = mem_zalloc(sizeof(*pn));
 	pn->typed = mem_strdup(typed);
 	pn->prepared = prepare(typed);
-	ok = rewrite(pn, &text, &why) && compile(pn, &text, &why);
-	if (ok) {
+	if (rewrite(pn, &text, &why) && compile(pn, &text, &why)) {
 		make_ready(pn);
 	} else {
-		err_set(err, why.code, "%s", why.text);
+		err_copy(err, &why);
 		pattern_free(&pn);
 	}
 	return pn;

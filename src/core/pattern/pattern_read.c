@@ -13,7 +13,6 @@
  */
 #include "pattern_read.h"
 
-#include <stdarg.h>
 #include <stddef.h>
 #include <string.h>
 
@@ -60,21 +59,8 @@ struct pattern_reader {
 	size_t error_at;
 };
 
-/* Always false. */
-__attribute__((format(printf, 3, 4)))
-static bool refuse(struct pattern_reader *rd, size_t at, const char *fmt, ...)
-{
-	SCOPED_STRBUF(text);
-	va_list ap;
-
-	va_start(ap, fmt);
-	strbuf_vprintf(&text, fmt, ap);
-	va_end(ap);
-	if (rd->err->code == ERR_NONE)
-		rd->error_at = at;
-	err_set(rd->err, ERR_USAGE, "%s", text.s);
-	return false;
-}
+/* Always false. Reading ends at the first error. */
+#define refuse(rd, offset, ...) ((rd)->error_at = (offset), err_set((rd)->err, ERR_USAGE, __VA_ARGS__))
 
 /* A new item, of which these hold. */
 static void item(struct pattern_reader *rd, bool can_repeat, bool can_be_empty)

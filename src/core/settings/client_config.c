@@ -509,103 +509,86 @@ void client_config_list(const struct properties *pp, struct client_config *out)
 		list_entry(out, pp, &pp->v[i], config_key_find(pp->v[i].key), i < NEAR_LOOKUPS_MAX && config_key_near(pp->v[i].key));
 }
 
-static void material_fini(struct client_material *cm)
+/* ---- copies ----------------------------------------------------------------------- */
+
+/* What to do with each member that owns memory. */
+struct owned_ops {
+	void (*text)(char **text);
+	void (*secret)(struct secret *sc);
+};
+
+static void own_text(char **text)
 {
-	mem_free(&cm->location);
-	secret_fini(&cm->pem);
-	secret_fini(&cm->password);
+	*text = mem_strdup_or_null(*text);
 }
 
-static void copy_secret(const struct secret *from, struct secret *to)
+static void own_secret(struct secret *sc)
 {
-	secret_init(to);
-	if (secret_is_set(from))
-		secret_setn(to, secret_reveal(from), from->n);
+	struct secret borrowed = *sc;
+
+	secret_init(sc);
+	if (secret_is_set(&borrowed))
+		secret_setn(sc, secret_reveal(&borrowed), borrowed.n);
 }
 
-static void copy_server(const struct client_token_server *from, struct client_token_server *to)
+static const struct owned_ops copying = { own_text, own_secret }, freeing = { secret_free_text, secret_fini };
+
+static void visit_tls(struct client_tls *tls, const struct owned_ops *ops)
 {
-	to->name = mem_strdup_or_null(from->name);
-	copy_secret(&from->url, &to->url);
-	copy_secret(&from->id, &to->id);
-	copy_secret(&from->secret, &to->secret);
-	copy_secret(&from->scope, &to->scope);
-	copy_secret(&from->audience, &to->audience);
-	client_tls_copy(&from->tls, &to->tls);
+	struct client_material *stores[] = { &tls->trust, &tls->keystore, &tls->key, &tls->chain };
+
+	for (size_t i = 0; i < sizeof(stores) / sizeof(stores[0]); i++) {
+		ops->text(&stores[i]->location);
+		ops->secret(&stores[i]->pem);
+		ops->secret(&stores[i]->password);
+	}
+	ops->secret(&tls->key_password);
+	ops->text(&tls->ciphers);
 }
 
-static void server_fini(struct client_token_server *server)
+static void visit_login(struct client_login *lg, const struct owned_ops *ops)
 {
-	mem_free(&server->name);
-	secret_fini(&server->url);
-	secret_fini(&server->id);
-	secret_fini(&server->secret);
-	secret_fini(&server->scope);
-	secret_fini(&server->audience);
-	client_tls_fini(&server->tls);
+	ops->text(&lg->username);
+	ops->secret(&lg->password);
+	ops->text(&lg->service);
+	ops->text(&lg->principal);
+	ops->text(&lg->keytab);
+	ops->text(&lg->ticket_cache);
+	ops->text(&lg->server.name);
+	ops->secret(&lg->server.url);
+	ops->secret(&lg->server.id);
+	ops->secret(&lg->server.secret);
+	ops->secret(&lg->server.scope);
+	ops->secret(&lg->server.audience);
+	visit_tls(&lg->server.tls, ops);
+	ops->text(&lg->token_file);
+	ops->secret(&lg->token_command);
+	ops->secret(&lg->token);
+	ops->text(&lg->unsecured_claims);
+	ops->text(&lg->aws_profile);
+	ops->secret(&lg->extensions);
 }
 
 void client_login_copy(const struct client_login *from, struct client_login *to)
 {
-	*to = *from; /* what is no pointer */
-	to->username = mem_strdup_or_null(from->username);
-	copy_secret(&from->password, &to->password);
-	to->service = mem_strdup_or_null(from->service);
-	to->principal = mem_strdup_or_null(from->principal);
-	to->keytab = mem_strdup_or_null(from->keytab);
-	to->ticket_cache = mem_strdup_or_null(from->ticket_cache);
-	copy_server(&from->server, &to->server);
-	to->token_file = mem_strdup_or_null(from->token_file);
-	copy_secret(&from->token_command, &to->token_command);
-	copy_secret(&from->token, &to->token);
-	to->unsecured_claims = mem_strdup_or_null(from->unsecured_claims);
-	to->aws_profile = mem_strdup_or_null(from->aws_profile);
-	copy_secret(&from->extensions, &to->extensions);
+	*to = *from;
+	visit_login(to, &copying);
 }
 
 void client_login_fini(struct client_login *lg)
 {
-	mem_free(&lg->username);
-	secret_fini(&lg->password);
-	mem_free(&lg->service);
-	mem_free(&lg->principal);
-	mem_free(&lg->keytab);
-	mem_free(&lg->ticket_cache);
-	server_fini(&lg->server);
-	mem_free(&lg->token_file);
-	secret_fini(&lg->token_command);
-	secret_fini(&lg->token);
-	mem_free(&lg->unsecured_claims);
-	mem_free(&lg->aws_profile);
-	secret_fini(&lg->extensions);
-}
-
-static void copy_material(const struct client_material *from, struct client_material *to)
-{
-	to->location = mem_strdup_or_null(from->location);
-	copy_secret(&from->pem, &to->pem);
-	copy_secret(&from->password, &to->password);
+	visit_login(lg, &freeing);
 }
 
 void client_tls_copy(const struct client_tls *from, struct client_tls *to)
 {
 	*to = *from;
-	copy_material(&from->trust, &to->trust);
-	copy_material(&from->keystore, &to->keystore);
-	copy_material(&from->key, &to->key);
-	copy_material(&from->chain, &to->chain);
-	copy_secret(&from->key_password, &to->key_password);
-	to->ciphers = mem_strdup_or_null(from->ciphers);
+	visit_tls(to, &copying);
 }
 
 void client_tls_fini(struct client_tls *tls)
 {
-	material_fini(&tls->trust);
-	material_fini(&tls->keystore);
-	material_fini(&tls->key);
-	material_fini(&tls->chain);
-	secret_fini(&tls->key_password);
-	mem_free(&tls->ciphers);
+	visit_tls(tls, &freeing);
 }
 
 void client_config_fini(struct client_config *cc)

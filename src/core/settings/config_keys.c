@@ -59,7 +59,7 @@ static bool plain(char out[STR_DISTANCE_MAX + 1], const char *name)
 	if (!str_copy(out, STR_DISTANCE_MAX + 1, name))
 		return false;
 	for (char *c = out; *c; c++)
-		*c = *c >= 'A' && *c <= 'Z' ? (char)(*c - 'A' + 'a') : *c == '_' || *c == '-' ? '.' : *c;
+		*c = *c == '_' || *c == '-' ? '.' : str_lower(*c);
 	return true;
 }
 

@@ -247,20 +247,6 @@ static bool is_char(const struct tokens *tk, int32_t c)
 
 /* ---- JaasConfig ------------------------------------------------------------- */
 
-static const char *const flag_names[] = {
-	[JAAS_REQUIRED] = "required",
-	[JAAS_REQUISITE] = "requisite",
-	[JAAS_SUFFICIENT] = "sufficient",
-	[JAAS_OPTIONAL] = "optional",
-};
-
-#define N_FLAGS (sizeof(flag_names) / sizeof(flag_names[0]))
-
-const char *jaas_flag_name(enum jaas_flag flag)
-{
-	return (size_t)flag < N_FLAGS ? flag_names[flag] : "?";
-}
-
 static bool fail_at(unsigned at, const char *what, struct err *err)
 {
 	return err_set(err, ERR_FORMAT, "character %u: %s", at, what);
@@ -302,13 +288,13 @@ static bool fail_flag(const struct tokens *tk, const struct jaas *ja, struct err
 
 static bool read_flag(struct tokens *tk, struct jaas *ja, struct err *err)
 {
+	static const char *const flags[] = { "required", "requisite", "sufficient", "optional" };
+
 	if (next(tk) == TOKEN_TEXT && !has_nul(&tk->text))
-		for (size_t i = 0; i < N_FLAGS; i++)
-			if (strcasecmp(secret_reveal(&tk->text), flag_names[i]) == 0) {
-				ja->flag = (enum jaas_flag)i;
-				return true;
-			}
-	return fail_flag(tk, ja, err);
+		for (size_t i = 0; i < sizeof(flags) / sizeof(flags[0]); i++)
+			if (strcasecmp(secret_reveal(&tk->text), flags[i]) == 0)
+				ja->flag = flags[i];
+	return ja->flag || fail_flag(tk, ja, err);
 }
 
 static struct jaas_option *find_option(const struct jaas *ja, const char *name)
@@ -336,7 +322,6 @@ static bool keep_option(struct tokens *tk, const char *name, struct jaas *ja, st
 	if (!op) {
 		op = &ja->v[ja->n++];
 		op->name = mem_strdup(name);
-		secret_init(&op->value);
 	}
 	secret_move(&op->value, &tk->text);
 	return true;
@@ -475,7 +460,7 @@ static void put_value(struct strbuf *out, const char *s)
 
 void jaas_put_masked(struct strbuf *out, const struct jaas *ja)
 {
-	strbuf_printf(out, "%s %s", ja->module, jaas_flag_name(ja->flag));
+	strbuf_printf(out, "%s %s", ja->module, ja->flag);
 	for (size_t i = 0; i < ja->n; i++) {
 		const struct jaas_option *op = &ja->v[i];
 

@@ -27,8 +27,6 @@ struct strbuf;
 
 enum { JAAS_INPUT_MAX_BYTES = 64 * 1024, JAAS_OPTIONS_MAX = 64 };
 
-enum jaas_flag { JAAS_REQUIRED, JAAS_REQUISITE, JAAS_SUFFICIENT, JAAS_OPTIONAL };
-
 struct jaas_option {
 	char *name;
 	struct secret value; /* always set */
@@ -36,7 +34,7 @@ struct jaas_option {
 
 struct jaas {
 	char *module;          /* the class name as written; NULL only in a zeroed struct */
-	enum jaas_flag flag;
+	const char *flag;      /* "required", "requisite", "sufficient" or "optional"; static */
 	struct jaas_option *v; /* in order; of the same name the last one stands, at the place of the first */
 	size_t n;
 };
@@ -49,8 +47,6 @@ void jaas_fini(struct jaas *ja);
 const struct secret *jaas_find(const struct jaas *ja, const char *name);
 /* Is the class's own name `name`, in whatever package (vendors move Kafka's classes to theirs)? */
 bool jaas_module_is(const struct jaas *ja, const char *name);
-/* "required" ... Static storage. */
-const char *jaas_flag_name(enum jaas_flag flag);
 
 /* Appends it as it may be shown: values as *** but for options that are known to hold nothing secret
  * (username, principal, keyTab ...); of an option that isn't known, the name too. */

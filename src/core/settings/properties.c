@@ -38,9 +38,8 @@ struct reader {
 
 /* A logical line. */
 struct line {
-	struct place_char *v;
+	struct place_char *v; /* has room for the whole input, so that no copy of a password is left behind */
 	size_t n;
-	size_t cap;
 };
 
 static bool is_blank(int32_t c)
@@ -73,29 +72,6 @@ static bool next_char(struct reader *rd, struct place_char *ch)
 	return true;
 }
 
-static void line_put(struct line *ln, struct place_char ch)
-{
-	if (ln->n == ln->cap) {
-		struct line bigger = { NULL, ln->n, ln->cap > 0 ? ln->cap * 2 : 256 };
-
-		bigger.v = mem_array(bigger.cap, sizeof(*bigger.v));
-		if (ln->n > 0) {
-			memcpy(bigger.v, ln->v, ln->n * sizeof(*ln->v));
-			explicit_bzero(ln->v, ln->cap * sizeof(*ln->v));
-		}
-		mem_free(&ln->v);
-		*ln = bigger;
-	}
-	ln->v[ln->n++] = ch;
-}
-
-static void line_fini(struct line *ln)
-{
-	if (ln->v)
-		explicit_bzero(ln->v, ln->cap * sizeof(*ln->v));
-	mem_free(&ln->v);
-}
-
 /* ---- LineReader.readLine --------------------------------------------------- */
 
 static void skip_comment(struct reader *rd)
@@ -121,7 +97,7 @@ static bool read_line(struct reader *rd, struct line *ln)
 			skip_comment(rd);
 			at_start = true;
 		} else if (!is_eol(ch.c)) {
-			line_put(ln, ch);
+			ln->v[ln->n++] = ch;
 			is_escaped = ch.c == '\\' && !is_escaped;
 		} else if (ln->n == 0) {
 			at_start = true;
@@ -330,7 +306,8 @@ static enum properties_encoding encoding_of(const char *data, size_t n)
 
 static bool read_entries(struct properties *pp, struct reader rd, struct err *err)
 {
-	struct line ln = { NULL, 0, 0 };
+	size_t room = rd.n + 1;
+	struct line ln = { mem_array(room, sizeof(*ln.v)), 0 };
 	struct properties_place begin = rd.at;
 	bool is_ok = true;
 
@@ -343,7 +320,8 @@ static bool read_entries(struct properties *pp, struct reader rd, struct err *er
 		is_ok = add_entry(pp, &ln, begin, end, err);
 		begin = rd.at;
 	}
-	line_fini(&ln);
+	explicit_bzero(ln.v, room * sizeof(*ln.v));
+	mem_free(&ln.v);
 	return is_ok;
 }
 

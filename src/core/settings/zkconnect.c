@@ -40,8 +40,7 @@ static bool refuse_comma(struct span whole, struct err *err)
 		strbuf_putn(&form, chroot.s ? chroot.s : "", chroot.n);
 	else
 		strbuf_put(&form, "/chroot");
-	err_set(err, ERR_USAGE, "write the chroot once, after the last server: %s", form.s);
-	return false;
+	return err_set(err, ERR_USAGE, "write the chroot once, after the last server: %s", form.s);
 }
 
 /* As PathUtils.validatePath. `sp` begins with a slash. */

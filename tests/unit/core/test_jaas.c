@@ -71,7 +71,7 @@ static int by_name(const void *a, const void *b)
 static void put_form(struct strbuf *out, struct jaas *ja)
 {
 	put_units(out, ja->module);
-	strbuf_printf(out, ",%s", jaas_flag_name(ja->flag));
+	strbuf_printf(out, ",%s", ja->flag);
 	qsort(ja->v, ja->n, sizeof(ja->v[0]), by_name);
 	for (size_t i = 0; i < ja->n; i++) {
 		strbuf_putc(out, ',');
@@ -144,7 +144,7 @@ static void a_login_is_module_flag_and_options(void **state)
 	assert_string_equal(ja.module, SCRAM);
 	assert_true(jaas_module_is(&ja, "ScramLoginModule"));
 	assert_false(jaas_module_is(&ja, "LoginModule"));
-	assert_int_equal(ja.flag, JAAS_REQUIRED);
+	assert_string_equal(ja.flag, "required");
 	assert_int_equal(ja.n, 3);
 	assert_option(&ja, "username", "ops");
 	assert_option(&ja, "password", "pa\"55");
