@@ -103,6 +103,8 @@ struct plan_entry plan_entry_copy(
 struct plan_finding *plan_report(struct plan *plan, const struct plan_entry *entry,
 	enum severity severity, const char *kind, const char *fmt, ...)
 	__attribute__((format(printf, 5, 6)));
+/* Copies a finding with its texts. */
+void plan_add_finding(struct plan *plan, const struct plan_finding *finding);
 /* These read only plan->findings. */
 bool plan_has_finding(const struct plan *plan, enum severity severity);
 bool plan_has_error(const struct plan *plan);

@@ -52,6 +52,11 @@ bool plan_check_work(struct plan_check *ck, size_t n_entries);
 struct plan_totals plan_check_totals(const struct plan_check *ck);
 struct plan_effect plan_check_effect(const struct plan_check *ck, size_t at);
 
+/* One of plan->findings still counts, because its entry is as it was. */
+bool plan_check_inherits(const struct plan_check *ck, const struct plan_finding *finding);
+/* An error of that sort is about this entry. */
+bool plan_check_inherits_error(const struct plan_check *ck, const struct plan_entry *entry);
+
 /* Texts are made only on request. A finding is valid during the call; false ends the walk. */
 typedef bool plan_finding_fn(const struct plan_finding *finding, void *ctx);
 /* The findings about one entry, worst first. */

@@ -156,6 +156,18 @@ struct plan_finding *plan_report(struct plan *plan, const struct plan_entry *ent
 	return fi;
 }
 
+void plan_add_finding(struct plan *plan, const struct plan_finding *finding)
+{
+	struct plan_finding *copy =
+		array_push(plan->findings, plan->n_findings, plan->cap_findings);
+	const char **texts[] = { &copy->kind, &copy->topic, &copy->text, &copy->brief, &copy->run };
+
+	*copy = *finding;
+	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++)
+		if (*texts[i])
+			*texts[i] = arena_strdup(plan->ar, *texts[i]);
+}
+
 bool plan_has_finding(const struct plan *plan, enum severity severity)
 {
 	for (size_t i = 0; i < plan->n_findings; i++)

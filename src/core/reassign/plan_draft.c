@@ -137,23 +137,14 @@ static void read_findings(struct draft_reader rd, struct plan *plan)
 {
 	while (read_record(&rd, "finding")) {
 		json_t *fi = json_read_object(rd.body, rd.size, NULL);
-		const char *kind = string(fi, "kind"), *text = string(fi, "text");
-		struct plan_entry about = { .topic = string(fi, "topic"),
-			.partition = number(fi, "partition"),
-			.line = number(fi, "line"),
-			.column = number(fi, "column") };
 		uint32_t severity = number(fi, "severity");
+		struct plan_finding finding = { severity, string(fi, "kind"), string(fi, "topic"),
+			number(fi, "partition"), number(fi, "broker"), number(fi, "line"),
+			number(fi, "column"), string(fi, "text"), string(fi, "brief"),
+			(uint32_t)number(fi, "staying"), string(fi, "run") };
 
-		if (kind && text && severity <= SEVERITY_ERROR) {
-			struct plan_finding *added = plan_report(
-				plan, &about, severity, arena_strdup(plan->ar, kind), "%s", text);
-			const char *brief = string(fi, "brief"), *run = string(fi, "run");
-
-			added->broker = number(fi, "broker");
-			added->n_staying = (uint32_t)number(fi, "staying");
-			added->brief = brief ? arena_strdup(plan->ar, brief) : NULL;
-			added->run = run ? arena_strdup(plan->ar, run) : NULL;
-		}
+		if (finding.kind && finding.text && severity <= SEVERITY_ERROR)
+			plan_add_finding(plan, &finding);
 		json_decref(fi);
 	}
 }

@@ -106,35 +106,16 @@ void plan_add_origins(struct plan *plan, const struct cluster *cl)
 	}
 }
 
-struct source_error {
-	const struct plan *plan;
-	const struct plan_finding *found;
-};
-
-/* The check reports the plan's own errors first, and doesn't copy them. */
-static bool take_source_error(const struct plan_finding *finding, void *ctx)
-{
-	struct source_error *error = ctx;
-
-	for (size_t i = 0; finding->severity == SEVERITY_ERROR && i < error->plan->n_findings; i++)
-		if (finding == &error->plan->findings[i])
-			error->found = finding;
-	return false;
-}
-
 const struct plan_finding *plan_edit_source_error(const struct plan_editor *ed)
 {
-	struct source_error error = { .plan = ed->plan };
+	for (size_t i = 0; i < ed->plan->n_findings; i++) {
+		const struct plan_finding *finding = &ed->plan->findings[i];
 
-	plan_check_each(ed->check, take_source_error, &error);
-	return error.found;
+		if (finding->severity == SEVERITY_ERROR && plan_check_inherits(ed->check, finding))
+			return finding;
+	}
+	return NULL;
 }
-
-struct plan_copy {
-	const struct plan *from;
-	struct plan *to;
-	const struct goal *next;
-};
 
 /* A further drain of a broker counts the replicas that stay there again. */
 static bool is_kept(const struct plan_finding *finding, const struct goal *next)
@@ -142,26 +123,6 @@ static bool is_kept(const struct plan_finding *finding, const struct goal *next)
 	if (finding->n_staying > 0)
 		return !goal_drains_brokers(next->kind) || !goal_names(next, finding->broker);
 	return finding->severity == SEVERITY_WARNING;
-}
-
-static bool copy_finding(const struct plan_finding *finding, void *ctx)
-{
-	const struct plan_copy *snap = ctx;
-	uintptr_t offset = (uintptr_t)finding - (uintptr_t)snap->from->findings;
-	struct arena *ar = snap->to->ar;
-
-	if (is_kept(finding, snap->next) && offset / sizeof(*finding) < snap->from->n_findings) {
-		struct plan_finding *copy = array_push(
-			snap->to->findings, snap->to->n_findings, snap->to->cap_findings);
-
-		*copy = *finding;
-		copy->kind = arena_strdup(ar, finding->kind);
-		copy->text = arena_strdup(ar, finding->text);
-		copy->topic = finding->topic ? arena_strdup(ar, finding->topic) : NULL;
-		copy->brief = finding->brief ? arena_strdup(ar, finding->brief) : NULL;
-		copy->run = finding->run ? arena_strdup(ar, finding->run) : NULL;
-	}
-	return true;
 }
 
 struct plan *plan_edit_snapshot(const struct plan_editor *ed, const struct goal *next)
@@ -173,7 +134,14 @@ struct plan *plan_edit_snapshot(const struct plan_editor *ed, const struct goal 
 	plan->goal = plan_goal_read(ed->plan->goal.text, plan->ar);
 	plan->throttle = ed->plan->throttle;
 	plan->dir_throttle = ed->plan->dir_throttle;
-	plan_check_skim(ed->check, 0, copy_finding, &(struct plan_copy){ ed->plan, plan, next });
+	for (int severity = SEVERITY_ERROR; severity >= SEVERITY_INFO; severity--)
+		for (size_t i = 0; i < ed->plan->n_findings; i++) {
+			const struct plan_finding *finding = &ed->plan->findings[i];
+
+			if ((int)finding->severity == severity && is_kept(finding, next) &&
+				plan_check_inherits(ed->check, finding))
+				plan_add_finding(plan, finding);
+		}
 	return plan;
 }
 
@@ -260,16 +228,13 @@ void plan_edit_copy(struct plan_editor *ed, struct plan_key key, struct plan_key
 void plan_edit_any_dirs(struct plan_editor *ed, struct plan_key key)
 {
 	const struct plan_entry *old = plan_find(ed->plan, key.topic, key.partition);
-	struct source_error error = { .plan = ed->plan };
 	struct plan_entry entry;
 
-	if (!old || !old->dirs)
+	if (!old || !old->dirs || plan_check_inherits_error(ed->check, old))
 		return;
-	plan_check_entry(ed->check, (size_t)(old - ed->plan->v), take_source_error, &error);
 	entry = *old;
 	entry.dirs = NULL;
-	if (!error.found)
-		plan_edit_set(ed, &entry);
+	plan_edit_set(ed, &entry);
 }
 
 void plan_edit_accept(struct plan_editor *ed, struct plan_key key)

@@ -163,6 +163,26 @@ const struct inherited *inherited_of(
 	return &v[from];
 }
 
+bool plan_check_inherits(const struct plan_check *ck, const struct plan_finding *finding)
+{
+	size_t n = 1;
+
+	if (finding->topic && finding->partition >= 0)
+		inherited_of(ck, finding->topic, finding->partition, &n);
+	return n > 0;
+}
+
+bool plan_check_inherits_error(const struct plan_check *ck, const struct plan_entry *entry)
+{
+	size_t n;
+	const struct inherited *v = inherited_of(ck, entry->topic, entry->partition, &n);
+
+	for (size_t i = 0; i < n; i++)
+		if (v[i].finding->severity == SEVERITY_ERROR)
+			return true;
+	return false;
+}
+
 static void count_inherited(struct plan_check *ck, const char *topic, int32_t partition, int sign)
 {
 	size_t n;

@@ -55,33 +55,28 @@ static void check_exists(struct report *rp, const struct entry_diff *df)
 {
 	const struct topic *tp = df->tp;
 
-	if (tp ? tp->node.know == KNOW_ABSENT : fact_is_known(&df->cl->topics_fact)) {
-		if (report_found(rp, KIND_UNKNOWN_TOPIC))
-			report_text(rp, BROKER_NONE, "no such topic", "Topic \"%s\" %s. %s",
-				df->entry->topic,
-				behaviour_of(df->cl)->hides_topics ? "isn't listed"
-								   : "doesn't exist",
-				topic_advice(rp, df));
-	} else if (tp && !df->pt && tp->node.know == KNOW_PRESENT) {
-		if (report_found(rp, KIND_UNKNOWN_PARTITION))
-			report_text(rp, BROKER_NONE, "no such partition",
-				"Partition %d doesn't exist. The topic has %s, numbered from 0.",
-				df->entry->partition,
-				str_counted(rp->ar, tp->n_parts, "partition"));
-	}
-	if (tp && tp->deleting && report_found(rp, KIND_TOPIC_DELETING))
-		report_text(rp, BROKER_NONE, "being deleted",
+	if (tp ? tp->node.know == KNOW_ABSENT : fact_is_known(&df->cl->topics_fact))
+		REPORT(rp, KIND_UNKNOWN_TOPIC, BROKER_NONE, "no such topic", "Topic \"%s\" %s. %s",
+			df->entry->topic,
+			behaviour_of(df->cl)->hides_topics ? "isn't listed" : "doesn't exist",
+			topic_advice(rp, df));
+	else if (tp && !df->pt && tp->node.know == KNOW_PRESENT)
+		REPORT(rp, KIND_UNKNOWN_PARTITION, BROKER_NONE, "no such partition",
+			"Partition %d doesn't exist. The topic has %s, numbered from 0.",
+			df->entry->partition, str_counted(rp->ar, tp->n_parts, "partition"));
+	if (tp && tp->deleting)
+		REPORT(rp, KIND_TOPIC_DELETING, BROKER_NONE, "being deleted",
 			"The topic is queued for deletion, so Kafka refuses to move it. Remove the "
 			"entry.");
 }
 
 static void check_length(struct report *rp, const struct entry_diff *df)
 {
-	if (df->entry->n_replicas == 0 && report_found(rp, KIND_EMPTY_REPLICAS))
-		report_text(rp, BROKER_NONE, "no replicas",
+	if (df->entry->n_replicas == 0)
+		REPORT(rp, KIND_EMPTY_REPLICAS, BROKER_NONE, "no replicas",
 			"The replica list is empty. Name at least one broker.");
-	if (df->is_too_long && report_found(rp, KIND_TOO_MANY_REPLICAS))
-		report_text(rp, BROKER_NONE, "too many replicas",
+	if (df->is_too_long)
+		REPORT(rp, KIND_TOO_MANY_REPLICAS, BROKER_NONE, "too many replicas",
 			"The list has %d replicas, more than the cluster has brokers.",
 			df->entry->n_replicas);
 }
@@ -107,19 +102,17 @@ static void check_alive(
 
 	if ((br && br->up) || (id >= 0 && !cluster_brokers_are_known(df->cl)))
 		return;
-	if (!br) {
-		if (report_found(rp, KIND_UNKNOWN_BROKER))
-			report_text(rp, id, BRIEF("no broker %d", id),
-				"Broker %d is not registered. Live brokers: %s.", id,
-				live_brokers(rp, df->cl));
-	} else if (diff_adds(df, i)) {
-		if (report_found(rp, KIND_BROKER_DOWN))
-			report_text(rp, id, BRIEF("broker %d is down", id),
-				"Broker %d is down and can't get a new replica. Start it or choose "
-				"another. Live brokers: %s.",
-				id, live_brokers(rp, df->cl));
-	} else if (df->pt && report_found(rp, KIND_DEAD_REPLICA)) {
-		report_text(rp, id, BRIEF("broker %d is down", id),
+	if (!br)
+		REPORT(rp, KIND_UNKNOWN_BROKER, id, BRIEF("no broker %d", id),
+			"Broker %d is not registered. Live brokers: %s.", id,
+			live_brokers(rp, df->cl));
+	else if (diff_adds(df, i))
+		REPORT(rp, KIND_BROKER_DOWN, id, BRIEF("broker %d is down", id),
+			"Broker %d is down and can't get a new replica. Start it or choose "
+			"another. Live brokers: %s.",
+			id, live_brokers(rp, df->cl));
+	else if (df->pt)
+		REPORT(rp, KIND_DEAD_REPLICA, id, BRIEF("broker %d is down", id),
 			"Broker %d is down and stays in the list. %skafka-reassign-partitions "
 			"refuses a plan that names this broker. Start it or replace it.",
 			id,
@@ -128,7 +121,6 @@ static void check_alive(
 				? "The move may wait until the replica is back in sync, and "
 				: "Kafka completes the move only when the replica is back in sync, "
 				  "and ");
-	}
 }
 
 static bool has_leader(const struct partition *pt)
@@ -141,8 +133,8 @@ static void check_in_sync(struct report *rp, const struct entry_diff *df, size_t
 	int32_t id = df->entry->replicas[i];
 
 	if (df->is_valid && df->change == PLAN_MOVE && has_leader(df->pt) && !df->pt->n_adding &&
-		!ids_has(df->pt->isr, df->pt->n_isr, id) && report_found(rp, KIND_OUT_OF_SYNC))
-		report_text(rp, id, BRIEF("%d is out of sync", id),
+		!ids_has(df->pt->isr, df->pt->n_isr, id))
+		REPORT(rp, KIND_OUT_OF_SYNC, id, BRIEF("%d is out of sync", id),
 			"The replica on broker %d is out of sync and stays in the list. Kafka "
 			"completes the move only when it is back in sync.",
 			id);
@@ -153,19 +145,17 @@ static void check_cordoned_dir(struct report *rp, const struct entry_diff *df, s
 {
 	int32_t id = df->entry->replicas[i];
 
-	if (diff_adds(df, i) || diff_changes_dir(df, i)) {
-		if (report_found(rp, KIND_DIR_CORDONED))
-			report_text(rp, id, BRIEF("dir cordoned on %d", id),
-				"Log dir %s of broker %d is cordoned, so it gets no new replica. "
-				"Choose another log dir, or change cordoned.log.dirs.",
-				plan_dir(df->entry, i), id);
-	} else if (!df->ck->fa->is_for_run && report_found(rp, KIND_STAYS_IN_CORDONED_DIR)) {
-		report_text(rp, id, BRIEF("dir cordoned on %d", id),
+	if (diff_adds(df, i) || diff_changes_dir(df, i))
+		REPORT(rp, KIND_DIR_CORDONED, id, BRIEF("dir cordoned on %d", id),
+			"Log dir %s of broker %d is cordoned, so it gets no new replica. "
+			"Choose another log dir, or change cordoned.log.dirs.",
+			plan_dir(df->entry, i), id);
+	else if (!df->ck->fa->is_for_run)
+		REPORT(rp, KIND_STAYS_IN_CORDONED_DIR, id, BRIEF("dir cordoned on %d", id),
 			"The replica stays in log dir %s of broker %d, which is cordoned. "
 			"kafka-reassign-partitions fails on that name. For that tool, write "
 			"\"any\".",
 			plan_dir(df->entry, i), id);
-	}
 }
 
 /* The controller tests the whole list, not only the added replicas. Seen on 4.4.0. */
@@ -173,13 +163,12 @@ static void check_cordoned_broker(struct report *rp, const struct entry_diff *df
 {
 	int32_t id = df->entry->replicas[i];
 
-	if (report_found(rp, KIND_BROKER_CORDONED))
-		report_text(rp, id, BRIEF("broker %d is cordoned", id),
-			"All log dirs of broker %d are cordoned, so Kafka refuses %s, or change "
-			"its cordoned.log.dirs.",
-			id,
-			diff_adds(df, i) ? "a new replica there. Choose another broker"
-					 : "a list that keeps its replica. Move that replica too");
+	REPORT(rp, KIND_BROKER_CORDONED, id, BRIEF("broker %d is cordoned", id),
+		"All log dirs of broker %d are cordoned, so Kafka refuses %s, or change "
+		"its cordoned.log.dirs.",
+		id,
+		diff_adds(df, i) ? "a new replica there. Choose another broker"
+				 : "a list that keeps its replica. Move that replica too");
 }
 
 static void check_dir(
@@ -189,40 +178,37 @@ static void check_dir(
 	const struct disk_dir *dir = disks_dir(ds, path);
 	int32_t id = df->entry->replicas[i];
 
-	if (!dir && path[0] != '/') {
-		if (report_found(rp, KIND_RELATIVE_DIR))
-			report_text(rp, id, "relative log dir",
-				"Log dir \"%s\" for broker %d is not an absolute path. Write the "
-				"full path, or \"any\" in lower case.",
-				path, id);
-	} else if (!dir) {
-		if (ds && report_found(rp, KIND_UNKNOWN_DIR))
-			report_text(rp, id, BRIEF("no such dir on %d", id),
-				"Broker %d has no log dir \"%s\". The path must match exactly%s. "
-				"Online log dirs: %s.",
-				id, path, str_ends(path, "/") ? ", without a trailing slash" : "",
-				online_dirs(rp, ds));
-	} else if (disk_dir_is_offline(dir)) {
-		if (report_found(rp, KIND_DIR_OFFLINE))
-			report_text(rp, id, BRIEF("dir offline on %d", id),
-				"Log dir %s of broker %d is offline. Online log dirs: %s.", path,
-				id, online_dirs(rp, ds));
-	} else if (dir->is_cordoned) {
+	if (!ds && path[0] == '/')
+		return;
+	if (!dir && path[0] != '/')
+		REPORT(rp, KIND_RELATIVE_DIR, id, "relative log dir",
+			"Log dir \"%s\" for broker %d is not an absolute path. Write the "
+			"full path, or \"any\" in lower case.",
+			path, id);
+	else if (!dir)
+		REPORT(rp, KIND_UNKNOWN_DIR, id, BRIEF("no such dir on %d", id),
+			"Broker %d has no log dir \"%s\". The path must match exactly%s. "
+			"Online log dirs: %s.",
+			id, path, str_ends(path, "/") ? ", without a trailing slash" : "",
+			online_dirs(rp, ds));
+	else if (disk_dir_is_offline(dir))
+		REPORT(rp, KIND_DIR_OFFLINE, id, BRIEF("dir offline on %d", id),
+			"Log dir %s of broker %d is offline. Online log dirs: %s.", path, id,
+			online_dirs(rp, ds));
+	else if (dir->is_cordoned)
 		check_cordoned_dir(rp, df, i);
-	} else if (disks_offline(ds) && diff_changes_dir(df, i)) {
-		if (report_found(rp, KIND_DIR_MOVE_BLOCKED))
-			report_text(rp, id, BRIEF("%d has an offline dir", id),
-				"Broker %d has an offline log dir, so it refuses every move "
-				"between its log dirs. Repair the log dir first, or move the "
-				"replica to another broker.",
-				id);
-	}
+	else if (disks_offline(ds) && diff_changes_dir(df, i))
+		REPORT(rp, KIND_DIR_MOVE_BLOCKED, id, BRIEF("%d has an offline dir", id),
+			"Broker %d has an offline log dir, so it refuses every move "
+			"between its log dirs. Repair the log dir first, or move the "
+			"replica to another broker.",
+			id);
 }
 
 static void check_accepts_replica(struct report *rp, const struct broker *br)
 {
-	if (broker_may_refuse_replicas(br) && report_found(rp, KIND_NEW_REPLICA_BLOCKED))
-		report_text(rp, br->id, BRIEF("%d has an offline dir", br->id),
+	if (broker_may_refuse_replicas(br))
+		REPORT(rp, KIND_NEW_REPLICA_BLOCKED, br->id, BRIEF("%d has an offline dir", br->id),
 			"Broker %d has an offline log dir and reports no version after Kafka 2.6. "
 			"Such a broker creates no new replica, so the move would be stuck. Repair "
 			"the log dir or choose another broker.",
@@ -281,9 +267,8 @@ static void check_replica(struct report *rp, const struct entry_diff *df, size_t
 /* The broker tests the name first, even if the replica is in that log dir already. */
 static void check_name(struct report *rp, const struct plan_entry *entry)
 {
-	if (entry->dirs && !plan_can_name_dir(entry->topic, entry->partition) &&
-		report_found(rp, KIND_NAME_TOO_LONG))
-		report_text(rp, BROKER_NONE, "name too long",
+	if (entry->dirs && !plan_can_name_dir(entry->topic, entry->partition))
+		REPORT(rp, KIND_NAME_TOO_LONG, BROKER_NONE, "name too long",
 			"The topic's name is too long for a move to a log dir: the copy's folder "
 			"name would have more than 255 characters. Use \"any\" as the log dir.");
 }
@@ -316,8 +301,8 @@ static void check_future_replica(struct report *rp, const struct entry_diff *df,
 		? disks_replica(br->disks, df->tp->name, df->pt->id, true)
 		: NULL;
 
-	if (future && report_found(rp, KIND_ALREADY_MOVING))
-		report_text(rp, id, "already moving",
+	if (future)
+		REPORT(rp, KIND_ALREADY_MOVING, id, "already moving",
 			"Broker %d is already moving its replica to log dir %s. Wait for that move "
 			"to finish, or remove the entry.",
 			id, br->disks->dirs[future->dir].path);
@@ -336,8 +321,8 @@ static void check_old_plan(struct report *rp, const struct entry_diff *df)
 {
 	const struct plan_entry *entry = df->entry;
 
-	if (plan_entry_is_outdated(entry, df->pt) && report_found(rp, KIND_OLD_PLAN))
-		report_text(rp, BROKER_NONE, "changed since plan",
+	if (plan_entry_is_outdated(entry, df->pt))
+		REPORT(rp, KIND_OLD_PLAN, BROKER_NONE, "changed since plan",
 			"The replicas were %s when the plan was made and are %s now. The plan "
 			"would overwrite that change with %s. Make the plan again.",
 			ids_text(entry->from, entry->n_from, rp->ar),
@@ -350,16 +335,14 @@ static void check_replication(struct report *rp, const struct entry_diff *df)
 	int n = df->entry->n_replicas;
 	const char *plural = n == 1 ? "" : "s";
 
-	if (n < df->n_present && n >= df->min_isr && (n == 1 || n == df->min_isr)) {
-		if (report_found(rp, KIND_NO_SPARE_REPLICA))
-			report_text(rp, BROKER_NONE, "no spare replica",
-				"The partition keeps only %d replica%s. %s", n, plural,
-				n == 1 ? "If its disk fails, the data is lost."
-				       : arena_printf(rp->ar, "The loss of one broker stops %s.",
-						 kafka_stopped_clients(df->cl, df->pt->leader)));
-	}
-	if (n != df->n_present && report_found(rp, KIND_MIXED_REPLICATION))
-		report_text(rp, BROKER_NONE,
+	if (n < df->n_present && n >= df->min_isr && (n == 1 || n == df->min_isr))
+		REPORT(rp, KIND_NO_SPARE_REPLICA, BROKER_NONE, "no spare replica",
+			"The partition keeps only %d replica%s. %s", n, plural,
+			n == 1 ? "If its disk fails, the data is lost."
+			       : arena_printf(rp->ar, "The loss of one broker stops %s.",
+					 kafka_stopped_clients(df->cl, df->pt->leader)));
+	if (n != df->n_present)
+		REPORT(rp, KIND_MIXED_REPLICATION, BROKER_NONE,
 			BRIEF("%d replica%s, was %d", n, plural, df->n_present),
 			"The replication factor changes from %d to %d and then differs from other "
 			"partitions of the topic.",
@@ -425,20 +408,18 @@ static void check_racks(struct report *rp, const struct entry_diff *df)
 			!has_unused_rack(df->ck, df->entry)))
 		return;
 	rack = rack_of(df->cl, then.pair[0]);
-	if (report_found(rp, KIND_RACK_SPREAD))
-		report_text(rp, then.pair[1], BRIEF("2 replicas in %s", rack),
-			"Brokers %d and %d are both in rack %s.", then.pair[0], then.pair[1], rack);
+	REPORT(rp, KIND_RACK_SPREAD, then.pair[1], BRIEF("2 replicas in %s", rack),
+		"Brokers %d and %d are both in rack %s.", then.pair[0], then.pair[1], rack);
 }
 
 static void check_source(struct report *rp, const struct entry_diff *df)
 {
-	if ((df->pt->flags & PT_OFFLINE) && report_found(rp, KIND_NO_LEADER))
-		report_text(rp, BROKER_NONE, "no leader",
+	if ((df->pt->flags & PT_OFFLINE))
+		REPORT(rp, KIND_NO_LEADER, BROKER_NONE, "no leader",
 			"The partition has no leader to copy from. The move is stuck until an "
 			"in-sync replica is back.");
-	if (df->n_present > 1 && df->n_added == df->entry->n_replicas &&
-		report_found(rp, KIND_ALL_REPLACED))
-		report_text(rp, BROKER_NONE, "all replicas replaced",
+	if (df->n_present > 1 && df->n_added == df->entry->n_replicas)
+		REPORT(rp, KIND_ALL_REPLACED, BROKER_NONE, "all replicas replaced",
 			"The partition leaves all its brokers (%s) at once. The leader sends every "
 			"copy, and then the leader changes.",
 			ids_text(df->present, df->n_present, rp->ar));
@@ -447,9 +428,8 @@ static void check_source(struct report *rp, const struct entry_diff *df)
 static void check_unclean_election(struct report *rp, const struct entry_diff *df)
 {
 	if (df->n_added > 0 && df->pt->n_isr == 1 &&
-		cluster_elects_uncleanly(df->cl, df->tp, df->pt) &&
-		report_found(rp, KIND_UNCLEAN_ELECTION))
-		report_text(rp, df->pt->isr[0], "unclean election",
+		cluster_elects_uncleanly(df->cl, df->tp, df->pt))
+		REPORT(rp, KIND_UNCLEAN_ELECTION, df->pt->isr[0], "unclean election",
 			"The move can lose data. Only broker %d is in sync, and "
 			"unclean.leader.election.enable is true. Without that broker, the "
 			"incomplete copy can become the leader. Turn the setting off for the move.",
@@ -464,16 +444,15 @@ static void check_topic_id(struct report *rp, const struct entry_diff *df)
 
 		if ((id == df->pt->leader ||
 			    ids_has(df->entry->replicas, df->entry->n_replicas, id)) &&
-			cluster_replica_is_refused(df->cl, id, df->tp->name, df->pt->id) &&
-			report_found(rp, KIND_REPLICA_REFUSED))
-			report_text(rp, id, BRIEF("%d refuses its replica", id),
+			cluster_replica_is_refused(df->cl, id, df->tp->name, df->pt->id))
+			REPORT(rp, KIND_REPLICA_REFUSED, id, BRIEF("%d refuses its replica", id),
 				"Broker %d has the replica but doesn't use it, probably because "
 				"the topic id differs. A move waits for this replica, and as the "
 				"leader it stops producers. See the problem in the overview first.",
 				id);
 	}
-	if (cluster_topic_id_differs(df->cl, df->tp) && report_found(rp, KIND_TOPIC_ID_CHANGED))
-		report_text(rp, BROKER_NONE, "topic id changed",
+	if (cluster_topic_id_differs(df->cl, df->tp))
+		REPORT(rp, KIND_TOPIC_ID_CHANGED, BROKER_NONE, "topic id changed",
 			"The topic's id in ZooKeeper differs from the id of its replicas. Brokers "
 			"then refuse a new leader or ISR, so the plan can get stuck and stop "
 			"producers. See the problem in the overview first.");
@@ -483,8 +462,8 @@ static void check_constraint(struct report *rp, const struct entry_diff *df)
 {
 	const char *value = kafka_config_find(&df->tp->config, "confluent.placement.constraints");
 
-	if (value && *value && report_found(rp, KIND_PLACEMENT_CONSTRAINT))
-		report_text(rp, BROKER_NONE, "placement constraint",
+	if (value && *value)
+		REPORT(rp, KIND_PLACEMENT_CONSTRAINT, BROKER_NONE, "placement constraint",
 			"The topic has confluent.placement.constraints, which kafops doesn't "
 			"check. The new list may break the constraint or change the observers. "
 			"Compare the list with the constraint.");
@@ -499,13 +478,12 @@ static void check_isr_kept(struct report *rp, const struct entry_diff *df)
 	for (size_t i = 0; i < isr.n; i++)
 		if (ids_has(df->entry->replicas, df->entry->n_replicas, isr.v[i]))
 			return;
-	if (report_found(rp, KIND_ISR_DROPPED))
-		report_text(rp, isr.v[0], "drops the ISR",
-			"The list drops %s %s. The other replicas may lack records, so the plan "
-			"can lose data. Keep an in-sync replica.",
-			isr.n == 1 ? "the only in-sync replica, on broker"
-				   : "all in-sync replicas, on brokers",
-			ids_text(isr.v, isr.n, rp->ar));
+	REPORT(rp, KIND_ISR_DROPPED, isr.v[0], "drops the ISR",
+		"The list drops %s %s. The other replicas may lack records, so the plan "
+		"can lose data. Keep an in-sync replica.",
+		isr.n == 1 ? "the only in-sync replica, on broker"
+			   : "all in-sync replicas, on brokers",
+		ids_text(isr.v, isr.n, rp->ar));
 }
 
 static void note_order(struct report *rp, const struct entry_diff *df)

@@ -7,18 +7,11 @@
 #include "core/cluster/unlisted.h"
 #include "plan_check_impl.h"
 
-/* Like report_found. An entry that the goal couldn't place has its error already. */
-static bool report_missed(struct report *rp, const struct entry_diff *df)
-{
-	size_t n;
-	const struct inherited *v =
-		inherited_of(df->ck, df->entry->topic, df->entry->partition, &n);
-
-	for (size_t i = 0; i < n; i++)
-		if (v[i].finding->severity == SEVERITY_ERROR)
-			return false;
-	return report_found(rp, KIND_GOAL_MISSED);
-}
+/* An entry that the goal couldn't place has its error already. */
+#define REPORT_MISSED(rp, df, ...) \
+	(plan_check_inherits_error((df)->ck, (df)->entry) \
+			? (void)0 \
+			: REPORT(rp, KIND_GOAL_MISSED, __VA_ARGS__))
 
 static bool is_target(const struct plan_check *ck, int32_t id)
 {
@@ -41,8 +34,8 @@ static void check_limits(
 		is_barred = is_unnamed && (diff_adds(df, i) || !goal->had_replicas);
 	else
 		is_barred &= diff_adds(df, i);
-	if (is_barred && report_missed(rp, df))
-		report_text(rp, id, arena_printf(rp->ar, "%d is no target", id),
+	if (is_barred)
+		REPORT_MISSED(rp, df, id, arena_printf(rp->ar, "%d is no target", id),
 			"Broker %d is in the list, but the goal doesn't allow it as a target. "
 			"Choose another broker.",
 			id);
@@ -92,31 +85,28 @@ static void check_demotion(struct report *rp, const struct entry_diff *df)
 
 	if (!is_demoted(df->ck, id))
 		return;
-	if (!has_successor(df) && has_other_in_sync(df, id)) {
-		if (report_found(rp, KIND_NO_SUCCESSOR))
-			report_text(rp, id, "no allowed leader",
-				"Broker %d stays the %s, because the goal demotes or excludes all "
-				"other in-sync replicas. Name fewer brokers, then plan again.",
-				id, role);
-	} else if (!has_successor(df)) {
-		if (report_found(rp, KIND_NO_SUCCESSOR))
-			report_text(rp, id, "no other in-sync replica",
-				"Broker %d stays the %s, because the partition has no other "
-				"in-sync replica. %s, then plan again.",
-				id, role,
-				df->entry->n_replicas == 1 ? "Add or move a replica"
-							   : "Wait for a replica or add one");
-	} else if (!can_succeed(df, 0)) {
-		if (report_missed(rp, df))
-			report_text(rp, id, arena_printf(rp->ar, "%d stays the leader", id),
-				"Broker %d stays the %s, but the goal is to move its leaders. Put "
-				"an in-sync replica of another broker first.",
-				id, role);
-	} else if (df->change == PLAN_LEADER && report_found(rp, KIND_ELECTION_ONLY)) {
-		report_text(rp, first, arena_printf(rp->ar, "leader %d -> %d", leader, first),
+	if (!has_successor(df) && has_other_in_sync(df, id))
+		REPORT(rp, KIND_NO_SUCCESSOR, id, "no allowed leader",
+			"Broker %d stays the %s, because the goal demotes or excludes all "
+			"other in-sync replicas. Name fewer brokers, then plan again.",
+			id, role);
+	else if (!has_successor(df))
+		REPORT(rp, KIND_NO_SUCCESSOR, id, "no other in-sync replica",
+			"Broker %d stays the %s, because the partition has no other "
+			"in-sync replica. %s, then plan again.",
+			id, role,
+			df->entry->n_replicas == 1 ? "Add or move a replica"
+						   : "Wait for a replica or add one");
+	else if (!can_succeed(df, 0))
+		REPORT_MISSED(rp, df, id, arena_printf(rp->ar, "%d stays the leader", id),
+			"Broker %d stays the %s, but the goal is to move its leaders. Put "
+			"an in-sync replica of another broker first.",
+			id, role);
+	else if (df->change == PLAN_LEADER)
+		REPORT(rp, KIND_ELECTION_ONLY, first,
+			arena_printf(rp->ar, "leader %d -> %d", leader, first),
 			"The list stays, and the run elects the preferred leader: %d -> %d.",
 			leader, first);
-	}
 }
 
 void check_entry_goal(struct report *rp, const struct entry_diff *df)
@@ -125,8 +115,9 @@ void check_entry_goal(struct report *rp, const struct entry_diff *df)
 	const struct plan_entry *entry = df->entry;
 	int32_t factor = goal->only ? goal->only->factor : 0;
 
-	if (factor > 0 && entry->n_replicas != factor && report_missed(rp, df))
-		report_text(rp, BROKER_NONE, arena_printf(rp->ar, "goal is factor %d", factor),
+	if (factor > 0 && entry->n_replicas != factor)
+		REPORT_MISSED(rp, df, BROKER_NONE,
+			arena_printf(rp->ar, "goal is factor %d", factor),
 			"The list has %s, but the goal is %d.",
 			str_counted(rp->ar, entry->n_replicas, "replica"), factor);
 	check_demotion(rp, df);
@@ -135,15 +126,14 @@ void check_entry_goal(struct report *rp, const struct entry_diff *df)
 
 		if (goal->only)
 			check_limits(rp, df, goal->only, i);
-		if (ids_has(goal->drained.v, goal->drained.n, id) && report_missed(rp, df))
-			report_text(rp, id, arena_printf(rp->ar, "%d is drained", id),
+		if (ids_has(goal->drained.v, goal->drained.n, id))
+			REPORT_MISSED(rp, df, id, arena_printf(rp->ar, "%d is drained", id),
 				"Broker %d is in the list, but the goal is to empty it. Choose "
 				"another broker.",
 				id);
 		if (goal->emptier && goal_names(goal->emptier, id) &&
-			str_same(diff_final_dir(df, i), goal->emptier->dir) &&
-			report_missed(rp, df))
-			report_text(rp, id, "in the drained dir",
+			str_same(diff_final_dir(df, i), goal->emptier->dir))
+			REPORT_MISSED(rp, df, id, "in the drained dir",
 				"The replica on broker %d ends in %s, but the goal is to empty "
 				"that log dir. Choose another log dir.",
 				id, goal->emptier->dir);
@@ -238,9 +228,8 @@ static void check_dir_emptied(
 	size_t n = uses[dir - br->disks->dirs].n_final;
 	int64_t n_unlisted = unlisted_replicas(ck->fa->cl, br, dir->path);
 
-	if (n > n_explained(ck->plan, br->id) + (n_unlisted > 0 ? (size_t)n_unlisted : 0) &&
-		report_found(rp, KIND_DIR_NOT_EMPTY))
-		report_text(rp, br->id, NULL,
+	if (n > n_explained(ck->plan, br->id) + (n_unlisted > 0 ? (size_t)n_unlisted : 0))
+		REPORT(rp, KIND_DIR_NOT_EMPTY, br->id, NULL,
 			"Log dir %s of broker %d still has %s after this plan. Don't remove the "
 			"log dir until it is empty.",
 			dir->path, br->id, str_counted(rp->ar, n, "replica"));
@@ -255,7 +244,8 @@ static void check_empty_targets(struct report *rp, const struct plan_check *ck)
 		const struct broker *br = ck->fa->cl->brokers[i];
 
 		if (loads_count(ck->loads, br->id, STEP_ADD) > 0 &&
-			br->replicas <= loads_leaving(ck->loads, br->id) && !is_target(ck, br->id))
+			br->replicas <= loads_count(ck->loads, br->id, COUNT_LEAVING) &&
+			!is_target(ck, br->id))
 			ids_push(&empty, br->id);
 	}
 	report_brokers(rp, KIND_EMPTY_TARGET, &empty, "The plan puts replicas on empty",

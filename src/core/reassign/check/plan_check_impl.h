@@ -159,6 +159,8 @@ enum severity kind_severity(enum kind kind);
 bool report_found(struct report *rp, enum kind kind);
 void report_text(struct report *rp, int32_t broker, const char *brief, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
+/* Both steps. The arguments of report_text are evaluated only if the text is wanted. */
+#define REPORT(rp, kind, ...) (report_found(rp, kind) ? report_text(rp, __VA_ARGS__) : (void)0)
 /* "3, 7, 9", shortened if there are many. */
 const char *report_ids(struct report *rp, const struct ids *ids);
 /* Reports once for all `brokers`, which go between the two texts. Frees the list. */
@@ -190,6 +192,12 @@ int64_t configured_rate(
 	const struct cluster *cl, const struct broker *br, enum throttle_setting setting);
 
 /* plan_check_loads.c */
+enum {
+	COUNT_NAMED = STEP_DIR_OUT + 1, /* added replicas that have a log dir in the plan */
+	COUNT_LEAVING,                  /* replicas that the moves in progress remove */
+	LOAD_COUNTS
+};
+
 struct dir_use {
 	struct volume volume;
 	int64_t peak, final; /* without the logs of unknown size */
@@ -214,13 +222,10 @@ struct leader_spread {
 
 /* Among the partitions of the plan. */
 struct leader_spread loads_leader_spread(const struct plan_loads *loads);
-size_t loads_count(struct plan_loads *loads, int32_t broker, int step_type);
-/* How many of the broker's added replicas have a log dir in the plan. */
-size_t loads_named(struct plan_loads *loads, int32_t broker);
+/* `what` is a type of step, or one of the other counts. */
+size_t loads_count(struct plan_loads *loads, int32_t broker, int what);
 /* Reads what the moves in progress will add and remove. */
 void loads_read_pending(struct plan_loads *loads, const struct cluster *cl);
-/* How many replicas these moves remove from the broker. */
-size_t loads_leaving(struct plan_loads *loads, int32_t broker);
 size_t loads_final_replicas(struct plan_loads *loads, const struct broker *br);
 /* One for each of the broker's log dirs, of which there must be some. The caller frees them. */
 struct dir_use *loads_use(

@@ -28,7 +28,7 @@ struct broker_load {
 	int32_t id;
 	struct dir_load *dirs;
 	size_t n_dirs, cap_dirs;
-	size_t n_steps[STEP_DIR_OUT + 1], n_named, n_leaving;
+	size_t counts[LOAD_COUNTS];
 	size_t n_leaders_now, n_leaders_then;
 	/* The new replicas for which Kafka chooses the log dir, largest first. Changes wait in
 	 * `added` and `removed`, so that many changes cost one merge. */
@@ -153,13 +153,13 @@ void loads_add(struct plan_loads *loads, const struct log_step *step, int sign)
 	struct dir_load *dir = &load->dirs[step->dir];
 	uint64_t bytes = step->bytes > 0 ? (uint64_t)(sign * step->bytes) : 0;
 
-	load->n_steps[step->type] += (size_t)sign;
-	load->n_named += step->type == STEP_ADD && dir->path ? (size_t)sign : 0;
+	load->counts[step->type] += (size_t)sign;
+	load->counts[COUNT_NAMED] += step->type == STEP_ADD && dir->path ? (size_t)sign : 0;
 	if (step->type == STEP_ADD && !dir->path) {
 		struct sizes *changes = sign > 0 ? &load->added : &load->removed;
 
 		*array_push(changes->v, changes->n, changes->cap) = step->bytes;
-		if (load->removed.n > load->n_steps[STEP_ADD]) /* bounds the memory */
+		if (load->removed.n > load->counts[STEP_ADD]) /* bounds the memory */
 			merge_changes(load);
 	} else if (step->type == STEP_ADD || step->type == STEP_DIR_IN) {
 		dir->bytes_in += bytes;
@@ -171,14 +171,9 @@ void loads_add(struct plan_loads *loads, const struct log_step *step, int sign)
 	}
 }
 
-size_t loads_count(struct plan_loads *loads, int32_t broker, int step_type)
+size_t loads_count(struct plan_loads *loads, int32_t broker, int what)
 {
-	return load_of(loads, broker)->n_steps[step_type];
-}
-
-size_t loads_named(struct plan_loads *loads, int32_t broker)
-{
-	return load_of(loads, broker)->n_named;
+	return load_of(loads, broker)->counts[what];
 }
 
 static void add_pending(const struct pending_log *log, void *loads)
@@ -192,22 +187,17 @@ static void add_pending(const struct pending_log *log, void *loads)
 
 	*bytes = disk_bytes_plus(*bytes, log->bytes);
 	sums->n_out += log->type != LOG_ARRIVES;
-	load->n_leaving += log->type == LOG_LEAVES_BROKER;
+	load->counts[COUNT_LEAVING] += log->type == LOG_LEAVES_BROKER;
 }
 
 void loads_read_pending(struct plan_loads *loads, const struct cluster *cl)
 {
 	for (size_t i = 0; i < loads->n; i++) {
-		loads->v[i].n_leaving = 0;
+		loads->v[i].counts[COUNT_LEAVING] = 0;
 		for (size_t d = 0; d < loads->v[i].n_dirs; d++)
 			loads->v[i].dirs[d].pending = (struct pending_sums){ 0 };
 	}
 	plan_each_pending_log(cl, add_pending, loads);
-}
-
-size_t loads_leaving(struct plan_loads *loads, int32_t broker)
-{
-	return load_of(loads, broker)->n_leaving;
 }
 
 static size_t remaining(size_t n, size_t n_removed)
@@ -219,8 +209,8 @@ size_t loads_final_replicas(struct plan_loads *loads, const struct broker *br)
 {
 	const struct broker_load *load = load_of(loads, br->id);
 
-	return remaining(br->replicas + load->n_steps[STEP_ADD],
-		load->n_steps[STEP_REMOVE] + load->n_leaving);
+	return remaining(br->replicas + load->counts[STEP_ADD],
+		load->counts[STEP_REMOVE] + load->counts[COUNT_LEAVING]);
 }
 
 /*

@@ -164,11 +164,8 @@ static void report_inherited(struct report *rp, const struct plan_check *ck)
 {
 	for (size_t i = 0; i < ck->plan->n_findings && !rp->is_stopped; i++) {
 		const struct plan_finding *finding = &ck->plan->findings[i];
-		size_t n = 1;
 
-		if (finding->severity == rp->severity && finding->topic && finding->partition >= 0)
-			inherited_of(ck, finding->topic, finding->partition, &n);
-		if (n > 0)
+		if (finding->severity == rp->severity && plan_check_inherits(ck, finding))
 			deliver(rp, finding);
 	}
 }

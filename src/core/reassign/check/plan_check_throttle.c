@@ -57,15 +57,15 @@ static bool throttles_copies(const struct plan_check *ck)
 
 static void check_missing(struct report *rp, const struct plan_check *ck)
 {
-	if (ck->by_mark[MARK_ADDS] && !throttles_copies(ck) && report_found(rp, KIND_NO_THROTTLE))
-		report_text(rp, BROKER_NONE, NULL,
+	if (ck->by_mark[MARK_ADDS] && !throttles_copies(ck))
+		REPORT(rp, KIND_NO_THROTTLE, BROKER_NONE, NULL,
 			"%s. Copies at full speed can slow down clients. Set a rate (--throttle, "
 			"or t in the console).",
 			ck->fa->settings.within > 0
 				? "Can't choose a throttle for the given time without sizes"
 				: "The plan has no throttle");
-	if (has_unthrottled_dir_moves(ck) && report_found(rp, KIND_NO_THROTTLE))
-		report_text(rp, BROKER_NONE, NULL,
+	if (has_unthrottled_dir_moves(ck))
+		REPORT(rp, KIND_NO_THROTTLE, BROKER_NONE, NULL,
 			"The plan has no throttle for copies between log dirs. They can slow down "
 			"the disks. Set a rate (--replica-alter-log-dirs-throttle, or t in the "
 			"console).");
@@ -75,8 +75,8 @@ static void check_floor(struct report *rp, const struct plan_check *ck)
 {
 	int64_t rate = ck->fa->settings.throttle;
 
-	if (rate > 0 && rate < THROTTLE_FLOOR && report_found(rp, KIND_THROTTLE_TOO_LOW))
-		report_text(rp, BROKER_NONE, NULL,
+	if (rate > 0 && rate < THROTTLE_FLOOR)
+		REPORT(rp, KIND_THROTTLE_TOO_LOW, BROKER_NONE, NULL,
 			"Kafka can't keep a copy at %s/s. Under any throttle, a broker fetches up "
 			"to 1 MiB every 11 s for each partition. Expect %s/s on each target "
 			"broker, "
@@ -114,9 +114,8 @@ static void check_rate_shown(struct report *rp, const struct cluster *cl, const 
 			"none.",
 			br->id, why_text(br->settings_why), option);
 	else if (str_same(broker_setting(br, name), SETTING_HIDDEN) &&
-		!cluster_run_of(cl, (struct replica_name){ NULL, -1, br->id }) &&
-		report_found(rp, KIND_THROTTLE_UNREADABLE))
-		report_text(rp, br->id, NULL,
+		!cluster_run_of(cl, (struct replica_name){ NULL, -1, br->id }))
+		REPORT(rp, KIND_THROTTLE_UNREADABLE, br->id, NULL,
 			"Broker %d already has a %s and hides its value (Kafka up to 2.5.0), so a "
 			"run couldn't restore it. Delete the rate with kafka-configs, or use --%s "
 			"none.",
@@ -183,13 +182,12 @@ static bool fails_on_a_target(const struct plan_check *ck, const char *list)
 static void report_list(struct report *rp, const struct plan_check *ck, const struct topic *tp,
 	enum throttle_setting setting)
 {
-	if (report_found(rp, KIND_THROTTLE_LIST_BROKEN))
-		report_text(rp, BROKER_NONE, NULL,
-			"The copies would run at full speed. %s has an empty item, a blank or "
-			"another fault, so brokers ignore the topic's throttled replicas. Correct "
-			"the list, or "
-			"remove it: %s",
-			throttle_setting_name(setting), removal(rp, ck->fa->cl, tp->name, setting));
+	REPORT(rp, KIND_THROTTLE_LIST_BROKEN, BROKER_NONE, NULL,
+		"The copies would run at full speed. %s has an empty item, a blank or "
+		"another fault, so brokers ignore the topic's throttled replicas. Correct "
+		"the list, or "
+		"remove it: %s",
+		throttle_setting_name(setting), removal(rp, ck->fa->cl, tp->name, setting));
 }
 
 /* The run rewrites the follower list, so that list only has to be readable. */
@@ -199,8 +197,8 @@ static void check_lists(struct report *rp, const struct plan_check *ck, const st
 	struct throttle_list list = { 0 };
 
 	rp->finding.topic = tp->name;
-	if (tp->config_fact.know == KNOW_UNREADABLE && report_found(rp, KIND_THROTTLE_UNREADABLE))
-		report_text(rp, BROKER_NONE, NULL,
+	if (tp->config_fact.know == KNOW_UNREADABLE)
+		REPORT(rp, KIND_THROTTLE_UNREADABLE, BROKER_NONE, NULL,
 			"Can't read the topic's config, so a run can't throttle its replicas. "
 			"%s. To copy at full speed, use --throttle none.",
 			topic_config_is_broken(tp)
@@ -220,9 +218,8 @@ static void check_lists(struct report *rp, const struct plan_check *ck, const st
 static void check_sharers(
 	struct report *rp, const struct plan_check *ck, const struct throttle_sharers *sharers)
 {
-	if (sharers->n > 0 && loads_count(ck->loads, sharers->broker, STEP_ADD) > 0 &&
-		report_found(rp, KIND_THROTTLE_SHARED))
-		report_text(rp, sharers->broker, NULL,
+	if (sharers->n > 0 && loads_count(ck->loads, sharers->broker, STEP_ADD) > 0)
+		REPORT(rp, KIND_THROTTLE_SHARED, sharers->broker, NULL,
 			"The throttle also applies to %s on broker %d, which the follower list of "
 			"topic %s%s names. New writes there use up the rate first, so the copies "
 			"can stand still. A listed replica that leaves the ISR may not return, "

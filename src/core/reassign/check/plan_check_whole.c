@@ -15,8 +15,8 @@ static const char *partitions_text(struct report *rp, size_t n)
 
 static void check_other_cluster(struct report *rp, const struct plan_check *ck)
 {
-	if (ck->n_missing_topics * 2 > ck->n_topics && report_found(rp, KIND_OTHER_CLUSTER))
-		report_text(rp, BROKER_NONE, NULL,
+	if (ck->n_missing_topics * 2 > ck->n_topics)
+		REPORT(rp, KIND_OTHER_CLUSTER, BROKER_NONE, NULL,
 			"The plan may belong to another cluster. Topics of the plan that don't "
 			"exist here: %zu of %zu.",
 			ck->n_missing_topics, ck->n_topics);
@@ -24,17 +24,14 @@ static void check_other_cluster(struct report *rp, const struct plan_check *ck)
 
 static void check_controller(struct report *rp, const struct cluster *cl)
 {
-	if (cluster_in_migration(cl)) {
-		if (report_found(rp, KIND_KRAFT_MIGRATION))
-			report_text(rp, BROKER_NONE, NULL,
-				"The cluster is migrating to KRaft. The check used ZooKeeper's "
-				"data, which may be behind the KRaft controller's.");
-	} else if (cl->controller_fact.know == KNOW_ABSENT || cluster_controller_is_denied(cl)) {
-		if (report_found(rp, KIND_NO_CONTROLLER))
-			report_text(rp, BROKER_NONE, NULL,
-				"The cluster has no active controller. No reassignment starts "
-				"until there is one.");
-	}
+	if (cluster_in_migration(cl))
+		REPORT(rp, KIND_KRAFT_MIGRATION, BROKER_NONE, NULL,
+			"The cluster is migrating to KRaft. The check used ZooKeeper's "
+			"data, which may be behind the KRaft controller's.");
+	else if (cl->controller_fact.know == KNOW_ABSENT || cluster_controller_is_denied(cl))
+		REPORT(rp, KIND_NO_CONTROLLER, BROKER_NONE, NULL,
+			"The cluster has no active controller. No reassignment starts "
+			"until there is one.");
 }
 
 static void check_other_moves(struct report *rp, const struct plan_check *ck)
@@ -43,8 +40,8 @@ static void check_other_moves(struct report *rp, const struct plan_check *ck)
 		unlisted_moves(ck->fa->cl, BROKER_NONE);
 
 	n = n > ck->requested->n ? n : ck->requested->n;
-	if (n > 0 && report_found(rp, KIND_OTHER_MOVES))
-		report_text(rp, BROKER_NONE, NULL,
+	if (n > 0)
+		REPORT(rp, KIND_OTHER_MOVES, BROKER_NONE, NULL,
 			"Kafka is reassigning %s now. The forecast time doesn't include what is "
 			"left to copy. To run the plan at the same time, you need --additional.",
 			partitions_text(rp, n));
@@ -90,12 +87,11 @@ static void check_leader_spread(struct report *rp, const struct plan_check *ck)
 	if (ck->plan->goal.sets_leaders || n <= FEW_LEADERS || n <= spread.most_now ||
 		(n < spread.total && (n * 2 <= spread.total || n < spread.most_now * 2)))
 		return;
-	if (report_found(rp, KIND_LEADERS_ON_ONE_BROKER))
-		report_text(rp, spread.broker, NULL,
-			"Broker %d becomes the preferred leader of %zu of the plan's %s, and gets "
-			"their client traffic. The first broker of a list leads, so vary the "
-			"order.",
-			spread.broker, n, partitions_text(rp, spread.total));
+	REPORT(rp, KIND_LEADERS_ON_ONE_BROKER, spread.broker, NULL,
+		"Broker %d becomes the preferred leader of %zu of the plan's %s, and gets "
+		"their client traffic. The first broker of a list leads, so vary the "
+		"order.",
+		spread.broker, n, partitions_text(rp, spread.total));
 }
 
 /* The only rule that reads the entries, through the forecast. */
@@ -115,9 +111,9 @@ static void check_within(struct report *rp, const struct plan_check *ck)
 		why = fc.limit.setting
 			? "Allow more time, or raise the throttle that is already set."
 			: "Allow the time that the forecast shows.";
-	if (why && report_found(rp, KIND_WITHIN_MISSED))
-		report_text(rp, BROKER_NONE, NULL, "The plan may not finish within %s. %s",
-			UNITS_DUR(within), why);
+	if (why)
+		REPORT(rp, KIND_WITHIN_MISSED, BROKER_NONE, NULL,
+			"The plan may not finish within %s. %s", UNITS_DUR(within), why);
 	arena_free(&ar);
 }
 
@@ -135,8 +131,8 @@ static void check_sizes_apply(struct report *rp, const struct plan_facts *fa)
 	for (size_t i = 0; i < fa->settings.n_sizes; i++) {
 		const struct dir_size *size = &fa->settings.sizes[i];
 
-		if (!may_apply(fa->cl, size) && report_found(rp, KIND_SIZE_UNUSED))
-			report_text(rp, size->broker, NULL,
+		if (!may_apply(fa->cl, size))
+			REPORT(rp, KIND_SIZE_UNUSED, size->broker, NULL,
 				"The size for %d:%s isn't used, because there is no such %s. "
 				"Correct --log-dir-size or the profile.",
 				size->broker, size->path ? size->path : "",
@@ -146,17 +142,16 @@ static void check_sizes_apply(struct report *rp, const struct plan_facts *fa)
 
 static void report_unread(struct report *rp, const char *question, const char *node)
 {
-	if (report_found(rp, KIND_NOT_CHECKED))
-		report_text(rp, BROKER_NONE, NULL,
-			"Not checked: whether %s, because %s wasn't read.", question, node);
+	REPORT(rp, KIND_NOT_CHECKED, BROKER_NONE, NULL,
+		"Not checked: whether %s, because %s wasn't read.", question, node);
 }
 
 static void check_freshness(struct report *rp, const struct cluster *cl)
 {
 	const char *doubt = cluster_cache_doubt(cl);
 
-	if (cluster_is_stale(cl) && report_found(rp, KIND_STALE))
-		report_text(rp, BROKER_NONE, NULL,
+	if (cluster_is_stale(cl))
+		REPORT(rp, KIND_STALE, BROKER_NONE, NULL,
 			"%s Check the plan again when the data is up to date.",
 			doubt ? arena_printf(rp->ar, "The data is stale: %s.", doubt)
 				: cluster_was_read(cl)
@@ -166,8 +161,8 @@ static void check_freshness(struct report *rp, const struct cluster *cl)
 
 static void check_unread(struct report *rp, const struct cluster *cl)
 {
-	if (!cluster_shows_moves(cl) && report_found(rp, KIND_NOT_CHECKED))
-		report_text(rp, BROKER_NONE, NULL,
+	if (!cluster_shows_moves(cl))
+		REPORT(rp, KIND_NOT_CHECKED, BROKER_NONE, NULL,
 			"Not checked: whether partitions are moving. Cause: %s.",
 			cluster_moves_failure(cl) ? cluster_moves_failure(cl)
 						  : "the controller hasn't answered yet");
@@ -187,17 +182,17 @@ static void check_known(struct report *rp, const struct plan_check *ck)
 	report_brokers(rp, KIND_RACK_UNKNOWN, &no_rack,
 		"Can't read the registration, and so the rack, of",
 		"Not checked: whether replicas share a rack. Check the access to /brokers/ids.");
-	if (n[MARK_UNREAD] && report_found(rp, KIND_NOT_CHECKED))
-		report_text(rp, BROKER_NONE, NULL,
+	if (n[MARK_UNREAD])
+		REPORT(rp, KIND_NOT_CHECKED, BROKER_NONE, NULL,
 			"Not checked: %s whose current replicas are unknown.",
 			partitions_text(rp, n[MARK_UNREAD]));
-	if (n[MARK_UNSIZED] && report_found(rp, KIND_SIZES_UNKNOWN))
-		report_text(rp, BROKER_NONE, NULL,
+	if (n[MARK_UNSIZED])
+		REPORT(rp, KIND_SIZES_UNKNOWN, BROKER_NONE, NULL,
 			"The size of %s is unknown, because no broker has reported it. Not "
 			"checked: whether these copies fit on the disks.",
 			partitions_text(rp, n[MARK_UNSIZED]));
-	if (n[MARK_NO_MIN_ISR] && report_found(rp, KIND_MIN_ISR_UNKNOWN))
-		report_text(rp, BROKER_NONE, NULL,
+	if (n[MARK_NO_MIN_ISR])
+		REPORT(rp, KIND_MIN_ISR_UNKNOWN, BROKER_NONE, NULL,
 			"min.insync.replicas is unknown for %s%s. Not checked: whether the plan "
 			"stops clients.",
 			partitions_text(rp, n[MARK_NO_MIN_ISR]),
@@ -326,7 +321,7 @@ void check_named_dirs(struct report *rp, const struct plan_check *ck)
 	for (size_t i = 0; i < ck->fa->cl->n_brokers; i++) {
 		const struct broker *br = ck->fa->cl->brokers[i];
 
-		if (broker_breaks_named_dirs(br) && loads_named(ck->loads, br->id) > 0)
+		if (broker_breaks_named_dirs(br) && loads_count(ck->loads, br->id, COUNT_NAMED) > 0)
 			ids_push(&unsafe, br->id);
 	}
 	report_brokers(rp, KIND_NAMED_DIR_UNSAFE, &unsafe,
@@ -359,10 +354,9 @@ static void check_strays(struct report *rp, const struct plan_check *ck)
 	for (size_t i = 0; i < ck->plan->n; i++)
 		add_strays(&strays, ar, ck->fa->cl, &ck->plan->v[i]);
 	for (size_t i = 0; i < strays.n; i++)
-		if (report_found(rp, KIND_STRAY_FOLDERS))
-			report_text(rp, strays.v[i].broker, NULL,
-				"%s After a run, kafops deletions shows what to remove.",
-				stray_warning(ar, &strays.v[i]));
+		REPORT(rp, KIND_STRAY_FOLDERS, strays.v[i].broker, NULL,
+			"%s After a run, kafops deletions shows what to remove.",
+			stray_warning(ar, &strays.v[i]));
 	arena_free(&ar);
 }
 
@@ -387,8 +381,8 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 		check_controller(rp, ck->fa->cl);
 		if (!ck->fa->is_for_run) /* the start of a run checks them */
 			check_other_moves(rp, ck);
-	} else if (!ck->by_severity[SEVERITY_ERROR] && report_found(rp, KIND_NO_CHANGE)) {
-		report_text(rp, BROKER_NONE, NULL,
+	} else if (!ck->by_severity[SEVERITY_ERROR]) {
+		REPORT(rp, KIND_NO_CHANGE, BROKER_NONE, NULL,
 			"The plan equals the current assignment. There is nothing to do.");
 	}
 }
