@@ -22,6 +22,8 @@ void *map_find(const struct map *mp, const char *key);           /* NULL when ab
 void *map_set(struct map *mp, const char *key, void *value);
 void *map_remove(struct map *mp, const char *key);               /* the value, NULL when absent */
 void map_clear(struct map *mp, void (*free_value)(void *value));
+/* The `free_value` for a value that is one block from base/mem. `value` may be NULL. */
+void map_free_block(void *value);
 
 struct map_iter { const struct map *mp; size_t at; };
 struct map_iter map_iter(const struct map *mp);

@@ -254,6 +254,11 @@ void map_clear(struct map *mp, void (*free_value)(void *value))
 		memset(mp->slots, 0, 2 * mp->cap * sizeof(*mp->slots));
 }
 
+void map_free_block(void *value)
+{
+	mem_free(&value);
+}
+
 struct map_iter map_iter(const struct map *mp)
 {
 	return (struct map_iter){ .mp = mp, .at = 0 };

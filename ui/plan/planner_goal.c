@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/oddchar.h"
+#include "base/typed.h"
 #include "core/run/reversal.h"
 #include "planner_parts.h"
 
@@ -221,7 +222,7 @@ static bool answer_goal(struct console *co, const char *text, struct err *err)
 
 	if (kind == GOAL_FREE)
 		return answer_dir(co, text, err);
-	if (kind == GOAL_ADD && (!*text || plan_input_is_none(text)))
+	if (kind == GOAL_ADD && (!*text || typed_is(text, SIZE_MAX, "none")))
 		return start(co, GOAL_REBALANCE, "", err);
 	if (kind == GOAL_DRAIN_DIR)
 		text = plan_input_path(co->planner->form.fa.cl, text, co->key_ar);

@@ -76,6 +76,8 @@ void plan_set_with_any_dirs(
 void plan_use_any_dirs(struct plan *plan, const struct cluster *cl);
 /* The live brokers whose registration, and so their rack, is unknown. The caller frees the list. */
 struct ids plan_unknown_racks(const struct cluster *cl);
+/* The broker's index in cl->brokers, or n_brokers if it is unknown. */
+size_t plan_broker_index(const struct cluster *cl, int32_t id);
 /* NULL if the rack is unknown, missing or empty. `br` may be NULL. */
 const char *plan_rack(const struct broker *br);
 /* False if the name of the future replica's folder would be too long for a file system. */

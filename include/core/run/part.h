@@ -18,8 +18,6 @@ struct replica_logs part_logs(
 int64_t broker_fetch_bytes(const struct broker *br);
 /* NULL if the cluster has no such partition. */
 const struct partition *part_lookup(const struct cluster *cl, const struct plan_entry *entry);
-/* Adds the brokers that keep their partial copy after a cancel. */
-void part_add_keepers(struct ids *out, const struct cluster *cl, const struct partition *pt);
 /* The run among fa->others in which the partition hasn't ended, or NULL. */
 const struct run *part_other_run(const struct run_facts *fa, const struct plan_entry *entry);
 /* Names each of `partitions` (NULL: all) that moves between brokers or log dirs. Free the plan. */
@@ -47,8 +45,7 @@ static inline bool part_is_at(const struct partition *pt, const struct plan_entr
 
 static inline bool part_adds(const struct run_part *part, int32_t broker)
 {
-	return ids_has(part->target.replicas, part->target.n_replicas, broker) &&
-		!ids_has(part->original.replicas, part->original.n_replicas, broker);
+	return plan_entry_has(&part->target, broker) && !plan_entry_has(&part->original, broker);
 }
 
 static inline bool part_keeps_replicas(const struct run_part *part)

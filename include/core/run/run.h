@@ -183,6 +183,8 @@ struct run *run_new(const struct plan *plan, const struct cluster *cl,
 struct run *run_new_cancel(const struct plan *partitions, const struct cluster *cl, wall_ms now);
 void run_free(struct run **pp);
 const struct run_part *run_find(const struct run *run, const char *topic, int32_t partition);
+/* The topic's first partition in the run, or NULL. */
+const struct run_part *run_find_topic(const struct run *run, const char *topic);
 /* The broker had the replica before the run, or the run began to copy it there. */
 bool run_saw_replica(const struct run *run, struct replica_name what, const struct identity *topic);
 /* The plan that undoes the run, without topics that were recreated. The caller frees it. */
@@ -191,6 +193,8 @@ struct plan *run_inverse(const struct run *run, const struct cluster *cl);
 bool run_can_undo(const struct run *run);
 /* `goal_result`, preceded by the present state if that differs. NULL: not checked. */
 const char *run_goal_text(const struct run *run, const struct cluster *cl, struct arena *ar);
+/* A run may have set the rate to this value. `rate` may be NULL. */
+bool run_rate_has_value(const struct run_rate *rate, int64_t value);
 /* As measured; -1: unknown. */
 int64_t run_rate_mean(const struct run_rate *rate);
 int64_t run_rate_peak(const struct run_rate *rate);

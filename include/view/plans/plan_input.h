@@ -26,7 +26,6 @@ bool plan_input_dirs(
 	struct plan_editor *ed, struct plan_key key, const char *text, struct err *err);
 /* Turns "3:d1" into "3:/data/d1". Returns any other text as it is. */
 const char *plan_input_path(const struct cluster *cl, const char *text, struct arena *ar);
-bool plan_input_is_none(const char *text);
 /* A rate, a time, or "none". "50m" and "50M" could be both, and are refused. */
 bool plan_input_throttle(struct plan_settings *settings, const char *text, struct err *err);
 /* A rate, or "none" for 0. For prompts that take no time. */

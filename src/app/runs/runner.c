@@ -56,7 +56,7 @@ static bool has_folder(struct runner *rn, struct err *err)
 		return err_set(err, ERR_NOT_FOUND,
 			"runs are stored by cluster id, and the id is unknown. %s",
 			cluster_id_advice(session_cluster(rn->op->ss)));
-	return rn->folder != NULL || err_set(err, rn->error.code, "%s", rn->error.text);
+	return rn->folder != NULL || err_copy(err, &rn->error);
 }
 
 static bool may_operate(struct runner *rn, struct err *err)

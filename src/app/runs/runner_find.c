@@ -128,7 +128,7 @@ static struct run_slot *by_path_or_name(struct runner *rn, const char *name, str
 		}
 	}
 	if (n == 0)
-		err_set(err, why.code, "%s", why.text);
+		err_copy(err, &why);
 	else if (n > 1)
 		report_ambiguous(rn, name, n, err);
 	return n == 1 ? found : NULL;
@@ -142,7 +142,7 @@ struct run_slot *slot_named(struct runner *rn, const char *name, struct err *err
 	if (slot == NULL) {
 		folder_scan(rn, true);
 		if (name == NULL && rn->error.code != ERR_NONE) {
-			err_set(err, rn->error.code, "%s", rn->error.text);
+			err_copy(err, &rn->error);
 			return NULL;
 		}
 		slot = name != NULL ? folder_find(rn, name) : only_open(rn, err);

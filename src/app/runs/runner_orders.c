@@ -189,7 +189,7 @@ bool orders_give(struct runner *rn, struct run_slot *slot, const struct run_orde
 		return false;
 	if (!hold_take(rn, slot, &why))
 		return why.code == ERR_REFUSED ? send_orders(rn, slot, orders, n, err)
-					       : err_set(err, why.code, "%s", why.text);
+					       : err_copy(err, &why);
 	if (!lease_renew(slot->lease, err))
 		return false;
 	take_orders(rn, slot); /* they are older */

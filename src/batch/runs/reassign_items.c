@@ -116,7 +116,7 @@ static json_t *run_json(const struct run_entry *entry, const struct cluster *cl)
 	for (size_t i = 0; i < run->n_notes; i++) {
 		const struct run_note *note = &run->notes[i];
 
-		if (note->kind == NOTE_REQUEST || note->kind == NOTE_RATE)
+		if (run_note_is_routine(note))
 			continue;
 		json_t *line = json_object();
 

@@ -15,14 +15,9 @@ void intents_init(struct intents *in)
 	*in = (struct intents){ .n = 0 };
 }
 
-static void free_value(void *value)
-{
-	mem_free(&value);
-}
-
 void intents_fini(struct intents *in)
 {
-	map_free(&in->earlier, free_value);
+	map_free(&in->earlier, map_free_block);
 	for (size_t i = 0; i < in->n; i++)
 		record_free(&in->v[i]);
 	mem_free(&in->v);
@@ -117,7 +112,7 @@ static void index_deletion(struct intents *in, const struct record *re, const st
 		er->refused_at = re->at;
 	}
 	if (er->id == 0 && er->refusal == 0)
-		free_value(map_remove(in->earlier, key));
+		map_free_block(map_remove(in->earlier, key));
 }
 
 bool intents_recall(const struct intents *in, struct command *cm, const struct command_facts *fa)

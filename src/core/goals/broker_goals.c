@@ -201,7 +201,6 @@ static bool has_enough_targets(struct goal_context *gc)
 /* Only a partition that loses its preferred leader gets another one. */
 static void place_topic(struct placement *view, void *ctx)
 {
-	(void)ctx;
 	complete_lists(view);
 	for (struct part *part = view->parts; part < view->parts + view->n_parts; part++) {
 		part->is_fixed |= !replica_is_copy(part->replicas);

@@ -6,13 +6,6 @@
 
 enum { MEAN_BYTES_MIN = 4096 }; /* even an empty log takes a block */
 
-static int node_of(const struct goal_context *gc, int32_t id)
-{
-	size_t at = cluster_broker_place(gc->cl, id);
-
-	return at < gc->cl->n_brokers && gc->cl->brokers[at]->id == id ? (int)at : NOWHERE;
-}
-
 static void read_broker(struct goal_context *gc, int at)
 {
 	const struct broker *br = gc->cl->brokers[at];
@@ -54,8 +47,8 @@ static void read_partition(struct goal_context *gc, const struct topic *tp,
 	bool is_valid = n > 0;
 
 	for (int i = 0; i < n; i++) {
-		nodes[i] = node_of(gc, ids[i]);
-		is_valid &= nodes[i] != NOWHERE;
+		nodes[i] = (int)plan_broker_index(gc->cl, ids[i]);
+		is_valid &= nodes[i] < gc->pm.n_nodes;
 	}
 	if (!is_valid) {
 		if (is_selected)
@@ -82,7 +75,7 @@ static void read_partition(struct goal_context *gc, const struct topic *tp,
 static void read_pending_log(const struct pending_log *log, void *ctx)
 {
 	struct goal_context *gc = ctx;
-	struct node *node = &gc->pm.nodes[node_of(gc, log->br->id)];
+	struct node *node = &gc->pm.nodes[plan_broker_index(gc->cl, log->br->id)];
 
 	node->n_leaving += log->type == LOG_LEAVES_BROKER;
 	if (log->type == LOG_ARRIVES && log->dir >= 0)

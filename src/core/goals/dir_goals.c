@@ -114,7 +114,7 @@ static bool read_log(
 	const struct disk_dir *planned = path ? disks_dir(dc->br->disks, path) : NULL;
 	int home = future ? future->dir : log->dir;
 
-	if (!ids_has(origin.replicas, origin.n_replicas, dc->br->id))
+	if (!plan_entry_has(&origin, dc->br->id))
 		return true;
 	struct part *part = placement_add_part(dc->pm, tp, pt, 1);
 

@@ -182,8 +182,7 @@ static const struct topic *usable_topic(
 	return NULL;
 }
 
-static void add_topic(struct plan *plan, const struct cluster *cl,
-	const struct kafka_layout *layout, const struct topic *tp)
+static void add_topic(struct plan *plan, const struct kafka_layout *layout, const struct topic *tp)
 {
 	int32_t from[REPLICAS_MAX], replicas[REPLICAS_MAX];
 	struct plan_entry entry = { .topic = tp->name, .replicas = replicas, .from = from };
@@ -220,7 +219,7 @@ static void add_topics(struct plan *plan, const struct goal *goal, const struct 
 		layout.shift =
 			goal->shift >= 0 ? (uint64_t)goal->shift : turn / layout.n % layout.n;
 		turn += tp->n_parts;
-		add_topic(plan, cl, &layout, tp);
+		add_topic(plan, &layout, tp);
 		if (goal->start < 0 || goal->shift < 0)
 			plan_report(plan, &(struct plan_entry){ .topic = name, .partition = -1 },
 				SEVERITY_INFO, "layout", "The layout uses --start %d --shift %d.",

@@ -34,11 +34,7 @@ struct tally {
 
 static struct copy_lane *lane_of(struct tally *ta, int32_t broker, int kind)
 {
-	size_t at = cluster_broker_place(ta->cl, broker);
-
-	if (at < ta->cl->n_brokers && ta->cl->brokers[at]->id != broker)
-		at = ta->cl->n_brokers;
-	return &ta->lanes[at * LANE_KINDS + (size_t)kind];
+	return &ta->lanes[plan_broker_index(ta->cl, broker) * LANE_KINDS + (size_t)kind];
 }
 
 /* `copy` is NULL if no broker reports it. */

@@ -43,11 +43,6 @@ struct growth {
 	size_t n_brokers;
 };
 
-static void free_value(void *value)
-{
-	mem_free(&value);
-}
-
 struct growth *growth_new(void)
 {
 	struct growth *gr = mem_zalloc(sizeof(*gr));
@@ -61,9 +56,9 @@ void growth_free(struct growth **pp)
 	if (!*pp)
 		return;
 	for (size_t i = 0; i < (*pp)->n_brokers; i++)
-		map_free(&(*pp)->brokers[i].copies, free_value);
+		map_free(&(*pp)->brokers[i].copies, map_free_block);
 	mem_free(&(*pp)->brokers);
-	map_free(&(*pp)->topics, free_value);
+	map_free(&(*pp)->topics, map_free_block);
 	mem_free(pp);
 }
 
@@ -91,7 +86,7 @@ static struct topic_growth *topic_of(struct growth *gr, const struct topic *tp)
 	if (!is_current(topic, tp)) {
 		topic = mem_zalloc(sizeof(*topic) + tp->n_parts * sizeof(*topic->parts));
 		topic->n = tp->n_parts;
-		free_value(map_set(gr->topics, tp->name, topic));
+		map_free_block(map_set(gr->topics, tp->name, topic));
 	}
 	topic->identity = tp->identity;
 	return topic;
@@ -117,7 +112,7 @@ static int64_t sample_copy(const struct map *before, struct map *now, const stru
 
 	str_printf(key, sizeof(key), "%d %s", re->partition, re->topic);
 	size = map_find(before, key);
-	free_value(map_set(now, key, mem_dup(&re->size_bytes, sizeof(re->size_bytes))));
+	map_free_block(map_set(now, key, mem_dup(&re->size_bytes, sizeof(re->size_bytes))));
 	return size ? re->size_bytes - *size : 0;
 }
 
@@ -185,7 +180,7 @@ static void sample_broker(struct growth *gr, struct broker_growth *broker, const
 		}
 	}
 	add_copied(broker, copied, mono_since(br->disks_fact.seen, broker->seen), has_throttle);
-	map_free(&broker->copies, free_value);
+	map_free(&broker->copies, map_free_block);
 	broker->copies = copies;
 	broker->seen = br->disks_fact.seen;
 }
@@ -197,7 +192,7 @@ static void forget_deleted(struct growth *gr, const struct cluster *cl)
 
 	while (map_next(&it, &name, NULL))
 		if (!cluster_topic_find(cl, name))
-			free_value(map_remove(gr->topics, name));
+			map_free_block(map_remove(gr->topics, name));
 	gr->topics_gen = cl->topics_gen;
 }
 

@@ -176,3 +176,10 @@ const char *plan_rack(const struct broker *br)
 {
 	return br && br->has_info && br->info.rack && br->info.rack[0] ? br->info.rack : NULL;
 }
+
+size_t plan_broker_index(const struct cluster *cl, int32_t id)
+{
+	size_t at = cluster_broker_place(cl, id);
+
+	return at < cl->n_brokers && cl->brokers[at]->id == id ? at : cl->n_brokers;
+}

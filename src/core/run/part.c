@@ -35,16 +35,6 @@ const struct partition *part_lookup(const struct cluster *cl, const struct plan_
 	return cluster_partition_find(cl, entry->topic, entry->partition);
 }
 
-void part_add_keepers(struct ids *out, const struct cluster *cl, const struct partition *pt)
-{
-	for (size_t i = 0; i < pt->n_adding; i++) {
-		const struct broker *br = cluster_broker_find(cl, partition_adding(pt)[i]);
-
-		if (br && broker_keeps_cancelled_copies(br))
-			ids_add(out, br->id);
-	}
-}
-
 const struct run *part_other_run(const struct run_facts *fa, const struct plan_entry *entry)
 {
 	for (size_t i = 0; i < fa->n_others; i++) {

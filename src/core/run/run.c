@@ -153,6 +153,15 @@ const struct run_part *run_find(const struct run *run, const char *topic, int32_
 	return &run->parts[at];
 }
 
+const struct run_part *run_find_topic(const struct run *run, const char *topic)
+{
+	size_t at =
+		lower_bound(i, run->n_parts, topic_name_cmp(run->parts[i].target.topic, topic) < 0);
+
+	return at < run->n_parts && str_same(run->parts[at].target.topic, topic) ? &run->parts[at]
+										 : NULL;
+}
+
 bool run_saw_replica(const struct run *run, struct replica_name what, const struct identity *topic)
 {
 	const struct run_part *part = run_find(run, what.topic, what.partition);
@@ -161,7 +170,7 @@ bool run_saw_replica(const struct run *run, struct replica_name what, const stru
 		return false;
 	if (part_adds(part, what.broker))
 		return part->has_arrived || (part->is_accepted && !part->reuses_old_copy);
-	return ids_has(part->original.replicas, part->original.n_replicas, what.broker);
+	return plan_entry_has(&part->original, what.broker);
 }
 
 /* The log dir to return to, unless the run has left the replica alone. */
@@ -263,6 +272,14 @@ int64_t run_rate_peak(const struct run_rate *rate)
 {
 	return rate->peak > 0 && rate->peak > run_rate_mean(rate) ? rate->peak
 								  : run_rate_mean(rate);
+}
+
+bool run_rate_has_value(const struct run_rate *rate, int64_t value)
+{
+	for (size_t i = 0; rate && value && i < RUN_RATE_VALUES; i++)
+		if (rate->values[i] == value)
+			return true;
+	return false;
 }
 
 bool run_needs_continue(const struct run *run)

@@ -12,7 +12,7 @@ enum copy_kind part_copy_kind(const struct run_part *part, size_t i)
 	const char *dir = plan_dir(&part->target, i);
 	int32_t id = part->target.replicas[i];
 
-	if (!ids_has(from->replicas, from->n_replicas, id))
+	if (!plan_entry_has(from, id))
 		return COPY_BETWEEN_BROKERS;
 	return dir && !str_same(plan_dir_on(from, id), dir) ? COPY_BETWEEN_DIRS : COPY_NONE;
 }

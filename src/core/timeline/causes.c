@@ -324,11 +324,6 @@ static void take_config(struct causes *cs, const struct transition *tr)
 
 /* ---- moves ---- */
 
-static void free_move(void *move)
-{
-	mem_free(&move);
-}
-
 static void purge_moves(struct causes *cs, wall_ms now)
 {
 	struct map_iter it = map_iter(cs->moves);
@@ -343,7 +338,7 @@ static void purge_moves(struct causes *cs, wall_ms now)
 
 		if (move->ended.ms ? llabs(now.ms - move->ended.ms) > CAUSE_QUIET_MS
 				   : !cluster_topic_find(cs->facts->cl, strchr(key, ' ') + 1))
-			free_move(map_remove(cs->moves, key));
+			map_free_block(map_remove(cs->moves, key));
 	}
 }
 
@@ -645,5 +640,5 @@ void causes_end(struct causes *cs)
 		close_first(cs);
 	mem_free(&cs->v);
 	cs->cap = 0;
-	map_free(&cs->moves, free_move);
+	map_free(&cs->moves, map_free_block);
 }

@@ -2,7 +2,7 @@
 /* Reads run files and journal records, whose times are the same for every process. */
 #include "core/timeline/own_changes.h"
 
-#include "base/array.h"
+#include "base/mem.h"
 #include "base/str.h"
 #include "core/change/record.h"
 #include "core/run/run_list.h"
@@ -139,20 +139,12 @@ bool own_changes_move(
 	return false;
 }
 
-static bool has_topic(const struct run *run, const char *topic)
-{
-	size_t at =
-		lower_bound(i, run->n_parts, topic_name_cmp(run->parts[i].target.topic, topic) < 0);
-
-	return at < run->n_parts && str_same(run->parts[at].target.topic, topic);
-}
-
 /* The plan decides, because this process may not have read the run's latest throttles yet. */
 bool own_changes_throttle(const struct run_list *runs, const char *topic, wall_ms from, wall_ms to)
 {
 	for (size_t i = 0; runs && i < runs->n; i++)
 		if (is_active(runs->v[i].run, from, to) &&
-			(!topic || has_topic(runs->v[i].run, topic)))
+			(!topic || run_find_topic(runs->v[i].run, topic)))
 			return true;
 	return false;
 }

@@ -86,8 +86,7 @@ struct cell run_entry_state(const struct run_entry *entry)
 				: "unfinished",
 			CELL_DEGRADED };
 	if (run->mode != RUN_ACTIVE)
-		return (struct cell){ run->mode == RUN_STOPPING ? "stopping" : "cancelling",
-			CELL_BUSY };
+		return (struct cell){ run_mode_name(run->mode), CELL_BUSY };
 	if (entry->error || (entry->status ? entry->status->blocker : run_noted_blocker(run)))
 		return (struct cell){ "waiting", CELL_DEGRADED };
 	if (entry->status && entry->status->phase == DRIVER_VERIFYING)

@@ -124,9 +124,7 @@ static bool is_leaving(const struct plan_entry *entry, int32_t broker, const cha
 {
 	const char *new_dir = entry ? plan_dir_on(entry, broker) : NULL;
 
-	return entry &&
-		(!ids_has(entry->replicas, entry->n_replicas, broker) ||
-			(new_dir && !str_same(new_dir, dir)));
+	return entry && (!plan_entry_has(entry, broker) || (new_dir && !str_same(new_dir, dir)));
 }
 
 const char *plan_places_text(const struct item *it, bool only_leaving)

@@ -3,7 +3,6 @@
 #include "view/plans/plan_input.h"
 
 #include <string.h>
-#include <strings.h>
 
 #include "base/mem.h"
 #include "base/oddchar.h"
@@ -176,12 +175,6 @@ static const char *unit_of(const char *text)
 	return oddchar_skip_blanks(text + strspn(text, "0123456789."));
 }
 
-bool plan_input_is_none(const char *text)
-{
-	text = oddchar_skip_blanks(text);
-	return strncasecmp(text, "none", 4) == 0 && !*oddchar_skip_blanks(text + 4);
-}
-
 bool plan_input_rate(const char *text, int64_t *rate, struct err *err)
 {
 	const char *unit = unit_of(text);
@@ -189,7 +182,7 @@ bool plan_input_rate(const char *text, int64_t *rate, struct err *err)
 	bool may_be_time = *unit == 'm' && !*oddchar_skip_blanks(unit + 1);
 
 	*rate = 0;
-	if (plan_input_is_none(text) ||
+	if (typed_is(text, SIZE_MAX, "none") ||
 		(*unit && !may_be_time && units_parse_bytes(text, rate) && *rate > 0))
 		return true;
 	err_set(err, ERR_USAGE, "Type a rate with a unit (50MiB/s), or none.");
@@ -274,8 +267,7 @@ static struct completions complete_at(const struct cluster *cl, enum plan_input 
 
 			if (input == INPUT_PATH)
 				offer(&out, text, arena_printf(ar, "%d:%s", br->id, dir->path));
-			if (input == INPUT_DIRS && !dir->error &&
-				ids_has(entry->replicas, entry->n_replicas, br->id))
+			if (input == INPUT_DIRS && !dir->error && plan_entry_has(entry, br->id))
 				offer(&out, text,
 					arena_printf(ar, "%d:%s", br->id,
 						disk_dir_label(br->disks, k, ar)));

@@ -10,6 +10,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/cluster/tool_command.h"
+#include "core/run/part.h"
 #include "core/run/run_counts.h"
 #include "core/run/unmet.h"
 #include "view/moves/run_text.h"
@@ -159,7 +160,7 @@ static const char *change_text(struct run_reporter *rp, const struct run_part *p
 
 	strbuf_printf(&text, "%s %d: %s", to->topic, to->partition,
 		ids_text(from->replicas, from->n_replicas, rp->ar));
-	if (!ids_same(from->replicas, from->n_replicas, to->replicas, to->n_replicas))
+	if (!part_keeps_replicas(part))
 		strbuf_printf(&text, " -> %s", ids_text(to->replicas, to->n_replicas, rp->ar));
 	for (size_t i = 0; i < to->n_replicas; i++) {
 		const char *old_dir = plan_dir_on(from, to->replicas[i]), *dir = plan_dir(to, i);

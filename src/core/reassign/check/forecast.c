@@ -65,11 +65,9 @@ static int64_t whole(double value)
 	return value < (double)RATE_MAX ? (int64_t)value : RATE_MAX;
 }
 
-static size_t place_of(const struct cluster *cl, int32_t id)
+static struct traffic *traffic_of(const struct work *wk, int32_t broker)
 {
-	size_t at = cluster_broker_place(cl, id);
-
-	return at < cl->n_brokers && cl->brokers[at]->id == id ? at : cl->n_brokers;
+	return &wk->traffic[plan_broker_index(wk->cl, broker)];
 }
 
 int64_t configured_rate(
@@ -139,13 +137,13 @@ static void add_copy(struct lane *lane, const struct log_step *step, double writ
 static void add_copies(
 	struct work *wk, const struct partition *pt, const struct check_row *row, double writes)
 {
-	struct lane *from = wk->traffic[place_of(wk->cl, pt->leader)].lanes;
+	struct lane *from = traffic_of(wk, pt->leader)->lanes;
 	bool is_out_listed = from[LANE_LISTED_OUT].set_rate >= 0 &&
 		throttle_list_has(&wk->leaders, pt->id, pt->leader);
 	int nth = 0;
 
 	for (const struct log_step *step = row->steps; step < row->steps + row->n_steps; step++) {
-		struct traffic *to = &wk->traffic[place_of(wk->cl, step->broker)];
+		struct traffic *to = traffic_of(wk, step->broker);
 
 		if (step->type == STEP_DIR_IN)
 			add_copy(&to->lanes[LANE_DIRS], step, writes, 1);
@@ -163,7 +161,7 @@ static void add_copies(
 	}
 	/* Without a leader, any replica may become the source. */
 	for (size_t i = 0; nth > 0 && pt->leader < 0 && i < pt->n_replicas; i++)
-		wk->traffic[place_of(wk->cl, pt->ids[i])].may_send = true;
+		traffic_of(wk, pt->ids[i])->may_send = true;
 }
 
 /* Kafka doesn't delay a listed replica that is in sync, but its bytes count against the rate. */
@@ -173,10 +171,9 @@ static void charge_followers(struct work *wk, const struct partition *pt, double
 		if (pt->isr[i] == pt->leader)
 			continue;
 		if (throttle_list_has(&wk->leaders, pt->id, pt->leader))
-			wk->traffic[place_of(wk->cl, pt->leader)].lanes[LANE_LISTED_OUT].charged +=
-				writes;
+			traffic_of(wk, pt->leader)->lanes[LANE_LISTED_OUT].charged += writes;
 		if (throttle_list_has(&wk->followers, pt->id, pt->isr[i])) {
-			struct lane *lanes = wk->traffic[place_of(wk->cl, pt->isr[i])].lanes;
+			struct lane *lanes = traffic_of(wk, pt->isr[i])->lanes;
 
 			lanes[LANE_IN].charged += writes;
 			lanes[LANE_LISTED_IN].charged += writes;
@@ -475,12 +472,12 @@ static void count_leaders(struct forecast *fc, const struct plan_check *ck, cons
 		const struct partition *pt = &tp->parts[p];
 		int32_t preferred = pt->n_replicas ? pt->ids[0] : BROKER_NONE;
 
-		fc->brokers[place_of(ck->fa->cl, preferred)].leaders_now++;
+		fc->brokers[plan_broker_index(ck->fa->cl, preferred)].leaders_now++;
 		while (at < end && plan->v[at].partition < pt->id)
 			at++;
 		if (at < end && plan->v[at].partition == pt->id && ck->rows[at]->n_target)
 			preferred = plan->v[at].replicas[0];
-		fc->brokers[place_of(ck->fa->cl, preferred)].leaders_final++;
+		fc->brokers[plan_broker_index(ck->fa->cl, preferred)].leaders_final++;
 	}
 }
 

@@ -209,11 +209,6 @@ struct plan_check *plan_check_new(struct plan *plan, const struct plan_facts *fa
 	return ck;
 }
 
-static void free_topic(void *topic)
-{
-	mem_free(&topic);
-}
-
 void plan_check_free(struct plan_check **pp)
 {
 	struct plan_check *ck = *pp;
@@ -225,7 +220,7 @@ void plan_check_free(struct plan_check **pp)
 	mem_free(&ck->rows);
 	mem_free(&ck->inherited);
 	plan_free(&ck->requested);
-	map_free(&ck->topics, free_topic);
+	map_free(&ck->topics, map_free_block);
 	loads_free(&ck->loads);
 	ids_fini(&ck->racks);
 	pattern_free(&ck->accepted);

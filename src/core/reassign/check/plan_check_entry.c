@@ -414,7 +414,7 @@ static void check_racks(struct report *rp, const struct entry_diff *df)
 
 static void check_source(struct report *rp, const struct entry_diff *df)
 {
-	if ((df->pt->flags & PT_OFFLINE))
+	if (df->pt->flags & PT_OFFLINE)
 		REPORT(rp, KIND_NO_LEADER, BROKER_NONE, "no leader",
 			"The partition has no leader to copy from. The move is stuck until an "
 			"in-sync replica is back.");
@@ -442,8 +442,7 @@ static void check_topic_id(struct report *rp, const struct entry_diff *df)
 	for (size_t i = 0; i < df->n_present; i++) {
 		int32_t id = df->present[i];
 
-		if ((id == df->pt->leader ||
-			    ids_has(df->entry->replicas, df->entry->n_replicas, id)) &&
+		if ((id == df->pt->leader || plan_entry_has(df->entry, id)) &&
 			cluster_replica_is_refused(df->cl, id, df->tp->name, df->pt->id))
 			REPORT(rp, KIND_REPLICA_REFUSED, id, BRIEF("%d refuses its replica", id),
 				"Broker %d has the replica but doesn't use it, probably because "
@@ -476,7 +475,7 @@ static void check_isr_kept(struct report *rp, const struct entry_diff *df)
 	if ((df->n_added > 0 && !(df->pt->flags & PT_OFFLINE)) || isr.n == 0)
 		return;
 	for (size_t i = 0; i < isr.n; i++)
-		if (ids_has(df->entry->replicas, df->entry->n_replicas, isr.v[i]))
+		if (plan_entry_has(df->entry, isr.v[i]))
 			return;
 	REPORT(rp, KIND_ISR_DROPPED, isr.v[0], "drops the ISR",
 		"The list drops %s %s. The other replicas may lack records, so the plan "

@@ -159,7 +159,7 @@ static int32_t first_on_broker(const struct plan_check *ck, const struct topic *
 		const struct partition *pt = &tp->parts[p];
 		const struct plan_entry *entry = plan_find(ck->plan, tp->name, pt->id);
 
-		if (entry ? ids_has(entry->replicas, entry->n_replicas, broker)
+		if (entry ? plan_entry_has(entry, broker)
 			  : ids_has(ids, partition_target(pt, ids), broker))
 			return pt->id;
 	}

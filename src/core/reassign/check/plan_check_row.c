@@ -133,7 +133,7 @@ static void add_steps(struct plan_check *ck, struct check_row *row, const struct
 		}
 	}
 	for (size_t i = 0; i < df->n_present; i++)
-		if (!ids_has(entry->replicas, entry->n_replicas, df->present[i]))
+		if (!plan_entry_has(entry, df->present[i]))
 			add_step(ck, row, STEP_REMOVE, df->present[i], log_on(df, df->present[i]));
 }
 

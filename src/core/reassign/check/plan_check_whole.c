@@ -339,7 +339,7 @@ static void add_strays(struct strays *strays, struct arena *ar, const struct clu
 	const struct partition *pt = topic_partition_find(tp, entry->partition);
 
 	for (size_t i = 0; pt && i < pt->n_replicas; i++)
-		if (!ids_has(entry->replicas, entry->n_replicas, pt->ids[i]))
+		if (!plan_entry_has(entry, pt->ids[i]))
 			strays_add(strays, ar, stray_of(cl, tp, pt, pt->ids[i]));
 }
 

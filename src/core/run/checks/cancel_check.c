@@ -2,6 +2,7 @@
 /* Checks what a cancel would do to data and to clients. */
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/behaviour.h"
 #include "core/cluster/unlisted.h"
 #include "core/run/part.h"
 #include "core/run/run_check.h"
@@ -160,6 +161,17 @@ static void add_open_parts(struct plan *out, const struct plan *partitions, cons
 	}
 }
 
+/* Adds the brokers that keep their partial copy after a cancel. */
+static void add_keepers(struct ids *out, const struct cluster *cl, const struct partition *pt)
+{
+	for (size_t i = 0; i < pt->n_adding; i++) {
+		const struct broker *br = cluster_broker_find(cl, partition_adding(pt)[i]);
+
+		if (br && broker_keeps_cancelled_copies(br))
+			ids_add(out, br->id);
+	}
+}
+
 static void check_partition(struct plan *out, const struct plan_entry *entry,
 	const struct cluster *cl, struct ids *keepers)
 {
@@ -172,7 +184,7 @@ static void check_partition(struct plan *out, const struct plan_entry *entry,
 	}
 	if (partition_is_moving(pt)) {
 		check_originals(out, entry, cl);
-		part_add_keepers(keepers, cl, pt);
+		add_keepers(keepers, cl, pt);
 	}
 	check_dirs(out, entry, cl);
 }

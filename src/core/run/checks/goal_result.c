@@ -57,8 +57,7 @@ static bool has_left(const struct run *run, const struct disk_replica *log, int3
 {
 	const struct run_part *part = run_find(run, log->topic, log->partition);
 
-	return part && part->state == PART_DONE &&
-		!ids_has(part->target.replicas, part->target.n_replicas, id);
+	return part && part->state == PART_DONE && !plan_entry_has(&part->target, id);
 }
 
 static struct remainder in_dir(

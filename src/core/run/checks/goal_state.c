@@ -163,8 +163,7 @@ static void put_freed(struct strbuf *out, struct goal_check *ck, const struct go
 		const char *dir = plan_dir_on(target, id);
 
 		if (!str_same(plan_dir_on(&part->original, id), goal->dir) ||
-			(ids_has(target->replicas, target->n_replicas, id) &&
-				(!dir || str_same(dir, goal->dir))))
+			(plan_entry_has(target, id) && (!dir || str_same(dir, goal->dir))))
 			continue;
 		ck->is_missed |= part->state != PART_DONE;
 		n += part->state == PART_DONE;

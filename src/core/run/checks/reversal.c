@@ -2,7 +2,7 @@
 /* Finds the recent runs that a new plan would undo, and the limit of its goal that avoids this. */
 #include "core/run/reversal.h"
 
-#include "base/array.h"
+#include "base/mem.h"
 #include "base/str.h"
 #include "core/run/part.h"
 
@@ -171,16 +171,11 @@ static bool takes_back(
 static bool leaves_targets(
 	const struct run *run, const struct goal *goal, const struct plan_entry *entry)
 {
-	size_t at = lower_bound(
-		i, run->n_parts, topic_name_cmp(run->parts[i].target.topic, entry->topic) < 0);
-	bool leaves = false;
-
-	if (at == run->n_parts || !str_same(run->parts[at].target.topic, entry->topic))
-		return false;
 	for (size_t i = 0; i < entry->n_replicas; i++)
-		leaves |= !goal_names_target(goal, entry->replicas[i]) &&
-			!ids_has(entry->from, entry->n_from, entry->replicas[i]);
-	return leaves;
+		if (!goal_names_target(goal, entry->replicas[i]) &&
+			!ids_has(entry->from, entry->n_from, entry->replicas[i]))
+			return run_find_topic(run, entry->topic) != NULL;
+	return false;
 }
 
 /* Names all topics of the run, because the next plan could choose any other of them. */

@@ -75,12 +75,8 @@ bool run_rate_remains(const struct run *run, const struct run_rate *rate, const 
 		return false;
 	if (!run_rate_now(rate, cl, &value))
 		return run->sent_at.ms != 0;
-	if (!value || str_same(value, rate->before) || !str_to_i64(value, 1, INT64_MAX, &number))
-		return false;
-	for (size_t i = 0; i < RUN_RATE_VALUES; i++)
-		if (rate->values[i] == number)
-			return true;
-	return false;
+	return value && !str_same(value, rate->before) &&
+		str_to_i64(value, 1, INT64_MAX, &number) && run_rate_has_value(rate, number);
 }
 
 static void find_rates(struct plan *out, const struct run *run, const struct cluster *cl)

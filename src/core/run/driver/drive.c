@@ -19,22 +19,6 @@ void drive_enter(struct driver *dr, const struct run_facts *fa)
 	dr->wall = fa->now;
 }
 
-void drive_free_value(void *value)
-{
-	mem_free(&value);
-}
-
-const char *drive_text(struct driver *dr, const char *fmt, ...)
-{
-	const char *text;
-	va_list ap;
-
-	va_start(ap, fmt);
-	text = arena_vprintf(dr->scratch, fmt, ap);
-	va_end(ap);
-	return text;
-}
-
 const char *drive_cause(struct driver *dr, const char *why)
 {
 	return why && behaviour_of(dr->cl)->is_polled ? drive_text(dr, ": %s", why) : "";

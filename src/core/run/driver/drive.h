@@ -5,10 +5,11 @@
 
 #include "base/array.h"
 #include "base/map.h"
+#include "base/mem.h"
 #include "base/str.h"
-#include "core/pattern/pattern.h"
 #include "core/change/move_commands.h"
 #include "core/cluster/unlisted.h"
+#include "core/pattern/pattern.h"
 #include "core/run/part.h"
 #include "core/run/shares.h"
 #include "core/run/unmet.h"
@@ -180,9 +181,8 @@ struct driver {
 
 /* drive.c */
 void drive_enter(struct driver *dr, const struct run_facts *fa);
-void drive_free_value(void *value);
-const char *drive_text(struct driver *dr, const char *fmt, ...)
-	__attribute__((format(printf, 2, 3)));
+/* Valid until the next step. */
+#define drive_text(dr, ...) arena_printf((dr)->scratch, __VA_ARGS__)
 /* To end a message with the reason that a broker has given: ": why", or "". */
 const char *drive_cause(struct driver *dr, const char *why);
 /* The first blocker of a step counts. */

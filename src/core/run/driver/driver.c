@@ -46,7 +46,7 @@ void driver_free(struct driver **pp)
 	mem_free(&dr->copies);
 	map_free(&dr->settings, setting_memo_free);
 	pattern_free(&dr->accepted);
-	map_free(&dr->unhealthy, drive_free_value);
+	map_free(&dr->unhealthy, map_free_block);
 	strbuf_fini(&dr->noted);
 	strbuf_fini(&dr->gate);
 	strbuf_fini(&dr->failure);
@@ -247,7 +247,6 @@ static void note_blocker(struct driver *dr)
 	}
 }
 
-/* An outage belongs in the report, also if it closes no gate. */
 /* Explains stale data. An error in which only numbers change, such as a countdown, isn't new. */
 static void note_link_error(struct driver *dr)
 {
@@ -276,6 +275,7 @@ static void note_link_error(struct driver *dr)
 		first->link.error);
 }
 
+/* An outage belongs in the report, also if it closes no gate. */
 static void note_outages(struct driver *dr)
 {
 	for (size_t i = 0; i < dr->n_brokers; i++) {

@@ -66,7 +66,7 @@ static bool ends_with_removed(const struct driver *dr, const struct task *task, 
 	struct ids removed = { ids, 0 };
 
 	for (size_t i = 0; i < original->n_replicas; i++)
-		if (!ids_has(target->replicas, target->n_replicas, original->replicas[i]))
+		if (!plan_entry_has(target, original->replicas[i]))
 			ids[removed.n++] = original->replicas[i];
 	if (behaviour_of(dr->cl)->sorts_removed)
 		ids_sort(&removed);

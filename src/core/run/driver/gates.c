@@ -26,7 +26,7 @@ void gates_set(struct driver *dr)
 		memo->was_up = cl->brokers[i]->up;
 		memo->was_reachable = false;
 	}
-	map_clear(dr->unhealthy, drive_free_value);
+	map_clear(dr->unhealthy, map_free_block);
 	for (size_t t = 0; t < cl->n_topics; t++) {
 		const struct topic *tp = cl->topics[t];
 		struct topic_health *health;

@@ -215,12 +215,11 @@ static bool reconcile(
 
 static bool is_unlisted(const struct driver *dr, const char *name)
 {
-	const struct run *run = dr->run;
-	size_t at =
-		lower_bound(i, run->n_parts, topic_name_cmp(run->parts[i].target.topic, name) < 0);
+	const struct run_part *end = dr->run->parts + dr->run->n_parts;
 
-	for (; at < run->n_parts && str_same(run->parts[at].target.topic, name); at++)
-		if (follow_is_unlisted(dr, &run->parts[at]))
+	for (const struct run_part *part = run_find_topic(dr->run, name);
+		part && part < end && str_same(part->target.topic, name); part++)
+		if (follow_is_unlisted(dr, part))
 			return true;
 	return false;
 }

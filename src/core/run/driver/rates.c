@@ -59,20 +59,12 @@ static struct rate_view view_of(struct driver *dr, int32_t id, enum throttle_set
 	return rv;
 }
 
-static bool has_value(const struct run_rate *rate, int64_t value)
-{
-	for (size_t i = 0; rate && value && i < RUN_RATE_VALUES; i++)
-		if (rate->values[i] == value)
-			return true;
-	return false;
-}
-
 /* Forgets the oldest value, but never the one that the broker has. */
 static void remember(struct driver *dr, struct run_rate *rate, int64_t value, int64_t present)
 {
 	size_t last = RUN_RATE_VALUES - 1;
 
-	if (!value || has_value(rate, value))
+	if (!value || run_rate_has_value(rate, value))
 		return;
 	last -= present && rate->values[last] == present;
 	memmove(rate->values + 1, rate->values, last * sizeof(value));
@@ -90,7 +82,7 @@ static struct run_rate *open_rate(
 		const struct run_rate *other = rate_of_other(dr, i, rv);
 
 		if (other &&
-			(rv->is_hidden || has_value(other, rv->number) ||
+			(rv->is_hidden || run_rate_has_value(other, rv->number) ||
 				(!rv->present && other->wanted)))
 			before = other->before;
 	}
@@ -118,7 +110,7 @@ static int64_t share(
 	for (size_t i = 0; i < dr->fa->n_others; i++) {
 		const struct run_rate *other = rate_of_other(dr, i, rv);
 
-		if (has_value(other, rv->number))
+		if (run_rate_has_value(other, rv->number))
 			remember(dr, rate, rv->number, rv->number);
 		if (other && other->wanted && (!lowest || other->wanted < lowest))
 			lowest = other->wanted;
@@ -140,7 +132,7 @@ static bool may_overwrite(
 {
 	struct setting_memo *memo = rv->memo;
 
-	if (rv->is_hidden || has_value(rate, rv->number))
+	if (rv->is_hidden || run_rate_has_value(rate, rv->number))
 		return true;
 	if (!is_used)
 		return false;

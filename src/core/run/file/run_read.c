@@ -356,7 +356,7 @@ struct run *run_read(const char *text, size_t len, struct err *err)
 				"This is a plan, not a run file. To find the run's id, use kafops "
 				"reassign --runs.");
 		else
-			err_set(err, rd.err.code, "%s", rd.err.text);
+			err_copy(err, &rd.err);
 		run_free(&run);
 	}
 	json_walk_fini(&rd.wk);
