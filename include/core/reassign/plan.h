@@ -103,6 +103,9 @@ struct plan_entry plan_entry_copy(
 struct plan_finding *plan_report(struct plan *plan, const struct plan_entry *entry,
 	enum severity severity, const char *kind, const char *fmt, ...)
 	__attribute__((format(printf, 5, 6)));
+/* The same for a finding about a broker. */
+#define plan_report_broker(plan, id, ...) \
+	((void)(plan_report(plan, NULL, __VA_ARGS__)->broker = (id)))
 /* Copies a finding with its texts. */
 void plan_add_finding(struct plan *plan, const struct plan_finding *finding);
 /* These read only plan->findings. */

@@ -32,11 +32,10 @@ static void prepare_balance(struct goal_context *gc)
 	goal_leave_out_busy(gc, true);
 	for (struct node *node = gc->pm.nodes; node < gc->pm.nodes + gc->pm.n_nodes; node++)
 		if (!node->is_up && node->n_replicas > 0)
-			plan_report(gc->plan, NULL, SEVERITY_WARNING, "broker-left-out",
+			plan_report_broker(gc->plan, node->id, SEVERITY_WARNING, "broker-left-out",
 				"Broker %d is down. It keeps its replicas and preferred leaders, "
 				"and doesn't count for the mean.",
-				node->id)
-				->broker = node->id;
+				node->id);
 	/* An empty or cordoned broker may be retired. */
 	for (struct node *node = gc->pm.nodes; node < gc->pm.nodes + gc->pm.n_nodes; node++) {
 		node->is_up &= !node->is_cordoned && !node->is_excluded;
@@ -44,11 +43,10 @@ static void prepare_balance(struct goal_context *gc)
 			continue;
 		node->is_up = node->is_open = false;
 		if (gc->goal->kind != GOAL_SPREAD_LEADERS)
-			plan_report(gc->plan, NULL, SEVERITY_INFO, "broker-stays-empty",
+			plan_report_broker(gc->plan, node->id, SEVERITY_INFO, "broker-stays-empty",
 				"Broker %d stays empty. To use it, %s.", node->id,
 				gc->goal->kind == GOAL_ADD ? "name it too"
-							   : "plan for new brokers (--add)")
-				->broker = node->id;
+							   : "plan for new brokers (--add)");
 	}
 	for (int i = 0; i < gc->pm.n_nodes; i++)
 		n_up += gc->pm.nodes[i].is_up;

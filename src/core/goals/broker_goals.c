@@ -60,23 +60,18 @@ bool goal_can_receive(struct goal_context *gc, const struct ids *brokers)
 		const struct node *node =
 			&gc->pm.nodes[cluster_broker_place(gc->cl, brokers->v[i])];
 
-		if (node->is_open)
-			continue;
-		ok = false;
-		if (node->is_cordoned) {
-			plan_report(gc->plan, NULL, SEVERITY_ERROR, "broker-cordoned",
+		ok &= node->is_open;
+		if (node->is_cordoned)
+			plan_report_broker(gc->plan, node->id, SEVERITY_ERROR, "broker-cordoned",
 				"All log dirs of broker %d are cordoned, so it can't receive "
 				"replicas. Change its cordoned.log.dirs or choose another broker.",
-				node->id)
-				->broker = node->id;
-			continue;
-		}
-		plan_report(gc->plan, NULL, SEVERITY_ERROR,
-			node->is_up ? "new-replica-blocked" : "broker-down",
-			"Broker %d %s, so it can't receive replicas. Repair it or choose another "
-			"broker.",
-			brokers->v[i], node->is_up ? "has an offline log dir" : "is down")
-			->broker = brokers->v[i];
+				node->id);
+		else if (!node->is_open)
+			plan_report_broker(gc->plan, node->id, SEVERITY_ERROR,
+				node->is_up ? "new-replica-blocked" : "broker-down",
+				"Broker %d %s, so it can't receive replicas. Repair it or choose "
+				"another broker.",
+				node->id, node->is_up ? "has an offline log dir" : "is down");
 	}
 	return ok;
 }
@@ -144,11 +139,10 @@ static void drain_broker(struct goal_context *gc, uint32_t nth)
 		}
 	}
 	if (n_leaving > 0)
-		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
+		plan_report_broker(gc->plan, id, SEVERITY_WARNING, "left-out",
 			"Kafka is already moving %s off broker %d. Wait for that too "
 			"before you stop the broker.",
-			str_counted(gc->plan->ar, n_leaving, "replica"), id)
-			->broker = id;
+			str_counted(gc->plan->ar, n_leaving, "replica"), id);
 	if (n_unselected > 0) {
 		struct plan_finding *fi = plan_report(gc->plan, NULL, SEVERITY_INFO, "not-selected",
 			"Broker %d keeps %s %s.", id,

@@ -328,11 +328,11 @@ static void report_evicted(struct goal_context *gc, int node)
 		for (const struct replica *re = part->replicas; re < part->replicas + part->n; re++)
 			n += re->home == node && re->is_evicted && replica_is_copy(re);
 	if (n > 0)
-		plan_report(gc->plan, NULL, SEVERITY_WARNING, "cordoned-moved",
+		plan_report_broker(gc->plan, gc->pm.nodes[node].id, SEVERITY_WARNING,
+			"cordoned-moved",
 			"The plan also moves %s off broker %d. All its log dirs are cordoned, so "
 			"Kafka refuses a new list that keeps this broker.",
-			str_counted(gc->plan->ar, n, "replica"), gc->pm.nodes[node].id)
-			->broker = gc->pm.nodes[node].id;
+			str_counted(gc->plan->ar, n, "replica"), gc->pm.nodes[node].id);
 }
 
 void broker_placement_write(struct goal_context *gc)

@@ -31,7 +31,7 @@ static void report_unknown_dir(struct goal_context *gc, const struct broker *br)
 
 	for (size_t i = 0; i < br->disks->n_dirs; i++)
 		strbuf_printf(&paths, "%s%s", i ? ", " : "", br->disks->dirs[i].path);
-	plan_report(gc->plan, NULL, SEVERITY_ERROR, "unknown-dir",
+	plan_report_broker(gc->plan, br->id, SEVERITY_ERROR, "unknown-dir",
 		"Broker %d has no log dir %s. It has %s.", br->id, gc->goal->dir, paths.s);
 }
 
@@ -48,12 +48,12 @@ bool goal_knows_dirs(struct goal_context *gc, const struct broker *br)
 	struct plan *plan = gc->plan;
 
 	if (cluster_broker_alive(gc->cl, br->id) != KNOW_PRESENT)
-		plan_report(plan, NULL, SEVERITY_ERROR, "broker-down",
+		plan_report_broker(plan, br->id, SEVERITY_ERROR, "broker-down",
 			"Broker %d is down, so it can't move replicas between its log dirs. Start "
 			"or drain the broker.",
 			br->id);
 	else if (!br->disks || br->disks->n_dirs == 0)
-		plan_report(plan, NULL, SEVERITY_ERROR, "dirs-unknown",
+		plan_report_broker(plan, br->id, SEVERITY_ERROR, "dirs-unknown",
 			"The log dirs of broker %d are unknown. Check that kafops can reach the "
 			"broker and may describe the cluster.",
 			br->id);
@@ -61,7 +61,6 @@ bool goal_knows_dirs(struct goal_context *gc, const struct broker *br)
 		report_unknown_dir(gc, br);
 	else
 		return true;
-	plan->findings[plan->n_findings - 1].broker = br->id;
 	return false;
 }
 
@@ -72,27 +71,26 @@ static bool can_move_dirs(struct goal_context *gc, const struct broker *br)
 	if (!goal_knows_dirs(gc, br))
 		return false;
 	if (disks_unread(br->disks) > 0)
-		plan_report(plan, NULL, SEVERITY_ERROR, "dir-move-blocked",
+		plan_report_broker(plan, br->id, SEVERITY_ERROR, "dir-move-blocked",
 			"Broker %d has an offline or unreadable log dir, so it can't move replicas "
 			"between its log dirs. Repair the log dir or drain the broker.",
 			br->id);
 	else if (gc->goal->dir && br->disks->n_dirs == 1)
-		plan_report(plan, NULL, SEVERITY_ERROR, "cannot-place",
+		plan_report_broker(plan, br->id, SEVERITY_ERROR, "cannot-place",
 			"Broker %d has no other log dir. Add a log dir or drain the broker.",
 			br->id);
 	else if (!has_target_dir(br->disks, gc->goal->dir))
-		plan_report(plan, NULL, SEVERITY_ERROR, "dir-cordoned",
+		plan_report_broker(plan, br->id, SEVERITY_ERROR, "dir-cordoned",
 			"All target log dirs of broker %d are cordoned. Change its "
 			"cordoned.log.dirs or drain the broker.",
 			br->id);
 	else if (disks_size(br->disks) > PLACEMENT_BYTES_MAX / 2)
-		plan_report(plan, NULL, SEVERITY_ERROR, "dirs-unknown",
+		plan_report_broker(plan, br->id, SEVERITY_ERROR, "dirs-unknown",
 			"Broker %d reports impossible sizes for its replicas. Check the broker's "
 			"log.",
 			br->id);
 	else
 		return true;
-	plan->findings[plan->n_findings - 1].broker = br->id;
 	return false;
 }
 
@@ -168,13 +166,12 @@ static void read_broker(struct dir_context *dc)
 				!topic_is_unlisted(dc->gc->cl, log->topic);
 	}
 	if (n_left > 0 && dc->gc->goal->n_replicas == 0)
-		plan_report(dc->gc->plan, NULL, SEVERITY_WARNING, "left-out",
+		plan_report_broker(dc->gc->plan, dc->br->id, SEVERITY_WARNING, "left-out",
 			"The plan leaves out %s in %s: not selected, already moving "
 			"away, or not assigned to broker %d. Check that the log dir is empty "
 			"before you remove it.",
 			str_counted(dc->gc->plan->ar, n_left, "replica"), dc->gc->goal->dir,
-			dc->br->id)
-			->broker = dc->br->id;
+			dc->br->id);
 }
 
 /* If the sizes of the volumes are known, the dir with the most room is the emptiest. */

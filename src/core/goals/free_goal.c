@@ -61,10 +61,9 @@ static void list_movable_logs(struct freeing *fr, const struct broker *br)
 		fr->movable += larger(log->size_bytes, 0);
 	}
 	if (n_busy > 0 && gc->goal->bytes == GOAL_FREE_ALL)
-		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
+		plan_report_broker(gc->plan, br->id, SEVERITY_WARNING, "left-out",
 			"The plan leaves out %s in %s: already moving, or queued for deletion.",
-			str_counted(gc->plan->ar, n_busy, "replica"), gc->goal->dir)
-			->broker = br->id;
+			str_counted(gc->plan->ar, n_busy, "replica"), gc->goal->dir);
 }
 
 /* The broker's other log dir with the most room for the replica, or NOWHERE. */
@@ -187,11 +186,10 @@ static void free_bytes(struct freeing *fr)
 
 	units_bytes(wanted, goal->bytes);
 	if (goal->bytes > fr->movable) {
-		plan_report(fr->gc->plan, NULL, SEVERITY_ERROR, "cannot-free",
+		plan_report_broker(fr->gc->plan, goal->brokers.v[0], SEVERITY_ERROR, "cannot-free",
 			"Can't free %s: the replicas in %s that may move have only %s. Give a "
 			"smaller size, or \"all\".",
-			wanted, goal->dir, UNITS_BYTES(fr->movable))
-			->broker = goal->brokers.v[0];
+			wanted, goal->dir, UNITS_BYTES(fr->movable));
 		return;
 	}
 	/* An eviction copies more than it frees, so it is the last resort. */
@@ -201,13 +199,12 @@ static void free_bytes(struct freeing *fr)
 			continue;
 	}
 	if (fr->freed < goal->bytes)
-		plan_report(fr->gc->plan, NULL, SEVERITY_ERROR, "cannot-free",
+		plan_report_broker(fr->gc->plan, goal->brokers.v[0], SEVERITY_ERROR, "cannot-free",
 			"Can't free %s: kafops found a place for only %s. The other log dirs and "
 			"brokers would be more than %d %% full, have these partitions already, or "
 			"may not receive replicas.%s Give a smaller size, or add capacity.",
 			wanted, UNITS_BYTES(fr->freed), plan_fill_percent(fr->gc->fa),
-			fr->has_evicted ? " Replicas on cordoned brokers must move too." : "")
-			->broker = goal->brokers.v[0];
+			fr->has_evicted ? " Replicas on cordoned brokers must move too." : "");
 }
 
 void goal_free(struct goal_context *gc)
@@ -220,11 +217,10 @@ void goal_free(struct goal_context *gc)
 	const struct disk_dir *dir = disks_dir(br->disks, gc->goal->dir);
 
 	if (dir->error || disks_size(br->disks) > PLACEMENT_BYTES_MAX / 2) {
-		plan_report(gc->plan, NULL, SEVERITY_ERROR, "dirs-unknown",
+		plan_report_broker(gc->plan, br->id, SEVERITY_ERROR, "dirs-unknown",
 			"Log dir %s of broker %d is offline or reports no valid sizes. To replace "
 			"the replicas of an offline log dir, use --replace-lost.",
-			dir->path, br->id)
-			->broker = br->id;
+			dir->path, br->id);
 		return;
 	}
 	gc->pm.nodes[fr.node].disks[dir - br->disks->dirs] =

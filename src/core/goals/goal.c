@@ -47,11 +47,10 @@ static void check_brokers(struct goal_context *gc, const struct ids *ids)
 {
 	for (uint32_t i = 0; i < ids->n; i++)
 		if (!cluster_broker_find(gc->cl, ids->v[i]))
-			plan_report(gc->plan, NULL, SEVERITY_ERROR, "unknown-broker",
+			plan_report_broker(gc->plan, ids->v[i], SEVERITY_ERROR, "unknown-broker",
 				"Broker %d is unknown: it isn't registered and has no replicas. "
 				"Check the id.",
-				ids->v[i])
-				->broker = ids->v[i];
+				ids->v[i]);
 }
 
 static void check_topics(struct goal_context *gc)

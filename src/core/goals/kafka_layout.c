@@ -101,25 +101,22 @@ static size_t live_brokers(struct plan *plan, const struct goal *goal, const str
 	for (size_t i = 0; i < goal->brokers.n; i++) {
 		int32_t id = goal->brokers.v[i];
 		const struct broker *br = cluster_broker_find(cl, id);
-		struct plan_finding *fi = NULL;
 
 		if (!br)
-			fi = plan_report(plan, NULL, SEVERITY_ERROR, "unknown-broker",
+			plan_report_broker(plan, id, SEVERITY_ERROR, "unknown-broker",
 				"The cluster has no broker %d. Remove it from the broker list.",
 				id);
 		else if (!br->up)
-			fi = plan_report(plan, NULL, SEVERITY_WARNING, "broker-left-out",
+			plan_report_broker(plan, id, SEVERITY_WARNING, "broker-left-out",
 				"Broker %d is down, so the plan places no replica on it.", id);
 		else if (disks_are_cordoned(br->disks))
-			fi = plan_report(plan, NULL, SEVERITY_WARNING, "broker-left-out",
+			plan_report_broker(plan, id, SEVERITY_WARNING, "broker-left-out",
 				"All log dirs of broker %d are cordoned, so the plan places no "
 				"replica on it.",
 				id);
 		else
 			out[n++] = (struct layout_broker){ id,
 				.rack = goal->ignores_racks ? NULL : br->info.rack };
-		if (fi)
-			fi->broker = id;
 	}
 	qsort(out, n, sizeof(*out), by_id);
 	return n;

@@ -30,11 +30,10 @@ void part_check_cluster(struct plan *out, const struct cluster *cl)
 
 		if (!br->up || !broker_lacks_move_api(br))
 			continue;
-		plan_report(out, NULL, SEVERITY_ERROR, "old-kafka",
+		plan_report_broker(out, br->id, SEVERITY_ERROR, "old-kafka",
 			"Broker %d runs a Kafka before 2.4, which has no API to start or cancel a "
 			"reassignment. Run plans with kafka-reassign-partitions.",
-			br->id)
-			->broker = br->id;
+			br->id);
 		break;
 	}
 }

@@ -93,11 +93,10 @@ static void find_rates(struct plan *out, const struct run *run, const struct clu
 				rate->before ? arena_printf(out->ar, "Set it to %s", rate->before)
 					     : "Delete it",
 				is_down ? " if a broker with this id starts" : "");
-		plan_report(out, NULL, SEVERITY_WARNING, "throttle-remains",
+		plan_report_broker(out, rate->broker, SEVERITY_WARNING, "throttle-remains",
 			"Broker %d %sstill has the run's %s.%s", rate->broker,
 			is_down ? "is down, and " : "", throttle_setting_name(rate->setting),
-			advice)
-			->broker = rate->broker;
+			advice);
 	}
 }
 
@@ -106,9 +105,8 @@ static void find_excess(struct plan *out, const struct run *run)
 	for (const struct run_rate *rate = run->rates; rate && rate < run->rates + run->n_rates;
 		rate++)
 		if (rate->excess)
-			plan_report(out, NULL, SEVERITY_WARNING, "throttle-exceeded", "%s",
-				rate->excess)
-				->broker = rate->broker;
+			plan_report_broker(out, rate->broker, SEVERITY_WARNING, "throttle-exceeded",
+				"%s", rate->excess);
 	if (run->is_throttle_broken && run->by_state[PART_WAITING] > 0)
 		plan_report(out, NULL, SEVERITY_ERROR, "throttle-broken",
 			"The throttle doesn't hold, so no more partitions start. Set the throttle "
