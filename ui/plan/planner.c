@@ -267,56 +267,32 @@ static void open_view(struct console *co, const char *path)
 		console_show(co, &plan_list);
 }
 
-static bool run_action(struct console *co, enum action a, const char *arg)
+static void open_limits(struct console *co)
 {
-	switch (a) {
-	case ACTION_VIEW_PLAN:
-		open_view(co, arg);
-		return true;
-	case ACTION_REASSIGN:
-		planner_enter(co, true);
-		return true;
-	case ACTION_PLAN_CHOOSE:
-		planner_choose(co);
-		return true;
-	case ACTION_PLAN_LIMITS:
-		console_show(co, &limit_page);
-		return true;
-	case ACTION_PLAN_DISCARD:
-		planner_ask_discard(co);
-		return true;
-	case ACTION_PLAN_CHECK:
-		plan_form_check(&co->planner->form);
-		console_show(co, &check_page);
-		return true;
-	case ACTION_PLAN_FINDING:
-		open_finding(co);
-		return true;
-	case ACTION_PLAN_THROTTLE:
-		ask_throttle(co);
-		return true;
-	case ACTION_PLAN_OUTAGE:
-		toggle_outage(co);
-		return true;
-	case ACTION_PLAN_COMMANDS:
-		planner_continue(co);
-		return true;
-	case ACTION_PLAN_SAVE:
-		planner_save(co, arg);
-		return true;
-	case ACTION_PLAN_COPY_COMMAND:
-		console_copy(co);
-		return true;
-	case ACTION_RUN_START:
-		planner_ask_start(co);
-		return true;
-	case ACTION_RUN_ADDITIONAL:
-		planner_toggle_additional(co);
-		return true;
-	default:
-		return (console_where(co) & IN_PLAN) && planner_edit(co, a);
-	}
+	console_show(co, &limit_page);
 }
+
+static void open_check(struct console *co)
+{
+	plan_form_check(&co->planner->form);
+	console_show(co, &check_page);
+}
+
+static void (*const handlers[ACTION_COUNT])(struct console *co) = {
+	[ACTION_PLAN_CHOOSE] = planner_choose,
+	[ACTION_PLAN_LIMITS] = open_limits,
+	[ACTION_PLAN_DISCARD] = planner_ask_discard,
+	[ACTION_PLAN_CHECK] = open_check,
+	[ACTION_PLAN_FINDING] = open_finding,
+	[ACTION_PLAN_THROTTLE] = ask_throttle,
+	[ACTION_PLAN_OUTAGE] = toggle_outage,
+	[ACTION_PLAN_COMMANDS] = planner_continue,
+	[ACTION_PLAN_COPY_COMMAND] = console_copy,
+	[ACTION_RUN_START] = planner_ask_start,
+	[ACTION_RUN_ADDITIONAL] = planner_toggle_additional,
+	[ACTION_RUN_UNDO] = planner_undo_run,
+	[ACTION_RUN_AGAIN] = planner_plan_again,
+};
 
 bool planner_act(struct console *co, enum action a, const char *arg)
 {
@@ -325,11 +301,15 @@ bool planner_act(struct console *co, enum action a, const char *arg)
 		console_is_frozen(co))
 		return true;
 	co->planner->continues = false;
-	if (a == ACTION_RUN_UNDO)
-		planner_undo_run(co, runs_entry_here(co));
-	else if (a == ACTION_RUN_AGAIN)
-		planner_plan_again(co, runs_entry_here(co));
-	else if (!run_action(co, a, arg))
+	if (handlers[a])
+		handlers[a](co);
+	else if (a == ACTION_VIEW_PLAN)
+		open_view(co, arg);
+	else if (a == ACTION_REASSIGN)
+		planner_enter(co, true);
+	else if (a == ACTION_PLAN_SAVE)
+		planner_save(co, arg);
+	else if (!(console_where(co) & IN_PLAN) || !planner_edit(co, a))
 		return false;
 	screen_requery(screens_top(&co->st), session_now(co->ss));
 	return true;

@@ -153,8 +153,10 @@ void planner_choose(struct console *co)
 /* ---- from a run ---- */
 
 /* The inverse needs no edits, so it starts at the check. */
-void planner_undo_run(struct console *co, const struct run_entry *entry)
+void planner_undo_run(struct console *co)
 {
+	const struct run_entry *entry = runs_entry_here(co);
+
 	if (run_entry_is_open(entry)) {
 		console_say(co, false, "The run hasn't ended. Finish, cancel or close it first.");
 	} else if (!entry || !entry->run || !run_can_undo(entry->run)) {
@@ -169,8 +171,9 @@ void planner_undo_run(struct console *co, const struct run_entry *entry)
 	}
 }
 
-void planner_plan_again(struct console *co, const struct run_entry *entry)
+void planner_plan_again(struct console *co)
 {
+	const struct run_entry *entry = runs_entry_here(co);
 	struct plan_goal goal = entry && entry->run ? entry->run->goal : (struct plan_goal){ 0 };
 
 	if (!planner_may_drop(co))

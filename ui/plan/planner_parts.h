@@ -75,8 +75,8 @@ void planner_paste(struct console *co, const struct term_event *ev);
 
 /* planner_menu.c */
 void planner_choose(struct console *co);
-void planner_undo_run(struct console *co, const struct run_entry *entry);
-void planner_plan_again(struct console *co, const struct run_entry *entry);
+void planner_undo_run(struct console *co);
+void planner_plan_again(struct console *co);
 
 /* planner_start.c */
 void planner_start_update(struct console *co);
