@@ -207,8 +207,7 @@ const char *run_resume_options(const struct run *run);
 /* A waiting partition whose topic may have been recreated, for all that can be compared; or NULL.
  */
 const struct run_part *run_unidentified(const struct run *run, const struct cluster *cl);
-const char *part_state_name(enum part_state state);
-const char *run_mode_name(enum run_mode mode);
+extern const char *const part_state_names[PART_STATES], *const run_mode_names[];
 /* The blocker that the transcript reports as lasting, or NULL. */
 const char *run_noted_blocker(const struct run *run);
 /* Adds a line to the transcript. A full transcript loses a line in the middle. */

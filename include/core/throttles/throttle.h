@@ -34,6 +34,7 @@ enum throttle_setting {
 };
 /* "leader.replication.throttled.rate": Kafka's name. Static. */
 const char *throttle_setting_name(enum throttle_setting setting);
+extern const char *const throttle_setting_names[THROTTLE_SETTINGS];
 /* The rate in force on a broker: its own, else that of all brokers if it acts; INT64_MAX: none limits it. False: not known. */
 bool throttle_rate_on(const struct cluster *cl, int32_t id, enum throttle_setting setting, int64_t *rate);
 

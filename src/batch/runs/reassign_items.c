@@ -50,7 +50,7 @@ static json_t *make_item(void *ctx, size_t at)
 	if (!planned)
 		put_replicas(item, re->job, &row->target);
 	json_decref(planned);
-	json_put(item, "state", json_text(part_state_name(row->state)));
+	json_put(item, "state", json_text(part_state_names[row->state]));
 	json_put(item, "error", json_text(row->error));
 	json_put(item, "run", json_text(row->run));
 	if (row->part && row->part->bytes >= 0)

@@ -116,7 +116,7 @@ const char *reassign_run_state(const struct run_entry *entry)
 		return run_entry_state(entry).text;
 	if (entry->held == HELD_BY_NONE)
 		return "interrupted";
-	return entry->run->mode == RUN_ACTIVE ? "running" : run_mode_name(entry->run->mode);
+	return entry->run->mode == RUN_ACTIVE ? "running" : run_mode_names[entry->run->mode];
 }
 
 static void put_progress(json_t *item, struct reassign *re, const struct run_entry *entry)

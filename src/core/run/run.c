@@ -12,6 +12,10 @@
 
 enum { ID_GOAL_MAX = 32 };
 
+const char *const part_state_names[PART_STATES] = { "waiting", "submitted", "unknown", "copying",
+	"in-sync", "done", "refused", "failed", "cancelled" };
+const char *const run_mode_names[] = { "active", "paused", "stopping", "cancelling" };
+
 static const char *make_id(struct arena *ar, const char *goal, wall_ms now)
 {
 	char at[UNITS_TEXT_MAX];
@@ -89,8 +93,7 @@ struct run *run_new(const struct plan *plan, const struct cluster *cl,
 	const struct run_settings *settings, wall_ms now)
 {
 	struct run *run = begin(plan->goal.text, plan->n, cl, now);
-	struct dir_size *sizes =
-		arena_alloc(run->ar, (settings->plan.n_sizes + 1) * sizeof(*sizes));
+	struct dir_size *sizes = mem_array(settings->plan.n_sizes + 1, sizeof(*sizes));
 
 	for (size_t i = 0; i < settings->plan.n_sizes; i++) {
 		sizes[i] = settings->plan.sizes[i];
@@ -139,6 +142,7 @@ void run_free(struct run **pp)
 	mem_free(&(*pp)->notes);
 	mem_free(&(*pp)->uncleaned);
 	mem_free(&(*pp)->staying);
+	mem_free(&(*pp)->settings.plan.sizes);
 	arena_free(&(*pp)->ar);
 	mem_free(pp);
 }
@@ -299,21 +303,6 @@ const char *run_resume_options(const struct run *run)
 	if (run_awaits_confirmation(run))
 		return run_needs_continue(run) ? " --same-topics --continue" : " --same-topics";
 	return run_needs_continue(run) ? " --continue" : "";
-}
-
-const char *part_state_name(enum part_state state)
-{
-	static const char *const names[PART_STATES] = { "waiting", "submitted", "unknown",
-		"copying", "in-sync", "done", "refused", "failed", "cancelled" };
-
-	return names[state];
-}
-
-const char *run_mode_name(enum run_mode mode)
-{
-	static const char *const names[] = { "active", "paused", "stopping", "cancelling" };
-
-	return names[mode];
 }
 
 const char *run_noted_blocker(const struct run *run)

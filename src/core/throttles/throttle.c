@@ -17,7 +17,7 @@
 #include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
 
-static const char *const names[THROTTLE_SETTINGS] = {
+const char *const throttle_setting_names[THROTTLE_SETTINGS] = {
 	[THROTTLE_LEADER_RATE] = "leader.replication.throttled.rate",
 	[THROTTLE_FOLLOWER_RATE] = "follower.replication.throttled.rate",
 	[THROTTLE_DIR_RATE] = "replica.alter.log.dirs.io.max.bytes.per.second",
@@ -43,7 +43,7 @@ static const char *moves_unread(const struct cluster *cl)
 
 const char *throttle_setting_name(enum throttle_setting setting)
 {
-	return names[setting];
+	return throttle_setting_names[setting];
 }
 
 /* ---- what moves ---------------------------------------------------------------------------- */
@@ -88,7 +88,7 @@ struct scan {
 
 bool throttle_list_of(const struct topic *tp, enum throttle_setting setting, struct throttle_list *out)
 {
-	const char *text = kafka_config_find(&tp->config, names[setting]);
+	const char *text = kafka_config_find(&tp->config, throttle_setting_names[setting]);
 
 	memset(out, 0, sizeof(*out));
 	return (text == NULL || throttle_list_parse(text, out)) && fact_is_known(&tp->config_fact);
@@ -232,7 +232,7 @@ static struct throttle *add_throttle(struct scan *sc, enum throttle_setting sett
 {
 	struct throttle *to = array_push(sc->out->v, sc->out->n, sc->cap_out);
 
-	*to = (struct throttle){ setting, broker, topic, .setting_name = names[setting], .value = value, .is_whole = true };
+	*to = (struct throttle){ setting, broker, topic, .setting_name = throttle_setting_names[setting], .value = value, .is_whole = true };
 	to->scope = topic ? "topic" : "broker";
 	to->name = topic ? topic : broker == BROKER_NONE ? "<default>" : arena_printf(sc->out->names, "%d", broker);
 	to->owner = topic || broker != BROKER_NONE ? arena_printf(sc->out->names, "%s %s", to->scope, to->name) : "all brokers";
@@ -324,7 +324,7 @@ static void serve_default(const struct scan *sc, struct throttle *to)
 		size_t n_before = to->n_serves;
 
 		to->is_ignored &= acts == KNOW_ABSENT || !br->up;
-		if (acts != KNOW_ABSENT && kafka_config_find(&br->config, names[to->setting]) == NULL)
+		if (acts != KNOW_ABSENT && kafka_config_find(&br->config, throttle_setting_names[to->setting]) == NULL)
 			serve_broker(sc, to, br);
 		if (acts == KNOW_UNKNOWN && to->n_serves > n_before) {
 			to->n_serves = n_before;
@@ -338,7 +338,7 @@ static void serve_default(const struct scan *sc, struct throttle *to)
 /* br NULL: of <default> (`id` BROKER_NONE), or of a broker that isn't there. */
 static void look_at_rate(struct scan *sc, const struct kafka_config *config, int32_t id, const struct broker *br, enum throttle_setting setting)
 {
-	const char *value = kafka_config_find(config, names[setting]);
+	const char *value = kafka_config_find(config, throttle_setting_names[setting]);
 	struct throttle *to;
 	int64_t rate = 0;
 
@@ -411,7 +411,7 @@ static bool is_served(const struct scan *sc, const struct moving *mo, enum throt
 
 static void look_at_list(struct scan *sc, const struct topic *tp, enum throttle_setting setting)
 {
-	const char *value = kafka_config_find(&tp->config, names[setting]);
+	const char *value = kafka_config_find(&tp->config, throttle_setting_names[setting]);
 	const struct moving_topic *mt;
 	struct throttle_list list;
 	struct throttle *to;

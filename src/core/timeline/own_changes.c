@@ -30,7 +30,7 @@ static const char *result_of(const struct run *run, struct arena *ar)
 	for (enum part_state state = PART_STATES; state-- > 0;)
 		if (run->by_state[state] > 0)
 			strbuf_printf(&out, "%s%zu %s", out.len ? ", " : "", run->by_state[state],
-				part_state_name(state));
+				part_state_names[state]);
 	return strbuf_to_arena(&out, ar);
 }
 

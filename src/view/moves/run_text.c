@@ -86,7 +86,7 @@ struct cell run_entry_state(const struct run_entry *entry)
 				: "unfinished",
 			CELL_DEGRADED };
 	if (run->mode != RUN_ACTIVE)
-		return (struct cell){ run_mode_name(run->mode), CELL_BUSY };
+		return (struct cell){ run_mode_names[run->mode], CELL_BUSY };
 	if (entry->error || (entry->status ? entry->status->blocker : run_noted_blocker(run)))
 		return (struct cell){ "waiting", CELL_DEGRADED };
 	if (entry->status && entry->status->phase == DRIVER_VERIFYING)
@@ -139,7 +139,7 @@ const char *run_done_text(const struct run *run, const struct cluster *cl, struc
 	put_count(&text, counts.cancelling, "being cancelled");
 	put_count(&text, counts.unknown, "unknown");
 	for (enum part_state state = PART_DONE + 1; state < PART_STATES; state++)
-		put_count(&text, run->by_state[state], part_state_name(state));
+		put_count(&text, run->by_state[state], part_state_names[state]);
 	return strbuf_to_arena(&text, ar);
 }
 

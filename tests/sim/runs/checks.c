@@ -274,7 +274,7 @@ static void check_result(struct world *w, const struct sim_part *pt)
 	else if (part->state < PART_DONE ||
 		!(w->may_fail || pt->may_be_cancelled || is_in_doubt(pt, part)))
 		fail(w, "result: %s is %s without need (%s)", pt->name,
-			part_state_name(part->state), part->error ? part->error : "no error");
+			part_state_names[part->state], part->error ? part->error : "no error");
 }
 
 static void check_alarms(const struct process *pr)

@@ -112,7 +112,7 @@ static void trace_changes(struct process *pr)
 		if (run->parts[i].state != pr->saved->parts[i].state)
 			trace(pr->w, "run %d: %s:%d is %s", pr->number, run->parts[i].target.topic,
 				run->parts[i].target.partition,
-				part_state_name(run->parts[i].state));
+				part_state_names[run->parts[i].state]);
 }
 
 static bool save(struct process *pr)

@@ -131,7 +131,7 @@ static void fails_with_server_error(struct world *w)
 	const struct run_part *part = w->processes->saved->parts;
 
 	if (part->state != PART_FAILED || !strstr(part->error, "UNKNOWN_SERVER_ERROR"))
-		fail(w, "result: %s is %s (%s)", w->parts->name, part_state_name(part->state),
+		fail(w, "result: %s is %s (%s)", w->parts->name, part_state_names[part->state],
 			part->error ? part->error : "no error");
 }
 

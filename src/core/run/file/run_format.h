@@ -29,7 +29,7 @@ struct run_field {
 	size_t offset;
 	bool is_required; /* else the file omits 0, false and NULL */
 	int min, max;     /* max 0: that of the type */
-	const char *(*word)(int value);
+	const char *const *words;       /* of an enum */
 	const struct run_field *fields; /* of a record */
 	size_t size, count_offset;      /* of a record, and of their number */
 };

@@ -101,7 +101,7 @@ static int read_enum(struct run_reader *rd, const struct run_field *field)
 	const char *text = read_text(rd, field);
 
 	for (int value = field->min; value <= field->max; value++)
-		if (str_same(text, field->word(value)))
+		if (str_same(text, field->words[value]))
 			return value;
 	expect_valid(rd, false, field);
 	return field->min;
@@ -311,16 +311,6 @@ static bool complete(struct run *run, struct err *err)
 	return true;
 }
 
-static void move_sizes_to_arena(struct run *run)
-{
-	const struct dir_size *sizes = run->settings.plan.sizes;
-	size_t size = run->settings.plan.n_sizes * sizeof(*sizes);
-
-	if (sizes)
-		run->settings.plan.sizes = memcpy(arena_alloc(run->ar, size), sizes, size);
-	mem_free(&sizes);
-}
-
 static bool read_run(struct run_reader *rd, struct run *run, int64_t version)
 {
 	if (version > RUN_FILE_VERSION)
@@ -332,7 +322,6 @@ static bool read_run(struct run_reader *rd, struct run *run, int64_t version)
 		return refuse(&rd->err, "It isn't a JSON object with a \"version\".");
 	rd->version = version;
 	read_fields(rd, json_walk_value(&rd->wk), run_fields, (char *)run);
-	move_sizes_to_arena(run);
 	while (rd->wk.at < rd->wk.end && *rd->wk.at && strchr(" \t\r\n", *rd->wk.at))
 		rd->wk.at++;
 	if (rd->wk.at < rd->wk.end)

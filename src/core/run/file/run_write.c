@@ -6,31 +6,9 @@
 #include "base/str.h"
 #include "run_format.h"
 
-static const char *state_word(int value)
-{
-	return part_state_name((enum part_state)value);
-}
-
-static const char *mode_word(int value)
-{
-	return run_mode_name((enum run_mode)value);
-}
-
-static const char *setting_word(int value)
-{
-	return throttle_setting_name((enum throttle_setting)value);
-}
-
-static const char *kind_word(int value)
-{
-	return (const char *const[]){ "event", "request", "rate", "throttle", "blocked",
-		"unblocked" }[value];
-}
-
-static const char *severity_word(int value)
-{
-	return severity_name((enum severity)value);
-}
+static const char *const kind_words[] = { "event", "request", "rate", "throttle", "blocked",
+	"unblocked" };
+static const char *const severity_words[] = { "info", "warning", "error" };
 
 #define MAY(type, member) .offset = offsetof(struct type, member)
 #define MUST(type, member) MAY(type, member), .is_required = true
@@ -51,7 +29,8 @@ static const struct run_field part_fields[] = {
 	{ "topic_id", FIELD_TOPIC_ID, MAY(run_part, identity.topic_id) },
 	{ "bytes", FIELD_I64, MAY(run_part, bytes), .min = -1 },
 	{ "copied", FIELD_I64, MAY(run_part, copied) },
-	{ "state", FIELD_ENUM, MUST(run_part, state), .max = PART_CANCELLED, .word = state_word },
+	{ "state", FIELD_ENUM, MUST(run_part, state), .max = PART_CANCELLED,
+		.words = part_state_names },
 	{ "cancelling", FIELD_BOOL, MAY(run_part, is_cancelling) },
 	{ "accepted", FIELD_BOOL, MAY(run_part, is_accepted) },
 	{ "arrived", FIELD_BOOL, MAY(run_part, has_arrived) },
@@ -68,7 +47,7 @@ static const struct run_field part_fields[] = {
 static const struct run_field rate_fields[] = {
 	{ "broker", FIELD_I32, MUST(run_rate, broker) },
 	{ "setting", FIELD_ENUM, MUST(run_rate, setting), .min = THROTTLE_FOLLOWER_RATE,
-		.max = THROTTLE_DIR_RATE, .word = setting_word },
+		.max = THROTTLE_DIR_RATE, .words = throttle_setting_names },
 	{ "before", FIELD_TEXT, MAY(run_rate, before) },
 	{ "wanted", FIELD_I64, MAY(run_rate, wanted) },
 	{ "values", FIELD_VALUES, MUST(run_rate, values) },
@@ -114,8 +93,8 @@ static const struct run_field size_fields[] = {
 static const struct run_field note_fields[] = {
 	{ "at", FIELD_TIME, MUST(run_note, at) },
 	{ "severity", FIELD_ENUM, MUST(run_note, severity), .max = SEVERITY_ERROR,
-		.word = severity_word },
-	{ "kind", FIELD_ENUM, MAY(run_note, kind), .max = NOTE_UNBLOCKED, .word = kind_word },
+		.words = severity_words },
+	{ "kind", FIELD_ENUM, MAY(run_note, kind), .max = NOTE_UNBLOCKED, .words = kind_words },
 	{ "text", FIELD_TEXT, MUST(run_note, text) },
 	{ 0 },
 };
@@ -130,7 +109,7 @@ const struct run_field run_fields[] = {
 	{ "started_at", FIELD_TIME, MUST(run, started_at) },
 	{ "sent_at", FIELD_TIME, MAY(run, sent_at) },
 	{ "unanswered_at", FIELD_TIME, MAY(run, unanswered_at) },
-	{ "mode", FIELD_ENUM, MUST(run, mode), .max = RUN_CANCELLING, .word = mode_word },
+	{ "mode", FIELD_ENUM, MUST(run, mode), .max = RUN_CANCELLING, .words = run_mode_names },
 	{ "only_cancels", FIELD_BOOL, MAY(run, only_cancels) },
 	{ "cancelled_elsewhere", FIELD_BOOL, MAY(run, is_cancelled_elsewhere) },
 	{ "throttle_broken", FIELD_BOOL, MAY(run, is_throttle_broken) },
@@ -317,7 +296,7 @@ static void put_value(struct strbuf *out, const struct run_field *field, const c
 		put_hex(out, *(const uint64_t *)at);
 		break;
 	case FIELD_ENUM:
-		put_text(out, field->word(*(const int *)at));
+		put_text(out, field->words[*(const int *)at]);
 		break;
 	case FIELD_REPLICAS:
 	case FIELD_DIRS:
