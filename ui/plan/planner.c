@@ -7,6 +7,7 @@
 #include "core/reassign/plan_outage.h"
 #include "planner_parts.h"
 #include "ui/terminal/term.h"
+#include "view/moves/run_text.h"
 
 void planner_init(struct console *co)
 {
@@ -179,12 +180,15 @@ static void planner_continue(struct console *co)
 {
 	struct plan_form *form = &co->planner->form;
 	struct plan_totals totals = { 0 };
+	const struct run_entry *owner;
 
 	plan_form_check(form);
-	if (!plan_form_has_started(form))
+	if (!plan_form_has_started(form)) {
 		totals = plan_check_totals(form->ed->check);
-	else if (planner_follow_run(co))
+	} else if ((owner = plan_owner(co->runs->list, form->ed->plan))) {
+		runs_open(co, owner->id);
 		return;
+	}
 	co->planner->continues = true;
 	if (totals.n_errors > 0)
 		console_say(co, true, "The plan has errors. Fix them first.");

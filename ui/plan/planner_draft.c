@@ -37,7 +37,6 @@ void planner_keep_draft(struct console *co)
 	if (!pl->draft || !draftfile_append(pl->draft, text, err))
 		return;
 	strbuf_fini(text);
-	strbuf_init(text);
 	draftfile_set_needed(pl->draft, is_unsaved(&pl->form), err);
 }
 
@@ -133,12 +132,6 @@ const char *planner_stem(const char *path, struct arena *ar)
 	return arena_strndup(ar, name, strcspn(name, "."));
 }
 
-void planner_forget_text(struct plan_ui *pl)
-{
-	strbuf_fini(&pl->text);
-	strbuf_init(&pl->text);
-}
-
 /* The plan continues in a new draft. The old draft stays unless the new one has all of it. */
 static void restore(struct console *co, struct draftfile *old, const char *path)
 {
@@ -167,12 +160,12 @@ void planner_open_draft(struct console *co, const char *path)
 		return;
 	struct draftfile *old = draftfile_open(path, &err);
 
-	planner_forget_text(co->planner);
+	strbuf_fini(&co->planner->text);
 	if (old && planfile_read_draft(path, &co->planner->text, &err))
 		restore(co, old, path);
 	else
 		console_say(co, true, "Can't open the draft: %s.", err.text);
-	planner_forget_text(co->planner);
+	strbuf_fini(&co->planner->text);
 	draftfile_close(&old);
 	planner_list_drafts(co);
 }

@@ -17,7 +17,7 @@ static void begin_loaded(struct console *co, struct plan *plan, enum plan_use us
 	/* Saving must not propose a file that has more than the plan. */
 	if (pl->subject && !is_plain)
 		name = arena_printf(co->key_ar, "%s-edited", name);
-	planner_forget_text(pl);
+	strbuf_fini(&pl->text);
 	plan_scope_fini(&pl->form.scope);
 	plan_add_origins(plan, pl->form.fa.cl);
 	planner_begin(co, plan_editor_new(plan, &pl->form.fa), name, is_plain ? pl->subject : NULL);
@@ -79,7 +79,7 @@ static bool load_file(struct console *co, const char *path, struct err *err)
 {
 	struct plan_ui *pl = co->planner;
 
-	planner_forget_text(pl);
+	strbuf_fini(&pl->text);
 	if (!planfile_read(path, &pl->text, err))
 		return false;
 	pl->subject = arena_strdup(co->key_ar, path);
@@ -113,7 +113,7 @@ void planner_paste(struct console *co, const struct term_event *ev)
 		console_say(co, true,
 			"The pasted text is not a plan. To load a file, type :plan FILE.");
 	} else if (planner_may_drop(co)) {
-		planner_forget_text(pl);
+		strbuf_fini(&pl->text);
 		strbuf_putn(&pl->text, ev->text, ev->n);
 		pl->subject = NULL;
 		load_text(co);

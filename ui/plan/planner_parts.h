@@ -42,7 +42,6 @@ bool planner_can_discard(const struct console *co);
 void planner_ask_discard(struct console *co);
 /* A file's name without folder and extensions. */
 const char *planner_stem(const char *path, struct arena *ar);
-void planner_forget_text(struct plan_ui *pl);
 
 /* planner_edit.c */
 bool planner_edit(struct console *co, enum action a);
@@ -83,7 +82,5 @@ void planner_start_update(struct console *co);
 void planner_offer_start(struct console *co);
 void planner_toggle_additional(struct console *co);
 void planner_ask_start(struct console *co);
-/* Opens the run that carries out the open plan. Returns false if there is none. */
-bool planner_follow_run(struct console *co);
 
 #endif

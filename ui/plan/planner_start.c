@@ -54,15 +54,6 @@ void planner_toggle_additional(struct console *co)
 		co->runs->form.is_additional ? "may" : "won't");
 }
 
-bool planner_follow_run(struct console *co)
-{
-	const struct run_entry *entry = plan_owner(co->runs->list, co->planner->form.ed->plan);
-
-	if (entry)
-		runs_open(co, entry->id);
-	return entry != NULL;
-}
-
 /* Returns false, and says why, if the run can't start now. */
 static bool check_again(struct console *co)
 {

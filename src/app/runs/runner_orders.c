@@ -213,14 +213,13 @@ bool orders_give(struct runner *rn, struct run_slot *slot, const struct run_orde
 static void take_answers(struct runner *rn, struct run_slot *slot)
 {
 	char path[PATH_MAX];
-	struct strbuf text;
 
 	while (slot->n_sent > 0 && teamfile_stamp(slot->sent[0]).inode == 0) {
-		strbuf_init(&text);
+		SCOPED_STRBUF(text);
+
 		if (teamfile_read(refusal_path(slot->sent[0], path), ERR_TEXT_MAX, &text, NULL))
 			err_set(&slot->refusal, ERR_REFUSED, "%s", text.s);
 		teamfile_remove(path);
-		strbuf_fini(&text);
 		mem_free(&slot->sent[0]);
 		array_remove(slot->sent, slot->n_sent, 0);
 		rn->has_news = true;

@@ -17,8 +17,7 @@ bool goal_may_move(const struct goal_context *gc, const struct replica *re)
 	const struct part *part = re->part;
 
 	return !part->is_fixed &&
-		goal_selects_replica(gc,
-			(struct replica_name){ part->tp->name, part->pt->id, id_of(gc, re->home) });
+		goal_selects_replica(gc, part->tp->name, part->pt->id, id_of(gc, re->home));
 }
 
 static bool has_free_partition(const struct part *first, const struct part *end)

@@ -192,9 +192,8 @@ void broker_placement_read(struct goal_context *gc)
 		for (size_t p = 0; p < tp->n_parts; p++)
 			read_partition(gc, tp, &tp->parts[p],
 				is_selected &&
-					goal_selects_replica(gc,
-						(struct replica_name){
-							tp->name, tp->parts[p].id, BROKER_NONE }));
+					goal_selects_replica(
+						gc, tp->name, tp->parts[p].id, BROKER_NONE));
 	}
 	if (!goal_only_reorders(gc->goal->kind)) {
 		for (int i = 0; i < gc->pm.n_nodes && !gc->fa->settings.reuses_old_copies; i++)

@@ -18,15 +18,15 @@ int goal_partition_cmp(const void *a, const void *b)
 	return order ? order : ids_cmp(&x->partition, &y->partition);
 }
 
-bool goal_selects_replica(const struct goal_context *gc, struct replica_name replica)
+bool goal_selects_replica(
+	const struct goal_context *gc, const char *topic, int32_t partition, int32_t broker)
 {
-	const struct replica_name *v = gc->replicas;
+	const struct replica_name replica = { topic, partition, broker }, *v = gc->replicas;
 	size_t n = gc->goal->n_replicas,
 	       at = lower_bound(i, n, goal_partition_cmp(&v[i], &replica) < 0);
 
 	for (; at < n && goal_partition_cmp(&v[at], &replica) == 0; at++)
-		if (v[at].broker == BROKER_NONE || replica.broker == BROKER_NONE ||
-			v[at].broker == replica.broker)
+		if (v[at].broker == BROKER_NONE || broker == BROKER_NONE || v[at].broker == broker)
 			return true;
 	return n == 0;
 }

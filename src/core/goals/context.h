@@ -27,7 +27,8 @@ static inline struct plan_entry part_key(const struct part *part)
 /* context.c */
 bool goal_selects(const struct goal_context *gc, const struct topic *tp);
 /* For a partition of a selected topic. The broker BROKER_NONE stands for any of its replicas. */
-bool goal_selects_replica(const struct goal_context *gc, struct replica_name replica);
+bool goal_selects_replica(
+	const struct goal_context *gc, const char *topic, int32_t partition, int32_t broker);
 /* Orders replica names by topic and partition. */
 int goal_partition_cmp(const void *a, const void *b);
 /* The partition before this goal: its earlier entry, or else its present target in `ids`. */

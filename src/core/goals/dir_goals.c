@@ -119,8 +119,7 @@ static bool read_log(
 	part->bytes = bytes;
 	part->weight = dc->pm->counts_replicas ? 1 : bytes;
 	part->is_fixed = !goal_selects(dc->gc, tp) ||
-		!goal_selects_replica(
-			dc->gc, (struct replica_name){ tp->name, pt->id, dc->br->id });
+		!goal_selects_replica(dc->gc, tp->name, pt->id, dc->br->id);
 	if (dc->drained == NOWHERE)
 		part->is_fixed |=
 			future || tp->deleting || pt->flags & PT_MOVING || !part->can_name_dir;

@@ -16,9 +16,7 @@ static void use_kafka_layout(struct goal_context *gc)
 
 	kafka_layout_plan(plan, gc->goal, gc->fa);
 	for (size_t i = 0; i < plan->n; i++)
-		if (goal_selects_replica(gc,
-			    (struct replica_name){
-				    plan->v[i].topic, plan->v[i].partition, BROKER_NONE }))
+		if (goal_selects_replica(gc, plan->v[i].topic, plan->v[i].partition, BROKER_NONE))
 			plan->v[n++] = plan->v[i];
 	plan->n = n;
 }

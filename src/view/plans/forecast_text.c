@@ -57,11 +57,6 @@ static struct plan_lines take_lines(struct writer *wr)
 	return lines;
 }
 
-static const char *bytes_text(struct arena *ar, int64_t bytes)
-{
-	return bytes < 0 ? "?" : units_bytes(arena_alloc(ar, UNITS_TEXT_MAX), bytes);
-}
-
 const char *plan_summary_text(const struct plan_totals *totals, struct arena *ar)
 {
 	const char *copy = totals->n_unsized ? "size unknown" : "no data to copy";
@@ -72,7 +67,7 @@ const char *plan_summary_text(const struct plan_totals *totals, struct arena *ar
 			str_counted(ar, totals->n_warnings, "warning"));
 	if (totals->bytes > 0)
 		copy = arena_printf(ar, "%s%s to copy", totals->n_unsized ? "at least " : "",
-			bytes_text(ar, totals->bytes));
+			UNITS_BYTES(totals->bytes));
 	return arena_printf(ar, "%s change%s, %s; %s, %s",
 		str_counted(ar, totals->n_changed, "partition"), totals->n_changed == 1 ? "s" : "",
 		copy, str_counted(ar, totals->n_errors, "error"),
@@ -201,7 +196,7 @@ struct plan_lines plan_finding_lines(
 
 static const char *copy_text(const struct forecast *fc, struct arena *ar)
 {
-	const char *size = fc->bytes < 0 ? "an unknown amount" : bytes_text(ar, fc->bytes);
+	const char *size = fc->bytes < 0 ? "an unknown amount" : UNITS_BYTES(fc->bytes);
 	const char *targets;
 	size_t n_targets = 0;
 
@@ -227,8 +222,8 @@ const char *forecast_time_text(const struct forecast *fc, struct arena *ar)
 		return arena_printf(ar,
 			"never: at %s/s, broker %d can't catch up with the producers. The rate "
 			"must be above %s/s.",
-			bytes_text(ar, fc->limit.rate), fc->limit.broker,
-			bytes_text(ar, fc->lowest_rate));
+			UNITS_BYTES(fc->limit.rate), fc->limit.broker,
+			UNITS_BYTES(fc->lowest_rate));
 	if (fc->is_blocked)
 		return "unknown: a move waits for a replica or a leader";
 	if (fc->bytes <= 0)
@@ -261,15 +256,14 @@ static void add_totals(struct writer *wr, const struct forecast *fc, const char 
 			arena_printf(ar,
 				"A throttle that is already set limits the copies: %s is %s/s on "
 				"broker %d.",
-				fc->limit.setting, bytes_text(ar, fc->limit.rate),
-				fc->limit.broker));
+				fc->limit.setting, UNITS_BYTES(fc->limit.rate), fc->limit.broker));
 	if (!fc->never && fc->throttle > 0 && fc->rate_at_once >= fc->throttle)
 		add_wrapped(wr, warning, "",
 			arena_printf(ar,
 				"If all partitions start at once, as with "
 				"kafka-reassign-partitions, new writes alone need %s/s. Raise the "
 				"throttle or split the plan.",
-				bytes_text(ar, fc->rate_at_once)));
+				UNITS_BYTES(fc->rate_at_once)));
 }
 
 static const char *short_bytes(struct arena *ar, int64_t bytes)

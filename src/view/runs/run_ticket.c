@@ -12,11 +12,6 @@ static const char *or_unknown(const char *text)
 	return text ? text : "unknown";
 }
 
-static const char *bytes_text(int64_t bytes, struct arena *ar)
-{
-	return units_bytes(arena_alloc(ar, UNITS_TEXT_MAX), bytes);
-}
-
 static const char *time_text(wall_ms at, struct arena *ar)
 {
 	char text[UNITS_TEXT_MAX] = "";
@@ -102,7 +97,7 @@ static const char *moved_text(const struct run *run, struct arena *ar)
 
 	if (moved.bytes > 0)
 		size = arena_printf(ar, "%s%s as sized at the start",
-			moved.is_whole ? "" : "at least ", bytes_text(moved.bytes, ar));
+			moved.is_whole ? "" : "at least ", UNITS_BYTES(moved.bytes));
 	return arena_printf(ar, "%s; %sthrottle %s", size,
 		run_has_changed_throttle(run) ? "last " : "", run_throttle_text(run, ar));
 }
@@ -129,11 +124,11 @@ static const char *rates_text(const struct run *run, struct arena *ar)
 
 	if (mean > 0)
 		overall = arena_printf(ar, "%s%s/s overall",
-			moved.is_whole && !run->unwatched ? "" : "at least ", bytes_text(mean, ar));
+			moved.is_whole && !run->unwatched ? "" : "at least ", UNITS_BYTES(mean));
 	if (fastest)
 		broker = arena_printf(ar, "fastest broker %d: mean %s/s, peak %s/s%s",
-			fastest->broker, bytes_text(run_rate_mean(fastest), ar),
-			bytes_text(run_rate_peak(fastest), ar),
+			fastest->broker, UNITS_BYTES(run_rate_mean(fastest)),
+			UNITS_BYTES(run_rate_peak(fastest)),
 			run_has_changed_throttle(run) ? " while throttled" : "");
 	if (overall && broker)
 		return arena_printf(ar, "%s; %s", overall, broker);
