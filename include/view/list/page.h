@@ -21,7 +21,6 @@ struct page_row {
 };
 
 struct page {
-	uint32_t magic;
 	int width;             /* columns of the terminal */
 	struct arena *text;    /* of all texts; cleared by page_begin */
 	struct page_row *rows;

@@ -25,6 +25,7 @@
 #include "core/cluster/health.h"
 
 struct err;
+struct field;
 
 enum { QUERY_TEXT_MAX = 256, QUERY_WORDS_MAX = 16 };
 
@@ -73,7 +74,8 @@ bool query_star_hint(const struct query *qu, char out[QUERY_HINT_MAX]);
 /* The same text and the same order. */
 bool query_equal(const struct query *a, const struct query *b);
 
-/* Calls back with each word of the filter language and its help, for help and manual; Kafka's own words follow the short ones. */
-void query_each_word(void (*fn)(const char *word, const char *help, void *ctx), void *ctx);
+/* Calls back with each word of the filter language and its help, for help and manual; Kafka's own words follow the short ones.
+ * Leaves out the words that a list's `own` fields, which may be NULL, give another meaning. */
+void query_each_word(const struct field *own, void (*fn)(const char *word, const char *help, void *ctx), void *ctx);
 
 #endif

@@ -198,8 +198,6 @@ void view_empty(struct view *view, const char *fmt, ...) __attribute__((format(p
 void view_no_match(struct view *view, size_t n, bool is_whole, const char *noun);
 /* For a list that sets widths or titles itself. */
 struct column *view_column_at(struct view *view, int col);
-/* Lets a column of a list widen only into spare room. */
-void view_narrow(struct view *view, const char *name);
 
 /* Texts that are valid until the next `describe`. */
 const char *view_count(const struct view *view, size_t n);                     /* "1,204" */

@@ -14,11 +14,9 @@ struct start_order {
 	int32_t first;       /* the lowest broker for which `most` partitions are waiting */
 };
 
-/* These add nothing in a cluster with ZooKeeper. */
+/* Adds nothing in a cluster with ZooKeeper. */
 void start_order_add(
 	struct start_order *order, const struct cluster *cl, const struct partition *pt);
-void start_order_add_topic(
-	struct start_order *order, const struct cluster *cl, const struct topic *tp);
 void start_order_fini(struct start_order *order);
 /* "Start broker 3 first: 2 offline partitions are waiting for it.", or NULL. */
 const char *start_order_text(const struct start_order *order, struct arena *ar);

@@ -12,6 +12,8 @@ struct view;
 
 /* "leader; node 103 lost (lag 40, 20s ago); follower 102 (lag 0, 0s ago)". True if any is lost. */
 bool quorum_put_voters(struct strbuf *sb, const struct cluster *cl, struct arena *ar);
+/* "the quorum needs 2 of nodes 101, 102, 103". The quorum must have a voter. */
+const char *quorum_needs_text(const struct quorum *quorum, uint32_t named, struct arena *ar);
 /* Why the quorum is unreadable. If the controllers are silent, it names those that it needs. */
 const char *quorum_unknown_text(const struct cluster *cl, struct arena *ar);
 /* Head lines: unreachable brokers, and each controller or why they are unknown. */

@@ -11,8 +11,7 @@
 #include <stdint.h>
 
 #include "core/cluster/cluster.h"
-
-struct strbuf;
+#include "core/cluster/health.h"
 
 /* The topic's node was read, so its list of partitions holds. */
 bool topic_is_read(const struct topic *tp);
@@ -29,14 +28,11 @@ size_t topic_leaders(const struct topic *tp);
 /* Read in an earlier epoch, in part at least, and not again yet. */
 bool topic_is_old(const struct cluster *cl, const struct topic *tp);
 
-
-/* Since when some partition of it has had the verdict PT_OFFLINE, PT_UNDER_MIN or PT_UNDER, of those that have it now: the first
- * of all. A bound where one of them has only that, for that one may have been first. {0} unknown, or there is none. */
-struct since topic_since(const struct topic *tp, unsigned flag);
-/* The same of its state word: offline, under-min, under; {0} for the others. */
-struct since topic_state_since(const struct topic *tp);
-
-/* The first partitions with the verdict: "3, 7, 9, 12 and 4 more". */
-void topic_put_partitions(struct strbuf *sb, const struct topic *tp, unsigned flag);
+/* Since when a partition has been offline, under min ISR or under-replicated. {0}: unknown, or another state. */
+struct since partition_since(const struct partition *pt, enum topic_state state);
+/* The first such time of its partitions that are in the state now. A bound where one of them has only that, for that one may have been first. */
+struct since topic_since(const struct topic *tp, enum topic_state state);
+/* The worst state that applies. */
+enum topic_state partition_state(const struct partition *pt);
 
 #endif

@@ -7,8 +7,6 @@
 
 extern const struct view_type partition_page;
 
-/* The worst state that applies. */
-enum topic_state partition_state(const struct partition *pt);
 enum cell_style state_style(enum topic_state state);
 struct value state_value(const struct item *it, enum topic_state state);
 

@@ -138,9 +138,7 @@ static struct value get_replicas(const struct item *it)
 
 static struct value get_future(const struct item *it)
 {
-	if (!is_read(it))
-		return value_unknown();
-	return value_of(VALUE_COUNT, it->dir->n_future);
+	return is_read(it) ? value_of(VALUE_COUNT, it->dir->n_future) : value_unknown();
 }
 
 static bool has_futures(const struct view *view)
@@ -368,11 +366,12 @@ static void describe(struct view *view)
 	const struct dir_totals *all = view->state;
 	const char *dirs = view_counted(view, all->n_dirs, "log dir");
 	struct column *path = view_column_at(view, view_column(&dir_list, "dir"));
+	int why = view_column(&dir_list, "why");
 	size_t n_unlisted = unlisted_total(view->cl);
 
 	/* The numbers of known log dirs matter more. Enter shows the whole reason. */
 	if (all->n_dirs > 0)
-		view_narrow(view, "why");
+		view_column_at(view, why)->min = fields[why].min;
 	if (all->n_future > 0 && path->min > SHORT_PATH)
 		path->min = SHORT_PATH;
 	if (view->qu.n_words > 0)

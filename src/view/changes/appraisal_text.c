@@ -8,14 +8,6 @@
 #include "core/cluster/appraisal.h"
 #include "core/change/command.h"
 
-static void put_active(const struct appraisal *ap, struct strbuf *out)
-{
-	strbuf_printf(out, "%s", ap->active[0]);
-	if (ap->n_active > 1)
-		strbuf_printf(out, " and %s more", UNITS_COUNT((int64_t)ap->n_active - 1));
-	strbuf_printf(out, " received writes in the last %d s.", APPRAISAL_APART_S);
-}
-
 bool appraisal_text_writes(const struct appraisal *ap, size_t n_topics, mono_ms now, struct strbuf *out)
 {
 	dur_ms left = ap->writes_again.ms != 0 ? ap->writes_again.ms - now.ms : 0;
@@ -23,7 +15,10 @@ bool appraisal_text_writes(const struct appraisal *ap, size_t n_topics, mono_ms 
 	struct arena *ar = arena_new(0);
 
 	if (ap->n_active > 0) {
-		put_active(ap, out);
+		strbuf_put(out, ap->active[0]);
+		if (ap->n_active > 1)
+			strbuf_printf(out, " and %s more", UNITS_COUNT((int64_t)ap->n_active - 1));
+		strbuf_printf(out, " received writes in the last %d s.", APPRAISAL_APART_S);
 	} else if (ap->writes_pending && left > 0) {
 		strbuf_printf(out, "Checking for writes, %lld s left.", (long long)((left + 999) / 1000));
 	} else if (ap->writes_pending) {
@@ -43,14 +38,11 @@ bool appraisal_text_groups(const struct appraisal *ap, size_t n_topics, struct s
 	const char *unknown;
 	struct arena *ar;
 	bool has_groups = ap->groups_known && ap->n_groups > 0, is_warning;
-	char seen[UNITS_TEXT_MAX], total[UNITS_TEXT_MAX];
 
-	units_count(seen, (int64_t)ap->groups_seen);
-	units_count(total, (int64_t)ap->groups_total);
 	if (ap->groups_pending) {
 		strbuf_put(out, "Checking consumer groups");
 		if (ap->groups_total > 0)
-			strbuf_printf(out, ", %s of %s done", seen, total);
+			strbuf_printf(out, ", %s of %s done", UNITS_COUNT((int64_t)ap->groups_seen), UNITS_COUNT((int64_t)ap->groups_total));
 		strbuf_putc(out, '.');
 		return false;
 	}

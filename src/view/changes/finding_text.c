@@ -7,12 +7,7 @@
 #include "base/units.h"
 #include "base/utf8.h"
 #include "core/change/command.h"
-
-/* An edited journal may lack a finding's kind or text. */
-static const char *or_unknown(const char *text)
-{
-	return text != NULL && *text ? text : "unknown";
-}
+#include "journal_wording.h"
 
 /* What two findings have in common that stand together. */
 static void put_key(const struct finding *fi, struct strbuf *key)

@@ -181,8 +181,8 @@ static void set_run_texts(struct view *view, struct journal_row *run)
 	put_count(&sb, n - unknown - refused - sending, "accepted");
 	run->texts[TEXT_OUTCOME] = strbuf_to_arena(&sb, view->kept);
 	run->texts[TEXT_COMMAND] = "run";
-	run->texts[TEXT_WHAT] = arena_printf(view->kept, "run %s: %s", run->id,
-		str_counted_so_far(view->kept, n, true, "command"));
+	run->texts[TEXT_WHAT] = arena_printf(
+		view->kept, "run %s: %s", run->id, str_counted(view->kept, n, "command"));
 }
 
 /* Replaces the commands of each run with one row. Returns the new number of rows. */

@@ -9,6 +9,12 @@
 struct record;
 struct strbuf;
 
+/* An edited journal may lack any text, such as a finding's kind. */
+static inline const char *or_unknown(const char *text)
+{
+	return text && *text ? text : "unknown";
+}
+
 /* Does an item's text begin with the word for its state, as "elected: no answer, but ..." does? */
 bool journal_text_has_state(const char *text, const char *state);
 /* The effect as it was shown. Names over `columns` are shortened so that they still differ. */

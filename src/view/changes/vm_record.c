@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "view/changes/journal_views.h"
 
-#include <assert.h>
 #include <string.h>
 
 #include "base/mem.h"
@@ -14,12 +13,6 @@
 #include "view/changes/finding_text.h"
 #include "view/list/page.h"
 
-/* The command's id; 0 matches no record. */
-static uint64_t shown_id(const struct view *view)
-{
-	return *(const uint64_t *)view->state;
-}
-
 /* ---- rows --------------------------------------------------------------------------------------- */
 
 static void push_text(struct view *vm, const char *label, const char *s)
@@ -30,11 +23,6 @@ static void push_text(struct view *vm, const char *label, const char *s)
 static const char *moment(struct view *vm, wall_ms at)
 {
 	return arena_printf(vm->page.text, "%s (%s)", UNITS_MOMENT(at, vm->now), UNITS_RFC3339(at));
-}
-
-static const char *or_unknown(const char *s)
-{
-	return s != NULL && *s ? s : "unknown";
 }
 
 static void push_head(struct view *vm, const struct record *re)
@@ -190,15 +178,12 @@ static bool has_lost_answer(const struct journal_facts *jf, uint64_t id)
 
 static void push_open(struct view *vm, const struct record *in, const struct journal_facts *jf)
 {
-	bool is_running = jf->running == in->id;
-
-	if (!is_running && jf->is_elsewhere != NULL && jf->is_elsewhere(in, vm->now)) {
-		page_text(&vm->page, "Outcome", arena_printf(vm->page.text, "Process %lld on this host is still sending this change.",
-								       (long long)in->who.pid), CELL_BUSY);
+	if (jf->running == in->id) {
+		page_text(&vm->page, "Outcome", "This console is still sending this change.", CELL_BUSY);
 		return;
 	}
-	if (is_running) {
-		page_text(&vm->page, "Outcome", "This console is still sending this change.", CELL_BUSY);
+	if (jf->is_elsewhere != NULL && jf->is_elsewhere(in, vm->now)) {
+		page_printf(&vm->page, "Outcome", CELL_BUSY, "Process %lld on this host is still sending this change.", (long long)in->who.pid);
 		return;
 	}
 	page_text(&vm->page, "Unknown", arena_printf(vm->page.text, "No outcome recorded for %zu %s%s. kafops exited or lost the connection after sending the request.",
@@ -209,28 +194,37 @@ static void push_open(struct view *vm, const struct record *in, const struct jou
 			push_item(vm, in, &in->items[i], "");
 }
 
-static void make_rows(struct view *vm, const struct journal_facts *jf)
+static void push_first(struct view *vm, const struct record *re)
 {
-	char id[RECORD_ID_MAX];
+	const struct record *open = intents_find(vm->journal->open, re->id);
+
+	push_head(vm, re);
+	push_findings(vm, re);
+	if (open != NULL)
+		push_open(vm, open, vm->journal);
+	else if (has_lost_answer(vm->journal, re->id))
+		push_advice(vm, re, "Unknown");
+}
+
+static void describe(struct view *vm)
+{
+	const struct journal_facts *jf = vm->journal;
+	char text[RECORD_ID_MAX];
+	uint64_t id = 0;
 	size_t n = 0;
 
+	(void)record_id_parse(vm->arg, &id); /* else 0, which no record has */
+	view_title(vm, "Record %s", record_id_text(text, id));
+	view_empty(vm, "The journal has no record with this id");
 	for (size_t i = 0; i < jf->n; i++) {
 		const struct record *re = jf->records[i];
 
-		if (re->id != shown_id(vm))
+		if (re->id != id)
 			continue;
-		if (n++ == 0) {
-			const struct record *open = intents_find(jf->open, re->id);
-
-			push_head(vm, re);
+		if (n++ == 0)
+			push_first(vm, re);
+		else
 			push_findings(vm, re);
-			if (open != NULL)
-				push_open(vm, open, jf);
-			else if (has_lost_answer(jf, re->id))
-				push_advice(vm, re, "Unknown");
-		} else {
-			push_findings(vm, re);
-		}
 		if (re->phase == RECORD_OUTCOME)
 			push_outcome(vm, re);
 		else if (re->phase == RECORD_REFUSED)
@@ -238,21 +232,12 @@ static void make_rows(struct view *vm, const struct journal_facts *jf)
 		else if (re->phase == RECORD_NOTE)
 			push_text(vm, "Note", arena_printf(vm->page.text, "%s: %s", moment(vm, re->at), or_unknown(re->text)));
 	}
-	str_printf(vm->page.tb.title, sizeof(vm->page.tb.title), "Record %s", record_id_text(id, shown_id(vm)));
-}
-
-static void describe(struct view *view)
-{
-	view_empty(view, "The journal has no record with this id");
-	(void)record_id_parse(view->arg, view->state); /* else 0, which no record has */
-	make_rows(view, view->journal);
 }
 
 const struct view_type record_page = {
 	.tab = "journal",
 	.where = IN_RECORD,
 	.reads_journal = true,
-	.state_size = sizeof(uint64_t),
 	.describe_on = VIEW_ALWAYS,
 	.describe = describe,
 	.label_columns = 8,

@@ -244,13 +244,6 @@ struct column *view_column_at(struct view *view, int col)
 	return &view->list->cols[col];
 }
 
-void view_narrow(struct view *view, const char *name)
-{
-	int col = view_column(view->type, name);
-
-	view->list->cols[col].min = view->type->fields[col].min;
-}
-
 /* ---- making all rows ---- */
 
 static void add_entity(struct list *list, struct item *it)

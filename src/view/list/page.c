@@ -1,31 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "view/list/page.h"
 
-#include <assert.h>
 #include <string.h>
 
 #include "base/array.h"
 #include "base/utf8.h"
 
-enum { PAGE_MAGIC = 0x70616765 };
-
 enum { COL_LABEL, COL_TEXT, COLS };
 
 enum { COMMAND_MIN = 40, TEXT_MIN = 20, TEXT_MAX = 100 /* a line longer than that is hard to read */, MARGIN = 2 + 1 + 1 };
 
-static const struct page *page_of(const struct table *tb)
-{
-	const struct page *pg = tb->vm;
-
-	assert(pg->magic == PAGE_MAGIC);
-	return pg;
-}
-
 static void page_fill(const struct table *tb, size_t i, struct row *out, struct arena *ar)
 {
-	const struct page_row *ro = &page_of(tb)->rows[i];
+	const struct page_row *ro = &((const struct page *)tb->vm)->rows[i];
 
-	(void)ar;
 	out->is_wide = ro->is_wide;
 	row_put(out, COL_LABEL, ro->label, ro->is_wide ? ro->style : CELL_NORMAL);
 	row_put(out, COL_TEXT, ro->text, ro->style);
@@ -33,12 +21,12 @@ static void page_fill(const struct table *tb, size_t i, struct row *out, struct 
 
 static const char *page_key(const struct table *tb, size_t i)
 {
-	return page_of(tb)->rows[i].key;
+	return ((const struct page *)tb->vm)->rows[i].key;
 }
 
 static size_t page_find(const struct table *tb, const char *key)
 {
-	const struct page *pg = page_of(tb);
+	const struct page *pg = tb->vm;
 	size_t i = 0;
 
 	while (i < pg->n_rows && (!*key || strcmp(pg->rows[i].key, key) != 0))
@@ -48,7 +36,7 @@ static size_t page_find(const struct table *tb, const char *key)
 
 void page_init(struct page *pg, uint16_t label_columns)
 {
-	*pg = (struct page){ .magic = PAGE_MAGIC, .width = 80, .text = arena_new(0) };
+	*pg = (struct page){ .width = 80, .text = arena_new(0) };
 	pg->cols[COL_LABEL] = (struct column){ "", "part", .min = label_columns, .max = label_columns };
 	pg->cols[COL_TEXT] = (struct column){ "", "text", .min = TEXT_MIN, .max = TEXT_MAX + 300, .grows = true };
 	pg->tb = (struct table){ .cols = pg->cols, .n_cols = COLS, .sort_col = -1, .fill = page_fill, .key = page_key, .find = page_find, .vm = pg };
@@ -56,8 +44,6 @@ void page_init(struct page *pg, uint16_t label_columns)
 
 void page_fini(struct page *pg)
 {
-	assert(pg->magic == PAGE_MAGIC);
-	pg->magic = 0;
 	arena_free(&pg->text);
 	mem_free(&pg->rows);
 }

@@ -13,6 +13,7 @@
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
 #include "core/cluster/types/ids.h"
+#include "view/list/field.h"
 #include "view/text/topic_facts.h"
 
 enum { QUERY_IS_TEXT = 0, QUERY_REPLICA_MAX = 280 };
@@ -56,11 +57,14 @@ static enum verdict query_is_unreadable(const struct topic *tp)
 	return topic_is_whole(tp) && fact_is_known(&tp->config_fact) ? VERDICT_NO : VERDICT_UNDECIDED;
 }
 
+static enum verdict query_state_is_ok(enum topic_state st)
+{
+	return st == TOPIC_UNKNOWN ? VERDICT_UNDECIDED : query_verdict(st == TOPIC_OK);
+}
+
 static enum verdict query_is_ok(const struct topic *tp)
 {
-	enum topic_state st = health_topic(tp);
-
-	return st == TOPIC_UNKNOWN ? VERDICT_UNDECIDED : query_verdict(st == TOPIC_OK);
+	return query_state_is_ok(health_topic(tp));
 }
 
 /* A word's place is its query_word.what; place 0 stands for text. */
@@ -84,9 +88,6 @@ static const struct query_kind query_kinds[] = {
 };
 
 enum { QUERY_KINDS = sizeof(query_kinds) / sizeof(query_kinds[0]) };
-
-/* The partition's own "ok": its state is known and no verdict is against it. */
-static const unsigned query_problems = PT_UNREADABLE | PT_OFFLINE | PT_UNDER | PT_UNDER_MIN | PT_MOVING;
 
 void query_init(struct query *qu)
 {
@@ -147,17 +148,14 @@ static void query_take_word(const char **s, struct query_word *qw)
 	end = at + strcspn(at, quoted ? "\"" : " \t");
 	*s = end + (quoted && *end);
 	qw->quoted = quoted;
-	/* Fits: the whole text does. */
-	if (!str_copyn(qw->text, sizeof(qw->text), at, (size_t)(end - at)))
-		qw->text[0] = '\0';
+	str_printf(qw->text, sizeof(qw->text), "%.*s", (int)(end - at), at); /* fits: the whole text does */
 	qw->what = quoted ? QUERY_IS_TEXT : query_lookup(qw->text);
 }
 
 bool query_set_text(struct query *qu, const char *text, struct err *err)
 {
-	struct query fresh;
+	struct query fresh = { .sort_col = qu->sort_col, .sort_desc = qu->sort_desc };
 
-	query_init(&fresh);
 	if (!str_copy(fresh.text, sizeof(fresh.text), text))
 		return err_set(err, ERR_LIMIT, "the filter is longer than %d bytes", QUERY_TEXT_MAX - 1);
 	for (const char *s = text + strspn(text, " \t"); *s; s += strspn(s, " \t")) {
@@ -170,8 +168,6 @@ bool query_set_text(struct query *qu, const char *text, struct err *err)
 			return err_set(err, ERR_LIMIT, "the filter has more than %d words", QUERY_WORDS_MAX);
 		fresh.words[fresh.n_words++] = qw;
 	}
-	fresh.sort_col = qu->sort_col;
-	fresh.sort_desc = qu->sort_desc;
 	*qu = fresh;
 	return true;
 }
@@ -233,13 +229,6 @@ enum verdict query_word_topic(const struct query_word *qw, const struct topic *t
 	return topic_count_is_whole(tp, qk->flag) ? VERDICT_NO : VERDICT_UNDECIDED;
 }
 
-static enum verdict query_partition_is_ok(const struct partition *pt)
-{
-	if (pt->flags & query_problems)
-		return VERDICT_NO;
-	return (pt->flags & PT_KNOWN) && !(pt->flags & PT_ALIVE_UNKNOWN) ? VERDICT_YES : VERDICT_UNDECIDED;
-}
-
 enum verdict query_word_partition(const struct query_word *qw, const struct partition *pt)
 {
 	const struct query_kind *qk = &query_kinds[qw->what];
@@ -254,7 +243,7 @@ enum verdict query_word_partition(const struct query_word *qw, const struct part
 	if (qk->role)
 		return query_has_role(pt, qk->role, BROKER_NONE);
 	if (qk->topic == query_is_ok)
-		return query_partition_is_ok(pt);
+		return query_state_is_ok(partition_state(pt));
 	return query_verdict(!qw->negated);
 }
 
@@ -302,14 +291,15 @@ bool query_equal(const struct query *a, const struct query *b)
 	return a->sort_col == b->sort_col && a->sort_desc == b->sort_desc && strcmp(a->text, b->text) == 0;
 }
 
-void query_each_word(void (*fn)(const char *word, const char *help, void *ctx), void *ctx)
+void query_each_word(const struct field *own, void (*fn)(const char *word, const char *help, void *ctx), void *ctx)
 {
 	for (size_t i = 1; i < QUERY_KINDS; i++)
-		fn(query_kinds[i].word, query_kinds[i].help, ctx);
+		if (!field_of_word(own, query_kinds[i].word))
+			fn(query_kinds[i].word, query_kinds[i].help, ctx);
 	for (size_t i = 1; i < QUERY_KINDS; i++) {
 		char help[64];
 
-		if (!query_kinds[i].kafka)
+		if (!query_kinds[i].kafka || field_of_word(own, query_kinds[i].kafka))
 			continue;
 		str_printf(help, sizeof(help), "the same as %s", query_kinds[i].word);
 		fn(query_kinds[i].kafka, help, ctx);

@@ -170,23 +170,17 @@ static void table_put_blanks(struct strbuf *out, size_t n)
 /* "at most since" has a plain form; every other sign past ASCII is escaped there. */
 static const char table_at_most[] = "\xe2\x89\xa4";
 
-static const char *table_cut_name(const char *text, size_t width, size_t keep, bool ascii, char buf[TABLE_CUT_MAX])
-{
-	SCOPED_STRBUF(sb);
-	bool fits;
-
-	utf8_shorten(&sb, text, width, keep, ascii);
-	fits = str_copy(buf, TABLE_CUT_MAX, sb.s);
-	return fits ? buf : text;
-}
-
 const char *table_cut(const struct column *co, const char *text, size_t width, size_t keep, bool ascii, char buf[TABLE_CUT_MAX])
 {
 	const char *tail = text;
 	size_t len = strlen(text);
 
-	if (co->is_name && width > 0 && len < TABLE_CUT_MAX && utf8_columns(text) > width)
-		return table_cut_name(text, width, keep, ascii, buf);
+	if (co->is_name && width > 0 && len < TABLE_CUT_MAX && utf8_columns(text) > width) {
+		SCOPED_STRBUF(sb);
+
+		utf8_shorten(&sb, text, width, keep, ascii);
+		return str_copy(buf, TABLE_CUT_MAX, sb.s) ? buf : text;
+	}
 	if (!co->is_path || width < 2 || (len < TABLE_CUT_MAX && utf8_columns(text) <= width))
 		return text;
 	if (len > TABLE_CUT_MAX / 2)
@@ -305,12 +299,11 @@ void table_tsv(const struct table *tb, struct strbuf *out)
 		struct row ro = table_row(tb, i, ar);
 
 		for (size_t c = 0; c < tb->n_cols; c++) {
-			if (c)
-				strbuf_putc(out, '\t');
-			if (ro.cells[c].text && table_is_formula(ro.cells[c].text))
-				strbuf_putc(out, '\'');
-			if (ro.cells[c].text)
-				table_put_tsv(out, ro.cells[c].text);
+			const char *text = ro.cells[c].text ? ro.cells[c].text : "";
+
+			strbuf_put(out, c ? "\t" : "");
+			strbuf_put(out, table_is_formula(text) ? "'" : "");
+			table_put_tsv(out, text);
 		}
 		strbuf_putc(out, '\n');
 	}

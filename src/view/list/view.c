@@ -181,20 +181,6 @@ size_t view_head(const struct view *view, const char *key, struct cell lines[VIE
 	return view->n_head;
 }
 
-struct word_sink {
-	const struct view_type *type;
-	void (*fn)(const char *word, const char *help, void *ctx);
-	void *ctx;
-};
-
-static void add_topic_word(const char *word, const char *help, void *ctx)
-{
-	const struct word_sink *sink = ctx;
-
-	if (!field_of_word(sink->type->fields, word))
-		sink->fn(word, help, sink->ctx);
-}
-
 void view_each_word(const struct view_type *type,
 	void (*fn)(const char *word, const char *help, void *ctx), void *ctx)
 {
@@ -204,7 +190,7 @@ void view_each_word(const struct view_type *type,
 	if (field_of_word(type->fields, "broker:"))
 		fn("rack:", RACK_HELP, ctx);
 	if (type->topic_word || !list_can_search(type))
-		query_each_word(add_topic_word, &(struct word_sink){ type, fn, ctx });
+		query_each_word(type->fields, fn, ctx);
 }
 
 void view_title(struct view *view, const char *fmt, ...)
@@ -223,35 +209,26 @@ void view_title_style(struct view *view, enum cell_style style)
 	view->page.tb.title_style = style;
 }
 
-__attribute__((format(printf, 2, 0))) static void append(
-	struct view *view, const char *fmt, va_list ap)
-{
-	struct cell *line = &view->head[view->n_head - 1];
-	SCOPED_STRBUF(sb);
-
-	strbuf_put(&sb, line->text);
-	strbuf_vprintf(&sb, fmt, ap);
-	line->text = strbuf_to_arena(&sb, view->page.text);
-}
-
 void view_line(struct view *view, enum cell_style style, const char *fmt, ...)
 {
 	va_list ap;
 
 	if (view->n_head == VIEW_HEAD_MAX)
 		return;
-	view->head[view->n_head++] = (struct cell){ "", style };
 	va_start(ap, fmt);
-	append(view, fmt, ap);
+	view->head[view->n_head++] =
+		(struct cell){ arena_vprintf(view->page.text, fmt, ap), style };
 	va_end(ap);
 }
 
 void view_append(struct view *view, const char *fmt, ...)
 {
+	struct cell *line = &view->head[view->n_head - 1];
+	struct arena *ar = view->page.text;
 	va_list ap;
 
 	va_start(ap, fmt);
-	append(view, fmt, ap);
+	line->text = arena_printf(ar, "%s%s", line->text, arena_vprintf(ar, fmt, ap));
 	va_end(ap);
 }
 

@@ -255,15 +255,10 @@ static struct cause_text no_controller(
 		.detail = "No partition gets a new leader, and no topic can be changed.",
 		.step = "Check ZooKeeper, then read controller.log on the brokers.",
 		.opens = &broker_list };
-	struct ids voters = { 0 };
 
-	for (size_t i = 0; i < quorum->n_voters; i++)
-		ids_push(&voters, quorum->voters[i].id);
-	if (voters.n > 0)
-		text.step = arena_printf(wr->ar,
-			"Start or repair the controllers: the quorum needs %zu of node%s %s.",
-			quorum->n_voters / 2 + 1, voters.n == 1 ? "" : "s",
-			ids_listed(&voters, VOTERS_NAMED, wr->ar));
+	if (quorum->n_voters > 0)
+		text.step = arena_printf(wr->ar, "Start or repair the controllers: %s.",
+			quorum_needs_text(quorum, VOTERS_NAMED, wr->ar));
 	else if (behaviour_of(wr->cl)->has_quorum)
 		text.step = "Start or repair the controllers: more than half of them must work.";
 	else if (cluster_brokers_up(wr->cl) == 0)
@@ -271,7 +266,6 @@ static struct cause_text no_controller(
 	else if (cluster_awaits_controller(wr->cl) && cluster_has_unchecked_map(wr->cl))
 		text.step = "Check --map-address first, then ZooKeeper and the brokers' "
 			    "controller.log.";
-	ids_fini(&voters);
 	return text;
 }
 

@@ -11,7 +11,7 @@
 #include "view/text/disk_text.h"
 #include "view/text/topic_facts.h"
 
-enum { THROTTLES_NAMED = 4, THROTTLE_NAME_SHOWN = 260 };
+enum { THROTTLES_NAMED = 4 };
 
 /* One topic's share, by its index in cluster.topics; holds while topics_gen stays. */
 struct overview_tally {
@@ -25,8 +25,9 @@ struct overview_tally {
 /* What the causes of under-replication depend on, beyond the topic itself. */
 static const uint32_t cause_bits = CHG_DISKS | CHG_METADATA | CHG_REASSIGN;
 
-static const unsigned overview_flags[OVERVIEW_KINDS] = {
-	[OVERVIEW_OFFLINE] = PT_OFFLINE, [OVERVIEW_UNDER_MIN] = PT_UNDER_MIN, [OVERVIEW_UNDER] = PT_UNDER, [OVERVIEW_MOVING] = PT_MOVING,
+static const struct { unsigned flag; enum topic_state state; } kinds[OVERVIEW_KINDS] = {
+	[OVERVIEW_OFFLINE] = { PT_OFFLINE, TOPIC_OFFLINE }, [OVERVIEW_UNDER_MIN] = { PT_UNDER_MIN, TOPIC_UNDER_MIN },
+	[OVERVIEW_UNDER] = { PT_UNDER, TOPIC_UNDER }, [OVERVIEW_MOVING] = { PT_MOVING, TOPIC_MOVING },
 };
 
 /* ---- topics ------------------------------------------------------------------- */
@@ -47,9 +48,9 @@ static struct overview_tally tally_of(const struct overview_sums *os, const stru
 	struct overview_tally ta = { .prefers = BROKER_NONE };
 
 	for (int k = 0; k < OVERVIEW_KINDS; k++) {
-		ta.has[k] = topic_count(&tp->counts, overview_flags[k]) > 0;
-		if (ta.has[k] && k < OVERVIEW_MOVING)
-			ta.since[k] = topic_since(tp, overview_flags[k]);
+		ta.has[k] = topic_count(&tp->counts, kinds[k].flag) > 0;
+		if (ta.has[k])
+			ta.since[k] = topic_since(tp, kinds[k].state);
 	}
 	for (size_t i = 0; ta.has[OVERVIEW_MOVING] && i < tp->n_parts; i++)
 		ta.only_moving += lacks_only_added(&tp->parts[i]);

@@ -139,8 +139,8 @@ static void line_topics(const struct overview_look *lo, struct overview_line *li
 		return;
 	}
 	set_count(lo, li, (int64_t)cl->n_topics, cl->topics_fact.know != KNOW_UNKNOWN, CELL_NORMAL);
-	strbuf_printf(sb, "%s partition%s, ", UNITS_COUNT_SO_FAR((int64_t)cl->n_partitions, is_whole), is_whole && cl->n_partitions == 1 ? "" : "s");
-	strbuf_printf(sb, "%s replica%s", UNITS_COUNT_SO_FAR((int64_t)cl->n_replicas, is_whole), is_whole && cl->n_replicas == 1 ? "" : "s");
+	strbuf_printf(sb, "%s, %s", str_counted_so_far(lo->text, cl->n_partitions, is_whole, "partition"),
+		str_counted_so_far(lo->text, cl->n_replicas, is_whole, "replica"));
 	if (lo->dirs.n_brokers > 0 && lo->dirs.n_brokers == cl->n_brokers)
 		strbuf_printf(sb, ", %s%s", UNITS_BYTES(lo->dirs.size_bytes), lo->dirs.n_offline > 0 ? "?" : "");
 	put_unreadable(lo, li, sb);
@@ -237,9 +237,8 @@ static void line_at_min(const struct overview_look *lo, struct overview_line *li
 		for (size_t j = 0; j < tp->n_parts && topic_count(&tp->counts, PT_OFFLINE) > 0; j++)
 			n_offline += (tp->parts[j].flags & PT_OFFLINE) && (tp->parts[j].flags & PT_AT_MIN);
 	}
-	if (n_offline == 0)
-		return;
-	strbuf_printf(sb, "includes %s offline, counted by the last ISR", UNITS_COUNT(n_offline));
+	if (n_offline > 0)
+		strbuf_printf(sb, "includes %s offline, counted by the last ISR", UNITS_COUNT(n_offline));
 }
 
 static void line_not_preferred(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)

@@ -105,7 +105,6 @@ static struct overview_line problem_line(const struct view *view, const struct p
 {
 	const char *text = arena_printf(view->kept, "%s%s%s", problem_kind_name(problem->kind),
 		*problem->subject ? ": " : "", problem->subject);
-	char since[UNITS_TEXT_MAX];
 
 	if (view->page.width >= OVERVIEW_WIDE) {
 		int gap = PROBLEM_COLUMNS - (int)utf8_columns(text);
@@ -114,9 +113,9 @@ static struct overview_line problem_line(const struct view *view, const struct p
 
 		text = utf8_columns(longer) <= text_columns(view) ? longer : text;
 	}
-	units_since(since, problem->since, problem->since_exact, view->now);
 	return (struct overview_line){ .key = arena_printf(view->kept, "problem:%s", problem->key),
-		.label = arena_printf(view->kept, "  %s", since),
+		.label = arena_printf(view->kept, "  %s",
+			UNITS_SINCE(problem->since, problem->since_exact, view->now)),
 		.count = "",
 		.text = text,
 		.count_style = CELL_DEGRADED };
@@ -406,7 +405,7 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 	if (str_starts(key, "broker:"))
 		return view_enter_named(view, key, to);
 	if (str_same(key, "controller") && behaviour_of(cl)->has_quorum)
-		return view_target_set(to, view_named("brokers"), "");
+		return view_target_set(to, &broker_list, "");
 	if (str_same(key, "controller") && cl->controller_fact.know == KNOW_PRESENT) {
 		to->type = &broker_replica_list;
 		return str_printf(to->arg, sizeof(to->arg), "%d", cl->controller.broker);

@@ -62,27 +62,21 @@ static void push_text(struct view *view, const char *label, const char *s, enum 
 
 static void push_since(struct view *view, const struct last_seen *last)
 {
-	char a[UNITS_TEXT_MAX];
-	const char *text;
-	dur_ms lasted;
+	const struct problem *t = &last->problem;
+	dur_ms lasted = (last->solved.ms ? last->solved.ms : view->now.ms) - t->since.ms;
+	struct arena *ar = view->page.text;
+	const char *text = arena_printf(
+		ar, "%s%s", UNITS_MOMENT(t->since, view->now), t->since_exact ? "" : " or earlier");
 
 	if (last->solved.ms)
 		push_text(view, "Solved",
-			arena_printf(view->page.text,
-				"%s. It was:", units_moment(a, last->solved, view->now)),
+			arena_printf(ar, "%s. It was:", UNITS_MOMENT(last->solved, view->now)),
 			CELL_BUSY);
-	if (last->problem.since.ms == 0)
-		return;
-	lasted = (last->solved.ms ? last->solved.ms : view->now.ms) - last->problem.since.ms;
-	units_moment(a, last->problem.since, view->now);
-	if (lasted < 1000)
-		text = arena_printf(
-			view->page.text, last->problem.since_exact ? "%s" : "%s or earlier", a);
-	else
-		text = arena_printf(view->page.text,
-			last->problem.since_exact ? "%s, for %s" : "%s or earlier, for at least %s",
-			a, UNITS_DUR(lasted));
-	push_text(view, "Since", text, CELL_NORMAL);
+	if (lasted >= 1000)
+		text = arena_printf(ar, "%s, for %s%s", text, t->since_exact ? "" : "at least ",
+			UNITS_DUR(lasted));
+	if (t->since.ms)
+		push_text(view, "Since", text, CELL_NORMAL);
 }
 
 static void push_commands(struct view *view, const struct last_seen *last)

@@ -61,11 +61,6 @@ static struct overview_line *line_named(struct overview_line *lines, size_t n, c
 	return &lines[i];
 }
 
-static const char *verb_text(int32_t n)
-{
-	return n == 1 ? "partition was" : "partitions were";
-}
-
 /* The peak may have been much shorter than the outage. */
 static const char *bound_text(const struct timeline *tl, enum timeline_measure measure,
 	const struct timeline_outage *outage)
@@ -97,8 +92,9 @@ static const char *recall_outage(
 	line->text = text;
 	line->text_style = line->text_style == CELL_DIM ? CELL_NORMAL : line->text_style;
 	line->is_past = true;
-	return arena_printf(view->kept, "%s %s %s %s", count, verb_text(outage.peak),
-		measures[measure].state, brief_span_text(view, &outage));
+	return arena_printf(view->kept, "%s %s %s %s", count,
+		outage.peak == 1 ? "partition was" : "partitions were", measures[measure].state,
+		brief_span_text(view, &outage));
 }
 
 /* The recent events of brokers that are up now. */

@@ -29,15 +29,6 @@ void start_order_add(
 	}
 }
 
-void start_order_add_topic(
-	struct start_order *order, const struct cluster *cl, const struct topic *tp)
-{
-	if (topic_count(&tp->counts, PT_OFFLINE) == 0 || !behaviour_of(cl)->empties_isr)
-		return;
-	for (size_t i = 0; i < tp->n_parts; i++)
-		start_order_add(order, cl, &tp->parts[i]);
-}
-
 void start_order_fini(struct start_order *order)
 {
 	mem_free(&order->n_waiting);
@@ -55,7 +46,8 @@ void eligible_describe(struct view *view, const struct topic *tp)
 {
 	struct start_order order = { 0 };
 
-	start_order_add_topic(&order, view->cl, tp);
+	for (size_t i = 0; topic_count(&tp->counts, PT_OFFLINE) > 0 && i < tp->n_parts; i++)
+		start_order_add(&order, view->cl, &tp->parts[i]);
 	if (order.most > 0)
 		view_line(view, CELL_NORMAL, "%s", start_order_text(&order, view->page.text));
 	start_order_fini(&order);

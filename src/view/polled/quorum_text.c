@@ -66,20 +66,21 @@ bool quorum_put_voters(struct strbuf *sb, const struct cluster *cl, struct arena
 	return has_lost;
 }
 
+const char *quorum_needs_text(const struct quorum *quorum, uint32_t named, struct arena *ar)
+{
+	struct ids voters = { .v = arena_alloc(ar, quorum->n_voters * sizeof(*voters.v)) };
+
+	for (size_t i = 0; i < quorum->n_voters; i++)
+		voters.v[voters.n++] = quorum->voters[i].id;
+	return arena_printf(ar, "the quorum needs %u of node%s %s", voters.n / 2 + 1,
+		voters.n == 1 ? "" : "s", ids_listed(&voters, named, ar));
+}
+
 const char *quorum_unknown_text(const struct cluster *cl, struct arena *ar)
 {
-	const struct quorum *last = &cl->kraft.quorum;
-	struct ids voters = { 0 };
-	const char *text;
-
-	if (!cl->kraft.is_quorum_silent || last->n_voters == 0)
+	if (!cl->kraft.is_quorum_silent || cl->kraft.quorum.n_voters == 0)
 		return arena_strdup(ar, why_text(cl->kraft.quorum_why));
-	for (size_t i = 0; i < last->n_voters; i++)
-		ids_push(&voters, last->voters[i].id);
-	text = arena_printf(ar, "no answer; the quorum needs %zu of node%s %s",
-		last->n_voters / 2 + 1, voters.n == 1 ? "" : "s", ids_listed(&voters, 8, ar));
-	ids_fini(&voters);
-	return text;
+	return arena_printf(ar, "no answer; %s", quorum_needs_text(&cl->kraft.quorum, 8, ar));
 }
 
 const char *quorum_stopped_text(const struct cluster *cl, struct arena *ar)
@@ -127,7 +128,7 @@ const char *quorum_observer_advice(const struct cluster *cl, int32_t id, struct 
 void quorum_describe(struct view *view)
 {
 	const struct kraft_facts *kraft = &view->cl->kraft;
-	struct arena *ar = arena_new(0);
+	struct arena *ar = view->page.text;
 	const char *stopped = quorum_stopped_text(view->cl, ar);
 	struct ids silent = { 0 };
 
@@ -144,7 +145,6 @@ void quorum_describe(struct view *view)
 	if (stopped)
 		view_line(view, CELL_BUSY, "%s", stopped);
 	ids_fini(&silent);
-	arena_free(&ar);
 	if (count_voters(view->cl) > 0 && brokers_are_all_lost(view->cl)) {
 		view_line(view, CELL_DIM, "Controllers unknown: no broker answers");
 		return;

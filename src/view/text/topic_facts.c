@@ -4,8 +4,6 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
-#include "base/str.h"
-#include "core/cluster/health.h"
 
 bool topic_is_read(const struct topic *tp)
 {
@@ -76,51 +74,45 @@ bool topic_is_old(const struct cluster *cl, const struct topic *tp)
 	return false;
 }
 
-static struct since partition_since(const struct partition *pt, unsigned flag)
+enum topic_state partition_state(const struct partition *pt)
 {
-	return flag == PT_OFFLINE ? pt->offline_since : flag == PT_UNDER_MIN ? pt->under_min_since : pt->under_since;
+	if (pt->flags & PT_UNREADABLE)
+		return TOPIC_UNREADABLE;
+	if (pt->flags & PT_OFFLINE)
+		return TOPIC_OFFLINE;
+	if (pt->flags & PT_UNDER_MIN)
+		return TOPIC_UNDER_MIN;
+	if (pt->flags & PT_UNDER)
+		return TOPIC_UNDER;
+	if (pt->flags & PT_MOVING)
+		return TOPIC_MOVING;
+	return (pt->flags & PT_KNOWN) && !(pt->flags & PT_ALIVE_UNKNOWN) ? TOPIC_OK : TOPIC_UNKNOWN;
 }
 
-struct since topic_since(const struct topic *tp, unsigned flag)
+struct since partition_since(const struct partition *pt, enum topic_state state)
 {
+	if (state == TOPIC_OFFLINE)
+		return pt->offline_since;
+	if (state == TOPIC_UNDER_MIN)
+		return pt->under_min_since;
+	return state == TOPIC_UNDER ? pt->under_since : (struct since){ 0 };
+}
+
+struct since topic_since(const struct topic *tp, enum topic_state state)
+{
+	static const unsigned flags[TOPIC_OK + 1] = { [TOPIC_OFFLINE] = PT_OFFLINE, [TOPIC_UNDER_MIN] = PT_UNDER_MIN, [TOPIC_UNDER] = PT_UNDER };
 	struct since first = { { 0 }, true };
 
-	for (size_t i = 0; i < tp->n_parts; i++) {
+	for (size_t i = 0; flags[state] && i < tp->n_parts; i++) {
 		struct since since;
 
-		if (!(tp->parts[i].flags & flag))
+		if (!(tp->parts[i].flags & flags[state]))
 			continue;
-		since = partition_since(&tp->parts[i], flag);
+		since = partition_since(&tp->parts[i], state);
 		if (since.at.ms && (!first.at.ms || since.at.ms < first.at.ms))
 			first.at = since.at;
 		first.exact &= since.exact;
 	}
 	first.exact &= first.at.ms != 0;
 	return first;
-}
-
-struct since topic_state_since(const struct topic *tp)
-{
-	switch (health_topic(tp)) {
-	case TOPIC_OFFLINE:
-		return topic_since(tp, PT_OFFLINE);
-	case TOPIC_UNDER_MIN:
-		return topic_since(tp, PT_UNDER_MIN);
-	case TOPIC_UNDER:
-		return topic_since(tp, PT_UNDER);
-	default:
-		return (struct since){ { 0 }, false };
-	}
-}
-
-void topic_put_partitions(struct strbuf *sb, const struct topic *tp, unsigned flag)
-{
-	enum { NAMED = 4 };
-	uint32_t n = topic_count(&tp->counts, flag), named = 0;
-
-	for (size_t i = 0; i < tp->n_parts && named < NAMED; i++)
-		if (tp->parts[i].flags & flag)
-			strbuf_printf(sb, "%s%d", named++ ? ", " : "", tp->parts[i].id);
-	if (named < n)
-		strbuf_printf(sb, " and %u more", n - named);
 }

@@ -6,21 +6,6 @@
 
 #include "view/text/disk_text.h"
 
-enum topic_state partition_state(const struct partition *pt)
-{
-	if (pt->flags & PT_UNREADABLE)
-		return TOPIC_UNREADABLE;
-	if (pt->flags & PT_OFFLINE)
-		return TOPIC_OFFLINE;
-	if (pt->flags & PT_UNDER_MIN)
-		return TOPIC_UNDER_MIN;
-	if (pt->flags & PT_UNDER)
-		return TOPIC_UNDER;
-	if (pt->flags & PT_MOVING)
-		return TOPIC_MOVING;
-	return (pt->flags & PT_KNOWN) && !(pt->flags & PT_ALIVE_UNKNOWN) ? TOPIC_OK : TOPIC_UNKNOWN;
-}
-
 enum cell_style state_style(enum topic_state state)
 {
 	if (state == TOPIC_OFFLINE || state == TOPIC_UNREADABLE)

@@ -8,6 +8,7 @@
 #include "topic_head.h"
 #include "view/polled/polled_text.h"
 #include "view/text/disk_text.h"
+#include "view/text/topic_facts.h"
 #include "view/topics/partition_fields.h"
 
 enum { LIST_FIT = 28, LIST_MAX = 120 }; /* columns for a list of brokers */
@@ -348,18 +349,18 @@ static struct value order(const struct item *it)
 
 static void describe_missing(struct view *view, wall_ms deleted)
 {
-	char when[UNITS_TEXT_MAX];
+	const char *when = UNITS_MOMENT(deleted, view->now);
 
 	view_title_style(view, CELL_WRONG);
 	if (behaviour_of(view->cl)->hides_topics && cluster_was_read(view->cl)) {
 		view_title(view, "not listed");
 		if (deleted.ms)
-			view_title(view, " since %s", units_moment(when, deleted, view->now));
+			view_title(view, " since %s", when);
 		view_empty(view,
 			"The brokers don't list this topic. It doesn't exist, is being deleted, or "
 			"this login lacks the right DESCRIBE on it.");
 	} else if (deleted.ms) {
-		view_title(view, "deleted %s", units_moment(when, deleted, view->now));
+		view_title(view, "deleted %s", when);
 		view_empty(view, "The topic was deleted %s.", when);
 	} else if (view->cl->topics_fact.know == KNOW_UNKNOWN) {
 		view_title(view, "not read yet");

@@ -4,6 +4,7 @@
 
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
+#include "view/text/topic_facts.h"
 #include "view/text/under_text.h"
 #include "view/topics/partition_fields.h"
 
@@ -224,12 +225,9 @@ static void describe_state(struct opened_partition *op)
 {
 	const struct partition *pt = op->pt;
 	enum topic_state state = op->tp->deleting ? TOPIC_DELETING : partition_state(pt);
-	const struct since times[TOPIC_OK + 1] = { [TOPIC_OFFLINE] = pt->offline_since,
-		[TOPIC_UNDER_MIN] = pt->under_min_since,
-		[TOPIC_UNDER] = pt->under_since };
 
-	view_title(
-		op->view, "   %s%s", health_topic_word(state), view_since(op->view, times[state]));
+	view_title(op->view, "   %s%s", health_topic_word(state),
+		view_since(op->view, partition_since(pt, state)));
 	view_title_style(op->view, state_style(state));
 	if (state == TOPIC_DELETING)
 		advise(op, "The topic is queued for deletion. Press 4 to follow it.");

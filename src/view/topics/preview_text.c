@@ -41,16 +41,6 @@ static void percent(char out[UNITS_TEXT_MAX], uint64_t part, uint64_t all)
 		str_printf(out, UNITS_TEXT_MAX, "%u.%u %%", (unsigned)(permille / 10), (unsigned)(permille % 10));
 }
 
-static void put_count(struct strbuf *sb, uint64_t n, const char *one, const char *more)
-{
-	strbuf_printf(sb, "%s %s", UNITS_COUNT((int64_t)n), n == 1 ? one : more);
-}
-
-static void put_late(const struct preview *pr, struct strbuf *sb)
-{
-	strbuf_printf(sb, " so far, %s of %s checked. Press Enter to check all", UNITS_COUNT((int64_t)pr->n_looked), UNITS_COUNT((int64_t)pr->n_topics));
-}
-
 /* "60 topics (5.0 % of all), 480 partitions (2.6 %), 1.2 TiB" */
 static void put_amount(const struct preview *pr, struct strbuf *sb)
 {
@@ -58,18 +48,17 @@ static void put_amount(const struct preview *pr, struct strbuf *sb)
 
 	percent(topics, pr->takes.topics, pr->n_topics);
 	percent(parts, pr->takes.partitions, pr->cluster_partitions);
-	strbuf_printf(sb, " (%s of all), ", topics);
-	put_count(sb, pr->takes.partitions, "partition", "partitions");
-	strbuf_printf(sb, " (%s), %s", parts, UNITS_BYTES_SO_FAR(pr->takes.bytes, pr->takes.is_whole));
+	strbuf_printf(sb, " (%s of all), %s partition%s (%s), %s", topics, UNITS_COUNT((int64_t)pr->takes.partitions),
+		pr->takes.partitions == 1 ? "" : "s", parts, UNITS_BYTES_SO_FAR(pr->takes.bytes, pr->takes.is_whole));
 }
 
 static void put_takes(const struct preview *pr, struct preview_line *li)
 {
 	SCOPED_STRBUF(sb);
 
-	put_count(&sb, pr->takes.topics, "topic", "topics");
+	strbuf_printf(&sb, "%s topic%s", UNITS_COUNT((int64_t)pr->takes.topics), pr->takes.topics == 1 ? "" : "s");
 	if (pr->is_late)
-		put_late(pr, &sb);
+		strbuf_printf(&sb, " so far, %s of %s checked. Press Enter to check all", UNITS_COUNT((int64_t)pr->n_looked), UNITS_COUNT((int64_t)pr->n_topics));
 	else if (pr->takes.topics > 0)
 		put_amount(pr, &sb);
 	else if (pr->n_match > 0)
@@ -217,30 +206,12 @@ static void put_names(const struct preview *pr, size_t width, struct preview_lin
 	put_wrapped(lines + at, n - at, width, CELL_NORMAL, names.s);
 }
 
-static void put_struck(const struct preview *pr, struct preview_line *li)
-{
-	SCOPED_STRBUF(sb);
-
-	choice_tally_text(&pr->struck, &sb);
-	put(li, CELL_BUSY, sb.s);
-}
-
 /* ---- all of it --------------------------------------------------------------------------- */
-
-static void put_wrong(const struct preview *pr, size_t width, struct preview_line *lines, size_t n)
-{
-	SCOPED_STRBUF(sb);
-
-	if (pr->is_too_complex)
-		strbuf_printf(&sb, "No topic is selected: %s. Avoid a repeat inside a repeat, such as (a+)+.", pr->err.text);
-	else
-		strbuf_put(&sb, pr->err.text);
-	put_wrapped(lines, n, width, CELL_WRONG, sb.s);
-}
 
 void preview_text(const struct preview *pr, size_t width, struct preview_line *lines, size_t n)
 {
 	size_t at = 0, hint = pr->hint[0] != '\0', n_names = n > PREVIEW_LINES ? n - PREVIEW_LINES + 1 : 1;
+	SCOPED_STRBUF(sb);
 
 	assert(n <= PREVIEW_LINES_MAX);
 	memset(lines, 0, n * sizeof(*lines));
@@ -249,7 +220,8 @@ void preview_text(const struct preview *pr, size_t width, struct preview_line *l
 	if (n >= PREVIEW_LINES)
 		put_reading(pr, &lines[at++]);
 	if (pr->is_bad || pr->is_too_complex) {
-		put_wrong(pr, width, lines + at, n - at);
+		strbuf_printf(&sb, pr->is_too_complex ? "No topic is selected: %s. Avoid a repeat inside a repeat, such as (a+)+." : "%s", pr->err.text);
+		put_wrapped(lines + at, n - at, width, CELL_WRONG, sb.s);
 		return;
 	}
 	if (pr->is_empty) {
@@ -263,7 +235,8 @@ void preview_text(const struct preview *pr, size_t width, struct preview_line *l
 		at += n_names;
 	}
 	if (at + hint < n) {
-		put_struck(pr, &lines[at]);
+		choice_tally_text(&pr->struck, &sb);
+		put(&lines[at], CELL_BUSY, sb.s);
 		at += !hint || lines[at].text[0] != '\0';
 	}
 	if (hint)

@@ -22,33 +22,33 @@ static void head_put(struct view *view, struct strbuf *sb, enum cell_style style
 	strbuf_clear(sb);
 }
 
-static void put_rf(struct strbuf *sb, const struct topic *tp)
+static void put_rf(struct view *view, const struct topic *tp)
 {
 	int32_t low, high;
 
 	topic_rf_range(tp, &low, &high);
 	if (tp->rf < 0)
-		strbuf_put(sb, "   RF ?");
+		view_title(view, "   RF ?");
 	else if (low == high)
-		strbuf_printf(sb, "   RF %d", low);
+		view_title(view, "   RF %d", low);
 	else
-		strbuf_printf(sb, "   RF %d to %d", low, high);
+		view_title(view, "   RF %d to %d", low, high);
 }
 
 /* "1.2 TiB": of all replicas; "1.2 TiB?" while some broker has not reported. Nothing before any has. */
-static void put_size(struct strbuf *sb, const struct cluster *cl, const struct topic *tp)
+static void put_size(struct view *view, const struct topic *tp)
 {
-	if (tp->size_bytes > 0 || (tp->n_sized > 0 && cluster_size_is_whole(cl, tp)))
-		strbuf_printf(sb, "   %s%s", UNITS_BYTES_SO_FAR(tp->size_bytes, cluster_size_is_whole(cl, tp)), topic_is_tiered(tp) ? " local" : "");
+	if (tp->size_bytes > 0 || (tp->n_sized > 0 && cluster_size_is_whole(view->cl, tp)))
+		view_title(view, "   %s%s", UNITS_BYTES_SO_FAR(tp->size_bytes, cluster_size_is_whole(view->cl, tp)), topic_is_tiered(tp) ? " local" : "");
 }
 
 /* "   min.insync.replicas 2 (default)": what the leaders' own settings say where the topic has no override; "1 to 2" where they differ. */
-static void put_min_isr(struct strbuf *sb, const struct cluster *cl, const struct topic *tp)
+static void put_min_isr(struct view *view, const struct topic *tp)
 {
 	int32_t low = -1, high = -1;
 
 	for (size_t i = 0; i < tp->n_parts; i++) {
-		int32_t n = cluster_min_isr(cl, tp, &tp->parts[i]);
+		int32_t n = cluster_min_isr(view->cl, tp, &tp->parts[i]);
 
 		if (n < 0)
 			continue;
@@ -56,31 +56,29 @@ static void put_min_isr(struct strbuf *sb, const struct cluster *cl, const struc
 		high = n > high ? n : high;
 	}
 	if (high >= 0 && low == high)
-		strbuf_printf(sb, "   min.insync.replicas %d (default)", low);
+		view_title(view, "   min.insync.replicas %d (default)", low);
 	else if (high >= 0)
-		strbuf_printf(sb, "   min.insync.replicas %d to %d (brokers' defaults)", low, high);
+		view_title(view, "   min.insync.replicas %d to %d (brokers' defaults)", low, high);
 }
 
 /* "orders.events   48 partitions   RF 3   1.2 TiB   min.insync.replicas 2": what matters for safety. */
-static void set_title(struct view *view, const struct topic *tp, struct strbuf *sb)
+static void set_title(struct view *view, const struct topic *tp)
 {
 	const char *min = kafka_config_find(&tp->config, min_isr_name);
 
 	if (tp->node.know != KNOW_PRESENT && tp->n_parts == 0) {
-		strbuf_put(sb, tp->node.know == KNOW_UNREADABLE ? "unreadable" : "not read yet");
+		view_title(view, tp->node.know == KNOW_UNREADABLE ? "unreadable" : "not read yet");
 	} else {
 		if (view->qu.n_words > 0)
-			strbuf_printf(sb, "%s of ", view_shown(view));
-		strbuf_printf(sb, "%s%s", view_counted(view, view->n_all, "partition"), view_undecided(view));
-		put_rf(sb, tp);
-		put_size(sb, view->cl, tp);
+			view_title(view, "%s of ", view_shown(view));
+		view_title(view, "%s%s", view_counted(view, view->n_all, "partition"), view_undecided(view));
+		put_rf(view, tp);
+		put_size(view, tp);
 	}
 	if (min)
-		strbuf_printf(sb, "   %s %s", min_isr_name, min);
+		view_title(view, "   %s %s", min_isr_name, min);
 	else
-		put_min_isr(sb, view->cl, tp);
-	view_title(view, "%s", sb->s);
-	strbuf_clear(sb);
+		put_min_isr(view, tp);
 }
 
 /* Config overrides but for that in the title. */
@@ -110,12 +108,12 @@ static void head_health(struct view *view, const struct topic *tp, const struct 
 	enum cell_style style = CELL_NORMAL;
 
 	put_count(sb, tp, PT_OFFLINE, "offline");
-	strbuf_put(sb, view_since(view, topic_since(tp, PT_OFFLINE)));
+	strbuf_put(sb, view_since(view, topic_since(tp, TOPIC_OFFLINE)));
 	put_count(sb, tp, PT_UNDER_MIN, "under min ISR");
 	has_cause = sb->len == 0 && under_causes_is_one(uc);
 	put_count(sb, tp, PT_UNDER, "under-replicated");
 	if (!is_offline)
-		strbuf_put(sb, view_since(view, topic_since(tp, PT_UNDER)));
+		strbuf_put(sb, view_since(view, topic_since(tp, TOPIC_UNDER)));
 	if (has_cause)
 		under_put_short(sb, uc, under);
 	put_count(sb, tp, PT_UNREADABLE, "unreadable");
@@ -193,25 +191,26 @@ static void head_unreadable(struct view *view, const struct topic *tp)
 		view_line(view, CELL_WRONG, "The state of partition %d can't be read: %s", pt->id, why_text(pt->why));
 }
 
-static void head_warnings(struct view *view, const struct topic *tp, wall_ms recreated, struct strbuf *sb)
+static void head_warnings(struct view *view, const struct topic *tp, wall_ms recreated)
 {
+	enum { NAMED = 4 };
+	struct ids recovering = { 0 };
+
+	for (size_t i = 0; i < tp->n_parts; i++)
+		if (tp->parts[i].flags & PT_RECOVERING)
+			ids_push(&recovering, tp->parts[i].id);
 	if (fact_is_provisional(view->cl, &tp->node))
 		view_line(view, CELL_DIM, "Reported by the brokers. The topic's node in ZooKeeper is unknown.");
 	if (tp->deleting)
 		view_line(view, CELL_BUSY, "queued for deletion");
-	if (topic_count(&tp->counts, PT_RECOVERING) > 0) {
-		strbuf_put(sb, topic_count(&tp->counts, PT_RECOVERING) == 1 ? "partition " : "partitions ");
-		topic_put_partitions(sb, tp, PT_RECOVERING);
-		strbuf_put(sb, ": recovering from an unclean leader election, records may be lost");
-		head_put(view, sb, CELL_WRONG);
-	}
+	if (recovering.n > 0)
+		view_line(view, CELL_WRONG, "partition%s %s: recovering from an unclean leader election, records may be lost",
+			  recovering.n == 1 ? "" : "s", ids_listed(&recovering, NAMED, view->page.text));
 	if (tp->quoted_ids)
 		view_line(view, CELL_WRONG, "The topic's node has broker ids as strings. The next controller can't start until this is fixed.");
-	if (recreated.ms) {
-		strbuf_printf(sb, "recreated %s: the topic that you opened was deleted",
-			      UNITS_MOMENT(recreated, view->now));
-		head_put(view, sb, CELL_WRONG);
-	}
+	if (recreated.ms)
+		view_line(view, CELL_WRONG, "recreated %s: the topic that you opened was deleted", UNITS_MOMENT(recreated, view->now));
+	ids_fini(&recovering);
 }
 
 static void head_identity(struct view *view, const struct topic *tp, struct strbuf *sb)
@@ -231,14 +230,14 @@ void topic_head(struct view *view, const struct topic *tp, wall_ms recreated)
 	struct under_causes causes = { .n = 0 };
 	SCOPED_STRBUF(sb);
 
-	set_title(view, tp, &sb);
+	set_title(view, tp);
 	under_causes_add_topic(&causes, view->cl, tp);
 	head_health(view, tp, &causes, &sb);
 	if (behaviour_of(view->cl)->empties_isr)
 		eligible_describe(view, tp);
 	else
 		head_waiting(view, tp, &sb);
-	head_warnings(view, tp, recreated, &sb);
+	head_warnings(view, tp, recreated);
 	head_capped(view, tp);
 	head_unreadable(view, tp);
 	head_overrides(view, tp, &sb);

@@ -41,7 +41,7 @@ static struct value get_state(const struct item *it)
 static struct value get_state_for(const struct item *it)
 {
 	enum topic_state state = health_topic(it->tp);
-	struct since since = topic_state_since(it->tp);
+	struct since since = topic_since(it->tp, state);
 	dur_ms lasted = it->now.ms - since.at.ms;
 
 	if (since.at.ms == 0)
@@ -86,13 +86,11 @@ static struct value get_size(const struct item *it)
 
 static struct value get_marked_size(const struct item *it)
 {
-	char size[UNITS_TEXT_MAX];
-
 	if (it->form == FORM_DATA || it->form == FORM_ORDER || !topic_is_tiered(it->tp) ||
 		it->tp->n_sized == 0)
 		return get_size(it);
-	units_bytes_so_far(size, it->tp->size_bytes, cluster_size_is_whole(it->cl, it->tp));
-	return value_text(item_printf(it, "%s local", size));
+	return value_text(item_printf(it, "%s local",
+		UNITS_BYTES_SO_FAR(it->tp->size_bytes, cluster_size_is_whole(it->cl, it->tp))));
 }
 
 static size_t size_width(const struct item *it)

@@ -264,7 +264,7 @@ static void every_word_has_help(void **state)
 {
 	int n = 0;
 
-	query_each_word(count_word, &n);
+	query_each_word(NULL, count_word, &n);
 	assert_int_equal(n, 20);
 }
 
