@@ -139,20 +139,22 @@ static void docgen_options(void)
 #include "app/options.def"
 }
 
-static void docgen_help_line(const struct help_line *hl, void *ctx)
+static void docgen_help_line(const char *key, const char *text, void *ctx)
 {
 	(void)ctx;
-	if (hl->is_title) {
+	if (!key) {
 		fputs(".PP\n", stdout);
-		docgen_text(hl->text);
+		docgen_text(text);
 		fputs(":\n", stdout);
 	} else {
-		docgen_entry(hl->key, NULL, hl->text);
+		docgen_entry(key, NULL, text);
 	}
 }
 
 static bool docgen_block(const char *name)
 {
+	static const struct help_sink help = { docgen_help_line, NULL };
+
 	if (!strcmp(name, "commands"))
 		docgen_commands();
 	else if (!strcmp(name, "options"))
@@ -160,14 +162,14 @@ static bool docgen_block(const char *name)
 	else if (!strcmp(name, "examples"))
 		docgen_examples();
 	else if (!strcmp(name, "keys")) {
-		help_each(HELP_KEYS, 0, docgen_help_line, NULL);
-		help_each(HELP_TYPING, 0, docgen_help_line, NULL);
+		help_all_keys(&help);
+		help_typing(&help);
 	} else if (!strcmp(name, "filter"))
-		help_each(HELP_FILTER, 0, docgen_help_line, NULL);
+		help_filter(&help, 0);
 	else if (!strcmp(name, "states"))
-		help_each(HELP_STATES, 0, docgen_help_line, NULL);
+		help_states(&help);
 	else if (!strcmp(name, "marks"))
-		help_each(HELP_MARKS, 0, docgen_help_line, NULL);
+		help_marks(&help);
 	else
 		return false;
 	return true;

@@ -138,9 +138,12 @@ static void console_freeze(struct console *co)
 	struct screen *sc = screens_top(&co->st);
 
 	screen_requery(sc, session_now(co->ss)); /* the copy must be of this turn */
-	screen_freeze(sc, !sc->frozen, session_now(co->ss));
-	if (!sc->frozen)
-		screen_requery(sc, session_now(co->ss));
+	if (!sc->frozen) {
+		screen_freeze(sc, session_now(co->ss));
+		return;
+	}
+	frozen_free(&sc->frozen);
+	screen_requery(sc, session_now(co->ss));
 }
 
 /* What came of a request that is out is written down by this program alone: the first time that is said. */
@@ -291,7 +294,7 @@ static void console_accept(struct console *co)
 	default:
 		if (!*line)
 			console_filter(co, "");
-		tablewin_saved_fini(&co->before_tw);
+		tablewin_fini(&co->before_tw);
 		if (query_star_hint(&screens_top(&co->st)->qu, hint))
 			console_say(co, false, "%s", hint);
 		break;
@@ -379,7 +382,7 @@ static void console_prompt_key(struct console *co, const struct term_event *ev)
 	case PROMPT_CANCELLED:
 		if (co->pr.kind == PROMPT_FILTER)
 			console_filter_cancel(co);
-		console_pattern_close(co);
+		previewer_free(&co->previewer);
 		if (co->pr.kind == PROMPT_CONFIRM)
 			console_change_leave(co);
 		prompt_close(&co->pr, false);
@@ -395,11 +398,12 @@ static void console_click(struct console *co, int x, int y)
 {
 	struct screen *sc = screens_top(&co->st);
 	const struct table *tb = screen_table(sc);
+	const struct tab *tab = tab_painted_at(co, x);
 	size_t which;
 
 	if (y == 1) {
-		if (tab_painted_at(co, x))
-			console_act(co, tab_painted_at(co, x)->action, "");
+		if (tab)
+			console_act(co, tab->action, "");
 		return;
 	}
 	switch (tablewin_hit(&sc->tw, tb, co->width, x, y - co->table_y, &which)) {
@@ -472,9 +476,8 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	model_wait_for_new_topics(session_model(ss));
 	co->ar = arena_new(0);
 	co->key_ar = arena_new(0);
-	prompt_init(&co->pr);
 	world_open(&co->world, opt, ss, WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS | WORLD_EVENTS);
-	screens_init(&co->st, &co->world.facts);
+	co->st.world = &co->world.facts;
 	co->world.facts.marks = co->marks = choice_new();
 	planner_init(co);
 	runs_init(co);
@@ -490,11 +493,11 @@ void console_fini(struct console *co)
 	runs_fini(co);
 	planner_fini(co);
 	world_close(&co->world);
-	console_pattern_close(co);
+	previewer_free(&co->previewer);
 	console_range_drop(co);
 	choice_free(&co->marks);
 	prompt_fini(&co->pr);
-	tablewin_saved_fini(&co->before_tw);
+	tablewin_fini(&co->before_tw);
 	arena_free(&co->ar);
 	arena_free(&co->key_ar);
 }

@@ -76,10 +76,11 @@ static void frame_status_texts(const struct console *co, struct frame_piece fp[P
 	frame_where(session_address(co->ss), &fp[PIECE_WHERE]);
 	fp[PIECE_BROKERS].style = frame_cell(status_brokers(cl, fp[PIECE_BROKERS].full, fp[PIECE_BROKERS].brief));
 	fp[PIECE_CTRL].style = frame_cell(status_controller(cl, fp[PIECE_CTRL].full, fp[PIECE_CTRL].brief));
-	if (status_replay(co->ss, fp[PIECE_CONN].full))
+	fp[PIECE_CONN].style = frame_cell(zktext_state(cl, session_mono(co->ss), fp[PIECE_CONN].full));
+	if (session_replay(co->ss).is_replay) { /* the recorded connection is no longer live */
+		str_printf(fp[PIECE_CONN].full, STATUS_WORD_MAX, "REPLAY %s", UNITS_DUR(session_replay(co->ss).at));
 		fp[PIECE_CONN].style = STYLE_STRONG;
-	else
-		fp[PIECE_CONN].style = frame_cell(zktext_state(cl, session_mono(co->ss), fp[PIECE_CONN].full));
+	}
 	str_printf(fp[PIECE_MODE].full, STATUS_WORD_MAX, "%s", status_mode(cl, &co->opt->policy));
 	fp[PIECE_MODE].style = status_operates(cl, &co->opt->policy) ? STYLE_OPERATE : STYLE_NORMAL;
 	str_printf(fp[PIECE_CLOCK].full, STATUS_WORD_MAX, "%s", UNITS_CLOCK(session_now(co->ss)));
@@ -131,7 +132,7 @@ static void frame_views(struct console *co, const struct layout *lo)
 	x = tabs_paint(co, lo->views, lo->width - (*brief ? canvas_columns(brief) + 1 : 0));
 	w = canvas_columns(note) <= lo->width - x ? canvas_columns(note) : canvas_columns(brief);
 	if (w > 0 && w <= lo->width - x)
-		canvas_put_right(lo->width - w, lo->views, w, sc->frozen ? STYLE_BANNER : STYLE_NORMAL, w == canvas_columns(note) ? note : brief);
+		canvas_put_right(lo->width - w, lo->views, w, sc->frozen ? STYLE_WRONG : STYLE_NORMAL, w == canvas_columns(note) ? note : brief);
 }
 
 /* Bytes of a title that fit: what doesn't goes piece by piece, from the last. */
@@ -173,7 +174,7 @@ static void frame_title(const struct console *co, const struct layout *lo)
 	int w, title, x = 1;
 
 	if (frame_banner(co, banner)) {
-		canvas_put(1, lo->title, lo->width - 1, STYLE_BANNER, banner);
+		canvas_put(1, lo->title, lo->width - 1, STYLE_WRONG, banner);
 		return;
 	}
 	if (sc->qu.text[0] && !sc->frozen && !sc->type->is_text) {
@@ -277,7 +278,7 @@ static void frame_content(struct console *co, const struct layout *lo)
 	y += frame_head(co, sc, lo, y);
 	co->table_y = y;
 	if (tb->n_rows)
-		tablewin_paint(&sc->tw, tb, 0, y, lo->width, end - y, co->ar);
+		tablewin_paint(&sc->tw, tb, y, lo->width, end - y, co->ar);
 	else if (y + 1 < end)
 		frame_paragraph(y + 1, lo->width, end - y - 1, STYLE_NORMAL, tb->empty);
 }
@@ -410,10 +411,10 @@ static void frame_prompt(const struct console *co, const struct layout *lo)
 static void frame_state(const struct console *co, const struct layout *lo)
 {
 	const struct screen *sc = screens_top(&co->st);
-	char marks[STATUS_TEXT_MAX], brokers[STATUS_TEXT_MAX];
+	const char *marks = console_marks_text(co);
+	char brokers[STATUS_TEXT_MAX];
 	int x = 1;
 
-	console_marks_text(co, marks, sizeof(marks));
 	if (marks[0])
 		x += canvas_put(x, lo->message, lo->width - x, STYLE_PLACE, marks) + 2;
 	if (x < lo->width && status_broker_side(session_cluster(co->ss), session_mono(co->ss), session_now(co->ss), brokers))

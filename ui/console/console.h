@@ -58,7 +58,7 @@ struct console {
 	struct ui_question question;        /* while the prompt is PROMPT_QUESTION */
 	struct err mistake;              /* in its answer */
 	struct query before;             /* the filter before the prompt that changes it, */
-	struct tablewin_saved before_tw; /* and where the cursor was */
+	struct tablewin before_tw;       /* and where the cursor was */
 	char file[LINEEDIT_MAX];         /* to be overwritten, if the answer is yes, */
 	bool file_is_marks;              /* by the marks; else by the view */
 	char message[CONSOLE_MESSAGE_MAX];
@@ -132,6 +132,8 @@ enum prompt_result console_answer_key(struct console *co, const struct term_even
 void console_copy(struct console *co);
 void console_write_open(struct console *co);
 void console_write(struct console *co, const char *path, bool overwrite);
+/* Says why a file wasn't written, or asks whether to overwrite it. */
+void console_file_failed(struct console *co, const char *path, bool is_marks, const struct err *err);
 
 /* console_marks.c: topics marked by hand, and sets of them as files */
 void console_mark(struct console *co);
@@ -147,7 +149,7 @@ void console_marks_count(struct console *co);
 /* "marked 2 topics, 8 partitions, 800 GiB; struck out: ..." */
 void console_marks_say(struct console *co, const struct choice_tally *tally);
 /* What is marked, for the line of messages; "" when there is nothing to say. */
-void console_marks_text(const struct console *co, char *out, size_t size);
+const char *console_marks_text(const struct console *co); /* in scratch memory */
 
 /* console_select.c: selected replicas, partitions and moves; D never sees them */
 void console_select(struct console *co, enum action a);
@@ -159,7 +161,6 @@ void console_pattern_open(struct console *co);
 void console_pattern_live(struct console *co);
 /* True: it is done, and the prompt may close. */
 bool console_pattern_accept(struct console *co);
-void console_pattern_close(struct console *co);
 void console_pattern_update(struct console *co, const struct changes *ch);
 
 /* console_change.c: changes of the cluster, through app/gate */

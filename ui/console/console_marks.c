@@ -66,11 +66,11 @@ void console_mark(struct console *co)
 
 void console_marks_say(struct console *co, const struct choice_tally *tally)
 {
-	char text[CONSOLE_MESSAGE_MAX];
+	const char *text;
 	SCOPED_STRBUF(sb);
 
 	console_marks_count(co);
-	console_marks_text(co, text, sizeof(text));
+	text = console_marks_text(co);
 	choice_tally_text(tally, &sb);
 	console_say(co, false, "%s%s%s", text[0] ? text : "no topic selected", sb.len ? "; " : "", sb.s);
 }
@@ -104,40 +104,37 @@ static bool console_range(const struct console *co, size_t *from, size_t *to)
 	return true;
 }
 
+static void mark_rows(struct console *co, size_t from, size_t to, bool inverts)
+{
+	struct choice_tally tally = { 0 };
+
+	console_range_drop(co);
+	choice_mark_span(co->marks, session_cluster(co->ss), &co->opt->policy, console_row_name, screen_table(screens_top(&co->st)), from, to, inverts, &tally);
+	console_marks_say(co, &tally);
+}
+
 void console_mark_range(struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
-	const struct table *tb = screen_table(sc);
-	const char *key = tablewin_key(&sc->tw, tb);
-	struct choice_tally tally = { 0 };
+	const char *key = tablewin_key(&sc->tw, screen_table(sc));
 	size_t from, to;
 
 	if (!key || console_is_frozen(co))
 		return;
 	if (!co->range_from) {
 		co->range_from = mem_strdup(key);
-		return;
-	}
-	if (console_range(co, &from, &to)) {
-		choice_mark_span(co->marks, session_cluster(co->ss), &co->opt->policy, console_row_name, tb, from, to, false, &tally);
+	} else if (console_range(co, &from, &to)) {
+		mark_rows(co, from, to, false);
+	} else {
+		console_say(co, true, "%s, where the range started, is no longer listed. Nothing was selected.", co->range_from);
 		console_range_drop(co);
-		console_marks_say(co, &tally);
-		return;
 	}
-	console_say(co, true, "%s, where the range started, is no longer listed. Nothing was selected.", co->range_from);
-	console_range_drop(co);
 }
 
 void console_mark_all(struct console *co, bool inverts)
 {
-	const struct table *tb = screen_table(screens_top(&co->st));
-	struct choice_tally tally = { 0 };
-
-	if (console_is_frozen(co))
-		return;
-	console_range_drop(co);
-	choice_mark_span(co->marks, session_cluster(co->ss), &co->opt->policy, console_row_name, tb, 0, tb->n_rows, inverts, &tally);
-	console_marks_say(co, &tally);
+	if (!console_is_frozen(co))
+		mark_rows(co, 0, screen_table(screens_top(&co->st))->n_rows, inverts);
 }
 
 void console_mark_none(struct console *co)
@@ -170,25 +167,22 @@ static size_t count_hidden(const struct console *co)
 }
 
 /* "2 topics selected: 8 partitions, 800 GiB", "5 topics selected, 4 hidden by the filter: 49 partitions, 1.5 MiB" */
-void console_marks_text(const struct console *co, char *out, size_t size)
+const char *console_marks_text(const struct console *co)
 {
 	const struct view *view = screens_top(&co->st)->view;
 	const struct choice_totals *ct = &co->marked;
-	char topics[UNITS_TEXT_MAX], bytes[UNITS_TEXT_MAX], hidden[UNITS_TEXT_MAX + 32] = "";
 	size_t from, to, n_hidden;
 
-	str_printf(out, size, "%s%s", selection_text(view, co->ar), view->selection.n > 0 ? "   A all  U none" : "");
-	if (screens_top(&co->st)->type != &topic_list)
-		return;
+	if (view->type != &topic_list)
+		return view->selection.n > 0 ? arena_printf(co->ar, "%s   A all  U none", selection_text(view, co->ar)) : "";
 	if (co->range_from && console_range(co, &from, &to))
-		str_printf(out, size, "range of %s: press v to select it, Esc to cancel", str_counted(co->ar, to - from, "row"));
-	if (out[0] != '\0' || ct->topics == 0)
-		return;
+		return arena_printf(co->ar, "range of %s: press v to select it, Esc to cancel", str_counted(co->ar, to - from, "row"));
+	if (ct->topics == 0)
+		return "";
 	n_hidden = count_hidden(co);
-	if (n_hidden > 0)
-		str_printf(hidden, sizeof(hidden), ", %s hidden by the filter", units_count(topics, (int64_t)n_hidden));
-	str_printf(out, size, "%s selected%s: %s, %s", str_counted(co->ar, ct->topics, "topic"), hidden,
-		   str_counted(co->ar, ct->partitions, "partition"), units_bytes_so_far(bytes, ct->bytes, ct->is_whole));
+	return arena_printf(co->ar, "%s selected%s: %s, %s", str_counted(co->ar, ct->topics, "topic"),
+		n_hidden > 0 ? arena_printf(co->ar, ", %s hidden by the filter", UNITS_COUNT((int64_t)n_hidden)) : "",
+		str_counted(co->ar, ct->partitions, "partition"), UNITS_BYTES_SO_FAR(ct->bytes, ct->is_whole));
 }
 
 /* ---- files ---------------------------------------------------------------------------------- */
@@ -205,12 +199,8 @@ void console_marks_save(struct console *co, const char *path, bool overwrite)
 	} else if (markfile_save(path, overwrite, co->marks, session_cluster(co->ss), &co->opt->policy, session_now(co->ss), &left_out, &err)) {
 		console_say(co, left_out > 0, "%zu topic%s saved to %s%s", n - left_out, n - left_out == 1 ? "" : "s", path,
 			    left_out > 0 ? "; names that Kafka doesn't allow were left out" : "");
-	} else if (err.code == ERR_REFUSED) {
-		str_printf(co->file, sizeof(co->file), "%s", path);
-		co->file_is_marks = true;
-		prompt_open(&co->pr, PROMPT_OVERWRITE, "");
 	} else {
-		console_say(co, true, "%s", err.text);
+		console_file_failed(co, path, true, &err);
 	}
 }
 
@@ -220,6 +210,7 @@ static void console_say_loaded(struct console *co, const struct choice_loaded *l
 	const char *id = session_cluster(co->ss)->cluster_id;
 	bool is_foreign = lo->cluster_id[0] && id && strcmp(lo->cluster_id, id) != 0;
 	SCOPED_STRBUF(sb);
+	SCOPED_STRBUF(struck);
 
 	strbuf_printf(&sb, "%zu of %zu topic%s selected", lo->tally.marked, lo->n_names, lo->n_names == 1 ? "" : "s");
 	if (is_foreign)
@@ -232,13 +223,8 @@ static void console_say_loaded(struct console *co, const struct choice_loaded *l
 		strbuf_printf(&sb, "%s%s", i ? ", " : "", lo->gone[i]);
 	if (lo->n_gone > 0)
 		strbuf_put(&sb, lo->n_gone > CHOICE_NAMES_SHOWN ? ", ...)" : ")");
-	for (int why = CHOICE_OK + 1; why < CHOICE_WHYS; why++)
-		if (lo->tally.n_struck[why] > 0) {
-			strbuf_put(&sb, "; ");
-			choice_tally_text(&lo->tally, &sb);
-			break;
-		}
-	console_say(co, is_foreign || lo->n_gone > 0, "%s", sb.s);
+	choice_tally_text(&lo->tally, &struck);
+	console_say(co, is_foreign || lo->n_gone > 0, "%s%s%s", sb.s, struck.len ? "; " : "", struck.s);
 }
 
 void console_marks_load(struct console *co, const char *path)

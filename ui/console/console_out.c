@@ -2,15 +2,15 @@
 #include "ui/console/console.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "app/markfile.h"
 #include "base/err.h"
+#include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "ui/console/export.h"
 #include "ui/terminal/term.h"
-
-enum { CONSOLE_ABOUT_MAX = 1024 };
 
 void console_copy(struct console *co)
 {
@@ -48,47 +48,50 @@ void console_write_open(struct console *co)
 }
 
 /* "cluster 9lkx... at zk1:2181/kafka, 2026-03-14T03:00:13.000Z, /clicks/, worst, then name" */
-static void console_about(const struct console *co, char *out, size_t size)
+static const char *console_about(const struct console *co)
 {
 	const struct cluster *cl = session_cluster(co->ss);
 	const struct screen *sc = screens_top(&co->st);
 	const char *filter = sc->qu.text;
 
-	str_printf(out, size, "cluster %s at %s, %s%s%s%s, %s", cl->cluster_id ? cl->cluster_id : "?", session_address(co->ss),
+	return arena_printf(co->ar, "cluster %s at %s, %s%s%s%s, %s", cl->cluster_id ? cl->cluster_id : "?", session_address(co->ss),
 		   UNITS_RFC3339(sc->frozen ? sc->frozen_at : session_now(co->ss)), *filter ? ", /" : "", filter, *filter ? "/" : "",
 		   screen_table(sc)->sort_text);
 }
 
-static bool console_write_text(const struct view *view, const char *path, bool overwrite, struct err *err)
+void console_file_failed(struct console *co, const char *path, bool is_marks, const struct err *err)
 {
-	SCOPED_STRBUF(text);
-
-	view->type->write(view, &text);
-	return markfile_export(path, overwrite, &text, err);
+	if (err->code != ERR_REFUSED) {
+		console_say(co, true, "%s", err->text);
+		return;
+	}
+	str_printf(co->file, sizeof(co->file), "%s", path);
+	co->file_is_marks = is_marks;
+	prompt_open(&co->pr, PROMPT_OVERWRITE, "");
 }
 
+/* A table is tab separated if the name ends in .tsv. */
 void console_write(struct console *co, const char *path, bool overwrite)
 {
 	static const struct changes none;
 	struct screen *sc = screens_top(&co->st);
+	const struct table *tb = screen_table(sc);
+	const char *ending = strrchr(path, '.'), *about = console_about(co);
 	struct cell head[VIEW_HEAD_MAX];
-	char about[CONSOLE_ABOUT_MAX];
 	struct err err = { 0 };
-	size_t n;
+	SCOPED_STRBUF(text);
 
-	console_about(co, about, sizeof(about));
 	view_update(sc->view, &none, &sc->qu, session_now(co->ss)); /* the cells must be of this turn */
-	n = screen_head(sc, head);
-	if (sc->type->write && console_write_text(sc->view, path, overwrite, &err)) {
+	if (sc->type->write)
+		sc->type->write(sc->view, &text);
+	else if (ending && strcasecmp(ending, ".tsv") == 0)
+		table_tsv(tb, &text);
+	else
+		export_text(&text, about, tb, head, screen_head(sc, head), term_is_ascii());
+	if (!markfile_export(path, overwrite, &text, &err))
+		console_file_failed(co, path, false, &err);
+	else if (sc->type->write)
 		console_say(co, false, "Saved to %s.", path);
-	} else if (!sc->type->write && export_write(path, overwrite, about, screen_table(sc), head, n, term_is_ascii(), &err)) {
-		console_say(co, false, "%zu row%s written to %s", screen_table(sc)->n_rows,
-			screen_table(sc)->n_rows == 1 ? "" : "s", path);
-	} else if (err.code == ERR_REFUSED) {
-		str_printf(co->file, sizeof(co->file), "%s", path);
-		co->file_is_marks = false;
-		prompt_open(&co->pr, PROMPT_OVERWRITE, "");
-	} else {
-		console_say(co, true, "%s", err.text);
-	}
+	else
+		console_say(co, false, "%zu row%s written to %s", tb->n_rows, tb->n_rows == 1 ? "" : "s", path);
 }

@@ -57,11 +57,6 @@ void console_pattern_update(struct console *co, const struct changes *ch)
 		console_look(co, CONSOLE_LOOK_MS);
 }
 
-void console_pattern_close(struct console *co)
-{
-	previewer_free(&co->previewer);
-}
-
 /* What stands in the way of marking, said beside the line; NULL: nothing does. */
 static const char *console_pattern_hinders(struct console *co)
 {
@@ -94,6 +89,6 @@ bool console_pattern_accept(struct console *co)
 		}
 		console_marks_say(co, &co->preview.struck);
 	}
-	console_pattern_close(co);
+	previewer_free(&co->previewer);
 	return true;
 }

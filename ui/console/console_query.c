@@ -54,8 +54,7 @@ void console_filter_open(struct console *co)
 	struct screen *sc = screens_top(&co->st);
 
 	co->before = sc->qu;
-	tablewin_saved_fini(&co->before_tw);
-	co->before_tw = tablewin_save(&sc->tw);
+	tablewin_copy_place(&co->before_tw, &sc->tw);
 	prompt_open(&co->pr, PROMPT_FILTER, "");
 	if (sc->frozen)
 		prompt_note(&co->pr, "paused: press P to see the result");
@@ -66,7 +65,7 @@ void console_filter_cancel(struct console *co)
 	struct screen *sc = screens_top(&co->st);
 
 	sc->qu = co->before;
-	tablewin_restore(&sc->tw, &co->before_tw);
+	tablewin_copy_place(&sc->tw, &co->before_tw);
 	screen_requery(sc, session_now(co->ss));
 }
 

@@ -37,21 +37,16 @@ void console_change_leave(struct console *co)
 /* Another screen takes its place, so a change that is not sent is dropped. */
 void console_change_away(struct console *co)
 {
-	if (co->st.n > 0 && console_is_confirming(co) && !change_running(co->world.op.change))
+	if (console_is_confirming(co) && !change_running(co->world.op.change))
 		console_change_leave(co);
 }
 
-/* Leaving a paused screen resumes it. */
-static void unfreeze(struct console *co)
-{
-	if (co->st.n > 0 && screens_top(&co->st)->frozen)
-		screen_freeze(screens_top(&co->st), false, session_now(co->ss));
-}
-
+/* Leaving a paused screen resumes it, here and in console_view. */
 void console_open(struct console *co, const struct view_type *type, const char *arg)
 {
 	arg = arg ? arena_strdup(co->ar, arg) : NULL; /* it may belong to the paused screen */
-	unfreeze(co);
+	if (co->st.n > 0)
+		frozen_free(&screens_top(&co->st)->frozen);
 	screens_push(&co->st, type, arg, session_now(co->ss));
 }
 
@@ -60,7 +55,7 @@ void console_view(struct console *co, const struct view_type *type)
 {
 	if (screens_top(&co->st)->type != type) {
 		console_change_away(co);
-		unfreeze(co);
+		frozen_free(&screens_top(&co->st)->frozen);
 		if (!screens_pop_to(&co->st, type, session_now(co->ss)))
 			console_open(co, type, NULL);
 	}

@@ -2,9 +2,7 @@
 #include "ui/console/export.h"
 
 #include <string.h>
-#include <strings.h>
 
-#include "app/markfile.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
@@ -50,7 +48,7 @@ static void export_table(struct strbuf *out, const struct table *tb, bool ascii)
 	arena_free(&ar);
 }
 
-static void export_text(struct strbuf *out, const char *about, const struct table *tb, const struct cell *head, size_t n_head,
+void export_text(struct strbuf *out, const char *about, const struct table *tb, const struct cell *head, size_t n_head,
 	bool ascii)
 {
 	utf8_put_line(out, about, ascii);
@@ -62,17 +60,4 @@ static void export_text(struct strbuf *out, const char *about, const struct tabl
 		export_table(out, tb, ascii);
 	else
 		utf8_put_line(out, tb->empty, ascii);
-}
-
-bool export_write(const char *path, bool overwrite, const char *about, const struct table *tb, const struct cell *head,
-	size_t n_head, bool ascii, struct err *err)
-{
-	const char *ending = strrchr(path, '.');
-	SCOPED_STRBUF(sb);
-
-	if (ending && strcasecmp(ending, ".tsv") == 0)
-		table_tsv(tb, &sb);
-	else
-		export_text(&sb, about, tb, head, n_head, ascii);
-	return markfile_export(path, overwrite, &sb, err);
 }

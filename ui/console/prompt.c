@@ -6,20 +6,13 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "base/utf8.h"
 #include "ui/terminal/keymap.h"
-
-void prompt_init(struct prompt *pr)
-{
-	*pr = (struct prompt){ .kind = PROMPT_NONE };
-}
 
 void prompt_fini(struct prompt *pr)
 {
 	for (size_t k = 0; k < PROMPT_KINDS; k++)
 		for (size_t i = 0; i < pr->history[k].n; i++)
 			mem_free(&pr->history[k].lines[i]);
-	prompt_init(pr);
 }
 
 void prompt_open(struct prompt *pr, enum prompt_kind kind, const char *text)
@@ -134,19 +127,6 @@ enum prompt_result prompt_key(struct prompt *pr, int32_t key)
 	}
 }
 
-/* False: it does not fit. */
-static bool prompt_insert_all(struct lineedit *le, const char *text, size_t n)
-{
-	int32_t cp;
-
-	for (size_t used; n > 0; text += used, n -= used) {
-		used = utf8_decode(text, n, &cp);
-		if (cp >= 0x20 && utf8_cp_columns(cp) >= 0 && !lineedit_insert(le, cp))
-			return false;
-	}
-	return true;
-}
-
 enum prompt_result prompt_paste(struct prompt *pr, const char *text, size_t n)
 {
 	struct lineedit le = pr->le;
@@ -154,7 +134,7 @@ enum prompt_result prompt_paste(struct prompt *pr, const char *text, size_t n)
 	if (pr->is_proposed)
 		lineedit_clear(&le);
 	pr->note[0] = '\0';
-	if (!prompt_insert_all(&le, text, n)) {
+	if (!lineedit_insert_text(&le, text, n)) {
 		prompt_note(pr, "not pasted: too long");
 		return PROMPT_IGNORED;
 	}
@@ -208,7 +188,7 @@ bool prompt_complete(struct prompt *pr, void (*each)(void *ctx, prompt_take_fn *
 	grew = strlen(pm.common) > pr->le.len;
 	if (grew)
 		lineedit_set(&pr->le, pm.common);
-	if (pm.n > 1 && !str_copy(pr->note, sizeof(pr->note), pm.note))
-		pr->note[0] = '\0';
+	if (pm.n > 1)
+		prompt_note(pr, pm.note);
 	return grew;
 }

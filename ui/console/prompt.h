@@ -21,6 +21,7 @@ struct prompt_history {
 	size_t n;
 };
 
+/* Starts cleared. */
 struct prompt {
 	enum prompt_kind kind;           /* PROMPT_NONE: not open */
 	struct lineedit le;
@@ -36,7 +37,6 @@ enum prompt_result {
 	PROMPT_IGNORED, PROMPT_EDITED, PROMPT_MOVED, PROMPT_ACCEPTED, PROMPT_CANCELLED, PROMPT_COMPLETE
 };
 
-void prompt_init(struct prompt *pr);
 void prompt_fini(struct prompt *pr);
 void prompt_open(struct prompt *pr, enum prompt_kind kind, const char *text);
 /* Closes; remembers the line when it was accepted. */

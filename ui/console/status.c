@@ -17,22 +17,14 @@ enum { STATUS_ID_SHOWN = 6, STATUS_NAME_BRIEF = 10, STATUS_DIRS_OLD_MS = 60000 }
 
 /* ---- line 1 ------------------------------------------------------------------ */
 
-void status_cluster(const struct cluster *cl, char out[STATUS_WORD_MAX])
-{
-	const char *id = cl->cluster_id_fact.know == KNOW_PRESENT ? cl->cluster_id : NULL;
-
-	if (id)
-		str_printf(out, STATUS_WORD_MAX, "%.*s", STATUS_ID_SHOWN, id);
-	else
-		str_printf(out, STATUS_WORD_MAX, "%s", cl->cluster_id_fact.know == KNOW_ABSENT ? "-" : "?");
-}
-
 void status_name(const struct cluster *cl, const struct policy *po, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX])
 {
 	if (po->profile)
 		str_printf(out, STATUS_WORD_MAX, "%s", po->profile);
+	else if (cl->cluster_id_fact.know == KNOW_PRESENT && cl->cluster_id)
+		str_printf(out, STATUS_WORD_MAX, "%.*s", STATUS_ID_SHOWN, cl->cluster_id);
 	else
-		status_cluster(cl, out);
+		str_printf(out, STATUS_WORD_MAX, "%s", cl->cluster_id_fact.know == KNOW_ABSENT ? "-" : "?");
 	if (strlen(out) > STATUS_NAME_BRIEF)
 		str_printf(brief, STATUS_WORD_MAX, "%.*s…", STATUS_NAME_BRIEF - 1, out);
 	else
@@ -188,15 +180,6 @@ bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall,
 	str_printf(out, STATUS_TEXT_MAX, "NO BROKER ANSWERS since %s: %s",
 		   UNITS_MOMENT((wall_ms){ now_wall.ms - (from.ms ? mono_since(now, from) : 0) }, now_wall), why);
 	return true;
-}
-
-bool status_replay(const struct session *ss, char out[STATUS_WORD_MAX])
-{
-	struct replay_info re = session_replay(ss);
-
-	if (re.is_replay)
-		str_printf(out, STATUS_WORD_MAX, "REPLAY %s", UNITS_DUR(re.at));
-	return re.is_replay;
 }
 
 void status_replay_state(const struct session *ss, const struct cluster *cl, mono_ms now, char out[STATUS_TEXT_MAX], char brief[STATUS_WORD_MAX])

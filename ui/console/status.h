@@ -9,15 +9,12 @@
 
 #include "view/zookeeper/session_text.h"
 
-struct deletions;
 struct policy;
 struct session;
 
 enum { STATUS_TEXT_MAX = SESSION_TEXT_MAX, STATUS_WORD_MAX = SESSION_WORD_MAX };
 
-/* "9lkx3A": the first six characters of the cluster's id; "?" while unknown, "-" when there is none. */
-void status_cluster(const struct cluster *cl, char out[STATUS_WORD_MAX]);
-/* What the cluster is called: the profile, else as status_cluster; and a short form of it. */
+/* The profile, or else "9lkx3A": the first six characters of the cluster's id, "?" while unknown, "-" when there is none. And a short form of it. */
 void status_name(const struct cluster *cl, const struct policy *po, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX]);
 /* "OPERATE" where the cluster may be changed: it is allowed, and the cluster has the id that the profile expects. Else "READ-ONLY". */
 bool status_operates(const struct cluster *cl, const struct policy *po);
@@ -36,8 +33,6 @@ void status_dirs_age(const struct cluster *cl, mono_ms now, char out[STATUS_TEXT
  * of messages while there is no other, for it may stay so and must not cover what is wrong with the cluster. False: nothing. */
 bool status_broker_side(const struct cluster *cl, mono_ms now, wall_ms now_wall, char out[STATUS_TEXT_MAX]);
 
-/* "REPLAY 13s", in line 1 in place of the connection: the recorded one is no longer live. False when it is none. */
-bool status_replay(const struct session *ss, char out[STATUS_WORD_MAX]);
 /* "paused, 1m20s long", and in brief "paused"; where the recorded connection had a problem, "STALE 14 s, paused", and in brief "STALE 14 s".
  * "" when it is no replay. */
 void status_replay_state(const struct session *ss, const struct cluster *cl, mono_ms now, char out[STATUS_TEXT_MAX], char brief[STATUS_WORD_MAX]);

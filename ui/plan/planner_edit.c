@@ -86,10 +86,12 @@ static void toggle_matrix(struct console *co)
 	const struct screen *sc = screens_top(&co->st);
 	const struct view_type *other = sc->type == &plan_list ? &plan_matrix : &plan_list;
 	const char *filter = arena_strdup(co->key_ar, sc->qu.text);
-	struct tablewin_saved cursor = tablewin_save(&sc->tw);
+	struct tablewin cursor = { 0 };
 
+	tablewin_copy_place(&cursor, &sc->tw);
 	screens_pop(&co->st, session_now(co->ss));
-	tablewin_restore(&console_show(co, other)->tw, &cursor);
+	tablewin_copy_place(&console_show(co, other)->tw, &cursor);
+	tablewin_fini(&cursor);
 	console_filter(co, filter);
 }
 

@@ -18,8 +18,7 @@ static struct {
 	bool has_cursor;
 	int cursor_x, cursor_y;
 	struct strbuf text, mapped;
-	bool has_bufs;
-} canvas;
+} canvas = { .text.s = strbuf_nothing, .mapped.s = strbuf_nothing };
 
 void canvas_init(bool ascii, bool color)
 {
@@ -27,11 +26,6 @@ void canvas_init(bool ascii, bool color)
 
 	canvas.ascii = ascii;
 	canvas.color = color;
-	if (!canvas.has_bufs) {
-		strbuf_init(&canvas.text);
-		strbuf_init(&canvas.mapped);
-		canvas.has_bufs = true;
-	}
 	if (!color)
 		return;
 	/* Of eight colours, those that can be read on a dark and on a light background. */
@@ -53,7 +47,6 @@ static attr_t canvas_attrs(unsigned style, short *pair)
 	switch (style) {
 	case STYLE_CURSOR: a = A_REVERSE; break;
 	case STYLE_WRONG: a = A_BOLD; *pair = CANVAS_PAIR_WRONG; break;
-	case STYLE_BANNER: a = A_BOLD; *pair = CANVAS_PAIR_WRONG; break;
 	case STYLE_DEGRADED: a = canvas.color && COLORS < CANVAS_COLORS_MANY ? A_NORMAL : A_BOLD; *pair = CANVAS_PAIR_DEGRADED; break;
 	case STYLE_OPERATE: a = A_BOLD | A_REVERSE; break;
 	case STYLE_BUSY: *pair = CANVAS_PAIR_BUSY; break;
@@ -130,10 +123,8 @@ static void canvas_cell(int x, int y, int columns, const wchar_t *wc, attr_t a, 
 }
 
 /* Paints text that is printable and fits. */
-static int canvas_cells(int x, int y, const char *s, size_t n, attr_t a, short pair)
+static void canvas_cells(int x, int y, const char *s, size_t n, attr_t a, short pair)
 {
-	int from = x;
-
 	for (size_t i = 0; i < n;) {
 		wchar_t wc[CCHARW_MAX + 1] = { 0 };
 		size_t n_wc = 0;
@@ -157,7 +148,6 @@ static int canvas_cells(int x, int y, const char *s, size_t n, attr_t a, short p
 		canvas_cell(x, y, columns, wc, a, pair);
 		x += columns;
 	}
-	return x - from;
 }
 
 static void canvas_blank(int x, int y, int width, attr_t a)

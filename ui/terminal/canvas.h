@@ -22,7 +22,6 @@ enum canvas_style {
 	STYLE_DIM,        /* zero of a count, old */
 	STYLE_STRONG,     /* bold: titles, keys */
 	STYLE_PLACE,      /* the one accent: where one is */
-	STYLE_BANNER,     /* in the title line, when something must be known */
 	STYLE_OPERATE,    /* reversed: changes are allowed */
 	STYLE_TINT,       /* bold, in a colour the operator chose: + 0 red, green, yellow, blue, magenta, cyan */
 	STYLE_TINT_LAST = STYLE_TINT + 5,

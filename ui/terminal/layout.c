@@ -64,16 +64,10 @@ void layout_line(struct layout_piece *pieces, size_t n, int width)
 		last = pieces[i].brief_at > last ? pieces[i].brief_at : last;
 		last = pieces[i].drop_at > last ? pieces[i].drop_at : last;
 	}
-	total = layout_try(pieces, n, gap, step);
-	while (total > width) {
-		if (gap > 1)
-			gap--;
-		else if (step < last)
-			step++;
-		else
-			break;
-		total = layout_try(pieces, n, gap, step);
-	}
+	while (gap > 1 && layout_try(pieces, n, gap, step) > width)
+		gap--;
+	while (step < last && layout_try(pieces, n, gap, step) > width)
+		step++;
 	/* With room again after a step, wide gaps come back. */
 	while (gap < LAYOUT_GAP && layout_try(pieces, n, gap + 1, step) <= width)
 		gap++;

@@ -14,26 +14,13 @@ void lineedit_clear(struct lineedit *le)
 /* Encodes a code point that utf8_cp_columns accepts. Returns its bytes. */
 static size_t lineedit_encode(int32_t cp, char out[4])
 {
-	if (cp < 0x80) {
-		out[0] = (char)cp;
-		return 1;
-	}
-	if (cp < 0x800) {
-		out[0] = (char)(0xc0 | cp >> 6);
-		out[1] = (char)(0x80 | (cp & 0x3f));
-		return 2;
-	}
-	if (cp < 0x10000) {
-		out[0] = (char)(0xe0 | cp >> 12);
-		out[1] = (char)(0x80 | (cp >> 6 & 0x3f));
-		out[2] = (char)(0x80 | (cp & 0x3f));
-		return 3;
-	}
-	out[0] = (char)(0xf0 | cp >> 18);
-	out[1] = (char)(0x80 | (cp >> 12 & 0x3f));
-	out[2] = (char)(0x80 | (cp >> 6 & 0x3f));
-	out[3] = (char)(0x80 | (cp & 0x3f));
-	return 4;
+	static const unsigned char leads[] = { [1] = 0, [2] = 0xc0, [3] = 0xe0, [4] = 0xf0 };
+	size_t n = cp < 0x80 ? 1 : cp < 0x800 ? 2 : cp < 0x10000 ? 3 : 4;
+
+	for (size_t i = n - 1; i > 0; i--, cp >>= 6)
+		out[i] = (char)(0x80 | (cp & 0x3f));
+	out[0] = (char)(leads[n] | cp);
+	return n;
 }
 
 bool lineedit_insert(struct lineedit *le, int32_t cp)
@@ -41,7 +28,7 @@ bool lineedit_insert(struct lineedit *le, int32_t cp)
 	char bytes[4];
 	size_t n;
 
-	if (cp < 0x20 || cp > 0x10ffff || utf8_cp_columns(cp) < 0)
+	if (utf8_cp_columns(cp) < 0)
 		return false;
 	n = lineedit_encode(cp, bytes);
 	if (le->len + n >= LINEEDIT_MAX)
@@ -53,18 +40,22 @@ bool lineedit_insert(struct lineedit *le, int32_t cp)
 	return true;
 }
 
+bool lineedit_insert_text(struct lineedit *le, const char *text, size_t n)
+{
+	int32_t cp;
+
+	for (size_t i = 0; i < n;) {
+		i += utf8_decode(text + i, n - i, &cp);
+		if (utf8_cp_columns(cp) >= 0 && !lineedit_insert(le, cp))
+			return false;
+	}
+	return true;
+}
+
 void lineedit_set(struct lineedit *le, const char *text)
 {
-	size_t n = strlen(text);
-
 	lineedit_clear(le);
-	for (size_t i = 0; i < n;) {
-		int32_t cp;
-
-		i += utf8_decode(text + i, n - i, &cp);
-		if (cp >= 0 && !lineedit_insert(le, cp) && utf8_cp_columns(cp) >= 0)
-			return;
-	}
+	lineedit_insert_text(le, text, strlen(text));
 }
 
 /* Start of the character that ends at `at`, with what combines with it. */

@@ -23,6 +23,8 @@ void lineedit_clear(struct lineedit *le);
 void lineedit_set(struct lineedit *le, const char *text);
 /* Inserts before the cursor. False when it is full or `cp` can't stand in a line. */
 bool lineedit_insert(struct lineedit *le, int32_t cp);
+/* The same with each character that can stand in a line. False: the line is full, and has only a part. */
+bool lineedit_insert_text(struct lineedit *le, const char *text, size_t n);
 
 void lineedit_left(struct lineedit *le);
 void lineedit_right(struct lineedit *le);

@@ -47,14 +47,15 @@ enum paste_result paste_end(struct paste *pa)
 	return PASTE_WHOLE;
 }
 
-static enum paste_result paste_take_text(struct paste *pa, int byte)
+enum paste_result paste_take(struct paste *pa, int byte, mono_ms now)
 {
-	if (byte < 0) {
-		paste_add_mark(pa);
-		return PASTE_MORE;
-	}
+	if (!pa->is_under_way)
+		return PASTE_NO_PART;
+	pa->last = now;
 	if (byte != (unsigned char)paste_end_mark[pa->n_mark])
 		paste_add_mark(pa);
+	if (byte < 0)
+		return PASTE_MORE;
 	if (byte != (unsigned char)paste_end_mark[pa->n_mark]) {
 		paste_add(pa, (char)byte);
 		return PASTE_MORE;
@@ -63,14 +64,6 @@ static enum paste_result paste_take_text(struct paste *pa, int byte)
 		return PASTE_MORE;
 	pa->n_mark = 0;
 	return paste_end(pa);
-}
-
-enum paste_result paste_take(struct paste *pa, int byte, mono_ms now)
-{
-	if (!pa->is_under_way)
-		return PASTE_NO_PART;
-	pa->last = now;
-	return paste_take_text(pa, byte);
 }
 
 enum paste_result paste_look(struct paste *pa, mono_ms now)

@@ -25,6 +25,7 @@
 
 #include "app/exit.h"
 #include "app/options.h"
+#include "base/base64.h"
 #include "base/err.h"
 #include "base/fd.h"
 #include "base/log.h"
@@ -98,12 +99,15 @@ static void term_collect_text(const char *s)
 		term_collect(*s++);
 }
 
+static bool term_has(const char *capability)
+{
+	return tigetstr(capability) && tigetstr(capability) != (char *)-1;
+}
+
 static void term_restore_add(const char *capability)
 {
-	char *s = tigetstr(capability);
-
-	if (s && s != (char *)-1)
-		tputs(s, 1, term_collect); /* drops the padding marks */
+	if (term_has(capability))
+		tputs(tigetstr(capability), 1, term_collect); /* drops the padding marks */
 }
 
 static void term_prepare_restore(void)
@@ -221,7 +225,7 @@ static bool term_check(struct err *err)
 			       "for example: TERM=xterm-256color kafops ...", name ? "empty" : "not set");
 	if (!term_find(name, err))
 		return false;
-	can_move = tigetstr("cup") && tigetstr("cup") != (char *)-1;
+	can_move = term_has("cup");
 	del_curterm(cur_term);
 	if (!can_move)
 		return err_set(err, ERR_USAGE, "TERM=%.*s can't move the cursor, which the console needs. "
@@ -295,19 +299,9 @@ static void term_modes(void)
 		term_write_text("\033[?2004h");
 }
 
-/* "80x24", for a complaint. */
-static const char *term_size_text(char *out, size_t size)
-{
-	struct winsize ws = { 0 };
-
-	ioctl(STDOUT_FILENO, TIOCGWINSZ, &ws);
-	str_printf(out, size, "%dx%d", ws.ws_col, ws.ws_row);
-	return out;
-}
-
 bool term_up(const struct options *opt, struct err *err)
 {
-	char size[32];
+	struct winsize ws = { 0 };
 
 	setlocale(LC_CTYPE, "");
 	if (!term_check(err))
@@ -322,15 +316,16 @@ bool term_up(const struct options *opt, struct err *err)
 	terminfo_forget();
 	if (!term.scr) {
 		term_catch_stop(false);
-		return err_set(err, ERR_USAGE, "TERM=%.*s doesn't work at this size (%s). Resize the terminal, or try another TERM.",
-			       TERM_NAME_SHOWN, getenv("TERM"), term_size_text(size, sizeof(size)));
+		ioctl(STDOUT_FILENO, TIOCGWINSZ, &ws);
+		return err_set(err, ERR_USAGE, "TERM=%.*s doesn't work at this size (%dx%d). Resize the terminal, or try another TERM.",
+			       TERM_NAME_SHOWN, getenv("TERM"), ws.ws_col, ws.ws_row);
 	}
 	set_escdelay(TERM_ESC_MS);
 	term.color = term.color && has_colors();
-	term.mouse = term.mouse && tigetstr("kmous") && tigetstr("kmous") != (char *)-1;
+	term.mouse = term.mouse && term_has("kmous");
 	/* A terminal of another kind than ANSI's would print what asks for it; of that kind, those that don't know it pass it over. */
 	term.pastes = str_starts(tigetstr("cup"), "\033[");
-	term.has_second_screen = tigetstr("rmcup") && tigetstr("rmcup") != (char *)-1;
+	term.has_second_screen = term_has("rmcup");
 	term_prepare_restore();
 	term.is_up = true;
 	term_move_stderr();
@@ -541,28 +536,14 @@ bool term_is_ascii(void)
 
 bool term_copy(const char *text, size_t n)
 {
-	static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-	char out[16 + (TERM_COPY_MAX + 2) / 3 * 4];
-	size_t len = 0;
+	SCOPED_STRBUF(out);
 
 	if (n > TERM_COPY_MAX || !term_is_ours())
 		return false;
-	for (const char *s = "\033]52;c;"; *s; s++)
-		out[len++] = *s;
-	for (size_t i = 0; i < n; i += 3) {
-		uint32_t v = (uint32_t)(unsigned char)text[i] << 16;
-
-		if (i + 1 < n)
-			v |= (uint32_t)(unsigned char)text[i + 1] << 8;
-		if (i + 2 < n)
-			v |= (unsigned char)text[i + 2];
-		out[len++] = digits[v >> 18];
-		out[len++] = digits[v >> 12 & 63];
-		out[len++] = i + 1 < n ? digits[v >> 6 & 63] : '=';
-		out[len++] = i + 2 < n ? digits[v & 63] : '=';
-	}
-	out[len++] = '\a';
-	fd_write_all(STDOUT_FILENO, out, len);
+	strbuf_put(&out, "\033]52;c;");
+	base64_write(&out, text, n);
+	strbuf_putc(&out, '\a');
+	fd_write_all(STDOUT_FILENO, out.s, out.len);
 	return true;
 }
 

@@ -1,82 +1,55 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Copies the rows of a table, and serves them as a table again. */
 #include "ui/views/frozen.h"
 
 #include <assert.h>
 #include <string.h>
 
 #include "base/mem.h"
-#include "view/list/table.h"
 
-enum { FROZEN_MAGIC = 0x46525a4e };
-
+/* A struct row, with only the cells that the table has. */
 struct frozen_row {
 	const char *key;
+	struct cell *cells;
 	uint8_t style;
 	char mark;
 	bool is_wide;
 	uint16_t from, to;
 };
 
-struct frozen {
-	uint32_t magic;
-	struct table tb;
-	struct arena *ar;
-	struct frozen_row *rows;
-	struct cell *cells; /* [n_rows * n_cols] */
-	struct cell *head;
-	size_t n_head;
-};
-
-static const struct frozen *frozen_of(const struct table *tb)
+static const struct frozen_row *row_at(const struct table *tb, size_t i)
 {
-	const struct frozen *fz = tb->vm;
-
-	assert(fz && fz->magic == FROZEN_MAGIC);
-	return fz;
+	assert(i < tb->n_rows);
+	return &((const struct frozen *)tb->vm)->rows[i];
 }
 
 static void frozen_fill(const struct table *tb, size_t i, struct row *out, struct arena *ar)
 {
-	const struct frozen *fz = frozen_of(tb);
+	const struct frozen_row *row = row_at(tb, i);
 
-	(void)ar;
-	assert(i < tb->n_rows);
-	*out = (struct row){ .style = fz->rows[i].style, .mark = fz->rows[i].mark, .is_wide = fz->rows[i].is_wide,
-		.from = fz->rows[i].from, .to = fz->rows[i].to };
-	memcpy(out->cells, fz->cells + i * tb->n_cols, tb->n_cols * sizeof(out->cells[0]));
+	*out = (struct row){ .style = row->style, row->mark, row->is_wide, row->from, row->to };
+	memcpy(out->cells, row->cells, tb->n_cols * sizeof(*row->cells));
 }
 
 static const char *frozen_key(const struct table *tb, size_t i)
 {
-	assert(i < tb->n_rows);
-	return frozen_of(tb)->rows[i].key;
+	return row_at(tb, i)->key;
 }
 
 static size_t frozen_find(const struct table *tb, const char *key)
 {
-	const struct frozen *fz = frozen_of(tb);
 	size_t i = 0;
 
-	while (i < tb->n_rows && strcmp(fz->rows[i].key, key) != 0)
+	while (i < tb->n_rows && strcmp(frozen_key(tb, i), key) != 0)
 		i++;
 	return i;
 }
 
-static void frozen_copy_row(struct frozen *fz, const struct table *tb, size_t i, struct arena *scratch)
+static void copy_cells(struct cell *to, const struct cell *from, size_t n, struct arena *ar)
 {
-	struct row row = table_row(tb, i, scratch);
-	struct cell *cells = fz->cells + i * tb->n_cols;
-
-	fz->rows[i].key = arena_strdup(fz->ar, tb->key(tb, i));
-	fz->rows[i].style = row.style;
-	fz->rows[i].mark = row.mark;
-	fz->rows[i].is_wide = row.is_wide;
-	fz->rows[i].from = row.from;
-	fz->rows[i].to = row.to;
-	for (size_t c = 0; c < tb->n_cols; c++) {
-		cells[c] = row.cells[c];
-		if (cells[c].text)
-			cells[c].text = arena_strdup(fz->ar, cells[c].text);
+	for (size_t i = 0; i < n; i++) {
+		to[i].text = from[i].text ? arena_strdup(ar, from[i].text) : NULL;
+		to[i].style = from[i].style;
 	}
 }
 
@@ -85,51 +58,28 @@ struct frozen *frozen_new(const struct table *tb, const struct cell *head, size_
 	struct frozen *fz = mem_zalloc(sizeof(*fz));
 	struct arena *scratch = arena_new(0);
 
-	fz->magic = FROZEN_MAGIC;
-	fz->ar = arena_new(0);
-	fz->tb = *tb;
+	*fz = (struct frozen){ *tb, .n_head = n_head, .ar = arena_new(0) };
 	fz->tb.vm = fz;
 	fz->tb.fill = frozen_fill;
 	fz->tb.key = frozen_key;
 	fz->tb.find = frozen_find;
-	if (tb->n_rows) {
-		fz->rows = mem_array(tb->n_rows, sizeof(*fz->rows));
-		fz->cells = mem_array(tb->n_rows, tb->n_cols * sizeof(*fz->cells));
+	fz->rows = arena_alloc(fz->ar, (tb->n_rows + 1) * sizeof(*fz->rows));
+	copy_cells(fz->head, head, n_head, fz->ar);
+	for (size_t i = 0; i < tb->n_rows; i++) {
+		struct row row = table_row(tb, i, scratch);
+		struct cell *cells = arena_alloc(fz->ar, tb->n_cols * sizeof(*cells));
+
+		copy_cells(cells, row.cells, tb->n_cols, fz->ar);
+		fz->rows[i] = (struct frozen_row){ arena_strdup(fz->ar, tb->key(tb, i)), cells,
+			row.style, row.mark, row.is_wide, row.from, row.to };
 	}
-	for (size_t i = 0; i < tb->n_rows; i++)
-		frozen_copy_row(fz, tb, i, scratch);
-	if (n_head)
-		fz->head = arena_alloc(fz->ar, n_head * sizeof(*head));
-	for (size_t i = 0; i < n_head; i++) {
-		fz->head[i] = head[i];
-		if (head[i].text)
-			fz->head[i].text = arena_strdup(fz->ar, head[i].text);
-	}
-	fz->n_head = n_head;
 	arena_free(&scratch);
 	return fz;
 }
 
 void frozen_free(struct frozen **pp)
 {
-	struct frozen *fz = *pp;
-
-	if (!fz)
-		return;
-	arena_free(&fz->ar);
-	mem_free(&fz->rows);
-	mem_free(&fz->cells);
-	fz->magic = 0;
+	if (*pp)
+		arena_free(&(*pp)->ar);
 	mem_free(pp);
-}
-
-const struct table *frozen_table(const struct frozen *fz)
-{
-	return &fz->tb;
-}
-
-const struct cell *frozen_head(const struct frozen *fz, size_t *n)
-{
-	*n = fz->n_head;
-	return fz->head;
 }

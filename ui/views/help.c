@@ -14,31 +14,14 @@
 
 /* ---- lines ------------------------------------------------------------------- */
 
-struct help_sink {
-	void (*fn)(const struct help_line *hl, void *ctx);
-	void *ctx;
-};
-
 static void help_title(const struct help_sink *si, const char *title)
 {
-	struct help_line hl = { .is_title = true };
-
-	str_printf(hl.text, sizeof(hl.text), "%s", title);
-	si->fn(&hl, si->ctx);
+	si->fn(NULL, title, si->ctx);
 }
 
 static void help_entry(const struct help_sink *si, const char *key, const char *text)
 {
-	struct help_line hl = { .is_title = false };
-
-	str_printf(hl.key, sizeof(hl.key), "%s", key);
-	str_printf(hl.text, sizeof(hl.text), "%s", text);
-	si->fn(&hl, si->ctx);
-}
-
-static void help_word(const char *word, const char *help, void *ctx)
-{
-	help_entry(ctx, word, help);
+	si->fn(key, text, si->ctx);
 }
 
 /* "Up k", or ":topic" for what has no key. */
@@ -46,28 +29,27 @@ static void help_action(const struct help_sink *si, const struct action_row *ar)
 {
 	char key[64];
 
-	if (*ar->keys)
-		str_printf(key, sizeof(key), "%s", ar->keys);
-	else
-		str_printf(key, sizeof(key), ":%s", ar->name);
-	help_entry(si, key, ar->help);
+	str_printf(key, sizeof(key), ":%s", ar->name);
+	help_entry(si, *ar->keys ? ar->keys : key, ar->help);
 }
 
-/* The keys of the places, each under its title. */
-static void help_keys(const struct help_sink *si, const uint64_t *places, size_t n)
+/* The keys that work in exactly this place, under its title. */
+static void help_place(const struct help_sink *si, uint64_t place)
 {
-	for (size_t p = 0; p < n; p++) {
-		bool has_title = false;
+	size_t n = 0;
 
-		for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++) {
-			if (keymap_row(a)->where != places[p])
-				continue;
-			if (!has_title)
-				help_title(si, keymap_place(places[p]));
-			has_title = true;
-			help_action(si, keymap_row(a));
-		}
+	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++) {
+		if (keymap_row(a)->where != place)
+			continue;
+		if (n++ == 0)
+			help_title(si, keymap_place(place));
+		help_action(si, keymap_row(a));
 	}
+}
+
+void help_typing(const struct help_sink *si)
+{
+	help_place(si, IN_PROMPT);
 }
 
 /* A part of the list, in the table's order. */
@@ -80,13 +62,14 @@ static void help_range(const struct help_sink *si, const char *title, uint64_t w
 }
 
 /* For the manual: all of them, by place. */
-static void help_all_keys(const struct help_sink *si)
+void help_all_keys(const struct help_sink *si)
 {
 	static const uint64_t places[] = { IN_ALL, IN_WRITING, IN_LISTS, IN_OPENING, IN_REASSIGNING, IN_SELECTING, IN_OVERVIEW, IN_PROBLEM, IN_TOPICS, IN_TOPIC, IN_BROKERS, IN_BROKER, IN_DIRS, IN_DIR, IN_THROTTLES, IN_DELETION, IN_STRAYS, IN_CONFIRM,
 		IN_GOALS, IN_PLAN, IN_PLANNED, IN_CHECK, IN_CHECKED, IN_START, IN_COMMANDS,
 		IN_CANCELLING, IN_STEERING, IN_FOLLOWING, IN_MOVES, IN_ANY_RUN, IN_PROGRESS, IN_REPORTING, IN_CANCEL, IN_JOURNAL, IN_RECORD, IN_ANY_EVENT, IN_HELP, IN_REPLAY };
 
-	help_keys(si, places, sizeof(places) / sizeof(places[0]));
+	for (size_t i = 0; i < sizeof(places) / sizeof(places[0]); i++)
+		help_place(si, places[i]);
 }
 
 /* On the screen: what works in the view that it was opened from, and nothing else. */
@@ -101,7 +84,7 @@ static void help_keys_here(const struct help_sink *si, uint64_t where)
 	help_range(si, "Moving around", view, ACTION_UP, ACTION_RIGHT);
 }
 
-static void help_filter(const struct help_sink *si, uint64_t where)
+void help_filter(const struct help_sink *si, uint64_t where)
 {
 	static const struct { const struct view_type *type; const char *words; } lists[] = {
 #define LIST(id, type, title, words) { &type, words },
@@ -116,17 +99,17 @@ static void help_filter(const struct help_sink *si, uint64_t where)
 	help_entry(si, "\"ok\"", "text in quotes is never a filter word");
 	for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++)
 		here = lists[i].type->where & where ? lists[i].type : here;
-	view_each_word(here, help_word, (void *)(uintptr_t)si);
+	view_each_word(here, si->fn, si->ctx);
 	for (size_t i = 0; !where && i < sizeof(lists) / sizeof(lists[0]); i++) {
 		if (!lists[i].words)
 			continue;
 		str_printf(title, sizeof(title), "Filter words in %s", lists[i].words);
 		help_title(si, title);
-		view_each_word(lists[i].type, help_word, (void *)(uintptr_t)si);
+		view_each_word(lists[i].type, si->fn, si->ctx);
 	}
 }
 
-static void help_states(const struct help_sink *si)
+void help_states(const struct help_sink *si)
 {
 	static const struct { enum topic_state st; const char *help; } states[] = {
 		{ TOPIC_OFFLINE, "a partition has no live leader: no reads, no writes" },
@@ -144,7 +127,7 @@ static void help_states(const struct help_sink *si)
 		help_entry(si, health_topic_word(states[i].st), states[i].help);
 }
 
-static void help_marks(const struct help_sink *si)
+void help_marks(const struct help_sink *si)
 {
 	static const struct { enum replica_state st; const char *help; } marks[] = {
 		{ REPLICA_IN_SYNC, "in sync" },
@@ -179,60 +162,27 @@ static void help_marks(const struct help_sink *si)
 	help_entry(si, "2/3", "DIRS column: 2 of 3 log dirs are online");
 }
 
-void help_each(enum help_part part, uint64_t where, void (*fn)(const struct help_line *hl, void *ctx), void *ctx)
-{
-	static const uint64_t typing[] = { IN_PROMPT };
-	struct help_sink si = { .fn = fn, .ctx = ctx };
-
-	switch (part) {
-	case HELP_KEYS:
-		if (where)
-			help_keys_here(&si, where);
-		else
-			help_all_keys(&si);
-		break;
-	case HELP_FILTER:
-		help_filter(&si, where);
-		break;
-	case HELP_STATES:
-		help_states(&si);
-		break;
-	case HELP_MARKS:
-		help_marks(&si);
-		break;
-	case HELP_TYPING:
-		help_keys(&si, typing, 1);
-		break;
-	case HELP_PARTS:
-		break;
-	}
-}
-
 /* ---- the screen ----------------------------------------------------------------- */
 
 enum { HELP_KEY_NARROW = 14, HELP_KEY_WIDE = 16, HELP_NARROW = 70, HELP_TEXT_MIN = 16, HELP_TEXT_MAX = 100, HELP_MARGIN = 3 };
 
-/* The filter is plain text here, because the help explains the filter words. */
-static bool help_matches(struct view *view, const struct help_line *hl)
-{
-	return !*view->qu.text || (*hl->key && str_casefind(arena_printf(view->page.text, "%s %s", hl->key, hl->text), view->qu.text));
-}
-
 /* A label without a text is painted over the whole width. */
-static void help_put(const struct help_line *hl, void *ctx)
+static void help_put(const char *key, const char *text, void *ctx)
 {
-	struct page *pg = &((struct view *)ctx)->page;
-	const char *label = arena_strdup(pg->text, hl->is_title ? hl->text : hl->key);
+	struct view *view = ctx;
+	struct page *pg = &view->page;
+	const char *label = arena_strdup(pg->text, key ? key : text);
 
-	if (!help_matches(ctx, hl))
+	/* The filter is plain text here, because the help explains the filter words. */
+	if (*view->qu.text && !(key && str_casefind(arena_printf(pg->text, "%s %s", key, text), view->qu.text)))
 		return;
-	if (hl->is_title && pg->n_rows > 0)
+	if (!key && pg->n_rows > 0)
 		page_row(pg, "", NULL, NULL, CELL_NORMAL);
-	if (hl->is_title || utf8_columns(label) > pg->cols[0].min) {
+	if (!key || utf8_columns(label) > pg->cols[0].min) {
 		page_row(pg, "", label, NULL, CELL_NORMAL);
 		label = "";
 	}
-	for (const char *s = hl->text; *s && !hl->is_title; label = "") {
+	for (const char *s = text; key && *s; label = "") {
 		size_t n = utf8_fit_words(s, pg->cols[1].min);
 
 		page_row(pg, "", label, arena_strndup(pg->text, s, n), CELL_NORMAL);
@@ -244,12 +194,20 @@ static void help_describe(struct view *view)
 {
 	int keys = view->page.width < HELP_NARROW ? HELP_KEY_NARROW : HELP_KEY_WIDE;
 	int text = view->page.width - HELP_MARGIN - keys;
+	uint64_t where = view->arg ? strtoull(view->arg, NULL, 10) : 0;
+	struct help_sink si = { help_put, view };
 
 	text = text < HELP_TEXT_MIN ? HELP_TEXT_MIN : text > HELP_TEXT_MAX ? HELP_TEXT_MAX : text;
 	view->page.cols[0] = (struct column){ "KEY", "key", .min = keys, .max = keys };
 	view->page.cols[1] = (struct column){ "MEANS", "help", .min = text, .max = text };
-	for (enum help_part p = HELP_KEYS; p < HELP_PARTS; p++)
-		help_each(p, view->arg ? strtoull(view->arg, NULL, 10) : 0, help_put, view);
+	if (where)
+		help_keys_here(&si, where);
+	else
+		help_all_keys(&si);
+	help_filter(&si, where);
+	help_states(&si);
+	help_marks(&si);
+	help_typing(&si);
 	view_title(view, "Help");
 	if (*view->qu.text)
 		view_title(view, ": lines that match /%s/", view->qu.text);

@@ -13,17 +13,18 @@
 
 extern const struct view_type help_page;
 
-/* A line of help: a title ("" as key), or a key (word, mark) and what it means. */
-struct help_line {
-	bool is_title;
-	char key[64];
-	char text[256];
+/* Takes a line of help: a key (word, mark) and what it means, or a title with NULL as key. */
+struct help_sink {
+	void (*fn)(const char *key, const char *text, void *ctx);
+	void *ctx;
 };
 
-enum help_part { HELP_KEYS, HELP_FILTER, HELP_STATES, HELP_MARKS, HELP_TYPING, HELP_PARTS };
-
-/* Calls back with each line of a part, in order: keys and filter words that work `where` (IN_*, with IN_REPLAY in a replay), or 0: all, for the
+/* The parts of the help. `where` selects the keys and filter words: IN_*, with IN_REPLAY in a replay, or 0 for all, as in the
  * manual. help_page takes `where` as its `arg`, a decimal number. */
-void help_each(enum help_part part, uint64_t where, void (*fn)(const struct help_line *hl, void *ctx), void *ctx);
+void help_all_keys(const struct help_sink *si);
+void help_filter(const struct help_sink *si, uint64_t where);
+void help_states(const struct help_sink *si);
+void help_marks(const struct help_sink *si);
+void help_typing(const struct help_sink *si);
 
 #endif

@@ -6,10 +6,7 @@
 
 #include "base/mem.h"
 #include "core/model/model.h"
-#include "ui/views/frozen.h"
 #include "view/list/table.h"
-
-enum { SCREEN_MAGIC = 0x5343524e };
 
 /* ---- one --------------------------------------------------------------------- */
 
@@ -17,7 +14,6 @@ static struct screen *screen_new(const struct world_facts *world, const struct v
 {
 	struct screen *sc = mem_zalloc(sizeof(*sc));
 
-	sc->magic = SCREEN_MAGIC;
 	sc->type = type;
 	sc->view = view_new(type, world, arg);
 	query_init(&sc->qu);
@@ -29,20 +25,16 @@ static void screen_free(struct screen **pp)
 {
 	struct screen *sc = *pp;
 
-	if (!sc)
-		return;
-	assert(sc->magic == SCREEN_MAGIC);
 	frozen_free(&sc->frozen);
 	view_free(&sc->view);
 	tablewin_fini(&sc->tw);
 	journal_source_fini(&sc->journal);
-	sc->magic = 0;
 	mem_free(pp);
 }
 
 const struct table *screen_table(const struct screen *sc)
 {
-	return sc->frozen ? frozen_table(sc->frozen) : view_table(sc->view);
+	return sc->frozen ? &sc->frozen->tb : view_table(sc->view);
 }
 
 const char *screen_key(const struct screen *sc)
@@ -54,29 +46,17 @@ const char *screen_key(const struct screen *sc)
 
 size_t screen_head(const struct screen *sc, struct cell *lines)
 {
-	const struct cell *head;
-	size_t n;
-
 	if (!sc->frozen)
 		return view_head(sc->view, screen_key(sc), lines);
-	head = frozen_head(sc->frozen, &n);
-	if (n)
-		memcpy(lines, head, n * sizeof(*lines));
-	return n;
+	memcpy(lines, sc->frozen->head, sc->frozen->n_head * sizeof(*lines));
+	return sc->frozen->n_head;
 }
 
-void screen_freeze(struct screen *sc, bool on, wall_ms now)
+void screen_freeze(struct screen *sc, wall_ms now)
 {
 	struct cell head[VIEW_HEAD_MAX];
-	size_t n;
+	size_t n = screen_head(sc, head);
 
-	if (on == (sc->frozen != NULL))
-		return;
-	if (!on) {
-		frozen_free(&sc->frozen);
-		return;
-	}
-	n = screen_head(sc, head);
 	sc->frozen_at = now;
 	sc->frozen = frozen_new(screen_table(sc), head, n);
 }
@@ -101,11 +81,6 @@ void screen_requery(struct screen *sc, wall_ms now)
 }
 
 /* ---- the stack ------------------------------------------------------------------- */
-
-void screens_init(struct screens *st, const struct world_facts *world)
-{
-	*st = (struct screens){ .world = world };
-}
 
 void screens_fini(struct screens *st)
 {
@@ -132,21 +107,20 @@ struct screen *screens_push(struct screens *st, const struct view_type *type, co
 	return sc;
 }
 
-/* At once: a key that comes in the same turn may read it. */
-static void screens_come_up(struct screens *st, wall_ms now)
+/* Keeps `n` screens. The one that comes up is updated at once: a key that comes in the same turn may read it. */
+static void screens_keep(struct screens *st, size_t n, wall_ms now)
 {
-	struct screen *sc = screens_top(st);
-
-	if (sc->is_behind)
-		screen_requery(sc, now);
+	while (st->n > n)
+		screen_free(&st->v[--st->n]);
+	if (screens_top(st)->is_behind)
+		screen_requery(screens_top(st), now);
 }
 
 bool screens_pop(struct screens *st, wall_ms now)
 {
 	if (st->n <= 1)
 		return false;
-	screen_free(&st->v[--st->n]);
-	screens_come_up(st, now);
+	screens_keep(st, st->n - 1, now);
 	return true;
 }
 
@@ -156,12 +130,9 @@ bool screens_pop_to(struct screens *st, const struct view_type *type, wall_ms no
 
 	while (i > 0 && st->v[i - 1]->type != type)
 		i--;
-	if (!i)
-		return false;
-	while (st->n > i)
-		screen_free(&st->v[--st->n]);
-	screens_come_up(st, now);
-	return true;
+	if (i > 0)
+		screens_keep(st, i, now);
+	return i > 0;
 }
 
 bool screens_update(struct screens *st, const struct changes *ch, wall_ms now)

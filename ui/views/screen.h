@@ -14,6 +14,7 @@
 #include <stdint.h>
 
 #include "base/units.h"
+#include "ui/views/frozen.h"
 #include "ui/views/journal_source.h"
 #include "ui/views/tablewin.h"
 #include "view/list/view.h"
@@ -21,7 +22,6 @@
 enum { SCREENS_MAX = 16 };
 
 struct screen {
-	uint32_t magic;
 	const struct view_type *type;
 	struct view *view;
 	struct journal_source journal;
@@ -33,6 +33,7 @@ struct screen {
 	wall_ms frozen_at;
 };
 
+/* Starts cleared, but for `world`. */
 struct screens {
 	const struct world_facts *world;
 	struct screen *v[SCREENS_MAX]; /* v[n - 1] is on view */
@@ -40,7 +41,6 @@ struct screens {
 	int width; /* of the terminal; 0: unknown */
 };
 
-void screens_init(struct screens *st, const struct world_facts *world);
 void screens_fini(struct screens *st);
 struct screen *screens_top(const struct screens *st); /* never NULL after the first push */
 /* Opens a screen on top and fills it. A full stack gives up the one under the top. */
@@ -59,7 +59,8 @@ const struct table *screen_table(const struct screen *sc);
 size_t screen_head(const struct screen *sc, struct cell *lines);
 /* The key of the row under the cursor, in a page too; "" if there is none. */
 const char *screen_key(const struct screen *sc);
-void screen_freeze(struct screen *sc, bool on, wall_ms now);
+/* Pauses a screen that isn't paused. frozen_free resumes it. */
+void screen_freeze(struct screen *sc, wall_ms now);
 /* Applies the query at once, outside the turn of the frame. */
 void screen_requery(struct screen *sc, wall_ms now);
 

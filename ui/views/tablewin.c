@@ -167,75 +167,48 @@ const char *tablewin_key(const struct tablewin *tw, const struct table *tb)
 	return tw->has_cursor && tw->row < tb->n_rows ? tb->key(tb, tw->row) : NULL;
 }
 
-struct tablewin_saved tablewin_save(const struct tablewin *tw)
+void tablewin_copy_place(struct tablewin *to, const struct tablewin *from)
 {
-	return (struct tablewin_saved){ .key = tw->key ? mem_strdup(tw->key) : NULL, .row = tw->row, .top = tw->top };
-}
-
-void tablewin_restore(struct tablewin *tw, struct tablewin_saved *saved)
-{
-	mem_free(&tw->key);
-	tw->key = saved->key;
-	tw->row = saved->row;
-	tw->top = saved->top;
-	*saved = (struct tablewin_saved){ 0 };
-}
-
-void tablewin_saved_fini(struct tablewin_saved *saved)
-{
-	mem_free(&saved->key);
+	mem_free(&to->key);
+	to->key = from->key ? mem_strdup(from->key) : NULL;
+	to->row = from->row;
+	to->top = from->top;
 }
 
 /* ---- columns --------------------------------------------------------------------- */
 
-/* The table without the columns shifted out, their widths, and where they begin. map[i] is the column of the whole table. */
+/* The width of each column, 0 if it is shifted out or has no room, and where it begins. */
 struct tablewin_cols {
-	struct table tb;
-	struct column cols[TABLE_COLUMNS_MAX];
 	uint16_t widths[TABLE_COLUMNS_MAX];
 	int x[TABLE_COLUMNS_MAX];
-	size_t map[TABLE_COLUMNS_MAX];
+	size_t n_hidden;
 };
 
-static void tablewin_cols(const struct tablewin *tw, const struct table *tb, int width, struct tablewin_cols *tc)
+static struct tablewin_cols tablewin_cols(const struct tablewin *tw, const struct table *tb, int width)
 {
-	size_t n = 0;
+	struct column cols[TABLE_COLUMNS_MAX];
+	struct tablewin_cols tc = { 0 };
 	int x = TABLEWIN_MARK;
 
 	for (size_t i = 0; i < tb->n_cols; i++) {
+		cols[i] = tb->cols[i];
 		if (i > 0 && i <= tw->shift)
-			continue;
-		tc->cols[n] = tb->cols[i];
-		tc->map[n++] = i;
+			cols[i].need = NEED_NEVER;
 	}
-	tc->tb = *tb;
-	tc->tb.cols = tc->cols;
-	tc->tb.n_cols = n;
-	table_layout(&tc->tb, width > 0 ? (size_t)width : 0, tc->widths);
-	for (size_t i = 0; i < n; i++) {
-		tc->x[i] = x;
-		x += tc->widths[i] + (tc->widths[i] > 0);
+	table_layout(&(struct table){ cols, .n_cols = tb->n_cols }, width > 0 ? (size_t)width : 0, tc.widths);
+	for (size_t i = 0; i < tb->n_cols; i++) {
+		tc.x[i] = x;
+		x += tc.widths[i] + (tc.widths[i] > 0);
+		tc.n_hidden += tc.widths[i] == 0;
 	}
-}
-
-static bool tablewin_hides(const struct tablewin_cols *tc)
-{
-	for (size_t i = 0; i < tc->tb.n_cols; i++)
-		if (!tc->widths[i])
-			return true;
-	return false;
+	return tc;
 }
 
 void tablewin_shift(struct tablewin *tw, const struct table *tb, size_t width, int by)
 {
-	struct tablewin_cols tc;
-
-	if (by < 0) {
+	if (by < 0)
 		tw->shift -= tw->shift > 0;
-		return;
-	}
-	tablewin_cols(tw, tb, (int)width, &tc);
-	if (tablewin_hides(&tc) && tw->shift + 2 < tb->n_cols)
+	else if (tablewin_cols(tw, tb, (int)width).n_hidden > tw->shift && tw->shift + 2 < tb->n_cols)
 		tw->shift++;
 }
 
@@ -251,13 +224,13 @@ static unsigned tablewin_style(unsigned cell, unsigned row, bool cursor)
 	return s < sizeof(styles) / sizeof(styles[0]) ? styles[s] : STYLE_NORMAL;
 }
 
-static void tablewin_paint_header(const struct tablewin_cols *tc, int x, int y, int width)
+static void tablewin_paint_header(const struct table *tb, const struct tablewin_cols *tc, int y, int width)
 {
-	for (size_t i = 0; i < tc->tb.n_cols; i++) {
-		const struct column *co = &tc->cols[i];
-		bool sorted = tc->tb.sort_col >= 0 && (size_t)tc->tb.sort_col == tc->map[i];
+	for (size_t i = 0; i < tb->n_cols; i++) {
+		const struct column *co = &tb->cols[i];
+		bool sorted = tb->sort_col == (int)i;
 		unsigned style = sorted ? STYLE_PLACE : STYLE_STRONG;
-		int at = x + tc->x[i], w = tc->widths[i];
+		int at = tc->x[i], w = tc->widths[i];
 
 		if (!w)
 			continue;
@@ -266,10 +239,10 @@ static void tablewin_paint_header(const struct tablewin_cols *tc, int x, int y, 
 		else
 			canvas_put(at, y, w, style, co->title);
 		/* The blank between columns says which way it is sorted. */
-		if (sorted && at + w < x + width) {
+		if (sorted && at + w < width) {
 			int used = co->right ? w - co->is_apart : canvas_columns(co->title);
 
-			canvas_put(at + (used < w ? used : w), y, 1, style, tc->tb.sort_desc ? "↓" : "↑");
+			canvas_put(at + (used < w ? used : w), y, 1, style, tb->sort_desc ? "↓" : "↑");
 		}
 	}
 }
@@ -285,28 +258,28 @@ static bool tablewin_is_title(const struct row *row)
 
 /* Names on view, sorted, each once: where one is shortened, what differs from its neighbours stays visible. */
 struct tablewin_names {
-	size_t col;      /* of the layout; n_cols: no name is shortened */
+	size_t col;      /* n_cols: no name is shortened */
 	struct strset set;
 };
 
-static struct tablewin_names tablewin_names(const struct tablewin *tw, const struct tablewin_cols *tc, size_t rows, struct arena *ar)
+static struct tablewin_names tablewin_names(const struct tablewin *tw, const struct table *tb, const struct tablewin_cols *tc, size_t rows, struct arena *ar)
 {
 	struct tablewin_names na = { .col = 0 };
 	const char **texts;
 	size_t n = 0;
 
-	while (na.col < tc->tb.n_cols && !(tc->cols[na.col].is_name && tc->widths[na.col] > 0 && tc->widths[na.col] < tc->cols[na.col].max))
+	while (na.col < tb->n_cols && !(tb->cols[na.col].is_name && tc->widths[na.col] > 0 && tc->widths[na.col] < tb->cols[na.col].max))
 		na.col++;
-	if (na.col == tc->tb.n_cols)
+	if (na.col == tb->n_cols)
 		return na;
 	arena_clear(ar);
 	texts = arena_alloc(ar, (rows + 1) * sizeof(*texts));
-	for (size_t i = 0; i < rows && tw->top + i < tc->tb.n_rows; i++) {
+	for (size_t i = 0; i < rows && tw->top + i < tb->n_rows; i++) {
 		struct row row = { .mark = ' ' };
 		const char *text;
 
-		tc->tb.fill(&tc->tb, tw->top + i, &row, ar);
-		text = row.cells[tc->map[na.col]].text;
+		tb->fill(tb, tw->top + i, &row, ar);
+		text = row.cells[na.col].text;
 		texts[n++] = arena_strdup(ar, text ? text : "");
 	}
 	strset_fill(&na.set, texts, n);
@@ -336,86 +309,76 @@ static void tablewin_paint_wide(const struct row *row, bool cursor, int x, int y
 		canvas_put(x + before, y, canvas_columns(part + row->from), tablewin_style(ce->style, row->style, cursor), part + row->from);
 }
 
-static void tablewin_paint_row(const struct tablewin *tw, const struct tablewin_cols *tc, const struct tablewin_names *na, const struct row *row,
-	bool cursor, int x, int y, int width)
+static void tablewin_paint_row(const struct tablewin *tw, const struct table *tb, const struct tablewin_cols *tc, const struct tablewin_names *na,
+	const struct row *row, bool cursor, int y, int width)
 {
 	unsigned base = tablewin_style(CELL_NORMAL, row->style, cursor);
 	char mark[2] = { row->mark ? row->mark : ' ', '\0' };
 
 	if (!tw->has_cursor && tablewin_is_title(row)) {
-		canvas_put(x + TABLEWIN_MARK, y, width - TABLEWIN_MARK, STYLE_STRONG, row->cells[0].text);
+		canvas_put(TABLEWIN_MARK, y, width - TABLEWIN_MARK, STYLE_STRONG, row->cells[0].text);
 		return;
 	}
 	if (cursor && mark[0] == ' ')
 		mark[0] = '>';
-	canvas_put(x, y, cursor ? width : TABLEWIN_MARK, base, tw->has_cursor || mark[0] != ' ' ? mark : "");
+	canvas_put(0, y, cursor ? width : TABLEWIN_MARK, base, tw->has_cursor || mark[0] != ' ' ? mark : "");
 	if (row->is_wide) {
-		tablewin_paint_wide(row, cursor, x + TABLEWIN_MARK, y, width - TABLEWIN_MARK);
+		tablewin_paint_wide(row, cursor, TABLEWIN_MARK, y, width - TABLEWIN_MARK);
 		return;
 	}
-	for (size_t i = 0; i < tc->tb.n_cols; i++) {
-		const struct cell *ce = &row->cells[tc->map[i]];
+	for (size_t i = 0; i < tb->n_cols; i++) {
+		const struct cell *ce = &row->cells[i];
 		unsigned style = tablewin_style(ce->style, row->style, cursor);
-		int at = x + tc->x[i], w = tc->widths[i];
+		int at = tc->x[i], w = tc->widths[i];
 		char cut[TABLE_CUT_MAX];
 
 		if (!w)
 			continue;
-		if (tc->cols[i].right)
-			canvas_put_right(at, y, w - tc->cols[i].is_apart, style, ce->text ? ce->text : "");
+		if (tb->cols[i].right)
+			canvas_put_right(at, y, w - tb->cols[i].is_apart, style, ce->text ? ce->text : "");
 		else
-			canvas_put(at, y, w, style, table_cut(&tc->cols[i], ce->text ? ce->text : "", (size_t)w,
+			canvas_put(at, y, w, style, table_cut(&tb->cols[i], ce->text ? ce->text : "", (size_t)w,
 							      ce->text ? tablewin_keep(na, i, ce->text) : 0, false, cut));
 	}
 }
 
-void tablewin_paint(const struct tablewin *tw, const struct table *tb, int x, int y, int width, int height,
-	struct arena *ar)
+void tablewin_paint(const struct tablewin *tw, const struct table *tb, int y, int width, int height, struct arena *ar)
 {
-	struct tablewin_cols tc;
+	struct tablewin_cols tc = tablewin_cols(tw, tb, width);
 	struct tablewin_names na;
 
 	if (height <= 0)
 		return;
-	tablewin_cols(tw, tb, width, &tc);
-	tablewin_paint_header(&tc, x, y, width);
-	na = tablewin_names(tw, &tc, (size_t)(height - 1), ar);
+	tablewin_paint_header(tb, &tc, y, width);
+	na = tablewin_names(tw, tb, &tc, (size_t)(height - 1), ar);
 	for (size_t i = 0; i < (size_t)(height - 1) && tw->top + i < tb->n_rows; i++) {
 		struct row row = table_row(tb, tw->top + i, ar);
 
-		tablewin_paint_row(tw, &tc, &na, &row, tw->has_cursor && tw->top + i == tw->row && *tb->key(tb, tw->row),
-				   x, y + 1 + (int)i, width);
+		tablewin_paint_row(tw, tb, &tc, &na, &row, tw->has_cursor && tw->top + i == tw->row && *tb->key(tb, tw->row),
+				   y + 1 + (int)i, width);
 	}
 	strset_fini(&na.set);
 }
 
 int tablewin_column_x(const struct tablewin *tw, const struct table *tb, int width, size_t col, int *columns)
 {
-	struct tablewin_cols tc;
+	struct tablewin_cols tc = tablewin_cols(tw, tb, width);
 
-	tablewin_cols(tw, tb, width, &tc);
-	for (size_t i = 0; i < tc.tb.n_cols; i++) {
-		*columns = tc.widths[i];
-		if (*columns > 0 && tc.map[i] == col)
-			return tc.x[i];
-	}
-	return -1;
+	*columns = col < tb->n_cols ? tc.widths[col] : 0;
+	return *columns > 0 ? tc.x[col] : -1;
 }
 
 enum tablewin_hit tablewin_hit(const struct tablewin *tw, const struct table *tb, int width, int dx, int dy, size_t *which)
 {
-	struct tablewin_cols tc;
+	struct tablewin_cols tc = tablewin_cols(tw, tb, width);
 
 	if (dy > 0) {
 		*which = tw->top + (size_t)dy - 1;
 		return *which < tb->n_rows && (size_t)dy <= tw->page ? TABLEWIN_ROW : TABLEWIN_NOTHING;
 	}
-	if (dy < 0)
-		return TABLEWIN_NOTHING;
-	tablewin_cols(tw, tb, width, &tc);
-	for (size_t i = 0; i < tc.tb.n_cols; i++) {
+	for (size_t i = 0; dy == 0 && i < tb->n_cols; i++) {
 		if (tc.widths[i] > 0 && dx >= tc.x[i] && dx <= tc.x[i] + tc.widths[i]) {
-			*which = tc.map[i];
+			*which = i;
 			return TABLEWIN_HEADER;
 		}
 	}

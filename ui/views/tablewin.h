@@ -45,19 +45,11 @@ void tablewin_reset(struct tablewin *tw);
 /* The thing under the cursor; NULL in an empty table. Borrowed from the table. */
 const char *tablewin_key(const struct tablewin *tw, const struct table *tb);
 
-/* Cursor and scroll, to come back to. `key` is the holder's to free by tablewin_saved_fini. */
-struct tablewin_saved {
-	char *key;
-	size_t row, top;
-};
-struct tablewin_saved tablewin_save(const struct tablewin *tw);
-/* Takes `saved`. The next sync puts it right. */
-void tablewin_restore(struct tablewin *tw, struct tablewin_saved *saved);
-void tablewin_saved_fini(struct tablewin_saved *saved);
+/* Copies cursor and scroll, to come back to them. The next sync puts them right. */
+void tablewin_copy_place(struct tablewin *to, const struct tablewin *from);
 
-/* Paints header and rows into a rectangle; `ar` is scratch. */
-void tablewin_paint(const struct tablewin *tw, const struct table *tb, int x, int y, int width, int height,
-	struct arena *ar);
+/* Paints header and rows from line `y` on; `ar` is scratch. */
+void tablewin_paint(const struct tablewin *tw, const struct table *tb, int y, int width, int height, struct arena *ar);
 
 /* Where a column begins, and its width in *columns. Returns -1 if it is hidden. */
 int tablewin_column_x(const struct tablewin *tw, const struct table *tb, int width, size_t col, int *columns);

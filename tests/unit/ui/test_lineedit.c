@@ -117,9 +117,8 @@ static void type(struct prompt *pr, const char *text)
 
 static void history_gives_back_what_was_accepted(void **state)
 {
-	struct prompt pr;
+	struct prompt pr = { 0 };
 
-	prompt_init(&pr);
 	prompt_open(&pr, PROMPT_FILTER, "");
 	type(&pr, "one");
 	assert_int_equal(prompt_key(&pr, KEYS_ENTER), PROMPT_ACCEPTED);
@@ -143,9 +142,8 @@ static void history_gives_back_what_was_accepted(void **state)
 
 static void history_is_bounded(void **state)
 {
-	struct prompt pr;
+	struct prompt pr = { 0 };
 
-	prompt_init(&pr);
 	for (int i = 0; i < 3 * PROMPT_HISTORY_MAX; i++) {
 		prompt_open(&pr, PROMPT_FILTER, "");
 		type(&pr, i % 2 ? "a" : "b");
@@ -157,11 +155,10 @@ static void history_is_bounded(void **state)
 
 static void pasted_text_is_one_line_and_whole_or_nothing(void **state)
 {
-	struct prompt pr;
+	struct prompt pr = { 0 };
 	char many[LINEEDIT_MAX];
 
 	(void)state;
-	prompt_init(&pr);
 	prompt_open(&pr, PROMPT_FILTER, "");
 	type(&pr, "ad");
 	prompt_key(&pr, KEYS_LEFT);
@@ -188,9 +185,8 @@ static void candidates(void *ctx, prompt_take_fn *take, void *take_ctx)
 static void completion_goes_as_far_as_it_is_clear(void **state)
 {
 	static const char *words[] = { "topic", "topics", "tüp", "täp", "brokers", NULL };
-	struct prompt pr;
+	struct prompt pr = { 0 };
 
-	prompt_init(&pr);
 	prompt_open(&pr, PROMPT_COMMAND, "to");
 	assert_true(prompt_complete(&pr, candidates, words));
 	assert_string_equal(pr.le.text, "topic");

@@ -51,7 +51,7 @@ static void begin(struct screens *st)
 {
 	static const struct world_facts world;
 
-	screens_init(st, &world);
+	*st = (struct screens){ .world = &world };
 	screens_push(st, &ops_below, NULL, now);
 	screens_push(st, &ops_above, NULL, now);
 	assert_int_equal(below.n_updates, 1);

@@ -183,19 +183,19 @@ static void resizing_keeps_the_cursor_in_sight(void **state)
 
 static void saved_places_come_back(void **state)
 {
-	struct tablewin_saved saved;
+	struct tablewin saved = { 0 };
 
 	set("abcdefghij", 3);
 	tablewin_move(&tw, &tb, 5);
-	saved = tablewin_save(&tw);
+	tablewin_copy_place(&saved, &tw);
 	tablewin_reset(&tw);
 	resort("xy");
 	assert_string_equal(view(), "[x]y");
 	list("abcdefghij");
-	tablewin_restore(&tw, &saved);
+	tablewin_copy_place(&tw, &saved);
 	tablewin_sync(&tw, &tb, 3);
 	assert_string_equal(view(), "de[f]");
-	tablewin_saved_fini(&saved);
+	tablewin_fini(&saved);
 }
 
 static void a_text_scrolls_without_a_cursor(void **state)
@@ -248,12 +248,11 @@ static void a_frozen_table_outlives_the_one_it_was_taken_from(void **state)
 	const struct table *copy;
 	struct arena *ar = arena_new(0);
 	struct row row;
-	size_t n;
 
 	list("abc");
 	fz = frozen_new(&tb, &head, 1);
 	list("xyzzy");
-	copy = frozen_table(fz);
+	copy = &fz->tb;
 	assert_int_equal(copy->n_rows, 3);
 	assert_string_equal(copy->key(copy, 1), "b");
 	assert_int_equal(copy->find(copy, "c"), 2);
@@ -261,8 +260,8 @@ static void a_frozen_table_outlives_the_one_it_was_taken_from(void **state)
 	copy->fill(copy, 2, &row, ar);
 	assert_string_equal(row.cells[0].text, "c");
 	assert_null(row.cells[2].text);
-	assert_string_equal(frozen_head(fz, &n)[0].text, "head");
-	assert_int_equal(n, 1);
+	assert_string_equal(fz->head[0].text, "head");
+	assert_int_equal(fz->n_head, 1);
 	frozen_free(&fz);
 	arena_free(&ar);
 }
