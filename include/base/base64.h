@@ -14,7 +14,9 @@ struct strbuf;
 
 /* The alphabet for URLs, without padding. `out` has BASE64_SIZE(n) bytes, and is returned. */
 char *base64_url(char *out, const void *bytes, size_t n);
-/* The standard form, with padding, as a new JSON string. */
+/* Appends the standard form, with padding. */
+void base64_write(struct strbuf *out, const void *bytes, size_t n);
+/* The standard form as a new JSON string. */
 json_t *base64_json(const void *bytes, size_t n);
 /* Appends the decoded bytes. False: `s` isn't base64, and `out` may have a part. */
 bool base64_read(struct strbuf *out, const char *s) __attribute__((warn_unused_result));

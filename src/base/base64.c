@@ -30,16 +30,22 @@ char *base64_url(char *out, const void *bytes, size_t n)
 	return encode(out, url_digits, bytes, n);
 }
 
+void base64_write(struct strbuf *out, const void *bytes, size_t n)
+{
+	static const char *const padding[] = { "", "==", "=" };
+	char *text = encode(mem_alloc(BASE64_SIZE(n)), digits_of, bytes, n);
+
+	strbuf_put(out, text);
+	strbuf_put(out, padding[n % 3]);
+	mem_free(&text);
+}
+
 json_t *base64_json(const void *bytes, size_t n)
 {
-	size_t length = (n + 2) / 3 * 4, n_digits = BASE64_SIZE(n) - 1;
-	char *text = encode(mem_alloc(length + 1), digits_of, bytes, n);
-	json_t *v;
+	SCOPED_STRBUF(text);
 
-	memset(text + n_digits, '=', length - n_digits);
-	v = json_stringn(text, length);
-	mem_free(&text);
-	return v;
+	base64_write(&text, bytes, n);
+	return json_text(text.s);
 }
 
 bool base64_read(struct strbuf *out, const char *s)
