@@ -27,7 +27,11 @@ static void frozen_fill(const struct table *tb, size_t i, struct row *out, struc
 {
 	const struct frozen_row *row = row_at(tb, i);
 
-	*out = (struct row){ .style = row->style, row->mark, row->is_wide, row->from, row->to };
+	*out = (struct row){ .style = row->style,
+		.mark = row->mark,
+		.is_wide = row->is_wide,
+		.from = row->from,
+		.to = row->to };
 	memcpy(out->cells, row->cells, tb->n_cols * sizeof(*row->cells));
 }
 

@@ -10,7 +10,7 @@
 
 static struct sighting replica_sighting(enum problem_kind kind, const struct broker *br, const struct disk_replica *dr)
 {
-	return (struct sighting){ kind, dr->topic, dr->partition, .broker = br->id };
+	return (struct sighting){ .kind = kind, .topic = dr->topic, .partition = dr->partition, .broker = br->id };
 }
 
 /* ---- replicas that nothing assigns to their broker -------------------------------------------------------- */

@@ -138,10 +138,17 @@ static void read_findings(struct draft_reader rd, struct plan *plan)
 	while (read_record(&rd, "finding")) {
 		json_t *fi = json_read_object(rd.body, rd.size, NULL);
 		uint32_t severity = number(fi, "severity");
-		struct plan_finding finding = { severity, string(fi, "kind"), string(fi, "topic"),
-			number(fi, "partition"), number(fi, "broker"), number(fi, "line"),
-			number(fi, "column"), string(fi, "text"), string(fi, "brief"),
-			(uint32_t)number(fi, "staying"), string(fi, "run") };
+		struct plan_finding finding = { .severity = severity,
+			.kind = string(fi, "kind"),
+			.topic = string(fi, "topic"),
+			.partition = number(fi, "partition"),
+			.broker = number(fi, "broker"),
+			.line = number(fi, "line"),
+			.column = number(fi, "column"),
+			.text = string(fi, "text"),
+			.brief = string(fi, "brief"),
+			.n_staying = (uint32_t)number(fi, "staying"),
+			.run = string(fi, "run") };
 
 		if (finding.kind && finding.text && severity <= SEVERITY_ERROR)
 			plan_add_finding(plan, &finding);
