@@ -359,7 +359,10 @@ struct kconn *kconn_new(const struct kconn_where *where, mono_ms now)
 	kc->where.host = mem_strdup(where->host);
 	kc->where.client_id = mem_strdup(where->client_id ? where->client_id : SOFTWARE);
 	kc->where.frame_max_bytes = where->frame_max_bytes ? where->frame_max_bytes : KCONN_FRAME_MAX_BYTES;
-	str_printf(kc->name, sizeof(kc->name), where->broker == BROKER_NONE ? "bootstrap server" : "broker %d", (int)where->broker);
+	if (where->broker == BROKER_NONE)
+		str_printf(kc->name, sizeof(kc->name), "bootstrap server");
+	else
+		str_printf(kc->name, sizeof(kc->name), "broker %d", (int)where->broker);
 	if (where->cluster_id && route_is_forwarded(where->route, where->host, where->port))
 		kc->map = LINK_MAP_PENDING;
 	kc->was_answered = where->was_answered;

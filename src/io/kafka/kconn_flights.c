@@ -119,7 +119,7 @@ bool kconn_put_own(struct kconn *kc)
 	return true;
 }
 
-/* Our own requests go first. Those of the caller wait until it is ready. */
+/* Our own requests go first. Those of the caller wait until the connection is ready. */
 bool kconn_has_to_write(const struct kconn *kc)
 {
 	return kc->writing || kc->own.n > 0 || (kc->phase == KCONN_UP && kc->queue.n > 0);
@@ -127,8 +127,9 @@ bool kconn_has_to_write(const struct kconn *kc)
 
 bool kconn_write(struct kconn *kc)
 {
-	for (size_t n = 1; n > 0 && kconn_has_to_write(kc);) {
+	while (kconn_has_to_write(kc)) {
 		struct flight *fl = kc->writing;
+		size_t n;
 
 		if (!fl) {
 			fl = kc->writing = flights_take(kc->own.n > 0 ? &kc->own : &kc->queue);
@@ -141,6 +142,8 @@ bool kconn_write(struct kconn *kc)
 			drop_frame(fl);
 			kc->writing = NULL;
 		}
+		if (n == 0)
+			break; /* the socket is full */
 	}
 	return true;
 }
