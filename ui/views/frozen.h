@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A copy of a table: what a paused screen shows and scrolls in while the model goes on. */
+/*
+ * A copy of a table: what a paused screen shows and scrolls in while the model goes on.
+ * Thread: UI thread.
+ */
 #ifndef UI_VIEWS_FROZEN_H
 #define UI_VIEWS_FROZEN_H
 

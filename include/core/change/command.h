@@ -77,9 +77,9 @@ struct command_ops {
 	bool to_zookeeper; /* else a request goes to its items' broker, or to the controller */
 	size_t group;   /* items in a request, but a topic is never split; 0: policy.group_topics */
 	dur_ms item_ms; /* what each item adds to the time-out of a request */
-	unsigned
-		refreshes; /* ASK_*: the polls that show the change, and are sent sooner after it */
-	bool needs_order;  /* no request follows one in which an item failed */
+	/* ASK_*: the polls that show the change, and are sent sooner after it. */
+	unsigned refreshes;
+	bool needs_order;    /* no request follows one in which an item failed */
 	bool is_per_broker;  /* a broker that refuses or doesn't answer doesn't stop the others */
 	bool deletes_topics; /* the check needs an appraisal and the earlier requests */
 	bool can_deselect;   /* the operator may leave out single items; needs check_items */
@@ -88,14 +88,14 @@ struct command_ops {
 	const struct command_parameter *parameter; /* NULL: none */
 	/* Sets the items' `before` again; see undo.h. NULL: the command has no undo. */
 	const struct command_ops *inverse;
-	bool has_no_keys; /* its items in the journal keep their released form, which undo can't
-			     read */
+	/* Its items in the journal keep their released form, which undo can't read. */
+	bool has_no_keys;
 
-	const char *view; /* of the console, which shows the result */
-	bool opens_view;  /* afterwards; else the console returns to where it was */
-	const char *noun; /* of an item: "topic" */
-	const char *done,
-		*done_long;     /* "queued", "queued for deletion"; the long one is optional */
+	const char *view;       /* of the console, which shows the result */
+	bool opens_view;        /* afterwards; else the console returns to where it was */
+	const char *noun;       /* of an item: "topic" */
+	const char *done;       /* "queued" */
+	const char *done_long;  /* "queued for deletion"; optional */
 	uint8_t detail_columns; /* that the page keeps for an item's `detail`; 0: 16 */
 	const char *summary[3]; /* by enum outcome_code, in place of the number of items */
 

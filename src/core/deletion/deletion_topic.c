@@ -177,6 +177,7 @@ static void block_by_replica(struct deletion_analysis *an, const struct history_
 
 void deletion_sum_up(struct deletion *de)
 {
+	/* A marker without known replicas has an unknown size. A request without replicas has 0 bytes. */
 	bool is_whole = de->n_replicas > 0 || de->request_id != 0;
 
 	for (size_t i = 0; i < de->n_replicas; i++) {

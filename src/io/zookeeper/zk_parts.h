@@ -91,8 +91,8 @@ struct zk {
 	/* under the lock */
 	struct zk_handle *h;    /* the one in use */
 	bool is_lost;           /* h is to be replaced */
-	bool is_all_read;       /* of a batch command: no session is needed any more, unless something may be changed */
-	struct zk_change *changes; /* without an outcome, oldest first. With opt.may_write a batch command has one session */
+	bool is_all_read;       /* of a batch command: no session is needed any more, unless opt.may_write: then it has one session */
+	struct zk_change *changes; /* without an outcome, oldest first */
 	struct conn_info conn;
 	uint32_t epoch;
 	mono_ms told_at;        /* last EV_CONN */

@@ -258,7 +258,7 @@ static void on_root(int rc, const struct Stat *st, const void *data)
 }
 
 /* Looks at the node after the first `known` bytes of the chroot, with a watch that fires when
- * the node comes or goes; from there on to the next. One node is looked at at a time. */
+ * the node comes or goes; then at the next node. Only one read is in flight, so prefix_len is that of its answer. */
 static void root_look(struct zk_handle *h, size_t known)
 {
 	const char *chroot = h->zk->opt.connect.chroot;

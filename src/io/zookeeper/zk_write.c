@@ -129,7 +129,7 @@ static struct zk_change *change_of(const void *data)
 	return ch;
 }
 
-/* After a call that is to be answered: then the change may be over by now, and gone. A call that the library would not take has not left. */
+/* After a call of the library. With ZOK, its answer may have freed the change already. Otherwise the call has sent nothing. */
 static void called(struct zk_change *ch, int rc)
 {
 	struct zk_handle *h;

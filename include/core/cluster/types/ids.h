@@ -90,6 +90,7 @@ void assignment_fini(struct assignment *as);
  * __share_group_state, __remote_log_metadata). A leading "__" alone does not make a topic internal. */
 bool topic_is_internal(const char *name);
 extern const char *const internal_topics[]; /* NULL-terminated */
+
 /* Kafka takes it as a topic's name (Topic.validate). ZooKeeper takes more. */
 bool topic_name_is_legal(const char *name);
 
