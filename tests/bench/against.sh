@@ -5,7 +5,7 @@
 #
 #   against.sh COMMIT
 #
-# ROUNDS: turns of each program (default: 9). IDLE_SECONDS: how long consoles idle (default: 30).
+# ROUNDS: turns of each program (default: 9). IDLE_SECONDS: how long consoles idle (default: 60).
 
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -69,14 +69,16 @@ round()
     batch_command 150000 dirs --replicas --output tsv
 }
 
-# Processor time is measured, so the consoles can run together.
+# Processor time is measured, so the consoles can run together. One that starts later uses more, so
+# the programs take turns in that too. A minute has each poll of the brokers.
 idle()
 {
     local i who pid consoles=()
     for ((i = 0; i < rounds && i < 4; i++)); do
-        for who in old new; do
+        if ((i % 2)); then order='new old'; else order='old new'; fi
+        for who in $order; do
             KAFOPS_VIEW=overview measure "$who" '50,000 partitions' 'idle %core,idle KiB' \
-                idle "${IDLE_SECONDS:-30}" "${programs[$who]}" --zookeeper "$servers/large" &
+                idle "${IDLE_SECONDS:-60}" "${programs[$who]}" --zookeeper "$servers/large" &
             consoles+=($!)
         done
     done

@@ -20,6 +20,7 @@ from tap import note, wait
 KAFKA = "2.8.2"
 PTYBENCH = os.environ["top_builddir"] + "/tests/bench/ptybench"
 MIB = 1 << 20
+LOG = PLAN.with_name("run.log")
 # For thousands of partitions on a broker.
 LARGE = ("--broker-jvm", "-Xmx2g", "--zk-jvm", "-Xmx1g", "--set", "*:log.index.size.max.bytes=4096",
          "--set", "*:log.segment.delete.delay.ms=1")
@@ -34,7 +35,7 @@ def start_run(cluster, *args):
     return subprocess.Popen(
         kafops(cluster, "reassign", "--operate", "--execute", "--reassignment-json-file", PLAN,
                "--expect-partitions", count, *args),
-        stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        stdout=subprocess.DEVNULL, stderr=open(LOG, "w"))
 
 
 def ptybench(view, *args):
@@ -145,7 +146,7 @@ def small():
             time.sleep(0.2)
 
     def by_kafops():
-        assert start_run(cluster).wait() == 0
+        assert start_run(cluster).wait() == 0, LOG.read_text()[-2000:]
 
     times = {by_tool: [], by_kafops: []}
     with Cluster(KAFKA, "---", *LARGE) as cluster:
@@ -157,7 +158,9 @@ def small():
             begun = time.monotonic()
             way()
             times[way].append(time.monotonic() - begun)
-            wait("the old logs' deletion", lambda: not any(HOME.glob("broker-*/d[12]/*-delete")))
+            # A broker renames its old logs after the move has ended. Until then, the check refuses it.
+            wait("the old logs' deletion",
+                 lambda: len(disks()) == 4000 and not any(HOME.glob("broker-*/d[12]/*-delete")))
     tool, ours = (" and ".join(f"{seconds:.0f}" for seconds in both) for both in times.values())
     note(f"2,000 small partitions, there and back: Kafka's tool {tool} s, kafops {ours} s")
     print("small_ratio", f"{sum(times[by_kafops]) / sum(times[by_tool]):.2f}")
