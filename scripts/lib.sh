@@ -209,9 +209,19 @@ jars_pom()
       <artifactId>slf4j-reload4j</artifactId>
       <version>1.7.36</version>
     </dependency>
-  </dependencies>
-</project>
 END
+    # For a streams group. Its topology has no state, so it needs no RocksDB.
+    [ "$version" != 4.4.0 ] || cat <<END
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-streams</artifactId>
+      <version>$version</version>
+      <exclusions>
+        <exclusion><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+END
+    printf '  </dependencies>\n</project>\n'
 }
 
 # jars VERSION: prints the folder with the jars of that Kafka version and

@@ -13,6 +13,9 @@
 //                                       moves partition 0 on BROKER to the log dir DIR
 //   KafkaTool group SERVERS GROUP TOPIC reads TOPIC once as GROUP and commits, so that
 //                                       __consumer_offsets exists
+//   KafkaTool commit SERVERS COUNT REGEX
+//                                       the groups group-0, group-1, ... commit offset 0, each on one
+//                                       of the topics that match
 
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -28,6 +31,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.Timer;
 import java.util.TimerTask;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -35,10 +39,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.AdminClient;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.errors.TopicExistsException;
 
@@ -69,6 +77,9 @@ public class KafkaTool {
             break;
         case "group":
             group(args[1], args[2], args[3]);
+            break;
+        case "commit":
+            commit(args[1], Integer.parseInt(args[2]), args[3]);
             break;
         default:
             throw new IllegalArgumentException(args[0]);
@@ -224,11 +235,40 @@ public class KafkaTool {
     }
 
     // Kafka 1.1 has only poll(long), and Kafka 4 has only poll(Duration).
-    private static void poll(KafkaConsumer<byte[], byte[]> consumer, long ms) throws Exception {
+    static ConsumerRecords<?, ?> poll(KafkaConsumer<byte[], byte[]> consumer, long ms) throws Exception {
         try {
-            KafkaConsumer.class.getMethod("poll", long.class).invoke(consumer, ms);
+            return (ConsumerRecords<?, ?>) KafkaConsumer.class.getMethod("poll", long.class).invoke(consumer, ms);
         } catch (NoSuchMethodException e) {
-            KafkaConsumer.class.getMethod("poll", Duration.class).invoke(consumer, Duration.ofMillis(ms));
+            return (ConsumerRecords<?, ?>) KafkaConsumer.class.getMethod("poll", Duration.class)
+                .invoke(consumer, Duration.ofMillis(ms));
+        }
+    }
+
+    private static KafkaConsumer<byte[], byte[]> consumer(String servers, String group) {
+        Properties p = properties(servers);
+        p.put("group.id", group);
+        p.put("auto.offset.reset", "earliest");
+        p.put("enable.auto.commit", "false");
+        p.put("key.deserializer", "org.apache.kafka.common.serialization.ByteArrayDeserializer");
+        p.put("value.deserializer", "org.apache.kafka.common.serialization.ByteArrayDeserializer");
+        return new KafkaConsumer<>(p);
+    }
+
+    private static void commit(String servers, int count, String regex) {
+        List<List<PartitionInfo>> topics = new ArrayList<>();
+        try (KafkaConsumer<byte[], byte[]> consumer = consumer(servers, "group-0")) {
+            new TreeMap<>(consumer.listTopics()).forEach((name, partitions) -> {
+                if (name.matches(regex))
+                    topics.add(partitions);
+            });
+        }
+        for (int i = 0; i < count; i++) {
+            Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+            for (PartitionInfo partition : topics.get(i % topics.size()))
+                offsets.put(new TopicPartition(partition.topic(), partition.partition()), new OffsetAndMetadata(0));
+            try (KafkaConsumer<byte[], byte[]> consumer = consumer(servers, "group-" + i)) {
+                consumer.commitSync(offsets);
+            }
         }
     }
 
@@ -241,13 +281,7 @@ public class KafkaTool {
                 Runtime.getRuntime().halt(1);
             }
         }, 30_000);
-        Properties p = properties(servers);
-        p.put("group.id", group);
-        p.put("auto.offset.reset", "earliest");
-        p.put("enable.auto.commit", "false");
-        p.put("key.deserializer", "org.apache.kafka.common.serialization.ByteArrayDeserializer");
-        p.put("value.deserializer", "org.apache.kafka.common.serialization.ByteArrayDeserializer");
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(p)) {
+        try (KafkaConsumer<byte[], byte[]> consumer = consumer(servers, group)) {
             consumer.subscribe(Collections.singletonList(topic));
             while (consumer.assignment().isEmpty())
                 poll(consumer, 200);

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The members of share groups and streams groups, for Consumers.java. Only the newest Kafka has them.
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Properties;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.kstream.Consumed;
+
+public class NewConsumers {
+    private static final Duration TURN = Duration.ofMillis(200);
+
+    public static void share(Properties settings, String topic, BooleanSupplier isWanted) throws Exception {
+        try (var consumer = new KafkaShareConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            consumer.subscribe(List.of(topic));
+            while (isWanted.getAsBoolean()) {
+                consumer.poll(TURN);
+                Thread.sleep(TURN.toMillis());
+            }
+        }
+    }
+
+    public static void streams(Properties settings, String topic, BooleanSupplier isWanted) throws Exception {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream(topic, Consumed.with(Serdes.ByteArray(), Serdes.ByteArray())).foreach((key, value) -> { });
+        settings.put("application.id", settings.get("group.id"));
+        settings.put("group.protocol", "streams");
+        settings.put("state.dir", System.getProperty("sandbox.dir") + "/" + settings.get("client.id"));
+        settings.putIfAbsent("commit.interval.ms", "5000");
+        try (KafkaStreams streams = new KafkaStreams(builder.build(), settings)) {
+            streams.start();
+            while (isWanted.getAsBoolean())
+                Thread.sleep(TURN.toMillis());
+        }
+    }
+}
