@@ -50,6 +50,7 @@ libcore_a_SOURCES = \
 	src/core/change/commands/throttle_move.c \
 	src/core/change/commands/set_throttles.c \
 	src/core/change/commands/reassign_partitions.c \
+	src/core/change/commands/reset_offsets.c \
 	src/core/change/commands/mark_topics.c \
 	src/core/change/commands/move_controller.c \
 	src/core/change/commands/move_log_dirs.c \
@@ -58,6 +59,7 @@ libcore_a_SOURCES = \
 	src/core/change/commands/deletion_check.c src/core/change/commands/deletion_check.h \
 	src/core/change/command_difference.c \
 	include/core/change/change.h include/core/change/request.h \
+	include/core/change/reset_offsets.h \
 	src/core/change/check.c include/core/change/check.h \
 	src/core/settings/config_keys.def include/core/settings/config_keys.h src/core/settings/config_keys.c \
 	include/core/deletion/deletion.h src/core/deletion/deletion_parts.h src/core/deletion/deletion.c src/core/deletion/deletion_replica.c src/core/deletion/deletion_topic.c \
@@ -85,6 +87,18 @@ libcore_a_SOURCES = \
 	include/core/pattern/policy.h src/core/pattern/policy.c include/core/change/port_write.h \
 	include/core/world/world_facts.h \
 	include/core/timeline/timeline.h include/core/timeline/store.h src/core/timeline/timeline.c src/core/timeline/samples.c \
+	include/core/traffic/readers.h src/core/traffic/readers.c \
+	src/core/traffic/past.c \
+	src/core/traffic/outlook.c \
+	src/core/traffic/members.c \
+	src/core/traffic/logs.c \
+	src/core/traffic/judge.c \
+	src/core/traffic/groups.c \
+	include/core/traffic/traffic.h \
+	src/core/traffic/traffic_parts.h \
+	include/core/traffic/store.h src/core/traffic/store.c \
+	include/core/traffic/round.h src/core/traffic/round.c \
+	include/core/traffic/reset.h src/core/traffic/reset.c \
 	include/core/timeline/causes.h src/core/timeline/causes.c \
 	include/core/timeline/own_changes.h src/core/timeline/own_changes.c \
 	include/core/timeline/reconstruct.h src/core/timeline/reconstruct.c src/core/timeline/clues.h src/core/timeline/clues.c \
@@ -128,6 +142,7 @@ libcore_a_SOURCES = \
 	include/core/throttles/throttle_effect.h src/core/throttles/throttle_effect.c \
 	include/core/throttles/throttle_advice.h src/core/throttles/throttle_advice.c \
 	include/core/cluster/transitions.h src/core/cluster/transitions.c \
+	include/core/cluster/traffic_answer.h \
 	src/core/model/model_transitions.h src/core/model/model_transitions.c src/core/model/model_losses.c src/core/model/model_recall.c \
 	include/core/cluster/tool_command.h src/core/cluster/tool_command.c \
 	include/core/cluster/eligible.h \
@@ -213,6 +228,10 @@ libcore_a_SOURCES = \
 
 libwire_a_SOURCES = \
 	include/wire/api.h include/wire/apis.def src/wire/api.c \
+	include/wire/groups.h \
+	src/wire/groups/groups.c \
+	src/wire/groups/records.c \
+	src/wire/groups/members.c \
 	include/wire/buf.h src/wire/buf.c \
 	include/wire/cluster.h src/wire/cluster.c \
 	include/wire/code.h src/wire/codes.def src/wire/code.c \
@@ -229,6 +248,7 @@ libwire_a_SOURCES = \
 	include/wire/sasl.h src/wire/sasl.c \
 	include/wire/change.h src/wire/change.c \
 	src/wire/changes/delete_topics.c \
+	src/wire/changes/group_offsets.c \
 	src/wire/changes/elect_leaders.c src/wire/changes/unregister_broker.c \
 	src/wire/changes/alter_configs.c \
 	include/wire/versions.h src/wire/versions.c \
@@ -237,6 +257,9 @@ libwire_a_SOURCES = \
 
 libview_a_SOURCES = \
 	src/view/brokers/broker_list.c \
+	include/view/groups/group_text.h src/view/groups/group_text.c \
+	src/view/groups/group_page.c \
+	src/view/groups/group_list.c \
 	include/view/brokers/whatif_text.h src/view/brokers/whatif_text.c src/view/brokers/whatif_list.c \
 	src/view/brokers/broker_replica_list.c \
 	src/view/brokers/dir_list.c \
@@ -315,6 +338,7 @@ libview_a_SOURCES = \
 libio_a_SOURCES = \
 	include/io/net/resolve.h src/io/net/resolve.c \
 	src/io/files/trace_parts.h src/io/files/trace_brokers.c src/io/files/trace_write.c \
+	src/io/files/trace_traffic.c \
 	src/io/files/wording.c src/io/files/wording.h \
 	src/io/zookeeper/zk_lists.c \
 	src/io/zookeeper/zk_parts.h src/io/zookeeper/zk_lanes.c src/io/zookeeper/zk_log.c src/io/zookeeper/zk_near.c src/io/zookeeper/zk_reads.c src/io/zookeeper/zk_rounds.c src/io/zookeeper/zk_session.c src/io/zookeeper/zk_tell.c \
@@ -324,6 +348,7 @@ libio_a_SOURCES = \
 	include/io/evq.h src/io/evq.c \
 	include/io/files/journal.h src/io/files/journal.c src/io/files/journal_read.c \
 	src/io/kafka/kafka_outcome.h src/io/kafka/kafka_outcome.c \
+	src/io/kafka/steps.c src/io/kafka/steps.h \
 	include/io/kafka/kafka_write.h src/io/kafka/kafka_write.c \
 	include/io/kafka/kclient.h src/io/kafka/kclient_parts.h src/io/kafka/kclient.c src/io/kafka/kclient_asks.c src/io/kafka/kclient_links.c src/io/kafka/kclient_login.c src/io/kafka/recheck.h src/io/kafka/recheck.c \
 	src/io/kafka/kconn.h src/io/kafka/kconn.c \
@@ -333,6 +358,7 @@ libio_a_SOURCES = \
 	src/io/kafka/request.h src/io/kafka/request.c \
 	include/io/files/unanswered.h src/io/files/unanswered.c \
 	include/io/polls/needs.h src/io/polls/needs.c \
+	include/io/polls/traffic_request.h src/io/polls/traffic_request.c \
 	include/io/polls/pace.h src/io/polls/pace.c \
 	include/io/polls/poll.h src/io/polls/poll.c \
 	include/io/polls/schedule.h src/io/polls/schedule.c \
@@ -353,7 +379,8 @@ libio_a_SOURCES = \
 	include/io/net/net.h src/io/net/net.c src/io/net/socks.h src/io/net/socks.c \
 	include/io/net/net_tls.h src/io/net/net_tls_parts.h src/io/net/net_tls.c src/io/net/net_tls_check.c src/io/net/net_tls_trust.c src/io/net/net_tls_why.c \
 	include/io/write/port_write.h src/io/write/port_write.c \
-	include/io/rdk/rdk.h src/io/rdk/rdk_parts.h src/io/rdk/rdk.c src/io/rdk/rdk_config.c src/io/rdk/rdk_groups.c src/io/rdk/rdk_offsets.c src/io/rdk/rdk_route.c \
+	include/io/rdk/rdk.h src/io/rdk/rdk_parts.h src/io/rdk/rdk.c src/io/rdk/rdk_config.c src/io/rdk/rdk_route.c \
+	src/io/rdk/rdk_tails.c \
 	include/io/net/sasl.h src/io/net/sasl.c \
 	include/io/net/sasl_first.h src/io/net/sasl_first.c \
 	include/io/net/sasl_kerberos.h src/io/net/sasl_kerberos.c \
@@ -393,6 +420,7 @@ libapp_a_SOURCES = \
 	include/app/reach.h src/app/reach.c \
 	include/app/session/session.h src/app/session/session.c \
 	src/app/session/session_parts.h src/app/session/session_inquiry.c src/app/session/session_live.c src/app/session/session_memory.c src/app/session/session_needs.c src/app/session/session_configs.c src/app/session/session_replay.c \
+	src/app/session/session_traffic.c \
 	include/app/planfile.h src/app/planfile.c \
 	include/app/file_names.h src/app/file_names.c \
 	include/app/draftfile.h src/app/draftfile.c \
@@ -408,6 +436,7 @@ libapp_a_SOURCES = \
 
 libbatch_a_SOURCES = \
 	src/batch/asking.h src/batch/asking.c include/batch/configs.h src/batch/configs.c \
+	include/batch/groups.h src/batch/groups.c \
 	include/batch/batch.h include/batch/commands.def src/batch/batch.c \
 	src/batch/commands/deletion_item.h src/batch/commands/deletion_item.c \
 	include/batch/job.h src/batch/job.c \
@@ -420,6 +449,8 @@ libbatch_a_SOURCES = \
 	src/batch/diagnosis/steps.c \
 	include/batch/reported.h src/batch/reported.c \
 	src/batch/commands/cmd_safe_to_stop.c \
+	src/batch/commands/cmd_reset_offsets.c \
+	src/batch/commands/cmd_groups.c \
 	src/batch/commands/cmd_brokers.c src/batch/commands/cmd_delete.c \
 	src/batch/commands/cmd_delete.h src/batch/commands/change.h src/batch/commands/change.c \
 	src/batch/commands/cmd_events.c \
@@ -443,6 +474,7 @@ libui_a_SOURCES = \
 	ui/terminal/canvas.h ui/terminal/canvas.c \
 	ui/dispatch.h ui/dispatch.c \
 	ui/console/console_replay.c ui/console/console_select.c \
+	ui/console/console_groups.c \
 	ui/console/tabs.c ui/console/tabs.h \
 	ui/console/console_command.c \
 	ui/console/console.h ui/console/console_change.c ui/console/console_marks.c ui/console/console_out.c ui/console/console_want.c ui/console/console_keys.c ui/console/console_pattern.c ui/console/console_query.c \
@@ -564,7 +596,7 @@ completion/kafops.fish: man/completion$(EXEEXT)
 # ---- manual -----------------------------------------------------------------
 dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-events.5 man/kafops-journal.5 man/kafops-output.5 man/kafops-run.5
 dist_doc_DATA = doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/kraft.md doc/reassignment.md \
-	doc/connecting.md doc/everyday.md doc/install.md doc/monitoring.md doc/runs.md doc/speed.md doc/without-zookeeper.md
+	doc/connecting.md doc/everyday.md doc/groups.md doc/install.md doc/monitoring.md doc/runs.md doc/speed.md doc/without-zookeeper.md
 noinst_PROGRAMS += man/docgen
 man_docgen_SOURCES = man/docgen.c
 man_docgen_LDADD = libui.a $(APP_LIBS) $(NCURSES_LIBS)

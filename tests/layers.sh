@@ -187,6 +187,7 @@ may_search='^src/base/(json|str)\.c$|^src/wire/code\.c$|^src/io/zookeeper/zk_log
 may_search+='|^src/io/kafka/kconn_check\.c$|/rdk(_route)?\.c$|^src/io/net/(sasl_kerberos|stores(_pem)?)\.c$'
 may_search+='|^src/io/token/(http|token)\.c$|^src/io/files/(config|lease)\.c$'
 may_search+='|^src/core/settings/(client_config(_oauth)?|config_keys)\.c$|^src/core/model/model_losses\.c$'
+may_search+='|^src/core/traffic/reset\.c$'
 may_search+='|^src/view/plans/plan_input\.c$|^ui/dispatch\.c$'
 # These parse a format of kafops, or released files that have only a text.
 may_search+='|^src/base/err\.c$|^src/core/reassign/plan_goal\.c$|^src/io/files/(unanswered|wording)\.c$'
@@ -325,7 +326,8 @@ claim "every ZooKeeper call is on the list of harmless ones, or of zk_write's fe
 
 symbols_where "librdkafka is called from io/rdk only" '^rd_kafka_' '^libio\.a\[rdk[a-z0-9_]*\.o\]$'
 symbols_where "nobody produces" '^rd_kafka_(produce|purge|flush|.*_transaction)'
-symbols_where "nobody joins a group or reads records" '^rd_kafka_(subscribe|assign|incremental_|consume|seek|pause|resume)'
+symbols_where "nobody joins a group" '^rd_kafka_(subscribe|assign|incremental_|consumer_|seek|pause|resume)'
+symbols_where "records are read in rdk_tails only" '^rd_kafka_consume(_|$)' '^libio\.a\[rdk_tails\.o\]$'
 symbols_where "nobody changes topics, configs, groups or ACLs through librdkafka" \
 	'^rd_kafka_((Create|Delete|Alter|Incremental|Elect|Set|Add|Remove)[A-Z]|commit|offsets?_store)'
 symbols_where "nobody in wire opens, reads or sends" \

@@ -21,6 +21,7 @@
 #include "core/settings/route.h"
 #include "core/settings/servers.h"
 #include "core/settings/zkconnect.h"
+#include "core/traffic/reset.h"
 #include "io/files/config.h"
 
 struct err;
@@ -33,7 +34,7 @@ enum option_id {
 
 enum from { FROM_BOTH, FROM_ZOOKEEPER, FROM_BROKERS };
 enum output { OUTPUT_TABLE, OUTPUT_TSV, OUTPUT_JSON, OUTPUT_PLAN, OUTPUT_NAGIOS, OUTPUT_PROMETHEUS };
-enum until { UNTIL_HEALTHY, UNTIL_DELETED, UNTIL_MOVED };
+enum until { UNTIL_HEALTHY, UNTIL_DELETED, UNTIL_MOVED, UNTIL_CAUGHT_UP };
 enum color_mode { COLOR_AUTO, COLOR_ALWAYS, COLOR_NEVER };
 
 struct options {
@@ -86,6 +87,12 @@ struct options {
 	struct thresholds thresholds; /* of status */
 	enum until until;
 	const char *nodes;            /* of safe-to-stop */
+	/* groups */
+	const char *group;            /* NULL: not given */
+	dur_ms sample;                /* 0: one round */
+	struct reset_target reset;
+	bool all_topics, to_earliest, to_latest;
+	const char *partitions, *reset_file;
 	/* plans */
 	struct plan_settings plan;
 	struct dir_size *dir_sizes;   /* owns plan.sizes */

@@ -55,6 +55,7 @@ bool json_need_arr(const json_t *obj, const char *key, json_t **out, struct err 
 bool json_opt_arr(const json_t *obj, const char *key, json_t **out, struct err *err) __attribute__((warn_unused_result));
 
 /* Building. Strings and keys that are not UTF-8 are stored in their printable form (base/utf8). */
+bool json_text_is(const char *stored, const char *s);   /* json_text(s) has the value `stored` */
 json_t *json_text(const char *s);                       /* new reference; NULL s gives null */
 void json_put(json_t *obj, const char *key, json_t *v); /* takes v */
 void json_push(json_t *arr, json_t *v);                 /* takes v */

@@ -37,6 +37,10 @@ struct batch_job {
 	const struct cluster *links;       /* whose connections to brokers info tells, without an answer, too; NULL: none was tried */
 	const struct session_stats *stats; /* NULL when there are none */
 	struct pattern *pattern;           /* NULL: all topics */
+	struct pattern *groups;            /* of --group; NULL: all, or an exact name */
+	/* The items of kafops groups. `pa` is NULL without --partitions. */
+	struct group_rows { struct group_row { const struct consumer_group *gr; const struct group_partition *pa; } *v; size_t n, cap; } group_rows;
+	struct reset_request *reset;       /* of reset-offsets */
 	json_t *items;                     /* array of objects */
 	json_t *controllers;               /* for the envelope; may be NULL */
 	struct item_stream stream;         /* replaces `items` if it is set */
@@ -79,6 +83,7 @@ struct batch_command {
 	const char *const *table_fields;   /* columns of the table form, "field" or "field=TITLE" */
 	const char *const *detail_fields, *const *detail_table_fields; /* the same with --replicas, NULL: no difference */
 	unsigned asks, detail_asks;        /* ASK_*: what brokers are asked for beside ZooKeeper; the latter with --replicas */
+	unsigned spare_asks;               /* those of `asks` whose failure is a warning, and leaves the answer complete */
 	unsigned asks_alone;               /* in addition, without ZooKeeper */
 	bool needs_brokers;                /* without their word there is nothing to tell */
 	bool remembers;                    /* what was seen of deletions before is of use, and kept (io/files/memory) */
@@ -103,7 +108,7 @@ struct batch_command {
 
 #define COMMAND(id, ...) extern const struct batch_command cmd_##id;
 #include "batch/commands.def"
-extern const struct batch_command cmd_clear_leftover, cmd_runs; /* chosen by an option */
+extern const struct batch_command cmd_clear_leftover, cmd_runs, cmd_group_partitions; /* chosen by an option */
 
 /* Takes the pattern from the options. False with a sentence (usage): a pattern that can't be used, filters that exclude each other. */
 bool batch_job_init(struct batch_job *job, const struct options *opt, const struct cluster *cl, struct err *err) __attribute__((warn_unused_result));
@@ -114,6 +119,8 @@ enum { BATCH_WARNINGS_MAX = 20 };
 void batch_warn(struct batch_job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Nothing to worry about, but good to know: for people. */
 void batch_note(struct batch_job *job, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+/* The options of this command that lead to the cluster, each after a blank, for a command that is printed as advice. */
+const char *batch_connection(const struct batch_job *job);
 /* Prints "kafops: TEXT" on standard error at once. */
 void batch_say(const char *text);
 void batch_job_end(struct batch_job *job);

@@ -14,6 +14,8 @@ struct status_answer {
 	struct health_report report;
 	enum health_level level;
 	wall_ms taken_at;
+	const struct consumer_group **groups; /* of --group; NULL without that option */
+	size_t n_groups;
 };
 
 const char *status_level_name(enum health_level level); /* "ok" */

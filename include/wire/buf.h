@@ -81,6 +81,8 @@ struct wire_span wire_get_bytes(struct wire_reader *rd, const char *what);      
 const char *wire_get_name(struct wire_reader *rd, struct arena *ar, const char *what); /* null is an error */
 const char *wire_get_name_or_null(struct wire_reader *rd, struct arena *ar, const char *what);
 const char *wire_get_text_or_null(struct wire_reader *rd, struct arena *ar, const char *what);
+/* A string that a client chose, not null. A NUL becomes the bytes C0 80, which wire_put_id turns back. */
+const char *wire_get_id(struct wire_reader *rd, struct arena *ar, const char *what);
 
 /* The number of elements of an array, null being an error. Elements take at least so many bytes in
  * the classic and in the compact form (> 0): a count for which too few bytes are left is an error here, so that
@@ -118,7 +120,9 @@ void wire_put_uvarint(struct wire_writer *wr, uint32_t v);
 void wire_put_uuid(struct wire_writer *wr, const uint8_t v[WIRE_UUID_BYTES]); /* NULL: all zero */
 /* NULL is null. Over WIRE_STRING_MAX: ERR_LIMIT. */
 void wire_put_string(struct wire_writer *wr, const char *s, const char *what);
+void wire_put_id(struct wire_writer *wr, const char *s, const char *what);
 void wire_put_bytes(struct wire_writer *wr, const void *v, size_t n, const char *what);
+void wire_put_raw(struct wire_writer *wr, const void *v, size_t n); /* without a length */
 void wire_put_count(struct wire_writer *wr, size_t n, const char *what);
 void wire_put_null_array(struct wire_writer *wr);
 /* "No tagged fields", at the end of each struct. Nothing in the classic form. */

@@ -26,6 +26,7 @@ struct wire_flat {
 struct wire_pass {
 	struct wire_reader *rd;
 	struct arena *ar; /* NULL in the first pass: strings are checked, not copied */
+	enum wire_api api;
 	int16_t version;
 	struct wire_flat kinds[WIRE_KINDS_MAX];
 	_Alignas(max_align_t) char scratch[WIRE_ELEMENT_MAX_BYTES]; /* the first pass writes here */

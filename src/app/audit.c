@@ -6,6 +6,7 @@
 #include "base/err.h"
 #include "base/array.h"
 #include "base/str.h"
+#include "core/change/undo.h"
 #include "core/cluster/outcome.h"
 #include "io/files/journal.h"
 #include "io/who.h"
@@ -170,4 +171,36 @@ struct audit_state audit_state(const struct audit *au)
 		.bad = au->bad, .n_bad = au->n_bad, .n_bad_all = au->n_bad_all, .is_torn = au->place.is_torn, .torn_at = au->place.offset,
 		.error = au->error.code != ERR_NONE ? au->error.text : NULL, .version = au->version,
 	};
+}
+
+/* An intent counts unless an outcome has followed it. */
+static uint64_t last_change_of(const struct audit_state *read, const char *group, const struct cluster *cl)
+{
+	for (size_t i = read->n; i-- > 0;) {
+		const struct record *re = read->records[i];
+		bool may_be_sent = re->phase == RECORD_OUTCOME || (re->phase == RECORD_INTENT && intents_find(read->open, re->id) != NULL);
+
+		for (size_t k = 0; may_be_sent && str_same(re->cluster_id, cl->cluster_id) && k < re->n_items; k++)
+			if (re->items[k].outcome != OUTCOME_REFUSED && json_text_is(re->items[k].consumer_group, group))
+				return re->id;
+	}
+	return 0;
+}
+
+struct command *audit_undo(const struct command_ops *inverse, uint64_t id, const char *group, const struct cluster *cl, struct err *err)
+{
+	struct audit *journal = audit_new();
+	struct command *cm = NULL;
+
+	audit_refresh(journal);
+	struct audit_state read = audit_state(journal);
+
+	if (read.error != NULL)
+		err_set(err, ERR_IO, "%s", read.error);
+	else if (id == 0 && group != NULL && (id = last_change_of(&read, group, cl)) == 0)
+		err_set(err, ERR_NOT_FOUND, "Your journal has no reset of this group.");
+	else
+		cm = command_undo(inverse, read.records, read.n, id, cl, err);
+	audit_free(&journal);
+	return cm;
 }

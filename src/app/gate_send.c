@@ -98,16 +98,33 @@ static void hold_back(struct gate *g, struct command_item *it, const char *why)
 	it->text = arena_printf(g->change.cm->text, "not sent: %s", why);
 }
 
+static struct request route_of(
+	const struct gate *g, const struct command_item *it, const struct cluster *cl)
+{
+	const struct command_ops *ops = g->change.cm->ops;
+	struct request rq = { g->change.id, ops->api, TO_ZOOKEEPER, it->broker, REQUEST_TIMEOUT_MS,
+		.refreshes = ops->refreshes };
+
+	if (ops->route != NULL)
+		ops->route(it, cl, &rq);
+	if (!ops->to_zookeeper)
+		rq.to = rq.broker != BROKER_NONE ? TO_BROKER : TO_CONTROLLER;
+	return rq;
+}
+
 /* The items of the next request, as a command that borrows them. */
-static struct command next_group(struct gate *g, const struct policy *po)
+static struct command next_group(struct gate *g, const struct command_facts *fa)
 {
 	struct command group = *g->change.cm;
 	const struct command_item *v = group.items;
-	size_t most = command_group(&group, po);
+	size_t most = command_group(&group, fa->po);
+	enum request_api api = route_of(g, &v[g->to], fa->cl).api;
 
 	g->from = g->to++;
 	while (g->to < group.n_items && v[g->to].broker == v[g->from].broker &&
-		(g->to - g->from < most || str_same(v[g->to].topic, v[g->to - 1].topic)))
+		route_of(g, &v[g->to], fa->cl).api == api &&
+		(g->to - g->from < most ||
+			(!v->consumer_group && str_same(v[g->to].topic, v[g->to - 1].topic))))
 		g->to++;
 	group.is_partly_sent = g->was_sent;
 	group.items += g->from;
@@ -131,16 +148,14 @@ static void check_group(struct gate *g, const struct command *group, const struc
 }
 
 /* False: no item of the group is pending, or the port doesn't take the request. */
-static bool send_group(struct gate *g, const struct command *group, wall_ms now)
+static bool send_group(struct gate *g, const struct command *group, const struct command_facts *fa)
 {
 	struct command_item *items = mem_array(group->n_items, sizeof(*items));
-	struct request rq = { g->change.id, group->ops->api, TO_ZOOKEEPER, group->items[0].broker,
-		REQUEST_TIMEOUT_MS, items, 0, group->ops->refreshes };
+	struct request rq = route_of(g, group->items, fa->cl);
 	struct err err = { 0 };
 	bool is_sent;
 
-	if (!group->ops->to_zookeeper)
-		rq.to = rq.broker != BROKER_NONE ? TO_BROKER : TO_CONTROLLER;
+	rq.items = items;
 	for (size_t i = 0; i < group->n_items; i++)
 		if (group->items[i].state == ITEM_PENDING)
 			items[rq.n++] = group->items[i];
@@ -151,7 +166,7 @@ static bool send_group(struct gate *g, const struct command *group, wall_ms now)
 	for (size_t i = 0; is_sent && i < group->n_items; i++)
 		if (group->items[i].state == ITEM_PENDING) {
 			group->items[i].state = ITEM_SENT;
-			group->items[i].sent_at = now;
+			group->items[i].sent_at = fa->now;
 		}
 	mem_free(&items);
 	g->was_sent |= is_sent;
@@ -164,11 +179,11 @@ void gate_send_next(struct gate *g)
 	struct change *cg = &g->change;
 
 	while (cg->stopped == NULL && g->to < cg->cm->n_items) {
-		struct command group = next_group(g, fa.po);
+		struct command group = next_group(g, &fa);
 
 		if (g->from > 0)
 			check_group(g, &group, &fa);
-		if (cg->stopped == NULL && send_group(g, &group, fa.now))
+		if (cg->stopped == NULL && send_group(g, &group, &fa))
 			return;
 	}
 	for (size_t i = g->from; i < cg->cm->n_items; i++)

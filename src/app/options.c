@@ -122,6 +122,16 @@ static bool set_since(struct options *opt, enum option_id id, const char *value,
 		err_set(err, ERR_USAGE, "\"%s\" is not a time. Write 10m, 02:10 or 2026-01-02T02:10:00Z", STR_QUOTE(value, 40));
 }
 
+static bool set_reset(struct options *opt, enum option_id id, const char *value, struct err *err)
+{
+	if (id == OPT_TO_OFFSET || id == OPT_SHIFT_BY)
+		return reset_parse_number(value, id == OPT_SHIFT_BY, &opt->reset, err);
+	/* Kafka's tool has no such form, and a date such as 20260102 would be seconds. */
+	if (strspn(value, "0123456789.") == strlen(value))
+		return err_set(err, ERR_USAGE, "%s has no unit. Write 10m, 02:10 or 2026-01-02T02:10:00Z", STR_QUOTE(value, 40));
+	return reset_parse_time(value, clock_wall(), &opt->reset, err);
+}
+
 static bool set_speed(struct options *opt, enum option_id id, const char *value, struct err *err)
 {
 	char *end;
@@ -438,9 +448,9 @@ bool options_takes_value(const char *name)
 
 /* ---- parsing --------------------------------------------------------------------------- */
 
-static bool is_only_for_plans(const struct option_row *row)
+static bool is_given_once(const struct option_row *row)
 {
-	return row->commands != NULL && (str_starts(row->commands, "plan") || str_starts(row->commands, "reassign"));
+	return row->commands != NULL && (str_starts(row->commands, "plan") || str_starts(row->commands, "reassign") || str_starts(row->commands, "reset-offsets"));
 }
 
 static bool take_option(struct options *opt, int argc, const char *const *argv, int *i, struct err *err)
@@ -469,9 +479,9 @@ static bool take_option(struct options *opt, int argc, const char *const *argv, 
 	}
 	if (value == NULL || value[0] == '\0')
 		return err_set(err, ERR_USAGE, "%s needs a value: %s %s", rows[id].name, rows[id].name, rows[id].arg);
-	if (id == OPT_TOPIC && opt->value[id] != NULL)
-		return err_set(err, ERR_USAGE, "--topic is given twice; put a comma between patterns");
-	if (is_only_for_plans(&rows[id]) && opt->value[id] != NULL)
+	if ((id == OPT_TOPIC || id == OPT_GROUP) && opt->value[id] != NULL)
+		return err_set(err, ERR_USAGE, "%s is given twice; put a comma between patterns", rows[id].name);
+	if (is_given_once(&rows[id]) && opt->value[id] != NULL)
 		return err_set(err, ERR_USAGE, "%s is given twice%s", rows[id].name,
 			str_same(rows[id].arg, "BROKERS") || id == OPT_REPLACE ? "; put a comma between the values" : "");
 	return options_set(opt, id, value, rows[id].name, BY_OPTION, err);
@@ -551,7 +561,13 @@ static bool check(const struct options *opt, struct err *err)
 	if ((opt->output == OUTPUT_NAGIOS || opt->output == OUTPUT_PROMETHEUS) && !str_same(command, "status"))
 		return err_set(err, ERR_USAGE, "--output %s works only with kafops status", opt->value[OPT_OUTPUT]);
 	if (str_same(command, "wait") && opt->value[OPT_UNTIL] == NULL)
-		return err_set(err, ERR_USAGE, "wait for what? Write --until healthy, --until deleted or --until moved");
+		return err_set(err, ERR_USAGE, "wait for what? Write --until healthy, --until deleted, --until moved or --until caught-up");
+	if (str_same(command, "wait") && (opt->until == UNTIL_CAUGHT_UP) != (opt->group != NULL))
+		return err_set(err, ERR_USAGE, opt->group ? "--group needs --until caught-up" : "which groups? Write --group PATTERN");
+	if (opt->group != NULL && opt->from == FROM_ZOOKEEPER)
+		return err_set(err, ERR_USAGE, "only the brokers know groups, so --group doesn't work with --from zookeeper");
+	if (str_same(command, "status") && opt->sample > 0 && opt->group == NULL)
+		return err_set(err, ERR_USAGE, "--sample needs --group PATTERN. Write --group '.*' for all groups");
 	if (str_same(command, "wait") && opt->until == UNTIL_HEALTHY && opt->topic_pattern != NULL)
 		return err_set(err, ERR_USAGE, "--until healthy is about the whole cluster, so it doesn't work with --topic");
 	if (str_same(command, "wait") && opt->until == UNTIL_HEALTHY && opt->from == FROM_ZOOKEEPER)

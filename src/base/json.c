@@ -293,6 +293,13 @@ json_t *json_text(const char *s)
 	return v;
 }
 
+bool json_text_is(const char *stored, const char *s)
+{
+	SCOPED_STRBUF(scratch);
+
+	return str_same(stored, json_as_utf8(s, &scratch));
+}
+
 void json_put(json_t *obj, const char *key, json_t *v)
 {
 	SCOPED_STRBUF(scratch);

@@ -28,6 +28,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	char profiles[ERR_TEXT_MAX];
 
 	of_brokers |= opt->watch && command->watch ? command->watch->also_asks : 0;
+	of_brokers |= opt->sample > 0 ? ASK_DISKS : 0; /* the sizes, for a retention by size */
 	memset(as, 0, sizeof(*as));
 	if (opt->from == FROM_ZOOKEEPER && !opt->has_zookeeper)
 		return err_set(err, ERR_USAGE, "which cluster? Write --zookeeper zk1:2181,zk2:2181/kafka");
@@ -39,7 +40,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	as->ask.zookeeper = opt->has_zookeeper && (opt->from != FROM_BROKERS || !has_bootstrap(reach));
 	as->ask.only_brokers = opt->from == FROM_BROKERS;
 	as->ask.no_states = command->no_states;
-	as->ask.watch = opt->watch || command->act != NULL;
+	as->ask.watch = opt->watch || opt->sample > 0 || command->act != NULL;
 	as->ask.operate = command->act != NULL && opt->execute && opt->policy.operate;
 	as->ask.fills_configs = opt->watch && (command->parts & WORLD_EVENTS);
 	as->ask.memory = command->remembers;
@@ -229,7 +230,7 @@ bool asking_warn(const struct asking *as, struct batch_job *job)
 	/* Metadata, the first poll, comes last. */
 	for (int k = 1; !asked_has_failed(&as->brokers) && k <= POLL_KINDS; k++)
 		if (as->ask.brokers >> k % POLL_KINDS & 1)
-			is_partial |= warn_poll(job, k % POLL_KINDS);
+			is_partial |= warn_poll(job, k % POLL_KINDS) && !(job->command->spare_asks >> k % POLL_KINDS & 1);
 	if (cluster_moves_failure(job->cl) && !asked_has_failed(&as->brokers) && (job->command->list != BATCH_NO_LIST || (job->command->asks & ASK_REASSIGNING))) {
 		if (job->cl->reassigning_fact.know == KNOW_UNREADABLE) {
 			batch_warn(job, "can't read the reassignments: %s", cluster_moves_failure(job->cl));

@@ -31,6 +31,19 @@ static bool check_delete(const struct options *opt, struct err *err)
 	return true;
 }
 
+/* Patterns take only ASCII. Any other text is an exact name, which batch_next_group compares by itself. */
+static struct pattern *group_pattern(const char *text, struct err *err)
+{
+	const char *at = text;
+
+	while (*at != '\0' && (unsigned char)*at < 0x80)
+		at++;
+	if (*at == '\0' || strchr(text, '*') == NULL)
+		return pattern_new(*at == '\0' ? text : "(?!)", err);
+	err_set(err, ERR_USAGE, "a pattern takes only ASCII. Write .* in place of other letters, or write the exact name");
+	return NULL;
+}
+
 bool batch_job_init(struct batch_job *job, const struct options *opt, const struct cluster *cl, struct err *err)
 {
 	memset(job, 0, sizeof(*job));
@@ -53,6 +66,10 @@ bool batch_job_init(struct batch_job *job, const struct options *opt, const stru
 		return err_set(err, ERR_USAGE, "dirs --topic needs --replicas");
 	if (opt->topic_pattern && !(job->pattern = pattern_new(opt->topic_pattern, err)))
 		return err_wrap(err, "--topic");
+	if (opt->group && !str_same(opt->command, "reset-offsets") && !(job->groups = group_pattern(opt->group, err))) {
+		pattern_free(&job->pattern);
+		return err_wrap(err, "--group");
+	}
 	job->ar = arena_new(0);
 	job->items = json_array();
 	job->warnings = json_array();
@@ -65,6 +82,7 @@ void batch_job_fini(struct batch_job *job)
 	if (job->command && job->command->release)
 		job->command->release(job);
 	pattern_free(&job->pattern);
+	pattern_free(&job->groups);
 	arena_free(&job->ar);
 	mem_free(&job->closing);
 	json_decref(job->items);
@@ -303,6 +321,25 @@ void batch_say(const char *text)
 
 	utf8_printable(&safe, text, strlen(text), false);
 	fprintf(stderr, "kafops: %s\n", safe.s);
+}
+
+const char *batch_connection(const struct batch_job *job)
+{
+	static const enum option_id ways[] = { OPT_CLUSTER, OPT_CONFIG, OPT_ZOOKEEPER, OPT_ZK_AUTH, OPT_BOOTSTRAP_SERVER, OPT_COMMAND_CONFIG,
+		OPT_PROXY, OPT_MAP_ADDRESS };
+	static const char *const names[OPTIONS_COUNT] = {
+#define OPTION(id, name, ...) name,
+#include "app/options.def"
+	};
+	SCOPED_STRBUF(out);
+
+	for (size_t i = 0; i < sizeof(ways) / sizeof(*ways); i++) {
+		if (job->opt->value[ways[i]] == NULL || job->opt->origin[ways[i]] != BY_OPTION)
+			continue;
+		strbuf_printf(&out, " %s ", names[ways[i]]);
+		strbuf_put_shell(&out, job->opt->value[ways[i]]);
+	}
+	return strbuf_to_arena(&out, job->ar);
 }
 
 void batch_fail(struct batch_job *job, const char *text)

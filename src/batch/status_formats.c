@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "core/traffic/traffic.h"
 
 const char *status_level_name(enum health_level level)
 {
@@ -47,6 +48,7 @@ static bool has_value(const struct status_answer *answer, enum health_kind kind)
 	const struct health_finding *found = &answer->report.of[kind];
 
 	return health_is_current(&answer->report, kind) &&
+		(kind < HEALTH_GROUP_LOSING_DATA || answer->groups) &&
 		(found->count > 0 || !found->is_undecided);
 }
 
@@ -92,7 +94,8 @@ static void put_reasons(struct strbuf *out, const struct status_answer *answer)
 		bool is_raised =
 			thresholds_level(answer->thresholds, kind, found->count) != HEALTH_OK;
 
-		if (found->count == 0 || health_kind_level(kind) != HEALTH_OK ||
+		if (found->count == 0 ||
+			(health_kind_level(kind) != HEALTH_OK && kind < HEALTH_GROUP_LOSING_DATA) ||
 			(!is_raised && kind != HEALTH_UNCHECKED))
 			continue;
 		strbuf_put(out, separator);
@@ -193,6 +196,49 @@ static void put_sizes(struct gauges *ga, const struct cluster *cl)
 	}
 }
 
+/* `topic` may be NULL. */
+static void put_group_sample(
+	struct gauges *ga, const char *group, const char *topic, int64_t number)
+{
+	strbuf_printf(ga->out, "%s{cluster=\"%s\",group=\"", ga->name, ga->cluster.s);
+	put_label_value(ga->out, group);
+	if (topic) {
+		strbuf_put(ga->out, "\",topic=\"");
+		put_label_value(ga->out, topic);
+	}
+	strbuf_printf(ga->out, "\"} %lld\n", (long long)number);
+}
+
+static void put_lags(struct gauges *ga, const struct consumer_group *gr, wall_ms seen)
+{
+	for (size_t i = 0; gr->is_current && i < gr->n_parts; i++) {
+		const char *topic = gr->parts[i].log->topic;
+
+		if (i > 0 && topic == gr->parts[i - 1].log->topic)
+			continue;
+		struct group_sum sum =
+			group_sum_of(gr, (struct topic_filter){ .name = topic }, seen);
+
+		if (sum.n > 0 && sum.n_unknown == 0)
+			put_group_sample(ga, gr->name, topic, sum.lag);
+	}
+}
+
+static void put_groups(struct gauges *ga, const struct status_answer *answer)
+{
+	begin_gauge(ga, "kafops_group_lag",
+		"Offsets that a group can still read, where all are known.");
+	for (size_t i = 0; i < answer->n_groups; i++)
+		put_lags(ga, answer->groups[i], answer->cl->traffic->seen);
+	begin_gauge(ga, "kafops_group_seconds_behind", "Age of a group's oldest unread record.");
+	for (size_t i = 0; i < answer->n_groups; i++) {
+		const struct consumer_group *gr = answer->groups[i];
+
+		if (gr->is_current && gr->sum.n > 0 && gr->sum.behind >= 0)
+			put_group_sample(ga, gr->name, NULL, (gr->sum.behind + 500) / 1000);
+	}
+}
+
 void status_put_prometheus(struct strbuf *out, const struct status_answer *answer)
 {
 	struct gauges ga = { .out = out };
@@ -208,6 +254,8 @@ void status_put_prometheus(struct strbuf *out, const struct status_answer *answe
 				&ga, "kind", health_kind_name(kind), answer->report.of[kind].count);
 	if (is_fresh(answer))
 		put_sizes(&ga, answer->cl);
+	if (answer->groups)
+		put_groups(&ga, answer);
 	begin_gauge(&ga, "kafops_taken_at_seconds", "Unix time of this answer.");
 	put_sample(&ga, NULL, NULL, (size_t)(answer->taken_at.ms / 1000));
 	strbuf_fini(&ga.cluster);

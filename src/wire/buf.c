@@ -17,6 +17,7 @@
 enum { UVARINT_MAX_BYTES = 5, WRITER_CAP_FIRST = 256 };
 
 static const char replacement[] = "\xef\xbf\xbd"; /* U+FFFD */
+static const char long_nul[] = "\xc0\x80";       /* no broker sends this, because it isn't UTF-8 */
 
 /* ---- reader ---------------------------------------------------------------- */
 
@@ -228,25 +229,31 @@ static size_t count_nuls(struct wire_span span)
 	return n;
 }
 
-const char *wire_get_text_or_null(struct wire_reader *rd, struct arena *ar, const char *what)
+static const char *copy_without_nuls(struct wire_span span, struct arena *ar, const char *for_nul)
 {
-	struct wire_span span = wire_get_string_or_null(rd, what);
 	char *text, *to;
 
 	if (!span.s || !ar)
 		return NULL;
 	if (!memchr(span.s, '\0', span.n))
 		return arena_strndup(ar, span.s, span.n);
-	to = text = arena_alloc(ar, span.n + count_nuls(span) * (sizeof(replacement) - 2) + 1);
-	for (size_t i = 0; i < span.n; i++) {
-		if (span.s[i] != '\0') {
+	to = text = arena_alloc(ar, span.n + count_nuls(span) * (strlen(for_nul) - 1) + 1);
+	for (size_t i = 0; i < span.n; i++)
+		if (span.s[i] != '\0')
 			*to++ = span.s[i];
-		} else {
-			memcpy(to, replacement, sizeof(replacement) - 1);
-			to += sizeof(replacement) - 1;
-		}
-	}
+		else
+			to = stpcpy(to, for_nul);
 	return text;
+}
+
+const char *wire_get_text_or_null(struct wire_reader *rd, struct arena *ar, const char *what)
+{
+	return copy_without_nuls(wire_get_string_or_null(rd, what), ar, replacement);
+}
+
+const char *wire_get_id(struct wire_reader *rd, struct arena *ar, const char *what)
+{
+	return copy_without_nuls(wire_get_string(rd, what), ar, long_nul);
 }
 
 uint32_t wire_get_count(struct wire_reader *rd, size_t least_classic, size_t least_compact, const char *what)
@@ -433,6 +440,27 @@ void wire_put_string(struct wire_writer *wr, const char *s, const char *what)
 		wire_put_uvarint(wr, 0);
 	else if (!s)
 		wire_put_i16(wr, -1);
+}
+
+void wire_put_id(struct wire_writer *wr, const char *s, const char *what)
+{
+	size_t n = strlen(s);
+	const char *nul;
+
+	for (nul = s; (nul = strstr(nul, long_nul)); nul++)
+		n--;
+	if (!put_length(wr, n, WIRE_STRING_MAX, true, what))
+		return;
+	for (; (nul = strstr(s, long_nul)); s = nul + strlen(long_nul)) {
+		put(wr, s, (size_t)(nul - s));
+		wire_put_i8(wr, 0);
+	}
+	put(wr, s, strlen(s));
+}
+
+void wire_put_raw(struct wire_writer *wr, const void *v, size_t n)
+{
+	put(wr, v, n);
 }
 
 void wire_put_bytes(struct wire_writer *wr, const void *v, size_t n, const char *what)

@@ -54,7 +54,7 @@ static void take_arrays(struct wire_pass *ps, struct arena *ar)
 bool wire_pass_twice(struct wire_reader *rd, int16_t version, struct arena *ar, enum wire_api api, wire_read_fn *read, void *out,
 	size_t size, struct err *err)
 {
-	struct wire_pass ps = { .rd = rd, .version = version };
+	struct wire_pass ps = { .rd = rd, .api = api, .version = version };
 	struct wire_reader begin = *rd;
 	bool is_read;
 

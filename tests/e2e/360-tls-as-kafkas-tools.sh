@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# TLS on Kafka 2.8.2 as Kafka's own tools have it: with the same file they connect, kafops does, and so does librdkafka, which kafops asks for last
-# writes and consumer groups. What Kafka's tools refuse, kafops refuses. The files are:
+# TLS on Kafka 2.8.2 as Kafka's own tools have it: with the same file they connect, kafops does, and so does librdkafka, which reads the past
+# of consumer groups. What Kafka's tools refuse, kafops refuses. The files are:
 #   all      a client certificate with an intermediate CA, a trust store with nothing but the broker's own certificate, ciphers by Java's names
 #   weak     a broker certificate of RSA 1024 with SHA-1, of a CA that has expired and is in the trust store
 #   own      an expired broker certificate that is itself in the trust store
@@ -156,23 +156,12 @@ kafops_connects()
     "$KAFOPS" topics --from brokers --json --command-config "$1.properties" "${@:2}" >"$1.out" 2>"$1.err"
     [ "$(jq -r .sources.brokers "$1.out")" = live ] || { diag <"$1.err"; return 1; }
 }
-# Of the dry run of a deletion: the group has offsets on the topic, and nobody writes to it. Each needs librdkafka.
+# Only librdkafka can read the time of a commit.
 librdkafka_connects()
 {
-    jq -r '.warnings[]' "$1.delete" | grep -q 'billing' && jq -r '.items[].findings[].kind' "$1.delete" | grep -qx no-writes && return
-    jq -c '[.warnings, .items]' "$1.delete" | cut -c 1-500 | diag
-    diag <"$1.delete-err"
-    return 1
+    "$KAFOPS" groups --json --zookeeper "$KAFOPS_ZK" --command-config "$1.properties" | tee "$1.groups" |
+        jq -e '.items[0].last_commit_at' >/dev/null || { diag <"$1.groups"; return 1; }
 }
-
-# Each dry run watches for writes for 10 s, so they run side by side.
-dry_runs=()
-for name in all weak own secrets wild second; do
-    "$KAFOPS" delete --topic team.quiet --json --zookeeper "$KAFOPS_ZK" --command-config "$name.properties" \
-        >"$name.delete" 2>"$name.delete-err" &
-    dry_runs+=($!)
-done
-wait "${dry_runs[@]}"
 
 for name in all weak own secrets wild; do
     ok "$name: Kafka's own tool connects" java_connects "$name"
@@ -188,7 +177,7 @@ ok '... librdkafka does' librdkafka_connects second
 
 # ---- a weak certificate ----
 
-is 'a command warns of a weak certificate once' "$(jq -r '.warnings[]' weak.delete | grep weak)" \
+is 'a command warns of a weak certificate once' "$(jq -r '.warnings[]' weak.groups | grep weak)" \
     "localhost: the broker's certificate is weak (SHA-1 signature, RSA key below 2048 bits). Replace it"
 is '... and not of a strong certificate' "$(jq -c .warnings all.out)" '[]'
 console_start --zookeeper "$KAFOPS_ZK" --command-config "$scratch/weak.properties"

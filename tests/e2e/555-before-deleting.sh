@@ -66,6 +66,7 @@ done
 # ---- 2.8.2: who may see what ----
 
 up 2.8.2 --sasl
+export KRB5_CONFIG=$KAFOPS_KRB5_CONFIG
 look all --topic 'team\..*' --command-config "$KAFOPS_CLIENTS/sasl-scram-512.properties"
 look quiet --topic 'other\.quiet' --command-config "$KAFOPS_CLIENTS/sasl-oauth.properties"
 look watcher --topic 'team\.quiet' --command-config "$KAFOPS_CLIENTS/sasl-watcher.properties"
@@ -95,10 +96,12 @@ told
 is 'a user without rights on groups is told that they are not known, and why' "$(warnings watcher)" \
     "warning: Can't tell which consumer groups have offsets on this topic: no permission: this user needs DESCRIBE on the groups."
 is '... of writes it is told all the same, and of the missing right to delete' "$(kinds watcher team.quiet)" 'no-delete-right no-writes'
-ok 'who may not see topics is told so' eval 'warnings nobody | grep -q "tell whether this topic receives writes: .*needs DESCRIBE on them"'
+ok 'who may not see topics is told so' eval 'warnings nobody | grep -q "tell whether this topic receives writes: .*needs DESCRIBE on the topic"'
 ok 'a wrong password is told as the reason' eval 'warnings wrong | grep -q "SCRAM-SHA-256"'
 ok '... once for each' test "$(warnings wrong | wc -l)" = 2
-ok 'what librdkafka can not do is told as the reason' eval 'warnings keytab | grep -q "default ticket cache, and the settings name a keytab"'
+is 'a login with a keytab gets both answers' "$(kinds keytab team.quiet)" 'no-consumer-groups no-writes'
+ok '... but not the past of a group, which librdkafka reads' grep -q 'the settings name a keytab' \
+    <("$KAFOPS" groups --zookeeper "$KAFOPS_ZK" --command-config "$KAFOPS_CLIENTS/sasl-gssapi.properties" 2>&1)
 ok '--timeout bounds it' eval 'warnings short | grep -q "tell whether this topic receives writes: --timeout 6s is too short. The check for writes takes 10 s"'
 ok 'no password is in a log or a message' eval '! grep -l -e "-secret" -e guessed "$scratch"/*.log "$scratch"/*.err "$scratch"/*.out'
 ok 'none of it was in the way' test "$(jq -rs '[.[].items[].action] | unique | join(" ")' "$scratch"/{all,quiet,watcher,keytab,short}.out)" = would-delete

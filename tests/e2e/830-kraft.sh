@@ -11,11 +11,13 @@
 
 cd "$scratch" || exit
 # Each of these exits with 0 on the healthy cluster.
-queries=(topics describe brokers deletions moves dirs throttles events info
+queries=(topics describe brokers deletions moves dirs throttles events info groups
+    'reset-offsets --group group-0 --all-topics --to-latest'
     'delete --topic orders' 'elect --topic orders' 'plan --drain 1' 'throttles --clear-leftover'
     'reassign --reassignment-json-file plan' 'reassign --verify --reassignment-json-file unchanged' 'reassign --list'
     'moves --watch --for 1s' 'deletions --watch --for 1s')
 changes=('delete --topic orders --expect-count 1' 'elect --topic orders' 'throttles --clear-leftover' 'unregister 7'
+    'reset-offsets --group group-0 --all-topics --to-latest --expect-partitions 20'
     'reassign --reassignment-json-file plan --expect-partitions 1' 'reassign --cancel --expect-partitions 1')
 changes=("${changes[@]/%/ --operate --execute}")
 
@@ -55,15 +57,19 @@ all_blame_controllers()
 
 plan_for() { echo "{\"partitions\":[{\"topic\":\"orders\",\"partition\":0,\"replicas\":[$1]}]}"; }
 
-kraft_up "${1:-4.4.0}" 2 --separate-controllers
+kraft_up "${1:-4.4.0}" 2 --separate-controllers --set '*:offsets.topic.num.partitions=1'
 # With so many other partitions, a deletion of orders doesn't need the cluster's name.
-printf '%s\n' 'orders 1 @1' 'users 20 @2' | must sandbox make
+printf '%s\n' 'orders 1 @1' 'users 20 @2' '__consumer_offsets 1 @2 cleanup.policy=compact' | must sandbox make
 must sandbox sync
+must sandbox fill users 20000
+must sandbox commit 1 users
 plan_for 2 >plan
 plan_for 1 >unchanged
 is 'this test tries every command' "$(untried_commands)" ''
 
 console_start --bootstrap-server "$KAFOPS_BOOTSTRAP" --operate
+wait_cursor __consumer_offsets
+keys Down
 wait_cursor orders
 keys Space 1
 
@@ -99,6 +105,6 @@ is 'no change has reached the journal' "$(journal 'map(select(.phase == "intent"
 must sandbox start-controller "$first"
 ok 'the console is live again with the majority' wait_text -E 'ctrl 10[123] e[0-9]+ +live'
 must sandbox sync
-ok '... and the cluster is unchanged' poll partitions_are "$(printf '%s\n' 'orders-0 1 1' users-{0..19}' 2 2')"
+ok '... and the cluster is unchanged' poll partitions_are "$(printf '%s\n' '__consumer_offsets-0 2 2' 'orders-0 1 1' users-{0..19}' 2 2')"
 ok '... and a batch answer is complete' poll exits_with 0 topics
 done_testing

@@ -50,6 +50,18 @@ ok 'a dry run names the missing right' said 'lacks the right DELETE'
 ok 'the controller refuses a deletion by this login' exits_with 1 "${delete[@]}" orders
 ok '... and the answer has the reason' said 'the ACL for DELETE'
 
+must sandbox fill orders 5000
+must sandbox commit 2 orders
+ok 'without DESCRIBE on groups, their list is incomplete' exits_with 5 groups
+must sandbox kafka acls --add --allow-principal User:watcher --operation Describe --group group-0
+must sandbox sync
+ok 'with the right on one group, its answer is complete' exits_with 0 groups --group group-0
+ok '... and names the right that its past needs' said 'needs READ on __consumer_offsets'
+is '... and has its lag' "$(items .lag groups --group group-0)" 5
+ok 'a reset without READ fails' \
+    exits_with 1 reset-offsets --group group-0 --all-topics --to-latest --operate --execute --expect-partitions 1
+ok '... and names the right' said 'READ on the group'
+
 console_start "${login[@]}"
 ok 'the console is live without the quorum' wait_text -E '^kafops .* live'
 must sandbox make audit 1 1

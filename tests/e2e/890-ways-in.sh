@@ -87,6 +87,7 @@ has_records() { find "$BROKER2_DIR"/d?/"$1"-0 -name '*.log' -size +0 2>/dev/null
 # Each topic has its own producer, because a deleted topic blocks one.
 delete_by_keys()
 {
+    ok '... librdkafka reads the past of a group' grep -qE '"last_commit_at":"20' <(isolated "$KAFOPS" groups --json "${way[@]}")
     must sandbox produce 10 "tmp\\.$1"
     poll has_records "tmp.$1"
     keys 2

@@ -8,6 +8,7 @@
 #include "base/json.h"
 #include "base/str.h"
 #include "core/reassign/plan_json.h"
+#include "core/traffic/reset.h"
 
 const char *const fuzz_words[] = { "{", "}", "[", "]", ",", ":", "\"", "'", "\\", "\\u0000", "\r\n",
 	"\n", "//", "/*", "*/", "#", "null", "-", "0", ".5", "2147483648", "\"topic\":", "\"any\"",
@@ -84,10 +85,30 @@ static void fuzz_topics(int which, size_t way, const uint8_t *bytes, size_t n)
 	plan_free(&plan);
 }
 
+static void fuzz_offsets(int which, size_t way, const uint8_t *data, size_t n)
+{
+	struct arena *ar = arena_new(0);
+	const char *text = arena_strndup(ar, (const char *)data, n);
+	struct reset_target target;
+	struct reset_rows rows;
+	struct err err = { 0 };
+
+	if (reset_parse(text, (wall_ms){ INT64_C(1700000000000) }, &target, NULL))
+		assert(target.kind == RESET_SHIFT || target.n >= 0);
+	if (reset_read_csv(text, "billing", ar, &rows, &err))
+		for (size_t i = 0; i < rows.n; i++)
+			assert(rows.v[i].topic[0] && rows.v[i].partition >= 0 &&
+				rows.v[i].offset >= 0);
+	else
+		fuzz_check_failure(&err);
+	arena_free(&ar);
+}
+
 const char fuzz_corpus[] = "tests/fuzz/plans";
 
 const struct fuzz_target fuzz_targets[] = {
 	{ .name = "plan", .n_ways = PLAN_USE_PROPOSED + 1, .run = fuzz_plan },
 	{ .name = "topics-to-move", .n_ways = 1, .run = fuzz_topics },
+	{ .name = "offsets", .n_ways = 1, .run = fuzz_offsets },
 };
 const size_t fuzz_n_targets = sizeof(fuzz_targets) / sizeof(fuzz_targets[0]);

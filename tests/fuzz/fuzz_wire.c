@@ -16,6 +16,7 @@
 #include "fuzz_answer.h"
 #include "wire/cluster.h"
 #include "wire/configs.h"
+#include "wire/groups.h"
 #include "wire/header.h"
 #include "wire/logdirs.h"
 #include "wire/metadata.h"
@@ -85,10 +86,25 @@ static void check_metadata(const struct metadata *md)
 		check_md_partition(&md->partitions[i]);
 }
 
-static void check_offsets(const struct wire_offsets *offsets)
+static void check_offsets(const struct reported_offsets *offsets)
 {
-	for (uint32_t i = 0; i < offsets->n; i++)
+	for (uint32_t i = 0; i < offsets->n; i++) {
+		assert(strlen(offsets->v[i].topic) <= 2 * WIRE_STRING_MAX); /* a NUL byte becomes two */
 		check_partition(offsets->v[i].partition);
+	}
+}
+
+static void check_groups(const struct wire_groups *groups)
+{
+	for (uint32_t i = 0; i < groups->n; i++) {
+		const struct reported_group *group = &groups->v[i];
+
+		check_offsets(&group->offsets);
+		for (uint32_t k = 0; k < group->n_members; k++) {
+			assert(group->members[k].id && group->members[k].client_id && group->members[k].host);
+			check_offsets(&group->members[k].assigned);
+		}
+	}
 }
 
 static void check_cluster(const struct wire_cluster *cluster)
@@ -210,6 +226,9 @@ static void check_versions(const struct wire_versions *vs)
 			assert(wire_api_speaks((enum wire_api)api, version));
 }
 
+#define decode_groups(...) wire_groups_decode(api, __VA_ARGS__)
+#define decode_committed(...) wire_change_decode(&wire_offset_commit, __VA_ARGS__)
+#define decode_removed(...) wire_change_decode(&wire_offset_delete, __VA_ARGS__)
 #define decode_elections(...) wire_change_decode(&wire_elect_leaders, __VA_ARGS__)
 #define decode_reassigned(...) wire_change_decode(&wire_alter_reassignments, __VA_ARGS__)
 #define decode_dirs_set(...) wire_change_decode(&wire_alter_log_dirs, __VA_ARGS__)
@@ -278,13 +297,28 @@ static void fuzz_body(enum wire_api api, int16_t version, struct wire_reader rd,
 		FUZZ(wire_results, decode_unregistered, check_results);
 		break;
 	case WIRE_LIST_OFFSETS:
-		FUZZ(wire_offsets, wire_offsets_decode, check_offsets);
+		FUZZ(reported_offsets, wire_offsets_decode, check_offsets);
 		break;
 	case WIRE_LIST_REASSIGNMENTS:
 		FUZZ(wire_reassignments, wire_reassign_decode_list, check_reassignments);
 		break;
 	case WIRE_CREATE_PARTITIONS:
 		FUZZ(wire_validation, wire_validate_decode, check_validation);
+		break;
+	case WIRE_LIST_GROUPS:
+	case WIRE_DESCRIBE_GROUPS:
+	case WIRE_CONSUMER_GROUPS:
+	case WIRE_SHARE_GROUPS:
+	case WIRE_STREAMS_GROUPS:
+	case WIRE_OFFSET_FETCH:
+	case WIRE_SHARE_OFFSETS:
+		FUZZ(wire_groups, decode_groups, check_groups);
+		break;
+	case WIRE_OFFSET_COMMIT:
+		FUZZ(wire_results, decode_committed, check_results);
+		break;
+	case WIRE_OFFSET_DELETE:
+		FUZZ(wire_results, decode_removed, check_results);
 		break;
 	case WIRE_APIS:
 		break;
@@ -347,6 +381,33 @@ static void fuzz_buf(int which, size_t way, const uint8_t *bytes, size_t n)
 	arena_free(&ar);
 }
 
+/* The first byte is the length of a record's key, and the rest its value. Way 1: a whole answer of tails. */
+static void fuzz_records(int which, size_t way, const uint8_t *bytes, size_t n)
+{
+	struct traffic_answer an = { .ar = arena_new(ARENA_BLOCK_BYTES) };
+	size_t n_key = n > 0 && bytes[0] < n ? bytes[0] : 0;
+	struct wire_writer wr;
+	struct wire_reader rd;
+
+	wire_writer_init(&wr, WIRE_FRAME_MAX_BYTES);
+	if (way == 0 && n > 0) {
+		wire_put_raw(&wr, "\0\0\0\1" "\0\0\0\0\0\0\0\1" "\0\0\0\0" "\0\0\0\1" "\0\0\0\0\0\0\0\1", 28); /* one tail with one record */
+		wire_put_bytes(&wr, bytes + 1, n_key, "key");
+		wire_put_bytes(&wr, bytes + 1 + n_key, n - 1 - n_key, "value");
+	}
+	wire_reader_init(&rd, wr.n > 0 ? wr.data : bytes, wr.n > 0 ? wr.n : n, false);
+	bool is_read = wire_tails_decode(&rd, an.ar, &an, NULL);
+
+	assert(is_read || wr.n == 0);
+	for (uint32_t i = 0; is_read && i < an.n_tails; i++)
+		for (uint32_t k = 0; k < an.tails[i].n_records; k++) {
+			assert(an.tails[i].records[k].group);
+			check_partition(an.tails[i].records[k].partition);
+		}
+	wire_writer_fini(&wr);
+	arena_free(&an.ar);
+}
+
 static bool is_answer(int which, size_t way, const char *name)
 {
 	return fuzz_is_answer((enum wire_api)which, fuzz_version((enum wire_api)which, way), name);
@@ -356,6 +417,7 @@ const char fuzz_corpus[] = "tests/wire/vectors";
 
 const struct fuzz_target fuzz_targets[] = {
 	{ .name = "buf", .n_ways = 2, .run = fuzz_buf }, /* classic, flexible */
+	{ .name = "records", .n_ways = 2, .run = fuzz_records },
 #define API(id, key, api_name, versions, flexible_from, effect, since) \
 	{ .name = api_name, .which = WIRE_##id, .n_ways = N_VERSIONS(versions), .run = fuzz_api, .is_seed = is_answer, .skip = WIRE_PREFIX_BYTES },
 #include "wire/apis.def"

@@ -38,9 +38,10 @@ check_demo()
         ok "a topic with its partitions is printed, ${size/ / x }" printed topic "$size" 'orders\.events' ' 11 +[1-3]\*? '
         ok "the list of brokers is printed, ${size/ / x }" \
             printed brokers "$size" ' 1 127\.0\.0\.1:[0-9]+' ' 2 127\.0\.0\.1:[0-9]+' ' 3 127\.0\.0\.1:[0-9]+'
+        ok "the groups are printed, ${size/ / x }" printed groups "$size" 'GROUP +STATE' ' shipping-service '
         ok "the help is printed, ${size/ / x }" printed help "$size" 'KEY +MEANS' 'Enter +open'
     done
-    is 'all 10 screens are live' "$(grep -c '^kafops .* live ' "$scratch/screens")" 10
+    is 'all 12 screens are live' "$(grep -c '^kafops .* live ' "$scratch/screens")" 12
     # Whatever the demo started has our mark in its environment.
     is 'the cluster of the demo is stopped' "$(grep -las -- "DEMO_MARK=$scratch" /proc/[0-9]*/environ)" ''
 }

@@ -35,7 +35,7 @@ static inline const char *event_kind_name(enum event_kind kind)
 #define POLL(id, type, event, name, ...) [event] = name,
 #include "core/cluster/polls.def"
 		[EV_BROKERS_ASKED] = "brokers asked",
-		[EV_APPRAISAL] = "appraisal",
+		[EV_TRAFFIC] = "traffic",
 		[EV_OUTCOME] = "outcome",
 	};
 

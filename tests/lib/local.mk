@@ -9,6 +9,7 @@ tests_lib_libfixtures_a_SOURCES = \
 	tests/lib/fixture_deletion.c \
 	tests/lib/fixture_logdirs.c \
 	tests/lib/fixture_plan.c \
+	tests/lib/fixture_traffic.c \
 	tests/lib/said.c \
 	tests/lib/scene.c \
 	tests/lib/wire_dump.c

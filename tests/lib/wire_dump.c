@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "wire/cluster.h"
 #include "wire/configs.h"
+#include "wire/groups.h"
 #include "wire/logdirs.h"
 #include "wire/metadata.h"
 #include "wire/offsets.h"
@@ -235,15 +236,14 @@ static void dump_quorum(struct strbuf *sb, const struct wire_quorum *quorum)
 }
 
 /* The codec keeps a flat list, without leader epochs. */
-static void dump_offsets(struct strbuf *sb, const struct wire_offsets *offsets)
+static void dump_offsets(struct strbuf *sb, const struct reported_offsets *offsets)
 {
-	const struct wire_offset *v = offsets->v;
+	const struct reported_offset *v = offsets->v;
 	uint32_t n_topics = 0;
 	char path[128];
 
 	for (uint32_t i = 0; i < offsets->n; i++)
 		n_topics += i == 0 || v[i].topic != v[i - 1].topic;
-	put_number(sb, "", "throttleTimeMs", offsets->throttle_ms);
 	put_number(sb, "", "topics.size", n_topics);
 	for (uint32_t t = 0, first = 0, end = 0; t < n_topics; t++, first = end) {
 		while (end < offsets->n && v[end].topic == v[first].topic)
@@ -384,6 +384,7 @@ static const struct result_fields {
 	bool has_details, has_message;
 } elected = { "replicaElectionResults", "topic", "partitionResult", "partitionId", true, false },
   reassigned = { "responses", "name", "partitions", "partitionIndex", true, true },
+  committed = { "topics", "name", "partitions", "partitionIndex", false, false },
   dirs_set = { "results", "topicName", "partitions", "partitionIndex", false, false };
 
 /* The partitions of a topic share its name's memory. */
@@ -431,6 +432,50 @@ static void dump_altered(struct strbuf *sb, const struct wire_results *rs)
 	}
 }
 
+static void dump_removed(struct strbuf *sb, const struct wire_results *rs)
+{
+	put_number(sb, "", "errorCode", rs->error);
+	dump_partitions(sb, rs, &committed);
+}
+
+static void dump_member(struct strbuf *sb, const struct reported_member *member)
+{
+	strbuf_printf(sb, " [%s %s %s%s", member->id, member->client_id, member->host, member->is_opaque ? " opaque" : "");
+	for (uint32_t i = 0; i < member->assigned.n; i++)
+		strbuf_printf(sb, " %s-%d", member->assigned.v[i].topic, member->assigned.v[i].partition);
+	strbuf_putc(sb, ']');
+}
+
+static void dump_group(struct strbuf *sb, const struct reported_group *group)
+{
+	const char *words[] = { group->name, group->protocol, group->state, group->type };
+
+	for (size_t i = 0; i < sizeof(words) / sizeof(*words); i++)
+		if (words[i] && words[i][0])
+			strbuf_printf(sb, " %s", words[i]);
+	if (group->epoch != 0)
+		strbuf_printf(sb, " epoch %d", group->epoch);
+	if (group->error != 0)
+		strbuf_printf(sb, " error %d", group->error);
+	for (uint32_t i = 0; i < group->n_members; i++)
+		dump_member(sb, &group->members[i]);
+	for (const struct reported_offset *one = group->offsets.v; one && one < group->offsets.v + group->offsets.n; one++)
+		strbuf_printf(sb, " [%s-%d at %" PRId64 " lag %" PRId64 " error %d]", one->topic, one->partition, one->offset, one->lag, one->error);
+}
+
+/* These codecs keep few of Kafka's fields, so the dump is a summary. */
+static void dump_groups(struct strbuf *sb, const struct wire_groups *groups)
+{
+	strbuf_printf(sb, "%d:", groups->error);
+	for (uint32_t i = 0; i < groups->n; i++) {
+		dump_group(sb, &groups->v[i]);
+		strbuf_putc(sb, ';');
+	}
+}
+
+#define decode_groups(...) wire_groups_decode(api, __VA_ARGS__)
+#define decode_committed(...) wire_change_decode(&wire_offset_commit, __VA_ARGS__)
+#define decode_removed(...) wire_change_decode(&wire_offset_delete, __VA_ARGS__)
 #define decode_elections(...) wire_change_decode(&wire_elect_leaders, __VA_ARGS__)
 #define decode_reassigned(...) wire_change_decode(&wire_alter_reassignments, __VA_ARGS__)
 #define decode_dirs_set(...) wire_change_decode(&wire_alter_log_dirs, __VA_ARGS__)
@@ -497,13 +542,28 @@ bool wire_dump_answer(enum wire_api api, int16_t version, struct wire_reader *rd
 		DECODE(wire_results, decode_unregistered, dump_head(sb, out.throttle_ms, out.error, out.message));
 		break;
 	case WIRE_LIST_OFFSETS:
-		DECODE(wire_offsets, wire_offsets_decode, dump_offsets(sb, &out));
+		DECODE(reported_offsets, wire_offsets_decode, dump_offsets(sb, &out));
 		break;
 	case WIRE_LIST_REASSIGNMENTS:
 		DECODE(wire_reassignments, wire_reassign_decode_list, dump_reassignments(sb, &out));
 		break;
 	case WIRE_CREATE_PARTITIONS:
 		DECODE(wire_validation, wire_validate_decode, dump_validation(sb, &out));
+		break;
+	case WIRE_LIST_GROUPS:
+	case WIRE_DESCRIBE_GROUPS:
+	case WIRE_CONSUMER_GROUPS:
+	case WIRE_SHARE_GROUPS:
+	case WIRE_STREAMS_GROUPS:
+	case WIRE_OFFSET_FETCH:
+	case WIRE_SHARE_OFFSETS:
+		DECODE(wire_groups, decode_groups, dump_groups(sb, &out));
+		break;
+	case WIRE_OFFSET_COMMIT:
+		DECODE(wire_results, decode_committed, dump_partitions(sb, &out, &committed));
+		break;
+	case WIRE_OFFSET_DELETE:
+		DECODE(wire_results, decode_removed, dump_removed(sb, &out));
 		break;
 	case WIRE_APIS:
 		break;

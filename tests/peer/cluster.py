@@ -4,7 +4,8 @@
 
 Writes the address of broker 1, the controller, to FOLDER/address, and a line for each request to
 FOLDER/requests: "BROKER REQUEST [TOPIC...]". REQUEST is metadata, dirs, reassignments, settings,
-configs, quorum, cluster, unregister, delete, validate, alter-configs, reassign or check-id.
+configs, quorum, cluster, unregister, delete, validate, alter-configs, reassign, check-id,
+groups, members, commits, offsets, commit or remove-offsets.
 FOLDER/ports has the ports of brokers 1 to 3.
 TOPICS is a list with commas, or the number of topics t0, t1, ... Each has one partition on both brokers.
 A deleted topic leaves Metadata, but stays queued and on disk until the state has "deleted".
@@ -65,6 +66,19 @@ The words in FOLDER/state take effect with the next request:
   2-leads-to-3      broker 3 answers new connections to the port of broker 2; also with other ids
   kafka-4.4         with kraft: ApiVersions 5 checks the broker's id
   odd-id            the cluster id has quotes, a bar, a backslash and a newline
+  groups            each log has the offsets 10 to 100, and broker 1 coordinates two groups on the first
+                    topic: billing stands at 40, and audit has a member and no lag
+  odd-group         ... and ODD_NAME is a group at 5, and the client id and host of its member
+  many-groups       ... and 50,000 groups like billing
+  hide-others       ... and the login may describe no other group
+  invented          ... and a member claims 250,000 partitions
+  all-stopped       ... and no group has a member
+  loading           ... and the coordinator is loading
+  caught-up         ... and billing stands at 100
+  member-joins      ... and a commit is refused, because a member has joined
+  offset-error      ... and each offset comes with an error
+  commit-hangs      ... and a commit is executed, but gets no answer until the word is removed
+  commit-lost       ... and the answer to a commit is lost
 """
 import base64
 import io
@@ -82,13 +96,18 @@ FROM_TOPIC, FROM_BROKER, FROM_CLUSTER, FROM_DEFAULT = 1, 2, 3, 5
 RATE = "follower.replication.throttled.rate"
 LEADERLESS = {1: [3], 2: [3], 3: []}  # the eligible replicas; broker 4 was the last leader
 PAGE = 2
+GROUP_VERSIONS = {2: 2, 8: 3, 9: 3, 15: 2, 16: 2, 47: 0}
+OFFSETS_TOPIC = "__consumer_offsets"
+ODD_NAME = 'a"b\\c\td\ne\x1b[31m$(f)\0'
 
 applied = 100
 folder = sys.argv[1]
 topics = [f"t{i}" for i in range(int(sys.argv[2]))] if sys.argv[2].isdigit() else sys.argv[2].split(",")
-assigned = dict.fromkeys(topics, (1, 2))
+assigned = dict.fromkeys([*topics, OFFSETS_TOPIC], (1, 2))
 overrides = {}  # by kind and name
 queued = set()
+committed = {name: dict.fromkeys(topics[:1], offset)
+             for name, offset in (("billing", 40), ("audit", 100), (ODD_NAME, 5))}
 login = threading.local()  # of a connection
 fenced_listener = socket.create_server(("127.0.0.1", 0))
 listeners = {broker: socket.create_server(("127.0.0.1", 0)) for broker in (1, 2, 3)}
@@ -191,6 +210,8 @@ def api_versions(broker, body):
     offered += [pack("hhhb", 44, 0, 0, 0)] if has("movable") else []
     offered += [pack("hhhb", key, 0, 1, 0) for key in (17, 36) if has("oauth")]
     offered += [pack("hhhb", 1, 0, 16, 0)] if has("kafka-3.7") else []
+    offered += [pack("hhhb", key, 0, last, 0) for key, last in GROUP_VERSIONS.items()
+                if has("groups") and not (key == 47 and has("lack-remove"))]
     tags = b"\0"
     if has("kraft"):
         offered += [pack("hhhb", 18, 0, 5 if has("kafka-4.4") else 3, 0), pack("hhhb", 55, 0, 1, 0)]
@@ -283,12 +304,12 @@ def metadata_with_ids(broker, body):
         led = pack("hiii", 0, 0, assigned[name][0], 0) + replicas * 2 + b"\1\0"
         solo = pack("hiii", 0, 1, 1, 0) + compact_array([pack("i", 1)]) * 2 + b"\1\0"
         partitions = [led, solo] if name == "t0" and has("mixed-replicas") else [led]
-        return (pack("h", 0) + compact(name) + pack("qq?", 7, topics.index(name), False)
+        return (pack("h", 0) + compact(name) + pack("qq?", 7, [*topics, OFFSETS_TOPIC].index(name), False)
                 + compact_array(partitions) + pack("ib", 0, 0))
 
     body.read(1)
     count = take(body, "b") - 1
-    names = topics if count < 0 else [take_name() for _ in range(count)]
+    names = topics + [OFFSETS_TOPIC] * has("groups") if count < 0 else [take_name() for _ in range(count)]
     brokers = [pack("i", number) + compact("127.0.0.1") + pack("ibb", listener.getsockname()[1], 0, 0)
                for number, listener in live().items() if not has(f"down-{number}")]
     return (pack("bi", 0, 0) + compact_array(brokers) + compact(cluster_id(broker)) + pack("i", controller())
@@ -299,7 +320,7 @@ def metadata(broker, body):
     if has("movable"):
         return metadata_with_ids(broker, body)
     count = take(body, "i")
-    names = topics if count < 0 else [take_text(body) for _ in range(count)]
+    names = topics + [OFFSETS_TOPIC] * has("groups") if count < 0 else [take_text(body) for _ in range(count)]
     log(broker, "metadata")
     if has("empty-cache"):
         return pack("i", 0) + array([]) + text("scripted") + pack("i", -1) + array([])
@@ -474,10 +495,103 @@ def validate(broker, body):
     return pack("i", 0) + array([text(name) + pack("h", errors[name]) + text(None) for name in names])
 
 
+def list_groups(broker, body):
+    log(broker, "groups")
+    names = [name for name in committed if name != ODD_NAME or has("odd-group")]
+    names += [f"tmp-{number}" for number in range(50000 * has("many-groups"))]
+    listed = [text(name) + text("consumer") for name in names if broker == 1]
+    error = 14 * (broker == 1 and has("loading"))
+    return pack("ih", 0, error) + array([] if has("forbid-groups") else listed)
+
+
+def members(broker, body):
+    """DescribeGroups."""
+    def group(name):
+        assigned = ids(*range(250000, -1, -1)) if has("invented") else ids(0)
+        assignment = pack("h", 0) + array([text(topics[0]) + assigned]) + pack("i", -1)
+        member = text("m-1") + text(name) * 2 + pack("ii", 0, len(assignment)) + assignment
+        runs = name in ("audit", ODD_NAME) and not has("all-stopped")
+        is_hidden = has("hide-others") and name not in committed
+        return (pack("h", 30 if is_hidden else error) + text(name) + text("Stable" if runs else "Empty")
+                + text("consumer") + text("range") + array([member] * runs))
+
+    log(broker, "members")
+    error = 30 * (has("forbid-groups") or has("forbid-members"))
+    return pack("i", 0) + array([group(take_text(body)) for _ in range(take(body, "i"))])
+
+
+def commits(broker, body):
+    """OffsetFetch."""
+    name = take_text(body)
+    if not name.startswith("tmp-"):
+        log(broker, "commits")
+    if has("forbid-members"):
+        return pack("iih", 0, 0, 30)
+    offsets = committed.get("audit" if has("caught-up") else name, committed["billing"])
+    return pack("i", 0) + array([text(topic) + array([pack("iqhh", 0, offset, 0, 88 * has("offset-error"))])
+                                 for topic, offset in offsets.items()]) + pack("h", 0)
+
+
+def for_partitions(body, answer):
+    """Reads an array of topics. answer(topic) reads the rest of each partition."""
+    results = []
+    for _ in range(take(body, "i")):
+        name = take_text(body)
+        results.append(text(name) + array([body.read(4) + answer(name) for _ in range(take(body, "i"))]))
+    return array(results)
+
+
+def offsets(broker, body):
+    """ListOffsets. A record is written each second, and the last one now."""
+    def answer(name):
+        wanted, now = take(body, "q"), int(time.time() * 1000)
+        offset = {-1: 100, -2: 10}.get(wanted, max(10, 99 - (now - wanted) // 1000))
+        found = (-1, -1) if wanted > now else (now - (99 - offset) * 1000, offset)
+        return pack("hqq", 0 if name in topics else 3, *found)
+
+    log(broker, "offsets")
+    body.read(5)
+    return pack("i", 0) + for_partitions(body, answer)
+
+
+def commit(broker, body):
+    def answer(name):
+        offset, _ = take(body, "q"), take_text(body)
+        if not has("member-joins"):
+            committed[group][name] = offset
+        return pack("h", 25 * has("member-joins"))
+
+    group, _, _ = take_text(body), take(body, "i"), take_text(body)
+    log(broker, "commit", "kept", take(body, "q"))
+    results = for_partitions(body, answer)
+    wait_while("commit-hangs")
+    if has("commit-lost"):
+        raise OSError
+    return pack("i", 0) + results
+
+
+def remove_offsets(broker, body):
+    def answer(name):
+        del committed[group][name]
+        return pack("h", 0)
+
+    group = take_text(body)
+    log(broker, "remove-offsets")
+    return pack("hi", 0, 0) + for_partitions(body, answer)
+
+
+def refuse_tails(broker, body):
+    """Metadata 4, which only librdkafka sends."""
+    own = pack("i", broker) + text("127.0.0.1") + pack("i", listeners[broker].getsockname()[1]) + text(None)
+    refused = [pack("h", 29) + text(take_text(body)) + b"\0" + array([]) for _ in range(take(body, "i"))]
+    return pack("i", 0) + array([own]) + text("scripted") + pack("i", 1) + array(refused)
+
+
 def serve(broker, connection):
     handlers = {18: api_versions, 3: metadata, 35: dirs, 46: reassignments, 32: configs, 55: quorum,
                 20: delete, 37: validate, 60: cluster, 64: unregister, 75: eligible,
-                44: alter_configs, 45: reassign, 17: handshake, 36: authenticate}
+                44: alter_configs, 45: reassign, 17: handshake, 36: authenticate,
+                16: list_groups, 15: members, 9: commits, 2: offsets, 8: commit, 47: remove_offsets}
     try:
         with connection, connection.makefile("rb") as stream:
             while True:
@@ -487,7 +601,7 @@ def serve(broker, connection):
                 wait_while(f"paused-{broker}")
                 if has("dead") or has(f"dead-{broker}") or (broker == 4 and not has("fenced-answers")):
                     return
-                handler = check_id if (key, version) == (18, 5) else handlers[key]
+                handler = {(18, 5): check_id, (3, 4): refuse_tails}.get((key, version), handlers[key])
                 answer = pack("i", correlation) + handler(broker, body)
                 connection.sendall(pack("i", len(answer)) + answer)
     except (OSError, struct.error):

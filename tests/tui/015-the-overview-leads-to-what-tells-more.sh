@@ -19,7 +19,7 @@ leads() {
 
 ok "without an option it opens first" open_overview 13
 ok "and says what is wrong" wait_text "UNHEALTHY   1 broker down; 1 partition offline"
-ok "line 2 marks the views that need a look" wait_text "1overview 2topics! 3brokers! 4deletions 5moves 6dirs "
+ok "line 2 marks the views that need a look" wait_text "1overview 2topics! 3brokers! 4deletions 5moves "
 ok "the cause" leads 0 "broker 3   kafka03.example"
 ok "Brokers" leads 1 "3 brokers: 2 up, 1 down"
 ok "Controller" leads 2 "broker 1   kafka01.example"
@@ -61,12 +61,12 @@ ok "q ends" ended_with 0
 
 ok "well: no mark" open_overview 5
 ok "says so" wait_text "HEALTHY   brokers not queried: min ISR and log dirs unknown"
-ok "no view is marked" wait_text "1overview 2topics 3brokers 4deletions 5moves 6dirs "
+ok "no view is marked" wait_text "1overview 2topics 3brokers 4deletions 5moves "
 ok "--view names the first one" console_start KAFOPS_VIEW= replay --view brokers "$TRACES/cluster.trace" --at 13
 ok "which it is" wait_text "3 brokers: 2 up"
 keys q
 ok "and q ends from there" ended_with 0
-ok "a view that is none is a sentence" says_once "--view: no view is named nosuch. Views: overview, topics, brokers, deletions, moves, dirs, plan, journal, events, help" 2 \
+ok "a view that is none is a sentence" says_once "--view: no view is named nosuch. Views: overview, topics, brokers, deletions, moves, dirs, plan, journal, events, groups, help" 2 \
 	"$KAFOPS" replay --view nosuch "$TRACES/cluster.trace"
 
 ok "a critical problem is on the list" console_start KAFOPS_VIEW= replay "$TRACES/unwell.trace" --at 5

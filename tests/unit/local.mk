@@ -61,6 +61,9 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_transitions.c \
 	tests/unit/core/test_health_report.c \
 	tests/unit/core/test_under_cause.c \
+	tests/unit/core/test_group_states.c \
+	tests/unit/core/test_rounds.c \
+	tests/unit/core/test_reset.c \
 	tests/unit/core/test_whatif.c \
 	tests/unit/core/test_route.c \
 	tests/unit/core/test_zkconnect.c \
@@ -98,6 +101,7 @@ tests_unit_view_unit_SOURCES = \
 	tests/unit/view/test_dir_replica_list.c \
 	tests/unit/view/test_disk_text.c \
 	tests/unit/view/test_finding_text.c \
+	tests/unit/view/test_group_views.c \
 	tests/unit/view/test_journal_list.c \
 	tests/unit/view/test_list.c \
 	tests/unit/view/test_moves.c \
@@ -142,7 +146,7 @@ tests_unit_io_unit_SOURCES = \
 	tests/unit/io/test_net_asked.c \
 	tests/unit/io/test_socks.c \
 	tests/unit/io/test_net_tls.c \
-	tests/unit/io/test_rdk.c \
+	tests/unit/io/test_rdk_tails.c \
 	tests/unit/io/test_sasl.c \
 	tests/unit/io/test_sasl_first.c \
 	tests/unit/io/test_statefile.c \

@@ -76,8 +76,8 @@ public class Vectors {
 
     private static void one(boolean check, JsonNode message, short version, Path dir, int[] counts) throws Exception {
         String api = message.get("api").asText(), kind = message.get("kind").asText();
-        // Kafka 2.5 has no generated class for ListOffsets.
-        if (check && Vectors.class.getResource("/" + (PACKAGE + api + kind).replace('.', '/') + "Data.class") == null) {
+        // Kafka 2.5 has no generated class for ListOffsets, and 3.9 none for streams groups.
+        if (Vectors.class.getResource("/" + (PACKAGE + api + kind).replace('.', '/') + "Data.class") == null) {
             counts[1]++;
             return;
         }

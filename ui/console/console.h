@@ -52,6 +52,7 @@ struct console {
 	struct preview preview;          /* its last look */
 	bool asks_cluster;               /* the confirmation is at its second question */
 	const struct command_key *asking; /* the command whose parameter is being typed */
+	struct reset_ui *reset;          /* NULL: no reset of offsets is being prepared */
 	struct plan_ui *planner;
 	struct run_ui *runs;
 	struct prompt pr;
@@ -188,6 +189,13 @@ void console_acts(struct console *co);          /* what would help a deletion */
 bool console_acts_enter(struct console *co);    /* false: that is not on view */
 void console_dismiss(struct console *co);       /* the stray folders of the opened deletion */
 bool console_key_works(const struct console *co, enum action a); /* there; now, too: nothing stops while nothing is sent */
+
+/* console_groups.c */
+void console_want_groups(struct console *co);
+void console_open_readers(struct console *co);
+void console_reset(struct console *co, bool is_undo); /* of offsets */
+void console_reset_update(struct console *co);
+void console_reset_end(struct console *co);
 
 /* console_keys.c */
 /* On the pages of a change, letters are taken for the answer that confirms it: they run no command, except the page's own. */

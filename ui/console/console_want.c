@@ -52,5 +52,6 @@ void console_want(struct console *co)
 		need_plan_configs(co);
 		need_whatif_configs(co, sc);
 	}
+	console_want_groups(co);
 	session_want(co->ss, names, n, sc->type->asks | (moves_totals(co->world.moves)->n_active > 0 ? ASK_DISKS : 0));
 }

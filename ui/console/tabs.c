@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "base/typed.h"
 #include "core/deletion/deletion.h"
+#include "core/traffic/traffic.h"
 #include "ui/console/console.h"
 #include "ui/terminal/canvas.h"
 #include "ui/views/help.h"
@@ -68,6 +69,11 @@ static bool has_unknown_outcome(const struct console *co)
 	return co->unknown_at.ms && session_now(co->ss).ms - co->unknown_at.ms < AUDIT_UNKNOWN_MS;
 }
 
+static bool has_group_in_trouble(const struct console *co)
+{
+	return traffic_in_trouble(co->world.facts.cl->traffic) > 0;
+}
+
 /* The help has the lowest rank, because the line of keys names it too. */
 static const struct tab tabs[] = {
 	{ "1", ACTION_VIEW_OVERVIEW, &overview_page, 100, NULL },
@@ -79,6 +85,7 @@ static const struct tab tabs[] = {
 	{ "7", ACTION_VIEW_PLAN, &goal_page, 30, has_halted_run },
 	{ "8", ACTION_VIEW_JOURNAL, &journal_list, 20, has_unknown_outcome },
 	{ "9", ACTION_VIEW_EVENTS, &event_list, 70, NULL },
+	{ "0", ACTION_VIEW_GROUPS, &group_list, 75, has_group_in_trouble },
 	{ "?", ACTION_HELP, &help_page, 10, NULL },
 };
 

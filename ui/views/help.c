@@ -125,6 +125,11 @@ void help_states(const struct help_sink *si)
 	help_title(si, "States of a topic, worst first");
 	for (size_t i = 0; i < sizeof(states) / sizeof(states[0]); i++)
 		help_entry(si, health_topic_word(states[i].st), states[i].help);
+	help_title(si, "Columns of groups");
+	help_entry(si, "FOR", "how long the group has had its state");
+	help_entry(si, "BEHIND", "the age of its oldest unread record");
+	help_entry(si, "LEFT", "the time until it has caught up");
+	help_entry(si, "LOSS IN", "the time until retention can delete an unread record");
 }
 
 void help_marks(const struct help_sink *si)

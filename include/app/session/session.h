@@ -23,6 +23,7 @@ struct reach;
 struct request;
 struct run_needs;
 struct session;
+struct traffic_wish;
 
 /* Who is asked, and what of. */
 struct session_ask {
@@ -67,12 +68,18 @@ bool session_lacks_deletions(const struct session *ss);
 /* Saves the deletions now, and waits for the disk. */
 bool session_save_deletions(struct session *ss, struct err *err) __attribute__((warn_unused_result));
 
-/* Brokers can be asked what io/rdk asks: not in a replay, not without them. */
+/* Brokers can be asked for the readers and the writes of topics: not in a replay, not without them. */
 bool session_can_inquire(const struct session *ss);
 /* Asks it of the command's topics, and hands `fn` what is told, until session_inquire_end or the next one. False: it can't be asked now. */
 bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(void *ctx, const struct appraisal *ap), void *ctx, struct err *err)
 	__attribute__((warn_unused_result));
 void session_inquire_end(struct session *ss);
+
+/* Replaces what the rounds about groups query. Copies the wish, but borrows its pattern. A new focus begins a round. */
+void session_follow_groups(struct session *ss, const struct traffic_wish *wish);
+/* A round begins after this time at the latest. Returns the number of the next round that begins. */
+uint32_t session_refresh_groups(struct session *ss, dur_ms after);
+bool session_reads_past(const struct session *ss); /* tails of __consumer_offsets are being read */
 
 /* Only the session applies events to it. */
 struct model *session_model(const struct session *ss);
@@ -84,7 +91,7 @@ void session_want(struct session *ss, const char *const *topics, size_t n, unsig
 /* An answer about the eligible leader replicas is still to come, if ASK_ELIGIBLE is on. */
 bool session_awaits_eligible(const struct session *ss);
 /* Without ZooKeeper, brokers are asked only for the topic configs that are needed. The first user is served first. */
-enum config_user { CONFIGS_FOR_COMMAND, CONFIGS_FOR_VIEW, CONFIGS_FOR_BATCH, CONFIGS_FOR_RUNS, CONFIGS_FOR_PLAN, CONFIGS_FOR_WHATIF, CONFIG_USERS };
+enum config_user { CONFIGS_FOR_COMMAND, CONFIGS_FOR_VIEW, CONFIGS_FOR_BATCH, CONFIGS_FOR_RUNS, CONFIGS_FOR_PLAN, CONFIGS_FOR_WHATIF, CONFIGS_FOR_GROUPS, CONFIG_USERS };
 bool session_polls_configs(const struct session *ss);
 /* Replaces the topics of this user. Repeating a call is cheap. */
 void session_need_configs(struct session *ss, enum config_user user, const char *const *topics, size_t n);

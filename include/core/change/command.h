@@ -75,7 +75,8 @@ struct command_ops {
 	enum danger danger;
 	enum request_api api;
 	bool to_zookeeper; /* else a request goes to its items' broker, or to the controller */
-	size_t group;   /* items in a request, but a topic is never split; 0: policy.group_topics */
+	/* Items in a request; 0: policy.group_topics. Only a reset of offsets splits a topic. */
+	size_t group;
 	dur_ms item_ms; /* what each item adds to the time-out of a request */
 	/* ASK_*: the polls that show the change, and are sent sooner after it. */
 	unsigned refreshes;
@@ -101,7 +102,7 @@ struct command_ops {
 
 	/* Optional. Whether the line of keys offers the command. Called for each frame. */
 	bool (*is_offered)(const struct cluster *cl, const struct command_subject *subject);
-	/* Adds the items for one subject. NULL: see move_commands.h. */
+	/* Adds the items for one subject. NULL: see move_commands.h and reset_offsets.h. */
 	void (*select)(struct command *cm, const struct command_facts *fa,
 		const struct command_subject *subject);
 	void (*check)(struct check *ck);
@@ -111,6 +112,8 @@ struct command_ops {
 	 * a kind. `tp` is NULL if the item's topic was deleted. */
 	struct finding (*obstacle)(const struct command_item *it, const struct cluster *cl,
 		const struct topic *tp, struct arena *ar);
+	/* Optional. Sets the broker, the API and more of the request for an item, as it is sent. */
+	void (*route)(const struct command_item *it, const struct cluster *cl, struct request *rq);
 	/* Optional. False: an earlier request in the journal forbids this item. */
 	bool (*allows)(const struct command_item *it, wall_ms now, struct err *err);
 	/* Optional. For a request without an answer: what shows it as done, or NULL. */
@@ -138,8 +141,10 @@ struct command {
 	const char *pattern; /* that selected the topics; borrowed; NULL: none */
 	struct arena *text;  /* owns the strings of the items */
 	bool is_partly_sent; /* in the check between two requests */
-	const char *key;     /* that the console's pages name as its start; static */
-	const char *run;     /* the id of the run that sends it; borrowed; NULL: none */
+	bool is_undo;
+	const char *key;  /* that the console's pages name as its start; static */
+	const char *note; /* for its page; static or in `text`; NULL: none */
+	const char *run;  /* the id of the run that sends it; borrowed; NULL: none */
 };
 
 struct command *command_new(const struct command_ops *ops);

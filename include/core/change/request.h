@@ -16,6 +16,8 @@ enum request_api {
 	REQUEST_ALTER_REASSIGNMENTS,
 	REQUEST_ALTER_LOG_DIRS,
 	REQUEST_UNREGISTER_BROKER,
+	REQUEST_COMMIT_OFFSETS,
+	REQUEST_DELETE_OFFSETS,
 };
 
 enum request_target { TO_CONTROLLER, TO_BROKER, TO_ZOOKEEPER };
@@ -93,7 +95,8 @@ struct request {
 	dur_ms timeout_ms;                /* how long the broker may work on it; > 0 */
 	const struct command_item *items; /* those of one topic are next to each other */
 	size_t n;
-	unsigned refreshes; /* as in command_ops */
+	unsigned refreshes;  /* as in command_ops */
+	dur_ms retention_ms; /* of committed offsets */
 };
 
 #endif

@@ -299,6 +299,7 @@ struct cluster {
 	struct { struct link_info *v; size_t n; } bootstrap; /* the last attempt at each bootstrap server that was tried */
 	size_t n_links_up;           /* connections to brokers that are up */
 
+	struct traffic *traffic;     /* groups and offsets: core/traffic/traffic.h */
 	struct run_lookup runs;      /* {0}: no run is known */
 	struct transitions transitions;
 };
@@ -324,6 +325,8 @@ size_t cluster_broker_place(const struct cluster *cl, int32_t id);
 const struct broker *cluster_broker_find(const struct cluster *cl, int32_t id);
 /* A setting in force on a broker (NULL: of none), by its last answer: NULL where that has none of this name, or is no answer but a failure. */
 const char *broker_setting(const struct broker *br, const char *key);
+/* The topic's override, or else the broker's default, by the broker's key: "log.retention.ms". NULL: unknown or not set. */
+const char *topic_log_setting(const struct topic *tp, const struct broker *br, const char *broker_key);
 /* The broker's own rate, from ZooKeeper or else from the broker. `br` may be NULL. *value NULL: not set. False: unknown. */
 bool broker_own_rate(const struct broker *br, const char *key, const char **value);
 /* Its delete.topic.enable, which counts where the controller is: 1 true, 0 false, -1 unknown. */

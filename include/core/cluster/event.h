@@ -25,11 +25,11 @@
 #include "core/cluster/offsets.h"
 #include "core/cluster/polls.h"
 #include "core/cluster/quorum.h"
+#include "core/cluster/traffic_answer.h"
 #include "core/cluster/types/ids.h"
 #include "core/cluster/types/step.h"
 #include "core/zookeeper/zkdata.h"
 
-struct appraisal;
 struct disks;
 struct metadata_answer;
 struct outcome;
@@ -64,7 +64,7 @@ enum event_kind {
 #define POLL(id, type, event, ...) event, /* id: the broker that answered */
 #include "core/cluster/polls.def"
 	EV_BROKERS_ASKED,    /* each of what was to be asked at first was answered or given up. Unreadable: no broker could be reached */
-	EV_APPRAISAL,        /* u.appraised: how far an inquiry about topics is (io/rdk). For who began it: the model has no use for it, and no trace holds it */
+	EV_TRAFFIC,          /* id: the broker, if any; u.traffic, also without an answer */
 	EV_OUTCOME           /* u.outcome: what came of a request that changes the cluster. For the gate, and for a requested deletion. No trace holds it */
 };
 
@@ -230,7 +230,7 @@ struct event {
 		struct offset_list offsets;
 		struct quorum quorum;
 		struct outcome *outcome;
-		struct { uint64_t id; struct appraisal *ap; } appraised; /* id of the inquiry */
+		struct traffic_answer *traffic;
 	} u;
 	struct event_raw *raw;
 	struct event *next;  /* link of whoever holds it */
@@ -243,7 +243,7 @@ struct event *event_new(enum event_kind kind, uint32_t epoch, mono_ms seen, wall
 struct event *event_of_broker(enum event_kind kind, int32_t broker, const char *why, mono_ms seen, wall_ms wall);
 struct event *event_link(int32_t broker, const struct link_info *info, mono_ms seen, wall_ms wall); /* copies *info */
 struct event *event_outcome(struct outcome *oc, mono_ms seen, wall_ms wall); /* takes `oc`; source is SOURCE_NONE, epoch 0 */
-struct event *event_appraisal(uint64_t id, const struct appraisal *ap, mono_ms seen, wall_ms wall); /* copies *ap; source and epoch as above */
+struct event *event_traffic(enum traffic_kind kind, int32_t broker, const char *why, mono_ms seen, wall_ms wall); /* as event_of_broker */
 void event_free(struct event **pp);
 
 /* A connection event; copies *info. */

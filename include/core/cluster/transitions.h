@@ -27,6 +27,7 @@ enum transition_kind {
 	TRANSITION_DELETION,         /* topic; number: 1 while it has a deletion marker */
 	TRANSITION_UNCLEAN_ELECTION, /* topic, partition; number: the leader, ids: the ISR */
 	TRANSITION_SHORTER_COPY,     /* topic, partition, broker; bytes */
+	TRANSITION_GROUP,            /* name; text: its state. NULL: unknown before, or gone */
 };
 
 struct transition_value {

@@ -38,6 +38,11 @@ enum health_kind {
 	HEALTH_FEW_REPLICAS,
 	HEALTH_PROBLEM,
 	HEALTH_NOT_PREFERRED,
+	/* Only status --group finds these, and they don't count for the headline. */
+	HEALTH_GROUP_LOSING_DATA,
+	HEALTH_GROUP_STUCK,
+	HEALTH_GROUP_STOPPED,
+	HEALTH_GROUP_UNKNOWN,
 	HEALTH_KINDS
 };
 

@@ -30,6 +30,7 @@ enum {
 	CHG_LINKS     = 1 << 9,  /* connections to brokers */
 	CHG_DISKS     = 1 << 10, /* log dirs of a broker, or which replicas in them are orphans */
 	CHG_METADATA  = 1 << 11, /* the brokers' word: topics only they list, their controller, settings, what is being reassigned */
+	CHG_GROUPS    = 1 << 12, /* a round about groups has ended, or their past was read */
 };
 
 struct model;

@@ -36,6 +36,7 @@ enum timeline_kind {
 	TIMELINE_GAP, /* nothing was recorded from `from` ({0}: ever) to `at`; name: why */
 	/* Without a broker: unclean elections. Else shorter copies; before, after: their bytes. */
 	TIMELINE_DATA_LOST,
+	TIMELINE_GROUP_STATE, /* name: the group; before, after: as in TRANSITION_GROUP */
 	TIMELINE_KINDS
 };
 

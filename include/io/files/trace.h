@@ -15,6 +15,7 @@
  *   {"t":12,"ev":"link","broker":1,"state":"up","address":"kafka1:9093",...}
  *   {"t":12,"ev":"unanswered","broker":1,"what":"log dirs","rc":"failed","why":"..."}
  *   {"t":12,"ev":"asked","rc":"ok"}
+ *   {"t":12,"ev":"traffic","what":"commits","broker":1,"group":"billing","version":7,"body64":"..."}
  * rc is ok, absent, "no permission" or failed (the latter two with "why"). Times since the epoch and session ids
  * are as ZooKeeper has them; "last_answer_age" of a conn line is in ms before its "t", null when there was no answer.
  * "least_version" of a link line is link_info's, and is missing if unknown. "kraft" is true for a broker in KRaft mode, and else missing.
@@ -27,6 +28,7 @@
  * core/cluster/polls.def; an answer has it unless its poll is the first with that API), "asked" the end of the first round. "broker" is missing for a
  * bootstrap server. A trace holds only polls, never a login. Unknown polls are skipped. An answer over TRACE_BODY_MAX_BYTES is an "unanswered" that says so.
  * Without ZooKeeper, an answer has "alone":true, and an "unanswered" may have "doubt": zookeeper or controller (enum doubt).
+ * "traffic" is a part of a round about groups: "what" is a traffic_kind_name, "group" or "time" what the answer doesn't repeat of its request, and "why" a failure.
  * Thread: UI thread.
  */
 #ifndef IO_FILES_TRACE_H

@@ -32,18 +32,18 @@ struct kclient_options {
 	struct net_tls *tls;                    /* borrowed likewise; NULL: plain */
 	const struct broker_address *bootstrap; /* copied; may be none */
 	size_t n_bootstrap;
-	const char *client_id;          /* copied; NULL: from `config`, else "kafops" */
-	unsigned asks;                  /* ASK_* */
-	bool is_alone;                  /* kafops has no ZooKeeper */
-	bool once;                      /* only the first round */
-	bool diagnoses; /* tries each bootstrap server, and reports each step of a connection */
-	dur_ms patience_ms;             /* for connecting or an answer; 0: request.timeout.ms */
-	bool awaits_brokers;            /* the first round waits for needs.has_brokers */
-	bool awaits_subjects;           /* with `once`, also for needs.has_subjects */
-	bool expects_configs;           /* topic configs will be needed, so connect for them early */
-	bool may_validate; /* polls that validate a change are sent, also without may_write */
-	bool may_write;                 /* without it, io/kafka/kafka_write doesn't exist */
-	bool keep_raw;                  /* answers keep their bytes, for a trace */
+	const char *client_id; /* copied; NULL: from `config`, else "kafops" */
+	unsigned asks;         /* ASK_* */
+	bool is_alone;         /* kafops has no ZooKeeper */
+	bool once;             /* only the first round */
+	bool diagnoses;     /* tries each bootstrap server, and reports each step of a connection */
+	dur_ms patience_ms; /* for connecting or an answer; 0: request.timeout.ms */
+	bool awaits_brokers;  /* the first round waits for needs.has_brokers */
+	bool awaits_subjects; /* with `once`, also for needs.has_subjects */
+	bool expects_configs; /* topic configs will be needed, so connect for them early */
+	bool may_validate;    /* polls that validate a change are sent, also without may_write */
+	bool may_write;       /* without it, io/kafka/kafka_write doesn't exist */
+	bool keep_raw;        /* answers keep their bytes, for a trace */
 	const struct poll_times *times; /* for tests; copied; NULL: the usual ones */
 };
 
@@ -56,6 +56,9 @@ bool kclient_free(struct kclient **pp);
 
 /* Replaces the snapshot by a copy of `needs`. Repeating a call is cheap. */
 void kclient_need(struct kclient *kc, const struct needs *needs);
+/* Takes a step of a round (core/traffic/round.h). TRAFFIC_STEP_ENDED follows its answers, and
+ * allows the next step. */
+void kclient_send_step(struct kclient *kc, struct traffic_step *step);
 /* Connects at once to all brokers that failed, also after a refused login. */
 void kclient_retry(struct kclient *kc);
 /* Checks where new connections through the address map lead. EV_LINK reports a wrong entry. */

@@ -106,6 +106,7 @@ struct view_type {
 	const char *tab;    /* the entry that is highlighted in the line of views */
 	uint64_t where;     /* IN_*: decides which keys work */
 	unsigned asks;      /* ASK_*: what brokers are polled for more often while it is shown */
+	bool shows_groups;  /* consumer groups are queried more often while it is shown */
 	bool is_text;       /* scrolls without a cursor */
 	bool reads_journal; /* needs view->journal in every update */
 

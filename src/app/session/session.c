@@ -166,7 +166,7 @@ mono_ms session_mono(const struct session *ss)
 
 dur_ms session_wait(const struct session *ss)
 {
-	return ss->play.trace != NULL ? player_wait(&ss->play) : keeper_wait(ss);
+	return ss->play.trace != NULL ? player_wait(&ss->play) : dur_sooner(keeper_wait(ss), rounds_wait(ss));
 }
 
 const char *session_zookeeper(const struct session *ss)

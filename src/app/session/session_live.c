@@ -16,7 +16,6 @@
 #include "io/clock.h"
 #include "io/evq.h"
 #include "io/kafka/kclient.h"
-#include "io/rdk/rdk.h"
 #include "io/files/trace.h"
 #include "io/zookeeper/zk.h"
 
@@ -101,7 +100,7 @@ bool live_open(struct session *ss, const struct options *opt, struct reach *reac
 
 void live_close(struct live *li)
 {
-	rdk_end(&li->inquiry.rd);
+	rounds_fini(&li->rounds);
 	/* A thread that can't be ended goes on reading the settings; nobody takes what it says. */
 	if (!kclient_free(&li->kafka))
 		reach_leave(li->reach);
@@ -120,7 +119,7 @@ void live_close(struct live *li)
 
 /* ---- events ----------------------------------------------------------------------------- */
 
-static void record(struct session *ss, const struct event *ev)
+void live_record(struct session *ss, const struct event *ev)
 {
 	struct err err = { 0 };
 
@@ -156,7 +155,7 @@ static void say_no_endpoint(struct session *ss, const struct broker *br, enum cl
 	str_printf(info.error, sizeof(info.error), "no listener for security.protocol %s, only for %s",
 		   client_protocol_name(protocol), has.len > 0 ? has.s : "none");
 	ev = event_link(br->id, &info, clock_mono(), clock_wall());
-	record(ss, ev);
+	live_record(ss, ev);
 	model_apply(ss->model, ev);
 }
 
@@ -228,6 +227,7 @@ static bool take_next(struct session *ss)
 {
 	struct live *li = &ss->live;
 	struct event *next;
+	enum traffic_kind traffic;
 	bool is_of_list;
 
 	if (li->taken == NULL)
@@ -236,16 +236,17 @@ static bool take_next(struct session *ss)
 		return false;
 	next = li->taken->next;
 	if (!li->is_begun)
-		record(ss, li->taken);
+		live_record(ss, li->taken);
 	is_of_list = li->taken->kind == EV_BROKER_IDS || li->taken->kind == EV_BROKER;
 	if (li->taken->kind == EV_CLUSTER_ID && li->taken->know == KNOW_PRESENT) {
 		mem_free(&li->needs.cluster_id);
 		li->needs.cluster_id = mem_strdup(li->taken->u.text);
 	}
-	if (li->taken->kind == EV_APPRAISAL)
-		inquiry_take(ss, li->taken);
+	traffic = li->taken->kind == EV_TRAFFIC ? li->taken->u.traffic->kind : TRAFFIC_KINDS;
 	if (li->taken->kind == EV_APPLIED)
 		configs_take_applied(&li->configs, li->taken);
+	if (li->taken->kind == EV_OUTCOME && li->rounds.wish.focus != NULL)
+		session_refresh_groups(ss, 0);
 	if (li->taken->kind == EV_OUTCOME)
 		configs_take_outcome(&li->configs, li->taken);
 	if (li->taken->kind == EV_OUTCOME && ss->on_outcome != NULL)
@@ -256,6 +257,7 @@ static bool take_next(struct session *ss)
 	/* Brokers take a while to answer: they begin while the rest is still being read. */
 	if (is_of_list)
 		tell_brokers(ss);
+	rounds_take(ss, traffic);
 	return true;
 }
 
@@ -271,5 +273,7 @@ bool live_drain(struct session *ss)
 	tell_brokers(ss);
 	keeper_turn(ss);
 	live_pass_needs(ss);
+	if (!ss->live.is_begun)
+		rounds_turn(ss);
 	return is_more;
 }

@@ -129,7 +129,7 @@ void live_pass_needs(struct session *ss)
 	struct live *li = &ss->live;
 	struct needs *needs = &li->needs;
 	/* An inquiry precedes a deletion, which needs current log dirs. So does a run. */
-	bool is_busy = li->inquiry.rd != NULL || li->follows_moves;
+	bool is_busy = li->inquiry.fn != NULL || li->follows_moves;
 
 	if (li->kafka == NULL)
 		return;

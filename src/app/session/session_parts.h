@@ -5,11 +5,12 @@
 
 #include "app/session/session.h"
 #include "base/err.h"
+#include "core/cluster/appraisal.h"
+#include "core/traffic/round.h"
 #include "io/kafka/kclient.h"
 #include "io/polls/hint.h"
 #include "io/polls/needs.h"
 
-struct appraisal;
 struct evq;
 struct memory;
 struct port_write;
@@ -33,12 +34,25 @@ struct keeper {
 	mono_ms next;            /* not before */
 };
 
-/* A question of io/rdk. */
+/* The appraisal of topics before their deletion. */
 struct inquiry {
-	struct rdk *rd;          /* NULL: none */
-	uint64_t id;             /* of the last one; what is told of others is passed over */
-	void (*fn)(void *ctx, const struct appraisal *ap);
+	uint64_t id;
+	void (*fn)(void *ctx, const struct appraisal *ap); /* NULL: there is none */
 	void *ctx;
+	struct strset topics;
+	uint32_t first_round;
+	wall_ms first_seen;
+	struct appraisal ap;
+};
+
+/* The rounds about groups (session_traffic.c). */
+struct rounds {
+	struct traffic_wish wish; /* owns its focus and its topics */
+	struct traffic_round round;
+	bool is_open;
+	mono_ms begun;           /* the last round; before the first, the first wish */
+	mono_ms requested;       /* a round begins then; {0}: no */
+	struct rdk *tails;       /* NULL: none is being read */
 };
 
 /* The topics whose configs are needed (session_configs.c). */
@@ -67,6 +81,7 @@ struct live {
 	struct trace_writer *record;
 	struct keeper keeper;
 	struct inquiry inquiry;
+	struct rounds rounds;
 	struct event *taken;     /* from the queue, not yet with the model */
 	bool is_begun;           /* the first of them is with the model in part */
 	struct config_needs configs;
@@ -110,13 +125,20 @@ bool live_open(struct session *ss, const struct options *opt, struct reach *reac
 	__attribute__((warn_unused_result));
 void live_close(struct live *li);
 bool live_drain(struct session *ss);
+void live_record(struct session *ss, const struct event *ev); /* in the trace */
 /* The addresses of the brokers that are registered: each listener for security.protocol. Free the array; the hosts stay the cluster's. */
 struct broker_address *live_addresses(const struct session *ss, size_t *n);
 /* A static text; NULL when a broker is up. */
 const char *live_why_no_brokers(const struct session *ss);
 
 /* session_inquiry.c */
-void inquiry_take(struct session *ss, const struct event *ev); /* EV_APPRAISAL */
+void inquiry_take_round(struct session *ss); /* after its end */
+
+/* session_traffic.c */
+dur_ms rounds_wait(const struct session *ss); /* until rounds_turn begins one; -1: never */
+void rounds_turn(struct session *ss);
+void rounds_take(struct session *ss, enum traffic_kind kind); /* after the model has taken the event */
+void rounds_fini(struct rounds *ro);
 
 /* session_memory.c */
 /* Reads what is kept once it is known of which cluster, writes what is new. */

@@ -9,7 +9,7 @@
 #include "app/exit.h"
 #include "base/mem.h"
 #include "base/typed.h"
-#include "core/change/undo.h"
+#include "core/change/record.h"
 #include "core/cluster/appraisal.h"
 #include "view/changes/finding_text.h"
 
@@ -57,25 +57,17 @@ void batch_change_init(struct batch_change *bc, struct batch_job *job)
 	batch_warn_unmatched(job);
 }
 
-/* False: the job has failed. */
-static bool init_undo(struct batch_change *bc, struct batch_job *job)
+bool batch_change_init_undo(struct batch_change *bc, struct batch_job *job)
 {
-	struct audit *journal = audit_new();
 	struct err err = { 0 };
 	uint64_t id = 0;
 
-	*bc = (struct batch_change){ .job = job, .op = &job->world.op };
 	record_id_parse(job->opt->value[OPT_UNDO], &id);
-	audit_refresh(journal);
-
-	struct audit_state read = audit_state(journal);
-
-	if (read.error == NULL)
-		bc->cm = command_undo(job->command->change->ops->inverse, read.records, read.n, id,
-			job->cl, &err);
+	*bc = (struct batch_change){ .job = job,
+		.op = &job->world.op,
+		.cm = audit_undo(job->command->change->ops->inverse, id, NULL, job->cl, &err) };
 	if (bc->cm == NULL)
-		batch_fail(job, read.error != NULL ? read.error : err.text);
-	audit_free(&journal);
+		batch_fail(job, err.text);
 	return bc->cm != NULL;
 }
 
@@ -102,13 +94,19 @@ static bool is_expected(struct batch_change *bc, const struct command_words *wor
 {
 	const struct options *opt = bc->job->opt;
 	int64_t n = (int64_t)bc->cm->n_items;
+	enum option_id option =
+		opt->value[OPT_EXPECT_PARTITIONS] ? OPT_EXPECT_PARTITIONS : OPT_EXPECT_COUNT;
+	int64_t expected = opt->expect_count ? typed_number(opt->expect_count, SIZE_MAX)
+					     : opt->expect_partitions;
 
-	if (words->answer != NULL && typed_number(opt->expect_count, SIZE_MAX) != n) {
-		batch_warn(bc->job, "Nothing was sent: --expect-count is %s, but %s would be %s.",
-			opt->expect_count,
+	/* The journal's id names the items of an undo. */
+	if (words->answer != NULL && expected != n &&
+		(opt->value[option] || !opt->value[OPT_UNDO])) {
+		bc->unfit = option == OPT_EXPECT_COUNT ? "--expect-count" : "--expect-partitions";
+		batch_warn(bc->job, "Nothing was sent: %s is %s, but %s would be %s.", bc->unfit,
+			opt->value[option],
 			str_counted(bc->cm->text, bc->cm->n_items, bc->cm->ops->noun),
 			command_done(bc->cm->ops, bc->job->cl, true));
-		bc->unfit = "--expect-count";
 	} else if (words->cluster != NULL && !str_same(opt->expect_cluster, words->cluster)) {
 		batch_warn(bc->job,
 			"Nothing was sent: a change this large also needs the cluster's name. "
@@ -286,7 +284,7 @@ int batch_change(struct batch_job *job)
 
 	if (job->opt->value[OPT_UNDO] == NULL)
 		batch_change_init(&bc, job);
-	else if (!init_undo(&bc, job))
+	else if (!batch_change_init_undo(&bc, job))
 		return EXIT_FAILED;
 	batch_change_run(&bc);
 	return batch_change_end(&bc);

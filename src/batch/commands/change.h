@@ -35,6 +35,8 @@ int batch_change(struct batch_job *job);
 /* The steps of batch_change, for a command that does more between them. */
 /* Selects the items for the topics of --topic, or else for options.subject or the cluster. */
 void batch_change_init(struct batch_change *bc, struct batch_job *job);
+/* Instead, the items that reverse the change of --undo. False: the job has failed. */
+bool batch_change_init_undo(struct batch_change *bc, struct batch_job *job);
 /* Checks the command. With --execute, sends it and waits for the outcome. */
 void batch_change_run(struct batch_change *bc);
 /* Makes the items of the answer, closes the world, and returns the exit status. */

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* kafops wait: follows the cluster until it is healthy, or until deletions or moves have ended. */
+/* kafops wait: follows the cluster until it is healthy, or until what is in progress has ended. */
 #include "app/exit.h"
-#include "batch/job.h"
+#include "base/map.h"
+#include "batch/groups.h"
 #include "batch/wait.h"
 #include "core/cluster/unlisted.h"
 #include "core/deletion/deletion.h"
@@ -14,6 +15,8 @@ enum {
 	HEALTHY_FOR_MS = 5000,
 	SAY_EVERY_MS = 5000, /* the reason can change with each partition */
 	CHECK_EVERY_MS = 250,
+	GROUPS_EVERY_MS = 2000,
+	FIRST_ROUND_MS = 1000,
 	WANTED_MAX = 200
 };
 
@@ -29,6 +32,8 @@ struct waiting {
 	const char *pending, *failed;
 	const char *wanted[WANTED_MAX]; /* the topics to poll often */
 	size_t n_wanted;
+	struct map *ends; /* of partitions, as first seen: an int64_t by "topic:partition" */
+	bool has_no_group;
 };
 
 static void add_pending(struct waiting *wa, const char *topic, const char *why)
@@ -239,6 +244,71 @@ static void check_moves(struct waiting *wa)
 		check_dirs(wa);
 }
 
+/* -1: unknown so far. */
+static int64_t first_end(struct waiting *wa, const struct partition_log *log)
+{
+	char key[TOPIC_NAME_MAX + 16];
+	const int64_t *end;
+
+	str_printf(key, sizeof(key), "%s:%d", log->topic, log->partition);
+	if ((end = map_find(wa->ends, key)))
+		return *end;
+	if (log->range.end >= 0)
+		map_set(wa->ends, key, mem_dup(&log->range.end, sizeof(log->range.end)));
+	return log->range.end;
+}
+
+static void check_group(struct waiting *wa, const struct consumer_group *gr)
+{
+	struct topic_filter filter = { .pattern = wa->job->pattern };
+	const char *why = gr->is_current ? NULL : gr->failure ? gr->failure : "not read yet";
+	const struct group_partition *pa;
+	int64_t left = 0;
+
+	for (size_t at = 0; gr->is_current && (pa = group_next(gr, filter, &at));) {
+		int64_t end = first_end(wa, pa->log), start = pa->log->range.start;
+		int64_t unread = end - (pa->offset > start ? pa->offset : start);
+
+		if (!pa->is_left && end < 0 && !why)
+			why = arena_printf(wa->job->ar, "the end of %s-%d is unknown: %s",
+				pa->log->topic, pa->log->partition,
+				log_failure(wa->job->cl, pa->log));
+		if (!pa->is_left && pa->lag != 0 && unread > (pa->offset < 0 ? 0 : MARKER_LAG))
+			left += unread;
+	}
+	if (!why && gr->n_parts == 0 && gr->type != GROUP_CONNECT)
+		why = "it has no offsets and no partitions";
+	if (!why && left > 0)
+		why = arena_printf(wa->job->ar, "%s to read",
+			str_counted(wa->job->ar, (uint64_t)left, "record"));
+	if (why)
+		add_pending(wa, NULL,
+			arena_printf(wa->job->ar, "%s: %s", STR_QUOTE(gr->name, 80), why));
+}
+
+static void check_groups(struct waiting *wa)
+{
+	struct batch_job *job = wa->job;
+	struct traffic_wish wish = batch_groups_wish(job);
+	const struct traffic *tr = job->cl->traffic;
+	const struct consumer_group *gr;
+	size_t at = 0, n = 0;
+
+	wish.every = GROUPS_EVERY_MS;
+	session_follow_groups(job->world.ss, &wish);
+	for (; (gr = batch_next_group(job, &at)); n++)
+		check_group(wa, gr);
+	if (tr->n_rounds == 0 || (tr->gap && batch_groups_gap(job)))
+		add_pending(wa, NULL, tr->gap ? tr->gap : "the groups are not read yet");
+	else if (wa->n_pending == 0 && (gr = batch_unread_group(job, &(size_t){ 0 })))
+		check_group(wa, gr);
+	else if ((wa->has_no_group = n == 0))
+		add_failed(wa, NULL,
+			batch_groups_gap(job) ? arena_printf(job->ar, "no group matches, but %s",
+							batch_groups_gap(job))
+					      : "no group matches");
+}
+
 static void check(struct waiting *wa)
 {
 	struct batch_job *job = wa->job;
@@ -253,10 +323,13 @@ static void check(struct waiting *wa)
 		add_pending(wa, NULL, "can't read a current list of topics");
 	else if (job->opt->until == UNTIL_DELETED)
 		check_deletions(wa);
+	else if (job->opt->until == UNTIL_CAUGHT_UP)
+		check_groups(wa);
 	else
 		check_moves(wa);
 	session_want(job->world.ss, wa->wanted, wa->n_wanted,
-		job->opt->until == UNTIL_HEALTHY ? ASK_METADATA : ASK_METADATA | ASK_DISKS);
+		job->opt->until == UNTIL_HEALTHY || job->groups ? ASK_METADATA
+								: ASK_METADATA | ASK_DISKS);
 }
 
 static const char *with_others(struct waiting *wa, const char *first, size_t n)
@@ -273,7 +346,7 @@ static void follow(struct waiting *wa)
 {
 	struct batch_job *job = wa->job;
 	mono_ms end = batch_deadline_of_for(job, job->begun);
-	mono_ms next_say = job->mono;
+	mono_ms next_say = { job->mono.ms + (job->groups ? FIRST_ROUND_MS : 0) };
 	char said[ERR_TEXT_MAX] = "";
 
 	for (check(wa); wa->n_pending > 0 && job->mono.ms < end.ms && !job->loop.signal &&
@@ -296,12 +369,15 @@ static int act(struct batch_job *job)
 {
 	const char *until = job->opt->value[OPT_UNTIL], *why = NULL;
 	struct waiting wa = { .job = job,
+		.ends = map_new(),
 		.begun = { job->now.ms - mono_since(job->mono, job->begun) } };
 	char waited[UNITS_TEXT_MAX];
 	json_t *item = json_object();
 	int status = EXIT_DONE;
 
 	follow(&wa);
+	map_free(&wa.ends, map_free_block);
+	job->has_failed |= wa.has_no_group;
 	job->has_match = true; /* no match counts as done */
 	job->is_refused = is_other_cluster(job);
 	if (job->is_refused)

@@ -3,8 +3,10 @@
 #include "core/change/undo.h"
 
 #include "base/err.h"
+#include "base/map.h"
 #include "core/change/check.h"
 #include "core/cluster/outcome.h"
+#include "core/traffic/traffic.h"
 
 void undo_put_key(struct record_item *out, const struct command_item *it)
 {
@@ -22,6 +24,15 @@ static const char *copy(struct command *cm, const char *text)
 	return text != NULL ? arena_strdup(cm->text, text) : NULL;
 }
 
+/* The journal has a name with a NUL only in its printable form. */
+static const char *group_named(const struct traffic *tr, const char *stored)
+{
+	for (size_t i = 0; stored && !traffic_group(tr, stored) && i < tr->n_groups; i++)
+		if (json_text_is(stored, tr->groups[i]->name))
+			return tr->groups[i]->name;
+	return stored;
+}
+
 static void add_inverse(struct command *cm, const struct cluster *cl, const struct record_item *was)
 {
 	struct command_item it = command_item_of(
@@ -32,7 +43,7 @@ static void add_inverse(struct command *cm, const struct cluster *cl, const stru
 		topic.topic_id, sizeof(topic.topic_id), "%s", was->topic_id ? was->topic_id : "");
 	it.name = copy(cm, record_item_name(was));
 	it.setting = copy(cm, was->setting);
-	it.consumer_group = copy(cm, was->consumer_group);
+	it.consumer_group = copy(cm, group_named(cl->traffic, was->consumer_group));
 	it.before = copy(cm, was->after);
 	it.after = copy(cm, was->before);
 	it.detail = arena_printf(cm->text, "%s -> %s", it.before ? it.before : "not set",
@@ -45,8 +56,9 @@ static void add_inverse(struct command *cm, const struct cluster *cl, const stru
 	command_append(cm, cl, &it);
 }
 
-static bool add_record(
-	struct command *cm, const struct cluster *cl, const struct record *re, struct err *err)
+/* `added` has the names of the items that have had their turn. */
+static bool add_record(struct command *cm, const struct cluster *cl, const struct record *re,
+	struct map *added, struct err *err)
 {
 	if (cl->cluster_id == NULL || !str_same(re->cluster_id, cl->cluster_id))
 		return err_set(err, ERR_REFUSED,
@@ -55,7 +67,7 @@ static bool add_record(
 		if (record_ops(re)->inverse != cm->ops || !it->has_key)
 			return err_set(err, ERR_REFUSED, "%s can't undo a change of %s.",
 				cm->ops->name, re->command ? re->command : "an unknown command");
-		if (it->outcome == OUTCOME_DONE || it->outcome == OUTCOME_UNKNOWN)
+		if (!map_set(added, record_item_name(it), cm) && it->outcome != OUTCOME_REFUSED)
 			add_inverse(cm, cl, it);
 	}
 	return true;
@@ -65,11 +77,16 @@ struct command *command_undo(const struct command_ops *inverse, const struct rec
 	size_t n, uint64_t id, const struct cluster *cl, struct err *err)
 {
 	struct command *cm = command_new(inverse);
+	struct map *added = map_new();
 	bool is_ok = true;
 
-	for (size_t i = 0; is_ok && i < n; i++)
-		if (records[i]->id == id && records[i]->phase == RECORD_OUTCOME)
-			is_ok = add_record(cm, cl, records[i], err);
+	/* Outcomes come first. An item that has only its intent may have been sent. */
+	for (size_t i = n; is_ok && i-- > 0;)
+		if (records[i]->id == id &&
+			(records[i]->phase == RECORD_OUTCOME || records[i]->phase == RECORD_INTENT))
+			is_ok = add_record(cm, cl, records[i], added, err);
+	map_free(&added, NULL);
+	cm->is_undo = true;
 	if (is_ok && cm->n_items + cm->n_left_out == 0)
 		is_ok = err_set(err, ERR_NOT_FOUND,
 			"The journal has no executed change with this id. See kafops journal.");

@@ -144,6 +144,11 @@ bool broker_lacks_move_api(const struct broker *br)
 	return is_before(least_version(br), KAFKA_VERSION(2, 4)) == KNOW_PRESENT;
 }
 
+bool broker_keeps_offsets(const struct broker *br)
+{
+	return br && broker_lacks_move_api(br);
+}
+
 enum know broker_obeys_default_rate(const struct broker *br)
 {
 	return is_at_least(br, KAFKA_VERSION(3, 9));

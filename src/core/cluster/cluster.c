@@ -44,6 +44,13 @@ const struct broker *cluster_broker_find(const struct cluster *cl, int32_t id)
 	return at < cl->n_brokers && cl->brokers[at]->id == id ? cl->brokers[at] : NULL;
 }
 
+const char *topic_log_setting(const struct topic *tp, const struct broker *br, const char *broker_key)
+{
+	const char *value = kafka_config_find(&tp->config, broker_key + strlen("log."));
+
+	return value ? value : kafka_config_find(&br->settings, broker_key);
+}
+
 const char *broker_setting(const struct broker *br, const char *key)
 {
 	return br != NULL && br->settings_fact.know == KNOW_PRESENT ? kafka_config_find(&br->settings, key) : NULL;

@@ -12,7 +12,6 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster/appraisal.h"
 #include "core/cluster/disks.h"
 #include "core/cluster/metadata.h"
 #include "core/cluster/outcome.h"
@@ -111,9 +110,8 @@ static void payload_fini(struct event *ev)
 		break;
 #define POLL(id, type, event, name, payload, free, ...) case event: free(&ev->u.payload); break;
 #include "core/cluster/polls.def"
-	case EV_APPRAISAL:
-		appraisal_fini(ev->u.appraised.ap);
-		mem_free(&ev->u.appraised.ap);
+	case EV_TRAFFIC:
+		arena_free(&(struct arena *){ ev->u.traffic->ar });
 		break;
 	case EV_OUTCOME:
 		outcome_free(&ev->u.outcome);
@@ -160,7 +158,7 @@ void event_free(struct event **pp)
 	if (ev == NULL)
 		return;
 	assert(ev->magic == EVENT_MAGIC);
-	if (ev->know == KNOW_PRESENT || is_config(ev))
+	if (ev->know == KNOW_PRESENT || is_config(ev) || ev->kind == EV_TRAFFIC)
 		payload_fini(ev);
 	raw_free(&ev->raw);
 	mem_free(&ev->name);
@@ -181,7 +179,7 @@ struct event *event_of_broker(enum event_kind kind, int32_t broker, const char *
 {
 	struct event *ev = event_new(kind, 0, seen, wall);
 
-	assert(kind >= EV_LINK && kind != EV_OUTCOME && kind != EV_APPRAISAL);
+	assert(kind >= EV_LINK && kind != EV_OUTCOME);
 	ev->source = SOURCE_BROKERS;
 	ev->id = broker;
 	if (why != NULL) {
@@ -208,14 +206,13 @@ struct event *event_outcome(struct outcome *oc, mono_ms seen, wall_ms wall)
 	return ev;
 }
 
-struct event *event_appraisal(uint64_t id, const struct appraisal *ap, mono_ms seen, wall_ms wall)
+struct event *event_traffic(enum traffic_kind kind, int32_t broker, const char *why, mono_ms seen, wall_ms wall)
 {
-	struct event *ev = event_new(EV_APPRAISAL, 0, seen, wall);
+	struct event *ev = event_of_broker(EV_TRAFFIC, broker, why, seen, wall);
+	struct arena *ar = arena_new(0);
 
-	ev->source = SOURCE_NONE;
-	ev->u.appraised.id = id;
-	ev->u.appraised.ap = mem_zalloc(sizeof(*ev->u.appraised.ap));
-	appraisal_copy(ap, ev->u.appraised.ap);
+	ev->u.traffic = arena_alloc(ar, sizeof(*ev->u.traffic));
+	*ev->u.traffic = (struct traffic_answer){ .ar = ar, .kind = kind };
 	return ev;
 }
 

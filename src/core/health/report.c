@@ -38,6 +38,10 @@ static const struct {
 	[HEALTH_FEW_REPLICAS] = { "few-replicas", HEALTH_OK },
 	[HEALTH_PROBLEM] = { "problem", HEALTH_OK },
 	[HEALTH_NOT_PREFERRED] = { "not-preferred", HEALTH_OK },
+	[HEALTH_GROUP_LOSING_DATA] = { "group-losing-data", HEALTH_CRITICAL },
+	[HEALTH_GROUP_STUCK] = { "group-stuck", HEALTH_WARNING },
+	[HEALTH_GROUP_STOPPED] = { "group-stopped", HEALTH_WARNING },
+	[HEALTH_GROUP_UNKNOWN] = { "group-unknown", HEALTH_UNKNOWN },
 };
 
 struct survey {

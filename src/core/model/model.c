@@ -13,6 +13,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/traffic/store.h"
 #include "model_priv.h"
 
 struct fact model_fact(const struct event *ev)
@@ -365,7 +366,12 @@ static void on_migration(struct model *md, struct event *ev)
 	take_fact(md, ev, &md->cl.zk.migration_fact, &md->cl.zk.migration_why);
 }
 
-/* NULL: the event is only a hint, or it is for an inquiry. */
+static void on_traffic(struct model *md, struct event *ev)
+{
+	md->bits |= traffic_take(&md->cl, ev) ? CHG_GROUPS : 0;
+}
+
+/* NULL: the event is only a hint. */
 static void (*const handlers[EV_OUTCOME + 1])(struct model *md, struct event *ev) = {
 	[EV_CONN] = on_conn, [EV_PROGRESS] = on_progress, [EV_LOADED] = on_loaded,
 	[EV_BROKER_IDS] = on_broker_ids, [EV_BROKER] = on_broker,
@@ -379,7 +385,7 @@ static void (*const handlers[EV_OUTCOME + 1])(struct model *md, struct event *ev
 	[EV_LINK] = model_link, [EV_BROKERS_ASKED] = model_brokers_asked,
 #define POLL(id, type, event, name, payload, free, handler, fact) [event] = handler,
 #include "core/cluster/polls.def"
-	[EV_OUTCOME] = model_request_outcome,
+	[EV_TRAFFIC] = on_traffic, [EV_OUTCOME] = model_request_outcome,
 };
 
 static void take_doubt(struct model *md, const struct event *ev)
@@ -484,6 +490,7 @@ static void model_init(struct model *md)
 	md->cl.topic_by_name = map_new();
 	md->cl.zk.conn.latency = -1;
 	md->cl.metadata_controller = BROKER_NONE;
+	md->cl.traffic = traffic_new();
 	md->waiting = map_new();
 }
 
@@ -495,6 +502,7 @@ static void model_fini(struct model *md)
 		disks_free(&cl->brokers[i]->disks);
 	cl->n_disks = 0;
 	transitions_clear(&cl->transitions);
+	traffic_free(&cl->traffic);
 	model_histories_clear(md);
 	model_topics_clear(md);
 	mem_free(&cl->topics);

@@ -75,15 +75,6 @@ bool model_is_unclean_election(const struct model *md, const struct topic *tp,
 
 /* ---- sizes ---- */
 
-/* The topic's override, or else the broker's default. NULL: unknown. */
-static const char *log_setting(
-	const struct topic *tp, const struct broker *br, const char *broker_key)
-{
-	const char *value = kafka_config_find(&tp->config, broker_key + strlen("log."));
-
-	return value ? value : kafka_config_find(&br->settings, broker_key);
-}
-
 /* A negative limit is no limit. */
 static bool is_at_most(const char *limit, int64_t most)
 {
@@ -94,21 +85,21 @@ static bool is_at_most(const char *limit, int64_t most)
 
 static bool expires_within(const struct topic *tp, const struct broker *br, dur_ms time)
 {
-	const char *ms = log_setting(tp, br, "log.retention.ms");
-	const char *minutes = log_setting(tp, br, "log.retention.minutes");
+	const char *ms = topic_log_setting(tp, br, "log.retention.ms");
+	const char *minutes = topic_log_setting(tp, br, "log.retention.minutes");
 
-	if (is_at_most(log_setting(tp, br, "log.local.retention.ms"), time))
+	if (is_at_most(topic_log_setting(tp, br, "log.local.retention.ms"), time))
 		return true;
 	if (ms || minutes)
 		return ms ? is_at_most(ms, time) : is_at_most(minutes, time / MINUTE_MS);
-	return is_at_most(log_setting(tp, br, "log.retention.hours"), time / HOUR_MS);
+	return is_at_most(topic_log_setting(tp, br, "log.retention.hours"), time / HOUR_MS);
 }
 
 /* Retention or compaction is a likely reason why only `size` is left after `unseen`. */
 static bool may_be_cleanup(
 	const struct topic *tp, const struct broker *br, int64_t size, dur_ms unseen)
 {
-	const char *policy = log_setting(tp, br, "log.cleanup.policy");
+	const char *policy = topic_log_setting(tp, br, "log.cleanup.policy");
 	bool may_compact =
 		!fact_is_known(&tp->config_fact) || (policy && strstr(policy, "compact"));
 
@@ -116,8 +107,8 @@ static bool may_be_cleanup(
 		return true;
 	return !str_same(policy, "compact") &&
 		(expires_within(tp, br, dur_longer(unseen, HOUR_MS)) ||
-			is_at_most(log_setting(tp, br, "log.retention.bytes"), size) ||
-			is_at_most(log_setting(tp, br, "log.local.retention.bytes"), size));
+			is_at_most(topic_log_setting(tp, br, "log.retention.bytes"), size) ||
+			is_at_most(topic_log_setting(tp, br, "log.local.retention.bytes"), size));
 }
 
 /* A broker leads right after its return only if no other replica could. */

@@ -191,6 +191,16 @@ static void take_log_dir(struct causes *cs, const struct transition *tr)
 	}
 }
 
+static void take_group(struct causes *cs, const struct transition *tr)
+{
+	struct open_cause *cause = begin(cs, TIMELINE_GROUP_STATE, BROKER_NONE, tr->at);
+
+	timeline_set_text(&cause->en->ev.name, tr->name);
+	timeline_set_text(&cause->en->ev.before, tr->before.text);
+	timeline_set_text(&cause->en->ev.after, tr->after.text);
+	seal(cause);
+}
+
 static void set_broker_text(const char **text, int32_t broker)
 {
 	char number[IDS_MAX];
@@ -591,6 +601,9 @@ static void take(struct causes *cs, const struct transition *tr, wall_ms now)
 		break;
 	case TRANSITION_SHORTER_COPY:
 		take_shorter_copy(cs, tr);
+		break;
+	case TRANSITION_GROUP:
+		take_group(cs, tr);
 		break;
 	}
 }

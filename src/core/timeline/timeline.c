@@ -40,7 +40,7 @@ static const char *const kind_names[TIMELINE_KINDS] = { "broker-up", "broker-dow
 	"controller-changed", "leader-changed", "isr-shrunk", "isr-expanded", "partition-changed",
 	"partitions-added", "topic-created", "topic-deleted", "topic-recreated", "config-changed",
 	"move-started", "move-ended", "deletion-started", "deletion-ended", "dir-offline",
-	"dir-online", "kafops-change", "gap", "data-lost" };
+	"dir-online", "kafops-change", "gap", "data-lost", "group-state-changed" };
 
 const char *timeline_kind_name(enum timeline_kind kind)
 {
@@ -49,6 +49,11 @@ const char *timeline_kind_name(enum timeline_kind kind)
 
 enum severity timeline_severity(const struct timeline_event *ev)
 {
+	if (ev->kind == TIMELINE_GROUP_STATE)
+		return str_same(ev->after, "losing-data") ? SEVERITY_ERROR
+			: str_same(ev->after, "stuck") || str_same(ev->after, "rebalancing")
+			? SEVERITY_WARNING
+			: SEVERITY_INFO;
 	if (ev->n_offline > 0 || ev->kind == TIMELINE_DIR_OFFLINE || ev->kind == TIMELINE_DATA_LOST)
 		return SEVERITY_ERROR;
 	if (ev->kind == TIMELINE_BROKER_DOWN || ev->kind == TIMELINE_ISR_SHRUNK ||

@@ -276,6 +276,8 @@ static struct event *read_event(const struct trace *tr, const json_t *obj, dur_m
 		return event_new(EV_LOADED, w.epoch, w.seen, w.wall);
 	if (strcmp(kind, "root") == 0)
 		return read_root(obj, &w, err);
+	if (strcmp(kind, "traffic") == 0)
+		return trace_traffic_read(obj, w.seen, w.wall, err);
 	return trace_brokers_read(kind, obj, w.seen, w.wall, err);
 }
 

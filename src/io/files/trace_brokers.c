@@ -15,8 +15,6 @@
 #include "wire/buf.h"
 #include "wording.h"
 
-static const char TOO_LARGE[] = "the answer was too large for a trace";
-
 /* The first poll that gives this event; POLL_KINDS: none. */
 static enum poll_kind poll_of(const struct event *ev)
 {
@@ -76,7 +74,7 @@ static void put_answer(json_t *obj, const struct event_raw *raw)
 static void put_rc(json_t *obj, const struct event *ev)
 {
 	bool is_lost = ev->know == KNOW_PRESENT && ev->kind != EV_BROKERS_ASKED;
-	const char *why = is_lost ? TOO_LARGE : ev->why;
+	const char *why = is_lost ? TRACE_TOO_LARGE : ev->why;
 	enum znode_rc rc = ev->know == KNOW_ABSENT ? ZNODE_ABSENT : is_lost || ev->know == KNOW_UNREADABLE ? ZNODE_FAILED : ZNODE_OK;
 
 	json_put(obj, "rc", json_text(trace_rc_words[rc]));

@@ -28,6 +28,7 @@ static const char *const trace_link_words[] = {
 	[LINK_NONE] = "none", [LINK_CONNECTING] = "connecting", [LINK_UP] = "up", [LINK_FAILED] = "failed"
 };
 
+#define TRACE_TOO_LARGE "the answer was too large for a trace"
 #define TRACE_N_WORDS(words) (sizeof(words) / sizeof((words)[0]))
 
 /* ---- trace ---- */
@@ -40,5 +41,9 @@ bool trace_need_word(const json_t *obj, const char *key, const char *const *word
 void trace_brokers_put(json_t *obj, const struct event *ev);
 /* NULL with `err` for a bad line, NULL without for a kind (or an API) that is not known. */
 struct event *trace_brokers_read(const char *kind, const json_t *obj, mono_ms seen, wall_ms wall, struct err *err);
+
+/* ---- trace_traffic: the same for EV_TRAFFIC ---- */
+void trace_traffic_put(json_t *obj, const struct event *ev);
+struct event *trace_traffic_read(const json_t *obj, mono_ms seen, wall_ms wall, struct err *err);
 
 #endif

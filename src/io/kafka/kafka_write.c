@@ -34,6 +34,8 @@ static const struct wire_change *const codecs[] = {
 	[REQUEST_ALTER_REASSIGNMENTS] = &wire_alter_reassignments,
 	[REQUEST_ALTER_LOG_DIRS] = &wire_alter_log_dirs,
 	[REQUEST_UNREGISTER_BROKER] = &wire_unregister_broker,
+	[REQUEST_COMMIT_OFFSETS] = &wire_offset_commit,
+	[REQUEST_DELETE_OFFSETS] = &wire_offset_delete,
 };
 
 enum { LOGGED_ITEMS_MAX = 100 }; /* of a request; the journal has all */

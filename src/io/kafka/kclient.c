@@ -15,12 +15,14 @@
 #include "base/thread.h"
 #include "core/cluster/event.h"
 #include "core/settings/client_config.h"
+#include "core/traffic/round.h"
 #include "forwarded.h"
 #include "guarded.h"
 #include "io/clock.h"
 #include "io/evq.h"
 #include "io/net/net.h"
 #include "kclient_parts.h"
+#include "steps.h"
 
 enum { FULL_WAIT_MS = 500, LONGEST_WAIT_MS = 60000 };
 
@@ -81,6 +83,9 @@ static void take_inbox(struct kclient *kc)
 		needs_copy(&kc->needs, &kc->passed);
 	}
 	kc->is_passed_new = false;
+	if (kc->passed_step)
+		steps_begin(kc, kc->passed_step);
+	kc->passed_step = NULL;
 	if (kc->write)
 		kafka_write_take_inbox(kc->write);
 	pthread_mutex_unlock(&kc->lock);
@@ -95,6 +100,14 @@ void kclient_need(struct kclient *kc, const struct needs *needs)
 	pthread_mutex_lock(&kc->lock);
 	needs_copy(&kc->passed, needs);
 	kc->is_passed_new = true;
+	pthread_mutex_unlock(&kc->lock);
+	kclient_wake(kc);
+}
+
+void kclient_send_step(struct kclient *kc, struct traffic_step *step)
+{
+	pthread_mutex_lock(&kc->lock);
+	kc->passed_step = step;
 	pthread_mutex_unlock(&kc->lock);
 	kclient_wake(kc);
 }
@@ -149,6 +162,7 @@ static void wait_for_something(struct kclient *kc, bool is_held)
 		kafka_write_watch(kc->write);
 	guarded_watch(kc->guard);
 	forwarded_watch(kc->forwarded);
+	steps_watch(kc);
 	for (size_t i = 0; i < kc->recheck.n; i++)
 		kclient_watch(kc, kc->recheck.conns[i], NULL);
 	dur_ms left = dur_sooner(dur_longer(kc->until.ms - clock_mono().ms, 0), LONGEST_WAIT_MS);
@@ -195,6 +209,7 @@ static void thread_main(void *arg)
 		if (!is_held)
 			kasks_send(kc);
 		kasks_settle(kc);
+		steps_turn(kc);
 		wait_for_something(kc, is_held);
 	}
 	if (kc->write)
@@ -202,6 +217,7 @@ static void thread_main(void *arg)
 	guarded_free(&kc->guard);
 	forwarded_free(&kc->forwarded);
 	recheck_end(&kc->recheck);
+	steps_end(kc);
 	klinks_free(kc);
 }
 
@@ -209,6 +225,7 @@ static void kclient_destroy(void *arg)
 {
 	struct kclient *kc = arg;
 
+	traffic_step_free(&kc->passed_step);
 	needs_fini(&kc->passed);
 	needs_fini(&kc->needs);
 	address_list_clear(&kc->bootstrap);

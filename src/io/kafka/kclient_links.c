@@ -14,6 +14,7 @@
 #include "io/clock.h"
 #include "kclient_parts.h"
 #include "kconn.h"
+#include "steps.h"
 
 /* ---- telling ------------------------------------------------------------------------------ */
 
@@ -98,7 +99,7 @@ static void connect_link(struct klink *ln)
 	else if (ln->map == LINK_UNMAPPED)
 		ln->map = ln->is_settled ? LINK_MAP_UNREACHED : LINK_MAP_PENDING;
 	ln->is_ready = true;
-	ln->unsupported = 0;
+	ln->unsupported = ln->n_abandoned = 0;
 	for (int k = 0; k < POLL_KINDS; k++)
 		ln->asks[k].is_out = false;
 	ln->tries++;
@@ -333,7 +334,7 @@ static bool is_wanted(const struct klink *ln)
 	/* Not earlier, so that the same server answers as for other commands, and the login is known to work. */
 	if (kc->opt.diagnoses && kc->has_metadata && ln->id < 0 && !ln->was_tried)
 		return true;
-	return needs_check(ln) || schedule_needs(kc->polls, ln->id, kc->now) || (ln->wants_back && !kc->needs.is_idle);
+	return needs_check(ln) || steps_need(kc, ln->id) || schedule_needs(kc->polls, ln->id, kc->now) || (ln->wants_back && !kc->needs.is_idle);
 }
 
 /* Bootstrap servers have done their part once a broker is there. */

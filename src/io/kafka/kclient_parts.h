@@ -65,6 +65,7 @@ struct klink {
 	size_t n_tried;           /* listeners, since it was last up */
 	unsigned unsupported;     /* bits of enum poll_kind: told that it does not offer it */
 	struct kask asks[POLL_KINDS];
+	uint32_t n_abandoned;     /* open requests of steps that are over */
 };
 
 struct kclient {
@@ -80,6 +81,7 @@ struct kclient {
 	pthread_mutex_t lock;     /* guards the following */
 	struct needs passed;      /* by kclient_need */
 	bool is_passed_new;
+	struct traffic_step *passed_step;
 	struct kafka_write *write; /* NULL: nothing can be changed. Its inbox is under the lock, the rest of it the thread's */
 	pthread_mutex_t out_lock; /* guards q */
 	struct evq *q;            /* NULL when nobody listens any more */
@@ -90,6 +92,9 @@ struct kclient {
 	struct guarded *guard;
 	struct forwarded *forwarded;
 	struct recheck recheck;
+	struct traffic_step *step; /* NULL: none is open */
+	struct step_lane *lanes;  /* of the step, by broker */
+	size_t n_lanes;
 	bool is_kraft;            /* without ZooKeeper, a broker has reported that mode */
 	struct klink **links;
 	size_t n_links;

@@ -35,6 +35,7 @@ static const char *const keys[] = {
 	"log.segment.delete.delay.ms",
 	"min.insync.replicas",
 	"num.partitions",
+	"offsets.retention.minutes",
 	"remote.log.storage.system.enable",
 	"replica.alter.log.dirs.io.max.bytes.per.second",
 	"replica.fetch.max.bytes",

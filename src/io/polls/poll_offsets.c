@@ -20,7 +20,8 @@ static void encode(struct wire_writer *wr, const struct poll_request *request, i
 		partitions[i] = request->subjects[i].partition;
 		topics[n - 1].n_partitions++;
 	}
-	wire_offsets_encode(wr, topics, n, time);
+	wire_offsets_encode(wr, request->version,
+		&(struct wire_offsets_query){ .topics = topics, .n = n, .time = time });
 }
 
 static void encode_ends(struct wire_writer *wr, const struct poll_request *request)
@@ -37,7 +38,7 @@ static void encode_firsts(struct wire_writer *wr, const struct poll_request *req
 static struct event *decode(
 	const struct poll_answer *answer, struct arena *scratch, struct err *err)
 {
-	struct wire_offsets body;
+	struct reported_offsets body;
 
 	if (!wire_offsets_decode(answer->rd, answer->version, scratch, &body, err))
 		return NULL;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* An inquiry from its beginning to its end: the thread, the handle, the login, and what is told. */
+/* A reading from its beginning to its end: the thread, the handle and the login. */
 #include "io/rdk/rdk.h"
 
 #include <assert.h>
@@ -15,6 +15,7 @@
 #include "base/str.h"
 #include "base/thread.h"
 #include "core/cluster/event.h"
+#include "core/traffic/round.h"
 #include "io/clock.h"
 #include "io/evq.h"
 #include "io/polls/needs.h"
@@ -23,9 +24,7 @@
 #include "io/net/sasl_first.h"
 #include "io/token/token.h"
 
-enum { SERVE_MS = 50, GROUPS_STEP_MS = 100 };
-
-const struct rdk_times rdk_times_usual = { .apart_ms = APPRAISAL_APART_S * 1000, .ask_ms = 5000, .groups_ms = 10000, .total_ms = APPRAISAL_TOTAL_S * 1000 };
+enum { SERVE_MS = 50 };
 
 /* ---- how many run --------------------------------------------------------------------------- */
 
@@ -55,10 +54,7 @@ static void rdk_free(struct rdk *rd)
 	route_fini(&rd->route);
 	net_tls_free(&rd->checker);
 	fd_close(rd->chain_fd);
-	rdk_groups_fini(rd);
-	appraisal_fini(&rd->ap);
-	strset_fini(&rd->topics);
-	mem_free(&rd->parts);
+	traffic_step_free(&rd->groups);
 	mem_free(&rd->client_id);
 	mem_free(&rd->servers);
 	pthread_mutex_destroy(&rd->lock);
@@ -86,12 +82,9 @@ void rdk_end(struct rdk **pp)
 	rdk_let_go(rd);
 }
 
-/* ---- what is told ------------------------------------------------------------------------------------- */
-
-void rdk_tell(struct rdk *rd)
+void rdk_report(struct rdk *rd, struct event *ev)
 {
-	struct event *ev = event_appraisal(rd->id, &rd->ap, clock_mono(), clock_wall());
-
+	rd->has_reported = true;
 	pthread_mutex_lock(&rd->lock);
 	evq_push(rd->q, ev);
 	pthread_mutex_unlock(&rd->lock);
@@ -128,7 +121,7 @@ static int useful_length(const char *text)
 	return (int)n;
 }
 
-/* Called from rdk_serve. */
+/* Called from rd_kafka_poll. */
 static void on_error(rd_kafka_t *rk, int code, const char *text, void *opaque)
 {
 	struct rdk *rd = opaque;
@@ -170,7 +163,7 @@ static bool set_token(struct rdk *rd, const struct token *token)
 	return rc == RD_KAFKA_RESP_ERR_NO_ERROR || err_set(&rd->fatal, ERR_FORMAT, "librdkafka refuses the token or an extension");
 }
 
-/* Called from rdk_serve. */
+/* Called from rd_kafka_poll. */
 static void on_token(rd_kafka_t *rk, const char *config, void *opaque)
 {
 	struct rdk *rd = opaque;
@@ -185,24 +178,11 @@ static void on_token(rd_kafka_t *rk, const char *config, void *opaque)
 	mem_free(&host);
 }
 
-void rdk_serve(struct rdk *rd)
-{
-	rd_kafka_poll(rd->rk, 0);
-}
-
 /* ---- the thread ---------------------------------------------------------------------------------------------- */
 
-bool rdk_is_stopped(const struct rdk *rd)
+bool rdk_goes_on(const struct rdk *rd)
 {
-	return atomic_load(&rd->stop) || rd->fatal.code != ERR_NONE;
-}
-
-dur_ms rdk_left(const struct rdk *rd, mono_ms begun, dur_ms most)
-{
-	mono_ms now = clock_mono();
-	dur_ms own = most - mono_since(now, begun), all = rd->times.total_ms - mono_since(now, rd->begun), left = own < all ? own : all;
-
-	return left > 0 ? left : 0;
+	return !atomic_load(&rd->stop) && rd->fatal.code == ERR_NONE && mono_since(clock_mono(), rd->begun) < rd->patience;
 }
 
 static bool open_handle(struct rdk *rd)
@@ -229,38 +209,15 @@ static bool open_handle(struct rdk *rd)
 /* Of OAUTHBEARER: librdkafka asks for the token at once, and waits for it before it connects. */
 static void wait_for_token(struct rdk *rd)
 {
-	while (!rd->has_token && !rdk_is_stopped(rd) && rdk_left(rd, rd->begun, rd->times.total_ms) > 0)
+	while (!rd->has_token && rdk_goes_on(rd))
 		rd_kafka_poll(rd->rk, SERVE_MS);
 }
 
-static void ask_again(struct rdk *rd)
+static const char *why_unread(const struct rdk *rd)
 {
-	rd->ap.writes_again.ms = 0;
-	rdk_offsets_ask(rd, true);
-	rdk_offsets_judge(rd);
-	if (!rdk_groups_are_over(rd))
-		rdk_tell(rd);
-}
-
-static void ask_all(struct rdk *rd)
-{
-	dur_ms left;
-
-	wait_for_token(rd);
-	rdk_groups_begin(rd);
-	rdk_offsets_ask(rd, false);
-	if (rdk_offsets_have_any(rd))
-		rd->ap.writes_again.ms = rd->begun.ms + rd->times.apart_ms;
-	else
-		rdk_offsets_judge(rd);
-	rdk_tell(rd);
-	while (!rdk_is_stopped(rd) && rd->ap.writes_pending && (left = rdk_left(rd, rd->begun, rd->times.apart_ms)) > 0)
-		rdk_groups_turn(rd, left < GROUPS_STEP_MS ? left : GROUPS_STEP_MS);
-	if (rd->ap.writes_pending)
-		ask_again(rd);
-	while (!rdk_is_stopped(rd) && !rdk_groups_are_over(rd))
-		rdk_groups_turn(rd, GROUPS_STEP_MS);
-	rdk_groups_judge(rd);
+	if (rd->fatal.code != ERR_NONE)
+		return rd->fatal.text;
+	return rd->trouble.code != ERR_NONE ? rd->trouble.text : "the brokers didn't answer in time";
 }
 
 static void thread_main(void *ctx)
@@ -268,12 +225,12 @@ static void thread_main(void *ctx)
 	struct rdk *rd = ctx;
 
 	rd->begun = clock_mono();
-	rdk_tell(rd);
-	if (open_handle(rd))
-		ask_all(rd);
-	appraisal_give_up(&rd->ap, rd->fatal.code != ERR_NONE ? rd->fatal.text : "the queries didn't finish in time");
-	rdk_tell(rd);
-	rdk_groups_fini(rd);
+	if (open_handle(rd)) {
+		wait_for_token(rd);
+		rdk_read_tails(rd);
+	}
+	if (!rd->has_reported)
+		rdk_report(rd, event_traffic(TRAFFIC_PAST, BROKER_NONE, why_unread(rd), clock_mono(), clock_wall()));
 	if (rd->rk != NULL)
 		rd_kafka_destroy_flags(rd->rk, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
 	rdk_let_go(rd);
@@ -294,64 +251,42 @@ static char *join_servers(const struct broker_address *v, size_t n)
 	return strbuf_take(&text);
 }
 
-static void copy_topics(struct rdk *rd, const struct rdk_topic *v, size_t n)
-{
-	const char **names = mem_array(n + 1, sizeof(*names));
-	size_t n_parts = 0;
-
-	for (size_t i = 0; i < n; i++) {
-		names[i] = v[i].name;
-		n_parts += v[i].n;
-	}
-	strset_fill(&rd->topics, names, n);
-	mem_free(&names);
-	rd->parts = mem_array(n_parts + 1, sizeof(*rd->parts));
-	for (size_t i = 0; i < n; i++) {
-		const char *topic = *strset_find(&rd->topics, v[i].name);
-
-		rd->n_leaderless += v[i].n_leaderless;
-		for (size_t k = 0; k < v[i].n; k++)
-			rd->parts[rd->n_parts++] = (struct rdk_part){ .topic = topic, .id = v[i].partitions[k], .first = -1 };
-	}
-}
-
 static struct rdk *rdk_make(const struct rdk_options *opt, struct evq *q)
 {
 	struct rdk *rd = mem_zalloc(sizeof(*rd));
 
 	rd->magic = RDK_MAGIC;
-	rd->id = opt->id;
 	pthread_mutex_init(&rd->lock, NULL);
 	rd->q = q;
 	rd->refs = 2;
 	rd->chain_fd = -1;
-	rd->times = opt->times != NULL ? *opt->times : rdk_times_usual;
+	rd->patience = opt->patience;
+	rd->keeps_raw = opt->keeps_raw;
 	rd->protocol = opt->config->protocol;
 	client_login_copy(&opt->config->login, &rd->login);
 	client_tls_copy(&opt->config->tls, &rd->tls);
 	route_copy(&opt->config->route, &rd->route);
 	rd->client_id = mem_strdup(opt->client_id);
 	rd->servers = join_servers(opt->servers, opt->n_servers);
-	rd->has_offsets = opt->has_offsets;
-	copy_topics(rd, opt->topics, opt->n_topics);
-	rd->ap.writes_pending = rd->ap.groups_pending = true;
 	return rd;
 }
 
-struct rdk *rdk_begin(const struct rdk_options *opt, struct evq *q, struct err *err)
+struct rdk *rdk_begin(const struct rdk_options *opt, struct traffic_step *groups, struct evq *q, struct err *err)
 {
 	struct rdk *rd;
 
 	assert(opt->n_servers > 0);
 	if (atomic_fetch_add(&n_running, 1) >= RDK_RUNNING_MAX) {
 		atomic_fetch_sub(&n_running, 1);
-		err_set(err, ERR_LIMIT, "%d earlier queries are still running. Try again in a few seconds", RDK_RUNNING_MAX);
+		err_set(err, ERR_LIMIT, "%d earlier reads of " OFFSETS_TOPIC " haven't ended yet", RDK_RUNNING_MAX);
+		traffic_step_free(&groups);
 		return NULL;
 	}
 	rd = rdk_make(opt, q);
+	rd->groups = groups;
 	if (thread_start_released(thread_main, rd))
 		return rd;
-	err_set(err, ERR_IO, "can't start a thread for the queries: %s", strerror(errno));
+	err_set(err, ERR_IO, "can't start a thread: %s", strerror(errno));
 	atomic_fetch_sub(&n_running, 1);
 	rdk_free(rd);
 	return NULL;

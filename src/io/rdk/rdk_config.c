@@ -45,7 +45,11 @@ static bool set_plain(const struct rdk *rd, rd_kafka_conf_t *conf, struct err *e
 		{ "security.protocol", client_protocol_name(rd->protocol) },
 		{ "allow.auto.create.topics", "false" },
 		{ "enable.auto.commit", "false" },
-		/* The high watermark: with the other one what an open transaction writes would look like no write. */
+		{ "enable.auto.offset.store", "false" },
+		{ "enable.partition.eof", "true" },
+		{ "auto.offset.reset", "earliest" },
+		{ "fetch.wait.max.ms", "10" },
+		/* An open transaction would hide all commits after it. */
 		{ "isolation.level", "read_uncommitted" },
 		{ "log.connection.close", "false" },
 		{ "socket.connection.setup.timeout.ms", "5000" },
@@ -59,8 +63,7 @@ static bool set_plain(const struct rdk *rd, rd_kafka_conf_t *conf, struct err *e
 	for (size_t i = 0; i < sizeof(v) / sizeof(v[0]); i++)
 		if (!set(conf, v[i].name, v[i].value, err))
 			return false;
-	/* Without a group, librdkafka crashes when a coordinator has moved (its issue 5040). kafops never joins this one. */
-	return !rd->has_offsets || set(conf, "group.id", RDK_NO_GROUP, err);
+	return true;
 }
 
 /* ---- TLS ------------------------------------------------------------------------------------- */

@@ -8,6 +8,8 @@
 #include "core/cluster/polls.h"
 #include "core/deletion/deletion.h"
 #include "core/problems/problems.h"
+#include "core/traffic/readers.h"
+#include "view/groups/group_text.h"
 #include "view/moves/move_text.h"
 #include "view/text/broker_facts.h"
 #include "view/deletions/deletion_text.h"
@@ -362,6 +364,23 @@ static void line_throttles(const struct overview_look *lo, struct overview_line 
 			behaviour_of(lo->cl)->is_polled ? "unknown" : "can't be read");
 }
 
+/* A cluster in which no group was seen has no such line. */
+static void line_groups(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
+{
+	const struct traffic *tr = lo->cl->traffic;
+	size_t n_judged = 0;
+
+	if (tr->n_groups == 0)
+		li->key = NULL;
+	for (enum group_state state = 0; state < GROUP_STATES; state++)
+		n_judged += state != GROUP_UNKNOWN ? tr->by_state[state] : 0;
+	set_count(lo, li, (int64_t)traffic_in_trouble(tr), n_judged == tr->n_groups && !traffic_why_incomplete(tr), CELL_DEGRADED);
+	strbuf_put(sb, group_counts_text(tr, GROUP_SLOW, lo->text));
+	strbuf_printf(sb, "%sof %s", sb->len ? ", " : "", str_counted(lo->text, tr->n_groups, "group"));
+	if (tr->by_state[GROUP_STOPPED] > 0)
+		strbuf_printf(sb, "; %zu stopped", tr->by_state[GROUP_STOPPED]);
+}
+
 /* "broker 2 …/broker-2/d1": dirs of a broker differ at their ends. */
 static void put_dir(struct strbuf *sb, const struct broker *br, const struct disk_dir *dir)
 {
@@ -465,6 +484,7 @@ static const struct line_def line_defs[] = {
 	{ "at-min", "At min ISR", line_at_min, RANK_EMPTY },
 	{ "not-preferred", "Not preferred", line_not_preferred, RANK_ACTIVE },
 	{ "", "", NULL, RANK_GAP },
+	{ "groups", "Groups in trouble", line_groups, RANK_ACTIVE },
 	{ "deletions", "Deletions", line_deletions, RANK_ACTIVE },
 	{ "moves", "Moves", line_moves, RANK_ACTIVE },
 	{ "throttles", "Throttles", line_throttles, RANK_ACTIVE },

@@ -256,6 +256,10 @@ static const char *what_text(const struct timeline_event *ev, struct arena *ar)
 					 by_text(ev, ar));
 	case TIMELINE_DATA_LOST:
 		return loss_text(ev, ar);
+	case TIMELINE_GROUP_STATE:
+		return arena_printf(ar, "%s: %s%s%s", ev->name ? ev->name : "?",
+			ev->before ? ev->before : "", ev->before ? " to " : "",
+			ev->after ? ev->after : "deleted");
 	case TIMELINE_GAP:
 		return gap_text(ev, ar);
 	default:

@@ -8,6 +8,7 @@
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
 #include "core/cluster/types/ids.h"
+#include "core/traffic/readers.h"
 #include "view/text/broker_facts.h"
 #include "view/polled/eligible_text.h"
 #include "view/polled/polled_text.h"
@@ -225,8 +226,54 @@ static void head_identity(struct view *view, const struct topic *tp, struct strb
 	head_put(view, sb, CELL_DIM);
 }
 
+static void put_reader(
+	struct strbuf *out, const struct traffic *tr, const struct consumer_group *gr, const char *topic)
+{
+	struct group_sum sum = group_sum_of(gr, (struct topic_filter){ .name = topic }, tr->seen);
+	const char *state = group_state_name(group_state_of(gr));
+
+	if (sum.n == 0)
+		strbuf_printf(out, "%s (left)", gr->name);
+	else
+		strbuf_printf(out, "%s (%s%slag %s)", gr->name, state ? state : "", state ? ", " : "",
+			UNITS_COUNT_SO_FAR(sum.lag, sum.n_unknown == 0 && gr->is_current));
+}
+
+/* NULL: groups were not queried. */
+static const char *readers_text(const struct traffic *tr, const char *topic, struct arena *ar)
+{
+	enum { READERS_NAMED = 4 };
+	const char *why = traffic_why_incomplete(tr);
+	SCOPED_STRBUF(out);
+	size_t n = 0;
+
+	if (tr->n_rounds == 0)
+		return NULL;
+	for (enum group_state state = 0; state < GROUP_STATES; state++)
+		for (size_t i = 0; i < tr->n_groups; i++) {
+			const struct consumer_group *gr = tr->groups[i];
+
+			if (group_state_of(gr) != state)
+				continue;
+			if (!gr->is_current && !why)
+				why = "some groups are unknown";
+			if (!group_next(gr, (struct topic_filter){ .name = topic }, &(size_t){ 0 }) ||
+				n++ >= READERS_NAMED)
+				continue;
+			strbuf_put(&out, n > 1 ? ", " : "");
+			put_reader(&out, tr, gr, topic);
+		}
+	if (n > READERS_NAMED)
+		strbuf_printf(&out, " and %s more", UNITS_COUNT((int64_t)(n - READERS_NAMED)));
+	if (n == 0 && !why)
+		return "Readers: none that commits offsets";
+	return arena_printf(ar, "Readers (r): %s%s%s", n > 0 ? out.s : "none seen", why ? "; " : "",
+		why ? why : "");
+}
+
 void topic_head(struct view *view, const struct topic *tp, wall_ms recreated)
 {
+	const char *readers = readers_text(view->cl->traffic, tp->name, view->page.text);
 	struct under_causes causes = { .n = 0 };
 	SCOPED_STRBUF(sb);
 
@@ -240,6 +287,8 @@ void topic_head(struct view *view, const struct topic *tp, wall_ms recreated)
 	head_warnings(view, tp, recreated);
 	head_capped(view, tp);
 	head_unreadable(view, tp);
+	if (readers)
+		view_line(view, CELL_NORMAL, "%s", readers);
 	head_overrides(view, tp, &sb);
 	head_identity(view, tp, &sb);
 	under_causes_fini(&causes);

@@ -64,6 +64,9 @@ static void the_manual_lists_every_field_in_order(void **state)
 	assert_documented("topics", cmd_topics.fields);
 	assert_documented("brokers", cmd_brokers.fields);
 	assert_documented("dirs", cmd_dirs.fields);
+	assert_documented("groups", cmd_groups.fields);
+	assert_documented("groups \\-\\-partitions", cmd_group_partitions.fields);
+	assert_documented("reset\\-offsets", cmd_reset_offsets.fields);
 	assert_documented("deletions", cmd_deletions.fields);
 	assert_documented("delete", cmd_delete.fields);
 	assert_documented("elect", cmd_elect.fields);

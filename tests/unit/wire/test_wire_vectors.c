@@ -24,6 +24,7 @@
 #include "wire/code.h"
 #include "wire/cluster.h"
 #include "wire/configs.h"
+#include "wire/groups.h"
 #include "wire/header.h"
 #include "wire/logdirs.h"
 #include "wire/metadata.h"
@@ -40,7 +41,7 @@
 
 #define COUNT(a) (sizeof(a) / sizeof((a)[0]))
 
-enum { VECTORS_MAX = 300, VECTORS_LEAST = 100, FILE_MAX_BYTES = 256 * 1024, FLIPS = 100 };
+enum { VECTORS_MAX = 400, VECTORS_LEAST = 100, FILE_MAX_BYTES = 256 * 1024, FLIPS = 100 };
 
 struct vector {
 	char name[96], what[48];
@@ -191,6 +192,19 @@ static void put_moves(struct wire_writer *wr, const struct wire_change *codec)
 	codec->encode(wr, &(struct request){ .timeout_ms = 30000, .items = items, .n = 4 });
 }
 
+static const struct traffic_subject two_groups[] = { { .name = "billing" }, { .name = "audit" } };
+
+static void put_reset(struct wire_writer *wr, const struct wire_change *codec)
+{
+	static const struct command_item items[] = {
+		{ .consumer_group = "billing", .topic = "orders", .partition = 0, .after = "0" },
+		{ .consumer_group = "billing", .topic = "orders", .partition = 7, .after = "5000000000" },
+		{ .consumer_group = "billing", .topic = "t", .partition = 999999, .after = "9" },
+	};
+
+	codec->encode(wr, &(struct request){ .items = items, .n = 3, .retention_ms = 604800000 });
+}
+
 static void put_request(struct wire_writer *wr, const struct vector *v)
 {
 	const struct wire_topic_parts *topics = strcmp(v->what, "two") == 0 ? two_topics : NULL;
@@ -245,13 +259,28 @@ static void put_request(struct wire_writer *wr, const struct vector *v)
 		wire_unregister_broker.encode(wr, &(struct request){ .items = &(struct command_item){ .retired = &(struct retired_broker){ .id = 4 } }, .n = 1 });
 		break;
 	case WIRE_LIST_OFFSETS:
-		wire_offsets_encode(wr, two_topics, 2, WIRE_OFFSET_END);
+		wire_offsets_encode(wr, v->version, &(struct wire_offsets_query){ two_topics, 2, .time = WIRE_OFFSET_END });
 		break;
 	case WIRE_LIST_REASSIGNMENTS:
 		wire_reassign_encode_list(wr, v->version, 60000, topics, 2);
 		break;
 	case WIRE_CREATE_PARTITIONS:
 		wire_validate_encode(wr, (const char *const[]){ "orders", "t" }, 2, 30000);
+		break;
+	case WIRE_LIST_GROUPS:
+	case WIRE_DESCRIBE_GROUPS:
+	case WIRE_CONSUMER_GROUPS:
+	case WIRE_SHARE_GROUPS:
+	case WIRE_STREAMS_GROUPS:
+	case WIRE_OFFSET_FETCH:
+	case WIRE_SHARE_OFFSETS:
+		wire_groups_encode(wr, v->api, v->version, two_groups, topics ? 2 : 1);
+		break;
+	case WIRE_OFFSET_COMMIT:
+		put_reset(wr, &wire_offset_commit);
+		break;
+	case WIRE_OFFSET_DELETE:
+		put_reset(wr, &wire_offset_delete);
 		break;
 	case WIRE_APIS:
 		break;
@@ -352,10 +381,40 @@ static bool is_in_metadata(const char *line, size_t n)
 	return false;
 }
 
-static char *kept_lines(enum wire_api api, const char *text)
+#define MEMBER_SUMMARY "0: billing Stable epoch 9 [m-1 app /10.0.0.1 orders-0 orders-7 t-1]; audit Dead error 69;"
+#define COMMITS_SUMMARY " [orders-0 at 5000000000 lag -1 error 0] [orders-7 at -1 lag -1 error 29];"
+
+/* What the answers about groups in messages.json mean. The last row that fits counts. */
+static const struct {
+	enum wire_api api;
+	int16_t from_version;
+	const char *what, *text;
+} summaries[] = {
+	{ WIRE_LIST_GROUPS, 1, "some", "0: billing consumer; a\300\200b;" },
+	{ WIRE_LIST_GROUPS, 4, "some", "0: billing consumer Stable; a\300\200b Empty;" },
+	{ WIRE_LIST_GROUPS, 5, "some", "0: billing consumer Stable share; a\300\200b Empty classic;" },
+	{ WIRE_LIST_GROUPS, 5, "loading", "14:" },
+	{ WIRE_DESCRIBE_GROUPS, 1, "some", "0: billing Stable [m-1 app /10.0.0.1 orders-0 orders-7 t-1] [m-2  /::1 opaque] [m-3 new h]; audit error 30;" },
+	{ WIRE_CONSUMER_GROUPS, 0, "some", MEMBER_SUMMARY },
+	{ WIRE_SHARE_GROUPS, 1, "some", MEMBER_SUMMARY },
+	{ WIRE_STREAMS_GROUPS, 0, "some", MEMBER_SUMMARY },
+	{ WIRE_OFFSET_FETCH, 3, "one", "0:" COMMITS_SUMMARY },
+	{ WIRE_OFFSET_FETCH, 8, "two", "0: billing" COMMITS_SUMMARY " audit error 16;" },
+	{ WIRE_SHARE_OFFSETS, 0, "some", "0: billing [orders-7 at 42 lag -1 error 0]; audit error 30;" },
+	{ WIRE_SHARE_OFFSETS, 1, "some", "0: billing [orders-7 at 42 lag 5 error 0]; audit error 30;" },
+};
+
+static char *kept_lines(const struct vector *v)
 {
+	const char *text = v->text;
+	enum wire_api api = v->api;
 	struct strbuf sb;
 
+	for (size_t i = COUNT(summaries); i-- > 0;)
+		if (summaries[i].api == api && summaries[i].from_version <= v->version && str_same(summaries[i].what, v->what))
+			return mem_strdup(summaries[i].text);
+	if (api == WIRE_LIST_OFFSETS)
+		text = strchr(text, '\n') + 1; /* the throttle time */
 	strbuf_init(&sb);
 	while (*text != '\0') {
 		size_t n = strcspn(text, "\n") + 1;
@@ -383,7 +442,7 @@ static void kafkas_answers_are_read_as_kafka_reads_them(void **unused)
 		assert_int_equal(size, v->n - WIRE_PREFIX_BYTES);
 		if (!read_frame(v, v->bytes + WIRE_PREFIX_BYTES, size, &sb, &err))
 			fail_msg("%s: %s", v->name, err.text);
-		expected = kept_lines(v->api, v->text);
+		expected = kept_lines(v);
 		if (strcmp(sb.s, expected) != 0)
 			print_message("# %s\n", v->name);
 		assert_string_equal(sb.s, expected);

@@ -38,7 +38,7 @@ struct lane {
 	int64_t set_rate;       /* in the broker's config now; -1: none */
 };
 
-struct traffic {
+struct copy_traffic {
 	struct lane lanes[LANES];
 	int64_t measured;  /* the highest copy rate; -1: none */
 	bool may_send;     /* more than its lanes show */
@@ -51,7 +51,7 @@ struct work {
 	const struct plan_check *ck;
 	const struct cluster *cl;
 	struct forecast fc;
-	struct traffic *traffic;
+	struct copy_traffic *traffic;
 	struct throttle_list leaders, followers; /* of the topic being added */
 };
 
@@ -65,7 +65,7 @@ static int64_t whole(double value)
 	return value < (double)RATE_MAX ? (int64_t)value : RATE_MAX;
 }
 
-static struct traffic *traffic_of(const struct work *wk, int32_t broker)
+static struct copy_traffic *traffic_of(const struct work *wk, int32_t broker)
 {
 	return &wk->traffic[plan_broker_index(wk->cl, broker)];
 }
@@ -143,7 +143,7 @@ static void add_copies(
 	int nth = 0;
 
 	for (const struct log_step *step = row->steps; step < row->steps + row->n_steps; step++) {
-		struct traffic *to = traffic_of(wk, step->broker);
+		struct copy_traffic *to = traffic_of(wk, step->broker);
 
 		if (step->type == STEP_DIR_IN)
 			add_copy(&to->lanes[LANE_DIRS], step, writes, 1);
@@ -263,7 +263,7 @@ static double real_rate(int lane, int64_t rate)
 static void time_lane(
 	struct timing *tm, const struct work *wk, size_t at, int type, int64_t throttle)
 {
-	const struct traffic *traffic = &wk->traffic[at];
+	const struct copy_traffic *traffic = &wk->traffic[at];
 	const struct lane *lane = &traffic->lanes[type];
 	struct time_range *span = type == LANE_DIRS ? &tm->dir_moves : &tm->copies;
 	int64_t own = own_rate(wk, type, throttle),
@@ -350,7 +350,7 @@ static int64_t throttle_by_measure(const struct work *wk)
 	int64_t slowest = RATE_MAX;
 
 	for (size_t at = 0; at < wk->cl->n_brokers; at++) {
-		const struct traffic *traffic = &wk->traffic[at];
+		const struct copy_traffic *traffic = &wk->traffic[at];
 
 		if (traffic->lanes[LANE_IN].is_used && traffic->measured > 0 &&
 			traffic->measured < slowest)

@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The requests about groups and offsets, and their answers. Unlike a poll, such a request is sent
+ * only as a step of a round (core/traffic/round.h).
+ *
+ * A group's name may have any byte. A NUL is stored as the two bytes C0 80, as Java does.
+ */
+#ifndef CORE_CLUSTER_TRAFFIC_ANSWER_H
+#define CORE_CLUSTER_TRAFFIC_ANSWER_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "base/units.h"
+
+#define OFFSETS_TOPIC "__consumer_offsets"
+
+/* A broker gets the requests of a step in this order. */
+enum traffic_kind {
+	TRAFFIC_LIST,
+	TRAFFIC_CLASSIC, /* these four describe the groups of one type */
+	TRAFFIC_CONSUMER,
+	TRAFFIC_SHARE,
+	TRAFFIC_STREAMS,
+	TRAFFIC_COMMITS,
+	TRAFFIC_SHARE_OFFSETS,
+	TRAFFIC_STARTS,
+	TRAFFIC_STABLE_ENDS,
+	TRAFFIC_ENDS,
+	TRAFFIC_BY_TIME,
+	TRAFFIC_PAST, /* the tail of partitions of OFFSETS_TOPIC, from io/rdk */
+	/* These have no request and no content. */
+	TRAFFIC_ROUND_BEGUN,
+	TRAFFIC_ROUND_ENDED,
+	TRAFFIC_STEP_ENDED,
+	TRAFFIC_KINDS
+};
+
+struct traffic_subject {
+	int32_t broker;
+	enum traffic_kind kind;
+	int64_t time;     /* of TRAFFIC_BY_TIME */
+	const char *name; /* of a group or a topic */
+	int32_t partition;
+};
+
+/* Sorted by all members of a subject, in their order. `ar` owns the names. */
+struct traffic_step {
+	struct arena *ar;
+	struct traffic_subject *v;
+	size_t n, cap;
+};
+
+/* A partition that is assigned to a member, or an offset in it. */
+struct reported_offset {
+	const char *topic;
+	int32_t partition;
+	int16_t error;
+	int64_t offset; /* -1: none */
+	int64_t lag;    /* only of a share group; -1: unknown */
+	int64_t timestamp;
+};
+
+struct reported_offsets {
+	struct reported_offset *v;
+	uint32_t n;
+};
+
+struct reported_member {
+	const char *id, *client_id, *host;
+	struct reported_offsets assigned;
+	bool is_opaque; /* its assignment is unknown */
+};
+
+/* Each kind of answer fills in only some members. */
+struct reported_group {
+	const char *name, *type, *protocol, *state;
+	int16_t error;
+	int32_t epoch;
+	struct reported_member *members;
+	uint32_t n_members;
+	struct reported_offsets offsets;
+};
+
+/* A commit, or without a topic the end of a rebalance. */
+struct past_record {
+	const char *group, *topic;
+	int32_t partition, n_members;
+	int64_t offset;
+	wall_ms at;
+};
+
+/* The records of some groups in the tail of one partition, oldest first. */
+struct past_tail {
+	wall_ms from; /* the oldest record of any group; {0}: the partition is empty */
+	const char **groups;
+	struct past_record *records;
+	uint32_t n_groups, n_records;
+};
+
+/* The payload of EV_TRAFFIC. `ar` owns all of it, and also this struct. */
+struct traffic_answer {
+	struct arena *ar;
+	enum traffic_kind kind;
+	int16_t error;     /* of the whole answer */
+	int64_t time;      /* as in the request */
+	const char *group; /* of the request, if the answer doesn't name it */
+	struct reported_group *groups;
+	struct past_tail *tails;
+	uint32_t n_groups, n_tails;
+	struct reported_offsets offsets;
+};
+
+#endif

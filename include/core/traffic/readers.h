@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Who reads topics and who writes to them, by the last rounds. Pure. */
+#ifndef CORE_TRAFFIC_READERS_H
+#define CORE_TRAFFIC_READERS_H
+
+#include "core/cluster/appraisal.h"
+#include "core/traffic/traffic.h"
+
+/* Why the last round may have missed groups, as a phrase. NULL: it has listed all. */
+const char *traffic_why_incomplete(const struct traffic *tr);
+/* The topics in which a group with a problem has unread records. The caller frees the array. */
+const char **traffic_unread_topics(const struct traffic *tr, size_t *n);
+
+/* Each fills in one half of the appraisal before a deletion. */
+void appraise_readers(struct appraisal *ap, const struct cluster *cl, const struct strset *topics);
+/* `first_round` has sampled the topics, and has ended at `first_seen`. */
+void appraise_writes(struct appraisal *ap, const struct cluster *cl, const struct strset *topics,
+	uint32_t first_round, wall_ms first_seen);
+/* The end of some partition is known. Otherwise a second sample can't show a write. */
+bool has_any_end(const struct cluster *cl, const struct strset *topics);
+
+#endif

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Plans the steps of one round: list the groups, fetch their members and offsets, and only then
+ * the ends of the logs, so that no lag is negative. More steps find the age of unread records.
+ * Each step reads what the model has made of the answers before it. No step has FindCoordinator,
+ * which would create OFFSETS_TOPIC. Pure.
+ */
+#ifndef CORE_TRAFFIC_ROUND_H
+#define CORE_TRAFFIC_ROUND_H
+
+#include "base/strset.h"
+#include "core/traffic/traffic.h"
+
+/* Unused names. A refusal shows that the login may not describe all groups or topics. */
+#define PROBE_GROUP "__kafops.may-see-groups"
+#define PROBE_TOPIC "__kafops.may-see-topics"
+
+enum { CONSOLE_GROUPS_MAX = 5000 };
+
+/* What a round queries, next to the list of all groups. All is borrowed. */
+struct traffic_wish {
+	dur_ms every;            /* 0: a round begins only on request */
+	struct pattern *pattern; /* of groups; NULL: all */
+	size_t limit;            /* of groups, those with members first; 0: none */
+	const char *focus;       /* this group comes first in each limit; may be NULL */
+	bool is_only_focus;
+	struct strset topics; /* all their partitions are sampled, too */
+	wall_ms time;         /* unless {0}: find its offset in `topics`, and for `focus` */
+	bool checks_rights;   /* in each round, not only in the first */
+	bool wants_ages;      /* of unread records, where the samples don't show them */
+	/* Which tails are read. A suspect has lag and makes no progress. */
+	enum { PAST_OF_NONE, PAST_OF_SUSPECTS, PAST_OF_ALL } past;
+	size_t past_limit; /* if more groups are due, no tail is read; 0: no limit */
+};
+
+/* All zero: a new round. */
+struct traffic_round {
+	int n_steps;
+	const struct group_partition **searches; /* for the age of their next record */
+	size_t n_searches, cap_searches;
+};
+
+/* The caller frees the step. NULL: the round is over, and `round` is a new one. */
+struct traffic_step *round_next(
+	struct traffic_round *round, const struct cluster *cl, const struct traffic_wish *wish);
+void round_fini(struct traffic_round *round);
+void traffic_step_free(struct traffic_step **pp);
+/* From the start of one round to the next. Large rounds are rarer. */
+dur_ms round_interval(const struct traffic *tr, const struct traffic_wish *wish);
+/* The groups whose tail is due, with their partition of OFFSETS_TOPIC. NULL: none. */
+struct traffic_step *round_past(const struct cluster *cl, const struct traffic_wish *wish);
+
+#endif

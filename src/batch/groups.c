@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "batch/groups.h"
+
+#include "batch/wait.h"
+#include "core/pattern/pattern.h"
+#include "core/traffic/readers.h"
+
+enum {
+	RETRIES = 3,
+	RETRY_MS = 700,
+	LOOK_EVERY_MS = 1000, /* not every event wakes a batch command */
+	PAST_GROUPS_MAX = 100 /* without --sample, because the tails take megabytes */
+};
+
+struct traffic_wish batch_groups_wish(const struct batch_job *job)
+{
+	return (struct traffic_wish){ .pattern = job->groups, .focus = job->opt->group };
+}
+
+const struct consumer_group *batch_next_group(const struct batch_job *job, size_t *at)
+{
+	const struct traffic *tr = job->cl->traffic;
+
+	while (*at < tr->n_groups) {
+		const struct consumer_group *gr = tr->groups[(*at)++];
+		bool is_named = !job->groups || str_same(gr->name, job->opt->group) ||
+			pattern_matches(job->groups, gr->name);
+
+		if (is_named &&
+			(!job->pattern ||
+				group_next(gr, (struct topic_filter){ .pattern = job->pattern },
+					&(size_t){ 0 })))
+			return gr;
+	}
+	return NULL;
+}
+
+const struct consumer_group *batch_unread_group(const struct batch_job *job, size_t *n)
+{
+	struct batch_job any = { .cl = job->cl, .opt = job->opt, .groups = job->groups };
+	const struct consumer_group *gr, *first = NULL;
+
+	*n = 0;
+	for (size_t at = 0; (gr = batch_next_group(&any, &at));)
+		if (gr->failure && (*n)++ == 0)
+			first = gr;
+	return first;
+}
+
+/* An exact name that is listed has no gap. A pattern gets the groups that the login may see. */
+const char *batch_groups_gap(const struct batch_job *job)
+{
+	const struct traffic *tr = job->cl->traffic;
+
+	if (job->opt->group && traffic_group(tr, job->opt->group))
+		return NULL;
+	return job->groups && batch_next_group(job, &(size_t){ 0 }) ? tr->gap
+								    : traffic_why_incomplete(tr);
+}
+
+static bool await_round(struct batch_job *job, dur_ms after)
+{
+	uint32_t round = session_refresh_groups(job->world.ss, after);
+	mono_ms deadline = batch_deadline(job, after + job->opt->timeout);
+
+	while (job->cl->traffic->n_rounds < round && batch_wait(job, deadline, LOOK_EVERY_MS))
+		continue;
+	batch_date_answer(job);
+	if (job->cl->traffic->n_rounds < round && !job->loop.signal)
+		batch_fail(job,
+			arena_printf(job->ar,
+				"the groups were not read within %s. Allow more time with "
+				"--timeout",
+				UNITS_LIMIT(job->opt->timeout)));
+	return job->cl->traffic->n_rounds >= round;
+}
+
+bool batch_read_round(struct batch_job *job, const struct traffic_wish *wish)
+{
+	bool is_read;
+
+	session_follow_groups(job->world.ss, wish);
+	is_read = await_round(job, 0);
+	for (int i = 0; is_read && job->cl->traffic->is_loading && i < RETRIES; i++)
+		is_read = await_round(job, RETRY_MS);
+	return is_read;
+}
+
+static void await_details(struct batch_job *job)
+{
+	struct session *ss = job->world.ss;
+	mono_ms deadline = batch_deadline(job, job->opt->timeout);
+
+	while ((session_reads_past(ss) ||
+		       (session_count_configs(ss, CONFIGS_FOR_GROUPS).n_unread > 0 &&
+			       !poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS))) &&
+		batch_wait(job, deadline, LOOK_EVERY_MS))
+		continue;
+}
+
+bool batch_read_groups(struct batch_job *job)
+{
+	struct traffic_wish wish = batch_groups_wish(job);
+	dur_ms sample = job->opt->sample;
+	int64_t n = sample > 0 ? dur_longer(sample / TRAFFIC_ON_VIEW_MS, 1) : 0;
+	mono_ms begun = session_mono(job->world.ss);
+
+	wish.wants_ages = true;
+	wish.past = PAST_OF_ALL;
+	wish.past_limit = sample > 0 ? 0 : PAST_GROUPS_MAX;
+	if (!batch_read_round(job, &wish))
+		return false;
+	for (int64_t i = 1; i <= n; i++)
+		if (!await_round(job, dur_longer(begun.ms + sample * i / n - job->mono.ms, 0)))
+			return false;
+	await_details(job);
+	return !job->loop.signal;
+}

@@ -1,0 +1,287 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The samples of each partition's end, and what they and the probes say about a record's age. */
+#include <string.h>
+
+#include "base/array.h"
+#include "base/map.h"
+#include "base/str.h"
+#include "core/traffic/round.h"
+#include "traffic_parts.h"
+
+enum { NARROW_MS = 12000, NARROW_PARTS = 10, FUTURE_MS = 60000, RATE_MS = 5000 };
+
+static const struct log_range unknown_range = { -1, -1, -1 };
+
+struct topic_logs *logs_need(struct traffic *tr, const char *topic)
+{
+	struct topic_logs *logs = map_find(tr->logs, topic);
+
+	if (!logs) {
+		logs = mem_dup(&(struct topic_logs){ .name = mem_strdup(topic) }, sizeof(*logs));
+		map_set(tr->logs, topic, logs);
+	}
+	return logs;
+}
+
+static size_t place_of(const struct topic_logs *logs, int32_t partition)
+{
+	if ((size_t)partition < logs->n && logs->v[partition]->partition == partition)
+		return (size_t)partition;
+	return lower_bound(i, logs->n, logs->v[i]->partition < partition);
+}
+
+struct partition_log *log_need(struct traffic *tr, struct topic_logs *logs, int32_t partition)
+{
+	size_t at = place_of(logs, partition);
+
+	if (at == logs->n || logs->v[at]->partition != partition) {
+		struct partition_log log = { logs->name, partition, .range = unknown_range,
+			.incoming = unknown_range };
+
+		array_insert(logs->v, logs->n, at);
+		logs->v[at] = mem_dup(&log, sizeof(log));
+	}
+	logs->v[at]->used = tr->round;
+	return logs->v[at];
+}
+
+const struct partition_log *traffic_log(
+	const struct traffic *tr, const char *topic, int32_t partition)
+{
+	const struct topic_logs *logs = map_find(tr->logs, topic);
+	size_t at = logs ? place_of(logs, partition) : 0;
+
+	return logs && at < logs->n && logs->v[at]->partition == partition ? logs->v[at] : NULL;
+}
+
+static void log_free(struct partition_log **pp)
+{
+	mem_free(&(*pp)->probes);
+	mem_free(pp);
+}
+
+void logs_free(void *p)
+{
+	struct topic_logs *logs = p;
+
+	while (logs->n > 0)
+		log_free(&logs->v[--logs->n]);
+	mem_free(&logs->v);
+	mem_free(&logs->name);
+	mem_free(&logs);
+}
+
+void logs_begin(struct traffic *tr)
+{
+	void *value;
+
+	for (struct map_iter it = map_iter(tr->logs); map_next(&it, NULL, &value);) {
+		const struct topic_logs *logs = value;
+
+		for (size_t i = 0; i < logs->n; i++) {
+			logs->v[i]->incoming = unknown_range;
+			logs->v[i]->error = 0;
+		}
+	}
+}
+
+static void take_offset(struct partition_log *log, const struct traffic_answer *an,
+	const struct reported_offset *one)
+{
+	int64_t offset = larger(one->offset, -1);
+
+	if (one->error != 0 || offset > OFFSET_MAX) {
+		log->error = one->error;
+	} else if (an->kind == TRAFFIC_BY_TIME) {
+		array_insert(log->probes, log->n_probes, 0);
+		log->probes[0] = (struct time_probe){ an->time, one->offset, one->timestamp };
+	} else if (an->kind == TRAFFIC_STARTS) {
+		log->incoming.start = offset;
+		log->n_probes = 0; /* only now, because a reset reads them after their round */
+		mem_free(&log->probes);
+	} else if (an->kind == TRAFFIC_ENDS) {
+		log->incoming.end = offset;
+	} else {
+		log->incoming.stable = offset;
+	}
+}
+
+void logs_take(struct traffic *tr, const struct traffic_answer *an)
+{
+	struct topic_logs *logs = NULL;
+
+	for (uint32_t i = 0; i < an->offsets.n; i++) {
+		const struct reported_offset *one = &an->offsets.v[i];
+
+		if (one->error != 0 && str_same(one->topic, PROBE_TOPIC)) {
+			tr->sees_topics =
+				one->error == ERROR_TOPIC_FORBIDDEN ? KNOW_ABSENT : KNOW_PRESENT;
+			continue;
+		}
+		if (!logs || one->topic != one[-1].topic)
+			logs = logs_need(tr, one->topic);
+		take_offset(log_need(tr, logs, one->partition), an, one);
+	}
+}
+
+/* A log that doesn't grow keeps two samples. A lower end means a new topic, or a truncation. */
+static void add_sample(struct partition_log *log, struct offset_sample sample)
+{
+	struct offset_sample *v = log->samples;
+
+	if (log->n_samples > 0 && sample.offset < v[log->n_samples - 1].offset)
+		log->n_samples = 0;
+	if (log->n_samples > 0 && sample.offset > v[log->n_samples - 1].offset)
+		log->grew_after = v[log->n_samples - 1].at;
+	if (log->n_samples > 1 && v[log->n_samples - 2].offset == sample.offset)
+		log->n_samples--;
+	if (log->n_samples == LOG_SAMPLES)
+		array_remove(v, log->n_samples, 0);
+	v[log->n_samples++] = sample;
+}
+
+static void publish_topic(
+	const struct traffic *tr, struct topic_logs *logs, bool is_new, wall_ms now)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < logs->n; i++) {
+		struct partition_log *log = logs->v[i];
+
+		if (log->used != tr->round) {
+			log_free(&log);
+			continue;
+		}
+		logs->v[n++] = log;
+		log->range = log->incoming;
+		if (is_new)
+			log->n_samples = 0;
+		if (log->range.end >= 0)
+			add_sample(log, (struct offset_sample){ now, log->range.end });
+		if (log->range.end < 0)
+			log->sampled_since = 0;
+		else if (log->sampled_since == 0)
+			log->sampled_since = tr->round;
+	}
+	logs->n = n;
+}
+
+void logs_publish(struct traffic *tr, const struct cluster *cl, wall_ms now)
+{
+	void *value;
+
+	for (struct map_iter it = map_iter(tr->logs); map_next(&it, NULL, &value);) {
+		struct topic_logs *logs = value;
+		const struct topic *tp = cluster_topic_find(cl, logs->name);
+
+		publish_topic(tr, logs, topic_replaces(tp, &logs->identity), now);
+		if (tp)
+			logs->identity = tp->identity;
+		if (logs->n == 0)
+			logs_free(map_remove(tr->logs, logs->name));
+	}
+}
+
+double log_rate(const struct partition_log *log)
+{
+	if (log->n_samples < 2 || log->range.end < 0)
+		return -1;
+	const struct offset_sample *first = log->samples, *last = first + log->n_samples - 1;
+	dur_ms time = last->at.ms - first->at.ms;
+
+	return time >= RATE_MS ? (double)(last->offset - first->offset) * 1000 / (double)time : -1;
+}
+
+int64_t log_offset_at(const struct partition_log *log, wall_ms time)
+{
+	for (size_t i = 0; i < log->n_probes; i++)
+		if (log->probes[i].asked == time.ms)
+			return log->probes[i].offset >= 0 ? log->probes[i].offset : log->range.end;
+	return -1;
+}
+
+const char *log_failure(const struct cluster *cl, const struct partition_log *log)
+{
+	const struct partition *pt = cluster_partition_find(cl, log->topic, log->partition);
+	const struct traffic_broker *leader = traffic_broker_find(cl->traffic, live_leader(pt));
+
+	if (log->error == ERROR_TOPIC_FORBIDDEN)
+		return "this login needs DESCRIBE on the topic";
+	if (!pt || log->error == ERROR_UNKNOWN_PARTITION)
+		return "the brokers don't list the partition";
+	if (live_leader(pt) == BROKER_NONE)
+		return "the partition has no leader";
+	if (log->error == ERROR_STORAGE)
+		return "its log dir is offline";
+	if (log->error == ERROR_OLD_FORMAT)
+		return "its records have no timestamps";
+	return leader && leader->failure ? "its leader doesn't answer" : "its leader is changing";
+}
+
+/* ---- the age of a record ---- */
+
+static void take_sample(struct bracket *br, struct offset_sample sample, int64_t offset)
+{
+	if (sample.offset <= offset && sample.at.ms > br->lo.at.ms)
+		br->lo = sample;
+	else if (sample.offset > offset && (!br->hi.at.ms || sample.at.ms < br->hi.at.ms))
+		br->hi = sample;
+}
+
+/* A record dated in the future is the answer for every time, and hides all later records. */
+static void take_probe(struct bracket *br, const struct time_probe *probe, int64_t offset,
+	int64_t end, wall_ms now)
+{
+	int64_t found = probe->offset >= 0 ? probe->offset : end;
+	wall_ms written = { probe->timestamp };
+	bool is_dated = probe->offset >= 0 && written.ms > 0 && written.ms <= now.ms + FUTURE_MS;
+	bool is_first = probe->asked == 0;
+
+	if (found > offset && !is_first) {
+		take_sample(br, (struct offset_sample){ { probe->asked }, found }, offset);
+	} else if (!is_dated) {
+		br->is_dateless = true;
+	} else if (found >= offset) {
+		/* The record itself. Compaction may have removed earlier ones. */
+		br->lo = (struct offset_sample){ written, offset };
+		br->hi = (struct offset_sample){ written, found + 1 };
+	} else {
+		take_sample(br, (struct offset_sample){ written, found }, offset);
+	}
+}
+
+struct bracket bracket_narrow(struct bracket old, const struct partition_log *log, int64_t offset,
+	int64_t end, wall_ms now)
+{
+	struct bracket br = { .is_dateless = old.is_dateless };
+
+	if (old.hi.at.ms && old.hi.offset <= end && old.lo.offset <= end) {
+		take_sample(&br, old.lo, offset);
+		take_sample(&br, old.hi, offset);
+	}
+	for (size_t i = 0; i < log->n_samples && log->samples[i].offset <= end; i++)
+		take_sample(&br, log->samples[i], offset);
+	take_sample(&br, (struct offset_sample){ now, end }, offset);
+	for (size_t i = 0; i < log->n_probes; i++)
+		take_probe(&br, &log->probes[i], offset, end, now);
+	return br;
+}
+
+bool bracket_is_narrow(const struct bracket *br, wall_ms now)
+{
+	return br->lo.at.ms && br->hi.at.ms &&
+		br->hi.at.ms - br->lo.at.ms <=
+		larger(NARROW_MS, (now.ms - br->hi.at.ms) / NARROW_PARTS);
+}
+
+dur_ms partition_behind(const struct group_partition *pa, wall_ms now)
+{
+	const struct offset_sample *lo = &pa->unread.lo, *hi = &pa->unread.hi;
+
+	if (pa->lag <= 0 || !bracket_is_narrow(&pa->unread, now))
+		return pa->lag == 0 ? 0 : -1;
+	double part = (double)(larger(pa->offset, pa->log->range.start) + 1 - lo->offset) /
+		(double)(hi->offset - lo->offset);
+
+	return larger(0, now.ms - lo->at.ms - (dur_ms)(part * (double)(hi->at.ms - lo->at.ms)));
+}

@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What happens next to a group at the present rates: it catches up, loses data, or expires. */
+#include "base/str.h"
+#include "traffic_parts.h"
+
+enum { MINUTE_MS = 60000, HOUR_MS = 60 * MINUTE_MS };
+
+#define YEARS_MS 1e13 /* later is never */
+
+static dur_ms time_of(double seconds)
+{
+	return seconds * 1000 > YEARS_MS ? NEVER_MS : seconds > 0 ? (dur_ms)(seconds * 1000) : 0;
+}
+
+dur_ms group_time_left(const struct consumer_group *gr, int64_t lag)
+{
+	struct group_rates rates = group_rates_of(gr);
+
+	switch (group_state_of(gr)) {
+	case GROUP_OK:
+	case GROUP_IDLE:
+		return gr->n_behind > 1 ? NEVER_MS : 0;
+	case GROUP_SLOW:
+		return NEVER_MS;
+	case GROUP_CATCHING_UP:
+	case GROUP_LOSING_DATA:
+		if (rates.is_known && rates.read > rates.written)
+			return time_of((double)lag / (rates.read - rates.written));
+		return rates.is_known && gr->state == GROUP_LOSING_DATA ? NEVER_MS : -1;
+	default:
+		return -1;
+	}
+}
+
+/* NEVER_MS: no limit. -1: unknown. */
+static int64_t limit_of(const char *text, int64_t unit)
+{
+	int64_t n;
+
+	if (!text || !str_to_i64(text, INT64_MIN, INT64_MAX, &n))
+		return -1;
+	return n < 0 || n > INT64_MAX / unit ? NEVER_MS : n * unit;
+}
+
+/* As for limit_of. */
+struct retention {
+	int64_t ms, bytes;
+};
+
+/* The size of a tiered topic is unknown, so its limit is left out. */
+static struct retention retention_of(const struct topic *tp, const struct broker *br)
+{
+	if (!tp || !br || !fact_is_known(&tp->config_fact))
+		return (struct retention){ -1, -1 };
+	const char *ms = topic_log_setting(tp, br, "log.retention.ms");
+	const char *minutes = topic_log_setting(tp, br, "log.retention.minutes");
+	const char *bytes = topic_log_setting(tp, br, "log.retention.bytes");
+
+	if (str_same(topic_log_setting(tp, br, "log.cleanup.policy"), "compact"))
+		return (struct retention){ NEVER_MS, NEVER_MS };
+	int64_t time = limit_of(broker_setting(br, "log.retention.hours"), HOUR_MS);
+
+	if (ms || minutes)
+		time = ms ? limit_of(ms, 1) : limit_of(minutes, MINUTE_MS);
+	return (struct retention){ time, topic_is_tiered(tp) ? NEVER_MS : limit_of(bytes, 1) };
+}
+
+/* `pace`: offsets read per offset written. The next record ages by the rest of each second. */
+static dur_ms until_too_old(dur_ms retention, dur_ms behind, double pace)
+{
+	if (retention == NEVER_MS || retention < 0 || behind < 0)
+		return retention == NEVER_MS ? NEVER_MS : -1;
+	return time_of((double)(retention - behind) / 1000 / (1 - pace));
+}
+
+static dur_ms until_too_large(const struct cluster *cl, const struct group_partition *pa,
+	int32_t leader, int64_t limit, double pace)
+{
+	const struct partition_log *log = pa->log;
+	const struct disk_replica *re =
+		cluster_disk_replica(cl, leader, log->topic, log->partition, false, NULL);
+	double growth = log_rate(log) * (1 - pace);
+
+	if (limit == NEVER_MS || limit < 0 || !re || re->size_bytes <= 0 || growth < 0)
+		return limit == NEVER_MS ? NEVER_MS : -1;
+	double per_offset =
+		(double)re->size_bytes / (double)larger(log->range.end - log->range.start, 1);
+	double room = (double)limit / per_offset - (double)pa->lag;
+
+	return room <= 0 ? 0 : growth > 0 ? time_of(room / growth) : NEVER_MS;
+}
+
+static dur_ms sooner_if_known(dur_ms a, dur_ms b)
+{
+	return a < 0 || b < 0 ? -1 : dur_sooner(a, b);
+}
+
+static dur_ms until_loss(const struct cluster *cl, const struct group_partition *pa, double pace)
+{
+	const struct topic *tp = cluster_topic_find(cl, pa->log->topic);
+	int32_t leader = live_leader(topic_partition_find(tp, pa->log->partition));
+	struct retention limits = retention_of(tp, cluster_broker_find(cl, leader));
+
+	return sooner_if_known(
+		until_too_old(limits.ms, partition_behind(pa, cl->traffic->seen), pace),
+		until_too_large(cl, pa, leader, limits.bytes, pace));
+}
+
+dur_ms group_until_loss(
+	const struct cluster *cl, const struct consumer_group *gr, struct topic_filter filter)
+{
+	enum group_state state = group_state_of(gr);
+	struct group_rates rates = group_rates_of(gr);
+	bool reads = gr->n_members > 0 || (gr->n_lone_commits > 0 && state != GROUP_STOPPED);
+	bool is_slow = state == GROUP_SLOW || (state == GROUP_REBALANCING && gr->n_behind > 0);
+	double group_pace = is_slow ? rates.read / (rates.written > 0 ? rates.written : 1) : 1;
+	const struct group_partition *pa;
+	dur_ms first = NEVER_MS;
+
+	if (!gr->is_current || (reads && state == GROUP_UNKNOWN))
+		return -1;
+	for (size_t at = 0; (pa = group_next(gr, filter, &at));) {
+		double pace = reads && !pa->is_stuck ? group_pace : 0;
+
+		if (pa->is_left)
+			continue;
+		if (state == GROUP_LOSING_DATA && pa->lost > 0)
+			return 0;
+		if (pa->lag != 0 && pace < 1)
+			first = sooner_if_known(first, pa->lag < 0 ? -1 : until_loss(cl, pa, pace));
+	}
+	return first;
+}
+
+dur_ms group_offsets_retention(const struct cluster *cl, const struct consumer_group *gr)
+{
+	const struct broker *br = cluster_broker_find(cl, gr->coordinator);
+	dur_ms retention = limit_of(broker_setting(br, "offsets.retention.minutes"), MINUTE_MS);
+
+	return retention == NEVER_MS ? -1 : retention;
+}
+
+/* A classic group counts from its last member, and the others from each partition's last commit. */
+wall_ms group_expiry(const struct cluster *cl, const struct consumer_group *gr)
+{
+	dur_ms retention = group_offsets_retention(cl, gr);
+	wall_ms from = gr->committed;
+
+	if (gr->type == GROUP_CLASSIC) {
+		from = gr->empty_since.exact ? gr->empty_since.at : gr->past.emptied;
+		if (gr->committed.ms > from.ms + MINUTE_MS) /* a reset can have its own retention */
+			from.ms = 0;
+	}
+	bool is_known = gr->n_members == 0 && gr->type != GROUP_SHARE && retention > 0 && from.ms;
+
+	return (wall_ms){ is_known && (double)retention < YEARS_MS ? from.ms + retention : 0 };
+}

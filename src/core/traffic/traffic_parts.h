@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the files of core/traffic share. */
+#ifndef CORE_TRAFFIC_TRAFFIC_PARTS_H
+#define CORE_TRAFFIC_TRAFFIC_PARTS_H
+
+#include "core/traffic/traffic.h"
+
+/* Kafka's error codes. */
+enum {
+	ERROR_UNKNOWN_PARTITION = 3,
+	ERROR_LOADING = 14,
+	ERROR_NO_COORDINATOR = 15,
+	ERROR_NOT_COORDINATOR = 16,
+	ERROR_TOPIC_FORBIDDEN = 29,
+	ERROR_GROUP_FORBIDDEN = 30,
+	ERROR_CLUSTER_FORBIDDEN = 31,
+	ERROR_OLD_FORMAT = 43,
+	ERROR_STORAGE = 56,
+	ERROR_NO_GROUP = 69
+};
+
+/* A series of rebalances ends after CALM_MS without one. From RESTLESS_MS on, it is suspect. */
+enum { CALM_MS = 120000, RESTLESS_MS = 30000 };
+
+/* A larger end or lag counts as unknown, so that no sum overflows. */
+#define OFFSET_MAX (INT64_MAX >> 16)
+
+struct topic_logs {
+	char *name;
+	struct identity identity;
+	struct partition_log **v; /* sorted */
+	size_t n;
+};
+
+static inline int64_t larger(int64_t a, int64_t b)
+{
+	return a > b ? a : b;
+}
+
+/* groups.c */
+int group_partition_cmp(const void *a, const void *b);
+const struct traffic_broker *traffic_broker_find(const struct traffic *tr, int32_t id);
+/* The live leader, or BROKER_NONE. `pt` may be NULL. */
+int32_t live_leader(const struct partition *pt);
+/* Kafka's state is neither Stable nor Empty. */
+bool group_is_unsettled(const struct consumer_group *gr);
+
+/* members.c: the answers about one group */
+void members_take(const struct cluster *cl, struct consumer_group *gr, struct reported_group *from,
+	wall_ms now);
+void offsets_take(struct traffic *tr, struct consumer_group *gr, const struct reported_group *from);
+/* Makes the offsets of the round the group's own, with their lag. Call it after logs_publish. */
+void group_publish(struct consumer_group *gr, wall_ms now);
+void group_free(void *p);
+
+/* logs.c */
+struct topic_logs *logs_need(struct traffic *tr, const char *topic);
+struct partition_log *log_need(struct traffic *tr, struct topic_logs *logs, int32_t partition);
+void logs_begin(struct traffic *tr);
+void logs_take(struct traffic *tr, const struct traffic_answer *an);
+/* Samples the ends. Frees the logs that this round hasn't used. */
+void logs_publish(struct traffic *tr, const struct cluster *cl, wall_ms now);
+void logs_free(void *p);
+/* Narrows `old` to the record at `offset`, with the log's samples and probes. */
+struct bracket bracket_narrow(struct bracket old, const struct partition_log *log, int64_t offset,
+	int64_t end, wall_ms now);
+bool bracket_is_narrow(const struct bracket *br, wall_ms now);
+
+/* judge.c */
+void gaps_add(struct commit_gaps *gaps, dur_ms gap);
+dur_ms gaps_interval(const struct commit_gaps *gaps); /* 0: there is none */
+/* Takes a sample of the published offsets, unless the last one is too young. */
+void judge_sample(struct consumer_group *gr, wall_ms now);
+/* The offsets weren't seen for a while, so no wait is known to have lasted. */
+void judge_interrupt(struct consumer_group *gr);
+/* Sets the state. `has_no_past`: no tail can be read, so the judge doesn't wait for one. */
+void judge_state(struct consumer_group *gr, bool has_no_past);
+
+/* past.c */
+void past_take(struct traffic *tr, const struct past_tail *tail, wall_ms now);
+
+#endif

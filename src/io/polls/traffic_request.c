@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "io/polls/traffic_request.h"
+
+#include "base/mem.h"
+#include "base/str.h"
+#include "wire/groups.h"
+#include "wire/offsets.h"
+
+/* In one request, so that no answer blocks the connection for long. */
+enum { GROUPS_MAX = 200, PARTITIONS_AT_ONCE = 5000 };
+
+static const struct {
+	const char *name;
+	enum wire_api api;
+} kinds[TRAFFIC_KINDS] = {
+	[TRAFFIC_LIST] = { "groups", WIRE_LIST_GROUPS },
+	[TRAFFIC_CLASSIC] = { "classic groups", WIRE_DESCRIBE_GROUPS },
+	[TRAFFIC_CONSUMER] = { "consumer groups", WIRE_CONSUMER_GROUPS },
+	[TRAFFIC_SHARE] = { "share groups", WIRE_SHARE_GROUPS },
+	[TRAFFIC_STREAMS] = { "streams groups", WIRE_STREAMS_GROUPS },
+	[TRAFFIC_COMMITS] = { "commits", WIRE_OFFSET_FETCH },
+	[TRAFFIC_SHARE_OFFSETS] = { "share offsets", WIRE_SHARE_OFFSETS },
+	[TRAFFIC_STARTS] = { "starts", WIRE_LIST_OFFSETS },
+	[TRAFFIC_STABLE_ENDS] = { "stable ends", WIRE_LIST_OFFSETS },
+	[TRAFFIC_ENDS] = { "ends", WIRE_LIST_OFFSETS },
+	[TRAFFIC_BY_TIME] = { "by time", WIRE_LIST_OFFSETS },
+	[TRAFFIC_PAST] = { "past", WIRE_APIS },
+	[TRAFFIC_ROUND_BEGUN] = { "begun", WIRE_APIS },
+	[TRAFFIC_ROUND_ENDED] = { "ended", WIRE_APIS },
+	[TRAFFIC_STEP_ENDED] = { "step", WIRE_APIS },
+};
+
+enum wire_api traffic_api(enum traffic_kind kind)
+{
+	return kinds[kind].api;
+}
+
+const char *traffic_kind_name(enum traffic_kind kind)
+{
+	return kinds[kind].name;
+}
+
+static bool takes_one_group(enum traffic_kind kind, int16_t version)
+{
+	return kind == TRAFFIC_COMMITS && version < WIRE_FETCH_MANY_GROUPS;
+}
+
+size_t traffic_request_size(const struct traffic_subject *v, size_t n, int16_t version)
+{
+	size_t most = traffic_api(v->kind) == WIRE_LIST_OFFSETS ? PARTITIONS_AT_ONCE : GROUPS_MAX;
+	size_t size = 1;
+
+	while (!takes_one_group(v->kind, version) && size < n && size < most &&
+		v[size].kind == v->kind && v[size].time == v->time)
+		size++;
+	return size;
+}
+
+static void encode_offsets(
+	struct wire_writer *wr, int16_t version, const struct traffic_subject *v, size_t n)
+{
+	struct wire_topic_parts *topics = mem_array(n, sizeof(*topics));
+	int32_t *partitions = mem_array(n, sizeof(*partitions));
+	struct wire_offsets_query query = { topics, .is_stable = v->kind == TRAFFIC_STABLE_ENDS };
+
+	query.time = v->kind == TRAFFIC_BY_TIME ? v->time
+		: v->kind == TRAFFIC_STARTS     ? WIRE_OFFSET_START
+						: WIRE_OFFSET_END;
+	for (size_t i = 0; i < n; i++) {
+		if (i == 0 || !str_same(v[i].name, v[i - 1].name))
+			topics[query.n++] =
+				(struct wire_topic_parts){ v[i].name, &partitions[i], 0 };
+		partitions[i] = v[i].partition;
+		topics[query.n - 1].n_partitions++;
+	}
+	wire_offsets_encode(wr, version, &query);
+	mem_free(&partitions);
+	mem_free(&topics);
+}
+
+void traffic_encode(
+	struct wire_writer *wr, int16_t version, const struct traffic_subject *v, size_t n)
+{
+	if (traffic_api(v->kind) == WIRE_LIST_OFFSETS)
+		encode_offsets(wr, version, v, n);
+	else
+		wire_groups_encode(wr, traffic_api(v->kind), version, v, n);
+}
+
+static bool decode(
+	struct traffic_answer *an, int16_t version, struct wire_reader *rd, struct err *err)
+{
+	enum wire_api api = traffic_api(an->kind);
+	struct wire_groups groups;
+
+	if (an->kind == TRAFFIC_PAST)
+		return wire_tails_decode(rd, an->ar, an, err);
+	if (api == WIRE_LIST_OFFSETS)
+		return wire_offsets_decode(rd, version, an->ar, &an->offsets, err);
+	if (!wire_groups_decode(api, rd, version, an->ar, &groups, err))
+		return false;
+	an->error = groups.error;
+	an->groups = groups.v;
+	an->n_groups = groups.n;
+	return true;
+}
+
+bool traffic_decode(struct event *ev, const struct traffic_subject *first, int16_t version,
+	struct wire_reader *rd, bool keeps_raw, struct err *err)
+{
+	struct traffic_answer *an = ev->u.traffic;
+
+	an->time = first->time;
+	if (takes_one_group(an->kind, version))
+		an->group = arena_strdup(an->ar, first->name);
+	if (keeps_raw)
+		event_keep_answer(ev, -1, version, false, rd->data + rd->at, wire_reader_left(rd));
+	return decode(an, version, rd, err);
+}

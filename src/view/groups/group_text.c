@@ -1,0 +1,339 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "view/groups/group_text.h"
+
+enum { SOON_MS = 24 * 60 * 60 * 1000 };
+
+enum cell_style group_style(const struct consumer_group *gr)
+{
+	static const enum cell_style styles[GROUP_STATES] = { CELL_WRONG, CELL_WRONG, CELL_DEGRADED,
+		CELL_DEGRADED, CELL_NORMAL, CELL_BUSY, CELL_DIM, CELL_NORMAL, CELL_DIM };
+
+	return gr->is_current ? styles[gr->state] : CELL_OLD;
+}
+
+struct value value_duration(const struct item *it, dur_ms time)
+{
+	if (time < 0 || (time == NEVER_MS && it->form == FORM_DATA))
+		return value_unknown();
+	if (it->form == FORM_DATA)
+		return value_of(VALUE_NUMBER, (time + 500) / 1000);
+	if (time == NEVER_MS)
+		return value_ranked(RANK_LAST - 1, CELL_NORMAL, "never");
+	return value_printf(it, time, time < 1000 ? CELL_DIM : CELL_NORMAL, "%s",
+		time < 600000 ? UNITS_AGE(time) : UNITS_DUR(time / 60000 * 60000));
+}
+
+struct value value_of_group(
+	const struct item *it, const struct consumer_group *gr, struct value value)
+{
+	if (gr->is_current)
+		return value;
+	return item_is_batch(it) || gr->n_samples == 0 ? value_unknown()
+						       : value_styled(CELL_OLD, value);
+}
+
+const char *member_text(const struct group_member *member, struct arena *ar)
+{
+	return arena_printf(ar, "%s (%s)", member->client_id, member_host(member));
+}
+
+/* ---- why ---- */
+
+struct explaining {
+	const struct cluster *cl;
+	const struct consumer_group *gr;
+	struct topic_filter filter;
+	struct arena *ar;
+	struct strbuf out;
+};
+
+__attribute__((format(printf, 2, 3))) static void say(struct explaining *ex, const char *fmt, ...)
+{
+	va_list ap;
+
+	strbuf_put(&ex->out, ex->out.len > 0 ? "; " : "");
+	va_start(ap, fmt);
+	strbuf_vprintf(&ex->out, fmt, ap);
+	va_end(ap);
+}
+
+/* The partitions that pass a test. */
+struct found_partitions {
+	const struct group_partition *first;
+	size_t n;
+	bool has_one_member;
+	const char *names; /* "orders 14 and 2 more" */
+};
+
+static struct found_partitions find(
+	const struct explaining *ex, bool (*test)(const struct group_partition *pa))
+{
+	struct found_partitions found = { .has_one_member = true };
+	const struct group_partition *pa;
+
+	for (size_t at = 0; (pa = group_next(ex->gr, ex->filter, &at));) {
+		if (!test(pa))
+			continue;
+		found.first = found.n++ == 0 ? pa : found.first;
+		found.has_one_member &=
+			pa->member != NO_MEMBER && pa->member == found.first->member;
+	}
+	if (found.n > 0)
+		found.names = arena_printf(ex->ar, "%s %d%s", found.first->log->topic,
+			found.first->log->partition,
+			found.n > 1 ? arena_printf(ex->ar, " and %zu more", found.n - 1) : "");
+	return found;
+}
+
+static bool has_lost(const struct group_partition *pa)
+{
+	return !pa->is_left && pa->lost > 0;
+}
+
+static bool is_stuck(const struct group_partition *pa)
+{
+	return pa->is_stuck;
+}
+
+static bool awaits_transaction(const struct group_partition *pa)
+{
+	const struct log_range *range = &pa->log->range;
+
+	return pa->is_stuck && range->stable >= 0 && range->stable < range->end &&
+		range->stable - MARKER_LAG <= pa->offset;
+}
+
+static bool is_behind(const struct group_partition *pa)
+{
+	return pa->is_behind;
+}
+
+static bool lacks_end(const struct group_partition *pa)
+{
+	return !pa->is_left && (pa->log->range.end < 0 || pa->log->range.start < 0);
+}
+
+static bool is_beyond_end(const struct group_partition *pa)
+{
+	return !pa->is_left && pa->log->range.end >= 0 && pa->offset > pa->log->range.end;
+}
+
+static bool lacks_offset(const struct group_partition *pa)
+{
+	return pa->offset < 0;
+}
+
+static bool is_left(const struct group_partition *pa)
+{
+	return pa->is_left;
+}
+
+static void explain_stuck(struct explaining *ex)
+{
+	struct found_partitions stuck = find(ex, is_stuck), held = find(ex, awaits_transaction);
+	const struct consumer_group *gr = ex->gr;
+	bool reads_others = false;
+
+	if (held.n > 0)
+		say(ex, "%s: an open transaction at offset %lld blocks readers", held.names,
+			(long long)held.first->log->range.stable);
+	if (stuck.n == held.n)
+		return;
+	for (size_t i = 0; i < gr->n_parts; i++)
+		reads_others |= gr->parts[i].member == stuck.first->member &&
+			gr->parts[i].moved.ms > stuck.first->still.ms;
+	const char *member = stuck.has_one_member
+		? member_text(&gr->members[stuck.first->member], ex->ar)
+		: NULL;
+
+	if (member && stuck.n > 1 && !reads_others)
+		say(ex, "member %s makes no progress on %s", member, stuck.names);
+	else if (stuck.n > 1)
+		say(ex, "%s make no progress%s", stuck.names,
+			stuck.n == gr->sum.n ? ", probably because of the application" : "");
+	else
+		say(ex, "%s stays at offset %lld", stuck.names, (long long)stuck.first->offset);
+	if (member && reads_others)
+		say(ex, "its member %s commits other partitions", member);
+	else if (member && stuck.n == 1)
+		say(ex, "its member is %s", member);
+}
+
+static void explain_rebalance(struct explaining *ex)
+{
+	const struct consumer_group *gr = ex->gr;
+
+	if (gr->n_departures > 1 && gr->departed.id)
+		say(ex, "members left %u times, last %s", gr->n_departures,
+			member_text(&gr->departed, ex->ar));
+	else if (gr->n_members > 0 && !str_same(gr->kafka_state, "Stable"))
+		say(ex, "the rebalance is waiting for a member");
+	else
+		say(ex, "its members keep changing");
+}
+
+static const char *rate_text(double rate, struct arena *ar)
+{
+	return rate < 10 ? arena_printf(ar, "%.1f", rate)
+			 : arena_strdup(ar, UNITS_COUNT((int64_t)(rate + 0.5)));
+}
+
+static void explain_rates(struct explaining *ex)
+{
+	struct group_rates rates = group_rates_of(ex->gr);
+	struct found_partitions behind = find(ex, is_behind);
+
+	if (rates.is_known)
+		say(ex, "reads %s/s of %s/s written", rate_text(rates.read, ex->ar),
+			rate_text(rates.written, ex->ar));
+	if (behind.n > 0 && behind.has_one_member && ex->gr->n_members > 1)
+		say(ex, "only member %s is behind",
+			member_text(&ex->gr->members[behind.first->member], ex->ar));
+}
+
+static void explain_stop(struct explaining *ex)
+{
+	wall_ms expiry = group_expiry(ex->cl, ex->gr);
+	dur_ms left = expiry.ms - ex->cl->traffic->seen.ms;
+
+	say(ex, "%s", ex->gr->type == GROUP_SIMPLE ? "no commits" : "no members");
+	if (expiry.ms && left > 0 && left < SOON_MS)
+		say(ex, "its offsets expire in %s", UNITS_DUR(left));
+}
+
+static void explain_state(struct explaining *ex)
+{
+	const struct consumer_group *gr = ex->gr;
+	struct found_partitions lost = find(ex, has_lost);
+
+	if (gr->state == GROUP_LOSING_DATA && lost.n > 0)
+		say(ex, "%s deleted unread from %s",
+			str_counted(ex->ar,
+				(uint64_t)group_sum_of(gr, ex->filter, ex->cl->traffic->seen).lost,
+				"record"),
+			lost.names);
+	if (gr->state == GROUP_REBALANCING)
+		explain_rebalance(ex);
+	else if (find(ex, is_stuck).n > 0)
+		explain_stuck(ex);
+	else if (gr->state == GROUP_STOPPED ||
+		(gr->state == GROUP_LOSING_DATA && gr->n_members == 0))
+		explain_stop(ex);
+	else if (gr->state != GROUP_UNKNOWN && gr->n_behind > 0)
+		explain_rates(ex);
+}
+
+static void explain_clock(struct explaining *ex)
+{
+	dur_ms left = ex->gr->state != GROUP_LOSING_DATA
+		? group_until_loss(ex->cl, ex->gr, ex->filter)
+		: -1;
+
+	if (left >= 0 && left < SOON_MS)
+		say(ex, "can lose data %s%s", left > 0 ? "in " : "now",
+			left > 0 ? UNITS_AGE(left) : "");
+}
+
+const char *group_why(const struct cluster *cl, const struct consumer_group *gr,
+	struct topic_filter filter, bool has_clock, struct arena *ar)
+{
+	struct explaining ex = { .cl = cl, .gr = gr, .filter = filter, .ar = ar };
+	struct found_partitions found;
+
+	if (!gr->is_current)
+		return gr->failure ? gr->failure : "not queried";
+	strbuf_init(&ex.out);
+	if (has_clock)
+		explain_clock(&ex);
+	explain_state(&ex);
+	if ((found = find(&ex, lacks_end)).n > 0)
+		say(&ex, "lag of %s unknown: %s", found.names, log_failure(cl, found.first->log));
+	if ((found = find(&ex, is_beyond_end)).n > 0)
+		say(&ex, "offset beyond the end of %s", found.names);
+	if ((found = find(&ex, lacks_offset)).n > 0)
+		say(&ex, "no commit yet on %s", found.names);
+	if ((found = find(&ex, is_left)).n > 0)
+		say(&ex, "no longer reads %s", found.names);
+	if (group_may_lack_offsets(cl->traffic, gr))
+		say(&ex, "no offsets on the topics that this login may describe");
+	const char *why = strbuf_to_arena(&ex.out, ar);
+
+	return *why ? why : NULL;
+}
+
+/* ---- what happens next, and what helps ---- */
+
+static void put_loss(struct strbuf *out, const struct cluster *cl, const struct consumer_group *gr)
+{
+	dur_ms loss = group_until_loss(cl, gr, (struct topic_filter){ 0 });
+
+	if (gr->state == GROUP_LOSING_DATA)
+		strbuf_put(out,
+			"The client's auto.offset.reset decides: earliest reads the remaining "
+			"records, and latest skips them. ");
+	else if (loss == 0)
+		strbuf_put(out, "Retention can delete unread records at any moment. ");
+	else if (loss > 0 && loss != NEVER_MS)
+		strbuf_printf(out, "Retention can delete unread records in %s. ", UNITS_DUR(loss));
+	else if (loss < 0 && gr->state <= GROUP_STOPPED)
+		strbuf_put(out, "The time until retention deletes unread records is unknown. ");
+}
+
+const char *group_next_text(
+	const struct cluster *cl, const struct consumer_group *gr, wall_ms now, struct arena *ar)
+{
+	dur_ms left = group_time_left(gr, gr->sum.lag);
+	wall_ms expiry = group_expiry(cl, gr);
+	SCOPED_STRBUF(out);
+
+	if (!gr->is_current)
+		return NULL;
+	if (left > 0 && left != NEVER_MS)
+		strbuf_printf(&out, "It catches up in %s. ", UNITS_DUR(left));
+	else if (left == NEVER_MS)
+		strbuf_put(&out, "At these rates it never catches up. ");
+	put_loss(&out, cl, gr);
+	if (expiry.ms > now.ms && gr->n_parts > 0 && gr->state != GROUP_OK)
+		strbuf_printf(&out, "Its offsets expire in %s. ", UNITS_DUR(expiry.ms - now.ms));
+	return out.len > 0 ? arena_strndup(ar, out.s, out.len - 1) : NULL;
+}
+
+const char *group_help_text(const struct consumer_group *gr, struct arena *ar)
+{
+	struct explaining ex = { .gr = gr, .ar = ar };
+
+	switch (group_state_of(gr)) {
+	case GROUP_LOSING_DATA:
+		return "Raise the topic's retention. To choose where the group continues, stop "
+		       "the group and press o.";
+	case GROUP_STUCK:
+		if (find(&ex, awaits_transaction).n > 0)
+			return "Find the producer with kafka-transactions describe-producers.";
+		return "Look for the offset in the member's log. To skip the record, stop the "
+		       "group, press o on the partition, and type +1.";
+	case GROUP_REBALANCING:
+		return "Look in the members' logs for a crash, or for polls further apart than "
+		       "max.poll.interval.ms.";
+	case GROUP_SLOW:
+		return gr->n_members < gr->sum.n
+			? "Add members, or make them faster."
+			: "Make the members faster. An extra member would get no partition.";
+	case GROUP_STOPPED:
+		return "Start its application, unless the group is no longer needed.";
+	default:
+		return NULL;
+	}
+}
+
+/* ---- many groups ---- */
+
+const char *group_counts_text(const struct traffic *tr, enum group_state last, struct arena *ar)
+{
+	SCOPED_STRBUF(out);
+
+	for (enum group_state state = 0; state <= last; state++)
+		if (tr->by_state[state] > 0 && state != GROUP_UNKNOWN)
+			strbuf_printf(&out, "%s%s %s", out.len > 0 ? ", " : "",
+				UNITS_COUNT((int64_t)tr->by_state[state]), group_state_name(state));
+	return strbuf_to_arena(&out, ar);
+}

@@ -1,0 +1,34 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash disable=SC2154  # harness.sh sets the variables
+#
+# Starts a cluster for consumer groups, and reads their offsets with kafops and with Kafka's tool.
+
+# groups_cluster VERSION BROKERS [OPTION...]: sets `connect`. From 4.0 on, the mode is KRaft.
+groups_cluster()
+{
+    if [[ $1 == 4.* ]]; then
+        kraft_up "$@" --controllers 1
+        connect=(--bootstrap-server "$KAFOPS_BOOTSTRAP")
+    else
+        kafka_up "$@"
+        connect=(--zookeeper "$KAFOPS_ZK")
+    fi
+}
+
+batch() { isolated "$KAFOPS" "$@" "${connect[@]}" </dev/null 2>>"$scratch/batch.log"; }
+
+# our_offsets GROUP, kafkas_offsets GROUP: print "TOPIC PARTITION COMMITTED END LAG", sorted.
+our_offsets()
+{
+    batch groups --group "$1" --partitions --json |
+        jq -r '.items[] | "\(.topic) \(.partition) \(.committed) \(.end) \(.lag)"' | sort
+}
+
+kafkas_offsets()
+{
+    sandbox kafka consumer-groups --describe --group "$1" 2>>"$scratch/tool.log" | awk '
+        /CURRENT-OFFSET/ { first = $1 == "GROUP" ? 2 : 1; next }
+        first && NF > 4 { print $first, $(first + 1), $(first + 2), $(first + 3), $(first + 4) }' | sort
+}
+
+group_is() { batch groups --group "$1" --json | jq -e ".items[0] | $2" >/dev/null; }

@@ -1,0 +1,256 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the tails of __consumer_offsets from librdkafka's mock cluster. */
+#include <poll.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+#include <librdkafka/rdkafka.h>
+#include <librdkafka/rdkafka_mock.h>
+
+#include "base/err.h"
+#include "base/mem.h"
+#include "base/str.h"
+#include "core/cluster/event.h"
+#include "core/settings/client_config.h"
+#include "core/traffic/round.h"
+#include "io/clock.h"
+#include "io/evq.h"
+#include "io/kafka/kclient.h"
+#include "io/rdk/rdk.h"
+#include "tests/lib/unit.h"
+#include "wire/buf.h"
+
+enum { PATIENCE_MS = 20000, SHORT_MS = 500 };
+
+/* librdkafka 2.0.2 sometimes leaks a few hundred bytes if a handle ends while it is busy. */
+const char *__lsan_default_suppressions(void);
+const char *__lsan_default_suppressions(void)
+{
+	return "leak:librdkafka.so";
+}
+
+static struct {
+	rd_kafka_t *producer; /* owns the mock cluster */
+	struct client_config config;
+	struct broker_address server;
+	struct rdk_options opt;
+	struct evq *queue;
+	struct event *answer;
+} world;
+
+static int set_up(void **unused)
+{
+	static char host[] = "127.0.0.1";
+
+	memset(&world, 0, sizeof(world));
+	world.queue = evq_new(NULL);
+	world.config.tls.versions = CLIENT_TLS_1_2 | CLIENT_TLS_1_3;
+	world.server = (struct broker_address){ BROKER_NONE, host, 1 };
+	world.opt = (struct rdk_options){ &world.config, &world.server, 1, "test",
+		.patience = PATIENCE_MS };
+	return 0;
+}
+
+static bool threads_end(void)
+{
+	mono_ms begun = clock_mono();
+
+	while (!rdk_are_over() && mono_since(clock_mono(), begun) < PATIENCE_MS)
+		poll(NULL, 0, 1);
+	return rdk_are_over();
+}
+
+static int tear_down(void **unused)
+{
+	assert_true(threads_end());
+	if (world.answer)
+		event_free(&world.answer);
+	evq_free(&world.queue);
+	route_fini(&world.config.route);
+	if (world.producer)
+		rd_kafka_destroy(world.producer);
+	return 0;
+}
+
+static rd_kafka_mock_cluster_t *start_cluster(void)
+{
+	rd_kafka_conf_t *conf = rd_kafka_conf_new();
+	char text[256];
+
+	rd_kafka_conf_set(conf, "log_level", "2", text, sizeof(text));
+	rd_kafka_conf_set(conf, "test.mock.num.brokers", "1", text, sizeof(text));
+	world.producer = rd_kafka_new(RD_KAFKA_PRODUCER, conf, text, sizeof(text));
+	rd_kafka_mock_cluster_t *cluster = rd_kafka_handle_mock_cluster(world.producer);
+
+	world.server.port =
+		(int)strtol(strchr(rd_kafka_mock_cluster_bootstraps(cluster), ':') + 1, NULL, 10);
+	assert_int_equal(rd_kafka_mock_topic_create(cluster, OFFSETS_TOPIC, 3, 1), 0);
+	return cluster;
+}
+
+static void produce(const void *key, size_t n_key, void *value, size_t n_value)
+{
+	assert_int_equal(
+		rd_kafka_producev(world.producer, RD_KAFKA_V_TOPIC(OFFSETS_TOPIC),
+			RD_KAFKA_V_PARTITION(1), RD_KAFKA_V_KEY((void *)(uintptr_t)key, n_key),
+			RD_KAFKA_V_VALUE(value, n_value), RD_KAFKA_V_END),
+		0);
+	assert_int_equal(rd_kafka_flush(world.producer, PATIENCE_MS), 0);
+}
+
+/* Offset -1: a tombstone. */
+static void commit(const char *group, int64_t offset)
+{
+	struct wire_writer key, value;
+
+	wire_writer_init(&key, WIRE_FRAME_MAX_BYTES);
+	wire_writer_init(&value, WIRE_FRAME_MAX_BYTES);
+	wire_put_i16(&key, 1);
+	wire_put_string(&key, group, "group");
+	wire_put_string(&key, "orders", "topic");
+	wire_put_i32(&key, 7);
+	wire_put_i16(&value, 3);
+	wire_put_i64(&value, offset);
+	produce(key.data, key.n, offset < 0 ? NULL : value.data, offset < 0 ? 0 : value.n);
+	wire_writer_fini(&key);
+	wire_writer_fini(&value);
+}
+
+/* billing has partition 1, and quiet the empty partition 2. */
+static struct rdk *begin(struct err *err)
+{
+	const struct traffic_subject groups[] = { { 1, TRAFFIC_PAST, 0, "billing", 1 },
+		{ 1, TRAFFIC_PAST, 0, "quiet", 2 } };
+	struct traffic_step step = { arena_new(0), mem_dup(groups, sizeof(groups)), 2, 2 };
+
+	return rdk_begin(&world.opt, mem_dup(&step, sizeof(step)), world.queue, err);
+}
+
+static const struct event *read_tails(void)
+{
+	struct pollfd fd = { .fd = evq_fd(world.queue), .events = POLLIN };
+	struct rdk *rd = begin(NULL);
+
+	if (world.answer)
+		event_free(&world.answer);
+	assert_non_null(rd);
+	assert_int_equal(poll(&fd, 1, 2 * PATIENCE_MS), 1);
+	world.answer = evq_take_some(world.queue, SIZE_MAX);
+	rdk_end(&rd);
+	assert_true(threads_end());
+	return world.answer;
+}
+
+static void assert_fails_with(const char *part)
+{
+	const char *why = read_tails()->why;
+
+	if (!why || !strstr(why, part))
+		fail_msg("\"%s\" is not in: %s", part, why ? why : "NULL");
+}
+
+static void a_tail_has_only_the_commits_of_the_wanted_groups(void **unused)
+{
+	char junk[] = "junk";
+
+	start_cluster();
+	commit("billing", 10);
+	commit("other", 11);
+	produce(junk, sizeof(junk), junk, sizeof(junk));
+	commit("billing", -1);
+	commit("billing", 12);
+	const struct traffic_answer *an = read_tails()->u.traffic;
+
+	assert_int_equal(an->n_tails, 2);
+	assert_int_equal(an->tails[0].n_records, 2);
+	assert_int_equal(an->tails[0].records[0].offset, 10);
+	assert_int_equal(an->tails[0].records[1].offset, 12);
+	assert_int_equal(an->tails[0].records[1].partition, 7);
+	assert_int_equal(an->tails[0].from.ms, an->tails[0].records[0].at.ms);
+	assert_string_equal(an->tails[1].groups[0], "quiet");
+	assert_int_equal(an->tails[1].from.ms, 0);
+}
+
+static void a_missing_right_is_named(void **unused)
+{
+	rd_kafka_mock_topic_set_error(
+		start_cluster(), OFFSETS_TOPIC, RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED);
+	assert_fails_with("needs READ on " OFFSETS_TOPIC);
+}
+
+static void a_dead_broker_is_named(void **unused)
+{
+	world.opt.patience = SHORT_MS;
+	assert_fails_with("127.0.0.1:1");
+}
+
+static void with_a_proxy_librdkafka_never_connects_directly(void **unused)
+{
+	start_cluster();
+	world.opt.patience = SHORT_MS;
+	assert_true(route_set_proxy(&world.config.route, "socks5://no..such:1080", NULL));
+	assert_fails_with(" via proxy no..such:1080: can't resolve the host name");
+}
+
+static void a_mapped_name_needs_no_name_server(void **unused)
+{
+	char map[64], host[] = "B1.invalid";
+
+	start_cluster();
+	assert_true(
+		str_printf(map, sizeof(map), "b1.invalid:9092=127.0.0.1:%d", world.server.port));
+	assert_true(route_add_map(&world.config.route, map, NULL));
+	world.server = (struct broker_address){ BROKER_NONE, host, 9092 };
+	assert_null(read_tails()->why);
+}
+
+static void a_login_that_librdkafka_lacks_is_named(void **unused)
+{
+	world.config.protocol = CLIENT_SASL_PLAINTEXT;
+	world.config.login.mechanism = CLIENT_SCRAM_SHA_256;
+	world.config.login.is_token = true;
+	assert_fails_with("delegation token");
+	world.config.login.mechanism = CLIENT_GSSAPI;
+	world.config.login.is_token = false;
+	world.config.login.use_keytab = true;
+	assert_fails_with("keytab");
+	world.config.protocol = CLIENT_SSL;
+	world.config.tls.versions = CLIENT_TLS_1_3;
+	assert_fails_with("TLS 1.2");
+}
+
+static void only_a_few_readings_run_and_none_reports_after_its_end(void **unused)
+{
+	struct rdk *few[RDK_RUNNING_MAX];
+	struct err err = { 0 };
+
+	for (int i = 0; i < RDK_RUNNING_MAX; i++)
+		few[i] = begin(NULL);
+	assert_null(begin(&err));
+	assert_int_equal(err.code, ERR_LIMIT);
+	for (int i = 0; i < RDK_RUNNING_MAX; i++)
+		rdk_end(&few[i]);
+	assert_true(threads_end());
+	assert_null(evq_take_some(world.queue, SIZE_MAX));
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+UNIT_MAIN()
+{
+	const struct CMUnitTest tests[] = {
+		TEST(a_tail_has_only_the_commits_of_the_wanted_groups),
+		TEST(a_missing_right_is_named),
+		TEST(a_dead_broker_is_named),
+		TEST(with_a_proxy_librdkafka_never_connects_directly),
+		TEST(a_mapped_name_needs_no_name_server),
+		TEST(a_login_that_librdkafka_lacks_is_named),
+		TEST(only_a_few_readings_run_and_none_reports_after_its_end),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
