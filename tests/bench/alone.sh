@@ -94,7 +94,7 @@ against_replay()
         >/dev/null 2>&1 || bail_out "kafops ${*:2} fails"
     for n in $(seq 121); do
         ((n != 101)) || rm "$scratch/$name" "$scratch/$name-replay" # the brokers are warm now
-        took "$name" 2000 "${command[@]}"
+        took "$name" "${replay_lines:-2000}" "${command[@]}"
         took "$name-replay" 2 "$bench/replay" "$scratch/$name.requests"
     done
     note "kafops ${*:2}: $(of "$name") ms; replay of its $(wc -l <"$scratch/$name-replay.out")" \

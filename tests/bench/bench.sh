@@ -8,7 +8,7 @@
 #
 #   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events
 #                           and, without ZooKeeper: alone (on mdserve, no JVM), alone-real, kraft (kraft-small
-#                           and kraft-large), and topics (topics-zookeeper and topics-kraft). All without a name
+#                           and kraft-large), topics (topics-zookeeper and topics-kraft), and groups. All without a name
 #
 # IDLE_SECONDS: how long large clusters idle (default: up to 300, to include the rarest poll).
 
@@ -16,9 +16,10 @@
 . "$(dirname "$0")/alone.sh"
 . "$(dirname "$0")/kraft.sh"
 . "$(dirname "$0")/topics.sh"
+. "$(dirname "$0")/groups.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events alone alone-real kraft topics}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events alone alone-real kraft topics groups}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -34,7 +35,7 @@ best() { sort -n | head -1; }
 median() { sort -n | awk '{ v[NR] = $1 } END { print v[int((NR + 1) / 2)] }'; }
 of() { median <"$scratch/$1"; }
 ratio() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.2f", a / b }'; }
-console() { KAFOPS_VIEW=topics "$bench/ptybench" "$@"; }
+console() { KAFOPS_VIEW=${console_view:-topics} "$bench/ptybench" "$@"; }
 overview() { KAFOPS_VIEW='' "$bench/ptybench" overview "$@"; }
 tool_ms()
 {
@@ -359,6 +360,10 @@ fi
 
 if wanted topics || wanted topics-kraft; then
     many_topics 'KRaft, Kafka 4.4.0' 4.4.0 --kraft
+fi
+
+if wanted groups; then
+    many_groups
 fi
 
 if wanted view; then

@@ -1,0 +1,46 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# The part of bench.sh that measures consumer groups on real brokers. bench.sh sources this file.
+# shellcheck disable=SC2154
+
+# groups_ms NAME COUNT: the median time of kafops groups, on warm brokers, in the file NAME.
+groups_ms()
+{
+    local n
+    for n in $(seq 41); do
+        ((n != 21)) || rm "$scratch/$1"
+        took "$1" "$2" "$KAFOPS" groups --output tsv --bootstrap-server "$bootstrap"
+    done
+}
+
+resident_kib() { KAFOPS_VIEW=$1 "$bench/ptybench" idle 25 "$KAFOPS" --bootstrap-server "$bootstrap" | cut -d' ' -f2; }
+
+many_groups()
+{
+    local first own
+    kraft_cluster 3 --broker-jvm -Xmx1g
+    for first in $(seq 1 10 100); do
+        seq -f 'bench-%g 100 1' "$first" $((first + 9)) | sandbox make || bail_out "can't create the topics"
+        sandbox sync || bail_out "the brokers haven't applied the topics"
+    done
+    sandbox commit 100 'bench-.*' || bail_out "can't create the groups"
+    groups_ms groups-few 100
+    sandbox commit 1000 'bench-.*' || bail_out "can't create the groups"
+    note 'KRaft, 1,000 groups x 100 offsets on 10,000 partitions, three warm brokers of Kafka 4.4.0'
+    replay_lines=1000 against_replay groups-many groups --output tsv
+    for _ in 1 2 3; do
+        timed groups-tool 100000 sandbox kafka --stock consumer-groups --describe --all-groups
+    done
+    note "ms: kafka-consumer-groups $(of groups-tool); kafops with 100 groups $(of groups-few)"
+    figure '... kafka-consumer-groups / kafops groups' "$(ratio "$(of groups-tool)" "$(of groups-many)")" x '>=' 20
+    figure '... 1,000 groups / 100 groups' "$(ratio "$(of groups-many)" "$(of groups-few)")" x '<=' 10
+    console_view=groups broker_cost '... view 0, a broker above its baseline' 2 "$lead" \
+        "$BROKER1_PID" "$BROKER2_PID" "$BROKER3_PID"
+    figure '... view 0, kafops' "$own" '%core' '<' 2
+    figure '... view 0, memory above a console that has read no group' \
+        $((($(resident_kib groups) - $(console rss "$KAFOPS" --bootstrap-server "$bootstrap")) / 1024)) MB '<' 50
+    broker_cost '... another view, a broker above its baseline' 1.5 "$lead" "$BROKER1_PID" "$BROKER2_PID" "$BROKER3_PID"
+    note "kafops takes $own % of a core"
+    cluster_down
+}
