@@ -35,6 +35,7 @@ libbase_a_SOURCES = \
 
 libcore_a_SOURCES = \
 	include/core/change/address_map.h src/core/change/address_map.c \
+	include/core/change/abort_transaction.h \
 	include/core/change/undo.h src/core/change/undo.c \
 	include/core/cluster/appraisal.h src/core/cluster/appraisal.c \
 	include/core/cluster/behaviour.h src/core/cluster/behaviour.c \
@@ -46,11 +47,13 @@ libcore_a_SOURCES = \
 	include/core/cluster/cluster.h src/core/cluster/cluster.c \
 	include/core/change/command.h include/core/change/commands.def src/core/change/command.c \
 	src/core/change/commands/clear_throttles.c \
+	src/core/change/commands/abort_transaction.c \
 	src/core/change/commands/unregister_broker.c \
 	src/core/change/commands/throttle_move.c \
 	src/core/change/commands/set_throttles.c \
 	src/core/change/commands/reassign_partitions.c \
 	src/core/change/commands/reset_offsets.c \
+	src/core/change/commands/rescue.c \
 	src/core/change/commands/mark_topics.c \
 	src/core/change/commands/move_controller.c \
 	src/core/change/commands/move_log_dirs.c \
@@ -60,6 +63,9 @@ libcore_a_SOURCES = \
 	src/core/change/command_difference.c \
 	include/core/change/change.h include/core/change/request.h \
 	include/core/change/reset_offsets.h \
+	include/core/change/rescue.h \
+	src/core/change/rescue_choice.c \
+	src/core/change/rescue_driver.c \
 	src/core/change/check.c include/core/change/check.h \
 	src/core/settings/config_keys.def include/core/settings/config_keys.h src/core/settings/config_keys.c \
 	include/core/deletion/deletion.h src/core/deletion/deletion_parts.h src/core/deletion/deletion.c src/core/deletion/deletion_replica.c src/core/deletion/deletion_topic.c \
@@ -90,11 +96,13 @@ libcore_a_SOURCES = \
 	include/core/traffic/readers.h src/core/traffic/readers.c \
 	src/core/traffic/past.c \
 	src/core/traffic/outlook.c \
+	include/core/traffic/offline.h src/core/traffic/offline.c \
 	src/core/traffic/members.c \
 	src/core/traffic/logs.c \
 	src/core/traffic/judge.c \
 	src/core/traffic/groups.c \
 	include/core/traffic/traffic.h \
+	include/core/traffic/transactions.h src/core/traffic/transactions.c \
 	src/core/traffic/traffic_parts.h \
 	include/core/traffic/store.h src/core/traffic/store.c \
 	include/core/traffic/round.h src/core/traffic/round.c \
@@ -246,11 +254,15 @@ libwire_a_SOURCES = \
 	include/wire/offsets.h src/wire/offsets.c \
 	include/wire/reassign.h src/wire/reassign.c \
 	include/wire/sasl.h src/wire/sasl.c \
+	include/wire/survey.h \
+	src/wire/survey/batches.c \
+	src/wire/survey/transactions.c \
 	include/wire/change.h src/wire/change.c \
 	src/wire/changes/delete_topics.c \
 	src/wire/changes/group_offsets.c \
 	src/wire/changes/elect_leaders.c src/wire/changes/unregister_broker.c \
 	src/wire/changes/alter_configs.c \
+	src/wire/changes/abort_transaction.c \
 	include/wire/versions.h src/wire/versions.c \
 	src/wire/changes/alter_log_dirs.c \
 	src/wire/changes/alter_reassignments.c
@@ -308,6 +320,8 @@ libview_a_SOURCES = \
 	include/view/text/under_text.h src/view/text/under_text.c \
 	include/view/text/event_text.h src/view/text/event_text.c \
 	include/view/topics/partition_fields.h src/view/topics/partition_fields.c \
+	include/view/topics/rescue_text.h \
+	src/view/topics/rescue_list.c \
 	src/view/topics/partition_list.c \
 	src/view/topics/partition_page.c \
 	include/view/zookeeper/session_text.h src/view/zookeeper/session_text.c \
@@ -409,6 +423,7 @@ libapp_a_SOURCES = \
 	include/app/gate.h src/app/gate_parts.h src/app/gate.c \
 	src/app/gate_send.c \
 	include/app/session/operate.h src/app/session/operate.c \
+	src/app/session/operate_rescue.c \
 	include/app/libraries.h src/app/libraries.c \
 	include/app/world/loop.h src/app/world/loop.c \
 	include/app/world/recorder.h src/app/world/recorder.c src/app/world/archive.h src/app/world/archive.c \
@@ -438,7 +453,7 @@ libbatch_a_SOURCES = \
 	src/batch/asking.h src/batch/asking.c include/batch/configs.h src/batch/configs.c \
 	include/batch/groups.h src/batch/groups.c \
 	include/batch/batch.h include/batch/commands.def src/batch/batch.c \
-	src/batch/commands/deletion_item.h src/batch/commands/deletion_item.c \
+	src/batch/changes/deletion_item.h src/batch/changes/deletion_item.c \
 	include/batch/job.h src/batch/job.c \
 	include/batch/print.h src/batch/print.c \
 	include/batch/usage.h src/batch/usage.c \
@@ -449,12 +464,14 @@ libbatch_a_SOURCES = \
 	src/batch/diagnosis/steps.c \
 	include/batch/reported.h src/batch/reported.c \
 	src/batch/commands/cmd_safe_to_stop.c \
-	src/batch/commands/cmd_reset_offsets.c \
+	src/batch/changes/cmd_reset_offsets.c \
+	src/batch/changes/cmd_transactions.c \
+	src/batch/changes/cmd_rescue.c \
 	src/batch/commands/cmd_groups.c \
-	src/batch/commands/cmd_brokers.c src/batch/commands/cmd_delete.c \
-	src/batch/commands/cmd_delete.h src/batch/commands/change.h src/batch/commands/change.c \
+	src/batch/commands/cmd_brokers.c src/batch/changes/cmd_delete.c \
+	src/batch/changes/cmd_delete.h src/batch/changes/change.h src/batch/changes/change.c \
 	src/batch/commands/cmd_events.c \
-	src/batch/commands/cmd_change.c src/batch/commands/cmd_deletions.c src/batch/commands/cmd_describe.c src/batch/commands/cmd_dirs.c src/batch/commands/cmd_info.c src/batch/commands/cmd_journal.c \
+	src/batch/changes/cmd_change.c src/batch/changes/cmd_deletions.c src/batch/commands/cmd_describe.c src/batch/commands/cmd_dirs.c src/batch/commands/cmd_info.c src/batch/commands/cmd_journal.c \
 	include/batch/status_formats.h src/batch/status_formats.c \
 	src/batch/commands/cmd_status.c src/batch/commands/cmd_wait.c \
 	src/batch/commands/cmd_moves.c src/batch/commands/cmd_topics.c \
@@ -474,6 +491,7 @@ libui_a_SOURCES = \
 	ui/terminal/canvas.h ui/terminal/canvas.c \
 	ui/dispatch.h ui/dispatch.c \
 	ui/console/console_replay.c ui/console/console_select.c \
+	ui/console/console_rescue.c \
 	ui/console/console_groups.c \
 	ui/console/tabs.c ui/console/tabs.h \
 	ui/console/console_command.c \
@@ -596,7 +614,7 @@ completion/kafops.fish: man/completion$(EXEEXT)
 # ---- manual -----------------------------------------------------------------
 dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-events.5 man/kafops-journal.5 man/kafops-output.5 man/kafops-run.5
 dist_doc_DATA = doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/kraft.md doc/reassignment.md \
-	doc/connecting.md doc/everyday.md doc/groups.md doc/install.md doc/monitoring.md doc/runs.md doc/speed.md doc/without-zookeeper.md
+	doc/connecting.md doc/everyday.md doc/groups.md doc/install.md doc/monitoring.md doc/rescue.md doc/runs.md doc/speed.md doc/without-zookeeper.md
 noinst_PROGRAMS += man/docgen
 man_docgen_SOURCES = man/docgen.c
 man_docgen_LDADD = libui.a $(APP_LIBS) $(NCURSES_LIBS)

@@ -176,6 +176,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_EVENT_TOPIC: console_enter_to(co, event_topic_target, "This event is not about a single topic. Enter lists its partitions."); break;
 	case ACTION_EVENT_BROKER: console_enter_to(co, event_broker_target, "This event is not about a single broker."); break;
 	case ACTION_SAFE_TO_STOP: console_open_whatif(co, arg); break;
+	case ACTION_RESCUE: console_rescue(co); break;
 	case ACTION_READERS: console_open_readers(co); break;
 	case ACTION_RESET_OFFSETS: case ACTION_UNDO_RESET: console_reset(co, a == ACTION_UNDO_RESET); break;
 	case ACTION_ACTS: console_acts(co); break;

@@ -93,6 +93,10 @@ struct options {
 	struct reset_target reset;
 	bool all_topics, to_earliest, to_latest;
 	const char *partitions, *reset_file;
+	/* rescue */
+	bool accepts_loss, recreates, aborts;
+	dur_ms older_than;
+	int64_t start_offset;
 	/* plans */
 	struct plan_settings plan;
 	struct dir_size *dir_sizes;   /* owns plan.sizes */

@@ -93,7 +93,7 @@ struct batch_command {
 	bool is_plugin;                    /* it also runs without an answer, and exits like a monitoring plugin */
 	bool outlasts_failures;            /* `act` also runs while no source answers; the envelope describes the sources after it */
 	bool no_states;                    /* states of partitions and configs are of no use to it: they aren't read */
-	const struct batch_change_form *change; /* for commands/change.h; NULL: it doesn't use that */
+	const struct batch_change_form *change; /* for changes/change.h; NULL: it doesn't use that */
 	bool (*check_usage)(const struct batch_job *job, struct err *err); /* of its options; may be NULL */
 	/* Reads the command's input before any query, and frees it after printing. Both may be NULL. */
 	bool (*prepare)(struct batch_job *job, struct err *err);
@@ -108,7 +108,7 @@ struct batch_command {
 
 #define COMMAND(id, ...) extern const struct batch_command cmd_##id;
 #include "batch/commands.def"
-extern const struct batch_command cmd_clear_leftover, cmd_runs, cmd_group_partitions; /* chosen by an option */
+extern const struct batch_command cmd_clear_leftover, cmd_runs, cmd_group_partitions, cmd_abort_transaction; /* chosen by an option */
 
 /* Takes the pattern from the options. False with a sentence (usage): a pattern that can't be used, filters that exclude each other. */
 bool batch_job_init(struct batch_job *job, const struct options *opt, const struct cluster *cl, struct err *err) __attribute__((warn_unused_result));

@@ -62,6 +62,7 @@ extern const struct wire_change wire_alter_log_dirs;
 extern const struct wire_change wire_unregister_broker;
 extern const struct wire_change wire_offset_commit;
 extern const struct wire_change wire_offset_delete;
+extern const struct wire_change wire_write_markers;
 
 /* All pointers of `out` lead into the arena. */
 bool wire_change_decode(const struct wire_change *codec, struct wire_reader *rd, int16_t version,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * ListOffsets (2), versions 2 to 5: one offset of each partition, from its leader.
+ * ListOffsets (2), versions 2 to 5: one offset of each partition.
  * Source: ListOffsetsRequest.json and ListOffsetsResponse.json of 3.9. Thread: any (pure).
  */
 #ifndef WIRE_OFFSETS_H
@@ -15,8 +15,9 @@ enum { WIRE_OFFSET_END = -1, WIRE_OFFSET_START = -2 };
 struct wire_offsets_query {
 	const struct wire_topic_parts *topics;
 	size_t n;
-	int64_t time;   /* asks for the first record whose timestamp is at least this */
-	bool is_stable; /* the end is where the first open transaction begins */
+	int64_t time;       /* asks for the first record whose timestamp is at least this */
+	bool is_of_replica; /* any replica answers, with the end of its own log */
+	bool is_stable;     /* the end is where the first open transaction begins */
 };
 
 void wire_offsets_encode(

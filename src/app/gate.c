@@ -48,6 +48,8 @@ bool gate_hand_over(struct gate *g, const struct request *rq, struct err *err)
 	assert(g->change.step == CHANGE_SENDING && rq->id == g->change.id);
 	if (g->opt.may_send != NULL && !g->opt.may_send(g->opt.ctx, err))
 		return false;
+	if (rq->api == REQUEST_STEPS) /* their driver finds the change in CHANGE_SENDING */
+		return true;
 	if (g->opt.will_send != NULL)
 		g->opt.will_send(g->opt.ctx, rq);
 	return g->opt.port->send(g->opt.port->ctx, rq, err);
@@ -69,7 +71,7 @@ static struct record_item record_item_of(
 		out.partitions = it->n_partitions;
 		out.replicas = it->n_replicas;
 	}
-	if (ops->inverse != NULL && !ops->has_no_keys)
+	if ((ops->inverse != NULL && !ops->has_no_keys) || ops->is_resumable)
 		undo_put_key(&out, it);
 	if (it->state == ITEM_DONE || it->state == ITEM_UNKNOWN)
 		out.outcome = it->state == ITEM_DONE ? OUTCOME_DONE : OUTCOME_UNKNOWN;

@@ -162,6 +162,11 @@ static bool set_thresholds(struct options *opt, enum option_id id, const char *v
 	return thresholds_parse(id == OPT_WARNING ? opt->thresholds.warning : opt->thresholds.critical, value, err);
 }
 
+static bool set_start_offset(struct options *opt, enum option_id id, const char *value, struct err *err)
+{
+	return str_to_i64(value, 0, INT64_MAX, &opt->start_offset) || err_set(err, ERR_USAGE, "not an offset");
+}
+
 static bool need_number(const char *value, int min, int max, int64_t *out, struct err *err)
 {
 	*out = typed_number(value, SIZE_MAX);

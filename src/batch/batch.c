@@ -486,6 +486,8 @@ int batch_run(const struct options *opt, struct reach *reach)
 	an.command = opt->clear_leftover ? &cmd_clear_leftover : opt->list_runs ? &cmd_runs : command_find(opt->command);
 	if (an.command == &cmd_groups && opt->with_partitions)
 		an.command = &cmd_group_partitions;
+	if (opt->aborts)
+		an.command = &cmd_abort_transaction;
 	if (!an.command) {
 		batch_say("unknown command; see kafops --help");
 		return EXIT_USAGE;

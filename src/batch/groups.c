@@ -69,7 +69,7 @@ static bool await_round(struct batch_job *job, dur_ms after)
 	if (job->cl->traffic->n_rounds < round && !job->loop.signal)
 		batch_fail(job,
 			arena_printf(job->ar,
-				"the groups were not read within %s. Allow more time with "
+				"the brokers didn't answer within %s. Allow more time with "
 				"--timeout",
 				UNITS_LIMIT(job->opt->timeout)));
 	return job->cl->traffic->n_rounds >= round;

@@ -3,7 +3,7 @@
 
 #include "wire/pass.h"
 
-enum { CONSUMER = -1, ANY_EPOCH = -1 };
+enum { CONSUMER = -1, DEBUGGER = -2, ANY_EPOCH = -1 };
 enum { TOPIC_BYTES = 2 + 4, PARTITION_BYTES = 4 + 2 + 8 + 8 }; /* at least */
 
 void wire_offsets_encode(
@@ -11,7 +11,7 @@ void wire_offsets_encode(
 {
 	const struct wire_topic_parts *topics = query->topics;
 
-	wire_put_i32(wr, CONSUMER);
+	wire_put_i32(wr, query->is_of_replica ? DEBUGGER : CONSUMER);
 	wire_put_i8(wr, query->is_stable); /* the isolation level */
 	wire_put_count(wr, query->n, "topics");
 	for (size_t t = 0; t < query->n; t++) {

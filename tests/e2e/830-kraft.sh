@@ -11,7 +11,7 @@
 
 cd "$scratch" || exit
 # Each of these exits with 0 on the healthy cluster.
-queries=(topics describe brokers deletions moves dirs throttles events info groups
+queries=(topics describe brokers deletions moves dirs throttles events info groups rescue transactions
     'reset-offsets --group group-0 --all-topics --to-latest'
     'delete --topic orders' 'elect --topic orders' 'plan --drain 1' 'throttles --clear-leftover'
     'reassign --reassignment-json-file plan' 'reassign --verify --reassignment-json-file unchanged' 'reassign --list'

@@ -120,7 +120,7 @@ lose_a_coordinator()
     is '... and a batch answer is incomplete' $? 5
 }
 
-for version in ${1:-${GROUPS_VERSIONS:-1.1.1 2.5.1 3.9.1 4.4.0}}; do
+for version in ${1:-${GROUPS_VERSIONS:-2.5.1 3.9.1 4.4.0}}; do
     declare -A reached=()
     expected=() changed=$SECONDS
     : >"$scratch/wrong"

@@ -25,6 +25,7 @@
 #include "wire/quorum.h"
 #include "wire/reassign.h"
 #include "wire/sasl.h"
+#include "wire/survey.h"
 #include "wire/change.h"
 #include "wire/validate.h"
 #include "wire/versions.h"
@@ -226,6 +227,21 @@ static void check_versions(const struct wire_versions *vs)
 			assert(wire_api_speaks((enum wire_api)api, version));
 }
 
+static void check_survey(const struct traffic_answer *an)
+{
+	for (uint32_t i = 0; i < an->n_batches; i++)
+		check_partition(an->batches[i].partition);
+	for (uint32_t i = 0; i < an->n_producers; i++) {
+		check_partition(an->producers[i].partition);
+		assert(an->producers[i].marker.producer_id < 0 || (i > 0 && an->producers[i].start >= 0));
+	}
+	for (uint32_t i = 0; i < an->n_transactions; i++)
+		assert(an->transactions[i].id && (an->transactions[i].partitions.n == 0 || an->transactions[i].partitions.v[0].topic));
+}
+
+#define decode_survey(rd, version, arena, out, err) (*(out) = (struct traffic_answer){ .ar = (arena) }, \
+	api == WIRE_FETCH ? wire_batches_decode(rd, version, out, err) : wire_transactions_decode(api, rd, version, out, err))
+#define decode_aborted(...) wire_change_decode(&wire_write_markers, __VA_ARGS__)
 #define decode_groups(...) wire_groups_decode(api, __VA_ARGS__)
 #define decode_committed(...) wire_change_decode(&wire_offset_commit, __VA_ARGS__)
 #define decode_removed(...) wire_change_decode(&wire_offset_delete, __VA_ARGS__)
@@ -313,6 +329,16 @@ static void fuzz_body(enum wire_api api, int16_t version, struct wire_reader rd,
 	case WIRE_OFFSET_FETCH:
 	case WIRE_SHARE_OFFSETS:
 		FUZZ(wire_groups, decode_groups, check_groups);
+		break;
+	case WIRE_FETCH:
+	case WIRE_DESCRIBE_ACLS:
+	case WIRE_DESCRIBE_PRODUCERS:
+	case WIRE_LIST_TRANSACTIONS:
+	case WIRE_DESCRIBE_TRANSACTIONS:
+		FUZZ(traffic_answer, decode_survey, check_survey);
+		break;
+	case WIRE_WRITE_MARKERS:
+		FUZZ(wire_results, decode_aborted, check_results);
 		break;
 	case WIRE_OFFSET_COMMIT:
 		FUZZ(wire_results, decode_committed, check_results);

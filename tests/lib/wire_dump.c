@@ -14,6 +14,7 @@
 #include "wire/quorum.h"
 #include "wire/reassign.h"
 #include "wire/sasl.h"
+#include "wire/survey.h"
 #include "wire/change.h"
 #include "wire/validate.h"
 #include "wire/versions.h"
@@ -473,6 +474,26 @@ static void dump_groups(struct strbuf *sb, const struct wire_groups *groups)
 	}
 }
 
+static void dump_survey(struct strbuf *sb, const struct traffic_answer *an)
+{
+	strbuf_printf(sb, "%d:", an->error);
+	for (const struct reported_batch *one = an->batches; one && one < an->batches + an->n_batches; one++)
+		strbuf_printf(sb, " %s-%d error %d watermark %" PRId64 " epoch %d at %" PRId64 ";", one->topic, one->partition, one->error, one->high_watermark,
+			one->epoch, one->newest);
+	for (const struct reported_producer *one = an->producers; one && one < an->producers + an->n_producers; one++)
+		strbuf_printf(sb, " %s-%d error %d producer %" PRId64 " epochs %d %d from %" PRId64 " at %" PRId64 ";", one->topic, one->partition, one->error,
+			one->marker.producer_id, one->marker.producer_epoch, one->marker.coordinator_epoch, one->start, one->last_write);
+	for (const struct reported_transaction *one = an->transactions; one && one < an->transactions + an->n_transactions; one++) {
+		strbuf_printf(sb, " %s error %d producer %" PRId64 " timeout %d", one->id, one->error, one->producer_id, one->timeout_ms);
+		for (uint32_t i = 0; i < one->partitions.n; i++)
+			strbuf_printf(sb, " %s-%d", one->partitions.v[i].topic, one->partitions.v[i].partition);
+		strbuf_putc(sb, ';');
+	}
+}
+
+#define decode_survey(rd, version, arena, out, err) (*(out) = (struct traffic_answer){ .ar = (arena) }, \
+	api == WIRE_FETCH ? wire_batches_decode(rd, version, out, err) : wire_transactions_decode(api, rd, version, out, err))
+#define decode_aborted(...) wire_change_decode(&wire_write_markers, __VA_ARGS__)
 #define decode_groups(...) wire_groups_decode(api, __VA_ARGS__)
 #define decode_committed(...) wire_change_decode(&wire_offset_commit, __VA_ARGS__)
 #define decode_removed(...) wire_change_decode(&wire_offset_delete, __VA_ARGS__)
@@ -558,6 +579,16 @@ bool wire_dump_answer(enum wire_api api, int16_t version, struct wire_reader *rd
 	case WIRE_OFFSET_FETCH:
 	case WIRE_SHARE_OFFSETS:
 		DECODE(wire_groups, decode_groups, dump_groups(sb, &out));
+		break;
+	case WIRE_FETCH:
+	case WIRE_DESCRIBE_ACLS:
+	case WIRE_DESCRIBE_PRODUCERS:
+	case WIRE_LIST_TRANSACTIONS:
+	case WIRE_DESCRIBE_TRANSACTIONS:
+		DECODE(traffic_answer, decode_survey, dump_survey(sb, &out));
+		break;
+	case WIRE_WRITE_MARKERS:
+		DECODE(wire_results, decode_aborted, strbuf_printf(sb, "%s-%d error %d", out.n ? out.v->name : "", out.n ? out.v->partition : 0, out.n ? out.v->error : 0));
 		break;
 	case WIRE_OFFSET_COMMIT:
 		DECODE(wire_results, decode_committed, dump_partitions(sb, &out, &committed));

@@ -31,7 +31,7 @@ while read -r fault reason; do
 done <<END
 fenced-fetches may be running
 fenced-replica has 1 replica. Replace .* --replace-lost
-fenced-only without a leader .t1:0.. Start the broker .* delete its topic."
+fenced-only without a leader .t1:0.. Start the broker .* kafops rescue."
 fenced-target 1 reassignment
 forbid-reassignments may be moving
 forbid-quorum whether the broker still runs

@@ -42,3 +42,21 @@ forget_requests() { : >"$scratch/requests"; }
 topics_read() { sed -n 's/^. configs //p' "$scratch/requests" | xargs; }
 requests() { grep -c " $1" "$scratch/requests"; }
 has_requests() { [ "$(requests "$1")" -ge "$2" ]; }
+
+# incident WORD...: starts offline.py again with this state, and forgets the journal.
+incident()
+{
+    [ -z "${offline_pid:-}" ] || kill "$offline_pid"
+    rm -rf "$scratch/address" "$XDG_STATE_HOME/kafops"
+    state "$@"
+    forget_requests
+    LD_PRELOAD='' PYTHONPATH=$top_srcdir/tests/lib python3 -B "$top_srcdir/tests/peer/offline.py" "$scratch" \
+        >>"$scratch/cluster.log" 2>&1 &
+    [ -n "${offline_pid:-}" ] || at_exit 'kill "$offline_pid"'
+    offline_pid=$!
+    poll test -s "$scratch/address"
+    address=$(cat "$scratch/address")
+}
+
+# changes: prints what offline.py has executed, such as "order orders=3,2,1; elect orders=3".
+changes() { sed -n 's/^. change //p' "$scratch/requests" | paste -sd';' | sed 's/;/; /g'; }

@@ -20,7 +20,7 @@
 #include "core/cluster/event.h"
 #include "core/model/model.h"
 #include "io/files/trace.h"
-#include "src/batch/commands/deletion_item.h"
+#include "src/batch/changes/deletion_item.h"
 
 struct player {
 	struct model *md;

@@ -77,7 +77,9 @@ public class Vectors {
     private static void one(boolean check, JsonNode message, short version, Path dir, int[] counts) throws Exception {
         String api = message.get("api").asText(), kind = message.get("kind").asText();
         // Kafka 2.5 has no generated class for ListOffsets, and 3.9 none for streams groups.
-        if (Vectors.class.getResource("/" + (PACKAGE + api + kind).replace('.', '/') + "Data.class") == null) {
+        // The class of 2.5 for Fetch was not in use.
+        if (Vectors.class.getResource("/" + (PACKAGE + api + kind).replace('.', '/') + "Data.class") == null
+                || (check && api.equals("Fetch"))) {
             counts[1]++;
             return;
         }
@@ -189,7 +191,7 @@ public class Vectors {
             return (short) v.asInt();
         if (type == int.class)
             return v.asInt();
-        if (type == long.class)
+        if (type == long.class || type == Long.class)
             return v.asLong();
         if (type == Integer.class)
             return v.asInt();
@@ -197,6 +199,9 @@ public class Vectors {
             return v.asText();
         if (type == byte[].class)
             return unhex(v.asText());
+        if (type instanceof Class && ((Class<?>) type).getSimpleName().equals("BaseRecords"))
+            return Class.forName(((Class<?>) type).getPackageName() + ".MemoryRecords")
+                .getMethod("readableRecords", ByteBuffer.class).invoke(null, ByteBuffer.wrap(unhex(v.asText())));
         if (v.isArray())
             return list(type, v, version, flexible);
         if (type instanceof Class && ((Class<?>) type).getSimpleName().equals("Uuid")) {

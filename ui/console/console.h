@@ -197,6 +197,11 @@ void console_reset(struct console *co, bool is_undo); /* of offsets */
 void console_reset_update(struct console *co);
 void console_reset_end(struct console *co);
 
+/* console_rescue.c */
+void console_rescue(struct console *co);
+/* The screen or a change needs the logs of offline partitions. */
+bool console_shows_offline(const struct console *co);
+
 /* console_keys.c */
 /* On the pages of a change, letters are taken for the answer that confirms it: they run no command, except the page's own. */
 bool console_key_is_text(const struct console *co, int32_t key);

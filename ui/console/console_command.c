@@ -10,6 +10,7 @@
 #include "ui/views/scr_acts.h"
 #include "view/deletions/deletion_views.h"
 #include "view/overview/overview_views.h"
+#include "view/topics/partition_fields.h"
 
 /* ---- subjects ---- */
 
@@ -289,6 +290,8 @@ bool console_key_works(const struct console *co, enum action a)
 		return !(sc->type->where &
 			(IN_GOALS | IN_CHECKED | IN_COMMANDS | IN_CANCEL | IN_PROGRESS |
 				IN_REPORT));
+	if (a == ACTION_RESCUE)
+		return sc->type == &rescue_list || partition_page_is_offline(sc->view);
 	if (a == ACTION_SELECT_STUCK)
 		return moves_totals(co->world.moves)->by_phase[MOVE_STUCK] > 0;
 	if (a == ACTION_SELECT_ROW)

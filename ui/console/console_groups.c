@@ -62,6 +62,10 @@ void console_want_groups(struct console *co)
 	}
 	if (wish.focus && change_is_open(co->world.op.change))
 		wish.every = CONFIRMING_MS;
+	if (console_shows_offline(co)) {
+		wish.every = TRAFFIC_ON_VIEW_MS;
+		wish.survey = SURVEY_OFFLINE;
+	}
 	if (co->reset && co->reset->reset.target.kind == RESET_TIME)
 		wish.time.ms = co->reset->reset.target.n;
 	session_follow_groups(co->ss, &wish);

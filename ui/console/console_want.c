@@ -44,14 +44,14 @@ void console_want(struct console *co)
 
 	if (sc->type == &partition_page && partition_enter_topic(sc->view, sc->view->arg, &topic))
 		names[n++] = topic.arg;
-	if (sc->type == &partition_list)
+	if (sc->type == &partition_list || (sc->type == &rescue_list && sc->view->arg))
 		names[n++] = sc->view->arg;
-	for (size_t i = 0; sc->type == &topic_list && i < sc->tw.page && n < CONSOLE_WANT_MAX && sc->tw.top + i < tb->n_rows; i++)
+	for (size_t i = 0; (sc->type == &topic_list || (sc->type == &rescue_list && !sc->view->arg)) && i < sc->tw.page && n < CONSOLE_WANT_MAX && sc->tw.top + i < tb->n_rows; i++)
 		names[n++] = tb->key(tb, sc->tw.top + i);
 	if (session_polls_configs(co->ss)) {
 		need_plan_configs(co);
 		need_whatif_configs(co, sc);
 	}
 	console_want_groups(co);
-	session_want(co->ss, names, n, sc->type->asks | (moves_totals(co->world.moves)->n_active > 0 ? ASK_DISKS : 0));
+	session_want(co->ss, names, n, sc->type->asks | (co->world.op.rescue ? ASK_METADATA : 0) | (moves_totals(co->world.moves)->n_active > 0 ? ASK_DISKS : 0));
 }

@@ -12,6 +12,7 @@
 #include "core/cluster/appraisal.h"
 
 struct options;
+struct rescue_request;
 
 /* The owner sets `ds`, and may use the fields up to `has_news`. */
 struct operate {
@@ -27,6 +28,9 @@ struct operate {
 	struct gate *run_gate; /* for the requests of runs; NULL: none */
 	bool (*run_may_send)(void *ctx, struct err *err);
 	void *run_ctx;
+	struct gate *step_gate;       /* for the steps of a rescue; NULL: there was none */
+	struct rescue_driver *rescue; /* NULL: none is being sent */
+	bool awaits_step;
 	struct record_who who;
 	struct err no_journal;
 	struct appraisal ap;
@@ -50,5 +54,15 @@ void operate_open_run_gate(
 	struct operate *op, bool (*may_send)(void *ctx, struct err *err), void *ctx);
 /* Notes in the journal that a resumed run takes care of its intents without an outcome. */
 void operate_close_intents(struct operate *op, const char *run);
+/* The same for one intent, with `text` as the note. */
+void operate_close_intent(struct operate *op, uint64_t id, const char *text);
+
+/* ---- operate_rescue.c ---- */
+
+/* Calls command_rescue_new with the journal. Sets `err` if the journal is unreadable. */
+struct command *operate_select_rescue(
+	struct operate *op, struct rescue_request rq, struct err *err);
+/* For operate_update: sends the steps of a confirmed rescue. */
+void operate_drive_rescue(struct operate *op);
 
 #endif

@@ -75,7 +75,7 @@ bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(vo
 	__attribute__((warn_unused_result));
 void session_inquire_end(struct session *ss);
 
-/* Replaces what the rounds about groups query. Copies the wish, but borrows its pattern. A new focus begins a round. */
+/* Replaces what the rounds about groups query. Copies the wish, but borrows its pattern. A new focus or survey begins a round. */
 void session_follow_groups(struct session *ss, const struct traffic_wish *wish);
 /* A round begins after this time at the latest. Returns the number of the next round that begins. */
 uint32_t session_refresh_groups(struct session *ss, dur_ms after);

@@ -91,6 +91,7 @@ struct command_ops {
 	const struct command_ops *inverse;
 	/* Its items in the journal keep their released form, which undo can't read. */
 	bool has_no_keys;
+	bool is_resumable; /* a later command reads its items, as an undo would */
 
 	const char *view;       /* of the console, which shows the result */
 	bool opens_view;        /* afterwards; else the console returns to where it was */
@@ -102,7 +103,7 @@ struct command_ops {
 
 	/* Optional. Whether the line of keys offers the command. Called for each frame. */
 	bool (*is_offered)(const struct cluster *cl, const struct command_subject *subject);
-	/* Adds the items for one subject. NULL: see move_commands.h and reset_offsets.h. */
+	/* Adds the items for one subject. NULL: the command's own header adds them. */
 	void (*select)(struct command *cm, const struct command_facts *fa,
 		const struct command_subject *subject);
 	void (*check)(struct check *ck);

@@ -4,6 +4,7 @@
 #define CORE_CHANGE_REQUEST_H
 
 #include "core/cluster/identity.h"
+#include "core/cluster/traffic_answer.h"
 #include "core/cluster/types/ids.h"
 
 /* The API of a request. io/kafka/kafka_write has the codec of each Kafka API. */
@@ -18,6 +19,9 @@ enum request_api {
 	REQUEST_UNREGISTER_BROKER,
 	REQUEST_COMMIT_OFFSETS,
 	REQUEST_DELETE_OFFSETS,
+	REQUEST_ELECT_UNCLEAN,
+	REQUEST_ABORT_TRANSACTION,
+	REQUEST_STEPS, /* none: other commands do the work, and their driver reports the outcome */
 };
 
 enum request_target { TO_CONTROLLER, TO_BROKER, TO_ZOOKEEPER };
@@ -69,6 +73,8 @@ struct command_item {
 	const char *detail;         /* the same for the screen; NULL for a whole topic */
 	struct ids target;          /* the replicas of a reassignment; none: cancel it */
 	const struct retired_broker *retired; /* only for REQUEST_UNREGISTER_BROKER */
+	const struct rescue_choice *rescue;   /* only in a rescue */
+	struct transaction_marker marker;     /* only for REQUEST_ABORT_TRANSACTION */
 
 	/* Only for a whole topic. */
 	uint32_t n_partitions, n_replicas;

@@ -15,6 +15,7 @@
 #include "base/units.h"
 
 #define OFFSETS_TOPIC "__consumer_offsets"
+#define TRANSACTIONS_TOPIC "__transaction_state"
 
 /* A broker gets the requests of a step in this order. */
 enum traffic_kind {
@@ -29,6 +30,12 @@ enum traffic_kind {
 	TRAFFIC_STABLE_ENDS,
 	TRAFFIC_ENDS,
 	TRAFFIC_BY_TIME,
+	TRAFFIC_REPLICA_ENDS, /* these two go to the replicas of an offline partition */
+	TRAFFIC_LAST_BATCHES,
+	TRAFFIC_PRODUCERS,
+	TRAFFIC_ACLS, /* these three prove that no coordinator will end a transaction */
+	TRAFFIC_LIST_TRANSACTIONS,
+	TRAFFIC_TRANSACTIONS,
 	TRAFFIC_PAST, /* the tail of partitions of OFFSETS_TOPIC, from io/rdk */
 	/* These have no request and no content. */
 	TRAFFIC_ROUND_BEGUN,
@@ -41,8 +48,9 @@ struct traffic_subject {
 	int32_t broker;
 	enum traffic_kind kind;
 	int64_t time;     /* of TRAFFIC_BY_TIME */
-	const char *name; /* of a group or a topic */
+	const char *name; /* of a group or a topic, or a transactional id */
 	int32_t partition;
+	int64_t number; /* an offset to fetch, or a producer id */
 };
 
 /* Sorted by all members of a subject, in their order. `ar` owns the names. */
@@ -99,6 +107,39 @@ struct past_tail {
 	uint32_t n_groups, n_records;
 };
 
+/* The header of a record batch. -1: the format has no epoch, or no timestamp. */
+struct reported_batch {
+	const char *topic;
+	int32_t partition, epoch;
+	int16_t error;
+	bool is_found; /* else the answer was full, or the replica has no record there */
+	int64_t high_watermark, newest;
+};
+
+/* What ends a producer's transaction in one partition. */
+struct transaction_marker {
+	int64_t producer_id;
+	int32_t producer_epoch, coordinator_epoch;
+};
+
+/* An entry with the producer id -1 begins a partition. Its open transactions follow. */
+struct reported_producer {
+	const char *topic;
+	int32_t partition;
+	int16_t error;
+	struct transaction_marker marker;
+	int64_t start, last_write;
+};
+
+/* Each kind of answer fills in only some members. In TRAFFIC_ACLS, `id` may be a prefix. */
+struct reported_transaction {
+	const char *id;
+	int16_t error;
+	int32_t timeout_ms;
+	int64_t producer_id;
+	struct reported_offsets partitions;
+};
+
 /* The payload of EV_TRAFFIC. `ar` owns all of it, and also this struct. */
 struct traffic_answer {
 	struct arena *ar;
@@ -108,7 +149,10 @@ struct traffic_answer {
 	const char *group; /* of the request, if the answer doesn't name it */
 	struct reported_group *groups;
 	struct past_tail *tails;
-	uint32_t n_groups, n_tails;
+	struct reported_batch *batches;
+	struct reported_producer *producers;
+	struct reported_transaction *transactions;
+	uint32_t n_groups, n_tails, n_batches, n_producers, n_transactions;
 	struct reported_offsets offsets;
 };
 

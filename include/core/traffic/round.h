@@ -31,11 +31,14 @@ struct traffic_wish {
 	/* Which tails are read. A suspect has lag and makes no progress. */
 	enum { PAST_OF_NONE, PAST_OF_SUSPECTS, PAST_OF_ALL } past;
 	size_t past_limit; /* if more groups are due, no tail is read; 0: no limit */
+	/* The last steps of the round: see offline.h and transactions.h. */
+	enum survey { SURVEY_NONE, SURVEY_OFFLINE, SURVEY_TRANSACTIONS } survey;
+	struct pattern *surveyed; /* topics; NULL: all */
 };
 
 /* All zero: a new round. */
 struct traffic_round {
-	int n_steps;
+	int n_steps, n_survey_steps;
 	const struct group_partition **searches; /* for the age of their next record */
 	size_t n_searches, cap_searches;
 };

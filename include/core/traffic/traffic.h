@@ -40,6 +40,7 @@ struct partition_log {
 	uint32_t sampled_since; /* each round from this one on has a sample; 0: the last has none */
 	/* `incoming` collects the answers of the open round, and becomes `range` at its end. */
 	struct log_range range, incoming;
+	int64_t last_start; /* the last that was known */
 	wall_ms grew_after; /* the sample before the end last rose */
 	struct offset_sample samples[LOG_SAMPLES];
 	uint8_t n_samples;
@@ -181,6 +182,10 @@ struct traffic {
 	wall_ms past_failed;
 	enum know sees_groups, sees_topics; /* KNOW_ABSENT: the login may not describe all */
 	bool is_loading;                    /* a coordinator loads or moves, so retry */
+
+	/* Of the last round, and of the present one. NULL: it has none. */
+	struct offline_survey *offline, *next_offline;
+	struct transaction_survey *transactions, *next_transactions;
 
 	struct map *by_name; /* also has the groups that the present round has found */
 	struct map *logs;    /* by topic */

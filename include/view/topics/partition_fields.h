@@ -32,4 +32,6 @@ void partition_style(const struct item *it, struct row *row);
 /* For `enter`: opens the topic of a key such as "orders-3", at that partition. */
 bool partition_enter_topic(const struct view *view, const char *key, struct view_target *to);
 
+bool partition_page_is_offline(const struct view *view);
+
 #endif

@@ -7,6 +7,7 @@
 #include "app/audit.h"
 #include "app/session/session.h"
 #include "base/mem.h"
+#include "core/change/rescue.h"
 #include "core/cluster/outcome.h"
 #include "io/files/journal.h"
 #include "io/who.h"
@@ -40,6 +41,8 @@ static void on_outcome(void *ctx, const struct outcome *oc)
 
 	if (op->run_gate != NULL && change_running(gate_change(op->run_gate)) == oc->id)
 		gate_outcome(op->run_gate, oc);
+	else if (op->step_gate != NULL && change_running(gate_change(op->step_gate)) == oc->id)
+		op->has_news |= gate_outcome(op->step_gate, oc);
 	else
 		op->has_news |= gate_outcome(op->gate, oc);
 }
@@ -87,6 +90,8 @@ static void end_appraisal(struct operate *op)
 void operate_fini(struct operate *op)
 {
 	session_on_outcome(op->ss, NULL, NULL);
+	gate_free(&op->step_gate);
+	rescue_driver_free(&op->rescue);
 	gate_free(&op->gate);
 	end_appraisal(op);
 	audit_free(&op->journal);
@@ -146,6 +151,7 @@ enum gate_verdict operate_update(struct operate *op, const struct changes *ch)
 		appraisal_give_up(&op->ap, why);
 		op->ap_gen++;
 	}
+	operate_drive_rescue(op);
 	return gate_update(op->gate, ch);
 }
 
@@ -168,14 +174,14 @@ void operate_open_run_gate(
 	op->run_gate = gate_new(&gate);
 }
 
-static void close_intent(struct operate *op, const struct record *intent)
+static void close_intent(struct operate *op, const struct record *intent, const char *text)
 {
 	struct record note = *intent;
 
 	note.phase = RECORD_NOTE;
 	note.at = session_now(op->ss);
 	note.who = op->who;
-	note.text = "The run was resumed. It reads the outcome from the cluster.";
+	note.text = text;
 	note.items = mem_array(intent->n_items, sizeof(*note.items));
 	note.n_items = note.n_findings = 0;
 	for (size_t i = 0; i < intent->n_items; i++) {
@@ -198,5 +204,18 @@ void operate_close_intents(struct operate *op, const char *run)
 	for (size_t i = 0; open != NULL && i < open->n; i++)
 		if (str_same(open->v[i]->run, run) &&
 			str_same(open->v[i]->cluster_id, session_cluster(op->ss)->cluster_id))
-			close_intent(op, open->v[i]);
+			close_intent(op, open->v[i],
+				"The run was resumed. It reads the outcome from the cluster.");
+}
+
+void operate_close_intent(struct operate *op, uint64_t id, const char *text)
+{
+	const struct intents *open = audit_index(op->journal, NULL);
+	const struct record *intent = open != NULL ? intents_find(open, id) : NULL;
+
+	for (size_t i = 0; intent != NULL && i < open->n; i++)
+		if (open->v[i]->who.pid == intent->who.pid && open->v[i]->run == NULL &&
+			open->v[i]->at.ms >= intent->at.ms &&
+			str_same(open->v[i]->cluster_id, intent->cluster_id))
+			close_intent(op, open->v[i], text);
 }

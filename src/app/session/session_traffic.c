@@ -178,6 +178,7 @@ void session_follow_groups(struct session *ss, const struct traffic_wish *wish)
 {
 	struct rounds *ro = &ss->live.rounds;
 	bool has_new_focus = wish->focus && !str_same(wish->focus, ro->wish.focus);
+	bool has_new_survey = wish->survey != SURVEY_NONE && wish->survey != ro->wish.survey;
 	struct traffic_wish copy = *wish;
 
 	copy.focus = mem_strdup_or_null(wish->focus);
@@ -188,7 +189,7 @@ void session_follow_groups(struct session *ss, const struct traffic_wish *wish)
 	ro->wish = copy;
 	if (!ro->begun.ms)
 		ro->begun = clock_mono();
-	if (has_new_focus)
+	if (has_new_focus || has_new_survey)
 		session_refresh_groups(ss, 0);
 }
 

@@ -292,6 +292,8 @@ bool cluster_elects_uncleanly(const struct cluster *cl, const struct topic *tp, 
 	/* A separate controller isn't queried, but usually shares the brokers' default. */
 	if (!br && behaviour_of(cl)->has_quorum)
 		br = cluster_broker_find(cl, pt->leader);
+	for (size_t i = 0; !br && behaviour_of(cl)->has_quorum && i < cl->n_brokers; i++)
+		br = cl->brokers[i]->up ? cl->brokers[i] : NULL;
 	if (!value)
 		value = broker_setting(br, key);
 	return value && strcasecmp(value, "true") == 0;

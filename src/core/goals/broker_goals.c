@@ -254,7 +254,8 @@ static bool can_repair(struct goal_context *gc, const struct part *part)
 	else if (n_lost == part->n || part->pt->flags & PT_OFFLINE)
 		plan_report(gc->plan, &key, SEVERITY_WARNING, "no-live-replica",
 			"Can't replace the lost replicas, because the partition has %s to copy "
-			"from. Bring back the replica on broker %d first.",
+			"from. Bring back the replica on broker %d first. If it is lost for good, "
+			"see kafops rescue.",
 			n_lost == part->n ? "no live replica" : "no leader and no in-sync replica",
 			candidates.n > 0 ? candidates.v[0] : id_of(gc, part->replicas->home))
 			->brief = "nothing to copy from";

@@ -131,14 +131,18 @@ static int32_t java_hash(const char *name)
 }
 
 /* Kafka's Utils.abs negates, and doesn't mask the sign. */
-const struct partition *group_home(const struct cluster *cl, const char *name)
+const struct partition *coordinating_partition(const struct topic *tp, const char *name)
 {
-	const struct topic *tp = cluster_topic_find(cl, OFFSETS_TOPIC);
 	int32_t hash = java_hash(name);
 	size_t positive = hash == INT32_MIN ? 0 : (size_t)(hash < 0 ? -hash : hash);
 
 	return tp && tp->n_parts > 0 ? topic_partition_find(tp, (int32_t)(positive % tp->n_parts))
 				     : NULL;
+}
+
+const struct partition *group_home(const struct cluster *cl, const char *name)
+{
+	return coordinating_partition(cluster_topic_find(cl, OFFSETS_TOPIC), name);
 }
 
 int32_t live_leader(const struct partition *pt)

@@ -140,20 +140,33 @@ static void add_sample(struct partition_log *log, struct offset_sample sample)
 	v[log->n_samples++] = sample;
 }
 
-static void publish_topic(
-	const struct traffic *tr, struct topic_logs *logs, bool is_new, wall_ms now)
+/* The last sample of an offline partition bounds the loss of its rescue. */
+static bool is_needed(
+	const struct traffic *tr, const struct topic *tp, const struct partition_log *log)
 {
+	const struct partition *pt =
+		log->used != tr->round ? topic_partition_find(tp, log->partition) : NULL;
+
+	return log->used == tr->round || (pt && (pt->flags & PT_OFFLINE) && log->n_samples > 0);
+}
+
+static void publish_topic(
+	const struct traffic *tr, struct topic_logs *logs, const struct topic *tp, wall_ms now)
+{
+	bool is_new = topic_replaces(tp, &logs->identity);
 	size_t n = 0;
 
 	for (size_t i = 0; i < logs->n; i++) {
 		struct partition_log *log = logs->v[i];
 
-		if (log->used != tr->round) {
+		if (!is_needed(tr, tp, log)) {
 			log_free(&log);
 			continue;
 		}
 		logs->v[n++] = log;
 		log->range = log->incoming;
+		if (log->range.start >= 0)
+			log->last_start = log->range.start;
 		if (is_new)
 			log->n_samples = 0;
 		if (log->range.end >= 0)
@@ -174,7 +187,7 @@ void logs_publish(struct traffic *tr, const struct cluster *cl, wall_ms now)
 		struct topic_logs *logs = value;
 		const struct topic *tp = cluster_topic_find(cl, logs->name);
 
-		publish_topic(tr, logs, topic_replaces(tp, &logs->identity), now);
+		publish_topic(tr, logs, tp, now);
 		if (tp)
 			logs->identity = tp->identity;
 		if (logs->n == 0)

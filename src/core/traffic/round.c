@@ -22,14 +22,6 @@ enum {
 	PAST_AGAIN_MS = 600000
 };
 
-struct planning {
-	const struct cluster *cl;
-	const struct traffic *tr;
-	const struct traffic_wish *wish;
-	struct traffic_step *step;
-	const char *name, *copy; /* of the last subject */
-};
-
 static struct planning begin_step(const struct cluster *cl, const struct traffic_wish *wish)
 {
 	struct traffic_step step = { .ar = arena_new(0) };
@@ -49,7 +41,7 @@ void traffic_step_free(struct traffic_step **pp)
 }
 
 /* A broker that has failed in this round would only delay it again. */
-static void add(struct planning *pl, struct traffic_subject subject)
+void plan_add(struct planning *pl, struct traffic_subject subject)
 {
 	const struct traffic_broker *br = traffic_broker_find(pl->tr, subject.broker);
 
@@ -75,6 +67,8 @@ static int subject_cmp(const void *a, const void *b)
 		return x->time < y->time ? -1 : 1;
 	int order = x->name == y->name ? 0 : strcmp(x->name, y->name);
 
+	if (order == 0 && x->partition == y->partition)
+		return (x->number > y->number) - (x->number < y->number);
 	return order ? order : ids_cmp(&x->partition, &y->partition);
 }
 
@@ -96,24 +90,33 @@ static struct traffic_step *end_step(struct planning *pl)
 	return step;
 }
 
+bool plan_surveys(const struct planning *pl, const struct topic *tp)
+{
+	return !tp->deleting &&
+		(!pl->wish->surveyed || pattern_matches(pl->wish->surveyed, tp->name));
+}
+
 /* ---- groups ---- */
 
 static void plan_list(struct planning *pl)
 {
 	const struct cluster *cl = pl->cl;
 
+	if (pl->wish->survey == SURVEY_TRANSACTIONS)
+		return;
 	if (!cluster_topic_find(cl, OFFSETS_TOPIC) && cluster_lists_all_topics(cl))
 		return;
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		int32_t id = cl->brokers[i]->up ? cl->brokers[i]->id : BROKER_NONE;
 
-		add(pl, (struct traffic_subject){ id, TRAFFIC_LIST, .name = "" });
+		plan_add(pl, (struct traffic_subject){ id, TRAFFIC_LIST, .name = "" });
 		if (pl->wish->checks_rights || pl->tr->sees_groups == KNOW_UNKNOWN)
-			add(pl,
+			plan_add(pl,
 				(struct traffic_subject){
 					id, TRAFFIC_CLASSIC, .name = PROBE_GROUP });
 		if (pl->wish->checks_rights || pl->tr->sees_topics == KNOW_UNKNOWN)
-			add(pl, (struct traffic_subject){ id, TRAFFIC_ENDS, .name = PROBE_TOPIC });
+			plan_add(pl,
+				(struct traffic_subject){ id, TRAFFIC_ENDS, .name = PROBE_TOPIC });
 	}
 }
 
@@ -154,10 +157,10 @@ static void plan_groups(struct planning *pl)
 
 			if (rank_of(pl, gr) != rank)
 				continue;
-			add(pl, subject);
+			plan_add(pl, subject);
 			subject.kind =
 				gr->type == GROUP_SHARE ? TRAFFIC_SHARE_OFFSETS : TRAFFIC_COMMITS;
-			add(pl, subject);
+			plan_add(pl, subject);
 			left--;
 		}
 	}
@@ -170,15 +173,21 @@ static void add_log(
 {
 	int32_t leader = live_leader(cluster_partition_find(pl->cl, log->topic, log->partition));
 
-	add(pl, (struct traffic_subject){ leader, kind, time, log->topic, log->partition });
+	plan_add(pl,
+		(struct traffic_subject){
+			leader, kind, time, log->topic, .partition = log->partition });
 }
 
 static void add_range(struct planning *pl, const struct topic *tp, int32_t partition)
 {
 	int32_t leader = live_leader(topic_partition_find(tp, partition));
 
-	add(pl, (struct traffic_subject){ leader, TRAFFIC_STARTS, 0, tp->name, partition });
-	add(pl, (struct traffic_subject){ leader, TRAFFIC_ENDS, 0, tp->name, partition });
+	plan_add(pl,
+		(struct traffic_subject){
+			leader, TRAFFIC_STARTS, .name = tp->name, .partition = partition });
+	plan_add(pl,
+		(struct traffic_subject){
+			leader, TRAFFIC_ENDS, .name = tp->name, .partition = partition });
 }
 
 static void add_wished_topic(struct planning *pl, const struct topic *tp)
@@ -358,6 +367,13 @@ struct traffic_step *round_next(
 			plan_searches(&pl, round);
 		step = end_step(&pl);
 	}
+	for (bool has_more = wish->survey != SURVEY_NONE; !step && has_more;) {
+		struct planning pl = begin_step(cl, wish);
+
+		has_more = (wish->survey == SURVEY_OFFLINE ? plan_offline : plan_transactions)(
+			&pl, round->n_survey_steps++);
+		step = end_step(&pl);
+	}
 	if (!step)
 		round_fini(round);
 	return step;
@@ -411,7 +427,7 @@ struct traffic_step *round_past(const struct cluster *cl, const struct traffic_w
 			needs_past(&pl, gr) ? group_home(cl, gr->name) : NULL;
 
 		if (home)
-			add(&pl,
+			plan_add(&pl,
 				(struct traffic_subject){ live_leader(home), TRAFFIC_PAST,
 					.name = gr->name, .partition = home->id });
 	}

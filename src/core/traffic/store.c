@@ -29,8 +29,16 @@ static void forget_brokers(struct traffic *tr)
 	mem_free(&tr->brokers);
 }
 
+static void publish_surveys(struct traffic *tr)
+{
+	offline_publish(tr);
+	transactions_publish(tr);
+}
+
 void traffic_free(struct traffic **pp)
 {
+	publish_surveys(*pp); /* each call frees the older surveys */
+	publish_surveys(*pp);
 	forget_brokers(*pp);
 	map_free(&(*pp)->by_name, group_free);
 	map_free(&(*pp)->logs, logs_free);
@@ -340,6 +348,7 @@ static void end_round(struct cluster *cl, wall_ms now)
 	replace_text(&tr->gap, find_gap(cl, text));
 	list_groups(cl);
 	logs_publish(tr, cl, now);
+	publish_surveys(tr);
 	for (size_t i = 0; i < tr->n_groups; i++) {
 		struct consumer_group *gr = tr->groups[i];
 
@@ -395,6 +404,18 @@ static void take_past(struct cluster *cl, const struct event *ev)
 			judge(cl, tr->groups[i]);
 }
 
+static void take_survey(const struct cluster *cl, const struct event *ev)
+{
+	enum traffic_kind kind = ev->u.traffic->kind;
+
+	if (ev->why && ev->know != KNOW_ABSENT)
+		note_failure(cl->traffic, ev->id, ev->why)->is_unreachable = true;
+	if (kind < TRAFFIC_PRODUCERS || cl->traffic->next_offline)
+		offline_take(cl, ev);
+	else
+		transactions_take(cl, ev);
+}
+
 bool traffic_take(struct cluster *cl, const struct event *ev)
 {
 	const struct traffic_answer *an = ev->u.traffic;
@@ -409,6 +430,8 @@ bool traffic_take(struct cluster *cl, const struct event *ev)
 		return false;
 	else if (an->kind == TRAFFIC_ROUND_ENDED)
 		end_round(cl, ev->seen_wall);
+	else if (an->kind >= TRAFFIC_REPLICA_ENDS && !cl->foreign_id)
+		take_survey(cl, ev);
 	else if (ev->why || cl->foreign_id)
 		note_failure(tr, ev->id, ev->why ? ev->why : "it belongs to another cluster")
 			->is_unreachable |= ev->know != KNOW_ABSENT;

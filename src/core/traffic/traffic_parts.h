@@ -3,10 +3,11 @@
 #ifndef CORE_TRAFFIC_TRAFFIC_PARTS_H
 #define CORE_TRAFFIC_TRAFFIC_PARTS_H
 
-#include "core/traffic/traffic.h"
+#include "core/traffic/round.h"
 
 /* Kafka's error codes. */
 enum {
+	ERROR_OUT_OF_RANGE = 1,
 	ERROR_UNKNOWN_PARTITION = 3,
 	ERROR_LOADING = 14,
 	ERROR_NO_COORDINATOR = 15,
@@ -15,8 +16,11 @@ enum {
 	ERROR_GROUP_FORBIDDEN = 30,
 	ERROR_CLUSTER_FORBIDDEN = 31,
 	ERROR_OLD_FORMAT = 43,
+	ERROR_ID_FORBIDDEN = 53,
+	ERROR_NO_AUTHORIZER = 54,
 	ERROR_STORAGE = 56,
-	ERROR_NO_GROUP = 69
+	ERROR_NO_GROUP = 69,
+	ERROR_UNKNOWN_ID = 105
 };
 
 /* A series of rebalances ends after CALM_MS without one. From RESTLESS_MS on, it is suspect. */
@@ -37,7 +41,31 @@ static inline int64_t larger(int64_t a, int64_t b)
 	return a > b ? a : b;
 }
 
+/* round.c: the step that is being planned */
+struct planning {
+	const struct cluster *cl;
+	const struct traffic *tr;
+	const struct traffic_wish *wish;
+	struct traffic_step *step;
+	const char *name, *copy; /* of the last subject */
+};
+void plan_add(struct planning *pl, struct traffic_subject subject);
+bool plan_surveys(const struct planning *pl, const struct topic *tp);
+
+/*
+ * offline.c and transactions.c. Each plan_ function plans step `stage` of its survey, from 0, and
+ * returns false if no step follows. Answers go to a new survey, which _publish makes visible.
+ */
+bool plan_offline(struct planning *pl, int stage);
+void offline_take(const struct cluster *cl, const struct event *ev);
+void offline_publish(struct traffic *tr);
+bool plan_transactions(struct planning *pl, int stage);
+void transactions_take(const struct cluster *cl, const struct event *ev);
+void transactions_publish(struct traffic *tr);
+
 /* groups.c */
+/* The partition of `tp` whose leader coordinates this group or transactional id. */
+const struct partition *coordinating_partition(const struct topic *tp, const char *name);
 int group_partition_cmp(const void *a, const void *b);
 const struct traffic_broker *traffic_broker_find(const struct traffic *tr, int32_t id);
 /* The live leader, or BROKER_NONE. `pt` may be NULL. */

@@ -36,6 +36,8 @@ static const struct wire_change *const codecs[] = {
 	[REQUEST_UNREGISTER_BROKER] = &wire_unregister_broker,
 	[REQUEST_COMMIT_OFFSETS] = &wire_offset_commit,
 	[REQUEST_DELETE_OFFSETS] = &wire_offset_delete,
+	[REQUEST_ELECT_UNCLEAN] = &wire_elect_leaders,
+	[REQUEST_ABORT_TRANSACTION] = &wire_write_markers,
 };
 
 enum { LOGGED_ITEMS_MAX = 100 }; /* of a request; the journal has all */
@@ -87,7 +89,7 @@ static void append(struct kwrite_request **list, struct kwrite_request *more)
 /* What a codec reads of an item. */
 static struct command_item copy_item(struct arena *ar, const struct command_item *it)
 {
-	struct command_item copy = { .partition = it->partition, .broker = it->broker };
+	struct command_item copy = { .partition = it->partition, .broker = it->broker, .marker = it->marker };
 
 	copy.name = arena_strdup(ar, it->name);
 	copy.topic = arena_strdup(ar, it->topic);

@@ -41,6 +41,7 @@ static const char *const keys[] = {
 	"replica.fetch.max.bytes",
 	"replica.lag.time.max.ms",
 	"security.inter.broker.protocol",
+	"transaction.max.timeout.ms",
 	"unclean.leader.election.enable",
 	"zookeeper.session.timeout.ms",
 };

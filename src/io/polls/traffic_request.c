@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "wire/groups.h"
 #include "wire/offsets.h"
+#include "wire/survey.h"
 
 /* In one request, so that no answer blocks the connection for long. */
 enum { GROUPS_MAX = 200, PARTITIONS_AT_ONCE = 5000 };
@@ -24,6 +25,12 @@ static const struct {
 	[TRAFFIC_STABLE_ENDS] = { "stable ends", WIRE_LIST_OFFSETS },
 	[TRAFFIC_ENDS] = { "ends", WIRE_LIST_OFFSETS },
 	[TRAFFIC_BY_TIME] = { "by time", WIRE_LIST_OFFSETS },
+	[TRAFFIC_REPLICA_ENDS] = { "replica ends", WIRE_LIST_OFFSETS },
+	[TRAFFIC_LAST_BATCHES] = { "last batches", WIRE_FETCH },
+	[TRAFFIC_PRODUCERS] = { "producers", WIRE_DESCRIBE_PRODUCERS },
+	[TRAFFIC_ACLS] = { "acls", WIRE_DESCRIBE_ACLS },
+	[TRAFFIC_LIST_TRANSACTIONS] = { "transactional ids", WIRE_LIST_TRANSACTIONS },
+	[TRAFFIC_TRANSACTIONS] = { "transactions", WIRE_DESCRIBE_TRANSACTIONS },
 	[TRAFFIC_PAST] = { "past", WIRE_APIS },
 	[TRAFFIC_ROUND_BEGUN] = { "begun", WIRE_APIS },
 	[TRAFFIC_ROUND_ENDED] = { "ended", WIRE_APIS },
@@ -47,7 +54,7 @@ static bool takes_one_group(enum traffic_kind kind, int16_t version)
 
 size_t traffic_request_size(const struct traffic_subject *v, size_t n, int16_t version)
 {
-	size_t most = traffic_api(v->kind) == WIRE_LIST_OFFSETS ? PARTITIONS_AT_ONCE : GROUPS_MAX;
+	size_t most = v->kind >= TRAFFIC_STARTS ? PARTITIONS_AT_ONCE : GROUPS_MAX;
 	size_t size = 1;
 
 	while (!takes_one_group(v->kind, version) && size < n && size < most &&
@@ -61,7 +68,9 @@ static void encode_offsets(
 {
 	struct wire_topic_parts *topics = mem_array(n, sizeof(*topics));
 	int32_t *partitions = mem_array(n, sizeof(*partitions));
-	struct wire_offsets_query query = { topics, .is_stable = v->kind == TRAFFIC_STABLE_ENDS };
+	struct wire_offsets_query query = { topics,
+		.is_of_replica = v->kind == TRAFFIC_REPLICA_ENDS,
+		.is_stable = v->kind == TRAFFIC_STABLE_ENDS };
 
 	query.time = v->kind == TRAFFIC_BY_TIME ? v->time
 		: v->kind == TRAFFIC_STARTS     ? WIRE_OFFSET_START
@@ -83,6 +92,10 @@ void traffic_encode(
 {
 	if (traffic_api(v->kind) == WIRE_LIST_OFFSETS)
 		encode_offsets(wr, version, v, n);
+	else if (v->kind == TRAFFIC_LAST_BATCHES)
+		wire_batches_encode(wr, v, n);
+	else if (v->kind >= TRAFFIC_PRODUCERS)
+		wire_transactions_encode(wr, traffic_api(v->kind), v, n);
 	else
 		wire_groups_encode(wr, traffic_api(v->kind), version, v, n);
 }
@@ -97,12 +110,26 @@ static bool decode(
 		return wire_tails_decode(rd, an->ar, an, err);
 	if (api == WIRE_LIST_OFFSETS)
 		return wire_offsets_decode(rd, version, an->ar, &an->offsets, err);
+	if (an->kind == TRAFFIC_LAST_BATCHES)
+		return wire_batches_decode(rd, version, an, err);
+	if (an->kind >= TRAFFIC_PRODUCERS)
+		return wire_transactions_decode(api, rd, version, an, err);
 	if (!wire_groups_decode(api, rd, version, an->ar, &groups, err))
 		return false;
 	an->error = groups.error;
 	an->groups = groups.v;
 	an->n_groups = groups.n;
 	return true;
+}
+
+static void keep_headers(struct event *ev, int16_t version)
+{
+	struct wire_writer wr;
+
+	wire_writer_init(&wr, WIRE_FRAME_MAX_BYTES);
+	wire_batches_censor(&wr, ev->u.traffic);
+	event_keep_answer(ev, -1, version, false, wr.data, wr.n);
+	wire_writer_fini(&wr);
 }
 
 bool traffic_decode(struct event *ev, const struct traffic_subject *first, int16_t version,
@@ -113,7 +140,11 @@ bool traffic_decode(struct event *ev, const struct traffic_subject *first, int16
 	an->time = first->time;
 	if (takes_one_group(an->kind, version))
 		an->group = arena_strdup(an->ar, first->name);
-	if (keeps_raw)
+	if (keeps_raw && an->kind != TRAFFIC_LAST_BATCHES)
 		event_keep_answer(ev, -1, version, false, rd->data + rd->at, wire_reader_left(rd));
-	return decode(an, version, rd, err);
+	if (!decode(an, version, rd, err))
+		return false;
+	if (keeps_raw && an->kind == TRAFFIC_LAST_BATCHES)
+		keep_headers(ev, version);
+	return true;
 }

@@ -135,8 +135,10 @@ static void explain_stuck(struct explaining *ex)
 	bool reads_others = false;
 
 	if (held.n > 0)
-		say(ex, "%s: an open transaction at offset %lld blocks readers", held.names,
-			(long long)held.first->log->range.stable);
+		say(ex,
+			"%s: an open transaction at offset %lld blocks readers (see kafops "
+			"transactions)",
+			held.names, (long long)held.first->log->range.stable);
 	if (stuck.n == held.n)
 		return;
 	for (size_t i = 0; i < gr->n_parts; i++)
@@ -308,7 +310,8 @@ const char *group_help_text(const struct consumer_group *gr, struct arena *ar)
 		       "the group and press o.";
 	case GROUP_STUCK:
 		if (find(&ex, awaits_transaction).n > 0)
-			return "Find the producer with kafka-transactions describe-producers.";
+			return "Run kafops transactions. It shows whether the transaction hangs, "
+			       "and can abort it.";
 		return "Look for the offset in the member's log. To skip the record, stop the "
 		       "group, press o on the partition, and type +1.";
 	case GROUP_REBALANCING:

@@ -81,8 +81,8 @@ static const struct move_advice by_blocker[] = {
 	[MOVE_NO_LEADER] = { "no leader, needs @",
 		"The partition has no leader to copy from. Broker @ was in sync last.",
 		"The copy continues when the partition has a leader.",
-		"Bring back broker @ with its data. Don't force an unclean election: an incomplete "
-		"copy could become the leader." },
+		"Bring back broker @ with its data. If it is lost, see :rescue. Don't force an "
+		"unclean election with Kafka's tool: an incomplete copy could become the leader." },
 	[MOVE_DELETING] = { "topic is being deleted",
 		"The topic is being deleted, so nothing is copied.",
 		"The move ends when the topic is deleted. Kafka refuses to cancel it.",

@@ -17,6 +17,8 @@
 
 enum { MARGIN = 2, INDENT = 2, COLUMNS_MIN = 30, STEP_ROWS = 3, DIRS_NAMED = 2, VOTERS_NAMED = 9 };
 
+#define SEE_RESCUE "open this line in view 1, or run kafops rescue."
+
 struct cause_writer {
 	const struct view *view;
 	const struct cluster *cl;
@@ -114,7 +116,8 @@ static const char *start_step(
 			returned->id);
 	if (cause->hurt[HARM_OFFLINE].n_partitions > 0)
 		return arena_printf(wr->ar,
-			"Start broker %d%s, and keep its data: the offline partitions need it.",
+			"Start broker %d%s, and keep its data: the offline partitions need it.\n"
+			"If it is lost for good, " SEE_RESCUE,
 			br->id, cause == wr->first_to_start ? " first" : "");
 	if (!cluster_counts_are_whole(wr->cl) ||
 		(br->replicas == 0 && !behaviour_of(wr->cl)->keeps_registrations))
@@ -144,6 +147,10 @@ static struct cause_text broker_down(
 	if (br->disks && disks_offline(br->disks) > 0)
 		text.detail = "It had an offline log dir. Check its disks before the start.";
 	text.step = start_step(wr, cause, br);
+	if (cause->hurt[HARM_OFFLINE].n_partitions > 0) {
+		text.opens = &rescue_list;
+		text.arg = NULL;
+	}
 	return text;
 }
 
@@ -213,6 +220,10 @@ static struct cause_text dir_offline(
 		text.step = arena_printf(wr->ar,
 			"Stop broker %d. Repair the disk and keep its data, then start the broker.",
 			br->id);
+	}
+	if (cause->hurt[HARM_OFFLINE].n_partitions > 0) {
+		text.step = arena_printf(wr->ar, "%s\nIf the disk is lost, " SEE_RESCUE, text.step);
+		text.opens = &rescue_list;
 	}
 	return text;
 }

@@ -38,8 +38,10 @@ const char *start_order_text(const struct start_order *order, struct arena *ar)
 {
 	if (order->most == 0)
 		return NULL;
-	return arena_printf(ar, "Start broker %d first: %s %s waiting for it.", order->first,
-		str_counted(ar, order->most, "offline partition"), order->most == 1 ? "is" : "are");
+	return arena_printf(ar,
+		"Start broker %d first: %s %s waiting for it. If it is lost, see kafops rescue.",
+		order->first, str_counted(ar, order->most, "offline partition"),
+		order->most == 1 ? "is" : "are");
 }
 
 void eligible_describe(struct view *view, const struct topic *tp)

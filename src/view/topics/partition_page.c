@@ -2,6 +2,7 @@
 /* The page of a partition such as "orders-3": why it is offline or degraded, and what to do. */
 #include <string.h>
 
+#include "core/traffic/offline.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
 #include "view/text/topic_facts.h"
@@ -16,7 +17,8 @@ struct opened_partition {
 	const struct partition *pt;
 	int32_t min_isr; /* in force; -1: unknown */
 	struct under_causes causes;
-	const char *label; /* of the next advice */
+	const char *label;           /* of the next advice */
+	struct rescue_option rescue; /* of an offline partition */
 };
 
 static bool is_down(const struct opened_partition *op, int32_t id)
@@ -62,6 +64,42 @@ static const char *offline_reason(const struct opened_partition *op)
 	return text;
 }
 
+static void describe_readers(struct opened_partition *op)
+{
+	const struct traffic *tr = op->cl->traffic;
+	const char *first = NULL;
+	size_t n = 0;
+
+	for (size_t i = 0; i < tr->n_groups; i++)
+		if (group_is_beyond(tr->groups[i], op->tp->name, op->pt->id, op->rescue.end) &&
+			n++ == 0)
+			first = tr->groups[i]->name;
+	if (n > 0)
+		page_printf(op->pg, "", CELL_NORMAL, "Group %s %s committed beyond the new end.",
+			first,
+			n > 1 ? arena_printf(op->pg->text, "and %zu more have", n - 1) : "has");
+}
+
+static void describe_rescue(struct opened_partition *op)
+{
+	const struct rescue_option *rescue = &op->rescue;
+	struct rescue_sum sum = { 0 };
+	const char *way = "recreate the partition on another broker";
+
+	op->rescue = rescue_option_of(op->cl, op->tp, op->pt, op->pg->text);
+	if (rescue->obstacle != RESCUE_POSSIBLE) {
+		page_text(op->pg, "RESCUE",
+			rescue->obstacle == RESCUE_ELECTING ? NULL : rescue->why, CELL_NORMAL);
+		return;
+	}
+	if (rescue->n_candidates > 0)
+		way = arena_printf(op->pg->text, "elect broker %d", rescue->leader);
+	rescue_sum_add(&sum, rescue);
+	page_printf(op->pg, "RESCUE", CELL_NORMAL, "If that is impossible, press X to %s.", way);
+	page_text(op->pg, "", rescue_price(&sum, op->view->now, op->pg->text), CELL_WRONG);
+	describe_readers(op);
+}
+
 static void describe_offline(struct opened_partition *op)
 {
 	const char *reason = offline_reason(op);
@@ -89,6 +127,7 @@ static void describe_offline(struct opened_partition *op)
 	}
 	if (n_ways == 0)
 		advise(op, "If no leader is elected soon, check the controller in view 1.");
+	describe_rescue(op);
 	if (op->pt->n_replicas > 1 && cluster_elects_uncleanly(op->cl, op->tp, op->pt))
 		page_text(op->pg, "RISK",
 			"Unclean elections are on. Kafka may elect a replica that lacks records.",
@@ -202,6 +241,29 @@ static const char *place_text(const struct opened_partition *op, const struct br
 	return strbuf_to_arena(&sb, op->pg->text);
 }
 
+/* "ends at 200, last record 03:09:48, epoch 4: the best". NULL: unknown. */
+static const char *log_text(const struct opened_partition *op, int32_t id)
+{
+	const struct rescue_option *rescue = &op->rescue;
+	const struct replica_log *log = rescue->candidates;
+	SCOPED_STRBUF(sb);
+
+	while (log && log < rescue->candidates + rescue->n_candidates && log->broker != id)
+		log++;
+	if (!log || log == rescue->candidates + rescue->n_candidates || log->end < 0)
+		return NULL;
+	strbuf_printf(&sb, "ends at %s", UNITS_COUNT(log->end));
+	if (log->newest.ms)
+		strbuf_printf(&sb, ", last record %s", UNITS_MOMENT(log->newest, op->view->now));
+	if (log->epoch >= 0)
+		strbuf_printf(&sb, ", epoch %d", log->epoch);
+	if (rescue->n_candidates > 1 && id == rescue->leader)
+		strbuf_put(&sb, ": the best");
+	else if (rescue->n_candidates > 1 && id == rescue->kafka_choice && rescue->end >= 0)
+		strbuf_put(&sb, ": Kafka's choice");
+	return strbuf_to_arena(&sb, op->pg->text);
+}
+
 static void describe_replica(const struct opened_partition *op, int32_t id)
 {
 	const struct broker *br = cluster_broker_find(op->cl, id);
@@ -216,7 +278,9 @@ static void describe_replica(const struct opened_partition *op, int32_t id)
 	page_gap(op->pg);
 	page_text(op->pg, label, condition_text(op, id), style);
 	if (is_offline)
-		page_text(op->pg, "", candidacy_text(op->pt, id), CELL_NORMAL);
+		page_text(op->pg, "",
+			log_text(op, id) ? log_text(op, id) : candidacy_text(op->pt, id),
+			CELL_NORMAL);
 	if (br)
 		page_text(op->pg, "", place_text(op, br), CELL_DIM);
 }
@@ -254,17 +318,30 @@ static void fit_labels(struct page *pg, const struct partition *pt)
 	}
 }
 
+static const struct partition *find_opened(const struct view *view, struct view_target *name)
+{
+	return partition_enter_topic(view, view->arg, name)
+		? cluster_partition_find(
+			  view->cl, name->arg, str_number(name->key, strlen(name->key)))
+		: NULL;
+}
+
+bool partition_page_is_offline(const struct view *view)
+{
+	const struct partition *pt = view->type == &partition_page
+		? find_opened(view, &(struct view_target){ 0 })
+		: NULL;
+
+	return pt && (pt->flags & PT_OFFLINE);
+}
+
 static void describe(struct view *view)
 {
 	struct opened_partition op = { view, &view->page, view->cl, .label = "DO" };
 	struct view_target name = { 0 };
-	int64_t number;
 
-	if (partition_enter_topic(view, view->arg, &name) &&
-		str_to_i64(name.key, 0, INT32_MAX, &number)) {
-		op.tp = cluster_topic_find(op.cl, name.arg);
-		op.pt = topic_partition_find(op.tp, (int32_t)number);
-	}
+	op.pt = find_opened(view, &name);
+	op.tp = cluster_topic_find(op.cl, name.arg);
 	view_title(view, "%s %s", name.arg, name.key);
 	if (!op.pt) {
 		view_empty(view, "The cluster no longer lists this partition.");

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* batch/commands/deletion_item: what `kafops deletions --watch` tells of a deletion, event by event. */
-#include "src/batch/commands/deletion_item.h"
+/* batch/changes/deletion_item: what `kafops deletions --watch` tells of a deletion, event by event. */
+#include "src/batch/changes/deletion_item.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -251,5 +251,5 @@ UNIT_MAIN()
 		cmocka_unit_test(the_item_names_a_missing_controller),
 	};
 
-	return cmocka_run_group_tests_name("batch/commands/deletion_item", tests, NULL, NULL);
+	return cmocka_run_group_tests_name("batch/changes/deletion_item", tests, NULL, NULL);
 }

@@ -123,8 +123,8 @@ static void commit(const char *group, int64_t offset)
 /* billing has partition 1, and quiet the empty partition 2. */
 static struct rdk *begin(struct err *err)
 {
-	const struct traffic_subject groups[] = { { 1, TRAFFIC_PAST, 0, "billing", 1 },
-		{ 1, TRAFFIC_PAST, 0, "quiet", 2 } };
+	const struct traffic_subject groups[] = { { 1, TRAFFIC_PAST, 0, "billing", .partition = 1 },
+		{ 1, TRAFFIC_PAST, 0, "quiet", .partition = 2 } };
 	struct traffic_step step = { arena_new(0), mem_dup(groups, sizeof(groups)), 2, 2 };
 
 	return rdk_begin(&world.opt, mem_dup(&step, sizeof(step)), world.queue, err);

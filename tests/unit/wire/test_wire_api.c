@@ -16,25 +16,31 @@
 /* What brokers offer of the APIs we speak: ApiKeys and the schema files of each. */
 static const struct wire_range kafka_1_1[] = {
 	{ 2, 0, 2 }, { 3, 0, 5 }, { 17, 0, 1 }, { 18, 0, 1 }, { 20, 0, 1 }, { 32, 0, 1 }, { 34, 0, 0 }, { 35, 0, 0 }, { 36, 0, 0 }, { 37, 0, 0 },
-	{ 8, 0, 3 }, { 9, 0, 3 }, { 15, 0, 1 }, { 16, 0, 1 },
+	{ 8, 0, 3 }, { 9, 0, 3 }, { 15, 0, 1 }, { 16, 0, 1 }, { 1, 0, 7 }, { 27, 0, 0 }, { 29, 0, 0 },
 };
 static const struct wire_range kafka_2_5[] = {
 	{ 2, 0, 5 }, { 3, 0, 9 }, { 17, 0, 1 }, { 18, 0, 3 }, { 20, 0, 4 }, { 32, 0, 2 }, { 34, 0, 1 }, { 35, 0, 1 }, { 36, 0, 2 }, { 37, 0, 2 }, { 43, 0, 2 }, { 44, 0, 1 }, { 45, 0, 0 }, { 46, 0, 0 },
-	{ 8, 0, 8 }, { 9, 0, 7 }, { 15, 0, 5 }, { 16, 0, 3 }, { 47, 0, 0 },
+	{ 8, 0, 8 }, { 9, 0, 7 }, { 15, 0, 5 }, { 16, 0, 3 }, { 47, 0, 0 }, { 1, 0, 11 }, { 27, 0, 0 }, { 29, 0, 2 },
 };
 static const struct wire_range kafka_2_8[] = {
 	{ 2, 0, 6 }, { 3, 0, 11 }, { 17, 0, 1 }, { 18, 0, 3 }, { 20, 0, 6 }, { 32, 0, 4 }, { 34, 0, 2 }, { 35, 0, 2 }, { 36, 0, 2 }, { 37, 0, 3 }, { 43, 0, 2 }, { 44, 0, 1 }, { 45, 0, 0 }, { 46, 0, 0 },
-	{ 8, 0, 8 }, { 9, 0, 7 }, { 15, 0, 5 }, { 16, 0, 4 }, { 47, 0, 0 },
+	{ 8, 0, 8 }, { 9, 0, 7 }, { 15, 0, 5 }, { 16, 0, 4 }, { 47, 0, 0 }, { 1, 0, 12 }, { 27, 0, 1 }, { 29, 0, 2 }, { 61, 0, 0 },
 };
 static const struct wire_range kafka_3_9[] = {
 	{ 2, 0, 9 }, { 3, 0, 12 }, { 17, 0, 1 }, { 18, 0, 4 }, { 20, 0, 6 }, { 32, 0, 4 }, { 34, 0, 2 }, { 35, 0, 4 }, { 36, 0, 2 }, { 37, 0, 3 }, { 43, 0, 2 }, { 44, 0, 1 }, { 45, 0, 0 }, { 46, 0, 0 },
-	{ 8, 0, 9 }, { 9, 0, 9 }, { 15, 0, 5 }, { 16, 0, 5 }, { 47, 0, 0 }, { 69, 0, 0 },
+	{ 8, 0, 9 }, { 9, 0, 9 }, { 15, 0, 5 }, { 16, 0, 5 }, { 47, 0, 0 }, { 69, 0, 0 }, { 1, 0, 17 }, { 27, 0, 1 }, { 29, 0, 3 }, { 61, 0, 0 }, { 65, 0, 0 }, { 66, 0, 1 },
 };
 
 static const struct chosen {
 	enum wire_api api;
 	int v11, v25, v28, v39; /* -1: none */
 } chosen[] = {
+	{ WIRE_FETCH, -1, 11, 11, 11 },
+	{ WIRE_WRITE_MARKERS, -1, -1, 1, 1 },
+	{ WIRE_DESCRIBE_ACLS, -1, 2, 2, 3 },
+	{ WIRE_DESCRIBE_PRODUCERS, -1, -1, 0, 0 },
+	{ WIRE_DESCRIBE_TRANSACTIONS, -1, -1, -1, 0 },
+	{ WIRE_LIST_TRANSACTIONS, -1, -1, -1, 0 },
 	{ WIRE_LIST_OFFSETS, 2, 5, 5, 5 },
 	{ WIRE_OFFSET_COMMIT, 3, 4, 4, 4 },
 	{ WIRE_OFFSET_FETCH, 3, 7, 7, 8 },
@@ -144,7 +150,7 @@ static void only_known_apis_change_a_cluster(void **unused)
 	for (int api = 0; api < WIRE_APIS; api++)
 		assert_int_equal(wire_api_get((enum wire_api)api)->effect, api == WIRE_DELETE_TOPICS || api == WIRE_ELECT_LEADERS || api == WIRE_ALTER_CONFIGS ||
 			api == WIRE_ALTER_LOG_DIRS || api == WIRE_ALTER_REASSIGNMENTS || api == WIRE_UNREGISTER_BROKER ||
-			api == WIRE_OFFSET_COMMIT || api == WIRE_OFFSET_DELETE ? WIRE_WRITES : api == WIRE_CREATE_PARTITIONS ? WIRE_VALIDATES : WIRE_READS);
+			api == WIRE_OFFSET_COMMIT || api == WIRE_OFFSET_DELETE || api == WIRE_WRITE_MARKERS ? WIRE_WRITES : api == WIRE_CREATE_PARTITIONS ? WIRE_VALIDATES : WIRE_READS);
 }
 
 UNIT_MAIN()

@@ -33,6 +33,7 @@
 #include "wire/quorum.h"
 #include "wire/reassign.h"
 #include "wire/sasl.h"
+#include "wire/survey.h"
 #include "wire/change.h"
 #include "wire/validate.h"
 #include "wire/versions.h"
@@ -194,6 +195,8 @@ static void put_moves(struct wire_writer *wr, const struct wire_change *codec)
 
 static const struct traffic_subject two_groups[] = { { .name = "billing" }, { .name = "audit" } };
 
+static const struct traffic_subject two_ends[] = { { .name = "orders", .number = 199 }, { .name = "orders", .partition = 7, .number = 5000000000 } };
+
 static void put_reset(struct wire_writer *wr, const struct wire_change *codec)
 {
 	static const struct command_item items[] = {
@@ -275,6 +278,18 @@ static void put_request(struct wire_writer *wr, const struct vector *v)
 	case WIRE_OFFSET_FETCH:
 	case WIRE_SHARE_OFFSETS:
 		wire_groups_encode(wr, v->api, v->version, two_groups, topics ? 2 : 1);
+		break;
+	case WIRE_FETCH:
+		wire_batches_encode(wr, two_ends, 2);
+		break;
+	case WIRE_DESCRIBE_ACLS:
+	case WIRE_DESCRIBE_PRODUCERS:
+	case WIRE_LIST_TRANSACTIONS:
+	case WIRE_DESCRIBE_TRANSACTIONS:
+		wire_transactions_encode(wr, v->api, v->api == WIRE_DESCRIBE_TRANSACTIONS ? two_groups : two_ends, 2);
+		break;
+	case WIRE_WRITE_MARKERS:
+		wire_write_markers.encode(wr, &(struct request){ .items = &(struct command_item){ .topic = "orders", .partition = 7, .marker = { 77, 4, 9 } }, .n = 1 });
 		break;
 	case WIRE_OFFSET_COMMIT:
 		put_reset(wr, &wire_offset_commit);
@@ -384,12 +399,19 @@ static bool is_in_metadata(const char *line, size_t n)
 #define MEMBER_SUMMARY "0: billing Stable epoch 9 [m-1 app /10.0.0.1 orders-0 orders-7 t-1]; audit Dead error 69;"
 #define COMMITS_SUMMARY " [orders-0 at 5000000000 lag -1 error 0] [orders-7 at -1 lag -1 error 29];"
 
-/* What the answers about groups in messages.json mean. The last row that fits counts. */
+/* What the answers about groups and transactions in messages.json mean. The last row that fits counts. */
 static const struct {
 	enum wire_api api;
 	int16_t from_version;
 	const char *what, *text;
 } summaries[] = {
+	{ WIRE_FETCH, 11, "last", "0: orders-0 error 0 watermark 150 epoch 4 at 1700000000500; orders-7 error 29 watermark -1 epoch -1 at -1;" },
+	{ WIRE_DESCRIBE_PRODUCERS, 0, "some", "0: orders-0 error 0 producer -1 epochs 0 0 from 0 at 0; orders-0 error 0 producer 77 epochs 4 9 from 101 at 1700000000000;"
+		" orders-7 error 29 producer -1 epochs 0 0 from 0 at 0;" },
+	{ WIRE_LIST_TRANSACTIONS, 0, "some", "0: pay-1 error 0 producer 77 timeout 0;" },
+	{ WIRE_DESCRIBE_TRANSACTIONS, 0, "some", "0: pay-1 error 0 producer 77 timeout 60000 orders-0 orders-7; other error 105 producer 0 timeout 0;" },
+	{ WIRE_DESCRIBE_ACLS, 2, "some", "0: pay- error 0 producer -1 timeout 0;" },
+	{ WIRE_WRITE_MARKERS, 1, "some", "orders-7 error 47" },
 	{ WIRE_LIST_GROUPS, 1, "some", "0: billing consumer; a\300\200b;" },
 	{ WIRE_LIST_GROUPS, 4, "some", "0: billing consumer Stable; a\300\200b Empty;" },
 	{ WIRE_LIST_GROUPS, 5, "some", "0: billing consumer Stable share; a\300\200b Empty classic;" },

@@ -126,11 +126,10 @@ static const char *move_advice(struct check *ck, const struct broker *br)
 		return replace;
 	return arena_printf(ar,
 		"%s can't move without a leader (%s%s). Start %s and move the data, "
-		"or give up the data and delete %s.%s%s",
+		"or give up the data with kafops rescue.%s%s",
 		str_counted(ar, n_offline, "partition"), n_offline > 1 ? "such as " : "", example,
 		n_only < n_offline ? "the brokers that kafops describe names" : "the broker",
-		n_offline > 1 ? "their topics" : "its topic", n_offline < br->replicas ? " " : "",
-		n_offline < br->replicas ? replace : "");
+		n_offline < br->replicas ? " " : "", n_offline < br->replicas ? replace : "");
 }
 
 /* The controller also lists the moves of topics that the login may not describe. */

@@ -159,6 +159,7 @@ void batch_change_run(struct batch_change *bc)
 	const struct options *opt = bc->job->opt;
 	const struct findings *fs = &bc->op->change->findings;
 	dur_ms most = opt->execute ? 0 : opt->timeout < APPRAISE_MS ? opt->timeout : APPRAISE_MS;
+	const char *more = bc->job->command->change->more_options;
 	struct findings left_out;
 	mono_ms deadline;
 
@@ -184,8 +185,9 @@ void batch_change_run(struct batch_change *bc)
 	else if (fs->n_errors > 0)
 		batch_warn(bc->job, "Nothing can be sent until the errors are resolved.");
 	else if (fs->words.answer == NULL)
-		batch_note(
-			bc->job, "Nothing was sent. To make this change, add: --operate --execute");
+		batch_note(bc->job,
+			"Nothing was sent. To make this change, add: --operate --execute%s",
+			more ? more : "");
 }
 
 static const char *action_of(

@@ -3,8 +3,8 @@
  * A deletion as batch tells it: the item of `kafops deletions`, and what changed between two looks as lines of --watch.
  * Thread: UI thread; pure.
  */
-#ifndef BATCH_COMMANDS_DELETION_ITEM_H
-#define BATCH_COMMANDS_DELETION_ITEM_H
+#ifndef BATCH_CHANGES_DELETION_ITEM_H
+#define BATCH_CHANGES_DELETION_ITEM_H
 
 #include <stdbool.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Drives the gate for a batch command: a dry run, or with --execute the change itself. */
-#ifndef BATCH_COMMANDS_CHANGE_H
-#define BATCH_COMMANDS_CHANGE_H
+#ifndef BATCH_CHANGES_CHANGE_H
+#define BATCH_CHANGES_CHANGE_H
 
 #include "batch/wait.h"
 
@@ -14,7 +14,8 @@ struct batch_change_form {
 	const struct command_ops *ops;
 	const char *would, *done, *not_needed; /* values of "action" */
 	const char *before, *after; /* the fields for these texts of an item; NULL: none */
-	const char *no_topic; /* the error without --topic; NULL: the command needs no topic */
+	const char *no_topic;     /* the error without --topic; NULL: the command needs no topic */
+	const char *more_options; /* that --execute needs, each after a blank; may be NULL */
 	/* Optional. Sets the fields that put_item doesn't know. False: don't print the item. */
 	bool (*fill)(const struct batch_change *bc, const struct command_item *it, json_t *out);
 };

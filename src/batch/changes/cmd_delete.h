@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What `kafops delete` says on standard error. */
-#ifndef BATCH_COMMANDS_CMD_DELETE_H
-#define BATCH_COMMANDS_CMD_DELETE_H
+#ifndef BATCH_CHANGES_CMD_DELETE_H
+#define BATCH_CHANGES_CMD_DELETE_H
 
 #include "batch/job.h"
 

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Aborts a hanging transaction. The marker names no offset: it ends what the producer has open. */
+#include "core/change/abort_transaction.h"
+
+#include "core/change/check.h"
+
+void command_add_abort(
+	struct command *cm, const struct cluster *cl, const struct open_transaction *tx)
+{
+	struct command_item it = command_item_of(
+		cm, cl, (struct replica_name){ tx->topic, tx->partition, BROKER_NONE });
+
+	it.marker = tx->marker;
+	it.detail = it.before = arena_printf(cm->text, "producer %lld from offset %lld",
+		(long long)tx->marker.producer_id, (long long)tx->start);
+	command_append(cm, cl, &it);
+}
+
+static struct finding obstacle(const struct command_item *it, const struct cluster *cl,
+	const struct topic *tp, struct arena *ar)
+{
+	size_t n;
+	const struct open_transaction *all = transactions_open(cl, -1, &n, ar);
+
+	for (const struct open_transaction *tx = all; tx < all + n; tx++) {
+		if (!str_same(tx->topic, it->topic) || tx->partition != it->partition ||
+			tx->marker.producer_id != it->marker.producer_id)
+			continue;
+		if (tx->state == TRANSACTION_HANGING)
+			return obstacle_of_partition(it, tp);
+		return obstacle_new(transaction_state_name(tx->state),
+			arena_printf(ar,
+				"kafops aborts only a hanging transaction. This one is %s: %s.",
+				tx->state == TRANSACTION_OPEN ? "open" : "not known to hang",
+				tx->why));
+	}
+	return obstacle_new("ended", "The transaction has ended.");
+}
+
+static void route(const struct command_item *it, const struct cluster *cl, struct request *rq)
+{
+	const struct partition *pt = cluster_partition_find(cl, it->topic, it->partition);
+
+	rq->broker = pt ? pt->leader : BROKER_NONE;
+}
+
+static struct command_words words(
+	const struct command *cm, const struct command_facts *fa, struct arena *ar)
+{
+	return (struct command_words){ "Abort a transaction",
+		arena_printf(ar, "abort %s", command_names(ar, cm)),
+		"WriteTxnMarkers (abort) to the leader",
+		.warning = "Readers with read_committed will never get its records, even if its "
+			   "producer has committed it." };
+}
+
+const struct command_ops command_abort_transaction = {
+	.name = "abort-transaction",
+	.danger = DANGER_DESTROYS,
+	.api = REQUEST_ABORT_TRANSACTION,
+	.group = 1,
+	.view = "transactions",
+	.noun = "transaction",
+	.done = "aborted",
+	.check = check_obstacles,
+	.words = words,
+	.obstacle = obstacle,
+	.route = route,
+};

@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The command that the operator confirms for a rescue, and the two commands of its steps. */
+#include "core/change/rescue.h"
+
+#include "core/change/check.h"
+#include "core/cluster/assignment.h"
+#include "core/traffic/readers.h"
+
+enum { GROUPS_NAMED = 5 };
+
+/* ---- the rescue ---- */
+
+static void check_partition(struct check *ck, const struct topic *tp)
+{
+	const struct rescue_choice *rc = ck->item->rescue;
+	struct finding ob = rc->leader == BROKER_NONE
+		? NO_OBSTACLE
+		: rescue_recheck(ck->item, ck->cl, false, ck->out.text);
+
+	if (ob.kind && (rc->begun || !str_same(ob.kind, "not-needed")))
+		check_error(ck, ob.kind, "%s Start the rescue again.", ob.text);
+	else if (ob.kind)
+		check_warn(ck, ob.kind, "%s", ob.text)->skips = true;
+	else if (rc->leader == BROKER_NONE && rc->option.why)
+		check_warn(ck, "only-restore", "%s kafops only restores the order of its replicas.",
+			rc->option.why);
+	else if (rc->leader != BROKER_NONE && rc->option.n_candidates > 1 &&
+		cluster_elects_uncleanly(ck->cl, tp, topic_partition_find(tp, ck->item->partition)))
+		check_warn(ck, "unclean-election-on",
+			"unclean.leader.election.enable is true, so Kafka may elect a "
+			"worse replica at any moment.");
+}
+
+static bool loses_position(const struct consumer_group *gr, const struct command *cm)
+{
+	for (size_t i = 0; i < gr->n_parts; i++) {
+		const struct partition_log *log = gr->parts[i].log;
+		const struct command_item *it = command_item_find(cm,
+			&(struct command_item){ .topic = log->topic,
+				.partition = log->partition,
+				.broker = BROKER_NONE });
+
+		if (it && group_is_beyond(gr, it->topic, it->partition, it->rescue->option.end))
+			return true;
+	}
+	return false;
+}
+
+static void check_groups(struct check *ck)
+{
+	const struct traffic *tr = ck->cl->traffic;
+	const char *why = traffic_why_incomplete(tr);
+	SCOPED_STRBUF(names);
+	size_t n = 0;
+
+	for (size_t i = 0; i < tr->n_groups; i++) {
+		why = why ? why : tr->groups[i]->failure;
+		if (loses_position(tr->groups[i], ck->cm) && n++ < GROUPS_NAMED)
+			strbuf_printf(&names, "%s%s", n > 1 ? ", " : "", tr->groups[i]->name);
+	}
+	if (n > 0)
+		check_warn(ck, "groups-beyond-end",
+			"%s committed beyond the new end: %s%s. Such a group can skip new records. "
+			"Stop it first, and reset it afterwards.",
+			n == 1 ? "A group has" : arena_printf(ck->out.text, "%zu groups have", n),
+			names.s, n > GROUPS_NAMED ? " and others" : "");
+	if (why)
+		check_warn(ck, "groups-unknown",
+			"Groups that kafops can't see may be beyond the new end: %s.", why)
+			->is_volatile = true;
+}
+
+static void check_effects(struct check *ck)
+{
+	struct rescue_sum sum = command_rescue_sum(ck->cm);
+	size_t n_recreated = 0, n_open = 0, n_broken = 0;
+
+	for (const struct command_item *it = ck->cm->items;
+		sum.n > 0 && it < ck->cm->items + ck->cm->n_items; it++) {
+		const struct rescue_option *op = &it->rescue->option;
+
+		n_recreated += rescue_starts_empty(it->rescue);
+		n_broken += op->has_failed_disk;
+		n_open += op->n_candidates > 0 && op->candidates[0].n_transactions > 0;
+	}
+	if (sum.n > 0) {
+		check_warn(ck, "data-loss", "%s", rescue_price(&sum, ck->fa->now, ck->out.text))
+			->is_volatile = true;
+		check_groups(ck);
+	}
+	if (n_broken > 0)
+		check_warn(ck, "failed-disk",
+			"In %s, a running broker has its replica in an offline log dir. That "
+			"replica may be better, if you can repair the disk.",
+			str_counted(ck->out.text, n_broken, "partition"));
+	if (n_recreated > 0)
+		check_warn(ck, "recreate",
+			"If an old broker returns, it deletes the only real copy of %s. Copy the "
+			"folders from its disk first, if you may need them.",
+			str_counted(ck->out.text, n_recreated, "recreated partition"));
+	if (n_open > 0)
+		check_warn(ck, "open-transactions",
+			"A transaction will be open in %s, and may hang. Run kafops transactions "
+			"afterwards.",
+			str_counted(ck->out.text, n_open, "partition"));
+	if (sum.n > 0 && command_has_topic(ck->cm, OFFSETS_TOPIC))
+		check_warn(ck, "internal",
+			"Groups lose their last commits, or all. They read records again, or "
+			"follow auto.offset.reset. Note their offsets first, if a console still "
+			"shows them.");
+	if (sum.n > 0 && command_has_topic(ck->cm, TRANSACTIONS_TOPIC))
+		check_warn(ck, "internal",
+			"Coordinators forget transactions, which can then hang. Run kafops "
+			"transactions afterwards.");
+}
+
+static void check(struct check *ck)
+{
+	check_controller(ck, "elect the leaders");
+	if (ck->cm->n_items > 0 && kafka_lacks_move_api(ck->cl))
+		check_error(ck, "unsupported", "A rescue needs Kafka 2.4 or later.");
+	else if (ck->cm->n_items > 0 && cluster_moves_failure(ck->cl))
+		check_error(ck, "moves-unknown",
+			"Can't read the reassignments: %s. A rescue could replace one.",
+			cluster_moves_failure(ck->cl));
+	check_items(ck, check_partition, "No partition can be rescued.");
+	check_effects(ck);
+}
+
+static struct command_words words(
+	const struct command *cm, const struct command_facts *fa, struct arena *ar)
+{
+	return (struct command_words){
+		.title = arena_printf(ar, "Rescue %s", str_counted(ar, cm->n_items, "partition")),
+		.effect = arena_printf(ar, "rescue %s", command_names(ar, cm)),
+		.request =
+			"AlterPartitionReassignments and ElectLeaders (unclean) to the controller",
+		.warning = "There is no undo: a broker that returns drops its newer records.",
+		.question = "To accept the loss, type the number of partitions: ",
+		.answer_name = "the number of partitions",
+		.answer = arena_printf(ar, "%zu", cm->n_items),
+	};
+}
+
+const struct command_ops command_rescue = {
+	.name = "rescue",
+	.danger = DANGER_DESTROYS,
+	.api = REQUEST_STEPS,
+	.group = SIZE_MAX,
+	.is_resumable = true,
+	.view = "rescue",
+	.noun = "partition",
+	.done = "rescued",
+	.detail_columns = 44,
+	.check = check,
+	.words = words,
+};
+
+/* ---- its steps ---- */
+
+static void check_step(struct check *ck)
+{
+	check_controller(ck, "execute the rescue");
+	check_obstacles(ck);
+}
+
+static const struct partition *partition_of(const struct command_item *it, const struct cluster *cl)
+{
+	return topic_partition_find(command_item_topic(it, cl), it->partition);
+}
+
+static struct finding order_obstacle(const struct command_item *it, const struct cluster *cl,
+	const struct topic *tp, struct arena *ar)
+{
+	return obstacle_of_partition(it, tp);
+}
+
+/* A list that the partition had before the request is no evidence. */
+static const char *order_evidence(
+	const struct command_item *it, const struct cluster *cl, struct arena *ar)
+{
+	const struct partition *pt = partition_of(it, cl);
+
+	return pt && partition_heads_for(pt, it->target.v, it->target.n) &&
+			!str_same(it->before, ids_text(pt->ids, pt->n_replicas, ar))
+		? "no answer, but the partition has the list"
+		: NULL;
+}
+
+static struct command_words order_words(
+	const struct command *cm, const struct command_facts *fa, struct arena *ar)
+{
+	return (struct command_words){ "Reorder replicas",
+		arena_printf(ar, "for a rescue, set the replicas of %s", command_names(ar, cm)),
+		.request = "AlterPartitionReassignments to the controller" };
+}
+
+const struct command_ops command_order_replicas = {
+	.name = "order-replicas",
+	.danger = DANGER_REVERSIBLE,
+	.api = REQUEST_ALTER_REASSIGNMENTS,
+	.group = 5000,
+	.item_ms = 50,
+	.refreshes = ASK_METADATA | ASK_TOPICS | ASK_REASSIGNING,
+	.view = "topics",
+	.noun = "partition",
+	.done = "reordered",
+	.check = check_step,
+	.words = order_words,
+	.obstacle = order_obstacle,
+	.evidence = order_evidence,
+};
+
+static struct finding election_obstacle(const struct command_item *it, const struct cluster *cl,
+	const struct topic *tp, struct arena *ar)
+{
+	return rescue_recheck(it, cl, true, ar);
+}
+
+static const char *election_evidence(
+	const struct command_item *it, const struct cluster *cl, struct arena *ar)
+{
+	const struct partition *pt = partition_of(it, cl);
+
+	return pt && pt->leader == it->rescue->leader ? "elected: no answer, but it leads" : NULL;
+}
+
+static struct command_words election_words(
+	const struct command *cm, const struct command_facts *fa, struct arena *ar)
+{
+	return (struct command_words){ "Elect leaders uncleanly",
+		arena_printf(ar, "for a rescue, elect %s", command_names(ar, cm)),
+		.request = "ElectLeaders (unclean) to the controller" };
+}
+
+const struct command_ops command_elect_unclean = {
+	.name = "elect-unclean",
+	.danger = DANGER_DESTROYS,
+	.api = REQUEST_ELECT_UNCLEAN,
+	.group = 500,
+	.item_ms = 20,
+	.refreshes = ASK_METADATA | ASK_TOPICS,
+	.view = "topics",
+	.noun = "leader",
+	.done = "elected",
+	.check = check_step,
+	.words = election_words,
+	.obstacle = election_obstacle,
+	.evidence = election_evidence,
+};

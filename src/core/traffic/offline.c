@@ -1,0 +1,471 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the end and the last batch of each live replica of offline partitions, and ranks them. */
+#include "core/traffic/offline.h"
+
+#include <string.h>
+
+#include "base/array.h"
+#include "base/str.h"
+#include "core/cluster/assignment.h"
+#include "core/cluster/health.h"
+#include "traffic_parts.h"
+
+/* The partitions that were offline at the first answer, sorted. `ar` owns all but `v`. */
+struct offline_survey {
+	struct arena *ar;
+	wall_ms begun;
+	struct surveyed_partition {
+		const char *topic;
+		struct identity *identity;
+		int32_t partition;
+		uint16_t n_logs;
+		struct replica_log *logs;
+	} * v;
+	size_t n, cap;
+	uint32_t n_settled; /* last batches, by the present step */
+};
+
+enum { STAGE_ENDS, STAGE_PRODUCERS, STAGE_FIRST_BATCHES };
+
+static struct replica_log unread_log(int32_t broker)
+{
+	return (struct replica_log){ broker, .epoch = -1, .end = -1, .high_watermark = -1,
+		.n_transactions = -1 };
+}
+
+static int surveyed_cmp(const struct surveyed_partition *sp, const char *topic, int32_t partition)
+{
+	int order = strcmp(sp->topic, topic);
+
+	return order ? order : ids_cmp(&sp->partition, &partition);
+}
+
+static const struct surveyed_partition *surveyed_find(
+	const struct offline_survey *su, const char *topic, int32_t partition)
+{
+	size_t at = su ? lower_bound(i, su->n, surveyed_cmp(&su->v[i], topic, partition) < 0) : 0;
+
+	return su && at < su->n && surveyed_cmp(&su->v[at], topic, partition) == 0 ? &su->v[at]
+										   : NULL;
+}
+
+static struct replica_log *log_on(const struct surveyed_partition *sp, int32_t broker)
+{
+	for (size_t i = 0; sp && i < sp->n_logs; i++)
+		if (sp->logs[i].broker == broker)
+			return &sp->logs[i];
+	return NULL;
+}
+
+/* The last survey's entry, unless the partition has had a leader since. */
+static const struct surveyed_partition *published(
+	const struct cluster *cl, const struct topic *tp, const struct partition *pt)
+{
+	const struct offline_survey *su = cl->traffic->offline;
+	const struct surveyed_partition *sp = surveyed_find(su, tp->name, pt->id);
+
+	if (!sp || topic_replaces(tp, sp->identity))
+		return NULL;
+	return pt->offline_since.exact && pt->offline_since.at.ms > su->begun.ms ? NULL : sp;
+}
+
+static bool is_live(
+	const struct cluster *cl, const struct topic *tp, const struct partition *pt, int32_t id)
+{
+	return cluster_broker_alive(cl, id) != KNOW_ABSENT &&
+		!health_is_in_offline_dir(cl, tp, pt, id);
+}
+
+/* ---- steps ---- */
+
+static void plan_ends(struct planning *pl, const struct topic *tp)
+{
+	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
+		for (size_t i = 0; (pt->flags & PT_OFFLINE) && i < pt->n_replicas; i++)
+			if (is_live(pl->cl, tp, pt, pt->ids[i]))
+				plan_add(pl,
+					(struct traffic_subject){ pt->ids[i], TRAFFIC_REPLICA_ENDS,
+						.name = tp->name, .partition = pt->id });
+}
+
+static void plan_replicas(struct planning *pl, const struct surveyed_partition *sp, int stage)
+{
+	for (const struct replica_log *log = sp->logs; log < sp->logs + sp->n_logs; log++) {
+		struct traffic_subject subject = { log->broker, TRAFFIC_LAST_BATCHES, 0, sp->topic,
+			sp->partition, log->end - 1 };
+
+		if (log->end <= 0 || log->error != 0 || log->failure)
+			continue;
+		if (stage == STAGE_PRODUCERS)
+			subject.kind = TRAFFIC_PRODUCERS;
+		if (stage == STAGE_PRODUCERS ? log->n_transactions < 0 : log->batch == BATCH_UNREAD)
+			plan_add(pl, subject);
+	}
+}
+
+/* One answer has room for some MB of batches, so steps follow while each settles a replica. */
+bool plan_offline(struct planning *pl, int stage)
+{
+	struct offline_survey *su = pl->tr->next_offline;
+
+	for (size_t i = 0; stage == STAGE_ENDS && i < pl->cl->n_topics; i++) {
+		const struct topic *tp = pl->cl->topics[i];
+
+		if (topic_count(&tp->counts, PT_OFFLINE) > 0 && plan_surveys(pl, tp))
+			plan_ends(pl, tp);
+	}
+	if (stage == STAGE_ENDS || !su)
+		return stage == STAGE_ENDS;
+	if (stage > STAGE_FIRST_BATCHES && su->n_settled == 0)
+		return false;
+	su->n_settled = 0;
+	for (size_t i = 0; i < su->n; i++)
+		plan_replicas(pl, &su->v[i], stage);
+	return true;
+}
+
+/* ---- answers ---- */
+
+static void add_topic(struct offline_survey *su, const struct topic *tp)
+{
+	struct surveyed_partition sp = { arena_strdup(su->ar, tp->name),
+		.identity = arena_alloc(su->ar, sizeof(*sp.identity)) };
+
+	*sp.identity = tp->identity;
+	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
+		if (!(pt->flags & PT_OFFLINE))
+			continue;
+		sp.partition = pt->id;
+		sp.n_logs = pt->n_replicas;
+		sp.logs = arena_alloc(su->ar, (sp.n_logs + 1u) * sizeof(*sp.logs));
+		for (size_t i = 0; i < sp.n_logs; i++)
+			sp.logs[i] = unread_log(pt->ids[i]);
+		*array_push(su->v, su->n, su->cap) = sp;
+	}
+}
+
+static struct offline_survey *survey_new(const struct cluster *cl, wall_ms now)
+{
+	struct offline_survey su = { arena_new(0), .begun = now };
+
+	for (size_t i = 0; i < cl->n_topics; i++)
+		if (topic_count(&cl->topics[i]->counts, PT_OFFLINE) > 0)
+			add_topic(&su, cl->topics[i]);
+	return mem_dup(&su, sizeof(su));
+}
+
+/* A log without a leader doesn't change, so its last batch is read once. */
+static void take_end(const struct cluster *cl, int32_t broker, const struct reported_offset *one)
+{
+	struct replica_log *log = log_on(
+		surveyed_find(cl->traffic->next_offline, one->topic, one->partition), broker);
+	const struct topic *tp = cluster_topic_find(cl, one->topic);
+	const struct partition *pt = topic_partition_find(tp, one->partition);
+	const struct replica_log *old = pt ? log_on(published(cl, tp, pt), broker) : NULL;
+
+	if (!log)
+		return;
+	log->error = one->error;
+	if (one->error != 0 || one->offset < 0 || one->offset > OFFSET_MAX)
+		return;
+	log->end = one->offset;
+	if (old && old->end == log->end && old->batch == BATCH_FOUND) {
+		*log = *old;
+		log->failure = NULL;
+	} else if (log->end == 0) {
+		log->batch = BATCH_NONE;
+		log->n_transactions = 0;
+	}
+}
+
+/* The first replica with a record gets its batch. Later ones may only have found no room. */
+static void take_batches(struct offline_survey *su, int32_t broker, const struct traffic_answer *an)
+{
+	bool may_be_full = false;
+
+	for (const struct reported_batch *one = an->batches;
+		one && one < an->batches + an->n_batches; one++) {
+		struct replica_log *log =
+			log_on(surveyed_find(su, one->topic, one->partition), broker);
+
+		if (!log || log->batch != BATCH_UNREAD || log->error != 0 ||
+			(one->error == 0 && !one->is_found && may_be_full))
+			continue;
+		su->n_settled++;
+		may_be_full |= one->is_found;
+		if (one->error != 0 && one->error != ERROR_OUT_OF_RANGE) {
+			log->error = one->error;
+			continue;
+		}
+		if (one->error == 0 && !one->is_found) {
+			log->failure = "it has records, but returns none";
+			continue;
+		}
+		log->batch = one->is_found ? BATCH_FOUND : BATCH_NONE;
+		log->epoch = one->epoch;
+		log->high_watermark = one->high_watermark <= log->end ? one->high_watermark : -1;
+		log->newest.ms = larger(one->newest, 0);
+	}
+}
+
+static void take_producers(
+	struct offline_survey *su, int32_t broker, const struct traffic_answer *an)
+{
+	for (uint32_t i = 0; i < an->n_producers; i++) {
+		const struct reported_producer *one = &an->producers[i];
+		struct replica_log *log =
+			log_on(surveyed_find(su, one->topic, one->partition), broker);
+
+		if (log && one->error == 0)
+			log->n_transactions =
+				one->marker.producer_id < 0 ? 0 : log->n_transactions + 1;
+	}
+}
+
+static void take_failure(struct offline_survey *su, const struct event *ev)
+{
+	const char *why = arena_strdup(su->ar, ev->why);
+
+	for (size_t i = 0; i < su->n; i++) {
+		struct replica_log *log = log_on(&su->v[i], ev->id);
+
+		if (log && log->batch == BATCH_UNREAD)
+			log->failure = why;
+	}
+}
+
+void offline_take(const struct cluster *cl, const struct event *ev)
+{
+	const struct traffic_answer *an = ev->u.traffic;
+	struct traffic *tr = cl->traffic;
+
+	if (!tr->next_offline)
+		tr->next_offline = survey_new(cl, ev->seen_wall);
+	if (ev->why && an->kind != TRAFFIC_PRODUCERS)
+		take_failure(tr->next_offline, ev);
+	for (uint32_t i = 0; i < an->offsets.n; i++)
+		take_end(cl, ev->id, &an->offsets.v[i]);
+	take_batches(tr->next_offline, ev->id, an);
+	take_producers(tr->next_offline, ev->id, an);
+}
+
+void offline_publish(struct traffic *tr)
+{
+	if (tr->offline) {
+		arena_free(&tr->offline->ar);
+		mem_free(&tr->offline->v);
+		mem_free(&tr->offline);
+	}
+	tr->offline = tr->next_offline;
+	tr->next_offline = NULL;
+}
+
+/* ---- the choice ---- */
+
+static const char *failure_of(
+	const struct cluster *cl, const struct replica_log *log, struct arena *ar)
+{
+	const struct traffic_broker *br = traffic_broker_find(cl->traffic, log->broker);
+
+	if (log->error == ERROR_TOPIC_FORBIDDEN)
+		return log->end < 0 ? "this login needs DESCRIBE on the topic"
+				    : "this login needs READ on the topic";
+	if (log->error != 0)
+		return arena_printf(ar, "it answers with error %d", log->error);
+	if (log->failure || (br && br->failure))
+		return log->failure ? log->failure : br->failure;
+	return "not queried yet";
+}
+
+/* Retention has emptied a log without a batch. It counts as the newest of the shorter logs. */
+static int32_t rank_epoch(const struct rescue_option *op, const struct replica_log *log)
+{
+	int32_t epoch = log->epoch;
+
+	for (size_t i = 0; log->batch == BATCH_NONE && i < op->n_candidates; i++)
+		if (op->candidates[i].end <= log->end && op->candidates[i].epoch > epoch)
+			epoch = op->candidates[i].epoch;
+	return epoch;
+}
+
+/* A longer log of an older epoch has records that a later leader has discarded. */
+static bool is_better(
+	const struct rescue_option *op, const struct replica_log *a, const struct replica_log *b)
+{
+	int32_t of_a = rank_epoch(op, a), of_b = rank_epoch(op, b);
+
+	return of_a != of_b ? of_a > of_b : a->end > b->end;
+}
+
+/* Equal replicas keep the order of the list, so that Kafka's choice stays. */
+static void rank(struct rescue_option *op)
+{
+	struct replica_log *v = op->candidates;
+
+	for (size_t i = 1; i < op->n_candidates; i++)
+		for (size_t k = i; k > 0 && is_better(op, &v[k], &v[k - 1]); k--) {
+			struct replica_log better = v[k];
+
+			v[k] = v[k - 1];
+			v[k - 1] = better;
+		}
+}
+
+static void find_replicas(struct rescue_option *op, const struct cluster *cl,
+	const struct topic *tp, const struct partition *pt)
+{
+	const struct surveyed_partition *sp = published(cl, tp, pt);
+	struct ids may_lead = health_candidates(pt);
+
+	for (size_t i = 0; i < pt->n_replicas; i++) {
+		int32_t id = pt->ids[i];
+		const struct replica_log *log = log_on(sp, id);
+
+		if (is_live(cl, tp, pt, id) && !(log && log->error == ERROR_STORAGE))
+			op->candidates[op->n_candidates++] = log ? *log : unread_log(id);
+		else if (may_lead.n == 0 || ids_has(may_lead.v, may_lead.n, id))
+			op->waiting_for.v[op->waiting_for.n++] = id;
+		else if (cluster_broker_alive(cl, id) != KNOW_ABSENT)
+			op->has_failed_disk = true;
+	}
+}
+
+static void find_obstacle(struct rescue_option *op, const struct cluster *cl,
+	const struct partition *pt, struct arena *ar)
+{
+	struct ids may_lead = health_candidates(pt);
+
+	for (size_t i = 0; i < op->n_candidates; i++) {
+		const struct replica_log *log = &op->candidates[i];
+
+		if (ids_has(may_lead.v, may_lead.n, log->broker)) {
+			op->obstacle = RESCUE_ELECTING;
+			op->why = arena_printf(ar,
+				"Broker %d is up and can lead without a rescue. If the controller "
+				"doesn't elect it soon, check the controller.",
+				log->broker);
+			return;
+		}
+		if (log->end < 0 || (log->batch == BATCH_UNREAD && op->n_candidates > 1)) {
+			op->obstacle = RESCUE_UNREAD;
+			op->why = arena_printf(ar, "Can't compare the replica on broker %d: %s.",
+				log->broker, failure_of(cl, log, ar));
+		}
+	}
+	if (!(pt->flags & PT_NO_LEADER)) {
+		op->obstacle = RESCUE_ELECTING;
+		op->why = "The controller hasn't handled the leader's loss yet. If this lasts, "
+			  "check the controller.";
+	} else if (pt->flags & PT_NO_STATE) {
+		op->obstacle = RESCUE_NEVER_LED;
+		op->why = "The partition never had a leader, so it has no records. Start one of "
+			  "its brokers, or recreate the topic.";
+	}
+}
+
+/* In a compacted topic, an offset may have no record any more. */
+static int64_t least_loss(const struct rescue_option *op, const struct cluster *cl,
+	const struct topic *tp, const struct partition *pt)
+{
+	const struct partition_log *log = traffic_log(cl->traffic, tp->name, pt->id);
+	const struct broker *br = NULL;
+	int64_t reached = 0, kept = op->end;
+
+	for (size_t i = 0; !br && i < cl->n_brokers; i++)
+		br = cl->brokers[i]->up ? cl->brokers[i] : NULL;
+	if (!br || !fact_is_known(&tp->config_fact) ||
+		!str_same(topic_log_setting(tp, br, "log.cleanup.policy"), "delete"))
+		return -1;
+	for (size_t i = 0; i < op->n_candidates; i++)
+		reached = larger(reached, op->candidates[i].high_watermark);
+	if (log && log->n_samples > 0) {
+		reached = larger(reached, log->samples[log->n_samples - 1].offset);
+		kept = larger(kept, log->last_start);
+	}
+	return reached > kept ? reached - kept : -1;
+}
+
+struct rescue_option rescue_option_of(const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, struct arena *ar)
+{
+	struct rescue_option op = { .waiting_for.v = arena_alloc(
+					    ar, (pt->n_replicas + 1u) * sizeof(int32_t)),
+		.candidates = arena_alloc(ar, (pt->n_replicas + 1u) * sizeof(*op.candidates)),
+		.leader = BROKER_NONE,
+		.end = -1,
+		.lost = -1 };
+
+	find_replicas(&op, cl, tp, pt);
+	op.kafka_choice = op.n_candidates > 0 ? op.candidates[0].broker : BROKER_NONE;
+	find_obstacle(&op, cl, pt, ar);
+	rank(&op);
+	if (op.obstacle != RESCUE_POSSIBLE)
+		return op;
+	op.leader = op.n_candidates > 0 ? op.candidates[0].broker : BROKER_NONE;
+	op.end = op.n_candidates > 0 ? op.candidates[0].end : 0;
+	op.lost = least_loss(&op, cl, tp, pt);
+	if (partition_is_moving(pt) && (op.leader != op.kafka_choice || op.n_candidates == 0)) {
+		op.obstacle = RESCUE_MOVING;
+		op.why = "The partition is being reassigned, and the rescue would replace that "
+			 "move. Cancel the move first, with kafka-reassign-partitions --cancel.";
+	}
+	return op;
+}
+
+void rescue_sum_add(struct rescue_sum *sum, const struct rescue_option *op)
+{
+	wall_ms newest = op->end > 0 ? op->candidates[0].newest : (wall_ms){ 0 };
+
+	sum->n++;
+	sum->n_blocked += op->obstacle != RESCUE_POSSIBLE;
+	sum->n_recreated += op->obstacle == RESCUE_POSSIBLE && op->n_candidates == 0;
+	sum->n_emptied += op->end == 0;
+	sum->n_undated += op->end != 0 && !newest.ms;
+	sum->lost += larger(op->lost, 0);
+	if (newest.ms && (!sum->kept_until.ms || newest.ms < sum->kept_until.ms))
+		sum->kept_until = newest;
+}
+
+const char *rescue_price(const struct rescue_sum *sum, wall_ms now, struct arena *ar)
+{
+	size_t n_kept = sum->n - sum->n_emptied;
+	SCOPED_STRBUF(out);
+
+	if (sum->n_emptied > 0 && sum->n == 1)
+		strbuf_put(&out, "The partition starts EMPTY. ");
+	else if (sum->n_emptied > 0)
+		strbuf_printf(&out, "%s %s EMPTY. ", str_counted(ar, sum->n_emptied, "partition"),
+			sum->n_emptied == 1 ? "starts" : "start");
+	if (sum->n == 1 && sum->kept_until.ms)
+		strbuf_printf(&out, "All records after %s are lost. ",
+			UNITS_MOMENT(sum->kept_until, now));
+	else if (n_kept > 0)
+		strbuf_printf(&out, "%s %s newest records%s%s. ",
+			str_counted(ar, n_kept, "partition"),
+			n_kept == 1 ? "loses its" : "lose their",
+			sum->n_undated ? "" : ", at worst all after ",
+			sum->n_undated ? "" : UNITS_MOMENT(sum->kept_until, now));
+	if (sum->lost > 0)
+		strbuf_printf(&out, "The loss is at least %s.",
+			str_counted(ar, (uint64_t)sum->lost, "record"));
+	else
+		strbuf_put(&out, "The number of lost records is unknown.");
+	return strbuf_to_arena(&out, ar);
+}
+
+const char *rescue_obstacle_name(enum rescue_obstacle obstacle)
+{
+	static const char *const names[] = { NULL, "replica-unread", "election-pending",
+		"never-led", "reassigning" };
+
+	return names[obstacle];
+}
+
+bool group_is_beyond(
+	const struct consumer_group *gr, const char *topic, int32_t partition, int64_t end)
+{
+	const struct group_partition *pa =
+		gr->is_current && end >= 0 ? group_partition_find(gr, topic, partition) : NULL;
+
+	return pa && pa->offset > end;
+}

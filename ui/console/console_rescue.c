@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The key of a rescue. It takes the opened partition, or all that the list shows. */
+#include "core/change/rescue.h"
+#include "ui/console/console.h"
+#include "view/topics/partition_fields.h"
+
+struct rescue_scope {
+	struct console *co;
+	const struct view *view;
+};
+
+/* Without a filter, the list also stands for rescues that have no offline partition any more. */
+static bool is_on_view(void *ctx, const struct topic *tp, int32_t partition)
+{
+	const struct rescue_scope *scope = ctx;
+	const struct view *view = scope->view;
+	const struct table *tb = view_table(view);
+	const char *name = arena_printf(scope->co->key_ar, "%s-%d", tp->name, partition);
+
+	if (view->type == &partition_page)
+		return str_same(view->arg, name);
+	if (view->arg && !str_same(view->arg, tp->name))
+		return false;
+	return view->qu.n_words == 0 || tb->find(tb, view->arg ? name : tp->name) < tb->n_rows;
+}
+
+void console_rescue(struct console *co)
+{
+	struct rescue_scope scope = { co, screens_top(&co->st)->view };
+	struct rescue_request rq = { is_on_view, &scope, scope.view->arg,
+		.recreation = RECREATE_IF_ALONE };
+	struct view_target topic = { 0 };
+	struct err err = { 0 };
+
+	if (console_is_frozen(co))
+		return;
+	if (scope.view->type == &partition_page &&
+		partition_enter_topic(scope.view, scope.view->arg, &topic))
+		rq.exact = topic.arg;
+	struct command *cm = operate_select_rescue(&co->world.op, rq, &err);
+
+	if (cm->n_items + cm->n_left_out > 0) {
+		console_change_begin(co, cm, ACTION_RESCUE);
+	} else {
+		console_say(co, false, "No partition here needs a rescue.");
+		command_free(&cm);
+	}
+	if (err.code != ERR_NONE)
+		console_say(co, true, "%s", err.text);
+}
+
+bool console_shows_offline(const struct console *co)
+{
+	const struct change *cg = co->world.op.change;
+	const struct view *view = screens_top(&co->st)->view;
+	const struct cluster *cl = session_cluster(co->ss);
+
+	if ((change_is_open(cg) || change_running(cg)) && cg->cm->ops == &command_rescue)
+		return true;
+	return (view->type == &rescue_list || view->type == &partition_page) &&
+		topic_count(&cl->totals, PT_OFFLINE) > 0;
+}
