@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# The part of bench.sh that measures consumer groups on real brokers. bench.sh sources this file.
+# The part of bench.sh that measures consumer groups and a rescue on real brokers. bench.sh sources this file.
 # shellcheck disable=SC2154
 
 # groups_ms NAME COUNT: the median time of kafops groups, on warm brokers, in the file NAME.
@@ -42,5 +42,28 @@ many_groups()
         $((($(resident_kib groups) - $(console rss "$KAFOPS" --bootstrap-server "$bootstrap")) / 1024)) MB '<' 50
     broker_cost '... another view, a broker above its baseline' 1.5 "$lead" "$BROKER1_PID" "$BROKER2_PID" "$BROKER3_PID"
     note "kafops takes $own % of a core"
+    cluster_down
+}
+
+# Broker 1 is gone. Brokers 2 and 3 have a batch of each partition, and are out of sync.
+many_offline()
+{
+    local first verb
+    has_isr() { [ "$("$KAFOPS" describe --topic 'bench-.*' --json --bootstrap-server "$KAFOPS_BOOTSTRAP" |
+        jq -c '[.items[].isr | length] | unique')" = "[$1]" ]; }
+    kraft_cluster 3 --broker-jvm -Xmx1g --set '*:log.index.size.max.bytes=4096'
+    for first in $(seq 1 5 50); do
+        seq -f 'bench-%g 100 @1,2,3' "$first" $((first + 4)) | sandbox make || bail_out "can't create the topics"
+    done
+    WAIT=300 poll has_isr 3
+    for first in $(seq 50); do sandbox fill "bench-$first" 400000; done
+    for verb in 'stop-broker 2' 'stop-broker 3' 'kill-broker 1' 'start-broker 2' 'start-broker 3'; do
+        # shellcheck disable=SC2086  # a verb and a broker
+        WAIT=300 sandbox $verb || bail_out "can't $verb"
+    done
+    bootstrap=127.0.0.1:$BROKER2_PORT
+    WAIT=300 poll "$KAFOPS" rescue --output tsv --bootstrap-server "$bootstrap" >/dev/null 2>&1
+    for _ in $(seq 11); do took rescue 5000 "$KAFOPS" rescue --output tsv --bootstrap-server "$bootstrap"; done
+    figure 'rescue, 5,000 offline partitions with 2 live replicas' "$(of rescue)" ms '<' 2000
     cluster_down
 }
