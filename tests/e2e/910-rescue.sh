@@ -16,12 +16,19 @@ orders=(123 132 213 231 312 321)
 kills=(1 2 3 4 5 6 7)
 readonly execute=(rescue --operate --execute --accept-data-loss --recreate-empty --expect-partitions)
 
-topics=("${orders[@]/#/o}" "${kills[@]/#/k}" epochs)
+topics=("${orders[@]/#/o}" "${kills[@]/#/k}" epochs m1 m2)
 write() { for topic in "${@:2}"; do seq "$1" $(($1 + 99)) | must kcat -P -b "$KAFOPS_BOOTSTRAP" -t "$topic" -p 0; done; }
 records() { kcat -C -b "$KAFOPS_BOOTSTRAP" -t "$1" -e -q 2>/dev/null | sed -n '1p;$p' | xargs; }
-has_isr() { [ "$(items 'select(.topic | test("^[ok][0-9]")) | .isr | sort | join("")' describe | sort -u)" = "$1" ]; }
+has_isr() { [ "$(items 'select(.topic | test("^[okm][0-9]")) | .isr | sort | join("")' describe | sort -u)" = "$1" ]; }
 state_of() { items '"\(.leader) \(.replicas | join(""))"' describe --topic "$1"; }
 raw() { PYTHONPATH=$top_srcdir/tests/lib python3 -B "$top_srcdir/tests/e2e/raw_client.py" "127.0.0.1:$BROKER2_PORT" "$@"; }
+
+# move TOPIC LIST ACTION: with Kafka's tool.
+move()
+{
+    echo "{\"version\":1,\"partitions\":[{\"topic\":\"$1\",\"partition\":0,\"replicas\":[$2]}]}" >move.json
+    must sandbox kafka reassign-partitions --reassignment-json-file "$scratch/move.json" "${@:3}"
+}
 
 # kill_at N TOPIC: kills a rescue when it has written its Nth record to the journal.
 kill_at()
@@ -42,7 +49,7 @@ else
 fi
 {
     for order in "${orders[@]}"; do echo "o$order 1 @${order:0:1},${order:1:1},${order:2:1}"; done
-    printf '%s 1 @1,2,3\n' "${kills[@]/#/k}" epochs
+    printf '%s 1 @1,2,3\n' "${kills[@]/#/k}" epochs m1 m2
     printf '%s 1 @1\n' solo "${kills[@]/#/s}"
 } | must sandbox make
 poll has_isr 123
@@ -103,8 +110,22 @@ ok 'a partition without a replica is recreated' exits_with 0 "${execute[@]}" 1 -
 write 501 solo
 is '... and is writable again' "$(records solo)" '501 600'
 must sandbox add-broker
+
+move m1 4,2,3 --execute
+ok 'a move that would make Kafka elect its empty target blocks the rescue' \
+    poll prints reassigning items .error rescue --topic m1
+move m1 4,2,3 --cancel
+poll prints would-elect items .action rescue --topic m1
+must batch "${execute[@]}" 1 --topic m1
+is '... until it is cancelled' "$(records m1)" '1 200'
+move m2 3,2,4 --execute
+poll prints 3 items '.candidates | length' rescue --topic m2
+must batch "${execute[@]}" 1 --topic m2
+ok 'a move that has the best replica first ends after the rescue' poll prints '3 324' state_of m2
+is '... with all records' "$(records m2)" '1 200'
+
 must batch plan --replace-lost --output-file plan.json
-must batch reassign --reassignment-json-file plan.json --operate --execute --expect-partitions "${#topics[@]}"
+must batch reassign --reassignment-json-file plan.json --operate --execute --expect-partitions $((${#topics[@]} - 1))
 if [ -z "${KAFOPS_ZK:-}" ]; then
     ok 'the dead broker can be unregistered' exits_with 0 unregister 1 --operate --execute
 fi

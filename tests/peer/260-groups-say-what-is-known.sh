@@ -73,6 +73,8 @@ keys r
 ok 'r lists them' screen_has 'Readers of orders: 3 groups'
 keys : quit Enter
 ended_with 0
+is 'the history has the alarm' \
+    "$(answer_of '.items[] | select(.event == "group-state-changed") | .after' events)" '0 "losing-data"'
 console_start replay "$scratch/groups.trace" --view groups
 ok 'a replay shows the groups' wait_text -E '^> a"b.*losing-data'
 keys : quit Enter
@@ -90,6 +92,14 @@ wait_text -E 'billing +idle'
 state groups all-stopped caught-up loading
 keys Enter q
 ok 'a group that cannot be read has an age in place of its state' wait_text -E 'billing +[0-9]+s old'
+keys : quit Enter
+
+state groups all-stopped offsets-lost
+forget_requests
+console_start --bootstrap-server "$address" --view groups
+poll has_requests offsets 1
+state groups all-stopped
+ok 'the lag appears after a connection was lost in a round' wait_text -E 'billing +[^ ]+ .* 60 '
 keys : quit Enter
 
 state groups invented

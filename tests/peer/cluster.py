@@ -77,6 +77,7 @@ The words in FOLDER/state take effect with the next request:
   caught-up         ... and billing stands at 100
   member-joins      ... and a commit is refused, because a member has joined
   offset-error      ... and each offset comes with an error
+  offsets-lost      ... and ListOffsets closes the connection
   commit-hangs      ... and a commit is executed, but gets no answer until the word is removed
   commit-lost       ... and the answer to a commit is lost
 """
@@ -549,7 +550,10 @@ def offsets(broker, body):
         found = (-1, -1) if wanted > now else (now - (99 - offset) * 1000, offset)
         return pack("hqq", 0 if name in topics else 3, *found)
 
+    is_lost = has("offsets-lost")
     log(broker, "offsets")
+    if is_lost:
+        raise OSError
     body.read(5)
     return pack("i", 0) + for_partitions(body, answer)
 
