@@ -20,7 +20,7 @@ leads() {
 ok "without an option it opens first" open_overview 13
 ok "and says what is wrong" wait_text "UNHEALTHY   1 broker down; 1 partition offline"
 ok "line 2 marks the views that need a look" wait_text "1overview 2topics! 3brokers! 4deletions 5moves "
-ok "the cause" leads 0 "broker 3   kafka03.example"
+ok "the cause" leads 0 "Rescue: 1 offline partition" "start broker 3"
 ok "Brokers" leads 1 "3 brokers: 2 up, 1 down"
 ok "Controller" leads 2 "broker 1   kafka01.example"
 ok "Topics" leads 3 "2topics" "tmp.load-test"
