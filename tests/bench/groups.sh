@@ -45,12 +45,16 @@ many_groups()
     cluster_down
 }
 
+has_isr()
+{
+    [ "$("$KAFOPS" describe --topic 'bench-.*' --json --bootstrap-server "$KAFOPS_BOOTSTRAP" |
+        jq -c '[.items[].isr | length] | unique')" = "[$1]" ]
+}
+
 # Broker 1 is gone. Brokers 2 and 3 have a batch of each partition, and are out of sync.
 many_offline()
 {
     local first verb
-    has_isr() { [ "$("$KAFOPS" describe --topic 'bench-.*' --json --bootstrap-server "$KAFOPS_BOOTSTRAP" |
-        jq -c '[.items[].isr | length] | unique')" = "[$1]" ]; }
     kraft_cluster 3 --broker-jvm -Xmx1g --set '*:log.index.size.max.bytes=4096'
     for first in $(seq 1 5 50); do
         seq -f 'bench-%g 100 @1,2,3' "$first" $((first + 4)) | sandbox make || bail_out "can't create the topics"

@@ -52,6 +52,7 @@ incident()
     forget_requests
     LD_PRELOAD='' PYTHONPATH=$top_srcdir/tests/lib python3 -B "$top_srcdir/tests/peer/offline.py" "$scratch" \
         >>"$scratch/cluster.log" 2>&1 &
+    # shellcheck disable=SC2016  # at_exit expands it
     [ -n "${offline_pid:-}" ] || at_exit 'kill "$offline_pid"'
     offline_pid=$!
     poll test -s "$scratch/address"
