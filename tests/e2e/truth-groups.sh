@@ -44,6 +44,8 @@ look()
         state=$(state_of "$name")
         if [ "$state" = "${expected[$name]}" ]; then
             : "${reached[$name]:=$((SECONDS - changed))}"
+        elif [[ $state =~ ^[0-9]+s$ ]]; then    # "12s old": a round was not answered
+            echo "$name" >>"$scratch/old"
         elif [[ -n ${reached[$name]:-} || (${expected[$name]} = ok && $state != '?' && -n $state) ]]; then
             echo "$name was $state after $((SECONDS - changed)) s" >>"$scratch/wrong"
         fi
@@ -123,7 +125,7 @@ lose_a_coordinator()
 for version in ${1:-${GROUPS_VERSIONS:-2.5.1 3.9.1 4.4.0}}; do
     declare -A reached=()
     expected=() changed=$SECONDS
-    : >"$scratch/wrong"
+    : >"$scratch/wrong" && : >"$scratch/old"
     groups_cluster "$version" 2 --set '*:offsets.topic.replication.factor=1' \
         --set '*:log.retention.check.interval.ms=3000' --set '*:share.coordinator.state.topic.num.partitions=2' \
         --set '*:share.coordinator.state.topic.replication.factor=1' --set '*:share.coordinator.state.topic.min.isr=1' \
@@ -134,6 +136,7 @@ for version in ${1:-${GROUPS_VERSIONS:-2.5.1 3.9.1 4.4.0}}; do
     seconds=${1:+20} && : "${seconds:=${GROUPS_SECONDS:-600}}"
     for ((end = SECONDS + seconds; SECONDS < end; )); do look; sleep 2; done
     diag <<<"$shown"
+    sort "$scratch/old" | uniq -c | awk -v version="$version" '{ print version ": " $2 " showed its age in " $1 " looks" }'
     is "each of ${#expected[@]} groups keeps its state for $seconds s, and no healthy group was called worse" \
         "$(head "$scratch/wrong")" ''
     compare_lag

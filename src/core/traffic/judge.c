@@ -21,6 +21,7 @@ enum {
 	JITTER_MS = 1000,          /* three samples can be a little less than 30 s apart */
 	LONG_GAP_MS = 1000,
 	TRUSTED_GAPS = 3,
+	UNSEEN_COMMITS = 12, /* more come from a client that isn't a member */
 	WINDOW_MS = 40000
 };
 
@@ -181,6 +182,13 @@ static void add_sample(struct consumer_group *gr, const struct sample_change *ch
 		is_known ? gr->sum.lag : -1, last.read + ch->read, last.written + ch->written };
 }
 
+/* A member that keeps restarting can be gone at sample after sample, but its commits show it. */
+static bool has_unseen_member(const struct consumer_group *gr, const struct sample_change *ch)
+{
+	return gr->state == GROUP_REBALANCING && ch->has_moved && gr->n_lone_commits > 0 &&
+		gr->n_lone_commits <= UNSEEN_COMMITS;
+}
+
 void judge_sample(struct consumer_group *gr, wall_ms now)
 {
 	struct sample_change ch = { .now = now,
@@ -200,14 +208,14 @@ void judge_sample(struct consumer_group *gr, wall_ms now)
 		if (ch.is_busy[gr->parts[i].member + 1])
 			gr->parts[i].busy = now;
 	mem_free(&ch.is_busy);
-	gr->departures = gr->departures << 1 | gr->has_departure;
+	if (gr->n_members > 0)
+		gr->n_lone_commits = 0;
+	else if (ch.has_moved && (gr->memberless & LAST(1)))
+		gr->n_lone_commits++;
+	gr->departures = gr->departures << 1 | (gr->has_departure || has_unseen_member(gr, &ch));
 	gr->unsettled = gr->unsettled << 1 | group_is_unsettled(gr);
 	gr->memberless = gr->memberless << 1 | (gr->n_members == 0);
 	gr->has_departure = false;
-	if (gr->n_members > 0)
-		gr->n_lone_commits = 0;
-	else if (ch.has_moved && (gr->memberless & LAST(2)) == LAST(2))
-		gr->n_lone_commits++;
 	learn_gap(gr, &ch);
 	if (ch.has_moved)
 		gr->committed = now;

@@ -259,6 +259,17 @@ static void a_member_that_keeps_restarting_shows_although_kafka_says_stable(void
 	assert_keeps(GROUP_OK, 60);
 }
 
+static void commits_show_a_restarting_member_that_the_samples_miss(void **unused)
+{
+	flow_watch(fl, 60);
+	billing->restart_every_s = 2;
+	assert_becomes(GROUP_REBALANCING, 40);
+	billing->n_members = 0;
+	assert_keeps(GROUP_REBALANCING, 100);
+	flow_watch(fl, 60);
+	assert_keeps(GROUP_OK, 60);
+}
+
 static void a_group_that_keeps_restarting_is_not_ok_at_first(void **unused)
 {
 	billing->restart_every_s = 2;
@@ -430,6 +441,7 @@ UNIT_MAIN()
 		TEST(one_look_shows_a_group_that_stopped_long_ago),
 		TEST(one_restart_raises_no_alarm),
 		TEST(a_member_that_keeps_restarting_shows_although_kafka_says_stable),
+		TEST(commits_show_a_restarting_member_that_the_samples_miss),
 		TEST(a_group_that_keeps_restarting_is_not_ok_at_first),
 		TEST(a_reset_and_its_undo_do_not_revive_a_stopped_group),
 		TEST(the_first_start_knows_since_when_a_group_rebalances),
