@@ -182,12 +182,12 @@ static const char *lossless_text(const struct batch_change *bc)
 static void explain_preview(struct batch_change *bc)
 {
 	const struct findings *fs = &bc->op->change->findings;
+	const struct command *cm = bc->cm;
 	size_t n_begun = 0, n_recreated = 0;
 
 	if (!change_is_open(bc->op->change) || fs->n_errors > 0)
 		return;
-	for (const struct command_item *it = bc->cm->items; it < bc->cm->items + bc->cm->n_items;
-		it++) {
+	for (const struct command_item *it = cm->items; it && it < cm->items + cm->n_items; it++) {
 		n_begun += it->rescue->begun != 0;
 		n_recreated += rescue_starts_empty(it->rescue);
 	}
@@ -228,7 +228,7 @@ static void advise_factors(struct batch_job *job, const struct command *cm)
 	const char *last = NULL;
 	size_t n = 0;
 
-	for (const struct command_item *it = cm->items; it < cm->items + cm->n_items; it++) {
+	for (const struct command_item *it = cm->items; it && it < cm->items + cm->n_items; it++) {
 		const struct partition *pt =
 			cluster_partition_find(job->cl, it->topic, it->partition);
 
@@ -246,11 +246,11 @@ static void advise_factors(struct batch_job *job, const struct command *cm)
 static void explain_result(struct batch_change *bc)
 {
 	struct batch_job *job = bc->job;
+	const struct command *cm = bc->cm;
 	size_t n_resets = 0, n_elected = 0;
 	bool lacks_end = false; /* an earlier rescue has elected the leader */
 
-	for (const struct command_item *it = bc->cm->items; it < bc->cm->items + bc->cm->n_items;
-		it++) {
+	for (const struct command_item *it = cm->items; it && it < cm->items + cm->n_items; it++) {
 		if (is_rescued(it))
 			advise_resets(job, it, &n_resets);
 		lacks_end |= is_rescued(it) && it->rescue->option.end < 0;
@@ -261,7 +261,7 @@ static void explain_result(struct batch_change *bc)
 			n_resets - COMMANDS_MAX);
 	if (lacks_end)
 		batch_note(job, "Groups may be beyond the new end. kafops groups names them.");
-	advise_factors(job, bc->cm);
+	advise_factors(job, cm);
 	if (n_elected > 0)
 		batch_note(job,
 			"If the old broker returns, it drops its newer records. If it is gone for "

@@ -90,7 +90,7 @@ static void plan_ends(struct planning *pl, const struct topic *tp)
 
 static void plan_replicas(struct planning *pl, const struct surveyed_partition *sp, int stage)
 {
-	for (const struct replica_log *log = sp->logs; log < sp->logs + sp->n_logs; log++) {
+	for (const struct replica_log *log = sp->logs; log && log < sp->logs + sp->n_logs; log++) {
 		struct traffic_subject subject = { log->broker, TRAFFIC_LAST_BATCHES, 0, sp->topic,
 			sp->partition, log->end - 1 };
 
