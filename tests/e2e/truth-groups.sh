@@ -66,7 +66,8 @@ looking_creates_nothing()
 
 start_groups()
 {
-    printf '%s\n' 'orders 3 2' 'quiet 2 2' 'short 1 2' | sandbox make
+    # Kafka 1.1 applies a new segment.ms only to the next segment.
+    printf '%s\n' 'orders 3 2' 'quiet 2 2' 'short 1 2 segment.ms=3000' | sandbox make
     sandbox fill quiet 5000
     sandbox produce 200 'orders|short'
     start healthy ok orders healthy members=2
@@ -91,7 +92,7 @@ break_groups()
     change flapping rebalancing orders restarting
     change overtaken losing-data short stuck
     changed=$SECONDS reached=()
-    sandbox kafka configs --alter --entity-type topics --entity-name short --add-config retention.ms=5000,segment.ms=3000 >/dev/null
+    sandbox kafka configs --alter --entity-type topics --entity-name short --add-config retention.ms=5000 >/dev/null
     WAIT=150 PAUSE=1 poll look
     for name in "${!expected[@]}"; do
         [ "${expected[$name]}" = ok ] || echo "$version: $name is ${expected[$name]} after ${reached[$name]} s"
