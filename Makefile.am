@@ -35,9 +35,11 @@ libbase_a_SOURCES = \
 
 libcore_a_SOURCES = \
 	include/core/change/address_map.h src/core/change/address_map.c \
+	include/core/change/alter_configs.h \
 	include/core/change/abort_transaction.h \
 	include/core/change/undo.h src/core/change/undo.c \
 	include/core/cluster/appraisal.h src/core/cluster/appraisal.c \
+	include/core/cluster/rate_gauge.h \
 	include/core/cluster/behaviour.h src/core/cluster/behaviour.c \
 	include/core/select/choice.h src/core/select/choice.c src/core/select/choice_text.c \
 	include/core/settings/client_config.h src/core/settings/client_config.c \
@@ -47,7 +49,10 @@ libcore_a_SOURCES = \
 	include/core/cluster/cluster.h src/core/cluster/cluster.c \
 	include/core/change/command.h include/core/change/commands.def src/core/change/command.c \
 	src/core/change/commands/clear_throttles.c \
+	src/core/change/commands/config_effects.c src/core/change/commands/config_effects.h \
 	src/core/change/commands/abort_transaction.c \
+	src/core/change/commands/alter_configs.c \
+	src/core/change/commands/add_partitions.c \
 	src/core/change/commands/unregister_broker.c \
 	src/core/change/commands/throttle_move.c \
 	src/core/change/commands/set_throttles.c \
@@ -94,6 +99,11 @@ libcore_a_SOURCES = \
 	include/core/world/world_facts.h \
 	include/core/timeline/timeline.h include/core/timeline/store.h src/core/timeline/timeline.c src/core/timeline/samples.c \
 	include/core/traffic/readers.h src/core/traffic/readers.c \
+	src/core/traffic/removal.c \
+	src/core/traffic/edits.c \
+	include/core/traffic/retention.h src/core/traffic/retention.c \
+	include/core/traffic/rates.h src/core/traffic/rates.c \
+	include/core/traffic/configs.h src/core/traffic/configs.c \
 	src/core/traffic/past.c \
 	src/core/traffic/outlook.c \
 	include/core/traffic/offline.h src/core/traffic/offline.c \
@@ -166,7 +176,7 @@ libcore_a_SOURCES = \
 	include/core/health/report.h src/core/health/report.c \
 	include/core/health/thresholds.h src/core/health/thresholds.c \
 	include/core/problems/held_replicas.h src/core/problems/held_replicas.c \
-	src/core/problems/topic_config.h src/core/problems/topic_config.c \
+	src/core/problems/topic_config.c include/core/problems/topic_config.h \
 	include/core/problems/inter_broker.h src/core/problems/inter_broker.c \
 	include/core/problems/under_cause.h src/core/problems/under_cause.c \
 	include/core/cluster/history.h src/core/cluster/history.c src/core/model/model_history.c src/core/model/model_attempts.c src/core/model/model_clock.c src/core/model/model_refuser.c src/core/model/model_observe.c \
@@ -257,11 +267,13 @@ libwire_a_SOURCES = \
 	include/wire/survey.h \
 	src/wire/survey/batches.c \
 	src/wire/survey/transactions.c \
+	src/wire/survey/topic_configs.c \
 	include/wire/change.h src/wire/change.c \
 	src/wire/changes/delete_topics.c \
 	src/wire/changes/group_offsets.c \
 	src/wire/changes/elect_leaders.c src/wire/changes/unregister_broker.c \
 	src/wire/changes/alter_configs.c \
+	src/wire/changes/add_partitions.c \
 	src/wire/changes/abort_transaction.c \
 	include/wire/versions.h src/wire/versions.c \
 	src/wire/changes/alter_log_dirs.c \
@@ -275,6 +287,7 @@ libview_a_SOURCES = \
 	include/view/brokers/whatif_text.h src/view/brokers/whatif_text.c src/view/brokers/whatif_list.c \
 	src/view/brokers/broker_replica_list.c \
 	src/view/brokers/dir_list.c \
+	src/view/brokers/dir_fillers.c src/view/brokers/dir_fillers.h \
 	src/view/brokers/dir_replica_list.c \
 	include/view/changes/appraisal_text.h src/view/changes/appraisal_text.c \
 	include/view/changes/finding_text.h src/view/changes/finding_text.c \
@@ -311,6 +324,7 @@ libview_a_SOURCES = \
 	include/view/overview/overview_views.h \
 	src/view/overview/problem_page.c \
 	include/view/text/broker_facts.h src/view/text/broker_facts.c \
+	include/view/list/rate_fields.h src/view/list/rate_fields.c \
 	include/view/text/disk_text.h src/view/text/disk_text.c \
 	include/view/polled/eligible_text.h src/view/polled/eligible_text.c \
 	include/view/polled/quorum_text.h src/view/polled/quorum_text.c \
@@ -320,6 +334,7 @@ libview_a_SOURCES = \
 	include/view/text/under_text.h src/view/text/under_text.c \
 	include/view/text/event_text.h src/view/text/event_text.c \
 	include/view/topics/partition_fields.h src/view/topics/partition_fields.c \
+	src/view/topics/config_list.c \
 	include/view/topics/rescue_text.h \
 	src/view/topics/rescue_list.c \
 	src/view/topics/partition_list.c \
@@ -463,8 +478,11 @@ libbatch_a_SOURCES = \
 	src/batch/diagnosis/advice.c src/batch/diagnosis/replication.c src/batch/diagnosis/rights.c \
 	src/batch/diagnosis/steps.c \
 	include/batch/reported.h src/batch/reported.c \
+	include/batch/rates.h src/batch/rates.c \
 	src/batch/commands/cmd_safe_to_stop.c \
 	src/batch/changes/cmd_reset_offsets.c \
+	src/batch/changes/cmd_configs.c \
+	src/batch/changes/cmd_add_partitions.c \
 	src/batch/changes/cmd_transactions.c \
 	src/batch/changes/cmd_rescue.c \
 	src/batch/commands/cmd_groups.c \
@@ -488,14 +506,16 @@ libbatch_a_SOURCES = \
 
 libui_a_SOURCES = \
 	ui/terminal/actions.def \
+	ui/traffic/console_configs.c \
+	ui/traffic/console_want.c \
+	ui/traffic/console_rescue.c \
+	ui/traffic/console_groups.c \
 	ui/terminal/canvas.h ui/terminal/canvas.c \
 	ui/dispatch.h ui/dispatch.c \
 	ui/console/console_replay.c ui/console/console_select.c \
-	ui/console/console_rescue.c \
-	ui/console/console_groups.c \
 	ui/console/tabs.c ui/console/tabs.h \
 	ui/console/console_command.c \
-	ui/console/console.h ui/console/console_change.c ui/console/console_marks.c ui/console/console_out.c ui/console/console_want.c ui/console/console_keys.c ui/console/console_pattern.c ui/console/console_query.c \
+	ui/console/console.h ui/console/console_change.c ui/console/console_marks.c ui/console/console_out.c ui/console/console_keys.c ui/console/console_pattern.c ui/console/console_query.c \
 	ui/console/console_file.c \
 	ui/console/console_message.c ui/console/console_question.c ui/console/console_screens.c \
 	ui/console/export.h ui/console/export.c \
@@ -614,7 +634,7 @@ completion/kafops.fish: man/completion$(EXEEXT)
 # ---- manual -----------------------------------------------------------------
 dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-events.5 man/kafops-journal.5 man/kafops-output.5 man/kafops-run.5
 dist_doc_DATA = doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/kraft.md doc/reassignment.md \
-	doc/connecting.md doc/everyday.md doc/groups.md doc/install.md doc/monitoring.md doc/rescue.md doc/runs.md doc/speed.md doc/without-zookeeper.md
+	doc/connecting.md doc/everyday.md doc/groups.md doc/install.md doc/monitoring.md doc/rescue.md doc/disks.md doc/runs.md doc/speed.md doc/without-zookeeper.md
 noinst_PROGRAMS += man/docgen
 man_docgen_SOURCES = man/docgen.c
 man_docgen_LDADD = libui.a $(APP_LIBS) $(NCURSES_LIBS)

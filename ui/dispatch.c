@@ -104,6 +104,7 @@ void console_update(struct console *co, const struct changes *ch)
 	console_marks_update(co, ch);
 	console_pattern_update(co, ch);
 	console_reset_update(co);
+	console_configs_update(co);
 	console_change_update(co);
 	planner_update(co, ch);
 	screens_update(&co->st, ch, session_now(co->ss));
@@ -177,7 +178,13 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_EVENT_BROKER: console_enter_to(co, event_broker_target, "This event is not about a single broker."); break;
 	case ACTION_SAFE_TO_STOP: console_open_whatif(co, arg); break;
 	case ACTION_RESCUE: console_rescue(co); break;
-	case ACTION_READERS: console_open_readers(co); break;
+	case ACTION_READERS: console_open_of_topic(co, &group_list); break;
+	case ACTION_CONFIGS: console_open_of_topic(co, &config_list); break;
+	case ACTION_RETENTION:
+	case ACTION_EDIT_CONFIGS:
+	case ACTION_EDIT_VALUE:
+	case ACTION_REMOVE_OVERRIDE:
+	case ACTION_UNDO_CONFIG: console_edit_configs(co, a, arg); break;
 	case ACTION_RESET_OFFSETS: case ACTION_UNDO_RESET: console_reset(co, a == ACTION_UNDO_RESET); break;
 	case ACTION_ACTS: console_acts(co); break;
 	case ACTION_STRAYS_DISMISS: console_dismiss(co); break;
@@ -504,5 +511,6 @@ void console_fini(struct console *co)
 	tablewin_fini(&co->before_tw);
 	arena_free(&co->ar);
 	console_reset_end(co);
+	console_configs_end(co);
 	arena_free(&co->key_ar);
 }

@@ -59,8 +59,8 @@ struct audit *audit_new_index(void); /* the same, but keeps only the index and n
 /* Reads what is new. NULL: the journal can't be read. */
 const struct intents *audit_index(struct audit *au, struct err *err);
 void audit_free(struct audit **pp);
-/* command_undo for a change in the journal. With `id` 0, for the last reset of this consumer group in this cluster. */
-struct command *audit_undo(const struct command_ops *inverse, uint64_t id, const char *group, const struct cluster *cl, struct err *err);
+/* command_undo for a change in the journal. With `id` 0, for the last such change of this consumer group or topic in this cluster. */
+struct command *audit_undo(const struct command_ops *inverse, uint64_t id, const char *subject, const struct cluster *cl, struct err *err);
 /* Reads what came since. True when anything differs. */
 bool audit_refresh(struct audit *au);
 /* Borrowed until the next audit_refresh. */

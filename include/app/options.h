@@ -93,6 +93,9 @@ struct options {
 	struct reset_target reset;
 	bool all_topics, to_earliest, to_latest;
 	const char *partitions, *reset_file;
+	/* configs */
+	const char *added_configs, *deleted_configs;
+	bool all_settings;
 	/* rescue */
 	bool accepts_loss, recreates, aborts;
 	dur_ms older_than;

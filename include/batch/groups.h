@@ -10,6 +10,8 @@
 struct traffic_wish batch_groups_wish(const struct batch_job *job);
 /* Waits for one round. False: a signal or --timeout came first, and the job has failed. */
 bool batch_read_round(struct batch_job *job, const struct traffic_wish *wish);
+/* The same, and more rounds during --sample. */
+bool batch_sample(struct batch_job *job, const struct traffic_wish *wish);
 /* All that a state needs: one round, or rounds during --sample, and the past of the groups. */
 bool batch_read_groups(struct batch_job *job);
 /* Advances *at, from 0, to the next selected group. NULL: there is none. */

@@ -51,6 +51,7 @@ struct batch_job {
 	struct world world;                /* with the command's parts */
 	struct loop loop;
 	const char *const *table_fields;   /* replaces the command's if it is set */
+	const char *sampled_fields[FIELD_SET_MAX]; /* holds table_fields with --sample */
 	struct field_set fields;           /* of the items; set by the first batch_add */
 	struct arena *ar;                  /* for the texts of one item */
 	json_t *warnings;                  /* array of strings */
@@ -108,7 +109,7 @@ struct batch_command {
 
 #define COMMAND(id, ...) extern const struct batch_command cmd_##id;
 #include "batch/commands.def"
-extern const struct batch_command cmd_clear_leftover, cmd_runs, cmd_group_partitions, cmd_abort_transaction; /* chosen by an option */
+extern const struct batch_command cmd_clear_leftover, cmd_runs, cmd_group_partitions, cmd_abort_transaction, cmd_alter_configs; /* chosen by an option */
 
 /* Takes the pattern from the options. False with a sentence (usage): a pattern that can't be used, filters that exclude each other. */
 bool batch_job_init(struct batch_job *job, const struct options *opt, const struct cluster *cl, struct err *err) __attribute__((warn_unused_result));
@@ -130,6 +131,8 @@ void batch_fail(struct batch_job *job, const char *text);
 /* By name: --topic, --exclude-internal. Where the pattern can't be decided for one name, nothing is selected from then on (has_given_up), and
  * batch_job_end removes the items made before. */
 bool batch_wants_name(struct batch_job *job, const struct topic *tp);
+/* Fills in the names for which that is true. */
+void batch_wanted_topics(struct batch_job *job, struct strset *out);
 /* The same of a name that may be no topic's. */
 bool batch_wants_text(struct batch_job *job, const char *name);
 /* Sets has_match if one of the cluster's topics matches, for a command that has no item for some topics. */

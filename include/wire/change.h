@@ -50,6 +50,8 @@ struct wire_change {
 	const struct wire_meaning *meanings;
 	const char *find_out; /* how the operator finds out an unknown outcome */
 	bool is_local;        /* a KRaft broker doesn't forward the request to the controllers */
+	bool has_one_result; /* the error of the whole request counts for each item, also if it is 0
+			      */
 	/* Optional. Adds what an answer proves about the cluster. */
 	void (*conclude)(const struct request *rq, struct outcome *oc);
 };
@@ -63,6 +65,7 @@ extern const struct wire_change wire_unregister_broker;
 extern const struct wire_change wire_offset_commit;
 extern const struct wire_change wire_offset_delete;
 extern const struct wire_change wire_write_markers;
+extern const struct wire_change wire_add_partitions;
 
 /* All pointers of `out` lead into the arena. */
 bool wire_change_decode(const struct wire_change *codec, struct wire_reader *rd, int16_t version,

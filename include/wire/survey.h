@@ -31,4 +31,13 @@ bool wire_transactions_decode(enum wire_api api, struct wire_reader *rd, int16_t
 void wire_put_subjects(struct wire_writer *wr, const struct traffic_subject *v, size_t n,
 	void (*put_rest)(struct wire_writer *wr, const struct traffic_subject *subject));
 
+/* These fill in an->topics. */
+void wire_descriptions_encode(
+	struct wire_writer *wr, int16_t version, const struct traffic_subject *v, size_t n);
+bool wire_descriptions_decode(struct wire_reader *rd, int16_t version, struct traffic_answer *an,
+	struct err *err) __attribute__((warn_unused_result));
+void wire_validation_encode(struct wire_writer *wr, const struct traffic_subject *v, size_t n);
+bool wire_validation_decode(struct wire_reader *rd, int16_t version, struct traffic_answer *an,
+	struct err *err) __attribute__((warn_unused_result));
+
 #endif

@@ -174,20 +174,20 @@ struct audit_state audit_state(const struct audit *au)
 }
 
 /* An intent counts unless an outcome has followed it. */
-static uint64_t last_change_of(const struct audit_state *read, const char *group, const struct cluster *cl)
+static uint64_t last_change_of(const struct audit_state *read, const struct command_ops *ops, const char *subject, const struct cluster *cl)
 {
 	for (size_t i = read->n; i-- > 0;) {
 		const struct record *re = read->records[i];
 		bool may_be_sent = re->phase == RECORD_OUTCOME || (re->phase == RECORD_INTENT && intents_find(read->open, re->id) != NULL);
 
-		for (size_t k = 0; may_be_sent && str_same(re->cluster_id, cl->cluster_id) && k < re->n_items; k++)
-			if (re->items[k].outcome != OUTCOME_REFUSED && json_text_is(re->items[k].consumer_group, group))
+		for (size_t k = 0; may_be_sent && record_ops(re) == ops && str_same(re->cluster_id, cl->cluster_id) && k < re->n_items; k++)
+			if (re->items[k].outcome != OUTCOME_REFUSED && json_text_is(re->items[k].consumer_group ? re->items[k].consumer_group : re->items[k].topic, subject))
 				return re->id;
 	}
 	return 0;
 }
 
-struct command *audit_undo(const struct command_ops *inverse, uint64_t id, const char *group, const struct cluster *cl, struct err *err)
+struct command *audit_undo(const struct command_ops *inverse, uint64_t id, const char *subject, const struct cluster *cl, struct err *err)
 {
 	struct audit *journal = audit_new();
 	struct command *cm = NULL;
@@ -197,8 +197,8 @@ struct command *audit_undo(const struct command_ops *inverse, uint64_t id, const
 
 	if (read.error != NULL)
 		err_set(err, ERR_IO, "%s", read.error);
-	else if (id == 0 && group != NULL && (id = last_change_of(&read, group, cl)) == 0)
-		err_set(err, ERR_NOT_FOUND, "Your journal has no reset of this group.");
+	else if (id == 0 && subject != NULL && (id = last_change_of(&read, inverse, subject, cl)) == 0)
+		err_set(err, ERR_NOT_FOUND, "Your journal has no %s.", inverse == &command_reset_offsets ? "reset of this group" : "change of this topic's config");
 	else
 		cm = command_undo(inverse, read.records, read.n, id, cl, err);
 	audit_free(&journal);

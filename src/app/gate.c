@@ -11,6 +11,7 @@
 #include "core/cluster/outcome.h"
 #include "core/model/model.h"
 #include "core/pattern/policy.h"
+#include "core/traffic/traffic.h"
 
 struct gate *gate_new(const struct gate_options *opt)
 {
@@ -137,7 +138,7 @@ bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struc
 		.cluster_mode = behaviour_of(fa.cl)->has_quorum ? behaviour_of(fa.cl)->name : NULL,
 		.mode = g->opt.port != NULL ? "operate" : "read-only",
 		.command = cm->ops->name,
-		.danger = (int)cm->ops->danger,
+		.danger = (int)(cm->destroys ? DANGER_DESTROYS : cm->ops->danger),
 		.pattern = cm->pattern,
 		.run = cm->run,
 		.way = cm->ops->to_zookeeper ? "znode" : "api",
@@ -322,6 +323,10 @@ enum gate_verdict gate_update(struct gate *g, const struct changes *ch)
 
 	if (g->change.step == CHANGE_SENDING)
 		gate_look(g);
+	if (change_is_open(&g->change) && g->change.cm->ops->forecast &&
+		(!ch || (ch->bits & CHG_GROUPS)) &&
+		fa.cl->traffic->round == fa.cl->traffic->n_rounds && !fa.cl->traffic->skips_groups)
+		g->change.cm->ops->forecast(g->change.cm, &fa);
 	if (change_is_open(&g->change) && (fa.ap_gen != g->ap_gen || is_touched(g->change.cm, ch)))
 		return check_again(g, &fa);
 	return GATE_OK;

@@ -455,7 +455,8 @@ bool options_takes_value(const char *name)
 
 static bool is_given_once(const struct option_row *row)
 {
-	return row->commands != NULL && (str_starts(row->commands, "plan") || str_starts(row->commands, "reassign") || str_starts(row->commands, "reset-offsets"));
+	return row->commands != NULL && (str_starts(row->commands, "plan") || str_starts(row->commands, "reassign") || str_starts(row->commands, "reset-offsets") ||
+		str_starts(row->commands, "configs") || str_starts(row->commands, "add-partitions"));
 }
 
 static bool take_option(struct options *opt, int argc, const char *const *argv, int *i, struct err *err)
@@ -488,7 +489,7 @@ static bool take_option(struct options *opt, int argc, const char *const *argv, 
 		return err_set(err, ERR_USAGE, "%s is given twice; put a comma between patterns", rows[id].name);
 	if (is_given_once(&rows[id]) && opt->value[id] != NULL)
 		return err_set(err, ERR_USAGE, "%s is given twice%s", rows[id].name,
-			str_same(rows[id].arg, "BROKERS") || id == OPT_REPLACE ? "; put a comma between the values" : "");
+			str_same(rows[id].arg, "BROKERS") || id == OPT_REPLACE || id == OPT_ADD_CONFIG || id == OPT_DELETE_CONFIG ? "; put a comma between the values" : "");
 	return options_set(opt, id, value, rows[id].name, BY_OPTION, err);
 }
 
@@ -571,8 +572,8 @@ static bool check(const struct options *opt, struct err *err)
 		return err_set(err, ERR_USAGE, opt->group ? "--group needs --until caught-up" : "which groups? Write --group PATTERN");
 	if (opt->group != NULL && opt->from == FROM_ZOOKEEPER)
 		return err_set(err, ERR_USAGE, "only the brokers know groups, so --group doesn't work with --from zookeeper");
-	if (str_same(command, "status") && opt->sample > 0 && opt->group == NULL)
-		return err_set(err, ERR_USAGE, "--sample needs --group PATTERN. Write --group '.*' for all groups");
+	if (opt->sample > 0 && opt->from == FROM_ZOOKEEPER)
+		return err_set(err, ERR_USAGE, "only the brokers report sizes and offsets, so --sample doesn't work with --from zookeeper");
 	if (str_same(command, "wait") && opt->until == UNTIL_HEALTHY && opt->topic_pattern != NULL)
 		return err_set(err, ERR_USAGE, "--until healthy is about the whole cluster, so it doesn't work with --topic");
 	if (str_same(command, "wait") && opt->until == UNTIL_HEALTHY && opt->from == FROM_ZOOKEEPER)

@@ -355,7 +355,7 @@ static void json_put_safely(struct strbuf *out, const char *s, size_t n)
 
 void json_write(struct strbuf *out, const json_t *v)
 {
-	const size_t flags = JSON_COMPACT | JSON_ENCODE_ANY;
+	const size_t flags = JSON_COMPACT | JSON_ENCODE_ANY | JSON_REAL_PRECISION(15);
 	SCOPED_STRBUF(raw);
 	int failed;
 

@@ -28,7 +28,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	char profiles[ERR_TEXT_MAX];
 
 	of_brokers |= opt->watch && command->watch ? command->watch->also_asks : 0;
-	of_brokers |= opt->sample > 0 ? ASK_DISKS : 0; /* the sizes, for a retention by size */
+	of_brokers |= opt->sample > 0 ? ASK_METADATA | ASK_DISKS | ASK_SETTINGS : 0; /* for the rates and the retention */
 	memset(as, 0, sizeof(*as));
 	if (opt->from == FROM_ZOOKEEPER && !opt->has_zookeeper)
 		return err_set(err, ERR_USAGE, "which cluster? Write --zookeeper zk1:2181,zk2:2181/kafka");
@@ -39,7 +39,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	/* Without bootstrap servers it is ZooKeeper that says where brokers are. */
 	as->ask.zookeeper = opt->has_zookeeper && (opt->from != FROM_BROKERS || !has_bootstrap(reach));
 	as->ask.only_brokers = opt->from == FROM_BROKERS;
-	as->ask.no_states = command->no_states;
+	as->ask.no_states = command->no_states && opt->sample == 0;
 	as->ask.watch = opt->watch || opt->sample > 0 || command->act != NULL;
 	as->ask.operate = command->act != NULL && opt->execute && opt->policy.operate;
 	as->ask.fills_configs = opt->watch && (command->parts & WORLD_EVENTS);

@@ -98,21 +98,30 @@ static void await_details(struct batch_job *job)
 		continue;
 }
 
-bool batch_read_groups(struct batch_job *job)
+bool batch_sample(struct batch_job *job, const struct traffic_wish *wish)
 {
-	struct traffic_wish wish = batch_groups_wish(job);
 	dur_ms sample = job->opt->sample;
 	int64_t n = sample > 0 ? dur_longer(sample / TRAFFIC_ON_VIEW_MS, 1) : 0;
 	mono_ms begun = session_mono(job->world.ss);
 
-	wish.wants_ages = true;
-	wish.past = PAST_OF_ALL;
-	wish.past_limit = sample > 0 ? 0 : PAST_GROUPS_MAX;
-	if (!batch_read_round(job, &wish))
+	if (!batch_read_round(job, wish))
 		return false;
 	for (int64_t i = 1; i <= n; i++)
 		if (!await_round(job, dur_longer(begun.ms + sample * i / n - job->mono.ms, 0)))
 			return false;
+	return true;
+}
+
+bool batch_read_groups(struct batch_job *job)
+{
+	struct traffic_wish wish = batch_groups_wish(job);
+
+	wish.wants_ages = true;
+	wish.past = PAST_OF_ALL;
+	wish.past_limit = job->opt->sample > 0 ? 0 : PAST_GROUPS_MAX;
+	wish.measures_all = job->opt->sample > 0 && job->command == &cmd_status;
+	if (!batch_sample(job, &wish))
+		return false;
 	await_details(job);
 	return !job->loop.signal;
 }

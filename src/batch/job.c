@@ -510,3 +510,15 @@ json_t *batch_count(bool is_known, int64_t n)
 {
 	return is_known ? json_integer(n) : json_null();
 }
+
+void batch_wanted_topics(struct batch_job *job, struct strset *out)
+{
+	const char **names = mem_array(job->cl->n_topics + 1, sizeof(*names));
+	size_t n = 0;
+
+	for (size_t i = 0; i < job->cl->n_topics; i++)
+		if (batch_wants_name(job, job->cl->topics[i]))
+			names[n++] = job->cl->topics[i]->name;
+	strset_fill(out, names, n);
+	mem_free(&names);
+}

@@ -347,7 +347,7 @@ static void column_init(struct print_column *co, const char *field)
 	co->title = field[len] ? mem_strdup(field + len + 1) : capitals(co->field);
 	co->width = strlen(co->title);
 	co->is_right = true;
-	co->is_bytes = str_ends(co->field, "_bytes") || strncmp(co->field, "bytes_", strlen("bytes_")) == 0;
+	co->is_bytes = str_ends(co->field, "_bytes") || str_ends(co->field, "_bytes_per_s") || strncmp(co->field, "bytes_", strlen("bytes_")) == 0;
 }
 
 static struct value find_value(struct print_column *co, const struct print_row *row)

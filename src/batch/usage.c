@@ -164,7 +164,7 @@ static void put_overview(FILE *out)
 	}
 	fputs(cluster_help, out);
 	put_examples(out, 0);
-	fputs("\nOptions: kafops help COMMAND, kafops help console, kafops help connect\n"
+	fputs("Options: kafops help COMMAND, kafops help console, kafops help connect\n"
 	      "Manual: man kafops    Version: kafops --version\n",
 		out);
 }

@@ -8,7 +8,7 @@
 #
 #   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events
 #                           and, without ZooKeeper: alone (on mdserve, no JVM), alone-real, kraft (kraft-small
-#                           and kraft-large), topics (topics-zookeeper and topics-kraft), groups and rescue. All without a name
+#                           and kraft-large), topics (topics-zookeeper and topics-kraft), groups, rescue and rates. All without a name
 #
 # IDLE_SECONDS: how long large clusters idle (default: up to 300, to include the rarest poll).
 
@@ -19,7 +19,7 @@
 . "$(dirname "$0")/groups.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events alone alone-real kraft topics groups rescue}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events alone alone-real kraft topics groups rescue rates}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -364,6 +364,10 @@ fi
 
 if wanted rescue; then
     many_offline
+fi
+
+if wanted rates; then
+    many_rates
 fi
 
 if wanted groups; then

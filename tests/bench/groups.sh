@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# The part of bench.sh that measures consumer groups and a rescue on real brokers. bench.sh sources this file.
+# The part of bench.sh that measures consumer groups, rates and a rescue. bench.sh sources this file.
 # shellcheck disable=SC2154
 
 # groups_ms NAME COUNT: the median time of kafops groups, on warm brokers, in the file NAME.
@@ -16,14 +16,42 @@ groups_ms()
 
 resident_kib() { KAFOPS_VIEW=$1 "$bench/ptybench" idle 25 "$KAFOPS" --bootstrap-server "$bootstrap" | cut -d' ' -f2; }
 
-many_groups()
+ten_thousand_partitions()
 {
-    local first own
+    local first
     kraft_cluster 3 --broker-jvm -Xmx1g
     for first in $(seq 1 10 100); do
         seq -f 'bench-%g 100 1' "$first" $((first + 9)) | sandbox make || bail_out "can't create the topics"
         sandbox sync || bail_out "the brokers haven't applied the topics"
     done
+}
+
+many_rates()
+{
+    local own first
+    start_brokers answering --topics 4000 --partitions 50 --brokers 12
+    read -r own _ < <(console_view=dirs console idle 110 "$KAFOPS" --bootstrap-server "$bootstrap")
+    figure 'rates in view 6, 200,000 partitions x 3 on scripted brokers: kafops' "$own" '%core' '<' 3
+    kill "$served"
+    ten_thousand_partitions
+    for first in $(seq 100); do sandbox fill "bench-$first" 400000; done
+    note 'KRaft, 10,000 partitions with records, three brokers of Kafka 4.4.0'
+    for first in $(seq 11); do
+        took forecast 100 "$KAFOPS" configs --topic 'bench-.*' --add-config retention.ms=1h --output tsv \
+            --bootstrap-server "$bootstrap"
+    done
+    figure '... the forecast of a shorter retention' "$(of forecast)" ms '<' 1000
+    sandbox produce 500 'bench-.*'
+    console_view=dirs broker_cost '... view 6 under writes, a broker above its baseline' 1 22 \
+        "$BROKER1_PID" "$BROKER2_PID" "$BROKER3_PID"
+    figure '... view 6, kafops' "$own" '%core' '<' 1
+    cluster_down
+}
+
+many_groups()
+{
+    local own
+    ten_thousand_partitions
     sandbox commit 100 'bench-.*' || bail_out "can't create the groups"
     groups_ms groups-few 100
     sandbox commit 1000 'bench-.*' || bail_out "can't create the groups"

@@ -32,3 +32,20 @@ kafkas_offsets()
 }
 
 group_is() { batch groups --group "$1" --json | jq -e ".items[0] | $2" >/dev/null; }
+
+# items FILTER ARG...: prints jq's FILTER of each item of a command.
+items() { batch "${@:2}" --json | jq -r ".items[] | $1"; }
+
+# load TOPIC PER_SECOND [KEYS]: writes records of 1,000 bytes until the test ends. Sets $loader.
+load()
+{
+    python3 -c '
+import itertools, sys, time
+rate, keys, begun = int(sys.argv[1]), int(sys.argv[2]), time.monotonic()
+for n in itertools.count():
+    time.sleep(max(0, begun + n / rate - time.monotonic()))
+    print(f"{n % keys if keys else n}:".ljust(1000, "x"), flush=True)' "$2" "${3:-0}" 2>/dev/null |
+        kcat -P -b "$KAFOPS_BOOTSTRAP" -t "$1" -K: -X linger.ms=100 2>>"$scratch/kcat.log" &
+    loader=$!
+    at_exit "kill $loader 2>/dev/null"
+}

@@ -6,10 +6,12 @@
   open TOPIC ID        begins a transaction with one record, and prints what `end` needs
   end ID PRODUCER EPOCH  commits it
   commit GROUP TOPIC OFFSET  commits without a member
+  fill TOPIC COUNT BYTES HOURS [KEY]  writes records of this size and age
 
-HOST:PORT leads the partition. Each record is dated two days ago.
+HOST:PORT leads the partition. Each transactional record is dated two days ago.
 """
 import io
+import math
 import socket
 import sys
 import time
@@ -60,14 +62,40 @@ def crc32c(data):
     return crc ^ 0xffffffff
 
 
-def write(topic, name, producer, epoch):
-    written = int(time.time() - 2 * 86400) * 1000
-    record = b"\x12\0\0\0\x01\x06txn\0"
-    checked = pack("hiqqqhii", 0x10, 0, written, written, producer, epoch, 0, 1) + record
-    batch = pack("qiibI", 0, len(checked) + 9, -1, 2, crc32c(checked)) + checked
+def batch_of(checked):
+    return pack("qiibI", 0, len(checked) + 9, -1, 2, crc32c(checked)) + checked
+
+
+def produce(topic, name, batch):
     data = array([text(topic) + array([pack("ii", 0, len(batch)) + batch])])
     body = text(name) + pack("hi", -1, 30000) + data
     until_done(lambda: partition_error(call(leader, 0, 8, body), 0))
+
+
+def write(topic, name, producer, epoch):
+    written = int(time.time() - 2 * 86400) * 1000
+    head = pack("hiqqqhii", 0x10, 0, written, written, producer, epoch, 0, 1)
+    produce(topic, name, batch_of(head + b"\x12\0\0\0\x01\x06txn\0"))
+
+
+def varint(n):
+    n, out = (n << 1) ^ (n >> 63), b""
+    while n > 127:
+        n, out = n >> 7, out + bytes([n & 127 | 128])
+    return out + bytes([n])
+
+
+def fill(topic, count, size, hours, key=""):
+    def record(number):
+        body = b"\0\0" + varint(number) + varint(len(key) or -1) + key.encode()
+        body += varint(int(size)) + bytes(int(size)) + b"\0"
+        return varint(len(body)) + body
+
+    written, n = int((time.time() - float(hours) * 3600) * 1000), math.gcd(int(count), 20)
+    head = pack("hiqqqhii", 0, n - 1, written, written, -1, -1, -1, n)
+    batch = batch_of(head + b"".join(map(record, range(n))))
+    for _ in range(int(count) // n):
+        produce(topic, None, batch)
 
 
 def hang(topic):
@@ -101,4 +129,4 @@ def commit(group, topic, offset):
 
 host, port = sys.argv[1].rsplit(":", 1)
 leader = host, int(port)
-{"hang": hang, "open": begin, "end": end, "commit": commit}[sys.argv[2]](*sys.argv[3:])
+{"hang": hang, "open": begin, "end": end, "commit": commit, "fill": fill}[sys.argv[2]](*sys.argv[3:])

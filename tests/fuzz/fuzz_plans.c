@@ -8,6 +8,7 @@
 #include "base/json.h"
 #include "base/str.h"
 #include "core/reassign/plan_json.h"
+#include "core/traffic/configs.h"
 #include "core/traffic/reset.h"
 
 const char *const fuzz_words[] = { "{", "}", "[", "]", ",", ":", "\"", "'", "\\", "\\u0000", "\r\n",
@@ -104,11 +105,29 @@ static void fuzz_offsets(int which, size_t way, const uint8_t *data, size_t n)
 	arena_free(&ar);
 }
 
+static void fuzz_edits(int which, size_t way, const uint8_t *data, size_t n)
+{
+	struct arena *ar = arena_new(0);
+	const char *text = arena_strndup(ar, (const char *)data, n);
+	struct config_edits edits;
+	struct err err = { 0 };
+
+	if (config_edits_parse(way ? NULL : text, way ? text : NULL, ar, &edits, &err))
+		for (size_t i = 0; i < edits.n; i++)
+			assert(edits.v[i].key[0] && !edits.v[i].value == (way == 1) &&
+				!config_value_text(edits.v[i].key, edits.v[i].value, ar) ==
+					(way == 1));
+	else
+		fuzz_check_failure(&err);
+	arena_free(&ar);
+}
+
 const char fuzz_corpus[] = "tests/fuzz/plans";
 
 const struct fuzz_target fuzz_targets[] = {
 	{ .name = "plan", .n_ways = PLAN_USE_PROPOSED + 1, .run = fuzz_plan },
 	{ .name = "topics-to-move", .n_ways = 1, .run = fuzz_topics },
 	{ .name = "offsets", .n_ways = 1, .run = fuzz_offsets },
+	{ .name = "edits", .n_ways = 2, .run = fuzz_edits },
 };
 const size_t fuzz_n_targets = sizeof(fuzz_targets) / sizeof(fuzz_targets[0]);

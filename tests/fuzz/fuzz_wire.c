@@ -229,6 +229,8 @@ static void check_versions(const struct wire_versions *vs)
 
 static void check_survey(const struct traffic_answer *an)
 {
+	for (uint32_t i = 0; i < an->n_topics; i++)
+		assert(an->topics[i].name && (an->topics[i].n_configs == 0 || an->topics[i].configs->source <= CONFIG_OF_KAFKA));
 	for (uint32_t i = 0; i < an->n_batches; i++)
 		check_partition(an->batches[i].partition);
 	for (uint32_t i = 0; i < an->n_producers; i++) {
@@ -241,6 +243,9 @@ static void check_survey(const struct traffic_answer *an)
 
 #define decode_survey(rd, version, arena, out, err) (*(out) = (struct traffic_answer){ .ar = (arena) }, \
 	api == WIRE_FETCH ? wire_batches_decode(rd, version, out, err) : wire_transactions_decode(api, rd, version, out, err))
+#define decode_topics(rd, version, arena, out, err) (*(out) = (struct traffic_answer){ .ar = (arena) }, \
+	(api == WIRE_DESCRIBE_CONFIGS ? wire_descriptions_decode : wire_validation_decode)(rd, version, out, err))
+#define decode_added(...) wire_change_decode(&wire_add_partitions, __VA_ARGS__)
 #define decode_aborted(...) wire_change_decode(&wire_write_markers, __VA_ARGS__)
 #define decode_groups(...) wire_groups_decode(api, __VA_ARGS__)
 #define decode_committed(...) wire_change_decode(&wire_offset_commit, __VA_ARGS__)
@@ -336,6 +341,12 @@ static void fuzz_body(enum wire_api api, int16_t version, struct wire_reader rd,
 	case WIRE_LIST_TRANSACTIONS:
 	case WIRE_DESCRIBE_TRANSACTIONS:
 		FUZZ(traffic_answer, decode_survey, check_survey);
+		break;
+	case WIRE_VALIDATE_CONFIGS:
+		FUZZ(traffic_answer, decode_topics, check_survey);
+		break;
+	case WIRE_ADD_PARTITIONS:
+		FUZZ(wire_results, decode_added, check_results);
 		break;
 	case WIRE_WRITE_MARKERS:
 		FUZZ(wire_results, decode_aborted, check_results);

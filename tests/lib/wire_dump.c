@@ -493,6 +493,8 @@ static void dump_survey(struct strbuf *sb, const struct traffic_answer *an)
 
 #define decode_survey(rd, version, arena, out, err) (*(out) = (struct traffic_answer){ .ar = (arena) }, \
 	api == WIRE_FETCH ? wire_batches_decode(rd, version, out, err) : wire_transactions_decode(api, rd, version, out, err))
+#define decode_verdicts(rd, version, arena, out, err) (*(out) = (struct traffic_answer){ .ar = (arena) }, wire_validation_decode(rd, version, out, err))
+#define decode_added(...) wire_change_decode(&wire_add_partitions, __VA_ARGS__)
 #define decode_aborted(...) wire_change_decode(&wire_write_markers, __VA_ARGS__)
 #define decode_groups(...) wire_groups_decode(api, __VA_ARGS__)
 #define decode_committed(...) wire_change_decode(&wire_offset_commit, __VA_ARGS__)
@@ -586,6 +588,12 @@ bool wire_dump_answer(enum wire_api api, int16_t version, struct wire_reader *rd
 	case WIRE_LIST_TRANSACTIONS:
 	case WIRE_DESCRIBE_TRANSACTIONS:
 		DECODE(traffic_answer, decode_survey, dump_survey(sb, &out));
+		break;
+	case WIRE_VALIDATE_CONFIGS:
+		DECODE(traffic_answer, decode_verdicts, if (out.n_topics) strbuf_printf(sb, "%s error %d %s", out.topics->name, out.topics->error, out.topics->message));
+		break;
+	case WIRE_ADD_PARTITIONS:
+		DECODE(wire_results, decode_added, strbuf_printf(sb, "error %d %s", out.error, out.message ? out.message : ""));
 		break;
 	case WIRE_WRITE_MARKERS:
 		DECODE(wire_results, decode_aborted, strbuf_printf(sb, "%s-%d error %d", out.n ? out.v->name : "", out.n ? out.v->partition : 0, out.n ? out.v->error : 0));

@@ -4,8 +4,8 @@
 
 Writes the address of broker 1, the controller, to FOLDER/address, and a line for each request to
 FOLDER/requests: "BROKER REQUEST [TOPIC...]". REQUEST is metadata, dirs, reassignments, settings,
-configs, quorum, cluster, unregister, delete, validate, alter-configs, reassign, check-id,
-groups, members, commits, offsets, commit or remove-offsets.
+configs, quorum, cluster, unregister, delete, validate, alter-configs, check-configs, reassign,
+check-id, groups, members, commits, offsets, commit or remove-offsets.
 FOLDER/ports has the ports of brokers 1 to 3.
 TOPICS is a list with commas, or the number of topics t0, t1, ... Each has one partition on both brokers.
 A deleted topic leaves Metadata, but stays queued and on disk until the state has "deleted".
@@ -79,6 +79,9 @@ The words in FOLDER/state take effect with the next request:
   offset-error      ... and each offset comes with an error
   offsets-lost      ... and ListOffsets closes the connection
   commit-hangs      ... and a commit is executed, but gets no answer until the word is removed
+  configurable      with movable, each topic has the settings of DEFAULTS, and t1 a sensitive one
+  invalid-TOPIC     ... and Kafka refuses each change of this topic
+  alter-lost        ... and the answer to a change is lost
   commit-lost       ... and the answer to a commit is lost
 """
 import base64
@@ -97,6 +100,10 @@ FROM_TOPIC, FROM_BROKER, FROM_CLUSTER, FROM_DEFAULT = 1, 2, 3, 5
 RATE = "follower.replication.throttled.rate"
 LEADERLESS = {1: [3], 2: [3], 3: []}  # the eligible replicas; broker 4 was the last leader
 PAGE = 2
+DEFAULTS = {"cleanup.policy": "delete", "leader.replication.throttled.replicas": "",
+            "max.message.bytes": "100", "min.insync.replicas": "1", "note": "", "retention.bytes": "-1",
+            "retention.ms": "604800000", "unclean.leader.election.enable": "false",
+            "min.cleanable.dirty.ratio": "0.5"}
 GROUP_VERSIONS = {2: 2, 8: 3, 9: 3, 15: 2, 16: 2, 47: 0}
 OFFSETS_TOPIC = "__consumer_offsets"
 ODD_NAME = 'a"b\\c\td\ne\x1b[31m$(f)\0'
@@ -429,7 +436,16 @@ def configs(broker, body):
     if is_blocked:
         wait_while("zookeeper-down")
 
+    def with_synonym(key, own):
+        value, synonym = own.get(key, DEFAULTS.get(key)), text(key) + text(DEFAULTS.get(key)) + b"\5"
+        source = FROM_TOPIC if key in own else FROM_DEFAULT
+        return text(key) + text(value) + pack("?b?", False, source, value is None) + array([synonym])
+
     def resource(kind, name):
+        if kind == TOPIC and has("configurable") and not errors[name]:
+            own = overrides.get((kind, name), {}) | ({"secret": None} if name == "t1" else {})
+            entries = [with_synonym(key, own) for key in DEFAULTS | own]
+            return pack("h", 0) + text(None) + pack("b", kind) + text(name) + array(entries)
         if kind == BROKER and name not in ("", str(broker)) and not errors[name]:
             refusal = f"Unexpected broker id, expected {broker} or empty string, but received {name}"
             return pack("h", 42) + text(refusal) + pack("b", kind) + text(name) + array([])
@@ -444,7 +460,8 @@ def configs(broker, body):
 
 def alter_configs(broker, body):
     """IncrementalAlterConfigs. The operations are set, delete, append and subtract."""
-    log(broker, "alter-configs")
+    only_validates = body.getvalue()[-1]
+    log(broker, "check-configs" if only_validates else "alter-configs")
     results = []
     for _ in range(take(body, "i")):
         kind, name = take(body, "b"), take_text(body)
@@ -454,8 +471,12 @@ def alter_configs(broker, body):
             rest = [item for item in config.pop(key, "").split(",") if item and item not in new]
             if operation != 1:
                 config[key] = ",".join({0: new, 2: rest + new, 3: rest}[operation])
-        overrides[kind, name] = config
-        results.append(pack("h", 0) + text(None) + pack("b", kind) + text(name))
+        error = 42 * has(f"invalid-{name}")
+        if not error and not only_validates:
+            overrides[kind, name] = config
+        results.append(pack("h", error) + text("Not so." if error else None) + pack("b", kind) + text(name))
+    if has("alter-lost") and not only_validates:
+        raise OSError
     return pack("i", 0) + array(results)
 
 

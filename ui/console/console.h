@@ -53,6 +53,7 @@ struct console {
 	bool asks_cluster;               /* the confirmation is at its second question */
 	const struct command_key *asking; /* the command whose parameter is being typed */
 	struct reset_ui *reset;          /* NULL: no reset of offsets is being prepared */
+	struct configs_ui *configs;      /* NULL: no change of topic configs is open */
 	struct plan_ui *planner;
 	struct run_ui *runs;
 	struct prompt pr;
@@ -191,11 +192,18 @@ void console_dismiss(struct console *co);       /* the stray folders of the open
 bool console_key_works(const struct console *co, enum action a); /* there; now, too: nothing stops while nothing is sent */
 
 /* console_groups.c */
-void console_want_groups(struct console *co);
-void console_open_readers(struct console *co);
+struct traffic_wish;
+void console_want_groups(const struct console *co, struct traffic_wish *wish);
+void console_open_of_topic(struct console *co, const struct view_type *type); /* the opened topic, or the one under the cursor */
 void console_reset(struct console *co, bool is_undo); /* of offsets */
 void console_reset_update(struct console *co);
 void console_reset_end(struct console *co);
+
+/* console_configs.c */
+void console_edit_configs(struct console *co, enum action a, const char *typed);
+void console_want_configs(const struct console *co, struct traffic_wish *wish);
+void console_configs_update(struct console *co);
+void console_configs_end(struct console *co);
 
 /* console_rescue.c */
 void console_rescue(struct console *co);

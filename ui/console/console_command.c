@@ -65,6 +65,7 @@ static bool is_controller_problem(const struct console *co, struct command_subje
 static const struct subject_source on_cluster = { .find = NULL };
 static const struct subject_source on_broker = { .find = find_broker };
 const struct subject_source on_topics = { find_topic, .takes_topics = true, .ends_range = true };
+static const struct subject_source on_topic = { .find = find_topic };
 static const struct subject_source on_partitions = { find_topic, .takes_partitions = true,
 	.ends_range = true };
 static const struct subject_source on_not_preferred = { is_on_not_preferred,

@@ -129,6 +129,7 @@ const char *keymap_place(uint64_t where)
 	case IN_ANY_EVENT: return "Events and an event";
 	case IN_ANY_TOPIC: return "Topics and a topic";
 	case IN_ANY_GROUP: return "Groups and a group";
+	case IN_RETAINING: return "Topics, a topic and a log dir";
 	case IN_OFFLINE: return "Rescue and a partition";
 	case IN_STEERING: return "Moves and runs";
 	case IN_REASSIGNING: return "Topics, brokers, log dirs, replicas and moves";

@@ -79,6 +79,11 @@ void session_inquire_end(struct session *ss);
 void session_follow_groups(struct session *ss, const struct traffic_wish *wish);
 /* A round begins after this time at the latest. Returns the number of the next round that begins. */
 uint32_t session_refresh_groups(struct session *ss, dur_ms after);
+/* Rounds forecast these edits from now on. Copies them. `validates`: the next round lets Kafka check them, which needs --operate. */
+struct config_edits;
+void session_forecast(struct session *ss, struct config_edits edits, bool validates);
+/* The log dirs that the last round has requested are still to come. */
+bool session_awaits_sizes(const struct session *ss);
 bool session_reads_past(const struct session *ss); /* tails of __consumer_offsets are being read */
 
 /* Only the session applies events to it. */
@@ -91,7 +96,7 @@ void session_want(struct session *ss, const char *const *topics, size_t n, unsig
 /* An answer about the eligible leader replicas is still to come, if ASK_ELIGIBLE is on. */
 bool session_awaits_eligible(const struct session *ss);
 /* Without ZooKeeper, brokers are asked only for the topic configs that are needed. The first user is served first. */
-enum config_user { CONFIGS_FOR_COMMAND, CONFIGS_FOR_VIEW, CONFIGS_FOR_BATCH, CONFIGS_FOR_RUNS, CONFIGS_FOR_PLAN, CONFIGS_FOR_WHATIF, CONFIGS_FOR_GROUPS, CONFIG_USERS };
+enum config_user { CONFIGS_FOR_COMMAND, CONFIGS_FOR_VIEW, CONFIGS_FOR_BATCH, CONFIGS_FOR_RUNS, CONFIGS_FOR_PLAN, CONFIGS_FOR_WHATIF, CONFIGS_FOR_GROUPS, CONFIGS_FOR_RATES, CONFIG_USERS };
 bool session_polls_configs(const struct session *ss);
 /* Replaces the topics of this user. Repeating a call is cheap. */
 void session_need_configs(struct session *ss, enum config_user user, const char *const *topics, size_t n);

@@ -106,6 +106,8 @@ struct command_ops {
 	/* Adds the items for one subject. NULL: the command's own header adds them. */
 	void (*select)(struct command *cm, const struct command_facts *fa,
 		const struct command_subject *subject);
+	/* Optional. Renews the forecasts of the items, when a round has ended. */
+	void (*forecast)(struct command *cm, const struct command_facts *fa);
 	void (*check)(struct check *ck);
 	struct command_words (*words)(
 		const struct command *cm, const struct command_facts *fa, struct arena *ar);
@@ -143,9 +145,11 @@ struct command {
 	struct arena *text;  /* owns the strings of the items */
 	bool is_partly_sent; /* in the check between two requests */
 	bool is_undo;
-	const char *key;  /* that the console's pages name as its start; static */
-	const char *note; /* for its page; static or in `text`; NULL: none */
-	const char *run;  /* the id of the run that sends it; borrowed; NULL: none */
+	bool destroys;           /* with these items, its danger is DANGER_DESTROYS */
+	struct arena *forecasts; /* may be NULL */
+	const char *key;         /* that the console's pages name as its start; static */
+	const char *note;        /* for its page; static or in `text`; NULL: none */
+	const char *run;         /* the id of the run that sends it; borrowed; NULL: none */
 };
 
 struct command *command_new(const struct command_ops *ops);

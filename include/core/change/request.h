@@ -21,6 +21,7 @@ enum request_api {
 	REQUEST_DELETE_OFFSETS,
 	REQUEST_ELECT_UNCLEAN,
 	REQUEST_ABORT_TRANSACTION,
+	REQUEST_ADD_PARTITIONS,
 	REQUEST_STEPS, /* none: other commands do the work, and their driver reports the outcome */
 };
 
@@ -74,6 +75,7 @@ struct command_item {
 	struct ids target;          /* the replicas of a reassignment; none: cancel it */
 	const struct retired_broker *retired; /* only for REQUEST_UNREGISTER_BROKER */
 	const struct rescue_choice *rescue;   /* only in a rescue */
+	const struct removal *removal;        /* only in a change of topic configs */
 	struct transaction_marker marker;     /* only for REQUEST_ABORT_TRANSACTION */
 
 	/* Only for a whole topic. */

@@ -300,6 +300,8 @@ struct cluster {
 	size_t n_links_up;           /* connections to brokers that are up */
 
 	struct traffic *traffic;     /* groups and offsets: core/traffic/traffic.h */
+	const struct dir_size *dir_sizes; /* borrowed from the options */
+	size_t n_dir_sizes;
 	struct run_lookup runs;      /* {0}: no run is known */
 	struct transitions transitions;
 };

@@ -11,6 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "core/cluster/rate_gauge.h"
 #include "core/cluster/identity.h"
 #include "core/cluster/types/ids.h"
 #include "base/units.h"
@@ -27,7 +28,31 @@ struct disk_dir {
 	wall_ms failed;              /* by the model: when it was first seen with an error; {0}: it has none */
 	struct since recalled;       /* by the model: when it failed, by the history; see disk_dir_since */
 	int32_t failed_epoch;        /* by the model: the controller's epoch then, -1 unknown */
+	int64_t given_bytes;         /* by the model: its size by --log-dir-size; 0: none */
+	/* By the model; see core/traffic/rates.h. The growth is what retention doesn't delete again. */
+	double growth_per_s;
+	dur_ms until_full;
+	bool may_fill;               /* within two days, if retention deleted nothing */
 };
+
+/* A value of --log-dir-size. */
+struct dir_size {
+	int32_t broker;   /* BROKER_NONE: every broker */
+	const char *path; /* NULL: every log dir */
+	int64_t bytes;
+};
+
+/* The most specific match counts, then the last. -1: none matches. */
+int64_t dir_size_of(const struct dir_size *sizes, size_t n, int32_t broker, const char *path);
+
+/* -1: unknown. */
+struct disk_space {
+	int64_t total, usable;
+};
+
+/* If the broker and the operator both give a size, the size that leaves less room counts. `given` may be -1. */
+struct disk_space disk_space_of(const struct disk_dir *dir, int64_t given);
+static inline struct disk_space disk_dir_space(const struct disk_dir *dir) { return disk_space_of(dir, dir->given_bytes > 0 ? dir->given_bytes : -1); }
 
 /* When the dir failed. */
 static inline struct since disk_dir_since(const struct disk_dir *dir) { return dir->recalled.at.ms ? dir->recalled : (struct since){ dir->failed, false }; }
@@ -57,6 +82,15 @@ static inline uint32_t disk_origin(const struct identity *topic)
 	return (uint32_t)((identity_hash(topic) * UINT64_C(0x9e3779b97f4a7c15)) >> 32) | 2;
 }
 
+/* A replica whose size has changed lately. */
+struct replica_growth {
+	uint32_t at;                 /* its index */
+	struct rate_gauge gauge;
+	float per_s;                 /* -1: unknown */
+	bool is_estimate, has_shrunk;
+	bool is_copy;                /* it isn't in sync */
+};
+
 struct disks {
 	struct disk_dir *dirs;       /* sorted by path, each path once */
 	size_t n_dirs;
@@ -70,6 +104,13 @@ struct disks {
 	mono_ms last_activity;       /* by the model: of the cluster when the answer arrived */
 	mono_ms broker_returned;     /* by the model: the broker came up again after this answer; {0}: it didn't */
 	bool was_unreachable;        /* by the model: the broker, after this answer */
+	/* By the model; see core/traffic/rates.h. */
+	mono_ms seen;
+	dur_ms apart;                /* from the answer before */
+	struct rate_gauge idle;            /* of each replica that isn't in `growing` */
+	struct replica_growth *growing;
+	size_t n_growing, cap_growing;
+	double led_per_s, written_per_s;
 };
 
 enum { DISK_DIRS_MAX = 4096 };  /* per broker, bound on input */
@@ -98,6 +139,8 @@ size_t disks_offline(const struct disks *ds);     /* dirs that are */
 size_t disks_unread(const struct disks *ds);      /* these, and dirs with another error: what lies in them isn't told */
 /* All working dirs are cordoned, so the controller refuses each new replica list with this broker. `ds` may be NULL. */
 bool disks_are_cordoned(const struct disks *ds);
+/* Each log dir is at least `percent` full. False if that is unknown. `ds` may be NULL. */
+bool disks_are_full(const struct disks *ds, int percent);
 bool disks_have_orphans(const struct disks *ds);
 bool disks_have_futures(const struct disks *ds);  /* `ds` may be NULL */
 /* The sum; b below 0 counts as 0. Sizes come from outside: a sum that does not fit stays at the most. */

@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+struct arena;
 struct cluster;
 struct strbuf;
 
@@ -22,5 +23,7 @@ bool tool_word_is_plain(const char *s);
 void tool_put_server(struct strbuf *out, const struct cluster *cl, int32_t broker);
 /* For kafka-leader-election, which knows --command-config only from Kafka 4.2 on. */
 void tool_put_election_server(struct strbuf *out, const struct cluster *cl, int32_t broker);
+/* Makes a change of one topic's config that removes no records. For an internal topic, which kafops guards, it is Kafka's tool. */
+const char *tool_config_command(const struct cluster *cl, const char *topic, const char *change, struct arena *ar);
 
 #endif

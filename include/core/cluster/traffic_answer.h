@@ -26,6 +26,8 @@ enum traffic_kind {
 	TRAFFIC_STREAMS,
 	TRAFFIC_COMMITS,
 	TRAFFIC_SHARE_OFFSETS,
+	TRAFFIC_CONFIGS,
+	TRAFFIC_VALIDATION,
 	TRAFFIC_STARTS,
 	TRAFFIC_STABLE_ENDS,
 	TRAFFIC_ENDS,
@@ -39,6 +41,7 @@ enum traffic_kind {
 	TRAFFIC_PAST, /* the tail of partitions of OFFSETS_TOPIC, from io/rdk */
 	/* These have no request and no content. */
 	TRAFFIC_ROUND_BEGUN,
+	TRAFFIC_TOPICS_BEGUN, /* a round without the groups */
 	TRAFFIC_ROUND_ENDED,
 	TRAFFIC_STEP_ENDED,
 	TRAFFIC_KINDS
@@ -50,7 +53,8 @@ struct traffic_subject {
 	int64_t time;     /* of TRAFFIC_BY_TIME */
 	const char *name; /* of a group or a topic, or a transactional id */
 	int32_t partition;
-	int64_t number; /* an offset to fetch, or a producer id */
+	int64_t number;          /* an offset to fetch, a producer id, or the place of an edit */
+	const char *key, *value; /* of an edit that is validated */
 };
 
 /* Sorted by all members of a subject, in their order. `ar` owns the names. */
@@ -140,6 +144,31 @@ struct reported_transaction {
 	struct reported_offsets partitions;
 };
 
+/* Kafka's numbers. */
+enum config_source {
+	CONFIG_OF_UNKNOWN,
+	CONFIG_OF_TOPIC,
+	CONFIG_OF_BROKER,
+	CONFIG_OF_CLUSTER,
+	CONFIG_OF_FILE,
+	CONFIG_OF_KAFKA
+};
+
+/* A sensitive value is SETTING_HIDDEN. NULL: not set, or unknown. */
+struct reported_config {
+	const char *key, *value, *without_override;
+	enum config_source source;
+	bool is_sensitive;
+};
+
+/* The verdict on edits has no configs. */
+struct reported_topic {
+	const char *name, *message;
+	const struct reported_config *configs;
+	uint32_t n_configs;
+	int16_t error;
+};
+
 /* The payload of EV_TRAFFIC. `ar` owns all of it, and also this struct. */
 struct traffic_answer {
 	struct arena *ar;
@@ -152,7 +181,8 @@ struct traffic_answer {
 	struct reported_batch *batches;
 	struct reported_producer *producers;
 	struct reported_transaction *transactions;
-	uint32_t n_groups, n_tails, n_batches, n_producers, n_transactions;
+	struct reported_topic *topics;
+	uint32_t n_groups, n_tails, n_batches, n_producers, n_transactions, n_topics;
 	struct reported_offsets offsets;
 };
 

@@ -30,7 +30,7 @@ enum {
 	CHG_LINKS     = 1 << 9,  /* connections to brokers */
 	CHG_DISKS     = 1 << 10, /* log dirs of a broker, or which replicas in them are orphans */
 	CHG_METADATA  = 1 << 11, /* the brokers' word: topics only they list, their controller, settings, what is being reassigned */
-	CHG_GROUPS    = 1 << 12, /* a round about groups has ended, or their past was read */
+	CHG_GROUPS    = 1 << 12, /* a round has ended, or the past of groups was read */
 };
 
 struct model;
@@ -41,6 +41,9 @@ const struct cluster *model_cluster(const struct model *md);
 
 /* Before the first event. The default is MODE_ZOOKEEPER. */
 void model_set_mode(struct model *md, enum cluster_mode mode);
+
+/* Also before the first event. Borrows the sizes. */
+void model_set_dir_sizes(struct model *md, const struct dir_size *sizes, size_t n);
 
 /* Takes `ev`. */
 void model_apply(struct model *md, struct event *ev);

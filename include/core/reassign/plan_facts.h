@@ -9,13 +9,6 @@
 
 enum { PLAN_FILL_PERCENT = 85, PLAN_FULL_PERCENT = 95 };
 
-/* A value of --log-dir-size. */
-struct dir_size {
-	int32_t broker;   /* BROKER_NONE: every broker */
-	const char *path; /* NULL: every log dir */
-	int64_t bytes;
-};
-
 enum { RUN_PARALLEL = 50 }; /* partitions that a run moves at once, by default */
 
 /* From the options and the profile. A cleared struct has the defaults. */

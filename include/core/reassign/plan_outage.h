@@ -7,7 +7,7 @@
 
 struct plan_outage {
 	const char *topic;
-	const char *lower, *restore; /* kafka-configs commands for min.insync.replicas */
+	const char *lower, *restore; /* commands that change min.insync.replicas */
 	bool is_accepted;
 };
 

@@ -9,7 +9,7 @@
 #define CORE_TRAFFIC_ROUND_H
 
 #include "base/strset.h"
-#include "core/traffic/traffic.h"
+#include "core/traffic/configs.h"
 
 /* Unused names. A refusal shows that the login may not describe all groups or topics. */
 #define PROBE_GROUP "__kafops.may-see-groups"
@@ -24,10 +24,16 @@ struct traffic_wish {
 	size_t limit;            /* of groups, those with members first; 0: none */
 	const char *focus;       /* this group comes first in each limit; may be NULL */
 	bool is_only_focus;
-	struct strset topics; /* all their partitions are sampled, too */
-	wall_ms time;         /* unless {0}: find its offset in `topics`, and for `focus` */
-	bool checks_rights;   /* in each round, not only in the first */
-	bool wants_ages;      /* of unread records, where the samples don't show them */
+	struct strset topics;      /* all their partitions are sampled, too */
+	dur_ms topics_every;       /* rounds without the groups come in between; 0: none */
+	bool skips_groups;         /* in all rounds */
+	bool measures_all;         /* each round has new sizes, and samples all logs that grow */
+	bool describes;            /* the configs of `topics`, in place of their samples */
+	struct config_edits edits; /* that are forecast */
+	bool validates;            /* Kafka checks the edits */
+	wall_ms time;              /* unless {0}: find its offset in `topics`, and for `focus` */
+	bool checks_rights;        /* in each round, not only in the first */
+	bool wants_ages;           /* of unread records, where the samples don't show them */
 	/* Which tails are read. A suspect has lag and makes no progress. */
 	enum { PAST_OF_NONE, PAST_OF_SUSPECTS, PAST_OF_ALL } past;
 	size_t past_limit; /* if more groups are due, no tail is read; 0: no limit */
@@ -50,6 +56,8 @@ void round_fini(struct traffic_round *round);
 void traffic_step_free(struct traffic_step **pp);
 /* From the start of one round to the next. Large rounds are rarer. */
 dur_ms round_interval(const struct traffic *tr, const struct traffic_wish *wish);
+/* The same for `topics_every`. */
+dur_ms round_topics_interval(const struct cluster *cl, const struct traffic_wish *wish);
 /* The groups whose tail is due, with their partition of OFFSETS_TOPIC. NULL: none. */
 struct traffic_step *round_past(const struct cluster *cl, const struct traffic_wish *wish);
 

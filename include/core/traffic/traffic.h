@@ -48,6 +48,13 @@ struct partition_log {
 		int64_t asked, offset, timestamp; /* offset -1: no record is that new */
 	} * probes;                               /* of the last round */
 	size_t n_probes;
+
+	/* For the rates. */
+	uint32_t sampled;              /* the last round with an end */
+	struct offset_sample measured; /* that end, with the time of its answer */
+	struct rate_gauge written;
+	wall_ms trimmed;           /* when the start last rose */
+	float bytes_per_offset[2]; /* in the last two rounds; 0: unknown */
 };
 
 /* A record was written after `lo` and before `hi`. */
@@ -174,6 +181,9 @@ struct consumer_group {
 struct traffic {
 	uint32_t round, n_rounds;       /* the last that began, and the last that ended */
 	wall_ms begun, seen;            /* of these rounds */
+	bool skips_groups;              /* the last round that began leaves them as they are */
+	uint32_t logs_round;            /* the last round that sampled a log */
+	bool has_writes;                /* an end rose in that round */
 	struct consumer_group **groups; /* sorted by name */
 	size_t n_groups, n_unqueried, n_offsets;
 	size_t by_state[GROUP_STATES]; /* of the groups that are current */
@@ -187,8 +197,8 @@ struct traffic {
 	struct offline_survey *offline, *next_offline;
 	struct transaction_survey *transactions, *next_transactions;
 
-	struct map *by_name; /* also has the groups that the present round has found */
-	struct map *logs;    /* by topic */
+	struct map *by_name;          /* also has the groups that the present round has found */
+	struct map *logs, *described; /* by topic */
 	struct traffic_broker {
 		int32_t id;
 		bool has_listed, is_unreachable;

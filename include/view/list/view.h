@@ -107,6 +107,7 @@ struct view_type {
 	uint64_t where;     /* IN_*: decides which keys work */
 	unsigned asks;      /* ASK_*: what brokers are polled for more often while it is shown */
 	bool shows_groups;  /* consumer groups are queried more often while it is shown */
+	bool shows_disks;   /* the rates of all replicas are measured while it is shown */
 	bool is_text;       /* scrolls without a cursor */
 	bool reads_journal; /* needs view->journal in every update */
 

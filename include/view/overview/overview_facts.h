@@ -64,6 +64,8 @@ struct overview_dirs {
 	size_t n_future;               /* replicas that are being copied into one from another of the same broker, by what can be asked */
 	const struct broker *fullest;  /* with the fullest volume and its dir; NULL: none tells the volume's size */
 	const struct disk_dir *fullest_dir;
+	const struct broker *filling;  /* with the log dir that will be full first, within a day; NULL: none will */
+	const struct disk_dir *filling_dir;
 	int fullest_used;              /* thousandths (disk_dir_used) */
 	int64_t size_bytes;            /* in all of them */
 };

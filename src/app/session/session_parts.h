@@ -51,6 +51,10 @@ struct rounds {
 	struct traffic_round round;
 	bool is_open;
 	mono_ms begun;           /* the last round; before the first, the first wish */
+	mono_ms topics_begun;    /* the same, also counting rounds without the groups */
+	struct arena *edits_text;
+	struct config_edits edits; /* of session_forecast */
+	bool will_validate, is_validating; /* the next round, and the open one */
 	mono_ms requested;       /* a round begins then; {0}: no */
 	struct rdk *tails;       /* NULL: none is being read */
 };

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/settings/servers.h"
+#include "core/traffic/rates.h"
 #include "core/traffic/readers.h"
 #include "io/clock.h"
 #include "io/rdk/rdk.h"
@@ -11,6 +12,8 @@
 
 /* If no view shows groups, the first round waits this long, so that the polls go first. */
 enum { FIRST_SCREEN_MS = 3000 };
+/* A round that measures needs no new sizes if they were requested this shortly before it. */
+enum { SIZES_FRESH_MS = 1200 };
 
 static void apply_own(struct session *ss, enum traffic_kind kind, const char *why)
 {
@@ -80,7 +83,10 @@ static struct traffic_wish wish_of(const struct live *li)
 {
 	struct traffic_wish wish = li->rounds.wish;
 
+	wish.edits = li->rounds.edits;
+	wish.validates = li->rounds.is_validating;
 	if (li->inquiry.fn) {
+		wish.describes = false;
 		wish.topics = li->inquiry.topics;
 		wish.checks_rights = true;
 	}
@@ -96,6 +102,9 @@ static void need_configs(struct session *ss, const struct traffic_wish *wish)
 
 	session_need_configs(ss, CONFIGS_FOR_GROUPS, topics, n);
 	mem_free(&topics);
+	topics = rates_unread_topics(session_cluster(ss), &n);
+	session_need_configs(ss, CONFIGS_FOR_RATES, topics, n);
+	mem_free(&topics);
 }
 
 static void next_step(struct session *ss)
@@ -110,7 +119,8 @@ static void next_step(struct session *ss)
 		return;
 	}
 	apply_own(ss, TRAFFIC_ROUND_ENDED, NULL);
-	read_past(ss, &wish);
+	if (!session_cluster(ss)->traffic->skips_groups)
+		read_past(ss, &wish);
 	if (session_polls_configs(ss))
 		need_configs(ss, &wish);
 	inquiry_take_round(ss);
@@ -122,22 +132,50 @@ static bool knows_cluster(const struct cluster *cl)
 	return cluster_was_read(cl) || cl->metadata_fact.know == KNOW_PRESENT;
 }
 
+/* {0}: never. */
+static mono_ms groups_due(const struct session *ss)
+{
+	const struct rounds *ro = &ss->live.rounds;
+	const struct traffic *tr = session_cluster(ss)->traffic;
+	dur_ms first = ro->wish.every > TRAFFIC_ON_VIEW_MS ? FIRST_SCREEN_MS : 0;
+	struct traffic_wish wish = wish_of(&ss->live);
+
+	if (wish.every == 0 || ss->live.needs.is_idle)
+		return (mono_ms){ 0 };
+	return (mono_ms){ ro->begun.ms + (tr->round > 0 ? round_interval(tr, &wish) : first) };
+}
+
+/* The first round has the groups, so that they are known after any round. */
+static mono_ms topics_due(const struct session *ss)
+{
+	const struct rounds *ro = &ss->live.rounds;
+
+	if (ro->wish.topics_every == 0 || ss->live.needs.is_idle || !ro->topics_begun.ms)
+		return (mono_ms){ 0 };
+	return (mono_ms){ ro->topics_begun.ms +
+		round_topics_interval(session_cluster(ss), &ro->wish) };
+}
+
 dur_ms rounds_wait(const struct session *ss)
 {
 	const struct rounds *ro = &ss->live.rounds;
-	const struct cluster *cl = session_cluster(ss);
-	mono_ms due = ro->requested;
+	mono_ms due = mono_earliest(ro->requested, mono_earliest(groups_due(ss), topics_due(ss)));
 
-	if (!ss->live.kafka || ro->is_open || (!knows_cluster(cl) && !ro->requested.ms))
+	if (!ss->live.kafka || ro->is_open ||
+		(!knows_cluster(session_cluster(ss)) && !ro->requested.ms))
 		return -1;
-	if (ro->wish.every > 0 && !ss->live.needs.is_idle) {
-		dur_ms first = ro->wish.every > TRAFFIC_ON_VIEW_MS ? FIRST_SCREEN_MS : 0;
-		dur_ms interval =
-			cl->traffic->round > 0 ? round_interval(cl->traffic, &ro->wish) : first;
-
-		due = mono_earliest(due, (mono_ms){ ro->begun.ms + interval });
-	}
 	return due.ms ? dur_longer(mono_since(due, clock_mono()), 0) : -1;
+}
+
+static void need_sizes(struct session *ss, mono_ms now)
+{
+	const struct rounds *ro = &ss->live.rounds;
+	bool has_writes = ro->wish.topics_every > 0 && session_cluster(ss)->traffic->has_writes;
+
+	if (!ro->wish.measures_all && !has_writes && (ro->edits.n == 0 || ro->wish.every == 0))
+		return;
+	ss->live.needs.sizes_from.ms = now.ms - SIZES_FRESH_MS;
+	live_pass_needs(ss);
 }
 
 void rounds_turn(struct session *ss)
@@ -146,11 +184,34 @@ void rounds_turn(struct session *ss)
 
 	if (rounds_wait(ss) != 0)
 		return;
-	ro->begun = clock_mono();
-	if (ro->requested.ms <= ro->begun.ms)
+	mono_ms now = clock_mono(), due = groups_due(ss);
+	bool has_groups = !ro->wish.skips_groups &&
+		(ro->requested.ms || (due.ms && due.ms <= now.ms + SIZES_FRESH_MS));
+
+	ro->topics_begun = now;
+	ro->begun = has_groups ? now : ro->begun;
+	ro->is_validating = ro->will_validate;
+	ro->will_validate = false;
+	if (ro->requested.ms <= now.ms)
 		ro->requested.ms = 0;
-	apply_own(ss, TRAFFIC_ROUND_BEGUN, NULL);
+	need_sizes(ss, now);
+	apply_own(ss, has_groups ? TRAFFIC_ROUND_BEGUN : TRAFFIC_TOPICS_BEGUN, NULL);
 	next_step(ss);
+}
+
+bool session_awaits_sizes(const struct session *ss)
+{
+	const struct cluster *cl = session_cluster(ss);
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+
+		if (br->up && br->disks_fact.know == KNOW_PRESENT &&
+			cluster_broker_accepts(br) == KNOW_PRESENT &&
+			br->disks_asked.ms < ss->live.needs.sizes_from.ms)
+			return true;
+	}
+	return false;
 }
 
 void rounds_take(struct session *ss, enum traffic_kind kind)
@@ -171,6 +232,7 @@ void rounds_fini(struct rounds *ro)
 {
 	rdk_end(&ro->tails);
 	round_fini(&ro->round);
+	arena_free(&ro->edits_text);
 	wish_fini(&ro->wish);
 }
 
@@ -179,6 +241,8 @@ void session_follow_groups(struct session *ss, const struct traffic_wish *wish)
 	struct rounds *ro = &ss->live.rounds;
 	bool has_new_focus = wish->focus && !str_same(wish->focus, ro->wish.focus);
 	bool has_new_survey = wish->survey != SURVEY_NONE && wish->survey != ro->wish.survey;
+	bool has_new_topic = wish->describes && wish->every > 0 &&
+		(!ro->wish.describes || !strset_has(&ro->wish.topics, wish->topics.v[0]));
 	struct traffic_wish copy = *wish;
 
 	copy.focus = mem_strdup_or_null(wish->focus);
@@ -189,8 +253,25 @@ void session_follow_groups(struct session *ss, const struct traffic_wish *wish)
 	ro->wish = copy;
 	if (!ro->begun.ms)
 		ro->begun = clock_mono();
-	if (has_new_focus || has_new_survey)
+	if (has_new_focus || has_new_survey || has_new_topic)
 		session_refresh_groups(ss, 0);
+}
+
+void session_forecast(struct session *ss, struct config_edits edits, bool validates)
+{
+	struct rounds *ro = &ss->live.rounds;
+	struct arena *ar = edits.n > 0 ? arena_new(0) : NULL;
+
+	ro->edits = (struct config_edits){ ar ? arena_alloc(ar, edits.n * sizeof(*edits.v)) : NULL,
+		edits.n };
+	for (size_t i = 0; i < edits.n; i++)
+		ro->edits.v[i] = (struct config_edit){ arena_strdup(ar, edits.v[i].topic),
+			arena_strdup(ar, edits.v[i].key),
+			edits.v[i].value ? arena_strdup(ar, edits.v[i].value) : NULL };
+	arena_free(&ro->edits_text);
+	ro->edits_text = ar;
+	ro->will_validate = validates;
+	ro->is_validating = false;
 }
 
 uint32_t session_refresh_groups(struct session *ss, dur_ms after)

@@ -93,19 +93,25 @@ static void warn_findings(struct batch_job *job, const struct findings *fs, bool
 static bool is_expected(struct batch_change *bc, const struct command_words *words)
 {
 	const struct options *opt = bc->job->opt;
-	int64_t n = (int64_t)bc->cm->n_items;
+	const struct batch_change_form *form = bc->job->command->change;
+	size_t n = form->count ? form->count(bc->cm) : bc->cm->n_items;
 	enum option_id option =
 		opt->value[OPT_EXPECT_PARTITIONS] ? OPT_EXPECT_PARTITIONS : OPT_EXPECT_COUNT;
 	int64_t expected = opt->expect_count ? typed_number(opt->expect_count, SIZE_MAX)
 					     : opt->expect_partitions;
 
-	/* The journal's id names the items of an undo. */
-	if (words->answer != NULL && expected != n &&
-		(opt->value[option] || !opt->value[OPT_UNDO])) {
+	/* The journal's id names the items of an undo, but not the records that it removes. */
+	if (bc->cm->destroys && !opt->value[option]) {
+		bc->unfit = "--expect-count";
+		batch_warn(bc->job,
+			"Nothing was sent: this undo can remove records. Add --expect-count %zu.",
+			n);
+	} else if ((words->answer != NULL || form->count) && !form->needs_no_count &&
+		expected != (int64_t)n && (opt->value[option] || !opt->value[OPT_UNDO])) {
 		bc->unfit = option == OPT_EXPECT_COUNT ? "--expect-count" : "--expect-partitions";
 		batch_warn(bc->job, "Nothing was sent: %s is %s, but %s would be %s.", bc->unfit,
 			opt->value[option],
-			str_counted(bc->cm->text, bc->cm->n_items, bc->cm->ops->noun),
+			str_counted(bc->cm->text, n, form->count ? "topic" : bc->cm->ops->noun),
 			command_done(bc->cm->ops, bc->job->cl, true));
 	} else if (words->cluster != NULL && !str_same(opt->expect_cluster, words->cluster)) {
 		batch_warn(bc->job,
@@ -184,7 +190,7 @@ void batch_change_run(struct batch_change *bc)
 		execute(bc);
 	else if (fs->n_errors > 0)
 		batch_warn(bc->job, "Nothing can be sent until the errors are resolved.");
-	else if (fs->words.answer == NULL)
+	else if (fs->words.answer == NULL && !bc->job->command->change->count)
 		batch_note(bc->job,
 			"Nothing was sent. To make this change, add: --operate --execute%s",
 			more ? more : "");

@@ -16,6 +16,9 @@ struct batch_change_form {
 	const char *before, *after; /* the fields for these texts of an item; NULL: none */
 	const char *no_topic;     /* the error without --topic; NULL: the command needs no topic */
 	const char *more_options; /* that --execute needs, each after a blank; may be NULL */
+	/* Optional. What --expect-count must always match, in topics. */
+	size_t (*count)(const struct command *cm);
+	bool needs_no_count; /* its options name the result */
 	/* Optional. Sets the fields that put_item doesn't know. False: don't print the item. */
 	bool (*fill)(const struct batch_change *bc, const struct command_item *it, json_t *out);
 };

@@ -1,12 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops brokers: one item per broker that is registered or has replicas. */
 #include "batch/job.h"
+#include "batch/rates.h"
 #include "batch/reported.h"
 #include "view/polled/quorum_text.h"
 
 static const char *const fields[] = { "broker", "state", "host", "port", "endpoints", "rack",
 	"since", "controller", "leaders", "replicas", "under_replicated_followers", "size_bytes",
-	"log_dirs", "log_dirs_offline", NULL };
+	"log_dirs", "log_dirs_offline", "bytes_in_per_s", "bytes_written_per_s", NULL };
+
+static const char *const rate_columns[] = { "bytes_in_per_s=IN/S", "bytes_written_per_s=WRITTEN/S",
+	NULL };
 
 static const char *const table_fields[] = { "broker", "state", "host", "port", "rack", "since",
 	"controller", "leaders", "replicas", "under_replicated_followers=UNDER", "size_bytes=SIZE",
@@ -38,6 +42,7 @@ static void run(struct batch_job *job)
 {
 	const struct cluster *cl = job->cl;
 
+	batch_measure(job, rate_columns);
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 

@@ -2,13 +2,17 @@
 /* kafops describe: one item per partition, like kafka-topics --describe. */
 #include "base/array.h"
 #include "batch/job.h"
+#include "batch/rates.h"
 #include "batch/reported.h"
 #include "view/polled/eligible_text.h"
 #include "view/text/topic_facts.h"
 
 static const char *const fields[] = { "topic", "partition", "leader", "leader_epoch", "replicas",
 	"isr", "adding_replicas", "removing_replicas", "offline_replicas", "under_replicated",
-	"moving", "from", "state", "waiting_for", NULL };
+	"moving", "from", "state", "waiting_for", "records_per_s", "bytes_per_s", NULL };
+
+static const char *const rate_columns[] = { "records_per_s=RECORDS/S", "bytes_per_s=BYTES/S",
+	NULL };
 
 static const char *const table_fields[] = { "topic", "partition=PART", "leader", "replicas", "isr",
 	"adding_replicas=ADDING", "removing_replicas=REMOVING", "state", "waiting_for=WAITING FOR",
@@ -17,7 +21,7 @@ static const char *const table_fields[] = { "topic", "partition=PART", "leader",
 static const char *const detail_fields[] = { "topic", "partition", "leader", "leader_epoch",
 	"replicas", "isr", "adding_replicas", "removing_replicas", "offline_replicas",
 	"under_replicated", "moving", "from", "replica_states", "state", "waiting_for",
-	"eligible_leader_replicas", "last_known_elr", NULL };
+	"eligible_leader_replicas", "last_known_elr", "records_per_s", "bytes_per_s", NULL };
 
 static const char *const detail_table_fields[] = { "topic", "partition=PART", "leader", "replicas",
 	"isr", "adding_replicas=ADDING", "removing_replicas=REMOVING", "state",
@@ -93,6 +97,7 @@ static void note_first_broker(struct batch_job *job)
 
 static void run(struct batch_job *job)
 {
+	batch_measure(job, rate_columns);
 	job->stream = (struct item_stream){ .ctx = job, .load = load, .fields = batch_fields(job) };
 	for (size_t i = 0; i < job->cl->n_topics; i++) {
 		const struct topic *tp = job->cl->topics[i];

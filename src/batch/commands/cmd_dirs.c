@@ -6,20 +6,27 @@
 #include "base/array.h"
 #include "base/str.h"
 #include "batch/job.h"
+#include "batch/rates.h"
 #include "batch/reported.h"
 #include "core/cluster/disks.h"
 #include "view/polled/polled_text.h"
 #include "view/text/disk_text.h"
 
 static const char *const fields[] = { "broker", "log_dir", "state", "error", "size_bytes",
-	"replicas", "future_replicas", "orphans", "total_bytes", "usable_bytes", "cordoned", NULL };
+	"replicas", "future_replicas", "orphans", "total_bytes", "usable_bytes", "cordoned",
+	"growth_bytes_per_s", "seconds_until_full", NULL };
+
+static const char *const rate_columns[] = { "growth_bytes_per_s=GROWTH/S",
+	"seconds_until_full=FULL IN", NULL };
 
 static const char *const table_fields[] = { "broker", "log_dir", "state", "size_bytes=SIZE",
 	"replicas", "future_replicas=FUTURE", "orphans", "total_bytes=TOTAL", "usable_bytes=FREE",
 	"error", NULL };
 
 static const char *const detail_fields[] = { "broker", "log_dir", "topic", "partition",
-	"size_bytes", "offset_lag", "future", "orphan", NULL };
+	"size_bytes", "offset_lag", "future", "orphan", "bytes_per_s", NULL };
+
+static const char *const replica_rate_columns[] = { "bytes_per_s=BYTES/S", NULL };
 
 static const char *const detail_table_fields[] = { "broker", "log_dir", "topic", "partition=PART",
 	"size_bytes=SIZE", "offset_lag=LAG", "future", "orphan", NULL };
@@ -158,6 +165,7 @@ static void warn_offline(struct batch_job *job, const struct broker *br, const s
 
 static void run(struct batch_job *job)
 {
+	batch_measure(job, job->opt->with_replicas ? replica_rate_columns : rate_columns);
 	bool was_asked = batch_brokers_were_asked(job);
 	size_t n_unlisted = unlisted_total(job->cl);
 	struct founds fs = { NULL, 0, 0 };

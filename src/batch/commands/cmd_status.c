@@ -2,6 +2,7 @@
 /* kafops status: one item, the health of the cluster. Its table form is the overview. */
 #include "base/utf8.h"
 #include "batch/groups.h"
+#include "batch/rates.h"
 #include "batch/status_formats.h"
 #include "core/cluster/unlisted.h"
 #include "core/problems/problems.h"
@@ -180,8 +181,10 @@ static void run(struct batch_job *job)
 	struct status_job *status = arena_alloc(job->ar, sizeof(*status));
 	const struct status_answer *answer = &status->answer;
 
-	if (job->groups && job->cl)
-		batch_read_groups(job);
+	if (job->groups && job->cl && batch_read_groups(job) && job->opt->sample > 0)
+		batch_finish_rates(job);
+	else if (!job->groups && job->cl)
+		batch_measure(job, NULL);
 	*status = (struct status_job){ job, answer_of(job) };
 	json_push(job->items, status_item(answer));
 	job->plugin_status = (int)answer->level;

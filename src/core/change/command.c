@@ -35,6 +35,7 @@ void command_free(struct command **pp)
 	if (*pp == NULL)
 		return;
 	arena_free(&(*pp)->text);
+	arena_free(&(*pp)->forecasts);
 	mem_free(&(*pp)->items);
 	mem_free(&(*pp)->left_out);
 	mem_free(pp);

@@ -135,16 +135,6 @@ static void resume(struct rescue_choice *rc, const struct begun_rescue *begun,
 
 /* ---- the choice ---- */
 
-static bool is_full(const struct disks *ds)
-{
-	for (size_t i = 0; ds && i < ds->n_dirs; i++)
-		if (ds->dirs[i].total_bytes <= 0 ||
-			ds->dirs[i].usable_bytes >
-				ds->dirs[i].total_bytes / 100 * (100 - PLAN_FILL_PERCENT))
-			return false;
-	return ds && ds->n_dirs > 0;
-}
-
 /* The broker with the fewest replicas. One with full or failed disks comes last. */
 static int32_t new_home(struct chooser *ch, const struct partition *pt)
 {
@@ -159,7 +149,8 @@ static int32_t new_home(struct chooser *ch, const struct partition *pt)
 		if (!br->up || cluster_broker_is_silent(cl, br) || disks_are_cordoned(br->disks) ||
 			ids_has(pt->ids, pt->n_replicas, br->id))
 			continue;
-		if (is_full(br->disks) || (br->disks && disks_offline(br->disks) > 0))
+		if (disks_are_full(br->disks, PLAN_FILL_PERCENT) ||
+			(br->disks && disks_offline(br->disks) > 0))
 			load += UINT32_MAX;
 		if (load < least) {
 			least = load;

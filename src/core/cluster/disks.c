@@ -45,6 +45,7 @@ void disks_free(struct disks **pp)
 		mem_free(&ds->names[i]);
 	mem_free(&ds->dirs);
 	mem_free(&ds->replicas);
+	mem_free(&ds->growing);
 	mem_free(&ds->names);
 	mem_free(pp);
 }
@@ -349,4 +350,39 @@ bool cluster_has_tiering(const struct cluster *cl)
 bool topic_is_tiered(const struct topic *tp)
 {
 	return is_true(kafka_config_find(&tp->config, "remote.storage.enable"));
+}
+
+int64_t dir_size_of(const struct dir_size *sizes, size_t n, int32_t broker, const char *path)
+{
+	int64_t bytes = -1;
+	int best = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		const struct dir_size *size = &sizes[i];
+		int rank = (size->broker != BROKER_NONE) * 2 + (size->path != NULL);
+
+		if (rank >= best && (size->broker == BROKER_NONE || size->broker == broker) && (!size->path || strcmp(size->path, path) == 0)) {
+			best = rank;
+			bytes = size->bytes;
+		}
+	}
+	return bytes;
+}
+
+struct disk_space disk_space_of(const struct disk_dir *dir, int64_t given)
+{
+	if (dir->total_bytes > 0 && dir->usable_bytes >= 0 && (given < 0 || dir->usable_bytes < given - dir->size_bytes))
+		return (struct disk_space){ dir->total_bytes, dir->usable_bytes };
+	return (struct disk_space){ given, given < 0 ? -1 : given > dir->size_bytes ? given - dir->size_bytes : 0 };
+}
+
+bool disks_are_full(const struct disks *ds, int percent)
+{
+	for (size_t i = 0; ds && i < ds->n_dirs; i++) {
+		struct disk_space space = disk_dir_space(&ds->dirs[i]);
+
+		if (space.total <= 0 || space.usable > space.total / 100 * (100 - percent))
+			return false;
+	}
+	return ds && ds->n_dirs > 0;
 }

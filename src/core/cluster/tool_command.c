@@ -66,3 +66,19 @@ void tool_put_election_server(struct strbuf *out, const struct cluster *cl, int3
 {
 	put_server(out, cl, broker, "--admin.config");
 }
+
+const char *tool_config_command(const struct cluster *cl, const char *topic, const char *change, struct arena *ar)
+{
+	bool is_own = !topic_is_internal(topic);
+	SCOPED_STRBUF(name);
+	SCOPED_STRBUF(sb);
+
+	for (const char *at = topic; *at; at++)
+		strbuf_printf(&name, is_own && *at == '.' ? "\\%c" : "%c", *at);
+	strbuf_printf(&sb, "%s --bootstrap-server ", is_own ? "kafops configs" : "kafka-configs");
+	tool_put_server(&sb, cl, BROKER_NONE);
+	strbuf_put(&sb, is_own ? " --topic " : " --alter --entity-type topics --entity-name ");
+	strbuf_put_shell(&sb, name.s);
+	strbuf_printf(&sb, " %s%s", change, is_own ? " --operate --execute --expect-count 1" : "");
+	return strbuf_to_arena(&sb, ar);
+}

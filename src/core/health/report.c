@@ -10,6 +10,7 @@
 #include "core/pattern/policy.h"
 #include "core/problems/problems.h"
 #include "core/run/run_list.h"
+#include "core/traffic/rates.h"
 
 static const struct {
 	const char *name;
@@ -30,6 +31,7 @@ static const struct {
 	[HEALTH_SUSPECTED_PROBLEM] = { "suspected-problem", HEALTH_UNKNOWN },
 	[HEALTH_INCOMPLETE] = { "incomplete", HEALTH_UNKNOWN },
 	[HEALTH_UNCHECKED] = { "unchecked", HEALTH_OK },
+	[HEALTH_DIR_FILLING] = { "log-dir-filling", HEALTH_OK },
 	[HEALTH_INTERNAL_DELETED] = { "internal-topic-deleted", HEALTH_OK },
 	[HEALTH_DELETION_WAITING] = { "deletion-waiting", HEALTH_OK },
 	[HEALTH_MOVE_STUCK] = { "move-stuck", HEALTH_OK },
@@ -197,6 +199,24 @@ static void find_brokers(struct survey *su)
 	add_counted(su, HEALTH_BROKER_SILENT, n_silent - n_lacking - n_wrong,
 		"broker doesn't answer", "brokers don't answer");
 	add_counted(su, HEALTH_DIR_OFFLINE, n_dirs, "log dir offline", "log dirs offline");
+}
+
+static void find_filling(struct survey *su)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < su->cl->n_brokers; i++) {
+		const struct broker *br = su->cl->brokers[i];
+
+		su->of[HEALTH_DIR_FILLING].is_undecided |= br->up && !broker_has_rates(br);
+		for (size_t k = 0; broker_has_rates(br) && k < br->disks->n_dirs; k++) {
+			n += dir_is_filling(br, &br->disks->dirs[k]);
+			su->of[HEALTH_DIR_FILLING].is_undecided |=
+				br->disks->dirs[k].until_full < 0;
+		}
+	}
+	add_counted(su, HEALTH_DIR_FILLING, n, "log dir full within a day",
+		"log dirs full within a day");
 }
 
 static void find_partitions(struct survey *su)
@@ -401,6 +421,7 @@ struct health_report health_report_of(const struct health_input *in, struct aren
 	find_runs(&su);
 	find_controllers(&su);
 	find_brokers(&su);
+	find_filling(&su);
 	find_partitions(&su);
 	if (cluster_is_stale(in->cl))
 		judge_stale(&su, &report);

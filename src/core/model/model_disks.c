@@ -10,6 +10,7 @@
 
 #include "base/mem.h"
 #include "base/map.h"
+#include "core/traffic/rates.h"
 #include "model_priv.h"
 
 /* ---- runs ----------------------------------------------------------------------------- */
@@ -311,6 +312,7 @@ void model_disks(struct model *md, struct event *ev)
 		return;
 	model_note_shorter_copies(md, br, ev->u.disks);
 	merge(md, br, ev->u.disks);
+	rates_take_sizes(&md->cl, br, ev->u.disks, ev->seen);
 	note_failures(md, br, ev->u.disks);
 	md->cl.n_disks += br->disks == NULL;
 	disks_free(&br->disks);
@@ -318,8 +320,17 @@ void model_disks(struct model *md, struct event *ev)
 	br->disks_seen = ev->seen_wall;
 	br->disks_asked = (mono_ms){ ev->seen.ms - br->disks->round_trip };
 	ev->u.disks = NULL;
+	for (size_t i = 0; i < br->disks->n_dirs; i++)
+		br->disks->dirs[i].given_bytes = dir_size_of(md->cl.dir_sizes, md->cl.n_dir_sizes, br->id, br->disks->dirs[i].path);
+	rates_update(&md->cl, br);
 	forget_old_id(md, br);
 	model_observe_disks(md, br);
+}
+
+void model_set_dir_sizes(struct model *md, const struct dir_size *sizes, size_t n)
+{
+	md->cl.dir_sizes = sizes;
+	md->cl.n_dir_sizes = n;
 }
 
 void model_disks_forget(struct model *md, struct broker *br)

@@ -11,7 +11,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "problems_parts.h"
-#include "topic_config.h"
+#include "core/problems/topic_config.h"
 
 #define SET_COMMAND "zookeeper-shell {zk} set /config/topics/{topic} '{data}'"
 #define GET_COMMAND "zookeeper-shell {zk} get /config/topics/{topic}"

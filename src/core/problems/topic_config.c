@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Checks the values of topic configs as a starting broker does. */
-#include "topic_config.h"
+#include "core/problems/topic_config.h"
 
 #include <stdlib.h>
 #include <string.h>

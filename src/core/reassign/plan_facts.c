@@ -10,24 +10,6 @@
 /* 255, less "-", and ".<32 hex digits>-future" (Kafka's Log.logFutureDirName). */
 enum { FUTURE_NAME_MAX = 214 };
 
-static int64_t given_size(const struct plan_settings *settings, int32_t broker, const char *path)
-{
-	int64_t bytes = -1;
-	int best = 0;
-
-	for (size_t i = 0; i < settings->n_sizes; i++) {
-		const struct dir_size *size = &settings->sizes[i];
-		int rank = (size->broker != BROKER_NONE) * 2 + (size->path != NULL);
-
-		if (rank >= best && (size->broker == BROKER_NONE || size->broker == broker) &&
-			(!size->path || str_same(size->path, path))) {
-			best = rank;
-			bytes = size->bytes;
-		}
-	}
-	return bytes;
-}
-
 enum old_copy plan_old_copy(const struct cluster *cl, const struct topic *tp,
 	const struct partition *pt, int32_t broker)
 {
@@ -79,14 +61,13 @@ int plan_fill_percent(const struct plan_facts *fa)
 
 struct volume plan_volume(const struct plan_facts *fa, int32_t broker, const struct disk_dir *dir)
 {
-	struct volume vo = { dir->size_bytes, given_size(&fa->settings, broker, dir->path), -1 };
+	struct volume vo = { dir->size_bytes,
+		dir_size_of(fa->settings.sizes, fa->settings.n_sizes, broker, dir->path), -1 };
+	struct disk_space space = disk_space_of(dir, vo.total);
 	int percent = plan_fill_percent(fa);
 
-	if (dir->total_bytes > 0 && dir->usable_bytes >= 0 &&
-		(vo.total < 0 || dir->usable_bytes < vo.total - vo.used)) {
-		vo.total = dir->total_bytes;
-		vo.used = dir->total_bytes - dir->usable_bytes;
-	}
+	if (space.total == dir->total_bytes && space.usable == dir->usable_bytes && space.total > 0)
+		vo = (struct volume){ space.total - space.usable, space.total, -1 };
 	if (vo.total >= 0)
 		vo.limit = vo.total / 100 * percent + vo.total % 100 * percent / 100;
 	return vo;

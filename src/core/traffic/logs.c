@@ -45,13 +45,18 @@ struct partition_log *log_need(struct traffic *tr, struct topic_logs *logs, int3
 	return logs->v[at];
 }
 
-const struct partition_log *traffic_log(
-	const struct traffic *tr, const char *topic, int32_t partition)
+struct partition_log *log_find(const struct traffic *tr, const char *topic, int32_t partition)
 {
 	const struct topic_logs *logs = map_find(tr->logs, topic);
 	size_t at = logs ? place_of(logs, partition) : 0;
 
 	return logs && at < logs->n && logs->v[at]->partition == partition ? logs->v[at] : NULL;
+}
+
+const struct partition_log *traffic_log(
+	const struct traffic *tr, const char *topic, int32_t partition)
+{
+	return log_find(tr, topic, partition);
 }
 
 static void log_free(struct partition_log **pp)
@@ -106,7 +111,17 @@ static void take_offset(struct partition_log *log, const struct traffic_answer *
 	}
 }
 
-void logs_take(struct traffic *tr, const struct traffic_answer *an)
+/* A lower end means a new topic, or a truncation. */
+static void measure(struct partition_log *log, wall_ms now)
+{
+	int64_t gain = log->incoming.end - log->measured.offset;
+
+	if (log->measured.at.ms && gain >= 0)
+		gauge_add(&log->written, gain, now.ms - log->measured.at.ms);
+	log->measured = (struct offset_sample){ now, log->incoming.end };
+}
+
+void logs_take(struct traffic *tr, const struct traffic_answer *an, wall_ms now)
 {
 	struct topic_logs *logs = NULL;
 
@@ -120,7 +135,11 @@ void logs_take(struct traffic *tr, const struct traffic_answer *an)
 		}
 		if (!logs || one->topic != one[-1].topic)
 			logs = logs_need(tr, one->topic);
-		take_offset(log_need(tr, logs, one->partition), an, one);
+		struct partition_log *log = log_need(tr, logs, one->partition);
+
+		take_offset(log, an, one);
+		if (an->kind == TRAFFIC_ENDS && log->incoming.end >= 0)
+			measure(log, now);
 	}
 }
 
@@ -151,7 +170,7 @@ static bool is_needed(
 }
 
 static void publish_topic(
-	const struct traffic *tr, struct topic_logs *logs, const struct topic *tp, wall_ms now)
+	struct traffic *tr, struct topic_logs *logs, const struct topic *tp, wall_ms now)
 {
 	bool is_new = topic_replaces(tp, &logs->identity);
 	size_t n = 0;
@@ -159,16 +178,28 @@ static void publish_topic(
 	for (size_t i = 0; i < logs->n; i++) {
 		struct partition_log *log = logs->v[i];
 
+		if (tr->skips_groups && log->used != tr->round) {
+			logs->v[n++] = log;
+			continue;
+		}
 		if (!is_needed(tr, tp, log)) {
 			log_free(&log);
 			continue;
 		}
 		logs->v[n++] = log;
+		if (log->range.start >= 0 && log->incoming.start > log->range.start)
+			log->trimmed = now;
+		if (log->incoming.end >= 0)
+			log->sampled = tr->logs_round = tr->round;
+		tr->has_writes |= log->range.end >= 0 && log->incoming.end > log->range.end;
 		log->range = log->incoming;
 		if (log->range.start >= 0)
 			log->last_start = log->range.start;
-		if (is_new)
+		if (is_new) {
 			log->n_samples = 0;
+			log->written = (struct rate_gauge){ 0 };
+			log->trimmed = (wall_ms){ 0 };
+		}
 		if (log->range.end >= 0)
 			add_sample(log, (struct offset_sample){ now, log->range.end });
 		if (log->range.end < 0)
@@ -183,6 +214,7 @@ void logs_publish(struct traffic *tr, const struct cluster *cl, wall_ms now)
 {
 	void *value;
 
+	tr->has_writes = false;
 	for (struct map_iter it = map_iter(tr->logs); map_next(&it, NULL, &value);) {
 		struct topic_logs *logs = value;
 		const struct topic *tp = cluster_topic_find(cl, logs->name);

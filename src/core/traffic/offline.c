@@ -92,7 +92,7 @@ static void plan_replicas(struct planning *pl, const struct surveyed_partition *
 {
 	for (const struct replica_log *log = sp->logs; log && log < sp->logs + sp->n_logs; log++) {
 		struct traffic_subject subject = { log->broker, TRAFFIC_LAST_BATCHES, 0, sp->topic,
-			sp->partition, log->end - 1 };
+			sp->partition, .number = log->end - 1 };
 
 		if (log->end <= 0 || log->error != 0 || log->failure)
 			continue;

@@ -1,16 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What happens next to a group at the present rates: it catches up, loses data, or expires. */
 #include "base/str.h"
+#include "core/traffic/retention.h"
 #include "traffic_parts.h"
 
-enum { MINUTE_MS = 60000, HOUR_MS = 60 * MINUTE_MS };
-
-#define YEARS_MS 1e13 /* later is never */
-
-static dur_ms time_of(double seconds)
-{
-	return seconds * 1000 > YEARS_MS ? NEVER_MS : seconds > 0 ? (dur_ms)(seconds * 1000) : 0;
-}
+enum { MINUTE_MS = 60000 };
 
 dur_ms group_time_left(const struct consumer_group *gr, int64_t lag)
 {
@@ -30,39 +24,6 @@ dur_ms group_time_left(const struct consumer_group *gr, int64_t lag)
 	default:
 		return -1;
 	}
-}
-
-/* NEVER_MS: no limit. -1: unknown. */
-static int64_t limit_of(const char *text, int64_t unit)
-{
-	int64_t n;
-
-	if (!text || !str_to_i64(text, INT64_MIN, INT64_MAX, &n))
-		return -1;
-	return n < 0 || n > INT64_MAX / unit ? NEVER_MS : n * unit;
-}
-
-/* As for limit_of. */
-struct retention {
-	int64_t ms, bytes;
-};
-
-/* The size of a tiered topic is unknown, so its limit is left out. */
-static struct retention retention_of(const struct topic *tp, const struct broker *br)
-{
-	if (!tp || !br || !fact_is_known(&tp->config_fact))
-		return (struct retention){ -1, -1 };
-	const char *ms = topic_log_setting(tp, br, "log.retention.ms");
-	const char *minutes = topic_log_setting(tp, br, "log.retention.minutes");
-	const char *bytes = topic_log_setting(tp, br, "log.retention.bytes");
-
-	if (str_same(topic_log_setting(tp, br, "log.cleanup.policy"), "compact"))
-		return (struct retention){ NEVER_MS, NEVER_MS };
-	int64_t time = limit_of(broker_setting(br, "log.retention.hours"), HOUR_MS);
-
-	if (ms || minutes)
-		time = ms ? limit_of(ms, 1) : limit_of(minutes, MINUTE_MS);
-	return (struct retention){ time, topic_is_tiered(tp) ? NEVER_MS : limit_of(bytes, 1) };
 }
 
 /* `pace`: offsets read per offset written. The next record ages by the rest of each second. */
@@ -99,8 +60,10 @@ static dur_ms until_loss(const struct cluster *cl, const struct group_partition 
 {
 	const struct topic *tp = cluster_topic_find(cl, pa->log->topic);
 	int32_t leader = live_leader(topic_partition_find(tp, pa->log->partition));
-	struct retention limits = retention_of(tp, cluster_broker_find(cl, leader));
+	struct retention_limits limits = retention_of(tp, cluster_broker_find(cl, leader)).all;
 
+	if (tp && topic_is_tiered(tp)) /* its size is unknown */
+		limits.bytes = NEVER_MS;
 	return sooner_if_known(
 		until_too_old(limits.ms, partition_behind(pa, cl->traffic->seen), pace),
 		until_too_large(cl, pa, leader, limits.bytes, pace));
@@ -135,7 +98,8 @@ dur_ms group_until_loss(
 dur_ms group_offsets_retention(const struct cluster *cl, const struct consumer_group *gr)
 {
 	const struct broker *br = cluster_broker_find(cl, gr->coordinator);
-	dur_ms retention = limit_of(broker_setting(br, "offsets.retention.minutes"), MINUTE_MS);
+	dur_ms retention =
+		retention_limit(broker_setting(br, "offsets.retention.minutes"), MINUTE_MS);
 
 	return retention == NEVER_MS ? -1 : retention;
 }

@@ -18,6 +18,9 @@ enum {
 	RUNGS = 600, /* of the ladder of ages, each 4 % above the last */
 	/* 100,000 offsets take 2 MB and 110 ms of the brokers. */
 	OFFSETS_PER_INTERVAL = 120000,
+	OFFSETS_PER_EDIT = 2000,
+	/* The sizes, starts and ends of 10,000 partitions take 200 ms of the brokers. */
+	PARTITIONS_PER_INTERVAL = 20000,
 	PAST_OF_FOCUS_MS = 60000,
 	PAST_AGAIN_MS = 600000
 };
@@ -102,7 +105,7 @@ static void plan_list(struct planning *pl)
 {
 	const struct cluster *cl = pl->cl;
 
-	if (pl->wish->survey == SURVEY_TRANSACTIONS)
+	if (pl->wish->survey == SURVEY_TRANSACTIONS || pl->tr->skips_groups)
 		return;
 	if (!cluster_topic_find(cl, OFFSETS_TOPIC) && cluster_lists_all_topics(cl))
 		return;
@@ -168,36 +171,46 @@ static void plan_groups(struct planning *pl)
 
 /* ---- logs ---- */
 
-static void add_log(
-	struct planning *pl, const struct partition_log *log, enum traffic_kind kind, int64_t time)
-{
-	int32_t leader = live_leader(cluster_partition_find(pl->cl, log->topic, log->partition));
-
-	plan_add(pl,
-		(struct traffic_subject){
-			leader, kind, time, log->topic, .partition = log->partition });
-}
-
-static void add_range(struct planning *pl, const struct topic *tp, int32_t partition)
+void plan_log(struct planning *pl, const struct topic *tp, int32_t partition,
+	enum traffic_kind kind, int64_t time)
 {
 	int32_t leader = live_leader(topic_partition_find(tp, partition));
 
-	plan_add(pl,
-		(struct traffic_subject){
-			leader, TRAFFIC_STARTS, .name = tp->name, .partition = partition });
-	plan_add(pl,
-		(struct traffic_subject){
-			leader, TRAFFIC_ENDS, .name = tp->name, .partition = partition });
+	if (tp)
+		plan_add(pl,
+			(struct traffic_subject){
+				leader, kind, time, tp->name, .partition = partition });
+}
+
+static void add_log(
+	struct planning *pl, const struct partition_log *log, enum traffic_kind kind, int64_t time)
+{
+	plan_log(pl, cluster_topic_find(pl->cl, log->topic), log->partition, kind, time);
+}
+
+void plan_range(struct planning *pl, const struct topic *tp, int32_t partition)
+{
+	plan_log(pl, tp, partition, TRAFFIC_STARTS, 0);
+	plan_log(pl, tp, partition, TRAFFIC_ENDS, 0);
 }
 
 static void add_wished_topic(struct planning *pl, const struct topic *tp)
 {
 	for (size_t i = 0; tp && i < tp->n_parts; i++) {
-		struct partition_log log = { .topic = tp->name, .partition = tp->parts[i].id };
-
-		add_range(pl, tp, log.partition);
+		plan_range(pl, tp, tp->parts[i].id);
 		if (pl->wish->time.ms)
-			add_log(pl, &log, TRAFFIC_BY_TIME, pl->wish->time.ms);
+			plan_log(pl, tp, tp->parts[i].id, TRAFFIC_BY_TIME, pl->wish->time.ms);
+	}
+}
+
+/* The start of a log shows whether retention has begun to delete. */
+static void add_growing(struct planning *pl, const struct disks *ds)
+{
+	for (size_t i = 0; ds && i < ds->n_growing; i++) {
+		const struct disk_replica *re = &ds->replicas[ds->growing[i].at];
+
+		if (pl->wish->measures_all || (ds->dirs[re->dir].may_fill && pl->wish->every > 0))
+			plan_range(pl, cluster_topic_find(pl->cl, re->topic), re->partition);
 	}
 }
 
@@ -226,9 +239,12 @@ static void plan_logs(struct planning *pl)
 
 		for (size_t i = 0; tp && i < logs->n; i++)
 			if (logs->v[i]->used == pl->tr->round)
-				add_range(pl, tp, logs->v[i]->partition);
+				plan_range(pl, tp, logs->v[i]->partition);
 	}
-	for (size_t i = 0; i < pl->wish->topics.n; i++)
+	for (size_t i = 0; i < pl->cl->n_brokers; i++)
+		add_growing(pl, pl->cl->brokers[i]->disks);
+	plan_removal(pl);
+	for (size_t i = 0; !pl->wish->describes && i < pl->wish->topics.n; i++)
 		add_wished_topic(pl, cluster_topic_find(pl->cl, pl->wish->topics.v[i]));
 	for (struct map_iter it = map_iter(pl->tr->by_name); map_next(&it, NULL, &value);)
 		if (((const struct consumer_group *)value)->fetched == pl->tr->round)
@@ -357,17 +373,21 @@ struct traffic_step *round_next(
 
 		if (stage == STEP_FIRST_SEARCH && wish->wants_ages)
 			choose_searches(&pl, round);
-		if (stage == STEP_LIST)
+		if (stage == STEP_LIST) {
 			plan_list(&pl);
-		else if (stage == STEP_GROUPS)
+			plan_configs(&pl);
+		} else if (stage == STEP_GROUPS) {
 			plan_groups(&pl);
-		else if (stage == STEP_LOGS)
+			plan_validation(&pl);
+		} else if (stage == STEP_LOGS) {
 			plan_logs(&pl);
-		else
+		} else {
 			plan_searches(&pl, round);
+		}
 		step = end_step(&pl);
 	}
-	for (bool has_more = wish->survey != SURVEY_NONE; !step && has_more;) {
+	for (bool has_more = wish->survey != SURVEY_NONE && !cl->traffic->skips_groups;
+		!step && has_more;) {
 		struct planning pl = begin_step(cl, wish);
 
 		has_more = (wish->survey == SURVEY_OFFLINE ? plan_offline : plan_transactions)(
@@ -381,9 +401,17 @@ struct traffic_step *round_next(
 
 dur_ms round_interval(const struct traffic *tr, const struct traffic_wish *wish)
 {
-	int64_t size = (int64_t)(tr->n_offsets + tr->n_groups);
+	int64_t size = (int64_t)(tr->n_offsets + tr->n_groups + wish->edits.n * OFFSETS_PER_EDIT);
 
 	return larger(wish->every, wish->every * size / OFFSETS_PER_INTERVAL);
+}
+
+dur_ms round_topics_interval(const struct cluster *cl, const struct traffic_wish *wish)
+{
+	int64_t size =
+		wish->measures_all || cl->traffic->has_writes ? (int64_t)cl->n_partitions : 0;
+
+	return larger(wish->topics_every, wish->topics_every * size / PARTITIONS_PER_INTERVAL);
 }
 
 /* ---- tails ---- */

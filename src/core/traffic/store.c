@@ -10,6 +10,7 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "base/typed.h"
+#include "core/traffic/rates.h"
 #include "core/traffic/round.h"
 #include "traffic_parts.h"
 
@@ -17,7 +18,7 @@ enum { CLOCK_STEP_MS = 5000, MISSED_MAX = 3 };
 
 struct traffic *traffic_new(void)
 {
-	struct traffic tr = { .by_name = map_new(), .logs = map_new() };
+	struct traffic tr = { .by_name = map_new(), .logs = map_new(), .described = map_new() };
 
 	return mem_dup(&tr, sizeof(tr));
 }
@@ -42,6 +43,7 @@ void traffic_free(struct traffic **pp)
 	forget_brokers(*pp);
 	map_free(&(*pp)->by_name, group_free);
 	map_free(&(*pp)->logs, logs_free);
+	map_free(&(*pp)->described, described_free);
 	mem_free(&(*pp)->groups);
 	mem_free(&(*pp)->gap);
 	mem_free(&(*pp)->past_failure);
@@ -338,16 +340,29 @@ static void list_groups(struct cluster *cl)
 	qsort(tr->groups, tr->n_groups, sizeof(struct consumer_group *), group_cmp);
 }
 
+static void publish_topics(struct cluster *cl, wall_ms now)
+{
+	logs_publish(cl->traffic, cl, now);
+	configs_publish(cl->traffic);
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->disks)
+			rates_update(cl, cl->brokers[i]);
+}
+
 static void end_round(struct cluster *cl, wall_ms now)
 {
 	struct traffic *tr = cl->traffic;
 	char text[ERR_TEXT_MAX];
 
 	tr->n_rounds = tr->round;
+	if (tr->skips_groups) {
+		publish_topics(cl, now);
+		return;
+	}
 	tr->seen = now;
 	replace_text(&tr->gap, find_gap(cl, text));
 	list_groups(cl);
-	logs_publish(tr, cl, now);
+	publish_topics(cl, now);
 	publish_surveys(tr);
 	for (size_t i = 0; i < tr->n_groups; i++) {
 		struct consumer_group *gr = tr->groups[i];
@@ -382,6 +397,7 @@ static bool begin_round(const struct cluster *cl, const struct event *ev)
 	}
 	tr->clock_offset = offset;
 	tr->round++;
+	tr->skips_groups = ev->u.traffic->kind == TRAFFIC_TOPICS_BEGUN;
 	tr->begun = ev->seen_wall;
 	tr->is_loading = false;
 	forget_brokers(tr);
@@ -422,7 +438,7 @@ bool traffic_take(struct cluster *cl, const struct event *ev)
 	struct traffic *tr = cl->traffic;
 	bool has_changed = an->kind == TRAFFIC_PAST || an->kind == TRAFFIC_ROUND_ENDED;
 
-	if (an->kind == TRAFFIC_ROUND_BEGUN)
+	if (an->kind == TRAFFIC_ROUND_BEGUN || an->kind == TRAFFIC_TOPICS_BEGUN)
 		has_changed = begin_round(cl, ev);
 	else if (an->kind == TRAFFIC_PAST)
 		take_past(cl, ev);
@@ -438,7 +454,9 @@ bool traffic_take(struct cluster *cl, const struct event *ev)
 	else if (an->kind == TRAFFIC_LIST)
 		take_list(cl, ev->id, an);
 	else if (an->kind >= TRAFFIC_STARTS)
-		logs_take(tr, an);
+		logs_take(tr, an, ev->seen_wall);
+	else if (an->kind >= TRAFFIC_CONFIGS)
+		configs_take(cl, ev);
 	else
 		for (uint32_t i = 0; i < an->n_groups; i++)
 			take_group(cl, an, &an->groups[i], ev->seen_wall);

@@ -15,7 +15,10 @@ enum {
 	ERROR_TOPIC_FORBIDDEN = 29,
 	ERROR_GROUP_FORBIDDEN = 30,
 	ERROR_CLUSTER_FORBIDDEN = 31,
+	ERROR_INVALID_CONFIG = 40,
+	ERROR_INVALID_REQUEST = 42,
 	ERROR_OLD_FORMAT = 43,
+	ERROR_POLICY = 44,
 	ERROR_ID_FORBIDDEN = 53,
 	ERROR_NO_AUTHORIZER = 54,
 	ERROR_STORAGE = 56,
@@ -41,6 +44,13 @@ static inline int64_t larger(int64_t a, int64_t b)
 	return a > b ? a : b;
 }
 
+#define YEARS_MS 1e13 /* later is never */
+
+static inline dur_ms time_of(double seconds)
+{
+	return seconds * 1000 > YEARS_MS ? NEVER_MS : seconds > 0 ? (dur_ms)(seconds * 1000) : 0;
+}
+
 /* round.c: the step that is being planned */
 struct planning {
 	const struct cluster *cl;
@@ -50,6 +60,9 @@ struct planning {
 	const char *name, *copy; /* of the last subject */
 };
 void plan_add(struct planning *pl, struct traffic_subject subject);
+void plan_log(struct planning *pl, const struct topic *tp, int32_t partition,
+	enum traffic_kind kind, int64_t time);
+void plan_range(struct planning *pl, const struct topic *tp, int32_t partition);
 bool plan_surveys(const struct planning *pl, const struct topic *tp);
 
 /*
@@ -62,6 +75,17 @@ void offline_publish(struct traffic *tr);
 bool plan_transactions(struct planning *pl, int stage);
 void transactions_take(const struct cluster *cl, const struct event *ev);
 void transactions_publish(struct traffic *tr);
+
+/* configs.c and removal.c */
+void plan_configs(struct planning *pl);
+void plan_validation(struct planning *pl);
+void plan_removal(struct planning *pl);
+void configs_take(const struct cluster *cl, const struct event *ev);
+void configs_publish(struct traffic *tr);
+void described_free(void *p);
+
+/* retention.c: sets the growth of each log dir, and the time until it is full */
+void forecast_dirs(const struct cluster *cl, const struct broker *br);
 
 /* groups.c */
 /* The partition of `tp` whose leader coordinates this group or transactional id. */
@@ -84,8 +108,9 @@ void group_free(void *p);
 /* logs.c */
 struct topic_logs *logs_need(struct traffic *tr, const char *topic);
 struct partition_log *log_need(struct traffic *tr, struct topic_logs *logs, int32_t partition);
+struct partition_log *log_find(const struct traffic *tr, const char *topic, int32_t partition);
 void logs_begin(struct traffic *tr);
-void logs_take(struct traffic *tr, const struct traffic_answer *an);
+void logs_take(struct traffic *tr, const struct traffic_answer *an, wall_ms now);
 /* Samples the ends. Frees the logs that this round hasn't used. */
 void logs_publish(struct traffic *tr, const struct cluster *cl, wall_ms now);
 void logs_free(void *p);

@@ -125,7 +125,8 @@ struct outcome *kafka_outcome_answered(const struct wire_change *codec, const st
 
 	oc->broker = broker;
 	for (size_t i = 0; i < rq->n; i++) {
-		const struct wire_result *result = results->error != 0
+		const struct wire_result *result =
+			results->error != 0 || (codec->has_one_result && results->n > 0)
 			? &of_all
 			: find_result(sorted, results->n, &rq->items[i]);
 		struct outcome_item *it = &oc->items[i];

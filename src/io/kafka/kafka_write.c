@@ -37,6 +37,7 @@ static const struct wire_change *const codecs[] = {
 	[REQUEST_COMMIT_OFFSETS] = &wire_offset_commit,
 	[REQUEST_DELETE_OFFSETS] = &wire_offset_delete,
 	[REQUEST_ELECT_UNCLEAN] = &wire_elect_leaders,
+	[REQUEST_ADD_PARTITIONS] = &wire_add_partitions,
 	[REQUEST_ABORT_TRANSACTION] = &wire_write_markers,
 };
 

@@ -44,7 +44,9 @@ static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 	bool is_quiet = sched->quiet_from.ms && timer->sent.ms >= sched->quiet_from.ms &&
 		(slot->owner || timer->wait > timer->pace->every);
 
-	if (slot->n_left > 0 && !slot->is_refused)
+	if (!slot->is_refused &&
+		(slot->n_left > 0 ||
+			(slot->kind == POLL_DISKS && timer->sent.ms < sched->sizes_from.ms)))
 		return (mono_ms){ 0 };
 	mono_ms due = timer_due(timer, is_quiet ? sched->bytes[slot->kind] : 0);
 

@@ -21,6 +21,8 @@ static const struct {
 	[TRAFFIC_STREAMS] = { "streams groups", WIRE_STREAMS_GROUPS },
 	[TRAFFIC_COMMITS] = { "commits", WIRE_OFFSET_FETCH },
 	[TRAFFIC_SHARE_OFFSETS] = { "share offsets", WIRE_SHARE_OFFSETS },
+	[TRAFFIC_CONFIGS] = { "configs", WIRE_DESCRIBE_CONFIGS },
+	[TRAFFIC_VALIDATION] = { "validation", WIRE_VALIDATE_CONFIGS },
 	[TRAFFIC_STARTS] = { "starts", WIRE_LIST_OFFSETS },
 	[TRAFFIC_STABLE_ENDS] = { "stable ends", WIRE_LIST_OFFSETS },
 	[TRAFFIC_ENDS] = { "ends", WIRE_LIST_OFFSETS },
@@ -33,6 +35,7 @@ static const struct {
 	[TRAFFIC_TRANSACTIONS] = { "transactions", WIRE_DESCRIBE_TRANSACTIONS },
 	[TRAFFIC_PAST] = { "past", WIRE_APIS },
 	[TRAFFIC_ROUND_BEGUN] = { "begun", WIRE_APIS },
+	[TRAFFIC_TOPICS_BEGUN] = { "topics begun", WIRE_APIS },
 	[TRAFFIC_ROUND_ENDED] = { "ended", WIRE_APIS },
 	[TRAFFIC_STEP_ENDED] = { "step", WIRE_APIS },
 };
@@ -57,8 +60,9 @@ size_t traffic_request_size(const struct traffic_subject *v, size_t n, int16_t v
 	size_t most = v->kind >= TRAFFIC_STARTS ? PARTITIONS_AT_ONCE : GROUPS_MAX;
 	size_t size = 1;
 
-	while (!takes_one_group(v->kind, version) && size < n && size < most &&
-		v[size].kind == v->kind && v[size].time == v->time)
+	while (!takes_one_group(v->kind, version) && size < n &&
+		(size < most || (v[size].key && v[size].number > 0)) && v[size].kind == v->kind &&
+		v[size].time == v->time)
 		size++;
 	return size;
 }
@@ -92,6 +96,10 @@ void traffic_encode(
 {
 	if (traffic_api(v->kind) == WIRE_LIST_OFFSETS)
 		encode_offsets(wr, version, v, n);
+	else if (v->kind == TRAFFIC_CONFIGS)
+		wire_descriptions_encode(wr, version, v, n);
+	else if (v->kind == TRAFFIC_VALIDATION)
+		wire_validation_encode(wr, v, n);
 	else if (v->kind == TRAFFIC_LAST_BATCHES)
 		wire_batches_encode(wr, v, n);
 	else if (v->kind >= TRAFFIC_PRODUCERS)
@@ -110,6 +118,10 @@ static bool decode(
 		return wire_tails_decode(rd, an->ar, an, err);
 	if (api == WIRE_LIST_OFFSETS)
 		return wire_offsets_decode(rd, version, an->ar, &an->offsets, err);
+	if (an->kind == TRAFFIC_CONFIGS)
+		return wire_descriptions_decode(rd, version, an, err);
+	if (an->kind == TRAFFIC_VALIDATION)
+		return wire_validation_decode(rd, version, an, err);
 	if (an->kind == TRAFFIC_LAST_BATCHES)
 		return wire_batches_decode(rd, version, an, err);
 	if (an->kind >= TRAFFIC_PRODUCERS)

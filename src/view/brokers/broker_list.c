@@ -3,6 +3,7 @@
  * The list of brokers, and the fields of `kafops brokers`. A row's key is the broker's id.
  * A KRaft controller that is no broker has a row too, with its struct voter in it->of.
  */
+#include "view/list/rate_fields.h"
 #include "view/list/view.h"
 #include "view/polled/polled_text.h"
 #include "view/polled/quorum_text.h"
@@ -217,6 +218,10 @@ static const struct field fields[] = {
 		.need = 3, .width = count_width, .json = "under_replicated_followers" },
 	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 7, .need = 6, .has_data = view_has_disks,
 		.json = "size_bytes" },
+	{ rate_get_led, "IN/S", "bytes_in_per_s", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 7,
+		.need = 6, .has_data = view_has_rates, .json = "bytes_in_per_s" },
+	{ rate_get_written, "WRITTEN/S", "bytes_written_per_s", FIELD_AMOUNT | FIELD_NEEDS_DATA,
+		.min = 9, .need = 8, .has_data = view_has_rates, .json = "bytes_written_per_s" },
 	{ get_dirs, "DIRS", "dirs", FIELD_RIGHT, .min = 5, .need = 5, .has_data = view_has_disks,
 		.json = "log_dirs" },
 	{ get_rack, "RACK", "rack", FIELD_SEARCH | FIELD_BY_TEXT | FIELD_IF_ANY, .min = 4,
@@ -298,6 +303,7 @@ static void describe(struct view *view)
 	const struct cluster *cl = view->cl;
 	size_t up = cluster_brokers_up(cl);
 
+	view_explain_rates(view);
 	if (view->qu.n_words > 0)
 		view_title(view, "%s of ", view_shown(view));
 	view_title(view, "%s",
@@ -336,6 +342,7 @@ const struct view_type broker_list = {
 	.name = "brokers",
 	.tab = "brokers",
 	.where = IN_BROKERS,
+	.shows_disks = true,
 	.rebuild_on = CHG_BROKERS | CHG_COUNTS | CHG_CLUSTER | CHG_CONN | CHG_DISKS | CHG_LINKS,
 	.describe = describe,
 	.enter = enter,

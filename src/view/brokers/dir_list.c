@@ -7,6 +7,7 @@
 
 #include "base/array.h"
 #include "base/utf8.h"
+#include "view/list/rate_fields.h"
 #include "view/list/view.h"
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
@@ -116,14 +117,54 @@ static struct value volume_bytes(const struct item *it, int64_t bytes)
 	return value_if(bytes >= 0 && (is_read(it) || item_is_batch(it)), VALUE_BYTES_SHORT, bytes);
 }
 
+/* Batch prints what the broker reports, and the screen also counts --log-dir-size. */
+static struct disk_space space_of(const struct item *it)
+{
+	if (!it->dir)
+		return (struct disk_space){ -1, -1 };
+	return item_is_batch(it) || it->dir->given_bytes <= 0
+		? (struct disk_space){ it->dir->total_bytes, it->dir->usable_bytes }
+		: disk_dir_space(it->dir);
+}
+
+static struct value get_growth(const struct item *it)
+{
+	return rate_bytes_value(it,
+		(struct rate){ is_read(it) && broker_has_rates(it->br) ? it->dir->growth_per_s : -1,
+			false });
+}
+
+static struct value is_filling(const struct item *it)
+{
+	return value_if(it->dir && dir_until_full(it->br, it->dir, it->now) >= 0, VALUE_BOOL,
+		it->dir && dir_is_filling(it->br, it->dir));
+}
+
+static struct value get_until_full(const struct item *it)
+{
+	dur_ms left = it->dir ? dir_until_full(it->br, it->dir, it->now) : -1;
+
+	if (left < 0 || left == NEVER_MS)
+		return value_none(left == NEVER_MS);
+	if (it->form == FORM_DATA)
+		return value_of(VALUE_NUMBER, left / 1000);
+	return value_ranked(
+		left, is_filling(it).n ? CELL_DEGRADED : CELL_NORMAL, rate_time_text(left, it->ar));
+}
+
+static bool has_forecasts(const struct view *view)
+{
+	return view_has_rates(view) && ((const struct dir_totals *)view->state)->has_volumes;
+}
+
 static struct value get_free(const struct item *it)
 {
-	return volume_bytes(it, it->dir ? it->dir->usable_bytes : -1);
+	return volume_bytes(it, space_of(it).usable);
 }
 
 static struct value get_total(const struct item *it)
 {
-	return volume_bytes(it, it->dir ? it->dir->total_bytes : -1);
+	return volume_bytes(it, space_of(it).total);
 }
 
 static bool has_volumes(const struct view *view)
@@ -242,6 +283,10 @@ static const struct field fields[] = {
 	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 6, .json = "size_bytes" },
 	{ get_free, "FREE", "free", FIELD_RIGHT, .min = 6, .need = 3, .has_data = has_volumes,
 		.json = "usable_bytes" },
+	{ get_growth, "GROWTH/S", "growth_bytes_per_s", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 8,
+		.need = 3, .has_data = view_has_rates, .json = "growth_bytes_per_s" },
+	{ get_until_full, "FULL IN", "seconds_until_full", FIELD_RIGHT | FIELD_NEEDS_DATA, .min = 7,
+		.need = 2, .has_data = has_forecasts, .json = "seconds_until_full" },
 	{ get_replicas, "REPL", "replicas", FIELD_AMOUNT, .min = 4, .fit = 16, .need = 4,
 		.json = "replicas" },
 	{ get_future, "FUTURE", "future", FIELD_AMOUNT, .min = 6, .need = 5,
@@ -264,6 +309,7 @@ static const struct field fields[] = {
 	{ is_old, .word = "old", "shows last known data: the broker doesn't answer" },
 	{ is_unknown, .word = "unknown", "is unknown: the broker hasn't reported its log dirs" },
 	{ is_full, .word = "full", "uses 90 % of its volume or more" },
+	{ is_filling, .word = "filling", "will be full within a day, at the present rates" },
 	{ get_future, .word = "future", "has replicas being copied into it" },
 	{ get_orphans, .word = "orphans", "has replicas on disk that no assignment lists" },
 	{ get_unlisted, .word = "not-listed",
@@ -291,7 +337,7 @@ static size_t count(struct view *view)
 			all->n_cordoned += ds->dirs[j].is_cordoned;
 			all->n_future += ds->dirs[j].n_future;
 			all->n_orphans += ds->dirs[j].n_orphans;
-			all->has_volumes |= ds->dirs[j].total_bytes > 0;
+			all->has_volumes |= disk_dir_space(&ds->dirs[j]).total > 0;
 		}
 		all->ends[i] = all->n_dirs + all->n_unknown;
 	}
@@ -332,12 +378,15 @@ static const char *search_text(const struct item *it)
 		state ? state : "?", host ? host : "?");
 }
 
-/* Offline log dirs, then those with another error, then the fullest. */
+/* Offline log dirs, then those with another error, then those that fill, then the fullest. */
 static struct value order(const struct item *it)
 {
 	if (!it->dir)
 		return value_unknown();
-	return it->dir->error ? get_state(it) : value_of(VALUE_NUMBER, 2000 - used_of(it));
+	if (it->dir->error)
+		return get_state(it);
+	return value_of(VALUE_NUMBER,
+		is_filling(it).n ? 2 + it->dir->until_full : (int64_t)2 * FILLING_MS - used_of(it));
 }
 
 static void style(const struct item *it, struct row *row)
@@ -392,6 +441,7 @@ static void describe(struct view *view)
 		view_title(view, "; %s not listed", view_counted(view, n_unlisted, "replica"));
 		view_legend(view, unlisted_legend);
 	}
+	view_explain_rates(view);
 	polled_explain(view, POLL_DISKS, "Log dirs");
 	view_title_style(view, all->n_errors > 0 ? CELL_WRONG : CELL_NORMAL);
 
@@ -411,8 +461,10 @@ const struct view_type dir_list = {
 	.tab = "dirs",
 	.where = IN_DIRS,
 	.asks = ASK_DISKS,
+	.shows_disks = true,
 	.state_size = sizeof(struct dir_totals),
-	.rebuild_on = CHG_BROKERS | CHG_DISKS | CHG_LINKS | CHG_CLUSTER | CHG_CONN | CHG_TOPICS,
+	.rebuild_on = CHG_BROKERS | CHG_DISKS | CHG_LINKS | CHG_CLUSTER | CHG_CONN | CHG_TOPICS |
+		CHG_GROUPS,
 	.describe = describe,
 	.opens = &dir_replica_list,
 	.fields = fields,

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/cluster/types/ids.h"
+#include "dir_fillers.h"
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
@@ -25,6 +26,7 @@ struct opened_dir {
 	uint32_t n_orphans;
 	uint32_t *replicas; /* the log dir's indexes in disks->replicas */
 	size_t label_width;
+	struct dir_fillers fillers;
 };
 
 static const struct disk_replica *replica(const struct item *it)
@@ -45,6 +47,23 @@ static struct value get_partition(const struct item *it)
 static struct value get_size(const struct item *it)
 {
 	return value_if(replica(it)->size_bytes >= 0, VALUE_BYTES, replica(it)->size_bytes);
+}
+
+static struct value get_rate(const struct item *it)
+{
+	return rate_bytes_value(it, rate_of_replica(it->br, replica(it)));
+}
+
+static struct value get_peak(const struct item *it)
+{
+	return replica_peak_value(it, replica(it));
+}
+
+static struct value is_idle(const struct item *it)
+{
+	struct rate rate = rate_of_replica(it->br, replica(it));
+
+	return value_if(rate.per_s >= 0, VALUE_BOOL, rate.per_s <= 0);
 }
 
 static struct value is_unlisted(const struct item *it)
@@ -164,6 +183,10 @@ static const struct field fields[] = {
 		.json = "topic" },
 	{ get_partition, "PART", "partition", FIELD_RIGHT, .min = 5, .json = "partition" },
 	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 8, .json = "size_bytes" },
+	{ get_rate, "BYTES/S", "bytes_per_s", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 8, .need = 1,
+		.has_data = view_has_rates, .json = "bytes_per_s" },
+	{ get_peak, "GROWS TO", "peak", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 9, .need = 1,
+		.has_data = view_has_rates },
 	{ get_role, "ROLE", "role", .min = 8, .fit = 10, .width = role_width },
 	{ get_copy, "COPY", "copy", FIELD_GROWS, .min = 9, .fit = 16, .max = 60, .need = 1,
 		.width = copy_width },
@@ -180,6 +203,7 @@ static const struct field fields[] = {
 	{ is_unlisted, .word = "not-listed", "is on disk, but the brokers don't list its topic" },
 	{ get_role, .word = "future", "is being copied from another log dir of the broker" },
 	{ is_deleting, .word = "deleting", "belongs to a topic that is queued for deletion" },
+	{ is_idle, .word = "idle", "hasn't grown in the last samples" },
 	LEADER_CONDITION(get_leaders),
 	BROKER_CONDITION(get_brokers),
 	SIZE_CONDITION(get_size),
@@ -201,7 +225,8 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	opened->dir = disks_dir(opened->disks, opened->path);
 	opened->n_orphans = opened->dir ? opened->dir->n_orphans : 0;
 	if (!ch || opened->disks != before.disks || opened->seen.ms != before.seen.ms ||
-		opened->n_orphans != before.n_orphans || view_conditions_changed(view, ch))
+		opened->n_orphans != before.n_orphans || (view->reasons & CHG_GROUPS) ||
+		view_conditions_changed(view, ch))
 		return true;
 	return ((ch->bits & CHG_TOPICS) || ch->n_topics > 0) &&
 		(view->qu.n_words > 0 || view_is_sorted_by(view, "role"));
@@ -213,8 +238,11 @@ static size_t count(struct view *view)
 	const struct disks *ds = opened->disks;
 	size_t n = 0, most;
 
+	opened->fillers = (struct dir_fillers){ 0 };
 	if (!opened->dir)
 		return 0;
+	opened->fillers =
+		dir_fillers_of(view, cluster_broker_find(view->cl, opened->broker), opened->dir);
 	most = (size_t)opened->dir->n_replicas + opened->dir->n_future;
 	opened->replicas = arena_alloc(view->kept, (most + 1) * sizeof(*opened->replicas));
 	opened->label_width = disks_label_columns(ds, view->kept);
@@ -272,8 +300,18 @@ static bool place(const struct item *it, struct row_place *out)
 	return pt && ids_has(pt->ids, pt->n_replicas, it->br->id);
 }
 
+/* The topics that fill the disk, each with its fastest replica first. Then the largest replicas. */
 static struct value order(const struct item *it)
 {
+	const struct dir_fillers *fillers = &((const struct opened_dir *)it->view->state)->fillers;
+	const int64_t step = INT64_C(1) << 36;
+	double per_s = rate_of_replica(it->br, replica(it)).per_s;
+
+	if (per_s > 0)
+		return value_of(VALUE_NUMBER,
+			INT64_MIN + 1 +
+				step * (int64_t)(dir_filler_rank(fillers, replica(it)->topic) + 1) -
+				(per_s < (double)step ? (int64_t)per_s : step));
 	return value_of(VALUE_NUMBER, replica(it)->size_bytes > 0 ? -replica(it)->size_bytes : 0);
 }
 
@@ -304,7 +342,10 @@ static void head_content(struct view *view, const struct broker *br, const struc
 	}
 	if (disk_dir_used(dir) >= 0)
 		view_append(view, "; the disk is %d%% full, %s of %s free", disk_dir_used(dir) / 10,
-			UNITS_BYTES(dir->usable_bytes), UNITS_BYTES(dir->total_bytes));
+			UNITS_BYTES(disk_dir_space(dir).usable),
+			UNITS_BYTES(disk_dir_space(dir).total));
+	dir_fillers_describe(view, &((const struct opened_dir *)view->state)->fillers, br, dir);
+	view_explain_rates(view);
 }
 
 static void describe(struct view *view)
@@ -360,6 +401,7 @@ const struct view_type dir_replica_list = {
 	.tab = "dirs",
 	.where = IN_DIR,
 	.asks = ASK_DISKS,
+	.shows_disks = true,
 	.state_size = sizeof(struct opened_dir),
 	.describe_on = VIEW_ANY_CHANGE,
 	.is_outdated = is_outdated,
@@ -375,7 +417,7 @@ const struct view_type dir_replica_list = {
 	.place = place,
 	.unselectable = "A replica that is in no known assignment can't be selected.",
 	.order = order,
-	.order_text = "by size, then topic",
+	.order_text = "by growth, then size",
 	.tie_text = "topic",
 	.fits_shown = true,
 	.style = style,

@@ -306,7 +306,8 @@ const char *group_help_text(const struct consumer_group *gr, struct arena *ar)
 
 	switch (group_state_of(gr)) {
 	case GROUP_LOSING_DATA:
-		return "Raise the topic's retention. To choose where the group continues, stop "
+		return "Raise the topic's retention: press t on the topic, or run kafops configs. "
+		       "To choose where the group continues, stop "
 		       "the group and press o.";
 	case GROUP_STUCK:
 		if (find(&ex, awaits_transaction).n > 0)

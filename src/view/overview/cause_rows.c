@@ -328,7 +328,7 @@ static struct cause_text move_holds(const struct cause_writer *wr, const struct 
 {
 	return (struct cause_text){ "Moving partitions are", "under min ISR",
 		" until their new replicas are in sync",
-		.step = "Lower the topics' min.insync.replicas, or speed up or cancel the moves.",
+		.step = "Speed up or cancel the moves, or lower the min ISR with kafops configs.",
 		.opens = &move_list };
 }
 
@@ -337,7 +337,7 @@ static struct cause_text few_replicas(
 {
 	return (struct cause_text){ "Partitions have", "fewer replicas",
 		" than min.insync.replicas",
-		.step = "Lower the topics' min.insync.replicas, or add replicas.",
+		.step = "Lower min.insync.replicas with kafops configs, or add replicas.",
 		.opens = &partition_list, .arg = cause->hurt[HARM_UNDER_MIN].worst[0].name };
 }
 

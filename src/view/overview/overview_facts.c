@@ -9,6 +9,7 @@
 #include "core/problems/problems.h"
 #include "view/list/view.h"
 #include "view/text/disk_text.h"
+#include "view/list/rate_fields.h"
 #include "view/text/topic_facts.h"
 
 enum { THROTTLES_NAMED = 4 };
@@ -182,6 +183,10 @@ static void dirs_add(struct overview_dirs *od, const struct broker *br, const st
 	if (disk_dir_is_offline(dir)) {
 		od->n_offline++;
 		return;
+	}
+	if (dir_is_filling(br, dir) && (!od->filling || dir->until_full < od->filling_dir->until_full)) {
+		od->filling = br;
+		od->filling_dir = dir;
 	}
 	if (used >= 0 && (!od->fullest || used > od->fullest_used)) {
 		od->fullest = br;

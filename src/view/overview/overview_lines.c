@@ -14,6 +14,7 @@
 #include "view/text/broker_facts.h"
 #include "view/deletions/deletion_text.h"
 #include "view/text/disk_text.h"
+#include "view/list/rate_fields.h"
 #include "view/text/topic_facts.h"
 #include "view/overview/overview_views.h"
 #include "view/polled/quorum_text.h"
@@ -417,7 +418,11 @@ static void line_dirs(const struct overview_look *lo, struct overview_line *li, 
 	}
 	if (lo->sums->n_unlisted > 0)
 		strbuf_printf(sb, "%s%zu replica%s not listed", sb->len ? "; " : "", lo->sums->n_unlisted, lo->sums->n_unlisted == 1 ? "" : "s");
-	if (od->fullest) {
+	if (od->filling) {
+		strbuf_printf(sb, "%sfull in %s: ", sb->len ? "; " : "", rate_time_text(dir_until_full(od->filling, od->filling_dir, lo->now), lo->text));
+		put_dir(sb, od->filling, od->filling_dir);
+		li->count_style = od->n_offline > 0 ? CELL_WRONG : CELL_DEGRADED;
+	} else if (od->fullest) {
 		bool has_room = sb->len == 0 || lo->width >= OVERVIEW_WIDE;
 
 		strbuf_printf(sb, "%sfullest %d %%%s", sb->len ? "; " : "", od->fullest_used / 10, has_room ? ": " : "");

@@ -144,13 +144,14 @@ const char *disk_dir_word(const struct disk_dir *dir)
 
 int disk_dir_used(const struct disk_dir *dir)
 {
+	struct disk_space space = disk_dir_space(dir);
 	int used;
 
-	if (dir->total_bytes <= 0 || dir->usable_bytes < 0 || dir->error)
+	if (space.total <= 0 || dir->error)
 		return -1;
-	if (dir->usable_bytes == 0 || dir->usable_bytes >= dir->total_bytes)
-		return dir->usable_bytes == 0 ? PER_MILLE : 0;
-	used = (int)((double)(dir->total_bytes - dir->usable_bytes) / (double)dir->total_bytes * PER_MILLE);
+	if (space.usable == 0 || space.usable >= space.total)
+		return space.usable == 0 ? PER_MILLE : 0;
+	used = (int)((double)(space.total - space.usable) / (double)space.total * PER_MILLE);
 	return used < PER_MILLE ? used : PER_MILLE - 1;
 }
 

@@ -6,6 +6,7 @@
 #include "core/cluster/assignment.h"
 #include "core/cluster/types/ids.h"
 #include "topic_head.h"
+#include "view/list/rate_fields.h"
 #include "view/polled/polled_text.h"
 #include "view/text/disk_text.h"
 #include "view/text/topic_facts.h"
@@ -243,6 +244,10 @@ static const struct field fields[] = {
 	{ partition_get_under_since, "UNDER SINCE", "under_since", .min = 11, .need = 4 },
 	{ partition_get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 8, .need = 2,
 		.has_data = view_has_disks },
+	{ rate_get_records, "RECORDS/S", "records_per_s", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 9,
+		.need = 4, .has_data = view_has_rates, .json = "records_per_s" },
+	{ rate_get_bytes, "BYTES/S", "bytes_per_s", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 8,
+		.need = 3, .has_data = view_has_rates, .json = "bytes_per_s" },
 	{ partition_get_where, "WHERE", "where", FIELD_GROWS, .min = 8, .fit = LIST_FIT,
 		.max = LIST_MAX, .need = 3, .width = where_width, .has_data = view_has_disks },
 	{ get_state, "STATE", "state", .min = 10, .need = 1, .json = "state" },
@@ -263,6 +268,7 @@ static const struct field fields[] = {
 	{ partition_get_replica_states, .json = "replica_states" },
 	{ is_under, .json = "under_replicated" },
 	{ is_moving, .json = "moving" },
+	{ rate_is_idle, .word = "idle", "had no writes in the last samples" },
 	LEADER_CONDITION(condition_get_leaders),
 	BROKER_CONDITION(condition_get_replicas),
 	SIZE_CONDITION(partition_get_size),
@@ -293,7 +299,7 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	for (size_t i = 0; ch && i < ch->n_topics; i++)
 		if (ch->topics[i] == tp)
 			return true;
-	return false;
+	return (view->reasons & CHG_GROUPS) && view_needs_all_rates(view);
 }
 
 static size_t count(struct view *view)

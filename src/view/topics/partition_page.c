@@ -175,7 +175,9 @@ static void describe_online(struct opened_partition *op)
 	for (enum under_cause cause = 0; cause < UNDER_CAUSES; cause++)
 		advise_on(op, cause);
 	if (op->min_isr > pt->n_replicas)
-		advise(op, "Add replicas in view 7, or lower the topic's min.insync.replicas.");
+		advise(op,
+			"Add replicas in view 7, or lower min.insync.replicas with kafops "
+			"configs.");
 	if (pt->flags & PT_MOVING)
 		advise(op, "Press 5 to follow the move, to change its throttle or to cancel it.");
 	if (pt->flags & PT_RECOVERING)

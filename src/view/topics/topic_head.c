@@ -12,6 +12,7 @@
 #include "view/text/broker_facts.h"
 #include "view/polled/eligible_text.h"
 #include "view/polled/polled_text.h"
+#include "view/list/rate_fields.h"
 #include "view/text/topic_facts.h"
 #include "view/text/under_text.h"
 
@@ -291,5 +292,6 @@ void topic_head(struct view *view, const struct topic *tp, wall_ms recreated)
 		view_line(view, CELL_NORMAL, "%s", readers);
 	head_overrides(view, tp, &sb);
 	head_identity(view, tp, &sb);
+	view_explain_rates(view);
 	under_causes_fini(&causes);
 }

@@ -2,6 +2,7 @@
 /* The list of topics, and the fields of `kafops topics`. A row's key is the topic's name. */
 #include "base/utf8.h"
 #include "core/select/choice.h"
+#include "view/list/rate_fields.h"
 #include "view/list/view.h"
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
@@ -203,6 +204,10 @@ static const struct field fields[] = {
 		.width = flagged_width, .json = "offline" },
 	{ get_marked_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 8, .fit = 16, .width = size_width,
 		.need = 5, .json = "size_bytes" },
+	{ rate_get_records, "RECORDS/S", "records_per_s", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 9,
+		.need = 6, .has_data = view_has_rates, .json = "records_per_s" },
+	{ rate_get_bytes, "BYTES/S", "bytes_per_s", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 8,
+		.need = 5, .has_data = view_has_rates, .json = "bytes_per_s" },
 	{ get_created, "AGE", "age", FIELD_AMOUNT, .min = 4, .need = 6, .has_data = view_has_times,
 		.json = "created_at" },
 	{ get_worst_isr, "WORST ISR", "worst_isr", FIELD_RIGHT, .min = 9, .need = 7 },
@@ -221,6 +226,7 @@ static const struct field fields[] = {
 	{ is_deleting, .json = "deleting" },
 	{ is_moving, .json = "moving" },
 	{ is_internal, .json = "internal" },
+	{ rate_is_idle, .word = "idle", "had no writes in the last samples" },
 	LEADER_CONDITION(condition_get_leaders),
 	BROKER_CONDITION(condition_get_replicas),
 	SIZE_CONDITION(get_size),
@@ -311,6 +317,7 @@ static void describe(struct view *view)
 		view_title(view, "not read yet");
 	else
 		title(view);
+	view_explain_rates(view);
 	polled_explain(view, POLL_DISKS, "Sizes");
 	polled_explain(view, POLL_REASSIGNING, "Moves");
 	polled_explain(view, POLL_TOPIC_CONFIGS, "Overrides and min ISR");
@@ -337,13 +344,19 @@ static void describe(struct view *view)
 		view_empty(view, "The cluster has no topics.");
 }
 
+static bool is_outdated(struct view *view, const struct changes *ch)
+{
+	return view_conditions_changed(view, ch) ||
+		((view->reasons & (CHG_GROUPS | CHG_DISKS)) && view_needs_all_rates(view));
+}
+
 const struct view_type topic_list = {
 	.name = "topics",
 	.tab = "topics",
 	.where = IN_TOPICS,
 	.asks = ASK_METADATA,
 	.describe_on = VIEW_ANY_CHANGE,
-	.is_outdated = view_conditions_changed,
+	.is_outdated = is_outdated,
 	.describe = describe,
 	.opens = &partition_list,
 	.fields = fields,

@@ -43,10 +43,10 @@ static void a_topic_item_has_the_fields_of_design_in_their_order(void **state)
 	assert_answer(fx, &cmd_topics, &opt, true,
 		"{\"topic\":\"legacy.audit\",\"partitions\":2,\"replication_factor\":2,\"mixed_replication\":false,\"under_replicated\":2,\"offline\":0,"
 		"\"under_min_isr\":null,\"at_min_isr\":null,\"not_preferred\":1,\"deleting\":false,\"moving\":false,\"internal\":false,\"size_bytes\":null,"
-		"\"overrides\":{},\"topic_id\":\"5vJ1kqUqTfW0pJm3c9b2Aw\",\"created_at\":\"2023-11-14T22:13:43.000Z\",\"from\":\"zookeeper\",\"state\":\"under\",\"size_bytes_known\":null}\n"
+		"\"overrides\":{},\"topic_id\":\"5vJ1kqUqTfW0pJm3c9b2Aw\",\"created_at\":\"2023-11-14T22:13:43.000Z\",\"from\":\"zookeeper\",\"state\":\"under\",\"size_bytes_known\":null,\"records_per_s\":null,\"bytes_per_s\":null}\n"
 		"{\"topic\":\"orders\",\"partitions\":3,\"replication_factor\":3,\"mixed_replication\":false,\"under_replicated\":0,\"offline\":0,"
 		"\"under_min_isr\":0,\"at_min_isr\":0,\"not_preferred\":0,\"deleting\":false,\"moving\":false,\"internal\":false,\"size_bytes\":null,"
-		"\"overrides\":{\"min.insync.replicas\":\"2\"},\"topic_id\":\"Q2hlY2tNZUlmWW91Q2FuIQ\",\"created_at\":\"2023-11-14T22:13:34.000Z\",\"from\":\"zookeeper\",\"state\":\"ok\",\"size_bytes_known\":null}\n");
+		"\"overrides\":{\"min.insync.replicas\":\"2\"},\"topic_id\":\"Q2hlY2tNZUlmWW91Q2FuIQ\",\"created_at\":\"2023-11-14T22:13:34.000Z\",\"from\":\"zookeeper\",\"state\":\"ok\",\"size_bytes_known\":null,\"records_per_s\":null,\"bytes_per_s\":null}\n");
 	fixture_free(&fx);
 }
 
@@ -91,10 +91,10 @@ static void a_partition_without_leader_is_offline_and_under_min_isr(void **state
 	assert_answer(fx, &cmd_topics, &opt, true,
 		"{\"topic\":\"tmp-load-01\",\"partitions\":1,\"replication_factor\":1,\"mixed_replication\":false,\"under_replicated\":0,\"offline\":1,"
 		"\"under_min_isr\":1,\"at_min_isr\":null,\"not_preferred\":1,\"deleting\":false,\"moving\":false,\"internal\":false,\"size_bytes\":null,"
-		"\"overrides\":{},\"topic_id\":null,\"created_at\":\"2023-11-14T22:13:46.000Z\",\"from\":\"zookeeper\",\"state\":\"offline\",\"size_bytes_known\":null}\n");
+		"\"overrides\":{},\"topic_id\":null,\"created_at\":\"2023-11-14T22:13:46.000Z\",\"from\":\"zookeeper\",\"state\":\"offline\",\"size_bytes_known\":null,\"records_per_s\":0,\"bytes_per_s\":0}\n");
 	assert_answer(fx, &cmd_describe, &opt, true,
 		"{\"topic\":\"tmp-load-01\",\"partition\":0,\"leader\":-1,\"leader_epoch\":5,\"replicas\":[4],\"isr\":[4],\"adding_replicas\":[],"
-		"\"removing_replicas\":[],\"offline_replicas\":[4],\"under_replicated\":false,\"moving\":false,\"from\":\"zookeeper\",\"state\":\"offline\",\"waiting_for\":[4]}\n");
+		"\"removing_replicas\":[],\"offline_replicas\":[4],\"under_replicated\":false,\"moving\":false,\"from\":\"zookeeper\",\"state\":\"offline\",\"waiting_for\":[4],\"records_per_s\":0,\"bytes_per_s\":0}\n");
 	/* A leader that isn't registered leads no more than none. */
 	set_state(fx, "tmp-load-01", 0, 4, "4");
 	assert_field(fx, &cmd_topics, &opt, true, "offline", "1 ");
@@ -269,10 +269,10 @@ static void what_is_unreadable_is_null_with_a_warning(void **state)
 	assert_answer(fx, &cmd_topics, &opt, true,
 		"{\"topic\":\"orders\",\"partitions\":3,\"replication_factor\":3,\"mixed_replication\":false,\"under_replicated\":null,\"offline\":null,"
 		"\"under_min_isr\":null,\"at_min_isr\":null,\"not_preferred\":null,\"deleting\":false,\"moving\":false,\"internal\":false,\"size_bytes\":null,"
-		"\"overrides\":null,\"topic_id\":\"Q2hlY2tNZUlmWW91Q2FuIQ\",\"created_at\":\"2023-11-14T22:13:34.000Z\",\"from\":\"zookeeper\",\"state\":\"unreadable\",\"size_bytes_known\":null}\n"
+		"\"overrides\":null,\"topic_id\":\"Q2hlY2tNZUlmWW91Q2FuIQ\",\"created_at\":\"2023-11-14T22:13:34.000Z\",\"from\":\"zookeeper\",\"state\":\"unreadable\",\"size_bytes_known\":null,\"records_per_s\":null,\"bytes_per_s\":null}\n"
 		"{\"topic\":\"payments.eu\",\"partitions\":null,\"replication_factor\":null,\"mixed_replication\":null,\"under_replicated\":null,\"offline\":null,"
 		"\"under_min_isr\":null,\"at_min_isr\":null,\"not_preferred\":null,\"deleting\":false,\"moving\":null,\"internal\":false,\"size_bytes\":null,"
-		"\"overrides\":{},\"topic_id\":null,\"created_at\":\"2023-11-14T22:13:38.000Z\",\"from\":\"zookeeper\",\"state\":\"unreadable\",\"size_bytes_known\":null}\n"
+		"\"overrides\":{},\"topic_id\":null,\"created_at\":\"2023-11-14T22:13:38.000Z\",\"from\":\"zookeeper\",\"state\":\"unreadable\",\"size_bytes_known\":null,\"records_per_s\":null,\"bytes_per_s\":null}\n"
 		"! orders: can't read the topic's overrides: no permission to read it\n"
 		"! orders partition 1: can't read the partition's state: no permission to read it\n"
 		"! payments.eu: can't read the topic's node: expected an object, found an array\n");
@@ -357,9 +357,9 @@ static void a_partition_item_has_the_fields_of_design_in_their_order(void **stat
 	opt.topic_pattern = "legacy.audit";
 	assert_answer(fx, &cmd_describe, &opt, true,
 		"{\"topic\":\"legacy.audit\",\"partition\":0,\"leader\":4,\"leader_epoch\":5,\"replicas\":[4,5],\"isr\":[4],\"adding_replicas\":[],"
-		"\"removing_replicas\":[],\"offline_replicas\":[5],\"under_replicated\":true,\"moving\":false,\"from\":\"zookeeper\",\"state\":\"under\",\"waiting_for\":[5]}\n"
+		"\"removing_replicas\":[],\"offline_replicas\":[5],\"under_replicated\":true,\"moving\":false,\"from\":\"zookeeper\",\"state\":\"under\",\"waiting_for\":[5],\"records_per_s\":null,\"bytes_per_s\":null}\n"
 		"{\"topic\":\"legacy.audit\",\"partition\":1,\"leader\":1,\"leader_epoch\":5,\"replicas\":[5,1],\"isr\":[1],\"adding_replicas\":[],"
-		"\"removing_replicas\":[],\"offline_replicas\":[5],\"under_replicated\":true,\"moving\":false,\"from\":\"zookeeper\",\"state\":\"under\",\"waiting_for\":[5]}\n");
+		"\"removing_replicas\":[],\"offline_replicas\":[5],\"under_replicated\":true,\"moving\":false,\"from\":\"zookeeper\",\"state\":\"under\",\"waiting_for\":[5],\"records_per_s\":null,\"bytes_per_s\":null}\n");
 	fixture_free(&fx);
 }
 
@@ -389,11 +389,11 @@ static void never_elected_and_unreadable_differ(void **state)
 	opt.topic_pattern = "payments\\.eu,orders";
 	assert_answer(fx, &cmd_describe, &opt, true,
 		"{\"topic\":\"orders\",\"partition\":null,\"leader\":null,\"leader_epoch\":null,\"replicas\":null,\"isr\":null,\"adding_replicas\":null,"
-		"\"removing_replicas\":null,\"offline_replicas\":null,\"under_replicated\":null,\"moving\":null,\"from\":\"zookeeper\",\"state\":null,\"waiting_for\":null}\n"
+		"\"removing_replicas\":null,\"offline_replicas\":null,\"under_replicated\":null,\"moving\":null,\"from\":\"zookeeper\",\"state\":null,\"waiting_for\":null,\"records_per_s\":null,\"bytes_per_s\":null}\n"
 		"{\"topic\":\"payments.eu\",\"partition\":0,\"leader\":-1,\"leader_epoch\":null,\"replicas\":[1,2],\"isr\":[],\"adding_replicas\":[],"
-		"\"removing_replicas\":[],\"offline_replicas\":[],\"under_replicated\":true,\"moving\":false,\"from\":\"zookeeper\",\"state\":\"offline\",\"waiting_for\":[]}\n"
+		"\"removing_replicas\":[],\"offline_replicas\":[],\"under_replicated\":true,\"moving\":false,\"from\":\"zookeeper\",\"state\":\"offline\",\"waiting_for\":[],\"records_per_s\":0,\"bytes_per_s\":0}\n"
 		"{\"topic\":\"payments.eu\",\"partition\":1,\"leader\":null,\"leader_epoch\":null,\"replicas\":[2,1],\"isr\":null,\"adding_replicas\":[],"
-		"\"removing_replicas\":[],\"offline_replicas\":[],\"under_replicated\":null,\"moving\":false,\"from\":\"zookeeper\",\"state\":\"unreadable\",\"waiting_for\":null}\n"
+		"\"removing_replicas\":[],\"offline_replicas\":[],\"under_replicated\":null,\"moving\":false,\"from\":\"zookeeper\",\"state\":\"unreadable\",\"waiting_for\":null,\"records_per_s\":null,\"bytes_per_s\":null}\n"
 		"! orders: can't read the topic's node: bad JSON at line 1 column 8: invalid token near 'nonsense'\n"
 		"! payments.eu partition 1: can't read the partition's state: no permission to read it\n");
 	fixture_free(&fx);
@@ -461,11 +461,11 @@ static void a_broker_item_has_the_fields_of_design_in_their_order(void **state)
 	assert_answer(fx, &cmd_brokers, &opt, true,
 		"{\"broker\":1,\"state\":\"up\",\"host\":\"2001:db8::1\",\"port\":9093,\"endpoints\":[{\"listener\":\"IN\",\"protocol\":\"SASL_SSL\","
 		"\"host\":\"2001:db8::1\",\"port\":9093}],\"rack\":\"r1\",\"since\":\"2023-11-14T22:13:28.000Z\",\"controller\":true,\"leaders\":1,\"replicas\":1,"
-		"\"under_replicated_followers\":0,\"size_bytes\":null,\"log_dirs\":null,\"log_dirs_offline\":null}\n"
+		"\"under_replicated_followers\":0,\"size_bytes\":null,\"log_dirs\":null,\"log_dirs_offline\":null,\"bytes_in_per_s\":null,\"bytes_written_per_s\":null}\n"
 		"{\"broker\":4,\"state\":\"up\",\"host\":null,\"port\":null,\"endpoints\":null,\"rack\":null,\"since\":\"2023-11-14T22:13:29.000Z\","
-		"\"controller\":false,\"leaders\":0,\"replicas\":0,\"under_replicated_followers\":0,\"size_bytes\":null,\"log_dirs\":null,\"log_dirs_offline\":null}\n"
+		"\"controller\":false,\"leaders\":0,\"replicas\":0,\"under_replicated_followers\":0,\"size_bytes\":null,\"log_dirs\":null,\"log_dirs_offline\":null,\"bytes_in_per_s\":null,\"bytes_written_per_s\":null}\n"
 		"{\"broker\":7,\"state\":\"down\",\"host\":null,\"port\":null,\"endpoints\":null,\"rack\":null,\"since\":null,\"controller\":false,\"leaders\":0,"
-		"\"replicas\":1,\"under_replicated_followers\":1,\"size_bytes\":null,\"log_dirs\":null,\"log_dirs_offline\":null}\n"
+		"\"replicas\":1,\"under_replicated_followers\":1,\"size_bytes\":null,\"log_dirs\":null,\"log_dirs_offline\":null,\"bytes_in_per_s\":null,\"bytes_written_per_s\":null}\n"
 		"! can't read the registration of broker 4: bad JSON at line 1 column 2: invalid token near 'no'\n");
 	fixture_free(&fx);
 }

@@ -141,15 +141,15 @@ static void a_log_dir_item_has_the_fields_of_design_in_their_order(void **state)
 		"dir /data/d1 error=56\ndir /data/d2 error=-1\ndisks 2\nlink 3 failed refused\n");
 	assert_answer(fx, &cmd_dirs, &opt, true,
 		"{\"broker\":1,\"log_dir\":\"/data/d1\",\"state\":\"online\",\"error\":null,\"size_bytes\":12,\"replicas\":2,\"future_replicas\":0,"
-		"\"orphans\":1,\"total_bytes\":2000,\"usable_bytes\":1500,\"cordoned\":false}\n"
+		"\"orphans\":1,\"total_bytes\":2000,\"usable_bytes\":1500,\"cordoned\":false,\"growth_bytes_per_s\":null,\"seconds_until_full\":null}\n"
 		"{\"broker\":1,\"log_dir\":\"/data/d2\",\"state\":\"online\",\"error\":null,\"size_bytes\":7,\"replicas\":0,\"future_replicas\":1,"
-		"\"orphans\":0,\"total_bytes\":1000,\"usable_bytes\":400,\"cordoned\":false}\n"
+		"\"orphans\":0,\"total_bytes\":1000,\"usable_bytes\":400,\"cordoned\":false,\"growth_bytes_per_s\":null,\"seconds_until_full\":null}\n"
 		"{\"broker\":2,\"log_dir\":\"/data/d1\",\"state\":\"offline\",\"error\":\"KAFKA_STORAGE_ERROR\",\"size_bytes\":null,\"replicas\":null,"
-		"\"future_replicas\":null,\"orphans\":null,\"total_bytes\":null,\"usable_bytes\":null,\"cordoned\":null}\n"
+		"\"future_replicas\":null,\"orphans\":null,\"total_bytes\":null,\"usable_bytes\":null,\"cordoned\":null,\"growth_bytes_per_s\":null,\"seconds_until_full\":null}\n"
 		"{\"broker\":2,\"log_dir\":\"/data/d2\",\"state\":\"unknown\",\"error\":\"error -1\",\"size_bytes\":null,\"replicas\":null,"
-		"\"future_replicas\":null,\"orphans\":null,\"total_bytes\":null,\"usable_bytes\":null,\"cordoned\":null}\n"
+		"\"future_replicas\":null,\"orphans\":null,\"total_bytes\":null,\"usable_bytes\":null,\"cordoned\":null,\"growth_bytes_per_s\":null,\"seconds_until_full\":null}\n"
 		"{\"broker\":3,\"log_dir\":null,\"state\":\"unknown\",\"error\":\"no connection: refused\",\"size_bytes\":null,\"replicas\":null,"
-		"\"future_replicas\":null,\"orphans\":null,\"total_bytes\":null,\"usable_bytes\":null,\"cordoned\":null}\n"
+		"\"future_replicas\":null,\"orphans\":null,\"total_bytes\":null,\"usable_bytes\":null,\"cordoned\":null,\"growth_bytes_per_s\":null,\"seconds_until_full\":null}\n"
 		"! can't read the log dirs of broker 3: no connection: refused\n");
 	fixture_free(&fx);
 }
@@ -245,8 +245,8 @@ static void dirs_that_nobody_was_asked_for_are_unknown(void **state)
 /* ---- handed cases ------------------------------------------------------------------------ */
 
 static const char active[] =
-	"{\"broker\":1,\"log_dir\":\"/data/d1\",\"topic\":\"orders\",\"partition\":0,\"size_bytes\":1000000000,\"offset_lag\":0,\"future\":false,\"orphan\":false}\n"
-	"{\"broker\":1,\"log_dir\":\"/data/d2\",\"topic\":\"orders\",\"partition\":0,\"size_bytes\":400000000,\"offset_lag\":61234,\"future\":true,\"orphan\":false}\n";
+	"{\"broker\":1,\"log_dir\":\"/data/d1\",\"topic\":\"orders\",\"partition\":0,\"size_bytes\":1000000000,\"offset_lag\":0,\"future\":false,\"orphan\":false,\"bytes_per_s\":null}\n"
+	"{\"broker\":1,\"log_dir\":\"/data/d2\",\"topic\":\"orders\",\"partition\":0,\"size_bytes\":400000000,\"offset_lag\":61234,\"future\":true,\"orphan\":false,\"bytes_per_s\":null}\n";
 
 /* LD-01: one move, broker 1, d1 to d2, 400 of 1000 MB, lag 61234; both copies are one replica. */
 static void two_copies_of_a_replica_that_moves_are_one_replica(void **state)
@@ -443,7 +443,7 @@ static void what_brokers_filled_in_is_theirs(void **state)
 	assert_field(fx, &cmd_topics, &opt, true, "moving", "null ");
 	assert_answer(fx, &cmd_describe, &opt, true,
 		"{\"topic\":\"a\",\"partition\":0,\"leader\":1,\"leader_epoch\":4,\"replicas\":[1,2],\"isr\":[1,2],\"adding_replicas\":null,"
-		"\"removing_replicas\":null,\"offline_replicas\":[],\"under_replicated\":false,\"moving\":null,\"from\":\"brokers\",\"state\":\"ok\",\"waiting_for\":[]}\n");
+		"\"removing_replicas\":null,\"offline_replicas\":[],\"under_replicated\":false,\"moving\":null,\"from\":\"brokers\",\"state\":\"ok\",\"waiting_for\":[],\"records_per_s\":null,\"bytes_per_s\":null}\n");
 	/* The node is read, the state can't be. */
 	fixture_children(fx, "/brokers/ids", (const char *const[]){ "1", "2", NULL });
 	fixture_children(fx, "/brokers/topics", (const char *const[]){ "a", NULL });

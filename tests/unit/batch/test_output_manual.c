@@ -67,6 +67,9 @@ static void the_manual_lists_every_field_in_order(void **state)
 	assert_documented("groups", cmd_groups.fields);
 	assert_documented("groups \\-\\-partitions", cmd_group_partitions.fields);
 	assert_documented("reset\\-offsets", cmd_reset_offsets.fields);
+	assert_documented("configs", cmd_configs.fields);
+	assert_documented("configs with a change", cmd_alter_configs.fields);
+	assert_documented("add\\-partitions", cmd_add_partitions.fields);
 	assert_documented("rescue", cmd_rescue.fields);
 	assert_documented("transactions", cmd_transactions.fields);
 	assert_documented("deletions", cmd_deletions.fields);

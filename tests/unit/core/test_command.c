@@ -142,7 +142,7 @@ static void every_command_has_a_name_and_a_danger_level(void **state)
 		assert_ptr_equal(command_ops_find(all[i]->name), all[i]);
 		assert_in_range(all[i]->danger, DANGER_REVERSIBLE, DANGER_DESTROYS);
 		assert_true(all[i]->view && all[i]->noun && all[i]->done);
-		assert_true(!all[i]->inverse || all[i]->inverse->obstacle);
+		assert_true(!all[i]->inverse || all[i]->inverse->obstacle || all[i]->inverse->forecast);
 	}
 	assert_int_equal(command_ops_find("delete-topics")->danger, DANGER_DESTROYS);
 	assert_int_equal(command_ops_find("mark-topics")->danger, DANGER_DESTROYS);

@@ -249,8 +249,8 @@ CLAIM(a_move_that_raises_the_min_isr_in_force_is_an_error_unless_accepted)
 	facts.settings.throttle = MB;
 	configure("topics/t", "min.insync.replicas", "3");
 	assert_list("1,4", "E:outage", "and all consumers for about 1m40s");
-	assert_found("E:outage", "--entity-name t --add-config min.insync.replicas=2");
-	assert_found("E:outage", "--entity-name t --add-config min.insync.replicas=3");
+	assert_found("E:outage", "--topic t --add-config min.insync.replicas=2");
+	assert_found("E:outage", "--topic t --add-config min.insync.replicas=3");
 	facts.settings.accept = "other";
 	assert_found("E:outage", "use --accept t");
 	facts.settings.accept = "other,t";

@@ -11,7 +11,7 @@
 #include "tests/lib/unit.h"
 #include "view/list/view.h"
 
-enum { COL_SIZE = 8, COL_DIRS = 9 };
+enum { COL_SIZE = 8, COL_DIRS = 11 };
 
 static void update(struct view *vm, struct fixture *fx, const struct query *qu)
 {

@@ -13,7 +13,7 @@
 #include "tests/lib/unit.h"
 #include "view/list/view.h"
 
-enum { COL_STATE = 2, COL_SIZE = 4, COL_FREE = 5, COL_WHY = 12 };
+enum { COL_STATE = 2, COL_SIZE = 4, COL_FREE = 5, COL_WHY = 14 };
 
 static void update(struct view *vm, struct fixture *fx, const struct query *qu)
 {
@@ -356,8 +356,8 @@ static void the_column_as_of_keeps_the_name_told(void **state)
 	struct fixture *fx = fixture_new();
 	struct view *vm = view_new(&dir_list, fx->world, NULL);
 
-	assert_string_equal(view_table(vm)->cols[10].title, "AS OF");
-	assert_string_equal(view_table(vm)->cols[10].name, "told");
+	assert_string_equal(view_table(vm)->cols[12].title, "AS OF");
+	assert_string_equal(view_table(vm)->cols[12].name, "told");
 	view_free(&vm);
 	fixture_free(&fx);
 }

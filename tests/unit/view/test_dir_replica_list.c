@@ -55,7 +55,7 @@ static void a_dir_lists_its_replicas_the_largest_first(void **state)
 	fixture_load_text(fx, tree);
 	fixture_said(fx, told);
 	update(vm, fx, &qu);
-	assert_string_equal(view_table(vm)->sort_text, "by size, then topic");
+	assert_string_equal(view_table(vm)->sort_text, "by growth, then size");
 	assert_text(vm, 80,
 		"  TOPIC     PART     SIZE ROLE     COPY                LAG\n"
 		"  orders       1  488 KiB follower to d2 60%             -\n"

@@ -168,10 +168,10 @@ static void a_partition_without_leader_comes_first_with_a_red_state(void **state
 	tb->fill(tb, 0, &ro, ar);
 	assert_int_equal(ro.style, CELL_NORMAL);
 	for (size_t col = 0; col < tb->n_cols; col++)
-		assert_int_equal(ro.cells[col].style == CELL_WRONG, col == 7);
+		assert_int_equal(ro.cells[col].style == CELL_WRONG, col == 9);
 	assert_string_equal(ro.cells[1].text, "none");
 	assert_string_equal(ro.cells[2].text, "2~ 3 4~");
-	assert_string_equal(ro.cells[7].text, "offline");
+	assert_string_equal(ro.cells[9].text, "offline");
 	arena_free(&ar);
 	view_free(&vm);
 	fixture_free(&fx);
@@ -263,7 +263,7 @@ static void what_can_not_be_read_says_why_in_its_place(void **state)
 		assert_string_equal(ro.cells[1].text, "?");
 		assert_true(str_starts(ro.cells[3].text, "unreadable: "));
 		assert_int_equal(ro.cells[3].style, CELL_WRONG);
-		assert_string_equal(ro.cells[7].text, "unreadable");
+		assert_string_equal(ro.cells[9].text, "unreadable");
 		arena_free(&ar);
 	}
 	view_free(&vm);
@@ -454,7 +454,7 @@ static void a_partitions_page_explains_each_replica(void **state)
 		"BROKER 3     down", "can't lead", "BROKER 1004  down", "can lead: it was in sync", "BROKER 1     up", "can't lead", NULL });
 	assert_page(fx, "1", (const char *const[]){ "Repair the disk of broker 2 without losing", "log dir offline", "/d2", NULL });
 	assert_page(fx, "2", (const char *const[]){ "1 of 2 replicas is in sync. Min ISR is 2, so producers", "Start broker 3", "leader", "down", NULL });
-	assert_page(fx, "3", (const char *const[]){ "under-min", "lower the topic's min.insync.replicas", NULL });
+	assert_page(fx, "3", (const char *const[]){ "under-min", "lower min.insync.replicas with kafops configs", NULL });
 	assert_page(fx, "4", (const char *const[]){ "isn't known yet", "BROKER 1  unknown", NULL });
 	assert_page(fx, "5", (const char *const[]){ "no longer lists", NULL });
 	fixture_free(&fx);

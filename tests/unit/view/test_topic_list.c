@@ -305,7 +305,7 @@ static void sorting_by_each_column_keeps_unknown_last(void **state)
 			assert_int_equal(tb->n_rows, 4);
 			/* c is known by name alone; a name, a state and overrides it has; d is well, for no time; sizes nobody told. */
 			if (strcmp(tb->cols[col].name, "topic") && strcmp(tb->cols[col].name, "state") && strcmp(tb->cols[col].name, "overrides") &&
-			    strcmp(tb->cols[col].name, "state_for") && strcmp(tb->cols[col].name, "bytes"))
+			    strcmp(tb->cols[col].name, "state_for") && strcmp(tb->cols[col].name, "bytes") && !strstr(tb->cols[col].name, "_per_s"))
 				assert_string_equal(tb->key(tb, 3), "c");
 		}
 	view_free(&vm);

@@ -94,7 +94,7 @@ static void read_vector(const char *file)
 	assert_true(str_copy(v->name, sizeof(v->name), file));
 	if (sscanf(file, "%39[A-Za-z]-v%d-%11[a-z]-%47[^.].hex", api, &version, kind, v->what) != 4)
 		fail_msg("%s", file);
-	v->api = api_named(api);
+	v->api = str_same(v->what, "adding") ? WIRE_ADD_PARTITIONS : str_same(v->what, "checking") ? WIRE_VALIDATE_CONFIGS : api_named(api);
 	v->version = (int16_t)version;
 	v->is_request = strcmp(kind, "request") == 0;
 	assert_true(str_printf(path, sizeof(path), "vectors/%s", file));
@@ -239,6 +239,13 @@ static void put_request(struct wire_writer *wr, const struct vector *v)
 		break;
 	case WIRE_ALTER_CONFIGS:
 		put_change(wr, &wire_alter_configs, v->what);
+		break;
+	case WIRE_VALIDATE_CONFIGS:
+		wire_validation_encode(wr, (struct traffic_subject[]){ { .name = "orders", .key = "a" }, { .name = "orders", .key = "b", .value = "9" } }, 2);
+		break;
+	case WIRE_ADD_PARTITIONS:
+		wire_add_partitions.encode(wr, &(struct request){ .timeout_ms = 30000, .n = 2, .items = (struct command_item[]){
+			{ .topic = "orders", .partition = 7, .target = { (int32_t[]){ 3, 1 }, 2 } }, { .topic = "orders", .partition = 8, .target = { (int32_t[]){ 1, 2 }, 2 } } } });
 		break;
 	case WIRE_DESCRIBE_CONFIGS:
 		put_configs(wr, v->version, v->what);
@@ -405,6 +412,8 @@ static const struct {
 	int16_t from_version;
 	const char *what, *text;
 } summaries[] = {
+	{ WIRE_ADD_PARTITIONS, 0, "adding", "error 39 Not alive." },
+	{ WIRE_VALIDATE_CONFIGS, 0, "checking", "orders error 40 Invalid." },
 	{ WIRE_FETCH, 11, "last", "0: orders-0 error 0 watermark 150 epoch 4 at 1700000000500; orders-7 error 29 watermark -1 epoch -1 at -1;" },
 	{ WIRE_DESCRIBE_PRODUCERS, 0, "some", "0: orders-0 error 0 producer -1 epochs 0 0 from 0 at 0; orders-0 error 0 producer 77 epochs 4 9 from 101 at 1700000000000;"
 		" orders-7 error 29 producer -1 epochs 0 0 from 0 at 0;" },

@@ -555,8 +555,7 @@ struct command_words deletion_confirmation(const struct command *cm, const struc
 		is_one ? "Type the topic's name to %s it: " : "Type how many topics to %s: ", verb);
 	words.answer_name = is_one ? "the topic's name" : "the number of topics";
 	words.answer = is_one ? cm->items[0].name : arena_printf(ar, "%zu", cm->n_items);
-	if (cm->n_items > fa->po->many_topics ||
-		sum.partitions * 100 > (uint64_t)fa->cl->n_partitions * fa->po->many_percent)
+	if (policy_is_many(fa->po, cm->n_items, sum.partitions, fa->cl->n_partitions))
 		words.cluster = command_cluster_name(ar, fa);
 	return words;
 }

@@ -82,17 +82,10 @@ void check_min_isr(struct report *rp, const struct entry_diff *df)
 static const char *config_command(
 	const struct cluster *cl, const char *topic, int32_t min_isr, struct arena *ar)
 {
-	SCOPED_STRBUF(sb);
-
-	strbuf_put(&sb, "kafka-configs --bootstrap-server ");
-	tool_put_server(&sb, cl, BROKER_NONE);
-	strbuf_put(&sb, " --alter --entity-type topics --entity-name ");
-	strbuf_put_shell(&sb, topic);
-	if (min_isr < 0)
-		strbuf_put(&sb, " --delete-config min.insync.replicas");
-	else
-		strbuf_printf(&sb, " --add-config min.insync.replicas=%d", min_isr);
-	return strbuf_to_arena(&sb, ar);
+	return tool_config_command(cl, topic,
+		min_isr < 0 ? "--delete-config min.insync.replicas"
+			    : arena_printf(ar, "--add-config min.insync.replicas=%d", min_isr),
+		ar);
 }
 
 /* Advances `at` to the next topic. 0: the plan stops no partition of this topic. */

@@ -102,7 +102,7 @@ void watch_note_outage(struct driver *dr, struct task *task)
 	if (!task->is_outage_noted)
 		run_note(dr->run, dr->wall, SEVERITY_WARNING,
 			"%s:%d stops its clients until the copy is in sync. To end that sooner, "
-			"cancel the move or set min.insync.replicas=%d.",
+			"cancel the move or set min.insync.replicas=%d with kafops configs.",
 			task->tp->name, task->pt->id, task->pt->n_isr);
 	task->is_outage_noted = true;
 }

@@ -5,6 +5,8 @@
 #include "base/mem.h"
 #include "core/health/whatif.h"
 #include "core/moves/moves.h"
+#include "core/traffic/round.h"
+#include "view/list/rate_fields.h"
 #include "view/plans/plan_form.h"
 #include "view/topics/partition_fields.h"
 
@@ -34,6 +36,24 @@ static void need_whatif_configs(struct console *co, const struct screen *sc)
 	ids_fini(&nodes);
 }
 
+static void follow_traffic(struct console *co, const char *const *topics, size_t n)
+{
+	const struct view *view = screens_top(&co->st)->view;
+	bool lists_topics = view->type == &topic_list || view->type == &partition_list;
+	struct traffic_wish wish;
+
+	console_want_groups(co, &wish);
+	console_want_configs(co, &wish);
+	wish.describes = view->type == &config_list;
+	wish.measures_all = view->type->shows_disks || (view->type == &topic_list && view_needs_all_rates(view));
+	if (lists_topics || wish.describes || wish.measures_all)
+		wish.topics_every = TRAFFIC_ON_VIEW_MS;
+	if ((lists_topics || wish.describes) && n > 0)
+		strset_fill(&wish.topics, topics, n);
+	session_follow_groups(co->ss, &wish);
+	strset_fini(&wish.topics);
+}
+
 void console_want(struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
@@ -44,7 +64,7 @@ void console_want(struct console *co)
 
 	if (sc->type == &partition_page && partition_enter_topic(sc->view, sc->view->arg, &topic))
 		names[n++] = topic.arg;
-	if (sc->type == &partition_list || (sc->type == &rescue_list && sc->view->arg))
+	if (sc->type == &partition_list || sc->type == &config_list || (sc->type == &rescue_list && sc->view->arg))
 		names[n++] = sc->view->arg;
 	for (size_t i = 0; (sc->type == &topic_list || (sc->type == &rescue_list && !sc->view->arg)) && i < sc->tw.page && n < CONSOLE_WANT_MAX && sc->tw.top + i < tb->n_rows; i++)
 		names[n++] = tb->key(tb, sc->tw.top + i);
@@ -52,6 +72,6 @@ void console_want(struct console *co)
 		need_plan_configs(co);
 		need_whatif_configs(co, sc);
 	}
-	console_want_groups(co);
+	follow_traffic(co, names, n);
 	session_want(co->ss, names, n, sc->type->asks | (co->world.op.rescue ? ASK_METADATA : 0) | (moves_totals(co->world.moves)->n_active > 0 ? ASK_DISKS : 0));
 }

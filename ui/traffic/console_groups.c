@@ -50,25 +50,23 @@ static const char *focus_of(const struct console *co)
 	return screens_top(&co->st)->type == &group_page ? group_on_view(co) : NULL;
 }
 
-void console_want_groups(struct console *co)
+void console_want_groups(const struct console *co, struct traffic_wish *wish)
 {
-	struct traffic_wish wish = { TRAFFIC_OFF_VIEW_MS, .limit = CONSOLE_GROUPS_MAX,
+	*wish = (struct traffic_wish){ TRAFFIC_OFF_VIEW_MS, .limit = CONSOLE_GROUPS_MAX,
 		.focus = focus_of(co), .past = PAST_OF_SUSPECTS };
-
-	if (screens_top(&co->st)->type->shows_groups || wish.focus) {
-		wish.every = TRAFFIC_ON_VIEW_MS;
-		wish.wants_ages = true;
-		wish.past = PAST_OF_ALL;
+	if (screens_top(&co->st)->type->shows_groups || wish->focus) {
+		wish->every = TRAFFIC_ON_VIEW_MS;
+		wish->wants_ages = true;
+		wish->past = PAST_OF_ALL;
 	}
-	if (wish.focus && change_is_open(co->world.op.change))
-		wish.every = CONFIRMING_MS;
+	if (wish->focus && change_is_open(co->world.op.change))
+		wish->every = CONFIRMING_MS;
 	if (console_shows_offline(co)) {
-		wish.every = TRAFFIC_ON_VIEW_MS;
-		wish.survey = SURVEY_OFFLINE;
+		wish->every = TRAFFIC_ON_VIEW_MS;
+		wish->survey = SURVEY_OFFLINE;
 	}
 	if (co->reset && co->reset->reset.target.kind == RESET_TIME)
-		wish.time.ms = co->reset->reset.target.n;
-	session_follow_groups(co->ss, &wish);
+		wish->time.ms = co->reset->reset.target.n;
 }
 
 /* ---- from the key to the check ---- */
@@ -126,7 +124,7 @@ static void begin(struct console *co)
 
 static void await_round(struct console *co)
 {
-	console_want_groups(co);
+	console_want(co);
 	co->reset->round = session_refresh_groups(co->ss, 0);
 	console_say(co, false, "Reading the group's offsets.");
 }
@@ -200,11 +198,11 @@ void console_reset(struct console *co, bool is_undo)
 		ask_target(co, co->reset);
 }
 
-void console_open_readers(struct console *co)
+void console_open_of_topic(struct console *co, const struct view_type *type)
 {
 	const struct screen *sc = screens_top(&co->st);
 	const char *topic = console_where(co) & IN_TOPIC ? sc->view->arg : screen_key(sc);
 
-	if (topic)
-		console_open(co, &group_list, arena_strdup(co->key_ar, topic));
+	if (topic && *topic)
+		console_open(co, type, arena_strdup(co->key_ar, topic));
 }

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* How a batch command measures rates during --sample. */
+#ifndef BATCH_RATES_H
+#define BATCH_RATES_H
+
+#include "batch/job.h"
+
+/* Does nothing without --sample. A table then gets `columns` after its own. */
+void batch_measure(struct batch_job *job, const char *const *columns);
+/* After the rounds of a sample: reads the configs that the forecast of the log dirs needs. */
+void batch_finish_rates(struct batch_job *job);
+
+#endif

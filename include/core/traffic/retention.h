@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The limits of a topic's log, and the size at which they hold a replica. Pure. */
+#ifndef CORE_TRAFFIC_RETENTION_H
+#define CORE_TRAFFIC_RETENTION_H
+
+#include "core/traffic/traffic.h"
+
+/* -1: unknown. NEVER_MS: no limit, also of bytes. */
+struct retention_limits {
+	int64_t ms, bytes;
+};
+
+struct retention {
+	struct retention_limits all, local; /* they differ only for a tiered topic */
+	int64_t segment_bytes, segment_ms;
+	bool compacts;
+};
+
+/* With the defaults of this broker. `tp` and `br` may be NULL. */
+struct retention retention_of(const struct topic *tp, const struct broker *br);
+/* A setting in units of `unit`, with the special values of a limit. `text` may be NULL. */
+int64_t retention_limit(const char *text, int64_t unit);
+/* The broker's value for retention.ms or segment.ms, as a limit. */
+int64_t retention_default(const struct broker *br, const char *key);
+/* Kafka's default if the setting is unknown. */
+dur_ms retention_check_interval(const struct broker *br);
+/* The largest size of a replica that grows at this rate, with the special values of a limit. */
+int64_t retention_peak(const struct retention *re, const struct broker *br, double per_s);
+/* A copy grows until it has the size of its leader. -1: unknown. */
+int64_t copy_final_size(const struct cluster *cl, const struct disk_replica *re);
+
+#endif

@@ -1,0 +1,261 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* kafops configs: lists the settings of topics, changes them with a forecast, or undoes that. */
+#include "app/exit.h"
+#include "batch/groups.h"
+#include "change.h"
+#include "core/change/alter_configs.h"
+
+enum { CONFIRM_MS = 5000, CONFIRM_EVERY_MS = 200 };
+
+/* Reading one config shows whether ZooKeeper works. A round doesn't check that. */
+static bool is_first_match(struct batch_job *job, const struct topic *tp)
+{
+	return job->pattern && !job->has_match && batch_wants_name(job, tp);
+}
+
+/* ---- the list ---- */
+
+static bool check_list_usage(const struct batch_job *job, struct err *err)
+{
+	if (job->opt->execute || job->opt->expect_count)
+		return err_set(err, ERR_USAGE,
+			"which change? Write --add-config, --delete-config or --undo");
+	return job->pattern ||
+		err_set(err, ERR_USAGE,
+			"which topics? Write --topic PATTERN, or --topic '.*' for all");
+}
+
+static void list_topic(struct batch_job *job, const struct topic *tp)
+{
+	const struct described_topic *dt = described_find(job->cl, tp->name);
+
+	if (!dt) {
+		batch_warn(job, "can't read the config of %s: %s", tp->name,
+			why_undescribed(job->cl, tp->name));
+		job->is_undecided = true;
+	}
+	for (size_t i = 0; dt && i < dt->n; i++)
+		if (job->opt->all_settings || dt->v[i].source == CONFIG_OF_TOPIC)
+			batch_add(job, (struct item){ .tp = tp, .of = &dt->v[i] });
+}
+
+static int list(struct batch_job *job)
+{
+	struct traffic_wish wish = { .skips_groups = true, .describes = true };
+
+	batch_wanted_topics(job, &wish.topics);
+	for (size_t i = batch_read_round(job, &wish) ? 0 : wish.topics.n; i < wish.topics.n; i++)
+		if (cluster_topic_find(job->cl, wish.topics.v[i]))
+			list_topic(job, cluster_topic_find(job->cl, wish.topics.v[i]));
+	strset_fini(&wish.topics);
+	return job->loop.signal ? exit_status_of_signal(job->loop.signal) : EXIT_DONE;
+}
+
+const struct batch_command cmd_configs = {
+	.list = BATCH_TOPICS,
+	.nothing = "these topics have no overrides. To see the defaults, add --all",
+	.entity = &config_list,
+	.fields = (const char *const[]){ "topic", "name", "value", "source", "without_override",
+		NULL },
+	.table_fields = (const char *const[]){ "topic", "name", "value", "source",
+		"without_override=WITHOUT OVERRIDE", NULL },
+	.asks = ASK_METADATA | ASK_SETTINGS,
+	.spare_asks = ASK_SETTINGS,
+	.needs_brokers = true,
+	.check_usage = check_list_usage,
+	.reads_config = is_first_match,
+	.act = list,
+};
+
+/* ---- a change ---- */
+
+static bool check_usage(const struct batch_job *job, struct err *err)
+{
+	const struct options *opt = job->opt;
+	struct arena *ar = arena_new(0);
+	struct config_edits edits;
+	bool is_valid =
+		config_edits_parse(opt->added_configs, opt->deleted_configs, ar, &edits, err);
+
+	arena_free(&ar);
+	if (!is_valid)
+		return false;
+	if (opt->all_settings)
+		return err_set(err, ERR_USAGE,
+			"--all only lists settings, so it doesn't work with a change");
+	if (opt->value[OPT_UNDO] && edits.n > 0)
+		return err_set(err, ERR_USAGE,
+			"--undo reads the values from the journal. Remove --add-config and "
+			"--delete-config");
+	if (opt->execute && !opt->expect_count && !opt->value[OPT_UNDO])
+		return err_set(err, ERR_USAGE,
+			"--execute needs --expect-count N, the number of topics that change. "
+			"To see the number, run configs without --execute");
+	return batch_change_check_usage(job, err);
+}
+
+static bool select_items(struct batch_change *bc, struct batch_job *job)
+{
+	const struct options *opt = job->opt;
+	struct config_edits edits;
+
+	if (opt->value[OPT_UNDO])
+		return batch_change_init_undo(bc, job);
+	*bc = (struct batch_change){ job, &job->world.op,
+		.cm = command_new(&command_alter_configs) };
+	bc->cm->pattern = opt->topic_pattern;
+	if (!config_edits_parse(
+		    opt->added_configs, opt->deleted_configs, bc->cm->text, &edits, NULL))
+		edits.n = 0;
+	for (size_t i = 0; i < job->cl->n_topics; i++) {
+		struct command_subject subject = { job->cl->topics[i],
+			.by_hand = str_same(opt->topic_pattern, job->cl->topics[i]->name) };
+
+		if (batch_wants_name(job, subject.topic))
+			command_add_edits(bc->cm, job->cl, &subject, edits);
+	}
+	batch_warn_unmatched(job);
+	return true;
+}
+
+static json_t *findings_of(const struct findings *fs, const struct command_item *it)
+{
+	json_t *list = json_array();
+
+	for (size_t i = 0; it->reason == NULL && i < fs->n; i++) {
+		if (fs->v[i].topic && !str_same(fs->v[i].topic, it->name))
+			continue;
+		json_t *one = json_object();
+
+		json_put(one, "severity", json_text(severity_name(fs->v[i].severity)));
+		json_put(one, "kind", json_text(fs->v[i].kind));
+		json_put(one, "text", json_text(fs->v[i].text));
+		json_push(list, one);
+	}
+	return list;
+}
+
+static bool fill(const struct batch_change *bc, const struct command_item *it, json_t *out)
+{
+	static const struct removal none;
+	const struct removal *removal =
+		it->removal && edit_may_remove(it->setting) ? it->removal : &none;
+	bool is_known = it->state != ITEM_EXCLUDED && !removal->failure;
+	json_t *groups = json_array();
+
+	for (size_t i = 0; i < removal->n_unread; i++)
+		json_push(groups, json_text(removal->unread[i].group));
+	json_put(out, "name", json_text(it->setting));
+	json_put(out, "records_removed", batch_count(is_known, removal->records));
+	json_put(
+		out, "bytes_removed", batch_count(is_known && removal->bytes >= 0, removal->bytes));
+	json_put(out, "unread_by", groups);
+	json_put(out, "findings", findings_of(&bc->op->change->findings, it));
+	return true;
+}
+
+static void explain(struct batch_change *bc)
+{
+	struct batch_job *job = bc->job;
+	const struct findings *fs = &bc->op->change->findings;
+
+	if (bc->cm->n_items > 0 && bc->cm->destroys)
+		batch_warn(job, "%s %s", fs->words.how, fs->words.warning);
+	if (job->opt->execute || !change_is_open(bc->op->change) || fs->n_errors > 0)
+		return;
+	SCOPED_STRBUF(cluster);
+
+	if (fs->words.cluster) {
+		strbuf_put(&cluster, " --expect-cluster ");
+		strbuf_put_shell(&cluster, fs->words.cluster);
+	}
+	batch_note(job,
+		"Nothing was sent. To make this change, add: --operate --execute --expect-count "
+		"%zu%s",
+		command_count_topics(bc->cm), cluster.s);
+}
+
+static size_t count_unconfirmed(const struct batch_change *bc)
+{
+	size_t n = 0;
+
+	for (const struct command_item *it = bc->cm->items;
+		it && it < bc->cm->items + bc->cm->n_items; it++)
+		n += it->state == ITEM_DONE && !edit_is_in_force(it, bc->job->cl);
+	return n;
+}
+
+/* The controller answers before the brokers have the change. */
+static void confirm(struct batch_change *bc)
+{
+	struct batch_job *job = bc->job;
+	struct traffic_wish wish = { .skips_groups = true };
+	mono_ms deadline = batch_deadline(job, CONFIRM_MS);
+	char id[RECORD_ID_MAX];
+
+	if (job->sent_id != 0 && !job->opt->value[OPT_UNDO] &&
+		command_totals(bc->cm).n_refused < bc->cm->n_items)
+		batch_note(job, "To preview its undo: kafops configs%s --undo %s",
+			batch_connection(job), record_id_text(id, job->sent_id));
+	while (count_unconfirmed(bc) > 0 && batch_read_round(job, &wish) &&
+		count_unconfirmed(bc) > 0 && batch_wait(job, deadline, CONFIRM_EVERY_MS))
+		continue;
+	job->has_failed = false;
+	if (count_unconfirmed(bc) == 0)
+		return;
+	batch_warn(job,
+		"Kafka accepted the change, but the brokers don't show %s yet. See kafops configs.",
+		str_counted(job->ar, count_unconfirmed(bc), "setting"));
+	bc->has_failed = true;
+}
+
+static int change(struct batch_job *job)
+{
+	struct traffic_wish wish = { .skips_groups = true };
+	struct batch_change bc;
+
+	if (!select_items(&bc, job))
+		return EXIT_FAILED;
+	struct config_edits edits = command_edits(bc.cm, job->ar);
+
+	for (size_t i = 0; i < edits.n; i++)
+		wish.skips_groups &= !edit_may_remove(edits.v[i].key);
+	session_forecast(job->world.ss, edits, job->opt->policy.operate);
+	if (!batch_read_round(job, &wish)) {
+		command_free(&bc.cm);
+		return job->loop.signal ? exit_status_of_signal(job->loop.signal) : EXIT_FAILED;
+	}
+	struct command_facts fa = operate_facts(&job->world.op);
+
+	command_complete_edits(bc.cm, &fa);
+	/* If the answer is lost, later rounds show the outcome. */
+	wish = (struct traffic_wish){ .topics_every = job->opt->execute ? CHANGE_TURN_MS : 0,
+		.skips_groups = true };
+	session_follow_groups(job->world.ss, &wish);
+	batch_change_run(&bc);
+	explain(&bc);
+	confirm(&bc);
+	return batch_change_end(&bc);
+}
+
+static const struct batch_change_form form = { &command_alter_configs, "would-set", "set",
+	"not-needed", .before = "value", .after = "target",
+	.no_topic = "which topics? Write --topic PATTERN", .count = command_count_topics,
+	.fill = fill };
+
+const struct batch_command cmd_alter_configs = {
+	.list = BATCH_TOPICS,
+	.fields = (const char *const[]){ "topic", "name", "value", "target", "action",
+		"records_removed", "bytes_removed", "unread_by", "findings", "error", "journal_id",
+		NULL },
+	.table_fields = (const char *const[]){ "topic", "name", "value", "target",
+		"records_removed=REMOVES UP TO", "bytes_removed=BYTES", "action", "error", NULL },
+	.asks = ASK_METADATA | ASK_SETTINGS | ASK_DISKS,
+	.spare_asks = ASK_SETTINGS | ASK_DISKS,
+	.needs_brokers = true,
+	.parts = WORLD_GATE,
+	.change = &form,
+	.check_usage = check_usage,
+	.reads_config = is_first_match,
+	.act = change,
+};

@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "batch/rates.h"
+
+#include "batch/groups.h"
+#include "batch/wait.h"
+#include "core/traffic/rates.h"
+
+enum { LOOK_EVERY_MS = 1000 };
+
+static void add_columns(struct batch_job *job, const char *const *columns)
+{
+	bool is_detailed = job->opt->with_replicas && job->command->detail_table_fields;
+	const char *const *own =
+		is_detailed ? job->command->detail_table_fields : job->command->table_fields;
+	size_t n = 0;
+
+	while (*own)
+		job->sampled_fields[n++] = *own++;
+	while (*columns)
+		job->sampled_fields[n++] = *columns++;
+	job->table_fields = job->sampled_fields;
+}
+
+static bool lacks_configs(const struct batch_job *job)
+{
+	return session_count_configs(job->world.ss, CONFIGS_FOR_RATES).n_unread > 0 &&
+		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS);
+}
+
+void batch_finish_rates(struct batch_job *job)
+{
+	mono_ms deadline = batch_deadline(job, job->opt->timeout);
+	size_t n;
+
+	while (session_awaits_sizes(job->world.ss) && batch_wait(job, deadline, LOOK_EVERY_MS))
+		continue;
+	const char **topics = rates_unread_topics(job->cl, &n);
+
+	session_need_configs(job->world.ss, CONFIGS_FOR_RATES, topics, n);
+	mem_free(&topics);
+	while (lacks_configs(job) && batch_wait(job, deadline, LOOK_EVERY_MS))
+		continue;
+	for (size_t i = 0; i < job->cl->n_brokers; i++)
+		if (job->cl->brokers[i]->disks)
+			rates_update(job->cl, job->cl->brokers[i]);
+	batch_date_answer(job);
+}
+
+static bool has_unmeasured_replica(const struct disks *ds)
+{
+	for (size_t i = 0; i < ds->n_growing; i++)
+		if (ds->growing[i].per_s < 0)
+			return true;
+	return false;
+}
+
+static void warn_unmeasured(struct batch_job *job)
+{
+	if (job->opt->sample <= GAUGE_LEAST_MS) {
+		batch_warn(job, "rates need a longer sample. Use --sample 5s or more");
+		return;
+	}
+	for (size_t i = 0; i < job->cl->n_brokers; i++) {
+		const struct broker *br = job->cl->brokers[i];
+
+		if (broker_has_rates(br) && has_unmeasured_replica(br->disks))
+			batch_warn(job,
+				"the rates of broker %d leave out replicas that are new or have "
+				"shrunk. Use a longer sample",
+				br->id);
+		if (!br->up || broker_has_rates(br))
+			continue;
+		batch_warn(job,
+			"the rates of broker %d are unknown: it hasn't reported its log dirs twice",
+			br->id);
+		job->is_undecided = true;
+	}
+}
+
+void batch_measure(struct batch_job *job, const char *const *columns)
+{
+	struct traffic_wish wish = { .skips_groups = true, .measures_all = true };
+
+	if (job->opt->sample == 0)
+		return;
+	batch_wanted_topics(job, &wish.topics);
+	if (batch_sample(job, &wish)) {
+		batch_finish_rates(job);
+		warn_unmeasured(job);
+	}
+	if (columns)
+		add_columns(job, columns);
+	strset_fini(&wish.topics);
+}

@@ -1,0 +1,338 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Sets and removes overrides of topics. Kafka changes all settings of a topic together, or none. */
+#include "core/change/alter_configs.h"
+
+#include "config_effects.h"
+#include "core/problems/topic_config.h"
+#include "core/select/choice.h"
+
+/* ---- items ---- */
+
+void command_add_edits(struct command *cm, const struct cluster *cl,
+	const struct command_subject *subject, struct config_edits edits)
+{
+	for (const struct config_edit *edit = edits.v; edit < edits.v + edits.n; edit++) {
+		struct command_item it = command_item_of(cm, cl,
+			(struct replica_name){ subject->topic->name, PARTITION_NONE, BROKER_NONE });
+
+		it.name = arena_printf(cm->text, "%s %s", it.topic, edit->key);
+		it.setting = arena_strdup(cm->text, edit->key);
+		it.after = edit->value ? arena_strdup(cm->text, edit->value) : NULL;
+		it.by_hand = subject->by_hand;
+		command_append(cm, cl, &it);
+	}
+}
+
+static struct config_edits edits_of(const struct command *cm, struct arena *ar)
+{
+	struct config_edits all = { arena_alloc(ar, (cm->n_items + 1) * sizeof(*all.v)),
+		cm->n_items };
+
+	for (size_t i = 0; i < cm->n_items; i++)
+		all.v[i] = (struct config_edit){ cm->items[i].topic, cm->items[i].setting,
+			cm->items[i].after };
+	return all;
+}
+
+struct config_edits command_edits(struct command *cm, struct arena *ar)
+{
+	command_set_aside(cm);
+	return edits_of(cm, ar);
+}
+
+size_t command_count_topics(const struct command *cm)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < cm->n_items; i++)
+		n += item_begins_topic(cm, i);
+	return n;
+}
+
+bool edit_is_in_force(const struct command_item *it, const struct cluster *cl)
+{
+	const struct described_topic *dt = described_find(cl, it->topic);
+
+	return dt && config_values_same(described_override(dt, it->setting), it->after);
+}
+
+/* The items of one topic share its forecast, which the command owns. */
+static void forecast(struct command *cm, const struct command_facts *fa)
+{
+	struct arena *ar = arena_new(0);
+	struct config_edits all = edits_of(cm, ar), one;
+
+	for (size_t at = 0; at < all.n; at += one.n) {
+		one = config_edits_from(all, at);
+		struct removal *removal = arena_alloc(ar, sizeof(*removal));
+
+		*removal = removal_of(fa->cl, one, ar);
+		for (size_t i = at; i < at + one.n; i++)
+			cm->items[i].removal = removal;
+		cm->destroys |= removal->is_possible;
+	}
+	arena_free(&cm->forecasts);
+	cm->forecasts = ar;
+}
+
+/* ---- what kafops refuses ---- */
+
+static struct finding unknown_setting(
+	const struct described_topic *dt, const char *key, struct arena *ar)
+{
+	const char *nearest = NULL;
+	size_t least = SIZE_MAX;
+
+	for (size_t i = 0; i < dt->n; i++) {
+		/* Ignore the prefix of a broker's setting, as in log.retention.hours. */
+		size_t distance =
+			str_distance(key + (str_starts(key, "log.") ? 4 : 0), dt->v[i].key);
+
+		if (distance < least) {
+			nearest = dt->v[i].key;
+			least = distance;
+		}
+	}
+	return obstacle_new("unknown-setting",
+		arena_printf(ar, "Topics have no setting %s.%s", STR_QUOTE(key, 80),
+			nearest ? arena_printf(ar, " Did you mean %s?", nearest) : ""));
+}
+
+static struct finding invalid_value(const struct command_item *it, struct arena *ar)
+{
+	SCOPED_STRBUF(expected);
+
+	topic_config_put_expected(&expected, it->setting);
+	return obstacle_new(
+		"invalid-value", arena_printf(ar, "%s must be %s.", it->setting, expected.s));
+}
+
+static struct finding refuse_setting(
+	const struct command_item *it, const struct described_topic *dt, struct arena *ar)
+{
+	const struct reported_config *config = described_config(dt, it->setting);
+
+	if (!config)
+		return unknown_setting(dt, it->setting, ar);
+	if (str_ends(it->setting, ".replication.throttled.replicas"))
+		return obstacle_new(
+			"throttle", "Throttled replicas belong to moves. See kafops throttles.");
+	if (config->is_sensitive)
+		return obstacle_new("sensitive",
+			"The setting is sensitive, so the journal can't keep it. Change it with "
+			"kafka-configs.");
+	return it->after && !topic_config_is_valid(it->setting, it->after) ? invalid_value(it, ar)
+									   : NO_OBSTACLE;
+}
+
+/* Only a change that removes records counts as a deletion for the profile's `protected`. */
+static struct finding refuse_topic(
+	const struct command_item *it, const struct command_facts *fa, struct arena *ar)
+{
+	const struct topic *tp = command_item_topic(it, fa->cl);
+
+	if (!tp || tp->deleting)
+		return obstacle_new("topic-changed", "The topic was deleted, or is not read yet.");
+	enum protection protection = it->removal->is_possible
+		? policy_protection(fa->po, tp->name, NULL)
+		: PROTECTION_NONE;
+	enum choice_why why = choice_judge(fa->po, tp, it->by_hand, protection);
+	bool may_by_name = choice_judge(fa->po, tp, true, protection) == CHOICE_OK;
+
+	if (why == CHOICE_INTERNAL || why == CHOICE_PROTECTED)
+		return obstacle_new(choice_why_word(why),
+			arena_printf(ar, "%s. Change it alone, by its exact name%s.",
+				why == CHOICE_INTERNAL
+					? "This is an internal topic of Kafka"
+					: policy_protection_text(ar, fa->po, tp->name),
+				may_by_name
+					? ""
+					: arena_printf(ar, ", with %s-by-hand = yes in the profile",
+						  choice_why_word(why))));
+	if (!described_find(fa->cl, it->topic))
+		return obstacle_new("unread",
+			arena_printf(ar, "Can't read the topic's config: %s.",
+				why_undescribed(fa->cl, it->topic)));
+	return NO_OBSTACLE;
+}
+
+/* ---- the present values ---- */
+
+/* ZooKeeper has the value as it was written, and a broker reports it in its own spelling. */
+static const char *present_value(
+	const struct command_item *it, const struct cluster *cl, struct arena *ar)
+{
+	const char *described = described_override(described_find(cl, it->topic), it->setting);
+	const char *stored = kafka_config_find(&command_item_topic(it, cl)->config, it->setting);
+
+	return described
+		? arena_strdup(ar, config_values_same(described, stored) ? stored : described)
+		: NULL;
+}
+
+static const char *side_text(
+	const struct described_topic *dt, const char *key, const char *value, struct arena *ar)
+{
+	const char *otherwise =
+		config_value_text(key, described_config(dt, key)->without_override, ar);
+
+	if (value)
+		return *value ? config_value_text(key, value, ar) : "[]";
+	return otherwise ? arena_printf(ar, "%s (default)", otherwise) : "default";
+}
+
+static struct finding complete_item(
+	struct command *cm, struct command_item *it, const struct command_facts *fa)
+{
+	const struct described_topic *dt = described_find(fa->cl, it->topic);
+	const struct reported_config *config = dt ? described_config(dt, it->setting) : NULL;
+	struct finding ob = refuse_topic(it, fa, cm->text);
+
+	if (!ob.kind)
+		ob = refuse_setting(it, dt, cm->text);
+	if (it->after && (!config || config->is_sensitive))
+		it->after = SETTING_HIDDEN;
+	if (ob.kind)
+		return ob;
+	const char *present = present_value(it, fa->cl, cm->text);
+
+	if (config_values_same(present, it->after))
+		command_leave_out(it, ITEM_NOT_NEEDED, "not-needed", NULL);
+	else if (cm->is_undo && !config_values_same(present, it->before))
+		return obstacle_new("config-changed",
+			arena_printf(cm->text,
+				"%s has changed since then, so kafops can't undo the change.",
+				it->setting));
+	it->before = present;
+	it->detail =
+		arena_printf(cm->text, "%s -> %s", side_text(dt, it->setting, it->before, cm->text),
+			side_text(dt, it->setting, it->after, cm->text));
+	return dt->refusal && !it->reason
+		? obstacle_new("invalid-config",
+			  arena_printf(cm->text, "Kafka would refuse the change: %s", dt->refusal))
+		: NO_OBSTACLE;
+}
+
+void command_complete_edits(struct command *cm, const struct command_facts *fa)
+{
+	/* The undo of one topic counts as its name, and that of several as a pattern. */
+	bool is_named = cm->is_undo && command_count_topics(cm) == 1;
+
+	forecast(cm, fa);
+	for (size_t from = 0, end; from < cm->n_items; from = end) {
+		struct finding first = NO_OBSTACLE;
+
+		for (end = from; end < cm->n_items && (end == from || !item_begins_topic(cm, end));
+			end++) {
+			cm->items[end].by_hand |= is_named;
+			struct finding ob = complete_item(cm, &cm->items[end], fa);
+
+			first = first.kind ? first : ob;
+		}
+		for (size_t i = from; first.kind && i < end; i++)
+			command_leave_out(&cm->items[i], ITEM_EXCLUDED, first.kind, first.text);
+	}
+	for (size_t i = 0; i < cm->n_items; i++)
+		cm->items[i].removal = NULL;
+	command_set_aside(cm);
+	cm->destroys = false;
+	forecast(cm, fa);
+}
+
+/* ---- the check ---- */
+
+/* The overrides of struct topic may be newer than the last round. */
+static bool has_changed(const struct command_item *it, const struct cluster *cl)
+{
+	const struct described_topic *dt = described_find(cl, it->topic);
+	const struct topic *tp = command_item_topic(it, cl);
+
+	return !config_values_same(described_override(dt, it->setting), it->before) ||
+		(fact_is_known(&tp->config_fact) && tp->config_fact.seen.ms > dt->seen.ms &&
+			!str_same(it->before, SETTING_HIDDEN) &&
+			!config_values_same(
+				kafka_config_find(&tp->config, it->setting), it->before));
+}
+
+static void check_item(struct check *ck, const struct topic *tp)
+{
+	const struct command_item *it = ck->item;
+	struct finding ob = refuse_topic(it, ck->fa, ck->out.text);
+
+	if (ob.kind)
+		check_error(ck, ob.kind, "%s", ob.text);
+	else if (has_changed(it, ck->cl))
+		check_error(ck, "config-changed", "The setting has just changed. Start again.");
+	else
+		check_config_effect(ck, tp);
+}
+
+static void check(struct check *ck)
+{
+	check_controller(ck, "change the configs");
+	check_items(ck, check_item, "No setting would change.");
+	check_unseen_groups(ck);
+}
+
+static const char *evidence(
+	const struct command_item *it, const struct cluster *cl, struct arena *ar)
+{
+	return edit_is_in_force(it, cl) ? "changed: no answer, but the topic has the value" : NULL;
+}
+
+static bool is_large(const struct command *cm, const struct command_facts *fa)
+{
+	uint64_t n_topics = 0, n_partitions = 0;
+
+	for (size_t i = 0; i < cm->n_items; i++) {
+		const struct topic *tp = command_item_topic(&cm->items[i], fa->cl);
+
+		if (tp && item_begins_topic(cm, i) && cm->items[i].removal->is_possible) {
+			n_topics++;
+			n_partitions += tp->n_parts;
+		}
+	}
+	return policy_is_many(fa->po, n_topics, n_partitions, fa->cl->n_partitions);
+}
+
+static struct command_words words(
+	const struct command *cm, const struct command_facts *fa, struct arena *ar)
+{
+	size_t n = command_count_topics(cm);
+	struct command_words out = {
+		.title = arena_printf(ar, "%s the config of %s", cm->is_undo ? "Restore" : "Change",
+			str_counted(ar, n, "topic")),
+		.effect = arena_printf(
+			ar, "%s %s", cm->is_undo ? "restore" : "change", command_names(ar, cm)),
+		.request = "IncrementalAlterConfigs to the controller",
+	};
+
+	if (!cm->destroys)
+		return out;
+	out.how = removal_text(cm, ar);
+	out.warning = "An undo restores the setting, but not the records.";
+	out.question = "Type the number of topics: ";
+	out.answer_name = "the number of topics";
+	out.answer = arena_printf(ar, "%zu", n);
+	out.cluster = is_large(cm, fa) ? command_cluster_name(ar, fa) : NULL;
+	return out;
+}
+
+const struct command_ops command_alter_configs = {
+	.name = "alter-configs",
+	.danger = DANGER_REVERSIBLE,
+	.api = REQUEST_ALTER_CONFIGS,
+	.group = 200,
+	.item_ms = 50,
+	.refreshes = ASK_TOPIC_CONFIGS,
+	.is_per_broker = true, /* a refused topic doesn't stop the others */
+	.inverse = &command_alter_configs,
+	.view = "topics",
+	.noun = "setting",
+	.done = "changed",
+	.detail_columns = 30,
+	.forecast = forecast,
+	.check = check,
+	.words = words,
+	.evidence = evidence,
+};

@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "config_effects.h"
+
+#include "core/cluster/health.h"
+#include "core/traffic/configs.h"
+#include "core/traffic/readers.h"
+
+enum { GROUPS_NAMED = 5 };
+
+/* ---- records ---- */
+
+static struct removal sum_of(const struct command *cm)
+{
+	struct removal sum = { 0 };
+
+	for (size_t i = 0; i < cm->n_items; i++) {
+		const struct removal *one = cm->items[i].removal;
+
+		if (!item_begins_topic(cm, i) || !one->is_possible)
+			continue;
+		sum.why_all = sum.why_all ? sum.why_all : one->why_all;
+		sum.failure = sum.failure ? sum.failure : one->failure;
+		sum.records = disk_bytes_plus(sum.records, one->records);
+		sum.likely_records = disk_bytes_plus(sum.likely_records, one->likely_records);
+		sum.present = disk_bytes_plus(sum.present, one->present);
+		sum.bytes = sum.bytes < 0 || one->bytes < 0
+			? -1
+			: disk_bytes_plus(sum.bytes, one->bytes);
+		sum.is_by_size |= one->is_by_size;
+		sum.within = one->within;
+	}
+	return sum;
+}
+
+static const char *share_text(int64_t n, int64_t present, struct arena *ar)
+{
+	return arena_printf(ar, "%s %s",
+		n < present ? arena_printf(ar, "%s of", UNITS_COUNT(n)) : "ALL",
+		str_counted(ar, (uint64_t)present, "record"));
+}
+
+const char *removal_text(const struct command *cm, struct arena *ar)
+{
+	struct removal sum = sum_of(cm);
+	const char *when =
+		arena_printf(ar, "At its next check, within %s, Kafka", UNITS_DUR(sum.within));
+	const char *bytes = sum.bytes > 0
+		? arena_printf(ar, " That frees about %s in all replicas.", UNITS_BYTES(sum.bytes))
+		: "";
+
+	if (sum.failure)
+		return arena_printf(ar, "%s may delete ALL records. kafops can't count them (%s).",
+			when, sum.failure);
+	if (sum.why_all)
+		return arena_printf(ar, "Kafka can remove up to %s: %s.",
+			share_text(sum.records, sum.present, ar), sum.why_all);
+	if (sum.records == 0)
+		return arena_printf(
+			ar, "%s deletes no records. The new limit applies from then on.", when);
+	if (sum.is_by_size)
+		return arena_printf(ar,
+			"retention.bytes limits each partition, not the topic. %s deletes about %s "
+			"if all have the same size, and at most %s.%s",
+			when, share_text(sum.likely_records, sum.present, ar),
+			UNITS_COUNT(sum.records), bytes);
+	return arena_printf(ar, "%s deletes up to %s%s.%s", when,
+		share_text(sum.records, sum.present, ar),
+		sum.records > sum.present ? ", and new ones too" : "", bytes);
+}
+
+static void check_readers(struct check *ck)
+{
+	const struct removal *removal = ck->item->removal;
+	SCOPED_STRBUF(names);
+
+	for (size_t i = 0; i < removal->n_unread && i < GROUPS_NAMED; i++) {
+		strbuf_printf(
+			&names, "%s%s", i > 0 ? ", " : "", STR_QUOTE(removal->unread[i].group, 80));
+		if (!removal->failure)
+			strbuf_printf(&names, " (up to %s)", UNITS_COUNT(removal->unread[i].n));
+	}
+	if (removal->n_unread > GROUPS_NAMED)
+		strbuf_printf(&names, " and %zu more", removal->n_unread - GROUPS_NAMED);
+	if (removal->n_unread > 0)
+		check_warn(ck, "unread-records", "%s can lose unread records: %s.",
+			str_counted(ck->out.text, removal->n_unread, "group"), names.s)
+			->is_volatile = true;
+}
+
+void check_unseen_groups(struct check *ck)
+{
+	const struct traffic *tr = ck->cl->traffic;
+	const char *why = traffic_why_incomplete(tr);
+
+	for (size_t i = 0; !why && i < tr->n_groups; i++)
+		if (!tr->groups[i]->is_current)
+			why = tr->groups[i]->failure ? tr->groups[i]->failure
+						     : "there are too many groups";
+	if (why && ck->cm->destroys)
+		check_warn(ck, "groups-unknown",
+			"Groups that kafops can't see may lose records too: %s.", why)
+			->is_volatile = true;
+}
+
+/* ---- producers ---- */
+
+static void check_min_isr(struct check *ck, const struct topic *tp, int64_t min_isr)
+{
+	size_t n_too_few = 0, n_below = 0, n_at = 0;
+
+	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++) {
+		bool is_capped = kafka_caps_min_isr(ck->cl, pt->leader) == KNOW_PRESENT;
+		int64_t needed = is_capped && min_isr > pt->n_replicas ? pt->n_replicas : min_isr;
+
+		n_too_few += needed > pt->n_replicas;
+		n_below += needed > pt->n_isr;
+		n_at += needed == pt->n_replicas && needed > 1;
+	}
+	if (n_below > 0)
+		check_warn(ck, "stops-producers",
+			"Producers with acks=all will fail in %s, with too few %s.",
+			str_counted(ck->out.text, n_below, "partition"),
+			n_too_few > 0 ? "replicas" : "replicas in sync");
+	else if (n_at > 0)
+		check_warn(ck, "no-spare-replica",
+			"All replicas must be in sync, so the restart of one broker stops "
+			"producers with acks=all.");
+}
+
+static int64_t number_of(const char *text)
+{
+	int64_t n;
+
+	return text && str_to_i64(text, 0, INT64_MAX, &n) ? n : -1;
+}
+
+static bool begins_removal(const struct check *ck)
+{
+	for (const struct command_item *it = ck->item;
+		!item_begins_topic(ck->cm, (size_t)(it - ck->cm->items)); it--)
+		if (edit_may_remove(it[-1].setting))
+			return false;
+	return edit_may_remove(ck->item->setting);
+}
+
+void check_config_effect(struct check *ck, const struct topic *tp)
+{
+	const struct described_topic *dt = described_find(ck->cl, tp->name);
+	const char *key = ck->item->setting;
+	struct config_edit edit = { tp->name, key, ck->item->after };
+	const char *old = config_after(dt, (struct config_edits){ 0 }, key);
+	const char *new = config_after(dt, (struct config_edits){ &edit, 1 }, key);
+	const char *policy = config_after(dt, (struct config_edits){ 0 }, "cleanup.policy");
+
+	if (begins_removal(ck))
+		check_readers(ck);
+	if (str_same(key, "min.insync.replicas"))
+		check_min_isr(ck, tp, number_of(new));
+	else if (str_same(key, "max.message.bytes") && number_of(new) < number_of(old))
+		check_warn(ck, "smaller-records", "Brokers will refuse batches larger than %s.",
+			UNITS_BYTES(number_of(new)));
+	else if (str_same(key, "cleanup.policy") && config_has_word(new, "compact") &&
+		!config_has_word(old, "compact"))
+		check_warn(ck, "needs-keys",
+			"Brokers will refuse new records without a key, and remove the old ones.");
+	else if (str_starts(key, "retention.") && policy && !config_has_word(policy, "delete") &&
+		!ck->item->removal->is_possible)
+		check_warn(ck, "no-effect",
+			"Retention has no effect unless cleanup.policy includes delete.");
+	if (!str_same(key, "unclean.leader.election.enable") || !config_has_word(new, "true") ||
+		config_has_word(old, "true"))
+		return;
+	if (topic_count(&tp->counts, PT_OFFLINE) > 0)
+		check_error(ck, "offline",
+			"A partition is offline, and Kafka could elect its worst replica. "
+			"Use kafops rescue.");
+	else
+		check_warn(ck, "unclean-election",
+			"Kafka may elect a replica that is out of sync, which loses records.");
+}

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What a change of topic configs does to records, producers and groups, as findings. */
+#ifndef CORE_CHANGE_COMMANDS_CONFIG_EFFECTS_H
+#define CORE_CHANGE_COMMANDS_CONFIG_EFFECTS_H
+
+#include "core/change/check.h"
+
+static inline bool item_begins_topic(const struct command *cm, size_t at)
+{
+	return at == 0 || !str_same(cm->items[at].topic, cm->items[at - 1].topic);
+}
+
+/* For ck->item, whose topic the last round has described. */
+void check_config_effect(struct check *ck, const struct topic *tp);
+void check_unseen_groups(struct check *ck);
+/* The forecast of all topics, as a paragraph. */
+const char *removal_text(const struct command *cm, struct arena *ar);
+
+#endif

@@ -1,0 +1,108 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# The forecast of a change of configs covers what the brokers then remove, an undo is exact, and new
+# partitions are where kafops said. $1 is the version.
+
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
+# shellcheck source=groups-lib.sh
+. "$(dirname "$0")/groups-lib.sh"
+
+command -v kcat >/dev/null || skip_all 'kcat is not installed'
+cd "$scratch" || exit
+
+prints() { [ "$("${@:2}")" = "$1" ]; }
+raw() { PYTHONPATH=$top_srcdir/tests/lib python3 -B "$top_srcdir/tests/e2e/raw_client.py" "127.0.0.1:$BROKER1_PORT" "$@"; }
+offsets() { kcat -C -b "$KAFOPS_BOOTSTRAP" -t "$1" -e -q -f '%o\n'; }
+overrides() { items '.overrides | tojson' topics --topic "$1"; }
+kafkas() { sandbox kafka configs --describe --entity-type topics --entity-name "$1" | awk '/synonyms/ { print $1 }' | sort | xargs; }
+
+# change TOPIC ARG...: prints the exit status and the actions, and keeps the answer in TOPIC.json.
+change()
+{
+    batch configs --operate --execute --expect-cluster "$cluster" "${@:2}" --json >"$1.json"
+    echo "$? $(jq -r '[.items[].action] | unique | join(",")' "$1.json")"
+}
+edit() { change "$1" --topic "$1" --expect-count 1 "${@:2}"; }
+undo() { change "$1" --undo "$(jq -r '.items[0].journal_id' "$1.json")" --expect-count 1; }
+
+# covers TOPIC CHANGE LEFT: the change leaves at most LEFT of 3,000 records, as its forecast allows.
+covers()
+{
+    local topic=$1 left=$3 forecast removed group lost
+    has_shrunk() { [ "$(offsets "$topic" | wc -l)" -le "$left" ]; }
+    is "$topic: $2 is set" "$(edit "$topic" "$2" "$4")" '0 set'
+    WAIT=90 poll has_shrunk
+    offsets "$topic" >left
+    forecast=$(jq '.items[0].records_removed' "$topic.json") removed=$((3000 - $(wc -l <left)))
+    echo "$topic: forecast $forecast, removed $removed, named $(jq -c '.items[0].unread_by' "$topic.json")" | diag
+    ok '... and removes no more than forecast' test "$removed" -le "$forecast"
+    for group in 100 1200 2990; do
+        lost=$((3000 - group - $(awk -v from=$group '$1 >= from' left | wc -l)))
+        [ "$lost" = 0 ] || ok "... and the group at $group was named" grep -q "\"at-$group\"" "$topic.json"
+    done
+}
+
+groups_cluster "${1:-4.4.0}" 3 --set '*:log.retention.check.interval.ms=2000' --set '*:log.cleaner.backoff.ms=1000' \
+    --set '*:log.segment.bytes=1048576' --set '*:log.retention.hours=100' \
+    --set 1:broker.rack=a --set 2:broker.rack=a --set 3:broker.rack=b
+cluster=$(batch topics --json | jq -r '.cluster_id[:6]')
+sandbox make <<'END'
+half 1 @1,2
+seven 1 @1
+future 1 @1
+sized 1 @1
+keyless 1 @1 min.cleanable.dirty.ratio=0.01
+old 1 @1 cleanup.policy=compact retention.ms=60000 min.compaction.lag.ms=999999999
+fallback 1 @1 retention.ms=-1
+plain 2 2 retention.ms=360000000 cleanup.policy=compact,delete
+END
+# raw fill TOPIC COUNT BYTES HOURS_AGO
+for topic in half old; do raw fill $topic 1500 1000 10 k && raw fill $topic 1500 1000 1 k; done
+for topic in seven keyless; do raw fill $topic 3000 1000 0; done
+raw fill future 1500 1000 10 && raw fill future 20 1000 -0.5 && raw fill future 1480 1000 10
+raw fill sized 2900 400 0 && raw fill sized 100 30000 0
+raw fill fallback 3000 1000 101
+for topic in half seven future sized keyless old fallback; do
+    for offset in 100 1200 2990; do raw commit at-$offset $topic $offset; done
+done
+
+covers half --add-config 2500 retention.ms=5h
+is '... and the forecast is the records of that age' "$(jq -c '.items[0] | [.records_removed, .unread_by]' half.json)" \
+    '[1500,["at-100","at-1200"]]'
+covers seven --add-config 0 retention.ms=7
+covers future --add-config 2500 retention.ms=5h
+covers sized --add-config 200 retention.bytes=1500000
+covers keyless --add-config 2500 cleanup.policy=compact
+covers old --add-config 0 cleanup.policy=delete
+covers fallback --delete-config 0 retention.ms
+
+is 'the list has the source, and the value without the override' \
+    "$(items '[.value, .source, .without_override] | join(" ")' configs --topic plain --all | grep -E '^(360000000|1048576) ' | xargs)" \
+    '360000000 topic 360000000 1048576 static 1048576'
+batch configs --topic plain --all | diag
+before=$(overrides plain) listed=$(kafkas plain)
+is 'several settings change together' \
+    "$(edit plain --add-config 'cleanup.policy=[delete, compact],segment.ms=8d' --delete-config retention.ms)" '0 set'
+is "... and Kafka's tool reads them" "$(kafkas plain)" 'cleanup.policy=delete,compact segment.ms=691200000'
+is 'the undo succeeds' "$(undo plain)" '0 set'
+is '... and is exact, also for an override that equals the default' "$(overrides plain) $(kafkas plain)" "$before $listed"
+edit plain --add-config max.message.bytes=2MB >/dev/null
+sandbox kafka configs --alter --entity-type topics --entity-name plain --add-config max.message.bytes=3000000 >/dev/null
+poll prints 3000000 items 'select(.name == "max.message.bytes").value' configs --topic plain
+is 'after another change, the undo is refused' "$(undo plain)" '3 refused'
+is "Kafka's own check refuses what kafops doesn't know" \
+    "$(items .error configs --topic plain --add-config min.compaction.lag.ms=2,max.compaction.lag.ms=1 --operate | uniq)" invalid-config
+is '... and checking changes nothing' "$(items .action configs --topic plain --add-config flush.ms=5 --operate; overrides plain | grep -c flush)" \
+    'would-set
+0'
+
+is 'partitions are added' "$(items .action add-partitions --topic plain --total 6 --operate --execute | uniq)" added
+is '... in both racks' "$(items 'select(.partition > 1) | .replicas | index(3) != null' describe --topic plain | xargs)" 'true true true true'
+sandbox stop-broker 2
+poll prints down items 'select(.broker == 2).state' brokers
+is '... and not on a broker that is down' \
+    "$(items '"\(.action) \(.replicas | sort | join(""))"' add-partitions --topic plain --total 7 --operate --execute)" 'added 13'
+is 'an internal topic is refused' "$(items .error add-partitions --topic __consumer_offsets --total 99 --operate --execute)" internal
+done_testing

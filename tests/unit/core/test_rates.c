@@ -1,0 +1,261 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Rates and the time until a log dir is full, for three partitions that get 100 kB/s each. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "base/mem.h"
+#include "core/traffic/rates.h"
+#include "tests/lib/fixture_traffic.h"
+#include "tests/lib/unit.h"
+
+enum { RECORD = 1000, HOUR_S = 3600 };
+#define MB INT64_C(1000000)
+#define assert_near(value, expected) \
+	assert_in_range( \
+		(int64_t)(value), (int64_t)(expected)*95 / 100, (int64_t)(expected)*105 / 100)
+
+static struct flow *fl;
+static const struct cluster *cl;
+static int64_t volume, segment, kept; /* the last two in records; `kept` 0: all */
+
+static void report_sizes(void)
+{
+	for (int32_t id = 1; id <= 2; id++) {
+		struct event *ev = event_of_broker(
+			EV_DISKS, id, NULL, (mono_ms){ fl->fx->at }, fixture_now(fl->fx));
+		int64_t used = 0;
+
+		for (int i = 0; i < FLOW_PARTITIONS; i++)
+			used += (fl->end[i] - fl->start[i]) * RECORD;
+		ev->u.disks = disks_new();
+		disks_add_topic(ev->u.disks,
+			disks_add_dir(
+				ev->u.disks, "/d", 0, volume, volume < 0 ? -1 : volume - used),
+			"orders");
+		for (int i = 0; i < FLOW_PARTITIONS; i++)
+			disks_add_replica(
+				ev->u.disks, i, false, (fl->end[i] - fl->start[i]) * RECORD, 0);
+		disks_finish(ev->u.disks);
+		model_apply(fl->fx->md, ev);
+	}
+}
+
+static void watch(int seconds)
+{
+	for (; seconds > 0; seconds -= 10) {
+		flow_pass(fl, 10);
+		for (int i = 0; kept > 0 && i < FLOW_PARTITIONS; i++)
+			while (fl->end[i] - fl->start[i] - segment >= kept)
+				fl->start[i] += segment;
+		report_sizes();
+		flow_round(fl);
+	}
+}
+
+static void configure(int check_s, const char *overrides)
+{
+	for (int id = 1; id <= 2; id++)
+		fixture_said(fl->fx,
+			arena_printf(fl->ar,
+				"settings %d log.cleanup.policy=delete log.retention.bytes=-1 "
+				"log.retention.check.interval.ms=%d000 log.retention.hours=168",
+				id, check_s));
+	fixture_said(fl->fx, arena_printf(fl->ar, "topic-config orders %s", overrides));
+}
+
+static int set_up(void **unused)
+{
+	fl = flow_new();
+	cl = fixture_cluster(fl->fx);
+	strset_fill(&fl->wish.topics, (const char *[]){ "orders" }, 1);
+	volume = 3000 * MB;
+	kept = 0;
+	configure(300, "");
+	return 0;
+}
+
+static int tear_down(void **unused)
+{
+	strset_fini(&fl->wish.topics);
+	flow_free(&fl);
+	return 0;
+}
+
+static struct rate bytes(void)
+{
+	return rate_of_bytes(cl, cluster_topic_find(cl, "orders"), NULL);
+}
+
+static double records(void)
+{
+	return rate_of_records(cl, cluster_topic_find(cl, "orders"), NULL).per_s;
+}
+
+static dur_ms until_full(void)
+{
+	return dir_until_full(cl->brokers[0], cl->brokers[0]->disks->dirs, fixture_now(fl->fx));
+}
+
+static void one_sample_gives_no_rate(void **unused)
+{
+	watch(10);
+	assert_true(bytes().per_s < 0 && records() < 0 && until_full() < 0);
+	assert_true(rates_are_pending(cl));
+	watch(10);
+	assert_near(bytes().per_s, 300000);
+	assert_near(records(), 300);
+	assert_false(rates_are_pending(cl));
+}
+
+static void a_broker_counts_what_it_leads_and_what_it_writes(void **unused)
+{
+	watch(20);
+	assert_near(cl->brokers[0]->disks->led_per_s, 200000);
+	assert_near(cl->brokers[1]->disks->led_per_s, 100000);
+	assert_near(cl->brokers[1]->disks->written_per_s, 300000);
+}
+
+static void a_new_load_shows_within_20_seconds(void **unused)
+{
+	watch(200);
+	fl->writes_per_s[0] = 1000;
+	watch(20);
+	assert_near(bytes().per_s, 1200000);
+	assert_near(records(), 1200);
+	fl->writes_per_s[0] = fl->writes_per_s[1] = fl->writes_per_s[2] = 0;
+	watch(20);
+	assert_true(bytes().per_s >= 0 && bytes().per_s <= 0);
+	assert_int_equal(cl->brokers[0]->disks->n_growing, 0);
+}
+
+static void a_deleted_segment_and_a_new_leader_change_no_rate(void **unused)
+{
+	segment = kept = 5000;
+	watch(20);
+	for (int i = 0; i < 30; i++) {
+		int64_t at = fl->fx->at;
+
+		flow_leaders(fl, 1 + i % 2, 1);
+		fl->fx->at =
+			at; /* the lines of the fixture take time, in which nothing is written */
+		watch(10);
+		assert_near(bytes().per_s, 300000);
+		assert_near(records(), 300);
+	}
+}
+
+static void bytes_are_estimated_if_each_sample_hides_a_deletion(void **unused)
+{
+	configure(1, "retention.bytes=2000000");
+	segment = 700;
+	kept = 2000;
+	watch(100);
+	assert_near(bytes().per_s, 300000);
+	assert_true(bytes().is_estimate);
+}
+
+static void a_disk_fills_at_the_rate_of_all_its_replicas(void **unused)
+{
+	watch(100);
+	assert_near(until_full() / 1000, 9900);
+	assert_true(dir_is_filling(cl->brokers[0], cl->brokers[0]->disks->dirs));
+}
+
+static void a_disk_needs_a_size(void **unused)
+{
+	volume = -1;
+	watch(100);
+	assert_int_equal(until_full(), -1);
+	model_set_dir_sizes(fl->fx->md, &(struct dir_size){ BROKER_NONE, NULL, 333 * MB }, 1);
+	watch(10);
+	assert_near(until_full() / 1000, 1000);
+}
+
+static void a_disk_that_grows_until_retention_sets_in_does_not_fill(void **unused)
+{
+	configure(300, "retention.ms=3600000 segment.bytes=100000000");
+	watch(100);
+	assert_int_equal(until_full(), NEVER_MS);
+	assert_near(cl->brokers[0]->disks->dirs->growth_per_s, 300000);
+}
+
+static void a_segment_can_fill_a_disk_despite_retention(void **unused)
+{
+	configure(300, "retention.bytes=1000000");
+	watch(100);
+	assert_near(until_full() / 1000, 9900);
+}
+
+static void a_topic_at_its_retention_fills_no_disk_at_any_moment(void **unused)
+{
+	configure(10, "retention.ms=600000 segment.bytes=10000000");
+	segment = 10000;
+	kept = 60000;
+	volume = 240 * MB;
+	flow_pass(fl, HOUR_S);
+	watch(20);
+	for (int i = 0; i < 30; i++) {
+		watch(10);
+		assert_int_equal(until_full(), NEVER_MS);
+	}
+}
+
+static void at_twice_the_usual_load_only_the_excess_fills_a_disk(void **unused)
+{
+	configure(10, "retention.ms=3600000 segment.bytes=1000000");
+	segment = 1000;
+	kept = 100 * HOUR_S;
+	volume = 1500 * MB;
+	flow_pass(fl, 2 * HOUR_S);
+	watch(10);
+	kept = 0;
+	fl->writes_per_s[0] = fl->writes_per_s[1] = fl->writes_per_s[2] = 200;
+	watch(20);
+	assert_near(cl->brokers[0]->disks->dirs->growth_per_s, 300000);
+}
+
+static void an_unknown_retention_gives_no_time(void **unused)
+{
+	fixture_said(fl->fx, "settings 1 min.insync.replicas=1");
+	watch(30);
+	assert_int_equal(until_full(), -1);
+}
+
+static void a_round_without_the_groups_leaves_them_current(void **unused)
+{
+	flow_group(fl, "billing");
+	watch(30);
+	for (enum traffic_kind kind = TRAFFIC_TOPICS_BEGUN; kind <= TRAFFIC_ROUND_ENDED; kind++)
+		model_apply(fl->fx->md,
+			event_traffic(kind, BROKER_NONE, NULL, (mono_ms){ fl->fx->at },
+				fixture_now(fl->fx)));
+	assert_int_equal(group_state_of(flow_find(fl, "billing")), GROUP_OK);
+	assert_int_equal(flow_find(fl, "billing")->parts->log->range.end, 3000);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+UNIT_MAIN()
+{
+	const struct CMUnitTest tests[] = {
+		TEST(one_sample_gives_no_rate),
+		TEST(a_broker_counts_what_it_leads_and_what_it_writes),
+		TEST(a_new_load_shows_within_20_seconds),
+		TEST(a_deleted_segment_and_a_new_leader_change_no_rate),
+		TEST(bytes_are_estimated_if_each_sample_hides_a_deletion),
+		TEST(a_disk_fills_at_the_rate_of_all_its_replicas),
+		TEST(a_disk_needs_a_size),
+		TEST(a_disk_that_grows_until_retention_sets_in_does_not_fill),
+		TEST(a_segment_can_fill_a_disk_despite_retention),
+		TEST(a_topic_at_its_retention_fills_no_disk_at_any_moment),
+		TEST(at_twice_the_usual_load_only_the_excess_fills_a_disk),
+		TEST(an_unknown_retention_gives_no_time),
+		TEST(a_round_without_the_groups_leaves_them_current),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

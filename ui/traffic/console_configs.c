@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The keys of topic configs. An edit waits for a new round, which has the forecast. */
+#include <string.h>
+
+#include "app/audit.h"
+#include "core/change/alter_configs.h"
+#include "core/traffic/round.h"
+#include "ui/console/console.h"
+
+enum { CONFIRMING_MS = 3000, APPLIED_MS = 500 };
+
+/* From the key until the end of the change. */
+struct configs_ui {
+	struct arena *ar;
+	const struct screen *screen; /* only to compare */
+	enum action action;
+	struct choice_mark *topics;
+	size_t n_topics;
+	const char *setting; /* of the row; NULL: the operator types it */
+	struct command *cm;  /* until the gate has it */
+	uint32_t round;      /* that the edit waits for; 0: the question is still open */
+};
+
+void console_configs_end(struct console *co)
+{
+	if (!co->configs)
+		return;
+	session_forecast(co->ss, (struct config_edits){ 0 }, false);
+	command_free(&co->configs->cm);
+	arena_free(&co->configs->ar);
+	mem_free(&co->configs);
+}
+
+void console_want_configs(const struct console *co, struct traffic_wish *wish)
+{
+	if (co->configs && co->configs->round > 0)
+		wish->every = CONFIRMING_MS;
+}
+
+/* ---- from the answer to the check ---- */
+
+static void await_round(struct console *co, struct command *cm)
+{
+	struct configs_ui *ui = co->configs;
+
+	ui->cm = cm;
+	session_forecast(co->ss, command_edits(cm, ui->ar), co->opt->policy.operate);
+	ui->round = session_refresh_groups(co->ss, 0);
+	console_say(co, false, "Reading the configs and offsets for the forecast.");
+}
+
+static void begin(struct console *co)
+{
+	struct command_facts fa = operate_facts(&co->world.op);
+	struct command *cm = co->configs->cm;
+
+	co->configs->cm = NULL;
+	co->message[0] = '\0';
+	command_complete_edits(cm, &fa);
+	console_change_begin(co, cm, co->configs->action);
+}
+
+static bool is_in_gate(const struct console *co)
+{
+	const struct change *cg = co->world.op.change;
+
+	return (change_is_open(cg) || change_running(cg)) && cg->cm->ops == &command_alter_configs;
+}
+
+void console_configs_update(struct console *co)
+{
+	const struct configs_ui *ui = co->configs;
+	const struct traffic *tr = session_cluster(co->ss)->traffic;
+
+	if (!ui)
+		return;
+	bool is_asking = ui->round == 0, has_prompt = co->pr.kind != PROMPT_NONE;
+
+	if (!is_asking && !ui->cm) {
+		if (is_in_gate(co))
+			return;
+		console_configs_end(co);
+		session_refresh_groups(co->ss, APPLIED_MS);
+	} else if (screens_top(&co->st) != ui->screen || has_prompt != is_asking) {
+		console_configs_end(co);
+	} else if (!is_asking &&
+		((tr->n_rounds >= ui->round && tr->round == tr->n_rounds &&
+			 !session_awaits_sizes(co->ss)) ||
+			!session_can_inquire(co->ss))) {
+		begin(co);
+	}
+}
+
+static bool take_edits(struct console *co, const char *added, const char *deleted, struct err *err)
+{
+	const struct cluster *cl = session_cluster(co->ss);
+	const struct configs_ui *ui = co->configs;
+	struct config_edits edits;
+
+	if (!config_edits_parse(added, deleted, ui->ar, &edits, err))
+		return false;
+	struct command *cm = command_new(&command_alter_configs);
+
+	for (size_t i = 0; i < ui->n_topics; i++) {
+		struct command_subject subject = { cluster_topic_find(cl, ui->topics[i].name),
+			.by_hand = ui->topics[i].by_hand };
+
+		if (subject.topic)
+			command_add_edits(cm, cl, &subject, edits);
+	}
+	await_round(co, cm);
+	return true;
+}
+
+/* ---- questions ---- */
+
+static bool take_settings(struct console *co, const char *text, struct err *err)
+{
+	text += strspn(text, " ");
+	return text[0] == '-' ? take_edits(co, NULL, text + 1, err)
+			      : take_edits(co, text, NULL, err);
+}
+
+static bool take_value(struct console *co, const char *text, struct err *err)
+{
+	bool needs_brackets = strchr(text, ',') && text[strspn(text, " ")] != '[';
+
+	return take_edits(co,
+		arena_printf(co->key_ar, needs_brackets ? "%s=[%s]" : "%s=%s", co->configs->setting,
+			text),
+		NULL, err);
+}
+
+/* The unit chooses the setting. */
+static bool take_retention(struct console *co, const char *text, struct err *err)
+{
+	bool is_size = strchr(text, 'B') != NULL;
+	int64_t n;
+
+	if (text[strspn(text, "0123456789. ")] == '\0' ||
+		!(is_size ? units_parse_bytes(text, &n) : units_parse_dur(text, &n)))
+		return err_set(
+			err, ERR_USAGE, "Type a time or a size with its unit, such as 6h or 50GB.");
+	co->configs->setting = is_size ? "retention.bytes" : "retention.ms";
+	return take_value(co, text, err);
+}
+
+/* ---- keys ---- */
+
+static void add_topic(struct configs_ui *ui, const char *name, bool by_hand)
+{
+	for (size_t i = 0; ui->screen->type == &dir_replica_list && i < ui->n_topics; i++)
+		if (str_same(ui->topics[i].name, name))
+			return;
+	ui->topics[ui->n_topics++] =
+		(struct choice_mark){ arena_strdup(ui->ar, name), .by_hand = by_hand };
+}
+
+/* The names are copied now, so that nothing that moves on the screen changes them. */
+static void find_topics(struct console *co, struct configs_ui *ui)
+{
+	const struct screen *sc = ui->screen;
+	size_t n_marks = 0;
+	struct choice_mark *marks =
+		sc->type == &topic_list ? choice_list(co->marks, &n_marks) : NULL;
+	struct row_places rows =
+		sc->type == &dir_replica_list ? console_selection(co) : (struct row_places){ 0 };
+	const char *name = sc->view->arg ? sc->view->arg : screen_key(sc);
+
+	ui->topics = arena_alloc(ui->ar, (n_marks + rows.n + 1) * sizeof(*ui->topics));
+	for (size_t i = 0; i < n_marks; i++)
+		add_topic(ui, marks[i].name, marks[i].by_hand);
+	for (size_t i = 0; i < rows.n; i++)
+		add_topic(ui, rows.v[i].topic, rows.n == 1);
+	if (n_marks == 0 && sc->type != &dir_replica_list && *name)
+		add_topic(ui, name, true);
+	mem_free(&marks);
+}
+
+static void ask(struct console *co, const struct configs_ui *ui)
+{
+	const char *scope = ui->n_topics == 1 ? console_shortened(co, ui->topics->name, 30)
+					      : str_counted(ui->ar, ui->n_topics, "topic");
+
+	if (ui->action == ACTION_RETENTION)
+		console_ask(co,
+			(struct ui_question){ arena_printf(ui->ar, "Retention of %s: ", scope),
+				"a time such as 6h, or a size per partition such as 50GB",
+				.answer = take_retention },
+			"");
+	else if (ui->setting)
+		console_ask(co,
+			(struct ui_question){ arena_printf(ui->ar, "%s=", ui->setting),
+				"the new value; times and sizes can have units: 6h, 50GB",
+				.answer = take_value },
+			"");
+	else
+		console_ask(co,
+			(struct ui_question){ arena_printf(ui->ar, "Set on %s: ", scope),
+				"KEY=VALUE,KEY=VALUE sets overrides, and -KEY,KEY removes them",
+				.answer = take_settings },
+			"");
+}
+
+static bool begin_undo(struct console *co, const char *topic, struct err *err)
+{
+	struct command *cm =
+		audit_undo(&command_alter_configs, 0, topic, session_cluster(co->ss), err);
+
+	if (cm)
+		await_round(co, cm);
+	return cm != NULL;
+}
+
+void console_edit_configs(struct console *co, enum action a, const char *typed)
+{
+	struct configs_ui *ui;
+	struct err err = { 0 };
+
+	if (console_is_frozen(co))
+		return;
+	if (change_running(co->world.op.change)) {
+		console_say(co, true, "Another change is still being sent. Wait until it is done.");
+		return;
+	}
+	console_range_drop(co);
+	console_configs_end(co);
+	ui = co->configs =
+		mem_dup(&(struct configs_ui){ arena_new(0), screens_top(&co->st), .action = a },
+			sizeof(*ui));
+	find_topics(co, ui);
+	if (ui->screen->type == &config_list)
+		ui->setting = arena_strdup(ui->ar, screen_key(ui->screen));
+	if (ui->n_topics == 0 || (str_same(ui->setting, "") && a != ACTION_UNDO_CONFIG))
+		err_set(&err, ERR_NOT_FOUND, "This list has no row to change.");
+	else if (a == ACTION_UNDO_CONFIG)
+		begin_undo(co, ui->topics->name, &err);
+	else if (a == ACTION_REMOVE_OVERRIDE)
+		take_edits(co, NULL, ui->setting, &err);
+	else if (*typed)
+		(a == ACTION_RETENTION        ? take_retention
+				: ui->setting ? take_value
+					      : take_settings)(co, typed, &err);
+	else
+		ask(co, ui);
+	if (err.code == ERR_NONE)
+		return;
+	console_say(co, true, "%s", err.text);
+	console_configs_end(co);
+}
