@@ -123,7 +123,7 @@ static void console_escape(struct console *co)
 {
 	struct screen *sc = screens_top(&co->st);
 
-	if (console_range_drop(co))
+	if (console_range_drop(co) || console_configs_cancel(co))
 		return;
 	if (console_is_confirming(co)) {
 		console_change_leave(co);

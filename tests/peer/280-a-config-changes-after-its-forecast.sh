@@ -35,6 +35,7 @@ is 'a preview sends no request that could write' "$(requests '\(alter\|check\)-c
 
 is 'a misspelt key is refused' "$(preview '.items[].error' t0 --add-config retension.ms=1)" '3 "unknown-setting"'
 ok '... with the nearest one' grep -q 'Did you mean retention.ms' <(alone configs --topic t0 --add-config retension.ms=1 2>&1)
+ok "... also for a broker's key" grep -q 'Did you mean retention.ms' <(alone configs --topic t0 --add-config log.retention.hours=1 2>&1)
 is 'a wrong value is refused' "$(preview '.items[].error' t0 --add-config cleanup.policy=compacted)" '3 "invalid-value"'
 is 'throttles belong to runs' "$(preview '.items[].error' t0 --add-config 'leader.replication.throttled.replicas=*')" '3 "throttle"'
 is 'an internal topic is guarded' "$(preview '.items[].error' __consumer_offsets --add-config note=x)" '3 "internal"'
@@ -63,7 +64,7 @@ is '... and destroys if it shortens the retention' "$(last_danger)" 3
 set_on t0 1 --add-config note=1 >/dev/null
 id=$(last_id)
 set_on t0 1 --add-config note=2 >/dev/null
-is 'after another change, an undo is refused' "$(execute '.items[].error' --undo "$id")" '3 "config-changed"'
+is 'after another change, an undo is refused' "$(execute '.items[] | [.error, .value]' --undo "$id")" '3 ["config-changed","2"]'
 
 is 'many topics need the name of the cluster to lose records' \
     "$(execute '[.items[].error] | unique' --topic 't[2-9].' --expect-count 80 --add-config retention.ms=1h)" '3 ["--expect-cluster"]'
@@ -75,6 +76,14 @@ state "${usual[@]}" invalid-t25
 is 'a topic that Kafka would refuse is left out' "$(set_on 't[2-9].' 79 --add-config note=x)" '5 ["refused","set"]'
 state "${usual[@]}" alter-lost
 is 'without an answer, the config shows the outcome' "$(set_on t3 1 --add-config note=y)" '0 ["set"]'
+
+state "${usual[@]}" alter-hangs
+sent=$(requests alter-configs)
+alone configs --topic t5 --add-config note=z --operate --execute --expect-count 1 >"$scratch/interrupted" 2>&1 &
+poll has_requests alter-configs $((sent + 1))
+pkill -TERM -f "configs --topic t5 .* $address"
+wait $!
+ok 'after a signal, a change without an answer is called unknown' grep -q 'OUTCOME UNKNOWN' "$scratch/interrupted"
 
 state "${usual[@]}"
 console_start --bootstrap-server "$address" --operate --view topics
@@ -105,6 +114,9 @@ keys u
 wait_text 'Restore the config of 1 topic'
 keys Enter
 ok 'u undoes it' wait_text -E 'retention.ms +604800000 .* default'
+keys q +
+ok '+ names its topic' wait_text 't0 has 1 partition. New total:'
+keys Escape
 
 placed() { answer_of '[.items[] | .error // .replicas]' add-partitions --topic "$1" --total "$2"; }
 is 'new partitions go to the emptiest broker, with even leaders' "$(placed t0 3)" '0 [[3,1],[2,3]]'

@@ -82,6 +82,7 @@ The words in FOLDER/state take effect with the next request:
   configurable      with movable, each topic has the settings of DEFAULTS, and t1 a sensitive one
   invalid-TOPIC     ... and Kafka refuses each change of this topic
   alter-lost        ... and the answer to a change is lost
+  alter-hangs       ... or held back
   commit-lost       ... and the answer to a commit is lost
 """
 import base64
@@ -475,6 +476,8 @@ def alter_configs(broker, body):
         if not error and not only_validates:
             overrides[kind, name] = config
         results.append(pack("h", error) + text("Not so." if error else None) + pack("b", kind) + text(name))
+    if not only_validates:
+        wait_while("alter-hangs")
     if has("alter-lost") and not only_validates:
         raise OSError
     return pack("i", 0) + array(results)

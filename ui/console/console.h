@@ -204,6 +204,8 @@ void console_edit_configs(struct console *co, enum action a, const char *typed);
 void console_want_configs(const struct console *co, struct traffic_wish *wish);
 void console_configs_update(struct console *co);
 void console_configs_end(struct console *co);
+/* False: no edit is waiting for its forecast. */
+bool console_configs_cancel(struct console *co);
 
 /* console_rescue.c */
 void console_rescue(struct console *co);

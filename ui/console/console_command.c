@@ -163,16 +163,21 @@ static bool take_parameter(struct console *co, const char *text, struct err *err
 	return true;
 }
 
-static void ask_parameter(struct console *co, const struct command_key *key, const char *typed)
+/* A command for one topic names it, because the cursor need not be on a selected one. */
+static void ask_parameter(struct console *co, const struct command_key *key, const struct topic *tp,
+	const char *typed)
 {
 	const struct command_parameter *parameter = key->ops->parameter;
+	const char *question = tp && key->on == &on_topic
+		? arena_printf(co->key_ar, "%s has %s. %s", console_shortened(co, tp->name, 25),
+			  str_counted(co->key_ar, tp->n_parts, "partition"), parameter->question)
+		: parameter->question;
 	struct err err = { 0 };
 
 	co->asking = key;
 	if (*typed == '\0')
 		console_ask(co,
-			(struct ui_question){
-				parameter->question, parameter->help, .answer = take_parameter },
+			(struct ui_question){ question, parameter->help, .answer = take_parameter },
 			"");
 	else if (!take_parameter(co, typed, &err))
 		console_say(co, true, "%s", err.text);
@@ -192,7 +197,7 @@ void console_command_start(struct console *co, const struct command_key *key, co
 	bool has_subject = find_subject(co, key->on, &subject);
 
 	if (has_subject && key->ops->parameter != NULL)
-		ask_parameter(co, key, typed);
+		ask_parameter(co, key, subject.topic, typed);
 	else if (has_subject)
 		begin(co, key, &subject);
 	else if (key->on->without != NULL)

@@ -31,6 +31,15 @@ void console_configs_end(struct console *co)
 	mem_free(&co->configs);
 }
 
+bool console_configs_cancel(struct console *co)
+{
+	if (!co->configs || !co->configs->cm)
+		return false;
+	console_configs_end(co);
+	console_say(co, false, "Cancelled. Nothing was sent.");
+	return true;
+}
+
 void console_want_configs(const struct console *co, struct traffic_wish *wish)
 {
 	if (co->configs && co->configs->round > 0)

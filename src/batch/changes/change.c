@@ -13,7 +13,8 @@
 #include "core/cluster/appraisal.h"
 #include "view/changes/finding_text.h"
 
-enum { STOPPING_MS = 5000, APPRAISE_MS = (APPRAISAL_TOTAL_S + 1) * 1000 };
+/* Five seconds after a signal, the program ends without an answer. */
+enum { STOPPING_MS = 4000, APPRAISE_MS = (APPRAISAL_TOTAL_S + 1) * 1000 };
 
 bool batch_change_check_usage(const struct batch_job *job, struct err *err)
 {
@@ -115,8 +116,11 @@ static bool is_expected(struct batch_change *bc, const struct command_words *wor
 			command_done(bc->cm->ops, bc->job->cl, true));
 	} else if (words->cluster != NULL && !str_same(opt->expect_cluster, words->cluster)) {
 		batch_warn(bc->job,
-			"Nothing was sent: a change this large also needs the cluster's name. "
-			"Add --expect-cluster NAME, with the name from line 1 of the console.");
+			"Nothing was sent: %s --expect-cluster NAME, with the name from line 1 of "
+			"the console.",
+			opt->expect_cluster
+				? "this cluster has another name. Write"
+				: "a change this large also needs the cluster's name. Add");
 		bc->unfit = "--expect-cluster";
 	}
 	return bc->unfit == NULL;
@@ -156,6 +160,11 @@ static void execute(struct batch_change *bc)
 	deadline = batch_deadline(bc->job, STOPPING_MS);
 	while (change_running(cg) && batch_wait_despite_signal(bc->job, deadline, CHANGE_TURN_MS))
 		continue;
+	if (change_running(cg))
+		batch_warn(bc->job,
+			"Interrupted before the answer. OUTCOME UNKNOWN: check the %s before you "
+			"try again.",
+			bc->cm->ops->view);
 	if (gate_take_message(bc->op->gate, text, sizeof(text), &bc->has_failed) && bc->has_failed)
 		batch_warn(bc->job, "%s", text);
 }

@@ -223,6 +223,8 @@ static int change(struct batch_job *job)
 	session_forecast(job->world.ss, edits, job->opt->policy.operate);
 	if (!batch_read_round(job, &wish)) {
 		command_free(&bc.cm);
+		if (job->loop.signal)
+			batch_warn(job, "Interrupted. Nothing was sent.");
 		return job->loop.signal ? exit_status_of_signal(job->loop.signal) : EXIT_FAILED;
 	}
 	struct command_facts fa = operate_facts(&job->world.op);

@@ -243,7 +243,7 @@ const struct command_ops command_add_partitions = {
 	.group = SIZE_MAX,
 	.item_ms = 20,
 	.refreshes = ASK_METADATA | ASK_TOPICS,
-	.parameter = &(const struct command_parameter){ "New total of partitions: ",
+	.parameter = &(const struct command_parameter){ "New total: ",
 		"the number that the topic will have, including the present ones", is_total },
 	.view = "topics",
 	.noun = "partition",

@@ -2,6 +2,8 @@
 /* Sets and removes overrides of topics. Kafka changes all settings of a topic together, or none. */
 #include "core/change/alter_configs.h"
 
+#include <string.h>
+
 #include "config_effects.h"
 #include "core/problems/topic_config.h"
 #include "core/select/choice.h"
@@ -77,16 +79,23 @@ static void forecast(struct command *cm, const struct command_facts *fa)
 
 /* ---- what kafops refuses ---- */
 
+/* The brokers' log.retention.hours is retention.ms for a topic. */
+static const char *as_topic_setting(const char *key, struct arena *ar)
+{
+	key += str_starts(key, "log.") ? strlen("log.") : 0;
+	return str_ends(key, ".hours") || str_ends(key, ".minutes")
+		? arena_printf(ar, "%.*s.ms", (int)(strrchr(key, '.') - key), key)
+		: key;
+}
+
 static struct finding unknown_setting(
 	const struct described_topic *dt, const char *key, struct arena *ar)
 {
-	const char *nearest = NULL;
+	const char *nearest = NULL, *meant = as_topic_setting(key, ar);
 	size_t least = SIZE_MAX;
 
 	for (size_t i = 0; i < dt->n; i++) {
-		/* Ignore the prefix of a broker's setting, as in log.retention.hours. */
-		size_t distance =
-			str_distance(key + (str_starts(key, "log.") ? 4 : 0), dt->v[i].key);
+		size_t distance = str_distance(meant, dt->v[i].key);
 
 		if (distance < least) {
 			nearest = dt->v[i].key;
@@ -195,15 +204,16 @@ static struct finding complete_item(
 	if (ob.kind)
 		return ob;
 	const char *present = present_value(it, fa->cl, cm->text);
+	bool is_overtaken = cm->is_undo && !config_values_same(present, it->before);
 
 	if (config_values_same(present, it->after))
 		command_leave_out(it, ITEM_NOT_NEEDED, "not-needed", NULL);
-	else if (cm->is_undo && !config_values_same(present, it->before))
+	it->before = present;
+	if (is_overtaken && !it->reason)
 		return obstacle_new("config-changed",
 			arena_printf(cm->text,
 				"%s has changed since then, so kafops can't undo the change.",
 				it->setting));
-	it->before = present;
 	it->detail =
 		arena_printf(cm->text, "%s -> %s", side_text(dt, it->setting, it->before, cm->text),
 			side_text(dt, it->setting, it->after, cm->text));
@@ -327,7 +337,7 @@ const struct command_ops command_alter_configs = {
 	.refreshes = ASK_TOPIC_CONFIGS,
 	.is_per_broker = true, /* a refused topic doesn't stop the others */
 	.inverse = &command_alter_configs,
-	.view = "topics",
+	.view = "configs",
 	.noun = "setting",
 	.done = "changed",
 	.detail_columns = 30,

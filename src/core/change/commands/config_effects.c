@@ -60,12 +60,16 @@ const char *removal_text(const struct command *cm, struct arena *ar)
 	if (sum.is_by_size)
 		return arena_printf(ar,
 			"retention.bytes limits each partition, not the topic. %s deletes about %s "
-			"if all have the same size, and at most %s.%s",
+			"if all have the same size, and at most %s%s.%s",
 			when, share_text(sum.likely_records, sum.present, ar),
-			UNITS_COUNT(sum.records), bytes);
+			UNITS_COUNT(sum.records), sum.records > sum.present ? " with new ones" : "",
+			bytes);
 	return arena_printf(ar, "%s deletes up to %s%s.%s", when,
 		share_text(sum.records, sum.present, ar),
-		sum.records > sum.present ? ", and new ones too" : "", bytes);
+		sum.records > sum.present ? arena_printf(ar, ", and up to %s new ones",
+						    UNITS_COUNT(sum.records - sum.present))
+					  : "",
+		bytes);
 }
 
 static void check_readers(struct check *ck)
