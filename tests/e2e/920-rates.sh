@@ -26,7 +26,7 @@ has_trimmed() { [ "$(kcat -Q -b "$KAFOPS_BOOTSTRAP" -t "$1:0:-2" | awk '{ print 
 groups_cluster "${1:-4.4.0}" 3 --set '*:log.retention.check.interval.ms=2000' --set '*:log.cleaner.backoff.ms=1000' \
     --set '*:auto.leader.rebalance.enable=false'
 sandbox make <<'END'
-plain 1 @1,2
+plain 1 @1,2 segment.bytes=10485760
 quiet 1 @1
 held 1 @3 retention.bytes=3000000 segment.bytes=1048576
 keyed 1 @2 cleanup.policy=compact segment.bytes=1048576 min.cleanable.dirty.ratio=0.01

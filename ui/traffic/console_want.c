@@ -60,6 +60,7 @@ void console_want(struct console *co)
 	const struct table *tb = view_table(sc->view);
 	const char *names[CONSOLE_WANT_MAX];
 	struct view_target topic;
+	struct item it;
 	size_t n = 0;
 
 	if (sc->type == &partition_page && partition_enter_topic(sc->view, sc->view->arg, &topic))
@@ -68,6 +69,10 @@ void console_want(struct console *co)
 		names[n++] = sc->view->arg;
 	for (size_t i = 0; (sc->type == &topic_list || (sc->type == &rescue_list && !sc->view->arg)) && i < sc->tw.page && n < CONSOLE_WANT_MAX && sc->tw.top + i < tb->n_rows; i++)
 		names[n++] = tb->key(tb, sc->tw.top + i);
+	/* How far a replica grows depends on its topic's config. */
+	for (size_t i = 0; sc->type == &dir_replica_list && i < sc->tw.page && n < CONSOLE_WANT_MAX && sc->tw.top + i < tb->n_rows; i++)
+		if (view_item(sc->view, tb->key(tb, sc->tw.top + i), &it))
+			names[n++] = ((const struct disk_replica *)it.of)->topic;
 	if (session_polls_configs(co->ss)) {
 		need_plan_configs(co);
 		need_whatif_configs(co, sc);
