@@ -89,7 +89,7 @@ static bool is_ratio(const char *s, size_t n)
 	char *end;
 	double ratio = strtod(s, &end);
 
-	if (end == s || !(ratio >= 0 && ratio <= 1))
+	if (end == s || ratio < 0 || ratio > 1)
 		return false;
 	return end == s + n || (end + 1 == s + n && strchr("fFdD", *end) != NULL);
 }
