@@ -140,8 +140,11 @@ static void versions_far_off_are_not_spoken(void **unused)
 
 static void an_api_is_found_by_its_key(void **unused)
 {
-	for (int api = 0; api < WIRE_APIS; api++)
-		assert_string_equal(wire_api_find(wire_api_get((enum wire_api)api)->key)->name, wire_api_get((enum wire_api)api)->name);
+	for (int api = 0; api < WIRE_APIS; api++) {
+		const struct wire_api_row *row = wire_api_get((enum wire_api)api), *found = wire_api_find(row->key);
+
+		assert_string_equal(found ? found->name : "", row->name);
+	}
 	assert_ptr_equal(wire_api_find(35), wire_api_get(WIRE_DESCRIBE_LOG_DIRS));
 	assert_null(wire_api_find(0));
 	assert_null(wire_api_find(-1));
