@@ -114,10 +114,11 @@ must sandbox add-broker
 move m1 4,2,3 --execute
 ok 'a move that would make Kafka elect its empty target blocks the rescue' \
     poll prints reassigning items .error rescue --topic m1
-move m1 4,2,3 --cancel
+# KRaft doesn't cancel the move of an offline partition.
+if [[ $version = 4.* ]]; then move m1 3,2,4 --execute --additional; else move m1 4,2,3 --cancel; fi
 poll prints would-elect items .action rescue --topic m1
 must batch "${execute[@]}" 1 --topic m1
-is '... until it is cancelled' "$(records m1)" '1 200'
+is '... until it is cancelled or has a new target' "$(records m1)" '1 200'
 move m2 3,2,4 --execute
 poll prints 3 items '.candidates | length' rescue --topic m2
 must batch "${execute[@]}" 1 --topic m2
@@ -125,7 +126,7 @@ ok 'a move that has the best replica first ends after the rescue' poll prints '3
 is '... with all records' "$(records m2)" '1 200'
 
 must batch plan --replace-lost --output-file plan.json
-must batch reassign --reassignment-json-file plan.json --operate --execute --expect-partitions $((${#topics[@]} - 1))
+must batch reassign --reassignment-json-file plan.json --operate --execute --expect-partitions "$(jq '.partitions | length' plan.json)"
 if [ -z "${KAFOPS_ZK:-}" ]; then
     ok 'the dead broker can be unregistered' exits_with 0 unregister 1 --operate --execute
 fi

@@ -407,7 +407,9 @@ struct rescue_option rescue_option_of(const struct cluster *cl, const struct top
 	if (partition_is_moving(pt) && (op.leader != op.kafka_choice || op.n_candidates == 0)) {
 		op.obstacle = RESCUE_MOVING;
 		op.why = "The partition is being reassigned, and the rescue would replace that "
-			 "move. Cancel the move first, with kafka-reassign-partitions --cancel.";
+			 "move. With kafka-reassign-partitions, cancel the move. KRaft refuses "
+			 "that: there, put the best replica first in the target, and use "
+			 "--execute --additional.";
 	}
 	return op;
 }
