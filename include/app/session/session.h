@@ -68,7 +68,7 @@ bool session_lacks_deletions(const struct session *ss);
 /* Saves the deletions now, and waits for the disk. */
 bool session_save_deletions(struct session *ss, struct err *err) __attribute__((warn_unused_result));
 
-/* Brokers can be asked for the readers and the writes of topics: not in a replay, not without them. */
+/* kafops can query the readers and the writes of topics. False in a replay, or without brokers. */
 bool session_can_inquire(const struct session *ss);
 /* Asks it of the command's topics, and hands `fn` what is told, until session_inquire_end or the next one. False: it can't be asked now. */
 bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(void *ctx, const struct appraisal *ap), void *ctx, struct err *err)

@@ -43,7 +43,7 @@ void policy_init(struct policy *po);   /* the defaults above: read only */
 void policy_fini(struct policy *po);
 /* False if `po` or `cluster_id` is NULL, so it is too weak a test before a change. */
 bool policy_expects_other_cluster(const struct policy *po, const char *cluster_id);
-/* So many topics, with so many of all partitions, that the cluster's name is asked for. */
+/* The change exceeds the profile's limits, so the operator must type the cluster's name. */
 static inline bool policy_is_many(const struct policy *po, uint64_t n_topics, uint64_t n_partitions, uint64_t all)
 {
 	return n_topics > po->many_topics || n_partitions * 100 > all * po->many_percent;

@@ -59,7 +59,7 @@ void rdk_route_set(const struct rdk *rd, rd_kafka_conf_t *conf);
 bool rdk_route_explain(struct rdk *rd, const char *text, struct err *out);
 
 /* ---- rdk ---- */
-/* False: nobody listens, nothing more will come, or the time is over. */
+/* False: the session has stopped the read, a fatal error has occurred, or the time limit has passed. */
 bool rdk_goes_on(const struct rdk *rd);
 void rdk_report(struct rdk *rd, struct event *ev); /* takes `ev` */
 
