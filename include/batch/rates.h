@@ -9,5 +9,7 @@
 void batch_measure(struct batch_job *job, const char *const *columns);
 /* After the rounds of a sample: reads the configs that the forecast of the log dirs needs. */
 void batch_finish_rates(struct batch_job *job);
+/* The columns of topics and of partitions, for batch_measure. */
+extern const char *const batch_topic_rate_columns[];
 
 #endif

@@ -7,6 +7,9 @@
 
 enum { LOOK_EVERY_MS = 1000 };
 
+const char *const batch_topic_rate_columns[] = { "records_per_s=RECORDS/S", "bytes_per_s=BYTES/S",
+	NULL };
+
 static void add_columns(struct batch_job *job, const char *const *columns)
 {
 	bool is_detailed = job->opt->with_replicas && job->command->detail_table_fields;

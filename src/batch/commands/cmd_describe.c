@@ -11,9 +11,6 @@ static const char *const fields[] = { "topic", "partition", "leader", "leader_ep
 	"isr", "adding_replicas", "removing_replicas", "offline_replicas", "under_replicated",
 	"moving", "from", "state", "waiting_for", "records_per_s", "bytes_per_s", NULL };
 
-static const char *const rate_columns[] = { "records_per_s=RECORDS/S", "bytes_per_s=BYTES/S",
-	NULL };
-
 static const char *const table_fields[] = { "topic", "partition=PART", "leader", "replicas", "isr",
 	"adding_replicas=ADDING", "removing_replicas=REMOVING", "state", "waiting_for=WAITING FOR",
 	NULL };
@@ -97,7 +94,7 @@ static void note_first_broker(struct batch_job *job)
 
 static void run(struct batch_job *job)
 {
-	batch_measure(job, rate_columns);
+	batch_measure(job, batch_topic_rate_columns);
 	job->stream = (struct item_stream){ .ctx = job, .load = load, .fields = batch_fields(job) };
 	for (size_t i = 0; i < job->cl->n_topics; i++) {
 		const struct topic *tp = job->cl->topics[i];

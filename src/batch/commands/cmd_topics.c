@@ -9,9 +9,6 @@ static const char *const fields[] = { "topic", "partitions", "replication_factor
 	"not_preferred", "deleting", "moving", "internal", "size_bytes", "overrides", "topic_id",
 	"created_at", "from", "state", "size_bytes_known", "records_per_s", "bytes_per_s", NULL };
 
-static const char *const rate_columns[] = { "records_per_s=RECORDS/S", "bytes_per_s=BYTES/S",
-	NULL };
-
 static const char *const table_fields[] = { "topic", "partitions=PARTS", "replication_factor=RF",
 	"state", "under_replicated=URP", "offline=OFFL", "under_min_isr=UNDER MIN",
 	"not_preferred=NOT PREF", "size_bytes=SIZE", "deleting", "moving", "created_at=CREATED",
@@ -30,7 +27,7 @@ static void run(struct batch_job *job)
 {
 	struct batch_unsized un = { 0 };
 
-	batch_measure(job, rate_columns);
+	batch_measure(job, batch_topic_rate_columns);
 	batch_warn_data_loss(job);
 	for (size_t i = 0; i < job->cl->n_topics; i++) {
 		const struct topic *tp = job->cl->topics[i];
