@@ -279,10 +279,11 @@ static void describe_replica(const struct opened_partition *op, int32_t id)
 		style = CELL_NORMAL;
 	page_gap(op->pg);
 	page_text(op->pg, label, condition_text(op, id), style);
-	if (is_offline)
-		page_text(op->pg, "",
-			log_text(op, id) ? log_text(op, id) : candidacy_text(op->pt, id),
-			CELL_NORMAL);
+	if (is_offline) {
+		const char *log = log_text(op, id);
+
+		page_text(op->pg, "", log ? log : candidacy_text(op->pt, id), CELL_NORMAL);
+	}
 	if (br)
 		page_text(op->pg, "", place_text(op, br), CELL_DIM);
 }
