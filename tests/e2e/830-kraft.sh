@@ -13,11 +13,13 @@ cd "$scratch" || exit
 # Each of these exits with 0 on the healthy cluster.
 queries=(topics describe brokers deletions moves dirs throttles events info groups rescue transactions
     'reset-offsets --group group-0 --all-topics --to-latest'
+    'configs --topic orders' 'configs --topic orders --add-config retention.ms=1h' 'add-partitions --topic orders --total 2'
     'delete --topic orders' 'elect --topic orders' 'plan --drain 1' 'throttles --clear-leftover'
     'reassign --reassignment-json-file plan' 'reassign --verify --reassignment-json-file unchanged' 'reassign --list'
     'moves --watch --for 1s' 'deletions --watch --for 1s')
 changes=('delete --topic orders --expect-count 1' 'elect --topic orders' 'throttles --clear-leftover' 'unregister 7'
     'reset-offsets --group group-0 --all-topics --to-latest --expect-partitions 20'
+    'configs --topic orders --add-config retention.ms=1h --expect-count 1' 'add-partitions --topic orders --total 2'
     'reassign --reassignment-json-file plan --expect-partitions 1' 'reassign --cancel --expect-partitions 1')
 changes=("${changes[@]/%/ --operate --execute}")
 

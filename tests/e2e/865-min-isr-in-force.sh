@@ -127,7 +127,7 @@ run_printed()
 {
     local command
     while read -r -a command; do
-        must sandbox kafka configs "${command[@]:1}" </dev/null
+        must isolated "$KAFOPS" "${command[@]:1}" </dev/null
     done < <(jq -r ".outages[].$1" "$scratch/advice.json")
     must sandbox sync
 }
