@@ -22,13 +22,19 @@ said_by plan 600000 0 keep
 
 arrived() { grep -c ' arrived ' "$scratch/peer.log"; }
 has_arrived() { [ "$(arrived)" = "$1" ]; }
+# A late warning of the check discards what was typed before it.
+type_name()
+{
+    wait_text "Type the topic's name" && answer "$1" || return
+    screen_lacks "Type the topic's name" || answer "$1"
+}
 # Asks for the topic under the cursor, whatever the check says.
 delete_it()
 {
     keys D
     wait_text -E "Press Enter to continue|can't be undone" || return
     screen_lacks 'Press Enter to continue' || keys Enter
-    wait_text "Type the topic's name" && answer "$1" && poll has_arrived "$2"
+    type_name "$1" && poll has_arrived "$2"
 }
 printf '[profile k]\nzookeeper = %s\nmany-topics = 1000\nmany-percent = 100\n' "$KAFOPS_ZK" >"$scratch/config"
 cluster=(--config "$scratch/config" --cluster k)
@@ -80,7 +86,7 @@ mkfifo "$scratch/marker"
 { sandbox zk-batch "$scratch/marker" >/dev/null || : <>"$scratch/marker"; } &
 exec {marker}>"$scratch/marker"
 wait_text -E 'quiet\.02' && keys Down D
-wait_text "Type the topic's name" && answer quiet.01
+type_name quiet.01
 ok 'without an answer the topic is not said to be queued' wait_text 'sent, checking the outcome: sent, no answer'
 keys q q
 screen_has 'has no answer yet' || keys q
