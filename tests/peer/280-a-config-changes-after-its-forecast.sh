@@ -107,7 +107,7 @@ ok 'the check names the group' wait_text -E 'can lose unread records: billing'
 keys Enter
 ok 'the question says that an undo restores no records' wait_text 'but not the records'
 answer 1
-ok 'the retention is changed' wait_text '1 setting is changed'
+ok 'the retention is changed' wait_text '1 setting is changed. To undo that'
 keys c
 wait_text -E 'retention.ms +335000'
 keys u
@@ -116,7 +116,11 @@ keys Enter
 ok 'u undoes it' wait_text -E 'retention.ms +604800000 .* default'
 keys q +
 ok '+ names its topic' wait_text 't0 has 1 partition. New total:'
-keys Escape
+keys C-u && answer 1001
+wait_text 'Add 1,000 partitions'
+screen_has 'Type how many' || keys Enter
+answer 1,000
+ok 'a count can be typed as it is shown' screen_has 'to t0 in script  '
 
 placed() { answer_of '[.items[] | .error // .replicas]' add-partitions --topic "$1" --total "$2"; }
 is 'new partitions go to the emptiest broker, with even leaders' "$(placed t0 3)" '0 [[3,1],[2,3]]'

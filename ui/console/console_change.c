@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "base/typed.h"
 #include "base/utf8.h"
 #include "ui/terminal/term.h"
 #include "ui/views/scr_confirm.h"
@@ -90,6 +91,14 @@ void console_change_go_on(struct console *co)
 		show_verdict(co, gate_confirm(co->world.op.gate, NULL, NULL));
 }
 
+/* The page shows a count with commas. */
+static bool is_answer(const char *typed, const char *answer)
+{
+	int32_t count = typed_number(answer, SIZE_MAX);
+
+	return str_same(typed, answer) || (count >= 0 && str_same(typed, UNITS_COUNT(count)));
+}
+
 /* A wrong answer is named, and the right one isn't. */
 static void take_answer(struct console *co)
 {
@@ -99,7 +108,7 @@ static void take_answer(struct console *co)
 
 	if (*typed == '\0') {
 		prompt_note(&co->pr, arena_printf(co->ar, "Nothing was sent. Type %s", name));
-	} else if (!str_same(typed, co->asks_cluster ? words->cluster : words->answer)) {
+	} else if (!is_answer(typed, co->asks_cluster ? words->cluster : words->answer)) {
 		prompt_note(&co->pr,
 			arena_printf(co->ar, "%s isn't %s. Nothing was sent. Try again",
 				console_shortened(co, typed, 12), name));

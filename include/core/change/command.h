@@ -98,6 +98,7 @@ struct command_ops {
 	const char *noun;       /* of an item: "topic" */
 	const char *done;       /* "queued" */
 	const char *done_long;  /* "queued for deletion"; optional */
+	const char *undo_keys;  /* a sentence after the result; optional */
 	uint8_t detail_columns; /* that the page keeps for an item's `detail`; 0: 16 */
 	const char *summary[3]; /* by enum outcome_code, in place of the number of items */
 

@@ -340,6 +340,7 @@ const struct command_ops command_alter_configs = {
 	.view = "configs",
 	.noun = "setting",
 	.done = "changed",
+	.undo_keys = "To undo that, press c on the topic, then u.",
 	.detail_columns = 30,
 	.forecast = forecast,
 	.check = check,
