@@ -71,11 +71,15 @@ ok 'the time until full is within 20 %' near 20 $((SECONDS - measured)) \
 
 keys t 1m Enter
 ok 'a shorter retention has a forecast' wait_text -E 'deletes up to [0-9,]+ of [0-9,]+ records'
+says() { screen | tr -s ' \n' ' ' | grep -Eq "$1"; }
+ok '... which warns of the active segment' says 'may have only one segment'
+ok '... and says how large the topic gets' says 'will hold up to [0-9.]+ [MG]iB'
 screen | diag
 answer 1
 wait_text "Type the cluster's name"
 answer "$(batch topics --json | jq -r '.cluster_id[:6]')"
 ok '... and is the cure' wait_text 'Retention keeps the disk from filling'
+ok "... after $(keys_pressed) keys" test "$(keys_pressed)" -le 15
 
 samplers=()
 sample moved describe --topic 'plain,keyed' --sample 20s

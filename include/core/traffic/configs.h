@@ -71,6 +71,9 @@ struct removal {
 	/* If all records have the same size. The bytes are of all replicas; -1: unknown. */
 	int64_t likely_records, bytes;
 	int64_t present; /* records */
+	/* The size of all replicas at the present rates. -1: unknown. */
+	int64_t peak;
+	size_t n_open; /* partitions with writes that may have only their active segment */
 	bool is_by_size;
 	dur_ms within;
 	struct unread_records {

@@ -10,12 +10,14 @@
 #include "base/array.h"
 #include "base/str.h"
 #include "core/traffic/configs.h"
+#include "core/traffic/rates.h"
 #include "core/traffic/retention.h"
 #include "traffic_parts.h"
 
 enum {
 	SENDING_MS = 5000, /* from the forecast until the brokers have the change */
-	RECENT_MS = 60000  /* of writes, which give the producers' rate */
+	RECENT_MS = 60000, /* of writes, which give the producers' rate */
+	OPEN_MS = 3600000  /* a segment that Kafka closes sooner is worth no advice */
 };
 
 /* The limits that count after the edits. */
@@ -23,7 +25,7 @@ struct removal_rule {
 	bool is_possible;
 	const char *why_all;
 	struct retention_limits limits;
-	int64_t largest_batch;
+	int64_t largest_batch, segment_bytes, segment_ms;
 };
 
 struct config_change {
@@ -115,6 +117,8 @@ static struct removal_rule rule_of(const struct cluster *cl, struct config_edits
 
 	rule.limits = (struct retention_limits){ larger(limit_of(&ch, edits, "retention.ms"), 0),
 		larger(limit_of(&ch, edits, "retention.bytes"), 0) };
+	rule.segment_bytes = limit_of(&ch, edits, "segment.bytes");
+	rule.segment_ms = limit_of(&ch, edits, "segment.ms");
 	rule.largest_batch = retention_limit(before(&ch, "max.message.bytes"), 1);
 	rule.is_possible = config_has_word(policy, "delete") &&
 		(rule.limits.ms != NEVER_MS || rule.limits.bytes != NEVER_MS) &&
@@ -282,6 +286,25 @@ static void add_bytes(struct removal *out, const struct cluster *cl, const struc
 	}
 }
 
+static void add_future(struct removal *out, const struct cluster *cl,
+	const struct removal_rule *rule, const struct partition *pt,
+	const struct partition_log *log)
+{
+	struct retention re = { rule->limits, rule->limits, rule->segment_bytes, rule->segment_ms,
+		false };
+	double per_s = rate_of_bytes(cl, cluster_topic_find(cl, log->topic), pt).per_s;
+	int64_t size = replica_size(cl, log, pt->leader);
+	int64_t peak = retention_peak(&re, cluster_broker_find(cl, pt->leader), per_s);
+
+	out->n_open += size > 0 && size < rule->segment_bytes && rule->segment_ms > OPEN_MS &&
+		write_rate(cl->traffic, log) > 0;
+	if (per_s < 0 || rule->segment_bytes < 0 || rule->segment_ms < 0 ||
+		peak > INT64_MAX / (pt->n_replicas + 1))
+		out->peak = -1;
+	else if (out->peak >= 0)
+		out->peak = disk_bytes_plus(out->peak, peak * pt->n_replicas);
+}
+
 /* `kept_from` has, for each partition of the topic, the first offset that certainly stays. */
 static int64_t unread_of(
 	const struct consumer_group *gr, const struct topic *tp, const int64_t *kept_from)
@@ -337,7 +360,7 @@ struct removal removal_of(const struct cluster *cl, struct config_edits edits, s
 	if (!tp || !rule.is_possible)
 		return (struct removal){ 0 };
 	struct removal out = { true, rule.why_all, .within = until_check(cl),
-		.bytes = topic_is_tiered(tp) ? -1 : 0 };
+		.bytes = topic_is_tiered(tp) ? -1 : 0, .peak = topic_is_tiered(tp) ? -1 : 0 };
 	int64_t *kept_from = mem_array(tp->n_parts + 1, sizeof(*kept_from));
 
 	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++) {
@@ -357,6 +380,7 @@ struct removal removal_of(const struct cluster *cl, struct config_edits edits, s
 		out.likely_records = disk_bytes_plus(out.likely_records, cut.likely);
 		out.is_by_size |= cut.is_by_size;
 		add_bytes(&out, cl, pt, log, cut.likely);
+		add_future(&out, cl, &rule, pt, log);
 	}
 	find_unread(&out, cl->traffic, tp, kept_from, ar);
 	mem_free(&kept_from);

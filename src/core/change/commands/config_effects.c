@@ -26,6 +26,9 @@ static struct removal sum_of(const struct command *cm)
 		sum.bytes = sum.bytes < 0 || one->bytes < 0
 			? -1
 			: disk_bytes_plus(sum.bytes, one->bytes);
+		sum.peak =
+			sum.peak < 0 || one->peak < 0 ? -1 : disk_bytes_plus(sum.peak, one->peak);
+		sum.n_open += one->n_open;
 		sum.is_by_size |= one->is_by_size;
 		sum.within = one->within;
 	}
@@ -39,14 +42,31 @@ static const char *share_text(int64_t n, int64_t present, struct arena *ar)
 		str_counted(ar, (uint64_t)present, "record"));
 }
 
+static const char *space_text(const struct removal *sum, struct arena *ar)
+{
+	SCOPED_STRBUF(text);
+
+	if (sum->bytes > 0)
+		strbuf_printf(&text, " That frees %s %s in all replicas.",
+			sum->is_by_size ? "about" : "up to", UNITS_BYTES(sum->bytes));
+	if (sum->bytes > 0 && sum->n_open > 0 && !sum->is_by_size)
+		strbuf_printf(&text,
+			" But %s may have only one segment, which Kafka keeps while producers "
+			"write. To free it soon, also set segment.ms=10m.",
+			str_counted(ar, sum->n_open, "partition"));
+	if (sum->peak > 0)
+		strbuf_printf(&text,
+			" At the present rate, the replicas will hold up to %s in all.",
+			UNITS_BYTES(sum->peak));
+	return strbuf_to_arena(&text, ar);
+}
+
 const char *removal_text(const struct command *cm, struct arena *ar)
 {
 	struct removal sum = sum_of(cm);
 	const char *when =
 		arena_printf(ar, "At its next check, within %s, Kafka", UNITS_DUR(sum.within));
-	const char *bytes = sum.bytes > 0
-		? arena_printf(ar, " That frees about %s in all replicas.", UNITS_BYTES(sum.bytes))
-		: "";
+	const char *bytes = space_text(&sum, ar);
 
 	if (sum.failure)
 		return arena_printf(ar, "%s may delete ALL records. kafops can't count them (%s).",
@@ -55,8 +75,9 @@ const char *removal_text(const struct command *cm, struct arena *ar)
 		return arena_printf(ar, "Kafka can remove up to %s: %s.",
 			share_text(sum.records, sum.present, ar), sum.why_all);
 	if (sum.records == 0)
-		return arena_printf(
-			ar, "%s deletes no records. The new limit applies from then on.", when);
+		return arena_printf(ar,
+			"%s deletes no records, because all are within the new limit.%s", when,
+			bytes);
 	if (sum.is_by_size)
 		return arena_printf(ar,
 			"retention.bytes limits each partition, not the topic. %s deletes about %s "
