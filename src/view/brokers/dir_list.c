@@ -473,7 +473,7 @@ const struct view_type dir_list = {
 	.key = key_of,
 	.search_text = search_text,
 	.order = order,
-	.order_text = "by use, then broker",
+	.order_text = "by time left, then use",
 	.tie_text = "broker",
 	.style = style,
 };

@@ -232,7 +232,7 @@ static void explain_clock(struct explaining *ex)
 		: -1;
 
 	if (left >= 0 && left < SOON_MS)
-		say(ex, "can lose data %s%s", left > 0 ? "in " : "now",
+		say(ex, "data can be lost %s%s", left > 0 ? "in " : "now",
 			left > 0 ? UNITS_AGE(left) : "");
 }
 

@@ -73,7 +73,7 @@ static void offline_dirs_come_first_then_the_fullest(void **state)
 	update(vm, fx, &qu);
 	assert_string_equal(view_table(vm)->title, "3 brokers, 5 log dirs, 1 offline; 1 orphan");
 	assert_int_equal(view_table(vm)->title_style, CELL_WRONG);
-	assert_string_equal(view_table(vm)->sort_text, "by use, then broker");
+	assert_string_equal(view_table(vm)->sort_text, "by time left, then use");
 	assert_text(vm, 92,
 		"  BROKER DIR      STATE    USED                SIZE   FREE REPL FUTURE ORPH INCOMING\n"
 		"       3 /data/d2 offline  ?                      ?      ?    ?      ?    ? ?\n"

@@ -103,7 +103,7 @@ static void a_narrow_list_warns_of_a_loss_within_a_day(void **unused)
 	fixture_said(fl->fx, "topic-config orders retention.ms=10800000");
 	billing->n_members = billing->commit_every_s = 0;
 	flow_watch(fl, 60);
-	assert_has(show(&group_list, NULL, 80), "can lose data in 2h");
+	assert_has(show(&group_list, NULL, 80), "data can be lost in 2h");
 }
 
 static void odd_partitions_are_explained(void **unused)
