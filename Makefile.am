@@ -98,6 +98,7 @@ libcore_a_SOURCES = \
 	include/core/pattern/policy.h src/core/pattern/policy.c include/core/change/port_write.h \
 	include/core/world/world_facts.h \
 	include/core/timeline/timeline.h include/core/timeline/store.h src/core/timeline/timeline.c src/core/timeline/samples.c \
+	include/core/traffic/lag_limit.h src/core/traffic/lag_limit.c \
 	include/core/traffic/readers.h src/core/traffic/readers.c \
 	src/core/traffic/removal.c \
 	src/core/traffic/edits.c \
@@ -136,6 +137,7 @@ libcore_a_SOURCES = \
 	src/core/reassign/check/plan_check_entry.c \
 	src/core/reassign/check/plan_check_whole.c \
 	src/core/reassign/check/plan_check_throttle.c \
+	src/core/reassign/check/plan_check_traffic.c \
 	src/core/reassign/check/plan_check_report.c \
 	src/core/reassign/check/plan_check_row.c \
 	src/core/reassign/check/plan_check_min_isr.c \
@@ -158,6 +160,7 @@ libcore_a_SOURCES = \
 	include/core/reassign/plan_draft.h src/core/reassign/plan_draft.c \
 	include/core/throttles/throttle.h src/core/throttles/throttle.c src/core/throttles/throttle_command.c src/core/throttles/throttle_list.c \
 	include/core/throttles/throttle_effect.h src/core/throttles/throttle_effect.c \
+	include/core/throttles/timetable.h src/core/throttles/timetable.c \
 	include/core/throttles/throttle_advice.h src/core/throttles/throttle_advice.c \
 	include/core/cluster/transitions.h src/core/cluster/transitions.c \
 	include/core/cluster/traffic_answer.h \
@@ -197,6 +200,8 @@ libcore_a_SOURCES = \
 	src/core/goals/goal.c \
 	src/core/reassign/plan_goal.c include/core/reassign/plan_goal.h \
 	src/core/goals/leaders.c \
+	src/core/goals/traffic_balance.c \
+	src/core/goals/traffic_goal.c \
 	src/core/goals/optimise.h \
 	src/core/goals/place.c \
 	src/core/goals/placement.c src/core/goals/placement.h \
@@ -225,6 +230,7 @@ libcore_a_SOURCES = \
 	src/core/run/driver/orders.c \
 	src/core/run/driver/needs.c \
 	src/core/run/driver/measure.c \
+	src/core/run/driver/pace.c \
 	src/core/run/driver/lists.c \
 	src/core/run/driver/gates.c \
 	src/core/run/driver/follow.c \

@@ -275,12 +275,14 @@ static void frame_content(struct console *co, const struct layout *lo)
 
 	if (!sc->type->is_text && frame_connecting(co, lo))
 		return;
-	y += frame_head(co, sc, lo, y);
+	y += frame_head(co, sc, lo, y) - sc->type->is_dense;
 	co->table_y = y;
 	if (tb->n_rows)
 		tablewin_paint(&sc->tw, tb, y, lo->width, end - y, co->ar);
 	else if (y + 1 < end)
 		frame_paragraph(y + 1, lo->width, end - y - 1, STYLE_NORMAL, tb->empty);
+	if (sc->type->is_dense)
+		frame_head(co, sc, lo, lo->content);
 }
 
 /* Over the last lines of the content, which stay where they are behind it. */
@@ -475,6 +477,8 @@ static bool frame_is_text(const struct console *co, enum action a)
 	return co->pr.kind == PROMPT_NONE && keymap_next_key(&at, &key) && console_key_is_text(co, key);
 }
 
+enum { FRAME_WIDE = 120 }; /* columns, from which the line of keys has room for rare ones */
+
 static void frame_keys(const struct console *co, const struct layout *lo)
 {
 	uint64_t where = co->pr.kind != PROMPT_NONE ? IN_PROMPT : console_where(co);
@@ -493,6 +497,10 @@ static void frame_keys(const struct console *co, const struct layout *lo)
 		bool keep = a == ACTION_HELP || a == ACTION_BACK || writes || clears || cancels || is_next || selects || where == IN_PROMPT;
 
 		if (!(ar->where & where) || !(*ar->label || clears || cancels || writes) || !console_key_works(co, a) || !planner_key_works(co, a) || !runs_key_works(co, a) || frame_is_text(co, a))
+			continue;
+		if (lo->width < FRAME_WIDE &&
+			(a == ACTION_PLAN_TIMETABLE || a == ACTION_PLAN_GIVE_WAY ||
+				a == ACTION_RUN_TIMETABLE || a == ACTION_RUN_GIVE_WAY))
 			continue;
 		if (co->pr.kind == PROMPT_CONFIRM && (a == ACTION_LINE_COMPLETE || a == ACTION_LINE_OLDER))
 			continue;
@@ -531,7 +539,7 @@ static void frame_too_small(const struct layout *lo)
 static void frame_sync(struct console *co, const struct layout *lo)
 {
 	struct screen *sc = screens_top(&co->st);
-	int page = lo->content_height - frame_head(co, sc, lo, -1) - 1;
+	int page = lo->content_height - frame_head(co, sc, lo, -1) - !sc->type->is_dense;
 
 	tablewin_sync(&sc->tw, screen_table(sc), page > 0 ? (size_t)page : 0);
 }

@@ -217,6 +217,7 @@ int ui_run(struct session *ss, const struct options *opt)
 	if (!sig && term_is_lost())
 		sig = SIGHUP;
 	term_down();
+	loop_leave_runs(&ui.co.world);
 	ui_say_unanswered(&ui.co);
 	runs_report_unfinished(&ui.co);
 	planner_report_unsaved(&ui.co);

@@ -19,6 +19,8 @@ enum exit_status {
 	EXIT_DONE = 0, EXIT_FAILED = 1, EXIT_USAGE = 2, EXIT_REFUSED = 3, EXIT_IN_PROGRESS = 4, EXIT_SOME_FAILED = 5
 };
 
+enum { EXIT_WAIT_MS = 3000 }; /* for a last answer, within those five seconds */
+
 bool exit_init(void);
 /* From now on a crash leaves no core file. Call it before reading a secret. */
 void exit_forbid_core(void);

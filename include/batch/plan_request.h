@@ -6,11 +6,13 @@
 #include "batch/job.h"
 #include "core/goals/goal.h"
 #include "core/reassign/plan_check.h"
+#include "core/traffic/lag_limit.h"
 
 struct plan_request {
 	bool has_goal; /* else the plan is given */
 	struct goal goal;
 	struct strset topics;
+	struct lag_limit lag_limit; /* the session borrows its pattern */
 	struct plan *plan;
 	struct plan_facts facts;
 	struct plan_check *ck; /* NULL until the plan is made and checked */

@@ -5,8 +5,8 @@
 
 #include "batch/job.h"
 
-/* Does nothing without --sample. A table then gets `columns` after its own. */
-void batch_measure(struct batch_job *job, const char *const *columns);
+/* Does nothing without --sample. A table then gets `columns` after its own. False: it failed. */
+bool batch_measure(struct batch_job *job, const char *const *columns);
 /* After the rounds of a sample: reads the configs that the forecast of the log dirs needs. */
 void batch_finish_rates(struct batch_job *job);
 /* The columns of topics and of partitions, for batch_measure. */

@@ -13,6 +13,7 @@
 #include "base/str.h"
 #include "base/typed.h"
 #include "core/pattern/pattern.h"
+#include "core/reassign/growth.h"
 #include "io/clock.h"
 #include "io/zookeeper/zk.h"
 
@@ -237,6 +238,13 @@ static bool set_plan(struct options *opt, enum option_id id, const char *value, 
 	*(id == OPT_THROTTLE ? &opt->plan.is_throttle_given : &opt->plan.is_dir_throttle_given) = true;
 	return typed_is(value, SIZE_MAX, "none") || (units_parse_bytes(value, rate) && *rate > 0) ||
 		err_set(err, ERR_USAGE, "write bytes per second above 0, such as 50000000 or 50MB");
+}
+
+static bool set_pacing(struct options *opt, enum option_id id, const char *value, struct err *err)
+{
+	*(id == OPT_TIMETABLE ? &opt->plan.timetable : &opt->plan.give_way) =
+		typed_is(value, SIZE_MAX, "none") ? NULL : value;
+	return plan_read_pacing(opt->plan.timetable, opt->plan.give_way, err);
 }
 
 /* ---- the table ------------------------------------------------------------------------ */
@@ -580,6 +588,19 @@ static bool check(const struct options *opt, struct err *err)
 		return err_set(err, ERR_USAGE, "--until healthy connects to every broker, so it doesn't work with --from zookeeper");
 	if (opt->plan.throttle != 0 && opt->plan.within != 0)
 		return err_set(err, ERR_USAGE, "--within chooses the throttle, so it doesn't work with --throttle");
+	const char *pacing = opt->plan.timetable ? "--timetable"
+		: opt->plan.give_way             ? "--give-way"
+						 : NULL;
+
+	if (pacing && opt->no_wait)
+		return err_set(err, ERR_USAGE,
+			"%s acts only while kafops drives the run, so it doesn't work with "
+			"--no-wait",
+			pacing);
+	if (pacing && opt->plan.throttle == 0 &&
+		(opt->value[OPT_THROTTLE] || !(opt->value[OPT_CONTROL] || opt->value[OPT_RESUME])))
+		return err_set(err, ERR_USAGE,
+			"%s varies the throttle, so it needs --throttle RATE", pacing);
 	return true;
 }
 
@@ -622,6 +643,8 @@ bool options_parse_words(int argc, const char *const *argv, struct options *out,
 	}
 	if (str_same(out->command, "status") && out->value[OPT_TIMEOUT] == NULL)
 		out->timeout = 10000; /* a monitoring system expects a quick answer */
+	if (out->by != NULL && typed_is(out->by, SIZE_MAX, "traffic") && out->sample == 0)
+		out->sample = GROWTH_SAMPLE_MS;
 	return out->help || out->version || check(out, err);
 }
 

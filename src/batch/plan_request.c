@@ -4,6 +4,9 @@
 
 #include "app/planfile.h"
 #include "batch/configs.h"
+#include "batch/groups.h"
+#include "batch/rates.h"
+#include "core/reassign/growth.h"
 #include "core/reassign/plan_edit.h"
 #include "core/run/reversal.h"
 
@@ -35,6 +38,7 @@ static const char *limit_value(const struct options *opt, int source, enum goal_
 		[LIMIT_TOLERANCE] = opt->tolerance,
 		[LIMIT_MAX_BYTES] = opt->max_bytes,
 		[LIMIT_EXCLUDE_TOPIC] = opt->exclude_topic,
+		[LIMIT_BY] = opt->by,
 	};
 
 	return values[limit];
@@ -147,6 +151,7 @@ void plan_request_free(struct plan_request **pp)
 	plan_check_free(&(*pp)->ck);
 	plan_free(&(*pp)->plan);
 	strset_fini(&(*pp)->topics);
+	lag_limit_fini(&(*pp)->lag_limit);
 	mem_free(&(*pp)->listed);
 	mem_free(pp);
 }
@@ -194,6 +199,25 @@ static void note_saved_rate(struct batch_job *job, int64_t rate, const char *opt
 			UNITS_BYTES(rate), option);
 }
 
+/* False: the brokers haven't answered, or a signal has come. */
+static bool read_traffic(struct plan_request *rq, struct batch_job *job)
+{
+	if (job->opt->sample > 0) {
+		if (job->opt->output == OUTPUT_TABLE)
+			batch_say(arena_printf(job->ar, "Measuring the traffic for %s.",
+				UNITS_LIMIT(job->opt->sample)));
+		job->world.parts |= WORLD_GROWTH;
+		growth_sample(job->world.growth, job->cl);
+		if (!batch_measure(job, NULL))
+			return false;
+	}
+	return !job->opt->plan.give_way ||
+		(lag_limit_read(&rq->lag_limit, job->opt->plan.give_way, NULL) &&
+			batch_read_round(job,
+				&(struct traffic_wish){
+					.pattern = rq->lag_limit.groups, .wants_ages = true }));
+}
+
 bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 {
 	const struct options *opt = job->opt;
@@ -208,7 +232,11 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 		select_topics(&rq->topics, job);
 	if (job->pattern && (!job->has_match || job->has_given_up))
 		return false;
+	if (!read_traffic(rq, job))
+		return false;
 	rq->facts = (struct plan_facts){ .cl = job->cl,
+		.growth = opt->sample > 0 ? job->world.growth : NULL,
+		.now = job->now,
 		.settings = plan_settings_for(rq->plan, opt->plan),
 		.is_for_run = job->reassign != NULL };
 	note_saved_rate(job, rq->facts.settings.throttle - opt->plan.throttle, "throttle");

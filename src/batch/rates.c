@@ -80,18 +80,21 @@ static void warn_unmeasured(struct batch_job *job)
 	}
 }
 
-void batch_measure(struct batch_job *job, const char *const *columns)
+bool batch_measure(struct batch_job *job, const char *const *columns)
 {
 	struct traffic_wish wish = { .skips_groups = true, .measures_all = true };
 
 	if (job->opt->sample == 0)
-		return;
+		return true;
 	batch_wanted_topics(job, &wish.topics);
-	if (batch_sample(job, &wish)) {
+	bool is_read = batch_sample(job, &wish);
+
+	if (is_read) {
 		batch_finish_rates(job);
 		warn_unmeasured(job);
 	}
 	if (columns)
 		add_columns(job, columns);
 	strset_fini(&wish.topics);
+	return is_read;
 }

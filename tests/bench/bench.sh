@@ -323,12 +323,14 @@ if wanted plan; then
     figure '200,000 partitions: a drain is planned and checked' "$(largest goal_drain_checked)" ms '<' 1000
     figure '... --rebalance / the drain' "$(largest goal_rebalance_drains)" x '<=' 2
     figure '... --rebalance with --topic for all / the drain' "$(largest goal_rebalance_each_topic_drains)" x '<=' 2
+    figure '... --by traffic / --by size' "$(largest goal_traffic_by_size)" x '<=' 1.5
     figure '... the slowest goal' "$(largest 'goal_\w+_checked')" ms '<' 1000
     figure '... more memory, the largest goal' "$(largest 'goal_\w+_memory')" MB '<' 100
     figure '... the slowest key in the form' "$(largest 'form.(cursor|type|commit|undo|recheck|within)')" ms '<' 20
     figure 'a plan file of 20,000 partitions is opened' "$(largest plan_open_20k)" ms '<' 200
     figure 'bytes moved above the least possible, small clusters' "$(largest goal_small_above_least)" % '<=' 0
     figure 'bytes moved above the lower bound, large clusters' "$(largest goal_large_above_bound)" % '<=' 5
+    figure 'busiest broker above the best possible, small clusters' "$(largest 'goal_traffic_\w+_above_best')" % '<=' 5
     figure 'plans that break a rule of the goals' "$(largest goal_violations)" plans '<=' 0
 fi
 

@@ -23,7 +23,13 @@ static uint64_t seed;
 static char trial_name[128];
 static int n_violations;
 
-static int between(int low, int high)
+void begin_trial(int number, const char *size, const char *goal)
+{
+	seed = ((uint64_t)number + 1) * UINT64_C(0x9e3779b97f4a7c15);
+	str_printf(trial_name, sizeof(trial_name), "%s cluster %d (%s)", size, number, goal);
+}
+
+int between(int low, int high)
 {
 	seed ^= seed << 13;
 	seed ^= seed >> 7;
@@ -31,7 +37,7 @@ static int between(int low, int high)
 	return low + (int)((seed >> 11) % (uint64_t)(high - low + 1));
 }
 
-static void require(bool holds, const char *claim)
+void require(bool holds, const char *claim)
 {
 	if (!holds && n_violations++ < 50)
 		fprintf(stderr, "%s: violated: %s\n", trial_name, claim);
@@ -256,9 +262,7 @@ static double run_trial(int number, bool is_small)
 	struct strbuf json, json_again;
 
 	tr = (struct trial){ .kind = mix[(size_t)number % (sizeof(mix) / sizeof(*mix))] };
-	seed = ((uint64_t)number + 1) * UINT64_C(0x9e3779b97f4a7c15);
-	str_printf(trial_name, sizeof(trial_name), "%s cluster %d (%s)",
-		is_small ? "small" : "large", number, goal_name(tr.kind));
+	begin_trial(number, is_small ? "small" : "large", goal_name(tr.kind));
 	choose_shape(&tr, is_small);
 	choose_partitions(&tr, is_small);
 
@@ -317,6 +321,7 @@ int main(int argc, char **argv)
 		require(measure_speed(), "each goal has a plan for the huge cluster");
 	run_trials(n_small, true, "goal_small_above_least");
 	run_trials(n_large, false, "goal_large_above_bound");
+	run_traffic_trials(argc == 1 ? n_small : n_small / 3);
 	printf("goal_violations\t%d\tcount\n", n_violations);
 	return n_violations > 0;
 }

@@ -54,6 +54,17 @@ static inline bool balances_bytes(const struct trial *tr)
 	return tr->kind == GOAL_ADD || tr->kind == GOAL_REBALANCE;
 }
 
+/* goalbench.c */
+void begin_trial(int number, const char *size, const char *goal);
+int between(int low, int high);
+void require(bool holds, const char *claim);
+
+/* goalbench_traffic.c */
+struct fixture_plan;
+/* Lets 30 s pass. The caller frees the result. */
+struct growth *measure_traffic(struct fixture_plan *fp);
+void run_traffic_trials(int64_t n);
+
 /* goalbench_oracle.c */
 int oracle_racks(const struct trial *tr, uint32_t nodes);
 bool oracle_allows(const struct trial *tr, int part, uint32_t nodes);

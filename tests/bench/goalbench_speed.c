@@ -9,6 +9,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/reassign/growth.h"
 #include "core/reassign/plan_check.h"
 #include "core/reassign/plan_json.h"
 #include "goalbench.h"
@@ -29,7 +30,7 @@ static const struct job {
 	{ "spread_leaders", GOAL_SPREAD_LEADERS, "", 0 },
 	{ "drain_dir", GOAL_DRAIN_DIR, "3:/d2", 0 },
 	{ "balance_dirs", GOAL_BALANCE_DIRS, "1,2,3,4,5,6", 0 },
-	{ "rebalance", GOAL_REBALANCE, "", 0 },
+	{ "rebalance", GOAL_REBALANCE, "", 0 }, { "traffic", GOAL_REBALANCE, "--by traffic", 0 },
 	{ "rebalance_tightly", GOAL_REBALANCE, "--tolerance 0.5", 0 },
 	{ "rebalance_a_little", GOAL_REBALANCE, "--max-bytes 1TB --exclude-topic .*00", 0 },
 	{ "rebalance_100_topics", GOAL_REBALANCE, "", 100 },
@@ -125,13 +126,13 @@ static double checked_ms(const struct job *job, const struct plan_facts *fa)
 	return took;
 }
 
-/* The machine's speed varies, so job and drain take turns, and the best time of each counts. */
-static double in_drains(const struct job *job, const struct plan_facts *fa)
+/* The machine's speed varies, so both jobs take turns, and the best time of each counts. */
+static double ratio_of(const struct job *job, const struct job *other, const struct plan_facts *fa)
 {
 	double best[2] = { DBL_MAX, DBL_MAX };
 
 	for (int i = 0; i < 2 * TURNS; i++) {
-		double took = checked_ms(i % 2 ? job : &jobs[0], fa);
+		double took = checked_ms(i % 2 ? job : other, fa);
 
 		best[i % 2] = took < best[i % 2] ? took : best[i % 2];
 	}
@@ -153,7 +154,9 @@ static bool measure_job(const struct job *job, const struct plan_facts *fa)
 		ok &= measure_file(*plan, fa);
 	plan_free(&plan);
 	if (job->kind == GOAL_REBALANCE && !*job->arg && job->n_topics % TOPICS == 0)
-		printf("goal_%s_drains\t%.2f\tx\n", job->name, in_drains(job, fa));
+		printf("goal_%s_drains\t%.2f\tx\n", job->name, ratio_of(job, &jobs[0], fa));
+	if (str_same(job->name, "traffic"))
+		printf("goal_traffic_by_size\t%.2f\tx\n", ratio_of(job, job - 1, fa));
 	return ok;
 }
 
@@ -184,6 +187,8 @@ static void describe_partition(struct fixture_partition *pt, uint64_t number)
 		pt->replicas[i] = (int32_t)((bits >> 32) % (BROKERS / 3)) * 3 + i + 1;
 		pt->dirs[i] = (uint8_t)((bits >> 48) % 3);
 	}
+	pt->writes = (int64_t)(bits >> 52)
+		<< number % 7 << (pt->replicas[0] <= 6); /* two hot brokers */
 	if (number % 10 == 0) /* two replicas in one rack */
 		pt->replicas[2] = (pt->replicas[1] + 3) % BROKERS;
 }
@@ -204,6 +209,7 @@ bool measure_speed(void)
 		describe_partition(fixture_plan_partition(fp, name, i % PARTITIONS), (uint64_t)i);
 	}
 	struct plan_facts fa = { .cl = fixture_plan_apply(fp) };
+	struct growth *growth = measure_traffic(fp);
 
 #ifdef __GLIBC__
 	malloc_trim(0); /* or the plans would reuse what the fixture has freed */
@@ -214,8 +220,10 @@ bool measure_speed(void)
 			fixture_plan_broker(fp, 10)->offline_dirs = 1;
 			fixture_plan_apply(fp);
 		}
+		fa.growth = str_same(jobs[i].name, "traffic") ? growth : NULL;
 		ok &= measure_in_child(&jobs[i], &fa);
 	}
+	growth_free(&growth);
 	fixture_plan_free(&fp);
 	return ok;
 }

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # The tests use these programs too.
 test_programs += tests/bench/goalbench tests/bench/zkread tests/bench/zkseed
-tests_bench_goalbench_SOURCES = tests/bench/goalbench.c tests/bench/goalbench_oracle.c tests/bench/goalbench_speed.c
+tests_bench_goalbench_SOURCES = tests/bench/goalbench.c tests/bench/goalbench_oracle.c tests/bench/goalbench_speed.c \
+	tests/bench/goalbench_traffic.c
 tests_bench_goalbench_LDADD = $(FIXTURES) libview.a $(CORE_LIBS) $(CMOCKA_LIBS)
 tests_bench_zkread_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS)
 tests_bench_zkseed_CPPFLAGS = $(ZOOKEEPER_TEST_CPPFLAGS)

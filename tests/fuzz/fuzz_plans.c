@@ -7,6 +7,7 @@
 
 #include "base/json.h"
 #include "base/str.h"
+#include "core/reassign/plan_facts.h"
 #include "core/reassign/plan_json.h"
 #include "core/traffic/configs.h"
 #include "core/traffic/reset.h"
@@ -122,6 +123,28 @@ static void fuzz_edits(int which, size_t way, const uint8_t *data, size_t n)
 	arena_free(&ar);
 }
 
+static void fuzz_pacing(int which, size_t way, const uint8_t *data, size_t n)
+{
+	struct arena *ar = arena_new(0);
+	struct plan_settings settings = { .throttle = 1, .timetable = "22:00-06:00=2" };
+	const char **texts[] = { &settings.timetable, &settings.give_way, &settings.zone };
+	const wall_ms now = { INT64_C(1700000000000) };
+	struct err err = { 0 };
+
+	*texts[way] = arena_strndup(ar, (const char *)data, n);
+	if (plan_check_pacing(&settings, &err)) {
+		struct timetable tt = plan_timetable(&settings, (wall_ms){ 0 });
+		wall_ms next = timetable_next(&tt, now);
+
+		assert(timetable_lowest(&tt) > 0 &&
+			timetable_lowest(&tt) <= timetable_at(&tt, now)->rate);
+		assert(!next.ms || timetable_at(&tt, next)->rate != timetable_at(&tt, now)->rate);
+	} else {
+		fuzz_check_failure(&err);
+	}
+	arena_free(&ar);
+}
+
 const char fuzz_corpus[] = "tests/fuzz/plans";
 
 const struct fuzz_target fuzz_targets[] = {
@@ -129,5 +152,6 @@ const struct fuzz_target fuzz_targets[] = {
 	{ .name = "topics-to-move", .n_ways = 1, .run = fuzz_topics },
 	{ .name = "offsets", .n_ways = 1, .run = fuzz_offsets },
 	{ .name = "edits", .n_ways = 2, .run = fuzz_edits },
+	{ .name = "pacing", .n_ways = 3, .run = fuzz_pacing },
 };
 const size_t fuzz_n_targets = sizeof(fuzz_targets) / sizeof(fuzz_targets[0]);

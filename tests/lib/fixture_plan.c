@@ -372,3 +372,17 @@ const struct cluster *fixture_plan_apply(struct fixture_plan *fp)
 	fp->brokers_changed = false;
 	return fixture_cluster(fp->fx);
 }
+
+const struct cluster *fixture_plan_pass(struct fixture_plan *fp, int seconds)
+{
+	void *value;
+
+	for (struct map_iter it = map_iter(fp->topics); map_next(&it, NULL, &value);) {
+		struct fixture_topic *tp = value;
+
+		for (size_t p = 0; p < tp->n; p++)
+			tp->parts[p].bytes += tp->parts[p].writes * seconds;
+	}
+	fp->fx->at += (dur_ms)(seconds - 1) * EVENT_MS;
+	return fixture_plan_apply(fp);
+}

@@ -41,6 +41,7 @@ struct fixture_partition {
 	uint8_t future;                        /* mask: being copied to the broker's next log dir */
 	uint8_t refused;                       /* mask: the broker has the log but doesn't use it */
 	int64_t bytes;
+	int64_t writes;    /* bytes per second, in fixture_plan_pass */
 	int64_t copied;    /* the size of added and future replicas */
 	int32_t orphan_on; /* a broker outside `replicas` that lists the partition; 0: none */
 };
@@ -75,5 +76,7 @@ void fixture_plan_delete(struct fixture_plan *fp, const char *topic);
 
 /* Applies what changed, and lets every broker report its log dirs. Takes one second. */
 const struct cluster *fixture_plan_apply(struct fixture_plan *fp);
+/* Lets producers write for that time. Then every broker reports its log dirs. */
+const struct cluster *fixture_plan_pass(struct fixture_plan *fp, int seconds);
 
 #endif

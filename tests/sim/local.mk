@@ -30,6 +30,7 @@ tests_sim_runs_simruns_SOURCES = \
 	tests/sim/runs/faults.c \
 	tests/sim/runs/layouts.c \
 	tests/sim/runs/main.c \
+	tests/sim/runs/pacing.c \
 	tests/sim/runs/polled.c tests/sim/runs/process.c \
 	tests/sim/runs/requests.c \
 	tests/sim/runs/scenarios.c \

@@ -84,12 +84,12 @@ pasted "$(cat "$top_srcdir"/tests/cases/G-01*)"
 ok 'two pasted plans under other headings are refused' wait_text 'The text has 2 plans'
 
 folder=$(dirname "$(drafts drain-1 | head -n 1)")
-echo 'kafops-draft 4' | tee "$folder/later.1.draft" >"$folder/later.2.spare"
+echo 'kafops-draft 5' | tee "$folder/later.1.draft" >"$folder/later.2.spare"
 echo 'kafops-draft 1' >"$folder/killed.3.spare"
 console 8
 after 'a draft of a later format is not opened' 'open the draft: a later version' 7 G Enter Enter
 after '... or discarded' 'discard the draft: a later version' D yes Enter
-ok '... or changed' test "$(cat "$folder"/later.*)" = $'kafops-draft 4\nkafops-draft 4'
+ok '... or changed' test "$(cat "$folder"/later.*)" = $'kafops-draft 5\nkafops-draft 5'
 ok 'the spare file of a killed console is deleted' test ! -e "$folder/killed.3.spare"
 
 plan_of '"replicas":[3,2]},{"topic":"web.clicks","partition":1,"replicas":["1"]' >bad.json

@@ -91,7 +91,7 @@ after '... and the open plan is whole there' '12 partitions change' q G Enter En
 console
 row_of_drain() { screen | grep -n 'Drain brokers' | cut -d: -f1; }
 keys 7
-is 'drafts move no row of the menu' "$(row_of_drain)" 8
+is 'drafts move no row of the menu' "$(row_of_drain)" 7
 ok '... which fits the screen' screen_has -E 'Drafts and runs +[1-9] drafts'
 after 'a limit is checked' 'expected a size' l Down Down Down Enter lots Enter
 after 'the menu names the limits' 'Limits: --max-bytes 100GiB' C-u 100GiB Enter Escape

@@ -64,6 +64,8 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_group_states.c \
 	tests/unit/core/test_rounds.c \
 	tests/unit/core/test_rates.c \
+	tests/unit/core/test_plan_traffic.c \
+	tests/unit/core/test_timetable.c \
 	tests/unit/core/test_reset.c \
 	tests/unit/core/test_whatif.c \
 	tests/unit/core/test_route.c \

@@ -35,9 +35,12 @@ void planner_update(struct console *co, const struct changes *ch)
 {
 	uint64_t where = screens_top(&co->st)->type->where;
 
+	co->planner->form.fa.now = session_now(co->ss);
 	if (where & IN_GOALS) {
 		planner_list_drafts(co);
 		planner_goal_update(co);
+	} else {
+		co->planner->form.is_measuring = false;
 	}
 	if (co->planner->form.ed && !co->planner->draft && (ch->bits & CHG_CLUSTER))
 		planner_keep_draft(co); /* the cluster id may be known now */
@@ -172,6 +175,18 @@ static void ask_throttle(struct console *co)
 
 	console_ask(co,
 		(struct ui_question){ "throttle: ", help, INPUT_RATE, .answer = set_throttle }, "");
+}
+
+static bool set_pacing(struct console *co, const char *text, struct err *err)
+{
+	if (!plan_form_set_pacing(&co->planner->form, co->runs->verb == ORDER_TIMETABLE,
+		    runs_pacing_of(text), err))
+		return false;
+	planner_keep_draft(co);
+	if (co->runs->verb == ORDER_GIVE_WAY)
+		console_say(co, false, "The run will give way to %s.",
+			runs_pacing_of(text) ? text : "no group");
+	return true;
 }
 
 /* Asks for what step 4 still needs. Each answer calls this again.
@@ -311,6 +326,9 @@ bool planner_act(struct console *co, enum action a, const char *arg)
 		open_view(co, arg);
 	else if (a == ACTION_REASSIGN)
 		planner_enter(co, true);
+	else if (a == ACTION_PLAN_TIMETABLE || a == ACTION_PLAN_GIVE_WAY)
+		runs_ask_pacing(co, a == ACTION_PLAN_TIMETABLE ? ORDER_TIMETABLE : ORDER_GIVE_WAY,
+			&co->planner->form.fa.settings, "", set_pacing);
 	else if (a == ACTION_PLAN_SAVE)
 		planner_save(co, arg);
 	else if (!(console_where(co) & IN_PLAN) || !planner_edit(co, a))
@@ -350,6 +368,9 @@ bool planner_key_works(const struct console *co, enum action a)
 		return planner_can_discard(co);
 	case ACTION_PLAN_LIMITS:
 		return screens_top(&co->st)->type == &goal_page;
+	case ACTION_PLAN_TIMETABLE:
+	case ACTION_PLAN_GIVE_WAY:
+		return co->planner->form.fa.settings.throttle > 0;
 	case ACTION_LINE_OLDER:
 		return co->pr.kind != PROMPT_QUESTION;
 	case ACTION_LINE_COMPLETE:

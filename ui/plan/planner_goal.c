@@ -4,6 +4,7 @@
 
 #include "base/oddchar.h"
 #include "base/typed.h"
+#include "core/reassign/growth.h"
 #include "core/run/reversal.h"
 #include "planner_parts.h"
 
@@ -31,6 +32,23 @@ static bool lacks_sizes(const struct console *co, const struct broker *br)
 			br->disks_seen.ms < co->planner->sizes_since.ms);
 }
 
+/* A broker that doesn't report would keep the sample from ever being complete. */
+static const char *missing_sample(const struct console *co)
+{
+	struct plan_ui *pl = co->planner;
+	dur_ms left = GROWTH_SAMPLE_MS - mono_since(session_mono(co->ss), pl->measured_since);
+
+	growth_sample(pl->form.growth, pl->form.fa.cl);
+	if (left <= -GROWTH_SAMPLE_MS ||
+		growth_measured(pl->form.growth, pl->form.fa.cl) >= GROWTH_SAMPLE_MS - 2000)
+		return NULL;
+	str_printf(pl->waiting, sizeof(pl->waiting),
+		"Measuring the traffic%s%s. The plan appears when that is done. Press Esc to "
+		"cancel.",
+		left > 0 ? " for another " : "", left > 0 ? UNITS_DUR(left + 999) : "");
+	return pl->waiting;
+}
+
 /* What the goal is waiting for, or NULL. */
 static const char *missing_facts(const struct console *co)
 {
@@ -45,6 +63,8 @@ static const char *missing_facts(const struct console *co)
 			behaviour_of(cl)->origin);
 		return co->planner->waiting;
 	}
+	if (co->planner->form.is_measuring)
+		return missing_sample(co);
 	if (goal_only_reorders(co->planner->goal))
 		return NULL;
 	for (size_t i = 0; i < cl->n_brokers; i++)
@@ -143,8 +163,10 @@ void planner_goal_update(struct console *co)
 {
 	struct ui_question *question = &co->question;
 
-	if (co->pr.kind != PROMPT_QUESTION || question->answer != make_plan)
+	if (co->pr.kind != PROMPT_QUESTION || question->answer != make_plan) {
+		co->planner->form.is_measuring = false;
 		return;
+	}
 	question->help = missing_facts(co);
 	if (question->help)
 		return;
@@ -165,6 +187,10 @@ static bool start(struct console *co, enum goal_kind kind, const char *text, str
 		return false;
 	}
 	pl->sizes_since = oldest_useful_report(co);
+	pl->form.is_measuring = goal.by_traffic;
+	pl->measured_since = session_mono(co->ss);
+	if (goal.by_traffic)
+		growth_restart(pl->form.growth);
 	console_ask(co, (struct ui_question){ "waiting ", .answer = make_plan }, "");
 	planner_goal_update(co);
 	return true;

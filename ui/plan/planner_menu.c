@@ -90,6 +90,8 @@ static void start_row(struct console *co, const char *key, bool adds)
 		return;
 	if (str_same(key, PLAN_ROW_BY_HAND))
 		edit_by_hand(co);
+	else if (str_same(key, PLAN_ROW_TRAFFIC))
+		planner_start_goal(co, GOAL_REBALANCE, "--by traffic");
 	else if (str_same(key, PLAN_ROW_REPLICAS))
 		move_replicas(co);
 	else

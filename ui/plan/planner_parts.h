@@ -22,7 +22,8 @@ struct plan_ui {
 	enum goal_kind goal;
 	enum goal_limit limit;
 	wall_ms sizes_since; /* the goal waits for reports from this time on */
-	char waiting[128];   /* the question's help while the data is stale */
+	mono_ms measured_since;
+	char waiting[128];   /* the question's help while the data is stale, or is measured */
 	struct strbuf text;  /* being loaded */
 	bool continues;      /* to step 4 after the answer */
 	size_t n_warnings;   /* when the confirmation of the start was asked */

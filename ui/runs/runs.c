@@ -3,14 +3,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/exit.h"
 #include "core/run/unmet.h"
 #include "ui/console/status.h"
 #include "ui/runs/runs.h"
 #include "ui/terminal/term.h"
 #include "view/plans/plan_form.h"
 #include "view/runs/run_report.h"
-
-enum { QUIT_WAIT_MS = 3000 };
 
 void runs_init(struct console *co)
 {
@@ -277,6 +276,9 @@ static const char *after_quit(const struct run *run)
 		       "about 1 MiB every 11 s.";
 	if (run->mode == RUN_CANCELLING)
 		return "The cancel isn't complete, and the throttles stay.";
+	if (plan_is_paced(&run->settings.plan))
+		return "Kafka finishes the moving partitions. No others start. kafops leaves the "
+		       "lowest scheduled throttle, or the present one if that is lower.";
 	return "Kafka finishes the moving partitions. No others start, and the throttles stay.";
 }
 
@@ -284,7 +286,7 @@ static bool quit(struct console *co, const char *text, struct err *err)
 {
 	if (console_is_yes(text)) {
 		runner_stop(co->world.runner);
-		co->runs->quit_at.ms = session_mono(co->ss).ms + QUIT_WAIT_MS;
+		co->runs->quit_at.ms = session_mono(co->ss).ms + EXIT_WAIT_MS;
 		console_say(co, false, "Quitting after the answer to the last request.");
 	}
 	return true;
@@ -318,14 +320,18 @@ void runs_report_unfinished(const struct console *co)
 		      "taken it.\n",
 			stderr);
 	for (size_t i = 0; (entry = run_entry_open_at(co->runs->list, i)); i++)
-		if (entry->held == HELD_BY_US && !term_is_lost())
+		if (entry->held == HELD_BY_US && !term_is_lost()) {
+			const char *throttle = run_left_throttle_text(entry, co->ar);
+
 			fprintf(stderr,
-				"kafops: run %s isn't finished: %s.\n%s\n"
+				"kafops: run %s isn't finished: %s.\n%s\n%s%s"
 				"Resume it in view 7, or with: %s%s\n",
 				entry->id,
 				run_done_text(entry->run, session_cluster(co->ss), co->ar),
-				after_quit(entry->run),
+				after_quit(entry->run), throttle ? throttle : "",
+				throttle ? "\n" : "",
 				run_command(entry, co->runs->list->options,
 					"--operate --execute --resume", co->ar),
 				run_resume_options(entry->run));
+		}
 }

@@ -58,5 +58,10 @@ const struct run_entry *runs_entry_here(const struct console *co);
 void runs_quit(struct console *co);
 /* After the screen has closed: prints how to resume. */
 void runs_report_unfinished(const struct console *co);
+/* Asks for a timetable or for the groups to give way to, and keeps `verb` for the answer. */
+void runs_ask_pacing(struct console *co, enum run_verb verb, const struct plan_settings *settings,
+	const char *remark, bool (*answer)(struct console *co, const char *text, struct err *err));
+/* That answer. NULL: none. */
+const char *runs_pacing_of(const char *text);
 
 #endif

@@ -50,6 +50,8 @@ bool runs_act(struct console *co, enum action a)
 		runs_ask_throttle(co, 0);
 	else if (a == ACTION_RUN_FASTER || a == ACTION_RUN_SLOWER)
 		runs_ask_throttle(co, a == ACTION_RUN_FASTER ? 1 : -1);
+	else if (a == ACTION_RUN_TIMETABLE || a == ACTION_RUN_GIVE_WAY)
+		runs_steer_pacing(co, a == ACTION_RUN_TIMETABLE ? ORDER_TIMETABLE : ORDER_GIVE_WAY);
 	else if (a == ACTION_RUN_PAUSE)
 		runs_steer(co, ORDER_PAUSE);
 	else if (a == ACTION_RUN_CONTINUE)
@@ -72,7 +74,7 @@ static bool can_steer(const struct console *co, const struct run_entry *entry, e
 	switch (a) {
 	case ACTION_RUN_CONTINUE:
 		return entry->held == HELD_BY_NONE || mode == RUN_PAUSED || mode == RUN_STOPPING ||
-			run_awaits_confirmation(entry->run) ||
+			run_awaits_confirmation(entry->run) || run_blocking_group(entry->run) ||
 			(entry->status && entry->status->has_closed_gate);
 	case ACTION_RUN_PAUSE:
 	case ACTION_RUN_STOP:
@@ -81,6 +83,8 @@ static bool can_steer(const struct console *co, const struct run_entry *entry, e
 		return entry->status && entry->status->has_full_dir;
 	case ACTION_RUN_CANCEL:
 	case ACTION_RUN_THROTTLE:
+	case ACTION_RUN_TIMETABLE:
+	case ACTION_RUN_GIVE_WAY:
 		return entry->run->by_state[PART_WAITING] + run_count_started(entry->run) > 0;
 	case ACTION_RUN_CLOSE:
 		return entry->run->by_state[PART_WAITING] == 0 &&
@@ -109,6 +113,9 @@ bool runs_key_works(const struct console *co, enum action a)
 	if (a == ACTION_RUN_OPEN || a == ACTION_RUN_REPORT)
 		return entry != NULL;
 	if (runs_refusal(co))
+		return false;
+	if ((a == ACTION_RUN_TIMETABLE || a == ACTION_RUN_GIVE_WAY) &&
+		!(console_where(co) & IN_PROGRESS))
 		return false;
 	if (a == ACTION_RUN_CANCEL && screens_top(&co->st)->view->selection.n > 0)
 		return moves_totals(co->world.moves)->n_active > 0;

@@ -13,5 +13,6 @@ void runs_ask_cancel(struct console *co);
 void runs_steer(struct console *co, enum run_verb verb);
 /* Proposes the present rate plus so many quarters of it. 0: proposes nothing. */
 void runs_ask_throttle(struct console *co, int quarters);
+void runs_steer_pacing(struct console *co, enum run_verb verb);
 
 #endif

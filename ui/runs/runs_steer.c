@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Throttle, pause, resume and stop. A run that this console doesn't drive needs a "yes" first. */
+#include "base/oddchar.h"
+#include "base/typed.h"
 #include "core/change/move_commands.h"
 #include "core/run/run_counts.h"
 #include "core/run/unmet.h"
@@ -20,10 +22,13 @@ static const struct {
 	[ORDER_CLOSE] = { "Close it? (yes or no) ", "Requested to close the run." },
 	[ORDER_SAME_TOPICS] = { "Are they the same topics? (yes or no) ",
 		"Confirmed the run's topics." },
+	[ORDER_TIMETABLE] = { "timetable: ", "New timetable requested." },
+	[ORDER_GIVE_WAY] = { "give way to: ", "Requested a change of the groups to give way to." },
 };
 
-static bool send_order(struct console *co, enum run_verb verb, int64_t rate)
+static bool send_order(struct console *co, struct run_order order)
 {
+	enum run_verb verb = order.verb;
 	struct run_ui *ru = co->runs;
 	const struct run_entry *entry = run_entry_named(ru->list, ru->subject);
 	/* Resuming overrides no gate, and finishes an interrupted cancel. */
@@ -36,8 +41,7 @@ static bool send_order(struct console *co, enum run_verb verb, int64_t rate)
 		!(resumes || resumes_first) || runner_resume(co->world.runner, ru->subject, &err);
 
 	if (is_sent && !resumes)
-		is_sent = runner_order(co->world.runner, ru->subject,
-			&(struct run_order){ verb, .rate = rate }, &err);
+		is_sent = runner_order(co->world.runner, ru->subject, &order, &err);
 	console_say(co, !is_sent, "%s", is_sent ? verbs[verb].message : err.text);
 	runs_tie_message(co, ru->subject);
 	runs_changed(co);
@@ -78,7 +82,7 @@ static const char *driver_text(const struct run_entry *entry, struct arena *ar)
 static bool confirm_order(struct console *co, const char *text, struct err *err)
 {
 	if (console_is_yes(text))
-		send_order(co, co->runs->verb, 0);
+		send_order(co, (struct run_order){ .verb = co->runs->verb });
 	else
 		console_say(co, false, "Nothing was sent.");
 	return true;
@@ -123,13 +127,19 @@ void runs_steer(struct console *co, enum run_verb verb)
 			help);
 	if (verb == ORDER_CONTINUE && entry->run->mode == RUN_ACTIVE &&
 		(entry->held != HELD_BY_NONE || run_needs_continue(entry->run))) {
-		if (entry->status && !entry->status->has_closed_gate) {
+		if (entry->status && !entry->status->has_closed_gate &&
+			!run_blocking_group(entry->run)) {
 			console_say(co, false, "The run isn't paused.");
 			return;
 		}
-		help = arena_printf(co->key_ar,
-			"More partitions will start, despite the problem that the run is waiting "
-			"for. %s",
+		help = arena_printf(co->key_ar, "%s %s",
+			run_blocking_group(entry->run) &&
+					(!entry->status || !entry->status->has_closed_gate ||
+						entry->status->is_giving_way)
+				? "The run will ignore the groups that are behind, and its "
+				  "throttle will rise."
+				: "More partitions will start, despite the problem that the run is "
+				  "waiting for.",
 			help);
 	}
 	if (*help)
@@ -137,7 +147,7 @@ void runs_steer(struct console *co, enum run_verb verb)
 			(struct ui_question){ verbs[verb].question, help, .answer = confirm_order },
 			"");
 	else
-		send_order(co, verb, 0);
+		send_order(co, (struct run_order){ .verb = verb });
 }
 
 /* ---- the throttle ---- */
@@ -153,8 +163,8 @@ static bool set_run_throttle(struct console *co, const char *text, struct err *e
 
 	if (!plan_input_rate(text, &rate, err))
 		return false;
-	if (send_order(co, ru->verb, rate) && sets_both)
-		send_order(co, ORDER_DIR_THROTTLE, rate);
+	if (send_order(co, (struct run_order){ ru->verb, .rate = rate }) && sets_both)
+		send_order(co, (struct run_order){ ORDER_DIR_THROTTLE, .rate = rate });
 	return true;
 }
 
@@ -255,8 +265,65 @@ void runs_ask_throttle(struct console *co, int quarters)
 		(struct ui_question){
 			is_between_dirs ? "throttle between log dirs: " : "throttle: ",
 			arena_printf(co->key_ar,
-				"The run's throttle is %s. Type a rate (50MiB/s) or none. %s",
-				run_throttle_text(entry->run, co->ar), driver_text(entry, co->ar)),
+				"The run's throttle is %s. Type a rate (50MiB/s) %s %s",
+				run_throttle_text(entry->run, co->ar),
+				is_between_dirs || !plan_is_paced(&entry->run->settings.plan)
+					? "or none."
+					: entry->run->settings.plan.timetable
+					? "for the time outside the timetable's hours. H changes "
+					  "the timetable."
+					: "for the time when no group is behind.",
+				driver_text(entry, co->ar)),
 			.answer = set_run_throttle, .take_key = step_again },
 		rate, quarters);
+}
+
+/* ---- a throttle that varies ---- */
+
+const char *runs_pacing_of(const char *text)
+{
+	text = oddchar_skip_blanks(text);
+	return *text && !typed_is(text, SIZE_MAX, "none") ? text : NULL;
+}
+
+void runs_ask_pacing(struct console *co, enum run_verb verb, const struct plan_settings *settings,
+	const char *remark, bool (*answer)(struct console *co, const char *text, struct err *err))
+{
+	const char *present = verb == ORDER_TIMETABLE ? settings->timetable : settings->give_way;
+	const char *help = verb == ORDER_TIMETABLE
+		? "Type hours and rates, such as 22:00-06:00=200MB,Sat-Sun=200MB, or none. The "
+		  "first match counts. At other times, the throttle applies."
+		: "Type groups and how far they may be behind, such as billing,audit.*=2m, or "
+		  "none. Beyond that, the run starts nothing and lowers its throttle.";
+
+	if (settings->throttle == 0) {
+		console_say(co, false, "This varies the throttle. Press t and type a rate first.");
+		return;
+	}
+	co->runs->verb = verb;
+	console_ask(co,
+		(struct ui_question){ verbs[verb].question,
+			arena_printf(co->key_ar, "%s %s", help, remark), .answer = answer },
+		present ? present : "");
+}
+
+static bool set_run_pacing(struct console *co, const char *text, struct err *err)
+{
+	struct run_order order = { co->runs->verb, .text = runs_pacing_of(text) };
+	bool is_timetable = order.verb == ORDER_TIMETABLE;
+
+	if (!plan_read_pacing(
+		    is_timetable ? order.text : NULL, is_timetable ? NULL : order.text, err))
+		return false;
+	send_order(co, order);
+	return true;
+}
+
+void runs_steer_pacing(struct console *co, enum run_verb verb)
+{
+	const struct run_entry *entry = choose_run(co, verb);
+
+	if (entry)
+		runs_ask_pacing(co, verb, &entry->run->settings.plan,
+			driver_text(entry, co->key_ar), set_run_pacing);
 }

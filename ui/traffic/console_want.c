@@ -40,12 +40,18 @@ static void follow_traffic(struct console *co, const char *const *topics, size_t
 {
 	const struct view *view = screens_top(&co->st)->view;
 	bool lists_topics = view->type == &topic_list || view->type == &partition_list;
+	const struct plan_form *form = co->world.facts.form;
 	struct traffic_wish wish;
 
 	console_want_groups(co, &wish);
+	if (form && form->ed && form->fa.settings.give_way && (view->type->where & IN_CHECKED)) {
+		wish.every = TRAFFIC_ON_VIEW_MS;
+		wish.wants_ages = true;
+	}
 	console_want_configs(co, &wish);
 	wish.describes = view->type == &config_list;
-	wish.measures_all = view->type->shows_disks || (view->type == &topic_list && view_needs_all_rates(view));
+	wish.measures_all = view->type->shows_disks || (form && form->is_measuring) ||
+		(view->type == &topic_list && view_needs_all_rates(view));
 	if (lists_topics || wish.describes || wish.measures_all)
 		wish.topics_every = TRAFFIC_ON_VIEW_MS;
 	if ((lists_topics || wish.describes) && n > 0)

@@ -111,6 +111,8 @@ void session_look_away(struct session *ss);
 bool session_is_looking_away(const struct session *ss);
 /* While a run is driven, brokers are queried for their log dirs, whatever is on view. */
 void session_follow_moves(struct session *ss, bool follows);
+/* Queries the groups that match as if they were on view. NULL: no run gives way to any. */
+void session_watch_groups(struct session *ss, const char *pattern);
 /* Polls what the runs of this process need. Replaces their earlier needs. */
 void session_follow_runs(struct session *ss, const struct run_needs *runs);
 /* Connects to brokers again at once, also where a refused login is waited for. */

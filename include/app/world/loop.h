@@ -26,5 +26,7 @@ struct loop {
 /* Sleeps until something is due, at most `wait` (-1: no limit). False if a signal has come, or
  * read_keys ends the loop. Without read_keys, the turn is completed, and more turns may follow. */
 bool loop_turn(struct loop *loop, dur_ms wait);
+/* Before an exit: stops the runs, and waits briefly for those that set a last throttle. */
+void loop_leave_runs(struct world *world);
 
 #endif

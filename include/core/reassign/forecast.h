@@ -13,10 +13,18 @@ struct forecast_dir {
 	int64_t logs;                    /* the part of `now` that replicas take */
 };
 
+/* What producers write to a broker as a leader, and to all its replicas. */
+enum broker_rate { RATE_LED, RATE_WRITTEN, BROKER_RATES };
+
+struct forecast_rate {
+	int64_t now, final; /* bytes per second */
+};
+
 struct forecast_broker {
 	int32_t id;
 	int64_t bytes_in, bytes_out; /* what it receives, and what it sends as a leader */
 	uint32_t replicas_now, replicas_final, leaders_now, leaders_final; /* preferred leaders */
+	struct forecast_rate rates[BROKER_RATES];
 	struct forecast_dir *dirs;
 	size_t n_dirs;
 	bool is_affected; /* the plan changes the broker or copies from it */
@@ -34,6 +42,7 @@ struct forecast {
 	bool changes_dirs; /* some of the bytes go from one log dir to another */
 	size_t n_left_out; /* entries with an unknown partition or an invalid replica list */
 	int64_t throttle;  /* that the times assume: given, or chosen for `within`; 0: none */
+	const char *timetable; /* that varies it; NULL: none */
 	int64_t proposed_throttle;
 	int64_t seconds_min, seconds_max;
 	bool is_blocked;     /* a move waits for a replica or a leader, so the times are unknown */
@@ -45,6 +54,7 @@ struct forecast {
 	 * writes need this rate on one broker. */
 	int64_t rate_at_once;
 	bool knows_writes;               /* else the times assume that nothing is produced */
+	dur_ms measured;                 /* the sample of the brokers' rates; 0: they are unknown */
 	struct forecast_broker *brokers; /* sorted by id */
 	size_t n_brokers;
 };

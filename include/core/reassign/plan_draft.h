@@ -6,7 +6,8 @@
  * Each record is a line "KIND BYTES HASH" and that many bytes of JSON. A "finding" of the goal or
  * the reader comes before the "plan". An edit is a "remove" and then a "set". From format 2 on,
  * "choices" can come between edits, and the last such record counts. From format 3 on, a
- * finding can name the "run" that the plan would undo. Pure.
+ * finding can name the "run" that the plan would undo. From format 4 on, the choices can have a
+ * timetable and groups to give way to. Pure.
  */
 #ifndef CORE_REASSIGN_PLAN_DRAFT_H
 #define CORE_REASSIGN_PLAN_DRAFT_H

@@ -32,7 +32,7 @@ struct plan_choices {
 	int64_t throttle;
 	dur_ms within;
 	int64_t dir_throttle; /* 0: not set separately */
-	const char *accept;
+	const char *accept, *timetable, *give_way;
 };
 
 struct plan_editor {

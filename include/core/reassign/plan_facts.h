@@ -6,6 +6,7 @@
 #include "core/cluster/assignment.h"
 #include "core/reassign/plan.h"
 #include "core/reassign/plan_moves.h"
+#include "core/throttles/timetable.h"
 
 enum { PLAN_FILL_PERCENT = 85, PLAN_FULL_PERCENT = 95 };
 
@@ -21,6 +22,9 @@ struct plan_settings {
 	bool is_throttle_given, is_dir_throttle_given; /* by an option, even as "none" */
 	bool reuses_old_copies;
 	const char *accept; /* a pattern of the topics that a move may stop; NULL: none */
+	/* As typed; NULL: none. Both vary `throttle`, and need it. */
+	const char *timetable, *give_way;
+	const char *zone; /* of the timetable; NULL: this host's */
 };
 
 struct plan_facts {
@@ -28,6 +32,7 @@ struct plan_facts {
 	struct plan_settings settings;
 	const struct growth *growth; /* NULL: nothing is measured */
 	bool is_for_run;             /* kafops runs the plan: no warnings about Kafka's own tool */
+	wall_ms now;                 /* only for the forecast of a timetable */
 };
 
 /* The disk under a log dir. */
@@ -49,6 +54,18 @@ enum old_copy plan_old_copy(const struct cluster *cl, const struct topic *tp,
 int32_t plan_deletion_blocker(const struct cluster *cl, const struct topic *tp);
 /* The settings, with the plan's own throttles where the operator has given none. */
 struct plan_settings plan_settings_for(const struct plan *plan, struct plan_settings given);
+
+static inline bool plan_is_paced(const struct plan_settings *settings)
+{
+	return settings->timetable || settings->give_way;
+}
+
+/* Checks only the syntax. Each text may be NULL. */
+bool plan_read_pacing(const char *timetable, const char *give_way, struct err *err);
+/* Also refuses a timetable or groups that have no throttle to vary. */
+bool plan_check_pacing(const struct plan_settings *settings, struct err *err);
+/* Without a timetable, it has only the throttle. `now` {0}: the zone doesn't matter. */
+struct timetable plan_timetable(const struct plan_settings *settings, wall_ms now);
 /* Compiles `accept`. NULL: no outage is accepted. */
 struct pattern *plan_accepted_new(const struct plan_settings *settings);
 int plan_fill_percent(const struct plan_facts *fa);

@@ -34,6 +34,7 @@ enum goal_limit {
 	LIMIT_TOLERANCE,       /* "10" or "2.5%" */
 	LIMIT_MAX_BYTES,       /* "500GB" */
 	LIMIT_EXCLUDE_TOPIC,   /* a pattern */
+	LIMIT_BY,              /* "size" or "traffic" */
 	GOAL_LIMITS
 };
 
@@ -54,6 +55,7 @@ struct goal {
 	int tolerance;         /* of a balance, in tenths of a percent */
 	int64_t max_bytes;     /* that a balance copies; 0: no limit */
 	const char *excluded_topics; /* a pattern; NULL: none */
+	bool by_traffic;             /* the balance evens out rates, not sizes */
 	bool has_limit[GOAL_LIMITS];
 
 	/* Set by plan_goal_read, because the text doesn't have the whole selection. */

@@ -16,6 +16,7 @@
 struct run_facts {
 	const struct cluster *cl;
 	const struct growth *growth;
+	const struct traffic *traffic;   /* the groups to give way to; may be NULL */
 	const struct run *const *others; /* the other open runs of the cluster */
 	size_t n_others;
 	wall_ms now;
@@ -39,6 +40,8 @@ struct driver_status {
 	bool lacks_throttle; /* a live broker refuses a throttle of the run, or is unreachable */
 	bool has_full_dir;   /* the run has paused; ORDER_CANCEL_FULL helps */
 	bool has_closed_gate; /* ORDER_CONTINUE accepts what the blocker names */
+	bool is_giving_way;   /* that gate is a consumer group */
+	wall_ms rises_at;     /* of a throttle that has given way, if no group blocks the run */
 	const char *pace;     /* why fewer partitions move than `parallel` allows; may be NULL */
 	bool is_measuring;    /* that reason is the wait for the producers' rates */
 };
@@ -65,6 +68,11 @@ void driver_sent(struct driver *dr, const struct run_facts *fa, const struct com
 	uint64_t journal_id, const char *refusal);
 bool driver_order(struct driver *dr, const struct run_facts *fa, const struct run_order *order,
 	struct err *err);
+/*
+ * Before an exit. True: the run has a throttle that varies. Further steps then only set its lowest
+ * scheduled rate, until the status is settled.
+ */
+bool driver_leave(struct driver *dr);
 const struct driver_status *driver_status(const struct driver *dr);
 /* For a cluster that is polled: the driver writes nothing until these facts are current. */
 void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct run_needs *needs);

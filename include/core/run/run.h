@@ -97,6 +97,18 @@ struct run_outage {
 	bool is_undecided; /* at some time, kafops couldn't judge all partitions */
 };
 
+/* A group to give way to that isn't known to be within its limit. */
+struct run_group {
+	const char *name;
+	const char *failure; /* why the lag is unknown; the rest is as it was last known */
+	const char *state;   /* as `kafops groups` prints it; NULL: unknown */
+	dur_ms behind;
+	bool is_behind; /* and not catching up */
+	bool is_ignored;
+	dur_ms best; /* `best` and `improved_at` aren't saved */
+	mono_ms improved_at;
+};
+
 struct run_settings {
 	struct plan_settings plan; /* throttles, sizes of log dirs, fill limit */
 	uint32_t parallel;         /* 0: RUN_PARALLEL, without nearly empty partitions */
@@ -114,7 +126,7 @@ struct run_note {
 		NOTE_EVENT,
 		NOTE_REQUEST,
 		NOTE_RATE,     /* repeats `rates`, or is about a throttle without planned copies */
-		NOTE_THROTTLE, /* the operator has changed a throttle */
+		NOTE_THROTTLE, /* the operator, the timetable or a lag has changed a throttle */
 		NOTE_BLOCKED,
 		NOTE_UNBLOCKED
 	} kind;
@@ -142,7 +154,11 @@ struct run {
 	struct run_note *notes;
 	struct run_uncleaned *uncleaned;
 	struct run_staying *staying;
-	size_t n_uncleaned, n_staying;
+	struct run_group *groups; /* sorted by name */
+	size_t n_uncleaned, n_staying, n_groups;
+	int64_t varied_throttle; /* by timetable and lag; 0: that of the settings */
+	int64_t lag_throttle;   /* the most that the groups allow; 0: any */
+	bool lacks_groups;      /* none matches the pattern to give way to */
 	bool is_closed;      /* the operator has given up the throttles that can't be restored */
 	bool is_goal_missed; /* more remains than the check has announced */
 	size_t n_parts, n_rates, n_topics, n_notes, cap_rates, cap_notes;
@@ -169,11 +185,14 @@ struct run_order {
 		ORDER_CANCEL,
 		ORDER_CANCEL_FULL, /* the copies into log dirs that are nearly full */
 		ORDER_CLOSE,       /* without waiting for brokers that are lost */
-		ORDER_SAME_TOPICS  /* the operator confirms that no topic was recreated */
+		ORDER_SAME_TOPICS, /* the operator confirms that no topic was recreated */
+		ORDER_TIMETABLE,
+		ORDER_GIVE_WAY
 	} verb;
 	int64_t rate;      /* 0: no throttle */
 	const char *topic; /* to cancel; NULL: all partitions */
 	int32_t partition;
+	const char *text; /* the timetable, or the groups and their limit; NULL: none */
 };
 
 /* Copies a plan that has passed the check. The caller sets `user` and `host`. */
@@ -213,6 +232,22 @@ const char *run_noted_blocker(const struct run *run);
 /* Adds a line to the transcript. A full transcript loses a line in the middle. */
 struct run_note *run_note(struct run *run, wall_ms at, enum severity severity, const char *fmt, ...)
 	__attribute__((format(printf, 4, 5)));
+
+/* Between brokers, as the last driver has set it. A pause aside. */
+static inline int64_t run_throttle_now(const struct run *run)
+{
+	return run->varied_throttle ? run->varied_throttle : run->settings.plan.throttle;
+}
+
+static inline bool run_group_blocks(const struct run_group *group)
+{
+	return group->is_behind && !group->is_ignored;
+}
+
+/* The first group that the run gives way to now, or NULL. */
+struct run_group *run_blocking_group(const struct run *run);
+/* A broker has a rate of the run that a timetable or a lag would change. */
+bool run_has_varying_rate(const struct run *run);
 
 /* The journal and the run's rates have the same facts. */
 static inline bool run_note_is_routine(const struct run_note *note)

@@ -23,6 +23,7 @@ struct traffic_wish {
 	struct pattern *pattern; /* of groups; NULL: all */
 	size_t limit;            /* of groups, those with members first; 0: none */
 	const char *focus;       /* this group comes first in each limit; may be NULL */
+	struct pattern *watched; /* so do these groups; may be NULL */
 	bool is_only_focus;
 	struct strset topics;      /* all their partitions are sampled, too */
 	dur_ms topics_every;       /* rounds without the groups come in between; 0: none */

@@ -109,6 +109,7 @@ struct view_type {
 	bool shows_groups;  /* consumer groups are queried more often while it is shown */
 	bool shows_disks;   /* the rates of all replicas are measured while it is shown */
 	bool is_text;       /* scrolls without a cursor */
+	bool is_dense;      /* a page whose rows follow its head without an empty line */
 	bool reads_journal; /* needs view->journal in every update */
 
 	size_t state_size;

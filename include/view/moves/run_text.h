@@ -31,5 +31,10 @@ const char *run_bar_text(
 const char *run_end_text(const struct progress *pr, wall_ms now, struct arena *ar);
 /* "12 MiB/s per broker", "5.0 MiB/s between log dirs", both, or "none". */
 const char *run_throttle_text(const struct run *run, struct arena *ar);
+/* Why a throttle that varies is what it is, and when it changes next. NULL: it doesn't vary. */
+const char *run_timetable_text(const struct run_entry *entry, wall_ms now, struct arena *ar);
+const char *run_give_way_text(const struct run_entry *entry, wall_ms now, struct arena *ar);
+/* What such a throttle is after this process has left the run. NULL: it doesn't vary. */
+const char *run_left_throttle_text(const struct run_entry *entry, struct arena *ar);
 
 #endif

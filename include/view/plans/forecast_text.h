@@ -31,9 +31,9 @@ struct plan_lines plan_finding_lines(
 	const struct plan_check *ck, size_t per_kind, int width, struct arena *ar);
 /* "4h45m to 5h30m", or why the time is unknown. */
 const char *forecast_time_text(const struct forecast *fc, struct arena *ar);
-/* Bytes, time, and a table of the brokers that change, in 78 columns. */
+/* Bytes, time, bars of the traffic, and a table of the brokers that change, in 78 columns. */
 struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar);
-/* The same in two parts, for the console. The second has `width` columns, and begins with bars of
+/* The same in two parts, for the console. The second has `width` columns, and also bars of
  * each broker's bytes before and after. */
 struct plan_lines forecast_total_lines(const struct forecast *fc, struct arena *ar);
 struct plan_lines forecast_table_lines(const struct forecast *fc, int width, struct arena *ar);

@@ -13,11 +13,13 @@ struct goal_row {
 	const char *help;
 };
 
-extern const struct goal_row goal_rows[GOAL_KINDS], limit_rows[GOAL_LIMITS];
+/* LIMIT_BY has a row among the goals instead. */
+extern const struct goal_row goal_rows[GOAL_KINDS], limit_rows[LIMIT_BY];
 
 /* The keys of other rows. A draft's key is its path. */
 #define PLAN_ROW_RUN "run:" /* and its id */
 #define PLAN_ROW_REPLICAS "replicas"
+#define PLAN_ROW_TRAFFIC "by-traffic"
 #define PLAN_ROW_LOAD "load"
 #define PLAN_ROW_BY_HAND "by-hand"
 #define PLAN_ROW_DRAFTS "drafts"

@@ -28,6 +28,7 @@ struct plan_form {
 	/* For the menu. */
 	struct plan_scope scope;
 	char *limits[GOAL_LIMITS]; /* as typed; NULL: not set */
+	bool is_measuring;         /* a goal waits for its sample of the traffic */
 	struct draft_list drafts;
 	struct err drafts_error;
 
@@ -37,7 +38,7 @@ struct plan_form {
 	struct strset topics;     /* the scope that it was made with */
 	struct err draft_error;   /* why the draft lacks the last edits */
 	struct plan_progress progress; /* at the last whole check */
-	char *accepted;                /* owns fa.settings.accept */
+	char *accepted, *timetable, *give_way; /* own these texts of fa.settings */
 	bool is_saved;
 	bool has_chosen_throttle; /* else the proposed throttle applies */
 
@@ -60,6 +61,9 @@ void plan_form_fini(struct plan_form *form);
 void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *name);
 /* The rate also applies between log dirs, unless the options have a rate for that. */
 bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err *err);
+/* Sets the timetable, or else the groups to give way to. NULL: none. */
+bool plan_form_set_pacing(
+	struct plan_form *form, bool is_timetable, const char *text, struct err *err);
 /* Copies the pattern of the topics that this plan may stop. NULL: none. */
 void plan_form_accept(struct plan_form *form, const char *pattern);
 /* Call this after a step that changed `n` partitions. */

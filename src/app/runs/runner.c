@@ -124,6 +124,21 @@ static void pass_needs(struct runner *rn)
 	run_needs_fini(&needs);
 }
 
+static void watch_groups(struct runner *rn)
+{
+	SCOPED_STRBUF(pattern);
+
+	for (size_t i = 0; i < rn->n_slots; i++) {
+		const char *text =
+			rn->slots[i]->lease ? rn->slots[i]->run->settings.plan.give_way : NULL;
+
+		if (text)
+			strbuf_printf(&pattern, "%s%.*s", pattern.len ? "," : "",
+				(int)strcspn(text, "="), text);
+	}
+	session_watch_groups(rn->op->ss, pattern.len ? pattern.s : NULL);
+}
+
 bool runner_update(struct runner *rn, const struct changes *ch)
 {
 	if (has_folder(rn, NULL)) {
@@ -143,6 +158,7 @@ bool runner_update(struct runner *rn, const struct changes *ch)
 	if (!rn->has_news)
 		return false;
 	session_follow_moves(rn->op->ss, runner_is_busy(rn));
+	watch_groups(rn);
 	if (behaviour_of(session_cluster(rn->op->ss))->is_polled)
 		pass_needs(rn);
 	runner_publish(rn, NULL);
@@ -185,14 +201,32 @@ bool runner_is_sending(const struct runner *rn)
 	for (size_t i = 0; i < rn->n_slots && !rn->is_stopped; i++)
 		if (rn->slots[i]->is_obeying)
 			return true;
-	return rn->turn.slot != NULL;
+	return rn->turn.slot != NULL || runner_is_leaving(rn);
+}
+
+bool runner_is_leaving(const struct runner *rn)
+{
+	for (size_t i = 0; i < rn->n_slots; i++)
+		if (rn->slots[i]->lease != NULL &&
+			(rn->slots[i]->is_leaving ||
+				(rn->turn.slot == rn->slots[i] && rn->turn.is_leaving)))
+			return true;
+	return false;
 }
 
 void runner_stop(struct runner *rn)
 {
+	if (rn->is_stopped)
+		return;
 	rn->is_stopped = true;
 	if (rn->op->run_gate != NULL)
 		gate_stop(rn->op->run_gate);
+	for (size_t i = 0; i < rn->n_slots; i++) {
+		struct run_slot *slot = rn->slots[i];
+
+		slot->is_leaving = slot->lease != NULL && driver_leave(slot->driver);
+		slot->next_step = slot->not_before = runner_after(rn, 0);
+	}
 }
 
 /* ---- what the operator asks for ---- */
@@ -228,7 +262,7 @@ bool runner_order(struct runner *rn, const char *id, const struct run_order *ord
 {
 	/* The topic may belong to the run, which a takeover reads again. */
 	struct run_order copy = { order->verb, order->rate, mem_strdup_or_null(order->topic),
-		order->partition };
+		order->partition, order->text };
 	struct run_slot *slot = may_operate(rn, err) ? slot_named(rn, id, err) : NULL;
 	bool is_ok = slot != NULL && orders_give(rn, slot, &copy, 1, err);
 
@@ -252,8 +286,8 @@ static bool cancel_in_run(
 		if (part->state < PART_DONE && entry == NULL)
 			is_all = false;
 		else if (part->state < PART_DONE)
-			orders[n++] = (struct run_order){ ORDER_CANCEL, 0, entry->topic,
-				entry->partition };
+			orders[n++] = (struct run_order){ ORDER_CANCEL, .topic = entry->topic,
+				.partition = entry->partition };
 	}
 	if (is_all)
 		orders[0].topic = NULL;

@@ -12,7 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { ORDERS_VERSION = 1, ORDER_PATIENCE_MS = 30000 };
+enum { ORDERS_VERSION = 2, ORDER_PATIENCE_MS = 30000 };
 
 static const char *const verbs[] = {
 	[ORDER_THROTTLE] = "throttle",
@@ -24,13 +24,17 @@ static const char *const verbs[] = {
 	[ORDER_CANCEL_FULL] = "cancel-full",
 	[ORDER_CLOSE] = "close",
 	[ORDER_SAME_TOPICS] = "same-topics",
+	[ORDER_TIMETABLE] = "timetable",
+	[ORDER_GIVE_WAY] = "give-way",
 };
 
 /* ---- the file ---- */
 
+/* Has the lowest version that can hold the orders, so that an older holder takes what it knows. */
 static void write_orders(const struct run_order *orders, size_t n, struct strbuf *out)
 {
 	json_t *doc = json_object(), *list = json_array();
+	int version = 1;
 
 	for (size_t i = 0; i < n; i++) {
 		json_t *item = json_object();
@@ -39,9 +43,13 @@ static void write_orders(const struct run_order *orders, size_t n, struct strbuf
 		json_put(item, "rate", json_integer(orders[i].rate));
 		json_put(item, "topic", json_text(orders[i].topic));
 		json_put(item, "partition", json_integer(orders[i].partition));
+		if (orders[i].verb >= ORDER_TIMETABLE) {
+			json_put(item, "text", json_text(orders[i].text));
+			version = 2;
+		}
 		json_push(list, item);
 	}
-	json_put(doc, "version", json_integer(ORDERS_VERSION));
+	json_put(doc, "version", json_integer(version));
 	json_put(doc, "orders", list);
 	json_write(out, doc);
 	json_decref(doc);
@@ -57,6 +65,7 @@ bool orders_read_one(const json_t *item, struct run_order *order, struct err *er
 	if (!json_need_str(item, "verb", &verb, err) ||
 		!json_need_i64(item, "rate", 0, INT64_MAX, &order->rate, err) ||
 		!json_opt_str(item, "topic", &order->topic, err) ||
+		!json_opt_str(item, "text", &order->text, err) ||
 		!json_need_i64(item, "partition", -1, INT32_MAX, &partition, err))
 		return false;
 	order->partition = (int32_t)partition;

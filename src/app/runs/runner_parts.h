@@ -39,6 +39,7 @@ struct run_slot {
 	mono_ms withdraw_at;
 	bool is_withdrawn;
 	bool is_obeying; /* our own driver has taken an order, and still has requests to send */
+	bool is_leaving; /* after runner_stop: the driver still sets its last throttle */
 	struct err refusal;
 };
 
@@ -48,6 +49,7 @@ struct run_turn {
 	struct run_slot *slot; /* NULL: no turn is in progress */
 	struct lease *lease;
 	struct command *cm;    /* until the gate takes it */
+	bool is_leaving;       /* the slot was so when its driver made `cm` */
 	mono_ms waiting_since; /* for the lease */
 	mono_ms next;          /* no turn begins before */
 	mono_ms settled; /* by then our facts show what other runs did, as far as we can tell */

@@ -21,6 +21,7 @@ struct run_facts turn_facts(struct runner *rn, const struct run_slot *slot)
 			*array_push(rn->others, n, rn->cap_others) = rn->slots[i]->run;
 	return (struct run_facts){ .cl = session_cluster(rn->op->ss),
 		.growth = rn->growth,
+		.traffic = session_cluster(rn->op->ss)->traffic,
 		.others = rn->others,
 		.n_others = n,
 		.reuses_old_copies = rn->opt->plan.reuses_old_copies,
@@ -46,7 +47,7 @@ static struct run_slot *next_slot(const struct runner *rn)
 	struct run_slot *next = NULL;
 
 	for (size_t i = 0; i < rn->n_slots; i++)
-		if (rn->slots[i]->lease != NULL &&
+		if (rn->slots[i]->lease != NULL && (!rn->is_stopped || rn->slots[i]->is_leaving) &&
 			(next == NULL || due_at(rn->slots[i]).ms < due_at(next).ms))
 			next = rn->slots[i];
 	return next;
@@ -54,7 +55,7 @@ static struct run_slot *next_slot(const struct runner *rn)
 
 dur_ms turn_wait(const struct runner *rn)
 {
-	const struct run_slot *next = rn->is_stopped ? NULL : next_slot(rn);
+	const struct run_slot *next = next_slot(rn);
 
 	if (rn->turn.slot == NULL)
 		return next ? runner_until(rn, mono_latest(due_at(next), rn->turn.next)) : -1;
@@ -140,7 +141,9 @@ static void step(struct runner *rn, struct run_slot *slot)
 		slot->error = rn->error;
 		if (rn->error.code == ERR_NONE) {
 			rn->turn.cm = driver_step(slot->driver, &fa);
+			rn->turn.is_leaving = slot->is_leaving;
 			slot->is_obeying &= !driver_status(slot->driver)->is_settled;
+			slot->is_leaving &= !driver_status(slot->driver)->is_settled;
 		}
 		slot->next_step = runner_after(rn, STEP_MS);
 	}
@@ -170,7 +173,7 @@ static void after_save(struct runner *rn, struct run_slot *slot)
 		end_turn(rn, is_saved ? GAP_MS : STEP_MS);
 		if (is_saved && driver_status(slot->driver)->phase >= DRIVER_SUBMITTED)
 			hold_release(rn, slot);
-	} else if (rn->is_stopped) {
+	} else if (rn->is_stopped && !rn->turn.is_leaving) {
 		end_command(rn, rn->turn.cm, 0, "kafops exited");
 	} else if (is_saved) {
 		hand_to_gate(rn, slot);

@@ -56,6 +56,8 @@ struct rounds {
 	struct config_edits edits; /* of session_forecast */
 	bool will_validate, is_validating; /* the next round, and the open one */
 	mono_ms requested;       /* a round begins then; {0}: no */
+	char *watched;           /* of session_watch_groups, and that text compiled */
+	struct pattern *watched_groups;
 	struct rdk *tails;       /* NULL: none is being read */
 };
 

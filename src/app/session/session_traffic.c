@@ -3,6 +3,7 @@
 #include "app/reach.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/pattern/pattern.h"
 #include "core/settings/servers.h"
 #include "core/traffic/rates.h"
 #include "core/traffic/readers.h"
@@ -85,6 +86,13 @@ static struct traffic_wish wish_of(const struct live *li)
 
 	wish.edits = li->rounds.edits;
 	wish.validates = li->rounds.is_validating;
+	if (li->rounds.watched) {
+		wish.watched = li->rounds.watched_groups;
+		wish.pattern = wish.every > 0 ? wish.pattern : li->rounds.watched_groups;
+		wish.every = dur_sooner(wish.every > 0 ? wish.every : -1, TRAFFIC_ON_VIEW_MS);
+		wish.past = wish.past == PAST_OF_NONE ? PAST_OF_SUSPECTS : wish.past;
+		wish.wants_ages = true;
+	}
 	if (li->inquiry.fn) {
 		wish.describes = false;
 		wish.topics = li->inquiry.topics;
@@ -137,8 +145,8 @@ static mono_ms groups_due(const struct session *ss)
 {
 	const struct rounds *ro = &ss->live.rounds;
 	const struct traffic *tr = session_cluster(ss)->traffic;
-	dur_ms first = ro->wish.every > TRAFFIC_ON_VIEW_MS ? FIRST_SCREEN_MS : 0;
 	struct traffic_wish wish = wish_of(&ss->live);
+	dur_ms first = wish.every > TRAFFIC_ON_VIEW_MS ? FIRST_SCREEN_MS : 0;
 
 	if (wish.every == 0 || ss->live.needs.is_idle)
 		return (mono_ms){ 0 };
@@ -234,6 +242,23 @@ void rounds_fini(struct rounds *ro)
 	round_fini(&ro->round);
 	arena_free(&ro->edits_text);
 	wish_fini(&ro->wish);
+	mem_free(&ro->watched);
+	pattern_free(&ro->watched_groups);
+}
+
+void session_watch_groups(struct session *ss, const char *pattern)
+{
+	struct rounds *ro = &ss->live.rounds;
+
+	if (str_same(pattern, ro->watched))
+		return;
+	mem_free(&ro->watched);
+	pattern_free(&ro->watched_groups);
+	if (!pattern)
+		return;
+	ro->watched = mem_strdup(pattern);
+	ro->watched_groups = pattern_new(pattern, NULL);
+	session_refresh_groups(ss, 0);
 }
 
 void session_follow_groups(struct session *ss, const struct traffic_wish *wish)

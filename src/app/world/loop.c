@@ -86,3 +86,14 @@ bool loop_turn(struct loop *loop, dur_ms wait)
 		world_clear_changes(world);
 	return !loop->signal;
 }
+
+void loop_leave_runs(struct world *world)
+{
+	struct loop loop = { .world = world };
+	mono_ms begun = session_mono(world->ss);
+
+	runner_stop(world->runner);
+	for (dur_ms left = EXIT_WAIT_MS; left > 0 && runner_is_leaving(world->runner);
+		left = EXIT_WAIT_MS - mono_since(session_mono(world->ss), begun))
+		loop_turn(&loop, left);
+}

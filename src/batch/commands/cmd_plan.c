@@ -86,6 +86,10 @@ static json_t *broker_json(const struct forecast_broker *br)
 	json_put(object, "log_dirs", dirs);
 	json_put(object, "final_replicas", json_integer(br->replicas_final));
 	json_put(object, "final_leaders", json_integer(br->leaders_final));
+	json_put(object, "bytes_in_per_s", amount(br->rates[RATE_LED].now));
+	json_put(object, "final_bytes_in_per_s", amount(br->rates[RATE_LED].final));
+	json_put(object, "bytes_written_per_s", amount(br->rates[RATE_WRITTEN].now));
+	json_put(object, "final_bytes_written_per_s", amount(br->rates[RATE_WRITTEN].final));
 	return object;
 }
 
@@ -102,6 +106,8 @@ static json_t *forecast_json(struct forecast fc)
 		batch_bool(fc.never || fc.knows_writes || fc.bytes == 0, fc.never));
 	json_put(object, "brokers", brokers);
 	json_put(object, "throttle", batch_count(fc.throttle > 0, fc.throttle));
+	json_put(
+		object, "sample_seconds", batch_count(fc.measured > 0, (fc.measured + 500) / 1000));
 	return object;
 }
 
@@ -246,6 +252,10 @@ static void save(struct batch_job *job, const char *path)
 		batch_note(job, "saved the plan in %s%s", path, remark);
 	else
 		batch_fail(job, err.text);
+	if (!job->is_refused && plan_is_paced(&job->opt->plan))
+		batch_warn(job,
+			"a plan file keeps neither --timetable nor --give-way. Give them again "
+			"when you run the plan");
 }
 
 static void run(struct batch_job *job)

@@ -44,6 +44,8 @@ static const struct {
 	{ OPT_EXPECT_PARTITIONS, STARTING | 1U << CANCEL },
 	{ OPT_THROTTLE, STARTING | STEERING },
 	{ OPT_DIR_THROTTLE, STARTING | STEERING },
+	{ OPT_TIMETABLE, STARTING | STEERING },
+	{ OPT_GIVE_WAY, STARTING | STEERING },
 	{ OPT_PRESERVE_THROTTLES, STARTING | WITH_FILE },
 	{ OPT_WITHIN, STARTING },
 	{ OPT_PARALLEL, STARTING },
@@ -94,9 +96,10 @@ static const char *usage_error(const struct options *opt, enum mode_id mode)
 	if (n_verbs > 1)
 		return "use only one of --pause, --continue, --stop and --close";
 	if (mode == CONTROL && n_verbs == 0 && !opt->value[OPT_THROTTLE] &&
-		!opt->value[OPT_DIR_THROTTLE])
+		!opt->value[OPT_DIR_THROTTLE] && !opt->value[OPT_TIMETABLE] &&
+		!opt->value[OPT_GIVE_WAY])
 		return "--control needs --throttle RATE, --replica-alter-log-dirs-throttle RATE, "
-		       "--pause, --continue, --stop or --close";
+		       "--timetable, --give-way, --pause, --continue, --stop or --close";
 	if (opt->output == OUTPUT_PLAN &&
 		(opt->execute || (mode != REPORT && mode != UNDO && mode != START)))
 		return "--output plan prints the plan of --report RUN or --undo RUN, without "

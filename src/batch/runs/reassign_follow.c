@@ -15,7 +15,6 @@
 #include "view/runs/run_report.h"
 
 enum { TURN_MS = 1000, FIRST_LINE_MS = 5000, LINE_MS = 30000 };
-enum { LAST_ANSWER_MS = 3000 }; /* app/exit ends the program 5 s after a signal */
 
 struct follower {
 	struct reassign *re;
@@ -188,7 +187,7 @@ static void warn_aloud(struct reassign *re, const char *text)
 static int end_early(struct follower *fo)
 {
 	struct reassign *re = fo->re;
-	mono_ms deadline = batch_deadline(re->job, LAST_ANSWER_MS);
+	mono_ms deadline = batch_deadline(re->job, EXIT_WAIT_MS);
 
 	runner_stop(re->runner);
 	while (runner_is_sending(re->runner) && turn(fo, deadline, TURN_MS / 4))
@@ -301,6 +300,8 @@ static void warn_open(struct reassign *re, const struct run_entry *entry)
 				: n_moving > 0  ? " Kafka continues the moves that have started."
 						: ""));
 	warn_aloud(re, arena_printf(re->ar, "Left: %s.", run_left_text(run, re->job->cl, re->ar)));
+	if (run_left_throttle_text(entry, re->ar))
+		warn_aloud(re, run_left_throttle_text(entry, re->ar));
 	warn_aloud(re, resume_text(re, entry));
 	if (closing)
 		warn_aloud(re, closing);

@@ -130,6 +130,9 @@ static json_t *run_json(const struct run_entry *entry, const struct cluster *cl)
 	json_put(item, "goal_result", json_text(run->goal_result));
 	json_put(item, "report", json_text(entry->report_path));
 	json_put(item, "timeline", timeline);
+	json_put(item, "throttle", batch_count(run_throttle_now(run) > 0, run_throttle_now(run)));
+	json_put(item, "timetable", json_text(run->settings.plan.timetable));
+	json_put(item, "give_way", json_text(run->settings.plan.give_way));
 	json_put(item, "balanced", batch_bool(knows_balance, is_balanced));
 	return item;
 }

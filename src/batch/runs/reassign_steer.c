@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The modes of `kafops reassign` for moves that have begun: --resume, --control and --cancel. */
+#include "app/world/loop.h"
 #include "batch/configs.h"
 #include "core/pattern/pattern.h"
 #include "core/run/part.h"
@@ -8,25 +9,38 @@
 #include "reassign.h"
 #include "view/runs/run_report.h"
 
-enum { ORDERS_MAX = 4 };
+enum { ORDERS_MAX = 6 };
 
 struct order_list {
 	struct run_order v[ORDERS_MAX];
 	size_t n;
 };
 
+static void add_pacing(struct order_list *orders, const struct options *opt, bool ends)
+{
+	if (opt->value[OPT_TIMETABLE] && ends == !opt->plan.timetable)
+		orders->v[orders->n++] =
+			(struct run_order){ ORDER_TIMETABLE, .text = opt->plan.timetable };
+	if (opt->value[OPT_GIVE_WAY] && ends == !opt->plan.give_way)
+		orders->v[orders->n++] =
+			(struct run_order){ ORDER_GIVE_WAY, .text = opt->plan.give_way };
+}
+
+/* A timetable and giving way need a throttle, so they end before it and begin after it. */
 static struct order_list orders_of(const struct options *opt)
 {
 	struct order_list orders = { 0 };
 
 	if (opt->has_same_topics)
 		orders.v[orders.n++].verb = ORDER_SAME_TOPICS;
+	add_pacing(&orders, opt, true);
 	if (opt->value[OPT_THROTTLE])
 		orders.v[orders.n++] =
 			(struct run_order){ .verb = ORDER_THROTTLE, .rate = opt->plan.throttle };
 	if (opt->value[OPT_DIR_THROTTLE])
 		orders.v[orders.n++] = (struct run_order){ .verb = ORDER_DIR_THROTTLE,
 			.rate = opt->plan.dir_throttle };
+	add_pacing(&orders, opt, false);
 	if (opt->pauses || opt->stops)
 		orders.v[orders.n++].verb = opt->pauses ? ORDER_PAUSE : ORDER_STOP;
 	else if (opt->continues || opt->closes)
@@ -44,7 +58,7 @@ static bool give_orders(struct reassign *re, const char *id, struct err *err)
 	return true;
 }
 
-static void note_orders(struct reassign *re)
+static void note_orders(struct reassign *re, const struct run *run)
 {
 	static const char *const verbs[] = { [ORDER_THROTTLE] = "set the throttle to ",
 		[ORDER_DIR_THROTTLE] = "set the log-dir throttle to ",
@@ -52,18 +66,28 @@ static void note_orders(struct reassign *re)
 		[ORDER_CONTINUE] = "resume the run",
 		[ORDER_STOP] = "stop after the partitions that are moving",
 		[ORDER_CLOSE] = "close the run",
-		[ORDER_SAME_TOPICS] = "confirm that the topics were not recreated" };
+		[ORDER_SAME_TOPICS] = "confirm that the topics were not recreated",
+		[ORDER_TIMETABLE] = "set the timetable to ",
+		[ORDER_GIVE_WAY] = "give way to " };
 	struct order_list orders = orders_of(re->opt);
 
 	for (size_t i = 0; i < orders.n; i++) {
 		const struct run_order *order = &orders.v[i];
-		const char *rate = order->verb <= ORDER_DIR_THROTTLE ? "none" : "";
+		const char *rate =
+			order->verb <= ORDER_DIR_THROTTLE || order->verb >= ORDER_TIMETABLE ? "none"
+											    : "";
 
-		if (order->rate > 0)
-			rate = throttle_rate_text(order->rate, re->ar);
+		if (order->rate > 0 || order->text)
+			rate = order->text ? order->text : throttle_rate_text(order->rate, re->ar);
 		batch_note(re->job, "%s %s%s.", re->opt->execute ? "Accepted:" : "This would",
 			verbs[order->verb], rate);
 	}
+	if (re->opt->value[OPT_THROTTLE] && !re->opt->value[OPT_TIMETABLE] &&
+		run->settings.plan.timetable)
+		batch_note(re->job,
+			"That throttle applies only outside the hours of the timetable %s. To "
+			"change it, use --timetable.",
+			run->settings.plan.timetable);
 }
 
 static int show_dry_run(struct reassign *re, const struct run *run, const char *deed)
@@ -72,7 +96,7 @@ static int show_dry_run(struct reassign *re, const struct run *run, const char *
 	batch_note(re->job, "Run %s, as last saved: %s. Left: %s.", run->id,
 		run_report_counts(run, re->job->cl, re->ar),
 		run_left_text(run, re->job->cl, re->ar));
-	note_orders(re);
+	note_orders(re, run);
 	if (re->opt->closes)
 		batch_note(re->job, RUN_CLOSE_EFFECT);
 	else if (run->mode == RUN_PAUSED && !re->opt->continues && !re->opt->stops)
@@ -200,6 +224,7 @@ static int end_orders(struct reassign *re, int status)
 	const struct run_list *list = runner_list(re->runner);
 	int worst = runner_is_sending(re->runner) ? EXIT_IN_PROGRESS : EXIT_DONE;
 
+	loop_leave_runs(&re->job->world);
 	runner_withdraw(re->runner);
 	for (size_t i = 0; i < list->n; i++) {
 		const struct run_entry *entry = &list->v[i];
@@ -273,9 +298,10 @@ int reassign_control(struct reassign *re)
 	status = end_orders(re, reassign_wait(re, re->opt->closes ? is_closed : is_carried_out));
 	if (status == EXIT_DONE && !re->opt->closes)
 		status = check_throttles(re, id);
-	if (status == EXIT_DONE)
-		note_orders(re);
-	if (re->opt->output != OUTPUT_TABLE && (entry = reassign_find(re, id)))
+	entry = reassign_find(re, id);
+	if (entry && status == EXIT_DONE)
+		note_orders(re, entry->run);
+	if (entry && re->opt->output != OUTPUT_TABLE)
 		reassign_add_run(re, entry->run);
 	return status;
 }

@@ -255,6 +255,10 @@ void goal_balance(struct goal_context *gc)
 			node->is_open = false;
 	if (gc->goal->max_bytes > 0)
 		gc->pm.budget = gc->goal->max_bytes;
+	if (gc->goal->by_traffic) {
+		goal_balance_traffic(gc);
+		return;
+	}
 	if (gc->is_by_topic)
 		balance_topics(gc);
 	else

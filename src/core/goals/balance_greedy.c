@@ -102,25 +102,6 @@ static void move(struct greedy *gr, struct replica *re, int node)
 	reorder(gr, from, node);
 }
 
-static bool keeps_racks(const struct placement *pm, struct replica *re, int node)
-{
-	if (re->part->crowding == 0)
-		return placement_rack_mates(pm, re, node) == 0;
-	int was = re->node;
-
-	re->node = node;
-	int64_t crowding = placement_crowding(pm, re->part);
-
-	re->node = was;
-	return crowding <= re->part->crowding;
-}
-
-static bool may_go(const struct placement *pm, struct replica *re, int node)
-{
-	return node != re->node && keeps_racks(pm, re, node) &&
-		(node == re->home || placement_accepts(pm, re, node));
-}
-
 /* Moves the replica home or to the emptiest node, if the score then beats `bar`. */
 static bool move_to_beat(struct greedy *gr, struct replica *re, struct score bar)
 {
@@ -128,14 +109,14 @@ static bool move_to_beat(struct greedy *gr, struct replica *re, struct score bar
 
 	gr->steps--;
 	if (replica_is_copy(re) && score_is_better(score_after(gr, re, re->home), bar) &&
-		may_go(gr->pm, re, re->home)) {
+		placement_allows(gr->pm, re, re->home)) {
 		best = re->home;
 		bar = score_after(gr, re, best);
 	}
 	for (int i = 0; i < gr->n_up && score_is_better(score_after(gr, re, gr->order[i]), bar);
 		i++) {
 		gr->steps--;
-		if (may_go(gr->pm, re, gr->order[i])) {
+		if (placement_allows(gr->pm, re, gr->order[i])) {
 			best = gr->order[i];
 			break;
 		}
@@ -216,7 +197,7 @@ static bool try_pair(struct greedy *gr, struct replica *first, int node)
 		if (re->node == node && move_to_beat(gr, re, bar))
 			return true;
 		if (score_is_better(score_after(gr, re, was.node), bar) &&
-			may_go(gr->pm, re, was.node)) {
+			placement_allows(gr->pm, re, was.node)) {
 			move(gr, re, was.node);
 			return true;
 		}
@@ -237,17 +218,10 @@ static bool improve_in_pairs(struct greedy *gr)
 			bool is_promising = node == re->home || load_of(gr, node) < gr->band.low ||
 				load_of(gr, re->node) > gr->band.high;
 
-			if (is_promising && may_go(gr->pm, re, node))
+			if (is_promising && placement_allows(gr->pm, re, node))
 				has_moved |= try_pair(gr, re, node);
 		}
 	return has_moved;
-}
-
-/* A fixed sequence: Knuth's linear congruential generator for MMIX. */
-static size_t random_below(struct greedy *gr, size_t n)
-{
-	gr->random = gr->random * UINT64_C(6364136223846793005) + UINT64_C(1442695040888963407);
-	return (size_t)((gr->random >> 33) % n);
 }
 
 static void fill_queue(struct greedy *gr, bool shuffles)
@@ -261,7 +235,7 @@ static void fill_queue(struct greedy *gr, bool shuffles)
 		struct range *range = &gr->ranges[re->home];
 		size_t last = range->end++;
 		size_t at = shuffles && !takes_smallest
-			? range->first + random_below(gr, range->end - range->first)
+			? range->first + placement_random(&gr->random, range->end - range->first)
 			: last;
 
 		if (i + 2 * PREFETCH < gr->set.n) {
@@ -288,7 +262,7 @@ static void split_heaviest(struct greedy *gr, int64_t limit, bool by_chance)
 				break;
 
 			if (kept == 0 || kept + next.weight <= limit ||
-				(by_chance && random_below(gr, 2)) ||
+				(by_chance && placement_random(&gr->random, 2)) ||
 				!move_to_beat(gr, next.re, (struct score){ INT64_MAX, 0 }))
 				kept += next.weight;
 		}
@@ -300,7 +274,7 @@ static void repeat_best(struct greedy *gr, const struct spot *best, size_t n, si
 {
 	for (size_t i = 0, seen = 0; i < gr->set.n && seen < n; i++)
 		if (best[i].node != gr->set.v[i]->home && seen++ != omitted &&
-			may_go(gr->pm, gr->set.v[i], best[i].node))
+			placement_allows(gr->pm, gr->set.v[i], best[i].node))
 			move(gr, gr->set.v[i], best[i].node);
 }
 
@@ -359,7 +333,7 @@ static bool has_move(const struct greedy *gr)
 {
 	for (size_t i = 0; i < gr->set.n; i++)
 		for (int node = 0; node < gr->pm->n_nodes; node++)
-			if (may_go(gr->pm, gr->set.v[i], node))
+			if (placement_allows(gr->pm, gr->set.v[i], node))
 				return true;
 	return false;
 }
@@ -375,12 +349,12 @@ void balance_greedily(struct balancer *ba)
 	prepare(&gr);
 	for (int i = 0; i < ATTEMPTS_MAX && steps > 0 && !is_good_enough(&gr, ba->best_score);
 		i++) {
-		size_t n = 1 + random_below(&gr, 2 * (size_t)gr.n_up);
+		size_t n = 1 + placement_random(&gr.random, 2 * (size_t)gr.n_up);
 
 		if (i > 1 && i % 2 == 0)
 			split_heaviest(&gr, i % 4 ? gr.band.high : gr.band.low, i > 4);
 		else if (i > 1)
-			repeat_best(&gr, ba->best, n, random_below(&gr, 2 * n));
+			repeat_best(&gr, ba->best, n, placement_random(&gr.random, 2 * n));
 		steps -= attempt(&gr, ba, i % 3 == 0, each);
 	}
 	if (gr.set.n < HUGE_SET && !is_good_enough(&gr, ba->best_score)) {

@@ -81,6 +81,9 @@ void goal_spread_leaders(struct goal_context *gc);
 void goal_demote(struct goal_context *gc);
 void goal_free(struct goal_context *gc);
 
+/* traffic_goal.c: the part of goal_balance that follows the preparation of the nodes. */
+void goal_balance_traffic(struct goal_context *gc);
+
 /* dir_goals.c: drains or balances the log dirs of one broker after the other. */
 void goal_move_dirs(struct goal_context *gc);
 /* Reports a broker that is down, or whose log dirs are unknown or lack the goal's log dir. */

@@ -19,6 +19,8 @@ bool balance_into(struct placement *pm, struct band band);
  * distance left from the band.
  */
 int64_t spread_leaders(struct placement *pm);
+/* Changes leaders and copies replicas, to lower the highest `led` and `load` of the nodes. */
+void balance_traffic(struct placement *pm);
 /* Sends copies to emptier nodes and disks. Copies no more, and makes no rack spread worse. */
 void even_out(struct placement *pm, struct replicas copies);
 /* Whether `a` is a better node than `b` for a replica that is NOWHERE, racks aside. */

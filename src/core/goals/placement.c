@@ -296,6 +296,25 @@ bool placement_accepts(const struct placement *pm, const struct replica *re, int
 		placement_best_disk(pm, re->part, node) != NOWHERE;
 }
 
+static bool keeps_racks(const struct placement *pm, struct replica *re, int node)
+{
+	if (re->part->crowding == 0)
+		return placement_rack_mates(pm, re, node) == 0;
+	int was = re->node;
+
+	re->node = node;
+	int64_t crowding = placement_crowding(pm, re->part);
+
+	re->node = was;
+	return crowding <= re->part->crowding;
+}
+
+bool placement_allows(const struct placement *pm, struct replica *re, int node)
+{
+	return node != re->node && keeps_racks(pm, re, node) &&
+		(node == re->home || placement_accepts(pm, re, node));
+}
+
 bool placement_can_lead(const struct placement *pm, const struct replica *re)
 {
 	const struct partition *pt = re->part->pt;

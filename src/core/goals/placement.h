@@ -24,6 +24,7 @@ struct disk {
 
 struct node {
 	int64_t load; /* the sum of the weights */
+	int64_t led;  /* only in a balance of traffic: the weights that it leads */
 	int n_replicas, n_leaders;
 	int64_t other_load; /* in the view of a topic: of all other topics */
 	int other_leaders;
@@ -147,6 +148,8 @@ bool placement_is_barred(const struct part *part, int node);
 bool placement_is_candidate(const struct placement *pm, const struct replica *re, int node);
 /* The node is a candidate and has room, and the budget and the slack allow the copy. */
 bool placement_accepts(const struct placement *pm, const struct replica *re, int node);
+/* The replica's home, or another node that accepts it, and the rack spread gets no worse. */
+bool placement_allows(const struct placement *pm, struct replica *re, int node);
 /* The node is up, and the replica is new or in sync. */
 bool placement_can_lead(const struct placement *pm, const struct replica *re);
 /* How many of the partition's other replicas are in the node's rack. */
@@ -159,6 +162,13 @@ int64_t placement_unevenness(const struct placement *pm);
 /* The tolerance around the mean of the nodes that are up; at least the next whole numbers. */
 struct band placement_load_band(const struct placement *pm);
 struct band placement_leader_band(const struct placement *pm);
+
+/* A fixed sequence below `n`: Knuth's linear congruential generator for MMIX. */
+static inline size_t placement_random(uint64_t *state, size_t n)
+{
+	*state = *state * UINT64_C(6364136223846793005) + UINT64_C(1442695040888963407);
+	return (size_t)((*state >> 33) % n);
+}
 
 static inline int64_t above(int64_t value, int64_t limit)
 {

@@ -16,6 +16,7 @@ struct copy_lane {
 	int64_t left, running_left, largest, writes, floor;
 	size_t n_running;
 	int64_t throttle; /* of a run that still sets rates; 0: none */
+	const struct run *run; /* whose timetable varies that throttle; NULL: none */
 	int64_t wanted;   /* the rate that this run has set on the broker; 0: none */
 	mono_ms seen;     /* when `left` was true */
 	bool is_planned, has_work, has_started, lacks_sizes;
@@ -28,7 +29,7 @@ struct tally {
 	struct progress pr;
 	struct copy_lane *lanes; /* by broker, then by kind; one more broker for the unknown ones */
 	size_t n_runs, n_other_moves;
-	bool is_on_hold; /* the end depends on an operator */
+	bool is_on_hold; /* the end depends on an operator, or on a consumer group */
 	bool is_blocked; /* a closed gate lets no partition start */
 };
 
@@ -103,12 +104,48 @@ static void add_leader_throttle(struct tally *ta, const struct copy *copy, int64
 	}
 }
 
+static bool follows_timetable(const struct run_entry *entry)
+{
+	return entry->run->settings.plan.timetable && entry->held != HELD_BY_NONE;
+}
+
+/* The end of a lane. A timetable changes its limit, but no copy is faster than it can be. */
+static struct eta lane_eta(const struct copy_lane *lane, struct pace pace, wall_ms from)
+{
+	struct eta eta = pace_eta(pace, from, lane->left, lane->writes);
+	wall_ms *ends[] = { &eta.earliest, &eta.likely, &eta.latest };
+	double speeds[TIMETABLE_ROWS + 1];
+
+	if (!lane->run || !eta.likely.ms)
+		return eta;
+	struct timetable tt = plan_timetable(&lane->run->settings.plan, from);
+
+	for (size_t i = 0; i <= tt.n; i++) {
+		double rate = (double)pace.limit * (double)tt.rows[i].rate /
+			(double)run_throttle_now(lane->run);
+
+		rate = pace.rate < pace.limit && rate > (double)pace.rate ? (double)pace.rate
+									  : rate;
+		rate = rate > (double)lane->writes ? rate - (double)lane->writes : 0;
+		speeds[i] = rate / (double)(pace.rate - lane->writes);
+	}
+	for (size_t i = 0; i < sizeof(ends) / sizeof(*ends); i++) {
+		dur_ms time = timetable_time(&tt, from, speeds, (double)(ends[i]->ms - from.ms));
+
+		if (time < 0)
+			return (struct eta){ 0 };
+		ends[i]->ms = from.ms + time;
+	}
+	return eta;
+}
+
 static void add_run_copy(struct tally *ta, const struct run_entry *entry,
 	const struct run_part *part, size_t i, const struct copy *copy, int64_t left)
 {
-	const struct plan_settings *settings = &entry->run->settings.plan;
+	const struct run *run = entry->run;
 	enum copy_kind kind = part_copy_kind(part, i);
-	int64_t throttle = kind == COPY_BETWEEN_DIRS ? settings->dir_throttle : settings->throttle;
+	int64_t throttle =
+		kind == COPY_BETWEEN_DIRS ? run->settings.plan.dir_throttle : run_throttle_now(run);
 	struct copy_lane *lane = lane_of(ta, part->target.replicas[i], (int)kind);
 
 	lane->has_work = true;
@@ -116,12 +153,14 @@ static void add_run_copy(struct tally *ta, const struct run_entry *entry,
 	lane->lacks_sizes |= part->bytes < 0 && !(copy && copy_left(copy) >= 0);
 	add_copy(lane, copy, left, throttle);
 	add_leader_throttle(ta, copy, throttle);
-	if (kind == COPY_BETWEEN_BROKERS && throttle > 0)
-		add_copy(lane_of(ta,
-				 copy && copy->source >= 0 ? copy->source
-							   : part->original.replicas[0],
-				 LANE_SENT),
-			copy, left, throttle);
+	if (kind != COPY_BETWEEN_BROKERS || throttle == 0)
+		return;
+	struct copy_lane *sent = lane_of(ta,
+		copy && copy->source >= 0 ? copy->source : part->original.replicas[0], LANE_SENT);
+
+	add_copy(sent, copy, left, throttle);
+	if (follows_timetable(entry))
+		lane->run = sent->run = run;
 }
 
 /*
@@ -172,7 +211,7 @@ static void add_rounds(struct tally *ta, const struct run *run)
 static void add_run(struct tally *ta, const struct run_entry *entry)
 {
 	const struct run *run = entry->run;
-	int64_t throttle = run->settings.plan.throttle, serial = 0;
+	int64_t throttle = run_throttle_now(run), serial = 0;
 	bool has_waiting = run->by_state[PART_WAITING] > 0 && run->mode == RUN_ACTIVE;
 
 	/* With few partitions at once, their times add up. Each may begin with a burst. */
@@ -185,7 +224,9 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 	if (serial > 0 && throttle > THROTTLE_FLOOR && run->settings.parallel > 0 &&
 		run->settings.plan.dir_throttle == 0)
 		ta->pr.sum.eta = eta_later(ta->pr.sum.eta,
-			pace_eta(pace_at(throttle), ta->now, serial / run->settings.parallel, 0));
+			lane_eta(&(struct copy_lane){ serial / run->settings.parallel,
+					 .run = follows_timetable(entry) ? run : NULL },
+				pace_at(throttle), ta->now));
 	if (has_waiting && throttle > 0)
 		add_rounds(ta, run);
 	for (size_t i = 0; i < run->n_rates; i++)
@@ -193,7 +234,7 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 			lane_of(ta, run->rates[i].broker, COPY_BETWEEN_BROKERS)->wanted =
 				entry->held == HELD_BY_NONE ? INT64_MAX : run->rates[i].wanted;
 	ta->is_on_hold |= run->mode == RUN_PAUSED || run->mode == RUN_CANCELLING ||
-		(has_waiting && entry->held == HELD_BY_NONE);
+		(entry->held == HELD_BY_NONE ? has_waiting : run->lag_throttle > 0);
 	ta->pr.has_all_times &= !(has_waiting && entry->status && entry->status->blocker);
 	ta->is_blocked |= entry->status && entry->status->has_closed_gate;
 	ta->n_runs++;
@@ -321,10 +362,11 @@ static void add_lane(struct tally *ta, struct copy_lane lane, int32_t broker, in
 	lane.floor = floor_over_time(lane.floor, lane.left, lane.largest);
 	if (inflow && lane.seen.ms)
 		lane.seen = mono_latest(lane.seen, inflow->received);
-	eta = pace_eta(inflow_pace(inflow,
-			       throttle_ahead(&lane,
-				       inflow && inflow->n_copies ? inflow->throttle : INT64_MAX)),
-		lane.seen.ms ? moves_wall(ta->all, lane.seen) : ta->now, lane.left, lane.writes);
+	eta = lane_eta(&lane,
+		inflow_pace(inflow,
+			throttle_ahead(
+				&lane, inflow && inflow->n_copies ? inflow->throttle : INT64_MAX)),
+		lane.seen.ms ? moves_wall(ta->all, lane.seen) : ta->now);
 	ta->pr.sum.eta = eta_later(ta->pr.sum.eta, eta);
 	ta->pr.has_all_times &= eta.likely.ms != 0;
 }
@@ -356,8 +398,8 @@ static void add_lanes(struct tally *ta)
 static int64_t throttle_now(
 	const struct run *run, const struct copy_lane *lane, const struct inflow *inflow, int kind)
 {
-	int64_t planned = kind == COPY_BETWEEN_DIRS ? run->settings.plan.dir_throttle
-						    : run->settings.plan.throttle;
+	int64_t planned =
+		kind == COPY_BETWEEN_DIRS ? run->settings.plan.dir_throttle : run_throttle_now(run);
 
 	if (inflow && inflow->n_copies > 0 && inflow->throttle > inflow->floor &&
 		inflow->throttle < INT64_MAX)

@@ -6,6 +6,9 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/throttles/throttle.h"
+#include "core/traffic/rates.h"
+
+enum { MEAN_LEAST_MS = 8000 };
 
 /* Bytes gained, until they cover enough time for a rate. */
 struct window {
@@ -16,9 +19,9 @@ struct window {
 struct partition_growth {
 	int64_t size, rate;
 	mono_ms seen; /* {0}: never */
-	struct window window;
+	struct window window, all; /* `all` is for the mean */
 	int32_t leader;
-	bool has_rate;
+	bool has_rate, is_estimated;
 };
 
 struct topic_growth {
@@ -30,6 +33,7 @@ struct topic_growth {
 struct broker_growth {
 	int32_t id;
 	mono_ms seen;
+	dur_ms measured;    /* for the means */
 	struct map *copies; /* "partition topic" to the last size of a replica being added */
 	struct window window;
 	bool is_past_burst;
@@ -92,11 +96,40 @@ static struct topic_growth *topic_of(struct growth *gr, const struct topic *tp)
 	return topic;
 }
 
+/* The broker has reported more often than growth_sample was called. */
+static bool is_gap(const struct broker *br, mono_ms last)
+{
+	return !last.ms ||
+		mono_since(br->disks_fact.seen, last) > 2 * br->disks->apart + TRAFFIC_ON_VIEW_MS;
+}
+
+/* Once retention hides bytes, the earlier sizes may have hidden some too. */
+static void add_to_mean(struct partition_growth *part, struct rate rate, struct window gained)
+{
+	if (rate.is_estimate && rate.per_s >= 0) {
+		double bytes = rate.per_s * (double)gained.time / 1000;
+
+		part->all = part->is_estimated ? part->all : (struct window){ 0 };
+		part->is_estimated = true;
+		gained.bytes = bytes < (double)INT64_MAX / 2 ? (int64_t)bytes : -1;
+	}
+	if (gained.bytes >= 0)
+		part->all = (struct window){ disk_bytes_plus(part->all.bytes, gained.bytes),
+			part->all.time + gained.time };
+}
+
 /* A time in which retention shrank the log, or the leader changed, says nothing about writes. */
-static void sample_leader(struct partition_growth *part, const struct broker *br, int64_t size)
+static void sample_leader(
+	struct partition_growth *part, const struct broker *br, const struct disk_replica *re)
 {
 	dur_ms time = mono_since(br->disks_fact.seen, part->seen);
+	int64_t size = re->size_bytes;
 
+	if (part->leader == br->id && is_gap(br, part->seen))
+		part->all = (struct window){ 0 };
+	else if (part->leader == br->id && time > 0)
+		add_to_mean(
+			part, rate_of_replica(br, re), (struct window){ size - part->size, time });
 	if (part->seen.ms && time > 0 && part->leader == br->id && size >= part->size)
 		part->has_rate |= window_add(&part->window, size - part->size, time, &part->rate);
 	part->seen = br->disks_fact.seen;
@@ -171,7 +204,7 @@ static void sample_broker(struct growth *gr, struct broker_growth *broker, const
 		if (!pt || re->is_future || re->size_bytes < 0)
 			continue;
 		if (pt->leader == br->id)
-			sample_leader(&topic->parts[pt - tp->parts], br, re->size_bytes);
+			sample_leader(&topic->parts[pt - tp->parts], br, re);
 		else if (ids_has(partition_adding(pt), pt->n_adding, br->id) &&
 			!ids_has(pt->isr, pt->n_isr, br->id)) {
 			copied = disk_bytes_plus(copied, sample_copy(broker->copies, copies, re));
@@ -182,6 +215,9 @@ static void sample_broker(struct growth *gr, struct broker_growth *broker, const
 	add_copied(broker, copied, mono_since(br->disks_fact.seen, broker->seen), has_throttle);
 	map_free(&broker->copies, map_free_block);
 	broker->copies = copies;
+	broker->measured = is_gap(br, broker->seen)
+		? 0
+		: broker->measured + mono_since(br->disks_fact.seen, broker->seen);
 	broker->seen = br->disks_fact.seen;
 }
 
@@ -226,6 +262,55 @@ const struct topic_growth *growth_topic(const struct growth *gr, const struct to
 int64_t growth_writes(const struct topic_growth *topic, size_t at)
 {
 	return topic && topic->parts[at].has_rate ? topic->parts[at].rate : -1;
+}
+
+int64_t growth_mean(const struct topic_growth *topic, size_t at)
+{
+	struct window all = topic ? topic->parts[at].all : (struct window){ 0 };
+
+	return all.time < GAUGE_LEAST_MS ? -1
+					 : (int64_t)((double)all.bytes * 1000 / (double)all.time);
+}
+
+void growth_restart(struct growth *gr)
+{
+	void *value;
+
+	for (struct map_iter it = map_iter(gr->topics); map_next(&it, NULL, &value);) {
+		struct topic_growth *topic = value;
+
+		for (size_t i = 0; i < topic->n; i++)
+			topic->parts[i].all = (struct window){ 0 };
+	}
+	for (size_t i = 0; i < gr->n_brokers; i++)
+		gr->brokers[i].measured = 0;
+}
+
+static dur_ms measured_on(const struct growth *gr, int32_t id)
+{
+	size_t at = gr ? lower_bound(i, gr->n_brokers, gr->brokers[i].id < id) : 0;
+
+	return gr && at < gr->n_brokers && gr->brokers[at].id == id ? gr->brokers[at].measured : 0;
+}
+
+const struct broker *growth_unmeasured(const struct growth *gr, const struct cluster *cl)
+{
+	const struct broker *found = NULL;
+
+	for (size_t i = 0; i < cl->n_brokers && (!found || found->disks); i++)
+		if (cl->brokers[i]->up && measured_on(gr, cl->brokers[i]->id) < MEAN_LEAST_MS)
+			found = cl->brokers[i];
+	return found;
+}
+
+dur_ms growth_measured(const struct growth *gr, const struct cluster *cl)
+{
+	dur_ms least = -1;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up)
+			least = dur_sooner(least, measured_on(gr, cl->brokers[i]->id));
+	return least < MEAN_LEAST_MS ? 0 : least;
 }
 
 int64_t growth_copy_rate(const struct growth *gr, int32_t broker)

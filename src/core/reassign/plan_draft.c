@@ -12,7 +12,7 @@
 #include "core/reassign/plan_json.h"
 
 #define MAGIC "kafops-draft "
-enum { FORMAT = 3 };
+enum { FORMAT = 4 };
 
 struct draft_reader {
 	const char *at, *end; /* *end is NUL */
@@ -75,6 +75,8 @@ void plan_draft_put_choices(struct strbuf *out, const struct plan_choices *choic
 	json_put(object, "within_ms", json_integer(choices->within));
 	json_put(object, "log_dir_throttle", json_integer(choices->dir_throttle));
 	json_put(object, "accept", json_text(choices->accept));
+	json_put(object, "timetable", json_text(choices->timetable));
+	json_put(object, "give_way", json_text(choices->give_way));
 	put_object(out, "choices", object);
 }
 
@@ -172,7 +174,8 @@ static bool read_choices(struct draft_reader *rd, struct plan_editor *ed)
 	plan_edit_choose(ed,
 		(struct plan_choices){ json_is_integer(json_object_get(object, "throttle")),
 			amount(object, "throttle"), amount(object, "within_ms"),
-			amount(object, "log_dir_throttle"), string(object, "accept") });
+			amount(object, "log_dir_throttle"), string(object, "accept"),
+			string(object, "timetable"), string(object, "give_way") });
 	json_decref(object);
 	return true;
 }

@@ -147,8 +147,12 @@ struct plan *plan_edit_snapshot(const struct plan_editor *ed, const struct goal 
 
 void plan_edit_choose(struct plan_editor *ed, struct plan_choices choices)
 {
+	const char **texts[] = { &ed->choices.accept, &ed->choices.timetable,
+		&ed->choices.give_way };
+
 	ed->choices = choices;
-	ed->choices.accept = choices.accept ? arena_strdup(ed->plan->ar, choices.accept) : NULL;
+	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++)
+		*texts[i] = *texts[i] ? arena_strdup(ed->plan->ar, *texts[i]) : NULL;
 	plan_draft_put_choices(&ed->draft, &choices);
 }
 

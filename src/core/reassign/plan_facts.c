@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/pattern/pattern.h"
+#include "core/traffic/lag_limit.h"
 
 /* 255, less "-", and ".<32 hex digits>-future" (Kafka's Log.logFutureDirName). */
 enum { FUTURE_NAME_MAX = 214 };
@@ -47,6 +48,46 @@ struct plan_settings plan_settings_for(const struct plan *plan, struct plan_sett
 	if (!given.is_dir_throttle_given && given.dir_throttle == 0)
 		given.dir_throttle = plan->dir_throttle;
 	return given;
+}
+
+bool plan_read_pacing(const char *timetable, const char *give_way, struct err *err)
+{
+	struct timetable tt;
+	struct lag_limit limit;
+
+	if (!timetable_read(&tt, timetable, 0, err) || !lag_limit_read(&limit, give_way, err))
+		return false;
+	lag_limit_fini(&limit);
+	return true;
+}
+
+bool plan_check_pacing(const struct plan_settings *settings, struct err *err)
+{
+	struct timetable tt;
+
+	if (!plan_read_pacing(settings->timetable, settings->give_way, err))
+		return false;
+	if (settings->zone && !timetable_set_zone(&tt, settings->zone))
+		return err_set(err, ERR_FORMAT, "the time zone is invalid");
+	return settings->throttle > 0 || !plan_is_paced(settings) ||
+		err_set(err, ERR_USAGE, "%s needs a throttle, such as 50MB",
+			settings->timetable ? "a timetable" : "giving way");
+}
+
+struct timetable plan_timetable(const struct plan_settings *settings, wall_ms now)
+{
+	struct timetable tt;
+
+	timetable_read(&tt, settings->timetable, settings->throttle, NULL);
+	if (tt.n > 0 && settings->zone) {
+		timetable_set_zone(&tt, settings->zone);
+	} else if (tt.n > 0 && now.ms) {
+		struct arena *ar = arena_new(0);
+
+		timetable_set_zone(&tt, timetable_local_zone(now, ar));
+		arena_free(&ar);
+	}
+	return tt;
 }
 
 struct pattern *plan_accepted_new(const struct plan_settings *settings)

@@ -9,6 +9,7 @@
 #include "base/ascii.h"
 #include "base/oddchar.h"
 #include "base/str.h"
+#include "base/typed.h"
 #include "core/cluster/cluster.h"
 #include "core/pattern/pattern.h"
 
@@ -16,6 +17,7 @@
 #define SELECTED " --selected " /* ends a goal that can't name its selection: "3 replicas" */
 #define SEPARATOR " and --"     /* between the goals of a plan that was made in several steps */
 #define UNDO "undo "
+#define BY_TRAFFIC " --by traffic"
 
 enum { TOLERANCE_MAX = 1000, NAMED_TOPICS_MAX = 3 };
 enum {
@@ -24,6 +26,7 @@ enum {
 	TOLERANCE = 1 << LIMIT_TOLERANCE,
 	MAX_BYTES = 1 << LIMIT_MAX_BYTES,
 	TOPICS = 1 << LIMIT_EXCLUDE_TOPIC,
+	BY = 1 << LIMIT_BY,
 };
 
 static const struct {
@@ -32,14 +35,14 @@ static const struct {
 } kinds[GOAL_KINDS] = {
 	[GOAL_DRAIN] = { "drain", TO | BROKERS | TOPICS },
 	[GOAL_REPLACE] = { "replace", TO | BROKERS | TOPICS },
-	[GOAL_ADD] = { "add", TO | BROKERS | TOLERANCE | MAX_BYTES | TOPICS },
+	[GOAL_ADD] = { "add", TO | BROKERS | TOLERANCE | MAX_BYTES | TOPICS | BY },
 	[GOAL_FACTOR] = { "replication-factor", TO | BROKERS | TOPICS },
 	[GOAL_FIX_RACKS] = { "fix-racks", TO | BROKERS | TOPICS },
 	[GOAL_SPREAD_LEADERS] = { "spread-leaders", BROKERS | TOLERANCE | TOPICS },
 	[GOAL_DRAIN_DIR] = { "drain-dir", TOPICS },
 	[GOAL_BALANCE_DIRS] = { "balance-dirs", TOLERANCE | TOPICS },
 	[GOAL_KAFKA_LAYOUT] = { "broker-list", TOPICS },
-	[GOAL_REBALANCE] = { "rebalance", TO | BROKERS | TOLERANCE | MAX_BYTES | TOPICS },
+	[GOAL_REBALANCE] = { "rebalance", TO | BROKERS | TOLERANCE | MAX_BYTES | TOPICS | BY },
 	[GOAL_TO] = { "to", BROKERS | TOPICS },
 	[GOAL_DEMOTE] = { "demote", BROKERS | TOPICS },
 	[GOAL_REPLACE_LOST] = { "replace-lost", TO | BROKERS | TOPICS },
@@ -56,6 +59,7 @@ static const struct {
 		"--rebalance, --add, --spread-leaders and --balance-dirs" },
 	[LIMIT_MAX_BYTES] = { "max-bytes", "--rebalance and --add" },
 	[LIMIT_EXCLUDE_TOPIC] = { "exclude-topic", "every goal" },
+	[LIMIT_BY] = { "by", "--rebalance and --add" },
 };
 
 const char *goal_name(enum goal_kind kind)
@@ -273,6 +277,9 @@ static const char *read_limit(struct goal *goal, enum goal_limit limit, const ch
 		return NULL;
 	case LIMIT_MAX_BYTES:
 		return read_size(s, &goal->max_bytes) ? NULL : "a size above 0, such as 500GB";
+	case LIMIT_BY:
+		goal->by_traffic = typed_is(s, SIZE_MAX, "traffic");
+		return goal->by_traffic || typed_is(s, SIZE_MAX, "size") ? NULL : "size or traffic";
 	default:
 		goal->excluded_topics = arena_strdup(goal->ar, s);
 		return NULL;
@@ -463,6 +470,8 @@ struct plan_goal plan_goal_read(const char *text, struct arena *ar)
 		return all;
 	const char *option = strstr(text, OPTION);
 
+	if (option && str_starts(option, BY_TRAFFIC)) /* a part of the title */
+		option = strstr(option + 1, OPTION);
 	all.text = arena_strdup(ar, text);
 	all.title = option ? arena_strndup(ar, text, (size_t)(option - text)) : all.text;
 	all.later = text_after(all.text, SEPARATOR);
@@ -518,6 +527,8 @@ static void put_argument(struct strbuf *out, const struct goal *goal, struct are
 		put_size(out, goal->bytes);
 	if (goal->factor)
 		strbuf_printf(out, " %d", goal->factor);
+	if (goal->by_traffic)
+		strbuf_put(out, BY_TRAFFIC);
 	if (goal->targets.n > 0)
 		strbuf_printf(out, " --to %s", ids_text(goal->targets.v, goal->targets.n, ar));
 	if (goal->excluded.n > 0)

@@ -102,6 +102,10 @@ struct run *run_new(const struct plan *plan, const struct cluster *cl,
 	run->settings = *settings;
 	run->settings.plan.sizes = sizes;
 	run->settings.plan.accept = copy_text(run->ar, settings->plan.accept);
+	run->settings.plan.timetable = copy_text(run->ar, settings->plan.timetable);
+	run->settings.plan.give_way = copy_text(run->ar, settings->plan.give_way);
+	run->settings.plan.zone = settings->plan.zone ? copy_text(run->ar, settings->plan.zone)
+						      : timetable_local_zone(now, run->ar);
 	run->refuses_outages = true;
 	for (size_t i = 0; i < plan->n; i++)
 		add_part(run, &plan->v[i], cl);
@@ -142,6 +146,7 @@ void run_free(struct run **pp)
 	mem_free(&(*pp)->notes);
 	mem_free(&(*pp)->uncleaned);
 	mem_free(&(*pp)->staying);
+	mem_free(&(*pp)->groups);
 	mem_free(&(*pp)->settings.plan.sizes);
 	arena_free(&(*pp)->ar);
 	mem_free(pp);
@@ -330,4 +335,22 @@ struct run_note *run_note(struct run *run, wall_ms at, enum severity severity, c
 	run->n_noted++;
 	run->gen++;
 	return &run->notes[run->n_notes - 1];
+}
+
+struct run_group *run_blocking_group(const struct run *run)
+{
+	for (size_t i = 0; i < run->n_groups; i++)
+		if (run_group_blocks(&run->groups[i]))
+			return &run->groups[i];
+	return NULL;
+}
+
+bool run_has_varying_rate(const struct run *run)
+{
+	if (!plan_is_paced(&run->settings.plan) || run->ended_at.ms || run->mode == RUN_PAUSED)
+		return false;
+	for (size_t i = 0; i < run->n_rates; i++)
+		if (run->rates[i].setting != THROTTLE_DIR_RATE && !run->rates[i].is_restored)
+			return true;
+	return false;
 }

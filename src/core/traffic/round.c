@@ -135,7 +135,7 @@ static int rank_of(const struct planning *pl, const struct consumer_group *gr)
 
 	if (gr->listed != pl->tr->round)
 		return -1;
-	if (is_focus(pl, gr))
+	if (is_focus(pl, gr) || (wish->watched && pattern_matches(wish->watched, gr->name)))
 		return 0;
 	if (wish->is_only_focus || (wish->pattern && !pattern_matches(wish->pattern, gr->name)))
 		return -1;

@@ -6,6 +6,7 @@
 
 #include "core/run/run_counts.h"
 #include "core/throttles/throttle_advice.h"
+#include "core/traffic/lag_limit.h"
 
 bool run_entry_is_open(const struct run_entry *entry)
 {
@@ -190,7 +191,7 @@ static const char *rate_text(int64_t rate, const char *scope, struct arena *ar)
 
 const char *run_throttle_text(const struct run *run, struct arena *ar)
 {
-	const char *brokers = rate_text(run->settings.plan.throttle, "per broker", ar);
+	const char *brokers = rate_text(run_throttle_now(run), "per broker", ar);
 	const char *dirs = rate_text(run->settings.plan.dir_throttle, "between log dirs", ar);
 
 	if (!run_has_copy(run, COPY_BETWEEN_DIRS))
@@ -199,4 +200,106 @@ const char *run_throttle_text(const struct run *run, struct arena *ar)
 		return dirs ? dirs : "none";
 	return arena_printf(ar, "%s, %s", brokers ? brokers : "none between brokers",
 		dirs ? dirs : "none between log dirs");
+}
+
+const char *run_timetable_text(const struct run_entry *entry, wall_ms now, struct arena *ar)
+{
+	const struct run *run = entry->run;
+
+	if (!run->settings.plan.timetable)
+		return NULL;
+	if (entry->held == HELD_BY_NONE)
+		return arena_printf(ar, "Inactive, because no process drives the run: %s",
+			run->settings.plan.timetable);
+	struct timetable tt = plan_timetable(&run->settings.plan, now);
+	const struct timetable_row *row = timetable_at(&tt, now);
+	const char *rate = arena_printf(ar, "%s%s",
+		run->lag_throttle && run->lag_throttle < row->rate ? "Without giving way: " : "",
+		throttle_rate_text(row->rate, ar));
+	const char *text = row->hours
+		? arena_printf(ar, "%s for %.*s.", rate, row->n_bytes, row->hours)
+		: arena_printf(ar, "%s outside the timetable's hours.", rate);
+	wall_ms next = timetable_next(&tt, now);
+
+	return next.ms ? arena_printf(ar, "%s In %s, at %s: %s.", text,
+				 UNITS_DUR(next.ms - now.ms + 999), timetable_clock(&tt, next, ar),
+				 throttle_rate_text(timetable_at(&tt, next)->rate, ar))
+		       : text;
+}
+
+/* Lower is more urgent. */
+static int urgency_of(const struct run_group *group)
+{
+	return group->is_ignored ? 1 : group->is_behind ? 0 : group->failure ? 2 : 3;
+}
+
+static void put_group(struct strbuf *out, const struct run_group *group, size_t n_others)
+{
+	strbuf_printf(out, "Group %s", group->name);
+	if (n_others > 0)
+		strbuf_printf(out, " (and %zu more)", n_others);
+	if (group->failure)
+		strbuf_printf(out, " has an unknown lag: %s.", group->failure);
+	else if (group->state)
+		strbuf_printf(out, " is %s behind (%s).", UNITS_DUR(group->behind), group->state);
+	else
+		strbuf_printf(out, " is %s behind.", UNITS_DUR(group->behind));
+	if (group->is_ignored)
+		strbuf_put(out, " kafops ignores it until it has caught up.");
+}
+
+const char *run_give_way_text(const struct run_entry *entry, wall_ms now, struct arena *ar)
+{
+	const struct run *run = entry->run;
+	const struct run_group *worst = NULL;
+	const char *limit = run->settings.plan.give_way;
+	SCOPED_STRBUF(text);
+
+	if (!limit)
+		return NULL;
+	if (entry->held == HELD_BY_NONE)
+		return arena_printf(ar, "Inactive, because no process drives the run: %s", limit);
+	if (!run_has_copy(run, COPY_BETWEEN_BROKERS))
+		return "Not needed, because the run copies nothing between brokers.";
+	int n_pattern = (int)strcspn(limit, "=");
+
+	for (size_t i = 0; i < run->n_groups; i++)
+		if (!worst || urgency_of(&run->groups[i]) < urgency_of(worst))
+			worst = &run->groups[i];
+	if (worst)
+		put_group(&text, worst, run->n_groups - 1);
+	else if (run->lacks_groups)
+		strbuf_printf(&text, "No group matches %.*s.", n_pattern, limit);
+	else
+		strbuf_printf(&text, "No group that matches %.*s is more than %s behind.",
+			n_pattern, limit, limit + n_pattern + 1);
+	if (run->lag_throttle)
+		strbuf_printf(&text, " The throttle is limited to %s.",
+			throttle_rate_text(run->lag_throttle, ar));
+	if (run_blocking_group(run))
+		strbuf_printf(&text,
+			" No partition starts, and the throttle %s. After %s without improvement, "
+			"kafops ignores the group.",
+			worst->failure ? "stays" : "halves while the copies can still finish",
+			UNITS_DUR(LAG_PATIENCE_MS));
+	else if (run->lag_throttle && entry->status && entry->status->rises_at.ms > now.ms)
+		strbuf_printf(&text, " That doubles in %s.",
+			UNITS_DUR(entry->status->rises_at.ms - now.ms + 999));
+	else if (run->lag_throttle)
+		strbuf_put(&text, " That doubles in steps.");
+	return strbuf_to_arena(&text, ar);
+}
+
+const char *run_left_throttle_text(const struct run_entry *entry, struct arena *ar)
+{
+	const struct run *run = entry->run;
+
+	if (!entry->status || !run_has_varying_rate(run))
+		return NULL;
+	return arena_printf(ar,
+		entry->status->is_settled && !entry->status->lacks_throttle
+			? "The throttle stays at %s until you resume the run."
+			: "kafops couldn't confirm its last throttle, %s. Check it with kafops "
+			  "throttles.",
+		throttle_rate_text(run_throttle_now(run), ar));
 }

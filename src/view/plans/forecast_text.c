@@ -210,6 +210,9 @@ static const char *copy_text(const struct forecast *fc, struct arena *ar)
 		fc->changes_dirs ? " and between log dirs" : "");
 	if (fc->throttle <= 0)
 		return fc->limit.setting ? targets : arena_printf(ar, "%s, no throttle", targets);
+	if (fc->timetable)
+		return arena_printf(ar, "%s, by the timetable %s, and at other times at most %s",
+			targets, fc->timetable, throttle_rate_text(fc->throttle, ar));
 	return arena_printf(ar, "%s, at most %s%s", targets, throttle_rate_text(fc->throttle, ar),
 		n_targets > 1 ? " each" : "");
 }
@@ -237,6 +240,37 @@ const char *forecast_time_text(const struct forecast *fc, struct arena *ar)
 		fc->knows_writes ? "" : ", longer if producers write (not measured)");
 }
 
+/* Of any broker. */
+static struct forecast_rate highest_rate(
+	const struct forecast *fc, enum broker_rate kind, bool *has_change)
+{
+	struct forecast_rate most = { 0 };
+
+	*has_change = false;
+	for (size_t i = 0; i < fc->n_brokers; i++) {
+		struct forecast_rate rate = fc->brokers[i].rates[kind];
+
+		*has_change |= rate.now != rate.final;
+		most.now = rate.now > most.now ? rate.now : most.now;
+		most.final = rate.final > most.final ? rate.final : most.final;
+	}
+	return most;
+}
+
+static void add_traffic(struct writer *wr, const struct forecast *fc)
+{
+	bool has_change;
+	struct forecast_rate led = highest_rate(fc, RATE_LED, &has_change);
+
+	if (!has_change)
+		highest_rate(fc, RATE_WRITTEN, &has_change);
+	if (has_change)
+		add_wrapped(wr, plain, "Traffic",
+			arena_printf(wr->ar, "busiest leader %s/s now, %s/s after; measured for %s",
+				UNITS_BYTES(led.now), UNITS_BYTES(led.final),
+				UNITS_DUR(fc->measured + 500)));
+}
+
 /* `hint` follows the time if that needs a throttle. */
 static void add_totals(struct writer *wr, const struct forecast *fc, const char *hint)
 {
@@ -251,6 +285,7 @@ static void add_totals(struct writer *wr, const struct forecast *fc, const char 
 				str_counted(ar, fc->n_left_out, "partition")));
 	add_wrapped(wr, fc->never ? warning : plain, "Time",
 		time == no_throttle ? arena_printf(ar, "%s%s", time, hint) : time);
+	add_traffic(wr, fc);
 	if (fc->limit.setting)
 		add_wrapped(wr, warning, "",
 			arena_printf(ar,
@@ -392,17 +427,32 @@ static const char *bar_text(struct arena *ar, struct broker_bytes bytes, int64_t
 		table_bar(ar, signs + (bytes.known > 0 && signs == 0), columns, columns));
 }
 
-/* Also of the brokers that don't change, because the bars show how even the cluster is. */
-static void add_bars(struct writer *wr, const struct forecast *fc)
+/* What a block of bars shows. */
+enum { BARS_OF_SIZE = BROKER_RATES };
+
+static struct broker_bytes bar_of(const struct forecast_broker *br, int block, bool is_after)
 {
+	if (block == BARS_OF_SIZE)
+		return bytes_of(br, is_after);
+	int64_t rate = is_after ? br->rates[block].final : br->rates[block].now;
+
+	return (struct broker_bytes){ rate > 0 ? rate : 0, rate >= 0 };
+}
+
+/* Also of the brokers that don't change, because the bars show how even the cluster is. */
+static void add_bars(struct writer *wr, const struct forecast *fc, int block)
+{
+	static const char *const titles[] = { [RATE_LED] = "per second, as leader",
+		[RATE_WRITTEN] = "per second, written",
+		[BARS_OF_SIZE] = "size" };
 	enum { TEXT_COLUMNS = 34, BAR_MAX = 50 };
 	int columns = (wr->width - TEXT_COLUMNS) / 2;
 	bool has_change = false;
 	int64_t most = 0;
 
 	for (size_t i = 0; i < fc->n_brokers; i++) {
-		int64_t before = bytes_of(&fc->brokers[i], false).known;
-		int64_t after = bytes_of(&fc->brokers[i], true).known;
+		int64_t before = bar_of(&fc->brokers[i], block, false).known;
+		int64_t after = bar_of(&fc->brokers[i], block, true).known;
 
 		has_change |= before != after;
 		most = before > most ? before : most;
@@ -413,12 +463,15 @@ static void add_bars(struct writer *wr, const struct forecast *fc)
 	columns = columns < 1 ? 1 : columns < BAR_MAX ? columns : BAR_MAX;
 	add_line(wr, plain, "");
 	add_line(wr, plain,
-		arena_printf(wr->ar, "BROKER %8s %*s  %8s", "BEFORE", columns + 3, "", "AFTER"));
+		arena_printf(wr->ar, "BROKER %8s  %-*s  %8s", "BEFORE", columns + 2, titles[block],
+			"AFTER"));
 	for (size_t i = 0; i < fc->n_brokers; i++)
 		add_line(wr, plain,
 			arena_printf(wr->ar, "%6d %s  %s", fc->brokers[i].id,
-				bar_text(wr->ar, bytes_of(&fc->brokers[i], false), most, columns),
-				bar_text(wr->ar, bytes_of(&fc->brokers[i], true), most, columns)));
+				bar_text(wr->ar, bar_of(&fc->brokers[i], block, false), most,
+					columns),
+				bar_text(wr->ar, bar_of(&fc->brokers[i], block, true), most,
+					columns)));
 }
 
 struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar)
@@ -426,6 +479,8 @@ struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar)
 	struct writer wr = { .ar = ar, .width = FORECAST_COLUMNS };
 
 	add_totals(&wr, fc, "");
+	for (int block = 0; block < BARS_OF_SIZE; block++)
+		add_bars(&wr, fc, block);
 	add_table(&wr, fc);
 	return take_lines(&wr);
 }
@@ -442,7 +497,8 @@ struct plan_lines forecast_table_lines(const struct forecast *fc, int width, str
 {
 	struct writer wr = { .ar = ar, .width = width };
 
-	add_bars(&wr, fc);
+	for (int block = 0; block <= BARS_OF_SIZE; block++)
+		add_bars(&wr, fc, block);
 	add_table(&wr, fc);
 	return take_lines(&wr);
 }

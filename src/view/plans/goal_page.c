@@ -55,6 +55,8 @@ enum goal_kind goal_of_row(const char *key)
 {
 	enum goal_kind kind = 0;
 
+	if (str_same(key, PLAN_ROW_TRAFFIC))
+		return GOAL_REBALANCE;
 	while (kind < GOAL_KINDS && !str_same(key, goal_name(kind)))
 		kind++;
 	return kind;
@@ -196,9 +198,13 @@ static void describe(struct view *view)
 	plan_describe_step(view, 1);
 	put_scope(view, &form->scope);
 	put_first_row(view, form);
-	for (size_t i = 0; i < sizeof(menu) / sizeof(*menu); i++)
+	for (size_t i = 0; i < sizeof(menu) / sizeof(*menu); i++) {
 		page_row(pg, goal_name(menu[i]), goal_rows[menu[i]].title,
 			goal_rows[menu[i]].summary, CELL_NORMAL);
+		if (menu[i] == GOAL_SPREAD_LEADERS)
+			page_row(pg, PLAN_ROW_TRAFFIC, "Balance the traffic",
+				"relieve a hot broker; measures for 30 seconds", CELL_NORMAL);
+	}
 	page_row(pg, PLAN_ROW_LOAD, "Load a file or paste",
 		"a plan, a topics-to-move file, output of Kafka's tool", CELL_NORMAL);
 	page_row(pg, PLAN_ROW_BY_HAND, "Edit by hand", "start from the current assignment",
@@ -210,5 +216,5 @@ static void describe(struct view *view)
 		form->drafts.n > 0 ? CELL_BUSY : CELL_NORMAL);
 }
 
-const struct view_type goal_page = { MENU_PAGE, .describe = describe };
+const struct view_type goal_page = { MENU_PAGE, .is_dense = true, .describe = describe };
 const struct view_type draft_page = { MENU_PAGE, .describe = describe_drafts };

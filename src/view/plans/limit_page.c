@@ -2,7 +2,7 @@
 /* The page of limits, which apply to each goal that the operator chooses afterwards. */
 #include "view/plans/goal_menu.h"
 
-const struct goal_row limit_rows[GOAL_LIMITS] = {
+const struct goal_row limit_rows[LIMIT_BY] = {
 	[LIMIT_TO] = { "Only to brokers", "any broker may receive replicas", "only to brokers: ",
 		INPUT_TARGETS, "Type the only brokers that receive replicas, for example 11,12." },
 	[LIMIT_EXCLUDE_BROKERS] = { "Exclude brokers", "no broker is excluded",
@@ -39,7 +39,7 @@ static void describe(struct view *view)
 	plan_describe_step(view, 1);
 	view_line(view, CELL_NORMAL,
 		"Limits apply to the goals that you choose, until you quit kafops.");
-	for (enum goal_limit limit = 0; limit < GOAL_LIMITS; limit++) {
+	for (enum goal_limit limit = 0; limit < LIMIT_BY; limit++) {
 		const char *value = view->world->form->limits[limit];
 
 		page_row(pg, arena_printf(pg->text, "--%s", goal_limit_name(limit)),

@@ -44,6 +44,8 @@ void plan_form_fini(struct plan_form *form)
 	strset_fini(&form->topics);
 	mem_free(&form->drafts.v);
 	mem_free(&form->accepted);
+	mem_free(&form->timetable);
+	mem_free(&form->give_way);
 }
 
 static void set_name(struct plan_form *form, const char *text)
@@ -88,7 +90,17 @@ static void keep_choices(struct plan_form *form)
 	plan_edit_choose(form->ed,
 		(struct plan_choices){ form->has_chosen_throttle, settings->throttle,
 			settings->within, dir_throttle ? dir_throttle : form->options.dir_throttle,
-			settings->accept });
+			settings->accept, settings->timetable, settings->give_way });
+}
+
+static void copy_pacing(struct plan_form *form, const char *timetable, const char *give_way)
+{
+	char *before[] = { form->timetable, form->give_way };
+
+	form->fa.settings.timetable = form->timetable = mem_strdup_or_null(timetable);
+	form->fa.settings.give_way = form->give_way = mem_strdup_or_null(give_way);
+	mem_free(&before[0]);
+	mem_free(&before[1]);
 }
 
 /* The choices of a draft come before the options, as they did when the operator made them. */
@@ -99,8 +111,11 @@ static void restore_choices(struct plan_form *form)
 	if (choices.has_throttle) {
 		form->fa.settings.throttle = choices.throttle;
 		form->fa.settings.within = choices.within;
+		copy_pacing(form, choices.timetable, choices.give_way);
 		form->has_chosen_throttle = true;
 	}
+	if (!plan_check_pacing(&form->fa.settings, NULL))
+		copy_pacing(form, NULL, NULL);
 	if (choices.accept)
 		plan_form_accept(form, choices.accept);
 	else if (form->has_chosen_throttle || form->options.dir_throttle)
@@ -133,6 +148,11 @@ bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err
 	} else if (!plan_input_throttle(&form->fa.settings, text, err)) {
 		return false;
 	}
+	if (!plan_check_pacing(&form->fa.settings, NULL)) {
+		form->fa.settings = before;
+		return err_set(err, ERR_USAGE, "Type a rate, because the plan %s.",
+			before.timetable ? "has a timetable (H)" : "gives way to groups (W)");
+	}
 	form->has_chosen_throttle = true;
 	form->version++;
 	if (update_throttle(form) > 0 || form->fa.settings.within == 0) {
@@ -144,6 +164,21 @@ bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err
 	return err_set(err, ERR_USAGE,
 		"A time works only for copies between brokers, with known sizes. Type a rate, for "
 		"example 50MiB/s.");
+}
+
+bool plan_form_set_pacing(
+	struct plan_form *form, bool is_timetable, const char *text, struct err *err)
+{
+	struct plan_settings settings = form->fa.settings;
+
+	*(is_timetable ? &settings.timetable : &settings.give_way) = text;
+	if (!plan_check_pacing(&settings, err))
+		return false;
+	copy_pacing(form, settings.timetable, settings.give_way);
+	form->has_chosen_throttle = true;
+	keep_choices(form);
+	form->version++;
+	return true;
 }
 
 void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *name)
@@ -234,6 +269,7 @@ bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_
 	if (ch->bits & CHG_DISKS)
 		growth_sample(form->growth, form->fa.cl);
 	form->is_stale |= (ch->bits & CHECKED_CHANGES) != 0;
+	form->version += form->fa.settings.give_way && (ch->bits & CHG_GROUPS);
 	if (!is_shown)
 		return false;
 	is_paced = is_large(form) || form->fa.cl->n_partitions > LARGE_PLAN;

@@ -46,8 +46,7 @@ static const char *rate_text(const struct lane_table *table, int64_t rate)
 
 static int64_t throttle_of(const struct run *run, const struct run_lane *lane)
 {
-	return lane->is_between_dirs ? run->settings.plan.dir_throttle
-				     : run->settings.plan.throttle;
+	return lane->is_between_dirs ? run->settings.plan.dir_throttle : run_throttle_now(run);
 }
 
 static void put_heading(const struct lane_table *table, const struct run_lane *lane)

@@ -102,13 +102,20 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 	bool is_paused = run->mode == RUN_PAUSED;
 	const char *after_stuck = NULL;
 
-	if (entry->status && (!is_paused || entry->status->has_full_dir))
+	if (entry->status && !entry->status->is_giving_way &&
+		(!is_paused || entry->status->has_full_dir))
 		page_text(pg, "WHY", entry->status->blocker, CELL_DEGRADED);
 	if (!entry->status && entry->held == HELD_BY_OTHER && !is_paused)
 		page_text(pg, "WHY", run_noted_blocker(run), CELL_DEGRADED);
 	if (run->is_cancelled_elsewhere && run->mode == RUN_STOPPING)
 		page_text(
 			pg, "WHY", "Another tool has cancelled a move of this run.", CELL_DEGRADED);
+	if (!is_paused) {
+		page_text(pg, "GIVE WAY", run_give_way_text(entry, view->now, pg->text),
+			run->n_groups > 0 || run->lacks_groups ? CELL_DEGRADED : CELL_NORMAL);
+		page_text(pg, "TIMETABLE", run_timetable_text(entry, view->now, pg->text),
+			CELL_NORMAL);
+	}
 	if (pr->stuck && !is_paused)
 		after_stuck = put_stuck(view, pr);
 	if (pr->leader_rate > 0 && !is_paused)

@@ -213,6 +213,15 @@ static const char *rate_after(struct run_reporter *rp, const struct run_rate *ra
 
 static void put_throttles(struct run_reporter *rp)
 {
+	const struct plan_settings *settings = &rp->run->settings.plan;
+	struct timetable tt = plan_timetable(settings, rp->run->started_at);
+
+	begin_section(rp, "The throttle varies. The timeline has each change");
+	if (settings->timetable)
+		put(rp, "", "last timetable %s; by its clock, the run started on %s",
+			settings->timetable, timetable_clock(&tt, rp->run->started_at, rp->ar));
+	if (settings->give_way)
+		put(rp, "", "last gave way to %s", settings->give_way);
 	begin_section(rp, "Throttle rates, in bytes per second");
 	for (size_t i = 0; i < rp->run->n_rates; i++) {
 		const struct run_rate *rate = &rp->run->rates[i];
@@ -316,6 +325,18 @@ static const char *with_throttles(struct run_reporter *rp, const char *text)
 	return text;
 }
 
+static const char *with_option(
+	struct run_reporter *rp, const char *text, const char *option, const char *value)
+{
+	SCOPED_STRBUF(line);
+
+	if (!value)
+		return text;
+	strbuf_printf(&line, "%s %s ", text, option);
+	strbuf_put_shell(&line, value);
+	return strbuf_to_arena(&line, rp->ar);
+}
+
 static void put_commands(struct run_reporter *rp)
 {
 	const struct run *run = rp->run;
@@ -349,8 +370,12 @@ static void put_next_step(struct run_reporter *rp)
 		begin_section(rp, "To resume, if no process drives the run");
 		put_kafops(rp, "--resume", run_resume_options(run));
 	} else if (run_can_undo(run)) {
+		const char *options = with_option(
+			rp, with_throttles(rp, ""), "--timetable", run->settings.plan.timetable);
+
 		begin_section(rp, "To undo");
-		put_kafops(rp, "--undo", with_throttles(rp, ""));
+		put_kafops(rp, "--undo",
+			with_option(rp, options, "--give-way", run->settings.plan.give_way));
 	} else {
 		return;
 	}

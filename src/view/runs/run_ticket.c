@@ -98,6 +98,12 @@ static const char *moved_text(const struct run *run, struct arena *ar)
 	if (moved.bytes > 0)
 		size = arena_printf(ar, "%s%s as sized at the start",
 			moved.is_whole ? "" : "at least ", UNITS_BYTES(moved.bytes));
+	if (plan_is_paced(&run->settings.plan))
+		return arena_printf(ar, "%s; throttle by %s, last %s", size,
+			!run->settings.plan.give_way           ? "the hour"
+				: run->settings.plan.timetable ? "hour and lag"
+							       : "lag",
+			run_throttle_text(run, ar));
 	return arena_printf(ar, "%s; %sthrottle %s", size,
 		run_has_changed_throttle(run) ? "last " : "", run_throttle_text(run, ar));
 }

@@ -83,6 +83,15 @@ static void put_steps(struct page *pg, size_t n_stopped, bool elects, const char
 		CELL_NORMAL);
 }
 
+static void put_pacing(struct page *pg, const struct plan_settings *settings)
+{
+	page_text(pg, "TIMETABLE", settings->timetable, CELL_NORMAL);
+	page_text(pg, "GIVE WAY", settings->give_way, CELL_NORMAL);
+	if (!plan_is_paced(settings))
+		page_text(pg, "", "Press H for a timetable, or W to give way to consumers.",
+			CELL_DIM);
+}
+
 static void describe(struct view *view)
 {
 	const struct start_state *state = view->state;
@@ -99,6 +108,8 @@ static void describe(struct view *view)
 		page_printf(pg, "THROTTLE", rate > 0 ? CELL_NORMAL : CELL_DEGRADED,
 			"%s. Press t to change it, now or later.",
 			run_throttle_text(run, pg->text));
+		if (has_copies && rate > 0)
+			put_pacing(pg, &run->settings.plan);
 		page_text(pg, "TIME", state->time, state->never ? CELL_WRONG : CELL_NORMAL);
 		page_gap(pg);
 	}

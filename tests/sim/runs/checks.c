@@ -63,6 +63,8 @@ void check_sent(struct process *pr, const struct request *rq, const struct comma
 /* Kafka has no conditional request, so a process can overwrite a change that it hasn't seen yet. */
 void check_submission(struct world *w, struct sim_part *pt, const struct replicas *target)
 {
+	if (replicas_same(target, &pt->target))
+		pacing_check_start(w, pt);
 	if (replicas_same(target, &pt->target) && ++pt->n_submissions > 1)
 		fail(w, "twice: the controller accepted %s again", pt->name);
 	if (pt->foreign_target.n && w->now > pt->foreign_at + REACTION_MS && !w->is_working_off)
@@ -95,6 +97,8 @@ static int64_t throttle_of(const struct process *pr, enum direction direction)
 {
 	if (pr->w->now < pr->paused_until && direction != SENT)
 		return RUN_PAUSE_RATE;
+	if (direction != BETWEEN_DIRS && plan_is_paced(&pr->settings.plan))
+		return pacing_due(pr);
 	return direction == BETWEEN_DIRS ? pr->settings.plan.dir_throttle
 					 : pr->settings.plan.throttle;
 }
@@ -159,7 +163,7 @@ void check_dir_copy(struct world *w, const struct sim_part *pt, int32_t id, int6
 static void check_rate(struct process *pr, int32_t id, enum direction direction)
 {
 	static const char *const verbs[] = { "receives", "sends", "copies between log dirs" };
-	struct traffic *tr = &pr->traffic[id][direction];
+	struct copied *tr = &pr->traffic[id][direction];
 	int64_t rate = throttle_of(pr, direction);
 
 	tr->excess = MAX(tr->excess - rate * TICK / SECOND, 0);
@@ -216,6 +220,7 @@ static void check_dir_queue(struct process *pr, int32_t id)
 
 void check_tick(struct world *w)
 {
+	pacing_tick(w);
 	EACH_PROCESS (w, pr) {
 		if (is_impaired(pr))
 			pr->impaired_at = w->now;

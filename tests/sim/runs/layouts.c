@@ -136,6 +136,34 @@ void one_by_one(struct world *w)
 		layout_add(w, ORDERS, "1", "2", 40);
 }
 
+void timed_copies(struct world *w)
+{
+	add_brokers(w, 3, 10000);
+	add_run(w, 4, 2);
+	pacing_add_timetable(w);
+	for (int i = 0; i < 6; i++)
+		layout_add(w, ORDERS, "1", i % 2 ? "3" : "2", 200);
+}
+
+/* At the full throttle, the run takes 10 minutes. */
+void polite_copies(struct world *w)
+{
+	add_brokers(w, 3, 10000);
+	add_run(w, 4, 1);
+	pacing_add_group(w);
+	w->group.may_halve = true;
+	for (int i = 0; i < 4; i++)
+		layout_add(w, ORDERS, "1", "2", 600);
+}
+
+void polite_copy(struct world *w)
+{
+	add_brokers(w, 3, 10000);
+	add_run(w, 4, 1);
+	pacing_add_group(w);
+	layout_add(w, ORDERS, "1", "2", 2400);
+}
+
 /* Even at full speed, each copy takes as long as a report. */
 void many_waves(struct world *w)
 {

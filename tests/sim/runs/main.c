@@ -61,6 +61,22 @@ static bool run_scenarios(int rounds)
 	return are_ok;
 }
 
+static void draw_pacing(struct world *w)
+{
+	static fault_fn *const faults[] = { group_is_slow, group_stops, group_is_deleted,
+		coordinator_dies };
+
+	w->skew = draw(w, 60, 180) * SECOND; /* most runs end before the first step */
+	pacing_add_timetable(w);
+	pacing_add_group(w);
+	w->group.behind = draw(w, 0, 30) * SECOND;
+	for (size_t i = 0; i < COUNT(faults); i++)
+		if (i == 0 || !draw(w, 0, 3))
+			world_schedule(w,
+				(struct action){ faults[i], AT_START, draw(w, 0, 10 * SECOND),
+					draw(w, 1, 60) * SECOND, .pt = w->parts });
+}
+
 static bool run_seeds(int n, int first, bool is_traced)
 {
 	/* Seeds that have found a bug. A change of the simulator may change what they do. */
@@ -77,6 +93,8 @@ static bool run_seeds(int n, int first, bool is_traced)
 
 		random_layout(w);
 		faults_draw(w);
+		if (seed % 5 == 0 && w->processes->settings.plan.throttle)
+			draw_pacing(w);
 		world_run(w);
 		if (w->failure)
 			printf("# simruns seed %d: %s\n", seed, w->failure);

@@ -23,6 +23,7 @@ static struct run_facts facts_of(struct process *pr)
 
 	return (struct run_facts){ .cl = model_cluster(pr->md),
 		.growth = pr->growth,
+		.traffic = pr->w->group.traffic,
 		.others = (const struct run *const *)&other->saved,
 		.n_others = other->saved && !other->saved->ended_at.ms,
 		.now = process_wall(pr->w),
@@ -95,7 +96,7 @@ void process_kill(struct process *pr, int64_t downtime)
 	}
 	for (int i = 0; i < CLUSTER_POLLS; i++)
 		event_free(&pr->cluster_polls[i].answer);
-	pr->is_sending = pr->is_connected = pr->has_begun = false;
+	pr->is_sending = pr->is_connected = pr->has_begun = pr->is_leaving = false;
 	pr->session = 0;
 	pr->list_asked_at = 0;
 	pr->starts_at = pr->w->now + downtime;
@@ -171,6 +172,8 @@ static struct run *new_run(struct process *pr)
 	struct run *run = NULL;
 
 	settings.parallel += pr->w->defect == IGNORES_PARALLEL;
+	if (pr->w->defect == IGNORES_PACING)
+		settings.plan.timetable = settings.plan.give_way = NULL;
 	if (!plan_check_totals(check).n_errors) {
 		run = run_new(plan, fa.cl, &settings, process_wall(pr->w));
 		run->user = "oncall";
@@ -259,8 +262,13 @@ static void attend(struct process *pr)
 
 	if (status->blocker)
 		trace(pr->w, "run %d: blocked: %s", pr->number, status->blocker);
-	if (pr->w->is_polled && pr->w->now > pr->w->last_fault_at + CLOSE_MS && status->blocker &&
-		has_orphans(pr)) {
+	if (pr->is_leaving) {
+		if (status->is_settled) {
+			pacing_check_left(pr);
+			process_kill(pr, RESUME_MS);
+		}
+	} else if (pr->w->is_polled && pr->w->now > pr->w->last_fault_at + CLOSE_MS &&
+		status->blocker && has_orphans(pr)) {
 		process_order(pr, (struct run_order){ .verb = ORDER_CLOSE });
 	} else if (status->phase >= DRIVER_SUBMITTED) {
 		trace(pr->w, "run %d: kafops exits", pr->number);

@@ -153,6 +153,12 @@ static void sets_own_rate(struct world *w, const struct action *ac)
 	publish_broker(w, 2);
 }
 
+/* Into a minute of the other rate. */
+static void clock_steps(struct world *w, const struct action *ac)
+{
+	w->skew += 180 * SECOND;
+}
+
 static void has_backlog(struct world *w, const struct action *ac)
 {
 	for (int i = 0; i < 6; i++)
@@ -311,5 +317,33 @@ const struct scenario scenarios[] = {
 	DRAIN("the run finishes although a broker's cache is late", cache_stalls),
 	{ "no copy starts while its broker works off older configs", large_copy, has_backlog,
 		.moments = BIT(AT_START) | BIT(AT_RATE) },
+
+	{ "the throttle follows a timetable", timed_copies, .check = follows_each_step,
+		.moments = ONCE },
+	{ "a timetable holds after a kill", timed_copies, process_is_killed,
+		.moments = MOVING | BIT(AT_RATE) },
+	{ "a timetable holds after a clock step", timed_copies, clock_steps, .moments = MOVING },
+	{ "a driver that quits leaves the lowest rate", timed_copies, operator_quits,
+		.moments = MOVING },
+	{ "the throttle falls for a slow group, and returns", polite_copies, group_is_slow,
+		.check = falls_and_returns_once, .moments = MOVING },
+	{ "giving way goes on after a kill", polite_copies, group_is_slow, process_is_killed,
+		falls_and_returns_once, .moments = MOVING },
+	{ "a group that the copies slow doesn't make the throttle swing", polite_copies,
+		group_needs_bandwidth, .check = rarely_tries_again, .moments = ONCE },
+	{ "a group that has stopped holds the run for 10 minutes", polite_copies, group_stops,
+		.check = names_ignored_group, .moments = MOVING | ONCE },
+	{ "... also after a clock step", polite_copies, group_stops, clock_goes_back,
+		names_ignored_group, .moments = ONCE },
+	{ "resuming overrides a group, also if no partition waits", polite_copy, group_stops,
+		continues_despite_group, returns_at_once, .moments = MOVING },
+	{ "a driver that quits raises no throttle that gives way", polite_copies, group_stops,
+		quits_for_group, .moments = MOVING },
+	{ "a deleted group releases the run", polite_copies, group_stops, group_is_deleted,
+		names_deleted_group, .moments = MOVING },
+	{ "a lost coordinator doesn't hold the run for ever", polite_copies, group_stops,
+		coordinator_dies, names_unknown_group, .moments = MOVING },
+	FINDS("an ignored timetable", timed_copies, IGNORES_PACING, "rate"),
+	FINDS("an ignored group", polite_copies, IGNORES_PACING, "rate", .fault = group_stops),
 };
 const size_t n_scenarios = COUNT(scenarios);

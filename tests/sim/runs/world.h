@@ -89,7 +89,7 @@ struct notice {
 };
 
 /* What a broker has copied for one run. */
-struct traffic {
+struct copied {
 	int64_t total;
 	int64_t excess; /* over the throttle */
 };
@@ -117,7 +117,7 @@ struct process {
 	struct port_write port;
 	uint64_t saved_gen, intent_id;
 	int64_t step_at;
-	bool is_sending, has_save_failed, has_begun;
+	bool is_sending, has_save_failed, has_begun, is_leaving;
 	uint32_t session;
 	bool is_connected;
 	size_t n_seen; /* of world.writes */
@@ -138,8 +138,9 @@ struct process {
 	int64_t excused_until; /* its throttle may be missing */
 	bool was_lowered;      /* its throttle, when more copies were running than that allows */
 	int n_stops;           /* because the throttle didn't hold */
-	struct traffic traffic[BROKERS + 1][DIRECTIONS];
+	struct copied traffic[BROKERS + 1][DIRECTIONS];
 	int64_t last_copy_at;
+	int64_t due, due_at; /* the scheduled rate, and when no lower one was pending */
 };
 
 /* Moments of the first run. With a request, the moment is before the broker gets it. */
@@ -184,7 +185,20 @@ enum defect {
 	HALVES_RATE,
 	HIDES_FULL_DISK,
 	NEVER_COMPLETES,
-	LEAVES_RATE
+	LEAVES_RATE,
+	IGNORES_PACING
+};
+
+/* The consumer group that the first run may give way to. A time of 0 means never. */
+struct sim_group {
+	int64_t behind, over_since; /* ms; and since when it is beyond its limit and falls behind */
+	int64_t slow_until, deleted_at, unknown_at;
+	int64_t tolerates; /* it falls behind under a higher throttle; 0: any */
+	bool may_halve;    /* no copy needs more than half of the throttle */
+	bool is_overridden;
+	/* The operator does this once, when the throttle has fallen to 1 MB/s. */
+	void (*when_lowered)(struct world *w, const struct action *ac);
+	const struct traffic *traffic;
 };
 
 struct world {
@@ -218,6 +232,7 @@ struct world {
 	struct flight *flights;
 	size_t n_flights, cap_flights, n_requests;
 
+	struct sim_group group;
 	struct process processes[PROCESSES];
 	int n_processes;
 	struct action actions[ACTIONS];
@@ -246,7 +261,7 @@ typedef void layout_fn(struct world *w);
 layout_fn small_drain, large_copy, two_runs, wide_drain, busy_drain, queued_dirs, random_layout;
 layout_fn unthrottled_copy, copies_to_one_dir, moves_to_one_dir;
 layout_fn born_with_list, list_with_empty_item, slow_copies, many_dirs, behind_other_move;
-layout_fn one_by_one, many_waves, two_targets;
+layout_fn one_by_one, many_waves, two_targets, timed_copies, polite_copies, polite_copy;
 /* `now` and `then` are like "1,3/2": broker 3 has the replica in log dir 2. `then` may be NULL. */
 struct sim_part *layout_add(struct world *w, int topic, const char *now, const char *then, int mb);
 
@@ -331,6 +346,18 @@ void check_end(struct world *w);
 /* faults.c */
 void faults_draw(struct world *w);
 void fault_apply(struct world *w, const struct action *ac);
+
+/* pacing.c. All of it is about the first run. */
+layout_fn pacing_add_timetable, pacing_add_group;
+fault_fn group_is_slow, group_stops, group_is_deleted, coordinator_dies, group_needs_bandwidth;
+fault_fn quits_for_group, continues_despite_group;
+fault_fn operator_quits;
+void pacing_tick(struct world *w);
+int64_t pacing_due(const struct process *pr);
+void pacing_check_start(struct world *w, const struct sim_part *pt);
+void pacing_check_left(struct process *pr);
+layout_fn follows_each_step, falls_and_returns_once, rarely_tries_again;
+layout_fn names_ignored_group, names_deleted_group, names_unknown_group, returns_at_once;
 
 /* scenarios.c */
 struct scenario {

@@ -319,7 +319,7 @@ static void sizes_come_from_the_profile_and_the_options(void **state)
 		scratch);
 	assert_prints("\"total_bytes\":1536}");
 	assert_prints("\"total_bytes\":2147483648}");
-	assert_prints("\"throttle\":12582912}");
+	assert_prints("\"throttle\":12582912,");
 }
 
 static void wrong_usage_is_explained(void **state)

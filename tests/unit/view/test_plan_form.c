@@ -444,9 +444,9 @@ static void a_draft_of_format_1_is_read_whole(void **state)
 	*strchr(sample, '1') = '2';
 	plan_form_take(&form, ed = plan_draft_read(&text, &form.fa, &is_whole), "x");
 	assert_true(is_whole);
-	*strchr(sample, '2') = '3';
+	*strchr(sample, '2') = '4';
 	assert_string_equal(ed->draft.s, sample);
-	*strchr(sample, '3') = '4';
+	*strchr(sample, '4') = '5';
 	assert_null(plan_draft_read(&text, &form.fa, &is_whole));
 }
 

@@ -116,6 +116,9 @@ static void add_broker(struct work *wk, size_t at, struct arena *ar)
 	out->replicas_now = br->replicas;
 	out->replicas_final = (uint32_t)loads_final_replicas(wk->ck->loads, br);
 	out->is_affected = n_added || n_removed || loads_count(wk->ck->loads, br->id, STEP_DIR_IN);
+	for (enum broker_rate kind = 0; kind < BROKER_RATES; kind++)
+		out->rates[kind] = wk->ck->measured > 0 ? loads_rate(wk->ck->loads, br->id, kind)
+							: (struct forecast_rate){ -1, -1 };
 	if (br->disks && br->disks->n_dirs > 0)
 		add_dirs(out, wk->ck, br, ar);
 	wk->traffic[at].measured = growth_copy_rate(wk->ck->fa->growth, br->id);
@@ -304,6 +307,38 @@ static struct timing timing_at(const struct work *wk, int64_t throttle)
 	return tm;
 }
 
+/* `speeds` are parts of the whole per second. Never 0, which means that nothing is copied. */
+static double seconds_by(const struct timetable *tt, wall_ms from, const double *speeds)
+{
+	dur_ms time = timetable_time(tt, from, speeds, 1000);
+
+	return (double)(time ? time : 1) / 1000;
+}
+
+/* Each row of the timetable does its part of the copies. A row that is too slow does none. */
+static struct timing timing_by_timetable(const struct work *wk)
+{
+	struct timetable tt = plan_timetable(&wk->ck->fa->settings, wk->ck->fa->now);
+	double fast[TIMETABLE_ROWS + 1] = { 0 }, slow[TIMETABLE_ROWS + 1] = { 0 };
+	struct timing tm = timing_at(wk, timetable_lowest(&tt));
+	bool has_slow_row = tm.never;
+
+	for (size_t i = 0; i <= tt.n; i++) {
+		struct timing row = timing_at(wk, tt.rows[i].rate);
+
+		if (row.never || row.copies.min <= 0 || !(timetable_used(&tt) >> i & 1))
+			continue;
+		tm = tm.never ? row : tm;
+		fast[i] = 1 / row.copies.min;
+		slow[i] = 1 / row.copies.max;
+	}
+	if (!tm.never && tm.copies.min > 0)
+		tm.copies = (struct time_range){ seconds_by(&tt, wk->ck->fa->now, fast),
+			seconds_by(&tt, wk->ck->fa->now, slow) };
+	tm.has_unknown_rate |= has_slow_row || tm.copies.max < 0;
+	return tm;
+}
+
 static double with_slack(double seconds)
 {
 	return seconds > 0 ? seconds * (100 + SLACK_PERCENT) / 100 + BURST_SECONDS : 0;
@@ -456,7 +491,9 @@ struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *a
 			out->bytes_out = -1;
 	}
 	choose_throttle(&wk);
-	timing = timing_at(&wk, wk.fc.throttle);
+	wk.fc.timetable = ck->fa->settings.timetable;
+	wk.fc.measured = ck->measured;
+	timing = wk.fc.timetable ? timing_by_timetable(&wk) : timing_at(&wk, wk.fc.throttle);
 	set_times(&wk.fc, &timing);
 	allow_for_rounds(&wk.fc, ck);
 	mem_free(&wk.traffic);

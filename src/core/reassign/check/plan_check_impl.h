@@ -62,6 +62,8 @@ struct check_row {
 	uint32_t n_steps, n_kinds;
 	uint16_t n_present, n_target;    /* both 0 with MARK_INVALID and MARK_UNREAD */
 	int32_t leader_now, leader_then; /* preferred; set if n_target is */
+	int32_t actual_now, actual_then; /* the actual leaders */
+	int64_t writes;                  /* bytes per second; 0: none or unknown */
 	uint16_t marks;
 	uint8_t change;
 };
@@ -91,6 +93,7 @@ struct plan_check {
 	struct ids racks;         /* one live broker of each rack */
 	struct pattern *accepted; /* settings.accept; may be NULL */
 	struct throttle_facts throttles;
+	dur_ms measured;       /* as in struct forecast */
 	struct arena *scratch; /* cleared by diff_init */
 
 	/* Sums over the rows. */
@@ -187,6 +190,9 @@ void throttle_facts_read(struct throttle_facts *tf, const struct cluster *cl);
 void throttle_facts_fini(struct throttle_facts *tf);
 void check_throttle_rules(struct report *rp, const struct plan_check *ck);
 
+/* plan_check_traffic.c */
+void check_traffic_rules(struct report *rp, const struct plan_check *ck);
+
 /* forecast.c: the rate in the broker's config now, or -1. */
 int64_t configured_rate(
 	const struct cluster *cl, const struct broker *br, enum throttle_setting setting);
@@ -211,7 +217,7 @@ void loads_free(struct plan_loads **pp);
 uint16_t loads_dir(struct plan_loads *loads, int32_t broker, const char *path);
 /* `sign` is 1, or -1 to take the step back. */
 void loads_add(struct plan_loads *loads, const struct log_step *step, int sign);
-/* Counts the preferred leaders of a valid row. */
+/* Counts the preferred leaders and the traffic of a valid row. */
 void loads_add_leaders(struct plan_loads *loads, const struct check_row *row, int sign);
 
 struct leader_spread {
@@ -226,6 +232,9 @@ struct leader_spread loads_leader_spread(const struct plan_loads *loads);
 size_t loads_count(struct plan_loads *loads, int32_t broker, int what);
 /* Reads what the moves in progress will add and remove. */
 void loads_read_pending(struct plan_loads *loads, const struct cluster *cl);
+/* Reads the present traffic. */
+void loads_read_rates(struct plan_loads *loads, const struct plan_facts *fa);
+struct forecast_rate loads_rate(struct plan_loads *loads, int32_t broker, enum broker_rate kind);
 size_t loads_final_replicas(struct plan_loads *loads, const struct broker *br);
 /* One for each of the broker's log dirs, of which there must be some. The caller frees them. */
 struct dir_use *loads_use(

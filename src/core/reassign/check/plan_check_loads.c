@@ -4,6 +4,7 @@
 
 #include "base/array.h"
 #include "base/str.h"
+#include "core/reassign/growth.h"
 #include "plan_check_impl.h"
 
 /* Of the moves in progress. */
@@ -30,6 +31,7 @@ struct broker_load {
 	size_t n_dirs, cap_dirs;
 	size_t counts[LOAD_COUNTS];
 	size_t n_leaders_now, n_leaders_then;
+	uint64_t rates[BROKER_RATES], rate_changes[BROKER_RATES]; /* wrap, like sums of sizes */
 	/* The new replicas for which Kafka chooses the log dir, largest first. Changes wait in
 	 * `added` and `removed`, so that many changes cost one merge. */
 	struct sizes any, added, removed;
@@ -79,6 +81,47 @@ void loads_add_leaders(struct plan_loads *loads, const struct check_row *row, in
 {
 	load_of(loads, row->leader_now)->n_leaders_now += (size_t)sign;
 	load_of(loads, row->leader_then)->n_leaders_then += (size_t)sign;
+	if (row->writes == 0)
+		return;
+	uint64_t writes = (uint64_t)(sign * row->writes);
+
+	load_of(loads, row->actual_now)->rate_changes[RATE_LED] -= writes;
+	load_of(loads, row->actual_then)->rate_changes[RATE_LED] += writes;
+	for (const struct log_step *step = row->steps; step < row->steps + row->n_steps; step++)
+		if (step->type == STEP_ADD || step->type == STEP_REMOVE)
+			load_of(loads, step->broker)->rate_changes[RATE_WRITTEN] +=
+				step->type == STEP_ADD ? writes : -writes;
+}
+
+void loads_read_rates(struct plan_loads *loads, const struct plan_facts *fa)
+{
+	for (size_t i = 0; i < loads->n; i++)
+		loads->v[i].rates[RATE_LED] = loads->v[i].rates[RATE_WRITTEN] = 0;
+	for (size_t t = 0; t < fa->cl->n_topics; t++) {
+		const struct topic *tp = fa->cl->topics[t];
+		const struct topic_growth *topic = growth_topic(fa->growth, tp);
+
+		for (size_t p = 0; p < tp->n_parts; p++) {
+			const struct partition *pt = &tp->parts[p];
+			int64_t writes = growth_mean(topic, p);
+
+			if (writes <= 0 || pt->leader < 0)
+				continue;
+			load_of(loads, pt->leader)->rates[RATE_LED] += (uint64_t)writes;
+			for (size_t i = 0; i < pt->n_replicas; i++)
+				load_of(loads, pt->ids[i])->rates[RATE_WRITTEN] += (uint64_t)writes;
+		}
+	}
+}
+
+/* A row can have a newer rate than the sum, until the next pass. */
+struct forecast_rate loads_rate(struct plan_loads *loads, int32_t broker, enum broker_rate kind)
+{
+	const struct broker_load *load = load_of(loads, broker);
+	uint64_t final = load->rates[kind] + load->rate_changes[kind];
+
+	return (struct forecast_rate){ sum_bytes(load->rates[kind]),
+		final > INT64_MAX ? 0 : (int64_t) final };
 }
 
 struct leader_spread loads_leader_spread(const struct plan_loads *loads)

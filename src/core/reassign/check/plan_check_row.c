@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
+#include "core/reassign/growth.h"
 #include "plan_check_impl.h"
 
 /* Lists up to this length are examined even if the cluster has fewer brokers. */
@@ -170,6 +171,19 @@ static bool is_blocked(const struct check_row *row)
 	return false;
 }
 
+/* A run elects a leader only if the plan changes the preferred leader, or demotes a broker. */
+static void add_traffic(struct check_row *row, const struct entry_diff *df)
+{
+	int64_t writes = growth_mean(
+		growth_topic(df->ck->fa->growth, df->tp), (size_t)(df->pt - df->tp->parts));
+	bool stays = row->leader_now == row->leader_then && df->change != PLAN_LEADER &&
+		plan_entry_has(df->entry, df->pt->leader);
+
+	row->writes = writes > 0 && df->pt->leader >= 0 ? writes : 0;
+	row->actual_now = df->pt->leader;
+	row->actual_then = stays ? df->pt->leader : row->leader_then;
+}
+
 struct check_row *row_new(struct plan_check *ck, size_t at)
 {
 	struct report rp = { 0 };
@@ -199,6 +213,8 @@ struct check_row *row_new(struct plan_check *ck, size_t at)
 	row->leader_now = df.n_present > 0 ? df.present[0] : BROKER_NONE;
 	row->leader_then = cluster_broker_find(df.cl, df.entry->replicas[0]) ? df.entry->replicas[0]
 									     : row->leader_now;
+	if (ck->measured > 0)
+		add_traffic(row, &df);
 	/* A drain has to hand on these leaders, so they count as unchanged. */
 	if (ids_has(ck->plan->goal.drained.v, ck->plan->goal.drained.n, row->leader_now))
 		row->leader_now = row->leader_then;

@@ -73,7 +73,8 @@ static void check_missing(struct report *rp, const struct plan_check *ck)
 
 static void check_floor(struct report *rp, const struct plan_check *ck)
 {
-	int64_t rate = ck->fa->settings.throttle;
+	struct timetable tt = plan_timetable(&ck->fa->settings, (wall_ms){ 0 });
+	int64_t rate = timetable_lowest(&tt);
 
 	if (rate > 0 && rate < THROTTLE_FLOOR)
 		REPORT(rp, KIND_THROTTLE_TOO_LOW, BROKER_NONE, NULL,

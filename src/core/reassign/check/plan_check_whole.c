@@ -376,6 +376,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	check_unread(rp, ck->fa->cl);
 	check_known(rp, ck);
 	check_throttle_rules(rp, ck);
+	check_traffic_rules(rp, ck);
 	check_within(rp, ck);
 	if (ck->by_mark[MARK_CHANGED]) {
 		check_controller(rp, ck->fa->cl);

@@ -290,6 +290,8 @@ void goal_put_state(struct strbuf *out, struct goal_check *ck, const struct goal
 		put_targets(&text, ck, goal);
 	else if (goal->kind == GOAL_FREE)
 		put_freed(&text, ck, goal);
+	else if (goal->by_traffic)
+		strbuf_put(&text, " View 3 and kafops brokers --sample 30s show the traffic now.");
 	else if (goal_balances_brokers(goal->kind))
 		put_balances(&text, ck, goal);
 	if (text.len > 0 && !cluster_assignments_are_whole(ck->cl))

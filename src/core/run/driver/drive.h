@@ -13,6 +13,7 @@
 #include "core/run/part.h"
 #include "core/run/shares.h"
 #include "core/run/unmet.h"
+#include "core/traffic/lag_limit.h"
 
 enum {
 	RETRY_MS = 2000,
@@ -134,6 +135,15 @@ struct setting_memo {
 	const struct barrier *marker_user; /* of SETTING_BARRIER: the last one */
 };
 
+/* How the run has given way. */
+struct pacing {
+	uint32_t round; /* the groups of later rounds are still to judge */
+	mono_ms lowered_at, raised_at, blocked_at;
+	dur_ms rise_every; /* 0: the usual step */
+	bool has_unknown;  /* the transcript has reported an unknown lag */
+	bool has_judged;
+};
+
 struct driver {
 	struct run *run;
 	struct driver_status status;
@@ -169,6 +179,9 @@ struct driver {
 	struct map *settings;  /* setting_memo */
 	struct pattern *accepted; /* settings.plan.accept; may be NULL */
 	struct map *unhealthy; /* by topic, when the gates were set */
+	struct lag_limit lag_limit;
+	struct pacing pacing;
+	bool is_leaving;
 	struct measured_copy *copies;
 	size_t n_copies, cap_copies;
 	bool is_at_fill_limit, accepts_fill, accepts_excess;
@@ -247,7 +260,7 @@ static inline bool task_is_limited_by(
 static inline int64_t run_throttle(const struct run *run, enum throttle_setting setting)
 {
 	return setting == THROTTLE_DIR_RATE ? run->settings.plan.dir_throttle
-					    : run->settings.plan.throttle;
+					    : run_throttle_now(run);
 }
 
 /* follow.c: compares a partition with the cluster, and sets what it needs. */
@@ -311,6 +324,18 @@ bool measure_is_ahead(struct driver *dr, int32_t broker, enum throttle_setting s
 /* Why the broker gets no copy in addition to those that are admitted, or NULL. */
 const char *measure_gate(
 	struct driver *dr, int32_t broker, enum throttle_setting setting, size_t n_admitted);
+
+/* pace.c. pace_begin reads the groups to give way to. Only rounds after `round` count. */
+void pace_begin(struct driver *dr, uint32_t round);
+/* `text` is the timetable or the groups. NULL: the option has ended. */
+void pace_note_option(struct driver *dr, enum run_verb verb, const char *text);
+void pace_step(struct driver *dr);
+/* False for a moment at the start, until the lag of the groups is known. */
+bool pace_is_ready(const struct driver *dr);
+/* Names a group that keeps partitions from starting, or is NULL. */
+const char *pace_gate(struct driver *dr);
+/* The operator has resumed the run despite that. */
+void pace_override(struct driver *dr);
 
 /* watch.c. Call it at least once a second, also while the data is stale. */
 void watch_cluster(struct driver *dr);

@@ -23,6 +23,7 @@ struct driver *driver_new(struct run *run)
 	strbuf_init(&dr->gate);
 	strbuf_init(&dr->failure);
 	schedule_init(dr);
+	pace_begin(dr, 0);
 	if (run_noted_blocker(run))
 		strbuf_put(&dr->noted, run_noted_blocker(run));
 	for (size_t i = 0; i < run->n_parts; i++)
@@ -46,6 +47,7 @@ void driver_free(struct driver **pp)
 	mem_free(&dr->copies);
 	map_free(&dr->settings, setting_memo_free);
 	pattern_free(&dr->accepted);
+	lag_limit_fini(&dr->lag_limit);
 	map_free(&dr->unhealthy, map_free_block);
 	strbuf_fini(&dr->noted);
 	strbuf_fini(&dr->gate);
@@ -104,6 +106,10 @@ static void begin(struct driver *dr)
 		run->mode == RUN_CANCELLING ? "cancel" : "move",
 		throttle_text(dr, "brokers", run->settings.plan.throttle),
 		throttle_text(dr, "log dirs", run->settings.plan.dir_throttle));
+	if (run->settings.plan.timetable)
+		pace_note_option(dr, ORDER_TIMETABLE, run->settings.plan.timetable);
+	if (run->settings.plan.give_way)
+		pace_note_option(dr, ORDER_GIVE_WAY, run->settings.plan.give_way);
 }
 
 static void drop_ended_tasks(struct driver *dr)
@@ -158,8 +164,12 @@ static void follow_tasks(struct driver *dr)
 
 static void start_tasks(struct driver *dr)
 {
-	bool has_more = dr->run->mode == RUN_ACTIVE && dr->run->by_state[PART_WAITING] > 0;
-	const char *gate = has_more ? gates_of_cluster(dr) : NULL;
+	bool has_more = dr->run->mode == RUN_ACTIVE && dr->run->by_state[PART_WAITING] > 0 &&
+		!dr->is_leaving && pace_is_ready(dr);
+	const char *gate;
+
+	dr->status.is_giving_way = false;
+	gate = has_more ? gates_of_cluster(dr) : NULL;
 
 	dr->may_start = has_more && !gate;
 	if (dr->may_start) {
@@ -235,6 +245,8 @@ static void note_blocker(struct driver *dr)
 {
 	const char *blocker = dr->status.has_full_dir ? NULL : dr->status.blocker;
 
+	if (dr->is_leaving)
+		return;
 	if (!blocker) {
 		dr->note_at.ms = dr->now.ms + LAG_MS;
 		note_end_of_blocker(dr);
@@ -366,6 +378,7 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 	note_outages(dr);
 	requests_follow_queue(dr);
 	follow_tasks(dr);
+	pace_step(dr);
 	start_tasks(dr);
 	cm = requests_next(dr);
 	measure_add_copies(dr);

@@ -106,7 +106,7 @@ const char *gates_of_cluster(struct driver *dr)
 	for (size_t t = 0; !why && has_unhealthy(&cl->totals) && t < cl->n_topics; t++)
 		if (has_unhealthy(&cl->topics[t]->counts) && !cl->topics[t]->deleting)
 			why = gate_of_topic(dr, cl->topics[t]);
-	return why;
+	return why ? why : pace_gate(dr);
 }
 
 static const char *refuse(struct driver *dr, struct run_part *part, const char *why)

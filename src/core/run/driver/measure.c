@@ -142,8 +142,10 @@ static void judge(
 	double throttle = (double)rate->throttle;
 	double fetch = (double)broker_fetch_bytes(cluster_broker_find(dr->cl, rate->broker));
 	double burst = throttle * QUOTA_WINDOW_MS / 1000 + fetch * (double)ga->n_copies;
+	/* Copies that began under a higher throttle keep their fetches, too. */
+	double n_kept = plan_is_paced(&dr->run->settings.plan) ? (double)ga->n_copies : 1;
 	/* Even one copy at a time can reach this rate, so a closed gate wouldn't help. */
-	double floor = 1.1 * (throttle + fetch * 1000 / QUOTA_WINDOW_MS);
+	double floor = 1.1 * (throttle + n_kept * fetch * 1000 / QUOTA_WINDOW_MS);
 	double limit = tolerance * throttle;
 
 	if (ga->excess == 0)

@@ -19,14 +19,57 @@ static bool set_throttle(struct driver *dr, const struct run_order *order, struc
 
 	if (order->rate < 0)
 		return err_set(err, ERR_USAGE, "A throttle can't be negative.");
+	if (!is_for_dirs && order->rate == 0 && plan_is_paced(settings))
+		return err_set(err, ERR_REFUSED,
+			"The run needs a throttle while it %s to none first.",
+			settings->timetable ? "has a timetable. Set the timetable"
+					    : "gives way. Set the groups");
+	if (!is_for_dirs && !settings->timetable && !dr->run->lag_throttle)
+		dr->run->varied_throttle = 0;
 	*(is_for_dirs ? &settings->dir_throttle : &settings->throttle) = order->rate;
 	dr->n_orders++;
 	measure_retry(dr);
 	run_note(dr->run, dr->wall, SEVERITY_INFO, "The throttle%s is now %s.",
-		is_for_dirs ? " between log dirs" : "",
+		is_for_dirs                     ? " between log dirs"
+			: settings->timetable   ? " outside the timetable's hours"
+			: dr->run->lag_throttle ? " after giving way"
+						: "",
 		order->rate ? throttle_rate_text(order->rate, dr->scratch) : "off")
 		->kind = is_for_dirs && !run_has_copy(dr->run, COPY_BETWEEN_DIRS) ? NOTE_RATE
 										  : NOTE_THROTTLE;
+	return true;
+}
+
+static bool set_pacing(struct driver *dr, const struct run_order *order, struct err *err)
+{
+	struct run *run = dr->run;
+	struct plan_settings settings = run->settings.plan;
+	bool is_timetable = order->verb == ORDER_TIMETABLE;
+	int64_t before = run_throttle_now(run);
+
+	*(is_timetable ? &settings.timetable : &settings.give_way) =
+		order->text ? arena_strdup(run->ar, order->text) : NULL;
+	if (order->text && run->settings.no_wait)
+		return err_set(
+			err, ERR_REFUSED, "The throttle of a run with --no-wait can't vary.");
+	if (!plan_check_pacing(&settings, err))
+		return err_wrap(err, "The run is unchanged");
+	if (!settings.zone)
+		settings.zone = timetable_local_zone(dr->wall, run->ar);
+	run->settings.plan = settings;
+	run->varied_throttle = plan_is_paced(&settings) ? run->varied_throttle : 0;
+	dr->n_orders++;
+	if (!is_timetable) {
+		run->n_groups = 0;
+		run->lacks_groups = false;
+		run->lag_throttle = order->text ? run->lag_throttle : 0;
+		pace_begin(dr, dr->fa->traffic ? dr->fa->traffic->round : 0);
+	}
+	pace_note_option(dr, order->verb, order->text);
+	if (before != run_throttle_now(run))
+		run_note(run, dr->wall, SEVERITY_INFO, "The throttle is now %s, as you set it.",
+			throttle_rate_text(settings.throttle, dr->scratch))
+			->kind = NOTE_THROTTLE;
 	return true;
 }
 
@@ -44,11 +87,14 @@ static bool go_on(struct driver *dr, struct err *err)
 		run_note(dr->run, dr->wall, SEVERITY_WARNING,
 			"Resumed, although the throttle doesn't hold.");
 	} else if (dr->run->mode == RUN_ACTIVE && dr->status.has_closed_gate &&
-		!cluster_is_stale(dr->cl)) {
+		!dr->status.is_giving_way && !cluster_is_stale(dr->cl)) {
 		dr->accepts_fill |= dr->may_start && dr->is_at_fill_limit;
 		gates_set(dr);
 		run_note(dr->run, dr->wall, SEVERITY_WARNING,
 			"Resumed without waiting for the cluster.");
+	} else if (dr->run->mode == RUN_ACTIVE && dr->pacing.has_judged &&
+		run_blocking_group(dr->run)) {
+		pace_override(dr);
 	}
 	set_mode(dr, RUN_ACTIVE, "Resumed.");
 	return true;
@@ -171,6 +217,8 @@ static bool obey(struct driver *dr, const struct run_order *order, struct err *e
 {
 	if (order->verb == ORDER_THROTTLE || order->verb == ORDER_DIR_THROTTLE)
 		return set_throttle(dr, order, err);
+	if (order->verb == ORDER_TIMETABLE || order->verb == ORDER_GIVE_WAY)
+		return set_pacing(dr, order, err);
 	if (order->verb == ORDER_CANCEL && order->topic)
 		return cancel_one(dr, order, err);
 	if (order->verb == ORDER_CANCEL || order->verb == ORDER_CANCEL_FULL)

@@ -291,6 +291,8 @@ struct command *requests_next(struct driver *dr)
 	dr->status.lacks_throttle = false;
 	lists_reconcile(dr, throttles);
 	rates_reconcile(dr, throttles);
+	if (dr->is_leaving)
+		return unless_empty(dr, throttles, NULL);
 	if ((cm = for_partitions(dr, NEED_CANCEL, "the cancel of")) ||
 		(cm = for_partitions(dr, NEED_ORDER, "the original order of")) ||
 		(cm = for_dirs(dr)) ||

@@ -87,7 +87,7 @@ static int64_t writes_of(const struct driver *dr, const struct task *task)
 			drive_is_past(dr, dr->began_at, MEASURE_MS)))
 		return 0;
 	/* Copies of under a second would leave the throttle unused if they went one at a time. */
-	if (writes < 0 && task->part->bytes < dr->run->settings.plan.throttle)
+	if (writes < 0 && task->part->bytes < run_throttle_now(dr->run))
 		return task->part->bytes / HELD_SECONDS;
 	return writes;
 }
@@ -128,9 +128,8 @@ static void add_shares(const struct driver *dr, struct shares *sh, const struct 
 
 void schedule_shares(const struct driver *dr, struct shares *sh, bool with_waiting)
 {
-	const struct run_settings *settings = &dr->run->settings;
-
-	shares_init(sh, dr->cl->n_brokers + 1, settings->plan.throttle, settings->no_wait);
+	shares_init(
+		sh, dr->cl->n_brokers + 1, run_throttle_now(dr->run), dr->run->settings.no_wait);
 	for (size_t i = 0; sh->throttle && i < dr->n_tasks; i++)
 		if (with_waiting || dr->tasks[i]->part->state != PART_WAITING)
 			add_shares(dr, sh, dr->tasks[i]);

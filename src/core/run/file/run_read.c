@@ -281,8 +281,12 @@ static bool refuse(struct err *err, const char *what)
 /* Checks what concerns several fields, and fills in what the file omits. */
 static bool complete(struct run *run, struct err *err)
 {
+	struct err why = { 0 };
+
 	if (!topic_name_is_legal(run->id) || run->id[0] == '.')
 		return refuse(err, "Its id isn't a valid file name.");
+	if (!plan_check_pacing(&run->settings.plan, &why))
+		return refuse(err, arena_printf(run->ar, "Its throttle is invalid: %s.", why.text));
 	for (size_t i = 0; i < run->n_parts; i++) {
 		struct run_part *part = &run->parts[i];
 

@@ -83,6 +83,16 @@ static const struct run_field staying_fields[] = {
 	{ 0 },
 };
 
+static const struct run_field group_fields[] = {
+	{ "group", FIELD_TEXT, MUST(run_group, name) },
+	{ "state", FIELD_TEXT, MAY(run_group, state) },
+	{ "behind_ms", FIELD_I64, MAY(run_group, behind) },
+	{ "falling_behind", FIELD_BOOL, MAY(run_group, is_behind) },
+	{ "ignored", FIELD_BOOL, MAY(run_group, is_ignored) },
+	{ "failure", FIELD_TEXT, MAY(run_group, failure) },
+	{ 0 },
+};
+
 static const struct run_field size_fields[] = {
 	{ "broker", FIELD_I32, MUST(dir_size, broker), .min = BROKER_NONE },
 	{ "log_dir", FIELD_TEXT, MAY(dir_size, path) },
@@ -135,6 +145,13 @@ const struct run_field run_fields[] = {
 	{ "cleaning_off", SOME_RECORDS(uncleaned, n_uncleaned, run_uncleaned, uncleaned_fields) },
 	{ "throttle", FIELD_I64, MAY(run, settings.plan.throttle) },
 	{ "log_dir_throttle", FIELD_I64, MAY(run, settings.plan.dir_throttle) },
+	{ "timetable", FIELD_TEXT, MAY(run, settings.plan.timetable) },
+	{ "zone", FIELD_TEXT, MAY(run, settings.plan.zone) },
+	{ "give_way", FIELD_TEXT, MAY(run, settings.plan.give_way) },
+	{ "varied_throttle", FIELD_I64, MAY(run, varied_throttle) },
+	{ "lag_throttle", FIELD_I64, MAY(run, lag_throttle) },
+	{ "no_group_matches", FIELD_BOOL, MAY(run, lacks_groups) },
+	{ "groups", SOME_RECORDS(groups, n_groups, run_group, group_fields) },
 	{ "within_ms", FIELD_I64, MAY(run, settings.plan.within) },
 	{ "fill_percent", FIELD_I32, MAY(run, settings.plan.fill_percent), .max = 100 },
 	{ "refuses_outages", FIELD_BOOL, MAY(run, refuses_outages) },

@@ -1,0 +1,391 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Balances traffic: a weight is a rate. Objective, in this order: the broker that leads the most
+ * comes within the tolerance, then the broker that writes the most, the fewest bytes are copied,
+ * the fewest partitions change. No partition's rack spread gets worse.
+ *
+ * A descent makes the single changes that reduce the squared excess of the brokers. The search
+ * repeats it after random changes to the busiest partitions. It tries leaders alone before copies.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "optimise.h"
+
+enum measure { LED, WRITTEN, MEASURES };
+enum { COPIED = MEASURES, CHANGED, CRITERIA };
+enum { TRIES = 1500, SHAKEN_PARTS = 64, SHAKES = 4, PASSES = 6, LARGE_SET = 1000 };
+enum { ALL_STEPS = 4000000, STEPS_PER_PART = 40, LED_WEIGHT = 4 };
+
+/* One replica of a partition goes to `node`, which may be its present one. `leader` then leads. */
+struct shift {
+	int replica, node, leader;
+};
+
+struct layout_copy {
+	struct spot *spots;
+	int *leaders;
+	int64_t score[CRITERIA];
+};
+
+struct traffic_search {
+	struct placement *pm;
+	struct part **by_rate, **by_gain; /* those that may change; the gain is per byte copied */
+	size_t n, n_replicas;
+	int64_t limit[MEASURES]; /* enough for the objective */
+	double aim[MEASURES];    /* a little lower: the excess counts from here */
+	int64_t budget;          /* at the start */
+	uint64_t random;
+	long steps;
+};
+
+static int64_t load_of(const struct traffic_search *se, enum measure by, int at)
+{
+	const struct node *node = &se->pm->nodes[at];
+
+	return !node->is_up ? 0 : by == LED ? node->led : node->load;
+}
+
+static int64_t busiest(const struct traffic_search *se, enum measure by)
+{
+	int64_t most = se->limit[by];
+
+	for (int node = 0; node < se->pm->n_nodes; node++)
+		most = larger(most, load_of(se, by, node));
+	return most;
+}
+
+static bool is_even(const struct traffic_search *se, enum measure by)
+{
+	return busiest(se, by) == se->limit[by];
+}
+
+static int leading(const struct part *part)
+{
+	return part->replicas[part->leader].node;
+}
+
+/* ---- one change ---- */
+
+static int leading_after(const struct part *part, struct shift sh)
+{
+	return sh.leader == sh.replica ? sh.node : part->replicas[sh.leader].node;
+}
+
+static double squared_excess(const struct traffic_search *se, enum measure by, int64_t load)
+{
+	double excess = (double)load / se->aim[by] - 1;
+
+	return excess > 0 ? excess * excess : 0;
+}
+
+static double gain_between(
+	const struct traffic_search *se, enum measure by, int from, int to, int64_t weight)
+{
+	int64_t source = load_of(se, by, from), target = load_of(se, by, to);
+
+	return from == to
+		? 0
+		: squared_excess(se, by, source) - squared_excess(se, by, source - weight) +
+			squared_excess(se, by, target) - squared_excess(se, by, target + weight);
+}
+
+static double gain_of(const struct traffic_search *se, const struct part *part, struct shift sh)
+{
+	return LED_WEIGHT *
+		gain_between(se, LED, leading(part), leading_after(part, sh), part->weight) +
+		gain_between(se, WRITTEN, part->replicas[sh.replica].node, sh.node, part->weight);
+}
+
+/* A broker that doesn't count keeps what it has. */
+static bool is_allowed(const struct placement *pm, struct part *part, struct shift sh)
+{
+	struct replica *re = &part->replicas[sh.replica], leader = part->replicas[sh.leader];
+
+	leader.node = leading_after(part, sh);
+	if (leader.node != leading(part) && !pm->nodes[leading(part)].is_up)
+		return false;
+	if (leader.node != part->replicas[0].home && !placement_can_lead(pm, &leader))
+		return false;
+	return sh.node == re->node ||
+		(pm->nodes[re->node].is_up && pm->nodes[sh.node].is_up &&
+			placement_allows(pm, re, sh.node));
+}
+
+static void apply(struct placement *pm, struct part *part, struct shift sh)
+{
+	pm->nodes[leading(part)].led -= part->weight;
+	if (sh.node != part->replicas[sh.replica].node)
+		placement_move(pm, &part->replicas[sh.replica], sh.node);
+	placement_set_leader(pm, part, sh.leader);
+	pm->nodes[leading(part)].led += part->weight;
+}
+
+/* ---- the descent ---- */
+
+struct best_shift {
+	struct shift sh;
+	double gain;
+};
+
+static void try_leaders(
+	struct traffic_search *se, struct part *part, struct shift sh, struct best_shift *best)
+{
+	se->steps -= part->n;
+	for (int i = 0; i < part->n; i++) {
+		sh.leader = (part->leader + i) % part->n;
+		double gain = gain_of(se, part, sh);
+
+		if (gain > best->gain && is_allowed(se->pm, part, sh))
+			*best = (struct best_shift){ sh, gain };
+	}
+}
+
+static bool apply_best(struct traffic_search *se, struct part *part, struct best_shift best)
+{
+	if (best.sh.node != NOWHERE)
+		apply(se->pm, part, best.sh);
+	return best.sh.node != NOWHERE;
+}
+
+static const struct best_shift no_shift = { .sh.node = NOWHERE, .gain = 1e-12 };
+
+/* Passes on leaders of the brokers that lead more than `bar`. */
+static bool change_leaders(struct traffic_search *se, double bar)
+{
+	bool has_changed = false;
+
+	for (size_t i = 0; i < se->n; i++, se->steps--) {
+		struct part *part = se->by_rate[i];
+		struct best_shift best = no_shift;
+
+		if ((double)load_of(se, LED, leading(part)) <= bar)
+			continue;
+		try_leaders(se, part, (struct shift){ .node = part->replicas[0].node }, &best);
+		has_changed |= apply_best(se, part, best);
+	}
+	return has_changed;
+}
+
+static bool copy_replicas(struct traffic_search *se)
+{
+	bool has_changed = false;
+
+	for (size_t i = 0; i < se->n && se->steps-- > 0; i++) {
+		struct part *part = se->by_gain[i];
+		bool leads_too_much = load_of(se, LED, leading(part)) > se->limit[LED];
+		struct best_shift best = no_shift;
+
+		for (int r = 0; r < part->n; r++) {
+			if (!leads_too_much &&
+				load_of(se, WRITTEN, part->replicas[r].node) <= se->limit[WRITTEN])
+				continue;
+			for (int node = 0; node < se->pm->n_nodes; node++)
+				try_leaders(se, part, (struct shift){ r, node, 0 }, &best);
+		}
+		has_changed |= apply_best(se, part, best);
+	}
+	return has_changed;
+}
+
+static void descend(struct traffic_search *se, bool copies)
+{
+	bool has_changed = true;
+
+	for (int round = 0; round < (copies ? 2 * PASSES : 1) && has_changed; round++) {
+		for (int i = 0; i < PASSES && has_changed && !is_even(se, LED); i++)
+			has_changed = change_leaders(se, (double)se->limit[LED]) ||
+				change_leaders(se, se->aim[LED]);
+		has_changed =
+			copies && !(is_even(se, LED) && is_even(se, WRITTEN)) && copy_replicas(se);
+	}
+}
+
+/* ---- the search ---- */
+
+/* The original leader is the first choice. */
+static void take_back(
+	struct traffic_search *se, struct part *part, struct shift sh, const int64_t *ceiling)
+{
+	for (; sh.leader < part->n; sh.leader++) {
+		int leader = leading_after(part, sh);
+
+		if ((leader == leading(part) ||
+			    load_of(se, LED, leader) + part->weight <= ceiling[LED]) &&
+			is_allowed(se->pm, part, sh)) {
+			apply(se->pm, part, sh);
+			return;
+		}
+		if (sh.node == part->replicas[sh.replica].node)
+			return;
+	}
+}
+
+/* Takes back each change that the busiest brokers don't need, and scores what remains. */
+static void tidy(struct traffic_search *se, int64_t score[CRITERIA])
+{
+	const int64_t ceiling[MEASURES] = { busiest(se, LED), busiest(se, WRITTEN) };
+
+	score[CHANGED] = 0;
+	for (size_t i = se->n; i-- > 0; se->steps--) {
+		struct part *part = se->by_gain[i];
+
+		for (int r = 0; r < part->n; r++) {
+			const struct replica *re = &part->replicas[r];
+
+			if (replica_is_copy(re) &&
+				load_of(se, WRITTEN, re->home) + part->weight <= ceiling[WRITTEN])
+				take_back(se, part, (struct shift){ r, re->home, 0 }, ceiling);
+			score[CHANGED] += replica_is_copy(re);
+		}
+		if (part->leader != 0)
+			take_back(se, part, (struct shift){ .node = part->replicas[0].node },
+				ceiling);
+		score[CHANGED] += part->leader != 0;
+	}
+	score[LED] = busiest(se, LED);
+	score[WRITTEN] = busiest(se, WRITTEN);
+	score[COPIED] = se->budget - se->pm->budget;
+}
+
+static void save(const struct traffic_search *se, struct layout_copy *to)
+{
+	if (!to->spots) {
+		to->spots = placement_array(se->pm, se->n_replicas, struct spot);
+		to->leaders = placement_array(se->pm, se->n, int);
+	}
+	for (size_t i = 0, at = 0; i < se->n; i++) {
+		to->leaders[i] = se->by_rate[i]->leader;
+		for (int r = 0; r < se->by_rate[i]->n; r++)
+			to->spots[at++] = replica_spot(&se->by_rate[i]->replicas[r]);
+	}
+}
+
+static void restore(struct traffic_search *se, const struct layout_copy *from)
+{
+	for (size_t i = 0, at = 0; i < se->n; i++, se->steps--) {
+		struct part *part = se->by_rate[i];
+
+		se->pm->nodes[leading(part)].led -= part->weight;
+		for (int r = 0; r < part->n; r++)
+			placement_put(se->pm, &part->replicas[r], from->spots[at++]);
+		placement_set_leader(se->pm, part, from->leaders[i]);
+		se->pm->nodes[leading(part)].led += part->weight;
+	}
+}
+
+static void shake(struct traffic_search *se, bool copies)
+{
+	for (size_t n = 2 * (1 + placement_random(&se->random, SHAKES)); n > 0; n--) {
+		struct part *part = se->by_rate[placement_random(
+			&se->random, se->n < SHAKEN_PARTS ? se->n : SHAKEN_PARTS)];
+		struct shift sh = { .replica = (int)placement_random(&se->random, (size_t)part->n),
+			.leader = (int)placement_random(&se->random, (size_t)part->n) };
+
+		sh.node = copies ? (int)placement_random(&se->random, (size_t)se->pm->n_nodes)
+				 : part->replicas[sh.replica].node;
+		if (is_allowed(se->pm, part, sh))
+			apply(se->pm, part, sh);
+	}
+}
+
+/* In a large cluster, a few changes fewer aren't worth the time. */
+static bool is_good_enough(const struct traffic_search *se, const int64_t *score, bool copies)
+{
+	return is_even(se, LED) && (!copies || is_even(se, WRITTEN)) &&
+		(se->n > (copies ? LARGE_SET : SHAKEN_PARTS) || score[CHANGED] == 0);
+}
+
+static void search(struct traffic_search *se, bool copies)
+{
+	struct layout_copy best = { 0 };
+	int64_t score[CRITERIA];
+
+	se->steps = ALL_STEPS + STEPS_PER_PART * (long)se->n;
+	tidy(se, best.score);
+	save(se, &best);
+	for (int i = 0; i < TRIES && se->steps > 0 && !is_good_enough(se, best.score, copies);
+		i++) {
+		if (i > 0)
+			shake(se, copies);
+		descend(se, copies);
+		tidy(se, score);
+		if (ranks_before(best.score, score, CRITERIA)) {
+			restore(se, &best);
+		} else {
+			memcpy(best.score, score, sizeof(score));
+			save(se, &best);
+		}
+	}
+}
+
+static int highest_gain_first(const void *a, const void *b)
+{
+	const struct part *x = *(struct part *const *)a, *y = *(struct part *const *)b;
+	double left = (double)x->weight * (double)(y->bytes + 1);
+	double right = (double)y->weight * (double)(x->bytes + 1);
+
+	return left != right ? (left < right) - (left > right) : (x > y) - (x < y);
+}
+
+static bool leads_traffic(const struct replica *re)
+{
+	return replica_leads(re) && re->part->weight > 0;
+}
+
+/* The limit is above `least` by that share of the tolerance. */
+static void set_limit(struct traffic_search *se, enum measure by, int64_t least, double share)
+{
+	se->limit[by] = least + (int64_t)((double)least * se->pm->tolerance / 1000 * share);
+	se->aim[by] = (double)larger(se->limit[by], 1) / (1 + se->pm->tolerance / 1000.0);
+}
+
+/* No broker can have less than the mean, or than the busiest partition. */
+static void prepare(struct traffic_search *se)
+{
+	struct replicas leaders = placement_select(se->pm, leads_traffic);
+
+	se->by_rate = placement_array(se->pm, leaders.n, struct part *);
+	se->by_gain = placement_array(se->pm, leaders.n, struct part *);
+	for (; se->n < leaders.n; se->n++) {
+		se->by_rate[se->n] = se->by_gain[se->n] = leaders.v[se->n]->part;
+		se->n_replicas += (size_t)se->by_rate[se->n]->n;
+	}
+	for (enum measure by = 0; by < MEASURES; by++) {
+		int64_t total = 0, n_up = 0;
+
+		for (int node = 0; node < se->pm->n_nodes; node++) {
+			total += load_of(se, by, node);
+			n_up += se->pm->nodes[node].is_up;
+		}
+		set_limit(se, by,
+			larger(total / larger(n_up, 1), se->n ? se->by_rate[0]->weight : 0), 1);
+	}
+}
+
+void balance_traffic(struct placement *pm)
+{
+	struct traffic_search se = { .pm = pm, .budget = pm->budget };
+	struct layout_copy leaders_only = { 0 }, with_copies = { 0 };
+
+	prepare(&se);
+	if (se.n == 0)
+		return;
+	search(&se, false);
+	if (is_even(&se, LED) && is_even(&se, WRITTEN))
+		return;
+	save(&se, &leaders_only);
+	qsort(se.by_gain, se.n, sizeof(*se.by_gain), highest_gain_first);
+	search(&se, true);
+	if (is_even(&se, LED) && is_even(&se, WRITTEN))
+		return;
+	/* The tolerance is out of reach. Copy no more than it takes to come near the best plan. */
+	for (enum measure by = 0; by < MEASURES; by++)
+		if (!is_even(&se, by))
+			set_limit(&se, by, busiest(&se, by), 0.5);
+	save(&se, &with_copies);
+	restore(&se, &leaders_only);
+	if (!is_even(&se, LED) || !is_even(&se, WRITTEN))
+		restore(&se, &with_copies);
+	search(&se, true);
+}

@@ -1,0 +1,75 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# The options and keys for a timetable, for giving way and for a balance by traffic.
+
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+cd "$scratch" || exit
+
+echo '{"goal":"drain 2","partitions":[{"topic":"t0","partition":0,"replicas":[1,3]}]}' >plan.json
+check() { answer_of '[.findings[].kind | select(test("group|lag|hours|driver"))]' reassign --reassignment-json-file plan.json --throttle 1MB "$@"; }
+refuses() { alone reassign --reassignment-json-file plan.json "${@:2}" >usage.log 2>&1; [ $? = 2 ] && grep -q -- "$1" usage.log; }
+steer() { answer_of '.runs[0] | [.timetable, .give_way]' reassign --control drain-2 --operate --execute "$@"; }
+after() { keys "${@:3}" && ok "$1" wait_text -E "$2"; } # CLAIM TEXT KEY...
+
+brokers_up 2
+state kraft movable groups
+ok 'a timetable needs a throttle' refuses 'needs --throttle' --timetable Sat=1MB
+ok 'giving way too' refuses 'needs --throttle' --give-way billing=1m --within 1h
+ok 'both need a driver' refuses "doesn't work with --no-wait" --give-way billing=1m --throttle 1MB --no-wait
+ok 'a wrong part of a timetable is quoted' refuses "can't read \"22-06=2MB\"" --throttle 1MB --timetable Sat=1MB,22-06=2MB
+ok 'groups share one time' refuses 'share one time' --throttle 1MB --give-way billing=1m,audit=2m
+
+is 'the check says what a kill leaves' "$(check --timetable Sat=2MB)" '0 ["needs-driver"]'
+is '... and names hours that never count' "$(check --timetable 'Sat-Sun=2MB,Sat 10:00-12:00=1MB')" '0 ["hours-unused","needs-driver"]'
+is '... a group that is behind already' "$(check --give-way 'billing,audit=10s')" '0 ["group-behind","needs-driver"]'
+ok '... by its name' warns 'Group billing is [0-9ms]+ behind already'
+is '... but not a group within its limit' "$(check --give-way billing=1d)" '0 ["needs-driver"]'
+is '... and a pattern without a group' "$(check --give-way 'nosuch.*=1m')" '0 ["no-group","needs-driver"]'
+is 'a sample can be too short' "$(answer_of '[.findings[].kind]' plan --rebalance --by traffic --sample 1s | grep -o '^3\|sample-too-short' | xargs)" \
+    '3 sample-too-short'
+
+console_start 80x24 --operate --bootstrap-server "$address"
+wait_text t1
+keys 7
+ok 'the menu offers a balance by traffic, and still fits' eval "wait_text 'Balance the traffic' && screen_has 'Drafts and runs'"
+after '... which measures first' 'Measuring the traffic for another' G Up Up Up Up Up Up Enter
+keys Escape
+answer ":plan $scratch/plan.json"
+wait_text '1 partition changes'
+after 'a timetable needs a throttle in the form, too' 'Press t and type a rate first' c H
+keys t && answer 1MB
+keys H && answer Sat
+ok 'a wrong timetable gets an example' wait_text 'write each part as'
+keys C-u && answer 00:00-24:00=2MB
+ok 'the check shows the timetable' wait_text 'by the timetable 00:00-24:00=2MB'
+ok '... and a time, however small the copy is' screen_has -E 'Time +[0-9]+s to'
+keys W && answer billing=10s
+ok '... and the group that is behind' wait_text 'Group billing is'
+keys t && answer none
+ok '... and keeps its throttle' wait_text 'Type a rate, because the plan has a timetable'
+keys Escape g Enter
+ok 'the start repeats both' wait_text -E 'GIVE WAY +billing=10s'
+confirm_run
+ok "the run's page says why the throttle is what it is" wait_text -E 'TIMETABLE +2 MB/s .* for 00:00-24:00'
+run=$(echo "$XDG_STATE_HOME"/kafops/runs/scripted/drain-2-*.json)
+is 'the run file has both' "$(jq -c '[.timetable, .give_way]' "$run")" '["00:00-24:00=2MB","billing=10s"]'
+ok 'a group that is behind holds the partition back' wait_text -E 'GIVE WAY +Group billing is .* No partition'
+is 'another process changes the timetable' "$(steer --timetable Sat-Sun=3MB)" '0 ["Sat-Sun=3MB","billing=10s"]'
+ok '... and the page says when the rate changes next' wait_text '00:00 (UTC'
+is '... but keeps the throttle' "$(steer --throttle none | cut -c1)" 3
+keys H && keys C-u && answer none
+ok 'a key ends the timetable' wait_gone TIMETABLE
+keys c && answer yes
+ok 'resuming overrides the group' wait_text 'u undo'
+ok 'the report has a command for the undo that gives way too' grep -q -- '--undo .* --give-way.*billing=10s' <(alone reassign --report drain-2)
+
+echo '{"goal":"back","partitions":[{"topic":"t0","partition":0,"replicas":[3,1]}]}' >order.json
+run=(reassign --operate --execute --expect-partitions 1 --throttle 1MB --for 30s)
+is 'a run that copies nothing waits for no group' \
+    "$(answer_of '.runs[0].state' "${run[@]}" --reassignment-json-file order.json --give-way billing=10s)" '0 "done"'
+jq '.partitions[0].replicas = [1, 2]' order.json >back.json
+is 'a preserved throttle is the lowest scheduled one' "$(answer_of '.runs[0].throttle' "${run[@]}" --preserve-throttles \
+    --reassignment-json-file back.json --timetable "$(date +%a)-$(date -d tomorrow +%a)=2MB")" '0 1000000'
+done_testing
