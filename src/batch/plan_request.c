@@ -202,7 +202,7 @@ static void note_saved_rate(struct batch_job *job, int64_t rate, const char *opt
 /* False: the brokers haven't answered, or a signal has come. */
 static bool read_traffic(struct plan_request *rq, struct batch_job *job)
 {
-	if (job->opt->sample > 0) {
+	if (job->opt->sample >= (rq->goal.by_traffic ? GROWTH_LEAST_MS : 1)) {
 		if (job->opt->output == OUTPUT_TABLE)
 			batch_say(arena_printf(job->ar, "Measuring the traffic for %s.",
 				UNITS_LIMIT(job->opt->sample)));

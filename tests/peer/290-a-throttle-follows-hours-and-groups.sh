@@ -19,6 +19,8 @@ ok 'a timetable needs a throttle' refuses 'needs --throttle' --timetable Sat=1MB
 ok 'giving way too' refuses 'needs --throttle' --give-way billing=1m --within 1h
 ok 'both need a driver' refuses "doesn't work with --no-wait" --give-way billing=1m --throttle 1MB --no-wait
 ok 'a wrong part of a timetable is quoted' refuses "can't read \"22-06=2MB\"" --throttle 1MB --timetable Sat=1MB,22-06=2MB
+ok 'a long dash is named once' refuses '06:00. The text has a long dash (U+2013)$' --throttle 1MB --timetable 22:00–06:00=2MB
+ok 'commas alone are no groups' refuses 'write the groups' --throttle 1MB --give-way ,=1m
 ok 'groups share one time' refuses 'share one time' --throttle 1MB --give-way billing=1m,audit=2m
 
 is 'the check says what a kill leaves' "$(check --timetable Sat=2MB)" '0 ["needs-driver"]'
@@ -57,12 +59,14 @@ run=$(echo "$XDG_STATE_HOME"/kafops/runs/scripted/drain-2-*.json)
 is 'the run file has both' "$(jq -c '[.timetable, .give_way]' "$run")" '["00:00-24:00=2MB","billing=10s"]'
 ok 'a group that is behind holds the partition back' wait_text -E 'GIVE WAY +Group billing is .* No partition'
 is 'another process changes the timetable' "$(steer --timetable Sat-Sun=3MB)" '0 ["Sat-Sun=3MB","billing=10s"]'
+ok "... and shows the run's time zone" grep -q 'where it is now .* (UTC)' <(alone reassign --control drain-2 --timetable Sat=1MB 2>&1)
 ok '... and the page says when the rate changes next' wait_text '00:00 (UTC'
 is '... but keeps the throttle' "$(steer --throttle none | cut -c1)" 3
 keys H && keys C-u && answer none
 ok 'a key ends the timetable' wait_gone TIMETABLE
 keys c && answer yes
 ok 'resuming overrides the group' wait_text 'u undo'
+is '... without calling its lag resolved' "$(grep -c 'Warning resolved' "$run")" 0
 ok 'the report has a command for the undo that gives way too' grep -q -- '--undo .* --give-way.*billing=10s' <(alone reassign --report drain-2)
 
 echo '{"goal":"back","partitions":[{"topic":"t0","partition":0,"replicas":[3,1]}]}' >order.json

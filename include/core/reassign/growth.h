@@ -6,7 +6,8 @@
 #include "core/cluster/cluster.h"
 #include "core/throttles/throttle_effect.h"
 
-enum { GROWTH_SAMPLE_MS = 30000 }; /* for a plan by traffic, by default */
+/* The sample for a plan by traffic: by default, and at least. */
+enum { GROWTH_SAMPLE_MS = 30000, GROWTH_LEAST_MS = 8000 };
 
 struct growth *growth_new(void);
 void growth_free(struct growth **pp);

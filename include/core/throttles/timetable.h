@@ -46,6 +46,10 @@ uint32_t timetable_used(const struct timetable *tt);
 int64_t timetable_lowest(const struct timetable *tt);
 /* The time for `work`, if each millisecond of row i does speeds[i] of it. -1: it never ends. */
 dur_ms timetable_time(const struct timetable *tt, wall_ms from, const double *speeds, double work);
+/* A sentence about the first row that never counts, or NULL. */
+const char *timetable_unused_text(const struct timetable *tt, struct arena *ar);
+/* "UTC+01:00" */
+const char *timetable_zone_text(const struct timetable *tt, wall_ms at, struct arena *ar);
 /* "Sat 06:00 (UTC+01:00)" */
 const char *timetable_clock(const struct timetable *tt, wall_ms at, struct arena *ar);
 

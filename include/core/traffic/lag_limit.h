@@ -12,6 +12,8 @@ enum { LAG_PATIENCE_MS = 10 * 60000 }; /* with a group that doesn't improve */
 struct lag_limit {
 	struct pattern *groups;
 	dur_ms time;
+	const char *text; /* borrowed; its first `n_bytes` are the groups as typed */
+	int n_bytes;
 };
 
 enum lag_verdict { LAG_WITHIN, LAG_UNKNOWN, LAG_CATCHING_UP, LAG_BEHIND };

@@ -65,7 +65,9 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 		advise(fo,
 			arena_printf(fo->ar, "To %s: %s --continue",
 				run->mode == RUN_PAUSED ? "end the pause"
-							: "resume at your own risk",
+					: entry->status->is_giving_way
+					? "ignore the groups that are behind"
+					: "resume at your own risk",
 				reassign_command(re, "--control", entry)));
 	for (size_t i = 0; run->mode != RUN_PAUSED && (mv = moves_at(re->job->world.moves, i));
 		i++) {

@@ -6,6 +6,7 @@
 #include "core/run/part.h"
 #include "core/run/unmet.h"
 #include "core/throttles/throttle_advice.h"
+#include "core/throttles/throttle_effect.h"
 #include "reassign.h"
 #include "view/runs/run_report.h"
 
@@ -58,6 +59,23 @@ static bool give_orders(struct reassign *re, const char *id, struct err *err)
 	return true;
 }
 
+static void note_timetable(struct reassign *re, const struct run *run)
+{
+	struct plan_settings settings = run->settings.plan;
+
+	settings.timetable = re->opt->plan.timetable;
+	struct timetable tt = plan_timetable(&settings, re->job->now);
+	const char *unused = timetable_unused_text(&tt, re->ar);
+
+	batch_note(re->job, "The hours count in the run's time zone, where it is now %s.",
+		timetable_clock(&tt, re->job->now, re->ar));
+	if (unused)
+		batch_warn(re->job, "%s", unused);
+	if (timetable_lowest(&tt) > 0 && timetable_lowest(&tt) < THROTTLE_FLOOR)
+		batch_warn(re->job, "Kafka can't slow a copy below %s/s.",
+			UNITS_BYTES(THROTTLE_FLOOR));
+}
+
 static void note_orders(struct reassign *re, const struct run *run)
 {
 	static const char *const verbs[] = { [ORDER_THROTTLE] = "set the throttle to ",
@@ -82,6 +100,8 @@ static void note_orders(struct reassign *re, const struct run *run)
 		batch_note(re->job, "%s %s%s.", re->opt->execute ? "Accepted:" : "This would",
 			verbs[order->verb], rate);
 	}
+	if (re->opt->plan.timetable)
+		note_timetable(re, run);
 	if (re->opt->value[OPT_THROTTLE] && !re->opt->value[OPT_TIMETABLE] &&
 		run->settings.plan.timetable)
 		batch_note(re->job,

@@ -149,7 +149,7 @@ static void read_sizes(struct goal_context *gc)
 	pm->mean_bytes = larger(pm->mean_bytes / larger((int64_t)pm->n_parts, 1), MEAN_BYTES_MIN);
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++)
 		placement_set_weight(pm, part, pm->counts_replicas ? 1 : part->bytes);
-	if (n_unsized > 0)
+	if (n_unsized > 0 && !gc->goal->by_traffic)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "planned-by-count",
 			"The size is unknown for %zu of %zu partitions. The plan spreads %s by "
 			"replica count, not by bytes.",

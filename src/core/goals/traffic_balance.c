@@ -32,9 +32,11 @@ struct traffic_search {
 	struct placement *pm;
 	struct part **by_rate, **by_gain; /* those that may change; the gain is per byte copied */
 	size_t n, n_replicas;
-	int64_t limit[MEASURES]; /* enough for the objective */
-	double aim[MEASURES];    /* a little lower: the excess counts from here */
-	int64_t budget;          /* at the start */
+	int *nodes;               /* the least written first */
+	int64_t limit[MEASURES];  /* enough for the objective */
+	double aim[MEASURES];     /* a little lower: the excess counts from here */
+	double per_aim[MEASURES]; /* 1 / aim, because a division is slow */
+	int64_t budget;           /* at the start */
 	uint64_t random;
 	long steps;
 };
@@ -74,20 +76,23 @@ static int leading_after(const struct part *part, struct shift sh)
 
 static double squared_excess(const struct traffic_search *se, enum measure by, int64_t load)
 {
-	double excess = (double)load / se->aim[by] - 1;
+	double excess = (double)load * se->per_aim[by] - 1;
 
 	return excess > 0 ? excess * excess : 0;
+}
+
+/* If the node's load falls by `weight`, which can be negative. */
+static double relief(const struct traffic_search *se, enum measure by, int node, int64_t weight)
+{
+	int64_t load = load_of(se, by, node);
+
+	return squared_excess(se, by, load) - squared_excess(se, by, load - weight);
 }
 
 static double gain_between(
 	const struct traffic_search *se, enum measure by, int from, int to, int64_t weight)
 {
-	int64_t source = load_of(se, by, from), target = load_of(se, by, to);
-
-	return from == to
-		? 0
-		: squared_excess(se, by, source) - squared_excess(se, by, source - weight) +
-			squared_excess(se, by, target) - squared_excess(se, by, target + weight);
+	return from == to ? 0 : relief(se, by, from, weight) + relief(se, by, to, -weight);
 }
 
 static double gain_of(const struct traffic_search *se, const struct part *part, struct shift sh)
@@ -167,23 +172,48 @@ static bool change_leaders(struct traffic_search *se, double bar)
 	return has_changed;
 }
 
+/* By insertion, because one change moves only two nodes. */
+static void order_nodes(struct traffic_search *se)
+{
+	for (int i = 1; i < se->pm->n_nodes; i++) {
+		int node = se->nodes[i], at = i;
+
+		for (; at > 0 && se->pm->nodes[se->nodes[at - 1]].load > se->pm->nodes[node].load;
+			at--)
+			se->nodes[at] = se->nodes[at - 1];
+		se->nodes[at] = node;
+	}
+}
+
+/* In a large cluster, the emptiest node that helps is good enough. */
+static void try_nodes(struct traffic_search *se, struct part *part, int r, struct best_shift *best)
+{
+	double before = best->gain;
+
+	for (int i = 0; i < se->pm->n_nodes && (se->n <= LARGE_SET || best->gain == before);
+		i++, se->steps--)
+		if (placement_allows(se->pm, &part->replicas[r], se->nodes[i]))
+			try_leaders(se, part, (struct shift){ r, se->nodes[i], 0 }, best);
+}
+
 static bool copy_replicas(struct traffic_search *se)
 {
 	bool has_changed = false;
 
+	order_nodes(se);
 	for (size_t i = 0; i < se->n && se->steps-- > 0; i++) {
 		struct part *part = se->by_gain[i];
 		bool leads_too_much = load_of(se, LED, leading(part)) > se->limit[LED];
 		struct best_shift best = no_shift;
 
-		for (int r = 0; r < part->n; r++) {
-			if (!leads_too_much &&
-				load_of(se, WRITTEN, part->replicas[r].node) <= se->limit[WRITTEN])
-				continue;
-			for (int node = 0; node < se->pm->n_nodes; node++)
-				try_leaders(se, part, (struct shift){ r, node, 0 }, &best);
+		for (int r = 0; r < part->n; r++)
+			if (leads_too_much ||
+				load_of(se, WRITTEN, part->replicas[r].node) > se->limit[WRITTEN])
+				try_nodes(se, part, r, &best);
+		if (apply_best(se, part, best)) {
+			has_changed = true;
+			order_nodes(se);
 		}
-		has_changed |= apply_best(se, part, best);
 	}
 	return has_changed;
 }
@@ -319,13 +349,32 @@ static void search(struct traffic_search *se, bool copies)
 	}
 }
 
+/* A copy of the key, because the partitions are scattered in memory. */
+struct gain_key {
+	double gain;
+	struct part *part;
+};
+
 static int highest_gain_first(const void *a, const void *b)
 {
-	const struct part *x = *(struct part *const *)a, *y = *(struct part *const *)b;
-	double left = (double)x->weight * (double)(y->bytes + 1);
-	double right = (double)y->weight * (double)(x->bytes + 1);
+	const struct gain_key *x = a, *y = b;
 
-	return left != right ? (left < right) - (left > right) : (x > y) - (x < y);
+	return x->gain != y->gain ? (x->gain < y->gain) - (x->gain > y->gain)
+				  : (x->part > y->part) - (x->part < y->part);
+}
+
+static void sort_by_gain(struct traffic_search *se)
+{
+	struct gain_key *keys = mem_array(se->n, sizeof(*keys));
+
+	for (size_t i = 0; i < se->n; i++)
+		keys[i] = (struct gain_key){ (double)se->by_rate[i]->weight /
+				(double)(se->by_rate[i]->bytes + 1),
+			se->by_rate[i] };
+	qsort(keys, se->n, sizeof(*keys), highest_gain_first);
+	for (size_t i = 0; i < se->n; i++)
+		se->by_gain[i] = keys[i].part;
+	mem_free(&keys);
 }
 
 static bool leads_traffic(const struct replica *re)
@@ -338,6 +387,7 @@ static void set_limit(struct traffic_search *se, enum measure by, int64_t least,
 {
 	se->limit[by] = least + (int64_t)((double)least * se->pm->tolerance / 1000 * share);
 	se->aim[by] = (double)larger(se->limit[by], 1) / (1 + se->pm->tolerance / 1000.0);
+	se->per_aim[by] = 1 / se->aim[by];
 }
 
 /* No broker can have less than the mean, or than the busiest partition. */
@@ -347,6 +397,9 @@ static void prepare(struct traffic_search *se)
 
 	se->by_rate = placement_array(se->pm, leaders.n, struct part *);
 	se->by_gain = placement_array(se->pm, leaders.n, struct part *);
+	se->nodes = placement_array(se->pm, (size_t)se->pm->n_nodes, int);
+	for (int node = 0; node < se->pm->n_nodes; node++)
+		se->nodes[node] = node;
 	for (; se->n < leaders.n; se->n++) {
 		se->by_rate[se->n] = se->by_gain[se->n] = leaders.v[se->n]->part;
 		se->n_replicas += (size_t)se->by_rate[se->n]->n;
@@ -375,7 +428,7 @@ void balance_traffic(struct placement *pm)
 	if (is_even(&se, LED) && is_even(&se, WRITTEN))
 		return;
 	save(&se, &leaders_only);
-	qsort(se.by_gain, se.n, sizeof(*se.by_gain), highest_gain_first);
+	sort_by_gain(&se);
 	search(&se, true);
 	if (is_even(&se, LED) && is_even(&se, WRITTEN))
 		return;

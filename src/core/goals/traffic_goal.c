@@ -26,7 +26,9 @@ static bool has_sample(struct goal_context *gc, dur_ms measured)
 			br->id);
 	else if (br)
 		plan_report(gc->plan, NULL, SEVERITY_ERROR, "sample-too-short",
-			"The sample is too short to trust. Measure for 30s or more (--sample).");
+			"A sample under %s is too short to trust. Measure for 30s or more "
+			"(--sample).",
+			UNITS_DUR(GROWTH_LEAST_MS));
 	else if (measured < TRUSTED_MS)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "sample-short",
 			"A sample of %s misses producers that write in bursts. Measure for 30s or "
@@ -105,7 +107,8 @@ void goal_balance_traffic(struct goal_context *gc)
 
 	if (we.n_unknown > 0)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "left-out",
-			"The plan leaves out %s whose traffic is unknown. Measure for longer.",
+			"The plan leaves out %s whose traffic is unknown. Their leaders have "
+			"changed or haven't answered. Plan again when the cluster is healthy.",
 			str_counted(gc->plan->ar, we.n_unknown, "partition"));
 	if (we.total / n_up < IDLE_RATE) {
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "no-traffic",

@@ -8,8 +8,6 @@
 #include "core/throttles/throttle.h"
 #include "core/traffic/rates.h"
 
-enum { MEAN_LEAST_MS = 8000 };
-
 /* Bytes gained, until they cover enough time for a rate. */
 struct window {
 	int64_t bytes;
@@ -298,7 +296,7 @@ const struct broker *growth_unmeasured(const struct growth *gr, const struct clu
 	const struct broker *found = NULL;
 
 	for (size_t i = 0; i < cl->n_brokers && (!found || found->disks); i++)
-		if (cl->brokers[i]->up && measured_on(gr, cl->brokers[i]->id) < MEAN_LEAST_MS)
+		if (cl->brokers[i]->up && measured_on(gr, cl->brokers[i]->id) < GROWTH_LEAST_MS)
 			found = cl->brokers[i];
 	return found;
 }
@@ -310,7 +308,7 @@ dur_ms growth_measured(const struct growth *gr, const struct cluster *cl)
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->up)
 			least = dur_sooner(least, measured_on(gr, cl->brokers[i]->id));
-	return least < MEAN_LEAST_MS ? 0 : least;
+	return least < GROWTH_LEAST_MS ? 0 : least;
 }
 
 int64_t growth_copy_rate(const struct growth *gr, int32_t broker)

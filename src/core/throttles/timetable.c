@@ -74,6 +74,8 @@ static const char *read_row(const char *s, const char *end, struct timetable_row
 	char rate[UNITS_TEXT_MAX];
 
 	*row = (struct timetable_row){ ALL_DAYS, 0, DAY, .hours = s };
+	if (s == end)
+		return "a part is empty. Write 22:00-06:00=200MB, and commas only between parts";
 	if (ascii_is_letter(*s) && !read_days(&s, &row->days))
 		return "write days as Sat or Mon-Fri";
 	if (ascii_is_digit(*s)) {
@@ -92,7 +94,7 @@ static const char *read_row(const char *s, const char *end, struct timetable_row
 		       "09:00-17:00=20MB";
 	if (!str_copyn(rate, sizeof(rate), s, (size_t)(end - s)) ||
 		!units_parse_bytes(rate, &row->rate) || row->rate <= 0)
-		return "write a rate above 0, such as 200MB";
+		return "write a rate above 0, such as 200MB, and a comma between the parts";
 	return NULL;
 }
 
@@ -286,14 +288,32 @@ dur_ms timetable_time(const struct timetable *tt, wall_ms from, const double *sp
 	return work < done * TIME_MAX_MS ? (dur_ms)(work / done) : -1;
 }
 
+const char *timetable_unused_text(const struct timetable *tt, struct arena *ar)
+{
+	uint32_t used = timetable_used(tt);
+
+	for (size_t i = 0; i < tt->n; i++)
+		if (!(used >> i & 1))
+			return arena_printf(ar,
+				"Part %zu of the timetable (%.*s) never applies, because earlier "
+				"parts cover its hours. The first match counts.",
+				i + 1, tt->rows[i].n_bytes, tt->rows[i].hours);
+	return NULL;
+}
+
+const char *timetable_zone_text(const struct timetable *tt, wall_ms at, struct arena *ar)
+{
+	int offset = (int)(tt->zone[span_at(tt, at)].offset / 60);
+
+	return offset ? arena_printf(ar, "UTC%c%02d:%02d", offset < 0 ? '-' : '+', abs(offset) / 60,
+				abs(offset) % 60)
+		      : "UTC";
+}
+
 const char *timetable_clock(const struct timetable *tt, wall_ms at, struct arena *ar)
 {
 	int minute = (int)(time_of_week(tt, at) / MINUTE_MS);
-	int offset = (int)(tt->zone[span_at(tt, at)].offset / 60);
 
-	return arena_printf(ar, "%.3s %02d:%02d (UTC%s)", day_names[minute / DAY],
-		minute % DAY / 60, minute % 60,
-		offset ? arena_printf(ar, "%c%02d:%02d", offset < 0 ? '-' : '+', abs(offset) / 60,
-				 abs(offset) % 60)
-		       : "");
+	return arena_printf(ar, "%.3s %02d:%02d (%s)", day_names[minute / DAY], minute % DAY / 60,
+		minute % 60, timetable_zone_text(tt, at, ar));
 }

@@ -18,8 +18,8 @@ bool lag_limit_read(struct lag_limit *limit, const char *text, struct err *err)
 	if (sign && strchr(sign + 1, '='))
 		return err_set(
 			err, ERR_USAGE, "all groups share one time. Write it as billing,audit=2m");
-	if (!sign || sign == text || !units_parse_dur(sign + 1, &limit->time) ||
-		limit->time < 1000) {
+	if (!sign || sign == text + strspn(text, ", ") ||
+		!units_parse_dur(sign + 1, &limit->time) || limit->time < 1000) {
 		err_set(err, ERR_USAGE,
 			"write the groups and how far they may be behind, such as billing=2m. "
 			"The least time is 1s");
@@ -27,6 +27,8 @@ bool lag_limit_read(struct lag_limit *limit, const char *text, struct err *err)
 	}
 	char *groups = mem_strndup(text, (size_t)(sign - text));
 
+	limit->text = text;
+	limit->n_bytes = (int)(sign - text);
 	limit->groups = pattern_new(groups, err);
 	mem_free(&groups);
 	return limit->groups != NULL;

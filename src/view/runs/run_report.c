@@ -376,6 +376,8 @@ static void put_next_step(struct run_reporter *rp)
 		begin_section(rp, "To undo");
 		put_kafops(rp, "--undo",
 			with_option(rp, options, "--give-way", run->settings.plan.give_way));
+		if (run->settings.plan.timetable)
+			put(rp, "", "A new run counts the hours in the time zone of its host.");
 	} else {
 		return;
 	}

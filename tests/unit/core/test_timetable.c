@@ -132,7 +132,7 @@ static void work_takes_as_long_as_the_hours_allow(void **unused)
 
 static void a_fault_is_quoted_with_an_example(void **unused)
 {
-	static const char *const cases[][2] = { { "", "each part" }, { "Sat=1,", "each part" },
+	static const char *const cases[][2] = { { "", "is empty" }, { "Sat=1,", "is empty" },
 		{ "=1", "each part" }, { "Sat", "each part" }, { "Sa=1", "Mon-Fri" },
 		{ "Mon-=1", "Mon-Fri" }, { "Sat,Sun=1", "\"Sat\"" }, { "22-06=1", "22:00-06:00" },
 		{ "24:00-06:00=1", "22:00-06:00" }, { "22:60-06:00=1", "22:00-06:00" },

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The rules about traffic: the busiest broker, the timetable, and the groups to give way to. */
 #include "base/str.h"
-#include "core/pattern/pattern.h"
 #include "core/throttles/throttle_advice.h"
 #include "core/traffic/lag_limit.h"
 #include "core/traffic/readers.h"
@@ -37,14 +36,10 @@ static bool check_busiest(struct report *rp, const struct plan_check *ck, enum b
 static void check_timetable(struct report *rp, const struct plan_check *ck)
 {
 	struct timetable tt = plan_timetable(&ck->fa->settings, (wall_ms){ 0 });
-	uint32_t used = timetable_used(&tt);
 
-	for (size_t i = 0; i < tt.n; i++)
-		if (!(used >> i & 1))
-			REPORT(rp, KIND_HOURS_UNUSED, BROKER_NONE, NULL,
-				"The rate for %.*s never applies, because the first match in the "
-				"timetable counts. Move that part to the front.",
-				tt.rows[i].n_bytes, tt.rows[i].hours);
+	if (timetable_unused_text(&tt, ck->scratch))
+		REPORT(rp, KIND_HOURS_UNUSED, BROKER_NONE, NULL, "%s",
+			timetable_unused_text(&tt, rp->ar));
 	REPORT(rp, KIND_NEEDS_DRIVER, BROKER_NONE, NULL,
 		"The throttle changes only while kafops drives the run. If you quit, kafops sets "
 		"at most %s. If kafops is killed, the rate of that moment stays.",
@@ -94,9 +89,9 @@ static void check_groups(struct report *rp, const struct traffic *tr, const stru
 			"The groups to give way to are unknown: %s.", gap);
 	else if (!has_match)
 		REPORT(rp, KIND_NO_GROUP, BROKER_NONE, NULL,
-			"No group matches %s, so the run gives way to none. The pattern is a "
+			"No group matches %.*s, so the run gives way to none. The pattern is a "
 			"regular expression for the whole name.",
-			pattern_prepared(limit->groups));
+			limit->n_bytes, limit->text);
 }
 
 void check_traffic_rules(struct report *rp, const struct plan_check *ck)

@@ -104,7 +104,7 @@ static void begin(struct driver *dr)
 		run->sent_at.ms ? "Resumed" : "Started",
 		str_counted(dr->scratch, dr->n_tasks + run->by_state[PART_WAITING], "partition"),
 		run->mode == RUN_CANCELLING ? "cancel" : "move",
-		throttle_text(dr, "brokers", run->settings.plan.throttle),
+		throttle_text(dr, "brokers", run_throttle_now(run)),
 		throttle_text(dr, "log dirs", run->settings.plan.dir_throttle));
 	if (run->settings.plan.timetable)
 		pace_note_option(dr, ORDER_TIMETABLE, run->settings.plan.timetable);

@@ -22,8 +22,8 @@ static bool set_throttle(struct driver *dr, const struct run_order *order, struc
 	if (!is_for_dirs && order->rate == 0 && plan_is_paced(settings))
 		return err_set(err, ERR_REFUSED,
 			"The run needs a throttle while it %s to none first.",
-			settings->timetable ? "has a timetable. Set the timetable"
-					    : "gives way. Set the groups");
+			settings->timetable ? "has a timetable. Set --timetable (H)"
+					    : "gives way. Set --give-way (W)");
 	if (!is_for_dirs && !settings->timetable && !dr->run->lag_throttle)
 		dr->run->varied_throttle = 0;
 	*(is_for_dirs ? &settings->dir_throttle : &settings->throttle) = order->rate;

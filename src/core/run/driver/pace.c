@@ -77,9 +77,9 @@ static void note_gaps(struct driver *dr, bool has_match)
 			unknown->name, unknown->failure);
 	dr->pacing.has_unknown = unknown != NULL;
 	if (!has_match && !unknown && !run->lacks_groups)
-		pace_note(dr, SEVERITY_WARNING, "No group matches %s%s%s.",
-			pattern_prepared(dr->lag_limit.groups),
-			gap ? ". But the list of groups is incomplete: " : "", gap ? gap : "");
+		pace_note(dr, SEVERITY_WARNING, "No group matches %.*s%s%s.", dr->lag_limit.n_bytes,
+			dr->lag_limit.text, gap ? ". But the list of groups is incomplete: " : "",
+			gap ? gap : "");
 	run->lacks_groups = !has_match && !unknown;
 }
 
@@ -111,12 +111,21 @@ static void follow_groups(struct driver *dr)
 	note_gaps(dr, has_match);
 }
 
+/* This note ends the wait in the transcript, which would else call the lag resolved. */
+static void end_wait(struct driver *dr, struct run_note *note)
+{
+	if (!note || !dr->status.is_giving_way || run_blocking_group(dr->run))
+		return;
+	note->kind = NOTE_UNBLOCKED;
+	strbuf_clear(&dr->noted);
+}
+
 /* The limit falls until it is at its lowest, so the time since its last fall is the time there. */
 static void ignore_unimproved(struct driver *dr)
 {
 	struct run *run = dr->run;
 	mono_ms lowered = mono_latest(dr->pacing.lowered_at, dr->began_at);
-	bool is_noted = false;
+	struct run_note *note = NULL;
 
 	for (struct run_group *group = run->groups; group && group < run->groups + run->n_groups;
 		group++) {
@@ -125,15 +134,15 @@ static void ignore_unimproved(struct driver *dr)
 				dr, mono_latest(lowered, group->improved_at), LAG_PATIENCE_MS))
 			continue;
 		group->is_ignored = true;
-		if (!is_noted)
-			pace_note(dr, SEVERITY_WARNING,
+		if (!note)
+			note = pace_note(dr, SEVERITY_WARNING,
 				"Group %s %s for %s. kafops ignores it until it has caught up.",
 				group->name,
 				group->failure ? "has had an unknown lag"
 					       : "hasn't improved at the lowest throttle",
 				UNITS_DUR(LAG_PATIENCE_MS));
-		is_noted = true;
 	}
+	end_wait(dr, note);
 }
 
 /* ---- the limit ---- */
@@ -202,8 +211,9 @@ static void adjust_limit(struct driver *dr, int64_t scheduled)
 
 /* ---- the throttle ---- */
 
-static const char *reason_of(struct driver *dr, const struct timetable_row *row, int64_t rate)
+static const char *reason_of(struct driver *dr, const struct timetable *tt, int64_t rate)
 {
+	const struct timetable_row *row = timetable_at(tt, dr->wall);
 	const struct run_group *group = run_blocking_group(dr->run);
 
 	if (dr->is_leaving || drive_is_closing(dr))
@@ -215,7 +225,8 @@ static const char *reason_of(struct driver *dr, const struct timetable_row *row,
 		return drive_text(
 			dr, "on the way back to %s", throttle_rate_text(row->rate, dr->scratch));
 	if (row->hours)
-		return drive_text(dr, "by the timetable for %.*s", row->n_bytes, row->hours);
+		return drive_text(dr, "by the timetable for %.*s (%s)", row->n_bytes, row->hours,
+			timetable_zone_text(tt, dr->wall, dr->scratch));
 	return dr->run->settings.plan.timetable ? "outside the timetable's hours" : "as you set it";
 }
 
@@ -228,8 +239,8 @@ void pace_step(struct driver *dr)
 		(is_closing && !run->settings.preserves_throttles))
 		return;
 	struct timetable tt = plan_timetable(&run->settings.plan, dr->wall);
-	const struct timetable_row *row = timetable_at(&tt, dr->wall);
-	int64_t rate = dr->is_leaving || is_closing ? timetable_lowest(&tt) : row->rate;
+	int64_t rate = dr->is_leaving || is_closing ? timetable_lowest(&tt)
+						    : timetable_at(&tt, dr->wall)->rate;
 
 	if (dr->lag_limit.groups && !dr->is_leaving && !is_closing) {
 		follow_groups(dr);
@@ -243,7 +254,7 @@ void pace_step(struct driver *dr)
 	run->varied_throttle = rate;
 	dr->schedule_at.ms = 0;
 	pace_note(dr, SEVERITY_INFO, "The throttle is now %s, %s.",
-		throttle_rate_text(rate, dr->scratch), reason_of(dr, row, rate))
+		throttle_rate_text(rate, dr->scratch), reason_of(dr, &tt, rate))
 		->kind = NOTE_THROTTLE;
 }
 
@@ -269,17 +280,25 @@ void pace_override(struct driver *dr)
 {
 	for (struct run_group *group; (group = run_blocking_group(dr->run));)
 		group->is_ignored = true;
-	pace_note(dr, SEVERITY_WARNING,
-		"Resumed. kafops ignores the groups that are behind until they have caught up.");
+	end_wait(dr,
+		pace_note(dr, SEVERITY_WARNING,
+			"Resumed. kafops ignores the groups that are behind until they have caught "
+			"up."));
 }
 
 void pace_note_option(struct driver *dr, enum run_verb verb, const char *text)
 {
 	bool is_timetable = verb == ORDER_TIMETABLE;
+	struct timetable tt = plan_timetable(&dr->run->settings.plan, dr->wall);
 
-	if (text)
-		pace_note(dr, SEVERITY_INFO, "The %s %s.",
-			is_timetable ? "timetable is" : "run gives way to", text);
+	if (text && is_timetable)
+		pace_note(dr, SEVERITY_INFO,
+			"The timetable is %s, in the time zone %s. At other times, the throttle is "
+			"%s.",
+			text, timetable_zone_text(&tt, dr->wall, dr->scratch),
+			throttle_rate_text(tt.rows[tt.n].rate, dr->scratch));
+	else if (text)
+		pace_note(dr, SEVERITY_INFO, "The run gives way to %s.", text);
 	else
 		pace_note(dr, SEVERITY_INFO, "The run no longer %s.",
 			is_timetable ? "has a timetable" : "gives way");

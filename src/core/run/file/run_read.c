@@ -285,8 +285,10 @@ static bool complete(struct run *run, struct err *err)
 
 	if (!topic_name_is_legal(run->id) || run->id[0] == '.')
 		return refuse(err, "Its id isn't a valid file name.");
+	if (run->settings.plan.timetable && !run->settings.plan.zone)
+		return refuse(err, "Its timetable has no time zone.");
 	if (!plan_check_pacing(&run->settings.plan, &why))
-		return refuse(err, arena_printf(run->ar, "Its throttle is invalid: %s.", why.text));
+		return refuse(err, arena_printf(run->ar, "Can't vary its throttle: %s.", why.text));
 	for (size_t i = 0; i < run->n_parts; i++) {
 		struct run_part *part = &run->parts[i];
 
