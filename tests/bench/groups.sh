@@ -42,6 +42,8 @@ many_rates()
     done
     figure '... the forecast of a shorter retention' "$(of forecast)" ms '<' 1000
     sandbox produce 500 'bench-.*'
+    # Until their code is compiled, the brokers' load falls by more than a console costs.
+    console_view=dirs console idle 150 "$KAFOPS" --bootstrap-server "$bootstrap" >/dev/null
     console_view=dirs broker_cost '... view 6 under writes, a broker above its baseline' 1 22 \
         "$BROKER1_PID" "$BROKER2_PID" "$BROKER3_PID"
     figure '... view 6, kafops' "$own" '%core' '<' 1

@@ -71,9 +71,7 @@ ok 'the time until full is within 20 %' near 20 $((SECONDS - measured)) \
 
 keys t 1m Enter
 ok 'a shorter retention has a forecast' wait_text -E 'deletes up to [0-9,]+ of [0-9,]+ records'
-says() { screen | tr -s ' \n' ' ' | grep -Eq "$1"; }
-ok '... which warns of the active segment' says 'may have only one segment'
-ok '... and says how large the topic gets' says 'will hold up to [0-9.]+ [MG]iB'
+ok '... and says how large the topic gets' screen_has -E 'up to [0-9.]+ MiB in all\.'
 screen | diag
 answer 1
 wait_text "Type the cluster's name"

@@ -56,8 +56,10 @@ sized 1 @1
 keyless 1 @1 min.cleanable.dirty.ratio=0.01
 old 1 @1 cleanup.policy=compact retention.ms=60000 min.compaction.lag.ms=999999999
 fallback 1 @1 retention.ms=-1
+active 1 @1 segment.bytes=1073741824
 plain 2 2 retention.ms=360000000 cleanup.policy=compact,delete
 END
+load active 20
 # raw fill TOPIC COUNT BYTES HOURS_AGO
 for topic in half old; do raw fill $topic 1500 1000 10 k && raw fill $topic 1500 1000 1 k; done
 for topic in seven keyless; do raw fill $topic 3000 1000 0; done
@@ -68,6 +70,12 @@ for topic in half seven future sized keyless old fallback; do
     for offset in 100 1200 2990; do raw commit at-$offset $topic $offset; done
 done
 
+first_offset() { kcat -Q -b "$KAFOPS_BOOTSTRAP" -t active:0:-2 | awk '{ print $NF }'; }
+is_cut() { [ "$(first_offset)" -gt 0 ]; }
+ok 'the forecast warns of an active segment' grep -q 'may have only one segment' \
+    <(isolated "$KAFOPS" configs "${connect[@]}" --topic active --add-config retention.ms=5s 2>&1 | tr -s ' \n' ' ')
+edit active --add-config retention.ms=5s >/dev/null
+
 covers half --add-config 2500 retention.ms=5h
 is '... and the forecast is the records of that age' "$(jq -c '.items[0] | [.records_removed, .unread_by]' half.json)" \
     '[1500,["at-100","at-1200"]]'
@@ -77,6 +85,10 @@ covers sized --add-config 200 retention.bytes=1500000
 covers keyless --add-config 2500 cleanup.policy=compact
 covers old --add-config 0 cleanup.policy=delete
 covers fallback --delete-config 0 retention.ms
+is 'Kafka has kept the active segment meanwhile' "$(first_offset)" 0
+edit active --add-config segment.ms=2s >/dev/null
+ok '... and frees it after segment.ms, as advised' poll is_cut
+kill "$loader"
 
 is 'the list has the source, and the value without the override' \
     "$(items '[.value, .source, .without_override] | join(" ")' configs --topic plain --all | grep -E '^(360000000|1048576) ' | xargs)" \
