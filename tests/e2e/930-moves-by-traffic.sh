@@ -66,7 +66,7 @@ polite=$!
 
 copied() { cat "$BROKER2_DIR"/d?/night-0/*.log | wc -c; }
 # Four of Kafka's quota windows in each of two minutes.
-for second in 12 56 72 116; do reach $((fast + second)) && copied; done >copied &
+for second in 12 56 72 116; do reach $((fast + second)) && copied; done >night.sizes &
 measuring=$!
 {
     poll grep -q '1 moving' polite.log
@@ -117,7 +117,7 @@ ok "... and Kafka's metric agrees again" is_as_forecast
 # ---- the timetable ----
 
 wait "$measuring"
-mapfile -t sizes <copied
+mapfile -t sizes <night.sizes
 ok 'the copy is fast in the hours of the timetable' near 30 1600000 $(((sizes[1] - sizes[0]) / 44))
 ok '... and slow in the next minute' near 40 400000 $(((sizes[3] - sizes[2]) / 44))
 is '... and the report has the times' "$(changes night | awk -v at=$fast '{ print int(($1 - at) / 5), $2 }' | xargs)" '0 1600000 12 400000'
