@@ -63,7 +63,7 @@ bool oddchar_explain(const char *typed, struct err *err)
 	struct err before;
 	bool has_stop;
 
-	if (!odd || !err || strstr(err->text, "The text has "))
+	if (!odd || !err)
 		return false;
 	before = *err;
 	has_stop = strchr(".?", before.text[strlen(before.text) - 1]) != NULL;

@@ -2,6 +2,7 @@
 /* Leads through the steps of a plan, and saves it. */
 #include <string.h>
 
+#include "base/oddchar.h"
 #include "app/planfile.h"
 #include "core/reassign/forecast.h"
 #include "core/reassign/plan_outage.h"
@@ -181,7 +182,7 @@ static bool set_pacing(struct console *co, const char *text, struct err *err)
 {
 	if (!plan_form_set_pacing(&co->planner->form, co->runs->verb == ORDER_TIMETABLE,
 		    runs_pacing_of(text), err))
-		return false;
+		return oddchar_explain(text, err);
 	planner_keep_draft(co);
 	if (co->runs->verb == ORDER_GIVE_WAY)
 		console_say(co, false, "The run will give way to %s.",

@@ -314,7 +314,7 @@ static bool set_run_pacing(struct console *co, const char *text, struct err *err
 
 	if (!plan_read_pacing(
 		    is_timetable ? order.text : NULL, is_timetable ? NULL : order.text, err))
-		return false;
+		return oddchar_explain(text, err);
 	send_order(co, order);
 	return true;
 }

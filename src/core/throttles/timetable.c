@@ -111,11 +111,9 @@ bool timetable_read(struct timetable *tt, const char *text, int64_t throttle, st
 	}
 	tt->n = fault ? 0 : tt->n;
 	tt->rows[tt->n] = (struct timetable_row){ ALL_DAYS, 0, DAY, .rate = throttle };
-	if (!fault)
-		return true;
-	err_set(err, ERR_USAGE, "can't read \"%s\": %s", STR_QUOTEN(s, (size_t)(end - s), 40),
-		fault);
-	return oddchar_explain(text, err);
+	return !fault ||
+		err_set(err, ERR_USAGE, "can't read \"%s\": %s",
+			STR_QUOTEN(s, (size_t)(end - s), 40), fault);
 }
 
 /* ---- the zone ---- */

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/mem.h"
-#include "base/oddchar.h"
 #include "core/pattern/pattern.h"
 #include "core/traffic/readers.h"
 
@@ -19,12 +18,10 @@ bool lag_limit_read(struct lag_limit *limit, const char *text, struct err *err)
 		return err_set(
 			err, ERR_USAGE, "all groups share one time. Write it as billing,audit=2m");
 	if (!sign || sign == text + strspn(text, ", ") ||
-		!units_parse_dur(sign + 1, &limit->time) || limit->time < 1000) {
-		err_set(err, ERR_USAGE,
+		!units_parse_dur(sign + 1, &limit->time) || limit->time < 1000)
+		return err_set(err, ERR_USAGE,
 			"write the groups and how far they may be behind, such as billing=2m. "
 			"The least time is 1s");
-		return oddchar_explain(text, err);
-	}
 	char *groups = mem_strndup(text, (size_t)(sign - text));
 
 	limit->text = text;

@@ -140,7 +140,7 @@ static void a_fault_is_quoted_with_an_example(void **unused)
 		{ "Sat=0", "above 0" }, { "Sat=none", "above 0" }, { "Sat=200Mb", "above 0" },
 		{ "22:00\xe2\x80\x93"
 		  "06:00=1",
-			"dash" } };
+			"22:00-06:00" } };
 
 	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
 		struct err err = { 0 };
