@@ -2,8 +2,8 @@
 /* Leads through the steps of a plan, and saves it. */
 #include <string.h>
 
-#include "base/oddchar.h"
 #include "app/planfile.h"
+#include "base/oddchar.h"
 #include "core/reassign/forecast.h"
 #include "core/reassign/plan_outage.h"
 #include "planner_parts.h"
