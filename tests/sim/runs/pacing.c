@@ -114,7 +114,7 @@ static void end_round(struct world *w, bool falls_behind)
 	uint32_t round = (uint32_t)(w->now / ROUND_MS);
 
 	part = (struct group_partition){ &log, .lag = w->group.behind,
-		.unread = { { { written.ms - SECOND }, 0 }, { written, 1 } } };
+		.unread = { .lo.at.ms = written.ms - SECOND, .hi = { written, .offset = 1 } } };
 	group = (struct consumer_group){ name, .is_current = is_known,
 		.failure = is_known ? NULL : failure, .parts = &part, .n_parts = 1,
 		.state = falls_behind ? GROUP_SLOW : GROUP_CATCHING_UP };
