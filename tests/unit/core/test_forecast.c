@@ -78,7 +78,7 @@ CLAIM(the_console_shows_the_bytes_of_every_broker_before_and_after)
 	fc = forecast();
 	fc.brokers[2].n_dirs = 0;
 	assert_non_null(strstr(joined(forecast_table_lines(&fc, 54, ar)),
-		"BROKER   BEFORE                   AFTER\n"
+		"BROKER   BEFORE  size             AFTER\n"
 		"     1   95 MiB  [#####-----]       0 B  [----------]\n"
 		"     2  191 MiB  [##########]   191 MiB  [##########]\n"
 		"     3        ?                       ?              \n"
