@@ -109,6 +109,7 @@ libcore_a_SOURCES = \
 	src/core/traffic/outlook.c \
 	include/core/traffic/offline.h src/core/traffic/offline.c \
 	src/core/traffic/members.c \
+	include/core/traffic/next.h src/core/traffic/next.c \
 	src/core/traffic/logs.c \
 	src/core/traffic/judge.c \
 	src/core/traffic/groups.c \

@@ -39,6 +39,7 @@ enum traffic_kind {
 	TRAFFIC_LIST_TRANSACTIONS,
 	TRAFFIC_TRANSACTIONS,
 	TRAFFIC_PAST, /* the tail of partitions of OFFSETS_TOPIC, from io/rdk */
+	TRAFFIC_RECORDS, /* the first record from an offset, from io/rdk, in a step of its own */
 	/* These have no request and no content. */
 	TRAFFIC_ROUND_BEGUN,
 	TRAFFIC_TOPICS_BEGUN, /* a round without the groups */
@@ -109,6 +110,33 @@ struct past_tail {
 	const char **groups;
 	struct past_record *records;
 	uint32_t n_groups, n_records;
+};
+
+/* A consumer's isolation.level. Java's default is READ_UNCOMMITTED, librdkafka's is the other. */
+enum isolation { READ_COMMITTED, READ_UNCOMMITTED, ISOLATIONS };
+
+enum found_kind {
+	FOUND_FAILURE,   /* no answer in time, or another error */
+	FOUND_FORBIDDEN, /* the login lacks READ on the topic */
+	FOUND_LIMIT,     /* too many offsets without a record */
+	FOUND_END,       /* no record lies before `offset`, where such a consumer waits */
+	FOUND_RECORD
+};
+
+/* What a consumer gets first if it starts at `from`. It never has the contents of a record. */
+struct record_search {
+	int64_t from;
+	struct found_record {
+		enum found_kind kind;
+		int64_t offset;
+		wall_ms timestamp; /* {0}: the record has none */
+	} found[ISOLATIONS];
+};
+
+struct reported_search {
+	const char *topic;
+	int32_t partition;
+	struct record_search search;
 };
 
 /* The header of a record batch. -1: the format has no epoch, or no timestamp. */
@@ -182,7 +210,8 @@ struct traffic_answer {
 	struct reported_producer *producers;
 	struct reported_transaction *transactions;
 	struct reported_topic *topics;
-	uint32_t n_groups, n_tails, n_batches, n_producers, n_transactions, n_topics;
+	struct reported_search *searches;
+	uint32_t n_groups, n_tails, n_batches, n_producers, n_transactions, n_topics, n_searches;
 	struct reported_offsets offsets;
 };
 

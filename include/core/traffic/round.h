@@ -38,6 +38,8 @@ struct traffic_wish {
 	/* Which tails are read. A suspect has lag and makes no progress. */
 	enum { PAST_OF_NONE, PAST_OF_SUSPECTS, PAST_OF_ALL } past;
 	size_t past_limit; /* if more groups are due, no tail is read; 0: no limit */
+	/* Where the next record is fetched (next.h). ALL: wherever a queried group has lag. */
+	enum { RECORDS_OF_NONE, RECORDS_OF_STANDSTILLS, RECORDS_OF_FOCUS, RECORDS_OF_ALL } records;
 	/* The last steps of the round: see offline.h and transactions.h. */
 	enum survey { SURVEY_NONE, SURVEY_OFFLINE, SURVEY_TRANSACTIONS } survey;
 	struct pattern *surveyed; /* topics; NULL: all */

@@ -72,6 +72,7 @@ struct group_partition {
 	/* The offset in the open round, and a share group's lag as its coordinator reports it. */
 	int64_t incoming, reported_lag;
 	int64_t sampled, sampled_end; /* at the group's last sample; -1: unknown */
+	struct record_search search;  /* the last; use group_next_read. `from` -1: none */
 	struct bracket unread;        /* of the next record to read */
 	wall_ms moved;                /* when the offset last changed; {0}: unknown */
 	wall_ms still;                /* kafops has seen it wait with lag since then */
@@ -190,6 +191,7 @@ struct traffic {
 	char *gap;                     /* why groups may be missing; NULL: all are listed */
 	char *past_failure;            /* why the last tails couldn't be read */
 	wall_ms past_failed;
+	char *search_failure; /* why the last search for records failed as a whole */
 	enum know sees_groups, sees_topics; /* KNOW_ABSENT: the login may not describe all */
 	bool is_loading;                    /* a coordinator loads or moves, so retry */
 

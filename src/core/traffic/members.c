@@ -51,7 +51,7 @@ static struct group_partition *finder_need(struct finder *fi, const struct repor
 	fi->topic = one->topic;
 	struct group_partition new = { log_need(fi->tr, fi->logs, one->partition), .offset = -1,
 		.lag = -1, .lost = -1, .incoming = -1, .reported_lag = -1, .sampled = -1,
-		.sampled_end = -1, .rate = -1, .member = NO_MEMBER };
+		.sampled_end = -1, .rate = -1, .member = NO_MEMBER, .search.from = -1 };
 	size_t at = lower_bound(i, fi->n_sorted, group_partition_cmp(&gr->parts[i], &new) < 0);
 
 	if (at < fi->n_sorted && gr->parts[at].log == new.log)

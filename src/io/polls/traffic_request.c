@@ -34,6 +34,7 @@ static const struct {
 	[TRAFFIC_LIST_TRANSACTIONS] = { "transactional ids", WIRE_LIST_TRANSACTIONS },
 	[TRAFFIC_TRANSACTIONS] = { "transactions", WIRE_DESCRIBE_TRANSACTIONS },
 	[TRAFFIC_PAST] = { "past", WIRE_APIS },
+	[TRAFFIC_RECORDS] = { "records", WIRE_APIS },
 	[TRAFFIC_ROUND_BEGUN] = { "begun", WIRE_APIS },
 	[TRAFFIC_TOPICS_BEGUN] = { "topics begun", WIRE_APIS },
 	[TRAFFIC_ROUND_ENDED] = { "ended", WIRE_APIS },
