@@ -50,6 +50,7 @@ The words in FOLDER/state take effect with the next request:
   deletion-disabled the controller refuses deletions
   few-replicas      t0 has min.insync.replicas=3
   mixed-replicas    with movable, t0 also has partition 1, only on broker 1
+  offline-TOPIC     with movable, the topic also has partition 1, only on the dead broker 4
   retention         t0 has another override
   tiered            t0 uses tiered storage
   throttled         t2 has throttled replicas
@@ -313,6 +314,9 @@ def metadata_with_ids(broker, body):
         led = pack("hiii", 0, 0, assigned[name][0], 0) + replicas * 2 + b"\1\0"
         solo = pack("hiii", 0, 1, 1, 0) + compact_array([pack("i", 1)]) * 2 + b"\1\0"
         partitions = [led, solo] if name == "t0" and has("mixed-replicas") else [led]
+        if has(f"offline-{name}"):
+            isr = compact_array([pack("i", 4)] * has("lack-eligible"))
+            partitions += [pack("hiii", 5, 1, -1, 7) + compact_array([pack("i", 4)]) + isr + b"\1\0"]
         return (pack("h", 0) + compact(name) + pack("qq?", 7, [*topics, OFFSETS_TOPIC].index(name), False)
                 + compact_array(partitions) + pack("ib", 0, 0))
 

@@ -33,6 +33,12 @@ const char *check_ids(struct arena *ar, const char *noun, struct ids *ids);
 /* Why a znode isn't available: "doesn't exist". */
 const char *check_missing(struct check *ck, const struct fact *fact, const char *why);
 
+/* protection.c. command_check applies the rule to each command with an `effect`. */
+void check_protection(struct check *ck);
+/* For a command that leaves such a topic out, so that the others can still be changed. */
+struct finding obstacle_of_protection(const struct command *cm, const struct command_item *it,
+	const struct command_facts *fa, struct arena *ar);
+
 /* obstacle.c, for commands with command_ops.obstacle. */
 /* A pending item. It has a name only if it is about a partition. */
 struct command_item command_item_of(

@@ -17,6 +17,14 @@ struct err;
 
 enum danger { DANGER_REVERSIBLE = 1, DANGER_DISRUPTIVE, DANGER_DESTROYS };
 
+/* What a command does to the topics of its items. protection.c guards them accordingly. */
+enum topic_effect {
+	EFFECT_NONE, /* that protection covers: moves, elections, resets and rescues */
+	EFFECT_DELETES,
+	EFFECT_EDITS_CONFIG, /* an item's `removal` says whether that removes records */
+	EFFECT_ADDS_PARTITIONS
+};
+
 /* All that a command may look at. */
 struct command_facts {
 	const struct cluster *cl;
@@ -73,6 +81,7 @@ struct finding {
 struct command_ops {
 	const char *name; /* in the journal: "delete-topics" */
 	enum danger danger;
+	enum topic_effect effect;
 	enum request_api api;
 	bool to_zookeeper; /* else a request goes to its items' broker, or to the controller */
 	/* Items in a request; 0: policy.group_topics. Only a reset of offsets splits a topic. */

@@ -53,4 +53,11 @@ enum protection policy_protection(const struct policy *po, const char *topic, co
 /* Why the topic is protected, without a final full stop. */
 const char *policy_protection_text(struct arena *ar, const struct policy *po, const char *topic);
 
+/* What the program that stores its state in a topic can't work without, whatever the profile says. */
+struct owner_needs {
+	const char *owner; /* NULL: the name shows none */
+	bool one_partition, compaction;
+};
+struct owner_needs topic_owner_needs(const char *topic);
+
 #endif

@@ -176,6 +176,7 @@ struct findings command_check(const struct command *cm, const struct command_fac
 	check_identity(&ck);
 	check_freshness(&ck);
 	check_migration(&ck);
+	check_protection(&ck);
 	if (cm->ops->to_zookeeper && !behaviour_of(fa->cl)->has_znodes)
 		check_error(&ck, "needs-zookeeper",
 			behaviour_of(fa->cl)->hides_zookeeper

@@ -53,6 +53,28 @@ static bool is_default(size_t i, const char *topic)
 	return defaults[i].end == NULL || (*defaults[i].end == '\0' ? *topic == '\0' : str_ends(topic, defaults[i].end));
 }
 
+/* By KafkaConfigBackingStore, TopicAdmin, OffsetSyncStore, Schema Registry's KafkaStore and ksqlDB's CommandTopic. */
+struct owner_needs topic_owner_needs(const char *topic)
+{
+	size_t i = 0;
+
+	while (i < DEFAULTS && !is_default(i, topic))
+		i++;
+	if (i == DEFAULTS)
+		return (struct owner_needs){ .owner = NULL };
+	bool has_schemas = str_same(topic, "_schemas");
+	bool has_configs = str_ends(topic, "connect-configs") || str_starts(topic, "mm2-configs.");
+	bool has_progress = str_ends(topic, "connect-offsets") || str_starts(topic, "mm2-offsets.") ||
+		str_ends(topic, "connect-status") || str_starts(topic, "mm2-status.");
+	bool is_one_log = str_starts(topic, "mm2-offset-syncs.") || str_ends(topic, "_command_topic");
+
+	return (struct owner_needs){
+		.owner = defaults[i].owner,
+		.one_partition = has_schemas || has_configs || is_one_log,
+		.compaction = has_schemas || has_configs || has_progress,
+	};
+}
+
 bool policy_expects_other_cluster(const struct policy *po, const char *cluster_id)
 {
 	return po && po->expected_cluster_id && cluster_id && !str_same(po->expected_cluster_id, cluster_id);

@@ -10,6 +10,8 @@
 
 enum { ADDED_MAX = 10000 }; /* a KRaft controller writes no more records for one request */
 
+#define TEXT_DELETING "The topic is being deleted. See kafops deletions for what blocks that."
+
 /* ---- placement ---- */
 
 struct host {
@@ -129,10 +131,10 @@ static bool is_total(const char *text, struct err *err)
 static struct finding refusal_of(
 	const struct topic *tp, int64_t total, size_t n_hosts, struct arena *ar)
 {
-	if (tp->internal)
-		return obstacle_new("internal",
-			"This is an internal topic. With more partitions, Kafka would no longer "
-			"find its data.");
+	if (tp->deleting)
+		return obstacle_new("deleting", TEXT_DELETING);
+	if (tp->n_parts == 0 || tp->rf <= 0)
+		return obstacle_new("unread", "The topic's partitions are unknown.");
 	if (total < (int64_t)tp->n_parts)
 		return obstacle_new("fewer-partitions",
 			arena_printf(ar,
@@ -155,11 +157,15 @@ static void select_topic(
 	int32_t total = typed_number(subject->parameter, SIZE_MAX);
 	bool is_read = tp->n_parts > 0 && tp->rf > 0;
 	struct hosts hosts = is_read ? hosts_of(fa->cl, tp, cm->text) : (struct hosts){ 0 };
-	struct finding ob = is_read ? refusal_of(tp, total, hosts.n, cm->text)
-				    : obstacle_new("unread", "The topic's partitions are unknown.");
+	struct command_item whole = {
+		.topic = tp->name, .identity = tp->identity, .by_hand = true
+	};
+	struct finding ob = obstacle_of_protection(cm, &whole, fa, cm->text);
 
+	if (!ob.kind)
+		ob = refusal_of(tp, total, hosts.n, cm->text);
 	if (ob.kind || (size_t)total == tp->n_parts) {
-		bool is_needed = tp->internal || (size_t)total != tp->n_parts;
+		bool is_needed = ob.kind && (tp->internal || (size_t)total != tp->n_parts);
 
 		command_leave_out(command_add_topic(cm, fa->cl, tp->name, true),
 			is_needed ? ITEM_EXCLUDED : ITEM_NOT_NEEDED,
@@ -171,6 +177,7 @@ static void select_topic(
 		struct command_item it = command_item_of(
 			cm, fa->cl, (struct replica_name){ tp->name, id, BROKER_NONE });
 
+		it.by_hand = true;
 		it.target = place(&hosts, (size_t)tp->rf, cm->text);
 		it.detail = it.after = ids_text(it.target.v, it.target.n, cm->text);
 		command_append(cm, fa->cl, &it);
@@ -198,7 +205,9 @@ static void check(struct check *ck)
 	int32_t lost = lost_host(ck->cm, ck->cl);
 
 	check_controller(ck, "add the partitions");
-	if (!tp || tp->deleting || tp->n_parts != (size_t)ck->cm->items->partition)
+	if (tp && tp->deleting)
+		check_error(ck, "deleting", TEXT_DELETING);
+	else if (!tp || tp->n_parts != (size_t)ck->cm->items->partition)
 		check_error(ck, "topic-changed", "The topic has just changed. Start again.");
 	else if (topic_count(&tp->counts, PT_MOVING) > 0)
 		check_error(ck, "reassigning",
@@ -239,6 +248,7 @@ static struct command_words words(
 const struct command_ops command_add_partitions = {
 	.name = "add-partitions",
 	.danger = DANGER_DISRUPTIVE,
+	.effect = EFFECT_ADDS_PARTITIONS,
 	.api = REQUEST_ADD_PARTITIONS,
 	.group = SIZE_MAX,
 	.item_ms = 20,

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "config_effects.h"
+#include "core/pattern/policy.h"
 #include "core/problems/topic_config.h"
-#include "core/select/choice.h"
 
 /* ---- items ---- */
 
@@ -134,30 +134,34 @@ static struct finding refuse_setting(
 									   : NO_OBSTACLE;
 }
 
-/* Only a change that removes records counts as a deletion for the profile's `protected`. */
+/*
+ * Any change of the key erases the eligible replicas and the last known leader (KAFKA-16540). Only
+ * a controller that keeps such replicas lets an ISR become empty.
+ */
+static struct finding refuse_min_isr(const struct command_item *it, const struct cluster *cl)
+{
+	const struct topic *tp = command_item_topic(it, cl);
+
+	if (!str_same(it->setting, "min.insync.replicas") || !behaviour_of(cl)->empties_isr)
+		return NO_OBSTACLE;
+	for (size_t i = 0; i < tp->n_parts; i++)
+		if ((tp->parts[i].flags & PT_OFFLINE) && tp->parts[i].n_isr == 0)
+			return obstacle_new("offline",
+				"A partition is offline. Any change of min.insync.replicas makes "
+				"Kafka forget which replicas may lead, so the partition would stay "
+				"offline. Start its brokers first, or see kafops rescue.");
+	return NO_OBSTACLE;
+}
+
 static struct finding refuse_topic(
 	const struct command_item *it, const struct command_facts *fa, struct arena *ar)
 {
 	const struct topic *tp = command_item_topic(it, fa->cl);
 
-	if (!tp || tp->deleting)
+	if (!tp)
 		return obstacle_new("topic-changed", "The topic was deleted, or is not read yet.");
-	enum protection protection = it->removal->is_possible
-		? policy_protection(fa->po, tp->name, NULL)
-		: PROTECTION_NONE;
-	enum choice_why why = choice_judge(fa->po, tp, it->by_hand, protection);
-	bool may_by_name = choice_judge(fa->po, tp, true, protection) == CHOICE_OK;
-
-	if (why == CHOICE_INTERNAL || why == CHOICE_PROTECTED)
-		return obstacle_new(choice_why_word(why),
-			arena_printf(ar, "%s. Change it alone, by its exact name%s.",
-				why == CHOICE_INTERNAL
-					? "This is an internal topic of Kafka"
-					: policy_protection_text(ar, fa->po, tp->name),
-				may_by_name
-					? ""
-					: arena_printf(ar, ", with %s-by-hand = yes in the profile",
-						  choice_why_word(why))));
+	if (tp->deleting)
+		return obstacle_new("topic-changed", "The topic is being deleted.");
 	if (!described_find(fa->cl, it->topic))
 		return obstacle_new("unread",
 			arena_printf(ar, "Can't read the topic's config: %s.",
@@ -195,8 +199,10 @@ static struct finding complete_item(
 {
 	const struct described_topic *dt = described_find(fa->cl, it->topic);
 	const struct reported_config *config = dt ? described_config(dt, it->setting) : NULL;
-	struct finding ob = refuse_topic(it, fa, cm->text);
+	struct finding ob = obstacle_of_protection(cm, it, fa, cm->text);
 
+	if (!ob.kind)
+		ob = refuse_topic(it, fa, cm->text);
 	if (!ob.kind)
 		ob = refuse_setting(it, dt, cm->text);
 	if (it->after && (!config || config->is_sensitive))
@@ -217,10 +223,12 @@ static struct finding complete_item(
 	it->detail =
 		arena_printf(cm->text, "%s -> %s", side_text(dt, it->setting, it->before, cm->text),
 			side_text(dt, it->setting, it->after, cm->text));
-	return dt->refusal && !it->reason
-		? obstacle_new("invalid-config",
-			  arena_printf(cm->text, "Kafka would refuse the change: %s", dt->refusal))
-		: NO_OBSTACLE;
+	if (it->reason)
+		return NO_OBSTACLE;
+	if (dt->refusal)
+		return obstacle_new("invalid-config",
+			arena_printf(cm->text, "Kafka would refuse the change: %s", dt->refusal));
+	return refuse_min_isr(it, fa->cl);
 }
 
 void command_complete_edits(struct command *cm, const struct command_facts *fa)
@@ -269,6 +277,8 @@ static void check_item(struct check *ck, const struct topic *tp)
 	const struct command_item *it = ck->item;
 	struct finding ob = refuse_topic(it, ck->fa, ck->out.text);
 
+	if (!ob.kind)
+		ob = refuse_min_isr(it, ck->cl);
 	if (ob.kind)
 		check_error(ck, ob.kind, "%s", ob.text);
 	else if (has_changed(it, ck->cl))
@@ -331,6 +341,7 @@ static struct command_words words(
 const struct command_ops command_alter_configs = {
 	.name = "alter-configs",
 	.danger = DANGER_REVERSIBLE,
+	.effect = EFFECT_EDITS_CONFIG,
 	.api = REQUEST_ALTER_CONFIGS,
 	.group = 200,
 	.item_ms = 50,

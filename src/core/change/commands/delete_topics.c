@@ -90,6 +90,7 @@ const struct command_ops command_delete_topics = {
 	.name = "delete-topics",
 	.has_format_1 = true,
 	.danger = DANGER_DESTROYS,
+	.effect = EFFECT_DELETES,
 	.api = REQUEST_DELETE_TOPICS,
 	.deletes_topics = true,
 	.fallback = &command_mark_topics,

@@ -12,7 +12,7 @@
 #include "core/cluster/health.h"
 #include "core/cluster/tool_command.h"
 #include "core/deletion/deletion.h"
-#include "core/select/choice.h"
+#include "core/pattern/policy.h"
 
 struct deletion_checker {
 	void (*check_way)(struct check *, enum topic_standing);
@@ -107,28 +107,6 @@ static void check_asked(struct check *ck)
 		"may still execute that request, even on a new topic with the same name.",
 		as->by, units_moment(at, as->at, ck->fa->now), (unsigned long long)as->id, where)
 		->is_volatile = true;
-}
-
-static void check_allowed(struct check *ck, const struct topic *tp)
-{
-	const struct policy *po = ck->fa->po;
-	enum protection pr = policy_protection(po, tp->name, NULL);
-	bool by_hand = ck->item->by_hand;
-	enum choice_why why = choice_judge(po, tp, by_hand, pr);
-
-	if (why == CHOICE_INTERNAL || why == CHOICE_PROTECTED) {
-		check_error(ck, choice_why_word(why), "%s",
-			choice_why_text(ck->out.text, po, tp->name, by_hand, why));
-		return;
-	}
-	if (tp->internal)
-		check_warn(ck, "internal",
-			"Kafka itself stores its data in this topic. Deleting it loses the data of "
-			"all groups, transactions or tiered topics, and can stop consumers and "
-			"producers.");
-	if (pr > PROTECTION_NONE)
-		check_warn(
-			ck, "protected", "%s.", policy_protection_text(ck->out.text, po, tp->name));
 }
 
 /*
@@ -352,7 +330,6 @@ static void check_topic(struct check *ck, const struct topic *tp)
 
 	if (!check_same(ck, tp))
 		return;
-	check_allowed(ck, tp);
 	if (is_queued(tp, de, ck->fa->now)) {
 		skip_queued(ck, de);
 		return;
