@@ -74,6 +74,7 @@ The words in FOLDER/state take effect with the next request:
   hide-others       ... and the login may describe no other group
   invented          ... and a member claims 250,000 partitions
   all-stopped       ... and no group has a member
+  quota             ... and ListGroups asks for a pause. A request that ignores it is logged as "early"
   loading           ... and the coordinator is loading
   caught-up         ... and billing stands at 100
   member-joins      ... and a commit is refused, because a member has joined
@@ -116,6 +117,7 @@ topics = [f"t{i}" for i in range(int(sys.argv[2]))] if sys.argv[2].isdigit() els
 assigned = dict.fromkeys([*topics, OFFSETS_TOPIC], (1, 2))
 overrides = {}  # by kind and name
 queued = set()
+quota_ends = {}  # by broker
 committed = {name: dict.fromkeys(topics[:1], offset)
              for name, offset in (("billing", 40), ("audit", 100), (ODD_NAME, 5))}
 login = threading.local()  # of a connection
@@ -530,7 +532,9 @@ def list_groups(broker, body):
     names += [f"tmp-{number}" for number in range(50000 * has("many-groups"))]
     listed = [text(name) + text("consumer") for name in names if broker == 1]
     error = 14 * (broker == 1 and has("loading"))
-    return pack("ih", 0, error) + array([] if has("forbid-groups") else listed)
+    delay_ms = 300 * has("quota")
+    quota_ends[broker] = time.monotonic() + (delay_ms - 10) / 1000
+    return pack("ih", delay_ms, error) + array([] if has("forbid-groups") else listed)
 
 
 def members(broker, body):
@@ -552,6 +556,8 @@ def members(broker, body):
 def commits(broker, body):
     """OffsetFetch."""
     name = take_text(body)
+    if time.monotonic() < quota_ends.get(broker, 0):
+        log(broker, "early")
     if not name.startswith("tmp-"):
         log(broker, "commits")
     if has("forbid-members"):

@@ -138,6 +138,7 @@ tests_unit_io_unit_SOURCES = \
 	tests/unit/io/test_polls.c \
 	tests/unit/io/test_kclient.c \
 	tests/unit/io/test_kclient_mock.c \
+	tests/unit/io/test_steps.c \
 	tests/unit/io/test_kconn.c \
 	tests/unit/io/test_schedule.c \
 	tests/unit/io/test_unanswered.c \

@@ -79,7 +79,6 @@ struct poll_type {
 	unsigned often_with;     /* with ZooKeeper, other ASK_* that make it frequent */
 	bool follows_reconnect;  /* due when a broker is back, which may have restarted */
 	bool is_optional;        /* a broker without the API gives an absent fact, not a failure */
-	int16_t throttles_since; /* the first version whose client waits for a quota (KIP-219) */
 	const char *forbidden;   /* names the missing right, and what is unknown without it */
 	const char *forbidden_alone; /* without ZooKeeper; short enough for a row of a screen */
 	/* With needs_zookeeper: the broker has read ZooKeeper for this answer. May be NULL. */
@@ -101,8 +100,8 @@ enum poll_kind poll_find(int64_t key, const char *name);
 enum poll_kind poll_whole(enum poll_kind kind);
 enum event_kind poll_event_kind(enum poll_kind kind);
 struct event *poll_decode(const struct poll_answer *answer, struct err *err);
-/* How long the broker wants no further request. Call it before poll_decode. */
-dur_ms poll_throttle(const struct poll_answer *answer);
+/* How long the broker wants no further request, after any read. `body` is at its start. */
+dur_ms read_quota_delay(enum wire_api api, int16_t version, const struct wire_reader *body);
 
 /* For decoders: an event without a payload yet, or with `why` an unreadable event. */
 struct event *poll_event(const struct poll_answer *answer, const char *why);

@@ -90,6 +90,8 @@ void schedule_failed(struct schedule *sched, enum poll_kind kind, mono_ms now);
 unsigned schedule_overdue(struct schedule *sched);
 /* The broker wants no request for so long (KIP-219). */
 void schedule_throttled(struct schedule *sched, int32_t id, dur_ms wait, mono_ms now);
+/* What is left of that time. */
+dur_ms schedule_quota_delay(const struct schedule *sched, int32_t id, mono_ms now);
 /* Makes Metadata due. False: the second time in a row, in the first round or without ZooKeeper. */
 bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_t id, mono_ms now);
 /* Returns ASK_* of the cluster's polls that are given up in the first round, each once. */

@@ -10,6 +10,9 @@
 
 /* WIRE_APIS: the kind has no request. */
 enum wire_api traffic_api(enum traffic_kind kind);
+/* As in struct poll_type. */
+bool traffic_needs_zookeeper(enum traffic_kind kind);
+bool traffic_has_read_zookeeper(const struct traffic_answer *an);
 const char *traffic_kind_name(enum traffic_kind kind); /* in traces */
 /* How many of the `n` subjects the next request takes. */
 size_t traffic_request_size(const struct traffic_subject *v, size_t n, int16_t version);

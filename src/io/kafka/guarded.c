@@ -10,9 +10,11 @@
 #include "io/clock.h"
 #include "io/files/unanswered.h"
 #include "io/net/net.h"
+#include "io/polls/traffic_request.h"
 #include "kclient_parts.h"
 #include "kconn.h"
 #include "request.h"
+#include "steps.h"
 
 enum { NOTE_RETRY_MS = 5, OVERDUE_CHECK_MS = 1000, EXIT_WAIT_MS = 500 };
 static const dur_ms no_timeout = INT64_MAX / 4;
@@ -30,7 +32,11 @@ struct guarded {
 	uint64_t fingerprint;
 	struct kconn *conn; /* to request.broker; NULL: none */
 	enum guarded_step step;
+	/* A poll and a request of a round can wait at the same time. They take turns. */
+	bool has_poll, has_offer;
 	enum poll_kind kind;
+	struct traffic_subject offer, of_round;                /* only kind and broker */
+	enum { FOR_POLL, FOR_ROUND, FOR_ENDED_ROUND } purpose; /* of the current or last request */
 	struct unanswered_request request;
 	int32_t controller; /* when the request was sent */
 	mono_ms since;      /* of the request, or of the last look into the note */
@@ -79,17 +85,43 @@ static void report(struct guarded *guard, enum poll_kind kind, enum doubt doubt,
 	request_fail(guard->kc, kind, guard->request.broker, doubt, why);
 }
 
+static enum wire_api current_api(const struct guarded *guard)
+{
+	if (guard->purpose == FOR_POLL)
+		return poll_types[guard->kind]->api;
+	return traffic_api(guard->of_round.kind);
+}
+
+static void end_poll(struct guarded *guard)
+{
+	guard->has_poll = false;
+	enter(guard, GUARDED_IDLE, -1);
+}
+
 /* Ends the poll without an answer. */
 static void skip(struct guarded *guard)
 {
 	schedule_failed(guard->kc->polls, guard->kind, guard->kc->now);
-	enter(guard, GUARDED_IDLE, -1);
+	end_poll(guard);
+}
+
+static void refuse_offer(struct guarded *guard, const char *why)
+{
+	log_put(LOG_WARN, "kclient", "%s: %s", traffic_kind_name(guard->offer.kind), why);
+	steps_skip_kind(guard->kc, guard->offer.broker, why);
+	guarded_withdraw(guard, guard->offer.broker);
 }
 
 static void fail(struct guarded *guard, enum doubt doubt, const char *why)
 {
-	report(guard, guard->kind, doubt, why);
-	skip(guard);
+	if (guard->purpose == FOR_POLL) {
+		report(guard, guard->kind, doubt, why);
+		skip(guard);
+		return;
+	}
+	if (guard->purpose == FOR_ROUND)
+		refuse_offer(guard, why);
+	enter(guard, GUARDED_IDLE, -1);
 }
 
 static void clear_note(struct guarded *guard)
@@ -97,22 +129,37 @@ static void clear_note(struct guarded *guard)
 	guard->must_clear = !unanswered_clear(&guard->request, guard->has_read_zookeeper);
 }
 
-static void on_answer(void *ctx, const struct kconn_answer *answer)
+static void take_round_answer(struct guarded *guard, const struct kconn_answer *answer)
 {
-	struct guarded *guard = ctx;
+	struct err err = { 0 };
+	struct event *ev = request_decode_traffic(guard->kc, &guard->of_round, answer, &err);
+
+	guard->has_read_zookeeper = ev && traffic_has_read_zookeeper(ev->u.traffic);
+	clear_note(guard);
+	enter(guard, GUARDED_IDLE, -1);
+	if (guard->purpose == FOR_ENDED_ROUND) {
+		event_free(&ev);
+	} else if (ev) {
+		guard->has_offer = false;
+		steps_take_answer(guard->kc, guard->of_round.broker, ev);
+	} else {
+		refuse_offer(guard, err.text);
+	}
+}
+
+static void take_poll_answer(struct guarded *guard, const struct kconn_answer *answer)
+{
 	struct kclient *kc = guard->kc;
 	const struct poll_type *type = poll_types[guard->kind];
 	int32_t broker = guard->request.broker;
 	struct err err = { 0 };
 	struct event *ev;
 
-	if (answer->err)
-		return; /* turn_connection gets the same error */
 	ev = request_decode(kc, guard->kind, broker, guard->since, answer, &err);
 	guard->has_read_zookeeper = ev && ev->know == KNOW_PRESENT && type->has_read_zookeeper &&
 		type->has_read_zookeeper(ev);
 	clear_note(guard);
-	enter(guard, GUARDED_IDLE, -1);
+	end_poll(guard);
 	if (ev) {
 		schedule_answered(kc->polls, guard->kind, broker, answer->n,
 			ev->know == KNOW_UNREADABLE, kc->now);
@@ -126,13 +173,28 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 	}
 }
 
+static void on_answer(void *ctx, const struct kconn_answer *answer)
+{
+	struct guarded *guard = ctx;
+
+	if (answer->err)
+		return; /* turn_connection gets the same error */
+	if (guard->purpose == FOR_POLL)
+		take_poll_answer(guard, answer);
+	else
+		take_round_answer(guard, answer);
+}
+
 static void send_request(struct guarded *guard, int16_t version)
 {
 	struct kclient *kc = guard->kc;
 	struct err err = { 0 };
 
-	request_encode(kc, guard->kind, guard->request.broker, &kc->next_subject[guard->kind],
-		guard->conn, version);
+	if (guard->purpose == FOR_POLL)
+		request_encode(kc, guard->kind, guard->request.broker,
+			&kc->next_subject[guard->kind], guard->conn, version);
+	else
+		steps_encode(kc, guard->request.broker, guard->conn, version);
 	guard->since = kc->now;
 	guard->controller = kc->controller;
 	if (kconn_send(guard->conn, kc->now, no_timeout, on_answer, guard, &err)) {
@@ -176,6 +238,10 @@ static size_t list_brokers(const struct guarded *guard, int32_t *ids)
 	bool is_any = poll_types[guard->kind]->target == POLL_TO_ANY;
 	size_t n = 0;
 
+	if (guard->purpose != FOR_POLL) {
+		ids[0] = guard->of_round.broker;
+		return klink_find(kc, ids[0]) != NULL;
+	}
 	for (size_t i = 0; i < kc->n_links + 2; i++) {
 		const struct klink *link = i >= 2
 			? kc->links[i - 2]
@@ -189,6 +255,32 @@ static size_t list_brokers(const struct guarded *guard, int32_t *ids)
 	return n;
 }
 
+static void fail_as_unsupported(struct guarded *guard, const char *why)
+{
+	if (guard->purpose != FOR_POLL) {
+		fail(guard, DOUBT_NONE, err_unwrap(why));
+		return;
+	}
+	schedule_useless(guard->kc->polls, guard->kind, guard->request.broker, guard->kc->now);
+	report(guard, guard->kind, DOUBT_NONE, why);
+	end_poll(guard);
+}
+
+static enum unanswered_verdict ask_note(const struct guarded *guard,
+	struct unanswered_request *request, const int32_t *brokers, size_t n, struct err *err)
+{
+	enum unanswered_verdict verdict = unanswered_claim(request, brokers, n, err);
+
+	if (verdict != UNANSWERED_FAILED || guard->kc->opt.is_alone)
+		return verdict;
+	/* A round has such a request only while kafops's own session shows that ZooKeeper works. */
+	err_init(err);
+	if (request->broker == brokers[0])
+		return UNANSWERED_SEND;
+	request->broker = brokers[0];
+	return UNANSWERED_ELSEWHERE;
+}
+
 static void claim(struct guarded *guard, const int32_t *brokers, size_t n)
 {
 	struct kclient *kc = guard->kc;
@@ -198,15 +290,13 @@ static void claim(struct guarded *guard, const int32_t *brokers, size_t n)
 
 	if (!guard->conn)
 		request.broker = BROKER_NONE;
-	else if (!kconn_choose(guard->conn, poll_types[guard->kind]->api, &version, &err)) {
-		schedule_useless(kc->polls, guard->kind, request.broker, kc->now);
-		report(guard, guard->kind, DOUBT_NONE, err.text);
-		enter(guard, GUARDED_IDLE, -1);
+	else if (!kconn_choose(guard->conn, current_api(guard), &version, &err)) {
+		fail_as_unsupported(guard, err.text);
 		return;
 	}
 	request.sent = clock_wall();
 	request.fingerprint = guard->fingerprint;
-	switch (unanswered_claim(&request, brokers, n, &err)) {
+	switch (ask_note(guard, &request, brokers, n, &err)) {
 	case UNANSWERED_SEND:
 		guard->request = request;
 		send_request(guard, version);
@@ -242,32 +332,41 @@ static void try_to_send(struct guarded *guard)
 {
 	int32_t *brokers = mem_array(guard->kc->n_links + 2, sizeof(*brokers));
 	size_t n = list_brokers(guard, brokers);
+	bool is_poll = guard->purpose == FOR_POLL;
+	bool needs_controller = is_poll && poll_types[guard->kind]->target != POLL_TO_ANY;
+	dur_ms delay =
+		schedule_quota_delay(guard->kc->polls, guard->request.broker, guard->kc->now);
 
 	if (guard->conn && kconn_state(guard->conn) != KCONN_READY)
 		enter(guard, GUARDED_CLAIMING, -1);
-	else if (poll_types[guard->kind]->when != POLL_ALWAYS &&
+	else if (is_poll && poll_types[guard->kind]->when != POLL_ALWAYS &&
 		guard->kc->needs.subjects[guard->kind].n == 0)
 		skip(guard);
+	else if (guard->conn && delay > 0)
+		enter(guard, GUARDED_CLAIMING, delay);
 	else if (n > 0)
 		claim(guard, brokers, n);
 	else
 		fail(guard, DOUBT_NONE,
-			poll_types[guard->kind]->target == POLL_TO_ANY ? "no broker answers"
-								       : "no controller answers");
+			needs_controller ? "no controller answers" : "no broker answers");
 	mem_free(&brokers);
+}
+
+static void explain_overdue(const struct guarded *guard, char why[ERR_TEXT_MAX])
+{
+	str_printf(why, ERR_TEXT_MAX,
+		"broker %d hasn't answered %s within %s. The broker needs ZooKeeper for that, so "
+		"ZooKeeper may be down",
+		(int)guard->request.broker, wire_api_get(current_api(guard))->name,
+		UNITS_LIMIT(guard->kc->times.overdue));
 }
 
 static void report_overdue(struct guarded *guard)
 {
-	struct kclient *kc = guard->kc;
-	unsigned held = schedule_overdue(kc->polls);
+	unsigned held = schedule_overdue(guard->kc->polls);
 	char why[ERR_TEXT_MAX];
 
-	str_printf(why, sizeof(why),
-		"broker %d hasn't answered %s within %s. The broker needs ZooKeeper for that, so "
-		"ZooKeeper may be down",
-		(int)guard->request.broker, wire_api_get(poll_types[guard->kind]->api)->name,
-		UNITS_LIMIT(kc->times.overdue));
+	explain_overdue(guard, why);
 	for (enum poll_kind kind = 0; kind < POLL_KINDS; kind++)
 		if (held >> kind & 1)
 			report(guard, kind, DOUBT_ZOOKEEPER, why);
@@ -284,8 +383,7 @@ static void check_overdue(struct guarded *guard)
 		unanswered_is_open(&guard->request))
 		return;
 	kconn_free(&guard->conn);
-	guard->since = kc->now;
-	enter(guard, GUARDED_CLAIMING, 0);
+	enter(guard, GUARDED_IDLE, -1); /* a poll begins again */
 }
 
 static void turn_connection(struct guarded *guard)
@@ -312,18 +410,80 @@ static void turn_connection(struct guarded *guard)
 void guarded_begin(struct guarded *guard, enum poll_kind kind)
 {
 	guard->kind = kind;
+	guard->has_poll = true;
+	if (guard->step == GUARDED_OVERDUE)
+		report_overdue(guard);
+}
+
+void guarded_offer(struct guarded *guard, enum traffic_kind kind, int32_t broker)
+{
+	if (guard->has_offer)
+		return;
+	guard->has_offer = true;
+	guard->offer = (struct traffic_subject){ .broker = broker, .kind = kind };
+}
+
+void guarded_withdraw(struct guarded *guard, int32_t broker)
+{
+	if (!guard->has_offer || guard->offer.broker != broker)
+		return;
+	guard->has_offer = false;
+	kclient_wake(guard->kc); /* the step may have a request for another broker */
+	if (guard->purpose != FOR_ROUND)
+		return;
+	guard->purpose = FOR_ENDED_ROUND;
+	if (guard->step == GUARDED_CLAIMING) {
+		kconn_free(&guard->conn);
+		enter(guard, GUARDED_IDLE, -1);
+	}
+}
+
+static bool can_begin(const struct guarded *guard)
+{
+	return guard->step == GUARDED_IDLE && (guard->has_poll || guard->has_offer);
+}
+
+/* A poll waits for an overdue answer, but a round must go on. */
+static bool blocks_round(const struct guarded *guard)
+{
+	return guard->step == GUARDED_OVERDUE && guard->has_offer;
+}
+
+static void begin_next(struct guarded *guard)
+{
+	bool is_rounds_turn = !guard->has_poll || guard->purpose == FOR_POLL;
+
+	guard->purpose = FOR_POLL;
+	if (guard->has_offer && is_rounds_turn) {
+		guard->purpose = FOR_ROUND;
+		guard->of_round = guard->offer;
+		if (guard->request.broker != guard->offer.broker)
+			kconn_free(&guard->conn);
+	}
+	/* With ZooKeeper, a command may never request Metadata. */
+	if (!guard->cluster_id)
+		guard->cluster_id = mem_strdup_or_null(guard->kc->cluster_id);
+	guard->request.cluster_id = guard->cluster_id;
 	guard->since = guard->kc->now;
 	enter(guard, GUARDED_CLAIMING, 0);
 }
 
 void guarded_turn(struct guarded *guard)
 {
+	char why[ERR_TEXT_MAX];
+
 	if (guard->connects_early && guard->kc->has_metadata)
 		connect_early(guard);
 	if (guard->conn)
 		turn_connection(guard);
 	if (guard->must_clear)
 		clear_note(guard);
+	if (can_begin(guard))
+		begin_next(guard);
+	if (blocks_round(guard)) {
+		explain_overdue(guard, why);
+		refuse_offer(guard, why);
+	}
 	if (guard->must_clear || !guard->due.ms || guard->kc->now.ms < guard->due.ms)
 		return;
 	if (guard->step == GUARDED_CLAIMING)
@@ -340,6 +500,8 @@ void guarded_watch(const struct guarded *guard)
 
 	kclient_wake_at(
 		kc, guard->must_clear ? (mono_ms){ kc->now.ms + NOTE_RETRY_MS } : guard->due);
+	if (can_begin(guard) || blocks_round(guard))
+		kclient_wake_at(kc, kc->now);
 	kclient_watch(kc, guard->conn, NULL);
 }
 

@@ -116,7 +116,7 @@ static void take_metadata(struct kclient *kc, const struct metadata_answer *ma)
 	if (!ma->is_all)
 		return;
 	kc->has_metadata = true;
-	if (kc->opt.is_alone && !kc->is_kraft)
+	if (!kc->is_kraft)
 		guarded_take_metadata(kc->guard, md);
 	if (kc->needs.brokers.n > 0 || md->n_brokers == 0)
 		return;

@@ -3,6 +3,7 @@
 
 #include "base/log.h"
 #include "io/clock.h"
+#include "io/polls/traffic_request.h"
 #include "wire/versions.h"
 
 bool request_choose(const struct kclient *kc, const struct kconn *conn, enum wire_api api,
@@ -43,6 +44,18 @@ void request_encode(const struct kclient *kc, enum poll_kind kind, int32_t broke
 	type->encode(kconn_begin(conn, type->api, version), &request);
 }
 
+void request_take_quota(struct kclient *kc, int32_t id, const struct kconn_answer *answer)
+{
+	dur_ms delay = read_quota_delay(answer->api, answer->version, answer->rd);
+
+	if (delay == 0)
+		return;
+	log_put(LOG_INFO, "kclient",
+		"broker %d: the request quota is exceeded. kafops sends nothing for %lld ms",
+		id < BROKER_NONE ? BROKER_NONE : (int)id, (long long)delay);
+	schedule_throttled(kc->polls, id, delay, clock_mono());
+}
+
 struct event *request_decode(struct kclient *kc, enum poll_kind kind, int32_t id, mono_ms sent,
 	const struct kconn_answer *answer, struct err *err)
 {
@@ -57,7 +70,8 @@ struct event *request_decode(struct kclient *kc, enum poll_kind kind, int32_t id
 		.is_alone = kc->opt.is_alone };
 	const uint8_t *bytes = answer->rd->data + answer->rd->at;
 	size_t n = wire_reader_left(answer->rd);
-	dur_ms throttle = poll_throttle(&body);
+
+	request_take_quota(kc, id, answer);
 	struct event *ev = poll_decode(&body, err);
 
 	kc->now = now;
@@ -66,12 +80,18 @@ struct event *request_decode(struct kclient *kc, enum poll_kind kind, int32_t id
 			kind == POLL_METADATA, bytes, n);
 		ev->raw->is_alone = body.is_alone;
 	}
-	if (throttle > 0)
-		log_put(LOG_INFO, "kclient",
-			"broker %d: the request quota is exceeded. kafops sends nothing for %lld "
-			"ms",
-			(int)body.broker, (long long)throttle);
-	schedule_throttled(kc->polls, id, throttle, now);
+	return ev;
+}
+
+struct event *request_decode_traffic(struct kclient *kc, const struct traffic_subject *first,
+	const struct kconn_answer *answer, struct err *err)
+{
+	request_take_quota(kc, first->broker, answer);
+	kc->now = clock_mono();
+	struct event *ev = event_traffic(first->kind, first->broker, NULL, kc->now, clock_wall());
+
+	if (!traffic_decode(ev, first, answer->version, answer->rd, kc->opt.keep_raw, err))
+		event_free(&ev);
 	return ev;
 }
 

@@ -4,8 +4,10 @@
 #include "base/array.h"
 #include "base/str.h"
 #include "core/traffic/round.h"
+#include "guarded.h"
 #include "io/clock.h"
 #include "io/polls/traffic_request.h"
+#include "request.h"
 
 /* A poll waits behind the open requests. */
 enum { OPEN_MAX = 32, OPEN_SUBJECTS_MAX = 400 };
@@ -14,8 +16,9 @@ enum { OPEN_MAX = 32, OPEN_SUBJECTS_MAX = 400 };
 struct step_lane {
 	int32_t broker;
 	const struct traffic_subject *answered, *sent, *end;
-	uint32_t n_open;
-	mono_ms heard;
+	uint32_t n_open; /* on the link */
+	mono_ms heard;   /* the broker's time to answer counts from here */
+	bool was_over_quota;
 };
 
 static struct step_lane *lane_of(const struct kclient *kc, int32_t broker)
@@ -53,7 +56,7 @@ void steps_end(struct kclient *kc)
 	kc->n_lanes = 0;
 }
 
-/* KNOW_ABSENT: the broker works, but lacks the API. */
+/* KNOW_ABSENT: the broker works, but can't get this kind of request. */
 static void report(
 	struct kclient *kc, const struct traffic_subject *first, enum know know, const char *why)
 {
@@ -70,6 +73,7 @@ static void give_up(struct kclient *kc, struct step_lane *lane, const char *why)
 
 	if (ln && ln->state == LINK_UP)
 		ln->n_abandoned += lane->n_open;
+	guarded_withdraw(kc->guard, lane->broker);
 	report(kc, lane->answered, KNOW_UNREADABLE, why);
 	lane->answered = lane->sent = lane->end;
 	lane->n_open = 0;
@@ -86,6 +90,8 @@ static void on_answer(void *ctx, const struct kconn_answer *an)
 	ln->has_lost |= an->err != NULL;
 	if (ln->n_abandoned > 0) {
 		ln->n_abandoned--;
+		if (!an->err)
+			request_take_quota(kc, ln->id, an);
 		return;
 	}
 	const struct traffic_subject *first = lane->answered;
@@ -95,17 +101,52 @@ static void on_answer(void *ctx, const struct kconn_answer *an)
 		give_up(kc, lane, err_unwrap(an->err->text));
 		return;
 	}
-	lane->heard = ln->last_answer = kc->now = clock_mono();
-	struct event *ev = event_traffic(first->kind, ln->id, NULL, kc->now, clock_wall());
+	struct event *ev = request_decode_traffic(kc, first, an, &err);
 
-	if (traffic_decode(ev, first, an->version, an->rd, kc->opt.keep_raw, &err)) {
+	lane->heard = ln->last_answer = kc->now;
+	if (ev) {
 		kclient_emit(kc, ev);
 		lane->answered +=
 			traffic_request_size(first, (size_t)(lane->end - first), an->version);
 	} else {
-		event_free(&ev);
 		give_up(kc, lane, err.text);
 	}
+}
+
+void steps_encode(struct kclient *kc, int32_t broker, struct kconn *conn, int16_t version)
+{
+	struct step_lane *lane = lane_of(kc, broker);
+	const struct traffic_subject *first = lane->sent;
+	size_t n = traffic_request_size(first, (size_t)(lane->end - first), version);
+
+	traffic_encode(kconn_begin(conn, traffic_api(first->kind), version), version, first, n);
+	lane->sent += n;
+}
+
+void steps_take_answer(struct kclient *kc, int32_t broker, struct event *ev)
+{
+	struct step_lane *lane = lane_of(kc, broker);
+
+	kclient_emit(kc, ev);
+	lane->answered = lane->sent;
+	lane->heard = kc->now;
+}
+
+void steps_skip_kind(struct kclient *kc, int32_t broker, const char *why)
+{
+	struct step_lane *lane = lane_of(kc, broker);
+	const struct traffic_subject *first = lane->answered;
+
+	report(kc, first, KNOW_ABSENT, why);
+	while (lane->answered < lane->end && lane->answered->kind == first->kind)
+		lane->answered++;
+	lane->sent = lane->answered;
+	lane->heard = kc->now;
+}
+
+static bool is_guarded(const struct kclient *kc, const struct traffic_subject *subject)
+{
+	return traffic_needs_zookeeper(subject->kind) && !kc->is_kraft;
 }
 
 /* False: nothing more can be sent now. */
@@ -116,22 +157,22 @@ static bool send_next(struct klink *ln, struct step_lane *lane)
 	struct err err = { 0 };
 	int16_t version;
 
+	if (is_guarded(ln->kc, first) || is_guarded(ln->kc, lane->answered)) {
+		if (lane->answered == first)
+			guarded_offer(ln->kc->guard, first->kind, lane->broker);
+		return false;
+	}
 	if (!kconn_choose(ln->conn, api, &version, &err)) {
 		if (lane->n_open > 0)
 			return false;
-		report(ln->kc, first, KNOW_ABSENT, err_unwrap(err.text));
-		while (lane->sent < lane->end && lane->sent->kind == first->kind)
-			lane->answered = ++lane->sent;
+		steps_skip_kind(ln->kc, lane->broker, err_unwrap(err.text));
 		return true;
 	}
-	size_t n = traffic_request_size(first, (size_t)(lane->end - first), version);
-
-	traffic_encode(kconn_begin(ln->conn, api, version), version, first, n);
+	steps_encode(ln->kc, lane->broker, ln->conn, version);
 	if (!kconn_send(ln->conn, ln->kc->now, kclient_patience(ln->kc), on_answer, ln, &err)) {
 		give_up(ln->kc, lane, err_unwrap(err.text));
 		return false;
 	}
-	lane->sent += n;
 	lane->n_open++;
 	ln->is_ready = true;
 	return true;
@@ -152,21 +193,39 @@ static const char *why_no_link(const struct kclient *kc)
 	return "its address is unknown";
 }
 
+/* Over its quota, a client gets a new delay with each answer. */
+static bool has_room(const struct step_lane *lane)
+{
+	uint32_t most = lane->was_over_quota ? 1 : OPEN_MAX;
+
+	return lane->n_open < most && lane->sent - lane->answered < OPEN_SUBJECTS_MAX;
+}
+
 static void lane_turn(struct kclient *kc, struct step_lane *lane)
 {
 	struct klink *ln = klink_find(kc, lane->broker);
+	dur_ms delay = schedule_quota_delay(kc->polls, lane->broker, kc->now);
+	bool awaits_guard = ln && ln->state == LINK_UP && is_guarded(kc, lane->answered);
 	char why[ERR_TEXT_MAX];
 
+	lane->was_over_quota |= delay > 0;
+	/* The guard has time limits of its own. */
+	if (delay > 0 || awaits_guard)
+		lane->heard.ms = kc->now.ms + delay;
 	if (!ln || ln->state == LINK_FAILED || ln->is_silent) {
 		give_up(kc, lane, ln ? klink_why(ln) : why_no_link(kc));
 	} else if (ln->state != LINK_UP && lane->n_open > 0) {
 		give_up(kc, lane, "the connection was lost");
+	} else if (delay > patience(kc)) {
+		str_printf(why, sizeof(why), "this client is over its quota. Try again in %s",
+			UNITS_DUR(delay));
+		give_up(kc, lane, why);
 	} else if (mono_since(kc->now, lane->heard) >= patience(kc)) {
 		str_printf(why, sizeof(why), "no answer within %s", UNITS_LIMIT(patience(kc)));
 		give_up(kc, lane, why);
 	}
-	while (lane->sent < lane->end && ln->state == LINK_UP && lane->n_open < OPEN_MAX &&
-		lane->sent - lane->answered < OPEN_SUBJECTS_MAX && send_next(ln, lane))
+	while (lane->sent < lane->end && ln->state == LINK_UP && delay == 0 && has_room(lane) &&
+		send_next(ln, lane))
 		continue;
 }
 

@@ -53,13 +53,30 @@ struct event *poll_decode(const struct poll_answer *answer, struct err *err)
 	return ev;
 }
 
-dur_ms poll_throttle(const struct poll_answer *answer)
-{
-	struct wire_reader rd = *answer->rd;
-	int32_t ms = wire_get_i32(&rd, "throttle time");
-	int16_t since = poll_types[poll_whole(answer->poll)]->throttles_since;
+/* Before this version, the broker delays the answer itself (KIP-219). Newer APIs have 0. */
+static const int16_t client_waits_since[WIRE_APIS] = {
+	[WIRE_FETCH] = 8,
+	[WIRE_LIST_OFFSETS] = 3,
+	[WIRE_METADATA] = 6,
+	[WIRE_OFFSET_FETCH] = 4,
+	[WIRE_DESCRIBE_GROUPS] = 2,
+	[WIRE_LIST_GROUPS] = 2,
+	[WIRE_DESCRIBE_ACLS] = 1,
+	[WIRE_DESCRIBE_CONFIGS] = 2,
+	[WIRE_DESCRIBE_LOG_DIRS] = 1,
+	[WIRE_CREATE_PARTITIONS] = 1,
+	/* These answers don't begin with a delay. */
+	[WIRE_API_VERSIONS] = INT16_MAX,
+	[WIRE_DESCRIBE_QUORUM] = INT16_MAX,
+};
 
-	return answer->version >= since && ms > 0 ? ms : 0;
+dur_ms read_quota_delay(enum wire_api api, int16_t version, const struct wire_reader *body)
+{
+	struct wire_reader rd = *body;
+
+	if (version < client_waits_since[api])
+		return 0;
+	return dur_longer(wire_get_i32(&rd, "throttle time"), 0);
 }
 
 struct event *poll_event(const struct poll_answer *answer, const char *why)

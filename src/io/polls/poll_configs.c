@@ -166,7 +166,6 @@ const struct poll_type poll_settings = {
 	.hint_apart = 2000,
 	.often_with = ASK_DISKS,
 	.follows_reconnect = true,
-	.throttles_since = 2,
 	.forbidden = "no permission for DescribeConfigs (needs DESCRIBE_CONFIGS on the cluster). "
 		     "The settings of running brokers stay unknown",
 	.forbidden_alone = "this login needs DESCRIBE_CONFIGS on the cluster",
@@ -244,7 +243,6 @@ const struct poll_type poll_topic_configs = {
 	.needs_zookeeper = true,
 	.is_second_round = true,
 	.asked_with = ASK_METADATA,
-	.throttles_since = 2,
 	.forbidden = topics_forbidden,
 	.has_read_zookeeper = has_read_zookeeper,
 	.encode = encode_topics,

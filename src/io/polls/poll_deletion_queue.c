@@ -66,7 +66,6 @@ const struct poll_type poll_deletion_queue = {
 	.needs_zookeeper = true,
 	.asked_with = ASK_METADATA,
 	.is_optional = true,
-	.throttles_since = 1,
 	.forbidden = "no permission for CreatePartitions (needs ALTER on the topic)",
 	.encode = encode,
 	.decode = decode,

@@ -60,7 +60,6 @@ const struct poll_type poll_disks = {
 		.apart = 5000 },
 	.needs_checked_map = true,
 	.follows_reconnect = true,
-	.throttles_since = 1,
 	.forbidden = "no permission for DescribeLogDirs (needs DESCRIBE on the cluster). "
 		     "Sizes and log dirs stay unknown",
 	.forbidden_alone = "this login needs DESCRIBE on the cluster",

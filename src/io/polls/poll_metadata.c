@@ -49,7 +49,6 @@ const struct poll_type poll_metadata = {
 	.pace_kraft = { .every = 5000, .slow = 50, .after_change = 1, .apart = 50 },
 	.view = POLL_VIEW_CURRENT,
 	.follows_hints = true,
-	.throttles_since = 6,
 	.encode = encode_all,
 	.decode = decode,
 };
@@ -96,7 +95,6 @@ const struct poll_type poll_rights = {
 	.pace = { .every = 60000 },
 	.asked_with = ASK_METADATA,
 	.is_second_round = true,
-	.throttles_since = 6,
 	.encode = encode_rights,
 	.decode = decode,
 };

@@ -56,8 +56,8 @@ static struct event *decode(
 #define OFFSETS_POLL(encoder) \
 	{ \
 		.api = WIRE_LIST_OFFSETS, .target = POLL_TO_EACH, .when = POLL_SWEEP, \
-		.pace = { .every = 2000 }, .is_only_alone = true, .throttles_since = 3, \
-		.encode = (encoder), .decode = decode \
+		.pace = { .every = 2000 }, .is_only_alone = true, .encode = (encoder), \
+		.decode = decode \
 	}
 
 const struct poll_type poll_end_offsets = OFFSETS_POLL(encode_ends);

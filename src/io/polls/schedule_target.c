@@ -182,3 +182,10 @@ void schedule_throttled(struct schedule *sched, int32_t id, dur_ms wait, mono_ms
 	if (br && wait > 0)
 		br->throttled_until = mono_latest(br->throttled_until, until);
 }
+
+dur_ms schedule_quota_delay(const struct schedule *sched, int32_t id, mono_ms now)
+{
+	const struct polled_broker *br = target_find(sched, id);
+
+	return br ? dur_longer(mono_since(br->throttled_until, now), 0) : 0;
+}

@@ -13,37 +13,53 @@ enum { GROUPS_MAX = 200, PARTITIONS_AT_ONCE = 5000 };
 static const struct {
 	const char *name;
 	enum wire_api api;
+	bool needs_zookeeper;
 } kinds[TRAFFIC_KINDS] = {
-	[TRAFFIC_LIST] = { "groups", WIRE_LIST_GROUPS },
-	[TRAFFIC_CLASSIC] = { "classic groups", WIRE_DESCRIBE_GROUPS },
-	[TRAFFIC_CONSUMER] = { "consumer groups", WIRE_CONSUMER_GROUPS },
-	[TRAFFIC_SHARE] = { "share groups", WIRE_SHARE_GROUPS },
-	[TRAFFIC_STREAMS] = { "streams groups", WIRE_STREAMS_GROUPS },
-	[TRAFFIC_COMMITS] = { "commits", WIRE_OFFSET_FETCH },
-	[TRAFFIC_SHARE_OFFSETS] = { "share offsets", WIRE_SHARE_OFFSETS },
-	[TRAFFIC_CONFIGS] = { "configs", WIRE_DESCRIBE_CONFIGS },
-	[TRAFFIC_VALIDATION] = { "validation", WIRE_VALIDATE_CONFIGS },
-	[TRAFFIC_STARTS] = { "starts", WIRE_LIST_OFFSETS },
-	[TRAFFIC_STABLE_ENDS] = { "stable ends", WIRE_LIST_OFFSETS },
-	[TRAFFIC_ENDS] = { "ends", WIRE_LIST_OFFSETS },
-	[TRAFFIC_BY_TIME] = { "by time", WIRE_LIST_OFFSETS },
-	[TRAFFIC_REPLICA_ENDS] = { "replica ends", WIRE_LIST_OFFSETS },
-	[TRAFFIC_LAST_BATCHES] = { "last batches", WIRE_FETCH },
-	[TRAFFIC_PRODUCERS] = { "producers", WIRE_DESCRIBE_PRODUCERS },
-	[TRAFFIC_ACLS] = { "acls", WIRE_DESCRIBE_ACLS },
-	[TRAFFIC_LIST_TRANSACTIONS] = { "transactional ids", WIRE_LIST_TRANSACTIONS },
-	[TRAFFIC_TRANSACTIONS] = { "transactions", WIRE_DESCRIBE_TRANSACTIONS },
-	[TRAFFIC_PAST] = { "past", WIRE_APIS },
-	[TRAFFIC_RECORDS] = { "records", WIRE_APIS },
-	[TRAFFIC_ROUND_BEGUN] = { "begun", WIRE_APIS },
-	[TRAFFIC_TOPICS_BEGUN] = { "topics begun", WIRE_APIS },
-	[TRAFFIC_ROUND_ENDED] = { "ended", WIRE_APIS },
-	[TRAFFIC_STEP_ENDED] = { "step", WIRE_APIS },
+	[TRAFFIC_LIST] = { "groups", .api = WIRE_LIST_GROUPS },
+	[TRAFFIC_CLASSIC] = { "classic groups", .api = WIRE_DESCRIBE_GROUPS },
+	[TRAFFIC_CONSUMER] = { "consumer groups", .api = WIRE_CONSUMER_GROUPS },
+	[TRAFFIC_SHARE] = { "share groups", .api = WIRE_SHARE_GROUPS },
+	[TRAFFIC_STREAMS] = { "streams groups", .api = WIRE_STREAMS_GROUPS },
+	[TRAFFIC_COMMITS] = { "commits", .api = WIRE_OFFSET_FETCH },
+	[TRAFFIC_SHARE_OFFSETS] = { "share offsets", .api = WIRE_SHARE_OFFSETS },
+	[TRAFFIC_CONFIGS] = { "configs", .api = WIRE_DESCRIBE_CONFIGS, .needs_zookeeper = true },
+	[TRAFFIC_VALIDATION] = { "validation", .api = WIRE_VALIDATE_CONFIGS,
+		.needs_zookeeper = true },
+	[TRAFFIC_STARTS] = { "starts", .api = WIRE_LIST_OFFSETS },
+	[TRAFFIC_STABLE_ENDS] = { "stable ends", .api = WIRE_LIST_OFFSETS },
+	[TRAFFIC_ENDS] = { "ends", .api = WIRE_LIST_OFFSETS },
+	[TRAFFIC_BY_TIME] = { "by time", .api = WIRE_LIST_OFFSETS },
+	[TRAFFIC_REPLICA_ENDS] = { "replica ends", .api = WIRE_LIST_OFFSETS },
+	[TRAFFIC_LAST_BATCHES] = { "last batches", .api = WIRE_FETCH },
+	[TRAFFIC_PRODUCERS] = { "producers", .api = WIRE_DESCRIBE_PRODUCERS },
+	[TRAFFIC_ACLS] = { "acls", .api = WIRE_DESCRIBE_ACLS },
+	[TRAFFIC_LIST_TRANSACTIONS] = { "transactional ids", .api = WIRE_LIST_TRANSACTIONS },
+	[TRAFFIC_TRANSACTIONS] = { "transactions", .api = WIRE_DESCRIBE_TRANSACTIONS },
+	[TRAFFIC_PAST] = { "past", .api = WIRE_APIS },
+	[TRAFFIC_RECORDS] = { "records", .api = WIRE_APIS },
+	[TRAFFIC_ROUND_BEGUN] = { "begun", .api = WIRE_APIS },
+	[TRAFFIC_TOPICS_BEGUN] = { "topics begun", .api = WIRE_APIS },
+	[TRAFFIC_ROUND_ENDED] = { "ended", .api = WIRE_APIS },
+	[TRAFFIC_STEP_ENDED] = { "step", .api = WIRE_APIS },
 };
 
 enum wire_api traffic_api(enum traffic_kind kind)
 {
 	return kinds[kind].api;
+}
+
+bool traffic_needs_zookeeper(enum traffic_kind kind)
+{
+	return kinds[kind].needs_zookeeper;
+}
+
+/* A broker refuses a topic, or finds it unknown, before it reads ZooKeeper. */
+bool traffic_has_read_zookeeper(const struct traffic_answer *an)
+{
+	for (uint32_t i = 0; i < an->n_topics; i++)
+		if (an->topics[i].error == 0)
+			return true;
+	return false;
 }
 
 const char *traffic_kind_name(enum traffic_kind kind)

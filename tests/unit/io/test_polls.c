@@ -315,7 +315,7 @@ static dur_ms throttle_of(enum wire_api api, int16_t version, const char *body)
 	dur_ms d;
 
 	wire_reader_init(&rd, v, n, false);
-	d = poll_throttle(&an);
+	d = read_quota_delay(poll_types[an.poll]->api, an.version, an.rd);
 	assert_int_equal(rd.at, 0);
 	mem_free(&v);
 	return d;
