@@ -256,6 +256,7 @@ libwire_a_SOURCES = \
 	include/wire/groups.h \
 	src/wire/groups/groups.c \
 	src/wire/groups/records.c \
+	src/wire/groups/searches.c \
 	src/wire/groups/members.c \
 	include/wire/buf.h src/wire/buf.c \
 	include/wire/cluster.h src/wire/cluster.c \
@@ -416,6 +417,7 @@ libio_a_SOURCES = \
 	include/io/net/net_tls.h src/io/net/net_tls_parts.h src/io/net/net_tls.c src/io/net/net_tls_check.c src/io/net/net_tls_trust.c src/io/net/net_tls_why.c \
 	include/io/write/port_write.h src/io/write/port_write.c \
 	include/io/rdk/rdk.h src/io/rdk/rdk_parts.h src/io/rdk/rdk.c src/io/rdk/rdk_config.c src/io/rdk/rdk_route.c \
+	src/io/rdk/rdk_search.c \
 	src/io/rdk/rdk_tails.c \
 	include/io/net/sasl.h src/io/net/sasl.c \
 	include/io/net/sasl_first.h src/io/net/sasl_first.c \

@@ -288,7 +288,7 @@ done
 for symbol in rd_kafka_subscribe rd_kafka_assign rd_kafka_incremental_assign rd_kafka_consumer_poll; do
 	wrong rdk $symbol "nobody joins a group"
 done
-wrong rdk rd_kafka_consume "records are read in rdk_tails only"
+wrong rdk rd_kafka_consume "records are read in rdk_tails and rdk_search only"
 for symbol in rd_kafka_CreateTopics rd_kafka_DeleteTopics rd_kafka_AlterConfigs \
 	rd_kafka_IncrementalAlterConfigs rd_kafka_CreatePartitions rd_kafka_DeleteRecords \
 	rd_kafka_DeleteGroups rd_kafka_AlterConsumerGroupOffsets rd_kafka_CreateAcls \

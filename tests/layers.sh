@@ -327,7 +327,7 @@ claim "every ZooKeeper call is on the list of harmless ones, or of zk_write's fe
 symbols_where "librdkafka is called from io/rdk only" '^rd_kafka_' '^libio\.a\[rdk[a-z0-9_]*\.o\]$'
 symbols_where "nobody produces" '^rd_kafka_(produce|purge|flush|.*_transaction)'
 symbols_where "nobody joins a group" '^rd_kafka_(subscribe|assign|incremental_|consumer_|seek|pause|resume)'
-symbols_where "records are read in rdk_tails only" '^rd_kafka_consume(_|$)' '^libio\.a\[rdk_tails\.o\]$'
+symbols_where "records are read in rdk_tails and rdk_search only" '^rd_kafka_consume(_|$)' '^libio\.a\[rdk_(tails|search)\.o\]$'
 symbols_where "nobody changes topics, configs, groups or ACLs through librdkafka" \
 	'^rd_kafka_((Create|Delete|Alter|Incremental|Elect|Set|Add|Remove)[A-Z]|commit|offsets?_store)'
 symbols_where "nobody in wire opens, reads or sends" \

@@ -39,6 +39,11 @@ const char *wire_record_group(struct wire_span key, struct arena *ar);
 bool wire_tails_decode(struct wire_reader *rd, struct arena *ar, struct traffic_answer *out,
 	struct err *err) __attribute__((warn_unused_result));
 
+/* So do searches. They have only offsets and times. */
+void wire_searches_encode(struct wire_writer *wr, const struct reported_search *v, size_t n);
+bool wire_searches_decode(struct wire_reader *rd, struct traffic_answer *out, struct err *err)
+	__attribute__((warn_unused_result));
+
 /* For the codecs: the kinds of a pass. */
 enum { WIRE_GROUPS, WIRE_MEMBERS, WIRE_GROUP_OFFSETS };
 void wire_read_classic_group(struct wire_pass *ps, struct reported_group *group);

@@ -53,7 +53,7 @@ static const char *focus_of(const struct console *co)
 void console_want_groups(const struct console *co, struct traffic_wish *wish)
 {
 	*wish = (struct traffic_wish){ TRAFFIC_OFF_VIEW_MS, .limit = CONSOLE_GROUPS_MAX,
-		.focus = focus_of(co), .past = PAST_OF_SUSPECTS };
+		.focus = focus_of(co), .past = PAST_OF_SUSPECTS, .records = RECORDS_OF_STANDSTILLS };
 	if (screens_top(&co->st)->type->shows_groups || wish->focus) {
 		wish->every = TRAFFIC_ON_VIEW_MS;
 		wish->wants_ages = true;
@@ -61,6 +61,8 @@ void console_want_groups(const struct console *co, struct traffic_wish *wish)
 	}
 	if (wish->focus && change_is_open(co->world.op.change))
 		wish->every = CONFIRMING_MS;
+	if (co->reset || wish->every == CONFIRMING_MS)
+		wish->records = RECORDS_OF_FOCUS;
 	if (console_shows_offline(co)) {
 		wish->every = TRAFFIC_ON_VIEW_MS;
 		wish->survey = SURVEY_OFFLINE;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What librdkafka is for: reading records, here the tails of partitions of __consumer_offsets.
+ * What librdkafka is for: reading records, for a step of TRAFFIC_PAST or TRAFFIC_RECORDS.
  * A reading has a thread of its own, because making and ending a handle waits. It pushes one event
- * of TRAFFIC_PAST, with the tails or with a reason that holds no secret.
+ * of that kind, with the answer or with a reason that holds no secret.
  *
  * The handle has no group. So it never looks for a coordinator, and it commits nothing.
  * librdkafka can't log in with a delegation token, a keytab or a named ticket cache, or with TLS 1.3
@@ -26,7 +26,7 @@ struct evq;
 struct rdk;
 struct traffic_step;
 
-enum { RDK_RUNNING_MAX = 4, RDK_PATIENCE_MS = 8000 };
+enum { RDK_RUNNING_MAX = 8, RDK_PATIENCE_MS = 8000 };
 
 struct rdk_options {
 	const struct client_config *config;
@@ -37,8 +37,8 @@ struct rdk_options {
 	bool keeps_raw;  /* for a trace */
 };
 
-/* Takes `groups` (round_past), and copies the rest. NULL: no thread, or too many are ending. */
-struct rdk *rdk_begin(const struct rdk_options *opt, struct traffic_step *groups, struct evq *q,
+/* Takes `step`, which has subjects, and copies the rest. NULL: no thread, or too many are ending. */
+struct rdk *rdk_begin(const struct rdk_options *opt, struct traffic_step *step, struct evq *q,
 	struct err *err) __attribute__((warn_unused_result));
 /* Nothing is pushed afterwards. The thread ends by itself. *pp may be NULL. */
 void rdk_end(struct rdk **pp);

@@ -59,6 +59,7 @@ struct rounds {
 	char *watched;           /* of session_watch_groups, and that text compiled */
 	struct pattern *watched_groups;
 	struct rdk *tails;       /* NULL: none is being read */
+	struct rdk *search;      /* answers the open step; else NULL */
 };
 
 /* The topics whose configs are needed (session_configs.c). */

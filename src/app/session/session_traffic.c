@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Drives the rounds about groups: begins them in time, and passes each step to the kafka thread. */
+/* Drives the rounds about groups: begins them in time, and passes each step to its thread. */
 #include "app/reach.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -24,7 +24,7 @@ static void apply_own(struct session *ss, enum traffic_kind kind, const char *wh
 	model_apply(ss->model, ev);
 }
 
-/* ---- tails ---- */
+/* ---- records ---- */
 
 /* The listeners that have answered, else all. librdkafka may pick any address, and gives up at
  * the first listener that refuses our certificate or login. */
@@ -48,28 +48,38 @@ static struct broker_address *working_addresses(const struct session *ss, size_t
 	return list;
 }
 
-static void read_past(struct session *ss, const struct traffic_wish *wish)
+/* Takes `step`. NULL: the reading can't begin, and the model has the reason. */
+static struct rdk *begin_reading(struct session *ss, struct traffic_step *step)
 {
 	struct live *li = &ss->live;
-	struct traffic_step *groups =
-		li->rounds.tails ? NULL : round_past(session_cluster(ss), wish);
+	enum traffic_kind kind = step->v->kind;
 	struct rdk_options opt = { reach_config(li->reach), li->bootstrap, li->n_bootstrap,
 		reach_client_id(li->reach), RDK_PATIENCE_MS, .keeps_raw = li->record != NULL };
 	struct broker_address *working = NULL;
+	struct rdk *reading = NULL;
 	struct err err = { 0 };
 
-	if (!groups)
-		return;
-	if (opt.n_servers == 0)
+	/* A round waits for a search, which so has no time for a dead bootstrap server. */
+	if (opt.n_servers == 0 || kind == TRAFFIC_RECORDS)
 		opt.servers = working = working_addresses(ss, &opt.n_servers);
 	/* librdkafka would send a refused login again. */
 	if (opt.n_servers > 0 && !kclient_is_login_refused(li->kafka, &err))
-		li->rounds.tails = rdk_begin(&opt, groups, li->queue, &err);
+		reading = rdk_begin(&opt, step, li->queue, &err);
 	else
-		traffic_step_free(&groups);
-	if (!li->rounds.tails)
-		apply_own(ss, TRAFFIC_PAST, err.code != ERR_NONE ? err.text : "no broker answers");
+		traffic_step_free(&step);
+	if (!reading)
+		apply_own(ss, kind, err.code != ERR_NONE ? err.text : "no broker answers");
 	mem_free(&working);
+	return reading;
+}
+
+static void read_past(struct session *ss, const struct traffic_wish *wish)
+{
+	struct rounds *ro = &ss->live.rounds;
+	struct traffic_step *groups = ro->tails ? NULL : round_past(session_cluster(ss), wish);
+
+	if (groups)
+		ro->tails = begin_reading(ss, groups);
 }
 
 bool session_reads_past(const struct session *ss)
@@ -122,6 +132,12 @@ static void next_step(struct session *ss)
 	struct traffic_step *step = round_next(&ro->round, session_cluster(ss), &wish);
 
 	ro->is_open = step != NULL;
+	if (step && step->n > 0 && step->v->kind == TRAFFIC_RECORDS) {
+		ro->search = begin_reading(ss, step);
+		if (!ro->search)
+			next_step(ss);
+		return;
+	}
 	if (step) {
 		kclient_send_step(ss->live.kafka, step);
 		return;
@@ -224,7 +240,9 @@ bool session_awaits_sizes(const struct session *ss)
 
 void rounds_take(struct session *ss, enum traffic_kind kind)
 {
-	if (kind == TRAFFIC_STEP_ENDED)
+	if (kind == TRAFFIC_RECORDS)
+		rdk_end(&ss->live.rounds.search);
+	if (kind == TRAFFIC_STEP_ENDED || kind == TRAFFIC_RECORDS)
 		next_step(ss);
 	else if (kind == TRAFFIC_PAST)
 		rdk_end(&ss->live.rounds.tails);
@@ -239,6 +257,7 @@ static void wish_fini(struct traffic_wish *wish)
 void rounds_fini(struct rounds *ro)
 {
 	rdk_end(&ro->tails);
+	rdk_end(&ro->search);
 	round_fini(&ro->round);
 	arena_free(&ro->edits_text);
 	wish_fini(&ro->wish);

@@ -67,7 +67,7 @@ struct event *trace_traffic_read(const json_t *obj, mono_ms seen, wall_ms wall, 
 		return NULL;
 	struct event *ev = event_traffic(kind, broker, why, seen, wall);
 
-	if (!why && kind <= TRAFFIC_PAST && !read_body(obj, ev, err))
+	if (!why && kind <= TRAFFIC_RECORDS && !read_body(obj, ev, err))
 		event_free(&ev);
 	return ev;
 }

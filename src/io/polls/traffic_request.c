@@ -133,6 +133,8 @@ static bool decode(
 
 	if (an->kind == TRAFFIC_PAST)
 		return wire_tails_decode(rd, an->ar, an, err);
+	if (an->kind == TRAFFIC_RECORDS)
+		return wire_searches_decode(rd, an, err);
 	if (api == WIRE_LIST_OFFSETS)
 		return wire_offsets_decode(rd, version, an->ar, &an->offsets, err);
 	if (an->kind == TRAFFIC_CONFIGS)

@@ -54,7 +54,7 @@ static void rdk_free(struct rdk *rd)
 	route_fini(&rd->route);
 	net_tls_free(&rd->checker);
 	fd_close(rd->chain_fd);
-	traffic_step_free(&rd->groups);
+	traffic_step_free(&rd->step);
 	mem_free(&rd->client_id);
 	mem_free(&rd->servers);
 	pthread_mutex_destroy(&rd->lock);
@@ -127,6 +127,7 @@ static void on_error(rd_kafka_t *rk, int code, const char *text, void *opaque)
 	struct rdk *rd = opaque;
 	struct err untrusted;
 
+	rd->are_all_down |= code == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN;
 	if (rdk_route_explain(rd, text, &rd->trouble))
 		return;
 	pthread_mutex_lock(&rd->lock);
@@ -185,9 +186,9 @@ bool rdk_goes_on(const struct rdk *rd)
 	return !atomic_load(&rd->stop) && rd->fatal.code == ERR_NONE && mono_since(clock_mono(), rd->begun) < rd->patience;
 }
 
-static bool open_handle(struct rdk *rd)
+static bool open_handle(struct rdk *rd, enum isolation isolation)
 {
-	rd_kafka_conf_t *conf = rdk_settings_make(rd, &rd->fatal);
+	rd_kafka_conf_t *conf = rdk_settings_make(rd, isolation, &rd->fatal);
 	char text[RDK_TEXT_MAX];
 
 	if (conf == NULL)
@@ -199,18 +200,22 @@ static bool open_handle(struct rdk *rd)
 		rd_kafka_conf_set_oauthbearer_token_refresh_cb(conf, on_token);
 	else
 		rd->has_token = true;
-	rd->rk = rd_kafka_new(RD_KAFKA_CONSUMER, conf, text, sizeof(text));
+	rd->rk = rd->handles[isolation] = rd_kafka_new(RD_KAFKA_CONSUMER, conf, text, sizeof(text));
 	if (rd->rk != NULL)
 		return true;
 	rd_kafka_conf_destroy(conf);
 	return err_set(&rd->fatal, ERR_UNSUPPORTED, "librdkafka: %s", text);
 }
 
-/* Of OAUTHBEARER: librdkafka asks for the token at once, and waits for it before it connects. */
-static void wait_for_token(struct rdk *rd)
+bool rdk_open(struct rdk *rd, enum isolation isolation)
 {
+	rd->has_token = rd->are_all_down = false;
+	if (!open_handle(rd, isolation))
+		return false;
+	/* With OAUTHBEARER, librdkafka asks for the token at once, and waits for it before it connects. */
 	while (!rd->has_token && rdk_goes_on(rd))
 		rd_kafka_poll(rd->rk, SERVE_MS);
+	return rdk_goes_on(rd);
 }
 
 static const char *why_unread(const struct rdk *rd)
@@ -223,16 +228,18 @@ static const char *why_unread(const struct rdk *rd)
 static void thread_main(void *ctx)
 {
 	struct rdk *rd = ctx;
+	enum traffic_kind kind = rd->step->v->kind;
 
 	rd->begun = clock_mono();
-	if (open_handle(rd)) {
-		wait_for_token(rd);
+	if (kind == TRAFFIC_PAST)
 		rdk_read_tails(rd);
-	}
+	else
+		rdk_search(rd);
 	if (!rd->has_reported)
-		rdk_report(rd, event_traffic(TRAFFIC_PAST, BROKER_NONE, why_unread(rd), clock_mono(), clock_wall()));
-	if (rd->rk != NULL)
-		rd_kafka_destroy_flags(rd->rk, RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
+		rdk_report(rd, event_traffic(kind, BROKER_NONE, why_unread(rd), clock_mono(), clock_wall()));
+	for (int i = 0; i < ISOLATIONS; i++)
+		if (rd->handles[i] != NULL)
+			rd_kafka_destroy_flags(rd->handles[i], RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
 	rdk_let_go(rd);
 	atomic_fetch_sub(&n_running, 1);
 }
@@ -271,19 +278,19 @@ static struct rdk *rdk_make(const struct rdk_options *opt, struct evq *q)
 	return rd;
 }
 
-struct rdk *rdk_begin(const struct rdk_options *opt, struct traffic_step *groups, struct evq *q, struct err *err)
+struct rdk *rdk_begin(const struct rdk_options *opt, struct traffic_step *step, struct evq *q, struct err *err)
 {
 	struct rdk *rd;
 
-	assert(opt->n_servers > 0);
+	assert(opt->n_servers > 0 && step->n > 0);
 	if (atomic_fetch_add(&n_running, 1) >= RDK_RUNNING_MAX) {
 		atomic_fetch_sub(&n_running, 1);
-		err_set(err, ERR_LIMIT, "%d earlier reads of " OFFSETS_TOPIC " haven't ended yet", RDK_RUNNING_MAX);
-		traffic_step_free(&groups);
+		err_set(err, ERR_LIMIT, "%d earlier reads of records haven't ended yet", RDK_RUNNING_MAX);
+		traffic_step_free(&step);
 		return NULL;
 	}
 	rd = rdk_make(opt, q);
-	rd->groups = groups;
+	rd->step = step;
 	if (thread_start_released(thread_main, rd))
 		return rd;
 	err_set(err, ERR_IO, "can't start a thread: %s", strerror(errno));

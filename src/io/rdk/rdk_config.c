@@ -9,6 +9,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "base/fd.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/settings/servers.h"
@@ -37,8 +38,9 @@ static bool set(rd_kafka_conf_t *conf, const char *name, const char *value, stru
 	       err_set(err, ERR_UNSUPPORTED, "librdkafka refuses %s: %s", name, text);
 }
 
-static bool set_plain(const struct rdk *rd, rd_kafka_conf_t *conf, struct err *err)
+static bool set_plain(const struct rdk *rd, enum isolation isolation, rd_kafka_conf_t *conf, struct err *err)
 {
+	bool reads_tails = rd->step->v->kind == TRAFFIC_PAST;
 	const struct { const char *name, *value; } v[] = {
 		{ "bootstrap.servers", rd->servers },
 		{ "client.id", rd->client_id },
@@ -47,12 +49,14 @@ static bool set_plain(const struct rdk *rd, rd_kafka_conf_t *conf, struct err *e
 		{ "enable.auto.commit", "false" },
 		{ "enable.auto.offset.store", "false" },
 		{ "enable.partition.eof", "true" },
-		{ "auto.offset.reset", "earliest" },
+		{ "auto.offset.reset", reads_tails ? "earliest" : "error" },
+		/* librdkafka raises this for a larger batch. */
+		{ "max.partition.fetch.bytes", reads_tails ? "1048576" : "65536" },
 		{ "fetch.wait.max.ms", "10" },
-		/* An open transaction would hide all commits after it. */
-		{ "isolation.level", "read_uncommitted" },
+		{ "isolation.level", isolation == READ_COMMITTED ? "read_committed" : "read_uncommitted" },
 		{ "log.connection.close", "false" },
 		{ "socket.connection.setup.timeout.ms", "5000" },
+		{ "socket.nagle.disable", "true" },
 		{ "socket.timeout.ms", "5000" },
 		/* Longer than a step: a login that is refused is given up before it is tried again, for accounts are locked. */
 		{ "reconnect.backoff.ms", "1000" },
@@ -91,6 +95,7 @@ static bool set_chain(struct rdk *rd, rd_kafka_conf_t *conf, const char *pem, st
 	size_t n = strlen(pem);
 	char path[40];
 
+	fd_close(rd->chain_fd); /* an earlier handle has read it */
 	rd->chain_fd = memfd_create("kafops-chain", MFD_CLOEXEC);
 	if (rd->chain_fd < 0 || write(rd->chain_fd, pem, n) != (ssize_t)n)
 		return err_set(err, ERR_IO, "can't hand the client certificate to librdkafka: %s", strerror(errno));
@@ -139,7 +144,8 @@ static int on_cert(rd_kafka_t *rk, const char *broker, int32_t id, int *fault, i
 /* OpenSSL's own rules, which librdkafka has, refuse what Kafka's tools and our own connections accept (io/net/net_tls_check). */
 static bool set_checker(struct rdk *rd, rd_kafka_conf_t *conf, struct err *err)
 {
-	rd->checker = net_tls_new(&rd->tls, clock_wall(), err);
+	if (rd->checker == NULL)
+		rd->checker = net_tls_new(&rd->tls, clock_wall(), err);
 	if (rd->checker == NULL)
 		return false;
 	return !rd->tls.must_verify || rd_kafka_conf_set_ssl_cert_verify_cb(conf, on_cert) == RD_KAFKA_CONF_OK ||
@@ -185,11 +191,11 @@ static bool set_login(struct rdk *rd, rd_kafka_conf_t *conf, struct err *err)
 	return set_secret(conf, "sasl.username", rd->login.username, err) && set_secret(conf, "sasl.password", secret_reveal(&rd->login.password), err);
 }
 
-rd_kafka_conf_t *rdk_settings_make(struct rdk *rd, struct err *err)
+rd_kafka_conf_t *rdk_settings_make(struct rdk *rd, enum isolation isolation, struct err *err)
 {
 	rd_kafka_conf_t *conf = rd_kafka_conf_new();
 
-	if (set_plain(rd, conf, err) && set_tls(rd, conf, err) && set_login(rd, conf, err)) {
+	if (set_plain(rd, isolation, conf, err) && set_tls(rd, conf, err) && set_login(rd, conf, err)) {
 		rdk_route_set(rd, conf);
 		return conf;
 	}

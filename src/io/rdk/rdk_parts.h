@@ -36,19 +36,20 @@ struct rdk {
 	struct route route;
 	struct err unreached;    /* guarded by lock: why the last connection over the route failed */
 	char *client_id, *servers;
-	struct traffic_step *groups;
+	struct traffic_step *step;
 
 	/* The thread's. */
-	rd_kafka_t *rk;
+	rd_kafka_t *handles[ISOLATIONS];
+	rd_kafka_t *rk;          /* the handle that was opened last */
 	mono_ms begun;
-	bool has_token, has_reported;
+	bool has_token, has_reported, are_all_down;
 	struct err fatal;        /* no login, no TLS: nothing more will come */
 	struct err trouble;      /* what librdkafka said last of a connection */
 };
 
 /* ---- rdk_config ---- */
 /* May wait for a disk. NULL: librdkafka can't do it; ERR_UNSUPPORTED and whatever stores give. */
-rd_kafka_conf_t *rdk_settings_make(struct rdk *rd, struct err *err);
+rd_kafka_conf_t *rdk_settings_make(struct rdk *rd, enum isolation isolation, struct err *err);
 
 /* ---- rdk_route ---- */
 /* The host of librdkafka's HOST:PORT. Only some IPv6 hosts have brackets. False: it is too long. */
@@ -59,12 +60,15 @@ void rdk_route_set(const struct rdk *rd, rd_kafka_conf_t *conf);
 bool rdk_route_explain(struct rdk *rd, const char *text, struct err *out);
 
 /* ---- rdk ---- */
+/* Sets rd->rk, once for each level. Waits for a token. False: see rd->fatal. */
+bool rdk_open(struct rdk *rd, enum isolation isolation);
 /* False: the session has stopped the read, a fatal error has occurred, or the time limit has passed. */
 bool rdk_goes_on(const struct rdk *rd);
 void rdk_report(struct rdk *rd, struct event *ev); /* takes `ev` */
 
-/* ---- rdk_tails ---- */
-/* Reports the tails, or leaves the reason in rd->fatal or rd->trouble. Waits. */
+/* ---- rdk_tails, rdk_search ---- */
+/* These report the answer, or leave the reason in rd->fatal or rd->trouble. They wait. */
 void rdk_read_tails(struct rdk *rd);
+void rdk_search(struct rdk *rd);
 
 #endif

@@ -124,12 +124,12 @@ static void report(struct tail_reading *re)
 	wire_writer_init(&wr, WIRE_FRAME_MAX_BYTES);
 	wire_put_count(&wr, re->n, "tails");
 	for (size_t i = 0; i < re->n; i++) {
-		put_tail(&wr, &re->tails[i], re->rd->groups);
+		put_tail(&wr, &re->tails[i], re->rd->step);
 		has_whole |= re->tails[i].is_whole;
 	}
 	wire_reader_init(&rd, wr.data, wr.n, false);
 	if (has_whole &&
-		traffic_decode(ev, re->rd->groups->v, 0, &rd, re->rd->keeps_raw, &re->failure)) {
+		traffic_decode(ev, re->rd->step->v, 0, &rd, re->rd->keeps_raw, &re->failure)) {
 		rdk_report(re->rd, ev);
 	} else {
 		event_free(&ev);
@@ -165,12 +165,15 @@ static void consume(struct tail_reading *re, rd_kafka_topic_t *topic)
 
 void rdk_read_tails(struct rdk *rd)
 {
+	/* An open transaction would hide all commits after it. */
+	if (!rdk_open(rd, READ_UNCOMMITTED))
+		return;
 	rd_kafka_topic_t *topic = rd_kafka_topic_new(rd->rk, OFFSETS_TOPIC, NULL);
 	struct tail_reading re = { rd, .groups = map_new(), .scratch = arena_new(0) };
 
-	for (size_t i = 0; i < rd->groups->n; i++) {
-		tail_of(&re, rd->groups->v[i].partition)->n_groups++;
-		map_set(re.groups, rd->groups->v[i].name, &re);
+	for (size_t i = 0; i < rd->step->n; i++) {
+		tail_of(&re, rd->step->v[i].partition)->n_groups++;
+		map_set(re.groups, rd->step->v[i].name, &re);
 	}
 	if (topic) {
 		find_leaders(rd, topic);

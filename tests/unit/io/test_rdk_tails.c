@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reads the tails of __consumer_offsets from librdkafka's mock cluster. */
+/* Reads tails and single records from librdkafka's mock cluster. */
 #include <poll.h>
 #include <setjmp.h>
 #include <stdarg.h>
@@ -130,10 +130,9 @@ static struct rdk *begin(struct err *err)
 	return rdk_begin(&world.opt, mem_dup(&step, sizeof(step)), world.queue, err);
 }
 
-static const struct event *read_tails(void)
+static const struct event *await(struct rdk *rd)
 {
 	struct pollfd fd = { .fd = evq_fd(world.queue), .events = POLLIN };
-	struct rdk *rd = begin(NULL);
 
 	if (world.answer)
 		event_free(&world.answer);
@@ -143,6 +142,55 @@ static const struct event *read_tails(void)
 	rdk_end(&rd);
 	assert_true(threads_end());
 	return world.answer;
+}
+
+static const struct event *read_tails(void)
+{
+	return await(begin(NULL));
+}
+
+#define FROM(topic, id, offset) { 1, TRAFFIC_RECORDS, 0, topic, .partition = id, .number = offset }
+
+static const struct reported_search *search(const struct traffic_subject *v, size_t n)
+{
+	struct traffic_step step = { arena_new(0), mem_dup(v, n * sizeof(*v)), n, n };
+
+	await(rdk_begin(&world.opt, mem_dup(&step, sizeof(step)), world.queue, NULL));
+	assert_null(world.answer->why);
+	assert_int_equal(world.answer->u.traffic->n_searches, n);
+	return world.answer->u.traffic->searches;
+}
+
+static void assert_found(const struct reported_search *place, enum found_kind kind, int64_t offset)
+{
+	for (int level = 0; level < ISOLATIONS; level++) {
+		assert_int_equal(place->search.found[level].kind, kind);
+		assert_int_equal(place->search.found[level].offset, offset);
+		assert_int_equal(place->search.found[level].timestamp.ms > 0, kind == FOUND_RECORD);
+	}
+}
+
+static void each_search_of_a_step_has_its_own_result(void **unused)
+{
+	const struct traffic_subject v[] = { FROM(OFFSETS_TOPIC, 1, 0), FROM(OFFSETS_TOPIC, 1, 2),
+		FROM(OFFSETS_TOPIC, 1, 3), FROM(OFFSETS_TOPIC, 1, 99), FROM(OFFSETS_TOPIC, 2, 0),
+		FROM(OFFSETS_TOPIC, 7, 0), FROM("secret", 0, 0) };
+
+	rd_kafka_mock_topic_set_error(
+		start_cluster(), "secret", RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED);
+	for (int i = 0; i < 3; i++)
+		commit("billing", i);
+	world.opt.keeps_raw = true;
+	const struct reported_search *results = search(v, sizeof(v) / sizeof(*v));
+
+	assert_found(&results[0], FOUND_RECORD, 0);
+	assert_found(&results[1], FOUND_RECORD, 2);
+	assert_found(&results[2], FOUND_END, 3);
+	assert_found(&results[3], FOUND_FAILURE, 0);
+	assert_found(&results[4], FOUND_END, 0);
+	assert_found(&results[5], FOUND_FAILURE, 0);
+	assert_found(&results[6], FOUND_FORBIDDEN, 0);
+	assert_null(memmem(world.answer->raw->data, world.answer->raw->len, "billing", 7));
 }
 
 static void assert_fails_with(const char *part)
@@ -244,6 +292,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_tail_has_only_the_commits_of_the_wanted_groups),
+		TEST(each_search_of_a_step_has_its_own_result),
 		TEST(a_missing_right_is_named),
 		TEST(a_dead_broker_is_named),
 		TEST(with_a_proxy_librdkafka_never_connects_directly),
