@@ -110,6 +110,7 @@ libcore_a_SOURCES = \
 	include/core/traffic/offline.h src/core/traffic/offline.c \
 	src/core/traffic/members.c \
 	include/core/traffic/next.h src/core/traffic/next.c \
+	src/core/traffic/searches.c src/core/traffic/blockers.c \
 	src/core/traffic/logs.c \
 	src/core/traffic/judge.c \
 	src/core/traffic/groups.c \

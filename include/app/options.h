@@ -14,6 +14,7 @@
 #include <stdio.h>
 
 #include "base/units.h"
+#include "core/cluster/traffic_answer.h"
 #include "core/health/thresholds.h"
 #include "core/pattern/policy.h"
 #include "core/reassign/plan_facts.h"
@@ -89,6 +90,8 @@ struct options {
 	const char *nodes;            /* of safe-to-stop */
 	/* groups */
 	const char *group;            /* NULL: not given */
+	enum isolation isolation;
+	dur_ms max_behind;            /* 0: not given */
 	dur_ms sample;                /* 0: one round */
 	struct reset_target reset;
 	bool all_topics, to_earliest, to_latest;

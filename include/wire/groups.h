@@ -45,7 +45,7 @@ bool wire_searches_decode(struct wire_reader *rd, struct traffic_answer *out, st
 	__attribute__((warn_unused_result));
 
 /* For the codecs: the kinds of a pass. */
-enum { WIRE_GROUPS, WIRE_MEMBERS, WIRE_GROUP_OFFSETS };
+enum { WIRE_GROUPS, WIRE_MEMBERS, WIRE_GROUP_OFFSETS, WIRE_SUBSCRIBED };
 void wire_read_classic_group(struct wire_pass *ps, struct reported_group *group);
 void wire_read_consumer_group(struct wire_pass *ps, struct reported_group *group);
 void wire_read_share_group(struct wire_pass *ps, struct reported_group *group);

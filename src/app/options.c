@@ -578,6 +578,10 @@ static bool check(const struct options *opt, struct err *err)
 		return err_set(err, ERR_USAGE, "wait for what? Write --until healthy, --until deleted, --until moved or --until caught-up");
 	if (str_same(command, "wait") && (opt->until == UNTIL_CAUGHT_UP) != (opt->group != NULL))
 		return err_set(err, ERR_USAGE, opt->group ? "--group needs --until caught-up" : "which groups? Write --group PATTERN");
+	if (opt->max_behind > 0 && opt->group == NULL)
+		return err_set(err, ERR_USAGE, "--max-behind needs --group PATTERN");
+	if (str_same(command, "wait") && opt->value[OPT_ISOLATION] != NULL && opt->group == NULL)
+		return err_set(err, ERR_USAGE, "--isolation-level needs --until caught-up");
 	if (opt->group != NULL && opt->from == FROM_ZOOKEEPER)
 		return err_set(err, ERR_USAGE, "only the brokers know groups, so --group doesn't work with --from zookeeper");
 	if (opt->sample > 0 && opt->from == FROM_ZOOKEEPER)

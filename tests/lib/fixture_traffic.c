@@ -6,7 +6,13 @@
 #include "base/array.h"
 #include "base/str.h"
 
-enum { UNKNOWN_TOPIC = 3, TOPIC_FORBIDDEN = 29, GROUP_FORBIDDEN = 30, FAST = 1000000 };
+enum {
+	UNKNOWN_TOPIC = 3,
+	TOPIC_FORBIDDEN = 29,
+	GROUP_FORBIDDEN = 30,
+	UNSTABLE_COMMIT = 88,
+	FAST = 1000000
+};
 
 void flow_leaders(struct flow *fl, int32_t of_partition_1, int32_t coordinator)
 {
@@ -90,7 +96,7 @@ static void consume(struct flow *fl, struct flow_group *group)
 		if (i != group->stuck && unread > 0)
 			group->position[i] +=
 				unread < group->reads_per_s ? unread : group->reads_per_s;
-		if (!commits)
+		if (!commits || group->uncommitted & 1u << i)
 			continue;
 		group->committed[i] = group->position[i];
 		*array_push(fl->records, fl->n_records, fl->cap_records) =
@@ -127,7 +133,7 @@ static struct reported_offsets offsets_of(
 		if (member == FLOW_NONE ||
 			(i % group->n_members == member && i != group->unassigned))
 			out.v[out.n++] = (struct reported_offset){ "orders", i,
-				.offset = group->committed[i] };
+				.offset = group->uncommitted & 1u << i ? -1 : group->committed[i] };
 	}
 	return out;
 }
@@ -142,11 +148,17 @@ static struct reported_group report_group(
 
 	if (an->kind == TRAFFIC_COMMITS && !fl->hides_topics)
 		out.offsets = offsets_of(group, FLOW_NONE, an->ar);
+	if (an->kind == TRAFFIC_STABLE_COMMITS && group->has_pending_commit) {
+		out.offsets = offsets_of(group, FLOW_NONE, an->ar);
+		out.offsets.v[0].error = UNSTABLE_COMMIT;
+	}
 	for (int i = 0; an->kind == TRAFFIC_CLASSIC && i < group->n_members; i++)
 		out.members[out.n_members++] = (struct reported_member){
 			arena_printf(an->ar, "m%d-%d", i, group->generation),
 			arena_printf(an->ar, "app-%d", i), "/10.0.0.1",
-			.assigned = offsets_of(group, i, an->ar)
+			.assigned = offsets_of(group, i, an->ar),
+			.subscribed = &group->subscribed[i % 2],
+			.n_subscribed = group->subscribed[i % 2] != NULL
 		};
 	return out;
 }
@@ -201,6 +213,38 @@ static void answer_log(
 		one->offset = is_held ? fl->open_transaction : fl->end[of->partition];
 }
 
+static struct found_record find_record(
+	const struct flow *fl, const struct traffic_subject *of, enum isolation isolation)
+{
+	int64_t offset = of->number, end = fl->end[of->partition];
+	bool is_aborted =
+		of->partition == 0 && offset >= fl->aborted.from && offset < fl->aborted.to;
+	int second = 0;
+
+	if (fl->refuses_records)
+		return (struct found_record){ .kind = FOUND_FORBIDDEN };
+	if (of->partition == 0 && isolation == READ_COMMITTED && fl->open_transaction)
+		end = fl->open_transaction;
+	if (is_aborted && (isolation == READ_COMMITTED || offset == fl->aborted.to - 1))
+		offset = fl->aborted.to;
+	if (offset >= end)
+		return (struct found_record){ .kind = FOUND_END, .offset = end };
+	while (second < fl->second && fl->ends[second][of->partition] <= offset)
+		second++;
+	return (struct found_record){ FOUND_RECORD, offset, fl->times[second] };
+}
+
+static void answer_search(
+	const struct flow *fl, const struct traffic_subject *of, struct traffic_answer *an)
+{
+	an->searches = arena_alloc(an->ar, sizeof(*an->searches));
+	an->n_searches = 1;
+	*an->searches =
+		(struct reported_search){ "orders", of->partition, .search.from = of->number };
+	for (enum isolation isolation = 0; isolation < ISOLATIONS; isolation++)
+		an->searches->search.found[isolation] = find_record(fl, of, isolation);
+}
+
 static struct event *event_now(
 	const struct flow *fl, enum traffic_kind kind, int32_t broker, const char *why)
 {
@@ -213,7 +257,9 @@ static void answer(struct flow *fl, const struct traffic_subject *of)
 		of->broker == fl->silent_broker ? "no answer within 5s" : NULL);
 
 	fl->n_subjects[of->kind]++;
-	if (!ev->why)
+	if (!ev->why && of->kind == TRAFFIC_RECORDS)
+		answer_search(fl, of, ev->u.traffic);
+	else if (!ev->why)
 		(of->kind >= TRAFFIC_STARTS ? answer_log : answer_groups)(fl, of, ev->u.traffic);
 	model_apply(fl->fx->md, ev);
 }

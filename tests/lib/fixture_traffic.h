@@ -21,7 +21,10 @@ struct flow_group {
 	int reads_per_s;       /* of each partition */
 	int stuck, unassigned; /* a partition, or FLOW_NONE */
 	int16_t error;
-	bool is_listed_twice; /* each partition in OffsetFetch */
+	unsigned uncommitted;      /* a bit for each partition on which it has no commit */
+	const char *subscribed[2]; /* the topic of each member; NULL: unknown */
+	bool has_pending_commit;   /* on partition 0 */
+	bool is_listed_twice;      /* each partition in OffsetFetch */
 	int64_t position[FLOW_PARTITIONS], committed[FLOW_PARTITIONS];
 	unsigned seen; /* a bit for each state that a round has given it */
 };
@@ -35,6 +38,11 @@ struct flow {
 	int64_t open_transaction; /* the stable end of partition 0; 0: none */
 	dur_ms clock_ahead;       /* of the producers */
 	int32_t silent_broker;
+	/* Of partition 0. The offsets from `from` are aborted records, and the last is a marker. */
+	struct {
+		int64_t from, to;
+	} aborted;
+	bool refuses_records;
 	bool hides_groups, hides_topics, refuses_tails;
 	struct flow_group groups[FLOW_GROUPS];
 	size_t n_groups, n_subjects[TRAFFIC_KINDS];

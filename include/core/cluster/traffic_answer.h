@@ -26,6 +26,7 @@ enum traffic_kind {
 	TRAFFIC_STREAMS,
 	TRAFFIC_COMMITS,
 	TRAFFIC_SHARE_OFFSETS,
+	TRAFFIC_STABLE_COMMITS, /* fails for an offset that an open transaction has committed */
 	TRAFFIC_CONFIGS,
 	TRAFFIC_VALIDATION,
 	TRAFFIC_STARTS,
@@ -38,7 +39,7 @@ enum traffic_kind {
 	TRAFFIC_ACLS, /* these three prove that no coordinator will end a transaction */
 	TRAFFIC_LIST_TRANSACTIONS,
 	TRAFFIC_TRANSACTIONS,
-	TRAFFIC_PAST, /* the tail of partitions of OFFSETS_TOPIC, from io/rdk */
+	TRAFFIC_PAST,    /* the tail of partitions of OFFSETS_TOPIC, from io/rdk */
 	TRAFFIC_RECORDS, /* the first record from an offset, from io/rdk, in a step of its own */
 	/* These have no request and no content. */
 	TRAFFIC_ROUND_BEGUN,
@@ -83,6 +84,8 @@ struct reported_offsets {
 struct reported_member {
 	const char *id, *client_id, *host;
 	struct reported_offsets assigned;
+	const char *const *subscribed; /* topics; none if they are unknown */
+	uint32_t n_subscribed;
 	bool is_opaque; /* its assignment is unknown */
 };
 

@@ -35,6 +35,7 @@ struct traffic_wish {
 	wall_ms time;              /* unless {0}: find its offset in `topics`, and for `focus` */
 	bool checks_rights;        /* in each round, not only in the first */
 	bool wants_ages;           /* of unread records, where the samples don't show them */
+	dur_ms ages_for;           /* search the ages of all groups, this long; 0: of a few */
 	/* Which tails are read. A suspect has lag and makes no progress. */
 	enum { PAST_OF_NONE, PAST_OF_SUSPECTS, PAST_OF_ALL } past;
 	size_t past_limit; /* if more groups are due, no tail is read; 0: no limit */

@@ -7,6 +7,7 @@
 #ifndef CORE_TRAFFIC_TRAFFIC_H
 #define CORE_TRAFFIC_TRAFFIC_H
 
+#include "base/strset.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/traffic_answer.h"
 
@@ -65,7 +66,18 @@ struct bracket {
 
 enum { NO_MEMBER = -1 };
 
-/* A partition for which a group has an offset or a member. */
+/* What in the cluster holds the reader of a partition back. */
+enum group_blocker {
+	BLOCKED_BY_NOTHING,
+	BLOCKED_BY_NO_LEADER,
+	BLOCKED_BY_MIN_ISR, /* the high watermark stands */
+	BLOCKED_BY_TRANSACTION,
+	BLOCKED_BY_PENDING_COMMIT, /* an open transaction has committed an offset of the group */
+	BLOCKED_BY_OFFSETS_TOPIC,  /* the group's partition of it is under min ISR */
+	GROUP_BLOCKERS
+};
+
+/* A group has an offset or a member for it, or it has records and the group reads its topic. */
 struct group_partition {
 	struct partition_log *log;
 	int64_t offset, lag, lost; /* -1: none or unknown */
@@ -73,12 +85,23 @@ struct group_partition {
 	int64_t incoming, reported_lag;
 	int64_t sampled, sampled_end; /* at the group's last sample; -1: unknown */
 	struct record_search search;  /* the last; use group_next_read. `from` -1: none */
-	struct bracket unread;        /* of the next record to read */
-	wall_ms moved;                /* when the offset last changed; {0}: unknown */
-	wall_ms still;                /* kafops has seen it wait with lag since then */
-	wall_ms busy;                 /* its member last worked on another partition's backlog */
-	float rate;                   /* offsets read per second; -1: unknown */
+	wall_ms searched;
+	int64_t first_end;     /* when kafops first saw a member without a commit; else -1 */
+	struct bracket unread; /* of the next record to read */
+	wall_ms moved;         /* when the offset last changed; {0}: unknown */
+	wall_ms still;         /* kafops has seen it wait with lag since then */
+	wall_ms busy;          /* its member last worked on another partition's backlog */
+	float rate;            /* offsets read per second; -1: unknown */
 	int32_t member;
+	uint32_t pending_commit; /* the last round that found one */
+	enum group_blocker blocker;
+	wall_ms blocker_since;
+	bool is_blocked;          /* the blocker has lasted */
+	bool has_unread;          /* a running reader has a reason to commit */
+	bool had_unread;          /* at the group's last sample */
+	bool is_of_read_topic;    /* so it stays without a commit and a member */
+	bool is_unassigned;       /* the members read the topic, but none has this partition */
+	bool is_misassigned;      /* its member doesn't subscribe to the topic */
 	bool is_left;             /* the group has members, and none reads this partition */
 	bool is_behind;           /* its last commit was far from the end */
 	bool is_start_seen;       /* the wait began at `still`, not earlier */
@@ -102,6 +125,7 @@ enum group_type {
 /* Worst first. judge.c has the rules. */
 enum group_state {
 	GROUP_LOSING_DATA,
+	GROUP_BLOCKED,
 	GROUP_STUCK,
 	GROUP_REBALANCING,
 	GROUP_SLOW,
@@ -117,6 +141,7 @@ enum group_state {
 struct group_sum {
 	size_t n, n_unknown; /* partitions, and those whose lag is unknown */
 	int64_t lag, lost;   /* of the others */
+	size_t n_unclaimed;  /* of the unknown: those with neither a commit nor a member */
 	dur_ms behind;       /* the age of the oldest unread record; -1: unknown */
 };
 
@@ -131,6 +156,7 @@ struct commit_gaps {
 struct group_past {
 	wall_ms read, from;
 	dur_ms interval; /* between commits; 0: unknown */
+	dur_ms pause;    /* between the runs of a job without members; 0: no regular runs */
 	wall_ms rebalanced, emptied;
 	wall_ms restless;      /* the start of the last series of rebalances */
 	uint32_t n_rebalances; /* in the hour before `read` */
@@ -147,6 +173,8 @@ struct consumer_group {
 	struct group_member *members;  /* sorted by id */
 	struct group_partition *parts; /* sorted by topic and partition */
 	size_t n_members, n_parts, cap_parts;
+	struct strset subscribed; /* the topics of all members, as far as brokers show them */
+	bool has_mixed_subscriptions;
 	struct group_sum sum;
 
 	enum group_state state;
@@ -176,12 +204,15 @@ struct consumer_group {
 	uint32_t n_lone_commits, n_behind; /* samples in a row */
 	struct group_sample behind_from;
 	struct since empty_since;
+	wall_ms orphaned;     /* since then its coordinator is down; {0}: it isn't */
+	bool is_between_runs; /* of a job that runs regularly */
 	struct commit_gaps gaps;
 };
 
 struct traffic {
 	uint32_t round, n_rounds;       /* the last that began, and the last that ended */
 	wall_ms begun, seen;            /* of these rounds */
+	wall_ms answered;               /* the last answer about logs */
 	bool skips_groups;              /* the last round that began leaves them as they are */
 	uint32_t logs_round;            /* the last round that sampled a log */
 	bool has_writes;                /* an end rose in that round */
@@ -192,6 +223,7 @@ struct traffic {
 	char *past_failure;            /* why the last tails couldn't be read */
 	wall_ms past_failed;
 	char *search_failure; /* why the last search for records failed as a whole */
+	wall_ms search_failed;
 	enum know sees_groups, sees_topics; /* KNOW_ABSENT: the login may not describe all */
 	bool is_loading;                    /* a coordinator loads or moves, so retry */
 
@@ -225,10 +257,14 @@ const struct partition *group_home(const struct cluster *cl, const char *name);
 const char *member_host(const struct group_member *member);
 const char *group_type_name(const struct consumer_group *gr);
 const char *group_state_name(enum group_state state); /* NULL for GROUP_UNKNOWN */
-/* GROUP_UNKNOWN unless the group is current. */
+/* GROUP_UNKNOWN unless the group is current, or blocked by its dead coordinator. */
 enum group_state group_state_of(const struct consumer_group *gr);
-/* Losing data, stuck or rebalancing. */
+/* Losing data, blocked, stuck or rebalancing. */
 bool group_state_is_alarm(enum group_state state);
+/* Sorts groups, worst first. */
+int64_t group_rank(const struct consumer_group *gr);
+/* The partition has neither a commit nor a member. */
+bool partition_is_unclaimed(const struct group_partition *pa);
 /* Counts the groups that are slow or worse. */
 size_t traffic_in_trouble(const struct traffic *tr);
 
@@ -276,9 +312,18 @@ dur_ms group_offsets_retention(const struct cluster *cl, const struct consumer_g
 /* When the offsets of a group without members expire. {0}: unknown. */
 wall_ms group_expiry(const struct cluster *cl, const struct consumer_group *gr);
 
+/* ---- blockers.c ---- */
+
+/* Counts the partitions that are offline or under min ISR. */
+size_t cluster_unwritable_partitions(const struct cluster *cl);
+/* The group is blocked by a partition that lacks this broker's replica. */
+bool group_awaits_broker(const struct cluster *cl, const struct consumer_group *gr, int32_t broker);
+
 /* ---- judge.c ---- */
 
 /* The time between the group's commits; 0: unknown. */
 dur_ms group_interval(const struct consumer_group *gr);
+/* After so long without progress, a partition is stuck. */
+dur_ms partition_patience(const struct consumer_group *gr, const struct group_partition *pa);
 
 #endif

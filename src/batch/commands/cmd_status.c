@@ -93,7 +93,7 @@ static void add_groups(struct status_answer *answer, const struct batch_job *job
 	for (size_t at = 0; (gr = batch_next_group(job, &at));) {
 		enum group_state state = group_state_of(gr);
 		enum health_kind kind = state == GROUP_LOSING_DATA ? HEALTH_GROUP_LOSING_DATA
-			: state == GROUP_STUCK                     ? HEALTH_GROUP_STUCK
+			: state <= GROUP_STUCK                     ? HEALTH_GROUP_STUCK
 			: state == GROUP_STOPPED                   ? HEALTH_GROUP_STOPPED
 								   : HEALTH_GROUP_UNKNOWN;
 

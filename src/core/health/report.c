@@ -43,6 +43,7 @@ static const struct {
 	[HEALTH_GROUP_LOSING_DATA] = { "group-losing-data", HEALTH_CRITICAL },
 	[HEALTH_GROUP_STUCK] = { "group-stuck", HEALTH_WARNING },
 	[HEALTH_GROUP_STOPPED] = { "group-stopped", HEALTH_WARNING },
+	[HEALTH_GROUP_BEHIND] = { "group-behind", HEALTH_WARNING },
 	[HEALTH_GROUP_UNKNOWN] = { "group-unknown", HEALTH_UNKNOWN },
 };
 

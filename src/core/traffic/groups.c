@@ -105,6 +105,7 @@ struct group_sum group_sum_of(
 
 		sum.n++;
 		sum.n_unknown += pa->lag < 0;
+		sum.n_unclaimed += pa->lag < 0 && partition_is_unclaimed(pa);
 		sum.lag += larger(pa->lag, 0);
 		sum.lost += larger(pa->lost, 0);
 		sum.behind = behind < 0 || sum.behind < 0 ? -1 : larger(sum.behind, behind);
@@ -173,15 +174,39 @@ const char *group_type_name(const struct consumer_group *gr)
 
 const char *group_state_name(enum group_state state)
 {
-	static const char *const names[GROUP_STATES] = { "losing-data", "stuck", "rebalancing",
-		"slow", "stopped", "catching-up", NULL, "ok", "idle" };
+	static const char *const names[GROUP_STATES] = { "losing-data", "blocked", "stuck",
+		"rebalancing", "slow", "stopped", "catching-up", NULL, "ok", "idle" };
 
 	return names[state];
 }
 
 enum group_state group_state_of(const struct consumer_group *gr)
 {
-	return gr->is_current ? gr->state : GROUP_UNKNOWN;
+	bool awaits_coordinator = gr->orphaned.ms && gr->state == GROUP_BLOCKED;
+
+	return gr->is_current || awaits_coordinator ? gr->state : GROUP_UNKNOWN;
+}
+
+/*
+ * A group that can't be read may be the problem, and groups that are not queried come last.
+ * A group that is far behind without an alarm comes before the others of its state.
+ */
+int64_t group_rank(const struct consumer_group *gr)
+{
+	enum { LATE_MS = 300000, MINUTE_MS = 60000 };
+	const int64_t per_state = INT64_MAX / MINUTE_MS * 4;
+	enum group_state state = group_state_of(gr);
+
+	if (!gr->is_current && state == GROUP_UNKNOWN)
+		return gr->failure ? GROUP_SLOW * per_state + 1 : GROUP_STATES * per_state;
+	if (state >= GROUP_UNKNOWN && gr->sum.behind >= LATE_MS)
+		return state * per_state - gr->sum.behind / MINUTE_MS;
+	return state * per_state;
+}
+
+bool partition_is_unclaimed(const struct group_partition *pa)
+{
+	return pa->offset < 0 && pa->member == NO_MEMBER;
 }
 
 bool group_state_is_alarm(enum group_state state)

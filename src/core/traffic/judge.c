@@ -18,6 +18,7 @@ enum {
 	USUAL_INTERVAL_MS = 60000, /* while the group's own is unknown */
 	LONE_PATIENCE_MS = 75000,  /* the same for a client that commits without being a member */
 	SETTLED_MS = 180000,       /* after so long without members, one sample shows a stop */
+	DISCOVERY_MS = 300000,     /* a client's default metadata.max.age.ms */
 	JITTER_MS = 1000,          /* three samples can be a little less than 30 s apart */
 	LONG_GAP_MS = 1000,
 	TRUSTED_GAPS = 3,
@@ -70,23 +71,35 @@ static dur_ms patience_of(const struct consumer_group *gr, dur_ms if_unknown)
 	return interval > 0 ? larger(interval * INTERVALS, LEAST_PATIENCE_MS) : if_unknown;
 }
 
+dur_ms partition_patience(const struct consumer_group *gr, const struct group_partition *pa)
+{
+	dur_ms patience = patience_of(gr, (dur_ms)USUAL_INTERVAL_MS * INTERVALS);
+
+	if (pa->blocker == BLOCKED_BY_NO_LEADER)
+		return LEAST_PATIENCE_MS;
+	return pa->is_unassigned ? larger(patience, DISCOVERY_MS) : patience;
+}
+
 /* ---- samples ---- */
 
-static bool has_lag(const struct group_partition *pa)
+static bool is_unreadable(const struct group_partition *pa)
 {
-	return !pa->is_left && pa->lag > MARKER_LAG;
+	if (pa->offset >= 0)
+		return pa->lag < 0;
+	return pa->log->range.start < 0 || pa->log->range.end < 0;
 }
 
 /* A leader that doesn't answer ends no alarm. */
 static bool stays_stuck(const struct group_partition *pa)
 {
-	return pa->is_stuck && pa->lag < 0 && !pa->is_left && pa->offset == pa->sampled;
+	return pa->is_stuck && is_unreadable(pa) && !pa->is_left && pa->offset == pa->sampled;
 }
 
 static void restart_wait(struct group_partition *pa, wall_ms now)
 {
 	pa->still = now;
 	pa->is_start_seen = true;
+	pa->is_stuck = false;
 }
 
 /* What the partitions did between two samples. */
@@ -122,7 +135,7 @@ static void sample_partition(struct sample_change *ch, struct group_partition *p
 
 	if (stays_stuck(pa))
 		return;
-	if (pa->lag < 0 || pa->is_left) {
+	if (is_unreadable(pa) || pa->is_left) {
 		pa->sampled_end = -1;
 		pa->is_behind &= !pa->is_left;
 		return;
@@ -131,17 +144,35 @@ static void sample_partition(struct sample_change *ch, struct group_partition *p
 		/* A tail can show an earlier start of the wait, unless the wait was interrupted. */
 		pa->is_start_seen = pa->sampled >= 0;
 		pa->still = ch->now;
+		pa->is_stuck = false;
+	} else if ((pa->offset < 0) != (pa->sampled < 0)) {
+		restart_wait(pa, ch->now); /* the first commit, or the offset has expired */
 	} else if (pa->offset != pa->sampled) {
 		take_move(ch, pa);
-	} else if (pa->sampled_end - pa->sampled <= MARKER_LAG || !has_lag(pa)) {
+	} else if (!pa->had_unread || !pa->has_unread) {
 		restart_wait(pa, ch->now);
-		pa->rate = has_lag(pa) ? pa->rate : 0;
+		pa->rate = pa->has_unread ? pa->rate : 0;
 	}
-	if (pa->sampled_end >= 0)
+	if (pa->sampled_end >= 0 && pa->offset >= 0)
 		ch->written += larger(end - pa->sampled_end, 0);
-	pa->is_behind &= has_lag(pa);
+	pa->is_behind &= pa->has_unread;
+	pa->had_unread = pa->has_unread;
 	pa->sampled = pa->offset;
 	pa->sampled_end = end;
+}
+
+/* A reader that the cluster has held back gets its own time to continue. */
+static void set_blocker(struct group_partition *pa, enum group_blocker blocker, wall_ms now)
+{
+	bool is_unknown = blocker == BLOCKED_BY_NOTHING && is_unreadable(pa) && !pa->is_left;
+
+	if (blocker == pa->blocker || (is_unknown && pa->is_stuck))
+		return;
+	if (blocker == BLOCKED_BY_NOTHING)
+		restart_wait(pa, now);
+	if (pa->blocker == BLOCKED_BY_NOTHING)
+		pa->blocker_since = now;
+	pa->blocker = blocker;
 }
 
 /*
@@ -189,12 +220,15 @@ static bool has_unseen_member(const struct consumer_group *gr, const struct samp
 		gr->n_lone_commits <= UNSEEN_COMMITS;
 }
 
-void judge_sample(struct consumer_group *gr, wall_ms now)
+void judge_sample(const struct cluster *cl, struct consumer_group *gr, wall_ms now)
 {
 	struct sample_change ch = { .now = now,
 		.apart = gr->n_samples ? now.ms - gr->samples[gr->n_samples - 1].at.ms : 0 };
-	bool has_started = gr->state == GROUP_STOPPED && gr->n_members > 0;
+	bool has_started = (gr->state == GROUP_STOPPED || gr->is_between_runs) && gr->n_members > 0;
 
+	gr->orphaned = (wall_ms){ 0 };
+	for (size_t i = 0; i < gr->n_parts; i++)
+		set_blocker(&gr->parts[i], blocker_of(cl, gr, &gr->parts[i]), now);
 	if (gr->n_samples > 0 && ch.apart < APART_MS)
 		return;
 	ch.is_busy = mem_array(gr->n_members + 1, sizeof(*ch.is_busy));
@@ -223,11 +257,21 @@ void judge_sample(struct consumer_group *gr, wall_ms now)
 }
 
 /* No client can commit while its coordinator is down. */
-void judge_interrupt(struct consumer_group *gr)
+void judge_interrupt(const struct cluster *cl, struct consumer_group *gr, wall_ms now)
 {
+	bool was_read = gr->n_members > 0 || gr->state == GROUP_OK;
+
 	for (size_t i = 0; i < gr->n_parts; i++)
 		if (!gr->parts[i].is_stuck && gr->state != GROUP_STOPPED)
 			gr->parts[i].sampled_end = -1;
+	if (!group_lacks_coordinator(cl, gr)) {
+		gr->orphaned = (wall_ms){ 0 };
+	} else if (!gr->orphaned.ms) {
+		gr->orphaned = now;
+	} else if (was_read && now.ms - gr->orphaned.ms >= LEAST_PATIENCE_MS - JITTER_MS) {
+		gr->state = GROUP_BLOCKED;
+		gr->since = (struct since){ gr->orphaned, false };
+	}
 }
 
 /* ---- rates ---- */
@@ -297,10 +341,26 @@ static dur_ms least_wait(const struct consumer_group *gr, const struct group_par
 		wall_latest(waiting_since(gr, pa, pa->unread.hi.at).at, pa->busy).ms;
 }
 
+/*
+ * Some clients never commit, so a member without a commit must commit elsewhere. Old timestamps
+ * don't prove that a partition is old, so one without a member must get records, or be watched.
+ */
+static bool owes_commit(const struct consumer_group *gr, const struct group_partition *pa)
+{
+	bool commits_elsewhere = gr->committed.ms > pa->still.ms;
+	bool gets_records = pa->log->grew_after.ms >= pa->still.ms;
+	dur_ms watched = sampled_at(gr).ms - pa->still.ms;
+
+	if (pa->offset >= 0)
+		return true;
+	if (!pa->is_unassigned)
+		return commits_elsewhere && gr->n_members > 0;
+	return (commits_elsewhere && gets_records) || watched >= DISCOVERY_MS - JITTER_MS;
+}
+
 /* Marks the stuck partitions, and returns the start of the longest wait. {0}: there is none. */
 static struct since find_stuck(struct consumer_group *gr, bool may_be_stuck)
 {
-	dur_ms patience = patience_of(gr, (dur_ms)USUAL_INTERVAL_MS * INTERVALS);
 	dur_ms least_seen = larger(APART_MS, group_interval(gr));
 	struct since first = { 0 };
 
@@ -310,13 +370,43 @@ static struct since find_stuck(struct consumer_group *gr, bool may_be_stuck)
 		struct since since =
 			waiting_since(gr, pa, is_narrow ? pa->unread.lo.at : pa->unread.hi.at);
 		bool stands_still =
-			has_lag(pa) && pa->sampled_end >= 0 && pa->offset == pa->sampled;
-		bool has_waited = least_wait(gr, pa) >= patience - JITTER_MS &&
-			sampled_at(gr).ms - pa->still.ms >= least_seen;
+			pa->has_unread && pa->sampled_end >= 0 && pa->offset == pa->sampled;
+		bool has_waited = least_wait(gr, pa) >= partition_patience(gr, pa) - JITTER_MS &&
+			sampled_at(gr).ms - pa->still.ms >= least_seen && owes_commit(gr, pa);
 
 		pa->is_stuck = may_be_stuck &&
 			(stays_stuck(pa) || (stands_still && (has_waited || pa->is_stuck)));
 		if (pa->is_stuck && (!first.at.ms || since.at.ms < first.at.ms))
+			first = since;
+	}
+	return first;
+}
+
+/* The log shows no unread record then, so only the blocker's age counts. */
+static bool hides_records(enum group_blocker blocker)
+{
+	return blocker == BLOCKED_BY_NO_LEADER || blocker == BLOCKED_BY_MIN_ISR;
+}
+
+/* Marks the blocked partitions, as find_stuck does. `stuck` is its result. */
+static struct since find_blocked(struct consumer_group *gr, bool is_read, struct since stuck)
+{
+	struct since first = { 0 };
+
+	for (size_t i = 0; i < gr->n_parts; i++) {
+		struct group_partition *pa = &gr->parts[i];
+		struct since since = stuck;
+
+		if (hides_records(pa->blocker)) {
+			dur_ms lasted = sampled_at(gr).ms - pa->blocker_since.ms;
+
+			since = (struct since){ pa->blocker_since, false };
+			pa->is_blocked |= lasted >= partition_patience(gr, pa) - JITTER_MS;
+			pa->is_blocked &= is_read;
+		} else {
+			pa->is_blocked = pa->is_stuck && pa->blocker != BLOCKED_BY_NOTHING;
+		}
+		if (pa->is_blocked && (!first.at.ms || since.at.ms < first.at.ms))
 			first = since;
 	}
 	return first;
@@ -387,9 +477,13 @@ static bool looks_healthy(const struct consumer_group *gr)
 		const struct log_range *range = &pa->log->range;
 		dur_ms waited = least_wait(gr, pa);
 
+		if (hides_records(pa->blocker))
+			return false;
+		if (pa->is_unassigned && waited < partition_patience(gr, pa))
+			continue;
 		if (!has_known && !pa->is_left && (range->end < 0 || range->end > range->start))
 			return gr->type == GROUP_SHARE;
-		if (has_lag(pa) && waited > 0 &&
+		if (pa->has_unread && waited > 0 &&
 			(group_interval(gr) == 0 || !pa->moved.ms ||
 				waited > group_interval(gr) + APART_MS))
 			return false;
@@ -413,6 +507,46 @@ static enum group_state state_of_reader(const struct consumer_group *gr)
 										   : GROUP_UNKNOWN;
 }
 
+/* A job has run regularly, and its next run isn't overdue on any partition. */
+static bool is_between_runs(const struct consumer_group *gr)
+{
+	dur_ms allowed = gr->past.pause + gr->past.pause / 2;
+	int64_t now = sampled_at(gr).ms;
+	/* A job leaves right after its last commit. A service on a quiet topic doesn't. */
+	bool has_lingered = gr->empty_since.exact &&
+		gr->empty_since.at.ms - gr->committed.ms > 2 * (dur_ms)USUAL_INTERVAL_MS;
+
+	if (gr->n_members > 0 || allowed == 0 || has_lingered || now - gr->committed.ms > allowed)
+		return false;
+	for (size_t i = 0; i < gr->n_parts; i++) {
+		const struct group_partition *pa = &gr->parts[i];
+		dur_ms waited = now - wall_latest(pa->moved, pa->unread.hi.at).ms;
+
+		if (is_unreadable(pa) || pa->is_behind || (pa->has_unread && waited > 2 * allowed))
+			return false;
+	}
+	return true;
+}
+
+/* What a reader would find if it started now. KNOW_PRESENT: records, or perhaps records. */
+static enum know backlog_of(const struct consumer_group *gr)
+{
+	enum know backlog = KNOW_ABSENT;
+
+	if (gr->type == GROUP_SHARE)
+		return gr->sum.lag > 0 ? KNOW_PRESENT : KNOW_ABSENT;
+	for (size_t i = 0; i < gr->n_parts; i++) {
+		enum next_kind kind = group_next_read(&gr->parts[i], READ_COMMITTED).kind;
+
+		if (gr->parts[i].is_left || kind == NEXT_NOTHING)
+			continue;
+		if (kind != NEXT_UNKNOWN)
+			return KNOW_PRESENT;
+		backlog = KNOW_UNKNOWN;
+	}
+	return backlog;
+}
+
 /* GROUP_OK: a client that isn't a member commits for the group, as Flink and MirrorMaker do. */
 static struct verdict_of_group judge_memberless(const struct consumer_group *gr)
 {
@@ -428,13 +562,14 @@ static struct verdict_of_group judge_memberless(const struct consumer_group *gr)
 		since.at = gr->past.from;
 	dur_ms quiet = sampled_at(gr).ms - wall_latest(since.at, gr->committed).ms;
 	bool is_seen_twice = (gr->memberless & LAST(2)) == LAST(2);
-	bool has_lag = gr->sum.lag > 0;
+	enum know backlog = backlog_of(gr);
+	bool has_lag = backlog == KNOW_PRESENT;
 
 	if (is_lone && quiet < patience_of(gr, LONE_PATIENCE_MS) &&
 		(has_lag || gr->n_lone_commits > 0))
 		return (struct verdict_of_group){ .state = gr->n_lone_commits > 0 ? GROUP_OK
 										  : GROUP_UNKNOWN };
-	if (!has_lag && gr->sum.n_unknown > 0 && gr->type != GROUP_SHARE)
+	if (backlog == KNOW_UNKNOWN)
 		return (struct verdict_of_group){ .state = GROUP_UNKNOWN };
 	if (is_seen_twice || (gr->n_samples == 1 && (!has_lag || quiet >= SETTLED_MS)))
 		return (struct verdict_of_group){ has_lag ? GROUP_STOPPED : GROUP_IDLE, since };
@@ -447,13 +582,26 @@ static struct verdict_of_group verdict_of(struct consumer_group *gr, bool has_no
 
 	if (gr->n_members == 0)
 		alone = judge_memberless(gr);
+	gr->is_between_runs = alone.state != GROUP_IDLE && is_between_runs(gr);
 	/* One sample without members may be a restart. */
-	bool is_read = alone.state == GROUP_OK || alone.state == GROUP_STUCK;
+	bool is_read = alone.state == GROUP_OK || alone.state == GROUP_STUCK ||
+		alone.state == GROUP_BLOCKED;
 	struct since stuck = find_stuck(
 		gr, is_read && (has_no_past || gr->past.read.ms || gr->type == GROUP_SHARE));
+	struct since blocked = find_blocked(gr, is_read, stuck);
 
+	/* One blocked partition can hold a whole member, so each wait begins again. */
+	if (gr->state == GROUP_BLOCKED && !blocked.at.ms) {
+		for (size_t i = 0; i < gr->n_parts; i++)
+			restart_wait(&gr->parts[i], sampled_at(gr));
+		stuck = (struct since){ 0 };
+	}
 	if (find_losing(gr))
 		return (struct verdict_of_group){ .state = GROUP_LOSING_DATA };
+	if (blocked.at.ms)
+		return (struct verdict_of_group){ GROUP_BLOCKED, blocked };
+	if (gr->is_between_runs && !stuck.at.ms)
+		return (struct verdict_of_group){ .state = GROUP_OK };
 	if (is_rebalancing(gr))
 		return (struct verdict_of_group){ .state = GROUP_REBALANCING };
 	if (stuck.at.ms)

@@ -125,6 +125,7 @@ void logs_take(struct traffic *tr, const struct traffic_answer *an, wall_ms now)
 {
 	struct topic_logs *logs = NULL;
 
+	tr->answered = now;
 	for (uint32_t i = 0; i < an->offsets.n; i++) {
 		const struct reported_offset *one = &an->offsets.v[i];
 
@@ -319,13 +320,40 @@ bool bracket_is_narrow(const struct bracket *br, wall_ms now)
 		larger(NARROW_MS, (now.ms - br->hi.at.ms) / NARROW_PARTS);
 }
 
+/* A member without a commit may have skipped the log's records, or not. */
+static bool has_unknown_position(const struct group_partition *pa, int64_t committed)
+{
+	return committed < 0 && pa->member != NO_MEMBER;
+}
+
+bool bracket_unread(struct bracket *out, const struct group_partition *pa, int64_t committed,
+	struct log_range range, wall_ms now)
+{
+	struct next_read next = next_read_of(committed, range, &pa->search, READ_COMMITTED);
+	int64_t offset = larger(next.offset, committed);
+	bool is_dated = next.timestamp.ms > 0 && next.timestamp.ms <= now.ms;
+
+	if (next.kind == NEXT_UNKNOWN || offset >= range.end || has_unknown_position(pa, committed))
+		return false;
+	*out = bracket_narrow(pa->unread, pa->log, offset, range.end, now);
+	if (is_dated && !bracket_is_narrow(out, now)) {
+		out->lo = (struct offset_sample){ next.timestamp, offset };
+		out->hi = (struct offset_sample){ next.timestamp, offset + 1 };
+	}
+	return true;
+}
+
 dur_ms partition_behind(const struct group_partition *pa, wall_ms now)
 {
 	const struct offset_sample *lo = &pa->unread.lo, *hi = &pa->unread.hi;
+	struct next_read next = group_next_read(pa, READ_COMMITTED);
+	bool has_start = pa->lag > 0 || (partition_is_unclaimed(pa) && next.kind != NEXT_UNKNOWN);
 
-	if (pa->lag <= 0 || !bracket_is_narrow(&pa->unread, now))
-		return pa->lag == 0 ? 0 : -1;
-	double part = (double)(larger(pa->offset, pa->log->range.start) + 1 - lo->offset) /
+	if (pa->lag == 0 || (has_start && next.offset >= pa->log->range.end))
+		return 0;
+	if (!has_start || !bracket_is_narrow(&pa->unread, now))
+		return -1;
+	double part = (double)(larger(pa->offset, next.offset) + 1 - lo->offset) /
 		(double)(hi->offset - lo->offset);
 
 	return larger(0, now.ms - lo->at.ms - (dur_ms)(part * (double)(hi->at.ms - lo->at.ms)));

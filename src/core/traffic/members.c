@@ -23,6 +23,7 @@ void group_free(void *p)
 	while (gr->n_members > 0)
 		member_fini(&gr->members[--gr->n_members]);
 	member_fini(&gr->departed);
+	strset_fini(&gr->subscribed);
 	mem_free(&gr->members);
 	mem_free(&gr->parts);
 	mem_free(&gr->samples);
@@ -51,7 +52,8 @@ static struct group_partition *finder_need(struct finder *fi, const struct repor
 	fi->topic = one->topic;
 	struct group_partition new = { log_need(fi->tr, fi->logs, one->partition), .offset = -1,
 		.lag = -1, .lost = -1, .incoming = -1, .reported_lag = -1, .sampled = -1,
-		.sampled_end = -1, .rate = -1, .member = NO_MEMBER, .search.from = -1 };
+		.sampled_end = -1, .rate = -1, .member = NO_MEMBER, .search.from = -1,
+		.first_end = -1 };
 	size_t at = lower_bound(i, fi->n_sorted, group_partition_cmp(&gr->parts[i], &new) < 0);
 
 	if (at < fi->n_sorted && gr->parts[at].log == new.log)
@@ -130,6 +132,33 @@ static bool may_exist(const struct cluster *cl, const struct reported_offset *on
 		cluster_partition_find(cl, one->topic, one->partition);
 }
 
+static void take_subscriptions(struct consumer_group *gr, const struct reported_group *from)
+{
+	const char **topics = NULL;
+	size_t n = 0, cap = 0;
+
+	for (uint32_t i = 0; i < from->n_members; i++)
+		for (uint32_t k = 0; k < from->members[i].n_subscribed; k++)
+			*array_push(topics, n, cap) = from->members[i].subscribed[k];
+	strset_fini(&gr->subscribed);
+	if (n > 0)
+		strset_fill(&gr->subscribed, topics, n);
+	gr->has_mixed_subscriptions = n < gr->subscribed.n * from->n_members;
+	mem_free(&topics);
+}
+
+/* Some clients give the topics of the group's leader to all members, which then ignore them. */
+static bool is_misassigned(
+	const struct consumer_group *gr, const struct reported_member *member, const char *topic)
+{
+	if (gr->type != GROUP_CLASSIC || !gr->has_mixed_subscriptions)
+		return false;
+	for (uint32_t i = 0; i < member->n_subscribed; i++)
+		if (str_same(member->subscribed[i], topic))
+			return false;
+	return member->n_subscribed > 0;
+}
+
 void members_take(const struct cluster *cl, struct consumer_group *gr, struct reported_group *from,
 	wall_ms now)
 {
@@ -145,15 +174,23 @@ void members_take(const struct cluster *cl, struct consumer_group *gr, struct re
 	mem_free(&gr->kafka_state);
 	gr->kafka_state = mem_strdup(from->state);
 	gr->has_assignments = gr->n_members > 0 && !group_is_unsettled(gr);
-	for (size_t i = 0; i < gr->n_parts; i++)
+	take_subscriptions(gr, from);
+	for (size_t i = 0; i < gr->n_parts; i++) {
 		gr->parts[i].member = NO_MEMBER;
+		gr->parts[i].is_misassigned = false;
+	}
 	for (uint32_t i = 0; i < from->n_members; i++) {
 		const struct reported_offsets *assigned = &from->members[i].assigned;
 
 		gr->has_assignments &= !from->members[i].is_opaque;
-		for (uint32_t k = 0; k < assigned->n; k++)
-			if (may_exist(cl, &assigned->v[k]))
-				finder_need(&fi, &assigned->v[k])->member = (int32_t)i;
+		for (uint32_t k = 0; k < assigned->n; k++) {
+			if (!may_exist(cl, &assigned->v[k]))
+				continue;
+			struct group_partition *pa = finder_need(&fi, &assigned->v[k]);
+
+			pa->member = (int32_t)i;
+			pa->is_misassigned = is_misassigned(gr, &from->members[i], pa->log->topic);
+		}
 	}
 	finder_end(&fi);
 	gr->described = tr->round;
@@ -183,36 +220,141 @@ void offsets_take(struct traffic *tr, struct consumer_group *gr, const struct re
 	gr->fetched = tr->round;
 }
 
+void pending_commits_take(
+	const struct traffic *tr, struct consumer_group *gr, const struct reported_group *from)
+{
+	for (uint32_t i = 0; i < from->offsets.n; i++) {
+		const struct reported_offset *one = &from->offsets.v[i];
+		const struct group_partition *pa =
+			group_partition_find(gr, one->topic, one->partition);
+
+		if (pa && one->error == ERROR_UNSTABLE_COMMIT)
+			gr->parts[pa - gr->parts].pending_commit = tr->round;
+	}
+}
+
+/* ---- partitions with neither a commit nor a member ---- */
+
+static bool is_empty(const struct partition_log *log)
+{
+	return log->range.end >= 0 && log->range.start >= log->range.end;
+}
+
+/* In a rebalance and without members, the group reads what it read before. */
+static bool shows_topic_is_read(const struct consumer_group *gr, const struct group_partition *pa)
+{
+	if (pa->member != NO_MEMBER)
+		return true;
+	return !gr->has_assignments && pa->incoming >= 0 && !pa->is_left;
+}
+
+/* The round samples the empty partitions too, so that their first records show. */
+static void add_topic(struct finder *fi, const struct topic *tp)
+{
+	struct topic_logs *logs = tp ? logs_need(fi->tr, tp->name) : NULL;
+
+	for (size_t i = 0; tp && i < tp->n_parts; i++) {
+		struct reported_offset one = { .topic = tp->name, .partition = tp->parts[i].id };
+
+		if (!is_empty(log_need(fi->tr, logs, one.partition)))
+			finder_need(fi, &one)->is_of_read_topic = true;
+	}
+}
+
+void group_add_unclaimed(const struct cluster *cl, struct consumer_group *gr)
+{
+	struct finder fi = { .tr = cl->traffic, .gr = gr, .n_sorted = gr->n_parts };
+
+	for (size_t i = 0; i < gr->n_parts; i++)
+		gr->parts[i].is_of_read_topic = false;
+	/* A simple group reads only what it commits, and a share group has no commits. */
+	if (gr->type == GROUP_SIMPLE || gr->type == GROUP_SHARE)
+		return;
+	for (size_t i = 0; i < gr->subscribed.n; i++)
+		add_topic(&fi, cluster_topic_find(cl, gr->subscribed.v[i]));
+	for (size_t at = 0; at < fi.n_sorted;) {
+		const char *topic = gr->parts[at].log->topic;
+		const struct topic *tp = cluster_topic_find(cl, topic);
+		size_t n_read = 0;
+
+		for (; at < fi.n_sorted && gr->parts[at].log->topic == topic; at++)
+			n_read += shows_topic_is_read(gr, &gr->parts[at]);
+		if (tp && n_read > 0 && n_read != tp->n_parts &&
+			!strset_has(&gr->subscribed, topic))
+			add_topic(&fi, tp);
+	}
+	finder_end(&fi);
+}
+
+/* ---- the end of a round ---- */
+
+static void set_assignment(const struct consumer_group *gr, struct group_partition *pa)
+{
+	bool has_member = pa->member != NO_MEMBER, was_unassigned = pa->is_unassigned;
+
+	if (gr->has_assignments || has_member) {
+		pa->is_left = !has_member && pa->offset >= 0 &&
+			!strset_has(&gr->subscribed, pa->log->topic);
+		pa->is_unassigned = !has_member && !pa->is_left;
+	}
+	pa->is_left &= pa->offset >= 0;
+	pa->is_unassigned &= gr->n_members > 0;
+	if (was_unassigned && !pa->is_unassigned)
+		pa->had_unread = pa->is_stuck = false; /* a new member gets its own time */
+	if (pa->offset >= 0 || pa->is_unassigned || gr->n_members == 0)
+		pa->first_end = -1;
+	else if (pa->first_end < 0 || pa->first_end > pa->log->range.end)
+		pa->first_end = pa->log->range.end;
+}
+
+/* Without a fetch, a single offset counts as a transaction's marker. */
+static bool has_unread(const struct group_partition *pa)
+{
+	struct next_read next = judged_next_read(pa);
+
+	if (next.kind == NEXT_UNFETCHED)
+		return pa->log->range.end - next.offset > MARKER_LAG;
+	return next.kind == NEXT_RECORD || next.kind == NEXT_HELD;
+}
+
 /* A share group acknowledges some records after its offset, so only the broker knows its lag. */
 static void set_lag(struct group_partition *pa, bool is_share, wall_ms now)
 {
 	const struct log_range *range = &pa->log->range;
-	int64_t next = larger(pa->offset, range->start);
+	struct next_read next = group_next_read(pa, READ_COMMITTED);
 
 	pa->lag = pa->lost = -1;
-	if (pa->offset >= 0 && range->start >= 0 && range->end >= 0) {
-		pa->lag = is_share ? pa->reported_lag : larger(range->end - next, 0);
-		pa->lost = next - pa->offset;
+	pa->has_unread = false;
+	if (next.kind == NEXT_UNKNOWN)
+		return;
+	if (pa->offset >= 0 || is_empty(pa->log)) {
+		pa->lag = larger(range->end - larger(pa->offset, range->start), 0);
+		pa->lost = next.lost;
 	}
-	if (pa->lag > 0 && next < range->end)
-		pa->unread = bracket_narrow(pa->unread, pa->log, next, range->end, now);
-	else if (pa->lag >= 0)
+	if (is_share)
+		pa->lag = pa->reported_lag;
+	if (!pa->is_left)
+		pa->has_unread = is_share ? pa->lag > MARKER_LAG : has_unread(pa);
+	if (!bracket_unread(&pa->unread, pa, pa->offset, *range, now))
 		pa->unread = (struct bracket){ .is_dateless = pa->unread.is_dateless };
 }
 
-void group_publish(struct consumer_group *gr, wall_ms now)
+void group_publish(const struct cluster *cl, struct consumer_group *gr, wall_ms now)
 {
 	size_t n = 0;
 
+	group_add_unclaimed(cl, gr);
 	for (size_t i = 0; i < gr->n_parts; i++) {
 		struct group_partition *pa = &gr->parts[i];
+		/* The samples begin again after a truncation, and for a recreated topic. */
+		bool is_new_log = pa->log->n_samples <= 1;
 
-		if (pa->incoming < 0 && pa->member == NO_MEMBER)
-			continue;
 		pa->offset = pa->incoming;
-		/* In a rebalance and without members, the group reads what it read before. */
-		if (gr->has_assignments || pa->member != NO_MEMBER)
-			pa->is_left = pa->member == NO_MEMBER;
+		if (partition_is_unclaimed(pa) && !pa->is_of_read_topic)
+			continue;
+		if (is_new_log && pa->searched.ms != cl->traffic->begun.ms)
+			pa->search.from = -1;
+		set_assignment(gr, pa);
 		set_lag(pa, gr->type == GROUP_SHARE, now);
 		gr->parts[n++] = *pa;
 	}

@@ -75,6 +75,13 @@ struct next_read group_next_read(const struct group_partition *pa, enum isolatio
 	return next_read_of(pa->offset, pa->log->range, &pa->search, isolation);
 }
 
+struct next_read judged_next_read(const struct group_partition *pa)
+{
+	int64_t from = larger(larger(pa->offset, pa->first_end), pa->log->range.start);
+
+	return next_read_of(from, pa->log->range, &pa->search, READ_COMMITTED);
+}
+
 const char *why_unfetched(
 	const struct traffic *tr, const struct group_partition *pa, enum isolation isolation)
 {

@@ -4,7 +4,7 @@
 #include "base/mem.h"
 #include "traffic_parts.h"
 
-enum { HOUR_MS = 3600000, BATCH_MS = 100 };
+enum { HOUR_MS = 3600000, BATCH_MS = 100, LEAST_PAUSE_MS = 20000 };
 
 /* One group, while its records are read. */
 struct past_reading {
@@ -17,6 +17,9 @@ struct past_reading {
 	struct commit_gaps gaps;
 	wall_ms batch;    /* of the last commit */
 	dur_ms batch_gap; /* the shortest of its partitions, because quiet ones may be left out */
+	wall_ms progress; /* the last commit that raised an offset */
+	bool was_empty;   /* since then */
+	dur_ms pauses[2]; /* the last times without members between two such commits */
 };
 
 static void end_batch(struct past_reading *re)
@@ -24,6 +27,29 @@ static void end_batch(struct past_reading *re)
 	if (re->batch_gap > 0)
 		gaps_add(&re->gaps, re->batch_gap);
 	re->batch_gap = -1;
+}
+
+/* Only a classic group records that its last member has left. */
+static void take_progress(struct past_reading *re, wall_ms at)
+{
+	dur_ms pause = at.ms - re->progress.ms;
+	bool had_no_members = re->was_empty || re->gr->type != GROUP_CLASSIC;
+
+	if (re->progress.ms && pause >= LEAST_PAUSE_MS && had_no_members) {
+		re->pauses[0] = re->pauses[1];
+		re->pauses[1] = pause;
+	}
+	re->progress = at;
+	re->was_empty = re->gr->past.emptied.ms != 0;
+}
+
+/* 0: the last two pauses differ too much. */
+static dur_ms regular_pause(const struct past_reading *re)
+{
+	dur_ms longer = larger(re->pauses[0], re->pauses[1]);
+	dur_ms shorter = dur_sooner(re->pauses[0], re->pauses[1]);
+
+	return longer - shorter <= longer / 4 ? longer : 0;
 }
 
 static void take_commit(struct past_reading *re, const struct past_record *record)
@@ -42,14 +68,19 @@ static void take_commit(struct past_reading *re, const struct past_record *recor
 
 	if (last->at.ms)
 		re->batch_gap = dur_sooner(re->batch_gap, larger(record->at.ms - last->at.ms, 1));
+	if (!last->at.ms || last->offset < record->offset)
+		take_progress(re, record->at);
 	if (!last->at.ms || last->offset != record->offset)
 		*last = (struct last_commit){ record->offset, .first = record->at,
 			.has_earlier = last->at.ms != 0 };
 	last->at = record->at;
 }
 
-static void take_rebalance(struct group_past *past, const struct past_record *record)
+static void take_rebalance(struct past_reading *re, const struct past_record *record)
 {
+	struct group_past *past = &re->gr->past;
+
+	re->was_empty |= record->n_members == 0;
 	past->emptied = record->n_members == 0 ? record->at : (wall_ms){ 0 };
 	if (record->at.ms - past->rebalanced.ms > CALM_MS)
 		past->restless = record->at;
@@ -63,6 +94,7 @@ static void end_reading(struct past_reading *re)
 	struct consumer_group *gr = re->gr;
 
 	end_batch(re);
+	gr->past.pause = regular_pause(re);
 	gr->past.interval = gaps_interval(&re->gaps);
 	if (gr->past.interval > 0)
 		gr->gaps = (struct commit_gaps){ 0 };
@@ -111,7 +143,7 @@ void past_take(struct traffic *tr, const struct past_tail *tail, wall_ms now)
 		if (re && record.topic)
 			take_commit(re, &record);
 		else if (re)
-			take_rebalance(&re->gr->past, &record);
+			take_rebalance(re, &record);
 	}
 	for (struct map_iter it = map_iter(readings); map_next(&it, NULL, &value);)
 		end_reading(value);

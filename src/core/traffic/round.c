@@ -10,10 +10,11 @@
 #include "core/pattern/pattern.h"
 #include "traffic_parts.h"
 
-enum { STEP_LIST, STEP_GROUPS, STEP_LOGS, STEP_FIRST_SEARCH, STEP_LAST_SEARCH = 14 };
+enum { STEP_LIST, STEP_GROUPS, STEP_LOGS, STEP_FIRST_SEARCH, STEP_RECORDS = 15 };
 
 enum {
 	SEARCHES_MAX = 500, /* a search by time costs a broker five times as much as the end */
+	ALL_SEARCHES_MAX = 20000,
 	YOUNGEST_MS = 10000,
 	RUNGS = 600, /* of the ladder of ages, each 4 % above the last */
 	/* 100,000 offsets take 2 MB and 110 ms of the brokers. */
@@ -123,7 +124,7 @@ static void plan_list(struct planning *pl)
 	}
 }
 
-static bool is_focus(const struct planning *pl, const struct consumer_group *gr)
+bool plan_is_focus(const struct planning *pl, const struct consumer_group *gr)
 {
 	return str_same(gr->name, pl->wish->focus);
 }
@@ -135,7 +136,7 @@ static int rank_of(const struct planning *pl, const struct consumer_group *gr)
 
 	if (gr->listed != pl->tr->round)
 		return -1;
-	if (is_focus(pl, gr) || (wish->watched && pattern_matches(wish->watched, gr->name)))
+	if (plan_is_focus(pl, gr) || (wish->watched && pattern_matches(wish->watched, gr->name)))
 		return 0;
 	if (wish->is_only_focus || (wish->pattern && !pattern_matches(wish->pattern, gr->name)))
 		return -1;
@@ -217,16 +218,23 @@ static void add_growing(struct planning *pl, const struct disks *ds)
 /* An open transaction may be what a partition without progress is waiting for. */
 static void add_for_group(struct planning *pl, const struct consumer_group *gr)
 {
-	bool has_time = pl->wish->time.ms && is_focus(pl, gr);
+	bool has_time = pl->wish->time.ms && plan_is_focus(pl, gr);
+	bool is_read = gr->n_members > 0 || gr->n_lone_commits > 0, has_standstill = false;
 
-	for (size_t i = 0; (has_time || gr->n_members > 0) && i < gr->n_parts; i++) {
+	for (size_t i = 0; i < gr->n_parts; i++) {
 		const struct group_partition *pa = &gr->parts[i];
+		bool stands_still = is_read && pa->has_unread && pa->incoming == pa->offset;
 
 		if (has_time)
 			add_log(pl, pa->log, TRAFFIC_BY_TIME, pl->wish->time.ms);
-		if (pa->member != NO_MEMBER && pa->lag > MARKER_LAG && pa->incoming == pa->offset)
+		if (stands_still || pa->blocker == BLOCKED_BY_TRANSACTION)
 			add_log(pl, pa->log, TRAFFIC_STABLE_ENDS, 0);
+		has_standstill |= stands_still;
 	}
+	if (has_standstill && gr->type != GROUP_SHARE)
+		plan_add(pl,
+			(struct traffic_subject){
+				gr->coordinator, TRAFFIC_STABLE_COMMITS, .name = gr->name });
 }
 
 static void plan_logs(struct planning *pl)
@@ -257,12 +265,9 @@ static void plan_logs(struct planning *pl)
 static bool needs_search(
 	const struct traffic *tr, const struct group_partition *pa, struct bracket *br)
 {
-	const struct log_range *range = &pa->log->incoming;
-	int64_t next = larger(pa->incoming, range->start);
-
-	if (pa->incoming < 0 || range->start < 0 || next >= range->end || pa->log->error != 0)
+	if (pa->log->error != 0 ||
+		!bracket_unread(br, pa, pa->incoming, pa->log->incoming, tr->begun))
 		return false;
-	*br = bracket_narrow(pa->unread, pa->log, next, range->end, tr->begun);
 	return !br->is_dateless && !bracket_is_narrow(br, tr->begun);
 }
 
@@ -284,6 +289,7 @@ static int candidate_cmp(const void *a, const void *b)
 static void choose_searches(const struct planning *pl, struct traffic_round *round)
 {
 	struct search_candidate *v = mem_array(map_count(pl->tr->by_name) + 1, sizeof(*v));
+	size_t limit = pl->wish->ages_for > 0 ? ALL_SEARCHES_MAX : SEARCHES_MAX;
 	struct bracket unused;
 	size_t n = 0;
 	void *value;
@@ -299,12 +305,12 @@ static void choose_searches(const struct planning *pl, struct traffic_round *rou
 			one.n++;
 			one.lag += pa->log->incoming.end - pa->incoming;
 		}
-		one.lag = is_focus(pl, one.gr) ? INT64_MAX : one.lag;
+		one.lag = plan_is_focus(pl, one.gr) ? INT64_MAX : one.lag;
 		if (one.n > 0)
 			v[n++] = one;
 	}
 	qsort(v, n, sizeof(*v), candidate_cmp);
-	for (size_t i = 0; i < n && (i == 0 || round->n_searches + v[i].n <= SEARCHES_MAX); i++)
+	for (size_t i = 0; i < n && (i == 0 || round->n_searches + v[i].n <= limit); i++)
 		for (size_t k = 0; k < v[i].gr->n_parts; k++)
 			if (needs_search(pl->tr, &v[i].gr->parts[k], &unused))
 				*array_push(round->searches, round->n_searches,
@@ -340,9 +346,12 @@ static int64_t next_time(const struct bracket *br, wall_ms now)
 
 static void plan_searches(struct planning *pl, const struct traffic_round *round)
 {
+	dur_ms lasted = pl->tr->answered.ms - pl->tr->begun.ms;
+	bool is_late = pl->wish->ages_for > 0 && lasted > pl->wish->ages_for;
+	size_t n = is_late && round->n_searches > SEARCHES_MAX ? SEARCHES_MAX : round->n_searches;
 	struct bracket br;
 
-	for (size_t i = 0; i < round->n_searches; i++) {
+	for (size_t i = 0; i < n; i++) {
 		const struct partition_log *log = round->searches[i]->log;
 
 		if (!needs_search(pl->tr, round->searches[i], &br))
@@ -367,7 +376,7 @@ struct traffic_step *round_next(
 {
 	struct traffic_step *step = NULL;
 
-	while (!step && round->n_steps <= STEP_LAST_SEARCH) {
+	while (!step && round->n_steps <= STEP_RECORDS) {
 		struct planning pl = begin_step(cl, wish);
 		int stage = round->n_steps++;
 
@@ -381,6 +390,8 @@ struct traffic_step *round_next(
 			plan_validation(&pl);
 		} else if (stage == STEP_LOGS) {
 			plan_logs(&pl);
+		} else if (stage == STEP_RECORDS) {
+			plan_records(&pl);
 		} else {
 			plan_searches(&pl, round);
 		}
@@ -421,7 +432,7 @@ static bool is_suspect(const struct consumer_group *gr)
 	for (size_t i = 0; i < gr->n_parts; i++) {
 		const struct group_partition *pa = &gr->parts[i];
 
-		if (!pa->is_left && pa->lag > 0 &&
+		if (pa->has_unread &&
 			(pa->is_behind || pa->still.ms < gr->samples[gr->n_samples - 1].at.ms))
 			return true;
 	}
@@ -434,10 +445,13 @@ static bool needs_past(const struct planning *pl, const struct consumer_group *g
 
 	if (!gr->is_current || gr->type == GROUP_SHARE || pl->wish->past == PAST_OF_NONE)
 		return false;
-	if (is_focus(pl, gr) && age >= PAST_OF_FOCUS_MS)
+	if (plan_is_focus(pl, gr) && age >= PAST_OF_FOCUS_MS)
 		return true;
 	if (!gr->past.read.ms)
 		return pl->wish->past == PAST_OF_ALL || is_suspect(gr);
+	/* Each run of a job can show that the runs are regular. */
+	if (gr->state == GROUP_STOPPED)
+		return gr->committed.ms > gr->past.read.ms;
 	/* A tail of a group that had just begun shows no interval. */
 	return gr->n_members > 0 && group_interval(gr) == 0 && is_suspect(gr) &&
 		gr->committed.ms > gr->past.read.ms && age >= YOUNGEST_MS;

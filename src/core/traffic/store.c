@@ -47,6 +47,7 @@ void traffic_free(struct traffic **pp)
 	mem_free(&(*pp)->groups);
 	mem_free(&(*pp)->gap);
 	mem_free(&(*pp)->past_failure);
+	mem_free(&(*pp)->search_failure);
 	mem_free(pp);
 }
 
@@ -172,6 +173,10 @@ static void take_group(const struct cluster *cl, const struct traffic_answer *an
 		tr->sees_groups = from->error == ERROR_GROUP_FORBIDDEN ? KNOW_ABSENT : KNOW_PRESENT;
 	if (!gr)
 		return;
+	if (an->kind == TRAFFIC_STABLE_COMMITS) {
+		pending_commits_take(tr, gr, from);
+		return;
+	}
 	tr->is_loading |= from->error == ERROR_LOADING || from->error == ERROR_NOT_COORDINATOR;
 	if (error_of(from) != 0)
 		gr->error = error_of(from);
@@ -181,6 +186,8 @@ static void take_group(const struct cluster *cl, const struct traffic_answer *an
 		gr->error = ERROR_NO_GROUP;
 	else
 		members_take(cl, gr, from, now);
+	if (gr->described == tr->round && gr->fetched == tr->round)
+		group_add_unclaimed(cl, gr);
 }
 
 /* ---- the end of a round ---- */
@@ -217,9 +224,15 @@ static const char *find_gap(const struct cluster *cl, char out[ERR_TEXT_MAX])
 	for (size_t i = 0; tp && i < tp->n_parts; i++)
 		if (why_unlisted(cl, tp->parts[i].leader, out))
 			return out;
-	for (size_t i = 0; !tp && !has_none && i < cl->n_brokers; i++)
-		if (why_unlisted(cl, cl->brokers[i]->id, out))
+	/* Some services hide OFFSETS_TOPIC, so a list that has failed is a gap even without it. */
+	for (size_t i = 0; !tp && i < cl->n_brokers; i++) {
+		int32_t id = cl->brokers[i]->id;
+		bool was_queried =
+			traffic_broker_find(cl->traffic, id) && !cluster_lists_all_topics(cl);
+
+		if ((!has_none || was_queried) && why_unlisted(cl, id, out))
 			return out;
+	}
 	return cl->n_brokers == 0 ? "no broker is known" : NULL;
 }
 
@@ -281,7 +294,10 @@ static void judge(struct cluster *cl, struct consumer_group *gr)
 {
 	enum group_state before = gr->state;
 
-	judge_state(gr, cl->traffic->past_failure || !group_home(cl, gr->name));
+	if (gr->is_current)
+		judge_state(gr, cl->traffic->past_failure || !group_home(cl, gr->name));
+	else
+		judge_interrupt(cl, gr, cl->traffic->seen);
 	if (gr->state >= GROUP_OK && group_may_lack_offsets(cl->traffic, gr))
 		gr->state = GROUP_UNKNOWN;
 	if (gr->state != before &&
@@ -297,7 +313,7 @@ static void count_states(struct traffic *tr)
 	for (size_t i = 0; i < tr->n_groups; i++) {
 		const struct consumer_group *gr = tr->groups[i];
 
-		tr->by_state[gr->state] += gr->is_current;
+		tr->by_state[gr->state] += gr->is_current || group_state_of(gr) != GROUP_UNKNOWN;
 		tr->n_unqueried += !gr->is_current && !gr->failure;
 		tr->n_offsets += gr->n_parts;
 	}
@@ -369,12 +385,10 @@ static void end_round(struct cluster *cl, wall_ms now)
 
 		gr->is_current = gr->described == tr->round && gr->fetched == tr->round;
 		replace_text(&gr->failure, gr->is_current ? NULL : failure_of(cl, gr, text));
-		if (!gr->is_current) {
-			judge_interrupt(gr);
-			continue;
+		if (gr->is_current) {
+			group_publish(cl, gr, now);
+			judge_sample(cl, gr, now);
 		}
-		group_publish(gr, now);
-		judge_sample(gr, now);
 		judge(cl, gr);
 	}
 }
@@ -446,6 +460,8 @@ bool traffic_take(struct cluster *cl, const struct event *ev)
 		return false;
 	else if (an->kind == TRAFFIC_ROUND_ENDED)
 		end_round(cl, ev->seen_wall);
+	else if (an->kind == TRAFFIC_RECORDS)
+		searches_take(tr, ev);
 	else if (an->kind >= TRAFFIC_REPLICA_ENDS && !cl->foreign_id)
 		take_survey(cl, ev);
 	else if (ev->why || cl->foreign_id)

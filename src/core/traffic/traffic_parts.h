@@ -3,6 +3,7 @@
 #ifndef CORE_TRAFFIC_TRAFFIC_PARTS_H
 #define CORE_TRAFFIC_TRAFFIC_PARTS_H
 
+#include "core/traffic/next.h"
 #include "core/traffic/round.h"
 
 /* Kafka's error codes. */
@@ -23,6 +24,7 @@ enum {
 	ERROR_NO_AUTHORIZER = 54,
 	ERROR_STORAGE = 56,
 	ERROR_NO_GROUP = 69,
+	ERROR_UNSTABLE_COMMIT = 88,
 	ERROR_UNKNOWN_ID = 105
 };
 
@@ -64,6 +66,19 @@ void plan_log(struct planning *pl, const struct topic *tp, int32_t partition,
 	enum traffic_kind kind, int64_t time);
 void plan_range(struct planning *pl, const struct topic *tp, int32_t partition);
 bool plan_surveys(const struct planning *pl, const struct topic *tp);
+bool plan_is_focus(const struct planning *pl, const struct consumer_group *gr);
+
+/* searches.c */
+void plan_records(struct planning *pl);
+void searches_take(struct traffic *tr, const struct event *ev);
+
+/* next.c: as group_next_read, but a member without a commit owes only what came after it */
+struct next_read judged_next_read(const struct group_partition *pa);
+
+/* blockers.c */
+enum group_blocker blocker_of(const struct cluster *cl, const struct consumer_group *gr,
+	const struct group_partition *pa);
+bool group_lacks_coordinator(const struct cluster *cl, const struct consumer_group *gr);
 
 /*
  * offline.c and transactions.c. Each plan_ function plans step `stage` of its survey, from 0, and
@@ -101,8 +116,12 @@ bool group_is_unsettled(const struct consumer_group *gr);
 void members_take(const struct cluster *cl, struct consumer_group *gr, struct reported_group *from,
 	wall_ms now);
 void offsets_take(struct traffic *tr, struct consumer_group *gr, const struct reported_group *from);
+void pending_commits_take(
+	const struct traffic *tr, struct consumer_group *gr, const struct reported_group *from);
+/* Adds the other partitions of the topics that the group reads, unless they are empty. */
+void group_add_unclaimed(const struct cluster *cl, struct consumer_group *gr);
 /* Makes the offsets of the round the group's own, with their lag. Call it after logs_publish. */
-void group_publish(struct consumer_group *gr, wall_ms now);
+void group_publish(const struct cluster *cl, struct consumer_group *gr, wall_ms now);
 void group_free(void *p);
 
 /* logs.c */
@@ -117,15 +136,18 @@ void logs_free(void *p);
 /* Narrows `old` to the record at `offset`, with the log's samples and probes. */
 struct bracket bracket_narrow(struct bracket old, const struct partition_log *log, int64_t offset,
 	int64_t end, wall_ms now);
+/* Dates the next record that the reader at `committed` gets. False: there is none to date. */
+bool bracket_unread(struct bracket *out, const struct group_partition *pa, int64_t committed,
+	struct log_range range, wall_ms now);
 bool bracket_is_narrow(const struct bracket *br, wall_ms now);
 
 /* judge.c */
 void gaps_add(struct commit_gaps *gaps, dur_ms gap);
 dur_ms gaps_interval(const struct commit_gaps *gaps); /* 0: there is none */
 /* Takes a sample of the published offsets, unless the last one is too young. */
-void judge_sample(struct consumer_group *gr, wall_ms now);
+void judge_sample(const struct cluster *cl, struct consumer_group *gr, wall_ms now);
 /* The offsets weren't seen for a while, so no wait is known to have lasted. */
-void judge_interrupt(struct consumer_group *gr);
+void judge_interrupt(const struct cluster *cl, struct consumer_group *gr, wall_ms now);
 /* Sets the state. `has_no_past`: no tail can be read, so the judge doesn't wait for one. */
 void judge_state(struct consumer_group *gr, bool has_no_past);
 

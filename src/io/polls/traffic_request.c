@@ -22,6 +22,7 @@ static const struct {
 	[TRAFFIC_STREAMS] = { "streams groups", .api = WIRE_STREAMS_GROUPS },
 	[TRAFFIC_COMMITS] = { "commits", .api = WIRE_OFFSET_FETCH },
 	[TRAFFIC_SHARE_OFFSETS] = { "share offsets", .api = WIRE_SHARE_OFFSETS },
+	[TRAFFIC_STABLE_COMMITS] = { "stable commits", .api = WIRE_OFFSET_FETCH },
 	[TRAFFIC_CONFIGS] = { "configs", .api = WIRE_DESCRIBE_CONFIGS, .needs_zookeeper = true },
 	[TRAFFIC_VALIDATION] = { "validation", .api = WIRE_VALIDATE_CONFIGS,
 		.needs_zookeeper = true },
@@ -69,7 +70,7 @@ const char *traffic_kind_name(enum traffic_kind kind)
 
 static bool takes_one_group(enum traffic_kind kind, int16_t version)
 {
-	return kind == TRAFFIC_COMMITS && version < WIRE_FETCH_MANY_GROUPS;
+	return traffic_api(kind) == WIRE_OFFSET_FETCH && version < WIRE_FETCH_MANY_GROUPS;
 }
 
 size_t traffic_request_size(const struct traffic_subject *v, size_t n, int16_t version)

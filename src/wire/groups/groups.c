@@ -27,7 +27,7 @@ void wire_groups_encode(struct wire_writer *wr, enum wire_api api, int16_t versi
 			wire_put_tags(wr);
 	}
 	if (api == WIRE_OFFSET_FETCH && version >= 7)
-		wire_put_bool(wr, false); /* don't wait for open transactions */
+		wire_put_bool(wr, n > 0 && groups->kind == TRAFFIC_STABLE_COMMITS);
 	if (!has_topics && (api != WIRE_DESCRIBE_GROUPS || version >= 3))
 		wire_put_bool(wr, false); /* no authorized operations */
 	wire_put_tags(wr);

@@ -29,6 +29,23 @@ static void read_partitions(struct wire_pass *ps, struct wire_reader *rd, const 
 	}
 }
 
+/* `member` NULL: only skips the array. */
+static void read_subscribed(
+	struct wire_pass *ps, struct wire_reader *rd, struct reported_member *member)
+{
+	if (!member) {
+		skip_strings(rd, "subscribed topics");
+		return;
+	}
+	member->subscribed = wire_pass_here(ps, WIRE_SUBSCRIBED);
+	member->n_subscribed = wire_get_count(rd, 2, 1, "subscribed topics");
+	for (uint32_t i = 0; i < member->n_subscribed; i++) {
+		const char *topic = wire_get_id(rd, ps->ar, "subscribed topics");
+
+		WIRE_PASS_ADD(ps, WIRE_SUBSCRIBED, topic);
+	}
+}
+
 static struct reported_member begin_member(struct wire_pass *ps)
 {
 	return (struct reported_member){ .id = wire_get_id(ps->rd, ps->ar, "member"),
@@ -77,6 +94,18 @@ static bool read_assignment(
 	return wire_reader_ok(&rd);
 }
 
+/* The member wrote these bytes. */
+static bool read_subscription(
+	struct wire_pass *ps, struct wire_span bytes, struct reported_member *member)
+{
+	struct wire_reader rd;
+
+	wire_reader_init(&rd, bytes.s, bytes.n, false);
+	wire_get_i16(&rd, "version");
+	read_subscribed(ps, &rd, member);
+	return wire_reader_ok(&rd);
+}
+
 void wire_read_classic_group(struct wire_pass *ps, struct reported_group *group)
 {
 	read_head(ps, group, false);
@@ -91,9 +120,11 @@ void wire_read_classic_group(struct wire_pass *ps, struct reported_group *group)
 		if (ps->version >= 4)
 			wire_get_string_or_null(ps->rd, "instance id");
 		read_client(ps, &member);
-		wire_get_bytes(ps->rd, "subscription");
+		struct wire_span subscription = wire_get_bytes(ps->rd, "subscription");
 		struct wire_span bytes = wire_get_bytes(ps->rd, "assignment");
 
+		if (has_consumers && read_subscription(ps, subscription, NULL))
+			read_subscription(ps, subscription, &member);
 		if (has_consumers && read_assignment(ps, bytes, NULL))
 			read_assignment(ps, bytes, &member);
 		else
@@ -135,7 +166,7 @@ static void read_subscriber(struct wire_pass *ps, bool is_share)
 	wire_get_string_or_null(ps->rd, "rack");
 	wire_get_i32(ps->rd, "member epoch");
 	read_client(ps, &member);
-	skip_strings(ps->rd, "subscribed topics");
+	read_subscribed(ps, ps->rd, &member);
 	if (!is_share)
 		wire_get_string_or_null(ps->rd, "subscribed pattern");
 	read_topics(ps, &member);

@@ -403,7 +403,8 @@ static void a_group_that_waited_for_its_coordinator_is_not_stuck(void **unused)
 	flow_round(fl);
 	billing->commit_every_s = 5;
 	flow_watch(fl, 60);
-	assert_int_equal(billing->seen & ~HARMLESS, 0);
+	assert_int_equal(billing->seen & ~HARMLESS, BIT(BLOCKED));
+	assert_int_equal(judged()->state, GROUP_OK);
 }
 
 static void only_the_start_and_end_of_an_alarm_are_transitions(void **unused)

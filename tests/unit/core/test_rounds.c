@@ -139,7 +139,7 @@ static void a_group_whose_coordinator_is_down_stays_and_says_so(void **unused)
 	flow_leaders(fl, 2, -1);
 	flow_watch(fl, 100);
 	assert_string_equal(found()->failure, "its coordinator is down");
-	assert_int_equal(group_state_of(found()), GROUP_UNKNOWN);
+	assert_int_equal(group_state_of(found()), GROUP_BLOCKED);
 	assert_string_equal(traffic_why_incomplete(flow_round(fl)),
 		"1 partition of __consumer_offsets has no leader");
 }
