@@ -221,7 +221,7 @@ libcore_a_SOURCES = \
 	include/core/run/run_counts.h src/core/run/run_counts.c \
 	src/core/moves/reassignments.c \
 	include/core/change/move_commands.h \
-	src/core/change/obstacle.c src/core/change/protection.c \
+	src/core/change/obstacle.c src/core/change/protection.c src/core/change/reader_check.c \
 	include/core/run/driver.h \
 	src/core/run/driver/barrier.c src/core/run/driver/barrier.h \
 	src/core/run/driver/watch.c \

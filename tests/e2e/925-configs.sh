@@ -56,6 +56,9 @@ sized 1 @1
 keyless 1 @1 min.cleanable.dirty.ratio=0.01
 old 1 @1 cleanup.policy=compact retention.ms=60000 min.compaction.lag.ms=999999999
 fallback 1 @1 retention.ms=-1
+stopped 1 @1
+ahead 1 @1
+undated 1 @1
 active 1 @1 segment.bytes=1073741824
 plain 2 2 retention.ms=360000000 cleanup.policy=compact,delete
 END
@@ -65,13 +68,48 @@ for topic in half old; do raw fill $topic 1500 1000 10 k && raw fill $topic 1500
 for topic in seven keyless; do raw fill $topic 3000 1000 0; done
 raw fill future 1500 1000 10 && raw fill future 20 1000 -0.5 && raw fill future 1480 1000 10
 raw fill sized 2900 400 0 && raw fill sized 100 30000 0
+raw fill stopped 1500 1000 10 && raw fill stopped 1500 1000 1
+raw fill ahead 1 10 -0.5 && raw fill ahead 3000 1000 10
+raw fill undated 100 10 none
+for reader in unaided:50 advised:50 spared:1400; do raw commit "${reader%:*}" stopped "${reader#*:}"; done
 raw fill fallback 3000 1000 101
 for topic in half seven future sized keyless old fallback; do
     for offset in 100 1200 2990; do raw commit at-$offset $topic $offset; done
 done
 
-first_offset() { kcat -Q -b "$KAFOPS_BOOTSTRAP" -t active:0:-2 | awk '{ print $NF }'; }
-is_cut() { [ "$(first_offset)" -gt 0 ]; }
+first_offset() { kcat -Q -b "$KAFOPS_BOOTSTRAP" -t "$1:0:-2" | awk '{ print $NF }'; }
+is_cut() { [ "$(first_offset "$1")" -gt 0 ]; }
+findings() { jq -r '.items[0] | [.findings[].kind, .records_removed] | join(" ")' "$1.json"; }
+# gets GROUP: counts what a consumer with auto.offset.reset=latest reads from the topic `stopped`.
+gets() { timeout 60 kcat -b "$KAFOPS_BOOTSTRAP" -G "$1" -X auto.offset.reset=latest -e -q -f '%o\n' stopped | wc -l; }
+# follow GROUP: runs the group's resets in the file `advice`, as printed.
+follow()
+{
+    sed -n "s/^kafops:   kafops \(reset-offsets .* --group $1 \)/\1/p" advice | while read -r line; do
+        eval "isolated \"\$KAFOPS\" $line" </dev/null 2>&1 | diag
+    done
+}
+
+edit ahead --add-config retention.ms=5h >/dev/null
+is 'a record from the future is named' "$(findings ahead)" 'future-timestamp 0'
+edit undated --add-config retention.ms=5h >/dev/null
+is '... and so are records without a time' "$(findings undated)" 'no-timestamps 100'
+
+isolated "$KAFOPS" configs "${connect[@]}" --topic stopped --add-config retention.ms=5h >advice 2>&1
+edit stopped --add-config retention.ms=5h >/dev/null
+is 'a reader is told what it loses, and what it misses' \
+    "$(jq -c '.items[0].readers[] | select(.group == "unaided") | [.lost_at_most, .missed_at_most]' stopped.json)" '[1450,2950]'
+poll is_cut stopped
+follow advised && follow spared
+is '... and does miss all' "$(gets unaided)" 0
+is '... but after the printed reset gets all that is left' "$(gets advised)" "$(offsets stopped | wc -l)"
+is '... which costs nothing where Kafka has deleted less' "$(gets spared)" 1600
+
+isolated "$KAFOPS" add-partitions "${connect[@]}" --topic stopped --total 3 --operate --execute >advice 2>&1
+seq 100 | kcat -P -b "$KAFOPS_BOOTSTRAP" -t stopped -p 2
+follow advised
+is 'only after the printed reset, a stopped reader gets a new partition' "$(gets spared) $(gets advised)" '0 100'
+
 ok 'the forecast warns of an active segment' grep -q 'may have only one segment' \
     <(isolated "$KAFOPS" configs "${connect[@]}" --topic active --add-config retention.ms=5s 2>&1 | tr -s ' \n' ' ')
 edit active --add-config retention.ms=5s >/dev/null
@@ -85,10 +123,13 @@ covers sized --add-config 200 retention.bytes=1500000
 covers keyless --add-config 2500 cleanup.policy=compact
 covers old --add-config 0 cleanup.policy=delete
 covers fallback --delete-config 0 retention.ms
-is 'Kafka has kept the active segment meanwhile' "$(first_offset)" 0
+is 'Kafka has kept the active segment meanwhile' "$(first_offset active)" 0
 edit active --add-config segment.ms=2s >/dev/null
-ok '... and frees it after segment.ms, as advised' poll is_cut
+ok '... and frees it after segment.ms, as advised' poll is_cut active
 kill "$loader"
+is 'Kafka has also kept the logs with future and missing times' "$(first_offset ahead) $(first_offset undated)" '0 0'
+edit ahead --add-config retention.bytes=1MB >/dev/null
+ok '... and retention.bytes frees the space, as advised' poll is_cut ahead
 
 is 'the list has the source, and the value without the override' \
     "$(items '[.value, .source, .without_override] | join(" ")' configs --topic plain --all | grep -E '^(360000000|1048576) ' | xargs)" \

@@ -6,7 +6,7 @@
   open TOPIC ID        begins a transaction with one record, and prints what `end` needs
   end ID PRODUCER EPOCH  commits it
   commit GROUP TOPIC OFFSET  commits without a member
-  fill TOPIC COUNT BYTES HOURS [KEY]  writes records of this size and age
+  fill TOPIC COUNT BYTES HOURS [KEY]  writes records of this size and age; HOURS none: without a timestamp
 
 HOST:PORT leads the partition. Each transactional record is dated two days ago.
 """
@@ -91,7 +91,8 @@ def fill(topic, count, size, hours, key=""):
         body += varint(int(size)) + bytes(int(size)) + b"\0"
         return varint(len(body)) + body
 
-    written, n = int((time.time() - float(hours) * 3600) * 1000), math.gcd(int(count), 20)
+    written = -1 if hours == "none" else int((time.time() - float(hours) * 3600) * 1000)
+    n = math.gcd(int(count), 20)
     head = pack("hiqqqhii", 0, n - 1, written, written, -1, -1, -1, n)
     batch = batch_of(head + b"".join(map(record, range(n))))
     for _ in range(int(count) // n):

@@ -81,6 +81,11 @@ The words in FOLDER/state take effect with the next request:
   offset-error      ... and each offset comes with an error
   offsets-lost      ... and ListOffsets closes the connection
   commit-hangs      ... and a commit is executed, but gets no answer until the word is removed
+  no-commits        ... and no group has a commit
+  future-record     ... and the record at offset 20 is dated tomorrow
+  undated           ... and no record has a timestamp
+  remote-dir        each replica is also in a remote log dir
+  dir-move          each replica is being copied to another log dir
   configurable      with movable, each topic has the settings of DEFAULTS, and t1 a sensitive one
   invalid-TOPIC     ... and Kafka refuses each change of this topic
   alter-lost        ... and the answer to a change is lost
@@ -106,7 +111,7 @@ PAGE = 2
 DEFAULTS = {"cleanup.policy": "delete", "leader.replication.throttled.replicas": "",
             "max.message.bytes": "100", "min.insync.replicas": "1", "note": "", "retention.bytes": "-1",
             "retention.ms": "604800000", "unclean.leader.election.enable": "false",
-            "min.cleanable.dirty.ratio": "0.5"}
+            "min.cleanable.dirty.ratio": "0.5", "segment.bytes": "1000000", "redpanda.remote.write": "false"}
 GROUP_VERSIONS = {2: 2, 8: 3, 9: 3, 15: 2, 16: 2, 47: 0}
 OFFSETS_TOPIC = "__consumer_offsets"
 ODD_NAME = 'a"b\\c\td\ne\x1b[31m$(f)\0'
@@ -389,7 +394,13 @@ def dirs(broker, body):
     log(broker, "dirs")
     replicas = [text(name) + array([pack("iqq?", 0, 1000, 0, False)]) for name in topics
                 if not is_deleted(name) and broker in assigned[name]]
-    return pack("i", 0) + array([] if has("forbid-dirs") else [pack("h", 0) + text("/d") + array(replicas)])
+    listed = {"/d": replicas}
+    if has("remote-dir"):
+        listed["remote://bucket"] = replicas
+    if has("dir-move"):
+        listed["/e"] = [replica[:-1] + pack("?", True) for replica in replicas]
+    return pack("i", 0) + array([pack("h", 0) + text(path) + array(entries)
+                                 for path, entries in listed.items() if not has("forbid-dirs")])
 
 
 def reassignments(broker, body):
@@ -562,6 +573,8 @@ def commits(broker, body):
         log(broker, "commits")
     if has("forbid-members"):
         return pack("iih", 0, 0, 30)
+    if has("no-commits"):
+        return pack("iih", 0, 0, 0)
     offsets = committed.get("audit" if has("caught-up") else name, committed["billing"])
     return pack("i", 0) + array([text(topic) + array([pack("iqhh", 0, offset, 0, 88 * has("offset-error"))])
                                  for topic, offset in offsets.items()]) + pack("h", 0)
@@ -582,6 +595,10 @@ def offsets(broker, body):
         wanted, now = take(body, "q"), int(time.time() * 1000)
         offset = {-1: 100, -2: 10}.get(wanted, max(10, 99 - (now - wanted) // 1000))
         found = (-1, -1) if wanted > now else (now - (99 - offset) * 1000, offset)
+        if wanted >= 0 and has("undated"):
+            found = (-1, -1)
+        if wanted >= 0 and offset >= 20 and has("future-record"):
+            found = (now + 86400000, 20)
         return pack("hqq", 0 if name in topics else 3, *found)
 
     is_lost = has("offsets-lost")

@@ -53,6 +53,7 @@ struct console {
 	bool asks_cluster;               /* the confirmation is at its second question */
 	const struct command_key *asking; /* the command whose parameter is being typed */
 	struct reset_ui *reset;          /* NULL: no reset of offsets is being prepared */
+	struct command *new_partitions;  /* until console_configs_update takes it */
 	struct configs_ui *configs;      /* NULL: no change of topic configs is open */
 	struct plan_ui *planner;
 	struct run_ui *runs;

@@ -146,7 +146,11 @@ static void begin(
 		key->ops->select(cm, &fa, subject);
 	if (key->on->takes_partitions)
 		keep_selected_partitions(co, cm);
-	console_change_begin(co, cm, key->action);
+	command_free(&co->new_partitions);
+	if (key->ops->effect == EFFECT_ADDS_PARTITIONS)
+		co->new_partitions = cm; /* its check needs a new round with the readers */
+	else
+		console_change_begin(co, cm, key->action);
 }
 
 /* The subject is found again, because its topic may have been deleted while the operator typed. */

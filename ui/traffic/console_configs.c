@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The keys of topic configs. An edit waits for a new round, which has the forecast. */
+/* The keys of topic configs. Edits and new partitions wait for a round, which has the forecast. */
 #include <string.h>
 
 #include "app/audit.h"
@@ -23,6 +23,7 @@ struct configs_ui {
 
 void console_configs_end(struct console *co)
 {
+	command_free(&co->new_partitions);
 	if (!co->configs)
 		return;
 	session_forecast(co->ss, (struct config_edits){ 0 }, false);
@@ -42,8 +43,11 @@ bool console_configs_cancel(struct console *co)
 
 void console_want_configs(const struct console *co, struct traffic_wish *wish)
 {
-	if (co->configs && co->configs->round > 0)
-		wish->every = CONFIRMING_MS;
+	if (!co->configs || co->configs->round == 0)
+		return;
+	wish->every = CONFIRMING_MS;
+	if (co->configs->action != ACTION_ADD_PARTITIONS)
+		wish->records = RECORDS_OF_ALL;
 }
 
 /* ---- from the answer to the check ---- */
@@ -58,6 +62,25 @@ static void await_round(struct console *co, struct command *cm)
 	console_say(co, false, "Reading the configs and offsets for the forecast.");
 }
 
+static struct configs_ui *open_ui(struct console *co, enum action a)
+{
+	struct configs_ui ui = { arena_new(0), screens_top(&co->st), .action = a };
+
+	console_configs_end(co);
+	co->configs = mem_dup(&ui, sizeof(ui));
+	return co->configs;
+}
+
+static void await_readers(struct console *co)
+{
+	struct command *cm = co->new_partitions;
+
+	co->new_partitions = NULL;
+	open_ui(co, ACTION_ADD_PARTITIONS)->cm = cm;
+	co->configs->round = session_refresh_groups(co->ss, 0);
+	console_say(co, false, "Looking for the groups that read the topic.");
+}
+
 static void begin(struct console *co)
 {
 	struct command_facts fa = operate_facts(&co->world.op);
@@ -65,7 +88,8 @@ static void begin(struct console *co)
 
 	co->configs->cm = NULL;
 	co->message[0] = '\0';
-	command_complete_edits(cm, &fa);
+	if (cm->ops->effect == EFFECT_EDITS_CONFIG)
+		command_complete_edits(cm, &fa);
 	console_change_begin(co, cm, co->configs->action);
 }
 
@@ -73,11 +97,17 @@ static bool is_in_gate(const struct console *co)
 {
 	const struct change *cg = co->world.op.change;
 
-	return (change_is_open(cg) || change_running(cg)) && cg->cm->ops == &command_alter_configs;
+	if (!change_is_open(cg) && !change_running(cg))
+		return false;
+	enum topic_effect effect = cg->cm->ops->effect;
+
+	return effect == EFFECT_EDITS_CONFIG || effect == EFFECT_ADDS_PARTITIONS;
 }
 
 void console_configs_update(struct console *co)
 {
+	if (co->new_partitions)
+		await_readers(co);
 	const struct configs_ui *ui = co->configs;
 	const struct traffic *tr = session_cluster(co->ss)->traffic;
 
@@ -233,10 +263,7 @@ void console_edit_configs(struct console *co, enum action a, const char *typed)
 		return;
 	}
 	console_range_drop(co);
-	console_configs_end(co);
-	ui = co->configs =
-		mem_dup(&(struct configs_ui){ arena_new(0), screens_top(&co->st), .action = a },
-			sizeof(*ui));
+	ui = open_ui(co, a);
 	find_topics(co, ui);
 	if (ui->screen->type == &config_list)
 		ui->setting = arena_strdup(ui->ar, screen_key(ui->screen));

@@ -39,6 +39,13 @@ void check_protection(struct check *ck);
 struct finding obstacle_of_protection(const struct command *cm, const struct command_item *it,
 	const struct command_facts *fa, struct arena *ar);
 
+/* reader_check.c. Each needs a round with all groups. */
+/* For the `removal` of ck->item. */
+void check_reader_losses(struct check *ck);
+/* For a command whose items are the new partitions of this topic. */
+void check_new_partitions(struct check *ck, const struct topic *tp);
+void check_unseen_groups(struct check *ck);
+
 /* obstacle.c, for commands with command_ops.obstacle. */
 /* A pending item. It has a name only if it is about a partition. */
 struct command_item command_item_of(

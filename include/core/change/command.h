@@ -203,11 +203,20 @@ const char *command_names(struct arena *ar, const struct command *cm);
 /* The profile's name, else the first six characters of the cluster id; "" if unknown. */
 const char *command_cluster_name(struct arena *ar, const struct command_facts *fa);
 
+/* The resets that keep readers from skipping records after a change. */
+struct reset_advice {
+	const char *when;     /* the sentence before them */
+	const char **options; /* of each kafops reset-offsets, quoted for a shell */
+	size_t n, cap, n_omitted;
+};
+#define TEXT_MORE_RESETS "%zu more resets are not shown. kafops groups --topic lists all readers."
+
 /* The result of a check. Errors come first, then warnings, each sorted by topic. */
 struct findings {
 	struct finding *v;
 	size_t n, cap, n_errors, n_warnings;
 	struct command_words words;
+	struct reset_advice resets;
 	uint64_t digest;    /* differs if the items or the findings differ */
 	struct arena *text; /* owns all strings */
 };
@@ -217,6 +226,9 @@ struct findings command_check(const struct command *cm, const struct command_fac
 struct findings command_left_out(const struct command *cm);
 void findings_fini(struct findings *fs);
 const struct finding *findings_find(const struct findings *fs, const char *kind, const char *topic);
+/* The findings of one severity about the item `name`, or with NULL about the whole command. */
+const struct finding *findings_about(
+	const struct findings *fs, enum severity sv, const char *name, size_t *n);
 /* What changed between two checks, one line each. False: nothing that matters. */
 bool findings_differ(const struct findings *before, const struct findings *now, struct strbuf *out);
 

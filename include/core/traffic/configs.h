@@ -62,6 +62,29 @@ const char *config_value_text(const char *key, const char *value, struct arena *
 
 /* ---- removal.c ---- */
 
+struct topic_reader;
+
+/* What keeps Kafka from deleting the records of a partition that are past a limit. */
+enum retention_blocker {
+	RETENTION_FUTURE_RECORD,
+	RETENTION_UNDATED,
+	RETENTION_DIR_MOVE,
+	RETENTION_OVERDUE,
+	RETENTION_BROKER_DOWN,
+	RETENTION_UNDER_MIN,
+	RETENTION_BLOCKERS
+};
+
+/* What a removal costs one group, at most. */
+struct reader_loss {
+	const char *group;
+	int64_t lost;   /* removed before the group has read them */
+	int64_t missed; /* with auto.offset.reset=latest; includes `lost` */
+	/* Partitions whose start can pass the commit, and those without a commit inside the log. */
+	struct ids passed, outside;
+	bool has_members;
+};
+
 /* What retention or compaction can remove from a topic by the broker's next check. */
 struct removal {
 	bool is_possible;    /* else all is zero */
@@ -76,15 +99,16 @@ struct removal {
 	size_t n_open; /* partitions with writes that may have only their active segment */
 	bool is_by_size;
 	dur_ms within;
-	struct unread_records {
-		const char *group;
-		int64_t n;
-	} * unread; /* the most records first */
-	size_t n_unread;
+	size_t n_partial; /* partitions in which less than a segment is past the limit */
+	size_t n_blocked[RETENTION_BLOCKERS]; /* partitions */
+	bool may_move_dirs;                   /* a broker of the topic has several log dirs */
+	struct reader_loss *readers;          /* the most lost records first */
+	size_t n_readers;
 };
 
 /* Call it when a round with these edits of one topic has ended. The arena owns the result. */
-struct removal removal_of(const struct cluster *cl, struct config_edits edits, struct arena *ar);
+struct removal removal_of(const struct cluster *cl, struct config_edits edits,
+	const struct topic_reader *readers, struct arena *ar);
 /* This edit alone is of a kind that can remove records. */
 bool edit_may_remove(const char *key);
 

@@ -18,6 +18,10 @@ struct retention {
 
 /* With the defaults of this broker. `tp` and `br` may be NULL. */
 struct retention retention_of(const struct topic *tp, const struct broker *br);
+/* Any of these settings, if true, keeps a topic's records in remote storage. Ends with NULL. */
+extern const char *const tiering_keys[];
+/* By its overrides, its described defaults or a remote log dir. Its size is then unknown. */
+bool topic_has_remote_data(const struct cluster *cl, const struct topic *tp);
 /* A setting in units of `unit`, with the special values of a limit. `text` may be NULL. */
 int64_t retention_limit(const char *text, int64_t unit);
 /* The broker's value for retention.ms or segment.ms, as a limit. */

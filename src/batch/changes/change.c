@@ -90,6 +90,23 @@ static void warn_findings(struct batch_job *job, const struct findings *fs, bool
 	mem_free(&groups);
 }
 
+static void advise_resets(struct batch_change *bc)
+{
+	const struct findings *fs = &bc->op->change->findings;
+	const struct reset_advice *advice = &fs->resets;
+	bool is_refused = fs->n_errors > 0 || bc->is_refused ||
+		command_totals(bc->cm).n_refused == bc->cm->n_items;
+
+	if (advice->n == 0 || is_refused)
+		return;
+	batch_note(bc->job, "%s", advice->when);
+	for (size_t i = 0; i < advice->n; i++)
+		batch_note(bc->job, "  kafops reset-offsets%s %s", batch_connection(bc->job),
+			advice->options[i]);
+	if (advice->n_omitted > 0)
+		batch_note(bc->job, TEXT_MORE_RESETS, advice->n_omitted);
+}
+
 /* Two options stand for what is typed in the console. */
 static bool is_expected(struct batch_change *bc, const struct command_words *words)
 {
@@ -203,6 +220,7 @@ void batch_change_run(struct batch_change *bc)
 		batch_note(bc->job,
 			"Nothing was sent. To make this change, add: --operate --execute%s",
 			more ? more : "");
+	advise_resets(bc);
 }
 
 static const char *action_of(

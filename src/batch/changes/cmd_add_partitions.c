@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops add-partitions: one item per new partition of a topic. */
 #include "app/exit.h"
+#include "batch/groups.h"
 #include "change.h"
 
 enum { CONFIRM_MS = 10000 };
@@ -54,6 +55,14 @@ static void confirm(struct batch_change *bc)
 	bc->has_failed = true;
 }
 
+/* Unknown groups are only a warning of the check. False: a signal came. */
+static bool read_groups(struct batch_job *job)
+{
+	if (!batch_read_round(job, &(struct traffic_wish){ 0 }))
+		job->has_failed = false;
+	return job->loop.signal == 0;
+}
+
 static int act(struct batch_job *job)
 {
 	struct command_facts fa = operate_facts(&job->world.op);
@@ -70,6 +79,11 @@ static int act(struct batch_job *job)
 	}
 	bc.cm = command_new(&command_add_partitions);
 	command_add_partitions.select(bc.cm, &fa, &subject);
+	if (bc.cm->n_items > 0 && !read_groups(job)) {
+		command_free(&bc.cm);
+		batch_warn(job, "Interrupted. Nothing was sent.");
+		return exit_status_of_signal(job->loop.signal);
+	}
 	batch_change_run(&bc);
 	if (!job->opt->execute && change_is_open(bc.op->change) &&
 		bc.op->change->findings.n_errors == 0) {

@@ -118,18 +118,44 @@ static bool select_items(struct batch_change *bc, struct batch_job *job)
 	return true;
 }
 
+static void push_findings(
+	json_t *list, const struct findings *fs, enum severity sv, const char *name)
+{
+	size_t n;
+	const struct finding *v = findings_about(fs, sv, name, &n);
+
+	for (size_t i = 0; i < n; i++) {
+		json_t *one = json_object();
+
+		json_put(one, "severity", json_text(severity_name(sv)));
+		json_put(one, "kind", json_text(v[i].kind));
+		json_put(one, "text", json_text(v[i].text));
+		json_push(list, one);
+	}
+}
+
 static json_t *findings_of(const struct findings *fs, const struct command_item *it)
 {
 	json_t *list = json_array();
 
-	for (size_t i = 0; it->reason == NULL && i < fs->n; i++) {
-		if (fs->v[i].topic && !str_same(fs->v[i].topic, it->name))
-			continue;
+	for (int sv = SEVERITY_ERROR; !it->reason && sv >= SEVERITY_INFO; sv--) {
+		push_findings(list, fs, (enum severity)sv, NULL);
+		push_findings(list, fs, (enum severity)sv, it->name);
+	}
+	return list;
+}
+
+static json_t *readers_of(const struct removal *removal)
+{
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < removal->n_readers; i++) {
+		const struct reader_loss *loss = &removal->readers[i];
 		json_t *one = json_object();
 
-		json_put(one, "severity", json_text(severity_name(fs->v[i].severity)));
-		json_put(one, "kind", json_text(fs->v[i].kind));
-		json_put(one, "text", json_text(fs->v[i].text));
+		json_put(one, "group", json_text(loss->group));
+		json_put(one, "lost_at_most", batch_count(!removal->failure, loss->lost));
+		json_put(one, "missed_at_most", batch_count(!removal->failure, loss->missed));
 		json_push(list, one);
 	}
 	return list;
@@ -143,14 +169,15 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 	bool is_known = it->state != ITEM_EXCLUDED && !removal->failure;
 	json_t *groups = json_array();
 
-	for (size_t i = 0; i < removal->n_unread; i++)
-		json_push(groups, json_text(removal->unread[i].group));
+	for (size_t i = 0; i < removal->n_readers; i++)
+		json_push(groups, json_text(removal->readers[i].group));
 	json_put(out, "name", json_text(it->setting));
 	json_put(out, "records_removed", batch_count(is_known, removal->records));
 	json_put(
 		out, "bytes_removed", batch_count(is_known && removal->bytes >= 0, removal->bytes));
 	json_put(out, "unread_by", groups);
 	json_put(out, "findings", findings_of(&bc->op->change->findings, it));
+	json_put(out, "readers", readers_of(removal));
 	return true;
 }
 
@@ -158,8 +185,12 @@ static void explain(struct batch_change *bc)
 {
 	struct batch_job *job = bc->job;
 	const struct findings *fs = &bc->op->change->findings;
+	bool has_forecast = bc->cm->n_items > 0 && bc->cm->destroys;
 
-	if (bc->cm->n_items > 0 && bc->cm->destroys)
+	/* The warnings of many topics must not crowd out the forecast. */
+	if (has_forecast && job->n_warned >= BATCH_WARNINGS_MAX)
+		batch_note(job, "%s %s", fs->words.how, fs->words.warning);
+	else if (has_forecast)
 		batch_warn(job, "%s %s", fs->words.how, fs->words.warning);
 	if (job->opt->execute || !change_is_open(bc->op->change) || fs->n_errors > 0)
 		return;
@@ -220,6 +251,7 @@ static int change(struct batch_job *job)
 
 	for (size_t i = 0; i < edits.n; i++)
 		wish.skips_groups &= !edit_may_remove(edits.v[i].key);
+	wish.records = RECORDS_OF_ALL;
 	session_forecast(job->world.ss, edits, job->opt->policy.operate);
 	if (!batch_read_round(job, &wish)) {
 		command_free(&bc.cm);
@@ -249,7 +281,7 @@ const struct batch_command cmd_alter_configs = {
 	.list = BATCH_TOPICS,
 	.fields = (const char *const[]){ "topic", "name", "value", "target", "action",
 		"records_removed", "bytes_removed", "unread_by", "findings", "error", "journal_id",
-		NULL },
+		"readers", NULL },
 	.table_fields = (const char *const[]){ "topic", "name", "value", "target",
 		"records_removed=REMOVES UP TO", "bytes_removed=BYTES", "action", "error", NULL },
 	.asks = ASK_METADATA | ASK_SETTINGS | ASK_DISKS,

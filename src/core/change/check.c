@@ -221,6 +221,7 @@ void findings_fini(struct findings *fs)
 	for (size_t i = 0; i < fs->n; i++)
 		ids_fini(&fs->v[i].brokers);
 	mem_free(&fs->v);
+	mem_free(&fs->resets.options);
 	arena_free(&fs->text);
 	*fs = (struct findings){ .n = 0 };
 }
@@ -231,4 +232,16 @@ const struct finding *findings_find(const struct findings *fs, const char *kind,
 		if (str_same(fs->v[i].kind, kind) && str_same(fs->v[i].topic, topic))
 			return &fs->v[i];
 	return NULL;
+}
+
+const struct finding *findings_about(
+	const struct findings *fs, enum severity sv, const char *name, size_t *n)
+{
+	struct finding first = { .severity = sv, .kind = "", .topic = name };
+	size_t at = lower_bound(i, fs->n, finding_cmp(&fs->v[i], &first) < 0), end = at;
+
+	while (end < fs->n && fs->v[end].severity == sv && str_same(fs->v[end].topic, name))
+		end++;
+	*n = end - at;
+	return end > at ? &fs->v[at] : NULL;
 }

@@ -62,8 +62,8 @@ static dur_ms until_loss(const struct cluster *cl, const struct group_partition 
 	int32_t leader = live_leader(topic_partition_find(tp, pa->log->partition));
 	struct retention_limits limits = retention_of(tp, cluster_broker_find(cl, leader)).all;
 
-	if (tp && topic_is_tiered(tp)) /* its size is unknown */
-		limits.bytes = NEVER_MS;
+	if (tp && limits.bytes != NEVER_MS && topic_has_remote_data(cl, tp))
+		return -1;
 	return sooner_if_known(
 		until_too_old(limits.ms, partition_behind(pa, cl->traffic->seen), pace),
 		until_too_large(cl, pa, leader, limits.bytes, pace));

@@ -37,16 +37,59 @@ const char **traffic_unread_topics(const struct traffic *tr, size_t *n)
 	return topics;
 }
 
-static bool reads_any(const struct consumer_group *gr, const struct strset *topics)
+static bool begins_topic(const struct consumer_group *gr, size_t at)
 {
+	return at == 0 || gr->parts[at].log->topic != gr->parts[at - 1].log->topic;
+}
+
+struct map *readers_by_topic(const struct traffic *tr, struct arena *ar)
+{
+	struct map *readers = map_new();
+
+	for (size_t i = 0; i < tr->n_groups; i++) {
+		const struct consumer_group *gr = tr->groups[i];
+
+		for (size_t k = 0; k < gr->n_parts; k++) {
+			if (!begins_topic(gr, k))
+				continue;
+			struct topic_reader *reader = arena_alloc(ar, sizeof(*reader));
+
+			reader->group = gr;
+			reader->next = map_set(readers, gr->parts[k].log->topic, reader);
+		}
+	}
+	return readers;
+}
+
+bool group_is_reader(const struct consumer_group *gr, const char *topic)
+{
+	const struct group_partition *pa;
+
+	for (size_t at = 0; (pa = group_next(gr, (struct topic_filter){ .name = topic }, &at));)
+		if (!pa->is_left)
+			return true;
+	return false;
+}
+
+/* A group that has committed nothing yet loses its records, too. */
+static void appraise_group(
+	struct appraisal *ap, const struct consumer_group *gr, const struct strset *topics)
+{
+	bool reads = false, has_commit = false;
+	SCOPED_STRBUF(name);
+
 	for (size_t i = 0; i < gr->n_parts; i++) {
 		const char *topic = gr->parts[i].log->topic;
 
-		if ((i == 0 || topic != gr->parts[i - 1].log->topic) && strset_has(topics, topic) &&
-			group_has_offsets_on(gr, topic))
-			return true;
+		if (!begins_topic(gr, i) || !strset_has(topics, topic))
+			continue;
+		reads = true;
+		has_commit |= group_has_offsets_on(gr, topic);
 	}
-	return false;
+	if (!reads)
+		return;
+	strbuf_printf(&name, "%s%s", gr->name, has_commit ? "" : " (reads without a commit)");
+	appraisal_add_group(ap, name.s);
 }
 
 void appraise_readers(struct appraisal *ap, const struct cluster *cl, const struct strset *topics)
@@ -59,8 +102,7 @@ void appraise_readers(struct appraisal *ap, const struct cluster *cl, const stru
 
 		ap->groups_seen += gr->is_current;
 		why = why ? why : gr->failure;
-		if (reads_any(gr, topics))
-			appraisal_add_group(ap, gr->name);
+		appraise_group(ap, gr, topics);
 	}
 	ap->groups_total = tr->n_groups;
 	ap->groups_pending = false;

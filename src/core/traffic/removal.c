@@ -7,25 +7,30 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/array.h"
 #include "base/str.h"
 #include "core/traffic/configs.h"
+#include "core/traffic/next.h"
 #include "core/traffic/rates.h"
+#include "core/traffic/readers.h"
 #include "core/traffic/retention.h"
 #include "traffic_parts.h"
 
 enum {
 	SENDING_MS = 5000, /* from the forecast until the brokers have the change */
 	RECENT_MS = 60000, /* of writes, which give the producers' rate */
+	SKEW_MS = 60000,   /* a record that is further ahead is dated in the future */
 	OPEN_MS = 3600000  /* a segment that Kafka closes sooner is worth no advice */
 };
 
 /* The limits that count after the edits. */
 struct removal_rule {
 	bool is_possible;
+	bool moves_start; /* of the log, which compaction alone doesn't */
+	bool is_tiered, lowers_size;
 	const char *why_all;
+	struct retention present; /* before the edits */
 	struct retention_limits limits;
-	int64_t largest_batch, segment_bytes, segment_ms;
+	int64_t largest_batch, segment_bytes, segment_ms, min_isr;
 };
 
 struct config_change {
@@ -101,35 +106,63 @@ static bool is_among(const char *const *keys, const char *key)
 bool edit_may_remove(const char *key)
 {
 	return is_among(deletion_limits, key) || is_among(compaction_limits, key) ||
-		str_same(key, "cleanup.policy") || str_same(key, "remote.storage.enable") ||
+		str_same(key, "cleanup.policy") || is_among(tiering_keys, key) ||
 		str_same(key, DIRTY_RATIO);
+}
+
+static bool ends_tiering(const struct config_change *ch)
+{
+	for (const char *const *key = tiering_keys; *key; key++)
+		if (config_has_word(before(ch, *key), "true") &&
+			!config_has_word(after(ch, *key), "true"))
+			return true;
+	return false;
+}
+
+static struct retention present_retention(const struct config_change *ch)
+{
+	const char *policy = before(ch, "cleanup.policy");
+	struct retention re = { .all = { NEVER_MS, NEVER_MS },
+		.segment_bytes = retention_limit(before(ch, "segment.bytes"), 1),
+		.segment_ms = retention_limit(before(ch, "segment.ms"), 1),
+		.compacts = config_has_word(policy, "compact") };
+
+	if (config_has_word(policy, "delete")) {
+		re.all.ms = retention_limit(before(ch, "retention.ms"), 1);
+		re.all.bytes = retention_limit(before(ch, "retention.bytes"), 1);
+	}
+	return re;
 }
 
 static struct removal_rule rule_of(const struct cluster *cl, struct config_edits edits)
 {
 	struct config_change ch = { cl, described_find(cl, edits.v->topic), edits };
+	const struct topic *tp = cluster_topic_find(cl, edits.v->topic);
 	struct removal_rule rule = { 0 };
 
-	if (!ch.dt)
+	if (!ch.dt || !tp)
 		return rule;
 	const char *policy = after(&ch, "cleanup.policy");
-	bool is_tiered = config_has_word(before(&ch, "remote.storage.enable"), "true");
 
+	rule.is_tiered = topic_has_remote_data(cl, tp);
+	rule.present = present_retention(&ch);
 	rule.limits = (struct retention_limits){ larger(limit_of(&ch, edits, "retention.ms"), 0),
 		larger(limit_of(&ch, edits, "retention.bytes"), 0) };
 	rule.segment_bytes = limit_of(&ch, edits, "segment.bytes");
 	rule.segment_ms = limit_of(&ch, edits, "segment.ms");
 	rule.largest_batch = retention_limit(before(&ch, "max.message.bytes"), 1);
+	rule.min_isr = retention_limit(after(&ch, "min.insync.replicas"), 1);
+	rule.lowers_size = rule.limits.bytes < rule.present.all.bytes;
 	rule.is_possible = config_has_word(policy, "delete") &&
 		(rule.limits.ms != NEVER_MS || rule.limits.bytes != NEVER_MS) &&
 		(gains(&ch, "cleanup.policy", "delete") || lowers_any(&ch, deletion_limits));
+	rule.moves_start = rule.is_possible || ends_tiering(&ch);
 	if (gains(&ch, "cleanup.policy", "compact") ||
 		(config_has_word(policy, "compact") && hastens_compaction(&ch)))
 		rule.why_all =
 			"compaction keeps only the last record of each key, and no API shows keys";
-	else if (is_tiered &&
-		(gains(&ch, "remote.storage.enable", "false") ||
-			(rule.is_possible && rule.limits.bytes != NEVER_MS)))
+	else if (ends_tiering(&ch) ||
+		(rule.is_tiered && rule.is_possible && rule.limits.bytes != NEVER_MS))
 		rule.why_all = "no API shows the size of a topic in remote storage";
 	rule.is_possible |= rule.why_all != NULL;
 	return rule;
@@ -155,6 +188,17 @@ static int64_t cutoff_of(const struct cluster *cl, const struct removal_rule *ru
 	return rule->limits.ms < check ? check - rule->limits.ms : 0;
 }
 
+static bool goes_by_time(const struct cluster *cl, const struct removal_rule *rule)
+{
+	return cutoff_of(cl, rule) > 0 && !rule->why_all;
+}
+
+/* A record from this time on is dated in the future, and still too new at the next check. */
+static int64_t future_of(const struct cluster *cl, const struct removal_rule *rule)
+{
+	return larger(cutoff_of(cl, rule), cl->traffic->begun.ms) + SKEW_MS;
+}
+
 static bool removes_new_records(const struct cluster *cl, const struct removal_rule *rule)
 {
 	return rule->why_all || rule->limits.bytes != NEVER_MS ||
@@ -171,10 +215,16 @@ void plan_removal(struct planning *pl)
 		struct removal_rule rule = rule_of(pl->cl, one);
 		int64_t cutoff = cutoff_of(pl->cl, &rule), now = pl->tr->begun.ms;
 		bool needs_rate = removes_new_records(pl->cl, &rule);
+		bool is_by_time = goes_by_time(pl->cl, &rule);
+		int64_t future = future_of(pl->cl, &rule);
 
 		for (size_t i = 0; tp && rule.is_possible && i < tp->n_parts; i++) {
 			plan_range(pl, tp, tp->parts[i].id);
-			if (cutoff > 0 && cutoff < now && !rule.why_all)
+			if (is_by_time) {
+				plan_log(pl, tp, tp->parts[i].id, TRAFFIC_BY_TIME, 0);
+				plan_log(pl, tp, tp->parts[i].id, TRAFFIC_BY_TIME, future);
+			}
+			if (is_by_time && cutoff < now)
 				plan_log(pl, tp, tp->parts[i].id, TRAFFIC_BY_TIME, cutoff);
 			if (needs_rate)
 				plan_log(pl, tp, tp->parts[i].id, TRAFFIC_BY_TIME, now - RECENT_MS);
@@ -240,6 +290,24 @@ static int64_t replica_size(
 	return re ? re->size_bytes : -1;
 }
 
+/* NULL: the last round has no answer for this time. */
+static const struct time_probe *probe_at(const struct partition_log *log, int64_t time)
+{
+	for (size_t i = 0; i < log->n_probes; i++)
+		if (log->probes[i].asked == time)
+			return &log->probes[i];
+	return NULL;
+}
+
+/* The offset of the first record that is dated in the future. -1: none is known. */
+static int64_t future_record(
+	const struct cluster *cl, const struct removal_rule *rule, const struct partition_log *log)
+{
+	const struct time_probe *probe = probe_at(log, future_of(cl, rule));
+
+	return probe && probe->timestamp >= probe->asked ? probe->offset : -1;
+}
+
 /* False: a leader hasn't answered. */
 static bool cut_of(const struct cluster *cl, const struct removal_rule *rule,
 	const struct partition *pt, const struct partition_log *log, struct log_cut *cut)
@@ -251,7 +319,11 @@ static bool cut_of(const struct cluster *cl, const struct removal_rule *rule,
 
 	if (log->range.start < 0 || n < 0 || log->error != 0)
 		return false;
-	if (rule->why_all || cutoff >= now) {
+	int64_t future = future_record(cl, rule, log);
+
+	if (future >= 0 && cutoff >= now) {
+		cut->most = cut->likely = larger(future - log->range.start, 0);
+	} else if (rule->why_all || cutoff >= now) {
 		*cut = (struct log_cut){
 			n + (rule->why_all ? n_new : written_in(rate, cutoff - now)), n, false
 		};
@@ -305,54 +377,165 @@ static void add_future(struct removal *out, const struct cluster *cl,
 		out->peak = disk_bytes_plus(out->peak, peak * pt->n_replicas);
 }
 
-/* `kept_from` has, for each partition of the topic, the first offset that certainly stays. */
-static int64_t unread_of(
-	const struct consumer_group *gr, const struct topic *tp, const int64_t *kept_from)
+/* ---- what keeps Kafka from deleting ---- */
+
+/* Retention keeps one segment too much, and what is written until its next check. */
+static bool is_far_past(int64_t value, int64_t limit, int64_t segment, double until_next)
 {
+	return limit >= 0 && segment >= 0 &&
+		(double)value > 2 * ((double)limit + (double)segment + until_next);
+}
+
+static bool is_overdue(const struct cluster *cl, const struct retention *re,
+	const struct partition *pt, const struct partition_log *log)
+{
+	const struct time_probe *first = probe_at(log, 0);
+	bool is_dated = first && first->offset >= 0 && first->timestamp > 0;
+	dur_ms age = is_dated ? cl->traffic->begun.ms - first->timestamp : 0;
+	double n_new = write_rate(cl->traffic, log) * (double)until_check(cl);
+	double new_share = n_new / (double)larger(log->range.end - log->range.start, 1);
+
+	for (size_t i = 0; i < pt->n_replicas; i++) {
+		int64_t size = replica_size(cl, log, pt->ids[i]);
+
+		if (is_far_past(size, re->all.bytes, re->segment_bytes, (double)size * new_share))
+			return true;
+	}
+	return !re->compacts &&
+		is_far_past(age, re->all.ms, re->segment_ms, (double)until_check(cl));
+}
+
+/* A search from time 0 passes over undated records, but also over the gaps of compaction. */
+static bool begins_undated(const struct removal_rule *rule, const struct partition_log *log)
+{
+	return !rule->present.compacts && log_offset_at(log, (wall_ms){ 0 }) > log->range.start;
+}
+
+static void add_blockers(struct removal *out, const struct cluster *cl,
+	const struct removal_rule *rule, const struct partition *pt,
+	const struct partition_log *log)
+{
+	bool is[RETENTION_BLOCKERS] = { false };
+
+	for (size_t i = 0; i < pt->n_replicas; i++) {
+		const struct broker *br = cluster_broker_find(cl, pt->ids[i]);
+
+		is[RETENTION_DIR_MOVE] |= cluster_disk_replica(cl, pt->ids[i], log->topic, pt->id,
+						  true, NULL) != NULL;
+		is[RETENTION_BROKER_DOWN] |= cluster_broker_alive(cl, pt->ids[i]) == KNOW_ABSENT;
+		out->may_move_dirs |= br && br->disks && br->disks->n_dirs > 1;
+	}
+	is[RETENTION_UNDER_MIN] = pt->n_isr < rule->min_isr && pt->n_isr < pt->n_replicas &&
+		kafka_caps_min_isr(cl, pt->leader) == KNOW_PRESENT;
+	if (goes_by_time(cl, rule) && !rule->lowers_size) {
+		is[RETENTION_FUTURE_RECORD] = future_record(cl, rule, log) >= 0;
+		is[RETENTION_UNDATED] = begins_undated(rule, log);
+	}
+	if (future_record(cl, rule, log) < 0 && !is[RETENTION_DIR_MOVE])
+		is[RETENTION_OVERDUE] = is_overdue(cl, &rule->present, pt, log);
+	for (size_t i = 0; i < RETENTION_BLOCKERS; i++) {
+		out->n_blocked[i] += is[i];
+		if (is[i])
+			out->peak = -1;
+	}
+}
+
+static bool is_part_of_segment(const struct cluster *cl, const struct removal_rule *rule,
+	const struct partition *pt, const struct partition_log *log, int64_t n_removed)
+{
+	int64_t n = log->range.end - log->range.start;
+	double per_record = (double)replica_size(cl, log, pt->leader) / (double)larger(n, 1);
+
+	return n_removed > 0 && n_removed < n &&
+		per_record * (double)n_removed < (double)rule->present.segment_bytes;
+}
+
+/* ---- readers ---- */
+
+/* Aborted records count, because Java's default isolation.level delivers them. */
+static void add_loss(struct reader_loss *loss, const struct group_partition *pa, int64_t kept_from,
+	bool can_skip)
+{
+	struct log_range range = pa->log->range;
+	struct log_range left = { kept_from, -1, larger(range.end, kept_from) };
+	struct next_read now = group_next_read(pa, READ_UNCOMMITTED);
+	struct next_read then = next_read_of(pa->offset, left, NULL, READ_UNCOMMITTED);
+	bool keeps_up = now.kind == NEXT_NOTHING && pa->member != NO_MEMBER;
+
+	if (kept_from <= range.start || then.place == COMMIT_INSIDE || keeps_up)
+		return;
+	int64_t lost = larger(kept_from - now.offset, 0);
+	int64_t missed = can_skip ? larger(left.end - now.offset, 0) : lost;
+
+	loss->lost = disk_bytes_plus(loss->lost, lost);
+	loss->missed = disk_bytes_plus(loss->missed, missed);
+	if (can_skip)
+		ids_push(now.place == COMMIT_INSIDE ? &loss->passed : &loss->outside,
+			pa->log->partition);
+}
+
+static void move_to_arena(struct ids *ids, struct arena *ar)
+{
+	struct ids own = *ids;
+	size_t size = own.n * sizeof(*own.v);
+
+	if (size > 0)
+		ids->v = memcpy(arena_alloc(ar, size), own.v, size);
+	ids_fini(&own);
+}
+
+/* `kept_from` has, for each partition of the topic, the first offset that certainly stays. */
+static struct reader_loss loss_of(const struct consumer_group *gr, const struct topic *tp,
+	const int64_t *kept_from, bool moves_start, struct arena *ar)
+{
+	struct reader_loss loss = { .group = arena_strdup(ar, gr->name),
+		.has_members = gr->n_members > 0 };
+	/* The broker moves a share group to the start of the log. */
+	bool can_skip = moves_start && gr->type != GROUP_SHARE;
 	const struct group_partition *pa;
-	int64_t n = 0;
 
 	for (size_t at = 0;
 		(pa = group_next(gr, (struct topic_filter){ .name = tp->name }, &at));) {
 		const struct partition *pt = topic_partition_find(tp, pa->log->partition);
 
 		if (pt)
-			n = disk_bytes_plus(n,
-				kept_from[pt - tp->parts] -
-					larger(pa->offset, larger(pa->log->range.start, 0)));
+			add_loss(&loss, pa, kept_from[pt - tp->parts], can_skip);
 	}
-	return n;
+	move_to_arena(&loss.passed, ar);
+	move_to_arena(&loss.outside, ar);
+	return loss;
 }
 
-static int unread_cmp(const void *a, const void *b)
+static int loss_cmp(const void *a, const void *b)
 {
-	const struct unread_records *x = a, *y = b;
+	const struct reader_loss *x = a, *y = b;
 
-	return x->n != y->n ? (x->n < y->n) - (x->n > y->n) : strcmp(x->group, y->group);
+	if (x->lost != y->lost)
+		return x->lost > y->lost ? -1 : 1;
+	return strcmp(x->group, y->group);
 }
 
-static void find_unread(struct removal *out, const struct traffic *tr, const struct topic *tp,
-	const int64_t *kept_from, struct arena *ar)
+static void add_readers(struct removal *out, const struct topic_reader *readers,
+	const struct topic *tp, const int64_t *kept_from, bool moves_start, struct arena *ar)
 {
-	struct unread_records *v = NULL;
-	size_t cap = 0;
+	size_t n = 0;
 
-	for (size_t i = 0; i < tr->n_groups; i++) {
-		int64_t n = unread_of(tr->groups[i], tp, kept_from);
+	for (const struct topic_reader *reader = readers; reader; reader = reader->next)
+		n++;
+	out->readers = arena_alloc(ar, (n + 1) * sizeof(*out->readers));
+	for (const struct topic_reader *reader = readers; reader; reader = reader->next) {
+		struct reader_loss loss = loss_of(reader->group, tp, kept_from, moves_start, ar);
 
-		if (n > 0)
-			*array_push(v, out->n_unread, cap) =
-				(struct unread_records){ arena_strdup(ar, tr->groups[i]->name), n };
+		if (loss.missed > 0)
+			out->readers[out->n_readers++] = loss;
 	}
-	if (!v)
-		return;
-	qsort(v, out->n_unread, sizeof(*v), unread_cmp);
-	out->unread =
-		memcpy(arena_alloc(ar, out->n_unread * sizeof(*v)), v, out->n_unread * sizeof(*v));
-	mem_free(&v);
+	qsort(out->readers, out->n_readers, sizeof(*out->readers), loss_cmp);
 }
 
-struct removal removal_of(const struct cluster *cl, struct config_edits edits, struct arena *ar)
+/* ---- the topic ---- */
+
+struct removal removal_of(const struct cluster *cl, struct config_edits edits,
+	const struct topic_reader *readers, struct arena *ar)
 {
 	const struct topic *tp = cluster_topic_find(cl, edits.v->topic);
 	struct removal_rule rule = rule_of(cl, edits);
@@ -360,7 +543,7 @@ struct removal removal_of(const struct cluster *cl, struct config_edits edits, s
 	if (!tp || !rule.is_possible)
 		return (struct removal){ 0 };
 	struct removal out = { true, rule.why_all, .within = until_check(cl),
-		.bytes = topic_is_tiered(tp) ? -1 : 0, .peak = topic_is_tiered(tp) ? -1 : 0 };
+		.bytes = rule.is_tiered ? -1 : 0, .peak = rule.is_tiered ? -1 : 0 };
 	int64_t *kept_from = mem_array(tp->n_parts + 1, sizeof(*kept_from));
 
 	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++) {
@@ -381,8 +564,10 @@ struct removal removal_of(const struct cluster *cl, struct config_edits edits, s
 		out.is_by_size |= cut.is_by_size;
 		add_bytes(&out, cl, pt, log, cut.likely);
 		add_future(&out, cl, &rule, pt, log);
+		add_blockers(&out, cl, &rule, pt, log);
+		out.n_partial += is_part_of_segment(cl, &rule, pt, log, cut.likely);
 	}
-	find_unread(&out, cl->traffic, tp, kept_from, ar);
+	add_readers(&out, readers, tp, kept_from, rule.moves_start, ar);
 	mem_free(&kept_from);
 	return out;
 }

@@ -93,6 +93,38 @@ struct retention retention_of(const struct topic *tp, const struct broker *br)
 	return re;
 }
 
+const char *const tiering_keys[] = { "remote.storage.enable", "confluent.tier.enable",
+	"redpanda.remote.write", "redpanda.remote.read", NULL };
+
+/* Redpanda lists remote storage as a log dir. */
+static bool has_remote_dir(const struct broker *br, const char *topic)
+{
+	size_t n = 0;
+	const struct disk_replica *v = br && br->disks ? disks_topic(br->disks, topic, &n) : NULL;
+
+	for (size_t i = 0; v && i < n; i++)
+		if (str_starts(br->disks->dirs[v[i].dir].path, "remote://"))
+			return true;
+	return false;
+}
+
+bool topic_has_remote_data(const struct cluster *cl, const struct topic *tp)
+{
+	const struct described_topic *dt = described_find(cl, tp->name);
+
+	for (const char *const *key = tiering_keys; *key; key++) {
+		const char *value = dt ? config_after(dt, (struct config_edits){ 0 }, *key)
+				       : kafka_config_find(&tp->config, *key);
+
+		if (config_has_word(value, "true"))
+			return true;
+	}
+	for (size_t i = 0; tp->n_parts > 0 && i < tp->parts[0].n_replicas; i++)
+		if (has_remote_dir(cluster_broker_find(cl, tp->parts[0].ids[i]), tp->name))
+			return true;
+	return topic_is_tiered(tp);
+}
+
 dur_ms retention_check_interval(const struct broker *br)
 {
 	dur_ms interval = broker_limit(br, "log.retention.check.interval.ms", 1);

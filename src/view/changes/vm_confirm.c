@@ -6,6 +6,7 @@
 #include "base/utf8.h"
 #include "core/cluster/appraisal.h"
 #include "core/cluster/outcome.h"
+#include "core/cluster/tool_command.h"
 #include "journal_wording.h"
 #include "view/changes/appraisal_text.h"
 #include "view/changes/finding_text.h"
@@ -212,6 +213,24 @@ static const char *put_check(struct confirm_page *cp)
 		warnings > 0 ? str_counted(cp->ar, warnings, "warning") : "");
 }
 
+static void put_resets(struct confirm_page *cp)
+{
+	const struct reset_advice *advice = &cp->cg->findings.resets;
+	SCOPED_STRBUF(server);
+
+	if (advice->n == 0)
+		return;
+	tool_put_server(&server, cp->fa->cl, BROKER_NONE);
+	put(cp, CELL_NORMAL, "%s", advice->when);
+	for (size_t i = 0; i < advice->n; i++)
+		page_command(cp->pg, "",
+			arena_printf(cp->ar, "kafops reset-offsets --bootstrap-server %s %s",
+				server.s, advice->options[i]),
+			"-");
+	if (advice->n_omitted > 0)
+		put(cp, CELL_DIM, TEXT_MORE_RESETS, advice->n_omitted);
+}
+
 /* A long list of items comes last, below what must be read. */
 static void put_effect(struct confirm_page *cp)
 {
@@ -234,6 +253,8 @@ static void put_effect(struct confirm_page *cp)
 	put_left_out(cp);
 	put_findings(cp, SEVERITY_INFO, NULL);
 	page_text(cp->pg, "", asks ? cp->cg->findings.words.warning : NULL, CELL_WRONG);
+	if (!asks)
+		put_resets(cp);
 	if (cm->n_items <= SHORT_LIST)
 		return;
 	page_gap(cp->pg);

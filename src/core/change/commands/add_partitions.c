@@ -215,6 +215,8 @@ static void check(struct check *ck)
 	else if (lost != BROKER_NONE)
 		check_error(
 			ck, "broker-down", "Broker %d can take no replica now. Start again.", lost);
+	else
+		check_new_partitions(ck, tp);
 }
 
 static const char *evidence(

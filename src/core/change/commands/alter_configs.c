@@ -4,9 +4,11 @@
 
 #include <string.h>
 
+#include "base/map.h"
 #include "config_effects.h"
 #include "core/pattern/policy.h"
 #include "core/problems/topic_config.h"
+#include "core/traffic/readers.h"
 
 /* ---- items ---- */
 
@@ -63,16 +65,18 @@ static void forecast(struct command *cm, const struct command_facts *fa)
 {
 	struct arena *ar = arena_new(0);
 	struct config_edits all = edits_of(cm, ar), one;
+	struct map *readers = readers_by_topic(fa->cl->traffic, ar);
 
 	for (size_t at = 0; at < all.n; at += one.n) {
 		one = config_edits_from(all, at);
 		struct removal *removal = arena_alloc(ar, sizeof(*removal));
 
-		*removal = removal_of(fa->cl, one, ar);
+		*removal = removal_of(fa->cl, one, map_find(readers, one.v->topic), ar);
 		for (size_t i = at; i < at + one.n; i++)
 			cm->items[i].removal = removal;
 		cm->destroys |= removal->is_possible;
 	}
+	map_free(&readers, NULL);
 	arena_free(&cm->forecasts);
 	cm->forecasts = ar;
 }
@@ -291,7 +295,8 @@ static void check(struct check *ck)
 {
 	check_controller(ck, "change the configs");
 	check_items(ck, check_item, "No setting would change.");
-	check_unseen_groups(ck);
+	if (ck->cm->destroys)
+		check_unseen_groups(ck);
 }
 
 static const char *evidence(

@@ -3,9 +3,6 @@
 
 #include "core/cluster/health.h"
 #include "core/traffic/configs.h"
-#include "core/traffic/readers.h"
-
-enum { GROUPS_NAMED = 5 };
 
 /* ---- records ---- */
 
@@ -29,6 +26,8 @@ static struct removal sum_of(const struct command *cm)
 		sum.peak =
 			sum.peak < 0 || one->peak < 0 ? -1 : disk_bytes_plus(sum.peak, one->peak);
 		sum.n_open += one->n_open;
+		sum.n_partial += one->n_partial;
+		sum.may_move_dirs |= one->may_move_dirs;
 		sum.is_by_size |= one->is_by_size;
 		sum.within = one->within;
 	}
@@ -47,13 +46,23 @@ static const char *space_text(const struct removal *sum, struct arena *ar)
 	SCOPED_STRBUF(text);
 
 	if (sum->bytes > 0)
-		strbuf_printf(&text, " That frees %s %s in all replicas.",
-			sum->is_by_size ? "about" : "up to", UNITS_BYTES(sum->bytes));
+		strbuf_printf(
+			&text, " That frees up to %s in all replicas.", UNITS_BYTES(sum->bytes));
 	if (sum->bytes > 0 && sum->n_open > 0 && !sum->is_by_size)
 		strbuf_printf(&text,
 			" But %s may have only one segment, which Kafka keeps while producers "
 			"write. To free it soon, also set segment.ms=10m.",
 			str_counted(ar, sum->n_open, "partition"));
+	else if (sum->bytes > 0 && sum->n_partial > 0)
+		strbuf_printf(&text,
+			" But Kafka deletes only whole segments, so %s may free nothing yet. A "
+			"lower "
+			"segment.bytes applies only to new records.",
+			str_counted(ar, sum->n_partial, "partition"));
+	if (sum->bytes > 0 && sum->may_move_dirs)
+		strbuf_put(&text,
+			" After a cancelled log-dir move, a replica frees nothing until its broker "
+			"restarts.");
 	if (sum->peak > 0)
 		strbuf_printf(&text,
 			" At the present rate, the replicas will hold up to %s in all.",
@@ -76,11 +85,14 @@ const char *removal_text(const struct command *cm, struct arena *ar)
 			share_text(sum.records, sum.present, ar), sum.why_all);
 	if (sum.records == 0)
 		return arena_printf(ar,
-			"%s deletes no records, because all are within the new limit.%s", when,
-			bytes);
+			"%s deletes no records. It deletes only from the start of a log, and no "
+			"log "
+			"starts with a record that is past the new limit.%s",
+			when, bytes);
 	if (sum.is_by_size)
 		return arena_printf(ar,
-			"retention.bytes limits each partition, not the topic. %s deletes about %s "
+			"retention.bytes limits each partition, not the topic. %s can delete about "
+			"%s "
 			"if all have the same size, and at most %s%s.%s",
 			when, share_text(sum.likely_records, sum.present, ar),
 			UNITS_COUNT(sum.records), sum.records > sum.present ? " with new ones" : "",
@@ -93,38 +105,47 @@ const char *removal_text(const struct command *cm, struct arena *ar)
 		bytes);
 }
 
-static void check_readers(struct check *ck)
+static void check_blockers(struct check *ck)
 {
-	const struct removal *removal = ck->item->removal;
-	SCOPED_STRBUF(names);
+	/* Each text follows "In 2 partitions, ". */
+	static const struct {
+		const char *kind, *text;
+	} texts[RETENTION_BLOCKERS] = {
+		[RETENTION_FUTURE_RECORD] = { "future-timestamp",
+			"a record is dated in the future. retention.ms deletes neither its segment "
+			"nor "
+			"any later one until that date is past the limit. To free the space, set "
+			"retention.bytes." },
+		[RETENTION_UNDATED] = { "no-timestamps",
+			"the first records have no timestamp. Kafka then goes by the time of a "
+			"segment's file, which no API shows, and may delete nothing. "
+			"retention.bytes "
+			"needs no timestamps." },
+		[RETENTION_DIR_MOVE] = { "retention-paused",
+			"a replica is moving to another log dir. Kafka deletes nothing there until "
+			"the "
+			"move ends. A cancel would keep retention off until the broker restarts." },
+		[RETENTION_OVERDUE] = { "retention-overdue",
+			"the log is already far past its present limit, so a lower one may not "
+			"help. A "
+			"cancelled log-dir move turns retention off until you restart that "
+			"broker." },
+		[RETENTION_BROKER_DOWN] = { "retention-broker-down",
+			"a replica is on a broker that is down. It keeps its records until that "
+			"broker "
+			"starts." },
+		[RETENTION_UNDER_MIN] = { "retention-under-min-isr",
+			"too few replicas are in sync, so the high watermark doesn't advance. "
+			"Kafka "
+			"keeps all later records until the replicas catch up." },
+	};
+	const size_t *n_blocked = ck->item->removal->n_blocked;
 
-	for (size_t i = 0; i < removal->n_unread && i < GROUPS_NAMED; i++) {
-		strbuf_printf(
-			&names, "%s%s", i > 0 ? ", " : "", STR_QUOTE(removal->unread[i].group, 80));
-		if (!removal->failure)
-			strbuf_printf(&names, " (up to %s)", UNITS_COUNT(removal->unread[i].n));
-	}
-	if (removal->n_unread > GROUPS_NAMED)
-		strbuf_printf(&names, " and %zu more", removal->n_unread - GROUPS_NAMED);
-	if (removal->n_unread > 0)
-		check_warn(ck, "unread-records", "%s can lose unread records: %s.",
-			str_counted(ck->out.text, removal->n_unread, "group"), names.s)
-			->is_volatile = true;
-}
-
-void check_unseen_groups(struct check *ck)
-{
-	const struct traffic *tr = ck->cl->traffic;
-	const char *why = traffic_why_incomplete(tr);
-
-	for (size_t i = 0; !why && i < tr->n_groups; i++)
-		if (!tr->groups[i]->is_current)
-			why = tr->groups[i]->failure ? tr->groups[i]->failure
-						     : "there are too many groups";
-	if (why && ck->cm->destroys)
-		check_warn(ck, "groups-unknown",
-			"Groups that kafops can't see may lose records too: %s.", why)
-			->is_volatile = true;
+	for (size_t i = 0; i < RETENTION_BLOCKERS; i++)
+		if (n_blocked[i] > 0)
+			check_warn(ck, texts[i].kind, "In %s, %s",
+				str_counted(ck->out.text, n_blocked[i], "partition"), texts[i].text)
+				->is_volatile = true;
 }
 
 /* ---- producers ---- */
@@ -177,8 +198,10 @@ void check_config_effect(struct check *ck, const struct topic *tp)
 	const char *new = config_after(dt, (struct config_edits){ &edit, 1 }, key);
 	const char *policy = config_after(dt, (struct config_edits){ 0 }, "cleanup.policy");
 
-	if (begins_removal(ck))
-		check_readers(ck);
+	if (begins_removal(ck)) {
+		check_reader_losses(ck);
+		check_blockers(ck);
+	}
 	if (str_same(key, "min.insync.replicas"))
 		check_min_isr(ck, tp, number_of(new));
 	else if (str_same(key, "max.message.bytes") && number_of(new) < number_of(old))

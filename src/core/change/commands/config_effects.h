@@ -12,7 +12,6 @@ static inline bool item_begins_topic(const struct command *cm, size_t at)
 
 /* For ck->item, whose topic the last round has described. */
 void check_config_effect(struct check *ck, const struct topic *tp);
-void check_unseen_groups(struct check *ck);
 /* The forecast of all topics, as a paragraph. */
 const char *removal_text(const struct command *cm, struct arena *ar);
 

@@ -13,6 +13,7 @@
 #include "core/cluster/tool_command.h"
 #include "core/deletion/deletion.h"
 #include "core/pattern/policy.h"
+#include "core/traffic/retention.h"
 
 struct deletion_checker {
 	void (*check_way)(struct check *, enum topic_standing);
@@ -285,7 +286,7 @@ static void check_writers(struct check *ck, const struct topic *tp)
 
 static void check_tiered(struct check *ck, const struct topic *tp)
 {
-	if (topic_is_tiered(tp))
+	if (topic_has_remote_data(ck->cl, tp))
 		check_warn(ck, "remote-data",
 			"Tiered storage is on, so the remote data is deleted too. The size counts "
 			"only local data.");
