@@ -44,7 +44,7 @@ for case in undated:no-timestamps dir-move:retention-paused down-2:retention-bro
     is "${case#*:} is named" "$(blockers retention.ms=1h)" "0 [\"${case#*:}\"]"
 done
 state "${usual[@]}"
-set_on unread retention.bytes=10,segment.bytes=10
+set_on unread retention.bytes=10,segment.bytes=100
 state "${usual[@]}" undated
 is 'a log far past its present limit is named' "$(blockers retention.bytes=5)" '0 ["retention-overdue"]'
 
@@ -63,5 +63,4 @@ keys Down Down +
 answer 2
 ok 'the console names the readers of new partitions' wait_text '2 groups can miss records'
 ok '... and shows the reset' screen_has 'kafops reset-offsets'
-screen | diag
 done_testing

@@ -44,6 +44,9 @@ static void confirm(struct batch_change *bc)
 {
 	mono_ms deadline = batch_deadline(bc->job, CONFIRM_MS);
 
+	/* The first Metadata after the answer may come before the leaders. */
+	if (count_leaderless(bc) > 0)
+		session_want(bc->job->world.ss, NULL, 0, ASK_METADATA);
 	while (count_leaderless(bc) > 0 && batch_wait(bc->job, deadline, CHANGE_TURN_MS))
 		continue;
 	if (count_leaderless(bc) == 0)

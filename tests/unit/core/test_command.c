@@ -574,6 +574,22 @@ static void one_queued_already_is_left_out_and_all_of_them_is_nothing_to_do(void
 	world_free(w);
 }
 
+static void a_queued_topic_gets_no_partitions_because_it_is_being_deleted(void **state)
+{
+	static const char *const markers[] = { "orders", NULL };
+	struct world *w = world_new(&command_add_partitions);
+	struct command_facts fa = { .cl = fixture_cluster(w->fx), .po = &w->po };
+
+	(void)state;
+	fixture_children(w->fx, "/admin/delete_topics", markers);
+	command_add_partitions.select(w->cm, &fa, &(struct command_subject){ .topic = cluster_topic_find(fa.cl, "orders"), .parameter = "9" });
+	command_set_aside(w->cm);
+	assert_int_equal(w->cm->n_items, 0);
+	assert_int_equal(w->cm->n_left_out, 1);
+	assert_has(w->cm->left_out->text, "is being deleted");
+	world_free(w);
+}
+
 static void of_one_that_is_queued_it_says_since_when_and_what_it_waits_for(void **state)
 {
 	static const char *const markers[] = { "legacy.audit", NULL };
@@ -1072,6 +1088,7 @@ UNIT_MAIN()
 		cmocka_unit_test(a_name_that_no_topic_can_have_is_refused_before),
 		cmocka_unit_test(a_topic_that_grew_is_told),
 		cmocka_unit_test(one_queued_already_is_left_out_and_all_of_them_is_nothing_to_do),
+		cmocka_unit_test(a_queued_topic_gets_no_partitions_because_it_is_being_deleted),
 		cmocka_unit_test(of_one_that_is_queued_it_says_since_when_and_what_it_waits_for),
 		cmocka_unit_test(the_controller_stays_while_a_marker_is_missing),
 		cmocka_unit_test(a_topic_being_moved_is_refused_whoever_says_so),

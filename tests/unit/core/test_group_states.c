@@ -368,6 +368,10 @@ static void the_clock_also_counts_retention_by_size(void **unused)
 		"dir /d\nholds orders 0 size=1000000\nholds orders 2 size=1000000\ndisks 1\n"
 		"dir /d\nholds orders 1 size=1000000\ndisks 2");
 	assert_in_range(until_loss(), 290000, 310000);
+	fixture_said(fl->fx,
+		"dir /d\nholds orders 1 size=1000000\n"
+		"dir remote://bucket\nholds orders 1 size=1000000000\ndisks 2");
+	assert_int_equal(until_loss(), -1);
 }
 
 static void a_partition_that_the_group_has_left_counts_for_nothing(void **unused)
