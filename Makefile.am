@@ -57,7 +57,8 @@ libcore_a_SOURCES = \
 	src/core/change/commands/throttle_move.c \
 	src/core/change/commands/set_throttles.c \
 	src/core/change/commands/reassign_partitions.c \
-	src/core/change/commands/reset_offsets.c \
+	src/core/change/commands/reset_offsets.c src/core/change/commands/reset_parts.h \
+	src/core/change/commands/reset_items.c src/core/change/commands/reset_preview.c \
 	src/core/change/commands/rescue.c \
 	src/core/change/commands/mark_topics.c \
 	src/core/change/commands/move_controller.c \

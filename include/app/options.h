@@ -94,7 +94,7 @@ struct options {
 	dur_ms max_behind;            /* 0: not given */
 	dur_ms sample;                /* 0: one round */
 	struct reset_target reset;
-	bool all_topics, to_earliest, to_latest;
+	bool all_topics, to_earliest, to_latest, to_current, skips_record, deletes_offsets, new_group, exports;
 	const char *partitions, *reset_file;
 	/* configs */
 	const char *added_configs, *deleted_configs;

@@ -83,6 +83,8 @@ char *units_since(char out[UNITS_TEXT_MAX], wall_ms at, bool is_exact, wall_ms n
 bool units_parse_dur(const char *s, dur_ms *out) __attribute__((warn_unused_result));
 /* A moment in the past: "10m" ago, the last "02:10" or "02:10:30", "2026-01-02", or RFC 3339. Without a zone, it is local time. */
 bool units_parse_moment(const char *s, wall_ms now, wall_ms *out) __attribute__((warn_unused_result));
+/* Milliseconds since 1970, with 13 digits. units_parse_moment also takes them. */
+bool units_parse_epoch(const char *s, wall_ms *out);
 /* A size or a rate: "1000", "50MB", "1.5 TiB", "12MiB/s". kB, MB, ... are powers of 1000.
  * KiB, MiB, ... and K, M, ... are powers of 1024. "Mb" may mean bits, and is refused. */
 bool units_parse_bytes(const char *s, int64_t *out) __attribute__((warn_unused_result));

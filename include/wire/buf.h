@@ -83,6 +83,7 @@ const char *wire_get_name_or_null(struct wire_reader *rd, struct arena *ar, cons
 const char *wire_get_text_or_null(struct wire_reader *rd, struct arena *ar, const char *what);
 /* A string that a client chose, not null. A NUL becomes the bytes C0 80, which wire_put_id turns back. */
 const char *wire_get_id(struct wire_reader *rd, struct arena *ar, const char *what);
+const char *wire_get_id_if_any(struct wire_reader *rd, struct arena *ar, const char *what); /* NULL: null or empty */
 
 /* The number of elements of an array, null being an error. Elements take at least so many bytes in
  * the classic and in the compact form (> 0): a count for which too few bytes are left is an error here, so that

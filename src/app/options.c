@@ -128,8 +128,10 @@ static bool set_reset(struct options *opt, enum option_id id, const char *value,
 	if (id == OPT_TO_OFFSET || id == OPT_SHIFT_BY)
 		return reset_parse_number(value, id == OPT_SHIFT_BY, &opt->reset, err);
 	/* Kafka's tool has no such form, and a date such as 20260102 would be seconds. */
-	if (strspn(value, "0123456789.") == strlen(value))
+	if (strspn(value, "0123456789. \t") == strlen(value) && (id == OPT_BY_DURATION || !units_parse_epoch(value, &(wall_ms){ 0 })))
 		return err_set(err, ERR_USAGE, "%s has no unit. Write 10m, 02:10 or 2026-01-02T02:10:00Z", STR_QUOTE(value, 40));
+	if (id == OPT_BY_DURATION)
+		return reset_parse_ago(value, clock_wall(), &opt->reset, err);
 	return reset_parse_time(value, clock_wall(), &opt->reset, err);
 }
 

@@ -378,22 +378,35 @@ bool units_parse_bytes(const char *s, int64_t *out)
 	return true;
 }
 
-/* "", "Z" or "+02:00", after an optional fraction of a second. */
+/* "", "Z", "UTC" or "+02:00", after an optional fraction of a second. */
 static bool parse_zone(const char *s, struct tm *tm, wall_ms *out)
 {
 	struct tm zone = { 0 };
 	int64_t ms = 0;
 
-	if (*s == '.')
+	if (*s == '.' || *s == ',')
 		for (int unit = 100; *++s >= '0' && *s <= '9'; unit /= 10)
 			ms += (int64_t)(*s - '0') * unit;
+	s = oddchar_skip_blanks(s);
 	if (*s == '\0') {
 		out->ms = (int64_t)mktime(tm) * 1000 + ms;
 		return true;
 	}
-	s = strptime(s, "%z", &zone);
+	if (str_casefind(s, "UTC") == s || str_casefind(s, "GMT") == s)
+		s = oddchar_skip_blanks(s + 3);
+	if (*s != '\0')
+		s = strptime(s, "%z", &zone);
 	out->ms = ((int64_t)timegm(tm) - zone.tm_gmtoff) * 1000 + ms;
-	return s != NULL && *s == '\0';
+	return s != NULL && *oddchar_skip_blanks(s) == '\0';
+}
+
+bool units_parse_epoch(const char *s, wall_ms *out)
+{
+	enum { EPOCH_DIGITS = 13 };
+	size_t digits;
+
+	s = oddchar_skip_blanks(s);
+	return units_read_digits(&s, EPOCH_DIGITS, &out->ms, &digits) && digits == EPOCH_DIGITS && *oddchar_skip_blanks(s) == '\0';
 }
 
 bool units_parse_moment(const char *s, wall_ms now, wall_ms *out)
@@ -404,6 +417,9 @@ bool units_parse_moment(const char *s, wall_ms now, wall_ms *out)
 	struct tm today;
 	dur_ms ago;
 
+	s = oddchar_skip_blanks(s);
+	if (units_parse_epoch(s, out))
+		return true;
 	if (units_parse_dur(s, &ago)) {
 		out->ms = now.ms - ago;
 		return true;

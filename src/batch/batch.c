@@ -281,6 +281,8 @@ static void say_warnings(const struct answer *an)
 		batch_say(json_string_value(json_array_get(an->job.notes, i)));
 	if (an->no_topic.code != ERR_NONE || !an->is_made || an->job.stream.put_rest || ((an->command->parts & WORLD_DELETIONS) && asked_has_failed(&an->asking.zookeeper)))
 		return;
+	if (opt->exports && an->job.stream.heading)
+		return;
 	if (opt->output == OUTPUT_TABLE && json_array_size(an->job.items) + an->job.stream.n_items == 0 && an->command != &cmd_info && !an->job.loop.signal && !an->job.has_failed && !an->job.is_refused && !an->job.has_given_up)
 		batch_say(why_no_items(an));
 }

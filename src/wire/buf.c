@@ -256,6 +256,13 @@ const char *wire_get_id(struct wire_reader *rd, struct arena *ar, const char *wh
 	return copy_without_nuls(wire_get_string(rd, what), ar, long_nul);
 }
 
+const char *wire_get_id_if_any(struct wire_reader *rd, struct arena *ar, const char *what)
+{
+	struct wire_span span = wire_get_string_or_null(rd, what);
+
+	return span.n > 0 ? copy_without_nuls(span, ar, long_nul) : NULL;
+}
+
 uint32_t wire_get_count(struct wire_reader *rd, size_t least_classic, size_t least_compact, const char *what)
 {
 	size_t at = rd->at, least = rd->is_flexible ? least_compact : least_classic;

@@ -83,7 +83,7 @@ keys Enter
 answer 1
 wait_text '1 offset is reset'
 keys /a\"b Enter u
-ok 'a name with a NUL has an undo, too' wait_text '100 -> 5'
+ok 'a name with a NUL has an undo, too' wait_text '100 -> 10'
 keys : quit Enter
 
 state groups commit-hangs

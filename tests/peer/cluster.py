@@ -78,6 +78,11 @@ The words in FOLDER/state take effect with the next request:
   loading           ... and the coordinator is loading
   caught-up         ... and billing stands at 100
   member-joins      ... and a commit is refused, because a member has joined
+  trimmed           ... and each log starts at 45
+  end-withheld      ... and only a replica's request gets the end of a log
+  undated           ... and no record has a timestamp
+  rival-reset       ... and billing moves to 33 when ListOffsets searches by time
+  offsets-hang      ... and ListOffsets gets no answer until the word is removed
   offset-error      ... and each offset comes with an error
   offsets-lost      ... and ListOffsets closes the connection
   commit-hangs      ... and a commit is executed, but gets no answer until the word is removed
@@ -595,17 +600,24 @@ def offsets(broker, body):
         wanted, now = take(body, "q"), int(time.time() * 1000)
         offset = {-1: 100, -2: 10}.get(wanted, max(10, 99 - (now - wanted) // 1000))
         found = (-1, -1) if wanted > now else (now - (99 - offset) * 1000, offset)
-        if wanted >= 0 and has("undated"):
-            found = (-1, -1)
         if wanted >= 0 and offset >= 20 and has("future-record"):
             found = (now + 86400000, 20)
+        if wanted == -2 and has("trimmed"):
+            found = (-1, 45)
+        if wanted >= 0 and has("undated"):
+            found = (-1, -1)
+        if wanted >= 0 and has("rival-reset"):
+            committed["billing"][name] = 33
+        if wanted == -1 and replica == -1 and has("end-withheld"):
+            return pack("hqq", 78, -1, -1)
         return pack("hqq", 0 if name in topics else 3, *found)
 
     is_lost = has("offsets-lost")
     log(broker, "offsets")
     if is_lost:
         raise OSError
-    body.read(5)
+    wait_while("offsets-hang")
+    replica, _ = take(body, "i"), take(body, "b")
     return pack("i", 0) + for_partitions(body, answer)
 
 
@@ -613,7 +625,7 @@ def commit(broker, body):
     def answer(name):
         offset, _ = take(body, "q"), take_text(body)
         if not has("member-joins"):
-            committed[group][name] = offset
+            committed.setdefault(group, {})[name] = offset
         return pack("h", 25 * has("member-joins"))
 
     group, _, _ = take_text(body), take(body, "i"), take_text(body)

@@ -51,6 +51,7 @@ struct console {
 	struct previewer *previewer;     /* while a pattern is being typed, else NULL */
 	struct preview preview;          /* its last look */
 	bool asks_cluster;               /* the confirmation is at its second question */
+	uint32_t confirmed_round;        /* the answer is typed, and the change waits for this round; 0: none does */
 	const struct command_key *asking; /* the command whose parameter is being typed */
 	struct reset_ui *reset;          /* NULL: no reset of offsets is being prepared */
 	struct command *new_partitions;  /* until console_configs_update takes it */

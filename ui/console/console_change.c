@@ -10,6 +10,7 @@
 #include "base/mem.h"
 #include "base/typed.h"
 #include "base/utf8.h"
+#include "core/traffic/traffic.h"
 #include "ui/terminal/term.h"
 #include "ui/views/scr_confirm.h"
 #include "view/overview/overview_views.h"
@@ -41,6 +42,7 @@ const char *console_shortened(struct console *co, const char *text, size_t colum
 static void ask(struct console *co, bool asks_cluster)
 {
 	co->asks_cluster = asks_cluster;
+	co->confirmed_round = 0;
 	prompt_open(&co->pr, PROMPT_CONFIRM, "");
 	str_printf(co->pr.question, sizeof(co->pr.question), "%s",
 		asks_cluster ? "Type the cluster's name, too: "
@@ -99,6 +101,37 @@ static bool is_answer(const char *typed, const char *answer)
 	return str_same(typed, answer) || (count >= 0 && str_same(typed, UNITS_COUNT(count)));
 }
 
+static void confirm(struct console *co)
+{
+	const struct command_words *words = &co->world.op.change->findings.words;
+
+	show_verdict(co, gate_confirm(co->world.op.gate, words->answer, words->cluster));
+}
+
+static void read_again(struct console *co)
+{
+	co->confirmed_round = session_refresh_groups(co->ss, 0);
+	console_say(co, false, "Reading the offsets again before sending. Esc cancels.");
+}
+
+/* A change of the findings, or leaving the page, takes the typed answer back. */
+static void confirm_after_round(struct console *co)
+{
+	const struct change *cg = co->world.op.change;
+	bool is_wanted = cg->step == CHANGE_CONFIRMING && console_is_confirming(co);
+
+	if (is_wanted && session_cluster(co->ss)->traffic->n_rounds < co->confirmed_round)
+		return;
+	co->confirmed_round = 0;
+	co->message[0] = '\0';
+	if (is_wanted) {
+		confirm(co);
+	} else if (cg->step == CHANGE_CONFIRMING) {
+		ask(co, false);
+		console_change_page(co);
+	}
+}
+
 /* A wrong answer is named, and the right one isn't. */
 static void take_answer(struct console *co)
 {
@@ -118,9 +151,10 @@ static void take_answer(struct console *co)
 		console_change_page(co);
 		if (!co->asks_cluster && words->cluster != NULL)
 			ask(co, true);
+		else if (co->world.op.change->cm->ops->reads_again && session_can_inquire(co->ss))
+			read_again(co);
 		else
-			show_verdict(
-				co, gate_confirm(co->world.op.gate, words->answer, words->cluster));
+			confirm(co);
 	}
 }
 
@@ -239,6 +273,8 @@ void console_change_update(struct console *co)
 	bool is_bad;
 
 	take_news(co, co->world.verdict);
+	if (co->confirmed_round != 0)
+		confirm_after_round(co);
 	if (gate_take_end(co->world.op.gate))
 		finish(co, co->world.op.change->cm);
 	console_expire_message(co);

@@ -93,6 +93,7 @@ struct command_ops {
 	bool is_per_broker;  /* a broker that refuses or doesn't answer doesn't stop the others */
 	bool deletes_topics; /* the check needs an appraisal and the earlier requests */
 	bool can_deselect;   /* the operator may leave out single items; needs check_items */
+	bool reads_again;    /* the console waits for a new round after the typed answer */
 	bool has_format_1;   /* of the journal: only for the commands of the first release */
 	const struct command_ops *fallback; /* offered for the same items if the check fails */
 	const struct command_parameter *parameter; /* NULL: none */
@@ -118,6 +119,8 @@ struct command_ops {
 		const struct command_subject *subject);
 	/* Optional. Renews the forecasts of the items, when a round has ended. */
 	void (*forecast)(struct command *cm, const struct command_facts *fa);
+	/* Optional. Fits an item of an undo to the present cluster, before it is added. */
+	void (*adapt_undo)(struct command *cm, const struct cluster *cl, struct command_item *it);
 	void (*check)(struct check *ck);
 	struct command_words (*words)(
 		const struct command *cm, const struct command_facts *fa, struct arena *ar);

@@ -58,6 +58,7 @@ struct record_item {
 	bool has_key;
 	int32_t partition, broker;   /* -1: none */
 	const char *topic_id, *setting, *consumer_group;
+	const char *metadata;        /* of the offset in `before`, in base64 */
 };
 
 /* Unique in the record: "orders", "orders:3". */

@@ -75,8 +75,12 @@ struct command_item {
 	struct ids target;          /* the replicas of a reassignment; none: cancel it */
 	const struct retired_broker *retired; /* only for REQUEST_UNREGISTER_BROKER */
 	const struct rescue_choice *rescue;   /* only in a rescue */
+	const struct reset_choice *reset;     /* only in a reset of offsets */
 	const struct removal *removal;        /* only in a change of topic configs */
 	struct transaction_marker marker;     /* only for REQUEST_ABORT_TRANSACTION */
+
+	/* Of a committed offset, in base64. NULL: none. */
+	const char *metadata_before, *metadata_after;
 
 	/* Only for a whole topic. */
 	uint32_t n_partitions, n_replicas;
@@ -104,7 +108,7 @@ struct request {
 	const struct command_item *items; /* those of one topic are next to each other */
 	size_t n;
 	unsigned refreshes;  /* as in command_ops */
-	dur_ms retention_ms; /* of committed offsets */
+	dur_ms retention_ms; /* of committed offsets; -1: the broker's */
 };
 
 #endif

@@ -9,21 +9,37 @@
 struct reset {
 	const char *group;
 	struct reset_target target;
+	enum isolation isolation; /* of RESET_SKIP_RECORD, whose round needs RECORDS_OF_FOCUS */
+	bool allows_new_group;
+	bool is_export; /* nothing will be sent, so the group may have members */
 };
 
 /* Why the group can't be reset now, or a finding without a kind. */
 struct finding reset_obstacle(const struct cluster *cl, const char *group, struct arena *ar);
+/* The same for a reset that may create the group, or is only exported. */
+struct finding reset_obstacle_of(
+	const struct cluster *cl, const struct reset *reset, struct arena *ar);
 /* False: the target is outside the log, and the item leads to the log's start or end instead. */
 bool command_add_reset(struct command *cm, const struct cluster *cl, const struct reset *reset,
 	const char *topic, int32_t partition);
 
-/* Offsets that the group will never read, and that it will read again. -1: unknown. */
+/*
+ * Offsets that the group will never read, and that it will read again. -1: unknown.
+ * If the item removes an offset, the group's auto.offset.reset chooses one of the two.
+ */
 struct reset_effect {
 	int64_t skipped, repeated;
 };
 struct reset_effect reset_effect_of(const struct command_item *it, const struct cluster *cl);
 /* -1: none. */
 int64_t reset_offset_of(const char *text);
+int64_t reset_offset_now(const struct command_item *it, const struct cluster *cl);
+/* Both outcomes for a group without a valid offset, as sentences. */
+const char *reset_policy_text(int64_t at_stake, struct arena *ar);
+/* The retention time that the commit carries. -1: Kafka's own rule keeps it long enough. */
+dur_ms reset_fixed_retention(const struct cluster *cl, const char *group);
+/* That depends on when the group became empty, which its past shows. */
+bool reset_needs_past(const struct cluster *cl, const char *group);
 /* The last round shows the item's target as the group's offset. */
 bool reset_is_in_force(const struct command_item *it, const struct cluster *cl);
 

@@ -33,6 +33,7 @@ enum traffic_kind {
 	TRAFFIC_STABLE_ENDS,
 	TRAFFIC_ENDS,
 	TRAFFIC_BY_TIME,
+	TRAFFIC_LEADER_ENDS,  /* of a new leader that withholds its high watermark */
 	TRAFFIC_REPLICA_ENDS, /* these two go to the replicas of an offline partition */
 	TRAFFIC_LAST_BATCHES,
 	TRAFFIC_PRODUCERS,
@@ -74,6 +75,7 @@ struct reported_offset {
 	int64_t offset; /* -1: none */
 	int64_t lag;    /* only of a share group; -1: unknown */
 	int64_t timestamp;
+	const char *metadata; /* of a commit; NULL: none */
 };
 
 struct reported_offsets {

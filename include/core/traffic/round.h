@@ -33,6 +33,7 @@ struct traffic_wish {
 	struct config_edits edits; /* that are forecast */
 	bool validates;            /* Kafka checks the edits */
 	wall_ms time;              /* unless {0}: find its offset in `topics`, and for `focus` */
+	bool checks_retention;     /* what it deletes next, in `topics` and for `focus` */
 	bool checks_rights;        /* in each round, not only in the first */
 	bool wants_ages;           /* of unread records, where the samples don't show them */
 	dur_ms ages_for;           /* search the ages of all groups, this long; 0: of a few */

@@ -41,6 +41,7 @@ struct partition_log {
 	uint32_t sampled_since; /* each round from this one on has a sample; 0: the last has none */
 	/* `incoming` collects the answers of the open round, and becomes `range` at its end. */
 	struct log_range range, incoming;
+	int64_t leader_end, incoming_leader_end; /* of TRAFFIC_LEADER_ENDS; -1: unknown */
 	int64_t last_start; /* the last that was known */
 	wall_ms grew_after; /* the sample before the end last rose */
 	struct offset_sample samples[LOG_SAMPLES];
@@ -175,6 +176,7 @@ struct consumer_group {
 	size_t n_members, n_parts, cap_parts;
 	struct strset subscribed; /* the topics of all members, as far as brokers show them */
 	bool has_mixed_subscriptions;
+	struct map *metadata; /* use group_metadata; NULL: no commit has any */
 	struct group_sum sum;
 
 	enum group_state state;
@@ -278,6 +280,11 @@ const struct group_partition *group_next(
 	const struct consumer_group *gr, struct topic_filter filter, size_t *at);
 struct group_sum group_sum_of(
 	const struct consumer_group *gr, struct topic_filter filter, wall_ms now);
+
+/* ---- members.c ---- */
+
+/* What the client has stored with its commit. NULL: nothing. */
+const char *group_metadata(const struct consumer_group *gr, const struct group_partition *pa);
 
 /* ---- logs.c ---- */
 

@@ -9,10 +9,18 @@
 #include "batch/groups.h"
 #include "change.h"
 #include "core/change/reset_offsets.h"
+#include "core/traffic/next.h"
+
+enum {
+	NAMED_MAX = 8,
+	DETAILS_MS = 5000 /* a reset also works without topic configs and the group's past */
+};
 
 /* What the options ask for. */
 struct reset_request {
 	struct arena *ar;
+	struct reset reset;
+	struct traffic_wish wish;
 	struct reset_rows rows; /* of --from-file */
 	struct ids partitions;  /* of --partition; none: all */
 	struct ids found;       /* those of them that have an item */
@@ -20,7 +28,27 @@ struct reset_request {
 };
 
 static const enum option_id targets[] = { OPT_TO_EARLIEST, OPT_TO_LATEST, OPT_TO_OFFSET,
-	OPT_TO_DATETIME, OPT_BY_DURATION, OPT_SHIFT_BY, OPT_FROM_FILE, OPT_UNDO };
+	OPT_TO_DATETIME, OPT_BY_DURATION, OPT_SHIFT_BY, OPT_SKIP_RECORD, OPT_TO_CURRENT,
+	OPT_DELETE_OFFSETS, OPT_FROM_FILE, OPT_UNDO };
+
+static bool check_modifiers(const struct options *opt, struct err *err)
+{
+	bool needs_offsets = opt->value[OPT_SHIFT_BY] || opt->skips_record || opt->to_current ||
+		opt->deletes_offsets || opt->value[OPT_UNDO] ||
+		(opt->all_topics && !opt->reset_file);
+
+	if (opt->new_group && needs_offsets)
+		return err_set(err, ERR_USAGE,
+			"a new group has no offsets yet. Write --from-file, or --topic with a "
+			"target such as --to-earliest");
+	if (opt->exports && opt->deletes_offsets)
+		return err_set(err, ERR_USAGE,
+			"--delete-offsets has no targets. For a backup, write --to-current "
+			"--export");
+	if (opt->exports && opt->output != OUTPUT_TABLE)
+		return err_set(err, ERR_USAGE, "--export prints CSV. Remove --output or --json");
+	return true;
+}
 
 static bool check_usage(const struct batch_job *job, struct err *err)
 {
@@ -35,7 +63,8 @@ static bool check_usage(const struct batch_job *job, struct err *err)
 	if (n_targets != 1)
 		return err_set(err, ERR_USAGE,
 			"write one of --to-earliest, --to-latest, --to-offset, --to-datetime, "
-			"--by-duration, --shift-by, --from-file and --undo");
+			"--by-duration, --shift-by, --skip-record, --to-current, --from-file, "
+			"--delete-offsets and --undo");
 	if (opt->value[OPT_UNDO] && (n_scopes > 0 || opt->value[OPT_PARTITION]))
 		return err_set(err, ERR_USAGE,
 			"--undo reads the partitions from the journal. Remove --topic, "
@@ -49,7 +78,7 @@ static bool check_usage(const struct batch_job *job, struct err *err)
 		return err_set(err, ERR_USAGE,
 			"--execute needs --expect-partitions N, the number of offsets that change. "
 			"To see the number, run reset-offsets without --execute");
-	return batch_change_check_usage(job, err);
+	return check_modifiers(opt, err) && batch_change_check_usage(job, err);
 }
 
 /* ---- input ---- */
@@ -83,11 +112,31 @@ static bool read_file(const struct options *opt, struct reset_request *rq, struc
 	return is_read || err_wrap(err, "can't use %s", opt->reset_file);
 }
 
+static struct reset reset_of(const struct options *opt)
+{
+	struct reset reset = { .group = opt->group,
+		.target = opt->reset,
+		.isolation = opt->isolation,
+		.allows_new_group = opt->new_group,
+		.is_export = opt->exports && !opt->execute };
+
+	if (opt->to_latest)
+		reset.target.kind = RESET_LATEST;
+	else if (opt->skips_record)
+		reset.target.kind = RESET_SKIP_RECORD;
+	else if (opt->to_current)
+		reset.target.kind = RESET_CURRENT;
+	else if (opt->deletes_offsets)
+		reset.target.kind = RESET_DELETE;
+	return reset;
+}
+
 static bool prepare(struct batch_job *job, struct err *err)
 {
 	struct reset_request *rq = job->reset = mem_zalloc(sizeof(*rq));
 
 	rq->ar = arena_new(0);
+	rq->reset = reset_of(job->opt);
 	return read_partitions(job->opt->partitions, &rq->partitions, err) &&
 		(!job->opt->reset_file || read_file(job->opt, rq, err));
 }
@@ -99,16 +148,28 @@ static void release(struct batch_job *job)
 	arena_free(&job->reset->ar);
 	ids_fini(&job->reset->partitions);
 	ids_fini(&job->reset->found);
+	strset_fini(&job->reset->wish.topics);
 	mem_free(&job->reset);
 }
 
 /* ---- items ---- */
 
+static bool takes_own_topics(const struct options *opt)
+{
+	return opt->all_topics && !opt->reset_file;
+}
+
+static bool wants_partition(const struct reset_request *rq, int32_t partition)
+{
+	return rq->partitions.n == 0 || ids_has(rq->partitions.v, rq->partitions.n, partition);
+}
+
 static void choose_topics(struct batch_job *job, struct strset *topics)
 {
 	const struct reset_rows *rows = &job->reset->rows;
-	const char **names = mem_array(job->cl->n_topics + rows->n + 1, sizeof(*names));
-	size_t n = 0;
+	const struct consumer_group *gr = traffic_group(job->cl->traffic, job->opt->group);
+	size_t n_own = gr && takes_own_topics(job->opt) ? gr->n_parts : 0, n = 0;
+	const char **names = mem_array(job->cl->n_topics + rows->n + n_own + 1, sizeof(*names));
 
 	for (size_t i = 0; job->pattern && i < job->cl->n_topics; i++)
 		if (batch_wants_name(job, job->cl->topics[i]) &&
@@ -117,6 +178,8 @@ static void choose_topics(struct batch_job *job, struct strset *topics)
 			names[n++] = job->cl->topics[i]->name;
 	for (size_t i = 0; !job->pattern && i < rows->n; i++)
 		names[n++] = rows->v[i].topic;
+	for (size_t i = 0; i < n_own; i++)
+		names[n++] = gr->parts[i].log->topic;
 	strset_fill(topics, names, n);
 	mem_free(&names);
 }
@@ -125,10 +188,11 @@ static void add(
 	struct batch_change *bc, struct reset_target target, const char *topic, int32_t partition)
 {
 	struct reset_request *rq = bc->job->reset;
-	struct reset reset = { bc->job->opt->group, target };
+	struct reset reset = rq->reset;
 
-	if (rq->partitions.n > 0 && !ids_has(rq->partitions.v, rq->partitions.n, partition))
+	if (!wants_partition(rq, partition))
 		return;
+	reset.target = target;
 	rq->n_clamped += !command_add_reset(bc->cm, bc->job->cl, &reset, topic, partition);
 	if (rq->partitions.n > 0)
 		ids_add(&rq->found, partition);
@@ -148,17 +212,17 @@ static void add_items(struct batch_change *bc, const struct strset *topics)
 	const struct options *opt = bc->job->opt;
 	const struct consumer_group *gr = traffic_group(bc->job->cl->traffic, opt->group);
 	const struct reset_rows *rows = &bc->job->reset->rows;
-	struct reset_target target =
-		opt->to_latest ? (struct reset_target){ .kind = RESET_LATEST } : opt->reset;
+	struct reset_target target = bc->job->reset->reset.target;
 
 	for (const struct reset_row *row = rows->v; row && row < rows->v + rows->n; row++)
 		if (strset_has(topics, row->topic))
 			add(bc, (struct reset_target){ RESET_OFFSET, row->offset }, row->topic,
 				row->partition);
-	for (size_t i = 0; !opt->reset_file && i < topics->n; i++)
+	for (size_t i = 0; !opt->reset_file && !opt->all_topics && i < topics->n; i++)
 		add_topic(bc, target, cluster_topic_find(bc->job->cl, topics->v[i]));
-	for (size_t i = 0; !opt->reset_file && opt->all_topics && gr && i < gr->n_parts; i++)
-		add(bc, target, gr->parts[i].log->topic, gr->parts[i].log->partition);
+	for (size_t i = 0; takes_own_topics(opt) && gr && i < gr->n_parts; i++)
+		if (gr->parts[i].offset >= 0)
+			add(bc, target, gr->parts[i].log->topic, gr->parts[i].log->partition);
 	command_set_aside(bc->cm);
 }
 
@@ -166,9 +230,14 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 {
 	struct reset_effect effect = reset_effect_of(it, bc->job->cl);
 	const struct findings *fs = &bc->op->change->findings;
+	int64_t committed = reset_offset_of(it->before), now = reset_offset_now(it, bc->job->cl);
 
+	if (it->state == ITEM_PENDING && now != committed) {
+		committed = now;
+		effect = (struct reset_effect){ -1, -1 };
+	}
 	json_put(out, "group", json_text(it->consumer_group));
-	json_put(out, "committed", batch_count(it->before, reset_offset_of(it->before)));
+	json_put(out, "committed", batch_count(committed >= 0, committed));
 	json_put(out, "target", batch_count(it->after, reset_offset_of(it->after)));
 	json_put(out, "skipped", batch_count(effect.skipped >= 0, effect.skipped));
 	json_put(out, "repeated", batch_count(effect.repeated >= 0, effect.repeated));
@@ -179,7 +248,111 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 	return true;
 }
 
-/* ---- the command ---- */
+/* Replaces the table. */
+static void export(struct batch_job *job)
+{
+	SCOPED_STRBUF(csv);
+
+	for (size_t i = 0; i < json_array_size(job->items); i++) {
+		const json_t *item = json_array_get(job->items, i);
+		const json_t *target = json_object_get(item, "target");
+
+		if (json_is_integer(target) && json_is_null(json_object_get(item, "error")))
+			strbuf_printf(&csv, "%s,%lld,%lld\n",
+				json_string_value(json_object_get(item, "topic")),
+				json_integer_value(json_object_get(item, "partition")),
+				json_integer_value(target));
+	}
+	json_array_clear(job->items);
+	if (csv.len > 0 && !job->is_refused)
+		job->stream.heading = strbuf_to_arena(&csv, job->reset->ar);
+}
+
+/* ---- explanations ---- */
+
+/* The partitions of the group's topics on which it has no offset. */
+struct omitted {
+	struct strbuf *names;
+	size_t n;
+	int64_t at_stake;
+};
+
+static void add_omitted(struct omitted *om, const struct batch_job *job,
+	const struct consumer_group *gr, const struct topic *tp)
+{
+	for (size_t i = 0; tp && i < tp->n_parts; i++) {
+		int32_t id = tp->parts[i].id;
+		const struct group_partition *pa = group_partition_find(gr, tp->name, id);
+
+		if ((pa && pa->offset >= 0) || !wants_partition(job->reset, id))
+			continue;
+		if (om->n++ < NAMED_MAX)
+			strbuf_printf(om->names, "%s%s:%d", om->n > 1 ? ", " : "", tp->name, id);
+		if (pa)
+			om->at_stake += group_next_read(pa, job->reset->reset.isolation).at_stake;
+	}
+}
+
+static void explain_omitted(struct batch_job *job)
+{
+	const struct consumer_group *gr = traffic_group(job->cl->traffic, job->opt->group);
+	const struct strset *topics = &job->reset->wish.topics;
+	SCOPED_STRBUF(text);
+	struct omitted om = { .names = &text };
+
+	for (size_t i = 0; gr && gr->is_current && i < topics->n; i++)
+		add_omitted(&om, job, gr, cluster_topic_find(job->cl, topics->v[i]));
+	if (om.n == 0)
+		return;
+	if (om.n > NAMED_MAX)
+		strbuf_printf(&text, " and %zu more", om.n - NAMED_MAX);
+	strbuf_put(&text, ", where the group has no offset.");
+	if (om.at_stake > 0)
+		strbuf_printf(&text, " %s To set an offset there, use --topic.",
+			reset_policy_text(om.at_stake, job->ar));
+	batch_warn(job, "--all-topics leaves out %s", text.s);
+}
+
+static void explain_time(struct batch_job *job)
+{
+	const char *typed = job->opt->value[OPT_BY_DURATION];
+	const char *ago = typed ? reset_duration_text(typed, job->ar) : NULL;
+	const char *time = reset_time_text((wall_ms){ job->opt->reset.n }, job->ar);
+
+	if (ago)
+		batch_note(job, "The target is the first record since %s ago: %s.", ago, time);
+	else
+		batch_note(job, "The target is the first record since %s.", time);
+	if (job->opt->reset.n > job->now.ms)
+		batch_warn(job, "The time is in the future, so the target is the end.");
+}
+
+/* batch_change_run reports no infos, and no warnings if nothing changes. */
+static void explain_findings(struct batch_change *bc)
+{
+	const struct findings *fs = &bc->op->change->findings;
+
+	for (size_t i = 0; i < fs->n; i++)
+		if (fs->v[i].severity == SEVERITY_INFO && !fs->v[i].topic)
+			batch_note(bc->job, "%s", fs->v[i].text);
+		else if (fs->v[i].severity == SEVERITY_WARNING && bc->cm->n_items == 0)
+			batch_warn(bc->job, "warning: %s", fs->v[i].text);
+}
+
+static void explain_file(struct batch_job *job)
+{
+	const struct reset_rows *rows = &job->reset->rows;
+
+	if (rows->column)
+		batch_warn(job, "The file has several columns with offsets. kafops reads \"%s\".",
+			rows->column);
+	if (rows->n_of_others > 0)
+		batch_warn(job, "kafops ignores %s of other groups.",
+			str_counted(job->ar, rows->n_of_others, "line"));
+	if (rows->n_empty > 0)
+		batch_warn(job, "kafops ignores %s without an offset.",
+			str_counted(job->ar, rows->n_empty, "line"));
+}
 
 static void explain(struct batch_change *bc)
 {
@@ -187,18 +360,16 @@ static void explain(struct batch_change *bc)
 	const struct command_words *words = &bc->op->change->findings.words;
 
 	if (job->opt->reset.kind == RESET_TIME)
-		batch_note(job, "The target is the first record since %s.",
-			reset_time_text((wall_ms){ job->opt->reset.n }, job->ar));
-	if (job->opt->reset.kind == RESET_TIME && job->opt->reset.n > job->now.ms)
-		batch_warn(job, "The time is in the future, so the target is the end.");
+		explain_time(job);
+	if (takes_own_topics(job->opt) && !job->opt->deletes_offsets)
+		explain_omitted(job);
+	explain_file(job);
+	explain_findings(bc);
 	if (job->reset->n_clamped > 0)
 		batch_warn(job,
 			"The target is outside the log in %s. kafops uses the log's start or end.",
 			str_counted(job->ar, job->reset->n_clamped, "partition"));
-	if (job->reset->rows.n_of_others > 0)
-		batch_warn(job, "kafops ignores %s of other groups.",
-			str_counted(job->ar, job->reset->rows.n_of_others, "line"));
-	if (job->opt->execute || !change_is_open(bc->op->change) ||
+	if (job->opt->execute || job->opt->exports || !change_is_open(bc->op->change) ||
 		bc->op->change->findings.n_errors > 0)
 		return;
 	if (words->warning)
@@ -208,6 +379,8 @@ static void explain(struct batch_change *bc)
 		"--expect-partitions %s",
 		words->answer);
 }
+
+/* ---- the command ---- */
 
 static void confirm(struct batch_change *bc, const struct traffic_wish *wish)
 {
@@ -238,8 +411,7 @@ static void confirm(struct batch_change *bc, const struct traffic_wish *wish)
 /* Without items, the gate's check has no group to refuse. */
 static bool refuses_empty(struct batch_job *job, const struct command *cm)
 {
-	struct finding ob = job->opt->group ? reset_obstacle(job->cl, job->opt->group, job->ar)
-					    : (struct finding){ 0 };
+	struct finding ob = reset_obstacle_of(job->cl, &job->reset->reset, job->ar);
 	const struct ids *named = &job->reset->partitions, *found = &job->reset->found;
 
 	for (uint32_t i = 0; !ob.kind && i < named->n; i++)
@@ -250,46 +422,113 @@ static bool refuses_empty(struct batch_job *job, const struct command *cm)
 	return cm->n_items == 0 && (ob.kind || found->n < named->n);
 }
 
-static bool select_items(
-	struct batch_change *bc, struct batch_job *job, const struct strset *topics)
+/* The journal names the group and the topics of an undo. */
+static bool choose_undone(struct batch_job *job)
+{
+	struct reset_request *rq = job->reset;
+	struct batch_change bc;
+
+	if (!batch_change_init_undo(&bc, job))
+		return false;
+	const struct command *cm = bc.cm;
+	const struct command_item *first = cm->n_items > 0 ? cm->items : cm->left_out;
+	const char **names = arena_alloc(rq->ar, (cm->n_items + cm->n_left_out) * sizeof(*names));
+
+	for (size_t i = 0; i < cm->n_items; i++)
+		names[i] = cm->items[i].topic;
+	for (size_t i = 0; i < cm->n_left_out; i++)
+		names[cm->n_items + i] = cm->left_out[i].topic;
+	strset_fill(&rq->wish.topics, names, cm->n_items + cm->n_left_out);
+	rq->wish.focus = rq->reset.group = arena_strdup(rq->ar, first->consumer_group);
+	rq->reset.allows_new_group = !first->before;
+	command_free(&bc.cm);
+	if (!job->opt->group || str_same(rq->reset.group, job->opt->group))
+		return true;
+	batch_fail(job,
+		arena_printf(job->ar, "that change was for another group: %s", rq->reset.group));
+	return false;
+}
+
+static void await_configs(struct batch_job *job, const struct strset *topics)
+{
+	struct session *ss = job->world.ss;
+	mono_ms deadline = batch_deadline(job, DETAILS_MS);
+
+	if (!session_polls_configs(ss))
+		return;
+	session_need_configs(ss, CONFIGS_FOR_BATCH, (const char *const *)topics->v, topics->n);
+	while (session_count_configs(ss, CONFIGS_FOR_BATCH).n_unread > 0 &&
+		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS) &&
+		batch_wait(job, deadline, CHANGE_TURN_MS))
+		continue;
+}
+
+/* The first round finds the topics, and the second all that the targets need. */
+static bool read_cluster(struct batch_job *job)
+{
+	const struct options *opt = job->opt;
+	struct reset_request *rq = job->reset;
+
+	rq->wish = (struct traffic_wish){ .focus = opt->group, .is_only_focus = true };
+	if (!batch_read_round(job, &rq->wish))
+		return false;
+	if (!opt->value[OPT_UNDO])
+		choose_topics(job, &rq->wish.topics);
+	else if (!choose_undone(job))
+		return false;
+	struct traffic_wish wish = rq->wish;
+	bool commits = !opt->to_current && !opt->deletes_offsets;
+
+	wish.checks_retention = commits && !opt->to_latest;
+	if (wish.checks_retention)
+		await_configs(job, &wish.topics);
+	if (opt->reset.kind == RESET_TIME)
+		wish.time.ms = opt->reset.n;
+	if (opt->skips_record)
+		wish.records = RECORDS_OF_FOCUS;
+	if (commits && !rq->reset.is_export && reset_needs_past(job->cl, wish.focus))
+		wish.past = PAST_OF_ALL;
+	if (!batch_read_round(job, &wish))
+		return false;
+	mono_ms deadline = batch_deadline(job, DETAILS_MS);
+
+	while (session_reads_past(job->world.ss) && batch_wait(job, deadline, CHANGE_TURN_MS))
+		continue;
+	return !job->loop.signal;
+}
+
+/* Kafka can't commit on a condition, so the check gets a round from just before the request. */
+static bool select_items(struct batch_change *bc, struct batch_job *job)
 {
 	if (!job->opt->value[OPT_UNDO]) {
 		*bc = (struct batch_change){
 			.job = job, .op = &job->world.op, .cm = command_new(&command_reset_offsets)
 		};
-		add_items(bc, topics);
-		return true;
-	}
-	if (!batch_change_init_undo(bc, job))
+		add_items(bc, &job->reset->wish.topics);
+	} else if (!batch_change_init_undo(bc, job)) {
 		return false;
-	const char *group =
-		(bc->cm->n_items > 0 ? bc->cm->items : bc->cm->left_out)->consumer_group;
-
-	if (!job->opt->group || str_same(group, job->opt->group))
+	}
+	if (!job->opt->execute || batch_read_round(job, &job->reset->wish))
 		return true;
-	batch_fail(job, arena_printf(job->ar, "that change was for another group: %s", group));
 	command_free(&bc->cm);
 	return false;
 }
 
 static int act(struct batch_job *job)
 {
-	const struct options *opt = job->opt;
-	struct traffic_wish wish = { .focus = opt->group,
-		.is_only_focus = opt->group != NULL,
-		.time.ms = opt->reset.kind == RESET_TIME ? opt->reset.n : 0 };
 	struct batch_change bc;
 	int status = EXIT_FAILED;
 
-	choose_topics(job, &wish.topics);
-	if (batch_read_round(job, &wish) && select_items(&bc, job, &wish.topics)) {
+	if (read_cluster(job) && select_items(&bc, job)) {
 		job->is_refused = refuses_empty(job, bc.cm);
 		batch_change_run(&bc);
 		explain(&bc);
-		confirm(&bc, &wish);
+		confirm(&bc, &job->reset->wish);
 		status = batch_change_end(&bc);
 	}
-	strset_fini(&wish.topics);
+	job->is_refused |= status == EXIT_REFUSED;
+	if (job->opt->exports)
+		export(job);
 	return job->loop.signal ? exit_status_of_signal(job->loop.signal) : status;
 }
 
@@ -303,8 +542,8 @@ const struct batch_command cmd_reset_offsets = {
 		"skipped", "repeated", "action", "error", "journal_id", NULL },
 	.table_fields = (const char *const[]){ "topic", "partition=PART", "committed", "target",
 		"skipped", "repeated", "action", "error", NULL },
-	.asks = ASK_METADATA | ASK_SETTINGS,
-	.spare_asks = ASK_SETTINGS,
+	.asks = ASK_METADATA | ASK_SETTINGS | ASK_DISKS,
+	.spare_asks = ASK_SETTINGS | ASK_DISKS,
 	.needs_brokers = true,
 	.parts = WORLD_GATE,
 	.change = &form,

@@ -59,6 +59,7 @@ static const struct record_member key_members[] = {
 	{ "topic_id", EXTRA, .offset = offsetof(struct record_item, topic_id) },
 	{ "setting", EXTRA, .offset = offsetof(struct record_item, setting) },
 	{ "group", EXTRA, .offset = offsetof(struct record_item, consumer_group) },
+	{ "metadata64", EXTRA, .offset = offsetof(struct record_item, metadata) },
 	{ 0 },
 };
 

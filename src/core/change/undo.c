@@ -17,6 +17,7 @@ void undo_put_key(struct record_item *out, const struct command_item *it)
 	out->broker = it->broker;
 	out->setting = it->setting;
 	out->consumer_group = it->consumer_group;
+	out->metadata = it->metadata_before;
 }
 
 static const char *copy(struct command *cm, const char *text)
@@ -46,6 +47,7 @@ static void add_inverse(struct command *cm, const struct cluster *cl, const stru
 	it.consumer_group = copy(cm, group_named(cl->traffic, was->consumer_group));
 	it.before = copy(cm, was->after);
 	it.after = copy(cm, was->before);
+	it.metadata_after = copy(cm, was->metadata);
 	it.detail = arena_printf(cm->text, "%s -> %s", it.before ? it.before : "not set",
 		it.after ? it.after : "not set");
 	if (identity_differs(&it.identity, &topic))
@@ -53,6 +55,8 @@ static void add_inverse(struct command *cm, const struct cluster *cl, const stru
 			"The topic was deleted and recreated after the change.");
 	else if (str_same(it.after, SETTING_HIDDEN))
 		command_leave_out(&it, ITEM_EXCLUDED, "unread", "The previous value is unknown.");
+	if (cm->ops->adapt_undo)
+		cm->ops->adapt_undo(cm, cl, &it);
 	command_append(cm, cl, &it);
 }
 

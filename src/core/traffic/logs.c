@@ -36,7 +36,7 @@ struct partition_log *log_need(struct traffic *tr, struct topic_logs *logs, int3
 
 	if (at == logs->n || logs->v[at]->partition != partition) {
 		struct partition_log log = { logs->name, partition, .range = unknown_range,
-			.incoming = unknown_range };
+			.incoming = unknown_range, .leader_end = -1, .incoming_leader_end = -1 };
 
 		array_insert(logs->v, logs->n, at);
 		logs->v[at] = mem_dup(&log, sizeof(log));
@@ -85,6 +85,7 @@ void logs_begin(struct traffic *tr)
 
 		for (size_t i = 0; i < logs->n; i++) {
 			logs->v[i]->incoming = unknown_range;
+			logs->v[i]->incoming_leader_end = -1;
 			logs->v[i]->error = 0;
 		}
 	}
@@ -106,6 +107,8 @@ static void take_offset(struct partition_log *log, const struct traffic_answer *
 		mem_free(&log->probes);
 	} else if (an->kind == TRAFFIC_ENDS) {
 		log->incoming.end = offset;
+	} else if (an->kind == TRAFFIC_LEADER_ENDS) {
+		log->incoming_leader_end = offset;
 	} else {
 		log->incoming.stable = offset;
 	}
@@ -194,6 +197,7 @@ static void publish_topic(
 			log->sampled = tr->logs_round = tr->round;
 		tr->has_writes |= log->range.end >= 0 && log->incoming.end > log->range.end;
 		log->range = log->incoming;
+		log->leader_end = log->incoming_leader_end;
 		if (log->range.start >= 0)
 			log->last_start = log->range.start;
 		if (is_new) {
@@ -259,6 +263,8 @@ const char *log_failure(const struct cluster *cl, const struct partition_log *lo
 		return "the partition has no leader";
 	if (log->error == ERROR_STORAGE)
 		return "its log dir is offline";
+	if (log->error == ERROR_END_WITHHELD)
+		return "its new leader reports no end until enough replicas have caught up";
 	if (log->error == ERROR_OLD_FORMAT)
 		return "its records have no timestamps";
 	return leader && leader->failure ? "its leader doesn't answer" : "its leader is changing";

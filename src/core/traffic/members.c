@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/array.h"
+#include "base/map.h"
 #include "base/str.h"
 #include "traffic_parts.h"
 
@@ -26,6 +27,7 @@ void group_free(void *p)
 	strset_fini(&gr->subscribed);
 	mem_free(&gr->members);
 	mem_free(&gr->parts);
+	map_free(&gr->metadata, map_free_block);
 	mem_free(&gr->samples);
 	mem_free(&gr->name);
 	mem_free(&gr->kafka_state);
@@ -196,12 +198,37 @@ void members_take(const struct cluster *cl, struct consumer_group *gr, struct re
 	gr->described = tr->round;
 }
 
+static const char *commit_key(struct strbuf *key, const struct partition_log *log, int64_t offset)
+{
+	strbuf_printf(key, "%d %lld %s", log->partition, (long long)offset, log->topic);
+	return key->s;
+}
+
+static void keep_metadata(
+	struct consumer_group *gr, const struct group_partition *pa, const char *metadata)
+{
+	SCOPED_STRBUF(key);
+
+	if (!gr->metadata)
+		gr->metadata = map_new();
+	commit_key(&key, pa->log, pa->incoming);
+	map_free_block(map_set(gr->metadata, key.s, mem_strdup(metadata)));
+}
+
+const char *group_metadata(const struct consumer_group *gr, const struct group_partition *pa)
+{
+	SCOPED_STRBUF(key);
+
+	return gr->metadata ? map_find(gr->metadata, commit_key(&key, pa->log, pa->offset)) : NULL;
+}
+
 void offsets_take(struct traffic *tr, struct consumer_group *gr, const struct reported_group *from)
 {
 	struct finder fi = { .tr = tr, .gr = gr, .n_sorted = gr->n_parts };
 
 	for (size_t i = 0; i < gr->n_parts; i++)
 		gr->parts[i].incoming = gr->parts[i].reported_lag = -1;
+	map_free(&gr->metadata, map_free_block);
 	if (gr->cap_parts < from->offsets.n) {
 		gr->cap_parts = from->offsets.n;
 		gr->parts = mem_realloc_array(gr->parts, gr->cap_parts, sizeof(*gr->parts));
@@ -214,6 +241,8 @@ void offsets_take(struct traffic *tr, struct consumer_group *gr, const struct re
 		struct group_partition *pa = finder_need(&fi, one);
 
 		pa->incoming = one->offset;
+		if (one->metadata)
+			keep_metadata(gr, pa, one->metadata);
 		pa->reported_lag = one->lag <= OFFSET_MAX ? larger(one->lag, -1) : -1;
 	}
 	finder_end(&fi);

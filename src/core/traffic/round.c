@@ -382,6 +382,8 @@ struct traffic_step *round_next(
 
 		if (stage == STEP_FIRST_SEARCH && wish->wants_ages)
 			choose_searches(&pl, round);
+		if (stage == STEP_FIRST_SEARCH && wish->focus)
+			plan_reset(&pl);
 		if (stage == STEP_LIST) {
 			plan_list(&pl);
 			plan_configs(&pl);

@@ -10,6 +10,7 @@
 enum {
 	ERROR_OUT_OF_RANGE = 1,
 	ERROR_UNKNOWN_PARTITION = 3,
+	ERROR_NO_LEADER = 5,
 	ERROR_LOADING = 14,
 	ERROR_NO_COORDINATOR = 15,
 	ERROR_NOT_COORDINATOR = 16,
@@ -24,6 +25,7 @@ enum {
 	ERROR_NO_AUTHORIZER = 54,
 	ERROR_STORAGE = 56,
 	ERROR_NO_GROUP = 69,
+	ERROR_END_WITHHELD = 78,
 	ERROR_UNSTABLE_COMMIT = 88,
 	ERROR_UNKNOWN_ID = 105
 };
@@ -64,6 +66,8 @@ struct planning {
 void plan_add(struct planning *pl, struct traffic_subject subject);
 void plan_log(struct planning *pl, const struct topic *tp, int32_t partition,
 	enum traffic_kind kind, int64_t time);
+/* reset.c. What a reset needs after the ranges of the logs. */
+void plan_reset(struct planning *pl);
 void plan_range(struct planning *pl, const struct topic *tp, int32_t partition);
 bool plan_surveys(const struct planning *pl, const struct topic *tp);
 bool plan_is_focus(const struct planning *pl, const struct consumer_group *gr);

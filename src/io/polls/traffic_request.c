@@ -30,6 +30,7 @@ static const struct {
 	[TRAFFIC_STABLE_ENDS] = { "stable ends", .api = WIRE_LIST_OFFSETS },
 	[TRAFFIC_ENDS] = { "ends", .api = WIRE_LIST_OFFSETS },
 	[TRAFFIC_BY_TIME] = { "by time", .api = WIRE_LIST_OFFSETS },
+	[TRAFFIC_LEADER_ENDS] = { "leader ends", .api = WIRE_LIST_OFFSETS },
 	[TRAFFIC_REPLICA_ENDS] = { "replica ends", .api = WIRE_LIST_OFFSETS },
 	[TRAFFIC_LAST_BATCHES] = { "last batches", .api = WIRE_FETCH },
 	[TRAFFIC_PRODUCERS] = { "producers", .api = WIRE_DESCRIBE_PRODUCERS },
@@ -91,7 +92,7 @@ static void encode_offsets(
 	struct wire_topic_parts *topics = mem_array(n, sizeof(*topics));
 	int32_t *partitions = mem_array(n, sizeof(*partitions));
 	struct wire_offsets_query query = { topics,
-		.is_of_replica = v->kind == TRAFFIC_REPLICA_ENDS,
+		.is_of_replica = v->kind == TRAFFIC_REPLICA_ENDS || v->kind == TRAFFIC_LEADER_ENDS,
 		.is_stable = v->kind == TRAFFIC_STABLE_ENDS };
 
 	query.time = v->kind == TRAFFIC_BY_TIME ? v->time

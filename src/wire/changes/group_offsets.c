@@ -5,6 +5,8 @@
  */
 #include <stdlib.h>
 
+#include "base/base64.h"
+#include "base/str.h"
 #include "wire/change.h"
 #include "wire/pass.h"
 
@@ -12,8 +14,12 @@ enum { NO_GENERATION = -1 };
 
 static void put_offset(struct wire_writer *wr, const struct command_item *it)
 {
+	SCOPED_STRBUF(metadata);
+
+	if (it->metadata_after && !base64_read(&metadata, it->metadata_after))
+		strbuf_clear(&metadata);
 	wire_put_i64(wr, strtoll(it->after, NULL, 10));
-	wire_put_string(wr, "", "metadata");
+	wire_put_id(wr, metadata.s, "metadata");
 }
 
 static void encode_commit(struct wire_writer *wr, const struct request *rq)

@@ -47,7 +47,7 @@ static void read_commit(struct wire_pass *ps, struct reported_offset *one)
 {
 	if (ps->version >= 5)
 		wire_get_i32(ps->rd, "leader epoch");
-	wire_get_string_or_null(ps->rd, "metadata");
+	one->metadata = wire_get_id_if_any(ps->rd, ps->ar, "metadata");
 	one->error = wire_get_i16(ps->rd, "partition's error code");
 }
 

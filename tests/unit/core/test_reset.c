@@ -133,7 +133,7 @@ static const char *reset_to(int32_t partition, int kind, int64_t n)
 
 	fl->wish.time.ms = kind == RESET_TIME ? n : 0;
 	flow_round(fl);
-	command_add_reset(cm, fixture_cluster(fl->fx), &(struct reset){ "billing", { kind, n } },
+	command_add_reset(cm, fixture_cluster(fl->fx), &(struct reset){ "billing", .target = { kind, n } },
 		"orders", partition);
 	const char *text =
 		arena_strdup(fl->ar, cm->n_items > 0 ? cm->items->after : cm->left_out->reason);

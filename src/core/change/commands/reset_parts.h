@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the files of command_reset_offsets share. */
+#ifndef CORE_CHANGE_COMMANDS_RESET_PARTS_H
+#define CORE_CHANGE_COMMANDS_RESET_PARTS_H
+
+#include "core/change/check.h"
+#include "core/change/reset_offsets.h"
+#include "core/traffic/next.h"
+
+/* How an item got its target. */
+struct reset_choice {
+	struct reset_target target;
+	bool allows_new_group, is_export;
+	bool is_clamped, passes_aborted, is_undated, is_near_deletion;
+};
+
+/* reset_items.c. The range in which the item's target must be. */
+struct log_range reset_range(const struct command_item *it, const struct cluster *cl);
+int64_t reset_within(int64_t offset, struct log_range range);
+void reset_adapt_undo(struct command *cm, const struct cluster *cl, struct command_item *it);
+
+/* reset_preview.c */
+void reset_preview(struct check *ck);
+/* "The group will skip 3 records." NULL: it neither skips nor repeats. */
+const char *reset_summary(const struct command *cm, const struct cluster *cl, struct arena *ar);
+
+#endif
