@@ -5,11 +5,13 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>
+#include <time.h>
 
 #include <cmocka.h>
 
 #include "base/str.h"
 #include "core/change/reset_offsets.h"
+#include "tests/lib/casefile.h"
 #include "tests/lib/fixture_traffic.h"
 #include "tests/lib/unit.h"
 
@@ -39,6 +41,7 @@ static void typed_targets_mean_what_they_look_like(void **unused)
 	} cases[] = {
 		{ "earliest", { RESET_EARLIEST, 0 } },
 		{ " Latest ", { RESET_LATEST, 0 } },
+		{ "skip", { RESET_SKIP_RECORD, 0 } },
 		{ "1200", { RESET_OFFSET, 1200 } },
 		{ "+1", { RESET_SHIFT, 1 } },
 		{ "-100", { RESET_SHIFT, -100 } },
@@ -68,6 +71,28 @@ static void a_target_with_two_readings_is_refused(void **unused)
 			fail_msg("%s", texts[i]);
 }
 
+static void a_pasted_time_is_utc_in_any_local_zone(void **unused)
+{
+	static const char *const texts[] = { " 2026-01-02T03:00:00", "2026-01-02T03:00:00 ",
+		"2026-01-02 03:00:00 UTC", "2026-01-02T03:00 utc", "2026-01-02 03:00:00,000 GMT",
+		"2026-01-02 05:00:00 UTC+02:00", "1767322800000" };
+	char *zone = mem_strdup_or_null(getenv("TZ"));
+	const char *misread = "";
+	struct reset_target target;
+
+	setenv("TZ", "JST-9", 1);
+	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++)
+		if (!reset_parse_time(texts[i], (wall_ms){ NOW }, &target, NULL) || target.n != NOW)
+			misread = texts[i];
+	if (zone)
+		setenv("TZ", zone, 1);
+	else
+		unsetenv("TZ");
+	tzset();
+	mem_free(&zone);
+	assert_string_equal(misread, "");
+}
+
 /* The rows, or the error. */
 static const char *read_csv(const char *text)
 {
@@ -90,6 +115,9 @@ static void files_from_kafka_and_from_spreadsheets_give_the_same_rows(void **unu
 		"billing,orders,0,10\naudit,orders,0,99\nbilling,orders,1,20",
 		"sep=;\nTopic;Partition;Offset\norders;0;10;;\n;;;;\norders;1;20\n",
 		"\"orders\",\"0\",\"10\"\n\n orders , 1 , 20 \norders,0,10\n",
+		"Offsets of May\n\nOffset,Note,Topic,Partition\n10,,orders,0\n20,a;b,orders,1\n",
+		("GROUP    TOPIC   PARTITION  CURRENT-OFFSET  LAG\nbilling  orders  0  10  7\n"
+		 "billing  orders  1  20  7\nbilling  orders  2  -  -\n"),
 		"orders\t0\t10\norders\t1\t20\n",
 	};
 
@@ -108,12 +136,49 @@ static void a_bad_file_is_refused_with_its_line(void **unused)
 		{ "orders,0,1\n\norders,0,2",
 			"lines 1 and 3 give partition 0 of orders different" },
 		{ "audit,orders,0,1", "it has no offsets of this group" },
+		{ "orders,x,5\norders,1,5", "line 1: \"x\" is not a partition" },
+		{ "topic,partition,offset\norders,0,1,000", "line 2: it has more columns" },
+		{ "topic,partition,offset lag\norders,0,1", "line 1: the heading has no column" },
 		{ "", "it has no offsets" },
 	};
 
 	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++)
 		if (!str_starts(read_csv(cases[i][0]), cases[i][1]))
 			fail_msg("%s", read_csv(cases[i][0]));
+}
+
+static const char *case_text(const char *name)
+{
+	char *bytes = case_read(name, &(size_t){ 0 });
+	const char *text = arena_strdup(fl->ar, bytes);
+
+	mem_free(&bytes);
+	return text;
+}
+
+static void a_file_that_could_be_misread_is_refused(void **unused)
+{
+	assert_non_null(strstr(read_csv(case_text("R-lag-column.csv")), "such as \"lag\""));
+	assert_string_equal(read_csv(case_text("R-comma-in-first-line.csv")),
+		"line 1 has one column more than line 2. Does a number have a comma?");
+}
+
+static void our_own_listing_and_a_quoted_separator_are_read(void **unused)
+{
+	struct reset_rows rows;
+
+	assert_string_equal(read_csv(case_text("R-own-output.tsv")), "t0-0=12345 t0-1=12345 ");
+	assert_true(
+		reset_read_csv(case_text("R-quoted-semicolon.csv"), "a;b", fl->ar, &rows, NULL));
+	assert_int_equal(rows.v[0].offset, 50);
+}
+
+static void a_file_has_a_limit_of_lines(void **unused)
+{
+	char *text = arena_alloc(fl->ar, RESET_LINES_MAX + 2);
+
+	memset(text, '\n', RESET_LINES_MAX + 1);
+	assert_string_equal(read_csv(text), "it has more than 1,000,000 lines. Split it");
 }
 
 /* The log has the offsets 200 to 2,000, and the group stands at 1,000. */
@@ -133,8 +198,8 @@ static const char *reset_to(int32_t partition, int kind, int64_t n)
 
 	fl->wish.time.ms = kind == RESET_TIME ? n : 0;
 	flow_round(fl);
-	command_add_reset(cm, fixture_cluster(fl->fx), &(struct reset){ "billing", .target = { kind, n } },
-		"orders", partition);
+	command_add_reset(cm, fixture_cluster(fl->fx),
+		&(struct reset){ "billing", .target = { kind, n } }, "orders", partition);
 	const char *text =
 		arena_strdup(fl->ar, cm->n_items > 0 ? cm->items->after : cm->left_out->reason);
 
@@ -164,6 +229,45 @@ static void a_partition_without_a_known_target_is_left_out(void **unused)
 	assert_string_equal(reset_to(1, RESET_LATEST, 0), "unread");
 }
 
+static bool is_near_deletion(int64_t offset)
+{
+	fl->wish.checks_retention = true;
+	return reset_is_near_deletion(
+		fixture_cluster(fl->fx), traffic_log(flow_round(fl), "orders", 0), offset);
+}
+
+static void a_target_that_retention_reaches_soon_is_noticed(void **unused)
+{
+	stop_group();
+	flow_pass(fl, 3400);
+	assert_false(is_near_deletion(200));
+	fixture_said(fl->fx, "topic-config orders retention.ms=3600000");
+	assert_true(is_near_deletion(200));
+	assert_false(is_near_deletion(100000));
+	fixture_said(fl->fx,
+		"topic-config orders retention.bytes=1000\ndir /d\nholds orders 0 size=1000\ndisks "
+		"1");
+	assert_true(is_near_deletion(200));
+	assert_false(is_near_deletion(100000));
+}
+
+static void an_expiry_is_fixed_only_if_kafkas_own_is_near_or_unknown(void **unused)
+{
+	const struct cluster *cl = fixture_cluster(fl->fx);
+	const dur_ms day = 86400000;
+
+	flow_group(fl, "old")->n_members = 0;
+	flow_round(fl);
+	stop_group();
+	flow_round(fl);
+	assert_int_equal(reset_fixed_retention(cl, "billing"), -1);
+	assert_int_equal(reset_fixed_retention(cl, "new"), -1);
+	assert_int_equal(reset_fixed_retention(cl, "old"), 7 * day);
+	fl->fx->at += day;
+	flow_round(fl);
+	assert_int_equal(reset_fixed_retention(cl, "billing"), 7 * day);
+}
+
 static const char *obstacle_of(const char *group)
 {
 	flow_round(fl);
@@ -189,6 +293,12 @@ UNIT_MAIN()
 		TEST(a_target_with_two_readings_is_refused),
 		TEST(files_from_kafka_and_from_spreadsheets_give_the_same_rows),
 		TEST(a_bad_file_is_refused_with_its_line),
+		TEST(a_pasted_time_is_utc_in_any_local_zone),
+		TEST(a_file_that_could_be_misread_is_refused),
+		TEST(our_own_listing_and_a_quoted_separator_are_read),
+		TEST(a_file_has_a_limit_of_lines),
+		TEST(a_target_that_retention_reaches_soon_is_noticed),
+		TEST(an_expiry_is_fixed_only_if_kafkas_own_is_near_or_unknown),
 		TEST(a_target_stays_within_the_log),
 		TEST(a_partition_without_a_known_target_is_left_out),
 		TEST(only_a_known_group_without_members_can_be_reset),
