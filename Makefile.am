@@ -161,6 +161,7 @@ libcore_a_SOURCES = \
 	src/core/reassign/json/plan_json_reader.h src/core/reassign/json/plan_json_reader.c \
 	include/core/reassign/plan_edit.h src/core/reassign/plan_edit.c \
 	include/core/reassign/plan_draft.h src/core/reassign/plan_draft.c \
+	include/core/throttles/held_replicas.h src/core/throttles/held_replicas.c \
 	include/core/throttles/throttle.h src/core/throttles/throttle.c src/core/throttles/throttle_command.c src/core/throttles/throttle_list.c \
 	include/core/throttles/throttle_effect.h src/core/throttles/throttle_effect.c \
 	include/core/throttles/timetable.h src/core/throttles/timetable.c \
@@ -181,7 +182,6 @@ libcore_a_SOURCES = \
 	include/core/health/causes.h src/core/health/causes.c \
 	include/core/health/report.h src/core/health/report.c \
 	include/core/health/thresholds.h src/core/health/thresholds.c \
-	include/core/problems/held_replicas.h src/core/problems/held_replicas.c \
 	src/core/problems/topic_config.c include/core/problems/topic_config.h \
 	include/core/problems/inter_broker.h src/core/problems/inter_broker.c \
 	include/core/problems/under_cause.h src/core/problems/under_cause.c \

@@ -51,6 +51,7 @@ sandbox stop-broker "$other" >/dev/null
 sandbox fill e2e.held 150000000 >/dev/null
 sandbox start-broker "$other" >/dev/null
 ok 'a throttle that holds back a follower names it' eval 'poll eval "held_by | grep -q throttled.replicas"'
+ok '... and is not leftover' all_of 'all(.items[] | select(.holds_back != []); .leftover == false)'
 ok 'the follower stays out of sync' isr_size_is 1
 sandbox kafka configs --alter --entity-type topics --entity-name e2e.held --delete-config follower.replication.throttled.replicas >"$scratch/tool" 2>&1
 ok 'without the list it catches up' poll isr_size_is 2

@@ -170,9 +170,12 @@ truth_killed_broker()
     ok '... and kafops calls the broker up' poll prints 'up up up' broker_states
     ok 'kafops throttles names the replica that is held back' poll prints 'payments-0 3' \
         items 'select(.scope == "topic").holds_back[] | "\(.topic)-\(.partition) \(.broker)"' throttles
-    ok '... and removes the throttle' exits_with 0 throttles --clear-leftover "${change[@]}"
+    ok '... and does not call its throttle leftover' prints '' items 'select(.leftover != false).name' throttles
+    set_config brokers 3 "$follower_rate=1000000000"
     ok 'the ISR grows' poll partitions_differ 'payments-0 2 3,2'
-    ok '... also in the console' wait_text 'all in sync'
+    must sandbox sync
+    ok 'then kafops removes the throttle' exits_with 0 throttles --clear-leftover "${change[@]}"
+    ok 'the console shows the full ISR' wait_text 'all in sync'
     must sandbox sync
     must sandbox kafka leader-election --election-type preferred --all-topic-partitions
     ok "kafops follows the election by Kafka's tool" poll is_as_at_start

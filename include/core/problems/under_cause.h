@@ -14,7 +14,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "core/throttles/throttle.h"
+#include "core/throttles/held_replicas.h"
 
 /* In the order in which they are named. */
 enum under_cause {
@@ -41,7 +41,6 @@ struct under_item {
 	int64_t rate;            /* of UNDER_THROTTLED: bytes/s, the lowest */
 	int64_t bytes;           /* that the replicas lack, by the sizes that the brokers report */
 };
-enum { UNDER_LEADER_LIST = 1, UNDER_FOLLOWER_LIST = 2 };
 
 struct under_causes {
 	struct under_item *v;    /* sorted by cause, broker */

@@ -43,6 +43,7 @@ enum throttle_use {
 	THROTTLE_EMPTY,      /* it limits nothing: a list of none, a rate without bound */
 	THROTTLE_BESIDE,     /* no move, but an open run uses it; or the same rate serves one on another broker: the tools set it on all of a plan at once */
 	THROTTLE_SERVES,     /* a move, at least one */
+	THROTTLE_CATCH_UP,   /* no move, but it limits a replica that is out of sync on a live broker */
 	THROTTLE_UNCERTAIN,  /* not known, `why` says for want of what: never left over */
 	THROTTLE_UNUSED,     /* no move, and it may be meant to stay: a list of all replicas ("*"), any other rate, or that of <default> */
 	THROTTLE_LEFT,       /* no move, and a tool has set it for moves that are over: a list of single replicas, or the rate of a broker that

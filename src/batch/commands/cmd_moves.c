@@ -4,7 +4,7 @@
 #include "batch/reported.h"
 #include "batch/watch.h"
 #include "core/moves/moves.h"
-#include "core/problems/held_replicas.h"
+#include "core/throttles/held_replicas.h"
 #include "view/moves/move_text.h"
 
 static const char *const move_fields[] = { "topic", "partition", "phase", "adding_replicas",

@@ -89,20 +89,11 @@ void under_lists_fini(struct under_lists *li)
 /* Whether a throttle limits what `broker` copies of the partition; false in *is_known where that can't be said. */
 static bool is_throttled(const struct cluster *cl, const struct partition *pt, const struct under_lists *li, struct under_item *it, bool *is_known)
 {
-	int64_t rate;
+	struct replica_limit limit = replica_limit_of(cl, pt, it->broker, &li->leader, &li->follower);
 
-	*is_known = li->is_known;
-	it->rate = INT64_MAX;
-	if (throttle_list_has(&li->follower, pt->id, it->broker)) {
-		*is_known &= throttle_rate_on(cl, it->broker, THROTTLE_FOLLOWER_RATE, &rate);
-		it->sides |= rate < INT64_MAX ? UNDER_FOLLOWER_LIST : 0;
-		it->rate = rate;
-	}
-	if (throttle_list_has(&li->leader, pt->id, pt->leader)) {
-		*is_known &= throttle_rate_on(cl, pt->leader, THROTTLE_LEADER_RATE, &rate);
-		it->sides |= rate < INT64_MAX ? UNDER_LEADER_LIST : 0;
-		it->rate = rate < it->rate ? rate : it->rate;
-	}
+	*is_known = li->is_known && limit.is_known;
+	it->sides |= limit.sides;
+	it->rate = limit.rate;
 	return it->sides != 0;
 }
 

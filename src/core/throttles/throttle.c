@@ -16,6 +16,7 @@
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
+#include "core/throttles/held_replicas.h"
 
 const char *const throttle_setting_names[THROTTLE_SETTINGS] = {
 	[THROTTLE_LEADER_RATE] = "leader.replication.throttled.rate",
@@ -449,6 +450,27 @@ static void set_beside(struct throttles *th)
 	}
 }
 
+/* Operators also throttle a broker that rebuilds its replicas. Kafka lists no move for that. */
+static void set_catch_ups(struct throttles *th, const struct cluster *cl)
+{
+	if (th->n == 0)
+		return;
+	struct held_replicas held = held_replicas_of(cl);
+	struct arena *scratch = arena_new(0);
+
+	for (size_t i = 0; i < th->n; i++) {
+		size_t n_held = 0;
+
+		if (th->v[i].use == THROTTLE_LEFT)
+			held_replicas_by(&held, cl, &th->v[i], scratch, &n_held);
+		if (n_held > 0)
+			th->v[i].use = THROTTLE_CATCH_UP;
+		arena_clear(scratch);
+	}
+	arena_free(&scratch);
+	mem_free(&held.v);
+}
+
 /* Whom the lists name: those that are left over, and all others. */
 struct named {
 	struct ids left, others; /* sorted */
@@ -548,6 +570,7 @@ struct throttles throttles_of(const struct cluster *cl)
 		for (int st = THROTTLE_LEADER_LIST; cl->topics[i]->config.n > 0 && st < THROTTLE_SETTINGS; st++)
 			look_at_list(&sc, cl->topics[i], (enum throttle_setting)st);
 	}
+	set_catch_ups(&th, cl);
 	set_beside(&th);
 	set_unused(&th, cl, has_all_lists);
 	for (size_t i = 0; i < th.n; i++)

@@ -92,6 +92,8 @@ const char *throttle_advice(const struct cluster *cl, const struct policy *po,
 			"%s running %s it. To remove it and let %s run at full speed:",
 			UNITS_COUNT((int64_t)to->n_serves), is_one ? "move uses" : "moves use",
 			is_one ? "it" : "them");
+	case THROTTLE_CATCH_UP:
+		return "Out-of-sync replicas catch up under it. To let them copy at full speed:";
 	case THROTTLE_BESIDE:
 		return "Set together with a throttle that running moves use. To remove it:";
 	case THROTTLE_EMPTY:

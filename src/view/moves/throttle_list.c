@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The replication throttles, and the fields of `kafops throttles`. it->of is a struct throttle. */
-#include "core/problems/held_replicas.h"
 #include "core/problems/problems.h"
+#include "core/throttles/held_replicas.h"
 #include "core/throttles/throttle_advice.h"
 #include "view/list/view.h"
 
@@ -30,6 +30,8 @@ static struct value get_moves(const struct item *it)
 
 	if (to->is_ignored && item_is_batch(it) && it->form != FORM_DATA)
 		return value_text("no effect");
+	if (to->use == THROTTLE_CATCH_UP && it->form != FORM_DATA && it->form != FORM_ORDER)
+		return value_text("catch-up");
 	if (item_is_batch(it))
 		return to->n_serves > 0 || to->is_whole
 			? value_replicas(it, to->serves, to->n_serves)

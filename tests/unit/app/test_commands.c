@@ -342,14 +342,23 @@ static void an_age_that_only_the_local_clock_shows_is_a_warning(void **state)
 	assert_string_equal(warning(be, "age-unconfirmed", NULL), "");
 }
 
-static void a_replica_that_will_copy_without_a_limit_is_a_warning(void **state)
+static size_t count_leftover(const struct gate_bench *be)
+{
+	struct throttles all = throttles_of(fixture_cluster(be->fx));
+	size_t n = all.n_leftover;
+
+	throttles_fini(&all);
+	return n;
+}
+
+static void a_throttle_that_serves_a_catch_up_is_not_leftover(void **state)
 {
 	struct gate_bench *be = *state;
 
 	fixture_znode(be->fx, "/config/topics/orders", CONFIG(LIST, "2:2"));
-	be->fx->at += 300001;
-	begin(be, &command_clear_throttles, NULL);
-	assert_non_null(strstr(warning(be, "catches-up", "topic orders " LIST), "slow producers"));
+	assert_int_equal(count_leftover(be), 0);
+	fixture_znode(be->fx, ORDERS "/partitions/2/state", STATE("1", "1,2"));
+	assert_int_equal(count_leftover(be), 2);
 }
 
 static void no_leader_is_elected_in_an_offline_log_dir(void **state)
@@ -855,7 +864,7 @@ UNIT_MAIN()
 		CLAIM(list_and_rate_must_be_five_minutes_old),
 		CLAIM(a_fast_clock_does_not_make_a_new_list_old),
 		CLAIM(an_age_that_only_the_local_clock_shows_is_a_warning),
-		CLAIM(a_replica_that_will_copy_without_a_limit_is_a_warning),
+		CLAIM(a_throttle_that_serves_a_catch_up_is_not_leftover),
 		CLAIM(no_leader_is_elected_in_an_offline_log_dir),
 		CLAIM(no_leader_is_elected_after_the_topic_id_has_changed),
 		CLAIM(an_election_warns_of_what_it_does_to_data_and_producers),

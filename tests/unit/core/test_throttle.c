@@ -13,7 +13,7 @@
 
 static const char *const uses[] = {
 	[THROTTLE_SERVES] = "serves", [THROTTLE_BESIDE] = "beside", [THROTTLE_EMPTY] = "empty", [THROTTLE_LEFT] = "left",
-	[THROTTLE_UNCERTAIN] = "uncertain", [THROTTLE_UNUSED] = "unused",
+	[THROTTLE_UNCERTAIN] = "uncertain", [THROTTLE_UNUSED] = "unused", [THROTTLE_CATCH_UP] = "catch-up",
 };
 
 /* One throttle a line: "broker 1 leader.rate 100 serves a/0@1 (part)". */

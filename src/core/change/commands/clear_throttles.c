@@ -7,7 +7,7 @@
 
 #include "core/change/address_map.h"
 #include "core/pattern/policy.h"
-#include "core/problems/held_replicas.h"
+#include "core/throttles/throttle.h"
 
 /* Tools set the throttles before the moves start, so a new throttle only looks leftover. */
 static bool is_recent(const struct command_facts *fa, wall_ms changed)
@@ -131,7 +131,8 @@ static void check_ages(struct check *ck)
 		if (!behaviour_of(ck->cl)->knows_times) {
 			check_warn(ck, "age-unconfirmed",
 				"Brokers don't report when a throttle was set. If a tool has just "
-				"set these throttles, its moves will run at full speed.");
+				"set these throttles, its moves will run at full speed. To see a "
+				"colleague's runs, use the same --runs-dir.");
 			return;
 		}
 		check_warn(ck, "age-unconfirmed",
@@ -146,35 +147,6 @@ static void check_ages(struct check *ck)
 	}
 }
 
-static void check_held(struct check *ck)
-{
-	struct held_replicas held = held_replicas_of(ck->cl);
-	struct throttles all = held.n > 0 ? throttles_of(ck->cl) : (struct throttles){ .n = 0 };
-
-	for (const struct throttle *to = all.v; to && to < all.v + all.n; to++) {
-		struct command_item like = { .topic = to->topic,
-			.partition = PARTITION_NONE,
-			.broker = BROKER_NONE,
-			.setting = to->setting_name };
-		const struct command_item *it = to->topic ? command_item_find(ck->cm, &like) : NULL;
-		size_t n = 0;
-
-		if (it == NULL || it->is_deselected)
-			continue;
-		held_replicas_by(&held, ck->cl, to, ck->out.text, &n);
-		ck->item = &ck->cm->items[it - ck->cm->items];
-		if (n > 0)
-			check_warn(ck, "catches-up",
-				"Limits %s. Without the list, the copying has no limit, which can "
-				"slow producers.",
-				str_counted(ck->out.text, n, "out-of-sync replica"))
-				->is_volatile = true;
-	}
-	ck->item = NULL;
-	throttles_fini(&all);
-	mem_free(&held.v);
-}
-
 /* Each throttle must be one that would be selected now, with the value that the journal gets. */
 static void check(struct check *ck)
 {
@@ -185,7 +157,6 @@ static void check(struct check *ck)
 	check_controller(ck, "get the request");
 	check_items(ck, check_throttle, "There is no leftover throttle that can be removed now.");
 	check_ages(ck);
-	check_held(ck);
 	command_free(&now);
 }
 
