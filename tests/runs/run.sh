@@ -11,6 +11,6 @@
 command -v python3 >/dev/null || skip_all "python3 is not installed"
 need_kafka "${1:?which version of Kafka?}"
 [ $# -gt 1 ] || set -- "$1" normal target-dies cancel-all ctrl-c two-runs other-removes-throttles \
-    dir-and-broker configs-are-held
+    two-accounts dir-and-broker configs-are-held
 XDG_CONFIG_HOME=$scratch/config KAFOPS_LOG_FILE=$scratch/kafops.log \
     PYTHONPATH=$top_srcdir/tests/plans python3 -B "$top_srcdir/tests/runs/main.py" "$@"

@@ -153,6 +153,10 @@ def target_dies_before_its_turn(t):
     run.control(*FAST)
     t.shows("done")
     run.says(f"Broker {t.c} is down. The run waits")
+    run.process.kill()
+    run.exits(-9)
+    run.resume()
+    run.says(f"(?s)Resumed with.*Broker {t.c} is down. The run waits")
     equal(t.cluster.replicas(t.topic, 1), [t.a])
     t.revive(t.c)
     run.ends(0, "done", "done")
@@ -489,6 +493,24 @@ def other_starts(t):
 
 
 @scenario
+def two_accounts(t):
+    """The runs don't see each other. The second must not restore the rate of the first."""
+    target, source = sorted((t.a, t.b, t.c), key=lambda broker: broker % 2)[:2]
+    t.create([source], [source])
+    first = copying(t, [target])
+    ours = entry(t.topic, [target], 1)
+    folder = ("--runs-dir", t.folder / "colleague")
+    options = ("--throttle", 30000, "--additional", *folder)
+    assert "same --runs-dir" in t.kafops("reassign", "--json", *t.plan(ours), *options).stdout
+    second = t.start(ours, options=options)
+    t.shows("copying", partition=1)
+    t.change("--cancel", first.id)
+    first.ends(5, "cancelled")
+    second.control(*FAST, *folder)
+    second.ends(0, "done")
+
+
+@scenario
 def other_changes(t):
     t.create([t.a])
     run = copying(t, [t.b])
@@ -517,8 +539,7 @@ def other_removes_throttles(t):
     run.says("was removed outside this run")
     t.has_rate(t.b, 20000)
     for key in t.configs.keys() - {("topics", t.topic)}:
-        t.configs[key] = {name: value for name, value in t.configs[key].items()
-                          if (key, name) == (("brokers", t.b), FOLLOWER_RATE)}
+        t.configs[key] = {}
     run.finish()
 
 

@@ -20,6 +20,11 @@ enum { RUN_PAUSE_RATE = 1000, RUN_RATE_VALUES = 8, RUN_NOTES_MAX = 500 };
 	"they " \
 	"are the same topics."
 
+/* Follows the reason why a run with a varying rate can send nothing. */
+#define RUN_RATE_STAYS \
+	"Until this is fixed, the brokers keep the last throttle, even past its hours or while a " \
+	"group falls behind."
+
 /* As `kafops reassign` prints them. */
 enum part_state {
 	PART_WAITING,
@@ -59,6 +64,7 @@ struct run_rate {
 	const char *before; /* the first run that set it; NULL: it wasn't set */
 	int64_t wanted;     /* by this run; 0: no longer needed */
 	bool is_restored;
+	bool is_borrowed; /* the previous rate was temporary; `before` is NULL once it has ended */
 	int64_t values[RUN_RATE_VALUES]; /* that runs may have set, latest first; then 0 */
 
 	/* What the broker has copied for the run, by the sizes that it has reported. */
@@ -145,9 +151,9 @@ struct run {
 	bool refuses_outages;        /* unless accepted; false in runs before version 6 */
 	bool is_cancelled_elsewhere; /* another tool has cancelled one of its moves */
 	bool is_throttle_broken;     /* exceeded twice; the run waits for ORDER_CONTINUE */
-	bool is_unconfirmed; /* its topics can't be identified; it waits for ORDER_SAME_TOPICS */
-	wall_ms sent_at;             /* of its last request */
-	wall_ms unanswered_at;       /* of the last one that a broker may still forward; 0: none */
+	bool is_unconfirmed;    /* its topics can't be identified; it waits for ORDER_SAME_TOPICS */
+	wall_ms sent_at;        /* of its last request */
+	wall_ms unanswered_at;  /* of the last one that a broker may still forward; 0: none */
 	struct run_part *parts; /* sorted by topic and partition; only partitions that change */
 	struct run_rate *rates;
 	struct run_topic *topics; /* sorted */
@@ -157,8 +163,8 @@ struct run {
 	struct run_group *groups; /* sorted by name */
 	size_t n_uncleaned, n_staying, n_groups;
 	int64_t varied_throttle; /* by timetable and lag; 0: that of the settings */
-	int64_t lag_throttle;   /* the most that the groups allow; 0: any */
-	bool lacks_groups;      /* none matches the pattern to give way to */
+	int64_t lag_throttle;    /* the most that the groups allow; 0: any */
+	bool lacks_groups;       /* none matches the pattern to give way to */
 	bool is_closed;      /* the operator has given up the throttles that can't be restored */
 	bool is_goal_missed; /* more remains than the check has announced */
 	size_t n_parts, n_rates, n_topics, n_notes, cap_rates, cap_notes;
@@ -170,8 +176,8 @@ struct run {
 	dur_ms unwatched;      /* before that, without a driver or with stale data */
 	bool was_polled;       /* the record has only what brokers have listed in their answers */
 	bool lacked_min_isr;   /* of some topics, at some time */
-	uint64_t gen;            /* rises with each change that must be saved */
-	struct arena *ar;        /* owns all texts and lists */
+	uint64_t gen;          /* rises with each change that must be saved */
+	struct arena *ar;      /* owns all texts and lists */
 };
 
 /* What an operator asks of a run. */

@@ -8,7 +8,8 @@
 /*
  * What plan_check doesn't know. `run` is from run_new, and fa->others are all open runs. Adds the
  * findings to `out`, which may be an empty plan or the plan itself. An error forbids the start.
- * Kinds: "other-moves", "other-run", "old-kafka", "no-zookeeper", "no-wait", "throttle-unwatched".
+ * Kinds: "other-moves", "other-run", "old-kafka", "no-zookeeper", "no-wait", "throttle-unwatched",
+ * "throttle-foreign".
  */
 void run_check_start(
 	struct plan *out, const struct run *run, const struct run_facts *fa, bool is_additional);

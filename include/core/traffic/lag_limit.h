@@ -25,6 +25,8 @@ struct judged_lag {
 
 /* `text` may be NULL. */
 bool lag_limit_read(struct lag_limit *limit, const char *text, struct err *err);
+/* Says how a limit was read that could be a number of records, such as 1000 or 1M; else NULL. */
+const char *lag_limit_reading(const char *text, struct arena *ar);
 void lag_limit_fini(struct lag_limit *limit);
 /* Advances *at, from 0, to the next group that matches. NULL: there is none. */
 const struct consumer_group *lag_limit_next(

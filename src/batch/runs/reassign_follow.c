@@ -61,6 +61,8 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 		advise(fo, entry->error ? entry->error : entry->status->blocker);
 	else if (entry->status->pace && (!fo->has_bar || entry->status->is_measuring))
 		advise(fo, entry->status->pace);
+	if (entry->error && run_has_varying_rate(run))
+		advise(fo, RUN_RATE_STAYS);
 	if (run->mode == RUN_PAUSED || entry->status->has_closed_gate)
 		advise(fo,
 			arena_printf(fo->ar, "To %s: %s --continue",

@@ -7,6 +7,7 @@
 #include "core/run/unmet.h"
 #include "core/throttles/throttle_advice.h"
 #include "core/throttles/throttle_effect.h"
+#include "core/traffic/lag_limit.h"
 #include "reassign.h"
 #include "view/runs/run_report.h"
 
@@ -100,6 +101,10 @@ static void note_orders(struct reassign *re, const struct run *run)
 		batch_note(re->job, "%s %s%s.", re->opt->execute ? "Accepted:" : "This would",
 			verbs[order->verb], rate);
 	}
+	const char *reading = lag_limit_reading(re->opt->plan.give_way, re->ar);
+
+	if (reading)
+		batch_note(re->job, "%s", reading);
 	if (re->opt->plan.timetable)
 		note_timetable(re, run);
 	if (re->opt->value[OPT_THROTTLE] && !re->opt->value[OPT_TIMETABLE] &&

@@ -44,14 +44,18 @@ static int read_day(const char **s)
 	return -1;
 }
 
+/* "Sat", "Mon-Fri" or "Mon,Wed-Fri" */
 static bool read_days(const char **s, unsigned *days)
 {
-	int first = read_day(s), last = read_sign(s, '-') ? read_day(s) : first;
+	*days = 0;
+	do {
+		int first = read_day(s), last = read_sign(s, '-') ? read_day(s) : first;
 
-	if (first < 0 || last < 0)
-		return false;
-	for (*days = 1U << last; first != last; first = (first + 1) % 7)
-		*days |= 1U << first;
+		if (first < 0 || last < 0)
+			return false;
+		for (*days |= 1U << last; first != last; first = (first + 1) % 7)
+			*days |= 1U << first;
+	} while (read_sign(s, ','));
 	return true;
 }
 
@@ -77,7 +81,7 @@ static const char *read_row(const char *s, const char *end, struct timetable_row
 	if (s == end)
 		return "a part is empty. Write 22:00-06:00=200MB, and commas only between parts";
 	if (ascii_is_letter(*s) && !read_days(&s, &row->days))
-		return "write days as Sat or Mon-Fri";
+		return "write days as Sat,Sun or Mon-Fri";
 	if (ascii_is_digit(*s)) {
 		int from = read_clock(&s), to = read_sign(&s, '-') ? read_clock(&s) : -1;
 
@@ -105,7 +109,8 @@ bool timetable_read(struct timetable *tt, const char *text, int64_t throttle, st
 	*tt = (struct timetable){ .n_spans = 1 };
 	for (const char *next = text; next && !fault; next = *end ? end + 1 : NULL) {
 		s = oddchar_skip_blanks(next);
-		end = s + strcspn(s, ",");
+		end = *s == ',' ? s : s + strcspn(s, "=");
+		end += strcspn(end, ",");
 		fault = tt->n < TIMETABLE_ROWS ? read_row(s, end, &tt->rows[tt->n++])
 					       : "a timetable has at most 24 parts";
 	}

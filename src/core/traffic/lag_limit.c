@@ -31,6 +31,22 @@ bool lag_limit_read(struct lag_limit *limit, const char *text, struct err *err)
 	return limit->groups != NULL;
 }
 
+const char *lag_limit_reading(const char *text, struct arena *ar)
+{
+	const char *sign = text ? strchr(text, '=') : NULL;
+	dur_ms time;
+
+	if (!sign || !units_parse_dur(sign + 1, &time))
+		return NULL;
+	const char *typed = sign + 1;
+
+	if (strspn(typed, "0123456789.,_ M") < strlen(typed))
+		return NULL;
+	return arena_printf(ar,
+		"The limit for giving way is a time, not a number of records: %s means %s.", typed,
+		UNITS_DUR(time));
+}
+
 void lag_limit_fini(struct lag_limit *limit)
 {
 	pattern_free(&limit->groups);

@@ -211,6 +211,8 @@ const char *run_timetable_text(const struct run_entry *entry, wall_ms now, struc
 	if (entry->held == HELD_BY_NONE)
 		return arena_printf(ar, "Inactive, because no process drives the run: %s",
 			run->settings.plan.timetable);
+	if (entry->error && run_has_varying_rate(run))
+		return "Inactive, because the run can send nothing. " RUN_RATE_STAYS;
 	struct timetable tt = plan_timetable(&run->settings.plan, now);
 	const struct timetable_row *row = timetable_at(&tt, now);
 	const char *rate = arena_printf(ar, "%s%s",
@@ -261,6 +263,8 @@ const char *run_give_way_text(const struct run_entry *entry, wall_ms now, struct
 		return arena_printf(ar, "Inactive, because no process drives the run: %s", limit);
 	if (!run_has_copy(run, COPY_BETWEEN_BROKERS))
 		return "Not needed, because the run copies nothing between brokers.";
+	if (entry->error && run_has_varying_rate(run))
+		return "Inactive, because the run can send nothing.";
 	int n_pattern = (int)strcspn(limit, "=");
 
 	for (size_t i = 0; i < run->n_groups; i++)

@@ -238,6 +238,26 @@ void two_runs(struct world *w)
 	layout_add(w, USERS, "2,3", "5,3/2", 20);
 }
 
+/* The second run replaces the rate of the first, and ends later. */
+void two_accounts(struct world *w)
+{
+	add_brokers(w, 3, 10000);
+	w->has_two_folders = true;
+	w->hides_rates = false;
+	add_run(w, 2, 1);
+	layout_add(w, ORDERS, "1", "3", 100);
+	add_run(w, 1, 1)->starts_at = 30 * SECOND;
+	layout_add(w, USERS, "2", "3", 200);
+}
+
+/* The first run takes the rate for its own, and removes it. */
+void two_accounts_with_one_rate(struct world *w)
+{
+	two_accounts(w);
+	w->processes[1].settings = w->processes[0].settings;
+	w->processes[1].excused_until = INT32_MAX;
+}
+
 /* Drains broker 1. All brokers lead, and all others receive. */
 void wide_drain(struct world *w)
 {

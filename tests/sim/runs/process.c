@@ -25,7 +25,7 @@ static struct run_facts facts_of(struct process *pr)
 		.growth = pr->growth,
 		.traffic = pr->w->group.traffic,
 		.others = (const struct run *const *)&other->saved,
-		.n_others = other->saved && !other->saved->ended_at.ms,
+		.n_others = other->saved && !other->saved->ended_at.ms && !pr->w->has_two_folders,
 		.now = process_wall(pr->w),
 		.mono = { pr->w->now } };
 }
@@ -96,7 +96,7 @@ void process_kill(struct process *pr, int64_t downtime)
 	}
 	for (int i = 0; i < CLUSTER_POLLS; i++)
 		event_free(&pr->cluster_polls[i].answer);
-	pr->is_sending = pr->is_connected = pr->has_begun = pr->is_leaving = false;
+	pr->is_sending = pr->is_connected = pr->is_leaving = false;
 	pr->session = 0;
 	pr->list_asked_at = 0;
 	pr->starts_at = pr->w->now + downtime;
@@ -195,8 +195,6 @@ static void open_run(struct process *pr)
 		return;
 	}
 	pr->driver = driver_new(pr->run);
-	EACH_BROKER (pr->w, id) /* a new driver doesn't wait for a broker that is down already */
-		pr->w->may_fail |= !pr->w->brokers[id].is_running;
 	world_reach(pr->w, pr, AT_START);
 	if (run_unidentified(pr->run, model_cluster(pr->md)))
 		process_order(pr, (struct run_order){ .verb = ORDER_SAME_TOPICS });
@@ -287,13 +285,6 @@ static void step(struct process *pr)
 	struct run_facts fa = facts_of(pr);
 	struct command *cm = driver_step(pr->driver, &fa);
 
-	/* The driver begins with the first data that isn't stale. */
-	if (pr->w->is_polled && !pr->has_begun && !cluster_is_stale(fa.cl)) {
-		pr->has_begun = true;
-		EACH_BROKER (pr->w, id)
-			pr->w->may_fail |= !pr->w->brokers[id].is_running ||
-				cluster_broker_alive(fa.cl, id) != KNOW_PRESENT;
-	}
 	if (!save(pr)) {
 		if (cm)
 			driver_sent(pr->driver, &fa, cm, 0, "can't save the run file");

@@ -345,5 +345,11 @@ const struct scenario scenarios[] = {
 		coordinator_dies, names_unknown_group, .moments = MOVING },
 	FINDS("an ignored timetable", timed_copies, IGNORES_PACING, "rate"),
 	FINDS("an ignored group", polite_copies, IGNORES_PACING, "rate", .fault = group_stops),
+
+	{ "a resumed run waits for a target that is down", one_by_one, target_dies, restarts_later,
+		.moments = MOVING },
+	{ "the rate of another account's run isn't restored after its end", two_accounts,
+		.moments = ONCE },
+	{ "... nor after that run has removed it", two_accounts_with_one_rate, .moments = ONCE },
 };
 const size_t n_scenarios = COUNT(scenarios);

@@ -117,7 +117,7 @@ struct process {
 	struct port_write port;
 	uint64_t saved_gen, intent_id;
 	int64_t step_at;
-	bool is_sending, has_save_failed, has_begun, is_leaving;
+	bool is_sending, has_save_failed, is_leaving;
 	uint32_t session;
 	bool is_connected;
 	size_t n_seen; /* of world.writes */
@@ -214,12 +214,12 @@ struct world {
 	int64_t volume;
 	int32_t n_brokers, controller, controller_epoch;
 	int64_t election_at;
-	int64_t held_until;  /* the controller's event thread */
-	bool is_working_off; /* requests that have waited for it */
+	int64_t held_until;             /* the controller's event thread */
+	bool is_working_off;            /* requests that have waited for it */
 	struct sim_part *stalled_parts; /* Metadata shows these until stalled_until */
 	int64_t stalled_until;
-	int64_t skew;        /* of the processes' wall clock */
-	bool hides_rates;    /* as up to Kafka 2.5.0 */
+	int64_t skew;     /* of the processes' wall clock */
+	bool hides_rates; /* as up to Kafka 2.5.0 */
 	bool locks_broker_configs, ignores_rates;
 	struct notice *notices;
 	size_t n_notices, cap_notices;
@@ -239,7 +239,8 @@ struct world {
 	size_t n_actions;
 	int64_t reached_at[MOMENTS]; /* 0: not yet */
 	int64_t last_fault_at;
-	bool may_fail; /* a fault may have kept a partition from its target */
+	bool may_fail;        /* a fault may have kept a partition from its target */
+	bool has_two_folders; /* so the runs don't see each other */
 	bool were_throttles_wiped, were_brokers_lost;
 };
 
@@ -261,6 +262,7 @@ typedef void layout_fn(struct world *w);
 layout_fn small_drain, large_copy, two_runs, wide_drain, busy_drain, queued_dirs, random_layout;
 layout_fn unthrottled_copy, copies_to_one_dir, moves_to_one_dir;
 layout_fn born_with_list, list_with_empty_item, slow_copies, many_dirs, behind_other_move;
+layout_fn two_accounts, two_accounts_with_one_rate;
 layout_fn one_by_one, many_waves, two_targets, timed_copies, polite_copies, polite_copy;
 /* `now` and `then` are like "1,3/2": broker 3 has the replica in log dir 2. `then` may be NULL. */
 struct sim_part *layout_add(struct world *w, int topic, const char *now, const char *then, int mb);

@@ -23,6 +23,7 @@
 #include "tests/lib/fixture_plan.h"
 #include "tests/lib/scratch.h"
 #include "tests/lib/unit.h"
+#include "view/moves/run_text.h"
 
 #define FOLDER "kafops/runs/fixture/"
 #define assert_has(text, part) assert_string_equal(strstr(text, part) ? (part) : (text), part)
@@ -437,6 +438,22 @@ static void nothing_is_sent_until_the_file_can_be_saved(void **state)
 	assert_int_equal(ann.n_requests, 1);
 }
 
+static void a_full_disk_stops_the_timetable_visibly(void **state)
+{
+	struct run *run = new_run("one", 1000000);
+	struct rlimit before;
+
+	run->settings.plan.timetable = "00:00-24:00=2MB";
+	assert_non_null(runner_start(ann.rn, run, &err));
+	signal(SIGXFSZ, SIG_IGN);
+	getrlimit(RLIMIT_FSIZE, &before);
+	setrlimit(RLIMIT_FSIZE, &(struct rlimit){ 200, before.rlim_max });
+	pass(&ann, 3000);
+	setrlimit(RLIMIT_FSIZE, &before);
+	assert_has(run_timetable_text(first(&ann), ann.ss.now, first(&ann)->run->ar),
+		"past its hours");
+}
+
 static void a_large_run_is_saved_before_its_request(void **state)
 {
 	fixture_plan_fill(fp, 1, 3000, 1, 1 << 30);
@@ -769,6 +786,7 @@ UNIT_MAIN()
 		TEST(a_run_without_a_journal_does_not_open),
 		TEST(a_run_without_a_file_does_not_start),
 		TEST(nothing_is_sent_until_the_file_can_be_saved),
+		TEST(a_full_disk_stops_the_timetable_visibly),
 		TEST(a_large_run_is_saved_before_its_request),
 		TEST(a_lost_lock_stops_the_next_request_of_a_command),
 		TEST(after_a_stop_only_the_last_answer_is_taken),

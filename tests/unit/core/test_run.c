@@ -74,7 +74,7 @@ static void the_sample_is_written_as_it_was_read(void **state)
 	assert_int_equal(run->parts[0].original.replicas[0], 1);
 	strbuf_init(&out);
 	run_write(run, &out);
-	*strchr(sample, '1') = '7'; /* the version */
+	*strchr(sample, '1') = '8'; /* the version */
 	assert_string_equal(strbuf_to_arena(&out, ar), sample);
 }
 
@@ -100,7 +100,7 @@ static void a_plan_is_not_called_a_damaged_run(void **state)
 static void damage_is_named(void **state)
 {
 	static const char *const cases[][3] = {
-		{ "\"version\":1", "\"more\":[],\"version\":8", "A newer kafops" },
+		{ "\"version\":1", "\"more\":[],\"version\":9", "A newer kafops" },
 		{ "paused", "pausd", "line 10, column 1. \"mode\" has an invalid value" },
 		{ "\"throttle\"", "\"throtle\"", "\"throtle\" is unknown" },
 		{ "\"host\"", "\"user\"", "\"user\" appears twice" },
@@ -284,6 +284,16 @@ static void the_check_before_a_start_names_each_obstacle(void **state)
 	assert_string_equal(start_kinds(true), "old-kafka! other-run! other-moves no-wait!");
 	fixture_new_epoch(fp->fx);
 	assert_true(str_starts(start_kinds(true), "no-zookeeper!"));
+}
+
+static void a_rate_of_other_moves_is_a_warning(void **state)
+{
+	make_run((struct run_settings){ .plan.throttle = 1000000 });
+	start_foreign_move();
+	assert_string_equal(start_kinds(true), "other-moves");
+	fixture_znode(fp->fx, "/config/brokers/3",
+		"{\"version\":1,\"config\":{\"follower.replication.throttled.rate\":\"5\"}}");
+	assert_string_equal(start_kinds(true), "other-moves throttle-foreign");
 }
 
 static void a_cancel_is_refused_only_without_a_live_original(void **state)
@@ -534,6 +544,22 @@ static void the_end_of_a_pause_overrides_no_gate(void **state)
 	assert_step(NULL);
 }
 
+static void a_resumed_run_waits_for_its_target_unless_it_is_continued(void **state)
+{
+	make_paused_run(10);
+	run->mode = RUN_ACTIVE;
+	fixture_plan_broker(fp, 3)->is_down = true;
+	driver_free(&driver);
+	driver = driver_new(run);
+	assert_step("Broker 3 is down. The run waits");
+	assert_int_equal(run->parts->state, PART_WAITING);
+	driver_free(&driver);
+	driver = driver_new(run);
+	continue_run();
+	assert_step("");
+	assert_int_equal(run->parts->state, PART_FAILED);
+}
+
 static void a_request_in_flight_names_its_silent_broker(void **state)
 {
 	struct command *cm;
@@ -757,6 +783,7 @@ UNIT_MAIN()
 		TEST(a_run_has_what_changes_and_undoes_what_moved),
 		TEST(a_full_transcript_keeps_its_beginning_and_end),
 		TEST(the_check_before_a_start_names_each_obstacle),
+		TEST(a_rate_of_other_moves_is_a_warning),
 		TEST(a_cancel_is_refused_only_without_a_live_original),
 		TEST(a_cancel_says_when_it_stops_producers_or_risks_data),
 		TEST(a_cancel_is_refused_while_the_topic_is_queued_for_deletion),
@@ -770,6 +797,7 @@ UNIT_MAIN()
 		TEST(the_comparison_sees_order_dirs_and_moves),
 		TEST(without_a_list_of_moves_extra_replicas_are_no_verdict),
 		TEST(the_end_of_a_pause_overrides_no_gate),
+		TEST(a_resumed_run_waits_for_its_target_unless_it_is_continued),
 		TEST(a_request_in_flight_names_its_silent_broker),
 		TEST(continuing_without_a_broker_keeps_the_fill_limit),
 		TEST(continuing_accepts_only_the_partitions_that_are_under_replicated_now),

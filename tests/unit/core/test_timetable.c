@@ -76,6 +76,16 @@ static void hours_cross_midnight_and_leave_gaps(void **unused)
 	assert_changes("03-27T22:00", "03-28T06:00");
 }
 
+static void days_can_be_a_list(void **state)
+{
+	given("Sat,Sun=200,Mon, Wed-Thu 10:00-11:00=5");
+	assert_int_equal(rate("03-27T10:30"), 1);
+	assert_int_equal(rate("03-28T10:30"), 200);
+	assert_int_equal(rate("03-29T10:30"), 200);
+	assert_int_equal(rate("03-30T10:30"), 5);
+	assert_changes("03-30T11:00", "04-01T10:00");
+}
+
 static void the_first_match_counts(void **unused)
 {
 	given("22:00-06:00=200, sat-SUNDAY = 300/s,Sun 10:00-11:00=5");
@@ -134,7 +144,7 @@ static void a_fault_is_quoted_with_an_example(void **unused)
 {
 	static const char *const cases[][2] = { { "", "is empty" }, { "Sat=1,", "is empty" },
 		{ "=1", "each part" }, { "Sat", "each part" }, { "Sa=1", "Mon-Fri" },
-		{ "Mon-=1", "Mon-Fri" }, { "Sat,Sun=1", "\"Sat\"" }, { "22-06=1", "22:00-06:00" },
+		{ "Mon-=1", "Mon-Fri" }, { "Sat,=1", "Mon-Fri" }, { "22-06=1", "22:00-06:00" },
 		{ "24:00-06:00=1", "22:00-06:00" }, { "22:60-06:00=1", "22:00-06:00" },
 		{ "22:00-24:01=1", "22:00-06:00" }, { "06:00-06:00=1", "whole day" },
 		{ "Sat=0", "above 0" }, { "Sat=none", "above 0" }, { "Sat=200Mb", "above 0" },
@@ -159,6 +169,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(hours_cross_midnight_and_leave_gaps),
+		TEST(days_can_be_a_list),
 		TEST(the_first_match_counts),
 		TEST(a_night_belongs_to_the_day_on_which_it_begins),
 		TEST(the_lowest_rate_is_one_that_applies),

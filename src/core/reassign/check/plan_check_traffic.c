@@ -102,6 +102,10 @@ void check_traffic_rules(struct report *rp, const struct plan_check *ck)
 		check_busiest(rp, ck, RATE_WRITTEN);
 	if (!plan_is_paced(&ck->fa->settings) || !ck->by_mark[MARK_ADDS])
 		return;
+	const char *reading = lag_limit_reading(ck->fa->settings.give_way, ck->scratch);
+
+	if (reading)
+		REPORT(rp, KIND_LAG_IS_TIME, BROKER_NONE, NULL, "%s", reading);
 	check_timetable(rp, ck);
 	if (lag_limit_read(&limit, ck->fa->settings.give_way, NULL) && limit.groups)
 		check_groups(rp, ck->fa->cl->traffic, &limit);

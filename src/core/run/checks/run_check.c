@@ -82,6 +82,45 @@ static void check_map(struct plan *out, const struct run *run, const struct clus
 	}
 }
 
+/* The rate exists, and no run in this runs folder has set it. */
+static bool has_foreign_rate(const struct cluster *cl, int32_t id, enum throttle_setting setting)
+{
+	const char *rate;
+
+	return broker_own_rate(
+		       cluster_broker_find(cl, id), throttle_setting_name(setting), &rate) &&
+		rate && !cluster_run_of(cl, (struct replica_name){ NULL, -1, id });
+}
+
+static void check_foreign_rates(struct plan *out, const struct run *run, const struct cluster *cl)
+{
+	const struct plan_settings *settings = &run->settings.plan;
+	struct ids shared = { 0 };
+
+	for (size_t p = 0; p < run->n_parts; p++) {
+		const struct run_part *part = &run->parts[p];
+
+		for (size_t i = 0; i < part->target.n_replicas; i++) {
+			int32_t id = part->target.replicas[i];
+			bool sets_rate = settings->throttle && part_adds(part, id);
+			bool sets_dir_rate = settings->dir_throttle && !part_adds(part, id) &&
+				plan_dir(&part->target, i);
+
+			if ((sets_rate && has_foreign_rate(cl, id, THROTTLE_FOLLOWER_RATE)) ||
+				(sets_dir_rate && has_foreign_rate(cl, id, THROTTLE_DIR_RATE)))
+				ids_add(&shared, id);
+		}
+	}
+	if (shared.n > 0)
+		plan_report(out, NULL, SEVERITY_WARNING, "throttle-foreign",
+			"The other moves may use the throttle of broker%s %s. This run replaces "
+			"it, and their end can lift this run's throttle for a moment. If a "
+			"colleague runs kafops, use the same --runs-dir. Then the lower rate "
+			"applies.",
+			shared.n > 1 ? "s" : "", ids_text(shared.v, shared.n, out->ar));
+	ids_fini(&shared);
+}
+
 void run_check_start(
 	struct plan *out, const struct run *run, const struct run_facts *fa, bool is_additional)
 {
@@ -107,6 +146,8 @@ void run_check_start(
 			"other-moves",
 			"Kafka is already moving %s of topics that " UNLISTED_WHY ". %s",
 			str_counted(out->ar, n_unlisted, "partition"), advice);
+	if (moving->n + n_unlisted > 0)
+		check_foreign_rates(out, run, fa->cl);
 	check_identities(out, run);
 	check_map(out, run, fa->cl);
 	if (run->settings.no_wait && run->n_parts > parallel)

@@ -157,10 +157,10 @@ struct driver {
 	struct strbuf gate, failure; /* of the last scheduling, and of the last request */
 	const char *pace;            /* why fewer partitions move than may; static */
 	mono_ms began_at, not_before, retry_at, schedule_at, note_at, others_seen_at;
-	mono_ms others_sent_at; /* another run has sent no request since then */
-	uint64_t others_hash;   /* of the times of their last requests */
-	mono_ms unanswered_at; /* the controller's queue may hold a request; {0}: it holds none */
-	mono_ms flushed_at;    /* when that was ruled out */
+	mono_ms others_sent_at;  /* another run has sent no request since then */
+	uint64_t others_hash;    /* of the times of their last requests */
+	mono_ms unanswered_at;   /* the controller's queue may hold a request; {0}: it holds none */
+	mono_ms flushed_at;      /* when that was ruled out */
 	mono_ms forwarded_until; /* a KRaft broker may still forward a request without an answer */
 	mono_ms watched_at;      /* the last step; {0}: none, or its data was stale */
 	mono_ms watch_saved_at, decided_at[2];
@@ -176,15 +176,15 @@ struct driver {
 
 	struct broker_memo *brokers; /* sorted by id */
 	size_t n_brokers;
-	struct map *settings;  /* setting_memo */
+	struct map *settings;     /* setting_memo */
 	struct pattern *accepted; /* settings.plan.accept; may be NULL */
-	struct map *unhealthy; /* by topic, when the gates were set */
+	struct map *unhealthy;    /* by topic, when the gates were set */
 	struct lag_limit lag_limit;
 	struct pacing pacing;
 	bool is_leaving;
 	struct measured_copy *copies;
 	size_t n_copies, cap_copies;
-	bool is_at_fill_limit, accepts_fill, accepts_excess;
+	bool is_at_fill_limit, accepts_fill, accepts_excess, accepts_lost_targets;
 	bool may_start;     /* the run is active, and the gates of the cluster are open */
 	const char *deed;   /* what the command in flight requests, for the transcript */
 	unsigned n_orders;  /* that change rates */
@@ -277,6 +277,8 @@ bool dirs_are_as_planned(const struct driver *dr, const struct run_part *part);
 
 /* gates.c. The texts say why a partition must wait; NULL: it needn't. */
 void gates_set(struct driver *dr);
+/* A resumed run waits for the brokers that its waiting partitions need. */
+void gates_await_targets(struct driver *dr);
 const char *gates_of_cluster(struct driver *dr);
 /* gates_of_task compares this task with the min.insync.replicas of its topic. */
 bool gates_need_config(const struct driver *dr, const struct task *task);

@@ -89,6 +89,8 @@ static void begin(struct driver *dr)
 		if (run->parts[i].state == PART_WAITING &&
 			(run->parts[i].is_cancelling || run->mode == RUN_CANCELLING))
 			drive_end(dr, &run->parts[i], PART_CANCELLED, NULL);
+	if (!dr->accepts_lost_targets)
+		gates_await_targets(dr);
 	run->is_unconfirmed = run_unidentified(run, dr->cl) != NULL;
 	for (size_t t = 0; t < dr->n_tasks; t++) {
 		struct task *task = dr->tasks[t];

@@ -42,6 +42,26 @@ void gates_set(struct driver *dr)
 	}
 }
 
+static bool needs_broker(const struct driver *dr, const struct run_part *part, size_t i)
+{
+	int32_t id = part->target.replicas[i];
+	const char *wanted = plan_dir(&part->target, i);
+
+	return part_adds(part, id) ||
+		(wanted && !str_same(wanted, part_logs(dr->cl, &part->target, id).dir));
+}
+
+void gates_await_targets(struct driver *dr)
+{
+	for (size_t p = 0; p < dr->run->n_parts; p++) {
+		const struct run_part *part = &dr->run->parts[p];
+
+		for (size_t i = 0; part->state == PART_WAITING && i < part->target.n_replicas; i++)
+			if (needs_broker(dr, part, i))
+				drive_broker(dr, part->target.replicas[i])->was_up = true;
+	}
+}
+
 static const char *gate_of_topic(struct driver *dr, const struct topic *tp)
 {
 	const struct topic_health *health = map_find(dr->unhealthy, tp->name);
@@ -121,7 +141,7 @@ static const char *gate_of_replica(struct driver *dr, struct run_part *part, siz
 	const char *wanted = plan_dir(&part->target, i);
 	bool is_added = part_adds(part, id);
 
-	if (!is_added && (!wanted || str_same(wanted, part_logs(dr->cl, &part->target, id).dir)))
+	if (!needs_broker(dr, part, i))
 		return NULL;
 	const struct broker *br = cluster_broker_find(dr->cl, id);
 

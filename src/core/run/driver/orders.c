@@ -95,6 +95,8 @@ static bool go_on(struct driver *dr, struct err *err)
 	} else if (dr->run->mode == RUN_ACTIVE && dr->pacing.has_judged &&
 		run_blocking_group(dr->run)) {
 		pace_override(dr);
+	} else if (dr->run->mode == RUN_ACTIVE && !dr->began_at.ms) {
+		dr->accepts_lost_targets = true;
 	}
 	set_mode(dr, RUN_ACTIVE, "Resumed.");
 	return true;

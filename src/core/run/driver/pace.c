@@ -290,7 +290,10 @@ void pace_note_option(struct driver *dr, enum run_verb verb, const char *text)
 {
 	bool is_timetable = verb == ORDER_TIMETABLE;
 	struct timetable tt = plan_timetable(&dr->run->settings.plan, dr->wall);
+	const char *reading = is_timetable ? NULL : lag_limit_reading(text, dr->scratch);
 
+	if (reading)
+		pace_note(dr, SEVERITY_WARNING, "%s", reading);
 	if (text && is_timetable)
 		pace_note(dr, SEVERITY_INFO,
 			"The timetable is %s, in the time zone %s. At other times, the throttle is "

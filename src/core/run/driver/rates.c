@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "barrier.h"
+#include "core/cluster/health.h"
 #include "core/run/unmet.h"
 
 static struct run_rate *find_rate(const struct run *run, int32_t id, enum throttle_setting setting)
@@ -72,19 +73,80 @@ static void remember(struct driver *dr, struct run_rate *rate, int64_t value, in
 	dr->run->gen++;
 }
 
+/* The copy is running or about to start, and belongs to no run of this folder. */
+static bool is_foreign_copy(
+	const struct driver *dr, const struct topic *tp, int32_t partition, int32_t id)
+{
+	const struct partition *pt = topic_partition_find(tp, partition);
+	const struct plan_entry entry = { .topic = tp->name, .partition = partition };
+
+	if (!pt || run_find(dr->run, tp->name, partition) || part_other_run(dr->fa, &entry))
+		return false;
+	return ids_has(partition_adding(pt), pt->n_adding, id) ||
+		!ids_has(pt->ids, pt->n_replicas, id);
+}
+
+/* A tool that lists single new replicas also sets the rate. A rate for "*" is meant to stay. */
+static enum know serves_foreign_move(const struct driver *dr, int32_t id)
+{
+	enum know serves = unlisted_moves(dr->cl, id) > 0 ? KNOW_UNKNOWN : KNOW_ABSENT;
+
+	for (size_t t = 0; t < dr->cl->n_topics && serves != KNOW_PRESENT; t++) {
+		const struct topic *tp = dr->cl->topics[t];
+		struct throttle_list list;
+		bool is_known = throttle_list_of(tp, THROTTLE_FOLLOWER_LIST, &list);
+
+		if (!is_known && topic_count(&tp->counts, PT_MOVING) > 0)
+			serves = KNOW_UNKNOWN;
+		for (size_t i = 0; i < list.n; i++)
+			if (list.v[i].broker == id &&
+				is_foreign_copy(dr, tp, list.v[i].partition, id))
+				serves = KNOW_PRESENT;
+		throttle_list_fini(&list);
+	}
+	return serves;
+}
+
+/* A previous rate that its owner has given up would stay for good if the run restored it. */
+static void review_before(struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
+{
+	bool is_certain = rv->br && rv->br->up && rv->is_known && rv->is_current;
+	bool is_restoring = drive_is_closing(dr) || !run_throttle(dr->run, rv->setting);
+	const char *why;
+
+	if (!rate->before || !is_certain)
+		return;
+	if (!rv->present)
+		why = "another tool has removed the setting";
+	else if (rate->is_borrowed && is_restoring &&
+		serves_foreign_move(dr, rv->id) == KNOW_ABSENT)
+		why = "the moves that used it have ended";
+	else
+		return;
+	run_note(dr->run, dr->wall, SEVERITY_WARNING,
+		"kafops won't restore %s=%s on broker %d, because %s.",
+		throttle_setting_name(rv->setting), rate->before, rv->id, why);
+	rate->before = NULL;
+	rate->is_borrowed = true;
+}
+
 static struct run_rate *open_rate(
 	struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
 {
 	struct run *run = dr->run;
 	const char *before = rv->present;
+	bool is_borrowed = before && rv->setting == THROTTLE_FOLLOWER_RATE &&
+		serves_foreign_move(dr, rv->id) == KNOW_PRESENT;
 
 	for (size_t i = 0; i < dr->fa->n_others; i++) {
 		const struct run_rate *other = rate_of_other(dr, i, rv);
 
 		if (other &&
 			(rv->is_hidden || run_rate_has_value(other, rv->number) ||
-				(!rv->present && other->wanted)))
+				(!rv->present && other->wanted))) {
 			before = other->before;
+			is_borrowed = other->is_borrowed;
+		}
 	}
 	if (!rate) {
 		rate = array_push(run->rates, run->n_rates, run->cap_rates);
@@ -92,6 +154,7 @@ static struct run_rate *open_rate(
 	}
 	rate->before = before ? arena_strdup(run->ar, before) : NULL;
 	rate->is_restored = false;
+	rate->is_borrowed = is_borrowed;
 	memset(rate->values, 0, sizeof(rate->values));
 	rv->memo->was_in_place = false;
 	rv->memo->barrier.passed.ms = 0;
@@ -167,7 +230,7 @@ static const char *obstacle(struct driver *dr, const struct rate_view *rv)
 
 static void close_rate(struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
 {
-	bool is_as_before = str_same(rv->present, rate->before);
+	bool is_as_before = !rate->is_borrowed && str_same(rv->present, rate->before);
 
 	rate->is_restored = true;
 	rv->memo->is_accepted = false;
@@ -234,6 +297,8 @@ static void name_blocker(struct driver *dr, const struct rate_view *rv, const ch
 static void reconcile(struct driver *dr, struct command *cm, struct run_rate *rate,
 	const struct rate_view *rv, int64_t needed)
 {
+	review_before(dr, rate, rv);
+
 	bool is_closing = drive_is_closing(dr);
 	bool is_written = write_rate(dr, cm, rate, rv, needed);
 	bool is_settled = barrier_step(dr, cm, rv, needed, is_written) && is_written;

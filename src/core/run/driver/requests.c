@@ -133,6 +133,9 @@ void driver_sent(struct driver *dr, const struct run_facts *fa, const struct com
 	if (refusal) {
 		strbuf_clear(&dr->failure);
 		strbuf_put(&dr->failure, refusal);
+		if (cm->ops == &command_set_throttles && run_has_varying_rate(dr->run))
+			strbuf_printf(&dr->failure, "%s " RUN_RATE_STAYS,
+				str_ends(refusal, ".") ? "" : ".");
 		dr->retry_at.ms = dr->now.ms + RETRY_MS;
 	}
 	/* Routine lines must not push the others out of the transcript. */

@@ -5,7 +5,7 @@
 
 #include "core/run/run.h"
 
-enum { RUN_FILE_VERSION = 7 }; /* older versions only lack some optional fields */
+enum { RUN_FILE_VERSION = 8 }; /* older versions only lack some optional fields */
 
 enum field_type {
 	FIELD_TEXT,
@@ -27,8 +27,8 @@ struct run_field {
 	const char *name;
 	enum field_type type;
 	size_t offset;
-	bool is_required; /* else the file omits 0, false and NULL */
-	int min, max;     /* max 0: that of the type */
+	bool is_required;               /* else the file omits 0, false and NULL */
+	int min, max;                   /* max 0: that of the type */
 	const char *const *words;       /* of an enum */
 	const struct run_field *fields; /* of a record */
 	size_t size, count_offset;      /* of a record, and of their number */

@@ -49,6 +49,7 @@ static const struct run_field rate_fields[] = {
 	{ "setting", FIELD_ENUM, MUST(run_rate, setting), .min = THROTTLE_FOLLOWER_RATE,
 		.max = THROTTLE_DIR_RATE, .words = throttle_setting_names },
 	{ "before", FIELD_TEXT, MAY(run_rate, before) },
+	{ "borrowed", FIELD_BOOL, MAY(run_rate, is_borrowed) },
 	{ "wanted", FIELD_I64, MAY(run_rate, wanted) },
 	{ "values", FIELD_VALUES, MUST(run_rate, values) },
 	{ "restored", FIELD_BOOL, MAY(run_rate, is_restored) },
