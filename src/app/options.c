@@ -562,8 +562,8 @@ static bool check(const struct options *opt, struct err *err)
 		if (opt->value[i] != NULL && str_same(rows[i].commands, "plan"))
 			return err_set(err, ERR_USAGE, "%s is an option of kafops plan. Save a plan with kafops plan --output-file FILE, "
 				"then run it with kafops reassign --reassignment-json-file FILE", opt->set_by[i]);
-	if (str_same(command, "journal") && opt->value[OPT_BOOTSTRAP_SERVER] != NULL)
-		return err_set(err, ERR_USAGE, "kafops journal reads a local file with the changes of all clusters. Remove %s", opt->set_by[OPT_BOOTSTRAP_SERVER]);
+	if (options_has_partitions(opt->topic_pattern))
+		return err_set(err, ERR_USAGE, "--topic takes no partitions; name only the topic, and see kafops %s --help", command);
 	for (int i = 0; i < OPTIONS_COUNT; i++)
 		if (opt->value[i] != NULL && !options_applies(i, command))
 			return err_set(err, ERR_USAGE, "%s doesn't work with %s%s", opt->set_by[i],

@@ -10,103 +10,318 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/pattern/pattern.h"
 
-enum use {
-	HABIT_COMMAND,  /* names a command, as an option or a word */
-	HABIT_OPTION,   /* an option by its name here */
-	HABIT_DROP      /* has no meaning here */
+/* What a line is about. If its words suggest several, the highest counts. */
+enum subject { TOPICS = 1, CONFIGS = 2, GROUPS = 4, OFFSETS = 8, RUNS = 16, ANY = 31 };
+
+static const struct {
+	const char *typed;
+	enum subject subject;
+} signs[] = {
+	{ "configs", CONFIGS },
+	{ "--entity-type", CONFIGS },
+	{ "--entity-name", CONFIGS },
+	{ "--add-config", CONFIGS },
+	{ "--delete-config", CONFIGS },
+	{ "groups", GROUPS },
+	{ "consumer-groups", GROUPS },
+	{ "--group", GROUPS },
+	{ "--all-groups", GROUPS },
+	{ "reset-offsets", OFFSETS },
+	{ "--reset-offsets", OFFSETS },
+	{ "--delete-offsets", OFFSETS },
+	{ "reassign", RUNS },
+	{ "reassign-partitions", RUNS },
+	{ "--resume", RUNS },
+	{ "--reassignment-json-file", RUNS },
 };
 
+enum use {
+	HABIT_COMMAND, /* names a command, as an option or a word */
+	HABIT_OPTION,  /* an option by its name here */
+	HABIT_DROP,    /* has no meaning here */
+	HABIT_LACKING  /* kafops can't do it; `here` says what to do */
+};
+
+static const char only_topics[] = "kafops has only the configs of topics. Use kafka-configs, or see kafops throttles";
+static const char no_creation[] = "kafops creates no topics. Use kafka-topics --create";
+static const char no_group_deletion[] =
+	"kafops deletes no groups. Use kafka-consumer-groups --delete, or remove the offsets with kafops reset-offsets --delete-offsets";
+
+/* The first row that fits counts. */
 static const struct habit {
 	const char *typed;
+	unsigned subjects;
 	enum use use;
 	const char *here;
 } habits[] = {
-	/* kafka-topics, kafka-log-dirs */
-	{ "--list", HABIT_COMMAND, "topics" },
-	{ "--describe", HABIT_COMMAND, "describe" },
-	{ "--delete", HABIT_COMMAND, "delete" },
-	{ "--if-exists", HABIT_DROP, NULL },
-	{ "--topics", HABIT_OPTION, "--topic" },
-	{ "--under-min-isr", HABIT_OPTION, "--under-min-isr-partitions" },
-	/* kafka-reassign-partitions */
-	{ "--generate", HABIT_COMMAND, "plan" },
+	/* kafka-consumer-groups */
+	{ "consumer-groups", ANY, HABIT_DROP, NULL },
+	{ "groups", OFFSETS, HABIT_DROP, NULL },
+	{ "--list", GROUPS, HABIT_DROP, NULL },
+	{ "list", GROUPS, HABIT_DROP, NULL },
+	{ "--describe", GROUPS, HABIT_OPTION, "--partitions" },
+	{ "describe", GROUPS, HABIT_OPTION, "--partitions" },
+	{ "--members", GROUPS, HABIT_DROP, NULL },
+	{ "--offsets", GROUPS, HABIT_DROP, NULL },
+	{ "--state", GROUPS, HABIT_DROP, NULL },
+	{ "--type", GROUPS, HABIT_DROP, NULL },
+	{ "--verbose", GROUPS, HABIT_DROP, NULL },
+	{ "--all-groups", GROUPS, HABIT_DROP, NULL },
+	{ "--all-groups", OFFSETS, HABIT_LACKING, "kafops resets one group at a time. Write --group NAME; kafops groups lists the names" },
+	{ "--delete", GROUPS | OFFSETS, HABIT_LACKING, no_group_deletion },
+	{ "delete", GROUPS, HABIT_LACKING, no_group_deletion },
+	{ "--reset-offsets", OFFSETS, HABIT_DROP, NULL },
+	{ "--partitions", OFFSETS, HABIT_OPTION, "--partition" },
+	{ "--dry-run", ANY, HABIT_DROP, NULL },
+	/* kafka-configs */
+	{ "--alter", TOPICS | CONFIGS, HABIT_DROP, NULL },
+	{ "--describe", CONFIGS, HABIT_DROP, NULL },
+	{ "--list", CONFIGS, HABIT_DROP, NULL },
+	{ "--entity-name", CONFIGS, HABIT_OPTION, "--topic" },
+	{ "--entity-type", ANY, HABIT_LACKING, only_topics },
+	{ "--entity-default", ANY, HABIT_LACKING, only_topics },
+	{ "--broker", CONFIGS, HABIT_LACKING, only_topics },
+	{ "--broker-defaults", ANY, HABIT_LACKING, only_topics },
+	{ "--broker-logger", ANY, HABIT_LACKING, only_topics },
+	{ "--user", CONFIGS, HABIT_LACKING, only_topics },
+	{ "--client", CONFIGS, HABIT_LACKING, only_topics },
+	{ "--add-config-file", ANY, HABIT_LACKING, "kafops reads no file of configs. Write its lines as kafops configs --topic NAME --add-config K=V,K=V" },
+	/* kafka-topics */
+	{ "--list", TOPICS, HABIT_COMMAND, "topics" },
+	{ "--describe", TOPICS, HABIT_COMMAND, "describe" },
+	{ "--delete", TOPICS, HABIT_COMMAND, "delete" },
+	{ "--create", TOPICS, HABIT_LACKING, no_creation },
+	{ "create", TOPICS, HABIT_LACKING, no_creation },
+	{ "--replica-assignment", TOPICS, HABIT_LACKING, "kafops add-partitions places the replicas itself. To choose them, use kafka-topics" },
+	{ "--if-exists", ANY, HABIT_DROP, NULL },
+	{ "--topics", ANY, HABIT_OPTION, "--topic" },
+	{ "--under-min-isr", ANY, HABIT_OPTION, "--under-min-isr-partitions" },
+	/* kafka-reassign-partitions, kafka-console-consumer */
+	{ "reassign-partitions", ANY, HABIT_DROP, NULL },
+	{ "--generate", ANY, HABIT_COMMAND, "plan" },
+	{ "console-consumer", ANY, HABIT_LACKING, "kafops consumes no topics. To see a few records, use kafops peek" },
 	/* kubectl and shells */
-	{ "list", HABIT_COMMAND, "topics" },
-	{ "ls", HABIT_COMMAND, "topics" },
-	{ "rm", HABIT_COMMAND, "delete" },
-	{ "get", HABIT_DROP, NULL },
-	{ "show", HABIT_DROP, NULL },
-	{ "topic", HABIT_DROP, NULL },
-	{ "-o", HABIT_OPTION, "--output" },
-	{ "-t", HABIT_OPTION, "--topic" },
-	{ "help", HABIT_OPTION, "--help" },
+	{ "list", TOPICS, HABIT_COMMAND, "topics" },
+	{ "ls", TOPICS, HABIT_COMMAND, "topics" },
+	{ "rm", TOPICS, HABIT_COMMAND, "delete" },
+	{ "get", ANY, HABIT_DROP, NULL },
+	{ "show", ANY, HABIT_DROP, NULL },
+	{ "topic", ANY, HABIT_DROP, NULL },
+	{ "-o", ANY, HABIT_OPTION, "--output" },
+	{ "-t", ANY, HABIT_OPTION, "--topic" },
+	{ "help", ANY, HABIT_OPTION, "--help" },
 };
 
-static const struct habit *habit_find(const char *word)
-{
-	for (size_t i = 0; i < sizeof(habits) / sizeof(habits[0]); i++)
-		if (strcmp(habits[i].typed, word) == 0)
-			return &habits[i];
-	return NULL;
-}
+/* A typed word, with its value if it is an option that has one. */
+struct typed_word {
+	const char *name, *value;
+};
 
 /* A line in the making: the command first, then the options, then the topics that were named without an option. */
 struct command_line {
+	struct arena *ar;
+	enum subject subject;
 	const char *command;
 	const char **words;
 	size_t n;
 	struct strbuf topics;
-	bool is_changed, is_reassign;
+	const char *lack; /* why no line exists */
 	size_t n_names;
-	bool has_bare_name, has_topic_word;
+	bool is_changed, is_unclear, is_dry_run, alters;
+	bool has_bare_name, has_topic_word, has_partitions;
 };
+
+bool options_has_partitions(const char *topic)
+{
+	const char *colon = topic ? topic + strcspn(topic, ":([") : "";
+
+	return colon[0] == ':' && colon[1] != '\0' && colon[1 + strspn(colon + 1, "0123456789,")] == '\0';
+}
+
+static const struct habit *habit_find(const char *word, enum subject subject)
+{
+	for (size_t i = 0; i < sizeof(habits) / sizeof(habits[0]); i++)
+		if ((habits[i].subjects & subject) && str_same(habits[i].typed, word))
+			return &habits[i];
+	return NULL;
+}
+
+static bool takes_value(const char *name, const char *next)
+{
+	const struct habit *ha = habit_find(name, ANY);
+
+	if (str_starts(next, "--"))
+		return false;
+	if (str_same(name, "--partitions"))
+		return next[0] >= '0' && next[0] <= '9';
+	if (str_same(name, "--entity-type") || str_same(name, "--state") || str_same(name, "--type"))
+		return true;
+	return options_takes_value(ha && ha->use == HABIT_OPTION ? ha->here : name);
+}
+
+/* Returns the number of words. The first may be a tool's name, such as kafka-topics.sh. */
+static size_t split_words(struct command_line *ln, int argc, const char *const *argv, struct typed_word *out)
+{
+	size_t n = 0;
+
+	for (int i = 1; i < argc; i++) {
+		struct typed_word word = { .name = argv[i] };
+		const char *equals = strchr(word.name, '=');
+
+		if (i == 1 && str_starts(word.name, "kafka-")) {
+			const char *tool = word.name + strlen("kafka-");
+
+			word.name = arena_printf(ln->ar, "%.*s", (int)strcspn(tool, "."), tool);
+			ln->is_changed = true;
+		} else if (str_starts(word.name, "--") && equals) {
+			word.value = equals + 1;
+			word.name = arena_printf(ln->ar, "%.*s", (int)(equals - word.name), word.name);
+		} else if (i + 1 < argc && takes_value(word.name, argv[i + 1])) {
+			word.value = argv[++i];
+		}
+		out[n++] = word;
+	}
+	return n;
+}
+
+/* Notes what changes the meaning of other words. */
+static void survey_word(struct command_line *ln, const char *name)
+{
+	for (size_t i = 0; i < sizeof(signs) / sizeof(signs[0]); i++)
+		if (str_same(signs[i].typed, name) && signs[i].subject > ln->subject)
+			ln->subject = signs[i].subject;
+	ln->is_dry_run |= str_same(name, "--dry-run");
+	ln->alters |= str_same(name, "--alter");
+}
 
 static void take_command(struct command_line *ln, const char *name)
 {
 	/* "topics --describe": what is to be done with them is the command. */
-	if (ln->command == NULL || strcmp(ln->command, "topics") == 0 ||
-		(str_same(ln->command, "reassign") && str_same(name, "plan")))
+	if (ln->command == NULL || str_same(ln->command, "topics") || (str_same(ln->command, "reassign") && str_same(name, "plan")))
 		ln->command = name;
+	else if (str_same(name, "delete") && !str_same(ln->command, name))
+		ln->is_unclear = true;
+}
+
+static void add_option(struct command_line *ln, const char *name, const char *value)
+{
+	bool is_list = str_same(name, "--add-config") || str_same(name, "--delete-config") ||
+		(str_same(name, "--group") && ln->subject == GROUPS);
+
+	for (size_t i = 0; is_list && value && i + 1 < ln->n; i++) {
+		if (!str_same(ln->words[i], name))
+			continue;
+		ln->words[i + 1] = arena_printf(ln->ar, "%s,%s", ln->words[i + 1], value);
+		ln->is_changed = true;
+		return;
+	}
+	ln->words[ln->n++] = name;
+	if (value)
+		ln->words[ln->n++] = value;
 }
 
 static void take_topic(struct command_line *ln, const char *name, bool is_option)
 {
+	/* For offsets and configs, Kafka's tools take exact names. In a pattern, a dot would match more. */
+	bool is_exact = ln->subject == OFFSETS || ln->subject == CONFIGS;
+	SCOPED_STRBUF(pattern);
+
+	if (options_has_partitions(name)) {
+		add_option(ln, "--partition", strchr(name, ':') + 1);
+		name = arena_printf(ln->ar, "%.*s", (int)strcspn(name, ":"), name);
+		ln->has_partitions = ln->is_changed = true;
+	}
+	if (is_exact && topic_name_is_legal(name)) {
+		pattern_add_topic(&pattern, name);
+		name = pattern.s;
+	}
 	ln->n_names++;
 	ln->has_bare_name |= !is_option;
 	ln->is_changed |= !is_option || ln->topics.len > 0;
 	strbuf_printf(&ln->topics, "%s%s", ln->topics.len > 0 ? "," : "", name);
+	if (ln->has_partitions && ln->n_names > 1)
+		ln->lack = "--partition applies to every topic of --topic. Write one command for each topic";
 }
 
-/* Takes argv[i], and what follows if it is the value of an option. Returns the last index taken. */
-static int take_word(struct command_line *ln, int argc, const char *const *argv, int i)
+static void take_bare_word(struct command_line *ln, const char *word)
 {
-	bool is_own = ln->is_reassign && str_same(argv[i], "--list");
-	const struct habit *ha = is_own ? NULL : habit_find(argv[i]);
-	const char *name = ha != NULL && ha->use == HABIT_OPTION ? ha->here : argv[i];
+	if (options_is_command(word)) {
+		take_command(ln, word);
+		return;
+	}
+	ln->is_changed = true;
+	if ((ln->subject == RUNS || str_same(ln->command, "plan")) && str_ends(word, ".json"))
+		add_option(ln, "--reassignment-json-file", word);
+	else if (ln->command && ln->subject == GROUPS)
+		add_option(ln, "--group", word);
+	else if (ln->subject == GROUPS || ln->subject == OFFSETS || ln->command == NULL)
+		ln->is_unclear = true;
+	else
+		take_topic(ln, word, false);
+}
+
+/* Takes an option whose meaning depends on its value or on other words. False: it is none. */
+static bool take_special(struct command_line *ln, struct typed_word word)
+{
+	if (str_same(word.name, "--partitions") && word.value && ln->subject == TOPICS) {
+		take_command(ln, "add-partitions");
+		add_option(ln, "--total", word.value);
+		return true;
+	}
+	if (str_same(word.name, "--config") && ln->alters && word.value && strchr(word.value, '=')) {
+		const char *value = strchr(word.value, '=') + 1;
+
+		if (strchr(value, ','))
+			word.value = arena_printf(ln->ar, "%.*s[%s]", (int)(value - word.value), word.value, value);
+		take_command(ln, "configs");
+		add_option(ln, "--add-config", word.value);
+		return true;
+	}
+	if (str_same(word.name, "--entity-type"))
+		return str_same(word.value, "topics");
+	return str_same(word.name, "--execute") && ln->is_dry_run;
+}
+
+static void take_word(struct command_line *ln, struct typed_word word)
+{
+	const struct habit *ha = habit_find(word.name, ln->subject);
+	const char *name = ha != NULL && ha->use == HABIT_OPTION ? ha->here : word.name;
+	enum use use = ha != NULL ? ha->use : HABIT_OPTION;
 
 	ln->is_changed |= ha != NULL;
 	ln->has_topic_word |= str_same(name, "topic") || str_same(name, "topics");
-	if (ha != NULL && ha->use == HABIT_DROP)
-		return i;
-	if (ha != NULL && ha->use == HABIT_COMMAND) {
-		take_command(ln, ha->here);
-	} else if (name[0] != '-' && options_is_command(name)) {
-		take_command(ln, name);
-	} else if (name[0] != '-' && (ln->is_reassign || str_same(ln->command, "plan")) && str_ends(name, ".json")) {
-		ln->words[ln->n++] = "--reassignment-json-file";
-		ln->words[ln->n++] = name;
+	if (take_special(ln, word) || use == HABIT_DROP)
 		ln->is_changed = true;
-	} else if (name[0] != '-') {
-		take_topic(ln, name, false);
-	} else if (strcmp(name, "--topic") == 0 && i + 1 < argc) {
-		take_topic(ln, argv[++i], true);
-	} else {
-		ln->words[ln->n++] = name;
-		if (options_takes_value(name) && i + 1 < argc && !str_starts(argv[i + 1], "--"))
-			ln->words[ln->n++] = argv[++i];
+	else if (use == HABIT_LACKING)
+		ln->lack = ln->lack ? ln->lack : ha->here;
+	else if (use == HABIT_COMMAND)
+		take_command(ln, ha->here);
+	else if (name[0] != '-')
+		take_bare_word(ln, name);
+	else if (str_same(name, "--topic") && word.value)
+		take_topic(ln, word.value, true);
+	else
+		add_option(ln, name, word.value);
+}
+
+static void rewrite(struct command_line *ln, int argc, const char *const *argv)
+{
+	static const char *const commands[] = { [CONFIGS] = "configs", [GROUPS] = "groups", [OFFSETS] = "reset-offsets", [RUNS] = "reassign" };
+	struct typed_word *typed = arena_alloc(ln->ar, (size_t)argc * sizeof(*typed));
+	size_t n = split_words(ln, argc, argv, typed);
+
+	for (size_t i = 0; i < n; i++)
+		survey_word(ln, typed[i].name);
+	for (size_t i = 0; i < n; i++)
+		take_word(ln, typed[i]);
+	bool lacks_command = ln->command == NULL || (ln->alters && str_same(ln->command, "topics"));
+
+	if (lacks_command) {
+		ln->command = commands[ln->subject];
+		ln->is_changed = true;
 	}
-	return i;
 }
 
 /* The same words, checked as a command line. */
@@ -130,6 +345,8 @@ static bool is_valid(const struct command_line *ln)
 /* In "delete group orders", neither word is a topic. Nor is 9 in "plan --drain 8 9". */
 static bool is_unsafe_guess(const struct command_line *ln)
 {
+	if (ln->is_unclear)
+		return true;
 	if (str_same(ln->command, "plan"))
 		return ln->has_bare_name;
 	return str_same(ln->command, "delete") && ln->n_names > 1 && ln->has_bare_name &&
@@ -138,22 +355,17 @@ static bool is_unsafe_guess(const struct command_line *ln)
 
 bool options_offer(int argc, const char *const *argv, struct err *err)
 {
-	struct command_line ln = { .words = mem_array((size_t)argc * 2 + 1, sizeof(*ln.words)) };
+	struct command_line ln = { .ar = arena_new(0), .subject = TOPICS, .words = mem_array((size_t)argc * 2 + 1, sizeof(*ln.words)) };
 	SCOPED_STRBUF(text);
 	bool is_offered;
 
 	strbuf_init(&ln.topics);
-	for (int i = 1; i < argc; i++)
-		ln.is_reassign |= str_same(argv[i], "reassign") || str_same(argv[i], "--resume") ||
-			str_starts(argv[i], "--reassignment-json-file");
-	for (int i = 1; i < argc; i++)
-		i = take_word(&ln, argc, argv, i);
-	if (ln.command == NULL && ln.is_reassign) {
-		ln.command = "reassign";
-		ln.is_changed = true;
-	}
-	is_offered = ln.is_changed && ln.command != NULL && !is_unsafe_guess(&ln) && is_valid(&ln);
-	if (is_offered) {
+	rewrite(&ln, argc, argv);
+	is_offered = !ln.lack && ln.is_changed && ln.command != NULL && !is_unsafe_guess(&ln) && is_valid(&ln);
+	if (ln.lack) {
+		err_init(err);
+		err_set(err, ERR_USAGE, "%s", ln.lack);
+	} else if (is_offered) {
 		strbuf_printf(&text, "%.*s. Write: kafops %s", (int)strcspn(err->text, ";"), err->text, ln.command);
 		for (size_t i = 0; i < ln.n; i++) {
 			strbuf_putc(&text, ' ');
@@ -168,5 +380,6 @@ bool options_offer(int argc, const char *const *argv, struct err *err)
 	}
 	strbuf_fini(&ln.topics);
 	mem_free(&ln.words);
+	arena_free(&ln.ar);
 	return is_offered;
 }

@@ -23,6 +23,8 @@ bool options_takes_value(const char *name);
 /* Appends a value of --log-dir-size to opt->plan. */
 bool options_add_dir_size(struct options *opt, const char *value, struct err *err);
 
+/* The value of --topic is like "orders:0,1", as in kafka-consumer-groups. It may be NULL. */
+bool options_has_partitions(const char *topic);
 /* options_habit.c: after an error of usage. If the line is right once it is written as kafops has it, the error says how. */
 bool options_offer(int argc, const char *const *argv, struct err *err);
 

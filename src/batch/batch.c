@@ -479,6 +479,17 @@ bool batch_does_without_reach(const char *command)
 	return bc && (bc == &cmd_info || bc->is_local);
 }
 
+/* A variable or a default profile doesn't count. */
+static bool is_cluster_typed(const struct options *opt)
+{
+	static const enum option_id ids[] = { OPT_ZOOKEEPER, OPT_BOOTSTRAP_SERVER, OPT_COMMAND_CONFIG, OPT_CLUSTER };
+
+	for (size_t i = 0; i < sizeof(ids) / sizeof(*ids); i++)
+		if (opt->value[ids[i]] && opt->origin[ids[i]] == BY_OPTION)
+			return true;
+	return false;
+}
+
 int batch_run(const struct options *opt, struct reach *reach)
 {
 	struct answer an = { .reach = reach, .acted = -1 };
@@ -490,6 +501,10 @@ int batch_run(const struct options *opt, struct reach *reach)
 		an.command = &cmd_group_partitions;
 	if (an.command == &cmd_configs && (opt->added_configs || opt->deleted_configs || opt->value[OPT_UNDO]))
 		an.command = &cmd_alter_configs;
+	if (an.command == &cmd_journal && is_cluster_typed(opt))
+		an.command = &cmd_cluster_journal;
+	if (an.command == &cmd_cluster_journal && reach_error(reach))
+		return batch_give_up(opt, reach_error(reach)->text, reach_error(reach)->code == ERR_USAGE ? EXIT_USAGE : EXIT_FAILED);
 	if (opt->aborts)
 		an.command = &cmd_abort_transaction;
 	if (!an.command) {

@@ -32,7 +32,7 @@ is '... unless the moves are unknown' "$(result --until moved)" '5 false'
 state healthy
 is 'a topic that exists is not deleted' "$(result --until deleted --topic t1 --for 0.5)" '4 false'
 is 'brokers alone do not confirm the deletion of an unknown topic' "$(result --until deleted --topic x)" '5 false'
-delete t1 --expect-cluster script >/dev/null
+is 'the whole cluster id confirms a large deletion' "$(delete t1 --expect-cluster scripted)" '0 "requested"'
 wait_start --until deleted --topic t1
 ok 'a requested deletion is awaited' poll warns 'waiting: t1: running'
 state deleted

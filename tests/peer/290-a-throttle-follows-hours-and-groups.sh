@@ -29,6 +29,8 @@ is '... a group that is behind already' "$(check --give-way 'billing,audit=10s')
 ok '... by its name' warns 'Group billing is [0-9ms]+ behind already'
 is '... but not a group within its limit' "$(check --give-way billing=1d)" '0 ["needs-driver"]'
 is '... and a pattern without a group' "$(check --give-way 'nosuch.*=1m')" '0 ["no-group","needs-driver"]'
+check --give-way billing=1000 >/dev/null
+ok '... and how it reads a bare number' warns 'not a number of records: 1000 means 16m'
 is 'a sample can be too short' "$(answer_of '[.findings[].kind]' plan --rebalance --by traffic --sample 1s | grep -o '^3\|sample-too-short' | xargs)" \
     '3 sample-too-short'
 
@@ -76,4 +78,7 @@ is 'a run that copies nothing waits for no group' \
 jq '.partitions[0].replicas = [1, 2]' order.json >back.json
 is 'a preserved throttle is the lowest scheduled one' "$(answer_of '.runs[0].throttle' "${run[@]}" --preserve-throttles \
     --reassignment-json-file back.json --timetable "$(date +%a)-$(date -d tomorrow +%a)=2MB")" '0 1000000'
+is 'the journal lists the records of the named cluster' "$(answer_of '[.items[].cluster_id] | unique' journal)" '0 ["scripted"]'
+state kraft movable other-cluster
+is '... and of no other' "$(answer_of .items journal)" '0 []'
 done_testing

@@ -107,6 +107,13 @@ static void advise_resets(struct batch_change *bc)
 		batch_note(bc->job, TEXT_MORE_RESETS, advice->n_omitted);
 }
 
+static bool names_cluster(const struct batch_job *job, const char *name)
+{
+	const char *typed = job->opt->expect_cluster;
+
+	return typed && (str_same(typed, name) || str_same(typed, job->cl->cluster_id));
+}
+
 /* Two options stand for what is typed in the console. */
 static bool is_expected(struct batch_change *bc, const struct command_words *words)
 {
@@ -131,7 +138,7 @@ static bool is_expected(struct batch_change *bc, const struct command_words *wor
 			opt->value[option],
 			str_counted(bc->cm->text, n, form->count ? "topic" : bc->cm->ops->noun),
 			command_done(bc->cm->ops, bc->job->cl, true));
-	} else if (words->cluster != NULL && !str_same(opt->expect_cluster, words->cluster)) {
+	} else if (words->cluster != NULL && !names_cluster(bc->job, words->cluster)) {
 		batch_warn(bc->job,
 			"Nothing was sent: %s --expect-cluster NAME, with the name from line 1 of "
 			"the console.",

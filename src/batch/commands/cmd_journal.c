@@ -49,12 +49,18 @@ static json_t *what(const struct record *re, const struct intents *open)
 	return json_text(out.s);
 }
 
+/* A record without a cluster id may be of any cluster. */
+static bool is_wanted(const struct batch_job *job, const struct record *re)
+{
+	return !job->cl || !job->cl->cluster_id || !re->cluster_id || str_same(re->cluster_id, job->cl->cluster_id);
+}
+
 static void warn_unknown(struct batch_job *job, const struct record *re, size_t n)
 {
 	const struct command_ops *ops = record_ops(re);
 	char text[RECORD_ID_MAX];
 
-	if (n > 0)
+	if (n > 0 && is_wanted(job, re))
 		batch_warn(job, "%s %s: outcome unknown for %zu of %zu %ss. Check %s (kafops %s)", re->command != NULL ? re->command : "?",
 			   record_id_text(text, re->id), n, re->n_items, ops->noun,
 			   record_queues_topics(re) ? "whether they still exist or are queued for deletion" : ops->deletes_topics ? "whether they still exist" : "the current state",
@@ -90,7 +96,11 @@ static void run(struct batch_job *job)
 	st = audit_state(au);
 	if (st.error != NULL)
 		batch_fail(job, st.error);
+	if (job->cl && !job->cl->cluster_id)
+		batch_warn(job, "the cluster's id is unknown, so these are the records of all clusters");
 	for (size_t i = 0; i < st.n; i++) {
+		if (!is_wanted(job, st.records[i]))
+			continue;
 		const struct record_who *who = &st.records[i]->who;
 		json_t *item = record_json(st.records[i]);
 
@@ -106,4 +116,9 @@ static void run(struct batch_job *job)
 
 const struct batch_command cmd_journal = {
 	.list = BATCH_NO_LIST, .nothing = "the journal has no records", .fields = record_fields, .table_fields = table_fields, .is_local = true, .run = run,
+};
+
+const struct batch_command cmd_cluster_journal = {
+	.list = BATCH_NO_LIST, .nothing = "the journal has no records of this cluster", .fields = record_fields, .table_fields = table_fields,
+	.no_states = true, .run = run,
 };

@@ -86,6 +86,40 @@ static void what_other_tools_take_is_answered_by_the_line_to_write(void **state)
 	assert_refused("brokers orders", "'orders' is an unexpected argument; see kafops brokers --help");
 }
 
+static void a_line_of_a_runbook_gets_its_counterpart_or_a_reason(void **state)
+{
+	static const char *const cases[][2] = {
+		{ "consumer-groups --list", "Write: kafops groups" },
+		{ "kafka-consumer-groups.sh --describe --all-groups", "Write: kafops groups --partitions" },
+		{ "--describe --group a --group=b --members --verbose", "Write: kafops groups --partitions --group a,b" },
+		{ "groups billing", "Write: kafops groups --group billing" },
+		{ "groups --delete --group g --topic t", "reset-offsets --delete-offsets" },
+		{ "--reset-offsets --group g --topic a.b:0,1 --shift-by -1 --dry-run",
+			"Write: kafops reset-offsets --group g --partition 0,1 --shift-by -1 --topic 'a\\.b'" },
+		{ "reset-offsets --group g --to-latest --topic orders:0", "--to-latest --partition 0 --topic orders" },
+		{ "reset-offsets --group g --topic a:0 --topic b --to-latest", "one command for each topic" },
+		{ "groups --reset-offsets --all-groups --to-latest", "kafops groups lists the names" },
+		{ "delete --topic t --execute --dry-run", "Write: kafops delete --topic t" },
+		{ "--alter --entity-type topics --entity-name groups --add-config a=1", "Write: kafops configs --add-config a=1 --topic groups" },
+		{ "configs --describe --entity-type=topics --all", "Write: kafops configs --all" },
+		{ "configs --describe --entity-type brokers --entity-name 1", "see kafops throttles" },
+		{ "configs --topic t --add-config-file f", "--add-config K=V,K=V" },
+		{ "topics --alter --topic t --config a=1 --config b=x,y", "Write: kafops configs --add-config 'a=1,b=[x,y]' --topic t" },
+		{ "topics --alter --topic t --partitions 6", "Write: kafops add-partitions --total 6 --topic t" },
+		{ "add-partitions --topic t --partitions=6", "Write: kafops add-partitions --total 6 --topic t" },
+		{ "topics --create --topic t --partitions 6", "Use kafka-topics --create" },
+		{ "kafka-acls --list", "see kafops --help" },
+	};
+
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		struct options opt;
+		struct err err;
+
+		if (parse(cases[i][0], &opt, &err) || !str_ends(err.text, cases[i][1]))
+			fail_msg("%s: %s", cases[i][0], err.text);
+	}
+}
+
 static void what_is_too_far_is_not_offered(void **state)
 {
 	assert_refused("topics --frobs", "unknown option --frobs; see kafops topics --help");
@@ -465,6 +499,7 @@ UNIT_MAIN()
 		cmocka_unit_test(values_may_have_capitals_and_blanks),
 		cmocka_unit_test(the_option_that_was_meant_is_offered),
 		cmocka_unit_test(what_other_tools_take_is_answered_by_the_line_to_write),
+		cmocka_unit_test(a_line_of_a_runbook_gets_its_counterpart_or_a_reason),
 		cmocka_unit_test(what_is_too_far_is_not_offered),
 		cmocka_unit_test(options_of_other_commands_are_not_offered),
 		cmocka_unit_test(the_command_that_was_meant_is_offered),
