@@ -220,7 +220,7 @@ void batch_hint_star(struct batch_job *job)
 		strbuf_put(&text, "In a pattern, * repeats the character before it. For any text write .* as in --topic ");
 		strbuf_put_shell(&text, meant.s);
 		strbuf_printf(&text, ", which matches %zu topic%s.", n, n == 1 ? "" : "s");
-		batch_note(job, "%s", text.s);
+		batch_warn(job, "%s", text.s);
 	}
 }
 
@@ -399,6 +399,8 @@ void batch_warn_fact(struct batch_job *job, const struct fact *fact, const char 
 
 void batch_warn_unreadable(struct batch_job *job, const struct topic *tp)
 {
+	if (!topic_name_is_legal(tp->name))
+		batch_warn(job, "%s: illegal topic name. Kafka allows up to 249 ASCII letters, digits, '.', '_' and '-'", STR_QUOTE(tp->name, 60));
 	if (tp->node.know == KNOW_UNREADABLE)
 		batch_warn(job, "%s: can't read the topic's node: %s", tp->name, why_text(tp->why));
 	else if (tp->node.know == KNOW_UNKNOWN)

@@ -43,6 +43,8 @@ state 'wide.東京' "$good"
 state "combining.e$(printf '\xcc\x81')" "$good"
 long=$(printf 'long.%0244d' 0)
 state "$long" "$good"
+sed 's,^,create-r\t/kafka,' "$cases/SC-11-odd-topics.zktree" >>"$scratch/batch"
+put /brokers/ids/10 "$(cat "$cases/ZN-08-broker-empty-host.znode")"
 # SC-06: escape sequences in config values, as JSON escapes.
 sed -n 's,^/config/topics/orders\t,set\t/kafka/config/topics/orders\t,p' "$cases/SC-06-escapes.zktree" >>"$scratch/batch"
 
@@ -59,6 +61,9 @@ done
 ok 'a megabyte that is no JSON is named' warned 'bad.big'
 is 'a broker that cannot be read is up all the same' "$(ask brokers | jq -c '[.items[] | select(.broker == 7 or .broker == 8 or .broker == 9) | [.broker, .state, .host]]')" \
     '[[7,"up",null],[8,"up",null],[9,"up",null]]'
+is 'SC-11: each illegal name gets a warning, and -h none' \
+    "$(ask topics --topic 'a.b,x.rm,caf.*,-h,q+' | jq -c '[(.items | length), (.warnings[] | select(test("illegal topic name"))[:1])]')" '[5,"a","c","q","x"]'
+is 'ZN-08: a broker without a host is up' "$(ask brokers | jq -c '.items[] | select(.broker == 10) | [.state, .host, .port]')" '["up",null,9092]'
 table_is_text()
 {
     "$KAFOPS" topics --from zookeeper --zookeeper "$KAFOPS_ZK/kafka" >"$scratch/table" 2>/dev/null &&
@@ -71,6 +76,10 @@ COLUMNS=100 LINES=40
 console_start --zookeeper "$KAFOPS_ZK/kafka"
 ok 'the console lives and shows what cannot be read as such' wait_text -E 'bad\.json +1 +2 unreadable'
 ok 'a mark shows what would turn the direction' wait_text -E 'turn\.\\u\{202E\}txt'
+ok 'SC-11: an illegal name is marked' wait_text -E '! *x;rm'
+keys 3
+ok 'ZN-08: the console shows the host as unknown' wait_text -E ' [?]:9092'
+keys 2
 straight() { screen | grep -E "wide|combining|orders|payments.eu" | grep -oE "(ok|offline|under) .*" | awk '{ print length($0) }' | sort -u | wc -l | grep -qx "[12]"; }
 ok 'the columns behind wide and combining names stand straight' poll straight
 keys / ; typed bad.json; keys Enter Enter

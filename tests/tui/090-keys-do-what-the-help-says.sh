@@ -101,6 +101,8 @@ ok "overwritten" grep -q "^  orders.events " "$scratch/view.txt"
 tsv_written() { screen | tail -3 | tr -d '\n' | grep -q 'rows written to.*view\.tsv'; }
 keys w C-u; typed "$scratch/view.tsv"; keys Enter; ok "tsv by its name" poll tsv_written
 ok "tab separated, all columns" grep -q $'^orders.events\t6\t3\tunder' "$scratch/view.tsv"
+keys w C-u; typed "$scratch/view.csv"; keys Enter
+ok "csv by its name" grep -q '^orders.events,6,3,under' "$scratch/view.csv"
 chmod 444 "$scratch/view.txt"
 keys w C-u; typed "$scratch/view.txt"; keys Enter; wait_text "Overwrite it?"
 keys y Enter; ok "a read-only file is not replaced" wait_text "can't write"

@@ -70,7 +70,7 @@ void console_file_failed(struct console *co, const char *path, bool is_marks, co
 	prompt_open(&co->pr, PROMPT_OVERWRITE, "");
 }
 
-/* A table is tab separated if the name ends in .tsv. */
+/* The end of the name chooses the format of a table. */
 void console_write(struct console *co, const char *path, bool overwrite)
 {
 	static const struct changes none;
@@ -86,6 +86,8 @@ void console_write(struct console *co, const char *path, bool overwrite)
 		sc->type->write(sc->view, &text);
 	else if (ending && strcasecmp(ending, ".tsv") == 0)
 		table_tsv(tb, &text);
+	else if (ending && strcasecmp(ending, ".csv") == 0)
+		table_csv(tb, &text);
 	else
 		export_text(&text, about, tb, head, screen_head(sc, head), term_is_ascii());
 	if (!markfile_export(path, overwrite, &text, &err))

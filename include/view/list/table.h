@@ -111,6 +111,8 @@ void table_print(const struct table *tb, size_t width, size_t first, size_t coun
 /* All columns and rows, tab separated, control bytes escaped; first line the column names.
  * A cell that a spreadsheet would run gets a ' in front. */
 void table_tsv(const struct table *tb, struct strbuf *out);
+/* The same with commas and quotes. */
+void table_csv(const struct table *tb, struct strbuf *out);
 
 /* The text of a cell of that column as it is to be put on `width` columns: itself, or shortened in `buf`: a path to "…" (`ascii`: "$") and its end,
  * a name in its middle, where byte `keep` stays visible (utf8_shorten). */

@@ -248,7 +248,7 @@ static void hint_star(struct previewer *pv, const char *prepared, bool (*is_late
 	size_t n;
 
 	n = pattern_star_meant(prepared, &meant) ? count_taken(pv, meant.s, is_late, ctx) : 0;
-	if (n > 0 && !str_printf(out->hint, sizeof(out->hint), "`*` repeats the character before it. Any text is `.*`: `%s` matches %s", meant.s,
+	if (n > out->n_match && !str_printf(out->hint, sizeof(out->hint), "`*` repeats the character before it. Any text is `.*`: `%s` matches %s", meant.s,
 				 UNITS_COUNT((int64_t)n)))
 		out->hint[0] = '\0';
 }
@@ -391,8 +391,7 @@ static void walk(struct previewer *pv, struct pattern *pn, bool (*is_late)(void 
 	}
 	pv->is_whole = true;
 	set_names(pv, out);
-	if (out->n_match == 0)
-		hint_star(pv, prepared, is_late, ctx, out);
+	hint_star(pv, prepared, is_late, ctx, out);
 	if (plain)
 		set_hint(pv, prepared, &li, out);
 }

@@ -288,12 +288,38 @@ static bool table_is_formula(const char *s)
 	return *s && strchr("=+-@\"", *s) && (*s == '"' || *s == '=' || s[1 + strspn(s + 1, "0123456789.")]);
 }
 
-void table_tsv(const struct table *tb, struct strbuf *out)
+/* RFC 4180. Some spreadsheets split at semicolons despite the quotes, so a formula can start there too. */
+static void put_csv(struct strbuf *out, const char *text)
+{
+	const char *quote = strpbrk(text, ",;\" ") ? "\"" : "";
+	SCOPED_STRBUF(escaped);
+
+	table_put_tsv(&escaped, text);
+	strbuf_put(out, quote);
+	for (const char *at = escaped.s; *at; at++) {
+		bool starts_cell = at == escaped.s || at[-1] == ';';
+
+		if (starts_cell && table_is_formula(at))
+			strbuf_putc(out, '\'');
+		if (*at == '"')
+			strbuf_putc(out, '"');
+		strbuf_putc(out, *at);
+	}
+	strbuf_put(out, quote);
+}
+
+static void put_tsv(struct strbuf *out, const char *text)
+{
+	strbuf_put(out, table_is_formula(text) ? "'" : "");
+	table_put_tsv(out, text);
+}
+
+static void put_separated(const struct table *tb, const char *separator, void (*put_cell)(struct strbuf *, const char *), struct strbuf *out)
 {
 	struct arena *ar = arena_new(0);
 
 	for (size_t i = 0; i < tb->n_cols; i++)
-		strbuf_printf(out, "%s%s", i ? "\t" : "", tb->cols[i].name);
+		strbuf_printf(out, "%s%s", i ? separator : "", tb->cols[i].name);
 	strbuf_putc(out, '\n');
 	for (size_t i = 0; i < tb->n_rows; i++) {
 		struct row ro = table_row(tb, i, ar);
@@ -301,11 +327,20 @@ void table_tsv(const struct table *tb, struct strbuf *out)
 		for (size_t c = 0; c < tb->n_cols; c++) {
 			const char *text = ro.cells[c].text ? ro.cells[c].text : "";
 
-			strbuf_put(out, c ? "\t" : "");
-			strbuf_put(out, table_is_formula(text) ? "'" : "");
-			table_put_tsv(out, text);
+			strbuf_put(out, c ? separator : "");
+			put_cell(out, text);
 		}
 		strbuf_putc(out, '\n');
 	}
 	arena_free(&ar);
+}
+
+void table_tsv(const struct table *tb, struct strbuf *out)
+{
+	put_separated(tb, "\t", put_tsv, out);
+}
+
+void table_csv(const struct table *tb, struct strbuf *out)
+{
+	put_separated(tb, ",", put_csv, out);
 }

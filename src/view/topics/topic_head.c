@@ -288,6 +288,8 @@ void topic_head(struct view *view, const struct topic *tp, wall_ms recreated)
 	head_warnings(view, tp, recreated);
 	head_capped(view, tp);
 	head_unreadable(view, tp);
+	if (!topic_name_is_legal(tp->name))
+		view_line(view, CELL_WRONG, "Illegal name: Kafka would not create this topic.");
 	if (readers)
 		view_line(view, CELL_NORMAL, "%s", readers);
 	head_overrides(view, tp, &sb);

@@ -242,6 +242,8 @@ static void style(const struct item *it, struct row *row)
 {
 	if (it->view->world->marks && choice_has(it->view->world->marks, it->tp))
 		row->mark = '*';
+	else if (!topic_name_is_legal(it->tp->name))
+		row->mark = '!';
 	if (topic_is_old(it->cl, it->tp))
 		row_set_old(row);
 	else if (topic_is_provisional(it->cl, it->tp))

@@ -217,15 +217,15 @@ static void a_star_as_in_a_shell_is_answered_by_the_pattern_that_was_meant(void 
 	opt.topic_pattern = "legacy*";
 	assert_true(batch_job_init(&job, &opt, fixture_cluster(fx), &err));
 	batch_hint_star(&job);
-	assert_int_equal(json_array_size(job.notes), 1);
-	assert_string_equal(json_string_value(json_array_get(job.notes, 0)),
+	assert_int_equal(json_array_size(job.warnings), 1);
+	assert_string_equal(json_string_value(json_array_get(job.warnings, 0)),
 		"In a pattern, * repeats the character before it. For any text write .* as in --topic 'legacy.*', which matches 1 topic.");
 	batch_job_fini(&job);
 	/* It is right as it is. */
 	opt.topic_pattern = "legacy.*";
 	assert_true(batch_job_init(&job, &opt, fixture_cluster(fx), &err));
 	batch_hint_star(&job);
-	assert_int_equal(json_array_size(job.notes), 0);
+	assert_int_equal(json_array_size(job.warnings), 0);
 	batch_job_fini(&job);
 	fixture_free(&fx);
 }

@@ -364,7 +364,7 @@ static void handed_cases_select_the_demanded_sets(void **state)
 {
 	static const char *const ids[] = {
 		"RX-01-all", "RX-03-dot", "RX-04-dot-escaped", "RX-06-anchor-start", "RX-11-comma",
-		"RX-13-glob-star", "RX-15-quotes", "RX-17-internal", "RX-20-lookahead", "RX-28-unbalanced",
+		"RX-13-glob-star", "RX-14-glob-suffix", "RX-15-quotes", "RX-17-internal", "RX-20-lookahead", "RX-28-unbalanced",
 	};
 
 	for (size_t i = 0; i < COUNT(ids); i++)

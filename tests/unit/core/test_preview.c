@@ -272,13 +272,22 @@ static void a_part_alone_says_how_to_take_what_has_it(void **state)
 	bench_free(&be);
 }
 
+static void a_star_is_called_out_although_the_pattern_matches(void **state)
+{
+	struct bench *be = bench_new("/brokers/topics/orders\t{\"version\":1,\"partitions\":{\"0\":[1]}}\n"
+				     "/brokers/topics/orders-dlq\t{\"version\":1,\"partitions\":{\"0\":[1]}}\n");
+
+	assert_hint(be, "orders*", "`*` repeats the character before it. Any text is `.*`: `orders.*` matches 2");
+	assert_hint(be, "orders-dlq*", "");
+	bench_free(&be);
+}
+
 static void a_star_that_was_meant_as_any_text_is_called_out(void **state)
 {
 	struct bench *be = bench_new(team_tree);
 
 	assert_hint(be, "team*", "`*` repeats the character before it. Any text is `.*`: `team.*` matches 5");
 	assert_hint(be, "team12.(a|b|x)*", "");
-	assert_hint(be, "team12.(a|l*)", "");
 	assert_hint(be, "(team12|team13)\\.l*", "`*` repeats the character before it. Any text is `.*`: `(team12|team13)\\.l.*` matches 1");
 	assert_hint(be, "team1[23*]", "");
 	assert_hint(be, "\\d*", "");
@@ -518,6 +527,7 @@ UNIT_MAIN()
 		cmocka_unit_test(a_name_that_takes_more_as_a_pattern_is_called_out),
 		cmocka_unit_test(a_name_that_is_none_and_takes_another_is_called_out),
 		cmocka_unit_test(a_part_alone_says_how_to_take_what_has_it),
+		cmocka_unit_test(a_star_is_called_out_although_the_pattern_matches),
 		cmocka_unit_test(a_star_that_was_meant_as_any_text_is_called_out),
 		cmocka_unit_test(names_that_differ_from_the_rest_in_their_stem_stand_first),
 		cmocka_unit_test(of_many_names_the_first_and_the_last_are_kept),

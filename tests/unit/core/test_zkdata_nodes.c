@@ -25,8 +25,8 @@ static void a_listener_takes_its_protocol_from_the_map_whatever_its_case(void **
 static void hosts_are_split_as_kafka_splits_them(void **unused)
 {
 	static const struct { const char *endpoint, *text; } cases[] = {
-		{ "SSL://:9093", ":9093" },
-		{ "SSL://[]:9093", ":9093" },
+		{ "SSL://:9093", "?:9093" },
+		{ "SSL://[]:9093", "?:9093" },
 		{ "SSL://b-1.x_y:0", "b-1.x_y:0" },
 		{ "SSL://[2001:db8::7]:9093", "[2001:db8::7]:9093" },
 		{ "SSL://2001:db8::7:9093", "[2001:db8::7]:9093" },

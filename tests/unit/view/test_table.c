@@ -241,7 +241,7 @@ static void of_a_path_that_does_not_fit_the_end_is_shown(void **state)
 		assert_non_null(table_cut(&path, hostile[k][0], 3, 0, false, buf));
 }
 
-static const char *const formulas[] = { "=1+1", "+a", "-a", "@a", " =a", "\"=a\"", "-", "-12", "a=b" };
+static const char *const formulas[] = { "=1+1", "+a", "-a", "@a", " =a", "\"=a\"", "-", "-12", "a=b", "a,b;=c" };
 
 static void fill_formula(const struct table *tb, size_t i, struct row *out, struct arena *ar)
 {
@@ -257,7 +257,10 @@ static void a_spreadsheet_runs_no_cell_of_an_export(void **state)
 	tb.n_rows = sizeof(formulas) / sizeof(*formulas);
 	strbuf_init(&out);
 	table_tsv(&tb, &out);
-	assert_string_equal(out.s, "name\n'=1+1\n'+a\n'-a\n'@a\n' =a\n'\"=a\"\n-\n-12\na=b\n");
+	assert_string_equal(out.s, "name\n'=1+1\n'+a\n'-a\n'@a\n' =a\n'\"=a\"\n-\n-12\na=b\na,b;=c\n");
+	strbuf_clear(&out);
+	table_csv(&tb, &out);
+	assert_string_equal(out.s, "name\n'=1+1\n'+a\n'-a\n'@a\n\"' =a\"\n\"'\"\"=a\"\"\"\n-\n-12\na=b\n\"a,b;'=c\"\n");
 	strbuf_fini(&out);
 }
 

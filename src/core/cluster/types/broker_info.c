@@ -44,7 +44,8 @@ const struct endpoint *broker_endpoint_next(
 void endpoint_text(const struct endpoint *ep, char *out, size_t size)
 {
 	if (ep->port < 0)
-		str_printf(out, size, "%s", ep->host ? ep->host : ""); /* cut when it doesn't fit */
+		str_printf(
+			out, size, "%s", ep->host ? ep->host : "?"); /* cut when it doesn't fit */
 	else
-		servers_text(ep->host ? ep->host : "", (int)ep->port, out, size);
+		servers_text(ep->host ? ep->host : "?", (int)ep->port, out, size);
 }
