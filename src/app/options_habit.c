@@ -77,6 +77,7 @@ static const struct habit {
 	{ "--dry-run", ANY, HABIT_DROP, NULL },
 	/* kafka-configs */
 	{ "--alter", TOPICS | CONFIGS, HABIT_DROP, NULL },
+	{ "--force", CONFIGS, HABIT_DROP, NULL },
 	{ "--describe", CONFIGS, HABIT_DROP, NULL },
 	{ "--list", CONFIGS, HABIT_DROP, NULL },
 	{ "--entity-name", CONFIGS, HABIT_OPTION, "--topic" },

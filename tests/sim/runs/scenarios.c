@@ -347,7 +347,7 @@ const struct scenario scenarios[] = {
 	FINDS("an ignored group", polite_copies, IGNORES_PACING, "rate", .fault = group_stops),
 
 	{ "a resumed run waits for a target that is down", one_by_one, target_dies, restarts_later,
-		.moments = MOVING },
+		.moments = BIT(AT_RATE) | BIT(AT_LIST) },
 	{ "the rate of another account's run isn't restored after its end", two_accounts,
 		.moments = ONCE },
 	{ "... nor after that run has removed it", two_accounts_with_one_rate, .moments = ONCE },
