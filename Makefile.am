@@ -501,7 +501,7 @@ libbatch_a_SOURCES = \
 	src/batch/changes/cmd_delete.h src/batch/changes/change.h src/batch/changes/change.c \
 	src/batch/commands/cmd_events.c \
 	src/batch/changes/cmd_change.c src/batch/changes/cmd_deletions.c src/batch/commands/cmd_describe.c src/batch/commands/cmd_dirs.c src/batch/commands/cmd_info.c src/batch/commands/cmd_journal.c \
-	include/batch/status_formats.h src/batch/status_formats.c \
+	include/batch/status_formats.h src/batch/status_formats.c src/batch/status_groups.c \
 	src/batch/commands/cmd_status.c src/batch/commands/cmd_wait.c \
 	src/batch/commands/cmd_moves.c src/batch/commands/cmd_topics.c \
 	src/batch/commands/cmd_plan.c \

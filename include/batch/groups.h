@@ -18,6 +18,8 @@ bool batch_read_groups(struct batch_job *job);
 const struct consumer_group *batch_next_group(const struct batch_job *job, size_t *at);
 /* The first group of --group that can't be read, or NULL. It may read the topics of --topic. */
 const struct consumer_group *batch_unread_group(const struct batch_job *job, size_t *n);
+/* What would give the selected groups a state: "use --sample 3m", and perhaps why so long. */
+const char *batch_sample_advice(const struct batch_job *job);
 /* Why a selected group may be missing from the last round, or NULL. */
 const char *batch_groups_gap(const struct batch_job *job);
 

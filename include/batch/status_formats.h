@@ -16,11 +16,16 @@ struct status_answer {
 	wall_ms taken_at;
 	const struct consumer_group **groups; /* of --group; NULL without that option */
 	size_t n_groups;
+	bool is_by_age; /* group-behind replaces group-stuck and group-stopped */
 };
 
 const char *status_level_name(enum health_level level); /* "ok" */
 json_t *status_item(const struct status_answer *answer);
 void status_put_nagios(struct strbuf *out, const struct status_answer *answer);
 void status_put_prometheus(struct strbuf *out, const struct status_answer *answer);
+
+/* status_groups.c: adds the groups of --group, and the findings about them. */
+struct batch_job;
+void status_add_groups(struct status_answer *answer, const struct batch_job *job);
 
 #endif

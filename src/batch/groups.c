@@ -6,6 +6,7 @@
 #include "core/traffic/readers.h"
 
 enum {
+	USUAL_SAMPLE_MS = 60000,
 	RETRIES = 3,
 	RETRY_MS = 700,
 	LOOK_EVERY_MS = 1000, /* not every event wakes a batch command */
@@ -58,6 +59,37 @@ const char *batch_groups_gap(const struct batch_job *job)
 								    : traffic_why_incomplete(tr);
 }
 
+/* After so long, each partition that stands still has a verdict. */
+static dur_ms sample_needed(const struct consumer_group *gr)
+{
+	dur_ms needed = 0;
+
+	for (size_t i = 0; group_state_of(gr) == GROUP_UNKNOWN && i < gr->n_parts; i++)
+		if (gr->parts[i].has_unread)
+			needed = dur_longer(needed, partition_patience(gr, &gr->parts[i]));
+	return needed;
+}
+
+const char *batch_sample_advice(const struct batch_job *job)
+{
+	const char *failure = job->cl->traffic->past_failure;
+	const struct consumer_group *gr;
+	dur_ms needed = USUAL_SAMPLE_MS;
+
+	if (job->opt->sample == 0 && !failure)
+		return "add --sample 60s";
+	for (size_t at = 0; (gr = batch_next_group(job, &at));)
+		needed = dur_longer(needed, sample_needed(gr));
+	if (needed <= job->opt->sample)
+		return "use a longer --sample";
+	long long minutes = (needed + USUAL_SAMPLE_MS - 1) / USUAL_SAMPLE_MS;
+
+	if (!failure)
+		return arena_printf(job->ar, "use --sample %lldm", minutes);
+	return arena_printf(job->ar, "use --sample %lldm, because earlier commits are unknown: %s",
+		minutes, failure);
+}
+
 static bool await_round(struct batch_job *job, dur_ms after)
 {
 	uint32_t round = session_refresh_groups(job->world.ss, after);
@@ -102,10 +134,11 @@ bool batch_sample(struct batch_job *job, const struct traffic_wish *wish)
 {
 	dur_ms sample = job->opt->sample;
 	int64_t n = sample > 0 ? dur_longer(sample / TRAFFIC_ON_VIEW_MS, 1) : 0;
-	mono_ms begun = session_mono(job->world.ss);
 
 	if (!batch_read_round(job, wish))
 		return false;
+	mono_ms begun = session_mono(job->world.ss); /* a first round can take seconds */
+
 	for (int64_t i = 1; i <= n; i++)
 		if (!await_round(job, dur_longer(begun.ms + sample * i / n - job->mono.ms, 0)))
 			return false;
@@ -117,6 +150,8 @@ bool batch_read_groups(struct batch_job *job)
 	struct traffic_wish wish = batch_groups_wish(job);
 
 	wish.wants_ages = true;
+	wish.ages_for = job->opt->timeout / 3;
+	wish.records = job->opt->max_behind > 0 ? RECORDS_OF_ALL : RECORDS_OF_STANDSTILLS;
 	wish.past = PAST_OF_ALL;
 	wish.past_limit = job->opt->sample > 0 ? 0 : PAST_GROUPS_MAX;
 	wish.measures_all = job->opt->sample > 0 && job->command == &cmd_status;

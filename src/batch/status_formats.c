@@ -42,13 +42,21 @@ static bool is_fresh(const struct status_answer *answer)
 	return answer->report.of[HEALTH_STALE].count == 0;
 }
 
+static bool is_judged(const struct status_answer *answer, enum health_kind kind)
+{
+	if (kind == HEALTH_GROUP_BEHIND)
+		return answer->is_by_age;
+	if (kind == HEALTH_GROUP_STUCK || kind == HEALTH_GROUP_STOPPED)
+		return answer->groups && !answer->is_by_age;
+	return kind < HEALTH_GROUP_LOSING_DATA || answer->groups;
+}
+
 /* A graph shows a missing value as a gap, where an old value or 0 would mislead. */
 static bool has_value(const struct status_answer *answer, enum health_kind kind)
 {
 	const struct health_finding *found = &answer->report.of[kind];
 
-	return health_is_current(&answer->report, kind) &&
-		(kind < HEALTH_GROUP_LOSING_DATA || answer->groups) &&
+	return health_is_current(&answer->report, kind) && is_judged(answer, kind) &&
 		(found->count > 0 || !found->is_undecided);
 }
 
@@ -219,7 +227,7 @@ static void put_lags(struct gauges *ga, const struct consumer_group *gr, wall_ms
 		struct group_sum sum =
 			group_sum_of(gr, (struct topic_filter){ .name = topic }, seen);
 
-		if (sum.n > 0 && sum.n_unknown == 0)
+		if (sum.n > sum.n_unclaimed && sum.n_unknown == sum.n_unclaimed)
 			put_group_sample(ga, gr->name, topic, sum.lag);
 	}
 }

@@ -38,6 +38,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_idle.c \
 	tests/unit/core/test_ids.c \
 	tests/unit/core/test_jaas.c \
+	tests/unit/core/test_next_read.c \
 	tests/unit/core/test_kafka_layout.c \
 	tests/unit/core/test_model.c \
 	tests/unit/core/test_pattern.c \

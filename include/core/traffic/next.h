@@ -42,5 +42,10 @@ struct next_read group_next_read(const struct group_partition *pa, enum isolatio
 /* Why that is NEXT_UNFETCHED, as a phrase. */
 const char *why_unfetched(
 	const struct traffic *tr, const struct group_partition *pa, enum isolation isolation);
+/* kafops has tried to fetch the record. */
+bool search_has_failed(
+	const struct traffic *tr, const struct group_partition *pa, enum isolation isolation);
+/* No retry helps: the login lacks the right, or librdkafka lacks the login. */
+bool search_is_impossible(const struct traffic *tr, const struct group_partition *pa);
 
 #endif

@@ -226,6 +226,7 @@ struct traffic {
 	wall_ms past_failed;
 	char *search_failure; /* why the last search for records failed as a whole */
 	wall_ms search_failed;
+	bool cannot_search;                 /* that failure will last */
 	enum know sees_groups, sees_topics; /* KNOW_ABSENT: the login may not describe all */
 	bool is_loading;                    /* a coordinator loads or moves, so retry */
 
@@ -298,6 +299,8 @@ int64_t log_offset_at(const struct partition_log *log, wall_ms time);
 const char *log_failure(const struct cluster *cl, const struct partition_log *log);
 /* The age of the next record to read; -1: unknown. */
 dur_ms partition_behind(const struct group_partition *pa, wall_ms now);
+/* The same, or a bound of the age that is on the same side of `limit`. */
+dur_ms partition_behind_bound(const struct group_partition *pa, wall_ms now, dur_ms limit);
 
 /* ---- outlook.c ---- */
 

@@ -21,7 +21,8 @@ const char *group_why(const struct cluster *cl, const struct consumer_group *gr,
 /* Sentences about what happens next, and about what helps. Each may be NULL. */
 const char *group_next_text(
 	const struct cluster *cl, const struct consumer_group *gr, wall_ms now, struct arena *ar);
-const char *group_help_text(const struct consumer_group *gr, struct arena *ar);
+const char *group_help_text(
+	const struct cluster *cl, const struct consumer_group *gr, struct arena *ar);
 /* "1 losing-data, 2 stuck": the states up to `last`. "" if there is none. */
 const char *group_counts_text(const struct traffic *tr, enum group_state last, struct arena *ar);
 

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops groups: one item per consumer group, worst first, or one per partition of each. */
+#include <stdlib.h>
+#include <string.h>
+
 #include "base/array.h"
 #include "batch/groups.h"
 #include "view/groups/group_text.h"
@@ -91,32 +94,85 @@ static void note_unknown(struct batch_job *job, size_t n_unknown)
 
 	if (job->opt->with_partitions)
 		return;
-	if (failure)
-		batch_note(job, "Earlier commits are unknown: %s.", failure);
 	if (n_unknown > 0 && job->opt->output == OUTPUT_TABLE)
-		batch_note(job, "The state of %s needs more samples. %s",
-			str_counted(job->ar, n_unknown, "group"),
-			job->opt->sample ? "Use a longer --sample." : "Add --sample 30s.");
+		batch_note(job, "The state of %s needs more samples: %s.",
+			str_counted(job->ar, n_unknown, "group"), batch_sample_advice(job));
+	else if (failure)
+		batch_note(job, "Earlier commits are unknown: %s.", failure);
+}
+
+/* NULL: each partition with a known lag has an age. */
+static const char *why_undated(const struct batch_job *job, const struct consumer_group *gr)
+{
+	struct topic_filter filter = { .pattern = job->pattern };
+	const struct group_partition *pa;
+
+	for (size_t at = 0; gr->is_current && (pa = group_next(gr, filter, &at));) {
+		if (pa->is_left || pa->lag <= 0 ||
+			partition_behind(pa, job->cl->traffic->seen) >= 0)
+			continue;
+		if (pa->unread.is_dateless)
+			return "timestamps are missing, or in the future";
+		return "the search has reached its limit. Use --group, --sample or a longer "
+		       "--timeout";
+	}
+	return NULL;
+}
+
+static void warn_ages(struct batch_job *job)
+{
+	const struct consumer_group *gr;
+	const char *first = NULL;
+	size_t n = 0;
+
+	for (size_t at = 0; (gr = batch_next_group(job, &at));) {
+		const char *why = why_undated(job, gr);
+
+		if (why && n++ == 0)
+			first = why;
+	}
+	if (first)
+		batch_warn(job, "the time behind of %s is unknown: %s",
+			str_counted(job->ar, n, "group"), first);
+}
+
+static int worst_first(const void *a, const void *b)
+{
+	const struct consumer_group *const *x = a, *const *y = b;
+
+	if (group_rank(*x) != group_rank(*y))
+		return group_rank(*x) < group_rank(*y) ? -1 : 1;
+	return strcmp((*x)->name, (*y)->name);
+}
+
+/* Returns how many groups need more samples. */
+static size_t add_groups(struct batch_job *job)
+{
+	size_t size = sizeof(struct consumer_group *), n = 0, n_unknown = 0;
+	const struct consumer_group **sorted = mem_array(job->cl->traffic->n_groups + 1, size);
+
+	for (size_t at = 0; (sorted[n] = batch_next_group(job, &at));)
+		n++;
+	qsort(sorted, n, size, worst_first);
+	for (size_t i = 0; i < n; i++) {
+		n_unknown += sorted[i]->is_current && sorted[i]->state == GROUP_UNKNOWN;
+		add_rows(job, sorted[i]);
+	}
+	mem_free(&sorted);
+	return n_unknown;
 }
 
 static void run(struct batch_job *job)
 {
-	const struct consumer_group *gr;
-	size_t n_unknown = 0;
-
 	batch_match_topics(job);
 	if (!batch_read_groups(job))
 		return;
-	for (enum group_state state = 0; state < GROUP_STATES; state++)
-		for (size_t at = 0; (gr = batch_next_group(job, &at));) {
-			if (group_state_of(gr) != state)
-				continue;
-			n_unknown += gr->is_current && state == GROUP_UNKNOWN;
-			add_rows(job, gr);
-		}
+	size_t n_unknown = add_groups(job);
+
 	job->has_match |= job->group_rows.n > 0;
 	warn_groups(job);
 	warn_partitions(job);
+	warn_ages(job);
 	note_unknown(job, n_unknown);
 	if (job->groups && !job->pattern && !job->is_undecided &&
 		!batch_next_group(job, &(size_t){ 0 }))

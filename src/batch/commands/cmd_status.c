@@ -69,54 +69,6 @@ static struct health_report report_of(const struct batch_job *job)
 	return report;
 }
 
-static void add_group(struct health_finding *finding, const struct consumer_group *gr,
-	const char *state, struct arena *ar)
-{
-	enum { NAMED = 3 };
-	const char *name = STR_QUOTE(gr->name, 80);
-
-	if (finding->count++ == 0)
-		finding->text = arena_printf(ar, "group %s: %s", state, name);
-	else if (finding->count <= NAMED + 1)
-		finding->text = arena_printf(
-			ar, "%s, %s", finding->text, finding->count <= NAMED ? name : "...");
-}
-
-static void add_groups(struct status_answer *answer, const struct batch_job *job)
-{
-	struct health_finding *of = answer->report.of, *unknown = &of[HEALTH_GROUP_UNKNOWN];
-	const char *why =
-		job->cl->traffic->n_rounds > 0 ? batch_groups_gap(job) : "the groups were not read";
-	const struct consumer_group *gr;
-
-	answer->groups = arena_alloc(job->ar, (job->cl->traffic->n_groups + 1) * sizeof(gr));
-	for (size_t at = 0; (gr = batch_next_group(job, &at));) {
-		enum group_state state = group_state_of(gr);
-		enum health_kind kind = state == GROUP_LOSING_DATA ? HEALTH_GROUP_LOSING_DATA
-			: state <= GROUP_STUCK                     ? HEALTH_GROUP_STUCK
-			: state == GROUP_STOPPED                   ? HEALTH_GROUP_STOPPED
-								   : HEALTH_GROUP_UNKNOWN;
-
-		answer->groups[answer->n_groups++] = gr;
-		why = why ? why : gr->failure;
-		if (kind != HEALTH_GROUP_UNKNOWN || state == GROUP_UNKNOWN)
-			add_group(&of[kind], gr,
-				state == GROUP_UNKNOWN ? "state unknown" : group_state_name(state),
-				job->ar);
-	}
-	if (unknown->count > 0)
-		unknown->text = arena_printf(job->ar, "%s (%s)", unknown->text,
-			why                        ? why
-				: job->opt->sample ? "use a longer --sample"
-						   : "add --sample 60s");
-	else if (why || answer->n_groups == 0)
-		*unknown = (struct health_finding){ .count = 1,
-			.text = why ? arena_printf(job->ar, "groups may be missing: %s", why)
-				    : "no group matches --group" };
-	for (enum health_kind kind = HEALTH_GROUP_LOSING_DATA; kind < HEALTH_GROUP_UNKNOWN; kind++)
-		of[kind].is_undecided = unknown->count > 0;
-}
-
 static struct status_answer answer_of(const struct batch_job *job)
 {
 	struct status_answer answer = { .name = cluster_name(job->opt, job->cl),
@@ -126,7 +78,7 @@ static struct status_answer answer_of(const struct batch_job *job)
 		.taken_at = job->now };
 
 	if (job->groups && job->cl)
-		add_groups(&answer, job);
+		status_add_groups(&answer, job);
 	answer.level = thresholds_status(answer.thresholds, &answer.report);
 	return answer;
 }

@@ -8,6 +8,7 @@
 #include "core/deletion/deletion.h"
 #include "core/health/report.h"
 #include "core/run/run_list.h"
+#include "core/traffic/next.h"
 #include "view/moves/move_text.h"
 #include "view/text/disk_text.h"
 
@@ -34,6 +35,7 @@ struct waiting {
 	size_t n_wanted;
 	struct map *ends; /* of partitions, as first seen: an int64_t by "topic:partition" */
 	bool has_no_group;
+	const char *aborted, *unfetched; /* doubts about groups that count as caught up */
 };
 
 static void add_pending(struct waiting *wa, const char *topic, const char *why)
@@ -258,6 +260,77 @@ static int64_t first_end(struct waiting *wa, const struct partition_log *log)
 	return log->range.end;
 }
 
+static const char *name_of(const struct waiting *wa, const struct partition_log *log)
+{
+	return arena_printf(wa->job->ar, "%s-%d", log->topic, log->partition);
+}
+
+/* What one partition has left of the offsets that it had when the command started. */
+struct backlog_of_partition {
+	int64_t n;
+	const char *why; /* NULL: the group only has to read them */
+};
+
+/* If no fetch can tell, a last offset counts as the marker of a transaction. */
+static struct backlog_of_partition check_unfetched(
+	struct waiting *wa, const struct group_partition *pa, int64_t n)
+{
+	const struct traffic *tr = wa->job->cl->traffic;
+	enum isolation isolation = wa->job->opt->isolation;
+
+	if (!search_has_failed(tr, pa, isolation))
+		return (struct backlog_of_partition){ .n = n };
+	const char *why =
+		arena_printf(wa->job->ar, "%s left in %s; can't tell whether a record is there: %s",
+			str_counted(wa->job->ar, (uint64_t)n, "offset"), name_of(wa, pa->log),
+			why_unfetched(tr, pa, isolation));
+
+	if (n > MARKER_LAG || !search_is_impossible(tr, pa))
+		return (struct backlog_of_partition){ n, why };
+	wa->unfetched = why;
+	return (struct backlog_of_partition){ 0 };
+}
+
+static struct backlog_of_partition check_partition(
+	struct waiting *wa, const struct consumer_group *gr, const struct group_partition *pa)
+{
+	static const char *const places[] = {
+		[COMMIT_BELOW_START] = "its commit is below the start of",
+		[COMMIT_BEYOND_END] = "its commit is beyond the end of",
+		[COMMIT_MISSING] = "it has no commit on",
+	};
+	struct next_read next = group_next_read(pa, wa->job->opt->isolation);
+	int64_t end = first_end(wa, pa->log);
+	struct backlog_of_partition left = { .n = end - next.offset }, none = { 0 };
+	bool has_passed = end >= 0 && next.place == COMMIT_INSIDE && pa->offset >= end;
+	struct arena *ar = wa->job->ar;
+
+	if (pa->is_left || has_passed)
+		return none;
+	if (next.kind == NEXT_UNKNOWN)
+		return (struct backlog_of_partition){
+			.why = arena_printf(ar, "the end of %s is unknown: %s",
+				name_of(wa, pa->log), log_failure(wa->job->cl, pa->log))
+		};
+	if (next.passes_aborted)
+		wa->aborted = name_of(wa, pa->log);
+	if (next.kind == NEXT_NOTHING || left.n <= 0)
+		return none;
+	if (gr->type == GROUP_SHARE)
+		return pa->lag == 0 || (pa->offset >= 0 && left.n <= MARKER_LAG) ? none : left;
+	if (next.kind == NEXT_UNFETCHED)
+		return check_unfetched(wa, pa, left.n);
+	if (next.kind == NEXT_HELD)
+		left.why = arena_printf(ar, "a transaction is open at offset %lld of %s",
+			(long long)next.offset, name_of(wa, pa->log));
+	else if (next.kind == NEXT_BY_POLICY)
+		left.why = arena_printf(ar,
+			"%s %s. auto.offset.reset=latest skips up to %s, and earliest reads them",
+			pa->is_unassigned ? "no member reads" : places[next.place],
+			name_of(wa, pa->log), str_counted(ar, (uint64_t)next.at_stake, "record"));
+	return left;
+}
+
 static void check_group(struct waiting *wa, const struct consumer_group *gr)
 {
 	struct topic_filter filter = { .pattern = wa->job->pattern };
@@ -266,15 +339,10 @@ static void check_group(struct waiting *wa, const struct consumer_group *gr)
 	int64_t left = 0;
 
 	for (size_t at = 0; gr->is_current && (pa = group_next(gr, filter, &at));) {
-		int64_t end = first_end(wa, pa->log), start = pa->log->range.start;
-		int64_t unread = end - (pa->offset > start ? pa->offset : start);
+		struct backlog_of_partition backlog = check_partition(wa, gr, pa);
 
-		if (!pa->is_left && end < 0 && !why)
-			why = arena_printf(wa->job->ar, "the end of %s-%d is unknown: %s",
-				pa->log->topic, pa->log->partition,
-				log_failure(wa->job->cl, pa->log));
-		if (!pa->is_left && pa->lag != 0 && unread > (pa->offset < 0 ? 0 : MARKER_LAG))
-			left += unread;
+		left += backlog.n;
+		why = why ? why : backlog.why;
 	}
 	if (!why && gr->n_parts == 0 && gr->type != GROUP_CONNECT)
 		why = "it has no offsets and no partitions";
@@ -295,6 +363,7 @@ static void check_groups(struct waiting *wa)
 	size_t at = 0, n = 0;
 
 	wish.every = GROUPS_EVERY_MS;
+	wish.records = tr->n_rounds == 0 ? RECORDS_OF_ALL : RECORDS_OF_STANDSTILLS;
 	session_follow_groups(job->world.ss, &wish);
 	for (; (gr = batch_next_group(job, &at)); n++)
 		check_group(wa, gr);
@@ -315,6 +384,7 @@ static void check(struct waiting *wa)
 
 	arena_clear(job->ar);
 	wa->n_pending = wa->n_failed = wa->n_wanted = 0;
+	wa->aborted = wa->unfetched = NULL;
 	if (job->opt->until == UNTIL_HEALTHY)
 		check_health(wa);
 	else if (cluster_is_stale(job->cl))
@@ -365,6 +435,18 @@ static void follow(struct waiting *wa)
 	}
 }
 
+static void warn_of_doubts(const struct waiting *wa)
+{
+	if (wa->aborted)
+		batch_warn(wa->job,
+			"aborted records are left in %s. Java consumers get them by default: to "
+			"wait "
+			"for them, add --isolation-level read_uncommitted",
+			wa->aborted);
+	if (wa->unfetched)
+		batch_warn(wa->job, "%s", wa->unfetched);
+}
+
 static int act(struct batch_job *job)
 {
 	const char *until = job->opt->value[OPT_UNTIL], *why = NULL;
@@ -398,6 +480,8 @@ static int act(struct batch_job *job)
 		batch_warn(job, "not %s after %s: %s", until, waited, why);
 	else
 		batch_warn(job, "can't confirm \"%s\": %s", until, why);
+	if (status == EXIT_DONE)
+		warn_of_doubts(&wa);
 	json_put(item, "until", json_text(until));
 	json_put(item, "reached", json_boolean(status == EXIT_DONE));
 	json_put(item, "waited_ms", json_integer(mono_since(job->mono, job->begun)));

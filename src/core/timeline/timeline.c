@@ -51,7 +51,8 @@ enum severity timeline_severity(const struct timeline_event *ev)
 {
 	if (ev->kind == TIMELINE_GROUP_STATE)
 		return str_same(ev->after, "losing-data") ? SEVERITY_ERROR
-			: str_same(ev->after, "stuck") || str_same(ev->after, "rebalancing")
+			: str_same(ev->after, "blocked") || str_same(ev->after, "stuck") ||
+				str_same(ev->after, "rebalancing")
 			? SEVERITY_WARNING
 			: SEVERITY_INFO;
 	if (ev->n_offline > 0 || ev->kind == TIMELINE_DIR_OFFLINE || ev->kind == TIMELINE_DATA_LOST)

@@ -61,18 +61,12 @@ const struct consumer_group *lag_limit_next(
 	return NULL;
 }
 
-/* A wide bracket is enough if it lies on one side of the limit. -1: unknown. */
+/* -1: unknown. */
 static dur_ms age_of(const struct group_partition *pa, wall_ms now, dur_ms limit)
 {
-	const struct bracket *unread = &pa->unread;
-
 	if (pa->is_left || pa->offset < 0 || (pa->lag >= 0 && pa->lag <= MARKER_LAG))
 		return 0;
-	if (pa->lag < 0 || partition_behind(pa, now) >= 0)
-		return partition_behind(pa, now);
-	if (unread->hi.at.ms && now.ms - unread->hi.at.ms > limit)
-		return now.ms - unread->hi.at.ms;
-	return unread->lo.at.ms && now.ms - unread->lo.at.ms <= limit ? 0 : -1;
+	return partition_behind_bound(pa, now, limit);
 }
 
 struct judged_lag lag_limit_judge(

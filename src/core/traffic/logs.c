@@ -364,3 +364,15 @@ dur_ms partition_behind(const struct group_partition *pa, wall_ms now)
 
 	return larger(0, now.ms - lo->at.ms - (dur_ms)(part * (double)(hi->at.ms - lo->at.ms)));
 }
+
+dur_ms partition_behind_bound(const struct group_partition *pa, wall_ms now, dur_ms limit)
+{
+	const struct bracket *unread = &pa->unread;
+	dur_ms behind = partition_behind(pa, now);
+
+	if (pa->lag < 0 || behind >= 0)
+		return behind;
+	if (unread->hi.at.ms && now.ms - unread->hi.at.ms > limit)
+		return now.ms - unread->hi.at.ms;
+	return unread->lo.at.ms && now.ms - unread->lo.at.ms <= limit ? 0 : -1;
+}

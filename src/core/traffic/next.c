@@ -33,6 +33,9 @@ static struct next_read read_from(int64_t from, struct log_range range,
 	const struct found_record *any = found_from(search, from, READ_UNCOMMITTED);
 	struct next_read next = { NEXT_UNFETCHED, .offset = from };
 
+	/* Without both results, kafops could pass aborted records and not say so. */
+	if (!any)
+		found = NULL;
 	if (found)
 		next.offset = larger(found->offset, from);
 	next.passes_aborted = any && any->kind == FOUND_RECORD && any->offset < next.offset;
@@ -97,4 +100,17 @@ const char *why_unfetched(
 	if (was_tried && kind == FOUND_FAILURE)
 		return "its leader didn't deliver a record";
 	return "kafops hasn't fetched it yet";
+}
+
+bool search_has_failed(
+	const struct traffic *tr, const struct group_partition *pa, enum isolation isolation)
+{
+	return tr->search_failure ||
+		(pa->search.from >= 0 && !found_from(&pa->search, pa->search.from, isolation));
+}
+
+bool search_is_impossible(const struct traffic *tr, const struct group_partition *pa)
+{
+	return tr->cannot_search ||
+		(pa->search.from >= 0 && pa->search.found[READ_COMMITTED].kind == FOUND_FORBIDDEN);
 }

@@ -83,13 +83,14 @@ dur_ms group_until_loss(
 	if (!gr->is_current || (reads && state == GROUP_UNKNOWN))
 		return -1;
 	for (size_t at = 0; (pa = group_next(gr, filter, &at));) {
-		double pace = reads && !pa->is_stuck ? group_pace : 0;
+		double pace = reads && !pa->is_stuck && !pa->is_unassigned ? group_pace : 0;
+		bool has_read_all = group_next_read(pa, READ_COMMITTED).kind == NEXT_NOTHING;
 
 		if (pa->is_left)
 			continue;
 		if (state == GROUP_LOSING_DATA && pa->lost > 0)
 			return 0;
-		if (pa->lag != 0 && pace < 1)
+		if (pa->lag != 0 && !has_read_all && pace < 1)
 			first = sooner_if_known(first, pa->lag < 0 ? -1 : until_loss(cl, pa, pace));
 	}
 	return first;

@@ -58,8 +58,10 @@ static bool is_due(const struct traffic *tr, const struct group_partition *pa)
 		return is_unfetched(pa, &pa->search);
 	case FOUND_FAILURE:
 		return age >= RETRY_MS;
+	case FOUND_LIMIT:
+		return age >= TRAFFIC_OFF_VIEW_MS;
 	case FOUND_RECORD:
-		return pa->is_stuck && age >= REFRESH_MS;
+		return is_unfetched(pa, &pa->search) || (pa->is_stuck && age >= REFRESH_MS);
 	default:
 		return age >= REFRESH_MS;
 	}
@@ -197,6 +199,7 @@ void searches_take(struct traffic *tr, const struct event *ev)
 	mem_free(&tr->search_failure);
 	tr->search_failure = mem_strdup_or_null(ev->why);
 	tr->search_failed = ev->seen_wall;
+	tr->cannot_search = ev->why && ev->know == KNOW_ABSENT;
 	if (an->n_searches == 0)
 		return;
 	qsort(an->searches, an->n_searches, sizeof(*an->searches), reported_cmp);

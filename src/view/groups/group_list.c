@@ -36,11 +36,14 @@ static struct value of_group(const struct item *it, struct value value)
 static struct value get_state(const struct item *it)
 {
 	const struct consumer_group *gr = it->of;
+	struct value state = value_ranked(gr->state, group_style(gr), group_state_name(gr->state));
 
+	if (group_state_of(gr) != GROUP_UNKNOWN)
+		return state;
 	if (!gr->is_current && gr->n_samples > 0 && !item_is_batch(it))
 		return value_printf(it, GROUP_UNKNOWN, CELL_DEGRADED, "%s old",
 			UNITS_AGE(it->now.ms - gr->samples[gr->n_samples - 1].at.ms));
-	return of_group(it, value_ranked(gr->state, group_style(gr), group_state_name(gr->state)));
+	return of_group(it, state);
 }
 
 static struct value get_since(const struct item *it)
@@ -76,7 +79,8 @@ static struct value get_lost(const struct item *it)
 {
 	struct group_sum sum = sum_of(it);
 
-	return of_group(it, value_if(sum.n_unknown == 0 || sum.lost > 0, VALUE_COUNT, sum.lost));
+	return of_group(it,
+		value_if(sum.n_unknown == sum.n_unclaimed || sum.lost > 0, VALUE_COUNT, sum.lost));
 }
 
 static struct value get_behind(const struct item *it)
@@ -183,15 +187,16 @@ static const struct field fields[] = {
 	{ get_lag_known, .json = "lag_known" },
 	{ get_lost, .json = "lost" },
 	{ get_coordinator, .json = "coordinator" },
-	{ is_in_trouble, .word = "trouble", "losing data, stuck, rebalancing or slow" },
+	{ is_in_trouble, .word = "trouble", "losing data, blocked, stuck, rebalancing or slow" },
 	{ get_state, .word = "losing-data", "retention has deleted records that it hasn't read" },
+	{ get_state, .word = "blocked", "the cluster holds it back, not the application" },
 	{ get_state, .word = "stuck", "has members and lag, but makes no progress on a partition" },
 	{ get_state, .word = "rebalancing", "a rebalance doesn't end, or members keep leaving" },
 	{ get_state, .word = "slow", "reads less than is written" },
-	{ get_state, .word = "stopped", "has lag, and no members" },
+	{ get_state, .word = "stopped", "has unread records, and no members" },
 	{ get_state, .word = "catching-up", "is behind, and its lag falls" },
 	{ get_state, .word = "ok", "keeps up" },
-	{ get_state, .word = "idle", "has no members and no lag" },
+	{ get_state, .word = "idle", "has no members and no unread records" },
 	{ 0 },
 };
 
@@ -213,15 +218,9 @@ static const char *key_of(const struct item *it, int32_t *partition)
 	return item_printf(it, GROUP_KEY "%s", group(it)->name);
 }
 
-/* A group that can't be read may be the problem. Groups that are not queried come last. */
 static struct value order(const struct item *it)
 {
-	const struct consumer_group *gr = it->of;
-
-	return value_of(VALUE_NUMBER,
-		gr->is_current        ? 2 * gr->state
-			: gr->failure ? 2 * GROUP_SLOW + 1
-				      : 2 * GROUP_STATES);
+	return value_of(VALUE_NUMBER, group_rank(it->of));
 }
 
 static void describe(struct view *view)

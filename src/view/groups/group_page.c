@@ -79,7 +79,8 @@ static struct value rate_value(const struct item *it, double rate)
 static struct value get_read(const struct item *it)
 {
 	const struct consumer_group *gr = it->extra;
-	bool stands_still = part(it)->is_stuck || part(it)->is_left || gr->state == GROUP_STOPPED;
+	bool stands_still = part(it)->is_stuck || part(it)->is_blocked || part(it)->is_left ||
+		gr->state == GROUP_STOPPED;
 
 	return rate_value(it, stands_still ? 0 : (double)part(it)->rate);
 }
@@ -176,22 +177,27 @@ static bool place(const struct item *it, struct row_place *out)
 	return true;
 }
 
+static bool has_alarm(const struct group_partition *pa)
+{
+	return pa->is_losing || pa->is_blocked || pa->is_stuck;
+}
+
 /* Only a problem changes a row's place. */
 static struct value order(const struct item *it)
 {
 	const struct group_partition *pa = it->of;
 
 	return value_of(VALUE_NUMBER,
-		pa->is_losing          ? 0
-			: pa->is_stuck ? 1
-			: pa->is_left  ? 4
-			: pa->lag < 0  ? 2
-				       : 3);
+		pa->is_losing           ? 0
+			: has_alarm(pa) ? 1
+			: pa->is_left   ? 4
+			: pa->lag < 0   ? 2
+					: 3);
 }
 
 static void style(const struct item *it, struct row *row)
 {
-	if (part(it)->is_losing || part(it)->is_stuck)
+	if (has_alarm(part(it)))
 		row->style = CELL_WRONG;
 	else if (part(it)->is_left)
 		row->style = CELL_DIM;
@@ -323,7 +329,7 @@ static void describe(struct view *view)
 	paragraph(view, "WHY", gr->state <= GROUP_SLOW ? group_style(gr) : CELL_NORMAL,
 		group_why(view->cl, gr, (struct topic_filter){ 0 }, false, ar));
 	paragraph(view, "NEXT", CELL_NORMAL, group_next_text(view->cl, gr, view->now, ar));
-	paragraph(view, "DO", CELL_NORMAL, group_help_text(gr, ar));
+	paragraph(view, "DO", CELL_NORMAL, group_help_text(view->cl, gr, ar));
 	if (gr->is_current)
 		describe_members(view, gr);
 	describe_past(view, gr);

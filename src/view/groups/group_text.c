@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "view/groups/group_text.h"
 
+#include "core/traffic/next.h"
+
 enum { SOON_MS = 24 * 60 * 60 * 1000 };
 
 enum cell_style group_style(const struct consumer_group *gr)
@@ -95,15 +97,51 @@ static bool has_lost(const struct group_partition *pa)
 
 static bool is_stuck(const struct group_partition *pa)
 {
-	return pa->is_stuck;
+	return pa->is_stuck && !pa->is_blocked && !pa->is_unassigned;
 }
 
-static bool awaits_transaction(const struct group_partition *pa)
+static bool is_blocked(const struct group_partition *pa)
 {
-	const struct log_range *range = &pa->log->range;
+	return pa->is_blocked;
+}
 
-	return pa->is_stuck && range->stable >= 0 && range->stable < range->end &&
-		range->stable - MARKER_LAG <= pa->offset;
+static bool is_unassigned(const struct group_partition *pa)
+{
+	return pa->is_unassigned;
+}
+
+static bool is_stuck_unassigned(const struct group_partition *pa)
+{
+	return pa->is_stuck && pa->is_unassigned;
+}
+
+static bool is_misassigned(const struct group_partition *pa)
+{
+	return pa->is_misassigned;
+}
+
+static bool is_stuck_at_record(const struct group_partition *pa)
+{
+	return is_stuck(pa) && group_next_read(pa, READ_COMMITTED).kind == NEXT_RECORD;
+}
+
+static bool is_stuck_unfetched(const struct group_partition *pa)
+{
+	return is_stuck(pa) && group_next_read(pa, READ_COMMITTED).kind == NEXT_UNFETCHED;
+}
+
+static bool passes_aborted(const struct group_partition *pa)
+{
+	return !pa->is_left && group_next_read(pa, READ_COMMITTED).passes_aborted;
+}
+
+/* A member that has the partition has applied its auto.offset.reset already. */
+static bool depends_on_policy(const struct group_partition *pa)
+{
+	bool has_chosen = pa->offset < 0 && pa->member != NO_MEMBER && !pa->is_stuck;
+
+	return !pa->is_left && !has_chosen &&
+		group_next_read(pa, READ_COMMITTED).kind == NEXT_BY_POLICY;
 }
 
 static bool is_behind(const struct group_partition *pa)
@@ -113,7 +151,8 @@ static bool is_behind(const struct group_partition *pa)
 
 static bool lacks_end(const struct group_partition *pa)
 {
-	return !pa->is_left && (pa->log->range.end < 0 || pa->log->range.start < 0);
+	return !pa->is_left && !pa->is_blocked &&
+		(pa->log->range.end < 0 || pa->log->range.start < 0);
 }
 
 static bool is_beyond_end(const struct group_partition *pa)
@@ -123,7 +162,7 @@ static bool is_beyond_end(const struct group_partition *pa)
 
 static bool lacks_offset(const struct group_partition *pa)
 {
-	return pa->offset < 0;
+	return pa->offset < 0 && pa->lag != 0 && !pa->is_unassigned && !pa->is_stuck;
 }
 
 static bool is_left(const struct group_partition *pa)
@@ -131,19 +170,57 @@ static bool is_left(const struct group_partition *pa)
 	return pa->is_left;
 }
 
-static void explain_stuck(struct explaining *ex)
-{
-	struct found_partitions stuck = find(ex, is_stuck), held = find(ex, awaits_transaction);
-	const struct consumer_group *gr = ex->gr;
-	bool reads_others = false;
+#define REPAIR_CLUSTER "The application isn't the cause. View 1 shows what to repair."
+#define SEE_TRANSACTIONS \
+	"Run kafops transactions. It shows whether the transaction hangs, and can abort it."
 
-	if (held.n > 0)
+static const struct {
+	const char *why, *help;
+} blockers[GROUP_BLOCKERS] = {
+	[BLOCKED_BY_NO_LEADER] = { "no leader", REPAIR_CLUSTER },
+	[BLOCKED_BY_MIN_ISR] = { "under min ISR, so readers get no new records", REPAIR_CLUSTER },
+	[BLOCKED_BY_TRANSACTION] = { NULL, SEE_TRANSACTIONS },
+	[BLOCKED_BY_PENDING_COMMIT] = { "an open transaction holds the group's commit (see kafops "
+					"transactions)",
+		SEE_TRANSACTIONS },
+	[BLOCKED_BY_OFFSETS_TOPIC] = { "commits fail, because " OFFSETS_TOPIC " is under min ISR",
+		REPAIR_CLUSTER },
+};
+
+static void explain_blocked(struct explaining *ex)
+{
+	struct found_partitions blocked = find(ex, is_blocked);
+
+	if (blocked.first->blocker == BLOCKED_BY_TRANSACTION)
 		say(ex,
 			"%s: an open transaction at offset %lld blocks readers (see kafops "
 			"transactions)",
-			held.names, (long long)held.first->log->range.stable);
-	if (stuck.n == held.n)
-		return;
+			blocked.names, (long long)blocked.first->log->range.stable);
+	else
+		say(ex, "%s: %s", blocked.names, blockers[blocked.first->blocker].why);
+}
+
+static void explain_assignment(struct explaining *ex)
+{
+	struct found_partitions wrong = find(ex, is_misassigned), none = find(ex, is_unassigned);
+
+	if (ex->gr->has_mixed_subscriptions && wrong.n + none.n > 0)
+		say(ex, "the members' subscriptions differ");
+	if (wrong.n > 0)
+		say(ex, "%s: the member doesn't subscribe to this topic", wrong.names);
+	if (none.n > 0)
+		say(ex, "no member reads %s", none.names);
+}
+
+static void explain_stuck(struct explaining *ex)
+{
+	struct found_partitions stuck = find(ex, is_stuck),
+				unfetched = find(ex, is_stuck_unfetched);
+	const struct consumer_group *gr = ex->gr;
+	bool blames_application =
+		stuck.n == gr->sum.n && cluster_unwritable_partitions(ex->cl) == 0;
+	bool reads_others = false;
+
 	for (size_t i = 0; i < gr->n_parts; i++)
 		reads_others |= gr->parts[i].member == stuck.first->member &&
 			gr->parts[i].moved.ms > stuck.first->still.ms;
@@ -155,13 +232,18 @@ static void explain_stuck(struct explaining *ex)
 		say(ex, "member %s makes no progress on %s", member, stuck.names);
 	else if (stuck.n > 1)
 		say(ex, "%s make no progress%s", stuck.names,
-			stuck.n == gr->sum.n ? ", probably because of the application" : "");
+			blames_application ? ", probably because of the application" : "");
+	else if (stuck.first->offset < 0)
+		say(ex, "%s gets records, but has no commit", stuck.names);
 	else
 		say(ex, "%s stays at offset %lld", stuck.names, (long long)stuck.first->offset);
 	if (member && reads_others)
 		say(ex, "its member %s commits other partitions", member);
 	else if (member && stuck.n == 1)
 		say(ex, "its member is %s", member);
+	if (unfetched.n == stuck.n && gr->type != GROUP_SHARE)
+		say(ex, "can't tell whether a record is there: %s",
+			why_unfetched(ex->cl->traffic, unfetched.first, READ_COMMITTED));
 }
 
 static void explain_rebalance(struct explaining *ex)
@@ -188,6 +270,8 @@ static void explain_rates(struct explaining *ex)
 	struct group_rates rates = group_rates_of(ex->gr);
 	struct found_partitions behind = find(ex, is_behind);
 
+	if (ex->gr->state == GROUP_OK && group_time_left(ex->gr, ex->gr->sum.lag) == NEVER_MS)
+		say(ex, "never catches up");
 	if (rates.is_known)
 		say(ex, "reads %s/s of %s/s written", rate_text(rates.read, ex->ar),
 			rate_text(rates.written, ex->ar));
@@ -217,6 +301,9 @@ static void explain_state(struct explaining *ex)
 				(uint64_t)group_sum_of(gr, ex->filter, ex->cl->traffic->seen).lost,
 				"record"),
 			lost.names);
+	if (find(ex, is_blocked).n > 0)
+		explain_blocked(ex);
+	explain_assignment(ex);
 	if (gr->state == GROUP_REBALANCING)
 		explain_rebalance(ex);
 	else if (find(ex, is_stuck).n > 0)
@@ -224,6 +311,8 @@ static void explain_state(struct explaining *ex)
 	else if (gr->state == GROUP_STOPPED ||
 		(gr->state == GROUP_LOSING_DATA && gr->n_members == 0))
 		explain_stop(ex);
+	else if (gr->is_between_runs)
+		say(ex, "commits regularly, after pauses of %s", UNITS_DUR(gr->past.pause));
 	else if (gr->state != GROUP_UNKNOWN && gr->n_behind > 0)
 		explain_rates(ex);
 }
@@ -257,6 +346,9 @@ const char *group_why(const struct cluster *cl, const struct consumer_group *gr,
 		say(&ex, "offset beyond the end of %s", found.names);
 	if ((found = find(&ex, lacks_offset)).n > 0)
 		say(&ex, "no commit yet on %s", found.names);
+	if ((found = find(&ex, passes_aborted)).n > 0)
+		say(&ex, "aborted records come next in %s, which only read_uncommitted gets",
+			found.names);
 	if ((found = find(&ex, is_left)).n > 0)
 		say(&ex, "no longer reads %s", found.names);
 	if (group_may_lack_offsets(cl->traffic, gr))
@@ -268,15 +360,27 @@ const char *group_why(const struct cluster *cl, const struct consumer_group *gr,
 
 /* ---- what happens next, and what helps ---- */
 
+static void put_policy(struct strbuf *out, const struct consumer_group *gr, struct arena *ar)
+{
+	int64_t at_stake = 0;
+
+	for (size_t i = 0; gr->type != GROUP_SHARE && i < gr->n_parts; i++)
+		if (depends_on_policy(&gr->parts[i]))
+			at_stake += group_next_read(&gr->parts[i], READ_COMMITTED).at_stake;
+	if (at_stake > 0)
+		strbuf_printf(out,
+			"With auto.offset.reset=latest, Java's default, it skips up to %s. With "
+			"earliest, it reads them. ",
+			str_counted(ar, (uint64_t)at_stake, "record"));
+}
+
 static void put_loss(struct strbuf *out, const struct cluster *cl, const struct consumer_group *gr)
 {
 	dur_ms loss = group_until_loss(cl, gr, (struct topic_filter){ 0 });
 
 	if (gr->state == GROUP_LOSING_DATA)
-		strbuf_put(out,
-			"The client's auto.offset.reset decides: earliest reads the remaining "
-			"records, and latest skips them. ");
-	else if (loss == 0)
+		return;
+	if (loss == 0)
 		strbuf_put(out, "Retention can delete unread records at any moment. ");
 	else if (loss > 0 && loss != NEVER_MS)
 		strbuf_printf(out, "Retention can delete unread records in %s. ", UNITS_DUR(loss));
@@ -297,27 +401,72 @@ const char *group_next_text(
 		strbuf_printf(&out, "It catches up in %s. ", UNITS_DUR(left));
 	else if (left == NEVER_MS)
 		strbuf_put(&out, "At these rates it never catches up. ");
+	put_policy(&out, gr, ar);
 	put_loss(&out, cl, gr);
 	if (expiry.ms > now.ms && gr->n_parts > 0 && gr->state != GROUP_OK)
 		strbuf_printf(&out, "Its offsets expire in %s. ", UNITS_DUR(expiry.ms - now.ms));
 	return out.len > 0 ? arena_strndup(ar, out.s, out.len - 1) : NULL;
 }
 
-const char *group_help_text(const struct consumer_group *gr, struct arena *ar)
+/* A restart alone would leave these partitions to auto.offset.reset. */
+static const char *help_to_start(const struct explaining *ex)
 {
-	struct explaining ex = { .gr = gr, .ar = ar };
+	struct found_partitions found = find(ex, depends_on_policy);
+
+	if (found.n == 0 || ex->gr->type == GROUP_SHARE)
+		return NULL;
+	return arena_printf(ex->ar,
+		"To miss no remaining record, %spress o on %s, and type earliest. Then start the "
+		"application.",
+		ex->gr->n_members > 0 ? "stop the group, " : "", found.names);
+}
+
+/* A skip costs a record, so every other cause comes first. */
+static const char *help_for_stuck(const struct explaining *ex)
+{
+	size_t n_unwritable = cluster_unwritable_partitions(ex->cl);
+	bool lacks_member = find(ex, is_stuck_unassigned).n > 0;
+	struct found_partitions stuck = find(ex, is_stuck);
+	const char *start = help_to_start(ex);
+
+	if (find(ex, is_misassigned).n > 0 || (lacks_member && ex->gr->has_mixed_subscriptions))
+		return "Subscribe all members to the same topics, or use one group for each "
+		       "subscription.";
+	if (start)
+		return start;
+	if (lacks_member)
+		return "Restart a member, so that the group assigns all partitions.";
+	if (n_unwritable > 0)
+		return arena_printf(ex->ar,
+			"Repair the cluster first (view 1). The application may be waiting to "
+			"write "
+			"to %s offline or under min ISR.",
+			n_unwritable == 1 ? "a partition that is" : "partitions that are");
+	if (find(ex, is_stuck_at_record).n == 0)
+		return "Look for the offset in the member's log.";
+	return arena_printf(ex->ar,
+		"%s. Press v on the partition to see the record. If it is bad, S skips it.",
+		stuck.n > 1 ? "Find the partition that fails in the member's log"
+			    : "Look for the offset in the member's log");
+}
+
+const char *group_help_text(
+	const struct cluster *cl, const struct consumer_group *gr, struct arena *ar)
+{
+	struct explaining ex = { .cl = cl, .gr = gr, .ar = ar };
+	const char *start = gr->is_current ? help_to_start(&ex) : NULL;
+	struct found_partitions blocked = find(&ex, is_blocked);
 
 	switch (group_state_of(gr)) {
 	case GROUP_LOSING_DATA:
-		return "Raise the topic's retention: press t on the topic, or run kafops configs. "
-		       "To choose where the group continues, stop "
-		       "the group and press o.";
+		return arena_printf(ar, "Raise the topic's retention with kafops configs. %s",
+			start ? start : "");
+	case GROUP_BLOCKED:
+		if (!gr->is_current || blocked.n == 0)
+			return REPAIR_CLUSTER;
+		return blockers[blocked.first->blocker].help;
 	case GROUP_STUCK:
-		if (find(&ex, awaits_transaction).n > 0)
-			return "Run kafops transactions. It shows whether the transaction hangs, "
-			       "and can abort it.";
-		return "Look for the offset in the member's log. To skip the record, stop the "
-		       "group, press o on the partition, and type +1.";
+		return help_for_stuck(&ex);
 	case GROUP_REBALANCING:
 		return "Look in the members' logs for a crash, or for polls further apart than "
 		       "max.poll.interval.ms.";
@@ -326,9 +475,10 @@ const char *group_help_text(const struct consumer_group *gr, struct arena *ar)
 			? "Add members, or make them faster."
 			: "Make the members faster. An extra member would get no partition.";
 	case GROUP_STOPPED:
-		return "Start its application, unless the group is no longer needed.";
+		return start ? start
+			     : "Start its application, unless the group is no longer needed.";
 	default:
-		return NULL;
+		return start;
 	}
 }
 

@@ -9,6 +9,7 @@
 #include "core/change/address_map.h"
 #include "core/deletion/deletion.h"
 #include "core/problems/problems.h"
+#include "core/traffic/traffic.h"
 #include "view/moves/run_text.h"
 #include "view/overview/overview_views.h"
 #include "view/polled/quorum_text.h"
@@ -473,6 +474,24 @@ static void put_title(struct overview_rows *rows, const struct cause_writer *wr,
 	put_wrapped(rows, wr, title);
 }
 
+/* NULL: the cause blocks no group. */
+static const char *groups_text(const struct cause_writer *wr, const struct health_cause *cause)
+{
+	const struct traffic *tr = wr->cl->traffic;
+	size_t n_stopped =
+		cause->hurt[HARM_OFFLINE].n_partitions + cause->hurt[HARM_UNDER_MIN].n_partitions;
+	const char *first = NULL;
+	size_t n = 0;
+
+	for (size_t i = 0; n_stopped > 0 && i < tr->n_groups; i++)
+		if (group_awaits_broker(wr->cl, tr->groups[i], cause->broker) && n++ == 0)
+			first = tr->groups[i]->name;
+	if (n == 0)
+		return NULL;
+	return arena_printf(wr->ar, "It blocks the group %s%s.",
+		name_text(wr, STR_QUOTE(first, 80)), more_text(wr, n - 1, "more group"));
+}
+
 static void put_effects(
 	struct overview_rows *rows, const struct cause_writer *wr, const struct health_cause *cause)
 {
@@ -482,6 +501,7 @@ static void put_effects(
 	for (enum harm harm = 0; harm < HARMS; harm++)
 		if (cause->hurt[harm].n_topics > 0 && (harm != HARM_UNDER || rows->n == first))
 			put_text(rows, wr, hurt_text(wr, &cause->hurt[harm], harm), CELL_NORMAL);
+	put_text(rows, wr, groups_text(wr, cause), CELL_NORMAL);
 	if (cause->is_lost_controller)
 		put_text(rows, wr,
 			arena_printf(wr->ar, "It is a controller too. %s", quorum_text(wr)),

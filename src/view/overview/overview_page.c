@@ -12,6 +12,7 @@
 #include "core/problems/problems.h"
 #include "overview_lines.h"
 #include "recent.h"
+#include "view/groups/group_text.h"
 #include "view/overview/overview_views.h"
 #include "view/polled/polled_text.h"
 #include "view/runs/run_views.h"
@@ -331,6 +332,9 @@ static void set_headline(struct view *view)
 	}
 	view_title(view, "%s%s%s%s%s", headline_word(report->headline),
 		*first || *second ? "   " : "", first, *first && *second ? "; " : "", second);
+	if (traffic_in_trouble(view->cl->traffic) > 0 && !is_text(view))
+		view_title(view, "%sgroups: %s", *first || *second ? "; " : "   ",
+			group_counts_text(view->cl->traffic, GROUP_SLOW, view->page.text));
 	view->page.tb.title_styled = strlen(headline_word(report->headline));
 }
 

@@ -21,6 +21,7 @@ static int set_up(void **unused)
 {
 	fl = flow_new();
 	billing = flow_group(fl, "billing");
+	fl->wish.records = RECORDS_OF_STANDSTILLS;
 	return 0;
 }
 
@@ -141,7 +142,7 @@ static void a_last_transaction_marker_is_no_reason_to_be_stuck(void **unused)
 {
 	write_per_second(0);
 	billing->stuck = 0;
-	fl->end[0]++;
+	fl->aborted.to = ++fl->end[0];
 	assert_becomes(GROUP_OK, 20);
 	assert_int_equal(judged()->sum.lag, 1);
 }

@@ -12,6 +12,7 @@
 #include "tests/lib/fixture_traffic.h"
 #include "tests/lib/unit.h"
 #include "view/groups/group_text.h"
+#include "view/overview/overview_views.h"
 
 static struct flow *fl;
 static struct flow_group *billing;
@@ -20,6 +21,7 @@ static int set_up(void **unused)
 {
 	fl = flow_new();
 	billing = flow_group(fl, "billing");
+	fl->wish.records = RECORDS_OF_STANDSTILLS;
 	return 0;
 }
 
@@ -159,6 +161,286 @@ static void a_limit_is_stated(void **unused)
 	assert_has(LIST, "not queried");
 }
 
+/* ---- records, not offsets ---- */
+
+static const char *state(void)
+{
+	const char *name = group_state_name(group_state_of(flow_find(fl, "billing")));
+
+	return name ? name : "?";
+}
+
+static void assert_no_skip(void)
+{
+	assert_null(strstr(PAGE, "skips it"));
+	assert_null(strstr(PAGE, "To skip"));
+}
+
+static void assert_was_healthy(void)
+{
+	assert_int_equal(billing->seen & ~(1u << GROUP_UNKNOWN), 1u << GROUP_OK);
+}
+
+static void stop_writes(void)
+{
+	memset(fl->writes_per_s, 0, sizeof(fl->writes_per_s));
+}
+
+static void abort_transaction(int n_records)
+{
+	fl->aborted.from = fl->end[0];
+	fl->aborted.to = fl->end[0] += n_records + 1;
+}
+
+static void a_stopped_group_has_not_read_a_partition_without_a_commit(void **unused)
+{
+	stop_writes();
+	billing->n_members = billing->commit_every_s = 0;
+	billing->uncommitted = 1 << 1;
+	flow_watch(fl, 20);
+	assert_string_equal(state(), "idle");
+	assert_int_equal(flow_find(fl, "billing")->n_parts, 2);
+	fl->end[1] = 100;
+	flow_watch(fl, 10);
+	assert_string_equal(state(), "stopped");
+	assert_has(PAGE, "latest, Java's default, it skips up to 100 records");
+	assert_has(PAGE, "press o on orders 1, and type earliest");
+	billing->protocol = "";
+	flow_watch(fl, 10);
+	assert_string_equal(state(), "idle");
+}
+
+static void members_get_five_minutes_to_find_a_new_partition(void **unused)
+{
+	billing->unassigned = 2;
+	billing->uncommitted = 1 << 2;
+	flow_watch(fl, 280);
+	assert_has(PAGE, "no member reads orders 2");
+	assert_was_healthy();
+	flow_watch(fl, 40);
+	assert_string_equal(state(), "stuck");
+	assert_no_skip();
+}
+
+static void a_member_that_finds_a_partition_late_gets_time_to_commit(void **unused)
+{
+	billing->unassigned = 2;
+	billing->uncommitted = 1 << 2;
+	flow_watch(fl, 280);
+	billing->unassigned = FLOW_NONE;
+	flow_watch(fl, 20);
+	billing->uncommitted = 0;
+	flow_watch(fl, 100);
+	assert_was_healthy();
+}
+
+static void a_partition_without_a_commit_is_stuck_only_with_new_records(void **unused)
+{
+	billing->uncommitted = 1 << 0;
+	flow_pass(fl, 100);
+	fl->writes_per_s[0] = 0;
+	flow_watch(fl, 600);
+	abort_transaction(5);
+	flow_watch(fl, 600);
+	assert_was_healthy();
+	fl->writes_per_s[0] = 1;
+	flow_watch(fl, 60);
+	assert_string_equal(state(), "stuck");
+	assert_has(PAGE, "orders 0 gets records, but has no commit");
+	assert_no_skip();
+}
+
+static void a_group_that_never_commits_is_not_stuck(void **unused)
+{
+	billing->uncommitted = ~0u;
+	flow_watch(fl, 600);
+	assert_int_equal(billing->seen, 1u << GROUP_UNKNOWN);
+}
+
+static void a_group_before_an_aborted_end_has_caught_up(void **unused)
+{
+	flow_watch(fl, 60);
+	stop_writes();
+	billing->stuck = 0;
+	abort_transaction(5);
+	flow_watch(fl, 600);
+	assert_was_healthy();
+	assert_int_equal(flow_find(fl, "billing")->sum.behind, 0);
+	assert_int_equal(fl->n_subjects[TRAFFIC_RECORDS], 1);
+	assert_has(PAGE, "aborted records come next in orders 0");
+	billing->n_members = billing->commit_every_s = 0;
+	flow_watch(fl, 30);
+	assert_string_equal(state(), "idle");
+}
+
+static void a_group_can_be_stuck_at_the_last_record(void **unused)
+{
+	flow_watch(fl, 60);
+	stop_writes();
+	billing->stuck = 0;
+	fl->end[0]++;
+	flow_watch(fl, 60);
+	assert_string_equal(state(), "stuck");
+	assert_has(PAGE, "S skips it");
+}
+
+static void no_record_is_fetched_for_a_healthy_group(void **unused)
+{
+	billing->commit_every_s = 60;
+	flow_pass(fl, 600);
+	flow_watch(fl, 600);
+	assert_int_equal(fl->n_subjects[TRAFFIC_RECORDS], 0);
+}
+
+static void without_the_right_to_read_no_skip_is_advised(void **unused)
+{
+	fl->refuses_records = true;
+	billing->stuck = 0;
+	flow_watch(fl, 120);
+	assert_has(PAGE, "can't tell whether a record is there: this login needs READ");
+	assert_no_skip();
+	assert_int_equal(fl->n_subjects[TRAFFIC_RECORDS], 1);
+}
+
+static void progress_ends_stuck_although_lag_is_left(void **unused)
+{
+	billing->stuck = 0;
+	flow_watch(fl, 120);
+	assert_string_equal(state(), "stuck");
+	billing->stuck = FLOW_NONE;
+	billing->reads_per_s = 150;
+	billing->seen = 0;
+	flow_watch(fl, 60);
+	assert_false(billing->seen & (1u << GROUP_STUCK | 1u << GROUP_SLOW));
+}
+
+static void an_offline_partition_blocks_its_group_under_the_cause(void **unused)
+{
+	flow_watch(fl, 60);
+	fixture_said(fl->fx,
+		"lives 1\nsays " OFFSETS_TOPIC " 0 leader=1 replicas=1 isr=1\n"
+		"says orders 0 leader=1 replicas=1 isr=1\nsays orders 1 leader=-1 replicas=2 "
+		"isr=2\n"
+		"says orders 2 leader=1 replicas=1 isr=1\nmetadata 1 all controller=1");
+	billing->stuck = 1;
+	flow_watch(fl, 20);
+	assert_was_healthy();
+	flow_watch(fl, 20);
+	assert_string_equal(state(), "blocked");
+	assert_has(PAGE, "orders 1: no leader");
+	assert_has(show(&overview_page, NULL, 200), "It blocks the group billing.");
+	assert_has(show(&overview_page, NULL, 200), "groups: 1 blocked");
+}
+
+static void the_end_of_a_transaction_leaves_time_to_commit(void **unused)
+{
+	flow_watch(fl, 60);
+	fl->open_transaction = fl->end[0];
+	flow_watch(fl, 120);
+	assert_string_equal(state(), "blocked");
+	fl->open_transaction = 0;
+	billing->stuck = 0;
+	flow_watch(fl, 20);
+	assert_false(billing->seen & 1u << GROUP_STUCK);
+}
+
+static void different_subscriptions_are_named_in_place_of_a_skip(void **unused)
+{
+	billing->n_members = 2;
+	billing->subscribed[0] = "orders";
+	billing->subscribed[1] = "mail";
+	billing->stuck = 1;
+	flow_watch(fl, 120);
+	assert_has(PAGE, "the members' subscriptions differ");
+	assert_no_skip();
+}
+
+static void a_subscribed_partition_without_a_member_is_not_left(void **unused)
+{
+	billing->subscribed[0] = "orders";
+	billing->unassigned = 2;
+	flow_watch(fl, 330);
+	assert_string_equal(state(), "stuck");
+	assert_has(PAGE, "Restart a member");
+}
+
+static void a_commit_in_an_open_transaction_blocks_its_group(void **unused)
+{
+	billing->stuck = 0;
+	billing->has_pending_commit = true;
+	flow_watch(fl, 120);
+	assert_has(PAGE, "an open transaction holds the group's commit");
+	assert_false(billing->seen & 1u << GROUP_STUCK);
+}
+
+static void no_skip_is_advised_while_an_output_topic_may_be_offline(void **unused)
+{
+	billing->stuck = 0;
+	billing->unassigned = 1;
+	flow_leaders(fl, -1, 1);
+	flow_watch(fl, 120);
+	assert_string_equal(state(), "stuck");
+	assert_has(PAGE, "Repair the cluster first");
+}
+
+static void a_reader_that_stays_late_comes_before_the_healthy_ones(void **unused)
+{
+	struct flow_group *zeta = flow_group(fl, "zeta");
+
+	zeta->reads_per_s = 0;
+	flow_pass(fl, 3600);
+	zeta->reads_per_s = 100;
+	flow_pass(fl, 600);
+	flow_watch(fl, 120);
+	const char *list = LIST;
+
+	assert_int_equal(flow_find(fl, "zeta")->state, GROUP_OK);
+	assert_true(strstr(list, "zeta") < strstr(list, "billing"));
+	assert_has(list, "never catches up");
+}
+
+static void regular_commits_without_members_are_ok_in_a_short_sample(void **unused)
+{
+	billing->protocol = "";
+	billing->n_members = 0;
+	billing->commit_every_s = 180;
+	flow_pass(fl, 800);
+	flow_watch(fl, 30);
+	assert_string_equal(state(), "ok");
+}
+
+/* The job joins, reads for 10 s, and leaves. `wait` lets the rest of two minutes pass. */
+static void run_job(void (*wait)(struct flow *fl, int seconds))
+{
+	billing->n_members = billing->restart_every_s = 1;
+	billing->commit_every_s = 5;
+	wait(fl, 10);
+	billing->n_members = billing->commit_every_s = 0;
+	flow_pass(fl, 1);
+	billing->restart_every_s = 0;
+	wait(fl, 110);
+}
+
+static void a_regular_job_is_stopped_only_when_it_is_overdue(void **unused)
+{
+	for (int run = 0; run < 3; run++)
+		run_job(flow_pass);
+	for (int run = 0; run < 5; run++)
+		run_job(flow_watch);
+	assert_was_healthy();
+	flow_watch(fl, 80);
+	assert_string_equal(state(), "stopped");
+}
+
+static void a_regular_job_that_fails_on_a_partition_is_not_ok(void **unused)
+{
+	billing->stuck = 1;
+	for (int run = 0; run < 5; run++)
+		run_job(flow_pass);
+	flow_watch(fl, 20);
+	assert_string_equal(state(), "stopped");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -174,6 +456,26 @@ UNIT_MAIN()
 		TEST(hidden_topics_are_not_taken_for_no_lag),
 		TEST(a_topic_names_its_readers),
 		TEST(a_limit_is_stated),
+		TEST(a_stopped_group_has_not_read_a_partition_without_a_commit),
+		TEST(members_get_five_minutes_to_find_a_new_partition),
+		TEST(a_member_that_finds_a_partition_late_gets_time_to_commit),
+		TEST(a_partition_without_a_commit_is_stuck_only_with_new_records),
+		TEST(a_group_that_never_commits_is_not_stuck),
+		TEST(a_group_before_an_aborted_end_has_caught_up),
+		TEST(a_group_can_be_stuck_at_the_last_record),
+		TEST(no_record_is_fetched_for_a_healthy_group),
+		TEST(without_the_right_to_read_no_skip_is_advised),
+		TEST(progress_ends_stuck_although_lag_is_left),
+		TEST(an_offline_partition_blocks_its_group_under_the_cause),
+		TEST(the_end_of_a_transaction_leaves_time_to_commit),
+		TEST(different_subscriptions_are_named_in_place_of_a_skip),
+		TEST(a_subscribed_partition_without_a_member_is_not_left),
+		TEST(a_commit_in_an_open_transaction_blocks_its_group),
+		TEST(no_skip_is_advised_while_an_output_topic_may_be_offline),
+		TEST(a_reader_that_stays_late_comes_before_the_healthy_ones),
+		TEST(regular_commits_without_members_are_ok_in_a_short_sample),
+		TEST(a_regular_job_is_stopped_only_when_it_is_overdue),
+		TEST(a_regular_job_that_fails_on_a_partition_is_not_ok),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,137 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The findings of kafops status --group: by each group's state, or with --max-behind by its age. */
+#include "batch/groups.h"
+#include "batch/status_formats.h"
+#include "core/traffic/next.h"
+
+enum { GROUPS_NAMED = 3 };
+
+/* "group <heading>: <name> (<detail>)". Without a heading, the group is fine. */
+struct group_finding {
+	enum health_kind kind;
+	const char *heading, *detail;
+};
+
+static struct group_finding by_state(const struct consumer_group *gr)
+{
+	switch (group_state_of(gr)) {
+	case GROUP_LOSING_DATA:
+		return (struct group_finding){ HEALTH_GROUP_LOSING_DATA, "losing-data", NULL };
+	case GROUP_BLOCKED:
+		return (struct group_finding){ HEALTH_GROUP_STUCK, "stuck",
+			"blocked by the cluster" };
+	case GROUP_STUCK:
+		return (struct group_finding){ HEALTH_GROUP_STUCK, "stuck", NULL };
+	case GROUP_STOPPED:
+		return (struct group_finding){ HEALTH_GROUP_STOPPED, "stopped", NULL };
+	case GROUP_UNKNOWN:
+		return (struct group_finding){ HEALTH_GROUP_UNKNOWN, "state unknown", NULL };
+	default:
+		return (struct group_finding){ .heading = NULL };
+	}
+}
+
+/* One offset that kafops couldn't fetch may be an old marker. -1: unknown. */
+static dur_ms age_of(const struct batch_job *job, const struct group_partition *pa)
+{
+	dur_ms age = partition_behind_bound(pa, job->cl->traffic->seen, job->opt->max_behind);
+	bool may_be_marker =
+		pa->lag == MARKER_LAG && group_next_read(pa, READ_COMMITTED).kind == NEXT_UNFETCHED;
+
+	return may_be_marker && age > job->opt->max_behind ? -1 : age;
+}
+
+static const char *why_undated(const struct batch_job *job, const struct group_partition *pa)
+{
+	struct next_read next = group_next_read(pa, READ_COMMITTED);
+
+	if (next.kind == NEXT_UNKNOWN)
+		return log_failure(job->cl, pa->log);
+	if (next.place == COMMIT_MISSING)
+		return "no commit yet";
+	if (next.kind == NEXT_UNFETCHED)
+		return why_unfetched(job->cl->traffic, pa, READ_COMMITTED);
+	return "timestamps are missing, or in the future";
+}
+
+static struct group_finding by_age(const struct batch_job *job, const struct consumer_group *gr)
+{
+	struct group_finding unknown = { HEALTH_GROUP_UNKNOWN, "age unknown", NULL };
+	dur_ms oldest = 0;
+
+	if (!gr->is_current || group_may_lack_offsets(job->cl->traffic, gr))
+		return unknown;
+	for (size_t i = 0; i < gr->n_parts; i++) {
+		const struct group_partition *pa = &gr->parts[i];
+		dur_ms age = pa->is_left ? 0 : age_of(job, pa);
+
+		oldest = dur_longer(oldest, age);
+		if (age < 0 && !unknown.detail)
+			unknown.detail = arena_printf(job->ar, "%s-%d: %s", pa->log->topic,
+				pa->log->partition, why_undated(job, pa));
+	}
+	if (oldest > job->opt->max_behind)
+		return (struct group_finding){ HEALTH_GROUP_BEHIND, "behind",
+			arena_strdup(job->ar, UNITS_DUR(oldest)) };
+	return unknown.detail ? unknown : (struct group_finding){ .heading = NULL };
+}
+
+static void add_group(
+	struct health_report *report, const struct batch_job *job, const struct consumer_group *gr)
+{
+	bool is_by_age = job->opt->max_behind > 0 && group_state_of(gr) != GROUP_LOSING_DATA;
+	struct group_finding found = is_by_age ? by_age(job, gr) : by_state(gr);
+	struct health_finding *finding = &report->of[found.kind];
+	const char *name = STR_QUOTE(gr->name, 80);
+
+	if (!found.heading)
+		return;
+	if (found.detail)
+		name = arena_printf(job->ar, "%s (%s)", name, found.detail);
+	finding->count++;
+	if (finding->count == 1)
+		finding->text = arena_printf(job->ar, "group %s: %s", found.heading, name);
+	else if (finding->count <= GROUPS_NAMED)
+		finding->text = arena_printf(job->ar, "%s, %s", finding->text, name);
+	else if (finding->count == GROUPS_NAMED + 1)
+		finding->text = arena_printf(job->ar, "%s, ...", finding->text);
+}
+
+/* `why`: the reason for which groups may be missing, or NULL. */
+static void explain_unknown(
+	struct status_answer *answer, const struct batch_job *job, const char *why)
+{
+	struct health_finding *unknown = &answer->report.of[HEALTH_GROUP_UNKNOWN];
+
+	if (unknown->count > 0) {
+		if (!why && job->opt->max_behind == 0)
+			why = batch_sample_advice(job);
+		if (why)
+			unknown->text = arena_printf(job->ar, "%s (%s)", unknown->text, why);
+	} else if (why) {
+		unknown->count = 1;
+		unknown->text = arena_printf(job->ar, "groups may be missing: %s", why);
+	} else if (answer->n_groups == 0) {
+		unknown->count = 1;
+		unknown->text = "no group matches --group";
+	}
+}
+
+void status_add_groups(struct status_answer *answer, const struct batch_job *job)
+{
+	const struct traffic *tr = job->cl->traffic;
+	const char *why = tr->n_rounds > 0 ? batch_groups_gap(job) : "the groups were not read";
+	struct health_finding *of = answer->report.of;
+	const struct consumer_group *gr;
+
+	answer->groups = arena_alloc(job->ar, (tr->n_groups + 1) * sizeof(gr));
+	for (size_t at = 0; (gr = batch_next_group(job, &at));) {
+		answer->groups[answer->n_groups++] = gr;
+		why = why ? why : gr->failure;
+		add_group(&answer->report, job, gr);
+	}
+	explain_unknown(answer, job, why);
+	for (enum health_kind kind = HEALTH_GROUP_LOSING_DATA; kind < HEALTH_GROUP_UNKNOWN; kind++)
+		of[kind].is_undecided = of[HEALTH_GROUP_UNKNOWN].count > 0;
+	answer->is_by_age = job->opt->max_behind > 0;
+}
