@@ -79,6 +79,10 @@ start_groups()
     start ended ok orders healthy
     start flapping ok orders healthy
     start overtaken ok short healthy
+    # librdkafka commits only where it has got a record, so never on the topic quiet.
+    kcat -b "$KAFOPS_BOOTSTRAP" -q -G partial orders quiet >/dev/null 2>>"$scratch/kcat.log" &
+    at_exit "kill $! 2>/dev/null"
+    expected[partial]=ok
     [[ $version != 4.* ]] || { start queue ok orders share && start app ok orders streams; }
     WAIT=120 poll has_usual_groups
 }
@@ -140,6 +144,7 @@ for version in ${1:-${GROUPS_VERSIONS:-2.5.1 3.9.1 4.4.0}}; do
     sort "$scratch/old" | uniq -c | awk -v version="$version" '{ print version ": " $2 " showed its age in " $1 " looks" }'
     is "each of ${#expected[@]} groups keeps its state for $seconds s, and no healthy group was called worse" \
         "$(head "$scratch/wrong")" ''
+    is '... not even the one without a commit on two quiet partitions' "$(our_offsets partial | grep -c '^quiet . null')" 2
     compare_lag
     lose_a_coordinator
     terminals_stop

@@ -33,6 +33,8 @@ is 'lag needs no right on the cluster' "$(answer_of '[.items[].lag]' groups)" '0
 state groups loading
 is 'a loading coordinator makes the answer incomplete' "$(answer_of .items groups)" '5 []'
 ok '... and is named' warns 'broker 1: the coordinator is loading'
+state groups loading hide-offsets
+is '... also if the brokers hide __consumer_offsets' "$(answer_of .items groups)" '5 []'
 state groups forbid-groups
 is 'without rights, an empty list is incomplete' "$(answer_of .items groups)" '5 []'
 ok '... and says why' warns 'no permission'
@@ -41,6 +43,7 @@ state groups odd-group
 is 'status exits as before without --group' "$(answer_of .items[].status status)" '0 "ok"'
 is 'a group that loses data is critical' "$(answer_of '[.items[].findings[].kind]' status --group '(?s)a".*')" \
     '2 ["group-losing-data"]'
+is '... also with --max-behind' "$(answer_of .items[].status status --group '(?s)a".*' --max-behind 1h)" '2 "critical"'
 is 'an unknown state makes the status unknown' "$(answer_of .items[].status status --group audit)" '3 "unknown"'
 ok '... and names --sample' warns '--sample'
 is 'a hostile name is one line of TSV' "$(alone groups --partitions --output tsv 2>/dev/null | wc -l)" 4
@@ -48,6 +51,20 @@ is '... and has no escape byte in a table' "$(alone groups --partitions 2>&1 | g
 ok '... and is one label for Prometheus' \
     grep -qE '^kafops_group_lag\{cluster="scripted",group="a\\"b\\\\c.*",topic="orders"\} 90$' \
     <(alone status --group '(?s).*' --output prometheus)
+
+state groups late-groups
+is 'each of many groups gets an age' "$(answer_of '[.items[].seconds_behind | numbers] | length' groups)" '0 602'
+state groups undated
+answer_of . groups >/dev/null
+ok '... or a warning says why not' warns 'the time behind of 1 group is unknown: timestamps are missing'
+is 'an unknown age makes the status unknown' "$(answer_of .items[].status status --group billing --max-behind 1h)" '3 "unknown"'
+
+state groups
+is '--max-behind judges by age, in one look' \
+    "$(answer_of '[.items[].findings[].kind]' status --group billing --max-behind 30s)" '1 ["group-behind"]'
+is '... and accepts a group without members' "$(answer_of .items[].status status --group '.*' --max-behind 2m)" '0 "ok"'
+answer_of . status --group billing >/dev/null
+ok 'without earlier commits, status names the time and the right' warns 'use --sample 3m, because .* needs READ'
 
 state groups
 is 'wait ends with 4 while a group has lag' \

@@ -80,7 +80,9 @@ The words in FOLDER/state take effect with the next request:
   member-joins      ... and a commit is refused, because a member has joined
   trimmed           ... and each log starts at 45
   end-withheld      ... and only a replica's request gets the end of a log
-  undated           ... and no record has a timestamp
+  hide-offsets      ... and Metadata omits __consumer_offsets
+  late-groups       ... and 600 groups like billing
+  one-left          ... and billing stands at 99
   rival-reset       ... and billing moves to 33 when ListOffsets searches by time
   offsets-hang      ... and ListOffsets gets no answer until the word is removed
   offset-error      ... and each offset comes with an error
@@ -346,6 +348,8 @@ def metadata(broker, body):
         return metadata_with_ids(broker, body)
     count = take(body, "i")
     names = topics + [OFFSETS_TOPIC] * has("groups") if count < 0 else [take_text(body) for _ in range(count)]
+    if has("hide-offsets"):
+        names = [name for name in names if name != OFFSETS_TOPIC]
     log(broker, "metadata")
     if has("empty-cache"):
         return pack("i", 0) + array([]) + text("scripted") + pack("i", -1) + array([])
@@ -545,7 +549,7 @@ def validate(broker, body):
 def list_groups(broker, body):
     log(broker, "groups")
     names = [name for name in committed if name != ODD_NAME or has("odd-group")]
-    names += [f"tmp-{number}" for number in range(50000 * has("many-groups"))]
+    names += [f"tmp-{number}" for number in range(50000 * has("many-groups") + 600 * has("late-groups"))]
     listed = [text(name) + text("consumer") for name in names if broker == 1]
     error = 14 * (broker == 1 and has("loading"))
     delay_ms = 300 * has("quota")
@@ -581,6 +585,8 @@ def commits(broker, body):
     if has("no-commits"):
         return pack("iih", 0, 0, 0)
     offsets = committed.get("audit" if has("caught-up") else name, committed["billing"])
+    if has("one-left"):
+        offsets = {topics[0]: 99}
     return pack("i", 0) + array([text(topic) + array([pack("iqhh", 0, offset, 0, 88 * has("offset-error"))])
                                  for topic, offset in offsets.items()]) + pack("h", 0)
 

@@ -26,10 +26,41 @@ static bool awaits_transaction(const struct group_partition *pa)
 	return next.kind == NEXT_HELD;
 }
 
-/* A new leader reports no end until its high watermark has moved. */
+/* The leader has records that it gives to no consumer. A new leader then reports no end at all. */
 static bool awaits_high_watermark(const struct group_partition *pa)
 {
-	return pa->log->error == 78;
+	const struct partition_log *log = pa->log;
+	bool has_risen =
+		log->n_samples > 1 && log->samples[log->n_samples - 2].offset < log->range.end;
+
+	return log->leader_end > log->range.end && !has_risen && !pa->has_unread;
+}
+
+void plan_blockers(struct planning *pl, const struct consumer_group *gr)
+{
+	bool is_read = gr->n_members > 0 || gr->n_lone_commits > 0;
+	bool has_faults = is_read && cluster_unwritable_partitions(pl->cl) > 0;
+	bool has_standstill = false;
+
+	for (size_t i = 0; i < gr->n_parts; i++) {
+		const struct group_partition *pa = &gr->parts[i];
+		bool stands_still = is_read && pa->has_unread && pa->incoming == pa->offset;
+		bool may_be_held = stands_still || pa->blocker == BLOCKED_BY_TRANSACTION;
+
+		if (!may_be_held && !has_faults)
+			continue;
+		const struct topic *tp = cluster_topic_find(pl->cl, pa->log->topic);
+
+		if (may_be_held)
+			plan_log(pl, tp, pa->log->partition, TRAFFIC_STABLE_ENDS, 0);
+		if (has_flag(topic_partition_find(tp, pa->log->partition), PT_UNDER_MIN))
+			plan_log(pl, tp, pa->log->partition, TRAFFIC_LEADER_ENDS, 0);
+		has_standstill |= stands_still;
+	}
+	if (has_standstill && gr->type != GROUP_SHARE)
+		plan_add(pl,
+			(struct traffic_subject){
+				gr->coordinator, TRAFFIC_STABLE_COMMITS, .name = gr->name });
 }
 
 enum group_blocker blocker_of(

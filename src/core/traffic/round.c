@@ -215,26 +215,13 @@ static void add_growing(struct planning *pl, const struct disks *ds)
 	}
 }
 
-/* An open transaction may be what a partition without progress is waiting for. */
 static void add_for_group(struct planning *pl, const struct consumer_group *gr)
 {
 	bool has_time = pl->wish->time.ms && plan_is_focus(pl, gr);
-	bool is_read = gr->n_members > 0 || gr->n_lone_commits > 0, has_standstill = false;
 
-	for (size_t i = 0; i < gr->n_parts; i++) {
-		const struct group_partition *pa = &gr->parts[i];
-		bool stands_still = is_read && pa->has_unread && pa->incoming == pa->offset;
-
-		if (has_time)
-			add_log(pl, pa->log, TRAFFIC_BY_TIME, pl->wish->time.ms);
-		if (stands_still || pa->blocker == BLOCKED_BY_TRANSACTION)
-			add_log(pl, pa->log, TRAFFIC_STABLE_ENDS, 0);
-		has_standstill |= stands_still;
-	}
-	if (has_standstill && gr->type != GROUP_SHARE)
-		plan_add(pl,
-			(struct traffic_subject){
-				gr->coordinator, TRAFFIC_STABLE_COMMITS, .name = gr->name });
+	for (size_t i = 0; has_time && i < gr->n_parts; i++)
+		add_log(pl, gr->parts[i].log, TRAFFIC_BY_TIME, pl->wish->time.ms);
+	plan_blockers(pl, gr);
 }
 
 static void plan_logs(struct planning *pl)

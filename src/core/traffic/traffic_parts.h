@@ -80,6 +80,7 @@ void searches_take(struct traffic *tr, const struct event *ev);
 struct next_read judged_next_read(const struct group_partition *pa);
 
 /* blockers.c */
+void plan_blockers(struct planning *pl, const struct consumer_group *gr);
 enum group_blocker blocker_of(const struct cluster *cl, const struct consumer_group *gr,
 	const struct group_partition *pa);
 bool group_lacks_coordinator(const struct cluster *cl, const struct consumer_group *gr);

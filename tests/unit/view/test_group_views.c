@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "base/str.h"
+#include "core/problems/problems.h"
 #include "tests/lib/fixture_traffic.h"
 #include "tests/lib/unit.h"
 #include "view/groups/group_text.h"
@@ -328,8 +329,12 @@ static void an_offline_partition_blocks_its_group_under_the_cause(void **unused)
 	flow_watch(fl, 20);
 	assert_string_equal(state(), "blocked");
 	assert_has(PAGE, "orders 1: no leader");
+	struct problems *problems = problems_new();
+
+	fl->fx->world->problems = problems;
 	assert_has(show(&overview_page, NULL, 200), "It blocks the group billing.");
 	assert_has(show(&overview_page, NULL, 200), "groups: 1 blocked");
+	problems_free(&problems);
 }
 
 static void the_end_of_a_transaction_leaves_time_to_commit(void **unused)
