@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Drives the rounds about groups: begins them in time, and passes each step to its thread. */
+#include <string.h>
+
 #include "app/reach.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -48,28 +50,68 @@ static struct broker_address *working_addresses(const struct session *ss, size_t
 	return list;
 }
 
+/* The brokers that answer now. */
+static size_t connected_addresses(
+	const struct cluster *cl, struct broker_address out[SERVERS_MAX], struct arena *ar)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < cl->n_brokers && n < SERVERS_MAX; i++) {
+		const struct link_info *link = &cl->brokers[i]->link;
+		bool answers = cl->brokers[i]->up && link->state == LINK_UP && !link->error[0];
+		struct zkserver server;
+
+		if (answers && zkserver_parse(link->address, strlen(link->address), &server))
+			out[n++] = (struct broker_address){ cl->brokers[i]->id,
+				arena_strdup(ar, server.host), server.port };
+	}
+	return n;
+}
+
+static struct rdk *live_read_records(
+	struct session *ss, struct rdk_options opt, struct traffic_step *step, struct err *err)
+{
+	struct live *li = &ss->live;
+	struct broker_address connected[SERVERS_MAX], *working = NULL;
+	struct arena *ar = arena_new(0);
+	struct rdk *reading = NULL;
+
+	opt.config = reach_config(li->reach);
+	opt.client_id = reach_client_id(li->reach);
+	/* A search has no time for a dead bootstrap server. */
+	if (step->v->kind == TRAFFIC_RECORDS) {
+		opt.servers = connected;
+		opt.n_servers = connected_addresses(session_cluster(ss), connected, ar);
+	}
+	if (opt.n_servers == 0) {
+		opt.servers = li->bootstrap;
+		opt.n_servers = li->n_bootstrap;
+	}
+	if (opt.n_servers == 0)
+		opt.servers = working = working_addresses(ss, &opt.n_servers);
+	if (opt.n_servers == 0)
+		err_set(err, ERR_NET, "no broker answers");
+	/* librdkafka would send a refused login again. */
+	if (opt.n_servers > 0 && !kclient_is_login_refused(li->kafka, err))
+		reading = rdk_begin(&opt, step, li->queue, err);
+	else
+		traffic_step_free(&step);
+	mem_free(&working);
+	arena_free(&ar);
+	return reading;
+}
+
 /* Takes `step`. NULL: the reading can't begin, and the model has the reason. */
 static struct rdk *begin_reading(struct session *ss, struct traffic_step *step)
 {
-	struct live *li = &ss->live;
+	struct rdk_options opt = { .patience = RDK_PATIENCE_MS,
+		.keeps_raw = ss->live.record != NULL };
 	enum traffic_kind kind = step->v->kind;
-	struct rdk_options opt = { reach_config(li->reach), li->bootstrap, li->n_bootstrap,
-		reach_client_id(li->reach), RDK_PATIENCE_MS, .keeps_raw = li->record != NULL };
-	struct broker_address *working = NULL;
-	struct rdk *reading = NULL;
 	struct err err = { 0 };
+	struct rdk *reading = live_read_records(ss, opt, step, &err);
 
-	/* A round waits for a search, which so has no time for a dead bootstrap server. */
-	if (opt.n_servers == 0 || kind == TRAFFIC_RECORDS)
-		opt.servers = working = working_addresses(ss, &opt.n_servers);
-	/* librdkafka would send a refused login again. */
-	if (opt.n_servers > 0 && !kclient_is_login_refused(li->kafka, &err))
-		reading = rdk_begin(&opt, step, li->queue, &err);
-	else
-		traffic_step_free(&step);
 	if (!reading)
-		apply_own(ss, kind, err.code != ERR_NONE ? err.text : "no broker answers");
-	mem_free(&working);
+		apply_own(ss, kind, err.text);
 	return reading;
 }
 
