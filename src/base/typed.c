@@ -102,7 +102,7 @@ bool typed_is(const char *s, size_t n, const char *word)
 	const char *at = oddchar_skip_blanks(s);
 
 	for (; *word; word++, at++)
-		if ((*at == '_' ? '-' : str_lower(*at)) != *word)
+		if ((*at == '_' ? '-' : str_lower(*at)) != *word && *at != *word)
 			return false;
 	return ends_at(s, n, at);
 }
