@@ -137,6 +137,12 @@ static void ended_replicas(struct deletion_analysis *an)
 
 /* ---- why it ended, and what to do then ----------------------------------------------------------------------- */
 
+/* kafops saw the marker come and go, and never a topic (P10). */
+static bool is_ignored(const struct deletion_history *hist)
+{
+	return hist->came && hist->czxid == 0 && !hist->is_unmarked && hist->end != HISTORY_RECREATED;
+}
+
 static const char *reason_done(const struct deletion_analysis *an)
 {
 	if (an->de->is_unmarked)
@@ -157,6 +163,8 @@ static const char *reason_marker_removed(const struct deletion_analysis *an)
 
 static const char *end_reason(const struct deletion_analysis *an)
 {
+	if (an->de->state == DELETION_REFUSED && is_ignored(an->hist))
+		return "The controller ignored the deletion marker: no such topic. Nothing was deleted.";
 	switch (an->de->state) {
 	case DELETION_REFUSED:
 		return an->de->certainty == CERTAINTY_CERTAIN ? "The controller{(id)} refused the deletion: delete.topic.enable was false. The topic is unchanged." :
@@ -174,6 +182,8 @@ static const char *end_act(const struct deletion_analysis *an)
 {
 	switch (an->de->state) {
 	case DELETION_REFUSED:
+		if (is_ignored(an->hist))
+			return "Check the name of the topic.";
 		return an->de->certainty == CERTAINTY_CERTAIN ? ENABLE_DELETION : "Check delete.topic.enable in server.properties of every broker. " IF_DISABLED;
 	case DELETION_RESURRECTED:
 		return deletion_down_broker(an) != BROKER_NONE ? "If you need the data, don't start the brokers that are down: they may still have it, and delete it when they start." :
@@ -206,6 +216,8 @@ static void done(struct deletion_analysis *an)
 	if (an->hist->end == HISTORY_RECREATED) {
 		deletion_set(an, DELETION_RECREATED, CERTAINTY_CERTAIN, "T12");
 		an->de->new_czxid = an->hist->new_czxid;
+	} else if (is_ignored(an->hist)) {
+		deletion_set(an, DELETION_REFUSED, CERTAINTY_LIKELY, "T11");
 	} else {
 		/* Of a topic that was never there, or gone before we looked, only the marker was seen to go (P10); of one whose marker was not seen only
 		 * the topic, which may have been removed by hand. */

@@ -56,7 +56,7 @@ static const char *end_text(const struct deletion *dl, wall_ms now, struct arena
 {
 	if (dl->is_unmarked)
 		return "no marker seen";
-	if (dl->state == DELETION_DONE && !identity_is_known(&dl->identity))
+	if ((dl->state == DELETION_DONE || dl->state == DELETION_REFUSED) && !identity_is_known(&dl->identity))
 		return "no such topic";
 	if (dl->state == DELETION_REFUSED)
 		return dl->certainty == CERTAINTY_CERTAIN ? "deletion disabled" : "deletion disabled?";

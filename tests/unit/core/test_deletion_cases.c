@@ -257,6 +257,16 @@ static void di_07_says_refused_and_where_to_look(void **state)
 	run_free(ru);
 }
 
+static void di_10_is_no_completed_deletion(void **state)
+{
+	struct run *ru = run_new("DI-10-never-existed.events", "ordres");
+	const struct deletion *de = run_to(ru, 30);
+
+	assert_int_equal(de->state, DELETION_REFUSED);
+	assert_has(de->end_reason, "no such topic");
+	run_free(ru);
+}
+
 static void di_08_tells_the_end_and_the_new_topic_apart(void **state)
 {
 	struct run *ru = run_new("DI-08-recreated.events", "orders");
@@ -307,6 +317,7 @@ UNIT_MAIN()
 		cmocka_unit_test(di_02_goes_on_when_the_broker_is_back_and_counts_one_retry),
 		cmocka_unit_test(di_06_names_the_log_dir_when_the_brokers_tell),
 		cmocka_unit_test(di_07_says_refused_and_where_to_look),
+		cmocka_unit_test(di_10_is_no_completed_deletion),
 		cmocka_unit_test(di_08_tells_the_end_and_the_new_topic_apart),
 		cmocka_unit_test(di_11_goes_on_over_an_election_and_notes_it),
 		cmocka_unit_test(di_18_a_marker_that_is_there_already_is_one_deletion),
