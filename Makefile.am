@@ -99,7 +99,7 @@ libcore_a_SOURCES = \
 	include/core/pattern/policy.h src/core/pattern/policy.c include/core/change/port_write.h \
 	include/core/world/world_facts.h \
 	include/core/timeline/timeline.h include/core/timeline/store.h src/core/timeline/timeline.c src/core/timeline/samples.c \
-	include/core/traffic/lag_limit.h src/core/traffic/lag_limit.c \
+	include/core/throttles/lag_limit.h src/core/throttles/lag_limit.c \
 	include/core/traffic/readers.h src/core/traffic/readers.c \
 	src/core/traffic/removal.c \
 	src/core/traffic/edits.c \

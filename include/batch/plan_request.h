@@ -6,7 +6,7 @@
 #include "batch/job.h"
 #include "core/goals/goal.h"
 #include "core/reassign/plan_check.h"
-#include "core/traffic/lag_limit.h"
+#include "core/throttles/lag_limit.h"
 
 struct plan_request {
 	bool has_goal; /* else the plan is given */

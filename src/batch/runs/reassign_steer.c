@@ -7,7 +7,7 @@
 #include "core/run/unmet.h"
 #include "core/throttles/throttle_advice.h"
 #include "core/throttles/throttle_effect.h"
-#include "core/traffic/lag_limit.h"
+#include "core/throttles/lag_limit.h"
 #include "reassign.h"
 #include "view/runs/run_report.h"
 

@@ -6,7 +6,7 @@
 
 #include "base/str.h"
 #include "core/pattern/pattern.h"
-#include "core/traffic/lag_limit.h"
+#include "core/throttles/lag_limit.h"
 
 /* 255, less "-", and ".<32 hex digits>-future" (Kafka's Log.logFutureDirName). */
 enum { FUTURE_NAME_MAX = 214 };

@@ -6,7 +6,7 @@
 
 #include "core/run/run_counts.h"
 #include "core/throttles/throttle_advice.h"
-#include "core/traffic/lag_limit.h"
+#include "core/throttles/lag_limit.h"
 
 bool run_entry_is_open(const struct run_entry *entry)
 {

@@ -3,7 +3,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "core/traffic/lag_limit.h"
+#include "core/throttles/lag_limit.h"
 #include "tests/sim/runs/world.h"
 
 enum { MINUTE = 60 * SECOND, FIRST_SLOW = 22 * 60 + 15, N_SLOW = 24, SLOW_RATE = MB };

@@ -2,7 +2,7 @@
 /* The rules about traffic: the busiest broker, the timetable, and the groups to give way to. */
 #include "base/str.h"
 #include "core/throttles/throttle_advice.h"
-#include "core/traffic/lag_limit.h"
+#include "core/throttles/lag_limit.h"
 #include "core/traffic/readers.h"
 #include "plan_check_impl.h"
 

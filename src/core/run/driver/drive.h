@@ -13,7 +13,7 @@
 #include "core/run/part.h"
 #include "core/run/shares.h"
 #include "core/run/unmet.h"
-#include "core/traffic/lag_limit.h"
+#include "core/throttles/lag_limit.h"
 
 enum {
 	RETRY_MS = 2000,

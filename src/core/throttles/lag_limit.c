@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "core/traffic/lag_limit.h"
+#include "core/throttles/lag_limit.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The groups that a run gives way to, and how far they may be behind: "billing,audit.*=2m". */
-#ifndef CORE_TRAFFIC_LAG_LIMIT_H
-#define CORE_TRAFFIC_LAG_LIMIT_H
+#ifndef CORE_THROTTLES_LAG_LIMIT_H
+#define CORE_THROTTLES_LAG_LIMIT_H
 
 #include "base/err.h"
 #include "core/traffic/traffic.h"
