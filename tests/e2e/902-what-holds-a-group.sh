@@ -19,7 +19,7 @@ trickle()
 has_committed() { [ "$(items .committed groups --group "$1" --partitions | grep -c '^[0-9]')" -ge 1 ]; }
 row_is() { WAIT=120 wait_text -E "^>? +$1 +$2 .*${3:-}"; }
 
-groups_cluster "$1" 2
+groups_cluster "$1" 2 --set '*:offsets.topic.num.partitions=2' --set '*:transaction.state.log.num.partitions=1'
 printf '%s\n' 'orders 2 @1' 'lost 1 @2' 'thin 1 @1,2 min.insync.replicas=2' \
     '__consumer_offsets 2 @1 cleanup.policy=compact' '__transaction_state 1 @1 cleanup.policy=compact' | sandbox make
 trickle orders 0

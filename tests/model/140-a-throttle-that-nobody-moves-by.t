@@ -27,6 +27,8 @@ stat czxid=5 ctime=900000 mtime=1200000
 znode /brokers/topics/pay {"version":2,"partitions":{"0":[3,1,2],"1":[2,3]},"adding_replicas":{"0":[3]},"removing_replicas":{"0":[1]}}
 tick 3600000
 expect no truths
+stat mtime=4800000
+znode /brokers/topics/pay/partitions/0/state {"controller_epoch":5,"leader":3,"version":1,"leader_epoch":1,"isr":[3,2]}
 stat czxid=5 ctime=900000 mtime=4800000
 znode /brokers/topics/pay {"version":2,"partitions":{"0":[3,2],"1":[2,3]},"adding_replicas":{},"removing_replicas":{}}
 tick 299000

@@ -113,6 +113,7 @@ static void end_round(struct world *w, bool falls_behind)
 	bool is_known = !is_past(w, w->group.unknown_at);
 	uint32_t round = (uint32_t)(w->now / ROUND_MS);
 
+	log.range.end = w->group.behind;
 	part = (struct group_partition){ &log, .lag = w->group.behind,
 		.unread = { .lo.at.ms = written.ms - SECOND, .hi = { written, .offset = 1 } } };
 	group = (struct consumer_group){ name, .is_current = is_known,
