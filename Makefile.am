@@ -120,7 +120,8 @@ libcore_a_SOURCES = \
 	src/core/traffic/traffic_parts.h \
 	include/core/traffic/store.h src/core/traffic/store.c \
 	include/core/traffic/round.h src/core/traffic/round.c \
-	include/core/traffic/reset.h src/core/traffic/reset.c \
+	include/core/reset/csv.h src/core/reset/csv.c \
+	include/core/reset/target.h src/core/reset/target.c \
 	include/core/timeline/causes.h src/core/timeline/causes.c \
 	include/core/timeline/own_changes.h src/core/timeline/own_changes.c \
 	include/core/timeline/reconstruct.h src/core/timeline/reconstruct.c src/core/timeline/clues.h src/core/timeline/clues.c \

@@ -187,7 +187,7 @@ may_search='^src/base/(json|str)\.c$|^src/wire/code\.c$|^src/io/zookeeper/zk_log
 may_search+='|^src/io/kafka/kconn_check\.c$|/rdk(_route)?\.c$|^src/io/net/(sasl_kerberos|stores(_pem)?)\.c$'
 may_search+='|^src/io/token/(http|token)\.c$|^src/io/files/(config|lease)\.c$'
 may_search+='|^src/core/settings/(client_config(_oauth)?|config_keys)\.c$|^src/core/model/model_losses\.c$'
-may_search+='|^src/core/traffic/reset\.c$'
+may_search+='|^src/core/reset/(csv|target)\.c$'
 may_search+='|^src/view/plans/plan_input\.c$|^ui/dispatch\.c$'
 # These parse a format of kafops, or released files that have only a text.
 may_search+='|^src/base/err\.c$|^src/core/reassign/plan_goal\.c$|^src/io/files/(unanswered|wording)\.c$'

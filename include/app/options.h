@@ -22,7 +22,7 @@
 #include "core/settings/route.h"
 #include "core/settings/servers.h"
 #include "core/settings/zkconnect.h"
-#include "core/traffic/reset.h"
+#include "core/reset/target.h"
 #include "io/files/config.h"
 
 struct err;

@@ -4,8 +4,10 @@
 
   hang TOPIC           writes a transactional record of an invented producer
   open TOPIC ID        begins a transaction with one record, and prints what `end` needs
-  end ID PRODUCER EPOCH  commits it
-  commit GROUP TOPIC OFFSET  commits without a member
+  end ID PRODUCER EPOCH [abort]  commits or aborts it
+  commit GROUP TOPIC OFFSET [METADATA]  commits without a member
+  committed GROUP TOPIC  prints the offset and its metadata
+  trim TOPIC OFFSET    deletes the records before the offset
   fill TOPIC COUNT BYTES HOURS [KEY]  writes records of this size and age; HOURS none: without a timestamp
 
 HOST:PORT leads the partition. Each transactional record is dated two days ago.
@@ -117,17 +119,29 @@ def begin(topic, name):
     print(name, *producer)
 
 
-def end(name, producer, epoch):
-    body = text(name) + pack("qh?", int(producer), int(epoch), True)
+def end(name, producer, epoch, how="commit"):
+    body = text(name) + pack("qh?", int(producer), int(epoch), how == "commit")
     until_done(lambda: (take(io.BytesIO(call(coordinator(name, 1), 26, 1, body).read()[4:]), "h"), None))
 
 
-def commit(group, topic, offset):
-    position = array([text(topic) + array([pack("iq", 0, int(offset)) + text("")])])
+def trim(topic, offset):
+    position = array([text(topic) + array([pack("iq", 0, int(offset))])])
+    assert call(leader, 21, 1, position + pack("i", 30000)).read().endswith(bytes(2))
+
+
+def committed(group, topic):
+    answer = call(coordinator(group, 0), 9, 3, text(group) + array([text(topic) + ids(0)]))
+    answer.read(8 + len(text(topic)) + 8)
+    print(take(answer, "q"), take_text(answer))
+
+
+def commit(group, topic, offset, metadata=""):
+    position = array([text(topic) + array([pack("iq", 0, int(offset)) + text(metadata)])])
     body = text(group) + pack("i", -1) + text("") + pack("q", -1) + position
     until_done(lambda: partition_error(call(coordinator(group, 0), 8, 3, body)))
 
 
 host, port = sys.argv[1].rsplit(":", 1)
 leader = host, int(port)
-{"hang": hang, "open": begin, "end": end, "commit": commit, "fill": fill}[sys.argv[2]](*sys.argv[3:])
+{"hang": hang, "open": begin, "end": end, "commit": commit, "committed": committed, "trim": trim,
+ "fill": fill}[sys.argv[2]](*sys.argv[3:])

@@ -10,7 +10,8 @@
 #include "core/reassign/plan_facts.h"
 #include "core/reassign/plan_json.h"
 #include "core/traffic/configs.h"
-#include "core/traffic/reset.h"
+#include "core/reset/csv.h"
+#include "core/reset/target.h"
 
 const char *const fuzz_words[] = { "{", "}", "[", "]", ",", ":", "\"", "'", "\\", "\\u0000", "\r\n",
 	"\n", "//", "/*", "*/", "#", "null", "-", "0", ".5", "2147483648", "\"topic\":", "\"any\"",

@@ -4,7 +4,7 @@
 #define CORE_CHANGE_RESET_OFFSETS_H
 
 #include "core/change/command.h"
-#include "core/traffic/reset.h"
+#include "core/reset/target.h"
 
 struct reset {
 	const char *group;

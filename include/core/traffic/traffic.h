@@ -329,6 +329,11 @@ size_t cluster_unwritable_partitions(const struct cluster *cl);
 /* The group is blocked by a partition that lacks this broker's replica. */
 bool group_awaits_broker(const struct cluster *cl, const struct consumer_group *gr, int32_t broker);
 
+/* These two need a round with traffic_wish.checks_retention. False: no, or unknown. */
+bool log_has_dates(const struct partition_log *log);
+bool reset_is_near_deletion(
+	const struct cluster *cl, const struct partition_log *log, int64_t offset);
+
 /* ---- judge.c ---- */
 
 /* The time between the group's commits; 0: unknown. */

@@ -9,6 +9,7 @@
 #include "batch/groups.h"
 #include "change.h"
 #include "core/change/reset_offsets.h"
+#include "core/reset/csv.h"
 #include "core/traffic/next.h"
 
 enum {

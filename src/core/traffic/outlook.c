@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What happens next to a group at the present rates: it catches up, loses data, or expires. */
+#include "base/map.h"
 #include "base/str.h"
 #include "core/traffic/retention.h"
 #include "traffic_parts.h"
 
-enum { MINUTE_MS = 60000 };
+enum { MINUTE_MS = 60000, HOUR_MS = 60 * MINUTE_MS };
 
 dur_ms group_time_left(const struct consumer_group *gr, int64_t lag)
 {
@@ -119,4 +120,101 @@ wall_ms group_expiry(const struct cluster *cl, const struct consumer_group *gr)
 	bool is_known = gr->n_members == 0 && gr->type != GROUP_SHARE && retention > 0 && from.ms;
 
 	return (wall_ms){ is_known && (double)retention < YEARS_MS ? from.ms + retention : 0 };
+}
+
+/* ---- the target of a reset ---- */
+
+static int32_t leader_of(const struct cluster *cl, const struct partition_log *log)
+{
+	return live_leader(cluster_partition_find(cl, log->topic, log->partition));
+}
+
+/* Unknown for a tiered topic, whose size is unknown and whose old records are slow to search. */
+static struct retention_limits limits_of(const struct cluster *cl, const struct partition_log *log)
+{
+	const struct topic *tp = cluster_topic_find(cl, log->topic);
+
+	if (!tp || topic_is_tiered(tp))
+		return (struct retention_limits){ -1, -1 };
+	return retention_of(tp, cluster_broker_find(cl, leader_of(cl, log))).all;
+}
+
+/* Records from before this time may be deleted before the group has started. 0: none. */
+static int64_t deleted_soon_before(const struct cluster *cl, const struct partition_log *log)
+{
+	dur_ms retention = limits_of(cl, log).ms;
+	dur_ms soon = dur_sooner(larger(retention / 10, (dur_ms)10 * MINUTE_MS), HOUR_MS);
+
+	return retention < 0 ? 0 : larger(cl->traffic->begun.ms - retention + soon, 0);
+}
+
+static void plan_target(struct planning *pl, const struct partition_log *log)
+{
+	const struct topic *tp = cluster_topic_find(pl->cl, log->topic);
+
+	/* Before version 5, ListOffsets reports a withheld end as a missing leader. */
+	if (log->error == ERROR_END_WITHHELD || log->error == ERROR_NO_LEADER)
+		plan_log(pl, tp, log->partition, TRAFFIC_LEADER_ENDS, 0);
+	if (!pl->wish->checks_retention || log->incoming.start >= log->incoming.end)
+		return;
+	int64_t time = deleted_soon_before(pl->cl, log);
+
+	if (time > 0)
+		plan_log(pl, tp, log->partition, TRAFFIC_BY_TIME, time);
+	if (time > 0 || pl->wish->time.ms)
+		plan_log(pl, tp, log->partition, TRAFFIC_BY_TIME, 0);
+}
+
+void plan_reset(struct planning *pl)
+{
+	const struct consumer_group *gr = map_find(pl->tr->by_name, pl->wish->focus);
+
+	for (size_t i = 0; gr && gr->fetched == pl->tr->round && i < gr->n_parts; i++)
+		plan_target(pl, gr->parts[i].log);
+	for (size_t i = 0; i < pl->wish->topics.n; i++) {
+		const struct topic_logs *logs = map_find(pl->tr->logs, pl->wish->topics.v[i]);
+
+		for (size_t k = 0; logs && k < logs->n; k++)
+			plan_target(pl, logs->v[k]);
+	}
+}
+
+bool log_has_dates(const struct partition_log *log)
+{
+	for (size_t i = 0; i < log->n_probes; i++)
+		if (log->probes[i].offset >= 0)
+			return true;
+	return false;
+}
+
+static bool is_too_old(const struct cluster *cl, const struct partition_log *log, int64_t offset)
+{
+	int64_t limit = deleted_soon_before(cl, log);
+
+	for (size_t i = 0; i < log->n_probes; i++) {
+		wall_ms time = { log->probes[i].asked };
+
+		if (time.ms > 0 && time.ms <= limit && log_offset_at(log, time) > offset)
+			return log_has_dates(log);
+	}
+	return false;
+}
+
+/* The records from `offset` on take nine tenths of retention.bytes. */
+static bool is_too_far(const struct cluster *cl, const struct partition_log *log, int64_t offset)
+{
+	int64_t limit = limits_of(cl, log).bytes;
+	const struct disk_replica *re = cluster_disk_replica(
+		cl, leader_of(cl, log), log->topic, log->partition, false, NULL);
+	double part =
+		(double)(log->range.end - offset) / (double)(log->range.end - log->range.start);
+
+	return re && limit >= 0 && (double)re->size_bytes * part >= (double)limit * 0.9;
+}
+
+bool reset_is_near_deletion(
+	const struct cluster *cl, const struct partition_log *log, int64_t offset)
+{
+	return offset < log->range.end &&
+		(is_too_old(cl, log, offset) || is_too_far(cl, log, offset));
 }

@@ -66,11 +66,12 @@ struct planning {
 void plan_add(struct planning *pl, struct traffic_subject subject);
 void plan_log(struct planning *pl, const struct topic *tp, int32_t partition,
 	enum traffic_kind kind, int64_t time);
-/* reset.c. What a reset needs after the ranges of the logs. */
-void plan_reset(struct planning *pl);
 void plan_range(struct planning *pl, const struct topic *tp, int32_t partition);
 bool plan_surveys(const struct planning *pl, const struct topic *tp);
 bool plan_is_focus(const struct planning *pl, const struct consumer_group *gr);
+
+/* outlook.c. What a reset needs after the ranges of the logs. */
+void plan_reset(struct planning *pl);
 
 /* searches.c */
 void plan_records(struct planning *pl);

@@ -11,6 +11,7 @@
 
 #include "base/str.h"
 #include "core/change/reset_offsets.h"
+#include "core/reset/csv.h"
 #include "tests/lib/casefile.h"
 #include "tests/lib/fixture_traffic.h"
 #include "tests/lib/unit.h"
@@ -229,6 +230,22 @@ static void a_partition_without_a_known_target_is_left_out(void **unused)
 	assert_string_equal(reset_to(1, RESET_LATEST, 0), "unread");
 }
 
+static void a_skip_passes_exactly_one_real_record(void **unused)
+{
+	stop_group();
+	fl->wish.records = RECORDS_OF_FOCUS;
+	assert_string_equal(reset_to(0, RESET_SKIP_RECORD, 0), "1001");
+	fl->aborted.from = 1000;
+	fl->aborted.to = 1005;
+	assert_string_equal(reset_to(0, RESET_SKIP_RECORD, 0), "1006");
+	fl->aborted.to = 2000;
+	assert_string_equal(reset_to(0, RESET_SKIP_RECORD, 0), "not-needed");
+	fl->refuses_records = true;
+	assert_string_equal(reset_to(0, RESET_SKIP_RECORD, 0), "unread");
+	fl->start[0] = 1500;
+	assert_string_equal(reset_to(0, RESET_SKIP_RECORD, 0), "no-offset");
+}
+
 static bool is_near_deletion(int64_t offset)
 {
 	fl->wish.checks_retention = true;
@@ -299,6 +316,7 @@ UNIT_MAIN()
 		TEST(a_file_has_a_limit_of_lines),
 		TEST(a_target_that_retention_reaches_soon_is_noticed),
 		TEST(an_expiry_is_fixed_only_if_kafkas_own_is_near_or_unknown),
+		TEST(a_skip_passes_exactly_one_real_record),
 		TEST(a_target_stays_within_the_log),
 		TEST(a_partition_without_a_known_target_is_left_out),
 		TEST(only_a_known_group_without_members_can_be_reset),

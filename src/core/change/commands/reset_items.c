@@ -255,6 +255,11 @@ void reset_adapt_undo(struct command *cm, const struct cluster *cl, struct comma
 	if (!it->reason && ob.kind)
 		command_leave_out(it, ITEM_EXCLUDED, ob.kind, ob.text);
 	complete(it, &reset, cl, cm->text);
+	/* A console reads only the logs that groups read. */
+	if (!it->before && str_same(it->reason, "unread") &&
+		!traffic_log(cl->traffic, it->topic, it->partition))
+		it->text = "The partition's offsets are unknown. To restore a removed offset, run "
+			   "kafops reset-offsets --undo while the partition's leader answers.";
 	/* Some clients store which records after the offset are done. That fits no other offset. */
 	if (it->reset->is_clamped)
 		it->metadata_after = NULL;
