@@ -9,7 +9,7 @@ reset() { preview --operate --execute --expect-partitions 1 "$@"; }
 offsets() { answer_of '[.items[].committed]' groups --group "${1:-billing}" --partitions; }
 last_id() { grep -v '^kafops: ' "$scratch/answer.log" | jq -r '.items[0].journal_id'; }
 undo() { answer_of "$item" reset-offsets --undo "$1" --operate --execute; }
-as_text() { isolated "$KAFOPS" reset-offsets --bootstrap-server "$address" "$@" 2>&1 </dev/null; }
+as_text() { alone reset-offsets "$@" 2>&1; }
 says() { as_text --group billing --topic orders "${@:2}" | grep -c -- "$1"; }
 
 brokers_up orders,other
@@ -53,7 +53,7 @@ is 'an export changes no running group' \
 
 is 'offsets are deleted' "$(reset --delete-offsets)" '0 [33,null,67,23,"reset"]'
 ok '... with both outcomes, the worse first' warns 'latest.* skips 67 unread records.*earliest.* repeats 23 records'
-is '... and an undo' "$(undo "$(last_id)" | cut -c1); $(offsets)" '0; 0 [33]'
+is '... and an undo' "$(undo "$(last_id)"); $(offsets)" '0 [null,33,null,null,"reset"]; 0 [33]'
 
 console_start --bootstrap-server "$address" --operate --view groups
 wait_text billing
@@ -61,6 +61,11 @@ keys /billing Enter o 20 Enter
 wait_text 'Type the number of partitions'
 state groups offsets-hang
 forget_requests
+keys 1 Enter Escape
+state groups
+keys o 20 Enter
+ok 'Esc cancels a reset that waits for its last round' wait_text '33 -> 20'
+state groups offsets-hang
 keys 1 Enter
 state groups trimmed
 ok 'the console reads the log again after the answer' wait_text 'The target 20 is outside the log'

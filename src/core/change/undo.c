@@ -84,13 +84,13 @@ struct command *command_undo(const struct command_ops *inverse, const struct rec
 	struct map *added = map_new();
 	bool is_ok = true;
 
+	cm->is_undo = true;
 	/* Outcomes come first. An item that has only its intent may have been sent. */
 	for (size_t i = n; is_ok && i-- > 0;)
 		if (records[i]->id == id &&
 			(records[i]->phase == RECORD_OUTCOME || records[i]->phase == RECORD_INTENT))
 			is_ok = add_record(cm, cl, records[i], added, err);
 	map_free(&added, NULL);
-	cm->is_undo = true;
 	if (is_ok && cm->n_items + cm->n_left_out == 0)
 		is_ok = err_set(err, ERR_NOT_FOUND,
 			"The journal has no executed change with this id. See kafops journal.");

@@ -200,9 +200,10 @@ static const char *metadata_now(
 	return strbuf_to_arena(&out, ar);
 }
 
-static void complete(struct command_item *it, const struct reset *reset, const struct cluster *cl,
-	struct arena *ar)
+static void complete(struct command *cm, const struct cluster *cl, const struct reset *reset,
+	struct command_item *it)
 {
+	struct arena *ar = cm->text;
 	struct choosing ch = { .it = it,
 		.choice = arena_alloc(ar, sizeof(*ch.choice)),
 		.cl = cl,
@@ -212,7 +213,8 @@ static void complete(struct command_item *it, const struct reset *reset, const s
 
 	*ch.choice = (struct reset_choice){ .target = reset->target,
 		.allows_new_group = reset->allows_new_group,
-		.is_export = reset->is_export };
+		.is_export = reset->is_export,
+		.is_undo = cm->is_undo };
 	it->reset = ch.choice;
 	if (it->reason)
 		return;
@@ -238,7 +240,7 @@ bool command_add_reset(struct command *cm, const struct cluster *cl, const struc
 	if (!cluster_partition_find(cl, topic, partition))
 		command_leave_out(&it, ITEM_EXCLUDED, "unknown-partition",
 			"The brokers don't list this partition.");
-	complete(&it, reset, cl, cm->text);
+	complete(cm, cl, reset, &it);
 	command_append(cm, cl, &it);
 	return !it.reset->is_clamped;
 }
@@ -254,7 +256,7 @@ void reset_adapt_undo(struct command *cm, const struct cluster *cl, struct comma
 		reset.target.kind = RESET_DELETE;
 	if (!it->reason && ob.kind)
 		command_leave_out(it, ITEM_EXCLUDED, ob.kind, ob.text);
-	complete(it, &reset, cl, cm->text);
+	complete(cm, cl, &reset, it);
 	/* A console reads only the logs that groups read. */
 	if (!it->before && str_same(it->reason, "unread") &&
 		!traffic_log(cl->traffic, it->topic, it->partition))

@@ -10,7 +10,7 @@
 /* How an item got its target. */
 struct reset_choice {
 	struct reset_target target;
-	bool allows_new_group, is_export;
+	bool allows_new_group, is_export, is_undo;
 	bool is_clamped, passes_aborted, is_undated, is_near_deletion;
 };
 

@@ -14,8 +14,9 @@ struct reset_effect reset_effect_of(const struct command_item *it, const struct 
 	struct log_range range = reset_range(it, cl);
 	int64_t from = reset_offset_of(it->before), to = reset_offset_of(it->after);
 	struct next_read next = next_read_of(to, range, NULL, READ_UNCOMMITTED);
+	bool restores_removed = from < 0 && it->reset->is_undo; /* it has read the older records */
 
-	if (next.kind == NEXT_UNKNOWN || (to < 0 && it->reason))
+	if (next.kind == NEXT_UNKNOWN || restores_removed || (to < 0 && it->reason))
 		return (struct reset_effect){ -1, -1 };
 	if (it->reset->target.kind == RESET_SKIP_RECORD)
 		return (struct reset_effect){ to > from, 0 };
@@ -29,7 +30,7 @@ struct reset_effect reset_effect_of(const struct command_item *it, const struct 
 
 /* ---- sums ---- */
 
-struct tally {
+struct reset_tally {
 	size_t n;
 	const struct command_item *named[NAMED_MAX];
 	struct reset_effect effect;
@@ -45,7 +46,8 @@ static struct next_read without_reset(const struct command_item *it, const struc
 		reset_offset_of(it->before), reset_range(it, cl), NULL, READ_UNCOMMITTED);
 }
 
-static void tally_add(struct tally *sum, const struct command_item *it, const struct cluster *cl)
+static void tally_add(
+	struct reset_tally *sum, const struct command_item *it, const struct cluster *cl)
 {
 	struct reset_effect effect = reset_effect_of(it, cl);
 
@@ -59,9 +61,10 @@ static void tally_add(struct tally *sum, const struct command_item *it, const st
 }
 
 /* Also counts the items that need no change. */
-static struct tally tally_of(const struct command *cm, const struct cluster *cl, item_test *test)
+static struct reset_tally tally_of(
+	const struct command *cm, const struct cluster *cl, item_test *test)
 {
-	struct tally sum = { .n = 0 };
+	struct reset_tally sum = { .n = 0 };
 
 	for (size_t i = 0; i < cm->n_items; i++)
 		if (test(&cm->items[i], cl))
@@ -72,7 +75,7 @@ static struct tally tally_of(const struct command *cm, const struct cluster *cl,
 	return sum;
 }
 
-static const char *names_of(struct check *ck, const struct tally *sum)
+static const char *names_of(struct check *ck, const struct reset_tally *sum)
 {
 	SCOPED_STRBUF(out);
 
@@ -97,7 +100,7 @@ static bool is_clamped(const struct command_item *it, const struct cluster *cl)
 
 static void say_clamped_undo(struct check *ck)
 {
-	struct tally sum = tally_of(ck->cm, ck->cl, is_clamped);
+	struct reset_tally sum = tally_of(ck->cm, ck->cl, is_clamped);
 
 	if (sum.n == 0 || !ck->cm->is_undo)
 		return;
@@ -123,7 +126,7 @@ static bool is_removal(const struct command_item *it, const struct cluster *cl)
 
 static void say_removals(struct check *ck)
 {
-	struct tally sum = tally_of(ck->cm, ck->cl, is_removal);
+	struct reset_tally sum = tally_of(ck->cm, ck->cl, is_removal);
 	const char *unread = "all unread records", *again = "";
 
 	if (sum.n == 0)
@@ -148,7 +151,7 @@ static bool replaces_policy(const struct command_item *it, const struct cluster 
 
 static void say_replaced_policy(struct check *ck)
 {
-	struct tally sum = tally_of(ck->cm, ck->cl, replaces_policy);
+	struct reset_tally sum = tally_of(ck->cm, ck->cl, replaces_policy);
 
 	if (sum.n > 0)
 		check_info(ck, "no-valid-offset",
@@ -223,14 +226,14 @@ static void say_expiry(struct check *ck, const char *group)
 
 void reset_preview(struct check *ck)
 {
-	struct tally commits = tally_of(ck->cm, ck->cl, is_commit);
+	struct reset_tally commits = tally_of(ck->cm, ck->cl, is_commit);
 
 	say_clamped_undo(ck);
 	say_removals(ck);
 	say_replaced_policy(ck);
 	for (size_t i = 0; i < sizeof(remarks) / sizeof(*remarks); i++) {
 		const struct remark *re = &remarks[i];
-		struct tally sum = tally_of(ck->cm, ck->cl, re->test);
+		struct reset_tally sum = tally_of(ck->cm, ck->cl, re->test);
 
 		if (sum.n > 0)
 			check_say(ck, re->severity, re->kind, "%s%s%s", re->head,
@@ -251,7 +254,7 @@ void reset_preview(struct check *ck)
 
 const char *reset_summary(const struct command *cm, const struct cluster *cl, struct arena *ar)
 {
-	struct tally sum = tally_of(cm, cl, is_commit);
+	struct reset_tally sum = tally_of(cm, cl, is_commit);
 
 	if (sum.n == 0 || (sum.effect.skipped == 0 && sum.effect.repeated == 0))
 		return NULL;
