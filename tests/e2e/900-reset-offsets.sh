@@ -20,17 +20,21 @@ reset()
 undo_last() { reset --undo "$(jq -r '.items[0].journal_id' "$scratch/reset.json")"; }
 committed() { kafkas_offsets "$1" | cut -d' ' -f1,3 | xargs; }
 has_expired() { [ -z "$(our_offsets "$1")" ]; }
+has_read_all() { [ "$(items .lag groups --group "$1" --partitions | xargs)" = '0 0' ]; }
+prints() { [ "$("${@:2}")" = "$1" ]; }
 raw() { PYTHONPATH=$top_srcdir/tests/lib python3 -B "$top_srcdir/tests/e2e/raw_client.py" "127.0.0.1:$BROKER1_PORT" "$@"; }
 # move NAME ARG...: resets the group that has the name of its topic.
 move() { reset --group "$1" --all-topics --expect-partitions 1 "${@:2}"; }
 warned() { jq -r '.warnings[]' "$scratch/reset.json" | grep -c -- "$1"; }
 
-# gets GROUP TOPIC [ISOLATION]: the offsets of the records that a consumer gets. It doesn't commit.
+# gets GROUP TOPIC [ISOLATION]: the offsets of the records that a consumer gets. Restores the commit.
 gets()
 {
-    kcat -C -b "$KAFOPS_BOOTSTRAP" -t "$2" -p 0 -o stored -eq -f '%o\n' -X group.id="$1" -X auto.offset.reset=latest \
-        -X enable.auto.commit=false -X topic.auto.commit.enable=false -X enable.auto.offset.store=false \
-        -X isolation.level="${3:-read_committed}"
+    local offset
+    read -r offset _ < <(raw committed "$1" "$2")
+    kcat -C -b "$KAFOPS_BOOTSTRAP" -t "$2" -p 0 -o stored -eq -f '%o\n' -X group.id="$1" \
+        -X auto.offset.reset=latest -X isolation.level="${3:-read_committed}"
+    raw commit "$1" "$2" "$offset"
 }
 
 try_undos()
@@ -41,7 +45,6 @@ try_undos()
         '0 reset; 0 reset; 50 checkpoint-7'
     is '... and young records get no warning' "$(warned Retention)" 0
     is 'offsets are deleted' "$(move log --delete-offsets); $(raw committed log log)" '0 reset; -1 '
-    is '... which costs the announced records' "$(warned 'skips 950 unread') $(gets log log | wc -l)" '1 0'
     poll prints '' items .group groups --group log
     is '... until the undo, although Kafka has dropped the group' "$(undo_last); $(raw committed log log)" '0 reset; 50 checkpoint-7'
     move log --to-offset 500 >/dev/null
@@ -53,6 +56,8 @@ try_undos()
         "$(reset --group copy --new-group --from-file "$scratch/backup.csv" --expect-partitions 1); $(gets copy log | wc -l)" '0 reset; 900'
     is "... and Kafka's tool reads and writes the same CSV" "$(sandbox kafka consumer-groups --group copy --reset-offsets \
         --from-file "$scratch/backup.csv" --dry-run --export 2>/dev/null | grep ,)" "$(cat "$scratch/backup.csv")"
+    is 'without its offset, a consumer misses the announced records' \
+        "$(move log --delete-offsets); $(warned 'skips 900 unread'); $(gets log log | wc -l)" '0 reset; 1; 0'
 }
 
 # An aborted record is at 0, and committed records are at 2 and 4. Markers are between them.
@@ -86,7 +91,7 @@ groups_cluster "$version" 1 --set '*:offsets.retention.minutes=1' --set '*:offse
 printf '%s\n' 'orders 2 1' 'other 1 1' 'log 1 1' 'txn 1 1' 'aged 2 1 retention.ms=3600000' | sandbox make
 sandbox fill orders 100000
 for name in billing unused; do sandbox consume "$name" orders; done
-for name in billing unused; do poll group_is "$name" '.lag == 0 and .members == 1'; done
+for name in billing unused; do poll has_read_all "$name"; done
 is 'a group with members is refused' "$(reset --group billing --all-topics --to-earliest --expect-partitions 2)" '3 refused'
 is 'an unknown name is refused' "$(reset --group biling --topic orders --to-earliest --expect-partitions 2)" '3 refused'
 is '... and creates no group' "$(sandbox kafka consumer-groups --list 2>/dev/null | sort | xargs)" 'billing unused'
