@@ -348,6 +348,7 @@ libview_a_SOURCES = \
 	src/view/topics/config_list.c \
 	include/view/topics/rescue_text.h \
 	src/view/topics/rescue_list.c \
+	src/view/topics/rescue_text.c \
 	src/view/topics/partition_list.c \
 	src/view/topics/partition_page.c \
 	include/view/zookeeper/session_text.h src/view/zookeeper/session_text.c \

@@ -18,22 +18,33 @@ is '--replicas shows both lists' \
     "$(answer_of '[.items[] | [.eligible_leader_replicas, .last_known_elr]]' describe --replicas --topic t1 | cut -d' ' -f2)" \
     '[[null,null],[[3],[4]],[[3],[4]],[[],[4]]]'
 alone describe >"$scratch/answer.log" 2>&1
-ok 'the table names the broker that most partitions need' warns 'Start broker 3 first: 4 offline partitions are waiting'
+ok 'the table names the last leader, though more partitions wait for another broker' warns 'Start broker 4 first: 2 offline partitions are waiting'
 state kraft leaderless forbid-t1
 is 'a refused topic stays unknown, and blocks no other' "$(waiting | cut -d' ' -f2)" '[null,null,null,[3],[3],[4]]'
 state kraft leaderless lack-eligible
 is 'before Kafka 3.9, the last ISR counts' "$(waiting)" '0 [[4],[4],[4],[4],[4],[4]]'
 
+says() { alone "${@:2}" 2>&1 | tr -s ' \n' ' ' >"$scratch/answer.log"; warns "$1"; }
+state kraft leaderless leader-back
+for command in status describe; do
+    ok "$command holds the eligible replica back if the last leader runs" says 'Run kafops rescue before you start broker 3' "$command"
+done
+state kraft leaderless no-eligible no-last-leader
+for command in status describe; do
+    ok "$command says why no replica is eligible" says 'when min.insync.replicas changes. Only a rescue' "$command"
+done
+
 state kraft leaderless
 console_start --bootstrap-server "$address"
 keys 1
-ok 'the overview names the broker' wait_text -E 'Start broker 3( first)?, and keep its data'
+ok 'the overview names the broker' wait_text -E 'Start broker 4 first, and keep its data'
+ok '... and holds the eligible replica back' screen_has "Don't start broker 3 yet"
 keys 2
 ok '... the topics are listed' wait_text t2
 keys Enter
-ok '... and so does the topic' wait_text 'Start broker 3 first: 2 offline partitions are waiting for it.'
+ok '... and so does the topic' wait_text 'Start broker 4 first: 1 offline partition is waiting for it.'
 keys Enter
-ok 'Enter on the first partition names its eligible replica' wait_text 'can lead: it is an eligible leader replica'
+ok 'Enter on the first partition names its eligible replica' wait_text 'can lead: it is eligible, with what was written with acks=all'
 keys Escape Down Down Enter
 ok '... and warns where no replica is eligible' wait_text 'can lead as the last leader, but records may be lost'
 keys Escape

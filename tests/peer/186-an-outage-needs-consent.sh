@@ -22,6 +22,10 @@ is '... and sends nothing' "$(requests 'reassign\b')$(requests alter-configs)" 0
 ok '... and its commands need no client file for a plain listener' eval '! warns command-config'
 is '--accept allows it' "$(answer_of "$outages" "${run[@]}" --accept 't.')" '0 ["t0",true]'
 ok 'a bad pattern is named' says_once --accept 2 "$KAFOPS" "${run[@]}" --accept '('
+state kraft movable kafka-3.7 few-replicas offline-t0
+is 'no command changes the min ISR of a topic with an offline partition' \
+    "$(answer_of '[.outages[].lower_command]' "${run[@]}")" '3 [null]'
+state kraft movable kafka-3.7 few-replicas
 
 folder=$XDG_STATE_HOME/kafops/runs/scripted
 mkdir -p "$folder"

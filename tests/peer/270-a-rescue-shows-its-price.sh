@@ -4,6 +4,7 @@
 . "$(dirname "$0")/lib.sh"
 
 preview() { answer_of ".items[] | $1" rescue --topic "${2:-orders}" "${@:3}"; }
+says() { grep -q "$1" <(alone rescue --topic orders "${@:2}" 2>&1); }
 readonly choice='[.leader, .action, .error]'
 
 incident
@@ -15,11 +16,24 @@ is 'each candidate has its end, epoch and newest record' "$(preview '.candidates
 is 'a commit is no proof of a loss, and no proof is not zero' "$(preview .records_lost_at_least)" '0 null'
 is 'a partition without a live replica is recreated on the emptiest broker' \
     "$(preview '[.way, .action, .leader, .candidates]' solo)" '0 ["recreate","would-recreate",4,[]]'
-is 'the table begins with the way without loss' "$(alone rescue 2>/dev/null | head -n 1)" \
-    'To lose nothing, start broker 1 with its data.'
+is 'the table begins with the way that loses least' "$(alone rescue 2>/dev/null | head -n 1)" \
+    'To lose the least, start broker 1 with its data.'
 is 'an online partition has no item' "$(answer_of .items rescue --topic pay)" '0 []'
+is '--partition narrows the rescue' "$(preview .partition orders --partition 3,0), $(answer_of .items rescue --partition 1)" '0 0, 0 []'
+ok '... and needs numbers' says 'needs numbers' --partition 0,x
+ok 'without a lower bound, no loss is certain' says 'The partition may lose its newest records'
+ok 'a group beyond the end gets both outcomes' says 'skips new records with auto.offset.reset=latest.*up to 200 records again'
+
+state down-3
+is 'an older copy on a stopped broker is listed' "$(preview '[.waiting_for, .stopped_copies]')" '0 [[1],[3]]'
+ok '... and comes before a worse replica' says 'Before any rescue, start broker 3 and compare again'
+state down-3 unclean
+ok '... but after the last leader, if Kafka would elect it' says "Don't start broker 3 yet.* Bring back broker 1"
+state stale-1
+ok 'with all replicas compared, no loss is announced' says 'compared all replicas, and knows of no loss'
 
 state old-epoch watermark
+ok 'with a lower bound, the loss is certain' says 'The partition loses its newest records'
 is 'a longer log with an older epoch is worse, and its high watermark bounds the loss' \
     "$(preview '[.leader, .candidates[1].end_offset, .records_lost_at_least]')" '0 [3,300,100]'
 state old-epoch watermark compacted
@@ -70,7 +84,7 @@ ok 'the overview names the rescue after the start' wait_text 'If it is lost for 
 keys : rescue Enter
 ok 'the list has both ways' wait_text -E 'orders +1 +1 +elect'
 keys Enter
-ok "a partition's page has the price" wait_text -E 'All records after .* ago are lost'
+ok "a partition's page has the price" wait_text -E 'may lose its newest records: all after'
 ok '... and each log' screen_has -E "ends at 100, .*epoch 2: Kafka's choice"
 keys X Enter
 ok 'a read-only console sends nothing' message_has read-only

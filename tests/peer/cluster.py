@@ -55,6 +55,7 @@ The words in FOLDER/state take effect with the next request:
   tiered            t0 uses tiered storage
   throttled         t2 has throttled replicas
   leaderless        all topics but t0 also have the partitions of LEADERLESS, on the dead brokers 3 and 4
+  leader-back, no-last-leader  their last leader is broker 2 instead of 4, or Kafka has erased it
   no-eligible       ... and no replica of them is eligible
   movable           a healthy cluster with topic ids and an empty broker 3. Configs can be changed, and
                     reassignments end at once. Set it before kafops starts
@@ -358,7 +359,7 @@ def metadata(broker, body):
         is_behind = broker == 2 and has("behind-2")
         isr = ids(1) if name == "t1" and has("shrunk") and not is_behind else ids(1, 2)
         replicas = ids(1, 2, 4) if name == "t0" and has("fenced-replica") else ids(1, 2)
-        offline = [pack("hiii", 5, number, -1, 7) + ids(3, 4)
+        offline = [pack("hiii", 5, number, -1, 7) + ids(3, 2 if has("leader-back") else 4)
                    + (ids(4) if has("lack-eligible") else ids()) + ids(3, 4)
                    for number in LEADERLESS if has("leaderless") and name != "t0"]
         led = pack("hiii", 0, 0, 1, 0) + replicas + isr + ids()
@@ -383,7 +384,8 @@ def eligible(broker, body):
         return pack("b", len(items) + 1) + b"".join(items)
 
     def partition(number):
-        lists = ([3, 4], [], [] if has("no-eligible") else LEADERLESS[number], [4], [3, 4])
+        last = [] if has("no-last-leader") else [2] if has("leader-back") else [4]
+        lists = ([3, 4], [], [] if has("no-eligible") else LEADERLESS[number], last, [3, 4])
         packed = [compact([pack("i", n) for n in v]) for v in lists]
         return pack("hiii", 0, number, -1, 7) + b"".join(packed) + b"\0"
 

@@ -54,6 +54,11 @@ const char *kafka_stopped_clients(const struct cluster *cl, int32_t leader);
 /* The topic's node shows which replicas are being added and removed. Before Kafka 2.4, only
  * /admin/reassign_partitions shows a move. */
 bool kafka_marks_moves(const struct cluster *cl, const struct topic *tp);
+/*
+ * A partition of the topic would stay offline after any change of min.insync.replicas, which erases
+ * its eligible replicas and its last leader (KAFKA-16540). `tp` may be NULL.
+ */
+bool kafka_pins_min_isr(const struct cluster *cl, const struct topic *tp);
 /* A broker that missed a deletion keeps the folder as a stray (KRaft, from 3.7 on). */
 bool kafka_keeps_strays(const struct cluster *cl);
 /* The controller gives each topic an id (protocol 2.8 and later). */

@@ -7,7 +7,8 @@
 
 struct plan_outage {
 	const char *topic;
-	const char *lower, *restore; /* commands that change min.insync.replicas */
+	/* Commands that change min.insync.replicas. NULL: kafka_pins_min_isr(). */
+	const char *lower, *restore;
 	bool is_accepted;
 };
 

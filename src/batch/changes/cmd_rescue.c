@@ -1,29 +1,49 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops rescue: shows the price of giving offline partitions a leader, and gives them one. */
+#include <string.h>
+
 #include "app/exit.h"
+#include "base/typed.h"
 #include "batch/groups.h"
 #include "change.h"
 #include "core/change/rescue.h"
 #include "core/cluster/assignment.h"
+#include "core/pattern/pattern.h"
 #include "core/traffic/readers.h"
 #include "view/list/field.h"
 #include "view/topics/rescue_text.h"
 
 enum { ROWS_MAX = 20 /* of a table that has a row for each partition */, COMMANDS_MAX = 10 };
 
+/* `list` is like "0,4". A member that is no number counts as -1. */
+static bool list_has(const char *list, int32_t number)
+{
+	for (size_t n; list; list = list[n] ? list + n + 1 : NULL) {
+		n = strcspn(list, ",");
+		if (typed_number(list, n) == number)
+			return true;
+	}
+	return false;
+}
+
 static bool check_usage(const struct batch_job *job, struct err *err)
 {
+	if (list_has(job->opt->partitions, -1))
+		return err_set(err, ERR_USAGE, "--partition needs numbers, such as 3 or 0,4");
 	if (job->opt->execute && (job->opt->expect_partitions < 0 || !job->opt->accepts_loss))
 		return err_set(err, ERR_USAGE,
-			"a rescue loses records, so --execute needs --accept-data-loss and "
+			"a rescue can lose records, so --execute needs --accept-data-loss and "
 			"--expect-partitions N. To see the price and the number, run rescue "
 			"without --execute");
 	return true;
 }
 
-static bool wants(void *job, const struct topic *tp, int32_t partition)
+static bool wants(void *ctx, const struct topic *tp, int32_t partition)
 {
-	return batch_wants_name(job, tp);
+	struct batch_job *job = ctx;
+	const char *only = job->opt->partitions;
+
+	return batch_wants_name(job, tp) && (!only || list_has(only, partition));
 }
 
 static bool reads_config(struct batch_job *job, const struct topic *tp)
@@ -108,6 +128,10 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 	json_put(out, "groups_beyond_end", groups_json(bc->job->cl->traffic, it));
 	json_put(out, "open_transactions", batch_count(op->end >= 0 && n_open >= 0, n_open));
 	json_put(out, "way", json_text(is_recreation ? "recreate" : "elect"));
+	json_put(out, "stopped_copies",
+		value_to_json(value_ids(op->stopped_copies.v, op->stopped_copies.n)));
+	json_put(out, "start_cuts_at_most",
+		batch_count(op->returned != BROKER_NONE && op->cut >= 0, op->cut));
 	put_action(bc, it, out);
 	return true;
 }
@@ -164,7 +188,18 @@ static void summarize(struct batch_job *job)
 
 /* ---- advice ---- */
 
-static const char *lossless_text(const struct batch_change *bc)
+/* A pattern that matches only this topic, for a shell. */
+static const char *topic_argument(const char *topic, struct arena *ar)
+{
+	SCOPED_STRBUF(pattern);
+	SCOPED_STRBUF(quoted);
+
+	pattern_add_topic(&pattern, topic);
+	strbuf_put_shell(&quoted, pattern.s);
+	return strbuf_to_arena(&quoted, ar);
+}
+
+static const char *advice_text(const struct batch_change *bc)
 {
 	const struct command *cm = bc->cm;
 	struct offline_total total = { 0 };
@@ -173,33 +208,64 @@ static const char *lossless_text(const struct batch_change *bc)
 		offline_total_add(&total, &cm->items[i].rescue->option);
 	for (size_t i = 0; i < cm->n_left_out; i++)
 		offline_total_add(&total, &cm->left_out[i].rescue->option);
-	const char *text = rescue_lossless_text(bc->job->cl, &total.waiting_for, bc->job->ar);
+	const char *text = rescue_advice(bc->job->cl, &total, bc->job->ar);
 
-	ids_fini(&total.waiting_for);
-	return text ? arena_printf(bc->job->ar, "%s\n\n", text) : NULL;
+	offline_total_fini(&total);
+	return *text ? arena_printf(bc->job->ar, "%s\n", text) : NULL;
+}
+
+/* The other partitions lose less if they wait for their brokers. */
+static void advise_first_rescues(struct batch_job *job, const struct command *cm)
+{
+	struct ids partitions = { 0 };
+
+	batch_note(job, "To rescue only where the last leader is back:");
+	for (size_t i = 0; i < cm->n_items; i++) {
+		const struct command_item *it = &cm->items[i];
+		bool ends_topic = i + 1 == cm->n_items || !str_same(it->topic, it[1].topic);
+
+		if (rescue_comes_first(&it->rescue->option))
+			ids_push(&partitions, it->partition);
+		if (!ends_topic || partitions.n == 0)
+			continue;
+		batch_note(job,
+			"  kafops rescue%s --topic %s --partition %s --operate --execute "
+			"--accept-data-loss --expect-partitions %u",
+			batch_connection(job), topic_argument(it->topic, job->ar),
+			ids_text(partitions.v, partitions.n, job->ar), partitions.n);
+		partitions.n = 0;
+	}
+	ids_fini(&partitions);
 }
 
 static void explain_preview(struct batch_change *bc)
 {
 	const struct findings *fs = &bc->op->change->findings;
 	const struct command *cm = bc->cm;
-	size_t n_begun = 0, n_recreated = 0;
+	size_t n_begun = 0, n_recreated = 0, n_first = 0;
 
 	if (!change_is_open(bc->op->change) || fs->n_errors > 0)
 		return;
 	for (const struct command_item *it = cm->items; it && it < cm->items + cm->n_items; it++) {
 		n_begun += it->rescue->begun != 0;
 		n_recreated += rescue_starts_empty(it->rescue);
+		n_first += rescue_comes_first(&it->rescue->option);
 	}
+	bool is_mixed = n_first > 0 && n_first < cm->n_items;
+
+	if (is_mixed)
+		advise_first_rescues(bc->job, cm);
 	if (n_begun > 0)
 		batch_note(bc->job, "The rescue of %s was interrupted. This command finishes it.",
 			str_counted(bc->job->ar, n_begun, "partition"));
 	batch_note(bc->job,
-		"Nothing was sent. To rescue, add: --operate --execute --accept-data-loss "
+		"Nothing was sent. To rescue%s, add: --operate --execute --accept-data-loss "
 		"--expect-partitions %s%s",
-		fs->words.answer, n_recreated > 0 ? " --recreate-empty" : "");
+		is_mixed ? " all, which can lose more" : "", fs->words.answer,
+		n_recreated > 0 ? " --recreate-empty" : "");
 }
 
+/* Prints every reset: once producers have passed its offset, such a group looks healthy. */
 static void advise_resets(struct batch_job *job, const struct command_item *it, size_t *n)
 {
 	const struct traffic *tr = job->cl->traffic;
@@ -207,10 +273,9 @@ static void advise_resets(struct batch_job *job, const struct command_item *it, 
 	SCOPED_STRBUF(group);
 
 	for (size_t i = 0; i < tr->n_groups; i++) {
-		if (!group_is_beyond(tr->groups[i], it->topic, it->partition, end) ||
-			++*n > COMMANDS_MAX)
+		if (!group_is_beyond(tr->groups[i], it->topic, it->partition, end))
 			continue;
-		if (*n == 1)
+		if (++*n == 1)
 			batch_note(job,
 				"Groups are beyond the new end. Stop them, and reset them before "
 				"they skip new records:");
@@ -219,7 +284,8 @@ static void advise_resets(struct batch_job *job, const struct command_item *it, 
 		batch_note(job,
 			"  kafops reset-offsets%s --group %s --topic %s --partition %d --to-offset "
 			"%lld --operate --execute --expect-partitions 1",
-			batch_connection(job), group.s, it->topic, it->partition, (long long)end);
+			batch_connection(job), group.s, topic_argument(it->topic, job->ar),
+			it->partition, (long long)end);
 	}
 }
 
@@ -238,9 +304,36 @@ static void advise_factors(struct batch_job *job, const struct command *cm)
 		if (n == 1)
 			batch_note(
 				job, "A recreated partition has one replica. To plan the others:");
+		last = it->topic;
 		batch_note(job, "  kafops plan%s --topic %s --replication-factor %u",
-			batch_connection(job), last = it->topic, it->rescue->old.n);
+			batch_connection(job), topic_argument(last, job->ar), it->rescue->old.n);
 	}
+}
+
+/* Too few replicas run, so the rescue alone doesn't bring the clients back. */
+static void note_min_isr(struct batch_job *job, const struct command *cm)
+{
+	int32_t leader = BROKER_NONE;
+	size_t n = 0;
+
+	for (const struct command_item *it = cm->items; it && it < cm->items + cm->n_items; it++) {
+		const struct topic *tp = cluster_topic_find(job->cl, it->topic);
+		const struct partition *pt = topic_partition_find(tp, it->partition);
+		int32_t n_live =
+			it->rescue->is_recreation ? 1 : (int32_t)it->rescue->option.n_candidates;
+
+		if (!pt || !is_rescued(it) || n_live == 0)
+			continue;
+		if (n_live < cluster_min_isr_in_force(job->cl, tp, pt->leader, pt->n_replicas)) {
+			leader = pt->leader;
+			n++;
+		}
+	}
+	if (n > 0)
+		batch_note(job,
+			"%s %s under min ISR, so %s are stopped until more replicas are in sync.",
+			str_counted(job->ar, n, "partition"), n == 1 ? "is" : "are",
+			kafka_stopped_clients(job->cl, leader));
 }
 
 static void explain_result(struct batch_change *bc)
@@ -254,17 +347,16 @@ static void explain_result(struct batch_change *bc)
 		if (is_rescued(it))
 			advise_resets(job, it, &n_resets);
 		lacks_end |= is_rescued(it) && it->rescue->option.end < 0;
-		n_elected += is_rescued(it) && !it->rescue->is_recreation;
+		n_elected += is_rescued(it) && !it->rescue->is_recreation &&
+			!rescue_keeps_all(&it->rescue->option);
 	}
-	if (n_resets > COMMANDS_MAX)
-		batch_note(job, "  and %zu more. kafops groups names each offset beyond the end.",
-			n_resets - COMMANDS_MAX);
 	if (lacks_end)
 		batch_note(job, "Groups may be beyond the new end. kafops groups names them.");
+	note_min_isr(job, cm);
 	advise_factors(job, cm);
 	if (n_elected > 0)
 		batch_note(job,
-			"If the old broker returns, it drops its newer records. If it is gone for "
+			"A broker that returns drops what the new leader lacks. If it is gone for "
 			"good, replace its replicas: kafops plan%s --replace-lost",
 			batch_connection(job));
 }
@@ -293,7 +385,7 @@ static int act(struct batch_job *job)
 		explain_result(&bc);
 	else
 		explain_preview(&bc);
-	const char *heading = opt->execute ? NULL : lossless_text(&bc);
+	const char *heading = opt->execute ? NULL : advice_text(&bc);
 	int status = batch_change_end(&bc);
 
 	if (opt->output != OUTPUT_TABLE)
@@ -313,7 +405,8 @@ const struct batch_command cmd_rescue = {
 	.nothing = "no partition is offline",
 	.fields = (const char *const[]){ "topic", "partition", "waiting_for", "candidates",
 		"leader", "kafka_would_elect", "records_lost_at_least", "groups_beyond_end",
-		"open_transactions", "way", "action", "error", "journal_id", NULL },
+		"open_transactions", "way", "action", "error", "journal_id", "stopped_copies",
+		"start_cuts_at_most", NULL },
 	.table_fields = (const char *const[]){ "topic", "partition=PART", "waiting_for",
 		"candidates=BROKER:END", "leader", "records_lost_at_least=LOST AT LEAST", "action",
 		"error", NULL },

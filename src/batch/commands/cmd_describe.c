@@ -86,7 +86,7 @@ static void note_first_broker(struct batch_job *job)
 	for (size_t i = 0; i < job->partitions.n; i++)
 		if (job->partitions.v[i].pt)
 			start_order_add(&order, job->cl, job->partitions.v[i].pt);
-	text = start_order_text(&order, job->ar);
+	text = start_order_text(&order, job->cl, job->ar);
 	if (text)
 		batch_note(job, "%s", text);
 	start_order_fini(&order);

@@ -223,9 +223,11 @@ static void add_partition(struct chooser *ch, const struct topic *tp, const stru
 
 	if (!begun && !(pt->flags & PT_OFFLINE))
 		return;
-	rc->option = (struct rescue_option){
-		.leader = BROKER_NONE, .kafka_choice = BROKER_NONE, .end = -1, .lost = -1
-	};
+	rc->option = (struct rescue_option){ .leader = BROKER_NONE,
+		.kafka_choice = BROKER_NONE,
+		.returned = BROKER_NONE,
+		.end = -1,
+		.lost = -1 };
 	rc->leader = rc->earlier_choice = BROKER_NONE;
 	rc->old = rc->order = parse_ids(ids_text(pt->ids, pt->n_replicas, ar), ar); /* a copy */
 	if (begun)

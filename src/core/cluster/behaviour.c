@@ -115,6 +115,17 @@ bool kafka_keeps_strays(const struct cluster *cl)
 	return false;
 }
 
+/* Only a controller that keeps eligible replicas lets an ISR become empty. */
+bool kafka_pins_min_isr(const struct cluster *cl, const struct topic *tp)
+{
+	if (!tp || !behaviour_of(cl)->empties_isr)
+		return false;
+	for (size_t i = 0; i < tp->n_parts; i++)
+		if ((tp->parts[i].flags & PT_OFFLINE) && tp->parts[i].n_isr == 0)
+			return true;
+	return false;
+}
+
 bool kafka_assigns_topic_ids(const struct cluster *cl)
 {
 	const struct broker *controller = cluster_broker_find(cl, cl->controller.broker);

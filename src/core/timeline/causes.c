@@ -32,6 +32,7 @@ struct open_cause {
 struct seen_move {
 	wall_ms ended; /* {0}: in progress */
 	char origin[IDS_MAX];
+	bool had_leader; /* since it began, so an added replica may have records */
 };
 
 /* One change of a partition's leader, ISR, or both. */
@@ -352,6 +353,13 @@ static void purge_moves(struct causes *cs, wall_ms now)
 	}
 }
 
+static struct seen_move *move_of(const struct causes *cs, const struct transition *tr)
+{
+	char key[KEY_MAX];
+
+	return map_find(cs->moves, subject_key(key, tr->topic, tr->partition));
+}
+
 static void take_assignment(struct causes *cs, const struct transition *tr)
 {
 	bool is_end = !tr->after.number;
@@ -373,8 +381,10 @@ static void take_assignment(struct causes *cs, const struct transition *tr)
 
 	if (!move)
 		map_set(cs->moves, key, move = mem_zalloc(sizeof(*move)));
-	if (!tr->before.number)
+	if (!tr->before.number) {
 		subject_ids(move->origin, tr->before.ids, tr->before.n_ids);
+		move->had_leader = false;
+	}
 	move->ended = is_end ? tr->at : (wall_ms){ 0 };
 	row.before = move->origin[0] ? move->origin : NULL;
 	if (own_changes_move(cs->facts->runs, tr->topic, tr->partition, tr->at, tr->at))
@@ -491,7 +501,10 @@ static void take_state(struct causes *cs, const struct transition *tr)
 	read_state(cs, tr, &ch);
 	const struct timeline_row *row = &ch.row;
 	bool was_offline = row->leader_before == BROKER_NONE;
+	struct seen_move *move = move_of(cs, tr);
 
+	if (move && !was_offline)
+		move->had_leader = true;
 	if (is_being_deleted(cs->facts->cl, row->topic) || is_part_of_move(cs, &ch) ||
 		(was_offline && is_new_partition(cs, row->topic, row->partition)) ||
 		(was_offline && complete_failover(cs, row)))
@@ -510,11 +523,27 @@ static void take_state(struct causes *cs, const struct transition *tr)
 
 /* ---- lost data ---- */
 
+/* The new leader was added while the partition was offline, so it has copied nothing. */
+static bool elects_empty_replica(const struct causes *cs, const struct transition *tr)
+{
+	const struct seen_move *move = move_of(cs, tr);
+
+	return tr->before.number == BROKER_NONE && move && move->origin[0] && !move->had_leader &&
+		!subject_ids_have(move->origin, tr->after.number);
+}
+
 static void take_unclean_election(struct causes *cs, const struct transition *tr)
 {
 	char before[IDS_MAX], after[IDS_MAX];
+	const char *name = elects_empty_replica(cs, tr) ? "emptied" : NULL;
+	struct open_cause *other = find(cs, TIMELINE_DATA_LOST, BROKER_NONE);
 
-	timeline_add_row(cs->tl, join(cs, TIMELINE_DATA_LOST, BROKER_NONE, tr->at),
+	if (other && (other->en->ev.name != NULL) != (name != NULL))
+		seal(other);
+	struct timeline_entry *en = join(cs, TIMELINE_DATA_LOST, BROKER_NONE, tr->at);
+
+	timeline_set_text(&en->ev.name, name);
+	timeline_add_row(cs->tl, en,
 		(struct timeline_row){ TIMELINE_DATA_LOST, tr->partition, tr->before.number,
 			tr->after.number, tr->at, tr->topic,
 			subject_ids(before, tr->before.ids, tr->before.n_ids),

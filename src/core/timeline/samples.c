@@ -6,8 +6,9 @@
 #include "core/cluster/health.h"
 #include "core/timeline/store.h"
 
-/* Between a broker's death and the elections, all of its partitions look offline. */
 enum { SHORTEST_MS = 2000 };
+/* A leader that isn't replaced in this time is an outage: the controller doesn't work. */
+enum { FAILOVER_MS = 30000 };
 enum { LONG_GAP_MS = 3600000 };
 
 void timeline_put_sample(struct timeline *tl, struct timeline_sample sample)
@@ -30,10 +31,42 @@ void timeline_put_unknown(struct timeline *tl, wall_ms from)
 	timeline_put_sample(tl, (struct timeline_sample){ from, .counts = { -1, -1, -1 } });
 }
 
-/* Stale or incomplete data can show a problem, but never that there is none. */
-static int32_t count_of(const struct cluster *cl, unsigned flag)
+/* kafops has seen the leader's broker end, but not yet what the controller made of that. */
+static bool awaits_failover(const struct cluster *cl, const struct partition *pt, wall_ms now)
 {
-	uint32_t n = topic_count(&cl->totals, flag);
+	if (!(pt->flags & PT_OFFLINE) || now.ms - pt->offline_since.at.ms >= FAILOVER_MS)
+		return false;
+	/* A polled ISR may be stale, and lack the successor. */
+	if (pt->leader >= 0 && pt->n_replicas > 1 && behaviour_of(cl)->is_polled)
+		return true;
+	for (size_t i = 0; pt->n_isr > 1 && i < pt->n_isr; i++)
+		if (health_replica(cl, pt, pt->isr[i]) == REPLICA_IN_SYNC)
+			return true;
+	return false;
+}
+
+/* Kafka's OfflinePartitionsCount doesn't have them, and each observer would see another number. */
+static uint32_t count_failovers(const struct cluster *cl, wall_ms now)
+{
+	bool has_recent_loss = false;
+	uint32_t n = 0;
+
+	for (size_t i = 0; topic_count(&cl->totals, PT_OFFLINE) > 0 && i < cl->n_brokers; i++)
+		has_recent_loss |=
+			!cl->brokers[i]->up && now.ms - cl->brokers[i]->since.ms < FAILOVER_MS;
+	for (size_t i = 0; has_recent_loss && i < cl->n_topics; i++) {
+		const struct topic *tp = cl->topics[i];
+
+		for (size_t k = 0; topic_count(&tp->counts, PT_OFFLINE) > 0 && k < tp->n_parts; k++)
+			n += awaits_failover(cl, &tp->parts[k], now);
+	}
+	return n;
+}
+
+/* Stale or incomplete data can show a problem, but never that there is none. */
+static int32_t count_of(const struct cluster *cl, unsigned flag, uint32_t n_ignored)
+{
+	uint32_t n = topic_count(&cl->totals, flag) - n_ignored;
 
 	if (n == 0 &&
 		(cluster_is_stale(cl) || !cluster_counts_are_whole(cl) ||
@@ -44,9 +77,10 @@ static int32_t count_of(const struct cluster *cl, unsigned flag)
 
 void timeline_sample_cluster(struct timeline *tl, const struct cluster *cl, wall_ms now)
 {
+	uint32_t n_failovers = count_failovers(cl, now);
 	struct timeline_sample sample = { now,
-		.counts = { count_of(cl, PT_OFFLINE), count_of(cl, PT_UNDER_MIN),
-			count_of(cl, PT_UNDER) } };
+		.counts = { count_of(cl, PT_OFFLINE, n_failovers),
+			count_of(cl, PT_UNDER_MIN, n_failovers), count_of(cl, PT_UNDER, 0) } };
 
 	while (tl->n_samples > 0 && tl->samples[tl->n_samples - 1].at.ms > now.ms + SHORTEST_MS)
 		tl->n_samples--; /* the clock has stepped back */

@@ -26,6 +26,7 @@ struct offline_survey {
 };
 
 enum { STAGE_ENDS, STAGE_PRODUCERS, STAGE_FIRST_BATCHES };
+enum { CIRCLE_MAX = 6 }; /* brokers that wait for each other */
 
 static struct replica_log unread_log(int32_t broker)
 {
@@ -260,6 +261,108 @@ void offline_publish(struct traffic *tr)
 	tr->next_offline = NULL;
 }
 
+/* ---- the return of a broker ---- */
+
+int32_t partition_last_leader(const struct partition *pt)
+{
+	struct ids last = { pt->isr, pt->n_isr };
+
+	if (last.n == 0 && pt->eligible)
+		last = pt->eligible->last_known;
+	if (last.n != 1 || !ids_has(pt->ids, pt->n_replicas, last.v[0]))
+		return BROKER_NONE;
+	return last.v[0];
+}
+
+bool partition_has_lost_eligible(const struct partition *pt)
+{
+	return pt->eligible && pt->eligible->is_known && health_candidates(pt).n == 0;
+}
+
+static bool is_eligible(const struct partition *pt, int32_t id)
+{
+	return pt->eligible && ids_has(pt->eligible->replicas.v, pt->eligible->replicas.n, id);
+}
+
+/* The highest high watermark that kafops knows of. */
+static int64_t reached_offset(
+	const struct cluster *cl, const struct topic *tp, const struct partition *pt)
+{
+	const struct surveyed_partition *sp = published(cl, tp, pt);
+	const struct partition_log *log = traffic_log(cl->traffic, tp->name, pt->id);
+	int64_t reached = 0;
+
+	for (size_t i = 0; sp && i < sp->n_logs; i++)
+		reached = larger(reached, sp->logs[i].high_watermark);
+	if (log && log->n_samples > 0)
+		reached = larger(reached, log->samples[log->n_samples - 1].offset);
+	return reached;
+}
+
+/*
+ * An eligible replica has all records below the high watermark, which stands while the ISR is too
+ * small. What the last leader accepted with acks=1 in that time is above it. -1: unknown.
+ */
+static int64_t most_cut(
+	const struct cluster *cl, const struct topic *tp, const struct partition *pt)
+{
+	const struct replica_log *log = log_on(published(cl, tp, pt), partition_last_leader(pt));
+
+	if (!log || log->end < 0)
+		return -1;
+	if (log->batch == BATCH_NONE)
+		return 0;
+	return larger(log->end - reached_offset(cl, tp, pt), 0);
+}
+
+static void add_risk(struct start_risk *risk, const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, int32_t broker)
+{
+	int32_t last = partition_last_leader(pt);
+
+	risk->n_stranded += partition_has_lost_eligible(pt);
+	if (last == BROKER_NONE || last == broker)
+		return;
+	bool is_back = is_live(cl, tp, pt, last);
+	bool would_lead = is_eligible(pt, broker) || cluster_elects_uncleanly(cl, tp, pt);
+
+	if (!would_lead || (is_back && most_cut(cl, tp, pt) == 0))
+		return;
+	if (risk->n_cut == 0 || (risk->is_back && !is_back)) {
+		risk->last_leader = last;
+		risk->is_back = is_back;
+	}
+	risk->n_cut++;
+}
+
+static struct start_risk own_risk(const struct cluster *cl, int32_t broker)
+{
+	struct start_risk risk = { .last_leader = BROKER_NONE };
+
+	for (size_t i = 0; topic_count(&cl->totals, PT_OFFLINE) > 0 && i < cl->n_topics; i++) {
+		const struct topic *tp = cl->topics[i];
+
+		if (topic_count(&tp->counts, PT_OFFLINE) == 0)
+			continue;
+		for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
+			if ((pt->flags & PT_OFFLINE) && ids_has(pt->ids, pt->n_replicas, broker) &&
+				!is_live(cl, tp, pt, broker))
+				add_risk(&risk, cl, tp, pt, broker);
+	}
+	return risk;
+}
+
+struct start_risk start_risk_of(const struct cluster *cl, int32_t broker)
+{
+	struct start_risk risk = own_risk(cl, broker), next = risk;
+
+	for (int i = 0; i < CIRCLE_MAX && next.n_cut > 0 && !next.is_back && !risk.is_mutual; i++) {
+		next = own_risk(cl, next.last_leader);
+		risk.is_mutual = next.last_leader == broker;
+	}
+	return risk;
+}
+
 /* ---- the choice ---- */
 
 static const char *failure_of(
@@ -323,10 +426,13 @@ static void find_replicas(struct rescue_option *op, const struct cluster *cl,
 
 		if (is_live(cl, tp, pt, id) && !(log && log->error == ERROR_STORAGE))
 			op->candidates[op->n_candidates++] = log ? *log : unread_log(id);
-		else if (may_lead.n == 0 || ids_has(may_lead.v, may_lead.n, id))
+		else if (may_lead.n == 0 || ids_has(may_lead.v, may_lead.n, id) ||
+			id == partition_last_leader(pt))
 			op->waiting_for.v[op->waiting_for.n++] = id;
 		else if (cluster_broker_alive(cl, id) != KNOW_ABSENT)
 			op->has_failed_disk = true;
+		else
+			op->stopped_copies.v[op->stopped_copies.n++] = id;
 	}
 }
 
@@ -363,34 +469,46 @@ static void find_obstacle(struct rescue_option *op, const struct cluster *cl,
 	}
 }
 
+/* A broker that returns after a crash is no longer eligible. */
+static void find_returned(struct rescue_option *op, const struct cluster *cl,
+	const struct topic *tp, const struct partition *pt)
+{
+	if (op->obstacle == RESCUE_ELECTING || op->waiting_for.n == 0)
+		return;
+	for (size_t i = 0; i < op->n_candidates; i++)
+		if (op->candidates[i].broker == partition_last_leader(pt)) {
+			op->returned = op->candidates[i].broker;
+			op->cut = most_cut(cl, tp, pt);
+		}
+}
+
 /* In a compacted topic, an offset may have no record any more. */
 static int64_t least_loss(const struct rescue_option *op, const struct cluster *cl,
 	const struct topic *tp, const struct partition *pt)
 {
 	const struct partition_log *log = traffic_log(cl->traffic, tp->name, pt->id);
 	const struct broker *br = NULL;
-	int64_t reached = 0, kept = op->end;
+	int64_t reached = reached_offset(cl, tp, pt), kept = op->end;
 
 	for (size_t i = 0; !br && i < cl->n_brokers; i++)
 		br = cl->brokers[i]->up ? cl->brokers[i] : NULL;
 	if (!br || !fact_is_known(&tp->config_fact) ||
 		!str_same(topic_log_setting(tp, br, "log.cleanup.policy"), "delete"))
 		return -1;
-	for (size_t i = 0; i < op->n_candidates; i++)
-		reached = larger(reached, op->candidates[i].high_watermark);
-	if (log && log->n_samples > 0) {
-		reached = larger(reached, log->samples[log->n_samples - 1].offset);
+	if (log && log->n_samples > 0)
 		kept = larger(kept, log->last_start);
-	}
 	return reached > kept ? reached - kept : -1;
 }
 
 struct rescue_option rescue_option_of(const struct cluster *cl, const struct topic *tp,
 	const struct partition *pt, struct arena *ar)
 {
-	struct rescue_option op = { .waiting_for.v = arena_alloc(
-					    ar, (pt->n_replicas + 1u) * sizeof(int32_t)),
-		.candidates = arena_alloc(ar, (pt->n_replicas + 1u) * sizeof(*op.candidates)),
+	size_t room = pt->n_replicas + 1u;
+	struct rescue_option op = { .waiting_for.v = arena_alloc(ar, room * sizeof(int32_t)),
+		.stopped_copies.v = arena_alloc(ar, room * sizeof(int32_t)),
+		.candidates = arena_alloc(ar, room * sizeof(*op.candidates)),
+		.has_lost_eligible = partition_has_lost_eligible(pt),
+		.returned = BROKER_NONE,
 		.leader = BROKER_NONE,
 		.end = -1,
 		.lost = -1 };
@@ -398,6 +516,7 @@ struct rescue_option rescue_option_of(const struct cluster *cl, const struct top
 	find_replicas(&op, cl, tp, pt);
 	op.kafka_choice = op.n_candidates > 0 ? op.candidates[0].broker : BROKER_NONE;
 	find_obstacle(&op, cl, pt, ar);
+	find_returned(&op, cl, tp, pt);
 	rank(&op);
 	if (op.obstacle != RESCUE_POSSIBLE)
 		return op;
@@ -414,6 +533,14 @@ struct rescue_option rescue_option_of(const struct cluster *cl, const struct top
 	return op;
 }
 
+bool rescue_keeps_all(const struct rescue_option *op)
+{
+	bool lacks_replica =
+		op->waiting_for.n > 0 || op->stopped_copies.n > 0 || op->has_failed_disk;
+
+	return op->end >= 0 && op->lost <= 0 && !lacks_replica;
+}
+
 void rescue_sum_add(struct rescue_sum *sum, const struct rescue_option *op)
 {
 	wall_ms newest = op->end > 0 ? op->candidates[0].newest : (wall_ms){ 0 };
@@ -421,32 +548,50 @@ void rescue_sum_add(struct rescue_sum *sum, const struct rescue_option *op)
 	sum->n++;
 	sum->n_blocked += op->obstacle != RESCUE_POSSIBLE;
 	sum->n_recreated += op->obstacle == RESCUE_POSSIBLE && op->n_candidates == 0;
+	if (rescue_keeps_all(op)) {
+		sum->n_whole++;
+		return;
+	}
 	sum->n_emptied += op->end == 0;
+	sum->n_losing += op->end != 0 && op->lost > 0;
 	sum->n_undated += op->end != 0 && !newest.ms;
 	sum->lost += larger(op->lost, 0);
 	if (newest.ms && (!sum->kept_until.ms || newest.ms < sum->kept_until.ms))
 		sum->kept_until = newest;
 }
 
+/* An idle partition loses nothing, so a loss is certain only with a lower bound. */
+static void put_shortened(
+	struct strbuf *out, const struct rescue_sum *sum, wall_ms now, struct arena *ar)
+{
+	size_t n = sum->n - sum->n_emptied - sum->n_whole;
+	const char *verb = n == 1 ? "loses" : "lose";
+
+	if (n == 0)
+		return;
+	if (sum->n_losing < n)
+		verb = "may lose";
+	strbuf_printf(out, "%s %s %s newest records",
+		sum->n == 1 ? "The partition" : str_counted(ar, n, "partition"), verb,
+		n == 1 ? "its" : "their");
+	if (sum->n_undated == 0)
+		strbuf_printf(out, "%s all after %s", n == 1 ? ":" : ", at worst",
+			UNITS_MOMENT(sum->kept_until, now));
+	strbuf_put(out, ". ");
+}
+
 const char *rescue_price(const struct rescue_sum *sum, wall_ms now, struct arena *ar)
 {
-	size_t n_kept = sum->n - sum->n_emptied;
 	SCOPED_STRBUF(out);
 
+	if (sum->n_whole == sum->n)
+		return "kafops has compared all replicas, and knows of no loss.";
 	if (sum->n_emptied > 0 && sum->n == 1)
 		strbuf_put(&out, "The partition starts EMPTY. ");
 	else if (sum->n_emptied > 0)
 		strbuf_printf(&out, "%s %s EMPTY. ", str_counted(ar, sum->n_emptied, "partition"),
 			sum->n_emptied == 1 ? "starts" : "start");
-	if (sum->n == 1 && sum->kept_until.ms)
-		strbuf_printf(&out, "All records after %s are lost. ",
-			UNITS_MOMENT(sum->kept_until, now));
-	else if (n_kept > 0)
-		strbuf_printf(&out, "%s %s newest records%s%s. ",
-			str_counted(ar, n_kept, "partition"),
-			n_kept == 1 ? "loses its" : "lose their",
-			sum->n_undated ? "" : ", at worst all after ",
-			sum->n_undated ? "" : UNITS_MOMENT(sum->kept_until, now));
+	put_shortened(&out, sum, now, ar);
 	if (sum->lost > 0)
 		strbuf_printf(&out, "The loss is at least %s.",
 			str_counted(ar, (uint64_t)sum->lost, "record"));
@@ -463,11 +608,34 @@ const char *rescue_obstacle_name(enum rescue_obstacle obstacle)
 	return names[obstacle];
 }
 
+struct next_read group_after_rescue(
+	const struct consumer_group *gr, const char *topic, int32_t partition, int64_t end)
+{
+	const struct group_partition *pa = group_partition_find(gr, topic, partition);
+	struct log_range range = { .start = 0, .stable = -1, .end = end };
+
+	if (!pa || !gr->is_current)
+		return (struct next_read){ .kind = NEXT_UNKNOWN, .place = COMMIT_MISSING };
+	if (pa->log->last_start <= end)
+		range.start = larger(pa->log->last_start, 0);
+	return next_read_of(pa->offset, range, NULL, READ_UNCOMMITTED);
+}
+
 bool group_is_beyond(
 	const struct consumer_group *gr, const char *topic, int32_t partition, int64_t end)
 {
-	const struct group_partition *pa =
-		gr->is_current && end >= 0 ? group_partition_find(gr, topic, partition) : NULL;
+	return group_after_rescue(gr, topic, partition, end).place == COMMIT_BEYOND_END;
+}
 
-	return pa && pa->offset > end;
+const char *rescue_reader_outcomes(int64_t at_stake, struct arena *ar)
+{
+	const char *earliest = "gets them";
+
+	if (at_stake > 0)
+		earliest = arena_printf(
+			ar, "reads up to %s again", str_counted(ar, (uint64_t)at_stake, "record"));
+	return arena_printf(ar,
+		"Such a group skips new records with auto.offset.reset=latest (Java's default), or "
+		"once the log has reached its offset. Until then, with earliest, it %s.",
+		earliest);
 }

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "core/cluster/types/ids.h"
+#include "view/polled/eligible_text.h"
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
@@ -185,6 +186,10 @@ static void head_waiting(struct view *view, int32_t id)
 	if (n > 0)
 		view_line(view, CELL_WRONG, "%s %s waiting for this broker",
 			view_counted(view, n, "offline partition"), n == 1 ? "is" : "are");
+	const char *caution = start_caution(cl, id, view->page.text);
+
+	if (caution)
+		view_line(view, CELL_HEADING, "%s", caution);
 }
 
 static void head_counts(struct view *view, const struct broker *br, const char *replicas)

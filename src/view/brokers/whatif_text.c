@@ -144,7 +144,8 @@ static const char *rest_text(const struct whatif *wi, struct arena *ar)
 
 /* ---- advice ---- */
 
-static const char *lasting_advice(const struct whatif *wi, size_t n_nodes, struct arena *ar)
+static const char *lasting_advice(
+	const struct cluster *cl, const struct whatif *wi, size_t n_nodes, struct arena *ar)
 {
 	const struct effect *worst = NULL;
 
@@ -156,6 +157,11 @@ static const char *lasting_advice(const struct whatif *wi, size_t n_nodes, struc
 	if (!worst || worst->kind == EFFECT_QUORUM_LOST)
 		return n_nodes > 1 ? "Stop fewer controllers at a time, or add controllers."
 				   : "Add controllers, or plan for an outage.";
+	if (kafka_pins_min_isr(cl, cluster_topic_find(cl, worst->topic)))
+		return arena_printf(ar,
+			"Topic %s has an offline partition. End that outage first: see kafops "
+			"rescue.",
+			worst->topic);
 	if (worst->min_isr_setting > worst->n_replicas)
 		return arena_printf(ar,
 			"Topic %s has %s and min.insync.replicas %d. Give it %lld replicas, "
@@ -357,7 +363,7 @@ struct whatif_text whatif_text_of(
 	if (wi->verdict == STOP_WAIT)
 		text.advice = wait_advice(question->cl, wi, ar);
 	if (wi->verdict == STOP_NEVER)
-		text.advice = lasting_advice(wi, question->nodes.n, ar);
+		text.advice = lasting_advice(question->cl, wi, question->nodes.n, ar);
 	if (wi->verdict == STOP_UNKNOWN) {
 		struct doubt_text doubt = doubt_text(wi, ar);
 

@@ -2,6 +2,7 @@
 /* The page of one move: why it waits, what helps, its replicas and its phases. */
 #include "core/throttles/throttle_advice.h"
 #include "view/moves/run_text.h"
+#include "view/polled/eligible_text.h"
 
 static const char *replica_text(
 	const struct view *view, const struct move *mv, const struct partition *pt, int32_t id)
@@ -96,7 +97,9 @@ static void describe(struct view *view)
 	advice = move_advice(view->cl, mv, pg->text);
 	page_text(pg, "WHY", advice.why, move_style(mv));
 	page_text(pg, "NEXT", advice.next, CELL_NORMAL);
-	page_text(pg, "DO", advice.help, CELL_NORMAL);
+	const char *caution = start_caution(view->cl, mv->waits_for, pg->text);
+
+	page_text(pg, "DO", caution && advice.help ? caution : advice.help, CELL_NORMAL);
 	if (pg->n_rows > 0)
 		page_gap(pg);
 	if (mv->n_copies > 0)

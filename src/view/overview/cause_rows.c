@@ -9,9 +9,11 @@
 #include "core/change/address_map.h"
 #include "core/deletion/deletion.h"
 #include "core/problems/problems.h"
+#include "core/traffic/offline.h"
 #include "core/traffic/traffic.h"
 #include "view/moves/run_text.h"
 #include "view/overview/overview_views.h"
+#include "view/polled/eligible_text.h"
 #include "view/polled/quorum_text.h"
 #include "view/runs/run_views.h"
 #include "view/text/broker_facts.h"
@@ -108,6 +110,7 @@ static const char *start_step(
 	const struct cause_writer *wr, const struct health_cause *cause, const struct broker *br)
 {
 	const struct broker *returned = cluster_broker_returned_as(wr->cl, br);
+	struct start_risk risk = start_risk_of(wr->cl, br->id);
 
 	if (returned)
 		return arena_printf(wr->ar,
@@ -115,6 +118,12 @@ static const char *start_step(
 			"and "
 			"meta.properties.",
 			returned->id);
+	if (risk.n_cut > 0)
+		return start_caution(wr->cl, br->id, wr->ar);
+	if (risk.n_stranded > 0)
+		return arena_printf(wr->ar,
+			"Start broker %d, and keep its data. Then run kafops rescue.\n%s", br->id,
+			lost_eligible_text(risk.n_stranded, wr->ar));
 	if (cause->hurt[HARM_OFFLINE].n_partitions > 0)
 		return arena_printf(wr->ar,
 			"Start broker %d%s, and keep its data: the offline partitions need it.\n"
@@ -189,7 +198,7 @@ static struct cause_text dir_offline(
 	struct cause_text text = { .state = "offline", .opens = &dir_list };
 	bool may_be_only_copy = cause->hurt[HARM_UNUSABLE].n_partitions > 0 ||
 		cause->hurt[HARM_OFFLINE].n_partitions > 0 || !cluster_counts_are_whole(wr->cl);
-	const char *paths = "";
+	const char *paths = "", *caution = start_caution(wr->cl, cause->broker, wr->ar);
 	size_t n = 0;
 
 	for (size_t i = 0; br && br->disks && i < br->disks->n_dirs; i++) {
@@ -222,6 +231,9 @@ static struct cause_text dir_offline(
 			"Stop broker %d. Repair the disk and keep its data, then start the broker.",
 			br->id);
 	}
+	if (caution)
+		text.step =
+			arena_printf(wr->ar, "Repair the disk, and keep its data.\n%s", caution);
 	if (cause->hurt[HARM_OFFLINE].n_partitions > 0) {
 		text.step = arena_printf(wr->ar, "%s\nIf the disk is lost, " SEE_RESCUE, text.step);
 		text.opens = &rescue_list;
@@ -318,8 +330,27 @@ static struct cause_text critical_problem(
 
 /* ---- partitions, moves, deletions and runs ---- */
 
+static size_t count_stranded(const struct cluster *cl)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < cl->n_topics; i++) {
+		const struct topic *tp = cl->topics[i];
+
+		for (size_t k = 0; topic_count(&tp->counts, PT_OFFLINE) > 0 && k < tp->n_parts; k++)
+			n += partition_has_lost_eligible(&tp->parts[k]);
+	}
+	return n;
+}
+
 static struct cause_text no_leader(const struct cause_writer *wr, const struct health_cause *cause)
 {
+	size_t n_stranded = count_stranded(wr->cl);
+
+	if (n_stranded > 0)
+		return (struct cause_text){ "The controller can elect", "no leader",
+			.detail = lost_eligible_text(n_stranded, wr->ar),
+			.step = "To elect the best replica, " SEE_RESCUE, .opens = &rescue_list };
 	return (struct cause_text){ "The controller has elected", "no leader",
 		.step = "If this lasts, run kafops dirs, and read the controller's log.",
 		.opens = &partition_list, .arg = cause->hurt[HARM_OFFLINE].worst[0].name };
@@ -327,10 +358,14 @@ static struct cause_text no_leader(const struct cause_writer *wr, const struct h
 
 static struct cause_text move_holds(const struct cause_writer *wr, const struct health_cause *cause)
 {
+	const char *step =
+		"Speed up or cancel the moves, or lower the min ISR with kafops configs.";
+
+	for (size_t i = 0; i < wr->cl->n_topics; i++)
+		if (kafka_pins_min_isr(wr->cl, wr->cl->topics[i]))
+			step = "Speed up or cancel the moves.";
 	return (struct cause_text){ "Moving partitions are", "under min ISR",
-		" until their new replicas are in sync",
-		.step = "Speed up or cancel the moves, or lower the min ISR with kafops configs.",
-		.opens = &move_list };
+		" until their new replicas are in sync", .step = step, .opens = &move_list };
 }
 
 static struct cause_text few_replicas(
@@ -532,18 +567,20 @@ static void put_cause(
 	}
 }
 
-static const struct health_cause *first_to_start(const struct health_causes *causes)
+static const struct health_cause *first_to_start(
+	const struct cluster *cl, const struct health_causes *causes)
 {
 	const struct health_cause *first = NULL;
+	size_t n_down = 0;
 
 	for (size_t i = 0; i < causes->n; i++) {
 		if (causes->v[i].kind != CAUSE_BROKER_DOWN)
 			continue;
-		if (first)
-			return first;
-		first = &causes->v[i];
+		n_down++;
+		if (!first && start_risk_of(cl, causes->v[i].broker).n_cut == 0)
+			first = &causes->v[i];
 	}
-	return NULL;
+	return n_down > 1 ? first : NULL;
 }
 
 void cause_rows_put(struct overview_rows *rows, const struct view *view,
@@ -552,7 +589,7 @@ void cause_rows_put(struct overview_rows *rows, const struct view *view,
 	int columns = view->page.width - MARGIN - INDENT;
 	struct cause_writer wr = { view, view->cl, view->kept,
 		(size_t)(columns < COLUMNS_MIN ? COLUMNS_MIN : columns), room > 0,
-		first_to_start(causes) };
+		first_to_start(view->cl, causes) };
 
 	for (size_t i = 0; i < causes->n; i++) {
 		size_t before = rows->n;

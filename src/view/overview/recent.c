@@ -182,7 +182,7 @@ const char *recent_losses(const struct view *view)
 {
 	const struct timeline *tl = view->world->timeline;
 	const struct timeline_event *last = NULL;
-	bool is_one_topic = true;
+	bool is_one_topic = true, is_emptied = true;
 
 	for (size_t i = tl ? timeline_count(tl) : 0; i-- > 0;) {
 		const struct timeline_event *ev = timeline_at(tl, i);
@@ -192,11 +192,13 @@ const char *recent_losses(const struct view *view)
 		if (ev->kind != TIMELINE_DATA_LOST || timeline_is_future(ev->at, view->now))
 			continue;
 		last = last ? last : ev;
+		is_emptied &= ev->name != NULL;
 		is_one_topic &= ev->topic && str_same(ev->topic, last->topic);
 	}
 	if (!last)
 		return "";
-	return arena_printf(view->kept, "records may be lost in %s (%s%.5s)",
+	return arena_printf(view->kept, "%s in %s (%s%.5s)",
+		is_emptied ? "partitions were emptied" : "records may be lost",
 		is_one_topic ? last->topic : "several topics", last->from.ms ? "≤" : "",
 		UNITS_CLOCK(last->at));
 }

@@ -151,6 +151,25 @@ static void add_config_commands(struct writer *wr, struct plan_outages outages, 
 				str_counted(wr->ar, n - OUTAGES_SHOWN, "more command")));
 }
 
+static void add_min_isr_advice(struct writer *wr, struct plan_outages outages)
+{
+	for (const struct plan_outage *it = outages.v; it < outages.v + outages.n; it++)
+		if (!it->is_accepted && !it->lower) {
+			add_wrapped(wr, advice, "DO",
+				arena_printf(wr->ar,
+					"Topic %s has an offline partition, which would stay "
+					"offline after a "
+					"change of min ISR. End that outage first: see kafops "
+					"rescue.",
+					it->topic));
+			return;
+		}
+	add_wrapped(wr, advice, "DO", "To avoid the outage, lower min ISR before the run:");
+	add_config_commands(wr, outages, false);
+	add_wrapped(wr, advice, "", "Copy this now, to restore min ISR after the run:");
+	add_config_commands(wr, outages, true);
+}
+
 static void add_outage_advice(struct writer *wr, const struct plan_check *ck)
 {
 	struct plan_outages outages = plan_outages_of(ck, wr->ar);
@@ -158,10 +177,7 @@ static void add_outage_advice(struct writer *wr, const struct plan_check *ck)
 
 	if (!outages.accept)
 		return;
-	add_wrapped(wr, advice, "DO", "To avoid the outage, lower min ISR before the run:");
-	add_config_commands(wr, outages, false);
-	add_wrapped(wr, advice, "", "Copy this now, to restore min ISR after the run:");
-	add_config_commands(wr, outages, true);
+	add_min_isr_advice(wr, outages);
 	strbuf_printf(&option, "%*sTo accept the outage instead, use --accept ", LABEL_COLUMNS, "");
 	strbuf_put_shell(&option, outages.accept);
 	add_line(wr, (struct plan_line){ .partition = -1, .role = LINE_OPTION },

@@ -4,29 +4,20 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
+#include "core/traffic/offline.h"
 #include "view/list/view.h"
 
 void start_order_add(
 	struct start_order *order, const struct cluster *cl, const struct partition *pt)
 {
-	struct ids candidates = health_candidates(pt);
-
 	if (!(pt->flags & PT_OFFLINE) || !behaviour_of(cl)->empties_isr)
 		return;
 	if (!order->n_waiting)
 		order->n_waiting = mem_array(cl->n_brokers + 1, sizeof(*order->n_waiting));
-	for (uint32_t i = 0; i < candidates.n; i++) {
-		int32_t id = candidates.v[i];
-
-		if (!health_waits_for(cl, pt, id))
-			continue;
-		uint32_t n = ++order->n_waiting[cluster_broker_place(cl, id)];
-
-		if (n > order->most || (n == order->most && id < order->first)) {
-			order->most = n;
-			order->first = id;
-		}
-	}
+	order->n_stranded += partition_has_lost_eligible(pt);
+	for (uint32_t i = 0; i < pt->n_replicas; i++)
+		if (health_waits_for(cl, pt, pt->ids[i]))
+			order->n_waiting[cluster_broker_place(cl, pt->ids[i])]++;
 }
 
 void start_order_fini(struct start_order *order)
@@ -34,14 +25,65 @@ void start_order_fini(struct start_order *order)
 	mem_free(&order->n_waiting);
 }
 
-const char *start_order_text(const struct start_order *order, struct arena *ar)
+const char *start_caution(const struct cluster *cl, int32_t broker, struct arena *ar)
 {
-	if (order->most == 0)
+	struct start_risk risk = start_risk_of(cl, broker);
+
+	if (risk.n_cut == 0)
 		return NULL;
+	const char *partitions = str_counted(ar, risk.n_cut, "offline partition");
+
+	if (risk.is_back)
+		return arena_printf(ar,
+			"Run kafops rescue before you start broker %d. The start can cut the "
+			"newest "
+			"records of %s from broker %d, the last leader.",
+			broker, partitions, risk.last_leader);
+	if (risk.is_mutual)
+		return arena_printf(ar,
+			"Copy the data of broker %d, then start broker %d. That can cut the newest "
+			"records of %s, but no order is safe.",
+			risk.last_leader, broker, partitions);
 	return arena_printf(ar,
-		"Start broker %d first: %s %s waiting for it. If it is lost, see kafops rescue.",
-		order->first, str_counted(ar, order->most, "offline partition"),
-		order->most == 1 ? "is" : "are");
+		"Don't start broker %d yet: that can cut the newest records of %s. Bring back "
+		"broker %d, the last leader, and check again. If it is lost, start broker %d.",
+		broker, partitions, risk.last_leader, broker);
+}
+
+const char *lost_eligible_text(size_t n, struct arena *ar)
+{
+	return arena_printf(ar,
+		"Kafka has erased the eligible leader replicas of %s, as it does when "
+		"min.insync.replicas changes. Only a rescue gives %s a leader.",
+		str_counted(ar, n, "partition"), n == 1 ? "it" : "them");
+}
+
+const char *start_order_text(
+	const struct start_order *order, const struct cluster *cl, struct arena *ar)
+{
+	const char *caution = NULL;
+	int32_t first = BROKER_NONE;
+	uint32_t most = 0;
+
+	for (size_t i = 0; order->n_waiting && i < cl->n_brokers; i++) {
+		if (order->n_waiting[i] <= most)
+			continue;
+		caution = start_caution(cl, cl->brokers[i]->id, ar);
+		if (!caution) {
+			most = order->n_waiting[i];
+			first = cl->brokers[i]->id;
+		}
+	}
+	if (most > 0)
+		return arena_printf(ar,
+			"Start broker %d first: %s %s waiting for it. If it is lost, see kafops "
+			"rescue.",
+			first, str_counted(ar, most, "offline partition"),
+			most == 1 ? "is" : "are");
+	if (!caution && order->n_stranded > 0)
+		return arena_printf(
+			ar, "%s See kafops rescue.", lost_eligible_text(order->n_stranded, ar));
+	return caution;
 }
 
 void eligible_describe(struct view *view, const struct topic *tp)
@@ -50,7 +92,9 @@ void eligible_describe(struct view *view, const struct topic *tp)
 
 	for (size_t i = 0; topic_count(&tp->counts, PT_OFFLINE) > 0 && i < tp->n_parts; i++)
 		start_order_add(&order, view->cl, &tp->parts[i]);
-	if (order.most > 0)
-		view_line(view, CELL_NORMAL, "%s", start_order_text(&order, view->page.text));
+	const char *text = start_order_text(&order, view->cl, view->page.text);
+
+	if (text)
+		view_line(view, CELL_NORMAL, "%s", text);
 	start_order_fini(&order);
 }

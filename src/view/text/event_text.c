@@ -146,6 +146,8 @@ static const char *loss_text(const struct timeline_event *ev, struct arena *ar)
 	if (ev->broker != BROKER_NONE)
 		return arena_printf(ar, "%s %s (only in-sync copy, broker %d)", what,
 			sizes_text(ev->before, ev->after, ar), ev->broker);
+	if (ev->name)
+		return arena_printf(ar, "%s: emptied by the election of a new replica", what);
 	return arena_printf(ar, "%s: unclean election%s, records may be lost", what,
 		ev->n_rows == 1 ? arena_printf(ar, " of broker %d", ev->rows->leader_after) : "");
 }

@@ -2,12 +2,13 @@
 /* The page of a partition such as "orders-3": why it is offline or degraded, and what to do. */
 #include <string.h>
 
-#include "core/traffic/offline.h"
+#include "view/polled/eligible_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
 #include "view/text/topic_facts.h"
 #include "view/text/under_text.h"
 #include "view/topics/partition_fields.h"
+#include "view/topics/rescue_text.h"
 
 struct opened_partition {
 	struct view *view;
@@ -67,26 +68,27 @@ static const char *offline_reason(const struct opened_partition *op)
 static void describe_readers(struct opened_partition *op)
 {
 	const struct traffic *tr = op->cl->traffic;
-	const char *first = NULL;
+	const struct consumer_group *first = NULL;
 	size_t n = 0;
 
 	for (size_t i = 0; i < tr->n_groups; i++)
 		if (group_is_beyond(tr->groups[i], op->tp->name, op->pt->id, op->rescue.end) &&
 			n++ == 0)
-			first = tr->groups[i]->name;
-	if (n > 0)
-		page_printf(op->pg, "", CELL_NORMAL, "Group %s %s committed beyond the new end.",
-			first,
-			n > 1 ? arena_printf(op->pg->text, "and %zu more have", n - 1) : "has");
+			first = tr->groups[i];
+	if (!first)
+		return;
+	struct next_read next = group_after_rescue(first, op->tp->name, op->pt->id, op->rescue.end);
+
+	page_printf(op->pg, "", CELL_NORMAL, "Group %s %s committed beyond the new end. %s",
+		first->name, n > 1 ? arena_printf(op->pg->text, "and %zu more have", n - 1) : "has",
+		rescue_reader_outcomes(next.at_stake, op->pg->text));
 }
 
-static void describe_rescue(struct opened_partition *op)
+static void describe_rescue(struct opened_partition *op, const struct offline_total *total)
 {
 	const struct rescue_option *rescue = &op->rescue;
-	struct rescue_sum sum = { 0 };
 	const char *way = "recreate the partition on another broker";
 
-	op->rescue = rescue_option_of(op->cl, op->tp, op->pt, op->pg->text);
 	if (rescue->obstacle != RESCUE_POSSIBLE) {
 		page_text(op->pg, "RESCUE",
 			rescue->obstacle == RESCUE_ELECTING ? NULL : rescue->why, CELL_NORMAL);
@@ -94,40 +96,37 @@ static void describe_rescue(struct opened_partition *op)
 	}
 	if (rescue->n_candidates > 0)
 		way = arena_printf(op->pg->text, "elect broker %d", rescue->leader);
-	rescue_sum_add(&sum, rescue);
-	page_printf(op->pg, "RESCUE", CELL_NORMAL, "If that is impossible, press X to %s.", way);
-	page_text(op->pg, "", rescue_price(&sum, op->view->now, op->pg->text), CELL_WRONG);
+	page_printf(
+		op->pg, "RESCUE", CELL_NORMAL, "%s, press X to %s.", rescue_condition(total), way);
+	page_text(op->pg, "", rescue_price(&total->sum, op->view->now, op->pg->text),
+		rescue_keeps_all(rescue) ? CELL_NORMAL : CELL_WRONG);
 	describe_readers(op);
 }
 
 static void describe_offline(struct opened_partition *op)
 {
 	const char *reason = offline_reason(op);
-	size_t n_ways = 0;
+	struct arena *ar = op->pg->text;
+	struct offline_total total = { 0 };
 
+	op->rescue = rescue_option_of(op->cl, op->tp, op->pt, ar);
+	offline_total_add(&total, &op->rescue);
 	page_printf(op->pg, "WHY", CELL_NORMAL,
 		"%sThe partition has no leader, so clients can't read or write it.", reason);
-	for (size_t i = 0; i < op->pt->n_replicas; i++) {
-		int32_t id = op->pt->ids[i];
-
-		if (may_lead(op->pt, id) && is_down(op, id))
+	for (const char *line = rescue_advice(op->cl, &total, ar); *line;
+		line = strchr(line, '\n') + 1)
+		advise(op, arena_strndup(ar, line, strcspn(line, "\n")));
+	for (size_t i = 0; i < total.waiting_for.n; i++)
+		if (has_failed_dir(op, total.waiting_for.v[i]))
 			advise(op,
-				arena_printf(op->pg->text, "%s broker %d with its data.",
-					n_ways++ ? "Or start" : "Start", id));
-	}
-	for (size_t i = 0; i < op->pt->n_replicas; i++) {
-		int32_t id = op->pt->ids[i];
-
-		if (may_lead(op->pt, id) && has_failed_dir(op, id))
-			advise(op,
-				arena_printf(op->pg->text,
-					"%s the disk of broker %d without losing its data. Check "
-					":safe-to-stop %d, then restart the broker.",
-					n_ways++ ? "Or repair" : "Repair", id, id));
-	}
-	if (n_ways == 0)
+				arena_printf(ar,
+					"After the repair, check :safe-to-stop %d, then restart "
+					"the broker.",
+					total.waiting_for.v[i]));
+	if (total.waiting_for.n == 0 && total.n_stranded == 0)
 		advise(op, "If no leader is elected soon, check the controller in view 1.");
-	describe_rescue(op);
+	describe_rescue(op, &total);
+	offline_total_fini(&total);
 	if (op->pt->n_replicas > 1 && cluster_elects_uncleanly(op->cl, op->tp, op->pt))
 		page_text(op->pg, "RISK",
 			"Unclean elections are on. Kafka may elect a replica that lacks records.",
@@ -138,7 +137,17 @@ static void describe_offline(struct opened_partition *op)
 static void advise_on(struct opened_partition *op, enum under_cause cause)
 {
 	SCOPED_STRBUF(sb);
+	size_t n = 0;
+	const struct under_item *items = under_causes_of(&op->causes, cause, &n);
 
+	for (size_t i = 0; items && i < n; i++) {
+		const char *caution = start_caution(op->cl, items[i].broker, op->pg->text);
+
+		if (caution) {
+			advise(op, caution);
+			return;
+		}
+	}
 	under_put_advice(&sb, op->cl, op->tp, &op->causes, cause);
 	for (const char *rest = sb.s; *rest; rest += *rest == '\n') {
 		const char *line = arena_strndup(op->pg->text, rest, strcspn(rest, "\n"));
@@ -192,12 +201,18 @@ static const char *candidacy_text(const struct partition *pt, int32_t id)
 {
 	if (pt->flags & PT_NO_STATE)
 		return "can be the first leader";
+	if (partition_has_lost_eligible(pt))
+		return "can lead only after a rescue";
 	if (health_candidates(pt).n == 0)
 		return "unknown whether it can lead";
+	if (!may_lead(pt, id) && id == partition_last_leader(pt))
+		return "was the last leader, but can lead only after a rescue";
 	if (!may_lead(pt, id))
 		return "can't lead: it may lack records";
 	if (pt->eligible && pt->eligible->replicas.n > 0)
-		return "can lead: it is an eligible leader replica";
+		return id == partition_last_leader(pt)
+			? "can lead: it is eligible, and was the last leader"
+			: "can lead: it is eligible, with what was written with acks=all";
 	if (pt->eligible && pt->eligible->last_known.n > 0)
 		return "can lead as the last leader, but records may be lost";
 	return "can lead: it was in sync";

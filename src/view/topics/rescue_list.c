@@ -3,58 +3,25 @@
  * The topics that have offline partitions, and the price of their rescue. With a topic as its
  * argument, the view lists that topic's offline partitions. it->of is a struct offline_row.
  */
+#include <string.h>
+
 #include "view/topics/partition_fields.h"
 #include "view/topics/rescue_text.h"
-
-enum { BROKERS_NAMED = 6 };
-
-void offline_total_add(struct offline_total *total, const struct rescue_option *op)
-{
-	rescue_sum_add(&total->sum, op);
-	for (uint32_t i = 0; i < op->waiting_for.n; i++)
-		ids_add(&total->waiting_for, op->waiting_for.v[i]);
-}
-
-const char *rescue_lossless_text(
-	const struct cluster *cl, const struct ids *waiting_for, struct arena *ar)
-{
-	struct ids down = { 0 }, broken = { 0 };
-	SCOPED_STRBUF(out);
-
-	for (uint32_t i = 0; i < waiting_for->n; i++)
-		ids_push(cluster_broker_alive(cl, waiting_for->v[i]) == KNOW_ABSENT ? &down
-										    : &broken,
-			waiting_for->v[i]);
-	ids_sort(&down);
-	ids_sort(&broken);
-	if (down.n > 0)
-		strbuf_printf(&out,
-			down.n == 1 ? "start broker %s with its data"
-				    : "start brokers %s with their data",
-			ids_listed(&down, BROKERS_NAMED, ar));
-	if (broken.n > 0)
-		strbuf_printf(&out, "%srepair the disk%s %s and keep the data",
-			down.n > 0 ? "; " : "", broken.n == 1 ? " of broker" : "s of brokers",
-			ids_listed(&broken, BROKERS_NAMED, ar));
-	ids_fini(&down);
-	ids_fini(&broken);
-	return out.len > 0 ? arena_printf(ar, "To lose nothing, %s.", out.s) : NULL;
-}
-
-/* ---- rows ---- */
 
 /* view->kept owns all of it. */
 struct offline_row {
 	const char *topic, *waiting_for, *note;
 	int32_t partition; /* -1: the whole topic */
 	struct rescue_sum sum;
+	size_t n_returned;
 };
 
 struct offline_rows {
 	const struct offline_row **v;
 	size_t n;
 	struct rescue_sum sum, possible;
-	const char *lossless;
+	const char *advice, *condition;
+	bool is_mixed; /* a rescue comes first for some partitions only */
 };
 
 static const struct offline_row *row(const struct item *it)
@@ -87,6 +54,8 @@ static struct value get_way(const struct item *it)
 {
 	const struct rescue_sum *sum = &row(it)->sum;
 
+	if (row(it)->n_returned > 0 && sum->n_blocked == 0)
+		return value_text(row(it)->n_returned == sum->n ? "re-elect" : "mixed");
 	return value_styled(
 		sum->n_recreated > 0 ? CELL_WRONG : CELL_NORMAL, value_text(way_text(sum)));
 }
@@ -97,6 +66,8 @@ static struct value get_lost(const struct item *it)
 
 	if (row(it)->sum.n_emptied == row(it)->sum.n)
 		return value_ranked(RANK_LAST - 1, CELL_WRONG, "all");
+	if (row(it)->sum.n_whole == row(it)->sum.n)
+		return value_none(true);
 	return lost > 0 ? value_printf(it, lost, CELL_NORMAL, "%s+", UNITS_COUNT(lost))
 			: value_unknown();
 }
@@ -106,7 +77,7 @@ static struct value get_kept_until(const struct item *it)
 	const struct rescue_sum *sum = &row(it)->sum;
 
 	if (!sum->kept_until.ms)
-		return value_none(sum->n_emptied == sum->n);
+		return value_none(sum->n_emptied + sum->n_whole == sum->n);
 	return value_printf(
 		it, sum->kept_until.ms, CELL_NORMAL, "%s", UNITS_MOMENT(sum->kept_until, it->now));
 }
@@ -156,10 +127,10 @@ static void add_row(struct view *view, struct offline_total *all, const struct t
 		if (op.why || view->arg || topic_count(&tp->counts, PT_OFFLINE) == 1)
 			new->note = note_of(&op, view->kept);
 	}
-	ids_sort(&own.waiting_for);
 	new->waiting_for = ids_text(own.waiting_for.v, own.waiting_for.n, view->kept);
 	new->sum = own.sum;
-	ids_fini(&own.waiting_for);
+	new->n_returned = own.n_returned;
+	offline_total_fini(&own);
 	rows->v[rows->n++] = new;
 }
 
@@ -182,8 +153,10 @@ static size_t count(struct view *view)
 				add_row(view, &all, tp, k, k + 1);
 	}
 	rows->sum = all.sum;
-	rows->lossless = rescue_lossless_text(cl, &all.waiting_for, view->kept);
-	ids_fini(&all.waiting_for);
+	rows->advice = rescue_advice(cl, &all, view->kept);
+	rows->condition = rescue_condition(&all);
+	rows->is_mixed = all.n_returned > 0 && all.n_returned < all.sum.n;
+	offline_total_fini(&all);
 	return rows->n;
 }
 
@@ -209,11 +182,16 @@ static void describe(struct view *view)
 	view_title(view, "Rescue%s%s: %s", view->arg ? " of " : "", view->arg ? view->arg : "",
 		view_so_far(view, rows->sum.n, is_whole, "offline partition"));
 	view_title_style(view, rows->sum.n > 0 ? CELL_WRONG : CELL_NORMAL);
-	if (rows->lossless)
-		view_line(view, CELL_HEADING, "%s", rows->lossless);
-	if (rows->possible.n > 0) {
+	for (const char *line = rows->advice; line && *line; line = strchr(line, '\n') + 1)
+		view_line(view, CELL_HEADING, "%.*s", (int)strcspn(line, "\n"), line);
+	if (rows->is_mixed) {
 		view_line(view, CELL_NORMAL,
-			"If that is impossible, press X to go on with what is left.");
+			"To rescue only where the last leader is back, filter by re-elect and "
+			"press X.%s",
+			view->arg ? "" : " Do the same inside each mixed topic.");
+	} else if (rows->possible.n > 0) {
+		view_line(view, CELL_NORMAL, "%s, press X to go on with what is left.",
+			rows->condition);
 		view_line(view, CELL_NORMAL, "%s",
 			rescue_price(&rows->possible, view->now, view->page.text));
 	}

@@ -106,6 +106,32 @@ static void a_leader_from_outside_the_isr_is_a_loss_unless_a_state_was_missed(vo
 	assert_string_equal(elect_2(2), "");
 }
 
+static void reassigned(const char *replicas, const char *state)
+{
+	fixture_said(fx,
+		arena_printf(ar,
+			"lives 2 3 4 5\nsays t 0 epoch=%d %s id=1 replicas=%s\n"
+			"metadata 3 all controller=3\nreassigning 3\n",
+			++epoch, state, replicas));
+}
+
+static void a_replica_that_was_added_without_a_leader_empties_the_partition(void **unused)
+{
+	reassigned("1,2,3", "leader=-1 isr=1");
+	reassigned("4,1,2,3", "leader=-1 isr=1");
+	reassigned("4,1,2,3", "leader=4 isr=4");
+	assert_string_equal(losses(), "t 0: emptied by the election of a new replica");
+	/* The model holds a longer list back, until the list of moves is known not to have it. */
+	for (int i = 0; i < 3; i++) {
+		reassigned("5,4,1,2,3", "leader=4 isr=4");
+		fx->at += 60000;
+	}
+	assert_int_equal(cluster_partition_find(fixture_cluster(fx), "t", 0)->n_replicas, 5);
+	reassigned("5,4,1,2,3", "leader=-1 isr=4");
+	reassigned("5,4,1,2,3", "leader=5 isr=5");
+	assert_string_equal(losses(), "t 0: unclean election of broker 5, records may be lost");
+}
+
 static void an_eligible_or_last_known_leader_is_no_loss(void **unused)
 {
 	for (int i = 0; i < 4; i++) {
@@ -236,6 +262,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_leader_from_outside_the_isr_is_a_loss_unless_a_state_was_missed),
+		TEST(a_replica_that_was_added_without_a_leader_empties_the_partition),
 		TEST(an_eligible_or_last_known_leader_is_no_loss),
 		TEST(an_election_is_a_loss_also_if_the_poll_of_eligible_replicas_sees_it_first),
 		TEST(a_polled_failover_is_unclean_only_if_the_topic_allows_that),

@@ -336,6 +336,24 @@ static void the_counts_tell_an_outage_without_the_moment_of_the_failover(void **
 	assert_int_equal(timeline_peak(&tl, MEASURE_UNDER, (wall_ms){ 1 }, healthy), -1);
 }
 
+static void a_slow_failover_is_no_outage_until_the_controller_is_overdue(void **unused)
+{
+	wall_ms healthy = fixture_now(fx);
+
+	pass(60000);
+	children("/brokers/ids", NAMES("1"));
+	pass(5000);
+	kill_broker_2();
+	pass(60000);
+	start_broker_2();
+	pass(60000);
+	assert_int_equal(timeline_peak(&tl, MEASURE_OFFLINE, healthy, fixture_now(fx)), 1);
+	children("/brokers/ids", NAMES("2"));
+	pass(60000);
+	pass(1000);
+	assert_int_equal(timeline_peak(&tl, MEASURE_OFFLINE, healthy, fixture_now(fx)), 2);
+}
+
 static void events_keep_their_order_when_the_clock_steps_back(void **unused)
 {
 	kill_broker_2();
@@ -758,6 +776,7 @@ UNIT_MAIN()
 		TEST(a_move_is_its_start_and_its_end),
 		TEST(a_run_is_a_few_events_without_its_moves_and_throttles),
 		TEST(the_counts_tell_an_outage_without_the_moment_of_the_failover),
+		TEST(a_slow_failover_is_no_outage_until_the_controller_is_overdue),
 		TEST(events_keep_their_order_when_the_clock_steps_back),
 		TEST(brokers_that_flap_for_hours_stay_within_the_limits),
 		TEST(an_old_event_loses_its_rows_and_keeps_its_counts),

@@ -450,9 +450,9 @@ static void a_partitions_page_explains_each_replica(void **state)
 	set_state(fx, "t", 2, 1, "1");
 	set_state(fx, "t", 3, 1, "1");
 	fixture_said(fx, "dir /d1\ndir /d2 error=56\ndisks 2\n");
-	assert_page(fx, "0", (const char *const[]){ "t 0   offline since", "  Broker 1004 is down. The", "Start broker 1004",
+	assert_page(fx, "0", (const char *const[]){ "t 0   offline since", "  Broker 1004 is down. The", "start broker 1004",
 		"BROKER 3     down", "can't lead", "BROKER 1004  down", "can lead: it was in sync", "BROKER 1     up", "can't lead", NULL });
-	assert_page(fx, "1", (const char *const[]){ "Repair the disk of broker 2 without losing", "log dir offline", "/d2", NULL });
+	assert_page(fx, "1", (const char *const[]){ "repair the disk of broker 2 and keep", "log dir offline", "/d2", NULL });
 	assert_page(fx, "2", (const char *const[]){ "1 of 2 replicas is in sync. Min ISR is 2, so producers", "Start broker 3", "leader", "down", NULL });
 	assert_page(fx, "3", (const char *const[]){ "under-min", "lower min.insync.replicas with kafops configs", NULL });
 	assert_page(fx, "4", (const char *const[]){ "isn't known yet", "BROKER 1  unknown", NULL });

@@ -6,7 +6,7 @@
 #include "core/cluster/assignment.h"
 #include "core/traffic/readers.h"
 
-enum { GROUPS_NAMED = 5 };
+enum { GROUPS_NAMED = 5, BROKERS_NAMED = 6 };
 
 /* ---- the rescue ---- */
 
@@ -31,8 +31,12 @@ static void check_partition(struct check *ck, const struct topic *tp)
 			"worse replica at any moment.");
 }
 
-static bool loses_position(const struct consumer_group *gr, const struct command *cm)
+/* Raises `most` to the number of records that the group may read again. */
+static bool loses_position(const struct consumer_group *gr, const struct command *cm, int64_t *most)
 {
+	int64_t at_stake = 0;
+	bool is_beyond = false;
+
 	for (size_t i = 0; i < gr->n_parts; i++) {
 		const struct partition_log *log = gr->parts[i].log;
 		const struct command_item *it = command_item_find(cm,
@@ -40,10 +44,19 @@ static bool loses_position(const struct consumer_group *gr, const struct command
 				.partition = log->partition,
 				.broker = BROKER_NONE });
 
-		if (it && group_is_beyond(gr, it->topic, it->partition, it->rescue->option.end))
-			return true;
+		if (!it)
+			continue;
+		struct next_read next =
+			group_after_rescue(gr, it->topic, it->partition, it->rescue->option.end);
+
+		if (next.place == COMMIT_BEYOND_END) {
+			is_beyond = true;
+			at_stake = disk_bytes_plus(at_stake, next.at_stake);
+		}
 	}
-	return false;
+	if (at_stake > *most)
+		*most = at_stake;
+	return is_beyond;
 }
 
 static void check_groups(struct check *ck)
@@ -51,29 +64,58 @@ static void check_groups(struct check *ck)
 	const struct traffic *tr = ck->cl->traffic;
 	const char *why = traffic_why_incomplete(tr);
 	SCOPED_STRBUF(names);
+	int64_t at_stake = 0;
 	size_t n = 0;
 
 	for (size_t i = 0; i < tr->n_groups; i++) {
 		why = why ? why : tr->groups[i]->failure;
-		if (loses_position(tr->groups[i], ck->cm) && n++ < GROUPS_NAMED)
+		if (loses_position(tr->groups[i], ck->cm, &at_stake) && n++ < GROUPS_NAMED)
 			strbuf_printf(&names, "%s%s", n > 1 ? ", " : "", tr->groups[i]->name);
 	}
 	if (n > 0)
 		check_warn(ck, "groups-beyond-end",
-			"%s committed beyond the new end: %s%s. Such a group can skip new records. "
+			"%s committed beyond the new end: %s%s. %s "
 			"Stop it first, and reset it afterwards.",
 			n == 1 ? "A group has" : arena_printf(ck->out.text, "%zu groups have", n),
-			names.s, n > GROUPS_NAMED ? " and others" : "");
+			names.s, n > GROUPS_NAMED ? " and others" : "",
+			rescue_reader_outcomes(at_stake, ck->out.text));
 	if (why)
 		check_warn(ck, "groups-unknown",
 			"Groups that kafops can't see may be beyond the new end: %s.", why)
 			->is_volatile = true;
 }
 
+/* The copies that a rescue gives up without having compared them, except the last leader's. */
+static void check_stopped_copies(struct check *ck)
+{
+	struct ids stopped = { 0 };
+
+	for (size_t i = 0; i < ck->cm->n_items; i++) {
+		const struct rescue_option *op = &ck->cm->items[i].rescue->option;
+		bool waits_for_others = op->waiting_for.n > 1 || op->returned != BROKER_NONE ||
+			op->has_lost_eligible;
+
+		for (size_t k = 0; k < op->stopped_copies.n; k++)
+			ids_add(&stopped, op->stopped_copies.v[k]);
+		for (size_t k = 0; waits_for_others && k < op->waiting_for.n; k++)
+			ids_add(&stopped, op->waiting_for.v[k]);
+	}
+	ids_sort(&stopped);
+	if (stopped.n > 0)
+		check_warn(ck, "stopped-copies",
+			"kafops can't compare the copies on the stopped broker%s %s. The rescue "
+			"gives "
+			"up the records that only those copies have.",
+			stopped.n == 1 ? "" : "s",
+			ids_listed(&stopped, BROKERS_NAMED, ck->out.text));
+	ids_fini(&stopped);
+}
+
 static void check_effects(struct check *ck)
 {
 	struct rescue_sum sum = command_rescue_sum(ck->cm);
 	size_t n_recreated = 0, n_open = 0, n_broken = 0;
+	bool keeps_strays = kafka_keeps_strays(ck->cl);
 
 	for (const struct command_item *it = ck->cm->items;
 		sum.n > 0 && it < ck->cm->items + ck->cm->n_items; it++) {
@@ -86,6 +128,7 @@ static void check_effects(struct check *ck)
 	if (sum.n > 0) {
 		check_warn(ck, "data-loss", "%s", rescue_price(&sum, ck->fa->now, ck->out.text))
 			->is_volatile = true;
+		check_stopped_copies(ck);
 		check_groups(ck);
 	}
 	if (n_broken > 0)
@@ -95,9 +138,11 @@ static void check_effects(struct check *ck)
 			str_counted(ck->out.text, n_broken, "partition"));
 	if (n_recreated > 0)
 		check_warn(ck, "recreate",
-			"If an old broker returns, it deletes the only real copy of %s. Copy the "
+			"If an old broker returns, it %s the only real copy of %s%s. Copy the "
 			"folders from its disk first, if you may need them.",
-			str_counted(ck->out.text, n_recreated, "recreated partition"));
+			keeps_strays ? "moves" : "deletes",
+			str_counted(ck->out.text, n_recreated, "recreated partition"),
+			keeps_strays ? " to a -stray folder" : "");
 	if (n_open > 0)
 		check_warn(ck, "open-transactions",
 			"A transaction will be open in %s, and may hang. Run kafops transactions "

@@ -123,6 +123,8 @@ struct plan_outages plan_outages_of(const struct plan_check *ck, struct arena *a
 			config_command(cl, tp->name, shortest, ar),
 			config_command(cl, tp->name, tp->min_isr, ar),
 			pattern_matches(ck->accepted, tp->name) };
+		if (kafka_pins_min_isr(cl, tp))
+			all.v[all.n].lower = all.v[all.n].restore = NULL;
 		is_accepted &= all.v[all.n++].is_accepted;
 		pattern_add_topic(&pattern, tp->name);
 	}
