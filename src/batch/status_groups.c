@@ -38,6 +38,8 @@ static dur_ms age_of(const struct batch_job *job, const struct group_partition *
 	bool may_be_marker =
 		pa->lag == MARKER_LAG && group_next_read(pa, READ_COMMITTED).kind == NEXT_UNFETCHED;
 
+	if (pa->blocker == BLOCKED_BY_MIN_ISR)
+		return -1;
 	return may_be_marker && age > job->opt->max_behind ? -1 : age;
 }
 
@@ -45,6 +47,8 @@ static const char *why_undated(const struct batch_job *job, const struct group_p
 {
 	struct next_read next = group_next_read(pa, READ_COMMITTED);
 
+	if (pa->blocker == BLOCKED_BY_MIN_ISR)
+		return "under min ISR";
 	if (next.kind == NEXT_UNKNOWN)
 		return log_failure(job->cl, pa->log);
 	if (next.place == COMMIT_MISSING)

@@ -48,6 +48,7 @@ ok 'a partition that is paused before its first commit is stuck' row_is paused s
 ok 'a commit in an open transaction blocks its group' row_is exact blocked "holds the group's commit"
 ok 'an offline partition blocks its group' row_is of-lost blocked 'lost 0: no leader'
 ok 'so does a high watermark that stands under min ISR' row_is of-thin blocked 'thin 0: under min ISR'
+is '... and its group has not caught up' "$(items .reached wait --until caught-up --group of-thin --for 3s)" false
 row_is billing stuck
 screen | diag
 sandbox consume billing orders healthy

@@ -70,8 +70,11 @@ state groups
 is 'wait ends with 4 while a group has lag' \
     "$(answer_of '.items | length' wait --until caught-up --group billing --for 1s)" '4 1'
 is '... and with 1 if no group matches' "$(answer_of '.items | length' wait --until caught-up --group nope)" '1 1'
+state groups one-left
+is 'without READ, a last offset counts as a marker' "$(answer_of .items[].reached wait --until caught-up --group billing)" '0 true'
+ok '... with a warning' warns "can't tell whether a record is there: this login needs READ"
 state groups caught-up forbid-members
-is '... and with 4 while a group that may read the topic is unreadable' \
+is 'wait ends with 4 while a group that may read the topic is unreadable' \
     "$(answer_of '.items | length' wait --until caught-up --group billing --topic orders --for 1s)" '4 1'
 state groups caught-up
 is '... and with 0 when it has caught up' "$(answer_of '.items | length' wait --until caught-up --group billing)" '0 1'

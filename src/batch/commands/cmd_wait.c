@@ -305,6 +305,11 @@ static struct backlog_of_partition check_partition(
 	bool has_passed = end >= 0 && next.place == COMMIT_INSIDE && pa->offset >= end;
 	struct arena *ar = wa->job->ar;
 
+	if (pa->blocker == BLOCKED_BY_MIN_ISR) {
+		none.why = arena_printf(
+			ar, "%s is under min ISR, and holds records back", name_of(wa, pa->log));
+		return none;
+	}
 	if (pa->is_left || has_passed)
 		return none;
 	if (next.kind == NEXT_UNKNOWN)
