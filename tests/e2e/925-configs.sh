@@ -57,12 +57,15 @@ keyless 1 @1 min.cleanable.dirty.ratio=0.01
 old 1 @1 cleanup.policy=compact retention.ms=60000 min.compaction.lag.ms=999999999
 fallback 1 @1 retention.ms=-1
 stopped 1 @1
+marked 1 @1
 ahead 1 @1
 undated 1 @1
 active 1 @1 segment.bytes=1073741824
 plain 2 2 retention.ms=360000000 cleanup.policy=compact,delete
 END
 load active 20
+read -ra transaction < <(raw open marked tx) && raw end "${transaction[@]}"
+raw commit at-record marked 0 && raw commit at-marker marked 1
 # raw fill TOPIC COUNT BYTES HOURS_AGO
 for topic in half old; do raw fill $topic 1500 1000 10 k && raw fill $topic 1500 1000 1 k; done
 for topic in seven keyless; do raw fill $topic 3000 1000 0; done
@@ -150,6 +153,10 @@ is "Kafka's own check refuses what kafops doesn't know" \
 is '... and checking changes nothing' "$(items .action configs --topic plain --add-config flush.ms=5 --operate; overrides plain | grep -c flush)" \
     'would-set
 0'
+
+# For a minute after a write, the forecast expects more records.
+WAIT=130 ok 'a reader that has only a transaction marker left is not named' \
+    poll prints at-record items '.unread_by[]' configs --topic marked --add-config retention.ms=7
 
 is 'partitions are added' "$(items .action add-partitions --topic plain --total 6 --operate --execute | uniq)" added
 is '... in both racks' "$(items 'select(.partition > 1) | .replicas | index(3) != null' describe --topic plain | xargs)" 'true true true true'

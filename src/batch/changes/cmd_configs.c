@@ -251,7 +251,9 @@ static int change(struct batch_job *job)
 
 	for (size_t i = 0; i < edits.n; i++)
 		wish.skips_groups &= !edit_may_remove(edits.v[i].key);
-	wish.records = RECORDS_OF_ALL;
+	/* A transaction marker after the commit is no unread record. */
+	if (!wish.skips_groups)
+		wish.records = RECORDS_OF_ALL;
 	session_forecast(job->world.ss, edits, job->opt->policy.operate);
 	if (!batch_read_round(job, &wish)) {
 		command_free(&bc.cm);

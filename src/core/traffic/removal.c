@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/str.h"
 #include "core/traffic/configs.h"
 #include "core/traffic/next.h"
@@ -220,16 +221,69 @@ void plan_removal(struct planning *pl)
 
 		for (size_t i = 0; tp && rule.is_possible && i < tp->n_parts; i++) {
 			plan_range(pl, tp, tp->parts[i].id);
-			if (is_by_time) {
-				plan_log(pl, tp, tp->parts[i].id, TRAFFIC_BY_TIME, 0);
+			if (is_by_time)
 				plan_log(pl, tp, tp->parts[i].id, TRAFFIC_BY_TIME, future);
-			}
 			if (is_by_time && cutoff < now)
 				plan_log(pl, tp, tp->parts[i].id, TRAFFIC_BY_TIME, cutoff);
 			if (needs_rate)
 				plan_log(pl, tp, tp->parts[i].id, TRAFFIC_BY_TIME, now - RECENT_MS);
 		}
 	}
+}
+
+/* NULL: the last round has no answer for this time. */
+static const struct time_probe *probe_at(const struct partition_log *log, int64_t time)
+{
+	for (size_t i = 0; i < log->n_probes; i++)
+		if (log->probes[i].asked == time)
+			return &log->probes[i];
+	return NULL;
+}
+
+static bool is_kept_by_time(const struct partition_log *log, int64_t offset, int64_t cutoff)
+{
+	const struct time_probe *kept = probe_at(log, cutoff);
+
+	return kept && kept->offset >= 0 && kept->offset <= larger(offset, log->incoming.start);
+}
+
+/* A search by time is expensive, so only a log that can lose its first record gets this one. */
+void plan_first_records(struct planning *pl)
+{
+	struct config_edits one;
+
+	for (size_t at = 0; !pl->tr->skips_groups && at < pl->wish->edits.n; at += one.n) {
+		one = config_edits_from(pl->wish->edits, at);
+		const struct topic *tp = cluster_topic_find(pl->cl, one.v->topic);
+		struct removal_rule rule = rule_of(pl->cl, one);
+		int64_t cutoff = cutoff_of(pl->cl, &rule);
+
+		if (!tp || !rule.is_possible || !goes_by_time(pl->cl, &rule))
+			continue;
+		for (size_t i = 0; i < tp->n_parts; i++) {
+			const struct partition_log *log =
+				log_find(pl->tr, tp->name, tp->parts[i].id);
+			bool has_records = log && log->incoming.end > log->incoming.start;
+
+			if (has_records && !is_kept_by_time(log, 0, cutoff))
+				plan_log(pl, tp, log->partition, TRAFFIC_BY_TIME, 0);
+		}
+	}
+}
+
+bool removal_may_reach(const struct planning *pl, const struct group_partition *pa)
+{
+	struct config_edits all = pl->wish->edits;
+	const char *topic = pa->log->topic;
+	size_t at = lower_bound(i, all.n, topic_name_cmp(all.v[i].topic, topic) < 0);
+
+	if (at == all.n || !str_same(all.v[at].topic, topic))
+		return false;
+	struct removal_rule rule = rule_of(pl->cl, config_edits_from(all, at));
+	bool is_spared = !removes_new_records(pl->cl, &rule) &&
+		is_kept_by_time(pa->log, pa->incoming, cutoff_of(pl->cl, &rule));
+
+	return rule.is_possible && !is_spared;
 }
 
 /* ---- the forecast ---- */
@@ -288,15 +342,6 @@ static int64_t replica_size(
 		cluster_disk_replica(cl, broker, log->topic, log->partition, false, NULL);
 
 	return re ? re->size_bytes : -1;
-}
-
-/* NULL: the last round has no answer for this time. */
-static const struct time_probe *probe_at(const struct partition_log *log, int64_t time)
-{
-	for (size_t i = 0; i < log->n_probes; i++)
-		if (log->probes[i].asked == time)
-			return &log->probes[i];
-	return NULL;
 }
 
 /* The offset of the first record that is dated in the future. -1: none is known. */

@@ -371,6 +371,8 @@ struct traffic_step *round_next(
 			choose_searches(&pl, round);
 		if (stage == STEP_FIRST_SEARCH && wish->focus)
 			plan_reset(&pl);
+		if (stage == STEP_FIRST_SEARCH)
+			plan_first_records(&pl);
 		if (stage == STEP_LIST) {
 			plan_list(&pl);
 			plan_configs(&pl);

@@ -117,6 +117,8 @@ static void consider_group(
 
 		if (!is_unfetched(pa, NULL))
 			continue;
+		if (wants_all && pl->wish->edits.n > 0 && !removal_may_reach(pl, pa))
+			continue;
 		if (is_reset)
 			plan_search(pl, pa);
 		else if (pa->is_left || !is_due(pl->tr, pa))

@@ -101,6 +101,9 @@ void transactions_publish(struct traffic *tr);
 void plan_configs(struct planning *pl);
 void plan_validation(struct planning *pl);
 void plan_removal(struct planning *pl);
+void plan_first_records(struct planning *pl);
+/* The edits of the wish may remove a record that this reader hasn't read. */
+bool removal_may_reach(const struct planning *pl, const struct group_partition *pa);
 void configs_take(const struct cluster *cl, const struct event *ev);
 void configs_publish(struct traffic *tr);
 void described_free(void *p);
