@@ -104,6 +104,7 @@ libcore_a_SOURCES = \
 	src/core/traffic/removal.c \
 	src/core/traffic/edits.c \
 	include/core/traffic/retention.h src/core/traffic/retention.c \
+	include/core/traffic/peek.h \
 	include/core/traffic/rates.h src/core/traffic/rates.c \
 	include/core/traffic/configs.h src/core/traffic/configs.c \
 	src/core/traffic/past.c \
@@ -293,6 +294,8 @@ libwire_a_SOURCES = \
 libview_a_SOURCES = \
 	src/view/brokers/broker_list.c \
 	include/view/groups/group_text.h src/view/groups/group_text.c \
+	src/view/groups/peek_page.c \
+	include/view/groups/peek_text.h src/view/groups/peek_text.c \
 	src/view/groups/group_page.c \
 	src/view/groups/group_list.c \
 	include/view/brokers/whatif_text.h src/view/brokers/whatif_text.c src/view/brokers/whatif_list.c \
@@ -462,7 +465,8 @@ libapp_a_SOURCES = \
 	include/app/probe.h src/app/probe.c \
 	include/app/reach.h src/app/reach.c \
 	include/app/session/session.h src/app/session/session.c \
-	src/app/session/session_parts.h src/app/session/session_inquiry.c src/app/session/session_live.c src/app/session/session_memory.c src/app/session/session_needs.c src/app/session/session_configs.c src/app/session/session_replay.c \
+	src/app/session/session_parts.h src/app/session/session_inquiry.c src/app/session/session_live.c src/app/session/session_memory.c src/app/session/session_needs.c src/app/session/session_configs.c src/app/session/session_peek.c \
+	src/app/session/session_replay.c \
 	src/app/session/session_traffic.c \
 	include/app/planfile.h src/app/planfile.c \
 	include/app/file_names.h src/app/file_names.c \
@@ -506,6 +510,7 @@ libbatch_a_SOURCES = \
 	include/batch/status_formats.h src/batch/status_formats.c src/batch/status_groups.c \
 	src/batch/commands/cmd_status.c src/batch/commands/cmd_wait.c \
 	src/batch/commands/cmd_moves.c src/batch/commands/cmd_topics.c \
+	src/batch/commands/cmd_peek.c \
 	src/batch/commands/cmd_plan.c \
 	include/batch/plan_request.h src/batch/plan_request.c \
 	src/batch/runs/reassign.h \
@@ -521,6 +526,7 @@ libui_a_SOURCES = \
 	ui/terminal/actions.def \
 	ui/traffic/console_configs.c \
 	ui/traffic/console_want.c \
+	ui/traffic/console_peek.c \
 	ui/traffic/console_rescue.c \
 	ui/traffic/console_groups.c \
 	ui/terminal/canvas.h ui/terminal/canvas.c \

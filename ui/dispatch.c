@@ -103,6 +103,7 @@ void console_update(struct console *co, const struct changes *ch)
 {
 	console_marks_update(co, ch);
 	console_pattern_update(co, ch);
+	console_peek_update(co);
 	console_reset_update(co);
 	console_configs_update(co);
 	console_change_update(co);
@@ -186,6 +187,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_REMOVE_OVERRIDE:
 	case ACTION_UNDO_CONFIG: console_edit_configs(co, a, arg); break;
 	case ACTION_RESET_OFFSETS: case ACTION_UNDO_RESET: console_reset(co, a == ACTION_UNDO_RESET); break;
+	case ACTION_PEEK: case ACTION_SKIP_RECORD: console_peek(co, a == ACTION_SKIP_RECORD); break;
 	case ACTION_ACTS: console_acts(co); break;
 	case ACTION_STRAYS_DISMISS: console_dismiss(co); break;
 	case ACTION_GO_ON: console_change_go_on(co); break;
@@ -243,6 +245,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_RUN_COPY:
 	case ACTION_STRAYS_COPY:
 	case ACTION_COPY_COMMAND: console_copy(co); break;
+	case ACTION_SAVE_VALUE:
 	case ACTION_WRITE:
 		if (*arg)
 			console_write(co, arg, false);

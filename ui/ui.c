@@ -155,6 +155,7 @@ static void ui_show(void *ctx, const struct changes *ch)
 	struct ui *ui = ctx;
 
 	runs_follow(&ui->co);
+	ui->co.dirty |= console_peek_has_arrived(&ui->co);
 	ui->wait = ui_turn(ui, ch);
 	if (!ui->co.dirty && !ui->co.is_busy)
 		term_report();

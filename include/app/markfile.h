@@ -26,5 +26,8 @@ bool markfile_load(const char *path, struct choice *ch, const struct cluster *cl
 struct strbuf;
 /* Saves the text of a view in the same way as a selection. */
 bool markfile_export(const char *path, bool overwrite, const struct strbuf *text, struct err *err) __attribute__((warn_unused_result));
+struct record_contents;
+/* The same for the value of a record, with mode 0600. */
+bool markfile_save_value(const char *path, bool overwrite, const struct record_contents *record, struct err *err) __attribute__((warn_unused_result));
 
 #endif

@@ -6,6 +6,7 @@
 #include "base/err.h"
 #include "base/secret.h"
 #include "base/str.h"
+#include "core/cluster/traffic_answer.h"
 #include "core/pattern/policy.h"
 #include "io/files/userfile.h"
 #include "io/slurp.h"
@@ -22,6 +23,14 @@ bool markfile_save(const char *path, bool overwrite, const struct choice *ch, co
 bool markfile_export(const char *path, bool overwrite, const struct strbuf *text, struct err *err)
 {
 	return userfile_save(path, overwrite, text, err);
+}
+
+bool markfile_save_value(const char *path, bool overwrite, const struct record_contents *record, struct err *err)
+{
+	SCOPED_STRBUF(value);
+
+	strbuf_putn(&value, record->value.data, record->value.n);
+	return userfile_save_private(path, overwrite, &value, err);
 }
 
 bool markfile_load(const char *path, struct choice *ch, const struct cluster *cl, const struct policy *po, struct choice_loaded *out,

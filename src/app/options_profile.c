@@ -200,6 +200,7 @@ void options_each_policy(const struct options *opt, void (*fn)(const char *name,
 			fn("protected", opt->config.v[i].text, opt->config.v[i].place, ctx);
 	fn("protect-defaults", po->no_default_protection ? "no" : "yes", place_of(opt, "protect-defaults"), ctx);
 	fn("internal-by-hand", po->internal_by_hand ? "yes" : "no", place_of(opt, "internal-by-hand"), ctx);
+	fn("peek", po->forbids_peek ? "no" : "yes", place_of(opt, "peek"), ctx);
 	fn("protected-by-hand", po->protected_by_hand ? "yes" : "no", place_of(opt, "protected-by-hand"), ctx);
 	for (size_t i = 0; i < sizeof(numbers) / sizeof(numbers[0]); i++) {
 		str_printf(text, sizeof(text), "%u", (unsigned)numbers[i].n);

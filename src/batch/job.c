@@ -66,7 +66,7 @@ bool batch_job_init(struct batch_job *job, const struct options *opt, const stru
 		return err_set(err, ERR_USAGE, "dirs --topic needs --replicas");
 	if (opt->topic_pattern && !(job->pattern = pattern_new(opt->topic_pattern, err)))
 		return err_wrap(err, "--topic");
-	if (opt->group && !str_same(opt->command, "reset-offsets") && !(job->groups = group_pattern(opt->group, err))) {
+	if (opt->group && !str_same(opt->command, "reset-offsets") && !str_same(opt->command, "peek") && !(job->groups = group_pattern(opt->group, err))) {
 		pattern_free(&job->pattern);
 		return err_wrap(err, "--group");
 	}

@@ -164,8 +164,7 @@ static void put_overview(FILE *out)
 	}
 	fputs(cluster_help, out);
 	put_examples(out, 0);
-	fputs("Options: kafops help COMMAND, kafops help console, kafops help connect\n"
-	      "Manual: man kafops    Version: kafops --version\n",
+	fputs("More: kafops help COMMAND, kafops help console, kafops help connect, man kafops\n",
 		out);
 }
 

@@ -22,18 +22,25 @@ kraft_up "${1:-4.4.0}" 1 --separate-controllers --controllers 1 --tls --sasl
 clients=(mtls-pem sasl-scram-256 sasl-ssl-scram-512)
 printf '%s 1 1\n' "${clients[@]}" orders | must sandbox make
 must sandbox sync
+must sandbox fill orders 5000
 delete=(delete --operate --execute --expect-count 1 --expect-cluster="$(kraft_cluster_name)" --topic)
 
 for client in "${clients[@]}"; do
     log_in "$client"
     ok "$client: the answer is complete" exits_with 0 topics
     is '... and the broker forwards the query of the quorum' "$(items 'select(.name == "controller").value' info)" 101
+    is '... and peek gets a record' "$(items .value_bytes peek --topic orders --partition 0 --offset 0)" 1000
     ok '... and a deletion' exits_with 0 "${delete[@]}" "$client" --wait --for 60s
 done
 ok 'kafka-topics lists only the other topic' poll prints orders sandbox kafka topics --list
 console_start "${login[@]}"
 ok 'the console is live with SCRAM over TLS' wait_text -E 'ctrl 101 e[0-9]+ +live'
 terminals_stop
+
+install -m 600 <(cat "$KAFOPS_CLIENTS/mtls-pem.properties" - <<<ssl.enabled.protocols=TLSv1.3) "$KAFOPS_CLIENTS/tls13.properties"
+log_in tls13
+ok 'peek fails with settings that librdkafka lacks' exits_with 1 peek --topic orders --partition 0 --offset 0
+ok '... and names them' said 'librdkafka needs TLS 1.2'
 
 log_in sasl-scram-wrong-password
 ok 'a wrong password fails' exits_with 5 topics
@@ -50,7 +57,6 @@ ok 'a dry run names the missing right' said 'lacks the right DELETE'
 ok 'the controller refuses a deletion by this login' exits_with 1 "${delete[@]}" orders
 ok '... and the answer has the reason' said 'the ACL for DELETE'
 
-must sandbox fill orders 5000
 must sandbox commit 2 orders
 ok 'without DESCRIBE on groups, their list is incomplete' exits_with 5 groups
 must sandbox kafka acls --add --allow-principal User:watcher --operation Describe --group group-0
@@ -58,6 +64,8 @@ must sandbox sync
 ok 'with the right on one group, its answer is complete' exits_with 0 groups --group group-0
 ok '... and names the right that its past needs' said 'needs READ on __consumer_offsets'
 is '... and has its lag' "$(items .lag groups --group group-0)" 5
+ok 'peek without READ fails' exits_with 1 peek --topic orders --partition 0 --group group-0
+ok '... and names that right' said 'needs READ on the topic'
 ok 'a reset without READ fails' \
     exits_with 1 reset-offsets --group group-0 --all-topics --to-latest --operate --execute --expect-partitions 1
 ok '... and names the right' said 'READ on the group'

@@ -418,7 +418,7 @@ static void fuzz_buf(int which, size_t way, const uint8_t *bytes, size_t n)
 	arena_free(&ar);
 }
 
-/* The first byte is the length of a record's key, and the rest its value. Way 1: a whole answer of tails. */
+/* The first byte is the length of a record's key, and the rest its value. Way 1: a whole answer of tails, or of searches. */
 static void fuzz_records(int which, size_t way, const uint8_t *bytes, size_t n)
 {
 	struct traffic_answer an = { .ar = arena_new(ARENA_BLOCK_BYTES) };
@@ -441,6 +441,12 @@ static void fuzz_records(int which, size_t way, const uint8_t *bytes, size_t n)
 			assert(an.tails[i].records[k].group);
 			check_partition(an.tails[i].records[k].partition);
 		}
+	wire_reader_init(&rd, bytes, n, false);
+	is_read = wire_searches_decode(&rd, &an, NULL);
+	for (uint32_t i = 0; is_read && i < an.n_searches; i++) {
+		assert(an.searches[i].topic);
+		check_partition(an.searches[i].partition);
+	}
 	wire_writer_fini(&wr);
 	arena_free(&an.ar);
 }

@@ -8,19 +8,23 @@
 // `sandbox help` lists the words for HOW. A new HOW applies without a rebalance. When a file is
 // removed, the members commit and leave. FILE.runs exists until they have left.
 
+import java.io.FileOutputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 
@@ -118,15 +122,37 @@ public class Consumers {
         settings.putIfAbsent("max.poll.records", group.is("slow") ? "1" : "100");
         settings.put("key.deserializer", "org.apache.kafka.common.serialization.ByteArrayDeserializer");
         settings.put("value.deserializer", "org.apache.kafka.common.serialization.ByteArrayDeserializer");
+        if (group.is("picky"))
+            settings.put("enable.auto.commit", "false");
         long begun = System.currentTimeMillis();
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings)) {
             join(consumer, group);
+            Map<TopicPartition, OffsetAndMetadata> done = new HashMap<>();
+            while (group.isWanted && group.is("picky"))
+                processUntilPoison(consumer, settings.getProperty("log"), done);
             while (group.isWanted && !(group.is("restarting") && System.currentTimeMillis() - begun > RESTART_MS)) {
                 pauseStuck(consumer, group);
                 int count = KafkaTool.poll(consumer, TURN_MS).count();
                 Thread.sleep(group.is("slow") ? count * 1000L / group.number(5) : count < 100 ? TURN_MS : 0);
             }
         }
+    }
+
+    private static void processUntilPoison(KafkaConsumer<byte[], byte[]> consumer, String log,
+                                           Map<TopicPartition, OffsetAndMetadata> done) throws Exception {
+        for (ConsumerRecord<?, ?> record : KafkaTool.poll(consumer, TURN_MS)) {
+            TopicPartition partition = new TopicPartition(record.topic(), record.partition());
+            String value = new String((byte[]) record.value());
+            if (value.startsWith("poison"))
+                consumer.pause(Collections.singleton(partition));
+            if (consumer.paused().contains(partition))
+                continue;
+            try (FileOutputStream out = new FileOutputStream(log, true)) {
+                out.write((value + "\n").getBytes());
+            }
+            done.put(partition, new OffsetAndMetadata(record.offset() + 1));
+        }
+        consumer.commitSync(done);
     }
 
     private static void join(KafkaConsumer<byte[], byte[]> consumer, Group group) {

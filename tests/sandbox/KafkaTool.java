@@ -6,6 +6,8 @@
 //   KafkaTool topics SERVERS            standard input: NAME PARTITIONS RF [KEY=VALUE...]; RF may be @BROKER,BROKER...:
 //                                       the replicas of each partition, also those of a broker that is down
 //   KafkaTool fill SERVERS TOPIC BYTES  about so many bytes of values, over all partitions
+//   KafkaTool transact SERVERS TOPIC:COUNT:END...
+//                                       a transaction on partition 0 for each; END is abort or open
 //   KafkaTool scatter SERVERS BYTES     over all topics, to some much and to most little
 //   KafkaTool produce SERVERS PER_SECOND [REGEX]
 //                                       a light load until ended, on the topics that match
@@ -49,6 +51,7 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 public class KafkaTool {
     private static final int VALUE_BYTES = 1000;
@@ -65,6 +68,10 @@ public class KafkaTool {
             break;
         case "fill":
             fill(args[1], args[2], Long.parseLong(args[3]));
+            break;
+        case "transact":
+            for (int i = 2; i < args.length; i++)
+                transact(args[1], args[i].split(":"));
             break;
         case "scatter":
             scatter(args[1], Long.parseLong(args[2]));
@@ -179,6 +186,25 @@ public class KafkaTool {
             System.err.println(topic + ": " + failure.get());
             System.exit(1);
         }
+    }
+
+    // The producer isn't closed, because that would abort an open transaction.
+    private static void transact(String servers, String[] field) {
+        Properties p = properties(servers);
+        p.put("transactional.id", "sandbox-" + field[0]);
+        p.put("transaction.timeout.ms", "900000");
+        p.put("linger.ms", "20");
+        KafkaProducer<String, String> producer = new KafkaProducer<>(p, new StringSerializer(), new StringSerializer());
+        producer.initTransactions();
+        producer.beginTransaction();
+        for (int left = Integer.parseInt(field[1]); left > 0; left--)
+            producer.send(new ProducerRecord<>(field[0], 0, null, field[2]));
+        producer.flush();
+        if (field[2].equals("open"))
+            return;
+        producer.abortTransaction();
+        // Returns only when the marker is written.
+        new KafkaProducer<>(p, new StringSerializer(), new StringSerializer()).initTransactions();
     }
 
     private static void scatter(String servers, long total) throws Exception {

@@ -55,6 +55,7 @@ struct console {
 	const struct command_key *asking; /* the command whose parameter is being typed */
 	struct reset_ui *reset;          /* NULL: no reset of offsets is being prepared */
 	struct command *new_partitions;  /* until console_configs_update takes it */
+	struct peek *peek;               /* the session's; NULL: no page of a record is open */
 	struct configs_ui *configs;      /* NULL: no change of topic configs is open */
 	struct plan_ui *planner;
 	struct run_ui *runs;
@@ -200,6 +201,14 @@ void console_open_of_topic(struct console *co, const struct view_type *type); /*
 void console_reset(struct console *co, bool is_undo); /* of offsets */
 void console_reset_update(struct console *co);
 void console_reset_end(struct console *co);
+void console_skip(struct console *co, const struct peek *pk); /* only if that record is still the next one */
+void console_ask_isolation(struct console *co, bool (*answer)(struct console *co, const char *text, struct err *err));
+bool console_parse_isolation(const char *text, enum isolation *out, struct err *err);
+
+/* console_peek.c */
+void console_peek(struct console *co, bool is_skipping);
+bool console_peek_has_arrived(const struct console *co); /* the model announces no record */
+void console_peek_update(struct console *co);
 
 /* console_configs.c */
 void console_edit_configs(struct console *co, enum action a, const char *typed);

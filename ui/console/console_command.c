@@ -298,8 +298,8 @@ bool console_key_works(const struct console *co, enum action a)
 		return is_offered(co, &command_keys[a]);
 	if (a == ACTION_FILTER)
 		return !(sc->type->where &
-			(IN_GOALS | IN_CHECKED | IN_COMMANDS | IN_CANCEL | IN_PROGRESS |
-				IN_REPORT));
+			(IN_GOALS | IN_CHECKED | IN_COMMANDS | IN_CANCEL | IN_PROGRESS | IN_REPORT |
+				IN_PEEK));
 	if (a == ACTION_RESCUE)
 		return sc->type == &rescue_list || partition_page_is_offline(sc->view);
 	if (a == ACTION_SELECT_STUCK)

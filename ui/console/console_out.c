@@ -11,6 +11,7 @@
 #include "core/cluster/cluster.h"
 #include "ui/console/export.h"
 #include "ui/terminal/term.h"
+#include "view/groups/peek_text.h"
 
 void console_copy(struct console *co)
 {
@@ -38,12 +39,27 @@ void console_copy(struct console *co)
 		console_say(co, true, "Not copied: the text is too long.");
 }
 
+/* False: the record on view has no value, and the message says so. */
+static bool has_value(struct console *co)
+{
+	const char *why = peek_why_unsaved(co->peek);
+
+	if (why)
+		console_say(co, true, "%s", why);
+	return !why;
+}
+
 void console_write_open(struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
 	char name[LINEEDIT_MAX];
 
-	str_printf(name, sizeof(name), "kafops-%s.txt", sc->type->write ? sc->view->arg : sc->type->tab);
+	if (sc->type != &peek_page)
+		str_printf(name, sizeof(name), "kafops-%s.txt", sc->type->write ? sc->view->arg : sc->type->tab);
+	else if (has_value(co))
+		str_printf(name, sizeof(name), "%s-%d-%lld.value", co->peek->topic, co->peek->partition, (long long)co->peek->search.found[co->peek->isolation].offset);
+	else
+		return;
 	prompt_open(&co->pr, PROMPT_FILE, name);
 }
 
@@ -70,8 +86,18 @@ void console_file_failed(struct console *co, const char *path, bool is_marks, co
 	prompt_open(&co->pr, PROMPT_OVERWRITE, "");
 }
 
+static void write_value(struct console *co, const char *path, bool overwrite)
+{
+	struct err err = { 0 };
+
+	if (markfile_save_value(path, overwrite, co->peek->contents[co->peek->isolation], &err))
+		console_say(co, false, "Saved the value to %s.", path);
+	else
+		console_file_failed(co, path, false, &err);
+}
+
 /* The end of the name chooses the format of a table. */
-void console_write(struct console *co, const char *path, bool overwrite)
+static void write_view(struct console *co, const char *path, bool overwrite)
 {
 	static const struct changes none;
 	struct screen *sc = screens_top(&co->st);
@@ -96,4 +122,12 @@ void console_write(struct console *co, const char *path, bool overwrite)
 		console_say(co, false, "Saved to %s.", path);
 	else
 		console_say(co, false, "%zu row%s written to %s", tb->n_rows, tb->n_rows == 1 ? "" : "s", path);
+}
+
+void console_write(struct console *co, const char *path, bool overwrite)
+{
+	if (screens_top(&co->st)->type != &peek_page)
+		write_view(co, path, overwrite);
+	else if (has_value(co))
+		write_value(co, path, overwrite);
 }

@@ -120,7 +120,7 @@ const char *keymap_place(uint64_t where)
 	switch (where) {
 	case IN_ALL: return "Everywhere";
 	case IN_LISTS: return "Lists";
-	case IN_WRITING: return "Everywhere but in a plan";
+	case IN_WRITING: return "Everywhere but in a plan or a record";
 	case IN_PLANNED: return "Plan: from the form on";
 	case IN_CHECKED: return "Plan: the check, and before the run";
 	case IN_FOLLOWING: return "Moves and a move";
@@ -129,6 +129,7 @@ const char *keymap_place(uint64_t where)
 	case IN_ANY_EVENT: return "Events and an event";
 	case IN_ANY_TOPIC: return "Topics and a topic";
 	case IN_ANY_GROUP: return "Groups and a group";
+	case IN_PEEKING: return "A group and a record";
 	case IN_RETAINING: return "Topics, a topic and a log dir";
 	case IN_OFFLINE: return "Rescue and a partition";
 	case IN_STEERING: return "Moves and runs";

@@ -3,10 +3,12 @@
 #include <string.h>
 
 #include "app/audit.h"
+#include "base/typed.h"
 #include "core/change/reset_offsets.h"
 #include "core/traffic/round.h"
 #include "ui/console/console.h"
 #include "view/groups/group_text.h"
+#include "view/groups/peek_text.h"
 
 enum { CONFIRMING_MS = 1000 }; /* so that the check sees an offset that moves meanwhile */
 
@@ -17,7 +19,9 @@ struct reset_ui {
 	struct reset reset;
 	struct row_places rows; /* none: all partitions that the group reads */
 	const char *topic;      /* of a list of readers, which narrows those; else NULL */
-	bool is_undo;
+	bool is_undo, is_isolation_chosen;
+	bool skips_shown; /* the operator has seen the record at `shown` */
+	int64_t shown;
 	uint32_t round; /* that the reset waits for; 0: the question is still open */
 };
 
@@ -47,13 +51,16 @@ static const char *focus_of(const struct console *co)
 		return co->reset->reset.group;
 	if ((change_is_open(cg) || change_running(cg)) && cg->cm->n_items > 0)
 		return cg->cm->items[0].consumer_group;
+	if (screens_top(&co->st)->type == &peek_page)
+		return co->peek->group;
 	return screens_top(&co->st)->type == &group_page ? group_on_view(co) : NULL;
 }
 
 void console_want_groups(const struct console *co, struct traffic_wish *wish)
 {
 	*wish = (struct traffic_wish){ TRAFFIC_OFF_VIEW_MS, .limit = CONSOLE_GROUPS_MAX,
-		.focus = focus_of(co), .past = PAST_OF_SUSPECTS, .records = RECORDS_OF_STANDSTILLS };
+		.focus = focus_of(co), .past = PAST_OF_SUSPECTS,
+		.records = RECORDS_OF_STANDSTILLS };
 	if (screens_top(&co->st)->type->shows_groups || wish->focus) {
 		wish->every = TRAFFIC_ON_VIEW_MS;
 		wish->wants_ages = true;
@@ -61,8 +68,11 @@ void console_want_groups(const struct console *co, struct traffic_wish *wish)
 	}
 	if (wish->focus && change_is_open(co->world.op.change))
 		wish->every = CONFIRMING_MS;
-	if (co->reset || wish->every == CONFIRMING_MS)
+	wish->checks_retention = co->reset || wish->every == CONFIRMING_MS;
+	if (co->reset && co->reset->reset.target.kind == RESET_SKIP_RECORD)
 		wish->records = RECORDS_OF_FOCUS;
+	if (screens_top(&co->st)->type == &peek_page && co->peek->is_skipping)
+		wish->every = CONFIRMING_MS;
 	if (console_shows_offline(co)) {
 		wish->every = TRAFFIC_ON_VIEW_MS;
 		wish->survey = SURVEY_OFFLINE;
@@ -72,6 +82,15 @@ void console_want_groups(const struct console *co, struct traffic_wish *wish)
 }
 
 /* ---- from the key to the check ---- */
+
+static bool is_in_scope(const struct reset_ui *ui, const struct group_partition *pa)
+{
+	for (const struct row_place *row = ui->rows.v; row && row < ui->rows.v + ui->rows.n; row++)
+		if (row->partition == pa->log->partition && str_same(row->topic, pa->log->topic))
+			return true;
+	return ui->rows.n == 0 && !pa->is_left &&
+		(!ui->topic || str_same(ui->topic, pa->log->topic));
+}
 
 static void begin_reset(
 	struct console *co, const struct reset_ui *ui, const struct consumer_group *gr)
@@ -84,8 +103,7 @@ static void begin_reset(
 		is_exact &= command_add_reset(
 			cm, cl, &ui->reset, ui->rows.v[i].topic, ui->rows.v[i].partition);
 	for (size_t i = 0; ui->rows.n == 0 && i < gr->n_parts; i++)
-		if (!gr->parts[i].is_left &&
-			(!ui->topic || str_same(ui->topic, gr->parts[i].log->topic)))
+		if (is_in_scope(ui, &gr->parts[i]))
 			is_exact &= command_add_reset(cm, cl, &ui->reset, gr->parts[i].log->topic,
 				gr->parts[i].log->partition);
 	if (ui->reset.target.kind == RESET_TIME)
@@ -93,7 +111,7 @@ static void begin_reset(
 			reset_time_text((wall_ms){ ui->reset.target.n }, cm->text));
 	else if (!is_exact)
 		cm->note = "A target outside the log becomes the log's start or end.";
-	console_change_begin(co, cm, ACTION_RESET_OFFSETS);
+	console_change_begin(co, cm, ui->skips_shown ? ACTION_SKIP_RECORD : ACTION_RESET_OFFSETS);
 }
 
 static void begin_undo(struct console *co, const char *group)
@@ -108,6 +126,72 @@ static void begin_undo(struct console *co, const char *group)
 		console_say(co, true, "%s", err.text);
 }
 
+static void await_round(struct console *co)
+{
+	console_want(co);
+	co->reset->round = session_refresh_groups(co->ss, 0);
+	console_say(co, false, "Reading the group's offsets.");
+}
+
+void console_ask_isolation(
+	struct console *co, bool (*answer)(struct console *co, const char *text, struct err *err))
+{
+	console_ask(co,
+		(struct ui_question){ "The consumers' isolation.level: read_",
+			"committed, or uncommitted (Java's default), which also gets aborted "
+			"records",
+			.answer = answer },
+		"");
+}
+
+bool console_parse_isolation(const char *text, enum isolation *out, struct err *err)
+{
+	if (typed_is(text, SIZE_MAX, "committed") || typed_is(text, SIZE_MAX, "read-committed"))
+		*out = READ_COMMITTED;
+	else if (typed_is(text, SIZE_MAX, "uncommitted") ||
+		typed_is(text, SIZE_MAX, "read-uncommitted"))
+		*out = READ_UNCOMMITTED;
+	else
+		return err_set(err, ERR_USAGE, "Type committed or uncommitted, or press Esc.");
+	return true;
+}
+
+static bool take_isolation(struct console *co, const char *text, struct err *err)
+{
+	if (!console_parse_isolation(text, &co->reset->reset.isolation, err))
+		return false;
+	co->reset->is_isolation_chosen = true;
+	await_round(co);
+	return true;
+}
+
+static bool needs_isolation(const struct reset_ui *ui, const struct consumer_group *gr)
+{
+	if (ui->is_isolation_chosen || ui->reset.target.kind != RESET_SKIP_RECORD)
+		return false;
+	for (size_t i = 0; i < gr->n_parts; i++) {
+		struct next_read next = group_next_read(&gr->parts[i], READ_COMMITTED);
+
+		if ((next.passes_aborted || next.kind == NEXT_HELD) &&
+			is_in_scope(ui, &gr->parts[i]))
+			return true;
+	}
+	return false;
+}
+
+/* A consumer commits when it leaves, so the next record may now be a good one. */
+static bool has_moved_on(const struct reset_ui *ui, const struct consumer_group *gr)
+{
+	const struct group_partition *pa =
+		group_partition_find(gr, ui->rows.v->topic, ui->rows.v->partition);
+
+	if (!pa)
+		return true;
+	struct next_read next = group_next_read(pa, ui->reset.isolation);
+
+	return pa->offset > ui->shown || (next.kind == NEXT_RECORD && next.offset != ui->shown);
+}
+
 static void begin(struct console *co)
 {
 	const struct cluster *cl = session_cluster(co->ss);
@@ -115,20 +199,22 @@ static void begin(struct console *co)
 	const struct consumer_group *gr = traffic_group(cl->traffic, name);
 
 	co->message[0] = '\0';
+	if (gr && needs_isolation(co->reset, gr)) {
+		co->reset->round = 0;
+		console_ask_isolation(co, take_isolation);
+		return;
+	}
 	if (!gr)
 		console_say(co, true, "%s", reset_obstacle(cl, name, co->ar).text);
 	else if (co->reset->is_undo)
 		begin_undo(co, name);
+	else if (co->reset->skips_shown && has_moved_on(co->reset, gr))
+		console_say(co, true,
+			"Offset %lld is no longer the group's next record. Nothing was skipped.",
+			(long long)co->reset->shown);
 	else
 		begin_reset(co, co->reset, gr);
 	console_reset_end(co);
-}
-
-static void await_round(struct console *co)
-{
-	console_want(co);
-	co->reset->round = session_refresh_groups(co->ss, 0);
-	console_say(co, false, "Reading the group's offsets.");
 }
 
 void console_reset_update(struct console *co)
@@ -175,7 +261,7 @@ static void ask_target(struct console *co, struct reset_ui *ui)
 		scope = str_counted(ui->ar, ui->rows.n, "partition");
 	console_ask(co,
 		(struct ui_question){ arena_printf(co->key_ar, "Reset %s to: ", scope),
-			"earliest, latest, an offset, +1, -100, or a time: 2h, 02:10, 2026-01-02 "
+			"earliest, latest, skip, an offset, -100, or a time: 2h, 02:10, 2026-01-02 "
 			"02:10",
 			.answer = take_target },
 		"");
@@ -198,6 +284,21 @@ void console_reset(struct console *co, bool is_undo)
 		await_round(co);
 	else
 		ask_target(co, co->reset);
+}
+
+void console_skip(struct console *co, const struct peek *pk)
+{
+	struct reset_ui ui = { arena_new(0), screens_top(&co->st), .is_isolation_chosen = true,
+		.skips_shown = true, .shown = peek_next(pk, pk->isolation).offset };
+
+	ui.reset = (struct reset){ arena_strdup(ui.ar, pk->group), { .kind = RESET_SKIP_RECORD },
+		.isolation = pk->isolation };
+	ui.rows.v = arena_alloc(ui.ar, sizeof(*ui.rows.v));
+	ui.rows.v[ui.rows.n++] = (struct row_place){ .topic = arena_strdup(ui.ar, pk->topic),
+		.partition = pk->partition };
+	console_reset_end(co);
+	co->reset = mem_dup(&ui, sizeof(ui));
+	await_round(co);
 }
 
 void console_open_of_topic(struct console *co, const struct view_type *type)

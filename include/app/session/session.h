@@ -85,6 +85,10 @@ void session_forecast(struct session *ss, struct config_edits edits, bool valida
 /* The log dirs that the last round has requested are still to come. */
 bool session_awaits_sizes(const struct session *ss);
 bool session_reads_past(const struct session *ss); /* tails of __consumer_offsets are being read */
+struct peek;
+/* Copies `wanted`, which has no result yet, and fills in the copy. The last round must have the partition. The copy lasts until the next call of either. */
+struct peek *session_peek(struct session *ss, const struct peek *wanted, dur_ms patience);
+void session_peek_end(struct session *ss);
 
 /* Only the session applies events to it. */
 struct model *session_model(const struct session *ss);

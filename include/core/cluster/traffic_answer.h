@@ -144,6 +144,21 @@ struct reported_search {
 	struct record_search search;
 };
 
+/* Any bytes, followed by a NUL. `data` NULL: null. */
+struct record_bytes {
+	const char *data;
+	size_t n;
+};
+
+struct record_contents {
+	struct record_bytes key, value;
+	struct record_header {
+		const char *name;
+		struct record_bytes value;
+	} * headers;
+	size_t n_headers;
+};
+
 /* The header of a record batch. -1: the format has no epoch, or no timestamp. */
 struct reported_batch {
 	const char *topic;
@@ -216,6 +231,8 @@ struct traffic_answer {
 	struct reported_transaction *transactions;
 	struct reported_topic *topics;
 	struct reported_search *searches;
+	uint32_t peek_id; /* unless 0, the answer is for core/traffic/peek.h, not for the model */
+	const struct record_contents *contents[ISOLATIONS];
 	uint32_t n_groups, n_tails, n_batches, n_producers, n_transactions, n_topics, n_searches;
 	struct reported_offsets offsets;
 };

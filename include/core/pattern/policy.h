@@ -31,6 +31,7 @@ struct policy {
 	struct pattern **protected_topics; /* [n_protected], as kafka-topics --topic reads them: never by pattern */
 	size_t n_protected;
 	bool no_default_protection;     /* protect-defaults = no */
+	bool forbids_peek;              /* peek = no */
 	bool internal_by_hand;          /* internal topics may be deleted if selected by hand */
 	bool protected_by_hand;         /* protected ones, too */
 	uint32_t many_topics;           /* above so many, or so many percent of the partitions, the cluster's name is asked for as well */

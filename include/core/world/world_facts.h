@@ -22,6 +22,7 @@ struct world_facts {
 
 	/* The console adds what the operator is preparing. */
 	const struct choice *marks;
+	const struct peek *peek;
 	const struct plan_form *form;
 	const struct run_form *run_form;
 };

@@ -15,5 +15,8 @@ bool userfile_path(const char *path, char out[USERFILE_PATH_MAX], struct err *er
  * ERR_REFUSED: the file exists, and `overwrite` is false.
  */
 bool userfile_save(const char *path, bool overwrite, const struct strbuf *text, struct err *err);
+/* The same with mode 0600, also for a replaced file. */
+bool userfile_save_private(
+	const char *path, bool overwrite, const struct strbuf *text, struct err *err);
 
 #endif

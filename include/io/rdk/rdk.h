@@ -35,6 +35,8 @@ struct rdk_options {
 	const char *client_id;
 	dur_ms patience; /* for all of it */
 	bool keeps_raw;  /* for a trace */
+	uint32_t peek_id; /* the answer repeats it */
+	bool keeps_contents; /* of the records, in a step with one subject */
 };
 
 /* Takes `step`, which has subjects, and copies the rest. NULL: no thread, or too many are ending. */

@@ -43,6 +43,7 @@ void session_free(struct session **pp)
 		return;
 	keeper_end(ss);
 	port_write_free(&ss->port);
+	session_peek_end(ss);
 	live_close(&ss->live);
 	trace_free(&ss->play.trace);
 	model_free(&ss->model);

@@ -236,6 +236,11 @@ static bool take_next(struct session *ss)
 	if (li->taken == NULL)
 		return false;
 	next = li->taken->next;
+	if (li->taken->kind == EV_TRAFFIC && li->taken->u.traffic->peek_id != 0) {
+		peek_take(ss, li->taken);
+		li->taken = next;
+		return true;
+	}
 	if (!li->is_begun)
 		live_record(ss, li->taken);
 	is_of_list = li->taken->kind == EV_BROKER_IDS || li->taken->kind == EV_BROKER;

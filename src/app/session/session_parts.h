@@ -62,6 +62,14 @@ struct rounds {
 	struct rdk *search;      /* answers the open step; else NULL */
 };
 
+struct peeking {
+	struct arena *ar;        /* owns `peek` */
+	struct peek *peek;       /* NULL: none */
+	uint32_t id;             /* of the last reading */
+	struct rdk *reading;
+	struct event *answer;    /* owns the contents */
+};
+
 /* The topics whose configs are needed (session_configs.c). */
 struct config_needs {
 	bool is_on;
@@ -88,6 +96,7 @@ struct live {
 	struct trace_writer *record;
 	struct keeper keeper;
 	struct inquiry inquiry;
+	struct peeking peeking;
 	struct rounds rounds;
 	struct event *taken;     /* from the queue, not yet with the model */
 	bool is_begun;           /* the first of them is with the model in part */
@@ -146,6 +155,12 @@ dur_ms rounds_wait(const struct session *ss); /* until rounds_turn begins one; -
 void rounds_turn(struct session *ss);
 void rounds_take(struct session *ss, enum traffic_kind kind); /* after the model has taken the event */
 void rounds_fini(struct rounds *ro);
+struct rdk_options;
+/* rdk_begin, with the session's brokers and login added to `opt`. */
+struct rdk *live_read_records(struct session *ss, struct rdk_options opt, struct traffic_step *step, struct err *err);
+
+/* session_peek.c */
+void peek_take(struct session *ss, struct event *ev); /* takes `ev` */
 
 /* session_memory.c */
 /* Reads what is kept once it is known of which cluster, writes what is new. */

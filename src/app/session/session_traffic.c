@@ -68,7 +68,7 @@ static size_t connected_addresses(
 	return n;
 }
 
-static struct rdk *live_read_records(
+struct rdk *live_read_records(
 	struct session *ss, struct rdk_options opt, struct traffic_step *step, struct err *err)
 {
 	struct live *li = &ss->live;

@@ -25,7 +25,7 @@ static const struct key {
 } keys[] = {
 	{ "zookeeper", TEXT, 0, 0 }, { "bootstrap-server", TEXT, 0, 0 }, { "command-config", FILE_NAME, 0, 0 }, { "zk-auth", SCHEME_FILE, 0, 0 },
 	{ "cluster-id", TEXT, 0, 0 }, { "operate", YES_NO, 0, 0 }, { "protected", PATTERN, 0, 0 }, { "internal-by-hand", YES_NO, 0, 0 },
-	{ "protect-defaults", YES_NO, 0, 0 }, { "protected-by-hand", YES_NO, 0, 0 }, { "many-topics", NUMBER, 1, 100000 }, { "many-percent", NUMBER, 1, 100 },
+	{ "peek", YES_NO, 0, 0 }, { "protect-defaults", YES_NO, 0, 0 }, { "protected-by-hand", YES_NO, 0, 0 }, { "many-topics", NUMBER, 1, 100000 }, { "many-percent", NUMBER, 1, 100 },
 	{ "group-topics", NUMBER, 1, 1000 }, { "leftover-minutes", NUMBER, 0, 10080 },
 	{ "tint", TINT, 0, 0 }, { "log-file", FILE_NAME, 0, 0 }, { "view", TEXT, 0, 0 },
 	{ "log-dir-size", TEXTS, 0, 0 }, { "max-fill", TEXT, 0, 0 }, { "runs-dir", FILE_NAME, 0, 0 },

@@ -67,6 +67,7 @@ bool config_policy(const struct config *cf, struct policy *po, struct err *err)
 	take_yes(cf, "operate", &po->operate);
 	take_yes(cf, "internal-by-hand", &po->internal_by_hand);
 	take_yes(cf, "protected-by-hand", &po->protected_by_hand);
+	po->forbids_peek = config_find(cf, "peek") != NULL && !config_yes(config_find(cf, "peek"));
 	po->no_default_protection = config_find(cf, "protect-defaults") != NULL && !config_yes(config_find(cf, "protect-defaults"));
 	take_number(cf, "many-topics", &po->many_topics);
 	take_number(cf, "many-percent", &po->many_percent);

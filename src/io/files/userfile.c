@@ -99,20 +99,20 @@ static bool put_there(
 	return is_ok || fail(path, err);
 }
 
-static bool write_file(const char *full, const char *path, bool overwrite, const struct strbuf *sb,
-	struct err *err)
+static bool write_file(const char *full, const char *path, bool overwrite, bool is_private,
+	const struct strbuf *sb, struct err *err)
 {
 	char temporary[USERFILE_PATH_MAX + 32];
 	struct stat old;
-	bool replaces = overwrite && stat(full, &old) == 0, is_ok;
+	bool keeps_access = overwrite && !is_private && stat(full, &old) == 0, is_ok;
 	int fd;
 
 	str_printf(temporary, sizeof(temporary), "%s.%ld.new", full, (long)getpid());
 	fd = open(temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW,
-		replaces ? 0600 : 0666);
+		keeps_access || is_private ? 0600 : 0666);
 	if (fd < 0)
 		return fail(path, err);
-	if (replaces && !keep_access(fd, full, &old)) {
+	if (keeps_access && !keep_access(fd, full, &old)) {
 		close(fd);
 		is_ok = err_set(err, ERR_IO,
 			"can't write %s: kafops can't keep its group and mode. Choose another name",
@@ -131,5 +131,14 @@ bool userfile_save(const char *path, bool overwrite, const struct strbuf *text, 
 	char full[USERFILE_PATH_MAX];
 
 	return userfile_path(path, full, err) && find_place(full, path, overwrite, err) &&
-		write_file(full, path, overwrite, text, err);
+		write_file(full, path, overwrite, false, text, err);
+}
+
+bool userfile_save_private(
+	const char *path, bool overwrite, const struct strbuf *text, struct err *err)
+{
+	char full[USERFILE_PATH_MAX];
+
+	return userfile_path(path, full, err) && find_place(full, path, overwrite, err) &&
+		write_file(full, path, overwrite, true, text, err);
 }

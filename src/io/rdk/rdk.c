@@ -85,6 +85,7 @@ void rdk_end(struct rdk **pp)
 void rdk_report(struct rdk *rd, struct event *ev)
 {
 	rd->has_reported = true;
+	ev->u.traffic->peek_id = rd->peek_id;
 	pthread_mutex_lock(&rd->lock);
 	evq_push(rd->q, ev);
 	pthread_mutex_unlock(&rd->lock);
@@ -269,6 +270,8 @@ static struct rdk *rdk_make(const struct rdk_options *opt, struct evq *q)
 	rd->chain_fd = -1;
 	rd->patience = opt->patience;
 	rd->keeps_raw = opt->keeps_raw;
+	rd->keeps_contents = opt->keeps_contents;
+	rd->peek_id = opt->peek_id;
 	rd->protocol = opt->config->protocol;
 	client_login_copy(&opt->config->login, &rd->login);
 	client_tls_copy(&opt->config->tls, &rd->tls);

@@ -24,7 +24,8 @@ struct rdk {
 	atomic_int refs;         /* its owner's, its thread's */
 	atomic_bool stop;
 	dur_ms patience;
-	bool keeps_raw;
+	bool keeps_raw, keeps_contents;
+	uint32_t peek_id;
 
 	/* Copies. */
 	enum client_protocol protocol;

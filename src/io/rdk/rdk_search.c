@@ -3,6 +3,8 @@
  * Finds the first record from some offsets. A handle has one isolation level, so there is a pass
  * for each. The second pass is needed only where the first found no record at the offset itself.
  */
+#include <string.h>
+
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/event.h"
@@ -16,7 +18,7 @@ enum { PATIENCE_SHARES = 3, WAIT_MS = 50 };
 
 enum search_state { SEARCH_DUE, SEARCH_FETCHING, SEARCH_OVER };
 
-struct search {
+struct open_search {
 	struct reported_search *result;
 	enum search_state state;
 	rd_kafka_topic_t *topic;
@@ -27,8 +29,9 @@ struct search_pass {
 	struct rdk *rd;
 	enum isolation isolation;
 	rd_kafka_queue_t *queue;
-	struct search *v; /* in the order of the step */
+	struct open_search *v; /* in the order of the step */
 	size_t n, n_open;
+	rd_kafka_message_t *kept; /* with keeps_contents */
 };
 
 static bool may_wait(const struct rdk *rd, mono_ms since)
@@ -48,7 +51,7 @@ static struct found_record failure_of(rd_kafka_resp_err_t code)
 	return (struct found_record){ .kind = FOUND_FAILURE };
 }
 
-static void settle(struct search_pass *ps, struct search *se, struct found_record found)
+static void settle(struct search_pass *ps, struct open_search *se, struct found_record found)
 {
 	if (se->state == SEARCH_FETCHING)
 		rd_kafka_consume_stop(se->topic, se->result->partition);
@@ -88,7 +91,7 @@ static bool find_leaders(struct search_pass *ps)
 		if (ps->rd->are_all_down || !may_wait(ps->rd, begun))
 			return false;
 	}
-	for (struct search *se = ps->v; se < ps->v + ps->n; se++) {
+	for (struct open_search *se = ps->v; se < ps->v + ps->n; se++) {
 		rd_kafka_resp_err_t code = leader_error(md, se->result);
 
 		if (code && se->state == SEARCH_DUE)
@@ -100,16 +103,16 @@ static bool find_leaders(struct search_pass *ps)
 
 /* ---- fetching ---- */
 
-static struct search *find(const struct search_pass *ps, const rd_kafka_topic_t *topic,
+static struct open_search *find(const struct search_pass *ps, const rd_kafka_topic_t *topic,
 	int32_t partition, enum search_state state)
 {
-	for (struct search *se = ps->v; se < ps->v + ps->n; se++)
+	for (struct open_search *se = ps->v; se < ps->v + ps->n; se++)
 		if (se->state == state && se->topic == topic && se->result->partition == partition)
 			return se;
 	return NULL;
 }
 
-static void start(struct search_pass *ps, struct search *se)
+static void start(struct search_pass *ps, struct open_search *se)
 {
 	const struct reported_search *place = se->result;
 
@@ -121,7 +124,7 @@ static void start(struct search_pass *ps, struct search *se)
 }
 
 /* A handle has one position in a partition, so the searches of a partition take turns. */
-static void finish(struct search_pass *ps, struct search *se, struct found_record found)
+static void finish(struct search_pass *ps, struct open_search *se, struct found_record found)
 {
 	int64_t from = se->result->search.from;
 
@@ -138,24 +141,28 @@ static void finish(struct search_pass *ps, struct search *se, struct found_recor
 	}
 }
 
-static void take_message(struct search_pass *ps, const rd_kafka_message_t *msg)
+/* Takes `msg`. */
+static void take_message(struct search_pass *ps, rd_kafka_message_t *msg)
 {
-	struct search *se = find(ps, msg->rkt, msg->partition, SEARCH_FETCHING);
+	struct open_search *se = find(ps, msg->rkt, msg->partition, SEARCH_FETCHING);
 	struct found_record found = { .kind = FOUND_RECORD, .offset = msg->offset };
 
-	if (!se)
-		return;
 	if (msg->err == RD_KAFKA_RESP_ERR__PARTITION_EOF)
 		found.kind = FOUND_END;
 	else if (msg->err)
 		found = failure_of(msg->err);
 	else
 		found.timestamp.ms = rd_kafka_message_timestamp(msg, NULL);
-	finish(ps, se, found);
+	if (se && !msg->err && ps->rd->keeps_contents && !ps->kept)
+		ps->kept = msg;
+	else
+		rd_kafka_message_destroy(msg);
+	if (se)
+		finish(ps, se, found);
 }
 
 /* librdkafka reports the end only exactly there, so never from inside an open transaction. */
-static void check_end(struct search_pass *ps, struct search *se)
+static void check_end(struct search_pass *ps, struct open_search *se)
 {
 	const struct reported_search *place = se->result;
 	int64_t low, end = -1;
@@ -175,10 +182,10 @@ static void check_end(struct search_pass *ps, struct search *se)
 
 static void fetch(struct search_pass *ps)
 {
-	struct search *end = ps->v + ps->n;
+	struct open_search *end = ps->v + ps->n;
 	mono_ms begun = clock_mono();
 
-	for (struct search *se = ps->v; se < end; se++)
+	for (struct open_search *se = ps->v; se < end; se++)
 		if (se->state == SEARCH_DUE &&
 			!find(ps, se->topic, se->result->partition, SEARCH_FETCHING))
 			start(ps, se);
@@ -187,15 +194,14 @@ static void fetch(struct search_pass *ps)
 
 		if (msg) {
 			take_message(ps, msg);
-			rd_kafka_message_destroy(msg);
 			continue;
 		}
 		rd_kafka_poll(ps->rd->rk, 0);
-		for (struct search *se = ps->v; se < end && may_wait(ps->rd, begun); se++)
+		for (struct open_search *se = ps->v; se < end && may_wait(ps->rd, begun); se++)
 			if (se->state == SEARCH_FETCHING && !se->has_offsets_ahead)
 				check_end(ps, se);
 	}
-	for (struct search *se = ps->v; se < end; se++)
+	for (struct open_search *se = ps->v; se < end; se++)
 		if (se->state == SEARCH_FETCHING && se->has_offsets_ahead)
 			settle(ps, se, (struct found_record){ .kind = FOUND_LIMIT });
 }
@@ -209,7 +215,7 @@ static bool run_pass(struct search_pass *ps)
 		return false;
 	ps->queue = rd_kafka_queue_new(ps->rd->rk);
 	ps->n_open = ps->n;
-	for (struct search *se = ps->v; se < ps->v + ps->n; se++) {
+	for (struct open_search *se = ps->v; se < ps->v + ps->n; se++) {
 		se->topic = rd_kafka_topic_new(ps->rd->rk, se->result->topic, NULL);
 		if (!se->topic || se->result->search.from < 0)
 			settle(ps, se, (struct found_record){ .kind = FOUND_FAILURE });
@@ -223,7 +229,9 @@ static bool run_pass(struct search_pass *ps)
 /* May wait for a dead broker. */
 static void pass_fini(struct search_pass *ps)
 {
-	for (struct search *se = ps->v; se < ps->v + ps->n; se++) {
+	if (ps->kept)
+		rd_kafka_message_destroy(ps->kept);
+	for (struct open_search *se = ps->v; se < ps->v + ps->n; se++) {
 		if (se->state == SEARCH_FETCHING)
 			rd_kafka_consume_stop(se->topic, se->result->partition);
 		if (se->topic)
@@ -243,13 +251,48 @@ static bool may_differ_uncommitted(const struct record_search *search)
 	return found.kind == FOUND_END || found.kind == FOUND_LIMIT;
 }
 
-static void report(struct rdk *rd, const struct reported_search *results)
+static struct record_bytes copy_bytes(const void *data, size_t n, struct arena *ar)
+{
+	if (!data)
+		return (struct record_bytes){ 0 };
+	return (struct record_bytes){ memcpy(arena_alloc(ar, n + 1), data, n), n };
+}
+
+static const struct record_contents *contents_of(const rd_kafka_message_t *msg, struct arena *ar)
+{
+	if (!msg)
+		return NULL;
+	struct record_contents *record = arena_alloc(ar, sizeof(*record));
+	rd_kafka_headers_t *headers;
+	const char *name;
+	const void *value;
+	size_t size;
+
+	record->key = copy_bytes(msg->key, msg->key_len, ar);
+	record->value = copy_bytes(msg->payload, msg->len, ar);
+	if (rd_kafka_message_headers(msg, &headers) != 0)
+		return record;
+	record->headers =
+		arena_alloc(ar, (rd_kafka_header_cnt(headers) + 1) * sizeof(*record->headers));
+	while (rd_kafka_header_get_all(headers, record->n_headers, &name, &value, &size) == 0)
+		record->headers[record->n_headers++] =
+			(struct record_header){ arena_strdup(ar, name),
+				copy_bytes(value, size, ar) };
+	return record;
+}
+
+static void report(struct rdk *rd, const struct reported_search *results,
+	const struct search_pass *first, const struct search_pass *second)
 {
 	struct event *ev =
 		event_traffic(TRAFFIC_RECORDS, BROKER_NONE, NULL, clock_mono(), clock_wall());
 	struct wire_writer wr;
 	struct wire_reader body;
+	struct traffic_answer *an = ev->u.traffic;
 
+	an->contents[READ_COMMITTED] = contents_of(first->kept, an->ar);
+	an->contents[READ_UNCOMMITTED] =
+		second->n > 0 ? contents_of(second->kept, an->ar) : an->contents[READ_COMMITTED];
 	wire_writer_init(&wr, WIRE_FRAME_MAX_BYTES);
 	wire_searches_encode(&wr, results, rd->step->n);
 	wire_reader_init(&body, wr.data, wr.n, false);
@@ -284,7 +327,7 @@ void rdk_search(struct rdk *rd)
 				search->found[READ_UNCOMMITTED] = search->found[READ_COMMITTED];
 		}
 		if (second.n == 0 || run_pass(&second))
-			report(rd, results);
+			report(rd, results, &first, &second);
 	}
 	pass_fini(&first);
 	pass_fini(&second);

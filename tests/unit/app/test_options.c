@@ -408,6 +408,7 @@ static void info_lists_what_the_console_and_itself_go_by(void **state)
 		"protected= (default)\n"
 		"protect-defaults=yes (default)\n"
 		"internal-by-hand=no (default)\n"
+		"peek=yes (default)\n"
 		"protected-by-hand=no (default)\n"
 		"many-topics=20 (default)\n"
 		"many-percent=5 (default)\n"

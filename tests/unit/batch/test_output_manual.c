@@ -71,6 +71,7 @@ static void the_manual_lists_every_field_in_order(void **state)
 	assert_documented("configs with a change", cmd_alter_configs.fields);
 	assert_documented("add\\-partitions", cmd_add_partitions.fields);
 	assert_documented("rescue", cmd_rescue.fields);
+	assert_documented("peek", cmd_peek.fields);
 	assert_documented("transactions", cmd_transactions.fields);
 	assert_documented("deletions", cmd_deletions.fields);
 	assert_documented("delete", cmd_delete.fields);

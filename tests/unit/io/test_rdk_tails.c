@@ -82,7 +82,7 @@ static rd_kafka_mock_cluster_t *start_cluster(void)
 	char text[256];
 
 	rd_kafka_conf_set(conf, "log_level", "2", text, sizeof(text));
-	rd_kafka_conf_set(conf, "test.mock.num.brokers", "1", text, sizeof(text));
+	rd_kafka_conf_set(conf, "test.mock.num.brokers", "2", text, sizeof(text));
 	world.producer = rd_kafka_new(RD_KAFKA_PRODUCER, conf, text, sizeof(text));
 	rd_kafka_mock_cluster_t *cluster = rd_kafka_handle_mock_cluster(world.producer);
 
@@ -193,6 +193,23 @@ static void each_search_of_a_step_has_its_own_result(void **unused)
 	assert_null(memmem(world.answer->raw->data, world.answer->raw->len, "billing", 7));
 }
 
+static void a_dead_leader_fails_only_its_own_search(void **unused)
+{
+	const struct traffic_subject v[] = { FROM(OFFSETS_TOPIC, 0, 0), FROM(OFFSETS_TOPIC, 1, 0) };
+	rd_kafka_mock_cluster_t *cluster = start_cluster();
+
+	rd_kafka_mock_partition_set_leader(cluster, OFFSETS_TOPIC, 0, 2);
+	rd_kafka_mock_partition_set_leader(cluster, OFFSETS_TOPIC, 1, 1);
+	commit("billing", 1);
+	rd_kafka_mock_broker_set_down(cluster, 2);
+	world.opt.patience = RDK_PATIENCE_MS;
+	const struct reported_search *results = search(v, 2);
+
+	assert_found(&results[0], FOUND_FAILURE, 0);
+	assert_found(&results[1], FOUND_RECORD, 0);
+	assert_null(world.answer->u.traffic->contents[READ_COMMITTED]);
+}
+
 static void assert_fails_with(const char *part)
 {
 	const char *why = read_tails()->why;
@@ -293,6 +310,7 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		TEST(a_tail_has_only_the_commits_of_the_wanted_groups),
 		TEST(each_search_of_a_step_has_its_own_result),
+		TEST(a_dead_leader_fails_only_its_own_search),
 		TEST(a_missing_right_is_named),
 		TEST(a_dead_broker_is_named),
 		TEST(with_a_proxy_librdkafka_never_connects_directly),
