@@ -226,6 +226,16 @@ static const char *why_unread(const struct rdk *rd)
 	return rd->trouble.code != ERR_NONE ? rd->trouble.text : "the brokers didn't answer in time";
 }
 
+/* KNOW_ABSENT: librdkafka can't use these settings, so no retry helps. */
+static void report_failure(struct rdk *rd, enum traffic_kind kind)
+{
+	struct event *ev = event_traffic(kind, BROKER_NONE, why_unread(rd), clock_mono(), clock_wall());
+
+	if (rd->fatal.code == ERR_UNSUPPORTED)
+		ev->know = KNOW_ABSENT;
+	rdk_report(rd, ev);
+}
+
 static void thread_main(void *ctx)
 {
 	struct rdk *rd = ctx;
@@ -237,7 +247,7 @@ static void thread_main(void *ctx)
 	else
 		rdk_search(rd);
 	if (!rd->has_reported)
-		rdk_report(rd, event_traffic(kind, BROKER_NONE, why_unread(rd), clock_mono(), clock_wall()));
+		report_failure(rd, kind);
 	for (int i = 0; i < ISOLATIONS; i++)
 		if (rd->handles[i] != NULL)
 			rd_kafka_destroy_flags(rd->handles[i], RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);

@@ -445,7 +445,7 @@ static const char *help_for_stuck(const struct explaining *ex)
 	if (find(ex, is_stuck_at_record).n == 0)
 		return "Look for the offset in the member's log.";
 	return arena_printf(ex->ar,
-		"%s. Press v on the partition to see the record. If it is bad, S skips it.",
+		"%s. Press v on the partition to see the record. If it is bad, x skips it.",
 		stuck.n > 1 ? "Find the partition that fails in the member's log"
 			    : "Look for the offset in the member's log");
 }

@@ -282,7 +282,7 @@ static void a_group_can_be_stuck_at_the_last_record(void **unused)
 	fl->end[0]++;
 	flow_watch(fl, 60);
 	assert_string_equal(state(), "stuck");
-	assert_has(PAGE, "S skips it");
+	assert_has(PAGE, "x skips it");
 }
 
 static void no_record_is_fetched_for_a_healthy_group(void **unused)
