@@ -1,0 +1,38 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# Judges what kafops says about readers by the records that real consumers get.
+#
+#   run.sh VERSION   the short run
+#   run.sh           `make truth-records`
+#
+# From outside: RECORDS_PROGRAM (another kafops), RECORDS_VERSIONS (VERSION:HISTORIES...),
+# RECORDS_ONLY (the numbers of histories), SEED. KEEP=1 keeps the story of each history.
+
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
+# shellcheck source=../e2e/groups-lib.sh
+. "$(dirname "$0")/../e2e/groups-lib.sh"
+
+runs=${RECORDS_VERSIONS:-4.4.0:300 2.8.2:100} sample_seconds=60
+[ $# = 0 ] || runs=$1:42 sample_seconds=12
+command -v python3 >/dev/null || skip_all "python3 is not installed"
+
+options=(--broker-jvm -Xmx512m)
+for setting in log.retention.check.interval.ms=500 log.initial.task.delay.ms=0 log.cleaner.backoff.ms=300 \
+    log.index.size.max.bytes=4096 transaction.max.timeout.ms=3600000 num.io.threads=8 \
+    zookeeper.session.timeout.ms=18000; do
+    options+=(--set "*:$setting")
+done
+
+for run in $runs; do
+    version=${run%:*}
+    read -ra numbers <<<"${RECORDS_ONLY:-$(seq -s ' ' "${run#*:}")}"
+    groups_cluster "$version" 1 "${options[@]}"
+    env KAFOPS="${RECORDS_PROGRAM:-$KAFOPS}" KAFOPS_BOOTSTRAP="$KAFOPS_BOOTSTRAP" \
+        PYTHONPATH="$top_srcdir/tests/plans" PROGRAM_ENV="$(printf '%s\n' "${harness_env[@]}")" \
+        python3 -B "$top_srcdir/tests/records/main.py" "$version" "${SEED:-1}" "$sample_seconds" "${numbers[@]}"
+    is "$version: in ${#numbers[@]} histories, the readers get what kafops has announced" $? 0
+    cluster_down
+done
+done_testing
