@@ -57,7 +57,7 @@ try_undos()
     is "... and Kafka's tool reads and writes the same CSV" "$(sandbox kafka consumer-groups --group copy --reset-offsets \
         --from-file "$scratch/backup.csv" --dry-run --export 2>/dev/null | grep ,)" "$(cat "$scratch/backup.csv")"
     is 'without its offset, a consumer misses the announced records' \
-        "$(move log --delete-offsets); $(warned 'skips 900 unread'); $(gets log log | wc -l)" '0 reset; 1; 0'
+        "$(move log --delete-offsets); $(warned 'skips up to 900 unread'); $(gets log log | wc -l)" '0 reset; 1; 0'
 }
 
 # An aborted record is at 0, and committed records are at 2 and 4. Markers are between them.

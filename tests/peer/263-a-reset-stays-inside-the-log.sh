@@ -52,7 +52,7 @@ is 'an export changes no running group' \
         grep -c orders,0); $(offsets audit)" '0; 0 [100]'
 
 is 'offsets are deleted' "$(reset --delete-offsets)" '0 [33,null,67,23,"reset"]'
-ok '... with both outcomes, the worse first' warns 'latest.* skips 67 unread records.*earliest.* repeats 23 records'
+ok '... with both outcomes, the worse first' warns 'latest.* skips up to 67 unread records.*earliest.* repeats up to 23 records'
 is '... and an undo' "$(undo "$(last_id)"); $(offsets)" '0 [null,33,null,null,"reset"]; 0 [33]'
 
 console_start --bootstrap-server "$address" --operate --view groups

@@ -127,18 +127,21 @@ static bool is_removal(const struct command_item *it, const struct cluster *cl)
 static void say_removals(struct check *ck)
 {
 	struct reset_tally sum = tally_of(ck->cm, ck->cl, is_removal);
-	const char *unread = "all unread records", *again = "";
+	const char *unread = "all unread records, and ", *again = "";
 
 	if (sum.n == 0)
 		return;
 	if (!sum.has_unknown) {
-		unread = str_counted(ck->out.text, (uint64_t)sum.effect.skipped, "unread record");
+		unread = arena_printf(ck->out.text, "up to %s, and ",
+			str_counted(ck->out.text, (uint64_t)sum.effect.skipped, "unread record"));
+		if (sum.effect.skipped == 0)
+			unread = "";
 		again = arena_printf(
-			ck->out.text, ", and repeats %s", records(ck, sum.effect.repeated));
+			ck->out.text, ", and repeats up to %s", records(ck, sum.effect.repeated));
 	}
 	check_warn(ck, "no-offset-left",
 		"The group will have no offset on %s, so its auto.offset.reset decides. With "
-		"latest, Java's default, it skips %s, and all that is written until it starts. "
+		"latest, Java's default, it skips %sall that is written until it starts. "
 		"With earliest, it reads from the log's start%s.",
 		names_of(ck, &sum), unread, again)
 		->is_volatile = true;
@@ -162,7 +165,7 @@ static void say_replaced_policy(struct check *ck)
 const char *reset_policy_text(int64_t at_stake, struct arena *ar)
 {
 	return arena_printf(ar,
-		"With auto.offset.reset=latest, Java's default, it would skip %s there. With "
+		"With auto.offset.reset=latest, Java's default, it would skip up to %s there. With "
 		"earliest, it would read from the log's start.",
 		str_counted(ar, (uint64_t)at_stake, "record"));
 }
@@ -258,13 +261,17 @@ const char *reset_summary(const struct command *cm, const struct cluster *cl, st
 
 	if (sum.n == 0 || (sum.effect.skipped == 0 && sum.effect.repeated == 0))
 		return NULL;
-	const char *noun = sum.named[0]->reset->target.kind == RESET_SHIFT ? "offset" : "record";
+	enum reset_kind kind = sum.named[0]->reset->target.kind;
+	bool is_exact = kind == RESET_SHIFT || kind == RESET_SKIP_RECORD;
+	const char *limit = is_exact ? "" : " (fewer with transactions or compaction)";
+	const char *noun = kind == RESET_SHIFT ? "offset" : "record";
 	const char *skipped = str_counted(ar, (uint64_t)sum.effect.skipped, noun);
 	const char *repeated = str_counted(ar, (uint64_t)sum.effect.repeated, noun);
 
 	if (sum.effect.skipped == 0)
-		return arena_printf(ar, "The group will read %s again.", repeated);
+		return arena_printf(ar, "The group will read %s again%s.", repeated, limit);
 	if (sum.effect.repeated == 0)
-		return arena_printf(ar, "The group will skip %s.", skipped);
-	return arena_printf(ar, "The group will skip %s, and read %s again.", skipped, repeated);
+		return arena_printf(ar, "The group will skip %s%s.", skipped, limit);
+	return arena_printf(
+		ar, "The group will skip %s, and read %s again%s.", skipped, repeated, limit);
 }
