@@ -97,8 +97,10 @@ static int64_t after_next_record(struct choosing *ch)
 				reset_policy_text(next.at_stake, ch->ar)));
 	if (next.kind == NEXT_HELD)
 		return exclude(ch, "open-transaction",
-			"The group is waiting for an open transaction, so a skip doesn't help. See "
-			"kafops transactions.");
+			"An open transaction holds back a read_committed consumer, so a skip "
+			"doesn't help. See kafops transactions. A consumer with Java's default "
+			"isolation.level doesn't wait. For such a consumer, use --isolation-level "
+			"read_uncommitted.");
 	if (next.kind == NEXT_UNFETCHED)
 		return exclude(ch, "unread",
 			arena_printf(ch->ar, "The next record is unknown: %s.",
