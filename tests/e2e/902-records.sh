@@ -99,7 +99,6 @@ ok 'a reset to "skip" asks for the level too' wait_text isolation.level
 answer uncommitted
 ok '... and then skips only the aborted record' wait_text '1 -> 2'
 keys Escape
-keys Escape
 keys v
 wait_text isolation.level
 answer committed
@@ -110,6 +109,13 @@ terminals_stop
 jq -r 'select(.what == "records").body64 // empty' trace | base64 -d >searches
 ok 'the trace has the searches' grep -qa orders searches
 ok '... but no file of kafops has the contents' lacks '"card' searches trace log .local
+console_start "${connect[@]}" --view groups --config "$scratch/config" --cluster shy
+wait_cursor billing
+keys Enter v
+ok 'with peek = no, the console says so' wait_text 'The profile has peek = no'
+ok '... and hides the value' screen_lacks second
+keys w
+ok '... also from a file' message_has 'Nothing was saved'
 console_start replay "$scratch/trace" --speed 0 --view groups
 ok '... and it plays' wait_text -E 'billing .* 2 '
 done_testing

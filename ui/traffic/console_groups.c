@@ -261,7 +261,7 @@ static void ask_target(struct console *co, struct reset_ui *ui)
 		scope = str_counted(ui->ar, ui->rows.n, "partition");
 	console_ask(co,
 		(struct ui_question){ arena_printf(co->key_ar, "Reset %s to: ", scope),
-			"earliest, latest, skip, an offset, -100, or a time: 2h, 02:10, 2026-01-02 "
+			"earliest, latest, skip, an offset, -100, or a time: 2h, 2026-01-02 "
 			"02:10",
 			.answer = take_target },
 		"");
