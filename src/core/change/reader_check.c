@@ -147,6 +147,8 @@ void check_reader_losses(struct check *ck)
 		strbuf_printf(&text,
 			" " WITH_LATEST " a group then skips to the end of the log: %s.",
 			names_text(ck, &skipping));
+	if (removal->records > removal->present)
+		strbuf_put(&text, " That assumes that producers go on at their recent rate.");
 	if (has_running)
 		strbuf_put(&text, " Let running groups catch up first.");
 	check_warn(ck, "unread-records", "%s", text.s)->is_volatile = true;
