@@ -97,6 +97,7 @@ static struct command_item copy_item(struct arena *ar, const struct command_item
 	copy.setting = it->setting ? arena_strdup(ar, it->setting) : NULL;
 	copy.consumer_group = it->consumer_group ? arena_strdup(ar, it->consumer_group) : NULL;
 	copy.after = it->after ? arena_strdup(ar, it->after) : NULL;
+	copy.metadata_after = it->metadata_after ? arena_strdup(ar, it->metadata_after) : NULL;
 	if (it->target.n > 0) {
 		size_t size = it->target.n * sizeof(*it->target.v);
 
