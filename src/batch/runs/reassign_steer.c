@@ -5,9 +5,9 @@
 #include "core/pattern/pattern.h"
 #include "core/run/part.h"
 #include "core/run/unmet.h"
+#include "core/throttles/lag_limit.h"
 #include "core/throttles/throttle_advice.h"
 #include "core/throttles/throttle_effect.h"
-#include "core/throttles/lag_limit.h"
 #include "reassign.h"
 #include "view/runs/run_report.h"
 
@@ -169,11 +169,16 @@ static void warn_of_outages(struct reassign *re, const struct run *run)
 
 		if (shortest == 0 || pattern_matches(accepted, topic))
 			continue;
-		batch_warn(re->job,
-			"%s %s. Lower its min.insync.replicas to %d until the run ends.",
+		bool is_pinned =
+			kafka_pins_min_isr(re->job->cl, cluster_topic_find(re->job->cl, topic));
+
+		batch_warn(re->job, "%s %s. %s its min.insync.replicas to %d until the run ends.",
 			run->refuses_outages ? "The run will refuse the moves that would stop topic"
 					     : "The run will stop the clients of topic",
-			topic, shortest);
+			topic,
+			is_pinned ? "Repair its offline partitions first. Only then lower"
+				  : "Lower",
+			shortest);
 	}
 	pattern_free(&accepted);
 }

@@ -7,6 +7,7 @@
 #include "core/health/report.h"
 #include "core/run/run_counts.h"
 #include "view/plans/plan_form.h"
+#include "view/polled/eligible_text.h"
 #include "view/runs/run_report.h"
 #include "view/runs/run_views.h"
 
@@ -53,13 +54,16 @@ static const char *put_stuck(struct view *view, const struct progress *pr)
 	struct page *pg = &view->page;
 	const struct move *mv = pr->stuck;
 	struct move_advice advice = move_advice(view->cl, mv, pg->text);
+	const char *caution = start_caution(view->cl, mv->waits_for, pg->text);
 	size_t n = pr->n_stuck;
 
 	view_append(view, "; %s %s stuck", view_counted(view, n, "move"), n > 1 ? "are" : "is");
 	view->head[view->n_head - 1].style = CELL_WRONG;
 	page_printf(pg, "STUCK", CELL_WRONG, "%s %d%s: %s", mv->topic, mv->partition,
 		n > 1 ? ", for example" : "", advice.why);
-	if (mv->blocker == MOVE_BROKER_DOWN)
+	if (mv->blocker == MOVE_BROKER_DOWN && caution)
+		page_text(pg, "DO", caution, CELL_NORMAL);
+	else if (mv->blocker == MOVE_BROKER_DOWN)
 		page_printf(pg, "DO", CELL_NORMAL,
 			"Start broker %d. If it is lost, press Enter, cancel each stuck move with "
 			"C, and plan again.",

@@ -146,15 +146,12 @@ static struct finding refuse_min_isr(const struct command_item *it, const struct
 {
 	const struct topic *tp = command_item_topic(it, cl);
 
-	if (!str_same(it->setting, "min.insync.replicas") || !behaviour_of(cl)->empties_isr)
+	if (!str_same(it->setting, "min.insync.replicas") || !kafka_pins_min_isr(cl, tp))
 		return NO_OBSTACLE;
-	for (size_t i = 0; i < tp->n_parts; i++)
-		if ((tp->parts[i].flags & PT_OFFLINE) && tp->parts[i].n_isr == 0)
-			return obstacle_new("offline",
-				"A partition is offline. Any change of min.insync.replicas makes "
-				"Kafka forget which replicas may lead, so the partition would stay "
-				"offline. Start its brokers first, or see kafops rescue.");
-	return NO_OBSTACLE;
+	return obstacle_new("offline",
+		"A partition is offline. Any change of min.insync.replicas makes "
+		"Kafka forget which replicas may lead, so the partition would stay "
+		"offline. Start its brokers first, or see kafops rescue.");
 }
 
 static struct finding refuse_topic(

@@ -99,7 +99,14 @@ void watch_cluster(struct driver *dr)
 
 void watch_note_outage(struct driver *dr, struct task *task)
 {
-	if (!task->is_outage_noted)
+	if (task->is_outage_noted)
+		return;
+	if (kafka_pins_min_isr(dr->cl, task->tp))
+		run_note(dr->run, dr->wall, SEVERITY_WARNING,
+			"%s:%d stops its clients until the copy is in sync. To end that sooner, "
+			"cancel the move.",
+			task->tp->name, task->pt->id);
+	else
 		run_note(dr->run, dr->wall, SEVERITY_WARNING,
 			"%s:%d stops its clients until the copy is in sync. To end that sooner, "
 			"cancel the move or set min.insync.replicas=%d with kafops configs.",
