@@ -109,6 +109,8 @@ is '... but after the printed reset gets all that is left' "$(gets advised)" "$(
 is '... which costs nothing where Kafka has deleted less' "$(gets spared)" 1600
 
 isolated "$KAFOPS" add-partitions "${connect[@]}" --topic stopped --total 3 --operate --execute >advice 2>&1
+knows_partition() { grep -q 'partition 2, leader [1-3]' <(kcat -L -b "127.0.0.1:$1" -t stopped); }
+for port in "$BROKER1_PORT" "$BROKER2_PORT" "$BROKER3_PORT"; do poll knows_partition "$port"; done
 seq 100 | kcat -P -b "$KAFOPS_BOOTSTRAP" -t stopped -p 2
 follow advised
 is 'only after the printed reset, a stopped reader gets a new partition' "$(gets spared) $(gets advised)" '0 100'
