@@ -93,7 +93,7 @@ static void continue_skip(struct console *co)
 	} else if (peek_next(pk, pk->isolation).kind != NEXT_RECORD) {
 		pk->is_skipping = false;
 		console_say(co, true,
-			"kafops sees no next record to skip. To set an offset, press q and o.");
+			"kafops sees no next record to skip. To set an offset, press q, then o.");
 	} else if (!can_ever_skip(co, gr) || (gr->is_current && gr->n_members == 0)) {
 		pk->is_skipping = false;
 		screens_pop(&co->st, session_now(co->ss));

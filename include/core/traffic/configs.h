@@ -104,6 +104,8 @@ struct removal {
 	bool may_move_dirs;                   /* a broker of the topic has several log dirs */
 	struct reader_loss *readers;          /* the most lost records first */
 	size_t n_readers;
+	size_t n_affected; /* more readers follow: they miss nothing, but their commit leaves the
+			      log */
 };
 
 /* Call it when a round with these edits of one topic has ended. The arena owns the result. */

@@ -42,6 +42,10 @@ struct next_read group_next_read(const struct group_partition *pa, enum isolatio
 /* Why that is NEXT_UNFETCHED, as a phrase. */
 const char *why_unfetched(
 	const struct traffic *tr, const struct group_partition *pa, enum isolation isolation);
+/* What the search has found for this isolation level, or how it has failed. */
+enum found_kind search_outcome(const struct record_search *search, enum isolation isolation);
+/* As a phrase. NULL: the kind is a result. */
+const char *found_failure(enum found_kind kind);
 /* kafops has tried to fetch the record. */
 bool search_has_failed(
 	const struct traffic *tr, const struct group_partition *pa, enum isolation isolation);

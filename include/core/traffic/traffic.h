@@ -42,8 +42,8 @@ struct partition_log {
 	/* `incoming` collects the answers of the open round, and becomes `range` at its end. */
 	struct log_range range, incoming;
 	int64_t leader_end, incoming_leader_end; /* of TRAFFIC_LEADER_ENDS; -1: unknown */
-	int64_t last_start; /* the last that was known */
-	wall_ms grew_after; /* the sample before the end last rose */
+	int64_t last_start;                      /* the last that was known */
+	wall_ms grew_after;                      /* the sample before the end last rose */
 	struct offset_sample samples[LOG_SAMPLES];
 	uint8_t n_samples;
 	struct time_probe {
@@ -87,7 +87,7 @@ struct group_partition {
 	int64_t sampled, sampled_end; /* at the group's last sample; -1: unknown */
 	struct record_search search;  /* the last; use group_next_read. `from` -1: none */
 	wall_ms searched;
-	int64_t first_end;     /* when kafops first saw a member without a commit; else -1 */
+	int64_t first_end;     /* the log's end at first sight, if it has a member and no commit */
 	struct bracket unread; /* of the next record to read */
 	wall_ms moved;         /* when the offset last changed; {0}: unknown */
 	wall_ms still;         /* kafops has seen it wait with lag since then */
@@ -103,7 +103,7 @@ struct group_partition {
 	bool is_of_read_topic;    /* so it stays without a commit and a member */
 	bool is_unassigned;       /* the members read the topic, but none has this partition */
 	bool is_misassigned;      /* its member doesn't subscribe to the topic */
-	bool is_left;             /* the group has members, and none reads this partition */
+	bool is_left;             /* no member reads it, or subscribes to its topic */
 	bool is_behind;           /* its last commit was far from the end */
 	bool is_start_seen;       /* the wait began at `still`, not earlier */
 	bool is_move_exact;       /* else the offset changed at `moved` or earlier */
@@ -266,6 +266,8 @@ enum group_state group_state_of(const struct consumer_group *gr);
 bool group_state_is_alarm(enum group_state state);
 /* Sorts groups, worst first. */
 int64_t group_rank(const struct consumer_group *gr);
+/* The group has members, or kafops sees a client commit without being one. */
+bool group_is_running(const struct consumer_group *gr);
 /* The partition has neither a commit nor a member. */
 bool partition_is_unclaimed(const struct group_partition *pa);
 /* Counts the groups that are slow or worse. */
@@ -322,17 +324,17 @@ dur_ms group_offsets_retention(const struct cluster *cl, const struct consumer_g
 /* When the offsets of a group without members expire. {0}: unknown. */
 wall_ms group_expiry(const struct cluster *cl, const struct consumer_group *gr);
 
+/* These two need a round with traffic_wish.checks_retention. False: no, or unknown. */
+bool log_has_dates(const struct partition_log *log);
+bool reset_is_near_deletion(
+	const struct cluster *cl, const struct partition_log *log, int64_t offset);
+
 /* ---- blockers.c ---- */
 
 /* Counts the partitions that are offline or under min ISR. */
 size_t cluster_unwritable_partitions(const struct cluster *cl);
 /* The group is blocked by a partition that lacks this broker's replica. */
 bool group_awaits_broker(const struct cluster *cl, const struct consumer_group *gr, int32_t broker);
-
-/* These two need a round with traffic_wish.checks_retention. False: no, or unknown. */
-bool log_has_dates(const struct partition_log *log);
-bool reset_is_near_deletion(
-	const struct cluster *cl, const struct partition_log *log, int64_t offset);
 
 /* ---- judge.c ---- */
 

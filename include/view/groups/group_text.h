@@ -10,6 +10,8 @@
 #define GROUP_KEY "group:"
 
 enum cell_style group_style(const struct consumer_group *gr);
+/* auto.offset.reset will decide where the group continues. */
+bool partition_depends_on_policy(const struct group_partition *pa);
 /* "idx-2 (10.1.4.7)" */
 const char *member_text(const struct group_member *member, struct arena *ar);
 /*

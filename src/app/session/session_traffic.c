@@ -17,6 +17,8 @@
 enum { FIRST_SCREEN_MS = 3000 };
 /* A round that measures needs no new sizes if they were requested this shortly before it. */
 enum { SIZES_FRESH_MS = 1200 };
+/* A record that is to be skipped can be very large. */
+enum { SKIP_PATIENCE_MS = 30000 };
 
 static void apply_own(struct session *ss, enum traffic_kind kind, const char *why)
 {
@@ -108,6 +110,9 @@ static struct rdk *begin_reading(struct session *ss, struct traffic_step *step)
 		.keeps_raw = ss->live.record != NULL };
 	enum traffic_kind kind = step->v->kind;
 	struct err err = { 0 };
+
+	if (kind == TRAFFIC_RECORDS && ss->live.rounds.wish.records == RECORDS_OF_FOCUS)
+		opt.patience = SKIP_PATIENCE_MS;
 	struct rdk *reading = live_read_records(ss, opt, step, &err);
 
 	if (!reading)

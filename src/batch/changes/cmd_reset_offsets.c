@@ -364,6 +364,9 @@ static void explain(struct batch_change *bc)
 		explain_time(job);
 	if (takes_own_topics(job->opt) && !job->opt->deletes_offsets)
 		explain_omitted(job);
+	if (job->opt->group && !traffic_group(job->cl->traffic, job->opt->group) &&
+		!job->reset->reset.allows_new_group)
+		batch_note(job, "To create the group, use --new-group.");
 	explain_file(job);
 	explain_findings(bc);
 	if (job->reset->n_clamped > 0)
@@ -375,6 +378,11 @@ static void explain(struct batch_change *bc)
 		return;
 	if (words->warning)
 		batch_note(job, "%s", words->warning);
+	if (job->opt->reset.kind == RESET_SKIP_RECORD && bc->cm->n_items == 1)
+		batch_note(job,
+			"Each run of --skip-record skips another record. --to-offset %s skips only "
+			"this one.",
+			bc->cm->items->after);
 	batch_note(job,
 		"Nothing was sent. To make this change, add: --operate --execute "
 		"--expect-partitions %s",
@@ -417,7 +425,7 @@ static bool refuses_empty(struct batch_job *job, const struct command *cm)
 
 	for (uint32_t i = 0; !ob.kind && i < named->n; i++)
 		if (!ids_has(found->v, found->n, named->v[i]))
-			batch_warn(job, "The group has no offset on a partition %d.", named->v[i]);
+			batch_warn(job, "The group has no offset on partition %d.", named->v[i]);
 	if (cm->n_items == 0 && ob.kind)
 		batch_warn(job, "error: %s", ob.text);
 	return cm->n_items == 0 && (ob.kind || found->n < named->n);

@@ -445,8 +445,7 @@ static void warn_of_doubts(const struct waiting *wa)
 	if (wa->aborted)
 		batch_warn(wa->job,
 			"aborted records are left in %s. Java consumers get them by default: to "
-			"wait "
-			"for them, add --isolation-level read_uncommitted",
+			"wait for them, add --isolation-level read_uncommitted",
 			wa->aborted);
 	if (wa->unfetched)
 		batch_warn(wa->job, "%s", wa->unfetched);

@@ -139,6 +139,9 @@ void check_reader_losses(struct check *ck)
 		if (!loss->has_members)
 			advise_after_removal(ck, loss);
 	}
+	for (size_t i = removal->n_readers; i < removal->n_affected; i++)
+		if (!removal->readers[i].has_members)
+			advise_after_removal(ck, &removal->readers[i]);
 	if (losing.n == 0)
 		return;
 	strbuf_printf(&text, "%s can lose unread records: %s.",
@@ -191,10 +194,17 @@ static void check_streams(struct check *ck, const struct topic *tp)
 	if (names.n > 0)
 		check_warn(ck, "streams-state",
 			"Kafka Streams fails if its input and its own topics no longer have "
-			"matching "
-			"partition counts. This can stop %s. Such an application then needs "
-			"kafka-streams-application-reset, which deletes its state.",
+			"matching partition counts. This can stop %s. Such an application then "
+			"needs kafka-streams-application-reset, which deletes its state.",
 			names_text(ck, &names));
+}
+
+/* The client of a simple group can run without being a member. */
+static const char *activity_of(const struct consumer_group *gr)
+{
+	if (gr->n_members > 0)
+		return " (running)";
+	return gr->type == GROUP_SIMPLE ? " (may be running)" : " (stopped)";
 }
 
 void check_new_partitions(struct check *ck, const struct topic *tp)
@@ -212,7 +222,7 @@ void check_new_partitions(struct check *ck, const struct topic *tp)
 
 		if (!group_is_reader(gr, tp->name))
 			continue;
-		add_name(ck, &names, gr->name, gr->n_members > 0 ? " (running)" : " (stopped)");
+		add_name(ck, &names, gr->name, activity_of(gr));
 		reset.group = gr->name;
 		if (gr->n_members > 0)
 			remedy = " A running group can need 5 minutes or a restart to find it, so "

@@ -38,8 +38,8 @@ static bool awaits_high_watermark(const struct group_partition *pa)
 
 void plan_blockers(struct planning *pl, const struct consumer_group *gr)
 {
-	bool is_read = gr->n_members > 0 || gr->n_lone_commits > 0;
-	bool has_faults = is_read && cluster_unwritable_partitions(pl->cl) > 0;
+	bool is_read = group_is_running(gr);
+	bool has_faults = cluster_unwritable_partitions(pl->cl) > 0;
 	bool has_standstill = false;
 
 	for (size_t i = 0; i < gr->n_parts; i++) {

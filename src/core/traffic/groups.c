@@ -204,6 +204,13 @@ int64_t group_rank(const struct consumer_group *gr)
 	return state * per_state;
 }
 
+bool group_is_running(const struct consumer_group *gr)
+{
+	bool has_ended = gr->state == GROUP_STOPPED || gr->state == GROUP_IDLE;
+
+	return gr->n_members > 0 || (gr->n_lone_commits > 0 && !has_ended);
+}
+
 bool partition_is_unclaimed(const struct group_partition *pa)
 {
 	return pa->offset < 0 && pa->member == NO_MEMBER;

@@ -165,10 +165,13 @@ static void sample_partition(struct sample_change *ch, struct group_partition *p
 static void set_blocker(struct group_partition *pa, enum group_blocker blocker, wall_ms now)
 {
 	bool is_unknown = blocker == BLOCKED_BY_NOTHING && is_unreadable(pa) && !pa->is_left;
+	/* An application that keeps failing has a pending commit now and then. */
+	bool was_held =
+		pa->is_blocked || (!pa->is_stuck && pa->blocker != BLOCKED_BY_PENDING_COMMIT);
 
 	if (blocker == pa->blocker || (is_unknown && pa->is_stuck))
 		return;
-	if (blocker == BLOCKED_BY_NOTHING)
+	if (blocker == BLOCKED_BY_NOTHING && was_held)
 		restart_wait(pa, now);
 	if (pa->blocker == BLOCKED_BY_NOTHING)
 		pa->blocker_since = now;
@@ -259,8 +262,6 @@ void judge_sample(const struct cluster *cl, struct consumer_group *gr, wall_ms n
 /* No client can commit while its coordinator is down. */
 void judge_interrupt(const struct cluster *cl, struct consumer_group *gr, wall_ms now)
 {
-	bool was_read = gr->n_members > 0 || gr->state == GROUP_OK;
-
 	for (size_t i = 0; i < gr->n_parts; i++)
 		if (!gr->parts[i].is_stuck && gr->state != GROUP_STOPPED)
 			gr->parts[i].sampled_end = -1;
@@ -268,7 +269,8 @@ void judge_interrupt(const struct cluster *cl, struct consumer_group *gr, wall_m
 		gr->orphaned = (wall_ms){ 0 };
 	} else if (!gr->orphaned.ms) {
 		gr->orphaned = now;
-	} else if (was_read && now.ms - gr->orphaned.ms >= LEAST_PATIENCE_MS - JITTER_MS) {
+	} else if (group_is_running(gr) &&
+		now.ms - gr->orphaned.ms >= LEAST_PATIENCE_MS - JITTER_MS) {
 		gr->state = GROUP_BLOCKED;
 		gr->since = (struct since){ gr->orphaned, false };
 	}
@@ -395,16 +397,17 @@ static struct since find_blocked(struct consumer_group *gr, bool is_read, struct
 
 	for (size_t i = 0; i < gr->n_parts; i++) {
 		struct group_partition *pa = &gr->parts[i];
+		dur_ms lasted = sampled_at(gr).ms - pa->blocker_since.ms;
+		bool came_later = gr->state == GROUP_STUCK && lasted < LEAST_PATIENCE_MS;
 		struct since since = stuck;
 
 		if (hides_records(pa->blocker)) {
-			dur_ms lasted = sampled_at(gr).ms - pa->blocker_since.ms;
-
 			since = (struct since){ pa->blocker_since, false };
 			pa->is_blocked |= lasted >= partition_patience(gr, pa) - JITTER_MS;
 			pa->is_blocked &= is_read;
 		} else {
-			pa->is_blocked = pa->is_stuck && pa->blocker != BLOCKED_BY_NOTHING;
+			pa->is_blocked =
+				pa->is_stuck && pa->blocker != BLOCKED_BY_NOTHING && !came_later;
 		}
 		if (pa->is_blocked && (!first.at.ms || since.at.ms < first.at.ms))
 			first = since;
@@ -522,6 +525,8 @@ static bool is_between_runs(const struct consumer_group *gr)
 		const struct group_partition *pa = &gr->parts[i];
 		dur_ms waited = now - wall_latest(pa->moved, pa->unread.hi.at).ms;
 
+		if (group_next_read(pa, READ_COMMITTED).kind == NEXT_BY_POLICY && !pa->is_left)
+			return false;
 		if (is_unreadable(pa) || pa->is_behind || (pa->has_unread && waited > 2 * allowed))
 			return false;
 	}

@@ -14,16 +14,35 @@ static enum commit_place place_of(int64_t committed, struct log_range range)
 	return COMMIT_INSIDE;
 }
 
+const char *found_failure(enum found_kind kind)
+{
+	switch (kind) {
+	case FOUND_FAILURE:
+		return "its leader didn't deliver a record";
+	case FOUND_FORBIDDEN:
+		return "this login needs READ on the topic";
+	case FOUND_LIMIT:
+		return "too many offsets in a row have no committed record";
+	default:
+		return NULL;
+	}
+}
+
+/* Without the result for read_uncommitted, kafops could pass aborted records and not say so. */
+enum found_kind search_outcome(const struct record_search *search, enum isolation isolation)
+{
+	enum found_kind any = search->found[READ_UNCOMMITTED].kind;
+
+	return found_failure(any) ? any : search->found[isolation].kind;
+}
+
 /* NULL: the search says nothing about a reader that starts at `from`. */
 static const struct found_record *found_from(
 	const struct record_search *search, int64_t from, enum isolation isolation)
 {
-	if (!search || search->from != from)
+	if (!search || search->from != from || found_failure(search_outcome(search, isolation)))
 		return NULL;
-	const struct found_record *found = &search->found[isolation];
-	bool has_result = found->kind == FOUND_RECORD || found->kind == FOUND_END;
-
-	return has_result ? found : NULL;
+	return &search->found[isolation];
 }
 
 static struct next_read read_from(int64_t from, struct log_range range,
@@ -33,9 +52,6 @@ static struct next_read read_from(int64_t from, struct log_range range,
 	const struct found_record *any = found_from(search, from, READ_UNCOMMITTED);
 	struct next_read next = { NEXT_UNFETCHED, .offset = from };
 
-	/* Without both results, kafops could pass aborted records and not say so. */
-	if (!any)
-		found = NULL;
 	if (found)
 		next.offset = larger(found->offset, from);
 	next.passes_aborted = any && any->kind == FOUND_RECORD && any->offset < next.offset;
@@ -88,17 +104,12 @@ struct next_read judged_next_read(const struct group_partition *pa)
 const char *why_unfetched(
 	const struct traffic *tr, const struct group_partition *pa, enum isolation isolation)
 {
-	enum found_kind kind = pa->search.found[isolation].kind;
-	bool was_tried = pa->search.from >= 0;
+	const char *failure = found_failure(search_outcome(&pa->search, isolation));
 
-	if (was_tried && kind == FOUND_FORBIDDEN)
-		return "this login needs READ on the topic";
-	if (was_tried && kind == FOUND_LIMIT)
-		return "too many offsets in a row have no committed record";
+	if (pa->search.from >= 0 && failure)
+		return failure;
 	if (tr->search_failure)
 		return tr->search_failure;
-	if (was_tried && kind == FOUND_FAILURE)
-		return "its leader didn't deliver a record";
 	return "kafops hasn't fetched it yet";
 }
 

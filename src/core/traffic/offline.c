@@ -635,7 +635,8 @@ const char *rescue_reader_outcomes(int64_t at_stake, struct arena *ar)
 		earliest = arena_printf(
 			ar, "reads up to %s again", str_counted(ar, (uint64_t)at_stake, "record"));
 	return arena_printf(ar,
-		"Such a group skips new records with auto.offset.reset=latest (Java's default), or "
-		"once the log has reached its offset. Until then, with earliest, it %s.",
+		"With auto.offset.reset=latest, Java's default, such a group skips new records. "
+		"With earliest, it %s. Once the log reaches its offset, it skips records either "
+		"way.",
 		earliest);
 }

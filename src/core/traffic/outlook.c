@@ -47,7 +47,8 @@ static dur_ms until_too_large(const struct cluster *cl, const struct group_parti
 		return limit == NEVER_MS ? NEVER_MS : -1;
 	double per_offset =
 		(double)re->size_bytes / (double)larger(log->range.end - log->range.start, 1);
-	double room = (double)limit / per_offset - (double)pa->lag;
+	int64_t unread = pa->offset >= 0 ? pa->lag : log->range.end - log->range.start;
+	double room = (double)limit / per_offset - (double)unread;
 
 	return room <= 0 ? 0 : growth > 0 ? time_of(room / growth) : NEVER_MS;
 }
@@ -75,7 +76,7 @@ dur_ms group_until_loss(
 {
 	enum group_state state = group_state_of(gr);
 	struct group_rates rates = group_rates_of(gr);
-	bool reads = gr->n_members > 0 || (gr->n_lone_commits > 0 && state != GROUP_STOPPED);
+	bool reads = group_is_running(gr);
 	bool is_slow = state == GROUP_SLOW || (state == GROUP_REBALANCING && gr->n_behind > 0);
 	double group_pace = is_slow ? rates.read / (rates.written > 0 ? rates.written : 1) : 1;
 	const struct group_partition *pa;
@@ -85,14 +86,16 @@ dur_ms group_until_loss(
 		return -1;
 	for (size_t at = 0; (pa = group_next(gr, filter, &at));) {
 		double pace = reads && !pa->is_stuck && !pa->is_unassigned ? group_pace : 0;
-		bool has_read_all = group_next_read(pa, READ_COMMITTED).kind == NEXT_NOTHING;
+		enum next_kind next = group_next_read(pa, READ_COMMITTED).kind;
+		bool has_start =
+			pa->lag >= 0 || (partition_is_unclaimed(pa) && next != NEXT_UNKNOWN);
 
 		if (pa->is_left)
 			continue;
 		if (state == GROUP_LOSING_DATA && pa->lost > 0)
 			return 0;
-		if (pa->lag != 0 && !has_read_all && pace < 1)
-			first = sooner_if_known(first, pa->lag < 0 ? -1 : until_loss(cl, pa, pace));
+		if (pa->lag != 0 && next != NEXT_NOTHING && pace < 1)
+			first = sooner_if_known(first, has_start ? until_loss(cl, pa, pace) : -1);
 	}
 	return first;
 }
@@ -134,7 +137,7 @@ static struct retention_limits limits_of(const struct cluster *cl, const struct 
 {
 	const struct topic *tp = cluster_topic_find(cl, log->topic);
 
-	if (!tp || topic_is_tiered(tp))
+	if (!tp || topic_has_remote_data(cl, tp))
 		return (struct retention_limits){ -1, -1 };
 	return retention_of(tp, cluster_broker_find(cl, leader_of(cl, log))).all;
 }

@@ -4,7 +4,7 @@
 #include "base/mem.h"
 #include "traffic_parts.h"
 
-enum { HOUR_MS = 3600000, BATCH_MS = 100, LEAST_PAUSE_MS = 20000 };
+enum { HOUR_MS = 3600000, BATCH_MS = 100, LEAST_PAUSE_MS = 20000, SHORT_PAUSE_MS = 600000 };
 
 /* One group, while its records are read. */
 struct past_reading {
@@ -29,12 +29,17 @@ static void end_batch(struct past_reading *re)
 	re->batch_gap = -1;
 }
 
-/* Only a classic group records that its last member has left. */
+/*
+ * Only a classic group records that its last member has left. In a newer type, a long pause may be
+ * a quiet topic, and must not delay an alarm.
+ */
 static void take_progress(struct past_reading *re, wall_ms at)
 {
 	dur_ms pause = at.ms - re->progress.ms;
-	bool had_no_members = re->was_empty || re->gr->type != GROUP_CLASSIC;
+	bool had_no_members = re->gr->type == GROUP_SIMPLE || pause <= SHORT_PAUSE_MS;
 
+	if (re->gr->type == GROUP_CLASSIC)
+		had_no_members = re->was_empty;
 	if (re->progress.ms && pause >= LEAST_PAUSE_MS && had_no_members) {
 		re->pauses[0] = re->pauses[1];
 		re->pauses[1] = pause;

@@ -557,6 +557,8 @@ static int loss_cmp(const void *a, const void *b)
 
 	if (x->lost != y->lost)
 		return x->lost > y->lost ? -1 : 1;
+	if (x->missed != y->missed)
+		return x->missed > y->missed ? -1 : 1;
 	return strcmp(x->group, y->group);
 }
 
@@ -571,10 +573,11 @@ static void add_readers(struct removal *out, const struct topic_reader *readers,
 	for (const struct topic_reader *reader = readers; reader; reader = reader->next) {
 		struct reader_loss loss = loss_of(reader->group, tp, kept_from, moves_start, ar);
 
-		if (loss.missed > 0)
-			out->readers[out->n_readers++] = loss;
+		if (loss.missed > 0 || loss.passed.n > 0)
+			out->readers[out->n_affected++] = loss;
+		out->n_readers += loss.missed > 0;
 	}
-	qsort(out->readers, out->n_readers, sizeof(*out->readers), loss_cmp);
+	qsort(out->readers, out->n_affected, sizeof(*out->readers), loss_cmp);
 }
 
 /* ---- the topic ---- */

@@ -10,7 +10,7 @@
 
 enum {
 	STANDSTILLS_MAX = 100, /* in one round */
-	SEARCHES_MAX = 500,
+	FETCHES_MAX = 500,
 	SMALL_LAG = 1000, /* a larger lag hardly consists of markers and aborted records */
 	OLD_MS = 30000,
 	RETRY_MS = 15000,
@@ -53,7 +53,7 @@ static bool is_due(const struct traffic *tr, const struct group_partition *pa)
 
 	if (pa->search.from != start_of(pa))
 		return true;
-	switch (pa->search.found[READ_COMMITTED].kind) {
+	switch (search_outcome(&pa->search, READ_COMMITTED)) {
 	case FOUND_END:
 		return is_unfetched(pa, &pa->search);
 	case FOUND_FAILURE:
@@ -61,7 +61,7 @@ static bool is_due(const struct traffic *tr, const struct group_partition *pa)
 	case FOUND_LIMIT:
 		return age >= TRAFFIC_OFF_VIEW_MS;
 	case FOUND_RECORD:
-		return is_unfetched(pa, &pa->search) || (pa->is_stuck && age >= REFRESH_MS);
+		return pa->is_stuck && age >= REFRESH_MS;
 	default:
 		return age >= REFRESH_MS;
 	}
@@ -74,7 +74,7 @@ static bool stands_still(const struct planning *pl, const struct consumer_group 
 	int64_t end = pa->log->incoming.end;
 	bool is_worth_a_look = end - start_of(pa) <= SMALL_LAG || plan_is_focus(pl, gr);
 
-	if (gr->n_members == 0 && gr->n_lone_commits == 0)
+	if (!group_is_running(gr))
 		return is_worth_a_look;
 	if (gr->n_samples > 0)
 		return pa->incoming == pa->offset && now.ms - pa->moved.ms > group_interval(gr);
@@ -142,7 +142,7 @@ static int candidate_cmp(const void *a, const void *b)
 void plan_records(struct planning *pl)
 {
 	const struct traffic *tr = pl->tr;
-	size_t limit = pl->wish->records == RECORDS_OF_ALL ? SEARCHES_MAX : STANDSTILLS_MAX;
+	size_t limit = pl->wish->records == RECORDS_OF_ALL ? FETCHES_MAX : STANDSTILLS_MAX;
 	struct record_candidates candidates = { 0 };
 	void *value;
 

@@ -122,6 +122,11 @@ static struct value get_host(const struct item *it)
 		value_text(item_is_batch(it) ? member_of(it)->host : member_host(member_of(it))));
 }
 
+static struct value is_outside(const struct item *it)
+{
+	return value_of(VALUE_BOOL, partition_depends_on_policy(it->of));
+}
+
 #define MEMBER(name) .arg = offsetof(struct group_partition, name)
 
 static const struct field fields[] = {
@@ -147,6 +152,7 @@ static const struct field fields[] = {
 	{ field_bool, MEMBER(is_left), .json = "left", .word = "left",
 		"the group has an offset, but no longer reads the partition" },
 	{ field_bool, MEMBER(is_stuck), .word = "stuck", "has lag, and makes no progress" },
+	{ is_outside, .word = "outside", "the commit is missing, or outside the log" },
 	{ 0 },
 };
 

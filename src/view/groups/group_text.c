@@ -122,7 +122,8 @@ static bool is_misassigned(const struct group_partition *pa)
 
 static bool is_stuck_at_record(const struct group_partition *pa)
 {
-	return is_stuck(pa) && group_next_read(pa, READ_COMMITTED).kind == NEXT_RECORD;
+	return is_stuck(pa) && pa->blocker == BLOCKED_BY_NOTHING &&
+		group_next_read(pa, READ_COMMITTED).kind == NEXT_RECORD;
 }
 
 static bool is_stuck_unfetched(const struct group_partition *pa)
@@ -136,7 +137,7 @@ static bool passes_aborted(const struct group_partition *pa)
 }
 
 /* A member that has the partition has applied its auto.offset.reset already. */
-static bool depends_on_policy(const struct group_partition *pa)
+bool partition_depends_on_policy(const struct group_partition *pa)
 {
 	bool has_chosen = pa->offset < 0 && pa->member != NO_MEMBER && !pa->is_stuck;
 
@@ -179,7 +180,9 @@ static const struct {
 } blockers[GROUP_BLOCKERS] = {
 	[BLOCKED_BY_NO_LEADER] = { "no leader", REPAIR_CLUSTER },
 	[BLOCKED_BY_MIN_ISR] = { "under min ISR, so readers get no new records", REPAIR_CLUSTER },
-	[BLOCKED_BY_TRANSACTION] = { NULL, SEE_TRANSACTIONS },
+	[BLOCKED_BY_TRANSACTION] = { NULL,
+		SEE_TRANSACTIONS
+		" Only read_committed consumers wait. For others, press v on the partition." },
 	[BLOCKED_BY_PENDING_COMMIT] = { "an open transaction holds the group's commit (see kafops "
 					"transactions)",
 		SEE_TRANSACTIONS },
@@ -190,14 +193,18 @@ static const struct {
 static void explain_blocked(struct explaining *ex)
 {
 	struct found_partitions blocked = find(ex, is_blocked);
+	const struct partition_log *log = blocked.first->log;
 
 	if (blocked.first->blocker == BLOCKED_BY_TRANSACTION)
 		say(ex,
-			"%s: an open transaction at offset %lld blocks readers (see kafops "
+			"%s %d: an open transaction at offset %lld blocks readers (see kafops "
 			"transactions)",
-			blocked.names, (long long)blocked.first->log->range.stable);
+			log->topic, log->partition, (long long)log->range.stable);
 	else
-		say(ex, "%s: %s", blocked.names, blockers[blocked.first->blocker].why);
+		say(ex, "%s %d: %s", log->topic, log->partition,
+			blockers[blocked.first->blocker].why);
+	if (blocked.n > 1)
+		say(ex, "%s blocked", str_counted(ex->ar, blocked.n - 1, "more partition"));
 }
 
 static void explain_assignment(struct explaining *ex)
@@ -365,12 +372,12 @@ static void put_policy(struct strbuf *out, const struct consumer_group *gr, stru
 	int64_t at_stake = 0;
 
 	for (size_t i = 0; gr->type != GROUP_SHARE && i < gr->n_parts; i++)
-		if (depends_on_policy(&gr->parts[i]))
+		if (partition_depends_on_policy(&gr->parts[i]))
 			at_stake += group_next_read(&gr->parts[i], READ_COMMITTED).at_stake;
 	if (at_stake > 0)
 		strbuf_printf(out,
 			"With auto.offset.reset=latest, Java's default, it skips up to %s. With "
-			"earliest, it reads them. ",
+			"earliest, it reads the whole log. ",
 			str_counted(ar, (uint64_t)at_stake, "record"));
 }
 
@@ -411,14 +418,15 @@ const char *group_next_text(
 /* A restart alone would leave these partitions to auto.offset.reset. */
 static const char *help_to_start(const struct explaining *ex)
 {
-	struct found_partitions found = find(ex, depends_on_policy);
+	struct found_partitions found = find(ex, partition_depends_on_policy);
 
 	if (found.n == 0 || ex->gr->type == GROUP_SHARE)
 		return NULL;
 	return arena_printf(ex->ar,
 		"To miss no remaining record, %spress o on %s, and type earliest. Then start the "
 		"application.",
-		ex->gr->n_members > 0 ? "stop the group, " : "", found.names);
+		ex->gr->n_members > 0 ? "stop the group, " : "",
+		found.n > 1 ? "each partition that /outside lists" : found.names);
 }
 
 /* A skip costs a record, so every other cause comes first. */
@@ -439,8 +447,7 @@ static const char *help_for_stuck(const struct explaining *ex)
 	if (n_unwritable > 0)
 		return arena_printf(ex->ar,
 			"Repair the cluster first (view 1). The application may be waiting to "
-			"write "
-			"to %s offline or under min ISR.",
+			"write to %s offline or under min ISR.",
 			n_unwritable == 1 ? "a partition that is" : "partitions that are");
 	if (find(ex, is_stuck_at_record).n == 0)
 		return "Look for the offset in the member's log.";

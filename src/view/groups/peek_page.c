@@ -64,6 +64,10 @@ static void describe(struct view *view)
 	page_text(pg, "WARNING", peek_place_text(pk, pg->text), CELL_WRONG);
 	page_text(pg, "NEXT", peek_absence_text(pk, pg->text), CELL_NORMAL);
 	page_text(pg, "NOTE", difference, CELL_NORMAL);
+	if (peek_next(pk, pk->isolation).kind == NEXT_RECORD)
+		page_text(pg, "NOTE",
+			"A consumer that commits in batches may have failed at a later offset.",
+			CELL_DIM);
 	describe_record(view, pk);
 }
 

@@ -133,15 +133,6 @@ void peek_put_record(struct strbuf *out, const struct peek *pk, size_t columns, 
 
 /* ---- sentences ---- */
 
-static const char *found_failure(enum found_kind kind)
-{
-	struct group_partition pa = { .search.found[READ_COMMITTED].kind = kind };
-
-	if (kind == FOUND_RECORD || kind == FOUND_END)
-		return NULL;
-	return why_unfetched(&(struct traffic){ 0 }, &pa, READ_COMMITTED);
-}
-
 const char *peek_failure_text(const struct peek *pk, struct arena *ar)
 {
 	const char *why = pk->failure;

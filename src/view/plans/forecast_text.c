@@ -158,9 +158,8 @@ static void add_min_isr_advice(struct writer *wr, struct plan_outages outages)
 			add_wrapped(wr, advice, "DO",
 				arena_printf(wr->ar,
 					"Topic %s has an offline partition, which would stay "
-					"offline after a "
-					"change of min ISR. End that outage first: see kafops "
-					"rescue.",
+					"offline after a change of min ISR. End that outage first: "
+					"see kafops rescue.",
 					it->topic));
 			return;
 		}

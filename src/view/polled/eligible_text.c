@@ -36,8 +36,7 @@ const char *start_caution(const struct cluster *cl, int32_t broker, struct arena
 	if (risk.is_back)
 		return arena_printf(ar,
 			"Run kafops rescue before you start broker %d. The start can cut the "
-			"newest "
-			"records of %s from broker %d, the last leader.",
+			"newest records of %s from broker %d, the last leader.",
 			broker, partitions, risk.last_leader);
 	if (risk.is_mutual)
 		return arena_printf(ar,

@@ -14,10 +14,8 @@ enum { BROKERS_NAMED = 6, CAUTIONS_MAX = 2 };
 static void add_all(struct ids *all, struct ids more)
 {
 	for (uint32_t i = 0; i < more.n; i++)
-		if (!ids_has(all->v, all->n, more.v[i])) {
-			ids_push(all, more.v[i]);
-			ids_sort(all);
-		}
+		ids_add(all, more.v[i]);
+	ids_sort(all);
 }
 
 void offline_total_add(struct offline_total *total, const struct rescue_option *op)
@@ -95,8 +93,8 @@ static void put_caution(struct strbuf *out, const struct cluster *cl, int32_t id
 {
 	if (start_risk_of(cl, id).is_back)
 		strbuf_printf(out,
-			"The start of broker %d can cut other partitions. First see kafops rescue "
-			"for all topics.\n",
+			"Starting broker %d can remove records from other partitions. First see "
+			"kafops rescue for all topics.\n",
 			id);
 	else
 		strbuf_printf(out, "%s\n", start_caution(cl, id, ar));

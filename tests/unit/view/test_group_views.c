@@ -446,6 +446,30 @@ static void a_regular_job_that_fails_on_a_partition_is_not_ok(void **unused)
 	assert_string_equal(state(), "stopped");
 }
 
+static void a_partition_without_a_commit_keeps_the_clock_and_stops_a_job(void **unused)
+{
+	billing->uncommitted = 1 << 1;
+	for (int run = 0; run < 3; run++) {
+		fl->writes_per_s[1] = run / 2;
+		run_job(flow_pass);
+	}
+	flow_watch(fl, 20);
+	assert_string_equal(state(), "stopped");
+	assert_has(PAGE, "Retention can delete unread records in 6d23h.");
+}
+
+static void a_pending_commit_now_and_then_ends_no_alarm(void **unused)
+{
+	billing->stuck = 0;
+	flow_watch(fl, 60);
+	billing->seen = 0;
+	for (int round = 0; round < 20; round++) {
+		billing->has_pending_commit = round % 3 == 0;
+		flow_watch(fl, 10);
+	}
+	assert_int_equal(billing->seen, 1u << GROUP_STUCK);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -481,6 +505,8 @@ UNIT_MAIN()
 		TEST(regular_commits_without_members_are_ok_in_a_short_sample),
 		TEST(a_regular_job_is_stopped_only_when_it_is_overdue),
 		TEST(a_regular_job_that_fails_on_a_partition_is_not_ok),
+		TEST(a_partition_without_a_commit_keeps_the_clock_and_stops_a_job),
+		TEST(a_pending_commit_now_and_then_ends_no_alarm),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -56,8 +56,7 @@ static const char *space_text(const struct removal *sum, struct arena *ar)
 	else if (sum->bytes > 0 && sum->n_partial > 0)
 		strbuf_printf(&text,
 			" But Kafka deletes only whole segments, so %s may free nothing yet. A "
-			"lower "
-			"segment.bytes applies only to new records.",
+			"lower segment.bytes applies only to new records.",
 			str_counted(ar, sum->n_partial, "partition"));
 	if (sum->bytes > 0 && sum->may_move_dirs)
 		strbuf_put(&text,
@@ -86,14 +85,12 @@ const char *removal_text(const struct command *cm, struct arena *ar)
 	if (sum.records == 0)
 		return arena_printf(ar,
 			"%s deletes no records. It deletes only from the start of a log, and no "
-			"log "
-			"starts with a record that is past the new limit.%s",
+			"log starts with a record that is past the new limit.%s",
 			when, bytes);
 	if (sum.is_by_size)
 		return arena_printf(ar,
 			"retention.bytes limits each partition, not the topic. %s can delete about "
-			"%s "
-			"if all have the same size, and at most %s%s.%s",
+			"%s if all have the same size, and at most %s%s.%s",
 			when, share_text(sum.likely_records, sum.present, ar),
 			UNITS_COUNT(sum.records), sum.records > sum.present ? " with new ones" : "",
 			bytes);
@@ -113,31 +110,26 @@ static void check_blockers(struct check *ck)
 	} texts[RETENTION_BLOCKERS] = {
 		[RETENTION_FUTURE_RECORD] = { "future-timestamp",
 			"a record is dated in the future. retention.ms deletes neither its segment "
-			"nor "
-			"any later one until that date is past the limit. To free the space, set "
-			"retention.bytes." },
+			"nor any later one until that date is past the limit. To free the space, "
+			"set retention.bytes." },
 		[RETENTION_UNDATED] = { "no-timestamps",
 			"the first records have no timestamp. Kafka then goes by the time of a "
 			"segment's file, which no API shows, and may delete nothing. "
-			"retention.bytes "
-			"needs no timestamps." },
+			"retention.bytes needs no timestamps." },
 		[RETENTION_DIR_MOVE] = { "retention-paused",
 			"a replica is moving to another log dir. Kafka deletes nothing there until "
-			"the "
-			"move ends. A cancel would keep retention off until the broker restarts." },
+			"the move ends. A cancel would keep retention off until the broker "
+			"restarts." },
 		[RETENTION_OVERDUE] = { "retention-overdue",
 			"the log is already far past its present limit, so a lower one may not "
-			"help. A "
-			"cancelled log-dir move turns retention off until you restart that "
+			"help. A cancelled log-dir move turns retention off until you restart that "
 			"broker." },
 		[RETENTION_BROKER_DOWN] = { "retention-broker-down",
 			"a replica is on a broker that is down. It keeps its records until that "
-			"broker "
-			"starts." },
+			"broker starts." },
 		[RETENTION_UNDER_MIN] = { "retention-under-min-isr",
 			"too few replicas are in sync, so the high watermark doesn't advance. "
-			"Kafka "
-			"keeps all later records until the replicas catch up." },
+			"Kafka keeps all later records until the replicas catch up." },
 	};
 	const size_t *n_blocked = ck->item->removal->n_blocked;
 

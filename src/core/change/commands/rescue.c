@@ -104,8 +104,7 @@ static void check_stopped_copies(struct check *ck)
 	if (stopped.n > 0)
 		check_warn(ck, "stopped-copies",
 			"kafops can't compare the copies on the stopped broker%s %s. The rescue "
-			"gives "
-			"up the records that only those copies have.",
+			"gives up the records that only those copies have.",
 			stopped.n == 1 ? "" : "s",
 			ids_listed(&stopped, BROKERS_NAMED, ck->out.text));
 	ids_fini(&stopped);

@@ -32,8 +32,7 @@ static struct finding unknown_group(const struct traffic *tr, const char *name, 
 	return obstacle_new("unknown-group",
 		arena_printf(ar, "No broker lists a group named %s%s%s.%s", name,
 			why ? ", but " : "", why ? why : "",
-			nearest ? arena_printf(ar, " Did you mean %s?", nearest)
-				: " To create it, use --new-group."));
+			nearest ? arena_printf(ar, " Did you mean %s?", nearest) : ""));
 }
 
 static struct finding active_group(const struct consumer_group *gr, struct arena *ar)
@@ -153,7 +152,7 @@ static bool check_unmoved(struct check *ck, const struct command_item *it)
 	else if (it->after && next.place != COMMIT_INSIDE)
 		check_error(ck, "log-moved",
 			"The target %s is outside the log of %s, which now goes from %lld to %lld. "
-			"Start again.",
+			"Start a new reset.",
 			it->after, it->name, (long long)range.start, (long long)range.end)
 			->is_volatile = true;
 	else

@@ -251,6 +251,12 @@ void reset_preview(struct check *ck)
 			"A shift counts offsets. With transactions or compaction, not every offset "
 			"is a record. To skip exactly one record, %s.",
 			ck->cm->key ? "type skip as the target" : "use --skip-record");
+	if (first->reset->target.kind == RESET_SKIP_RECORD && ck->cm->n_items > 1)
+		check_warn(ck, "several-records",
+			"This skips a record in each of %zu partitions. To skip only the bad one, "
+			"%s.",
+			ck->cm->n_items,
+			ck->cm->key ? "press x on its partition" : "add --partition");
 	if (!first->reset->is_export)
 		say_expiry(ck, first->consumer_group);
 }
