@@ -77,7 +77,7 @@ the_last_leader_returns()
     ok 'status does not say to start the eligible replica' poll says 'Run kafops rescue before you start broker 3' status
     diag <said.log
     ok 'the start has its price' poll says 'start broker 3. That keeps .* cuts up to 100 newer records' rescue --topic cut
-    ok '... which includes other topics' said 'can cut other partitions'
+    ok '... which includes other topics' said 'can remove records from other partitions'
     console_select 1
     keys : rescue Enter
     ok '... also in the console' wait_text 'cuts up to 200 newer'

@@ -22,7 +22,7 @@ is 'an online partition has no item' "$(answer_of .items rescue --topic pay)" '0
 is '--partition narrows the rescue' "$(preview .partition orders --partition 3,0), $(answer_of .items rescue --partition 1)" '0 0, 0 []'
 ok '... and needs numbers' says 'needs numbers' --partition 0,x
 ok 'without a lower bound, no loss is certain' says 'The partition may lose its newest records'
-ok 'a group beyond the end gets both outcomes' says 'skips new records with auto.offset.reset=latest.*up to 200 records again'
+ok 'a group beyond the end gets both outcomes' says 'auto.offset.reset=latest.*skips new records.*up to 200 records again'
 
 state down-3
 is 'an older copy on a stopped broker is listed' "$(preview '[.waiting_for, .stopped_copies]')" '0 [[1],[3]]'
