@@ -73,6 +73,7 @@ truth_stopped()
 {
     stop 2
     by_api stopped
+    ineligible_at_once stopped
     waits_for_2 stopped
     counts stopped
     ineligible stopped true

@@ -156,9 +156,18 @@ ineligible()
     expect "the ineligible topics differ from TopicsIneligibleToDeleteCount" same_count TopicsIneligibleToDeleteCount ineligible_topics
 }
 
+# ineligible_at_once TOPIC: the first answer after the pass is certain, also from ZooKeeper alone.
+ineligible_at_once()
+{
+    local counts
+    expect 'no replica is deleted' reached "$1-0" 1 ReplicaDeletionSuccessful
+    counts="$(ineligible_topics) $(ineligible_topics --from zookeeper)"
+    [ "$counts" = '1 1' ] || fault "ineligible topics right after the pass: $counts"
+}
+
 ineligible_topics()
 {
-    XDG_STATE_HOME=$(mktemp -d "$scratch/state.XXXXXX") "$KAFOPS" deletions --json --zookeeper "$KAFOPS_ZK" 2>/dev/null |
+    XDG_STATE_HOME=$(mktemp -d "$scratch/state.XXXXXX") "$KAFOPS" deletions --json --zookeeper "$KAFOPS_ZK" "$@" 2>/dev/null |
         jq '[.items[].ineligible] | if any(. == null) then "unknown" else map(select(.)) | length end'
 }
 

@@ -92,6 +92,8 @@ static void do_stat(struct script *sc)
 			sc->stat.czxid = v;
 		else if (strcmp(sc->words[i], "mzxid") == 0)
 			sc->stat.mzxid = v;
+		else if (strcmp(sc->words[i], "pzxid") == 0)
+			sc->stat.pzxid = v;
 		else if (strcmp(sc->words[i], "mtime") == 0)
 			sc->stat.mtime.ms = v;
 		else if (strcmp(sc->words[i], "ctime") == 0)

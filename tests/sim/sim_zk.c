@@ -94,6 +94,7 @@ static void children_changed(struct sim *si, const char *path, int change)
 	zn = sim_zk_find(si, parent);
 	if (zn != NULL) {
 		zn->stat.cversion++;
+		zn->stat.pzxid = si->zk.zxid;
 		zn->stat.n_children += change;
 	}
 	fire(si, parent, true);

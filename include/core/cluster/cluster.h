@@ -118,6 +118,7 @@ struct topic {
 	wall_ms created, changed; /* ctime, mtime of the topic node; {0} unknown */
 	wall_ms creating_until;   /* a partition without a state node is being created (model_wait_for_new_topics); {0}: it is offline */
 	wall_ms last_change;      /* newest mtime among topic node, states and config */
+	int64_t states_zxid;      /* newest mzxid among its state nodes */
 	struct partition *parts;  /* sorted by id */
 	size_t n_parts;
 	struct log_marks *marks;  /* by partition id; only of topics that a run has asked about */
@@ -220,6 +221,7 @@ struct zookeeper_facts {
 	bool controller_persistent;  /* the node is not ephemeral: a KRaft controller owns it */
 	wall_ms controller_since;    /* ctime of /controller */
 	struct identity controller_term; /* of /controller */
+	int64_t brokers_zxid;            /* when a broker last registered or left; 0 unknown */
 	struct fact controller_epoch_fact; int32_t controller_epoch; char *controller_epoch_why;
 	bool controller_epoch_is_bad; /* it has data that is no number: no controller can start after the next election */
 	struct fact feature_fact; struct zk_feature feature; char *feature_why;
@@ -372,6 +374,8 @@ bool cluster_controller_is_denied(const struct cluster *cl);
 enum know cluster_broker_accepts(const struct broker *br);
 /* Registered, and its connection fails or a request has had no answer for too long, while other brokers answer. */
 bool cluster_broker_is_silent(const struct cluster *cl, const struct broker *br);
+/* kafops has no descriptor left for a connection to so many brokers. */
+size_t cluster_brokers_over_file_limit(const struct cluster *cl);
 /* A mapped address may lead to another broker, and kafops can't check that. */
 bool cluster_has_unchecked_map(const struct cluster *cl);
 

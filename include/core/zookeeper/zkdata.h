@@ -31,6 +31,7 @@ struct znode_stat {
 	int32_t version, cversion;
 	int32_t n_children;      /* -1 unknown: a trace of before this was kept */
 	int64_t ephemeral_owner; /* session id, 0 when persistent */
+	int64_t pzxid;           /* of the last change of its list of children; 0 in a trace */
 };
 
 /* /brokers/ids/N, JSON versions 1 to 5. Versions above 5 are read as 5.

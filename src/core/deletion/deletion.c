@@ -90,7 +90,7 @@ static bool snapshot_differs(const struct deletions *ds, const struct snapshot *
 		was->has_none_up != snap->has_none_up || was->keeper != snap->keeper || was->kept_czxid != snap->kept_czxid || was->disabled_id != snap->disabled_id ||
 		was->enabled != snap->enabled || was->controller != snap->controller || was->is_denied != snap->is_denied ||
 		was->controller_lasts != snap->controller_lasts || was->controller_settled != snap->controller_settled || was->controller_id != snap->controller_id || was->epoch != snap->epoch ||
-		was->elected.ms != snap->elected.ms || was->processed.ms != snap->processed.ms;
+		was->elected.ms != snap->elected.ms || was->processed.ms != snap->processed.ms || was->brokers_zxid != snap->brokers_zxid;
 }
 
 static size_t first_entry(const struct deletions *ds, const char *topic)

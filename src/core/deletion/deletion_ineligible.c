@@ -48,6 +48,67 @@ static bool has_noticed(const struct deletion_analysis *an)
 	return an->is_sure && (an->rest >= DELETION_ANSWER_MS || was_down_before_pass(an));
 }
 
+static bool precedes(int64_t zxid, int64_t other)
+{
+	return zxid != 0 && zxid < other;
+}
+
+/* Only an election, a broker's start and the end of a move clear the flag. */
+static bool is_undisturbed_since_marker(const struct deletion_analysis *an)
+{
+	const struct cluster *cl = an->snap->cl;
+	int64_t marker = an->hist->marker_czxid;
+
+	for (size_t i = 0; i < an->hist->n_replicas; i++) {
+		const struct broker_status *bs = an->brokers[i];
+
+		if (bs == NULL || bs->reach == BROKER_STATUS_UNKNOWN)
+			return false;
+		if (bs->reach == BROKER_IS_DOWN)
+			continue;
+		if (bs->br->reg.know != KNOW_PRESENT || !precedes(bs->br->identity.czxid, marker))
+			return false;
+	}
+	if (an->is_moving || an->tp->changed.ms > an->hist->marked.ms)
+		return false;
+	/* The loss of the controller may show first in the list of brokers. */
+	return cl->controller_fact.know == KNOW_PRESENT &&
+		cluster_broker_alive(cl, cl->controller.broker) == KNOW_PRESENT &&
+		precedes(cl->zk.controller_term.czxid, marker);
+}
+
+/* After the marker, the controller has removed a leader whose broker is registered. */
+static bool has_removed_live_leader(const struct deletion_analysis *an)
+{
+	if (an->n_alive > 0 || !precedes(an->hist->marker_czxid, an->tp->states_zxid))
+		return false;
+	for (size_t i = 0; i < an->tp->n_parts; i++) {
+		const struct partition *pt = &an->tp->parts[i];
+		bool is_new = pt->changed.ms >= an->hist->marked.ms;
+
+		if (is_new && deletion_sign(an->snap, pt) == SIGN_PASSED &&
+			cluster_broker_alive(an->snap->cl, pt->isr[0]) == KNOW_PRESENT)
+			return true;
+	}
+	return false;
+}
+
+/* The order of ZooKeeper's transactions shows that the controller has met the dead broker. */
+static bool is_proven_by_tree(const struct deletion_analysis *an)
+{
+	int64_t left = an->snap->brokers_zxid, marker = an->hist->marker_czxid;
+
+	if (!an->has_marker || an->tp == NULL || !is_undisturbed_since_marker(an))
+		return false;
+	bool is_written_since = an->n_alive == 0 && precedes(left, an->tp->states_zxid);
+
+	/* The controller takes its events in order: first the marker, then the loss of the broker.
+	 */
+	if (precedes(marker, left))
+		return is_written_since;
+	return precedes(left, marker) && (an->is_sure || has_removed_live_leader(an));
+}
+
 static void judge_open(struct deletion_analysis *an)
 {
 	const struct deletion *de = an->de;
@@ -60,7 +121,9 @@ static void judge_open(struct deletion_analysis *an)
 		conclude(an, false, an->node == KNOW_ABSENT);
 	else if (!is_queued || blocked_by(de, BLOCKER_CONTROLLER_ABSENT))
 		return;
-	else if (blocked_by(de, BLOCKER_BROKER_DOWN) || blocked_by(de, BLOCKER_LOG_DIR_OFFLINE))
+	else if (blocked_by(de, BLOCKER_BROKER_DOWN))
+		conclude(an, true, has_noticed(an) || is_proven_by_tree(an));
+	else if (blocked_by(de, BLOCKER_LOG_DIR_OFFLINE))
 		conclude(an, true, has_noticed(an));
 	else if (blocked_by(de, BLOCKER_REASSIGNING) && an->failed_over == KNOW_PRESENT)
 		conclude(an, true, has_noticed(an) && !an->has_broker_started);

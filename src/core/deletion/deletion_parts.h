@@ -87,6 +87,7 @@ struct snapshot {
 	int32_t epoch;         /* of the controller; -1 unknown */
 	wall_ms elected;       /* the present controller; {0} unknown. By ZooKeeper's clock, or by ours if it was seen to come */
 	bool elected_seen;
+	int64_t brokers_zxid;  /* as in the cluster */
 	wall_ms processed;     /* when the youngest marker was put of which is known that this controller has taken it up; {0} none */
 };
 

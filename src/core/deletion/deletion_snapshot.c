@@ -28,7 +28,7 @@ static enum reachability reachability_of(const struct snapshot *snap, const stru
 
 	if (alive != KNOW_PRESENT)
 		return alive == KNOW_ABSENT ? BROKER_IS_DOWN : BROKER_STATUS_UNKNOWN;
-	if (br->link.state == LINK_FAILED || (br->link.state == LINK_CONNECTING && br->link.error[0] != '\0'))
+	if (br->link.state != LINK_UP && cluster_broker_accepts(br) == KNOW_ABSENT)
 		return BROKER_SILENT;
 	if (br->disks_fact.know == KNOW_UNREADABLE)
 		return BROKER_REFUSES;
@@ -125,6 +125,7 @@ static void fill_controller(struct snapshot *snap, const struct snapshot *was)
 	snap->epoch = cl->zk.controller_epoch_fact.know == KNOW_PRESENT && !fact_is_old(cl, &cl->zk.controller_epoch_fact) ? cl->zk.controller_epoch : -1;
 	snap->controller = (uint8_t)status;
 	snap->controller_id = id;
+	snap->brokers_zxid = cl->zk.brokers_zxid;
 	snap->enabled = broker_may_delete(cluster_broker_find(cl, id));
 	snap->disabled_id = BROKER_NONE;
 	for (size_t i = 0; i < cl->n_brokers && snap->disabled_id == BROKER_NONE; i++)

@@ -162,6 +162,7 @@ static void on_broker_ids(struct model *md, struct event *ev)
 	if (!cluster_brokers_are_known(cl) || cl->broker_ids_fact.epoch != ev->epoch)
 		cl->broker_ids_since = ev->seen_wall;
 	model_take_fact(ev, &cl->broker_ids_fact, &cl->broker_ids_why);
+	cl->zk.brokers_zxid = ev->stat.pzxid;
 	md->bits |= CHG_BROKERS;
 	if (ev->know == KNOW_UNREADABLE) {
 		model_judge_led(md, BROKER_NONE, ev);

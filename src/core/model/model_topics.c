@@ -464,6 +464,8 @@ void model_state(struct model *md, struct event *ev)
 		model_note_state(md, tp, pt, (struct new_state){ ev->u.state.leader, ev->u.state.leader_epoch, ev->u.state.isr.v, ev->u.state.isr.n,
 			ev->stat.version == (int64_t)pt->state_version + 1, ev->u.state.recovering });
 	pt->state_version = ev->stat.version;
+	if (ev->stat.mzxid > tp->states_zxid)
+		tp->states_zxid = ev->stat.mzxid;
 	partition_take_state(pt, ev);
 	model_reported_meets_state(pt);
 	model_judge(md, tp, pt, &tu);

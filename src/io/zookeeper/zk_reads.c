@@ -88,6 +88,7 @@ static struct znode_stat stat_of(const struct Stat *st)
 		return out;
 	out.czxid = st->czxid;
 	out.mzxid = st->mzxid;
+	out.pzxid = st->pzxid;
 	out.ctime.ms = st->ctime;
 	out.mtime.ms = st->mtime;
 	out.version = st->version;
