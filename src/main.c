@@ -5,6 +5,7 @@
 #include <locale.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include "app/exit.h"
@@ -132,6 +133,18 @@ static void fill_descriptors(void)
 			_exit(EXIT_FAILED);
 }
 
+/* Each broker needs a few descriptors. */
+static void raise_file_limit(void)
+{
+	const rlim_t enough = 16384;
+	struct rlimit limit;
+
+	if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur >= enough)
+		return;
+	limit.rlim_cur = limit.rlim_max < enough ? limit.rlim_max : enough;
+	setrlimit(RLIMIT_NOFILE, &limit);
+}
+
 int main(int argc, char **argv)
 {
 	struct options opt;
@@ -139,6 +152,7 @@ int main(int argc, char **argv)
 	int status;
 
 	fill_descriptors();
+	raise_file_limit();
 	mem_return_large();
 	setlocale(LC_CTYPE, "");
 	if (!exit_init()) {

@@ -39,8 +39,11 @@ enum err_cause {
 	BECAUSE_CLIENT_CERTIFICATE = 1 << 5, /* the broker requires or refuses one */
 	BECAUSE_TOKEN_COMMAND = 1 << 6,
 	BECAUSE_LOGIN_REFUSED = 1 << 7,
-	BECAUSE_LOGIN_PAUSED = 1 << 8 /* kafops waits before the next login */
+	BECAUSE_LOGIN_PAUSED = 1 << 8, /* kafops waits before the next login */
+	BECAUSE_FILE_LIMIT = 1 << 9    /* kafops has no descriptor left, so the peer may work */
 };
+
+#define FILE_LIMIT_TEXT "kafops has too many open files. Raise the limit with ulimit -n"
 
 struct err {
 	enum err_code code;

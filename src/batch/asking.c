@@ -191,6 +191,8 @@ static bool warn_poll(struct batch_job *job, enum poll_kind kind)
 		SCOPED_STRBUF(ids);
 		size_t n = 0;
 
+		if (cl->brokers[i]->link.causes & BECAUSE_FILE_LIMIT)
+			continue; /* one warning counts them all */
 		for (size_t j = 0; is_first && j < i; j++)
 			is_first = !str_same(poll_failure(cl, cl->brokers[j], kind), why);
 		if (!is_first)
@@ -225,6 +227,10 @@ bool asking_warn(const struct asking *as, struct batch_job *job)
 		batch_warn(job, "brokers: %s", as->brokers.failure.text);
 	if (map_error(job->cl)) {
 		warn_map(job);
+		is_partial = true;
+	}
+	if (cluster_brokers_over_file_limit(job->cl) > 0) {
+		batch_warn(job, "%s not queried: " FILE_LIMIT_TEXT, str_counted(job->ar, cluster_brokers_over_file_limit(job->cl), "broker"));
 		is_partial = true;
 	}
 	/* Metadata, the first poll, comes last. */

@@ -373,6 +373,17 @@ static int run_without_cluster(struct answer *an)
 	return answer_print(an);
 }
 
+static bool does_without_sources(const struct answer *an)
+{
+	const struct batch_job *job = &an->job;
+
+	/* The profile names the history of a cluster that is down. */
+	if (an->command == &cmd_events)
+		return job->opt->policy.expected_cluster_id && !job->opt->watch;
+	/* The brokers that have answered in time may have reported an outage. */
+	return an->command->is_plugin && an->asking.brokers.failure.code == ERR_TIMEOUT && job->cl->metadata_fact.know == KNOW_PRESENT;
+}
+
 static int run_with_session(struct answer *an, struct session *ss)
 {
 	const struct cluster *cl = session_cluster(ss);
@@ -398,8 +409,8 @@ static int run_with_session(struct answer *an, struct session *ss)
 		if (an->job.loop.signal != 0 && an->acted < 0)
 			return exit_status_of_signal(an->job.loop.signal);
 		an->env.cluster_id = cl->cluster_id;
-	} else if (an->command == &cmd_events && an->job.opt->policy.expected_cluster_id && !an->job.opt->watch) {
-		/* The profile names the history of a cluster that is down. */
+	} else if (does_without_sources(an)) {
+		an->env.cluster_id = cl->cluster_id;
 		an->env.complete = !asking_warn(&an->asking, &an->job);
 		open_parts(&an->job, ss);
 		an->command->run(&an->job);

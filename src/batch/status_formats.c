@@ -101,10 +101,12 @@ static void put_reasons(struct strbuf *out, const struct status_answer *answer)
 		const struct health_finding *found = &answer->report.of[kind];
 		bool is_raised =
 			thresholds_level(answer->thresholds, kind, found->count) != HEALTH_OK;
+		bool is_named = is_raised || kind == HEALTH_UNCHECKED;
 
-		if (found->count == 0 ||
-			(health_kind_level(kind) != HEALTH_OK && kind < HEALTH_GROUP_LOSING_DATA) ||
-			(!is_raised && kind != HEALTH_UNCHECKED))
+		if (kind == HEALTH_BROKER_SLOW)
+			is_named = is_healthy; /* else the summary has it */
+		if (found->count == 0 || !is_named ||
+			(health_kind_level(kind) != HEALTH_OK && kind < HEALTH_GROUP_LOSING_DATA))
 			continue;
 		strbuf_put(out, separator);
 		put_plugin_text(out, found->text);

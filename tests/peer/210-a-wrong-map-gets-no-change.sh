@@ -52,7 +52,7 @@ is 'a missing entry keeps the exit status of status' $? 2
 ok '... and comes first' warns '^UNHEALTHY +1 broker is missing from the address map'
 ok '... with the option to add' warns '^ +Add --map-address no..such:9092=HOST:PORT$'
 alone status --map-address "127.0.0.1:$one=localhost:$one" >answer.log 2>&1
-ok 'it may be an outage if other brokers need no entry' warns "^UNHEALTHY +1 broker doesn't answer"
+ok 'it may be an outage if other brokers need no entry' warns "^UNHEALTHY +broker [0-9] doesn't answer"
 
 state forbid-settings 1-leads-to-2
 alone dirs --map-address "$map" >answer.log 2>&1

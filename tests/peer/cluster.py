@@ -34,6 +34,8 @@ The words in FOLDER/state take effect with the next request:
   delete-hangs      a deletion gets no answer, and is executed when the word is removed
   delete-times-out  a deletion gets error 7, and isn't executed
   paused-1          broker 1 answers nothing
+  slow-2=SECONDS    broker 2 needs so long for each answer
+  crowd             Metadata also lists the brokers 10 to 69, at the address of broker 2
   dead-2            broker 2 is listed, but closes each connection
   behind-2          broker 2 has applied only the first record, and knows no shrunk ISR or retention
   fenced            broker 4 is registered and fenced, without replicas
@@ -151,6 +153,11 @@ def addresses(prefix):
     return {int(number): address.rsplit(":", 1) for number, address in pairs}
 
 
+def slowness(broker):
+    with open(f"{folder}/state") as file:
+        return sum(float(word.split("=")[1]) for word in file.read().split() if word.startswith(f"slow-{broker}="))
+
+
 def live():
     return {number: listener for number, listener in listeners.items() if number < 3 or has("movable")}
 
@@ -237,9 +244,10 @@ def api_versions(broker, body):
     offered += [pack("hhhb", 1, 0, 16, 0)] if has("kafka-3.7") else []
     offered += [pack("hhhb", key, 0, last, 0) for key, last in GROUP_VERSIONS.items()
                 if has("groups") and not (key == 47 and has("lack-remove"))]
+    offered += [pack("hhhb", 18, 0, 5 if has("kraft") and has("kafka-4.4") else 3, 0)]
     tags = b"\0"
     if has("kraft"):
-        offered += [pack("hhhb", 18, 0, 5 if has("kafka-4.4") else 3, 0), pack("hhhb", 55, 0, 1, 0)]
+        offered += [pack("hhhb", 55, 0, 1, 0)]
         offered += [pack("hhhb", 60, 0, 1 if has("lack-cluster") else 2, 0), pack("hhhb", 64, 0, 0, 0)]
         offered += [] if has("lack-eligible") else [pack("hhhb", 75, 0, 0, 0)]
         tags = pack("bbbq", 1, 1, 8, 1 if broker == 2 and has("behind-2") else applied)
@@ -368,6 +376,7 @@ def metadata(broker, body):
         return pack("h", 0) + text(name) + b"\0" + array([led] + offline)
 
     advertised = {number: listener.getsockname() for number, listener in live().items()} | addresses("at")
+    advertised |= dict.fromkeys(range(10, 70) if has("crowd") else [], advertised[2])
     brokers = [pack("i", number) + text(host) + pack("i", int(port)) + text(None)
                for number, (host, port) in advertised.items() if not has(f"down-{number}")]
     return (pack("i", 0) + array(brokers) + text(cluster_id(broker))
@@ -674,6 +683,7 @@ def serve(broker, connection):
                 key, version, correlation = take(body, "h"), take(body, "h"), take(body, "i")
                 take_text(body)
                 wait_while(f"paused-{broker}")
+                time.sleep(slowness(broker))
                 if has("dead") or has(f"dead-{broker}") or (broker == 4 and not has("fenced-answers")):
                     return
                 handler = {(18, 5): check_id, (3, 4): refuse_tails}.get((key, version), handlers[key])

@@ -104,6 +104,8 @@ struct link_info {
 	char error[LINK_ERROR_MAX]; /* last error, a sentence; "" when none. Of LINK_UP: what has had no answer for too long */
 };
 
+enum { LINK_FAST_MS = 1000, LINK_SLOW_MS = 3000 }; /* of link_info.latency */
+
 /* A reassignment that the controller has under way (ListPartitionReassignments). */
 struct reassigning {
 	char *topic;

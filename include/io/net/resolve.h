@@ -32,6 +32,7 @@ struct resolve_result {
 	struct resolve_addr *v; /* in the order of the servers; each address once */
 	size_t n;
 	const char *why[ZKCONNECT_SERVERS_MAX]; /* by server: why it has no address, NULL when it has; static storage */
+	bool lacks_descriptor; /* a lookup has failed for that reason */
 	bool has_unknown_name; /* the name server has answered that a name doesn't resolve */
 };
 

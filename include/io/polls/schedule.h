@@ -29,6 +29,7 @@ struct poll_times {
 	dur_ms idle;                        /* a broker may close a connection that is this idle */
 	dur_ms tell;                        /* between two EV_LINK that only report an answer */
 	dur_ms silent;                      /* a broker that doesn't answer for so long is silent */
+	dur_ms ping;                        /* a console checks each idle broker this often */
 	dur_ms unread;                      /* polls pause when answers stay unread for so long */
 	dur_ms overdue;                     /* for a request that needs ZooKeeper */
 	bool is_alone;                      /* kafops has no ZooKeeper */

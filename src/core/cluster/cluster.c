@@ -7,6 +7,7 @@
 
 #include "base/array.h"
 #include "base/map.h"
+#include "base/err.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
 
@@ -176,8 +177,19 @@ bool cluster_controller_is_denied(const struct cluster *cl)
 	return cl->controller_denials >= 2 && cl->metadata_fact.know == KNOW_PRESENT;
 }
 
+size_t cluster_brokers_over_file_limit(const struct cluster *cl)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		n += (cl->brokers[i]->link.causes & BECAUSE_FILE_LIMIT) != 0;
+	return n;
+}
+
 enum know cluster_broker_accepts(const struct broker *br)
 {
+	if (br->link.causes & BECAUSE_FILE_LIMIT)
+		return KNOW_UNKNOWN;
 	if (br->link.state == LINK_FAILED || (br->link.state != LINK_NONE && br->link.error[0]))
 		return KNOW_ABSENT;
 	return br->link.state == LINK_UP ? KNOW_PRESENT : KNOW_UNKNOWN;

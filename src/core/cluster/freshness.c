@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "core/cluster/cluster.h"
 
+#include "base/err.h"
+
 enum {
 	CACHE_LAG_MS = 500,        /* from the controller to a broker's Metadata, usually */
 	LONG_CACHE_LAG_MS = 60000, /* if the controller's queue for that broker is long */
@@ -46,7 +48,7 @@ static bool has_lost_brokers(const struct cluster *cl)
 	return cl->n_links_up == 0 && has_tried;
 }
 
-static struct staleness staleness_of_brokers(const struct cluster *cl)
+static struct staleness staleness_of_answers(const struct cluster *cl)
 {
 	const struct broker *controller = cluster_broker_find(cl, cl->controller.broker);
 	const struct broker *source = cluster_broker_find(cl, cl->kraft.broker);
@@ -76,6 +78,16 @@ static struct staleness staleness_of_brokers(const struct cluster *cl)
 			"A request that needs ZooKeeper on the broker has no answer. Without "
 			"ZooKeeper, brokers report old data. Try again when ZooKeeper works." };
 	return (struct staleness){ 0 };
+}
+
+/* A request that kafops couldn't send proves nothing about the controller. */
+static struct staleness staleness_of_brokers(const struct cluster *cl)
+{
+	struct staleness found = staleness_of_answers(cl);
+
+	if (found.reason && cluster_brokers_over_file_limit(cl) > 0)
+		return (struct staleness){ FILE_LIMIT_TEXT, FILE_LIMIT_TEXT "." };
+	return found;
 }
 
 bool cluster_is_stale(const struct cluster *cl)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "core/health/report.h"
 
+#include "base/err.h"
 #include "base/str.h"
 #include "core/change/address_map.h"
 #include "core/cluster/health.h"
@@ -31,6 +32,7 @@ static const struct {
 	[HEALTH_SUSPECTED_PROBLEM] = { "suspected-problem", HEALTH_UNKNOWN },
 	[HEALTH_INCOMPLETE] = { "incomplete", HEALTH_UNKNOWN },
 	[HEALTH_UNCHECKED] = { "unchecked", HEALTH_OK },
+	[HEALTH_BROKER_SLOW] = { "broker-slow", HEALTH_OK },
 	[HEALTH_DIR_FILLING] = { "log-dir-filling", HEALTH_OK },
 	[HEALTH_INTERNAL_DELETED] = { "internal-topic-deleted", HEALTH_OK },
 	[HEALTH_DELETION_WAITING] = { "deletion-waiting", HEALTH_OK },
@@ -179,10 +181,13 @@ static void find_brokers(struct survey *su)
 {
 	const struct cluster *cl = su->cl;
 	size_t n_silent = 0, n_wrong = 0, n_lacking = 0, n_dirs = 0;
+	int32_t silent = BROKER_NONE;
 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		bool is_silent = cluster_broker_is_silent(cl, cl->brokers[i]);
 
+		if (is_silent)
+			silent = cl->brokers[i]->id;
 		n_silent += is_silent;
 		n_wrong += is_silent && cl->brokers[i]->link.map == LINK_MAP_WRONG;
 		n_lacking += map_lacks(cl, cl->brokers[i]);
@@ -197,9 +202,39 @@ static void find_brokers(struct survey *su)
 		"brokers are missing from the address map");
 	add_counted(su, HEALTH_BROKER_SILENT, n_wrong, "broker is wrongly mapped",
 		"brokers are wrongly mapped");
-	add_counted(su, HEALTH_BROKER_SILENT, n_silent - n_lacking - n_wrong,
-		"broker doesn't answer", "brokers don't answer");
+	if (n_silent == 1 && n_lacking + n_wrong == 0)
+		add(su, HEALTH_BROKER_SILENT, 1,
+			arena_printf(su->ar, "broker %d doesn't answer", silent));
+	else
+		add_counted(su, HEALTH_BROKER_SILENT, n_silent - n_lacking - n_wrong,
+			"broker doesn't answer", "brokers don't answer");
 	add_counted(su, HEALTH_DIR_OFFLINE, n_dirs, "log dir offline", "log dirs offline");
+}
+
+/* If no broker is fast, the cause may be the network or this host. */
+static void find_slow(struct survey *su)
+{
+	const struct broker *slowest = NULL;
+	bool has_fast = false;
+	size_t n = 0;
+
+	for (size_t i = 0; i < su->cl->n_brokers; i++) {
+		const struct broker *br = su->cl->brokers[i];
+		dur_ms latency = br->link.latency;
+
+		if (cluster_broker_accepts(br) != KNOW_PRESENT || latency < 0)
+			continue;
+		has_fast |= latency < LINK_FAST_MS;
+		n += latency >= LINK_SLOW_MS;
+		if (!slowest || latency > slowest->link.latency)
+			slowest = br;
+	}
+	if (n == 0 || !has_fast)
+		return;
+	const char *rest = n == 1 ? "is" : arena_printf(su->ar, "and %zu more are", n - 1);
+
+	add(su, HEALTH_BROKER_SLOW, n,
+		arena_printf(su->ar, "broker %d %s slow", slowest->id, rest));
 }
 
 static void find_filling(struct survey *su)
@@ -259,6 +294,8 @@ static void find_wrong_source(struct survey *su)
 		add(su, HEALTH_INCOMPLETE, 1, "the ZooKeeper server has lost its quorum");
 	if (map_error(cl))
 		add(su, HEALTH_INCOMPLETE, 1, "the address map is wrong");
+	add_counted(su, HEALTH_INCOMPLETE, cluster_brokers_over_file_limit(cl),
+		"broker not queried: " FILE_LIMIT_TEXT, "brokers not queried: " FILE_LIMIT_TEXT);
 	if (cl->foreign_id)
 		add(su, HEALTH_INCOMPLETE, 1, "the brokers belong to another cluster");
 	else if (reaches_no_broker(cl))
@@ -344,6 +381,7 @@ static void mark_undecided(struct survey *su)
 		of[HEALTH_BROKER_SILENT].is_undecided |= br->up &&
 			(cl->n_links_up == 0 || cluster_broker_accepts(br) == KNOW_UNKNOWN);
 	}
+	of[HEALTH_BROKER_SLOW].is_undecided = of[HEALTH_BROKER_SILENT].is_undecided;
 	of[HEALTH_NO_CONTROLLER].is_undecided = !fact_is_known(&cl->controller_fact);
 	of[HEALTH_CONTROLLER_DOWN].is_undecided =
 		behaviour_of(cl)->has_quorum && cl->kraft.quorum_fact.know != KNOW_PRESENT;
@@ -404,8 +442,11 @@ static void judge(struct survey *su, struct health_report *report)
 	/* After UNHEALTHY, a suspected problem often repeats one of the findings. */
 	report->summary = listed(su, report->summary,
 		*report->summary ? HEALTH_INCOMPLETE : HEALTH_SUSPECTED_PROBLEM, HEALTH_INCOMPLETE);
-	if (*report->summary)
+	if (*report->summary) {
+		report->summary =
+			listed(su, report->summary, HEALTH_BROKER_SLOW, HEALTH_BROKER_SLOW);
 		return;
+	}
 	report->headline = HEADLINE_HEALTHY;
 	report->summary =
 		listed(su, is_polled && su->in->n_unlisted == 0 ? "as the brokers report it" : "",
@@ -422,6 +463,7 @@ struct health_report health_report_of(const struct health_input *in, struct aren
 	find_runs(&su);
 	find_controllers(&su);
 	find_brokers(&su);
+	find_slow(&su);
 	find_filling(&su);
 	find_partitions(&su);
 	if (cluster_is_stale(in->cl))

@@ -59,6 +59,8 @@ void wording_explain_link(struct link_info *link)
 	link->has_via = via && via < reason;
 	/* Only kafops info reads the other causes, and it doesn't replay. */
 	link->causes = strstr(error, "Next login in") ? BECAUSE_LOGIN_PAUSED : 0;
+	if (strstr(error, "too many open files"))
+		link->causes |= BECAUSE_FILE_LIMIT;
 }
 
 bool wording_blames_broker(const char *why)

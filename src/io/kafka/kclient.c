@@ -163,6 +163,8 @@ static void wait_for_something(struct kclient *kc, bool is_held)
 	guarded_watch(kc->guard);
 	forwarded_watch(kc->forwarded);
 	steps_watch(kc);
+	if (!is_held)
+		kclient_wake_at(kc, kc->next_ping);
 	for (size_t i = 0; i < kc->recheck.n; i++)
 		kclient_watch(kc, kc->recheck.conns[i], NULL);
 	dur_ms left = dur_sooner(dur_longer(kc->until.ms - clock_mono().ms, 0), LONGEST_WAIT_MS);

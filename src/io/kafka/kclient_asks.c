@@ -97,7 +97,7 @@ void kasks_settle(struct kclient *kc)
 	if (!schedule_is_first_over(kc->polls)) {
 		kc->is_asked_told = false;
 	} else if (!kc->is_asked_told && !klinks_find_map(kc, LINK_MAP_PENDING)) {
-		kc->is_asked_told = true;
+		kc->is_asked_told = kc->had_first_round = true;
 		kclient_emit(kc,
 			event_of_broker(EV_BROKERS_ASKED, BROKER_NONE,
 				was_reached ? NULL : best_why(kc, why), kc->now, clock_wall()));
@@ -177,6 +177,8 @@ static const struct kask *oldest_out(const struct klink *ln)
 {
 	const struct kask *oldest = NULL;
 
+	if (ln->ping.is_out)
+		return &ln->ping; /* it is sent only while no poll is open */
 	for (int k = 0; k < POLL_KINDS; k++)
 		if (ln->asks[k].is_out && (!oldest || ln->asks[k].asked.ms < oldest->asked.ms))
 			oldest = &ln->asks[k];
@@ -188,14 +190,45 @@ static dur_ms expected(const struct klink *ln, const struct kask *as)
 {
 	bool is_own = poll_types[as->kind]->target == POLL_TO_EACH;
 
+	if (as == &ln->ping)
+		return 0;
 	return is_own || as->took > ln->kc->took[as->kind] ? as->took : ln->kc->took[as->kind];
 }
 
 static dur_ms silence_limit(const struct klink *ln, const struct kask *as)
 {
-	dur_ms own = poll_types[as->kind]->silent;
+	dur_ms own = as == &ln->ping ? 0 : poll_types[as->kind]->silent;
 
 	return dur_longer(expected(ln, as) * SILENT_TIMES_LAST, own ? own : ln->kc->times.silent);
+}
+
+static bool is_console(const struct kclient *kc)
+{
+	return !kc->opt.once && kc->opt.patience_ms == 0;
+}
+
+/* Other brokers work. A login doesn't count, because it may wait for a token or a KDC. */
+static bool awaits_handshake(const struct klink *ln)
+{
+	if (ln->state != LINK_CONNECTING || ln->id < 0 || ln->err.code != ERR_NONE)
+		return false;
+	return is_console(ln->kc) && ln->kc->first_report.ms && kconn_step(ln->conn) < STEP_LOGIN;
+}
+
+mono_ms kasks_too_slow_at(const struct klink *ln)
+{
+	const struct kclient *kc = ln->kc;
+	/* A little longer than the limit of one request, which gives the better message. */
+	dur_ms limit = kclient_patience(kc) * 11 / 10;
+
+	if (kc->opt.patience_ms == 0 || kc->had_first_round || !kc->first_report.ms ||
+		ln->state != LINK_UP || kconn_is_hearing(ln->conn))
+		return (mono_ms){ 0 };
+	for (int k = 0; k < POLL_KINDS; k++)
+		if (ln->asks[k].is_out && ln->asks[k].took < 0 &&
+			poll_types[k]->target == POLL_TO_EACH)
+			return (mono_ms){ mono_latest(kc->first_report, ln->listened).ms + limit };
+	return (mono_ms){ 0 };
 }
 
 mono_ms kasks_silent_at(const struct klink *ln)
@@ -203,6 +236,10 @@ mono_ms kasks_silent_at(const struct klink *ln)
 	const struct kask *as = ln->is_silent || ln->state != LINK_UP ? NULL : oldest_out(ln);
 	mono_ms from;
 
+	if (awaits_handshake(ln)) {
+		from = mono_latest(ln->listened, ln->kc->first_report);
+		return (mono_ms){ from.ms + ln->kc->times.silent };
+	}
 	if (!as || expected(ln, as) < 0 || kconn_is_hearing(ln->conn))
 		return (mono_ms){ 0 };
 	from = mono_latest(mono_latest(as->asked, ln->last_answer), ln->listened);
@@ -224,6 +261,12 @@ void kasks_note_silence(struct klink *ln)
 	as = oldest_out(ln);
 	err_init(&ln->err);
 	ln->is_err_own = false;
+	if (!as) {
+		err_set(&ln->err, ERR_TIMEOUT, "not connected within %s",
+			UNITS_LIMIT(ln->kc->times.silent));
+		klink_tell(ln);
+		return;
+	}
 	err_set(&ln->err, ERR_TIMEOUT, "no answer to %s within %s",
 		wire_api_get(poll_types[as->kind]->api)->name,
 		silence_limit(ln, as) < 1000 ? UNITS_LIMIT(silence_limit(ln, as))
@@ -234,12 +277,13 @@ void kasks_note_silence(struct klink *ln)
 	klink_tell(ln);
 }
 
-static void note_answer(struct kask *as)
+/* True: the broker was silent, or its speed has changed, so the model needs a report. */
+static bool note_latency(const struct kask *as)
 {
 	struct klink *ln = as->ln;
 	bool was_silent = ln->is_silent;
+	dur_ms before = ln->latency;
 
-	as->took = ln->kc->took[as->kind] = mono_since(ln->kc->now, as->asked);
 	ln->is_silent = false;
 	if (was_silent) {
 		log_put(LOG_INFO, "kclient", "%s: answers again", kconn_name(ln->conn));
@@ -249,7 +293,30 @@ static void note_answer(struct kask *as)
 	ln->kc->was_answered = true;
 	ln->latency = mono_since(ln->kc->now, as->asked);
 	ln->last_answer = ln->kc->now;
-	if (was_silent || mono_since(ln->kc->now, ln->told_at) >= ln->kc->times.tell)
+	return was_silent || before < 0 ||
+		(before < LINK_FAST_MS) != (ln->latency < LINK_FAST_MS) ||
+		(before < LINK_SLOW_MS) != (ln->latency < LINK_SLOW_MS);
+}
+
+static void note_answer(struct kask *as)
+{
+	struct kclient *kc = as->ln->kc;
+
+	as->took = kc->took[as->kind] = mono_since(kc->now, as->asked);
+	if (!kc->first_report.ms && poll_types[as->kind]->target == POLL_TO_EACH)
+		kc->first_report = kc->now;
+	if (note_latency(as) || mono_since(kc->now, as->ln->told_at) >= kc->times.tell)
+		klink_tell(as->ln);
+}
+
+static void on_ping(void *ctx, const struct kconn_answer *an)
+{
+	struct klink *ln = ctx;
+
+	ln->ping.is_out = false;
+	if (an->err)
+		ln->has_lost = true;
+	else if (note_latency(&ln->ping))
 		klink_tell(ln);
 }
 
@@ -329,6 +396,36 @@ static void ask(struct klink *ln, enum poll_kind kind)
 	ln->is_ready = true;
 }
 
+static void ping(struct klink *ln)
+{
+	struct kclient *kc = ln->kc;
+	struct err err = { 0 };
+	int16_t version;
+
+	if (ln->state != LINK_UP || oldest_out(ln) ||
+		schedule_quota_delay(kc->polls, ln->id, kc->now) > 0 ||
+		!request_choose(kc, ln->conn, WIRE_API_VERSIONS, &version, &err))
+		return;
+	request_encode(kc, ln->ping.kind, ln->id, &ln->ping.next_subject, ln->conn, version);
+	ln->ping.asked = kc->now;
+	ln->ping.is_out = kconn_send(ln->conn, kc->now, kclient_patience(kc), on_ping, ln, &err);
+	ln->is_ready = true;
+}
+
+/* Most brokers get a poll only every 30 s. All pings go out together, to wake the thread once. */
+static void send_pings(struct kclient *kc)
+{
+	if (!is_console(kc) || kc->needs.is_idle || kc->times.ping == 0) {
+		kc->next_ping.ms = 0;
+		return;
+	}
+	if (kc->now.ms < kc->next_ping.ms)
+		return;
+	for (size_t i = 0; kc->next_ping.ms && i < kc->n_links; i++)
+		ping(kc->links[i]);
+	kc->next_ping.ms = kc->now.ms + kc->times.ping;
+}
+
 void kasks_send(struct kclient *kc)
 {
 	enum poll_kind kind;
@@ -344,4 +441,5 @@ void kasks_send(struct kclient *kc)
 		else
 			guarded_begin(kc->guard, kind);
 	}
+	send_pings(kc);
 }

@@ -102,6 +102,8 @@ static void connect_link(struct klink *ln)
 	ln->unsupported = ln->n_abandoned = 0;
 	for (int k = 0; k < POLL_KINDS; k++)
 		ln->asks[k].is_out = false;
+	ln->ping = (struct kask){ .ln = ln, .kind = POLL_APPLIED };
+	ln->listened = kc->now;
 	ln->tries++;
 	ln->was_tried = true;
 	set_state(ln, LINK_CONNECTING);
@@ -260,6 +262,22 @@ static void on_failure(struct klink *ln, const struct err *err)
 	tell_failed(ln);
 }
 
+/* Each of its answers may come in time, and their sum still too late. */
+static void give_up_if_slow(struct klink *ln)
+{
+	mono_ms at = kasks_too_slow_at(ln);
+
+	if (!at.ms || ln->kc->now.ms < at.ms)
+		return;
+	char address[160];
+	struct err err = { 0 };
+
+	servers_text(ln->host, ln->port, address, sizeof(address));
+	err_because(&err, ERR_TIMEOUT, BECAUSE_TIME_LIMIT, "%s: %s: timed out: over %s slower than the fastest broker",
+		    kconn_name(ln->conn), address, UNITS_LIMIT(kclient_patience(ln->kc)));
+	on_failure(ln, &err);
+}
+
 static void turn(struct klink *ln)
 {
 	struct err err = { 0 };
@@ -367,6 +385,7 @@ void klinks_turn(struct kclient *kc)
 		if (ln->conn && (ln->is_ready || (due.ms && kc->now.ms >= due.ms)))
 			turn(ln);
 		kasks_note_silence(ln);
+		give_up_if_slow(ln);
 		if (atomic_load(&kc->stop))
 			return;
 		kc->now = clock_mono(); /* a turn can take a while: an answer, a step of a login */
@@ -381,7 +400,7 @@ void klinks_watch(struct kclient *kc)
 
 		kclient_watch(kc, ln->conn, &ln->is_ready);
 		if (ln->conn)
-			kclient_wake_at(kc, kasks_silent_at(ln));
+			kclient_wake_at(kc, mono_earliest(kasks_silent_at(ln), kasks_too_slow_at(ln)));
 		else if (is_wanted(ln))
 			kclient_wake_at(kc, retry_due(ln).ms ? retry_due(ln) : kc->now);
 	}

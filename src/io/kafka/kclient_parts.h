@@ -65,6 +65,7 @@ struct klink {
 	size_t n_tried;           /* listeners, since it was last up */
 	unsigned unsupported;     /* bits of enum poll_kind: told that it does not offer it */
 	struct kask asks[POLL_KINDS];
+	struct kask ping;         /* ApiVersions, only to see that the broker answers */
 	uint32_t n_abandoned;     /* open requests of steps that are over */
 };
 
@@ -106,6 +107,9 @@ struct kclient {
 	char *cluster_id;         /* that the map must lead to: ZooKeeper's, else the first that a broker reports */
 	bool has_metadata;        /* some of all topics came */
 	bool is_asked_told;
+	bool had_first_round;
+	mono_ms first_report;     /* when the fastest broker answered a poll about itself; {0}: none has */
+	mono_ms next_ping;        /* {0}: none is planned */
 	bool was_answered;        /* anything, by anybody */
 	dur_ms took[POLL_KINDS]; /* for polls to any broker: the time of the last answer; -1: none yet */
 	struct err best;          /* of failures so far the one that helps most */
@@ -179,6 +183,8 @@ void kasks_settle(struct kclient *kc);
 mono_ms kasks_silent_at(const struct klink *ln);
 /* Calls it so once that time has come. */
 void kasks_note_silence(struct klink *ln);
+/* When a batch command goes on without the first answers of this broker; {0}: never. */
+mono_ms kasks_too_slow_at(const struct klink *ln);
 /* Keeps the error that helps most. */
 void kasks_note(struct kclient *kc, const struct err *err);
 

@@ -139,11 +139,25 @@ static void advise_map(struct net *nt)
 }
 
 /* nt->err is set. */
+static bool lacks_descriptor(const struct net *nt)
+{
+	for (size_t i = 0; nt->state == NET_CONNECTING && i < nt->addresses.n; i++)
+		if (nt->why[i] == EMFILE || nt->why[i] == ENFILE)
+			return true;
+	return nt->addresses.lacks_descriptor || (nt->err.causes & BECAUSE_FILE_LIMIT);
+}
+
 static void failed(struct net *nt)
 {
+	bool is_own_fault = lacks_descriptor(nt);
+
+	if (is_own_fault) {
+		err_init(&nt->err);
+		err_because(&nt->err, ERR_IO, BECAUSE_FILE_LIMIT, FILE_LIMIT_TEXT);
+	}
 	err_wrap(&nt->err, "%s", nt->name);
 	nt->err.causes |= BECAUSE_CONNECTION;
-	if (nt->lacks_map && (nt->step == STEP_NAME || nt->step == STEP_TCP))
+	if (nt->lacks_map && !is_own_fault && (nt->step == STEP_NAME || nt->step == STEP_TCP))
 		advise_map(nt);
 	let_go(nt);
 	nt->state = NET_FAILED;

@@ -6,6 +6,7 @@
 #include "io/net/resolve.h"
 
 #include <arpa/inet.h>
+#include <errno.h>
 #include <netdb.h>
 #include <string.h>
 #include <sys/eventfd.h>
@@ -24,8 +25,9 @@ struct resolve_lookup {
 	struct zkserver server;
 	struct thread *thread; /* NULL: it had its answer at once */
 	int wake;              /* an eventfd that is written when it is done, or -1 */
-	atomic_bool is_done;   /* set after the two fields below */
+	atomic_bool is_done;   /* set after the fields below */
 	int rc;                /* of getaddrinfo */
+	bool lacks_descriptor;
 	struct addrinfo *found;
 };
 
@@ -48,7 +50,9 @@ static void ask(void *arg)
 	char port[sizeof("-2147483648")];
 
 	str_printf(port, sizeof(port), "%d", lu->server.port);
+	errno = 0;
 	lu->rc = getaddrinfo(lu->server.host, port, &hints, &found);
+	lu->lacks_descriptor = lu->rc != 0 && (errno == EMFILE || errno == ENFILE);
 	lu->found = lu->rc == 0 ? found : NULL;
 	atomic_store(&lu->is_done, true);
 	if (lu->wake >= 0)
@@ -136,6 +140,7 @@ static void collect(struct resolve_lookup *const *all, size_t n, struct resolve_
 		}
 		if (lu->rc != 0)
 			out->why[i] = why_text(lu->rc);
+		out->lacks_descriptor |= lu->lacks_descriptor;
 		out->has_unknown_name |= lu->rc == EAI_NONAME || lu->rc == EAI_NODATA || lu->rc == EAI_AGAIN;
 		for (const struct addrinfo *ai = lu->found; ai != NULL; ai = ai->ai_next)
 			add_addr(out, i, ai);
@@ -160,7 +165,7 @@ struct resolve_lookup *resolve_begin(const struct zkserver *server, struct err *
 
 	if (wake >= 0)
 		return lookup_start(server, wake);
-	err_set(err, ERR_IO, "no descriptor is left for the name lookup");
+	err_because(err, ERR_IO, BECAUSE_FILE_LIMIT, FILE_LIMIT_TEXT);
 	return NULL;
 }
 

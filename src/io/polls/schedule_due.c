@@ -17,6 +17,7 @@ struct poll_times poll_times_usual(void)
 		.idle = 60000,
 		.tell = 5000,
 		.silent = 5000,
+		.ping = 4000,
 		.unread = 5000,
 		.overdue = 5000,
 	};

@@ -472,7 +472,7 @@ static void a_registered_broker_that_does_not_answer_is_named(void **state)
 	look(&ov, "");
 	assert_shows(&ov, "Broker 3 (b3.example) doesn't answer: refused (10.0.0.3:9092)");
 	assert_int_equal(style_of(&ov, "brokers"), CELL_WRONG);
-	assert_string_equal(ov.tb->title, "UNHEALTHY   1 broker doesn't answer");
+	assert_string_equal(ov.tb->title, "UNHEALTHY   broker 3 doesn't answer");
 	fixture_said(ov.fx, "link 2 failed refused\n");
 	look(&ov, "");
 	assert_line(&ov, "brokers", "3/3", "2 unreachable");
@@ -484,7 +484,7 @@ static void a_registered_broker_that_does_not_answer_is_named(void **state)
 	fixture_said(ov.fx, "link 2 up\n");
 	look(&ov, "");
 	assert_shows(&ov, "Broker 3 (b3.example) doesn't answer: no answer to Metadata within 5s");
-	assert_string_equal(ov.tb->title, "UNHEALTHY   1 broker doesn't answer");
+	assert_string_equal(ov.tb->title, "UNHEALTHY   broker 3 doesn't answer");
 	fixture_said(ov.fx, "link 2 failed refused\nlink 3 failed refused\n");
 	/* None is left to tell one from our own way to them: the frame says so. */
 	fixture_said(ov.fx, "link 1 failed refused\n");

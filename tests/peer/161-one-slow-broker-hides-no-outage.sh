@@ -1,0 +1,32 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+plugin() { alone status --output nagios "$@" 2>/dev/null; }
+# says REGEX LINE
+says() { grep -qE -- "$1" <<<"$2" || ! diag "$2"; }
+
+brokers_up 3
+state kraft leaderless slow-2=1
+ok 'status reports what the other brokers know, and names the slow one' \
+    says "CRITICAL - .*broker 2 doesn't answer.* partitions offline" "$(plugin --timeout 2)"
+ok '... and the gauges keep their label' \
+    says 'kafops_status.cluster="scripted". 2' "$(alone status --output prometheus --timeout 2 2>/dev/null)"
+
+for mode in healthy kraft; do
+    state "$mode" crowd
+    ok "$mode: a low soft limit of open files is raised" says 'KAFOPS OK' "$(ulimit -Sn 40 && plugin)"
+    ok '... and a hard limit is no outage' says 'UNKNOWN - .*ulimit -n' "$(ulimit -n 40 && plugin)"
+done
+
+state healthy
+console_start --bootstrap-server "$address"
+wait_text '3 topics'
+keys 1
+wait_text ' HEALTHY'
+state slow-2=3.2
+ok 'a console names a slow broker, which is no outage' wait_text -E ' HEALTHY .*broker 2 is slow'
+state paused-2
+ok '... and a silent one' wait_text "broker 2 doesn't answer"
+done_testing
