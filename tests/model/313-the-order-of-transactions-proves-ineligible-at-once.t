@@ -15,6 +15,7 @@ stat pzxid=33
 children /brokers/ids 1 2
 expect deletion a ineligible yes likely
 # The controller has rewritten the state node after that change.
-stat mzxid=34 mtime=1020060
+at 1026000
+stat mzxid=34 mtime=1026000
 znode /brokers/topics/a/partitions/0/state {"controller_epoch":5,"leader":-1,"version":1,"leader_epoch":7,"isr":[3]}
 expect deletion a ineligible yes certain

@@ -101,11 +101,11 @@ static bool is_proven_by_tree(const struct deletion_analysis *an)
 	if (!an->has_marker || an->tp == NULL || !is_undisturbed_since_marker(an))
 		return false;
 	bool is_written_since = an->n_alive == 0 && precedes(left, an->tp->states_zxid);
+	/* An earlier write may be from a pass that still took the broker as alive. */
+	bool is_after_pass = an->tp->last_change.ms >= an->hist->marked.ms + DELETION_ANSWER_MS;
 
-	/* The controller takes its events in order: first the marker, then the loss of the broker.
-	 */
 	if (precedes(marker, left))
-		return is_written_since;
+		return is_written_since && is_after_pass;
 	return precedes(left, marker) && (an->is_sure || has_removed_live_leader(an));
 }
 

@@ -190,6 +190,9 @@ static void on_broker(struct model *md, struct event *ev)
 	struct broker *br = ev->know == KNOW_ABSENT ? model_broker_find(md, ev->id) : model_broker_need(md, ev->id);
 	enum know was;
 
+	/* The new list of brokers is still to come. */
+	if (ev->know == KNOW_ABSENT && cluster_broker_alive(&md->cl, ev->id) == KNOW_PRESENT)
+		md->cl.zk.brokers_zxid = 0;
 	if (br == NULL)
 		return;
 	was = cluster_broker_alive(&md->cl, ev->id);
