@@ -17,6 +17,8 @@ log_in()
 
 batch() { isolated timeout 180 "$KAFOPS" "$@" "${login[@]}" </dev/null; }
 said() { grep -qE -- "$1" "$scratch/batch.log" || { diag <"$scratch/batch.log"; return 1; }; }
+peeks() { [ "$(items .value_bytes peek --topic orders --partition 0 --offset 0)" = 1000 ] || names_scram_bug; }
+names_scram_bug() { exits_with 1 peek --topic orders --partition 0 --offset 0 && said 'Kafka 4 needs librdkafka 2.6.1'; }
 
 kraft_up "${1:-4.4.0}" 1 --separate-controllers --controllers 1 --tls --sasl
 clients=(mtls-pem sasl-scram-256 sasl-ssl-scram-512)
@@ -29,7 +31,7 @@ for client in "${clients[@]}"; do
     log_in "$client"
     ok "$client: the answer is complete" exits_with 0 topics
     is '... and the broker forwards the query of the quorum' "$(items 'select(.name == "controller").value' info)" 101
-    is '... and peek gets a record' "$(items .value_bytes peek --topic orders --partition 0 --offset 0)" 1000
+    ok '... and peek gets a record, or names the SCRAM bug of an old librdkafka' peeks
     ok '... and a deletion' exits_with 0 "${delete[@]}" "$client" --wait --for 60s
 done
 ok 'kafka-topics lists only the other topic' poll prints orders sandbox kafka topics --list

@@ -107,6 +107,23 @@ static bool is_fatal(int code)
 	       code == RD_KAFKA_RESP_ERR_SASL_AUTHENTICATION_FAILED || code == RD_KAFKA_RESP_ERR_UNSUPPORTED_SASL_MECHANISM;
 }
 
+/* Before 2.6.1, librdkafka repeats its nonce, which Kafka 4 refuses like a wrong password (librdkafka #4895). */
+static bool has_scram_bug(const struct rdk *rd)
+{
+	bool is_scram = rd->login.mechanism == CLIENT_SCRAM_SHA_256 || rd->login.mechanism == CLIENT_SCRAM_SHA_512;
+
+	return is_scram && rd_kafka_version() < 0x02060100;
+}
+
+/* Then no later reading tries it, because each refusal counts as a failed login. */
+static atomic_bool is_scram_refused;
+
+static bool fail_for_scram(struct rdk *rd)
+{
+	return err_set(&rd->fatal, ERR_UNSUPPORTED, "the broker refuses the SCRAM login of librdkafka %s. Kafka 4 needs librdkafka 2.6.1, or another login",
+		       rd_kafka_version_str());
+}
+
 /* As far as it is of use to an operator: not in which state after how many milliseconds, nor which of librdkafka's own settings to look at. */
 static int useful_length(const char *text)
 {
@@ -138,7 +155,10 @@ static void on_error(rd_kafka_t *rk, int code, const char *text, void *opaque)
 	if (code == RD_KAFKA_RESP_ERR__SSL && untrusted.code != ERR_NONE)
 		text = untrusted.text;
 	text = token_censor(text);
-	if (is_fatal(code))
+	if (code == RD_KAFKA_RESP_ERR__AUTHENTICATION && has_scram_bug(rd) && strstr(text, "invalid credentials") != NULL) {
+		atomic_store(&is_scram_refused, true);
+		fail_for_scram(rd);
+	} else if (is_fatal(code))
 		err_set(&rd->fatal, ERR_REFUSED, "%.*s", useful_length(text), text);
 	/* That all are down says less than what one of them said. */
 	if (code != RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN || rd->trouble.code == ERR_NONE) {
@@ -211,6 +231,8 @@ static bool open_handle(struct rdk *rd, enum isolation isolation)
 bool rdk_open(struct rdk *rd, enum isolation isolation)
 {
 	rd->has_token = rd->are_all_down = false;
+	if (atomic_load(&is_scram_refused))
+		return fail_for_scram(rd);
 	if (!open_handle(rd, isolation))
 		return false;
 	/* With OAUTHBEARER, librdkafka asks for the token at once, and waits for it before it connects. */
