@@ -149,6 +149,8 @@ void batch_hint_star(struct batch_job *job);
 void batch_hint_part(struct batch_job *job);
 /* If a list such as "a,b" matches topics, warns about each entry that matches none. */
 void batch_warn_unmatched(struct batch_job *job);
+/* The same for --group. */
+void batch_warn_unmatched_groups(struct batch_job *job);
 /* The entries of such a list that match neither a listed topic nor one of `names`, or NULL. */
 const char *batch_unmatched(struct batch_job *job, const char *const *names, size_t n);
 

@@ -255,6 +255,10 @@ static void take_bare_word(struct command_line *ln, const char *word)
 	ln->is_changed = true;
 	if ((ln->subject == RUNS || str_same(ln->command, "plan")) && str_ends(word, ".json"))
 		add_option(ln, "--reassignment-json-file", word);
+	else if (str_same(ln->command, "add-partitions") && ln->n_names > 0)
+		add_option(ln, "--total", word);
+	else if (str_same(ln->command, "peek"))
+		take_topic(ln, word, false);
 	else if (ln->command && ln->subject == GROUPS)
 		add_option(ln, "--group", word);
 	else if (ln->subject == GROUPS || ln->subject == OFFSETS || ln->command == NULL)
@@ -307,6 +311,14 @@ static void take_word(struct command_line *ln, struct typed_word word)
 		add_option(ln, name, word.value);
 }
 
+static bool only_reads(const struct command_line *ln)
+{
+	for (size_t i = 0; i < ln->n; i++)
+		if (str_starts(ln->words[i], "--add-config") || str_starts(ln->words[i], "--delete-config") || str_starts(ln->words[i], "--undo"))
+			return false;
+	return true;
+}
+
 static void rewrite(struct command_line *ln, int argc, const char *const *argv)
 {
 	static const char *const commands[] = { [CONFIGS] = "configs", [GROUPS] = "groups", [OFFSETS] = "reset-offsets", [RUNS] = "reassign" };
@@ -323,6 +335,9 @@ static void rewrite(struct command_line *ln, int argc, const char *const *argv)
 		ln->command = commands[ln->subject];
 		ln->is_changed = true;
 	}
+	/* Without a name, kafka-configs describes all topics. */
+	if (str_same(ln->command, "configs") && ln->n_names == 0 && only_reads(ln))
+		strbuf_put(&ln->topics, ".*");
 }
 
 /* The same words, checked as a command line. */

@@ -12,6 +12,7 @@
 #include "batch/reported.h"
 #include "core/cluster/health.h"
 #include "core/pattern/pattern.h"
+#include "core/traffic/traffic.h"
 #include "core/throttles/throttle.h"
 #include "core/select/preview.h"
 #include "view/text/topic_facts.h"
@@ -176,11 +177,16 @@ static struct pattern *next_entry(const char **rest)
 }
 
 /* Quotes and flags reach beyond a bar, so such a pattern is no list. */
-static const char *list_of(const struct batch_job *job)
+static const char *as_list(const struct pattern *pattern)
 {
-	const char *list = job->pattern && job->has_match ? pattern_prepared(job->pattern) : "";
+	const char *list = pattern ? pattern_prepared(pattern) : "";
 
 	return strstr(list, "\\Q") || strstr(list, "(?") ? "" : list;
+}
+
+static const char *list_of(const struct batch_job *job)
+{
+	return as_list(job->has_match ? job->pattern : NULL);
 }
 
 void batch_warn_unmatched(struct batch_job *job)
@@ -190,6 +196,21 @@ void batch_warn_unmatched(struct batch_job *job)
 	for (struct pattern *entry; (entry = next_entry(&rest)) != NULL; pattern_free(&entry))
 		if (count_matches(job->cl, pattern_prepared(entry)) == 0)
 			batch_warn(job, "no topic matches %s", pattern_prepared(entry));
+}
+
+void batch_warn_unmatched_groups(struct batch_job *job)
+{
+	const struct traffic *tr = job->cl->traffic;
+	const char *rest = traffic_group(tr, job->opt->group) ? "" : as_list(job->groups);
+
+	for (struct pattern *entry; (entry = next_entry(&rest)) != NULL; pattern_free(&entry)) {
+		bool has_match = false;
+
+		for (size_t i = 0; i < tr->n_groups && !has_match; i++)
+			has_match = pattern_matches(entry, tr->groups[i]->name);
+		if (!has_match)
+			batch_warn(job, "no group matches %s", pattern_prepared(entry));
+	}
 }
 
 const char *batch_unmatched(struct batch_job *job, const char *const *names, size_t n)

@@ -31,31 +31,27 @@ static struct group_finding by_state(const struct consumer_group *gr)
 	}
 }
 
-/* One offset that kafops couldn't fetch may be an old marker. -1: unknown. */
-static dur_ms age_of(const struct batch_job *job, const struct group_partition *pa)
-{
-	dur_ms age = partition_behind_bound(pa, job->cl->traffic->seen, job->opt->max_behind);
-	bool may_be_marker =
-		pa->lag == MARKER_LAG && group_next_read(pa, READ_COMMITTED).kind == NEXT_UNFETCHED;
-
-	if (pa->blocker == BLOCKED_BY_MIN_ISR)
-		return -1;
-	return may_be_marker && age > job->opt->max_behind ? -1 : age;
-}
-
-static const char *why_undated(const struct batch_job *job, const struct group_partition *pa)
+/* Why `age` is unknown, or may not be that of the next record. NULL: it holds. */
+static const char *doubt_about_age(
+	const struct batch_job *job, const struct group_partition *pa, dur_ms age)
 {
 	struct next_read next = group_next_read(pa, READ_COMMITTED);
+	bool is_late = age > job->opt->max_behind;
+	bool may_be_old_marker = pa->lag == MARKER_LAG && is_late;
 
 	if (pa->blocker == BLOCKED_BY_MIN_ISR)
 		return "under min ISR";
 	if (next.kind == NEXT_UNKNOWN)
 		return log_failure(job->cl, pa->log);
-	if (next.place == COMMIT_MISSING)
+	if (next.place == COMMIT_BEYOND_END)
+		return "the commit is beyond the end";
+	if (next.place == COMMIT_MISSING && age < 0)
 		return "no commit yet";
-	if (next.kind == NEXT_UNFETCHED)
+	if (next.kind == NEXT_UNFETCHED && (age < 0 || may_be_old_marker))
 		return why_unfetched(job->cl->traffic, pa, READ_COMMITTED);
-	return "timestamps are missing, or in the future";
+	if (age < 0 || (next.kind == NEXT_RECORD && !next.timestamp.ms && !is_late))
+		return "timestamps are missing, or in the future";
+	return NULL;
 }
 
 static struct group_finding by_age(const struct batch_job *job, const struct consumer_group *gr)
@@ -67,12 +63,17 @@ static struct group_finding by_age(const struct batch_job *job, const struct con
 		return unknown;
 	for (size_t i = 0; i < gr->n_parts; i++) {
 		const struct group_partition *pa = &gr->parts[i];
-		dur_ms age = pa->is_left ? 0 : age_of(job, pa);
+		dur_ms age =
+			partition_behind_bound(pa, job->cl->traffic->seen, job->opt->max_behind);
+		const char *doubt = doubt_about_age(job, pa, age);
 
-		oldest = dur_longer(oldest, age);
-		if (age < 0 && !unknown.detail)
-			unknown.detail = arena_printf(job->ar, "%s-%d: %s", pa->log->topic,
-				pa->log->partition, why_undated(job, pa));
+		if (pa->is_left)
+			continue;
+		if (!doubt)
+			oldest = dur_longer(oldest, age);
+		else if (!unknown.detail)
+			unknown.detail = arena_printf(
+				job->ar, "%s-%d: %s", pa->log->topic, pa->log->partition, doubt);
 	}
 	if (oldest > job->opt->max_behind)
 		return (struct group_finding){ HEALTH_GROUP_BEHIND, "behind",

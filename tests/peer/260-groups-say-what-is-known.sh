@@ -78,6 +78,8 @@ is 'wait ends with 4 while a group that may read the topic is unreadable' \
     "$(answer_of '.items | length' wait --until caught-up --group billing --topic orders --for 1s)" '4 1'
 state groups caught-up
 is '... and with 0 when it has caught up' "$(answer_of '.items | length' wait --until caught-up --group billing)" '0 1'
+answer_of . wait --until caught-up --group billing,typo >/dev/null
+ok '... and names a listed group that is missing' warns 'no group matches typo'
 
 state groups odd-group
 console_start --bootstrap-server "$address" --view groups --record "$scratch/groups.trace"

@@ -32,6 +32,10 @@ state groups end-withheld
 is "the leader's own end bounds an offset" "$(preview --to-offset 500)" '0 [33,100,67,0,"would-reset"]'
 is '... but is not the latest offset' "$(preview --to-latest)" '3 [33,null,null,null,"unread"]'
 
+state groups beyond-end
+is 'a reset from beyond the end may skip unread records' "$(says "can't tell what it has read" --shift-by -5)" 1
+is '... and such a group has no age' "$(answer_of .items[].status status --group billing --max-behind 1h)" '3 "unknown"'
+
 state groups undated
 is 'a time without a dated record gets a warning' "$(says 'No dated record' --by-duration 2h)" 1
 state groups forbid-configs forbid-dirs
@@ -43,7 +47,9 @@ is 'a time may be in milliseconds' "$(says 'since 2026-01-02T03:00:00' --to-date
 is 'a fixed expiry is printed' "$(says 'expires on 2' --to-latest)" 1
 
 is 'a running group has a backup' "$(as_text --group audit --all-topics --to-current --export)" orders,0,100
-is 'targets are exported' "$(as_text --group audit --topic orders --to-offset 70 --export | tee "$scratch/csv")" orders,0,70
+is 'targets are exported' \
+    "$(alone reset-offsets --group audit --topic orders --to-offset 70 --export 2>"$scratch/said" | tee "$scratch/csv")" orders,0,70
+ok '... with their price' grep -q 'read 30 records again' "$scratch/said"
 is '... and start a new group' \
     "$(answer_of .items[].action reset-offsets --group copy --new-group --from-file "$scratch/csv" \
         --operate --execute --expect-partitions 1); $(offsets copy)" '0 "reset"; 0 [70]'

@@ -86,6 +86,7 @@ The words in FOLDER/state take effect with the next request:
   hide-offsets      ... and Metadata omits __consumer_offsets
   late-groups       ... and 600 groups like billing
   one-left          ... and billing stands at 99
+  beyond-end        ... or at 9999
   rival-reset       ... and billing moves to 33 when ListOffsets searches by time
   offsets-hang      ... and ListOffsets gets no answer until the word is removed
   offset-error      ... and each offset comes with an error
@@ -598,6 +599,8 @@ def commits(broker, body):
     offsets = committed.get("audit" if has("caught-up") else name, committed["billing"])
     if has("one-left"):
         offsets = {topics[0]: 99}
+    if has("beyond-end"):
+        offsets = {topics[0]: 9999}
     return pack("i", 0) + array([text(topic) + array([pack("iqhh", 0, offset, 0, 88 * has("offset-error"))])
                                  for topic, offset in offsets.items()]) + pack("h", 0)
 

@@ -142,9 +142,8 @@ static bool is_expected(struct batch_change *bc, const struct command_words *wor
 		batch_warn(bc->job,
 			"Nothing was sent: %s --expect-cluster NAME, with the name from line 1 of "
 			"the console.",
-			opt->expect_cluster
-				? "this cluster has another name. Write"
-				: "a change this large also needs the cluster's name. Add");
+			opt->expect_cluster ? "this cluster has another name. Write"
+					    : "this change also needs the cluster's name. Add");
 		bc->unfit = "--expect-cluster";
 	}
 	return bc->unfit == NULL;

@@ -309,9 +309,10 @@ static void explain_omitted(struct batch_job *job)
 		strbuf_printf(&text, " and %zu more", om.n - NAMED_MAX);
 	strbuf_put(&text, ", where the group has no offset.");
 	if (om.at_stake > 0)
-		strbuf_printf(&text, " %s To set an offset there, use --topic.",
+		strbuf_printf(&text, " %s To set an offset there, reset with --topic.",
 			reset_policy_text(om.at_stake, job->ar));
-	batch_warn(job, "--all-topics leaves out %s", text.s);
+	batch_warn(job, "%s leaves out %s", job->opt->all_topics ? "--all-topics" : "--to-current",
+		text.s);
 }
 
 static void explain_time(struct batch_job *job)
@@ -362,10 +363,11 @@ static void explain(struct batch_change *bc)
 
 	if (job->opt->reset.kind == RESET_TIME)
 		explain_time(job);
-	if (takes_own_topics(job->opt) && !job->opt->deletes_offsets)
+	if ((takes_own_topics(job->opt) && !job->opt->deletes_offsets) ||
+		job->reset->reset.target.kind == RESET_CURRENT)
 		explain_omitted(job);
 	if (job->opt->group && !traffic_group(job->cl->traffic, job->opt->group) &&
-		!job->reset->reset.allows_new_group)
+		!job->reset->reset.allows_new_group && !job->cl->traffic->gap)
 		batch_note(job, "To create the group, use --new-group.");
 	explain_file(job);
 	explain_findings(bc);
@@ -373,6 +375,8 @@ static void explain(struct batch_change *bc)
 		batch_warn(job,
 			"The target is outside the log in %s. kafops uses the log's start or end.",
 			str_counted(job->ar, job->reset->n_clamped, "partition"));
+	if (job->opt->exports && words->warning)
+		batch_note(job, "%s", words->warning);
 	if (job->opt->execute || job->opt->exports || !change_is_open(bc->op->change) ||
 		bc->op->change->findings.n_errors > 0)
 		return;
@@ -491,8 +495,10 @@ static bool read_cluster(struct batch_job *job)
 	wish.checks_retention = commits && !opt->to_latest;
 	if (wish.checks_retention)
 		await_configs(job, &wish.topics);
-	if (opt->reset.kind == RESET_TIME)
+	if (opt->reset.kind == RESET_TIME) {
 		wish.time.ms = opt->reset.n;
+		wish.records = RECORDS_OF_STANDSTILLS;
+	}
 	if (opt->skips_record)
 		wish.records = RECORDS_OF_FOCUS;
 	if (commits && !rq->reset.is_export && reset_needs_past(job->cl, wish.focus))

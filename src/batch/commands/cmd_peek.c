@@ -22,6 +22,9 @@ static bool check_usage(const struct batch_job *job, struct err *err)
 	if (!opt->group == !opt->value[OPT_OFFSET])
 		return err_set(
 			err, ERR_USAGE, "which record? Write either --offset N or --group NAME");
+	if (str_same(opt->output_file, "-"))
+		return err_set(err, ERR_USAGE,
+			"--output-file needs the name of a file. --json prints the whole value");
 	return true;
 }
 

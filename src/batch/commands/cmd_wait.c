@@ -442,6 +442,8 @@ static void follow(struct waiting *wa)
 
 static void warn_of_doubts(const struct waiting *wa)
 {
+	if (wa->job->groups)
+		batch_warn_unmatched_groups(wa->job);
 	if (wa->aborted)
 		batch_warn(wa->job,
 			"aborted records are left in %s. Java consumers get them by default: to "

@@ -98,7 +98,7 @@ static void advise_after_removal(struct check *ck, const struct reader_loss *los
 
 	ck->out.resets.when =
 		"To miss only the deleted records, wait until Kafka has deleted them. "
-		"Then reset the stopped groups before they start:";
+		"Then move the stopped groups back into the log, before they start:";
 	if (loss->outside.n > 0)
 		advise(ck, &reset);
 	reset.target = "--shift-by 0";

@@ -52,7 +52,10 @@ bool reset_parse_ago(const char *text, wall_ms now, struct reset_target *out, st
 			"\"%s\" could be a duration or a time of day. Write a duration as 10m or "
 			"PT1H30M, or use --to-datetime",
 			STR_QUOTE(text, 40));
-	return reset_parse_time(text, now, out, err);
+	if (reset_parse_time(text, now, out, NULL))
+		return true;
+	return err_set(err, ERR_USAGE, "\"%s\" is not a duration. Write 10m, 30d or PT1H30M",
+		STR_QUOTE(text, 40));
 }
 
 const char *reset_duration_text(const char *text, struct arena *ar)

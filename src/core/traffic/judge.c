@@ -611,6 +611,9 @@ static struct verdict_of_group verdict_of(struct consumer_group *gr, bool has_no
 		return (struct verdict_of_group){ .state = GROUP_REBALANCING };
 	if (stuck.at.ms)
 		return (struct verdict_of_group){ GROUP_STUCK, stuck };
+	/* Without members, a reset has moved the offset. That is no recovery yet. */
+	if (alone.state == GROUP_STUCK)
+		return (struct verdict_of_group){ .state = GROUP_UNKNOWN };
 	if (alone.state == GROUP_LOSING_DATA || alone.state == GROUP_REBALANCING)
 		alone.state = GROUP_UNKNOWN;
 	return is_read ? (struct verdict_of_group){ .state = state_of_reader(gr) } : alone;

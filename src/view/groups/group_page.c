@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "core/traffic/next.h"
 #include "view/groups/group_text.h"
 #include "view/text/sparkline.h"
 #include "view/topics/partition_fields.h"
@@ -188,17 +189,25 @@ static bool has_alarm(const struct group_partition *pa)
 	return pa->is_losing || pa->is_blocked || pa->is_stuck;
 }
 
-/* Only a problem changes a row's place. */
+/* Only a problem changes a row's place. kafops fetches a record where a partition stands still. */
+static int rank_of(const struct group_partition *pa)
+{
+	if (pa->is_losing)
+		return 0;
+	if (has_alarm(pa))
+		return 1;
+	if (pa->is_left)
+		return 5;
+	if (pa->lag < 0)
+		return 2;
+	return pa->member != NO_MEMBER && group_next_read(pa, READ_COMMITTED).kind == NEXT_RECORD
+		? 3
+		: 4;
+}
+
 static struct value order(const struct item *it)
 {
-	const struct group_partition *pa = it->of;
-
-	return value_of(VALUE_NUMBER,
-		pa->is_losing           ? 0
-			: has_alarm(pa) ? 1
-			: pa->is_left   ? 4
-			: pa->lag < 0   ? 2
-					: 3);
+	return value_of(VALUE_NUMBER, rank_of(it->of));
 }
 
 static void style(const struct item *it, struct row *row)

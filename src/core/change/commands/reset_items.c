@@ -125,12 +125,19 @@ static int64_t shifted(struct choosing *ch, int64_t shift)
 static int64_t first_since(struct choosing *ch, wall_ms time)
 {
 	struct log_range range = ch->log->range;
+	const struct group_partition *pa = partition_of(ch->it, ch->cl);
 	int64_t offset = log_offset_at(ch->log, time);
 
 	if (offset < 0)
 		return exclude_unread(ch);
 	bool skips = reset_offset_of(ch->it->before) < range.end;
 
+	if (pa) {
+		struct next_read next = group_next_read(pa, READ_UNCOMMITTED);
+
+		ch->choice->passes_undated = next.kind == NEXT_RECORD && !next.timestamp.ms &&
+			next.offset < offset && offset < range.end;
+	}
 	if (offset == range.end && range.start < range.end && time.ms <= ch->cl->traffic->seen.ms)
 		ch->choice->is_undated = skips || !log_has_dates(ch->log);
 	return offset;
@@ -183,7 +190,8 @@ static const char *detail_of(
 	if (it->after && effect.skipped > 0)
 		return arena_printf(ar, "%s, skips %s", detail, UNITS_COUNT(effect.skipped));
 	if (it->after && effect.repeated > 0)
-		return arena_printf(ar, "%s, repeats %s", detail, UNITS_COUNT(effect.repeated));
+		return arena_printf(ar, "%s, %s %s", detail,
+			it->reset->is_undo ? "gets back" : "repeats", UNITS_COUNT(effect.repeated));
 	return detail;
 }
 

@@ -27,7 +27,8 @@ static const char *nearest_name(const struct traffic *tr, const char *name)
 
 static struct finding unknown_group(const struct traffic *tr, const char *name, struct arena *ar)
 {
-	const char *why = traffic_why_incomplete(tr), *nearest = nearest_name(tr, name);
+	const char *why = traffic_why_incomplete(tr),
+		   *nearest = why ? NULL : nearest_name(tr, name);
 
 	return obstacle_new("unknown-group",
 		arena_printf(ar, "No broker lists a group named %s%s%s.%s", name,
@@ -190,6 +191,9 @@ static bool check_group(struct check *ck, const struct command_item *first)
 		return false;
 	} else if (!gr) {
 		check_info(ck, "new-group", "This reset creates the group %s.", reset.group);
+	} else if (reset.allows_new_group && !ck->cm->is_undo) {
+		check_warn(ck, "group-exists",
+			"The group exists already. This reset replaces its offsets.");
 	} else if (gr->type == GROUP_SIMPLE) {
 		check_warn(ck, "simple-group",
 			"This group's client commits without being a member, so kafops can't see "
@@ -279,7 +283,7 @@ static struct command_words words(
 				   : "OffsetCommit to the group's coordinator",
 		.how = cm->note,
 		.warning = reset_summary(cm, fa->cl, ar),
-		.question = "Type the number of partitions: ",
+		.question = "Type the number of partitions that change: ",
 		.answer_name = "the number of partitions",
 		.answer = arena_printf(ar, "%zu", cm->n_items),
 	};

@@ -149,7 +149,8 @@ static void say_removals(struct check *ck)
 
 static bool replaces_policy(const struct command_item *it, const struct cluster *cl)
 {
-	return it->after && !it->reason && without_reset(it, cl).kind == NEXT_BY_POLICY;
+	return it->after && !it->reason && !reset_is_in_force(it, cl) &&
+		without_reset(it, cl).kind == NEXT_BY_POLICY;
 }
 
 static void say_replaced_policy(struct check *ck)
@@ -185,6 +186,18 @@ static bool is_undated(const struct command_item *it, const struct cluster *cl)
 	return it->reset->is_undated;
 }
 
+static bool passes_undated(const struct command_item *it, const struct cluster *cl)
+{
+	return it->reset->passes_undated;
+}
+
+static bool comes_from_beyond(const struct command_item *it, const struct cluster *cl)
+{
+	return without_reset(it, cl).place == COMMIT_BEYOND_END &&
+		reset_offset_of(it->after) > reset_range(it, cl).start &&
+		!str_same(it->before, it->after);
+}
+
 static bool is_near_deletion(const struct command_item *it, const struct cluster *cl)
 {
 	return it->reset->is_near_deletion;
@@ -203,6 +216,13 @@ static const struct remark {
 	{ is_undated, SEVERITY_WARNING, "no-dated-record", "No dated record was found in ",
 		" since that time, so the target is the end. For records without timestamps, "
 		"reset to an offset." },
+	{ passes_undated, SEVERITY_WARNING, "no-dated-record",
+		"The reset skips records without a timestamp in ",
+		". To keep them, reset to an offset." },
+	{ comes_from_beyond, SEVERITY_WARNING, "was-beyond-end",
+		"The group's offset is beyond the end of ",
+		", so kafops can't tell what it has read. It will get no record before the "
+		"target." },
 	{ is_near_deletion, SEVERITY_WARNING, "near-retention",
 		"Retention may soon delete the target in ",
 		". With auto.offset.reset=latest, Java's default, the group then skips all records "
@@ -274,6 +294,8 @@ const char *reset_summary(const struct command *cm, const struct cluster *cl, st
 	const char *skipped = str_counted(ar, (uint64_t)sum.effect.skipped, noun);
 	const char *repeated = str_counted(ar, (uint64_t)sum.effect.repeated, noun);
 
+	if (sum.effect.skipped == 0 && cm->is_undo)
+		return arena_printf(ar, "The group will get back %s%s.", repeated, limit);
 	if (sum.effect.skipped == 0)
 		return arena_printf(ar, "The group will read %s again%s.", repeated, limit);
 	if (sum.effect.repeated == 0)
