@@ -58,8 +58,8 @@ static bool is_due(const struct traffic *tr, const struct group_partition *pa)
 		return is_unfetched(pa, &pa->search);
 	case FOUND_FAILURE:
 		return age >= RETRY_MS;
-	case FOUND_LIMIT:
-		return age >= TRAFFIC_OFF_VIEW_MS;
+	case FOUND_LIMIT: /* a time limit, which a busy broker also reaches */
+		return age >= (pa->lag <= SMALL_LAG ? RETRY_MS : REFRESH_MS);
 	case FOUND_RECORD:
 		return pa->is_stuck && age >= REFRESH_MS;
 	default:

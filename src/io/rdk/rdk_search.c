@@ -180,6 +180,17 @@ static void check_end(struct search_pass *ps, struct open_search *se)
 		se->has_offsets_ahead = true;
 }
 
+/* False: no message came within `wait_ms`. */
+static bool take_next(struct search_pass *ps, int wait_ms)
+{
+	rd_kafka_message_t *msg = rd_kafka_consume_queue(ps->queue, wait_ms);
+
+	if (!msg)
+		return false;
+	take_message(ps, msg);
+	return true;
+}
+
 static void fetch(struct search_pass *ps)
 {
 	struct open_search *end = ps->v + ps->n;
@@ -190,17 +201,19 @@ static void fetch(struct search_pass *ps)
 			!find(ps, se->topic, se->result->partition, SEARCH_FETCHING))
 			start(ps, se);
 	while (ps->n_open > 0 && may_wait(ps->rd, begun)) {
-		rd_kafka_message_t *msg = rd_kafka_consume_queue(ps->queue, WAIT_MS);
-
-		if (msg) {
-			take_message(ps, msg);
+		if (take_next(ps, WAIT_MS))
 			continue;
-		}
 		rd_kafka_poll(ps->rd->rk, 0);
-		for (struct open_search *se = ps->v; se < end && may_wait(ps->rd, begun); se++)
+		/* A check takes a round trip, so a message that has arrived goes first. */
+		for (struct open_search *se = ps->v; se < end && may_wait(ps->rd, begun); se++) {
+			if (take_next(ps, 0))
+				break;
 			if (se->state == SEARCH_FETCHING && !se->has_offsets_ahead)
 				check_end(ps, se);
+		}
 	}
+	while (ps->n_open > 0 && rdk_goes_on(ps->rd) && take_next(ps, 0))
+		continue;
 	for (struct open_search *se = ps->v; se < end; se++)
 		if (se->state == SEARCH_FETCHING && se->has_offsets_ahead)
 			settle(ps, se, (struct found_record){ .kind = FOUND_LIMIT });

@@ -482,8 +482,12 @@ const char *group_help_text(
 			? "Add members, or make them faster."
 			: "Make the members faster. An extra member would get no partition.";
 	case GROUP_STOPPED:
-		return start ? start
-			     : "Start its application, unless the group is no longer needed.";
+		if (start)
+			return start;
+		if (group_until_loss(cl, gr, ex.filter) == 0)
+			return "Start its application now, or raise the retention with kafops "
+			       "configs.";
+		return "Start its application, unless the group is no longer needed.";
 	default:
 		return start;
 	}
