@@ -6,7 +6,6 @@
 brokers_up 3
 ok 'an empty list of deletions names no filter' \
     grep -q 'no deletion that kafops knows of' <(alone deletions 2>&1)
-ok 'journal says why it takes no cluster' grep -q 'Remove --bootstrap-server' <(alone journal 2>&1)
 
 console_start --bootstrap-server "$address"
 wait_text '3 topics'

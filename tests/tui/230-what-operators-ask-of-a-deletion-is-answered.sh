@@ -20,10 +20,10 @@ MODEL=$top_srcdir/tests/model/traces
 
 # What happens with a marker for a topic that doesn't exist?
 at "$TRACES/ghost.trace" 2
-ok 'a marker for no topic is over at once, and says why' reads 'ghost done'
+ok 'a marker for no topic is over at once, and says why' reads 'ghost refused'
 ok '... in the list' reads 'no such topic'
 keys Enter
-ok '... and what became of it' reads 'No topic had this name. The controller removes such a marker at once.'
+ok '... and what became of it' reads 'The controller ignored the deletion marker: no such topic.'
 
 # And with one made by hand?
 at "$TRACES/hand-made.trace" 9
