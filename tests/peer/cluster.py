@@ -156,7 +156,8 @@ def addresses(prefix):
 
 def slowness(broker):
     with open(f"{folder}/state") as file:
-        return sum(float(word.split("=")[1]) for word in file.read().split() if word.startswith(f"slow-{broker}="))
+        words = file.read().split()
+    return sum(float(word.split("=")[1]) for word in words if word.startswith(f"slow-{broker}="))
 
 
 def live():
