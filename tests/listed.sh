@@ -26,10 +26,22 @@ unfuzzed()
     done
 }
 
+# The differences between the local.mk of each layer and its sorted files.
+misplaced()
+(
+    cd .. || exit
+    for list in src/*/local.mk ui/local.mk; do
+        folder=${list%/*}
+        diff <(grep -oP '^\t\K\S+' "$list") <(find "$folder" "${folder/src/include}" \
+            \( -name '*.[ch]' -o -name '*.def' \) ! -name portable.c | LC_ALL=C sort -u)
+    done
+)
+
 ./run --list >"$scratch/listed"
 is 'tests/suites lists every test' "$(unlisted)" ''
 is 'scripts/check runs every suite' "$(grep -o '^[a-z][^ ]*' suites | sort -u | while read -r suite; do
     grep -qw -- "$suite" ../scripts/check || echo "$suite"
 done)" ''
 is 'every codec has a fuzz target' "$(unfuzzed)" ''
+is 'the local.mk of each layer lists its files, sorted' "$(misplaced)" ''
 done_testing
