@@ -4,7 +4,7 @@
 #define BATCH_GROUPS_H
 
 #include "batch/job.h"
-#include "core/traffic/round.h"
+#include "core/rounds/round.h"
 
 /* The groups of --group. */
 struct traffic_wish batch_groups_wish(const struct batch_job *job);

@@ -2,8 +2,8 @@
 #include "batch/groups.h"
 
 #include "batch/wait.h"
+#include "core/groups/readers.h"
 #include "core/pattern/pattern.h"
-#include "core/traffic/readers.h"
 
 enum {
 	USUAL_SAMPLE_MS = 60000,

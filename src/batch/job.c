@@ -11,10 +11,10 @@
 #include "base/utf8.h"
 #include "batch/reported.h"
 #include "core/cluster/health.h"
+#include "core/groups/groups.h"
 #include "core/pattern/pattern.h"
-#include "core/traffic/traffic.h"
-#include "core/throttles/throttle.h"
 #include "core/select/preview.h"
+#include "core/throttles/throttle.h"
 #include "view/text/topic_facts.h"
 
 /* ---- what was asked for --------------------------------------------------------- */

@@ -3,7 +3,7 @@
 
 #include "batch/groups.h"
 #include "batch/wait.h"
-#include "core/traffic/rates.h"
+#include "core/rates/rates.h"
 
 enum { LOOK_EVERY_MS = 1000 };
 

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
-#include "core/traffic/traffic.h"
+#include "core/groups/groups.h"
 
 const char *status_level_name(enum health_level level)
 {

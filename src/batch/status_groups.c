@@ -2,7 +2,7 @@
 /* The findings of kafops status --group: by each group's state, or with --max-behind by its age. */
 #include "batch/groups.h"
 #include "batch/status_formats.h"
-#include "core/traffic/next.h"
+#include "core/groups/next.h"
 
 enum { GROUPS_NAMED = 3 };
 

@@ -44,8 +44,15 @@ libcore_a_SOURCES = \
 	include/core/cluster/types/ids.h \
 	include/core/cluster/types/step.h \
 	include/core/cluster/unlisted.h \
+	include/core/configs/configs.h \
+	include/core/configs/retention.h \
 	include/core/deletion/deletion.h \
 	include/core/goals/goal.h \
+	include/core/groups/groups.h \
+	include/core/groups/next.h \
+	include/core/groups/peek.h \
+	include/core/groups/readers.h \
+	include/core/groups/update.h \
 	include/core/health/causes.h \
 	include/core/health/report.h \
 	include/core/health/thresholds.h \
@@ -60,6 +67,7 @@ libcore_a_SOURCES = \
 	include/core/problems/problems.h \
 	include/core/problems/topic_config.h \
 	include/core/problems/under_cause.h \
+	include/core/rates/rates.h \
 	include/core/reassign/forecast.h \
 	include/core/reassign/growth.h \
 	include/core/reassign/plan.h \
@@ -71,8 +79,12 @@ libcore_a_SOURCES = \
 	include/core/reassign/plan_json.h \
 	include/core/reassign/plan_moves.h \
 	include/core/reassign/plan_outage.h \
+	include/core/removal/removal.h \
+	include/core/rescue/offline.h \
 	include/core/reset/csv.h \
 	include/core/reset/target.h \
+	include/core/rounds/round.h \
+	include/core/rounds/store.h \
 	include/core/run/driver.h \
 	include/core/run/part.h \
 	include/core/run/reversal.h \
@@ -105,17 +117,11 @@ libcore_a_SOURCES = \
 	include/core/timeline/store.h \
 	include/core/timeline/timeline.h \
 	include/core/timeline/timeline_text.h \
-	include/core/traffic/configs.h \
-	include/core/traffic/next.h \
-	include/core/traffic/offline.h \
-	include/core/traffic/peek.h \
-	include/core/traffic/rates.h \
-	include/core/traffic/readers.h \
-	include/core/traffic/retention.h \
-	include/core/traffic/round.h \
-	include/core/traffic/store.h \
+	include/core/traffic/answers.h \
+	include/core/traffic/step.h \
 	include/core/traffic/traffic.h \
-	include/core/traffic/transactions.h \
+	include/core/traffic/wish.h \
+	include/core/transactions/transactions.h \
 	include/core/world/world_facts.h \
 	include/core/zookeeper/zkdata.h \
 	include/core/zookeeper/zkpath.h \
@@ -175,6 +181,9 @@ libcore_a_SOURCES = \
 	src/core/cluster/types/config.c \
 	src/core/cluster/types/ids.c \
 	src/core/cluster/unlisted.c \
+	src/core/configs/configs.c \
+	src/core/configs/edits.c \
+	src/core/configs/retention.c \
 	src/core/deletion/deletion.c \
 	src/core/deletion/deletion_advice.c \
 	src/core/deletion/deletion_end.c \
@@ -211,6 +220,15 @@ libcore_a_SOURCES = \
 	src/core/goals/placement.h \
 	src/core/goals/traffic_balance.c \
 	src/core/goals/traffic_goal.c \
+	src/core/groups/ages.c \
+	src/core/groups/blockers.c \
+	src/core/groups/groups.c \
+	src/core/groups/judge.c \
+	src/core/groups/members.c \
+	src/core/groups/next.c \
+	src/core/groups/outlook.c \
+	src/core/groups/past.c \
+	src/core/groups/readers.c \
 	src/core/health/causes.c \
 	src/core/health/report.c \
 	src/core/health/thresholds.c \
@@ -264,6 +282,8 @@ libcore_a_SOURCES = \
 	src/core/problems/problems_throttles.c \
 	src/core/problems/topic_config.c \
 	src/core/problems/under_cause.c \
+	src/core/rates/filling.c \
+	src/core/rates/rates.c \
 	src/core/reassign/check/forecast.c \
 	src/core/reassign/check/plan_check.c \
 	src/core/reassign/check/plan_check_entry.c \
@@ -290,8 +310,14 @@ libcore_a_SOURCES = \
 	src/core/reassign/plan_facts.c \
 	src/core/reassign/plan_goal.c \
 	src/core/reassign/plan_moves.c \
+	src/core/removal/removal.c \
+	src/core/rescue/offline.c \
 	src/core/reset/csv.c \
 	src/core/reset/target.c \
+	src/core/rounds/round.c \
+	src/core/rounds/rounds_parts.h \
+	src/core/rounds/searches.c \
+	src/core/rounds/store.c \
 	src/core/run/checks/cancel_check.c \
 	src/core/run/checks/goal_result.c \
 	src/core/run/checks/goal_state.c \
@@ -370,26 +396,10 @@ libcore_a_SOURCES = \
 	src/core/timeline/subjects.h \
 	src/core/timeline/timeline.c \
 	src/core/timeline/timeline_text.c \
-	src/core/traffic/blockers.c \
-	src/core/traffic/configs.c \
-	src/core/traffic/edits.c \
-	src/core/traffic/groups.c \
-	src/core/traffic/judge.c \
+	src/core/traffic/brokers.c \
 	src/core/traffic/logs.c \
-	src/core/traffic/members.c \
-	src/core/traffic/next.c \
-	src/core/traffic/offline.c \
-	src/core/traffic/outlook.c \
-	src/core/traffic/past.c \
-	src/core/traffic/rates.c \
-	src/core/traffic/readers.c \
-	src/core/traffic/removal.c \
-	src/core/traffic/retention.c \
-	src/core/traffic/round.c \
-	src/core/traffic/searches.c \
-	src/core/traffic/store.c \
-	src/core/traffic/traffic_parts.h \
-	src/core/traffic/transactions.c \
+	src/core/traffic/step.c \
+	src/core/transactions/transactions.c \
 	src/core/zookeeper/zkdata.c \
 	src/core/zookeeper/zkdata_assign.c \
 	src/core/zookeeper/zkdata_broker.c \

@@ -7,9 +7,9 @@
 
 #include "base/json.h"
 #include "base/str.h"
+#include "core/configs/configs.h"
 #include "core/reassign/plan_facts.h"
 #include "core/reassign/plan_json.h"
-#include "core/traffic/configs.h"
 #include "core/reset/csv.h"
 #include "core/reset/target.h"
 

@@ -6,7 +6,7 @@
 #ifndef TESTS_LIB_FIXTURE_TRAFFIC_H
 #define TESTS_LIB_FIXTURE_TRAFFIC_H
 
-#include "core/traffic/round.h"
+#include "core/rounds/round.h"
 #include "tests/lib/fixture.h"
 
 enum { FLOW_PARTITIONS = 3, FLOW_GROUPS = 8, FLOW_SECONDS = 8000, FLOW_NONE = -1 };

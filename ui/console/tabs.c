@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "base/typed.h"
 #include "core/deletion/deletion.h"
-#include "core/traffic/traffic.h"
+#include "core/groups/groups.h"
 #include "ui/console/console.h"
 #include "ui/terminal/canvas.h"
 #include "ui/views/help.h"

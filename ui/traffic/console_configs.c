@@ -4,7 +4,7 @@
 
 #include "app/audit.h"
 #include "core/change/alter_configs.h"
-#include "core/traffic/round.h"
+#include "core/rounds/round.h"
 #include "ui/console/console.h"
 
 enum { CONFIRMING_MS = 3000, APPLIED_MS = 500 };

@@ -5,7 +5,7 @@
 #include "app/audit.h"
 #include "base/typed.h"
 #include "core/change/reset_offsets.h"
-#include "core/traffic/round.h"
+#include "core/rounds/round.h"
 #include "ui/console/console.h"
 #include "view/groups/group_text.h"
 #include "view/groups/peek_text.h"

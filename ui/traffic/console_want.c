@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "core/health/whatif.h"
 #include "core/moves/moves.h"
-#include "core/traffic/round.h"
+#include "core/rounds/round.h"
 #include "view/list/rate_fields.h"
 #include "view/plans/plan_form.h"
 #include "view/topics/partition_fields.h"

@@ -4,7 +4,7 @@
 #define CORE_CHANGE_ABORT_TRANSACTION_H
 
 #include "core/change/command.h"
-#include "core/traffic/transactions.h"
+#include "core/transactions/transactions.h"
 
 /* The item is left out unless the transaction hangs, and is older than any open one can be. */
 void command_add_abort(

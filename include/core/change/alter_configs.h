@@ -7,7 +7,7 @@
 #define CORE_CHANGE_ALTER_CONFIGS_H
 
 #include "core/change/command.h"
-#include "core/traffic/configs.h"
+#include "core/configs/configs.h"
 
 void command_add_edits(struct command *cm, const struct cluster *cl,
 	const struct command_subject *subject, struct config_edits edits);

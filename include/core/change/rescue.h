@@ -12,7 +12,7 @@
 #define CORE_CHANGE_RESCUE_H
 
 #include "core/change/record.h"
-#include "core/traffic/offline.h"
+#include "core/rescue/offline.h"
 
 struct outcome;
 

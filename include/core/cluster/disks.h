@@ -11,10 +11,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "core/cluster/rate_gauge.h"
-#include "core/cluster/identity.h"
-#include "core/cluster/types/ids.h"
 #include "base/units.h"
+#include "core/cluster/identity.h"
+#include "core/cluster/rate_gauge.h"
+#include "core/cluster/types/ids.h"
 
 struct disk_dir {
 	char *path;                  /* as the broker says it */
@@ -29,7 +29,7 @@ struct disk_dir {
 	struct since recalled;       /* by the model: when it failed, by the history; see disk_dir_since */
 	int32_t failed_epoch;        /* by the model: the controller's epoch then, -1 unknown */
 	int64_t given_bytes;         /* by the model: its size by --log-dir-size; 0: none */
-	/* By the model; see core/traffic/rates.h. The growth is what retention doesn't delete again. */
+	/* By the model; see core/rates/rates.h. The growth is what retention doesn't delete again. */
 	double growth_per_s;
 	dur_ms until_full;
 	bool may_fill;               /* within two days, if retention deleted nothing */
@@ -104,7 +104,7 @@ struct disks {
 	mono_ms last_activity;       /* by the model: of the cluster when the answer arrived */
 	mono_ms broker_returned;     /* by the model: the broker came up again after this answer; {0}: it didn't */
 	bool was_unreachable;        /* by the model: the broker, after this answer */
-	/* By the model; see core/traffic/rates.h. */
+	/* By the model; see core/rates/rates.h. */
 	mono_ms seen;
 	dur_ms apart;                /* from the answer before */
 	struct rate_gauge idle;            /* of each replica that isn't in `growing` */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * The requests about groups and offsets, and their answers. Unlike a poll, such a request is sent
- * only as a step of a round (core/traffic/round.h).
+ * only as a step of a round (core/rounds/round.h).
  *
  * A group's name may have any byte. A NUL is stored as the two bytes C0 80, as Java does.
  */
@@ -231,7 +231,7 @@ struct traffic_answer {
 	struct reported_transaction *transactions;
 	struct reported_topic *topics;
 	struct reported_search *searches;
-	uint32_t peek_id; /* unless 0, the answer is for core/traffic/peek.h, not for the model */
+	uint32_t peek_id; /* unless 0, the answer is for core/groups/peek.h, not for the model */
 	const struct record_contents *contents[ISOLATIONS];
 	uint32_t n_groups, n_tails, n_batches, n_producers, n_transactions, n_topics, n_searches;
 	struct reported_offsets offsets;

@@ -4,7 +4,7 @@
 #define CORE_THROTTLES_LAG_LIMIT_H
 
 #include "base/err.h"
-#include "core/traffic/traffic.h"
+#include "core/groups/groups.h"
 
 enum { LAG_PATIENCE_MS = 10 * 60000 }; /* with a group that doesn't improve */
 

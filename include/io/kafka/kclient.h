@@ -56,7 +56,7 @@ bool kclient_free(struct kclient **pp);
 
 /* Replaces the snapshot by a copy of `needs`. Repeating a call is cheap. */
 void kclient_need(struct kclient *kc, const struct needs *needs);
-/* Takes a step of a round (core/traffic/round.h). TRAFFIC_STEP_ENDED follows its answers, and
+/* Takes a step of a round (core/rounds/round.h). TRAFFIC_STEP_ENDED follows its answers, and
  * allows the next step. */
 void kclient_send_step(struct kclient *kc, struct traffic_step *step);
 /* Connects at once to all brokers that failed, also after a refused login. */

@@ -3,7 +3,7 @@
 #ifndef VIEW_GROUPS_GROUP_TEXT_H
 #define VIEW_GROUPS_GROUP_TEXT_H
 
-#include "core/traffic/traffic.h"
+#include "core/groups/groups.h"
 #include "view/list/view.h"
 
 /* The key of a group's row, and the argument of its page. A name may be "". */

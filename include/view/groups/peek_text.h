@@ -4,7 +4,7 @@
 #define VIEW_GROUPS_PEEK_TEXT_H
 
 #include "base/str.h"
-#include "core/traffic/peek.h"
+#include "core/groups/peek.h"
 
 extern const struct view_type peek_page;
 

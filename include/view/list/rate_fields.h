@@ -3,7 +3,7 @@
 #ifndef VIEW_LIST_RATE_FIELDS_H
 #define VIEW_LIST_RATE_FIELDS_H
 
-#include "core/traffic/rates.h"
+#include "core/rates/rates.h"
 #include "view/list/view.h"
 
 /* "1.2 MiB", after "~" if it is an estimate. */

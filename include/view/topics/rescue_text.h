@@ -3,7 +3,7 @@
 #ifndef VIEW_TOPICS_RESCUE_TEXT_H
 #define VIEW_TOPICS_RESCUE_TEXT_H
 
-#include "core/traffic/offline.h"
+#include "core/rescue/offline.h"
 
 /* Of the offline partitions of a topic, or of more. All zero: none. */
 struct offline_total {

@@ -3,7 +3,7 @@
 #include "base/mem.h"
 #include "core/change/address_map.h"
 #include "core/change/command.h"
-#include "core/traffic/readers.h"
+#include "core/groups/readers.h"
 #include "io/clock.h"
 #include "session_parts.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Fetches the record that the operator wants to see. */
 #include "base/mem.h"
-#include "core/traffic/peek.h"
+#include "core/groups/peek.h"
 #include "io/rdk/rdk.h"
 #include "session_parts.h"
 

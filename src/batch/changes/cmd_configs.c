@@ -4,6 +4,7 @@
 #include "batch/groups.h"
 #include "change.h"
 #include "core/change/alter_configs.h"
+#include "core/removal/removal.h"
 
 enum { CONFIRM_MS = 5000, CONFIRM_EVERY_MS = 200 };
 

@@ -8,8 +8,8 @@
 #include "change.h"
 #include "core/change/rescue.h"
 #include "core/cluster/assignment.h"
+#include "core/groups/readers.h"
 #include "core/pattern/pattern.h"
-#include "core/traffic/readers.h"
 #include "view/list/field.h"
 #include "view/topics/rescue_text.h"
 

@@ -9,8 +9,8 @@
 #include "batch/groups.h"
 #include "change.h"
 #include "core/change/reset_offsets.h"
+#include "core/groups/next.h"
 #include "core/reset/csv.h"
-#include "core/traffic/next.h"
 
 enum {
 	NAMED_MAX = 8,

@@ -6,9 +6,9 @@
 #include "batch/wait.h"
 #include "core/cluster/unlisted.h"
 #include "core/deletion/deletion.h"
+#include "core/groups/next.h"
 #include "core/health/report.h"
 #include "core/run/run_list.h"
-#include "core/traffic/next.h"
 #include "view/moves/move_text.h"
 #include "view/text/disk_text.h"
 

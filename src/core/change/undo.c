@@ -6,7 +6,7 @@
 #include "base/map.h"
 #include "core/change/check.h"
 #include "core/cluster/outcome.h"
-#include "core/traffic/traffic.h"
+#include "core/groups/groups.h"
 
 void undo_put_key(struct record_item *out, const struct command_item *it)
 {

@@ -10,8 +10,8 @@
 #include "core/moves/moves.h"
 #include "core/pattern/policy.h"
 #include "core/problems/problems.h"
+#include "core/rates/rates.h"
 #include "core/run/run_list.h"
-#include "core/traffic/rates.h"
 
 static const struct {
 	const char *name;

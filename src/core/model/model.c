@@ -13,7 +13,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/traffic/store.h"
+#include "core/rounds/store.h"
 #include "model_priv.h"
 
 struct fact model_fact(const struct event *ev)

@@ -8,9 +8,9 @@
  */
 #include <string.h>
 
-#include "base/mem.h"
 #include "base/map.h"
-#include "core/traffic/rates.h"
+#include "base/mem.h"
+#include "core/rates/rates.h"
 #include "model_priv.h"
 
 /* ---- runs ----------------------------------------------------------------------------- */

@@ -5,8 +5,8 @@
 #include "base/array.h"
 #include "base/map.h"
 #include "base/str.h"
+#include "core/rates/rates.h"
 #include "core/throttles/throttle.h"
-#include "core/traffic/rates.h"
 
 /* Bytes gained, until they cover enough time for a rate. */
 struct window {
@@ -16,7 +16,7 @@ struct window {
 
 struct partition_growth {
 	int64_t size, rate;
-	mono_ms seen; /* {0}: never */
+	mono_ms seen;              /* {0}: never */
 	struct window window, all; /* `all` is for the mean */
 	int32_t leader;
 	bool has_rate, is_estimated;

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "base/mem.h"
+#include "core/groups/readers.h"
 #include "core/pattern/pattern.h"
-#include "core/traffic/readers.h"
 
 bool lag_limit_read(struct lag_limit *limit, const char *text, struct err *err)
 {

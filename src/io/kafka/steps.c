@@ -3,7 +3,7 @@
 
 #include "base/array.h"
 #include "base/str.h"
-#include "core/traffic/round.h"
+#include "core/rounds/round.h"
 #include "guarded.h"
 #include "io/clock.h"
 #include "io/polls/traffic_request.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Sends the requests of one step of a round (core/traffic/round.h) over the brokers' links, several
+ * Sends the requests of one step of a round (core/rounds/round.h) over the brokers' links, several
  * at a time. Each answer and each failure becomes an event, and TRAFFIC_STEP_ENDED follows the
  * last. A silent broker is given up after a few seconds, so that the other brokers' groups stay
  * current. Like polls, the requests wait for a quota, and go through guarded.h if they need

@@ -15,14 +15,14 @@
 #include "base/str.h"
 #include "base/thread.h"
 #include "core/cluster/event.h"
-#include "core/traffic/round.h"
+#include "core/rounds/round.h"
 #include "io/clock.h"
 #include "io/evq.h"
-#include "io/polls/needs.h"
-#include "rdk_parts.h"
 #include "io/net/net.h"
 #include "io/net/sasl_first.h"
+#include "io/polls/needs.h"
 #include "io/token/token.h"
+#include "rdk_parts.h"
 
 enum { SERVE_MS = 50 };
 

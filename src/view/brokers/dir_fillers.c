@@ -6,7 +6,7 @@
 
 #include "base/array.h"
 #include "base/utf8.h"
-#include "core/traffic/retention.h"
+#include "core/configs/retention.h"
 
 enum { NAMED = 3, NAME_COLUMNS = 24, BAR_COLUMNS = 10 };
 

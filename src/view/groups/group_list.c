@@ -6,7 +6,7 @@
  */
 #include <string.h>
 
-#include "core/traffic/readers.h"
+#include "core/groups/readers.h"
 #include "view/groups/group_text.h"
 
 static const struct consumer_group *group(const struct item *it)

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
-#include "core/traffic/next.h"
+#include "core/groups/next.h"
 #include "view/groups/group_text.h"
 #include "view/text/sparkline.h"
 #include "view/topics/partition_fields.h"

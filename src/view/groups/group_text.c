@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "view/groups/group_text.h"
 
-#include "core/traffic/next.h"
+#include "core/groups/next.h"
 
 enum { SOON_MS = 24 * 60 * 60 * 1000 };
 

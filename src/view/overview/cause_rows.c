@@ -9,7 +9,7 @@
 #include "core/change/address_map.h"
 #include "core/deletion/deletion.h"
 #include "core/problems/problems.h"
-#include "core/traffic/offline.h"
+#include "core/rescue/offline.h"
 #include "core/traffic/traffic.h"
 #include "view/moves/run_text.h"
 #include "view/overview/overview_views.h"

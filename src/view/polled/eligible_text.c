@@ -4,7 +4,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
-#include "core/traffic/offline.h"
+#include "core/rescue/offline.h"
 #include "view/list/view.h"
 
 void start_order_add(

@@ -3,7 +3,7 @@
  * The settings of the topic in the view's argument, and the fields of `kafops configs`.
  * A row's key is the setting's name. it->of is a struct reported_config.
  */
-#include "core/traffic/configs.h"
+#include "core/configs/configs.h"
 #include "view/list/view.h"
 #include "view/topics/partition_fields.h"
 

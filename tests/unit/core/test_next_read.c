@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "core/traffic/next.h"
+#include "core/groups/next.h"
 #include "tests/lib/unit.h"
 
 enum { OFFSETS_MAX = 12, HISTORIES = 200000 };

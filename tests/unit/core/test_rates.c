@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
-#include "core/traffic/rates.h"
+#include "core/rates/rates.h"
 #include "tests/lib/fixture_traffic.h"
 #include "tests/lib/unit.h"
 

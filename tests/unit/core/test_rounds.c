@@ -10,7 +10,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/traffic/readers.h"
+#include "core/groups/readers.h"
 #include "tests/lib/fixture_traffic.h"
 #include "tests/lib/unit.h"
 

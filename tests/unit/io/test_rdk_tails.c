@@ -15,8 +15,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/event.h"
+#include "core/rounds/round.h"
 #include "core/settings/client_config.h"
-#include "core/traffic/round.h"
 #include "io/clock.h"
 #include "io/evq.h"
 #include "io/kafka/kclient.h"
@@ -149,7 +149,10 @@ static const struct event *read_tails(void)
 	return await(begin(NULL));
 }
 
-#define FROM(topic, id, offset) { 1, TRAFFIC_RECORDS, 0, topic, .partition = id, .number = offset }
+#define FROM(topic, id, offset) \
+	{ \
+		1, TRAFFIC_RECORDS, 0, topic, .partition = id, .number = offset \
+	}
 
 static const struct reported_search *search(const struct traffic_subject *v, size_t n)
 {

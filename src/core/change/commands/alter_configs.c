@@ -6,9 +6,10 @@
 
 #include "base/map.h"
 #include "config_effects.h"
+#include "core/groups/readers.h"
 #include "core/pattern/policy.h"
 #include "core/problems/topic_config.h"
-#include "core/traffic/readers.h"
+#include "core/removal/removal.h"
 
 /* ---- items ---- */
 

@@ -2,7 +2,8 @@
 #include "config_effects.h"
 
 #include "core/cluster/health.h"
-#include "core/traffic/configs.h"
+#include "core/configs/configs.h"
+#include "core/removal/removal.h"
 
 /* ---- records ---- */
 

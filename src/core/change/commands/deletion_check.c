@@ -11,9 +11,9 @@
 #include "core/cluster/appraisal.h"
 #include "core/cluster/health.h"
 #include "core/cluster/tool_command.h"
+#include "core/configs/retention.h"
 #include "core/deletion/deletion.h"
 #include "core/pattern/policy.h"
-#include "core/traffic/retention.h"
 
 struct deletion_checker {
 	void (*check_way)(struct check *, enum topic_standing);

@@ -4,7 +4,7 @@
 
 #include "core/change/check.h"
 #include "core/cluster/assignment.h"
-#include "core/traffic/readers.h"
+#include "core/groups/readers.h"
 
 enum { GROUPS_NAMED = 5, BROKERS_NAMED = 6 };
 

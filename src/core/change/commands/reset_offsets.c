@@ -3,7 +3,7 @@
  * Sets the committed offsets of a group without members. Brokers accept any offset and any group
  * name, so all is checked here. An item without `after` removes an offset.
  */
-#include "core/traffic/readers.h"
+#include "core/groups/readers.h"
 #include "reset_parts.h"
 
 #define WEEK_MS (INT64_C(7) * 24 * 60 * 60 * 1000)

@@ -5,7 +5,7 @@
 
 #include "core/change/check.h"
 #include "core/change/reset_offsets.h"
-#include "core/traffic/next.h"
+#include "core/groups/next.h"
 
 /* How an item got its target. */
 struct reset_choice {

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The rules about traffic: the busiest broker, the timetable, and the groups to give way to. */
 #include "base/str.h"
-#include "core/throttles/throttle_advice.h"
+#include "core/groups/readers.h"
 #include "core/throttles/lag_limit.h"
-#include "core/traffic/readers.h"
+#include "core/throttles/throttle_advice.h"
 #include "plan_check_impl.h"
 
 enum { BUSIER_PERCENT = 5, BUSIER_RATE = 16 << 10 };

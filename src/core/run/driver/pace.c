@@ -8,9 +8,9 @@
  */
 #include <string.h>
 
+#include "core/groups/readers.h"
 #include "core/run/run_counts.h"
 #include "core/throttles/throttle_advice.h"
-#include "core/traffic/readers.h"
 #include "drive.h"
 
 enum {

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Who reads topics and who writes to them, by the last rounds. Pure. */
+#ifndef CORE_GROUPS_READERS_H
+#define CORE_GROUPS_READERS_H
+
+#include "core/cluster/appraisal.h"
+#include "core/groups/groups.h"
+
+/* Why the last round may have missed groups, as a phrase. NULL: it has listed all. */
+const char *traffic_why_incomplete(const struct traffic *tr);
+/* The topics in which a group with a problem has unread records. The caller frees the array. */
+const char **traffic_unread_topics(const struct traffic *tr, size_t *n);
+
+/* A list of the groups that have a partition of one topic, with or without a commit. */
+struct topic_reader {
+	const struct consumer_group *group;
+	const struct topic_reader *next;
+};
+/* The caller frees the map, and the arena owns its lists. */
+struct map *readers_by_topic(const struct traffic *tr, struct arena *ar);
+/* The group has a partition of the topic that it hasn't left. */
+bool group_is_reader(const struct consumer_group *gr, const char *topic);
+
+/* Each fills in one half of the appraisal before a deletion. */
+void appraise_readers(struct appraisal *ap, const struct cluster *cl, const struct strset *topics);
+/* `first_round` has sampled the topics, and has ended at `first_seen`. */
+void appraise_writes(struct appraisal *ap, const struct cluster *cl, const struct strset *topics,
+	uint32_t first_round, wall_ms first_seen);
+/* The end of some partition is known. Otherwise a second sample can't show a write. */
+bool has_any_end(const struct cluster *cl, const struct strset *topics);
+
+#endif

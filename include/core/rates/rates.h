@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * How fast topics are written and disks fill. Bytes come from the sizes in the log dirs, and
+ * records from the ends that rounds sample. A log that shrinks gives no sample, so no rate is
+ * negative.
+ */
+#ifndef CORE_RATES_RATES_H
+#define CORE_RATES_RATES_H
+
+#include "core/configs/retention.h"
+
+enum { FILLING_MS = 24 * 60 * 60 * 1000 };
+
+struct rate {
+	double per_s;     /* -1: unknown */
+	bool is_estimate; /* retention or compaction has hidden some bytes */
+};
+
+/* What producers write to a partition, or with `pt` NULL to the whole topic. */
+struct rate rate_of_bytes(
+	const struct cluster *cl, const struct topic *tp, const struct partition *pt);
+struct rate rate_of_records(
+	const struct cluster *cl, const struct topic *tp, const struct partition *pt);
+struct rate rate_of_replica(const struct broker *br, const struct disk_replica *re);
+/* The replica grows as fast as it is copied, not as producers write. */
+bool replica_is_copy(const struct cluster *cl, int32_t broker, const struct disk_replica *re);
+/* False: the rates in br->disks and in its log dirs are unknown. */
+bool broker_has_rates(const struct broker *br);
+/* Some broker reports its log dirs, but hasn't done so for long enough. */
+bool rates_are_pending(const struct cluster *cl);
+/* The oldest report that the rates come from. {0}: there is none. */
+wall_ms rates_seen(const struct cluster *cl);
+/* Until the log dir is full at the present rates. -1: unknown. NEVER_MS: it doesn't fill. */
+dur_ms dir_until_full(const struct broker *br, const struct disk_dir *dir, wall_ms now);
+/* It will be full within FILLING_MS. */
+bool dir_is_filling(const struct broker *br, const struct disk_dir *dir);
+/* The topics that grow and whose config is not read yet. The caller frees the array. */
+const char **rates_unread_topics(const struct cluster *cl, size_t *n);
+
+/* For the model. Call the first before `fresh` replaces br->disks, and the second afterwards. */
+void rates_take_sizes(
+	const struct cluster *cl, const struct broker *br, struct disks *fresh, mono_ms seen);
+void rates_update(const struct cluster *cl, const struct broker *br);
+
+/* ---- filling.c ---- */
+
+/* The largest size of a replica that grows at this rate, with the special values of a limit. */
+int64_t retention_peak(const struct retention *re, const struct broker *br, double per_s);
+/* A copy grows until it has the size of its leader. -1: unknown. */
+int64_t copy_final_size(const struct cluster *cl, const struct disk_replica *re);
+/* Sets the growth of each log dir, and the time until it is full */
+void forecast_dirs(const struct cluster *cl, const struct broker *br);
+
+#endif

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The forecast of what a change of configs removes, and which readers lose it. Pure. */
+#ifndef CORE_REMOVAL_REMOVAL_H
+#define CORE_REMOVAL_REMOVAL_H
+
+#include "core/configs/configs.h"
+#include "core/groups/groups.h"
+
+struct topic_reader;
+
+/* What keeps Kafka from deleting the records of a partition that are past a limit. */
+enum retention_blocker {
+	RETENTION_FUTURE_RECORD,
+	RETENTION_UNDATED,
+	RETENTION_DIR_MOVE,
+	RETENTION_OVERDUE,
+	RETENTION_BROKER_DOWN,
+	RETENTION_UNDER_MIN,
+	RETENTION_BLOCKERS
+};
+
+/* What a removal costs one group, at most. */
+struct reader_loss {
+	const char *group;
+	int64_t lost;   /* removed before the group has read them */
+	int64_t missed; /* with auto.offset.reset=latest; includes `lost` */
+	/* Partitions whose start can pass the commit, and those without a commit inside the log. */
+	struct ids passed, outside;
+	bool has_members;
+};
+
+/* What retention or compaction can remove from a topic by the broker's next check. */
+struct removal {
+	bool is_possible;    /* else all is zero */
+	const char *why_all; /* "compaction", if only "up to all" is known; else NULL */
+	const char *failure; /* why `records` is unknown; NULL: it is known */
+	int64_t records;     /* at most, including those that are written until the check */
+	/* If all records have the same size. The bytes are of all replicas; -1: unknown. */
+	int64_t likely_records, bytes;
+	int64_t present; /* records */
+	/* The size of all replicas at the present rates. -1: unknown. */
+	int64_t peak;
+	size_t n_open; /* partitions with writes that may have only their active segment */
+	bool is_by_size;
+	dur_ms within;
+	size_t n_partial; /* partitions in which less than a segment is past the limit */
+	size_t n_blocked[RETENTION_BLOCKERS]; /* partitions */
+	bool may_move_dirs;                   /* a broker of the topic has several log dirs */
+	struct reader_loss *readers;          /* the most lost records first */
+	size_t n_readers;
+	size_t n_affected; /* more readers follow: they miss nothing, but their commit leaves the
+			      log */
+};
+
+/* Call it when a round with these edits of one topic has ended. The arena owns the result. */
+struct removal removal_of(const struct cluster *cl, struct config_edits edits,
+	const struct topic_reader *readers, struct arena *ar);
+/* This edit alone is of a kind that can remove records. */
+bool edit_may_remove(const char *key);
+
+/* ---- for the rounds ---- */
+
+struct next_step;
+
+void query_removal(struct next_step *ns);
+void query_first_records(struct next_step *ns);
+/* The edits of the wish may remove a record that this reader hasn't read. */
+bool removal_may_reach(const struct next_step *ns, const struct group_partition *pa);
+
+#endif

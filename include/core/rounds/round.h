@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Plans the steps of one round: list the groups, fetch their members and offsets, and only then
+ * the ends of the logs, so that no lag is negative. More steps find the age of unread records.
+ * Each step reads what the model has made of the answers before it. No step has FindCoordinator,
+ * which would create OFFSETS_TOPIC. Pure.
+ */
+#ifndef CORE_ROUNDS_ROUND_H
+#define CORE_ROUNDS_ROUND_H
+
+#include "base/strset.h"
+#include "core/groups/groups.h"
+#include "core/traffic/step.h"
+
+/* All zero: a new round. */
+struct traffic_round {
+	int n_steps, n_survey_steps;
+	const struct group_partition **searches; /* for the age of their next record */
+	size_t n_searches, cap_searches;
+};
+
+/* The caller frees the step. NULL: the round is over, and `round` is a new one. */
+struct traffic_step *round_next(
+	struct traffic_round *round, const struct cluster *cl, const struct traffic_wish *wish);
+void round_fini(struct traffic_round *round);
+/* From the start of one round to the next. Large rounds are rarer. */
+dur_ms round_interval(const struct traffic *tr, const struct traffic_wish *wish);
+/* The same for `topics_every`. */
+dur_ms round_topics_interval(const struct cluster *cl, const struct traffic_wish *wish);
+/* The groups whose tail is due, with their partition of OFFSETS_TOPIC. NULL: none. */
+struct traffic_step *round_past(const struct cluster *cl, const struct traffic_wish *wish);
+
+#endif

@@ -1,0 +1,235 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Plans and stores the descriptions of topics, and Kafka's verdict on edits of their configs. */
+#include "core/configs/configs.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/array.h"
+#include "base/map.h"
+#include "base/str.h"
+#include "core/configs/retention.h"
+#include "core/traffic/answers.h"
+#include "core/traffic/step.h"
+
+enum { TOPIC_TEXT_BYTES = 4096, MESSAGE_MAX = 200 };
+
+/* ---- steps ---- */
+
+/* The defaults of a leader are those in force. */
+static int32_t describer_of(const struct cluster *cl, const char *topic)
+{
+	const struct topic *tp = cluster_topic_find(cl, topic);
+
+	for (size_t i = 0; tp && i < tp->n_parts; i++) {
+		const struct broker *br = cluster_broker_find(cl, live_leader(&tp->parts[i]));
+
+		if (br && !cluster_broker_is_silent(cl, br))
+			return br->id;
+	}
+	for (size_t i = 0; tp && i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up && !cluster_broker_is_silent(cl, cl->brokers[i]))
+			return cl->brokers[i]->id;
+	return BROKER_NONE;
+}
+
+static void query_description(struct next_step *ns, const char *topic)
+{
+	step_add(ns,
+		(struct traffic_subject){
+			describer_of(ns->cl, topic), TRAFFIC_CONFIGS, .name = topic });
+}
+
+/* A broker reads ZooKeeper for the answer. Without ZooKeeper, each request blocks a thread. */
+void query_configs(struct next_step *ns)
+{
+	const struct traffic_wish *wish = ns->wish;
+
+	if (cluster_is_stale(ns->cl))
+		return;
+	for (size_t i = 0; wish->describes && i < wish->topics.n; i++)
+		query_description(ns, wish->topics.v[i]);
+	for (size_t i = 0; i < wish->edits.n; i += config_edits_from(wish->edits, i).n)
+		query_description(ns, wish->edits.v[i].topic);
+}
+
+/* A refusal could quote a secret. */
+static bool may_validate(const struct described_topic *dt, struct config_edits edits)
+{
+	for (size_t i = 0; dt && i < edits.n; i++) {
+		const struct reported_config *config = described_config(dt, edits.v[i].key);
+
+		if (!config || config->is_sensitive)
+			return false;
+	}
+	return dt != NULL;
+}
+
+void query_validation(struct next_step *ns)
+{
+	struct config_edits one;
+
+	for (size_t at = 0; ns->wish->validates && at < ns->wish->edits.n; at += one.n) {
+		one = config_edits_from(ns->wish->edits, at);
+		if (!may_validate(described_find(ns->cl, one.v->topic), one))
+			continue;
+		int32_t broker = describer_of(ns->cl, one.v->topic);
+
+		for (const struct config_edit *edit = one.v; edit < one.v + one.n; edit++)
+			step_add(ns,
+				(struct traffic_subject){ broker, TRAFFIC_VALIDATION,
+					.name = edit->topic, .number = edit - one.v,
+					.key = arena_strdup(ns->step->ar, edit->key),
+					.value = edit->value
+						? arena_strdup(ns->step->ar, edit->value)
+						: NULL });
+	}
+}
+
+/* ---- answers ---- */
+
+void described_free(void *p)
+{
+	struct described_topic *dt = p;
+
+	if (dt)
+		arena_free(&dt->ar);
+	mem_free(&dt);
+}
+
+static const char *copy(struct arena *ar, const char *text)
+{
+	return text ? arena_strdup(ar, text) : NULL;
+}
+
+static int config_cmp(const void *a, const void *b)
+{
+	return strcmp(
+		((const struct reported_config *)a)->key, ((const struct reported_config *)b)->key);
+}
+
+static const char *error_text(
+	const struct reported_topic *from, const char *right, struct arena *ar)
+{
+	if (from->error == ERROR_TOPIC_FORBIDDEN)
+		return arena_printf(ar, "this login needs %s on the topic", right);
+	if (from->error == ERROR_UNKNOWN_PARTITION)
+		return "the broker doesn't know the topic";
+	return from->message && *from->message
+		? arena_strdup(ar, STR_QUOTE(from->message, MESSAGE_MAX))
+		: arena_printf(ar, "the broker answers with error %d", from->error);
+}
+
+/* A broker lists no synonym for a default that it counts in hours, or that it has no name for. */
+static const char *unlisted_default(const struct broker *br, const char *key, struct arena *ar)
+{
+	int64_t limit = retention_default(br, key);
+
+	if (str_same(key, "remote.storage.enable"))
+		return "false";
+	return limit < 0            ? NULL
+		: limit == NEVER_MS ? "-1"
+				    : arena_printf(ar, "%lld", (long long)limit);
+}
+
+static void take_description(struct traffic *tr, const struct broker *br,
+	const struct reported_topic *from, mono_ms seen)
+{
+	struct described_topic dt = { arena_new(TOPIC_TEXT_BYTES), .seen = seen,
+		.round = tr->round };
+
+	dt.failure = from->error ? error_text(from, "DESCRIBE_CONFIGS", dt.ar) : NULL;
+	dt.v = arena_alloc(dt.ar, (from->n_configs + 1) * sizeof(*dt.v));
+	for (; dt.n < from->n_configs; dt.n++) {
+		struct reported_config config = from->configs[dt.n];
+
+		config.key = copy(dt.ar, config.key);
+		config.value = copy(dt.ar, config.value);
+		config.without_override = config.without_override
+			? copy(dt.ar, config.without_override)
+			: unlisted_default(br, config.key, dt.ar);
+		dt.v[dt.n] = config;
+	}
+	qsort(dt.v, dt.n, sizeof(*dt.v), config_cmp);
+	described_free(map_set(tr->described, from->name, mem_dup(&dt, sizeof(dt))));
+}
+
+/* Other errors say nothing about the edits. */
+static void take_verdict(struct traffic *tr, const struct reported_topic *from)
+{
+	struct described_topic *dt = map_find(tr->described, from->name);
+	bool is_refused = from->error == ERROR_TOPIC_FORBIDDEN ||
+		from->error == ERROR_INVALID_CONFIG || from->error == ERROR_INVALID_REQUEST ||
+		from->error == ERROR_POLICY;
+
+	if (!dt)
+		return;
+	dt->refusal = is_refused ? error_text(from, "ALTER_CONFIGS", dt->ar) : NULL;
+}
+
+void configs_take(const struct cluster *cl, const struct event *ev)
+{
+	const struct traffic_answer *an = ev->u.traffic;
+
+	for (uint32_t i = 0; i < an->n_topics; i++)
+		if (an->kind == TRAFFIC_CONFIGS)
+			take_description(cl->traffic, cluster_broker_find(cl, ev->id),
+				&an->topics[i], ev->seen);
+		else
+			take_verdict(cl->traffic, &an->topics[i]);
+}
+
+void configs_publish(struct traffic *tr)
+{
+	const char *topic;
+	void *value;
+
+	for (struct map_iter it = map_iter(tr->described); map_next(&it, &topic, &value);)
+		if (((const struct described_topic *)value)->round != tr->round)
+			described_free(map_remove(tr->described, topic));
+}
+
+/* ---- reading ---- */
+
+const struct described_topic *described_find(const struct cluster *cl, const char *topic)
+{
+	const struct described_topic *dt = map_find(cl->traffic->described, topic);
+
+	return dt && !dt->failure ? dt : NULL;
+}
+
+const char *why_undescribed(const struct cluster *cl, const char *topic)
+{
+	const struct described_topic *dt = map_find(cl->traffic->described, topic);
+	const struct traffic_broker *br = traffic_broker_find(cl->traffic, describer_of(cl, topic));
+
+	if (dt)
+		return dt->failure;
+	if (!cluster_topic_find(cl, topic))
+		return "the topic no longer exists";
+	if (cluster_is_stale(cl))
+		return cluster_stale_reason(cl);
+	return br && br->failure ? br->failure : "no broker has answered yet";
+}
+
+const struct reported_config *described_config(const struct described_topic *dt, const char *key)
+{
+	size_t at = lower_bound(i, dt->n, strcmp(dt->v[i].key, key) < 0);
+
+	return at < dt->n && str_same(dt->v[at].key, key) ? &dt->v[at] : NULL;
+}
+
+const char *described_override(const struct described_topic *dt, const char *key)
+{
+	const struct reported_config *config = described_config(dt, key);
+
+	return config && config->source == CONFIG_OF_TOPIC ? config->value : NULL;
+}
+
+const char *config_source_name(enum config_source source)
+{
+	static const char *const names[] = { NULL, "topic", "broker", "cluster", "static",
+		"default" };
+
+	return names[source];
+}

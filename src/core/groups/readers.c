@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "core/groups/readers.h"
+
+#include "base/array.h"
+#include "base/map.h"
+#include "base/str.h"
+#include "core/traffic/answers.h"
+
+const char *traffic_why_incomplete(const struct traffic *tr)
+{
+	if (tr->sees_groups == KNOW_ABSENT)
+		return "this user has no permission to see all groups";
+	return tr->gap;
+}
+
+const char **traffic_unread_topics(const struct traffic *tr, size_t *n)
+{
+	const char **topics = mem_array(map_count(tr->logs) + 1, sizeof(*topics));
+	struct map *seen = map_new();
+
+	*n = 0;
+	for (size_t i = 0; i < tr->n_groups; i++) {
+		const struct consumer_group *gr = tr->groups[i];
+		const char *last = NULL;
+
+		for (size_t k = 0; gr->is_current && gr->state < GROUP_OK && k < gr->n_parts; k++) {
+			const char *topic = gr->parts[k].log->topic;
+
+			if (topic == last || gr->parts[k].lag <= 0 || gr->parts[k].is_left)
+				continue;
+			if (!map_set(seen, topic, seen))
+				topics[(*n)++] = topic;
+			last = topic;
+		}
+	}
+	map_free(&seen, NULL);
+	return topics;
+}
+
+static bool begins_topic(const struct consumer_group *gr, size_t at)
+{
+	return at == 0 || gr->parts[at].log->topic != gr->parts[at - 1].log->topic;
+}
+
+struct map *readers_by_topic(const struct traffic *tr, struct arena *ar)
+{
+	struct map *readers = map_new();
+
+	for (size_t i = 0; i < tr->n_groups; i++) {
+		const struct consumer_group *gr = tr->groups[i];
+
+		for (size_t k = 0; k < gr->n_parts; k++) {
+			if (!begins_topic(gr, k))
+				continue;
+			struct topic_reader *reader = arena_alloc(ar, sizeof(*reader));
+
+			reader->group = gr;
+			reader->next = map_set(readers, gr->parts[k].log->topic, reader);
+		}
+	}
+	return readers;
+}
+
+bool group_is_reader(const struct consumer_group *gr, const char *topic)
+{
+	const struct group_partition *pa;
+
+	for (size_t at = 0; (pa = group_next(gr, (struct topic_filter){ .name = topic }, &at));)
+		if (!pa->is_left)
+			return true;
+	return false;
+}
+
+/* A group that has committed nothing yet loses its records, too. */
+static void appraise_group(
+	struct appraisal *ap, const struct consumer_group *gr, const struct strset *topics)
+{
+	bool reads = false, has_commit = false;
+	SCOPED_STRBUF(name);
+
+	for (size_t i = 0; i < gr->n_parts; i++) {
+		const char *topic = gr->parts[i].log->topic;
+
+		if (!begins_topic(gr, i) || !strset_has(topics, topic))
+			continue;
+		reads = true;
+		has_commit |= group_has_offsets_on(gr, topic);
+	}
+	if (!reads)
+		return;
+	strbuf_printf(&name, "%s%s", gr->name, has_commit ? "" : " (reads without a commit)");
+	appraisal_add_group(ap, name.s);
+}
+
+void appraise_readers(struct appraisal *ap, const struct cluster *cl, const struct strset *topics)
+{
+	const struct traffic *tr = cl->traffic;
+	const char *why = traffic_why_incomplete(tr);
+
+	for (size_t i = 0; i < tr->n_groups; i++) {
+		const struct consumer_group *gr = tr->groups[i];
+
+		ap->groups_seen += gr->is_current;
+		why = why ? why : gr->failure;
+		appraise_group(ap, gr, topics);
+	}
+	ap->groups_total = tr->n_groups;
+	ap->groups_pending = false;
+	ap->groups_known = ap->groups_seen + ap->n_groups > 0 || !why;
+	ap->lacks_groups = tr->gap && why == tr->gap;
+	if (!ap->groups_known && tr->sees_groups == KNOW_ABSENT)
+		why = "no permission: this user needs DESCRIBE on the groups";
+	ap->why_groups = mem_strdup_or_null(why);
+}
+
+bool has_any_end(const struct cluster *cl, const struct strset *topics)
+{
+	for (size_t i = 0; i < topics->n; i++) {
+		const struct topic_logs *logs = map_find(cl->traffic->logs, topics->v[i]);
+
+		for (size_t k = 0; logs && k < logs->n; k++)
+			if (logs->v[k]->range.end >= 0)
+				return true;
+	}
+	return false;
+}
+
+static char *why_unsampled(
+	const struct cluster *cl, const struct partition_log *first, size_t n_leaderless)
+{
+	SCOPED_STRBUF(text);
+
+	if (first->topic)
+		strbuf_printf(
+			&text, "%s-%d: %s", first->topic, first->partition, log_failure(cl, first));
+	else
+		strbuf_printf(&text, "%s partition%s no leader", UNITS_COUNT((int64_t)n_leaderless),
+			n_leaderless == 1 ? " has" : "s have");
+	return strbuf_take(&text);
+}
+
+void appraise_writes(struct appraisal *ap, const struct cluster *cl, const struct strset *topics,
+	uint32_t first_round, wall_ms first_seen)
+{
+	struct partition_log failed = { 0 };
+	size_t n_leaderless = 0;
+
+	for (size_t i = 0; i < topics->n; i++) {
+		const struct topic *tp = cluster_topic_find(cl, topics->v[i]);
+		bool is_active = false;
+
+		for (size_t k = 0; tp && k < tp->n_parts; k++) {
+			const struct partition_log *log =
+				traffic_log(cl->traffic, tp->name, tp->parts[k].id);
+
+			is_active |= log && log->grew_after.ms >= first_seen.ms;
+			if (log && log->sampled_since > 0 && log->sampled_since <= first_round)
+				continue;
+			if (live_leader(&tp->parts[k]) == BROKER_NONE)
+				n_leaderless++;
+			else if (!failed.topic)
+				failed = log ? *log
+					     : (struct partition_log){ .topic = tp->name,
+						       .partition = tp->parts[k].id };
+		}
+		if (is_active)
+			appraisal_add_active(ap, tp->name);
+	}
+	ap->writes_pending = false;
+	ap->writes_again.ms = 0;
+	ap->writes_known = !failed.topic && n_leaderless == 0;
+	if (!ap->writes_known)
+		ap->why_writes = why_unsampled(cl, &failed, n_leaderless);
+}

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the files of core/rounds share. */
+#ifndef CORE_ROUNDS_ROUNDS_PARTS_H
+#define CORE_ROUNDS_ROUNDS_PARTS_H
+
+#include "core/groups/groups.h"
+#include "core/traffic/step.h"
+
+/* round.c */
+bool step_is_focus(const struct next_step *ns, const struct consumer_group *gr);
+
+/* searches.c */
+void query_records(struct next_step *ns);
+void searches_take(struct traffic *tr, const struct event *ev);
+
+#endif
