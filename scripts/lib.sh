@@ -24,7 +24,7 @@ packages_check="libcmocka-dev binutils fish zsh git groff-base jq man-db openssl
     libmonitoring-plugin-perl python3-prometheus-client"
 # For `scripts/check builds` and `scripts/check matrix`.
 packages_builds="build-essential debhelper liblz4-dev libzstd-dev zlib1g-dev clang libclang-rt-dev
-    clang-tidy shellcheck flake8 mypy kcat krb5-kdc krb5-admin-server"
+    clang-format clang-tidy shellcheck flake8 mypy kcat krb5-kdc krb5-admin-server"
 
 # ---- progress and errors ----
 

@@ -11,16 +11,22 @@ fails_with() { ! scripts/lint >"$scratch/out" 2>&1 && grep -q "$1" "$scratch/out
 mkdir -p "$scratch/tree/scripts" "$scratch/tree/tests/lint"
 cd "$scratch/tree" || exit
 git init -q
-cp "$top_srcdir/.clang-tidy" .
+cp "$top_srcdir"/.clang-{format,tidy} .
 cp "$top_srcdir"/scripts/{lint,lib.sh} scripts
 printf '%s\n' scripts/lib.sh old.c old.sh old.py >tests/lint/exempt.txt
-echo 'int f(int a) { return a == a; }' >old.c
+echo loose.c >tests/lint/unformatted.txt
+echo 'int  f(int a);' >loose.c
+printf 'int f(int a)\n{\n\treturn a == a;\n}\n' >old.c
 printf '#!/bin/sh\ncd somewhere\nls\n' >old.sh
 echo 'print(undefined)' >old.py
 
 ok 'faults in exempt files pass' scripts/lint
 cp old.c tests/new.c
 ok 'a fault in a new C file fails' fails_with 'new.c.*misc-redundant-expression'
+cp loose.c tests/new.c
+ok "a new C file that isn't formatted fails" fails_with 'new.c.*clang-format'
+clang-format -i tests/new.c
+ok '... and passes after clang-format' scripts/lint
 rm tests/new.c
 install old.sh scripts/new
 ok 'a fault in a new script without an extension fails' fails_with SC2164
