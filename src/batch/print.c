@@ -316,6 +316,7 @@ struct print_column {
 	char *field;
 	char *title;
 	size_t at;          /* of its value in a row of fields */
+	bool is_found;      /* `at` is known */
 	size_t width;
 	bool is_right;      /* holds numbers, or nothing known, alone */
 	bool is_bytes;
@@ -326,7 +327,7 @@ struct print_table {
 	size_t n_cols;
 	size_t last_room;   /* for the last cell of a line */
 	size_t cell_room;   /* a wider cell widens only its own row */
-	struct strbuf cell; /* not yet printable */
+	struct strbuf cells; /* row by row, each with its NUL; not yet printable */
 };
 
 static char *capitals(const char *field)
@@ -354,32 +355,28 @@ static struct value find_value(struct print_column *co, const struct print_row *
 {
 	if (row->object)
 		return value_json(json_object_get(row->object, co->field));
-	while (strcmp(row->fields->v[co->at]->json, co->field) != 0) {
+	while (!co->is_found && strcmp(row->fields->v[co->at]->json, co->field) != 0) {
 		co->at++;
 		assert(co->at < row->n);
 	}
+	co->is_found = true;
 	return row->values[co->at];
 }
 
-/* Sets tb->cell, and returns its width. Without a row, the cell is the title. */
-static size_t load_cell(struct print_table *tb, struct print_column *co, const struct print_row *row)
+static void put_cell(struct strbuf *out, struct print_column *co, struct value value)
 {
-	struct value value = row ? find_value(co, row) : value_text(co->title);
-
-	strbuf_clear(&tb->cell);
 	if (value.type == VALUE_JSON && json_is_integer(value.json))
 		value = value_of(VALUE_NUMBER, json_integer_value(value.json));
 	if (value.type == VALUE_JSON) {
-		put_value(&tb->cell, value.json);
+		put_value(out, value.json);
 		co->is_right &= !value.json || json_is_null(value.json) || json_is_number(value.json);
-		return utf8_columnsn(tb->cell.s, tb->cell.len);
+		return;
 	}
 	if (co->is_bytes && value.type == VALUE_NUMBER)
-		strbuf_put(&tb->cell, UNITS_BYTES(value.n));
+		strbuf_put(out, UNITS_BYTES(value.n));
 	else
-		put_plain(&tb->cell, &value);
-	co->is_right &= !row || value.type == VALUE_NUMBER;
-	return tb->cell.len;
+		put_plain(out, &value);
+	co->is_right &= value.type == VALUE_NUMBER;
 }
 
 static void put_blanks(struct strbuf *out, size_t n)
@@ -398,13 +395,18 @@ static void end_line(struct strbuf *out)
 	strbuf_putc(out, '\n');
 }
 
-static void measure_row(struct print_table *tb, const struct print_row *row)
+/* Keeps the cells until all widths are known, because making a row costs more than printing it. */
+static void add_row(struct print_table *tb, const struct print_row *row)
 {
 	for (size_t c = 0; c < tb->n_cols; c++) {
-		size_t columns = load_cell(tb, &tb->cols[c], row);
+		struct print_column *co = &tb->cols[c];
+		size_t begin = tb->cells.len, columns;
 
-		if (columns > tb->cols[c].width && columns <= tb->cell_room)
-			tb->cols[c].width = columns;
+		put_cell(&tb->cells, co, find_value(co, row));
+		columns = utf8_columnsn(tb->cells.s + begin, tb->cells.len - begin);
+		strbuf_putc(&tb->cells, '\0');
+		if (columns > co->width && columns <= tb->cell_room)
+			co->width = columns;
 	}
 }
 
@@ -423,23 +425,26 @@ static void narrow(struct print_table *tb, size_t max_columns)
 	tb->last_room = max_columns - between - first->width;
 }
 
-static void put_row(struct strbuf *out, struct print_table *tb, const struct print_row *row)
+/* Takes the first cell of a row, and returns the first cell of the next row. */
+static const char *put_row(struct strbuf *out, const struct print_table *tb, const char *cell)
 {
 	for (size_t c = 0; c < tb->n_cols; c++) {
 		struct print_column *co = &tb->cols[c];
-		size_t columns = load_cell(tb, co, row);
+		size_t len = strlen(cell), columns = utf8_columnsn(cell, len);
 		bool ends_line = columns > co->width && columns <= tb->cell_room;
 		size_t padding = ends_line ? co->width : columns > co->width ? 0 : co->width - columns;
 
 		if (c + 1 == tb->n_cols && columns > tb->last_room)
 			end_line(out);
 		put_blanks(out, (c ? GAP : 0) + (co->is_right ? padding : 0));
-		utf8_printable(out, tb->cell.s, tb->cell.len, false);
+		utf8_printable(out, cell, len, false);
 		if (ends_line)
 			end_line(out);
 		put_blanks(out, co->is_right ? 0 : padding);
+		cell += len + 1;
 	}
 	end_line(out);
+	return cell;
 }
 
 static void put_table(struct printer *pr, const struct envelope *env, const char *const *fields)
@@ -447,26 +452,28 @@ static void put_table(struct printer *pr, const struct envelope *env, const char
 	struct print_table tb = { .last_room = SIZE_MAX, .cell_room = env->stream.cell_columns ? env->stream.cell_columns : SIZE_MAX };
 	size_t n_rows = count_items(env);
 	struct print_row row;
+	const char *cell;
 
 	while (fields[tb.n_cols])
 		tb.n_cols++;
 	if (n_rows == 0 || tb.n_cols == 0)
 		return;
-	strbuf_init(&tb.cell);
+	strbuf_init(&tb.cells);
 	tb.cols = mem_array(tb.n_cols, sizeof(*tb.cols));
-	for (size_t c = 0; c < tb.n_cols; c++)
+	for (size_t c = 0; c < tb.n_cols; c++) {
 		column_init(&tb.cols[c], fields[c]);
+		strbuf_put(&tb.cells, tb.cols[c].title);
+		strbuf_putc(&tb.cells, '\0');
+	}
 	for (size_t i = 0; i < n_rows; i++) {
 		row_init(&row, env, i);
-		measure_row(&tb, &row);
+		add_row(&tb, &row);
 		row_fini(&row);
 	}
 	narrow(&tb, env->stream.max_columns);
-	put_row(&pr->text, &tb, NULL);
+	cell = put_row(&pr->text, &tb, tb.cells.s);
 	for (size_t i = 0; i < n_rows && pr->error == 0; i++) {
-		row_init(&row, env, i);
-		put_row(&pr->text, &tb, &row);
-		row_fini(&row);
+		cell = put_row(&pr->text, &tb, cell);
 		write_if_above(pr, PIECE_BYTES);
 	}
 	for (size_t c = 0; c < tb.n_cols; c++) {
@@ -474,7 +481,7 @@ static void put_table(struct printer *pr, const struct envelope *env, const char
 		mem_free(&tb.cols[c].title);
 	}
 	mem_free(&tb.cols);
-	strbuf_fini(&tb.cell);
+	strbuf_fini(&tb.cells);
 }
 
 /* ---- all ------------------------------------------------------------------------- */

@@ -72,9 +72,12 @@ const char *partition_replicas_text(const struct item *it)
 
 	if (it->form == FORM_ORDER)
 		return "";
-	for (size_t i = 0; i < pt->n_replicas; i++)
-		strbuf_printf(&sb, "%s%d%s", i ? separator : "", pt->ids[i],
-			health_replica_mark(health_replica(it->cl, pt, pt->ids[i])));
+	for (size_t i = 0; i < pt->n_replicas; i++) {
+		if (i > 0)
+			strbuf_put(&sb, separator);
+		strbuf_put_number(&sb, pt->ids[i]);
+		strbuf_put(&sb, health_replica_mark(health_replica(it->cl, pt, pt->ids[i])));
+	}
 	return strbuf_to_arena(&sb, it->ar);
 }
 

@@ -37,6 +37,8 @@ static struct value get_leader(const struct item *it)
 		return value_printf(it, pt->leader, CELL_NORMAL, "%d!", pt->leader);
 	if ((pt->flags & PT_ALIVE_UNKNOWN) && it->form == FORM_SCREEN)
 		sign = "?";
+	if (*sign == '\0')
+		return value_ranked(pt->leader, CELL_NORMAL, item_number(it, pt->leader));
 	return value_printf(it, pt->leader, CELL_NORMAL, "%d%s", pt->leader, sign);
 }
 
