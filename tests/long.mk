@@ -60,7 +60,7 @@ soak: all tests/tools/truthreplay
 fuzz:
 	$(LONG_SUITE) fuzz 'FUZZ_TARGETS FUZZ_RUNS' bash $(srcdir)/tests/fuzz/fuzz.sh
 
-bench: tests/bench/eventbench tests/bench/goalbench tests/bench/formbench tests/bench/record.so tests/bench/replay
+bench: tests/bench/eventbench tests/bench/goalbench tests/bench/formbench tests/bench/record.so
 bench: all tests/bench/zkseed tests/bench/zkread tests/bench/deletionbench tests/bench/markbench tests/bench/viewbench tests/bench/wirebench tests/bench/wordbench tests/bench/mdserve
 if HAVE_VTERM
 	$(MAKE) $(AM_MAKEFLAGS) tests/bench/ptybench tests/bench/ptybench-wall

@@ -5,6 +5,7 @@
 #
 #   against.sh COMMIT
 #
+# AGAINST_PROGRAM: that commit's program, if it is already built with the same options.
 # ROUNDS: turns of each program (default: 9). IDLE_SECONDS: how long consoles idle (default: 60).
 
 # shellcheck source=lib.sh
@@ -88,7 +89,7 @@ idle()
 }
 
 printf 'against %s, medians of %s\n\n' "$commit" "$rounds"
-programs[old]=$(program_of "$commit") || bail_out "can't build $commit"
+programs[old]=${AGAINST_PROGRAM:-$(program_of "$commit")} || bail_out "can't build $commit"
 bench_zookeeper
 serve small refusing --topics 1000 --partitions 6
 seed_timed_topic small

@@ -77,29 +77,27 @@ took()
     [ "$(wc -l <"$scratch/$name.out")" -ge "$lines" ] || bail_out "$* printed too little"
 }
 
-# needless_requests NAME KEY=MOST...: counts the requests of NAME above the most for their API key.
+# needless_requests 'KEY=MOST...' ARGUMENTS...: counts the command's requests above the most for their API key.
 needless_requests()
 {
-    awk -v limits="${*:2}" '
+    : >"$scratch/requests"
+    RECORD_FILE=$scratch/requests LD_PRELOAD=$bench/record.so "$KAFOPS" "${@:2}" \
+        --bootstrap-server "$KAFOPS_BOOTSTRAP" >/dev/null 2>&1 || return
+    awk -v limits="$1" '
         BEGIN { for (i = split(limits, v, /[ =]/); i > 0; i -= 2) most[v[i - 1]] = v[i] }
-        { needless += ++sent[$2] > most[$2] }
-        END { print needless }' "$scratch/$1-replay.out"
+        { needless += ++sent[$1] > most[$1] }
+        END { print needless }' "$scratch/requests"
 }
 
-# against_replay NAME ARGUMENTS...: the command and a replay of its requests take turns.
-against_replay()
+# took_warm NAME LINES ARGUMENTS...: keeps 21 times of the command, after 100 runs that warm the brokers.
+took_warm()
 {
-    local name=$1 command=("$KAFOPS" "${@:2}" --bootstrap-server "$KAFOPS_BOOTSTRAP") n
-    RECORD_FILE=$scratch/$name.requests LD_PRELOAD=$bench/record.so "${command[@]}" \
-        >/dev/null 2>&1 || bail_out "kafops ${*:2} fails"
+    local n
     for n in $(seq 121); do
-        ((n != 101)) || rm "$scratch/$name" "$scratch/$name-replay" # the brokers are warm now
-        took "$name" "${replay_lines:-2000}" "${command[@]}"
-        took "$name-replay" 2 "$bench/replay" "$scratch/$name.requests"
+        ((n != 101)) || rm "$scratch/$1"
+        took "$1" "$2" "$KAFOPS" "${@:3}" --bootstrap-server "$KAFOPS_BOOTSTRAP"
     done
-    note "kafops ${*:2}: $(of "$name") ms; replay of its $(wc -l <"$scratch/$name-replay.out")" \
-        "requests: $(of "$name-replay") ms"
-    figure "kafops $2 / bare replay" "$(ratio "$(of "$name")" "$(of "$name-replay")")" x '<=' 1.3
+    note "kafops $3, median of 21: $(of "$1") ms"
 }
 
 # Needs the real cluster of bench.sh, with a fourth broker.
@@ -108,13 +106,13 @@ alone_real()
     local kafka=(--bootstrap-server "$KAFOPS_BOOTSTRAP")
     # ApiVersions (18) on each connection, Metadata (3) once, ListPartitionReassignments (46) once.
     # DescribeConfigs (32) of each broker and of the topics, for min.insync.replicas and throttles.
-    local needed=('18=6' '3=1' '46=1' '32=5')
+    local needed='18=6 3=1 46=1 32=5'
     note 'brokers alone, 2,000 partitions x 3 on real brokers, warm; medians of 21, tools of 5'
-    against_replay alone-describe describe --output tsv
-    figure '... needless requests' "$(needless_requests alone-describe "${needed[@]}")" '' '<=' 0
-    against_replay alone-drain plan --drain 3 --output plan
+    took_warm alone-describe 2000 describe --output tsv
+    figure '... needless requests' "$(needless_requests "$needed" describe)" '' '<=' 0
+    took_warm alone-drain 2000 plan --drain 3 --output plan
     figure '... needless requests' \
-        "$(needless_requests alone-drain "${needed[@]}" 35=4)" '' '<=' 0 # and DescribeLogDirs
+        "$(needless_requests "$needed 35=4" plan --drain 3)" '' '<=' 0 # and DescribeLogDirs
     for _ in $(seq 5); do
         timed alone-topics 2000 sandbox kafka --stock topics "${kafka[@]}" --describe
         timed alone-generate 5 sandbox kafka --stock reassign-partitions "${kafka[@]}" --generate \
@@ -124,10 +122,4 @@ alone_real()
         "$(ratio "$(of alone-topics)" "$(of alone-describe)") x kafops describe; the aim is 15"
     note "kafka-reassign-partitions --generate: $(of alone-generate) ms," \
         "$(ratio "$(of alone-generate)" "$(of alone-drain)") x kafops plan; the aim is 15"
-    for _ in $(seq 21); do
-        command -v kcat >/dev/null || { note 'kcat is not installed'; return; }
-        took alone-kcat 2000 "$(command -v kcat)" -L -b "$KAFOPS_BOOTSTRAP"
-    done
-    note "kcat -L: $(of alone-kcat) ms; kafops describe takes" \
-        "$(ratio "$(of alone-describe)" "$(of alone-kcat)") x that"
 }

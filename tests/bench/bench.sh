@@ -4,11 +4,12 @@
 # The figures the console is held to, each beside its target. Times are noisy: ratios come from
 # runs that take turns. Against a real ZooKeeper of the sandbox, seeded by
 # tests/bench/zkseed, and the brokers of tests/bench/mdserve; the console runs in a pseudo-terminal of
-# tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools and kcat.
+# tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools.
 #
 #   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events
 #                           and, without ZooKeeper: alone (on mdserve, no JVM), alone-real, kraft (kraft-small
-#                           and kraft-large), topics (topics-zookeeper and topics-kraft), groups, rescue and rates. All without a name
+#                           and kraft-large), topics (topics-sandbox, topics-zookeeper and topics-kraft), groups,
+#                           forecast, rescue and rates. All without a name
 #
 # IDLE_SECONDS: how long large clusters idle (default: up to 300, to include the rarest poll).
 
@@ -19,7 +20,7 @@
 . "$(dirname "$0")/groups.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events alone alone-real kraft topics groups rescue rates}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events alone alone-real kraft topics groups forecast rescue rates}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -252,8 +253,6 @@ if wanted real; then
     ours()
     {
         timed describe 2000 "$KAFOPS" describe --zookeeper "$KAFOPS_ZK" --from brokers --output tsv
-        timed describe-b 2000 "$KAFOPS" describe --bootstrap-server "$KAFOPS_BOOTSTRAP" --from brokers --output tsv
-        ! command -v kcat >/dev/null || timed kcat 2000 kcat -L -b "$KAFOPS_BOOTSTRAP"
         timed topics 80 "$KAFOPS" topics --zookeeper "$KAFOPS_ZK" --output tsv
         timed dirs 7 "$KAFOPS" dirs --zookeeper "$KAFOPS_ZK" --output tsv
         timed dirs-r 6000 "$KAFOPS" dirs --zookeeper "$KAFOPS_ZK" --replicas --output tsv
@@ -272,7 +271,7 @@ if wanted real; then
         ours
         [ $((i % 10)) -gt 0 ] || theirs
     done
-    for name in describe describe-b kcat topics dirs dirs-r kafka-topics kafka-log-dirs tuned-topics tuned-log-dirs; do
+    for name in describe topics dirs dirs-r kafka-topics kafka-log-dirs tuned-topics tuned-log-dirs; do
         [ ! -f "$scratch/$name" ] || mv "$scratch/$name" "$scratch/$name.cold"
     done
     for _ in $(seq 11); do
@@ -282,12 +281,6 @@ if wanted real; then
     note "2,000 partitions x 3 on 3 brokers, servers warm, medians of 11"
     note "the first run, servers cold, ms: kafops topics $(head -n 1 "$scratch/topics.cold"), dirs $(head -n 1 "$scratch/dirs.cold")"
     note "ms: kafops describe --from brokers $(of describe), topics $(of topics), dirs $(of dirs), with --replicas $(of dirs-r); kafka-topics $(of kafka-topics), kafka-log-dirs $(of kafka-log-dirs)"
-    if [ -s "$scratch/kcat" ]; then
-        note "by bootstrap server, ms: kafops describe $(of describe-b), kcat -L $(of kcat)"
-        figure 'kafops describe --from brokers / kcat -L' "$(ratio "$(of describe-b)" "$(of kcat)")" x '<=' 3
-    else
-        note 'kcat is not installed: kafops describe is not compared with it'
-    fi
     figure 'kafka-topics --describe / kafops describe --from brokers' "$(ratio "$(of kafka-topics)" "$(of describe)")" x '>=' 14
     figure 'kafka-topics --describe / kafops topics, every field' "$(ratio "$(of kafka-topics)" "$(of topics)")" x '>=' 8
     figure 'kafka-log-dirs --describe / kafops dirs' "$(ratio "$(of kafka-log-dirs)" "$(of dirs)")" x '>=' 15
@@ -356,12 +349,20 @@ if wanted kraft || wanted kraft-large; then
     kraft_large
 fi
 
+if wanted topics || wanted topics-sandbox; then
+    sandbox_topics
+fi
+
 if wanted topics || wanted topics-zookeeper; then
     many_topics 'brokers alone, Kafka 3.9.1' 3.9.1
 fi
 
 if wanted topics || wanted topics-kraft; then
     many_topics 'KRaft, Kafka 4.4.0' 4.4.0 --kraft
+fi
+
+if wanted forecast; then
+    many_forecasts
 fi
 
 if wanted rescue; then

@@ -1,18 +1,9 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# The part of bench.sh that measures consumer groups, rates and a rescue. bench.sh sources this file.
+# The part of bench.sh that measures consumer groups, rates, forecasts and a rescue.
+# bench.sh sources this file.
 # shellcheck disable=SC2154
-
-# groups_ms NAME COUNT: the median time of kafops groups, on warm brokers, in the file NAME.
-groups_ms()
-{
-    local n
-    for n in $(seq 41); do
-        ((n != 21)) || rm "$scratch/$1"
-        took "$1" "$2" "$KAFOPS" groups --output tsv --bootstrap-server "$bootstrap"
-    done
-}
 
 resident_kib() { KAFOPS_VIEW=$1 "$bench/ptybench" idle 25 "$KAFOPS" --bootstrap-server "$bootstrap" | cut -d' ' -f2; }
 
@@ -55,10 +46,10 @@ many_groups()
     local own
     ten_thousand_partitions
     sandbox commit 100 'bench-.*' || bail_out "can't create the groups"
-    groups_ms groups-few 100
+    took_warm groups-few 100 groups --output tsv
     sandbox commit 1000 'bench-.*' || bail_out "can't create the groups"
     note 'KRaft, 1,000 groups x 100 offsets on 10,000 partitions, three warm brokers of Kafka 4.4.0'
-    replay_lines=1000 against_replay groups-many groups --output tsv
+    took_warm groups-many 1000 groups --output tsv
     for _ in 1 2 3; do
         timed groups-tool 100000 sandbox kafka --stock consumer-groups --describe --all-groups
     done
@@ -72,6 +63,27 @@ many_groups()
         $((($(resident_kib groups) - $(console rss "$KAFOPS" --bootstrap-server "$bootstrap")) / 1024)) MB '<' 50
     broker_cost '... another view, a broker above its baseline' 1.5 "$lead" "$BROKER1_PID" "$BROKER2_PID" "$BROKER3_PID"
     note "kafops takes $own % of a core"
+    cluster_down
+}
+
+# Each topic has records of 2 days ago, 1 day ago and now. Its group has read the first record.
+many_forecasts()
+{
+    local n options
+    cluster_down
+    kraft_up 4.4.0 1 --broker-jvm -XX:TieredStopAtLevel=4 --broker-jvm -Xmx2g \
+        --set '*:log.index.size.max.bytes=4096' --set '*:group.coordinator.append.linger.ms=0'
+    "$changer" readers "$BROKER1_PORT" 10000 || bail_out "can't create the topics and their groups"
+    options=(--output tsv --timeout 120 --bootstrap-server "$KAFOPS_BOOTSTRAP")
+    for n in $(seq 8); do
+        ((n != 4)) || rm "$scratch"/all-{groups,forecasts} # the broker is warm now
+        took all-groups 10000 "$KAFOPS" groups "${options[@]}"
+        took all-forecasts 10000 "$KAFOPS" configs --topic 'bench-.*' --add-config retention.ms=6h "${options[@]}"
+    done
+    [ "$(grep -c reader- "$scratch/all-forecasts.out")" -eq 10000 ] || bail_out 'the forecast omits groups'
+    note "10,000 topics and as many groups on one broker of Kafka 4.4.0, medians of 5, ms:" \
+        "forecast $(of all-forecasts), groups $(of all-groups)"
+    figure 'the forecast of a shorter retention / groups' "$(ratio "$(of all-forecasts)" "$(of all-groups)")" x '<=' 2
     cluster_down
 }
 

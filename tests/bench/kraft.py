@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Changes a KRaft cluster for kraft.sh. Unlike Kafka's tools, it takes almost no processor time.
+"""Changes a KRaft cluster for the bench. Unlike Kafka's tools, it takes almost no processor time.
 
   kraft.py create PORT TOPICS    creates so many topics of 100 partitions on brokers 2, 3 and 4
+  kraft.py readers PORT TOPICS   creates so many topics on the only broker, each with records and a group
   kraft.py warm PORT             sends as many ApiVersions as a console does in half an hour
   kraft.py churn PORT TOPIC      makes ten changes a second
   kraft.py timed PORTS TOPIC     makes a change at each SIGUSR2, and prints the last time at which
@@ -18,6 +19,7 @@ import sys
 import threading
 import time
 
+PRODUCE, OFFSET_COMMIT, FIND_COORDINATOR = 0, 8, 10
 METADATA, API_VERSIONS, CREATE_TOPICS, ALTER_REASSIGNMENTS = 3, 18, 19, 45
 ORDERS = ((2, 1, 3), (1, 2, 3))
 TIMEOUT_MS = 30000
@@ -58,6 +60,50 @@ def create(port, count):
         topics = [text(name) + pack("ih", -1, -1) + assignment + array([])
                   for name in names[first:first + 50]]
         request(broker, CREATE_TOPICS, 2, array(topics) + pack("i?", TIMEOUT_MS, False))
+
+
+def crc32c(data):
+    crc = 0xFFFFFFFF
+    for byte in data:
+        crc ^= byte
+        for _ in range(8):
+            crc = (crc >> 1) ^ (0x82F63B78 * (crc & 1))
+    return crc ^ 0xFFFFFFFF
+
+
+def record_batch(days_ago):
+    """One record without key or value."""
+    written = int((time.time() - days_ago * 86400) * 1000)
+    checked = pack("hiqqqhii", 0, 0, written, written, -1, -1, -1, 1) + bytes([12, 0, 0, 0, 1, 1, 0])
+    body = pack("ibI", -1, 2, crc32c(checked)) + checked
+    return pack("qi", 0, len(body)) + body
+
+
+def write_when_ready(broker, key, version, head, topic, data):
+    """Repeats a request about partition 0 while its leader or the coordinator is starting."""
+    partition = text(topic) + pack("ii", 1, 0)
+    deadline = time.monotonic() + TIMEOUT_MS / 1000
+    while partition + pack("h", 0) not in request(broker, key, version, head + array([partition + data])):
+        if time.monotonic() > deadline:
+            sys.exit(f"kraft.py: the broker refuses API {key} for {topic}")
+        time.sleep(0.1)
+
+
+def readers(port, count):
+    broker = connect(port)
+    batches = [record_batch(days_ago) for days_ago in (2, 1, 0)]
+    names = [f"bench-{i}" for i in range(int(count))]
+    request(broker, FIND_COORDINATOR, 1, text("any") + b"\0")  # creates __consumer_offsets
+    for first in range(0, len(names), 200):
+        some = names[first:first + 200]
+        topics = [text(name) + pack("ih", 1, 1) + array([]) + array([]) for name in some]
+        request(broker, CREATE_TOPICS, 2, array(topics) + pack("i?", TIMEOUT_MS, False))
+        for name in some:
+            for batch in batches:
+                write_when_ready(broker, PRODUCE, 3, pack("hhi", -1, 1, TIMEOUT_MS), name,
+                                 pack("i", len(batch)) + batch)
+            group = text(f"reader-{name}") + pack("i", -1) + text("")
+            write_when_ready(broker, OFFSET_COMMIT, 5, group, name, pack("q", 1) + text(""))
 
 
 def warm(port):
@@ -107,4 +153,5 @@ def timed(ports, topic):
         print(f"{unseen * 1000:.1f}", flush=True)
 
 
-{"create": create, "warm": warm, "churn": churn, "timed": timed}[sys.argv[1]](*sys.argv[2:])
+VERBS = {"create": create, "readers": readers, "warm": warm, "churn": churn, "timed": timed}
+VERBS[sys.argv[1]](*sys.argv[2:])

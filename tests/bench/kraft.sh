@@ -95,7 +95,7 @@ kraft_small()
     done
     warm_up "$BROKER1_PORT" "$BROKER2_PORT" "$BROKER3_PORT"
     note 'KRaft, 80 topics x 25 x 3 on three warm brokers of Kafka 4.4.0; medians of 21, the tool of 3'
-    against_replay kraft-describe describe --output tsv
+    took_warm kraft-describe 2000 describe --output tsv
     for _ in 1 2 3; do
         timed kraft-topics 2000 sandbox kafka --stock topics --bootstrap-server "$bootstrap" --describe
     done

@@ -17,7 +17,6 @@ EXTRA_PROGRAMS += \
 	tests/bench/ptybench \
 	tests/bench/ptybench-wall \
 	tests/bench/record.so \
-	tests/bench/replay \
 	tests/bench/viewbench \
 	tests/bench/wirebench \
 	tests/bench/wordbench
@@ -29,10 +28,9 @@ tests_bench_ptybench_LDADD = $(VTERM_LIBS) -lutil $(ZOOKEEPER_LIBS)
 tests_bench_ptybench_wall_SOURCES = tests/bench/ptybench.c
 tests_bench_ptybench_wall_CPPFLAGS = $(tests_bench_ptybench_CPPFLAGS) -DWALL_SCREEN
 tests_bench_ptybench_wall_LDADD = $(tests_bench_ptybench_LDADD)
-tests_bench_record_so_SOURCES = tests/bench/record.c tests/bench/record.h
+tests_bench_record_so_SOURCES = tests/bench/record.c
 tests_bench_record_so_CFLAGS = $(PRELOAD_CFLAGS) -U_FORTIFY_SOURCE
 tests_bench_record_so_LDFLAGS = -shared
 tests_bench_record_so_LDADD =
-tests_bench_replay_LDADD =
 tests_bench_viewbench_LDADD = libview.a $(CORE_LIBS)
 tests_bench_wordbench_SOURCES = tests/bench/wordbench.c tests/bench/answers.c

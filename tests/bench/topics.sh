@@ -1,38 +1,38 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# The part of bench.sh that measures many small topics on real brokers. bench.sh sources this file.
-# A replay of kafops's requests can't show a needless one, so other programs set the targets.
+# The parts of bench.sh that measure describe and plan on real brokers. bench.sh sources this file.
 # shellcheck disable=SC2154
 
-# Its commands read no topic config from the brokers.
-before_configs=78d5035
-
-# take_turns OLD: one run of each command. OLD is the program of $before_configs, or empty.
-take_turns()
+# against_kcat CLUSTER LINES: the programs take turns. The first 200 turns warm the brokers.
+against_kcat()
 {
-    local server=(--bootstrap-server "$bootstrap")
-    local layout=(--broker-list '1,2,3' --topics-to-move-json-file "$scratch/many.json" --output plan)
-    took many-describe 2000 "$KAFOPS" describe --output tsv "${server[@]}"
-    [ -z "$1" ] || took many-old-describe 2000 "$1" describe --output tsv "${server[@]}"
-    ! command -v kcat >/dev/null || took many-kcat 2000 "$(command -v kcat)" -L -b "$bootstrap"
-    took many-plan 1 "$KAFOPS" plan "${layout[@]}" "${server[@]}"
-    [ -z "$1" ] || took many-old-plan 1 "$1" plan "${layout[@]}" "${server[@]}"
+    local kcat n
+    kcat=$(command -v kcat) || bail_out 'kcat is not installed'
+    for n in $(seq 251); do
+        ((n != 201)) || rm "$scratch"/turns-*
+        took turns-describe "$2" "$KAFOPS" describe --bootstrap-server "$bootstrap"
+        took turns-kcat "$2" "$kcat" -L -b "$bootstrap"
+    done
+    note "$(($(wc -l <"$scratch/turns-describe.out") - 1)) partitions, medians of 51, ms:" \
+        "describe $(of turns-describe), kcat -L $(of turns-kcat)"
+    figure "describe / kcat -L, $1" "$(ratio "$(of turns-describe)" "$(of turns-kcat)")" x '<=' 1.3
 }
 
-# against NAME OURS THEIRS TARGET: the figure, if the other program has run.
-against()
+sandbox_topics()
 {
-    [ -s "$scratch/$3" ] || { note "$1: not measured, because that program is missing"; return; }
-    note "$1, ms: $(of "$2") / $(of "$3")"
-    figure "... $1" "$(ratio "$(of "$2")" "$(of "$3")")" x '<=' "$4"
+    cluster_down
+    kraft_up 4.4.0 3
+    bootstrap=127.0.0.1:$BROKER1_PORT
+    { sandbox topics && sandbox sync; } >/dev/null || bail_out "can't create the topics"
+    against_kcat "KRaft, the sandbox's topics" 250
+    cluster_down
 }
 
 # many_topics NAME VERSION OPTION...: starts the cluster, and measures describe and plan.
 many_topics()
 {
-    local old='' first n port
-    ! git -C "$top_srcdir" cat-file -e "$before_configs" 2>/dev/null || old=$(program_of "$before_configs")
+    local first port
     cluster_down
     kafka_up "$2" 3 "${@:3}"
     for first in $(seq 1 20 200); do
@@ -44,19 +44,15 @@ many_topics()
         poll has_partitions 2000 || bail_out "a broker doesn't know all topics"
     done
     printf '{"version":1,"topics":[%s]}\n' "$(seq -s, -f '{"topic":"bench-%g"}' 200)" >"$scratch/many.json"
-    for n in $(seq 81); do
-        ((n != 61)) || rm "$scratch"/many-* # the brokers are warm now
-        take_turns "$old"
-    done
+    note "$1, 200 topics x 10 x 3 on three warm brokers"
+    against_kcat "$1" 2000
+    took_warm many-plan 1 plan --broker-list 1,2,3 --topics-to-move-json-file "$scratch/many.json" --output plan
     [ "$(grep -o bench- "$scratch/many-plan.out" | wc -l)" -eq 2000 ] || bail_out 'the plan is too short'
     for _ in $(seq 5); do
         timed many-generate 5 sandbox kafka --stock reassign-partitions --bootstrap-server "$bootstrap" \
             --generate --topics-to-move-json-file "$scratch/many.json" --broker-list 1,2,3
     done
-    note "$1, 200 topics x 10 x 3 on three warm brokers; medians of 21, the tool of 5"
-    against "describe / describe of $before_configs" many-describe many-old-describe 1
-    against 'describe / kcat -L' many-describe many-kcat 2
-    note "plan --broker-list, ms: $(of many-plan); --generate $(of many-generate)${old:+; $before_configs $(of many-old-plan)}"
+    note "--generate, median of 5: $(of many-generate) ms"
     figure '... --generate / plan --broker-list' "$(ratio "$(of many-generate)" "$(of many-plan)")" x '>=' 15
     cluster_down
 }
