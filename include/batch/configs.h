@@ -7,6 +7,8 @@
 
 /* Metadata alone decides which topics the second round needs. */
 bool batch_expects_configs(const struct batch_job *job);
+/* The command needs configs only for the state of partitions. */
+bool batch_judges_only(const struct batch_job *job);
 /* Then this starts the second round during the first. False: it is too early for that. */
 bool batch_request_configs_early(struct batch_job *job);
 /* Both wait, at most --timeout, and warn if configs stay unknown. With ZooKeeper they do nothing.

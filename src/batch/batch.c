@@ -466,6 +466,7 @@ static int run_command(struct answer *an, const struct options *opt)
 	if (an->command->prepare && (status = prepare(an)) != EXIT_DONE)
 		return status;
 	an->asking.ask.expects_configs = batch_expects_configs(&an->job);
+	an->asking.ask.judges_only = batch_judges_only(&an->job) && !opt->with_replicas;
 	ss = session_new(opt, an->reach, an->asking.ask, &err);
 	if (!ss && is_info_of_file(an)) {
 		batch_warn(&an->job, "%s", err.text);

@@ -89,18 +89,23 @@ static bool state_needs_config(const struct cluster *cl, const struct topic *tp)
 	return false;
 }
 
-/* After a refusal, all topics are read, so that the warning can count them. */
-static bool reads_for_state(const struct batch_job *job)
+bool batch_judges_only(const struct batch_job *job)
 {
 	const struct options *opt = job->opt;
 
 	return job->command == &cmd_describe && !opt->under_min_isr && !opt->at_min_isr &&
-		!opt->with_overrides && !poll_refusal(job->cl, POLL_TOPIC_CONFIGS);
+		!opt->with_overrides;
+}
+
+/* After a refusal, all topics are read, so that the warning can count them. */
+static bool reads_for_state(const struct batch_job *job)
+{
+	return batch_judges_only(job) && !poll_refusal(job->cl, POLL_TOPIC_CONFIGS);
 }
 
 /*
- * The caller frees the array. `is_needed` may be NULL. The first topic is never left out, because
- * its answer shows that ZooKeeper works, and that the login may read configs.
+ * The caller frees the array. `is_needed` may be NULL. In ZooKeeper mode, the first topic is never
+ * left out, because its answer shows that ZooKeeper works.
  */
 static const char **select_topics(struct batch_job *job,
 	bool (*is_needed)(struct batch_job *, const struct topic *), size_t *n)
@@ -110,10 +115,13 @@ static const char **select_topics(struct batch_job *job,
 	bool is_for_state = reads_for_state(job);
 
 	*n = 0;
-	for (size_t i = 0; is_needed && i < cl->n_topics; i++)
+	for (size_t i = 0; is_needed && i < cl->n_topics; i++) {
+		bool is_probe = *n == 0 && behaviour_of(cl)->hides_zookeeper;
+
 		if (is_needed(job, cl->topics[i]) &&
-			(*n == 0 || !is_for_state || state_needs_config(cl, cl->topics[i])))
+			(is_probe || !is_for_state || state_needs_config(cl, cl->topics[i])))
 			topics[(*n)++] = cl->topics[i]->name;
+	}
 	return topics;
 }
 

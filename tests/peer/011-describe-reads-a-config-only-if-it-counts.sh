@@ -14,16 +14,25 @@ n_read() { topics_read | wc -w; }
 
 brokers_up 450
 
+is 'a full ISR is ok whatever the min ISR is' "$(unusual 'kafka-3.7 few-replicas')" '0 []'
+is '... so only the first config is read' "$(topics_read)" t0
+is '... with one Metadata request, and one for the settings of each broker' \
+    "$(requests metadata) $(requests settings)" '1 2'
+is '... and needs the right to read it' "$(unusual 'kafka-3.7 forbid-configs')" '5 []'
+
+is 'on KRaft, a full ISR is ok too' "$(unusual 'kafka-3.7 kraft few-replicas')" '0 []'
+is '... without any config or setting' "$(requests metadata) $(requests settings) $(n_read)" '1 0 0'
+is '... but an unreachable broker is reported' "$(unusual 'kafka-3.7 kraft dead-2')" '5 []'
+is '... and older brokers are queried' "$(unusual 'kraft few-replicas') $(requests settings)" '0 ["t0","under-min"] 2'
+
+declare -A read_in=([kafka-3.7]='t0 t1' ['kafka-3.7 kraft']=t1)
 for mode in kafka-3.7 'kafka-3.7 kraft'; do
-    is "$mode: a full ISR is ok whatever the min ISR is" "$(unusual "$mode few-replicas")" '0 []'
-    is '... so only the first config is read' "$(topics_read)" t0
-    is '... with one Metadata request, and one for the settings of each broker' \
-        "$(requests metadata) $(requests settings)" '1 2'
-    is 'a short ISR is judged by its config' "$(unusual "$mode shrunk")" '0 ["t1","under-min"]'
-    is '... which is read too' "$(topics_read | xargs -n 1 | sort | xargs)" 't0 t1'
+    is "$mode: a short ISR is judged by its config" "$(unusual "$mode shrunk")" '0 ["t1","under-min"]'
+    is '... which is read, with the settings' \
+        "$(topics_read | xargs -n 1 | sort | xargs) $(requests settings)" "${read_in[$mode]} 2"
     is 'a filter on the min ISR finds the topic' \
         "$(state "$mode few-replicas"; answer_of '[.items[].topic]' describe --under-min-isr-partitions)" '0 ["t0"]'
-    is 'a login without the right gets an incomplete answer' "$(unusual "$mode forbid-configs")" '5 []'
+    is 'a login without the right gets an incomplete answer' "$(unusual "$mode shrunk forbid-configs" | cut -c1)" 5
     ok '... whose warning counts all topics' warns 'config of t0 and 449 more'
     is '... each of which is requested once' "$(n_read)" 450
 done

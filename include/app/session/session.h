@@ -34,6 +34,7 @@ struct session_ask {
 	bool watch;              /* of a command: go on looking after the first answer */
 	bool operate;            /* changes are allowed (policy.operate): the write port is made. Never in a replay */
 	bool expects_configs;    /* without ZooKeeper, the command is going to read topic configs */
+	bool judges_only;        /* the brokers' settings serve only the state of partitions */
 	bool fills_configs;      /* and those of all other topics, slowly, as a console does */
 	bool diagnoses;          /* as in struct kclient_options */
 	unsigned brokers;        /* ASK_* (core/cluster/event.h), 0: not at all */

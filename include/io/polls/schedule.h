@@ -12,6 +12,7 @@
 #ifndef IO_POLLS_SCHEDULE_H
 #define IO_POLLS_SCHEDULE_H
 
+#include "core/cluster/metadata.h"
 #include "io/polls/needs.h"
 #include "io/polls/poll.h"
 
@@ -54,8 +55,11 @@ void schedule_follow(struct schedule *sched, const struct needs *needs);
 void schedule_compare(struct schedule *sched, const struct needs *old, const struct needs *needs);
 /* The cluster runs in KRaft mode. Call it before the first request. */
 void schedule_kraft(struct schedule *sched);
-/* The applied offset that a broker reported when kafops connected; -1: none. */
-void schedule_handshake(struct schedule *sched, int32_t id, int64_t offset, mono_ms now);
+/* What a broker reported when kafops connected: its applied offset or -1, and its least version. */
+void schedule_handshake(
+	struct schedule *sched, int32_t id, int64_t offset, int version, mono_ms now);
+/* Omits the settings of each broker that can't change the state of a partition in this Metadata. */
+void schedule_omit_settings(struct schedule *sched, const struct metadata *md);
 /* Takes quorum_least_offset. If the first Metadata is older, the first round waits STANDSTILL_MS
  * for a broker that has this offset, and requests Metadata again. */
 void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms now);

@@ -60,6 +60,7 @@ static bool open_brokers(struct session *ss, const struct options *opt, struct s
 		.patience_ms = ask.patience_ms,
 		.awaits_brokers = ask.zookeeper && bs->n == 0,
 		.expects_configs = ask.expects_configs && (!ask.zookeeper || ask.only_brokers),
+		.judges_only = ask.judges_only && reads_once(opt, ask),
 		.may_write = ask.operate,
 		.may_validate = ss->live.may_validate,
 		.keep_raw = opt->record_file != NULL,

@@ -116,6 +116,8 @@ static void take_metadata(struct kclient *kc, const struct metadata_answer *ma)
 	if (!ma->is_all)
 		return;
 	kc->has_metadata = true;
+	if (kc->opt.judges_only)
+		schedule_omit_settings(kc->polls, md);
 	if (!kc->is_kraft)
 		guarded_take_metadata(kc->guard, md);
 	if (kc->needs.brokers.n > 0 || md->n_brokers == 0)

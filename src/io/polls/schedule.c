@@ -137,6 +137,8 @@ static bool is_awaited(const struct schedule *sched, const struct slot *slot)
 {
 	enum poll_when when = slot->type->when;
 
+	if (kraft_omits(sched, slot))
+		return false;
 	if (slot == sched->kraft.applied)
 		return kraft_awaits_offset(sched, false);
 	if (when == POLL_SWEEP)

@@ -68,6 +68,8 @@ bool slot_is_due(const struct schedule *sched, const struct slot *slot, mono_ms 
 	bool is_watched = !sched->is_idle && !sched->is_unread;
 	dur_ms metadata_interval = timer_interval(&sched->metadata->timer);
 
+	if (kraft_omits(sched, slot))
+		return false;
 	if (when == POLL_ON_DEMAND)
 		return sched->seeks_controller && is_watched && !slot->is_open;
 	if (slot == sched->kraft.applied && sched->once)

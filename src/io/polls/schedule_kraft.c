@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Follows the KRaft log by a broker's applied offset: hints, standstills and lagging brokers. */
+#include "core/cluster/behaviour.h"
 #include "schedule_parts.h"
 
 /* A broker whose applied offset stands for LEAVE_MS may be busy. */
@@ -99,12 +100,35 @@ void kraft_note_view(const struct schedule *sched, struct slot *slot, mono_ms no
 		slot->view = (struct known_offset){ sched->kraft.hint.offset, now };
 }
 
-void schedule_handshake(struct schedule *sched, int32_t id, int64_t offset, mono_ms now)
+void schedule_handshake(
+	struct schedule *sched, int32_t id, int64_t offset, int version, mono_ms now)
 {
 	struct polled_broker *br = target_find(sched, id);
 
-	if (br && offset >= 0)
+	if (!br)
+		return;
+	br->caps_min_isr = version >= KAFKA_VERSION(3, 7);
+	if (offset >= 0)
 		br->handshake = (struct known_offset){ offset, now };
+}
+
+/* If a leader caps the min ISR, no setting can make a partition with a full ISR under-min. */
+void schedule_omit_settings(struct schedule *sched, const struct metadata *md)
+{
+	sched->kraft.omits_settings = true;
+	for (uint32_t i = 0; i < md->n_partitions; i++) {
+		const struct md_partition *pt = &md->partitions[i];
+
+		if (pt->leader < 0 || pt->n_isr < pt->n_replicas)
+			sched->kraft.omits_settings = false;
+	}
+}
+
+/* The poll is due until the handshake, so kafops still reports an unreachable broker. */
+bool kraft_omits(const struct schedule *sched, const struct slot *slot)
+{
+	return slot->kind == POLL_SETTINGS && sched->kraft.omits_settings && slot->owner &&
+		slot->owner->caps_min_isr;
 }
 
 void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms now)

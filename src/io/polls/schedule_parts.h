@@ -32,6 +32,7 @@ struct polled_broker {
 	bool has_failed; /* since it was listed or last up */
 	bool is_useless; /* its Metadata was */
 	bool is_silent;  /* it gets no more requests until it answers */
+	bool caps_min_isr;
 	mono_ms throttled_until;
 	struct known_offset handshake;
 	struct slot slots[POLL_KINDS];
@@ -50,6 +51,7 @@ struct schedule {
 	bool seeks_controller;
 	struct {
 		bool is_on;
+		bool omits_settings;
 		struct slot *applied, *quorum;
 		int32_t source; /* its applied offset is followed, and it gives Metadata */
 		int32_t preferred;
@@ -115,5 +117,6 @@ bool kraft_has_newer_view(const struct schedule *sched, const struct slot *slot)
 /* The model couldn't tell how new an answer of this broker is. */
 bool kraft_lacks_offset(const struct schedule *sched, const struct slot *slot, int32_t id);
 void kraft_note_view(const struct schedule *sched, struct slot *slot, mono_ms now);
+bool kraft_omits(const struct schedule *sched, const struct slot *slot);
 
 #endif
