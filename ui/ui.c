@@ -135,7 +135,7 @@ static dur_ms ui_turn(struct ui *ui, const struct changes *ch)
 	if (is_seen) {
 		ui_take_message(&ui->co);
 	} else {
-		session_look_away(ui->co.ss);
+		console_look_away(&ui->co);
 		wait = UI_AWAY_MS;
 	}
 	if (!ui->co.dirty && !ui->co.is_busy && tick == ui->tick && !ui->co.world.changed && !session_changes(ui->co.ss).bits)

@@ -6,13 +6,22 @@
 #include "batch/job.h"
 #include "core/rounds/round.h"
 
-/* The groups of --group. */
-struct traffic_wish batch_groups_wish(const struct batch_job *job);
-/* Waits for one round. False: a signal or --timeout came first, and the job has failed. */
-bool batch_read_round(struct batch_job *job, const struct traffic_wish *wish);
-/* The same, and more rounds during --sample. */
-bool batch_sample(struct batch_job *job, const struct traffic_wish *wish);
-/* All that a state needs: one round, or rounds during --sample, and the past of the groups. */
+enum { NEEDS_OF_STATES = NEED_AGES | NEED_PAST | NEED_STANDSTILLS };
+
+/* These facts about the groups of --group and the topics of --topic. Uses job->ar. */
+struct need batch_need(struct batch_job *job, unsigned facts);
+/*
+ * Replaces the job's need, and waits for one round.
+ * False: a signal or --timeout came first, and the job has failed.
+ */
+bool batch_read_round(struct batch_job *job, struct need need);
+/* The same with the `needs` of the command's row. */
+bool batch_read_needs(struct batch_job *job);
+/* As batch_read_round, with more rounds during --sample. */
+bool batch_sample(struct batch_job *job, struct need need);
+/* While the command waits, these topics and polls (ASK_*) are as fresh as on a screen. */
+void batch_follow(struct batch_job *job, const char *const *topics, size_t n, unsigned asks);
+/* Samples the `needs` of the command's row, and waits for tails and configs. */
 bool batch_read_groups(struct batch_job *job);
 /* Advances *at, from 0, to the next selected group. NULL: there is none. */
 const struct consumer_group *batch_next_group(const struct batch_job *job, size_t *at);

@@ -86,6 +86,7 @@ struct batch_command {
 	unsigned asks, detail_asks;        /* ASK_*: what brokers are asked for beside ZooKeeper; the latter with --replicas */
 	unsigned spare_asks;               /* those of `asks` whose failure is a warning, and leaves the answer complete */
 	unsigned asks_alone;               /* in addition, without ZooKeeper */
+	unsigned needs;                    /* NEED_*: what batch_read_needs reads about --group and --topic */
 	bool needs_brokers;                /* without their word there is nothing to tell */
 	bool remembers;                    /* what was seen of deletions before is of use, and kept (io/files/memory) */
 	unsigned parts;                    /* WORLD_*: what it reads of the world */

@@ -54,7 +54,9 @@ libapp_a_SOURCES = \
 	src/app/session/session_needs.c \
 	src/app/session/session_parts.h \
 	src/app/session/session_peek.c \
+	src/app/session/session_records.c \
 	src/app/session/session_replay.c \
+	src/app/session/session_state.c \
 	src/app/session/session_traffic.c \
 	src/app/world/archive.c \
 	src/app/world/archive.h \

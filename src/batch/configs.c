@@ -8,10 +8,18 @@
 
 enum { REQUEST_TOPICS = 200 };
 
+static const char configs_owner; /* only its address is used */
+
+static void need_configs(struct session *ss, const char *const *topics, size_t n)
+{
+	session_need(ss, &configs_owner,
+		(struct need){ .facts = NEED_OVERRIDES, .topics = topics, .n_topics = n });
+}
+
 /* One warning for all topics, because the reason is nearly always the same missing right. */
 static void warn_refused(struct batch_job *job)
 {
-	struct config_counts counts = session_count_configs(job->world.ss, CONFIGS_FOR_BATCH);
+	struct config_counts counts = session_count_configs(job->world.ss, &configs_owner);
 	const struct topic *first = counts.first_refused;
 	size_t n = counts.n_refused;
 
@@ -31,14 +39,14 @@ static bool read_configs(struct batch_job *job, const char *const *topics, size_
 	const char *why;
 	size_t n_unread;
 
-	session_need_configs(ss, CONFIGS_FOR_BATCH, topics, n);
+	need_configs(ss, topics, n);
 	do {
 		why = poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS);
-		n_unread = session_count_configs(ss, CONFIGS_FOR_BATCH).n_unread;
+		n_unread = session_count_configs(ss, &configs_owner).n_unread;
 	} while (n_unread > 0 && !why && batch_wait(job, deadline, -1));
 	if (!is_probe)
 		warn_refused(job);
-	session_need_configs(ss, CONFIGS_FOR_BATCH, NULL, 0);
+	session_withdraw(ss, &configs_owner);
 	batch_date_answer(job);
 	if (n_unread == 0 || job->lacks_configs || (is_probe && why && !cluster_is_stale(job->cl)))
 		return n_unread == 0;
@@ -183,7 +191,7 @@ bool batch_request_configs_early(struct batch_job *job)
 	const char **topics = select_topics(job, job->plan ? is_planned : batch_prints_topic, &n);
 
 	if (n <= REQUEST_TOPICS) {
-		session_need_configs(job->world.ss, CONFIGS_FOR_BATCH, topics, n);
+		need_configs(job->world.ss, topics, n);
 		job->has_early_configs = n > 0 && job->plan && !job->command->act;
 	}
 	mem_free(&topics);

@@ -13,9 +13,33 @@ enum {
 	PAST_GROUPS_MAX = 100 /* without --sample, because the tails take megabytes */
 };
 
-struct traffic_wish batch_groups_wish(const struct batch_job *job)
+struct need batch_need(struct batch_job *job, unsigned facts)
 {
-	return (struct traffic_wish){ .pattern = job->groups, .focus = job->opt->group };
+	const struct cluster *cl = job->cl;
+	struct need need = { .facts = facts, .group = job->opt->group };
+
+	if (job->groups)
+		need.group_pattern = job->opt->group;
+	if (facts & NEEDS_OF_SURVEYS)
+		need.topic_pattern = job->opt->topic_pattern;
+	if (!(facts & (NEED_OFFSETS | NEED_TOPIC_SETTINGS)))
+		return need;
+	const char **topics = arena_alloc(job->ar, (cl->n_topics + 1) * sizeof(*topics));
+
+	for (size_t i = 0; i < cl->n_topics; i++)
+		if (batch_wants_name(job, cl->topics[i]))
+			topics[need.n_topics++] = cl->topics[i]->name;
+	need.topics = topics;
+	return need;
+}
+
+void batch_follow(struct batch_job *job, const char *const *topics, size_t n, unsigned asks)
+{
+	session_need(job->world.ss, &job->loop,
+		(struct need){ .facts = NEED_PARTITIONS | NEED_OVERRIDES,
+			.asks = asks,
+			.topics = topics,
+			.n_topics = n });
 }
 
 const struct consumer_group *batch_next_group(const struct batch_job *job, size_t *at)
@@ -107,15 +131,20 @@ static bool await_round(struct batch_job *job, dur_ms after)
 	return job->cl->traffic->n_rounds >= round;
 }
 
-bool batch_read_round(struct batch_job *job, const struct traffic_wish *wish)
+bool batch_read_round(struct batch_job *job, struct need need)
 {
 	bool is_read;
 
-	session_follow_groups(job->world.ss, wish);
+	session_need(job->world.ss, job, need);
 	is_read = await_round(job, 0);
 	for (int i = 0; is_read && job->cl->traffic->is_loading && i < RETRIES; i++)
 		is_read = await_round(job, RETRY_MS);
 	return is_read;
+}
+
+bool batch_read_needs(struct batch_job *job)
+{
+	return batch_read_round(job, batch_need(job, job->command->needs));
 }
 
 static void await_details(struct batch_job *job)
@@ -124,18 +153,18 @@ static void await_details(struct batch_job *job)
 	mono_ms deadline = batch_deadline(job, job->opt->timeout);
 
 	while ((session_reads_past(ss) ||
-		       (session_count_configs(ss, CONFIGS_FOR_GROUPS).n_unread > 0 &&
+		       (session_count_configs(ss, NULL).n_unread > 0 &&
 			       !poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS))) &&
 		batch_wait(job, deadline, LOOK_EVERY_MS))
 		continue;
 }
 
-bool batch_sample(struct batch_job *job, const struct traffic_wish *wish)
+bool batch_sample(struct batch_job *job, struct need need)
 {
 	dur_ms sample = job->opt->sample;
 	int64_t n = sample > 0 ? dur_longer(sample / TRAFFIC_ON_VIEW_MS, 1) : 0;
 
-	if (!batch_read_round(job, wish))
+	if (!batch_read_round(job, need))
 		return false;
 	mono_ms begun = session_mono(job->world.ss); /* a first round can take seconds */
 
@@ -147,15 +176,17 @@ bool batch_sample(struct batch_job *job, const struct traffic_wish *wish)
 
 bool batch_read_groups(struct batch_job *job)
 {
-	struct traffic_wish wish = batch_groups_wish(job);
+	struct round_limits limits = { .ages = job->opt->timeout / 3 };
+	unsigned facts = job->command->needs;
 
-	wish.wants_ages = true;
-	wish.ages_for = job->opt->timeout / 3;
-	wish.records = job->opt->max_behind > 0 ? RECORDS_OF_ALL : RECORDS_OF_STANDSTILLS;
-	wish.past = PAST_OF_ALL;
-	wish.past_limit = job->opt->sample > 0 ? 0 : PAST_GROUPS_MAX;
-	wish.measures_all = job->opt->sample > 0 && job->command == &cmd_status;
-	if (!batch_sample(job, &wish))
+	if (job->opt->max_behind > 0)
+		facts |= NEED_NEXT_RECORDS;
+	if (job->opt->sample == 0) {
+		facts &= ~(unsigned)NEED_RATES; /* a rate takes two rounds */
+		limits.tails = PAST_GROUPS_MAX;
+	}
+	session_limit_rounds(job->world.ss, &limits);
+	if (!batch_sample(job, batch_need(job, facts)))
 		return false;
 	await_details(job);
 	return !job->loop.signal;

@@ -211,11 +211,17 @@ static bool read_traffic(struct plan_request *rq, struct batch_job *job)
 		if (!batch_measure(job, NULL))
 			return false;
 	}
-	return !job->opt->plan.give_way ||
-		(lag_limit_read(&rq->lag_limit, job->opt->plan.give_way, NULL) &&
-			batch_read_round(job,
-				&(struct traffic_wish){
-					.pattern = rq->lag_limit.groups, .wants_ages = true }));
+	if (!job->opt->plan.give_way)
+		return true;
+	if (!lag_limit_read(&rq->lag_limit, job->opt->plan.give_way, NULL))
+		return false;
+	const char *groups =
+		arena_strndup(job->ar, rq->lag_limit.text, (size_t)rq->lag_limit.n_bytes);
+	bool is_read =
+		batch_read_round(job, (struct need){ .facts = NEED_AGES, .group_pattern = groups });
+
+	session_withdraw(job->world.ss, job);
+	return is_read;
 }
 
 bool plan_request_check(struct plan_request *rq, struct batch_job *job)

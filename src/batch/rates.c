@@ -26,7 +26,7 @@ static void add_columns(struct batch_job *job, const char *const *columns)
 
 static bool lacks_configs(const struct batch_job *job)
 {
-	return session_count_configs(job->world.ss, CONFIGS_FOR_RATES).n_unread > 0 &&
+	return session_count_configs(job->world.ss, job).n_unread > 0 &&
 		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS);
 }
 
@@ -39,10 +39,12 @@ void batch_finish_rates(struct batch_job *job)
 		continue;
 	const char **topics = rates_unread_topics(job->cl, &n);
 
-	session_need_configs(job->world.ss, CONFIGS_FOR_RATES, topics, n);
+	session_need(job->world.ss, job,
+		(struct need){ .facts = NEED_OVERRIDES, .topics = topics, .n_topics = n });
 	mem_free(&topics);
 	while (lacks_configs(job) && batch_wait(job, deadline, LOOK_EVERY_MS))
 		continue;
+	session_withdraw(job->world.ss, job);
 	for (size_t i = 0; i < job->cl->n_brokers; i++)
 		if (job->cl->brokers[i]->disks)
 			rates_update(job->cl, job->cl->brokers[i]);
@@ -82,12 +84,9 @@ static void warn_unmeasured(struct batch_job *job)
 
 bool batch_measure(struct batch_job *job, const char *const *columns)
 {
-	struct traffic_wish wish = { .skips_groups = true, .measures_all = true };
-
 	if (job->opt->sample == 0)
 		return true;
-	batch_wanted_topics(job, &wish.topics);
-	bool is_read = batch_sample(job, &wish);
+	bool is_read = batch_sample(job, batch_need(job, NEED_RATES | NEED_OFFSETS));
 
 	if (is_read) {
 		batch_finish_rates(job);
@@ -95,6 +94,5 @@ bool batch_measure(struct batch_job *job, const char *const *columns)
 	}
 	if (columns)
 		add_columns(job, columns);
-	strset_fini(&wish.topics);
 	return is_read;
 }

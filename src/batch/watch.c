@@ -10,6 +10,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "batch/groups.h"
 #include "batch/wait.h"
 
 enum { TOPICS_MAX = 200 };
@@ -67,8 +68,7 @@ static void look(void *ctx, const struct changes *ch)
 	batch_date_answer(job);
 	report_freshness(wa);
 	ops->look(wa, ch);
-	session_want(job->world.ss, names, ops->topics ? ops->topics(job, names, TOPICS_MAX) : 0,
-		ops->asks);
+	batch_follow(job, names, ops->topics ? ops->topics(job, names, TOPICS_MAX) : 0, ops->asks);
 }
 
 int watch_run(struct batch_job *job, const struct envelope *env)

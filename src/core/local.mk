@@ -61,6 +61,7 @@ libcore_a_SOURCES = \
 	include/core/moves/meter.h \
 	include/core/moves/moves.h \
 	include/core/moves/progress.h \
+	include/core/needs/need.h \
 	include/core/pattern/pattern.h \
 	include/core/pattern/policy.h \
 	include/core/problems/inter_broker.h \
@@ -120,7 +121,6 @@ libcore_a_SOURCES = \
 	include/core/traffic/answers.h \
 	include/core/traffic/step.h \
 	include/core/traffic/traffic.h \
-	include/core/traffic/wish.h \
 	include/core/transactions/transactions.h \
 	include/core/world/world_facts.h \
 	include/core/zookeeper/zkdata.h \
@@ -263,6 +263,8 @@ libcore_a_SOURCES = \
 	src/core/moves/moves_parts.h \
 	src/core/moves/progress.c \
 	src/core/moves/reassignments.c \
+	src/core/needs/declarations.c \
+	src/core/needs/need.c \
 	src/core/pattern/pattern.c \
 	src/core/pattern/pattern_read.c \
 	src/core/pattern/pattern_read.h \

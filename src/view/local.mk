@@ -19,6 +19,7 @@ libview_a_SOURCES = \
 	include/view/list/selection.h \
 	include/view/list/table.h \
 	include/view/list/view.h \
+	include/view/list/view_needs.h \
 	include/view/list/views.def \
 	include/view/list/views.h \
 	include/view/moves/move_text.h \
@@ -82,6 +83,7 @@ libview_a_SOURCES = \
 	src/view/list/selection.c \
 	src/view/list/table.c \
 	src/view/list/view.c \
+	src/view/list/view_needs.c \
 	src/view/moves/move_list.c \
 	src/view/moves/move_page.c \
 	src/view/moves/move_text.c \

@@ -33,7 +33,7 @@ struct flow *flow_new(void)
 
 	fl->fx = fixture_new();
 	fl->ar = arena_new(0);
-	fl->wish = (struct traffic_wish){ .wants_ages = true, .past = PAST_OF_ALL };
+	fl->need.facts = NEED_AGES | NEED_PAST | NEED_OFFSETS;
 	model_set_mode(fl->fx->md, MODE_BROKERS);
 	flow_leaders(fl, 2, 1);
 	for (int id = 1; id <= 2; id++)
@@ -52,6 +52,7 @@ struct flow *flow_new(void)
 
 void flow_free(struct flow **pp)
 {
+	declarations_fini(&(*pp)->declared);
 	fixture_free(&(*pp)->fx);
 	arena_free(&(*pp)->ar);
 	mem_free(&(*pp)->records);
@@ -286,15 +287,18 @@ static void answer_tails(struct flow *fl, const struct traffic_step *step)
 const struct traffic *flow_round(struct flow *fl)
 {
 	const struct cluster *cl = fixture_cluster(fl->fx);
-	struct traffic_round round = { 0 };
+	struct traffic_round round = { .limits = fl->limits };
+	struct need_list own = { 0 };
 	struct traffic_step *step;
 
+	need_add(&own, fl->need);
+	declarations_take(&fl->declared, fl, &own);
 	model_apply(fl->fx->md, event_now(fl, TRAFFIC_ROUND_BEGUN, BROKER_NONE, NULL));
-	for (; (step = round_next(&round, cl, &fl->wish)); traffic_step_free(&step))
+	for (; (step = round_next(&round, cl, &fl->declared.merged)); traffic_step_free(&step))
 		for (size_t i = 0; i < step->n; i++)
 			answer(fl, &step->v[i]);
 	model_apply(fl->fx->md, event_now(fl, TRAFFIC_ROUND_ENDED, BROKER_NONE, NULL));
-	if ((step = round_past(cl, &fl->wish)))
+	if ((step = round_past(&round, cl, &fl->declared.merged)))
 		answer_tails(fl, step);
 	traffic_step_free(&step);
 	for (size_t i = 0; i < fl->n_groups; i++)

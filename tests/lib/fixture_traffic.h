@@ -32,7 +32,9 @@ struct flow_group {
 struct flow {
 	struct fixture *fx;
 	struct arena *ar;
-	struct traffic_wish wish;
+	struct need need;
+	struct declarations declared; /* each round adds `need` to them */
+	struct round_limits limits;
 	int writes_per_s[FLOW_PARTITIONS];
 	int64_t start[FLOW_PARTITIONS], end[FLOW_PARTITIONS];
 	int64_t open_transaction; /* the stable end of partition 0; 0: none */
@@ -54,7 +56,7 @@ struct flow {
 	size_t n_records, cap_records;
 };
 
-/* Each partition gets 100 records a second. The wish is that of a console with the list on view. */
+/* Each partition gets 100 records a second. The need is that of the list of groups. */
 struct flow *flow_new(void);
 void flow_free(struct flow **pp);
 /* Lists the topics again. A leader may be -1. */

@@ -195,8 +195,7 @@ void console_dismiss(struct console *co);       /* the stray folders of the open
 bool console_key_works(const struct console *co, enum action a); /* there; now, too: nothing stops while nothing is sent */
 
 /* console_groups.c */
-struct traffic_wish;
-void console_want_groups(const struct console *co, struct traffic_wish *wish);
+void console_want_reset(const struct console *co, struct need_list *needs);
 void console_open_of_topic(struct console *co, const struct view_type *type); /* the opened topic, or the one under the cursor */
 void console_reset(struct console *co, bool is_undo); /* of offsets */
 void console_reset_update(struct console *co);
@@ -212,7 +211,7 @@ void console_peek_update(struct console *co);
 
 /* console_configs.c */
 void console_edit_configs(struct console *co, enum action a, const char *typed);
-void console_want_configs(const struct console *co, struct traffic_wish *wish);
+void console_want_configs(const struct console *co, struct need_list *needs);
 void console_configs_update(struct console *co);
 void console_configs_end(struct console *co);
 /* False: no edit is waiting for its forecast. */
@@ -220,8 +219,6 @@ bool console_configs_cancel(struct console *co);
 
 /* console_rescue.c */
 void console_rescue(struct console *co);
-/* The screen or a change needs the logs of offline partitions. */
-bool console_shows_offline(const struct console *co);
 
 /* console_keys.c */
 /* On the pages of a change, letters are taken for the answer that confirms it: they run no command, except the page's own. */
@@ -229,7 +226,8 @@ bool console_key_is_text(const struct console *co, int32_t key);
 bool console_say_too_early(struct console *co, const struct term_event *ev); /* true: the key is part of a confirmation that kafops hasn't prompted for yet */
 void console_say_elsewhere(struct console *co, int32_t key); /* a key does nothing here: says so, and where it works */
 
-/* console_want.c: tells the session which topics and which answers of brokers are on the screen */
+/* console_want.c: declares the console's needs to the session */
 void console_want(struct console *co);
+void console_look_away(struct console *co); /* in the background, until the next console_want */
 
 #endif

@@ -7,7 +7,7 @@
 #include "core/rounds/round.h"
 #include "ui/console/console.h"
 
-enum { CONFIRMING_MS = 3000, APPLIED_MS = 500 };
+enum { APPLIED_MS = 500 };
 
 /* From the key until the end of the change. */
 struct configs_ui {
@@ -18,7 +18,8 @@ struct configs_ui {
 	size_t n_topics;
 	const char *setting; /* of the row; NULL: the operator types it */
 	struct command *cm;  /* until the gate has it */
-	uint32_t round;      /* that the edit waits for; 0: the question is still open */
+	struct config_edits edits;
+	uint32_t round; /* that the edit waits for; 0: the question is still open */
 };
 
 void console_configs_end(struct console *co)
@@ -26,7 +27,6 @@ void console_configs_end(struct console *co)
 	command_free(&co->new_partitions);
 	if (!co->configs)
 		return;
-	session_forecast(co->ss, (struct config_edits){ 0 }, false);
 	command_free(&co->configs->cm);
 	arena_free(&co->configs->ar);
 	mem_free(&co->configs);
@@ -41,13 +41,15 @@ bool console_configs_cancel(struct console *co)
 	return true;
 }
 
-void console_want_configs(const struct console *co, struct traffic_wish *wish)
+void console_want_configs(const struct console *co, struct need_list *needs)
 {
-	if (!co->configs || co->configs->round == 0)
+	const struct configs_ui *ui = co->configs;
+
+	if (!ui || !ui->cm)
 		return;
-	wish->every = CONFIRMING_MS;
-	if (co->configs->action != ACTION_ADD_PARTITIONS)
-		wish->records = RECORDS_OF_ALL;
+	ui->cm->ops->needs(ui->cm, session_cluster(co->ss), needs);
+	if (co->opt->policy.operate)
+		need_add(needs, (struct need){ .facts = NEED_VALIDATION, .edits = ui->edits });
 }
 
 /* ---- from the answer to the check ---- */
@@ -57,7 +59,8 @@ static void await_round(struct console *co, struct command *cm)
 	struct configs_ui *ui = co->configs;
 
 	ui->cm = cm;
-	session_forecast(co->ss, command_edits(cm, ui->ar), co->opt->policy.operate);
+	ui->edits = command_edits(cm, ui->ar);
+	console_want(co);
 	ui->round = session_refresh_groups(co->ss, 0);
 	console_say(co, false, "Reading the configs and offsets for the forecast.");
 }

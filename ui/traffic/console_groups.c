@@ -10,8 +10,6 @@
 #include "view/groups/group_text.h"
 #include "view/groups/peek_text.h"
 
-enum { CONFIRMING_MS = 1000 }; /* so that the check sees an offset that moves meanwhile */
-
 /* From the key until the check. */
 struct reset_ui {
 	struct arena *ar;
@@ -43,42 +41,20 @@ static const char *group_on_view(const struct console *co)
 	return key && str_starts(key, GROUP_KEY) ? key + strlen(GROUP_KEY) : NULL;
 }
 
-static const char *focus_of(const struct console *co)
+void console_want_reset(const struct console *co, struct need_list *needs)
 {
-	const struct change *cg = co->world.op.change;
+	if (!co->reset)
+		return;
+	const struct reset *reset = &co->reset->reset;
+	struct need need = { .facts = NEED_AGES | NEED_PAST | NEED_NEXT_DELETION,
+		.every = TRAFFIC_ON_VIEW_MS,
+		.group = reset->group };
 
-	if (co->reset)
-		return co->reset->reset.group;
-	if ((change_is_open(cg) || change_running(cg)) && cg->cm->n_items > 0)
-		return cg->cm->items[0].consumer_group;
-	if (screens_top(&co->st)->type == &peek_page)
-		return co->peek->group;
-	return screens_top(&co->st)->type == &group_page ? group_on_view(co) : NULL;
-}
-
-void console_want_groups(const struct console *co, struct traffic_wish *wish)
-{
-	*wish = (struct traffic_wish){ TRAFFIC_OFF_VIEW_MS, .limit = CONSOLE_GROUPS_MAX,
-		.focus = focus_of(co), .past = PAST_OF_SUSPECTS,
-		.records = RECORDS_OF_STANDSTILLS };
-	if (screens_top(&co->st)->type->shows_groups || wish->focus) {
-		wish->every = TRAFFIC_ON_VIEW_MS;
-		wish->wants_ages = true;
-		wish->past = PAST_OF_ALL;
-	}
-	if (wish->focus && change_is_open(co->world.op.change))
-		wish->every = CONFIRMING_MS;
-	wish->checks_retention = co->reset || wish->every == CONFIRMING_MS;
-	if (co->reset && co->reset->reset.target.kind == RESET_SKIP_RECORD)
-		wish->records = RECORDS_OF_FOCUS;
-	if (screens_top(&co->st)->type == &peek_page && co->peek->is_skipping)
-		wish->every = CONFIRMING_MS;
-	if (console_shows_offline(co)) {
-		wish->every = TRAFFIC_ON_VIEW_MS;
-		wish->survey = SURVEY_OFFLINE;
-	}
-	if (co->reset && co->reset->reset.target.kind == RESET_TIME)
-		wish->time.ms = co->reset->reset.target.n;
+	if (reset->target.kind == RESET_SKIP_RECORD)
+		need.facts |= NEED_SKIPPED_RECORDS;
+	if (reset->target.kind == RESET_TIME)
+		need.time.ms = reset->target.n;
+	need_add(needs, need);
 }
 
 /* ---- from the key to the check ---- */

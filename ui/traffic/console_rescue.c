@@ -48,15 +48,3 @@ void console_rescue(struct console *co)
 	if (err.code != ERR_NONE)
 		console_say(co, true, "%s", err.text);
 }
-
-bool console_shows_offline(const struct console *co)
-{
-	const struct change *cg = co->world.op.change;
-	const struct view *view = screens_top(&co->st)->view;
-	const struct cluster *cl = session_cluster(co->ss);
-
-	if ((change_is_open(cg) || change_running(cg)) && cg->cm->ops == &command_rescue)
-		return true;
-	return (view->type == &rescue_list || view->type == &partition_page) &&
-		topic_count(&cl->totals, PT_OFFLINE) > 0;
-}

@@ -1,88 +1,55 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What is on view is read first, and asked of brokers more often. */
+/* Declares what the console needs: for its frame, the view that is shown, a plan and a change. */
 #include "ui/console/console.h"
 
-#include "base/mem.h"
-#include "core/health/whatif.h"
 #include "core/moves/moves.h"
 #include "core/rounds/round.h"
-#include "view/list/rate_fields.h"
+#include "view/list/view_needs.h"
 #include "view/plans/plan_form.h"
-#include "view/topics/partition_fields.h"
 
-enum { CONSOLE_WANT_MAX = 512 };
+enum { CONSOLE_GROUPS_MAX = 5000 };
 
-static void need_plan_configs(struct console *co)
+/* The headline, the tabs and the events report groups in trouble and stuck moves. */
+static void add_frame(const struct console *co, struct need_list *needs)
 {
-	const struct plan_form *form = co->world.facts.form;
-	size_t n = 0;
-	const char **topics = form && form->ed ? plan_topic_names(form->ed->plan, &n) : NULL;
-
-	session_need_configs(co->ss, CONFIGS_FOR_PLAN, topics, n);
-	mem_free(&topics);
+	need_add(needs, (struct need){ .facts = NEED_SUSPECT_PAST | NEED_STANDSTILLS, .every = TRAFFIC_OFF_VIEW_MS });
+	if (moves_totals(co->world.moves)->n_active > 0)
+		need_add(needs, (struct need){ .asks = ASK_DISKS });
 }
 
-/* The verdict needs the min ISR of each topic on these brokers, not only of those on view. */
-static void need_whatif_configs(struct console *co, const struct screen *sc)
+static void add_change(const struct console *co, struct need_list *needs)
 {
-	struct ids nodes = { 0 };
-	const char **topics = NULL;
-	size_t n = 0;
+	const struct change *cg = co->world.op.change;
+	bool is_in_gate = change_is_open(cg) || change_running(cg);
 
-	if (sc->type == &whatif_list && whatif_parse_nodes(sc->view->arg, &nodes))
-		topics = whatif_topics(session_cluster(co->ss), &nodes, &n);
-	session_need_configs(co->ss, CONFIGS_FOR_WHATIF, topics, n);
-	mem_free(&topics);
-	ids_fini(&nodes);
-}
-
-static void follow_traffic(struct console *co, const char *const *topics, size_t n)
-{
-	const struct view *view = screens_top(&co->st)->view;
-	bool lists_topics = view->type == &topic_list || view->type == &partition_list;
-	const struct plan_form *form = co->world.facts.form;
-	struct traffic_wish wish;
-
-	console_want_groups(co, &wish);
-	if (form && form->ed && form->fa.settings.give_way && (view->type->where & IN_CHECKED)) {
-		wish.every = TRAFFIC_ON_VIEW_MS;
-		wish.wants_ages = true;
-	}
-	console_want_configs(co, &wish);
-	wish.describes = view->type == &config_list;
-	wish.measures_all = view->type->shows_disks || (form && form->is_measuring) ||
-		(view->type == &topic_list && view_needs_all_rates(view));
-	if (lists_topics || wish.describes || wish.measures_all)
-		wish.topics_every = TRAFFIC_ON_VIEW_MS;
-	if ((lists_topics || wish.describes) && n > 0)
-		strset_fill(&wish.topics, topics, n);
-	session_follow_groups(co->ss, &wish);
-	strset_fini(&wish.topics);
+	if (is_in_gate && cg->cm->ops->needs)
+		cg->cm->ops->needs(cg->cm, co->world.facts.cl, needs);
+	console_want_reset(co, needs);
+	console_want_configs(co, needs);
 }
 
 void console_want(struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
-	const struct table *tb = view_table(sc->view);
-	const char *names[CONSOLE_WANT_MAX];
-	struct view_target topic;
-	struct item it;
-	size_t n = 0;
+	const struct world_facts *world = &co->world.facts;
+	struct need_list needs = { 0 };
 
-	if (sc->type == &partition_page && partition_enter_topic(sc->view, sc->view->arg, &topic))
-		names[n++] = topic.arg;
-	if (sc->type == &partition_list || sc->type == &config_list || (sc->type == &rescue_list && sc->view->arg))
-		names[n++] = sc->view->arg;
-	for (size_t i = 0; (sc->type == &topic_list || (sc->type == &rescue_list && !sc->view->arg)) && i < sc->tw.page && n < CONSOLE_WANT_MAX && sc->tw.top + i < tb->n_rows; i++)
-		names[n++] = tb->key(tb, sc->tw.top + i);
-	/* How far a replica grows depends on its topic's config. */
-	for (size_t i = 0; sc->type == &dir_replica_list && i < sc->tw.page && n < CONSOLE_WANT_MAX && sc->tw.top + i < tb->n_rows; i++)
-		if (view_item(sc->view, tb->key(tb, sc->tw.top + i), &it))
-			names[n++] = ((const struct disk_replica *)it.of)->topic;
-	if (session_polls_configs(co->ss)) {
-		need_plan_configs(co);
-		need_whatif_configs(co, sc);
-	}
-	follow_traffic(co, names, n);
-	session_want(co->ss, names, n, sc->type->asks | (co->world.op.rescue ? ASK_METADATA : 0) | (moves_totals(co->world.moves)->n_active > 0 ? ASK_DISKS : 0));
+	session_limit_rounds(co->ss, &(struct round_limits){ .groups = CONSOLE_GROUPS_MAX });
+	add_frame(co, &needs);
+	add_change(co, &needs);
+	if (world->form)
+		plan_form_add_needs(world->form, world->cl, &needs);
+	session_declare(co->ss, co, &needs);
+
+	view_add_needs(sc->view, (struct row_span){ sc->tw.top, sc->tw.page }, &needs);
+	session_declare(co->ss, &co->st, &needs);
+	session_set_away(co->ss, false);
+}
+
+void console_look_away(struct console *co)
+{
+	bool was_shown = session_needs_of(co->ss, co)->n > 0;
+
+	session_withdraw(co->ss, &co->st);
+	session_set_away(co->ss, was_shown);
 }

@@ -13,6 +13,7 @@
 #include "app/options.h"
 #include "base/units.h"
 #include "core/model/model.h"
+#include "core/needs/need.h"
 
 struct appraisal;
 struct command;
@@ -21,9 +22,8 @@ struct outcome;
 struct port_write;
 struct reach;
 struct request;
-struct run_needs;
+struct round_limits;
 struct session;
-struct traffic_wish;
 
 /* Who is asked, and what of. */
 struct session_ask {
@@ -76,13 +76,17 @@ bool session_inquire(struct session *ss, const struct command *cm, void (*fn)(vo
 	__attribute__((warn_unused_result));
 void session_inquire_end(struct session *ss);
 
-/* Replaces what the rounds about groups query. Copies the wish, but borrows its pattern. A new focus or survey begins a round. */
-void session_follow_groups(struct session *ss, const struct traffic_wish *wish);
+/* Replaces the needs of `owner`, which is any address, and leaves `needs` empty. Repeating a call sends nothing. */
+void session_declare(struct session *ss, const void *owner, struct need_list *needs);
+/* The same with one need, and with none. */
+void session_need(struct session *ss, const void *owner, struct need need);
+void session_withdraw(struct session *ss, const void *owner);
+/* Of all owners, and of one. Valid until the next declaration. */
+const struct need_list *session_needs(const struct session *ss);
+const struct need_list *session_needs_of(const struct session *ss, const void *owner);
+void session_limit_rounds(struct session *ss, const struct round_limits *limits);
 /* A round begins after this time at the latest. Returns the number of the next round that begins. */
 uint32_t session_refresh_groups(struct session *ss, dur_ms after);
-/* Rounds forecast these edits from now on. Copies them. `validates`: the next round lets Kafka check them, which needs --operate. */
-struct config_edits;
-void session_forecast(struct session *ss, struct config_edits edits, bool validates);
 /* The log dirs that the last round has requested are still to come. */
 bool session_awaits_sizes(const struct session *ss);
 bool session_reads_past(const struct session *ss); /* tails of __consumer_offsets are being read */
@@ -96,30 +100,19 @@ struct model *session_model(const struct session *ss);
 const struct cluster *session_cluster(const struct session *ss);
 struct changes session_changes(const struct session *ss);
 
-/* The topics on view, to be read first; and what of the brokers' word is (ASK_*), to be asked more often. Repeating a call is cheap. */
-void session_want(struct session *ss, const char *const *topics, size_t n, unsigned asks);
 /* An answer about the eligible leader replicas is still to come, if ASK_ELIGIBLE is on. */
 bool session_awaits_eligible(const struct session *ss);
-/* Without ZooKeeper, brokers are asked only for the topic configs that are needed. The first user is served first. */
-enum config_user { CONFIGS_FOR_COMMAND, CONFIGS_FOR_VIEW, CONFIGS_FOR_BATCH, CONFIGS_FOR_RUNS, CONFIGS_FOR_PLAN, CONFIGS_FOR_WHATIF, CONFIGS_FOR_GROUPS, CONFIGS_FOR_RATES, CONFIG_USERS };
+/* Without ZooKeeper, brokers are asked only for the topic configs that are needed. */
 bool session_polls_configs(const struct session *ss);
-/* Replaces the topics of this user. Repeating a call is cheap. */
-void session_need_configs(struct session *ss, enum config_user user, const char *const *topics, size_t n);
-/* How many of them have had no answer yet, and how many the broker has refused. */
+/* Of the owner's topics with NEED_OVERRIDES: those without an answer yet, and those that the broker has refused. NULL: of all owners. */
 struct config_counts { size_t n_unread, n_refused; const struct topic *first_refused; };
-struct config_counts session_count_configs(const struct session *ss, enum config_user user);
+struct config_counts session_count_configs(const struct session *ss, const void *owner);
 /* A request of any process is overdue (io/files/unanswered). */
 bool session_has_overdue_request(const struct session *ss);
-/* Nobody looks until the next session_want: brokers are asked nothing. */
-void session_look_away(struct session *ss);
-/* After session_look_away, and only without ZooKeeper: kafops sees no changes. */
+/* While the console is in the background, kafops queries no broker, unless a need is urgent. */
+void session_set_away(struct session *ss, bool is_away);
+/* Then, and only without ZooKeeper, kafops sees no changes. */
 bool session_is_looking_away(const struct session *ss);
-/* While a run is driven, brokers are queried for their log dirs, whatever is on view. */
-void session_follow_moves(struct session *ss, bool follows);
-/* Queries the groups that match as if they were on view. NULL: no run gives way to any. */
-void session_watch_groups(struct session *ss, const char *pattern);
-/* Polls what the runs of this process need. Replaces their earlier needs. */
-void session_follow_runs(struct session *ss, const struct run_needs *runs);
 /* Connects to brokers again at once, also where a refused login is waited for. */
 void session_reconnect(struct session *ss);
 

@@ -14,6 +14,7 @@ struct arena;
 struct check;
 struct command;
 struct err;
+struct need_list;
 
 enum danger { DANGER_REVERSIBLE = 1, DANGER_DISRUPTIVE, DANGER_DESTROYS };
 
@@ -117,6 +118,8 @@ struct command_ops {
 	/* Adds the items for one subject. NULL: the command's own header adds them. */
 	void (*select)(struct command *cm, const struct command_facts *fa,
 		const struct command_subject *subject);
+	/* Optional. Adds what the check reads, while the change is open or being sent. */
+	void (*needs)(const struct command *cm, const struct cluster *cl, struct need_list *needs);
 	/* Optional. Renews the forecasts of the items, when a round has ended. */
 	void (*forecast)(struct command *cm, const struct command_facts *fa);
 	/* Optional. Fits an item of an undo to the present cluster, before it is added. */

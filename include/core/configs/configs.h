@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * All settings of a topic as a broker describes them, and edits of them.
- * A round describes the topics of its wish. The overrides alone are in struct topic. Pure.
+ * NEED_TOPIC_SETTINGS requests them. The overrides alone are in struct topic. Pure.
  */
 #ifndef CORE_CONFIGS_CONFIGS_H
 #define CORE_CONFIGS_CONFIGS_H
 
 #include "base/err.h"
 #include "base/mem.h"
+#include "core/needs/need.h"
 #include "core/traffic/traffic.h"
-#include "core/traffic/wish.h"
 
 /* ---- configs.c ---- */
 
@@ -55,8 +55,8 @@ const char *config_value_text(const char *key, const char *value, struct arena *
 
 struct next_step;
 
-void query_configs(struct next_step *ns);
-void query_validation(struct next_step *ns);
+void query_configs(struct next_step *ns, const struct need *need);
+void query_validation(struct next_step *ns, const struct need *need);
 void configs_take(const struct cluster *cl, const struct event *ev);
 void configs_publish(struct traffic *tr);
 void described_free(void *p);

@@ -213,7 +213,7 @@ dur_ms group_offsets_retention(const struct cluster *cl, const struct consumer_g
 /* When the offsets of a group without members expire. {0}: unknown. */
 wall_ms group_expiry(const struct cluster *cl, const struct consumer_group *gr);
 
-/* These two need a round with traffic_wish.checks_retention. False: no, or unknown. */
+/* These two need a round with NEED_NEXT_DELETION. False: no, or unknown. */
 bool log_has_dates(const struct partition_log *log);
 bool reset_is_near_deletion(
 	const struct cluster *cl, const struct partition_log *log, int64_t offset);

@@ -4,13 +4,14 @@
 #define CORE_GROUPS_UPDATE_H
 
 #include "core/groups/next.h"
+#include "core/needs/need.h"
 #include "core/traffic/step.h"
 
 /* A series of rebalances ends after CALM_MS without one. From RESTLESS_MS on, it is suspect. */
 enum { CALM_MS = 120000, RESTLESS_MS = 30000 };
 
 /* outlook.c. What a reset needs after the ranges of the logs. */
-void query_reset(struct next_step *ns);
+void query_reset(struct next_step *ns, const struct need *need);
 
 /* next.c: as group_next_read, but a member without a commit owes only what came after it */
 struct next_read judged_next_read(const struct group_partition *pa);

@@ -62,9 +62,10 @@ bool edit_may_remove(const char *key);
 
 struct next_step;
 
-void query_removal(struct next_step *ns);
-void query_first_records(struct next_step *ns);
-/* The edits of the wish may remove a record that this reader hasn't read. */
-bool removal_may_reach(const struct next_step *ns, const struct group_partition *pa);
+void query_removal(struct next_step *ns, const struct need *need);
+void query_first_records(struct next_step *ns, const struct need *need);
+/* The edits may remove a record that this reader hasn't read. */
+bool removal_may_reach(
+	const struct next_step *ns, struct config_edits all, const struct group_partition *pa);
 
 #endif

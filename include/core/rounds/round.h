@@ -12,8 +12,16 @@
 #include "core/groups/groups.h"
 #include "core/traffic/step.h"
 
+/* What a round may cost, whatever is needed. */
+struct round_limits {
+	size_t groups; /* named groups and those with members come first; 0: no limit */
+	size_t tails;  /* if more groups are due, no tail is read; 0: no limit */
+	dur_ms ages;   /* search the ages of all groups, this long; 0: only of a few */
+};
+
 /* All zero: a new round. */
 struct traffic_round {
+	struct round_limits limits; /* stay for the next round */
 	int n_steps, n_survey_steps;
 	const struct group_partition **searches; /* for the age of their next record */
 	size_t n_searches, cap_searches;
@@ -21,13 +29,14 @@ struct traffic_round {
 
 /* The caller frees the step. NULL: the round is over, and `round` is a new one. */
 struct traffic_step *round_next(
-	struct traffic_round *round, const struct cluster *cl, const struct traffic_wish *wish);
+	struct traffic_round *round, const struct cluster *cl, const struct need_list *needs);
 void round_fini(struct traffic_round *round);
-/* From the start of one round to the next. Large rounds are rarer. */
-dur_ms round_interval(const struct traffic *tr, const struct traffic_wish *wish);
-/* The same for `topics_every`. */
-dur_ms round_topics_interval(const struct cluster *cl, const struct traffic_wish *wish);
+/* From the start of one full round to the next. Large rounds are rarer. 0: on request. */
+dur_ms round_interval(const struct traffic *tr, const struct need_list *needs);
+/* The same, also counting short rounds. */
+dur_ms round_topics_interval(const struct cluster *cl, const struct need_list *needs);
 /* The groups whose tail is due, with their partition of OFFSETS_TOPIC. NULL: none. */
-struct traffic_step *round_past(const struct cluster *cl, const struct traffic_wish *wish);
+struct traffic_step *round_past(
+	const struct traffic_round *round, const struct cluster *cl, const struct need_list *needs);
 
 #endif

@@ -11,6 +11,7 @@
 #define CORE_RUN_DRIVER_H
 
 #include "core/change/command.h"
+#include "core/needs/need.h"
 #include "core/run/run.h"
 
 struct run_facts {
@@ -46,16 +47,6 @@ struct driver_status {
 	bool is_measuring;    /* that reason is the wait for the producers' rates */
 };
 
-enum run_need { NEEDS_PARTITIONS, NEEDS_CONFIGS, NEEDS_MARKS, RUN_NEEDS };
-
-/* The topics and partitions to poll. The names belong to the runs. */
-struct run_needs {
-	struct {
-		struct poll_subject *v;
-		size_t n, cap;
-	} of[RUN_NEEDS];
-};
-
 /* Borrows the run, which is new or was read from its file. */
 struct driver *driver_new(struct run *run);
 void driver_free(struct driver **pp);
@@ -74,8 +65,9 @@ bool driver_order(struct driver *dr, const struct run_facts *fa, const struct ru
  */
 bool driver_leave(struct driver *dr);
 const struct driver_status *driver_status(const struct driver *dr);
+/* What a run needs while this process holds it. */
+void run_add_needs(const struct run *run, struct need_list *needs);
 /* For a cluster that is polled: the driver writes nothing until these facts are current. */
-void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct run_needs *needs);
-void run_needs_fini(struct run_needs *needs);
+void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct need_list *needs);
 
 #endif

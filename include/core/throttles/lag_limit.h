@@ -5,6 +5,7 @@
 
 #include "base/err.h"
 #include "core/groups/groups.h"
+#include "core/needs/need.h"
 
 enum { LAG_PATIENCE_MS = 10 * 60000 }; /* with a group that doesn't improve */
 
@@ -25,6 +26,8 @@ struct judged_lag {
 
 /* `text` may be NULL. */
 bool lag_limit_read(struct lag_limit *limit, const char *text, struct err *err);
+/* Follows the groups of a valid `text`, which may be NULL. */
+void lag_limit_add_needs(const char *text, struct need_list *needs);
 /* Says how a limit was read that could be a number of records, such as 1000 or 1M; else NULL. */
 const char *lag_limit_reading(const char *text, struct arena *ar);
 void lag_limit_fini(struct lag_limit *limit);

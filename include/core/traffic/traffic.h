@@ -10,14 +10,13 @@
 #include "base/strset.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/traffic_answer.h"
+#include "core/needs/need.h"
 
 struct consumer_group;
 
 #define NEVER_MS INT64_MAX
 
 enum {
-	TRAFFIC_ON_VIEW_MS = 10000,
-	TRAFFIC_OFF_VIEW_MS = 60000,
 	LOG_SAMPLES = 12,
 	GROUP_SAMPLES = 60,
 	/* The marker that ends a transaction has an offset, which a client may never commit. */

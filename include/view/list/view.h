@@ -15,6 +15,7 @@
 #define VIEW_LIST_VIEW_H
 
 #include "core/model/model.h"
+#include "core/needs/need.h"
 #include "core/world/world_facts.h"
 #include "view/list/condition.h"
 #include "view/list/field.h"
@@ -100,17 +101,24 @@ struct view_target {
 	char key[VIEW_ARG_MAX]; /* the row for the cursor; "" for the first */
 };
 
+/* The rows of a table that are on the screen. */
+struct row_span {
+	size_t first, n;
+};
+
 /* Every view needs `tab`, `where` and `describe`. Other members may be left out. */
 struct view_type {
 	const char *name;   /* of the `:` command and of the overview's line that open it */
 	const char *tab;    /* the entry that is highlighted in the line of views */
 	uint64_t where;     /* IN_*: decides which keys work */
-	unsigned asks;      /* ASK_*: what brokers are polled for more often while it is shown */
-	bool shows_groups;  /* consumer groups are queried more often while it is shown */
-	bool shows_disks;   /* the rates of all replicas are measured while it is shown */
 	bool is_text;       /* scrolls without a cursor */
 	bool is_dense;      /* a page whose rows follow its head without an empty line */
 	bool reads_journal; /* needs view->journal in every update */
+
+	/* While it is shown, the polls of `asks` (ASK_*) are sent more often, and the session
+	 * serves what `needs` adds. view/list/view_needs.h has the usual needs. */
+	unsigned asks;
+	void (*needs)(const struct view *view, struct row_span shown, struct need_list *needs);
 
 	size_t state_size;
 	void (*open)(struct view *view);

@@ -37,7 +37,7 @@ struct plan_form {
 	char path[VIEW_ARG_MAX];  /* of the file that it was loaded from or saved to; may be "" */
 	struct strset topics;     /* the scope that it was made with */
 	struct err draft_error;   /* why the draft lacks the last edits */
-	struct plan_progress progress; /* at the last whole check */
+	struct plan_progress progress;         /* at the last whole check */
 	char *accepted, *timetable, *give_way; /* own these texts of fa.settings */
 	bool is_saved;
 	bool has_chosen_throttle; /* else the proposed throttle applies */
@@ -91,5 +91,11 @@ enum cell_style plan_severity_style(enum severity severity);
 #define PLAN_ROW_CONTINUE "continue"
 
 extern const struct view_type goal_page, plan_matrix, check_page, commands_page;
+
+/* What the open plan needs, whichever view is shown. */
+void plan_form_add_needs(
+	const struct plan_form *form, const struct cluster *cl, struct need_list *needs);
+/* The view_type.needs of the pages that show its check. */
+void plan_check_needs(const struct view *view, struct row_span shown, struct need_list *needs);
 
 #endif

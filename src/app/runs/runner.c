@@ -32,7 +32,7 @@ void runner_free(struct runner **pp)
 	if (rn == NULL)
 		return;
 	leave_cluster(rn);
-	session_follow_moves(rn->op->ss, false);
+	session_withdraw(rn->op->ss, rn);
 	mem_free(&rn->list.v);
 	mem_free(&rn->others);
 	arena_free(&rn->ar);
@@ -109,34 +109,22 @@ static bool may_have_new_run(struct runner *rn)
 	return has_new;
 }
 
-static void pass_needs(struct runner *rn)
+static void declare_needs(struct runner *rn)
 {
-	struct run_needs needs = { 0 };
+	bool is_polled = behaviour_of(session_cluster(rn->op->ss))->is_polled;
+	struct need_list needs = { 0 };
 
 	for (size_t i = 0; i < rn->n_slots; i++) {
-		if (rn->slots[i]->lease == NULL || rn->slots[i]->driver == NULL)
+		if (rn->slots[i]->lease == NULL)
+			continue;
+		run_add_needs(rn->slots[i]->run, &needs);
+		if (!is_polled || rn->slots[i]->driver == NULL)
 			continue;
 		struct run_facts fa = turn_facts(rn, rn->slots[i]);
 
 		driver_add_needs(rn->slots[i]->driver, &fa, &needs);
 	}
-	session_follow_runs(rn->op->ss, &needs);
-	run_needs_fini(&needs);
-}
-
-static void watch_groups(struct runner *rn)
-{
-	SCOPED_STRBUF(pattern);
-
-	for (size_t i = 0; i < rn->n_slots; i++) {
-		const char *text =
-			rn->slots[i]->lease ? rn->slots[i]->run->settings.plan.give_way : NULL;
-
-		if (text)
-			strbuf_printf(&pattern, "%s%.*s", pattern.len ? "," : "",
-				(int)strcspn(text, "="), text);
-	}
-	session_watch_groups(rn->op->ss, pattern.len ? pattern.s : NULL);
+	session_declare(rn->op->ss, rn, &needs);
 }
 
 bool runner_update(struct runner *rn, const struct changes *ch)
@@ -157,10 +145,7 @@ bool runner_update(struct runner *rn, const struct changes *ch)
 	}
 	if (!rn->has_news)
 		return false;
-	session_follow_moves(rn->op->ss, runner_is_busy(rn));
-	watch_groups(rn);
-	if (behaviour_of(session_cluster(rn->op->ss))->is_polled)
-		pass_needs(rn);
+	declare_needs(rn);
 	runner_publish(rn, NULL);
 	rn->has_news = false;
 	return true;

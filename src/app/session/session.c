@@ -2,13 +2,11 @@
 /* One cluster being looked at: live over ZooKeeper and its brokers (session_live.c), or from a trace (session_replay.c). */
 #include "session_parts.h"
 #include "app/reach.h"
-#include "base/hash.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "io/clock.h"
 #include "io/evq.h"
 #include "io/kafka/kclient.h"
-#include "io/polls/poll.h"
 #include "io/write/port_write.h"
 #include "io/files/trace.h"
 #include "io/zookeeper/zk.h"
@@ -45,6 +43,7 @@ void session_free(struct session **pp)
 	port_write_free(&ss->port);
 	session_peek_end(ss);
 	live_close(&ss->live);
+	declarations_fini(&ss->declared);
 	trace_free(&ss->play.trace);
 	model_free(&ss->model);
 	mem_free(pp);
@@ -75,67 +74,6 @@ void session_on_outcome(struct session *ss, void (*fn)(void *ctx, const struct o
 {
 	ss->on_outcome = fn;
 	ss->outcome_ctx = ctx;
-}
-
-struct model *session_model(const struct session *ss)
-{
-	return ss->model;
-}
-
-const struct cluster *session_cluster(const struct session *ss)
-{
-	return model_cluster(ss->model);
-}
-
-struct changes session_changes(const struct session *ss)
-{
-	return model_changes(ss->model);
-}
-
-void session_want(struct session *ss, const char *const *topics, size_t n, unsigned asks)
-{
-	uint64_t hash;
-
-	asks |= ss->live.follows_moves ? ASK_DISKS | ASK_SETTINGS : 0;
-	hash = hash_int(HASH_START, asks);
-	for (size_t i = 0; i < n; i++)
-		hash = hash_text(hash, topics[i]);
-	if (hash == ss->live.wanted)
-		return;
-	ss->live.wanted = hash;
-	if (ss->live.zk != NULL)
-		zk_want(ss->live.zk, topics, n);
-	poll_subjects_fill_topics(&ss->live.viewed, topics, n < POLL_SUBJECTS_MAX ? n : POLL_SUBJECTS_MAX);
-	live_need_topics(&ss->live);
-	ss->live.needs.often = asks;
-	ss->live.needs.is_idle = false;
-	session_need_configs(ss, CONFIGS_FOR_VIEW, topics, n);
-	live_pass_needs(ss);
-}
-
-void session_follow_moves(struct session *ss, bool follows)
-{
-	bool begins = follows && !ss->live.follows_moves;
-
-	ss->live.follows_moves = follows;
-	if (begins)
-		session_want(ss, NULL, 0, 0);
-}
-
-void session_look_away(struct session *ss)
-{
-	if (ss->live.follows_moves) {
-		session_want(ss, NULL, 0, 0);
-		return;
-	}
-	ss->live.needs.is_idle |= ss->live.wanted != 0;
-	ss->live.wanted = 0;
-	live_pass_needs(ss);
-}
-
-bool session_is_looking_away(const struct session *ss)
-{
-	return ss->live.needs.is_idle && ss->live.configs.is_on;
 }
 
 void session_reconnect(struct session *ss)

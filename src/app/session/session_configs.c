@@ -9,7 +9,6 @@
  * A KRaft broker reads no ZooKeeper, but a topic costs it up to 2 ms. There, a change hint makes
  * the configs due, and a batch command that changes nothing shares its topics among the brokers.
  */
-#include "base/hash.h"
 #include "base/mem.h"
 #include "core/cluster/health.h"
 #include "core/cluster/outcome.h"
@@ -90,19 +89,17 @@ static void add_unread(
 }
 
 static void add_needed(
-	struct config_batch *batch, const struct session *ss, enum config_user user, mono_ms now)
+	struct config_batch *batch, const struct session *ss, const struct need *need, mono_ms now)
 {
 	const struct config_needs *configs = &ss->live.configs;
-	const struct poll_subjects *subjects = &configs->of[user];
 	const struct config_refresh *rule =
-		user == CONFIGS_FOR_RUNS ? &refresh_of_run : &pace_of(configs)->view;
+		need->is_urgent ? &refresh_of_run : &pace_of(configs)->view;
 
-	for (size_t i = 0; i < subjects->n && batch->n < POLL_SUBJECTS_MAX; i++) {
-		const struct topic *tp =
-			cluster_topic_find(session_cluster(ss), subjects->v[i].topic);
+	for (size_t i = 0; i < need->n_topics && batch->n < POLL_SUBJECTS_MAX; i++) {
+		const struct topic *tp = cluster_topic_find(session_cluster(ss), need->topics[i]);
 
 		if (tp &&
-			(configs->repeats ? is_due(configs, tp, rule, subjects->n, now)
+			(configs->repeats ? is_due(configs, tp, rule, need->n_topics, now)
 					  : !tp->config_asked.ms))
 			add(batch, tp, 0);
 	}
@@ -179,16 +176,16 @@ static void add_probe(
 
 /* The list stays the same until a broker answers or fails, so no topic is requested twice. */
 static void fill_shares(struct poll_subjects *shares, const struct cluster *cl,
-	const struct poll_subjects *topics, const int32_t *brokers, size_t n_brokers)
+	const struct need *need, const int32_t *brokers, size_t n_brokers)
 {
-	struct poll_subject *all = mem_array(topics->n + 1, sizeof(*all));
+	struct poll_subject *all = mem_array(need->n_topics + 1, sizeof(*all));
 	size_t n = 0;
 
 	for (size_t at = 0; at < n_brokers; at++) {
 		size_t end = n + POLL_SUBJECTS_MAX;
 
-		for (size_t i = at; i < topics->n && n < end; i += n_brokers) {
-			const struct topic *tp = cluster_topic_find(cl, topics->v[i].topic);
+		for (size_t i = at; i < need->n_topics && n < end; i += n_brokers) {
+			const struct topic *tp = cluster_topic_find(cl, need->topics[i]);
 
 			if (tp && !tp->config_asked.ms)
 				all[n++] = (struct poll_subject){ .topic = tp->name,
@@ -199,8 +196,18 @@ static void fill_shares(struct poll_subjects *shares, const struct cluster *cl,
 	mem_free(&all);
 }
 
+static const struct need *largest_need(const struct session *ss)
+{
+	static const struct need none;
+	const struct need *need, *largest = &none;
+
+	for (size_t at = 0; (need = need_next(session_needs(ss), NEED_OVERRIDES, &at));)
+		largest = need;
+	return largest;
+}
+
 /* False: one broker must answer for all topics. A change needs that, because brokers can lag. */
-static bool share_batch(struct session *ss)
+static bool share_batch(struct session *ss, const struct need *need)
 {
 	const struct cluster *cl = session_cluster(ss);
 	struct live *li = &ss->live;
@@ -213,8 +220,7 @@ static bool share_batch(struct session *ss)
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->up && !cl->brokers[i]->link.error[0])
 			brokers[n++] = cl->brokers[i]->id;
-	fill_shares(&li->needs.subjects[POLL_SHARED_CONFIGS], cl,
-		&li->configs.of[CONFIGS_FOR_BATCH], brokers, n);
+	fill_shares(&li->needs.subjects[POLL_SHARED_CONFIGS], cl, need, brokers, n);
 	mem_free(&brokers);
 	return n > 0;
 }
@@ -224,7 +230,8 @@ void configs_choose(struct session *ss)
 	const struct cluster *cl = session_cluster(ss);
 	struct config_needs *configs = &ss->live.configs;
 	struct poll_subjects *subjects = &ss->live.needs.subjects[POLL_TOPIC_CONFIGS];
-	bool is_shared = share_batch(ss);
+	const struct need *need, *largest = largest_need(ss);
+	bool is_shared = share_batch(ss, largest);
 	mono_ms now = clock_mono();
 	struct config_batch batch;
 
@@ -237,9 +244,9 @@ void configs_choose(struct session *ss)
 	add_unread(&batch, cl, &configs->changed);
 	if (batch.n == 0)
 		poll_subjects_fini(&configs->changed);
-	for (enum config_user user = 0; user < CONFIG_USERS; user++)
-		if (user != CONFIGS_FOR_BATCH || !is_shared)
-			add_needed(&batch, ss, user, now);
+	for (size_t at = 0; (need = need_next(session_needs(ss), NEED_OVERRIDES, &at));)
+		if (need != largest || !is_shared)
+			add_needed(&batch, ss, need, now);
 	if (configs->repeats && !ss->live.needs.is_idle)
 		add_fill(&batch, configs, cl, now);
 	if (configs->repeats && !behaviour_of(cl)->has_quorum)
@@ -277,8 +284,6 @@ void configs_take_outcome(struct config_needs *configs, const struct event *ev)
 
 void configs_fini(struct config_needs *configs)
 {
-	for (int user = 0; user < CONFIG_USERS; user++)
-		poll_subjects_fini(&configs->of[user]);
 	poll_subjects_fini(&configs->changed);
 	poll_subjects_fini(&configs->fill);
 }
@@ -288,35 +293,27 @@ bool session_polls_configs(const struct session *ss)
 	return ss->live.configs.is_on;
 }
 
-void session_need_configs(
-	struct session *ss, enum config_user user, const char *const *topics, size_t n)
+static void count_config(struct config_counts *counts, const struct topic *tp)
 {
-	struct config_needs *configs = &ss->live.configs;
-	uint64_t hash = HASH_START;
-
-	for (size_t i = 0; configs->is_on && i < n; i++)
-		hash = hash_text(hash, topics[i]);
-	if (!configs->is_on || hash == configs->hashes[user])
+	if (!tp)
 		return;
-	configs->hashes[user] = hash;
-	poll_subjects_fill_topics(&configs->of[user], topics, n);
-	configs->next_choice = (mono_ms){ 0 };
-	live_pass_needs(ss);
+	counts->n_unread += !tp->config_asked.ms;
+	if (tp->config_fact.know == KNOW_UNREADABLE && counts->n_refused++ == 0)
+		counts->first_refused = tp;
 }
 
-struct config_counts session_count_configs(const struct session *ss, enum config_user user)
+struct config_counts session_count_configs(const struct session *ss, const void *owner)
 {
-	const struct poll_subjects *subjects = &ss->live.configs.of[user];
+	const struct need_list *needs = owner ? session_needs_of(ss, owner) : session_needs(ss);
+	const struct cluster *cl = session_cluster(ss);
 	struct config_counts counts = { 0 };
+	const struct need *need;
 
-	for (size_t i = 0; i < subjects->n; i++) {
-		const struct topic *tp =
-			cluster_topic_find(session_cluster(ss), subjects->v[i].topic);
-
-		counts.n_unread += tp && !tp->config_asked.ms;
-		if (tp && tp->config_fact.know == KNOW_UNREADABLE && counts.n_refused++ == 0)
-			counts.first_refused = tp;
-	}
+	if (!session_polls_configs(ss))
+		return counts;
+	for (size_t at = 0; (need = need_next(needs, NEED_OVERRIDES, &at));)
+		for (size_t i = 0; i < need->n_topics; i++)
+			count_config(&counts, cluster_topic_find(cl, need->topics[i]));
 	return counts;
 }
 

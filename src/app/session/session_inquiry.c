@@ -20,6 +20,7 @@ void session_inquire_end(struct session *ss)
 	appraisal_fini(&in->ap);
 	*in = (struct inquiry){ .id = in->id };
 	poll_subjects_fini(&ss->live.needs.subjects[POLL_RIGHTS]);
+	session_withdraw(ss, in);
 }
 
 /* Each inquiry asks again whether the login may delete the topics. */
@@ -32,7 +33,6 @@ static void need_rights(struct session *ss, const struct command *cm)
 			.version = (int64_t)ss->live.inquiry.id };
 	poll_subjects_fill(&ss->live.needs.subjects[POLL_RIGHTS], topics, cm->n_items);
 	mem_free(&topics);
-	live_pass_needs(ss);
 }
 
 /* Leaves out a topic that was recreated, or is being deleted. */
@@ -65,6 +65,8 @@ bool session_inquire(struct session *ss, const struct command *cm,
 		.ap = { .writes_pending = true, .groups_pending = true } };
 	choose_topics(&in->topics, session_cluster(ss), cm);
 	need_rights(ss, cm);
+	session_need(ss, in, (struct need){ .facts = NEED_LAG | NEED_VISIBILITY | NEED_OFFSETS,
+		.topics = (const char *const *)in->topics.v, .n_topics = in->topics.n });
 	kclient_recheck_map(ss->live.kafka);
 	return true;
 }

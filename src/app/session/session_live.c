@@ -8,7 +8,6 @@
  */
 #include "app/reach.h"
 #include "session_parts.h"
-#include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/settings/client_config.h"
@@ -113,23 +112,8 @@ void live_close(struct live *li)
 	}
 	needs_fini(&li->needs);
 	configs_fini(&li->configs);
-	poll_subjects_fini(&li->viewed);
-	poll_subjects_fini(&li->moved);
 	evq_free(&li->queue);
 	trace_close(&li->record);
-}
-
-/* ---- events ----------------------------------------------------------------------------- */
-
-void live_record(struct session *ss, const struct event *ev)
-{
-	struct err err = { 0 };
-
-	if (ss->live.record == NULL || trace_write(ss->live.record, ev, &err))
-		return;
-	trace_close(&ss->live.record);
-	log_put(LOG_ERROR, "session", "recording stopped: %s", err.text);
-	str_printf(ss->message, sizeof(ss->message), "recording stopped: %s", err.text);
 }
 
 /* ---- whom the kafka thread asks ------------------------------------------------------------ */
@@ -161,41 +145,6 @@ static void say_no_endpoint(struct session *ss, const struct broker *br, enum cl
 	model_apply(ss->model, ev);
 }
 
-static bool is_registered(const struct broker *br)
-{
-	return br->up && br->reg.know == KNOW_PRESENT;
-}
-
-struct broker_address *live_addresses(const struct session *ss, size_t *n)
-{
-	const struct cluster *cl = model_cluster(ss->model);
-	enum client_protocol protocol = reach_config(ss->live.reach)->protocol;
-	struct broker_address *list;
-	size_t most = 1;
-
-	for (size_t i = 0; i < cl->n_brokers; i++)
-		most += cl->brokers[i]->info.n_endpoints;
-	list = mem_array(most, sizeof(*list));
-	*n = 0;
-	for (size_t i = 0; i < cl->n_brokers; i++) {
-		const struct broker *br = cl->brokers[i];
-		const struct endpoint *ep = is_registered(br) ? broker_endpoint_next(&br->info, protocol, NULL) : NULL;
-
-		for (; ep != NULL; ep = broker_endpoint_next(&br->info, protocol, ep))
-			list[(*n)++] = (struct broker_address){ br->id, ep->host, ep->port };
-	}
-	return list;
-}
-
-const char *live_why_no_brokers(const struct session *ss)
-{
-	const struct cluster *cl = model_cluster(ss->model);
-
-	if (!cluster_brokers_are_known(cl))
-		return "can't read the list of brokers in ZooKeeper";
-	return cluster_brokers_up(cl) == 0 ? "all brokers are down" : NULL;
-}
-
 /* Passes the list of brokers to the kafka thread, if it has changed and is known in full. */
 static void tell_brokers(struct session *ss)
 {
@@ -211,7 +160,7 @@ static void tell_brokers(struct session *ss)
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 
-		if (is_registered(br) && br->link.state == LINK_NONE && broker_endpoint_next(&br->info, protocol, NULL) == NULL)
+		if (live_is_registered(br) && br->link.state == LINK_NONE && broker_endpoint_next(&br->info, protocol, NULL) == NULL)
 			say_no_endpoint(ss, br, protocol);
 	}
 	address_list_clear(&needs->brokers);
@@ -222,6 +171,14 @@ static void tell_brokers(struct session *ss)
 	needs->has_brokers = true;
 	kclient_need(ss->live.kafka, needs);
 	mem_free(&list);
+}
+
+static bool follows_named_group(const struct need_list *needs)
+{
+	for (size_t i = 0; i < needs->n; i++)
+		if (needs->v[i].group != NULL)
+			return true;
+	return false;
 }
 
 /* The next part of the next event. False: there is none. */
@@ -252,7 +209,7 @@ static bool take_next(struct session *ss)
 	traffic = li->taken->kind == EV_TRAFFIC ? li->taken->u.traffic->kind : TRAFFIC_KINDS;
 	if (li->taken->kind == EV_APPLIED)
 		configs_take_applied(&li->configs, li->taken);
-	if (li->taken->kind == EV_OUTCOME && li->rounds.wish.focus != NULL)
+	if (li->taken->kind == EV_OUTCOME && follows_named_group(session_needs(ss)))
 		session_refresh_groups(ss, 0);
 	if (li->taken->kind == EV_OUTCOME)
 		configs_take_outcome(&li->configs, li->taken);
@@ -264,7 +221,8 @@ static bool take_next(struct session *ss)
 	/* Brokers take a while to answer: they begin while the rest is still being read. */
 	if (is_of_list)
 		tell_brokers(ss);
-	rounds_take(ss, traffic);
+	if (rounds_take(ss, traffic))
+		inquiry_take_round(ss);
 	return true;
 }
 
@@ -280,7 +238,7 @@ bool live_drain(struct session *ss)
 	tell_brokers(ss);
 	keeper_turn(ss);
 	live_pass_needs(ss);
-	if (!ss->live.is_begun)
-		rounds_turn(ss);
+	if (!ss->live.is_begun && rounds_turn(ss))
+		inquiry_take_round(ss);
 	return is_more;
 }

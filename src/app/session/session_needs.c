@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps the snapshot of what the session needs from the brokers, and passes it on. */
+/* Takes the declared needs, and passes those that polls serve to the kafka thread. */
+#include "base/array.h"
 #include "base/mem.h"
 #include "core/cluster/health.h"
-#include "core/run/driver.h"
 #include "io/clock.h"
 #include "io/kafka/kclient.h"
 #include "io/polls/poll.h"
+#include "io/zookeeper/zk.h"
 #include "session_parts.h"
 
 /* Polls are more frequent for HOT_MS: of topics after a new marker, of log dirs after a change. */
@@ -122,6 +123,16 @@ bool session_awaits_eligible(const struct session *ss)
 		(know == KNOW_UNKNOWN || know == KNOW_PRESENT);
 }
 
+static bool has_urgent_need(const struct session *ss)
+{
+	const struct need_list *needs = session_needs(ss);
+
+	for (size_t i = 0; i < needs->n; i++)
+		if (needs->v[i].is_urgent)
+			return true;
+	return false;
+}
+
 void live_pass_needs(struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
@@ -129,10 +140,11 @@ void live_pass_needs(struct session *ss)
 	struct live *li = &ss->live;
 	struct needs *needs = &li->needs;
 	/* An inquiry precedes a deletion, which needs current log dirs. So does a run. */
-	bool is_busy = li->inquiry.fn != NULL || li->follows_moves;
+	bool is_busy = li->inquiry.fn != NULL || has_urgent_need(ss);
 
 	if (li->kafka == NULL)
 		return;
+	needs->is_idle = li->is_away && !has_urgent_need(ss);
 	needs->has_controller = behaviour_of(cl)->has_znodes &&
 		fact_is_confirmed(cl, &cl->controller_fact) && cl->controller.broker != BROKER_NONE;
 	needs->controller = cl->controller.broker;
@@ -146,37 +158,96 @@ void live_pass_needs(struct session *ss)
 	kclient_need(li->kafka, needs);
 }
 
-/* Metadata of all topics is rare in a large cluster, so these topics are polled in between. */
-void live_need_topics(struct live *li)
-{
-	size_t n = li->viewed.n + li->moved.n;
-	const char **names = mem_array(n + 1, sizeof(*names));
+/* ---- declarations ---- */
 
-	for (size_t i = 0; i < n; i++)
-		names[i] = i < li->viewed.n ? li->viewed.v[i].topic
-					    : li->moved.v[i - li->viewed.n].topic;
-	poll_subjects_fill_topics(&li->needs.subjects[POLL_TOPICS], names, n);
+/* Metadata of all topics is rare in a large cluster, so these topics are polled in between. */
+static void need_partitions(struct live *li, const struct need_list *declared)
+{
+	struct poll_subjects *polled = &li->needs.subjects[POLL_TOPICS];
+	const struct need *need;
+	const char **names = NULL;
+	size_t n = 0, cap = 0;
+	bool is_urgent = false;
+
+	for (size_t at = 0; (need = need_next(declared, NEED_PARTITIONS, &at));) {
+		size_t most = need->is_urgent ? SIZE_MAX : POLL_SUBJECTS_MAX;
+
+		for (size_t i = 0; i < need->n_topics && i < most; i++)
+			*array_push(names, n, cap) = need->topics[i];
+		is_urgent |= need->is_urgent && need->n_topics > 0;
+	}
+	if (li->zk)
+		zk_want(li->zk, names, n);
+	poll_subjects_fill_topics(polled, names, n);
 	/* A run also needs to know that nothing has changed. */
-	if (li->moved.n > 0 && li->needs.subjects[POLL_TOPICS].n > 0)
-		li->needs.subjects[POLL_TOPICS].v[0].hot_until.ms = INT64_MAX;
+	if (is_urgent)
+		polled->v[0].hot_until.ms = INT64_MAX;
 	mem_free(&names);
 }
 
-void session_follow_runs(struct session *ss, const struct run_needs *runs)
+static void need_marks(struct needs *needs, const struct need_list *declared)
 {
-	struct poll_subjects *subjects = ss->live.needs.subjects;
-	size_t n = runs->of[NEEDS_CONFIGS].n;
-	const char **names = mem_array(n + 1, sizeof(*names));
+	struct poll_subject *marks = NULL;
+	size_t n = 0, cap = 0;
 
+	for (size_t i = 0; i < declared->n; i++)
+		for (size_t k = 0; k < declared->v[i].marks.n; k++)
+			*array_push(marks, n, cap) = declared->v[i].marks.v[k];
 	for (enum poll_kind kind = POLL_END_OFFSETS; kind <= POLL_FIRST_RECORDS; kind++)
-		poll_subjects_fill(
-			&subjects[kind], runs->of[NEEDS_MARKS].v, runs->of[NEEDS_MARKS].n);
-	poll_subjects_fill(
-		&ss->live.moved, runs->of[NEEDS_PARTITIONS].v, runs->of[NEEDS_PARTITIONS].n);
-	live_need_topics(&ss->live);
-	for (size_t i = 0; i < n; i++)
-		names[i] = runs->of[NEEDS_CONFIGS].v[i].topic;
-	session_need_configs(ss, CONFIGS_FOR_RUNS, names, n);
-	mem_free(&names);
+		poll_subjects_fill(&needs->subjects[kind], marks, n);
+	mem_free(&marks);
+}
+
+uint32_t session_refresh_groups(struct session *ss, dur_ms after)
+{
+	struct rounds *ro = &ss->live.rounds;
+
+	ro->requested = mono_earliest(ro->requested, (mono_ms){ clock_mono().ms + after });
+	return session_cluster(ss)->traffic->round + 1;
+}
+
+void session_declare(struct session *ss, const void *owner, struct need_list *needs)
+{
+	const struct need_list *declared = session_needs(ss);
+	struct live *li = &ss->live;
+
+	if (needs_are_new(needs, declared))
+		session_refresh_groups(ss, 0);
+	if (!declarations_take(&ss->declared, owner, needs))
+		return;
+	if (!li->rounds.begun.ms && needs_have(declared, NEEDS_OF_FULL_ROUNDS))
+		li->rounds.begun = clock_mono();
+	li->needs.often = 0;
+	for (size_t i = 0; i < declared->n; i++)
+		li->needs.often |= declared->v[i].asks;
+	need_partitions(li, declared);
+	need_marks(&li->needs, declared);
+	li->configs.next_choice = (mono_ms){ 0 };
 	live_pass_needs(ss);
+}
+
+void session_need(struct session *ss, const void *owner, struct need need)
+{
+	struct need_list needs = { 0 };
+
+	need_add(&needs, need);
+	session_declare(ss, owner, &needs);
+}
+
+void session_withdraw(struct session *ss, const void *owner)
+{
+	session_declare(ss, owner, &(struct need_list){ 0 });
+}
+
+void session_set_away(struct session *ss, bool is_away)
+{
+	if (is_away == ss->live.is_away)
+		return;
+	ss->live.is_away = is_away;
+	live_pass_needs(ss);
+}
+
+bool session_is_looking_away(const struct session *ss)
+{
+	return ss->live.needs.is_idle && ss->live.configs.is_on;
 }

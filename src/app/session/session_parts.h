@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the files of app/session share, and nobody else. */
+/* What the files of app/session share. Each file calls only those that are listed before it, and session.c calls all. */
 #ifndef APP_SESSION_SESSION_PARTS_H
 #define APP_SESSION_SESSION_PARTS_H
 
@@ -48,17 +48,11 @@ struct inquiry {
 
 /* The rounds about groups (session_traffic.c). */
 struct rounds {
-	struct traffic_wish wish; /* owns its focus and its topics */
 	struct traffic_round round;
 	bool is_open;
-	mono_ms begun;           /* the last round; before the first, the first wish */
+	mono_ms begun;           /* the last full round; before the first, the first need for one */
 	mono_ms topics_begun;    /* the same, also counting rounds without the groups */
-	struct arena *edits_text;
-	struct config_edits edits; /* of session_forecast */
-	bool will_validate, is_validating; /* the next round, and the open one */
 	mono_ms requested;       /* a round begins then; {0}: no */
-	char *watched;           /* of session_watch_groups, and that text compiled */
-	struct pattern *watched_groups;
 	struct rdk *tails;       /* NULL: none is being read */
 	struct rdk *search;      /* answers the open step; else NULL */
 };
@@ -76,8 +70,6 @@ struct config_needs {
 	bool is_on;
 	bool repeats;            /* the session keeps polling */
 	bool fills;              /* a console reads the other topics too */
-	struct poll_subjects of[CONFIG_USERS];
-	uint64_t hashes[CONFIG_USERS];
 	struct poll_subjects changed; /* by kafops, and not read since */
 	struct poll_subjects fill;
 	struct hint hint;
@@ -103,9 +95,7 @@ struct live {
 	bool is_begun;           /* the first of them is with the model in part */
 	struct config_needs configs;
 	struct needs needs;      /* the next snapshot for the kafka thread */
-	struct poll_subjects viewed, moved; /* the topics on view, and those of the runs */
-	uint64_t wanted;         /* hash of the last session_want; 0: none is in force */
-	bool follows_moves;
+	bool is_away;            /* session_set_away */
 	struct broker_address bootstrap[SERVERS_MAX]; /* if there is any, the brokers are those that these name */
 	size_t n_bootstrap;
 };
@@ -129,6 +119,7 @@ struct session {
 	struct port_write *port; /* NULL: read-only */
 	void (*on_outcome)(void *ctx, const struct outcome *oc);
 	void *outcome_ctx;
+	struct declarations declared;
 	struct live live;
 	struct player play;
 	mono_ms mono;
@@ -137,25 +128,15 @@ struct session {
 	char message[ERR_TEXT_MAX];
 };
 
-/* session_live.c */
-bool live_open(struct session *ss, const struct options *opt, struct reach *reach, struct session_ask ask, struct err *err)
-	__attribute__((warn_unused_result));
-void live_close(struct live *li);
-bool live_drain(struct session *ss);
+/* session_state.c */
 void live_record(struct session *ss, const struct event *ev); /* in the trace */
+bool live_is_registered(const struct broker *br);
 /* The addresses of the brokers that are registered: each listener for security.protocol. Free the array; the hosts stay the cluster's. */
 struct broker_address *live_addresses(const struct session *ss, size_t *n);
 /* A static text; NULL when a broker is up. */
 const char *live_why_no_brokers(const struct session *ss);
 
-/* session_inquiry.c */
-void inquiry_take_round(struct session *ss); /* after its end */
-
-/* session_traffic.c */
-dur_ms rounds_wait(const struct session *ss); /* until rounds_turn begins one; -1: never */
-void rounds_turn(struct session *ss);
-void rounds_take(struct session *ss, enum traffic_kind kind); /* after the model has taken the event */
-void rounds_fini(struct rounds *ro);
+/* session_records.c */
 struct rdk_options;
 /* rdk_begin, with the session's brokers and login added to `opt`. */
 struct rdk *live_read_records(struct session *ss, struct rdk_options opt, struct traffic_step *step, struct err *err);
@@ -178,7 +159,22 @@ void configs_fini(struct config_needs *configs);
 
 /* session_needs.c */
 void live_pass_needs(struct session *ss);
-void live_need_topics(struct live *li); /* after `viewed` or `moved` has changed */
+
+/* session_traffic.c */
+dur_ms rounds_wait(const struct session *ss); /* until rounds_turn begins one; -1: never */
+/* Both return true if a round has ended. */
+bool rounds_turn(struct session *ss);
+bool rounds_take(struct session *ss, enum traffic_kind kind); /* after the model has taken the event */
+void rounds_fini(struct rounds *ro);
+
+/* session_inquiry.c */
+void inquiry_take_round(struct session *ss); /* after its end */
+
+/* session_live.c */
+bool live_open(struct session *ss, const struct options *opt, struct reach *reach, struct session_ask ask, struct err *err)
+	__attribute__((warn_unused_result));
+void live_close(struct live *li);
+bool live_drain(struct session *ss);
 
 /* session_replay.c */
 bool player_open(struct session *ss, const struct options *opt, struct err *err) __attribute__((warn_unused_result));

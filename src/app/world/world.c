@@ -128,7 +128,8 @@ static void need_command_configs(struct world *world)
 		if ((change->cm->items[i].setting || may_be_tiered) &&
 			(n == 0 || !str_same(names[n - 1], change->cm->items[i].topic)))
 			*array_push(names, n, cap) = change->cm->items[i].topic;
-	session_need_configs(world->ss, CONFIGS_FOR_COMMAND, names, n);
+	session_need(world->ss, &world->op,
+		(struct need){ .facts = NEED_OVERRIDES, .topics = names, .n_topics = n });
 	mem_free(&names);
 }
 

@@ -46,7 +46,7 @@ static void confirm(struct batch_change *bc)
 
 	/* The first Metadata after the answer may come before the leaders. */
 	if (count_leaderless(bc) > 0)
-		session_want(bc->job->world.ss, NULL, 0, ASK_METADATA);
+		batch_follow(bc->job, NULL, 0, ASK_METADATA);
 	while (count_leaderless(bc) > 0 && batch_wait(bc->job, deadline, CHANGE_TURN_MS))
 		continue;
 	if (count_leaderless(bc) == 0)
@@ -61,7 +61,7 @@ static void confirm(struct batch_change *bc)
 /* Unknown groups are only a warning of the check. False: a signal came. */
 static bool read_groups(struct batch_job *job)
 {
-	if (!batch_read_round(job, &(struct traffic_wish){ 0 }))
+	if (!batch_read_needs(job))
 		job->has_failed = false;
 	return job->loop.signal == 0;
 }
@@ -108,6 +108,7 @@ const struct batch_command cmd_add_partitions = {
 	.table_fields = (const char *const[]){ "topic", "partition=PART", "replicas", "action",
 		"error", NULL },
 	.asks = ASK_METADATA | ASK_SETTINGS | ASK_DISKS,
+	.needs = NEED_LAG,
 	.spare_asks = ASK_SETTINGS | ASK_DISKS,
 	.needs_brokers = true,
 	.parts = WORLD_GATE,

@@ -42,13 +42,15 @@ static void list_topic(struct batch_job *job, const struct topic *tp)
 
 static int list(struct batch_job *job)
 {
-	struct traffic_wish wish = { .skips_groups = true, .describes = true };
+	struct strset topics = { 0 };
 
-	batch_wanted_topics(job, &wish.topics);
-	for (size_t i = batch_read_round(job, &wish) ? 0 : wish.topics.n; i < wish.topics.n; i++)
-		if (cluster_topic_find(job->cl, wish.topics.v[i]))
-			list_topic(job, cluster_topic_find(job->cl, wish.topics.v[i]));
-	strset_fini(&wish.topics);
+	batch_wanted_topics(job, &topics);
+	bool is_read = batch_read_needs(job);
+
+	for (size_t i = 0; is_read && i < topics.n; i++)
+		if (cluster_topic_find(job->cl, topics.v[i]))
+			list_topic(job, cluster_topic_find(job->cl, topics.v[i]));
+	strset_fini(&topics);
 	return job->loop.signal ? exit_status_of_signal(job->loop.signal) : EXIT_DONE;
 }
 
@@ -61,6 +63,7 @@ const struct batch_command cmd_configs = {
 	.table_fields = (const char *const[]){ "topic", "name", "value", "source",
 		"without_override=WITHOUT OVERRIDE", NULL },
 	.asks = ASK_METADATA | ASK_SETTINGS,
+	.needs = NEED_TOPIC_SETTINGS,
 	.spare_asks = ASK_SETTINGS,
 	.needs_brokers = true,
 	.check_usage = check_list_usage,
@@ -218,10 +221,9 @@ static size_t count_unconfirmed(const struct batch_change *bc)
 }
 
 /* The controller answers before the brokers have the change. */
-static void confirm(struct batch_change *bc)
+static void confirm(struct batch_change *bc, struct need need)
 {
 	struct batch_job *job = bc->job;
-	struct traffic_wish wish = { .skips_groups = true };
 	mono_ms deadline = batch_deadline(job, CONFIRM_MS);
 	char id[RECORD_ID_MAX];
 
@@ -229,7 +231,7 @@ static void confirm(struct batch_change *bc)
 		command_totals(bc->cm).n_refused < bc->cm->n_items)
 		batch_note(job, "To preview its undo: kafops configs%s --undo %s",
 			batch_connection(job), record_id_text(id, job->sent_id));
-	while (count_unconfirmed(bc) > 0 && batch_read_round(job, &wish) &&
+	while (count_unconfirmed(bc) > 0 && batch_read_round(job, need) &&
 		count_unconfirmed(bc) > 0 && batch_wait(job, deadline, CONFIRM_EVERY_MS))
 		continue;
 	job->has_failed = false;
@@ -243,20 +245,19 @@ static void confirm(struct batch_change *bc)
 
 static int change(struct batch_job *job)
 {
-	struct traffic_wish wish = { .skips_groups = true };
 	struct batch_change bc;
 
 	if (!select_items(&bc, job))
 		return EXIT_FAILED;
-	struct config_edits edits = command_edits(bc.cm, job->ar);
+	struct need need = { .facts = NEED_FORECAST, .edits = command_edits(bc.cm, bc.cm->text) };
 
-	for (size_t i = 0; i < edits.n; i++)
-		wish.skips_groups &= !edit_may_remove(edits.v[i].key);
 	/* A transaction marker after the commit is no unread record. */
-	if (!wish.skips_groups)
-		wish.records = RECORDS_OF_ALL;
-	session_forecast(job->world.ss, edits, job->opt->policy.operate);
-	if (!batch_read_round(job, &wish)) {
+	for (size_t i = 0; i < need.edits.n; i++)
+		if (edit_may_remove(need.edits.v[i].key))
+			need.facts |= NEED_NEXT_RECORDS;
+	if (job->opt->policy.operate)
+		need.facts |= NEED_VALIDATION;
+	if (!batch_read_round(job, need)) {
 		command_free(&bc.cm);
 		if (job->loop.signal)
 			batch_warn(job, "Interrupted. Nothing was sent.");
@@ -266,12 +267,13 @@ static int change(struct batch_job *job)
 
 	command_complete_edits(bc.cm, &fa);
 	/* If the answer is lost, later rounds show the outcome. */
-	wish = (struct traffic_wish){ .topics_every = job->opt->execute ? CHANGE_TURN_MS : 0,
-		.skips_groups = true };
-	session_follow_groups(job->world.ss, &wish);
+	need.facts = NEED_FORECAST;
+	need.every = job->opt->execute ? CHANGE_TURN_MS : 0;
+	session_need(job->world.ss, job, need);
 	batch_change_run(&bc);
 	explain(&bc);
-	confirm(&bc);
+	need.every = 0;
+	confirm(&bc, need);
 	return batch_change_end(&bc);
 }
 

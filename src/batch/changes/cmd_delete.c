@@ -7,6 +7,7 @@
 #include "app/audit.h"
 #include "app/exit.h"
 #include "base/mem.h"
+#include "batch/groups.h"
 #include "change.h"
 #include "core/deletion/deletion.h"
 #include "core/select/choice.h"
@@ -324,7 +325,7 @@ static struct delete_progress progress_of(struct batch_change *bc, struct arena 
 		else if (pr.n_open++ < TOPICS_WANTED_MAX)
 			wanted[n_wanted++] = it->topic;
 	}
-	session_want(bc->op->ss, wanted, n_wanted, ASK_DISKS | ASK_METADATA);
+	batch_follow(bc->job, wanted, n_wanted, ASK_DISKS | ASK_METADATA);
 	return pr;
 }
 

@@ -366,20 +366,19 @@ static void explain_result(struct batch_change *bc)
 static int act(struct batch_job *job)
 {
 	const struct options *opt = job->opt;
-	struct traffic_wish wish = { .survey = SURVEY_OFFLINE, .surveyed = job->pattern };
 	struct rescue_request rq = { wants, job, opt->topic_pattern,
 		.recreation = opt->recreates || !opt->execute ? RECREATE_ALSO : RECREATE_NEVER };
 	struct batch_change bc = { .job = job, .op = &job->world.op };
 	struct err err = { 0 };
 
 	batch_match_topics(job);
-	if (topic_count(&job->cl->totals, PT_OFFLINE) > 0 && !batch_read_round(job, &wish))
+	if (topic_count(&job->cl->totals, PT_OFFLINE) > 0 && !batch_read_needs(job))
 		return job->loop.signal ? exit_status_of_signal(job->loop.signal) : EXIT_FAILED;
 	bc.cm = operate_select_rescue(bc.op, rq, &err);
 	if (err.code != ERR_NONE)
 		batch_warn(job, "%s", err.text);
 	if (opt->execute)
-		session_want(job->world.ss, NULL, 0, ASK_METADATA | ASK_REASSIGNING);
+		batch_follow(job, NULL, 0, ASK_METADATA | ASK_REASSIGNING);
 	batch_change_run(&bc);
 	if (opt->execute)
 		explain_result(&bc);
@@ -411,6 +410,7 @@ const struct batch_command cmd_rescue = {
 		"candidates=BROKER:END", "leader", "records_lost_at_least=LOST AT LEAST", "action",
 		"error", NULL },
 	.asks = ASK_METADATA | ASK_SETTINGS | ASK_DISKS,
+	.needs = NEED_OFFLINE_LOGS | NEED_LAG,
 	.asks_alone = ASK_ELIGIBLE,
 	.needs_brokers = true,
 	.parts = WORLD_GATE,

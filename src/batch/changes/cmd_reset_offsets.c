@@ -21,7 +21,8 @@ enum {
 struct reset_request {
 	struct arena *ar;
 	struct reset reset;
-	struct traffic_wish wish;
+	struct strset topics;
+	struct need need;
 	struct reset_rows rows; /* of --from-file */
 	struct ids partitions;  /* of --partition; none: all */
 	struct ids found;       /* those of them that have an item */
@@ -149,7 +150,7 @@ static void release(struct batch_job *job)
 	arena_free(&job->reset->ar);
 	ids_fini(&job->reset->partitions);
 	ids_fini(&job->reset->found);
-	strset_fini(&job->reset->wish.topics);
+	strset_fini(&job->reset->topics);
 	mem_free(&job->reset);
 }
 
@@ -297,7 +298,7 @@ static void add_omitted(struct omitted *om, const struct batch_job *job,
 static void explain_omitted(struct batch_job *job)
 {
 	const struct consumer_group *gr = traffic_group(job->cl->traffic, job->opt->group);
-	const struct strset *topics = &job->reset->wish.topics;
+	const struct strset *topics = &job->reset->topics;
 	SCOPED_STRBUF(text);
 	struct omitted om = { .names = &text };
 
@@ -395,7 +396,7 @@ static void explain(struct batch_change *bc)
 
 /* ---- the command ---- */
 
-static void confirm(struct batch_change *bc, const struct traffic_wish *wish)
+static void confirm(struct batch_change *bc, struct need need)
 {
 	struct batch_job *job = bc->job;
 	char id[RECORD_ID_MAX];
@@ -407,7 +408,7 @@ static void confirm(struct batch_change *bc, const struct traffic_wish *wish)
 			batch_connection(job), record_id_text(id, job->sent_id));
 	if (sum.n[ITEM_DONE] == 0)
 		return;
-	bool is_read = batch_read_round(job, wish);
+	bool is_read = batch_read_round(job, need);
 
 	job->has_failed = false;
 	for (size_t i = 0; i < bc->cm->n_items; i++)
@@ -451,8 +452,8 @@ static bool choose_undone(struct batch_job *job)
 		names[i] = cm->items[i].topic;
 	for (size_t i = 0; i < cm->n_left_out; i++)
 		names[cm->n_items + i] = cm->left_out[i].topic;
-	strset_fill(&rq->wish.topics, names, cm->n_items + cm->n_left_out);
-	rq->wish.focus = rq->reset.group = arena_strdup(rq->ar, first->consumer_group);
+	strset_fill(&rq->topics, names, cm->n_items + cm->n_left_out);
+	rq->need.group = rq->reset.group = arena_strdup(rq->ar, first->consumer_group);
 	rq->reset.allows_new_group = !first->before;
 	command_free(&bc.cm);
 	if (!job->opt->group || str_same(rq->reset.group, job->opt->group))
@@ -469,8 +470,11 @@ static void await_configs(struct batch_job *job, const struct strset *topics)
 
 	if (!session_polls_configs(ss))
 		return;
-	session_need_configs(ss, CONFIGS_FOR_BATCH, (const char *const *)topics->v, topics->n);
-	while (session_count_configs(ss, CONFIGS_FOR_BATCH).n_unread > 0 &&
+	session_need(ss, job->reset,
+		(struct need){ .facts = NEED_OVERRIDES,
+			.topics = (const char *const *)topics->v,
+			.n_topics = topics->n });
+	while (session_count_configs(ss, job->reset).n_unread > 0 &&
 		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS) &&
 		batch_wait(job, deadline, CHANGE_TURN_MS))
 		continue;
@@ -482,28 +486,32 @@ static bool read_cluster(struct batch_job *job)
 	const struct options *opt = job->opt;
 	struct reset_request *rq = job->reset;
 
-	rq->wish = (struct traffic_wish){ .focus = opt->group, .is_only_focus = true };
-	if (!batch_read_round(job, &rq->wish))
+	rq->need = batch_need(job, opt->group ? NEED_LAG : NEED_GROUP_NAMES);
+	if (!batch_read_round(job, rq->need))
 		return false;
 	if (!opt->value[OPT_UNDO])
-		choose_topics(job, &rq->wish.topics);
+		choose_topics(job, &rq->topics);
 	else if (!choose_undone(job))
 		return false;
-	struct traffic_wish wish = rq->wish;
+	rq->need.facts = NEED_LAG | NEED_OFFSETS;
+	rq->need.topics = (const char *const *)rq->topics.v;
+	rq->need.n_topics = rq->topics.n;
+	struct need need = rq->need;
 	bool commits = !opt->to_current && !opt->deletes_offsets;
 
-	wish.checks_retention = commits && !opt->to_latest;
-	if (wish.checks_retention)
-		await_configs(job, &wish.topics);
+	if (commits && !opt->to_latest) {
+		need.facts |= NEED_NEXT_DELETION;
+		await_configs(job, &rq->topics);
+	}
 	if (opt->reset.kind == RESET_TIME) {
-		wish.time.ms = opt->reset.n;
-		wish.records = RECORDS_OF_STANDSTILLS;
+		need.time.ms = opt->reset.n;
+		need.facts |= NEED_STANDSTILLS;
 	}
 	if (opt->skips_record)
-		wish.records = RECORDS_OF_FOCUS;
-	if (commits && !rq->reset.is_export && reset_needs_past(job->cl, wish.focus))
-		wish.past = PAST_OF_ALL;
-	if (!batch_read_round(job, &wish))
+		need.facts |= NEED_SKIPPED_RECORDS;
+	if (commits && !rq->reset.is_export && reset_needs_past(job->cl, need.group))
+		need.facts |= NEED_PAST;
+	if (!batch_read_round(job, need))
 		return false;
 	mono_ms deadline = batch_deadline(job, DETAILS_MS);
 
@@ -519,11 +527,11 @@ static bool select_items(struct batch_change *bc, struct batch_job *job)
 		*bc = (struct batch_change){
 			.job = job, .op = &job->world.op, .cm = command_new(&command_reset_offsets)
 		};
-		add_items(bc, &job->reset->wish.topics);
+		add_items(bc, &job->reset->topics);
 	} else if (!batch_change_init_undo(bc, job)) {
 		return false;
 	}
-	if (!job->opt->execute || batch_read_round(job, &job->reset->wish))
+	if (!job->opt->execute || batch_read_round(job, job->reset->need))
 		return true;
 	command_free(&bc->cm);
 	return false;
@@ -538,7 +546,7 @@ static int act(struct batch_job *job)
 		job->is_refused = refuses_empty(job, bc.cm);
 		batch_change_run(&bc);
 		explain(&bc);
-		confirm(&bc, &job->reset->wish);
+		confirm(&bc, job->reset->need);
 		status = batch_change_end(&bc);
 	}
 	job->is_refused |= status == EXIT_REFUSED;

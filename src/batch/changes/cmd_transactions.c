@@ -37,10 +37,8 @@ static bool check_usage(const struct batch_job *job, struct err *err)
 
 static bool survey(struct batch_job *job)
 {
-	struct traffic_wish wish = { .survey = SURVEY_TRANSACTIONS, .surveyed = job->pattern };
-
 	batch_match_topics(job);
-	return batch_read_round(job, &wish);
+	return batch_read_needs(job);
 }
 
 static json_t *item_of(const struct open_transaction *tx)
@@ -118,6 +116,7 @@ const struct batch_command cmd_transactions = {
 	.fields = (const char *const[]){ FIELDS, NULL },
 	.table_fields = (const char *const[]){ TABLE_FIELDS, "why", NULL },
 	.asks = ASK_METADATA | ASK_SETTINGS,
+	.needs = NEED_TRANSACTIONS,
 	.needs_brokers = true,
 	.check_usage = check_usage,
 	.run = list,
@@ -210,6 +209,7 @@ const struct batch_command cmd_abort_transaction = {
 	.fields = (const char *const[]){ FIELDS, "action", "error", "journal_id", NULL },
 	.table_fields = (const char *const[]){ TABLE_FIELDS, "action", "error", NULL },
 	.asks = ASK_METADATA | ASK_SETTINGS,
+	.needs = NEED_TRANSACTIONS,
 	.needs_brokers = true,
 	.parts = WORLD_GATE,
 	.change = &form,

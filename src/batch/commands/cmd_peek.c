@@ -98,9 +98,10 @@ static bool find_commit(struct batch_job *job, struct peek *wanted)
 /* Reads the range of the log, and the group's offset. */
 static bool locate(struct batch_job *job, struct peek *wanted)
 {
-	struct traffic_wish wish = {
-		.focus = wanted->group, .is_only_focus = true, .skips_groups = !wanted->group
-	};
+	struct need need = { .facts = NEED_OFFSETS,
+		.group = wanted->group,
+		.topics = &wanted->topic,
+		.n_topics = 1 };
 
 	if (!cluster_partition_find(job->cl, wanted->topic, wanted->partition)) {
 		batch_fail(job,
@@ -109,11 +110,10 @@ static bool locate(struct batch_job *job, struct peek *wanted)
 				wanted->partition, STR_QUOTE(wanted->topic, 80)));
 		return false;
 	}
-	strset_fill(&wish.topics, &wanted->topic, 1);
-	bool is_read = batch_read_round(job, &wish);
-
-	strset_fini(&wish.topics);
-	return is_read && (!wanted->group || find_commit(job, wanted));
+	if (!wanted->group)
+		return batch_read_round(job, need);
+	need.facts |= NEED_LAG;
+	return batch_read_round(job, need) && find_commit(job, wanted);
 }
 
 static void explain(struct batch_job *job, const struct peek *pk)

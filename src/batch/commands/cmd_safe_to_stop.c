@@ -117,8 +117,11 @@ static void ask_again(struct batch_job *job)
 	size_t n;
 	const char **topics = whatif_topics(job->cl, &stop->question.nodes, &n);
 
-	session_need_configs(job->world.ss, CONFIGS_FOR_WHATIF, topics, n);
-	session_want(job->world.ss, NULL, 0, whatif_list.asks);
+	session_need(job->world.ss, job,
+		(struct need){ .facts = NEED_OVERRIDES,
+			.asks = whatif_list.asks,
+			.topics = topics,
+			.n_topics = n });
 	mem_free(&topics);
 	batch_date_answer(job);
 	whatif_update(&stop->wi, &stop->question);
@@ -131,7 +134,7 @@ static bool is_reading(const struct batch_job *job)
 
 	if (wi->doubt == STOP_STALE || wi->doubt == STOP_UNREACHED)
 		return false;
-	if (session_count_configs(job->world.ss, CONFIGS_FOR_WHATIF).n_unread > 0 &&
+	if (session_count_configs(job->world.ss, job).n_unread > 0 &&
 		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS))
 		return true;
 	return wi->verdict == STOP_UNKNOWN &&

@@ -150,6 +150,7 @@ const struct batch_command cmd_status = {
 	.fields = fields,
 	.table_fields = no_fields,
 	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING,
+	.needs = NEEDS_OF_STATES | NEED_RATES,
 	.asks_alone = ASK_FENCED | ASK_ELIGIBLE,
 	.remembers = true,
 	.parts = WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS,

@@ -362,14 +362,15 @@ static void check_group(struct waiting *wa, const struct consumer_group *gr)
 static void check_groups(struct waiting *wa)
 {
 	struct batch_job *job = wa->job;
-	struct traffic_wish wish = batch_groups_wish(job);
+	struct need need = batch_need(job, NEED_STANDSTILLS);
 	const struct traffic *tr = job->cl->traffic;
 	const struct consumer_group *gr;
 	size_t at = 0, n = 0;
 
-	wish.every = GROUPS_EVERY_MS;
-	wish.records = tr->n_rounds == 0 ? RECORDS_OF_ALL : RECORDS_OF_STANDSTILLS;
-	session_follow_groups(job->world.ss, &wish);
+	need.every = GROUPS_EVERY_MS;
+	if (tr->n_rounds == 0)
+		need.facts |= NEED_NEXT_RECORDS;
+	session_need(job->world.ss, job, need);
 	for (; (gr = batch_next_group(job, &at)); n++)
 		check_group(wa, gr);
 	if (tr->n_rounds == 0 || (tr->gap && batch_groups_gap(job)))
@@ -402,7 +403,7 @@ static void check(struct waiting *wa)
 		check_groups(wa);
 	else
 		check_moves(wa);
-	session_want(job->world.ss, wa->wanted, wa->n_wanted,
+	batch_follow(job, wa->wanted, wa->n_wanted,
 		job->opt->until == UNTIL_HEALTHY || job->groups ? ASK_METADATA
 								: ASK_METADATA | ASK_DISKS);
 }

@@ -41,16 +41,16 @@ static void query_description(struct next_step *ns, const char *topic)
 }
 
 /* A broker reads ZooKeeper for the answer. Without ZooKeeper, each request blocks a thread. */
-void query_configs(struct next_step *ns)
+void query_configs(struct next_step *ns, const struct need *need)
 {
-	const struct traffic_wish *wish = ns->wish;
+	bool has_settings = need->facts & NEED_TOPIC_SETTINGS;
 
 	if (cluster_is_stale(ns->cl))
 		return;
-	for (size_t i = 0; wish->describes && i < wish->topics.n; i++)
-		query_description(ns, wish->topics.v[i]);
-	for (size_t i = 0; i < wish->edits.n; i += config_edits_from(wish->edits, i).n)
-		query_description(ns, wish->edits.v[i].topic);
+	for (size_t i = 0; has_settings && i < need->n_topics; i++)
+		query_description(ns, need->topics[i]);
+	for (size_t i = 0; i < need->edits.n; i += config_edits_from(need->edits, i).n)
+		query_description(ns, need->edits.v[i].topic);
 }
 
 /* A refusal could quote a secret. */
@@ -65,12 +65,12 @@ static bool may_validate(const struct described_topic *dt, struct config_edits e
 	return dt != NULL;
 }
 
-void query_validation(struct next_step *ns)
+void query_validation(struct next_step *ns, const struct need *need)
 {
 	struct config_edits one;
 
-	for (size_t at = 0; ns->wish->validates && at < ns->wish->edits.n; at += one.n) {
-		one = config_edits_from(ns->wish->edits, at);
+	for (size_t at = 0; at < need->edits.n; at += one.n) {
+		one = config_edits_from(need->edits, at);
 		if (!may_validate(described_find(ns->cl, one.v->topic), one))
 			continue;
 		int32_t broker = describer_of(ns->cl, one.v->topic);

@@ -152,34 +152,37 @@ static int64_t deleted_soon_before(const struct cluster *cl, const struct partit
 	return retention < 0 ? 0 : larger(cl->traffic->begun.ms - retention + soon, 0);
 }
 
-static void query_target(struct next_step *ns, const struct partition_log *log)
+static void query_target(
+	struct next_step *ns, const struct need *need, const struct partition_log *log)
 {
 	const struct topic *tp = cluster_topic_find(ns->cl, log->topic);
 
 	/* Before version 5, ListOffsets reports a withheld end as a missing leader. */
 	if (log->error == ERROR_END_WITHHELD || log->error == ERROR_NO_LEADER)
 		query_log(ns, tp, log->partition, TRAFFIC_LEADER_ENDS, 0);
-	if (!ns->wish->checks_retention || log->incoming.start >= log->incoming.end)
+	if (!(need->facts & NEED_NEXT_DELETION) || log->incoming.start >= log->incoming.end)
 		return;
 	int64_t time = deleted_soon_before(ns->cl, log);
 
 	if (time > 0)
 		query_log(ns, tp, log->partition, TRAFFIC_BY_TIME, time);
-	if (time > 0 || ns->wish->time.ms)
+	if (time > 0 || need->time.ms)
 		query_log(ns, tp, log->partition, TRAFFIC_BY_TIME, 0);
 }
 
-void query_reset(struct next_step *ns)
+void query_reset(struct next_step *ns, const struct need *need)
 {
-	const struct consumer_group *gr = map_find(ns->tr->by_name, ns->wish->focus);
+	if (!need->group)
+		return;
+	const struct consumer_group *gr = map_find(ns->tr->by_name, need->group);
 
 	for (size_t i = 0; gr && gr->fetched == ns->tr->round && i < gr->n_parts; i++)
-		query_target(ns, gr->parts[i].log);
-	for (size_t i = 0; i < ns->wish->topics.n; i++) {
-		const struct topic_logs *logs = map_find(ns->tr->logs, ns->wish->topics.v[i]);
+		query_target(ns, need, gr->parts[i].log);
+	for (size_t i = 0; i < need->n_topics; i++) {
+		const struct topic_logs *logs = map_find(ns->tr->logs, need->topics[i]);
 
 		for (size_t k = 0; logs && k < logs->n; k++)
-			query_target(ns, logs->v[k]);
+			query_target(ns, need, logs->v[k]);
 	}
 }
 

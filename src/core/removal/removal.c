@@ -208,12 +208,12 @@ static bool removes_new_records(const struct cluster *cl, const struct removal_r
 		cutoff_of(cl, rule) >= cl->traffic->begun.ms;
 }
 
-void query_removal(struct next_step *ns)
+void query_removal(struct next_step *ns, const struct need *need)
 {
 	struct config_edits one;
 
-	for (size_t at = 0; !ns->tr->skips_groups && at < ns->wish->edits.n; at += one.n) {
-		one = config_edits_from(ns->wish->edits, at);
+	for (size_t at = 0; !ns->tr->skips_groups && at < need->edits.n; at += one.n) {
+		one = config_edits_from(need->edits, at);
 		const struct topic *tp = cluster_topic_find(ns->cl, one.v->topic);
 		struct removal_rule rule = rule_of(ns->cl, one);
 		int64_t cutoff = cutoff_of(ns->cl, &rule), now = ns->tr->begun.ms;
@@ -251,12 +251,12 @@ static bool is_kept_by_time(const struct partition_log *log, int64_t offset, int
 }
 
 /* A search by time is expensive, so only a log that can lose its first record gets this one. */
-void query_first_records(struct next_step *ns)
+void query_first_records(struct next_step *ns, const struct need *need)
 {
 	struct config_edits one;
 
-	for (size_t at = 0; !ns->tr->skips_groups && at < ns->wish->edits.n; at += one.n) {
-		one = config_edits_from(ns->wish->edits, at);
+	for (size_t at = 0; !ns->tr->skips_groups && at < need->edits.n; at += one.n) {
+		one = config_edits_from(need->edits, at);
 		const struct topic *tp = cluster_topic_find(ns->cl, one.v->topic);
 		struct removal_rule rule = rule_of(ns->cl, one);
 		int64_t cutoff = cutoff_of(ns->cl, &rule);
@@ -274,9 +274,9 @@ void query_first_records(struct next_step *ns)
 	}
 }
 
-bool removal_may_reach(const struct next_step *ns, const struct group_partition *pa)
+bool removal_may_reach(
+	const struct next_step *ns, struct config_edits all, const struct group_partition *pa)
 {
-	struct config_edits all = ns->wish->edits;
 	const char *topic = pa->log->topic;
 	size_t at = lower_bound(i, all.n, topic_name_cmp(all.v[i].topic, topic) < 0);
 

@@ -113,7 +113,8 @@ bool query_offline(struct next_step *ns, int stage)
 	for (size_t i = 0; stage == STAGE_ENDS && i < ns->cl->n_topics; i++) {
 		const struct topic *tp = ns->cl->topics[i];
 
-		if (topic_count(&tp->counts, PT_OFFLINE) > 0 && step_surveys(ns, tp))
+		if (topic_count(&tp->counts, PT_OFFLINE) > 0 &&
+			step_surveys(ns, NEED_OFFLINE_LOGS, tp))
 			query_ends(ns, tp);
 	}
 	if (stage == STAGE_ENDS || !su)

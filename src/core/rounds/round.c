@@ -8,7 +8,6 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/groups/update.h"
-#include "core/pattern/pattern.h"
 #include "core/removal/removal.h"
 #include "core/rescue/offline.h"
 #include "core/traffic/answers.h"
@@ -27,17 +26,28 @@ enum {
 	OFFSETS_PER_EDIT = 2000,
 	/* The sizes, starts and ends of 10,000 partitions take 200 ms of the brokers. */
 	PARTITIONS_PER_INTERVAL = 20000,
-	PAST_OF_FOCUS_MS = 60000,
+	PAST_OF_NAMED_MS = 60000,
 	PAST_AGAIN_MS = 600000
 };
+
+/* Calls `query` for each need with one of these facts. */
+static void serve(struct next_step *ns, unsigned facts,
+	void (*query)(struct next_step *ns, const struct need *need))
+{
+	const struct need *need;
+
+	for (size_t at = 0; (need = need_next(ns->needs, facts, &at));)
+		query(ns, need);
+}
 
 /* ---- groups ---- */
 
 static void query_list(struct next_step *ns)
 {
 	const struct cluster *cl = ns->cl;
+	bool checks_rights = needs_have(ns->needs, NEED_VISIBILITY);
 
-	if (ns->wish->survey == SURVEY_TRANSACTIONS || ns->tr->skips_groups)
+	if (!needs_have(ns->needs, NEEDS_OF_GROUPS | NEED_GROUP_NAMES) || ns->tr->skips_groups)
 		return;
 	if (!cluster_topic_find(cl, OFFSETS_TOPIC) && cluster_lists_all_topics(cl))
 		return;
@@ -45,44 +55,45 @@ static void query_list(struct next_step *ns)
 		int32_t id = cl->brokers[i]->up ? cl->brokers[i]->id : BROKER_NONE;
 
 		step_add(ns, (struct traffic_subject){ id, TRAFFIC_LIST, .name = "" });
-		if (ns->wish->checks_rights || ns->tr->sees_groups == KNOW_UNKNOWN)
+		if (checks_rights || ns->tr->sees_groups == KNOW_UNKNOWN)
 			step_add(ns,
 				(struct traffic_subject){
 					id, TRAFFIC_CLASSIC, .name = PROBE_GROUP });
-		if (ns->wish->checks_rights || ns->tr->sees_topics == KNOW_UNKNOWN)
+		if (checks_rights || ns->tr->sees_topics == KNOW_UNKNOWN)
 			step_add(ns,
 				(struct traffic_subject){ id, TRAFFIC_ENDS, .name = PROBE_TOPIC });
 	}
 }
 
-bool step_is_focus(const struct next_step *ns, const struct consumer_group *gr)
-{
-	return str_same(gr->name, ns->wish->focus);
-}
+/* The order within the limit. */
+enum group_rank { RANK_CHOSEN, RANK_WITH_MEMBERS, RANK_EMPTY, RANK_NOT_NEEDED };
 
-/* The order within the limit: the focus, groups with members, then empty groups. -1: not wanted. */
-static int rank_of(const struct next_step *ns, const struct consumer_group *gr)
+static enum group_rank rank_of(const struct next_step *ns, const struct consumer_group *gr)
 {
-	const struct traffic_wish *wish = ns->wish;
+	enum group_rank rank = RANK_NOT_NEEDED;
+	const struct need *need;
 
 	if (gr->listed != ns->tr->round)
-		return -1;
-	if (step_is_focus(ns, gr) || (wish->watched && pattern_matches(wish->watched, gr->name)))
-		return 0;
-	if (wish->is_only_focus || (wish->pattern && !pattern_matches(wish->pattern, gr->name)))
-		return -1;
-	return str_same(gr->kafka_state, "Empty") ? 2 : 1;
+		return RANK_NOT_NEEDED;
+	for (size_t at = 0; (need = need_next(ns->needs, NEEDS_OF_GROUPS, &at));) {
+		if (!need_has_group(need, gr->name))
+			continue;
+		if (need->group || need->group_pattern)
+			return RANK_CHOSEN;
+		rank = str_same(gr->kafka_state, "Empty") ? RANK_EMPTY : RANK_WITH_MEMBERS;
+	}
+	return rank;
 }
 
-static void query_groups(struct next_step *ns)
+static void query_groups(struct next_step *ns, size_t limit)
 {
 	/* By enum group_type. */
 	static const enum traffic_kind describers[] = { TRAFFIC_CLASSIC, TRAFFIC_CONSUMER,
 		TRAFFIC_SHARE, TRAFFIC_STREAMS, TRAFFIC_CLASSIC, TRAFFIC_CLASSIC };
-	size_t left = ns->wish->limit > 0 ? ns->wish->limit : SIZE_MAX;
+	size_t left = limit > 0 ? limit : SIZE_MAX;
 	void *value;
 
-	for (int rank = 0; rank <= 2; rank++) {
+	for (enum group_rank rank = 0; rank < RANK_NOT_NEEDED; rank++) {
 		struct map_iter it = map_iter(ns->tr->by_name);
 
 		while (left > 0 && map_next(&it, NULL, &value)) {
@@ -109,33 +120,43 @@ static void add_log(
 	query_log(ns, cluster_topic_find(ns->cl, log->topic), log->partition, kind, time);
 }
 
-static void add_wished_topic(struct next_step *ns, const struct topic *tp)
+static void query_topics(struct next_step *ns, const struct need *need)
 {
-	for (size_t i = 0; tp && i < tp->n_parts; i++) {
-		query_range(ns, tp, tp->parts[i].id);
-		if (ns->wish->time.ms)
-			query_log(ns, tp, tp->parts[i].id, TRAFFIC_BY_TIME, ns->wish->time.ms);
+	for (size_t i = 0; i < need->n_topics; i++) {
+		const struct topic *tp = cluster_topic_find(ns->cl, need->topics[i]);
+
+		for (size_t k = 0; tp && k < tp->n_parts; k++) {
+			query_range(ns, tp, tp->parts[k].id);
+			if (need->time.ms)
+				query_log(ns, tp, tp->parts[k].id, TRAFFIC_BY_TIME, need->time.ms);
+		}
 	}
 }
 
 /* The start of a log shows whether retention has begun to delete. */
 static void add_growing(struct next_step *ns, const struct disks *ds)
 {
+	bool needs_all = needs_have(ns->needs, NEED_RATES);
+	bool repeats = needs_every(ns->needs, NEEDS_OF_FULL_ROUNDS) > 0;
+
 	for (size_t i = 0; ds && i < ds->n_growing; i++) {
 		const struct disk_replica *re = &ds->replicas[ds->growing[i].at];
 
-		if (ns->wish->measures_all || (ds->dirs[re->dir].may_fill && ns->wish->every > 0))
+		if (needs_all || (ds->dirs[re->dir].may_fill && repeats))
 			query_range(ns, cluster_topic_find(ns->cl, re->topic), re->partition);
 	}
 }
 
-static void add_for_group(struct next_step *ns, const struct consumer_group *gr)
+static void query_time_of_group(struct next_step *ns, const struct need *need)
 {
-	bool has_time = ns->wish->time.ms && step_is_focus(ns, gr);
+	if (!need->group || !need->time.ms)
+		return;
+	const struct consumer_group *gr = map_find(ns->tr->by_name, need->group);
 
-	for (size_t i = 0; has_time && i < gr->n_parts; i++)
-		add_log(ns, gr->parts[i].log, TRAFFIC_BY_TIME, ns->wish->time.ms);
-	query_blockers(ns, gr);
+	if (!gr || gr->fetched != ns->tr->round)
+		return;
+	for (size_t i = 0; i < gr->n_parts; i++)
+		add_log(ns, gr->parts[i].log, TRAFFIC_BY_TIME, need->time.ms);
 }
 
 static void query_logs(struct next_step *ns)
@@ -152,12 +173,12 @@ static void query_logs(struct next_step *ns)
 	}
 	for (size_t i = 0; i < ns->cl->n_brokers; i++)
 		add_growing(ns, ns->cl->brokers[i]->disks);
-	query_removal(ns);
-	for (size_t i = 0; !ns->wish->describes && i < ns->wish->topics.n; i++)
-		add_wished_topic(ns, cluster_topic_find(ns->cl, ns->wish->topics.v[i]));
+	serve(ns, NEED_FORECAST, query_removal);
+	serve(ns, NEED_OFFSETS, query_topics);
+	serve(ns, NEEDS_OF_GROUPS, query_time_of_group);
 	for (struct map_iter it = map_iter(ns->tr->by_name); map_next(&it, NULL, &value);)
 		if (((const struct consumer_group *)value)->fetched == ns->tr->round)
-			add_for_group(ns, value);
+			query_blockers(ns, value);
 }
 
 /* ---- the age of unread records ---- */
@@ -190,7 +211,7 @@ static int candidate_cmp(const void *a, const void *b)
 static void choose_searches(const struct next_step *ns, struct traffic_round *round)
 {
 	struct search_candidate *v = mem_array(map_count(ns->tr->by_name) + 1, sizeof(*v));
-	size_t limit = ns->wish->ages_for > 0 ? ALL_SEARCHES_MAX : SEARCHES_MAX;
+	size_t limit = round->limits.ages > 0 ? ALL_SEARCHES_MAX : SEARCHES_MAX;
 	struct bracket unused;
 	size_t n = 0;
 	void *value;
@@ -198,6 +219,8 @@ static void choose_searches(const struct next_step *ns, struct traffic_round *ro
 	for (struct map_iter it = map_iter(ns->tr->by_name); map_next(&it, NULL, &value);) {
 		struct search_candidate one = { .gr = value };
 
+		if (!(needs_of_group(ns->needs, one.gr->name) & NEED_AGES))
+			continue;
 		for (size_t i = 0; one.gr->fetched == ns->tr->round && i < one.gr->n_parts; i++) {
 			const struct group_partition *pa = &one.gr->parts[i];
 
@@ -206,7 +229,8 @@ static void choose_searches(const struct next_step *ns, struct traffic_round *ro
 			one.n++;
 			one.lag += pa->log->incoming.end - pa->incoming;
 		}
-		one.lag = step_is_focus(ns, one.gr) ? INT64_MAX : one.lag;
+		if (needs_name_group(ns->needs, one.gr->name))
+			one.lag = INT64_MAX;
 		if (one.n > 0)
 			v[n++] = one;
 	}
@@ -248,7 +272,7 @@ static int64_t next_time(const struct bracket *br, wall_ms now)
 static void query_searches(struct next_step *ns, const struct traffic_round *round)
 {
 	dur_ms lasted = ns->tr->answered.ms - ns->tr->begun.ms;
-	bool is_late = ns->wish->ages_for > 0 && lasted > ns->wish->ages_for;
+	bool is_late = round->limits.ages > 0 && lasted > round->limits.ages;
 	size_t n = is_late && round->n_searches > SEARCHES_MAX ? SEARCHES_MAX : round->n_searches;
 	struct bracket br;
 
@@ -269,30 +293,29 @@ static void query_searches(struct next_step *ns, const struct traffic_round *rou
 void round_fini(struct traffic_round *round)
 {
 	mem_free(&round->searches);
-	*round = (struct traffic_round){ 0 };
+	*round = (struct traffic_round){ .limits = round->limits };
 }
 
 struct traffic_step *round_next(
-	struct traffic_round *round, const struct cluster *cl, const struct traffic_wish *wish)
+	struct traffic_round *round, const struct cluster *cl, const struct need_list *needs)
 {
 	struct traffic_step *step = NULL;
 
 	while (!step && round->n_steps <= STEP_RECORDS) {
-		struct next_step ns = step_begin(cl, wish);
+		struct next_step ns = step_begin(cl, needs);
 		int stage = round->n_steps++;
 
-		if (stage == STEP_FIRST_SEARCH && wish->wants_ages)
+		if (stage == STEP_FIRST_SEARCH) {
 			choose_searches(&ns, round);
-		if (stage == STEP_FIRST_SEARCH && wish->focus)
-			query_reset(&ns);
-		if (stage == STEP_FIRST_SEARCH)
-			query_first_records(&ns);
+			serve(&ns, NEEDS_OF_GROUPS, query_reset);
+			serve(&ns, NEED_FORECAST, query_first_records);
+		}
 		if (stage == STEP_LIST) {
 			query_list(&ns);
-			query_configs(&ns);
+			serve(&ns, NEED_TOPIC_SETTINGS | NEED_FORECAST, query_configs);
 		} else if (stage == STEP_GROUPS) {
-			query_groups(&ns);
-			query_validation(&ns);
+			query_groups(&ns, round->limits.groups);
+			serve(&ns, NEED_VALIDATION, query_validation);
 		} else if (stage == STEP_LOGS) {
 			query_logs(&ns);
 		} else if (stage == STEP_RECORDS) {
@@ -302,12 +325,15 @@ struct traffic_step *round_next(
 		}
 		step = step_end(&ns);
 	}
-	for (bool has_more = wish->survey != SURVEY_NONE && !cl->traffic->skips_groups;
-		!step && has_more;) {
-		struct next_step ns = step_begin(cl, wish);
+	bool has_more = needs_have(needs, NEEDS_OF_SURVEYS) && !cl->traffic->skips_groups;
 
-		has_more = (wish->survey == SURVEY_OFFLINE ? query_offline : query_transactions)(
-			&ns, round->n_survey_steps++);
+	while (!step && has_more) {
+		struct next_step ns = step_begin(cl, needs);
+
+		if (needs_have(needs, NEED_OFFLINE_LOGS))
+			has_more = query_offline(&ns, round->n_survey_steps++);
+		else
+			has_more = query_transactions(&ns, round->n_survey_steps++);
 		step = step_end(&ns);
 	}
 	if (!step)
@@ -315,19 +341,30 @@ struct traffic_step *round_next(
 	return step;
 }
 
-dur_ms round_interval(const struct traffic *tr, const struct traffic_wish *wish)
+dur_ms round_interval(const struct traffic *tr, const struct need_list *needs)
 {
-	int64_t size = (int64_t)(tr->n_offsets + tr->n_groups + wish->edits.n * OFFSETS_PER_EDIT);
+	dur_ms every = needs_every(needs, NEEDS_OF_FULL_ROUNDS);
+	size_t size = tr->n_offsets + tr->n_groups;
+	const struct need *need;
 
-	return larger(wish->every, wish->every * size / OFFSETS_PER_INTERVAL);
+	for (size_t at = 0; (need = need_next(needs, NEED_FORECAST, &at));)
+		size += need->edits.n * OFFSETS_PER_EDIT;
+	return larger(every, every * (int64_t)size / OFFSETS_PER_INTERVAL);
 }
 
-dur_ms round_topics_interval(const struct cluster *cl, const struct traffic_wish *wish)
+dur_ms round_topics_interval(const struct cluster *cl, const struct need_list *needs)
 {
-	int64_t size =
-		wish->measures_all || cl->traffic->has_writes ? (int64_t)cl->n_partitions : 0;
+	const struct need *need;
+	dur_ms every = -1;
 
-	return larger(wish->topics_every, wish->topics_every * size / PARTITIONS_PER_INTERVAL);
+	for (size_t at = 0; (need = need_next(needs, NEEDS_OF_ROUNDS, &at));)
+		if (need->every > 0 && !(need->facts & NEEDS_OF_FULL_ROUNDS))
+			every = dur_sooner(every, need->every);
+	if (every < 0)
+		return 0;
+	if (!needs_have(needs, NEED_RATES) && !cl->traffic->has_writes)
+		return every;
+	return larger(every, every * (int64_t)cl->n_partitions / PARTITIONS_PER_INTERVAL);
 }
 
 /* ---- tails ---- */
@@ -346,14 +383,16 @@ static bool is_suspect(const struct consumer_group *gr)
 
 static bool needs_past(const struct next_step *ns, const struct consumer_group *gr)
 {
+	unsigned facts = needs_of_group(ns->needs, gr->name);
 	dur_ms age = ns->tr->seen.ms - gr->past.read.ms;
 
-	if (!gr->is_current || gr->type == GROUP_SHARE || ns->wish->past == PAST_OF_NONE)
+	if (!gr->is_current || gr->type == GROUP_SHARE ||
+		!(facts & (NEED_PAST | NEED_SUSPECT_PAST)))
 		return false;
-	if (step_is_focus(ns, gr) && age >= PAST_OF_FOCUS_MS)
+	if (needs_name_group(ns->needs, gr->name) && age >= PAST_OF_NAMED_MS)
 		return true;
 	if (!gr->past.read.ms)
-		return ns->wish->past == PAST_OF_ALL || is_suspect(gr);
+		return (facts & NEED_PAST) || is_suspect(gr);
 	/* Each run of a job can show that the runs are regular. */
 	if (gr->state == GROUP_STOPPED)
 		return gr->committed.ms > gr->past.read.ms;
@@ -362,9 +401,10 @@ static bool needs_past(const struct next_step *ns, const struct consumer_group *
 		gr->committed.ms > gr->past.read.ms && age >= YOUNGEST_MS;
 }
 
-struct traffic_step *round_past(const struct cluster *cl, const struct traffic_wish *wish)
+struct traffic_step *round_past(
+	const struct traffic_round *round, const struct cluster *cl, const struct need_list *needs)
 {
-	struct next_step ns = step_begin(cl, wish);
+	struct next_step ns = step_begin(cl, needs);
 	const struct traffic *tr = cl->traffic;
 	bool has_failed = tr->past_failure && tr->seen.ms - tr->past_failed.ms < PAST_AGAIN_MS;
 
@@ -378,7 +418,7 @@ struct traffic_step *round_past(const struct cluster *cl, const struct traffic_w
 				(struct traffic_subject){ live_leader(home), TRAFFIC_PAST,
 					.name = gr->name, .partition = home->id });
 	}
-	if (wish->past_limit > 0 && ns.step->n > wish->past_limit)
+	if (round->limits.tails > 0 && ns.step->n > round->limits.tails)
 		ns.step->n = 0;
 	return step_end(&ns);
 }

@@ -6,9 +6,6 @@
 #include "core/groups/groups.h"
 #include "core/traffic/step.h"
 
-/* round.c */
-bool step_is_focus(const struct next_step *ns, const struct consumer_group *gr);
-
 /* searches.c */
 void query_records(struct next_step *ns);
 void searches_take(struct traffic *tr, const struct event *ev);

@@ -75,7 +75,8 @@ static bool stands_still(const struct next_step *ns, const struct consumer_group
 {
 	wall_ms now = ns->tr->begun;
 	int64_t end = pa->log->incoming.end;
-	bool is_worth_a_look = end - start_of(pa) <= SMALL_LAG || step_is_focus(ns, gr);
+	bool is_worth_a_look =
+		end - start_of(pa) <= SMALL_LAG || needs_name_group(ns->needs, gr->name);
 
 	if (!group_is_running(gr))
 		return is_worth_a_look;
@@ -99,20 +100,32 @@ static void query_search(struct next_step *ns, const struct group_partition *pa)
 struct record_candidates {
 	struct record_candidate {
 		const struct group_partition *pa;
-		int rank; /* the focus, then groups with members */
+		int rank; /* named groups, then groups with members */
 		int64_t lag;
 	} * v;
 	size_t n, cap;
 };
 
+static bool needs_record(const struct next_step *ns, const struct consumer_group *gr,
+	const struct group_partition *pa)
+{
+	const struct need *need;
+
+	for (size_t at = 0; (need = need_next(ns->needs, NEED_NEXT_RECORDS, &at));) {
+		if (!need_has_group(need, gr->name))
+			continue;
+		if (need->edits.n == 0 || removal_may_reach(ns, need->edits, pa))
+			return true;
+	}
+	return false;
+}
+
 /* A reset acts on the result, so its group gets new searches, without a limit. */
 static void consider_group(
 	struct next_step *ns, const struct consumer_group *gr, struct record_candidates *candidates)
 {
-	bool is_focus = step_is_focus(ns, gr);
-	bool is_reset = is_focus && ns->wish->records == RECORDS_OF_FOCUS;
-	bool wants_all = ns->wish->records == RECORDS_OF_ALL;
-	int rank = is_focus ? 0 : 1 + (gr->n_members == 0);
+	unsigned facts = needs_of_group(ns->needs, gr->name);
+	int rank = needs_name_group(ns->needs, gr->name) ? 0 : 1 + (gr->n_members == 0);
 
 	for (size_t i = 0; i < gr->n_parts; i++) {
 		const struct group_partition *pa = &gr->parts[i];
@@ -120,13 +133,15 @@ static void consider_group(
 
 		if (!is_unfetched(pa, NULL))
 			continue;
-		if (wants_all && ns->wish->edits.n > 0 && !removal_may_reach(ns, pa))
-			continue;
-		if (is_reset)
+		if (facts & NEED_SKIPPED_RECORDS) {
 			query_search(ns, pa);
-		else if (pa->is_left || !is_due(ns->tr, pa))
 			continue;
-		else if (wants_all || stands_still(ns, gr, pa))
+		}
+		if (pa->is_left || !is_due(ns->tr, pa))
+			continue;
+		bool is_standstill = (facts & NEED_STANDSTILLS) && stands_still(ns, gr, pa);
+
+		if (is_standstill || needs_record(ns, gr, pa))
 			*array_push(candidates->v, candidates->n, candidates->cap) = one;
 	}
 }
@@ -145,11 +160,11 @@ static int candidate_cmp(const void *a, const void *b)
 void query_records(struct next_step *ns)
 {
 	const struct traffic *tr = ns->tr;
-	size_t limit = ns->wish->records == RECORDS_OF_ALL ? FETCHES_MAX : STANDSTILLS_MAX;
+	size_t limit = needs_have(ns->needs, NEED_NEXT_RECORDS) ? FETCHES_MAX : STANDSTILLS_MAX;
 	struct record_candidates candidates = { 0 };
 	void *value;
 
-	if (ns->wish->records == RECORDS_OF_NONE)
+	if (!needs_have(ns->needs, NEED_STANDSTILLS | NEED_NEXT_RECORDS | NEED_SKIPPED_RECORDS))
 		return;
 	for (struct map_iter it = map_iter(tr->by_name); map_next(&it, NULL, &value);)
 		if (is_searchable(tr, value))

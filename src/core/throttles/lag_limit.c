@@ -31,6 +31,19 @@ bool lag_limit_read(struct lag_limit *limit, const char *text, struct err *err)
 	return limit->groups != NULL;
 }
 
+void lag_limit_add_needs(const char *text, struct need_list *needs)
+{
+	if (!text)
+		return;
+	char *groups = mem_strndup(text, strcspn(text, "="));
+
+	need_add(needs,
+		(struct need){ .facts = NEED_AGES | NEED_SUSPECT_PAST,
+			.every = TRAFFIC_ON_VIEW_MS,
+			.group_pattern = groups });
+	mem_free(&groups);
+}
+
 const char *lag_limit_reading(const char *text, struct arena *ar)
 {
 	const char *sign = text ? strchr(text, '=') : NULL;

@@ -6,7 +6,7 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/traffic/answers.h"
-#include "core/traffic/wish.h"
+#include "core/traffic/step.h"
 
 enum { RATE_MS = 5000 };
 

@@ -9,12 +9,12 @@
 #include "core/pattern/pattern.h"
 #include "core/traffic/answers.h"
 
-struct next_step step_begin(const struct cluster *cl, const struct traffic_wish *wish)
+struct next_step step_begin(const struct cluster *cl, const struct need_list *needs)
 {
 	struct traffic_step step = { .ar = arena_new(0) };
 
 	return (struct next_step){
-		.cl = cl, .tr = cl->traffic, .wish = wish, .step = mem_dup(&step, sizeof(step))
+		.cl = cl, .tr = cl->traffic, .needs = needs, .step = mem_dup(&step, sizeof(step))
 	};
 }
 
@@ -76,10 +76,16 @@ struct traffic_step *step_end(struct next_step *ns)
 	return step;
 }
 
-bool step_surveys(const struct next_step *ns, const struct topic *tp)
+bool step_surveys(const struct next_step *ns, unsigned survey, const struct topic *tp)
 {
-	return !tp->deleting &&
-		(!ns->wish->surveyed || pattern_matches(ns->wish->surveyed, tp->name));
+	const struct need *need;
+
+	if (tp->deleting)
+		return false;
+	for (size_t at = 0; (need = need_next(ns->needs, survey, &at));)
+		if (!need->topic_pattern || pattern_matches(need->matches_topic, tp->name))
+			return true;
+	return false;
 }
 
 void query_log(struct next_step *ns, const struct topic *tp, int32_t partition,

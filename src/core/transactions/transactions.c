@@ -189,7 +189,7 @@ bool query_transactions(struct next_step *ns, int stage)
 		return true;
 	}
 	for (size_t i = 0; i < ns->cl->n_topics; i++)
-		if (step_surveys(ns, ns->cl->topics[i]))
+		if (step_surveys(ns, NEED_TRANSACTIONS, ns->cl->topics[i]))
 			query_partitions(ns, ns->cl->topics[i], stage);
 	return true;
 }

@@ -5,6 +5,7 @@
  */
 #include "view/list/rate_fields.h"
 #include "view/list/view.h"
+#include "view/list/view_needs.h"
 #include "view/polled/polled_text.h"
 #include "view/polled/quorum_text.h"
 #include "view/text/broker_facts.h"
@@ -338,11 +339,15 @@ static void describe(struct view *view)
 		view_empty(view, "No broker is registered, and no topic has replicas.");
 }
 
+static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	need_facts(needs, NEED_RATES);
+}
+
 const struct view_type broker_list = {
 	.name = "brokers",
 	.tab = "brokers",
 	.where = IN_BROKERS,
-	.shows_disks = true,
 	.rebuild_on = CHG_BROKERS | CHG_COUNTS | CHG_CLUSTER | CHG_CONN | CHG_DISKS | CHG_LINKS,
 	.describe = describe,
 	.enter = enter,
@@ -354,4 +359,5 @@ const struct view_type broker_list = {
 	.order_text = "by state, then id",
 	.tie_text = "broker",
 	.style = style,
+	.needs = add_needs,
 };

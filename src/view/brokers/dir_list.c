@@ -9,6 +9,7 @@
 #include "base/utf8.h"
 #include "view/list/rate_fields.h"
 #include "view/list/view.h"
+#include "view/list/view_needs.h"
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
@@ -456,12 +457,16 @@ static void describe(struct view *view)
 			view, "Log dirs are unknown: the list of brokers has not been read yet.");
 }
 
+static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	need_facts(needs, NEED_RATES);
+}
+
 const struct view_type dir_list = {
 	.name = "dirs",
 	.tab = "dirs",
 	.where = IN_DIRS,
 	.asks = ASK_DISKS,
-	.shows_disks = true,
 	.state_size = sizeof(struct dir_totals),
 	.rebuild_on = CHG_BROKERS | CHG_DISKS | CHG_LINKS | CHG_CLUSTER | CHG_CONN | CHG_TOPICS |
 		CHG_GROUPS,
@@ -476,4 +481,5 @@ const struct view_type dir_list = {
 	.order_text = "by time left, then use",
 	.tie_text = "broker",
 	.style = style,
+	.needs = add_needs,
 };

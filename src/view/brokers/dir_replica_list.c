@@ -9,6 +9,7 @@
 
 #include "core/cluster/types/ids.h"
 #include "dir_fillers.h"
+#include "view/list/view_needs.h"
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
@@ -397,11 +398,26 @@ static void copy(const struct view *view, const char *key, struct strbuf *out)
 	strbuf_putn(out, key, strlen(key) - (str_ends(key, " future") ? strlen(" future") : 0));
 }
 
+/* How far a replica grows depends on its topic's config. */
+static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	const struct table *tb = view_table(view);
+	const char **topics = mem_array(shown.n + 1, sizeof(*topics));
+	struct need need = { .facts = NEEDS_OF_SHOWN_TOPICS, .topics = topics };
+	struct item it;
+
+	for (size_t i = 0; i < shown.n; i++)
+		if (view_item(view, tb->key(tb, shown.first + i), &it))
+			topics[need.n_topics++] = ((const struct disk_replica *)it.of)->topic;
+	need_add(needs, need);
+	need_facts(needs, NEED_RATES);
+	mem_free(&topics);
+}
+
 const struct view_type dir_replica_list = {
 	.tab = "dirs",
 	.where = IN_DIR,
 	.asks = ASK_DISKS,
-	.shows_disks = true,
 	.state_size = sizeof(struct opened_dir),
 	.describe_on = VIEW_ANY_CHANGE,
 	.is_outdated = is_outdated,
@@ -421,4 +437,5 @@ const struct view_type dir_replica_list = {
 	.tie_text = "topic",
 	.fits_shown = true,
 	.style = style,
+	.needs = add_needs,
 };

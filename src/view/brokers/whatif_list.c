@@ -202,6 +202,20 @@ static void describe(struct view *view)
 	view_empty(view, *text.doubt ? "No effect is known." : "No partition would change.");
 }
 
+/* The verdict needs the min ISR of each topic on these brokers, not only of those on view. */
+static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	struct ids nodes = { 0 };
+	const char **topics = NULL;
+	size_t n = 0;
+
+	if (behaviour_of(view->cl)->is_polled && whatif_parse_nodes(view->arg, &nodes))
+		topics = whatif_topics(view->cl, &nodes, &n);
+	need_add(needs, (struct need){ .facts = NEED_OVERRIDES, .topics = topics, .n_topics = n });
+	mem_free(&topics);
+	ids_fini(&nodes);
+}
+
 const struct view_type whatif_list = {
 	.tab = "brokers",
 	.where = IN_WHATIF,
@@ -221,4 +235,5 @@ const struct view_type whatif_list = {
 	.order = get_order,
 	.order_text = "worst first",
 	.tie_text = "topic",
+	.needs = add_needs,
 };

@@ -8,6 +8,7 @@
 
 #include "core/groups/readers.h"
 #include "view/groups/group_text.h"
+#include "view/list/view_needs.h"
 
 static const struct consumer_group *group(const struct item *it)
 {
@@ -268,12 +269,16 @@ static void copy(const struct view *view, const char *key, struct strbuf *out)
 	strbuf_put(out, key + strlen(GROUP_KEY));
 }
 
+static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	need_group(needs, NULL);
+}
+
 const struct view_type group_list = {
 	.name = "groups",
 	.tab = "groups",
 	.where = IN_GROUPS,
 	.asks = ASK_METADATA,
-	.shows_groups = true,
 	.rebuild_on = CHG_GROUPS,
 	.describe = describe,
 	.opens = &group_page,
@@ -286,4 +291,5 @@ const struct view_type group_list = {
 	.order = order,
 	.order_text = "worst first",
 	.tie_text = "name",
+	.needs = add_needs,
 };

@@ -9,6 +9,7 @@
 #include "base/utf8.h"
 #include "core/groups/next.h"
 #include "view/groups/group_text.h"
+#include "view/list/view_needs.h"
 #include "view/text/sparkline.h"
 #include "view/topics/partition_fields.h"
 
@@ -354,11 +355,16 @@ static void describe(struct view *view)
 		gr->is_current ? "The group has no offsets." : "Its offsets are unknown.");
 }
 
+static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	if (str_starts(view->arg, GROUP_KEY))
+		need_group(needs, view->arg + strlen(GROUP_KEY));
+}
+
 const struct view_type group_page = {
 	.tab = "groups",
 	.where = IN_GROUP,
 	.asks = ASK_METADATA,
-	.shows_groups = true,
 	.rebuild_on = CHG_GROUPS,
 	.describe_on = VIEW_WIDTH,
 	.describe = describe,
@@ -372,4 +378,5 @@ const struct view_type group_page = {
 	.order_text = "worst first",
 	.tie_text = "partition",
 	.style = style,
+	.needs = add_needs,
 };

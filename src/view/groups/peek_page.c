@@ -5,6 +5,7 @@
 #include "core/pattern/policy.h"
 #include "view/groups/group_text.h"
 #include "view/groups/peek_text.h"
+#include "view/list/view_needs.h"
 
 enum { LABEL_COLUMNS = 7 };
 
@@ -71,12 +72,24 @@ static void describe(struct view *view)
 	describe_record(view, pk);
 }
 
+static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	const struct peek *pk = view->world->peek;
+
+	need_group(needs, pk->group);
+	if (pk->is_skipping)
+		need_add(needs,
+			(struct need){ .facts = NEED_LAG,
+				.every = TRAFFIC_RESETTING_MS,
+				.group = pk->group });
+}
+
 const struct view_type peek_page = {
 	.tab = "groups",
 	.where = IN_PEEK,
-	.shows_groups = true,
 	.is_text = true,
 	.rebuild_on = VIEW_ALWAYS,
 	.describe = describe,
 	.label_columns = LABEL_COLUMNS,
+	.needs = add_needs,
 };

@@ -119,4 +119,5 @@ const struct view_type check_page = {
 	.state_size = sizeof(struct check_lines),
 	.is_outdated = is_outdated,
 	.describe = describe,
+	.needs = plan_check_needs,
 };

@@ -6,6 +6,8 @@
 
 #include "base/map.h"
 #include "core/reassign/growth.h"
+#include "core/throttles/lag_limit.h"
+#include "view/list/view_needs.h"
 #include "view/plans/forecast_text.h"
 
 enum {
@@ -346,4 +348,27 @@ void plan_describe_step(struct view *view, int step)
 	if (form->draft_error.code && !form->is_saved)
 		view_line(view, CELL_WRONG, "Can't keep a draft, so press w to save the plan: %s",
 			form->draft_error.text);
+}
+
+void plan_form_add_needs(
+	const struct plan_form *form, const struct cluster *cl, struct need_list *needs)
+{
+	size_t n;
+
+	if (form->is_measuring)
+		need_facts(needs, NEED_RATES);
+	if (!form->ed || !behaviour_of(cl)->is_polled)
+		return;
+	const char **topics = plan_topic_names(form->ed->plan, &n);
+
+	need_add(needs, (struct need){ .facts = NEED_OVERRIDES, .topics = topics, .n_topics = n });
+	mem_free(&topics);
+}
+
+void plan_check_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	const struct plan_form *form = view->world->form;
+
+	if (form->ed)
+		lag_limit_add_needs(form->fa.settings.give_way, needs);
 }

@@ -127,4 +127,5 @@ const struct view_type start_page = {
 	.describe_on = VIEW_ALWAYS,
 	.describe = describe,
 	.label_columns = 9,
+	.needs = plan_check_needs,
 };

@@ -5,6 +5,7 @@
  */
 #include "core/configs/configs.h"
 #include "view/list/view.h"
+#include "view/list/view_needs.h"
 #include "view/topics/partition_fields.h"
 
 static const struct reported_config *config(const struct item *it)
@@ -98,6 +99,11 @@ static void describe(struct view *view)
 			view, "The config is unknown: %s.", why_undescribed(view->cl, view->arg));
 }
 
+static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	need_topic(needs, NEED_TOPIC_SETTINGS, view->arg);
+}
+
 const struct view_type config_list = {
 	.tab = "topics",
 	.where = IN_CONFIGS,
@@ -110,4 +116,5 @@ const struct view_type config_list = {
 	.order = order,
 	.order_text = "overrides first",
 	.tie_text = "name",
+	.needs = add_needs,
 };

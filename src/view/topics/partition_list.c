@@ -7,6 +7,7 @@
 #include "core/cluster/types/ids.h"
 #include "topic_head.h"
 #include "view/list/rate_fields.h"
+#include "view/list/view_needs.h"
 #include "view/polled/polled_text.h"
 #include "view/text/disk_text.h"
 #include "view/text/topic_facts.h"
@@ -445,13 +446,18 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 	return str_printf(to->arg, sizeof(to->arg), "%s-%s", view->arg, key);
 }
 
+static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	need_topic(needs, NEED_OFFSETS, view->arg);
+	need_group(needs, NULL); /* any group may read the topic */
+}
+
 const struct view_type partition_list = {
 	.tab = "topics",
 	.where = IN_TOPIC,
 	.asks = ASK_METADATA | ASK_DISKS,
 	.state_size = sizeof(struct opened_topic),
 	.rebuild_on = CHG_TOPICS | CHG_BROKERS | CHG_DISKS,
-	.shows_groups = true,
 	.describe_on = VIEW_WIDTH | CHG_GROUPS,
 	.is_outdated = is_outdated,
 	.describe = describe,
@@ -468,4 +474,5 @@ const struct view_type partition_list = {
 	.order_text = "worst first",
 	.tie_text = "partition",
 	.style = partition_style,
+	.needs = add_needs,
 };

@@ -2,6 +2,7 @@
 /* The page of a partition such as "orders-3": why it is offline or degraded, and what to do. */
 #include <string.h>
 
+#include "view/list/view_needs.h"
 #include "view/polled/eligible_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
@@ -374,6 +375,15 @@ static void describe(struct view *view)
 	under_causes_fini(&op.causes);
 }
 
+static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	struct view_target topic;
+
+	if (partition_enter_topic(view, view->arg, &topic))
+		need_topic(needs, 0, topic.arg);
+	need_offline_logs(needs, view->cl);
+}
+
 const struct view_type partition_page = {
 	.tab = "topics",
 	.where = IN_PARTITION,
@@ -382,4 +392,5 @@ const struct view_type partition_page = {
 	.describe_on = VIEW_ANY_CHANGE,
 	.describe = describe,
 	.label_columns = 9,
+	.needs = add_needs,
 };

@@ -5,6 +5,7 @@
  */
 #include <string.h>
 
+#include "view/list/view_needs.h"
 #include "view/topics/partition_fields.h"
 #include "view/topics/rescue_text.h"
 
@@ -212,6 +213,15 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 	return view_target_set(to, view->arg ? &partition_page : &rescue_list, key);
 }
 
+static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	if (view->arg)
+		need_topic(needs, 0, view->arg);
+	else
+		need_topic_rows(needs, 0, view, shown);
+	need_offline_logs(needs, view->cl);
+}
+
 const struct view_type rescue_list = {
 	.name = "rescue",
 	.tab = "topics",
@@ -228,4 +238,5 @@ const struct view_type rescue_list = {
 	.key = key_of,
 	.order_text = "by name",
 	.tie_text = "name",
+	.needs = add_needs,
 };

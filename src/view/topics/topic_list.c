@@ -4,6 +4,7 @@
 #include "core/select/choice.h"
 #include "view/list/rate_fields.h"
 #include "view/list/view.h"
+#include "view/list/view_needs.h"
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/topic_facts.h"
@@ -352,6 +353,13 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 		((view->reasons & (CHG_GROUPS | CHG_DISKS)) && view_needs_all_rates(view));
 }
 
+static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	need_topic_rows(needs, NEED_OFFSETS, view, shown);
+	if (view_needs_all_rates(view))
+		need_facts(needs, NEED_RATES);
+}
+
 const struct view_type topic_list = {
 	.name = "topics",
 	.tab = "topics",
@@ -367,4 +375,5 @@ const struct view_type topic_list = {
 	.order_text = "worst, then name",
 	.tie_text = "name",
 	.style = style,
+	.needs = add_needs,
 };

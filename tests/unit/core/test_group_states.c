@@ -21,7 +21,7 @@ static int set_up(void **unused)
 {
 	fl = flow_new();
 	billing = flow_group(fl, "billing");
-	fl->wish.records = RECORDS_OF_STANDSTILLS;
+	fl->need.facts |= NEED_STANDSTILLS;
 	return 0;
 }
 
@@ -121,7 +121,7 @@ static void a_healthy_group_is_never_worse_with_a_round_a_minute(void **unused)
 	EACH_INTERVAL(i)
 	{
 		start_again(intervals[i], 3, false);
-		fl->wish = (struct traffic_wish){ .past = PAST_OF_SUSPECTS };
+		fl->need.facts = NEED_SUSPECT_PAST;
 		for (int minute = 0; minute < 20; minute++) {
 			flow_pass(fl, 60);
 			flow_round(fl);

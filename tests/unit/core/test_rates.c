@@ -69,9 +69,12 @@ static void configure(int check_s, const char *overrides)
 
 static int set_up(void **unused)
 {
+	static const char *const topic = "orders";
+
 	fl = flow_new();
 	cl = fixture_cluster(fl->fx);
-	strset_fill(&fl->wish.topics, (const char *[]){ "orders" }, 1);
+	fl->need.topics = &topic;
+	fl->need.n_topics = 1;
 	volume = 3000 * MB;
 	kept = 0;
 	configure(300, "");
@@ -80,7 +83,6 @@ static int set_up(void **unused)
 
 static int tear_down(void **unused)
 {
-	strset_fini(&fl->wish.topics);
 	flow_free(&fl);
 	return 0;
 }

@@ -189,7 +189,7 @@ static void stop_group(void)
 	billing->n_members = billing->commit_every_s = 0;
 	flow_pass(fl, 10);
 	fl->start[0] = 200;
-	fl->wish.focus = "billing";
+	fl->need.group = "billing";
 }
 
 /* The new offset, or why the partition is left out. */
@@ -197,7 +197,7 @@ static const char *reset_to(int32_t partition, int kind, int64_t n)
 {
 	struct command *cm = command_new(&command_reset_offsets);
 
-	fl->wish.time.ms = kind == RESET_TIME ? n : 0;
+	fl->need.time.ms = kind == RESET_TIME ? n : 0;
 	flow_round(fl);
 	command_add_reset(cm, fixture_cluster(fl->fx),
 		&(struct reset){ "billing", .target = { kind, n } }, "orders", partition);
@@ -233,7 +233,7 @@ static void a_partition_without_a_known_target_is_left_out(void **unused)
 static void a_skip_passes_exactly_one_real_record(void **unused)
 {
 	stop_group();
-	fl->wish.records = RECORDS_OF_FOCUS;
+	fl->need.facts |= NEED_SKIPPED_RECORDS;
 	assert_string_equal(reset_to(0, RESET_SKIP_RECORD, 0), "1001");
 	fl->aborted.from = 1000;
 	fl->aborted.to = 1005;
@@ -248,7 +248,7 @@ static void a_skip_passes_exactly_one_real_record(void **unused)
 
 static bool is_near_deletion(int64_t offset)
 {
-	fl->wish.checks_retention = true;
+	fl->need.facts |= NEED_NEXT_DELETION;
 	return reset_is_near_deletion(
 		fixture_cluster(fl->fx), traffic_log(flow_round(fl), "orders", 0), offset);
 }

@@ -182,8 +182,11 @@ static void a_limit_keeps_groups_with_members_and_the_opened_one(void **unused)
 {
 	for (int i = 0; i < 5; i++)
 		flow_group(fl, arena_printf(fl->ar, "tmp-%d", i))->n_members = 0;
-	fl->wish.limit = 2;
-	fl->wish.focus = "tmp-3";
+	fl->limits.groups = 2;
+	struct need_list opened = { 0 };
+
+	need_add(&opened, (struct need){ .facts = NEED_LAG, .group = "tmp-3" });
+	declarations_take(&fl->declared, "page", &opened);
 	assert_int_equal(flow_round(fl)->n_unqueried, 4);
 	assert_true(found()->is_current && flow_find(fl, "tmp-3")->is_current);
 }
@@ -220,16 +223,20 @@ static struct appraisal *appraise(const char *topic)
 {
 	static struct appraisal found_out;
 	struct appraisal *ap = &found_out;
+	struct strset topics = { 0 };
 
 	*ap = (struct appraisal){ 0 };
-	strset_fill(&fl->wish.topics, &topic, 1);
+	strset_fill(&topics, &topic, 1);
+	fl->need.topics = (const char *const *)topics.v;
+	fl->need.n_topics = 1;
 	wall_ms first_seen = flow_round(fl)->seen;
 	uint32_t first = fixture_cluster(fl->fx)->traffic->round;
 
 	flow_watch(fl, 10);
-	appraise_readers(ap, fixture_cluster(fl->fx), &fl->wish.topics);
-	appraise_writes(ap, fixture_cluster(fl->fx), &fl->wish.topics, first, first_seen);
-	strset_fini(&fl->wish.topics);
+	appraise_readers(ap, fixture_cluster(fl->fx), &topics);
+	appraise_writes(ap, fixture_cluster(fl->fx), &topics, first, first_seen);
+	fl->need.n_topics = 0;
+	strset_fini(&topics);
 	return ap;
 }
 

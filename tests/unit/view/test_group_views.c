@@ -22,7 +22,7 @@ static int set_up(void **unused)
 {
 	fl = flow_new();
 	billing = flow_group(fl, "billing");
-	fl->wish.records = RECORDS_OF_STANDSTILLS;
+	fl->need.facts |= NEED_STANDSTILLS;
 	return 0;
 }
 
@@ -156,7 +156,7 @@ static void a_limit_is_stated(void **unused)
 {
 	flow_group(fl, "audit");
 	flow_group(fl, "tmp")->n_members = 0;
-	fl->wish.limit = 2;
+	fl->limits.groups = 2;
 	flow_round(fl);
 	assert_has(LIST, "The console follows 2 groups");
 	assert_has(LIST, "not queried");

@@ -6,6 +6,7 @@
 #include "base/typed.h"
 #include "core/change/check.h"
 #include "core/cluster/health.h"
+#include "core/needs/need.h"
 #include "core/reassign/plan_facts.h"
 
 enum { ADDED_MAX = 10000 }; /* a KRaft controller writes no more records for one request */
@@ -247,6 +248,11 @@ static struct command_words words(
 	};
 }
 
+static void add_needs(const struct command *cm, const struct cluster *cl, struct need_list *needs)
+{
+	need_add(needs, (struct need){ .facts = NEED_LAG, .every = TRAFFIC_CONFIRMING_MS });
+}
+
 const struct command_ops command_add_partitions = {
 	.name = "add-partitions",
 	.danger = DANGER_DISRUPTIVE,
@@ -264,4 +270,5 @@ const struct command_ops command_add_partitions = {
 	.check = check,
 	.words = words,
 	.evidence = evidence,
+	.needs = add_needs,
 };

@@ -7,6 +7,7 @@
 #include "base/map.h"
 #include "config_effects.h"
 #include "core/groups/readers.h"
+#include "core/needs/need.h"
 #include "core/pattern/policy.h"
 #include "core/problems/topic_config.h"
 #include "core/removal/removal.h"
@@ -341,6 +342,17 @@ static struct command_words words(
 	return out;
 }
 
+static void add_needs(const struct command *cm, const struct cluster *cl, struct need_list *needs)
+{
+	struct arena *ar = arena_new(0);
+
+	need_add(needs,
+		(struct need){ .facts = NEED_FORECAST | NEED_NEXT_RECORDS,
+			.every = TRAFFIC_CONFIRMING_MS,
+			.edits = edits_of(cm, ar) });
+	arena_free(&ar);
+}
+
 const struct command_ops command_alter_configs = {
 	.name = "alter-configs",
 	.danger = DANGER_REVERSIBLE,
@@ -360,4 +372,5 @@ const struct command_ops command_alter_configs = {
 	.check = check,
 	.words = words,
 	.evidence = evidence,
+	.needs = add_needs,
 };

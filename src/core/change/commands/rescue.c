@@ -5,6 +5,7 @@
 #include "core/change/check.h"
 #include "core/cluster/assignment.h"
 #include "core/groups/readers.h"
+#include "core/needs/need.h"
 
 enum { GROUPS_NAMED = 5, BROKERS_NAMED = 6 };
 
@@ -186,6 +187,14 @@ static struct command_words words(
 	};
 }
 
+static void add_needs(const struct command *cm, const struct cluster *cl, struct need_list *needs)
+{
+	need_add(needs,
+		(struct need){ .facts = NEED_OFFLINE_LOGS | NEED_LAG,
+			.asks = ASK_METADATA,
+			.every = TRAFFIC_ON_VIEW_MS });
+}
+
 const struct command_ops command_rescue = {
 	.name = "rescue",
 	.danger = DANGER_DESTROYS,
@@ -198,6 +207,7 @@ const struct command_ops command_rescue = {
 	.detail_columns = 44,
 	.check = check,
 	.words = words,
+	.needs = add_needs,
 };
 
 /* ---- its steps ---- */

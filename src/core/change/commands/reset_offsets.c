@@ -4,6 +4,7 @@
  * name, so all is checked here. An item without `after` removes an offset.
  */
 #include "core/groups/readers.h"
+#include "core/needs/need.h"
 #include "reset_parts.h"
 
 #define WEEK_MS (INT64_C(7) * 24 * 60 * 60 * 1000)
@@ -289,6 +290,16 @@ static struct command_words words(
 	};
 }
 
+static void add_needs(const struct command *cm, const struct cluster *cl, struct need_list *needs)
+{
+	if (cm->n_items == 0)
+		return;
+	need_add(needs,
+		(struct need){ .facts = NEED_AGES | NEED_PAST | NEED_NEXT_DELETION,
+			.every = TRAFFIC_RESETTING_MS,
+			.group = cm->items->consumer_group });
+}
+
 const struct command_ops command_reset_offsets = {
 	.name = "reset-offsets",
 	.danger = DANGER_DISRUPTIVE,
@@ -306,4 +317,5 @@ const struct command_ops command_reset_offsets = {
 	.obstacle = obstacle,
 	.route = route,
 	.evidence = evidence,
+	.needs = add_needs,
 };

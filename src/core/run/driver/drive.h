@@ -47,14 +47,14 @@ struct dir_task {
 	mono_ms odd_report; /* the first that lacked the move */
 };
 
-enum need { NEED_NOTHING, NEED_START, NEED_CANCEL, NEED_ORDER, NEED_ELECTION };
+enum task_need { NEED_NOTHING, NEED_START, NEED_CANCEL, NEED_ORDER, NEED_ELECTION };
 
 /* A partition from when it is scheduled until it has ended. */
 struct task {
 	struct run_part *part;
 	const struct topic *tp;     /* valid during a step */
 	const struct partition *pt; /* the same; NULL: unknown */
-	enum need need, last_need;
+	enum task_need need, last_need;
 	struct retry attempt; /* at last_need */
 	mono_ms added_at, answered_at, arrived_at;
 	mono_ms odd_since;  /* the facts show a change that the run may not have made */

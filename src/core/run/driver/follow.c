@@ -3,7 +3,7 @@
 #include "drive.h"
 
 /* Returns the error if Kafka has refused this request for good. */
-static const char *require(struct task *task, enum need need)
+static const char *require(struct task *task, enum task_need need)
 {
 	if (task->last_need != need)
 		task->attempt = (struct retry){ 0 };

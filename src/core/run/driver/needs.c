@@ -1,12 +1,25 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Lists what a run needs brokers to report soon, if no ZooKeeper reports each change. */
+/* Declares what a run needs. */
+#include "core/throttles/lag_limit.h"
 #include "drive.h"
 
 enum { MARKS_AGE_MS = 60000, SCAN_MS = 1000 };
 
-static void add(struct run_needs *needs, enum run_need need, struct poll_subject subject)
+struct topic_names {
+	const char **v;
+	size_t n, cap;
+};
+
+/* What brokers must report soon, if no ZooKeeper reports each change. */
+struct polled_subjects {
+	struct topic_names moving, configured;
+	struct poll_subjects marks;
+	size_t cap_marks;
+};
+
+static void add_name(struct topic_names *names, const char *topic)
 {
-	*array_push(needs->of[need].v, needs->of[need].n, needs->of[need].cap) = subject;
+	*array_push(names->v, names->n, names->cap) = topic;
 }
 
 /* The leader to ask for signs of a recreated topic, or BROKER_NONE. */
@@ -41,48 +54,65 @@ static void find_unmarked(struct driver *dr)
 			dr->unmarked[dr->n_unmarked++] = dr->queue[i];
 }
 
-static void add_marks(struct run_needs *needs, const struct driver *dr, const struct run_part *part)
+static void add_marks(
+	struct polled_subjects *polled, const struct driver *dr, const struct run_part *part)
 {
 	const struct task *task = dr->task_of[part - dr->run->parts];
 	int32_t leader = broker_with_marks(dr->cl, part);
 
 	if (leader != BROKER_NONE)
-		add(needs, NEEDS_MARKS,
+		*array_push(polled->marks.v, polled->marks.n, polled->cap_marks) =
 			(struct poll_subject){ part->target.topic, part->target.partition, leader,
-				.version = task ? task->added_at.ms : 0 });
+				.version = task ? task->added_at.ms : 0 };
 }
 
-static void add_task(struct run_needs *needs, const struct driver *dr, const struct task *task)
+static void add_task(
+	struct polled_subjects *polled, const struct driver *dr, const struct task *task)
 {
 	const struct run *run = dr->run;
 	const struct plan_entry *target = &task->part->target;
 	bool is_throttled = run->settings.plan.throttle || run->settings.plan.dir_throttle ||
 		run->mode == RUN_PAUSED;
 
-	add(needs, NEEDS_PARTITIONS, (struct poll_subject){ .topic = target->topic });
-	add_marks(needs, dr, task->part);
+	add_name(&polled->moving, target->topic);
+	add_marks(polled, dr, task->part);
 	if (is_throttled || gates_need_config(dr, task))
-		add(needs, NEEDS_CONFIGS, (struct poll_subject){ .topic = target->topic });
+		add_name(&polled->configured, target->topic);
 }
 
-void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct run_needs *needs)
+void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct need_list *needs)
 {
+	struct polled_subjects polled = { 0 };
 	const struct run *run = dr->run;
 
 	drive_enter(dr, fa);
 	for (size_t i = 0; i < dr->n_tasks; i++)
-		add_task(needs, dr, dr->tasks[i]);
+		add_task(&polled, dr, dr->tasks[i]);
 	for (size_t i = 0; i < run->n_topics; i++)
-		add(needs, NEEDS_CONFIGS, (struct poll_subject){ .topic = run->topics[i].name });
+		add_name(&polled.configured, run->topics[i].name);
 	if (drive_is_past(dr, dr->scanned_at, SCAN_MS))
 		find_unmarked(dr);
 	for (size_t i = 0; i < dr->n_unmarked; i++)
 		if (!dr->task_of[dr->unmarked[i] - run->parts] && lacks_marks(dr, dr->unmarked[i]))
-			add_marks(needs, dr, dr->unmarked[i]);
+			add_marks(&polled, dr, dr->unmarked[i]);
+	need_add(needs,
+		(struct need){ .facts = NEED_PARTITIONS,
+			.is_urgent = true,
+			.topics = polled.moving.v,
+			.n_topics = polled.moving.n,
+			.marks = polled.marks });
+	need_add(needs,
+		(struct need){ .facts = NEED_OVERRIDES,
+			.is_urgent = true,
+			.topics = polled.configured.v,
+			.n_topics = polled.configured.n });
+	mem_free(&polled.moving.v);
+	mem_free(&polled.configured.v);
+	mem_free(&polled.marks.v);
 }
 
-void run_needs_fini(struct run_needs *needs)
+void run_add_needs(const struct run *run, struct need_list *needs)
 {
-	for (int i = 0; i < RUN_NEEDS; i++)
-		mem_free(&needs->of[i].v);
+	need_add(needs, (struct need){ .asks = ASK_DISKS | ASK_SETTINGS, .is_urgent = true });
+	lag_limit_add_needs(run->settings.plan.give_way, needs);
 }

@@ -220,7 +220,7 @@ static bool may_start(const struct driver *dr, const struct task *task)
 		task_is_checked(dr, task);
 }
 
-static struct command *for_partitions(struct driver *dr, enum need need, const char *deed)
+static struct command *for_partitions(struct driver *dr, enum task_need need, const char *deed)
 {
 	struct command *cm = NULL;
 
