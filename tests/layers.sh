@@ -305,6 +305,7 @@ done <"$scratch/named"
 claim "each API that writes has its encoder named" "$scratch/bad"
 symbols_where "encoders of APIs that write are called from io/kafka_write only" \
 	"^($(paste -sd'|' "$scratch/named"))\$" '^libio\.a\[kafka_write\.o\]$'
+symbols_where "reads are sent from io/kafka/request only" '^kconn_begin$' '^libio\.a\[(request|kafka_write)\.o\]$'
 symbols_where "only the gate hands a request to the write port" '^gate_hand_over$' '^libapp\.a\[gate_send\.o\]$'
 symbols_where "nobody reconfigures the ensemble" '^zoo_a?reconfig$'
 symbols_where "zoo_add_auth only in zk_session.o" '^zoo_add_auth$' '^libio\.a\[zk_session\.o\]$'

@@ -9,6 +9,7 @@
 #include "core/cluster/traffic_answer.h"
 #include "wire/api.h"
 #include "wire/buf.h"
+#include "wire/read.h"
 
 struct wire_pass;
 
@@ -21,9 +22,14 @@ struct wire_groups {
 	uint32_t n;
 };
 
-/* ListGroups ignores the groups. The offsets are those of all topics. */
-void wire_groups_encode(struct wire_writer *wr, enum wire_api api, int16_t version,
-	const struct traffic_subject *groups, size_t n);
+void wire_group_list_encode(struct wire_writer *wr, const struct read_request *request);
+void wire_classic_groups_encode(struct wire_writer *wr, const struct read_request *request);
+/* For consumer, share and streams groups. */
+void wire_newer_groups_encode(struct wire_writer *wr, const struct read_request *request);
+/* These ask for the offsets of all topics. */
+void wire_commits_encode(struct wire_writer *wr, const struct read_request *request);
+void wire_stable_commits_encode(struct wire_writer *wr, const struct read_request *request);
+void wire_share_offsets_encode(struct wire_writer *wr, const struct read_request *request);
 bool wire_groups_decode(enum wire_api api, struct wire_reader *rd, int16_t version,
 	struct arena *ar, struct wire_groups *out, struct err *err)
 	__attribute__((warn_unused_result));

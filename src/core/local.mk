@@ -31,10 +31,10 @@ libcore_a_SOURCES = \
 	include/core/cluster/metadata.h \
 	include/core/cluster/offsets.h \
 	include/core/cluster/outcome.h \
-	include/core/cluster/polls.def \
 	include/core/cluster/polls.h \
 	include/core/cluster/quorum.h \
 	include/core/cluster/rate_gauge.h \
+	include/core/cluster/reads.def \
 	include/core/cluster/severity.h \
 	include/core/cluster/tool_command.h \
 	include/core/cluster/traffic_answer.h \

@@ -26,8 +26,8 @@ libio_a_SOURCES = \
 	include/io/polls/needs.h \
 	include/io/polls/pace.h \
 	include/io/polls/poll.h \
+	include/io/polls/read.h \
 	include/io/polls/schedule.h \
-	include/io/polls/traffic_request.h \
 	include/io/rdk/rdk.h \
 	include/io/slurp.h \
 	include/io/token/child.h \
@@ -53,7 +53,7 @@ libio_a_SOURCES = \
 	src/io/files/trace.c \
 	src/io/files/trace_brokers.c \
 	src/io/files/trace_parts.h \
-	src/io/files/trace_traffic.c \
+	src/io/files/trace_reads.c \
 	src/io/files/trace_write.c \
 	src/io/files/unanswered.c \
 	src/io/files/userfile.c \
@@ -82,6 +82,8 @@ libio_a_SOURCES = \
 	src/io/kafka/recheck.h \
 	src/io/kafka/request.c \
 	src/io/kafka/request.h \
+	src/io/kafka/sender.c \
+	src/io/kafka/sender.h \
 	src/io/kafka/steps.c \
 	src/io/kafka/steps.h \
 	src/io/net/net.c \
@@ -104,21 +106,22 @@ libio_a_SOURCES = \
 	src/io/polls/hint.c \
 	src/io/polls/needs.c \
 	src/io/polls/pace.c \
-	src/io/polls/poll.c \
-	src/io/polls/poll_configs.c \
-	src/io/polls/poll_deletion_queue.c \
-	src/io/polls/poll_disks.c \
-	src/io/polls/poll_eligible.c \
-	src/io/polls/poll_kraft.c \
-	src/io/polls/poll_metadata.c \
-	src/io/polls/poll_offsets.c \
-	src/io/polls/poll_reassigning.c \
+	src/io/polls/read.c \
+	src/io/polls/read_configs.c \
+	src/io/polls/read_deletion_queue.c \
+	src/io/polls/read_disks.c \
+	src/io/polls/read_eligible.c \
+	src/io/polls/read_groups.c \
+	src/io/polls/read_kraft.c \
+	src/io/polls/read_metadata.c \
+	src/io/polls/read_offsets.c \
+	src/io/polls/read_reassigning.c \
+	src/io/polls/read_surveys.c \
 	src/io/polls/schedule.c \
 	src/io/polls/schedule_due.c \
 	src/io/polls/schedule_kraft.c \
 	src/io/polls/schedule_parts.h \
 	src/io/polls/schedule_target.c \
-	src/io/polls/traffic_request.c \
 	src/io/rdk/rdk.c \
 	src/io/rdk/rdk_config.c \
 	src/io/rdk/rdk_parts.h \

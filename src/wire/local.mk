@@ -16,6 +16,7 @@ libwire_a_SOURCES = \
 	include/wire/offsets.h \
 	include/wire/pass.h \
 	include/wire/quorum.h \
+	include/wire/read.h \
 	include/wire/reassign.h \
 	include/wire/sasl.h \
 	include/wire/survey.h \

@@ -57,13 +57,13 @@ static struct event *decode(const struct wire_writer *wr, enum wire_api api, int
 {
 	double begun = now_ms();
 	struct wire_reader rd;
-	struct poll_answer an = { .poll = poll_find(wire_api_get(api)->key, NULL), .version = version, .broker = broker, .rd = &rd, .seen = { 2 }, .seen_wall = bench_now };
+	struct read_answer an = { .row = read_find(wire_api_get(api)->key, NULL), .version = version, .broker = broker, .rd = &rd, .seen = { 2 }, .seen_wall = bench_now };
 	struct event *ev = NULL;
 	struct err err;
 
 	err_init(&err);
 	if (wire_response_begin(&rd, wr->data, wr->n, api, version, 0, &err))
-		ev = poll_decode(&an, &err);
+		ev = read_decode(&an, &err);
 	if (ev == NULL || ev->know != KNOW_PRESENT) {
 		fprintf(stderr, "wordbench: %s\n", ev != NULL ? ev->why : err.text);
 		exit(EXIT_FAILURE);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Fuzz target `answers`: a frame taken for the answer of an API that we ask
- * becomes an event or an error. A way is a version of one of the polls. Seeds
+ * becomes an event or an error. A way is a version of one of the reads. Seeds
  * are the answers in tests/wire/vectors.
  */
 #include "fuzz.h"
@@ -15,7 +15,7 @@
 #include "core/cluster/event.h"
 #include "core/cluster/metadata.h"
 #include "fuzz_answer.h"
-#include "io/polls/poll.h"
+#include "io/polls/read.h"
 #include "wire/header.h"
 
 const char *const fuzz_words[] = {
@@ -69,11 +69,11 @@ static void check(const struct event *ev)
 		check_settings(&ev->u.config);
 }
 
-static void fuzz_answer(enum poll_kind poll, int16_t version, const uint8_t *frame, size_t n)
+static void fuzz_answer(const struct read_row *row, int16_t version, const uint8_t *frame, size_t n)
 {
-	enum wire_api api = poll_types[poll]->api;
+	enum wire_api api = row->type->api;
 	struct wire_reader rd;
-	struct poll_answer an = { .poll = poll, .is_alone = true, .version = version, .broker = 1, .rd = &rd, .seen = { 1 }, .seen_wall = { 1 } };
+	struct read_answer an = { .row = row, .is_alone = true, .version = version, .broker = 1, .rd = &rd, .seen = { 1 }, .seen_wall = { 1 } };
 	struct event *ev;
 	struct err err;
 	int32_t id;
@@ -83,48 +83,48 @@ static void fuzz_answer(enum poll_kind poll, int16_t version, const uint8_t *fra
 	id = wire_get_i32(&rd, "correlation id");
 	if (!wire_response_begin(&rd, frame, n, api, version, id, &err))
 		return;
-	ev = poll_decode(&an, &err);
+	ev = read_decode(&an, &err);
 	assert((ev == NULL) == (err.code != ERR_NONE));
 	if (ev)
 		check(ev);
 	event_free(&ev);
 }
 
-enum { N_WAYS = 64 }; /* at least the versions of all polls; the spare ways repeat the first ones */
+enum { N_WAYS = 160 }; /* at least the versions of all reads; the spare ways repeat the first ones */
 
-static size_t n_versions(enum poll_kind poll)
+static size_t n_versions(const struct read_row *row)
 {
-	return poll_whole(poll) == poll ? N_VERSIONS(wire_api_get(poll_types[poll]->api)->versions) : 0;
+	return row->name && row->type->encode ? N_VERSIONS(wire_api_get(row->type->api)->versions) : 0;
 }
 
-static enum poll_kind way_poll(size_t way, int16_t *version)
+static const struct read_row *way_row(size_t way, int16_t *version)
 {
-	enum poll_kind poll;
+	const struct read_row *row;
 	size_t n = 0;
 
-	for (poll = 0; poll < POLL_KINDS; poll++)
-		n += n_versions(poll);
+	for (row = read_rows; row < read_rows + READ_ROWS; row++)
+		n += n_versions(row);
 	assert(n > 0 && n <= N_WAYS);
-	for (poll = 0, way %= n; way >= n_versions(poll); poll++)
-		way -= n_versions(poll);
-	*version = fuzz_version(poll_types[poll]->api, way);
-	return poll;
+	for (row = read_rows, way %= n; way >= n_versions(row); row++)
+		way -= n_versions(row);
+	*version = fuzz_version(row->type->api, way);
+	return row;
 }
 
 static void fuzz_way(int which, size_t way, const uint8_t *frame, size_t n)
 {
 	int16_t version;
-	enum poll_kind poll = way_poll(way, &version);
+	const struct read_row *row = way_row(way, &version);
 
-	fuzz_answer(poll, version, frame, n);
+	fuzz_answer(row, version, frame, n);
 }
 
 static bool is_answer(int which, size_t way, const char *name)
 {
 	int16_t version;
-	enum poll_kind poll = way_poll(way, &version);
+	const struct read_row *row = way_row(way, &version);
 
-	return fuzz_is_answer(poll_types[poll]->api, version, name);
+	return fuzz_is_answer(row->type->api, version, name);
 }
 
 const char fuzz_corpus[] = "tests/wire/vectors";

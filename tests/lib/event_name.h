@@ -33,7 +33,7 @@ static inline const char *event_kind_name(enum event_kind kind)
 		[EV_ROOT] = "root",
 		[EV_LINK] = "link",
 #define POLL(id, type, event, name, ...) [event] = name,
-#include "core/cluster/polls.def"
+#include "core/cluster/reads.def"
 		[EV_BROKERS_ASKED] = "brokers asked",
 		[EV_TRAFFIC] = "traffic",
 		[EV_OUTCOME] = "outcome",

@@ -152,6 +152,7 @@ tests_unit_io_unit_SOURCES = \
 	tests/unit/io/test_socks.c \
 	tests/unit/io/test_net_tls.c \
 	tests/unit/io/test_rdk_tails.c \
+	tests/unit/io/test_reads.c \
 	tests/unit/io/test_sasl.c \
 	tests/unit/io/test_sasl_first.c \
 	tests/unit/io/test_statefile.c \

@@ -4,7 +4,7 @@
  * who holds it frees it or hands it on. Adapters decode; the model never sees
  * bytes. Decoding (event_from_znode, event_from_children) is pure and is called from the adapter's thread.
  *
- * What brokers answer becomes an event in io (io/polls/poll), since it takes wire's codecs.
+ * What brokers answer becomes an event in io (io/polls/read), since it takes wire's codecs.
  *
  * An event says in `know` what was found:
  *   KNOW_PRESENT     the payload is in `u`
@@ -62,7 +62,7 @@ enum event_kind {
 	/* What brokers say; source is SOURCE_BROKERS, epoch 0. */
 	EV_LINK,             /* id: the broker, BROKER_NONE for a bootstrap server; u.link */
 #define POLL(id, type, event, ...) event, /* id: the broker that answered */
-#include "core/cluster/polls.def"
+#include "core/cluster/reads.def"
 	EV_BROKERS_ASKED,    /* each of what was to be asked at first was answered or given up. Unreadable: no broker could be reached */
 	EV_TRAFFIC,          /* id: the broker, if any; u.traffic, also without an answer */
 	EV_OUTCOME           /* u.outcome: what came of a request that changes the cluster. For the gate, and for a requested deletion. No trace holds it */

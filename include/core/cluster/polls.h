@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The names of the polls (polls.def), and what a poll is to ask about. */
+/* The names of the polls (reads.def), and what a poll is to ask about. */
 #ifndef CORE_CLUSTER_POLLS_H
 #define CORE_CLUSTER_POLLS_H
 
@@ -11,14 +11,14 @@
 enum poll_kind {
 #define POLL(id, ...) POLL_##id,
 #define PART POLL
-#include "core/cluster/polls.def"
+#include "core/cluster/reads.def"
 	POLL_KINDS
 };
 
 enum {
 #define POLL(id, ...) ASK_##id = 1 << POLL_##id,
 #define PART POLL
-#include "core/cluster/polls.def"
+#include "core/cluster/reads.def"
 	ASK_ALL = (1 << POLL_KINDS) - 1
 };
 

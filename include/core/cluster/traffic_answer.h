@@ -17,36 +17,10 @@
 #define OFFSETS_TOPIC "__consumer_offsets"
 #define TRANSACTIONS_TOPIC "__transaction_state"
 
-/* A broker gets the requests of a step in this order. */
 enum traffic_kind {
-	TRAFFIC_LIST,
-	TRAFFIC_CLASSIC, /* these four describe the groups of one type */
-	TRAFFIC_CONSUMER,
-	TRAFFIC_SHARE,
-	TRAFFIC_STREAMS,
-	TRAFFIC_COMMITS,
-	TRAFFIC_SHARE_OFFSETS,
-	TRAFFIC_STABLE_COMMITS, /* fails for an offset that an open transaction has committed */
-	TRAFFIC_CONFIGS,
-	TRAFFIC_VALIDATION,
-	TRAFFIC_STARTS,
-	TRAFFIC_STABLE_ENDS,
-	TRAFFIC_ENDS,
-	TRAFFIC_BY_TIME,
-	TRAFFIC_LEADER_ENDS,  /* of a new leader that withholds its high watermark */
-	TRAFFIC_REPLICA_ENDS, /* these two go to the replicas of an offline partition */
-	TRAFFIC_LAST_BATCHES,
-	TRAFFIC_PRODUCERS,
-	TRAFFIC_ACLS, /* these three prove that no coordinator will end a transaction */
-	TRAFFIC_LIST_TRANSACTIONS,
-	TRAFFIC_TRANSACTIONS,
-	TRAFFIC_PAST,    /* the tail of partitions of OFFSETS_TOPIC, from io/rdk */
-	TRAFFIC_RECORDS, /* the first record from an offset, from io/rdk, in a step of its own */
-	/* These have no request and no content. */
-	TRAFFIC_ROUND_BEGUN,
-	TRAFFIC_TOPICS_BEGUN, /* a round without the groups */
-	TRAFFIC_ROUND_ENDED,
-	TRAFFIC_STEP_ENDED,
+#define STEP(id, ...) TRAFFIC_##id,
+#define LOCAL STEP
+#include "core/cluster/reads.def"
 	TRAFFIC_KINDS
 };
 

@@ -25,10 +25,11 @@
  * of it: an old trace is decoded by today's decoders. Lines with an unknown "ev" are skipped.
  * Of the brokers: "answer" is a broker's answer (key and version of the API, its body behind the header; "all" marks Metadata
  * of all topics), "link" the state of a connection, "unanswered" a request that failed ("what" is a name from
- * core/cluster/polls.def; an answer has it unless its poll is the first with that API), "asked" the end of the first round. "broker" is missing for a
- * bootstrap server. A trace holds only polls, never a login. Unknown polls are skipped. An answer over TRACE_BODY_MAX_BYTES is an "unanswered" that says so.
+ * core/cluster/reads.def; an answer has it unless its poll is the first with that API), "asked" the end of the first round. "broker" is missing for a
+ * bootstrap server. A trace holds only reads, never a login. Unknown reads are skipped. An answer over TRACE_BODY_MAX_BYTES is an "unanswered" that says so.
  * Without ZooKeeper, an answer has "alone":true, and an "unanswered" may have "doubt": zookeeper or controller (enum doubt).
- * "traffic" is a part of a round about groups: "what" is a traffic_kind_name, "group" or "time" what the answer doesn't repeat of its request, and "why" a failure.
+ * "traffic" is a read of a round. It has "what", and the fields of "answer" or of "unanswered"; "api" and "rc" are optional.
+ * "group" or "time" is what the answer doesn't repeat of its request. The start and the end of a round have only "what".
  * Thread: UI thread.
  */
 #ifndef IO_FILES_TRACE_H

@@ -109,7 +109,7 @@ static void payload_fini(struct event *ev)
 		mem_free(&ev->u.link);
 		break;
 #define POLL(id, type, event, name, payload, free, ...) case event: free(&ev->u.payload); break;
-#include "core/cluster/polls.def"
+#include "core/cluster/reads.def"
 	case EV_TRAFFIC:
 		arena_free(&(struct arena *){ ev->u.traffic->ar });
 		break;

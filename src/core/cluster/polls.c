@@ -80,7 +80,7 @@ const char *poll_failure(const struct cluster *cl, const struct broker *br, enum
 #define CLUSTER_FACT(x) (br ? NULL : failure(&cl->x##_fact, cl->x##_why))
 #define NO_FACT NULL
 #define POLL(id, type, event, name, payload, free, handler, fact) [POLL_##id] = fact,
-#include "core/cluster/polls.def"
+#include "core/cluster/reads.def"
 	};
 
 	return failures[kind];
@@ -110,7 +110,7 @@ const char *poll_name(enum poll_kind kind)
 {
 	static const char *const names[POLL_KINDS] = {
 #define POLL(id, type, event, name, ...) [POLL_##id] = name,
-#include "core/cluster/polls.def"
+#include "core/cluster/reads.def"
 	};
 
 	return names[kind];

@@ -388,7 +388,7 @@ static void (*const handlers[EV_OUTCOME + 1])(struct model *md, struct event *ev
 	[EV_FEATURE] = on_feature, [EV_MIGRATION] = on_migration, [EV_ROOT] = on_root,
 	[EV_LINK] = model_link, [EV_BROKERS_ASKED] = model_brokers_asked,
 #define POLL(id, type, event, name, payload, free, handler, fact) [event] = handler,
-#include "core/cluster/polls.def"
+#include "core/cluster/reads.def"
 	[EV_TRAFFIC] = on_traffic, [EV_OUTCOME] = model_request_outcome,
 };
 

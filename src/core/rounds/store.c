@@ -123,7 +123,7 @@ static void set_type(struct consumer_group *gr, const struct reported_group *fro
 }
 
 /* Two brokers list a group while its coordinator moves. */
-static void take_listed(struct cluster *cl, int32_t broker, const struct reported_group *from)
+static void take_listed(const struct cluster *cl, int32_t broker, const struct reported_group *from)
 {
 	struct traffic *tr = cl->traffic;
 	struct consumer_group *gr = map_find(tr->by_name, from->name);
@@ -145,8 +145,10 @@ static void take_listed(struct cluster *cl, int32_t broker, const struct reporte
 		replace_text(&gr->kafka_state, from->state);
 }
 
-static void take_list(struct cluster *cl, int32_t broker, const struct traffic_answer *an)
+static void take_list(const struct cluster *cl, const struct event *ev)
 {
+	const struct traffic_answer *an = ev->u.traffic;
+	int32_t broker = ev->id;
 	char text[ERR_TEXT_MAX];
 
 	if (an->error != 0)
@@ -167,32 +169,70 @@ static int16_t error_of(const struct reported_group *from)
 	return from->error;
 }
 
-static void take_group(const struct cluster *cl, const struct traffic_answer *an,
-	struct reported_group *from, wall_ms now)
+/* NULL: no broker has listed the group. The answer about PROBE_GROUP shows the login's rights. */
+static struct consumer_group *answered_group(
+	struct traffic *tr, const struct traffic_answer *an, const struct reported_group *from)
 {
-	struct traffic *tr = cl->traffic;
 	const char *name = from->name ? from->name : an->group;
-	struct consumer_group *gr = name ? map_find(tr->by_name, name) : NULL;
 
 	if (str_same(name, PROBE_GROUP))
 		tr->sees_groups = from->error == ERROR_GROUP_FORBIDDEN ? KNOW_ABSENT : KNOW_PRESENT;
-	if (!gr)
-		return;
-	if (an->kind == TRAFFIC_STABLE_COMMITS) {
-		pending_commits_take(tr, gr, from);
-		return;
+	return name ? map_find(tr->by_name, name) : NULL;
+}
+
+enum group_part { PART_MEMBERS, PART_COMMITS };
+
+static void take_groups(const struct cluster *cl, const struct event *ev, enum group_part part)
+{
+	const struct traffic_answer *an = ev->u.traffic;
+	struct traffic *tr = cl->traffic;
+
+	for (uint32_t i = 0; i < an->n_groups; i++) {
+		struct reported_group *from = &an->groups[i];
+		struct consumer_group *gr = answered_group(tr, an, from);
+
+		if (!gr)
+			continue;
+		tr->is_loading |=
+			from->error == ERROR_LOADING || from->error == ERROR_NOT_COORDINATOR;
+		if (error_of(from) != 0)
+			gr->error = error_of(from);
+		else if (part == PART_COMMITS)
+			offsets_take(tr, gr, from);
+		else if (str_same(from->state, "Dead"))
+			gr->error = ERROR_NO_GROUP;
+		else
+			members_take(cl, gr, from, ev->seen_wall);
+		if (gr->described == tr->round && gr->fetched == tr->round)
+			group_add_unclaimed(cl, gr);
 	}
-	tr->is_loading |= from->error == ERROR_LOADING || from->error == ERROR_NOT_COORDINATOR;
-	if (error_of(from) != 0)
-		gr->error = error_of(from);
-	else if (an->kind >= TRAFFIC_COMMITS)
-		offsets_take(tr, gr, from);
-	else if (str_same(from->state, "Dead"))
-		gr->error = ERROR_NO_GROUP;
-	else
-		members_take(cl, gr, from, now);
-	if (gr->described == tr->round && gr->fetched == tr->round)
-		group_add_unclaimed(cl, gr);
+}
+
+static void take_members(const struct cluster *cl, const struct event *ev)
+{
+	take_groups(cl, ev, PART_MEMBERS);
+}
+
+static void take_commits(const struct cluster *cl, const struct event *ev)
+{
+	take_groups(cl, ev, PART_COMMITS);
+}
+
+static void take_stable_commits(const struct cluster *cl, const struct event *ev)
+{
+	const struct traffic_answer *an = ev->u.traffic;
+
+	for (uint32_t i = 0; i < an->n_groups; i++) {
+		struct consumer_group *gr = answered_group(cl->traffic, an, &an->groups[i]);
+
+		if (gr)
+			pending_commits_take(cl->traffic, gr, &an->groups[i]);
+	}
+}
+
+static void take_logs(const struct cluster *cl, const struct event *ev)
+{
+	logs_take(cl->traffic, ev->u.traffic, ev->seen_wall);
 }
 
 /* ---- the end of a round ---- */
@@ -439,49 +479,85 @@ static void take_past(struct cluster *cl, const struct event *ev)
 			judge(cl, tr->groups[i]);
 }
 
+/* The survey of offline partitions reads open transactions, too. */
 static void take_survey(const struct cluster *cl, const struct event *ev)
 {
-	enum traffic_kind kind = ev->u.traffic->kind;
-
-	if (ev->why && ev->know != KNOW_ABSENT)
-		note_failure(cl->traffic, ev->id, ev->why)->is_unreachable = true;
-	if (kind < TRAFFIC_PRODUCERS || cl->traffic->next_offline)
+	if (cl->traffic->next_offline)
 		offline_take(cl, ev);
 	else
 		transactions_take(cl, ev);
 }
 
+/* KNOW_ABSENT: the broker works, but can't get this kind of request. */
+static void fail_broker(const struct cluster *cl, const struct event *ev)
+{
+	const char *why = ev->why ? ev->why : "it belongs to another cluster";
+
+	note_failure(cl->traffic, ev->id, why)->is_unreachable |= ev->know != KNOW_ABSENT;
+}
+
+static void fail_survey(const struct cluster *cl, const struct event *ev);
+
+static const struct {
+	void (*take)(const struct cluster *cl, const struct event *ev);
+	void (*fail)(const struct cluster *cl, const struct event *ev);
+} handlers[TRAFFIC_KINDS] = {
+#define STEP(id, type, name, handler, failure) [TRAFFIC_##id] = { handler, failure },
+#include "core/cluster/reads.def"
+};
+
+/* A survey shows its own gaps, so its handler also gets the failures. */
+static void fail_survey(const struct cluster *cl, const struct event *ev)
+{
+	if (ev->know != KNOW_ABSENT)
+		fail_broker(cl, ev);
+	handlers[ev->u.traffic->kind].take(cl, ev);
+}
+
+static void take_read(const struct cluster *cl, const struct event *ev)
+{
+	if (cl->foreign_id)
+		fail_broker(cl, ev);
+	else if (ev->why)
+		handlers[ev->u.traffic->kind].fail(cl, ev);
+	else
+		handlers[ev->u.traffic->kind].take(cl, ev);
+}
+
+/* True: the groups that readers see have changed. */
+static bool take_event(struct cluster *cl, const struct event *ev)
+{
+	bool is_in_round = cl->traffic->round != cl->traffic->n_rounds;
+
+	switch (ev->u.traffic->kind) {
+	case TRAFFIC_ROUND_BEGUN:
+	case TRAFFIC_TOPICS_BEGUN:
+		return begin_round(cl, ev);
+	case TRAFFIC_STEP_ENDED:
+		return false;
+	case TRAFFIC_ROUND_ENDED:
+		if (is_in_round)
+			end_round(cl, ev->seen_wall);
+		return is_in_round;
+	case TRAFFIC_PAST:
+		take_past(cl, ev);
+		return true;
+	case TRAFFIC_RECORDS:
+		if (is_in_round)
+			searches_take(cl->traffic, ev);
+		return false;
+	default:
+		if (is_in_round)
+			take_read(cl, ev);
+		return false;
+	}
+}
+
 bool traffic_take(struct cluster *cl, const struct event *ev)
 {
-	const struct traffic_answer *an = ev->u.traffic;
-	struct traffic *tr = cl->traffic;
-	bool has_changed = an->kind == TRAFFIC_PAST || an->kind == TRAFFIC_ROUND_ENDED;
+	bool has_changed = take_event(cl, ev);
 
-	if (an->kind == TRAFFIC_ROUND_BEGUN || an->kind == TRAFFIC_TOPICS_BEGUN)
-		has_changed = begin_round(cl, ev);
-	else if (an->kind == TRAFFIC_PAST)
-		take_past(cl, ev);
-	else if (tr->round == tr->n_rounds || an->kind == TRAFFIC_STEP_ENDED)
-		return false;
-	else if (an->kind == TRAFFIC_ROUND_ENDED)
-		end_round(cl, ev->seen_wall);
-	else if (an->kind == TRAFFIC_RECORDS)
-		searches_take(tr, ev);
-	else if (an->kind >= TRAFFIC_REPLICA_ENDS && !cl->foreign_id)
-		take_survey(cl, ev);
-	else if (ev->why || cl->foreign_id)
-		note_failure(tr, ev->id, ev->why ? ev->why : "it belongs to another cluster")
-			->is_unreachable |= ev->know != KNOW_ABSENT;
-	else if (an->kind == TRAFFIC_LIST)
-		take_list(cl, ev->id, an);
-	else if (an->kind >= TRAFFIC_STARTS)
-		logs_take(tr, an, ev->seen_wall);
-	else if (an->kind >= TRAFFIC_CONFIGS)
-		configs_take(cl, ev);
-	else
-		for (uint32_t i = 0; i < an->n_groups; i++)
-			take_group(cl, an, &an->groups[i], ev->seen_wall);
 	if (has_changed)
-		count_states(tr);
+		count_states(cl->traffic);
 	return has_changed;
 }

@@ -255,7 +255,7 @@ static struct event *read_root(const json_t *obj, const struct when *w, struct e
 
 /* The event of one line. NULL with `err` set when the line is bad, NULL without
  * when its kind is not known. */
-static struct event *read_event(const struct trace *tr, const json_t *obj, dur_ms t, struct err *err)
+static struct event *event_of_line(const struct trace *tr, const json_t *obj, dur_ms t, struct err *err)
 {
 	struct when w = { .seen = { 1 + t }, .wall = { tr->started_at.ms + t } };
 	const char *kind;
@@ -276,8 +276,6 @@ static struct event *read_event(const struct trace *tr, const json_t *obj, dur_m
 		return event_new(EV_LOADED, w.epoch, w.seen, w.wall);
 	if (strcmp(kind, "root") == 0)
 		return read_root(obj, &w, err);
-	if (strcmp(kind, "traffic") == 0)
-		return trace_traffic_read(obj, w.seen, w.wall, err);
 	return trace_brokers_read(kind, obj, w.seen, w.wall, err);
 }
 
@@ -319,7 +317,7 @@ static bool index_line(struct trace *tr, const json_t *obj, struct trace_line li
 	if (!json_need_i64(obj, "t", 0, INT64_MAX / 4, &line.t, err))
 		return false;
 	line.t = dur_longer(line.t, trace_length(tr));
-	ev = read_event(tr, obj, line.t, &bad);
+	ev = event_of_line(tr, obj, line.t, &bad);
 	if (ev != NULL)
 		*array_push(tr->lines, tr->n, tr->cap) = line;
 	event_free(&ev);
@@ -484,7 +482,7 @@ struct event *trace_event(const struct trace *tr, size_t i)
 	text = mem_alloc(ln->len);
 	obj = pread(tr->fd, text, ln->len, ln->at) == (ssize_t)ln->len ? json_read_object(text, ln->len, NULL) : NULL;
 	mem_free(&text);
-	ev = obj != NULL ? read_event(tr, obj, ln->t, NULL) : NULL;
+	ev = obj != NULL ? event_of_line(tr, obj, ln->t, NULL) : NULL;
 	json_decref(obj);
 	return ev;
 }

@@ -8,7 +8,7 @@
 
 #include "base/json.h"
 #include "base/units.h"
-#include "core/cluster/event.h"
+#include "io/polls/read.h"
 
 enum { TRACE_MAGIC = 0x74726331, TRACE_VERSION = 1 };
 
@@ -42,8 +42,11 @@ void trace_brokers_put(json_t *obj, const struct event *ev);
 /* NULL with `err` for a bad line, NULL without for a kind (or an API) that is not known. */
 struct event *trace_brokers_read(const char *kind, const json_t *obj, mono_ms seen, wall_ms wall, struct err *err);
 
-/* ---- trace_traffic: the same for EV_TRAFFIC ---- */
-void trace_traffic_put(json_t *obj, const struct event *ev);
-struct event *trace_traffic_read(const json_t *obj, mono_ms seen, wall_ms wall, struct err *err);
+/* ---- trace_reads: the same for the events of reads. `answer` has the broker and the times ---- */
+void trace_reads_put(json_t *obj, const struct event *ev);
+struct event *trace_reads_read(const char *kind, const json_t *obj, struct read_answer answer, struct err *err);
+/* The fields "rc", "why" and "doubt". trace_take_result returns `ev`, or frees it after an error. */
+void trace_put_result(json_t *obj, const struct event *ev);
+struct event *trace_take_result(const json_t *obj, struct event *ev, struct err *err);
 
 #endif

@@ -183,9 +183,7 @@ bool trace_write(struct trace_writer *tw, const struct event *ev, struct err *er
 		return true; /* a trace holds facts of the cluster; what was asked for stands in the journal */
 	obj = json_object();
 	json_put(obj, "t", json_integer(time_of(tw, ev)));
-	if (ev->kind == EV_TRAFFIC) {
-		trace_traffic_put(obj, ev);
-	} else if (ev->source == SOURCE_BROKERS) {
+	if (ev->source == SOURCE_BROKERS) {
 		trace_brokers_put(obj, ev);
 	} else if (ev->raw != NULL) {
 		put_kind(obj, ev->raw->kind == RAW_CHILDREN ? "children" : "znode", ev);

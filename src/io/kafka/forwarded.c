@@ -1,23 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "forwarded.h"
 
-#include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster/quorum.h"
-#include "request.h"
+#include "kclient_parts.h"
 
 struct forwarded {
 	struct kclient *kc;
 	struct kconn *conn; /* NULL: none */
 	int32_t broker;     /* of the last connection, as the schedule names it */
 	size_t n_failures;  /* each one moves on to the next broker */
-	unsigned due, sent; /* ASK_* */
-	struct forwarded_request {
-		struct forwarded *fw;
-		enum poll_kind kind;
-		mono_ms sent;
-	} requests[POLL_KINDS];
+	struct call_queue due, sent;
 };
 
 struct forwarded *forwarded_new(struct kclient *kc)
@@ -31,46 +24,37 @@ struct forwarded *forwarded_new(struct kclient *kc)
 void forwarded_free(struct forwarded **pp)
 {
 	kconn_free(&(*pp)->conn);
+	call_queue_fini(&(*pp)->due);
+	call_queue_fini(&(*pp)->sent);
 	mem_free(pp);
 }
 
-static void fail(struct forwarded *fw, unsigned polls, enum doubt doubt, const char *why)
+static void fail(struct forwarded *fw, struct call_queue *calls, const char *why)
 {
-	struct kclient *kc = fw->kc;
+	struct call_result failure = {
+		.end = CALL_FAILED, .broker = BROKER_NONE, .doubt = DOUBT_CONTROLLER
+	};
 
-	for (enum poll_kind kind = 0; kind < POLL_KINDS; kind++) {
-		if (!(polls >> kind & 1))
-			continue;
-		log_put(LOG_WARN, "kclient", "%s: %s", poll_name(kind), why);
-		request_fail(kc, kind, BROKER_NONE, doubt, why);
-		schedule_answered(kc->polls, kind, BROKER_NONE, 0, doubt == DOUBT_NONE, kc->now);
+	err_set(&failure.err, ERR_NET, "%s", why);
+	while (calls->n > 0) {
+		struct read_call call = call_queue_pop(calls);
+
+		call_report(fw->kc, &call, &failure);
 	}
-	fw->due &= ~polls;
-	fw->sent &= ~polls;
 }
 
 static void on_answer(void *ctx, const struct kconn_answer *answer)
 {
-	const struct forwarded_request *request = ctx;
-	struct forwarded *fw = request->fw;
-	struct kclient *kc = fw->kc;
-	struct err err = { 0 };
+	struct forwarded *fw = ctx;
 
 	if (answer->err)
 		return; /* forwarded_turn gets the same error */
-	struct event *ev =
-		request_decode(kc, request->kind, fw->broker, request->sent, answer, &err);
+	struct read_call call = call_queue_pop(&fw->sent);
+	struct call_result result = request_decode(fw->kc, &call, fw->broker, answer);
 
-	if (!ev) {
-		fail(fw, 1u << request->kind, DOUBT_CONTROLLER, err.text);
-		return;
-	}
-	fw->sent &= ~(1u << request->kind);
-	if (ev->kind == EV_QUORUM && ev->know == KNOW_PRESENT)
-		schedule_quorum(kc->polls, quorum_least_offset(&ev->u.quorum), kc->now);
-	schedule_answered(kc->polls, request->kind, BROKER_NONE, answer->n,
-		ev->know == KNOW_UNREADABLE && ev->doubt == DOUBT_NONE, kc->now);
-	kclient_emit(kc, ev);
+	if (!result.ev)
+		result.doubt = DOUBT_CONTROLLER;
+	call_report(fw->kc, &call, &result);
 }
 
 static dur_ms deadline(const struct forwarded *fw)
@@ -78,22 +62,22 @@ static dur_ms deadline(const struct forwarded *fw)
 	return dur_sooner(FORWARDED_DEADLINE_MS, kclient_patience(fw->kc));
 }
 
-static void send_request(struct forwarded *fw, enum poll_kind kind)
+static void send_next(struct forwarded *fw)
 {
-	struct kclient *kc = fw->kc;
-	struct err err = { 0 };
-	int16_t version;
+	struct request_channel channel = { .conn = fw->conn,
+		.broker = fw->broker,
+		.timeout = deadline(fw),
+		.on_answer = on_answer,
+		.ctx = fw };
+	struct read_call call = call_queue_pop(&fw->due);
+	struct call_result failure;
 
-	if (!kconn_choose(fw->conn, poll_types[kind]->api, &version, &err)) {
-		fail(fw, 1u << kind, DOUBT_NONE, err.text);
+	if (!call.caller)
 		return;
-	}
-	request_encode(kc, kind, fw->broker, &kc->next_subject[kind], fw->conn, version);
-	fw->requests[kind] = (struct forwarded_request){ fw, kind, kc->now };
-	fw->due &= ~(1u << kind);
-	fw->sent |= 1u << kind;
-	if (!kconn_send(fw->conn, kc->now, deadline(fw), on_answer, &fw->requests[kind], &err))
-		fail(fw, 1u << kind, DOUBT_NONE, err.text);
+	if (request_send(fw->kc, &call, &channel, &failure))
+		call_queue_push(&fw->sent, &call);
+	else
+		call_report(fw->kc, &call, &failure);
 }
 
 /* Only a broker that answers other polls. */
@@ -117,9 +101,9 @@ static void connect_broker(struct forwarded *fw)
 	struct err err = { 0 };
 
 	if (!link) {
-		fail(fw, fw->due, DOUBT_CONTROLLER, "no broker answers");
+		fail(fw, &fw->due, "no broker answers");
 	} else if (!klogin_may_try(kc, link->id, &err)) {
-		fail(fw, fw->due, DOUBT_CONTROLLER, err.text);
+		fail(fw, &fw->due, err.text);
 	} else {
 		struct kconn_where where =
 			kclient_where(kc, klink_broker(link), link->host, link->port);
@@ -133,26 +117,42 @@ static void connect_broker(struct forwarded *fw)
 static void lose_connection(struct forwarded *fw, const struct err *err)
 {
 	char why[ERR_TEXT_MAX];
-	bool was_waiting = fw->sent && err->code == ERR_TIMEOUT;
+	bool was_waiting = fw->sent.n > 0 && err->code == ERR_TIMEOUT;
 
 	klinks_take_failure(fw->kc, fw->conn, err);
 	kconn_free(&fw->conn);
 	fw->n_failures++;
 	str_printf(why, sizeof(why), "no answer from the controllers within %s",
 		UNITS_LIMIT(deadline(fw)));
-	fail(fw, fw->due | fw->sent, DOUBT_CONTROLLER, was_waiting ? why : err->text);
+	const char *reason = was_waiting ? why : err->text;
+
+	fail(fw, &fw->sent, reason);
+	fail(fw, &fw->due, reason);
 }
 
-void forwarded_begin(struct forwarded *fw, enum poll_kind kind)
+void forwarded_send(struct forwarded *fw, const struct read_call *call)
 {
-	fw->due |= 1u << kind;
+	call_queue_push(&fw->due, call);
+}
+
+void forwarded_withdraw(struct forwarded *fw, const void *ctx)
+{
+	call_queue_withdraw(&fw->due, ctx);
+	call_queue_withdraw(&fw->sent, ctx);
+}
+
+/* The schedule wakes the thread when a quota's delay ends. */
+static bool may_send(const struct forwarded *fw)
+{
+	return kconn_state(fw->conn) == KCONN_READY &&
+		schedule_quota_delay(fw->kc->polls, fw->broker, fw->kc->now) == 0;
 }
 
 void forwarded_turn(struct forwarded *fw)
 {
 	struct err err = { 0 };
 
-	if (!fw->conn && fw->due)
+	if (!fw->conn && fw->due.n > 0)
 		connect_broker(fw);
 	if (!fw->conn)
 		return;
@@ -160,14 +160,13 @@ void forwarded_turn(struct forwarded *fw)
 		lose_connection(fw, &err);
 		return;
 	}
-	for (enum poll_kind kind = 0; kind < POLL_KINDS; kind++)
-		if (fw->due >> kind & 1 && kconn_state(fw->conn) == KCONN_READY)
-			send_request(fw, kind);
+	while (fw->due.n > 0 && may_send(fw))
+		send_next(fw);
 }
 
 void forwarded_watch(const struct forwarded *fw)
 {
-	if (fw->due && (!fw->conn || kconn_state(fw->conn) == KCONN_READY))
+	if (fw->due.n > 0 && (!fw->conn || may_send(fw)))
 		kclient_wake_at(fw->kc, fw->kc->now);
 	kclient_watch(fw->kc, fw->conn, NULL);
 }

@@ -3,18 +3,13 @@
 
 #include <poll.h>
 
+#include "base/array.h"
 #include "base/hash.h"
-#include "base/log.h"
 #include "base/mem.h"
-#include "base/str.h"
 #include "io/clock.h"
 #include "io/files/unanswered.h"
 #include "io/net/net.h"
-#include "io/polls/traffic_request.h"
 #include "kclient_parts.h"
-#include "kconn.h"
-#include "request.h"
-#include "steps.h"
 
 enum { NOTE_RETRY_MS = 5, OVERDUE_CHECK_MS = 1000, EXIT_WAIT_MS = 500 };
 static const dur_ms no_timeout = INT64_MAX / 4;
@@ -32,14 +27,10 @@ struct guarded {
 	uint64_t fingerprint;
 	struct kconn *conn; /* to request.broker; NULL: none */
 	enum guarded_step step;
-	/* A poll and a request of a round can wait at the same time. They take turns. */
-	bool has_poll, has_offer;
-	enum poll_kind kind;
-	struct traffic_subject offer, of_round;                /* only kind and broker */
-	enum { FOR_POLL, FOR_ROUND, FOR_ENDED_ROUND } purpose; /* of the current or last request */
+	struct call_queue calls; /* the first one is in progress, unless the guard is idle */
 	struct unanswered_request request;
 	int32_t controller; /* when the request was sent */
-	mono_ms since;      /* of the request, or of the last look into the note */
+	mono_ms since;      /* of the last look into the note */
 	mono_ms due;        /* of the next step; {0}: it comes with the connection */
 	bool must_clear;    /* the answer has come, but the note was locked */
 	bool has_read_zookeeper;
@@ -79,98 +70,27 @@ static void enter(struct guarded *guard, enum guarded_step step, dur_ms wait)
 	guard->due = (mono_ms){ wait < 0 ? 0 : guard->kc->now.ms + wait };
 }
 
-static void report(struct guarded *guard, enum poll_kind kind, enum doubt doubt, const char *why)
+static void end_call(struct guarded *guard, struct call_result *result)
 {
-	log_put(LOG_WARN, "kclient", "%s: %s", poll_name(poll_whole(kind)), why);
-	request_fail(guard->kc, kind, guard->request.broker, doubt, why);
-}
+	struct read_call call = call_queue_pop(&guard->calls);
 
-static enum wire_api current_api(const struct guarded *guard)
-{
-	if (guard->purpose == FOR_POLL)
-		return poll_types[guard->kind]->api;
-	return traffic_api(guard->of_round.kind);
-}
-
-static void end_poll(struct guarded *guard)
-{
-	guard->has_poll = false;
 	enter(guard, GUARDED_IDLE, -1);
-}
-
-/* Ends the poll without an answer. */
-static void skip(struct guarded *guard)
-{
-	schedule_failed(guard->kc->polls, guard->kind, guard->kc->now);
-	end_poll(guard);
-}
-
-static void refuse_offer(struct guarded *guard, const char *why)
-{
-	log_put(LOG_WARN, "kclient", "%s: %s", traffic_kind_name(guard->offer.kind), why);
-	steps_skip_kind(guard->kc, guard->offer.broker, why);
-	guarded_withdraw(guard, guard->offer.broker);
+	call_report(guard->kc, &call, result);
 }
 
 static void fail(struct guarded *guard, enum doubt doubt, const char *why)
 {
-	if (guard->purpose == FOR_POLL) {
-		report(guard, guard->kind, doubt, why);
-		skip(guard);
-		return;
-	}
-	if (guard->purpose == FOR_ROUND)
-		refuse_offer(guard, why);
-	enter(guard, GUARDED_IDLE, -1);
+	struct call_result failure = {
+		.end = CALL_FAILED, .broker = guard->request.broker, .doubt = doubt
+	};
+
+	err_set(&failure.err, ERR_NET, "%s", why);
+	end_call(guard, &failure);
 }
 
 static void clear_note(struct guarded *guard)
 {
 	guard->must_clear = !unanswered_clear(&guard->request, guard->has_read_zookeeper);
-}
-
-static void take_round_answer(struct guarded *guard, const struct kconn_answer *answer)
-{
-	struct err err = { 0 };
-	struct event *ev = request_decode_traffic(guard->kc, &guard->of_round, answer, &err);
-
-	guard->has_read_zookeeper = ev && traffic_has_read_zookeeper(ev->u.traffic);
-	clear_note(guard);
-	enter(guard, GUARDED_IDLE, -1);
-	if (guard->purpose == FOR_ENDED_ROUND) {
-		event_free(&ev);
-	} else if (ev) {
-		guard->has_offer = false;
-		steps_take_answer(guard->kc, guard->of_round.broker, ev);
-	} else {
-		refuse_offer(guard, err.text);
-	}
-}
-
-static void take_poll_answer(struct guarded *guard, const struct kconn_answer *answer)
-{
-	struct kclient *kc = guard->kc;
-	const struct poll_type *type = poll_types[guard->kind];
-	int32_t broker = guard->request.broker;
-	struct err err = { 0 };
-	struct event *ev;
-
-	ev = request_decode(kc, guard->kind, broker, guard->since, answer, &err);
-	guard->has_read_zookeeper = ev && ev->know == KNOW_PRESENT && type->has_read_zookeeper &&
-		type->has_read_zookeeper(ev);
-	clear_note(guard);
-	end_poll(guard);
-	if (ev) {
-		schedule_answered(kc->polls, guard->kind, broker, answer->n,
-			ev->know == KNOW_UNREADABLE, kc->now);
-		kclient_emit(kc, ev);
-	} else if (err.code != ERR_NOT_FOUND) {
-		schedule_useless(kc->polls, guard->kind, broker, kc->now);
-		report(guard, guard->kind, DOUBT_NONE, err.text);
-	} else if (!schedule_not_controller(kc->polls, guard->kind, broker, kc->now)) {
-		report(guard, guard->kind, DOUBT_NONE,
-			"the controller is moving to another broker");
-	}
 }
 
 static void on_answer(void *ctx, const struct kconn_answer *answer)
@@ -179,29 +99,28 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 
 	if (answer->err)
 		return; /* turn_connection gets the same error */
-	if (guard->purpose == FOR_POLL)
-		take_poll_answer(guard, answer);
-	else
-		take_round_answer(guard, answer);
+	const struct read_call *call = &guard->calls.v[0];
+	const struct read_type *type = call->row->type;
+	struct call_result result = request_decode(guard->kc, call, guard->request.broker, answer);
+	bool has_payload = result.ev && result.ev->know == KNOW_PRESENT;
+
+	guard->has_read_zookeeper =
+		has_payload && type->has_read_zookeeper && type->has_read_zookeeper(result.ev);
+	clear_note(guard);
+	end_call(guard, &result);
 }
 
-static void send_request(struct guarded *guard, int16_t version)
+static void send_request(struct guarded *guard, const struct request_channel *channel)
 {
 	struct kclient *kc = guard->kc;
-	struct err err = { 0 };
+	struct call_result failure;
 
-	if (guard->purpose == FOR_POLL)
-		request_encode(kc, guard->kind, guard->request.broker,
-			&kc->next_subject[guard->kind], guard->conn, version);
-	else
-		steps_encode(kc, guard->request.broker, guard->conn, version);
-	guard->since = kc->now;
 	guard->controller = kc->controller;
-	if (kconn_send(guard->conn, kc->now, no_timeout, on_answer, guard, &err)) {
+	if (request_send(kc, &guard->calls.v[0], channel, &failure)) {
 		enter(guard, GUARDED_SENT, kc->times.overdue);
 		return;
 	}
-	fail(guard, DOUBT_NONE, err.text);
+	end_call(guard, &failure);
 	guard->has_read_zookeeper = false;
 	clear_note(guard);
 }
@@ -235,11 +154,12 @@ static void connect_early(struct guarded *guard)
 static size_t list_brokers(const struct guarded *guard, int32_t *ids)
 {
 	const struct kclient *kc = guard->kc;
-	bool is_any = poll_types[guard->kind]->target == POLL_TO_ANY;
+	const struct read_call *call = &guard->calls.v[0];
+	bool is_any = call->row->type->target == READ_TO_ANY;
 	size_t n = 0;
 
-	if (guard->purpose != FOR_POLL) {
-		ids[0] = guard->of_round.broker;
+	if (call->broker != BROKER_NONE) {
+		ids[0] = call->broker;
 		return klink_find(kc, ids[0]) != NULL;
 	}
 	for (size_t i = 0; i < kc->n_links + 2; i++) {
@@ -253,17 +173,6 @@ static size_t list_brokers(const struct guarded *guard, int32_t *ids)
 			ids[n++] = link->id;
 	}
 	return n;
-}
-
-static void fail_as_unsupported(struct guarded *guard, const char *why)
-{
-	if (guard->purpose != FOR_POLL) {
-		fail(guard, DOUBT_NONE, err_unwrap(why));
-		return;
-	}
-	schedule_useless(guard->kc->polls, guard->kind, guard->request.broker, guard->kc->now);
-	report(guard, guard->kind, DOUBT_NONE, why);
-	end_poll(guard);
 }
 
 static enum unanswered_verdict ask_note(const struct guarded *guard,
@@ -286,12 +195,18 @@ static void claim(struct guarded *guard, const int32_t *brokers, size_t n)
 	struct kclient *kc = guard->kc;
 	struct unanswered_request request = guard->request;
 	struct err err = { 0 };
-	int16_t version = 0;
+	struct request_channel channel = { .conn = guard->conn,
+		.broker = request.broker,
+		.timeout = no_timeout,
+		.on_answer = on_answer,
+		.ctx = guard };
+	struct call_result failure;
+	int16_t version;
 
 	if (!guard->conn)
 		request.broker = BROKER_NONE;
-	else if (!kconn_choose(guard->conn, current_api(guard), &version, &err)) {
-		fail_as_unsupported(guard, err.text);
+	else if (!request_check(kc, &guard->calls.v[0], &channel, &version, &failure)) {
+		end_call(guard, &failure);
 		return;
 	}
 	request.sent = clock_wall();
@@ -299,7 +214,7 @@ static void claim(struct guarded *guard, const int32_t *brokers, size_t n)
 	switch (ask_note(guard, &request, brokers, n, &err)) {
 	case UNANSWERED_SEND:
 		guard->request = request;
-		send_request(guard, version);
+		send_request(guard, &channel);
 		break;
 	case UNANSWERED_ELSEWHERE:
 		guard->request = request;
@@ -332,16 +247,15 @@ static void try_to_send(struct guarded *guard)
 {
 	int32_t *brokers = mem_array(guard->kc->n_links + 2, sizeof(*brokers));
 	size_t n = list_brokers(guard, brokers);
-	bool is_poll = guard->purpose == FOR_POLL;
-	bool needs_controller = is_poll && poll_types[guard->kind]->target != POLL_TO_ANY;
+	const struct read_call *call = &guard->calls.v[0];
+	bool needs_controller = call->row->type->target == READ_TO_CONTROLLER;
 	dur_ms delay =
 		schedule_quota_delay(guard->kc->polls, guard->request.broker, guard->kc->now);
 
 	if (guard->conn && kconn_state(guard->conn) != KCONN_READY)
 		enter(guard, GUARDED_CLAIMING, -1);
-	else if (is_poll && poll_types[guard->kind]->when != POLL_ALWAYS &&
-		guard->kc->needs.subjects[guard->kind].n == 0)
-		skip(guard);
+	else if (call->caller->is_needless && call->caller->is_needless(guard->kc, call))
+		end_call(guard, &(struct call_result){ .end = CALL_NEEDLESS });
 	else if (guard->conn && delay > 0)
 		enter(guard, GUARDED_CLAIMING, delay);
 	else if (n > 0)
@@ -352,25 +266,25 @@ static void try_to_send(struct guarded *guard)
 	mem_free(&brokers);
 }
 
-static void explain_overdue(const struct guarded *guard, char why[ERR_TEXT_MAX])
+static void report_overdue(struct guarded *guard, const struct read_call *call)
 {
-	str_printf(why, ERR_TEXT_MAX,
+	struct call_result result = {
+		.end = CALL_OVERDUE, .broker = guard->request.broker, .doubt = DOUBT_ZOOKEEPER
+	};
+
+	err_set(&result.err, ERR_TIMEOUT,
 		"broker %d hasn't answered %s within %s. The broker needs ZooKeeper for that, so "
 		"ZooKeeper may be down",
-		(int)guard->request.broker, wire_api_get(current_api(guard))->name,
+		(int)result.broker, wire_api_get(guard->calls.v[0].row->type->api)->name,
 		UNITS_LIMIT(guard->kc->times.overdue));
+	call_report(guard->kc, call, &result);
 }
 
-static void report_overdue(struct guarded *guard)
+static void become_overdue(struct guarded *guard)
 {
-	unsigned held = schedule_overdue(guard->kc->polls);
-	char why[ERR_TEXT_MAX];
-
-	explain_overdue(guard, why);
-	for (enum poll_kind kind = 0; kind < POLL_KINDS; kind++)
-		if (held >> kind & 1)
-			report(guard, kind, DOUBT_ZOOKEEPER, why);
 	enter(guard, GUARDED_OVERDUE, OVERDUE_CHECK_MS);
+	for (size_t i = 0; i < guard->calls.n; i++)
+		report_overdue(guard, &guard->calls.v[i]);
 }
 
 /* Each of these shows that ZooKeeper works, so only this broker or connection is stuck. */
@@ -383,7 +297,7 @@ static void check_overdue(struct guarded *guard)
 		unanswered_is_open(&guard->request))
 		return;
 	kconn_free(&guard->conn);
-	enter(guard, GUARDED_IDLE, -1); /* a poll begins again */
+	enter(guard, GUARDED_IDLE, -1); /* the call begins again */
 }
 
 static void turn_connection(struct guarded *guard)
@@ -407,59 +321,43 @@ static void turn_connection(struct guarded *guard)
 		fail(guard, DOUBT_NONE, err.text);
 }
 
-void guarded_begin(struct guarded *guard, enum poll_kind kind)
+void guarded_send(struct guarded *guard, const struct read_call *call)
 {
-	guard->kind = kind;
-	guard->has_poll = true;
+	call_queue_push(&guard->calls, call);
 	if (guard->step == GUARDED_OVERDUE)
-		report_overdue(guard);
+		report_overdue(guard, call);
 }
 
-void guarded_offer(struct guarded *guard, enum traffic_kind kind, int32_t broker)
+void guarded_withdraw(struct guarded *guard, const void *ctx)
 {
-	if (guard->has_offer)
-		return;
-	guard->has_offer = true;
-	guard->offer = (struct traffic_subject){ .broker = broker, .kind = kind };
-}
-
-void guarded_withdraw(struct guarded *guard, int32_t broker)
-{
-	if (!guard->has_offer || guard->offer.broker != broker)
-		return;
-	guard->has_offer = false;
-	kclient_wake(guard->kc); /* the step may have a request for another broker */
-	if (guard->purpose != FOR_ROUND)
-		return;
-	guard->purpose = FOR_ENDED_ROUND;
-	if (guard->step == GUARDED_CLAIMING) {
+	call_queue_withdraw(&guard->calls, ctx);
+	if (guard->step == GUARDED_CLAIMING && !guard->calls.v[0].caller) {
 		kconn_free(&guard->conn);
 		enter(guard, GUARDED_IDLE, -1);
 	}
 }
 
-static bool can_begin(const struct guarded *guard)
+/* A request that was sent stays, because it may block a thread of the broker. */
+static void drop_withdrawn(struct guarded *guard)
 {
-	return guard->step == GUARDED_IDLE && (guard->has_poll || guard->has_offer);
+	size_t n_in_progress = guard->step != GUARDED_IDLE;
+
+	for (size_t i = guard->calls.n; i-- > n_in_progress;)
+		if (!guard->calls.v[i].caller)
+			array_remove(guard->calls.v, guard->calls.n, i);
 }
 
-/* A poll waits for an overdue answer, but a round must go on. */
-static bool blocks_round(const struct guarded *guard)
+static bool can_begin(const struct guarded *guard)
 {
-	return guard->step == GUARDED_OVERDUE && guard->has_offer;
+	return guard->step == GUARDED_IDLE && guard->calls.n > 0;
 }
 
 static void begin_next(struct guarded *guard)
 {
-	bool is_rounds_turn = !guard->has_poll || guard->purpose == FOR_POLL;
+	int32_t broker = guard->calls.v[0].broker;
 
-	guard->purpose = FOR_POLL;
-	if (guard->has_offer && is_rounds_turn) {
-		guard->purpose = FOR_ROUND;
-		guard->of_round = guard->offer;
-		if (guard->request.broker != guard->offer.broker)
-			kconn_free(&guard->conn);
-	}
+	if (broker != BROKER_NONE && broker != guard->request.broker)
+		kconn_free(&guard->conn);
 	/* With ZooKeeper, a command may never request Metadata. */
 	if (!guard->cluster_id)
 		guard->cluster_id = mem_strdup_or_null(guard->kc->cluster_id);
@@ -470,26 +368,21 @@ static void begin_next(struct guarded *guard)
 
 void guarded_turn(struct guarded *guard)
 {
-	char why[ERR_TEXT_MAX];
-
 	if (guard->connects_early && guard->kc->has_metadata)
 		connect_early(guard);
 	if (guard->conn)
 		turn_connection(guard);
 	if (guard->must_clear)
 		clear_note(guard);
+	drop_withdrawn(guard);
 	if (can_begin(guard))
 		begin_next(guard);
-	if (blocks_round(guard)) {
-		explain_overdue(guard, why);
-		refuse_offer(guard, why);
-	}
 	if (guard->must_clear || !guard->due.ms || guard->kc->now.ms < guard->due.ms)
 		return;
 	if (guard->step == GUARDED_CLAIMING)
 		try_to_send(guard);
 	else if (guard->step == GUARDED_SENT)
-		report_overdue(guard);
+		become_overdue(guard);
 	else
 		check_overdue(guard);
 }
@@ -500,7 +393,7 @@ void guarded_watch(const struct guarded *guard)
 
 	kclient_wake_at(
 		kc, guard->must_clear ? (mono_ms){ kc->now.ms + NOTE_RETRY_MS } : guard->due);
-	if (can_begin(guard) || blocks_round(guard))
+	if (can_begin(guard))
 		kclient_wake_at(kc, kc->now);
 	kclient_watch(kc, guard->conn, NULL);
 }
@@ -521,6 +414,7 @@ void guarded_free(struct guarded **pp)
 			turn_connection(guard);
 	}
 	kconn_free(&guard->conn);
+	call_queue_fini(&guard->calls);
 	mem_free(&guard->cluster_id);
 	mem_free(pp);
 }

@@ -258,8 +258,9 @@ static unsigned polls_of(const struct kclient_options *opt)
 			continue;
 		/* Metadata names the controller. */
 		polls |= 1u << k |
-			(type->target == POLL_TO_CONTROLLER || type->needs_zookeeper ? ASK_METADATA
-										     : 0);
+			(type->read.target == READ_TO_CONTROLLER || type->read.needs_zookeeper
+					? ASK_METADATA
+					: 0);
 	}
 	return polls;
 }

@@ -1,16 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Sends the polls that are due, and turns their answers and failures into events. */
+/* Passes the polls that are due to the sender, and their results to the schedule and the model. */
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/change/address_map.h"
 #include "core/cluster/metadata.h"
 #include "core/settings/client_config.h"
-#include "forwarded.h"
 #include "guarded.h"
 #include "io/clock.h"
 #include "kclient_parts.h"
-#include "request.h"
+#include "sender.h"
 
 enum { SILENT_TIMES_LAST = 3, SILENT_LATE_MS = 1000 };
 
@@ -30,10 +28,19 @@ void kasks_note(struct kclient *kc, const struct err *err)
 		kc->best = *err;
 }
 
+static void report_failure(
+	struct kclient *kc, enum poll_kind kind, int32_t broker, enum doubt doubt, const char *why)
+{
+	struct event *ev = request_failure(kc, read_of_poll(kind), broker, why);
+
+	ev->doubt = (uint8_t)doubt;
+	kclient_emit(kc, ev);
+}
+
 static void doubt_controller(
 	struct kclient *kc, enum poll_kind kind, int32_t broker, const char *why)
 {
-	request_fail(kc, kind, broker, kc->opt.is_alone ? DOUBT_CONTROLLER : DOUBT_NONE, why);
+	report_failure(kc, kind, broker, kc->opt.is_alone ? DOUBT_CONTROLLER : DOUBT_NONE, why);
 }
 
 static void tell_no_controller(struct kclient *kc, enum poll_kind kind)
@@ -72,12 +79,12 @@ void kasks_give_up(struct kclient *kc, const struct klink *ln, unsigned kinds)
 	char why[ERR_TEXT_MAX];
 
 	for (enum poll_kind k = 0; k < POLL_KINDS; k++) {
-		if (!((kinds & kc->opt.asks) >> k & 1) || poll_whole(k) != k)
+		if (!((kinds & kc->opt.asks) >> k & 1) || !poll_name(k))
 			continue;
 		if (ln)
-			request_fail(kc, k, ln->id, DOUBT_NONE, klink_why(ln));
-		else if (poll_types[k]->target == POLL_TO_ANY || kc->is_kraft)
-			request_fail(kc, k, BROKER_NONE, DOUBT_NONE, best_why(kc, why));
+			report_failure(kc, k, ln->id, DOUBT_NONE, klink_why(ln));
+		else if (poll_types[k]->read.target == READ_TO_ANY || kc->is_kraft)
+			report_failure(kc, k, BROKER_NONE, DOUBT_NONE, best_why(kc, why));
 		else
 			tell_no_controller(kc, k);
 	}
@@ -149,9 +156,9 @@ static void on_no_event(struct kask *as, const struct err *err)
 	kasks_note(kc, &named);
 	schedule_useless(kc->polls, as->kind, ln->id, kc->now);
 	/* In the first round, another broker may give usable Metadata. */
-	if (poll_whole(as->kind) != POLL_METADATA ||
+	if (read_whole(read_of_poll(as->kind))->poll != POLL_METADATA ||
 		(as->kind == POLL_METADATA && kc->has_metadata))
-		request_fail(kc, as->kind, klink_broker(ln), DOUBT_NONE, err->text);
+		report_failure(kc, as->kind, klink_broker(ln), DOUBT_NONE, err->text);
 }
 
 static void on_event(struct kask *as, struct event *ev, size_t bytes)
@@ -190,7 +197,7 @@ static const struct kask *oldest_out(const struct klink *ln)
 /* -1: unknown. A broker's first answer about itself may take any time, such as many log dirs. */
 static dur_ms expected(const struct klink *ln, const struct kask *as)
 {
-	bool is_own = poll_types[as->kind]->target == POLL_TO_EACH;
+	bool is_own = poll_types[as->kind]->read.target == READ_TO_EACH;
 
 	if (as == &ln->ping)
 		return 0;
@@ -228,7 +235,7 @@ mono_ms kasks_too_slow_at(const struct klink *ln)
 		return (mono_ms){ 0 };
 	for (int k = 0; k < POLL_KINDS; k++)
 		if (ln->asks[k].is_out && ln->asks[k].took < 0 &&
-			poll_types[k]->target == POLL_TO_EACH)
+			poll_types[k]->read.target == READ_TO_EACH)
 			return (mono_ms){ mono_latest(kc->first_report, ln->listened).ms + limit };
 	return (mono_ms){ 0 };
 }
@@ -270,7 +277,7 @@ void kasks_note_silence(struct klink *ln)
 		return;
 	}
 	err_set(&ln->err, ERR_TIMEOUT, "no answer to %s within %s",
-		wire_api_get(poll_types[as->kind]->api)->name,
+		wire_api_get(poll_types[as->kind]->read.api)->name,
 		silence_limit(ln, as) < 1000 ? UNITS_LIMIT(silence_limit(ln, as))
 					     : UNITS_DUR(silence_limit(ln, as)));
 	log_put(LOG_WARN, "kclient", "%s: %s", kconn_name(ln->conn), ln->err.text);
@@ -294,7 +301,6 @@ static bool note_latency(const struct kask *as)
 	}
 	ln->kc->was_answered = true;
 	ln->latency = mono_since(ln->kc->now, as->asked);
-	ln->last_answer = ln->kc->now;
 	return was_silent || before < 0 ||
 		(before < LINK_FAST_MS) != (ln->latency < LINK_FAST_MS) ||
 		(before < LINK_SLOW_MS) != (ln->latency < LINK_SLOW_MS);
@@ -305,42 +311,23 @@ static void note_answer(struct kask *as)
 	struct kclient *kc = as->ln->kc;
 
 	as->took = kc->took[as->kind] = mono_since(kc->now, as->asked);
-	if (!kc->first_report.ms && poll_types[as->kind]->target == POLL_TO_EACH)
+	if (!kc->first_report.ms && poll_types[as->kind]->read.target == READ_TO_EACH)
 		kc->first_report = kc->now;
 	if (note_latency(as) || mono_since(kc->now, as->ln->told_at) >= kc->times.tell)
 		klink_tell(as->ln);
 }
 
-static void on_ping(void *ctx, const struct kconn_answer *an)
+static void on_answer(struct kask *as, struct call_result *result)
 {
-	struct klink *ln = ctx;
+	struct event *ev = result->ev;
 
-	ln->ping.is_out = false;
-	if (an->err)
-		ln->has_lost = true;
-	else if (note_latency(&ln->ping))
-		klink_tell(ln);
-}
-
-static void on_answer(void *ctx, const struct kconn_answer *an)
-{
-	struct kask *as = ctx;
-	struct err err = { 0 };
-	struct event *ev;
-
-	as->is_out = false;
-	if (an->err) {
-		as->ln->has_lost = true; /* kclient_links handles the lost connection */
-		return;
-	}
-	ev = request_decode(as->ln->kc, as->kind, as->ln->id, as->asked, an, &err);
 	note_answer(as);
 	if (as->ln->kc->opt.is_alone && !schedule_is_open(as->ln->kc->polls, as->kind, as->ln->id))
 		event_free(&ev); /* another broker has taken over, and may have a newer answer */
 	else if (ev)
-		on_event(as, ev, an->n);
+		on_event(as, ev, result->bytes);
 	else
-		on_no_event(as, &err);
+		on_no_event(as, &result->err);
 }
 
 /* The broker lacks the API, or its answer could be another broker's. Reported once a connection. */
@@ -352,7 +339,7 @@ static void on_unsupported(
 	struct event *ev;
 
 	ln->unsupported |= 1u << kind;
-	if (poll_types[kind]->api == WIRE_METADATA) {
+	if (poll_types[kind]->read.api == WIRE_METADATA) {
 		kasks_note(kc, err);
 		schedule_useless(kc->polls, kind, ln->id, kc->now);
 		return;
@@ -361,57 +348,174 @@ static void on_unsupported(
 	schedule_answered(kc->polls, kind, ln->id, 0, true, kc->now);
 	if (is_told)
 		return;
-	ev = event_of_broker(poll_event_kind(kind), klink_broker(ln),
-		poll_types[kind]->is_optional ? NULL : why, kc->now, clock_wall());
+	ev = request_failure(kc, read_of_poll(kind), klink_broker(ln),
+		poll_types[kind]->is_optional ? NULL : why);
 	if (poll_types[kind]->is_optional)
 		ev->know = KNOW_ABSENT;
 	kclient_emit(kc, ev);
 }
 
-static void ask(struct klink *ln, enum poll_kind kind)
+static void take_link_result(
+	struct kclient *kc, const struct read_call *call, struct call_result *result)
 {
-	struct kclient *kc = ln->kc;
-	struct kask *as = &ln->asks[kind];
-	bool is_own = poll_types[kind]->target == POLL_TO_EACH;
-	int16_t version;
-	struct err err = { 0 };
+	struct kask *as = call->ctx;
 
-	if (poll_types[kind]->needs_checked_map && ln->map == LINK_MAP_UNCHECKED) {
-		err_set(&err, ERR_REFUSED, MAP_UNCHECKED_TEXT, ln->id);
-		on_unsupported(ln, kind, &err, err.text);
+	as->is_out = false;
+	switch (result->end) {
+	case CALL_ANSWERED:
+	case CALL_UNUSABLE:
+		on_answer(as, result);
+		break;
+	case CALL_UNSUPPORTED:
+		on_unsupported(as->ln, as->kind, &result->err, call_why(result));
+		break;
+	case CALL_FAILED:
+		log_put(LOG_WARN, "kclient", "%s", result->err.text);
+		schedule_useless(kc->polls, as->kind, as->ln->id, kc->now);
+		break;
+	default: /* kclient_links handles a lost connection */
+		break;
+	}
+}
+
+/* `polls`: ASK_*. */
+static void warn(struct kclient *kc, unsigned polls, const struct call_result *result)
+{
+	for (enum poll_kind kind = 0; kind < POLL_KINDS; kind++) {
+		if (!(polls >> kind & 1))
+			continue;
+		log_put(LOG_WARN, "kclient", "%s: %s", read_whole(read_of_poll(kind))->name,
+			result->err.text);
+		report_failure(kc, kind, result->broker, result->doubt, result->err.text);
+	}
+}
+
+static void take_guarded_result(
+	struct kclient *kc, const struct read_call *call, struct call_result *result)
+{
+	enum poll_kind kind = call->row->poll;
+
+	if (result->ev) {
+		schedule_answered(kc->polls, kind, result->broker, result->bytes,
+			result->ev->know == KNOW_UNREADABLE, kc->now);
+		kclient_emit(kc, result->ev);
+	} else if (result->end == CALL_OVERDUE) {
+		warn(kc, schedule_overdue(kc->polls), result);
+	} else if (result->end == CALL_NEEDLESS) {
+		schedule_failed(kc->polls, kind, kc->now);
+	} else if (result->end == CALL_FAILED) {
+		schedule_failed(kc->polls, kind, kc->now);
+		warn(kc, 1u << kind, result);
+	} else if (result->err.code != ERR_NOT_FOUND) {
+		schedule_useless(kc->polls, kind, result->broker, kc->now);
+		warn(kc, 1u << kind, result);
+	} else if (!schedule_not_controller(kc->polls, kind, result->broker, kc->now)) {
+		err_init(&result->err);
+		err_set(&result->err, ERR_NOT_FOUND, "the controller is moving to another broker");
+		warn(kc, 1u << kind, result);
+	}
+}
+
+/* A failure that casts doubt on the controllers is no refusal, so the poll keeps its pace. */
+static void take_forwarded_result(
+	struct kclient *kc, const struct read_call *call, struct call_result *result)
+{
+	enum poll_kind kind = call->row->poll;
+	struct event *ev = result->ev;
+
+	if (!ev) {
+		result->broker = BROKER_NONE; /* it only passes the request on */
+		warn(kc, 1u << kind, result);
+		schedule_answered(
+			kc->polls, kind, BROKER_NONE, 0, result->doubt == DOUBT_NONE, kc->now);
 		return;
 	}
-	if (!request_choose(kc, ln->conn, poll_types[kind]->api, &version, &err)) {
-		/* The event names the broker. */
-		on_unsupported(ln, kind, &err, ln->id >= 0 ? err_unwrap(err.text) : err.text);
-		return;
+	bool is_refused = ev->know == KNOW_UNREADABLE && ev->doubt == DOUBT_NONE;
+
+	if (ev->kind == EV_QUORUM && ev->know == KNOW_PRESENT)
+		schedule_quorum(kc->polls, quorum_least_offset(&ev->u.quorum), kc->now);
+	schedule_answered(kc->polls, kind, BROKER_NONE, result->bytes, is_refused, kc->now);
+	kclient_emit(kc, ev);
+}
+
+/* Each request continues after the last subject of the request before it. */
+static void choose_subjects(
+	struct kclient *kc, const struct read_call *call, struct read_request *request)
+{
+	const struct poll_subjects *all = &kc->needs.subjects[call->row->poll];
+	bool is_own = call->row->type->target == READ_TO_EACH;
+	struct kask *as = call->ctx;
+	size_t *next = as && is_own ? &as->next_subject : &kc->next_subject[call->row->poll];
+
+	request->subjects = kc->subjects;
+	for (size_t i = 0; i < all->n && request->n < POLL_SUBJECTS_MAX; i++) {
+		*next %= all->n;
+		const struct poll_subject *subject = &all->v[(*next)++];
+
+		if (!is_own || subject->broker == request->broker)
+			kc->subjects[request->n++] =
+				(struct traffic_subject){ .name = subject->topic,
+					.partition = subject->partition };
 	}
-	as->asked = kc->now;
-	request_encode(kc, kind, ln->id, is_own ? &as->next_subject : &kc->next_subject[kind],
-		ln->conn, version);
-	if (!kconn_send(ln->conn, kc->now, kclient_patience(kc), on_answer, as, &err)) {
-		log_put(LOG_WARN, "kclient", "%s", err.text);
-		schedule_useless(kc->polls, kind, ln->id, kc->now);
-	} else {
-		as->is_out = true;
-	}
-	ln->is_ready = true;
+	if (request->n < POLL_SUBJECTS_MAX)
+		*next = 0;
+}
+
+static bool lacks_subjects(const struct kclient *kc, const struct read_call *call)
+{
+	enum poll_kind kind = call->row->poll;
+
+	return poll_types[kind]->when != POLL_ALWAYS && kc->needs.subjects[kind].n == 0;
+}
+
+static const struct read_caller callers[] = {
+	[VIA_LINK] = { choose_subjects, lacks_subjects, take_link_result },
+	[VIA_GUARD] = { choose_subjects, lacks_subjects, take_guarded_result },
+	[VIA_FORWARDING] = { choose_subjects, lacks_subjects, take_forwarded_result },
+};
+
+/* From now on, the broker's silence counts. */
+static struct kask *open_ask(struct kask *as)
+{
+	as->asked = as->ln->kc->now;
+	as->is_out = true;
+	return as;
+}
+
+static void ask(struct kclient *kc, enum poll_kind kind, int32_t id)
+{
+	struct read_call call = { .row = read_of_poll(kind), .broker = id };
+	enum read_route route = sender_route(kc, call.row);
+
+	call.caller = &callers[route];
+	if (route == VIA_LINK)
+		call.ctx = open_ask(&klink_find(kc, id)->asks[kind]);
+	sender_send(kc, &call);
+}
+
+static void take_ping_result(
+	struct kclient *kc, const struct read_call *call, struct call_result *result)
+{
+	struct kask *as = call->ctx;
+	bool has_answered = result->end == CALL_ANSWERED || result->end == CALL_UNUSABLE;
+
+	as->is_out = false;
+	event_free(&result->ev);
+	if (has_answered && note_latency(as))
+		klink_tell(as->ln);
 }
 
 static void ping(struct klink *ln)
 {
-	struct kclient *kc = ln->kc;
-	struct err err = { 0 };
-	int16_t version;
+	static const struct read_caller caller = { .take_result = take_ping_result };
+	struct read_call call = {
+		.row = read_of_poll(POLL_APPLIED), .broker = ln->id, .caller = &caller
+	};
 
-	if (ln->state != LINK_UP || oldest_out(ln) ||
-		schedule_quota_delay(kc->polls, ln->id, kc->now) > 0 ||
-		!request_choose(kc, ln->conn, WIRE_API_VERSIONS, &version, &err))
+	if (ln->state != LINK_UP || oldest_out(ln))
 		return;
-	request_encode(kc, ln->ping.kind, ln->id, &ln->ping.next_subject, ln->conn, version);
-	ln->ping.asked = kc->now;
-	ln->ping.is_out = kconn_send(ln->conn, kc->now, kclient_patience(kc), on_ping, ln, &err);
-	ln->is_ready = true;
+	call.ctx = open_ask(&ln->ping);
+	sender_send(ln->kc, &call);
 }
 
 /* Most brokers get a poll only every 30 s. All pings go out together, to wake the thread once. */
@@ -434,14 +538,8 @@ void kasks_send(struct kclient *kc)
 	int32_t id;
 
 	if (schedule_report_late_offset(kc->polls, kc->now))
-		request_fail(kc, POLL_APPLIED, BROKER_NONE, DOUBT_NONE, "no answer yet");
-	while (schedule_next(kc->polls, kc->now, &kind, &id)) {
-		if (id != BROKER_NONE)
-			ask(klink_find(kc, id), kind);
-		else if (kc->is_kraft)
-			forwarded_begin(kc->forwarded, kind);
-		else
-			guarded_begin(kc->guard, kind);
-	}
+		report_failure(kc, POLL_APPLIED, BROKER_NONE, DOUBT_NONE, "no answer yet");
+	while (schedule_next(kc->polls, kc->now, &kind, &id))
+		ask(kc, kind, id);
 	send_pings(kc);
 }

@@ -99,7 +99,8 @@ static void connect_link(struct klink *ln)
 	else if (ln->map == LINK_UNMAPPED)
 		ln->map = ln->is_settled ? LINK_MAP_UNREACHED : LINK_MAP_PENDING;
 	ln->is_ready = true;
-	ln->unsupported = ln->n_abandoned = 0;
+	ln->unsupported = 0;
+	call_queue_fini(&ln->calls);
 	for (int k = 0; k < POLL_KINDS; k++)
 		ln->asks[k].is_out = false;
 	ln->ping = (struct kask){ .ln = ln, .kind = POLL_APPLIED };
@@ -425,6 +426,7 @@ static struct klink *link_new(struct kclient *kc, const struct broker_address *a
 static void link_free(struct klink **pp)
 {
 	kconn_free(&(*pp)->conn);
+	call_queue_fini(&(*pp)->calls);
 	mem_free(&(*pp)->host);
 	mem_free(pp);
 }

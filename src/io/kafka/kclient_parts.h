@@ -17,6 +17,7 @@
 #include "io/polls/schedule.h"
 #include "kconn.h"
 #include "recheck.h"
+#include "request.h"
 
 struct event;
 struct kafka_write;
@@ -66,7 +67,7 @@ struct klink {
 	unsigned unsupported;     /* bits of enum poll_kind: told that it does not offer it */
 	struct kask asks[POLL_KINDS];
 	struct kask ping;         /* ApiVersions, only to see that the broker answers */
-	uint32_t n_abandoned;     /* open requests of steps that are over */
+	struct call_queue calls;  /* open on `conn` */
 };
 
 struct kclient {
@@ -96,6 +97,7 @@ struct kclient {
 	struct traffic_step *step; /* NULL: none is open */
 	struct step_lane *lanes;  /* of the step, by broker */
 	size_t n_lanes;
+	struct step_lane *off_link; /* has the step's one call that is not on a link; NULL: none has */
 	bool is_kraft;            /* without ZooKeeper, a broker has reported that mode */
 	struct klink **links;
 	size_t n_links;
@@ -103,6 +105,7 @@ struct kclient {
 	struct address_list told;        /* by the last Metadata of all topics */
 	bool is_list_new;         /* to be taken after the turn */
 	size_t next_subject[POLL_KINDS]; /* of the cluster's polls */
+	struct traffic_subject subjects[POLL_SUBJECTS_MAX]; /* of the poll that is being encoded */
 	int32_t controller;       /* as the last Metadata named it */
 	char *cluster_id;         /* that the map must lead to: ZooKeeper's, else the first that a broker reports */
 	bool has_metadata;        /* some of all topics came */

@@ -1,10 +1,54 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "request.h"
 
+#include "base/array.h"
 #include "base/log.h"
+#include "base/mem.h"
 #include "io/clock.h"
-#include "io/polls/traffic_request.h"
+#include "kclient_parts.h"
 #include "wire/versions.h"
+
+void call_queue_push(struct call_queue *queue, const struct read_call *call)
+{
+	*array_push(queue->v, queue->n, queue->cap) = *call;
+}
+
+struct read_call call_queue_pop(struct call_queue *queue)
+{
+	struct read_call call = queue->v[0];
+
+	array_remove(queue->v, queue->n, 0);
+	return call;
+}
+
+void call_queue_withdraw(struct call_queue *queue, const void *ctx)
+{
+	for (size_t i = 0; i < queue->n; i++) {
+		if (queue->v[i].ctx != ctx)
+			continue;
+		queue->v[i].caller = NULL;
+		queue->v[i].first = NULL;
+	}
+}
+
+void call_queue_fini(struct call_queue *queue)
+{
+	mem_free(&queue->v);
+	queue->n = queue->cap = 0;
+}
+
+const char *call_why(const struct call_result *result)
+{
+	return result->names_broker ? err_unwrap(result->err.text) : result->err.text;
+}
+
+void call_report(struct kclient *kc, const struct read_call *call, struct call_result *result)
+{
+	if (call->caller)
+		call->caller->take_result(kc, call, result);
+	else
+		event_free(&result->ev);
+}
 
 bool request_choose(const struct kclient *kc, const struct kconn *conn, enum wire_api api,
 	int16_t *version, struct err *err)
@@ -19,32 +63,45 @@ bool request_choose(const struct kclient *kc, const struct kconn *conn, enum wir
 	return true;
 }
 
-void request_encode(const struct kclient *kc, enum poll_kind kind, int32_t broker, size_t *next,
-	struct kconn *conn, int16_t version)
+bool request_check(const struct kclient *kc, const struct read_call *call,
+	const struct request_channel *channel, int16_t *version, struct call_result *failure)
 {
-	const struct poll_type *type = poll_types[kind];
-	const struct poll_subjects *all = &kc->needs.subjects[kind];
-	struct poll_subject subjects[POLL_SUBJECTS_MAX];
-	const char *topics[POLL_SUBJECTS_MAX];
-	struct poll_request request = { .version = version,
-		.broker = broker,
-		.timeout = kclient_patience(kc),
-		.subjects = subjects,
-		.topics = topics,
-		.is_alone = kc->opt.is_alone };
-
-	for (size_t i = 0; i < all->n && request.n < POLL_SUBJECTS_MAX; i++) {
-		*next %= all->n;
-		subjects[request.n] = all->v[(*next)++];
-		topics[request.n] = subjects[request.n].topic;
-		request.n += type->target != POLL_TO_EACH || subjects[request.n].broker == broker;
-	}
-	if (request.n < POLL_SUBJECTS_MAX)
-		*next = 0;
-	type->encode(kconn_begin(conn, type->api, version), &request);
+	*failure = (struct call_result){ .end = CALL_FAILED, .broker = channel->broker };
+	if (schedule_quota_delay(kc->polls, channel->broker, kc->now) > 0)
+		return err_set(&failure->err, ERR_LIMIT, "this client is over its quota");
+	failure->names_broker = channel->broker >= 0;
+	if (request_choose(kc, channel->conn, call->row->type->api, version, &failure->err))
+		return true;
+	failure->end = CALL_UNSUPPORTED;
+	return false;
 }
 
-void request_take_quota(struct kclient *kc, int32_t id, const struct kconn_answer *answer)
+bool request_send(struct kclient *kc, struct read_call *call, const struct request_channel *channel,
+	struct call_result *failure)
+{
+	const struct read_type *type = call->row->type;
+	struct read_request request = { .broker = channel->broker,
+		.timeout = kclient_patience(kc),
+		.is_alone = kc->opt.is_alone };
+
+	if (!request_check(kc, call, channel, &request.version, failure))
+		return false;
+	if (call->caller->choose_subjects)
+		call->caller->choose_subjects(kc, call, &request);
+	const char **names = mem_array(request.n + 1, sizeof(*names));
+
+	for (size_t i = 0; i < request.n; i++)
+		names[i] = request.subjects[i].name;
+	request.names = names;
+	type->encode(kconn_begin(channel->conn, type->api, request.version), &request);
+	mem_free(&names);
+	call->n_subjects = request.n;
+	call->sent = kc->now;
+	return kconn_send(channel->conn, kc->now, channel->timeout, channel->on_answer,
+		channel->ctx, &failure->err);
+}
+
+static void take_quota(struct kclient *kc, int32_t id, const struct kconn_answer *answer)
 {
 	dur_ms delay = read_quota_delay(answer->api, answer->version, answer->rd);
 
@@ -53,54 +110,37 @@ void request_take_quota(struct kclient *kc, int32_t id, const struct kconn_answe
 	log_put(LOG_INFO, "kclient",
 		"broker %d: the request quota is exceeded. kafops sends nothing for %lld ms",
 		id < BROKER_NONE ? BROKER_NONE : (int)id, (long long)delay);
-	schedule_throttled(kc->polls, id, delay, clock_mono());
+	schedule_throttled(kc->polls, id, delay, kc->now);
 }
 
-struct event *request_decode(struct kclient *kc, enum poll_kind kind, int32_t id, mono_ms sent,
-	const struct kconn_answer *answer, struct err *err)
+struct call_result request_decode(struct kclient *kc, const struct read_call *call, int32_t id,
+	const struct kconn_answer *answer)
 {
-	mono_ms now = clock_mono();
-	struct poll_answer body = { .poll = kind,
+	kc->now = clock_mono();
+	struct call_result result = { .broker = id, .bytes = answer->n };
+	struct read_answer body = { .row = call->row,
 		.version = answer->version,
 		.broker = id < BROKER_NONE ? BROKER_NONE : id,
 		.rd = answer->rd,
-		.seen = now,
+		.first = call->first,
+		.seen = kc->now,
 		.seen_wall = clock_wall(),
-		.round_trip = mono_since(now, sent),
-		.is_alone = kc->opt.is_alone };
-	const uint8_t *bytes = answer->rd->data + answer->rd->at;
-	size_t n = wire_reader_left(answer->rd);
+		.round_trip = mono_since(kc->now, call->sent),
+		.is_alone = kc->opt.is_alone,
+		.keeps_raw = kc->opt.keep_raw };
 
-	request_take_quota(kc, id, answer);
-	struct event *ev = poll_decode(&body, err);
-
-	kc->now = now;
-	if (ev && kc->opt.keep_raw) {
-		event_keep_answer(ev, wire_api_get(answer->api)->key, answer->version,
-			kind == POLL_METADATA, bytes, n);
-		ev->raw->is_alone = body.is_alone;
-	}
-	return ev;
+	take_quota(kc, id, answer);
+	result.ev = read_decode(&body, &result.err);
+	result.end = result.ev ? CALL_ANSWERED : CALL_UNUSABLE;
+	return result;
 }
 
-struct event *request_decode_traffic(struct kclient *kc, const struct traffic_subject *first,
-	const struct kconn_answer *answer, struct err *err)
+struct event *request_failure(
+	const struct kclient *kc, const struct read_row *row, int32_t broker, const char *why)
 {
-	request_take_quota(kc, first->broker, answer);
-	kc->now = clock_mono();
-	struct event *ev = event_traffic(first->kind, first->broker, NULL, kc->now, clock_wall());
+	struct read_answer none = {
+		.row = row, .broker = broker, .seen = kc->now, .seen_wall = clock_wall()
+	};
 
-	if (!traffic_decode(ev, first, answer->version, answer->rd, kc->opt.keep_raw, err))
-		event_free(&ev);
-	return ev;
-}
-
-void request_fail(
-	struct kclient *kc, enum poll_kind kind, int32_t broker, enum doubt doubt, const char *why)
-{
-	struct event *ev =
-		event_of_broker(poll_event_kind(kind), broker, why, kc->now, clock_wall());
-
-	ev->doubt = (uint8_t)doubt;
-	kclient_emit(kc, ev);
+	return read_event(&none, why);
 }

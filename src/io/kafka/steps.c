@@ -2,12 +2,11 @@
 #include "steps.h"
 
 #include "base/array.h"
+#include "base/log.h"
 #include "base/str.h"
 #include "core/rounds/round.h"
-#include "guarded.h"
 #include "io/clock.h"
-#include "io/polls/traffic_request.h"
-#include "request.h"
+#include "sender.h"
 
 /* A poll waits behind the open requests. */
 enum { OPEN_MAX = 32, OPEN_SUBJECTS_MAX = 400 };
@@ -19,6 +18,7 @@ struct step_lane {
 	uint32_t n_open; /* on the link */
 	mono_ms heard;   /* the broker's time to answer counts from here */
 	bool was_over_quota;
+	bool must_drain; /* the next request waits for all open ones */
 };
 
 static struct step_lane *lane_of(const struct kclient *kc, int32_t broker)
@@ -60,81 +60,32 @@ void steps_end(struct kclient *kc)
 static void report(
 	struct kclient *kc, const struct traffic_subject *first, enum know know, const char *why)
 {
-	struct event *ev = event_traffic(first->kind, first->broker, why, kc->now, clock_wall());
+	struct event *ev = request_failure(kc, read_of_step(first->kind), first->broker, why);
 
 	ev->know = (uint8_t)know;
 	kclient_emit(kc, ev);
 }
 
-/* The answers to open requests still arrive, but only on the connection that sent them. */
+static void withdraw(struct kclient *kc, struct step_lane *lane)
+{
+	sender_withdraw(kc, lane);
+	lane->n_open = 0;
+	if (kc->off_link != lane)
+		return;
+	kc->off_link = NULL;
+	kclient_wake(kc); /* another lane may be waiting for that */
+}
+
 static void give_up(struct kclient *kc, struct step_lane *lane, const char *why)
 {
-	struct klink *ln = klink_find(kc, lane->broker);
-
-	if (ln && ln->state == LINK_UP)
-		ln->n_abandoned += lane->n_open;
-	guarded_withdraw(kc->guard, lane->broker);
+	withdraw(kc, lane);
 	report(kc, lane->answered, KNOW_UNREADABLE, why);
 	lane->answered = lane->sent = lane->end;
-	lane->n_open = 0;
 }
 
-/* A broker answers in the order of the requests. */
-static void on_answer(void *ctx, const struct kconn_answer *an)
+/* Reports the reason, and goes on with the next kind of read. */
+static void skip_kind(struct kclient *kc, struct step_lane *lane, const char *why)
 {
-	struct klink *ln = ctx;
-	struct kclient *kc = ln->kc;
-	struct step_lane *lane = lane_of(kc, ln->id);
-	struct err err = { 0 };
-
-	ln->has_lost |= an->err != NULL;
-	if (ln->n_abandoned > 0) {
-		ln->n_abandoned--;
-		if (!an->err)
-			request_take_quota(kc, ln->id, an);
-		return;
-	}
-	const struct traffic_subject *first = lane->answered;
-
-	lane->n_open--;
-	if (an->err) {
-		give_up(kc, lane, err_unwrap(an->err->text));
-		return;
-	}
-	struct event *ev = request_decode_traffic(kc, first, an, &err);
-
-	lane->heard = ln->last_answer = kc->now;
-	if (ev) {
-		kclient_emit(kc, ev);
-		lane->answered +=
-			traffic_request_size(first, (size_t)(lane->end - first), an->version);
-	} else {
-		give_up(kc, lane, err.text);
-	}
-}
-
-void steps_encode(struct kclient *kc, int32_t broker, struct kconn *conn, int16_t version)
-{
-	struct step_lane *lane = lane_of(kc, broker);
-	const struct traffic_subject *first = lane->sent;
-	size_t n = traffic_request_size(first, (size_t)(lane->end - first), version);
-
-	traffic_encode(kconn_begin(conn, traffic_api(first->kind), version), version, first, n);
-	lane->sent += n;
-}
-
-void steps_take_answer(struct kclient *kc, int32_t broker, struct event *ev)
-{
-	struct step_lane *lane = lane_of(kc, broker);
-
-	kclient_emit(kc, ev);
-	lane->answered = lane->sent;
-	lane->heard = kc->now;
-}
-
-void steps_skip_kind(struct kclient *kc, int32_t broker, const char *why)
-{
-	struct step_lane *lane = lane_of(kc, broker);
 	const struct traffic_subject *first = lane->answered;
 
 	report(kc, first, KNOW_ABSENT, why);
@@ -144,38 +95,102 @@ void steps_skip_kind(struct kclient *kc, int32_t broker, const char *why)
 	lane->heard = kc->now;
 }
 
-static bool is_guarded(const struct kclient *kc, const struct traffic_subject *subject)
+/* Whether a request with the `n` subjects from `first` also takes the next one. */
+static bool takes_next(const struct read_type *type, const struct traffic_subject *first, size_t n)
 {
-	return traffic_needs_zookeeper(subject->kind) && !kc->is_kraft;
+	const struct traffic_subject *next = first + n;
+	size_t most = type->most_subjects ? type->most_subjects : READ_NAMES_MAX;
+	bool continues_edits = next->key && next->number > 0; /* of one topic */
+
+	return next->kind == first->kind && next->time == first->time &&
+		(n < most || continues_edits);
 }
 
-/* False: nothing more can be sent now. */
-static bool send_next(struct klink *ln, struct step_lane *lane)
+static void choose_subjects(
+	struct kclient *kc, const struct read_call *call, struct read_request *request)
 {
-	const struct traffic_subject *first = lane->sent;
-	enum wire_api api = traffic_api(first->kind);
-	struct err err = { 0 };
-	int16_t version;
+	const struct read_type *type = call->row->type;
+	struct step_lane *lane = call->ctx;
+	bool takes_many = request->version >= type->many_since;
+	size_t n = 1;
 
-	if (is_guarded(ln->kc, first) || is_guarded(ln->kc, lane->answered)) {
-		if (lane->answered == first)
-			guarded_offer(ln->kc->guard, first->kind, lane->broker);
-		return false;
+	while (takes_many && call->first + n < lane->end && takes_next(type, call->first, n))
+		n++;
+	request->subjects = call->first;
+	request->n = n;
+	lane->sent = call->first + n;
+}
+
+static void take_answer(struct kclient *kc, const struct read_call *call, struct event *ev)
+{
+	struct step_lane *lane = call->ctx;
+
+	kclient_emit(kc, ev);
+	lane->answered += call->n_subjects;
+	lane->heard = kc->now;
+}
+
+static void take_link_result(
+	struct kclient *kc, const struct read_call *call, struct call_result *result)
+{
+	struct step_lane *lane = call->ctx;
+
+	lane->n_open--;
+	if (result->ev)
+		take_answer(kc, call, result->ev);
+	else if (result->end != CALL_UNSUPPORTED)
+		give_up(kc, lane, call_why(result));
+	else if (lane->n_open > 0)
+		lane->must_drain = true; /* so that the events keep their order */
+	else
+		skip_kind(kc, lane, call_why(result));
+}
+
+/* The broker's link still works. Unlike a poll, a round can't wait for an overdue answer. */
+static void take_off_link_result(
+	struct kclient *kc, const struct read_call *call, struct call_result *result)
+{
+	if (result->ev) {
+		kc->off_link = NULL;
+		take_answer(kc, call, result->ev);
+		return;
 	}
-	if (!kconn_choose(ln->conn, api, &version, &err)) {
-		if (lane->n_open > 0)
-			return false;
-		steps_skip_kind(ln->kc, lane->broker, err_unwrap(err.text));
-		return true;
+	log_put(LOG_WARN, "kclient", "%s: %s", call->row->name, call_why(result));
+	skip_kind(kc, call->ctx, call_why(result));
+	withdraw(kc, call->ctx);
+}
+
+static const struct read_caller on_link = {
+	.choose_subjects = choose_subjects,
+	.take_result = take_link_result,
+};
+
+static const struct read_caller off_link = {
+	.choose_subjects = choose_subjects,
+	.take_result = take_off_link_result,
+};
+
+static bool goes_on_link(const struct kclient *kc, const struct traffic_subject *subject)
+{
+	return sender_route(kc, read_of_step(subject->kind)) == VIA_LINK;
+}
+
+static void send_next(struct kclient *kc, struct step_lane *lane)
+{
+	struct read_call call = { .row = read_of_step(lane->sent->kind),
+		.broker = lane->broker,
+		.ctx = lane,
+		.first = lane->sent };
+
+	if (goes_on_link(kc, lane->sent)) {
+		call.caller = &on_link;
+		lane->n_open++;
+	} else {
+		call.caller = &off_link;
+		kc->off_link = lane;
 	}
-	steps_encode(ln->kc, lane->broker, ln->conn, version);
-	if (!kconn_send(ln->conn, ln->kc->now, kclient_patience(ln->kc), on_answer, ln, &err)) {
-		give_up(ln->kc, lane, err_unwrap(err.text));
-		return false;
-	}
-	lane->n_open++;
-	ln->is_ready = true;
-	return true;
+	lane->must_drain = false;
+	sender_send(kc, &call);
 }
 
 /* A batch command has said how long it waits. */
@@ -193,24 +208,29 @@ static const char *why_no_link(const struct kclient *kc)
 	return "its address is unknown";
 }
 
-/* Over its quota, a client gets a new delay with each answer. */
-static bool has_room(const struct step_lane *lane)
+static bool may_send(const struct kclient *kc, const struct step_lane *lane)
 {
-	uint32_t most = lane->was_over_quota ? 1 : OPEN_MAX;
-
-	return lane->n_open < most && lane->sent - lane->answered < OPEN_SUBJECTS_MAX;
+	if (kc->off_link == lane)
+		return false;
+	/* Only one at a time, so that polls get their turn at the guard. */
+	if (!goes_on_link(kc, lane->sent))
+		return !kc->off_link && lane->n_open == 0;
+	/* Over its quota, a client gets a new delay with each answer. */
+	if (lane->was_over_quota || lane->must_drain)
+		return lane->n_open == 0;
+	return lane->n_open < OPEN_MAX && lane->sent - lane->answered < OPEN_SUBJECTS_MAX;
 }
 
 static void lane_turn(struct kclient *kc, struct step_lane *lane)
 {
 	struct klink *ln = klink_find(kc, lane->broker);
 	dur_ms delay = schedule_quota_delay(kc->polls, lane->broker, kc->now);
-	bool awaits_guard = ln && ln->state == LINK_UP && is_guarded(kc, lane->answered);
+	bool is_off_link = ln && ln->state == LINK_UP && !goes_on_link(kc, lane->answered);
 	char why[ERR_TEXT_MAX];
 
 	lane->was_over_quota |= delay > 0;
-	/* The guard has time limits of its own. */
-	if (delay > 0 || awaits_guard)
+	/* The other routes have time limits of their own. */
+	if (delay > 0 || is_off_link)
 		lane->heard.ms = kc->now.ms + delay;
 	if (!ln || ln->state == LINK_FAILED || ln->is_silent) {
 		give_up(kc, lane, ln ? klink_why(ln) : why_no_link(kc));
@@ -224,9 +244,8 @@ static void lane_turn(struct kclient *kc, struct step_lane *lane)
 		str_printf(why, sizeof(why), "no answer within %s", UNITS_LIMIT(patience(kc)));
 		give_up(kc, lane, why);
 	}
-	while (lane->sent < lane->end && ln->state == LINK_UP && delay == 0 && has_room(lane) &&
-		send_next(ln, lane))
-		continue;
+	while (lane->sent < lane->end && ln->state == LINK_UP && delay == 0 && may_send(kc, lane))
+		send_next(kc, lane);
 }
 
 void steps_turn(struct kclient *kc)

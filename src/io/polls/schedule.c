@@ -10,7 +10,7 @@ static struct slot *find_slot(struct schedule *sched, enum poll_kind kind, int32
 {
 	struct polled_broker *br = target_find(sched, id);
 
-	if (poll_types[kind]->target != POLL_TO_EACH)
+	if (poll_types[kind]->read.target != READ_TO_EACH)
 		return &sched->cluster[kind];
 	return br ? &br->slots[kind] : NULL;
 }
@@ -212,7 +212,7 @@ static void list_slots(struct schedule *sched, struct polled_broker *owner)
 		slot->kind = (enum poll_kind)k;
 		slot->type = poll_types[k];
 		slot->timer.pace = &sched->times.pace[k];
-		if ((poll_types[k]->target == POLL_TO_EACH) != (owner != NULL) ||
+		if ((poll_types[k]->read.target == READ_TO_EACH) != (owner != NULL) ||
 			(owner && is_bootstrap(owner)))
 			continue;
 		slot->owner = owner;

@@ -57,7 +57,7 @@ static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 static bool is_guard_busy(const struct schedule *sched)
 {
 	for (int k = 0; k < POLL_KINDS; k++)
-		if (poll_types[k]->needs_zookeeper && sched->cluster[k].is_open)
+		if (poll_types[k]->read.needs_zookeeper && sched->cluster[k].is_open)
 			return true;
 	return false;
 }
@@ -125,7 +125,7 @@ bool schedule_next(struct schedule *sched, mono_ms now, enum poll_kind *kind, in
 			continue;
 		*kind = slot->kind;
 		open_slot(sched, slot, *id, now);
-		if (sched->times.is_alone && poll_whole(*kind) == POLL_METADATA)
+		if (sched->times.is_alone && read_whole(read_of_poll(*kind))->poll == POLL_METADATA)
 			hasten_followers(sched, now);
 		return true;
 	}

@@ -70,12 +70,12 @@ struct schedule {
 
 static inline bool is_guarded(const struct schedule *sched, const struct slot *slot)
 {
-	return slot->type->needs_zookeeper && !sched->kraft.is_on;
+	return slot->type->read.needs_zookeeper && !sched->kraft.is_on;
 }
 
 static inline bool is_forwarded(const struct schedule *sched, const struct slot *slot)
 {
-	return slot->type->is_forwarded && sched->kraft.is_on;
+	return slot->type->read.is_forwarded && sched->kraft.is_on;
 }
 
 static inline bool is_bootstrap(const struct polled_broker *br)

@@ -12,7 +12,7 @@ struct polled_broker *target_find(const struct schedule *sched, int32_t id)
 
 static bool goes_to_any(const struct schedule *sched, const struct slot *slot)
 {
-	return slot->type->target == POLL_TO_ANY || is_forwarded(sched, slot);
+	return slot->type->read.target == READ_TO_ANY || is_forwarded(sched, slot);
 }
 
 static bool takes_requests(const struct polled_broker *br, mono_ms now)
@@ -90,7 +90,7 @@ static struct polled_broker *target_of(const struct schedule *sched, const struc
 		return slot->owner;
 	if (sched->kraft.is_on)
 		return target_find(sched, sched->kraft.preferred);
-	if (slot->type->target == POLL_TO_CONTROLLER)
+	if (slot->type->read.target == READ_TO_CONTROLLER)
 		return has_metadata(sched) ? target_find(sched, sched->controller) : NULL;
 	return target_find(sched, latest_controller(sched));
 }
@@ -122,9 +122,9 @@ bool schedule_needs(const struct schedule *sched, int32_t id, mono_ms now)
 	const struct polled_broker *br = target_find(sched, id);
 
 	for (int k = 0; br && k < POLL_KINDS; k++) {
-		enum poll_target target = poll_types[k]->target;
+		enum read_target target = poll_types[k]->read.target;
 		const struct slot *slot =
-			target == POLL_TO_EACH ? &br->slots[k] : &sched->cluster[k];
+			target == READ_TO_EACH ? &br->slots[k] : &sched->cluster[k];
 
 		if (is_guarded(sched, slot) || !slot_is_due(sched, slot, now))
 			continue;

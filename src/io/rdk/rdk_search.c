@@ -9,7 +9,7 @@
 #include "base/str.h"
 #include "core/cluster/event.h"
 #include "io/clock.h"
-#include "io/polls/traffic_request.h"
+#include "io/polls/read.h"
 #include "rdk_parts.h"
 #include "wire/groups.h"
 
@@ -297,23 +297,29 @@ static const struct record_contents *contents_of(const rd_kafka_message_t *msg, 
 static void report(struct rdk *rd, const struct reported_search *results,
 	const struct search_pass *first, const struct search_pass *second)
 {
-	struct event *ev =
-		event_traffic(TRAFFIC_RECORDS, BROKER_NONE, NULL, clock_mono(), clock_wall());
 	struct wire_writer wr;
 	struct wire_reader body;
+	struct read_answer answer = { .row = read_of_step(TRAFFIC_RECORDS),
+		.broker = BROKER_NONE,
+		.rd = &body,
+		.seen = clock_mono(),
+		.seen_wall = clock_wall(),
+		.keeps_raw = rd->keeps_raw };
+
+	wire_writer_init(&wr, WIRE_FRAME_MAX_BYTES);
+	wire_searches_encode(&wr, results, rd->step->n);
+	wire_reader_init(&body, wr.data, wr.n, false);
+	struct event *ev = read_decode(&answer, &rd->fatal);
+
+	wire_writer_fini(&wr);
+	if (!ev)
+		return;
 	struct traffic_answer *an = ev->u.traffic;
 
 	an->contents[READ_COMMITTED] = contents_of(first->kept, an->ar);
 	an->contents[READ_UNCOMMITTED] =
 		second->n > 0 ? contents_of(second->kept, an->ar) : an->contents[READ_COMMITTED];
-	wire_writer_init(&wr, WIRE_FRAME_MAX_BYTES);
-	wire_searches_encode(&wr, results, rd->step->n);
-	wire_reader_init(&body, wr.data, wr.n, false);
-	if (traffic_decode(ev, rd->step->v, 0, &body, rd->keeps_raw, &rd->fatal))
-		rdk_report(rd, ev);
-	else
-		event_free(&ev);
-	wire_writer_fini(&wr);
+	rdk_report(rd, ev);
 }
 
 void rdk_search(struct rdk *rd)

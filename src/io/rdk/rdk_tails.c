@@ -4,7 +4,7 @@
 #include "base/map.h"
 #include "core/cluster/event.h"
 #include "io/clock.h"
-#include "io/polls/traffic_request.h"
+#include "io/polls/read.h"
 #include "rdk_parts.h"
 #include "wire/groups.h"
 
@@ -115,10 +115,15 @@ static void put_tail(
 
 static void report(struct tail_reading *re)
 {
-	struct event *ev =
-		event_traffic(TRAFFIC_PAST, BROKER_NONE, NULL, clock_mono(), clock_wall());
+	struct event *ev = NULL;
 	struct wire_writer wr;
 	struct wire_reader rd;
+	struct read_answer answer = { .row = read_of_step(TRAFFIC_PAST),
+		.broker = BROKER_NONE,
+		.rd = &rd,
+		.seen = clock_mono(),
+		.seen_wall = clock_wall(),
+		.keeps_raw = re->rd->keeps_raw };
 	bool has_whole = false;
 
 	wire_writer_init(&wr, WIRE_FRAME_MAX_BYTES);
@@ -128,13 +133,12 @@ static void report(struct tail_reading *re)
 		has_whole |= re->tails[i].is_whole;
 	}
 	wire_reader_init(&rd, wr.data, wr.n, false);
-	if (has_whole &&
-		traffic_decode(ev, re->rd->step->v, 0, &rd, re->rd->keeps_raw, &re->failure)) {
+	if (has_whole)
+		ev = read_decode(&answer, &re->failure);
+	if (ev)
 		rdk_report(re->rd, ev);
-	} else {
-		event_free(&ev);
+	else
 		err_copy(&re->rd->fatal, &re->failure);
-	}
 	wire_writer_fini(&wr);
 }
 

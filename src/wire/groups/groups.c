@@ -4,32 +4,75 @@
 
 #include "wire/pass.h"
 
-void wire_groups_encode(struct wire_writer *wr, enum wire_api api, int16_t version,
-	const struct traffic_subject *groups, size_t n)
+void wire_group_list_encode(struct wire_writer *wr, const struct read_request *request)
 {
-	bool has_topics = api == WIRE_OFFSET_FETCH || api == WIRE_SHARE_OFFSETS;
+	for (int filter = 4; filter <= request->version; filter++) /* by state, then by type */
+		wire_put_count(wr, 0, "filter");
+	wire_put_tags(wr);
+}
 
-	if (api == WIRE_LIST_GROUPS) {
-		for (int filter = 4; filter <= version; filter++) /* by state, then by type */
-			wire_put_count(wr, 0, "filter");
-		wire_put_tags(wr);
-		return;
-	}
-	bool is_list = api != WIRE_OFFSET_FETCH || version >= WIRE_FETCH_MANY_GROUPS;
+static void put_names(struct wire_writer *wr, const struct read_request *request)
+{
+	wire_put_count(wr, request->n, "groups");
+	for (size_t i = 0; i < request->n; i++)
+		wire_put_id(wr, request->subjects[i].name, "group");
+}
 
-	if (is_list)
-		wire_put_count(wr, n, "groups");
-	for (size_t i = 0; i < n; i++) {
-		wire_put_id(wr, groups[i].name, "group");
-		if (has_topics)
-			wire_put_null_array(wr);
-		if (has_topics && is_list)
-			wire_put_tags(wr);
-	}
-	if (api == WIRE_OFFSET_FETCH && version >= 7)
-		wire_put_bool(wr, n > 0 && groups->kind == TRAFFIC_STABLE_COMMITS);
-	if (!has_topics && (api != WIRE_DESCRIBE_GROUPS || version >= 3))
+void wire_classic_groups_encode(struct wire_writer *wr, const struct read_request *request)
+{
+	put_names(wr, request);
+	if (request->version >= 3)
 		wire_put_bool(wr, false); /* no authorized operations */
+	wire_put_tags(wr);
+}
+
+void wire_newer_groups_encode(struct wire_writer *wr, const struct read_request *request)
+{
+	put_names(wr, request);
+	wire_put_bool(wr, false); /* no authorized operations */
+	wire_put_tags(wr);
+}
+
+static void put_group(struct wire_writer *wr, const char *name)
+{
+	wire_put_id(wr, name, "group");
+	wire_put_null_array(wr); /* all topics */
+}
+
+static void put_groups(struct wire_writer *wr, const struct read_request *request)
+{
+	wire_put_count(wr, request->n, "groups");
+	for (size_t i = 0; i < request->n; i++) {
+		put_group(wr, request->subjects[i].name);
+		wire_put_tags(wr);
+	}
+}
+
+static void put_offset_fetch(
+	struct wire_writer *wr, const struct read_request *request, bool is_stable)
+{
+	if (request->version >= WIRE_FETCH_MANY_GROUPS)
+		put_groups(wr, request);
+	else
+		put_group(wr, request->subjects[0].name);
+	if (request->version >= 7)
+		wire_put_bool(wr, is_stable);
+	wire_put_tags(wr);
+}
+
+void wire_commits_encode(struct wire_writer *wr, const struct read_request *request)
+{
+	put_offset_fetch(wr, request, false);
+}
+
+void wire_stable_commits_encode(struct wire_writer *wr, const struct read_request *request)
+{
+	put_offset_fetch(wr, request, true);
+}
+
+void wire_share_offsets_encode(struct wire_writer *wr, const struct read_request *request)
+{
+	put_groups(wr, request);
 	wire_put_tags(wr);
 }
 

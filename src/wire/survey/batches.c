@@ -43,7 +43,7 @@ static void put_position(struct wire_writer *wr, const struct traffic_subject *s
 	wire_put_i32(wr, ANSWER_BYTES);
 }
 
-void wire_batches_encode(struct wire_writer *wr, const struct traffic_subject *v, size_t n)
+void wire_batches_encode(struct wire_writer *wr, const struct read_request *request)
 {
 	wire_put_i32(wr, FUTURE_REPLICA);
 	wire_put_i32(wr, 0); /* the longest wait */
@@ -52,7 +52,7 @@ void wire_batches_encode(struct wire_writer *wr, const struct traffic_subject *v
 	wire_put_i8(wr, 0);  /* read_uncommitted */
 	wire_put_i32(wr, 0); /* the session's id */
 	wire_put_i32(wr, NO_SESSION);
-	wire_put_subjects(wr, v, n, put_position);
+	wire_put_subjects(wr, request->subjects, request->n, put_position);
 	wire_put_count(wr, 0, "forgotten topics");
 	wire_put_string(wr, "", "rack");
 }

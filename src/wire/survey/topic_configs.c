@@ -9,14 +9,15 @@
 
 enum { OPERATION_SET = 0, OPERATION_DELETE = 1 };
 
-void wire_descriptions_encode(
-	struct wire_writer *wr, int16_t version, const struct traffic_subject *v, size_t n)
+void wire_descriptions_encode(struct wire_writer *wr, const struct read_request *request)
 {
+	const struct traffic_subject *v = request->subjects;
+	size_t n = request->n;
 	struct wire_config_query *queries = mem_array(n, sizeof(*queries));
 
 	for (size_t i = 0; i < n; i++)
 		queries[i] = (struct wire_config_query){ WIRE_RESOURCE_TOPIC, v[i].name, NULL, 0 };
-	wire_configs_encode(wr, version, queries, n, true);
+	wire_configs_encode(wr, request->version, queries, n, true);
 	mem_free(&queries);
 }
 
@@ -82,8 +83,10 @@ static size_t topic_end(const struct traffic_subject *v, size_t n, size_t from)
 	return end;
 }
 
-void wire_validation_encode(struct wire_writer *wr, const struct traffic_subject *v, size_t n)
+void wire_validation_encode(struct wire_writer *wr, const struct read_request *request)
 {
+	const struct traffic_subject *v = request->subjects;
+	size_t n = request->n;
 	size_t n_topics = 0;
 
 	for (size_t i = 0; i < n; i = topic_end(v, n, i))

@@ -6,7 +6,7 @@
 enum { ANY = 1, RESOURCE_TRANSACTIONAL_ID = 5 };
 enum { ENTRIES, PARTITIONS }; /* the kinds of a pass */
 
-static void encode_acls(struct wire_writer *wr)
+void wire_acls_encode(struct wire_writer *wr, const struct read_request *request)
 {
 	wire_put_i8(wr, RESOURCE_TRANSACTIONAL_ID);
 	wire_put_string(wr, NULL, "name");
@@ -15,25 +15,29 @@ static void encode_acls(struct wire_writer *wr)
 	wire_put_string(wr, NULL, "host");
 	wire_put_i8(wr, ANY); /* operation */
 	wire_put_i8(wr, ANY); /* allowed or denied */
+	wire_put_tags(wr);
 }
 
-void wire_transactions_encode(
-	struct wire_writer *wr, enum wire_api api, const struct traffic_subject *v, size_t n)
+void wire_producers_encode(struct wire_writer *wr, const struct read_request *request)
 {
-	if (api == WIRE_DESCRIBE_ACLS) {
-		encode_acls(wr);
-	} else if (api == WIRE_DESCRIBE_PRODUCERS) {
-		wire_put_subjects(wr, v, n, NULL);
-	} else if (api == WIRE_LIST_TRANSACTIONS) {
-		wire_put_count(wr, 0, "states");
-		wire_put_count(wr, n, "producer ids");
-		for (size_t i = 0; i < n; i++)
-			wire_put_i64(wr, v[i].number);
-	} else {
-		wire_put_count(wr, n, "transactional ids");
-		for (size_t i = 0; i < n; i++)
-			wire_put_id(wr, v[i].name, "transactional id");
-	}
+	wire_put_subjects(wr, request->subjects, request->n, NULL);
+	wire_put_tags(wr);
+}
+
+void wire_transaction_list_encode(struct wire_writer *wr, const struct read_request *request)
+{
+	wire_put_count(wr, 0, "states");
+	wire_put_count(wr, request->n, "producer ids");
+	for (size_t i = 0; i < request->n; i++)
+		wire_put_i64(wr, request->subjects[i].number);
+	wire_put_tags(wr);
+}
+
+void wire_transactions_encode(struct wire_writer *wr, const struct read_request *request)
+{
+	wire_put_count(wr, request->n, "transactional ids");
+	for (size_t i = 0; i < request->n; i++)
+		wire_put_id(wr, request->subjects[i].name, "transactional id");
 	wire_put_tags(wr);
 }
 
@@ -115,20 +119,9 @@ static void read_described(struct wire_pass *ps, struct reported_transaction *on
 	}
 }
 
-static void read_transactions(struct wire_pass *ps, struct traffic_answer *an)
+static void read_entries(struct wire_pass *ps, struct traffic_answer *an,
+	void (*read_one)(struct wire_pass *ps, struct reported_transaction *one))
 {
-	void (*read_one)(struct wire_pass *, struct reported_transaction *) = read_described;
-
-	if (ps->api == WIRE_DESCRIBE_ACLS) {
-		an->error = wire_get_i16(ps->rd, "error code");
-		wire_get_string_or_null(ps->rd, "error message");
-		read_one = read_resource;
-	} else if (ps->api == WIRE_LIST_TRANSACTIONS) {
-		an->error = wire_get_i16(ps->rd, "error code");
-		for (uint32_t n = wire_get_count(ps->rd, 1, 1, "unknown states"); n > 0; n--)
-			wire_get_string(ps->rd, "unknown state");
-		read_one = read_listed;
-	}
 	an->transactions = wire_pass_here(ps, ENTRIES);
 	for (uint32_t n = wire_get_count(ps->rd, 5, 5, "transactional ids"); n > 0; n--) {
 		struct reported_transaction one = { .producer_id = -1 };
@@ -140,10 +133,37 @@ static void read_transactions(struct wire_pass *ps, struct traffic_answer *an)
 	an->n_transactions = ps->kinds[ENTRIES].n;
 }
 
+static void read_acls(struct wire_pass *ps, struct traffic_answer *an)
+{
+	an->error = wire_get_i16(ps->rd, "error code");
+	wire_get_string_or_null(ps->rd, "error message");
+	read_entries(ps, an, read_resource);
+}
+
+static void read_list(struct wire_pass *ps, struct traffic_answer *an)
+{
+	an->error = wire_get_i16(ps->rd, "error code");
+	for (uint32_t n = wire_get_count(ps->rd, 1, 1, "unknown states"); n > 0; n--)
+		wire_get_string(ps->rd, "unknown state");
+	read_entries(ps, an, read_listed);
+}
+
+static void read_transactions(struct wire_pass *ps, struct traffic_answer *an)
+{
+	read_entries(ps, an, read_described);
+}
+
+static void (*const readers[WIRE_APIS])(struct wire_pass *ps, struct traffic_answer *an) = {
+	[WIRE_DESCRIBE_ACLS] = read_acls,
+	[WIRE_DESCRIBE_PRODUCERS] = read_producers,
+	[WIRE_LIST_TRANSACTIONS] = read_list,
+	[WIRE_DESCRIBE_TRANSACTIONS] = read_transactions,
+};
+
 static void read_answer(struct wire_pass *ps, void *out)
 {
 	wire_get_i32(ps->rd, "throttle time");
-	(ps->api == WIRE_DESCRIBE_PRODUCERS ? read_producers : read_transactions)(ps, out);
+	readers[ps->api](ps, out);
 	wire_skip_tags(ps->rd);
 }
 

@@ -53,14 +53,14 @@ static struct bytes vector(const char *file)
 static struct event *event_of(enum wire_api api, int16_t version, const struct bytes *frame, struct err *err)
 {
 	struct wire_reader rd;
-	struct poll_answer an = { .poll = poll_find(wire_api_get(api)->key, NULL), .version = version, .broker = 3, .rd = &rd, .seen = { 7 }, .seen_wall = { 8 } };
+	struct read_answer an = { .row = read_find(wire_api_get(api)->key, NULL), .version = version, .broker = 3, .rd = &rd, .seen = { 7 }, .seen_wall = { 8 } };
 	int32_t id;
 
 	wire_reader_init(&rd, frame->v, frame->n, false);
 	id = wire_get_i32(&rd, "correlation id");
 	if (!wire_response_begin(&rd, frame->v, frame->n, api, version, id, err))
 		return NULL;
-	return poll_decode(&an, err);
+	return read_decode(&an, err);
 }
 
 static struct event *event_of_file(const char *file, struct err *err)
@@ -309,13 +309,13 @@ static void an_answer_cut_anywhere_is_an_error(void **state)
 static dur_ms throttle_of(enum wire_api api, int16_t version, const char *body)
 {
 	struct wire_reader rd;
-	struct poll_answer an = { .poll = poll_find(wire_api_get(api)->key, NULL), .version = version, .broker = 3, .rd = &rd };
+	struct read_answer an = { .row = read_find(wire_api_get(api)->key, NULL), .version = version, .broker = 3, .rd = &rd };
 	size_t n;
 	uint8_t *v = hex_bytes(body, &n);
 	dur_ms d;
 
 	wire_reader_init(&rd, v, n, false);
-	d = read_quota_delay(poll_types[an.poll]->api, an.version, an.rd);
+	d = read_quota_delay(an.row->type->api, an.version, an.rd);
 	assert_int_equal(rd.at, 0);
 	mem_free(&v);
 	return d;

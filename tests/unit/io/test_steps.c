@@ -12,7 +12,7 @@
 #include "base/mem.h"
 #include "core/settings/client_config.h"
 #include "io/evq.h"
-#include "io/polls/traffic_request.h"
+#include "io/polls/read.h"
 #include "tests/lib/needs.h"
 #include "tests/lib/peer.h"
 #include "tests/lib/unit.h"
@@ -96,7 +96,7 @@ static void without_a_note_only_reads_that_need_no_zookeeper_are_sent(void **unu
 	struct call call;
 
 	for (enum traffic_kind kind = 0; kind < TRAFFIC_KINDS; kind++) {
-		enum wire_api api = traffic_api(kind);
+		enum wire_api api = read_of_step(kind)->type->api;
 
 		if (api == WIRE_APIS)
 			continue;
@@ -115,9 +115,9 @@ static void no_read_is_sent_during_the_delay_of_a_quota(void **unused)
 	struct call call;
 
 	for (enum traffic_kind kind = 0; kind < TRAFFIC_KINDS; kind++) {
-		if (traffic_api(kind) == WIRE_APIS)
+		if (read_of_step(kind)->type->api == WIRE_APIS)
 			continue;
-		begin(&call, traffic_api(kind), true, one_minute);
+		begin(&call, read_of_step(kind)->type->api, true, one_minute);
 		run_step(&call, kind);
 		assert_non_null(strstr(run_step(&call, kind), "over its quota"));
 		end(&call);

@@ -91,7 +91,7 @@ static char *file_text(void)
 static struct event *answer(enum wire_api api, int16_t version, int32_t broker, bool is_all, const char *hex)
 {
 	struct wire_reader rd;
-	struct poll_answer an = { .poll = api == WIRE_METADATA && !is_all ? POLL_TOPICS : poll_find(wire_api_get(api)->key, NULL),
+	struct read_answer an = { .row = api == WIRE_METADATA && !is_all ? read_of_poll(POLL_TOPICS) : read_find(wire_api_get(api)->key, NULL),
 			      .version = version, .broker = broker, .rd = &rd, .seen = mono_at(20),
 			      .seen_wall = wall_at(20) };
 	struct event *ev;
@@ -101,7 +101,7 @@ static struct event *answer(enum wire_api api, int16_t version, int32_t broker, 
 
 	err_init(&err);
 	wire_reader_init(&rd, body, n, wire_api_is_flexible(api, version));
-	ev = poll_decode(&an, &err);
+	ev = read_decode(&an, &err);
 	if (!ev)
 		fail_msg("%s", err.text);
 	event_keep_answer(ev, wire_api_get(api)->key, version, is_all, body, n);

@@ -208,6 +208,27 @@ static void put_reset(struct wire_writer *wr, const struct wire_change *codec)
 	codec->encode(wr, &(struct request){ .items = items, .n = 3, .retention_ms = 604800000 });
 }
 
+static void put_read(struct wire_writer *wr, enum wire_api api, int16_t version, const struct traffic_subject *v, size_t n)
+{
+	static void (*const encoders[WIRE_APIS])(struct wire_writer *wr, const struct read_request *request) = {
+		[WIRE_VALIDATE_CONFIGS] = wire_validation_encode,
+		[WIRE_LIST_GROUPS] = wire_group_list_encode,
+		[WIRE_DESCRIBE_GROUPS] = wire_classic_groups_encode,
+		[WIRE_CONSUMER_GROUPS] = wire_newer_groups_encode,
+		[WIRE_SHARE_GROUPS] = wire_newer_groups_encode,
+		[WIRE_STREAMS_GROUPS] = wire_newer_groups_encode,
+		[WIRE_OFFSET_FETCH] = wire_commits_encode,
+		[WIRE_SHARE_OFFSETS] = wire_share_offsets_encode,
+		[WIRE_FETCH] = wire_batches_encode,
+		[WIRE_DESCRIBE_ACLS] = wire_acls_encode,
+		[WIRE_DESCRIBE_PRODUCERS] = wire_producers_encode,
+		[WIRE_LIST_TRANSACTIONS] = wire_transaction_list_encode,
+		[WIRE_DESCRIBE_TRANSACTIONS] = wire_transactions_encode,
+	};
+
+	encoders[api](wr, &(struct read_request){ .version = version, .subjects = v, .n = n });
+}
+
 static void put_request(struct wire_writer *wr, const struct vector *v)
 {
 	const struct wire_topic_parts *topics = strcmp(v->what, "two") == 0 ? two_topics : NULL;
@@ -241,7 +262,7 @@ static void put_request(struct wire_writer *wr, const struct vector *v)
 		put_change(wr, &wire_alter_configs, v->what);
 		break;
 	case WIRE_VALIDATE_CONFIGS:
-		wire_validation_encode(wr, (struct traffic_subject[]){ { .name = "orders", .key = "a" }, { .name = "orders", .key = "b", .value = "9" } }, 2);
+		put_read(wr, v->api, v->version, (struct traffic_subject[]){ { .name = "orders", .key = "a" }, { .name = "orders", .key = "b", .value = "9" } }, 2);
 		break;
 	case WIRE_ADD_PARTITIONS:
 		wire_add_partitions.encode(wr, &(struct request){ .timeout_ms = 30000, .n = 2, .items = (struct command_item[]){
@@ -284,16 +305,16 @@ static void put_request(struct wire_writer *wr, const struct vector *v)
 	case WIRE_STREAMS_GROUPS:
 	case WIRE_OFFSET_FETCH:
 	case WIRE_SHARE_OFFSETS:
-		wire_groups_encode(wr, v->api, v->version, two_groups, topics ? 2 : 1);
+		put_read(wr, v->api, v->version, two_groups, topics ? 2 : 1);
 		break;
 	case WIRE_FETCH:
-		wire_batches_encode(wr, two_ends, 2);
+		put_read(wr, v->api, v->version, two_ends, 2);
 		break;
 	case WIRE_DESCRIBE_ACLS:
 	case WIRE_DESCRIBE_PRODUCERS:
 	case WIRE_LIST_TRANSACTIONS:
 	case WIRE_DESCRIBE_TRANSACTIONS:
-		wire_transactions_encode(wr, v->api, v->api == WIRE_DESCRIBE_TRANSACTIONS ? two_groups : two_ends, 2);
+		put_read(wr, v->api, v->version, v->api == WIRE_DESCRIBE_TRANSACTIONS ? two_groups : two_ends, 2);
 		break;
 	case WIRE_WRITE_MARKERS:
 		wire_write_markers.encode(wr, &(struct request){ .items = &(struct command_item){ .topic = "orders", .partition = 7, .marker = { 77, 4, 9 } }, .n = 1 });

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The polls of DescribeConfigs: the settings of each broker, and the overrides of named topics. */
+/* The reads of configs: the settings of brokers and of topics, and the validation of edits. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -9,6 +9,7 @@
 #include "io/polls/poll.h"
 #include "wire/code.h"
 #include "wire/configs.h"
+#include "wire/survey.h"
 
 /* Sorted, as the settings in an event are. */
 static const char *const keys[] = {
@@ -52,7 +53,7 @@ static const char *const keys[] = {
 enum { N_KEYS = sizeof(keys) / sizeof(keys[0]), UNKNOWN_TOPIC = 3 };
 
 /* Without ZooKeeper, only all keys show the broker's overrides. The name "" gives the defaults. */
-static void encode_settings(struct wire_writer *wr, const struct poll_request *request)
+static void encode_settings(struct wire_writer *wr, const struct read_request *request)
 {
 	char name[16];
 	struct wire_config_query queries[] = {
@@ -122,7 +123,7 @@ static struct kafka_config settings_in_force(const struct wire_config_resource *
 	return out;
 }
 
-static bool decode_body(const struct poll_answer *answer, struct arena *scratch,
+static bool decode_body(const struct read_answer *answer, struct arena *scratch,
 	struct wire_configs *body, struct err *err)
 {
 	return wire_configs_decode(answer->rd, answer->version, scratch, body, err) &&
@@ -131,7 +132,7 @@ static bool decode_body(const struct poll_answer *answer, struct arena *scratch,
 }
 
 static struct event *decode_settings(
-	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+	const struct read_answer *answer, struct arena *scratch, struct err *err)
 {
 	const struct wire_config_resource *own, *defaults = NULL;
 	struct wire_configs body;
@@ -146,8 +147,8 @@ static struct event *decode_settings(
 		own = &body.resources[own->name[0] ? 0 : 1];
 	}
 	if (own->error != WIRE_NO_ERROR)
-		return poll_error(answer, own->error, own->message, err);
-	ev = poll_event(answer, NULL);
+		return read_error(answer, own->error, own->message, err);
+	ev = read_event(answer, NULL);
 	ev->u.settings.in_force = settings_in_force(own);
 	if (defaults && defaults->error == WIRE_NO_ERROR) {
 		ev->u.settings.overrides = settings_from(own, WIRE_SOURCE_BROKER);
@@ -158,34 +159,35 @@ static struct event *decode_settings(
 }
 
 const struct poll_type poll_settings = {
-	.api = WIRE_DESCRIBE_CONFIGS,
-	.target = POLL_TO_EACH,
+	.read.api = WIRE_DESCRIBE_CONFIGS,
+	.read.target = READ_TO_EACH,
+	.read.forbidden =
+		"no permission for DescribeConfigs (needs DESCRIBE_CONFIGS on the cluster). "
+		"The settings of running brokers stay unknown",
+	.read.forbidden_alone = "this login needs DESCRIBE_CONFIGS on the cluster",
+	.read.encode = encode_settings,
+	.read.decode = decode_settings,
 	/* A broker applies a change some time after its answer. */
 	.pace = { .every = 60000, .after_change = 20, .repeat_often = 5000 },
 	.pace_alone = { .every = 30000, .often = 2000, .after_change = 20 },
 	.hint_apart = 2000,
 	.often_with = ASK_DISKS,
 	.follows_reconnect = true,
-	.forbidden = "no permission for DescribeConfigs (needs DESCRIBE_CONFIGS on the cluster). "
-		     "The settings of running brokers stay unknown",
-	.forbidden_alone = "this login needs DESCRIBE_CONFIGS on the cluster",
-	.encode = encode_settings,
-	.decode = decode_settings,
 };
 
 /* Asking for fewer keys would cost the broker the same read in ZooKeeper. */
-static void encode_topics(struct wire_writer *wr, const struct poll_request *request)
+static void encode_topics(struct wire_writer *wr, const struct read_request *request)
 {
 	struct wire_config_query queries[POLL_SUBJECTS_MAX];
 
 	for (size_t i = 0; i < request->n; i++)
-		queries[i] = (struct wire_config_query){ WIRE_RESOURCE_TOPIC, request->topics[i],
+		queries[i] = (struct wire_config_query){ WIRE_RESOURCE_TOPIC, request->names[i],
 			NULL, 0 };
 	wire_configs_encode(wr, request->version, queries, request->n, false);
 }
 
 static struct topic_config topic_config_of(
-	const struct poll_answer *answer, const struct wire_config_resource *resource)
+	const struct read_answer *answer, const struct wire_config_resource *resource)
 {
 	struct topic_config config = { .topic = mem_strdup(resource->name) };
 	struct err why = { 0 };
@@ -194,7 +196,7 @@ static struct topic_config topic_config_of(
 		config.is_read = true;
 		config.overrides = settings_from(resource, WIRE_SOURCE_TOPIC);
 	} else if (wire_code_act(resource->error) == WIRE_ACT_FORBIDDEN) {
-		config.why = mem_strdup(poll_types[answer->poll]->forbidden);
+		config.why = mem_strdup(answer->row->type->forbidden);
 	} else if (resource->error != UNKNOWN_TOPIC) {
 		wire_code_err(resource->error, resource->message, &why);
 		err_wrap(&why, "DescribeConfigs");
@@ -204,7 +206,7 @@ static struct topic_config topic_config_of(
 }
 
 static struct event *decode_topics(
-	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+	const struct read_answer *answer, struct arena *scratch, struct err *err)
 {
 	struct topic_configs *configs;
 	struct wire_configs body;
@@ -212,7 +214,7 @@ static struct event *decode_topics(
 
 	if (!decode_body(answer, scratch, &body, err))
 		return NULL;
-	ev = poll_event(answer, NULL);
+	ev = read_event(answer, NULL);
 	configs = &ev->u.topic_configs;
 	configs->round_trip = answer->round_trip;
 	configs->v = mem_array(body.n_resources, sizeof(*configs->v));
@@ -234,31 +236,77 @@ static const char topics_forbidden[] = "this login needs DESCRIBE_CONFIGS on the
 
 /* src/app/session/session_configs.c chooses the topics. */
 const struct poll_type poll_topic_configs = {
-	.api = WIRE_DESCRIBE_CONFIGS,
-	.target = POLL_TO_ANY,
+	.read.api = WIRE_DESCRIBE_CONFIGS,
+	.read.target = READ_TO_ANY,
+	.read.needs_zookeeper = true,
+	.read.forbidden = topics_forbidden,
+	.read.has_read_zookeeper = has_read_zookeeper,
+	.read.encode = encode_topics,
+	.read.decode = decode_topics,
 	.when = POLL_SWEEP,
 	.pace = { .every = 5000 },
 	.view = POLL_VIEW_KNOWN_IF_REPEATED,
 	.is_only_alone = true,
-	.needs_zookeeper = true,
 	.is_second_round = true,
 	.asked_with = ASK_METADATA,
-	.forbidden = topics_forbidden,
-	.has_read_zookeeper = has_read_zookeeper,
-	.encode = encode_topics,
-	.decode = decode_topics,
 };
 
 /* One broker's share of the topics of a batch command. */
 const struct poll_type poll_shared_configs = {
-	.api = WIRE_DESCRIBE_CONFIGS,
-	.target = POLL_TO_EACH,
+	.read.api = WIRE_DESCRIBE_CONFIGS,
+	.read.target = READ_TO_EACH,
+	.read.needs_zookeeper = true,
+	.read.forbidden = topics_forbidden,
+	.read.encode = encode_topics,
+	.read.decode = decode_topics,
 	.when = POLL_SWEEP,
 	.pace = { .every = 5000 },
 	.on_kraft = POLL_ONLY_ON_KRAFT,
 	.is_second_round = true,
 	.asked_with = ASK_METADATA,
-	.forbidden = topics_forbidden,
-	.encode = encode_topics,
-	.decode = decode_topics,
+};
+
+static bool has_accepted_a_topic(const struct event *ev)
+{
+	for (uint32_t i = 0; i < ev->u.traffic->n_topics; i++)
+		if (ev->u.traffic->topics[i].error == WIRE_NO_ERROR)
+			return true;
+	return false;
+}
+
+static struct event *decode_descriptions(
+	const struct read_answer *answer, struct arena *scratch, struct err *err)
+{
+	struct event *ev = read_event(answer, NULL);
+
+	if (!wire_descriptions_decode(answer->rd, answer->version, ev->u.traffic, err))
+		event_free(&ev);
+	return ev;
+}
+
+/* All settings of a few topics, with their defaults. The polls keep only overrides. */
+const struct read_type step_configs = {
+	.api = WIRE_DESCRIBE_CONFIGS,
+	.needs_zookeeper = true,
+	.has_read_zookeeper = has_accepted_a_topic,
+	.encode = wire_descriptions_encode,
+	.decode = decode_descriptions,
+};
+
+static struct event *decode_verdicts(
+	const struct read_answer *answer, struct arena *scratch, struct err *err)
+{
+	struct event *ev = read_event(answer, NULL);
+
+	if (!wire_validation_decode(answer->rd, answer->version, ev->u.traffic, err))
+		event_free(&ev);
+	return ev;
+}
+
+const struct read_type step_validation = {
+	.api = WIRE_VALIDATE_CONFIGS,
+	.needs_zookeeper = true,
+	.has_read_zookeeper = has_accepted_a_topic,
+	.encode = wire_validation_encode,
+	.decode = decode_verdicts,
 };

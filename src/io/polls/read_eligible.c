@@ -5,9 +5,9 @@
 #include "wire/code.h"
 #include "wire/eligible.h"
 
-static void encode(struct wire_writer *wr, const struct poll_request *request)
+static void encode(struct wire_writer *wr, const struct read_request *request)
 {
-	wire_eligible_encode(wr, request->topics, request->n, request->subjects[0].partition);
+	wire_eligible_encode(wr, request->names, request->n, request->subjects[0].partition);
 }
 
 static struct ids ids_of(const int32_t *v, uint32_t n)
@@ -36,13 +36,13 @@ static void add_topic(struct eligible_list *list, const struct wire_eligible_top
 }
 
 static struct event *decode(
-	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+	const struct read_answer *answer, struct arena *scratch, struct err *err)
 {
 	struct wire_eligible body;
 
 	if (!wire_eligible_decode(answer->rd, answer->version, scratch, &body, err))
 		return NULL;
-	struct event *ev = poll_event(answer, NULL);
+	struct event *ev = read_event(answer, NULL);
 	struct eligible_list *list = &ev->u.eligible;
 
 	list->v = mem_array((size_t)body.n_topics + body.n_parts + 1, sizeof(*list->v));
@@ -53,13 +53,13 @@ static struct event *decode(
 }
 
 const struct poll_type poll_eligible = {
-	.api = WIRE_DESCRIBE_PARTITIONS,
-	.target = POLL_TO_ANY,
+	.read.api = WIRE_DESCRIBE_PARTITIONS,
+	.read.target = READ_TO_ANY,
+	.read.encode = encode,
+	.read.decode = decode,
 	.when = POLL_SWEEP,
 	.pace = { .every = ELIGIBLE_REFRESH_MS },
 	.on_kraft = POLL_ONLY_ON_KRAFT,
 	.is_second_round = true,
 	.is_optional = true,
-	.encode = encode,
-	.decode = decode,
 };

@@ -11,13 +11,13 @@
 
 enum { NOT_LEADER = 6 };
 
-static void encode_applied(struct wire_writer *wr, const struct poll_request *request)
+static void encode_applied(struct wire_writer *wr, const struct read_request *request)
 {
 	wire_versions_encode(wr, request->version, "kafops", PACKAGE_VERSION);
 }
 
 static struct event *decode_applied(
-	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+	const struct read_answer *answer, struct arena *scratch, struct err *err)
 {
 	struct wire_versions body;
 	struct event *ev;
@@ -25,28 +25,28 @@ static struct event *decode_applied(
 	if (!wire_versions_decode(answer->rd, answer->version, scratch, &body, err))
 		return NULL;
 	if (body.error != WIRE_NO_ERROR)
-		return poll_error(answer, body.error, NULL, err);
+		return read_error(answer, body.error, NULL, err);
 	if (body.features_epoch < 0)
-		return poll_event(answer, "the broker reports no applied offset");
-	ev = poll_event(answer, NULL);
+		return read_event(answer, "the broker reports no applied offset");
+	ev = read_event(answer, NULL);
 	ev->u.number = body.features_epoch;
 	return ev;
 }
 
 /* It needs no right. A slower poll couldn't tell changes from ticks (hint.h). */
 const struct poll_type poll_applied = {
-	.api = WIRE_API_VERSIONS,
-	.target = POLL_TO_ANY,
+	.read.api = WIRE_API_VERSIONS,
+	.read.target = READ_TO_ANY,
+	.read.forbidden = "the broker refuses ApiVersions",
+	.read.encode = encode_applied,
+	.read.decode = decode_applied,
 	.pace = { .every = 125 },
 	.silent = STANDSTILL_MS,
 	.on_kraft = POLL_ONLY_ON_KRAFT,
 	.asked_with = ASK_METADATA,
-	.forbidden = "the broker refuses ApiVersions",
-	.encode = encode_applied,
-	.decode = decode_applied,
 };
 
-static void encode_quorum(struct wire_writer *wr, const struct poll_request *request)
+static void encode_quorum(struct wire_writer *wr, const struct read_request *request)
 {
 	wire_quorum_encode(wr);
 }
@@ -90,7 +90,7 @@ static struct quorum quorum_of(const struct wire_quorum *body)
 }
 
 static struct event *decode_quorum(
-	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+	const struct read_answer *answer, struct arena *scratch, struct err *err)
 {
 	struct wire_quorum body;
 	struct event *ev;
@@ -98,11 +98,11 @@ static struct event *decode_quorum(
 	if (!wire_quorum_decode(answer->rd, answer->version, scratch, &body, err))
 		return NULL;
 	if (body.error == NOT_LEADER || (body.error == WIRE_NO_ERROR && body.leader < 0))
-		ev = poll_event(answer, "the controllers have no leader");
+		ev = read_event(answer, "the controllers have no leader");
 	else if (body.error != WIRE_NO_ERROR)
-		ev = poll_error(answer, body.error, NULL, err);
+		ev = read_error(answer, body.error, NULL, err);
 	else
-		ev = poll_event(answer, NULL);
+		ev = read_event(answer, NULL);
 	if (ev->know == KNOW_PRESENT)
 		ev->u.quorum = quorum_of(&body);
 	else if (wire_code_act(body.error) != WIRE_ACT_FORBIDDEN)
@@ -111,25 +111,25 @@ static struct event *decode_quorum(
 }
 
 const struct poll_type poll_quorum = {
-	.api = WIRE_DESCRIBE_QUORUM,
-	.target = POLL_TO_ANY,
+	.read.api = WIRE_DESCRIBE_QUORUM,
+	.read.target = READ_TO_ANY,
+	.read.is_forwarded = true,
+	.read.forbidden = "this login needs DESCRIBE on the cluster",
+	.read.encode = encode_quorum,
+	.read.decode = decode_quorum,
 	/* During a standstill, the schedule notes a change again and again. */
 	.pace = { .every = 3000, .often = 700, .after_change = 1, .apart = 800 },
 	.on_kraft = POLL_ONLY_ON_KRAFT,
-	.is_forwarded = true,
 	.asked_with = ASK_METADATA,
-	.forbidden = "this login needs DESCRIBE on the cluster",
-	.encode = encode_quorum,
-	.decode = decode_quorum,
 };
 
-static void encode_fenced(struct wire_writer *wr, const struct poll_request *request)
+static void encode_fenced(struct wire_writer *wr, const struct read_request *request)
 {
 	wire_cluster_encode(wr);
 }
 
 static struct event *decode_fenced(
-	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+	const struct read_answer *answer, struct arena *scratch, struct err *err)
 {
 	struct metadata_answer payload = { .arena = arena_new(0) };
 	struct wire_cluster body;
@@ -137,8 +137,8 @@ static struct event *decode_fenced(
 
 	if (wire_cluster_decode(answer->rd, answer->version, payload.arena, &body, err))
 		ev = body.error == WIRE_NO_ERROR
-			? poll_event(answer, NULL)
-			: poll_error(answer, body.error, body.message, err);
+			? read_event(answer, NULL)
+			: read_error(answer, body.error, body.message, err);
 	payload.md = body.md;
 	if (ev && ev->know == KNOW_PRESENT)
 		ev->u.metadata = mem_dup(&payload, sizeof(payload));
@@ -149,14 +149,14 @@ static struct event *decode_fenced(
 
 /* It needs no right. */
 const struct poll_type poll_fenced = {
-	.api = WIRE_DESCRIBE_CLUSTER,
-	.target = POLL_TO_ANY,
+	.read.api = WIRE_DESCRIBE_CLUSTER,
+	.read.target = READ_TO_ANY,
+	.read.forbidden = "the broker refuses DescribeCluster",
+	.read.encode = encode_fenced,
+	.read.decode = decode_fenced,
 	.pace = { .every = 5000, .after_change = 1, .apart = 500 },
 	.view = POLL_VIEW_CURRENT,
 	.follows_hints = true,
 	.on_kraft = POLL_ONLY_ON_KRAFT,
 	.is_optional = true, /* before Kafka 4.0 */
-	.forbidden = "the broker refuses DescribeCluster",
-	.encode = encode_fenced,
-	.decode = decode_fenced,
 };

@@ -7,7 +7,7 @@
 #include "wire/code.h"
 #include "wire/reassign.h"
 
-static void encode(struct wire_writer *wr, const struct poll_request *request)
+static void encode(struct wire_writer *wr, const struct read_request *request)
 {
 	wire_reassign_encode_list(wr, request->version, (int32_t)request->timeout, NULL, 0);
 }
@@ -40,7 +40,7 @@ static int move_cmp(const void *a, const void *b)
 }
 
 static struct event *decode(
-	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+	const struct read_answer *answer, struct arena *scratch, struct err *err)
 {
 	struct wire_reassignments body;
 	struct reassigning_list *list;
@@ -49,8 +49,8 @@ static struct event *decode(
 	if (!wire_reassign_decode_list(answer->rd, answer->version, scratch, &body, err))
 		return NULL;
 	if (body.error != WIRE_NO_ERROR)
-		return poll_error(answer, body.error, body.message, err);
-	ev = poll_event(answer, NULL);
+		return read_error(answer, body.error, body.message, err);
+	ev = read_event(answer, NULL);
 	list = &ev->u.reassigning;
 	list->round_trip = answer->round_trip;
 	list->v = mem_array(body.n_partitions + 1, sizeof(*list->v));
@@ -61,20 +61,20 @@ static struct event *decode(
 }
 
 const struct poll_type poll_reassigning = {
-	.api = WIRE_LIST_REASSIGNMENTS,
-	.target = POLL_TO_CONTROLLER,
+	.read.api = WIRE_LIST_REASSIGNMENTS,
+	.read.target = READ_TO_CONTROLLER,
+	.read.is_forwarded = true,
+	.read.forbidden =
+		"no permission for ListPartitionReassignments (needs DESCRIBE on the cluster). "
+		"kafops reads reassignments only from ZooKeeper",
+	.read.forbidden_alone = "this login needs DESCRIBE on the cluster",
+	.read.encode = encode,
+	.read.decode = decode,
 	.pace = { .every = 5000 },
 	.pace_alone = { .every = 2000, .bytes_per_s = 500 * 1000 },
 	.pace_kraft = { .every = 5000, .bytes_per_s = 500 * 1000, .after_change = 1, .apart = 250 },
 	.follows_hints = true,
-	.is_forwarded = true,
 	/* Metadata alone shows a replica that is being added as out of sync. */
 	.follows_metadata = true,
 	.is_optional = true, /* before Kafka 2.4 */
-	.forbidden =
-		"no permission for ListPartitionReassignments (needs DESCRIBE on the cluster). "
-		"kafops reads reassignments only from ZooKeeper",
-	.forbidden_alone = "this login needs DESCRIBE on the cluster",
-	.encode = encode,
-	.decode = decode,
 };

@@ -13,9 +13,9 @@ enum {
 	REASSIGNMENT_IN_PROGRESS = 60,
 };
 
-static void encode(struct wire_writer *wr, const struct poll_request *request)
+static void encode(struct wire_writer *wr, const struct read_request *request)
 {
-	wire_validate_encode(wr, request->topics, request->n, (int32_t)request->timeout);
+	wire_validate_encode(wr, request->names, request->n, (int32_t)request->timeout);
 }
 
 static enum queue_state state_of(int16_t error)
@@ -35,7 +35,7 @@ static enum queue_state state_of(int16_t error)
 }
 
 static struct event *decode(
-	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+	const struct read_answer *answer, struct arena *scratch, struct err *err)
 {
 	struct wire_validation body;
 	struct queue_answer *queue;
@@ -44,8 +44,8 @@ static struct event *decode(
 	if (!wire_validate_decode(answer->rd, answer->version, scratch, &body, err))
 		return NULL;
 	if (body.n > 0 && wire_code_act(body.v[0].error) == WIRE_ACT_CONTROLLER)
-		return poll_error(answer, body.v[0].error, body.v[0].message, err);
-	ev = poll_event(answer, NULL);
+		return read_error(answer, body.v[0].error, body.v[0].message, err);
+	ev = read_event(answer, NULL);
 	queue = &ev->u.queue;
 	queue->round_trip = answer->round_trip;
 	queue->v = mem_array(body.n + 1, sizeof(*queue->v));
@@ -56,17 +56,17 @@ static struct event *decode(
 }
 
 const struct poll_type poll_deletion_queue = {
-	.api = WIRE_CREATE_PARTITIONS,
-	.target = POLL_TO_CONTROLLER,
+	.read.api = WIRE_CREATE_PARTITIONS,
+	.read.target = READ_TO_CONTROLLER,
+	.read.needs_zookeeper = true,
+	.read.forbidden = "no permission for CreatePartitions (needs ALTER on the topic)",
+	.read.encode = encode,
+	.read.decode = decode,
 	.when = POLL_SWEEP,
 	.pace = { .every = 5000, .hot = 500 },
 	.on_kraft = POLL_NOT_ON_KRAFT,
 	.is_only_alone = true,
 	.needs_operate = true,
-	.needs_zookeeper = true,
 	.asked_with = ASK_METADATA,
 	.is_optional = true,
-	.forbidden = "no permission for CreatePartitions (needs ALTER on the topic)",
-	.encode = encode,
-	.decode = decode,
 };

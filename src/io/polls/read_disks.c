@@ -5,7 +5,7 @@
 #include "wire/code.h"
 #include "wire/logdirs.h"
 
-static void encode(struct wire_writer *wr, const struct poll_request *request)
+static void encode(struct wire_writer *wr, const struct read_request *request)
 {
 	wire_logdirs_encode(wr, request->version, NULL, 0);
 }
@@ -28,7 +28,7 @@ static void add_dir(struct disks *disks, const struct wire_logdir *dir)
 }
 
 static struct event *decode(
-	const struct poll_answer *answer, struct arena *scratch, struct err *err)
+	const struct read_answer *answer, struct arena *scratch, struct err *err)
 {
 	struct wire_logdirs body;
 	struct event *ev;
@@ -36,10 +36,10 @@ static struct event *decode(
 	if (!wire_logdirs_decode(answer->rd, answer->version, scratch, &body, err))
 		return NULL;
 	if (wire_logdirs_is_refused(&body))
-		return poll_error(answer, WIRE_CLUSTER_AUTHORIZATION_FAILED, NULL, err);
+		return read_error(answer, WIRE_CLUSTER_AUTHORIZATION_FAILED, NULL, err);
 	if (body.error != WIRE_NO_ERROR)
-		return poll_error(answer, body.error, NULL, err);
-	ev = poll_event(answer, NULL);
+		return read_error(answer, body.error, NULL, err);
+	ev = read_event(answer, NULL);
 	ev->u.disks = disks_new();
 	for (uint32_t i = 0; i < body.n_dirs; i++)
 		add_dir(ev->u.disks, &body.dirs[i]);
@@ -49,8 +49,14 @@ static struct event *decode(
 }
 
 const struct poll_type poll_disks = {
-	.api = WIRE_DESCRIBE_LOG_DIRS,
-	.target = POLL_TO_EACH,
+	.read.api = WIRE_DESCRIBE_LOG_DIRS,
+	.read.target = READ_TO_EACH,
+	.read.needs_checked_map = true,
+	.read.forbidden = "no permission for DescribeLogDirs (needs DESCRIBE on the cluster). "
+			  "Sizes and log dirs stay unknown",
+	.read.forbidden_alone = "this login needs DESCRIBE on the cluster",
+	.read.encode = encode,
+	.read.decode = decode,
 	.pace = { .every = 30000,
 		.often = 10000,
 		.hot = 2000,
@@ -58,11 +64,5 @@ const struct poll_type poll_disks = {
 		.quiet_bytes_per_s = 50 * 1000,
 		.after_change = 300,
 		.apart = 5000 },
-	.needs_checked_map = true,
 	.follows_reconnect = true,
-	.forbidden = "no permission for DescribeLogDirs (needs DESCRIBE on the cluster). "
-		     "Sizes and log dirs stay unknown",
-	.forbidden_alone = "this login needs DESCRIBE on the cluster",
-	.encode = encode,
-	.decode = decode,
 };
