@@ -57,7 +57,7 @@ fi
 first=$(sandbox controller) survivor=$((first % 3 + 1)) victim=$(((first + 1) % 3 + 1))
 printf '%s\n' "single 2 @$victim" 'orders 6 3' "busy 1 @$survivor,$victim" | must sandbox make
 must batch wait --until healthy --for 60
-names=(alone)
+names=(alone) began=$EPOCHREALTIME
 record alone --bootstrap-server "$KAFOPS_BOOTSTRAP"
 if [ -n "${KAFOPS_ZK:-}" ]; then
     names+=(zookeeper)
@@ -98,7 +98,7 @@ controller_log >controller.txt 2>&1
 for name in "${names[@]}"; do
     jq -r 'select(.event and .cause == null) | "\(.at) \(.event) \(.text)"' "$name.out" | diag
     ok "$name: each state of 3 s in the controller's log is there" \
-        "$top_srcdir/tests/e2e/compare-events.py" controller.txt "$name.out"
+        "$top_srcdir/tests/e2e/compare-events.py" controller.txt "$name.out" "$began"
     is "$name: the dead broker is one event with its offline partitions" \
         "$(jq -c 'select(.event == "broker-down" and .cause == null) | [.offline, .partitions >= 8]' "$name.out")" '[2,true]'
     is "$name: the run is its start and its end" \

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""compare-events.py LOG EVENTS: each state of a partition that lasted 3 s is among the events.
+"""compare-events.py LOG EVENTS START: each state of a partition that lasted 3 s is among the events.
 
 LOG is a broker's state change log, or the output of kafka-dump-log for the metadata log.
 EVENTS is the output of kafops events --watch --partitions. The states must be in the same order.
+START is when the recording began, in seconds since 1970.
 """
 import json
 import re
@@ -44,6 +45,8 @@ def main():
     with open(sys.argv[1]) as log:
         for time, key, *state in logged(log):
             states = expected.setdefault(key, [])
+            if time < float(sys.argv[3]):
+                states.clear()
             if not states or states[-1][1] != state:
                 states.append((time, state))
     with open(sys.argv[2]) as events:
