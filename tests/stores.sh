@@ -48,7 +48,7 @@ quietly() {
 	}
 }
 
-kt() { quietly keytool -J-Xshare:auto -J-XX:TieredStopAtLevel=1 "$@"; }
+kt() { quietly keytool -J-XX:+UseSerialGC -J-XX:-UsePerfData -J-Xshare:auto -J-XX:TieredStopAtLevel=1 "$@"; }
 
 # open LINE...: a client.properties of these lines, opened; $printed is what was said.
 open() {

@@ -13,10 +13,9 @@ find_words()
 {
     perl -0777 -ne '
         BEGIN {
-            $name = shift @ARGV;
-            @ARGV = ($name);
             $phrases = qr/\b(?:told|nobody|somebody|whoever|for want of|anew|ails|asked for|turns? round|tak(?:e|es|en|ing) away|took away)\b/i;
         }
+        my $name = $ARGV;
         my @texts;
         if ($name =~ /\.(?:c|h|def)$/) {
             s{("(?:[^"\\\n]|\\.)*")|/\*.*?\*/|//[^\n]*}{$1 // " "}gse;
@@ -29,10 +28,11 @@ find_words()
             @texts = ($_);
         }
         for my $text (@texts) {
+            next unless $text =~ $phrases;
             while ($text =~ /(.{0,40}$phrases.{0,40})/g) {
                 print "$name: $1\n";
             }
-        }' "$1"
+        }' "$@"
 }
 
 # Searched as the program is built: a finding in a text made for this must be found, or the search itself is broken.
@@ -52,7 +52,7 @@ if [ $# = 0 ]; then
     mapfile -t files < <(find src include ui doc man scripts README -type f \
         \( -name '*.[ch]' -o -name '*.def' -o -name '*.md' -o -path 'man/*.[0-9]' -o -path 'scripts/*' -o -name README \) ! -path include/README | sort)
 fi
-found=$(for file in "${files[@]}"; do find_words "$file"; done)
+found=$(find_words "${files[@]}")
 
 echo 1..2
 if finds_its_own_sample; then

@@ -1,7 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 # One program for each layer. `unit test_NAME` runs one file.
+unit_programs =
+test_programs += $(unit_programs)
+unit-programs: $(unit_programs)
+.PHONY: unit-programs
 
-test_programs += tests/unit/base/unit
+unit_programs += tests/unit/base/unit
 tests_unit_base_unit_LDADD = $(FIXTURES) libbase.a $(JANSSON_LIBS) $(CMOCKA_LIBS)
 tests_unit_base_unit_SOURCES = \
 	tests/lib/unit.c \
@@ -18,7 +22,7 @@ tests_unit_base_unit_SOURCES = \
 	tests/unit/base/test_units.c \
 	tests/unit/base/test_utf8.c
 
-test_programs += tests/unit/core/unit
+unit_programs += tests/unit/core/unit
 tests_unit_core_unit_LDADD = $(FIXTURES) libview.a $(CORE_LIBS) $(CMOCKA_LIBS)
 tests_unit_core_unit_SOURCES = \
 	tests/lib/unit.c \
@@ -75,7 +79,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_zkdata_nodes.c \
 	tests/unit/core/test_zkpath.c
 
-test_programs += tests/unit/wire/unit
+unit_programs += tests/unit/wire/unit
 tests_unit_wire_unit_LDADD = $(FIXTURES) libwire.a $(CORE_LIBS) $(CMOCKA_LIBS)
 tests_unit_wire_unit_SOURCES = \
 	tests/lib/unit.c \
@@ -92,7 +96,7 @@ tests_unit_wire_unit_SOURCES = \
 	tests/unit/wire/test_wire_vectors.c \
 	tests/unit/wire/test_wire_versions.c
 
-test_programs += tests/unit/view/unit
+unit_programs += tests/unit/view/unit
 tests_unit_view_unit_LDADD = $(FIXTURES) libview.a $(CORE_LIBS) $(CMOCKA_LIBS)
 tests_unit_view_unit_SOURCES = \
 	tests/lib/unit.c \
@@ -123,7 +127,7 @@ tests_unit_view_unit_SOURCES = \
 	tests/unit/view/test_topic_list.c \
 	tests/unit/view/test_vm_confirm.c
 
-test_programs += tests/unit/io/unit
+unit_programs += tests/unit/io/unit
 tests_unit_io_unit_LDADD = $(FIXTURES) $(IO_LIBS) $(CMOCKA_LIBS)
 # For test_net.c and test_lease.c.
 tests_unit_io_unit_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=getaddrinfo -Wl,--wrap=clock_wall
@@ -164,7 +168,7 @@ tests_unit_io_unit_SOURCES = \
 	tests/unit/io/test_zk_watch_chance.c \
 	tests/unit/io/test_zk_watch_topics.c
 
-test_programs += tests/unit/app/unit
+unit_programs += tests/unit/app/unit
 tests_unit_app_unit_LDADD = $(FIXTURES) $(APP_LIBS) $(CMOCKA_LIBS)
 tests_unit_app_unit_SOURCES = \
 	tests/lib/unit.c \
@@ -178,7 +182,7 @@ tests_unit_app_unit_SOURCES = \
 	tests/unit/app/test_session.c \
 	tests/unit/app/test_world.c
 
-test_programs += tests/unit/batch/unit
+unit_programs += tests/unit/batch/unit
 tests_unit_batch_unit_LDADD = $(FIXTURES) libbatch.a $(APP_LIBS) $(CMOCKA_LIBS)
 tests_unit_batch_unit_SOURCES = \
 	tests/lib/unit.c \
@@ -192,7 +196,7 @@ tests_unit_batch_unit_SOURCES = \
 	tests/unit/batch/test_deletion_item.c \
 	tests/unit/batch/test_output_manual.c
 
-test_programs += tests/unit/ui/unit
+unit_programs += tests/unit/ui/unit
 tests_unit_ui_unit_LDADD = $(FIXTURES) libui.a $(APP_LIBS) $(NCURSES_LIBS) $(CMOCKA_LIBS)
 tests_unit_ui_unit_SOURCES = \
 	tests/lib/unit.c \
