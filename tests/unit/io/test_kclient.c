@@ -346,7 +346,9 @@ static void what_a_broker_has_never_answered_may_take_its_time(void **state)
 	while (ca.heard) {
 		struct event *ev = ca.heard;
 
-		assert_true(ev->id != 4 || ev->kind != EV_LINK || ev->u.link->error[0] == '\0');
+		/* With a limit of 1 ms, the handshake may have been reported as late. */
+		if (ev->id == 4 && ev->kind == EV_LINK && ev->u.link->state == LINK_UP)
+			assert_string_equal(ev->u.link->error, "");
 		ca.heard = ev->next;
 		event_free(&ev);
 	}
