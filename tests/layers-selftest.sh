@@ -375,6 +375,13 @@ for folder in ui ui/low ui/middle; do
 	expect "$folder is in a circle" "no folders of src or ui" $folder
 done
 expect "a struct is defined twice" "no two structs" "twice"
+for pair in session_a:session_b session_b:session_c session_c:session_a session_top:session_a; do
+	put "src/app/session/${pair%:*}.c" ''
+	archive app "${pair%:*}" "in_app_${pair#*:}"
+done
+for object in session_a session_b session_c; do
+	expect "$object is in a circle of calls" "the files of app/session" $object.o
+done
 run "folders"
 
 # What only the linked program shows.
