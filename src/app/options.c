@@ -13,7 +13,7 @@
 #include "base/str.h"
 #include "base/typed.h"
 #include "core/pattern/pattern.h"
-#include "core/reassign/growth.h"
+#include "core/rates/rates.h"
 #include "io/clock.h"
 #include "io/zookeeper/zk.h"
 
@@ -650,7 +650,7 @@ bool options_parse_words(int argc, const char *const *argv, struct options *out,
 	if (str_same(out->command, "status") && out->value[OPT_TIMEOUT] == NULL)
 		out->timeout = 10000; /* a monitoring system expects a quick answer */
 	if (out->by != NULL && typed_is(out->by, SIZE_MAX, "traffic") && out->sample == 0)
-		out->sample = GROWTH_SAMPLE_MS;
+		out->sample = SAMPLE_DEFAULT_MS;
 	return out->help || out->version || check(out, err);
 }
 

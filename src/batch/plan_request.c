@@ -6,7 +6,7 @@
 #include "batch/configs.h"
 #include "batch/groups.h"
 #include "batch/rates.h"
-#include "core/reassign/growth.h"
+#include "core/rates/rates.h"
 #include "core/reassign/plan_edit.h"
 #include "core/run/reversal.h"
 
@@ -202,12 +202,10 @@ static void note_saved_rate(struct batch_job *job, int64_t rate, const char *opt
 /* False: the brokers haven't answered, or a signal has come. */
 static bool read_traffic(struct plan_request *rq, struct batch_job *job)
 {
-	if (job->opt->sample >= (rq->goal.by_traffic ? GROWTH_LEAST_MS : 1)) {
+	if (job->opt->sample >= (rq->goal.by_traffic ? SAMPLE_LEAST_MS : 1)) {
 		if (job->opt->output == OUTPUT_TABLE)
 			batch_say(arena_printf(job->ar, "Measuring the traffic for %s.",
 				UNITS_LIMIT(job->opt->sample)));
-		job->world.parts |= WORLD_GROWTH;
-		growth_sample(job->world.growth, job->cl);
 		if (!batch_measure(job, NULL))
 			return false;
 	}
@@ -241,7 +239,6 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 	if (!read_traffic(rq, job))
 		return false;
 	rq->facts = (struct plan_facts){ .cl = job->cl,
-		.growth = opt->sample > 0 ? job->world.growth : NULL,
 		.now = job->now,
 		.settings = plan_settings_for(rq->plan, opt->plan),
 		.is_for_run = job->reassign != NULL };

@@ -70,7 +70,6 @@ libcore_a_SOURCES = \
 	include/core/problems/under_cause.h \
 	include/core/rates/rates.h \
 	include/core/reassign/forecast.h \
-	include/core/reassign/growth.h \
 	include/core/reassign/plan.h \
 	include/core/reassign/plan_check.h \
 	include/core/reassign/plan_draft.h \
@@ -175,6 +174,7 @@ libcore_a_SOURCES = \
 	src/core/cluster/outcome.c \
 	src/core/cluster/polls.c \
 	src/core/cluster/quorum.c \
+	src/core/cluster/rate_gauge.c \
 	src/core/cluster/tool_command.c \
 	src/core/cluster/transitions.c \
 	src/core/cluster/types/broker_info.c \
@@ -286,6 +286,7 @@ libcore_a_SOURCES = \
 	src/core/problems/under_cause.c \
 	src/core/rates/filling.c \
 	src/core/rates/rates.c \
+	src/core/rates/sizes.c \
 	src/core/reassign/check/forecast.c \
 	src/core/reassign/check/plan_check.c \
 	src/core/reassign/check/plan_check_entry.c \
@@ -299,7 +300,6 @@ libcore_a_SOURCES = \
 	src/core/reassign/check/plan_check_throttle.c \
 	src/core/reassign/check/plan_check_traffic.c \
 	src/core/reassign/check/plan_check_whole.c \
-	src/core/reassign/growth.c \
 	src/core/reassign/json/plan_json.c \
 	src/core/reassign/json/plan_json_paste.c \
 	src/core/reassign/json/plan_json_paste.h \

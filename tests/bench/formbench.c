@@ -7,7 +7,6 @@
 #include <time.h>
 
 #include "app/draftfile.h"
-#include "core/reassign/growth.h"
 #include "tests/lib/fixture_plan.h"
 #include "view/plans/plan_form.h"
 
@@ -130,7 +129,7 @@ int main(void)
 	fixture_plan_dirs(fp, 2, INT64_C(1) << 44);
 	fixture_plan_fill(fp, TOPICS, PARTITIONS, 3, 1 << 30);
 	world.cl = fixture_plan_apply(fp);
-	plan_form_init(&form, world.cl, growth_new(), &(struct plan_settings){ 0 });
+	plan_form_init(&form, world.cl, &(struct plan_settings){ 0 });
 	plan_form_take(&form, plan_editor_new(move_everything(form.fa.cl), &form.fa), "bench");
 	draft = draftfile_create("formbench", form.name, NULL);
 	require(draft != NULL, "creating a draft in XDG_STATE_HOME");
@@ -151,7 +150,6 @@ int main(void)
 	arena_free(&ar);
 	draftfile_close(&draft);
 	plan_form_fini(&form);
-	growth_free(&form.growth);
 	fixture_plan_free(&fp);
 	return 0;
 }

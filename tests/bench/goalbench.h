@@ -62,7 +62,7 @@ void require(bool holds, const char *claim);
 /* goalbench_traffic.c */
 struct fixture_plan;
 /* Lets 30 s pass. The caller frees the result. */
-struct growth *measure_traffic(struct fixture_plan *fp);
+void measure_traffic(struct fixture_plan *fp);
 void run_traffic_trials(int64_t n);
 
 /* goalbench_oracle.c */

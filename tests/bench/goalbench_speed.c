@@ -9,7 +9,6 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/reassign/growth.h"
 #include "core/reassign/plan_check.h"
 #include "core/reassign/plan_json.h"
 #include "goalbench.h"
@@ -189,7 +188,7 @@ static void describe_partition(struct fixture_partition *pt, uint64_t number)
 	}
 	pt->writes = (int64_t)(bits >> 52)
 		<< number % 7 << (pt->replicas[0] <= 6); /* two hot brokers */
-	if (number % 10 == 0) /* two replicas in one rack */
+	if (number % 10 == 0)                            /* two replicas in one rack */
 		pt->replicas[2] = (pt->replicas[1] + 3) % BROKERS;
 }
 
@@ -209,8 +208,8 @@ bool measure_speed(void)
 		describe_partition(fixture_plan_partition(fp, name, i % PARTITIONS), (uint64_t)i);
 	}
 	struct plan_facts fa = { .cl = fixture_plan_apply(fp) };
-	struct growth *growth = measure_traffic(fp);
 
+	measure_traffic(fp);
 #ifdef __GLIBC__
 	malloc_trim(0); /* or the plans would reuse what the fixture has freed */
 #endif
@@ -220,10 +219,8 @@ bool measure_speed(void)
 			fixture_plan_broker(fp, 10)->offline_dirs = 1;
 			fixture_plan_apply(fp);
 		}
-		fa.growth = str_same(jobs[i].name, "traffic") ? growth : NULL;
 		ok &= measure_in_child(&jobs[i], &fa);
 	}
-	growth_free(&growth);
 	fixture_plan_free(&fp);
 	return ok;
 }

@@ -2,7 +2,6 @@
 /* Compares plans by traffic in small random clusters with an exhaustive search. */
 #include <stdio.h>
 
-#include "core/reassign/growth.h"
 #include "goalbench.h"
 #include "tests/lib/fixture_plan.h"
 
@@ -140,13 +139,10 @@ static struct fixture_plan *describe(const struct small_cluster *sc)
 	return fp;
 }
 
-struct growth *measure_traffic(struct fixture_plan *fp)
+void measure_traffic(struct fixture_plan *fp)
 {
-	struct growth *growth = growth_new();
-
-	growth_sample(growth, fixture_cluster(fp->fx));
-	growth_sample(growth, fixture_plan_pass(fp, 30));
-	return growth;
+	model_restart_sample(fp->fx->md);
+	fixture_plan_pass(fp, 30);
 }
 
 /* True if the plan copies. */
@@ -154,12 +150,11 @@ static bool make_plan(const struct small_cluster *sc, struct bench_assignment *a
 {
 	struct fixture_plan *fp = describe(sc);
 	struct plan_facts fa = { .cl = fixture_plan_apply(fp) };
-	struct growth *growth = measure_traffic(fp);
 	struct plan *plan = plan_new();
 	bool copies = false;
 	struct goal goal;
 
-	fa.growth = growth;
+	measure_traffic(fp);
 	require(goal_parse(&goal, GOAL_REBALANCE, "--by traffic", plan->ar, NULL), "it is valid");
 	goal_plan(plan, &goal, &fa);
 	require(!plan_has_error(plan), "a plan by traffic has no error");
@@ -174,7 +169,6 @@ static bool make_plan(const struct small_cluster *sc, struct bench_assignment *a
 		copies |= as->nodes != sc->parts[it->partition].nodes;
 	}
 	plan_free(&plan);
-	growth_free(&growth);
 	fixture_plan_free(&fp);
 	return copies;
 }

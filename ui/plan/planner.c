@@ -14,7 +14,7 @@ void planner_init(struct console *co)
 {
 	struct plan_ui *pl = mem_zalloc(sizeof(*pl));
 
-	plan_form_init(&pl->form, session_cluster(co->ss), co->world.growth, &co->opt->plan);
+	plan_form_init(&pl->form, session_cluster(co->ss), &co->opt->plan);
 	pl->drafts_ar = arena_new(0);
 	strbuf_init(&pl->text);
 	co->planner = pl;

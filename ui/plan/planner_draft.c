@@ -89,6 +89,7 @@ void planner_report_unsaved(struct console *co)
 void planner_begin(struct console *co, struct plan_editor *ed, const char *name, const char *path)
 {
 	struct plan_ui *pl = co->planner;
+	bool has_sample = pl->form.ed || pl->form.is_measuring;
 
 	co->message[0] = '\0';
 	if (is_unsaved(&pl->form) && !pl->form.draft_error.code)
@@ -97,6 +98,10 @@ void planner_begin(struct console *co, struct plan_editor *ed, const char *name,
 	console_show(co, &goal_page);
 	draftfile_close(&pl->draft);
 	plan_form_take(&pl->form, ed, name);
+	if (!has_sample) { /* the console may have been open for days */
+		model_restart_sample(session_model(co->ss));
+		pl->form.is_stale = true;
+	}
 	pl->form.is_saved = path && str_copy(pl->form.path, sizeof(pl->form.path), path);
 	pl->has_warned = pl->is_reassign = false;
 	planner_keep_draft(co);

@@ -4,7 +4,7 @@
 
 #include "base/oddchar.h"
 #include "base/typed.h"
-#include "core/reassign/growth.h"
+#include "core/rates/rates.h"
 #include "core/run/reversal.h"
 #include "planner_parts.h"
 
@@ -36,11 +36,10 @@ static bool lacks_sizes(const struct console *co, const struct broker *br)
 static const char *missing_sample(const struct console *co)
 {
 	struct plan_ui *pl = co->planner;
-	dur_ms left = GROWTH_SAMPLE_MS - mono_since(session_mono(co->ss), pl->measured_since);
+	dur_ms left = SAMPLE_DEFAULT_MS - mono_since(session_mono(co->ss), pl->measured_since);
 
-	growth_sample(pl->form.growth, pl->form.fa.cl);
-	if (left <= -GROWTH_SAMPLE_MS ||
-		growth_measured(pl->form.growth, pl->form.fa.cl) >= GROWTH_SAMPLE_MS - 2000)
+	if (left <= -SAMPLE_DEFAULT_MS ||
+		rates_sample_time(pl->form.fa.cl) >= SAMPLE_DEFAULT_MS - 2000)
 		return NULL;
 	str_printf(pl->waiting, sizeof(pl->waiting),
 		"Measuring the traffic%s%s. The plan appears when that is done. Press Esc to "
@@ -190,7 +189,7 @@ static bool start(struct console *co, enum goal_kind kind, const char *text, str
 	pl->form.is_measuring = goal.by_traffic;
 	pl->measured_since = session_mono(co->ss);
 	if (goal.by_traffic)
-		growth_restart(pl->form.growth);
+		model_restart_sample(session_model(co->ss));
 	console_ask(co, (struct ui_question){ "waiting ", .answer = make_plan }, "");
 	planner_goal_update(co);
 	return true;

@@ -9,8 +9,8 @@
 #include "app/session/operate.h"
 #include "core/run/run_list.h"
 
-/* Borrows all arguments. Writes nothing until a run starts. The owner samples `gr`. */
-struct runner *runner_new(const struct options *opt, struct operate *op, const struct growth *gr);
+/* Borrows all arguments. Writes nothing until a run starts. */
+struct runner *runner_new(const struct options *opt, struct operate *op);
 /* Releases the locks. Open runs can be resumed. */
 void runner_free(struct runner **pp);
 /* Call with each turn, and when runner_wait is over. True: the list may differ. */

@@ -12,10 +12,9 @@ enum {
 	WORLD_DELETIONS = 1 << 1,
 	WORLD_MOVES = 1 << 2,
 	WORLD_GATE = 1 << 3,
-	WORLD_RUNS = 1 << 4,   /* opens the gate too, and measures growth while it drives a run */
-	WORLD_GROWTH = 1 << 5, /* with WORLD_RUNS: always measures growth */
-	WORLD_EVENTS = 1 << 6, /* the timeline */
-	WORLD_CLOCK = 1 << 7   /* only in `changed`: a replay has reached another second */
+	WORLD_RUNS = 1 << 4,   /* opens the gate too */
+	WORLD_EVENTS = 1 << 5, /* the timeline */
+	WORLD_CLOCK = 1 << 6   /* only in `changed`: a replay has reached another second */
 };
 
 struct world {
@@ -25,7 +24,6 @@ struct world {
 	struct problems *problems;
 	struct deletions *deletions;
 	struct moves *moves;
-	struct growth *growth;
 	struct runner *runner;
 	struct recorder *recorder;
 	struct operate op;

@@ -82,13 +82,22 @@ static inline uint32_t disk_origin(const struct identity *topic)
 	return (uint32_t)((identity_hash(topic) * UINT64_C(0x9e3779b97f4a7c15)) >> 32) | 2;
 }
 
-/* A replica whose size has changed lately. */
+/* A replica whose size has changed in some window of its gauge. */
 struct replica_growth {
 	uint32_t at;                 /* its index */
 	struct rate_gauge gauge;
-	float per_s;                 /* -1: unknown */
+	float per_s;                 /* in WINDOW_RECENT; -1: unknown */
+	float record_bytes;          /* while retention hides its growth: the size of a record; else 0 */
 	bool is_estimate, has_shrunk;
 	bool is_copy;                /* it isn't in sync */
+	bool is_resting;             /* its size hasn't changed in WINDOW_RECENT */
+};
+
+/* How fast a broker receives new replicas without a throttle. */
+struct copy_speed {
+	struct rate_gauge gauge;
+	dur_ms time;                 /* for which it has done so without a break */
+	int64_t highest;             /* bytes per second; 0: not measured */
 };
 
 struct disks {
@@ -111,6 +120,7 @@ struct disks {
 	struct replica_growth *growing;
 	size_t n_growing, cap_growing;
 	double led_per_s, written_per_s;
+	struct copy_speed copy_speed;
 };
 
 enum { DISK_DIRS_MAX = 4096 };  /* per broker, bound on input */

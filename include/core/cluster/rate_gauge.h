@@ -1,40 +1,43 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The rate of a counter over its last two samples, or over about 20 s if samples are frequent. */
+/* Measures how fast a counter rises: the size of a replica, or the end offset of a partition. */
 #ifndef CORE_CLUSTER_RATE_GAUGE_H
 #define CORE_CLUSTER_RATE_GAUGE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "base/units.h"
 
-enum { GAUGE_LEAST_MS = 4000, GAUGE_PART_MS = 9000 };
-
-/* All zero: nothing is measured. The newer part comes last. */
-struct rate_gauge {
-	float amounts[2];
-	int32_t times[2];
+/* The time that a rate covers. If samples are rare, it covers at least the last two. */
+enum rate_window {
+	WINDOW_RECENT,  /* about 20 s, for lists and disks */
+	WINDOW_QUOTA,   /* at least a whole quota window of Kafka, to compare with a throttle */
+	WINDOW_MINUTES, /* about 2 minutes, to compare with consumers, which commit rarely */
+	WINDOW_SAMPLE,  /* since gauge_restart_sample, to weigh partitions in a plan */
+	RATE_WINDOWS
 };
 
-static inline void gauge_add(struct rate_gauge *gauge, int64_t amount, dur_ms time)
-{
-	if (time <= 0 || time > INT32_MAX / 4)
-		return;
-	if (time >= (dur_ms)2 * GAUGE_PART_MS)
-		*gauge = (struct rate_gauge){ 0 };
-	else if (gauge->times[1] >= GAUGE_PART_MS)
-		*gauge = (struct rate_gauge){ { gauge->amounts[1] }, { gauge->times[1] } };
-	gauge->amounts[1] += (float)amount;
-	gauge->times[1] += (int32_t)time;
-}
+/* Of WINDOW_RECENT: the time until it has a rate, and the length of each of its two parts. */
+enum { GAUGE_LEAST_MS = 4000, GAUGE_PART_MS = 9000 };
+
+/* All zero: nothing is measured. */
+struct rate_gauge {
+	struct gauge_window {
+		struct gauge_part {
+			float amount;
+			int32_t time;
+		} older, newer;
+	} windows[RATE_WINDOWS];
+};
+
+/* The counter has risen by `amount` during `time`. */
+void gauge_add(struct rate_gauge *gauge, int64_t amount, dur_ms time);
+void gauge_restart_sample(struct rate_gauge *gauge);
 
 /* Per second. -1: the samples are too short. */
-static inline double gauge_rate(const struct rate_gauge *gauge)
-{
-	int32_t time = gauge->times[0] + gauge->times[1];
-
-	return time < GAUGE_LEAST_MS
-		? -1
-		: (double)(gauge->amounts[0] + gauge->amounts[1]) * 1000 / time;
-}
+double gauge_rate(const struct rate_gauge *gauge, enum rate_window window);
+/* The time that the rate covers. */
+dur_ms gauge_time(const struct rate_gauge *gauge, enum rate_window window);
+bool gauge_has_risen(const struct rate_gauge *gauge, enum rate_window window);
 
 #endif

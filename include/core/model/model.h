@@ -44,6 +44,8 @@ void model_set_mode(struct model *md, enum cluster_mode mode);
 
 /* Also before the first event. Borrows the sizes. */
 void model_set_dir_sizes(struct model *md, const struct dir_size *sizes, size_t n);
+/* Begins WINDOW_SAMPLE of all rates again, from the last reports. */
+void model_restart_sample(struct model *md);
 
 /* Takes `ev`. */
 void model_apply(struct model *md, struct event *ev);

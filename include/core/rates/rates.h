@@ -2,7 +2,7 @@
 /*
  * How fast topics are written and disks fill. Bytes come from the sizes in the log dirs, and
  * records from the ends that rounds sample. A log that shrinks gives no sample, so no rate is
- * negative.
+ * negative. The model keeps one gauge for each replica, and one for the end of each partition.
  */
 #ifndef CORE_RATES_RATES_H
 #define CORE_RATES_RATES_H
@@ -10,6 +10,8 @@
 #include "core/configs/retention.h"
 
 enum { FILLING_MS = 24 * 60 * 60 * 1000 };
+/* The sample for a plan by traffic: by default, and at least. */
+enum { SAMPLE_DEFAULT_MS = 30000, SAMPLE_LEAST_MS = 8000 };
 
 struct rate {
 	double per_s;     /* -1: unknown */
@@ -17,13 +19,17 @@ struct rate {
 };
 
 /* What producers write to a partition, or with `pt` NULL to the whole topic. */
-struct rate rate_of_bytes(
-	const struct cluster *cl, const struct topic *tp, const struct partition *pt);
-struct rate rate_of_records(
-	const struct cluster *cl, const struct topic *tp, const struct partition *pt);
+struct rate rate_of_bytes(const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, enum rate_window window);
+struct rate rate_of_records(const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, enum rate_window window);
+/* For sums with sizes and throttles. -1 stays -1. */
+int64_t rate_whole(double per_s);
+
+/* The rates of replicas, brokers and log dirs are those of WINDOW_RECENT. */
 struct rate rate_of_replica(const struct broker *br, const struct disk_replica *re);
 /* The replica grows as fast as it is copied, not as producers write. */
-bool replica_is_copy(const struct cluster *cl, int32_t broker, const struct disk_replica *re);
+bool disk_replica_is_copy(const struct cluster *cl, int32_t broker, const struct disk_replica *re);
 /* False: the rates in br->disks and in its log dirs are unknown. */
 bool broker_has_rates(const struct broker *br);
 /* Some broker reports its log dirs, but hasn't done so for long enough. */
@@ -37,10 +43,23 @@ bool dir_is_filling(const struct broker *br, const struct disk_dir *dir);
 /* The topics that grow and whose config is not read yet. The caller frees the array. */
 const char **rates_unread_topics(const struct cluster *cl, size_t *n);
 
+/* The highest rate at which the broker has received new replicas without a throttle, or -1. */
+int64_t broker_copy_speed(const struct broker *br);
+
+/* A live broker whose WINDOW_SAMPLE is under SAMPLE_LEAST_MS, or NULL. */
+const struct broker *rates_unsampled_broker(const struct cluster *cl);
+/* The shortest WINDOW_SAMPLE of a live broker. 0: it is under SAMPLE_LEAST_MS. */
+dur_ms rates_sample_time(const struct cluster *cl);
+
+/* NULL: the replica's gauge is ds->idle. */
+const struct replica_growth *replica_growth_find(
+	const struct disks *ds, const struct disk_replica *re);
+
 /* For the model. Call the first before `fresh` replaces br->disks, and the second afterwards. */
 void rates_take_sizes(
 	const struct cluster *cl, const struct broker *br, struct disks *fresh, mono_ms seen);
 void rates_update(const struct cluster *cl, const struct broker *br);
+void rates_restart_sample(struct cluster *cl);
 
 /* ---- filling.c ---- */
 

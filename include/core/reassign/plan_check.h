@@ -48,7 +48,7 @@ void plan_check_all(struct plan_check *ck);
 void plan_check_later(struct plan_check *ck);
 bool plan_check_work(struct plan_check *ck, size_t n_entries);
 
-/* These read the settings and the growth as they are now. `at` is an index into the plan. */
+/* These read the settings and the rates as they are now. `at` is an index into the plan. */
 struct plan_totals plan_check_totals(const struct plan_check *ck);
 struct plan_effect plan_check_effect(const struct plan_check *ck, size_t at);
 

@@ -30,9 +30,8 @@ struct plan_settings {
 struct plan_facts {
 	const struct cluster *cl;
 	struct plan_settings settings;
-	const struct growth *growth; /* NULL: nothing is measured */
-	bool is_for_run;             /* kafops runs the plan: no warnings about Kafka's own tool */
-	wall_ms now;                 /* only for the forecast of a timetable */
+	bool is_for_run; /* kafops runs the plan: no warnings about Kafka's own tool */
+	wall_ms now;     /* only for the forecast of a timetable */
 };
 
 /* The disk under a log dir. */

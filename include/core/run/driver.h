@@ -16,7 +16,6 @@
 
 struct run_facts {
 	const struct cluster *cl;
-	const struct growth *growth;
 	const struct traffic *traffic;   /* the groups to give way to; may be NULL */
 	const struct run *const *others; /* the other open runs of the cluster */
 	size_t n_others;

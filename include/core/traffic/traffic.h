@@ -114,7 +114,7 @@ struct traffic {
 const struct partition_log *traffic_log(
 	const struct traffic *tr, const char *topic, int32_t partition);
 /* Offsets written per second; -1: unknown. */
-double log_rate(const struct partition_log *log);
+double log_rate(const struct partition_log *log, enum rate_window window);
 /* The first offset from `time` on, or the end. -1: the last round didn't query that time. */
 int64_t log_offset_at(const struct partition_log *log, wall_ms time);
 /* Why the end is unknown, as a phrase. */

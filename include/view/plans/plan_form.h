@@ -22,7 +22,6 @@ struct plan_scope {
 struct plan_form {
 	struct plan_facts fa;
 	struct plan_settings options; /* that every plan starts with */
-	struct growth *growth;        /* borrowed; sampled while a plan is open */
 	const char *refusal;          /* why kafops can't run a plan itself; NULL: it can */
 
 	/* For the menu. */
@@ -54,8 +53,8 @@ struct plan_form {
 /* Leaves the scope cleared. */
 void plan_scope_fini(struct plan_scope *scope);
 
-void plan_form_init(struct plan_form *form, const struct cluster *cl, struct growth *growth,
-	const struct plan_settings *settings);
+void plan_form_init(
+	struct plan_form *form, const struct cluster *cl, const struct plan_settings *settings);
 void plan_form_fini(struct plan_form *form);
 /* Takes the editor, in place of the earlier plan. */
 void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *name);

@@ -8,9 +8,9 @@
 
 enum { SCAN_MS = 1000, ORDER_POLL_MS = 100 };
 
-struct runner *runner_new(const struct options *opt, struct operate *op, const struct growth *gr)
+struct runner *runner_new(const struct options *opt, struct operate *op)
 {
-	struct runner rn = { .opt = opt, .op = op, .growth = gr, .ar = arena_new(0) };
+	struct runner rn = { .opt = opt, .op = op, .ar = arena_new(0) };
 
 	rn.list.options = runner_options(opt, rn.ar);
 	return mem_dup(&rn, sizeof(rn));

@@ -58,7 +58,6 @@ struct run_turn {
 struct runner {
 	const struct options *opt;
 	struct operate *op;
-	const struct growth *growth;
 	char *cluster_id;
 	char *folder;         /* of this cluster. NULL: `error` says why */
 	bool has_left_folder; /* `folder` isn't the one that the options name */

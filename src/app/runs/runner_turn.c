@@ -20,7 +20,6 @@ struct run_facts turn_facts(struct runner *rn, const struct run_slot *slot)
 		if (rn->slots[i] != slot && slot_is_open(rn->slots[i]))
 			*array_push(rn->others, n, rn->cap_others) = rn->slots[i]->run;
 	return (struct run_facts){ .cl = session_cluster(rn->op->ss),
-		.growth = rn->growth,
 		.traffic = session_cluster(rn->op->ss)->traffic,
 		.others = rn->others,
 		.n_others = n,

@@ -11,7 +11,6 @@
 #include "core/deletion/deletion.h"
 #include "core/moves/moves.h"
 #include "core/problems/problems.h"
-#include "core/reassign/growth.h"
 
 static void note_change(struct world *world, unsigned parts)
 {
@@ -90,8 +89,7 @@ void world_open(struct world *world, const struct options *opt, struct session *
 		world->facts.operate = &world->op;
 	}
 	if (parts & WORLD_RUNS) {
-		world->growth = growth_new();
-		world->runner = runner_new(opt, &world->op, world->growth);
+		world->runner = runner_new(opt, &world->op);
 		world->facts.runs = runner_list(world->runner);
 	}
 	world_restart(world);
@@ -108,7 +106,6 @@ void world_close(struct world *world)
 		session_on_replay_step(world->ss, NULL, NULL);
 	recorder_free(&world->recorder);
 	runner_free(&world->runner);
-	growth_free(&world->growth);
 	if (world->facts.operate)
 		operate_fini(&world->op);
 	forget(world);
@@ -139,9 +136,6 @@ void world_drive(struct world *world)
 
 	if (!world->runner)
 		return;
-	if (((ch.bits & CHG_DISKS) || !world->has_begun) &&
-		((world->parts & WORLD_GROWTH) || runner_is_busy(world->runner)))
-		growth_sample(world->growth, world->facts.cl);
 	if (runner_update(world->runner, &ch))
 		note_change(world, WORLD_RUNS);
 }

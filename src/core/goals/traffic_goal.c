@@ -2,7 +2,7 @@
 /* Weighs the partitions by what producers write, and says what a balance of that can't reach. */
 #include "base/str.h"
 #include "context.h"
-#include "core/reassign/growth.h"
+#include "core/rates/rates.h"
 #include "optimise.h"
 
 enum { TRUSTED_MS = 25000, IDLE_RATE = 1024 /* of a broker; commits alone can write so much */ };
@@ -17,7 +17,7 @@ struct weighing {
 
 static bool has_sample(struct goal_context *gc, dur_ms measured)
 {
-	const struct broker *br = growth_unmeasured(gc->fa->growth, gc->cl);
+	const struct broker *br = rates_unsampled_broker(gc->cl);
 
 	if (br && (!br->disks || cluster_broker_is_silent(gc->cl, br)))
 		plan_report_broker(gc->plan, br->id, SEVERITY_ERROR, "traffic-unknown",
@@ -28,7 +28,7 @@ static bool has_sample(struct goal_context *gc, dur_ms measured)
 		plan_report(gc->plan, NULL, SEVERITY_ERROR, "sample-too-short",
 			"A sample under %s is too short to trust. Measure for 30s or more "
 			"(--sample).",
-			UNITS_DUR(GROWTH_LEAST_MS));
+			UNITS_DUR(SAMPLE_LEAST_MS));
 	else if (measured < TRUSTED_MS)
 		plan_report(gc->plan, NULL, SEVERITY_WARNING, "sample-short",
 			"A sample of %s misses producers that write in bursts. Measure for 30s or "
@@ -40,13 +40,11 @@ static bool has_sample(struct goal_context *gc, dur_ms measured)
 static struct weighing weigh(struct goal_context *gc)
 {
 	struct placement *pm = &gc->pm;
-	const struct topic_growth *topic = NULL;
 	struct weighing we = { 0 };
 
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
-		if (part == pm->parts || part->tp != part[-1].tp)
-			topic = growth_topic(gc->fa->growth, part->tp);
-		int64_t rate = growth_mean(topic, (size_t)(part->pt - part->tp->parts));
+		int64_t rate =
+			rate_whole(rate_of_bytes(gc->cl, part->tp, part->pt, WINDOW_SAMPLE).per_s);
 		int leader = part->is_fixed ? (int)plan_broker_index(gc->cl, part->pt->leader)
 					    : part->replicas[0].node;
 
@@ -96,7 +94,7 @@ static void report_result(struct goal_context *gc, const struct weighing *we, in
 
 void goal_balance_traffic(struct goal_context *gc)
 {
-	dur_ms measured = growth_measured(gc->fa->growth, gc->cl);
+	dur_ms measured = rates_sample_time(gc->cl);
 	int n_up = 0;
 
 	for (int i = 0; i < gc->pm.n_nodes; i++)

@@ -42,7 +42,7 @@ static dur_ms until_too_large(const struct cluster *cl, const struct group_parti
 	const struct partition_log *log = pa->log;
 	const struct disk_replica *re =
 		cluster_disk_replica(cl, leader, log->topic, log->partition, false, NULL);
-	double growth = log_rate(log) * (1 - pace);
+	double growth = log_rate(log, WINDOW_MINUTES) * (1 - pace);
 
 	if (limit == NEVER_MS || limit < 0 || !re || re->size_bytes <= 0 || growth < 0)
 		return limit == NEVER_MS ? NEVER_MS : -1;

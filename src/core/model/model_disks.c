@@ -327,6 +327,11 @@ void model_disks(struct model *md, struct event *ev)
 	model_observe_disks(md, br);
 }
 
+void model_restart_sample(struct model *md)
+{
+	rates_restart_sample(&md->cl);
+}
+
 void model_set_dir_sizes(struct model *md, const struct dir_size *sizes, size_t n)
 {
 	md->cl.dir_sizes = sizes;

@@ -2,7 +2,7 @@
 /* Turns the sizes that brokers report into bytes done, rates, times and stalls. */
 #include "base/array.h"
 #include "base/mem.h"
-#include "core/reassign/growth.h"
+#include "core/rates/rates.h"
 #include "moves_parts.h"
 
 static int64_t larger(int64_t a, int64_t b)
@@ -66,7 +66,7 @@ static int64_t writes_to(const struct moves *all, const struct move *mv)
 	const struct topic *tp = cluster_topic_find(all->cl, mv->topic);
 	const struct partition *pt = topic_partition_find(tp, mv->partition);
 
-	return pt ? growth_writes(growth_topic(all->growth, tp), (size_t)(pt - tp->parts)) : -1;
+	return pt ? rate_whole(rate_of_bytes(all->cl, tp, pt, WINDOW_QUOTA).per_s) : -1;
 }
 
 static void read_sizes(struct moves *all, const struct move *mv, struct copy *copy)

@@ -7,7 +7,6 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
-#include "core/reassign/growth.h"
 #include "moves_parts.h"
 
 /* An update reads every move, so a long list is updated at most once in BUSY_GAP_MS. */
@@ -52,7 +51,6 @@ void moves_free(struct moves **pp)
 	if (!*pp)
 		return;
 	map_free(&(*pp)->by_key, free_move);
-	growth_free(&(*pp)->growth);
 	mem_free(&(*pp)->inflows);
 	mem_free(&(*pp)->running);
 	mem_free(&(*pp)->v);
@@ -224,10 +222,8 @@ static void add_up(struct moves *all)
 		sum->by_phase[all->v[i]->phase]++;
 		sum->n_active += move_is_active(all->v[i]);
 	}
-	if (sum->n_active == 0) {
+	if (sum->n_active == 0)
 		all->ended_done = all->ended_total = 0;
-		growth_free(&all->growth);
-	}
 }
 
 static int compare_moves(const void *a, const void *b)
@@ -249,10 +245,6 @@ static bool has_copies(const struct cluster *cl)
 
 static void update(struct moves *all)
 {
-	if (all->totals.n_active > 0 || has_copies(all->cl)) {
-		all->growth = all->growth ? all->growth : growth_new();
-		growth_sample(all->growth, all->cl);
-	}
 	find_moves(all);
 	inflows_sample(all);
 	for (size_t i = 0; i < all->n; i++) {

@@ -61,7 +61,6 @@ struct moves {
 	bool is_sorted, is_outdated;
 	struct inflow *inflows;
 	size_t n_inflows;
-	struct growth *growth; /* NULL while nothing moves */
 	struct move_totals totals;
 	int64_t ended_done, ended_total; /* of moves that finished while others still ran */
 	dur_ms clock;                    /* wall time minus monotonic time */

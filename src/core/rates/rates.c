@@ -10,79 +10,6 @@ enum { TOGETHER_MS = 2000 }; /* a size and a range of offsets count as simultane
 
 static const struct rate unknown_rate = { -1, false };
 
-/* ---- samples ---- */
-
-static const struct replica_growth *growth_find(
-	const struct disks *ds, const struct disk_replica *re)
-{
-	size_t place = (size_t)(re - ds->replicas);
-	size_t at = lower_bound(i, ds->n_growing, ds->growing[i].at < place);
-
-	return at < ds->n_growing && ds->growing[at].at == place ? &ds->growing[at] : NULL;
-}
-
-bool replica_is_copy(const struct cluster *cl, int32_t broker, const struct disk_replica *re)
-{
-	const struct partition *pt = cluster_partition_find(cl, re->topic, re->partition);
-
-	return re->is_future ||
-		(pt && (pt->flags & PT_KNOWN) && !ids_has(pt->isr, pt->n_isr, broker));
-}
-
-/* `was` is the same replica in the broker's last answer, or NULL. */
-static void sample_replica(const struct cluster *cl, const struct broker *br,
-	const struct disk_replica *was, struct disks *fresh, const struct disk_replica *re)
-{
-	const struct replica_growth *old = was ? growth_find(br->disks, was) : NULL;
-	int64_t gain = larger(re->size_bytes, 0) - (was ? larger(was->size_bytes, 0) : 0);
-
-	if (!old && gain == 0)
-		return;
-	struct replica_growth growth =
-		old ? *old : (struct replica_growth){ .gauge = br->disks->idle };
-
-	growth.at = (uint32_t)(re - fresh->replicas);
-	growth.is_copy = replica_is_copy(cl, br->id, re);
-	growth.has_shrunk |= gain < 0;
-	/* A copy is faster than the producers, so its samples say nothing about them. */
-	if (!was || (old && old->is_copy && !growth.is_copy))
-		growth.gauge = (struct rate_gauge){ 0 };
-	else if (gain >= 0)
-		gauge_add(&growth.gauge, gain, fresh->apart);
-	if (gain != 0 || gauge_rate(&growth.gauge) > 0 || growth.gauge.amounts[1] > 0)
-		*array_push(fresh->growing, fresh->n_growing, fresh->cap_growing) = growth;
-}
-
-static bool is_before(const struct disk_replica *a, const struct disk_replica *b)
-{
-	return a->partition < b->partition ||
-		(a->partition == b->partition && a->is_future < b->is_future);
-}
-
-void rates_take_sizes(
-	const struct cluster *cl, const struct broker *br, struct disks *fresh, mono_ms seen)
-{
-	const struct disks *old = br->disks;
-	const struct disk_replica *was = NULL;
-	size_t n_left = 0;
-
-	fresh->seen = seen;
-	if (!old || old->was_unreachable || old->broker_returned.ms || seen.ms < old->seen.ms)
-		return;
-	fresh->apart = mono_since(seen, old->seen);
-	fresh->idle = old->idle;
-	gauge_add(&fresh->idle, 0, fresh->apart);
-	for (size_t i = 0; i < fresh->n_replicas; i++) {
-		const struct disk_replica *re = &fresh->replicas[i];
-
-		if (i == 0 || re->topic != re[-1].topic)
-			was = disks_topic(old, re->topic, &n_left);
-		for (; n_left > 0 && is_before(was, re); n_left--)
-			was++;
-		sample_replica(cl, br, n_left > 0 && !is_before(re, was) ? was : NULL, fresh, re);
-	}
-}
-
 /* ---- bytes that retention hides ---- */
 
 /* If Kafka deletes a segment between the two requests, this ratio is too low. */
@@ -98,23 +25,34 @@ static void pair_size(const struct traffic *tr, const struct broker *br, struct 
 	log->bytes_per_offset[tr->round % 2] = (float)re->size_bytes / (float)n;
 }
 
-static double records_rate(const struct traffic *tr, const struct partition_log *log)
+/* The last round has read the end of the log. */
+static bool is_sampled(const struct traffic *tr, const struct partition_log *log)
 {
-	return log && log->sampled == tr->logs_round ? gauge_rate(&log->written) : -1;
+	return log && log->sampled == tr->logs_round;
 }
 
 /* A sample hides a deletion only if the broker deletes about as often as kafops samples. */
-static double hidden_rate(const struct cluster *cl, const struct broker *br,
-	const struct replica_growth *growth, const struct partition_log *log)
+static bool is_growth_hidden(const struct broker *br, const struct replica_growth *growth,
+	const struct partition_log *log)
 {
 	dur_ms window = 2 * dur_longer(br->disks->apart, GAUGE_PART_MS);
-	float size = log->bytes_per_offset[log->bytes_per_offset[1] > log->bytes_per_offset[0]];
+	bool was_trimmed = br->disks_seen.ms - log->trimmed.ms <= window;
 
-	if (growth->is_copy || size <= 0 || records_rate(cl->traffic, log) < 0 ||
-		br->disks_seen.ms - log->trimmed.ms > window ||
-		(retention_check_interval(br) > window && gauge_rate(&growth->gauge) >= 0))
-		return -1;
-	return records_rate(cl->traffic, log) * (double)size;
+	if (growth->is_copy || !was_trimmed)
+		return false;
+	return retention_check_interval(br) <= window ||
+		gauge_rate(&growth->gauge, WINDOW_RECENT) < 0;
+}
+
+/* By the sizes of the replica, or by its records if retention hides the growth. */
+static double bytes_per_s(const struct replica_growth *growth, const struct partition_log *log,
+	enum rate_window window)
+{
+	double records = log ? log_rate(log, window) : -1;
+
+	if (growth->record_bytes > 0 && records >= 0)
+		return records * (double)growth->record_bytes;
+	return gauge_rate(&growth->gauge, window);
 }
 
 void rates_update(const struct cluster *cl, const struct broker *br)
@@ -124,6 +62,9 @@ void rates_update(const struct cluster *cl, const struct broker *br)
 	ds->led_per_s = ds->written_per_s = 0;
 	for (size_t i = 0; i < ds->n_growing; i++) {
 		struct replica_growth *growth = &ds->growing[i];
+
+		if (growth->is_resting)
+			continue;
 		const struct disk_replica *re = &ds->replicas[growth->at];
 		const struct topic *tp = cluster_topic_find(cl, re->topic);
 		const struct partition *pt = topic_partition_find(tp, re->partition);
@@ -133,11 +74,16 @@ void rates_update(const struct cluster *cl, const struct broker *br)
 		if (log && leads && log->trimmed.ms && !retention_of(tp, br).compacts &&
 			!topic_is_tiered(tp))
 			pair_size(cl->traffic, br, log, re);
-		double hidden = log ? hidden_rate(cl, br, growth, log) : -1;
+		bool has_records =
+			is_sampled(cl->traffic, log) && log_rate(log, WINDOW_RECENT) >= 0;
 
-		growth->is_estimate =
-			hidden >= 0 || (growth->has_shrunk && retention_of(tp, br).compacts);
-		growth->per_s = (float)(hidden >= 0 ? hidden : gauge_rate(&growth->gauge));
+		growth->record_bytes = 0;
+		if (has_records && is_growth_hidden(br, growth, log))
+			growth->record_bytes = log->bytes_per_offset[log->bytes_per_offset[1] >
+				log->bytes_per_offset[0]];
+		growth->is_estimate = growth->record_bytes > 0 ||
+			(growth->has_shrunk && retention_of(tp, br).compacts);
+		growth->per_s = (float)bytes_per_s(growth, log, WINDOW_RECENT);
 		ds->written_per_s += growth->per_s > 0 ? (double)growth->per_s : 0;
 		ds->led_per_s += leads && growth->per_s > 0 ? (double)growth->per_s : 0;
 	}
@@ -149,12 +95,12 @@ void rates_update(const struct cluster *cl, const struct broker *br)
 bool broker_has_rates(const struct broker *br)
 {
 	return br && br->up && br->disks && br->disks_fact.know == KNOW_PRESENT &&
-		br->link.state != LINK_FAILED && gauge_rate(&br->disks->idle) >= 0;
+		br->link.state != LINK_FAILED && gauge_rate(&br->disks->idle, WINDOW_RECENT) >= 0;
 }
 
 struct rate rate_of_replica(const struct broker *br, const struct disk_replica *re)
 {
-	const struct replica_growth *growth = re ? growth_find(br->disks, re) : NULL;
+	const struct replica_growth *growth = re ? replica_growth_find(br->disks, re) : NULL;
 
 	if (!re || !broker_has_rates(br))
 		return unknown_rate;
@@ -162,26 +108,59 @@ struct rate rate_of_replica(const struct broker *br, const struct disk_replica *
 		      : (struct rate){ 0 };
 }
 
-static struct rate leader_rate(
-	const struct cluster *cl, const struct topic *tp, const struct partition *pt)
+/* Only WINDOW_RECENT claims to be the present. The other windows outlast a lost connection. */
+static struct rate rate_on(
+	const struct cluster *cl, struct replica_name name, enum rate_window window)
 {
-	const struct broker *br = cluster_broker_find(cl, live_leader(pt));
+	const struct broker *br = cluster_broker_find(cl, name.broker);
+
+	if (!br || !br->disks || gauge_rate(&br->disks->idle, window) < 0)
+		return unknown_rate;
+	const struct disk_replica *re = disks_replica(br->disks, name.topic, name.partition, false);
+
+	if (!re || window == WINDOW_RECENT)
+		return rate_of_replica(br, re);
+	const struct replica_growth *growth = replica_growth_find(br->disks, re);
+	const struct partition_log *log = NULL;
+
+	if (!growth)
+		return (struct rate){ 0 };
+	if (growth->is_copy)
+		return unknown_rate;
+	if (growth->is_estimate)
+		log = traffic_log(cl->traffic, name.topic, name.partition);
+	return (struct rate){ bytes_per_s(growth, log, window), growth->is_estimate };
+}
+
+/* A leader that has just been copied or restarted has no rate yet, but its followers may. */
+static struct rate rate_by_sizes(const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, enum rate_window window)
+{
+	struct replica_name name = { tp->name, pt->id, live_leader(pt) };
 
 	if (pt->flags & PT_OFFLINE)
 		return (struct rate){ 0 };
-	return br ? rate_of_replica(br, disks_replica(br->disks, tp->name, pt->id, false))
-		  : unknown_rate;
+	struct rate rate = rate_on(cl, name, window);
+
+	if (window == WINDOW_RECENT) /* lists agree with the leader's own figures */
+		return rate;
+	for (size_t i = 0; i < pt->n_isr && rate.per_s < 0; i++) {
+		name.broker = pt->isr[i];
+		rate = rate_on(cl, name, window);
+	}
+	return rate;
 }
 
 /* Each of the two sources can show alone that nothing is written. */
 static struct rate partition_rate(const struct cluster *cl, const struct topic *tp,
-	const struct partition *pt, bool of_records)
+	const struct partition *pt, enum rate_window window, bool of_records)
 {
-	struct rate bytes = leader_rate(cl, tp, pt);
+	struct rate bytes = rate_by_sizes(cl, tp, pt, window);
 
 	if (!of_records && bytes.per_s >= 0)
 		return bytes;
-	double records = records_rate(cl->traffic, traffic_log(cl->traffic, tp->name, pt->id));
+	const struct partition_log *log = traffic_log(cl->traffic, tp->name, pt->id);
+	double records = is_sampled(cl->traffic, log) ? log_rate(log, window) : -1;
 
 	if (records >= 0)
 		return of_records || records <= 0 ? (struct rate){ records, false } : unknown_rate;
@@ -189,12 +168,13 @@ static struct rate partition_rate(const struct cluster *cl, const struct topic *
 }
 
 static struct rate sum_of(const struct cluster *cl, const struct topic *tp,
-	const struct partition *pt, bool of_records)
+	const struct partition *pt, enum rate_window window, bool of_records)
 {
 	struct rate sum = tp->n_parts > 0 ? (struct rate){ 0 } : unknown_rate;
 
 	for (size_t i = 0; i < (pt ? 1 : tp->n_parts); i++) {
-		struct rate one = partition_rate(cl, tp, pt ? pt : &tp->parts[i], of_records);
+		struct rate one =
+			partition_rate(cl, tp, pt ? pt : &tp->parts[i], window, of_records);
 
 		if (one.per_s < 0)
 			return unknown_rate;
@@ -203,16 +183,30 @@ static struct rate sum_of(const struct cluster *cl, const struct topic *tp,
 	return sum;
 }
 
-struct rate rate_of_bytes(
-	const struct cluster *cl, const struct topic *tp, const struct partition *pt)
+struct rate rate_of_bytes(const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, enum rate_window window)
 {
-	return sum_of(cl, tp, pt, false);
+	return sum_of(cl, tp, pt, window, false);
 }
 
-struct rate rate_of_records(
-	const struct cluster *cl, const struct topic *tp, const struct partition *pt)
+struct rate rate_of_records(const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, enum rate_window window)
 {
-	return sum_of(cl, tp, pt, true);
+	return sum_of(cl, tp, pt, window, true);
+}
+
+int64_t rate_whole(double per_s)
+{
+	if (per_s < 0)
+		return -1;
+	return per_s < (double)INT64_MAX ? (int64_t)(per_s + 0.5) : INT64_MAX;
+}
+
+int64_t broker_copy_speed(const struct broker *br)
+{
+	bool is_measured = br->disks && br->disks->copy_speed.highest > 0;
+
+	return is_measured ? br->disks->copy_speed.highest : -1;
 }
 
 bool rates_are_pending(const struct cluster *cl)
@@ -221,7 +215,7 @@ bool rates_are_pending(const struct cluster *cl)
 		const struct broker *br = cl->brokers[i];
 
 		if (br->up && br->disks_fact.know == KNOW_PRESENT &&
-			gauge_rate(&br->disks->idle) < 0)
+			gauge_rate(&br->disks->idle, WINDOW_RECENT) < 0)
 			return true;
 	}
 	return false;
@@ -265,6 +259,8 @@ const char **rates_unread_topics(const struct cluster *cl, size_t *n)
 		const struct disks *ds = cl->brokers[b]->disks;
 
 		for (size_t i = 0; ds && i < ds->n_growing; i++) {
+			if (ds->growing[i].is_resting)
+				continue;
 			const struct topic *tp =
 				cluster_topic_find(cl, ds->replicas[ds->growing[i].at].topic);
 
@@ -274,4 +270,53 @@ const char **rates_unread_topics(const struct cluster *cl, size_t *n)
 	}
 	map_free(&seen, NULL);
 	return topics;
+}
+
+/* ---- the sample for a plan ---- */
+
+static dur_ms sample_time_of(const struct broker *br)
+{
+	return br->disks ? gauge_time(&br->disks->idle, WINDOW_SAMPLE) : 0;
+}
+
+/* Prefers a broker that has reported no sizes at all. */
+const struct broker *rates_unsampled_broker(const struct cluster *cl)
+{
+	const struct broker *found = NULL;
+
+	for (size_t i = 0; i < cl->n_brokers && (!found || found->disks); i++)
+		if (cl->brokers[i]->up && sample_time_of(cl->brokers[i]) < SAMPLE_LEAST_MS)
+			found = cl->brokers[i];
+	return found;
+}
+
+dur_ms rates_sample_time(const struct cluster *cl)
+{
+	dur_ms least = -1;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up)
+			least = dur_sooner(least, sample_time_of(cl->brokers[i]));
+	return least < SAMPLE_LEAST_MS ? 0 : least;
+}
+
+void rates_restart_sample(struct cluster *cl)
+{
+	void *value;
+
+	for (size_t b = 0; b < cl->n_brokers; b++) {
+		struct disks *ds = cl->brokers[b]->disks;
+
+		if (!ds)
+			continue;
+		gauge_restart_sample(&ds->idle);
+		for (size_t i = 0; i < ds->n_growing; i++)
+			gauge_restart_sample(&ds->growing[i].gauge);
+	}
+	for (struct map_iter it = map_iter(cl->traffic->logs); map_next(&it, NULL, &value);) {
+		const struct topic_logs *logs = value;
+
+		for (size_t i = 0; i < logs->n; i++)
+			gauge_restart_sample(&logs->v[i]->written);
+	}
 }

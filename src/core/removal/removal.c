@@ -291,10 +291,13 @@ bool removal_may_reach(
 
 /* ---- the forecast ---- */
 
-/* Offsets per millisecond, by the samples or by the first recent record, and a margin. */
-static double write_rate(const struct traffic *tr, const struct partition_log *log)
+/*
+ * The most offsets that producers may add during `time`, with a margin. A single round measures no
+ * rate, so the first recent record counts too.
+ */
+static int64_t most_written(const struct traffic *tr, const struct partition_log *log, dur_ms time)
 {
-	double rate = gauge_rate(&log->written) > 0 ? gauge_rate(&log->written) / 1000 : 0;
+	double rate = log_rate(log, WINDOW_RECENT) / 1000;
 
 	for (const struct time_probe *probe = log->probes;
 		probe && probe < log->probes + log->n_probes; probe++) {
@@ -306,12 +309,9 @@ static double write_rate(const struct traffic *tr, const struct partition_log *l
 
 		rate = recent > rate ? recent : rate;
 	}
-	return rate * 1.25;
-}
-
-static int64_t written_in(double rate, dur_ms time)
-{
-	double n = rate * (double)time;
+	if (rate <= 0)
+		return 0;
+	double n = rate * 1.25 * (double)time;
 
 	return n < (double)OFFSET_MAX ? (int64_t)n + (n > 0) : OFFSET_MAX;
 }
@@ -362,8 +362,7 @@ static bool cut_of(const struct cluster *cl, const struct removal_rule *rule,
 {
 	int64_t cutoff = cutoff_of(cl, rule), now = cl->traffic->begun.ms;
 	int64_t n = log->range.end - log->range.start;
-	double rate = write_rate(cl->traffic, log);
-	int64_t n_new = written_in(rate, until_check(cl) + SENDING_MS);
+	int64_t n_new = most_written(cl->traffic, log, until_check(cl) + SENDING_MS);
 
 	if (log->range.start < 0 || n < 0 || log->error != 0)
 		return false;
@@ -373,7 +372,8 @@ static bool cut_of(const struct cluster *cl, const struct removal_rule *rule,
 		cut->most = cut->likely = larger(future - log->range.start, 0);
 	} else if (rule->why_all || cutoff >= now) {
 		*cut = (struct log_cut){
-			n + (rule->why_all ? n_new : written_in(rate, cutoff - now)), n, false
+			n + (rule->why_all ? n_new : most_written(cl->traffic, log, cutoff - now)),
+			n, false
 		};
 	} else if (cutoff > 0) {
 		int64_t first_kept = log_offset_at(log, (wall_ms){ cutoff });
@@ -412,12 +412,13 @@ static void add_future(struct removal *out, const struct cluster *cl,
 {
 	struct retention re = { rule->limits, rule->limits, rule->segment_bytes, rule->segment_ms,
 		false };
-	double per_s = rate_of_bytes(cl, cluster_topic_find(cl, log->topic), pt).per_s;
+	double per_s =
+		rate_of_bytes(cl, cluster_topic_find(cl, log->topic), pt, WINDOW_RECENT).per_s;
 	int64_t size = replica_size(cl, log, pt->leader);
 	int64_t peak = retention_peak(&re, cluster_broker_find(cl, pt->leader), per_s);
 
 	out->n_open += size > 0 && size < rule->segment_bytes && rule->segment_ms > OPEN_MS &&
-		write_rate(cl->traffic, log) > 0;
+		most_written(cl->traffic, log, OPEN_MS) > 0;
 	if (per_s < 0 || rule->segment_bytes < 0 || rule->segment_ms < 0 ||
 		peak > INT64_MAX / (pt->n_replicas + 1))
 		out->peak = -1;
@@ -440,7 +441,7 @@ static bool is_overdue(const struct cluster *cl, const struct retention *re,
 	const struct time_probe *first = probe_at(log, 0);
 	bool is_dated = first && first->offset >= 0 && first->timestamp > 0;
 	dur_ms age = is_dated ? cl->traffic->begun.ms - first->timestamp : 0;
-	double n_new = write_rate(cl->traffic, log) * (double)until_check(cl);
+	double n_new = (double)most_written(cl->traffic, log, until_check(cl));
 	double new_share = n_new / (double)larger(log->range.end - log->range.start, 1);
 
 	for (size_t i = 0; i < pt->n_replicas; i++) {

@@ -142,6 +142,8 @@ static void add_growing(struct next_step *ns, const struct disks *ds)
 	for (size_t i = 0; ds && i < ds->n_growing; i++) {
 		const struct disk_replica *re = &ds->replicas[ds->growing[i].at];
 
+		if (ds->growing[i].is_resting)
+			continue;
 		if (needs_all || (ds->dirs[re->dir].may_fill && repeats))
 			query_range(ns, cluster_topic_find(ns->cl, re->topic), re->partition);
 	}

@@ -8,8 +8,6 @@
 #include "core/traffic/answers.h"
 #include "core/traffic/step.h"
 
-enum { RATE_MS = 5000 };
-
 static const struct log_range unknown_range = { -1, -1, -1 };
 
 struct topic_logs *logs_need(struct traffic *tr, const char *topic)
@@ -232,14 +230,9 @@ void logs_publish(struct traffic *tr, const struct cluster *cl, wall_ms now)
 	}
 }
 
-double log_rate(const struct partition_log *log)
+double log_rate(const struct partition_log *log, enum rate_window window)
 {
-	if (log->n_samples < 2 || log->range.end < 0)
-		return -1;
-	const struct offset_sample *first = log->samples, *last = first + log->n_samples - 1;
-	dur_ms time = last->at.ms - first->at.ms;
-
-	return time >= RATE_MS ? (double)(last->offset - first->offset) * 1000 / (double)time : -1;
+	return log->range.end < 0 ? -1 : gauge_rate(&log->written, window);
 }
 
 int64_t log_offset_at(const struct partition_log *log, wall_ms time)

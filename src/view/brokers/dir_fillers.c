@@ -14,7 +14,7 @@ static int64_t peak_of(
 	const struct cluster *cl, const struct broker *br, const struct disk_replica *re)
 {
 	struct retention limits = retention_of(cluster_topic_find(cl, re->topic), br);
-	int64_t peak = replica_is_copy(cl, br->id, re)
+	int64_t peak = disk_replica_is_copy(cl, br->id, re)
 		? copy_final_size(cl, re)
 		: retention_peak(&limits, br, rate_of_replica(br, re).per_s);
 

@@ -89,7 +89,7 @@ static struct value get_read(const struct item *it)
 
 static struct value get_written(const struct item *it)
 {
-	return rate_value(it, log_rate(part(it)->log));
+	return rate_value(it, log_rate(part(it)->log, WINDOW_MINUTES));
 }
 
 static const struct group_member *member_of(const struct item *it)

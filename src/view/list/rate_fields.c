@@ -22,7 +22,7 @@ struct value rate_bytes_value(const struct item *it, struct rate rate)
 /* A record in ten seconds isn't 0. */
 struct value rate_get_records(const struct item *it)
 {
-	double rate = rate_of_records(it->cl, it->tp, it->pt).per_s;
+	double rate = rate_of_records(it->cl, it->tp, it->pt, WINDOW_RECENT).per_s;
 	int64_t hundredths = rounded(rate * 100);
 
 	if (it->form == FORM_ORDER || rate <= 0 || rate >= 100)
@@ -35,13 +35,13 @@ struct value rate_get_records(const struct item *it)
 
 struct value rate_get_bytes(const struct item *it)
 {
-	return rate_bytes_value(it, rate_of_bytes(it->cl, it->tp, it->pt));
+	return rate_bytes_value(it, rate_of_bytes(it->cl, it->tp, it->pt, WINDOW_RECENT));
 }
 
 struct value rate_is_idle(const struct item *it)
 {
-	double records = rate_of_records(it->cl, it->tp, it->pt).per_s;
-	double bytes = rate_of_bytes(it->cl, it->tp, it->pt).per_s;
+	double records = rate_of_records(it->cl, it->tp, it->pt, WINDOW_RECENT).per_s;
+	double bytes = rate_of_bytes(it->cl, it->tp, it->pt, WINDOW_RECENT).per_s;
 
 	return value_if(records >= 0 || bytes >= 0, VALUE_BOOL, records <= 0 && bytes <= 0);
 }

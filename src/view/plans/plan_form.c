@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/map.h"
-#include "core/reassign/growth.h"
 #include "core/throttles/lag_limit.h"
 #include "view/list/view_needs.h"
 #include "view/plans/forecast_text.h"
@@ -27,11 +26,10 @@ void plan_scope_fini(struct plan_scope *scope)
 	*scope = (struct plan_scope){ 0 };
 }
 
-void plan_form_init(struct plan_form *form, const struct cluster *cl, struct growth *growth,
-	const struct plan_settings *settings)
+void plan_form_init(
+	struct plan_form *form, const struct cluster *cl, const struct plan_settings *settings)
 {
 	*form = (struct plan_form){ .fa = { .cl = cl, .settings = *settings } };
-	form->fa.growth = form->growth = growth;
 	form->options = *settings;
 	form->selected = map_new();
 }
@@ -203,7 +201,6 @@ void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *
 	form->rows_gen++;
 	strset_fill(&form->topics, (const char *const *)form->scope.topics.v, form->scope.topics.n);
 	map_clear(form->selected, NULL);
-	growth_sample(form->growth, form->fa.cl);
 	restore_choices(form);
 	update_throttle(form);
 }
@@ -268,8 +265,6 @@ bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_
 
 	if (!form->ed)
 		return false;
-	if (ch->bits & CHG_DISKS)
-		growth_sample(form->growth, form->fa.cl);
 	form->is_stale |= (ch->bits & CHECKED_CHANGES) != 0;
 	form->version += form->fa.settings.give_way && (ch->bits & CHG_GROUPS);
 	if (!is_shown)

@@ -5,7 +5,6 @@
 
 #include "base/mem.h"
 #include "core/model/model.h"
-#include "core/reassign/growth.h"
 #include "core/zookeeper/zkpath.h"
 #include "tests/sim/runs/world.h"
 
@@ -231,7 +230,6 @@ static bool poll_broker(struct process *pr, int32_t id)
 	poll->answer->seen = (mono_ms){ w->now };
 	poll->answer->seen_wall = process_wall(w);
 	model_apply(pr->md, poll->answer);
-	growth_sample(pr->growth, model_cluster(pr->md));
 	poll->answer = NULL;
 	poll->at = w->now + draw(w, POLL_MS, 2 * POLL_MS);
 	return true;

@@ -5,7 +5,6 @@
 #include "core/change/intents.h"
 #include "core/change/record.h"
 #include "core/model/model.h"
-#include "core/reassign/growth.h"
 #include "core/reassign/plan_check.h"
 #include "core/reassign/plan_goal.h"
 #include "tests/sim/runs/world.h"
@@ -22,7 +21,6 @@ static struct run_facts facts_of(struct process *pr)
 	struct process *other = other_of(pr);
 
 	return (struct run_facts){ .cl = model_cluster(pr->md),
-		.growth = pr->growth,
 		.traffic = pr->w->group.traffic,
 		.others = (const struct run *const *)&other->saved,
 		.n_others = other->saved && !other->saved->ended_at.ms && !pr->w->has_two_folders,
@@ -66,7 +64,6 @@ static void launch(struct process *pr)
 	trace(pr->w, "run %d: kafops starts", pr->number);
 	pr->md = model_new();
 	model_set_mode(pr->md, pr->w->is_polled ? MODE_BROKERS : MODE_ZOOKEEPER);
-	pr->growth = growth_new();
 	policy_init(&pr->policy);
 	pr->policy.operate = true;
 	pr->port = (struct port_write){ .ctx = pr, .send = request_send };
@@ -88,7 +85,6 @@ void process_kill(struct process *pr, int64_t downtime)
 	driver_free(&pr->driver);
 	run_free(&pr->run);
 	policy_fini(&pr->policy);
-	growth_free(&pr->growth);
 	model_free(&pr->md);
 	EACH_BROKER (pr->w, id) {
 		event_free(&pr->polls[id].answer);
@@ -163,9 +159,7 @@ static struct plan *plan_of(struct process *pr)
 /* NULL while the check finds an error. */
 static struct run *new_run(struct process *pr)
 {
-	struct plan_facts fa = {
-		.cl = model_cluster(pr->md), .settings = pr->settings.plan, .growth = pr->growth
-	};
+	struct plan_facts fa = { .cl = model_cluster(pr->md), .settings = pr->settings.plan };
 	struct run_settings settings = pr->settings;
 	struct plan *plan = plan_of(pr);
 	struct plan_check *check = plan_check_new(plan, &fa);

@@ -109,7 +109,6 @@ struct process {
 
 	/* A kill loses these. `md` is NULL while no process exists. */
 	struct model *md;
-	struct growth *growth;
 	struct gate *gate;
 	struct run *run;
 	struct driver *driver;

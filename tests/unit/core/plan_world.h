@@ -12,7 +12,6 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/reassign/growth.h"
 #include "tests/lib/fixture_plan.h"
 #include "view/plans/forecast_text.h"
 
@@ -21,7 +20,6 @@
 #define WORLD_TEST(name) cmocka_unit_test_setup_teardown(name, world_setup, world_teardown)
 
 static struct fixture_plan *fp;
-static struct growth *growth;
 static struct plan_facts facts;
 static struct plan *plan;
 static struct plan_check *check;
@@ -33,9 +31,8 @@ static inline int world_setup(void **state __attribute__((unused)))
 	fp = fixture_plan_new(4);
 	fixture_plan_dirs(fp, 2, 1000 * MB);
 	fixture_plan_topic(fp, "t", "1,2 2,3", 100 * MB);
-	growth = growth_new();
-	facts = (struct plan_facts){ fixture_plan_apply(fp), { .throttle = MB, .dir_throttle = MB },
-		.growth = growth };
+	facts = (struct plan_facts){ .cl = fixture_plan_apply(fp),
+		.settings = { .throttle = MB, .dir_throttle = MB } };
 	plan = plan_new();
 	check = plan_check_new(plan, &facts);
 	ar = arena_new(0);
@@ -46,7 +43,6 @@ static inline int world_teardown(void **state __attribute__((unused)))
 {
 	plan_check_free(&check);
 	plan_free(&plan);
-	growth_free(&growth);
 	fixture_plan_free(&fp);
 	arena_free(&ar);
 	return 0;
@@ -54,7 +50,7 @@ static inline int world_teardown(void **state __attribute__((unused)))
 
 static inline void apply(void)
 {
-	growth_sample(growth, fixture_plan_apply(fp));
+	fixture_plan_apply(fp);
 	plan_check_all(check);
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The forecast of a plan, the measured rates behind it, and its text. */
+#include "core/rates/rates.h"
 #include "core/throttles/throttle_advice.h"
 #include "plan_world.h"
 #include "tests/lib/unit.h"
@@ -27,7 +28,9 @@ static void produce(int seconds, int64_t rate)
 
 static int64_t writes(void)
 {
-	return growth_writes(growth_topic(growth, cluster_topic_find(facts.cl, "t")), 0);
+	const struct topic *tp = cluster_topic_find(facts.cl, "t");
+
+	return rate_whole(rate_of_bytes(facts.cl, tp, tp->parts, WINDOW_QUOTA).per_s);
 }
 
 CLAIM(the_text_shows_each_affected_broker)
@@ -157,14 +160,13 @@ CLAIM(what_is_not_measured_is_unknown)
 
 CLAIM(a_produce_rate_needs_11_seconds_and_ignores_retention)
 {
-	apply();
 	produce(10, 500);
 	assert_int_equal(writes(), -1);
 	produce(5, -MB);
 	assert_int_equal(writes(), -1);
 	produce(1, 500);
 	assert_int_equal(writes(), 500);
-	produce(11, 0);
+	produce(22, 0);
 	assert_int_equal(writes(), 0);
 	fixture_plan_delete(fp, "t");
 	fixture_plan_apply(fp);
@@ -177,7 +179,6 @@ CLAIM(a_copy_slower_than_the_producers_never_ends)
 {
 	set("t", 0, "1,4");
 	set("t", 1, "2,4");
-	apply();
 	produce(20, MB);
 	assert_true(forecast().never);
 	assert_int_equal(forecast().seconds_max, -1);
@@ -192,7 +193,6 @@ CLAIM(in_sync_followers_use_up_a_leader_throttle_that_is_already_set)
 {
 	facts.settings.throttle = 50 * MB;
 	set("t", 0, "1,4");
-	apply();
 	produce(20, MB);
 	configure("brokers/1", "leader.replication.throttled.rate", "1500000");
 	assert_false(forecast().never);
@@ -208,7 +208,6 @@ CLAIM(a_follower_list_of_all_replicas_uses_up_the_throttle)
 {
 	facts.settings.throttle = 2 * MB;
 	set("t", 0, "1,3");
-	apply();
 	produce(20, MB);
 	configure("topics/t", "follower.replication.throttled.replicas", "*");
 	assert_true(forecast().never);

@@ -11,11 +11,9 @@ static void measure(const char *assignment, const char *rates, int seconds)
 	apply();
 	for (int32_t i = 0; rates[i]; i++)
 		fixture_plan_partition(fp, "t", i)->writes = (int64_t)(rates[i] - '0') * 100000;
-	growth_restart(growth);
-	for (; seconds > 0; seconds -= 5) {
+	model_restart_sample(fp->fx->md);
+	for (; seconds > 0; seconds -= 5)
 		fixture_plan_pass(fp, 5);
-		growth_sample(growth, facts.cl);
-	}
 	plan_check_all(check);
 }
 
@@ -77,6 +75,8 @@ CLAIM(the_smaller_of_two_busy_partitions_is_copied)
 	measure("1 1 2 3 4", "33330", 30);
 	fixture_plan_partition(fp, "t", 0)->bytes *= 2;
 	fixture_plan_apply(fp);
+	model_restart_sample(fp->fx->md);
+	fixture_plan_pass(fp, 30);
 	assert_string_equal(finals(balance(""), RATE_LED), "3 3 3 3");
 	assert_int_equal(plan->n, 1);
 	assert_int_equal(plan->v[0].partition, 1);
@@ -140,10 +140,8 @@ CLAIM(the_whole_sample_counts)
 {
 	measure("1,2 3,4", "40", 100);
 	fixture_plan_partition(fp, "t", 0)->writes = 0;
-	for (int i = 0; i < 20; i++) {
+	for (int i = 0; i < 20; i++)
 		fixture_plan_pass(fp, 5);
-		growth_sample(growth, facts.cl);
-	}
 	assert_int_equal(balance("").brokers[0].rates[RATE_LED].now, 200000);
 }
 

@@ -89,12 +89,17 @@ static int tear_down(void **unused)
 
 static struct rate bytes(void)
 {
-	return rate_of_bytes(cl, cluster_topic_find(cl, "orders"), NULL);
+	return rate_of_bytes(cl, cluster_topic_find(cl, "orders"), NULL, WINDOW_RECENT);
+}
+
+static double bytes_in(enum rate_window window)
+{
+	return rate_of_bytes(cl, cluster_topic_find(cl, "orders"), NULL, window).per_s;
 }
 
 static double records(void)
 {
-	return rate_of_records(cl, cluster_topic_find(cl, "orders"), NULL).per_s;
+	return rate_of_records(cl, cluster_topic_find(cl, "orders"), NULL, WINDOW_RECENT).per_s;
 }
 
 static dur_ms until_full(void)
@@ -131,7 +136,29 @@ static void a_new_load_shows_within_20_seconds(void **unused)
 	fl->writes_per_s[0] = fl->writes_per_s[1] = fl->writes_per_s[2] = 0;
 	watch(20);
 	assert_true(bytes().per_s >= 0 && bytes().per_s <= 0);
+	assert_true(cl->brokers[0]->disks->growing[0].is_resting);
+}
+
+static void a_sample_keeps_a_burst_until_it_restarts(void **unused)
+{
+	watch(110);
+	fl->writes_per_s[0] = fl->writes_per_s[1] = fl->writes_per_s[2] = 0;
+	watch(200);
+	assert_near(bytes_in(WINDOW_MINUTES), 0);
+	assert_near(bytes_in(WINDOW_SAMPLE), 100000);
+	model_restart_sample(fl->fx->md);
+	assert_true(bytes_in(WINDOW_SAMPLE) < 0);
+	watch(10);
 	assert_int_equal(cl->brokers[0]->disks->n_growing, 0);
+}
+
+static void a_run_knows_the_writes_of_a_leader_that_was_unreachable(void **unused)
+{
+	watch(30);
+	cl->brokers[0]->disks->was_unreachable = true;
+	watch(10);
+	assert_true(bytes().per_s < 0);
+	assert_near(bytes_in(WINDOW_QUOTA), 300000);
 }
 
 static void a_deleted_segment_and_a_new_leader_change_no_rate(void **unused)
@@ -158,6 +185,8 @@ static void bytes_are_estimated_if_each_sample_hides_a_deletion(void **unused)
 	watch(100);
 	assert_near(bytes().per_s, 300000);
 	assert_true(bytes().is_estimate);
+	for (enum rate_window window = 0; window < RATE_WINDOWS; window++)
+		assert_near(bytes_in(window), 300000);
 }
 
 static void a_disk_fills_at_the_rate_of_all_its_replicas(void **unused)
@@ -247,6 +276,8 @@ UNIT_MAIN()
 		TEST(one_sample_gives_no_rate),
 		TEST(a_broker_counts_what_it_leads_and_what_it_writes),
 		TEST(a_new_load_shows_within_20_seconds),
+		TEST(a_sample_keeps_a_burst_until_it_restarts),
+		TEST(a_run_knows_the_writes_of_a_leader_that_was_unreachable),
 		TEST(a_deleted_segment_and_a_new_leader_change_no_rate),
 		TEST(bytes_are_estimated_if_each_sample_hides_a_deletion),
 		TEST(a_disk_fills_at_the_rate_of_all_its_replicas),

@@ -118,7 +118,7 @@ static void a_recreated_topic_has_no_negative_rate(void **unused)
 	memset(fl->end, 0, sizeof(fl->end));
 	memset(billing->position, 0, sizeof(billing->position));
 	flow_watch(fl, 30);
-	assert_int_equal(log_rate(found()->parts[0].log), 100);
+	assert_int_equal(log_rate(found()->parts[0].log, WINDOW_MINUTES), 100);
 	assert_int_equal(billing->seen, 1u << GROUP_UNKNOWN | 1u << GROUP_OK);
 }
 

@@ -9,7 +9,6 @@
 
 #include "base/str.h"
 #include "core/goals/goal.h"
-#include "core/reassign/growth.h"
 #include "core/run/reversal.h"
 #include "core/run/unmet.h"
 #include "tests/lib/fixture_plan.h"
@@ -188,8 +187,7 @@ static void a_raised_throttle_starts_small_partitions_before_writes_are_measured
 	make("replace 1=3 --exclude-topic t");
 	struct run *run = start();
 	struct driver *driver = driver_new(run);
-	struct growth *growth = growth_new();
-	struct run_facts facts = { cl, growth, .now = now, .mono = { fp->fx->at + 1 } };
+	struct run_facts facts = { cl, .now = now, .mono = { fp->fx->at + 1 } };
 
 	run->settings.plan.throttle = 2000000;
 	assert_true(is_held_back(driver, &facts));
@@ -198,7 +196,6 @@ static void a_raised_throttle_starts_small_partitions_before_writes_are_measured
 		driver, &facts, &(struct run_order){ ORDER_THROTTLE, .rate = 50000000 }, NULL));
 	assert_false(is_held_back(driver, &facts));
 	driver_free(&driver);
-	growth_free(&growth);
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)

@@ -8,7 +8,6 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "core/reassign/growth.h"
 #include "tests/lib/fixture_plan.h"
 #include "tests/lib/unit.h"
 #include "view/plans/plan_form.h"
@@ -29,7 +28,7 @@ static int set_up(void **state)
 	fixture_plan_topic(fp, "a", "1,2 2,3", 1000);
 	fixture_plan_topic(fp, "b-1", "3,1", 1000);
 	world.cl = fixture_plan_apply(fp);
-	plan_form_init(&form, world.cl, growth_new(), &(struct plan_settings){ 0 });
+	plan_form_init(&form, world.cl, &(struct plan_settings){ 0 });
 	plan_form_take(&form, plan_editor_new(plan_new(), &form.fa), "drain ../8,9");
 	return 0;
 }
@@ -38,7 +37,6 @@ static int tear_down(void **state)
 {
 	view_free(&view);
 	plan_form_fini(&form);
-	growth_free(&form.growth);
 	fixture_plan_free(&fp);
 	arena_free(&ar);
 	return 0;

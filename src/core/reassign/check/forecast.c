@@ -7,7 +7,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/reassign/growth.h"
+#include "core/rates/rates.h"
 #include "core/throttles/throttle.h"
 #include "plan_check_impl.h"
 
@@ -121,7 +121,7 @@ static void add_broker(struct work *wk, size_t at, struct arena *ar)
 							: (struct forecast_rate){ -1, -1 };
 	if (br->disks && br->disks->n_dirs > 0)
 		add_dirs(out, wk->ck, br, ar);
-	wk->traffic[at].measured = growth_copy_rate(wk->ck->fa->growth, br->id);
+	wk->traffic[at].measured = broker_copy_speed(br);
 	for (int lane = 0; lane < LANES; lane++)
 		wk->traffic[at].lanes[lane].set_rate =
 			lane > LANE_OUT ? configured_rate(wk->cl, br, lane_settings[lane]) : -1;
@@ -198,18 +198,26 @@ static bool read_list(
 static void add_topic(struct work *wk, const struct topic *tp)
 {
 	const struct plan *plan = wk->ck->plan;
-	const struct topic_growth *growth = growth_topic(wk->ck->fa->growth, tp);
 	size_t at = plan_place(plan, tp->name, 0), end = plan_place(plan, tp->name, INT32_MAX);
 
 	if (read_list(tp, THROTTLE_LEADER_LIST, &wk->leaders))
 		read_list(tp, THROTTLE_FOLLOWER_LIST, &wk->followers);
+	bool has_list =
+		wk->leaders.is_all || wk->followers.is_all || wk->leaders.n + wk->followers.n > 0;
+
 	for (size_t p = 0; p < tp->n_parts; p++) {
 		const struct partition *pt = &tp->parts[p];
-		double writes = (double)growth_writes(growth, p);
 
 		while (at < end && plan->v[at].partition < pt->id)
 			at++;
-		if (at < end && plan->v[at].partition == pt->id && wk->ck->rows[at]->n_target) {
+		bool is_planned =
+			at < end && plan->v[at].partition == pt->id && wk->ck->rows[at]->n_target;
+
+		if (!is_planned && !has_list)
+			continue;
+		double writes = rate_of_bytes(wk->cl, tp, pt, WINDOW_QUOTA).per_s;
+
+		if (is_planned) {
 			const struct check_row *row = wk->ck->rows[at];
 
 			add_copies(wk, pt, row, larger(writes, 0));

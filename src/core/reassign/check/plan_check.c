@@ -7,7 +7,7 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/pattern/pattern.h"
-#include "core/reassign/growth.h"
+#include "core/rates/rates.h"
 #include "plan_check_impl.h"
 
 static void add_factor(struct factor_sums *sums, int64_t factor, int sign)
@@ -360,7 +360,7 @@ void plan_check_later(struct plan_check *ck)
 	ck->accepted = plan_accepted_new(&ck->fa->settings);
 	throttle_facts_read(&ck->throttles, ck->fa->cl);
 	loads_read_pending(ck->loads, ck->fa->cl);
-	ck->measured = growth_measured(ck->fa->growth, ck->fa->cl);
+	ck->measured = rates_sample_time(ck->fa->cl);
 	if (ck->measured > 0)
 		loads_read_rates(ck->loads, ck->fa);
 	ck->n_due = ck->n_rows;

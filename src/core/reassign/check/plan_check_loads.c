@@ -4,7 +4,7 @@
 
 #include "base/array.h"
 #include "base/str.h"
-#include "core/reassign/growth.h"
+#include "core/rates/rates.h"
 #include "plan_check_impl.h"
 
 /* Of the moves in progress. */
@@ -99,11 +99,11 @@ void loads_read_rates(struct plan_loads *loads, const struct plan_facts *fa)
 		loads->v[i].rates[RATE_LED] = loads->v[i].rates[RATE_WRITTEN] = 0;
 	for (size_t t = 0; t < fa->cl->n_topics; t++) {
 		const struct topic *tp = fa->cl->topics[t];
-		const struct topic_growth *topic = growth_topic(fa->growth, tp);
 
 		for (size_t p = 0; p < tp->n_parts; p++) {
 			const struct partition *pt = &tp->parts[p];
-			int64_t writes = growth_mean(topic, p);
+			int64_t writes =
+				rate_whole(rate_of_bytes(fa->cl, tp, pt, WINDOW_SAMPLE).per_s);
 
 			if (writes <= 0 || pt->leader < 0)
 				continue;

@@ -5,7 +5,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
-#include "core/reassign/growth.h"
+#include "core/rates/rates.h"
 #include "plan_check_impl.h"
 
 /* Lists up to this length are examined even if the cluster has fewer brokers. */
@@ -174,8 +174,8 @@ static bool is_blocked(const struct check_row *row)
 /* A run elects a leader only if the plan changes the preferred leader, or demotes a broker. */
 static void add_traffic(struct check_row *row, const struct entry_diff *df)
 {
-	int64_t writes = growth_mean(
-		growth_topic(df->ck->fa->growth, df->tp), (size_t)(df->pt - df->tp->parts));
+	int64_t writes =
+		rate_whole(rate_of_bytes(df->ck->fa->cl, df->tp, df->pt, WINDOW_SAMPLE).per_s);
 	bool stays = row->leader_now == row->leader_then && df->change != PLAN_LEADER &&
 		plan_entry_has(df->entry, df->pt->leader);
 

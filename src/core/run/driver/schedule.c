@@ -2,7 +2,7 @@
 /* Chooses the partitions that move next: the largest first, spread over the disks. */
 #include <stdlib.h>
 
-#include "core/reassign/growth.h"
+#include "core/rates/rates.h"
 #include "drive.h"
 
 enum {
@@ -79,12 +79,10 @@ void schedule_init(struct driver *dr)
 
 static int64_t writes_of(const struct driver *dr, const struct task *task)
 {
-	int64_t writes = growth_writes(
-		growth_topic(dr->fa->growth, task->tp), (size_t)(task->pt - task->tp->parts));
+	int64_t writes = rate_whole(rate_of_bytes(dr->cl, task->tp, task->pt, WINDOW_QUOTA).per_s);
 
 	if (writes < 0 &&
-		(!dr->fa->growth || task->part->bytes < IDLE_BYTES ||
-			drive_is_past(dr, dr->began_at, MEASURE_MS)))
+		(task->part->bytes < IDLE_BYTES || drive_is_past(dr, dr->began_at, MEASURE_MS)))
 		return 0;
 	/* Copies of under a second would leave the throttle unused if they went one at a time. */
 	if (writes < 0 && task->part->bytes < run_throttle_now(dr->run))

@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Feeds the gauges of a broker's replicas, by comparing each report of sizes with the last one. */
+#include "base/array.h"
+#include "core/rates/rates.h"
+#include "core/throttles/throttle.h"
+#include "core/throttles/throttle_effect.h"
+#include "core/traffic/answers.h"
+
+struct size_comparison {
+	const struct cluster *cl;
+	int32_t broker;
+	const struct disks *last;
+	struct disks *fresh;
+
+	/* Of the replicas that reassignments add to the broker. */
+	int64_t copied;
+	bool has_copy, has_throttle;
+};
+
+const struct replica_growth *replica_growth_find(
+	const struct disks *ds, const struct disk_replica *re)
+{
+	size_t place = (size_t)(re - ds->replicas);
+	size_t at = lower_bound(i, ds->n_growing, ds->growing[i].at < place);
+
+	return at < ds->n_growing && ds->growing[at].at == place ? &ds->growing[at] : NULL;
+}
+
+bool disk_replica_is_copy(const struct cluster *cl, int32_t broker, const struct disk_replica *re)
+{
+	const struct partition *pt = cluster_partition_find(cl, re->topic, re->partition);
+
+	return re->is_future ||
+		(pt && (pt->flags & PT_KNOWN) && !ids_has(pt->isr, pt->n_isr, broker));
+}
+
+/* ---- the speed of copies ---- */
+
+/* Also true if a config is unknown. */
+static bool may_limit(const struct cluster *cl, const struct topic *tp, const struct partition *pt,
+	int32_t broker)
+{
+	bool leads = broker == pt->leader;
+	enum throttle_setting rate_setting = leads ? THROTTLE_LEADER_RATE : THROTTLE_FOLLOWER_RATE;
+	enum throttle_setting list_setting = leads ? THROTTLE_LEADER_LIST : THROTTLE_FOLLOWER_LIST;
+	struct throttle_list list;
+	int64_t rate;
+
+	if (throttle_rate_on(cl, broker, rate_setting, &rate) && rate == INT64_MAX)
+		return false;
+	bool is_known = throttle_list_of(tp, list_setting, &list);
+	bool is_listed = is_known && throttle_list_has(&list, pt->id, broker);
+
+	throttle_list_fini(&list);
+	return is_listed || !is_known;
+}
+
+static void count_copy(struct size_comparison *cmp, const struct disk_replica *re, int64_t gain)
+{
+	const struct topic *tp = cluster_topic_find(cmp->cl, re->topic);
+	const struct partition *pt = topic_partition_find(tp, re->partition);
+
+	if (!pt || re->is_future || !ids_has(partition_adding(pt), pt->n_adding, cmp->broker))
+		return;
+	cmp->copied = disk_bytes_plus(cmp->copied, gain);
+	cmp->has_copy = true;
+	if (!cmp->has_throttle)
+		cmp->has_throttle = may_limit(cmp->cl, tp, pt, cmp->broker) ||
+			may_limit(cmp->cl, tp, pt, pt->leader);
+}
+
+/* A throttled rate says nothing about the broker. The first window covers only a part of a copy. */
+static void measure_copies(const struct size_comparison *cmp)
+{
+	struct copy_speed speed = cmp->last->copy_speed;
+
+	if (!cmp->has_copy || cmp->has_throttle)
+		return;
+	if (speed.time >= QUOTA_WINDOW_MS)
+		gauge_add(&speed.gauge, cmp->copied, cmp->fresh->apart);
+	speed.time += cmp->fresh->apart;
+	speed.highest = larger(speed.highest, rate_whole(gauge_rate(&speed.gauge, WINDOW_QUOTA)));
+	cmp->fresh->copy_speed = speed;
+}
+
+/* ---- replicas ---- */
+
+static void keep(struct disks *fresh, const struct disk_replica *re, struct replica_growth growth)
+{
+	growth.at = (uint32_t)(re - fresh->replicas);
+	*array_push(fresh->growing, fresh->n_growing, fresh->cap_growing) = growth;
+}
+
+static void sample_new_replica(struct size_comparison *cmp, const struct disk_replica *re)
+{
+	bool is_copy = disk_replica_is_copy(cmp->cl, cmp->broker, re);
+
+	if (is_copy || re->size_bytes > 0)
+		keep(cmp->fresh, re, (struct replica_growth){ .is_copy = is_copy });
+}
+
+/* `was` is the same replica in the last report. */
+static void sample_replica(
+	struct size_comparison *cmp, const struct disk_replica *was, const struct disk_replica *re)
+{
+	const struct replica_growth *old = replica_growth_find(cmp->last, was);
+	int64_t gain = larger(re->size_bytes, 0) - larger(was->size_bytes, 0);
+
+	if (!old && gain == 0)
+		return;
+	struct replica_growth growth = { .gauge = old ? old->gauge : cmp->last->idle };
+	bool was_copy = old && old->is_copy;
+
+	if (gain != 0 || was_copy)
+		growth.is_copy = disk_replica_is_copy(cmp->cl, cmp->broker, re);
+	if (growth.is_copy)
+		count_copy(cmp, re, gain);
+	/* A copy is faster than the producers, so its samples say nothing about them. */
+	if (was_copy && !growth.is_copy)
+		growth.gauge = (struct rate_gauge){ 0 };
+	else if (gain >= 0)
+		gauge_add(&growth.gauge, gain, cmp->fresh->apart);
+	growth.is_resting = gain == 0 && !gauge_has_risen(&growth.gauge, WINDOW_RECENT);
+	if (!growth.is_resting)
+		growth.has_shrunk = gain < 0 || (old && old->has_shrunk);
+
+	bool has_past = gauge_has_risen(&growth.gauge, WINDOW_MINUTES) ||
+		gauge_has_risen(&growth.gauge, WINDOW_SAMPLE);
+
+	if (!growth.is_resting || growth.is_copy || has_past)
+		keep(cmp->fresh, re, growth);
+}
+
+static bool is_before(const struct disk_replica *a, const struct disk_replica *b)
+{
+	return a->partition < b->partition ||
+		(a->partition == b->partition && a->is_future < b->is_future);
+}
+
+static void sample_replicas(struct size_comparison *cmp)
+{
+	const struct disk_replica *was = NULL;
+	size_t n_left = 0;
+
+	for (size_t i = 0; i < cmp->fresh->n_replicas; i++) {
+		const struct disk_replica *re = &cmp->fresh->replicas[i];
+
+		if (i == 0 || re->topic != re[-1].topic)
+			was = disks_topic(cmp->last, re->topic, &n_left);
+		for (; n_left > 0 && is_before(was, re); n_left--)
+			was++;
+		if (n_left > 0 && !is_before(re, was))
+			sample_replica(cmp, was, re);
+		else
+			sample_new_replica(cmp, re);
+	}
+}
+
+/* A broker that returns may have caught up by its next report. Those bytes aren't new writes. */
+static void mark_copies(struct size_comparison *cmp)
+{
+	for (size_t i = 0; i < cmp->fresh->n_replicas; i++) {
+		const struct disk_replica *re = &cmp->fresh->replicas[i];
+
+		if (disk_replica_is_copy(cmp->cl, cmp->broker, re))
+			keep(cmp->fresh, re, (struct replica_growth){ .is_copy = true });
+	}
+}
+
+void rates_take_sizes(
+	const struct cluster *cl, const struct broker *br, struct disks *fresh, mono_ms seen)
+{
+	const struct disks *last = br->disks;
+	struct size_comparison cmp = { .cl = cl, .broker = br->id, .last = last, .fresh = fresh };
+
+	fresh->seen = seen;
+	if (!last)
+		return;
+	fresh->copy_speed.highest = last->copy_speed.highest;
+	if (last->was_unreachable || last->broker_returned.ms || seen.ms < last->seen.ms) {
+		mark_copies(&cmp);
+		return;
+	}
+	fresh->apart = mono_since(seen, last->seen);
+	fresh->idle = last->idle;
+	gauge_add(&fresh->idle, 0, fresh->apart);
+	sample_replicas(&cmp);
+	measure_copies(&cmp);
+}
