@@ -121,6 +121,7 @@ struct disks {
 	size_t n_growing, cap_growing;
 	double led_per_s, written_per_s;
 	struct copy_speed copy_speed;
+	int64_t moved_unseen;        /* bytes of the moves between dirs that began and ended since the answer before */
 };
 
 enum { DISK_DIRS_MAX = 4096 };  /* per broker, bound on input */

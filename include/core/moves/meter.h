@@ -14,7 +14,8 @@ struct meter {
 		int64_t bytes;
 	} v[METER_SAMPLES]; /* oldest first */
 	size_t n;
-	mono_ms from; /* earlier samples are ignored */
+	mono_ms from;  /* earlier samples are ignored */
+	mono_ms began; /* when the total was 0; {0}: unknown, or before the window */
 };
 
 /* All {0} if unknown. */

@@ -33,7 +33,9 @@ struct run_lane {
 	bool is_between_dirs;
 	bool has_work, has_started; /* a copy remains; one of those was requested */
 	bool has_all_sizes;
-	bool is_measuring; /* the rate needs more readings */
+	bool is_measuring;  /* the rate needs more readings */
+	bool shares_leader; /* so the run has set a rate below its throttle */
+	bool is_at_floor;   /* the rate exceeds a throttle that is too low for Kafka */
 	int64_t left;
 	int64_t rate; /* of all copies under this throttle, also those of other runs and tools */
 	int64_t throttle; /* of this broker now, which may be below the run's; 0: none */

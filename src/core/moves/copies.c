@@ -42,6 +42,18 @@ struct copy *copy_on(const struct move *mv, int32_t broker)
 	return NULL;
 }
 
+/* The first report of a future replica already has its first burst. */
+static void note_beginning(struct moves *all, const struct broker *br, struct copy *copy)
+{
+	struct inflow *inflow = inflow_of(all, copy->broker, copy->is_between_dirs);
+
+	if (br->disks->apart == 0) /* the copy may be older than the first report */
+		return;
+	copy->meter.began = copy->seen;
+	if (inflow->copied == 0)
+		inflow->meter.began = copy->seen;
+}
+
 static void set_size(struct moves *all, const struct move *mv, struct copy *copy, int64_t size)
 {
 	struct inflow *inflow = inflow_of(all, copy->broker, copy->is_between_dirs);
@@ -88,6 +100,8 @@ static void read_sizes(struct moves *all, const struct move *mv, struct copy *co
 		br->disks_fact.seen.ms != copy->seen.ms) {
 		re = disks_replica(br->disks, mv->topic, mv->partition, move_is_between_dirs(mv));
 		copy->seen = br->disks_fact.seen;
+		if (copy->is_between_dirs && copy->size < 0)
+			note_beginning(all, br, copy);
 		if (re || (copy->size < 0 && disks_unread(br->disks) == 0))
 			set_size(all, mv, copy, re ? larger(re->size_bytes, 0) : 0);
 		meter_add(&copy->meter, copy->seen, copy->copied);
@@ -111,7 +125,7 @@ void copy_sample(struct moves *all, const struct move *mv, struct copy *copy)
 		follow_throttle(all, copy);
 	read_sizes(all, mv, copy);
 	if (copy->is_complete || copy->is_blocked || !broker_reports_sizes(all->cl, copy->broker)) {
-		copy->meter.n = 0;
+		copy->meter = (struct meter){ .from = copy->meter.from };
 		copy->grew = (mono_ms){ 0 };
 		return;
 	}
@@ -201,7 +215,7 @@ static int64_t rate_copy(
 	if (rate > 0 && rate <= copy->writes)
 		move_block(mv, MOVE_WRITES, copy->broker, (struct since){ 0 });
 	*eta = copy_eta(all, copy);
-	return meter_early_rate(&copy->meter, copy->throttle);
+	return meter_early_rate(&copy->meter, larger(copy->throttle, THROTTLE_FLOOR));
 }
 
 static int64_t sum_if_known(int64_t a, int64_t b)

@@ -69,6 +69,16 @@ struct pace inflow_pace(const struct inflow *inflow, int64_t limit)
 		&inflow->meter, inflow->metered_throttle, limit_with(limit, inflow->excess));
 }
 
+/* The samples from before a throttle fell would look like an excess. */
+int64_t inflow_rate(const struct inflow *inflow)
+{
+	int64_t rate = meter_early_rate(&inflow->meter, inflow->throttle);
+
+	if (rate > inflow->throttle && inflow->meter.v[0].at.ms <= inflow->lowered.ms)
+		return meter_early_rate(&inflow->steady, inflow->throttle);
+	return rate;
+}
+
 static int by_inflow_and_size(const void *a, const void *b)
 {
 	const struct copy *x = *(struct copy *const *)a, *y = *(struct copy *const *)b;
@@ -133,12 +143,26 @@ static void measure_excess(struct inflow *inflow, mono_ms seen)
 		more;
 
 	if (llabs(limit - inflow->steady_throttle) > limit / 10) {
+		if (limit < inflow->steady_throttle && inflow->steady_throttle < INT64_MAX)
+			inflow->lowered = seen;
 		inflow->steady = (struct meter){ .from = { seen.ms + 1 } };
 		inflow->steady_throttle = limit;
 	}
 	meter_add(&inflow->steady, seen, inflow->copied);
 	more = meter_exceeds(&inflow->steady, limit) ? meter_rate(&inflow->steady) - limit : 0;
 	inflow->excess = (double)(more < most ? more : most) / (double)limit;
+}
+
+/* A small replica can change its log dir between two reports. It uses the same throttle. */
+static void count_unseen_moves(const struct moves *all, struct inflow *inflow)
+{
+	const struct broker *br = cluster_broker_find(all->cl, inflow->broker);
+
+	if (!inflow->is_between_dirs || !br || !br->disks)
+		return;
+	if (inflow->counted.ms != br->disks->seen.ms)
+		inflow->copied = disk_bytes_plus(inflow->copied, br->disks->moved_unseen);
+	inflow->counted = br->disks->seen;
 }
 
 static void measure(const struct moves *all, struct inflow *inflow)
@@ -149,6 +173,7 @@ static void measure(const struct moves *all, struct inflow *inflow)
 		inflow->meter = meter_after_burst(all->mono);
 	if (inflow->meter.n == 0 || inflow->throttle < inflow->metered_throttle)
 		inflow->metered_throttle = inflow->throttle;
+	count_unseen_moves(all, inflow);
 	meter_add(&inflow->meter, seen, inflow->copied);
 	measure_excess(inflow, seen);
 	inflow->used = all->mono;
@@ -180,7 +205,7 @@ static void add_to_history(const struct moves *all, struct inflow *inflow)
 	for (int64_t step = now; step > before.last_step && step > now - HISTORY_STEPS; step--)
 		inflow->history[step % HISTORY_STEPS] = rate_in_step(&before, step);
 	if (inflow->used.ms) /* also in a short gap between two copies */
-		*rate = meter_early_rate(&inflow->meter, inflow->throttle);
+		*rate = inflow_rate(inflow);
 	else if (!broker_reports_sizes(all->cl, inflow->broker))
 		*rate = -1;
 	else
@@ -213,6 +238,8 @@ void inflows_sample(struct moves *all)
 			inflow->meter.n = inflow->steady.n = 0;
 			inflow->copied = inflow->used.ms = 0;
 		}
+		if (inflow->used.ms)
+			count_unseen_moves(all, inflow);
 		inflow->n_copies = 0;
 		inflow->left = inflow->writes = 0;
 	}

@@ -16,8 +16,10 @@ void meter_add(struct meter *meter, mono_ms at, int64_t bytes)
 		return;
 	if (meter->n > 0 && mono_since(at, meter->v[meter->n - 1].at) < MIN_STEP_MS)
 		return;
-	if (meter->n == METER_SAMPLES)
+	if (meter->n == METER_SAMPLES) {
 		memmove(meter->v, meter->v + 1, --meter->n * sizeof(*meter->v));
+		meter->began = (mono_ms){ 0 };
+	}
 	meter->v[meter->n++] = (struct meter_sample){ at, bytes };
 }
 
@@ -37,7 +39,7 @@ int64_t meter_rate(const struct meter *meter)
 }
 
 /* Less than a window can miss the jump of a throttled copy, or hold all of it. */
-int64_t meter_early_rate(const struct meter *meter, int64_t limit)
+static int64_t rate_after_burst(const struct meter *meter, int64_t limit)
 {
 	dur_ms span = span_of(meter);
 	double bytes, rate, least;
@@ -49,6 +51,22 @@ int64_t meter_early_rate(const struct meter *meter, int64_t limit)
 	rate = rate < (double)limit ? rate : (double)limit;
 	least = bytes * 1000 / QUOTA_WINDOW_MS;
 	return bytes > 0 ? (int64_t)(rate > least ? rate : least) : -1;
+}
+
+/* Under a low throttle, the first burst can be most of a copy. A run's report counts it too. */
+int64_t meter_early_rate(const struct meter *meter, int64_t limit)
+{
+	int64_t rate = rate_after_burst(meter, limit);
+
+	if (rate < 0 || rate >= limit || limit == INT64_MAX || !meter->began.ms)
+		return rate;
+	const struct meter_sample *last = &meter->v[meter->n - 1];
+	dur_ms time = dur_longer(mono_since(last->at, meter->began), span_of(meter));
+	double mean = (double)last->bytes * 1000 / (double)time;
+
+	if (mean >= (double)limit)
+		return limit;
+	return mean > (double)rate ? (int64_t)mean : rate;
 }
 
 bool meter_exceeds(const struct meter *meter, int64_t limit)

@@ -44,7 +44,9 @@ struct inflow {
 	int64_t metered_throttle; /* the lowest since the meter began */
 	struct meter steady;      /* since the throttle last changed */
 	int64_t steady_throttle;
-	double excess; /* the share by which whole fetches exceed the throttle, as measured */
+	mono_ms lowered; /* when the throttle last fell */
+	mono_ms counted; /* the last report whose unseen moves are in `copied` */
+	double excess;   /* the share by which whole fetches exceed the throttle, as measured */
 	int64_t history[HISTORY_STEPS]; /* a ring of rates, by the number of the step */
 	int64_t first_step, last_step;  /* that it has had; 0: none */
 
@@ -115,6 +117,8 @@ struct inflow *inflow_of(struct moves *all, int32_t broker, bool is_between_dirs
 const struct inflow *inflow_find(const struct moves *all, int32_t broker, bool is_between_dirs);
 /* Adds up all->running. */
 void inflows_sample(struct moves *all);
+/* The rate to show. -1: unknown. */
+int64_t inflow_rate(const struct inflow *inflow);
 /* Fills in the history of the lane. */
 void inflow_read_history(const struct moves *all, mono_ms now, struct run_lane *lane);
 /* The rate to expect if the throttle allows `limit` from now on. `inflow` may be NULL. */

@@ -15,10 +15,10 @@ enum { LANE_SENT = COPY_NONE, LANE_KINDS };
 struct copy_lane {
 	int64_t left, running_left, largest, writes, floor;
 	size_t n_running;
-	int64_t throttle; /* of a run that still sets rates; 0: none */
+	int64_t throttle;      /* of a run that still sets rates; 0: none */
 	const struct run *run; /* whose timetable varies that throttle; NULL: none */
-	int64_t wanted;   /* the rate that this run has set on the broker; 0: none */
-	mono_ms seen;     /* when `left` was true */
+	int64_t wanted;        /* the rate that this run has set on the broker; 0: none */
+	mono_ms seen;          /* when `left` was true */
 	bool is_planned, has_work, has_started, lacks_sizes;
 };
 
@@ -342,7 +342,7 @@ static void add_lane(struct tally *ta, struct copy_lane lane, int32_t broker, in
 {
 	const struct inflow *inflow =
 		kind == LANE_SENT ? NULL : inflow_find(ta->all, broker, kind == COPY_BETWEEN_DIRS);
-	int64_t rate = inflow ? meter_early_rate(&inflow->meter, inflow->throttle) : -1;
+	int64_t rate = inflow ? inflow_rate(inflow) : -1;
 	struct eta eta;
 
 	if (kind != LANE_SENT) {
@@ -425,6 +425,15 @@ static struct run_lane run_lane_of(struct tally *ta, const struct run *run, int3
 		out.is_measuring = out.rate < 0 && !ta->pr.stuck;
 	else if (!lane->has_started)
 		out.rate = 0;
+	if (!lane->has_work || run->mode == RUN_PAUSED || out.throttle == 0)
+		return out;
+	/* A short window can have one more fetch of each copy. */
+	bool is_near_floor =
+		inflow && out.throttle < inflow->floor && out.rate <= 2 * inflow->floor;
+
+	out.is_at_floor = is_near_floor && out.rate > out.throttle;
+	out.shares_leader = out.throttle == lane->wanted &&
+		out.throttle < lane->throttle - lane->throttle / 100;
 	return out;
 }
 

@@ -99,6 +99,17 @@ static void sample_new_replica(struct size_comparison *cmp, const struct disk_re
 		keep(cmp->fresh, re, (struct replica_growth){ .is_copy = is_copy });
 }
 
+/* The replica has changed its log dir, and no report has listed its future replica. */
+static bool has_moved_unseen(const struct size_comparison *cmp, const struct disk_replica *was,
+	const struct disk_replica *re)
+{
+	bool has_same_dirs = cmp->last->n_dirs == cmp->fresh->n_dirs;
+
+	if (was->dir == re->dir || !has_same_dirs || cmp->fresh->n_twice > 0)
+		return false;
+	return !disks_replica(cmp->last, re->topic, re->partition, true);
+}
+
 /* `was` is the same replica in the last report. */
 static void sample_replica(
 	struct size_comparison *cmp, const struct disk_replica *was, const struct disk_replica *re)
@@ -106,6 +117,9 @@ static void sample_replica(
 	const struct replica_growth *old = replica_growth_find(cmp->last, was);
 	int64_t gain = larger(re->size_bytes, 0) - larger(was->size_bytes, 0);
 
+	if (has_moved_unseen(cmp, was, re))
+		cmp->fresh->moved_unseen =
+			disk_bytes_plus(cmp->fresh->moved_unseen, re->size_bytes);
 	if (!old && gain == 0)
 		return;
 	struct replica_growth growth = { .gauge = old ? old->gauge : cmp->last->idle };

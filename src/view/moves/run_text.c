@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "core/run/run_counts.h"
-#include "core/throttles/throttle_advice.h"
 #include "core/throttles/lag_limit.h"
+#include "core/throttles/throttle_advice.h"
 
 bool run_entry_is_open(const struct run_entry *entry)
 {
@@ -211,6 +211,9 @@ const char *run_timetable_text(const struct run_entry *entry, wall_ms now, struc
 	if (entry->held == HELD_BY_NONE)
 		return arena_printf(ar, "Inactive, because no process drives the run: %s",
 			run->settings.plan.timetable);
+	if (entry->is_stalled)
+		return arena_printf(ar, "Inactive, because the driver is stalled: %s",
+			run->settings.plan.timetable);
 	if (entry->error && run_has_varying_rate(run))
 		return "Inactive, because the run can send nothing. " RUN_RATE_STAYS;
 	struct timetable tt = plan_timetable(&run->settings.plan, now);
@@ -277,7 +280,10 @@ const char *run_give_way_text(const struct run_entry *entry, wall_ms now, struct
 	else
 		strbuf_printf(&text, "No group that matches %.*s is more than %s behind.",
 			n_pattern, limit, limit + n_pattern + 1);
-	if (run->lag_throttle)
+	/* A timetable can be lower still. */
+	bool is_limiting = run->lag_throttle && run->lag_throttle <= run_throttle_now(run);
+
+	if (is_limiting)
 		strbuf_printf(&text, " The throttle is limited to %s.",
 			throttle_rate_text(run->lag_throttle, ar));
 	if (run_blocking_group(run))
@@ -286,10 +292,10 @@ const char *run_give_way_text(const struct run_entry *entry, wall_ms now, struct
 			"kafops ignores the group.",
 			worst->failure ? "stays" : "halves while the copies can still finish",
 			UNITS_DUR(LAG_PATIENCE_MS));
-	else if (run->lag_throttle && entry->status && entry->status->rises_at.ms > now.ms)
+	else if (is_limiting && entry->status && entry->status->rises_at.ms > now.ms)
 		strbuf_printf(&text, " That doubles in %s.",
 			UNITS_DUR(entry->status->rises_at.ms - now.ms + 999));
-	else if (run->lag_throttle)
+	else if (is_limiting)
 		strbuf_put(&text, " That doubles in steps.");
 	return strbuf_to_arena(&text, ar);
 }

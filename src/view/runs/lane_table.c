@@ -121,6 +121,8 @@ static const char *gauge_text(const struct lane_table *table, const struct run_l
 		return "broker is down";
 	if (is_paused || is_idle(lane))
 		remark = is_paused ? "paused" : "waiting";
+	else if (lane->is_at_floor)
+		remark = "at minimum";
 	else if (throttle > 0 && !str_same(own, rate_text(table, throttle_of(table->run, lane))))
 		remark = arena_printf(table->ar, "of %s", own);
 	if (lane->rate < 0 && !is_idle(lane)) /* an empty bar would mean that nothing arrives */
@@ -155,8 +157,10 @@ static void put_lane(const struct lane_table *table, const struct run_lane *lane
 	const char *rate = lane->is_measuring ? "measuring" : rate_text(table, lane->rate);
 	SCOPED_STRBUF(row);
 
-	strbuf_printf(&row, "%6d %10s  %-*s ", lane->broker, is_idle(lane) ? "-" : rate,
-		table->bar + REMARK_COLUMNS, gauge_text(table, lane));
+	if (is_idle(lane) || !lane->has_work) /* the rate of the run leaves it out too */
+		rate = "-";
+	strbuf_printf(&row, "%6d %10s  %-*s ", lane->broker, rate, table->bar + REMARK_COLUMNS,
+		gauge_text(table, lane));
 	put_history(&row, table, lane);
 	strbuf_printf(&row, " %9s %5s",
 		lane->left == 0 && !lane->has_all_sizes
@@ -164,6 +168,23 @@ static void put_lane(const struct lane_table *table, const struct run_lane *lane
 			: UNITS_BYTES_SO_FAR(lane->left, lane->has_all_sizes),
 		used < 0 ? "?" : arena_printf(table->ar, "%d%%", used));
 	page_wide_row(&table->view->page, strbuf_to_arena(&row, table->ar), style);
+}
+
+/* Says why the figures of a row differ from the throttle in the heading. */
+static void put_reasons(struct page *pg, const struct run_lane *lanes, size_t n)
+{
+	bool is_at_floor = false, shares_leader = false;
+
+	for (size_t i = 0; i < n; i++) {
+		is_at_floor |= lanes[i].is_at_floor;
+		shares_leader |= lanes[i].shares_leader && !lanes[i].is_at_floor;
+	}
+	if (shares_leader)
+		page_text(pg, "", "Brokers that copy from the same leader share the throttle.",
+			CELL_DIM);
+	if (is_at_floor)
+		page_text(pg, "", "Kafka can't slow a copy below one fetch (up to 1 MiB) in 11 s.",
+			CELL_DIM);
 }
 
 static struct lane_table measure(struct view *view, const struct run *run, struct run_lanes lanes)
@@ -208,5 +229,6 @@ struct run_lanes run_put_lanes(
 			arena_printf(table.ar, "and %zu more with fewer bytes left, below the log",
 				lanes.n - n),
 			CELL_DIM);
+	put_reasons(&view->page, lanes.v, n);
 	return (struct run_lanes){ lanes.v + n, lanes.n - n };
 }

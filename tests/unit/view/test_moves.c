@@ -957,6 +957,103 @@ static void an_early_rate_is_not_fooled_by_the_jumps_of_a_throttle(void **state)
 	assert_int_equal(meter_early_rate(&meter, MB), -1);
 }
 
+static void a_lowered_throttle_does_not_show_the_earlier_rate(void **state)
+{
+	start_run();
+	throttle_target(12 << 20);
+	for (int i = 1; i <= 6; i++)
+		sizes(1000, 120 * i);
+	run->varied_throttle = 6 << 20;
+	throttle_target(6 << 20);
+	sizes(1000, 780);
+	assert_shows(&progress_page, "4  measuring");
+	sizes(1000, 840);
+	assert_shows(&progress_page, "4  5.7 MiB/s");
+	assert_int_equal(progress_of(all, NULL, &entry, now()).sum.rate, 6 * MB);
+}
+
+/* The run gives half of its throttle to broker 4, which receives 1 MB in 10 s. */
+static void share_throttle(int64_t throttle)
+{
+	const struct run_rate rate = {
+		.broker = 4, .setting = THROTTLE_FOLLOWER_RATE, .wanted = throttle / 2
+	};
+
+	start_run();
+	run->varied_throttle = throttle;
+	run->rates = mem_dup(&rate, sizeof(rate));
+	run->n_rates = 1;
+	throttle_target(rate.wanted);
+	for (int i = 1; i <= 3; i++)
+		sizes(1000, i);
+}
+
+static void a_rate_above_a_tiny_throttle_is_explained(void **state)
+{
+	share_throttle(40000);
+	assert_shows(&progress_page, "98 KiB/s  [##########] at minimum");
+	assert_shows(&progress_page, "Kafka can't slow a copy");
+}
+
+static void a_share_of_the_throttle_is_explained(void **state)
+{
+	share_throttle(400 << 10);
+	assert_shows(&progress_page, "] of 200 KiB/s");
+	assert_shows(&progress_page, "share the throttle");
+	assert_lacks(&progress_page, "Kafka can't slow a copy");
+}
+
+static void the_page_names_only_the_throttle_in_force(void **state)
+{
+	start_run();
+	run->settings.plan.give_way = "billing=2m";
+	run->settings.plan.timetable = "00:00-01:00=1MiB";
+	run->settings.plan.zone = "0:0";
+	run->lag_throttle = run->varied_throttle = 6 << 20;
+	assert_shows(&progress_page, "limited to");
+	run->varied_throttle = 1 << 20;
+	assert_lacks(&progress_page, "limited to");
+	entry.is_stalled = true;
+	entry.holder = "process 7 on ops2";
+	assert_shows(&progress_page, "TIMETABLE Inactive");
+}
+
+/* Broker 3 reports 14 s after its last report. Returns the rate of all moves. */
+static int64_t dir_sizes(const char *in_a, const char *in_b)
+{
+	const char *lines = arena_printf(
+		ar, "dir /a\nholds orders 0 size=9000000\n%sdir /b\n%sdisks 3\n", in_a, in_b);
+
+	fx->at += 14000;
+	for (const char *at = lines; (at = strchr(at, '\n')); at++)
+		fx->at -= 1000; /* each line of the fixture takes a second */
+	report(lines);
+	return progress_of(all, NULL, NULL, now()).sum.rate;
+}
+
+static void a_log_dir_rate_counts_the_first_burst_like_the_report(void **state)
+{
+	load("fixture-a.zktree");
+	report("link 3 up\n");
+	set("/config/brokers/3",
+		"{\"version\":1,\"config\":{\"replica.alter.log.dirs.io.max.bytes.per.second\":"
+		"\"50000\"}}");
+	dir_sizes("", "");
+	dir_sizes("", "holds orders 0 size=1000000 future\n");
+	assert_int_equal(dir_sizes("", "holds orders 0 size=1064000 future\n"), 76000);
+	assert_int_equal(update()->progress.rate, 76000);
+}
+
+static void a_log_dir_rate_counts_moves_between_two_reports(void **state)
+{
+	load("fixture-a.zktree");
+	report("link 3 up\n");
+	dir_sizes("holds orders 1 size=1000000\n", "holds orders 0 size=1000 future\n");
+	assert_int_equal(
+		dir_sizes("", "holds orders 0 size=65000 future\nholds orders 1 size=1000000\n"),
+		76000);
+}
+
 static void a_run_names_the_leader_throttle_that_slows_it(void **state)
 {
 	start_run();
@@ -1203,6 +1300,12 @@ UNIT_MAIN()
 		TEST(a_slow_copy_fills_one_sign_of_its_bar),
 		TEST(a_move_that_is_seen_before_its_throttle_keeps_the_brokers_rate),
 		TEST(an_early_rate_is_not_fooled_by_the_jumps_of_a_throttle),
+		TEST(a_lowered_throttle_does_not_show_the_earlier_rate),
+		TEST(a_rate_above_a_tiny_throttle_is_explained),
+		TEST(a_share_of_the_throttle_is_explained),
+		TEST(the_page_names_only_the_throttle_in_force),
+		TEST(a_log_dir_rate_counts_the_first_burst_like_the_report),
+		TEST(a_log_dir_rate_counts_moves_between_two_reports),
 		TEST(a_run_names_the_leader_throttle_that_slows_it),
 		TEST(a_run_says_that_it_restored_an_earlier_throttle),
 		TEST(a_cancel_that_worked_says_so),
