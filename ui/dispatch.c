@@ -24,10 +24,10 @@ enum { CONSOLE_WHEEL_ROWS = 3, CONSOLE_REPLAY_STEP_MS = 10000 };
 /* ---- screens ----------------------------------------------------------------- */
 
 /* The key of the topics shows all topics, also after a filter was typed. */
-static void console_view_by_key(struct console *co, const struct view_type *type)
+static void console_view_by_key(struct console *co, enum action a)
 {
-	console_view(co, type);
-	if (type == &topic_list && screens_top(&co->st)->qu.text[0])
+	console_view(co, view_named(keymap_row(a)->name));
+	if (a == ACTION_VIEW_TOPICS && screens_top(&co->st)->qu.text[0])
 		console_filter(co, "");
 }
 
@@ -238,20 +238,15 @@ static void console_act(struct console *co, enum action a, const char *arg)
 			console_quit(co);
 		break;
 	case ACTION_ESCAPE: console_escape(co); break;
-	case ACTION_VIEW_OVERVIEW ... ACTION_TOPIC - 1: console_view_by_key(co, view_named(keymap_row(a)->name)); break;
+	case ACTION_VIEW_OVERVIEW ... ACTION_TOPIC - 1: console_view_by_key(co, a); break;
 	case ACTION_TOPIC: console_open_topic(co, arg); break;
 	case ACTION_PAUSE: console_freeze(co); break;
 	case ACTION_COPY:
 	case ACTION_RUN_COPY:
 	case ACTION_STRAYS_COPY:
 	case ACTION_COPY_COMMAND: console_copy(co); break;
-	case ACTION_SAVE_VALUE:
-	case ACTION_WRITE:
-		if (*arg)
-			console_write(co, arg, false);
-		else
-			console_write_open(co);
-		break;
+	case ACTION_SAVE_VALUE: console_save_value(co, arg); break;
+	case ACTION_WRITE: console_write(co, arg); break;
 	case ACTION_REPAINT: canvas_repaint(); break;
 	case ACTION_RECONNECT: session_reconnect(co->ss); break;
 	case ACTION_SUSPEND: term_suspend(); break;
@@ -294,14 +289,12 @@ static void console_accept(struct console *co)
 	prompt_close(&co->pr, true);
 	switch (kind) {
 	case PROMPT_COMMAND: console_run(co, line); break;
-	case PROMPT_FILE: console_write(co, line, false); break;
+	case PROMPT_FILE: co->save(co, line, false); break;
 	case PROMPT_OVERWRITE:
 		if (!console_is_yes(line))
 			console_say(co, false, "%s is unchanged.", co->file);
-		else if (co->file_is_marks)
-			console_marks_save(co, co->file, true);
 		else
-			console_write(co, co->file, true);
+			co->save(co, co->file, true);
 		break;
 	case PROMPT_PATTERN:
 	case PROMPT_CONFIRM: break;

@@ -40,6 +40,8 @@ struct ui_question {
 	bool is_file;       /* Tab completes the name of a file */
 };
 
+typedef void console_save_fn(struct console *co, const char *path, bool overwrite);
+
 struct console {
 	struct session *ss;
 	const struct options *opt;
@@ -65,7 +67,7 @@ struct console {
 	struct query before;             /* the filter before the prompt that changes it, */
 	struct tablewin before_tw;       /* and where the cursor was */
 	char file[LINEEDIT_MAX];         /* to be overwritten, if the answer is yes, */
-	bool file_is_marks;              /* by the marks; else by the view */
+	console_save_fn *save;           /* writes the file that the prompt asks about */
 	char message[CONSOLE_MESSAGE_MAX];
 	bool is_bad;                     /* the message is about something that failed */
 	bool is_until_deleted;           /* the message says that topics are queued: it goes when they are deleted */
@@ -135,10 +137,11 @@ enum prompt_result console_answer_key(struct console *co, const struct term_even
 
 /* console_out.c: what leaves the program: a row's name, a view as a file */
 void console_copy(struct console *co);
-void console_write_open(struct console *co);
-void console_write(struct console *co, const char *path, bool overwrite);
+/* Both ask for the path if it is empty. */
+void console_write(struct console *co, const char *path);
+void console_save_value(struct console *co, const char *path);
 /* Says why a file wasn't written, or asks whether to overwrite it. */
-void console_file_failed(struct console *co, const char *path, bool is_marks, const struct err *err);
+void console_file_failed(struct console *co, const char *path, console_save_fn *save, const struct err *err);
 
 /* console_marks.c: topics marked by hand, and sets of them as files */
 void console_mark(struct console *co);

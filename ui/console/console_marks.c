@@ -200,7 +200,7 @@ void console_marks_save(struct console *co, const char *path, bool overwrite)
 		console_say(co, left_out > 0, "%zu topic%s saved to %s%s", n - left_out, n - left_out == 1 ? "" : "s", path,
 			    left_out > 0 ? "; names that Kafka doesn't allow were left out" : "");
 	} else {
-		console_file_failed(co, path, true, &err);
+		console_file_failed(co, path, console_marks_save, &err);
 	}
 }
 

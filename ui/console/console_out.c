@@ -49,18 +49,10 @@ static bool has_value(struct console *co)
 	return !why;
 }
 
-void console_write_open(struct console *co)
+static void ask_for_path(struct console *co, console_save_fn *save, const char *proposal)
 {
-	const struct screen *sc = screens_top(&co->st);
-	char name[LINEEDIT_MAX];
-
-	if (sc->type != &peek_page)
-		str_printf(name, sizeof(name), "kafops-%s.txt", sc->type->write ? sc->view->arg : sc->type->tab);
-	else if (has_value(co))
-		str_printf(name, sizeof(name), "%s-%d-%lld.value", co->peek->topic, co->peek->partition, (long long)co->peek->search.found[co->peek->isolation].offset);
-	else
-		return;
-	prompt_open(&co->pr, PROMPT_FILE, name);
+	co->save = save;
+	prompt_open(&co->pr, PROMPT_FILE, proposal);
 }
 
 /* "cluster 9lkx... at zk1:2181/kafka, 2026-03-14T03:00:13.000Z, /clicks/, worst, then name" */
@@ -75,14 +67,14 @@ static const char *console_about(const struct console *co)
 		   screen_table(sc)->sort_text);
 }
 
-void console_file_failed(struct console *co, const char *path, bool is_marks, const struct err *err)
+void console_file_failed(struct console *co, const char *path, console_save_fn *save, const struct err *err)
 {
 	if (err->code != ERR_REFUSED) {
 		console_say(co, true, "%s", err->text);
 		return;
 	}
 	str_printf(co->file, sizeof(co->file), "%s", path);
-	co->file_is_marks = is_marks;
+	co->save = save;
 	prompt_open(&co->pr, PROMPT_OVERWRITE, "");
 }
 
@@ -90,10 +82,12 @@ static void write_value(struct console *co, const char *path, bool overwrite)
 {
 	struct err err = { 0 };
 
+	if (!has_value(co))
+		return;
 	if (markfile_save_value(path, overwrite, co->peek->contents[co->peek->isolation], &err))
 		console_say(co, false, "Saved the value to %s.", path);
 	else
-		console_file_failed(co, path, false, &err);
+		console_file_failed(co, path, write_value, &err);
 }
 
 /* The end of the name chooses the format of a table. */
@@ -117,17 +111,31 @@ static void write_view(struct console *co, const char *path, bool overwrite)
 	else
 		export_text(&text, about, tb, head, screen_head(sc, head), term_is_ascii());
 	if (!markfile_export(path, overwrite, &text, &err))
-		console_file_failed(co, path, false, &err);
+		console_file_failed(co, path, write_view, &err);
 	else if (sc->type->write)
 		console_say(co, false, "Saved to %s.", path);
 	else
 		console_say(co, false, "%zu row%s written to %s", tb->n_rows, tb->n_rows == 1 ? "" : "s", path);
 }
 
-void console_write(struct console *co, const char *path, bool overwrite)
+void console_write(struct console *co, const char *path)
 {
-	if (screens_top(&co->st)->type != &peek_page)
-		write_view(co, path, overwrite);
+	const struct screen *sc = screens_top(&co->st);
+	const char *subject = sc->type->write ? sc->view->arg : sc->type->tab;
+
+	if (*path)
+		write_view(co, path, false);
+	else
+		ask_for_path(co, write_view, arena_printf(co->key_ar, "kafops-%s.txt", subject));
+}
+
+void console_save_value(struct console *co, const char *path)
+{
+	const struct peek *pk = co->peek;
+	long long offset = pk->search.found[pk->isolation].offset;
+
+	if (*path)
+		write_value(co, path, false);
 	else if (has_value(co))
-		write_value(co, path, overwrite);
+		ask_for_path(co, write_value, arena_printf(co->key_ar, "%s-%d-%lld.value", pk->topic, pk->partition, offset));
 }

@@ -101,16 +101,17 @@ static void copy(const struct view *view, const char *key, struct strbuf *out)
 		strbuf_put(out, row_of(&it)->topic);
 }
 
+/* The event that is open, or else the one of the row. */
 static const struct timeline_event *event_under_cursor(const struct view *view, const char *key)
 {
-	return event_named(view, view->type == &event_list ? key : view->arg);
+	return event_named(view, view->arg ? view->arg : key);
 }
 
 bool event_topic_target(const struct view *view, const char *key, struct view_target *to)
 {
 	const struct timeline_event *ev = event_under_cursor(view, key);
 	struct item it;
-	bool has_row = view->type == &event_row_list && view_item(view, key, &it);
+	bool has_row = view->arg && view_item(view, key, &it);
 	const char *topic;
 
 	if (!ev)

@@ -188,14 +188,14 @@ bool problem_page_moves_controller(const struct view *view)
 {
 	const struct last_seen *last = view->state;
 
-	return view->type == &problem_page && !last->solved.ms && last->problem.moves_controller;
+	return !last->solved.ms && last->problem.moves_controller;
 }
 
 bool problem_page_has_command(const struct view *view)
 {
 	const struct last_seen *last = view->state;
 
-	return view->type == &problem_page && last->is_seen && *last->problem.command;
+	return last->is_seen && *last->problem.command;
 }
 
 const struct view_type problem_page = {
