@@ -29,18 +29,12 @@ enum { N_COMMANDS = sizeof(commands) / sizeof(commands[0]), N_OPTIONS = sizeof(o
 
 static const char *views(void)
 {
-	static const struct { const char *id, *name; } actions[] = {
-#define ACTION(id, name, keys, label, where, help) { #id, name },
+	static const char names[] =
+#define TAB(id, name, keys, type, help, rank, mark) " " name
 #include "ui/terminal/actions.def"
-	};
-	static char list[256];
-	size_t n = 0;
+		;
 
-	if (list[0] == '\0')
-		for (size_t i = 0; i < sizeof(actions) / sizeof(actions[0]); i++)
-			if (strncmp(actions[i].id, "VIEW_", 5) == 0 && n < sizeof(list))
-				n += (size_t)snprintf(list + n, sizeof(list) - n, "%s%s", n ? " " : "", actions[i].name);
-	return list;
+	return names + 1;
 }
 
 /* The words that the option takes; NULL if it takes anything. tests/install/completion.sh compares them with the program. */

@@ -18,15 +18,21 @@
 #include "ui/terminal/term.h"
 #include "view/events/event_views.h"
 #include "view/overview/overview_views.h"
+#include "view/plans/plan_form.h"
 
 enum { CONSOLE_WHEEL_ROWS = 3, CONSOLE_REPLAY_STEP_MS = 10000 };
 
 /* ---- screens ----------------------------------------------------------------- */
 
+static const struct view_type *const view_of_action[ACTION_COUNT] = {
+#define VIEW(id, name, keys, type, help) [ACTION_VIEW_##id] = &(type),
+#include "ui/terminal/actions.def"
+};
+
 /* The key of the topics shows all topics, also after a filter was typed. */
 static void console_view_by_key(struct console *co, enum action a)
 {
-	console_view(co, view_named(keymap_row(a)->name));
+	console_view(co, view_of_action[a]);
 	if (a == ACTION_VIEW_TOPICS && screens_top(&co->st)->qu.text[0])
 		console_filter(co, "");
 }
@@ -170,6 +176,10 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	arena_clear(co->key_ar);
 	if (planner_act(co, a, arg) || runs_act(co, a) || console_command_act(co, a, arg))
 		return;
+	if (view_of_action[a]) {
+		console_view_by_key(co, a);
+		return;
+	}
 	switch (a) {
 	case ACTION_OPEN:
 		if (!console_acts_enter(co))
@@ -238,7 +248,6 @@ static void console_act(struct console *co, enum action a, const char *arg)
 			console_quit(co);
 		break;
 	case ACTION_ESCAPE: console_escape(co); break;
-	case ACTION_VIEW_OVERVIEW ... ACTION_TOPIC - 1: console_view_by_key(co, a); break;
 	case ACTION_TOPIC: console_open_topic(co, arg); break;
 	case ACTION_PAUSE: console_freeze(co); break;
 	case ACTION_COPY:

@@ -52,7 +52,7 @@ styled() { tmx capture-pane -pe | grep -m1 -F -- "$1" | sed -E $'s/(\x1b\\[[0-9;
 is "the cursor row has one style" "$(styled '> ' | tr -cd '>@')" '>'
 keys 3 Down
 is "only the state of a broker that is down has a colour" "$(styled kafka03 | grep -o '@down@')" @down@
-ok "line 2 keeps the help's key next to marks" screen_has -E '^1overview 2topics! .* 9events 0groups \?'
+ok "line 2 keeps the help's key next to marks" screen_has -E '^1overview 2topics! .* 9events 0groups .*\?'
 keys 1 Down
 is "only the verdict of the headline has a colour" "$(styled UNHEALTHY | grep -o 'UNHEALTHY@')" UNHEALTHY@
 is "... and only the state of a cause" "$(styled 'Broker 3' | grep -o 'is @down@')" 'is @down@'

@@ -78,5 +78,5 @@ ok 'after an hour, the headline has forgotten' screen_lacks 'was offline'
 # ---- line 2 ----
 console_start replay "$TRACES/cluster.trace" --at 13
 keys P
-ok 'marks and PAUSED fit next to ten views' screen_has -E '^1overview 2topics! 3brokers! .* 9events 0groups \? +PAUSED$'
+ok 'marks and PAUSED fit next to ten views' screen_has -E '^1overview 2topics! 3brokers! .* 9events 0groups .*\? +PAUSED$'
 done_testing

@@ -84,7 +84,7 @@ struct console {
 	uint64_t quit_told;              /* the request that has no answer yet, of which was said that another q leaves it alone; 0 none */
 	int width, height;               /* of the terminal, as last painted */
 	int table_y;                     /* line of the table's header, as last painted */
-	int tab_ends[TABS_MAX];          /* the column after each tab of line 2, as last painted */
+	int tab_ends[N_TABS];            /* the column after each tab of line 2, as last painted */
 	struct arena *ar;                /* scratch */
 	struct arena *key_ar;            /* cleared before each action, so it lasts as long as a question */
 };

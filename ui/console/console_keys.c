@@ -32,7 +32,7 @@ void console_say_elsewhere(struct console *co, int32_t key)
 	else if ((console_where(co) & IN_DELETIONS) && keymap_find(opened, key) != ACTION_NONE)
 		console_say(co, false, "%s works in an opened deletion. Press Enter to open one.", text);
 	else if (v && v->type->where != IN_HELP)
-		console_say(co, false, "%s does nothing here. It works in %s: press %s.", text, tab_name(v), v->key);
+		console_say(co, false, "%s does nothing here. It works in %s: press %s.", text, tab_name(v), tab_key(v, co->ar));
 	else
 		console_say(co, false, "%s does nothing here. Press ? for the keys.", text);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The table of the numbered views, and how their tabs share line 2. */
+/* When a numbered view needs attention, and how the tabs share line 2. */
 #include "ui/console/tabs.h"
 
 #include <string.h>
@@ -75,23 +75,11 @@ static bool has_group_in_trouble(const struct console *co)
 }
 
 /* The help has the lowest rank, because the line of keys names it too. */
-static const struct tab tabs[] = {
-	{ "1", ACTION_VIEW_OVERVIEW, &overview_page, 100, NULL },
-	{ "2", ACTION_VIEW_TOPICS, &topic_list, 90, has_degraded_partition },
-	{ "3", ACTION_VIEW_BROKERS, &broker_list, 80, has_broker_down },
-	{ "4", ACTION_VIEW_DELETIONS, &deletion_list, 60, has_waiting_deletion },
-	{ "5", ACTION_VIEW_MOVES, &move_list, 50, has_stuck_move },
-	{ "6", ACTION_VIEW_DIRS, &dir_list, 40, has_offline_dir },
-	{ "7", ACTION_VIEW_PLAN, &goal_page, 30, has_halted_run },
-	{ "8", ACTION_VIEW_JOURNAL, &journal_list, 20, has_unknown_outcome },
-	{ "9", ACTION_VIEW_EVENTS, &event_list, 70, NULL },
-	{ "0", ACTION_VIEW_GROUPS, &group_list, 75, has_group_in_trouble },
-	{ "?", ACTION_HELP, &help_page, 10, NULL },
+static const struct tab tabs[N_TABS] = {
+#define TAB(id, name, keys, type, help, rank, mark) { ACTION_VIEW_##id, &(type), rank, mark },
+#include "ui/terminal/actions.def"
+	{ ACTION_HELP, &help_page, 10, NULL },
 };
-
-enum { N_TABS = sizeof(tabs) / sizeof(tabs[0]) };
-
-_Static_assert((int)N_TABS <= TABS_MAX, "raise TABS_MAX");
 
 const struct tab *tab_at(size_t i)
 {
@@ -101,6 +89,13 @@ const struct tab *tab_at(size_t i)
 const char *tab_name(const struct tab *tab)
 {
 	return keymap_row(tab->action)->name;
+}
+
+const char *tab_key(const struct tab *tab, struct arena *ar)
+{
+	const char *keys = keymap_row(tab->action)->keys;
+
+	return arena_strndup(ar, keys, strcspn(keys, " "));
 }
 
 const struct tab *tab_named(const char *name)
@@ -144,15 +139,16 @@ int tabs_paint(struct console *co, int y, int width)
 			.is_open = str_same(tab_name(tab), screens_top(&co->st)->type->tab),
 			.is_marked = tab->needs_attention && tab->needs_attention(co),
 			.rank = tab->rank };
-		used += (int)(strlen(tab->key) + strlen(labels[i].name)) + labels[i].is_marked;
+		used += (int)(strlen(tab_key(tab, co->ar)) + strlen(labels[i].name)) +
+			labels[i].is_marked;
 	}
 	while (used > width && (label = next_to_shorten(labels))) {
 		used -= (int)strlen(label->name);
 		label->name = "";
 	}
 	for (size_t i = 0; i < N_TABS; i++) {
-		const char *text = arena_printf(co->ar, "%s%s%s", tabs[i].key, labels[i].name,
-			labels[i].is_marked ? "!" : "");
+		const char *text = arena_printf(co->ar, "%s%s%s", tab_key(&tabs[i], co->ar),
+			labels[i].name, labels[i].is_marked ? "!" : "");
 
 		x += canvas_put(x, y, canvas_columns(text),
 			labels[i].is_open ? STYLE_PLACE : STYLE_NORMAL, text);

@@ -8,13 +8,18 @@
 
 #include "ui/terminal/keymap.h"
 
+struct arena;
 struct console;
 
-enum { TABS_MAX = 12 };
+enum {
+#define TAB(id, name, keys, type, help, rank, mark) TAB_##id,
+#include "ui/terminal/actions.def"
+	TAB_HELP,
+	N_TABS
+};
 
 struct tab {
-	const char *key;
-	enum action action; /* its row in actions.def has the view's name */
+	enum action action; /* its row in actions.def has the view's name and key */
 	const struct view_type *type;
 	int rank; /* if line 2 is too narrow, the lowest rank loses its name first */
 	bool (*needs_attention)(const struct console *co); /* the tab gets a "!"; may be NULL */
@@ -24,6 +29,7 @@ struct tab {
 const struct tab *tab_at(size_t i);
 const struct tab *tab_named(const char *name);
 const char *tab_name(const struct tab *tab);
+const char *tab_key(const struct tab *tab, struct arena *ar);
 /* Paints the tabs into `width` columns if they can fit. Returns the first free column. */
 int tabs_paint(struct console *co, int y, int width);
 /* The tab that was last painted at this column, or NULL. */

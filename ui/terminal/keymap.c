@@ -30,7 +30,7 @@ static const struct {
 	{ "Up", KEYS_UP }, { "Down", KEYS_DOWN }, { "Left", KEYS_LEFT }, { "Right", KEYS_RIGHT },
 	{ "PgUp", KEYS_PGUP }, { "PgDn", KEYS_PGDN }, { "Home", KEYS_HOME }, { "End", KEYS_END },
 	{ "Enter", KEYS_ENTER }, { "Esc", KEYS_ESC }, { "Tab", KEYS_TAB }, { "Backspace", KEYS_BACKSPACE },
-	{ "Del", KEYS_DEL }, { "Space", ' ' },
+	{ "Del", KEYS_DEL }, { "Space", ' ' }, { "F10", KEYS_F0 + 10 }, { "F11", KEYS_F0 + 11 }, { "F12", KEYS_F0 + 12 },
 };
 
 const struct action_row *keymap_row(enum action a)

@@ -61,15 +61,30 @@ static void help_range(const struct help_sink *si, const char *title, uint64_t w
 			help_action(si, keymap_row(a));
 }
 
-/* For the manual: all of them, by place. */
+/* The next higher `where` in the key table, which follows the order of views.def. IN_PROMPT is the last. */
+static uint64_t place_after(uint64_t place)
+{
+	uint64_t next = IN_PROMPT;
+
+	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++)
+		if (keymap_row(a)->where > place && keymap_row(a)->where < next)
+			next = keymap_row(a)->where;
+	return next;
+}
+
+/* For the manual: all of them, by place. The general places come first. */
 void help_all_keys(const struct help_sink *si)
 {
-	static const uint64_t places[] = { IN_ALL, IN_WRITING, IN_LISTS, IN_OPENING, IN_REASSIGNING, IN_SELECTING, IN_OVERVIEW, IN_PROBLEM, IN_TOPICS, IN_TOPIC, IN_BROKERS, IN_BROKER, IN_DIRS, IN_DIR, IN_THROTTLES, IN_DELETION, IN_STRAYS, IN_CONFIRM,
-		IN_GOALS, IN_PLAN, IN_PLANNED, IN_CHECK, IN_CHECKED, IN_START, IN_COMMANDS,
-		IN_CANCELLING, IN_STEERING, IN_FOLLOWING, IN_MOVES, IN_ANY_RUN, IN_PROGRESS, IN_REPORTING, IN_CANCEL, IN_JOURNAL, IN_RECORD, IN_ANY_EVENT, IN_ANY_GROUP, IN_PEEKING, IN_PEEK, IN_HELP, IN_REPLAY };
+	help_place(si, IN_ALL);
+	help_place(si, IN_WRITING);
+	help_place(si, IN_LISTS);
+	help_place(si, IN_OPENING);
+	for (uint64_t place = place_after(0); place != IN_PROMPT; place = place_after(place)) {
+		bool is_general = place == IN_ALL || place == IN_WRITING || place == IN_LISTS || place == IN_OPENING;
 
-	for (size_t i = 0; i < sizeof(places) / sizeof(places[0]); i++)
-		help_place(si, places[i]);
+		if (!is_general)
+			help_place(si, place);
+	}
 }
 
 /* On the screen: what works in the view that it was opened from, and nothing else. */

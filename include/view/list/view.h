@@ -108,7 +108,7 @@ struct row_span {
 
 /* Every view needs `tab`, `where` and `describe`. Other members may be left out. */
 struct view_type {
-	const char *name;   /* of the `:` command and of the overview's line that open it */
+	const char *name;   /* of the overview's line that opens it, if there is one */
 	const char *tab;    /* the entry that is highlighted in the line of views */
 	uint64_t where;     /* IN_*: decides which keys work */
 	bool is_text;       /* scrolls without a cursor */

@@ -17,9 +17,6 @@ extern const struct view_type cause_page;
 /* The argument is a problem's key. The page stays when the problem is solved. */
 extern const struct view_type problem_page;
 
-/* The overview or a list, by its `name`; NULL if there is none. */
-const struct view_type *view_named(const char *name);
-
 /* `view` must be a problem_page, as it is for each key with IN_PROBLEM. */
 bool problem_page_moves_controller(const struct view *view); /* another controller would help */
 bool problem_page_has_command(const struct view *view);

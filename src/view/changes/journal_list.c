@@ -347,4 +347,4 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 		view_target_set(to, row_of(&it)->commands ? &command_list : &record_page, key);
 }
 
-const struct view_type journal_list = { JOURNAL_LIST, .name = "journal", .enter = enter };
+const struct view_type journal_list = { JOURNAL_LIST, .enter = enter };

@@ -176,7 +176,6 @@ static void describe(struct view *view)
 }
 
 const struct view_type event_list = {
-	.name = "events",
 	.tab = "events",
 	.where = IN_EVENTS,
 	.rebuild_on = VIEW_EVENTS,

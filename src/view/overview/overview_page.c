@@ -356,10 +356,9 @@ static void describe(struct view *view)
 	}
 }
 
-const struct view_type *view_named(const char *name)
+static const struct view_type *view_named(const char *name)
 {
 	static const struct view_type *const types[] = {
-		&overview_page,
 #define LIST(id, type, title, words) &type,
 #include "view/list/views.def"
 	};
@@ -427,7 +426,6 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 }
 
 const struct view_type overview_page = {
-	.name = "overview",
 	.tab = "overview",
 	.where = IN_OVERVIEW,
 	.state_size = sizeof(struct overview_state),

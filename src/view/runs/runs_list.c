@@ -87,7 +87,6 @@ static void describe(struct view *view)
 }
 
 const struct view_type runs_list = {
-	.name = "runs",
 	.tab = "plan",
 	.where = IN_RUNS,
 	.rebuild_on = VIEW_RUNS,

@@ -223,7 +223,6 @@ static void add_needs(const struct view *view, struct row_span shown, struct nee
 }
 
 const struct view_type rescue_list = {
-	.name = "rescue",
 	.tab = "topics",
 	.where = IN_RESCUE,
 	.asks = ASK_METADATA,
