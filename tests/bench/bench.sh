@@ -9,18 +9,20 @@
 #   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events
 #                           and, without ZooKeeper: alone (on mdserve, no JVM), alone-real, kraft (kraft-small
 #                           and kraft-large), topics (topics-sandbox, topics-zookeeper and topics-kraft), groups,
-#                           forecast, rescue and rates. All without a name
+#                           forecast, rescue, rates and trips (trips-commands and trips-headline). All without a name
 #
 # IDLE_SECONDS: how long large clusters idle (default: up to 300, to include the rarest poll).
+# TRIP_MS: a round trip in the part trips (default: 300).
 
 . "$(dirname "$0")/lib.sh"
 . "$(dirname "$0")/alone.sh"
 . "$(dirname "$0")/kraft.sh"
 . "$(dirname "$0")/topics.sh"
 . "$(dirname "$0")/groups.sh"
+. "$(dirname "$0")/trips.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events alone alone-real kraft topics groups forecast rescue rates}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events alone alone-real kraft topics groups forecast rescue rates trips}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -375,6 +377,14 @@ fi
 
 if wanted groups; then
     many_groups
+fi
+
+if wanted trips || wanted trips-commands; then
+    trips_of_commands
+fi
+
+if wanted trips || wanted trips-headline; then
+    trips_of_headline
 fi
 
 if wanted view; then

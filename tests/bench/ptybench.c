@@ -10,6 +10,7 @@
  *                                           partitions stand for all of the cluster, and log dirs are told
  *   ptybench overview PROGRAM ARGS...       "first live": ms to the overview with a number of brokers, a controller and a
  *                                           number of topics, and ms to live: all partitions have been judged
+ *   ptybench healthy PROGRAM ARGS...        ms to the headline HEALTHY, without anything unknown
  *   ptybench live PROGRAM ARGS...           ms from fork to "live": all is loaded
  *   ptybench load PROGRAM ARGS...           "first live key_max peak_kib": ms to the first useful screen, ms to
  *                                           live, the slowest answer to a key pressed while it loads, peak resident KiB
@@ -203,6 +204,18 @@ static bool is_judged_overview(const struct console *co)
 	return is_useful_overview(co) && has_count(co, "Offline ") && has_count(co, "Under-replicated ") && has_count(co, "Log dirs ");
 }
 
+static bool is_healthy_overview(const struct console *co)
+{
+	char line[COLS + 1];
+
+	for (int row = 0; row < FIRST_ROW; row++) {
+		line_text(co, row, line);
+		if (strstr(line, "HEALTHY"))
+			return !strstr(line, "UNHEALTHY") && !strstr(line, "unknown");
+	}
+	return false;
+}
+
 static bool has_status(const struct console *co, const char *text)
 {
 	char line[COLS + 1];
@@ -286,13 +299,13 @@ static int mode_sized(char **argv)
 	return 0;
 }
 
-static int mode_judged(char **argv)
+static int mode_judged(char **argv, bool (*is_judged)(const struct console *))
 {
 	struct console co;
 	double begun = now_ms();
 
 	console_start(&co, argv);
-	wait_for(&co, is_judged_overview, "never judged");
+	wait_for(&co, is_judged, "never judged");
 	printf("%.1f\n", now_ms() - begun);
 	console_end(&co);
 	return 0;
@@ -717,7 +730,9 @@ int main(int argc, char **argv)
 	if (argc >= 3 && strcmp(argv[1], "sized") == 0)
 		return mode_sized(argv + 2);
 	if (argc >= 3 && strcmp(argv[1], "judged") == 0)
-		return mode_judged(argv + 2);
+		return mode_judged(argv + 2, is_judged_overview);
+	if (argc >= 3 && strcmp(argv[1], "healthy") == 0)
+		return mode_judged(argv + 2, is_healthy_overview);
 	if (argc >= 3 && strcmp(argv[1], "live") == 0)
 		return mode_live(argv + 2);
 	if (argc >= 3 && strcmp(argv[1], "load") == 0)

@@ -262,6 +262,8 @@ def handshake(broker, body):
 
 
 def authenticate(broker, body):
+    if login.mechanism == "PLAIN":
+        return pack("h", 0) + text(None) + pack("iq", 0, 0)
     fields = body.read(take(body, "i")).decode().split("auth=Bearer ")[1]
     token, *extensions = fields.rstrip("\1").split("\1")
     log(broker, "sasl", *extensions)
