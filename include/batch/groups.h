@@ -21,6 +21,8 @@ bool batch_read_needs(struct batch_job *job);
 bool batch_sample(struct batch_job *job, struct need need);
 /* While the command waits, these topics and polls (ASK_*) are as fresh as on a screen. */
 void batch_follow(struct batch_job *job, const char *const *topics, size_t n, unsigned asks);
+/* During the first polls: begins the round of batch_read_groups, if the partitions are known. */
+void batch_request_groups_early(struct batch_job *job);
 /* Samples the `needs` of the command's row, and waits for tails and configs. */
 bool batch_read_groups(struct batch_job *job);
 /* Advances *at, from 0, to the next selected group. NULL: there is none. */

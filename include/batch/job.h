@@ -61,6 +61,7 @@ struct batch_job {
 	bool has_match;                    /* a topic whose name matches the pattern was met, whatever the filters say of it */
 	bool is_undecided;                 /* a filter asked for could not be decided for something */
 	uint64_t sent_id;                  /* of the journal: a change was sent under it; 0 none was */
+	mono_ms early_round_metadata;      /* the Metadata with which a round has begun early; {0}: none has */
 	bool has_early_configs;            /* the plan has requested its configs, and waits for them when it is made */
 	bool lacks_configs;                /* a warning says that needed topic configs are unknown */
 	bool has_given_up;                 /* the pattern can't be decided for a name: nothing is selected, whatever else matches */

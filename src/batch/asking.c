@@ -8,6 +8,7 @@
 #include "batch/job.h"
 #include "batch/watch.h"
 #include "batch/configs.h"
+#include "batch/groups.h"
 #include "batch/wait.h"
 #include "core/change/address_map.h"
 #include "core/settings/servers.h"
@@ -137,6 +138,7 @@ static void wait_for_all(struct asking *as, struct batch_job *job, dur_ms timeou
 		if (is_settled(&as->zookeeper) && is_settled(&as->brokers))
 			return;
 		has_requested = has_requested || batch_request_configs_early(job);
+		batch_request_groups_early(job);
 	}
 	if (!job->loop.signal)
 		time_out(as, job, UNITS_LIMIT(timeout));

@@ -114,9 +114,20 @@ const char *batch_sample_advice(const struct batch_job *job)
 		minutes, failure);
 }
 
+/* The early round counts, unless a lagging broker's Metadata was replaced after its start. */
+static uint32_t request_round(struct batch_job *job, dur_ms after)
+{
+	mono_ms metadata = job->early_round_metadata;
+
+	job->early_round_metadata.ms = 0;
+	if (metadata.ms && metadata.ms == job->cl->metadata_fact.seen.ms)
+		return 1;
+	return session_refresh_groups(job->world.ss, after);
+}
+
 static bool await_round(struct batch_job *job, dur_ms after)
 {
-	uint32_t round = session_refresh_groups(job->world.ss, after);
+	uint32_t round = request_round(job, after);
 	mono_ms deadline = batch_deadline(job, after + job->opt->timeout);
 
 	while (job->cl->traffic->n_rounds < round && batch_wait(job, deadline, LOOK_EVERY_MS))
@@ -174,7 +185,8 @@ bool batch_sample(struct batch_job *job, struct need need)
 	return true;
 }
 
-bool batch_read_groups(struct batch_job *job)
+/* Sets the limits of the rounds, and returns the need. */
+static struct need prepare_groups(struct batch_job *job)
 {
 	struct round_limits limits = { .ages = job->opt->timeout / 3 };
 	unsigned facts = job->command->needs;
@@ -186,7 +198,26 @@ bool batch_read_groups(struct batch_job *job)
 		limits.tails = PAST_GROUPS_MAX;
 	}
 	session_limit_rounds(job->world.ss, &limits);
-	if (!batch_sample(job, batch_need(job, facts)))
+	return batch_need(job, facts);
+}
+
+void batch_request_groups_early(struct batch_job *job)
+{
+	const struct cluster *cl = job->cl;
+	bool looks_once = job->command->needs == NEEDS_OF_STATES && job->opt->sample == 0;
+
+	if (!looks_once || job->early_round_metadata.ms || !session_polls_configs(job->world.ss))
+		return;
+	session_need(job->world.ss, job, prepare_groups(job));
+	if (cluster_is_stale(cl))
+		return;
+	job->early_round_metadata = cl->metadata_fact.seen;
+	session_refresh_groups(job->world.ss, 0);
+}
+
+bool batch_read_groups(struct batch_job *job)
+{
+	if (!batch_sample(job, prepare_groups(job)))
 		return false;
 	await_details(job);
 	return !job->loop.signal;

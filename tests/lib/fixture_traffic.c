@@ -284,6 +284,21 @@ static void answer_tails(struct flow *fl, const struct traffic_step *step)
 	model_apply(fl->fx->md, ev);
 }
 
+static void count_trips(
+	struct flow *fl, const struct traffic_round *round, const struct traffic_step *answered)
+{
+	struct traffic_step *tails =
+		round_first_past(round, fixture_cluster(fl->fx), &fl->declared.merged);
+
+	if (answered->v->kind == TRAFFIC_RECORDS)
+		fl->trips_before_records = fl->n_trips;
+	else
+		fl->n_trips++;
+	if (tails)
+		fl->trips_before_tails = fl->n_trips;
+	traffic_step_free(&tails);
+}
+
 const struct traffic *flow_round(struct flow *fl)
 {
 	const struct cluster *cl = fixture_cluster(fl->fx);
@@ -291,12 +306,15 @@ const struct traffic *flow_round(struct flow *fl)
 	struct need_list own = { 0 };
 	struct traffic_step *step;
 
+	fl->n_trips = fl->trips_before_tails = fl->trips_before_records = 0;
 	need_add(&own, fl->need);
 	declarations_take(&fl->declared, fl, &own);
 	model_apply(fl->fx->md, event_now(fl, TRAFFIC_ROUND_BEGUN, BROKER_NONE, NULL));
-	for (; (step = round_next(&round, cl, &fl->declared.merged)); traffic_step_free(&step))
+	for (; (step = round_next(&round, cl, &fl->declared.merged)); traffic_step_free(&step)) {
 		for (size_t i = 0; i < step->n; i++)
 			answer(fl, &step->v[i]);
+		count_trips(fl, &round, step);
+	}
 	model_apply(fl->fx->md, event_now(fl, TRAFFIC_ROUND_ENDED, BROKER_NONE, NULL));
 	if ((step = round_past(&round, cl, &fl->declared.merged)))
 		answer_tails(fl, step);

@@ -48,6 +48,9 @@ struct flow {
 	bool hides_groups, hides_topics, refuses_tails;
 	struct flow_group groups[FLOW_GROUPS];
 	size_t n_groups, n_subjects[TRAFFIC_KINDS];
+	/* Of the last round: its round trips, and how many came before the tails and the records.
+	 */
+	int n_trips, trips_before_tails, trips_before_records;
 
 	int second;
 	int64_t ends[FLOW_SECONDS][FLOW_PARTITIONS];

@@ -23,11 +23,15 @@ struct round_limits {
 struct traffic_round {
 	struct round_limits limits; /* stay for the next round */
 	int n_steps, n_survey_steps;
+	bool has_chosen_records;
 	const struct group_partition **searches; /* for the age of their next record */
 	size_t n_searches, cap_searches;
 };
 
-/* The caller frees the step. NULL: the round is over, and `round` is a new one. */
+/*
+ * The caller frees the step. No later step depends on a step of TRAFFIC_RECORDS, so only the end of
+ * the round waits for its answer. NULL: no step is left, and `round` is a new one.
+ */
 struct traffic_step *round_next(
 	struct traffic_round *round, const struct cluster *cl, const struct need_list *needs);
 void round_fini(struct traffic_round *round);
@@ -37,6 +41,13 @@ dur_ms round_interval(const struct traffic *tr, const struct need_list *needs);
 dur_ms round_topics_interval(const struct cluster *cl, const struct need_list *needs);
 /* The groups whose tail is due, with their partition of OFFSETS_TOPIC. NULL: none. */
 struct traffic_step *round_past(
+	const struct traffic_round *round, const struct cluster *cl, const struct need_list *needs);
+/* The same between two steps, as soon as the first round has the commits. */
+struct traffic_step *round_first_past(
+	const struct traffic_round *round, const struct cluster *cl, const struct need_list *needs);
+/* The first round will probably read these, so a connection for them can begin now. */
+bool round_expects_tails(const struct cluster *cl, const struct need_list *needs);
+bool round_expects_records(
 	const struct traffic_round *round, const struct cluster *cl, const struct need_list *needs);
 
 #endif

@@ -18,6 +18,7 @@
 #include <stddef.h>
 
 #include "base/units.h"
+#include "core/cluster/traffic_answer.h"
 
 struct broker_address;
 struct client_config;
@@ -39,9 +40,19 @@ struct rdk_options {
 	bool keeps_contents; /* of the records, in a step with one subject */
 };
 
-/* Takes `step`, which has subjects, and copies the rest. NULL: no thread, or too many are ending. */
-struct rdk *rdk_begin(const struct rdk_options *opt, struct traffic_step *step, struct evq *q,
+/*
+ * A reading begins in three parts, so that it can overlap the steps of a round. It connects to one
+ * broker at once, reads after rdk_start, and pushes its event after rdk_release.
+ * Copies `opt`. NULL: no thread, or too many are ending.
+ */
+struct rdk *rdk_connect(const struct rdk_options *opt, enum traffic_kind kind, struct evq *q,
 	struct err *err) __attribute__((warn_unused_result));
+void rdk_start(struct rdk *rd, struct traffic_step *step); /* takes `step`, which has subjects */
+void rdk_release(struct rdk *rd);
+bool rdk_has_failed(struct rdk *rd); /* before rdk_release */
+/* Brokers that accept this login from kafops may refuse it from librdkafka. */
+bool rdk_may_be_refused(const struct client_config *config);
+
 /* Nothing is pushed afterwards. The thread ends by itself. *pp may be NULL. */
 void rdk_end(struct rdk **pp);
 

@@ -47,14 +47,20 @@ struct inquiry {
 };
 
 /* The rounds about groups (session_traffic.c). */
+/* A reading of records, which may connect before it gets its step. */
+struct round_reading {
+	struct rdk *rdk;         /* NULL: none */
+	mono_ms started;         /* {0}: it has no step */
+};
+
 struct rounds {
 	struct traffic_round round;
 	bool is_open;
+	bool awaits_step;        /* of the kafka thread */
 	mono_ms begun;           /* the last full round; before the first, the first need for one */
 	mono_ms topics_begun;    /* the same, also counting rounds without the groups */
 	mono_ms requested;       /* a round begins then; {0}: no */
-	struct rdk *tails;       /* NULL: none is being read */
-	struct rdk *search;      /* answers the open step; else NULL */
+	struct round_reading tails, search;
 };
 
 struct peeking {
@@ -138,8 +144,8 @@ const char *live_why_no_brokers(const struct session *ss);
 
 /* session_records.c */
 struct rdk_options;
-/* rdk_begin, with the session's brokers and login added to `opt`. */
-struct rdk *live_read_records(struct session *ss, struct rdk_options opt, struct traffic_step *step, struct err *err);
+/* rdk_connect, with the session's brokers and login added to `opt`. */
+struct rdk *live_connect_reading(struct session *ss, struct rdk_options opt, enum traffic_kind kind, struct err *err);
 
 /* session_peek.c */
 void peek_take(struct session *ss, struct event *ev); /* takes `ev` */

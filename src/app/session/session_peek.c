@@ -22,17 +22,22 @@ static void fetch(struct session *ss, struct peek *pk, int64_t from, dur_ms pati
 	struct rdk_options opt = {
 		.patience = patience, .peek_id = ++pe->id, .keeps_contents = pk->wants_contents
 	};
-	struct traffic_step step = { arena_new(0), mem_zalloc(sizeof(*step.v)), .n = 1, .cap = 1 };
 	struct err err = { 0 };
+
+	pe->reading = live_connect_reading(ss, opt, TRAFFIC_RECORDS, &err);
+	pk->is_fetching = pe->reading != NULL;
+	if (!pe->reading) {
+		pk->failure = arena_strdup(pe->ar, err.text);
+		return;
+	}
+	struct traffic_step step = { arena_new(0), mem_zalloc(sizeof(*step.v)), .n = 1, .cap = 1 };
 
 	*step.v = (struct traffic_subject){ .kind = TRAFFIC_RECORDS,
 		.name = arena_strdup(step.ar, pk->topic),
 		.partition = pk->partition,
 		.number = from };
-	pe->reading = live_read_records(ss, opt, mem_dup(&step, sizeof(step)), &err);
-	pk->is_fetching = pe->reading != NULL;
-	if (!pe->reading)
-		pk->failure = arena_strdup(pe->ar, err.text);
+	rdk_start(pe->reading, mem_dup(&step, sizeof(step)));
+	rdk_release(pe->reading);
 }
 
 struct peek *session_peek(struct session *ss, const struct peek *wanted, dur_ms patience)

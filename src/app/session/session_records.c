@@ -49,8 +49,8 @@ static size_t connected_addresses(
 	return n;
 }
 
-struct rdk *live_read_records(
-	struct session *ss, struct rdk_options opt, struct traffic_step *step, struct err *err)
+struct rdk *live_connect_reading(
+	struct session *ss, struct rdk_options opt, enum traffic_kind kind, struct err *err)
 {
 	struct live *li = &ss->live;
 	struct broker_address connected[SERVERS_MAX], *working = NULL;
@@ -60,7 +60,7 @@ struct rdk *live_read_records(
 	opt.config = reach_config(li->reach);
 	opt.client_id = reach_client_id(li->reach);
 	/* A search has no time for a dead bootstrap server. */
-	if (step->v->kind == TRAFFIC_RECORDS) {
+	if (kind == TRAFFIC_RECORDS) {
 		opt.servers = connected;
 		opt.n_servers = connected_addresses(session_cluster(ss), connected, ar);
 	}
@@ -74,9 +74,7 @@ struct rdk *live_read_records(
 		err_set(err, ERR_NET, "no broker answers");
 	/* librdkafka would send a refused login again. */
 	if (opt.n_servers > 0 && !kclient_is_login_refused(li->kafka, err))
-		reading = rdk_begin(&opt, step, li->queue, err);
-	else
-		traffic_step_free(&step);
+		reading = rdk_connect(&opt, kind, li->queue, err);
 	mem_free(&working);
 	arena_free(&ar);
 	return reading;

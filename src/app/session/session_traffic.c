@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Drives the rounds about groups: begins them in time, and passes each step to its thread. */
+#include "app/reach.h"
 #include "base/mem.h"
+#include "core/cluster/behaviour.h"
 #include "core/groups/readers.h"
 #include "core/rates/rates.h"
 #include "io/clock.h"
@@ -13,6 +15,8 @@ enum { FIRST_SCREEN_MS = 3000 };
 enum { SIZES_FRESH_MS = 1200 };
 /* A record that is to be skipped can be very large. */
 enum { SKIP_PATIENCE_MS = 30000 };
+/* An older tail lacks too many commits to judge a group at the end of the round. */
+enum { TAILS_FRESH_MS = 5000 };
 
 static void apply_own(struct session *ss, enum traffic_kind kind, const char *why)
 {
@@ -24,39 +28,78 @@ static void apply_own(struct session *ss, enum traffic_kind kind, const char *wh
 
 /* ---- records ---- */
 
-/* Takes `step`. NULL: the reading can't begin, and the model has the reason. */
-static struct rdk *begin_reading(struct session *ss, struct traffic_step *step)
+static struct rdk *connect_reading(struct session *ss, enum traffic_kind kind, struct err *err)
 {
 	struct rdk_options opt = { .patience = RDK_PATIENCE_MS,
 		.keeps_raw = ss->live.record != NULL };
-	enum traffic_kind kind = step->v->kind;
-	struct err err = { 0 };
 
 	if (kind == TRAFFIC_RECORDS && needs_have(session_needs(ss), NEED_SKIPPED_RECORDS))
 		opt.patience = SKIP_PATIENCE_MS;
-	struct rdk *reading = live_read_records(ss, opt, step, &err);
-
-	if (!reading)
-		apply_own(ss, kind, err.text);
-	return reading;
+	return live_connect_reading(ss, opt, kind, err);
 }
 
-static void read_past(struct session *ss)
+/* Takes `step`, which may be NULL. If the reading can't begin, the model gets the reason. */
+static void start_reading(struct session *ss, struct round_reading *re, struct traffic_step *step)
 {
+	struct err err = { 0 };
+
+	if (!step)
+		return;
+	if (!re->rdk)
+		re->rdk = connect_reading(ss, step->v->kind, &err);
+	if (!re->rdk) {
+		apply_own(ss, step->v->kind, err.text);
+		traffic_step_free(&step);
+		return;
+	}
+	re->started = clock_mono();
+	rdk_start(re->rdk, step);
+}
+
+static void end_reading(struct round_reading *re)
+{
+	rdk_end(&re->rdk);
+	re->started.ms = 0;
+}
+
+/* The operator waits for the first round. A login that may be refused is tried only when needed. */
+static void connect_ahead(struct session *ss)
+{
+	const struct cluster *cl = session_cluster(ss);
 	struct rounds *ro = &ss->live.rounds;
 
-	if (ro->tails)
+	if (!ss->live.kafka || cl->traffic->n_rounds > 0 ||
+		cl->metadata_fact.know != KNOW_PRESENT ||
+		rdk_may_be_refused(reach_config(ss->live.reach)))
 		return;
-	struct traffic_step *groups =
-		round_past(&ro->round, session_cluster(ss), session_needs(ss));
+	if (!ro->tails.rdk && round_expects_tails(cl, session_needs(ss)))
+		ro->tails.rdk = connect_reading(ss, TRAFFIC_PAST, NULL);
+	if (!ro->search.rdk && round_expects_records(&ro->round, cl, session_needs(ss)))
+		ro->search.rdk = connect_reading(ss, TRAFFIC_RECORDS, NULL);
+}
 
-	if (groups)
-		ro->tails = begin_reading(ss, groups);
+/* The model can take tails only after the round, which publishes their groups. */
+static void read_past(struct session *ss)
+{
+	const struct cluster *cl = session_cluster(ss);
+	struct rounds *ro = &ss->live.rounds;
+	struct round_reading *tails = &ro->tails;
+	bool is_held = tails->started.ms && cl->traffic->n_rounds == 1;
+	bool is_old = mono_since(clock_mono(), tails->started) > TAILS_FRESH_MS;
+
+	if (is_held && is_old && !rdk_has_failed(tails->rdk))
+		end_reading(tails);
+	if (!tails->started.ms && !cl->traffic->skips_groups)
+		start_reading(ss, tails, round_past(&ro->round, cl, session_needs(ss)));
+	if (tails->started.ms)
+		rdk_release(tails->rdk);
+	else
+		end_reading(tails);
 }
 
 bool session_reads_past(const struct session *ss)
 {
-	return ss->live.rounds.tails != NULL;
+	return ss->live.rounds.tails.started.ms != 0;
 }
 
 /* ---- rounds ---- */
@@ -84,30 +127,49 @@ static void need_retention(struct session *ss)
 	session_declare(ss, &ss->live.rounds, &needs);
 }
 
-static void end_round(struct session *ss)
+static void end_round_if_answered(struct session *ss)
 {
+	struct rounds *ro = &ss->live.rounds;
+
+	ro->is_open = ro->awaits_step || ro->search.started.ms;
+	if (ro->is_open)
+		return;
+	end_reading(&ro->search);
 	apply_own(ss, TRAFFIC_ROUND_ENDED, NULL);
-	if (!session_cluster(ss)->traffic->skips_groups)
-		read_past(ss);
+	read_past(ss);
 	if (session_polls_configs(ss))
+		need_retention(ss);
+}
+
+/* Takes `step`. The configs travel meanwhile, unless they may block a broker for nothing. */
+static void search_records(struct session *ss, struct traffic_step *step)
+{
+	struct round_reading *search = &ss->live.rounds.search;
+
+	start_reading(ss, search, step);
+	if (search->rdk)
+		rdk_release(search->rdk);
+	if (session_polls_configs(ss) && !behaviour_of(session_cluster(ss))->hides_zookeeper)
 		need_retention(ss);
 }
 
 static void next_step(struct session *ss)
 {
+	const struct cluster *cl = session_cluster(ss);
 	struct rounds *ro = &ss->live.rounds;
-	struct traffic_step *step = round_next(&ro->round, session_cluster(ss), session_needs(ss));
 
-	ro->is_open = step != NULL;
-	if (!step) {
-		end_round(ss);
-	} else if (step->v->kind == TRAFFIC_RECORDS) {
-		ro->search = begin_reading(ss, step);
-		if (!ro->search)
-			next_step(ss);
-	} else {
-		kclient_send_step(ss->live.kafka, step);
+	if (ro->tails.rdk)
+		start_reading(ss, &ro->tails, round_first_past(&ro->round, cl, session_needs(ss)));
+	struct traffic_step *step = round_next(&ro->round, cl, session_needs(ss));
+
+	if (step && step->v->kind == TRAFFIC_RECORDS) {
+		search_records(ss, step);
+		step = round_next(&ro->round, cl, session_needs(ss));
 	}
+	ro->awaits_step = step != NULL;
+	if (step)
+		kclient_send_step(ss->live.kafka, step);
+	end_round_if_answered(ss);
 }
 
 /* A step needs the leaders of the partitions. */
@@ -168,6 +230,7 @@ bool rounds_turn(struct session *ss)
 {
 	struct rounds *ro = &ss->live.rounds;
 
+	connect_ahead(ss);
 	if (rounds_wait(ss) != 0)
 		return false;
 	mono_ms now = clock_mono(), due = groups_due(ss);
@@ -206,14 +269,20 @@ bool rounds_take(struct session *ss, enum traffic_kind kind)
 {
 	struct rounds *ro = &ss->live.rounds;
 
-	if (kind == TRAFFIC_PAST)
-		rdk_end(&ro->tails);
-	if (kind == TRAFFIC_RECORDS)
-		rdk_end(&ro->search);
-	if (kind != TRAFFIC_STEP_ENDED && kind != TRAFFIC_RECORDS)
+	switch (kind) {
+	case TRAFFIC_STEP_ENDED:
+		next_step(ss);
+		return !ro->is_open;
+	case TRAFFIC_RECORDS:
+		end_reading(&ro->search);
+		end_round_if_answered(ss);
+		return !ro->is_open;
+	case TRAFFIC_PAST:
+		end_reading(&ro->tails);
 		return false;
-	next_step(ss);
-	return !ro->is_open;
+	default:
+		return false;
+	}
 }
 
 void session_limit_rounds(struct session *ss, const struct round_limits *limits)
@@ -223,7 +292,7 @@ void session_limit_rounds(struct session *ss, const struct round_limits *limits)
 
 void rounds_fini(struct rounds *ro)
 {
-	rdk_end(&ro->tails);
-	rdk_end(&ro->search);
+	end_reading(&ro->tails);
+	end_reading(&ro->search);
 	round_fini(&ro->round);
 }

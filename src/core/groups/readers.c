@@ -13,20 +13,30 @@ const char *traffic_why_incomplete(const struct traffic *tr)
 	return tr->gap;
 }
 
+/* Before its first verdict, only a group without members is known to have a problem. */
+static bool has_troubling_lag(const struct consumer_group *gr, const struct group_partition *pa)
+{
+	if (gr->n_samples == 0 && !gr->failure)
+		return gr->n_members == 0 && pa->incoming >= 0 &&
+			pa->incoming < pa->log->incoming.end;
+	return gr->is_current && gr->state < GROUP_OK && pa->lag > 0 && !pa->is_left;
+}
+
 const char **traffic_unread_topics(const struct traffic *tr, size_t *n)
 {
 	const char **topics = mem_array(map_count(tr->logs) + 1, sizeof(*topics));
 	struct map *seen = map_new();
+	void *value;
 
 	*n = 0;
-	for (size_t i = 0; i < tr->n_groups; i++) {
-		const struct consumer_group *gr = tr->groups[i];
+	for (struct map_iter it = map_iter(tr->by_name); map_next(&it, NULL, &value);) {
+		const struct consumer_group *gr = value;
 		const char *last = NULL;
 
-		for (size_t k = 0; gr->is_current && gr->state < GROUP_OK && k < gr->n_parts; k++) {
+		for (size_t k = 0; k < gr->n_parts; k++) {
 			const char *topic = gr->parts[k].log->topic;
 
-			if (topic == last || gr->parts[k].lag <= 0 || gr->parts[k].is_left)
+			if (topic == last || !has_troubling_lag(gr, &gr->parts[k]))
 				continue;
 			if (!map_set(seen, topic, seen))
 				topics[(*n)++] = topic;

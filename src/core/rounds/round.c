@@ -14,11 +14,12 @@
 #include "core/transactions/transactions.h"
 #include "rounds_parts.h"
 
-enum { STEP_LIST, STEP_GROUPS, STEP_LOGS, STEP_FIRST_SEARCH, STEP_RECORDS = 15 };
+enum { STEP_LIST, STEP_GROUPS, STEP_LOGS, STEP_FIRST_SEARCH, STEPS_MAX = 15 };
 
 enum {
 	SEARCHES_MAX = 500, /* a search by time costs a broker five times as much as the end */
 	ALL_SEARCHES_MAX = 20000,
+	PROBES_AT_ONCE = 3, /* for one search, if all fit into SEARCHES_MAX */
 	YOUNGEST_MS = 10000,
 	RUNGS = 600, /* of the ladder of ages, each 4 % above the last */
 	/* 100,000 offsets take 2 MB and 110 ms of the brokers. */
@@ -252,9 +253,9 @@ static dur_ms next_rung(dur_ms age)
 
 /*
  * The time to probe: first one that most healthy groups have passed, then the log's first record,
- * then the middle of a ladder of ages. Partitions on the same rung share a request.
+ * then rungs that divide a ladder of ages evenly. Partitions on the same rung share a request.
  */
-static int64_t next_time(const struct bracket *br, wall_ms now)
+static int64_t next_time(const struct bracket *br, wall_ms now, int probe, int n_probes)
 {
 	dur_ms least = now.ms - br->hi.at.ms, most = now.ms - br->lo.at.ms, age = YOUNGEST_MS;
 	int n = 0;
@@ -266,8 +267,9 @@ static int64_t next_time(const struct bracket *br, wall_ms now)
 	while (age <= least)
 		age = next_rung(age);
 	for (dur_ms older = age; older < most && n < RUNGS; older = next_rung(older))
-		if (++n % 2 == 0)
-			age = next_rung(age);
+		n++;
+	for (int rung = 0; rung < n * (probe + 1) / (n_probes + 1); rung++)
+		age = next_rung(age);
 	return larger(now.ms - age, 1);
 }
 
@@ -276,6 +278,7 @@ static void query_searches(struct next_step *ns, const struct traffic_round *rou
 	dur_ms lasted = ns->tr->answered.ms - ns->tr->begun.ms;
 	bool is_late = round->limits.ages > 0 && lasted > round->limits.ages;
 	size_t n = is_late && round->n_searches > SEARCHES_MAX ? SEARCHES_MAX : round->n_searches;
+	int n_probes = n * PROBES_AT_ONCE <= SEARCHES_MAX ? PROBES_AT_ONCE : 1;
 	struct bracket br;
 
 	for (size_t i = 0; i < n; i++) {
@@ -283,10 +286,12 @@ static void query_searches(struct next_step *ns, const struct traffic_round *rou
 
 		if (!needs_search(ns->tr, round->searches[i], &br))
 			continue;
-		wall_ms time = { next_time(&br, ns->tr->begun) };
+		for (int probe = 0; probe < n_probes; probe++) {
+			wall_ms time = { next_time(&br, ns->tr->begun, probe, n_probes) };
 
-		if (log_offset_at(log, time) < 0)
-			add_log(ns, log, TRAFFIC_BY_TIME, time.ms);
+			if (log_offset_at(log, time) < 0)
+				add_log(ns, log, TRAFFIC_BY_TIME, time.ms);
+		}
 	}
 }
 
@@ -298,32 +303,69 @@ void round_fini(struct traffic_round *round)
 	*round = (struct traffic_round){ .limits = round->limits };
 }
 
+/* At the first look, only its age shows that a running group stands still. */
+static bool awaits_age(const struct traffic *tr, const struct consumer_group *gr)
+{
+	struct bracket unused;
+
+	if (gr->fetched != tr->round || gr->n_samples > 0 || !group_is_running(gr))
+		return false;
+	for (size_t i = 0; i < gr->n_parts; i++)
+		if (needs_search(tr, &gr->parts[i], &unused))
+			return true;
+	return false;
+}
+
+/* No later step can change which records are needed. */
+static bool knows_needed_records(
+	const struct traffic_round *round, const struct traffic *tr, const struct need_list *needs)
+{
+	void *value;
+
+	if (round->n_steps == STEPS_MAX)
+		return true;
+	if (round->n_steps <= STEP_LOGS || !needs_have(needs, NEED_STANDSTILLS) ||
+		needs_have(needs, NEED_FORECAST))
+		return false;
+	for (struct map_iter it = map_iter(tr->by_name); map_next(&it, NULL, &value);)
+		if (awaits_age(tr, value))
+			return false;
+	return true;
+}
+
+static void query_stage(struct next_step *ns, struct traffic_round *round, int stage)
+{
+	if (stage == STEP_FIRST_SEARCH) {
+		choose_searches(ns, round);
+		serve(ns, NEEDS_OF_GROUPS, query_reset);
+		serve(ns, NEED_FORECAST, query_first_records);
+	}
+	if (stage == STEP_LIST) {
+		query_list(ns);
+		serve(ns, NEED_TOPIC_SETTINGS | NEED_FORECAST, query_configs);
+	} else if (stage == STEP_GROUPS) {
+		query_groups(ns, round->limits.groups);
+		serve(ns, NEED_VALIDATION, query_validation);
+	} else if (stage == STEP_LOGS) {
+		query_logs(ns);
+	} else {
+		query_searches(ns, round);
+	}
+}
+
 struct traffic_step *round_next(
 	struct traffic_round *round, const struct cluster *cl, const struct need_list *needs)
 {
 	struct traffic_step *step = NULL;
 
-	while (!step && round->n_steps <= STEP_RECORDS) {
+	while (!step && (round->n_steps < STEPS_MAX || !round->has_chosen_records)) {
 		struct next_step ns = step_begin(cl, needs);
-		int stage = round->n_steps++;
 
-		if (stage == STEP_FIRST_SEARCH) {
-			choose_searches(&ns, round);
-			serve(&ns, NEEDS_OF_GROUPS, query_reset);
-			serve(&ns, NEED_FORECAST, query_first_records);
-		}
-		if (stage == STEP_LIST) {
-			query_list(&ns);
-			serve(&ns, NEED_TOPIC_SETTINGS | NEED_FORECAST, query_configs);
-		} else if (stage == STEP_GROUPS) {
-			query_groups(&ns, round->limits.groups);
-			serve(&ns, NEED_VALIDATION, query_validation);
-		} else if (stage == STEP_LOGS) {
-			query_logs(&ns);
-		} else if (stage == STEP_RECORDS) {
+		if (!round->has_chosen_records && knows_needed_records(round, ns.tr, needs)) {
+			round->has_chosen_records = true;
 			query_records(&ns);
 		} else {
-			query_searches(&ns, round);
+			query_stage(&ns, round, round->n_steps++);
 		}
 		step = step_end(&ns);
 	}
@@ -403,24 +445,71 @@ static bool needs_past(const struct next_step *ns, const struct consumer_group *
 		gr->committed.ms > gr->past.read.ms && age >= YOUNGEST_MS;
 }
 
-struct traffic_step *round_past(
-	const struct traffic_round *round, const struct cluster *cl, const struct need_list *needs)
+/* In the first round, before the groups are judged. */
+static bool needs_first_past(const struct next_step *ns, const struct consumer_group *gr)
 {
-	struct next_step ns = step_begin(cl, needs);
-	const struct traffic *tr = cl->traffic;
-	bool has_failed = tr->past_failure && tr->seen.ms - tr->past_failed.ms < PAST_AGAIN_MS;
+	bool is_read = gr->described == ns->tr->round && gr->fetched == ns->tr->round;
 
-	for (size_t i = 0; !has_failed && i < tr->n_groups; i++) {
-		const struct consumer_group *gr = tr->groups[i];
-		const struct partition *home =
-			needs_past(&ns, gr) ? group_home(cl, gr->name) : NULL;
+	return is_read && gr->type != GROUP_SHARE &&
+		(needs_of_group(ns->needs, gr->name) & NEED_PAST);
+}
+
+static struct traffic_step *query_tails(struct next_step ns, size_t limit,
+	bool (*is_due)(const struct next_step *, const struct consumer_group *))
+{
+	void *value;
+
+	for (struct map_iter it = map_iter(ns.tr->by_name); map_next(&it, NULL, &value);) {
+		const struct consumer_group *gr = value;
+		const struct partition *home = is_due(&ns, gr) ? group_home(ns.cl, gr->name) : NULL;
 
 		if (home)
 			step_add(&ns,
 				(struct traffic_subject){ live_leader(home), TRAFFIC_PAST,
 					.name = gr->name, .partition = home->id });
 	}
-	if (round->limits.tails > 0 && ns.step->n > round->limits.tails)
+	if (limit > 0 && ns.step->n > limit)
 		ns.step->n = 0;
 	return step_end(&ns);
+}
+
+struct traffic_step *round_past(
+	const struct traffic_round *round, const struct cluster *cl, const struct need_list *needs)
+{
+	const struct traffic *tr = cl->traffic;
+
+	if (tr->past_failure && tr->seen.ms - tr->past_failed.ms < PAST_AGAIN_MS)
+		return NULL;
+	return query_tails(step_begin(cl, needs), round->limits.tails, needs_past);
+}
+
+/* A tail from before the commits could make a group that has just moved look stuck. */
+struct traffic_step *round_first_past(
+	const struct traffic_round *round, const struct cluster *cl, const struct need_list *needs)
+{
+	if (cl->traffic->n_rounds > 0 || round->n_steps != STEP_GROUPS + 1)
+		return NULL;
+	return query_tails(step_begin(cl, needs), round->limits.tails, needs_first_past);
+}
+
+bool round_expects_tails(const struct cluster *cl, const struct need_list *needs)
+{
+	return needs_have(needs, NEED_PAST) && cluster_topic_find(cl, OFFSETS_TOPIC);
+}
+
+bool round_expects_records(
+	const struct traffic_round *round, const struct cluster *cl, const struct need_list *needs)
+{
+	void *value;
+
+	if (round->n_steps != STEP_GROUPS + 1)
+		return false;
+	for (struct map_iter it = map_iter(cl->traffic->by_name); map_next(&it, NULL, &value);) {
+		const struct consumer_group *gr = value;
+
+		if (str_same(gr->kafka_state, "Empty") &&
+			(needs_of_group(needs, gr->name) & NEED_STANDSTILLS))
+			return true;
+	}
+	return false;
 }

@@ -24,7 +24,7 @@
 #include "io/token/token.h"
 #include "rdk_parts.h"
 
-enum { SERVE_MS = 50 };
+enum { SERVE_MS = 50, CONNECTED_CHECK_MS = 20, STEP_CHECK_MS = 2 };
 
 /* ---- how many run --------------------------------------------------------------------------- */
 
@@ -55,6 +55,8 @@ static void rdk_free(struct rdk *rd)
 	net_tls_free(&rd->checker);
 	fd_close(rd->chain_fd);
 	traffic_step_free(&rd->step);
+	if (rd->held != NULL)
+		event_free(&rd->held);
 	mem_free(&rd->client_id);
 	mem_free(&rd->servers);
 	pthread_mutex_destroy(&rd->lock);
@@ -87,8 +89,34 @@ void rdk_report(struct rdk *rd, struct event *ev)
 	rd->has_reported = true;
 	ev->u.traffic->peek_id = rd->peek_id;
 	pthread_mutex_lock(&rd->lock);
-	evq_push(rd->q, ev);
+	if (rd->is_released)
+		evq_push(rd->q, ev);
+	else
+		rd->held = ev;
 	pthread_mutex_unlock(&rd->lock);
+}
+
+void rdk_release(struct rdk *rd)
+{
+	pthread_mutex_lock(&rd->lock);
+	rd->is_released = true;
+	if (rd->held != NULL) {
+		/* The times in a trace must not go back. */
+		rd->held->seen = clock_mono();
+		rd->held->seen_wall = clock_wall();
+		evq_push(rd->q, rd->held);
+		rd->held = NULL;
+	}
+	pthread_mutex_unlock(&rd->lock);
+}
+
+bool rdk_has_failed(struct rdk *rd)
+{
+	pthread_mutex_lock(&rd->lock);
+	bool has_failed = rd->held != NULL && rd->held->why != NULL;
+
+	pthread_mutex_unlock(&rd->lock);
+	return has_failed;
 }
 
 /* ---- librdkafka's callbacks ------------------------------------------------------------------------------ */
@@ -108,11 +136,16 @@ static bool is_fatal(int code)
 }
 
 /* Before 2.6.1, librdkafka repeats its nonce, which Kafka 4 refuses like a wrong password (librdkafka #4895). */
-static bool has_scram_bug(const struct rdk *rd)
+static bool has_scram_bug(const struct client_login *login)
 {
-	bool is_scram = rd->login.mechanism == CLIENT_SCRAM_SHA_256 || rd->login.mechanism == CLIENT_SCRAM_SHA_512;
+	bool is_scram = login->mechanism == CLIENT_SCRAM_SHA_256 || login->mechanism == CLIENT_SCRAM_SHA_512;
 
 	return is_scram && rd_kafka_version() < 0x02060100;
+}
+
+bool rdk_may_be_refused(const struct client_config *config)
+{
+	return client_protocol_has_sasl(config->protocol) && has_scram_bug(&config->login);
 }
 
 /* Then no later reading tries it, because each refusal counts as a failed login. */
@@ -155,7 +188,7 @@ static void on_error(rd_kafka_t *rk, int code, const char *text, void *opaque)
 	if (code == RD_KAFKA_RESP_ERR__SSL && untrusted.code != ERR_NONE)
 		text = untrusted.text;
 	text = token_censor(text);
-	if (code == RD_KAFKA_RESP_ERR__AUTHENTICATION && has_scram_bug(rd) && strstr(text, "invalid credentials") != NULL) {
+	if (code == RD_KAFKA_RESP_ERR__AUTHENTICATION && has_scram_bug(&rd->login) && strstr(text, "invalid credentials") != NULL) {
 		atomic_store(&is_scram_refused, true);
 		fail_for_scram(rd);
 	} else if (is_fatal(code))
@@ -241,6 +274,33 @@ bool rdk_open(struct rdk *rd, enum isolation isolation)
 	return rdk_goes_on(rd);
 }
 
+bool rdk_await_step(struct rdk *rd)
+{
+	while (!atomic_load(&rd->has_step) && rdk_goes_on(rd)) {
+		rd_kafka_poll(rd->rk, STEP_CHECK_MS);
+		rd->begun = clock_mono();
+		rd->are_all_down = false;
+	}
+	return rdk_goes_on(rd);
+}
+
+/*
+ * librdkafka has one time limit for the connection and the answer, and drops a late answer. So the
+ * long wait begins only when the short one shows that a connection is up.
+ */
+const struct rd_kafka_metadata *rdk_try_metadata(struct rdk *rd)
+{
+	const struct rd_kafka_metadata *md = NULL;
+	rd_kafka_resp_err_t code = rd_kafka_metadata(rd->rk, false, NULL, &md, CONNECTED_CHECK_MS);
+
+	if (code == RD_KAFKA_RESP_ERR__TIMED_OUT)
+		code = rd_kafka_metadata(rd->rk, false, NULL, &md, RDK_STEP_MS);
+	if (code == RD_KAFKA_RESP_ERR_NO_ERROR)
+		return md;
+	rd_kafka_poll(rd->rk, code == RD_KAFKA_RESP_ERR__TRANSPORT ? STEP_CHECK_MS : SERVE_MS);
+	return NULL;
+}
+
 static const char *why_unread(const struct rdk *rd)
 {
 	if (rd->fatal.code != ERR_NONE)
@@ -249,9 +309,9 @@ static const char *why_unread(const struct rdk *rd)
 }
 
 /* KNOW_ABSENT: librdkafka can't use these settings, so no retry helps. */
-static void report_failure(struct rdk *rd, enum traffic_kind kind)
+static void report_failure(struct rdk *rd)
 {
-	struct event *ev = event_traffic(kind, BROKER_NONE, why_unread(rd), clock_mono(), clock_wall());
+	struct event *ev = event_traffic(rd->kind, BROKER_NONE, why_unread(rd), clock_mono(), clock_wall());
 
 	if (rd->fatal.code == ERR_UNSUPPORTED)
 		ev->know = KNOW_ABSENT;
@@ -261,15 +321,14 @@ static void report_failure(struct rdk *rd, enum traffic_kind kind)
 static void thread_main(void *ctx)
 {
 	struct rdk *rd = ctx;
-	enum traffic_kind kind = rd->step->v->kind;
 
 	rd->begun = clock_mono();
-	if (kind == TRAFFIC_PAST)
+	if (rd->kind == TRAFFIC_PAST)
 		rdk_read_tails(rd);
 	else
 		rdk_search(rd);
 	if (!rd->has_reported)
-		report_failure(rd, kind);
+		report_failure(rd);
 	for (int i = 0; i < ISOLATIONS; i++)
 		if (rd->handles[i] != NULL)
 			rd_kafka_destroy_flags(rd->handles[i], RD_KAFKA_DESTROY_F_NO_CONSUMER_CLOSE);
@@ -313,25 +372,31 @@ static struct rdk *rdk_make(const struct rdk_options *opt, struct evq *q)
 	return rd;
 }
 
-struct rdk *rdk_begin(const struct rdk_options *opt, struct traffic_step *step, struct evq *q, struct err *err)
+struct rdk *rdk_connect(const struct rdk_options *opt, enum traffic_kind kind, struct evq *q, struct err *err)
 {
 	struct rdk *rd;
 
-	assert(opt->n_servers > 0 && step->n > 0);
+	assert(opt->n_servers > 0);
 	if (atomic_fetch_add(&n_running, 1) >= RDK_RUNNING_MAX) {
 		atomic_fetch_sub(&n_running, 1);
 		err_set(err, ERR_LIMIT, "%d earlier reads of records haven't ended yet", RDK_RUNNING_MAX);
-		traffic_step_free(&step);
 		return NULL;
 	}
 	rd = rdk_make(opt, q);
-	rd->step = step;
+	rd->kind = kind;
 	if (thread_start_released(thread_main, rd))
 		return rd;
 	err_set(err, ERR_IO, "can't start a thread: %s", strerror(errno));
 	atomic_fetch_sub(&n_running, 1);
 	rdk_free(rd);
 	return NULL;
+}
+
+void rdk_start(struct rdk *rd, struct traffic_step *step)
+{
+	assert(rd->step == NULL && step->n > 0 && step->v->kind == rd->kind);
+	rd->step = step;
+	atomic_store(&rd->has_step, true);
 }
 
 const char *rdk_library(void)

@@ -40,7 +40,7 @@ static bool set(rd_kafka_conf_t *conf, const char *name, const char *value, stru
 
 static bool set_plain(const struct rdk *rd, enum isolation isolation, rd_kafka_conf_t *conf, struct err *err)
 {
-	bool reads_tails = rd->step->v->kind == TRAFFIC_PAST;
+	bool reads_tails = rd->kind == TRAFFIC_PAST;
 	const struct { const char *name, *value; } v[] = {
 		{ "bootstrap.servers", rd->servers },
 		{ "client.id", rd->client_id },

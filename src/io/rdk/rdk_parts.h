@@ -19,10 +19,13 @@ struct event;
 
 struct rdk {
 	uint32_t magic;
-	pthread_mutex_t lock;    /* guards q */
+	pthread_mutex_t lock;    /* guards q, held and is_released */
 	struct evq *q;           /* NULL when nobody listens any more */
+	struct event *held;      /* until rdk_release */
+	bool is_released;
 	atomic_int refs;         /* its owner's, its thread's */
 	atomic_bool stop;
+	enum traffic_kind kind;
 	dur_ms patience;
 	bool keeps_raw, keeps_contents;
 	uint32_t peek_id;
@@ -38,6 +41,7 @@ struct rdk {
 	struct err unreached;    /* guarded by lock: why the last connection over the route failed */
 	char *client_id, *servers;
 	struct traffic_step *step;
+	atomic_bool has_step;    /* only then may the thread read `step` */
 
 	/* The thread's. */
 	rd_kafka_t *handles[ISOLATIONS];
@@ -63,6 +67,10 @@ bool rdk_route_explain(struct rdk *rd, const char *text, struct err *out);
 /* ---- rdk ---- */
 /* Sets rd->rk, once for each level. Waits for a token. False: see rd->fatal. */
 bool rdk_open(struct rdk *rd, enum isolation isolation);
+/* After rdk_open. The patience counts from the step's arrival. False: as rdk_goes_on. */
+bool rdk_await_step(struct rdk *rd);
+/* One attempt, for the topics of rd->rk. NULL: no answer yet. The caller destroys the answer. */
+const struct rd_kafka_metadata *rdk_try_metadata(struct rdk *rd);
 /* False: the session has stopped the read, a fatal error has occurred, or the time limit has passed. */
 bool rdk_goes_on(const struct rdk *rd);
 void rdk_report(struct rdk *rd, struct event *ev); /* takes `ev` */

@@ -86,8 +86,7 @@ static bool find_leaders(struct search_pass *ps)
 	const struct rd_kafka_metadata *md;
 	mono_ms begun = clock_mono();
 
-	while (rd_kafka_metadata(ps->rd->rk, false, NULL, &md, RDK_STEP_MS) != 0) {
-		rd_kafka_poll(ps->rd->rk, WAIT_MS);
+	while (!(md = rdk_try_metadata(ps->rd))) {
 		if (ps->rd->are_all_down || !may_wait(ps->rd, begun))
 			return false;
 	}
@@ -224,8 +223,6 @@ static void fetch(struct search_pass *ps)
 /* False: no broker has answered. */
 static bool run_pass(struct search_pass *ps)
 {
-	if (!rdk_open(ps->rd, ps->isolation))
-		return false;
 	ps->queue = rd_kafka_queue_new(ps->rd->rk);
 	ps->n_open = ps->n;
 	for (struct open_search *se = ps->v; se < ps->v + ps->n; se++) {
@@ -324,6 +321,8 @@ static void report(struct rdk *rd, const struct reported_search *results,
 
 void rdk_search(struct rdk *rd)
 {
+	if (!rdk_open(rd, READ_COMMITTED) || !rdk_await_step(rd))
+		return;
 	size_t n = rd->step->n;
 	struct reported_search *results = mem_array(n, sizeof(*results));
 	struct search_pass first = { rd, READ_COMMITTED, .v = mem_array(n, sizeof(*first.v)) };
@@ -345,7 +344,7 @@ void rdk_search(struct rdk *rd)
 			else
 				search->found[READ_UNCOMMITTED] = search->found[READ_COMMITTED];
 		}
-		if (second.n == 0 || run_pass(&second))
+		if (second.n == 0 || (rdk_open(rd, READ_UNCOMMITTED) && run_pass(&second)))
 			report(rd, results, &first, &second);
 	}
 	pass_fini(&first);

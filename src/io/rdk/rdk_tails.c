@@ -17,6 +17,7 @@ struct tail {
 	int32_t partition;
 	bool is_over, is_whole;
 	int64_t from;
+	int64_t end; /* the high watermark; 0: unknown */
 	uint32_t n_groups, n_records;
 	struct wire_writer records;
 };
@@ -62,6 +63,17 @@ static void take_record(struct tail_reading *re, struct tail *tail, const rd_kaf
 	arena_clear(re->scratch);
 }
 
+/* librdkafka would report the end only after another fetch. */
+static bool is_last_record(const struct rdk *rd, struct tail *tail, int64_t offset)
+{
+	int64_t start;
+
+	if (tail->end <= offset)
+		rd_kafka_get_watermark_offsets(
+			rd->rk, OFFSETS_TOPIC, tail->partition, &start, &tail->end);
+	return offset + 1 == tail->end;
+}
+
 static void take_message(struct tail_reading *re, const rd_kafka_message_t *msg)
 {
 	size_t at = lower_bound(i, re->n, re->tails[i].partition < msg->partition);
@@ -71,10 +83,11 @@ static void take_message(struct tail_reading *re, const rd_kafka_message_t *msg)
 		return;
 	if (msg->err == RD_KAFKA_RESP_ERR_NO_ERROR) {
 		take_record(re, tail, msg);
-		return;
+		if (!is_last_record(re->rd, tail, msg->offset))
+			return;
 	}
 	tail->is_over = true;
-	tail->is_whole = msg->err == RD_KAFKA_RESP_ERR__PARTITION_EOF;
+	tail->is_whole = !msg->err || msg->err == RD_KAFKA_RESP_ERR__PARTITION_EOF;
 	re->n_over++;
 	if (msg->err == RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED)
 		err_set(&re->failure, ERR_REFUSED, NO_RIGHT);
@@ -83,20 +96,17 @@ static void take_message(struct tail_reading *re, const rd_kafka_message_t *msg)
 }
 
 /* A partition that starts before its leader is known waits half a second for its end offset. */
-static void find_leaders(struct rdk *rd, rd_kafka_topic_t *topic)
+static void find_leaders(struct rdk *rd)
 {
-	const struct rd_kafka_metadata *md;
+	const struct rd_kafka_metadata *md = NULL;
 
-	while (rdk_goes_on(rd)) {
-		if (rd_kafka_metadata(rd->rk, false, topic, &md, RDK_STEP_MS) == 0) {
-			if (md->topic_cnt > 0 &&
-				md->topics->err == RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED)
-				err_set(&rd->fatal, ERR_REFUSED, NO_RIGHT);
-			rd_kafka_metadata_destroy(md);
-			return;
-		}
-		rd_kafka_poll(rd->rk, WAIT_MS);
-	}
+	while (!md && rdk_goes_on(rd))
+		md = rdk_try_metadata(rd);
+	if (!md)
+		return;
+	if (md->topic_cnt > 0 && md->topics->err == RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED)
+		err_set(&rd->fatal, ERR_REFUSED, NO_RIGHT);
+	rd_kafka_metadata_destroy(md);
 }
 
 /* A tail that wasn't read to its end has no records, so that its groups aren't requested again. */
@@ -167,27 +177,33 @@ static void consume(struct tail_reading *re, rd_kafka_topic_t *topic)
 	rd_kafka_queue_destroy(queue);
 }
 
-void rdk_read_tails(struct rdk *rd)
+static void read_step(struct rdk *rd, rd_kafka_topic_t *topic)
 {
-	/* An open transaction would hide all commits after it. */
-	if (!rdk_open(rd, READ_UNCOMMITTED))
-		return;
-	rd_kafka_topic_t *topic = rd_kafka_topic_new(rd->rk, OFFSETS_TOPIC, NULL);
 	struct tail_reading re = { rd, .groups = map_new(), .scratch = arena_new(0) };
 
 	for (size_t i = 0; i < rd->step->n; i++) {
 		tail_of(&re, rd->step->v[i].partition)->n_groups++;
 		map_set(re.groups, rd->step->v[i].name, &re);
 	}
-	if (topic) {
-		find_leaders(rd, topic);
-		if (rdk_goes_on(rd))
-			consume(&re, topic);
-		rd_kafka_topic_destroy(topic);
-	}
+	consume(&re, topic);
 	while (re.n > 0)
 		wire_writer_fini(&re.tails[--re.n].records);
 	mem_free(&re.tails);
 	map_free(&re.groups, NULL);
 	arena_free(&re.scratch);
+}
+
+void rdk_read_tails(struct rdk *rd)
+{
+	/* An open transaction would hide all commits after it. */
+	if (!rdk_open(rd, READ_UNCOMMITTED))
+		return;
+	rd_kafka_topic_t *topic = rd_kafka_topic_new(rd->rk, OFFSETS_TOPIC, NULL);
+
+	if (!topic)
+		return;
+	find_leaders(rd);
+	if (rdk_await_step(rd))
+		read_step(rd, topic);
+	rd_kafka_topic_destroy(topic);
 }

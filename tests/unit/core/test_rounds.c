@@ -57,6 +57,49 @@ static void groups_on_one_topic_share_its_requests(void **unused)
 	assert_int_equal(fl->n_subjects[TRAFFIC_BY_TIME], 0);
 }
 
+static void a_group_without_lag_takes_three_round_trips(void **unused)
+{
+	flow_pass(fl, 5);
+	flow_round(fl);
+	assert_int_equal(fl->n_trips, 3);
+}
+
+static void the_first_tails_begin_right_after_the_commits(void **unused)
+{
+	fall_behind(1000);
+	flow_round(fl);
+	assert_int_equal(fl->trips_before_tails, 2);
+	flow_round(fl);
+	assert_int_equal(fl->trips_before_tails, 0);
+}
+
+static void an_age_in_the_middle_of_a_log_takes_six_more_round_trips(void **unused)
+{
+	flow_pass(fl, 2000);
+	fall_behind(1000);
+	flow_round(fl);
+	assert_int_equal(fl->n_trips, 3 + 6);
+}
+
+static void the_records_of_a_stopped_group_wait_for_no_age(void **unused)
+{
+	fl->need.facts |= NEED_STANDSTILLS;
+	fl->need.group = "billing";
+	fall_behind(1000);
+	flow_round(fl);
+	assert_int_equal(fl->trips_before_records, 3);
+}
+
+static void the_records_of_a_running_group_wait_for_its_age(void **unused)
+{
+	fl->need.facts |= NEED_STANDSTILLS;
+	fl->need.group = "billing";
+	billing->stuck = 0;
+	flow_pass(fl, 1000);
+	flow_round(fl);
+	assert_int_equal(fl->trips_before_records, 5);
+}
+
 static void ages_and_tails_are_read_once(void **unused)
 {
 	fall_behind(1000);
@@ -297,6 +340,11 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		TEST(a_cluster_without_groups_is_known_to_have_none),
 		TEST(groups_on_one_topic_share_its_requests),
+		TEST(a_group_without_lag_takes_three_round_trips),
+		TEST(the_first_tails_begin_right_after_the_commits),
+		TEST(an_age_in_the_middle_of_a_log_takes_six_more_round_trips),
+		TEST(the_records_of_a_stopped_group_wait_for_no_age),
+		TEST(the_records_of_a_running_group_wait_for_its_age),
 		TEST(ages_and_tails_are_read_once),
 		TEST(one_round_finds_the_age_of_unread_records_to_a_tenth),
 		TEST(records_from_the_future_make_the_age_unknown_and_not_zero),

@@ -121,13 +121,31 @@ static void commit(const char *group, int64_t offset)
 }
 
 /* billing has partition 1, and quiet the empty partition 2. */
-static struct rdk *begin(struct err *err)
+static struct traffic_step *two_groups(void)
 {
 	const struct traffic_subject groups[] = { { 1, TRAFFIC_PAST, 0, "billing", .partition = 1 },
 		{ 1, TRAFFIC_PAST, 0, "quiet", .partition = 2 } };
 	struct traffic_step step = { arena_new(0), mem_dup(groups, sizeof(groups)), 2, 2 };
 
-	return rdk_begin(&world.opt, mem_dup(&step, sizeof(step)), world.queue, err);
+	return mem_dup(&step, sizeof(step));
+}
+
+static struct rdk *begin_step(struct traffic_step *step, struct err *err)
+{
+	struct rdk *rd = rdk_connect(&world.opt, step->v->kind, world.queue, err);
+
+	if (!rd) {
+		traffic_step_free(&step);
+		return NULL;
+	}
+	rdk_start(rd, step);
+	rdk_release(rd);
+	return rd;
+}
+
+static struct rdk *begin(struct err *err)
+{
+	return begin_step(two_groups(), err);
 }
 
 static const struct event *await(struct rdk *rd)
@@ -158,7 +176,7 @@ static const struct reported_search *search(const struct traffic_subject *v, siz
 {
 	struct traffic_step step = { arena_new(0), mem_dup(v, n * sizeof(*v)), n, n };
 
-	await(rdk_begin(&world.opt, mem_dup(&step, sizeof(step)), world.queue, NULL));
+	await(begin_step(mem_dup(&step, sizeof(step)), NULL));
 	assert_null(world.answer->why);
 	assert_int_equal(world.answer->u.traffic->n_searches, n);
 	return world.answer->u.traffic->searches;
@@ -243,6 +261,33 @@ static void a_tail_has_only_the_commits_of_the_wanted_groups(void **unused)
 	assert_int_equal(an->tails[1].from.ms, 0);
 }
 
+static void a_tail_is_read_after_its_start_and_pushed_after_its_release(void **unused)
+{
+	start_cluster();
+	struct rdk *rd = rdk_connect(&world.opt, TRAFFIC_PAST, world.queue, NULL);
+
+	commit("billing", 10);
+	rdk_start(rd, two_groups());
+	assert_true(threads_end());
+	assert_null(evq_take_some(world.queue, SIZE_MAX));
+	assert_false(rdk_has_failed(rd));
+	rdk_release(rd);
+	assert_int_equal(await(rd)->u.traffic->tails[0].n_records, 1);
+}
+
+static void a_refusal_before_the_start_ends_the_thread_and_is_kept(void **unused)
+{
+	rd_kafka_mock_topic_set_error(
+		start_cluster(), OFFSETS_TOPIC, RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED);
+	struct rdk *rd = rdk_connect(&world.opt, TRAFFIC_PAST, world.queue, NULL);
+
+	assert_true(threads_end());
+	assert_true(rdk_has_failed(rd));
+	rdk_start(rd, two_groups());
+	rdk_release(rd);
+	assert_non_null(strstr(await(rd)->why, "needs READ"));
+}
+
 static void a_missing_right_is_named(void **unused)
 {
 	rd_kafka_mock_topic_set_error(
@@ -314,6 +359,8 @@ UNIT_MAIN()
 		TEST(a_tail_has_only_the_commits_of_the_wanted_groups),
 		TEST(each_search_of_a_step_has_its_own_result),
 		TEST(a_dead_leader_fails_only_its_own_search),
+		TEST(a_tail_is_read_after_its_start_and_pushed_after_its_release),
+		TEST(a_refusal_before_the_start_ends_the_thread_and_is_kept),
 		TEST(a_missing_right_is_named),
 		TEST(a_dead_broker_is_named),
 		TEST(with_a_proxy_librdkafka_never_connects_directly),
