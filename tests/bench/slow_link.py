@@ -9,6 +9,7 @@ speak TLS 1.3, and the brokers plain text. Files in FOLDER:
 
   delay      you write the milliseconds of a round trip, for the next connections
   address    of the first broker; written when the link listens
+  open       the number of open connections
   requests   one line for each request: the time in ms, the number of the connection, the API key
 """
 
@@ -63,12 +64,20 @@ class Link:
         self.ports = {}  # the link's, by the broker's
         self.numbers = itertools.count(1)
         self.log = open(folder / "requests", "a", buffering=1)
+        self.n_open = 0
+        self.count_open(0)
+
+    def count_open(self, change):
+        self.n_open += change
+        (self.folder / "open").write_text(f"{self.n_open}\n")
 
     async def delay(self, port, reader, writer):
+        self.count_open(+1)
         seconds = int((self.folder / "delay").read_text()) / 1000
         await asyncio.sleep(seconds)
         far_reader, far_writer = await asyncio.open_connection(HOST, port)
         await asyncio.gather(copy_late(reader, far_writer, seconds / 2), copy_late(far_reader, writer, seconds / 2))
+        self.count_open(-1)
 
     async def relay(self, port, reader, writer):
         far_reader, far_writer = await asyncio.open_connection(HOST, port)

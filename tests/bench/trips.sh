@@ -25,6 +25,8 @@ link_down()
 }
 at_exit link_down
 
+is_link_idle() { [ "$(cat "$link/open")" = 0 ]; }
+
 # Prints the requests of the last run by round trip. The first request is in round trip $1.
 list_trips()
 {
@@ -46,6 +48,7 @@ count_trips()
         echo "$delay" >"$link/delay"
         rm -f "$scratch/trips-$delay"
         for _ in 1 2 3 4 5; do
+            poll is_link_idle
             : >"$link/requests"
             "$3" "trips-$delay" "${@:4}" --bootstrap-server "$bootstrap"
         done
@@ -59,11 +62,11 @@ count_trips()
     note "$far ms with a round trip of $trip_ms ms, and $near ms without"
 }
 
-# A group has no last commit without its tail, and no time behind without a search.
+# These fields need the tails, the searches by time, and the configs.
 has_all_fields()
 {
     jq -e '.complete and (.items | length == 31 and
-        all(.state and .lag and .last_commit_at and .seconds_behind))' "$1" >/dev/null
+        all(.lag and .last_commit_at and .seconds_behind) and any(.seconds_until_loss))' "$1" >/dev/null
 }
 
 trips_of_commands()
