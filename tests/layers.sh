@@ -177,6 +177,23 @@ may_see_source='/(zookeeper|cluster|model|deletion|problems|files)/'
 may_see_source+='|/(session_live|deletion_item|move_controller|record|run_write|broker_list|deletion_list)\.c$'
 words_only_in "only 7 other files see a fact's source, czxid, or ZooKeeper's session or clock" "$source_words" "$may_see_source"
 
+# ---- changes -----------------------------------------------------------------
+
+# Other code reads what a row declares. A rescue has three rows, and files outside of commands/.
+: >"$scratch/compared"
+for id in $(sed -n 's/^COMMAND(\(.*\))/\1/p' "$top_srcdir/include/core/change/commands.def" 2>/dev/null); do
+	own="/commands/$id\\.c\$"
+	case $id in rescue | order_replicas | elect_unclean) own='^src/(core/change|app)/.*rescue[a-z_]*\.c$' ;; esac
+	comparison="[!=]= *&command_$id\\b|&command_$id *[!=]=|\\bcommand_$id\\.(name|api)\\b|(ops|ops\\(re\\))->is_$id\\b"
+	comparison+="|(\\bre->command, *|command_ops_find\\()\"${id//_/-}\""
+	(cd "$top_srcdir" && cut -f2 "$scratch/files" | grep -vE "$own" | xargs grep -noE "$comparison" /dev/null) >>"$scratch/compared"
+done
+claim "only its own files compare a row with a particular command" "$scratch/compared"
+words_only_in "no file tells commands apart by their name or API" \
+	'ops(\(re\))?->api *[!=]=|(str_same|strcmp)\([^;]*ops(\(re\))?->name' '^$'
+words_only_in '"Nothing was sent" is composed in core/change/unsent.c' 'Nothing was sent' '/core/change/unsent\.[ch]$'
+words_only_in "only app begins a check, or sends a change" '\bgate_(begin|confirm)\(' '^(src|include)/app/'
+
 # ---- searches ----------------------------------------------------------------
 # Code decides by causes (base/err.h), so that a text can be reworded. A search is suspect if it
 # looks for words or for the end of a clause, or if it looks into something with the name of a text.

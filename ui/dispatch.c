@@ -110,8 +110,6 @@ void console_update(struct console *co, const struct changes *ch)
 	console_marks_update(co, ch);
 	console_pattern_update(co, ch);
 	console_peek_update(co);
-	console_reset_update(co);
-	console_configs_update(co);
 	console_change_update(co);
 	planner_update(co, ch);
 	screens_update(&co->st, ch, session_now(co->ss));
@@ -130,7 +128,7 @@ static void console_escape(struct console *co)
 {
 	struct screen *sc = screens_top(&co->st);
 
-	if (console_range_drop(co) || console_configs_cancel(co))
+	if (console_range_drop(co) || console_change_cancel(co))
 		return;
 	if (console_is_confirming(co)) {
 		console_change_leave(co);
@@ -516,6 +514,5 @@ void console_fini(struct console *co)
 	tablewin_fini(&co->before_tw);
 	arena_free(&co->ar);
 	console_reset_end(co);
-	console_configs_end(co);
 	arena_free(&co->key_ar);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The only way to change a cluster: the state machine that console and batch drive.
+ * The only way to change a cluster: the state machine behind app/session/operate.h and the runs.
  *
  *   gate_begin    -> CHECKED
  *   gate_accept   -> CONFIRMING; a change of the findings leads back to CHECKED

@@ -198,7 +198,7 @@ struct command *audit_undo(const struct command_ops *inverse, uint64_t id, const
 	if (read.error != NULL)
 		err_set(err, ERR_IO, "%s", read.error);
 	else if (id == 0 && subject != NULL && (id = last_change_of(&read, inverse, subject, cl)) == 0)
-		err_set(err, ERR_NOT_FOUND, "Your journal has no %s.", inverse == &command_reset_offsets ? "reset of this group" : "change of this topic's config");
+		err_set(err, ERR_NOT_FOUND, "Your journal has no %s.", inverse->undo_subject);
 	else
 		cm = command_undo(inverse, read.records, read.n, id, cl, err);
 	audit_free(&journal);

@@ -8,6 +8,7 @@
 #include "core/change/intents.h"
 #include "core/change/port_write.h"
 #include "core/change/undo.h"
+#include "core/change/unsent.h"
 #include "core/cluster/outcome.h"
 #include "core/model/model.h"
 #include "core/pattern/policy.h"
@@ -190,7 +191,7 @@ static bool recall(struct gate *g, const struct command_facts *fa, struct err *e
 {
 	const struct intents *index = NULL;
 
-	if (g->opt.no_journal == NULL && g->change.cm->ops->deletes_topics)
+	if (g->opt.no_journal == NULL && g->change.cm->ops->effect == EFFECT_DELETES)
 		index = g->opt.index(g->opt.ctx, err);
 	return index != NULL && intents_recall(index, g->change.cm, fa);
 }
@@ -409,7 +410,7 @@ static enum gate_verdict start_sending(struct gate *g)
 		cg->cm->items[i].is_unsent = false;
 	}
 	restart(g);
-	return decline(g, "Nothing was sent: ", why);
+	return decline(g, UNSENT(.reason = why), "");
 }
 
 enum gate_verdict gate_confirm(struct gate *g, const char *answer, const char *cluster)

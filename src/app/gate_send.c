@@ -299,7 +299,7 @@ bool gate_has_deleted(const struct gate *g)
 	const struct cluster *cl = g->opt.facts(g->opt.ctx).cl;
 	const struct command *cm = g->change.cm;
 
-	if (cm == NULL || !cm->ops->deletes_topics || g->change.step == CHANGE_SENDING)
+	if (cm == NULL || cm->ops->effect != EFFECT_DELETES || g->change.step == CHANGE_SENDING)
 		return false;
 	for (size_t i = 0; i < cm->n_items; i++) {
 		const struct topic *tp = cluster_topic_find(cl, cm->items[i].topic);

@@ -45,6 +45,7 @@ libapp_a_SOURCES = \
 	src/app/runs/runner_parts.h \
 	src/app/runs/runner_turn.c \
 	src/app/session/operate.c \
+	src/app/session/operate_flow.c \
 	src/app/session/operate_rescue.c \
 	src/app/session/session.c \
 	src/app/session/session_configs.c \

@@ -26,6 +26,7 @@
 #include "batch/watch.h"
 #include "batch/configs.h"
 #include "core/change/record.h"
+#include "core/change/unsent.h"
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
 
@@ -394,7 +395,7 @@ static int run_with_session(struct answer *an, struct session *ss)
 	an->job.begun = session_mono(ss);
 	asking_wait(&an->asking, &an->job);
 	if (an->job.loop.signal != 0 && an->job.opt->execute)
-		batch_say("Interrupted. Nothing was sent.");
+		batch_say(UNSENT(.event = "Interrupted"));
 	if (an->job.loop.signal != 0)
 		return exit_status_of_signal(an->job.loop.signal);
 	session_tick(ss);

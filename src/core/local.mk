@@ -16,6 +16,7 @@ libcore_a_SOURCES = \
 	include/core/change/rescue.h \
 	include/core/change/reset_offsets.h \
 	include/core/change/undo.h \
+	include/core/change/unsent.h \
 	include/core/cluster/appraisal.h \
 	include/core/cluster/assignment.h \
 	include/core/cluster/behaviour.h \
@@ -128,6 +129,7 @@ libcore_a_SOURCES = \
 	src/core/change/check.c \
 	src/core/change/command.c \
 	src/core/change/command_difference.c \
+	src/core/change/command_needs.c \
 	src/core/change/commands/abort_transaction.c \
 	src/core/change/commands/add_partitions.c \
 	src/core/change/commands/alter_configs.c \
@@ -150,6 +152,8 @@ libcore_a_SOURCES = \
 	src/core/change/commands/set_throttles.c \
 	src/core/change/commands/throttle_move.c \
 	src/core/change/commands/unregister_broker.c \
+	src/core/change/guards.c \
+	src/core/change/guards.h \
 	src/core/change/intents.c \
 	src/core/change/obstacle.c \
 	src/core/change/protection.c \
@@ -158,6 +162,7 @@ libcore_a_SOURCES = \
 	src/core/change/rescue_choice.c \
 	src/core/change/rescue_driver.c \
 	src/core/change/undo.c \
+	src/core/change/unsent.c \
 	src/core/cluster/appraisal.c \
 	src/core/cluster/assignment.c \
 	src/core/cluster/behaviour.c \

@@ -53,12 +53,12 @@ struct console {
 	struct previewer *previewer;     /* while a pattern is being typed, else NULL */
 	struct preview preview;          /* its last look */
 	bool asks_cluster;               /* the confirmation is at its second question */
-	uint32_t confirmed_round;        /* the answer is typed, and the change waits for this round; 0: none does */
+	bool awaits_verdict;             /* the answer is typed, and the change reads the cluster again */
+	const struct screen *change_from; /* the screen that waits for a check, only to compare; NULL: none does */
 	const struct command_key *asking; /* the command whose parameter is being typed */
-	struct reset_ui *reset;          /* NULL: no reset of offsets is being prepared */
-	struct command *new_partitions;  /* until console_configs_update takes it */
+	struct reset_ui *reset;          /* of the last reset of offsets; may be NULL */
 	struct peek *peek;               /* the session's; NULL: no page of a record is open */
-	struct configs_ui *configs;      /* NULL: no change of topic configs is open */
+	struct configs_ui *configs;      /* during the question about an edit; in key_ar */
 	struct plan_ui *planner;
 	struct run_ui *runs;
 	struct prompt pr;
@@ -171,9 +171,13 @@ void console_pattern_live(struct console *co);
 bool console_pattern_accept(struct console *co);
 void console_pattern_update(struct console *co, const struct changes *ch);
 
-/* console_change.c: changes of the cluster, through app/gate */
+/* console_change.c: changes of the cluster, through app/session/operate */
 const char *console_shortened(struct console *co, const char *text, size_t columns); /* in scratch memory */
 void console_change_begin(struct console *co, struct command *cm, enum action a); /* takes `cm`; its pages name the key of `a` */
+/* The same for a command whose items come from a round. `select` gets the console. */
+void console_change_select(struct console *co, struct command *cm, enum action a, enum select_result (*select)(void *co, struct command **cm));
+bool console_change_is_awaited(const struct console *co); /* the user hasn't left its screen, or opened a prompt */
+bool console_change_cancel(struct console *co); /* false: no change is waiting for its check */
 void console_change_go_on(struct console *co);
 void console_change_znode(struct console *co);
 bool console_change_key(struct console *co, const struct term_event *ev); /* while it is typed; true: nothing else is done */
@@ -198,10 +202,8 @@ void console_dismiss(struct console *co);       /* the stray folders of the open
 bool console_key_works(const struct console *co, enum action a); /* there; now, too: nothing stops while nothing is sent */
 
 /* console_groups.c */
-void console_want_reset(const struct console *co, struct need_list *needs);
 void console_open_of_topic(struct console *co, const struct view_type *type); /* the opened topic, or the one under the cursor */
 void console_reset(struct console *co, bool is_undo); /* of offsets */
-void console_reset_update(struct console *co);
 void console_reset_end(struct console *co);
 void console_skip(struct console *co, const struct peek *pk); /* only if that record is still the next one */
 void console_ask_isolation(struct console *co, bool (*answer)(struct console *co, const char *text, struct err *err));
@@ -214,11 +216,6 @@ void console_peek_update(struct console *co);
 
 /* console_configs.c */
 void console_edit_configs(struct console *co, enum action a, const char *typed);
-void console_want_configs(const struct console *co, struct need_list *needs);
-void console_configs_update(struct console *co);
-void console_configs_end(struct console *co);
-/* False: no edit is waiting for its forecast. */
-bool console_configs_cancel(struct console *co);
 
 /* console_rescue.c */
 void console_rescue(struct console *co);

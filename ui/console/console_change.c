@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The keys of a change, which drive the gate. The items are copied when the key is pressed, so
+ * The pages and keys of a change. The items are copied when the key is pressed, so
  * nothing that moves on the screen changes them. An answer must be typed, not pasted.
  */
 #include "ui/console/console.h"
@@ -10,7 +10,7 @@
 #include "base/mem.h"
 #include "base/typed.h"
 #include "base/utf8.h"
-#include "core/traffic/traffic.h"
+#include "core/change/unsent.h"
 #include "ui/terminal/term.h"
 #include "ui/views/scr_confirm.h"
 #include "view/overview/overview_views.h"
@@ -42,7 +42,6 @@ const char *console_shortened(struct console *co, const char *text, size_t colum
 static void ask(struct console *co, bool asks_cluster)
 {
 	co->asks_cluster = asks_cluster;
-	co->confirmed_round = 0;
 	prompt_open(&co->pr, PROMPT_CONFIRM, "");
 	str_printf(co->pr.question, sizeof(co->pr.question), "%s",
 		asks_cluster ? "Type the cluster's name, too: "
@@ -55,9 +54,10 @@ static bool show_verdict(struct console *co, enum gate_verdict verdict)
 	if (verdict == GATE_REFUSED)
 		console_say(co, true, "%s", co->world.op.change->refused);
 	else if (verdict != GATE_OK)
-		console_say(co, true,
-			"Something changed since you pressed %s. Check it again. Nothing was sent.",
-			co->world.op.change->cm->key);
+		console_say(co, true, "%s",
+			UNSENT(.event = arena_printf(co->ar,
+				       "Something changed since you pressed %s. Check it again",
+				       co->world.op.change->cm->key)));
 	console_change_page(co);
 	return verdict == GATE_OK;
 }
@@ -69,6 +69,35 @@ static void show_result(struct console *co)
 
 	if (view != NULL && !screens_pop_to(&co->st, view, session_now(co->ss)))
 		screens_push(&co->st, view, NULL, session_now(co->ss));
+}
+
+static void confirm(struct console *co)
+{
+	operate_confirm(&co->world.op);
+	co->awaits_verdict = co->world.op.step == FLOW_CONFIRMED;
+	if (co->awaits_verdict)
+		console_say(co, false, "Reading the %ss again before sending. Esc cancels.",
+			co->world.op.change->cm->ops->noun);
+	else
+		show_verdict(co, co->world.op.verdict);
+}
+
+/* Leaving the page takes the typed answer back. */
+static void await_verdict(struct console *co)
+{
+	struct operate *op = &co->world.op;
+
+	if (op->step == FLOW_CONFIRMED && console_is_confirming(co))
+		return;
+	co->awaits_verdict = false;
+	co->message[0] = '\0';
+	if (op->step == FLOW_CONFIRMED) {
+		operate_stop_waiting(op);
+		ask(co, false);
+		console_change_page(co);
+	} else if (op->change->step != CHANGE_NONE) {
+		show_verdict(co, op->verdict);
+	}
 }
 
 void console_change_go_on(struct console *co)
@@ -90,7 +119,7 @@ void console_change_go_on(struct console *co)
 	else if (cg->findings.words.answer != NULL)
 		ask(co, false);
 	else
-		show_verdict(co, gate_confirm(co->world.op.gate, NULL, NULL));
+		confirm(co);
 }
 
 /* The page shows a count with commas. */
@@ -101,37 +130,6 @@ static bool is_answer(const char *typed, const char *answer)
 	return str_same(typed, answer) || (count >= 0 && str_same(typed, UNITS_COUNT(count)));
 }
 
-static void confirm(struct console *co)
-{
-	const struct command_words *words = &co->world.op.change->findings.words;
-
-	show_verdict(co, gate_confirm(co->world.op.gate, words->answer, words->cluster));
-}
-
-static void read_again(struct console *co)
-{
-	co->confirmed_round = session_refresh_groups(co->ss, 0);
-	console_say(co, false, "Reading the offsets again before sending. Esc cancels.");
-}
-
-/* A change of the findings, or leaving the page, takes the typed answer back. */
-static void confirm_after_round(struct console *co)
-{
-	const struct change *cg = co->world.op.change;
-	bool is_wanted = cg->step == CHANGE_CONFIRMING && console_is_confirming(co);
-
-	if (is_wanted && session_cluster(co->ss)->traffic->n_rounds < co->confirmed_round)
-		return;
-	co->confirmed_round = 0;
-	co->message[0] = '\0';
-	if (is_wanted) {
-		confirm(co);
-	} else if (cg->step == CHANGE_CONFIRMING) {
-		ask(co, false);
-		console_change_page(co);
-	}
-}
-
 /* A wrong answer is named, and the right one isn't. */
 static void take_answer(struct console *co)
 {
@@ -140,19 +138,18 @@ static void take_answer(struct console *co)
 	const char *typed = co->pr.le.text;
 
 	if (*typed == '\0') {
-		prompt_note(&co->pr, arena_printf(co->ar, "Nothing was sent. Type %s", name));
+		prompt_note(&co->pr, UNSENT(.advice = arena_printf(co->ar, "Type %s", name)));
 	} else if (!is_answer(typed, co->asks_cluster ? words->cluster : words->answer)) {
-		prompt_note(&co->pr,
-			arena_printf(co->ar, "%s isn't %s. Nothing was sent. Try again",
-				console_shortened(co, typed, 12), name));
+		const char *wrong =
+			arena_printf(co->ar, "%s isn't %s", console_shortened(co, typed, 12), name);
+
+		prompt_note(&co->pr, UNSENT(.event = wrong, .advice = "Try again"));
 		lineedit_clear(&co->pr.le);
 	} else {
 		prompt_close(&co->pr, false);
 		console_change_page(co);
 		if (!co->asks_cluster && words->cluster != NULL)
 			ask(co, true);
-		else if (co->world.op.change->cm->ops->reads_again && session_can_inquire(co->ss))
-			read_again(co);
 		else
 			confirm(co);
 	}
@@ -209,21 +206,82 @@ void console_change_toggle(struct console *co)
 	co->dirty = true;
 }
 
-/* Without errors and warnings, a question comes at once. */
-void console_change_begin(struct console *co, struct command *cm, enum action a)
-{
-	const struct findings *fs = &co->world.op.change->findings;
+/* ---- from the key to the check ---- */
 
-	cm->key = keymap_row(a)->keys;
-	if (!operate_begin(&co->world.op, cm, APPRAISE_MS))
-		console_say(co, true,
-			"Another change is still being sent. Wait until it is done, or press x to "
-			"stop it.");
-	else if (co->world.op.change->read_only != NULL)
-		console_say(co, true, "%s", co->world.op.change->read_only);
+/* Without errors and warnings, a question comes at once. */
+static void show_check(struct console *co)
+{
+	const struct change *cg = co->world.op.change;
+	const struct findings *fs = &cg->findings;
+
+	if (cg->read_only != NULL)
+		console_say(co, true, "%s", cg->read_only);
 	else if (fs->n_errors + fs->n_warnings == 0 && fs->words.answer != NULL)
 		console_change_go_on(co);
 	console_change_page(co);
+}
+
+void console_change_select(struct console *co, struct command *cm, enum action a,
+	enum select_result (*select)(void *co, struct command **cm))
+{
+	struct change_order order = { .cm = cm,
+		.select = select,
+		.ctx = co,
+		.key = keymap_row(a)->keys,
+		.appraise_ms = APPRAISE_MS };
+
+	co->change_from = NULL;
+	co->awaits_verdict = false;
+	if (!operate_begin(&co->world.op, order)) {
+		console_say(co, true,
+			"Another change is still being sent. Wait until it is done, or press x to "
+			"stop it.");
+		console_change_page(co);
+	} else if (operate_is_preparing(&co->world.op)) {
+		co->change_from = screens_top(&co->st);
+		console_say(co, false, "Reading the cluster for the check. Esc cancels.");
+	} else if (co->world.op.step == FLOW_CHECKED) {
+		show_check(co);
+	}
+}
+
+void console_change_begin(struct console *co, struct command *cm, enum action a)
+{
+	console_change_select(co, cm, a, NULL);
+}
+
+bool console_change_is_awaited(const struct console *co)
+{
+	if (co->change_from == NULL) /* its key is still being handled */
+		return true;
+	return screens_top(&co->st) == co->change_from && co->pr.kind == PROMPT_NONE;
+}
+
+static void abandon(struct console *co)
+{
+	co->change_from = NULL;
+	operate_stop_waiting(&co->world.op);
+	gate_drop(co->world.op.gate);
+}
+
+bool console_change_cancel(struct console *co)
+{
+	if (co->change_from == NULL)
+		return false;
+	abandon(co);
+	console_say(co, false, "%s", UNSENT(.event = "Cancelled"));
+	return true;
+}
+
+static void await_check(struct console *co)
+{
+	if (co->world.op.step == FLOW_NONE || !console_change_is_awaited(co)) {
+		abandon(co);
+	} else if (co->world.op.step == FLOW_CHECKED) {
+		co->change_from = NULL;
+		co->message[0] = '\0';
+		show_check(co);
+	}
 }
 
 /* ---- with each turn ---- */
@@ -254,7 +312,7 @@ static void take_news(struct console *co, enum gate_verdict news)
 
 static void finish(struct console *co, const struct command *cm)
 {
-	for (size_t i = 0; cm->ops->deletes_topics && i < cm->n_items; i++)
+	for (size_t i = 0; cm->ops->effect == EFFECT_DELETES && i < cm->n_items; i++)
 		if (cm->items[i].state == ITEM_DONE)
 			choice_unmark(co->marks, cm->items[i].topic);
 	console_look_back(co, false);
@@ -273,8 +331,10 @@ void console_change_update(struct console *co)
 	bool is_bad;
 
 	take_news(co, co->world.verdict);
-	if (co->confirmed_round != 0)
-		confirm_after_round(co);
+	if (co->change_from != NULL)
+		await_check(co);
+	if (co->awaits_verdict)
+		await_verdict(co);
 	if (gate_take_end(co->world.op.gate))
 		finish(co, co->world.op.change->cm);
 	console_expire_message(co);
@@ -282,6 +342,10 @@ void console_change_update(struct console *co)
 		gate_take_message(co->world.op.gate, text, sizeof(text), &is_bad)) {
 		console_say(co, is_bad, "%s", text);
 		co->is_until_deleted = !is_bad;
+	}
+	if (!console_is_unread(co) && co->world.op.unconfirmed != NULL) {
+		console_say(co, true, "%s", co->world.op.unconfirmed);
+		co->world.op.unconfirmed = NULL;
 	}
 	if (co->is_until_deleted && co->message[0] != '\0' && gate_has_deleted(co->world.op.gate))
 		co->message[0] = '\0';

@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "base/typed.h"
+#include "core/change/unsent.h"
 #include "core/moves/moves.h"
 #include "ui/views/scr_acts.h"
 #include "view/deletions/deletion_views.h"
@@ -146,11 +147,7 @@ static void begin(
 		key->ops->select(cm, &fa, subject);
 	if (key->on->takes_partitions)
 		keep_selected_partitions(co, cm);
-	command_free(&co->new_partitions);
-	if (key->ops->effect == EFFECT_ADDS_PARTITIONS)
-		co->new_partitions = cm; /* its check needs a new round with the readers */
-	else
-		console_change_begin(co, cm, key->action);
+	console_change_begin(co, cm, key->action);
 }
 
 /* The subject is found again, because its topic may have been deleted while the operator typed. */
@@ -161,8 +158,8 @@ static bool take_parameter(struct console *co, const char *text, struct err *err
 	if (!co->asking->ops->parameter->is_valid(text, err))
 		return false;
 	if (!find_subject(co, co->asking->on, &subject))
-		return err_set(err, ERR_NOT_FOUND,
-			"The row no longer exists. Nothing was sent. Press Esc.");
+		return err_set(err, ERR_NOT_FOUND, "%s",
+			UNSENT(.event = "The row no longer exists", .advice = "Press Esc."));
 	begin(co, co->asking, &subject);
 	return true;
 }

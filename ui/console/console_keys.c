@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "core/change/unsent.h"
 #include "ui/terminal/term.h"
 
 /* The view where the key has a meaning of its own; NULL: it has none, or the key works in many places. */
@@ -64,7 +65,7 @@ bool console_say_too_early(struct console *co, const struct term_event *ev)
 
 	/* Where Enter alone confirms, pasted text must not send the change. */
 	if (key == KEYS_ENTER && ev->is_behind && cg->step == CHANGE_CHECKED && !cg->findings.words.answer) {
-		console_say(co, false, "Nothing was sent, because this Enter may be pasted. Press Enter again.");
+		console_say(co, false, "%s", UNSENT(.reason = "this Enter may be pasted.", .advice = "Press Enter again."));
 		return true;
 	}
 	if (!console_key_is_text(co, key))

@@ -19,7 +19,7 @@ void console_marks_count(struct console *co)
 /* Topics that this console has requested to delete are no news. */
 static void console_unmark_deleted(struct console *co, const struct command *cm)
 {
-	for (size_t i = 0; cm->ops->deletes_topics && i < cm->n_items; i++) {
+	for (size_t i = 0; cm->ops->effect == EFFECT_DELETES && i < cm->n_items; i++) {
 		const struct command_item *it = &cm->items[i];
 
 		if (it->state != ITEM_PENDING && it->state != ITEM_NOT_SENT && !cluster_topic_find(session_cluster(co->ss), it->topic))

@@ -3,6 +3,7 @@
 #include "ui/console/console.h"
 
 #include "base/typed.h"
+#include "core/change/unsent.h"
 #include "ui/terminal/term.h"
 
 void console_ask(struct console *co, struct ui_question question, const char *text)
@@ -24,9 +25,9 @@ bool console_is_count(const char *text, size_t n, struct err *err)
 
 	return str_to_i64(text, (int64_t)n, (int64_t)n, &typed) ||
 		str_same(text, UNITS_COUNT((int64_t)n)) ||
-		err_set(err, ERR_USAGE,
-			"That isn't the number of partitions. Nothing was sent. Try again, or "
-			"press Esc.");
+		err_set(err, ERR_USAGE, "%s",
+			UNSENT(.event = "That isn't the number of partitions",
+				.advice = "Try again, or press Esc."));
 }
 
 enum prompt_result console_prompt_edit(struct console *co, const struct term_event *ev)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Step 4: turns the open plan into a run, after a fresh check and a typed confirmation. */
+#include "core/change/unsent.h"
 #include "core/reassign/forecast.h"
 #include "planner_parts.h"
 
@@ -78,7 +79,7 @@ static bool check_again(struct console *co)
 	else if (plan->fa.settings.within > 0 && ru->form.run->settings.plan.throttle == 0)
 		why = "Can't derive a throttle from the time. Press t and type a rate.";
 	if (why)
-		console_say(co, true, "%s Nothing was sent.", why);
+		console_say(co, true, "%s", UNSENT(.event = why));
 	return !why && runs_may_write(co);
 }
 
@@ -91,8 +92,9 @@ static bool start(struct console *co, const char *text, struct err *err)
 	if (!check_again(co))
 		return true;
 	if (co->planner->n_warnings > n_warnings) {
-		console_say(co, true,
-			"The plan has a new warning. Nothing was sent. Press Esc to see it.");
+		console_say(co, true, "%s",
+			UNSENT(.event = "The plan has a new warning",
+				.advice = "Press Esc to see it."));
 		return true;
 	}
 	if (!console_is_count(text, ru->form.run->n_parts, err))

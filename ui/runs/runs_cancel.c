@@ -2,6 +2,8 @@
 /* Cancels the selected moves, a run or all moves. Only the partitions on the page take part. */
 #include "runs_parts.h"
 
+#include "core/change/unsent.h"
+
 /* The selected rows, the move, or the rest of the run. Not all of them need to be moving. */
 static struct plan *partitions_here(struct console *co)
 {
@@ -56,7 +58,7 @@ void runs_offer_cancel(struct console *co, bool wants_all)
 static bool has_changed(struct console *co, enum gate_verdict verdict)
 {
 	if (verdict == GATE_CHANGED)
-		console_say(co, true, "The check has a new finding. Nothing was sent.");
+		console_say(co, true, "%s", UNSENT(.event = "The check has a new finding"));
 	return verdict == GATE_CHANGED;
 }
 

@@ -3,6 +3,7 @@
 #include "base/oddchar.h"
 #include "base/typed.h"
 #include "core/change/move_commands.h"
+#include "core/change/unsent.h"
 #include "core/run/run_counts.h"
 #include "core/run/unmet.h"
 #include "runs_parts.h"
@@ -84,7 +85,7 @@ static bool confirm_order(struct console *co, const char *text, struct err *err)
 	if (console_is_yes(text))
 		send_order(co, (struct run_order){ .verb = co->runs->verb });
 	else
-		console_say(co, false, "Nothing was sent.");
+		console_say(co, false, "%s", UNSENT(.event = NULL));
 	return true;
 }
 
@@ -177,8 +178,8 @@ static bool set_move_throttle(struct console *co, const char *text, struct err *
 	if (!plan_input_rate(text, &rate, err))
 		return false;
 	if (!mv || !move_is_active(mv))
-		return err_set(
-			err, ERR_NOT_FOUND, "The move has ended. Nothing was sent. Press Esc.");
+		return err_set(err, ERR_NOT_FOUND, "%s",
+			UNSENT(.event = "The move has ended", .advice = "Press Esc."));
 	cm = command_throttle_move(session_cluster(co->ss),
 		(struct replica_name){ mv->topic, mv->partition, mv->broker }, rate, err);
 	if (cm)

@@ -1,137 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The keys of topic configs. Edits and new partitions wait for a round, which has the forecast. */
+/* The keys of topic configs: they find the topics, and ask for the edits. */
 #include <string.h>
 
 #include "app/audit.h"
 #include "core/change/alter_configs.h"
-#include "core/rounds/round.h"
 #include "ui/console/console.h"
 
-enum { APPLIED_MS = 500 };
-
-/* From the key until the end of the change. */
+/* From the key until the answer. */
 struct configs_ui {
 	struct arena *ar;
-	const struct screen *screen; /* only to compare */
+	const struct screen *screen;
 	enum action action;
 	struct choice_mark *topics;
 	size_t n_topics;
 	const char *setting; /* of the row; NULL: the operator types it */
-	struct command *cm;  /* until the gate has it */
-	struct config_edits edits;
-	uint32_t round; /* that the edit waits for; 0: the question is still open */
 };
-
-void console_configs_end(struct console *co)
-{
-	command_free(&co->new_partitions);
-	if (!co->configs)
-		return;
-	command_free(&co->configs->cm);
-	arena_free(&co->configs->ar);
-	mem_free(&co->configs);
-}
-
-bool console_configs_cancel(struct console *co)
-{
-	if (!co->configs || !co->configs->cm)
-		return false;
-	console_configs_end(co);
-	console_say(co, false, "Cancelled. Nothing was sent.");
-	return true;
-}
-
-void console_want_configs(const struct console *co, struct need_list *needs)
-{
-	const struct configs_ui *ui = co->configs;
-
-	if (!ui || !ui->cm)
-		return;
-	ui->cm->ops->needs(ui->cm, session_cluster(co->ss), needs);
-	if (co->opt->policy.operate)
-		need_add(needs, (struct need){ .facts = NEED_VALIDATION, .edits = ui->edits });
-}
-
-/* ---- from the answer to the check ---- */
-
-static void await_round(struct console *co, struct command *cm)
-{
-	struct configs_ui *ui = co->configs;
-
-	ui->cm = cm;
-	ui->edits = command_edits(cm, ui->ar);
-	console_want(co);
-	ui->round = session_refresh_groups(co->ss, 0);
-	console_say(co, false, "Reading the configs and offsets for the forecast.");
-}
-
-static struct configs_ui *open_ui(struct console *co, enum action a)
-{
-	struct configs_ui ui = { arena_new(0), screens_top(&co->st), .action = a };
-
-	console_configs_end(co);
-	co->configs = mem_dup(&ui, sizeof(ui));
-	return co->configs;
-}
-
-static void await_readers(struct console *co)
-{
-	struct command *cm = co->new_partitions;
-
-	co->new_partitions = NULL;
-	open_ui(co, ACTION_ADD_PARTITIONS)->cm = cm;
-	co->configs->round = session_refresh_groups(co->ss, 0);
-	console_say(co, false, "Looking for the groups that read the topic.");
-}
-
-static void begin(struct console *co)
-{
-	struct command_facts fa = operate_facts(&co->world.op);
-	struct command *cm = co->configs->cm;
-
-	co->configs->cm = NULL;
-	co->message[0] = '\0';
-	if (cm->ops->effect == EFFECT_EDITS_CONFIG)
-		command_complete_edits(cm, &fa);
-	console_change_begin(co, cm, co->configs->action);
-}
-
-static bool is_in_gate(const struct console *co)
-{
-	const struct change *cg = co->world.op.change;
-
-	if (!change_is_open(cg) && !change_running(cg))
-		return false;
-	enum topic_effect effect = cg->cm->ops->effect;
-
-	return effect == EFFECT_EDITS_CONFIG || effect == EFFECT_ADDS_PARTITIONS;
-}
-
-void console_configs_update(struct console *co)
-{
-	if (co->new_partitions)
-		await_readers(co);
-	const struct configs_ui *ui = co->configs;
-	const struct traffic *tr = session_cluster(co->ss)->traffic;
-
-	if (!ui)
-		return;
-	bool is_asking = ui->round == 0, has_prompt = co->pr.kind != PROMPT_NONE;
-
-	if (!is_asking && !ui->cm) {
-		if (is_in_gate(co))
-			return;
-		console_configs_end(co);
-		session_refresh_groups(co->ss, APPLIED_MS);
-	} else if (screens_top(&co->st) != ui->screen || has_prompt != is_asking) {
-		console_configs_end(co);
-	} else if (!is_asking &&
-		((tr->n_rounds >= ui->round && tr->round == tr->n_rounds &&
-			 !session_awaits_sizes(co->ss)) ||
-			!session_can_inquire(co->ss))) {
-		begin(co);
-	}
-}
 
 static bool take_edits(struct console *co, const char *added, const char *deleted, struct err *err)
 {
@@ -150,7 +33,7 @@ static bool take_edits(struct console *co, const char *added, const char *delete
 		if (subject.topic)
 			command_add_edits(cm, cl, &subject, edits);
 	}
-	await_round(co, cm);
+	console_change_begin(co, cm, ui->action);
 	return true;
 }
 
@@ -250,7 +133,7 @@ static bool begin_undo(struct console *co, const char *topic, struct err *err)
 		audit_undo(&command_alter_configs, 0, topic, session_cluster(co->ss), err);
 
 	if (cm)
-		await_round(co, cm);
+		console_change_begin(co, cm, ACTION_UNDO_CONFIG);
 	return cm != NULL;
 }
 
@@ -266,7 +149,8 @@ void console_edit_configs(struct console *co, enum action a, const char *typed)
 		return;
 	}
 	console_range_drop(co);
-	ui = open_ui(co, a);
+	ui = co->configs = arena_alloc(co->key_ar, sizeof(*ui));
+	*ui = (struct configs_ui){ co->key_ar, screens_top(&co->st), .action = a };
 	find_topics(co, ui);
 	if (ui->screen->type == &config_list)
 		ui->setting = arena_strdup(ui->ar, screen_key(ui->screen));
@@ -282,8 +166,6 @@ void console_edit_configs(struct console *co, enum action a, const char *typed)
 					      : take_settings)(co, typed, &err);
 	else
 		ask(co, ui);
-	if (err.code == ERR_NONE)
-		return;
-	console_say(co, true, "%s", err.text);
-	console_configs_end(co);
+	if (err.code != ERR_NONE)
+		console_say(co, true, "%s", err.text);
 }

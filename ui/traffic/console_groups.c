@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The keys of groups. A reset waits for a new round, so that its offsets are the present ones. */
+/* The keys of groups: they find the partitions of a reset, and ask for its target. */
 #include <string.h>
 
 #include "app/audit.h"
 #include "base/typed.h"
 #include "core/change/reset_offsets.h"
-#include "core/rounds/round.h"
 #include "ui/console/console.h"
 #include "view/groups/group_text.h"
 #include "view/groups/peek_text.h"
@@ -13,14 +12,12 @@
 /* From the key until the check. */
 struct reset_ui {
 	struct arena *ar;
-	const struct screen *screen; /* only to compare */
+	enum action action;
 	struct reset reset;
 	struct row_places rows; /* none: all partitions that the group reads */
 	const char *topic;      /* of a list of readers, which narrows those; else NULL */
-	bool is_undo, is_isolation_chosen;
-	bool skips_shown; /* the operator has seen the record at `shown` */
-	int64_t shown;
-	uint32_t round; /* that the reset waits for; 0: the question is still open */
+	bool is_isolation_chosen;
+	int64_t shown; /* the offset that the operator has seen, for ACTION_SKIP_RECORD */
 };
 
 void console_reset_end(struct console *co)
@@ -41,22 +38,6 @@ static const char *group_on_view(const struct console *co)
 	return key && str_starts(key, GROUP_KEY) ? key + strlen(GROUP_KEY) : NULL;
 }
 
-void console_want_reset(const struct console *co, struct need_list *needs)
-{
-	if (!co->reset)
-		return;
-	const struct reset *reset = &co->reset->reset;
-	struct need need = { .facts = NEED_AGES | NEED_PAST | NEED_NEXT_DELETION,
-		.every = TRAFFIC_ON_VIEW_MS,
-		.group = reset->group };
-
-	if (reset->target.kind == RESET_SKIP_RECORD)
-		need.facts |= NEED_SKIPPED_RECORDS;
-	if (reset->target.kind == RESET_TIME)
-		need.time.ms = reset->target.n;
-	need_add(needs, need);
-}
-
 /* ---- from the key to the check ---- */
 
 static bool is_in_scope(const struct reset_ui *ui, const struct group_partition *pa)
@@ -68,11 +49,9 @@ static bool is_in_scope(const struct reset_ui *ui, const struct group_partition 
 		(!ui->topic || str_same(ui->topic, pa->log->topic));
 }
 
-static void begin_reset(
-	struct console *co, const struct reset_ui *ui, const struct consumer_group *gr)
+static void add_items(struct command *cm, const struct cluster *cl, const struct reset_ui *ui,
+	const struct consumer_group *gr)
 {
-	const struct cluster *cl = session_cluster(co->ss);
-	struct command *cm = command_new(&command_reset_offsets);
 	bool is_exact = true;
 
 	for (size_t i = 0; i < ui->rows.n; i++)
@@ -87,26 +66,23 @@ static void begin_reset(
 			reset_time_text((wall_ms){ ui->reset.target.n }, cm->text));
 	else if (!is_exact)
 		cm->note = "A target outside the log becomes the log's start or end.";
-	console_change_begin(co, cm, ui->skips_shown ? ACTION_SKIP_RECORD : ACTION_RESET_OFFSETS);
 }
 
-static void begin_undo(struct console *co, const char *group)
-{
-	struct err err = { 0 };
-	struct command *cm =
-		audit_undo(&command_reset_offsets, 0, group, session_cluster(co->ss), &err);
+static enum select_result select_items(void *ctx, struct command **cm);
 
-	if (cm)
-		console_change_begin(co, cm, ACTION_UNDO_RESET);
-	else
-		console_say(co, true, "%s", err.text);
-}
-
-static void await_round(struct console *co)
+static void begin(struct console *co)
 {
-	console_want(co);
-	co->reset->round = session_refresh_groups(co->ss, 0);
-	console_say(co, false, "Reading the group's offsets.");
+	const struct reset_ui *ui = co->reset;
+	const struct consumer_group *gr =
+		traffic_group(session_cluster(co->ss)->traffic, ui->reset.group);
+	size_t n_parts = gr ? gr->n_parts : 0, n = 0;
+	const char **topics = arena_alloc(ui->ar, (n_parts + 1) * sizeof(*topics));
+
+	for (size_t i = 0; i < n_parts; i++)
+		if (is_in_scope(ui, &gr->parts[i]))
+			topics[n++] = gr->parts[i].log->topic;
+	console_change_select(
+		co, command_reset_new(&ui->reset, topics, n), ui->action, select_items);
 }
 
 void console_ask_isolation(
@@ -137,7 +113,7 @@ static bool take_isolation(struct console *co, const char *text, struct err *err
 	if (!console_parse_isolation(text, &co->reset->reset.isolation, err))
 		return false;
 	co->reset->is_isolation_chosen = true;
-	await_round(co);
+	begin(co);
 	return true;
 }
 
@@ -168,66 +144,70 @@ static bool has_moved_on(const struct reset_ui *ui, const struct consumer_group 
 	return pa->offset > ui->shown || (next.kind == NEXT_RECORD && next.offset != ui->shown);
 }
 
-static void begin(struct console *co)
+static enum select_result select_undo(struct console *co, struct command **cm)
 {
-	const struct cluster *cl = session_cluster(co->ss);
-	const char *name = co->reset->reset.group;
-	const struct consumer_group *gr = traffic_group(cl->traffic, name);
+	struct err err = { 0 };
 
-	co->message[0] = '\0';
-	if (gr && needs_isolation(co->reset, gr)) {
-		co->reset->round = 0;
-		console_ask_isolation(co, take_isolation);
-		return;
-	}
-	if (!gr)
-		console_say(co, true, "%s", reset_obstacle(cl, name, co->ar).text);
-	else if (co->reset->is_undo)
-		begin_undo(co, name);
-	else if (co->reset->skips_shown && has_moved_on(co->reset, gr))
-		console_say(co, true,
-			"Offset %lld is no longer the group's next record. Nothing was skipped.",
-			(long long)co->reset->shown);
-	else
-		begin_reset(co, co->reset, gr);
-	console_reset_end(co);
+	command_free(cm);
+	*cm = audit_undo(
+		&command_reset_offsets, 0, co->reset->reset.group, session_cluster(co->ss), &err);
+	if (*cm)
+		return SELECT_DONE;
+	console_say(co, true, "%s", err.text);
+	return SELECT_FAILED;
 }
 
-void console_reset_update(struct console *co)
+static enum select_result select_items(void *ctx, struct command **cm)
 {
-	if (!co->reset)
-		return;
-	bool is_asking = co->reset->round == 0, has_prompt = co->pr.kind != PROMPT_NONE;
+	struct console *co = ctx;
+	const struct reset_ui *ui = co->reset;
+	const struct cluster *cl = session_cluster(co->ss);
+	const struct consumer_group *gr = traffic_group(cl->traffic, ui->reset.group);
 
-	/* The user has left the screen, cancelled the question, or opened another prompt. */
-	if (screens_top(&co->st) != co->reset->screen || has_prompt != is_asking)
-		console_reset_end(co);
-	else if (!is_asking &&
-		(session_cluster(co->ss)->traffic->n_rounds >= co->reset->round ||
-			!session_can_inquire(co->ss)))
-		begin(co);
+	if (!console_change_is_awaited(co))
+		return SELECT_FAILED;
+	co->message[0] = '\0';
+	if (!gr) {
+		console_say(co, true, "%s", reset_obstacle(cl, ui->reset.group, co->ar).text);
+		return SELECT_FAILED;
+	}
+	if (needs_isolation(ui, gr)) {
+		console_ask_isolation(co, take_isolation);
+		return SELECT_FAILED;
+	}
+	if (ui->action == ACTION_SKIP_RECORD && has_moved_on(ui, gr)) {
+		console_say(co, true,
+			"Offset %lld is no longer the group's next record. Nothing was skipped.",
+			(long long)ui->shown);
+		return SELECT_FAILED;
+	}
+	if (ui->action == ACTION_UNDO_RESET)
+		return select_undo(co, cm);
+	add_items(*cm, cl, ui, gr);
+	return SELECT_DONE;
 }
 
 static bool take_target(struct console *co, const char *text, struct err *err)
 {
 	if (!reset_parse(text, session_now(co->ss), &co->reset->reset.target, err))
 		return false;
-	await_round(co);
+	begin(co);
 	return true;
 }
 
 /* The rows are copied now, so that nothing that moves on the screen changes them. */
 static void ask_target(struct console *co, struct reset_ui *ui)
 {
+	const struct screen *sc = screens_top(&co->st);
 	const char *scope = "all its partitions";
 
-	if (ui->screen->type == &group_page) {
-		ui->rows = selection_places(ui->screen->view, screen_key(ui->screen), ui->ar);
+	if (sc->type == &group_page) {
+		ui->rows = selection_places(sc->view, screen_key(sc), ui->ar);
 		for (size_t i = 0; i < ui->rows.n; i++)
 			ui->rows.v[i].topic = arena_strdup(ui->ar, ui->rows.v[i].topic);
 	}
-	if (ui->screen->type == &group_list && ui->screen->view->arg) {
-		ui->topic = arena_strdup(ui->ar, ui->screen->view->arg);
+	if (sc->type == &group_list && sc->view->arg) {
+		ui->topic = arena_strdup(ui->ar, sc->view->arg);
 		scope = console_shortened(co, ui->topic, 30);
 	}
 	if (ui->rows.n == 1)
@@ -246,26 +226,27 @@ static void ask_target(struct console *co, struct reset_ui *ui)
 void console_reset(struct console *co, bool is_undo)
 {
 	const char *name = group_on_view(co);
-	struct reset_ui ui = { .screen = screens_top(&co->st), .is_undo = is_undo };
+	struct reset_ui ui = { .action = is_undo ? ACTION_UNDO_RESET : ACTION_RESET_OFFSETS };
 
 	if (!name || console_is_frozen(co))
 		return;
 	/* The reset changes the order of the rows, and the cursor must stay on its row. */
 	tablewin_move(&screens_top(&co->st)->tw, screen_table(screens_top(&co->st)), 0);
+	console_change_cancel(co); /* an earlier reset would select with the new target */
 	console_reset_end(co);
 	ui.ar = arena_new(0);
 	ui.reset.group = arena_strdup(ui.ar, name);
 	co->reset = mem_dup(&ui, sizeof(ui));
 	if (is_undo)
-		await_round(co);
+		begin(co);
 	else
 		ask_target(co, co->reset);
 }
 
 void console_skip(struct console *co, const struct peek *pk)
 {
-	struct reset_ui ui = { arena_new(0), screens_top(&co->st), .is_isolation_chosen = true,
-		.skips_shown = true, .shown = peek_next(pk, pk->isolation).offset };
+	struct reset_ui ui = { arena_new(0), ACTION_SKIP_RECORD, .is_isolation_chosen = true,
+		.shown = peek_next(pk, pk->isolation).offset };
 
 	ui.reset = (struct reset){ arena_strdup(ui.ar, pk->group), { .kind = RESET_SKIP_RECORD },
 		.isolation = pk->isolation };
@@ -274,7 +255,7 @@ void console_skip(struct console *co, const struct peek *pk)
 		.partition = pk->partition };
 	console_reset_end(co);
 	co->reset = mem_dup(&ui, sizeof(ui));
-	await_round(co);
+	begin(co);
 }
 
 void console_open_of_topic(struct console *co, const struct view_type *type)

@@ -27,7 +27,7 @@ static bool is_on_view(void *ctx, const struct topic *tp, int32_t partition)
 void console_rescue(struct console *co)
 {
 	struct rescue_scope scope = { co, screens_top(&co->st)->view };
-	struct rescue_request rq = { is_on_view, &scope, scope.view->arg,
+	struct rescue_request rq = { is_on_view, &scope, .exact = scope.view->arg,
 		.recreation = RECREATE_IF_ALONE };
 	struct view_target topic = { 0 };
 	struct err err = { 0 };

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Declares what the console needs: for its frame, the view that is shown, a plan and a change. */
+/* Declares what the console needs: for its frame, the view that is shown, and a plan. */
 #include "ui/console/console.h"
 
 #include "core/moves/moves.h"
@@ -17,17 +17,6 @@ static void add_frame(const struct console *co, struct need_list *needs)
 		need_add(needs, (struct need){ .asks = ASK_DISKS });
 }
 
-static void add_change(const struct console *co, struct need_list *needs)
-{
-	const struct change *cg = co->world.op.change;
-	bool is_in_gate = change_is_open(cg) || change_running(cg);
-
-	if (is_in_gate && cg->cm->ops->needs)
-		cg->cm->ops->needs(cg->cm, co->world.facts.cl, needs);
-	console_want_reset(co, needs);
-	console_want_configs(co, needs);
-}
-
 void console_want(struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
@@ -36,7 +25,6 @@ void console_want(struct console *co)
 
 	session_limit_rounds(co->ss, &(struct round_limits){ .groups = CONSOLE_GROUPS_MAX });
 	add_frame(co, &needs);
-	add_change(co, &needs);
 	if (world->form)
 		plan_form_add_needs(world->form, world->cl, &needs);
 	session_declare(co->ss, co, &needs);

@@ -1,7 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Connects the gate to a session: its facts, its write port if it has one, the user's journal, and
- * the appraisal of topics before their deletion. The gate never waits for the appraisal.
+ * The one flow of a change. Console and batch give the order and the confirmation, and present.
+ *
+ *   operate_begin    reads what the command needs, selects its items, and lets the gate check them
+ *   gate_accept      the operator has seen the findings
+ *   operate_confirm  sends through the gate, and waits until the cluster shows the change
+ *
+ * The gate gets the session's facts, its write port if it has one, and the user's journal.
+ * It never waits for the appraisal of topics before their deletion.
  */
 #ifndef APP_SESSION_OPERATE_H
 #define APP_SESSION_OPERATE_H
@@ -14,14 +20,52 @@
 struct options;
 struct rescue_request;
 
+enum select_result { SELECT_DONE, SELECT_READ_AGAIN, SELECT_FAILED };
+
+struct change_order {
+	struct command *cm; /* with its items, or with the scope for `select` */
+	/* Optional. Adds the items after the read, or replaces *cm. It reports its own failure. */
+	enum select_result (*select)(void *ctx, struct command **cm);
+	void *ctx;
+	const char *key;    /* as in struct command */
+	dur_ms timeout;     /* of a round; 0: none */
+	dur_ms appraise_ms; /* the limit of an appraisal; 0: there is none */
+	bool is_confirmed;  /* the answers are given already, so no time passes after the check */
+};
+
+enum flow_step {
+	FLOW_NONE,
+	FLOW_SELECTING, /* reads what the items are made from */
+	FLOW_SELECTED,  /* with `reads_again`: reads before the check of a confirmed order */
+	FLOW_CHECKED,   /* the gate has the change, and waits for the operator */
+	FLOW_CONFIRMED, /* with `reads_again`: reads after the typed answer */
+	FLOW_SENDING,
+	FLOW_VERIFYING /* waits until the change is in force */
+};
+
+/* The wait for a command's needs. Configs come first, because they decide what a round queries. */
+struct change_read {
+	enum { READ_CONFIGS, READ_ROUND, READ_PAST, READ_DONE, READ_LATE } step;
+	unsigned facts; /* NEED_* */
+	uint32_t round;
+	int n_retries;
+	mono_ms deadline; /* of the step */
+};
+
 /* The owner sets `ds`, and may use the fields up to `has_news`. */
 struct operate {
 	const struct deletions *ds; /* NULL: unknown */
 	struct gate *gate;
 	const struct change *change; /* of the gate */
 	struct audit *journal;
-	bool has_news; /* an outcome or a part of the appraisal came since operate_update */
+	enum flow_step step;
+	enum gate_verdict verdict; /* on operate_confirm, once the step isn't FLOW_CONFIRMED */
+	const char *unconfirmed;   /* Kafka accepted the change, but doesn't show it; else NULL */
+	bool has_news;             /* a step, an outcome or a part of the appraisal is new */
 
+	struct change_order order; /* owns its command until the gate takes it */
+	struct change_read read;
+	mono_ms applied_by;
 	struct session *ss;
 	const struct policy *po;
 	struct gate_options gate_options;
@@ -43,11 +87,7 @@ struct operate {
 void operate_init(struct operate *op, const struct options *opt, struct session *ss);
 void operate_fini(struct operate *op);
 struct command_facts operate_facts(const struct operate *op);
-/* gate_begin, with an appraisal of at most `appraise_ms` (0: none) if the command needs one. */
-bool operate_begin(struct operate *op, struct command *cm, dur_ms appraise_ms);
-bool operate_is_appraising(const struct operate *op);
-/* gate_update. Also ends an appraisal that is late or no longer needed. */
-enum gate_verdict operate_update(struct operate *op, const struct changes *ch);
+void operate_end_appraisal(struct operate *op);
 
 /* Makes `run_gate`, which asks `may_send` before each request. The caller frees it. */
 void operate_open_run_gate(
@@ -64,5 +104,29 @@ struct command *operate_select_rescue(
 	struct operate *op, struct rescue_request rq, struct err *err);
 /* For operate_update: sends the steps of a confirmed rescue. */
 void operate_drive_rescue(struct operate *op);
+
+/* ---- operate_flow.c ---- */
+
+/* Takes order.cm, and replaces any earlier order. False: another change is being sent. */
+bool operate_begin(struct operate *op, struct change_order order);
+/* The operator has given the answers of change.findings.words. */
+void operate_confirm(struct operate *op);
+/* Drops an order before its check, takes a waiting confirmation back, or stops verifying. */
+void operate_stop_waiting(struct operate *op);
+/* Call with each turn, and once a second. Returns what gate_update says of the open change. */
+enum gate_verdict operate_update(struct operate *op, const struct changes *ch);
+bool operate_is_appraising(const struct operate *op);
+
+/* Afterwards the step is FLOW_CHECKED, or FLOW_NONE after a failure. */
+static inline bool operate_is_preparing(const struct operate *op)
+{
+	return op->step == FLOW_SELECTING || op->step == FLOW_SELECTED;
+}
+
+/* The last read ended at the order's timeout. */
+static inline bool operate_is_late(const struct operate *op)
+{
+	return op->read.step == READ_LATE;
+}
 
 #endif

@@ -23,7 +23,10 @@ struct finding *check_say(struct check *ck, enum severity sv, const char *kind, 
 #define check_warn(ck, ...) check_say(ck, SEVERITY_WARNING, __VA_ARGS__)
 #define check_info(ck, ...) check_say(ck, SEVERITY_INFO, __VA_ARGS__)
 
-/* Calls `fn` for each item with its topic or NULL. If none is left to send, reports `nothing`. */
+/*
+ * Calls `fn` for each item that the guards let pass, with its topic or NULL.
+ * If none is left to send, reports `nothing`.
+ */
 void check_items(struct check *ck, void (*fn)(struct check *ck, const struct topic *tp),
 	const char *nothing);
 /* False: there is no controller that would do `task`. Warns if a request can't reach it. */
@@ -33,18 +36,13 @@ const char *check_ids(struct arena *ar, const char *noun, struct ids *ids);
 /* Why a znode isn't available: "doesn't exist". */
 const char *check_missing(struct check *ck, const struct fact *fact, const char *why);
 
-/* protection.c. command_check applies the rule to each command with an `effect`. */
-void check_protection(struct check *ck);
-/* For a command that leaves such a topic out, so that the others can still be changed. */
-struct finding obstacle_of_protection(const struct command *cm, const struct command_item *it,
+/* guards.c. command_check applies all guards to each command, by its `effect`. */
+/* For a command that leaves such items out, so that the others can still be changed. */
+struct finding obstacle_of_topic(const struct command *cm, const struct command_item *it,
 	const struct command_facts *fa, struct arena *ar);
-
-/* reader_check.c. Each needs a round with all groups. */
-/* For the `removal` of ck->item. */
-void check_reader_losses(struct check *ck);
-/* For a command whose items are the new partitions of this topic. */
-void check_new_partitions(struct check *ck, const struct topic *tp);
-void check_unseen_groups(struct check *ck);
+struct finding obstacle_of_offline(const struct command_item *it, const struct cluster *cl);
+/* The first item of its topic whose setting can remove records. */
+bool item_begins_removal(const struct command *cm, const struct command_item *it);
 
 /* obstacle.c, for commands with command_ops.obstacle. */
 /* A pending item. It has a name only if it is about a partition. */

@@ -14,16 +14,25 @@ struct arena;
 struct check;
 struct command;
 struct err;
+struct need;
 struct need_list;
 
 enum danger { DANGER_REVERSIBLE = 1, DANGER_DISRUPTIVE, DANGER_DESTROYS };
 
-/* What a command does to the topics of its items. protection.c guards them accordingly. */
+/* What a command does to the topics of its items. guards.c guards them accordingly. */
 enum topic_effect {
-	EFFECT_NONE, /* that protection covers: moves, elections, resets and rescues */
-	EFFECT_DELETES,
+	EFFECT_NONE,         /* that protection covers: moves, elections, resets and rescues */
+	EFFECT_DELETES,      /* the check also gets an appraisal and the earlier requests */
 	EFFECT_EDITS_CONFIG, /* an item's `removal` says whether that removes records */
 	EFFECT_ADDS_PARTITIONS
+};
+
+/* What a command's needs are for. */
+enum command_phase {
+	PHASE_SELECT, /* the items; their selection waits for one round with these needs */
+	PHASE_CHECK,  /* the check, while the operator reads it */
+	PHASE_SEND,   /* `evidence`, and the checks between requests */
+	PHASE_VERIFY  /* `is_in_force` */
 };
 
 /* All that a command may look at. */
@@ -87,15 +96,16 @@ struct command_ops {
 	bool to_zookeeper; /* else a request goes to its items' broker, or to the controller */
 	/* Items in a request; 0: policy.group_topics. Only a reset of offsets splits a topic. */
 	size_t group;
-	dur_ms item_ms; /* what each item adds to the time-out of a request */
+	dur_ms item_ms;  /* what each item adds to the time-out of a request */
+	dur_ms apply_ms; /* how long the brokers may take until `is_in_force` holds */
 	/* ASK_*: the polls that show the change, and are sent sooner after it. */
 	unsigned refreshes;
-	bool needs_order;    /* no request follows one in which an item failed */
-	bool is_per_broker;  /* a broker that refuses or doesn't answer doesn't stop the others */
-	bool deletes_topics; /* the check needs an appraisal and the earlier requests */
-	bool can_deselect;   /* the operator may leave out single items; needs check_items */
-	bool reads_again;    /* the console waits for a new round after the typed answer */
-	bool has_format_1;   /* of the journal: only for the commands of the first release */
+	bool needs_order;   /* no request follows one in which an item failed */
+	bool is_per_broker; /* a broker that refuses or doesn't answer doesn't stop the others */
+	bool is_local;      /* the broker executes it without the controller */
+	bool can_deselect;  /* the operator may leave out single items; needs check_items */
+	bool reads_again;   /* a new round comes right before the request */
+	bool has_format_1;  /* of the journal: only for the commands of the first release */
 	const struct command_ops *fallback; /* offered for the same items if the check fails */
 	const struct command_parameter *parameter; /* NULL: none */
 	/* Sets the items' `before` again; see undo.h. NULL: the command has no undo. */
@@ -104,22 +114,26 @@ struct command_ops {
 	bool has_no_keys;
 	bool is_resumable; /* a later command reads its items, as an undo would */
 
-	const char *view;       /* of the console, which shows the result */
-	bool opens_view;        /* afterwards; else the console returns to where it was */
-	const char *noun;       /* of an item: "topic" */
-	const char *done;       /* "queued" */
-	const char *done_long;  /* "queued for deletion"; optional */
-	const char *undo_keys;  /* a sentence after the result; optional */
-	uint8_t detail_columns; /* that the page keeps for an item's `detail`; 0: 16 */
-	const char *summary[3]; /* by enum outcome_code, in place of the number of items */
+	const char *view;         /* of the console, which shows the result */
+	bool opens_view;          /* afterwards; else the console returns to where it was */
+	const char *noun;         /* of an item: "topic" */
+	const char *done;         /* "queued" */
+	const char *done_long;    /* "queued for deletion"; optional */
+	const char *undo_keys;    /* a sentence after the result; optional */
+	const char *undo_subject; /* for an undo by key: "reset of this group" */
+	uint8_t detail_columns;   /* that the page keeps for an item's `detail`; 0: 16 */
+	const char *summary[3];   /* by enum outcome_code, in place of the number of items */
 
 	/* Optional. Whether the line of keys offers the command. Called for each frame. */
 	bool (*is_offered)(const struct cluster *cl, const struct command_subject *subject);
+	/* Optional. Adds to what command_needs declares for every command. */
+	void (*needs)(const struct command *cm, const struct command_facts *fa,
+		enum command_phase phase, struct need_list *list);
 	/* Adds the items for one subject. NULL: the command's own header adds them. */
 	void (*select)(struct command *cm, const struct command_facts *fa,
 		const struct command_subject *subject);
-	/* Optional. Adds what the check reads, while the change is open or being sent. */
-	void (*needs)(const struct command *cm, const struct cluster *cl, struct need_list *needs);
+	/* Optional. Fills in the items, or leaves them out, after the round of PHASE_SELECT. */
+	void (*complete)(struct command *cm, const struct command_facts *fa);
 	/* Optional. Renews the forecasts of the items, when a round has ended. */
 	void (*forecast)(struct command *cm, const struct command_facts *fa);
 	/* Optional. Fits an item of an undo to the present cluster, before it is added. */
@@ -138,6 +152,11 @@ struct command_ops {
 	/* Optional. For a request without an answer: what shows it as done, or NULL. */
 	const char *(*evidence)(
 		const struct command_item *it, const struct cluster *cl, struct arena *ar);
+	/* Optional, as a pair. The cluster shows an accepted item; the warning if `n` never show.
+	 */
+	bool (*is_in_force)(const struct command_item *it, const struct cluster *cl);
+	const char *(*unconfirmed)(
+		const struct command *cm, const struct cluster *cl, size_t n, struct arena *ar);
 };
 
 #define COMMAND(id) extern const struct command_ops command_##id;
@@ -153,8 +172,17 @@ const char *command_answer_text(
 	const struct command_ops *ops, const struct cluster *cl, const struct command_item *it);
 #define TEXT_DELETED "deleted"
 
+/* What to read for a command whose items come from a round. Any member may be left out. */
+struct command_scope {
+	const char *topic_pattern; /* borrowed */
+	const char **topics;       /* in the command's `text`, like `reset` */
+	size_t n_topics;
+	const struct reset *reset;
+};
+
 struct command {
 	const struct command_ops *ops;
+	struct command_scope scope;
 	struct command_item *items, *left_out; /* `items` is sorted by command_item_cmp */
 	size_t n_items, n_left_out, cap_items, cap_left_out;
 	const char *pattern; /* that selected the topics; borrowed; NULL: none */
@@ -182,6 +210,7 @@ const struct command_item *command_item_find(
 /* Drops the items that aren't about one of these partitions. */
 void command_keep_partitions(struct command *cm, const struct ids *partitions);
 bool command_has_topic(const struct command *cm, const char *topic);
+bool command_has_settings(const struct command *cm);
 /* By broker, with BROKER_NONE last; then by topic, partition, setting and consumer group. */
 int command_item_cmp(const void *a, const void *b);
 /* `state` is ITEM_EXCLUDED or ITEM_NOT_NEEDED. The strings must live as long as the command. */
@@ -192,6 +221,12 @@ const char *command_item_why(const struct command_item *it);
 /* Moves the items that are left out from `items` to `left_out`, and sorts `items`. */
 void command_set_aside(struct command *cm);
 size_t command_group(const struct command *cm, const struct policy *po);
+
+/* command_needs.c. What the guards, the items and the command's `needs` read in this phase. */
+void command_needs(const struct command *cm, const struct command_facts *fa,
+	enum command_phase phase, struct need_list *list);
+/* Adds `need` for the topics of the items. */
+void command_need_topics(const struct command *cm, struct need need, struct need_list *list);
 
 struct command_totals {
 	size_t n[ITEM_STATES];

@@ -78,6 +78,7 @@ struct command_item {
 	const struct reset_choice *reset;     /* only in a reset of offsets */
 	const struct removal *removal;        /* only in a change of topic configs */
 	struct transaction_marker marker;     /* only for REQUEST_ABORT_TRANSACTION */
+	int64_t start_offset;                 /* of that transaction */
 
 	/* Of a committed offset, in base64. NULL: none. */
 	const char *metadata_before, *metadata_after;

@@ -38,7 +38,8 @@ static inline bool rescue_starts_empty(const struct rescue_choice *rc)
 struct rescue_request {
 	bool (*wants)(void *ctx, const struct topic *tp, int32_t partition);
 	void *ctx;
-	const char *exact; /* the topic that the operator named or opened; may be NULL */
+	const char *pattern; /* of the topics whose logs are read; borrowed; NULL: all */
+	const char *exact;   /* the topic that the operator named or opened; may be NULL */
 	/* RECREATE_IF_ALONE: only if the rescue has no other items. */
 	enum { RECREATE_NEVER, RECREATE_ALSO, RECREATE_IF_ALONE } recreation;
 	/* The journal, oldest first, and whether the process that wrote an intent still runs. */

@@ -14,6 +14,8 @@ struct reset {
 	bool is_export; /* nothing will be sent, so the group may have members */
 };
 
+/* Without items. Its needs are the group, these topics, and all that the target depends on. */
+struct command *command_reset_new(const struct reset *reset, const char *const *topics, size_t n);
 /* Why the group can't be reset now, or a finding without a kind. */
 struct finding reset_obstacle(const struct cluster *cl, const char *group, struct arena *ar);
 /* The same for a reset that may create the group, or is only exported. */
@@ -38,8 +40,6 @@ int64_t reset_offset_now(const struct command_item *it, const struct cluster *cl
 const char *reset_policy_text(int64_t at_stake, struct arena *ar);
 /* The retention time that the commit carries. -1: Kafka's own rule keeps it long enough. */
 dur_ms reset_fixed_retention(const struct cluster *cl, const char *group);
-/* That depends on when the group became empty, which its past shows. */
-bool reset_needs_past(const struct cluster *cl, const char *group);
 /* The last round shows the item's target as the group's offset. */
 bool reset_is_in_force(const struct command_item *it, const struct cluster *cl);
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/change/unsent.h"
 #include "io/files/statefile.h"
 #include "io/files/userfile.h"
 
@@ -51,8 +52,8 @@ bool folder_make(const struct runner *rn, struct err *err)
 
 bool folder_fail(const struct err *why, struct err *err)
 {
-	return err_set(
-		err, ERR_IO, "%s. Nothing was sent. Fix the runs folder, and try again", why->text);
+	return err_set(err, ERR_IO, "%s",
+		UNSENT(.event = why->text, .advice = "Fix the runs folder, and try again"));
 }
 
 /* ---- slots ---- */

@@ -3,6 +3,7 @@
 #include "runner_parts.h"
 
 #include "base/log.h"
+#include "core/change/unsent.h"
 #include "io/files/journal.h"
 
 static bool has_file(const struct run_slot *slot)
@@ -16,7 +17,7 @@ bool hold_check_journal(struct err *err)
 	struct err why = { 0 };
 
 	return (journal_default_path(path, &why) && journal_check(path, &why)) ||
-		err_set(err, ERR_REFUSED, "%s. Nothing was sent.", why.text);
+		err_set(err, ERR_REFUSED, "%s", UNSENT(.event = why.text));
 }
 
 static bool lock(struct runner *rn, struct run_slot *slot, struct err *err)
@@ -107,8 +108,9 @@ struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err)
 	} else {
 		run_free(&run);
 	}
-	err_set(err, ERR_IO, "%s. Nothing was sent. Fix the folder, or choose one with --runs-dir",
-		why.text);
+	err_set(err, ERR_IO, "%s",
+		UNSENT(.event = why.text,
+			.advice = "Fix the folder, or choose one with --runs-dir"));
 	return NULL;
 }
 

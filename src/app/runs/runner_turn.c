@@ -114,7 +114,7 @@ static void end_command(
 {
 	struct run_slot *slot = rn->turn.slot;
 	struct run_facts fa = turn_facts(rn, slot);
-	bool is_throttle = cm->ops->api == REQUEST_ALTER_CONFIGS;
+	bool is_throttle = command_has_settings(cm);
 
 	driver_sent(slot->driver, &fa, cm, journal_id, refusal);
 	/* The next turn may be that of another run of this process. */
@@ -154,7 +154,7 @@ static void hand_to_gate(struct runner *rn, const struct run_slot *slot)
 {
 	struct run_turn *turn = &rn->turn;
 
-	if (turn->cm->ops->api != REQUEST_ALTER_CONFIGS)
+	if (!command_has_settings(turn->cm))
 		lease_release(&turn->lease);
 	turn->cm->run = arena_strdup(turn->cm->text, slot->id);
 	gate_begin(rn->op->run_gate, turn->cm);

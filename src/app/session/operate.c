@@ -79,7 +79,7 @@ void operate_init(struct operate *op, const struct options *opt, struct session 
 	session_on_outcome(ss, on_outcome, op);
 }
 
-static void end_appraisal(struct operate *op)
+void operate_end_appraisal(struct operate *op)
 {
 	if (op->ap_limit > 0)
 		session_inquire_end(op->ss);
@@ -93,66 +93,11 @@ void operate_fini(struct operate *op)
 	gate_free(&op->step_gate);
 	rescue_driver_free(&op->rescue);
 	gate_free(&op->gate);
-	end_appraisal(op);
+	operate_end_appraisal(op);
+	command_free(&op->order.cm);
+	session_withdraw(op->ss, op);
 	audit_free(&op->journal);
 	record_who_fini(&op->who);
-}
-
-static void on_appraisal(void *ctx, const struct appraisal *ap)
-{
-	struct operate *op = ctx;
-
-	op->ap_gen += !appraisal_says_same(ap, &op->ap);
-	appraisal_fini(&op->ap);
-	appraisal_copy(ap, &op->ap);
-	op->has_news = true;
-}
-
-bool operate_begin(struct operate *op, struct command *cm, dur_ms appraise_ms)
-{
-	struct err err = { 0 };
-
-	end_appraisal(op);
-	command_set_aside(cm);
-	if (appraise_ms > 0 && cm->ops->deletes_topics && cm->n_items > 0 &&
-		!change_running(op->change) && session_can_inquire(op->ss)) {
-		op->ap = (struct appraisal){ .writes_pending = true, .groups_pending = true };
-		op->ap_begun = session_mono(op->ss);
-		op->ap_limit = appraise_ms;
-		if (!session_inquire(op->ss, cm, on_appraisal, op, &err))
-			appraisal_give_up(&op->ap, err.text);
-	}
-	return gate_begin(op->gate, cm);
-}
-
-bool operate_is_appraising(const struct operate *op)
-{
-	return op->ap_limit > 0 && (op->ap.writes_pending || op->ap.groups_pending);
-}
-
-enum gate_verdict operate_update(struct operate *op, const struct changes *ch)
-{
-	char limit[UNITS_TEXT_MAX], why[ERR_TEXT_MAX];
-
-	op->has_news = false;
-	if (!change_is_open(op->change))
-		end_appraisal(op);
-	if (operate_is_appraising(op) &&
-		mono_since(session_mono(op->ss), op->ap_begun) >= op->ap_limit) {
-		units_limit(limit, op->ap_limit);
-		if (op->ap_limit < (APPRAISAL_APART_S + 2) * 1000) /* with time to connect */
-			str_printf(why, sizeof(why),
-				"--timeout %s is too short. The check for writes takes %d s, "
-				"so use --timeout 15s or more",
-				limit, APPRAISAL_APART_S);
-		else
-			str_printf(why, sizeof(why), "not all brokers answered within %s", limit);
-		session_inquire_end(op->ss);
-		appraisal_give_up(&op->ap, why);
-		op->ap_gen++;
-	}
-	operate_drive_rescue(op);
-	return gate_update(op->gate, ch);
 }
 
 static bool run_may_send(void *ctx, struct err *err)

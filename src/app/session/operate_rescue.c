@@ -20,6 +20,7 @@ struct command *operate_select_rescue(struct operate *op, struct rescue_request 
 	rq.is_under_way = audit_is_under_way;
 	struct command *cm = command_rescue_new(&fa, &rq);
 
+	cm->scope.topic_pattern = rq.pattern;
 	if (read.error != NULL)
 		err_set(err, ERR_IO, "An interrupted rescue would be missed: %s", read.error);
 	audit_free(&journal);

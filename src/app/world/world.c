@@ -4,7 +4,6 @@
 
 #include "app/session/session.h"
 #include "app/world/recorder.h"
-#include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/change/change.h"
@@ -112,24 +111,6 @@ void world_close(struct world *world)
 	*world = (struct world){ 0 };
 }
 
-static void need_command_configs(struct world *world)
-{
-	const struct change *change = world->op.change;
-	bool is_open = change && (change_is_open(change) || change_running(change));
-	bool may_be_tiered = is_open && change->cm->ops == &command_delete_topics &&
-		cluster_has_tiering(session_cluster(world->ss));
-	const char **names = NULL;
-	size_t n = 0, cap = 0;
-
-	for (size_t i = 0; is_open && i < change->cm->n_items; i++)
-		if ((change->cm->items[i].setting || may_be_tiered) &&
-			(n == 0 || !str_same(names[n - 1], change->cm->items[i].topic)))
-			*array_push(names, n, cap) = change->cm->items[i].topic;
-	session_need(world->ss, &world->op,
-		(struct need){ .facts = NEED_OVERRIDES, .topics = names, .n_topics = n });
-	mem_free(&names);
-}
-
 void world_drive(struct world *world)
 {
 	struct changes ch = session_changes(world->ss);
@@ -150,10 +131,8 @@ void world_update(struct world *world)
 	if (world->facts.operate) /* its checks read the deletions */
 		world->verdict =
 			operate_update(&world->op, world->changed & WORLD_DELETIONS ? NULL : &ch);
-	if (has_news || world->verdict != GATE_OK)
+	if (has_news || world->op.has_news || world->verdict != GATE_OK)
 		note_change(world, WORLD_GATE);
-	if (world->facts.operate && session_polls_configs(world->ss))
-		need_command_configs(world);
 }
 
 void world_clear_changes(struct world *world)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Drives a command through the gate without a screen. */
+/* Turns options into the order and the confirmation of a change, and its result into items. */
 #include "change.h"
 
 #include <stdlib.h>
@@ -10,6 +10,7 @@
 #include "base/mem.h"
 #include "base/typed.h"
 #include "core/change/record.h"
+#include "core/change/unsent.h"
 #include "core/cluster/appraisal.h"
 #include "view/changes/finding_text.h"
 
@@ -36,15 +37,16 @@ bool batch_change_check_usage(const struct batch_job *job, struct err *err)
 	return !parameter || parameter->is_valid(opt->parameter ? opt->parameter : "", err);
 }
 
-void batch_change_init(struct batch_change *bc, struct batch_job *job)
+static void select_subjects(struct batch_change *bc)
 {
+	struct batch_job *job = bc->job;
 	const struct command_ops *ops = job->command->change->ops;
 	const char *pattern = job->opt->topic_pattern;
 	struct command_facts fa = operate_facts(&job->world.op);
 	struct command_subject subject = { .name = job->opt->subject,
 		.parameter = job->opt->parameter };
 
-	*bc = (struct batch_change){ .job = job, .op = &job->world.op, .cm = command_new(ops) };
+	bc->cm = command_new(ops);
 	bc->cm->pattern = pattern;
 	if (pattern == NULL)
 		ops->select(bc->cm, &fa, &subject);
@@ -58,18 +60,72 @@ void batch_change_init(struct batch_change *bc, struct batch_job *job)
 	batch_warn_unmatched(job);
 }
 
-bool batch_change_init_undo(struct batch_change *bc, struct batch_job *job)
+void batch_change_draft(struct batch_change *bc)
 {
+	struct batch_job *job = bc->job;
 	struct err err = { 0 };
 	uint64_t id = 0;
 
+	command_free(&bc->cm);
+	if (!job->opt->value[OPT_UNDO]) {
+		select_subjects(bc);
+		return;
+	}
 	record_id_parse(job->opt->value[OPT_UNDO], &id);
-	*bc = (struct batch_change){ .job = job,
-		.op = &job->world.op,
-		.cm = audit_undo(job->command->change->ops->inverse, id, NULL, job->cl, &err) };
+	bc->cm = audit_undo(job->command->change->ops->inverse, id, NULL, job->cl, &err);
 	if (bc->cm == NULL)
 		batch_fail(job, err.text);
-	return bc->cm != NULL;
+}
+
+static enum select_result select_items(void *ctx, struct command **cm)
+{
+	struct batch_change *bc = ctx;
+	enum select_result result = bc->job->command->change->select(bc);
+
+	*cm = bc->cm;
+	return result;
+}
+
+static dur_ms appraisal_limit(const struct options *opt)
+{
+	return opt->execute ? 0 : dur_sooner(opt->timeout, APPRAISE_MS);
+}
+
+static bool wait_a_turn(struct batch_change *bc)
+{
+	return batch_wait(bc->job, BATCH_NO_DEADLINE, CHANGE_TURN_MS);
+}
+
+/* False: the change has ended before its check. */
+static bool await_check(struct batch_change *bc)
+{
+	struct batch_job *job = bc->job;
+	struct change_order order = { .cm = bc->cm,
+		.ctx = bc,
+		.timeout = job->opt->timeout,
+		.appraise_ms = appraisal_limit(job->opt),
+		.is_confirmed = job->opt->execute };
+	bool is_interrupted = false;
+
+	if (job->command->change->select)
+		order.select = select_items;
+	operate_begin(bc->op, order);
+	while (operate_is_preparing(bc->op) && !is_interrupted) {
+		wait_a_turn(bc);
+		batch_date_answer(job);
+		is_interrupted = job->loop.signal != 0;
+	}
+	if (is_interrupted) {
+		operate_stop_waiting(bc->op);
+		batch_warn(job, "%s", UNSENT(.event = "Interrupted"));
+		return false;
+	}
+	if (operate_is_late(bc->op))
+		batch_warn(job,
+			"the brokers didn't answer within %s. Allow more time with --timeout",
+			UNITS_LIMIT(job->opt->timeout));
+	job->has_failed |= bc->op->step != FLOW_CHECKED;
+	return bc->op->step == FLOW_CHECKED;
 }
 
 /* Findings about items are warnings only next to a table, which has no column for them. */
@@ -114,46 +170,72 @@ static bool names_cluster(const struct batch_job *job, const char *name)
 	return typed && (str_same(typed, name) || str_same(typed, job->cl->cluster_id));
 }
 
-/* Two options stand for what is typed in the console. */
-static bool is_expected(struct batch_change *bc, const struct command_words *words)
+static size_t count_of(const struct batch_change *bc)
+{
+	const struct batch_change_form *form = bc->job->command->change;
+
+	return form->count ? form->count(bc->cm) : bc->cm->n_items;
+}
+
+static const char *count_option(const struct batch_change_form *form)
+{
+	return form->counts_partitions ? "--expect-partitions" : "--expect-count";
+}
+
+static bool needs_count(const struct batch_change_form *form, const struct command_words *words)
+{
+	return (words->answer != NULL || form->count) && !form->needs_no_count;
+}
+
+/* Why the count of the options doesn't confirm the change, or NULL. */
+static const char *why_miscounted(const struct batch_change *bc, const struct command_words *words)
 {
 	const struct options *opt = bc->job->opt;
 	const struct batch_change_form *form = bc->job->command->change;
-	size_t n = form->count ? form->count(bc->cm) : bc->cm->n_items;
-	enum option_id option =
-		opt->value[OPT_EXPECT_PARTITIONS] ? OPT_EXPECT_PARTITIONS : OPT_EXPECT_COUNT;
-	int64_t expected = opt->expect_count ? typed_number(opt->expect_count, SIZE_MAX)
-					     : opt->expect_partitions;
+	const char *given =
+		opt->value[form->counts_partitions ? OPT_EXPECT_PARTITIONS : OPT_EXPECT_COUNT];
+	struct arena *ar = bc->cm->text;
+	int64_t expected = opt->expect_partitions;
+	size_t n = count_of(bc);
 
+	if (opt->expect_count)
+		expected = typed_number(opt->expect_count, SIZE_MAX);
 	/* The journal's id names the items of an undo, but not the records that it removes. */
-	if (bc->cm->destroys && !opt->value[option]) {
-		bc->unfit = "--expect-count";
-		batch_warn(bc->job,
-			"Nothing was sent: this undo can remove records. Add --expect-count %zu.",
-			n);
-	} else if ((words->answer != NULL || form->count) && !form->needs_no_count &&
-		expected != (int64_t)n && (opt->value[option] || !opt->value[OPT_UNDO])) {
-		bc->unfit = option == OPT_EXPECT_COUNT ? "--expect-count" : "--expect-partitions";
-		batch_warn(bc->job, "Nothing was sent: %s is %s, but %s would be %s.", bc->unfit,
-			opt->value[option],
-			str_counted(bc->cm->text, n, form->count ? "topic" : bc->cm->ops->noun),
-			command_done(bc->cm->ops, bc->job->cl, true));
+	if (!given && bc->cm->destroys)
+		return arena_printf(ar, "this undo can remove records. Add --expect-count %zu.", n);
+	if (!needs_count(form, words) || expected == (int64_t)n || (!given && opt->value[OPT_UNDO]))
+		return NULL;
+	return arena_printf(ar, "%s is %s, but %s would be %s.", count_option(form),
+		given ? given : "missing",
+		str_counted(ar, n, form->count ? "topic" : bc->cm->ops->noun),
+		command_done(bc->cm->ops, bc->job->cl, true));
+}
+
+/* Two options stand for what is typed in the console. */
+static bool is_expected(struct batch_change *bc, const struct command_words *words)
+{
+	const char *why = why_miscounted(bc, words);
+
+	if (why) {
+		bc->unfit = count_option(bc->job->command->change);
 	} else if (words->cluster != NULL && !names_cluster(bc->job, words->cluster)) {
-		batch_warn(bc->job,
-			"Nothing was sent: %s --expect-cluster NAME, with the name from line 1 of "
-			"the console.",
-			opt->expect_cluster ? "this cluster has another name. Write"
-					    : "this change also needs the cluster's name. Add");
 		bc->unfit = "--expect-cluster";
+		why = arena_printf(bc->cm->text,
+			"%s --expect-cluster NAME, with the name from line 1 of the console.",
+			bc->job->opt->expect_cluster
+				? "this cluster has another name. Write"
+				: "this change also needs the cluster's name. Add");
 	}
-	return bc->unfit == NULL;
+	if (why)
+		batch_warn(bc->job, "%s", UNSENT(.reason = why));
+	return why == NULL;
 }
 
 /* Doesn't repeat an error of the whole command, which warn_findings has reported. */
 static void warn_refused(struct batch_job *job, const struct change *cg)
 {
 	if (cg->n_repeated > 0)
-		batch_warn(job, "Nothing was sent.%s", cg->refused + cg->n_repeated);
+		batch_warn(job, "%s%s", UNSENT(.event = NULL), cg->refused + cg->n_repeated);
 	else
 		batch_warn(job, "%s", cg->refused);
 }
@@ -161,22 +243,23 @@ static void warn_refused(struct batch_job *job, const struct change *cg)
 static void execute(struct batch_change *bc)
 {
 	const struct change *cg = bc->op->change;
-	const struct command_words *words = &cg->findings.words;
 	enum gate_verdict verdict = gate_accept(bc->op->gate);
 	char text[GATE_TEXT_MAX];
 	mono_ms deadline;
 
-	if (verdict == GATE_OK && is_expected(bc, words))
-		verdict = gate_confirm(bc->op->gate, words->answer, words->cluster);
+	if (verdict == GATE_OK && is_expected(bc, &cg->findings.words)) {
+		operate_confirm(bc->op);
+		verdict = bc->op->verdict;
+	}
 	if (verdict == GATE_REFUSED)
 		warn_refused(bc->job, cg);
 	else if (verdict != GATE_OK)
-		batch_warn(bc->job,
-			"Nothing was sent: the cluster changed during the check. Run the command "
-			"again.");
+		batch_warn(bc->job, "%s",
+			UNSENT(.reason = "the cluster changed during the check.",
+				.advice = "Run the command again."));
 	bc->job->sent_id = change_running(cg);
 	bc->is_refused = !change_running(cg);
-	while (change_running(cg) && batch_wait(bc->job, BATCH_NO_DEADLINE, CHANGE_TURN_MS))
+	while (change_running(cg) && wait_a_turn(bc))
 		continue;
 	/* After a signal, waits a little for the answer to the current request. */
 	gate_stop(bc->op->gate);
@@ -192,28 +275,23 @@ static void execute(struct batch_change *bc)
 		batch_warn(bc->job, "%s", text);
 }
 
-void batch_change_run(struct batch_change *bc)
+static void report_and_execute(struct batch_change *bc)
 {
 	const struct options *opt = bc->job->opt;
 	const struct findings *fs = &bc->op->change->findings;
-	dur_ms most = opt->execute ? 0 : opt->timeout < APPRAISE_MS ? opt->timeout : APPRAISE_MS;
-	const char *more = bc->job->command->change->more_options;
-	struct findings left_out;
-	mono_ms deadline;
+	struct findings left_out = command_left_out(bc->cm);
+	mono_ms deadline = batch_deadline(bc->job, appraisal_limit(opt));
 
-	operate_begin(bc->op, bc->cm, most);
-	left_out = command_left_out(bc->cm);
 	warn_findings(bc->job, &left_out, true);
 	findings_fini(&left_out);
 	/* "Nothing to do" is wrong if, for example, this is another cluster. */
-	if (bc->cm->n_items == 0 && (bc->cm->ops->deletes_topics || fs->n_errors == 1)) {
+	if (bc->cm->n_items == 0 && (bc->cm->ops->effect == EFFECT_DELETES || fs->n_errors == 1)) {
 		for (size_t i = 0; i < fs->n_errors; i++)
 			if (str_same(fs->v[i].kind, "wrong-cluster"))
 				batch_warn(bc->job, "error: %s", fs->v[i].text);
 		gate_drop(bc->op->gate);
 		return;
 	}
-	deadline = batch_deadline(bc->job, most);
 	while (operate_is_appraising(bc->op) && batch_wait(bc->job, deadline, CHANGE_TURN_MS))
 		continue;
 	warn_findings(bc->job, fs, false);
@@ -222,11 +300,65 @@ void batch_change_run(struct batch_change *bc)
 		execute(bc);
 	else if (fs->n_errors > 0)
 		batch_warn(bc->job, "Nothing can be sent until the errors are resolved.");
-	else if (fs->words.answer == NULL && !bc->job->command->change->count)
-		batch_note(bc->job,
-			"Nothing was sent. To make this change, add: --operate --execute%s",
-			more ? more : "");
 	advise_resets(bc);
+}
+
+bool batch_change_would_send(const struct batch_change *bc)
+{
+	const struct change *cg = bc->op->change;
+	bool is_dry_run = !bc->job->opt->execute && !bc->job->opt->exports;
+
+	return is_dry_run && change_is_open(cg) && cg->findings.n_errors == 0;
+}
+
+void batch_change_note_dry_run(const struct batch_change *bc, const struct command_words *words)
+{
+	const struct batch_change_form *form = bc->job->command->change;
+	SCOPED_STRBUF(advice);
+
+	strbuf_printf(&advice, "To %s, add: --operate --execute", bc->deed);
+	if (form->more_options)
+		strbuf_put(&advice, form->more_options);
+	if (needs_count(form, words))
+		strbuf_printf(&advice, " %s %zu", count_option(form), count_of(bc));
+	if (words->cluster) {
+		strbuf_put(&advice, " --expect-cluster ");
+		strbuf_put_shell(&advice, words->cluster);
+	}
+	if (bc->last_options)
+		strbuf_put(&advice, bc->last_options);
+	batch_note(bc->job, "%s", UNSENT(.advice = advice.s));
+}
+
+/* An undo with a forecast can remove records, so the operator reads that first. */
+static void offer_undo(const struct batch_change *bc)
+{
+	struct batch_job *job = bc->job;
+	const struct command *cm = bc->cm;
+	bool has_undo = cm->ops->inverse && !cm->ops->has_no_keys && !cm->is_undo;
+	bool may_have_changed = job->sent_id != 0 && command_totals(cm).n_refused < cm->n_items;
+	char id[RECORD_ID_MAX];
+
+	if (!has_undo || !may_have_changed)
+		return;
+	const char *undo = arena_printf(cm->text, "kafops %s%s --undo %s", job->opt->command,
+		batch_connection(job), record_id_text(id, job->sent_id));
+
+	if (cm->ops->inverse->forecast)
+		batch_note(job, "To preview its undo: %s", undo);
+	else
+		batch_note(job, "To undo it: %s --operate --execute", undo);
+}
+
+static void await_in_force(struct batch_change *bc)
+{
+	while (bc->op->step == FLOW_VERIFYING && wait_a_turn(bc))
+		continue;
+	operate_stop_waiting(bc->op);
+	if (!bc->op->unconfirmed)
+		return;
+	batch_warn(bc->job, "%s", bc->op->unconfirmed);
+	bc->has_failed = true;
 }
 
 static const char *action_of(
@@ -243,6 +375,10 @@ static const char *action_of(
 		return "refused";
 	if (it->state != ITEM_PENDING)
 		return it->state == ITEM_FAILED ? "failed" : "unknown";
+	if (form->fails_as_whole && cg->findings.n_errors > 0) {
+		*error = cg->findings.v[0].kind;
+		return "refused";
+	}
 	*error = cg->stopped != NULL ? cg->stopped : bc->unfit;
 	for (size_t i = 0; i < cg->findings.n_errors; i++)
 		is_refused |= str_same(cg->findings.v[i].topic, it->name);
@@ -277,6 +413,8 @@ static void put_item(struct batch_change *bc, const struct command_item *it)
 	json_put(out, "error", json_text(error));
 	if (bc->op->change->id != 0 && it->reason == NULL)
 		json_put(out, "journal_id", json_text(record_id_text(id, bc->op->change->id)));
+	if (bc->shared)
+		json_object_update(out, bc->shared);
 	if (form->fill == NULL || form->fill(bc, it, out))
 		json_push(bc->job->items, out);
 	else
@@ -290,8 +428,6 @@ static int status_of(const struct batch_change *bc)
 
 	for (size_t i = 0; i < cm->n_left_out; i++)
 		has_excluded |= cm->left_out[i].state == ITEM_EXCLUDED;
-	if (bc->job->loop.signal != 0)
-		return exit_status_of_signal(bc->job->loop.signal);
 	if (cm->n_items == 0 && has_excluded)
 		return EXIT_REFUSED;
 	if (bc->is_refused ||
@@ -299,13 +435,14 @@ static int status_of(const struct batch_change *bc)
 		return EXIT_REFUSED;
 	if (cm->n_items > 0 && command_totals(cm).n_refused == cm->n_items)
 		return EXIT_FAILED;
-	return bc->has_failed || has_excluded ? EXIT_SOME_FAILED : EXIT_DONE;
+	if (bc->has_failed || has_excluded)
+		return EXIT_SOME_FAILED;
+	return bc->is_in_progress ? EXIT_IN_PROGRESS : EXIT_DONE;
 }
 
-int batch_change_end(struct batch_change *bc)
+static void put_items(struct batch_change *bc)
 {
 	const struct command *cm = bc->cm;
-	int status = status_of(bc);
 
 	if (cm->n_left_out > 1)
 		qsort(cm->left_out, cm->n_left_out, sizeof(*cm->left_out), command_item_cmp);
@@ -315,20 +452,40 @@ int batch_change_end(struct batch_change *bc)
 			put_item(bc, &cm->items[i++]);
 		else
 			put_item(bc, &cm->left_out[k++]);
-	world_close(&bc->job->world);
-	return status;
+}
+
+static int present(struct batch_change *bc)
+{
+	const struct batch_change_form *form = bc->job->command->change;
+
+	report_and_execute(bc);
+	if (form->explain)
+		form->explain(bc);
+	if (batch_change_would_send(bc))
+		batch_change_note_dry_run(bc, &bc->op->change->findings.words);
+	offer_undo(bc);
+	await_in_force(bc);
+	if (form->conclude)
+		form->conclude(bc);
+	put_items(bc);
+	return status_of(bc);
 }
 
 int batch_change(struct batch_job *job)
 {
-	struct batch_change bc;
+	const struct batch_change_form *form = job->command->change;
+	struct batch_change bc = { .job = job, .op = &job->world.op, .deed = "make this change" };
+	int status = EXIT_FAILED;
 
-	if (job->opt->value[OPT_UNDO] == NULL)
-		batch_change_init(&bc, job);
-	else if (!batch_change_init_undo(&bc, job))
-		return EXIT_FAILED;
-	batch_change_run(&bc);
-	return batch_change_end(&bc);
+	if (form->draft)
+		form->draft(&bc);
+	else
+		batch_change_draft(&bc);
+	if (bc.cm && await_check(&bc))
+		status = present(&bc);
+	json_decref(bc.shared);
+	world_close(&job->world);
+	return job->loop.signal ? exit_status_of_signal(job->loop.signal) : status;
 }
 
 void batch_warn_ignored_runs(struct batch_job *job)

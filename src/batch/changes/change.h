@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Drives the gate for a batch command: a dry run, or with --execute the change itself. */
+/* Presents the flow of a change in batch: a dry run, or with --execute the change itself. */
 #ifndef BATCH_CHANGES_CHANGE_H
 #define BATCH_CHANGES_CHANGE_H
 
@@ -18,8 +18,19 @@ struct batch_change_form {
 	const char *more_options; /* that --execute needs, each after a blank; may be NULL */
 	/* Optional. What --expect-count must always match, in topics. */
 	size_t (*count)(const struct command *cm);
-	bool needs_no_count; /* its options name the result */
-	/* Optional. Sets the fields that put_item doesn't know. False: don't print the item. */
+	bool needs_no_count;    /* its options name the result */
+	bool counts_partitions; /* with --expect-partitions */
+	bool fails_as_whole;    /* an error of the check is the error of each item */
+
+	/* All are optional, and are called in this order. */
+	/* Makes bc->cm from the options, in place of batch_change_draft. NULL there: it has failed.
+	 */
+	void (*draft)(struct batch_change *bc);
+	/* Adds the items to bc->cm, or replaces it, after its needs were read. */
+	enum select_result (*select)(struct batch_change *bc);
+	void (*explain)(struct batch_change *bc);  /* after the check, and any answer */
+	void (*conclude)(struct batch_change *bc); /* after the change is in force */
+	/* Sets the fields that put_item doesn't know. False: don't print the item. */
 	bool (*fill)(const struct batch_change *bc, const struct command_item *it, json_t *out);
 };
 
@@ -30,20 +41,21 @@ struct batch_change {
 	bool is_refused;   /* as a whole */
 	const char *unfit; /* the option that doesn't confirm the change; NULL: none */
 	bool has_failed;   /* in part, or the journal lacks the outcome */
+	bool is_in_progress;
+	json_t *shared; /* fields of every item, from before the change; may be NULL */
+	/* For the last line of a dry run: "To DEED, add: --operate --execute ...LAST_OPTIONS". */
+	const char *deed, *last_options;
 };
 
 /* For batch_command.check_usage and .act of a command with .change. */
 bool batch_change_check_usage(const struct batch_job *job, struct err *err);
 int batch_change(struct batch_job *job);
 
-/* The steps of batch_change, for a command that does more between them. */
-/* Selects the items for the topics of --topic, or else for options.subject or the cluster. */
-void batch_change_init(struct batch_change *bc, struct batch_job *job);
-/* Instead, the items that reverse the change of --undo. False: the job has failed. */
-bool batch_change_init_undo(struct batch_change *bc, struct batch_job *job);
-/* Checks the command. With --execute, sends it and waits for the outcome. */
-void batch_change_run(struct batch_change *bc);
-/* Makes the items of the answer, closes the world, and returns the exit status. */
-int batch_change_end(struct batch_change *bc);
+/* Replaces bc->cm by the items of --undo, else of --topic, options.subject or the cluster. */
+void batch_change_draft(struct batch_change *bc);
+/* It is a dry run, and its check has passed. */
+bool batch_change_would_send(const struct batch_change *bc);
+/* "To delete 2 topics, add: ..." */
+void batch_change_note_dry_run(const struct batch_change *bc, const struct command_words *words);
 
 #endif

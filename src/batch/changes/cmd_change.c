@@ -3,7 +3,7 @@
 #include "change.h"
 #include "core/throttles/throttle.h"
 
-enum { ELECTION_NOT_NEEDED = 84, UNREGISTER_WAIT_MS = 10000 };
+enum { ELECTION_NOT_NEEDED = 84 };
 
 static json_t *broker_of(const char *text)
 {
@@ -88,56 +88,30 @@ const struct batch_command cmd_clear_leftover = {
 static bool fill_broker(const struct batch_change *bc, const struct command_item *it, json_t *out)
 {
 	enum know registered = cluster_broker_registered(bc->job->cl, it->retired->id);
-	const struct findings *fs = &bc->op->change->findings;
 
-	if (it->state == ITEM_PENDING && fs->n_errors > 0) {
-		json_put(out, "action", json_text("refused"));
-		json_put(out, "error", json_text(fs->v[0].kind));
-	}
 	json_put(out, "broker", json_integer(it->retired->id));
 	json_put(out, "registered",
 		batch_bool(registered != KNOW_UNKNOWN, registered == KNOW_PRESENT));
 	return true;
 }
 
-/* The controller answers before the brokers have applied the change. */
-static void confirm_unregistered(struct batch_change *bc)
+static void note_unregistered(struct batch_change *bc)
 {
-	struct batch_job *job = bc->job;
-	int32_t id = bc->cm->items[0].retired->id;
-	mono_ms deadline = batch_deadline(job, UNREGISTER_WAIT_MS);
+	const struct command_item *it = bc->cm->items;
 
-	while (cluster_broker_registered(job->cl, id) == KNOW_PRESENT &&
-		batch_wait(job, deadline, CHANGE_TURN_MS))
-		continue;
-	if (cluster_broker_registered(job->cl, id) == KNOW_ABSENT) {
-		batch_note(job, "Kafka no longer lists broker %d.", id);
-	} else if (cluster_broker_registered(job->cl, id) == KNOW_UNKNOWN) {
-		batch_note(job,
+	if (it->state != ITEM_DONE || bc->op->unconfirmed)
+		return;
+	if (cluster_broker_registered(bc->job->cl, it->retired->id) == KNOW_ABSENT)
+		batch_note(bc->job, "Kafka no longer lists broker %d.", it->retired->id);
+	else
+		batch_note(bc->job,
 			"The controller accepted the request. kafops can't confirm it, because it "
 			"can't list the fenced brokers.");
-	} else {
-		batch_warn(job,
-			"The controller accepted the request, but the brokers still list broker "
-			"%d. Check it with kafops brokers.",
-			id);
-		bc->has_failed = true;
-	}
 }
 
 static const struct batch_change_form unregistration = { &command_unregister_broker,
-	"would-unregister", "unregistered", .fill = fill_broker };
-
-static int unregister(struct batch_job *job)
-{
-	struct batch_change bc;
-
-	batch_change_init(&bc, job);
-	batch_change_run(&bc);
-	if (bc.cm->items[0].state == ITEM_DONE)
-		confirm_unregistered(&bc);
-	return batch_change_end(&bc);
-}
+	"would-unregister", "unregistered", .fails_as_whole = true, .conclude = note_unregistered,
+	.fill = fill_broker };
 
 const struct batch_command cmd_unregister = {
 	.list = BATCH_TOPICS,
@@ -147,5 +121,5 @@ const struct batch_command cmd_unregister = {
 	.asks_alone = ASK_FENCED | ASK_DISKS, /* log dirs show the topics that are not listed */
 	.parts = WORLD_DELETIONS | WORLD_GATE,
 	.change = &unregistration,
-	.act = unregister,
+	.act = batch_change,
 };

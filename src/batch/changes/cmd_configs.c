@@ -6,8 +6,6 @@
 #include "core/change/alter_configs.h"
 #include "core/removal/removal.h"
 
-enum { CONFIRM_MS = 5000, CONFIRM_EVERY_MS = 200 };
-
 /* Reading one config shows whether ZooKeeper works. A round doesn't check that. */
 static bool is_first_match(struct batch_job *job, const struct topic *tp)
 {
@@ -98,15 +96,17 @@ static bool check_usage(const struct batch_job *job, struct err *err)
 	return batch_change_check_usage(job, err);
 }
 
-static bool select_items(struct batch_change *bc, struct batch_job *job)
+static void draft(struct batch_change *bc)
 {
+	struct batch_job *job = bc->job;
 	const struct options *opt = job->opt;
 	struct config_edits edits;
 
-	if (opt->value[OPT_UNDO])
-		return batch_change_init_undo(bc, job);
-	*bc = (struct batch_change){ job, &job->world.op,
-		.cm = command_new(&command_alter_configs) };
+	if (opt->value[OPT_UNDO]) {
+		batch_change_draft(bc);
+		return;
+	}
+	bc->cm = command_new(&command_alter_configs);
 	bc->cm->pattern = opt->topic_pattern;
 	if (!config_edits_parse(
 		    opt->added_configs, opt->deleted_configs, bc->cm->text, &edits, NULL))
@@ -119,7 +119,6 @@ static bool select_items(struct batch_change *bc, struct batch_job *job)
 			command_add_edits(bc->cm, job->cl, &subject, edits);
 	}
 	batch_warn_unmatched(job);
-	return true;
 }
 
 static void push_findings(
@@ -196,91 +195,12 @@ static void explain(struct batch_change *bc)
 		batch_note(job, "%s %s", fs->words.how, fs->words.warning);
 	else if (has_forecast)
 		batch_warn(job, "%s %s", fs->words.how, fs->words.warning);
-	if (job->opt->execute || !change_is_open(bc->op->change) || fs->n_errors > 0)
-		return;
-	SCOPED_STRBUF(cluster);
-
-	if (fs->words.cluster) {
-		strbuf_put(&cluster, " --expect-cluster ");
-		strbuf_put_shell(&cluster, fs->words.cluster);
-	}
-	batch_note(job,
-		"Nothing was sent. To make this change, add: --operate --execute --expect-count "
-		"%zu%s",
-		command_count_topics(bc->cm), cluster.s);
-}
-
-static size_t count_unconfirmed(const struct batch_change *bc)
-{
-	size_t n = 0;
-
-	for (const struct command_item *it = bc->cm->items;
-		it && it < bc->cm->items + bc->cm->n_items; it++)
-		n += it->state == ITEM_DONE && !edit_is_in_force(it, bc->job->cl);
-	return n;
-}
-
-/* The controller answers before the brokers have the change. */
-static void confirm(struct batch_change *bc, struct need need)
-{
-	struct batch_job *job = bc->job;
-	mono_ms deadline = batch_deadline(job, CONFIRM_MS);
-	char id[RECORD_ID_MAX];
-
-	if (job->sent_id != 0 && !job->opt->value[OPT_UNDO] &&
-		command_totals(bc->cm).n_refused < bc->cm->n_items)
-		batch_note(job, "To preview its undo: kafops configs%s --undo %s",
-			batch_connection(job), record_id_text(id, job->sent_id));
-	while (count_unconfirmed(bc) > 0 && batch_read_round(job, need) &&
-		count_unconfirmed(bc) > 0 && batch_wait(job, deadline, CONFIRM_EVERY_MS))
-		continue;
-	job->has_failed = false;
-	if (count_unconfirmed(bc) == 0)
-		return;
-	batch_warn(job,
-		"Kafka accepted the change, but the brokers don't show %s yet. See kafops configs.",
-		str_counted(job->ar, count_unconfirmed(bc), "setting"));
-	bc->has_failed = true;
-}
-
-static int change(struct batch_job *job)
-{
-	struct batch_change bc;
-
-	if (!select_items(&bc, job))
-		return EXIT_FAILED;
-	struct need need = { .facts = NEED_FORECAST, .edits = command_edits(bc.cm, bc.cm->text) };
-
-	/* A transaction marker after the commit is no unread record. */
-	for (size_t i = 0; i < need.edits.n; i++)
-		if (edit_may_remove(need.edits.v[i].key))
-			need.facts |= NEED_NEXT_RECORDS;
-	if (job->opt->policy.operate)
-		need.facts |= NEED_VALIDATION;
-	if (!batch_read_round(job, need)) {
-		command_free(&bc.cm);
-		if (job->loop.signal)
-			batch_warn(job, "Interrupted. Nothing was sent.");
-		return job->loop.signal ? exit_status_of_signal(job->loop.signal) : EXIT_FAILED;
-	}
-	struct command_facts fa = operate_facts(&job->world.op);
-
-	command_complete_edits(bc.cm, &fa);
-	/* If the answer is lost, later rounds show the outcome. */
-	need.facts = NEED_FORECAST;
-	need.every = job->opt->execute ? CHANGE_TURN_MS : 0;
-	session_need(job->world.ss, job, need);
-	batch_change_run(&bc);
-	explain(&bc);
-	need.every = 0;
-	confirm(&bc, need);
-	return batch_change_end(&bc);
 }
 
 static const struct batch_change_form form = { &command_alter_configs, "would-set", "set",
 	"not-needed", .before = "value", .after = "target",
 	.no_topic = "which topics? Write --topic PATTERN", .count = command_count_topics,
-	.fill = fill };
+	.draft = draft, .explain = explain, .fill = fill };
 
 const struct batch_command cmd_alter_configs = {
 	.list = BATCH_TOPICS,
@@ -296,5 +216,5 @@ const struct batch_command cmd_alter_configs = {
 	.change = &form,
 	.check_usage = check_usage,
 	.reads_config = is_first_match,
-	.act = change,
+	.act = batch_change,
 };

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "app/audit.h"
-#include "app/exit.h"
 #include "base/mem.h"
 #include "batch/groups.h"
 #include "change.h"
@@ -217,21 +216,10 @@ static void note_appraisal(struct batch_change *bc)
 		batch_note(bc->job, "%s", text.s);
 }
 
-void delete_say_dry_run(struct batch_job *job, const struct command *cm)
+const char *delete_deed(const struct command *cm)
 {
-	struct command_facts fa = { .cl = job->cl, .po = &job->opt->policy };
-	const char *cluster = cm->ops->words(cm, &fa, cm->text).cluster;
-	SCOPED_STRBUF(text);
-
-	strbuf_printf(&text,
-		"Nothing was sent. To delete %s (%s), add: --operate --execute --expect-count %zu",
-		str_counted(cm->text, cm->n_items, "topic"),
-		str_counted(cm->text, command_totals(cm).partitions, "partition"), cm->n_items);
-	if (cluster != NULL) {
-		strbuf_put(&text, " --expect-cluster ");
-		strbuf_put_shell(&text, cluster);
-	}
-	batch_note(job, "%s", text.s);
+	return arena_printf(cm->text, "delete %s (%s)", str_counted(cm->text, cm->n_items, "topic"),
+		str_counted(cm->text, command_totals(cm).partitions, "partition"));
 }
 
 /* ---- --wait ---- */
@@ -421,28 +409,29 @@ static bool follow(struct batch_change *bc)
 	return pr.n_open > 0;
 }
 
-static const struct batch_change_form form = { &command_delete_topics, "would-delete", "requested",
-	"already-queued", .fill = fill };
-
-static int act(struct batch_job *job)
+static void draft(struct batch_change *bc)
 {
-	struct batch_change bc;
-	bool is_in_progress;
-	int status;
-
-	job->lacks_configs = false; /* the check warns of it, and no field depends on a config */
-	batch_change_init(&bc, job);
-	leave_out_repeats(&bc);
-	add_unlisted(&bc);
-	batch_change_run(&bc);
-	note_limits(&bc);
-	note_appraisal(&bc);
-	if (!job->opt->execute && bc.op->change->findings.n_errors == 0)
-		delete_say_dry_run(job, bc.cm);
-	is_in_progress = job->opt->wait && !bc.is_refused && follow(&bc);
-	status = batch_change_end(&bc);
-	return status == EXIT_DONE && is_in_progress ? EXIT_IN_PROGRESS : status;
+	bc->job->lacks_configs = false; /* the check warns of it, and no field needs a config */
+	batch_change_draft(bc);
+	leave_out_repeats(bc);
+	add_unlisted(bc);
 }
+
+static void explain(struct batch_change *bc)
+{
+	note_limits(bc);
+	note_appraisal(bc);
+	bc->deed = delete_deed(bc->cm);
+}
+
+static void conclude(struct batch_change *bc)
+{
+	if (bc->job->opt->wait && !bc->is_refused)
+		bc->is_in_progress = follow(bc);
+}
+
+static const struct batch_change_form form = { &command_delete_topics, "would-delete", "requested",
+	"already-queued", .draft = draft, .explain = explain, .conclude = conclude, .fill = fill };
 
 static bool may_be_tiered(struct batch_job *job, const struct topic *tp)
 {
@@ -459,5 +448,5 @@ const struct batch_command cmd_delete = {
 	.reads_config = may_be_tiered,
 	.parts = WORLD_DELETIONS | WORLD_GATE,
 	.change = &form,
-	.act = act,
+	.act = batch_change,
 };

@@ -12,8 +12,8 @@ struct delete_left {
 	bool has_ended;  /* Kafka won't continue the deletion */
 };
 
-/* "Nothing was sent. To delete 60 topics (92 partitions), add: ..." */
-void delete_say_dry_run(struct batch_job *job, const struct command *cm);
+/* "delete 60 topics (92 partitions)" */
+const char *delete_deed(const struct command *cm);
 /* A warning for each reason, with its first topic and the number of the others. */
 void delete_say_left(struct batch_job *job, const struct delete_left *left, size_t n);
 /* "58 topics deleted, 2 not deleted yet, 1 won't be deleted" */

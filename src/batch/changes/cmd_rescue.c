@@ -2,9 +2,7 @@
 /* kafops rescue: shows the price of giving offline partitions a leader, and gives them one. */
 #include <string.h>
 
-#include "app/exit.h"
 #include "base/typed.h"
-#include "batch/groups.h"
 #include "change.h"
 #include "core/change/rescue.h"
 #include "core/cluster/assignment.h"
@@ -95,17 +93,13 @@ static bool is_rescued(const struct command_item *it)
 
 static void put_action(const struct batch_change *bc, const struct command_item *it, json_t *out)
 {
-	const struct findings *fs = &bc->op->change->findings;
 	const char *action = json_string_value(json_object_get(out, "action"));
 
 	if (it->state == ITEM_DONE && !is_rescued(it)) {
 		action = "not-needed";
-	} else if (it->state == ITEM_PENDING && fs->n_errors > 0) {
-		action = "refused";
-		json_put(out, "error", json_text(fs->v[0].kind));
 	} else if (it->rescue->is_recreation && it->state == ITEM_DONE) {
 		action = "recreated";
-	} else if (it->rescue->is_recreation && it->state == ITEM_PENDING && !bc->is_refused) {
+	} else if (it->rescue->is_recreation && str_same(action, "would-elect")) {
 		action = "would-recreate";
 	}
 	json_put(out, "action", json_text(action));
@@ -240,11 +234,10 @@ static void advise_first_rescues(struct batch_job *job, const struct command *cm
 
 static void explain_preview(struct batch_change *bc)
 {
-	const struct findings *fs = &bc->op->change->findings;
 	const struct command *cm = bc->cm;
 	size_t n_begun = 0, n_recreated = 0, n_first = 0;
 
-	if (!change_is_open(bc->op->change) || fs->n_errors > 0)
+	if (!batch_change_would_send(bc))
 		return;
 	for (const struct command_item *it = cm->items; it && it < cm->items + cm->n_items; it++) {
 		n_begun += it->rescue->begun != 0;
@@ -258,11 +251,9 @@ static void explain_preview(struct batch_change *bc)
 	if (n_begun > 0)
 		batch_note(bc->job, "The rescue of %s was interrupted. This command finishes it.",
 			str_counted(bc->job->ar, n_begun, "partition"));
-	batch_note(bc->job,
-		"Nothing was sent. To rescue%s, add: --operate --execute --accept-data-loss "
-		"--expect-partitions %s%s",
-		is_mixed ? " all, which can lose more" : "", fs->words.answer,
-		n_recreated > 0 ? " --recreate-empty" : "");
+	bc->deed = is_mixed ? "rescue all, which can lose more" : "rescue";
+	if (n_recreated > 0)
+		bc->last_options = " --recreate-empty";
 }
 
 /* Prints every reset: once producers have passed its offset, such a group looks healthy. */
@@ -363,41 +354,56 @@ static void explain_result(struct batch_change *bc)
 
 /* ---- the command ---- */
 
-static int act(struct batch_job *job)
+static void draft(struct batch_change *bc)
 {
-	const struct options *opt = job->opt;
-	struct rescue_request rq = { wants, job, opt->topic_pattern,
+	batch_match_topics(bc->job);
+	bc->cm = command_new(&command_rescue);
+	bc->cm->scope.topic_pattern = bc->job->opt->topic_pattern;
+}
+
+static enum select_result select_partitions(struct batch_change *bc)
+{
+	const struct options *opt = bc->job->opt;
+	struct rescue_request rq = { wants, bc->job, .pattern = opt->topic_pattern,
+		.exact = opt->topic_pattern,
 		.recreation = opt->recreates || !opt->execute ? RECREATE_ALSO : RECREATE_NEVER };
-	struct batch_change bc = { .job = job, .op = &job->world.op };
 	struct err err = { 0 };
 
-	batch_match_topics(job);
-	if (topic_count(&job->cl->totals, PT_OFFLINE) > 0 && !batch_read_needs(job))
-		return job->loop.signal ? exit_status_of_signal(job->loop.signal) : EXIT_FAILED;
-	bc.cm = operate_select_rescue(bc.op, rq, &err);
+	command_free(&bc->cm);
+	bc->cm = operate_select_rescue(bc->op, rq, &err);
 	if (err.code != ERR_NONE)
-		batch_warn(job, "%s", err.text);
-	if (opt->execute)
-		batch_follow(job, NULL, 0, ASK_METADATA | ASK_REASSIGNING);
-	batch_change_run(&bc);
-	if (opt->execute)
-		explain_result(&bc);
-	else
-		explain_preview(&bc);
-	const char *heading = opt->execute ? NULL : advice_text(&bc);
-	int status = batch_change_end(&bc);
+		batch_warn(bc->job, "%s", err.text);
+	return SELECT_DONE;
+}
 
-	if (opt->output != OUTPUT_TABLE)
+static void explain(struct batch_change *bc)
+{
+	if (bc->job->opt->execute) {
+		explain_result(bc);
+		return;
+	}
+	explain_preview(bc);
+	if (bc->job->opt->output == OUTPUT_TABLE)
+		bc->job->stream.heading = advice_text(bc);
+}
+
+static int act(struct batch_job *job)
+{
+	int status = batch_change(job);
+
+	if (job->opt->output != OUTPUT_TABLE)
 		return status;
-	if (json_array_size(job->items) > ROWS_MAX && !opt->with_partitions)
+	if (json_array_size(job->items) > ROWS_MAX && !job->opt->with_partitions)
 		summarize(job);
 	job->stream = (struct item_stream){ item_at, .ctx = job,
-		.n_items = json_array_size(job->items), .heading = heading };
+		.n_items = json_array_size(job->items), .heading = job->stream.heading };
 	return status;
 }
 
 static const struct batch_change_form form = { &command_rescue, "would-elect", "elected",
-	"not-needed", .fill = fill };
+	"not-needed", .more_options = " --accept-data-loss", .counts_partitions = true,
+	.fails_as_whole = true, .draft = draft, .select = select_partitions, .explain = explain,
+	.fill = fill };
 
 const struct batch_command cmd_rescue = {
 	.list = BATCH_TOPICS,
@@ -410,7 +416,6 @@ const struct batch_command cmd_rescue = {
 		"candidates=BROKER:END", "leader", "records_lost_at_least=LOST AT LEAST", "action",
 		"error", NULL },
 	.asks = ASK_METADATA | ASK_SETTINGS | ASK_DISKS,
-	.needs = NEED_OFFLINE_LOGS | NEED_LAG,
 	.asks_alone = ASK_ELIGIBLE,
 	.needs_brokers = true,
 	.parts = WORLD_GATE,

@@ -5,24 +5,21 @@
 #include "app/exit.h"
 #include "app/planfile.h"
 #include "base/secret.h"
+#include "base/strset.h"
 #include "base/typed.h"
-#include "batch/groups.h"
 #include "change.h"
 #include "core/change/reset_offsets.h"
 #include "core/groups/next.h"
 #include "core/reset/csv.h"
 
-enum {
-	NAMED_MAX = 8,
-	DETAILS_MS = 5000 /* a reset also works without topic configs and the group's past */
-};
+enum { NAMED_MAX = 8 };
 
 /* What the options ask for. */
 struct reset_request {
 	struct arena *ar;
 	struct reset reset;
 	struct strset topics;
-	struct need need;
+	bool has_topics;        /* they are chosen */
 	struct reset_rows rows; /* of --from-file */
 	struct ids partitions;  /* of --partition; none: all */
 	struct ids found;       /* those of them that have an item */
@@ -231,7 +228,6 @@ static void add_items(struct batch_change *bc, const struct strset *topics)
 static bool fill(const struct batch_change *bc, const struct command_item *it, json_t *out)
 {
 	struct reset_effect effect = reset_effect_of(it, bc->job->cl);
-	const struct findings *fs = &bc->op->change->findings;
 	int64_t committed = reset_offset_of(it->before), now = reset_offset_now(it, bc->job->cl);
 
 	if (it->state == ITEM_PENDING && now != committed) {
@@ -243,10 +239,6 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 	json_put(out, "target", batch_count(it->after, reset_offset_of(it->after)));
 	json_put(out, "skipped", batch_count(effect.skipped >= 0, effect.skipped));
 	json_put(out, "repeated", batch_count(effect.repeated >= 0, effect.repeated));
-	if (it->state == ITEM_PENDING && fs->n_errors > 0) {
-		json_put(out, "action", json_text("refused"));
-		json_put(out, "error", json_text(fs->v[0].kind));
-	}
 	return true;
 }
 
@@ -330,7 +322,7 @@ static void explain_time(struct batch_job *job)
 		batch_warn(job, "The time is in the future, so the target is the end.");
 }
 
-/* batch_change_run reports no infos, and no warnings if nothing changes. */
+/* batch_change reports no infos, and no warnings if nothing changes. */
 static void explain_findings(struct batch_change *bc)
 {
 	const struct findings *fs = &bc->op->change->findings;
@@ -378,8 +370,7 @@ static void explain(struct batch_change *bc)
 			str_counted(job->ar, job->reset->n_clamped, "partition"));
 	if (job->opt->exports && words->warning)
 		batch_note(job, "%s", words->warning);
-	if (job->opt->execute || job->opt->exports || !change_is_open(bc->op->change) ||
-		bc->op->change->findings.n_errors > 0)
+	if (!batch_change_would_send(bc))
 		return;
 	if (words->warning)
 		batch_note(job, "%s", words->warning);
@@ -388,39 +379,9 @@ static void explain(struct batch_change *bc)
 			"Each run of --skip-record skips another record. --to-offset %s skips only "
 			"this one.",
 			bc->cm->items->after);
-	batch_note(job,
-		"Nothing was sent. To make this change, add: --operate --execute "
-		"--expect-partitions %s",
-		words->answer);
 }
 
 /* ---- the command ---- */
-
-static void confirm(struct batch_change *bc, struct need need)
-{
-	struct batch_job *job = bc->job;
-	char id[RECORD_ID_MAX];
-	struct command_totals sum = command_totals(bc->cm);
-	size_t n_other = 0;
-
-	if (job->sent_id != 0 && !job->opt->value[OPT_UNDO] && sum.n_refused < bc->cm->n_items)
-		batch_note(job, "To undo it: kafops reset-offsets%s --undo %s --operate --execute",
-			batch_connection(job), record_id_text(id, job->sent_id));
-	if (sum.n[ITEM_DONE] == 0)
-		return;
-	bool is_read = batch_read_round(job, need);
-
-	job->has_failed = false;
-	for (size_t i = 0; i < bc->cm->n_items; i++)
-		n_other += bc->cm->items[i].state == ITEM_DONE &&
-			!(is_read && reset_is_in_force(&bc->cm->items[i], job->cl));
-	if (n_other > 0)
-		batch_warn(job,
-			"The coordinator accepted the reset, but kafops can't confirm %s. A client "
-			"may have committed since. See kafops groups --partitions.",
-			str_counted(job->ar, n_other, "offset"));
-	bc->has_failed |= n_other > 0;
-}
 
 /* Without items, the gate's check has no group to refuse. */
 static bool refuses_empty(struct batch_job *job, const struct command *cm)
@@ -437,14 +398,15 @@ static bool refuses_empty(struct batch_job *job, const struct command *cm)
 }
 
 /* The journal names the group and the topics of an undo. */
-static bool choose_undone(struct batch_job *job)
+static bool choose_undone(struct batch_change *bc)
 {
+	struct batch_job *job = bc->job;
 	struct reset_request *rq = job->reset;
-	struct batch_change bc;
 
-	if (!batch_change_init_undo(&bc, job))
+	batch_change_draft(bc);
+	if (!bc->cm)
 		return false;
-	const struct command *cm = bc.cm;
+	const struct command *cm = bc->cm;
 	const struct command_item *first = cm->n_items > 0 ? cm->items : cm->left_out;
 	const char **names = arena_alloc(rq->ar, (cm->n_items + cm->n_left_out) * sizeof(*names));
 
@@ -453,9 +415,8 @@ static bool choose_undone(struct batch_job *job)
 	for (size_t i = 0; i < cm->n_left_out; i++)
 		names[cm->n_items + i] = cm->left_out[i].topic;
 	strset_fill(&rq->topics, names, cm->n_items + cm->n_left_out);
-	rq->need.group = rq->reset.group = arena_strdup(rq->ar, first->consumer_group);
+	rq->reset.group = arena_strdup(rq->ar, first->consumer_group);
 	rq->reset.allows_new_group = !first->before;
-	command_free(&bc.cm);
 	if (!job->opt->group || str_same(rq->reset.group, job->opt->group))
 		return true;
 	batch_fail(job,
@@ -463,100 +424,57 @@ static bool choose_undone(struct batch_job *job)
 	return false;
 }
 
-static void await_configs(struct batch_job *job, const struct strset *topics)
+/* The first round only finds the topics, so it needs no target. */
+static void draft(struct batch_change *bc)
 {
-	struct session *ss = job->world.ss;
-	mono_ms deadline = batch_deadline(job, DETAILS_MS);
+	struct reset current = { .group = bc->job->opt->group, .target.kind = RESET_CURRENT };
 
-	if (!session_polls_configs(ss))
-		return;
-	session_need(ss, job->reset,
-		(struct need){ .facts = NEED_OVERRIDES,
-			.topics = (const char *const *)topics->v,
-			.n_topics = topics->n });
-	while (session_count_configs(ss, job->reset).n_unread > 0 &&
-		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS) &&
-		batch_wait(job, deadline, CHANGE_TURN_MS))
-		continue;
+	bc->cm = command_reset_new(&current, NULL, 0);
 }
 
-/* The first round finds the topics, and the second all that the targets need. */
-static bool read_cluster(struct batch_job *job)
+static enum select_result select_topics(struct batch_change *bc)
 {
-	const struct options *opt = job->opt;
-	struct reset_request *rq = job->reset;
+	struct reset_request *rq = bc->job->reset;
 
-	rq->need = batch_need(job, opt->group ? NEED_LAG : NEED_GROUP_NAMES);
-	if (!batch_read_round(job, rq->need))
-		return false;
-	if (!opt->value[OPT_UNDO])
-		choose_topics(job, &rq->topics);
-	else if (!choose_undone(job))
-		return false;
-	rq->need.facts = NEED_LAG | NEED_OFFSETS;
-	rq->need.topics = (const char *const *)rq->topics.v;
-	rq->need.n_topics = rq->topics.n;
-	struct need need = rq->need;
-	bool commits = !opt->to_current && !opt->deletes_offsets;
-
-	if (commits && !opt->to_latest) {
-		need.facts |= NEED_NEXT_DELETION;
-		await_configs(job, &rq->topics);
-	}
-	if (opt->reset.kind == RESET_TIME) {
-		need.time.ms = opt->reset.n;
-		need.facts |= NEED_STANDSTILLS;
-	}
-	if (opt->skips_record)
-		need.facts |= NEED_SKIPPED_RECORDS;
-	if (commits && !rq->reset.is_export && reset_needs_past(job->cl, need.group))
-		need.facts |= NEED_PAST;
-	if (!batch_read_round(job, need))
-		return false;
-	mono_ms deadline = batch_deadline(job, DETAILS_MS);
-
-	while (session_reads_past(job->world.ss) && batch_wait(job, deadline, CHANGE_TURN_MS))
-		continue;
-	return !job->loop.signal;
-}
-
-/* Kafka can't commit on a condition, so the check gets a round from just before the request. */
-static bool select_items(struct batch_change *bc, struct batch_job *job)
-{
-	if (!job->opt->value[OPT_UNDO]) {
-		*bc = (struct batch_change){
-			.job = job, .op = &job->world.op, .cm = command_new(&command_reset_offsets)
-		};
-		add_items(bc, &job->reset->topics);
-	} else if (!batch_change_init_undo(bc, job)) {
-		return false;
-	}
-	if (!job->opt->execute || batch_read_round(job, job->reset->need))
-		return true;
+	if (!bc->job->opt->value[OPT_UNDO])
+		choose_topics(bc->job, &rq->topics);
+	else if (!choose_undone(bc))
+		return SELECT_FAILED;
+	rq->has_topics = true;
 	command_free(&bc->cm);
-	return false;
+	bc->cm = command_reset_new(&rq->reset, (const char *const *)rq->topics.v, rq->topics.n);
+	return SELECT_READ_AGAIN;
+}
+
+static enum select_result select_items(struct batch_change *bc)
+{
+	struct batch_job *job = bc->job;
+
+	if (!job->reset->has_topics)
+		return select_topics(bc);
+	if (job->opt->value[OPT_UNDO])
+		batch_change_draft(bc);
+	else
+		add_items(bc, &job->reset->topics);
+	if (!bc->cm)
+		return SELECT_FAILED;
+	job->is_refused = refuses_empty(job, bc->cm);
+	return SELECT_DONE;
 }
 
 static int act(struct batch_job *job)
 {
-	struct batch_change bc;
-	int status = EXIT_FAILED;
+	int status = batch_change(job);
 
-	if (read_cluster(job) && select_items(&bc, job)) {
-		job->is_refused = refuses_empty(job, bc.cm);
-		batch_change_run(&bc);
-		explain(&bc);
-		confirm(&bc, job->reset->need);
-		status = batch_change_end(&bc);
-	}
 	job->is_refused |= status == EXIT_REFUSED;
 	if (job->opt->exports)
 		export(job);
-	return job->loop.signal ? exit_status_of_signal(job->loop.signal) : status;
+	return status;
 }
 
 static const struct batch_change_form form = { &command_reset_offsets, "would-reset", "reset",
-	"not-needed", .fill = fill };
+	"not-needed", .counts_partitions = true, .fails_as_whole = true, .draft = draft,
+	.select = select_items, .explain = explain, .fill = fill };
 
 const struct batch_command cmd_reset_offsets = {
 	.list = BATCH_TOPICS,

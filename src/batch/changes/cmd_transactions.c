@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops transactions: lists the open transactions, or aborts one that is hanging. */
-#include "app/exit.h"
 #include "base/typed.h"
 #include "batch/groups.h"
 #include "change.h"
 #include "core/change/abort_transaction.h"
-
-enum { CONFIRM_MS = 10000, CONFIRM_EVERY_MS = 500 };
 
 #define FIELDS \
 	"topic", "partition", "producer_id", "producer_epoch", "start_offset", "last_write_at", \
@@ -33,12 +30,6 @@ static bool check_usage(const struct batch_job *job, struct err *err)
 			"an abort discards the transaction's records, so --execute needs "
 			"--accept-data-loss");
 	return true;
-}
-
-static bool survey(struct batch_job *job)
-{
-	batch_match_topics(job);
-	return batch_read_needs(job);
 }
 
 static json_t *item_of(const struct open_transaction *tx)
@@ -92,7 +83,8 @@ static void list(struct batch_job *job)
 	const struct open_transaction *all, *hanging = NULL;
 	size_t n;
 
-	if (!survey(job))
+	batch_match_topics(job);
+	if (!batch_read_needs(job))
 		return;
 	all = transactions_open(
 		job->cl, job->opt->value[OPT_OLDER_THAN] ? job->opt->older_than : -1, &n, job->ar);
@@ -137,82 +129,60 @@ static const struct open_transaction *find_named(struct batch_job *job)
 	return NULL;
 }
 
-/* -1: unknown. */
-static int64_t stable_offset(const struct batch_job *job)
+static void draft(struct batch_change *bc)
 {
-	const struct partition_log *log = traffic_log(job->cl->traffic, job->opt->topic_pattern,
-		typed_number(job->opt->partitions, SIZE_MAX));
-
-	return log && log->range.end >= 0 ? log->range.stable : -1;
+	batch_match_topics(bc->job);
+	bc->cm = command_new(&command_abort_transaction);
+	bc->cm->scope.topic_pattern = bc->job->opt->topic_pattern;
 }
 
-/* The stable offset moves when the marker is replicated, unless an older transaction holds it. */
-static bool confirm(struct batch_job *job)
+static enum select_result select_named(struct batch_change *bc)
 {
-	mono_ms deadline = batch_deadline(job, CONFIRM_MS);
-	bool has_ended = false;
+	const struct open_transaction *tx = find_named(bc->job);
 
-	do {
-		if (!survey(job))
-			break;
-		has_ended = stable_offset(job) >= 0 && !find_named(job) &&
-			stable_offset(job) != job->opt->start_offset;
-	} while (!has_ended && batch_wait(job, deadline, CONFIRM_EVERY_MS));
-	job->has_failed = false;
-	if (!has_ended)
-		batch_warn(job,
-			"The leader accepted the abort, but the stable offset hasn't moved. See "
-			"kafops transactions.");
-	else if (stable_offset(job) < job->opt->start_offset)
-		batch_warn(job, "An older transaction still holds readers back at offset %lld.",
-			(long long)stable_offset(job));
-	else
-		batch_note(
-			job, "The stable offset has moved to %lld.", (long long)stable_offset(job));
-	return has_ended;
-}
-
-static int abort_one(struct batch_job *job)
-{
-	const struct open_transaction *tx = survey(job) ? find_named(job) : NULL;
-	struct batch_change bc = { .job = job, .op = &job->world.op };
-
-	if (!tx && !job->has_failed && !job->loop.signal) {
-		warn_unread(job);
-		batch_fail(job,
+	if (!tx) {
+		warn_unread(bc->job);
+		batch_fail(bc->job,
 			"kafops sees no open transaction that starts at this offset. List them "
 			"with kafops transactions");
+		return SELECT_FAILED;
 	}
-	if (!tx)
-		return job->loop.signal ? exit_status_of_signal(job->loop.signal) : EXIT_FAILED;
-	json_t *item = item_of(tx);
+	bc->shared = item_of(tx);
+	command_add_abort(bc->cm, bc->job->cl, tx);
+	return SELECT_DONE;
+}
 
-	bc.cm = command_new(&command_abort_transaction);
-	command_add_abort(bc.cm, job->cl, tx);
-	batch_change_run(&bc);
-	if (!job->opt->execute && change_is_open(bc.op->change))
-		batch_warn(job, "%s", bc.op->change->findings.words.warning);
-	if (command_totals(bc.cm).n[ITEM_DONE] > 0)
-		bc.has_failed |= !confirm(job);
-	int status = batch_change_end(&bc);
+static void explain(struct batch_change *bc)
+{
+	if (!bc->job->opt->execute && change_is_open(bc->op->change))
+		batch_warn(bc->job, "%s", bc->op->change->findings.words.warning);
+}
 
-	json_object_update(json_array_get(job->items, 0), item);
-	json_decref(item);
-	return status;
+static void note_stable_offset(struct batch_change *bc)
+{
+	if (command_totals(bc->cm).n[ITEM_DONE] == 0 || bc->op->unconfirmed)
+		return;
+	long long stable = abort_stable_offset(bc->cm->items, bc->job->cl);
+
+	if (stable < bc->cm->items->start_offset)
+		batch_warn(bc->job, "An older transaction still holds readers back at offset %lld.",
+			stable);
+	else
+		batch_note(bc->job, "The stable offset has moved to %lld.", stable);
 }
 
 static const struct batch_change_form form = { &command_abort_transaction, "would-abort", "aborted",
-	.not_needed = "not-needed", .more_options = " --accept-data-loss" };
+	.not_needed = "not-needed", .more_options = " --accept-data-loss", .draft = draft,
+	.select = select_named, .explain = explain, .conclude = note_stable_offset };
 
 const struct batch_command cmd_abort_transaction = {
 	.list = BATCH_TOPICS,
 	.fields = (const char *const[]){ FIELDS, "action", "error", "journal_id", NULL },
 	.table_fields = (const char *const[]){ TABLE_FIELDS, "action", "error", NULL },
 	.asks = ASK_METADATA | ASK_SETTINGS,
-	.needs = NEED_TRANSACTIONS,
 	.needs_brokers = true,
 	.parts = WORLD_GATE,
 	.change = &form,
 	.check_usage = check_usage,
-	.act = abort_one,
+	.act = batch_change,
 };

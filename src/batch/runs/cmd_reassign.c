@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/change/address_map.h"
+#include "core/change/unsent.h"
 #include "reassign.h"
 #include "view/runs/run_report.h"
 
@@ -172,7 +173,7 @@ int reassign_refuse(struct reassign *re, const char *fmt, ...)
 	va_list ap;
 
 	va_start(ap, fmt);
-	batch_warn(re->job, "Nothing was sent: %s", arena_vprintf(re->ar, fmt, ap));
+	batch_warn(re->job, "%s", UNSENT(.reason = arena_vprintf(re->ar, fmt, ap)));
 	va_end(ap);
 	return EXIT_REFUSED;
 }
@@ -211,13 +212,14 @@ const char *reassign_other_command(struct reassign *re, const char *words)
 void reassign_note_dry_run(struct reassign *re, const char *deed, int64_t count, const char *more)
 {
 	const struct options *opt = re->opt;
-
-	batch_note(re->job, "Nothing was sent. To %s,%s add:%s --execute%s%s", deed,
+	const char *advice = arena_printf(re->ar, "To %s,%s add:%s --execute%s%s", deed,
 		opt->read_only ? " remove --read-only, and" : "", opt->operate ? "" : " --operate",
 		count < 0 || opt->expect_partitions >= 0
 			? ""
 			: arena_printf(re->ar, " --expect-partitions %lld", (long long)count),
 		more);
+
+	batch_note(re->job, "%s", UNSENT(.advice = advice));
 }
 
 /* The gate checks this too, but an order to another process doesn't pass our gate. */

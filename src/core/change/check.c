@@ -8,6 +8,7 @@
 #include "base/hash.h"
 #include "core/change/address_map.h"
 #include "core/pattern/policy.h"
+#include "guards.h"
 
 struct finding *check_say(
 	struct check *ck, enum severity sv, const char *kind, const char *fmt, ...)
@@ -52,7 +53,8 @@ void check_items(
 			nothing = "Nothing that can be changed is selected.";
 			continue;
 		}
-		fn(ck, cluster_topic_find(ck->cl, ck->item->topic));
+		if (!item_is_blocked(ck->cm, ck->item, ck->cl))
+			fn(ck, cluster_topic_find(ck->cl, ck->item->topic));
 	}
 	ck->item = NULL;
 	for (size_t i = 0; i < ck->out.n; i++)
@@ -176,14 +178,13 @@ struct findings command_check(const struct command *cm, const struct command_fac
 	check_identity(&ck);
 	check_freshness(&ck);
 	check_migration(&ck);
-	check_protection(&ck);
 	if (cm->ops->to_zookeeper && !behaviour_of(fa->cl)->has_znodes)
 		check_error(&ck, "needs-zookeeper",
 			behaviour_of(fa->cl)->hides_zookeeper
 				? "This change writes to ZooKeeper, so it needs --zookeeper."
 				: "This change writes to ZooKeeper, so it doesn't work in KRaft "
 				  "mode.");
-	else
+	else if (check_guards(&ck))
 		cm->ops->check(&ck);
 	retitle(&ck);
 	if (fs->n > 1)

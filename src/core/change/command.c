@@ -131,6 +131,13 @@ bool command_has_topic(const struct command *cm, const char *topic)
 	return false;
 }
 
+bool command_has_settings(const struct command *cm)
+{
+	const struct command_item *any = cm->n_items > 0 ? cm->items : cm->left_out;
+
+	return any != NULL && any->setting != NULL;
+}
+
 void command_leave_out(
 	struct command_item *it, enum item_state state, const char *reason, const char *text)
 {

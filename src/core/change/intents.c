@@ -139,8 +139,11 @@ bool intents_recall(const struct intents *in, struct command *cm, const struct c
 void intents_take(struct intents *in, const struct record *re)
 {
 	size_t at = place_of(in, re->id);
+	const struct command_ops *ops = command_ops_find(re->command);
+	/* Only a broker can execute a request late. */
+	bool may_delete_late = ops != NULL && ops->effect == EFFECT_DELETES && !ops->to_zookeeper;
 
-	if (re->cluster_id != NULL && str_same(re->command, command_delete_topics.name))
+	if (re->cluster_id != NULL && may_delete_late)
 		for (size_t i = 0; i < re->n_items; i++)
 			index_deletion(in, re, &re->items[i]);
 	if (re->phase == RECORD_INTENT && at == in->n && record_count(re, RECORD_NO_OUTCOME) > 0)

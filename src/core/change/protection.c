@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The rule for internal and protected topics. It applies to each command by its `effect`. */
-#include "core/change/check.h"
 #include "core/configs/configs.h"
 #include "core/removal/removal.h"
 #include "core/select/choice.h"
+#include "guards.h"
 
 /* The owner checks the policy at its start, even if retention would delete nothing. */
 static bool ends_needed_compaction(const struct command_item *it)

@@ -4,10 +4,10 @@
 
 #include "base/array.h"
 #include "base/map.h"
-#include "core/change/check.h"
 #include "core/configs/configs.h"
 #include "core/groups/readers.h"
 #include "core/removal/removal.h"
+#include "guards.h"
 
 enum { GROUPS_NAMED = 5, RESETS_MAX = 100, SINGLE_RESETS_MAX = 8 };
 

@@ -204,14 +204,15 @@ const struct command_ops *record_ops(const struct record *re)
 
 bool record_queues_topics(const struct record *re)
 {
-	return record_ops(re)->deletes_topics && !str_same(re->cluster_mode, "kraft");
+	return record_ops(re)->effect == EFFECT_DELETES && !str_same(re->cluster_mode, "kraft");
 }
 
 const char *record_done(const struct record *re)
 {
 	const struct command_ops *ops = record_ops(re);
 
-	return ops->deletes_topics && !record_queues_topics(re) ? TEXT_DELETED : ops->done;
+	return ops->effect == EFFECT_DELETES && !record_queues_topics(re) ? TEXT_DELETED
+									  : ops->done;
 }
 
 const char *record_id_text(char out[RECORD_ID_MAX], uint64_t id)

@@ -113,7 +113,7 @@ static void put_outcome(struct strbuf *out, const struct view *view, struct jour
 		row->outcomes |= HAS_UNKNOWN;
 	}
 	row->outcomes |= (row->unknown ? HAS_UNKNOWN : 0) | (row->refused ? HAS_REFUSED : 0) |
-		(row->done && record_ops(re)->deletes_topics ? HAS_QUEUED : 0);
+		(row->done && record_ops(re)->effect == EFFECT_DELETES ? HAS_QUEUED : 0);
 	row->outcomes |= is_open && !(row->outcomes & HAS_UNKNOWN) ? IS_SENDING : 0;
 	if (str_same(re->command, "move-controller")) {
 		strbuf_put(out,
@@ -126,8 +126,8 @@ static void put_outcome(struct strbuf *out, const struct view *view, struct jour
 	put_count(out, row->unknown, "unknown");
 	put_count(out, row->refused, "refused");
 	/* "queued" would read as the present state of the topics. */
-	put_count(
-		out, row->done, record_ops(re)->deletes_topics ? "accepted" : record_ops(re)->done);
+	put_count(out, row->done,
+		record_ops(re)->effect == EFFECT_DELETES ? "accepted" : record_ops(re)->done);
 }
 
 static void put_what(struct strbuf *out, const struct journal_row *row)

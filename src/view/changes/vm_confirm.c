@@ -4,6 +4,7 @@
 #include "base/hash.h"
 #include "base/mem.h"
 #include "base/utf8.h"
+#include "core/change/unsent.h"
 #include "core/cluster/appraisal.h"
 #include "core/cluster/outcome.h"
 #include "core/cluster/tool_command.h"
@@ -187,8 +188,7 @@ static const char *put_check(struct confirm_page *cp)
 
 	put_alert(cp, "NOT SENT", cg->refused);
 	put_alert(cp,
-		arena_printf(
-			cp->ar, "CHANGED since you pressed %s. Nothing was sent.", cp->cm->key),
+		UNSENT(.event = arena_printf(cp->ar, "CHANGED since you pressed %s", cp->cm->key)),
 		cg->difference.s);
 	errors = put_findings(cp, SEVERITY_ERROR, "ERRORS");
 	warnings = put_findings(cp, SEVERITY_WARNING, "WARNINGS");
@@ -241,7 +241,7 @@ static void put_effect(struct confirm_page *cp)
 		put_items(cp);
 		page_gap(cp->pg);
 	}
-	if (cm->n_items > 0 && cm->ops->deletes_topics)
+	if (cm->n_items > 0 && cm->ops->effect == EFFECT_DELETES)
 		put_totals(cp);
 	page_text(cp->pg, "", cp->cg->findings.words.how, CELL_NORMAL);
 	for (size_t i = 0; i < 2; i++)

@@ -95,7 +95,7 @@ static const char *now_of(const struct view *vm, const struct record *re, const 
 	const struct cluster *cl = vm->cl;
 	const struct topic *tp;
 
-	if (re->cluster_id == NULL || cl->cluster_id == NULL || strcmp(re->cluster_id, cl->cluster_id) != 0 || cluster_is_stale(cl) || !record_ops(re)->deletes_topics)
+	if (re->cluster_id == NULL || cl->cluster_id == NULL || strcmp(re->cluster_id, cl->cluster_id) != 0 || cluster_is_stale(cl) || record_ops(re)->effect != EFFECT_DELETES)
 		return NULL;
 	tp = cluster_topic_find(cl, it->topic);
 	if (!behaviour_of(cl)->has_znodes)

@@ -543,7 +543,7 @@ static void a_run_leaves_the_change_of_the_operator_alone(void **state)
 	struct command_facts fa = operate_facts(&ann.op);
 
 	cm->ops->select(cm, &fa, &(struct command_subject){ .topic = NULL });
-	assert_true(operate_begin(&ann.op, cm, 0));
+	assert_true(operate_begin(&ann.op, (struct change_order){ .cm = cm }));
 	start(&ann, "one", 0);
 	pass(&ann, 0);
 	struct outcome *of_run = ann.answer;

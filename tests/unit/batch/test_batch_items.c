@@ -8,6 +8,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "src/batch/changes/change.h"
 #include "src/batch/changes/cmd_delete.h"
 #include "batch/job.h"
 #include "core/change/command.h"
@@ -533,6 +534,15 @@ static const char *said(const json_t *list, size_t i)
 	return json_string_value(json_array_get(list, i));
 }
 
+static void note_dry_run(struct batch_job *job, struct command *cm)
+{
+	struct command_facts fa = { .cl = job->cl, .po = &job->opt->policy };
+	struct command_words words = cm->ops->words(cm, &fa, cm->text);
+
+	job->command = &cmd_delete;
+	batch_change_note_dry_run(&(struct batch_change){ .job = job, .cm = cm, .deed = delete_deed(cm) }, &words);
+}
+
 static void a_dry_run_says_that_it_is_one_and_what_comes_next(void **state)
 {
 	struct fixture *fx = fixture_a();
@@ -547,11 +557,11 @@ static void a_dry_run_says_that_it_is_one_and_what_comes_next(void **state)
 	assert_true(batch_job_init(&job, &opt, fixture_cluster(fx), &err));
 	assert_true(command_add_topic(cm, job.cl, "orders", false));
 	assert_true(command_add_topic(cm, job.cl, "legacy.audit", false));
-	delete_say_dry_run(&job, cm);
+	note_dry_run(&job, cm);
 	assert_string_equal(said(job.notes, 0), "Nothing was sent. To delete 2 topics (5 partitions), add: --operate --execute --expect-count 2");
 	opt.policy.many_topics = 1;
 	opt.policy.profile = mem_strdup("sbx");
-	delete_say_dry_run(&job, cm);
+	note_dry_run(&job, cm);
 	assert_string_equal(said(job.notes, 1), "Nothing was sent. To delete 2 topics (5 partitions), add: --operate --execute --expect-count 2 --expect-cluster sbx");
 	mem_free(&opt.policy.profile);
 	command_free(&cm);

@@ -6,12 +6,9 @@
 #include "base/typed.h"
 #include "core/change/check.h"
 #include "core/cluster/health.h"
-#include "core/needs/need.h"
 #include "core/reassign/plan_facts.h"
 
 enum { ADDED_MAX = 10000 }; /* a KRaft controller writes no more records for one request */
-
-#define TEXT_DELETING "The topic is being deleted. See kafops deletions for what blocks that."
 
 /* ---- placement ---- */
 
@@ -132,8 +129,6 @@ static bool is_total(const char *text, struct err *err)
 static struct finding refusal_of(
 	const struct topic *tp, int64_t total, size_t n_hosts, struct arena *ar)
 {
-	if (tp->deleting)
-		return obstacle_new("deleting", TEXT_DELETING);
 	if (tp->n_parts == 0 || tp->rf <= 0)
 		return obstacle_new("unread", "The topic's partitions are unknown.");
 	if (total < (int64_t)tp->n_parts)
@@ -161,7 +156,7 @@ static void select_topic(
 	struct command_item whole = {
 		.topic = tp->name, .identity = tp->identity, .by_hand = true
 	};
-	struct finding ob = obstacle_of_protection(cm, &whole, fa, cm->text);
+	struct finding ob = obstacle_of_topic(cm, &whole, fa, cm->text);
 
 	if (!ob.kind)
 		ob = refusal_of(tp, total, hosts.n, cm->text);
@@ -206,9 +201,7 @@ static void check(struct check *ck)
 	int32_t lost = lost_host(ck->cm, ck->cl);
 
 	check_controller(ck, "add the partitions");
-	if (tp && tp->deleting)
-		check_error(ck, "deleting", TEXT_DELETING);
-	else if (!tp || tp->n_parts != (size_t)ck->cm->items->partition)
+	if (tp->n_parts != (size_t)ck->cm->items->partition)
 		check_error(ck, "topic-changed", "The topic has just changed. Start again.");
 	else if (topic_count(&tp->counts, PT_MOVING) > 0)
 		check_error(ck, "reassigning",
@@ -216,8 +209,6 @@ static void check(struct check *ck)
 	else if (lost != BROKER_NONE)
 		check_error(
 			ck, "broker-down", "Broker %d can take no replica now. Start again.", lost);
-	else
-		check_new_partitions(ck, tp);
 }
 
 static const char *evidence(
@@ -248,9 +239,20 @@ static struct command_words words(
 	};
 }
 
-static void add_needs(const struct command *cm, const struct cluster *cl, struct need_list *needs)
+static bool is_in_force(const struct command_item *it, const struct cluster *cl)
 {
-	need_add(needs, (struct need){ .facts = NEED_LAG, .every = TRAFFIC_CONFIRMING_MS });
+	const struct partition *pt = cluster_partition_find(cl, it->topic, it->partition);
+
+	return pt && pt->leader != BROKER_NONE;
+}
+
+static const char *unconfirmed(
+	const struct command *cm, const struct cluster *cl, size_t n, struct arena *ar)
+{
+	return arena_printf(ar,
+		"The controller accepted the request, but kafops sees no leader for %s yet. See "
+		"kafops describe.",
+		str_counted(ar, n, "partition"));
 }
 
 const struct command_ops command_add_partitions = {
@@ -263,6 +265,7 @@ const struct command_ops command_add_partitions = {
 	.refreshes = ASK_METADATA | ASK_TOPICS,
 	.parameter = &(const struct command_parameter){ "New total: ",
 		"the number that the topic will have, including the present ones", is_total },
+	.apply_ms = 10000,
 	.view = "topics",
 	.noun = "partition",
 	.done = "added",
@@ -270,5 +273,6 @@ const struct command_ops command_add_partitions = {
 	.check = check,
 	.words = words,
 	.evidence = evidence,
-	.needs = add_needs,
+	.is_in_force = is_in_force,
+	.unconfirmed = unconfirmed,
 };

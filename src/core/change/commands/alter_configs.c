@@ -12,6 +12,8 @@
 #include "core/problems/topic_config.h"
 #include "core/removal/removal.h"
 
+enum { EVIDENCE_EVERY_MS = 1000 };
+
 /* ---- items ---- */
 
 void command_add_edits(struct command *cm, const struct cluster *cl,
@@ -40,12 +42,6 @@ static struct config_edits edits_of(const struct command *cm, struct arena *ar)
 	return all;
 }
 
-struct config_edits command_edits(struct command *cm, struct arena *ar)
-{
-	command_set_aside(cm);
-	return edits_of(cm, ar);
-}
-
 size_t command_count_topics(const struct command *cm)
 {
 	size_t n = 0;
@@ -55,7 +51,7 @@ size_t command_count_topics(const struct command *cm)
 	return n;
 }
 
-bool edit_is_in_force(const struct command_item *it, const struct cluster *cl)
+static bool is_in_force(const struct command_item *it, const struct cluster *cl)
 {
 	const struct described_topic *dt = described_find(cl, it->topic);
 
@@ -140,31 +136,9 @@ static struct finding refuse_setting(
 									   : NO_OBSTACLE;
 }
 
-/*
- * Any change of the key erases the eligible replicas and the last known leader (KAFKA-16540). Only
- * a controller that keeps such replicas lets an ISR become empty.
- */
-static struct finding refuse_min_isr(const struct command_item *it, const struct cluster *cl)
-{
-	const struct topic *tp = command_item_topic(it, cl);
-
-	if (!str_same(it->setting, "min.insync.replicas") || !kafka_pins_min_isr(cl, tp))
-		return NO_OBSTACLE;
-	return obstacle_new("offline",
-		"A partition is offline. Any change of min.insync.replicas makes "
-		"Kafka forget which replicas may lead, so the partition would stay "
-		"offline. Start its brokers first, or see kafops rescue.");
-}
-
-static struct finding refuse_topic(
+static struct finding refuse_unread(
 	const struct command_item *it, const struct command_facts *fa, struct arena *ar)
 {
-	const struct topic *tp = command_item_topic(it, fa->cl);
-
-	if (!tp)
-		return obstacle_new("topic-changed", "The topic was deleted, or is not read yet.");
-	if (tp->deleting)
-		return obstacle_new("topic-changed", "The topic is being deleted.");
 	if (!described_find(fa->cl, it->topic))
 		return obstacle_new("unread",
 			arena_printf(ar, "Can't read the topic's config: %s.",
@@ -202,10 +176,10 @@ static struct finding complete_item(
 {
 	const struct described_topic *dt = described_find(fa->cl, it->topic);
 	const struct reported_config *config = dt ? described_config(dt, it->setting) : NULL;
-	struct finding ob = obstacle_of_protection(cm, it, fa, cm->text);
+	struct finding ob = obstacle_of_topic(cm, it, fa, cm->text);
 
 	if (!ob.kind)
-		ob = refuse_topic(it, fa, cm->text);
+		ob = refuse_unread(it, fa, cm->text);
 	if (!ob.kind)
 		ob = refuse_setting(it, dt, cm->text);
 	if (it->after && (!config || config->is_sensitive))
@@ -231,10 +205,11 @@ static struct finding complete_item(
 	if (dt->refusal)
 		return obstacle_new("invalid-config",
 			arena_printf(cm->text, "Kafka would refuse the change: %s", dt->refusal));
-	return refuse_min_isr(it, fa->cl);
+	return obstacle_of_offline(it, fa->cl);
 }
 
-void command_complete_edits(struct command *cm, const struct command_facts *fa)
+/* Reads the present values and the forecast, and leaves out the topics that can't be changed. */
+static void complete(struct command *cm, const struct command_facts *fa)
 {
 	/* The undo of one topic counts as its name, and that of several as a pattern. */
 	bool is_named = cm->is_undo && command_count_topics(cm) == 1;
@@ -278,10 +253,8 @@ static bool has_changed(const struct command_item *it, const struct cluster *cl)
 static void check_item(struct check *ck, const struct topic *tp)
 {
 	const struct command_item *it = ck->item;
-	struct finding ob = refuse_topic(it, ck->fa, ck->out.text);
+	struct finding ob = refuse_unread(it, ck->fa, ck->out.text);
 
-	if (!ob.kind)
-		ob = refuse_min_isr(it, ck->cl);
 	if (ob.kind)
 		check_error(ck, ob.kind, "%s", ob.text);
 	else if (has_changed(it, ck->cl))
@@ -294,14 +267,12 @@ static void check(struct check *ck)
 {
 	check_controller(ck, "change the configs");
 	check_items(ck, check_item, "No setting would change.");
-	if (ck->cm->destroys)
-		check_unseen_groups(ck);
 }
 
 static const char *evidence(
 	const struct command_item *it, const struct cluster *cl, struct arena *ar)
 {
-	return edit_is_in_force(it, cl) ? "changed: no answer, but the topic has the value" : NULL;
+	return is_in_force(it, cl) ? "changed: no answer, but the topic has the value" : NULL;
 }
 
 static bool is_large(const struct command *cm, const struct command_facts *fa)
@@ -342,15 +313,39 @@ static struct command_words words(
 	return out;
 }
 
-static void add_needs(const struct command *cm, const struct cluster *cl, struct need_list *needs)
+static bool may_remove(const struct command *cm)
+{
+	for (size_t i = 0; i < cm->n_items; i++)
+		if (edit_may_remove(cm->items[i].setting))
+			return true;
+	return false;
+}
+
+static void needs(const struct command *cm, const struct command_facts *fa,
+	enum command_phase phase, struct need_list *list)
 {
 	struct arena *ar = arena_new(0);
+	struct need need = { .facts = NEED_FORECAST, .edits = edits_of(cm, ar) };
 
-	need_add(needs,
-		(struct need){ .facts = NEED_FORECAST | NEED_NEXT_RECORDS,
-			.every = TRAFFIC_CONFIRMING_MS,
-			.edits = edits_of(cm, ar) });
+	/* A transaction marker after the commit is no unread record. */
+	if (phase < PHASE_SEND && may_remove(cm))
+		need.facts |= NEED_NEXT_RECORDS;
+	if (phase == PHASE_SELECT && fa->po->operate)
+		need.facts |= NEED_VALIDATION;
+	if (phase == PHASE_CHECK)
+		need.every = TRAFFIC_CONFIRMING_MS;
+	if (phase == PHASE_SEND)
+		need.every = EVIDENCE_EVERY_MS;
+	need_add(list, need);
 	arena_free(&ar);
+}
+
+static const char *unconfirmed(
+	const struct command *cm, const struct cluster *cl, size_t n, struct arena *ar)
+{
+	return arena_printf(ar,
+		"Kafka accepted the change, but the brokers don't show %s yet. See kafops configs.",
+		str_counted(ar, n, "setting"));
 }
 
 const struct command_ops command_alter_configs = {
@@ -363,14 +358,19 @@ const struct command_ops command_alter_configs = {
 	.refreshes = ASK_TOPIC_CONFIGS,
 	.is_per_broker = true, /* a refused topic doesn't stop the others */
 	.inverse = &command_alter_configs,
+	.apply_ms = 5000,
 	.view = "configs",
 	.noun = "setting",
 	.done = "changed",
 	.undo_keys = "To undo that, press c on the topic, then u.",
+	.undo_subject = "change of this topic's config",
 	.detail_columns = 30,
 	.forecast = forecast,
+	.needs = needs,
+	.complete = complete,
 	.check = check,
 	.words = words,
 	.evidence = evidence,
-	.needs = add_needs,
+	.is_in_force = is_in_force,
+	.unconfirmed = unconfirmed,
 };

@@ -173,15 +173,6 @@ static int64_t number_of(const char *text)
 	return text && str_to_i64(text, 0, INT64_MAX, &n) ? n : -1;
 }
 
-static bool begins_removal(const struct check *ck)
-{
-	for (const struct command_item *it = ck->item;
-		!item_begins_topic(ck->cm, (size_t)(it - ck->cm->items)); it--)
-		if (edit_may_remove(it[-1].setting))
-			return false;
-	return edit_may_remove(ck->item->setting);
-}
-
 void check_config_effect(struct check *ck, const struct topic *tp)
 {
 	const struct described_topic *dt = described_find(ck->cl, tp->name);
@@ -191,10 +182,8 @@ void check_config_effect(struct check *ck, const struct topic *tp)
 	const char *new = config_after(dt, (struct config_edits){ &edit, 1 }, key);
 	const char *policy = config_after(dt, (struct config_edits){ 0 }, "cleanup.policy");
 
-	if (begins_removal(ck)) {
-		check_reader_losses(ck);
+	if (item_begins_removal(ck->cm, ck->item))
 		check_blockers(ck);
-	}
 	if (str_same(key, "min.insync.replicas"))
 		check_min_isr(ck, tp, number_of(new));
 	else if (str_same(key, "max.message.bytes") && number_of(new) < number_of(old))

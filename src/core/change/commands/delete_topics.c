@@ -92,7 +92,6 @@ const struct command_ops command_delete_topics = {
 	.danger = DANGER_DESTROYS,
 	.effect = EFFECT_DELETES,
 	.api = REQUEST_DELETE_TOPICS,
-	.deletes_topics = true,
 	.fallback = &command_mark_topics,
 	.view = "deletions",
 	.opens_view = true,

@@ -66,7 +66,6 @@ const struct command_ops command_mark_topics = {
 	.api = REQUEST_CREATE_MARKER,
 	.to_zookeeper = true,
 	.group = 1,
-	.deletes_topics = true,
 	.view = "deletions",
 	.opens_view = true,
 	.noun = "topic",

@@ -62,6 +62,7 @@ const struct command_ops command_move_log_dirs = {
 	.group = 5000,
 	.refreshes = ASK_DISKS,
 	.is_per_broker = true,
+	.is_local = true,
 	.view = "moves",
 	.noun = "replica",
 	.done = "submitted",

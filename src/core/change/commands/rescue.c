@@ -4,6 +4,7 @@
 
 #include "core/change/check.h"
 #include "core/cluster/assignment.h"
+#include "core/cluster/health.h"
 #include "core/groups/readers.h"
 #include "core/needs/need.h"
 
@@ -187,12 +188,21 @@ static struct command_words words(
 	};
 }
 
-static void add_needs(const struct command *cm, const struct cluster *cl, struct need_list *needs)
+static void needs(const struct command *cm, const struct command_facts *fa,
+	enum command_phase phase, struct need_list *list)
 {
-	need_add(needs,
-		(struct need){ .facts = NEED_OFFLINE_LOGS | NEED_LAG,
-			.asks = ASK_METADATA,
-			.every = TRAFFIC_ON_VIEW_MS });
+	struct need need = { .facts = NEED_OFFLINE_LOGS | NEED_LAG,
+		.topic_pattern = cm->scope.topic_pattern };
+	bool is_chosen = cm->n_items + cm->n_left_out > 0; /* from the logs that a view shows */
+	bool has_offline = topic_count(&fa->cl->totals, PT_OFFLINE) > 0;
+
+	if (phase == PHASE_SELECT && (is_chosen || !has_offline))
+		return;
+	if (phase == PHASE_CHECK)
+		need.every = TRAFFIC_ON_VIEW_MS;
+	if (phase == PHASE_SEND) /* the driver requests its rounds */
+		need.asks = ASK_METADATA | ASK_REASSIGNING;
+	need_add(list, need);
 }
 
 const struct command_ops command_rescue = {
@@ -205,9 +215,9 @@ const struct command_ops command_rescue = {
 	.noun = "partition",
 	.done = "rescued",
 	.detail_columns = 44,
+	.needs = needs,
 	.check = check,
 	.words = words,
-	.needs = add_needs,
 };
 
 /* ---- its steps ---- */

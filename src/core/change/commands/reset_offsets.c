@@ -220,7 +220,8 @@ static void check(struct check *ck)
 
 /* ---- the request ---- */
 
-bool reset_needs_past(const struct cluster *cl, const char *group)
+/* How long Kafka keeps the commit depends on when the group became empty. */
+static bool needs_past(const struct cluster *cl, const char *group)
 {
 	const struct consumer_group *gr = traffic_group(cl->traffic, group);
 
@@ -290,14 +291,83 @@ static struct command_words words(
 	};
 }
 
-static void add_needs(const struct command *cm, const struct cluster *cl, struct need_list *needs)
+/* ---- what a reset reads ---- */
+
+struct command *command_reset_new(const struct reset *reset, const char *const *topics, size_t n)
 {
+	struct command *cm = command_new(&command_reset_offsets);
+	struct reset *copy = arena_alloc(cm->text, sizeof(*copy));
+
+	*copy = *reset;
+	if (reset->group)
+		copy->group = arena_strdup(cm->text, reset->group);
+	cm->scope.reset = copy;
+	cm->scope.topics = arena_alloc(cm->text, (n + 1) * sizeof(*topics));
+	for (size_t i = 0; i < n; i++)
+		cm->scope.topics[cm->scope.n_topics++] = arena_strdup(cm->text, topics[i]);
+	return cm;
+}
+
+static bool commits(enum reset_kind kind)
+{
+	return kind != RESET_CURRENT && kind != RESET_DELETE;
+}
+
+static unsigned facts_of(enum reset_kind kind)
+{
+	bool may_lose_target = commits(kind) && kind != RESET_LATEST;
+
+	if (may_lose_target)
+		return NEED_LAG | NEED_OFFSETS | NEED_NEXT_DELETION | NEED_OVERRIDES;
+	return NEED_LAG | NEED_OFFSETS;
+}
+
+static struct need need_of_scope(const struct command_scope *scope, const struct cluster *cl)
+{
+	const struct reset *reset = scope->reset;
+	enum reset_kind kind = reset->target.kind;
+	struct need need = { .facts = facts_of(kind),
+		.group = reset->group,
+		.topics = scope->topics,
+		.n_topics = scope->n_topics };
+
+	if (!reset->group) /* an undo finds its group among the names */
+		return (struct need){ .facts = NEED_GROUP_NAMES };
+	if (kind == RESET_TIME) {
+		need.time.ms = reset->target.n;
+		need.facts |= NEED_STANDSTILLS;
+	}
+	if (kind == RESET_SKIP_RECORD)
+		need.facts |= NEED_SKIPPED_RECORDS;
+	if (commits(kind) && !reset->is_export && needs_past(cl, reset->group))
+		need.facts |= NEED_PAST;
+	return need;
+}
+
+static void needs(const struct command *cm, const struct command_facts *fa,
+	enum command_phase phase, struct need_list *list)
+{
+	struct need need = { .facts = NEED_LAG | NEED_OFFSETS };
+
+	if (phase == PHASE_SELECT && cm->scope.reset)
+		need_add(list, need_of_scope(&cm->scope, fa->cl));
 	if (cm->n_items == 0)
 		return;
-	need_add(needs,
-		(struct need){ .facts = NEED_AGES | NEED_PAST | NEED_NEXT_DELETION,
-			.every = TRAFFIC_RESETTING_MS,
-			.group = cm->items->consumer_group });
+	need.group = cm->items->consumer_group;
+	if (phase == PHASE_CHECK) {
+		need.facts = facts_of(cm->items->reset->target.kind);
+		need.every = TRAFFIC_RESETTING_MS;
+	}
+	command_need_topics(cm, need, list);
+}
+
+static const char *unconfirmed(
+	const struct command *cm, const struct cluster *cl, size_t n, struct arena *ar)
+{
+	return arena_printf(ar,
+		"The coordinator accepted the reset, but kafops can't confirm %s. A client may "
+		"have committed since. See kafops groups --partitions.",
+		str_counted(ar, n, "offset"));
 }
 
 const struct command_ops command_reset_offsets = {
@@ -306,16 +376,20 @@ const struct command_ops command_reset_offsets = {
 	.api = REQUEST_COMMIT_OFFSETS,
 	.group = 1000, /* a request is one record batch, of at most 1 MiB by default */
 	.inverse = &command_reset_offsets,
+	.is_local = true,
 	.view = "groups",
 	.noun = "offset",
 	.done = "reset",
+	.undo_subject = "reset of this group",
 	.detail_columns = 44,
 	.reads_again = true,
 	.adapt_undo = reset_adapt_undo,
+	.needs = needs,
 	.check = check,
 	.words = words,
 	.obstacle = obstacle,
 	.route = route,
 	.evidence = evidence,
-	.needs = add_needs,
+	.is_in_force = reset_is_in_force,
+	.unconfirmed = unconfirmed,
 };

@@ -220,12 +220,28 @@ static struct command_words words(
 	};
 }
 
+/* There is nothing to wait for if Kafka can't list the fenced brokers. */
+static bool is_in_force(const struct command_item *it, const struct cluster *cl)
+{
+	return cluster_broker_registered(cl, it->retired->id) != KNOW_PRESENT;
+}
+
+static const char *unconfirmed(
+	const struct command *cm, const struct cluster *cl, size_t n, struct arena *ar)
+{
+	return arena_printf(ar,
+		"The controller accepted the request, but the brokers still list broker %d. Check "
+		"it with kafops brokers.",
+		cm->items[0].retired->id);
+}
+
 const struct command_ops command_unregister_broker = {
 	.name = "unregister-broker",
 	.danger = DANGER_DISRUPTIVE,
 	.api = REQUEST_UNREGISTER_BROKER,
 	.group = 1,
 	.refreshes = ASK_FENCED,
+	.apply_ms = 10000,
 	.view = "brokers",
 	.noun = "broker",
 	.done = "unregistered",
@@ -234,4 +250,6 @@ const struct command_ops command_unregister_broker = {
 	.check = check,
 	.words = words,
 	.evidence = evidence,
+	.is_in_force = is_in_force,
+	.unconfirmed = unconfirmed,
 };

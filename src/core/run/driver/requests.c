@@ -51,19 +51,18 @@ static void take_dir(
 				it->broker));
 }
 
-static void take_item(struct driver *dr, const struct command *cm, const struct command_item *it,
-	uint64_t journal_id)
+static void take_item(struct driver *dr, const struct command_item *it, uint64_t journal_id)
 {
 	const struct run_part *part = run_find(dr->run, it->topic, it->partition);
 	struct task *task = part ? dr->task_of[part - dr->run->parts] : NULL;
 
-	if (cm->ops == &command_set_throttles)
+	if (it->setting)
 		setting_sent(dr, it);
 	if (!task)
 		return;
 	if (journal_id)
 		task->part->journal_id = journal_id;
-	if (cm->ops != &command_move_log_dirs) {
+	if (it->broker == BROKER_NONE) {
 		take_partition(dr, task, it);
 		return;
 	}
@@ -75,7 +74,7 @@ static void take_item(struct driver *dr, const struct command *cm, const struct 
 static void take_left_out(struct driver *dr, const struct command *cm)
 {
 	for (size_t i = 0; i < cm->n_left_out; i++)
-		take_item(dr, cm, &cm->left_out[i], 0);
+		take_item(dr, &cm->left_out[i], 0);
 }
 
 int32_t request_receiver(const struct driver *dr, const struct command_item *it)
@@ -106,7 +105,7 @@ bool driver_await(struct driver *dr, const struct run_facts *fa, const struct co
 
 bool request_is_forwarded(const struct driver *dr, const struct command *cm)
 {
-	return behaviour_of(dr->cl)->forwards_changes && cm->ops != &command_move_log_dirs;
+	return behaviour_of(dr->cl)->forwards_changes && !cm->ops->is_local;
 }
 
 static void take_forwarded(struct driver *dr, const struct command *cm)
@@ -129,11 +128,11 @@ void driver_sent(struct driver *dr, const struct run_facts *fa, const struct com
 		take_forwarded(dr, cm);
 	take_left_out(dr, cm);
 	for (size_t i = 0; i < cm->n_items; i++)
-		take_item(dr, cm, &cm->items[i], journal_id);
+		take_item(dr, &cm->items[i], journal_id);
 	if (refusal) {
 		strbuf_clear(&dr->failure);
 		strbuf_put(&dr->failure, refusal);
-		if (cm->ops == &command_set_throttles && run_has_varying_rate(dr->run))
+		if (command_has_settings(cm) && run_has_varying_rate(dr->run))
 			strbuf_printf(&dr->failure, "%s " RUN_RATE_STAYS,
 				str_ends(refusal, ".") ? "" : ".");
 		dr->retry_at.ms = dr->now.ms + RETRY_MS;

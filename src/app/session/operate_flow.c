@@ -1,0 +1,371 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Drives each change of the operator, in console and batch. operate.h lists the steps. */
+#include "app/session/operate.h"
+#include "app/session/session.h"
+#include "base/mem.h"
+#include "core/needs/need.h"
+#include "core/traffic/traffic.h"
+
+enum {
+	DETAILS_MS = 5000, /* a check also works without topic configs and a group's past */
+	LOADING_RETRIES = 3,
+	LOADING_RETRY_MS = 700,
+	VERIFY_EVERY_MS = 300
+};
+
+static mono_ms deadline_in(const struct operate *op, dur_ms limit)
+{
+	return (mono_ms){ session_mono(op->ss).ms + limit };
+}
+
+static bool has_passed(const struct operate *op, mono_ms deadline)
+{
+	return session_mono(op->ss).ms >= deadline.ms;
+}
+
+/* ---- the appraisal ---- */
+
+static void on_appraisal(void *ctx, const struct appraisal *ap)
+{
+	struct operate *op = ctx;
+
+	op->ap_gen += !appraisal_says_same(ap, &op->ap);
+	appraisal_fini(&op->ap);
+	appraisal_copy(ap, &op->ap);
+	op->has_news = true;
+}
+
+static void begin_appraisal(struct operate *op, const struct command *cm, dur_ms limit)
+{
+	bool deletes = cm->ops->effect == EFFECT_DELETES && cm->n_items > 0;
+	struct err err = { 0 };
+
+	operate_end_appraisal(op);
+	if (limit == 0 || !deletes || !session_can_inquire(op->ss))
+		return;
+	op->ap = (struct appraisal){ .writes_pending = true, .groups_pending = true };
+	op->ap_begun = session_mono(op->ss);
+	op->ap_limit = limit;
+	if (!session_inquire(op->ss, cm, on_appraisal, op, &err))
+		appraisal_give_up(&op->ap, err.text);
+}
+
+bool operate_is_appraising(const struct operate *op)
+{
+	return op->ap_limit > 0 && (op->ap.writes_pending || op->ap.groups_pending);
+}
+
+static void update_appraisal(struct operate *op)
+{
+	char limit[UNITS_TEXT_MAX], why[ERR_TEXT_MAX];
+
+	if (!change_is_open(op->change))
+		operate_end_appraisal(op);
+	if (!operate_is_appraising(op) ||
+		mono_since(session_mono(op->ss), op->ap_begun) < op->ap_limit)
+		return;
+	units_limit(limit, op->ap_limit);
+	if (op->ap_limit < (APPRAISAL_APART_S + 2) * 1000) /* with time to connect */
+		str_printf(why, sizeof(why),
+			"--timeout %s is too short. The check for writes takes %d s, "
+			"so use --timeout 15s or more",
+			limit, APPRAISAL_APART_S);
+	else
+		str_printf(why, sizeof(why), "not all brokers answered within %s", limit);
+	session_inquire_end(op->ss);
+	appraisal_give_up(&op->ap, why);
+	op->ap_gen++;
+}
+
+/* ---- reading what the command needs ---- */
+
+/* Returns the facts, as NEED_*. */
+static unsigned declare(struct operate *op, const struct command *cm, enum command_phase phase)
+{
+	struct command_facts fa = operate_facts(op);
+	struct need_list needs = { 0 };
+	unsigned facts = 0;
+
+	command_needs(cm, &fa, phase, &needs);
+	for (size_t i = 0; i < needs.n; i++)
+		facts |= needs.v[i].facts;
+	session_declare(op->ss, op, &needs);
+	return facts;
+}
+
+static void request_round(struct operate *op, dur_ms after)
+{
+	op->read.step = READ_ROUND;
+	op->read.round = session_refresh_groups(op->ss, after);
+	op->read.deadline = deadline_in(op, after + op->order.timeout);
+}
+
+static void begin_read(struct operate *op, const struct command *cm, enum command_phase phase)
+{
+	op->read = (struct change_read){ .facts = declare(op, cm, phase),
+		.deadline = deadline_in(op, DETAILS_MS) };
+	if (!(op->read.facts & NEEDS_OF_ROUNDS) || !session_can_inquire(op->ss))
+		op->read.step = READ_DONE;
+	else if (phase == PHASE_SELECT && (op->read.facts & NEED_OVERRIDES))
+		op->read.step = READ_CONFIGS;
+	else
+		request_round(op, 0);
+}
+
+static bool awaits_configs(const struct operate *op)
+{
+	return session_polls_configs(op->ss) && session_count_configs(op->ss, op).n_unread > 0 &&
+		!poll_failure(session_cluster(op->ss), NULL, POLL_TOPIC_CONFIGS);
+}
+
+/* A forecast compares the figures of one round, so the next round must not have begun. */
+static bool has_round(const struct operate *op)
+{
+	const struct traffic *tr = session_cluster(op->ss)->traffic;
+
+	if (tr->n_rounds < op->read.round)
+		return false;
+	if (op->read.facts & NEED_FORECAST)
+		return tr->round == tr->n_rounds && !session_awaits_sizes(op->ss);
+	return true;
+}
+
+static void await_round(struct operate *op)
+{
+	struct change_read *read = &op->read;
+	bool is_loading = session_cluster(op->ss)->traffic->is_loading;
+
+	if (!has_round(op)) {
+		if (op->order.timeout > 0 && has_passed(op, read->deadline))
+			read->step = READ_LATE;
+	} else if (is_loading && read->n_retries < LOADING_RETRIES) {
+		read->n_retries++;
+		request_round(op, LOADING_RETRY_MS);
+	} else {
+		read->step = READ_PAST;
+		read->deadline = deadline_in(op, DETAILS_MS);
+	}
+}
+
+/* True: the read has ended. */
+static bool advance_read(struct operate *op)
+{
+	struct change_read *read = &op->read;
+	bool awaits_past = (read->facts & NEED_PAST) && session_reads_past(op->ss);
+
+	if (read->step == READ_CONFIGS && (!awaits_configs(op) || has_passed(op, read->deadline)))
+		request_round(op, 0);
+	if (read->step == READ_ROUND)
+		await_round(op);
+	if (read->step == READ_PAST && (!awaits_past || has_passed(op, read->deadline)))
+		read->step = READ_DONE;
+	return read->step == READ_DONE || read->step == READ_LATE;
+}
+
+/* ---- from the order to the check ---- */
+
+static void enter(struct operate *op, enum flow_step step)
+{
+	op->step = step;
+	op->has_news = true;
+}
+
+static void end(struct operate *op)
+{
+	command_free(&op->order.cm);
+	session_withdraw(op->ss, op);
+	enter(op, FLOW_NONE);
+}
+
+static void check(struct operate *op)
+{
+	struct command *cm = op->order.cm;
+
+	op->order.cm = NULL;
+	cm->key = op->order.key;
+	begin_appraisal(op, cm, op->order.appraise_ms);
+	gate_begin(op->gate, cm);
+	enter(op, FLOW_CHECKED);
+}
+
+static void read_for_selection(struct operate *op)
+{
+	command_set_aside(op->order.cm);
+	begin_read(op, op->order.cm, PHASE_SELECT);
+	enter(op, FLOW_SELECTING);
+}
+
+static void take_items(struct operate *op)
+{
+	struct command_facts fa = operate_facts(op);
+	struct command *cm = op->order.cm;
+
+	command_set_aside(cm);
+	if (cm->ops->complete)
+		cm->ops->complete(cm, &fa);
+	if (cm->ops->reads_again && op->order.is_confirmed) {
+		begin_read(op, cm, PHASE_CHECK);
+		enter(op, FLOW_SELECTED);
+	} else {
+		check(op);
+	}
+}
+
+static void select_items(struct operate *op)
+{
+	struct change_order *order = &op->order;
+	bool lacks_items = order->select || order->cm->ops->complete;
+	enum select_result result = SELECT_DONE;
+
+	/* With whole items, the check itself warns of what is unknown. */
+	if (operate_is_late(op) && lacks_items)
+		result = SELECT_FAILED;
+	else if (order->select)
+		result = order->select(order->ctx, &order->cm);
+
+	if (result == SELECT_DONE)
+		take_items(op);
+	else if (result == SELECT_READ_AGAIN)
+		read_for_selection(op);
+	else
+		end(op);
+}
+
+static void prepare(struct operate *op)
+{
+	while (op->step == FLOW_SELECTING && advance_read(op))
+		select_items(op);
+	if (op->step != FLOW_SELECTED || !advance_read(op))
+		return;
+	if (operate_is_late(op))
+		end(op);
+	else
+		check(op);
+}
+
+bool operate_begin(struct operate *op, struct change_order order)
+{
+	if (change_running(op->change)) {
+		command_free(&order.cm);
+		return false;
+	}
+	command_free(&op->order.cm);
+	op->order = order;
+	op->unconfirmed = NULL;
+	read_for_selection(op);
+	prepare(op);
+	return true;
+}
+
+/* ---- from the confirmation to the end ---- */
+
+static void send_confirmed(struct operate *op)
+{
+	const struct command_words *words = &op->change->findings.words;
+
+	op->verdict = gate_confirm(op->gate, words->answer, words->cluster);
+	if (op->verdict != GATE_OK) {
+		enter(op, FLOW_CHECKED);
+		return;
+	}
+	declare(op, op->change->cm, PHASE_SEND);
+	enter(op, FLOW_SENDING);
+}
+
+static void send_after_read(struct operate *op)
+{
+	if (op->change->step == CHANGE_CONFIRMING && !advance_read(op))
+		return;
+	if (op->change->step == CHANGE_CONFIRMING && !operate_is_late(op)) {
+		send_confirmed(op);
+		return;
+	}
+	op->verdict = GATE_CHANGED;
+	enter(op, FLOW_CHECKED);
+}
+
+void operate_confirm(struct operate *op)
+{
+	if (!op->change->cm->ops->reads_again || op->order.is_confirmed) {
+		send_confirmed(op);
+		return;
+	}
+	begin_read(op, op->change->cm, PHASE_CHECK);
+	enter(op, FLOW_CONFIRMED);
+	send_after_read(op);
+}
+
+static size_t count_unconfirmed(const struct operate *op)
+{
+	const struct command *cm = op->change->cm;
+	size_t n = 0;
+
+	for (const struct command_item *it = cm->items; it < cm->items + cm->n_items; it++)
+		if (it->state == ITEM_DONE && !cm->ops->is_in_force(it, session_cluster(op->ss)))
+			n++;
+	return n;
+}
+
+static void begin_verifying(struct operate *op)
+{
+	const struct command *cm = op->change->cm;
+
+	if (!cm->ops->is_in_force || command_totals(cm).n[ITEM_DONE] == 0) {
+		end(op);
+		return;
+	}
+	op->applied_by = deadline_in(op, cm->ops->apply_ms);
+	begin_read(op, cm, PHASE_VERIFY);
+	enter(op, FLOW_VERIFYING);
+}
+
+static void end_verifying(struct operate *op)
+{
+	const struct command *cm = op->change->cm;
+	size_t n = count_unconfirmed(op);
+
+	if (n > 0)
+		op->unconfirmed = cm->ops->unconfirmed(cm, session_cluster(op->ss), n, cm->text);
+	end(op);
+}
+
+static void verify(struct operate *op)
+{
+	if (!advance_read(op))
+		return;
+	if (count_unconfirmed(op) == 0 || operate_is_late(op) || has_passed(op, op->applied_by))
+		end_verifying(op);
+	else if (op->read.facts & NEEDS_OF_ROUNDS)
+		request_round(op, VERIFY_EVERY_MS);
+}
+
+void operate_stop_waiting(struct operate *op)
+{
+	if (operate_is_preparing(op))
+		end(op);
+	else if (op->step == FLOW_CONFIRMED)
+		enter(op, FLOW_CHECKED);
+	else if (op->step == FLOW_VERIFYING)
+		end_verifying(op);
+}
+
+enum gate_verdict operate_update(struct operate *op, const struct changes *ch)
+{
+	op->has_news = false;
+	update_appraisal(op);
+	operate_drive_rescue(op);
+	enum gate_verdict news = gate_update(op->gate, ch);
+
+	if (op->step == FLOW_CONFIRMED)
+		send_after_read(op);
+	if (op->step == FLOW_CHECKED && !change_is_open(op->change))
+		end(op);
+	if (op->step == FLOW_CHECKED)
+		declare(op, op->change->cm, PHASE_CHECK);
+	if (op->step == FLOW_SENDING && !change_running(op->change))
+		begin_verifying(op);
+	if (op->step == FLOW_VERIFYING)
+		verify(op);
+	prepare(op);
+	return news;
+}
