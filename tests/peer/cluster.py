@@ -52,6 +52,7 @@ The words in FOLDER/state take effect with the next request:
   deletion-disabled the controller refuses deletions
   few-replicas      t0 has min.insync.replicas=3
   mixed-replicas    with movable, t0 also has partition 1, only on broker 1
+  second-leads      with movable, the second replica leads. An election is refused
   offline-TOPIC     with movable, the topic also has partition 1, only on the dead broker 4
   retention         t0 has another override
   tiered            t0 uses tiered storage
@@ -338,7 +339,7 @@ def metadata_with_ids(broker, body):
 
     def topic(name):
         replicas = compact_array([pack("i", number) for number in assigned[name]])
-        led = pack("hiii", 0, 0, assigned[name][0], 0) + replicas * 2 + b"\1\0"
+        led = pack("hiii", 0, 0, assigned[name][has("second-leads")], 0) + replicas * 2 + b"\1\0"
         solo = pack("hiii", 0, 1, 1, 0) + compact_array([pack("i", 1)]) * 2 + b"\1\0"
         partitions = [led, solo] if name == "t0" and has("mixed-replicas") else [led]
         if has(f"offline-{name}"):
@@ -670,6 +671,10 @@ def remove_offsets(broker, body):
     return pack("hi", 0, 0) + for_partitions(body, answer)
 
 
+def refuse_election(broker, body):
+    return pack("ih", 0, 31) + array([])
+
+
 def refuse_tails(broker, body):
     """Metadata 4, which only librdkafka sends."""
     own = pack("i", broker) + text("127.0.0.1") + pack("i", listeners[broker].getsockname()[1]) + text(None)
@@ -680,7 +685,7 @@ def refuse_tails(broker, body):
 def serve(broker, connection):
     handlers = {18: api_versions, 3: metadata, 35: dirs, 46: reassignments, 32: configs, 55: quorum,
                 20: delete, 37: validate, 60: cluster, 64: unregister, 75: eligible,
-                44: alter_configs, 45: reassign, 17: handshake, 36: authenticate,
+                43: refuse_election, 44: alter_configs, 45: reassign, 17: handshake, 36: authenticate,
                 16: list_groups, 15: members, 9: commits, 2: offsets, 8: commit, 47: remove_offsets}
     try:
         with connection, connection.makefile("rb") as stream:

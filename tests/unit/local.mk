@@ -173,6 +173,7 @@ tests_unit_app_unit_LDADD = $(FIXTURES) $(APP_LIBS) $(CMOCKA_LIBS)
 tests_unit_app_unit_SOURCES = \
 	tests/lib/unit.c \
 	tests/unit/app/test_commands.c \
+	tests/unit/app/test_every_change.c \
 	tests/unit/app/test_gate.c \
 	tests/unit/app/test_markfile.c \
 	tests/unit/app/test_options.c \
