@@ -93,6 +93,7 @@ The words in FOLDER/state take effect with the next request:
   offset-error      ... and each offset comes with an error
   offsets-lost      ... and ListOffsets closes the connection
   commit-hangs      ... and a commit is executed, but gets no answer until the word is removed
+  commit-ignored    ... and a commit is accepted, but the offset stays
   no-commits        ... and no group has a commit
   future-record     ... and the record at offset 20 is dated tomorrow
   undated           ... and no record has a timestamp
@@ -648,7 +649,7 @@ def offsets(broker, body):
 def commit(broker, body):
     def answer(name):
         offset, _ = take(body, "q"), take_text(body)
-        if not has("member-joins"):
+        if not has("member-joins") and not has("commit-ignored"):
             committed.setdefault(group, {})[name] = offset
         return pack("h", 25 * has("member-joins"))
 
