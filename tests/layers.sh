@@ -180,15 +180,12 @@ words_only_in "only 7 other files see a fact's source, czxid, or ZooKeeper's ses
 # ---- changes -----------------------------------------------------------------
 
 # Other code reads what a row declares. A rescue has three rows, and files outside of commands/.
-: >"$scratch/compared"
-for id in $(sed -n 's/^COMMAND(\(.*\))/\1/p' "$top_srcdir/include/core/change/commands.def" 2>/dev/null); do
-	own="/commands/$id\\.c\$"
-	case $id in rescue | order_replicas | elect_unclean) own='^src/(core/change|app)/.*rescue[a-z_]*\.c$' ;; esac
-	comparison="[!=]= *&command_$id\\b|&command_$id *[!=]=|\\bcommand_$id\\.(name|api)\\b|(ops|ops\\(re\\))->is_$id\\b"
-	comparison+="|(\\bre->command, *|command_ops_find\\()\"${id//_/-}\""
-	(cd "$top_srcdir" && cut -f2 "$scratch/files" | grep -vE "$own" | xargs grep -noE "$comparison" /dev/null) >>"$scratch/compared"
-done
-claim "only its own files compare a row with a particular command" "$scratch/compared"
+ids=$(sed -n 's/^COMMAND(\(.*\))/\1/p' "$top_srcdir/include/core/change/commands.def" 2>/dev/null | paste -sd'|')
+comparison="[!=]= *&command_($ids)\\b|&command_($ids) *[!=]=|\\bcommand_($ids)\\.(name|api)\\b"
+comparison+="|ops(\\(re\\))?->is_($ids)\\b|(\\bre->command, *|command_ops_find\\()\"[a-z-]+\""
+own='/commands/([a-z_]+)\.c:.*command_\1\b|^src/(core|app)/.*rescue[a-z_]*\.c:.*command_(rescue|order_replicas|elect_unclean)\b'
+(cd "$top_srcdir" && cut -f2 "$scratch/files" | xargs grep -noE "$comparison" /dev/null) | grep -vE "$own" >"$scratch/bad"
+claim "only its own files compare a row with a particular command" "$scratch/bad"
 words_only_in "no file tells commands apart by their name or API" \
 	'ops(\(re\))?->api *[!=]=|(str_same|strcmp)\([^;]*ops(\(re\))?->name' '^$'
 words_only_in '"Nothing was sent" is composed in core/change/unsent.c' 'Nothing was sent' '/core/change/unsent\.[ch]$'

@@ -115,9 +115,12 @@ static void put_outcome(struct strbuf *out, const struct view *view, struct jour
 	row->outcomes |= (row->unknown ? HAS_UNKNOWN : 0) | (row->refused ? HAS_REFUSED : 0) |
 		(row->done && record_ops(re)->effect == EFFECT_DELETES ? HAS_QUEUED : 0);
 	row->outcomes |= is_open && !(row->outcomes & HAS_UNKNOWN) ? IS_SENDING : 0;
-	if (str_same(re->command, "move-controller")) {
+	if (record_ops(re)->summary[OUTCOME_DONE] != NULL) { /* its items aren't counted */
+		const struct command_ops *ops = record_ops(re);
+		const char *done = ops->done_long ? ops->done_long : ops->done;
+
 		strbuf_put(out,
-			row->done              ? "moved"
+			row->done              ? done
 				: row->refused ? "refused"
 				: row->unknown ? "OUTCOME UNKNOWN"
 					       : "");

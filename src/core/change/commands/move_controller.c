@@ -145,6 +145,7 @@ const struct command_ops command_move_controller = {
 	.opens_view = true,
 	.noun = "request",
 	.done = "done",
+	.done_long = "moved",
 	.summary[OUTCOME_DONE] = "/controller is deleted, and the brokers elect a controller",
 	.summary[OUTCOME_REFUSED] = "The controller was not moved",
 	.summary[OUTCOME_UNKNOWN] = "OUTCOME UNKNOWN: /controller may be deleted",
