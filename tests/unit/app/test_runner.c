@@ -117,6 +117,7 @@ static void log_out(struct user *user)
 	runner_free(&user->rn);
 	operate_fini(&user->op);
 	live_close(&user->ss.live);
+	declarations_fini(&user->ss.declared);
 	policy_fini(&user->opt.policy);
 	outcome_free(&user->answer);
 	run_free(&user->saved);
@@ -466,7 +467,7 @@ static void a_large_run_is_saved_before_its_request(void **state)
 		pass(&ann, 0);
 	assert_int_equal(ann.saved->by_state[PART_SUBMITTED], 1);
 	assert_int_equal(runner_find(bob.rn, NULL, &err)->run->by_state[PART_SUBMITTED], 1);
-	assert_true(ann.ss.live.follows_moves);
+	assert_true(ann.ss.live.needs.often & ASK_DISKS);
 }
 
 static void a_lost_lock_stops_the_next_request_of_a_command(void **state)
