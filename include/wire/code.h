@@ -13,6 +13,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "core/cluster/error_codes.h"
+
 struct err;
 
 enum wire_act {
@@ -30,8 +32,6 @@ enum wire_act {
 enum {
 	WIRE_NO_ERROR = 0,
 	WIRE_UNSUPPORTED_VERSION = 35,
-	WIRE_CLUSTER_AUTHORIZATION_FAILED = 31,
-	WIRE_KAFKA_STORAGE_ERROR = 56,
 	WIRE_REBOOTSTRAP_REQUIRED = 129
 };
 

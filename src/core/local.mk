@@ -24,6 +24,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/config_answers.h \
 	include/core/cluster/disks.h \
 	include/core/cluster/eligible.h \
+	include/core/cluster/error_codes.h \
 	include/core/cluster/event.h \
 	include/core/cluster/freshness.h \
 	include/core/cluster/health.h \

@@ -97,5 +97,5 @@ bool wire_logdirs_decode(struct wire_reader *rd, int16_t version, struct arena *
 bool wire_logdirs_is_refused(const struct wire_logdirs *ld)
 {
 	/* A broker always has a log directory, if only an offline one. */
-	return ld->error == WIRE_CLUSTER_AUTHORIZATION_FAILED || (ld->error == WIRE_NO_ERROR && ld->n_dirs == 0);
+	return ld->error == ERROR_CLUSTER_FORBIDDEN || (ld->error == WIRE_NO_ERROR && ld->n_dirs == 0);
 }

@@ -148,7 +148,7 @@ static void on_logdirs(void *ctx, const struct kconn_answer *an)
 	}
 	if (wire_logdirs_is_refused(&ld)) {
 		json_decref(obj);
-		obj = refusal(WIRE_CLUSTER_AUTHORIZATION_FAILED, NULL, "DescribeLogDirs");
+		obj = refusal(ERROR_CLUSTER_FORBIDDEN, NULL, "DescribeLogDirs");
 	}
 	for (uint32_t i = 0; i < ld.n_dirs; i++)
 		json_put(obj, ld.dirs[i].path, dir_json(&ld.dirs[i]));

@@ -1,33 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* For code that reads a round's answers: error codes, brokers, and the store of logs. */
+/* For code that reads a round's answers: brokers, and the store of logs. */
 #ifndef CORE_TRAFFIC_ANSWERS_H
 #define CORE_TRAFFIC_ANSWERS_H
 
+#include "core/cluster/error_codes.h"
 #include "core/traffic/traffic.h"
-
-/* Kafka's error codes. */
-enum {
-	ERROR_OUT_OF_RANGE = 1,
-	ERROR_UNKNOWN_PARTITION = 3,
-	ERROR_NO_LEADER = 5,
-	ERROR_LOADING = 14,
-	ERROR_NO_COORDINATOR = 15,
-	ERROR_NOT_COORDINATOR = 16,
-	ERROR_TOPIC_FORBIDDEN = 29,
-	ERROR_GROUP_FORBIDDEN = 30,
-	ERROR_CLUSTER_FORBIDDEN = 31,
-	ERROR_INVALID_CONFIG = 40,
-	ERROR_INVALID_REQUEST = 42,
-	ERROR_OLD_FORMAT = 43,
-	ERROR_POLICY = 44,
-	ERROR_ID_FORBIDDEN = 53,
-	ERROR_NO_AUTHORIZER = 54,
-	ERROR_STORAGE = 56,
-	ERROR_NO_GROUP = 69,
-	ERROR_END_WITHHELD = 78,
-	ERROR_UNSTABLE_COMMIT = 88,
-	ERROR_UNKNOWN_ID = 105
-};
 
 /* A larger end or lag counts as unknown, so that no sum overflows. */
 #define OFFSET_MAX (INT64_MAX >> 16)

@@ -4,9 +4,10 @@
 
 #include "core/change/check.h"
 #include "core/cluster/assignment.h"
+#include "core/cluster/error_codes.h"
 #include "core/cluster/outcome.h"
 
-enum { STEP_MS = 45000, COMPARE_MS = 20000, RETRY_MS = 2000, NOT_CONTROLLER = 41 };
+enum { STEP_MS = 45000, COMPARE_MS = 20000, RETRY_MS = 2000 };
 
 /* The last request of one kind about a partition. */
 struct sent_step {
@@ -106,7 +107,7 @@ static bool may_have_been_done(struct sent_step sent)
 /* A new controller accepts what failed for lack of one. */
 static bool is_refused(struct sent_step sent)
 {
-	return sent.state == ITEM_FAILED && sent.error != 0 && sent.error != NOT_CONTROLLER;
+	return sent.state == ITEM_FAILED && sent.error != 0 && sent.error != ERROR_NOT_CONTROLLER;
 }
 
 /* NULL if the step is empty, or has to wait. */

@@ -9,9 +9,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
+#include "core/cluster/error_codes.h"
 #include "core/cluster/types/ids.h"
-
-enum { KAFKA_STORAGE_ERROR = 56 };
 
 /* While it is being made: room in the arrays, and where names go. `names` holds one entry a topic and dir until disks_finish. */
 struct making {
@@ -263,7 +262,7 @@ bool disks_is_twice(const struct disks *ds, size_t i)
 
 bool disk_dir_is_offline(const struct disk_dir *dir)
 {
-	return dir->error == KAFKA_STORAGE_ERROR;
+	return dir->error == ERROR_STORAGE;
 }
 
 size_t disks_offline(const struct disks *ds)

@@ -10,11 +10,10 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/error_codes.h"
 #include "core/cluster/metadata.h"
 #include "core/settings/servers.h"
 #include "model_priv.h"
-
-enum { UNKNOWN_TOPIC_OR_PARTITION = 3, TOPIC_AUTHORIZATION_FAILED = 29 };
 
 /* The owner has not said it, so the brokers may. */
 static bool may_fill(const struct fact *fa)
@@ -296,11 +295,11 @@ static void take_told(const struct telling *te, const struct md_topic *mt)
 	enum transition_kind how = tp == NULL ? TRANSITION_TOPIC_CREATED : TRANSITION_TOPIC_RECREATED;
 
 	if (mt->error != 0 && mt->n_partitions == 0) {
-		if (tp != NULL && mt->error == UNKNOWN_TOPIC_OR_PARTITION) {
+		if (tp != NULL && mt->error == ERROR_UNKNOWN_PARTITION) {
 			tp->md_visible = true; /* without the right to see it the answer is another: 29 */
 			miss_topic(te, tp);
 		}
-		if (mt->error == UNKNOWN_TOPIC_OR_PARTITION)
+		if (mt->error == ERROR_UNKNOWN_PARTITION)
 			model_observe_report(te->md, te->ev, mt->name, KNOW_ABSENT);
 		return;
 	}
@@ -702,7 +701,7 @@ void model_rights(struct model *md, struct event *ev)
 	for (uint32_t i = 0; ev->know == KNOW_PRESENT && i < ev->u.metadata->md.n_topics; i++) {
 		const struct md_topic *reported = &ev->u.metadata->md.topics[i];
 		struct topic *tp = map_find(md->cl.topic_by_name, reported->name);
-		enum know right = reported->error == TOPIC_AUTHORIZATION_FAILED ? KNOW_ABSENT : may_delete(reported);
+		enum know right = reported->error == ERROR_TOPIC_FORBIDDEN ? KNOW_ABSENT : may_delete(reported);
 
 		if (tp == NULL || tp->may_delete == right)
 			continue;

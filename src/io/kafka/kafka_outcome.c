@@ -10,7 +10,7 @@
 #include "base/utf8.h"
 #include "wire/code.h"
 
-enum { MESSAGE_MAX_BYTES = 300, REQUEST_TIMED_OUT = 7, NOT_CONTROLLER = 41, QUOTA_EXCEEDED = 89 };
+enum { MESSAGE_MAX_BYTES = 300 };
 
 struct outcome *kafka_outcome_of_all(
 	const struct request *rq, enum outcome_code code, const char *text)
@@ -29,18 +29,18 @@ struct outcome *kafka_outcome_of_all(
 bool kafka_outcome_is_elsewhere(const struct wire_results *results)
 {
 	for (uint32_t i = 0; i < results->n; i++)
-		if (results->v[i].error != NOT_CONTROLLER)
+		if (results->v[i].error != ERROR_NOT_CONTROLLER)
 			return false;
-	return results->n > 0 || results->error == NOT_CONTROLLER;
+	return results->n > 0 || results->error == ERROR_NOT_CONTROLLER;
 }
 
 bool kafka_outcome_lost_controller(const struct wire_results *results)
 {
 	for (uint32_t i = 0; i < results->n; i++)
-		if (results->v[i].error == REQUEST_TIMED_OUT ||
-			results->v[i].error == NOT_CONTROLLER)
+		if (results->v[i].error == ERROR_TIMED_OUT ||
+			results->v[i].error == ERROR_NOT_CONTROLLER)
 			return true;
-	return results->error == REQUEST_TIMED_OUT || results->error == NOT_CONTROLLER;
+	return results->error == ERROR_TIMED_OUT || results->error == ERROR_NOT_CONTROLLER;
 }
 
 static enum outcome_code explain(const struct wire_change *codec, int16_t version, int16_t error,
@@ -57,10 +57,10 @@ static enum outcome_code explain(const struct wire_change *codec, int16_t versio
 	if (throttle_ms > 0)
 		units_dur(wait, (throttle_ms + 999) / 1000 * 1000);
 	wire_code_err(error, NULL, &err);
-	if (error == NOT_CONTROLLER)
+	if (error == ERROR_NOT_CONTROLLER)
 		strbuf_put(
 			out, "nothing was done: the controller is moving. Try again in a moment");
-	else if (error == QUOTA_EXCEEDED)
+	else if (error == ERROR_OVER_QUOTA)
 		strbuf_printf(out,
 			"nothing was done: over the quota for topic changes. Try again in %s",
 			wait);

@@ -50,7 +50,7 @@ static const char *const keys[] = {
 	"unclean.leader.election.enable",
 	"zookeeper.session.timeout.ms",
 };
-enum { N_KEYS = sizeof(keys) / sizeof(keys[0]), UNKNOWN_TOPIC = 3 };
+enum { N_KEYS = sizeof(keys) / sizeof(keys[0]) };
 
 /* Without ZooKeeper, only all keys show the broker's overrides. The name "" gives the defaults. */
 static void encode_settings(struct wire_writer *wr, const struct read_request *request)
@@ -197,7 +197,7 @@ static struct topic_config topic_config_of(
 		config.overrides = settings_from(resource, WIRE_SOURCE_TOPIC);
 	} else if (wire_code_act(resource->error) == WIRE_ACT_FORBIDDEN) {
 		config.why = mem_strdup(answer->row->type->forbidden);
-	} else if (resource->error != UNKNOWN_TOPIC) {
+	} else if (resource->error != ERROR_UNKNOWN_PARTITION) {
 		wire_code_err(resource->error, resource->message, &why);
 		err_wrap(&why, "DescribeConfigs");
 		config.why = mem_strdup(why.text);

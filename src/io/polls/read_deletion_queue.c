@@ -6,13 +6,6 @@
 #include "wire/code.h"
 #include "wire/validate.h"
 
-enum {
-	UNKNOWN_TOPIC_OR_PARTITION = 3,
-	INVALID_TOPIC_EXCEPTION = 17,
-	INVALID_PARTITIONS = 37,
-	REASSIGNMENT_IN_PROGRESS = 60,
-};
-
 static void encode(struct wire_writer *wr, const struct read_request *request)
 {
 	wire_validate_encode(wr, request->names, request->n, (int32_t)request->timeout);
@@ -22,12 +15,12 @@ static enum queue_state state_of(int16_t error)
 {
 	switch (error) {
 	case WIRE_NO_ERROR:
-	case INVALID_PARTITIONS:
-	case REASSIGNMENT_IN_PROGRESS:
+	case ERROR_INVALID_PARTITIONS:
+	case ERROR_REASSIGNING:
 		return QUEUE_EXISTS;
-	case INVALID_TOPIC_EXCEPTION:
+	case ERROR_INVALID_TOPIC:
 		return QUEUE_QUEUED;
-	case UNKNOWN_TOPIC_OR_PARTITION:
+	case ERROR_UNKNOWN_PARTITION:
 		return QUEUE_GONE;
 	default:
 		return wire_code_act(error) == WIRE_ACT_FORBIDDEN ? QUEUE_FORBIDDEN : QUEUE_UNKNOWN;

@@ -36,7 +36,7 @@ static struct event *decode(
 	if (!wire_logdirs_decode(answer->rd, answer->version, scratch, &body, err))
 		return NULL;
 	if (wire_logdirs_is_refused(&body))
-		return read_error(answer, WIRE_CLUSTER_AUTHORIZATION_FAILED, NULL, err);
+		return read_error(answer, ERROR_CLUSTER_FORBIDDEN, NULL, err);
 	if (body.error != WIRE_NO_ERROR)
 		return read_error(answer, body.error, NULL, err);
 	ev = read_event(answer, NULL);

@@ -9,8 +9,6 @@
 #include "wire/quorum.h"
 #include "wire/versions.h"
 
-enum { NOT_LEADER = 6 };
-
 static void encode_applied(struct wire_writer *wr, const struct read_request *request)
 {
 	wire_versions_encode(wr, request->version, "kafops", PACKAGE_VERSION);
@@ -97,7 +95,7 @@ static struct event *decode_quorum(
 
 	if (!wire_quorum_decode(answer->rd, answer->version, scratch, &body, err))
 		return NULL;
-	if (body.error == NOT_LEADER || (body.error == WIRE_NO_ERROR && body.leader < 0))
+	if (body.error == ERROR_NOT_LEADER || (body.error == WIRE_NO_ERROR && body.leader < 0))
 		ev = read_event(answer, "the controllers have no leader");
 	else if (body.error != WIRE_NO_ERROR)
 		ev = read_error(answer, body.error, NULL, err);

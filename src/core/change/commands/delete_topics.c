@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Deletes topics by a request to the controller. */
+#include "core/cluster/error_codes.h"
 #include "core/deletion/deletion.h"
 #include "core/select/choice.h"
 #include "deletion_check.h"
@@ -74,8 +75,6 @@ const char *command_done(const struct command_ops *ops, const struct cluster *cl
 const char *command_answer_text(
 	const struct command_ops *ops, const struct cluster *cl, const struct command_item *it)
 {
-	enum { UNKNOWN_TOPIC = 3 };
-
 	if (!is_immediate(ops, cl))
 		return NULL;
 	if (it->state == ITEM_DONE)
@@ -83,7 +82,7 @@ const char *command_answer_text(
 	if (it->kafka_error == KAFKA_DELETION_DISABLED)
 		return "deletion is disabled: delete.topic.enable is false on the active "
 		       "controller. " ENABLE_ON_CONTROLLERS;
-	return it->kafka_error == UNKNOWN_TOPIC ? "the topic no longer exists" : NULL;
+	return it->kafka_error == ERROR_UNKNOWN_PARTITION ? "the topic no longer exists" : NULL;
 }
 
 const struct command_ops command_delete_topics = {

@@ -4,12 +4,7 @@
 
 #include <string.h>
 
-enum {
-	REQUEST_TIMED_OUT = 7,
-	TOPIC_NOT_AUTHORIZED = 29,
-	CLUSTER_NOT_AUTHORIZED = 31,
-	NOT_CONTROLLER = 41
-};
+#include "core/cluster/error_codes.h"
 
 void drive_enter(struct driver *dr, const struct run_facts *fa)
 {
@@ -106,11 +101,11 @@ static int weight_of_failure(const struct command_item *it)
 	switch (it->kafka_error) {
 	case 0:
 		return it->state == ITEM_EXCLUDED;
-	case REQUEST_TIMED_OUT:
-	case NOT_CONTROLLER:
+	case ERROR_TIMED_OUT:
+	case ERROR_NOT_CONTROLLER:
 		return 0;
-	case TOPIC_NOT_AUTHORIZED:
-	case CLUSTER_NOT_AUTHORIZED:
+	case ERROR_TOPIC_FORBIDDEN:
+	case ERROR_CLUSTER_FORBIDDEN:
 		return TRIES_MAX;
 	default:
 		return 1;
