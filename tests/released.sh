@@ -6,7 +6,7 @@
 released=$top_srcdir/tests/released
 command -v jq >/dev/null || { echo "1..0 # SKIP jq is missing"; exit 0; }
 mkdir -p "$scratch/.local/state/kafops"
-cp "$released"/{deletion.trace,selection.txt,config} "$scratch"
+cp "$released"/{deletion.trace,groups.trace,selection.txt,config} "$scratch"
 cp "$released/journal" "$scratch/.local/state/kafops"
 chmod -R go= "$scratch/.local" "$scratch/config"
 cd "$scratch" || exit 1
@@ -52,6 +52,11 @@ ok 'the trace plays to its end' wait_text 'end of replay'
 ok '... where all three topics are deleted' poll eval '[ "$(screen | grep -c "team\.[abc] *done")" = 3 ]'
 keys q q
 ok '... without an error' ended_with 0
+console_start 120x24 KAFOPS_VIEW=groups replay groups.trace --speed 0
+ok 'a trace of rounds shows its groups' wait_text -E '^> billing.*losing-data'
+keys Enter
+ok '... their offsets' wait_text '5 records deleted unread from orders 0'
+ok '... and why a read failed' wait_text 'this login needs READ on'
 
 # ---- selection ----
 for command in load-marks load-selection; do

@@ -184,6 +184,18 @@ static void what_could_not_be_asked_comes_back(void **state)
 	event_free(&ev);
 }
 
+static void a_broker_that_lacks_a_read_of_a_round_stays_reachable(void **state)
+{
+	struct event *ev = event_traffic(TRAFFIC_PRODUCERS, 4, "too old", mono_at(3), wall_at(3));
+
+	ev->know = KNOW_ABSENT;
+	ev = and_back(ev);
+	assert_int_equal(ev->u.traffic->kind, TRAFFIC_PRODUCERS);
+	assert_int_equal(ev->know, KNOW_ABSENT);
+	assert_string_equal(ev->why, "too old");
+	event_free(&ev);
+}
+
 static void the_end_of_the_first_round_comes_back(void **state)
 {
 	struct event *ev = and_back(event_of_broker(EV_BROKERS_ASKED, BROKER_NONE, NULL, mono_at(3), wall_at(3)));
@@ -306,6 +318,7 @@ UNIT_MAIN()
 		cmocka_unit_test(answers_of_the_other_apis_come_back),
 		cmocka_unit_test(a_refusal_comes_back_with_todays_words),
 		cmocka_unit_test(what_could_not_be_asked_comes_back),
+		cmocka_unit_test(a_broker_that_lacks_a_read_of_a_round_stays_reachable),
 		cmocka_unit_test(the_end_of_the_first_round_comes_back),
 		cmocka_unit_test(a_connection_comes_back_with_every_field),
 		cmocka_unit_test(an_answer_too_large_for_a_line_is_told_as_lost),
