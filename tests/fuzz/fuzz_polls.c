@@ -90,25 +90,37 @@ static void fuzz_answer(const struct read_row *row, int16_t version, const uint8
 	event_free(&ev);
 }
 
-enum { N_WAYS = 160 }; /* at least the versions of all reads; the spare ways repeat the first ones */
+enum { N_WAYS = 96 }; /* at least the versions of all decoders; the spare ways repeat the first ones */
+
+static bool has_own_decoder(const struct read_row *row)
+{
+	for (const struct read_row *earlier = read_rows; earlier < row; earlier++)
+		if (earlier->type->api == row->type->api && earlier->type->decode == row->type->decode)
+			return false;
+	return row->type->api != WIRE_APIS;
+}
 
 static size_t n_versions(const struct read_row *row)
 {
-	return row->name && row->type->encode ? N_VERSIONS(wire_api_get(row->type->api)->versions) : 0;
+	return has_own_decoder(row) ? N_VERSIONS(wire_api_get(row->type->api)->versions) : 0;
 }
 
 static const struct read_row *way_row(size_t way, int16_t *version)
 {
-	const struct read_row *row;
-	size_t n = 0;
+	static struct { const struct read_row *row; int16_t version; } ways[N_WAYS];
+	static size_t n;
+	bool is_listed = n > 0;
 
-	for (row = read_rows; row < read_rows + READ_ROWS; row++)
-		n += n_versions(row);
-	assert(n > 0 && n <= N_WAYS);
-	for (row = read_rows, way %= n; way >= n_versions(row); row++)
-		way -= n_versions(row);
-	*version = fuzz_version(row->type->api, way);
-	return row;
+	for (const struct read_row *row = read_rows; !is_listed && row < read_rows + READ_ROWS; row++) {
+		for (size_t i = 0; i < n_versions(row); i++) {
+			assert(n < N_WAYS);
+			ways[n].row = row;
+			ways[n++].version = fuzz_version(row->type->api, i);
+		}
+	}
+	assert(n > 0);
+	*version = ways[way % n].version;
+	return ways[way % n].row;
 }
 
 static void fuzz_way(int which, size_t way, const uint8_t *frame, size_t n)
