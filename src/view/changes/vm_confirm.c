@@ -188,7 +188,9 @@ static const char *put_check(struct confirm_page *cp)
 
 	put_alert(cp, "NOT SENT", cg->refused);
 	put_alert(cp,
-		UNSENT(.event = arena_printf(cp->ar, "CHANGED since you pressed %s", cp->cm->key)),
+		arena_strdup(cp->ar,
+			UNSENT(.event = arena_printf(
+				       cp->ar, "CHANGED since you pressed %s", cp->cm->key))),
 		cg->difference.s);
 	errors = put_findings(cp, SEVERITY_ERROR, "ERRORS");
 	warnings = put_findings(cp, SEVERITY_WARNING, "WARNINGS");
