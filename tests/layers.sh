@@ -358,7 +358,7 @@ symbols_where "GSSAPI is called from io/sasl_kerberos only" '^(gss|krb5)_' '^lib
 symbols_where "nobody loads code at run time, but io/token/http" '^(dlopen|dlmopen|dlsym|dlvsym)$' '^(kafops|libio\.a\[http\.o\])$'
 
 # Pairs of a calling object and the object that defines the symbol, for tsort.
-session_objects=$(sed -n 's|.*\tsrc/app/session/\(session.*\)\.c$|\1|p' "$scratch/files" | paste -sd'|')
+session_objects=$(sed -n 's|.*\tsrc/app/session/\(.*\)\.c$|\1|p' "$scratch/files" | paste -sd'|')
 nm -A -P -g "$top_builddir/libapp.a" 2>/dev/null | sed -nE "s/.*\[(($session_objects)\.o)\]:/\1/p" | awk '
 	$3 == "U" { caller[++n] = $1; symbol[n] = $2; next }
 	{ home[$2] = $1 }

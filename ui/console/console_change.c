@@ -275,7 +275,7 @@ bool console_change_cancel(struct console *co)
 
 static void await_check(struct console *co)
 {
-	if (co->world.op.step == FLOW_NONE || !console_change_is_awaited(co)) {
+	if (co->world.op.step == FLOW_IDLE || !console_change_is_awaited(co)) {
 		abandon(co);
 	} else if (co->world.op.step == FLOW_CHECKED) {
 		co->change_from = NULL;

@@ -34,7 +34,7 @@ struct change_order {
 };
 
 enum flow_step {
-	FLOW_NONE,
+	FLOW_IDLE,
 	FLOW_SELECTING, /* reads what the items are made from */
 	FLOW_SELECTED,  /* with `reads_again`: reads before the check of a confirmed order */
 	FLOW_CHECKED,   /* the gate has the change, and waits for the operator */
@@ -117,7 +117,7 @@ void operate_stop_waiting(struct operate *op);
 enum gate_verdict operate_update(struct operate *op, const struct changes *ch);
 bool operate_is_appraising(const struct operate *op);
 
-/* Afterwards the step is FLOW_CHECKED, or FLOW_NONE after a failure. */
+/* Afterwards the step is FLOW_CHECKED, or FLOW_IDLE after a failure. */
 static inline bool operate_is_preparing(const struct operate *op)
 {
 	return op->step == FLOW_SELECTING || op->step == FLOW_SELECTED;

@@ -174,7 +174,7 @@ static void end(struct operate *op)
 {
 	command_free(&op->order.cm);
 	session_withdraw(op->ss, op);
-	enter(op, FLOW_NONE);
+	enter(op, FLOW_IDLE);
 }
 
 static void check(struct operate *op)

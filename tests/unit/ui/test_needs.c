@@ -78,7 +78,8 @@ static void open_reset(const char *group)
 	struct need_list needs = { 0 };
 
 	command_add(cm, "orders", 0, BROKER_NONE, NULL)->consumer_group = group;
-	cm->ops->needs(cm, fixture_cluster(fl->fx), &needs);
+	command_needs(
+		cm, &(struct command_facts){ .cl = fixture_cluster(fl->fx) }, PHASE_CHECK, &needs);
 	command_free(&cm);
 	session_declare(ss, &the_change, &needs);
 }

@@ -355,7 +355,9 @@ static void needs(const struct command *cm, const struct command_facts *fa,
 		return;
 	need.group = cm->items->consumer_group;
 	if (phase == PHASE_CHECK) {
-		need.facts = facts_of(cm->items->reset->target.kind);
+		/* An undo has no scope, and its targets are offsets. */
+		need.facts =
+			facts_of(cm->scope.reset ? cm->scope.reset->target.kind : RESET_OFFSET);
 		need.every = TRAFFIC_RESETTING_MS;
 	}
 	command_need_topics(cm, need, list);
