@@ -13,6 +13,7 @@
 #include "core/run/part.h"
 #include "core/run/run_counts.h"
 #include "core/run/unmet.h"
+#include "core/throttles/throttle_effect.h"
 #include "view/moves/run_text.h"
 
 enum { COLUMNS = 78, LISTED_MAX = 50 };
@@ -240,6 +241,7 @@ static void put_throttles(struct run_reporter *rp)
 static void put_measured(struct run_reporter *rp)
 {
 	bool has_changed = run_has_changed_throttle(rp->run);
+	bool is_at_floor = false;
 
 	begin_section(
 		rp, "Measured copy rates. Kafka allows a burst, so a short copy can be faster");
@@ -256,7 +258,11 @@ static void put_measured(struct run_reporter *rp)
 			has_changed && rate->excess ? "" : verdict);
 		if (has_changed && rate->excess) /* this text has the throttle of that time */
 			put(rp, "", "(exceeded) %s", rate->excess);
+		if (!rate->excess && rate->throttle < THROTTLE_FLOOR)
+			is_at_floor |= run_rate_mean(rate) > rate->throttle;
 	}
+	if (is_at_floor)
+		put(rp, "", "Kafka can't slow a copy below one fetch (up to 1 MiB) in 11 s.");
 }
 
 static void put_timeline(struct run_reporter *rp)

@@ -365,6 +365,10 @@ static void the_report_says_whether_the_throttle_held(void **state)
 		.throttle = 1 << 20, .copied = 50 << 20, .copy_ms = 100000, .peak = 1 << 20 };
 	assert_true(reports("broker 3: mean 512 KiB/s, peak 1.0 MiB/s, throttle 1.0 MiB/s (held)"));
 	assert_false(reports("exceeded"));
+	assert_false(reports("can't slow"));
+	run->rates->throttle = 50000;
+	assert_true(reports("can't slow"));
+	run->rates->throttle = 1 << 20;
 	run->rates->excess = "Broker 3 copied 90 MiB in 5s";
 	assert_true(reports("Broker 3 copied 90 MiB") && reports("(exceeded)"));
 	run_note(run, run->started_at, SEVERITY_INFO, "The throttle is now 1.0 MiB/s.")->kind =
