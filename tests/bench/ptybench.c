@@ -10,7 +10,7 @@
  *                                           partitions stand for all of the cluster, and log dirs are told
  *   ptybench overview PROGRAM ARGS...       "first live": ms to the overview with a number of brokers, a controller and a
  *                                           number of topics, and ms to live: all partitions have been judged
- *   ptybench healthy PROGRAM ARGS...        ms to the headline HEALTHY, without anything unknown
+ *   ptybench healthy PROGRAM ARGS...        ms to the headline HEALTHY, with the controllers and all log dirs known
  *   ptybench live PROGRAM ARGS...           ms from fork to "live": all is loaded
  *   ptybench load PROGRAM ARGS...           "first live key_max peak_kib": ms to the first useful screen, ms to
  *                                           live, the slowest answer to a key pressed while it loads, peak resident KiB
@@ -211,7 +211,7 @@ static bool is_healthy_overview(const struct console *co)
 	for (int row = 0; row < FIRST_ROW; row++) {
 		line_text(co, row, line);
 		if (strstr(line, "HEALTHY"))
-			return !strstr(line, "UNHEALTHY") && !strstr(line, "unknown");
+			return !strstr(line, "UNHEALTHY") && !strstr(line, "controllers") && !strstr(line, "log dirs");
 	}
 	return false;
 }

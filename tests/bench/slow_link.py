@@ -76,7 +76,8 @@ class Link:
         seconds = int((self.folder / "delay").read_text()) / 1000
         await asyncio.sleep(seconds)
         far_reader, far_writer = await asyncio.open_connection(HOST, port)
-        await asyncio.gather(copy_late(reader, far_writer, seconds / 2), copy_late(far_reader, writer, seconds / 2))
+        await asyncio.gather(copy_late(reader, far_writer, seconds / 2),
+                             copy_late(far_reader, writer, seconds / 2))
         self.count_open(-1)
 
     async def relay(self, port, reader, writer):

@@ -57,7 +57,7 @@ count_trips()
     far=$(best <"$scratch/trips-$trip_ms")
     trips=$(awk "BEGIN { printf \"%.0f\", ($far - $near) / $trip_ms }")
     # On a busy machine, the work hides behind the delay, and the count is too low.
-    ((${near%.*} < 2 * trip_ms)) || trips=unknown
+    ((${near%.*} < ${far%.*} / 3)) || trips=unknown
     figure "$1" "$trips" trips '<=' "$2"
     note "$far ms with a round trip of $trip_ms ms, and $near ms without"
 }
