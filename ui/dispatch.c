@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
+#include "core/configs/comparison.h"
 #include "core/health/whatif.h"
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
@@ -105,6 +106,21 @@ static void console_open_whatif(struct console *co, const char *typed)
 	ids_fini(&nodes);
 }
 
+/* Without typed ids, for the opened broker or the row under the cursor. */
+static void console_open_settings(struct console *co, const char *brokers)
+{
+	const struct screen *sc = screens_top(&co->st);
+	struct ids named;
+
+	if (!*brokers)
+		brokers = console_where(co) & IN_BROKER ? sc->view->arg : screen_key(sc);
+	if (comparison_parse_brokers(brokers, &named))
+		console_open(co, &broker_config_list, arena_strdup(co->key_ar, brokers));
+	else
+		console_say(co, true, "Name brokers by their ids, for example :settings 3,4 or :settings all");
+	ids_fini(&named);
+}
+
 void console_update(struct console *co, const struct changes *ch)
 {
 	console_marks_update(co, ch);
@@ -186,6 +202,8 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_EVENT_TOPIC: console_enter_to(co, event_topic_target, "This event is not about a single topic. Enter lists its partitions."); break;
 	case ACTION_EVENT_BROKER: console_enter_to(co, event_broker_target, "This event is not about a single broker."); break;
 	case ACTION_SAFE_TO_STOP: console_open_whatif(co, arg); break;
+	case ACTION_SETTINGS: console_open_settings(co, arg); break;
+	case ACTION_ALL_SETTINGS: console_open_settings(co, "all"); break;
 	case ACTION_RESCUE: console_rescue(co); break;
 	case ACTION_READERS: console_open_of_topic(co, &group_list); break;
 	case ACTION_CONFIGS: console_open_of_topic(co, &config_list); break;

@@ -98,6 +98,7 @@ struct options {
 	const char *partitions, *reset_file;
 	/* configs */
 	const char *added_configs, *deleted_configs;
+	const char *brokers;
 	bool all_settings;
 	/* rescue */
 	bool accepts_loss, recreates, aborts;

@@ -111,7 +111,7 @@ struct batch_command {
 
 #define COMMAND(id, ...) extern const struct batch_command cmd_##id;
 #include "batch/commands.def"
-extern const struct batch_command cmd_clear_leftover, cmd_runs, cmd_cluster_journal, cmd_group_partitions, cmd_abort_transaction, cmd_alter_configs; /* chosen by an option */
+extern const struct batch_command cmd_clear_leftover, cmd_runs, cmd_cluster_journal, cmd_group_partitions, cmd_abort_transaction, cmd_alter_configs, cmd_broker_configs; /* chosen by an option */
 
 /* Takes the pattern from the options. False with a sentence (usage): a pattern that can't be used, filters that exclude each other. */
 bool batch_job_init(struct batch_job *job, const struct options *opt, const struct cluster *cl, struct err *err) __attribute__((warn_unused_result));

@@ -67,4 +67,9 @@ void wire_configs_encode(struct wire_writer *wr, int16_t version, const struct w
 bool wire_configs_decode(struct wire_reader *rd, int16_t version, struct arena *ar, struct wire_configs *out, struct err *err)
 	__attribute__((warn_unused_result));
 
+/* Kafka hides a setting by its type, so it would show the login in a URL. */
+bool wire_config_is_secret(const struct wire_config *config);
+/* For a trace: writes the answer in `rd` again, without secrets and synonyms. */
+void wire_configs_censor(struct wire_writer *wr, int16_t version, struct wire_reader *rd);
+
 #endif

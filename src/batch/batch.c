@@ -512,6 +512,8 @@ int batch_run(const struct options *opt, struct reach *reach)
 	an.command = opt->clear_leftover ? &cmd_clear_leftover : opt->list_runs ? &cmd_runs : command_find(opt->command);
 	if (an.command == &cmd_groups && opt->with_partitions)
 		an.command = &cmd_group_partitions;
+	if (opt->brokers)
+		an.command = &cmd_broker_configs;
 	if (an.command == &cmd_configs && (opt->added_configs || opt->deleted_configs || opt->value[OPT_UNDO]))
 		an.command = &cmd_alter_configs;
 	if (an.command == &cmd_journal && is_cluster_typed(opt))

@@ -31,6 +31,7 @@ libbatch_a_SOURCES = \
 	src/batch/changes/cmd_transactions.c \
 	src/batch/changes/deletion_item.c \
 	src/batch/changes/deletion_item.h \
+	src/batch/commands/cmd_broker_configs.c \
 	src/batch/commands/cmd_brokers.c \
 	src/batch/commands/cmd_describe.c \
 	src/batch/commands/cmd_dirs.c \

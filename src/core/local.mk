@@ -46,6 +46,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/types/ids.h \
 	include/core/cluster/types/step.h \
 	include/core/cluster/unlisted.h \
+	include/core/configs/comparison.h \
 	include/core/configs/configs.h \
 	include/core/configs/retention.h \
 	include/core/deletion/deletion.h \
@@ -187,6 +188,7 @@ libcore_a_SOURCES = \
 	src/core/cluster/types/config.c \
 	src/core/cluster/types/ids.c \
 	src/core/cluster/unlisted.c \
+	src/core/configs/comparison.c \
 	src/core/configs/configs.c \
 	src/core/configs/edits.c \
 	src/core/configs/retention.c \

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # One file per line, sorted.
 libview_a_SOURCES = \
+	include/view/brokers/comparison_text.h \
 	include/view/brokers/whatif_text.h \
 	include/view/changes/appraisal_text.h \
 	include/view/changes/finding_text.h \
@@ -47,8 +48,10 @@ libview_a_SOURCES = \
 	include/view/topics/preview_text.h \
 	include/view/topics/rescue_text.h \
 	include/view/zookeeper/session_text.h \
+	src/view/brokers/broker_config_list.c \
 	src/view/brokers/broker_list.c \
 	src/view/brokers/broker_replica_list.c \
+	src/view/brokers/comparison_text.c \
 	src/view/brokers/dir_fillers.c \
 	src/view/brokers/dir_fillers.h \
 	src/view/brokers/dir_list.c \

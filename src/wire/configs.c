@@ -3,6 +3,8 @@
 
 #include <assert.h>
 
+#include "base/mem.h"
+#include "core/zookeeper/zkdata.h"
 #include "wire/pass.h"
 
 enum { RESOURCES, CONFIGS, SYNONYMS };
@@ -112,4 +114,58 @@ static void read_answer(struct wire_pass *ps, void *out)
 bool wire_configs_decode(struct wire_reader *rd, int16_t version, struct arena *ar, struct wire_configs *out, struct err *err)
 {
 	return wire_pass_twice(rd, version, ar, WIRE_DESCRIBE_CONFIGS, read_answer, out, sizeof(*out), err);
+}
+
+bool wire_config_is_secret(const struct wire_config *config)
+{
+	return config->is_sensitive || (config->value && zk_value_is_secret(config->value));
+}
+
+static void put_config(struct wire_writer *wr, int16_t version, const struct wire_config *config)
+{
+	bool is_secret = wire_config_is_secret(config);
+
+	wire_put_string(wr, config->name, "setting");
+	wire_put_string(wr, is_secret ? NULL : config->value, "value");
+	wire_put_bool(wr, config->is_read_only);
+	if (version == 0)
+		wire_put_bool(wr, config->is_default);
+	else
+		wire_put_i8(wr, config->source);
+	wire_put_bool(wr, is_secret);
+	if (version >= 1)
+		wire_put_count(wr, 0, "synonyms");
+	if (version >= 3) {
+		wire_put_i8(wr, config->type);
+		wire_put_string(wr, NULL, "documentation");
+	}
+	wire_put_tags(wr);
+}
+
+static void put_resource(struct wire_writer *wr, int16_t version, const struct wire_config_resource *resource)
+{
+	wire_put_i16(wr, resource->error);
+	wire_put_string(wr, resource->message, "error message");
+	wire_put_i8(wr, resource->type);
+	wire_put_string(wr, resource->name, "resource");
+	wire_put_count(wr, resource->n_configs, "settings");
+	for (uint32_t i = 0; i < resource->n_configs; i++)
+		put_config(wr, version, &resource->configs[i]);
+	wire_put_tags(wr);
+}
+
+void wire_configs_censor(struct wire_writer *wr, int16_t version, struct wire_reader *rd)
+{
+	struct arena *ar = arena_new(0);
+	struct wire_configs body;
+
+	wr->is_flexible = rd->is_flexible;
+	if (wire_configs_decode(rd, version, ar, &body, NULL)) {
+		wire_put_i32(wr, body.throttle_ms);
+		wire_put_count(wr, body.n_resources, "resources");
+		for (uint32_t i = 0; i < body.n_resources; i++)
+			put_resource(wr, version, &body.resources[i]);
+		wire_put_tags(wr);
+	}
+	arena_free(&ar);
 }

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # The forecast of a change of configs covers what the brokers then remove, an undo is exact, and new
-# partitions are where kafops said. $1 is the version.
+# partitions are where kafops said. Broker settings are those of Kafka's tool. $1 is the version.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
@@ -46,7 +46,8 @@ covers()
 
 groups_cluster "${1:-4.4.0}" 3 --set '*:log.retention.check.interval.ms=2000' --set '*:log.cleaner.backoff.ms=1000' \
     --set '*:log.segment.bytes=1048576' --set '*:log.retention.hours=100' \
-    --set 1:broker.rack=a --set 2:broker.rack=a --set 3:broker.rack=b
+    --set 1:broker.rack=a --set 2:broker.rack=a --set 3:broker.rack=b \
+    --set 3:queued.max.requests=400 --set '*:ssl.key.password=hunter2'
 cluster=$(batch topics --json | jq -r '.cluster_id[:6]')
 sandbox make <<'END'
 half 1 @1,2
@@ -156,6 +157,28 @@ is '... and checking changes nothing' "$(items .action configs --topic plain --a
     'would-set
 0'
 
+# advised BROKERS SETTING: runs the kafka-configs command that kafops prints for this change.
+advised()
+{
+    local words
+    words=$(isolated "$KAFOPS" configs "${connect[@]}" --broker "$1" --add-config "$2" 2>&1 | grep -o -- '--alter .*')
+    eval "sandbox kafka configs $words" | diag
+}
+setting() { items "select(.name == \"$1\") | .value, .source, .differs" configs --broker "$2" | xargs; }
+advised 2 log.cleaner.backoff.ms=2s
+advised all max.connections=5000
+ok "the advised command sets a broker's setting, which then differs" \
+    poll prints '1000 static true 2000 broker true' setting log.cleaner.backoff.ms 1,2
+ok '... or a setting of all brokers, which does not' poll prints '5000 cluster false' setting max.connections 1
+is 'a default differs from a static setting' "$(setting queued.max.requests 1,3)" '500 default true 400 static true'
+is '... and ids, addresses and paths do not count' \
+    "$(items 'select(.differs and .name != "process.roles").name' configs --broker 1 | xargs)" \
+    'log.cleaner.backoff.ms queued.max.requests'
+is 'a password is hidden' "$(setting ssl.key.password 1)" '(hidden) static null'
+is "all settings of a broker are those of Kafka's tool" \
+    "$(items '"\(.name)=\(.value)"' configs --broker 2 --all | sed 's/=(hidden)$/=null/' | sort)" \
+    "$(sandbox kafka configs --describe --all --entity-type brokers --entity-name 2 | sed -n 's/^  \(.*\) sensitive=.*/\1/p' | sort)"
+
 # For a minute after a write, the forecast expects more records.
 WAIT=130 ok 'a reader that has only a transaction marker left is not named' \
     poll prints at-record items '.unread_by[]' configs --topic marked --add-config retention.ms=7
@@ -166,5 +189,6 @@ sandbox stop-broker 2
 poll prints down items 'select(.broker == 2).state' brokers
 is '... and not on a broker that is down' \
     "$(items '"\(.action) \(.replicas | sort | join(""))"' add-partitions --topic plain --total 7 --operate --execute)" 'added 13'
+is 'a broker that is down is not called the same' "$(setting max.connections 1,2)" '5000 cluster null'
 is 'an internal topic is refused' "$(items .error add-partitions --topic __consumer_offsets --total 99 --operate --execute)" internal
 done_testing

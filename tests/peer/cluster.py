@@ -23,6 +23,9 @@ The words in FOLDER/state take effect with the next request:
   deposed           broker 1 denies that it is the controller
   shrunk            broker 2 isn't in the ISR of t1
   rate, hidden-rate broker 1 and the default have a follower rate, shown or hidden
+  drifted           the brokers' settings differ, and two of them contain a password. A request for only a
+                    broker's own settings is also logged as "all-keys"
+  forbid-2          the login may not read the settings of broker 2
   protocol-2.6, protocol-2.8  the brokers report this inter.broker.protocol.version
   kraft             KRaft mode, with the controllers 101 (the leader), 102 and 103
   no-ticks          the controller writes no record when nothing changes
@@ -117,7 +120,7 @@ import time
 VERSIONS = {"metadata": (3, 7), "dirs": (35, 1), "reassignments": (46, 0), "configs": (32, 1),
             "delete": (20, 1), "validate": (37, 0)}
 TOPIC, BROKER = 2, 4
-FROM_TOPIC, FROM_BROKER, FROM_CLUSTER, FROM_DEFAULT = 1, 2, 3, 5
+FROM_TOPIC, FROM_BROKER, FROM_CLUSTER, FROM_FILE, FROM_DEFAULT = 1, 2, 3, 4, 5
 RATE = "follower.replication.throttled.rate"
 LEADERLESS = {1: [3], 2: [3], 3: []}  # the eligible replicas; broker 4 was the last leader
 PAGE = 2
@@ -441,6 +444,16 @@ def reassignments(broker, body):
     return pack("bihbbb", 0, 0, error, 0, 1, 0)
 
 
+def drifted_settings(broker):
+    shared = {"broker.id": (str(broker), FROM_FILE), "log.dirs": (f"/data/{broker}", FROM_FILE),
+              "num.io.threads": ("8", FROM_DEFAULT), "log.retention.ms": ("7200000", FROM_CLUSTER),
+              "ssl.key.password": ("hunter2", FROM_FILE), "min.insync.replicas": ("1", FROM_DEFAULT),
+              "sasl.jwks.url": ("https://kafka:hunter2@idp.example", FROM_FILE)}
+    own = {2: {"num.io.threads": ("16", FROM_BROKER), "log.retention.ms": ("7200000", FROM_BROKER)},
+           3: {"replica.rate": ("5", FROM_BROKER), "plugin.token": (None, FROM_FILE)}}
+    return [(key, *setting) for key, setting in (shared | own.get(broker, {})).items()]
+
+
 def settings_of(broker, kind, name):
     if kind == TOPIC:
         own = [("min.insync.replicas", "2", FROM_TOPIC)] if name == "t1" else []
@@ -456,6 +469,8 @@ def settings_of(broker, kind, name):
     any_rate = has("rate") or has("hidden-rate")
     if name == "":
         return [(RATE, "777" if has("rate") else None, FROM_CLUSTER)] if any_rate else []
+    if has("drifted"):
+        return drifted_settings(broker)
     rates = [(RATE, "5000" if has("rate") else None, FROM_BROKER)] if name == "1" and any_rate else []
     protocol = [("inter.broker.protocol.version", version, FROM_DEFAULT)
                 for version in ("2.6", "2.8") if has(f"protocol-{version}")]
@@ -477,6 +492,8 @@ def configs(broker, body):
     errors = {name: 29 if has(f"forbid-{name}") else error for _, name in wanted}
     is_blocked = request == "configs" and 0 in errors.values() and has("zookeeper-down")
     log(broker, request, *(name for kind, name in wanted if kind == TOPIC))
+    if has("drifted") and wanted == [(BROKER, str(broker))]:
+        log(broker, "all-keys")
     if is_blocked:
         wait_while("zookeeper-down")
 
@@ -495,7 +512,7 @@ def configs(broker, body):
             return pack("h", 42) + text(refusal) + pack("b", kind) + text(name) + array([])
         changed = [(key, value, FROM_TOPIC if kind == TOPIC else FROM_BROKER)
                    for key, value in dict(overrides.get((kind, name), {})).items()]
-        entries = [text(key) + text(value) + pack("?b?", False, source, value is None) + array([])
+        entries = [text(key) + text(value) + pack("?b?", False, source, value in (None, "hunter2")) + array([])
                    for key, value, source in settings_of(broker, kind, name) + changed if not errors[name]]
         return pack("h", errors[name]) + text(None) + pack("b", kind) + text(name) + array(entries)
 

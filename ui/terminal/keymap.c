@@ -128,6 +128,7 @@ const char *keymap_place(uint64_t where)
 	case IN_REPORTING: return "A run and its report";
 	case IN_ANY_EVENT: return "Events and an event";
 	case IN_ANY_TOPIC: return "Topics and a topic";
+	case IN_ANY_BROKER: return "Brokers and a broker";
 	case IN_ANY_GROUP: return "Groups and a group";
 	case IN_PEEKING: return "A group and a record";
 	case IN_RETAINING: return "Topics, a topic and a log dir";

@@ -172,6 +172,9 @@ struct broker {
 	char *settings_why;
 	struct kafka_config settings; /* in force on it (DescribeConfigs), those that kafops looks at */
 	int32_t min_isr;          /* min.insync.replicas among them, -1 unknown */
+	struct fact description_fact; /* only with ASK_BROKER_CONFIGS */
+	char *description_why;
+	struct broker_description description;
 };
 
 static inline struct since broker_known_since(const struct broker *br) { return br->recalled.at.ms ? br->recalled : (struct since){ br->since, br->since_exact }; }

@@ -17,6 +17,14 @@ struct broker_settings {
 };
 void broker_settings_fini(struct broker_settings *settings);
 
+/* All settings of a broker, with their sources. */
+struct broker_description {
+	struct arena *ar;
+	struct reported_config *v; /* sorted by key */
+	size_t n;
+};
+void broker_description_fini(struct broker_description *description);
+
 struct topic_config {
 	char *topic;
 	char *why;    /* the broker refused; NULL: it didn't */

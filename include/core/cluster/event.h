@@ -225,6 +225,7 @@ struct event {
 		struct metadata_answer *metadata; /* sorted (metadata_sort) */
 		struct disks *disks;
 		struct broker_settings settings;
+		struct broker_description description;
 		struct topic_configs topic_configs;
 		struct reassigning_list reassigning; /* absent: the controller is too old to say */
 		struct queue_answer queue;

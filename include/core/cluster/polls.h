@@ -19,7 +19,9 @@ enum {
 #define POLL(id, ...) ASK_##id = 1 << POLL_##id,
 #define PART POLL
 #include "core/cluster/reads.def"
-	ASK_ALL = (1 << POLL_KINDS) - 1
+	/* These polls are sent only for a view or a command that names them in its `.asks`. */
+	ASK_IF_DECLARED = ASK_BROKER_CONFIGS,
+	ASK_ALL = ((1 << POLL_KINDS) - 1) & ~ASK_IF_DECLARED
 };
 
 struct poll_subject {

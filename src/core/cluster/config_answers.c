@@ -10,6 +10,12 @@ void broker_settings_fini(struct broker_settings *settings)
 	kafka_config_fini(&settings->defaults);
 }
 
+void broker_description_fini(struct broker_description *description)
+{
+	arena_free(&description->ar);
+	*description = (struct broker_description){ 0 };
+}
+
 void topic_configs_fini(struct topic_configs *configs)
 {
 	for (size_t i = 0; i < configs->n; i++) {

@@ -88,6 +88,8 @@ static void broker_free(struct model *md, struct broker *br)
 	md->cl.n_links_up -= br->link.state == LINK_UP;
 	kafka_config_fini(&br->settings);
 	mem_free(&br->settings_why);
+	broker_description_fini(&br->description);
+	mem_free(&br->description_why);
 	broker_info_fini(&br->info);
 	kafka_config_fini(&br->config);
 	mem_free(&br->config_why);

@@ -37,6 +37,7 @@ static void forget_broker(struct model *md, struct broker *br)
 	kafka_config_fini(&br->settings);
 	br->settings_fact = (struct fact){ .know = KNOW_UNKNOWN };
 	mem_free(&br->settings_why);
+	br->description_fact = (struct fact){ .know = KNOW_UNKNOWN };
 	br->min_isr = -1;
 	if (br->reg.source != SOURCE_BROKERS)
 		return;

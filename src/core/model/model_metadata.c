@@ -679,6 +679,18 @@ void model_broker_settings(struct model *md, struct event *ev)
 	model_judge_led(md, br->id, ev);
 }
 
+void model_broker_description(struct model *md, struct event *ev)
+{
+	struct broker *br = model_broker_need(md, ev->id);
+
+	br->description_fact = model_fact(ev);
+	model_text_take(&br->description_why, &ev->why);
+	broker_description_fini(&br->description);
+	br->description = ev->u.description;
+	ev->u.description = (struct broker_description){ 0 };
+	md->bits |= CHG_METADATA;
+}
+
 void model_brokers_asked(struct model *md, struct event *ev)
 {
 	md->cl.asked_fact = model_fact(ev);

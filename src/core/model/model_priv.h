@@ -89,6 +89,7 @@ enum { MODEL_PART = 2000 }; /* partitions */
 bool model_metadata_part(struct model *md, struct event *ev);
 void model_reassigning(struct model *md, struct event *ev);
 void model_broker_settings(struct model *md, struct event *ev);
+void model_broker_description(struct model *md, struct event *ev);
 void model_brokers_asked(struct model *md, struct event *ev);
 /* The state node was read: what the brokers said is another's word, or the same. */
 void model_reported_meets_state(struct partition *pt);

@@ -73,13 +73,18 @@ static bool has_login_in_url(const char *value)
 }
 
 /* Whatever the name is: a login, a key, a password in a list of options, or what PasswordEncoder wrote. */
-static bool is_secret_value(const char *value)
+bool zk_value_is_secret(const char *value)
 {
 	static const char *const words[] = {
 		"LoginModule", "PRIVATE KEY-----", "encryptedPassword", "password=", "password:", "passwd=", "secret=", "stored_key=", NULL
 	};
 
 	return has_any(value, words) || has_login_in_url(value);
+}
+
+bool zk_setting_is_secret(const char *key, const char *value)
+{
+	return is_secret_name(key) || zk_value_is_secret(value);
 }
 
 /*
@@ -122,7 +127,7 @@ const char *zk_setting_shown(enum zk_entity entity, const char *key, const char 
 {
 	/* Any setting of a plug-in may be a secret. Kafka's DescribeConfigs hides them, too. */
 	bool is_unknown = entity == ZK_ENTITY_BROKER && !is_known_to_brokers(without_listener(key));
-	bool is_secret = is_unknown || is_secret_name(key) || is_secret_value(value);
+	bool is_secret = is_unknown || zk_setting_is_secret(key, value);
 
 	return value[0] != '\0' && is_secret ? mask : value;
 }

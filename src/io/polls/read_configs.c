@@ -158,6 +158,12 @@ static struct event *decode_settings(
 	return ev;
 }
 
+static void censor_settings(
+	struct wire_writer *wr, const struct read_answer *answer, const struct event *ev)
+{
+	wire_configs_censor(wr, answer->version, answer->rd);
+}
+
 const struct poll_type poll_settings = {
 	.read.api = WIRE_DESCRIBE_CONFIGS,
 	.read.target = READ_TO_EACH,
@@ -167,11 +173,86 @@ const struct poll_type poll_settings = {
 	.read.forbidden_alone = "this login needs DESCRIBE_CONFIGS on the cluster",
 	.read.encode = encode_settings,
 	.read.decode = decode_settings,
+	.read.censor = censor_settings,
 	/* A broker applies a change some time after its answer. */
 	.pace = { .every = 60000, .after_change = 20, .repeat_often = 5000 },
 	.pace_alone = { .every = 30000, .often = 2000, .after_change = 20 },
 	.hint_apart = 2000,
 	.often_with = ASK_DISKS,
+	.follows_reconnect = true,
+};
+
+static void encode_broker_configs(struct wire_writer *wr, const struct read_request *request)
+{
+	char name[16];
+	struct wire_config_query query = { .type = WIRE_RESOURCE_BROKER, .name = name };
+
+	str_printf(name, sizeof(name), "%d", (int)request->broker);
+	wire_configs_encode(wr, request->version, &query, 1, false);
+}
+
+static struct reported_config broker_config_of(const struct wire_config *from, struct arena *ar)
+{
+	struct reported_config config = { .key = arena_strdup(ar, from->name) };
+
+	config.is_sensitive = wire_config_is_secret(from);
+	if (config.is_sensitive)
+		config.value = SETTING_HIDDEN;
+	else if (from->value)
+		config.value = arena_strdup(ar, from->value);
+	if (from->is_default)
+		config.source = CONFIG_OF_KAFKA;
+	else if (from->source >= WIRE_SOURCE_BROKER && from->source <= WIRE_SOURCE_STATIC)
+		config.source = (enum config_source)from->source;
+	return config;
+}
+
+static int config_cmp(const void *a, const void *b)
+{
+	const struct reported_config *x = a, *y = b;
+
+	return strcmp(x->key, y->key);
+}
+
+static struct broker_description description_of(const struct wire_config_resource *resource)
+{
+	struct broker_description out = { .ar = arena_new(0), .n = resource->n_configs };
+
+	out.v = arena_alloc(out.ar, out.n * sizeof(*out.v));
+	for (size_t i = 0; i < out.n; i++)
+		out.v[i] = broker_config_of(&resource->configs[i], out.ar);
+	qsort(out.v, out.n, sizeof(*out.v), config_cmp);
+	return out;
+}
+
+static struct event *decode_broker_configs(
+	const struct read_answer *answer, struct arena *scratch, struct err *err)
+{
+	struct wire_configs body;
+
+	if (!wire_configs_decode(answer->rd, answer->version, scratch, &body, err))
+		return NULL;
+	const struct wire_config_resource *own = body.resources;
+
+	if (body.n_resources > 0 && own->error != WIRE_NO_ERROR)
+		return read_error(answer, own->error, own->message, err);
+	if (body.n_resources == 0 || own->n_configs == 0)
+		return read_event(answer, "the broker's answer is empty");
+	struct event *ev = read_event(answer, NULL);
+
+	ev->u.description = description_of(own);
+	return ev;
+}
+
+/* All settings with their sources, for core/configs/comparison.h. */
+const struct poll_type poll_broker_configs = {
+	.read.api = WIRE_DESCRIBE_CONFIGS,
+	.read.target = READ_TO_EACH,
+	.read.forbidden = "this login needs DESCRIBE_CONFIGS on the cluster",
+	.read.encode = encode_broker_configs,
+	.read.decode = decode_broker_configs,
+	.read.censor = censor_settings,
+	.pace = { .every = 10000 },
 	.follows_reconnect = true,
 };
 

@@ -62,6 +62,14 @@ static bool is_guard_busy(const struct schedule *sched)
 	return false;
 }
 
+static bool is_turned_on(const struct schedule *sched, const struct slot *slot)
+{
+	unsigned ask = 1u << slot->kind;
+	bool is_declared = (ask & ASK_IF_DECLARED) && slot->timer.is_often;
+
+	return (sched->polls & ask) || is_declared;
+}
+
 bool slot_is_due(const struct schedule *sched, const struct slot *slot, mono_ms now)
 {
 	enum poll_when when = slot->type->when;
@@ -77,7 +85,7 @@ bool slot_is_due(const struct schedule *sched, const struct slot *slot, mono_ms 
 			now.ms >= due_at(sched, slot).ms;
 	if (kraft_has_newer_view(sched, slot))
 		return !slot->is_open;
-	if (slot->is_open || !(sched->polls >> slot->kind & 1) ||
+	if (slot->is_open || !is_turned_on(sched, slot) ||
 		(slot->is_first_over && slot->n_left == 0 && (sched->once || !is_watched)))
 		return false;
 	/* Without ZooKeeper, Metadata of no topic still shows the brokers and the controller. */

@@ -69,6 +69,7 @@ static void the_manual_lists_every_field_in_order(void **state)
 	assert_documented("reset\\-offsets", cmd_reset_offsets.fields);
 	assert_documented("configs", cmd_configs.fields);
 	assert_documented("configs with a change", cmd_alter_configs.fields);
+	assert_documented("configs of brokers", cmd_broker_configs.fields);
 	assert_documented("add\\-partitions", cmd_add_partitions.fields);
 	assert_documented("rescue", cmd_rescue.fields);
 	assert_documented("peek", cmd_peek.fields);

@@ -65,11 +65,38 @@ static void what_is_not_an_answer_is_refused_with_its_place(void **unused)
 	answer_end(&an);
 }
 
+static void assert_censored(int16_t version, const char *hex)
+{
+	struct wire_writer wr;
+	struct wire_reader rd;
+	struct wire_configs cf;
+	struct answer an;
+
+	answer_begin(&an, WIRE_DESCRIBE_CONFIGS, version, hex);
+	wire_writer_init(&wr, WIRE_FRAME_MAX_BYTES);
+	wire_configs_censor(&wr, version, &an.rd);
+	wire_reader_init(&rd, wr.data, wr.n, an.rd.is_flexible);
+	assert_true(wire_configs_decode(&rd, version, an.ar, &cf, &an.err));
+	assert_string_equal(cf.resources[0].configs[0].name, "a");
+	assert_true(cf.resources[0].configs[0].is_default);
+	assert_null(cf.resources[0].configs[0].value);
+	wire_writer_fini(&wr);
+	answer_end(&an);
+}
+
+static void a_censored_answer_decodes_without_its_secret(void **unused)
+{
+	assert_censored(0, "00000021 00000001 00000000 00000001 0000 ffff 04 0001 31 00000001 0001 61 0001 78 00 01 01");
+	assert_censored(3, "00000028 00000001 00000000 00000001 0000 ffff 04 0001 31 00000001 0001 61 0001 78 00 05 01 00000000 09 ffff");
+	assert_censored(4, "0000001e 00000001 00 00000000 02 0000 00 04 02 31 02 02 61 02 78 00 05 01 01 09 00 00 00 00");
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_request_is_the_bytes_of_the_schema),
 		cmocka_unit_test(a_default_is_known_in_every_version),
+		cmocka_unit_test(a_censored_answer_decodes_without_its_secret),
 		cmocka_unit_test(what_is_not_an_answer_is_refused_with_its_place),
 	};
 
