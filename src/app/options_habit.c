@@ -44,7 +44,7 @@ enum use {
 	HABIT_LACKING  /* kafops can't do it; `here` says what to do */
 };
 
-static const char only_topics[] = "kafops has only the configs of topics. Use kafka-configs, or see kafops throttles";
+static const char only_topics[] = "kafops configs changes only topics, and lists broker settings with --broker ID or --broker all. Use kafka-configs for the rest";
 static const char no_creation[] = "kafops creates no topics. Use kafka-topics --create";
 static const char no_group_deletion[] =
 	"kafops deletes no groups. Use kafka-consumer-groups --delete, or remove the offsets with kafops reset-offsets --delete-offsets";
@@ -83,7 +83,6 @@ static const struct habit {
 	{ "--entity-name", CONFIGS, HABIT_OPTION, "--topic" },
 	{ "--entity-type", ANY, HABIT_LACKING, only_topics },
 	{ "--entity-default", ANY, HABIT_LACKING, only_topics },
-	{ "--broker", CONFIGS, HABIT_LACKING, only_topics },
 	{ "--broker-defaults", ANY, HABIT_LACKING, only_topics },
 	{ "--broker-logger", ANY, HABIT_LACKING, only_topics },
 	{ "--user", CONFIGS, HABIT_LACKING, only_topics },
@@ -132,6 +131,7 @@ struct command_line {
 	size_t n_names;
 	bool is_changed, is_unclear, is_dry_run, alters;
 	bool has_bare_name, has_topic_word, has_partitions;
+	bool has_broker_type, names_broker;
 };
 
 bool options_has_partitions(const char *topic)
@@ -188,13 +188,15 @@ static size_t split_words(struct command_line *ln, int argc, const char *const *
 }
 
 /* Notes what changes the meaning of other words. */
-static void survey_word(struct command_line *ln, const char *name)
+static void survey_word(struct command_line *ln, const char *name, const char *value)
 {
 	for (size_t i = 0; i < sizeof(signs) / sizeof(signs[0]); i++)
 		if (str_same(signs[i].typed, name) && signs[i].subject > ln->subject)
 			ln->subject = signs[i].subject;
 	ln->is_dry_run |= str_same(name, "--dry-run");
 	ln->alters |= str_same(name, "--alter");
+	ln->has_broker_type |= str_same(name, "--entity-type") && str_same(value, "brokers");
+	ln->names_broker |= str_same(name, "--broker");
 }
 
 static void take_command(struct command_line *ln, const char *name)
@@ -284,8 +286,13 @@ static bool take_special(struct command_line *ln, struct typed_word word)
 		add_option(ln, "--add-config", word.value);
 		return true;
 	}
+	if (str_same(word.name, "--entity-name") && ln->has_broker_type) {
+		add_option(ln, "--broker", word.value);
+		ln->names_broker = true;
+		return true;
+	}
 	if (str_same(word.name, "--entity-type"))
-		return str_same(word.value, "topics");
+		return str_same(word.value, "topics") || str_same(word.value, "brokers");
 	return str_same(word.name, "--execute") && ln->is_dry_run;
 }
 
@@ -319,6 +326,19 @@ static bool only_reads(const struct command_line *ln)
 	return true;
 }
 
+/* Without a name, kafka-configs describes all topics or brokers. */
+static void complete_configs(struct command_line *ln)
+{
+	bool is_of_brokers = ln->has_broker_type || ln->names_broker;
+
+	if (is_of_brokers && !only_reads(ln))
+		ln->lack = only_topics;
+	else if (is_of_brokers && !ln->names_broker)
+		add_option(ln, "--broker", "all");
+	else if (!is_of_brokers && ln->n_names == 0 && only_reads(ln))
+		strbuf_put(&ln->topics, ".*");
+}
+
 static void rewrite(struct command_line *ln, int argc, const char *const *argv)
 {
 	static const char *const commands[] = { [CONFIGS] = "configs", [GROUPS] = "groups", [OFFSETS] = "reset-offsets", [RUNS] = "reassign" };
@@ -326,7 +346,7 @@ static void rewrite(struct command_line *ln, int argc, const char *const *argv)
 	size_t n = split_words(ln, argc, argv, typed);
 
 	for (size_t i = 0; i < n; i++)
-		survey_word(ln, typed[i].name);
+		survey_word(ln, typed[i].name, typed[i].value);
 	for (size_t i = 0; i < n; i++)
 		take_word(ln, typed[i]);
 	bool lacks_command = ln->command == NULL || (ln->alters && str_same(ln->command, "topics"));
@@ -335,9 +355,8 @@ static void rewrite(struct command_line *ln, int argc, const char *const *argv)
 		ln->command = commands[ln->subject];
 		ln->is_changed = true;
 	}
-	/* Without a name, kafka-configs describes all topics. */
-	if (str_same(ln->command, "configs") && ln->n_names == 0 && only_reads(ln))
-		strbuf_put(&ln->topics, ".*");
+	if (str_same(ln->command, "configs"))
+		complete_configs(ln);
 }
 
 /* The same words, checked as a command line. */

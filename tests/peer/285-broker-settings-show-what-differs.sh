@@ -64,7 +64,9 @@ is 'a console reads all settings only while they are on view' "$(requests all-ke
 keys g c
 ok 'c shows the answer first' wait_text 'Broker 1: 3 settings differ between the 3 brokers  '
 ok '... and the other value' screen_has -E '^> num.io.threads +8 +default +yes: 16 on 2'
-keys c
+keys Enter
+ok 'Enter shows the whole value of each broker' screen_has -E 'VALUE +16$'
+keys q c
 ok 'another c shows all brokers' screen_has -E 'num.io.threads +2 +16 +broker +yes'
 state "${usual[@]}" down-2 shrunk
 ok 'a broker that stops is named' wait_text 'The settings of broker 2 are unknown'

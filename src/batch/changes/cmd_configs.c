@@ -21,7 +21,9 @@ static bool check_list_usage(const struct batch_job *job, struct err *err)
 			"which change? Write --add-config, --delete-config or --undo");
 	return job->pattern ||
 		err_set(err, ERR_USAGE,
-			"which topics? Write --topic PATTERN, or --topic '.*' for all");
+			"which topics? Write --topic PATTERN, or --topic '.*' for all. For "
+			"brokers, "
+			"write --broker all");
 }
 
 static void list_topic(struct batch_job *job, const struct topic *tp)

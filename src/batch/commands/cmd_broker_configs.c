@@ -8,7 +8,7 @@
 #include "core/configs/configs.h"
 #include "view/brokers/comparison_text.h"
 
-enum { CELL_COLUMNS = 46 };
+enum { CELL_COLUMNS = 34 };
 
 /* ---- a change is left to Kafka's tool ---- */
 

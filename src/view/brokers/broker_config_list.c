@@ -24,9 +24,9 @@ static const char *brokers_text(const struct item *it, const struct ids *brokers
 }
 
 /* "604800000 (7d)" */
-static const char *readable_value(const struct item *it, const struct reported_config *config)
+static const char *readable_value(const struct reported_config *config, struct arena *ar)
 {
-	const char *with_unit = config_value_text(config->key, config->value, it->ar);
+	const char *with_unit = config_value_text(config->key, config->value, ar);
 
 	if (!config->value)
 		return "(not set)";
@@ -34,7 +34,7 @@ static const char *readable_value(const struct item *it, const struct reported_c
 		return "(empty)";
 	if (with_unit == config->value)
 		return config->value;
-	return item_printf(it, "%s (%s)", config->value, with_unit);
+	return arena_printf(ar, "%s (%s)", config->value, with_unit);
 }
 
 /* "yes: 16 on 2,3" names the values that have no row, because their brokers aren't selected. */
@@ -50,8 +50,8 @@ static const char *difference_text(const struct item *it)
 
 		if (other->selected.n > 0 || !variants_differ(row->variant, other))
 			continue;
-		strbuf_printf(&text, "%s %s on %s", separator, readable_value(it, &other->config),
-			brokers_text(it, &other->brokers));
+		strbuf_printf(&text, "%s %s on %s", separator,
+			readable_value(&other->config, it->ar), brokers_text(it, &other->brokers));
 		separator = ";";
 	}
 	return strbuf_to_arena(&text, it->ar);
@@ -81,7 +81,7 @@ static struct value get_value(const struct item *it)
 
 	if (it->form == FORM_DATA)
 		return value_text(config->value);
-	return value_text(readable_value(it, config));
+	return value_text(readable_value(config, it->ar));
 }
 
 static struct value get_source(const struct item *it)
@@ -143,6 +143,47 @@ static const struct field fields[] = {
 	{ 0 },
 };
 
+/* ---- one setting, with the whole value of each broker ---- */
+
+static void put_variants(struct page *page, const struct compared_setting *setting)
+{
+	for (size_t i = 0; i < setting->n_variants; i++) {
+		const struct setting_variant *variant = &setting->variants[i];
+		const char *brokers = ids_listed(&variant->brokers, UINT32_MAX, page->text);
+
+		page_text(page, "BROKERS", brokers, CELL_HEADING);
+		page_text(page, "VALUE", readable_value(&variant->config, page->text), CELL_NORMAL);
+		page_text(page, "SOURCE", config_source_name(variant->config.source), CELL_NORMAL);
+		page_gap(page);
+	}
+}
+
+static void describe_setting(struct view *view)
+{
+	struct page *page = &view->page;
+	struct broker_comparison cmp;
+
+	comparison_init(&cmp, view->cl, &(struct ids){ 0 });
+	view_title(view, "%s", view->arg);
+	view_empty(view, "No broker reports this setting now.");
+	for (size_t i = 0; i < cmp.n_settings; i++)
+		if (str_same(cmp.settings[i].key, view->arg))
+			put_variants(page, &cmp.settings[i]);
+	for (size_t i = 0; i < cmp.n_gaps; i++)
+		page_text(
+			page, "NOTE", comparison_gap_text(&cmp.gaps[i], page->text), CELL_DEGRADED);
+	comparison_fini(&cmp);
+}
+
+static const struct view_type setting_page = {
+	.tab = "brokers",
+	.where = IN_BROKER_CONFIG,
+	.asks = ASK_BROKER_CONFIGS,
+	.is_text = true,
+	.describe = describe_setting,
+	.label_columns = 8,
+};
+
 /* ---- the list ---- */
 
 static void close_view(struct view *view)
@@ -177,6 +218,14 @@ static const char *key_of(const struct item *it, int32_t *partition)
 	const struct comparison_row *row = row_of(it);
 
 	return item_printf(it, "%s/%d", row->setting->key, row->variant->selected.v[0]);
+}
+
+static bool enter(const struct view *view, const char *key, struct view_target *to)
+{
+	struct item it;
+
+	return view_item(view, key, &it) &&
+		view_target_set(to, &setting_page, row_of(&it)->setting->key);
 }
 
 /* As a line of server.properties. */
@@ -255,6 +304,7 @@ const struct view_type broker_config_list = {
 	.close = close_view,
 	.rebuild_on = CHG_BROKERS | CHG_LINKS | CHG_METADATA,
 	.describe = describe,
+	.enter = enter,
 	.copy = copy,
 	.fields = fields,
 	.noun = "row",
