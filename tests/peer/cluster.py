@@ -123,6 +123,7 @@ TOPIC, BROKER = 2, 4
 FROM_TOPIC, FROM_BROKER, FROM_CLUSTER, FROM_FILE, FROM_DEFAULT = 1, 2, 3, 4, 5
 RATE = "follower.replication.throttled.rate"
 LEADERLESS = {1: [3], 2: [3], 3: []}  # the eligible replicas; broker 4 was the last leader
+SENSITIVE = (None, "hunter2")  # unlike Kafka, these brokers send the value of a password
 PAGE = 2
 DEFAULTS = {"cleanup.policy": "delete", "leader.replication.throttled.replicas": "",
             "max.message.bytes": "100", "min.insync.replicas": "1", "note": "", "retention.bytes": "-1",
@@ -512,7 +513,7 @@ def configs(broker, body):
             return pack("h", 42) + text(refusal) + pack("b", kind) + text(name) + array([])
         changed = [(key, value, FROM_TOPIC if kind == TOPIC else FROM_BROKER)
                    for key, value in dict(overrides.get((kind, name), {})).items()]
-        entries = [text(key) + text(value) + pack("?b?", False, source, value in (None, "hunter2")) + array([])
+        entries = [text(key) + text(value) + pack("?b?", False, source, value in SENSITIVE) + array([])
                    for key, value, source in settings_of(broker, kind, name) + changed if not errors[name]]
         return pack("h", errors[name]) + text(None) + pack("b", kind) + text(name) + array(entries)
 

@@ -55,8 +55,6 @@ struct broker_comparison {
 	size_t n_different, n_hidden; /* settings */
 };
 
-/* Reads "3,4", or "all", which gives no ids. */
-bool comparison_parse_brokers(const char *text, struct ids *named);
 /* Without named ids, all brokers are selected. */
 void comparison_init(
 	struct broker_comparison *cmp, const struct cluster *cl, const struct ids *named);

@@ -7,7 +7,6 @@
 #include "base/array.h"
 #include "base/str.h"
 #include "core/configs/configs.h"
-#include "core/health/whatif.h"
 
 /* ---- whether a setting differs ---- */
 
@@ -243,12 +242,6 @@ static void add_rows(struct broker_comparison *cmp, const struct compared_settin
 		if (row.variant->selected.n > 0)
 			*array_push(cmp->rows, cmp->n_rows, cmp->cap_rows) = row;
 	}
-}
-
-bool comparison_parse_brokers(const char *text, struct ids *named)
-{
-	*named = (struct ids){ 0 };
-	return str_same(text, "all") || whatif_parse_nodes(text, named);
 }
 
 void comparison_init(

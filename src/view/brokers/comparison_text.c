@@ -3,10 +3,17 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/health/whatif.h"
 
 enum { LISTED_MAX = 8 };
 
-const char *comparison_brokers_text(const struct ids *brokers, struct arena *ar)
+bool comparison_parse_brokers(const char *text, struct ids *named)
+{
+	*named = (struct ids){ 0 };
+	return str_same(text, "all") || whatif_parse_nodes(text, named);
+}
+
+static const char *brokers_text(const struct ids *brokers, struct arena *ar)
 {
 	const char *noun = brokers->n == 1 ? "broker" : "brokers";
 
@@ -41,15 +48,14 @@ const char *comparison_headline(const struct broker_comparison *cmp, struct aren
 const char *comparison_gap_text(const struct comparison_gap *gap, struct arena *ar)
 {
 	return arena_printf(ar, "The settings of %s are unknown: %s",
-		comparison_brokers_text(&gap->brokers, ar), gap->why);
+		brokers_text(&gap->brokers, ar), gap->why);
 }
 
 const char *comparison_unknown_ids_text(const struct broker_comparison *cmp, struct arena *ar)
 {
 	if (cmp->unknown_ids.n == 0)
 		return NULL;
-	return arena_printf(
-		ar, "The cluster lists no %s.", comparison_brokers_text(&cmp->unknown_ids, ar));
+	return arena_printf(ar, "The cluster lists no %s.", brokers_text(&cmp->unknown_ids, ar));
 }
 
 const char *comparison_hidden_text(const struct broker_comparison *cmp, struct arena *ar)
