@@ -14,8 +14,8 @@
 #include "core/change/check.h"
 #include "core/change/intents.h"
 #include "core/change/port_write.h"
-#include "core/removal/removal.h"
 #include "core/pattern/policy.h"
+#include "core/removal/removal.h"
 #include "tests/lib/fixture.h"
 #include "tests/lib/unit.h"
 
