@@ -157,8 +157,10 @@ static void labels_fit_into_eighty_columns(void **state)
 		for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++) {
 			const struct action_row *ar = keymap_row(a);
 
-			if (ar->where == IN_CANCELLING && places[p] == IN_TOPIC)
+			if (ar->where == IN_CANCELLING && (places[p] & (IN_TOPIC | IN_BROKER)))
 				continue; /* it displaces another key, but only during a move */
+			if (a == ACTION_UNREGISTER)
+				continue; /* the same, but only on a retired broker */
 			if ((ar->where & places[p]) && *ar->label && a != ACTION_COMMAND && (a != ACTION_REASSIGN || places[p] != IN_TOPICS))
 				columns += strcspn(ar->keys, " ") + 1 + utf8_columns(ar->label) + 1;
 		}
