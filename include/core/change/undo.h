@@ -4,6 +4,8 @@
  *
  * The undo is the command's `inverse`, with `before` and `after` of each item swapped. So the
  * inverse needs an `obstacle` that leaves an item out unless its `before` is the current value.
+ * An undo doesn't call `select`. Set what the journal lacks, such as `removal`, in `complete` or
+ * `adapt_undo`.
  */
 #ifndef CORE_CHANGE_UNDO_H
 #define CORE_CHANGE_UNDO_H

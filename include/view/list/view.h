@@ -8,7 +8,8 @@
  * To add a column, add a getter and a row to the list's table of fields (view/list/field.h).
  * To print it in batch too, give it a JSON name and append that to `fields` in the command's file.
  * To add a list, write one file like src/view/moves/throttle_list.c. Then add a row each to
- * views.def, to local.mk and, for its `:` command, to ui/terminal/actions.def.
+ * views.def, which gives the IN_* bit for `where`, and to src/view/local.mk. A VIEW row in
+ * ui/terminal/actions.def gives it a `:` command.
  * Thread: UI thread; pure.
  */
 #ifndef VIEW_LIST_VIEW_H
