@@ -109,7 +109,7 @@ static void log_in(struct user *user)
 	policy_init(&user->opt.policy);
 	user->opt.policy.operate = true;
 	operate_init(&user->op, &user->opt, &user->ss);
-	user->rn = runner_new(&user->opt, &user->op, NULL);
+	user->rn = runner_new(&user->opt, &user->op);
 }
 
 static void log_out(struct user *user)
