@@ -17,10 +17,10 @@ enum {
 	NEED_LAG = 1 << 0,          /* members, commits, and the ends of their logs */
 	NEED_AGES = 1 << 1,         /* of unread records, and the retention of their topics */
 	NEED_PAST = 1 << 2,         /* the tail of OFFSETS_TOPIC */
-	NEED_SUSPECT_PAST = 1 << 3, /* the same, if the group has lag and makes no progress */
+	NEED_SUSPECT_PAST = 1 << 3, /* that tail, if the group has lag and makes no progress */
 	NEED_STANDSTILLS = 1 << 4,  /* the next record of each partition that stands still */
 	NEED_NEXT_RECORDS = 1 << 5, /* of each partition with lag; with `edits`, if it is at risk */
-	NEED_SKIPPED_RECORDS = 1 << 6, /* the same in each round, however many and however large */
+	NEED_SKIPPED_RECORDS = 1 << 6, /* the next records in each round, without a limit */
 	NEED_NEXT_DELETION = 1 << 7,   /* what retention deletes next, for `group` and `topics` */
 	NEEDS_OF_GROUPS = (1 << 8) - 1,
 

@@ -220,8 +220,8 @@ static bool needs_sizes(const struct session *ss)
 	const struct need_list *needs = session_needs(ss);
 	bool follows_writes =
 		needs_every(needs, NEED_OFFSETS) > 0 && session_cluster(ss)->traffic->has_writes;
-	bool repeats_forecast =
-		needs_have(needs, NEED_FORECAST) && needs_every(needs, NEEDS_OF_GROUPS) > 0;
+	bool repeats_forecast = needs_have(needs, NEED_FORECAST) &&
+		needs_have(needs, NEED_NEXT_RECORDS) && needs_every(needs, NEEDS_OF_GROUPS) > 0;
 
 	return needs_have(needs, NEED_RATES) || follows_writes || repeats_forecast;
 }

@@ -385,14 +385,22 @@ struct traffic_step *round_next(
 	return step;
 }
 
+/* In offsets that cost the brokers as much. */
+static size_t cost_of_edits(const struct need_list *needs)
+{
+	const struct need *need;
+	size_t cost = 0;
+
+	for (size_t at = 0; (need = need_next(needs, NEED_FORECAST, &at));)
+		cost += need->edits.n * OFFSETS_PER_EDIT;
+	return cost;
+}
+
 dur_ms round_interval(const struct traffic *tr, const struct need_list *needs)
 {
 	dur_ms every = needs_every(needs, NEEDS_OF_FULL_ROUNDS);
-	size_t size = tr->n_offsets + tr->n_groups;
-	const struct need *need;
+	size_t size = tr->n_offsets + tr->n_groups + cost_of_edits(needs);
 
-	for (size_t at = 0; (need = need_next(needs, NEED_FORECAST, &at));)
-		size += need->edits.n * OFFSETS_PER_EDIT;
 	return larger(every, every * (int64_t)size / OFFSETS_PER_INTERVAL);
 }
 
@@ -406,9 +414,11 @@ dur_ms round_topics_interval(const struct cluster *cl, const struct need_list *n
 			every = dur_sooner(every, need->every);
 	if (every < 0)
 		return 0;
+	dur_ms least = larger(every, every * (int64_t)cost_of_edits(needs) / OFFSETS_PER_INTERVAL);
+
 	if (!needs_have(needs, NEED_RATES) && !cl->traffic->has_writes)
-		return every;
-	return larger(every, every * (int64_t)cl->n_partitions / PARTITIONS_PER_INTERVAL);
+		return least;
+	return larger(least, every * (int64_t)cl->n_partitions / PARTITIONS_PER_INTERVAL);
 }
 
 /* ---- tails ---- */

@@ -182,6 +182,17 @@ static void only_a_new_subject_begins_a_round(void **unused)
 	assert_false(take_request_for_round());
 }
 
+static void many_edits_make_short_rounds_rarer(void **unused)
+{
+	struct config_edit edits[600];
+	struct need need = { .facts = NEED_FORECAST, .every = 3000, .edits = { edits, 600 } };
+
+	for (size_t i = 0; i < need.edits.n; i++)
+		edits[i] = (struct config_edit){ "orders", "max.message.bytes", "200" };
+	session_need(ss, &left_pane, need);
+	assert_int_equal(round_topics_interval(fixture_cluster(fl->fx), session_needs(ss)), 30000);
+}
+
 static void a_hidden_pane_costs_nothing(void **unused)
 {
 	show(&left_pane, &partition_list, "orders");
@@ -225,6 +236,7 @@ UNIT_MAIN()
 		CLAIM(the_freshest_need_sets_the_pace),
 		CLAIM(only_a_new_subject_begins_a_round),
 		CLAIM(a_hidden_pane_costs_nothing),
+		CLAIM(many_edits_make_short_rounds_rarer),
 		CLAIM(the_console_declares_only_the_view_that_it_shows),
 	};
 
