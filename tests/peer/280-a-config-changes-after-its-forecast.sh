@@ -66,6 +66,9 @@ id=$(last_id)
 set_on t0 1 --add-config note=2 >/dev/null
 is 'after another change, an undo is refused' "$(execute '.items[] | [.error, .value]' --undo "$id")" '3 ["config-changed","2"]'
 
+is "another cluster's name refuses a change that needs no name" \
+    "$(execute '.items[].error' --topic t5 --expect-count 1 --expect-cluster other --add-config max.message.bytes=200)" \
+    '3 "--expect-cluster"'
 is 'many topics need the name of the cluster to lose records' \
     "$(execute '[.items[].error] | unique' --topic 't[2-9].' --expect-count 80 --add-config retention.ms=1h)" '3 ["--expect-cluster"]'
 set_on t4 1 --add-config cleanup.policy=compact >/dev/null

@@ -96,6 +96,14 @@ static bool wait_a_turn(struct batch_change *bc)
 	return batch_wait(bc->job, BATCH_NO_DEADLINE, CHANGE_TURN_MS);
 }
 
+static void warn_if_late(struct batch_change *bc)
+{
+	if (operate_is_late(bc->op))
+		batch_warn(bc->job,
+			"the brokers didn't answer within %s. Allow more time with --timeout",
+			UNITS_LIMIT(bc->job->opt->timeout));
+}
+
 /* False: the change has ended before its check. */
 static bool await_check(struct batch_change *bc)
 {
@@ -120,10 +128,7 @@ static bool await_check(struct batch_change *bc)
 		batch_warn(job, "%s", UNSENT(.event = "Interrupted"));
 		return false;
 	}
-	if (operate_is_late(bc->op))
-		batch_warn(job,
-			"the brokers didn't answer within %s. Allow more time with --timeout",
-			UNITS_LIMIT(job->opt->timeout));
+	warn_if_late(bc);
 	job->has_failed |= bc->op->step != FLOW_CHECKED;
 	return bc->op->step == FLOW_CHECKED;
 }
@@ -215,10 +220,13 @@ static const char *why_miscounted(const struct batch_change *bc, const struct co
 static bool is_expected(struct batch_change *bc, const struct command_words *words)
 {
 	const char *why = why_miscounted(bc, words);
+	struct command_facts fa = operate_facts(bc->op);
+	bool checks_name = words->cluster || bc->job->opt->expect_cluster;
 
 	if (why) {
 		bc->unfit = count_option(bc->job->command->change);
-	} else if (words->cluster != NULL && !names_cluster(bc->job, words->cluster)) {
+	} else if (checks_name &&
+		!names_cluster(bc->job, command_cluster_name(bc->cm->text, &fa))) {
 		bc->unfit = "--expect-cluster";
 		why = arena_printf(bc->cm->text,
 			"%s --expect-cluster NAME, with the name from line 1 of the console.",
@@ -357,6 +365,7 @@ static void await_in_force(struct batch_change *bc)
 	operate_stop_waiting(bc->op);
 	if (!bc->op->unconfirmed)
 		return;
+	warn_if_late(bc);
 	batch_warn(bc->job, "%s", bc->op->unconfirmed);
 	bc->has_failed = true;
 }
