@@ -333,6 +333,8 @@ static void complete_configs(struct command_line *ln)
 
 	if (is_of_brokers && !only_reads(ln))
 		ln->lack = only_topics;
+	else if (is_of_brokers && ln->has_bare_name)
+		ln->lack = "kafops configs has no filter for settings. Write kafops configs --broker ID --all | grep NAME";
 	else if (is_of_brokers && !ln->names_broker)
 		add_option(ln, "--broker", "all");
 	else if (!is_of_brokers && ln->n_names == 0 && only_reads(ln))

@@ -33,7 +33,7 @@ is 'TSV has the same items' "$(alone configs --broker 2 --output tsv | head -2 |
 printed 1 >/dev/null
 is 'the table begins with the answer' "$(head -1 "$scratch/answer.log")" \
     "3 settings differ between the 3 brokers. kafops can't compare 2 hidden values."
-ok '... and names the other value' warns '^1 +num.io.threads +8 +default +yes: 16 on 2$'
+ok '... and names the other value' warns '^1 +num.io.threads +8 +default +yes: broker 2 has 16$'
 
 for fault in 'down-2:the broker is down' 'dead-2:.*closed' 'paused-2:.*answer' 'forbid-2:.*DESCRIBE_CONFIGS'; do
     state "${usual[@]}" "${fault%%:*}"
@@ -63,7 +63,7 @@ poll has_requests settings 3
 is 'a console reads all settings only while they are on view' "$(requests all-keys)" 0
 keys g c
 ok 'c shows the answer first' wait_text 'Broker 1: 3 settings differ between the 3 brokers  '
-ok '... and the other value' screen_has -E '^> num.io.threads +8 +default +yes: 16 on 2'
+ok '... and the other value' screen_has -E '^> num.io.threads +8 +default +yes: broker 2 has 16'
 keys Enter
 ok 'Enter shows the whole value of each broker' screen_has -E 'VALUE +16$'
 keys q c
@@ -79,4 +79,6 @@ console_start 80x24 replay "$scratch/trace" --speed 100
 wait_text 'brokers'
 keys 3 : && answer 'settings 3'
 ok 'a replay shows the settings' wait_text -E 'sasl.jwks.url +\(hidden\) +static'
+is "a setting's name is a usage error" "$(printed 2 log.retention)" 2
+ok '... that says how to find the setting' warns 'broker ID --all \| grep NAME'
 done_testing

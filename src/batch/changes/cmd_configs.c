@@ -22,8 +22,7 @@ static bool check_list_usage(const struct batch_job *job, struct err *err)
 	return job->pattern ||
 		err_set(err, ERR_USAGE,
 			"which topics? Write --topic PATTERN, or --topic '.*' for all. For "
-			"brokers, "
-			"write --broker all");
+			"brokers, write --broker all");
 }
 
 static void list_topic(struct batch_job *job, const struct topic *tp)

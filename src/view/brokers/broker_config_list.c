@@ -37,7 +37,7 @@ static const char *readable_value(const struct reported_config *config, struct a
 	return arena_printf(ar, "%s (%s)", config->value, with_unit);
 }
 
-/* "yes: 16 on 2,3" names the values that have no row, because their brokers aren't selected. */
+/* "yes: broker 2 has 16" names the values of the brokers that aren't selected. */
 static const char *difference_text(const struct item *it)
 {
 	const struct comparison_row *row = row_of(it);
@@ -50,8 +50,13 @@ static const char *difference_text(const struct item *it)
 
 		if (other->selected.n > 0 || !variants_differ(row->variant, other))
 			continue;
-		strbuf_printf(&text, "%s %s on %s", separator,
-			readable_value(&other->config, it->ar), brokers_text(it, &other->brokers));
+		const char *brokers = brokers_text(it, &other->brokers);
+		const char *value = readable_value(&other->config, it->ar);
+
+		if (other->brokers.n == 1)
+			strbuf_printf(&text, "%s broker %s has %s", separator, brokers, value);
+		else
+			strbuf_printf(&text, "%s %s have %s", separator, brokers, value);
 		separator = ";";
 	}
 	return strbuf_to_arena(&text, it->ar);
