@@ -3,7 +3,7 @@
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 
-brokers_up orders
+brokers_up t0
 state groups commit-ignored
 is 'batch fails in part if the cluster does not show an accepted change' \
     "$(answer_of '.items[].action' reset-offsets --group billing --all-topics --to-latest --operate --execute --expect-partitions 1)" \
@@ -24,4 +24,10 @@ wait_text '40 -> 100'
 keys Enter
 answer 1
 ok 'the console has the same warning as batch' wait_text "can't confirm 1 offset"
+
+state kraft movable groups mixed-replicas emptied
+console_start --bootstrap-server "$address" --operate --view groups
+wait_text billing
+keys /billing Enter o earliest Enter
+ok 'a reset by key says that it omits an empty partition' wait_text 'Empty partitions without an offset'
 done_testing

@@ -80,6 +80,7 @@ The words in FOLDER/state take effect with the next request:
   many-groups       ... and 50,000 groups like billing
   hide-others       ... and the login may describe no other group
   invented          ... and a member claims 250,000 partitions
+  emptied           ... and each log starts at its end
   all-stopped       ... and no group has a member
   quota             ... and ListGroups asks for a pause. A request that ignores it is logged as "early"
   loading           ... and the coordinator is loading
@@ -645,6 +646,8 @@ def offsets(broker, body):
         found = (-1, -1) if wanted > now else (now - (99 - offset) * 1000, offset)
         if wanted >= 0 and offset >= 20 and has("future-record"):
             found = (now + 86400000, 20)
+        if wanted == -2 and has("emptied"):
+            found = (-1, 100)
         if wanted == -2 and has("trimmed"):
             found = (-1, 45)
         if wanted >= 0 and has("undated"):

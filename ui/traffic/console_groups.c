@@ -49,9 +49,31 @@ static bool is_in_scope(const struct reset_ui *ui, const struct group_partition 
 		(!ui->topic || str_same(ui->topic, pa->log->topic));
 }
 
+/* A partition without records and without a commit has no row. NULL: no topic has one. */
+static const char *topic_with_omissions(
+	const struct cluster *cl, const struct reset_ui *ui, const struct consumer_group *gr)
+{
+	const char *checked = NULL;
+
+	for (size_t i = 0; ui->rows.n == 0 && i < gr->n_parts; i++) {
+		const char *topic = gr->parts[i].log->topic;
+
+		if (topic == checked || !is_in_scope(ui, &gr->parts[i]))
+			continue;
+		const struct topic *tp = cluster_topic_find(cl, topic);
+
+		for (size_t k = 0; tp && k < tp->n_parts; k++)
+			if (!group_partition_find(gr, topic, tp->parts[k].id))
+				return topic;
+		checked = topic;
+	}
+	return NULL;
+}
+
 static void add_items(struct command *cm, const struct cluster *cl, const struct reset_ui *ui,
 	const struct consumer_group *gr)
 {
+	const char *omitted = topic_with_omissions(cl, ui, gr);
 	bool is_exact = true;
 
 	for (size_t i = 0; i < ui->rows.n; i++)
@@ -66,6 +88,11 @@ static void add_items(struct command *cm, const struct cluster *cl, const struct
 			reset_time_text((wall_ms){ ui->reset.target.n }, cm->text));
 	else if (!is_exact)
 		cm->note = "A target outside the log becomes the log's start or end.";
+	else if (omitted)
+		cm->note = arena_printf(cm->text,
+			"Empty partitions without an offset are left out. To include them, use "
+			"kafops reset-offsets --topic %s.",
+			omitted);
 }
 
 static enum select_result select_items(void *ctx, struct command **cm);

@@ -21,7 +21,7 @@ enum danger { DANGER_REVERSIBLE = 1, DANGER_DISRUPTIVE, DANGER_DESTROYS };
 
 /* What a command does to the topics of its items. guards.c guards them accordingly. */
 enum topic_effect {
-	EFFECT_NONE,         /* that protection covers: moves, elections, resets and rescues */
+	EFFECT_NONE,         /* not guarded: moves, elections, resets and rescues */
 	EFFECT_DELETES,      /* the check also gets an appraisal and the earlier requests */
 	EFFECT_EDITS_CONFIG, /* an item's `removal` says whether that removes records */
 	EFFECT_ADDS_PARTITIONS
@@ -152,9 +152,9 @@ struct command_ops {
 	/* Optional. For a request without an answer: what shows it as done, or NULL. */
 	const char *(*evidence)(
 		const struct command_item *it, const struct cluster *cl, struct arena *ar);
-	/* Optional, as a pair. The cluster shows an accepted item; the warning if `n` never show.
-	 */
+	/* Optional. Whether the cluster shows an accepted item. */
 	bool (*is_in_force)(const struct command_item *it, const struct cluster *cl);
+	/* With `is_in_force`. The warning if `n` items never appear. */
 	const char *(*unconfirmed)(
 		const struct command *cm, const struct cluster *cl, size_t n, struct arena *ar);
 };

@@ -204,7 +204,7 @@ static void take_items(struct operate *op)
 	if (cm->ops->complete)
 		cm->ops->complete(cm, &fa);
 	if (cm->ops->reads_again && op->order.is_confirmed) {
-		begin_read(op, cm, PHASE_CHECK);
+		begin_read(op, cm, PHASE_SEND);
 		enter(op, FLOW_SELECTED);
 	} else {
 		check(op);

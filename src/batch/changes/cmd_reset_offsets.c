@@ -374,7 +374,7 @@ static void explain(struct batch_change *bc)
 		return;
 	if (words->warning)
 		batch_note(job, "%s", words->warning);
-	if (job->opt->reset.kind == RESET_SKIP_RECORD && bc->cm->n_items == 1)
+	if (job->opt->skips_record && bc->cm->n_items == 1)
 		batch_note(job,
 			"Each run of --skip-record skips another record. --to-offset %s skips only "
 			"this one.",
