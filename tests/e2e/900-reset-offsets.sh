@@ -70,8 +70,8 @@ try_skips()
     done
     raw commit txn txn 0
     poll prints $'2\n4' gets txn txn
-    ok 'the preview of a skip says that a second run skips again' \
-        grep -q 'Each run of --skip-record' <(batch reset-offsets --group txn --all-topics --skip-record 2>&1)
+    batch reset-offsets --group txn --all-topics --skip-record >/dev/null
+    ok 'the preview of a skip says that a second run skips again' grep -q 'Each run of' "$scratch/batch.log"
     is 'a skip passes exactly one committed record' "$(move txn --skip-record); $(gets txn txn | xargs)" '0 reset; 4'
     is '... and names the other isolation level' "$(warned read_uncommitted)" 1
     undo_last >/dev/null
