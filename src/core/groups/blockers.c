@@ -10,6 +10,18 @@ static bool has_flag(const struct partition *pt, uint32_t flags)
 	return pt && (pt->flags & PT_KNOWN) && (pt->flags & flags);
 }
 
+/* A first round can end before the topic's config is read. */
+static bool may_be_under_min(const struct partition *pt)
+{
+	return has_flag(pt, PT_UNDER_MIN) ||
+		(has_flag(pt, PT_UNDER) && has_flag(pt, PT_MIN_UNKNOWN));
+}
+
+static bool lacks_replicas(const struct cluster *cl)
+{
+	return cluster_unwritable_partitions(cl) > 0 || topic_count(&cl->totals, PT_UNDER) > 0;
+}
+
 bool group_lacks_coordinator(const struct cluster *cl, const struct consumer_group *gr)
 {
 	return has_flag(group_home(cl, gr->name), PT_OFFLINE | PT_NO_LEADER);
@@ -40,7 +52,7 @@ static bool awaits_high_watermark(const struct group_partition *pa)
 void query_blockers(struct next_step *ns, const struct consumer_group *gr)
 {
 	bool is_read = group_is_running(gr);
-	bool has_faults = cluster_unwritable_partitions(ns->cl) > 0;
+	bool has_faults = lacks_replicas(ns->cl);
 	bool has_standstill = false;
 
 	for (size_t i = 0; i < gr->n_parts; i++) {
@@ -54,7 +66,7 @@ void query_blockers(struct next_step *ns, const struct consumer_group *gr)
 
 		if (may_be_held)
 			query_log(ns, tp, pa->log->partition, TRAFFIC_STABLE_ENDS, 0);
-		if (has_flag(topic_partition_find(tp, pa->log->partition), PT_UNDER_MIN))
+		if (may_be_under_min(topic_partition_find(tp, pa->log->partition)))
 			query_log(ns, tp, pa->log->partition, TRAFFIC_LEADER_ENDS, 0);
 		has_standstill |= stands_still;
 	}
@@ -67,7 +79,7 @@ void query_blockers(struct next_step *ns, const struct consumer_group *gr)
 enum group_blocker blocker_of(
 	const struct cluster *cl, const struct consumer_group *gr, const struct group_partition *pa)
 {
-	bool has_faults = cluster_unwritable_partitions(cl) > 0;
+	bool has_faults = lacks_replicas(cl);
 	const struct partition *pt = NULL;
 
 	if (pa->is_left)
@@ -76,7 +88,7 @@ enum group_blocker blocker_of(
 		pt = cluster_partition_find(cl, pa->log->topic, pa->log->partition);
 	if (has_flag(pt, PT_OFFLINE | PT_NO_LEADER))
 		return BLOCKED_BY_NO_LEADER;
-	if (has_flag(pt, PT_UNDER_MIN) && awaits_high_watermark(pa))
+	if (may_be_under_min(pt) && awaits_high_watermark(pa))
 		return BLOCKED_BY_MIN_ISR;
 	if (!pa->has_unread)
 		return BLOCKED_BY_NOTHING;
