@@ -10,130 +10,18 @@
 #include "ui/terminal/canvas.h"
 #include "ui/dispatch.h"
 #include "ui/plan/planner.h"
-#include "ui/runs/runs.h"
+#include "ui/key_line.h"
+#include "ui/top_lines.h"
 #include "ui/terminal/layout.h"
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
 #include "view/topics/preview_text.h"
 #include "view/polled/polled_text.h"
 
-/* "9lkx3A", "STALE 9999 s", "reading 43 %": what comes after doesn't jump. */
-enum { FRAME_CLUSTER_COLUMNS = 6, FRAME_CONN_COLUMNS = 12 };
 /* A line of an opened thing's head is wrapped to so many lines, where the content is so high. */
 enum { FRAME_HEAD_LINES = 3, FRAME_WRAP_HEIGHT = 16, FRAME_TABLE_MIN = 3 };
 /* What is left beside a note for what is typed. */
 enum { FRAME_ANSWER_COLUMNS = 12, FRAME_CHOICE_MAX = 4 };
-
-static unsigned frame_cell(unsigned style)
-{
-	switch (style) {
-	case CELL_WRONG: return STYLE_WRONG;
-	case CELL_DEGRADED: return STYLE_DEGRADED;
-	case CELL_BUSY: return STYLE_BUSY;
-	case CELL_DIM:
-	case CELL_OLD: return STYLE_DIM;
-	default: return STYLE_NORMAL;
-	}
-}
-
-/* ---- line 1 ------------------------------------------------------------------ */
-
-enum { PIECE_NAME, PIECE_CLUSTER, PIECE_WHERE, PIECE_BROKERS, PIECE_CTRL, PIECE_CONN, PIECE_MODE, PIECE_CLOCK, PIECES };
-
-struct frame_piece {
-	char full[STATUS_WORD_MAX], brief[STATUS_WORD_MAX];
-	unsigned style;
-};
-
-/* Where it is connected: the whole connect string, or its first server and the chroot. */
-static void frame_where(const char *zookeeper, struct frame_piece *fp)
-{
-	const char *chroot = strchr(zookeeper, '/');
-	size_t n = strcspn(zookeeper, ",/");
-
-	str_printf(fp->full, STATUS_WORD_MAX, "%.40s%s", zookeeper, strlen(zookeeper) > 40 ? "..." : "");
-	str_printf(fp->brief, STATUS_WORD_MAX, "%.*s%s%.20s", n < 24 ? (int)n : 24, zookeeper, zookeeper[n] == ',' ? ",.." : "",
-		   chroot ? chroot : "");
-}
-
-static unsigned frame_tint(const char *tint)
-{
-	static const char *const tints[] = { "red", "green", "yellow", "blue", "magenta", "cyan" };
-
-	for (unsigned i = 0; tint && i < sizeof(tints) / sizeof(tints[0]); i++)
-		if (!strcmp(tint, tints[i]))
-			return STYLE_TINT + i;
-	return STYLE_STRONG;
-}
-
-static void frame_status_texts(const struct console *co, struct frame_piece fp[PIECES])
-{
-	const struct cluster *cl = session_cluster(co->ss);
-
-	str_printf(fp[PIECE_NAME].full, STATUS_WORD_MAX, "kafops");
-	status_name(cl, &co->opt->policy, fp[PIECE_CLUSTER].full, fp[PIECE_CLUSTER].brief);
-	fp[PIECE_CLUSTER].style = frame_tint(co->opt->tint);
-	frame_where(session_address(co->ss), &fp[PIECE_WHERE]);
-	fp[PIECE_BROKERS].style = frame_cell(status_brokers(cl, fp[PIECE_BROKERS].full, fp[PIECE_BROKERS].brief));
-	fp[PIECE_CTRL].style = frame_cell(status_controller(cl, fp[PIECE_CTRL].full, fp[PIECE_CTRL].brief));
-	fp[PIECE_CONN].style = frame_cell(zktext_state(cl, session_mono(co->ss), fp[PIECE_CONN].full));
-	if (session_replay(co->ss).is_replay) { /* the recorded connection is no longer live */
-		str_printf(fp[PIECE_CONN].full, STATUS_WORD_MAX, "REPLAY %s", UNITS_DUR(session_replay(co->ss).at));
-		fp[PIECE_CONN].style = STYLE_STRONG;
-	}
-	str_printf(fp[PIECE_MODE].full, STATUS_WORD_MAX, "%s", status_mode(cl, &co->opt->policy));
-	fp[PIECE_MODE].style = status_operates(cl, &co->opt->policy) ? STYLE_OPERATE : STYLE_NORMAL;
-	str_printf(fp[PIECE_CLOCK].full, STATUS_WORD_MAX, "%s", UNITS_CLOCK(session_now(co->ss)));
-}
-
-static void frame_status(const struct console *co, const struct layout *lo)
-{
-	static const struct { uint8_t brief_at, drop_at; } steps[PIECES] = {
-		[PIECE_WHERE] = { 1, 2 }, [PIECE_NAME] = { 0, 3 }, [PIECE_CLOCK] = { 0, 4 }, [PIECE_BROKERS] = { 5, 0 },
-		[PIECE_CTRL] = { 6, 8 }, [PIECE_CONN] = { 7, 0 }, [PIECE_CLUSTER] = { 9, 0 },
-	};
-	struct frame_piece fp[PIECES] = { 0 };
-	struct layout_piece lp[PIECES] = { 0 };
-
-	frame_status_texts(co, fp);
-	for (size_t i = 0; i < PIECES; i++) {
-		lp[i].full = canvas_columns(fp[i].full);
-		lp[i].brief = fp[i].brief[0] ? canvas_columns(fp[i].brief) : lp[i].full;
-		lp[i].brief_at = steps[i].brief_at;
-		lp[i].drop_at = steps[i].drop_at;
-		lp[i].to_right = i == PIECE_CLOCK;
-	}
-	if (lp[PIECE_CLUSTER].full < FRAME_CLUSTER_COLUMNS)
-		lp[PIECE_CLUSTER].full = lp[PIECE_CLUSTER].brief = FRAME_CLUSTER_COLUMNS;
-	if (lp[PIECE_CONN].full < FRAME_CONN_COLUMNS)
-		lp[PIECE_CONN].full = FRAME_CONN_COLUMNS;
-	layout_line(lp, PIECES, lo->width);
-	for (size_t i = 0; i < PIECES; i++)
-		if (lp[i].x >= 0)
-			canvas_put(lp[i].x, lo->status, lp[i].is_brief ? lp[i].brief : lp[i].full, fp[i].style,
-				   lp[i].is_brief && fp[i].brief[0] ? fp[i].brief : fp[i].full);
-}
-
-/* ---- lines 2 and 3 ------------------------------------------------------------- */
-
-static void frame_views(struct console *co, const struct layout *lo)
-{
-	const struct screen *sc = screens_top(&co->st);
-	char note[STATUS_TEXT_MAX], brief[STATUS_WORD_MAX];
-	int x, w;
-
-	status_replay_state(co->ss, session_cluster(co->ss), session_mono(co->ss), note, brief);
-	if (!session_replay(co->ss).is_replay)
-		status_dirs_age(session_cluster(co->ss), session_mono(co->ss), note, brief);
-	if (sc->frozen) {
-		str_printf(note, sizeof(note), "PAUSED at %s, P resumes", UNITS_CLOCK(sc->frozen_at));
-		str_printf(brief, sizeof(brief), "PAUSED");
-	}
-	x = tabs_paint(co, lo->views, lo->width - (*brief ? canvas_columns(brief) + 1 : 0));
-	w = canvas_columns(note) <= lo->width - x ? canvas_columns(note) : canvas_columns(brief);
-	if (w > 0 && w <= lo->width - x)
-		canvas_put_right(lo->width - w, lo->views, w, sc->frozen ? STYLE_WRONG : STYLE_NORMAL, w == canvas_columns(note) ? note : brief);
-}
 
 /* Bytes of a title that fit: what doesn't goes piece by piece, from the last. */
 static size_t frame_title_len(const char *title, int width)
@@ -184,9 +72,9 @@ static void frame_title(const struct console *co, const struct layout *lo)
 	}
 	if (!str_copyn(text, sizeof(text), tb->title, frame_title_len(tb->title, lo->width - x)))
 		text[0] = '\0';
-	title = x - 1 + canvas_put(x, lo->title, lo->width - x, tb->title_styled ? STYLE_NORMAL : frame_cell(tb->title_style), text);
+	title = x - 1 + canvas_put(x, lo->title, lo->width - x, tb->title_styled ? STYLE_NORMAL : canvas_style_of(tb->title_style), text);
 	if (tb->title_styled && str_copyn(text, sizeof(text), tb->title, tb->title_styled))
-		canvas_put(x, lo->title, canvas_columns(text), frame_cell(tb->title_style), text);
+		canvas_put(x, lo->title, canvas_columns(text), canvas_style_of(tb->title_style), text);
 	if (sc->type->is_text && tb->n_rows > sc->tw.page)
 		str_printf(right, sizeof(right), "lines %zu to %zu of %zu", sc->tw.top + 1, sc->tw.top + sc->tw.page, tb->n_rows);
 	else
@@ -241,9 +129,9 @@ static int frame_head(const struct console *co, const struct screen *sc, const s
 	char banner[STATUS_TEXT_MAX];
 
 	if (!frame_is_view(sc) && frame_banner(co, banner) && room > 0)
-		used += frame_paragraph(y, lo->width, 1, frame_cell(screen_table(sc)->title_style), screen_table(sc)->title);
+		used += frame_paragraph(y, lo->width, 1, canvas_style_of(screen_table(sc)->title_style), screen_table(sc)->title);
 	for (size_t i = 0; i < n && used < room; i++)
-		used += frame_paragraph(y < 0 ? y : y + used, lo->width, most < room - used ? most : room - used, frame_cell(head[i].style),
+		used += frame_paragraph(y < 0 ? y : y + used, lo->width, most < room - used ? most : room - used, canvas_style_of(head[i].style),
 			head[i].text ? head[i].text : "");
 	return used;
 }
@@ -300,7 +188,7 @@ static void frame_preview(const struct console *co, const struct layout *lo)
 		int y = lo->content + lo->content_height - n + i;
 
 		canvas_put(0, y, 1, STYLE_NORMAL, "");
-		canvas_put(1, y, lo->width - 1, frame_cell(lines[i].style), lines[i].text);
+		canvas_put(1, y, lo->width - 1, canvas_style_of(lines[i].style), lines[i].text);
 	}
 }
 
@@ -347,10 +235,10 @@ static void frame_footer(const struct console *co, struct layout *lo)
 	if (footer.text.text) {
 		int used = frame_paragraph(-1, lo->width, lines - has_hint, 0, footer.text.text);
 
-		frame_paragraph(lo->message - has_hint - used, lo->width, used, frame_cell(footer.text.style), footer.text.text);
+		frame_paragraph(lo->message - has_hint - used, lo->width, used, canvas_style_of(footer.text.style), footer.text.text);
 	}
 	if (has_hint)
-		canvas_put(1, lo->message - 1, lo->width - 1, frame_cell(footer.hint.style), footer.hint.text);
+		canvas_put(1, lo->message - 1, lo->width - 1, canvas_style_of(footer.hint.style), footer.hint.text);
 }
 
 static void frame_foot(const struct console *co, struct layout *lo)
@@ -358,7 +246,7 @@ static void frame_foot(const struct console *co, struct layout *lo)
 	const struct view *view = screens_top(&co->st)->view;
 
 	for (size_t i = view->n_foot; i-- > 0 && lo->content_height > 2 * FRAME_TABLE_MIN;)
-		canvas_put(1, lo->content + --lo->content_height, lo->width - 1, frame_cell(view->foot[i].style), view->foot[i].text);
+		canvas_put(1, lo->content + --lo->content_height, lo->width - 1, canvas_style_of(view->foot[i].style), view->foot[i].text);
 }
 
 /* Paints the line editor over the cell that is being edited. False if there is none, or no room. */
@@ -456,74 +344,6 @@ static void frame_message(const struct console *co, const struct layout *lo)
 		frame_state(co, lo);
 }
 
-/* While a column is chosen. */
-static void frame_sort_keys(const struct layout *lo)
-{
-	static const struct { const char *key, *label; } keys[] = { { "Enter", "default order" }, { "Esc", "cancel" } };
-	int x = 0;
-
-	for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
-		x += canvas_put(x, lo->keys, lo->width - x, STYLE_STRONG, keys[i].key) + 1;
-		x += canvas_put(x, lo->keys, lo->width - x, STYLE_DIM, keys[i].label) + 3;
-	}
-}
-
-/* Its key is text now, and does nothing. */
-static bool frame_is_text(const struct console *co, enum action a)
-{
-	const char *at = keymap_row(a)->keys;
-	int32_t key;
-
-	return co->pr.kind == PROMPT_NONE && keymap_next_key(&at, &key) && console_key_is_text(co, key);
-}
-
-enum { FRAME_WIDE = 120 }; /* columns, from which the line of keys has room for rare ones */
-
-static void frame_keys(const struct console *co, const struct layout *lo)
-{
-	uint64_t where = co->pr.kind != PROMPT_NONE ? IN_PROMPT : console_where(co);
-	struct layout_piece lp[LAYOUT_PIECES_MAX] = { 0 };
-	struct { char key[16]; const char *label; } fk[LAYOUT_PIECES_MAX];
-	uint8_t step = LAYOUT_PIECES_MAX;
-	size_t n = 0;
-
-	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT && n < LAYOUT_PIECES_MAX; a++) {
-		const struct action_row *ar = keymap_row(a);
-		bool clears = a == ACTION_ESCAPE && screens_top(&co->st)->qu.text[0];
-		bool cancels = a == ACTION_ESCAPE && frame_is_text(co, ACTION_BACK);
-		bool is_next = (a == ACTION_DELETE || a == ACTION_REASSIGN || a == ACTION_ELECT) && co->marked.topics > 0;
-		bool selects = screens_top(&co->st)->view->selection.n > 0 ? a == ACTION_RUN_CANCEL || a == ACTION_REASSIGN : a == ACTION_SELECT_ROW && (where & IN_MOVES);
-		bool writes = a == ACTION_WRITE && (where & IN_EVENTS);
-		bool keep = a == ACTION_HELP || a == ACTION_BACK || writes || clears || cancels || is_next || selects || where == IN_PROMPT;
-
-		if (!(ar->where & where) || !(*ar->label || clears || cancels || writes) || !console_key_works(co, a) || !planner_key_works(co, a) || !runs_key_works(co, a) || frame_is_text(co, a))
-			continue;
-		if (lo->width < FRAME_WIDE &&
-			(a == ACTION_PLAN_TIMETABLE || a == ACTION_PLAN_GIVE_WAY ||
-				a == ACTION_RUN_TIMETABLE || a == ACTION_RUN_GIVE_WAY))
-			continue;
-		if (co->pr.kind == PROMPT_CONFIRM && (a == ACTION_LINE_COMPLETE || a == ACTION_LINE_OLDER))
-			continue;
-		fk[n].label = a == ACTION_BACK && co->st.n == 1 ? "quit" : clears ? "show all" : cancels ? "cancel" : writes ? "write" : ar->label;
-		str_printf(fk[n].key, sizeof(fk[n].key), "%.*s", (int)strcspn(ar->keys, " "), ar->keys);
-		if (a == ACTION_RUN_THROTTLE && (where & IN_PROGRESS))
-			str_printf(fk[n].key, sizeof(fk[n].key), "+ - %s", ar->keys);
-		lp[n].full = canvas_columns(fk[n].key) + 1 + canvas_columns(fk[n].label);
-		/* The topics' line has room for only one of s and R at 80 columns. */
-		lp[n].drop_at = keep ? 0 : a == ACTION_SORT && (where & IN_TOPICS) ? 1 : step--;
-		n++;
-	}
-	layout_line(lp, n, lo->width);
-	for (size_t i = 0; i < n; i++) {
-		int w = canvas_columns(fk[i].key);
-
-		if (lp[i].x < 0)
-			continue;
-		canvas_put(lp[i].x, lo->keys, w, STYLE_STRONG, fk[i].key);
-		canvas_put(lp[i].x + w + 1, lo->keys, lp[i].full - w - 1, STYLE_DIM, fk[i].label);
-	}
-}
-
 /* ---- all of it ------------------------------------------------------------------------- */
 
 static void frame_too_small(const struct layout *lo)
@@ -558,17 +378,13 @@ void frame_paint(struct console *co)
 		frame_footer(co, &lo);
 		frame_foot(co, &lo);
 		frame_sync(co, &lo);
-		frame_status(co, &lo);
-		frame_views(co, &lo);
+		top_lines_paint(co, &lo);
 		frame_title(co, &lo);
 		frame_content(co, &lo);
 		frame_preview(co, &lo);
 		frame_sort(co, &lo);
 		frame_message(co, &lo);
-		if (co->is_sorting)
-			frame_sort_keys(&lo);
-		else
-			frame_keys(co, &lo);
+		key_line_paint(co, &lo);
 	}
 	canvas_end();
 }

@@ -27,6 +27,10 @@ libui_a_SOURCES = \
 	ui/dispatch.h \
 	ui/frame.c \
 	ui/frame.h \
+	ui/key_line.c \
+	ui/key_line.h \
+	ui/top_lines.c \
+	ui/top_lines.h \
 	ui/plan/planner.c \
 	ui/plan/planner.h \
 	ui/plan/planner_draft.c \

@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "view/list/table.h"
 
 enum { CANVAS_PAIR_WRONG = 1, CANVAS_PAIR_DEGRADED, CANVAS_PAIR_BUSY, CANVAS_PAIR_PLACE, CANVAS_PAIR_TINT };
 
@@ -225,4 +226,16 @@ void canvas_end(void)
 void canvas_repaint(void)
 {
 	clearok(curscr, TRUE);
+}
+
+unsigned canvas_style_of(unsigned style)
+{
+	switch (style) {
+	case CELL_WRONG: return STYLE_WRONG;
+	case CELL_DEGRADED: return STYLE_DEGRADED;
+	case CELL_BUSY: return STYLE_BUSY;
+	case CELL_DIM:
+	case CELL_OLD: return STYLE_DIM;
+	default: return STYLE_NORMAL;
+	}
 }

@@ -28,6 +28,9 @@ enum canvas_style {
 	STYLE_CURSOR      /* reversed, without a colour: the cursor row */
 };
 
+/* The canvas_style for an enum cell_style. */
+unsigned canvas_style_of(unsigned style);
+
 void canvas_init(bool ascii, bool color);
 void canvas_begin(void);
 void canvas_end(void);

@@ -66,7 +66,7 @@ struct view {
 	/* The current update. */
 	struct query qu;
 	wall_ms now;
-	int height;       /* the rows that fit on the screen; 0 if unknown */
+	int height;       /* the lines of its pane, below the rule; 0 if unknown */
 	bool is_ascii;    /* the terminal has no other characters */
 	uint32_t reasons; /* CHG_* and VIEW_* */
 	bool is_built;
@@ -107,14 +107,33 @@ struct row_span {
 	size_t first, n;
 };
 
+/* The lines that a pane wants below its rule, with its head and its column titles. */
+struct pane_lines {
+	int least, most; /* with most 0, it has nothing to show */
+};
+
+/* One pane, or two side by side. */
+struct pane_row {
+	const struct view_type *left, *right;
+};
+
 /* Every view needs `tab`, `where` and `describe`. Other members may be left out. */
 struct view_type {
 	const char *name;   /* of the overview's line that opens it, if there is one */
 	const char *tab;    /* the entry that is highlighted in the line of views */
 	uint64_t where;     /* IN_*: decides which keys work */
 	bool is_text;       /* scrolls without a cursor */
-	bool is_dense;      /* a page whose rows follow its head without an empty line */
+	bool is_dense;      /* its rows follow its head, without column titles or an empty line */
 	bool reads_journal; /* needs view->journal in every update */
+
+	/* On a large terminal, a view may use one of these three. */
+	bool has_details;             /* a second pane shows what Enter opens */
+	const struct view_type *side; /* a narrow pane at its right, opened with the same `arg` */
+	const struct pane_row *panes; /* these replace it; the last row is empty */
+	bool fills_screen;            /* it has no progress pane */
+	/* For one of `panes`, and for the progress pane. Must not depend on view->height. The
+	 * default asks for the head and all rows, or for one line if there are none. */
+	struct pane_lines (*lines)(const struct view *view);
 
 	/* While it is shown, the polls of `asks` (ASK_*) are sent more often, and the session
 	 * serves what `needs` adds. view/list/view_needs.h has the usual needs. */
