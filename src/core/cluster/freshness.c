@@ -38,13 +38,22 @@ static const struct staleness no_controller_or_wrong_map = {
 	"kafops can't check it. Check --map-address and the tunnel, or use --proxy."
 };
 
+static bool has_ended_an_attempt(const struct link_info *link)
+{
+	bool is_first = link->tries <= 1 && !link->last_answer.ms && !link->error[0];
+
+	if (link->state == LINK_CONNECTING && is_first)
+		return false;
+	return link->address[0] != '\0';
+}
+
 /* On KRaft, a bootstrap server can answer all that a batch command needs. */
 static bool has_lost_brokers(const struct cluster *cl)
 {
 	bool has_tried = !behaviour_of(cl)->has_quorum;
 
 	for (size_t i = 0; cl->n_links_up == 0 && i < cl->n_brokers; i++)
-		has_tried |= cl->brokers[i]->link.address[0] != '\0';
+		has_tried |= has_ended_an_attempt(&cl->brokers[i]->link);
 	return cl->n_links_up == 0 && has_tried;
 }
 

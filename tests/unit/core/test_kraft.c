@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "core/cluster/cluster.h"
 #include "core/model/model.h"
+#include "tests/lib/fixture.h"
 #include "tests/lib/unit.h"
 
 static struct model *model;
@@ -103,6 +104,36 @@ static void a_new_log_with_lower_offsets_is_followed(void **unused)
 	assert_int_equal(model_cluster(model)->kraft.newest, 7);
 }
 
+static const char *doubt_with_link(struct fixture *fx, struct link_info link)
+{
+	struct event *ev = event_at(EV_LINK, NULL, fx->at);
+
+	link.is_kraft = true;
+	ev->u.link = mem_dup(&link, sizeof(link));
+	model_apply(fx->md, ev);
+	return cluster_cache_doubt(fixture_cluster(fx));
+}
+
+static void a_first_connection_in_progress_leaves_the_view_live(void **unused)
+{
+	struct link_info link = { .state = LINK_CONNECTING, .tries = 1, .address = "kafka1:9092" };
+	struct fixture *fx = fixture_new();
+
+	model_set_mode(fx->md, MODE_BROKERS);
+	fixture_said(fx,
+		"lives 1\n"
+		"says orders 0 leader=1 replicas=1 isr=1\n"
+		"metadata 1 all controller=1\n"
+		"asked");
+	assert_null(doubt_with_link(fx, link));
+	link.state = LINK_FAILED;
+	assert_string_equal(doubt_with_link(fx, link), "no answer from the brokers");
+	link.state = LINK_CONNECTING;
+	link.tries++;
+	assert_string_equal(doubt_with_link(fx, link), "no answer from the brokers");
+	fixture_free(&fx);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, start, stop)
 
 UNIT_MAIN()
@@ -114,6 +145,7 @@ UNIT_MAIN()
 		TEST(a_standstill_without_the_quorum_is_unexplained),
 		TEST(a_broker_that_advances_too_slowly_lags),
 		TEST(a_new_log_with_lower_offsets_is_followed),
+		TEST(a_first_connection_in_progress_leaves_the_view_live),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
