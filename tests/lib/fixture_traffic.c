@@ -210,6 +210,8 @@ static void answer_log(
 		find_time(fl, of->time, one);
 	else if (of->kind == TRAFFIC_STARTS)
 		one->offset = fl->start[of->partition];
+	else if (of->kind == TRAFFIC_LEADER_ENDS && of->partition == 0)
+		one->offset = fl->end[0] + fl->unreplicated;
 	else
 		one->offset = is_held ? fl->open_transaction : fl->end[of->partition];
 }

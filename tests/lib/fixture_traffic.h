@@ -38,6 +38,7 @@ struct flow {
 	int writes_per_s[FLOW_PARTITIONS];
 	int64_t start[FLOW_PARTITIONS], end[FLOW_PARTITIONS];
 	int64_t open_transaction; /* the stable end of partition 0; 0: none */
+	int64_t unreplicated;     /* the records of partition 0 above its high watermark */
 	dur_ms clock_ahead;       /* of the producers */
 	int32_t silent_broker;
 	/* Of partition 0. The offsets from `from` are aborted records, and the last is a marker. */

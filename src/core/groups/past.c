@@ -20,6 +20,7 @@ struct past_reading {
 	dur_ms batch_gap; /* the shortest of its partitions, because quiet ones may be left out */
 	wall_ms progress; /* the last commit that raised an offset */
 	bool was_empty;   /* since then */
+	wall_ms emptied;  /* when the last member last left */
 	dur_ms pauses[2]; /* the last times without members between two such commits */
 };
 
@@ -71,8 +72,9 @@ static void take_commit(struct past_reading *re, const struct past_record *recor
 	if (!pa)
 		return;
 	struct last_commit *last = &re->last[pa - re->gr->parts];
+	bool spans_restart = last->at.ms <= re->emptied.ms && !re->gr->past.emptied.ms;
 
-	if (last->at.ms)
+	if (last->at.ms && !spans_restart)
 		re->batch_gap = dur_sooner(re->batch_gap, larger(record->at.ms - last->at.ms, 1));
 	if (!last->at.ms || last->offset < record->offset)
 		take_progress(re, record->at);
@@ -88,6 +90,7 @@ static void take_rebalance(struct past_reading *re, const struct past_record *re
 
 	re->was_empty |= record->n_members == 0;
 	past->emptied = record->n_members == 0 ? record->at : (wall_ms){ 0 };
+	re->emptied = wall_latest(re->emptied, past->emptied);
 	if (record->at.ms - past->rebalanced.ms > CALM_MS)
 		past->restless = record->at;
 	past->rebalanced = record->at;
@@ -102,6 +105,9 @@ static void end_reading(struct past_reading *re)
 	end_batch(re);
 	gr->past.pause = regular_pause(re);
 	gr->past.interval = gaps_interval(&re->gaps);
+	/* A job may commit only once per run. */
+	if (gr->type == GROUP_CLASSIC)
+		gr->past.interval = larger(gr->past.interval, gr->past.pause);
 	if (gr->past.interval > 0)
 		gr->gaps = (struct commit_gaps){ 0 };
 	for (size_t i = 0; i < gr->n_parts; i++) {

@@ -427,6 +427,43 @@ static void only_the_start_and_end_of_an_alarm_are_transitions(void **unused)
 	assert_int_equal(all->end, before + 1);
 }
 
+static void rebalance_to(int n_members)
+{
+	billing->n_members = n_members;
+	billing->restart_every_s = 1;
+	flow_pass(fl, 1);
+	billing->restart_every_s = 0;
+}
+
+static void the_time_before_a_restart_is_no_commit_interval(void **unused)
+{
+	flow_pass(fl, 5);
+	stop();
+	rebalance_to(0);
+	flow_pass(fl, 3600);
+	billing->commit_every_s = 1;
+	rebalance_to(1);
+	billing->commit_every_s = 0;
+	assert_becomes(GROUP_STUCK, 200);
+}
+
+static void held_records_show_before_the_min_isr_is_read(void **unused)
+{
+	fixture_said(fl->fx,
+		"lives 1 2\n"
+		"says " OFFSETS_TOPIC " 0 leader=1 replicas=1,2 isr=1,2\n"
+		"says orders 0 leader=1 replicas=1,2 isr=1\n"
+		"says orders 1 leader=2 replicas=1,2 isr=1,2\n"
+		"says orders 2 leader=1 replicas=1,2 isr=1,2\n"
+		"metadata 1 all controller=1");
+	flow_pass(fl, 10);
+	fl->unreplicated = 7;
+	flow_round(fl);
+	assert_true(cluster_partition_find(fixture_cluster(fl->fx), "orders", 0)->flags &
+		PT_MIN_UNKNOWN);
+	assert_int_equal(judged()->parts[0].blocker, BLOCKED_BY_MIN_ISR);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -462,6 +499,8 @@ UNIT_MAIN()
 		TEST(a_silent_leader_ends_no_alarm),
 		TEST(a_group_that_waited_for_its_coordinator_is_not_stuck),
 		TEST(only_the_start_and_end_of_an_alarm_are_transitions),
+		TEST(the_time_before_a_restart_is_no_commit_interval),
+		TEST(held_records_show_before_the_min_isr_is_read),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
