@@ -511,6 +511,8 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	world_open(&co->world, opt, ss, WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS | WORLD_EVENTS);
 	co->st.world = &co->world.facts;
 	co->world.facts.marks = co->marks = choice_new();
+	co->guide = (struct advice_guide){ .put_way = console_put_way, .ctx = co };
+	co->world.facts.guide = &co->guide;
 	planner_init(co);
 	runs_init(co);
 	console_open(co, first->type, NULL);

@@ -20,6 +20,7 @@
 #include "ui/console/tabs.h"
 #include "ui/views/screen.h"
 #include "ui/views/tablewin.h"
+#include "view/list/advice.h"
 #include "view/list/selection.h"
 #include "view/list/table.h"
 #include "view/plans/plan_input.h"
@@ -47,6 +48,7 @@ struct console {
 	const struct options *opt;
 	struct screens st;
 	struct world world;
+	struct advice_guide guide;
 	struct choice *marks;            /* topics */
 	struct choice_totals marked;     /* what they hold */
 	char *range_from;                /* the topic where a range begins; NULL: none does */
@@ -88,6 +90,9 @@ struct console {
 	struct arena *ar;                /* scratch */
 	struct arena *key_ar;            /* cleared before each action, so it lasts as long as a question */
 };
+
+/* console_guide.c: for struct advice_guide */
+bool console_put_way(void *ctx, const struct view *view, const char *action, const char *argument, struct strbuf *out);
 
 /* console_message.c */
 void console_say(struct console *co, bool is_bad, const char *fmt, ...) __attribute__((format(printf, 3, 4)));

@@ -25,6 +25,7 @@ struct world_facts {
 	const struct peek *peek;
 	const struct plan_form *form;
 	const struct run_form *run_form;
+	const struct advice_guide *guide; /* NULL in batch */
 };
 
 #endif
