@@ -100,6 +100,13 @@ struct copy_speed {
 	int64_t highest;             /* bytes per second; 0: not measured */
 };
 
+/* What a broker's out-of-sync replicas have received since all were in sync, or since it returned. */
+struct backfill {
+	struct rate_gauge gauge;
+	int64_t bytes;
+	dur_ms idle;                 /* since one of them last changed */
+};
+
 struct disks {
 	struct disk_dir *dirs;       /* sorted by path, each path once */
 	size_t n_dirs;
@@ -121,6 +128,7 @@ struct disks {
 	size_t n_growing, cap_growing;
 	double led_per_s, written_per_s;
 	struct copy_speed copy_speed;
+	struct backfill backfill;
 	int64_t moved_unseen;        /* bytes of the moves between dirs that began and ended since the answer before */
 };
 

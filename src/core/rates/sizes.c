@@ -15,6 +15,10 @@ struct size_comparison {
 	/* Of the replicas that reassignments add to the broker. */
 	int64_t copied;
 	bool has_copy, has_throttle;
+
+	/* Of its other replicas that are out of sync. */
+	int64_t backfilled;
+	bool has_backfill;
 };
 
 const struct replica_growth *replica_growth_find(
@@ -83,6 +87,32 @@ static void measure_copies(const struct size_comparison *cmp)
 	cmp->fresh->copy_speed = speed;
 }
 
+/* ---- replicas that catch up ---- */
+
+/* Retention can shrink a copy that works, so any change counts as progress. */
+static void count_backfill(struct size_comparison *cmp, const struct disk_replica *re, int64_t gain)
+{
+	if (gain == 0 || re->is_future)
+		return;
+	const struct partition *pt = cluster_partition_find(cmp->cl, re->topic, re->partition);
+
+	if (!pt || ids_has(partition_adding(pt), pt->n_adding, cmp->broker))
+		return;
+	cmp->backfilled = disk_bytes_plus(cmp->backfilled, gain);
+	cmp->has_backfill = true;
+}
+
+static void measure_backfill(const struct size_comparison *cmp)
+{
+	struct backfill backfill = cmp->last->backfill;
+
+	backfill.bytes = disk_bytes_plus(backfill.bytes, cmp->backfilled);
+	backfill.idle = cmp->has_backfill ? 0 : backfill.idle + cmp->fresh->apart;
+	if (backfill.bytes > 0)
+		gauge_add(&backfill.gauge, cmp->backfilled, cmp->fresh->apart);
+	cmp->fresh->backfill = backfill;
+}
+
 /* ---- replicas ---- */
 
 static void keep(struct disks *fresh, const struct disk_replica *re, struct replica_growth growth)
@@ -95,6 +125,8 @@ static void sample_new_replica(struct size_comparison *cmp, const struct disk_re
 {
 	bool is_copy = disk_replica_is_copy(cmp->cl, cmp->broker, re);
 
+	if (is_copy)
+		count_backfill(cmp, re, re->size_bytes);
 	if (is_copy || re->size_bytes > 0)
 		keep(cmp->fresh, re, (struct replica_growth){ .is_copy = is_copy });
 }
@@ -129,6 +161,8 @@ static void sample_replica(
 		growth.is_copy = disk_replica_is_copy(cmp->cl, cmp->broker, re);
 	if (growth.is_copy)
 		count_copy(cmp, re, gain);
+	if (growth.is_copy || was_copy)
+		count_backfill(cmp, re, gain);
 	/* A copy is faster than the producers, so its samples say nothing about them. */
 	if (was_copy && !growth.is_copy)
 		growth.gauge = (struct rate_gauge){ 0 };
@@ -200,4 +234,6 @@ void rates_take_sizes(
 	gauge_add(&fresh->idle, 0, fresh->apart);
 	sample_replicas(&cmp);
 	measure_copies(&cmp);
+	if (br->under_followers > 0)
+		measure_backfill(&cmp);
 }
