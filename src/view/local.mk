@@ -13,6 +13,7 @@ libview_a_SOURCES = \
 	include/view/groups/group_text.h \
 	include/view/groups/peek_text.h \
 	include/view/list/advice.h \
+	include/view/list/cell.h \
 	include/view/list/condition.h \
 	include/view/list/field.h \
 	include/view/list/page.h \
@@ -78,6 +79,7 @@ libview_a_SOURCES = \
 	src/view/groups/peek_page.c \
 	src/view/groups/peek_text.c \
 	src/view/list/advice.c \
+	src/view/list/cell.c \
 	src/view/list/condition.c \
 	src/view/list/field.c \
 	src/view/list/list.c \

@@ -38,6 +38,8 @@ static void export_table(struct strbuf *out, const struct table *tb, bool ascii)
 		size_t width = longest[col] > title ? longest[col] : title;
 
 		cols[col] = tb->cols[col];
+		if (cols[col].is_picture)
+			cols[col].need = NEED_NEVER;
 		if (cols[col].grows && width > 0 && width < cols[col].max)
 			cols[col].max = (uint16_t)width;
 		if (cols[col].min > cols[col].max && cols[col].grows)

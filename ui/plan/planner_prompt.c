@@ -96,8 +96,8 @@ static bool take_finding(const struct plan_finding *fi, void *ctx)
 {
 	const struct first_finding *first = ctx;
 
-	*first->cell = (struct cell){ arena_strdup(first->ar, fi->text),
-		plan_severity_style(fi->severity) };
+	*first->cell =
+		cell_of(plan_severity_style(fi->severity), arena_strdup(first->ar, fi->text));
 	return false;
 }
 
@@ -122,14 +122,14 @@ static struct plan_footer question_footer(const struct console *co)
 	SCOPED_STRBUF(line);
 
 	if (co->mistake.code)
-		footer.text = (struct cell){ co->mistake.text, CELL_WRONG };
+		footer.text = cell_of(CELL_WRONG, co->mistake.text);
 	else if (pl->form.is_typing)
 		put_finding(co, &footer.text);
 	strbuf_put(&line, "Tab completes:");
 	for (size_t i = 0; i < words.n && line.len < (size_t)co->width; i++)
 		strbuf_printf(&line, " %s", words.v[i]);
 	if (words.n > 0 && !co->pr.is_proposed)
-		footer.hint = (struct cell){ arena_strdup(co->ar, line.s), CELL_BUSY };
+		footer.hint = cell_of(CELL_BUSY, arena_strdup(co->ar, line.s));
 	return footer;
 }
 
@@ -142,20 +142,17 @@ static struct cell menu_hint(const struct console *co)
 	const char *taken = goal_limits_text(form, goal_of_row(screen_key(sc)), co->ar);
 
 	if (sc->type != &goal_page)
-		return (struct cell){ "Press Esc to return to the goals.", CELL_NORMAL };
+		return cell_of(CELL_NORMAL, "Press Esc to return to the goals.");
 	if (*taken)
-		return (struct cell){ arena_printf(co->ar, "Limits: %s", taken), CELL_BUSY };
+		return cell_of(CELL_BUSY, arena_printf(co->ar, "Limits: %s", taken));
 	if (*all)
-		return (struct cell){ "None of your limits applies to this goal.", CELL_DEGRADED };
+		return cell_of(CELL_DEGRADED, "None of your limits applies to this goal.");
 	if (planner_can_add(co))
-		return (struct cell){ arena_printf(co->ar,
-					      "After Enter, you can add to the open plan %s.",
-					      form->name),
-			CELL_BUSY };
-	return (struct cell){
-		"Choosing a goal only makes a plan. Nothing is sent before you confirm a run.",
-		CELL_NORMAL
-	};
+		return cell_of(CELL_BUSY,
+			arena_printf(co->ar, "After Enter, you can add to the open plan %s.",
+				form->name));
+	return cell_of(CELL_NORMAL,
+		"Choosing a goal only makes a plan. Nothing is sent before you confirm a run.");
 }
 
 static const char *row_help(const struct console *co)

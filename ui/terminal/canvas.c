@@ -7,89 +7,146 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
-#include "view/list/table.h"
 
-enum { CANVAS_PAIR_WRONG = 1, CANVAS_PAIR_DEGRADED, CANVAS_PAIR_BUSY, CANVAS_PAIR_PLACE, CANVAS_PAIR_TINT };
+enum { DEFAULT = -1, MANY_COLORS = 256, BLACK = 16, WHITE = 231, CURSOR_BACKGROUND = 24 };
 
-/* Of 256 colours, a yellow that can be read on a white background too; of 8, the terminal's own yellow, which bold would make too light there. */
-enum { CANVAS_DARK_YELLOW = 136, CANVAS_COLORS_MANY = 256 };
+/* Each colour must be readable on a dark and on a light background. */
+static const struct {
+	attr_t attrs;
+	short of_8, of_256;
+	short on_cursor;  /* of 256; 0: white */
+	short badge_text; /* of 256; the colour is then the background */
+} palette[STYLE_TINT_LAST + 1] = {
+	[STYLE_NORMAL] = { A_NORMAL, DEFAULT, DEFAULT, 0, 0 },
+	[STYLE_WRONG] = { A_BOLD, COLOR_RED, COLOR_RED, 217, 0 },
+	[STYLE_DEGRADED] = { A_BOLD, COLOR_YELLOW, 136, 221, 0 },
+	[STYLE_BUSY] = { A_NORMAL, COLOR_MAGENTA, COLOR_MAGENTA, 219, 0 },
+	[STYLE_DIM] = { A_DIM, DEFAULT, DEFAULT, 152, 0 },
+	[STYLE_STRONG] = { A_BOLD, DEFAULT, DEFAULT, 0, 0 },
+	[STYLE_PLACE] = { A_BOLD, COLOR_CYAN, COLOR_CYAN, 0, 0 },
+	[STYLE_GOOD] = { A_NORMAL, COLOR_GREEN, COLOR_GREEN, 120, 0 },
+	[STYLE_CHART] = { A_NORMAL, COLOR_CYAN, 68, 153, 0 },
+	[STYLE_RULE] = { A_DIM, DEFAULT, 244, 0, 0 },
+	[STYLE_OPERATE] = { A_BOLD | A_REVERSE, COLOR_MAGENTA, 127, 0, WHITE },
+	[STYLE_BADGE_GOOD] = { A_BOLD | A_REVERSE, COLOR_GREEN, 28, 0, WHITE },
+	[STYLE_BADGE_DEGRADED] = { A_BOLD | A_REVERSE, COLOR_YELLOW, 178, 0, BLACK },
+	[STYLE_BADGE_WRONG] = { A_BOLD | A_REVERSE, COLOR_RED, 160, 0, WHITE },
+	[STYLE_BADGE_UNKNOWN] = { A_BOLD | A_REVERSE, DEFAULT, 241, 0, WHITE },
+	[STYLE_TINT] = { A_BOLD, COLOR_RED, COLOR_RED, 0, 0 },
+	{ A_BOLD, COLOR_GREEN, COLOR_GREEN, 0, 0 },
+	{ A_BOLD, COLOR_YELLOW, COLOR_YELLOW, 0, 0 },
+	{ A_BOLD, COLOR_BLUE, COLOR_BLUE, 0, 0 },
+	{ A_BOLD, COLOR_MAGENTA, COLOR_MAGENTA, 0, 0 },
+	{ A_BOLD, COLOR_CYAN, COLOR_CYAN, 0, 0 },
+};
+
+/* A style as curses takes it. */
+struct pen {
+	attr_t attrs;
+	short pair;
+};
 
 static struct {
-	bool ascii, color;
+	enum canvas_charset charset;
+	bool ascii;
+	struct pen pens[2 * STYLE_CURSOR];
 	bool has_cursor;
 	int cursor_x, cursor_y;
-	struct strbuf text, mapped;
-} canvas = { .text.s = strbuf_nothing, .mapped.s = strbuf_nothing };
-
-void canvas_init(bool ascii, bool color)
-{
-	static const short tints[] = { COLOR_RED, COLOR_GREEN, COLOR_YELLOW, COLOR_BLUE, COLOR_MAGENTA, COLOR_CYAN };
-
-	canvas.ascii = ascii;
-	canvas.color = color;
-	if (!color)
-		return;
-	/* Of eight colours, those that can be read on a dark and on a light background. */
-	init_pair(CANVAS_PAIR_WRONG, COLOR_RED, -1);
-	init_pair(CANVAS_PAIR_DEGRADED, COLORS >= CANVAS_COLORS_MANY ? CANVAS_DARK_YELLOW : COLOR_YELLOW, -1);
-	init_pair(CANVAS_PAIR_BUSY, COLOR_MAGENTA, -1);
-	init_pair(CANVAS_PAIR_PLACE, COLOR_CYAN, -1);
-	for (short i = 0; i <= STYLE_TINT_LAST - STYLE_TINT; i++)
-		init_pair((short)(CANVAS_PAIR_TINT + i), tints[i], -1);
-}
+	struct strbuf text, mapped, part;
+} canvas = { .text.s = strbuf_nothing, .mapped.s = strbuf_nothing, .part.s = strbuf_nothing };
 
 /* ---- styles --------------------------------------------------------------------- */
 
-static attr_t canvas_attrs(unsigned style, short *pair)
+static void set_pen(short style, attr_t attrs, short text, short background)
 {
-	attr_t a = A_NORMAL;
+	canvas.pens[style] = (struct pen){ .attrs = attrs };
+	if (text != DEFAULT && init_pair(style, text, background) == OK)
+		canvas.pens[style].pair = style;
+}
 
-	*pair = 0;
-	switch (style) {
-	case STYLE_CURSOR: a = A_REVERSE; break;
-	case STYLE_WRONG: a = A_BOLD; *pair = CANVAS_PAIR_WRONG; break;
-	case STYLE_DEGRADED: a = canvas.color && COLORS < CANVAS_COLORS_MANY ? A_NORMAL : A_BOLD; *pair = CANVAS_PAIR_DEGRADED; break;
-	case STYLE_OPERATE: a = A_BOLD | A_REVERSE; break;
-	case STYLE_BUSY: *pair = CANVAS_PAIR_BUSY; break;
-	case STYLE_DIM: a = A_DIM; break;
-	case STYLE_STRONG: a = A_BOLD; break;
-	case STYLE_PLACE: a = A_BOLD; *pair = CANVAS_PAIR_PLACE; break;
-	case STYLE_TINT ... STYLE_TINT_LAST:
-		a = A_BOLD;
-		*pair = (short)(CANVAS_PAIR_TINT + (int)style - STYLE_TINT);
-		break;
-	default: break;
+static void set_pens_of_256(short style)
+{
+	attr_t attrs = palette[style].attrs;
+	short on_cursor = palette[style].on_cursor;
+
+	if (palette[style].badge_text)
+		set_pen(style, A_BOLD, palette[style].badge_text, palette[style].of_256);
+	else
+		set_pen(style, attrs, palette[style].of_256, DEFAULT);
+	set_pen(style | STYLE_CURSOR, attrs & A_BOLD, on_cursor ? on_cursor : WHITE, CURSOR_BACKGROUND);
+}
+
+static void set_pens_of_8(short style, bool color)
+{
+	attr_t attrs = palette[style].attrs;
+
+	if (color && style == STYLE_DEGRADED) /* bold yellow is too light on white */
+		attrs = A_NORMAL;
+	set_pen(style, attrs, color ? palette[style].of_8 : DEFAULT, DEFAULT);
+	set_pen(style | STYLE_CURSOR, A_REVERSE, DEFAULT, DEFAULT);
+}
+
+void canvas_init(enum canvas_charset charset, bool color)
+{
+	canvas.charset = charset;
+	canvas.ascii = charset == CHARSET_ASCII;
+	for (short style = 0; style <= STYLE_TINT_LAST; style++) {
+		/* With even more colours, as in xterm-direct, the numbers from 8 are RGB values. */
+		if (color && COLORS == MANY_COLORS)
+			set_pens_of_256(style);
+		else
+			set_pens_of_8(style, color);
 	}
-	if (!canvas.color)
-		*pair = 0;
-	return a;
+}
+
+unsigned canvas_style_of(enum cell_style style)
+{
+	static const uint8_t styles[] = {
+		[CELL_WRONG] = STYLE_WRONG, [CELL_BUSY] = STYLE_BUSY, [CELL_DIM] = STYLE_DIM,
+		[CELL_OLD] = STYLE_DIM, [CELL_DEGRADED] = STYLE_DEGRADED, [CELL_HEADING] = STYLE_STRONG,
+		[CELL_GOOD] = STYLE_GOOD, [CELL_CHART] = STYLE_CHART,
+	};
+
+	return styles[style];
 }
 
 /* ---- text ------------------------------------------------------------------------- */
 
-static const struct {
-	const char *sign, *ascii;
-} canvas_ascii[] = {
-	{ "…", UTF8_CUT_ASCII }, { "·", "." }, { "≤", "<=" }, { "≥", ">=" }, { "×", "x" }, { "→", "->" },
-	{ "←", "<-" }, { "↑", "^" }, { "↓", "v" }, { "–", "-" }, { "—", "-" }, { "▲", "^" }, { "▼", "v" },
+struct substitute {
+	const char *sign, *by;
 };
 
-/* Our own signs, in ASCII. */
+static const struct substitute in_ascii[] = {
+	{ "─", "-" }, { "│", "|" }, { "┬", "+" }, { "┴", "+" }, { "├", "+" }, { "┤", "+" }, { "┼", "+" },
+	{ "…", UTF8_CUT_ASCII }, { "·", "." }, { "≤", "<=" }, { "≥", ">=" }, { "×", "x" }, { "→", "->" },
+	{ "←", "<-" }, { "↑", "^" }, { "↓", "v" }, { "–", "-" }, { "—", "-" }, { "▲", "^" }, { "▼", "v" },
+	{ NULL, NULL }
+};
+
+static const struct substitute on_console[] = {
+	{ "▏", "▒" }, { "▎", "▒" }, { "▍", "▒" }, { "▌", "▒" }, { "▋", "▒" }, { "▊", "▒" }, { "▉", "▒" },
+	{ "▁", "_" }, { "▂", "░" }, { "▃", "░" }, { "▄", "▒" }, { "▅", "▒" }, { "▆", "▒" }, { "▇", "█" },
+	{ NULL, NULL }
+};
+
+/* Replaces those of our own signs that the terminal lacks. */
 static const char *canvas_map(const char *text)
 {
-	if (!canvas.ascii)
+	if (canvas.charset == CHARSET_UNICODE)
 		return text;
 	strbuf_clear(&canvas.mapped);
 	while (*text) {
-		size_t i, n = sizeof(canvas_ascii) / sizeof(canvas_ascii[0]);
+		const struct substitute *sub = canvas.ascii ? in_ascii : on_console;
+		bool is_plain = (unsigned char)*text < 0x80;
 
-		for (i = 0; i < n && !str_starts(text, canvas_ascii[i].sign); i++)
-			;
-		if (i < n) {
-			strbuf_put(&canvas.mapped, canvas_ascii[i].ascii);
-			text += strlen(canvas_ascii[i].sign);
-		} else
+		while (!is_plain && sub->sign && !str_starts(text, sub->sign))
+			sub++;
+		if (is_plain || !sub->sign) {
 			strbuf_putc(&canvas.mapped, *text++);
+		} else {
+			strbuf_put(&canvas.mapped, sub->by);
+			text += strlen(sub->sign);
+		}
 	}
 	return canvas.mapped.s;
 }
@@ -151,20 +208,73 @@ static void canvas_cells(int x, int y, const char *s, size_t n, attr_t a, short 
 	}
 }
 
-static void canvas_blank(int x, int y, int width, attr_t a)
+/* Blanks have no style but the cursor's, because the terminal can erase plain ones cheaply. */
+static void canvas_blank(int x, int y, int width, unsigned style)
 {
+	struct pen pen = canvas.pens[style & STYLE_CURSOR];
 	cchar_t cc;
 
 	if (width <= 0)
 		return;
-	setcchar(&cc, L" ", a & A_REVERSE, 0, NULL);
+	setcchar(&cc, L" ", pen.attrs, pen.pair, NULL);
 	mvhline_set(y, x, &cc, width);
 }
 
-static int canvas_paint(int x, int y, int width, unsigned style, const char *text, bool right)
+/* Fills canvas.text. Returns its columns. */
+static int fit_text(const char *text, int width)
 {
-	short pair;
-	attr_t a = canvas_attrs(style, &pair);
+	strbuf_clear(&canvas.text);
+	return (int)utf8_clip(&canvas.text, canvas_map(text), (size_t)width, canvas.ascii);
+}
+
+static void paint_fitted(int x, int y, unsigned base, enum cell_style style)
+{
+	struct pen pen = canvas.pens[base];
+
+	if (style != CELL_NORMAL)
+		pen = canvas.pens[canvas_style_of(style) | (base & STYLE_CURSOR)];
+	canvas_cells(x, y, canvas.text.s, canvas.text.len, pen.attrs, pen.pair);
+}
+
+/* Fills canvas.part with the bytes from `at` that have one style. Returns their end. */
+static size_t read_part(struct cell cell, size_t at)
+{
+	static const char *const shapes[] = { "", "▏", "▎", "▍", "▌", "▋", "▊", "▉", [SHAPE_FULL] = "█",
+		[SHAPE_TRACK] = "░", [SHAPE_SQUARE] = "■", [SHAPE_BASELINE] = "▁" };
+	uint8_t style = cell_attr_at(cell, at).style;
+
+	strbuf_clear(&canvas.part);
+	for (; cell.text[at]; at++) {
+		struct cell_attr attr = cell_attr_at(cell, at);
+
+		if (attr.style != style)
+			break;
+		if (attr.shape == SHAPE_NONE || canvas.ascii)
+			strbuf_putc(&canvas.part, cell.text[at]);
+		else
+			strbuf_put(&canvas.part, shapes[attr.shape]);
+	}
+	return at;
+}
+
+static void paint_parts(int x, int y, int width, unsigned base, struct cell cell)
+{
+	for (size_t at = 0; cell.text[at] && width > 0;) {
+		enum cell_style style = cell_attr_at(cell, at).style;
+		int used;
+
+		at = read_part(cell, at);
+		if (cell.text[at] && canvas_columns(canvas.part.s) == width)
+			strbuf_put(&canvas.part, "…"); /* the next part has no room for the mark */
+		used = fit_text(canvas.part.s, width);
+		paint_fitted(x, y, base, style);
+		x += used;
+		width -= used;
+	}
+}
+
+static int canvas_paint(int x, int y, int width, unsigned base, struct cell cell, bool right)
+{
 	int used;
 
 	if (x < 0) {
@@ -175,26 +285,61 @@ static int canvas_paint(int x, int y, int width, unsigned style, const char *tex
 		width = COLS - x;
 	if (width <= 0 || y < 0 || y >= LINES)
 		return 0;
-	strbuf_clear(&canvas.text);
-	used = (int)utf8_clip(&canvas.text, canvas_map(text), (size_t)width, canvas.ascii);
-	if (right) {
-		canvas_blank(x, y, width - used, a);
-		canvas_cells(x + width - used, y, canvas.text.s, canvas.text.len, a, pair);
-	} else {
-		canvas_cells(x, y, canvas.text.s, canvas.text.len, a, pair);
-		canvas_blank(x + used, y, width - used, a);
-	}
+	if (!cell.text)
+		cell.text = "";
+	used = fit_text(cell.text, width);
+	canvas_blank(right ? x : x + used, y, width - used, base);
+	if (right)
+		x += width - used;
+	if (cell.n_attrs > 0)
+		paint_parts(x, y, used, base, cell);
+	else
+		paint_fitted(x, y, base, cell.style);
 	return used;
 }
 
 int canvas_put(int x, int y, int width, unsigned style, const char *text)
 {
-	return canvas_paint(x, y, width, style, text, false);
+	return canvas_paint(x, y, width, style, cell_of(CELL_NORMAL, text), false);
 }
 
 int canvas_put_right(int x, int y, int width, unsigned style, const char *text)
 {
-	return canvas_paint(x, y, width, style, text, true);
+	return canvas_paint(x, y, width, style, cell_of(CELL_NORMAL, text), true);
+}
+
+int canvas_put_cell(int x, int y, int width, unsigned base, struct cell cell)
+{
+	return canvas_paint(x, y, width, base, cell, false);
+}
+
+int canvas_put_cell_right(int x, int y, int width, unsigned base, struct cell cell)
+{
+	return canvas_paint(x, y, width, base, cell, true);
+}
+
+static cchar_t rule_char(const wchar_t *sign)
+{
+	cchar_t cc;
+
+	setcchar(&cc, sign, canvas.pens[STYLE_RULE].attrs, canvas.pens[STYLE_RULE].pair, NULL);
+	return cc;
+}
+
+void canvas_hline(int x, int y, int width)
+{
+	cchar_t cc = rule_char(canvas.ascii ? L"-" : L"─");
+
+	if (width > 0)
+		mvhline_set(y, x, &cc, width);
+}
+
+void canvas_vline(int x, int y, int height)
+{
+	cchar_t cc = rule_char(canvas.ascii ? L"|" : L"│");
+
+	if (height > 0)
+		mvvline_set(y, x, &cc, height);
 }
 
 /* ---- frames ------------------------------------------------------------------------- */
@@ -226,16 +371,4 @@ void canvas_end(void)
 void canvas_repaint(void)
 {
 	clearok(curscr, TRUE);
-}
-
-unsigned canvas_style_of(unsigned style)
-{
-	switch (style) {
-	case CELL_WRONG: return STYLE_WRONG;
-	case CELL_DEGRADED: return STYLE_DEGRADED;
-	case CELL_BUSY: return STYLE_BUSY;
-	case CELL_DIM:
-	case CELL_OLD: return STYLE_DIM;
-	default: return STYLE_NORMAL;
-	}
 }

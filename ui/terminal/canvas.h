@@ -14,6 +14,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "view/list/cell.h"
+
 enum canvas_style {
 	STYLE_NORMAL = 0,
 	STYLE_WRONG,      /* bold, red: needs a person */
@@ -22,16 +24,28 @@ enum canvas_style {
 	STYLE_DIM,        /* zero of a count, old */
 	STYLE_STRONG,     /* bold: titles, keys */
 	STYLE_PLACE,      /* the one accent: where one is */
-	STYLE_OPERATE,    /* reversed: changes are allowed */
+	STYLE_GOOD,       /* green */
+	STYLE_CHART,      /* blue */
+	STYLE_RULE,       /* the lines between panes */
+	STYLE_OPERATE,    /* a badge: changes are allowed */
+	STYLE_BADGE_GOOD,
+	STYLE_BADGE_DEGRADED,
+	STYLE_BADGE_WRONG,
+	STYLE_BADGE_UNKNOWN,
 	STYLE_TINT,       /* bold, in a colour the operator chose: + 0 red, green, yellow, blue, magenta, cyan */
 	STYLE_TINT_LAST = STYLE_TINT + 5,
-	STYLE_CURSOR      /* reversed, without a colour: the cursor row */
+	/* On the cursor's bar. Add it to another style, which shows if the terminal has 256 colours. */
+	STYLE_CURSOR = 32
 };
 
-/* The canvas_style for an enum cell_style. */
-unsigned canvas_style_of(unsigned style);
+/* The characters that the terminal can show. */
+enum canvas_charset {
+	CHARSET_UNICODE,
+	CHARSET_CONSOLE, /* the fonts of the Linux console have rules, but no parts of blocks */
+	CHARSET_ASCII
+};
 
-void canvas_init(bool ascii, bool color);
+void canvas_init(enum canvas_charset charset, bool color);
 void canvas_begin(void);
 void canvas_end(void);
 /* The next canvas_end sends everything. */
@@ -41,6 +55,16 @@ void canvas_repaint(void);
 int canvas_put(int x, int y, int width, unsigned style, const char *text);
 /* The same at the right of the field; too long a text is cut at its end. */
 int canvas_put_right(int x, int y, int width, unsigned style, const char *text);
+
+unsigned canvas_style_of(enum cell_style style);
+/* Like canvas_put, with the cell's styles and shapes. `base` is the style of its CELL_NORMAL parts.
+ * STYLE_CURSOR in `base` applies to all parts. */
+int canvas_put_cell(int x, int y, int width, unsigned base, struct cell cell);
+int canvas_put_cell_right(int x, int y, int width, unsigned base, struct cell cell);
+
+/* Rules. Where they meet, put one of ┬ ┴ ├ ┤ ┼ in STYLE_RULE; ASCII shows them as +. */
+void canvas_hline(int x, int y, int width);
+void canvas_vline(int x, int y, int height);
 
 /* Columns that canvas_put would take, unclipped. */
 int canvas_columns(const char *text);

@@ -299,6 +299,13 @@ static void term_modes(void)
 		term_write_text("\033[?2004h");
 }
 
+static enum canvas_charset term_charset(void)
+{
+	if (term.ascii)
+		return CHARSET_ASCII;
+	return strstr(termname(), "linux") ? CHARSET_CONSOLE : CHARSET_UNICODE;
+}
+
 bool term_up(const struct options *opt, struct err *err)
 {
 	struct winsize ws = { 0 };
@@ -339,7 +346,7 @@ bool term_up(const struct options *opt, struct err *err)
 		use_default_colors();
 	}
 	term_modes();
-	canvas_init(term.ascii, term.color);
+	canvas_init(term_charset(), term.color);
 	return true;
 }
 

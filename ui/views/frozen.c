@@ -51,10 +51,8 @@ static size_t frozen_find(const struct table *tb, const char *key)
 
 static void copy_cells(struct cell *to, const struct cell *from, size_t n, struct arena *ar)
 {
-	for (size_t i = 0; i < n; i++) {
-		to[i].text = from[i].text ? arena_strdup(ar, from[i].text) : NULL;
-		to[i].style = from[i].style;
-	}
+	for (size_t i = 0; i < n; i++)
+		to[i] = cell_slice(ar, from[i], 0, SIZE_MAX);
 }
 
 struct frozen *frozen_new(const struct table *tb, const struct cell *head, size_t n_head)

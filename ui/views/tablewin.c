@@ -216,12 +216,7 @@ void tablewin_shift(struct tablewin *tw, const struct table *tb, size_t width, i
 
 static unsigned tablewin_style(unsigned cell, unsigned row, bool cursor)
 {
-	static const unsigned styles[] = { STYLE_NORMAL, STYLE_WRONG, STYLE_BUSY, STYLE_DIM, STYLE_DIM, STYLE_DEGRADED, STYLE_STRONG };
-	unsigned s = cell ? cell : row;
-
-	if (cursor)
-		return STYLE_CURSOR;
-	return s < sizeof(styles) / sizeof(styles[0]) ? styles[s] : STYLE_NORMAL;
+	return canvas_style_of(cell ? cell : row) | (cursor ? STYLE_CURSOR : 0);
 }
 
 static void tablewin_paint_header(const struct table *tb, const struct tablewin_cols *tc, int y, int width)
@@ -301,7 +296,7 @@ static void tablewin_paint_wide(const struct row *row, bool cursor, int x, int y
 	char part[TABLE_CUT_MAX];
 	int before;
 
-	canvas_put(x, y, width, tablewin_style(row->to ? CELL_NORMAL : ce->style, row->style, cursor), ce->text);
+	canvas_put_cell(x, y, width, tablewin_style(CELL_NORMAL, row->style, cursor), row->to ? cell_of(CELL_NORMAL, ce->text) : *ce);
 	if (!row->to || !str_copyn(part, sizeof(part), ce->text, row->to))
 		return;
 	before = canvas_columns(part) - canvas_columns(part + row->from);
@@ -327,18 +322,18 @@ static void tablewin_paint_row(const struct tablewin *tw, const struct table *tb
 		return;
 	}
 	for (size_t i = 0; i < tb->n_cols; i++) {
-		const struct cell *ce = &row->cells[i];
-		unsigned style = tablewin_style(ce->style, row->style, cursor);
+		struct cell cell = row->cells[i];
 		int at = tc->x[i], w = tc->widths[i];
 		char cut[TABLE_CUT_MAX];
 
 		if (!w)
 			continue;
+		if (cell.text && cell.n_attrs == 0)
+			cell.text = table_cut(&tb->cols[i], cell.text, (size_t)w, tablewin_keep(na, i, cell.text), false, cut);
 		if (tb->cols[i].right)
-			canvas_put_right(at, y, w - tb->cols[i].is_apart, style, ce->text ? ce->text : "");
+			canvas_put_cell_right(at, y, w - tb->cols[i].is_apart, base, cell);
 		else
-			canvas_put(at, y, w, style, table_cut(&tb->cols[i], ce->text ? ce->text : "", (size_t)w,
-							      ce->text ? tablewin_keep(na, i, ce->text) : 0, false, cut));
+			canvas_put_cell(at, y, w, base, cell);
 	}
 }
 

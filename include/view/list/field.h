@@ -56,8 +56,9 @@ enum value_type {
 	VALUE_TIME,        /* "03:09:51" or RFC 3339 */
 	VALUE_AGE,         /* "3h" or RFC 3339 */
 	VALUE_TEXT,
-	VALUE_IDS, /* `n` broker ids; only for FORM_TABLE and FORM_DATA */
-	VALUE_JSON /* only for FORM_TABLE and FORM_DATA */
+	VALUE_CELL, /* a text with styled parts */
+	VALUE_IDS,  /* `n` broker ids; only for FORM_TABLE and FORM_DATA */
+	VALUE_JSON  /* only for FORM_TABLE and FORM_DATA */
 };
 
 struct value {
@@ -67,6 +68,7 @@ struct value {
 	int64_t n;     /* the amount, a wall_ms, or the rank that a text sorts by */
 	union {
 		const char *text;
+		const struct cell *cell;
 		const int32_t *ids;
 		json_t *json; /* owned */
 	};
@@ -86,6 +88,7 @@ enum {
 	FIELD_SEARCH = 1 << 7,     /* the filter searches its text */
 	FIELD_NEEDS_DATA = 1 << 8, /* is hidden, not shown last, without `has_data` */
 	FIELD_APART = 1 << 9,      /* aligned right, with one more blank before the next column */
+	FIELD_PICTURE = 1 << 10,   /* only for the screen: exports leave it out */
 	FIELD_AMOUNT = FIELD_RIGHT | FIELD_BIG_FIRST
 };
 
@@ -171,6 +174,8 @@ static inline struct value value_styled(enum cell_style style, struct value valu
 /* Like value_ranked. The text isn't made for sorting. */
 struct value value_printf(const struct item *it, int64_t rank, enum cell_style style,
 	const char *fmt, ...) __attribute__((format(printf, 4, 5)));
+/* Like value_ranked, for a bar or another text with styled parts. */
+struct value value_cell(const struct item *it, int64_t rank, struct cell cell);
 /* VALUE_TIME or VALUE_AGE; unknown for {0}. */
 struct value value_time(enum value_type type, wall_ms at);
 struct value value_since(struct since since);

@@ -18,6 +18,8 @@ struct page_row {
 	const char *key, *label, *text;
 	uint8_t style;         /* enum cell_style, of the text */
 	bool is_wide;          /* the label is all of the row */
+	uint32_t n_attrs;      /* of the text, or of a wide row's label */
+	const struct cell_attr *attrs;
 };
 
 struct page {
@@ -49,6 +51,10 @@ void page_printf(struct page *pg, const char *label, enum cell_style style, cons
 void page_command(struct page *pg, const char *key, const char *command, const char *starts);
 /* One row that also takes the room of the labels. The text is borrowed. */
 void page_wide_row(struct page *pg, const char *text, enum cell_style style);
+/* Like page_row, page_wide_row and page_text_keyed, for a text with styled parts. */
+void page_cell(struct page *pg, const char *key, const char *label, struct cell cell);
+void page_wide_cell(struct page *pg, const char *key, struct cell cell);
+void page_wrap_cell(struct page *pg, const char *key, const char *label, struct cell cell);
 void page_gap(struct page *pg);
 /* Tells the table how many rows there are. */
 void page_end(struct page *pg);

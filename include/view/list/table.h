@@ -16,19 +16,11 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "view/list/cell.h"
+
 struct arena;
 struct query;
 struct strbuf;
-
-enum cell_style {
-	CELL_NORMAL = 0,
-	CELL_WRONG,   /* bold (and red where there is colour): needs a person */
-	CELL_BUSY,    /* moving, deleting: will end by itself */
-	CELL_DIM,     /* zero of a count, old, or on a lesser word */
-	CELL_OLD,     /* read in an earlier epoch and not again yet: dim */
-	CELL_DEGRADED, /* works, with less than it should have: bold (and yellow); CELL_WRONG is for what doesn't work */
-	CELL_HEADING  /* bold */
-};
 
 enum { TABLE_COLUMNS_MAX = 24, TABLE_TITLE_MAX = 256, NEED_NEVER = UINT8_MAX };
 
@@ -42,12 +34,8 @@ struct column {
 	bool grows;             /* takes what is left, up to max */
 	bool is_name;           /* what does not fit is left out of the middle, so that names stay different */
 	bool is_path;           /* what does not fit is cut at the left: which one it is stands at the end */
+	bool is_picture;        /* only for the screen: exports leave it out */
 	bool big_first;         /* natural direction of sorting: largest first (numbers that one fears) */
-};
-
-struct cell {
-	const char *text;       /* NULL is "" */
-	uint8_t style;          /* enum cell_style */
 };
 
 struct row {

@@ -220,6 +220,7 @@ void view_title(struct view *view, const char *fmt, ...) __attribute__((format(p
 void view_title_style(struct view *view, enum cell_style style);
 void view_line(struct view *view, enum cell_style style, const char *fmt, ...)
 	__attribute__((format(printf, 3, 4)));
+void view_line_cell(struct view *view, struct cell line); /* made in view->page.text */
 /* Appends to the last head line. */
 void view_append(struct view *view, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 /* Adds a sign and its meaning to the legend, unless the legend has it. */

@@ -4,6 +4,7 @@
 #define VIEW_TEXT_SPARKLINE_H
 
 #include "base/str.h"
+#include "view/list/cell.h"
 
 struct sparkline {
 	const int64_t *values; /* -1: unknown */
@@ -15,5 +16,8 @@ struct sparkline {
 
 /* Appends row `y`. The bottom row is 0. */
 void sparkline_put(struct strbuf *out, const struct sparkline *line, int y);
+/* The same in a style. Zeros and unknown values are dim. */
+struct cell sparkline_cell(
+	struct arena *ar, enum cell_style style, const struct sparkline *line, int y);
 
 #endif

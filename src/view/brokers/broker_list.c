@@ -294,7 +294,7 @@ static const char *key_of(const struct item *it, int32_t *partition)
 static void style(const struct item *it, struct row *row)
 {
 	for (int i = view_column(&broker_list, "since"); it->of && fields[i].title; i++)
-		row->cells[i] = (struct cell){ "", CELL_NORMAL };
+		row->cells[i] = cell_of(CELL_NORMAL, "");
 	if (fact_is_old(it->cl, &it->br->reg))
 		row_set_old(row);
 }

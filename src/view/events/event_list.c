@@ -29,12 +29,11 @@ struct cell event_sign(const struct timeline_event *ev)
 	enum severity severity = timeline_severity(ev);
 
 	if (ev->kind == TIMELINE_GAP)
-		return (struct cell){ "?", CELL_DIM };
+		return cell_of(CELL_DIM, "?");
 	if (severity != SEVERITY_INFO)
-		return (struct cell){ ev->is_reconstructed ? "r" : "!",
-			severity == SEVERITY_ERROR ? CELL_WRONG : CELL_DEGRADED };
-	return ev->is_reconstructed ? (struct cell){ "r", CELL_DIM }
-				    : (struct cell){ "", CELL_NORMAL };
+		return cell_of(severity == SEVERITY_ERROR ? CELL_WRONG : CELL_DEGRADED,
+			ev->is_reconstructed ? "r" : "!");
+	return ev->is_reconstructed ? cell_of(CELL_DIM, "r") : cell_of(CELL_NORMAL, "");
 }
 
 static const struct timeline_event *event_of(const struct item *it)

@@ -49,6 +49,17 @@ struct value value_printf(
 	return value_ranked(rank, style, text);
 }
 
+struct value value_cell(const struct item *it, int64_t rank, struct cell cell)
+{
+	struct cell *kept;
+
+	if (it->form != FORM_SCREEN || cell.n_attrs == 0)
+		return value_ranked(rank, cell.style, cell.text);
+	kept = arena_alloc(it->ar, sizeof(*kept));
+	*kept = cell;
+	return (struct value){ .type = VALUE_CELL, .style = cell.style, .n = rank, .cell = kept };
+}
+
 struct value value_time(enum value_type type, wall_ms at)
 {
 	return value_if(at.ms != 0, type, at.ms);
@@ -187,6 +198,8 @@ static const char *text_of(struct value value, wall_ms now, char out[UNITS_TEXT_
 		return units_age(out, now.ms - value.n);
 	case VALUE_TEXT:
 		return value.text;
+	case VALUE_CELL:
+		return value.cell->text;
 	default:
 		return "?";
 	}
@@ -210,9 +223,14 @@ struct cell field_cell(const struct field *field, struct item *it)
 	struct value value = get(field, it);
 	char buf[UNITS_TEXT_MAX];
 	const char *text = text_of(value, it->now, buf);
+	struct cell cell = { .text = text };
 
-	return (struct cell){ text == buf ? arena_strdup(it->ar, buf) : text,
-		value.style != CELL_OLD && is_dim(value) ? CELL_DIM : value.style };
+	if (value.type == VALUE_CELL)
+		cell = *value.cell;
+	else if (text == buf)
+		cell.text = arena_strdup(it->ar, buf);
+	cell.style = value.style != CELL_OLD && is_dim(value) ? CELL_DIM : value.style;
+	return cell;
 }
 
 size_t field_width(const struct field *field, struct item *it)
@@ -291,6 +309,7 @@ struct column field_column(const struct field *field)
 		.is_apart = field->flags & FIELD_APART,
 		.grows = field->flags & (FIELD_GROWS | FIELD_NAME | FIELD_PATH),
 		.is_name = field->flags & FIELD_NAME, .is_path = field->flags & FIELD_PATH,
+		.is_picture = field->flags & FIELD_PICTURE,
 		.big_first = field->flags & FIELD_BIG_FIRST };
 }
 

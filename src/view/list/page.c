@@ -13,10 +13,13 @@ enum { COMMAND_MIN = 40, TEXT_MIN = 20, TEXT_MAX = 100 /* a line longer than tha
 static void page_fill(const struct table *tb, size_t i, struct row *out, struct arena *ar)
 {
 	const struct page_row *ro = &((const struct page *)tb->vm)->rows[i];
+	struct cell *styled = &out->cells[ro->is_wide ? COL_LABEL : COL_TEXT];
 
 	out->is_wide = ro->is_wide;
 	row_put(out, COL_LABEL, ro->label, ro->is_wide ? ro->style : CELL_NORMAL);
 	row_put(out, COL_TEXT, ro->text, ro->style);
+	styled->attrs = ro->attrs;
+	styled->n_attrs = ro->n_attrs;
 }
 
 static const char *page_key(const struct table *tb, size_t i)
@@ -56,7 +59,13 @@ void page_begin(struct page *pg)
 
 void page_row(struct page *pg, const char *key, const char *label, const char *text, enum cell_style style)
 {
-	*array_push(pg->rows, pg->n_rows, pg->cap_rows) = (struct page_row){ key, label, text, .style = (uint8_t)style };
+	page_cell(pg, key, label, cell_of(style, text));
+}
+
+void page_cell(struct page *pg, const char *key, const char *label, struct cell cell)
+{
+	*array_push(pg->rows, pg->n_rows, pg->cap_rows) =
+		(struct page_row){ key, label, cell.text, .style = cell.style, .n_attrs = cell.n_attrs, .attrs = cell.attrs };
 }
 
 size_t page_columns(const struct page *pg)
@@ -68,6 +77,12 @@ size_t page_columns(const struct page *pg)
 
 void page_text_keyed(struct page *pg, const char *key, const char *label, const char *text, enum cell_style style)
 {
+	page_wrap_cell(pg, key, label, cell_of(style, text));
+}
+
+void page_wrap_cell(struct page *pg, const char *key, const char *label, struct cell cell)
+{
+	const char *text = cell.text;
 	size_t width = page_columns(pg);
 
 	while (text && *text) {
@@ -75,7 +90,7 @@ void page_text_keyed(struct page *pg, const char *key, const char *label, const 
 
 		n = n > most && most > 0 ? most : n; /* a topic's name may be longer than the line, and all of it is shown */
 
-		page_row(pg, key, label, arena_strndup(pg->text, text, n), style);
+		page_cell(pg, key, label, cell_slice(pg->text, cell, (size_t)(text - cell.text), n));
 		text += n + strspn(text + n, " ");
 		label = key = "";
 	}
@@ -97,7 +112,13 @@ void page_printf(struct page *pg, const char *label, enum cell_style style, cons
 
 void page_wide_row(struct page *pg, const char *text, enum cell_style style)
 {
-	page_row(pg, "", text, "", style);
+	page_wide_cell(pg, "", cell_of(style, text));
+}
+
+void page_wide_cell(struct page *pg, const char *key, struct cell cell)
+{
+	page_cell(pg, key, cell.text, cell);
+	pg->rows[pg->n_rows - 1].text = "";
 	pg->rows[pg->n_rows - 1].is_wide = true;
 }
 

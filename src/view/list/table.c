@@ -17,8 +17,7 @@ enum { TABLE_MARK_COLUMNS = 2, TABLE_GAP_COLUMNS = 1 };
 void row_put(struct row *ro, size_t col, const char *text, enum cell_style style)
 {
 	assert(col < TABLE_COLUMNS_MAX);
-	ro->cells[col].text = text;
-	ro->cells[col].style = (uint8_t)style;
+	ro->cells[col] = cell_of(style, text);
 }
 
 void row_set_old(struct row *ro)
@@ -62,12 +61,7 @@ uint16_t table_number_columns(int64_t n)
 
 const char *table_bar(struct arena *ar, int64_t part, int64_t whole, int columns)
 {
-	double filled = whole > 0 ? (double)part * columns / (double)whole : 0;
-	char *bar = arena_printf(ar, "[%*s]", columns, "");
-
-	for (int i = 1; i <= columns; i++)
-		bar[i] = i <= filled ? '#' : '-';
-	return bar;
+	return cell_meter(ar, CELL_NORMAL, part, whole, columns).text;
 }
 
 uint16_t table_count_columns(uint64_t n)
@@ -319,7 +313,8 @@ static void put_separated(const struct table *tb, const char *separator, void (*
 	struct arena *ar = arena_new(0);
 
 	for (size_t i = 0; i < tb->n_cols; i++)
-		strbuf_printf(out, "%s%s", i ? separator : "", tb->cols[i].name);
+		if (!tb->cols[i].is_picture)
+			strbuf_printf(out, "%s%s", i ? separator : "", tb->cols[i].name);
 	strbuf_putc(out, '\n');
 	for (size_t i = 0; i < tb->n_rows; i++) {
 		struct row ro = table_row(tb, i, ar);
@@ -327,6 +322,8 @@ static void put_separated(const struct table *tb, const char *separator, void (*
 		for (size_t c = 0; c < tb->n_cols; c++) {
 			const char *text = ro.cells[c].text ? ro.cells[c].text : "";
 
+			if (tb->cols[c].is_picture)
+				continue;
 			strbuf_put(out, c ? separator : "");
 			put_cell(out, text);
 		}

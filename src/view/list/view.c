@@ -165,7 +165,7 @@ static size_t head_of_row(const struct item *it, struct cell lines[VIEW_HEAD_MAX
 	for (const char *rest = sb.s; *rest && n < VIEW_HEAD_MAX; rest += *rest == '\n') {
 		size_t len = strcspn(rest, "\n");
 
-		lines[n++] = (struct cell){ arena_strndup(it->ar, rest, len), CELL_NORMAL };
+		lines[n++] = cell_of(CELL_NORMAL, arena_strndup(it->ar, rest, len));
 		rest += len;
 	}
 	return n;
@@ -213,12 +213,15 @@ void view_line(struct view *view, enum cell_style style, const char *fmt, ...)
 {
 	va_list ap;
 
-	if (view->n_head == VIEW_HEAD_MAX)
-		return;
 	va_start(ap, fmt);
-	view->head[view->n_head++] =
-		(struct cell){ arena_vprintf(view->page.text, fmt, ap), style };
+	view_line_cell(view, cell_of(style, arena_vprintf(view->page.text, fmt, ap)));
 	va_end(ap);
+}
+
+void view_line_cell(struct view *view, struct cell line)
+{
+	if (view->n_head < VIEW_HEAD_MAX)
+		view->head[view->n_head++] = line;
 }
 
 void view_append(struct view *view, const char *fmt, ...)

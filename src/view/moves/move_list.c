@@ -346,10 +346,9 @@ static void describe_request_node(struct view *view)
 static void put_foot(struct view *view, size_t n, const char *noun, const char *advice)
 {
 	if (n > 0)
-		view->foot[view->n_foot++] = (struct cell){
-			arena_printf(view->page.text, "%s %s", view_counted(view, n, noun), advice),
-			CELL_DEGRADED
-		};
+		view->foot[view->n_foot++] = cell_of(CELL_DEGRADED,
+			arena_printf(
+				view->page.text, "%s %s", view_counted(view, n, noun), advice));
 }
 
 static void describe_leftovers(struct view *view)

@@ -64,9 +64,8 @@ const struct run_entry *plan_owner(const struct run_list *list, const struct pla
 static struct cell end_state(const struct run *run)
 {
 	if (run->by_state[PART_FAILED] + run->by_state[PART_REFUSED] > 0)
-		return (struct cell){ "failed", CELL_WRONG };
-	return (struct cell){ run->by_state[PART_DONE] < run->n_parts ? "cancelled" : "done",
-		CELL_NORMAL };
+		return cell_of(CELL_WRONG, "failed");
+	return cell_of(CELL_NORMAL, run->by_state[PART_DONE] < run->n_parts ? "cancelled" : "done");
 }
 
 struct cell run_entry_state(const struct run_entry *entry)
@@ -74,25 +73,24 @@ struct cell run_entry_state(const struct run_entry *entry)
 	const struct run *run = entry->run;
 
 	if (!run)
-		return (struct cell){ "unreadable", CELL_WRONG };
+		return cell_of(CELL_WRONG, "unreadable");
 	if (!run_entry_is_open(entry))
 		return end_state(run);
 	if (entry->is_stalled)
-		return (struct cell){ "stalled", CELL_DEGRADED };
+		return cell_of(CELL_DEGRADED, "stalled");
 	if (run->mode == RUN_PAUSED)
-		return (struct cell){ "paused", CELL_DEGRADED };
+		return cell_of(CELL_DEGRADED, "paused");
 	if (entry->held == HELD_BY_NONE)
-		return (struct cell){ run->mode == RUN_STOPPING && run_count_started(run) == 0
-				? "stopped"
-				: "unfinished",
-			CELL_DEGRADED };
+		return cell_of(CELL_DEGRADED,
+			run->mode == RUN_STOPPING && run_count_started(run) == 0 ? "stopped"
+										 : "unfinished");
 	if (run->mode != RUN_ACTIVE)
-		return (struct cell){ run_mode_names[run->mode], CELL_BUSY };
+		return cell_of(CELL_BUSY, run_mode_names[run->mode]);
 	if (entry->error || (entry->status ? entry->status->blocker : run_noted_blocker(run)))
-		return (struct cell){ "waiting", CELL_DEGRADED };
+		return cell_of(CELL_DEGRADED, "waiting");
 	if (entry->status && entry->status->phase == DRIVER_VERIFYING)
-		return (struct cell){ "verifying", CELL_BUSY };
-	return (struct cell){ "running", CELL_BUSY };
+		return cell_of(CELL_BUSY, "verifying");
+	return cell_of(CELL_BUSY, "running");
 }
 
 const char *run_entry_name(const struct run_entry *entry, struct arena *ar)

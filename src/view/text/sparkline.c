@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "base/mem.h"
+
 enum { LEVELS = 8 }; /* of one row */
 
 /* A long time without data gets a word between its dots. Returns the number of columns. */
@@ -57,4 +59,24 @@ void sparkline_put(struct strbuf *out, const struct sparkline *line, int y)
 		else
 			strbuf_put(out, level_sign(level, y == 0, line->is_ascii));
 	}
+}
+
+struct cell sparkline_cell(
+	struct arena *ar, enum cell_style style, const struct sparkline *line, int y)
+{
+	struct cell_attr *attrs;
+	SCOPED_STRBUF(text);
+
+	sparkline_put(&text, line, y);
+	attrs = arena_alloc(ar, (text.len + 1) * sizeof(*attrs));
+	for (size_t i = 0; i < text.len; i++) {
+		if (text.s[i] == '_')
+			attrs[i] = (struct cell_attr){ CELL_DIM, SHAPE_BASELINE };
+		else if (strchr(".unknown", text.s[i]))
+			attrs[i].style = CELL_DIM;
+	}
+	return (struct cell){ .text = arena_strdup(ar, text.s),
+		.style = style,
+		.n_attrs = (uint32_t)text.len,
+		.attrs = attrs };
 }

@@ -105,7 +105,7 @@ static void brokers_that_tell_no_totals_have_no_bar(void **state)
 	fixture_free(&fx);
 }
 
-static const char *cell_of(const struct view *vm, size_t i, size_t col, unsigned *style, struct arena *ar)
+static const char *cell_text(const struct view *vm, size_t i, size_t col, unsigned *style, struct arena *ar)
 {
 	const struct table *tb = view_table(vm);
 	struct row ro;
@@ -156,12 +156,12 @@ static void a_broker_that_was_never_asked_says_so(void **state)
 	fixture_said(fx, "link 8 connecting\n");
 	update(vm, fx, &qu);
 	assert_string_equal(keys_of(vm), "2: 3: 8: ");
-	assert_string_equal(cell_of(vm, 0, COL_WHY, NULL, ar), "not queried yet");
-	assert_string_equal(cell_of(vm, 1, COL_WHY, NULL, ar), "the broker is down");
-	assert_string_equal(cell_of(vm, 2, COL_WHY, NULL, ar), "connecting");
+	assert_string_equal(cell_text(vm, 0, COL_WHY, NULL, ar), "not queried yet");
+	assert_string_equal(cell_text(vm, 1, COL_WHY, NULL, ar), "the broker is down");
+	assert_string_equal(cell_text(vm, 2, COL_WHY, NULL, ar), "connecting");
 	fixture_said(fx, "asked nobody-answers\n");
 	update(vm, fx, &qu);
-	assert_string_equal(cell_of(vm, 0, COL_WHY, NULL, ar), "nobody-answers");
+	assert_string_equal(cell_text(vm, 0, COL_WHY, NULL, ar), "nobody-answers");
 	arena_free(&ar);
 	view_free(&vm);
 	fixture_free(&fx);
@@ -184,10 +184,10 @@ static void what_a_broker_told_before_it_went_stays_as_old(void **state)
 	update(vm, fx, &qu);
 	assert_string_equal(keys_of(vm), "8:/data/d1 8:/data/d2 ");
 	assert_string_equal(view_table(vm)->title, "2 shown; 3 brokers, 5 log dirs, 1 offline; broker 8: last known data; 1 orphan");
-	assert_string_equal(cell_of(vm, 0, COL_STATE, &style, ar), "down");
+	assert_string_equal(cell_text(vm, 0, COL_STATE, &style, ar), "down");
 	assert_int_equal(style, CELL_OLD);
-	assert_string_equal(cell_of(vm, 0, COL_SIZE, NULL, ar), "1.4T");
-	assert_string_equal(cell_of(vm, 0, COL_WHY, NULL, ar), "the broker is down; as of 22:13:57");
+	assert_string_equal(cell_text(vm, 0, COL_SIZE, NULL, ar), "1.4T");
+	assert_string_equal(cell_text(vm, 0, COL_WHY, NULL, ar), "the broker is down; as of 22:13:57");
 	arena_free(&ar);
 	view_free(&vm);
 	fixture_free(&fx);
@@ -205,8 +205,8 @@ static void a_refusal_after_an_answer_makes_it_old_and_says_why(void **state)
 	fixture_said(fx, "refuses-disks 2\n");
 	update(vm, fx, &qu);
 	assert_string_equal(keys_of(vm), "2:/data/d1 ");
-	assert_string_equal(cell_of(vm, 0, COL_STATE, NULL, ar), "online");
-	assert_string_equal(cell_of(vm, 0, COL_WHY, NULL, ar), "no permission; as of 22:13:47");
+	assert_string_equal(cell_text(vm, 0, COL_STATE, NULL, ar), "online");
+	assert_string_equal(cell_text(vm, 0, COL_WHY, NULL, ar), "no permission; as of 22:13:47");
 	arena_free(&ar);
 	view_free(&vm);
 	fixture_free(&fx);

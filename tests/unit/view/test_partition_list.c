@@ -22,7 +22,7 @@ static void update(struct view *vm, struct fixture *fx, const struct query *qu)
 /* The title, then the lines above the table. */
 static size_t head(const struct view *vm, struct cell lines[VIEW_HEAD_MAX + 1])
 {
-	lines[0] = (struct cell){ view_table(vm)->title, view_table(vm)->title_style };
+	lines[0] = cell_of(view_table(vm)->title_style, view_table(vm)->title);
 	return 1 + view_head(vm, "", lines + 1);
 }
 
