@@ -113,6 +113,7 @@ libcore_a_SOURCES = \
 	include/core/throttles/throttle_effect.h \
 	include/core/throttles/timetable.h \
 	include/core/timeline/causes.h \
+	include/core/timeline/inflow.h \
 	include/core/timeline/own_changes.h \
 	include/core/timeline/recall.h \
 	include/core/timeline/reconstruct.h \
@@ -395,6 +396,7 @@ libcore_a_SOURCES = \
 	src/core/timeline/causes.c \
 	src/core/timeline/clues.c \
 	src/core/timeline/clues.h \
+	src/core/timeline/inflow.c \
 	src/core/timeline/lines.c \
 	src/core/timeline/lines.h \
 	src/core/timeline/own_changes.c \

@@ -32,6 +32,12 @@ struct rate rate_of_replica(const struct broker *br, const struct disk_replica *
 bool disk_replica_is_copy(const struct cluster *cl, int32_t broker, const struct disk_replica *re);
 /* False: the rates in br->disks and in its log dirs are unknown. */
 bool broker_has_rates(const struct broker *br);
+/* A live broker that leads partitions and has no rates, or NULL. */
+const struct broker *rates_missing_leader(const struct cluster *cl);
+/* The bytes per second that producers write to the cluster. -1: unknown. */
+double cluster_inflow(const struct cluster *cl);
+/* The same for each of cl->topics, without the leaders that have no rates. The caller frees it. */
+struct rate *topic_inflows(const struct cluster *cl);
 /* Some broker reports its log dirs, but hasn't done so for long enough. */
 bool rates_are_pending(const struct cluster *cl);
 /* The oldest report that the rates come from. {0}: there is none. */

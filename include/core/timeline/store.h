@@ -3,6 +3,7 @@
 #ifndef CORE_TIMELINE_STORE_H
 #define CORE_TIMELINE_STORE_H
 
+#include "core/timeline/inflow.h"
 #include "core/timeline/timeline.h"
 
 struct cluster;
@@ -35,6 +36,7 @@ struct timeline {
 	size_t n_rows, n_bare;           /* the first n_bare entries have no rows */
 	struct timeline_sample *samples; /* by time */
 	size_t n_samples, cap_samples;
+	struct inflow inflow;
 	uint64_t version;    /* grows with each change */
 	const char *warning; /* borrowed */
 	wall_ms now;         /* {0}: unknown */
@@ -66,7 +68,7 @@ void timeline_remove(struct timeline *tl, struct timeline_entry *en);
 struct timeline_entry *timeline_find_same(
 	const struct timeline *tl, const struct timeline_event *ev, uint64_t file);
 
-/* Notes the cluster's present counts. Counts that lasted less than 2 s are forgotten. */
+/* Notes the cluster's present counts and writes. Counts that lasted under 2 s are forgotten. */
 void timeline_sample_cluster(struct timeline *tl, const struct cluster *cl, wall_ms now);
 /* Inserts a sample, or replaces the one of the same time. */
 void timeline_put_sample(struct timeline *tl, struct timeline_sample sample);

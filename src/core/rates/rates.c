@@ -209,6 +209,63 @@ int64_t broker_copy_speed(const struct broker *br)
 	return is_measured ? br->disks->copy_speed.highest : -1;
 }
 
+const struct broker *rates_missing_leader(const struct cluster *cl)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+
+		if (br->up && br->leaders > 0 && !broker_has_rates(br))
+			return br;
+	}
+	return NULL;
+}
+
+double cluster_inflow(const struct cluster *cl)
+{
+	double sum = 0;
+
+	if (rates_missing_leader(cl) || !rates_seen(cl).ms)
+		return -1;
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (broker_has_rates(cl->brokers[i]))
+			sum += cl->brokers[i]->disks->led_per_s;
+	return sum;
+}
+
+/* Visits only the replicas that grow, so idle topics cost nothing. */
+static void add_led_rates(const struct cluster *cl, const struct broker *br, struct rate *of_topic)
+{
+	const char *topic = NULL;
+	bool is_listed = false;
+	size_t at = 0;
+
+	for (size_t i = 0; i < br->disks->n_growing; i++) {
+		const struct replica_growth *growth = &br->disks->growing[i];
+		const struct disk_replica *re = &br->disks->replicas[growth->at];
+
+		if (growth->is_resting || growth->per_s <= 0 || re->is_future)
+			continue;
+		if (re->topic != topic)
+			at = cluster_topic_place(cl, re->topic, &is_listed);
+		topic = re->topic;
+		if (!is_listed ||
+			live_leader(topic_partition_find(cl->topics[at], re->partition)) != br->id)
+			continue;
+		of_topic[at].per_s += (double)growth->per_s;
+		of_topic[at].is_estimate |= growth->is_estimate;
+	}
+}
+
+struct rate *topic_inflows(const struct cluster *cl)
+{
+	struct rate *of_topic = mem_array(cl->n_topics + 1, sizeof(*of_topic));
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (broker_has_rates(cl->brokers[i]))
+			add_led_rates(cl, cl->brokers[i], of_topic);
+	return of_topic;
+}
+
 bool rates_are_pending(const struct cluster *cl)
 {
 	for (size_t i = 0; i < cl->n_brokers; i++) {

@@ -4,6 +4,7 @@
 
 #include "base/array.h"
 #include "core/cluster/health.h"
+#include "core/rates/rates.h"
 #include "core/timeline/store.h"
 
 enum { SHORTEST_MS = 2000 };
@@ -82,6 +83,7 @@ void timeline_sample_cluster(struct timeline *tl, const struct cluster *cl, wall
 		.counts = { count_of(cl, PT_OFFLINE, n_failovers),
 			count_of(cl, PT_UNDER_MIN, n_failovers), count_of(cl, PT_UNDER, 0) } };
 
+	inflow_note(tl, now, cluster_inflow(cl));
 	while (tl->n_samples > 0 && tl->samples[tl->n_samples - 1].at.ms > now.ms + SHORTEST_MS)
 		tl->n_samples--; /* the clock has stepped back */
 	const struct timeline_sample *last = tl->n_samples ? &tl->samples[tl->n_samples - 1] : NULL;
