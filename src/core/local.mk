@@ -61,6 +61,7 @@ libcore_a_SOURCES = \
 	include/core/health/thresholds.h \
 	include/core/health/whatif.h \
 	include/core/model/model.h \
+	include/core/moves/catch_up.h \
 	include/core/moves/meter.h \
 	include/core/moves/moves.h \
 	include/core/moves/progress.h \
@@ -264,6 +265,7 @@ libcore_a_SOURCES = \
 	src/core/model/model_transitions.c \
 	src/core/model/model_transitions.h \
 	src/core/model/model_verdicts.c \
+	src/core/moves/catch_up.c \
 	src/core/moves/copies.c \
 	src/core/moves/dir_moves.c \
 	src/core/moves/inflows.c \

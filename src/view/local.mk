@@ -25,6 +25,7 @@ libview_a_SOURCES = \
 	include/view/list/view_needs.h \
 	include/view/list/views.def \
 	include/view/list/views.h \
+	include/view/moves/catch_up_text.h \
 	include/view/moves/move_text.h \
 	include/view/moves/run_text.h \
 	include/view/overview/overview_facts.h \
@@ -91,6 +92,7 @@ libview_a_SOURCES = \
 	src/view/list/table.c \
 	src/view/list/view.c \
 	src/view/list/view_needs.c \
+	src/view/moves/catch_up_text.c \
 	src/view/moves/move_list.c \
 	src/view/moves/move_page.c \
 	src/view/moves/move_text.c \
@@ -112,6 +114,7 @@ libview_a_SOURCES = \
 	src/view/plans/forecast_text.c \
 	src/view/plans/goal_page.c \
 	src/view/plans/limit_page.c \
+	src/view/plans/plan_bars.c \
 	src/view/plans/plan_fields.c \
 	src/view/plans/plan_form.c \
 	src/view/plans/plan_input.c \
@@ -145,4 +148,8 @@ libview_a_SOURCES = \
 	src/view/topics/topic_head.c \
 	src/view/topics/topic_head.h \
 	src/view/topics/topic_list.c \
+	src/view/work/work.h \
+	src/view/work/work_copies.c \
+	src/view/work/work_deletions.c \
+	src/view/work/work_list.c \
 	src/view/zookeeper/session_text.c

@@ -30,6 +30,12 @@ struct pace {
 	double error;  /* as a share of the time */
 };
 
+/* The mean of some samples. */
+struct measured_rate {
+	int64_t rate; /* -1: unknown */
+	dur_ms span;
+};
+
 /* `bytes` is a running total. */
 void meter_add(struct meter *meter, mono_ms at, int64_t bytes);
 /* Bytes per second; -1 until the samples cover QUOTA_WINDOW_MS. */
@@ -41,6 +47,9 @@ int64_t meter_early_rate(const struct meter *meter, int64_t limit);
 bool meter_exceeds(const struct meter *meter, int64_t limit);
 /* `limit`, unless the samples show a rate below `metered`, the limit while they were taken. */
 struct pace meter_pace(const struct meter *meter, int64_t metered, int64_t limit);
+/* The same two for the samples of a gauge. */
+bool rate_exceeds(struct measured_rate measured, int64_t limit);
+struct pace pace_of(struct measured_rate measured, int64_t metered, int64_t limit);
 struct pace pace_at(int64_t limit);
 /* `left` bytes were missing at `from`, and producers add `writes` per second. */
 struct eta pace_eta(struct pace pace, wall_ms from, int64_t left, int64_t writes);

@@ -54,4 +54,16 @@ struct progress progress_of(const struct moves *all, const struct run_list *runs
 struct progress progress_by_broker(const struct moves *all, const struct run_entry *entry,
 	wall_ms now, struct run_lanes *lanes, struct arena *ar);
 
+/* The active moves of no run: all reassignments, or the log-dir moves of one broker. */
+struct move_group {
+	size_t n, n_topics;       /* may be 0 */
+	const struct move *worst; /* by phase */
+	bool has_one_route;       /* between the same two log dirs */
+	struct progress progress; /* also of the group's moves that are done */
+};
+
+size_t move_groups_count(const struct moves *all);
+struct move_group move_group_at(
+	const struct moves *all, size_t at, const struct run_list *runs, wall_ms now);
+
 #endif

@@ -30,6 +30,12 @@ struct forecast_broker {
 	bool is_affected; /* the plan changes the broker or copies from it */
 };
 
+/* The bytes of a broker's replicas, before or after the plan. */
+struct broker_bytes {
+	int64_t known;
+	bool is_whole;
+};
+
 /* A rate that limits the copies of a broker. */
 struct forecast_limit {
 	int32_t broker;
@@ -39,9 +45,9 @@ struct forecast_limit {
 
 struct forecast {
 	int64_t bytes;
-	bool changes_dirs; /* some of the bytes go from one log dir to another */
-	size_t n_left_out; /* entries with an unknown partition or an invalid replica list */
-	int64_t throttle;  /* that the times assume: given, or chosen for `within`; 0: none */
+	bool changes_dirs;     /* some of the bytes go from one log dir to another */
+	size_t n_left_out;     /* entries with an unknown partition or an invalid replica list */
+	int64_t throttle;      /* that the times assume: given, or chosen for `within`; 0: none */
 	const char *timetable; /* that varies it; NULL: none */
 	int64_t proposed_throttle;
 	int64_t seconds_min, seconds_max;
@@ -72,6 +78,9 @@ struct rounds_time forecast_rounds(const struct cluster *cl, size_t n, uint32_t 
 struct forecast forecast_of(const struct plan_check *ck, struct arena *ar);
 /* Doesn't count the leaders, which saves a third of the time. */
 struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *ar);
+/* Only the replicas, leaders, rates and log dirs of the brokers. Fast enough for each edit. */
+struct forecast forecast_of_brokers(const struct plan_check *ck, struct arena *ar);
+struct broker_bytes forecast_broker_bytes(const struct forecast_broker *br, bool is_after);
 /* Stores the rates of the forecast in the checked plan, for its file. */
 void forecast_keep_throttles(struct plan_check *ck);
 

@@ -16,6 +16,8 @@ struct strbuf;
 /* "3 waiting, 1 running (3 ineligible)" behind `lead`, of those that are not ended; nothing when there are none. */
 void deletion_put_counts(struct strbuf *sb, const char *lead, const struct deletions *all);
 size_t deletions_with_strays(const struct deletions *all); /* `all` may be NULL */
+/* The replicas of an ineligible topic that went to ReplicaDeletionIneligible. */
+size_t deletion_count_ineligible(const struct deletion *dl);
 enum cell_style deletion_state_style(const struct deletion *dl);
 /* In a few words, for a list: what it is waiting for; at the end what is worth knowing of it. "" when it goes on. Never NULL. */
 const char *deletion_why_text(const struct deletion *dl, wall_ms now, struct arena *ar);

@@ -17,6 +17,7 @@ extern const struct view_type deletion_page;
 extern const struct view_type stray_page;
 
 enum { DELETION_TOPIC_MAX = VIEW_ARG_MAX };
+const char *deletion_key(const struct deletion *dl, struct arena *ar);
 bool deletion_key_parse(const char *key, char topic[DELETION_TOPIC_MAX], struct identity *id)
 	__attribute__((warn_unused_result));
 /* NULL: there is none. `all` may be NULL. */

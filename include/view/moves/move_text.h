@@ -17,6 +17,8 @@ struct move_advice {
 
 struct move_advice move_advice(const struct cluster *cl, const struct move *mv, struct arena *ar);
 const char *move_phase_name(enum move_phase phase); /* released, see kafops-output(5) */
+/* The first folder in which `path` differs from `other`: "d1" of /data/d1/kafka. */
+const char *move_dir_name(struct arena *ar, const char *path, const char *other);
 /* "1 > 3" between brokers, "1: d1 > d2" between log dirs. */
 const char *move_route_text(const struct move *mv, struct arena *ar);
 enum cell_style move_style(const struct move *mv);
@@ -25,6 +27,9 @@ const char *move_eta_text(struct eta eta, wall_ms now, struct arena *ar);
 /* "118 GiB of 240 GiB, 61 MiB/s, 30-41m left", as far as that is known. */
 const char *move_progress_text(const struct move *mv, wall_ms now, struct arena *ar);
 const char *progress_text(const struct progress *pr, wall_ms now, struct arena *ar);
+/* Its two parts. The pace is NULL if both rate and time are unknown. */
+const char *progress_bytes_text(const struct progress *pr, struct arena *ar);
+const char *progress_pace_text(const struct progress *pr, wall_ms now, struct arena *ar);
 /* What a pause can't prevent, as a sentence. `pr` is NULL if the number of copies is unknown. */
 const char *progress_floor_text(const struct progress *pr, struct arena *ar);
 /* Why moves may be missing from the list, or NULL. */

@@ -24,7 +24,9 @@ const char *run_ended_text(const struct run_entry *entry, struct arena *ar);
 size_t run_count_started(const struct run *run);
 /* "64 of 214 done, 42 moving, 3 to verify, 1 failed" */
 const char *run_done_text(const struct run *run, const struct cluster *cl, struct arena *ar);
-/* "[###-------]  32%": by bytes, or by partitions if there are no bytes or their sum is unknown. */
+/* By bytes, or by partitions if there are no bytes or their sum is unknown. */
+int run_percent(const struct run *run, const struct progress *pr);
+/* "[###-------]  32%" */
 const char *run_bar_text(
 	const struct run *run, const struct progress *pr, int columns, struct arena *ar);
 /* "ends 05:10 to 05:45", "ends after 05:10" or "end unknown", in local time. */

@@ -89,7 +89,7 @@ enum cell_style plan_severity_style(enum severity severity);
 /* The key of the row that leads on. A finding's key is "NUMBER:ROW-KEY". */
 #define PLAN_ROW_CONTINUE "continue"
 
-extern const struct view_type goal_page, plan_matrix, check_page, commands_page;
+extern const struct view_type goal_page, plan_matrix, plan_bars, check_page, commands_page;
 
 /* What the open plan needs, whichever view is shown. */
 void plan_form_add_needs(

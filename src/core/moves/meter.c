@@ -69,11 +69,21 @@ int64_t meter_early_rate(const struct meter *meter, int64_t limit)
 	return mean > (double)rate ? (int64_t)mean : rate;
 }
 
+static struct measured_rate measured_by(const struct meter *meter)
+{
+	return (struct measured_rate){ .rate = meter_rate(meter), .span = span_of(meter) };
+}
+
+bool rate_exceeds(struct measured_rate measured, int64_t limit)
+{
+	double span = (double)measured.span;
+
+	return (double)measured.rate * span > (double)limit * (span + QUOTA_WINDOW_MS);
+}
+
 bool meter_exceeds(const struct meter *meter, int64_t limit)
 {
-	double span = (double)span_of(meter);
-
-	return (double)meter_rate(meter) * span > (double)limit * (span + QUOTA_WINDOW_MS);
+	return rate_exceeds(measured_by(meter), limit);
 }
 
 struct pace pace_at(int64_t limit)
@@ -82,10 +92,10 @@ struct pace pace_at(int64_t limit)
 }
 
 /* Throttled copies move in one jump per window, so the samples may have just missed a jump. */
-struct pace meter_pace(const struct meter *meter, int64_t metered, int64_t limit)
+struct pace pace_of(struct measured_rate measured, int64_t metered, int64_t limit)
 {
-	int64_t rate = meter_rate(meter);
-	double span = (double)span_of(meter), error;
+	int64_t rate = measured.rate;
+	double span = (double)measured.span, error;
 
 	if (rate < 0 || rate >= limit ||
 		(limit < INT64_MAX &&
@@ -94,6 +104,11 @@ struct pace meter_pace(const struct meter *meter, int64_t metered, int64_t limit
 		return pace_at(limit);
 	error = QUOTA_WINDOW_MS / 2.0 / span;
 	return (struct pace){ rate, limit, error > min_error ? error : min_error };
+}
+
+struct pace meter_pace(const struct meter *meter, int64_t metered, int64_t limit)
+{
+	return pace_of(measured_by(meter), metered, limit);
 }
 
 /* A throttled copy may join the ISR only with the fetch after its last jump. */

@@ -52,6 +52,7 @@ void moves_free(struct moves **pp)
 		return;
 	map_free(&(*pp)->by_key, free_move);
 	mem_free(&(*pp)->inflows);
+	mem_free(&(*pp)->groups);
 	mem_free(&(*pp)->running);
 	mem_free(&(*pp)->v);
 	mem_free(pp);
@@ -226,6 +227,40 @@ static void add_up(struct moves *all)
 		all->ended_done = all->ended_total = 0;
 }
 
+static struct open_group *group_of(struct moves *all, const struct move *mv)
+{
+	size_t at = lower_bound(i, all->n_groups, all->groups[i].broker < mv->broker);
+
+	if (at == all->n_groups || all->groups[at].broker != mv->broker) {
+		array_insert(all->groups, all->n_groups, at);
+		all->groups[at] = (struct open_group){ .broker = mv->broker };
+	}
+	return &all->groups[at];
+}
+
+static void follow_groups(struct moves *all)
+{
+	size_t kept = 0;
+
+	for (size_t i = 0; i < all->n; i++) {
+		const struct move *mv = all->v[i];
+		struct replica_name partition = { mv->topic, mv->partition, BROKER_NONE };
+		bool has_finished = mv->phase == MOVE_DONE && mv->news == MOVE_NEW_PHASE;
+
+		if (move_is_active(mv)) {
+			group_of(all, mv)->round = all->round;
+		} else if (has_finished && !cluster_run_of(all->cl, partition)) {
+			struct open_group *group = group_of(all, mv);
+
+			group->finished = disk_bytes_plus(group->finished, mv->progress.done);
+		}
+	}
+	for (size_t i = 0; i < all->n_groups; i++)
+		if (all->groups[i].round == all->round)
+			all->groups[kept++] = all->groups[i];
+	all->n_groups = kept;
+}
+
 static int compare_moves(const void *a, const void *b)
 {
 	const struct move *x = *(struct move *const *)a, *y = *(struct move *const *)b;
@@ -254,6 +289,7 @@ static void update(struct moves *all)
 	mem_free(&all->sharers);
 	forget_ended(all);
 	add_up(all);
+	follow_groups(all);
 	if (!all->is_sorted && all->n > 1)
 		qsort(all->v, all->n, sizeof(struct move *), compare_moves);
 	all->is_sorted = true;

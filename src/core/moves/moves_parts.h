@@ -56,6 +56,13 @@ struct inflow {
 	int64_t throttle; /* what it allows, with the floor; INT64_MAX: a copy has none */
 };
 
+/* A struct move_group exists while one of its moves is active. */
+struct open_group {
+	int32_t broker;   /* as in its moves */
+	int64_t finished; /* bytes of its moves that are done */
+	uint64_t round;   /* the last one with an active move */
+};
+
 struct moves {
 	struct move **v;
 	size_t n, cap;
@@ -63,6 +70,8 @@ struct moves {
 	bool is_sorted, is_outdated;
 	struct inflow *inflows;
 	size_t n_inflows;
+	struct open_group *groups; /* sorted by broker */
+	size_t n_groups;
 	struct move_totals totals;
 	int64_t ended_done, ended_total; /* of moves that finished while others still ran */
 	dur_ms clock;                    /* wall time minus monotonic time */

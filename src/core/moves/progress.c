@@ -457,17 +457,26 @@ static struct run_lanes list_lanes(struct tally *ta, const struct run *run, stru
 	return lanes;
 }
 
+static struct tally empty_tally(const struct moves *all, wall_ms now)
+{
+	return (struct tally){ .all = all,
+		.cl = all->cl,
+		.now = now,
+		.pr = { .sum.rate = -1, .has_all_sizes = true, .has_all_times = true },
+		.lanes = mem_array(
+			(all->cl->n_brokers + 1) * LANE_KINDS, sizeof(struct copy_lane)) };
+}
+
 /* The caller frees the lanes, which are NULL before the first update of the moves. */
 static struct tally tally_of(const struct moves *all, const struct run_list *runs,
 	const struct run_entry *only, wall_ms now)
 {
-	struct tally ta = { all, all->cl, now,
-		.pr = { .sum.rate = -1, .has_all_sizes = true, .has_all_times = true } };
 	const struct move *mv;
 
-	if (!ta.cl)
+	if (!all->cl)
 		return (struct tally){ .pr.sum = { .done = -1, .total = -1, .rate = -1 } };
-	ta.lanes = mem_array((ta.cl->n_brokers + 1) * LANE_KINDS, sizeof(*ta.lanes));
+	struct tally ta = empty_tally(all, now);
+
 	if (only)
 		add_run(&ta, only);
 	else
@@ -496,4 +505,51 @@ struct progress progress_by_broker(const struct moves *all, const struct run_ent
 	*lanes = ta.lanes ? list_lanes(&ta, entry->run, ar) : (struct run_lanes){ 0 };
 	mem_free(&ta.lanes);
 	return ta.pr;
+}
+
+/* ---- groups ---- */
+
+static bool is_of_open_run(const struct move *mv, const struct run_list *runs)
+{
+	for (size_t i = 0; runs && i < runs->n; i++) {
+		const struct run *run = runs->v[i].run;
+
+		if (run && !run->ended_at.ms && is_of_run(mv, run))
+			return true;
+	}
+	return false;
+}
+
+size_t move_groups_count(const struct moves *all)
+{
+	return all->n_groups;
+}
+
+struct move_group move_group_at(
+	const struct moves *all, size_t at, const struct run_list *runs, wall_ms now)
+{
+	const struct open_group *state = &all->groups[at];
+	struct move_group group = { .has_one_route = true };
+	struct tally ta = empty_tally(all, now);
+	const struct move *mv, *last = NULL;
+
+	ta.pr.sum.done = ta.pr.sum.total = state->finished;
+	for (size_t i = 0; (mv = moves_at(all, i)); i++) {
+		if (mv->broker != state->broker || !move_is_active(mv) || is_of_open_run(mv, runs))
+			continue;
+		add_other_move(&ta, mv);
+		add_state(&ta, mv, false);
+		group.n++;
+		group.n_topics += !last || !str_same(last->topic, mv->topic);
+		if (last)
+			group.has_one_route &= str_same(last->from_dir, mv->from_dir) &&
+				str_same(last->to_dir, mv->to_dir);
+		if (!group.worst || mv->phase < group.worst->phase)
+			group.worst = mv;
+		last = mv;
+	}
+	add_lanes(&ta);
+	mem_free(&ta.lanes);
+	group.progress = ta.pr;
+	return group;
 }

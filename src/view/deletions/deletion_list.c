@@ -332,14 +332,11 @@ static size_t count(struct view *view)
 
 	for (size_t i = 0; i < n; i++) {
 		const struct deletion *dl = deletions_at(view->world->deletions, i);
-		char id[IDENTITY_TEXT_MAX];
 		int64_t requested = dl->marked_at.ms ? dl->marked_at.ms : INT64_MAX;
 
 		places[i] = (struct deletion_place){ state_ranks[dl->state],
 			deletion_state_is_end(dl->state) ? -dl->ended_at.ms : requested,
-			arena_printf(
-				view->kept, "%s/%s", dl->topic, identity_text(&dl->identity, id)),
-			i };
+			deletion_key(dl, view->kept), i };
 	}
 	qsort(places, n, sizeof(*places), compare_places);
 	*(struct deletion_place **)view->state = places;
@@ -363,6 +360,13 @@ static bool load(struct item *it)
 static const char *key_of(const struct item *it, int32_t *partition)
 {
 	return place_of(it)->key;
+}
+
+const char *deletion_key(const struct deletion *dl, struct arena *ar)
+{
+	char id[IDENTITY_TEXT_MAX];
+
+	return arena_printf(ar, "%s/%s", dl->topic, identity_text(&dl->identity, id));
 }
 
 bool deletion_key_parse(const char *key, char topic[DELETION_TOPIC_MAX], struct identity *id)

@@ -46,12 +46,10 @@ static void put_blocker(struct view *view, const struct deletion *dl,
 /* With the names that the controller's log and metrics use. */
 static const char *ineligible_text(const struct deletion *dl, struct arena *ar)
 {
-	int64_t n = 0;
+	int64_t n = (int64_t)deletion_count_ineligible(dl);
 
 	if (!dl->is_ineligible)
 		return NULL;
-	for (size_t i = 0; i < dl->n_replicas; i++)
-		n += dl->replicas[i].phase == PHASE_WAITING && dl->replicas[i].state == RSM_OFFLINE;
 	if (dl->ineligible_certainty != CERTAINTY_CERTAIN)
 		return "The controller probably holds the topic as ineligible for deletion.";
 	if (n == 0)

@@ -36,6 +36,15 @@ size_t deletions_with_strays(const struct deletions *all)
 	return n;
 }
 
+size_t deletion_count_ineligible(const struct deletion *dl)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < dl->n_replicas; i++)
+		n += dl->replicas[i].phase == PHASE_WAITING && dl->replicas[i].state == RSM_OFFLINE;
+	return n;
+}
+
 enum cell_style deletion_state_style(const struct deletion *dl)
 {
 	switch (dl->state) {

@@ -222,8 +222,7 @@ struct move_advice move_advice(const struct cluster *cl, const struct move *mv, 
 	}
 }
 
-/* The first folder in which `path` differs from `other`: "d1" of /data/d1/kafka. */
-static const char *dir_name(struct arena *ar, const char *path, const char *other)
+const char *move_dir_name(struct arena *ar, const char *path, const char *other)
 {
 	size_t start = 0;
 
@@ -242,8 +241,8 @@ const char *move_route_text(const struct move *mv, struct arena *ar)
 
 	if (move_is_between_dirs(mv))
 		return arena_printf(ar, "%d: %s > %s", mv->broker,
-			dir_name(ar, mv->from_dir, mv->to_dir),
-			dir_name(ar, mv->to_dir, mv->from_dir));
+			move_dir_name(ar, mv->from_dir, mv->to_dir),
+			move_dir_name(ar, mv->to_dir, mv->from_dir));
 	if (*from && *to)
 		return arena_printf(ar, "%s > %s", from, to);
 	if (*from || *to)
@@ -287,7 +286,7 @@ const char *move_eta_text(struct eta eta, wall_ms now, struct arena *ar)
 		(most + units[i].ms - 1) / units[i].ms, units[i].sign);
 }
 
-static const char *bytes_text(const struct progress *pr, struct arena *ar)
+const char *progress_bytes_text(const struct progress *pr, struct arena *ar)
 {
 	const struct move_progress *sum = &pr->sum;
 	char done[UNITS_TEXT_MAX], total[UNITS_TEXT_MAX];
@@ -309,16 +308,26 @@ static const char *bytes_text(const struct progress *pr, struct arena *ar)
 	return arena_printf(ar, "%s copied so far", done);
 }
 
-const char *progress_text(const struct progress *pr, wall_ms now, struct arena *ar)
+const char *progress_pace_text(const struct progress *pr, wall_ms now, struct arena *ar)
 {
-	const char *text = bytes_text(pr, ar), *left = move_eta_text(pr->sum.eta, now, ar);
+	const char *left = move_eta_text(pr->sum.eta, now, ar);
 	dur_ms least = pr->sum.eta.earliest.ms - now.ms;
+	SCOPED_STRBUF(text);
 
 	if (pr->sum.rate >= 0)
-		text = arena_printf(ar, "%s, %s/s", text, UNITS_BYTES(pr->sum.rate));
+		strbuf_printf(&text, "%s/s", UNITS_BYTES(pr->sum.rate));
 	if (!pr->has_all_times)
 		left = least >= 1000 ? arena_printf(ar, "over %s", UNITS_AGE(least)) : NULL;
-	return left ? arena_printf(ar, "%s, %s left", text, left) : text;
+	if (left)
+		strbuf_printf(&text, "%s%s left", text.len ? ", " : "", left);
+	return text.len ? strbuf_to_arena(&text, ar) : NULL;
+}
+
+const char *progress_text(const struct progress *pr, wall_ms now, struct arena *ar)
+{
+	const char *bytes = progress_bytes_text(pr, ar), *pace = progress_pace_text(pr, now, ar);
+
+	return pace ? arena_printf(ar, "%s, %s", bytes, pace) : bytes;
 }
 
 const char *move_progress_text(const struct move *mv, wall_ms now, struct arena *ar)

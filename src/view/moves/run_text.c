@@ -142,8 +142,7 @@ const char *run_done_text(const struct run *run, const struct cluster *cl, struc
 	return strbuf_to_arena(&text, ar);
 }
 
-const char *run_bar_text(
-	const struct run *run, const struct progress *pr, int columns, struct arena *ar)
+int run_percent(const struct run *run, const struct progress *pr)
 {
 	bool has_bytes = pr->has_all_sizes && pr->sum.total > 0;
 	int64_t done = has_bytes ? pr->sum.done : (int64_t)run->by_state[PART_DONE];
@@ -152,6 +151,14 @@ const char *run_bar_text(
 
 	if (percent >= 100 && run->by_state[PART_DONE] < run->n_parts)
 		percent = 99;
+	return percent;
+}
+
+const char *run_bar_text(
+	const struct run *run, const struct progress *pr, int columns, struct arena *ar)
+{
+	int percent = run_percent(run, pr);
+
 	return arena_printf(ar, "%s %3d%%", table_bar(ar, percent, 100, columns), percent);
 }
 

@@ -406,30 +406,6 @@ static void add_table(struct writer *wr, const struct forecast *fc)
 	}
 }
 
-/* The bytes of a broker's replicas, before or after the plan. */
-struct broker_bytes {
-	int64_t known;
-	bool is_whole;
-};
-
-static struct broker_bytes bytes_of(const struct forecast_broker *br, bool is_after)
-{
-	struct broker_bytes bytes = { .is_whole = br->n_dirs > 0 };
-
-	for (size_t d = 0; d < br->n_dirs; d++) {
-		const struct forecast_dir *dir = &br->dirs[d];
-
-		if (dir->logs < 0 || (is_after && dir->final < 0))
-			bytes.is_whole = false;
-		else if (is_after)
-			bytes.known = disk_bytes_plus(
-				bytes.known, disk_bytes_plus(dir->final, dir->logs) - dir->now);
-		else
-			bytes.known = disk_bytes_plus(bytes.known, dir->logs);
-	}
-	return bytes;
-}
-
 /* Only an empty broker has an empty bar. */
 static const char *bar_text(struct arena *ar, struct broker_bytes bytes, int64_t most, int columns)
 {
@@ -448,7 +424,7 @@ enum { BARS_OF_SIZE = BROKER_RATES };
 static struct broker_bytes bar_of(const struct forecast_broker *br, int block, bool is_after)
 {
 	if (block == BARS_OF_SIZE)
-		return bytes_of(br, is_after);
+		return forecast_broker_bytes(br, is_after);
 	int64_t rate = is_after ? br->rates[block].final : br->rates[block].now;
 
 	return (struct broker_bytes){ rate > 0 ? rate : 0, rate >= 0 };

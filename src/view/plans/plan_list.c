@@ -287,6 +287,7 @@ static void describe_matrix(struct view *view)
 	.count = count, .load = load, .key = key_of, .search_text = search_text, \
 	.order_text = "by topic", .tie_text = "topic"
 
-const struct view_type plan_list = { PLAN_ROWS, .describe = describe_list, .fields = plan_fields };
+const struct view_type plan_list = { PLAN_ROWS, .describe = describe_list, .fields = plan_fields,
+	.side = &plan_bars };
 const struct view_type plan_matrix = { PLAN_ROWS, .describe = describe_matrix,
 	.fields = matrix_fields };

@@ -105,22 +105,28 @@ static void add_dirs(struct forecast_broker *out, const struct plan_check *ck,
 	mem_free(&uses);
 }
 
-static void add_broker(struct work *wk, size_t at, struct arena *ar)
+static void add_loads(struct forecast_broker *out, const struct plan_check *ck,
+	const struct broker *br, struct arena *ar)
 {
-	const struct broker *br = wk->cl->brokers[at];
-	struct forecast_broker *out = &wk->fc.brokers[at];
-	size_t n_added = loads_count(wk->ck->loads, br->id, STEP_ADD);
-	size_t n_removed = loads_count(wk->ck->loads, br->id, STEP_REMOVE);
+	size_t n_added = loads_count(ck->loads, br->id, STEP_ADD);
+	size_t n_removed = loads_count(ck->loads, br->id, STEP_REMOVE);
 
 	out->id = br->id;
 	out->replicas_now = br->replicas;
-	out->replicas_final = (uint32_t)loads_final_replicas(wk->ck->loads, br);
-	out->is_affected = n_added || n_removed || loads_count(wk->ck->loads, br->id, STEP_DIR_IN);
+	out->replicas_final = (uint32_t)loads_final_replicas(ck->loads, br);
+	out->is_affected = n_added || n_removed || loads_count(ck->loads, br->id, STEP_DIR_IN);
 	for (enum broker_rate kind = 0; kind < BROKER_RATES; kind++)
-		out->rates[kind] = wk->ck->measured > 0 ? loads_rate(wk->ck->loads, br->id, kind)
-							: (struct forecast_rate){ -1, -1 };
+		out->rates[kind] = ck->measured > 0 ? loads_rate(ck->loads, br->id, kind)
+						    : (struct forecast_rate){ -1, -1 };
 	if (br->disks && br->disks->n_dirs > 0)
-		add_dirs(out, wk->ck, br, ar);
+		add_dirs(out, ck, br, ar);
+}
+
+static void add_broker(struct work *wk, size_t at, struct arena *ar)
+{
+	const struct broker *br = wk->cl->brokers[at];
+
+	add_loads(&wk->fc.brokers[at], wk->ck, br, ar);
 	wk->traffic[at].measured = broker_copy_speed(br);
 	for (int lane = 0; lane < LANES; lane++)
 		wk->traffic[at].lanes[lane].set_rate =
@@ -535,6 +541,37 @@ struct forecast forecast_of(const struct plan_check *ck, struct arena *ar)
 	for (struct forecast_broker *br = fc.brokers; br < fc.brokers + fc.n_brokers; br++)
 		br->is_affected |= br->leaders_now != br->leaders_final;
 	return fc;
+}
+
+struct forecast forecast_of_brokers(const struct plan_check *ck, struct arena *ar)
+{
+	const struct cluster *cl = ck->fa->cl;
+	struct forecast fc = { .n_brokers = cl->n_brokers };
+
+	fc.brokers = arena_alloc(ar, (cl->n_brokers + 1) * sizeof(*fc.brokers));
+	for (size_t at = 0; at < cl->n_brokers; at++)
+		add_loads(&fc.brokers[at], ck, cl->brokers[at], ar);
+	for (size_t i = 0; i < cl->n_topics; i++)
+		count_leaders(&fc, ck, cl->topics[i]);
+	return fc;
+}
+
+struct broker_bytes forecast_broker_bytes(const struct forecast_broker *br, bool is_after)
+{
+	struct broker_bytes bytes = { .is_whole = br->n_dirs > 0 };
+
+	for (size_t d = 0; d < br->n_dirs; d++) {
+		const struct forecast_dir *dir = &br->dirs[d];
+
+		if (dir->logs < 0 || (is_after && dir->final < 0))
+			bytes.is_whole = false;
+		else if (is_after)
+			bytes.known = disk_bytes_plus(
+				bytes.known, disk_bytes_plus(dir->final, dir->logs) - dir->now);
+		else
+			bytes.known = disk_bytes_plus(bytes.known, dir->logs);
+	}
+	return bytes;
 }
 
 void forecast_keep_throttles(struct plan_check *ck)

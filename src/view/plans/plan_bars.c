@@ -1,0 +1,234 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The brokers before and after the plan, as bars next to its form. */
+#include <limits.h>
+#include <stdlib.h>
+
+#include "core/reassign/forecast.h"
+#include "view/plans/plan_form.h"
+
+enum measure { MEASURE_SIZE, MEASURE_LED, MEASURE_REPLICAS, MEASURE_LEADERS, MEASURES };
+enum { NUMBER_COLUMNS = 6, FIGURES_COLUMNS = 2 * NUMBER_COLUMNS + 7, BLOCK_LINES_LEAST = 8 };
+
+static const char *const titles[MEASURES] = { [MEASURE_SIZE] = "Size",
+	[MEASURE_LED] = "Bytes in per second",
+	[MEASURE_REPLICAS] = "Replicas",
+	[MEASURE_LEADERS] = "Preferred leaders" };
+
+struct broker_bar {
+	int32_t id;
+	int64_t before, after; /* -1: unknown */
+};
+
+/* One measure of all brokers. */
+struct bar_block {
+	enum measure measure;
+	struct broker_bar *v;
+	size_t n;
+	int64_t highest;
+	bool has_change;
+};
+
+static int64_t size_of(const struct forecast_broker *br, bool is_after)
+{
+	struct broker_bytes bytes = forecast_broker_bytes(br, is_after);
+
+	return bytes.is_whole ? bytes.known : -1;
+}
+
+static struct broker_bar bar_of(const struct forecast_broker *br, enum measure measure)
+{
+	const struct forecast_rate *led = &br->rates[RATE_LED];
+
+	switch (measure) {
+	case MEASURE_SIZE:
+		return (struct broker_bar){ br->id, size_of(br, false), size_of(br, true) };
+	case MEASURE_LED:
+		return (struct broker_bar){ br->id, led->now, led->final };
+	case MEASURE_REPLICAS:
+		return (struct broker_bar){ br->id, br->replicas_now, br->replicas_final };
+	default:
+		return (struct broker_bar){ br->id, br->leaders_now, br->leaders_final };
+	}
+}
+
+static struct bar_block block_of(const struct forecast *fc, enum measure measure, struct arena *ar)
+{
+	struct bar_block block = { .measure = measure, .n = fc->n_brokers };
+
+	block.v = arena_alloc(ar, (block.n + 1) * sizeof(*block.v));
+	for (size_t i = 0; i < block.n; i++) {
+		struct broker_bar bar = bar_of(&fc->brokers[i], measure);
+
+		block.v[i] = bar;
+		block.has_change |= bar.before != bar.after;
+		if (bar.before > block.highest)
+			block.highest = bar.before;
+		if (bar.after > block.highest)
+			block.highest = bar.after;
+	}
+	return block;
+}
+
+static int64_t change_of(const struct broker_bar *bar)
+{
+	return bar->before < 0 || bar->after < 0 ? 0 : bar->after - bar->before;
+}
+
+static int by_change(const void *a, const void *b)
+{
+	const struct broker_bar *x = a, *y = b;
+
+	if (llabs(change_of(x)) != llabs(change_of(y)))
+		return llabs(change_of(x)) > llabs(change_of(y)) ? -1 : 1;
+	return ids_cmp(&x->id, &y->id);
+}
+
+/* Any amount above 0 is visible. */
+static int length_of(int64_t amount, int64_t highest, int columns)
+{
+	int length = (int)((double)amount * columns / (double)highest + 0.5);
+
+	return length > 0 ? length : amount > 0;
+}
+
+/* "####+++" for a broker that gains, and "####---" for one that loses. */
+static struct cell bar_cell(
+	const struct broker_bar *bar, int64_t highest, int columns, struct arena *ar)
+{
+	int64_t change = change_of(bar);
+	int length = length_of(change > 0 ? bar->after : bar->before, highest, columns);
+	int kept = length_of(change < 0 ? bar->after : bar->before, highest, columns);
+	struct cell_attr *attrs = arena_alloc(ar, (size_t)columns * sizeof(*attrs));
+	char *text = arena_printf(ar, "%*s", columns, "");
+
+	if (change != 0 && kept == length)
+		kept--;
+	for (int i = 0; i < length; i++) {
+		if (i < kept) {
+			text[i] = '#';
+			attrs[i] = (struct cell_attr){ CELL_CHART, SHAPE_FULL };
+		} else if (change > 0) {
+			text[i] = '+';
+			attrs[i] = (struct cell_attr){ CELL_GOOD, SHAPE_FULL };
+		} else {
+			text[i] = '-';
+			attrs[i] = (struct cell_attr){ CELL_DIM, SHAPE_TRACK };
+		}
+	}
+	return (struct cell){ .text = text, .n_attrs = (uint32_t)columns, .attrs = attrs };
+}
+
+static const char *amount_text(const struct view *view, enum measure measure, int64_t amount)
+{
+	if (amount < 0)
+		return "?";
+	if (amount == 0 || measure == MEASURE_REPLICAS || measure == MEASURE_LEADERS)
+		return view_count(view, (size_t)amount);
+	return units_bytes_short(arena_alloc(view->page.text, UNITS_TEXT_MAX), amount);
+}
+
+static void put_block(struct view *view, struct bar_block *block, int lines)
+{
+	struct page *pg = &view->page;
+	int id_columns = table_number_columns(block->v[block->n - 1].id);
+	int columns = pg->width - id_columns - FIGURES_COLUMNS;
+	struct cell heading = { 0 };
+	size_t n = block->n;
+
+	if (columns < 1 || lines < 3)
+		return;
+	if (n >= (size_t)lines) {
+		qsort(block->v, n, sizeof(*block->v), by_change);
+		n = (size_t)lines - 2;
+	}
+	cell_printf(&heading, pg->text, CELL_HEADING, "%-*s", id_columns + 1 + columns,
+		titles[block->measure]);
+	cell_printf(&heading, pg->text, CELL_DIM, " BEFORE   AFTER");
+	page_wide_cell(pg, "", heading);
+	for (const struct broker_bar *bar = block->v; bar < block->v + n; bar++) {
+		bool is_down = cluster_broker_alive(view->cl, bar->id) == KNOW_ABSENT;
+		struct cell row = { 0 };
+
+		cell_printf(&row, pg->text, is_down ? CELL_WRONG : CELL_NORMAL, "%*d%c", id_columns,
+			bar->id, is_down ? '!' : ' ');
+		cell_append(&row, pg->text, bar_cell(bar, block->highest, columns, pg->text));
+		cell_printf(&row, pg->text, CELL_NORMAL, " %*s", NUMBER_COLUMNS,
+			amount_text(view, block->measure, bar->before));
+		cell_printf(&row, pg->text, bar->after == bar->before ? CELL_DIM : CELL_HEADING,
+			"  %*s", NUMBER_COLUMNS, amount_text(view, block->measure, bar->after));
+		page_wide_cell(pg, "", row);
+	}
+	if (n < block->n)
+		page_wide_row(pg, arena_printf(pg->text, "and %zu more", block->n - n), CELL_DIM);
+}
+
+/* The blocks that don't change give their room to the others. Returns how many remain. */
+static int drop_unchanged(struct bar_block *blocks, int n)
+{
+	int kept = 0;
+
+	for (int i = 0; i < n; i++)
+		if (blocks[i].has_change)
+			blocks[kept++] = blocks[i];
+	return kept > 0 ? kept : 1;
+}
+
+static void put_blocks(struct view *view, const struct forecast *fc)
+{
+	int room = view->height > 0 ? view->height + 1 : INT_MAX; /* the last block has no gap */
+	int lines = (int)fc->n_brokers + 2, n = 0;
+	struct bar_block blocks[MEASURES];
+
+	for (enum measure measure = 0; measure < MEASURES; measure++) {
+		blocks[n] = block_of(fc, measure, view->page.text);
+		n += blocks[n].highest > 0;
+	}
+	if (n * lines > room)
+		n = drop_unchanged(blocks, n);
+	while (n > 1 && room / n < lines && room / n < BLOCK_LINES_LEAST)
+		n--;
+	for (int i = 0; i < n; i++) {
+		if (i > 0)
+			page_gap(&view->page);
+		put_block(view, &blocks[i], room / n - 1);
+	}
+}
+
+struct plan_outcome {
+	uint64_t version; /* of the form */
+	struct forecast forecast;
+};
+
+/* The version rises with each edit, and after each check. */
+static bool is_outdated(struct view *view, const struct changes *ch)
+{
+	const struct plan_form *form = view->world->form;
+	struct plan_outcome *outcome = view->state;
+
+	if (!form->ed || (view->is_built && outcome->version == form->version))
+		return false;
+	arena_clear(view->kept);
+	outcome->version = form->version;
+	outcome->forecast = forecast_of_brokers(form->ed->check, view->kept);
+	return true;
+}
+
+static void describe(struct view *view)
+{
+	const struct plan_outcome *outcome = view->state;
+
+	view_title(view, "Brokers");
+	view_empty(view, "No broker has replicas.");
+	put_blocks(view, &outcome->forecast);
+}
+
+const struct view_type plan_bars = {
+	.tab = "plan",
+	.where = IN_CHECK,
+	.is_text = true,
+	.is_dense = true,
+	.state_size = sizeof(struct plan_outcome),
+	.describe_on = VIEW_WIDTH,
+	.is_outdated = is_outdated,
+	.describe = describe,
+};
