@@ -14,6 +14,7 @@
 #include "ui/runs/runs.h"
 #include "ui/terminal/canvas.h"
 #include "ui/views/help.h"
+#include "ui/views/panes.h"
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
 #include "view/brokers/comparison_text.h"
@@ -265,6 +266,8 @@ static void console_act(struct console *co, enum action a, const char *arg)
 		break;
 	case ACTION_ESCAPE: console_escape(co); break;
 	case ACTION_TOPIC: console_open_topic(co, arg); break;
+	case ACTION_NEXT_PANE: console_next_pane(co); break;
+	case ACTION_PANES: console_toggle_panes(co); break;
 	case ACTION_PAUSE: console_freeze(co); break;
 	case ACTION_COPY:
 	case ACTION_RUN_COPY:
@@ -426,25 +429,39 @@ static void console_prompt_key(struct console *co, const struct term_event *ev)
 
 /* ---- keys and mouse ---------------------------------------------------------------------- */
 
+/* Like a click, it gives the focus to the pane under the pointer. */
+static void console_wheel(struct console *co, const struct term_event *ev)
+{
+	int pane = panes_at(&co->st, ev->x, ev->y);
+
+	if (pane >= 0)
+		panes_choose(&co->st, pane);
+	struct screen *sc = screens_top(&co->st);
+
+	tablewin_move(&sc->tw, screen_table(sc), ev->key == KEYS_WHEEL_UP ? -CONSOLE_WHEEL_ROWS : CONSOLE_WHEEL_ROWS);
+}
+
 static void console_click(struct console *co, int x, int y)
 {
-	struct screen *sc = screens_top(&co->st);
-	const struct table *tb = screen_table(sc);
 	const struct tab *tab = tab_painted_at(co, x);
+	int pane = panes_at(&co->st, x, y);
 	size_t which;
 
-	if (y == 1) {
-		if (tab)
-			console_act(co, tab->action, "");
+	if (y == 1 && tab)
+		console_act(co, tab->action, "");
+	if (pane < 0)
 		return;
-	}
-	switch (tablewin_hit(&sc->tw, tb, co->width, x, y - co->table_y, &which)) {
+	panes_choose(&co->st, pane);
+	struct screen *sc = screens_top(&co->st);
+	const struct table *tb = screen_table(sc);
+
+	switch (tablewin_hit(&sc->tw, tb, sc->rect.width, x - sc->rect.x, y - sc->rect.y - sc->table_y, &which)) {
 	case TABLEWIN_ROW:
 		if (sc->tw.has_cursor)
 			tablewin_move_to(&sc->tw, tb, which);
 		break;
 	case TABLEWIN_HEADER:
-		if ((sc->type->where & IN_LISTS) && !console_is_frozen(co))
+		if ((sc->type->where & IN_LISTS) && !sc->type->is_dense && !console_is_frozen(co))
 			console_sort_by(co, (int)which);
 		break;
 	case TABLEWIN_NOTHING:
@@ -454,8 +471,6 @@ static void console_click(struct console *co, int x, int y)
 
 static void console_take_key(struct console *co, const struct term_event *ev)
 {
-	struct screen *sc = screens_top(&co->st);
-
 	co->dirty = true;
 	if (ev->key == KEYS_RESIZE || planner_key(co, ev))
 		return;
@@ -475,7 +490,7 @@ static void console_take_key(struct console *co, const struct term_event *ev)
 		return;
 	}
 	if (ev->key == KEYS_WHEEL_UP || ev->key == KEYS_WHEEL_DOWN)
-		tablewin_move(&sc->tw, screen_table(sc), ev->key == KEYS_WHEEL_UP ? -CONSOLE_WHEEL_ROWS : CONSOLE_WHEEL_ROWS);
+		console_wheel(co, ev);
 	else if (ev->key == KEYS_CLICK)
 		console_click(co, ev->x, ev->y);
 	else if (ev->key == KEYS_PASTE)
@@ -509,6 +524,7 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	co->ar = arena_new(0);
 	co->key_ar = arena_new(0);
 	world_open(&co->world, opt, ss, WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS | WORLD_EVENTS);
+	co->st.hides_panes = opt->no_panes;
 	co->st.world = &co->world.facts;
 	co->world.facts.marks = co->marks = choice_new();
 	co->guide = (struct advice_guide){ .put_way = console_put_way, .ctx = co };

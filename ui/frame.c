@@ -2,39 +2,34 @@
 #include "ui/frame.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/change/address_map.h"
 #include "ui/terminal/canvas.h"
-#include "ui/dispatch.h"
+#include "ui/terminal/paragraph.h"
+#include "ui/views/pane_paint.h"
+#include "ui/views/panes.h"
 #include "ui/plan/planner.h"
 #include "ui/key_line.h"
 #include "ui/top_lines.h"
 #include "ui/terminal/layout.h"
 #include "ui/console/status.h"
-#include "ui/terminal/term.h"
 #include "view/topics/preview_text.h"
 #include "view/polled/polled_text.h"
 
-/* A line of an opened thing's head is wrapped to so many lines, where the content is so high. */
-enum { FRAME_HEAD_LINES = 3, FRAME_WRAP_HEIGHT = 16, FRAME_TABLE_MIN = 3 };
 /* What is left beside a note for what is typed. */
 enum { FRAME_ANSWER_COLUMNS = 12, FRAME_CHOICE_MAX = 4 };
 
-/* Bytes of a title that fit: what doesn't goes piece by piece, from the last. */
-static size_t frame_title_len(const char *title, int width)
+static void frame_clear(const struct layout *lo, int y, int lines)
 {
-	size_t len = strlen(title), end = len;
-
-	while (end > 0 && (int)utf8_columnsn(title, end) > width)
-		for (end--; end > 0 && strncmp(title + end, "; ", 2) != 0;)
-			end--;
-	return end > 0 ? end : len;
+	for (int i = 0; i < lines; i++)
+		canvas_put(0, y + i, lo->width, STYLE_NORMAL, "");
 }
 
-/* What must be known before all else takes the title's place. */
+/* What must be known before all else. */
 static bool frame_banner(const struct console *co, char banner[STATUS_TEXT_MAX])
 {
 	if (map_error(session_cluster(co->ss)))
@@ -53,91 +48,18 @@ static bool frame_is_view(const struct screen *sc)
 	return false;
 }
 
-static void frame_title(const struct console *co, const struct layout *lo)
+/* Where lines are scarce, the banner takes the place of a numbered view's title. */
+static bool frame_banner_covers_title(const struct console *co)
 {
-	const struct screen *sc = screens_top(&co->st);
-	const struct table *tb = screen_table(sc);
-	char banner[STATUS_TEXT_MAX], right[STATUS_WORD_MAX];
-	char text[TABLE_TITLE_MAX];
-	int w, title, x = 1;
+	bool is_small = co->width < PANES_WIDE && co->height < PANES_TALL;
 
-	if (frame_banner(co, banner)) {
-		canvas_put(1, lo->title, lo->width - 1, STYLE_WRONG, banner);
-		return;
-	}
-	if (sc->qu.text[0] && !sc->frozen && !sc->type->is_text) {
-		str_printf(text, sizeof(text), "/%s/", sc->qu.text);
-		w = canvas_columns(text);
-		x += canvas_put(x, lo->title, w < lo->width / 3 ? w : lo->width / 3, STYLE_PLACE, text) + 1;
-	}
-	if (!str_copyn(text, sizeof(text), tb->title, frame_title_len(tb->title, lo->width - x)))
-		text[0] = '\0';
-	title = x - 1 + canvas_put(x, lo->title, lo->width - x, tb->title_styled ? STYLE_NORMAL : canvas_style_of(tb->title_style), text);
-	if (tb->title_styled && str_copyn(text, sizeof(text), tb->title, tb->title_styled))
-		canvas_put(x, lo->title, canvas_columns(text), canvas_style_of(tb->title_style), text);
-	if (sc->type->is_text && tb->n_rows > sc->tw.page)
-		str_printf(right, sizeof(right), "lines %zu to %zu of %zu", sc->tw.top + 1, sc->tw.top + sc->tw.page, tb->n_rows);
-	else
-		str_printf(right, sizeof(right), "%s", tb->sort_text);
-	w = canvas_columns(right);
-	if (1 + title + 2 + w <= lo->width)
-		canvas_put_right(lo->width - w, lo->title, w, STYLE_DIM, right);
+	return (is_small || co->st.hides_panes) && frame_is_view(screens_main(&co->st));
 }
 
 /* ---- content ---------------------------------------------------------------------- */
 
-/* Bytes of `s` up to the last blank that leaves at most `width` columns. */
-static size_t frame_fit(const char *s, int width)
-{
-	size_t end;
-
-	if (canvas_columns(s) <= width)
-		return strlen(s);
-	end = utf8_fit_words(s, (size_t)width);
-	return (int)utf8_columnsn(s, end) <= width ? end : 0;
-}
-
-/* A sentence, wrapped; what does not fit into `height` lines ends in a mark. Returns the lines it took; `y` -1: would take. */
-static int frame_paragraph(int y, int width, int height, unsigned style, const char *s)
-{
-	char line[STATUS_TEXT_MAX];
-	int n = 0;
-
-	do {
-		size_t len = frame_fit(s, width - 2);
-
-		if (!len || n + 1 >= height || !str_copyn(line, sizeof(line), s, len)) {
-			if (y >= 0)
-				canvas_put(1, y + n, width - 1, style, s);
-			return n + 1;
-		}
-		if (y >= 0)
-			canvas_put(1, y + n, width - 1, style, line);
-		n++;
-		s += len + strspn(s + len, " ");
-	} while (*s && n < height);
-	return n;
-}
-
-/* The lines above the table, which keeps room for its first rows. Returns how many there are; `y` -1: would be. */
-static int frame_head(const struct console *co, const struct screen *sc, const struct layout *lo, int y)
-{
-	int room = lo->content_height - (screen_table(sc)->n_rows ? FRAME_TABLE_MIN : 0), used = 0;
-	int most = lo->content_height >= FRAME_WRAP_HEIGHT ? FRAME_HEAD_LINES : 1;
-	struct cell head[VIEW_HEAD_MAX];
-	size_t n = screen_head(sc, head);
-	char banner[STATUS_TEXT_MAX];
-
-	if (!frame_is_view(sc) && frame_banner(co, banner) && room > 0)
-		used += frame_paragraph(y, lo->width, 1, canvas_style_of(screen_table(sc)->title_style), screen_table(sc)->title);
-	for (size_t i = 0; i < n && used < room; i++)
-		used += frame_paragraph(y < 0 ? y : y + used, lo->width, most < room - used ? most : room - used, canvas_style_of(head[i].style),
-			head[i].text ? head[i].text : "");
-	return used;
-}
-
-/* Until the cluster answers: what kafops tries, and why it fails. False: there is something to show. */
-static bool frame_connecting(const struct console *co, const struct layout *lo)
+/* Until the cluster answers: what kafops tries, and why it fails. It covers the panes. */
+static void frame_connecting(const struct console *co, const struct layout *lo)
 {
 	SCOPED_STRBUF(sb);
 	int y = 1;
@@ -146,31 +68,27 @@ static bool frame_connecting(const struct console *co, const struct layout *lo)
 		zktext_put_connecting(&sb, session_cluster(co->ss), session_zookeeper(co->ss));
 	if (sb.len == 0)
 		polled_put_connecting(&sb, session_cluster(co->ss), session_address(co->ss));
+	if (sb.len > 0)
+		frame_clear(lo, lo->content, lo->content_height);
 	for (const char *s = sb.s; *s && y < lo->content_height;) {
 		size_t len = strcspn(s, "\n");
 
-		y += frame_paragraph(lo->content + y, lo->width, lo->content_height - y, y > 1 ? STYLE_NORMAL : STYLE_STRONG, arena_strndup(co->ar, s, len));
+		y += paragraph_paint(lo->content + y, lo->width, lo->content_height - y, cell_of(y > 1 ? CELL_NORMAL : CELL_HEADING, arena_strndup(co->ar, s, len)));
 		s += len + (s[len] != '\0');
 	}
-	return y > 1;
 }
 
 static void frame_content(struct console *co, const struct layout *lo)
 {
-	struct screen *sc = screens_top(&co->st);
-	const struct table *tb = screen_table(sc);
-	int y = lo->content, end = lo->content + lo->content_height;
+	char banner[STATUS_TEXT_MAX];
 
-	if (!sc->type->is_text && frame_connecting(co, lo))
-		return;
-	y += frame_head(co, sc, lo, y) - sc->type->is_dense;
-	co->table_y = y;
-	if (tb->n_rows)
-		tablewin_paint(&sc->tw, tb, y, lo->width, end - y, co->ar);
-	else if (y + 1 < end)
-		frame_paragraph(y + 1, lo->width, end - y - 1, STYLE_NORMAL, tb->empty);
-	if (sc->type->is_dense)
-		frame_head(co, sc, lo, lo->content);
+	pane_paint_all(&co->st, co->ar);
+	if (!screens_main(&co->st)->type->is_text)
+		frame_connecting(co, lo);
+	if (frame_banner(co, banner)) {
+		frame_clear(lo, lo->title, 1);
+		canvas_put(1, lo->title, lo->width - 1, STYLE_WRONG, banner);
+	}
 }
 
 /* Over the last lines of the content, which stay where they are behind it. */
@@ -213,8 +131,7 @@ static void frame_sort(const struct console *co, const struct layout *lo)
 		y[i] = lines;
 		at += w + 2;
 	}
-	for (int i = 0; i < lines; i++)
-		canvas_put(0, lo->message - lines + i, lo->width, STYLE_NORMAL, "");
+	frame_clear(lo, lo->message - lines, lines);
 	for (size_t i = 0; i < tb->n_cols; i++) {
 		int line = lo->message - lines + y[i] - 1;
 
@@ -224,29 +141,25 @@ static void frame_sort(const struct console *co, const struct layout *lo)
 	}
 }
 
-/* Explains the plan's row or question, and takes its lines from the content. */
-static void frame_footer(const struct console *co, struct layout *lo)
+static int frame_footer_lines(struct plan_footer footer, const struct layout *lo)
+{
+	return MIN(footer.height, lo->content_height / 3);
+}
+
+/* Explains the plan's row or question, below the panes. */
+static void frame_footer(const struct console *co, const struct layout *lo)
 {
 	struct plan_footer footer = planner_footer(co);
-	int lines = footer.height < lo->content_height / 3 ? footer.height : lo->content_height / 3;
+	int lines = frame_footer_lines(footer, lo);
 	bool has_hint = footer.hint.text && (lines > 1 || !footer.text.text);
 
-	lo->content_height -= lines;
 	if (footer.text.text) {
-		int used = frame_paragraph(-1, lo->width, lines - has_hint, 0, footer.text.text);
+		int used = paragraph_lines(lo->width, lines - has_hint, footer.text.text);
 
-		frame_paragraph(lo->message - has_hint - used, lo->width, used, canvas_style_of(footer.text.style), footer.text.text);
+		paragraph_paint(lo->message - has_hint - used, lo->width, used, footer.text);
 	}
 	if (has_hint)
 		canvas_put(1, lo->message - 1, lo->width - 1, canvas_style_of(footer.hint.style), footer.hint.text);
-}
-
-static void frame_foot(const struct console *co, struct layout *lo)
-{
-	const struct view *view = screens_top(&co->st)->view;
-
-	for (size_t i = view->n_foot; i-- > 0 && lo->content_height > 2 * FRAME_TABLE_MIN;)
-		canvas_put(1, lo->content + --lo->content_height, lo->width - 1, canvas_style_of(view->foot[i].style), view->foot[i].text);
 }
 
 /* Paints the line editor over the cell that is being edited. False if there is none, or no room. */
@@ -255,10 +168,10 @@ static bool frame_cell_editor(const struct console *co, const struct layout *lo)
 	const struct screen *sc = screens_top(&co->st);
 	const struct lineedit *le = &co->pr.le;
 	int col = planner_edited_column(co), need = canvas_columns(le->text) + 1, width = 0;
-	int x = col < 0 ? -1 : tablewin_column_x(&sc->tw, screen_table(sc), lo->width, (size_t)col, &width);
-	int y = co->table_y + 1 + (int)(sc->tw.row - sc->tw.top);
+	int x = col < 0 ? -1 : tablewin_column_x(&sc->tw, screen_table(sc), sc->rect.width, (size_t)col, &width);
+	int y = sc->rect.y + sc->table_y + 1 + (int)(sc->tw.row - sc->tw.top);
 
-	if (x < 0 || x + need > lo->width)
+	if (x < 0 || x + need > sc->rect.width)
 		return false;
 	canvas_put(x, y, need > width ? need : width, STYLE_STRONG, le->text);
 	canvas_cursor(x + (int)utf8_columnsn(le->text, le->at), y);
@@ -297,10 +210,27 @@ static void frame_prompt(const struct console *co, const struct layout *lo)
 	canvas_cursor(x + (int)cursor, lo->message);
 }
 
+/* Of the focused pane, or else of the details. */
+static const char *frame_legend(const struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st), *second = panes_shown(&co->st, PANE_SECOND);
+
+	if (!sc->view->legend && second)
+		sc = second;
+	return sc->frozen ? NULL : sc->view->legend;
+}
+
+static bool frame_has_state(const struct console *co)
+{
+	char brokers[STATUS_TEXT_MAX];
+
+	return *console_marks_text(co) || frame_legend(co) ||
+		status_broker_side(session_cluster(co->ss), session_mono(co->ss), session_now(co->ss), brokers);
+}
+
 /* What is marked, and behind it what must be known of the brokers. Without both, the legend. */
 static void frame_state(const struct console *co, const struct layout *lo)
 {
-	const struct screen *sc = screens_top(&co->st);
 	const char *marks = console_marks_text(co);
 	char brokers[STATUS_TEXT_MAX];
 	int x = 1;
@@ -309,29 +239,23 @@ static void frame_state(const struct console *co, const struct layout *lo)
 		x += canvas_put(x, lo->message, lo->width - x, STYLE_PLACE, marks) + 2;
 	if (x < lo->width && status_broker_side(session_cluster(co->ss), session_mono(co->ss), session_now(co->ss), brokers))
 		canvas_put(x, lo->message, lo->width - x, STYLE_WRONG, brokers);
-	else if (!marks[0] && !sc->frozen && sc->view->legend)
-		canvas_put(x, lo->message, lo->width - x, STYLE_DIM, sc->view->legend);
+	else if (!marks[0] && frame_legend(co))
+		canvas_put(x, lo->message, lo->width - x, STYLE_DIM, frame_legend(co));
 }
 
 /* What doesn't fit into its line goes over the last lines of the content, until the next key: what to do stands at the end. */
 static void frame_say(const struct console *co, const struct layout *lo)
 {
-	int most = lo->content_height / 2 + 1, lines = 1;
+	int lines = paragraph_lines(lo->width, lo->content_height / 2 + 1, co->message);
 
-	for (const char *s = co->message; lines < most; lines++) {
-		size_t len = frame_fit(s, lo->width - 2);
-
-		s += len + strspn(s + len, " ");
-		if (!len || !*s)
-			break;
-	}
-	for (int i = 1; i < lines; i++)
-		canvas_put(0, lo->message - i, lo->width, STYLE_NORMAL, "");
-	frame_paragraph(lo->message - lines + 1, lo->width, lines, co->is_bad ? STYLE_WRONG : STYLE_NORMAL, co->message);
+	frame_clear(lo, lo->message - lines + 1, lines);
+	paragraph_paint(lo->message - lines + 1, lo->width, lines, cell_of(co->is_bad ? CELL_WRONG : CELL_NORMAL, co->message));
 }
 
 static void frame_message(const struct console *co, const struct layout *lo)
 {
+	if (co->is_sorting || co->pr.kind != PROMPT_NONE || frame_has_state(co))
+		frame_clear(lo, lo->message, 1); /* it may show the progress */
 	if (frame_cell_editor(co, lo))
 		return;
 	if (co->is_sorting)
@@ -355,31 +279,36 @@ static void frame_too_small(const struct layout *lo)
 		canvas_put(0, 0, lo->width, STYLE_NORMAL, text);
 }
 
-/* Cursor and scroll for the height there is. */
-static void frame_sync(struct console *co, const struct layout *lo)
+void frame_arrange(struct console *co)
 {
-	struct screen *sc = screens_top(&co->st);
-	int page = lo->content_height - frame_head(co, sc, lo, -1) - !sc->type->is_dense;
+	struct layout lo = layout_frame(co->width, co->height);
+	char banner[STATUS_TEXT_MAX];
 
-	tablewin_sync(&sc->tw, screen_table(sc), page > 0 ? (size_t)page : 0);
+	if (lo.too_small)
+		return;
+	int top = lo.title + (frame_banner(co, banner) && !frame_banner_covers_title(co));
+	int footer = frame_footer_lines(planner_footer(co), &lo);
+	struct pane_room room = {
+		.terminal_height = lo.height,
+		.area = { .y = top, .width = lo.width, .height = lo.message - footer - top },
+		.has_spare_line = footer == 0 && !frame_has_state(co),
+		.holds_focus = co->pr.kind != PROMPT_NONE || co->is_sorting || co->change_from,
+	};
+
+	panes_arrange(&co->st, &room, session_now(co->ss));
 }
 
 void frame_paint(struct console *co)
 {
-	struct layout lo;
+	struct layout lo = layout_frame(co->width, co->height);
 
-	term_size(&co->width, &co->height);
-	lo = layout_frame(co->width, co->height);
 	canvas_begin();
 	if (lo.too_small) {
 		frame_too_small(&lo);
 	} else {
 		arena_clear(co->ar);
 		frame_footer(co, &lo);
-		frame_foot(co, &lo);
-		frame_sync(co, &lo);
 		top_lines_paint(co, &lo);
-		frame_title(co, &lo);
 		frame_content(co, &lo);
 		frame_preview(co, &lo);
 		frame_sort(co, &lo);

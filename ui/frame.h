@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Paints the whole: cluster, views, title or banner, content, message or prompt, keys.
+ * Paints the whole: cluster, views, banner, panes, message or prompt, keys.
  * Thread: UI thread.
  */
 #ifndef UI_FRAME_H
@@ -8,6 +8,8 @@
 
 struct console;
 
+/* Gives the panes the room that the frame leaves. */
+void frame_arrange(struct console *co);
 /* One frame at the terminal's size, one doupdate. */
 void frame_paint(struct console *co);
 

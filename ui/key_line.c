@@ -71,11 +71,11 @@ static void frame_keys(const struct console *co, const struct layout *lo)
 		if (co->pr.kind == PROMPT_CONFIRM &&
 			(a == ACTION_LINE_COMPLETE || a == ACTION_LINE_OLDER))
 			continue;
-		fk[n].label = a == ACTION_BACK && co->st.n == 1 ? "quit"
-			: clears                                ? "show all"
-			: cancels                               ? "cancel"
-			: writes                                ? "write"
-								: ar->label;
+		fk[n].label = a == ACTION_BACK && !screens_can_pop(&co->st) ? "quit"
+			: clears                                            ? "show all"
+			: cancels                                           ? "cancel"
+			: writes                                            ? "write"
+									    : ar->label;
 		str_printf(fk[n].key, sizeof(fk[n].key), "%.*s", (int)strcspn(ar->keys, " "),
 			ar->keys);
 		if (a == ACTION_RUN_THROTTLE && (where & IN_PROGRESS))

@@ -62,6 +62,8 @@ libui_a_SOURCES = \
 	ui/terminal/lineedit.h \
 	ui/terminal/mouse.c \
 	ui/terminal/mouse.h \
+	ui/terminal/paragraph.c \
+	ui/terminal/paragraph.h \
 	ui/terminal/paste.c \
 	ui/terminal/paste.h \
 	ui/terminal/term.c \
@@ -88,6 +90,10 @@ libui_a_SOURCES = \
 	ui/views/scr_acts.h \
 	ui/views/scr_confirm.c \
 	ui/views/scr_confirm.h \
+	ui/views/pane_paint.c \
+	ui/views/pane_paint.h \
+	ui/views/panes.c \
+	ui/views/panes.h \
 	ui/views/screen.c \
 	ui/views/screen.h \
 	ui/views/tablewin.c \

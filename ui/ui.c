@@ -11,6 +11,7 @@
 
 #include <signal.h>
 #include <stdio.h>
+#include <sys/param.h>
 
 #include "app/exit.h"
 #include "app/world/loop.h"
@@ -22,7 +23,6 @@
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
 #include "ui/terminal/keymap.h"
-#include "ui/terminal/layout.h"
 #include "ui/terminal/term.h"
 
 enum { UI_FRAME_MS = 60, UI_FRAMES_AHEAD = 3, UI_GAP_MS = 15, UI_DELAY_MIN_MS = 100, UI_AWAY_MS = 200 };
@@ -37,6 +37,14 @@ struct ui {
 	bool is_keyed;        /* a key was read since the last frame */
 	int64_t tick;         /* of the clock that was painted */
 };
+
+/* An earlier key has had no frame yet, and may have changed the pane that this key is for. */
+static bool ui_needs_panes(const struct ui *ui, const struct term_event *ev)
+{
+	bool moves_focus = ev->key == KEYS_TAB || ev->key == KEYS_CLICK;
+
+	return ui->is_keyed && (moves_focus || !screens_main(&ui->co.st)->is_arranged);
+}
 
 static bool ui_input(void *ctx)
 {
@@ -53,7 +61,10 @@ static bool ui_input(void *ctx)
 
 			screens_update(&ui->co.st, &ch, session_now(ui->co.ss));
 		}
+		if (ui_needs_panes(ui, &ev))
+			frame_arrange(&ui->co);
 		console_key(&ui->co, &ev);
+		ui->co.pace.keyed_at = session_mono(ui->co.ss);
 		ui->is_keyed = true;
 	}
 	ui->loop.input_fd = term_fd();
@@ -91,15 +102,13 @@ static void ui_take_message(struct console *co)
 /* Brings the screens up to date, and paints unless kafops is in the background. */
 static void ui_frame(struct console *co, const struct changes *ch, bool is_seen)
 {
-	/* The help wraps by the width, which only the last frame knows; a resize is followed by a second update. */
 	term_size(&co->width, &co->height);
-	view_resize(screens_top(&co->st)->view, co->width);
-	view_set_terminal(screens_top(&co->st)->view, layout_frame(co->width, co->height).content_height - 1, term_is_ascii());
-	co->st.width = co->width;
+	co->st.is_ascii = term_is_ascii();
 	console_update(co, ch);
 	co->dirty = true;
 	if (!is_seen)
 		return;
+	frame_arrange(co);
 	frame_paint(co);
 	co->is_shown = co->pr.kind == PROMPT_NONE; /* a prompt takes its line */
 	console_want(co);
@@ -150,13 +159,24 @@ static dur_ms ui_turn(struct ui *ui, const struct changes *ch)
 	return ui->co.is_busy ? 0 : wait;
 }
 
+/* The time until the needs that console_want has put off are due; -1: there are none. */
+static dur_ms ui_want_wait(const struct console *co)
+{
+	if (!co->pace.due.ms || session_replay(co->ss).is_replay)
+		return -1;
+	return MAX(mono_since(co->pace.due, session_mono(co->ss)), 0);
+}
+
 static void ui_show(void *ctx, const struct changes *ch)
 {
 	struct ui *ui = ctx;
 
 	runs_follow(&ui->co);
 	ui->co.dirty |= console_peek_has_arrived(&ui->co);
+	ui->co.dirty |= ui_want_wait(&ui->co) == 0;
 	ui->wait = ui_turn(ui, ch);
+	if (!ui->co.dirty)
+		ui->wait = dur_sooner(ui->wait, ui_want_wait(&ui->co));
 	if (!ui->co.dirty && !ui->co.is_busy)
 		term_report();
 	ui->wait = ui->co.quit ? 0 : dur_sooner(ui->wait, term_wait());

@@ -66,7 +66,7 @@ struct options {
 	const char *tint;             /* colour of the cluster's name, NULL: none in particular */
 	/* terminal */
 	enum color_mode color;
-	bool ascii, no_mouse, no_clipboard;
+	bool ascii, no_panes, no_mouse, no_clipboard;
 	dur_ms delay;                 /* clock of the screen */
 	const char *view;             /* the first one; NULL: overview */
 	/* replay */

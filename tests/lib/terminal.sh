@@ -13,6 +13,8 @@ pane=$scratch/no-terminal
 terminal_panes=()
 # The variables of each console. A script may add to them.
 console_env=(KAFOPS_REPORT_KEYS=1 KAFOPS_VIEW=topics KAFOPS_LOG_FILE="$scratch/console.log")
+# A claim about one view must not be met by another pane. KAFOPS_NO_PANES= shows the panes.
+console_env+=(KAFOPS_NO_PANES=1)
 
 tmx() { tmux -S "$pane/socket" -f /dev/null "$@"; }
 

@@ -41,6 +41,15 @@ struct ui_question {
 	bool is_file;       /* Tab completes the name of a file */
 };
 
+/* When the panes' needs are declared: see console_want.c. */
+struct want_pace {
+	const struct screen *screen; /* whose needs are declared; only to compare */
+	unsigned n_details;          /* of struct screens, when the details' needs were declared */
+	mono_ms details_at;          /* when other details were last declared */
+	mono_ms keyed_at;
+	mono_ms due;                 /* console_want has put something off until then; {0}: nothing */
+};
+
 typedef void console_save_fn(struct console *co, const char *path, bool overwrite);
 
 struct console {
@@ -85,7 +94,7 @@ struct console {
 	wall_ms unknown_at;              /* the last request that nobody knows the outcome of; {0} none */
 	uint64_t quit_told;              /* the request that has no answer yet, of which was said that another q leaves it alone; 0 none */
 	int width, height;               /* of the terminal, as last painted */
-	int table_y;                     /* line of the table's header, as last painted */
+	struct want_pace pace;
 	int tab_ends[N_TABS];            /* the column after each tab of line 2, as last painted */
 	struct arena *ar;                /* scratch */
 	struct arena *key_ar;            /* cleared before each action, so it lasts as long as a question */
@@ -124,6 +133,8 @@ void console_open(struct console *co, const struct view_type *type, const char *
 void console_view(struct console *co, const struct view_type *type); /* returns to it, if it is open */
 struct screen *console_show(struct console *co, const struct view_type *type); /* the same, with its rows up to date */
 void console_move(struct console *co, enum action a);
+void console_next_pane(struct console *co);
+void console_toggle_panes(struct console *co);
 bool console_move_to(struct console *co, const char *key); /* false: no row has this key */
 
 /* console_replay.c */

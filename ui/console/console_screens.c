@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "ui/views/panes.h"
 #include "ui/views/scr_confirm.h"
 
 uint64_t console_where(const struct console *co)
@@ -53,12 +54,12 @@ void console_open(struct console *co, const struct view_type *type, const char *
 /* Drops a filter that the row of another view has set. A typed filter stays. */
 void console_view(struct console *co, const struct view_type *type)
 {
-	if (screens_top(&co->st)->type != type) {
+	if (screens_main(&co->st)->type != type) {
 		console_change_away(co);
 		frozen_free(&screens_top(&co->st)->frozen);
-		if (!screens_pop_to(&co->st, type, session_now(co->ss)))
-			console_open(co, type, NULL);
 	}
+	if (!screens_pop_to(&co->st, type, session_now(co->ss)))
+		console_open(co, type, NULL);
 	if (screens_top(&co->st)->is_filtered_by_row)
 		console_filter(co, "");
 }
@@ -83,7 +84,28 @@ void console_move(struct console *co, enum action a)
 	else if (a == ACTION_FIRST || a == ACTION_LAST)
 		tablewin_move(&sc->tw, tb, (long)tb->n_rows * (a == ACTION_FIRST ? -1 : 1));
 	else if (a == ACTION_LEFT || a == ACTION_RIGHT)
-		tablewin_shift(&sc->tw, tb, (size_t)co->width, a == ACTION_LEFT ? -1 : 1);
+		tablewin_shift(&sc->tw, tb, (size_t)sc->rect.width, a == ACTION_LEFT ? -1 : 1);
+}
+
+void console_next_pane(struct console *co)
+{
+	int next = panes_next(&co->st);
+
+	if (next >= 0)
+		panes_choose(&co->st, next);
+	else if (co->st.hides_panes)
+		console_say(co, false, "The other panes are hidden. Press | to show them.");
+	else
+		console_say(co, false, "There is no other pane to go to.");
+}
+
+void console_toggle_panes(struct console *co)
+{
+	co->st.hides_panes = !co->st.hides_panes;
+	for (size_t i = 0; i < co->st.n; i++)
+		co->st.v[i]->is_arranged = false;
+	if (co->st.hides_panes)
+		console_say(co, false, "The other panes are hidden. Press | to show them.");
 }
 
 bool console_move_to(struct console *co, const char *key)

@@ -136,7 +136,7 @@ int tabs_paint(struct console *co, int y, int width)
 		const struct tab *tab = &tabs[i];
 
 		labels[i] = (struct tab_label){ .name = tab_name(tab),
-			.is_open = str_same(tab_name(tab), screens_top(&co->st)->type->tab),
+			.is_open = str_same(tab_name(tab), screens_main(&co->st)->type->tab),
 			.is_marked = tab->needs_attention && tab->needs_attention(co),
 			.rank = tab->rank };
 		used += (int)(strlen(tab_key(tab, co->ar)) + strlen(labels[i].name)) +

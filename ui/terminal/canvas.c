@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "ui/terminal/layout.h"
 
 enum { DEFAULT = -1, MANY_COLORS = 256, BLACK = 16, WHITE = 231, CURSOR_BACKGROUND = 24 };
 
@@ -52,6 +53,7 @@ static struct {
 	struct pen pens[2 * STYLE_CURSOR];
 	bool has_cursor;
 	int cursor_x, cursor_y;
+	struct rect clip;
 	struct strbuf text, mapped, part;
 } canvas = { .text.s = strbuf_nothing, .mapped.s = strbuf_nothing, .part.s = strbuf_nothing };
 
@@ -281,10 +283,12 @@ static int canvas_paint(int x, int y, int width, unsigned base, struct cell cell
 		width += x;
 		x = 0;
 	}
-	if (width > COLS - x)
-		width = COLS - x;
-	if (width <= 0 || y < 0 || y >= LINES)
+	if (width > canvas.clip.width - x)
+		width = canvas.clip.width - x;
+	if (width <= 0 || y < 0 || y >= canvas.clip.height)
 		return 0;
+	x += canvas.clip.x;
+	y += canvas.clip.y;
 	if (!cell.text)
 		cell.text = "";
 	used = fit_text(cell.text, width);
@@ -318,17 +322,17 @@ int canvas_put_cell_right(int x, int y, int width, unsigned base, struct cell ce
 	return canvas_paint(x, y, width, base, cell, true);
 }
 
-static cchar_t rule_char(const wchar_t *sign)
+static cchar_t rule_char(const wchar_t *sign, unsigned style)
 {
 	cchar_t cc;
 
-	setcchar(&cc, sign, canvas.pens[STYLE_RULE].attrs, canvas.pens[STYLE_RULE].pair, NULL);
+	setcchar(&cc, sign, canvas.pens[style].attrs, canvas.pens[STYLE_RULE].pair, NULL);
 	return cc;
 }
 
-void canvas_hline(int x, int y, int width)
+void canvas_hline(int x, int y, int width, unsigned style)
 {
-	cchar_t cc = rule_char(canvas.ascii ? L"-" : L"─");
+	cchar_t cc = rule_char(canvas.ascii ? L"-" : L"─", style);
 
 	if (width > 0)
 		mvhline_set(y, x, &cc, width);
@@ -336,10 +340,20 @@ void canvas_hline(int x, int y, int width)
 
 void canvas_vline(int x, int y, int height)
 {
-	cchar_t cc = rule_char(canvas.ascii ? L"|" : L"│");
+	cchar_t cc = rule_char(canvas.ascii ? L"|" : L"│", STYLE_RULE);
 
 	if (height > 0)
 		mvvline_set(y, x, &cc, height);
+}
+
+void canvas_clip(int x, int y, int width, int height)
+{
+	canvas.clip = (struct rect){ .x = x, .y = y, .width = width, .height = height };
+}
+
+void canvas_unclip(void)
+{
+	canvas_clip(0, 0, COLS, LINES);
 }
 
 /* ---- frames ------------------------------------------------------------------------- */
@@ -347,6 +361,7 @@ void canvas_vline(int x, int y, int height)
 void canvas_begin(void)
 {
 	erase();
+	canvas_unclip();
 	canvas.has_cursor = false;
 }
 

@@ -63,8 +63,12 @@ int canvas_put_cell(int x, int y, int width, unsigned base, struct cell cell);
 int canvas_put_cell_right(int x, int y, int width, unsigned base, struct cell cell);
 
 /* Rules. Where they meet, put one of ┬ ┴ ├ ┤ ┼ in STYLE_RULE; ASCII shows them as +. */
-void canvas_hline(int x, int y, int width);
+void canvas_hline(int x, int y, int width, unsigned style);
 void canvas_vline(int x, int y, int height);
+
+/* Until canvas_unclip, text is placed from the corner of this rectangle, and ends at its edges. */
+void canvas_clip(int x, int y, int width, int height);
+void canvas_unclip(void);
 
 /* Columns that canvas_put would take, unclipped. */
 int canvas_columns(const char *text);

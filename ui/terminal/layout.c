@@ -20,6 +20,72 @@ struct layout layout_frame(int width, int height)
 	return lo;
 }
 
+/* This and the next function return the lines that remain. */
+static int deal_least(struct layout_row *rows, size_t n, int lines)
+{
+	int spare = lines;
+
+	for (size_t i = 0; i < n; i++) {
+		int height = 1 + (rows[i].least > 1 ? rows[i].least : 1);
+		bool is_first = spare == lines;
+
+		rows[i].left = rows[i].right = (struct rect){ 0 };
+		if (is_first && height > spare)
+			height = spare;
+		if (rows[i].most == 0 || height > spare)
+			continue;
+		rows[i].left.height = height;
+		spare -= height;
+	}
+	return spare;
+}
+
+static int deal_in_turn(struct layout_row *rows, size_t n, int spare)
+{
+	int before;
+
+	do {
+		before = spare;
+		for (size_t i = 0; i < n && spare > 0; i++) {
+			int *height = &rows[i].left.height;
+
+			if (*height > 0 && *height - 1 < rows[i].most) {
+				++*height;
+				spare--;
+			}
+		}
+	} while (spare < before);
+	return spare;
+}
+
+static void split_row(struct layout_row *row)
+{
+	row->right = row->left;
+	row->right.x += row->left.width - row->right_columns;
+	row->right.width = row->right_columns;
+	row->left.width -= row->right_columns + LAYOUT_DIVIDER;
+}
+
+void layout_panes(struct layout_row *rows, size_t n, struct rect area)
+{
+	int spare = deal_in_turn(rows, n, deal_least(rows, n, area.height));
+	int y = area.y;
+
+	for (size_t i = 0; i < n; i++) {
+		int height = rows[i].left.height;
+		bool is_last = y + height + spare == area.y + area.height;
+
+		if (height == 0)
+			continue;
+		if (is_last)
+			height += spare;
+		rows[i].left = (struct rect){ .x = area.x, .y = y, .width = area.width, .height = height };
+		if (rows[i].right_columns > 0)
+			split_row(&rows[i]);
+		y += height;
+	}
+}
+
 /* Columns the line takes with this gap at this step; marks the form of each piece. */
 static int layout_try(struct layout_piece *pieces, size_t n, int gap, int step)
 {

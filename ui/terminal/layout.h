@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Where things stand: the frame's lines out of a terminal's size, and the pieces of a
+ * Where things stand: the frame's lines and the panes out of a terminal's size, and the pieces of a
  * line out of its width. Pure arithmetic.
  * Thread: any.
  */
@@ -23,6 +23,27 @@ struct layout {
 };
 
 struct layout layout_frame(int width, int height);
+
+struct rect {
+	int x, y, width, height;
+};
+
+/* A blank and a vertical rule separate two panes. */
+enum { LAYOUT_DIVIDER = 2 };
+
+/* One pane, or two side by side, under a common rule. */
+struct layout_row {
+	int least, most;   /* lines below the rule; with most 0, the row is left out */
+	int right_columns; /* 0: only one pane */
+	/* The answer, with the rule as the first line. All zero for a pane without room. */
+	struct rect left, right;
+};
+
+/*
+ * Fills `area` with the rows. From the top, each row gets its least lines or is left out; the first
+ * takes what there is. The other lines are dealt in turn, and the last row gets those that remain.
+ */
+void layout_panes(struct layout_row *rows, size_t n, struct rect area);
 
 /*
  * A piece of a line. What does not fit goes by steps, the lowest first: at step `brief_at` the piece takes its short

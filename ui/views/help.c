@@ -237,6 +237,7 @@ static void help_describe(struct view *view)
 const struct view_type help_page = {
 	.tab = "help",
 	.where = IN_HELP,
+	.fills_screen = true,
 	.is_text = true,
 	.describe_on = VIEW_WIDTH,
 	.describe = help_describe,

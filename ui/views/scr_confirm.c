@@ -30,6 +30,7 @@ static void scr_confirm_describe(struct view *view)
 const struct view_type scr_confirm = {
 	.tab = "topics",
 	.where = IN_CONFIRM,
+	.fills_screen = true,
 	.is_text = true,
 	.state_size = sizeof(struct vm_confirm),
 	.open = scr_confirm_open,

@@ -10,26 +10,57 @@
 
 /* ---- one --------------------------------------------------------------------- */
 
-static struct screen *screen_new(const struct world_facts *world, const struct view_type *type, const char *arg)
+struct screen *screen_new(const struct screens *st, const struct view_type *type, const char *arg)
 {
 	struct screen *sc = mem_zalloc(sizeof(*sc));
 
 	sc->type = type;
-	sc->view = view_new(type, world, arg);
+	sc->view = view_new(type, st->world, arg);
+	if (st->width > 0)
+		view_resize(sc->view, st->width);
+	view_set_terminal(sc->view, st->height, st->is_ascii);
+	sc->panes[PANE_MAIN] = sc;
 	query_init(&sc->qu);
 	tablewin_init(&sc->tw, !type->is_text);
 	return sc;
 }
 
-static void screen_free(struct screen **pp)
+void screen_free(struct screen **pp)
 {
 	struct screen *sc = *pp;
 
+	if (!sc)
+		return;
+	for (int i = PANE_SECOND; i < PANES_MAX; i++)
+		screen_free(&sc->panes[i]);
 	frozen_free(&sc->frozen);
 	view_free(&sc->view);
 	tablewin_fini(&sc->tw);
 	journal_source_fini(&sc->journal);
 	mem_free(pp);
+}
+
+void screen_focus(struct screen *sc, int pane)
+{
+	if (pane == sc->focus)
+		return;
+	sc->focus = pane;
+	/* Advice names other keys in a pane without the focus, so texts are wrapped again. */
+	for (int i = 0; i < PANES_MAX; i++)
+		if (sc->panes[i])
+			sc->panes[i]->view->reasons |= VIEW_WIDTH;
+}
+
+bool screen_target(const struct screen *sc, struct view_target *to)
+{
+	const char *key = screen_key(sc);
+
+	*to = (struct view_target){ .type = NULL };
+	if (!*key)
+		return false;
+	if (sc->type->enter)
+		return sc->type->enter(sc->view, key, to);
+	return sc->type->opens && view_target_set(to, sc->type->opens, key);
 }
 
 const struct table *screen_table(const struct screen *sc)
@@ -88,20 +119,25 @@ void screens_fini(struct screens *st)
 		screen_free(&st->v[--st->n]);
 }
 
-struct screen *screens_top(const struct screens *st)
+struct screen *screens_main(const struct screens *st)
 {
 	assert(st->n > 0);
 	return st->v[st->n - 1];
 }
 
+struct screen *screens_top(const struct screens *st)
+{
+	const struct screen *sc = screens_main(st);
+
+	return sc->panes[sc->focus];
+}
+
 struct screen *screens_push(struct screens *st, const struct view_type *type, const char *arg, wall_ms now)
 {
-	struct screen *sc = screen_new(st->world, type, arg);
+	struct screen *sc = screen_new(st, type, arg);
 
 	if (st->n == SCREENS_MAX)
 		screen_free(&st->v[--st->n]);
-	if (st->width > 0)
-		view_resize(sc->view, st->width);
 	st->v[st->n++] = sc;
 	screen_requery(sc, now);
 	return sc;
@@ -112,15 +148,32 @@ static void screens_keep(struct screens *st, size_t n, wall_ms now)
 {
 	while (st->n > n)
 		screen_free(&st->v[--st->n]);
-	if (screens_top(st)->is_behind)
-		screen_requery(screens_top(st), now);
+	for (int i = 0; i < PANES_MAX; i++) {
+		struct screen *pane = screens_main(st)->panes[i];
+
+		if (pane && pane->is_behind)
+			screen_requery(pane, now);
+	}
+}
+
+static bool is_focus_aside(const struct screen *sc)
+{
+	return sc->panes[PANE_MAIN] && sc->focus != PANE_MAIN;
+}
+
+bool screens_can_pop(const struct screens *st)
+{
+	return st->n > 1 || is_focus_aside(screens_main(st));
 }
 
 bool screens_pop(struct screens *st, wall_ms now)
 {
-	if (st->n <= 1)
+	if (!screens_can_pop(st))
 		return false;
-	screens_keep(st, st->n - 1, now);
+	if (is_focus_aside(screens_main(st)))
+		screen_focus(screens_main(st), PANE_MAIN);
+	else
+		screens_keep(st, st->n - 1, now);
 	return true;
 }
 
@@ -130,14 +183,27 @@ bool screens_pop_to(struct screens *st, const struct view_type *type, wall_ms no
 
 	while (i > 0 && st->v[i - 1]->type != type)
 		i--;
-	if (i > 0)
-		screens_keep(st, i, now);
-	return i > 0;
+	if (i == 0)
+		return false;
+	screens_keep(st, i, now);
+	if (is_focus_aside(screens_main(st)))
+		screen_focus(screens_main(st), PANE_MAIN);
+	return true;
 }
 
 bool screens_update(struct screens *st, const struct changes *ch, wall_ms now)
 {
-	for (size_t i = 0; ch->bits && i + 1 < st->n; i++)
-		st->v[i]->is_behind = true;
-	return screen_update(screens_top(st), ch, now);
+	bool differs = false;
+
+	for (size_t level = 0; level < st->n; level++) {
+		for (int i = 0; i < PANES_MAX; i++) {
+			struct screen *pane = st->v[level]->panes[i];
+
+			if (pane && level + 1 == st->n)
+				differs |= screen_update(pane, ch, now);
+			else if (pane && ch->bits)
+				pane->is_behind = true;
+		}
+	}
+	return differs;
 }

@@ -4,6 +4,7 @@
  *
  * The first screen of the stack is the overview, or the view asked for by --view; another view stands above it, an opened thing above that. Going back
  * comes to the row one came from, for the screens below keep cursor, scroll and filter. Nobody looks into a screen that another one covers.
+ * A screen of the stack owns the other panes that are shown with it (ui/views/panes.h).
  * Thread: UI thread.
  */
 #ifndef UI_VIEWS_SCREEN_H
@@ -14,12 +15,16 @@
 #include <stdint.h>
 
 #include "base/units.h"
+#include "ui/terminal/layout.h"
 #include "ui/views/frozen.h"
 #include "ui/views/journal_source.h"
 #include "ui/views/tablewin.h"
 #include "view/list/view.h"
 
-enum { SCREENS_MAX = 16 };
+enum { SCREENS_MAX = 16, PANE_ROWS_MAX = 6 };
+
+/* A screen's panes, in the order of Tab. PANE_GRID is the first of view_type.panes. */
+enum { PANE_MAIN, PANE_SECOND, PANE_PROGRESS, PANE_GRID, PANES_MAX = PANE_GRID + 2 * PANE_ROWS_MAX };
 
 struct screen {
 	const struct view_type *type;
@@ -31,6 +36,14 @@ struct screen {
 	bool is_behind;          /* something changed while another screen covered it: the next update is of the whole */
 	struct frozen *frozen;   /* while paused */
 	wall_ms frozen_at;
+	struct rect rect;        /* all zero: not shown. The first of several lines is the rule */
+	int table_y;             /* the line of the column titles in `rect`, as last painted */
+
+	/* Only in a screen of the stack. */
+	struct screen *panes[PANES_MAX]; /* PANE_MAIN is the screen itself, unless its grid replaces it */
+	int focus;                       /* the index of a pane that exists */
+	bool is_focus_chosen;            /* by Tab or a click */
+	bool is_arranged;
 };
 
 /* Starts cleared, but for `world`. */
@@ -38,21 +51,33 @@ struct screens {
 	const struct world_facts *world;
 	struct screen *v[SCREENS_MAX]; /* v[n - 1] is on view */
 	size_t n;
-	int width; /* of the terminal; 0: unknown */
+	int width, height;  /* of a screen that has no other panes; 0: unknown */
+	bool is_ascii;
+	bool hides_panes;
+	unsigned n_details; /* counts the details that were opened */
 };
 
 void screens_fini(struct screens *st);
-struct screen *screens_top(const struct screens *st); /* never NULL after the first push */
+/* The last screen of the stack, and its focused pane, on which keys act. Never NULL after the first push. */
+struct screen *screens_main(const struct screens *st);
+struct screen *screens_top(const struct screens *st);
 /* Opens a screen on top and fills it. A full stack gives up the one under the top. */
 struct screen *screens_push(struct screens *st, const struct view_type *type, const char *arg, wall_ms now);
-/* Closes the top one; what comes up is brought up to date. False when it is the last. */
+/* Returns the focus to the main pane, or else closes the screen; what comes up is brought up to date. False when it is the last. */
 bool screens_pop(struct screens *st, wall_ms now);
+bool screens_can_pop(const struct screens *st);
 /* Down to the screen of that kind, likewise; false, and nothing done, when none is open. */
 bool screens_pop_to(struct screens *st, const struct view_type *type, wall_ms now);
 /* Brings the top one up to date. Those that it covers cost nothing: they are left behind, and may point to what is gone, until they come
  * up. True when the top one may look different. */
 bool screens_update(struct screens *st, const struct changes *ch, wall_ms now);
 
+/* It is empty until screen_requery. */
+struct screen *screen_new(const struct screens *st, const struct view_type *type, const char *arg);
+void screen_free(struct screen **pp);
+void screen_focus(struct screen *sc, int pane);
+/* What Enter opens for the row under the cursor. False if nothing. */
+bool screen_target(const struct screen *sc, struct view_target *to);
 /* What is shown: the table, or its frozen copy. */
 const struct table *screen_table(const struct screen *sc);
 /* At most VIEW_HEAD_MAX lines above the table. */

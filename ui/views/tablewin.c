@@ -314,8 +314,6 @@ static void tablewin_paint_row(const struct tablewin *tw, const struct table *tb
 		canvas_put(TABLEWIN_MARK, y, width - TABLEWIN_MARK, STYLE_STRONG, row->cells[0].text);
 		return;
 	}
-	if (cursor && mark[0] == ' ')
-		mark[0] = '>';
 	canvas_put(0, y, cursor ? width : TABLEWIN_MARK, base, tw->has_cursor || mark[0] != ' ' ? mark : "");
 	if (row->is_wide) {
 		tablewin_paint_wide(row, cursor, TABLEWIN_MARK, y, width - TABLEWIN_MARK);
@@ -348,9 +346,11 @@ void tablewin_paint(const struct tablewin *tw, const struct table *tb, int y, in
 	na = tablewin_names(tw, tb, &tc, (size_t)(height - 1), ar);
 	for (size_t i = 0; i < (size_t)(height - 1) && tw->top + i < tb->n_rows; i++) {
 		struct row row = table_row(tb, tw->top + i, ar);
+		bool is_current = tw->has_cursor && !tw->hides_cursor && tw->top + i == tw->row && *tb->key(tb, tw->row);
 
-		tablewin_paint_row(tw, tb, &tc, &na, &row, tw->has_cursor && tw->top + i == tw->row && *tb->key(tb, tw->row),
-				   y + 1 + (int)i, width);
+		if (is_current && (!row.mark || row.mark == ' '))
+			row.mark = '>';
+		tablewin_paint_row(tw, tb, &tc, &na, &row, is_current && !tw->is_unfocused, y + 1 + (int)i, width);
 	}
 	strset_fini(&na.set);
 }

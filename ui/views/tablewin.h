@@ -27,6 +27,8 @@ struct tablewin {
 	size_t page;      /* rows on view */
 	size_t shift;     /* columns left out behind the first */
 	bool has_cursor;  /* false: a text to scroll in (help) */
+	bool is_unfocused; /* the cursor has no bar */
+	bool hides_cursor;
 };
 
 void tablewin_init(struct tablewin *tw, bool has_cursor);

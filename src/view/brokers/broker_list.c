@@ -348,6 +348,7 @@ const struct view_type broker_list = {
 	.name = "brokers",
 	.tab = "brokers",
 	.where = IN_BROKERS,
+	.has_details = true,
 	.rebuild_on = CHG_BROKERS | CHG_COUNTS | CHG_CLUSTER | CHG_CONN | CHG_DISKS | CHG_LINKS,
 	.describe = describe,
 	.enter = enter,

@@ -466,6 +466,7 @@ const struct view_type dir_list = {
 	.name = "dirs",
 	.tab = "dirs",
 	.where = IN_DIRS,
+	.has_details = true,
 	.asks = ASK_DISKS,
 	.state_size = sizeof(struct dir_totals),
 	.rebuild_on = CHG_BROKERS | CHG_DISKS | CHG_LINKS | CHG_CLUSTER | CHG_CONN | CHG_TOPICS |

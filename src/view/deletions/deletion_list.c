@@ -486,6 +486,7 @@ const struct view_type deletion_list = {
 	.name = "deletions",
 	.tab = "deletions",
 	.where = IN_DELETIONS,
+	.has_details = true,
 	.asks = ASK_DISKS | ASK_METADATA,
 	.state_size = sizeof(struct deletion_place *),
 	.rebuild_on = VIEW_ANY_CHANGE & ~(CHG_PROGRESS | CHG_COUNTS | VIEW_PROBLEMS),

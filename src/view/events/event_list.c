@@ -177,6 +177,7 @@ static void describe(struct view *view)
 const struct view_type event_list = {
 	.tab = "events",
 	.where = IN_EVENTS,
+	.has_details = true,
 	.rebuild_on = VIEW_EVENTS,
 	.describe = describe,
 	.opens = &event_row_list,

@@ -278,6 +278,7 @@ const struct view_type group_list = {
 	.name = "groups",
 	.tab = "groups",
 	.where = IN_GROUPS,
+	.has_details = true,
 	.asks = ASK_METADATA,
 	.rebuild_on = CHG_GROUPS,
 	.describe = describe,

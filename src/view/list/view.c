@@ -136,7 +136,7 @@ bool view_update(struct view *view, const struct changes *ch, const struct query
 		(view->reasons & (type->rebuild_on | VIEW_QUERY));
 	if (view->list)
 		differs = list_update(view->list, ch, differs);
-	differs |= (view->reasons & (type->describe_on | VIEW_TICK)) != 0;
+	differs |= (view->reasons & (type->describe_on | VIEW_TICK | VIEW_WIDTH)) != 0;
 	if (differs)
 		describe(view);
 	if (differs && view->list)

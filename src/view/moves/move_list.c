@@ -463,6 +463,7 @@ const struct view_type move_list = {
 	.name = "moves",
 	.tab = "moves",
 	.where = IN_MOVES,
+	.has_details = true,
 	.asks = ASK_REASSIGNING | ASK_DISKS,
 	.state_size = sizeof(struct listed_moves),
 	.rebuild_on = VIEW_MOVES | VIEW_RUNS,

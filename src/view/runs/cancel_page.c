@@ -95,6 +95,7 @@ static void describe(struct view *view)
 const struct view_type cancel_page = {
 	.tab = "moves",
 	.where = IN_CANCEL,
+	.fills_screen = true,
 	.asks = ASK_DISKS | ASK_REASSIGNING,
 	.is_text = true,
 	.describe_on = VIEW_ALWAYS,

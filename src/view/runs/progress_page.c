@@ -181,7 +181,7 @@ static struct run_lanes put_open(struct view *view, const struct run_entry *entr
 			pace = entry->status->pace;
 	lanes = run_put_lanes(view, entry->run, lanes,
 		view->height > 0
-			? view->height - (int)(view->n_head + pg->n_rows) - 1 - LOG_ROWS_MIN
+			? view->height - (int)(view->n_head + pg->n_rows) - 2 - LOG_ROWS_MIN
 			: INT_MAX);
 	page_text(pg, "", pace, CELL_DIM);
 	return lanes;

@@ -120,6 +120,7 @@ static void describe(struct view *view)
 const struct view_type start_page = {
 	.tab = "plan",
 	.where = IN_START,
+	.fills_screen = true,
 	.asks = ASK_DISKS | ASK_REASSIGNING,
 	.is_text = true,
 	.state_size = sizeof(struct start_state),

@@ -364,6 +364,7 @@ const struct view_type topic_list = {
 	.name = "topics",
 	.tab = "topics",
 	.where = IN_TOPICS,
+	.has_details = true,
 	.asks = ASK_METADATA,
 	.describe_on = VIEW_ANY_CHANGE,
 	.is_outdated = is_outdated,

@@ -394,6 +394,7 @@ static void info_lists_what_the_console_and_itself_go_by(void **state)
 		"timeout=30s (default)\n"
 		"color=auto (default)\n"
 		"ascii=no (default)\n"
+		"no-panes=no (default)\n"
 		"no-mouse=no (default)\n"
 		"no-clipboard=no (default)\n"
 		"view=overview (default)\n"

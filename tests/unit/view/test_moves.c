@@ -157,7 +157,7 @@ static const char *text_of(const struct view_type *type)
 	fx->world->moves = all;
 	fx->world->runs = &runs;
 	fx->world->run_form = &form;
-	view_set_terminal(view, type == &progress_page ? 18 : 0, false);
+	view_set_terminal(view, type == &progress_page ? 19 : 0, false);
 	view_update(view, NULL, NULL, now());
 	for (size_t i = 0; i < view->n_head; i++)
 		text = arena_printf(ar, "%s %s", text, view->head[i].text);

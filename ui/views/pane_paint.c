@@ -1,0 +1,233 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Paints every pane, also one that fills the screen. */
+#include "ui/views/pane_paint.h"
+
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/utf8.h"
+#include "core/cluster/freshness.h"
+#include "ui/terminal/canvas.h"
+#include "ui/terminal/paragraph.h"
+#include "ui/views/panes.h"
+
+/* In a pane of WRAP_HEIGHT lines, a head line may take HEAD_LINES. The table keeps TABLE_MIN. */
+enum { WRAP_HEIGHT = 12, HEAD_LINES = 3, TABLE_MIN = 3 };
+
+struct painter {
+	const struct screens *st;
+	struct arena *ar;
+	bool has_several; /* panes with a rule */
+};
+
+/* ---- rules ---- */
+
+static bool has_rule(const struct screen *sc)
+{
+	return sc && sc->rect.height > 1;
+}
+
+static bool is_accented(const struct painter *pa, const struct screen *sc)
+{
+	return pa->has_several && sc == screens_top(pa->st);
+}
+
+/* It also covers the blank before a divider. */
+static void paint_rule(const struct painter *pa, const struct screen *sc)
+{
+	unsigned style = is_accented(pa, sc) ? STYLE_PLACE : STYLE_RULE;
+	int width = MIN(sc->rect.width + 1, pa->st->width - sc->rect.x);
+
+	canvas_hline(sc->rect.x, sc->rect.y, width, style);
+}
+
+/* At the left of the pane, down to the next rule. */
+static void paint_divider(const struct painter *pa, struct rect rect)
+{
+	const char *top = "┬";
+	int x = rect.x - 1, end = rect.y + rect.height;
+
+	for (int i = 0; i < PANES_MAX; i++) {
+		const struct screen *other = panes_shown(pa->st, i);
+
+		if (!has_rule(other))
+			continue;
+		if (other->rect.x == rect.x && other->rect.y + other->rect.height == rect.y)
+			top = "┼";
+		if (other->rect.y == end)
+			canvas_put(x, end, 1, STYLE_RULE, "┴");
+	}
+	canvas_put(x, rect.y, 1, STYLE_RULE, top);
+	canvas_vline(x, rect.y + 1, rect.height - 1);
+}
+
+/* ---- titles ---- */
+
+static bool starts_piece(const char *text)
+{
+	return str_starts(text, "; ") || str_starts(text, "   ");
+}
+
+/* The bytes of a title that fit. It loses whole pieces, from the last. */
+static size_t title_length(const char *title, int width)
+{
+	size_t len = strlen(title);
+
+	if (canvas_columns(title) <= width)
+		return len;
+	for (size_t end = len; end > 0; end--)
+		if (starts_piece(title + end) && (int)utf8_columnsn(title, end) <= width)
+			return end;
+	return len;
+}
+
+/* A text in the rule, between two blanks. Returns the column after them. */
+static int put_label(int x, int room, unsigned style, const char *text)
+{
+	int width = MIN(canvas_columns(text), room);
+
+	if (width <= 0)
+		return x;
+	canvas_put(x - 1, 0, width + 2, STYLE_NORMAL, "");
+	return x + canvas_put(x, 0, width, style, text) + 1;
+}
+
+/* Why the pane doesn't show the present, or "". For a single pane, the frame says so. */
+static const char *age_text(const struct painter *pa, const struct screen *sc)
+{
+	if (!pa->has_several)
+		return "";
+	if (sc->frozen)
+		return "PAUSED";
+	if (cluster_was_read(sc->view->cl) && cluster_is_stale(sc->view->cl))
+		return "STALE";
+	return "";
+}
+
+static const char *right_text(const struct painter *pa, const struct screen *sc)
+{
+	const struct table *tb = screen_table(sc);
+
+	if (!sc->type->is_text || tb->n_rows <= sc->tw.page)
+		return tb->sort_text;
+	return arena_printf(pa->ar, "lines %zu to %zu of %zu", sc->tw.top + 1,
+		sc->tw.top + sc->tw.page, tb->n_rows);
+}
+
+static int put_title(const struct painter *pa, const struct screen *sc, int x)
+{
+	const struct table *tb = screen_table(sc);
+	int room = sc->rect.width - x;
+	char *title = arena_strndup(pa->ar, tb->title, title_length(tb->title, room));
+	int end = put_label(x, room, is_accented(pa, sc) ? STYLE_PLACE : STYLE_STRONG, title);
+
+	if (tb->title_styled > 0 && tb->title_styled < strlen(title))
+		title[tb->title_styled] = '\0';
+	if (tb->title_style != CELL_NORMAL)
+		canvas_put(x, 0, MIN(canvas_columns(title), room), canvas_style_of(tb->title_style),
+			title);
+	return end;
+}
+
+static void paint_labels(const struct painter *pa, const struct screen *sc)
+{
+	const char *right = right_text(pa, sc);
+	int width = sc->rect.width, x = 1, right_x = width - canvas_columns(right);
+
+	if (!pa->st->hides_panes) { /* the rule shows at both ends */
+		x++;
+		right_x -= sc->rect.x + width < pa->st->width ? 1 : 2;
+	}
+	x = put_label(x, width, STYLE_WRONG, age_text(pa, sc));
+	if (sc->qu.text[0] && !sc->frozen && !sc->type->is_text)
+		x = put_label(x, width / 3, STYLE_PLACE, arena_printf(pa->ar, "/%s/", sc->qu.text));
+	if (put_title(pa, sc, x) < right_x)
+		put_label(right_x, width, STYLE_DIM, right);
+}
+
+/* ---- below the rule ---- */
+
+/* This and the next function take their lines from `body`. */
+static void paint_foot(const struct view *view, struct rect *body)
+{
+	for (size_t i = view->n_foot; i-- > 0 && body->height > 2 * TABLE_MIN;) {
+		body->height--;
+		canvas_put_cell(
+			1, body->y + body->height, body->width - 1, STYLE_NORMAL, view->foot[i]);
+	}
+}
+
+static void paint_head(const struct screen *sc, struct rect *body)
+{
+	struct cell head[VIEW_HEAD_MAX];
+	size_t n = screen_head(sc, head), n_rows = screen_table(sc)->n_rows;
+	int most = body->height >= WRAP_HEIGHT ? HEAD_LINES : 1;
+	int kept = n_rows > 0 ? (int)MIN(n_rows + !sc->type->is_dense, TABLE_MIN) : 0;
+
+	for (size_t i = 0; i < n && body->height > kept; i++) {
+		int lines = paragraph_paint(
+			body->y, body->width, MIN(most, body->height - kept), head[i]);
+
+		body->y += lines;
+		body->height -= lines;
+	}
+}
+
+static void paint_table(const struct painter *pa, struct screen *sc, struct rect body)
+{
+	const struct table *tb = screen_table(sc);
+	int titles_y = sc->type->is_dense ? -1 : 0; /* at -1, they are cut off */
+	int gap = body.height > TABLE_MIN;
+
+	sc->table_y = body.y + titles_y;
+	sc->tw.is_unfocused = sc != screens_top(pa->st);
+	sc->tw.hides_cursor = sc->tw.is_unfocused && sc != screens_main(pa->st);
+	tablewin_sync(&sc->tw, tb, (size_t)MAX(body.height - titles_y - 1, 0));
+	canvas_clip(sc->rect.x, sc->rect.y + body.y, body.width, body.height);
+	if (tb->n_rows > 0)
+		tablewin_paint(&sc->tw, tb, titles_y, body.width, body.height - titles_y, pa->ar);
+	else
+		paragraph_paint(
+			gap, body.width, body.height - gap, cell_of(CELL_NORMAL, tb->empty));
+}
+
+static void paint_pane(const struct painter *pa, struct screen *sc)
+{
+	struct rect rect = sc->rect;
+	struct rect body = {
+		.y = has_rule(sc), .width = rect.width, .height = rect.height - has_rule(sc)
+	};
+
+	canvas_clip(rect.x, rect.y, rect.width, rect.height);
+	paint_foot(sc->view, &body);
+	paint_head(sc, &body);
+	paint_table(pa, sc, body);
+	canvas_clip(rect.x, rect.y, rect.width, 1);
+	if (has_rule(sc))
+		paint_labels(pa, sc);
+	canvas_unclip();
+}
+
+void pane_paint_all(const struct screens *st, struct arena *ar)
+{
+	struct painter pa = { .st = st, .ar = ar };
+	struct screen *shown[PANES_MAX];
+	int n = 0, n_rules = 0;
+
+	for (int i = 0; i < PANES_MAX; i++) {
+		struct screen *sc = panes_shown(st, i);
+
+		if (sc)
+			shown[n++] = sc;
+		n_rules += has_rule(sc);
+	}
+	pa.has_several = n_rules > 1;
+	for (int i = 0; i < n; i++)
+		if (has_rule(shown[i]) && !st->hides_panes)
+			paint_rule(&pa, shown[i]);
+	for (int i = 0; i < n; i++)
+		if (shown[i]->rect.x > 0)
+			paint_divider(&pa, shown[i]->rect);
+	for (int i = 0; i < n; i++)
+		paint_pane(&pa, shown[i]);
+}

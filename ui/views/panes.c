@@ -1,0 +1,348 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Opens the panes that the terminal has room for, and gives each its rectangle. */
+#include "ui/views/panes.h"
+
+#include <assert.h>
+#include <limits.h>
+#include <sys/param.h>
+
+enum {
+	/* The terminal's columns from which a second pane is at the right. */
+	SIDE_FROM = 140,
+	DETAILS_FROM = 150,
+	WIDE_LIST_DETAILS_FROM = 220,
+
+	VERY_TALL = 40,
+	SIDE_COLUMNS_MAX = 60,
+	DETAILS_PERCENT = 45,
+	LIST_LINES_MIN = 8,
+	PROGRESS_SHARE = 5 /* at most a fifth of the lines */
+};
+
+/* Lists with many short rows. Other lists need their columns more than their lines. */
+static const uint64_t long_lists = IN_TOPICS | IN_GROUPS;
+
+struct arrangement {
+	struct screens *st;
+	struct screen *sc; /* owns the panes */
+	struct pane_room room;
+	wall_ms now;
+	bool is_wanted[PANES_MAX];
+	struct layout_row rows[PANE_ROWS_MAX];
+	struct screen *left[PANE_ROWS_MAX], *right[PANE_ROWS_MAX];
+	size_t n_rows;
+};
+
+/* ---- the focus ---- */
+
+struct screen *panes_shown(const struct screens *st, int pane)
+{
+	struct screen *sc = screens_main(st)->panes[pane];
+
+	return sc && sc->rect.height > 0 ? sc : NULL;
+}
+
+static bool can_have_focus(const struct screens *st, int pane)
+{
+	const struct screen *sc = panes_shown(st, pane);
+	bool is_side = pane == PANE_SECOND && screens_main(st)->type->side;
+
+	return sc && sc->rect.height > 1 && !is_side;
+}
+
+int panes_next(const struct screens *st)
+{
+	for (int step = 1; step < PANES_MAX; step++) {
+		int pane = (screens_main(st)->focus + step) % PANES_MAX;
+
+		if (can_have_focus(st, pane))
+			return pane;
+	}
+	return -1;
+}
+
+static bool contains(struct rect rect, int x, int y)
+{
+	return x >= rect.x && x < rect.x + rect.width && y >= rect.y && y < rect.y + rect.height;
+}
+
+int panes_at(const struct screens *st, int x, int y)
+{
+	for (int i = 0; i < PANES_MAX; i++)
+		if (can_have_focus(st, i) && contains(panes_shown(st, i)->rect, x, y))
+			return i;
+	return -1;
+}
+
+void panes_choose(struct screens *st, int pane)
+{
+	struct screen *sc = screens_main(st);
+
+	if (pane == PANE_SECOND) /* the list's cursor stays on this entity from now on */
+		tablewin_move(&sc->tw, screen_table(sc), 0);
+	sc->is_focus_chosen = true;
+	screen_focus(sc, pane);
+}
+
+/* Until the user works in a pane, the first one has the focus, also if it has just appeared. */
+static void settle_focus(struct screens *st)
+{
+	struct screen *sc = screens_main(st);
+	const struct screen *focused = screens_top(st);
+	bool is_used =
+		sc->is_focus_chosen || focused->tw.key || focused->qu.text[0] || focused->frozen;
+	int first = 0;
+
+	if (is_used && can_have_focus(st, sc->focus))
+		return;
+	while (first < PANES_MAX && !can_have_focus(st, first))
+		first++;
+	assert(first < PANES_MAX);
+	sc->is_focus_chosen = false;
+	screen_focus(sc, first);
+}
+
+/* ---- which panes there are ---- */
+
+static struct screen *want_pane(
+	struct arrangement *ar, int pane, const struct view_type *type, const char *arg)
+{
+	struct screen **sc = &ar->sc->panes[pane];
+
+	if (!type)
+		return NULL;
+	if (!*sc) {
+		*sc = screen_new(ar->st, type, arg);
+		screen_requery(*sc, ar->now);
+	}
+	ar->is_wanted[pane] = true;
+	return *sc;
+}
+
+static struct pane_lines lines_of(const struct screen *sc)
+{
+	struct pane_lines lines = { .least = 1, .most = 1 };
+
+	if (!sc)
+		return (struct pane_lines){ 0 };
+	size_t n_rows = screen_table(sc)->n_rows;
+
+	if (sc->type->lines && !sc->frozen) {
+		lines = sc->type->lines(sc->view);
+	} else if (n_rows > 0) {
+		int above = (int)sc->view->n_head + !sc->type->is_dense;
+
+		lines = (struct pane_lines){ .least = above + 1, .most = above + (int)n_rows };
+	}
+	if (sc->qu.text[0]) /* or nobody could clear the filter */
+		lines.most = MAX(lines.most, 1);
+	return lines;
+}
+
+static void add_row(struct arrangement *ar, struct screen *left, int least, int most)
+{
+	assert(ar->n_rows < PANE_ROWS_MAX);
+	ar->left[ar->n_rows] = left;
+	ar->rows[ar->n_rows++] = (struct layout_row){ .least = least, .most = most };
+}
+
+static void add_right(struct arrangement *ar, struct screen *right, int columns)
+{
+	ar->right[ar->n_rows - 1] = right;
+	ar->rows[ar->n_rows - 1].right_columns = columns;
+}
+
+static void add_grid(struct arrangement *ar)
+{
+	int pane = PANE_GRID;
+
+	for (const struct pane_row *row = ar->sc->type->panes; row->left; row++) {
+		assert(pane < PANES_MAX);
+		struct screen *left = want_pane(ar, pane++, row->left, NULL);
+		struct screen *right = want_pane(ar, pane++, row->right, NULL);
+		struct pane_lines a = lines_of(left), b = lines_of(right);
+
+		if (a.most > 0 && b.most > 0) {
+			add_row(ar, left, MAX(a.least, b.least), MAX(a.most, b.most));
+			add_right(ar, right, (ar->room.area.width - LAYOUT_DIVIDER) / 2);
+		} else if (a.most > 0) {
+			add_row(ar, left, a.least, a.most);
+		} else if (b.most > 0) {
+			add_row(ar, right, b.least, b.most);
+		}
+	}
+}
+
+/* The new details keep the filter and the order of those before them. */
+static void open_details(struct arrangement *ar, const struct view_target *to)
+{
+	struct screen *old = ar->sc->panes[PANE_SECOND];
+	bool is_same_type = old && old->type == to->type;
+
+	if (is_same_type && str_same(old->view->arg, to->arg))
+		return;
+	struct screen *details = screen_new(ar->st, to->type, to->arg);
+
+	if (is_same_type)
+		details->qu = old->qu;
+	screen_free(&old);
+	ar->sc->panes[PANE_SECOND] = details;
+	ar->st->n_details++;
+}
+
+/* Focused details stay, even if their row is gone: a key must not act on another entity. */
+static struct screen *want_details(struct arrangement *ar)
+{
+	struct screen *list = ar->sc;
+	struct view_target to;
+
+	if (list->focus != PANE_SECOND) {
+		tablewin_sync(&list->tw, screen_table(list), MAX(list->tw.page, 1));
+		if (!screen_target(list, &to))
+			return NULL;
+		open_details(ar, &to);
+	}
+	ar->is_wanted[PANE_SECOND] = true;
+	return list->panes[PANE_SECOND];
+}
+
+static bool are_details_beside(const struct arrangement *ar)
+{
+	int width = ar->room.area.width, height = ar->room.terminal_height;
+
+	if (ar->sc->type->where & long_lists)
+		return width >= (height >= VERY_TALL ? DETAILS_FROM : PANES_WIDE);
+	return width >= (height >= PANES_TALL ? WIDE_LIST_DETAILS_FROM : DETAILS_FROM);
+}
+
+static void add_details(struct arrangement *ar)
+{
+	bool is_beside = are_details_beside(ar);
+
+	if (!is_beside && ar->room.terminal_height < PANES_TALL)
+		return;
+	struct screen *details = want_details(ar);
+
+	if (details && is_beside) {
+		add_right(ar, details, ar->room.area.width * DETAILS_PERCENT / 100);
+	} else if (details) {
+		int lines = lines_of(ar->sc).most + (int)ar->sc->view->n_foot + 1;
+
+		ar->rows[0].most = MAX(lines, LIST_LINES_MIN);
+		add_row(ar, details, 1, INT_MAX);
+	}
+}
+
+static void add_side(struct arrangement *ar)
+{
+	struct screen *side = want_pane(ar, PANE_SECOND, ar->sc->type->side, ar->sc->view->arg);
+
+	if (lines_of(side).most > 0)
+		add_right(ar, side, MIN(ar->room.area.width / 3, SIDE_COLUMNS_MAX));
+}
+
+static void add_progress(struct arrangement *ar)
+{
+	struct screen *progress = want_pane(ar, PANE_PROGRESS, ar->room.progress, NULL);
+	struct rect *area = &ar->room.area;
+	int lines = lines_of(progress).most;
+
+	if (lines == 0)
+		return;
+	if (ar->room.terminal_height >= PANES_TALL) {
+		lines = MIN(lines, area->height / PROGRESS_SHARE);
+		add_row(ar, progress, lines, lines);
+	} else if (ar->room.has_spare_line || area->height > LIST_LINES_MIN) {
+		area->height -= !ar->room.has_spare_line;
+		progress->rect = (struct rect){
+			.y = area->y + area->height, .width = area->width, .height = 1
+		};
+		tablewin_reset(&progress->tw);
+	}
+}
+
+static void add_panes(struct arrangement *ar)
+{
+	struct screen *sc = ar->sc;
+	bool is_alone = ar->st->hides_panes || sc->type->fills_screen;
+	bool is_large = ar->room.area.width >= PANES_WIDE && ar->room.terminal_height >= PANES_TALL;
+
+	if (sc->type->panes && is_large && !is_alone)
+		add_grid(ar);
+	if (ar->n_rows > 0)
+		return;
+	sc->panes[PANE_MAIN] = sc;
+	ar->is_wanted[PANE_MAIN] = true;
+	add_row(ar, sc, 1, INT_MAX);
+	if (is_alone)
+		return;
+	if (sc->type->has_details)
+		add_details(ar);
+	else if (sc->type->side && ar->room.area.width >= SIDE_FROM)
+		add_side(ar);
+	add_progress(ar);
+}
+
+/* ---- where they are ---- */
+
+static void hide_all(struct screen *sc)
+{
+	for (int i = 0; i < PANES_MAX; i++)
+		if (sc->panes[i])
+			sc->panes[i]->rect = (struct rect){ 0 };
+}
+
+static void place_rows(struct arrangement *ar)
+{
+	layout_panes(ar->rows, ar->n_rows, ar->room.area);
+	for (size_t i = 0; i < ar->n_rows; i++) {
+		ar->left[i]->rect = ar->rows[i].left;
+		if (ar->right[i])
+			ar->right[i]->rect = ar->rows[i].right;
+	}
+}
+
+static void close_unwanted(struct arrangement *ar)
+{
+	if (!ar->is_wanted[PANE_MAIN]) {
+		ar->sc->panes[PANE_MAIN] = NULL;
+		ar->sc->is_behind = true;
+	}
+	for (int i = PANE_SECOND; i < PANES_MAX; i++)
+		if (!ar->is_wanted[i])
+			screen_free(&ar->sc->panes[i]);
+}
+
+static void fit_view(const struct arrangement *ar, struct screen *pane)
+{
+	if (pane->rect.height > 0) {
+		view_resize(pane->view, pane->rect.width);
+		view_set_terminal(pane->view, MAX(pane->rect.height - 1, 1), ar->st->is_ascii);
+	}
+	if (pane->view->reasons || pane->is_behind || !pane->view->is_built)
+		screen_requery(pane, ar->now);
+}
+
+void panes_arrange(struct screens *st, const struct pane_room *room, wall_ms now)
+{
+	struct screen *sc = screens_main(st);
+	struct arrangement ar = { .st = st, .sc = sc, .room = *room, .now = now };
+
+	st->width = room->area.width;
+	st->height = room->area.height - 1;
+	hide_all(sc);
+	add_panes(&ar);
+	place_rows(&ar);
+	if (!room->holds_focus) {
+		settle_focus(st);
+	} else if (!can_have_focus(st, sc->focus)) {
+		hide_all(sc);
+		screens_top(st)->rect = room->area;
+		ar.is_wanted[sc->focus] = true;
+	}
+	close_unwanted(&ar);
+	for (int i = 0; i < PANES_MAX; i++)
+		if (sc->panes[i])
+			fit_view(&ar, sc->panes[i]);
+	sc->is_arranged = true;
+}
