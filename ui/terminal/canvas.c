@@ -326,7 +326,7 @@ static cchar_t rule_char(const wchar_t *sign, unsigned style)
 {
 	cchar_t cc;
 
-	setcchar(&cc, sign, canvas.pens[style].attrs, canvas.pens[STYLE_RULE].pair, NULL);
+	setcchar(&cc, sign, canvas.pens[style].attrs, canvas.pens[style].pair, NULL);
 	return cc;
 }
 
