@@ -54,6 +54,8 @@ libview_a_SOURCES = \
 	src/view/brokers/broker_config_list.c \
 	src/view/brokers/broker_list.c \
 	src/view/brokers/broker_replica_list.c \
+	src/view/brokers/broker_traffic.c \
+	src/view/brokers/broker_traffic.h \
 	src/view/brokers/comparison_text.c \
 	src/view/brokers/dir_fillers.c \
 	src/view/brokers/dir_fillers.h \

@@ -22,7 +22,7 @@ ok "and says what is wrong" wait_text "UNHEALTHY   1 broker down; 1 partition of
 ok "line 2 marks the views that need a look" wait_text "1overview 2topics! 3brokers! 4deletions 5moves "
 ok "the cause" leads 0 "Rescue: 1 offline partition" "start broker 3"
 ok "Brokers" leads 1 "3 brokers: 2 up, 1 down"
-ok "Controller" leads 2 "broker 1   kafka01.example"
+ok "Controller" leads 2 "broker 1   up since"
 ok "Topics" leads 3 "2topics" "tmp.load-test"
 ok "Offline" leads 4 "/offline/" "1 of 14 topics"
 ok "Under min ISR" leads 5 "/under-min/"

@@ -125,6 +125,7 @@ tests_unit_view_unit_SOURCES = \
 	tests/unit/view/test_table.c \
 	tests/unit/view/test_throttle_list.c \
 	tests/unit/view/test_topic_list.c \
+	tests/unit/view/test_work_list.c \
 	tests/unit/view/test_vm_confirm.c
 
 unit_programs += tests/unit/io/unit

@@ -22,6 +22,7 @@ const char *move_dir_name(struct arena *ar, const char *path, const char *other)
 /* "1 > 3" between brokers, "1: d1 > d2" between log dirs. */
 const char *move_route_text(const struct move *mv, struct arena *ar);
 enum cell_style move_style(const struct move *mv);
+struct cell move_meter(const struct move *mv, int columns, struct arena *ar);
 /* "26-35m"; NULL if unknown or overdue. */
 const char *move_eta_text(struct eta eta, wall_ms now, struct arena *ar);
 /* "118 GiB of 240 GiB, 61 MiB/s, 30-41m left", as far as that is known. */

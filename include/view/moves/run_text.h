@@ -27,7 +27,7 @@ const char *run_done_text(const struct run *run, const struct cluster *cl, struc
 /* By bytes, or by partitions if there are no bytes or their sum is unknown. */
 int run_percent(const struct run *run, const struct progress *pr);
 /* "[###-------]  32%" */
-const char *run_bar_text(
+struct cell run_bar(
 	const struct run *run, const struct progress *pr, int columns, struct arena *ar);
 /* "ends 05:10 to 05:45", "ends after 05:10" or "end unknown", in local time. */
 const char *run_end_text(const struct progress *pr, wall_ms now, struct arena *ar);

@@ -66,7 +66,7 @@ static const char *line_text(
 	const struct run *run = entry->run;
 	struct progress pr = progress_of(re->job->world.moves, NULL, entry, re->job->now);
 	int bar = columns / 7 < BAR_MAX ? columns / 7 : BAR_MAX;
-	const char *line = run_bar_text(run, &pr, bar > BAR_MIN ? bar : BAR_MIN, ar), *whole;
+	const char *line = run_bar(run, &pr, bar > BAR_MIN ? bar : BAR_MIN, ar).text, *whole;
 
 	line = with_piece(line, pr.stuck ? "stuck" : run_entry_state(entry).text, columns, ar);
 	line = with_piece(line,

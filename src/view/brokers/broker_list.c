@@ -3,6 +3,7 @@
  * The list of brokers, and the fields of `kafops brokers`. A row's key is the broker's id.
  * A KRaft controller that is no broker has a row too, with its struct voter in it->of.
  */
+#include "broker_traffic.h"
 #include "view/list/rate_fields.h"
 #include "view/list/view.h"
 #include "view/list/view_needs.h"
@@ -54,7 +55,7 @@ static struct value get_state(const struct item *it)
 		return value_ranked(0, CELL_WRONG, "down");
 	if (!item_is_batch(it) && brokers_are_all_lost(it->cl))
 		return value_ranked(1, CELL_NORMAL, NULL);
-	return value_ranked(1, CELL_NORMAL, alive(it) == KNOW_PRESENT ? "up" : NULL);
+	return value_ranked(1, CELL_GOOD, alive(it) == KNOW_PRESENT ? "up" : NULL);
 }
 
 static struct value get_order(const struct item *it)
@@ -156,6 +157,13 @@ static struct value get_offline_dirs(const struct item *it)
 	return ds ? value_of(VALUE_COUNT, (int64_t)disks_offline(ds)) : value_unknown();
 }
 
+static struct value get_led(const struct item *it)
+{
+	if (it->form == FORM_SCREEN && broker_is_hot(it->cl, it->br))
+		return value_styled(CELL_DEGRADED, rate_get_led(it));
+	return rate_get_led(it);
+}
+
 static struct value get_rack(const struct item *it)
 {
 	return has_info(it) && it->br->info.rack ? value_text(it->br->info.rack)
@@ -219,18 +227,19 @@ static const struct field fields[] = {
 		.need = 3, .width = count_width, .json = "under_replicated_followers" },
 	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 7, .need = 6, .has_data = view_has_disks,
 		.json = "size_bytes" },
-	{ rate_get_led, "IN/S", "bytes_in_per_s", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 7,
-		.need = 6, .has_data = view_has_rates, .json = "bytes_in_per_s" },
+	{ get_led, "IN/S", "bytes_in_per_s", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 7, .need = 3,
+		.has_data = view_has_rates, .json = "bytes_in_per_s" },
 	{ rate_get_written, "WRITTEN/S", "bytes_written_per_s", FIELD_AMOUNT | FIELD_NEEDS_DATA,
 		.min = 9, .need = 8, .has_data = view_has_rates, .json = "bytes_written_per_s" },
 	{ get_dirs, "DIRS", "dirs", FIELD_RIGHT, .min = 5, .need = 5, .has_data = view_has_disks,
 		.json = "log_dirs" },
 	{ get_rack, "RACK", "rack", FIELD_SEARCH | FIELD_BY_TEXT | FIELD_IF_ANY, .min = 4,
 		.fit = 20, .need = 2, .json = "rack" },
-	{ get_listeners, "LISTENERS", "listeners", FIELD_GROWS | FIELD_BY_TEXT, .min = 9, .fit = 40,
-		.max = 240, .need = 9, .has_data = view_has_registrations, .json = "endpoints" },
+	{ get_listeners, "LISTENERS", "listeners", FIELD_NEEDS_DATA | FIELD_GROWS | FIELD_BY_TEXT,
+		.min = 9, .fit = 40, .max = 240, .need = 9, .has_data = view_has_registrations,
+		.json = "endpoints" },
 	{ get_overrides, "OVERR", "overrides", FIELD_AMOUNT, .min = 5, .need = 10 },
-	{ get_epoch, "EPOCH", "czxid", FIELD_AMOUNT, .min = 14, .need = 11,
+	{ get_epoch, "EPOCH", "czxid", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 14, .need = 11,
 		.has_data = view_has_registrations },
 	{ get_host, .json = "host" },
 	{ get_port, .json = "port" },
@@ -299,6 +308,24 @@ static void style(const struct item *it, struct row *row)
 		row_set_old(row);
 }
 
+static void describe_hot(struct view *view)
+{
+	struct cell line = cell_of(CELL_DEGRADED, "Hot:");
+	struct ids hot = { 0 };
+	SCOPED_STRBUF(names);
+
+	for (size_t i = 0; i < view->cl->n_brokers; i++)
+		if (broker_is_hot(view->cl, view->cl->brokers[i]))
+			ids_push(&hot, view->cl->brokers[i]->id);
+	if (hot.n == 0)
+		return;
+	brokers_put(&names, &hot);
+	cell_printf(&line, view->page.text, CELL_NORMAL, " %s. %s why.", names.s,
+		hot.n == 1 ? "Its page says" : "Their pages say");
+	view_line_cell(view, line);
+	ids_fini(&hot);
+}
+
 static void describe(struct view *view)
 {
 	const struct cluster *cl = view->cl;
@@ -326,6 +353,7 @@ static void describe(struct view *view)
 		view_title(view, "; controller unreadable: %s", why_text(cl->controller_why));
 	}
 	quorum_describe(view);
+	describe_hot(view);
 	polled_explain(view, POLL_DISKS, "Sizes and log dirs");
 
 	if (cl->broker_ids_fact.know == KNOW_UNREADABLE)

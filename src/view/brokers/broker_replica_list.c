@@ -5,17 +5,25 @@
  */
 #include <stdlib.h>
 
+#include "broker_traffic.h"
 #include "core/cluster/types/ids.h"
+#include "view/list/advice.h"
+#include "view/list/view_needs.h"
+#include "view/moves/catch_up_text.h"
 #include "view/polled/eligible_text.h"
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
 #include "view/topics/partition_fields.h"
 
+enum { BAR_COLUMNS = 14, MANY_REPLICAS = 1000 };
+
 struct opened_broker {
 	int32_t id;
 	enum know alive; /* when the rows were made */
-	mono_ms sized;   /* the report that the order by size is based on */
+	mono_ms sized;   /* the report that the order by size or rate is based on */
+	struct catch_up catch_up;
+	struct broker_traffic traffic;
 };
 
 static int32_t id_of(const struct view *view)
@@ -76,6 +84,21 @@ static struct value get_size(const struct item *it)
 		   : value_none(is_known && disks_unread(br->disks) == 0));
 }
 
+static struct value get_rate(const struct item *it)
+{
+	const struct broker *br = cluster_broker_find(it->cl, id_of(it->view));
+
+	if (!broker_has_rates(br))
+		return value_unknown();
+	return rate_bytes_value(
+		it, rate_of_replica(br, disks_replica(br->disks, it->tp->name, it->pt->id, false)));
+}
+
+static bool has_rates(const struct view *view)
+{
+	return view_has_rates(view) && broker_has_rates(cluster_broker_find(view->cl, id_of(view)));
+}
+
 static bool has_disks(const struct view *view)
 {
 	const struct broker *br = cluster_broker_find(view->cl, id_of(view));
@@ -106,6 +129,8 @@ static const struct field fields[] = {
 	{ partition_get_isr, "ISR", "isr", FIELD_GROWS, .min = 3, .fit = 12, .max = 256, .need = 2,
 		.width = ids_width, .arg = 1 },
 	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 7, .need = 3, .has_data = has_disks },
+	{ get_rate, "BYTES/S", "bytes_per_s", FIELD_AMOUNT | FIELD_NEEDS_DATA | FIELD_PICTURE,
+		.min = 8, .need = 1, .has_data = has_rates },
 	{ partition_get_under_since, "UNDER SINCE", "under_since", .min = 11, .need = 4 },
 	{ get_replicas, "REPLICAS", "replicas", FIELD_GROWS, .min = 8, .fit = 12, .max = 256,
 		.need = 5, .width = ids_width, .arg = 2 },
@@ -115,16 +140,31 @@ static const struct field fields[] = {
 	{ 0 },
 };
 
+/* For a large broker, only new sizes are worth the time. */
+static void measure(struct view *view, const struct broker *br)
+{
+	struct opened_broker *opened = view->state;
+	uint32_t causes = br->replicas > MANY_REPLICAS ? CHG_DISKS : VIEW_ANY_CHANGE;
+
+	if (!(view->reasons & causes))
+		return;
+	opened->catch_up = catch_up_of(view->cl, br);
+	opened->traffic = broker_traffic_of(view->cl, br);
+}
+
 static bool is_outdated(struct view *view, const struct changes *ch)
 {
 	struct opened_broker *opened = view->state, before = *opened;
+	bool follows_sizes =
+		view_is_sorted_by(view, "bytes") || view_is_sorted_by(view, "bytes_per_s");
 	const struct broker *br;
 
 	opened->id = (int32_t)strtol(view->arg, NULL, 10);
 	opened->alive = cluster_broker_alive(view->cl, opened->id);
 	br = cluster_broker_find(view->cl, opened->id);
-	opened->sized =
-		br && view_is_sorted_by(view, "bytes") ? br->disks_fact.seen : (mono_ms){ 0 };
+	opened->sized = br && follows_sizes ? br->disks_fact.seen : (mono_ms){ 0 };
+	if (br)
+		measure(view, br);
 	return opened->alive != before.alive || opened->sized.ms != before.sized.ms ||
 		view_conditions_changed(view, ch);
 }
@@ -151,13 +191,12 @@ static bool place(const struct item *it, struct row_place *out)
 	return true;
 }
 
-/* "broker 7   kafka07.example:9092   down since 03:09:51" */
+/* "broker 7   down since 03:09:51" */
 static void title(struct view *view, const struct broker *br)
 {
 	enum know alive = cluster_broker_alive(view->cl, br->id);
-	const char *address = broker_address_text(br, view->page.text);
 
-	view_title(view, "broker %d   %s   %s", br->id, address ? address : "address unknown",
+	view_title(view, "broker %d   %s", br->id,
 		alive == KNOW_UNKNOWN ? "state unknown" : broker_state_word(alive));
 	if (alive != KNOW_UNKNOWN)
 		view_title(view, "%s", view_since(view, broker_since(view->cl, br)));
@@ -195,13 +234,40 @@ static void head_waiting(struct view *view, int32_t id)
 static void head_counts(struct view *view, const struct broker *br, const char *replicas)
 {
 	bool has_states = cluster_counts_are_whole(view->cl), is_filtered = view->qu.n_words > 0;
+	struct cell line = { 0 };
 
-	view_line(view, br->under_followers > 0 ? CELL_DEGRADED : CELL_NORMAL, "%s%s%s%s, %s",
+	cell_printf(&line, view->page.text, CELL_NORMAL, "%s%s%s%s, %s",
 		is_filtered ? view_shown(view) : "", is_filtered ? " of " : "", replicas,
 		view_undecided(view), view_so_far(view, br->leaders, has_states, "leader"));
 	if (br->under_followers > 0)
-		view_append(view, ", %s out of sync",
+		cell_printf(&line, view->page.text, CELL_DEGRADED, ", %s out of sync",
 			UNITS_COUNT_SO_FAR(br->under_followers, has_states));
+	view_line_cell(view, line);
+}
+
+static void head_catch_up(struct view *view, const struct broker *br)
+{
+	const struct catch_up *catch_up = &((const struct opened_broker *)view->state)->catch_up;
+	struct arena *ar = view->page.text;
+
+	if (catch_up->n_replicas == 0 || !broker_may_catch_up(view->cl, br))
+		return;
+	struct progress pr = catch_up_progress(catch_up);
+	const char *throttle = catch_up_throttle_text(catch_up, br->id, ar);
+	bool will_end = catch_up->stalled == 0 && !catch_up->is_outrun;
+	struct cell line = cell_of(CELL_HEADING, "Catching up ");
+
+	cell_append(&line, ar,
+		cell_meter(ar, will_end ? CELL_BUSY : CELL_DEGRADED, pr.sum.done, pr.sum.total,
+			BAR_COLUMNS));
+	cell_printf(&line, ar, CELL_NORMAL, " %s", progress_bytes_text(&pr, ar));
+	view_line_cell(view, line);
+	line = cell_of(will_end ? CELL_NORMAL : CELL_DEGRADED,
+		catch_up_pace_text(catch_up, view->now, ar));
+	if (throttle)
+		cell_printf(&line, ar, CELL_NORMAL, "; %s. %s", throttle,
+			view_advice(view, "{Throttles} to review it."));
+	view_line_cell(view, line);
 }
 
 /* "1.8 TiB in 3 log dirs, 1 offline" */
@@ -235,10 +301,13 @@ static void head_disks(struct view *view, const struct broker *br)
 static void head_settings(struct view *view, const struct broker *br)
 {
 	const char *listeners = broker_listeners_text(br, view->page.text);
+	const char *address = broker_address_text(br, view->page.text);
 	SCOPED_STRBUF(sb);
 
-	if (listeners && broker_listeners_are_known(view->cl, br))
+	if (listeners && !broker_is_unreadable(br) && broker_listeners_are_known(view->cl, br))
 		view_line(view, CELL_DIM, "listeners %s", listeners);
+	else
+		view_line(view, CELL_DIM, "address %s", address ? address : "unknown");
 	for (size_t i = 0; i < br->config.n; i++)
 		strbuf_printf(
 			&sb, "%s%s %s", i ? "  " : "", br->config.v[i].key, br->config.v[i].value);
@@ -251,6 +320,7 @@ static void head_settings(struct view *view, const struct broker *br)
 
 static void describe(struct view *view)
 {
+	const struct opened_broker *opened = view->state;
 	const struct broker *br = cluster_broker_find(view->cl, id_of(view));
 	bool is_whole = cluster_assignments_are_whole(view->cl);
 	const char *replicas;
@@ -272,14 +342,23 @@ static void describe(struct view *view)
 	title(view, br);
 	head_waiting(view, br->id);
 	head_counts(view, br, replicas);
+	head_catch_up(view, br);
 	head_disks(view, br);
+	if (br->leaders > 0 || opened->catch_up.n_replicas == 0) /* else it repeats the catch-up */
+		broker_traffic_describe(view, br, &opened->traffic);
 	head_settings(view, br);
+}
+
+static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	need_facts(needs, NEED_RATES);
 }
 
 const struct view_type broker_replica_list = {
 	.tab = "brokers",
 	.where = IN_BROKER,
 	.asks = ASK_METADATA,
+	.needs = add_needs,
 	.state_size = sizeof(struct opened_broker),
 	.describe_on = VIEW_ANY_CHANGE,
 	.is_outdated = is_outdated,

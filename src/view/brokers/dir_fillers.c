@@ -6,9 +6,11 @@
 
 #include "base/array.h"
 #include "base/utf8.h"
+#include "broker_traffic.h"
 #include "core/configs/retention.h"
+#include "view/text/disk_text.h"
 
-enum { NAMED = 3, NAME_COLUMNS = 24, BAR_COLUMNS = 10 };
+enum { NAMED = 3 };
 
 static int64_t peak_of(
 	const struct cluster *cl, const struct broker *br, const struct disk_replica *re)
@@ -45,7 +47,7 @@ struct value replica_peak_value(const struct item *it, const struct disk_replica
 static int filler_cmp(const void *a, const void *b)
 {
 	const struct dir_filler *x = a, *y = b;
-	int order = (x->per_s < y->per_s) - (x->per_s > y->per_s);
+	int order = (x->lasting_per_s < y->lasting_per_s) - (x->lasting_per_s > y->lasting_per_s);
 
 	return order ? order : strcmp(x->topic, y->topic);
 }
@@ -54,6 +56,16 @@ static int name_cmp(const void *a, const void *b)
 {
 	return strcmp(
 		(*(struct dir_filler *const *)a)->topic, (*(struct dir_filler *const *)b)->topic);
+}
+
+/* A fast topic that retention soon holds adds less than a slow one without a limit. */
+static double lasting_rate(const struct dir_filler *filler, dur_ms until_full)
+{
+	if (!is_within_horizon(until_full) || until_full == 0 || filler->peak < 0)
+		return filler->per_s;
+	double most = (double)(filler->peak - filler->size) * 1000 / (double)until_full;
+
+	return most < filler->per_s ? most : filler->per_s;
 }
 
 struct dir_fillers dir_fillers_of(
@@ -77,6 +89,9 @@ struct dir_fillers dir_fillers_of(
 		filler->size = disk_bytes_plus(filler->size, re->size_bytes);
 		filler->peak = peak < 0 ? -1 : disk_bytes_plus(filler->peak, peak);
 	}
+	for (size_t i = 0; i < all.n; i++)
+		all.v[i].lasting_per_s =
+			lasting_rate(&all.v[i], dir_until_full(br, dir, view->now));
 	qsort(all.v, all.n, sizeof(*all.v), filler_cmp);
 	for (size_t i = 0; i < all.n; i++)
 		all.by_name[i] = &all.v[i];
@@ -97,16 +112,19 @@ static void describe_outlook(struct view *view, const struct broker *br, const s
 {
 	dur_ms left = dir_until_full(br, dir, view->now);
 
-	if (left >= 0 && left != NEVER_MS)
+	if (is_within_horizon(left))
 		view_line(view, dir_is_filling(br, dir) ? CELL_DEGRADED : CELL_NORMAL,
 			"Full in %s.", rate_time_text(left, view->page.text));
 	else if (left == NEVER_MS)
 		view_line(view, CELL_NORMAL, "Retention keeps the disk from filling.");
+	else if (left >= 0)
+		view_line(view, CELL_NORMAL, "Not full within %d days.", HORIZON_DAYS);
 	else if (disk_dir_space(dir).total < 0)
 		view_line(view, CELL_NORMAL, "The disk's size is unknown; see --log-dir-size.");
 	else
 		view_line(view, CELL_NORMAL, "The retention of some topics is unknown.");
-	view_append(view, " What fills it:");
+	cell_printf(&view->head[view->n_head - 1], view->page.text, CELL_NORMAL,
+		is_within_horizon(left) ? " What fills it:" : " What grows:");
 }
 
 void dir_fillers_describe(struct view *view, const struct dir_fillers *all, const struct broker *br,
@@ -127,19 +145,23 @@ void dir_fillers_describe(struct view *view, const struct dir_fillers *all, cons
 		if (i < NAMED && utf8_columns(all->v[i].topic) > columns)
 			columns = utf8_columns(all->v[i].topic);
 	}
-	columns = columns < NAME_COLUMNS ? columns : NAME_COLUMNS;
 	for (const struct dir_filler *one = all->v; one < all->v + all->n && one < all->v + NAMED;
 		one++) {
 		const char *peak = peak_text(view->cl, br, one->topic, one->peak, ar);
-		SCOPED_STRBUF(name);
+		struct cell line = topic_rate_cell(view, one->topic, columns, one->per_s, sum);
 
-		(void)utf8_shorten(&name, one->topic, columns, 0, view->is_ascii);
-		view_line(view, CELL_NORMAL, "  %s%*s %s %8s/s  %8s, %s%s", name.s,
-			(int)(columns - utf8_columns(name.s)), "",
-			table_bar(ar, (int64_t)(one->per_s / sum * 1000), 1000, BAR_COLUMNS),
-			UNITS_BYTES((int64_t)one->per_s), UNITS_BYTES(one->size),
+		cell_printf(&line, ar, CELL_NORMAL, " %8s, %s%s", UNITS_BYTES(one->size),
 			one->peak == NEVER_MS ? "" : "up to ", peak ? peak : "?");
+		view_line_cell(view, line);
 	}
-	view_line(
-		view, CELL_DIM, "For the row below: t changes the retention, R moves the replica.");
+}
+
+struct cell dir_meter(int used, int columns, struct arena *ar)
+{
+	struct cell meter =
+		cell_meter(ar, used >= DISK_FULL ? CELL_WRONG : CELL_CHART, used, 1000, columns);
+
+	/* The signs of the text are coarser than the blocks, so they are rounded. */
+	meter.text = cell_meter(ar, CELL_NORMAL, used + 500 / columns, 1000, columns).text;
+	return meter;
 }

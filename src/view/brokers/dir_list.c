@@ -7,7 +7,7 @@
 
 #include "base/array.h"
 #include "base/utf8.h"
-#include "view/list/rate_fields.h"
+#include "dir_fillers.h"
 #include "view/list/view.h"
 #include "view/list/view_needs.h"
 #include "view/polled/polled_text.h"
@@ -67,7 +67,7 @@ static struct value get_state(const struct item *it)
 	/* For scripts, a cordoned log dir stays online. */
 	if (it->dir->is_cordoned && it->form != FORM_DATA)
 		return value_ranked(4, CELL_DEGRADED, "cordoned");
-	return value_ranked(5, CELL_NORMAL, "online");
+	return value_ranked(5, CELL_GOOD, "online");
 }
 
 static struct value is_online(const struct item *it)
@@ -99,8 +99,13 @@ static struct value get_used(const struct item *it)
 
 	if (used < 0)
 		return value_unknown();
-	return value_printf(it, used, used >= DISK_FULL ? CELL_WRONG : CELL_NORMAL, "%s %3d%%",
-		table_bar(it->ar, used + 500 / BAR_COLUMNS, 1000, BAR_COLUMNS), used / 10);
+	if (it->form == FORM_ORDER)
+		return value_of(VALUE_NUMBER, used);
+	struct cell cell = dir_meter(used, BAR_COLUMNS, it->ar);
+
+	cell_printf(
+		&cell, it->ar, used >= DISK_FULL ? CELL_WRONG : CELL_NORMAL, " %3d%%", used / 10);
+	return value_cell(it, used, cell);
 }
 
 static struct value is_full(const struct item *it)
@@ -149,6 +154,8 @@ static struct value get_until_full(const struct item *it)
 		return value_none(left == NEVER_MS);
 	if (it->form == FORM_DATA)
 		return value_of(VALUE_NUMBER, left / 1000);
+	if (!item_is_batch(it) && !is_within_horizon(left))
+		return value_printf(it, left, CELL_DIM, ">%dd", HORIZON_DAYS);
 	return value_ranked(
 		left, is_filling(it).n ? CELL_DEGRADED : CELL_NORMAL, rate_time_text(left, it->ar));
 }
@@ -279,11 +286,11 @@ static const struct field fields[] = {
 	{ get_path, "DIR", "dir", FIELD_PATH | FIELD_BY_TEXT, .min = 8, .fit = 24, .max = 200,
 		.json = "log_dir" },
 	{ get_state, "STATE", "state", .min = 8, .json = "state" },
-	{ get_used, "USED", "used", FIELD_BIG_FIRST, .min = 17, .need = 2,
+	{ get_used, "USED", "used", FIELD_BIG_FIRST | FIELD_NEEDS_DATA, .min = 17, .need = 2,
 		.has_data = has_volumes },
 	{ get_size, "SIZE", "bytes", FIELD_AMOUNT, .min = 6, .json = "size_bytes" },
-	{ get_free, "FREE", "free", FIELD_RIGHT, .min = 6, .need = 3, .has_data = has_volumes,
-		.json = "usable_bytes" },
+	{ get_free, "FREE", "free", FIELD_RIGHT | FIELD_NEEDS_DATA, .min = 6, .need = 3,
+		.has_data = has_volumes, .json = "usable_bytes" },
 	{ get_growth, "GROWTH/S", "growth_bytes_per_s", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 8,
 		.need = 3, .has_data = view_has_rates, .json = "growth_bytes_per_s" },
 	{ get_until_full, "FULL IN", "seconds_until_full", FIELD_RIGHT | FIELD_NEEDS_DATA, .min = 7,
@@ -293,8 +300,8 @@ static const struct field fields[] = {
 	{ get_future, "FUTURE", "future", FIELD_AMOUNT, .min = 6, .need = 5,
 		.json = "future_replicas" },
 	{ get_orphans, "ORPH", "orphans", FIELD_AMOUNT, .min = 4, .need = 6, .json = "orphans" },
-	{ get_total, "TOTAL", "total", FIELD_AMOUNT, .min = 6, .need = 7, .has_data = has_volumes,
-		.json = "total_bytes" },
+	{ get_total, "TOTAL", "total", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 6, .need = 7,
+		.has_data = has_volumes, .json = "total_bytes" },
 	{ get_as_of, "AS OF", "told", .min = 10, .need = 8 },
 	{ get_host, "HOST", "host", FIELD_NAME | FIELD_BY_TEXT, .min = 9, .fit = 24, .max = 120,
 		.need = 9, .width = host_width },
@@ -386,8 +393,11 @@ static struct value order(const struct item *it)
 		return value_unknown();
 	if (it->dir->error)
 		return get_state(it);
-	return value_of(VALUE_NUMBER,
-		is_filling(it).n ? 2 + it->dir->until_full : (int64_t)2 * FILLING_MS - used_of(it));
+	dur_ms left = dir_until_full(it->br, it->dir, it->now);
+
+	if (is_within_horizon(left))
+		return value_of(VALUE_NUMBER, 2 + left);
+	return value_of(VALUE_NUMBER, 2 * HORIZON_MS - used_of(it));
 }
 
 static void style(const struct item *it, struct row *row)

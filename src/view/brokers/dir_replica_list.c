@@ -131,6 +131,13 @@ static struct value get_copy(const struct item *it)
 		percent >= 0 ? item_printf(it, " %d%%", percent) : "");
 }
 
+static bool has_copies(const struct view *view)
+{
+	const struct opened_dir *opened = view->state;
+
+	return disks_have_futures(opened->disks);
+}
+
 static size_t copy_width(const struct item *it)
 {
 	return ((const struct opened_dir *)it->view->state)->label_width + strlen("from  99%");
@@ -189,9 +196,10 @@ static const struct field fields[] = {
 	{ get_peak, "GROWS TO", "peak", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 9, .need = 1,
 		.has_data = view_has_rates },
 	{ get_role, "ROLE", "role", .min = 8, .fit = 10, .width = role_width },
-	{ get_copy, "COPY", "copy", FIELD_GROWS, .min = 9, .fit = 16, .max = 60, .need = 1,
-		.width = copy_width },
-	{ get_lag, "LAG", "lag", FIELD_AMOUNT, .min = 11, .need = 2, .json = "offset_lag" },
+	{ get_copy, "COPY", "copy", FIELD_GROWS | FIELD_NEEDS_DATA, .min = 9, .fit = 16, .max = 60,
+		.need = 1, .width = copy_width, .has_data = has_copies },
+	{ get_lag, "LAG", "lag", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 11, .has_data = has_copies,
+		.need = 2, .json = "offset_lag" },
 	{ field_broker_id, .json = "broker" },
 	{ get_path, .json = "log_dir" },
 	{ field_bool, MEMBER(is_future), .json = "future" },
@@ -322,7 +330,21 @@ static void style(const struct item *it, struct row *row)
 		row_set_old(row);
 }
 
-/* "1.8 TiB in 431 replicas, 2 future, 1 orphan; the disk is 91% full, 180 GiB of 2.0 TiB free" */
+static void head_volume(struct view *view, const struct disk_dir *dir)
+{
+	enum { BAR_COLUMNS = 14 };
+	int used = disk_dir_used(dir);
+
+	if (used < 0)
+		return;
+	struct cell line = dir_meter(used, BAR_COLUMNS, view->page.text);
+
+	cell_printf(&line, view->page.text, CELL_NORMAL, " %d%% full, %s of %s free", used / 10,
+		UNITS_BYTES(disk_dir_space(dir).usable), UNITS_BYTES(disk_dir_space(dir).total));
+	view_line_cell(view, line);
+}
+
+/* "1.8 TiB in 431 replicas, 2 future, 1 orphan" */
 static void head_content(struct view *view, const struct broker *br, const struct disk_dir *dir)
 {
 	size_t unlisted = unlisted_last_seen(view->cl, br, dir->path);
@@ -341,10 +363,7 @@ static void head_content(struct view *view, const struct broker *br, const struc
 		view_append(view, ", %s not listed", view_count(view, unlisted));
 		view_legend(view, unlisted_legend);
 	}
-	if (disk_dir_used(dir) >= 0)
-		view_append(view, "; the disk is %d%% full, %s of %s free", disk_dir_used(dir) / 10,
-			UNITS_BYTES(disk_dir_space(dir).usable),
-			UNITS_BYTES(disk_dir_space(dir).total));
+	head_volume(view, dir);
 	dir_fillers_describe(view, &((const struct opened_dir *)view->state)->fillers, br, dir);
 	view_explain_rates(view);
 }

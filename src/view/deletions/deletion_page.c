@@ -40,7 +40,7 @@ static void put_blocker(struct view *view, const struct deletion *dl,
 		text = arena_printf(ar, "%s %s of the %s replicas %s%s waiting for it.", text,
 			UNITS_COUNT(bl->n_replicas), UNITS_COUNT((int64_t)dl->n_replicas),
 			bl->n_replicas == 1 ? "is" : "are", is_fact && !is_certain ? doubt : "");
-	page_text(&view->page, label, text, CELL_WRONG);
+	page_text(&view->page, label, text, CELL_HEADING);
 }
 
 /* With the names that the controller's log and metrics use. */
@@ -64,7 +64,7 @@ static void put_why(struct view *view, const struct deletion *dl)
 
 	for (size_t i = 0; i < dl->n_blockers; i++)
 		put_blocker(view, dl, &dl->blockers[i], i == 0 ? "WHY" : "");
-	page_text(pg, dl->n_blockers > 0 ? "" : "WHY", ineligible_text(dl, pg->text), CELL_WRONG);
+	page_text(pg, dl->n_blockers > 0 ? "" : "WHY", ineligible_text(dl, pg->text), CELL_NORMAL);
 	page_text(pg, "WHY", dl->end_reason, CELL_NORMAL);
 	page_text(pg, "NEXT", dl->next, CELL_NORMAL);
 	if (dl->space_free_at.ms > view->now.ms)
@@ -94,32 +94,35 @@ static void measure(struct view *view, const struct deletion *dl, size_t widths[
 	}
 }
 
-/* The replicas from `i` on that are of one partition, abreast; *style is that of the worst. */
-static size_t put_abreast(struct view *view, const struct deletion *dl, size_t i,
-	const size_t widths[ABREAST_MAX], struct strbuf *sb, enum cell_style *style)
+/* The replicas of one partition, abreast. Those without room continue in the next row. */
+static void put_abreast(struct view *view, const struct deletion_replica *replicas, size_t n,
+	const size_t widths[ABREAST_MAX])
 {
-	size_t place = 0, first = i;
+	struct page *pg = &view->page;
+	const char *key = arena_printf(pg->text, "partition:%d", replicas->partition);
+	const char *label = arena_printf(pg->text, "%8d", replicas->partition);
+	struct cell row = cell_of(CELL_NORMAL, "");
+	size_t start = 0;
 
-	*style = CELL_DIM;
-	for (; i < dl->n_replicas && dl->replicas[i].partition == dl->replicas[first].partition;
-		i++, place++) {
-		const struct deletion_replica *re = &dl->replicas[i];
-		const char *text = arena_printf(view->page.text, "%d: %s", re->broker,
-			deletion_replica_text(re, view->page.text));
-		enum cell_style mine = deletion_replica_style(re);
+	for (size_t i = 0; i < n; i++) {
+		const struct deletion_replica *re = &replicas[i];
+		const char *text = arena_printf(
+			pg->text, "%d: %s", re->broker, deletion_replica_text(re, pg->text));
+		size_t width = i < ABREAST_MAX ? widths[i] : strlen(text);
 
 		if (re->phase == PHASE_UNKNOWN || re->phase_certainty != CERTAINTY_CERTAIN)
-			view_legend(
-				view, "? not certain; press Enter on a partition for the evidence");
-		strbuf_put(sb, text);
-		for (size_t pad = utf8_columns(text);
-			place < ABREAST_MAX && pad < widths[place] + 2; pad++)
-			strbuf_putc(sb, ' ');
-		if (mine == CELL_WRONG || (mine == CELL_BUSY && *style != CELL_WRONG) ||
-			(mine == CELL_NORMAL && *style == CELL_DIM))
-			*style = mine;
+			view_legend(view, "? not certain; a partition's page has the evidence");
+		if (start > 0 && start + width > page_columns(pg)) {
+			page_cell(pg, key, label, row);
+			key = label = "";
+			row = cell_of(CELL_NORMAL, "");
+			start = 0;
+		}
+		cell_printf(&row, pg->text, deletion_replica_style(re), "%*s%s",
+			(int)(start - strlen(row.text)), "", text);
+		start += width + 2;
 	}
-	return i;
+	page_cell(pg, key, label, row);
 }
 
 static bool has_no_topic(const struct view *view, const struct deletion *dl)
@@ -132,23 +135,15 @@ static bool has_no_topic(const struct view *view, const struct deletion *dl)
 static void put_rows(struct view *view, const struct deletion *dl, const size_t widths[ABREAST_MAX],
 	bool waiting)
 {
-	struct arena *ar = view->page.text;
+	const struct deletion_replica *replicas = dl->replicas;
 
-	for (size_t i = 0; i < dl->n_replicas;) {
-		enum cell_style style;
-		SCOPED_STRBUF(sb);
-		size_t next, n;
+	for (size_t first = 0, end = 0; first < dl->n_replicas; first = end) {
+		bool has_waiting = false;
 
-		next = put_abreast(view, dl, i, widths, &sb, &style);
-		n = sb.len;
-		while (n > 0 && sb.s[n - 1] == ' ')
-			n--;
-		if ((style == CELL_WRONG) == waiting)
-			page_row(&view->page,
-				arena_printf(ar, "partition:%d", dl->replicas[i].partition),
-				arena_printf(ar, "%8d", dl->replicas[i].partition),
-				arena_strndup(ar, sb.s, n), style);
-		i = next;
+		while (end < dl->n_replicas && replicas[end].partition == replicas[first].partition)
+			has_waiting |= replicas[end++].phase == PHASE_WAITING;
+		if (has_waiting == waiting)
+			put_abreast(view, replicas + first, end - first, widths);
 	}
 }
 
@@ -164,7 +159,7 @@ static void put_partitions(struct view *view, const struct deletion *dl)
 			"Unknown: kafops has not seen this topic's partitions in ZooKeeper.",
 			CELL_DIM);
 	else
-		page_printf(&view->page, "    PART", CELL_NORMAL, "BROKER: REPLICA STATE%s",
+		page_printf(&view->page, "    PART", CELL_HEADING, "BROKER: REPLICA STATE%s",
 			dl->n_by_phase[PHASE_WAITING] > 0 ? ", waiting first" : "");
 	measure(view, dl, widths);
 	put_rows(view, dl, widths, true);
@@ -189,7 +184,7 @@ static size_t put_attempts(struct view *view, const struct deletion *dl, size_t 
 	}
 	page_row(pg, "", "     TRY",
 		arena_printf(pg->text, "%-*s  %-*s  RESULT", when_width, "WHEN", width, "TRIGGER"),
-		CELL_NORMAL);
+		CELL_HEADING);
 	for (size_t i = from; i-- > to;) {
 		const struct deletion_attempt *at = &dl->attempts[i];
 		char *text = arena_printf(pg->text, "%-*s  %-*s  %s", when_width,
@@ -198,7 +193,7 @@ static size_t put_attempts(struct view *view, const struct deletion *dl, size_t 
 
 		if (at->why_at > 0 && utf8_columns(text) > page_columns(pg))
 			text[strlen(text) - strlen(at->outcome + at->why_at)] = '\0';
-		page_row(pg, "", arena_printf(pg->text, "%8zu", i + 1), text,
+		page_text(pg, arena_printf(pg->text, "%8zu", i + 1), text,
 			at->outcome ? CELL_NORMAL : CELL_BUSY);
 	}
 	return to;
@@ -236,10 +231,14 @@ static void put_bar(struct view *view, const struct deletion *dl)
 
 	if (dl->n_replicas == 0 || deletion_state_is_end(dl->state))
 		return;
-	view_line(view, CELL_NORMAL, "%s  %s of %s replica%s deleted",
-		table_bar(view->page.text, (int64_t)done, (int64_t)dl->n_replicas, room),
+	struct cell line = cell_meter(view->page.text,
+		dl->state == DELETION_WAITING ? CELL_DEGRADED : CELL_BUSY, (int64_t)done,
+		(int64_t)dl->n_replicas, room);
+
+	cell_printf(&line, view->page.text, CELL_NORMAL, "  %s of %s replica%s deleted",
 		UNITS_COUNT((int64_t)done), UNITS_COUNT((int64_t)dl->n_replicas),
 		dl->n_replicas == 1 ? "" : "s");
+	view_line_cell(view, line);
 	if (dl->bytes_left >= 0)
 		view_append(view, ", %s left", UNITS_BYTES(dl->bytes_left));
 }

@@ -71,7 +71,7 @@ static struct value get_bar(const struct item *it)
 
 	if (percent < 0)
 		return get_percent(it);
-	return value_ranked(percent, CELL_NORMAL, table_bar(it->ar, percent, 100, 10));
+	return value_cell(it, percent, move_meter(it->of, 10, it->ar));
 }
 
 static struct value get_rate(const struct item *it)

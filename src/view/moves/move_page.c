@@ -4,7 +4,9 @@
 #include "view/moves/run_text.h"
 #include "view/polled/eligible_text.h"
 
-static const char *replica_text(
+enum { BAR_COLUMNS = 34, HOSTS_FROM = 70 };
+
+static struct cell replica_cell(
 	const struct view *view, const struct move *mv, const struct partition *pt, int32_t id)
 {
 	const struct disk_replica *re =
@@ -12,6 +14,7 @@ static const char *replica_text(
 	const struct broker *br = cluster_broker_find(view->cl, id);
 	const struct endpoint *endpoint = br ? broker_main_endpoint(&br->info) : NULL;
 	const char *state = "out of sync", *role = "kept";
+	struct arena *ar = view->page.text;
 
 	if (cluster_broker_alive(view->cl, id) == KNOW_ABSENT)
 		state = "down";
@@ -23,9 +26,13 @@ static const char *replica_text(
 		role = "new";
 	else if (move_is_active(mv) && ids_has(mv->removing.v, mv->removing.n, id))
 		role = "to be removed";
-	return arena_printf(view->page.text, "%-4d %-11s  %-13s %8s  %s", id, state, role,
-		re ? UNITS_BYTES(re->size_bytes) : "?",
-		endpoint && endpoint->host ? endpoint->host : "");
+	const char *text = arena_printf(ar, "%-4d %-11s  %-13s %8s", id, state, role,
+		re ? UNITS_BYTES(re->size_bytes) : "?");
+	struct cell cell = cell_highlight(ar, text, "down", CELL_WRONG);
+
+	if (endpoint && endpoint->host && view->page.width >= HOSTS_FROM)
+		cell_printf(&cell, ar, CELL_DIM, "  %s", endpoint->host);
+	return cell;
 }
 
 static void describe_replicas(struct view *view, const struct move *mv)
@@ -39,8 +46,7 @@ static void describe_replicas(struct view *view, const struct move *mv)
 		page_printf(pg, "IN SYNC", CELL_NORMAL, "%u of %s", mv->n_synced,
 			view_counted(view, mv->adding.n, "new replica"));
 	for (size_t i = 0; pt && i < pt->n_replicas; i++)
-		page_row(pg, "", i ? "" : "REPLICAS", replica_text(view, mv, pt, pt->ids[i]),
-			CELL_NORMAL);
+		page_cell(pg, "", i ? "" : "REPLICAS", replica_cell(view, mv, pt, pt->ids[i]));
 }
 
 static void describe_dirs(struct view *view, const struct move *mv)
@@ -57,7 +63,7 @@ static void describe_steps(struct page *pg, const struct move *mv, wall_ms now)
 {
 	for (size_t i = 0; i < mv->n_steps; i++) {
 		const struct move_step *step = &mv->steps[i];
-		const char *note = i == 0 ? "when kafops first saw the move"
+		const char *note = i == 0 ? "when first seen"
 					  : arena_printf(pg->text, "after %s",
 						    UNITS_DUR(step->at.ms - mv->steps[0].at.ms));
 
@@ -66,16 +72,29 @@ static void describe_steps(struct page *pg, const struct move *mv, wall_ms now)
 	}
 }
 
+/* Kafka doesn't record who started a move. */
 static void describe_owner(struct page *pg, const struct run_entry *owner)
 {
-	const char *text = "unknown: no run in the runs folder has this move";
+	if (!owner) {
+		page_text(pg, "STARTED", "unknown: not by a known run", CELL_DIM);
+		return;
+	}
+	page_printf(pg, "STARTED", CELL_NORMAL, "run %s (%s), by %s on %s",
+		run_entry_name(owner, pg->text), run_entry_state(owner).text,
+		owner->run->user ? owner->run->user : "?",
+		owner->run->host ? owner->run->host : "?");
+}
 
-	if (owner)
-		text = arena_printf(pg->text, "run %s (%s), by %s on %s",
-			run_entry_name(owner, pg->text), run_entry_state(owner).text,
-			owner->run->user ? owner->run->user : "?",
-			owner->run->host ? owner->run->host : "?");
-	page_text(pg, "STARTED", text, CELL_NORMAL);
+static void describe_bar(struct view *view, const struct move *mv)
+{
+	struct arena *ar = view->page.text;
+
+	if (mv->n_copies == 0 || mv->percent < 0)
+		return;
+	struct cell line = move_meter(mv, view->page.width < 50 ? 10 : BAR_COLUMNS, ar);
+
+	cell_printf(&line, ar, CELL_HEADING, " %d%%", mv->percent);
+	view_line_cell(view, line);
 }
 
 static void describe(struct view *view)
@@ -94,8 +113,9 @@ static void describe(struct view *view)
 		view_title(view, " since %s",
 			UNITS_SINCE(mv->stalled.at, mv->stalled.exact, view->now));
 	view_title_style(view, move_style(mv));
+	describe_bar(view, mv);
 	advice = move_advice(view->cl, mv, pg->text);
-	page_text(pg, "WHY", advice.why, move_style(mv));
+	page_text(pg, "WHY", advice.why, CELL_HEADING);
 	page_text(pg, "NEXT", advice.next, CELL_NORMAL);
 	const char *caution = start_caution(view->cl, mv->waits_for, pg->text);
 

@@ -268,6 +268,15 @@ enum cell_style move_style(const struct move *mv)
 	return move_has_ended(mv) ? CELL_NORMAL : CELL_BUSY;
 }
 
+struct cell move_meter(const struct move *mv, int columns, struct arena *ar)
+{
+	enum cell_style style = move_style(mv) == CELL_BUSY ? CELL_BUSY : CELL_DEGRADED;
+
+	if (move_has_ended(mv))
+		style = mv->phase == MOVE_DONE ? CELL_GOOD : CELL_DIM;
+	return cell_meter(ar, style, mv->percent, 100, columns);
+}
+
 /* A unit is used from 2 on, because "1h-2h" would say too little. */
 const char *move_eta_text(struct eta eta, wall_ms now, struct arena *ar)
 {

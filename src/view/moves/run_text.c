@@ -154,12 +154,14 @@ int run_percent(const struct run *run, const struct progress *pr)
 	return percent;
 }
 
-const char *run_bar_text(
-	const struct run *run, const struct progress *pr, int columns, struct arena *ar)
+struct cell run_bar(const struct run *run, const struct progress *pr, int columns, struct arena *ar)
 {
 	int percent = run_percent(run, pr);
+	struct cell bar =
+		cell_meter(ar, pr->stuck ? CELL_DEGRADED : CELL_BUSY, percent, 100, columns);
 
-	return arena_printf(ar, "%s %3d%%", table_bar(ar, percent, 100, columns), percent);
+	cell_printf(&bar, ar, CELL_HEADING, " %3d%%", percent);
+	return bar;
 }
 
 static const char *minute_text(wall_ms at, struct arena *ar)

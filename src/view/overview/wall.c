@@ -207,7 +207,7 @@ static void put_run(struct wall *wall, const struct run_entry *entry)
 	strbuf_put(&wall->text, state.text);
 	end_state(wall, wall->text.len - strlen(state.text));
 	strbuf_printf(&wall->text, "%*s %s  %s", (int)(strlen("unfinished") - strlen(state.text)),
-		"", run_bar_text(entry->run, &pr, RUN_BAR, wall->ar),
+		"", run_bar(entry->run, &pr, RUN_BAR, wall->ar).text,
 		run_done_text(entry->run, view->cl, wall->ar));
 	if (pr.n_stuck > 0)
 		strbuf_printf(&wall->text, ", %zu stuck", pr.n_stuck);

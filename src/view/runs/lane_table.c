@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The table on the page of a run: what each broker copies, against its throttle and over time. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/str.h"
 #include "view/runs/run_views.h"
@@ -85,7 +86,7 @@ static int percent_used(const struct lane_table *table, const struct broker *br)
 
 /* The time before the run stays blank. */
 static void put_history(
-	struct strbuf *out, const struct lane_table *table, const struct run_lane *lane)
+	struct cell *out, const struct lane_table *table, const struct run_lane *lane)
 {
 	int64_t age = table->view->now.ms - table->run->started_at.ms, values[HISTORY_STEPS];
 	int64_t n = dur_longer(age, 0) / HISTORY_STEP_MS / table->steps + 1;
@@ -97,8 +98,8 @@ static void put_history(
 		values[i] = lane->history[HISTORY_STEPS - 1 - (line.n - 1 - i) * table->steps];
 	top = top > table->fastest ? top : table->fastest;
 	line.top = disk_bytes_plus(top, top / 6); /* leaves a gap to the row above */
-	strbuf_printf(out, "%*s", table->cells - line.n, "");
-	sparkline_put(out, &line, 0);
+	cell_printf(out, table->ar, CELL_NORMAL, "%*s", table->cells - line.n, "");
+	cell_append(out, table->ar, sparkline_cell(table->ar, CELL_CHART, &line, 0));
 }
 
 static bool is_idle(const struct run_lane *lane)
@@ -107,7 +108,7 @@ static bool is_idle(const struct run_lane *lane)
 }
 
 /* The bar's scale: the broker's throttle, or the fastest rate. */
-static const char *gauge_text(const struct lane_table *table, const struct run_lane *lane)
+static struct cell gauge_cell(const struct lane_table *table, const struct run_lane *lane)
 {
 	bool is_paused = table->run->mode == RUN_PAUSED;
 	int64_t throttle = is_paused ? throttle_of(table->run, lane) : lane->throttle;
@@ -116,9 +117,9 @@ static const char *gauge_text(const struct lane_table *table, const struct run_l
 	int64_t sign = scale / table->bar + 1, shown;
 
 	if (!lane->has_work)
-		return "no copy left";
+		return cell_of(CELL_DIM, "no copy left");
 	if (cluster_broker_alive(table->view->cl, lane->broker) == KNOW_ABSENT)
-		return "broker is down";
+		return cell_of(CELL_WRONG, "broker is down");
 	if (is_paused || is_idle(lane))
 		remark = is_paused ? "paused" : "waiting";
 	else if (lane->is_at_floor)
@@ -126,48 +127,53 @@ static const char *gauge_text(const struct lane_table *table, const struct run_l
 	else if (throttle > 0 && !str_same(own, rate_text(table, throttle_of(table->run, lane))))
 		remark = arena_printf(table->ar, "of %s", own);
 	if (lane->rate < 0 && !is_idle(lane)) /* an empty bar would mean that nothing arrives */
-		return remark;
+		return cell_of(CELL_NORMAL, remark);
 	/* To the nearest sign, because a throttled copy stays just below its throttle. */
 	shown = disk_bytes_plus(lane->rate, sign / 2);
 	if (lane->rate > 0 && shown < sign)
 		shown = sign;
-	return arena_printf(
-		table->ar, "%s %s", table_bar(table->ar, shown, scale, table->bar), remark);
+	struct cell gauge =
+		cell_meter(table->ar, CELL_BUSY, lane->rate > 0 ? shown : 0, scale, table->bar);
+
+	cell_printf(&gauge, table->ar, CELL_NORMAL, " %s", remark);
+	return gauge;
 }
 
-static enum cell_style style_of(
+static enum cell_style disk_style(
 	const struct lane_table *table, const struct run_lane *lane, int used)
 {
 	const struct plan_facts fa = { .settings = table->run->settings.plan };
 
 	if (!lane->has_work)
 		return CELL_DIM;
-	if (cluster_broker_alive(table->view->cl, lane->broker) == KNOW_ABSENT ||
-		used >= PLAN_FULL_PERCENT)
+	if (used >= PLAN_FULL_PERCENT)
 		return CELL_WRONG;
 	if (used >= plan_fill_percent(&fa))
 		return CELL_DEGRADED;
-	return !is_idle(lane) && table->run->mode != RUN_PAUSED ? CELL_BUSY : CELL_NORMAL;
+	return CELL_NORMAL;
 }
 
 static void put_lane(const struct lane_table *table, const struct run_lane *lane)
 {
 	int used = percent_used(table, cluster_broker_find(table->view->cl, lane->broker));
-	enum cell_style style = style_of(table, lane, used);
+	enum cell_style style = lane->has_work ? CELL_NORMAL : CELL_DIM;
 	const char *rate = lane->is_measuring ? "measuring" : rate_text(table, lane->rate);
-	SCOPED_STRBUF(row);
+	struct cell gauge = gauge_cell(table, lane), row = { 0 };
+	int padding = table->bar + REMARK_COLUMNS - (int)strlen(gauge.text);
 
 	if (is_idle(lane) || !lane->has_work) /* the rate of the run leaves it out too */
 		rate = "-";
-	strbuf_printf(&row, "%6d %10s  %-*s ", lane->broker, rate, table->bar + REMARK_COLUMNS,
-		gauge_text(table, lane));
+	cell_printf(&row, table->ar, style, "%6d %10s  ", lane->broker, rate);
+	cell_append(&row, table->ar, gauge);
+	cell_printf(&row, table->ar, style, "%*s ", padding > 0 ? padding : 0, "");
 	put_history(&row, table, lane);
-	strbuf_printf(&row, " %9s %5s",
+	cell_printf(&row, table->ar, style, " %9s",
 		lane->left == 0 && !lane->has_all_sizes
 			? "?"
-			: UNITS_BYTES_SO_FAR(lane->left, lane->has_all_sizes),
+			: UNITS_BYTES_SO_FAR(lane->left, lane->has_all_sizes));
+	cell_printf(&row, table->ar, disk_style(table, lane, used), " %5s",
 		used < 0 ? "?" : arena_printf(table->ar, "%d%%", used));
-	page_wide_row(&table->view->page, strbuf_to_arena(&row, table->ar), style);
+	page_wide_cell(&table->view->page, "", row);
 }
 
 /* Says why the figures of a row differ from the throttle in the heading. */

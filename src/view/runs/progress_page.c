@@ -147,17 +147,19 @@ static void put_progress(struct view *view, const struct run *run, const struct 
 	struct health_report health = health_report_of(&in, pg->text);
 	enum cell_style style = health.headline == HEADLINE_UNHEALTHY ? CELL_WRONG : CELL_DEGRADED;
 	int room = pg->width - END_COLUMNS - (int)sizeof(" [] 100%  ");
-	const char *bar = run_bar_text(run, pr,
+	struct cell bar = run_bar(run, pr,
 		room < BAR_MIN           ? BAR_MIN
 			: room > BAR_MAX ? BAR_MAX
 					 : room,
 		pg->text);
 	bool has_data = pr->sum.total > 0 || !pr->has_all_sizes;
 	const char *figures = has_data ? progress_text(pr, view->now, pg->text) : "no data to copy";
+	struct cell line = bar;
 
-	view_line(view, CELL_HEADING, "%s   %s", bar,
+	cell_printf(&line, pg->text, CELL_HEADING, "   %s",
 		has_data || pr->sum.eta.latest.ms ? run_end_text(pr, view->now, pg->text) : "");
-	view_line(view, CELL_NORMAL, "%-*s   cluster %s", (int)utf8_columns(bar), figures,
+	view_line_cell(view, line);
+	view_line(view, CELL_NORMAL, "%-*s   cluster %s", (int)utf8_columns(bar.text), figures,
 		health.headline == HEADLINE_HEALTHY ? "healthy" : headline_word(health.headline));
 	if (health.headline != HEADLINE_HEALTHY)
 		page_text(pg, "CLUSTER", health.summary, style);

@@ -25,7 +25,7 @@ struct work_rows {
 };
 
 static const uint8_t styles[] = {
-	[WORK_STUCK] = CELL_WRONG, [WORK_HELD] = CELL_DEGRADED, [WORK_RUNNING] = CELL_BUSY
+	[WORK_STUCK] = CELL_WRONG, [WORK_HELD] = CELL_DEGRADED, [WORK_RUNNING] = CELL_NORMAL
 };
 
 /* ---- fields ---- */
@@ -39,7 +39,8 @@ static struct value get_bar(const struct item *it)
 	if (work->total <= 0)
 		return value_ranked(RANK_LAST, CELL_NORMAL, "");
 	return value_cell(it, disk_percent(work->done, work->total),
-		cell_meter(it->ar, styles[work->state], work->done, work->total, columns - 2));
+		cell_meter(it->ar, work->state == WORK_RUNNING ? CELL_BUSY : CELL_DEGRADED,
+			work->done, work->total, columns - 2));
 }
 
 static size_t status_width(const struct item *it)
@@ -53,10 +54,7 @@ static struct value get_status(const struct item *it)
 {
 	const struct work_rows *rows = it->view->state;
 	const struct work *work = it->of;
-	struct cell cell = cell_of(CELL_NORMAL, work->status);
-
-	if (work->state != WORK_RUNNING)
-		cell.style = styles[work->state];
+	struct cell cell = cell_of(styles[work->state], work->status);
 	struct cell whole = cell;
 
 	if (work->detail)
@@ -91,7 +89,8 @@ static size_t padded_width(const struct item *it)
 #define TEXT(member) .arg = offsetof(struct work, member), .width = padded_width
 
 static const struct field fields[] = {
-	{ field_text, "WORK", "work", FIELD_BY_TEXT | FIELD_SEARCH, TEXT(kind), .min = 3, .fit = 9 },
+	{ field_text, "WORK", "work", FIELD_BY_TEXT | FIELD_SEARCH, TEXT(kind), .min = 3,
+		.fit = 9 },
 	{ field_text, "NAME", "name", FIELD_NAME | FIELD_BY_TEXT | FIELD_SEARCH, TEXT(name),
 		.min = 4, .fit = 20, .max = 40 },
 	{ get_bar, "PROGRESS", "progress", FIELD_BIG_FIRST, .min = SHORT_BAR, .need = 1 },
@@ -231,8 +230,8 @@ static void describe(struct view *view)
 		str_printf(tb->sort_text, sizeof(tb->sort_text), "%s of %s stuck",
 			view_count(view, rows->n_stuck), view_count(view, rows->n_items));
 	else if (rows->all.n > 1)
-		str_printf(
-			tb->sort_text, sizeof(tb->sort_text), "%s", view_count(view, rows->n_items));
+		str_printf(tb->sort_text, sizeof(tb->sort_text), "%s",
+			view_count(view, rows->n_items));
 }
 
 static struct pane_lines lines(const struct view *view)

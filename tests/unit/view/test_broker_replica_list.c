@@ -63,9 +63,9 @@ static void a_broker_lists_its_replicas_the_worst_first(void **state)
 		"  orders       2 leader    in-sync     2          ? ≤22:13:33   2 7!\n"
 		"  pay          1 leader    in-sync     2          ? -           2\n");
 	assert_int_equal(view_head(vm, "", head), 2);
-	assert_string_equal(view_table(vm)->title, "broker 2   b2:9092   up since 22:13:29   controller");
+	assert_string_equal(view_table(vm)->title, "broker 2   up since 22:13:29   controller");
 	assert_string_equal(head[0].text, "4 replicas, 2 leaders, 1 out of sync");
-	assert_int_equal(head[0].style, CELL_DEGRADED);
+	assert_int_equal(cell_attr_at(head[0], strlen(head[0].text) - 1).style, CELL_DEGRADED);
 	assert_string_equal(head[1].text, "listeners PLAINTEXT b2:9092");
 	view_free(&vm);
 	fixture_free(&fx);
@@ -116,10 +116,11 @@ static void a_broker_that_never_was_there_holds_what_topics_name(void **state)
 		"  TOPIC     PART ROLE      STATE       ISR     SIZE UNDER SINCE REPLICAS\n"
 		"  pay          0 no leader offline     7          ? -           7!\n"
 		"  orders       2 follower  broker-down 2          ? ≤22:13:33   2 7!\n");
-	assert_int_equal(view_head(vm, "", head), 2);
+	assert_int_equal(view_head(vm, "", head), 3);
+	assert_string_equal(head[2].text, "address unknown");
 	assert_string_equal(head[0].text, "1 offline partition is waiting for this broker");
 	assert_int_equal(head[0].style, CELL_WRONG);
-	assert_non_null(strstr(view_table(vm)->title, "broker 7   address unknown   down"));
+	assert_non_null(strstr(view_table(vm)->title, "broker 7   down"));
 	assert_int_equal(view_table(vm)->title_style, CELL_WRONG);
 	assert_int_equal(view_table(none)->n_rows, 0);
 	assert_string_equal(view_table(none)->empty, "No topic has a replica on broker 99.");

@@ -62,9 +62,10 @@ static void a_dir_lists_its_replicas_the_largest_first(void **state)
 		"  stray        4  4.0 KiB orphan   -                     -\n"
 		"  orders       0  1.0 KiB leader   -                     -\n"
 		"  orders       2     77 B adding   -                     -\n");
-	assert_int_equal(view_head(vm, "", head), 1);
+	assert_int_equal(view_head(vm, "", head), 2);
 	assert_string_equal(view_table(vm)->title, "broker 2   /data/d1   online   b2.example:9092");
-	assert_string_equal(head[0].text, "493 KiB in 4 replicas, 1 orphan; the disk is 80% full, 205 GiB of 1.0 TiB free");
+	assert_string_equal(head[0].text, "493 KiB in 4 replicas, 1 orphan");
+	assert_string_equal(head[1].text, "[###########---] 80% full, 205 GiB of 1.0 TiB free");
 	view_free(&vm);
 	fixture_free(&fx);
 }

@@ -101,6 +101,22 @@ static void assert_has(const char *text, const char *part)
 		fail_msg("no \"%s\" in:\n%s", part, text);
 }
 
+static void the_bars_follow_each_edit_and_show_changed_brokers_first(void **state)
+{
+	view = view_new(&plan_bars, &world, NULL);
+	view_resize(view, 41);
+	view_set_terminal(view, 20, true);
+	assert_null(strchr(shown(&plan_bars, ""), '+'));
+	edit(a0, "59,2");
+	assert_has(shown(&plan_bars, ""),
+		"   1 ##########----------      2       1\n"
+		"  59 ++++++++++                0       1\n");
+	assert_in_range(view_table(view)->n_rows, 10, 20);
+	edit(a0, "2,1");
+	assert_has(shown(&plan_bars, ""), "Preferred leaders");
+	assert_has(shown(&plan_bars, ""), "2 ##########++++++++++      1       2\n");
+}
+
 static void the_filter_finds_old_and_new_brokers(void **state)
 {
 	edit((struct plan_key){ "a", 0 }, "7,2");
@@ -605,6 +621,7 @@ static void a_log_dir_may_end_in_a_slash_or_a_number(void **state)
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
+		TEST(the_bars_follow_each_edit_and_show_changed_brokers_first),
 		TEST(the_filter_finds_old_and_new_brokers),
 		TEST(a_bulk_edit_is_one_step),
 		TEST(a_preview_is_checked_and_leaves_no_trace),
