@@ -60,6 +60,8 @@ static void console_enter_to(struct console *co, bool (*enter)(const struct view
 		console_filter(co, to.filter);
 		screens_top(&co->st)->is_filtered_by_row = *to.filter != '\0';
 	}
+	if (to.key[0])
+		console_move_to(co, to.key);
 }
 
 static void console_enter(struct console *co)

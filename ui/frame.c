@@ -289,6 +289,7 @@ void frame_arrange(struct console *co)
 	int top = lo.title + (frame_banner(co, banner) && !frame_banner_covers_title(co));
 	int footer = frame_footer_lines(planner_footer(co), &lo);
 	struct pane_room room = {
+		.progress = &work_list,
 		.terminal_height = lo.height,
 		.area = { .y = top, .width = lo.width, .height = lo.message - footer - top },
 		.has_spare_line = footer == 0 && !frame_has_state(co),
