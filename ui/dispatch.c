@@ -5,11 +5,13 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "app/audit.h"
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/health/whatif.h"
+#include "ui/duties/duty_keys.h"
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
 #include "ui/terminal/canvas.h"
@@ -18,6 +20,7 @@
 #include "ui/console/status.h"
 #include "ui/terminal/term.h"
 #include "view/brokers/comparison_text.h"
+#include "view/duties/duty_views.h"
 #include "view/events/event_views.h"
 #include "view/overview/overview_views.h"
 #include "view/plans/plan_form.h"
@@ -126,12 +129,15 @@ static void console_open_settings(struct console *co, const char *brokers)
 
 void console_update(struct console *co, const struct changes *ch)
 {
+	if (co->awaits_journal)
+		console_look_back(co, true);
 	console_marks_update(co, ch);
 	console_pattern_update(co, ch);
 	console_peek_update(co);
 	console_change_update(co);
 	planner_update(co, ch);
 	screens_update(&co->st, ch, session_now(co->ss));
+	duty_keys_update(co);
 }
 
 /* ---- actions ------------------------------------------------------------------------ */
@@ -191,7 +197,7 @@ static void console_quit(struct console *co)
 static void console_act(struct console *co, enum action a, const char *arg)
 {
 	arena_clear(co->key_ar);
-	if (planner_act(co, a, arg) || runs_act(co, a) || console_command_act(co, a, arg))
+	if (planner_act(co, a, arg) || runs_act(co, a) || duty_keys_act(co, a) || console_command_act(co, a, arg))
 		return;
 	if (view_of_action[a]) {
 		console_view_by_key(co, a);
@@ -525,7 +531,7 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	model_wait_for_new_topics(session_model(ss));
 	co->ar = arena_new(0);
 	co->key_ar = arena_new(0);
-	world_open(&co->world, opt, ss, WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS | WORLD_EVENTS);
+	world_open(&co->world, opt, ss, WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS | WORLD_EVENTS | WORLD_DUTIES);
 	co->st.hides_panes = opt->no_panes;
 	co->st.world = &co->world.facts;
 	co->world.facts.marks = co->marks = choice_new();
@@ -536,6 +542,8 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	console_open(co, first->type, NULL);
 	if (options_note(opt, 0, note, sizeof(note)))
 		console_say(co, true, "%s", note);
+	if (!session_replay(ss).is_replay)
+		audit_load(co->world.op.journal);
 	console_look_back(co, true);
 }
 

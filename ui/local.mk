@@ -26,6 +26,8 @@ libui_a_SOURCES = \
 	ui/console/tabs.h \
 	ui/dispatch.c \
 	ui/dispatch.h \
+	ui/duties/duty_keys.c \
+	ui/duties/duty_keys.h \
 	ui/frame.c \
 	ui/frame.h \
 	ui/key_line.c \

@@ -34,6 +34,7 @@ struct audit_state {
 	size_t n;
 	size_t n_left_out;        /* older ones, not kept */
 	const struct intents *open;
+	const struct ledger *ledger; /* only of audit_new_ledger */
 	const struct audit_bad *bad; /* [n_bad], at most AUDIT_BAD_MAX: the last ones */
 	size_t n_bad, n_bad_all;
 	bool is_torn;             /* the last line has no end: somebody died, or was kept from, writing it */
@@ -56,6 +57,10 @@ bool audit_is_under_way(const struct record *re, wall_ms now);
 
 struct audit *audit_new(void);  /* of the default place (io/files/journal); reads nothing yet */
 struct audit *audit_new_index(void); /* the same, but keeps only the index and no records */
+struct audit *audit_new_ledger(void); /* the same, but keeps only the debts (core/duties/ledger.h) */
+/* Begins the first read, for a large journal in a thread. audit_refresh waits for that thread, and audit_state must not be called meanwhile. */
+void audit_load(struct audit *au);
+bool audit_is_loading(const struct audit *au);
 /* Reads what is new. NULL: the journal can't be read. */
 const struct intents *audit_index(struct audit *au, struct err *err);
 void audit_free(struct audit **pp);

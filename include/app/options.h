@@ -86,6 +86,7 @@ struct options {
 	bool under_replicated, unavailable, under_min_isr, at_min_isr, with_overrides;
 	bool exclude_internal, with_replicas;
 	struct thresholds thresholds; /* of status */
+	const char *dismissed_duty;   /* its kind; NULL: none */
 	enum until until;
 	const char *nodes;            /* of safe-to-stop */
 	/* groups */

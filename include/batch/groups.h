@@ -34,4 +34,7 @@ const char *batch_sample_advice(const struct batch_job *job);
 /* Why a selected group may be missing from the last round, or NULL. */
 const char *batch_groups_gap(const struct batch_job *job);
 
+/* duties.c: waits until world.facts.duties is complete, and verified if the cluster answers. */
+void batch_read_duties(struct batch_job *job);
+
 #endif

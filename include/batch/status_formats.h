@@ -16,7 +16,8 @@ struct status_answer {
 	wall_ms taken_at;
 	const struct consumer_group **groups; /* of --group; NULL without that option */
 	size_t n_groups;
-	bool is_by_age; /* group-behind replaces group-stuck and group-stopped */
+	const struct duties *duties; /* may be NULL */
+	bool is_by_age;              /* group-behind replaces group-stuck and group-stopped */
 };
 
 const char *status_level_name(enum health_level level); /* "ok" */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "app/audit.h"
 
+#include <stdatomic.h>
 #include <string.h>
 
 #include "base/err.h"
@@ -8,8 +9,12 @@
 #include "base/str.h"
 #include "core/change/undo.h"
 #include "core/cluster/outcome.h"
+#include "core/duties/ledger.h"
 #include "io/files/journal.h"
+#include "io/files/statefile.h"
 #include "io/who.h"
+
+enum { SMALL_JOURNAL_BYTES = 128 * 1024 };
 
 struct audit {
 	char path[JOURNAL_PATH_MAX];
@@ -18,7 +23,10 @@ struct audit {
 	size_t n, cap, n_items, n_left_out;
 	struct intents open;
 	struct audit_unknown unknown; /* the last outcome that is recorded as unknown */
-	bool is_index;
+	bool is_index, is_ledger;
+	struct ledger ledger;
+	struct statefile_task loading; /* owns all other members while it is busy */
+	atomic_bool is_cancelled;
 	struct audit_bad bad[AUDIT_BAD_MAX];
 	size_t n_bad, n_bad_all;
 	struct err error;         /* code ERR_NONE: none */
@@ -35,10 +43,16 @@ struct audit *audit_new_index(void)
 	return mem_dup(&(struct audit){ .is_index = true }, sizeof(struct audit));
 }
 
+struct audit *audit_new_ledger(void)
+{
+	return mem_dup(&(struct audit){ .is_index = true, .is_ledger = true }, sizeof(struct audit));
+}
+
 static void forget(struct audit *au)
 {
 	for (size_t i = 0; i < au->n; i++)
 		record_free(&au->records[i]);
+	ledger_fini(&au->ledger);
 	intents_fini(&au->open);
 	intents_init(&au->open);
 	au->unknown = (struct audit_unknown){ .id = 0 };
@@ -51,6 +65,8 @@ void audit_free(struct audit **pp)
 
 	if (au == NULL)
 		return;
+	au->is_cancelled = true;
+	statefile_task_wait(&au->loading);
 	forget(au);
 	mem_free(&au->records);
 	mem_free(pp);
@@ -84,7 +100,10 @@ static void take_record(void *ctx, struct record *re)
 {
 	struct audit *au = ctx;
 
-	intents_take(&au->open, re);
+	if (au->is_ledger)
+		ledger_take(&au->ledger, re);
+	else
+		intents_take(&au->open, re);
 	if (re->phase == RECORD_OUTCOME && record_count(re, OUTCOME_UNKNOWN) > 0)
 		keep_later(&au->unknown, re);
 	if (au->is_index) {
@@ -120,9 +139,16 @@ static bool read_anew(struct audit *au, const struct journal_reader *rd, struct 
 	return journal_read(au->path, &au->place, rd, NULL, err);
 }
 
-bool audit_refresh(struct audit *au)
+static bool wants_line(void *ctx, const char *line)
 {
-	struct journal_reader rd = { .ctx = au, .record = take_record, .bad = take_bad };
+	struct audit *au = ctx;
+
+	return !au->is_cancelled && (!au->is_ledger || ledger_wants(&au->ledger, line));
+}
+
+static bool read_news(struct audit *au)
+{
+	struct journal_reader rd = { .ctx = au, .record = take_record, .bad = take_bad, .wants = wants_line };
 	uint64_t before = au->version;
 	bool was_torn = au->place.is_torn, is_new = false, ok;
 	struct err err = { 0 };
@@ -134,6 +160,28 @@ bool audit_refresh(struct audit *au)
 		au->version++;
 	au->error = err;
 	return au->version != before;
+}
+
+bool audit_refresh(struct audit *au)
+{
+	statefile_task_wait(&au->loading);
+	return read_news(au);
+}
+
+static void load(void *au)
+{
+	read_news(au);
+}
+
+void audit_load(struct audit *au)
+{
+	if (journal_default_path(au->path, NULL) && journal_tail(au->path, SMALL_JOURNAL_BYTES).offset > 0)
+		statefile_task_start(&au->loading, load, au);
+}
+
+bool audit_is_loading(const struct audit *au)
+{
+	return statefile_task_is_busy(&au->loading);
 }
 
 /* ---- what is not known ------------------------------------------------------------------------------ */
@@ -167,7 +215,7 @@ struct audit_unknown audit_last_unknown(struct audit *au, wall_ms now)
 struct audit_state audit_state(const struct audit *au)
 {
 	return (struct audit_state){
-		.path = au->path, .records = (const struct record *const *)au->records, .n = au->n, .n_left_out = au->n_left_out, .open = &au->open,
+		.path = au->path, .records = (const struct record *const *)au->records, .n = au->n, .n_left_out = au->n_left_out, .open = &au->open, .ledger = &au->ledger,
 		.bad = au->bad, .n_bad = au->n_bad, .n_bad_all = au->n_bad_all, .is_torn = au->place.is_torn, .torn_at = au->place.offset,
 		.error = au->error.code != ERR_NONE ? au->error.text : NULL, .version = au->version,
 	};

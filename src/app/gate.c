@@ -5,6 +5,7 @@
 #include <assert.h>
 
 #include "base/array.h"
+#include "core/change/aftermath.h"
 #include "core/change/intents.h"
 #include "core/change/port_write.h"
 #include "core/change/undo.h"
@@ -109,6 +110,8 @@ static bool write_parts(struct gate *g, struct record rest, struct err *err)
 {
 	size_t most = rest.is_format_2 ? RECORD_PART_MAX : SIZE_MAX;
 
+	if (rest.n_items > 0 && rest.items->commits)
+		most = RECORD_COMMITS_PART_MAX;
 	do {
 		struct record part = rest;
 
@@ -155,6 +158,7 @@ bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struc
 		if (is_outcome && (cm->items[i].is_journaled || it.outcome == RECORD_NO_OUTCOME))
 			continue;
 		cm->items[i].is_journaled = is_outcome;
+		aftermath_put(&it, &re, &cm->items[i], fa.cl, cm->text);
 		*array_push(re.items, re.n_items, cap) = it;
 	}
 	if (!is_outcome)

@@ -16,6 +16,7 @@ libapp_a_SOURCES = \
 	include/app/runs/runner.h \
 	include/app/session/operate.h \
 	include/app/session/session.h \
+	include/app/world/duty_keeper.h \
 	include/app/world/loop.h \
 	include/app/world/recorder.h \
 	include/app/world/world.h \
@@ -61,6 +62,7 @@ libapp_a_SOURCES = \
 	src/app/session/session_traffic.c \
 	src/app/world/archive.c \
 	src/app/world/archive.h \
+	src/app/world/duty_keeper.c \
 	src/app/world/loop.c \
 	src/app/world/recorder.c \
 	src/app/world/world.c

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "core/duties/duties.h"
 #include "core/groups/groups.h"
 
 const char *status_level_name(enum health_level level)
@@ -11,6 +12,32 @@ const char *status_level_name(enum health_level level)
 	static const char *const names[] = { "ok", "warning", "critical", "unknown" };
 
 	return names[level];
+}
+
+static void push_duties(json_t *findings, const struct duties *duties, enum duty_kind kind)
+{
+	json_t *finding = json_object(), *commands = json_array();
+	SCOPED_STRBUF(text);
+	json_int_t n = 0;
+
+	for (size_t i = 0; i < duties->n; i++) {
+		const struct duty *duty = &duties->v[i];
+
+		if (duty->kind != kind)
+			continue;
+		strbuf_printf(&text, "%s%s. %s", n++ > 0 ? " " : "", duty->title, duty->detail);
+		for (size_t k = 0; k < duty->n_commands; k++)
+			json_push(commands, json_text(duty->commands[k]));
+	}
+	json_put(finding, "severity", json_text("info"));
+	json_put(finding, "kind", json_text(duty_kind_name(kind)));
+	json_put(finding, "count", json_integer(n));
+	json_put(finding, "text", json_text(text.s));
+	json_put(finding, "commands", commands);
+	if (n > 0)
+		json_push(findings, finding);
+	else
+		json_decref(finding);
 }
 
 json_t *status_item(const struct status_answer *answer)
@@ -32,6 +59,8 @@ json_t *status_item(const struct status_answer *answer)
 		json_put(finding, "text", json_text(found->text));
 		json_push(findings, finding);
 	}
+	for (enum duty_kind kind = 0; answer->duties && kind < DUTY_KINDS; kind++)
+		push_duties(findings, answer->duties, kind);
 	json_put(item, "status", json_text(status_level_name(answer->level)));
 	json_put(item, "findings", findings);
 	return item;

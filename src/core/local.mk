@@ -3,6 +3,7 @@
 libcore_a_SOURCES = \
 	include/core/change/abort_transaction.h \
 	include/core/change/address_map.h \
+	include/core/change/aftermath.h \
 	include/core/change/alter_configs.h \
 	include/core/change/change.h \
 	include/core/change/check.h \
@@ -50,6 +51,8 @@ libcore_a_SOURCES = \
 	include/core/configs/configs.h \
 	include/core/configs/retention.h \
 	include/core/deletion/deletion.h \
+	include/core/duties/duties.h \
+	include/core/duties/ledger.h \
 	include/core/goals/goal.h \
 	include/core/groups/groups.h \
 	include/core/groups/next.h \
@@ -130,6 +133,7 @@ libcore_a_SOURCES = \
 	include/core/zookeeper/zkdata.h \
 	include/core/zookeeper/zkpath.h \
 	src/core/change/address_map.c \
+	src/core/change/aftermath.c \
 	src/core/change/check.c \
 	src/core/change/command.c \
 	src/core/change/command_difference.c \
@@ -206,6 +210,9 @@ libcore_a_SOURCES = \
 	src/core/deletion/deletion_snapshot.c \
 	src/core/deletion/deletion_topic.c \
 	src/core/deletion/deletion_words.c \
+	src/core/duties/duties.c \
+	src/core/duties/duty_text.c \
+	src/core/duties/ledger.c \
 	src/core/goals/balance.c \
 	src/core/goals/balance_bound.c \
 	src/core/goals/balance_bound.h \

@@ -9,6 +9,7 @@ libview_a_SOURCES = \
 	include/view/changes/vm_confirm.h \
 	include/view/deletions/deletion_text.h \
 	include/view/deletions/deletion_views.h \
+	include/view/duties/duty_views.h \
 	include/view/events/event_views.h \
 	include/view/groups/group_text.h \
 	include/view/groups/peek_text.h \
@@ -43,6 +44,7 @@ libview_a_SOURCES = \
 	include/view/runs/run_views.h \
 	include/view/text/broker_facts.h \
 	include/view/text/disk_text.h \
+	include/view/text/duty_lines.h \
 	include/view/text/event_text.h \
 	include/view/text/sparkline.h \
 	include/view/text/topic_facts.h \
@@ -74,6 +76,9 @@ libview_a_SOURCES = \
 	src/view/deletions/deletion_page.c \
 	src/view/deletions/deletion_text.c \
 	src/view/deletions/stray_page.c \
+	src/view/duties/duty_page.c \
+	src/view/duties/lost_broker_page.c \
+	src/view/duties/lost_steps.c \
 	src/view/events/event_list.c \
 	src/view/events/event_row_list.c \
 	src/view/groups/group_list.c \
@@ -136,6 +141,7 @@ libview_a_SOURCES = \
 	src/view/runs/start_page.c \
 	src/view/text/broker_facts.c \
 	src/view/text/disk_text.c \
+	src/view/text/duty_lines.c \
 	src/view/text/event_text.c \
 	src/view/text/sparkline.c \
 	src/view/text/topic_facts.c \

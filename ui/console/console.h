@@ -39,6 +39,7 @@ struct ui_question {
 	bool (*take_key)(struct console *co, int32_t key);
 	bool must_be_typed; /* it confirms a change, so pasted text is no answer */
 	bool is_file;       /* Tab completes the name of a file */
+	const char *subject; /* the key of what it is about, for `answer`; may be NULL */
 };
 
 /* When the panes' needs are declared: see console_want.c. */
@@ -91,6 +92,7 @@ struct console {
 	bool is_busy;                    /* a plan is being checked, a slice in each frame */
 	bool is_sorting;                 /* the next key chooses the column to sort by */
 	bool quit;
+	bool awaits_journal;             /* it is still being read, so `unknown_at` isn't set yet */
 	wall_ms unknown_at;              /* the last request that nobody knows the outcome of; {0} none */
 	uint64_t quit_told;              /* the request that has no answer yet, of which was said that another q leaves it alone; 0 none */
 	int width, height;               /* of the terminal, as last painted */
@@ -235,6 +237,7 @@ void console_edit_configs(struct console *co, enum action a, const char *typed);
 
 /* console_rescue.c */
 void console_rescue(struct console *co);
+void console_begin_rescue(struct console *co, const struct rescue_request *rq, enum action a);
 
 /* console_keys.c */
 /* On the pages of a change, letters are taken for the answer that confirms it: they run no command, except the page's own. */

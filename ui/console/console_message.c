@@ -55,7 +55,8 @@ void console_look_back(struct console *co, bool is_start)
 	struct audit_unknown un;
 	char id[RECORD_ID_MAX];
 
-	if (session_replay(co->ss).is_replay)
+	co->awaits_journal = audit_is_loading(co->world.op.journal);
+	if (session_replay(co->ss).is_replay || co->awaits_journal)
 		return;
 	un = audit_last_unknown(co->world.op.journal, session_now(co->ss));
 	co->unknown_at = un.at;

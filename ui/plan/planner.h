@@ -3,6 +3,7 @@
 #ifndef UI_PLAN_PLANNER_H
 #define UI_PLAN_PLANNER_H
 
+#include "core/reassign/plan_goal.h"
 #include "ui/console/console.h"
 
 void planner_init(struct console *co);
@@ -15,6 +16,9 @@ bool planner_key(struct console *co, const struct term_event *ev);
 bool planner_key_works(const struct console *co, enum action a);
 /* Returns false, and warns, if closing the plan would lose it. Repeating the action confirms. */
 bool planner_may_drop(struct console *co);
+/* Plans a goal for these replicas, and opens its check. The started run returns to this screen. */
+void planner_plan_for(struct console *co, enum goal_kind kind, const char *argument,
+	const struct replica_name *replicas, size_t n);
 
 /* After the screen has closed: prints what became of an unsaved plan. */
 void planner_report_unsaved(struct console *co);

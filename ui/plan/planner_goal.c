@@ -154,6 +154,8 @@ static bool make_plan(struct console *co, const char *text, struct err *err)
 		begin_added(co, plan);
 	} else {
 		planner_begin(co, plan_editor_new(plan, &pl->form.fa), plan->goal.title, NULL);
+		if (pl->caller)
+			console_show(co, &check_page);
 	}
 	return true;
 }

@@ -152,6 +152,20 @@ void planner_choose(struct console *co)
 		start_row(co, key, false);
 }
 
+void planner_plan_for(struct console *co, enum goal_kind kind, const char *argument,
+	const struct replica_name *replicas, size_t n)
+{
+	struct plan_ui *pl = co->planner;
+
+	if (!planner_may_drop(co))
+		return;
+	plan_scope_fini(&pl->form.scope);
+	planner_scope_replicas(co, replicas, n);
+	pl->adds = false;
+	pl->caller = screens_top(&co->st)->type;
+	planner_start_goal(co, kind, argument);
+}
+
 /* ---- from a run ---- */
 
 /* The inverse needs no edits, so it starts at the check. */

@@ -11,11 +11,12 @@
 struct plan_ui {
 	struct plan_form form;
 	struct draftfile *draft;
-	struct arena *drafts_ar; /* for form.drafts */
-	bool has_warned;         /* that the plan has no draft and would be lost */
-	enum action last_action; /* only repeating it confirms the warning */
-	bool is_reassign;        /* R has opened the menu, and no plan was made since */
-	bool adds;               /* the chosen goal adds to the open plan */
+	struct arena *drafts_ar;        /* for form.drafts */
+	bool has_warned;                /* that the plan has no draft and would be lost */
+	enum action last_action;        /* only repeating it confirms the warning */
+	bool is_reassign;               /* R has opened the menu, and no plan was made since */
+	bool adds;                      /* the chosen goal adds to the open plan */
+	const struct view_type *caller; /* of planner_plan_for; else NULL */
 
 	struct plan_key row; /* that the open question is about */
 	const char *subject; /* the file or the goal's argument that it is about */
@@ -23,10 +24,10 @@ struct plan_ui {
 	enum goal_limit limit;
 	wall_ms sizes_since; /* the goal waits for reports from this time on */
 	mono_ms measured_since;
-	char waiting[128];   /* the question's help while the data is stale, or is measured */
-	struct strbuf text;  /* being loaded */
-	bool continues;      /* to step 4 after the answer */
-	size_t n_warnings;   /* when the confirmation of the start was asked */
+	char waiting[128];  /* the question's help while the data is stale, or is measured */
+	struct strbuf text; /* being loaded */
+	bool continues;     /* to step 4 after the answer */
+	size_t n_warnings;  /* when the confirmation of the start was asked */
 };
 
 /* planner_draft.c */
@@ -53,6 +54,7 @@ void planner_reveal(struct console *co, const char *key);
 
 /* planner_scope.c */
 void planner_enter(struct console *co, bool is_reassign);
+void planner_scope_replicas(struct console *co, const struct replica_name *replicas, size_t n);
 bool planner_can_add(const struct console *co);
 /* Limits the goals to a topic's name, or to a pattern. */
 bool planner_scope_topics(struct console *co, const char *text, struct err *err);

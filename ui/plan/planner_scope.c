@@ -19,20 +19,31 @@ static void take_topics(struct console *co, const char *cursor)
 	mem_free(&marks);
 }
 
-static void take_rows(struct console *co, bool are_replicas)
+void planner_scope_replicas(struct console *co, const struct replica_name *replicas, size_t n)
 {
 	struct plan_scope *scope = &co->planner->form.scope;
+	const char **names = arena_alloc(co->key_ar, (n + 1) * sizeof(*names));
+
+	for (size_t i = 0; i < n; i++)
+		names[i] = replicas[i].topic;
+	strset_fill(&scope->topics, names, n);
+	scope->replicas = mem_array(n + 1, sizeof(*scope->replicas));
+	scope->n_replicas = n;
+	for (size_t i = 0; i < n; i++) {
+		scope->replicas[i] = replicas[i];
+		scope->replicas[i].topic = *strset_find(&scope->topics, names[i]);
+	}
+}
+
+static void take_rows(struct console *co, bool are_replicas)
+{
 	struct row_places rows = console_selection(co);
-	const char **names = arena_alloc(co->key_ar, (rows.n + 1) * sizeof(*names));
+	struct replica_name *replicas = arena_alloc(co->key_ar, (rows.n + 1) * sizeof(*replicas));
 
 	for (size_t i = 0; i < rows.n; i++)
-		names[i] = rows.v[i].topic;
-	strset_fill(&scope->topics, names, rows.n);
-	scope->replicas = mem_array(rows.n + 1, sizeof(*scope->replicas));
-	scope->n_replicas = rows.n;
-	for (size_t i = 0; i < rows.n; i++)
-		scope->replicas[i] = (struct replica_name){ *strset_find(&scope->topics, names[i]),
-			rows.v[i].partition, are_replicas ? rows.v[i].broker : BROKER_NONE };
+		replicas[i] = (struct replica_name){ rows.v[i].topic, rows.v[i].partition,
+			are_replicas ? rows.v[i].broker : BROKER_NONE };
+	planner_scope_replicas(co, replicas, rows.n);
 }
 
 static enum goal_kind likely_goal(const struct cluster *cl, const char *origin)
@@ -80,6 +91,7 @@ void planner_enter(struct console *co, bool is_reassign)
 	plan_scope_fini(&pl->form.scope);
 	pl->is_reassign = is_reassign;
 	pl->adds = false;
+	pl->caller = NULL;
 	row = is_reassign ? take_scope(co, sc) : NULL;
 	if (is_reassign && !row) {
 		console_say(co, false,

@@ -87,6 +87,7 @@ static bool start(struct console *co, const char *text, struct err *err)
 {
 	struct run_ui *ru = co->runs;
 	size_t n_warnings = co->planner->n_warnings;
+	const struct view_type *caller = co->planner->caller;
 	const struct run_entry *entry;
 
 	if (!check_again(co))
@@ -104,7 +105,8 @@ static bool start(struct console *co, const char *text, struct err *err)
 	if (entry) {
 		planner_enter(co, false);
 		planner_close(co);
-		runs_open(co, entry->id);
+		if (!caller || !screens_pop_to(&co->st, caller, session_now(co->ss)))
+			runs_open(co, entry->id);
 	} else {
 		prepare(co);
 		console_say(co, true, "%s", err->text);

@@ -24,27 +24,32 @@ static bool is_on_view(void *ctx, const struct topic *tp, int32_t partition)
 	return view->qu.n_words == 0 || tb->find(tb, view->arg ? name : tp->name) < tb->n_rows;
 }
 
-void console_rescue(struct console *co)
+void console_begin_rescue(struct console *co, const struct rescue_request *rq, enum action a)
 {
-	struct rescue_scope scope = { co, screens_top(&co->st)->view };
-	struct rescue_request rq = { is_on_view, &scope, .exact = scope.view->arg,
-		.recreation = RECREATE_IF_ALONE };
-	struct view_target topic = { 0 };
 	struct err err = { 0 };
-
-	if (console_is_frozen(co))
-		return;
-	if (scope.view->type == &partition_page &&
-		partition_enter_topic(scope.view, scope.view->arg, &topic))
-		rq.exact = topic.arg;
-	struct command *cm = operate_select_rescue(&co->world.op, rq, &err);
+	struct command *cm = operate_select_rescue(&co->world.op, *rq, &err);
 
 	if (cm->n_items + cm->n_left_out > 0) {
-		console_change_begin(co, cm, ACTION_RESCUE);
+		console_change_begin(co, cm, a);
 	} else {
 		console_say(co, false, "No partition here needs a rescue.");
 		command_free(&cm);
 	}
 	if (err.code != ERR_NONE)
 		console_say(co, true, "%s", err.text);
+}
+
+void console_rescue(struct console *co)
+{
+	struct rescue_scope scope = { co, screens_top(&co->st)->view };
+	struct rescue_request rq = { is_on_view, &scope, .exact = scope.view->arg,
+		.recreation = RECREATE_IF_ALONE };
+	struct view_target topic = { 0 };
+
+	if (console_is_frozen(co))
+		return;
+	if (scope.view->type == &partition_page &&
+		partition_enter_topic(scope.view, scope.view->arg, &topic))
+		rq.exact = topic.arg;
+	console_begin_rescue(co, &rq, ACTION_RESCUE);
 }

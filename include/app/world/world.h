@@ -14,7 +14,8 @@ enum {
 	WORLD_GATE = 1 << 3,
 	WORLD_RUNS = 1 << 4,   /* opens the gate too */
 	WORLD_EVENTS = 1 << 5, /* the timeline */
-	WORLD_CLOCK = 1 << 6   /* only in `changed`: a replay has reached another second */
+	WORLD_DUTIES = 1 << 6, /* opens the gate too */
+	WORLD_CLOCK = 1 << 7   /* only in `changed`: a replay has reached another second */
 };
 
 struct world {
@@ -26,6 +27,7 @@ struct world {
 	struct moves *moves;
 	struct runner *runner;
 	struct recorder *recorder;
+	struct duty_keeper *duty_keeper;
 	struct operate op;
 
 	unsigned changed;          /* WORLD_*, since world_clear_changes */

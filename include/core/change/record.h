@@ -26,9 +26,9 @@
 struct err;
 struct strbuf;
 
-enum { RECORD_VERSION = 3, RECORD_ITEMS_MAX = 100000 };
+enum { RECORD_VERSION = 4, RECORD_ITEMS_MAX = 100000 };
 /* Items, and findings, in one record of format 2. So many fit into a line with the longest names. */
-enum { RECORD_PART_MAX = 5000 };
+enum { RECORD_PART_MAX = 5000, RECORD_COMMITS_PART_MAX = 200 };
 
 enum record_phase { RECORD_INTENT = 0, RECORD_OUTCOME, RECORD_REFUSED, RECORD_NOTE, RECORD_PHASES };
 
@@ -59,6 +59,12 @@ struct record_item {
 	int32_t partition, broker;   /* -1: none */
 	const char *topic_id, *setting, *consumer_group;
 	const char *metadata;        /* of the offset in `before`, in base64 */
+	const char *default_value;   /* of `setting`, without an override */
+	/* The log that a rescue leaves. Only written with `has_log`. */
+	bool has_log;
+	int64_t end_offset, n_lost;  /* at least so many records are lost; -1 unknown */
+	const char *down;            /* its replicas on brokers that were down: "3,4"; NULL: none */
+	const char *commits;         /* those beyond the end, as JSON: [{"group":"a","offset":7}]; may be NULL */
 };
 
 /* Unique in the record: "orders", "orders:3". */
@@ -91,6 +97,7 @@ struct record {
 	int32_t controller_epoch; /* of an intent: then; -1 unknown, or none */
 	const char *text;            /* of a refusal or a note: why, what; NULL: none */
 	const char *run;             /* the id of the run that sent the command; NULL: none */
+	const char *duty, *duty_state; /* of a note about a duty: "reset-needed", "done"; else NULL */
 };
 
 struct record *record_new(void);

@@ -81,6 +81,8 @@ void model_request_deletion(struct model *md, const char *topic, uint64_t id, wa
 void model_request_move(struct model *md, const char *topic, int32_t partition, const struct ids *target, uint64_t id, wall_ms now);
 /* Forgets the stray folders of the deletion that this request began. */
 void model_dismiss_strays(struct model *md, const char *topic, uint64_t id, wall_ms now);
+/* The broker no longer counts as down, unless it runs or has replicas. */
+void model_retire_broker(struct model *md, int32_t id);
 /* After the last model_remember: ends the requested deletions that the cluster shows as ended. */
 void model_requests_settle(struct model *md);
 /* What the histories hold now is kept (io/files/memory): none is dirty any more. */

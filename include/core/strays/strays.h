@@ -51,6 +51,8 @@ const char *stray_cause_name(enum stray_cause cause);
 /* What a removal of this replica would leave now. STRAY_NONE: nothing. Borrows from `cl`. */
 struct stray stray_of(const struct cluster *cl, const struct topic *tp, const struct partition *pt,
 	int32_t broker);
+/* The broker is down and known to be unregistered, so its strays no longer matter. */
+bool cluster_broker_is_unregistered(const struct cluster *cl, int32_t id);
 /* Some broker or log dir is down, and would keep strays. */
 bool strays_are_possible(const struct cluster *cl);
 

@@ -41,6 +41,7 @@ struct journal_reader {
 	void *ctx;
 	void (*record)(void *ctx, struct record *re);                       /* takes `re` */
 	void (*bad)(void *ctx, uint64_t offset, const char *why);           /* a line that is no record; `why` is a clause. May be NULL */
+	bool (*wants)(void *ctx, const char *line);                         /* false: skip the line without parsing it. May be NULL */
 };
 
 /* Where reading stands. */

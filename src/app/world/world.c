@@ -3,6 +3,7 @@
 #include "app/world/world.h"
 
 #include "app/session/session.h"
+#include "app/world/duty_keeper.h"
 #include "app/world/recorder.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -16,7 +17,7 @@ static void note_change(struct world *world, unsigned parts)
 	struct world_versions *versions = &world->facts.versions;
 
 	world->changed |= parts;
-	versions->problems += (parts & WORLD_PROBLEMS) != 0;
+	versions->problems += (parts & (WORLD_PROBLEMS | WORLD_DUTIES)) != 0;
 	versions->deletions += (parts & WORLD_DELETIONS) != 0;
 	versions->moves += (parts & WORLD_MOVES) != 0;
 	versions->runs += (parts & WORLD_RUNS) != 0;
@@ -83,7 +84,7 @@ void world_open(struct world *world, const struct options *opt, struct session *
 	*world = (struct world){ .facts = { .cl = session_cluster(ss), .policy = &opt->policy },
 		.ss = ss,
 		.parts = parts };
-	if (parts & (WORLD_GATE | WORLD_RUNS)) {
+	if (parts & (WORLD_GATE | WORLD_RUNS | WORLD_DUTIES)) {
 		operate_init(&world->op, opt, ss);
 		world->facts.operate = &world->op;
 	}
@@ -96,6 +97,10 @@ void world_open(struct world *world, const struct options *opt, struct session *
 		world->recorder = recorder_new(opt, ss, &world->facts);
 		world->facts.timeline = recorder_timeline(world->recorder);
 	}
+	if (parts & WORLD_DUTIES) {
+		world->duty_keeper = duty_keeper_new(world);
+		world->facts.duties = duty_keeper_duties(world->duty_keeper);
+	}
 	session_on_replay_step(ss, on_replay_step, world);
 }
 
@@ -103,6 +108,7 @@ void world_close(struct world *world)
 {
 	if (world->ss)
 		session_on_replay_step(world->ss, NULL, NULL);
+	duty_keeper_free(&world->duty_keeper);
 	recorder_free(&world->recorder);
 	runner_free(&world->runner);
 	if (world->facts.operate)
@@ -133,6 +139,10 @@ void world_update(struct world *world)
 			operate_update(&world->op, world->changed & WORLD_DELETIONS ? NULL : &ch);
 	if (has_news || world->op.has_news || world->verdict != GATE_OK)
 		note_change(world, WORLD_GATE);
+	bool is_urgent = (world->changed & WORLD_GATE) || (ch.bits & (CHG_GROUPS | CHG_CONN));
+
+	if (world->duty_keeper && duty_keeper_update(world->duty_keeper, is_urgent))
+		note_change(world, WORLD_DUTIES);
 }
 
 void world_clear_changes(struct world *world)
@@ -157,6 +167,8 @@ dur_ms world_wait(const struct world *world)
 		wait = dur_sooner(wait, moves_wait(world->moves, mono));
 	if (world->recorder)
 		wait = dur_sooner(wait, recorder_wait(world->recorder));
+	if (world->duty_keeper)
+		wait = dur_sooner(wait, duty_keeper_wait(world->duty_keeper));
 	if (wait <= 0 || !replay.is_replay)
 		return wait;
 	return replay.paused || replay.speed <= 0 ? -1 : (dur_ms)((double)wait / replay.speed) + 1;

@@ -79,6 +79,7 @@ const struct batch_command cmd_clear_leftover = {
 		"error", NULL },
 	.asks = ASK_METADATA | ASK_REASSIGNING | ASK_SETTINGS, /* as for cmd_elect */
 	.asks_alone = ASK_DISKS, /* only log dirs show the topics that are not listed */
+	.remembers = true,       /* to dismiss the strays of the broker */
 	.parts = WORLD_DELETIONS | WORLD_RUNS,
 	.reads_config = batch_any_topic,
 	.change = &removal,

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops status: one item, the health of the cluster. Its table form is the overview. */
+#include "app/world/duty_keeper.h"
 #include "base/utf8.h"
 #include "batch/groups.h"
 #include "batch/rates.h"
@@ -75,6 +76,7 @@ static struct status_answer answer_of(const struct batch_job *job)
 		.cl = job->cl,
 		.thresholds = &job->opt->thresholds,
 		.report = report_of(job),
+		.duties = job->world.facts.duties,
 		.taken_at = job->now };
 
 	if (job->groups && job->cl)
@@ -128,6 +130,54 @@ static void put_rest(void *ctx, struct printer *pr)
 		status_put_prometheus(&pr->text, &status->answer);
 }
 
+static bool check_usage(const struct batch_job *job, struct err *err)
+{
+	const char *kind = job->opt->dismissed_duty;
+
+	if (!kind || duty_kind_of(kind) < DUTY_KINDS)
+		return true;
+	return err_set(err, ERR_USAGE,
+		"--dismiss-duty needs reset-needed, replicas-missing, setting-lowered or "
+		"restart-needed");
+}
+
+static void dismiss_duties(struct batch_job *job, const char *kind)
+{
+	const struct duties *duties = job->world.facts.duties;
+	struct err err = { 0 };
+	size_t n = 0;
+
+	for (size_t i = 0; i < duties->n; i++) {
+		if (duties->v[i].kind != duty_kind_of(kind))
+			continue;
+		n++;
+		if (duty_keeper_dismiss(job->world.duty_keeper, &duties->v[i], &err))
+			batch_note(job, "Dismissed: %s.", duties->v[i].title);
+		else
+			batch_warn(job, "the duty is not dismissed: %s", err.text);
+	}
+	if (n == 0)
+		batch_note(job, "No duty of the kind %s is open.", kind);
+	duty_keeper_update(job->world.duty_keeper, true);
+}
+
+/* The formats for monitoring systems have no duties. */
+static void read_duties(struct batch_job *job)
+{
+	const char *dismissed = job->opt->dismissed_duty;
+	bool is_listed = job->opt->output != OUTPUT_NAGIOS && job->opt->output != OUTPUT_PROMETHEUS;
+
+	if (!job->world.duty_keeper && dismissed)
+		batch_warn(job, "no duty is dismissed, because the cluster doesn't answer");
+	if (!job->world.duty_keeper || (!is_listed && !dismissed))
+		return;
+	batch_read_duties(job);
+	if (dismissed)
+		dismiss_duties(job, dismissed);
+	if (job->world.facts.duties->gap)
+		batch_warn(job, "%s", job->world.facts.duties->gap);
+}
+
 static void run(struct batch_job *job)
 {
 	struct status_job *status = arena_alloc(job->ar, sizeof(*status));
@@ -137,6 +187,7 @@ static void run(struct batch_job *job)
 		batch_finish_rates(job);
 	else if (!job->groups && job->cl)
 		batch_measure(job, NULL);
+	read_duties(job);
 	*status = (struct status_job){ job, answer_of(job) };
 	json_push(job->items, status_item(answer));
 	job->plugin_status = (int)answer->level;
@@ -153,9 +204,10 @@ const struct batch_command cmd_status = {
 	.needs = NEEDS_OF_STATES | NEED_RATES,
 	.asks_alone = ASK_FENCED | ASK_ELIGIBLE,
 	.remembers = true,
-	.parts = WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS,
+	.parts = WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS | WORLD_DUTIES,
 	.table_parts = WORLD_EVENTS,
 	.is_plugin = true,
+	.check_usage = check_usage,
 	.reads_config = batch_prints_topic,
 	.run = run,
 };

@@ -17,8 +17,9 @@ const char *const record_fields[] = { "v", "id", "at", "phase", "user", "pid", "
 	"cluster_id", "zookeeper", "mode", "command", "danger", "effect", "pattern", "items",
 	"findings", "request", "way", "broker", "controller_epoch", "text", NULL };
 
-/* An EXTRA is a text, and a COUNT a size_t, that is written only if it is set. */
-enum member_type { TEXT, EXTRA, INT32, INT64, COUNT, OUTCOME, SEVERITY };
+/* An EXTRA is a text, a LIST the text of a JSON array, and a COUNT a size_t. These are written only
+ * if they are set. */
+enum member_type { TEXT, EXTRA, LIST, INT32, INT64, COUNT, OUTCOME, SEVERITY };
 
 struct record_member {
 	const char *key; /* NULL ends a table */
@@ -60,6 +61,15 @@ static const struct record_member key_members[] = {
 	{ "setting", EXTRA, .offset = offsetof(struct record_item, setting) },
 	{ "group", EXTRA, .offset = offsetof(struct record_item, consumer_group) },
 	{ "metadata64", EXTRA, .offset = offsetof(struct record_item, metadata) },
+	{ "default", EXTRA, .offset = offsetof(struct record_item, default_value) },
+	{ 0 },
+};
+
+static const struct record_member log_members[] = {
+	{ "end_offset", INT64, .offset = offsetof(struct record_item, end_offset), -1 },
+	{ "records_lost_at_least", INT64, .offset = offsetof(struct record_item, n_lost), -1 },
+	{ "down", EXTRA, .offset = offsetof(struct record_item, down) },
+	{ "commits", LIST, .offset = offsetof(struct record_item, commits) },
 	{ 0 },
 };
 
@@ -87,6 +97,8 @@ static const struct record_member top_members[] = {
 	{ "text", TEXT, .offset = offsetof(struct record, text) },
 	{ "run", EXTRA, .offset = offsetof(struct record, run) },
 	{ "cluster_mode", EXTRA, .offset = offsetof(struct record, cluster_mode) },
+	{ "duty", EXTRA, .offset = offsetof(struct record, duty) },
+	{ "duty_state", EXTRA, .offset = offsetof(struct record, duty_state) },
 	{ "danger", INT32, .offset = offsetof(struct record, danger), -1, 0, 3 },
 	{ "broker", INT32, .offset = offsetof(struct record, broker), BROKER_NONE, 0, INT32_MAX },
 	{ "controller_epoch", INT32, .offset = offsetof(struct record, controller_epoch), -1, 0,
@@ -107,7 +119,7 @@ struct record *record_new(void)
 static void each_text_in(void *base, const struct record_member *m, void (*fn)(const char **))
 {
 	for (; m->key != NULL; m++)
-		if (m->type == TEXT || m->type == EXTRA)
+		if (m->type == TEXT || m->type == EXTRA || m->type == LIST)
 			fn((void *)((char *)base + m->offset));
 }
 
@@ -115,6 +127,7 @@ static void each_text_of_item(struct record_item *it, void (*fn)(const char **))
 {
 	each_text_in(it, item_members, fn);
 	each_text_in(it, key_members, fn);
+	each_text_in(it, log_members, fn);
 }
 
 static void each_text(struct record *re, void (*fn)(const char **))
@@ -250,6 +263,14 @@ const char *record_outcome_name(int outcome)
 
 /* ---- writing ---- */
 
+static void put_list(json_t *obj, const char *key, const char *text)
+{
+	json_t *list = text ? json_read(text, strlen(text), NULL) : NULL;
+
+	if (list)
+		json_put(obj, key, list);
+}
+
 static json_t *put_members(json_t *obj, const void *base, const struct record_member *m)
 {
 	for (; m->key != NULL; m++) {
@@ -266,6 +287,8 @@ static json_t *put_members(json_t *obj, const void *base, const struct record_me
 			json_put(obj, m->key, json_text(severity_name(*(const enum severity *)at)));
 		} else if (m->type == OUTCOME) {
 			json_put(obj, m->key, json_text(record_outcome_name(*(const int *)at)));
+		} else if (m->type == LIST) {
+			put_list(obj, m->key, *(const char *const *)at);
 		} else if (m->type == TEXT || *(const char *const *)at != NULL) {
 			json_put(obj, m->key, json_text(*(const char *const *)at));
 		}
@@ -276,6 +299,8 @@ static json_t *put_members(json_t *obj, const void *base, const struct record_me
 /* An older kafops would undo a reset without its metadata, so it must skip such a record. */
 static int format_of(const struct record *re)
 {
+	if (re->duty)
+		return 4;
 	for (size_t i = 0; i < re->n_items; i++)
 		if (re->items[i].metadata)
 			return 3;
@@ -293,7 +318,11 @@ json_t *record_json(const struct record *re)
 		const struct record_item *it = &re->items[i];
 		json_t *item = put_members(json_object(), it, item_members);
 
-		json_push(items, it->has_key ? put_members(item, it, key_members) : item);
+		if (it->has_key)
+			put_members(item, it, key_members);
+		if (it->has_log)
+			put_members(item, it, log_members);
+		json_push(items, item);
 	}
 	for (size_t i = 0; i < re->n_findings; i++)
 		json_push(findings, put_members(json_object(), &re->findings[i], finding_members));
@@ -387,6 +416,20 @@ static enum severity severity_of(const char *name)
 	return sv;
 }
 
+static bool read_list(const json_t *obj, const char *key, const char **out, struct err *err)
+{
+	json_t *list = NULL;
+	SCOPED_STRBUF(text);
+
+	if (!json_opt_arr(obj, key, &list, err))
+		return false;
+	if (list) {
+		json_write(&text, list);
+		*out = mem_strdup(text.s);
+	}
+	return true;
+}
+
 /* A member that is missing or null keeps its value. */
 static bool read_members(
 	const json_t *obj, void *base, const struct record_member *m, struct err *err)
@@ -416,6 +459,8 @@ static bool read_members(
 			*(enum severity *)at = severity_of(name);
 		} else if (m->type == OUTCOME) {
 			ok = read_outcome(obj, at, err);
+		} else if (m->type == LIST) {
+			ok = read_list(obj, m->key, at, err);
 		} else {
 			ok = json_opt_str(obj, m->key, at, err);
 			copy_text(at);
@@ -448,7 +493,10 @@ static bool read_parts(const json_t *obj, struct record *re, struct err *err)
 
 		it->partitions = it->replicas = it->size_bytes = it->partition = it->broker = -1;
 		it->has_key = json_object_get(item, "partition") != NULL;
+		it->end_offset = it->n_lost = -1;
+		it->has_log = json_object_get(item, "end_offset") != NULL;
 		if (!read_members(item, it, item_members, err) ||
+			(it->has_log && !read_members(item, it, log_members, err)) ||
 			(it->has_key && !read_members(item, it, key_members, err)))
 			return err_wrap(err, "items[%zu]", i);
 		if (it->topic == NULL)

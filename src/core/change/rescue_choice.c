@@ -135,7 +135,10 @@ static void resume(struct rescue_choice *rc, const struct begun_rescue *begun,
 
 /* ---- the choice ---- */
 
-/* The broker with the fewest replicas. One with full or failed disks comes last. */
+/*
+ * The new replica is the only copy and the leader, so the brokers take turns. The broker with the
+ * fewest replicas begins. One with full or failed disks comes last.
+ */
 static int32_t new_home(struct chooser *ch, const struct partition *pt)
 {
 	const struct cluster *cl = ch->cl;
@@ -144,14 +147,14 @@ static int32_t new_home(struct chooser *ch, const struct partition *pt)
 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
-		int64_t load = (int64_t)br->replicas + ch->n_added[i];
+		int64_t load = (int64_t)ch->n_added[i] * UINT32_MAX + br->replicas;
 
 		if (!br->up || cluster_broker_is_silent(cl, br) || disks_are_cordoned(br->disks) ||
 			ids_has(pt->ids, pt->n_replicas, br->id))
 			continue;
 		if (disks_are_full(br->disks, PLAN_FILL_PERCENT) ||
 			(br->disks && disks_offline(br->disks) > 0))
-			load += UINT32_MAX;
+			load += INT64_MAX / 2;
 		if (load < least) {
 			least = load;
 			best = i;

@@ -4,6 +4,7 @@
 
 #include "base/err.h"
 #include "base/map.h"
+#include "core/change/aftermath.h"
 #include "core/change/check.h"
 #include "core/cluster/outcome.h"
 #include "core/groups/groups.h"
@@ -25,15 +26,6 @@ static const char *copy(struct command *cm, const char *text)
 	return text != NULL ? arena_strdup(cm->text, text) : NULL;
 }
 
-/* The journal has a name with a NUL only in its printable form. */
-static const char *group_named(const struct traffic *tr, const char *stored)
-{
-	for (size_t i = 0; stored && !traffic_group(tr, stored) && i < tr->n_groups; i++)
-		if (json_text_is(stored, tr->groups[i]->name))
-			return tr->groups[i]->name;
-	return stored;
-}
-
 static void add_inverse(struct command *cm, const struct cluster *cl, const struct record_item *was)
 {
 	struct command_item it = command_item_of(
@@ -44,7 +36,7 @@ static void add_inverse(struct command *cm, const struct cluster *cl, const stru
 		topic.topic_id, sizeof(topic.topic_id), "%s", was->topic_id ? was->topic_id : "");
 	it.name = copy(cm, record_item_name(was));
 	it.setting = copy(cm, was->setting);
-	it.consumer_group = copy(cm, group_named(cl->traffic, was->consumer_group));
+	it.consumer_group = copy(cm, journaled_group(cl->traffic, was->consumer_group));
 	it.before = copy(cm, was->after);
 	it.after = copy(cm, was->before);
 	it.metadata_after = copy(cm, was->metadata);

@@ -37,7 +37,8 @@ static void put_strays(struct deletion_analysis *an)
 	for (size_t i = 0; i < an->hist->n_replicas; i++) {
 		const struct history_replica *replica = &an->hist->replicas[i];
 
-		if (!is_removed(de, replica))
+		if (!is_removed(de, replica) ||
+			cluster_broker_is_unregistered(an->snap->cl, replica->broker))
 			continue;
 		strays_add(&de->strays, an->ar,
 			(struct stray){ replica->stray, replica->partition, replica->broker,

@@ -197,16 +197,22 @@ void model_fenced(struct model *md, struct event *ev)
 	model_text_take(&kraft->fenced_why, &ev->why);
 }
 
-/* Before Kafka 4.0, no later answer shows it. */
-void model_unregistered(struct model *md, int32_t id)
+void model_retire_broker(struct model *md, int32_t id)
 {
 	struct broker *br = model_broker_find(md, id);
 
-	ids_add(&md->cl.kraft.unregistered, id);
-	if (!br || md->cl.kraft.fenced_fact.know == KNOW_PRESENT)
+	if (!br)
 		return;
 	forget_if_retired(br);
 	model_brokers_prune(md);
+}
+
+/* Before Kafka 4.0, no later answer shows it. */
+void model_unregistered(struct model *md, int32_t id)
+{
+	ids_add(&md->cl.kraft.unregistered, id);
+	if (md->cl.kraft.fenced_fact.know != KNOW_PRESENT)
+		model_retire_broker(md, id);
 }
 
 static void take_eligible(struct model *md, struct topic *tp, struct partition *pt,

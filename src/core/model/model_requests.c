@@ -327,6 +327,15 @@ static void settle(struct model *md, struct deletion_history *hist)
 		model_history_end(md, hist, end);
 }
 
+static bool are_strays_retired(const struct cluster *cl, const struct deletion_history *hist)
+{
+	for (size_t i = 0; i < hist->n_replicas; i++)
+		if (hist->replicas[i].stray &&
+			!cluster_broker_is_unregistered(cl, hist->replicas[i].broker))
+			return false;
+	return true;
+}
+
 void model_requests_settle(struct model *md)
 {
 	struct cluster *cl = &md->cl;
@@ -338,6 +347,8 @@ void model_requests_settle(struct model *md)
 
 		if (hist->end == HISTORY_REASSIGNED_AWAY && !hist->request.dismissed.ms)
 			settle_moves(md, hist);
+		if (history_has_strays(hist) && are_strays_retired(cl, hist))
+			model_dismiss_strays(md, hist->topic, hist->request.id, md->seen);
 		if (!is_open_request(hist))
 			continue;
 		/* Another process has deleted a later topic of this name. */

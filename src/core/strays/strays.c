@@ -18,6 +18,16 @@ static enum stray_cause broker_cause(const struct cluster *cl, const struct brok
 	return cluster_broker_is_silent(cl, br) ? STRAY_BROKER_SILENT : STRAY_NONE;
 }
 
+bool cluster_broker_is_unregistered(const struct cluster *cl, int32_t id)
+{
+	const struct ids *own = &cl->kraft.unregistered;
+	enum know registered = cluster_broker_registered(cl, id);
+
+	if (cluster_broker_alive(cl, id) != KNOW_ABSENT || registered == KNOW_PRESENT)
+		return false;
+	return registered == KNOW_ABSENT || ids_has(own->v, own->n, id);
+}
+
 bool strays_are_possible(const struct cluster *cl)
 {
 	bool is_away =

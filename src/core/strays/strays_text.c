@@ -87,12 +87,7 @@ static void advise(struct stray_place *place, struct arena *ar, const struct clu
 	const struct broker *br = cluster_broker_find(cl, place->broker);
 	const struct topic *tp = cluster_topic_find(cl, topic);
 
-	if (cluster_broker_registered(cl, place->broker) == KNOW_ABSENT) {
-		place->advice = arena_printf(ar,
-			"Broker %d is no longer registered. If its disks are retired or wiped, "
-			"dismiss these folders.",
-			place->broker);
-	} else if (!br || !br->up || cluster_broker_is_silent(cl, br)) {
+	if (!br || !br->up || cluster_broker_is_silent(cl, br)) {
 		place->advice = arena_printf(ar,
 			"Start broker %d first. It renames the folders to -stray, and kafops then "
 			"shows the command that removes them.",

@@ -30,10 +30,11 @@ static void end_line(struct reading *re)
 {
 	struct record *record;
 	struct err why = { 0 };
+	bool is_wanted = re->line.len > 0 && (re->rd->wants == NULL || re->rd->wants(re->rd->ctx, re->line.s));
 
 	if (re->is_too_long)
 		err_set(&why, ERR_LIMIT, "it is longer than 16 MiB, the limit for a line");
-	else if (re->line.len > 0 && record_read(re->line.s, re->line.len, &record, &why))
+	else if (is_wanted && record_read(re->line.s, re->line.len, &record, &why))
 		re->rd->record(re->rd->ctx, record);
 	if (why.code != ERR_NONE && re->rd->bad != NULL)
 		re->rd->bad(re->rd->ctx, re->line_at, why.text);

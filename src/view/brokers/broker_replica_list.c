@@ -14,6 +14,7 @@
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
+#include "view/text/duty_lines.h"
 #include "view/topics/partition_fields.h"
 
 enum { BAR_COLUMNS = 14, MANY_REPLICAS = 1000 };
@@ -340,6 +341,7 @@ static void describe(struct view *view)
 	if (view->qu.n_words > 0 && br->replicas > 0)
 		view_no_match(view, br->replicas, is_whole, "replica");
 	title(view, br);
+	duty_lines_of_broker(view, br->id);
 	head_waiting(view, br->id);
 	head_counts(view, br, replicas);
 	head_catch_up(view, br);

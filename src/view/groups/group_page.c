@@ -10,6 +10,7 @@
 #include "core/groups/next.h"
 #include "view/groups/group_text.h"
 #include "view/list/view_needs.h"
+#include "view/text/duty_lines.h"
 #include "view/text/sparkline.h"
 #include "view/topics/partition_fields.h"
 
@@ -342,6 +343,7 @@ static void describe(struct view *view)
 		return;
 	}
 	describe_title(view, gr);
+	duty_lines_of_group(view, gr->name);
 	paragraph(view, "WHY", gr->state <= GROUP_SLOW ? group_style(gr) : CELL_NORMAL,
 		group_why(view->cl, gr, (struct topic_filter){ 0 }, false, ar));
 	paragraph(view, "NEXT", CELL_NORMAL, group_next_text(view->cl, gr, view->now, ar));

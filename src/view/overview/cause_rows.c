@@ -11,6 +11,7 @@
 #include "core/problems/problems.h"
 #include "core/rescue/offline.h"
 #include "core/traffic/traffic.h"
+#include "view/duties/duty_views.h"
 #include "view/moves/run_text.h"
 #include "view/overview/overview_views.h"
 #include "view/polled/eligible_text.h"
@@ -19,6 +20,7 @@
 #include "view/text/broker_facts.h"
 
 enum { MARGIN = 2, INDENT = 2, COLUMNS_MIN = 30, STEP_ROWS = 3, DIRS_NAMED = 2, VOTERS_NAMED = 9 };
+enum { DUTIES_SHOWN = 3 };
 
 #define SEE_RESCUE "open this line in view 1, or run kafops rescue."
 
@@ -157,10 +159,7 @@ static struct cause_text broker_down(
 	if (br->disks && disks_offline(br->disks) > 0)
 		text.detail = "It had an offline log dir. Check its disks before the start.";
 	text.step = start_step(wr, cause, br);
-	if (cause->hurt[HARM_OFFLINE].n_partitions > 0) {
-		text.opens = &rescue_list;
-		text.arg = NULL;
-	}
+	text.opens = &lost_broker_page;
 	return text;
 }
 
@@ -583,6 +582,42 @@ static const struct health_cause *first_to_start(
 	return n_down > 1 ? first : NULL;
 }
 
+static void put_duty(
+	struct overview_rows *rows, const struct cause_writer *wr, const struct duty *duty)
+{
+	const char *key = arena_strdup(wr->ar, duty->key);
+	size_t first = rows->n;
+
+	put_wrapped(rows, wr,
+		(struct overview_line){ key, arena_printf(wr->ar, "To do: %s", duty->title),
+			.text_style = CELL_DEGRADED, .to = strlen("To do"), .opens = &duty_page,
+			.arg = key });
+	if (str_same(wr->view->arg, OVERVIEW_AS_TEXT)) {
+		put_text(rows, wr, duty->detail, CELL_NORMAL);
+		for (size_t i = 0; i < duty->n_commands; i++) /* a shell needs each in one line */
+			*array_push(rows->v, rows->n, rows->cap) = (struct overview_line){ "",
+				arena_printf(wr->ar, "  %s", duty->commands[i]), "", "",
+				.is_wide = true };
+	}
+	for (size_t i = first + 1; i < rows->n; i++)
+		rows->v[i].continues = true;
+}
+
+static void put_duties(struct overview_rows *rows, const struct cause_writer *wr)
+{
+	const struct duties *duties = wr->view->world->duties;
+	size_t n = duties ? duties->n : 0;
+	size_t n_shown = wr->is_limited && n > DUTIES_SHOWN ? DUTIES_SHOWN - 1 : n;
+
+	for (size_t i = 0; i < n_shown; i++)
+		put_duty(rows, wr, &duties->v[i]);
+	if (n_shown < n)
+		put_wrapped(rows, wr,
+			(struct overview_line){ "duties",
+				arena_printf(wr->ar, "%zu more duties", n - n_shown),
+				.opens = &duty_page, .arg = "" });
+}
+
 void cause_rows_put(struct overview_rows *rows, const struct view *view,
 	const struct health_causes *causes, size_t room)
 {
@@ -603,6 +638,7 @@ void cause_rows_put(struct overview_rows *rows, const struct view *view,
 				arena_printf(wr.ar, "%s. Press Enter here to list all.",
 					str_counted(wr.ar, causes->n - i, "more cause")),
 				.opens = &cause_page, .arg = "" });
-		return;
+		break;
 	}
+	put_duties(rows, &wr);
 }

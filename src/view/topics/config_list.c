@@ -6,6 +6,7 @@
 #include "core/configs/configs.h"
 #include "view/list/view.h"
 #include "view/list/view_needs.h"
+#include "view/text/duty_lines.h"
 #include "view/topics/partition_fields.h"
 
 static const struct reported_config *config(const struct item *it)
@@ -92,6 +93,7 @@ static void describe(struct view *view)
 	for (size_t i = 0; dt && i < dt->n; i++)
 		n += dt->v[i].source == CONFIG_OF_TOPIC;
 	view_title(view, "Config of %s", view->arg);
+	duty_lines_of_topic(view, view->arg);
 	if (dt)
 		view_title(view, ": %s", view_counted(view, n, "override"));
 	else

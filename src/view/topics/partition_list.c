@@ -10,6 +10,7 @@
 #include "view/list/view_needs.h"
 #include "view/polled/polled_text.h"
 #include "view/text/disk_text.h"
+#include "view/text/duty_lines.h"
 #include "view/text/topic_facts.h"
 #include "view/topics/partition_fields.h"
 
@@ -426,6 +427,7 @@ static void describe(struct view *view)
 	topic_head(
 		view, tp, opened->recreated.ms && tp->created.ms ? tp->created : opened->recreated);
 	explain_signs(view, tp);
+	duty_lines_of_topic(view, tp->name);
 	if (tp->node.know == KNOW_UNREADABLE)
 		view_empty(view, "The topic's node can't be read: %s", why_text(tp->why));
 	else if (tp->node.know == KNOW_UNKNOWN)

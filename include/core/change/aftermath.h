@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The facts that the journal keeps for duties, because the cluster soon stops showing them. Pure.
+ */
+#ifndef CORE_CHANGE_AFTERMATH_H
+#define CORE_CHANGE_AFTERMATH_H
+
+#include "core/change/record.h"
+
+/* Adds these facts to the item of a record. `ar` owns the new texts. */
+void aftermath_put(struct record_item *out, const struct record *re, const struct command_item *it,
+	const struct cluster *cl, struct arena *ar);
+/* The name of a group in the cluster. The journal has a name with a NUL only in printable form. */
+const char *journaled_group(const struct traffic *tr, const char *stored);
+
+#endif

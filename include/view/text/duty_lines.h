@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The head lines that show open duties on the page that they concern. */
+#ifndef VIEW_TEXT_DUTY_LINES_H
+#define VIEW_TEXT_DUTY_LINES_H
+
+#include "view/list/view.h"
+
+void duty_lines_of_topic(struct view *view, const char *topic);
+void duty_lines_of_group(struct view *view, const char *group);
+void duty_lines_of_broker(struct view *view, int32_t broker);
+
+#endif
