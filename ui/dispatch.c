@@ -12,6 +12,8 @@
 #include "core/cluster/cluster.h"
 #include "core/health/whatif.h"
 #include "ui/duties/duty_keys.h"
+#include "ui/menu.h"
+#include "ui/obstacle.h"
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
 #include "ui/terminal/canvas.h"
@@ -43,15 +45,13 @@ static void console_view_by_key(struct console *co, enum action a)
 }
 
 /* A view that is opened from a row shows what the row is about: its filter is that, whatever it was. */
-static void console_enter_to(struct console *co, bool (*enter)(const struct view *, const char *, struct view_target *), const char *failure)
+static void console_enter_to(struct console *co, bool (*enter)(const struct view *, const char *, struct view_target *))
 {
 	const struct screen *sc = screens_top(&co->st);
 	struct view_target to = { .type = NULL };
 
-	if (!enter(sc->view, screen_key(sc), &to)) {
-		console_say(co, false, "%s", failure);
+	if (!enter(sc->view, screen_key(sc), &to))
 		return;
-	}
 	if (to.arg[0]) {
 		console_open(co, to.type, to.arg);
 		if (to.key[0])
@@ -73,7 +73,7 @@ static void console_enter(struct console *co)
 	const char *key = tablewin_key(&sc->tw, screen_table(sc));
 
 	if (key && sc->type->enter)
-		console_enter_to(co, sc->type->enter, "This line has no details to open.");
+		console_enter_to(co, sc->type->enter);
 	else if (key && sc->type->opens)
 		console_open(co, sc->type->opens, key);
 }
@@ -194,8 +194,22 @@ static void console_quit(struct console *co)
 	co->until_answer = out;
 }
 
+static void console_toggle_command(struct console *co)
+{
+	if (console_is_confirming(co))
+		console_change_toggle_command(co);
+	else
+		runs_toggle_command(co);
+}
+
 static void console_act(struct console *co, enum action a, const char *arg)
 {
+	const char *obstacle = action_obstacle(co, a);
+
+	if (obstacle) {
+		console_say(co, false, "%s", obstacle);
+		return;
+	}
 	arena_clear(co->key_ar);
 	if (planner_act(co, a, arg) || runs_act(co, a) || duty_keys_act(co, a) || console_command_act(co, a, arg))
 		return;
@@ -204,12 +218,9 @@ static void console_act(struct console *co, enum action a, const char *arg)
 		return;
 	}
 	switch (a) {
-	case ACTION_OPEN:
-		if (!console_acts_enter(co))
-			console_enter(co);
-		break;
-	case ACTION_EVENT_TOPIC: console_enter_to(co, event_topic_target, "This event is not about a single topic. Enter lists its partitions."); break;
-	case ACTION_EVENT_BROKER: console_enter_to(co, event_broker_target, "This event is not about a single broker."); break;
+	case ACTION_OPEN: console_enter(co); break;
+	case ACTION_EVENT_TOPIC: console_enter_to(co, event_topic_target); break;
+	case ACTION_EVENT_BROKER: console_enter_to(co, event_broker_target); break;
 	case ACTION_SAFE_TO_STOP: console_open_whatif(co, arg); break;
 	case ACTION_SETTINGS: console_open_settings(co, arg); break;
 	case ACTION_ALL_SETTINGS: console_open_settings(co, "all"); break;
@@ -223,7 +234,9 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_UNDO_CONFIG: console_edit_configs(co, a, arg); break;
 	case ACTION_RESET_OFFSETS: case ACTION_UNDO_RESET: console_reset(co, a == ACTION_UNDO_RESET); break;
 	case ACTION_PEEK: case ACTION_SKIP_RECORD: console_peek(co, a == ACTION_SKIP_RECORD); break;
-	case ACTION_ACTS: console_acts(co); break;
+	case ACTION_ACTS: menu_open(co); break;
+	case ACTION_PUT_MARKER: console_put_marker(co); break;
+	case ACTION_SHOW_COMMAND: console_toggle_command(co); break;
 	case ACTION_STRAYS_DISMISS: console_dismiss(co); break;
 	case ACTION_GO_ON: console_change_go_on(co); break;
 	case ACTION_BY_ZNODE: console_change_znode(co); break;
@@ -236,17 +249,12 @@ static void console_act(struct console *co, enum action a, const char *arg)
 			console_filter_open(co);
 		break;
 	case ACTION_SORT:
-		if (console_is_frozen(co))
-			break;
 		if (*arg)
 			console_sort_named(co, arg);
 		else
 			co->is_sorting = true;
 		break;
-	case ACTION_SORT_REVERSE:
-		if (!console_is_frozen(co))
-			console_sort_reverse(co);
-		break;
+	case ACTION_SORT_REVERSE: console_sort_reverse(co); break;
 	case ACTION_MARK: console_mark(co); break;
 	case ACTION_SELECT_ROW:
 	case ACTION_SELECT_ALL:
@@ -298,6 +306,12 @@ static void console_act(struct console *co, enum action a, const char *arg)
 
 /* ---- the prompt ----------------------------------------------------------------------- */
 
+/* With typed ids, these need no row, and work everywhere. */
+static bool names_brokers(enum action a)
+{
+	return a == ACTION_SAFE_TO_STOP || a == ACTION_SETTINGS;
+}
+
 static void console_run(struct console *co, char *line)
 {
 	size_t n;
@@ -310,6 +324,8 @@ static void console_run(struct console *co, char *line)
 	if (!*line)
 		return;
 	a = !strcmp(line, "q") ? ACTION_QUIT : keymap_by_name(console_where(co), line);
+	if (a == ACTION_NONE && line[n] && names_brokers(keymap_by_name(IN_ALL, line)))
+		a = keymap_by_name(IN_ALL, line);
 	if (a == ACTION_NONE)
 		console_say(co, true, ":%s is not a command here. Press : and Tab for a list.", line);
 	else
@@ -477,6 +493,14 @@ static void console_click(struct console *co, int x, int y)
 	}
 }
 
+static void console_menu_key(struct console *co, const struct term_event *ev)
+{
+	enum action chosen = menu_key(co, ev);
+
+	if (chosen != ACTION_NONE)
+		console_act(co, chosen, "");
+}
+
 static void console_take_key(struct console *co, const struct term_event *ev)
 {
 	co->dirty = true;
@@ -487,6 +511,8 @@ static void console_take_key(struct console *co, const struct term_event *ev)
 			canvas_repaint();
 		else if (co->pr.kind == PROMPT_QUESTION)
 			console_answer_key(co, ev);
+		else if (co->pr.kind == PROMPT_MENU)
+			console_menu_key(co, ev);
 		else
 			console_prompt_key(co, ev);
 		return;

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/change/address_map.h"
+#include "ui/menu.h"
 #include "ui/terminal/canvas.h"
 #include "ui/terminal/paragraph.h"
 #include "ui/views/pane_paint.h"
@@ -313,6 +314,7 @@ void frame_paint(struct console *co)
 		frame_content(co, &lo);
 		frame_preview(co, &lo);
 		frame_sort(co, &lo);
+		menu_paint(co, &lo);
 		frame_message(co, &lo);
 		key_line_paint(co, &lo);
 	}

@@ -1,105 +1,176 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* The last line has Enter, a page's next steps, and the way to all other actions. */
 #include "ui/key_line.h"
 
-#include <string.h>
-
-#include "base/str.h"
-#include "ui/dispatch.h"
-#include "ui/plan/planner.h"
+#include "ui/obstacle.h"
 #include "ui/runs/runs.h"
 #include "ui/terminal/canvas.h"
-#include "ui/terminal/layout.h"
 
-/* While a column is chosen. */
-static void frame_sort_keys(const struct layout *lo)
+/* ---- when a usable action is worth its room ---- */
+
+static bool has_selection(const struct console *co)
 {
-	static const struct {
-		const char *key, *label;
-	} keys[] = { { "Enter", "default order" }, { "Esc", "cancel" } };
-	int x = 0;
-
-	for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
-		x += canvas_put(x, lo->keys, lo->width - x, STYLE_STRONG, keys[i].key) + 1;
-		x += canvas_put(x, lo->keys, lo->width - x, STYLE_DIM, keys[i].label) + 3;
-	}
+	return console_count_selected(co) > 0;
 }
 
-/* Its key is text now, and does nothing. */
-static bool frame_is_text(const struct console *co, enum action a)
+static bool is_filtered(const struct console *co)
 {
-	const char *at = keymap_row(a)->keys;
-	int32_t key;
+	const struct screen *sc = screens_top(&co->st);
 
-	return co->pr.kind == PROMPT_NONE && keymap_next_key(&at, &key) &&
-		console_key_is_text(co, key);
+	return sc->qu.text[0] && !sc->is_filtered_by_row;
 }
 
-enum { FRAME_WIDE = 120 }; /* columns, from which the line of keys has room for rare ones */
+static bool is_unfiltered(const struct console *co)
+{
+	return !is_filtered(co);
+}
 
-static void frame_keys(const struct console *co, const struct layout *lo)
+static bool is_first_screen(const struct console *co)
+{
+	return !screens_can_pop(&co->st);
+}
+
+static bool has_halted_run(const struct console *co)
+{
+	const struct run_entry *entry = runs_entry_here(co);
+
+	return run_entry_is_open(entry) &&
+		(entry->held == HELD_BY_NONE || entry->run->mode == RUN_PAUSED);
+}
+
+static bool has_active_run(const struct console *co)
+{
+	return !has_halted_run(co);
+}
+
+static bool is_change_open(const struct console *co)
+{
+	return change_is_open(co->world.op.change);
+}
+
+static bool has_history(const struct console *co)
+{
+	return co->pr.history[co->pr.kind].n > 0;
+}
+
+static bool can_complete(const struct console *co)
+{
+	if (co->pr.kind == PROMPT_QUESTION)
+		return co->question.input != INPUT_OTHER || co->question.is_file;
+	return co->pr.kind != PROMPT_MENU && co->pr.kind != PROMPT_OVERWRITE;
+}
+
+static bool is_confirmation(const struct console *co)
+{
+	return co->pr.kind == PROMPT_CONFIRM;
+}
+
+static bool is_in_menu(const struct console *co)
+{
+	return co->pr.kind == PROMPT_MENU;
+}
+
+/* The first row of an action that applies counts. A narrow line drops rows from the end. */
+static const struct shown_key {
+	enum action action;
+	const char *label;
+	uint64_t where;                         /* 0: wherever the action works */
+	bool (*when)(const struct console *co); /* NULL: always */
+	bool stays;                             /* also in a narrow line */
+} shown_keys[] = {
+	{ ACTION_DELETE, "delete", .when = has_selection },
+	{ ACTION_REASSIGN, "move", .when = has_selection },
+	{ ACTION_SELECT_STUCK, .label = "select stuck" },
+	{ ACTION_RUN_CONTINUE, "resume", .when = has_halted_run },
+	{ ACTION_RUN_PAUSE, "pause", IN_PROGRESS, .when = has_active_run },
+	{ ACTION_RUN_THROTTLE, "throttle", .where = IN_PROGRESS | IN_MOVE },
+	{ ACTION_RUN_CANCEL, "cancel", .where = IN_PROGRESS | IN_MOVE },
+	{ ACTION_RUN_CANCEL, "cancel", .when = has_selection },
+	{ ACTION_RUN_UNDO, .label = "undo" },
+	{ ACTION_PLAN_CHECK, .label = "check" },
+	{ ACTION_CLEAR_LEFTOVER, .label = "clear leftover" },
+	{ ACTION_SKIP_RECORD, "skip", .where = IN_PEEK },
+	{ ACTION_RESCUE, .label = "rescue" },
+	{ ACTION_ALL_SETTINGS, .label = "all brokers" },
+	{ ACTION_MOVE_CONTROLLER, .label = "move controller" },
+	{ ACTION_TOGGLE_ITEM, .label = "select" },
+	{ ACTION_STOP, .label = "stop" },
+	{ ACTION_SHOW_COMMAND, .label = "batch command" },
+	{ ACTION_HELP_PAGE, .label = "next page" },
+	{ ACTION_NEXT_PANE, .label = "next pane" },
+	{ ACTION_ACTS, "actions", IN_ALL & ~(IN_CONFIRM | IN_HELP), .stays = true },
+	{ ACTION_FILTER, "filter", .when = is_unfiltered },
+	{ ACTION_ESCAPE, "show all", .when = is_filtered, .stays = true },
+	{ ACTION_ESCAPE, "cancel", IN_CONFIRM, .when = is_change_open, .stays = true },
+	{ ACTION_ESCAPE, "back", IN_CONFIRM, .stays = true },
+	{ ACTION_HELP, "help", IN_ALL & ~(IN_CONFIRM | IN_HELP), .stays = true },
+	{ ACTION_BACK, "quit", .when = is_first_screen, .stays = true },
+	{ ACTION_BACK, "back", IN_ALL & ~IN_CONFIRM, .stays = true },
+	{ ACTION_LINE_NEWER, "next", .when = is_in_menu },
+	{ ACTION_LINE_COMPLETE, "batch command", .when = is_confirmation },
+	{ ACTION_LINE_COMPLETE, "complete", .when = can_complete },
+	{ ACTION_LINE_OLDER, "history", .when = has_history },
+	{ ACTION_LINE_CANCEL, "cancel", .stays = true },
+};
+
+static void add(const struct console *co, const struct shown_key *shown, uint64_t where,
+	struct key_line *line)
+{
+	enum action a = shown->action;
+	bool is_here = (keymap_row(a)->where & where) && (!shown->where || (shown->where & where));
+	bool is_listed = line->n > 0 && line->v[line->n - 1].action == a;
+
+	if (!is_here || is_listed || line->n == LAYOUT_PIECES_MAX)
+		return;
+	if ((shown->when && !shown->when(co)) || action_obstacle(co, a))
+		return;
+	const char *key = keymap_way(where, a, co->ar);
+
+	line->v[line->n++] = (struct key_hint){ .action = a,
+		.key = key,
+		.label = key[0] == ':' ? "" : shown->label,
+		.stays = shown->stays };
+}
+
+struct key_line key_line_of(const struct console *co)
 {
 	uint64_t where = co->pr.kind != PROMPT_NONE ? IN_PROMPT : console_where(co);
-	struct layout_piece lp[LAYOUT_PIECES_MAX] = { 0 };
-	struct {
-		char key[16];
-		const char *label;
-	} fk[LAYOUT_PIECES_MAX];
-	uint8_t step = LAYOUT_PIECES_MAX;
-	size_t n = 0;
+	enum action enter = keymap_find(where, KEYS_ENTER);
+	struct key_line line = { .n = 0 };
 
-	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT && n < LAYOUT_PIECES_MAX; a++) {
-		const struct action_row *ar = keymap_row(a);
-		bool clears = a == ACTION_ESCAPE && screens_top(&co->st)->qu.text[0];
-		bool cancels = a == ACTION_ESCAPE && frame_is_text(co, ACTION_BACK);
-		bool is_next = (a == ACTION_DELETE || a == ACTION_REASSIGN || a == ACTION_ELECT) &&
-			co->marked.topics > 0;
-		bool selects = screens_top(&co->st)->view->selection.n > 0
-			? a == ACTION_RUN_CANCEL || a == ACTION_REASSIGN
-			: a == ACTION_SELECT_ROW && (where & IN_MOVES);
-		bool writes = a == ACTION_WRITE && (where & IN_EVENTS);
-		bool keep = a == ACTION_HELP || a == ACTION_BACK || writes || clears || cancels ||
-			is_next || selects || where == IN_PROMPT;
-
-		if (!(ar->where & where) || !(*ar->label || clears || cancels || writes) ||
-			!console_key_works(co, a) || !planner_key_works(co, a) ||
-			!runs_key_works(co, a) || frame_is_text(co, a))
-			continue;
-		if (lo->width < FRAME_WIDE &&
-			(a == ACTION_PLAN_TIMETABLE || a == ACTION_PLAN_GIVE_WAY ||
-				a == ACTION_RUN_TIMETABLE || a == ACTION_RUN_GIVE_WAY))
-			continue;
-		if (co->pr.kind == PROMPT_CONFIRM &&
-			(a == ACTION_LINE_COMPLETE || a == ACTION_LINE_OLDER))
-			continue;
-		fk[n].label = a == ACTION_BACK && !screens_can_pop(&co->st) ? "quit"
-			: clears                                            ? "show all"
-			: cancels                                           ? "cancel"
-			: writes                                            ? "write"
-									    : ar->label;
-		str_printf(fk[n].key, sizeof(fk[n].key), "%.*s", (int)strcspn(ar->keys, " "),
-			ar->keys);
-		if (a == ACTION_RUN_THROTTLE && (where & IN_PROGRESS))
-			str_printf(fk[n].key, sizeof(fk[n].key), "+ - %s", ar->keys);
-		lp[n].full = canvas_columns(fk[n].key) + 1 + canvas_columns(fk[n].label);
-		/* The topics' line has room for only one of s and R at 80 columns. */
-		lp[n].drop_at = keep ? 0 : a == ACTION_SORT && (where & IN_TOPICS) ? 1 : step--;
-		n++;
-	}
-	layout_line(lp, n, lo->width);
-	for (size_t i = 0; i < n; i++) {
-		int w = canvas_columns(fk[i].key);
-
-		if (lp[i].x < 0)
-			continue;
-		canvas_put(lp[i].x, lo->keys, w, STYLE_STRONG, fk[i].key);
-		canvas_put(lp[i].x + w + 1, lo->keys, lp[i].full - w - 1, STYLE_DIM, fk[i].label);
-	}
+	if (co->is_sorting)
+		return (struct key_line){ .v = { { .key = "Enter", .label = "default order" },
+						  { .key = "Esc", .label = "cancel" } },
+			.n = 2 };
+	if (enter != ACTION_NONE)
+		add(co, &(struct shown_key){ enter, .label = keymap_row(enter)->label }, where,
+			&line);
+	for (size_t i = 0; i < sizeof(shown_keys) / sizeof(*shown_keys); i++)
+		add(co, &shown_keys[i], where, &line);
+	return line;
 }
 
 void key_line_paint(const struct console *co, const struct layout *lo)
 {
-	if (co->is_sorting)
-		frame_sort_keys(lo);
-	else
-		frame_keys(co, lo);
+	struct key_line line = key_line_of(co);
+	struct layout_piece pieces[LAYOUT_PIECES_MAX] = { 0 };
+
+	/* A piece begins with a blank, so that at least two separate the keys. */
+	for (size_t i = 0; i < line.n; i++) {
+		pieces[i].full = 1 + canvas_columns(line.v[i].key);
+		if (*line.v[i].label)
+			pieces[i].full += 1 + canvas_columns(line.v[i].label);
+		if (!line.v[i].stays)
+			pieces[i].drop_at = (uint8_t)(line.n - i);
+	}
+	layout_line(pieces, line.n, lo->width);
+	for (size_t i = 0; i < line.n; i++) {
+		const struct key_hint *hint = &line.v[i];
+		int x = pieces[i].x + 1;
+
+		if (pieces[i].x < 0)
+			continue;
+		x += canvas_put(x, lo->keys, canvas_columns(hint->key), STYLE_STRONG, hint->key);
+		canvas_put(x + 1, lo->keys, canvas_columns(hint->label), STYLE_DIM, hint->label);
+	}
 }

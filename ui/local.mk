@@ -34,6 +34,10 @@ libui_a_SOURCES = \
 	ui/key_line.h \
 	ui/top_lines.c \
 	ui/top_lines.h \
+	ui/menu.c \
+	ui/menu.h \
+	ui/obstacle.c \
+	ui/obstacle.h \
 	ui/plan/planner.c \
 	ui/plan/planner.h \
 	ui/plan/planner_draft.c \
@@ -88,8 +92,6 @@ libui_a_SOURCES = \
 	ui/views/help.h \
 	ui/views/journal_source.c \
 	ui/views/journal_source.h \
-	ui/views/scr_acts.c \
-	ui/views/scr_acts.h \
 	ui/views/scr_confirm.c \
 	ui/views/scr_confirm.h \
 	ui/views/pane_paint.c \

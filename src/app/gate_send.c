@@ -47,10 +47,9 @@ static void say_end(struct gate *g)
 	if (summary != NULL)
 		strbuf_put(message(g, false), summary);
 	else if (done > 0)
-		strbuf_printf(message(g, false), "%zu %s%s %s%s%s", done, ops->noun,
+		strbuf_printf(message(g, false), "%zu %s%s %s", done, ops->noun,
 			done == 1 ? " is" : "s are",
-			command_done(ops, g->opt.facts(g->opt.ctx).cl, true),
-			ops->undo_keys ? ". " : "", ops->undo_keys ? ops->undo_keys : "");
+			command_done(ops, g->opt.facts(g->opt.ctx).cl, true));
 	if (sum.n_refused > 0)
 		strbuf_printf(message(g, true), "%zu refused or not sent: %s", sum.n_refused,
 			first_refusal(cm));

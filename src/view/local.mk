@@ -4,6 +4,7 @@ libview_a_SOURCES = \
 	include/view/brokers/comparison_text.h \
 	include/view/brokers/whatif_text.h \
 	include/view/changes/appraisal_text.h \
+	include/view/changes/batch_command.h \
 	include/view/changes/finding_text.h \
 	include/view/changes/journal_views.h \
 	include/view/changes/vm_confirm.h \
@@ -66,6 +67,7 @@ libview_a_SOURCES = \
 	src/view/brokers/whatif_list.c \
 	src/view/brokers/whatif_text.c \
 	src/view/changes/appraisal_text.c \
+	src/view/changes/batch_command.c \
 	src/view/changes/finding_text.c \
 	src/view/changes/journal_list.c \
 	src/view/changes/journal_wording.c \

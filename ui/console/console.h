@@ -74,6 +74,8 @@ struct console {
 	struct plan_ui *planner;
 	struct run_ui *runs;
 	struct prompt pr;
+	enum action menu_cursor;         /* while the prompt is PROMPT_MENU */
+	char menu_row[VIEW_ARG_MAX];     /* the key of the row that the menu is for */
 	struct ui_question question;        /* while the prompt is PROMPT_QUESTION */
 	struct err mistake;              /* in its answer */
 	struct query before;             /* the filter before the prompt that changes it, */
@@ -102,10 +104,13 @@ struct console {
 	struct arena *key_ar;            /* cleared before each action, so it lasts as long as a question */
 };
 
-/* console_guide.c: for struct advice_guide */
+/* console_guide.c */
+const char *console_advice(const struct console *co, const char *text); /* for the focused pane; in scratch memory */
+/* For struct advice_guide. */
 bool console_put_way(void *ctx, const struct view *view, const char *action, const char *argument, struct strbuf *out);
 
 /* console_message.c */
+/* `fmt` may name actions, as in view/list/advice.h. */
 void console_say(struct console *co, bool is_bad, const char *fmt, ...) __attribute__((format(printf, 3, 4)));
 /* The message was not shown yet, or it reports a failure and no key was pressed since. Automatic messages wait until it is read. */
 bool console_is_unread(const struct console *co);
@@ -179,6 +184,7 @@ const char *console_marks_text(const struct console *co); /* in scratch memory *
 
 /* console_select.c: selected replicas, partitions and moves; D never sees them */
 void console_select(struct console *co, enum action a);
+size_t console_count_selected(const struct console *co); /* rows, or topics in their list */
 /* The selected rows, else the row under the cursor. Valid until the next action. */
 struct row_places console_selection(struct console *co);
 
@@ -199,6 +205,8 @@ bool console_change_cancel(struct console *co); /* false: no change is waiting f
 void console_change_go_on(struct console *co);
 void console_change_znode(struct console *co);
 bool console_change_key(struct console *co, const struct term_event *ev); /* while it is typed; true: nothing else is done */
+void console_change_toggle_command(struct console *co);
+const char *console_change_obstacle(const struct console *co, enum action a); /* for ui/obstacle.h */
 void console_change_stop(struct console *co);
 void console_change_toggle(struct console *co);
 void console_change_update(struct console *co); /* what the facts do to it */
@@ -214,10 +222,9 @@ struct command_key {
 };
 void console_command_start(struct console *co, const struct command_key *key, const char *typed); /* asks for a parameter if `typed` is "" */
 bool console_command_act(struct console *co, enum action a, const char *typed); /* false: `a` begins no change */
-void console_acts(struct console *co);          /* what would help a deletion */
-bool console_acts_enter(struct console *co);    /* false: that is not on view */
+void console_put_marker(struct console *co);    /* of the opened deletion */
 void console_dismiss(struct console *co);       /* the stray folders of the opened deletion */
-bool console_key_works(const struct console *co, enum action a); /* there; now, too: nothing stops while nothing is sent */
+const char *console_command_obstacle(const struct console *co, enum action a); /* for ui/obstacle.h */
 
 /* console_groups.c */
 void console_open_of_topic(struct console *co, const struct view_type *type); /* the opened topic, or the one under the cursor */

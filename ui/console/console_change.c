@@ -108,15 +108,9 @@ void console_change_go_on(struct console *co)
 		console_change_leave(co);
 		show_result(co);
 	}
-	if (cg->step != CHANGE_CHECKED)
+	if (cg->step != CHANGE_CHECKED || !show_verdict(co, gate_accept(co->world.op.gate)))
 		return;
-	if (cg->read_only != NULL || cg->findings.n_errors > 0)
-		console_say(co, true, "%s",
-			cg->read_only ? cg->read_only
-				      : "Nothing can be sent until the errors are resolved.");
-	else if (!show_verdict(co, gate_accept(co->world.op.gate)))
-		return;
-	else if (cg->findings.words.answer != NULL)
+	if (cg->findings.words.answer != NULL)
 		ask(co, false);
 	else
 		confirm(co);
@@ -137,9 +131,9 @@ static void take_answer(struct console *co)
 	const char *name = co->asks_cluster ? "the cluster's name" : words->answer_name;
 	const char *typed = co->pr.le.text;
 
-	if (*typed == '\0') {
-		prompt_note(&co->pr, UNSENT(.advice = arena_printf(co->ar, "Type %s", name)));
-	} else if (!is_answer(typed, co->asks_cluster ? words->cluster : words->answer)) {
+	if (*typed == '\0')
+		return;
+	if (!is_answer(typed, co->asks_cluster ? words->cluster : words->answer)) {
 		const char *wrong =
 			arena_printf(co->ar, "%s isn't %s", console_shortened(co, typed, 12), name);
 
@@ -165,24 +159,62 @@ bool console_change_key(struct console *co, const struct term_event *ev)
 		return true;
 	else if (key == KEYS_ENTER)
 		take_answer(co);
+	else if (key == KEYS_TAB)
+		console_change_toggle_command(co);
 	else
-		return key == KEYS_TAB;
+		return false;
 	return true;
+}
+
+static const char *fallback_obstacle(const struct console *co)
+{
+	const struct behaviour *kafka = behaviour_of(session_cluster(co->ss));
+
+	if (co->world.op.change->step == CHANGE_CHECKED && co->world.op.change->offers_fallback)
+		return NULL;
+	if (kafka->has_znodes)
+		return "z works only when Kafka can't delete the topic on request.";
+	if (kafka->hides_zookeeper)
+		return "z writes to ZooKeeper, so it needs --zookeeper.";
+	return "z writes to ZooKeeper, so it doesn't work in KRaft mode.";
+}
+
+static const char *go_on_obstacle(const struct change *cg)
+{
+	if (cg->step == CHANGE_DONE)
+		return NULL;
+	if (cg->step != CHANGE_CHECKED)
+		return "The change is being sent.";
+	if (cg->read_only == NULL && cg->findings.n_errors > 0)
+		return "Nothing can be sent until the errors are resolved.";
+	return cg->read_only;
+}
+
+const char *console_change_obstacle(const struct console *co, enum action a)
+{
+	const struct change *cg = co->world.op.change;
+
+	if (a == ACTION_GO_ON)
+		return go_on_obstacle(cg);
+	if (a == ACTION_BY_ZNODE)
+		return fallback_obstacle(co);
+	if (a == ACTION_TOGGLE_ITEM && !change_can_deselect(cg))
+		return "This change has no items to unselect.";
+	if (a == ACTION_STOP && !change_running(cg))
+		return "Nothing is being sent.";
+	if (a == ACTION_SHOW_COMMAND && console_is_confirming(co) && !change_is_open(cg))
+		return "The change has been sent.";
+	return NULL;
+}
+
+void console_change_toggle_command(struct console *co)
+{
+	scr_confirm_toggle_command(screens_top(&co->st)->view);
+	console_change_page(co);
 }
 
 void console_change_znode(struct console *co)
 {
-	const struct behaviour *kafka = behaviour_of(session_cluster(co->ss));
-
-	if (co->world.op.change->step != CHANGE_CHECKED || !co->world.op.change->offers_fallback) {
-		console_say(co, true,
-			kafka->has_znodes
-				? "z works only when Kafka can't delete the topic on request."
-				: kafka->hides_zookeeper
-				? "z writes to ZooKeeper, so it needs --zookeeper."
-				: "z writes to ZooKeeper, so it doesn't work in KRaft mode.");
-		return;
-	}
 	gate_fall_back(co->world.op.gate);
 	console_change_page(co);
 }
@@ -190,17 +222,14 @@ void console_change_znode(struct console *co)
 void console_change_stop(struct console *co)
 {
 	gate_stop(co->world.op.gate);
-	console_say(co, false,
-		change_running(co->world.op.change) ? "kafops stops after the next answer."
-						    : "Nothing is being sent.");
+	console_say(co, false, "kafops stops after the next answer.");
 }
 
 void console_change_toggle(struct console *co)
 {
 	struct screen *sc = screens_top(&co->st);
 
-	if (console_is_frozen(co) ||
-		!gate_toggle(co->world.op.gate, tablewin_key(&sc->tw, screen_table(sc))))
+	if (!gate_toggle(co->world.op.gate, tablewin_key(&sc->tw, screen_table(sc))))
 		return;
 	screen_requery(sc, session_now(co->ss));
 	co->dirty = true;
@@ -208,7 +237,7 @@ void console_change_toggle(struct console *co)
 
 /* ---- from the key to the check ---- */
 
-/* Without errors and warnings, a question comes at once. */
+/* Without errors, the question stands below the check. */
 static void show_check(struct console *co)
 {
 	const struct change *cg = co->world.op.change;
@@ -216,9 +245,17 @@ static void show_check(struct console *co)
 
 	if (cg->read_only != NULL)
 		console_say(co, true, "%s", cg->read_only);
-	else if (fs->n_errors + fs->n_warnings == 0 && fs->words.answer != NULL)
+	else if (fs->n_errors == 0 && fs->words.answer != NULL && !change_can_deselect(cg))
 		console_change_go_on(co);
 	console_change_page(co);
+}
+
+#define NOT_BEGUN " Your next change was not begun."
+
+static void say_unconfirmed(struct console *co, const char *effect)
+{
+	console_say(co, true, "%s%s", co->world.op.unconfirmed, effect);
+	co->world.op.unconfirmed = NULL;
 }
 
 void console_change_select(struct console *co, struct command *cm, enum action a,
@@ -227,12 +264,15 @@ void console_change_select(struct console *co, struct command *cm, enum action a
 	struct change_order order = { .cm = cm,
 		.select = select,
 		.ctx = co,
-		.key = keymap_row(a)->keys,
+		.key = keymap_row(*keymap_row(a)->keys ? a : ACTION_ACTS)->keys,
 		.appraise_ms = APPRAISE_MS };
 
 	co->change_from = NULL;
 	co->awaits_verdict = false;
-	if (!operate_begin(&co->world.op, order)) {
+	if (co->world.op.unconfirmed != NULL) {
+		command_free(&cm);
+		say_unconfirmed(co, NOT_BEGUN);
+	} else if (!operate_begin(&co->world.op, order)) {
 		console_say(co, true,
 			"Another change is still being sent. Wait until it is done, or press x to "
 			"stop it.");
@@ -275,6 +315,8 @@ bool console_change_cancel(struct console *co)
 
 static void await_check(struct console *co)
 {
+	if (co->world.op.unconfirmed != NULL)
+		say_unconfirmed(co, NOT_BEGUN);
 	if (co->world.op.step == FLOW_IDLE || !console_change_is_awaited(co)) {
 		abandon(co);
 	} else if (co->world.op.step == FLOW_CHECKED) {
@@ -319,10 +361,25 @@ static void finish(struct console *co, const struct command *cm)
 	console_marks_count(co);
 	if (command_totals(cm).n[ITEM_DONE] < cm->n_items || !console_is_confirming(co))
 		return;
+	if (co->world.op.change->findings.resets.n > 0) /* the page has the next step */
+		return;
 	console_change_leave(co);
 	if (screens_top(&co->st)->type !=
 		&problem_page) /* which shows by itself that it is solved */
 		show_result(co);
+}
+
+static void say_result(struct console *co, const char *text, bool is_bad)
+{
+	const struct command *cm = co->world.op.change->cm;
+	bool has_advice = cm->ops->afterwards != NULL && !console_is_confirming(co);
+
+	if (!is_bad && cm->is_undo)
+		console_say(co, false, "The change is undone: %s.", text);
+	else if (!is_bad && has_advice)
+		console_say(co, false, "%s. %s", text, console_advice(co, cm->ops->afterwards));
+	else
+		console_say(co, is_bad, "%s", text);
 }
 
 void console_change_update(struct console *co)
@@ -340,13 +397,11 @@ void console_change_update(struct console *co)
 	console_expire_message(co);
 	if (!console_is_unread(co) &&
 		gate_take_message(co->world.op.gate, text, sizeof(text), &is_bad)) {
-		console_say(co, is_bad, "%s", text);
+		say_result(co, text, is_bad);
 		co->is_until_deleted = !is_bad;
 	}
-	if (!console_is_unread(co) && co->world.op.unconfirmed != NULL) {
-		console_say(co, true, "%s", co->world.op.unconfirmed);
-		co->world.op.unconfirmed = NULL;
-	}
+	if (!console_is_unread(co) && co->world.op.unconfirmed != NULL)
+		say_unconfirmed(co, "");
 	if (co->is_until_deleted && co->message[0] != '\0' && gate_has_deleted(co->world.op.gate))
 		co->message[0] = '\0';
 }

@@ -7,8 +7,6 @@
 #include "base/mem.h"
 #include "base/typed.h"
 #include "core/change/unsent.h"
-#include "core/moves/moves.h"
-#include "ui/views/scr_acts.h"
 #include "view/deletions/deletion_views.h"
 #include "view/overview/overview_views.h"
 #include "view/topics/partition_fields.h"
@@ -18,11 +16,10 @@
 struct subject_source {
 	/* Fills in the subject under the cursor; false: there is none. NULL: the whole cluster. */
 	bool (*find)(const struct console *co, struct command_subject *subject);
-	const char *without;   /* the message if there is no subject; may be NULL */
+	const char *without;   /* the obstacle if there is no subject */
 	bool takes_topics;     /* the selected topics replace the subject */
 	bool takes_partitions; /* only the items of the selected rows stay */
 	bool ends_range;       /* of topics that v has begun */
-	bool ignores_pause;    /* the subject doesn't depend on a row */
 };
 
 /* NULL: the list is empty. */
@@ -63,16 +60,40 @@ static bool is_controller_problem(const struct console *co, struct command_subje
 	return sc->type == &problem_page && problem_page_moves_controller(sc->view);
 }
 
+/* The opened deletion, also on the page of one of its partitions. May be NULL. */
+static const struct deletion *opened_deletion(const struct console *co)
+{
+	return deletion_by_key(co->world.deletions, screens_top(&co->st)->view->arg);
+}
+
+static bool deletion_needs(const struct console *co, unsigned act)
+{
+	const struct deletion *de = opened_deletion(co);
+
+	return de != NULL && !deletion_state_is_end(de->state) && (de->acts & act);
+}
+
+static bool is_stalled_deletion(const struct console *co, struct command_subject *subject)
+{
+	return deletion_needs(co, DELETION_ACT_MOVE_CONTROLLER);
+}
+
+#define NO_TOPIC "No topic is under the cursor."
+
 static const struct subject_source on_cluster = { .find = NULL };
-static const struct subject_source on_broker = { .find = find_broker };
-const struct subject_source on_topics = { find_topic, .takes_topics = true, .ends_range = true };
-static const struct subject_source on_topic = { .find = find_topic };
-static const struct subject_source on_partitions = { find_topic, .takes_partitions = true,
+static const struct subject_source on_broker = { find_broker,
+	.without = "No broker is under the cursor." };
+const struct subject_source on_topics = { find_topic, NO_TOPIC, .takes_topics = true,
+	.ends_range = true };
+static const struct subject_source on_topic = { find_topic, .without = NO_TOPIC };
+static const struct subject_source on_partitions = { find_topic, NO_TOPIC, .takes_partitions = true,
 	.ends_range = true };
 static const struct subject_source on_not_preferred = { is_on_not_preferred,
-	"To elect leaders, press E on the line Not preferred.", .ends_range = true };
+	"This works on the line Not preferred.", .ends_range = true };
 static const struct subject_source on_controller_problem = { is_controller_problem,
-	"moving the controller doesn't solve this problem", .ignores_pause = true };
+	.without = "A new controller doesn't solve this problem." };
+static const struct subject_source on_stalled_deletion = { is_stalled_deletion,
+	.without = "A new controller doesn't help this deletion." };
 
 static const struct command_key command_keys[ACTION_COUNT] = {
 #define CHANGE(id, name, keys, label, where, help, command, subjects) \
@@ -89,14 +110,15 @@ static bool find_subject(
 	return on->find(co, subject);
 }
 
-static bool is_offered(const struct console *co, const struct command_key *key)
+static const char *obstacle_of(const struct console *co, const struct command_key *key)
 {
 	struct command_subject subject = { .topic = NULL };
-	bool has_subject = find_subject(co, key->on, &subject);
 
-	if (key->ops->is_offered == NULL) /* an empty list keeps its line of keys */
-		return has_subject || key->on->without == NULL;
-	return has_subject && key->ops->is_offered(session_cluster(co->ss), &subject);
+	if (!find_subject(co, key->on, &subject))
+		return key->on->without;
+	if (key->ops->unavailable != NULL)
+		return key->ops->unavailable(session_cluster(co->ss), &subject);
+	return NULL;
 }
 
 /* ---- from a key to the check ---- */
@@ -188,23 +210,14 @@ void console_command_start(struct console *co, const struct command_key *key, co
 {
 	struct command_subject subject = { .topic = NULL };
 
-	if (!key->on->ignores_pause && console_is_frozen(co))
-		return;
 	if (key->on->ends_range)
 		console_range_drop(co);
-	if (key->on->takes_partitions && console_selection(co).n == 0)
+	if (!find_subject(co, key->on, &subject))
 		return;
-
-	bool has_subject = find_subject(co, key->on, &subject);
-
-	if (has_subject && key->ops->parameter != NULL)
+	if (key->ops->parameter != NULL)
 		ask_parameter(co, key, subject.topic, typed);
-	else if (has_subject)
+	else
 		begin(co, key, &subject);
-	else if (key->on->without != NULL)
-		console_say(co, false, "%s", key->on->without);
-	else if (key->on->takes_topics && cursor_key(co) != NULL)
-		say_missing(co, cursor_key(co));
 }
 
 bool console_command_act(struct console *co, enum action a, const char *typed)
@@ -216,19 +229,14 @@ bool console_command_act(struct console *co, enum action a, const char *typed)
 
 /* ---- the actions for an opened deletion ---- */
 
-void console_acts(struct console *co)
-{
-	struct screen *sc = screens_top(&co->st);
-	const char *key = sc->view->arg;
-	char arg[VIEW_ARG_MAX];
-
-	if (key && sc->type != &scr_acts && str_copyn(arg, sizeof(arg), key, strcspn(key, "#")))
-		screens_push(&co->st, &scr_acts, arg, session_now(co->ss));
-}
-
 /* For the topic of this deletion, even if another topic has its name now. */
-static void begin_marker(struct console *co, const char *topic, const struct identity *id)
+void console_put_marker(struct console *co)
 {
+	char topic[DELETION_TOPIC_MAX];
+	struct identity id;
+
+	if (!deletion_key_parse(screens_top(&co->st)->view->arg, topic, &id))
+		return;
 	struct command *cm = command_new(&command_mark_topics);
 	struct command_item *it = command_add_topic(cm, session_cluster(co->ss), topic, true);
 
@@ -237,45 +245,15 @@ static void begin_marker(struct console *co, const char *topic, const struct ide
 		command_free(&cm);
 		return;
 	}
-	it->identity = *id;
-	console_change_begin(co, cm, ACTION_DELETE);
-}
-
-bool console_acts_enter(struct console *co)
-{
-	const struct screen *sc = screens_top(&co->st);
-	const char *key = cursor_key(co);
-	char topic[DELETION_TOPIC_MAX];
-	struct identity id;
-
-	if (sc->type != &scr_acts || key == NULL)
-		return false;
-	if (str_same(key, SCR_ACTS_CONTROLLER))
-		begin(co, &command_keys[ACTION_MOVE_CONTROLLER],
-			&(struct command_subject){ .topic = NULL });
-	else if (str_same(key, SCR_ACTS_MARKER) && deletion_key_parse(sc->view->arg, topic, &id))
-		begin_marker(co, topic, &id);
-	return true;
-}
-
-/* The opened deletion, if it has stray folders. */
-static const struct deletion *opened_strays(const struct console *co)
-{
-	const struct deletion *de =
-		deletion_by_key(co->world.deletions, screens_top(&co->st)->view->arg);
-
-	return de != NULL && de->strays.n > 0 ? de : NULL;
+	it->identity = id;
+	console_change_begin(co, cm, ACTION_PUT_MARKER);
 }
 
 void console_dismiss(struct console *co)
 {
-	const struct deletion *de = opened_strays(co);
+	const struct deletion *de = opened_deletion(co);
 	struct err err = { 0 };
 
-	if (de == NULL) {
-		console_say(co, false, "This deletion has no stray folders to dismiss.");
-		return;
-	}
 	session_dismiss_strays(co->ss, de->topic, de->request_id);
 	screens_pop(&co->st, session_now(co->ss));
 	if (session_save_deletions(co->ss, &err))
@@ -284,34 +262,17 @@ void console_dismiss(struct console *co)
 		console_say(co, true, "Dismissed only in this console: %s", err.text);
 }
 
-/* ---- the line of keys ---- */
-
-bool console_key_works(const struct console *co, enum action a)
+const char *console_command_obstacle(const struct console *co, enum action a)
 {
-	const struct screen *sc = screens_top(&co->st);
-	const struct change *cg = co->world.op.change;
-
 	if (command_keys[a].ops != NULL)
-		return is_offered(co, &command_keys[a]);
-	if (a == ACTION_FILTER)
-		return !(sc->type->where &
-			(IN_GOALS | IN_CHECKED | IN_COMMANDS | IN_CANCEL | IN_PROGRESS | IN_REPORT |
-				IN_PEEK));
-	if (a == ACTION_RESCUE)
-		return sc->type == &rescue_list || partition_page_is_offline(sc->view);
-	if (a == ACTION_SELECT_STUCK)
-		return moves_totals(co->world.moves)->by_phase[MOVE_STUCK] > 0;
-	if (a == ACTION_SELECT_ROW)
-		return screen_table(sc)->n_rows > 0;
-	if (a == ACTION_COPY_COMMAND)
-		return sc->type == &problem_page && problem_page_has_command(sc->view);
-	if (a == ACTION_STRAYS_COPY || a == ACTION_STRAYS_DISMISS)
-		return sc->type == &stray_page && opened_strays(co) != NULL;
-	if (a == ACTION_TOGGLE_ITEM)
-		return change_can_deselect(cg);
-	if (a == ACTION_GO_ON)
-		return cg->step == CHANGE_DONE ||
-			(cg->step == CHANGE_CHECKED && cg->findings.n_errors == 0 &&
-				!cg->read_only);
-	return a != ACTION_STOP || cg->step == CHANGE_SENDING;
+		return obstacle_of(co, &command_keys[a]);
+	if (a == ACTION_PUT_MARKER && !deletion_needs(co, DELETION_ACT_PUT_MARKER))
+		return "This deletion needs no new marker.";
+	if (a == ACTION_STRAYS_COPY || a == ACTION_STRAYS_DISMISS) {
+		const struct deletion *de = opened_deletion(co);
+
+		if (de == NULL || de->strays.n == 0)
+			return "This deletion has no stray folders.";
+	}
+	return NULL;
 }

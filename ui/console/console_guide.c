@@ -4,9 +4,12 @@
 
 #include "ui/console/console.h"
 
-/* "press x", or "type :rescue". After an earlier key, "press" isn't repeated. */
+/* "press x", or "type :rescue". The menu has a page's actions without a key.
+ * After an earlier key, "press" isn't repeated. */
 static void put_step(struct strbuf *out, const struct action_row *row, bool is_first)
 {
+	if (!*row->keys && row->where != IN_ALL)
+		row = keymap_row(ACTION_ACTS);
 	if (!*row->keys) {
 		strbuf_printf(out, "type :%s", row->name);
 		return;
@@ -48,4 +51,9 @@ bool console_put_way(void *ctx, const struct view *view, const char *action, con
 	}
 	put_step(out, keymap_row(a), before == ACTION_NONE);
 	return true;
+}
+
+const char *console_advice(const struct console *co, const char *text)
+{
+	return advice_text(screens_top(&co->st)->view, text, co->ar);
 }

@@ -40,10 +40,15 @@ void console_say_elsewhere(struct console *co, int32_t key)
 
 /* ---- an answer that is typed too early ------------------------------------------------------- */
 
-/* The next Enter asks for the answer. */
+/* The next Enter sends the change, or asks for the answer. */
+static bool awaits_enter(const struct console *co)
+{
+	return co->world.op.change->step == CHANGE_CHECKED && !console_change_obstacle(co, ACTION_GO_ON);
+}
+
 static bool is_before_question(const struct console *co)
 {
-	return co->world.op.change->step == CHANGE_CHECKED && co->world.op.change->findings.words.answer && console_key_works(co, ACTION_GO_ON);
+	return awaits_enter(co) && co->world.op.change->findings.words.answer;
 }
 
 bool console_key_is_text(const struct console *co, int32_t key)
@@ -53,9 +58,11 @@ bool console_key_is_text(const struct console *co, int32_t key)
 
 	if (!console_is_confirming(co) || key <= 0 || key > 127 || (a != ACTION_NONE && keymap_row(a)->where == IN_CONFIRM))
 		return false;
-	if (is_before_question(co))
-		return strchr(letters, (int)key) || strchr(others, (int)key);
-	return strchr(letters, (int)key) && a != ACTION_BACK;
+	if (strchr(others, (int)key))
+		return awaits_enter(co);
+	if (a == ACTION_BACK || a == ACTION_ACTS)
+		return is_before_question(co);
+	return strchr(letters, (int)key);
 }
 
 bool console_say_too_early(struct console *co, const struct term_event *ev)
@@ -72,6 +79,8 @@ bool console_say_too_early(struct console *co, const struct term_event *ev)
 		return false;
 	if (is_before_question(co))
 		console_say(co, false, "Press Enter to continue, then type %s.", co->world.op.change->findings.words.answer_name);
+	else if (awaits_enter(co))
+		console_say(co, false, "This change needs no typed answer. Press Enter to send it, or Esc to cancel.");
 	else
 		console_say_elsewhere(co, key);
 	return true;

@@ -50,7 +50,7 @@ void console_mark(struct console *co)
 	const char *key = tablewin_key(&sc->tw, tb);
 	const struct topic *tp = key ? cluster_topic_find(session_cluster(co->ss), key) : NULL;
 
-	if (!tp || console_is_frozen(co))
+	if (!tp)
 		return;
 	if (choice_has(co->marks, tp))
 		choice_unmark(co->marks, tp->name);
@@ -119,7 +119,7 @@ void console_mark_range(struct console *co)
 	const char *key = tablewin_key(&sc->tw, screen_table(sc));
 	size_t from, to;
 
-	if (!key || console_is_frozen(co))
+	if (!key)
 		return;
 	if (!co->range_from) {
 		co->range_from = mem_strdup(key);
@@ -133,16 +133,13 @@ void console_mark_range(struct console *co)
 
 void console_mark_all(struct console *co, bool inverts)
 {
-	if (!console_is_frozen(co))
-		mark_rows(co, 0, screen_table(screens_top(&co->st))->n_rows, inverts);
+	mark_rows(co, 0, screen_table(screens_top(&co->st))->n_rows, inverts);
 }
 
 void console_mark_none(struct console *co)
 {
 	size_t n = choice_count(co->marks);
 
-	if (console_is_frozen(co))
-		return;
 	choice_clear(co->marks);
 	console_range_drop(co);
 	console_marks_count(co);

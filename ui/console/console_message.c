@@ -19,7 +19,7 @@ void console_say(struct console *co, bool is_bad, const char *fmt, ...)
 	va_list ap;
 
 	va_start(ap, fmt);
-	vsnprintf(co->message, sizeof(co->message), fmt, ap);
+	vsnprintf(co->message, sizeof(co->message), console_advice(co, fmt), ap);
 	va_end(ap);
 	co->is_bad = is_bad;
 	co->is_until_deleted = co->is_until_unchanged = false;

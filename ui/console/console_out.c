@@ -136,6 +136,6 @@ void console_save_value(struct console *co, const char *path)
 
 	if (*path)
 		write_value(co, path, false);
-	else if (has_value(co))
+	else
 		ask_for_path(co, write_value, arena_printf(co->key_ar, "%s-%d-%lld.value", pk->topic, pk->partition, offset));
 }

@@ -38,8 +38,6 @@ static void console_look(struct console *co, int64_t most_ms)
 
 void console_pattern_open(struct console *co)
 {
-	if (console_is_frozen(co))
-		return;
 	console_range_drop(co);
 	co->previewer = previewer_new(session_cluster(co->ss), &co->opt->policy);
 	prompt_open(&co->pr, PROMPT_PATTERN, "");

@@ -134,10 +134,5 @@ void console_sort_key(struct console *co, int32_t key)
 
 void console_sort_reverse(struct console *co)
 {
-	int col = screen_table(screens_top(&co->st))->sort_col;
-
-	if (col < 0)
-		console_say(co, false, "The default order can't be reversed. Press s to choose a column.");
-	else
-		console_sort_by(co, col);
+	console_sort_by(co, screen_table(screens_top(&co->st))->sort_col);
 }

@@ -18,8 +18,6 @@ void console_select(struct console *co, enum action a)
 {
 	struct view *view = screens_top(&co->st)->view;
 
-	if (console_is_frozen(co))
-		return;
 	if (a == ACTION_SELECT_ROW) {
 		select_row(co, view);
 	} else if (a == ACTION_SELECT_NONE) {
@@ -36,6 +34,15 @@ void console_select(struct console *co, enum action a)
 				: view_table(view)->n_rows > 0 && view->type->unselectable
 				? view->type->unselectable
 				: "The list is empty.");
+}
+
+size_t console_count_selected(const struct console *co)
+{
+	const struct view *view = screens_top(&co->st)->view;
+
+	if (view->type == &topic_list)
+		return choice_count(co->marks);
+	return view->selected ? map_count(view->selected) : 0;
 }
 
 struct row_places console_selection(struct console *co)

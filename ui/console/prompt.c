@@ -57,6 +57,7 @@ const char *prompt_label(const struct prompt *pr)
 	switch (pr->kind) {
 	case PROMPT_FILTER: return "/";
 	case PROMPT_COMMAND: return ":";
+	case PROMPT_MENU: return "find an action: ";
 	case PROMPT_PATTERN: return "select by pattern: ";
 	case PROMPT_QUESTION:
 	case PROMPT_CONFIRM: return pr->question;

@@ -143,9 +143,7 @@ static void planner_save(struct console *co, const char *path)
 		.is_file = true };
 	struct err err = { 0 };
 
-	if (form->ed->plan->n == 0) {
-		console_say(co, true, "The plan is empty. No file was written.");
-	} else if (!*path) {
+	if (!*path) {
 		console_ask(co, question,
 			form->path[0] ? form->path
 				      : arena_printf(co->key_ar, "%s.json", form->name));
@@ -226,10 +224,6 @@ static void toggle_outage(struct console *co)
 	struct plan_form *form = &co->planner->form;
 	struct plan_outages outages = plan_outages_of(form->ed->check, co->key_ar);
 
-	if (outages.n == 0) {
-		console_say(co, false, "The check has found no outage to accept.");
-		return;
-	}
 	plan_form_accept(form, outages.accept);
 	planner_keep_draft(co);
 	if (outages.accept)
@@ -317,9 +311,6 @@ static void (*const handlers[ACTION_COUNT])(struct console *co) = {
 bool planner_act(struct console *co, enum action a, const char *arg)
 {
 	planner_note_action(co, a);
-	if (!(keymap_row(a)->where & ~(uint64_t)(IN_PLANNING | IN_ANY_RUN)) &&
-		console_is_frozen(co))
-		return true;
 	co->planner->continues = false;
 	if (handlers[a])
 		handlers[a](co);
@@ -362,22 +353,24 @@ bool planner_key(struct console *co, const struct term_event *ev)
 	return true;
 }
 
-bool planner_key_works(const struct console *co, enum action a)
+const char *planner_obstacle(const struct console *co, enum action a)
 {
-	switch (a) {
-	case ACTION_PLAN_DISCARD:
-		return planner_can_discard(co);
-	case ACTION_PLAN_LIMITS:
-		return screens_top(&co->st)->type == &goal_page;
-	case ACTION_PLAN_TIMETABLE:
-	case ACTION_PLAN_GIVE_WAY:
-		return co->planner->form.fa.settings.throttle > 0;
-	case ACTION_LINE_OLDER:
-		return co->pr.kind != PROMPT_QUESTION;
-	case ACTION_LINE_COMPLETE:
-		return co->pr.kind != PROMPT_QUESTION || co->question.input != INPUT_OTHER ||
-			co->question.is_file;
-	default:
-		return true;
-	}
+	const struct plan_form *form = &co->planner->form;
+	bool varies_throttle = a == ACTION_PLAN_TIMETABLE || a == ACTION_PLAN_GIVE_WAY;
+
+	if (a == ACTION_PLAN_DISCARD && !planner_can_discard(co))
+		return "This works on a draft or on the open plan.";
+	if (a == ACTION_PLAN_LIMITS && screens_top(&co->st)->type == &limit_page)
+		return "These are the limits.";
+	if (varies_throttle && form->fa.settings.throttle == 0)
+		return "{Set-throttle} and type a rate first.";
+	if (a == ACTION_PLAN_OUTAGE && plan_outages_of(form->ed->check, co->ar).n == 0)
+		return "The check has found no outage to accept.";
+	if (a == ACTION_PLAN_UNDO && form->ed->n_done == 0)
+		return "Nothing to undo.";
+	if (a == ACTION_PLAN_REDO && form->ed->n_done == form->ed->n_steps)
+		return "Nothing to redo.";
+	if (a == ACTION_PLAN_SAVE && form->ed->plan->n == 0)
+		return "The plan is empty.";
+	return NULL;
 }

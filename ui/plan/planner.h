@@ -13,7 +13,8 @@ void planner_update(struct console *co, const struct changes *ch);
 bool planner_act(struct console *co, enum action a, const char *arg);
 /* Sees every key first. Returns true if it took the key: a list, or a pasted plan. */
 bool planner_key(struct console *co, const struct term_event *ev);
-bool planner_key_works(const struct console *co, enum action a);
+/* For ui/obstacle.h. */
+const char *planner_obstacle(const struct console *co, enum action a);
 /* Returns false, and warns, if closing the plan would lose it. Repeating the action confirms. */
 bool planner_may_drop(struct console *co);
 /* Plans a goal for these replicas, and opens its check. The started run returns to this screen. */

@@ -42,7 +42,7 @@ void planner_keep_draft(struct console *co)
 
 void planner_note_action(struct console *co, enum action a)
 {
-	if (a == ACTION_COMMAND)
+	if (a == ACTION_COMMAND || a == ACTION_ACTS)
 		return;
 	co->planner->has_warned &= a == co->planner->last_action;
 	co->planner->last_action = a;
@@ -207,12 +207,9 @@ bool planner_can_discard(const struct console *co)
 void planner_ask_discard(struct console *co)
 {
 	co->planner->subject = arena_strdup(co->key_ar, screen_key(screens_top(&co->st)));
-	if (planner_can_discard(co))
-		console_ask(co,
-			(struct ui_question){ "Discard it? (yes or no) ",
-				"This can't be undone. Files that you have saved stay.",
-				.answer = discard },
-			"");
-	else
-		console_say(co, false, "D works on a draft or on the open plan.");
+	console_ask(co,
+		(struct ui_question){ "Discard it? (yes or no) ",
+			"This can't be undone. Files that you have saved stay.",
+			.answer = discard },
+		"");
 }

@@ -95,6 +95,17 @@ static void toggle_matrix(struct console *co)
 	console_filter(co, filter);
 }
 
+/* Esc clears a filter first. */
+static bool leave_matrix(struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st);
+
+	if (sc->type != &plan_matrix || sc->qu.text[0])
+		return false;
+	toggle_matrix(co);
+	return true;
+}
+
 static bool scroll_matrix(struct console *co, bool to_right)
 {
 	const struct screen *sc = screens_top(&co->st);
@@ -123,12 +134,30 @@ bool planner_stage_cell(struct console *co, const char *text, struct err *err)
 		: plan_input_replicas(pl->form.ed, pl->row, text, err);
 }
 
+/* The field stays open, because digits that correct the list would switch views. */
+static bool has_distinct_brokers(struct console *co, struct err *err)
+{
+	struct plan_entry entry = { 0 };
+
+	plan_edit_entry(co->planner->form.ed, co->planner->row, co->key_ar, &entry);
+	for (size_t i = 1; i < entry.n_replicas; i++)
+		if (ids_has(entry.replicas, i, entry.replicas[i]))
+			return err_set(err, ERR_USAGE,
+				"Broker %d is in the list twice. Correct the list, or press Esc.",
+				entry.replicas[i]);
+	return true;
+}
+
 static bool accept_cell(struct console *co, const char *text, struct err *err)
 {
 	struct plan_ui *pl = co->planner;
 
 	if (!planner_stage_cell(co, text, err))
 		return false;
+	if (co->question.input == INPUT_TARGETS && !has_distinct_brokers(co, err)) {
+		plan_edit_preview(pl->form.ed);
+		return false;
+	}
 	pl->form.is_typing = false;
 	finish_step(co, plan_edit_commit(pl->form.ed));
 	return true;
@@ -214,10 +243,6 @@ static void undo(struct console *co, bool is_redo)
 	struct plan_editor *ed = co->planner->form.ed;
 	size_t n = is_redo ? plan_edit_redo(ed) : plan_edit_undo(ed);
 
-	if (n == 0) {
-		console_say(co, false, "Nothing to %s.", is_redo ? "redo" : "undo");
-		return;
-	}
 	finish_step(co, n);
 	if (plan_find(ed->plan, ed->last.topic, ed->last.partition))
 		planner_reveal(co, plan_key_text(ed->last, co->key_ar));
@@ -289,6 +314,8 @@ bool planner_edit(struct console *co, enum action a)
 	case ACTION_PLAN_MATRIX:
 		toggle_matrix(co);
 		break;
+	case ACTION_ESCAPE:
+		return leave_matrix(co);
 	default:
 		return (a == ACTION_LEFT || a == ACTION_RIGHT) &&
 			scroll_matrix(co, a == ACTION_RIGHT);

@@ -173,11 +173,7 @@ void planner_undo_run(struct console *co)
 {
 	const struct run_entry *entry = runs_entry_here(co);
 
-	if (run_entry_is_open(entry)) {
-		console_say(co, false, "The run hasn't ended. Finish, cancel or close it first.");
-	} else if (!entry || !entry->run || !run_can_undo(entry->run)) {
-		console_say(co, false, "Nothing to undo: no partition is known to have moved.");
-	} else if (planner_may_drop(co)) {
+	if (planner_may_drop(co)) {
 		planner_enter(co, false);
 		planner_begin(co,
 			plan_editor_new(run_inverse(entry->run, session_cluster(co->ss)),

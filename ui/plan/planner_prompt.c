@@ -2,6 +2,7 @@
 /* Completes and previews answers, and explains a question or the row under the cursor. */
 #include <string.h>
 
+#include "base/utf8.h"
 #include "planner_parts.h"
 #include "ui/terminal/term.h"
 #include "view/plans/plan_fields.h"
@@ -234,12 +235,27 @@ static const char *check_hint(const struct console *co)
 	return arena_printf(co->ar, "%s%s", hint, has_more_rows(co) ? more : "");
 }
 
+/* The last warning stays above the question, however long the page is. */
+static struct plan_footer confirmation_footer(const struct console *co)
+{
+	const char *warning = co->world.op.change->findings.words.warning;
+	struct plan_footer footer = { .text = { warning, CELL_WRONG } };
+
+	for (const char *rest = warning; rest && *rest; rest += strspn(rest, " ")) {
+		rest += utf8_fit_words(rest, (size_t)co->width - 2);
+		footer.height++;
+	}
+	return footer;
+}
+
 struct plan_footer planner_footer(const struct console *co)
 {
 	struct plan_footer footer = { .height = 1 };
 
 	if (co->pr.kind == PROMPT_QUESTION)
 		return question_footer(co);
+	if (co->pr.kind == PROMPT_CONFIRM)
+		return confirmation_footer(co);
 	switch (screens_top(&co->st)->type->where) {
 	case IN_PLAN:
 		return form_footer(co);

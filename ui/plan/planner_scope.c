@@ -100,7 +100,9 @@ void planner_enter(struct console *co, bool is_reassign)
 		return;
 	}
 	planner_list_drafts(co);
-	tablewin_reset(&console_show(co, &goal_page)->tw);
+	console_show(co, &goal_page);
+	console_filter(co, "");
+	tablewin_reset(&screens_top(&co->st)->tw);
 	if (row || !*screen_key(screens_top(&co->st))) /* the first row may be blank */
 		console_move_to(co, row ? row : goal_name(GOAL_REBALANCE));
 }

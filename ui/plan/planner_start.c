@@ -43,6 +43,7 @@ void planner_offer_start(struct console *co)
 	/* From here on, no new proposal replaces the throttle. */
 	plan->has_chosen_throttle |= plan->fa.settings.throttle > 0;
 	co->runs->form.is_additional = false;
+	co->runs->form.shows_command = false;
 	prepare(co);
 	console_show(co, &start_page);
 }

@@ -82,6 +82,12 @@ const struct run_entry *runs_entry_here(const struct console *co)
 	return run_entry_open_at(list, 1) ? NULL : run_entry_open_at(list, 0);
 }
 
+void runs_toggle_command(struct console *co)
+{
+	co->runs->form.shows_command = !co->runs->form.shows_command;
+	tablewin_reset(&screens_top(&co->st)->tw);
+}
+
 void runs_open(struct console *co, const char *id)
 {
 	wall_ms now = session_now(co->ss);

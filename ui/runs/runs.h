@@ -35,8 +35,11 @@ void runs_fini(struct console *co);
 void runs_follow(struct console *co);
 /* Returns false if the action isn't about runs or moves. */
 bool runs_act(struct console *co, enum action a);
-bool runs_key_works(const struct console *co, enum action a);
+/* For ui/obstacle.h. */
+const char *runs_obstacle(const struct console *co, enum action a);
 
+/* Shows or hides the batch command on the page before a run or a cancel. */
+void runs_toggle_command(struct console *co);
 /* Opens the page of a run. */
 void runs_open(struct console *co, const char *id);
 /* Opens a run that a process drives: `id` (may be NULL), else ours, else any. False: none. */

@@ -29,16 +29,60 @@ static struct plan *partitions_here(struct console *co)
 	return plan;
 }
 
+#define NOTHING_MOVES "Nothing to cancel: no move is in progress here."
+
+/* Also true for a partition that waits in a run. */
+static bool row_has_move(const struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st);
+	const struct move *mv = runs_move_here(co);
+
+	if (console_where(co) & IN_FOLLOWING)
+		return mv && move_is_active(mv);
+	struct row_places rows = selection_places(sc->view, screen_key(sc), co->ar);
+	struct run_facts fa = runner_facts(co->world.runner);
+	struct plan *row = plan_new();
+
+	if (rows.n > 0)
+		plan_set(
+			row, &(struct plan_entry){ rows.v->topic, .partition = rows.v->partition });
+	struct plan *cancel = run_check_cancel(row, &fa);
+	bool has_move = cancel->n > 0 || plan_has_error(cancel);
+
+	plan_free(&cancel);
+	plan_free(&row);
+	return has_move;
+}
+
+const char *runs_cancel_obstacle(const struct console *co, bool wants_all)
+{
+	const struct run_entry *entry = runs_entry_here(co);
+	bool has_work =
+		moves_totals(co->world.moves)->n_active > 0 || run_entry_open_at(co->runs->list, 0);
+
+	if (wants_all || screens_top(&co->st)->view->selection.n > 0)
+		return has_work ? NULL : NOTHING_MOVES;
+	if (!(console_where(co) & IN_ANY_RUN))
+		return row_has_move(co) ? NULL : NOTHING_MOVES;
+	if (!run_entry_is_open(entry))
+		return NOTHING_MOVES;
+	if (entry->run->by_state[PART_WAITING] + run_count_started(entry->run) > 0)
+		return NULL;
+	if (entry->held != HELD_BY_NONE)
+		return NOTHING_MOVES;
+	return arena_printf(co->ar, "No move is left to cancel. %s",
+		run_keys_text(entry->run, session_cluster(co->ss), co->ar));
+}
+
 void runs_offer_cancel(struct console *co, bool wants_all)
 {
 	struct run_form *form = &co->runs->form;
 	struct run_facts fa = runner_facts(co->world.runner);
-	const struct run_entry *entry = runs_entry_here(co);
 	struct plan *partitions;
 
-	if (!runs_may_write(co))
-		return;
 	form->cancel_run[0] = '\0';
+	form->cancels_all = wants_all;
+	form->shows_command = false;
 	partitions = wants_all ? NULL : partitions_here(co);
 	plan_free(&form->cancel);
 	form->cancel = run_check_cancel(partitions, &fa);
@@ -48,11 +92,8 @@ void runs_offer_cancel(struct console *co, bool wants_all)
 	plan_free(&partitions);
 	if (form->cancel->n > 0 || plan_has_error(form->cancel))
 		screens_push(&co->st, &cancel_page, NULL, fa.now);
-	else if (run_entry_is_open(entry) && entry->held == HELD_BY_NONE)
-		console_say(co, false, "No move is left to cancel. %s",
-			run_keys_text(entry->run, fa.cl, co->ar));
 	else
-		console_say(co, false, "Nothing to cancel: no move is in progress here.");
+		console_say(co, false, NOTHING_MOVES);
 }
 
 static bool has_changed(struct console *co, enum gate_verdict verdict)
@@ -90,8 +131,7 @@ static bool cancel(struct console *co, const char *text, struct err *err)
 
 void runs_ask_cancel(struct console *co)
 {
-	if (run_count_cancellable(co->runs->form.cancel) > 0 &&
-		!has_changed(co, runner_accept_cancel(co->world.runner, &co->runs->form.cancel)))
+	if (!has_changed(co, runner_accept_cancel(co->world.runner, &co->runs->form.cancel)))
 		console_ask(co,
 			(struct ui_question){ "Type how many partitions to cancel: ",
 				"Esc leaves the moves as they are.", .answer = cancel,

@@ -5,17 +5,13 @@
 #include "runs_parts.h"
 #include "view/overview/overview_views.h"
 
-static void open_leftover_replicas(struct console *co)
+/* The problem that lists them, or NULL. */
+static const struct problem *leftover_replicas(const struct console *co)
 {
-	for (size_t i = 0; i < problems_count(co->world.problems); i++) {
-		const struct problem *problem = problems_at(co->world.problems, i);
-
-		if (problem->kind == PROBLEM_ORPHAN_ADOPTED) {
-			screens_push(&co->st, &problem_page, problem->key, session_now(co->ss));
-			return;
-		}
-	}
-	console_say(co, false, "No leftover replica is known.");
+	for (size_t i = 0; i < problems_count(co->world.problems); i++)
+		if (problems_at(co->world.problems, i)->kind == PROBLEM_ORPHAN_ADOPTED)
+			return problems_at(co->world.problems, i);
+	return NULL;
 }
 
 static void lead_on(struct console *co, enum action a)
@@ -27,7 +23,7 @@ static void lead_on(struct console *co, enum action a)
 	else if (a == ACTION_LEFTOVER_THROTTLES)
 		console_command_act(co, ACTION_CLEAR_LEFTOVER, "");
 	else if (a == ACTION_LEFTOVER_REPLICAS)
-		open_leftover_replicas(co);
+		console_open(co, &problem_page, leftover_replicas(co)->key);
 	else if (!entry)
 		console_view(co, &runs_list);
 	else if (a == ACTION_RUN_REPORT)
@@ -40,8 +36,6 @@ bool runs_act(struct console *co, enum action a)
 {
 	if (a < ACTION_RUN_CONFIRM_CANCEL || a > ACTION_LEFTOVER_REPLICAS)
 		return false;
-	if (console_is_frozen(co))
-		return true;
 	if (a == ACTION_RUN_CONFIRM_CANCEL)
 		runs_ask_cancel(co);
 	else if (a == ACTION_RUN_CANCEL || a == ACTION_RUN_CANCEL_ALL)
@@ -67,62 +61,82 @@ bool runs_act(struct console *co, enum action a)
 	return true;
 }
 
-static bool can_steer(const struct console *co, const struct run_entry *entry, enum action a)
-{
-	enum run_mode mode = entry->run->mode;
+/* ---- obstacles ---- */
 
-	switch (a) {
-	case ACTION_RUN_CONTINUE:
-		return entry->held == HELD_BY_NONE || mode == RUN_PAUSED || mode == RUN_STOPPING ||
-			run_awaits_confirmation(entry->run) || run_blocking_group(entry->run) ||
-			(entry->status && entry->status->has_closed_gate);
-	case ACTION_RUN_PAUSE:
-	case ACTION_RUN_STOP:
-		return entry->held != HELD_BY_NONE && mode == RUN_ACTIVE;
-	case ACTION_RUN_CANCEL_FULL:
-		return entry->status && entry->status->has_full_dir;
-	case ACTION_RUN_CANCEL:
-	case ACTION_RUN_THROTTLE:
-	case ACTION_RUN_TIMETABLE:
-	case ACTION_RUN_GIVE_WAY:
-		return entry->run->by_state[PART_WAITING] + run_count_started(entry->run) > 0;
-	case ACTION_RUN_CLOSE:
-		return entry->run->by_state[PART_WAITING] == 0 &&
-			(entry->held == HELD_BY_NONE || run_count_started(entry->run) > 0) &&
-			run_may_close(entry->run, session_cluster(co->ss), NULL);
-	default:
-		return true;
-	}
+#define NO_OPEN_RUN "This needs an open run. {Runs} for a list."
+
+static bool can_resume(const struct run_entry *entry)
+{
+	const struct run *run = entry->run;
+	/* Only the process that drives a run knows whether it waits. */
+	bool may_wait = !entry->status || entry->status->has_closed_gate;
+
+	return entry->held == HELD_BY_NONE || run->mode != RUN_ACTIVE || may_wait ||
+		run_awaits_confirmation(run) || run_blocking_group(run);
 }
 
-bool runs_key_works(const struct console *co, enum action a)
+static const char *steering_obstacle(const struct console *co, enum action a)
 {
-	const struct run_entry *entry;
-	const struct move *mv;
+	const struct run_entry *entry = runs_entry_here(co);
+	bool varies_throttle = a == ACTION_RUN_TIMETABLE || a == ACTION_RUN_GIVE_WAY;
+	struct err err = { 0 };
 
-	if (a == ACTION_RUN_COPY) /* also works during the run, where the line of keys is full */
-		return (console_where(co) & IN_REPORT) || !run_entry_is_open(runs_entry_here(co));
-	if (a < ACTION_RUN_MOVES || a > ACTION_LEFTOVER_REPLICAS)
-		return true;
-	entry = runs_entry_here(co);
-	mv = runs_move_here(co);
-	if (a == ACTION_RUN_UNDO)
-		return entry && entry->run && run_can_undo(entry->run);
-	if (a == ACTION_RUN_MOVES)
-		return run_entry_is_open(entry);
-	if (a == ACTION_RUN_OPEN || a == ACTION_RUN_REPORT)
-		return entry != NULL;
+	if (!run_entry_is_open(entry))
+		return NO_OPEN_RUN;
+	if (a == ACTION_RUN_CONTINUE && !can_resume(entry))
+		return "The run isn't paused.";
+	if (a == ACTION_RUN_PAUSE && entry->run->mode == RUN_PAUSED && !entry->has_orders)
+		return "The run is paused.";
+	if (a == ACTION_RUN_CANCEL_FULL && entry->status && !entry->status->has_full_dir &&
+		entry->run->mode == RUN_ACTIVE)
+		return "No copy of this run goes into a full log dir.";
+	if (varies_throttle && entry->run->settings.plan.throttle == 0)
+		return "{Throttle} and type a rate first.";
+	if (a == ACTION_RUN_CLOSE && !run_may_close(entry->run, session_cluster(co->ss), &err))
+		return arena_strdup(co->ar, err.text);
+	return NULL;
+}
+
+static const char *change_obstacle(const struct console *co, enum action a)
+{
+	const struct move *mv = runs_move_here(co);
+	bool sets_throttle =
+		a == ACTION_RUN_THROTTLE || a == ACTION_RUN_FASTER || a == ACTION_RUN_SLOWER;
+
 	if (runs_refusal(co))
-		return false;
-	if ((a == ACTION_RUN_TIMETABLE || a == ACTION_RUN_GIVE_WAY) &&
-		!(console_where(co) & IN_PROGRESS))
-		return false;
-	if (a == ACTION_RUN_CANCEL && screens_top(&co->st)->view->selection.n > 0)
-		return moves_totals(co->world.moves)->n_active > 0;
-	if (a == ACTION_RUN_CANCEL_ALL)
-		return moves_totals(co->world.moves)->n_active > 1;
-	if ((console_where(co) & IN_FOLLOWING) &&
-		(a == ACTION_RUN_CANCEL || (a == ACTION_RUN_THROTTLE && !entry)))
-		return mv && move_is_active(mv);
-	return run_entry_is_open(entry) && can_steer(co, entry, a);
+		return runs_refusal(co);
+	if (a == ACTION_RUN_CANCEL || a == ACTION_RUN_CANCEL_ALL)
+		return runs_cancel_obstacle(co, a == ACTION_RUN_CANCEL_ALL);
+	if (sets_throttle && mv && move_is_active(mv) && !runs_entry_here(co))
+		return NULL;
+	return steering_obstacle(co, a);
+}
+
+static const char *undo_obstacle(const struct run_entry *entry)
+{
+	if (run_entry_is_open(entry))
+		return "The run hasn't ended. Finish, cancel or close it first.";
+	if (!entry || !entry->run || !run_can_undo(entry->run))
+		return "Nothing to undo: no partition is known to have moved.";
+	return NULL;
+}
+
+const char *runs_obstacle(const struct console *co, enum action a)
+{
+	bool changes_moves = (keymap_row(a)->where == IN_STEERING) || a == ACTION_RUN_CANCEL ||
+		a == ACTION_RUN_CANCEL_ALL;
+
+	if (changes_moves)
+		return change_obstacle(co, a);
+	if (a == ACTION_RUN_UNDO)
+		return undo_obstacle(runs_entry_here(co));
+	if ((a == ACTION_RUN_REPORT || a == ACTION_RUN_AGAIN) && !runs_entry_here(co))
+		return "No run is under the cursor.";
+	if (a == ACTION_RUN_CONFIRM_CANCEL && run_count_cancellable(co->runs->form.cancel) == 0)
+		return "Nothing can be cancelled.";
+	if (a == ACTION_LEFTOVER_REPLICAS && !leftover_replicas(co))
+		return "No leftover replica is known.";
+	if (a == ACTION_SELECT_STUCK && moves_totals(co->world.moves)->by_phase[MOVE_STUCK] == 0)
+		return "No move is stuck.";
+	return NULL;
 }

@@ -6,6 +6,7 @@
 #include "ui/runs/runs.h"
 
 /* runs_cancel.c */
+const char *runs_cancel_obstacle(const struct console *co, bool wants_all);
 void runs_offer_cancel(struct console *co, bool wants_all);
 void runs_ask_cancel(struct console *co);
 

@@ -49,18 +49,12 @@ static bool send_order(struct console *co, struct run_order order)
 	return is_sent;
 }
 
-/* Returns the open run that a key applies to, or says why there is none. */
+/* Returns the open run that a key applies to, and keeps it for the answer. */
 static const struct run_entry *choose_run(struct console *co, enum run_verb verb)
 {
 	struct run_ui *ru = co->runs;
 	const struct run_entry *entry = runs_entry_here(co);
 
-	if (!runs_may_write(co))
-		return NULL;
-	if (!run_entry_is_open(entry)) {
-		console_say(co, false, "This key needs an open run. Type :runs to list the runs.");
-		return NULL;
-	}
 	str_printf(ru->subject, sizeof(ru->subject), "%s", entry->id);
 	ru->verb = verb;
 	return entry;
@@ -100,16 +94,8 @@ static bool needs_confirmation(const struct console *co, const struct run_entry 
 void runs_steer(struct console *co, enum run_verb verb)
 {
 	const struct run_entry *entry = choose_run(co, verb);
-	struct err err = { 0 };
-	const char *help;
+	const char *help = driver_text(entry, co->key_ar);
 
-	if (!entry)
-		return;
-	if (verb == ORDER_CLOSE && !run_may_close(entry->run, session_cluster(co->ss), &err)) {
-		console_say(co, true, "%s", err.text);
-		return;
-	}
-	help = driver_text(entry, co->key_ar);
 	if (verb == ORDER_CONTINUE && needs_confirmation(co, entry)) {
 		verb = co->runs->verb = ORDER_SAME_TOPICS;
 		help = arena_printf(co->key_ar, RUN_UNCONFIRMED " %s", help);
@@ -128,11 +114,6 @@ void runs_steer(struct console *co, enum run_verb verb)
 			help);
 	if (verb == ORDER_CONTINUE && entry->run->mode == RUN_ACTIVE &&
 		(entry->held != HELD_BY_NONE || run_needs_continue(entry->run))) {
-		if (entry->status && !entry->status->has_closed_gate &&
-			!run_blocking_group(entry->run)) {
-			console_say(co, false, "The run isn't paused.");
-			return;
-		}
 		help = arena_printf(co->key_ar, "%s %s",
 			run_blocking_group(entry->run) &&
 					(!entry->status || !entry->status->has_closed_gate ||
@@ -248,13 +229,11 @@ void runs_ask_throttle(struct console *co, int quarters)
 	bool is_between_dirs;
 	int64_t rate;
 
-	if (mv && move_is_active(mv) && !runs_entry_here(co) && runs_may_write(co)) {
+	if (mv && move_is_active(mv) && !runs_entry_here(co)) {
 		ask_move_throttle(co, mv, quarters);
 		return;
 	}
 	entry = choose_run(co, ORDER_THROTTLE);
-	if (!entry)
-		return;
 	is_between_dirs = (mv && move_is_active(mv) && move_is_between_dirs(mv)) ||
 		!run_has_copy(entry->run, COPY_BETWEEN_BROKERS);
 	co->runs->verb = is_between_dirs ? ORDER_DIR_THROTTLE : ORDER_THROTTLE;
@@ -297,10 +276,6 @@ void runs_ask_pacing(struct console *co, enum run_verb verb, const struct plan_s
 		: "Type groups and how far they may be behind, such as billing,audit.*=2m, or "
 		  "none. Beyond that, the run starts nothing and lowers its throttle.";
 
-	if (settings->throttle == 0) {
-		console_say(co, false, "This varies the throttle. Press t and type a rate first.");
-		return;
-	}
 	co->runs->verb = verb;
 	console_ask(co,
 		(struct ui_question){ verbs[verb].question,
@@ -324,7 +299,6 @@ void runs_steer_pacing(struct console *co, enum run_verb verb)
 {
 	const struct run_entry *entry = choose_run(co, verb);
 
-	if (entry)
-		runs_ask_pacing(co, verb, &entry->run->settings.plan,
-			driver_text(entry, co->key_ar), set_run_pacing);
+	runs_ask_pacing(co, verb, &entry->run->settings.plan, driver_text(entry, co->key_ar),
+		set_run_pacing);
 }

@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/mem.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "ui/terminal/lineedit.h"
@@ -115,6 +116,17 @@ const char *keymap_key_text(int32_t key, char out[KEYMAP_KEY_MAX])
 	return out;
 }
 
+const char *keymap_way(uint64_t where, enum action a, struct arena *ar)
+{
+	const struct action_row *row = keymap_row(a);
+	const char *end = row->keys;
+	int32_t key;
+
+	if (keymap_next_key(&end, &key) && keymap_find(where, key) == a)
+		return arena_strndup(ar, row->keys, (size_t)(end - row->keys));
+	return arena_printf(ar, ":%s", row->name);
+}
+
 const char *keymap_place(uint64_t where)
 {
 	switch (where) {
@@ -132,6 +144,9 @@ const char *keymap_place(uint64_t where)
 	case IN_ANY_GROUP: return "Groups and a group";
 	case IN_PEEKING: return "A group and a record";
 	case IN_RETAINING: return "Topics, a topic and a log dir";
+	case IN_CONFIGURING: return "Topics, a topic, its config and a log dir";
+	case IN_CONFIRMING: return "Before a change, a run or a cancel";
+	case IN_PANES: return "Panes";
 	case IN_OFFLINE: return "Rescue and a partition";
 	case IN_STEERING: return "Moves and runs";
 	case IN_REASSIGNING: return "Topics, brokers, log dirs, replicas and moves";

@@ -13,6 +13,8 @@
 
 #include "view/list/views.h"
 
+struct arena;
+
 /* Keys that are no characters. Enter, Esc, Tab and Backspace are here too, however the terminal sends them. */
 enum key {
 	KEYS_NONE = 0,
@@ -41,6 +43,9 @@ enum {
 	IN_ANY_GROUP = IN_GROUPS | IN_GROUP,
 	IN_PEEKING = IN_GROUP | IN_PEEK,
 	IN_RETAINING = IN_ANY_TOPIC | IN_DIR,
+	IN_CONFIGURING = IN_RETAINING | IN_CONFIGS,
+	IN_CONFIRMING = IN_CONFIRM | IN_START | IN_CANCEL,
+	IN_PANES = IN_ALL & ~IN_CONFIRMING,
 	IN_OFFLINE = IN_RESCUE | IN_PARTITION,
 	IN_STEERING = IN_FOLLOWING | IN_ANY_RUN,
 	IN_WRITING = IN_ALL & ~(IN_PLANNED | IN_PEEK),
@@ -78,6 +83,9 @@ bool keymap_next_key(const char **at, int32_t *key);
 /* "x", "F5", "Ctrl-X", "Space"; "This key" for one without a name. */
 enum { KEYMAP_KEY_MAX = 16 };
 const char *keymap_key_text(int32_t key, char out[KEYMAP_KEY_MAX]);
+
+/* The first key of an action, or ":name" if it has no key of its own `where`. */
+const char *keymap_way(uint64_t where, enum action a, struct arena *ar);
 
 /* The title of a place, for help and manual: "Topics". `where` is one bit, or a set that actions.def uses. */
 const char *keymap_place(uint64_t where);

@@ -4,6 +4,7 @@
 
 #include "app/audit.h"
 #include "core/change/alter_configs.h"
+#include "core/configs/retention.h"
 #include "ui/console/console.h"
 
 /* From the key until the answer. */
@@ -102,6 +103,39 @@ static void find_topics(struct console *co, struct configs_ui *ui)
 	mem_free(&marks);
 }
 
+static struct retention_limits limits_of(const struct cluster *cl, const char *topic)
+{
+	const struct topic *tp = cluster_topic_find(cl, topic);
+	struct retention_limits limits = retention_of(tp, NULL).all;
+
+	for (size_t i = 0; i < cl->n_brokers && (limits.ms < 0 || limits.bytes < 0); i++)
+		if (cl->brokers[i]->up)
+			limits = retention_of(tp, cl->brokers[i]).all;
+	return limits;
+}
+
+/* "Now: 7d, no size limit. ", or "" if that is unknown. */
+static const char *present_retention(const struct cluster *cl, const struct configs_ui *ui)
+{
+	struct retention_limits now = limits_of(cl, ui->topics->name);
+	const char *size = "";
+
+	for (size_t i = 0; i < ui->n_topics; i++) {
+		struct retention_limits other = limits_of(cl, ui->topics[i].name);
+
+		if (other.ms < 0)
+			return "";
+		if (other.ms != now.ms || other.bytes != now.bytes)
+			return "Now their retention differs. ";
+	}
+	if (now.bytes == NEVER_MS)
+		size = ", no size limit";
+	else if (now.bytes >= 0)
+		size = arena_printf(ui->ar, ", %s per partition", UNITS_BYTES(now.bytes));
+	return arena_printf(ui->ar, "Now: %s%s. ",
+		now.ms == NEVER_MS ? "no time limit" : UNITS_DUR(now.ms), size);
+}
+
 static void ask(struct console *co, const struct configs_ui *ui)
 {
 	const char *scope = ui->n_topics == 1 ? console_shortened(co, ui->topics->name, 30)
@@ -110,7 +144,10 @@ static void ask(struct console *co, const struct configs_ui *ui)
 	if (ui->action == ACTION_RETENTION)
 		console_ask(co,
 			(struct ui_question){ arena_printf(ui->ar, "Retention of %s: ", scope),
-				"a time such as 6h, or a size per partition such as 50GB",
+				arena_printf(ui->ar,
+					"%sType a time such as 6h, or a size per partition such as "
+					"50GB.",
+					present_retention(session_cluster(co->ss), ui)),
 				.answer = take_retention },
 			"");
 	else if (ui->setting)
@@ -142,8 +179,6 @@ void console_edit_configs(struct console *co, enum action a, const char *typed)
 	struct configs_ui *ui;
 	struct err err = { 0 };
 
-	if (console_is_frozen(co))
-		return;
 	if (change_running(co->world.op.change)) {
 		console_say(co, true, "Another change is still being sent. Wait until it is done.");
 		return;

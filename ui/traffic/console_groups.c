@@ -255,7 +255,7 @@ void console_reset(struct console *co, bool is_undo)
 	const char *name = group_on_view(co);
 	struct reset_ui ui = { .action = is_undo ? ACTION_UNDO_RESET : ACTION_RESET_OFFSETS };
 
-	if (!name || console_is_frozen(co))
+	if (!name)
 		return;
 	/* The reset changes the order of the rows, and the cursor must stay on its row. */
 	tablewin_move(&screens_top(&co->st)->tw, screen_table(screens_top(&co->st)), 0);

@@ -32,10 +32,8 @@ static void open_page(struct console *co, bool is_skipping)
 	struct screen *sc = screens_top(&co->st);
 	struct item it;
 
-	if (!view_item(sc->view, screen_key(sc), &it)) {
-		console_say(co, true, "Move the cursor to a partition first.");
+	if (!view_item(sc->view, screen_key(sc), &it))
 		return;
-	}
 	const struct consumer_group *gr = it.extra;
 	const struct group_partition *pa = it.of;
 
@@ -103,8 +101,6 @@ static void continue_skip(struct console *co)
 
 void console_peek(struct console *co, bool is_skipping)
 {
-	if (console_is_frozen(co))
-		return;
 	if (!is_on_view(co))
 		open_page(co, is_skipping);
 	else if (is_skipping)

@@ -46,8 +46,6 @@ void console_rescue(struct console *co)
 		.recreation = RECREATE_IF_ALONE };
 	struct view_target topic = { 0 };
 
-	if (console_is_frozen(co))
-		return;
 	if (scope.view->type == &partition_page &&
 		partition_enter_topic(scope.view, scope.view->arg, &topic))
 		rq.exact = topic.arg;

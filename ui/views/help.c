@@ -57,7 +57,9 @@ static void help_range(const struct help_sink *si, const char *title, uint64_t w
 {
 	help_title(si, title);
 	for (enum action a = first; a <= last; a++)
-		if (keymap_row(a)->where & where)
+		if (a == ACTION_ACTS && keymap_find(where, 'a') != a)
+			help_entry(si, ":actions", keymap_row(a)->help);
+		else if (keymap_row(a)->where & where)
 			help_action(si, keymap_row(a));
 }
 

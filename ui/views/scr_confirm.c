@@ -3,11 +3,22 @@
 
 #include "app/session/operate.h"
 #include "app/session/session.h"
+#include "core/run/run_list.h"
 #include "view/changes/vm_confirm.h"
 
 static void scr_confirm_open(struct view *view)
 {
-	vm_confirm_init(view->state);
+	struct vm_confirm *vm = view->state;
+
+	vm_confirm_init(vm);
+	vm->connection = view->world->runs->options.cluster;
+}
+
+void scr_confirm_toggle_command(struct view *view)
+{
+	struct vm_confirm *vm = view->state;
+
+	vm->shows_command = !vm->shows_command;
 }
 
 static void scr_confirm_close(struct view *view)

@@ -7,4 +7,6 @@
 
 extern const struct view_type scr_confirm;
 
+void scr_confirm_toggle_command(struct view *view);
+
 #endif

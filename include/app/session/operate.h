@@ -107,7 +107,8 @@ void operate_drive_rescue(struct operate *op);
 
 /* ---- operate_flow.c ---- */
 
-/* Takes order.cm, and replaces any earlier order. False: another change is being sent. */
+/* Takes order.cm, and replaces any earlier order. False: another change is being sent.
+ * The order waits until the last change is in force, and is dropped if that stays unconfirmed. */
 bool operate_begin(struct operate *op, struct change_order order);
 /* The operator has given the answers of change.findings.words. */
 void operate_confirm(struct operate *op);
@@ -120,7 +121,7 @@ bool operate_is_appraising(const struct operate *op);
 /* Afterwards the step is FLOW_CHECKED, or FLOW_IDLE after a failure. */
 static inline bool operate_is_preparing(const struct operate *op)
 {
-	return op->step == FLOW_SELECTING || op->step == FLOW_SELECTED;
+	return op->order.cm != NULL;
 }
 
 /* The last read ended at the order's timeout. */

@@ -119,13 +119,13 @@ struct command_ops {
 	const char *noun;         /* of an item: "topic" */
 	const char *done;         /* "queued" */
 	const char *done_long;    /* "queued for deletion"; optional */
-	const char *undo_keys;    /* a sentence after the result; optional */
+	const char *afterwards;   /* advice after the result, in the console; optional */
 	const char *undo_subject; /* for an undo by key: "reset of this group" */
 	uint8_t detail_columns;   /* that the page keeps for an item's `detail`; 0: 16 */
 	const char *summary[3];   /* by enum outcome_code, in place of the number of items */
 
-	/* Optional. Whether the line of keys offers the command. Called for each frame. */
-	bool (*is_offered)(const struct cluster *cl, const struct command_subject *subject);
+	/* Optional. Why the console doesn't offer the command, or NULL. Called for each frame. */
+	const char *(*unavailable)(const struct cluster *cl, const struct command_subject *subject);
 	/* Optional. Adds to what command_needs declares for every command. */
 	void (*needs)(const struct command *cm, const struct command_facts *fa,
 		enum command_phase phase, struct need_list *list);
@@ -189,6 +189,7 @@ struct command {
 	struct arena *text;  /* owns the strings of the items */
 	bool is_partly_sent; /* in the check between two requests */
 	bool is_undo;
+	uint64_t undone;         /* of an undo: the id of the change in the journal */
 	bool destroys;           /* with these items, its danger is DANGER_DESTROYS */
 	struct arena *forecasts; /* may be NULL */
 	const char *key;         /* that the console's pages name as its start; static */

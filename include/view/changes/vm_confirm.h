@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The page of a change: its findings, then its effect above the question, then its outcome. Pure.
- */
+/* The page of a change: its findings and effect above the question, then its outcome. Pure. */
 #ifndef VIEW_CHANGES_VM_CONFIRM_H
 #define VIEW_CHANGES_VM_CONFIRM_H
 
@@ -9,6 +8,8 @@
 
 struct vm_confirm {
 	struct page page;
+	const char *connection; /* the options that lead a command to this cluster */
+	bool shows_command;
 	uint64_t digest; /* of all that the page shows */
 };
 

@@ -13,6 +13,9 @@ struct run_form {
 
 	struct plan *cancel;           /* for cancel_page: the result of run_check_cancel */
 	char cancel_run[VIEW_ARG_MAX]; /* the id, if a whole run is cancelled; else "" */
+	bool cancels_all;
+
+	bool shows_command; /* both pages begin with the batch command */
 };
 
 extern const struct view_type start_page, cancel_page;

@@ -252,6 +252,8 @@ bool operate_begin(struct operate *op, struct change_order order)
 	command_free(&op->order.cm);
 	op->order = order;
 	op->unconfirmed = NULL;
+	if (op->step == FLOW_VERIFYING) /* end_verifying begins the order */
+		return true;
 	read_for_selection(op);
 	prepare(op);
 	return true;
@@ -326,7 +328,10 @@ static void end_verifying(struct operate *op)
 
 	if (n > 0)
 		op->unconfirmed = cm->ops->unconfirmed(cm, session_cluster(op->ss), n, cm->text);
-	end(op);
+	if (n == 0 && op->order.cm != NULL)
+		read_for_selection(op);
+	else
+		end(op);
 }
 
 static void verify(struct operate *op)
@@ -341,7 +346,9 @@ static void verify(struct operate *op)
 
 void operate_stop_waiting(struct operate *op)
 {
-	if (operate_is_preparing(op))
+	if (op->step == FLOW_VERIFYING && operate_is_preparing(op))
+		command_free(&op->order.cm);
+	else if (operate_is_preparing(op))
 		end(op);
 	else if (op->step == FLOW_CONFIRMED)
 		enter(op, FLOW_CHECKED);

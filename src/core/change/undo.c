@@ -77,6 +77,7 @@ struct command *command_undo(const struct command_ops *inverse, const struct rec
 	bool is_ok = true;
 
 	cm->is_undo = true;
+	cm->undone = id;
 	/* Outcomes come first. An item that has only its intent may have been sent. */
 	for (size_t i = n; is_ok && i-- > 0;)
 		if (records[i]->id == id &&

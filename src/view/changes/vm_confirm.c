@@ -10,9 +10,10 @@
 #include "core/cluster/tool_command.h"
 #include "journal_wording.h"
 #include "view/changes/appraisal_text.h"
+#include "view/changes/batch_command.h"
 #include "view/changes/finding_text.h"
 
-enum { SHORT_LIST = 6, FINDINGS_SHOWN = 4, DETAIL_COLUMNS = 16, NUMBERS_COLUMNS = 46 };
+enum { SHORT_LIST = 6, DETAIL_COLUMNS = 16, NUMBERS_COLUMNS = 46 };
 
 /* All that one page is made of. */
 struct confirm_page {
@@ -21,6 +22,7 @@ struct confirm_page {
 	const struct change *cg;
 	const struct command *cm;
 	const struct command_facts *fa;
+	const struct vm_confirm *vm;
 	struct finding_group *groups;
 	size_t n_groups;
 	struct strbuf appraisal[2]; /* consumer groups and writes */
@@ -133,35 +135,28 @@ static void put_left_out(struct confirm_page *cp)
 /* False: the item's row, a line of the appraisal or the question says the same. */
 static bool is_listed(const struct confirm_page *cp, const struct finding *fi)
 {
-	bool is_check = cp->cg->step == CHANGE_CHECKED;
-
 	if (str_same(fi->kind, "deselected"))
 		return false;
 	if (str_same(fi->kind, "many-topics"))
-		return is_check && cp->cg->read_only == NULL;
-	return (is_check && fi->severity == SEVERITY_WARNING) ||
-		!appraisal_text_covers(cp->fa->ap, fi);
+		return cp->cg->step == CHANGE_CHECKED && cp->cg->read_only == NULL;
+	return fi->severity == SEVERITY_WARNING || !appraisal_text_covers(cp->fa->ap, fi);
 }
 
-/* Returns the number of lines, which may be more than are shown above the question. */
+/* Returns the number of entries. */
 static size_t put_findings(struct confirm_page *cp, enum severity sv, const char *title)
 {
-	size_t n = 0, most = cp->cg->step == CHANGE_CHECKED ? SIZE_MAX : FINDINGS_SHOWN;
+	size_t n = 0;
 
 	for (size_t i = 0; i < cp->n_groups; i++) {
 		const struct finding *fi = cp->groups[i].first;
 
-		if (fi->severity != sv || !is_listed(cp, fi) || n++ >= most)
+		if (fi->severity != sv || !is_listed(cp, fi))
 			continue;
+		n++;
 		page_text(cp->pg, "", n == 1 ? title : NULL, CELL_NORMAL);
 		put_group(cp->pg, "", &cp->groups[i], sv, cp->cm->n_items);
 	}
-	if (n > most)
-		page_text(cp->pg, sv == SEVERITY_WARNING ? "!" : "",
-			arena_printf(cp->ar, "%zu more. Press Esc, then %s to see all.", n - most,
-				cp->cm->key),
-			CELL_DIM);
-	if (n > 0 && most == SIZE_MAX)
+	if (n > 0 && title != NULL)
 		page_gap(cp->pg);
 	return n;
 }
@@ -180,20 +175,10 @@ static void put_alert(struct confirm_page *cp, const char *title, const char *li
 	page_gap(cp->pg);
 }
 
-/* Returns the end of the title: ": 1 error, 2 warnings". */
-static const char *put_check(struct confirm_page *cp)
+static void put_next_step(struct confirm_page *cp, size_t errors)
 {
 	const struct change *cg = cp->cg;
-	size_t errors, warnings;
 
-	put_alert(cp, "NOT SENT", cg->refused);
-	put_alert(cp,
-		arena_strdup(cp->ar,
-			UNSENT(.event = arena_printf(
-				       cp->ar, "CHANGED since you pressed %s", cp->cm->key))),
-		cg->difference.s);
-	errors = put_findings(cp, SEVERITY_ERROR, "ERRORS");
-	warnings = put_findings(cp, SEVERITY_WARNING, "WARNINGS");
 	if (cg->read_only != NULL)
 		put(cp, CELL_WRONG, "Nothing can be sent in read-only mode.");
 	else if (cg->offers_fallback)
@@ -208,7 +193,30 @@ static const char *put_check(struct confirm_page *cp)
 			"Nothing has been sent yet. Press Enter to %s, or Esc to cancel.",
 			cg->findings.words.answer != NULL ? "continue" : "send it");
 	page_gap(cp->pg);
+}
+
+/* Returns the end of the title: ": 1 error, 2 warnings". */
+static const char *put_check(struct confirm_page *cp)
+{
+	const struct change *cg = cp->cg;
+	bool asks = cg->step == CHANGE_CONFIRMING;
+	size_t errors, warnings;
+
+	put_alert(cp, "NOT SENT", cg->refused);
+	put_alert(cp,
+		arena_strdup(cp->ar,
+			UNSENT(.event = arena_printf(
+				       cp->ar, "CHANGED since you pressed %s", cp->cm->key))),
+		cg->difference.s);
+	errors = put_findings(cp, SEVERITY_ERROR, "ERRORS");
+	warnings = put_findings(cp, SEVERITY_WARNING, "WARNINGS");
+	if (!asks)
+		put_next_step(cp, errors);
 	cp->pg->tb.title_style = errors > 0 ? CELL_WRONG : CELL_NORMAL;
+	if (asks && warnings == 0)
+		return "?";
+	if (asks)
+		return arena_printf(cp->ar, "? %s", str_counted(cp->ar, warnings, "warning"));
 	return arena_printf(cp->ar, "%s%s%s%s", errors + warnings > 0 ? ": " : "",
 		errors > 0 ? str_counted(cp->ar, errors, "error") : "",
 		errors > 0 && warnings > 0 ? ", " : "",
@@ -222,6 +230,7 @@ static void put_resets(struct confirm_page *cp)
 
 	if (advice->n == 0)
 		return;
+	page_gap(cp->pg);
 	tool_put_server(&server, cp->fa->cl, BROKER_NONE);
 	put(cp, CELL_NORMAL, "%s", advice->when);
 	for (size_t i = 0; i < advice->n; i++)
@@ -237,7 +246,6 @@ static void put_resets(struct confirm_page *cp)
 static void put_effect(struct confirm_page *cp)
 {
 	const struct command *cm = cp->cm;
-	bool asks = cp->cg->step == CHANGE_CONFIRMING;
 
 	if (cm->n_items > 0 && cm->n_items <= SHORT_LIST && *cm->items[0].name != '\0') {
 		put_items(cp);
@@ -247,16 +255,11 @@ static void put_effect(struct confirm_page *cp)
 		put_totals(cp);
 	page_text(cp->pg, "", cp->cg->findings.words.how, CELL_NORMAL);
 	for (size_t i = 0; i < 2; i++)
-		if (asks || !cp->warns[i]) /* the check lists all warnings together */
-			page_text(cp->pg, cp->warns[i] ? "!" : "", cp->appraisal[i].s,
-				cp->warns[i] ? CELL_BUSY : CELL_NORMAL);
-	if (asks)
-		put_findings(cp, SEVERITY_WARNING, NULL);
+		if (!cp->warns[i]) /* the warnings are listed together */
+			page_text(cp->pg, "", cp->appraisal[i].s, CELL_NORMAL);
 	put_left_out(cp);
 	put_findings(cp, SEVERITY_INFO, NULL);
-	page_text(cp->pg, "", asks ? cp->cg->findings.words.warning : NULL, CELL_WRONG);
-	if (!asks)
-		put_resets(cp);
+	put_resets(cp);
 	if (cm->n_items <= SHORT_LIST)
 		return;
 	page_gap(cp->pg);
@@ -321,6 +324,8 @@ static void put_progress(struct confirm_page *cp)
 	if (cp->cg->stopped != NULL)
 		put(cp, CELL_WRONG, "Stopped: %s.", cp->cg->stopped);
 	put_left_out(cp);
+	if (sum.n[ITEM_DONE] > 0)
+		put_resets(cp);
 	page_gap(cp->pg);
 	for (enum item_state state = 0; state <= ITEM_PENDING; state++)
 		for (size_t i = 0; i < n; i++)
@@ -338,7 +343,9 @@ static void put_page(struct confirm_page *cp)
 	cp->groups = finding_groups(cg->findings.v, cg->findings.n, &cp->n_groups);
 	cp->pg->tb.title_style = CELL_NORMAL;
 	if (change_is_open(cg)) {
-		end = cg->step == CHANGE_CHECKED ? put_check(cp) : "?";
+		if (cp->vm->shows_command)
+			batch_command_of_change(cp->pg, cg, cp->fa->cl, cp->vm->connection);
+		end = put_check(cp);
 		put_effect(cp);
 	} else {
 		put_progress(cp);
@@ -355,7 +362,8 @@ static uint64_t digest_of(const struct confirm_page *cp)
 	const char *texts[] = { cg->difference.s, cg->refused, cg->stopped, cg->read_only,
 		cp->fa->cl->cluster_id, cp->appraisal[0].s, cp->appraisal[1].s };
 	uint64_t numbers[] = { cg->step, cg->offers_fallback, cg->findings.digest,
-		cp->cm->n_left_out, cp->fa->cl->n_partitions, (uint64_t)cp->pg->width };
+		cp->cm->n_left_out, cp->fa->cl->n_partitions, (uint64_t)cp->pg->width,
+		cp->vm->shows_command };
 	uint64_t hash = hash_bytes(HASH_START, numbers, sizeof(numbers));
 
 	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++)
@@ -370,7 +378,7 @@ static uint64_t digest_of(const struct confirm_page *cp)
 bool vm_confirm_update(
 	struct vm_confirm *vm, const struct change *cg, const struct command_facts *fa, mono_ms now)
 {
-	struct confirm_page cp = { &vm->page, vm->page.text, cg, cg->cm, .fa = fa };
+	struct confirm_page cp = { &vm->page, vm->page.text, cg, cg->cm, .fa = fa, .vm = vm };
 	uint64_t before = vm->digest;
 
 	strbuf_init(&cp.appraisal[0]);

@@ -341,6 +341,17 @@ const struct deletion *deletion_by_key(const struct deletions *all, const char *
 	return NULL;
 }
 
+static void put_marker_note(struct view *view, const struct deletion *dl)
+{
+	if (deletion_state_is_end(dl->state) || !behaviour_of(view->cl)->has_znodes)
+		return;
+	page_gap(&view->page);
+	page_text(&view->page, "NOTE",
+		"Don't remove the deletion marker in /admin/delete_topics. That doesn't cancel the "
+		"deletion, and after the next controller election the topic comes back empty.",
+		CELL_DIM);
+}
+
 static void describe(struct view *view)
 {
 	char topic[DELETION_TOPIC_MAX];
@@ -365,6 +376,7 @@ static void describe(struct view *view)
 				put_replica(view, &dl->replicas[i]);
 	} else {
 		put_page(view, dl);
+		put_marker_note(view, dl);
 	}
 }
 

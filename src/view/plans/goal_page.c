@@ -190,6 +190,28 @@ static void put_first_row(struct view *view, const struct plan_form *form)
 		page_gap(pg);
 }
 
+static void keep_matching_rows(struct view *view)
+{
+	struct page *pg = &view->page;
+	size_t n = 0;
+
+	for (size_t i = 0; i < pg->n_rows; i++) {
+		const char *text =
+			arena_printf(pg->text, "%s %s", pg->rows[i].label, pg->rows[i].text);
+		bool matches = true;
+
+		for (size_t k = 0; k < view->qu.n_words; k++) {
+			bool has_word = str_casefind(text, view->qu.words[k].text);
+
+			matches &= has_word != view->qu.words[k].negated;
+		}
+		if (matches)
+			pg->rows[n++] = pg->rows[i];
+	}
+	pg->n_rows = n;
+	view_empty(view, "No goal matches /%s/.", view->qu.text);
+}
+
 static void describe(struct view *view)
 {
 	const struct plan_form *form = view->world->form;
@@ -214,6 +236,7 @@ static void describe(struct view *view)
 			view_so_far(view, form->drafts.n, !form->drafts_error.code, "draft"),
 			view_counted(view, count_runs(view), "run")),
 		form->drafts.n > 0 ? CELL_BUSY : CELL_NORMAL);
+	keep_matching_rows(view);
 }
 
 const struct view_type goal_page = { MENU_PAGE, .is_dense = true, .describe = describe };

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What a cancel would do, above its confirmation. */
+#include "view/changes/batch_command.h"
 #include "view/runs/run_views.h"
 
 enum { PARTITIONS_SHOWN = 200 };
@@ -81,6 +82,8 @@ static void describe(struct view *view)
 	if (n > 0 && n < form->cancel->n)
 		view_line(view, CELL_WRONG, "%s can't be cancelled, and will keep moving.",
 			view_counted(view, form->cancel->n - n, "other partition"));
+	if (form->shows_command)
+		batch_command_of_cancel(view);
 	run_put_findings(&view->page, form->cancel);
 	put_partitions(view, form->cancel, true);
 	if (n == 0)

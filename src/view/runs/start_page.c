@@ -3,6 +3,7 @@
 #include "core/reassign/plan_outage.h"
 #include "core/run/run_check.h"
 #include "core/run/run_counts.h"
+#include "view/changes/batch_command.h"
 #include "view/plans/forecast_text.h"
 #include "view/plans/plan_form.h"
 #include "view/runs/run_views.h"
@@ -103,6 +104,8 @@ static void describe(struct view *view)
 
 	plan_describe_step(view, 4);
 	put_verdict(view);
+	if (view->world->run_form->shows_command)
+		batch_command_of_start(view);
 	run_put_findings(pg, view->world->run_form->findings);
 	if (has_copies || has_dirs) {
 		page_printf(pg, "THROTTLE", rate > 0 ? CELL_NORMAL : CELL_DEGRADED,

@@ -109,10 +109,12 @@ static void select_partitions(
 		select_topic(cm, fa->cl, fa->cl->topics[i], false);
 }
 
-static bool is_offered(const struct cluster *cl, const struct command_subject *subject)
+static const char *unavailable(const struct cluster *cl, const struct command_subject *subject)
 {
-	return topic_count(subject->topic ? &subject->topic->counts : &cl->totals,
-		       PT_NOT_PREFERRED) > 0;
+	if (topic_count(subject->topic ? &subject->topic->counts : &cl->totals, PT_NOT_PREFERRED) >
+		0)
+		return NULL;
+	return "All leaders are the preferred ones.";
 }
 
 /* NULL: the partition no longer exists, or it prefers another broker than when it was selected. */
@@ -217,7 +219,7 @@ const struct command_ops command_elect_leaders = {
 	.view = "topics",
 	.noun = "leader",
 	.done = "elected",
-	.is_offered = is_offered,
+	.unavailable = unavailable,
 	.select = select_partitions,
 	.check = check,
 	.words = words,

@@ -382,6 +382,7 @@ const struct command_ops command_reset_offsets = {
 	.view = "groups",
 	.noun = "offset",
 	.done = "reset",
+	.afterwards = "Start the consumers again.",
 	.undo_subject = "reset of this group",
 	.detail_columns = 44,
 	.reads_again = true,

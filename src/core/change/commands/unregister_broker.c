@@ -19,11 +19,15 @@ static const struct endpoint *own_address(const struct cluster *cl, const struct
 	return own;
 }
 
-static bool is_offered(const struct cluster *cl, const struct command_subject *subject)
+static const char *unavailable(const struct cluster *cl, const struct command_subject *subject)
 {
 	const struct broker *br = cluster_broker_find(cl, typed_number(subject->name, SIZE_MAX));
 
-	return behaviour_of(cl)->keeps_registrations && br != NULL && !br->up;
+	if (!behaviour_of(cl)->keeps_registrations)
+		return "Only KRaft keeps stopped brokers registered.";
+	if (br == NULL || br->up)
+		return "The broker is running.";
+	return NULL;
 }
 
 /* The subject is a broker id, which the cluster may not have. */
@@ -245,7 +249,7 @@ const struct command_ops command_unregister_broker = {
 	.view = "brokers",
 	.noun = "broker",
 	.done = "unregistered",
-	.is_offered = is_offered,
+	.unavailable = unavailable,
 	.select = select_broker,
 	.check = check,
 	.words = words,

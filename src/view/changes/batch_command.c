@@ -1,0 +1,403 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Derives a batch command from the items of a change, so that it selects exactly those. */
+#include "view/changes/batch_command.h"
+
+#include <string.h>
+
+#include "base/map.h"
+#include "core/change/record.h"
+#include "core/change/rescue.h"
+#include "core/change/reset_offsets.h"
+#include "core/pattern/pattern.h"
+#include "view/list/advice.h"
+#include "view/plans/plan_form.h"
+#include "view/runs/run_views.h"
+
+#define INDENT "    "
+
+/* A command that is being written into the rows of a page. */
+struct shell_writer {
+	struct page *pg;
+	struct arena *ar;
+	const char *connection;
+	const char *row; /* not on the page yet */
+	const struct cluster *cl;
+	const struct change *cg;
+};
+
+/* ---- words and rows ---- */
+
+static size_t room(const struct shell_writer *wr)
+{
+	size_t used = strlen(wr->row) + strlen(" \\");
+
+	return used < page_columns(wr->pg) ? page_columns(wr->pg) - used : 0;
+}
+
+static void continue_row(struct shell_writer *wr)
+{
+	page_row(wr->pg, "", "", arena_printf(wr->ar, "%s \\", wr->row), CELL_HEADING);
+	wr->row = INDENT;
+}
+
+/* The words stay in one row. */
+__attribute__((format(printf, 2, 3))) static void put(struct shell_writer *wr, const char *fmt, ...)
+{
+	va_list ap;
+
+	va_start(ap, fmt);
+	const char *words = arena_vprintf(wr->ar, fmt, ap);
+
+	va_end(ap);
+	if (strlen(words) >= room(wr))
+		continue_row(wr);
+	wr->row = arena_printf(wr->ar, "%s %s", wr->row, words);
+}
+
+/* Nothing if `value` is NULL. */
+static void put_option(struct shell_writer *wr, const char *name, const char *value)
+{
+	SCOPED_STRBUF(quoted);
+
+	if (!value)
+		return;
+	strbuf_put_shell(&quoted, value);
+	put(wr, "%s %s", name, quoted.s);
+}
+
+/* Each of the options is quoted, and follows a blank. */
+static void put_options(struct shell_writer *wr, const char *options)
+{
+	bool is_quoted = false;
+	const char *start = options;
+
+	for (const char *at = options; *at; at++) {
+		if (*at == '\\' && !is_quoted)
+			at++;
+		else if (*at == '\'')
+			is_quoted = !is_quoted;
+		if (at[1] && (is_quoted || !str_starts(at + 1, " --")))
+			continue;
+		put(wr, "%.*s", (int)(at - start), start + 1);
+		start = at + 1;
+	}
+}
+
+static void begin(struct shell_writer *wr, const char *command)
+{
+	wr->row = arena_printf(wr->ar, "kafops %s", command);
+	put_options(wr, wr->connection);
+}
+
+static void end(struct shell_writer *wr)
+{
+	put(wr, "--operate --execute");
+	page_row(wr->pg, "", "", wr->row, CELL_HEADING);
+}
+
+static void remark(struct shell_writer *wr, const char *text)
+{
+	page_text(wr->pg, "", text, CELL_DEGRADED);
+}
+
+/* ---- topics ---- */
+
+/* A pattern ignores blanks, so it can continue in the next row. */
+static void put_pattern(struct shell_writer *wr, const char *pattern)
+{
+	bool fits = strlen(INDENT " --topic '' \\") + strlen(pattern) <= page_columns(wr->pg);
+
+	if (fits || strpbrk(pattern, "\"$`!") || strstr(pattern, "\\\\")) {
+		put_option(wr, "--topic", pattern);
+		return;
+	}
+	put(wr, "--topic \"");
+	while (strlen(pattern) >= room(wr)) {
+		const char *comma = memrchr(pattern, ',', room(wr));
+		size_t n = str_same(wr->row, INDENT) ? room(wr) : 0;
+
+		if (comma)
+			n = (size_t)(comma - pattern) + 1;
+		wr->row = arena_printf(wr->ar, "%s%.*s", wr->row, (int)n, pattern);
+		pattern += n;
+		continue_row(wr);
+	}
+	wr->row = arena_printf(wr->ar, "%s%s\"", wr->row, pattern);
+}
+
+/* As a pattern, "a.b" also matches "a_b". */
+static bool matches_only_itself(const struct cluster *cl, const char *topic)
+{
+	struct pattern *pattern = pattern_new(topic, NULL);
+	bool is_exact = pattern_matches(pattern, topic);
+
+	for (size_t i = 0; is_exact && i < cl->n_topics; i++)
+		if (!str_same(cl->topics[i]->name, topic))
+			is_exact = !pattern_matches(pattern, cl->topics[i]->name);
+	pattern_free(&pattern);
+	return is_exact;
+}
+
+/* Returns the number of topics. A guarded topic must be given by its plain name. */
+static size_t put_topics(struct shell_writer *wr, const struct command_item *items, size_t n)
+{
+	SCOPED_STRBUF(pattern);
+	size_t n_topics = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		if (i > 0 && str_same(items[i].topic, items[i - 1].topic))
+			continue;
+		pattern_add_topic(&pattern, items[i].topic);
+		n_topics++;
+	}
+	if (n_topics == 1 && matches_only_itself(wr->cl, items->topic))
+		put_pattern(wr, items->topic);
+	else
+		put_pattern(wr, pattern.s);
+	return n_topics;
+}
+
+static void put_partitions(struct shell_writer *wr, const struct command_item *items, size_t n)
+{
+	const struct topic *tp = cluster_topic_find(wr->cl, items->topic);
+	SCOPED_STRBUF(list);
+
+	put_topics(wr, items, n);
+	for (size_t i = 0; i < n; i++)
+		strbuf_printf(&list, "%s%d", i > 0 ? "," : "", items[i].partition);
+	if (!tp || n < tp->n_parts)
+		put_option(wr, "--partition", list.s);
+	put(wr, "--expect-partitions %zu", n);
+}
+
+/* ---- the options of each change ---- */
+
+static void put_counted_topics(struct shell_writer *wr, const struct command_item *items, size_t n)
+{
+	size_t n_topics = put_topics(wr, items, n);
+
+	put(wr, "--expect-count %zu", n_topics);
+}
+
+static void put_election(struct shell_writer *wr, const struct command_item *items, size_t n)
+{
+	put_topics(wr, items, n);
+}
+
+static void put_leftover(struct shell_writer *wr, const struct command_item *items, size_t n)
+{
+	put(wr, "--clear-leftover");
+}
+
+static void put_broker(struct shell_writer *wr, const struct command_item *items, size_t n)
+{
+	put(wr, "%d", items->retired->id);
+}
+
+static void put_total(struct shell_writer *wr, const struct command_item *items, size_t n)
+{
+	put_topics(wr, items, n);
+	put(wr, "--total %d", items[n - 1].partition + 1);
+}
+
+static void put_rescue(struct shell_writer *wr, const struct command_item *items, size_t n)
+{
+	put_partitions(wr, items, n);
+	put(wr, "--accept-data-loss");
+	if (items->rescue->is_recreation)
+		put(wr, "--recreate-empty");
+}
+
+/* All topics get the same value of a setting. */
+static void put_configs(struct shell_writer *wr, const struct command_item *items, size_t n)
+{
+	struct map *seen = map_new();
+	SCOPED_STRBUF(added);
+	SCOPED_STRBUF(deleted);
+
+	for (const struct command_item *it = items; it < items + n; it++) {
+		struct strbuf *list = it->after ? &added : &deleted;
+
+		if (map_set(seen, it->setting, seen))
+			continue;
+		strbuf_printf(list, "%s%s", list->len > 0 ? "," : "", it->setting);
+		if (it->after)
+			strbuf_printf(list, strchr(it->after, ',') ? "=[%s]" : "=%s", it->after);
+	}
+	map_free(&seen, NULL);
+	put_counted_topics(wr, items, n);
+	if (added.len > 0)
+		put_option(wr, "--add-config", added.s);
+	if (deleted.len > 0)
+		put_option(wr, "--delete-config", deleted.s);
+}
+
+static void put_reset(struct shell_writer *wr, const struct command_item *items, size_t n)
+{
+	static const char *const targets[] = { [RESET_EARLIEST] = "--to-earliest",
+		[RESET_LATEST] = "--to-latest",
+		[RESET_OFFSET] = "--to-offset",
+		[RESET_SHIFT] = "--shift-by",
+		[RESET_TIME] = "--to-datetime",
+		[RESET_SKIP_RECORD] = "--skip-record",
+		[RESET_CURRENT] = "--to-current",
+		[RESET_DELETE] = "--delete-offsets" };
+	const struct reset *reset = wr->cg->cm->scope.reset;
+	struct reset_target target = reset->target;
+
+	put_option(wr, "--group", reset->group);
+	put_partitions(wr, items, n);
+	if (target.kind == RESET_OFFSET || target.kind == RESET_SHIFT)
+		put(wr, "%s %lld", targets[target.kind], (long long)target.n);
+	else if (target.kind == RESET_TIME)
+		put(wr, "%s %s", targets[target.kind], UNITS_RFC3339((wall_ms){ target.n }));
+	else
+		put(wr, "%s", targets[target.kind]);
+	if (target.kind == RESET_SKIP_RECORD)
+		put(wr, "--isolation-level read_%scommitted",
+			reset->isolation == READ_COMMITTED ? "" : "un");
+}
+
+static void put_undo(struct shell_writer *wr, const struct command_item *items, size_t n)
+{
+	char id[RECORD_ID_MAX];
+	size_t n_topics = 1;
+
+	for (size_t i = 1; i < n; i++)
+		n_topics += !str_same(items[i].topic, items[i - 1].topic);
+	put(wr, "--undo %s", record_id_text(id, wr->cg->cm->undone));
+	if (items->consumer_group)
+		put(wr, "--expect-partitions %zu", n);
+	else
+		put(wr, "--expect-count %zu", n_topics);
+}
+
+static const struct batch_form {
+	const struct command_ops *ops;
+	const char *command;
+	void (*put)(struct shell_writer *wr, const struct command_item *items, size_t n);
+	bool is_per_topic; /* --partition would apply to each topic */
+	bool expects_cluster;
+	const char *remark;
+} forms[] = {
+	{ &command_delete_topics, "delete", put_counted_topics, .expects_cluster = true },
+	{ &command_alter_configs, "configs", put_configs, .expects_cluster = true },
+	{ &command_add_partitions, "add-partitions", .put = put_total },
+	{ &command_unregister_broker, "unregister", .put = put_broker },
+	{ &command_reset_offsets, "reset-offsets", put_reset, .is_per_topic = true },
+	{ &command_rescue, "rescue", put_rescue, .is_per_topic = true },
+	{ &command_elect_leaders, "elect", put_election,
+		.remark = "The command covers all partitions of its topics." },
+	{ &command_clear_throttles, "throttles", put_leftover,
+		.remark = "The command removes all leftover throttles, also unselected ones." },
+};
+
+/* Returns the number of items that the command covers. */
+static size_t put_command(struct shell_writer *wr, const struct batch_form *form, size_t first)
+{
+	const struct command *cm = wr->cg->cm;
+	const struct command_item *items = cm->items + first;
+	bool is_per_topic = form->is_per_topic && !cm->is_undo;
+	size_t n = 1;
+
+	while (first + n < cm->n_items && (!is_per_topic || str_same(items[n].topic, items->topic)))
+		n++;
+	begin(wr, form->command);
+	if (cm->is_undo)
+		put_undo(wr, items, n);
+	else
+		form->put(wr, items, n);
+	if (form->expects_cluster)
+		put_option(wr, "--expect-cluster", wr->cg->findings.words.cluster);
+	end(wr);
+	return n;
+}
+
+void batch_command_of_change(
+	struct page *pg, const struct change *cg, const struct cluster *cl, const char *connection)
+{
+	struct shell_writer wr = {
+		.pg = pg, .ar = pg->text, .connection = connection, .cl = cl, .cg = cg
+	};
+	const struct batch_form *form = NULL;
+
+	for (size_t i = 0; i < sizeof(forms) / sizeof(*forms); i++)
+		if (forms[i].ops == cg->cm->ops)
+			form = &forms[i];
+	if (!form) {
+		remark(&wr, "No batch command makes this change.");
+	} else if (cg->cm->n_items == 0) {
+		remark(&wr, "A batch command would have nothing to change.");
+	} else {
+		for (size_t i = 0; i < cg->cm->n_items;)
+			i += put_command(&wr, form, i);
+		remark(&wr, form->remark);
+	}
+	page_gap(pg);
+}
+
+/* ---- runs ---- */
+
+static struct shell_writer writer_of_runs(struct view *view)
+{
+	struct run_options options = view->world->runs->options;
+	struct arena *ar = view->page.text;
+
+	return (struct shell_writer){ .pg = &view->page,
+		.ar = ar,
+		.connection = arena_printf(ar, "%s%s", options.cluster, options.folder) };
+}
+
+static void put_rate(struct shell_writer *wr, const char *name, int64_t rate)
+{
+	if (rate > 0)
+		put(wr, "%s %lld", name, (long long)rate);
+	else
+		put(wr, "%s none", name);
+}
+
+void batch_command_of_start(struct view *view)
+{
+	const struct plan_form *plan = view->world->form;
+	const struct run_form *form = view->world->run_form;
+	const struct plan_settings *settings = &form->run->settings.plan;
+	struct shell_writer wr = writer_of_runs(view);
+
+	begin(&wr, "reassign");
+	put_option(&wr, "--reassignment-json-file", plan->is_saved ? plan->path : "FILE");
+	put_rate(&wr, "--throttle", settings->throttle);
+	if (settings->dir_throttle != settings->throttle || plan_names_dirs(plan->ed->plan))
+		put_rate(&wr, "--replica-alter-log-dirs-throttle", settings->dir_throttle);
+	put_option(&wr, "--timetable", settings->timetable);
+	put_option(&wr, "--give-way", settings->give_way);
+	put_option(&wr, "--accept", settings->accept);
+	if (settings->fill_percent > 0)
+		put(&wr, "--max-fill %d", settings->fill_percent);
+	if (settings->reuses_old_copies)
+		put(&wr, "--reuse-old-copies");
+	if (form->is_additional)
+		put(&wr, "--additional");
+	put(&wr, "--expect-partitions %zu", form->run->n_parts);
+	end(&wr);
+	if (!plan->is_saved)
+		remark(&wr, view_advice(view, "{Save} to save the plan as FILE."));
+	page_gap(wr.pg);
+}
+
+void batch_command_of_cancel(struct view *view)
+{
+	const struct run_form *form = view->world->run_form;
+	struct shell_writer wr = writer_of_runs(view);
+
+	begin(&wr, "reassign");
+	if (form->cancel_run[0])
+		put_option(&wr, "--cancel", form->cancel_run);
+	else if (form->cancels_all)
+		put(&wr, "--cancel --expect-partitions %zu", form->cancel->n);
+	else
+		put(&wr, "--cancel --reassignment-json-file FILE");
+	end(&wr);
+	if (!form->cancel_run[0] && !form->cancels_all)
+		remark(&wr, "FILE is a plan with only these partitions.");
+	page_gap(wr.pg);
+}

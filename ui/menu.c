@@ -1,0 +1,280 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Lists the rows of the key table that have a label, and lets the operator choose one. */
+#include "ui/menu.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "ui/obstacle.h"
+#include "ui/terminal/canvas.h"
+#include "ui/terminal/layout.h"
+#include "ui/terminal/term.h"
+
+enum {
+	VERB_X = 2,
+	KEY_X = VERB_X + 25,
+	NOTE_X = KEY_X + 7,
+	HELP_COLUMNS = 61,
+	PAGE_ROWS = 10,
+	UNCOVERED_LINES = 4
+};
+
+/* In the order of the menu. */
+enum match { MATCH_WHOLE, MATCH_START, MATCH_WORDS, MATCH_HELP, MATCH_NONE };
+
+/* ---- the entries ---- */
+
+static bool has_words(const char *text, const char *typed, struct arena *ar)
+{
+	for (char *rest = arena_strdup(ar, typed); rest;) {
+		const char *word = strsep(&rest, " ");
+
+		if (*word && !str_casefind(text, word))
+			return false;
+	}
+	return true;
+}
+
+static enum match match_of(const struct action_row *row, const char *typed, struct arena *ar)
+{
+	if (strcasecmp(row->label, typed) == 0)
+		return MATCH_WHOLE;
+	if (strncasecmp(row->label, typed, strlen(typed)) == 0)
+		return MATCH_START;
+	if (has_words(arena_printf(ar, "%s %s", row->label, row->name), typed, ar))
+		return MATCH_WORDS;
+	return has_words(row->help, typed, ar) ? MATCH_HELP : MATCH_NONE;
+}
+
+static bool is_tab(enum action a)
+{
+	for (size_t i = 0; tab_at(i); i++)
+		if (tab_at(i)->action == a)
+			return true;
+	return false;
+}
+
+/* Line 2 has the tabs, so only a search lists them. */
+static void add_matches(const struct console *co, enum match match, struct menu *menu)
+{
+	const char *typed = co->pr.le.text;
+	struct menu_entry blocked[ACTION_COUNT];
+	size_t n_blocked = 0;
+
+	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++) {
+		const struct action_row *row = keymap_row(a);
+		bool is_listed =
+			(row->where & console_where(co)) && *row->label && (*typed || !is_tab(a));
+
+		if (!is_listed || match_of(row, typed, co->ar) != match)
+			continue;
+		struct menu_entry entry = { .action = a, .obstacle = action_obstacle(co, a) };
+
+		if (entry.obstacle)
+			blocked[n_blocked++] = entry;
+		else
+			menu->v[menu->n++] = entry;
+	}
+	for (size_t i = 0; i < n_blocked; i++)
+		menu->v[menu->n++] = blocked[i];
+}
+
+void menu_list(const struct console *co, struct menu *menu)
+{
+	menu->n = menu->cursor = 0;
+	for (enum match match = 0; match < MATCH_HELP; match++)
+		add_matches(co, match, menu);
+	if (menu->n == 0)
+		add_matches(co, MATCH_HELP, menu);
+	for (size_t i = 0; i < menu->n; i++)
+		if (menu->v[i].action == co->menu_cursor)
+			menu->cursor = i;
+}
+
+/* ---- keys ---- */
+
+/* The cursor stays on its action when the cluster changes the order. */
+static void move_cursor(struct console *co, long by)
+{
+	struct menu menu;
+
+	menu_list(co, &menu);
+	long to = (long)menu.cursor + by;
+
+	if (to >= (long)menu.n)
+		to = (long)menu.n - 1;
+	if (menu.n > 0)
+		co->menu_cursor = menu.v[to < 0 ? 0 : to].action;
+}
+
+static void reset_cursor(struct console *co)
+{
+	co->menu_cursor = ACTION_NONE;
+	move_cursor(co, 0);
+}
+
+void menu_open(struct console *co)
+{
+	struct screen *sc = screens_top(&co->st);
+
+	tablewin_move(&sc->tw, screen_table(sc), 0); /* from now on, the cursor follows its row */
+	str_printf(co->menu_row, sizeof(co->menu_row), "%s", screen_key(sc));
+	prompt_open(&co->pr, PROMPT_MENU, "");
+	reset_cursor(co);
+}
+
+static bool needs_argument(enum action a)
+{
+	return a == ACTION_TOPIC || a == ACTION_MARKS_SAVE || a == ACTION_MARKS_LOAD;
+}
+
+static enum action choose(struct console *co)
+{
+	enum action chosen = co->menu_cursor;
+	bool has_same_row = strncmp(co->menu_row, screen_key(screens_top(&co->st)),
+				    sizeof(co->menu_row) - 1) == 0;
+
+	if (chosen == ACTION_NONE)
+		return ACTION_NONE;
+	prompt_close(&co->pr, false);
+	if (!has_same_row && co->menu_row[0]) {
+		console_say(co, true, "The row is no longer listed. Nothing was done.");
+		return ACTION_NONE;
+	}
+	if (!needs_argument(chosen) || action_obstacle(co, chosen))
+		return chosen;
+	prompt_open(&co->pr, PROMPT_COMMAND, arena_printf(co->ar, "%s ", keymap_row(chosen)->name));
+	return ACTION_NONE;
+}
+
+static long rows_of_key(int32_t key)
+{
+	if (key == KEYS_DOWN || key == KEYS_TAB || key == KEYS_WHEEL_DOWN)
+		return 1;
+	if (key == KEYS_UP || key == KEYS_WHEEL_UP)
+		return -1;
+	if (key == KEYS_PGDN)
+		return PAGE_ROWS;
+	return key == KEYS_PGUP ? -PAGE_ROWS : 0;
+}
+
+enum action menu_key(struct console *co, const struct term_event *ev)
+{
+	if (rows_of_key(ev->key) != 0) {
+		move_cursor(co, rows_of_key(ev->key));
+		return ACTION_NONE;
+	}
+	if (co->menu_cursor == ACTION_GO_ON && console_refuse_paste(co, ev))
+		return ACTION_NONE;
+	enum prompt_result result = console_prompt_edit(co, ev);
+
+	if (result == PROMPT_ACCEPTED)
+		return choose(co);
+	if (result == PROMPT_CANCELLED)
+		prompt_close(&co->pr, false);
+	if (result == PROMPT_EDITED)
+		reset_cursor(co);
+	return ACTION_NONE;
+}
+
+/* ---- painting ---- */
+
+/* The menu may cover the row, so its title names the row. NULL: the page as a whole. */
+static const char *subject_of(const struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st);
+	const struct table *tb = screen_table(sc);
+	struct row row = { .mark = ' ' };
+
+	if (console_count_selected(co) > 0)
+		return str_counted(co->ar, console_count_selected(co),
+			sc->type == &topic_list ? "selected topic" : "selected row");
+	if (!sc->type->fields || sc->tw.row >= tb->n_rows)
+		return NULL;
+	if (sc->type->place) {
+		struct row_places rows = selection_places(sc->view, screen_key(sc), co->ar);
+
+		if (rows.n > 0)
+			return arena_printf(co->ar, "%s %d", rows.v->topic, rows.v->partition);
+	}
+	if (sc->type == &dir_list)
+		return screen_key(sc);
+	tb->fill(tb, sc->tw.row, &row, co->ar);
+	if (!sc->type->noun || !row.cells[0].text)
+		return row.cells[0].text;
+	return arena_printf(co->ar, "%s %s", sc->type->noun, row.cells[0].text);
+}
+
+static void paint_rule(const struct console *co, const struct menu *menu, int y, int width)
+{
+	const char *subject = subject_of(co);
+	const char *title =
+		subject ? arena_printf(co->ar, " Actions for %s ", subject) : " Actions ";
+	const char *count = arena_printf(co->ar, " %zu of %zu ", menu->cursor + 1, menu->n);
+	int count_x = width - 1 - canvas_columns(count);
+
+	canvas_hline(0, y, width);
+	canvas_put(1, y, canvas_columns(title) < count_x ? canvas_columns(title) : count_x - 1,
+		STYLE_PLACE, title);
+	if (menu->n > 0)
+		canvas_put(count_x, y, canvas_columns(count), STYLE_DIM, count);
+}
+
+static const char *note_of(const struct menu_entry *entry)
+{
+	return entry->obstacle ? entry->obstacle : keymap_row(entry->action)->help;
+}
+
+static bool has_room_for_help(int width)
+{
+	return width >= NOTE_X + HELP_COLUMNS;
+}
+
+static void paint_entry(const struct console *co, const struct menu_entry *entry, int y, int width)
+{
+	const struct action_row *row = keymap_row(entry->action);
+	bool is_chosen = entry->action == co->menu_cursor;
+	unsigned bar = is_chosen ? STYLE_CURSOR : 0;
+	const char *key = *row->keys ? keymap_way(console_where(co), row->id, co->ar) : "";
+	const char *note = entry->obstacle || has_room_for_help(width) ? note_of(entry) : "";
+
+	if (canvas_columns(note) > width - NOTE_X && !has_room_for_help(width))
+		note = "not now";
+	canvas_put(0, y, width, bar, is_chosen ? ">" : "");
+	canvas_put(VERB_X, y, KEY_X - VERB_X, bar | (entry->obstacle ? STYLE_DIM : STYLE_NORMAL),
+		row->label);
+	canvas_put(
+		KEY_X, y, NOTE_X - KEY_X, bar | (entry->obstacle ? STYLE_DIM : STYLE_STRONG), key);
+	canvas_put(NOTE_X, y, width - NOTE_X, bar | STYLE_DIM, note);
+}
+
+/* A narrow menu explains only the chosen action, in its last line. */
+void menu_paint(const struct console *co, const struct layout *lo)
+{
+	struct menu menu;
+
+	if (co->pr.kind != PROMPT_MENU)
+		return;
+	menu_list(co, &menu);
+	bool has_last_line = menu.n == 0 || !has_room_for_help(lo->width);
+	int end = lo->message - has_last_line;
+	int room = end - lo->content - 1;
+
+	if (room > PAGE_ROWS + UNCOVERED_LINES)
+		room -= UNCOVERED_LINES;
+	int n = (int)menu.n < room ? (int)menu.n : room;
+	int first = (int)menu.cursor - n / 2;
+
+	if (first > (int)menu.n - n)
+		first = (int)menu.n - n;
+	if (first < 0)
+		first = 0;
+	paint_rule(co, &menu, end - n - 1, lo->width);
+	for (int i = 0; i < n; i++)
+		paint_entry(co, &menu.v[first + i], end - n + i, lo->width);
+	if (!has_last_line)
+		return;
+	const char *note = menu.n > 0 ? note_of(&menu.v[menu.cursor]) : "No action matches.";
+
+	canvas_put(0, end, lo->width, STYLE_DIM, arena_printf(co->ar, "  %s", note));
+}
