@@ -134,6 +134,7 @@ void console_update(struct console *co, const struct changes *ch)
 	console_marks_update(co, ch);
 	console_pattern_update(co, ch);
 	console_peek_update(co);
+	console_configs_update(co);
 	console_change_update(co);
 	planner_update(co, ch);
 	screens_update(&co->st, ch, session_now(co->ss));

@@ -63,7 +63,7 @@ ok '... which are those of kafka-topics, on all pages' agree kafops_eligible kaf
 must sandbox start-broker 3
 ok 'a broker that was killed is no longer eligible' poll prints 'moved:2 safe:2' waiting
 keys 1
-ok 'the overview names the broker to start, and the risk' wait_text 'Run kafops rescue before you start broker 2'
+ok 'the overview names the broker to start, and the risk' wait_text 'Type :rescue before you start broker 2'
 ok '... and the rescue finds nothing to cut' grep -q '^To lose the least, start broker 2' <(batch rescue 2>&1)
 must sandbox start-broker 2
 ok '... and that broker gives all partitions a leader' wait_text -E 'Offline +0'

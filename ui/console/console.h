@@ -240,6 +240,7 @@ bool console_peek_has_arrived(const struct console *co); /* the model announces 
 void console_peek_update(struct console *co);
 
 /* console_configs.c */
+void console_configs_update(struct console *co);
 void console_edit_configs(struct console *co, enum action a, const char *typed);
 
 /* console_rescue.c */

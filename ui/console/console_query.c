@@ -91,7 +91,7 @@ void console_sort_named(struct console *co, const char *name)
 			console_sort_by(co, (int)i);
 			return;
 		}
-	console_say(co, true, "No column is named %s. Press s for a list of the columns.", name);
+	console_say(co, true, "No column is named %s. {Sort} for a list of the columns.", name);
 }
 
 /* ---- choosing a column: s, and the column's letter ------------------------------------------------ */

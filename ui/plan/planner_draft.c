@@ -145,7 +145,7 @@ static void restore(struct console *co, struct draftfile *old, const char *path)
 	struct plan_editor *ed = plan_draft_read(&pl->text, &pl->form.fa, &is_whole);
 
 	if (!ed) {
-		console_say(co, true, "The draft %s is damaged. Press D to discard it.", path);
+		console_say(co, true, "The draft %s is damaged. {Discard} to discard it.", path);
 		return;
 	}
 	plan_scope_fini(&pl->form.scope);

@@ -53,7 +53,7 @@ static void commit(struct console *co, const char *verb)
 
 	finish_step(co, n);
 	if (n > 0)
-		console_say(co, false, "%s %s. Press u to undo.", partitions(co, n), verb);
+		console_say(co, false, "%s %s. {Undo} to undo.", partitions(co, n), verb);
 	else
 		console_say(co, false, "No partition was %s.", verb);
 }
@@ -246,7 +246,7 @@ static void undo(struct console *co, bool is_redo)
 	finish_step(co, n);
 	if (plan_find(ed->plan, ed->last.topic, ed->last.partition))
 		planner_reveal(co, plan_key_text(ed->last, co->key_ar));
-	console_say(co, false, is_redo ? "Redone for %s." : "Undone for %s. Press Ctrl-R to redo.",
+	console_say(co, false, is_redo ? "Redone for %s." : "Undone for %s. {Redo} to redo.",
 		partitions(co, n));
 }
 

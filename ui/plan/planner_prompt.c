@@ -165,8 +165,7 @@ static const char *row_help(const struct console *co)
 
 	if (view_item(sc->view, screen_key(sc), &it) && it.pt)
 		now = arena_printf(co->ar, "Now on %s. ", plan_places_text(&it, false));
-	return arena_printf(co->ar,
-		"%s%s. More: r replace, d log dirs, m matrix, a all rows, Space select.", now,
+	return arena_printf(co->ar, "%s%s.", now,
 		goal->has_options ? arena_printf(co->ar, "Goal: --%s", goal->text)
 				  : "The first broker of NEW is the preferred leader");
 }
@@ -175,7 +174,7 @@ static struct plan_footer form_footer(const struct console *co)
 {
 	struct plan_footer footer = {
 		.text = { row_help(co), CELL_DIM },
-		.hint = { "Next: press c for warnings, time and disk use.", CELL_NORMAL },
+		.hint = { "Next: {check} for warnings, time and disk use.", CELL_NORMAL },
 		.height = FOOTER_HEIGHT,
 	};
 	const struct screen *sc = screens_top(&co->st);
@@ -188,25 +187,26 @@ static struct plan_footer form_footer(const struct console *co)
 	if (!goal->selection && n_topics > 0)
 		only = str_counted(co->ar, n_topics, "topic");
 	if (plan_form_has_started(&co->planner->form))
-		footer.hint.text = "Next: press c, then Enter, to follow or verify the plan.";
+		footer.hint.text = "Next: {check}, then Enter, to follow or verify the plan.";
 	else if (only)
 		footer.hint.text =
 			arena_printf(co->ar, "Planned for %s only. %s", only, footer.hint.text);
 	put_finding(co, &footer.text);
 	if (n_selected > 0)
-		footer.hint.text = arena_printf(co->ar,
-			"%s selected: r replace, f copy, D any dir, x remove, U unselect",
-			str_counted(co->ar, n_selected, "partition"));
+		footer.hint.text =
+			arena_printf(co->ar, "%s selected. {Actions} to edit them together.",
+				str_counted(co->ar, n_selected, "partition"));
 	else if (view_item(sc->view, screen_key(sc), &it) && it.of &&
 		plan_entry_is_outdated(it.of, it.pt))
-		footer.hint.text = "Press N to keep this target anyway, or x to remove the "
-				   "partition from the plan.";
+		footer.hint.text = "{Accept-now} to keep this target anyway, or {remove} to remove "
+				   "it from the plan.";
 	else if (footer.text.style != CELL_DIM &&
 		strlen(footer.text.text) > (size_t)co->width * 7 / 4)
 		footer.hint.text = NULL; /* the finding needs this line, too */
 	else if (footer.text.style == CELL_WRONG)
 		footer.hint.text =
-			"Press Enter to edit the partition, or x to remove it from the plan.";
+			"{Edit} to edit the partition, or {remove} to remove it from the plan.";
+	footer.hint.text = console_advice(co, footer.hint.text);
 	return footer;
 }
 
@@ -239,7 +239,7 @@ static const char *check_hint(const struct console *co)
 static struct plan_footer confirmation_footer(const struct console *co)
 {
 	const char *warning = co->world.op.change->findings.words.warning;
-	struct plan_footer footer = { .text = { warning, CELL_WRONG } };
+	struct plan_footer footer = { .text = cell_of(CELL_WRONG, warning) };
 
 	for (const char *rest = warning; rest && *rest; rest += strspn(rest, " ")) {
 		rest += utf8_fit_words(rest, (size_t)co->width - 2);

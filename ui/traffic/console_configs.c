@@ -15,6 +15,7 @@ struct configs_ui {
 	struct choice_mark *topics;
 	size_t n_topics;
 	const char *setting; /* of the row; NULL: the operator types it */
+	char help[160];      /* of the question about the retention */
 };
 
 static bool take_edits(struct console *co, const char *added, const char *deleted, struct err *err)
@@ -106,7 +107,7 @@ static void find_topics(struct console *co, struct configs_ui *ui)
 static struct retention_limits limits_of(const struct cluster *cl, const char *topic)
 {
 	const struct topic *tp = cluster_topic_find(cl, topic);
-	struct retention_limits limits = retention_of(tp, NULL).all;
+	struct retention_limits limits = { .ms = -1, .bytes = -1 };
 
 	for (size_t i = 0; i < cl->n_brokers && (limits.ms < 0 || limits.bytes < 0); i++)
 		if (cl->brokers[i]->up)
@@ -115,7 +116,8 @@ static struct retention_limits limits_of(const struct cluster *cl, const char *t
 }
 
 /* "Now: 7d, no size limit. ", or "" if that is unknown. */
-static const char *present_retention(const struct cluster *cl, const struct configs_ui *ui)
+static const char *present_retention(
+	const struct cluster *cl, const struct configs_ui *ui, struct arena *ar)
 {
 	struct retention_limits now = limits_of(cl, ui->topics->name);
 	const char *size = "";
@@ -131,9 +133,31 @@ static const char *present_retention(const struct cluster *cl, const struct conf
 	if (now.bytes == NEVER_MS)
 		size = ", no size limit";
 	else if (now.bytes >= 0)
-		size = arena_printf(ui->ar, ", %s per partition", UNITS_BYTES(now.bytes));
-	return arena_printf(ui->ar, "Now: %s%s. ",
-		now.ms == NEVER_MS ? "no time limit" : UNITS_DUR(now.ms), size);
+		size = arena_printf(ar, ", %s per partition", UNITS_BYTES(now.bytes));
+	return arena_printf(
+		ar, "Now: %s%s. ", now.ms == NEVER_MS ? "no time limit" : UNITS_DUR(now.ms), size);
+}
+
+/* Without ZooKeeper, the present retention is read while the question is open. */
+void console_configs_update(struct console *co)
+{
+	struct configs_ui *ui = co->configs;
+	struct need_list needs = { 0 };
+
+	if (co->pr.kind == PROMPT_QUESTION && co->question.answer == take_retention) {
+		const char **topics = arena_alloc(co->ar, ui->n_topics * sizeof(*topics));
+
+		for (size_t i = 0; i < ui->n_topics; i++)
+			topics[i] = ui->topics[i].name;
+		need_add(&needs,
+			(struct need){ .facts = NEED_OVERRIDES,
+				.topics = topics,
+				.n_topics = ui->n_topics });
+		str_printf(ui->help, sizeof(ui->help),
+			"%sType a time such as 6h, or a size per partition such as 50GB.",
+			present_retention(session_cluster(co->ss), ui, co->ar));
+	}
+	session_declare(co->ss, &co->configs, &needs);
 }
 
 static void ask(struct console *co, const struct configs_ui *ui)
@@ -144,11 +168,7 @@ static void ask(struct console *co, const struct configs_ui *ui)
 	if (ui->action == ACTION_RETENTION)
 		console_ask(co,
 			(struct ui_question){ arena_printf(ui->ar, "Retention of %s: ", scope),
-				arena_printf(ui->ar,
-					"%sType a time such as 6h, or a size per partition such as "
-					"50GB.",
-					present_retention(session_cluster(co->ss), ui)),
-				.answer = take_retention },
+				ui->help, .answer = take_retention },
 			"");
 	else if (ui->setting)
 		console_ask(co,

@@ -9,7 +9,8 @@
  *   {safe-to-stop=3}                      type :safe-to-stop 3         run kafops safe-to-stop 3
  *   {peek on the row|run kafops peek}     press Tab, then v on the row run kafops peek
  *
- * Words after the name are only for the console, and those after a bar only for batch. Pure.
+ * Words after the name are only for the console, and those after a bar only for batch.
+ * The formats of view_line, view_empty and console_say may name actions, too. Pure.
  */
 #ifndef VIEW_LIST_ADVICE_H
 #define VIEW_LIST_ADVICE_H

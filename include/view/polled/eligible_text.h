@@ -26,6 +26,8 @@ const char *start_order_text(
  * NULL: the start cuts no log that kafops knows of.
  */
 const char *start_caution(const struct cluster *cl, int32_t broker, struct arena *ar);
+/* The same for view/list/advice.h, like the text of start_order_text. */
+const char *start_caution_advice(const struct cluster *cl, int32_t broker, struct arena *ar);
 /* Why `n` partitions stay offline although their brokers run. */
 const char *lost_eligible_text(size_t n, struct arena *ar);
 

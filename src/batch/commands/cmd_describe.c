@@ -4,6 +4,7 @@
 #include "batch/job.h"
 #include "batch/rates.h"
 #include "batch/reported.h"
+#include "view/list/advice.h"
 #include "view/polled/eligible_text.h"
 #include "view/text/topic_facts.h"
 
@@ -86,7 +87,7 @@ static void note_first_broker(struct batch_job *job)
 	for (size_t i = 0; i < job->partitions.n; i++)
 		if (job->partitions.v[i].pt)
 			start_order_add(&order, job->cl, job->partitions.v[i].pt);
-	text = start_order_text(&order, job->cl, job->ar);
+	text = advice_text(NULL, start_order_text(&order, job->cl, job->ar), job->ar);
 	if (text)
 		batch_note(job, "%s", text);
 	start_order_fini(&order);

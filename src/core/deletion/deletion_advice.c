@@ -237,6 +237,7 @@ static void act_move_controller(struct deletion_analysis *an, const char *senten
 		return;
 	}
 	deletion_say(an, &bl, sentence);
+	say_text(&an->text, ": {new-controller|use the console}.");
 	an->de->acts |= DELETION_ACT_MOVE_CONTROLLER;
 }
 
@@ -262,7 +263,7 @@ static void act_restart(struct deletion_analysis *an, const struct deletion_bloc
 	an->de->restart = bl->broker;
 	an->de->acts |= DELETION_ACT_RESTART;
 	if (may_move)
-		act_move_controller(an, "If that doesn't help, move the controller: press a.");
+		act_move_controller(an, "If that doesn't help, move the controller");
 }
 
 static void act_silent(struct deletion_analysis *an, const struct deletion_blocker *bl)
@@ -272,12 +273,14 @@ static void act_silent(struct deletion_analysis *an, const struct deletion_block
 		return;
 	}
 	if (bl->kind == BLOCKER_CONTROLLER_SILENT && an->snap->is_denied) {
-		act_move_controller(an, "Move the controller: press a. Don't restart a broker before that: the partitions that it leads could go offline.");
+		act_move_controller(an, "Move the controller");
+		if (an->de->acts & DELETION_ACT_MOVE_CONTROLLER)
+			deletion_say(an, NULL, "Don't restart a broker before that: the partitions that it leads could go offline.");
 		return;
 	}
 	deletion_say(an, bl, "Check broker {id} on its host: kafops may only be unable to reach it. If it is stopped, start it. If it hangs, restart it.");
 	if (bl->kind == BLOCKER_CONTROLLER_SILENT)
-		act_move_controller(an, "If you can't, move the controller: press a.");
+		act_move_controller(an, "If you can't, move the controller");
 }
 
 static const char *unknown_next(const struct deletion_analysis *an)
@@ -351,7 +354,7 @@ static void say_blocked(struct deletion_analysis *an)
 	de->next = say_take(an);
 	/* All else can wait: what it sets off may need another controller. */
 	if (deletion_blocker_of(de, BLOCKER_FORGOTTEN) != NULL) {
-		de->act = "Write the deletion marker again: press a. If the controller changes before that, the topic comes back empty.";
+		de->act = "Write the deletion marker again: {write-marker|use the console}. If the controller changes before that, the topic comes back empty.";
 		de->acts = DELETION_ACT_PUT_MARKER;
 		return;
 	}

@@ -19,7 +19,7 @@ static const struct problem_advice absent_advice = {
 
 static const struct problem_advice denied_advice = {
 	"If the broker doesn't work as controller, partitions get no new leader when another broker fails.",
-	"This usually ends within a second of an election, in a very large cluster within a minute. If it stays, move the controller: press a. "
+	"This usually ends within a second of an election, in a very large cluster within a minute. If it stays, move the controller: {move-controller|use the console}. "
 	"Don't restart brokers before that: the partitions that they lead could go offline.",
 	NULL, .moves_controller = true,
 };

@@ -311,7 +311,7 @@ void scan_moves(const struct problem_scan *scan)
 /* The same cause as the deletion has. */
 static const struct problem_advice silent_advice = {
 	"The controller doesn't answer. The marker stays until the controller works again, or another broker becomes the controller.",
-	"Look at the machine of the controller: long pauses of the JVM, a full disk, overload. If the controller stays silent, move it to another broker: press a.",
+	"Look at the machine of the controller: long pauses of the JVM, a full disk, overload. If the controller stays silent, move it to another broker: {move-controller|use the console}.",
 	NULL, .moves_controller = true,
 };
 

@@ -27,7 +27,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.hold = 15 * SECOND, .by_controller = true, .causes = WITHOUT_CONTROLLER,
 		.advice = {
 			WITHOUT_ELECTIONS,
-			"Move the controller: press a. Don't restart or stop a broker before a controller works: the partitions that it leads would go offline.",
+			"Move the controller: {move-controller|use the console}. Don't restart or stop a broker before a controller works: the partitions that it leads would go offline.",
 			NULL, .moves_controller = true,
 		},
 	},
@@ -103,7 +103,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.advice = {
 			"A broker with several log dirs can lose the partition's records when it restarts: it creates an empty log in another log dir. After that "
 			"the broker can't start again. kafka-topics --describe fails for all topics.",
-			"Don't restart brokers yet. Write the node again without this partition, with `set`. Then move the controller: press a. After that, restart "
+			"Don't restart brokers yet. Write the node again without this partition, with `set`. Then move the controller: {move-controller|use the console}. After that, restart "
 			"the partition's brokers one by one, while no partition is under-replicated. While a broker is stopped, move the partition's directory out "
 			"of its log dirs (the name has two hyphens before the number).",
 			"zookeeper-shell {zk} get /brokers/topics/{topic}", .moves_controller = true,
@@ -155,7 +155,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.advice = {
 			"Clients can't read or write these partitions until the controller elects a leader.",
 			"Look in controller.log of the controller for an error at this time, and correct its cause. Then, or if there is no error, move the "
-			"controller: press a. Don't restart the brokers that hold the in-sync replicas.",
+			"controller: {move-controller|use the console}. Don't restart the brokers that hold the in-sync replicas.",
 			NULL, .moves_controller = true,
 		},
 	},
@@ -173,7 +173,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.many = "{n} nodes in /brokers/topics have another topic id than before.",
 		.advice = {
 			"Brokers refuse a new leader for the topic, and a broker that restarts refuses its replicas. This can stop producers (KAFKA-14190).",
-			"Don't restart brokers or elect leaders yet. " RESTORE_TOPIC_ID "Then move the controller: press a. "
+			"Don't restart brokers or elect leaders yet. " RESTORE_TOPIC_ID "Then move the controller: {move-controller|use the console}. "
 			"If the ids are the same, ignore this problem.",
 			GET_TOPIC, .moves_controller = true,
 		},

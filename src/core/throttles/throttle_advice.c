@@ -77,7 +77,8 @@ const char *throttle_advice(const struct cluster *cl, const struct policy *po,
 	switch (to->use) {
 	case THROTTLE_LEFT:
 		if (!throttle_is_new(cl, po, to, now))
-			return "Leftover: its moves are over. Press C to review all. To remove "
+			return "Leftover: its moves are over. {Clear-leftover|run kafops throttles "
+			       "--clear-leftover} to review all. To remove "
 			       "only this one:";
 		return arena_printf(ar,
 			"Looks leftover, but was set %s ago: a move may still start. To remove it:",

@@ -113,11 +113,11 @@ static void put_pattern(struct shell_writer *wr, const char *pattern)
 	}
 	put(wr, "--topic \"");
 	while (strlen(pattern) >= room(wr)) {
-		const char *comma = memrchr(pattern, ',', room(wr));
+		const char *bar = memrchr(pattern, '|', room(wr));
 		size_t n = str_same(wr->row, INDENT) ? room(wr) : 0;
 
-		if (comma)
-			n = (size_t)(comma - pattern) + 1;
+		if (bar)
+			n = (size_t)(bar - pattern) + 1;
 		wr->row = arena_printf(wr->ar, "%s%.*s", wr->row, (int)n, pattern);
 		pattern += n;
 		continue_row(wr);

@@ -7,6 +7,7 @@
 #include "base/utf8.h"
 #include "view/deletions/deletion_text.h"
 #include "view/deletions/deletion_views.h"
+#include "view/list/advice.h"
 
 enum {
 	ATTEMPTS_SHOWN = 50,
@@ -72,7 +73,8 @@ static void put_why(struct view *view, const struct deletion *dl)
 			arena_printf(pg->text, "The disk space is free in %s.",
 				UNITS_DUR(dl->space_free_at.ms - view->now.ms)),
 			CELL_NORMAL);
-	page_text(pg, "DO", deletion_act_text(view->cl, dl, pg->text), CELL_NORMAL);
+	page_text(pg, "DO", advice_text(view, deletion_act_text(view->cl, dl, pg->text), pg->text),
+		CELL_NORMAL);
 }
 
 /* ---- partitions ---- */

@@ -9,6 +9,7 @@
 
 #include "view/deletions/deletion_text.h"
 #include "view/deletions/deletion_views.h"
+#include "view/list/advice.h"
 
 enum { LABEL_COLUMNS = 6, PARTITIONS_NAMED = 12 };
 
@@ -47,8 +48,10 @@ static void describe(struct view *view)
 		return;
 	page_gap(pg);
 	page_text(pg, "NOTE",
-		STRAYS_UNSEEN " A broker that was only paused or cut off leaves none. Press x to "
-			      "dismiss the entry when you are done.",
+		view_advice(view,
+			STRAYS_UNSEEN
+			" A broker that was only paused or cut off leaves none. {Dismiss} to "
+			"dismiss the entry when you are done."),
 		CELL_DIM);
 }
 

@@ -155,9 +155,12 @@ static void describe(struct view *view)
 	if (ev->n_partitions > 0 && ev->n_rows == 0)
 		view_empty(view, "The history no longer lists the %s of this event.",
 			view_counted(view, ev->n_partitions, "partition"));
-	else if (ev->topic || ev->broker != BROKER_NONE)
-		view_empty(view, "This event lists no partitions. Press %s.",
-			ev->topic ? "t to open the topic" : "b to open the broker");
+	else if (ev->topic)
+		view_empty(
+			view, "This event lists no partitions. {Event-topic} to open the topic.");
+	else if (ev->broker != BROKER_NONE)
+		view_empty(
+			view, "This event lists no partitions. {Event-broker} to open the broker.");
 	else
 		view_empty(view, "This event lists no partitions.");
 }

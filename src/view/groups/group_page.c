@@ -9,6 +9,7 @@
 #include "base/utf8.h"
 #include "core/groups/next.h"
 #include "view/groups/group_text.h"
+#include "view/list/advice.h"
 #include "view/list/view_needs.h"
 #include "view/text/duty_lines.h"
 #include "view/text/sparkline.h"
@@ -347,7 +348,8 @@ static void describe(struct view *view)
 	paragraph(view, "WHY", gr->state <= GROUP_SLOW ? group_style(gr) : CELL_NORMAL,
 		group_why(view->cl, gr, (struct topic_filter){ 0 }, false, ar));
 	paragraph(view, "NEXT", CELL_NORMAL, group_next_text(view->cl, gr, view->now, ar));
-	paragraph(view, "DO", CELL_NORMAL, group_help_text(view->cl, gr, ar));
+	paragraph(
+		view, "DO", CELL_NORMAL, advice_text(view, group_help_text(view->cl, gr, ar), ar));
 	if (gr->is_current)
 		describe_members(view, gr);
 	describe_past(view, gr);

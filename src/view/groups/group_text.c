@@ -182,7 +182,7 @@ static const struct {
 	[BLOCKED_BY_MIN_ISR] = { "under min ISR, so readers get no new records", REPAIR_CLUSTER },
 	[BLOCKED_BY_TRANSACTION] = { NULL,
 		SEE_TRANSACTIONS
-		" Only read_committed consumers wait. For others, press v on the partition." },
+		" Only read_committed consumers wait. For others, {peek} on the partition." },
 	[BLOCKED_BY_PENDING_COMMIT] = { "an open transaction holds the group's commit (see kafops "
 					"transactions)",
 		SEE_TRANSACTIONS },
@@ -423,7 +423,8 @@ static const char *help_to_start(const struct explaining *ex)
 	if (found.n == 0 || ex->gr->type == GROUP_SHARE)
 		return NULL;
 	return arena_printf(ex->ar,
-		"To miss no remaining record, %spress o on %s, and type earliest. Then start the "
+		"To miss no remaining record, %s{reset-offsets} on %s, and type earliest. Then "
+		"start the "
 		"application.",
 		ex->gr->n_members > 0 ? "stop the group, " : "",
 		found.n > 1 ? "each partition that /outside lists" : found.names);
@@ -452,7 +453,7 @@ static const char *help_for_stuck(const struct explaining *ex)
 	if (find(ex, is_stuck_at_record).n == 0)
 		return "Look for the offset in the member's log.";
 	return arena_printf(ex->ar,
-		"%s. Press v on the partition to see the record. If it is bad, x skips it.",
+		"%s. {Peek} on the partition to see the record, and to skip it if it is bad.",
 		stuck.n > 1 ? "Find the partition that fails in the member's log"
 			    : "Look for the offset in the member's log");
 }
@@ -466,7 +467,8 @@ const char *group_help_text(
 
 	switch (group_state_of(gr)) {
 	case GROUP_LOSING_DATA:
-		return arena_printf(ar, "Raise the topic's retention with kafops configs. %s",
+		return arena_printf(ar,
+			"To raise the retention, {retention on the topic|run kafops configs}. %s",
 			start ? start : "");
 	case GROUP_BLOCKED:
 		if (!gr->is_current || blocked.n == 0)
@@ -485,8 +487,8 @@ const char *group_help_text(
 		if (start)
 			return start;
 		if (group_until_loss(cl, gr, ex.filter) == 0)
-			return "Start its application now, or raise the retention with kafops "
-			       "configs.";
+			return "Start its application now, or raise the retention: {retention on "
+			       "the topic|run kafops configs}.";
 		return "Start its application, unless the group is no longer needed.";
 	default:
 		return start;

@@ -5,6 +5,7 @@
 #include "core/pattern/policy.h"
 #include "view/groups/group_text.h"
 #include "view/groups/peek_text.h"
+#include "view/list/advice.h"
 #include "view/list/view_needs.h"
 
 enum { LABEL_COLUMNS = 7 };
@@ -38,8 +39,9 @@ static void describe_record(struct view *view, const struct peek *pk)
 		page_wide_row(pg, strsep(&rest, "\n"), CELL_NORMAL);
 	if (text.len > 0 && !pk->wants_contents)
 		page_text(pg, "VALUE",
-			view->world->policy->forbids_peek ? PEEK_FORBIDDEN
-							  : "Press v to see the contents.",
+			view->world->policy->forbids_peek
+				? PEEK_FORBIDDEN
+				: view_advice(view, "{Peek} to see the contents."),
 			CELL_DIM);
 }
 

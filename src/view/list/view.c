@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "list.h"
+#include "view/list/advice.h"
 
 struct view *view_new(
 	const struct view_type *type, const struct world_facts *world, const char *arg)
@@ -214,7 +215,10 @@ void view_line(struct view *view, enum cell_style style, const char *fmt, ...)
 	va_list ap;
 
 	va_start(ap, fmt);
-	view_line_cell(view, cell_of(style, arena_vprintf(view->page.text, fmt, ap)));
+	view_line_cell(view,
+		cell_of(style,
+			arena_vprintf(
+				view->page.text, advice_text(view, fmt, view->page.text), ap)));
 	va_end(ap);
 }
 
@@ -251,7 +255,8 @@ void view_empty(struct view *view, const char *fmt, ...)
 	va_list ap;
 
 	va_start(ap, fmt);
-	vsnprintf(view->page.tb.empty, sizeof(view->page.tb.empty), fmt, ap);
+	vsnprintf(view->page.tb.empty, sizeof(view->page.tb.empty),
+		advice_text(view, fmt, view->page.text), ap);
 	va_end(ap);
 }
 

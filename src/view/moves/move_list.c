@@ -3,6 +3,7 @@
 #include "core/problems/problems.h"
 #include "core/run/run_counts.h"
 #include "core/throttles/throttle.h"
+#include "view/list/advice.h"
 #include "view/moves/run_text.h"
 
 #define MEMBER(name) .arg = offsetof(struct move, name)
@@ -347,8 +348,7 @@ static void put_foot(struct view *view, size_t n, const char *noun, const char *
 {
 	if (n > 0)
 		view->foot[view->n_foot++] = cell_of(CELL_DEGRADED,
-			arena_printf(
-				view->page.text, "%s %s", view_counted(view, n, noun), advice));
+			view_advice(view, "%s %s", view_counted(view, n, noun), advice));
 }
 
 static void describe_leftovers(struct view *view)
@@ -360,9 +360,9 @@ static void describe_leftovers(struct view *view)
 		if (problems_at(view->world->problems, i)->kind == PROBLEM_ORPHAN_ADOPTED)
 			n_replicas += problems_at(view->world->problems, i)->n_own;
 	put_foot(view, n_throttles, "leftover throttle",
-		"can slow down replication. Press T to review and clear.");
+		"can slow down replication. {Leftover-throttles} to review and clear.");
 	put_foot(view, n_replicas, "leftover replica",
-		"on disk. Press L to see how to free the space.");
+		"on disk. {Leftover-replicas} to see how to free the space.");
 }
 
 static void describe_run(struct view *view, const struct run_entry *entry)
@@ -384,7 +384,8 @@ static void describe_run(struct view *view, const struct run_entry *entry)
 	if (!problem && entry->status)
 		problem = entry->status->blocker;
 	if (!problem && entry->run->mode == RUN_PAUSED)
-		problem = "A paused run doesn't finish without kafops. Press c to resume it.";
+		problem = view_advice(
+			view, "A paused run doesn't finish without kafops. {Resume} to resume it.");
 	if (problem)
 		view_line(view, CELL_DEGRADED, "%s", problem);
 }
@@ -451,7 +452,7 @@ static void describe(struct view *view)
 		view_empty(view, "No move is known.");
 	else if (open)
 		view_empty(view,
-			"Nothing moves now, but run %s isn't finished. Press r for the runs.",
+			"Nothing moves now, but run %s isn't finished. {Run} for the runs.",
 			run_entry_name(open, view->page.text));
 	else
 		view_empty(view, "No %s is in progress. Press 7 to plan one%s.",

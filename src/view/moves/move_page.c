@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The page of one move: why it waits, what helps, its replicas and its phases. */
 #include "core/throttles/throttle_advice.h"
+#include "view/list/advice.h"
 #include "view/moves/run_text.h"
 #include "view/polled/eligible_text.h"
 
@@ -117,9 +118,11 @@ static void describe(struct view *view)
 	advice = move_advice(view->cl, mv, pg->text);
 	page_text(pg, "WHY", advice.why, CELL_HEADING);
 	page_text(pg, "NEXT", advice.next, CELL_NORMAL);
-	const char *caution = start_caution(view->cl, mv->waits_for, pg->text);
+	const char *caution = start_caution_advice(view->cl, mv->waits_for, pg->text);
 
-	page_text(pg, "DO", caution && advice.help ? caution : advice.help, CELL_NORMAL);
+	page_text(pg, "DO",
+		advice_text(view, caution && advice.help ? caution : advice.help, pg->text),
+		CELL_NORMAL);
 	if (pg->n_rows > 0)
 		page_gap(pg);
 	if (mv->n_copies > 0)

@@ -9,7 +9,7 @@
 
 #define CHECK_RESTART \
 	"Restart the broker only if its partitions have enough other in-sync replicas."
-#define RAISE_THROTTLE "raise the throttle (t in the console), if disks and network have room."
+#define RAISE_THROTTLE "raise the throttle ({throttle}), if disks and network have room."
 
 /* In these texts, @ is the id of the broker that the move is waiting for. */
 static const struct move_advice by_blocker[] = {
@@ -46,7 +46,8 @@ static const struct move_advice by_blocker[] = {
 	[MOVE_SHARED_RATE] = { "rate is shared on @", NULL,
 		"All that a listed follower fetches counts against the throttle of broker @. The "
 		"copy gets only the rest, which can be nothing.",
-		"Press T to review the throttles and remove that list, or " RAISE_THROTTLE },
+		"{Leftover-throttles} to review the throttles and remove that list, "
+		"or " RAISE_THROTTLE },
 	[MOVE_LEADER_THROTTLE] = { "leader @ is throttled",
 		"The copy doesn't grow. The likely cause is the throttle of the leader, broker @.",
 		"Traffic to in-sync followers counts against leader.replication.throttled.rate. "
@@ -63,7 +64,7 @@ static const struct move_advice by_blocker[] = {
 		"Broker @ probably had an old copy of the partition before the move. That copy "
 		"doesn't grow, and hasn't joined the ISR.",
 		"If the old copy is of an earlier topic with this name, the move never ends.",
-		"Press C to cancel this move, and plan it with another target. To use broker @, "
+		"{Cancel} to cancel this move, and plan it with another target. To use broker @, "
 		"stop it, delete the partition's folder, and start it again. " CHECK_RESTART },
 	[MOVE_DIR_OFFLINE] = { "log dir offline on @",
 		"A log dir of broker @ is offline, and the move needs a replica that the broker "
@@ -72,7 +73,7 @@ static const struct move_advice by_blocker[] = {
 		"Press 6 to find the log dir, and repair its disk. " CHECK_RESTART },
 	[MOVE_BROKER_DOWN] = { "broker @ is down", "Target broker @ is down.",
 		"When broker @ starts, it continues with the data that is on its disk.",
-		"Start broker @. If it is lost, press C to cancel this move, then plan it again "
+		"Start broker @. If it is lost, {cancel} to cancel this move, then plan it again "
 		"with another target." },
 	[MOVE_NO_ELECTION] = { "leader @ is down",
 		"The leader (broker @) is down, and the controller hasn't elected another replica.",
@@ -81,7 +82,7 @@ static const struct move_advice by_blocker[] = {
 	[MOVE_NO_LEADER] = { "no leader, needs @",
 		"The partition has no leader to copy from. Broker @ was in sync last.",
 		"The copy continues when the partition has a leader.",
-		"Bring back broker @ with its data. If it is lost, see :rescue. Don't force an "
+		"Bring back broker @ with its data. If it is lost, {rescue}. Don't force an "
 		"unclean election with Kafka's tool: an incomplete copy could become the leader." },
 	[MOVE_DELETING] = { "topic is being deleted",
 		"The topic is being deleted, so nothing is copied.",
@@ -92,7 +93,7 @@ static const struct move_advice by_blocker[] = {
 static const struct move_advice kept_down = { "broker @ is down",
 	"Broker @ is down. The partition keeps its replica there.",
 	"The move ends only when all target replicas are in sync, also the one on broker @.",
-	"Start broker @. If it is lost, press C to cancel this move, then plan it again without "
+	"Start broker @. If it is lost, {cancel} to cancel this move, then plan it again without "
 	"broker @." };
 static const struct move_advice dirs_down = { "broker @ is down", "Broker @ is down.",
 	"When broker @ starts, it continues with the data that is on its disk.",

@@ -3,6 +3,7 @@
 #include "core/problems/problems.h"
 #include "core/throttles/held_replicas.h"
 #include "core/throttles/throttle_advice.h"
+#include "view/list/advice.h"
 #include "view/list/view.h"
 
 #define MEMBER(name) .arg = offsetof(struct throttle, name)
@@ -137,7 +138,9 @@ static void describe(struct view *view)
 
 static void row_head(const struct item *it, struct strbuf *out)
 {
-	strbuf_printf(out, "%s\n", throttle_advice(it->cl, it->policy, it->of, it->now, it->ar));
+	strbuf_printf(out, "%s\n",
+		advice_text(it->view, throttle_advice(it->cl, it->policy, it->of, it->now, it->ar),
+			it->ar));
 	if (throttle(it)->broker != BROKER_NONE &&
 		cluster_broker_alive(it->cl, throttle(it)->broker) == KNOW_ABSENT)
 		strbuf_printf(out, "This command works when broker %d is up again:\n",

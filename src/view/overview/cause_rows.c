@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `kafops status` prints these texts too, so the advice names commands and views, not keys. */
+/* `kafops status` prints these texts too, so the advice has a form for batch. */
 #include "cause_rows.h"
 
 #include <string.h>
@@ -12,6 +12,7 @@
 #include "core/rescue/offline.h"
 #include "core/traffic/traffic.h"
 #include "view/duties/duty_views.h"
+#include "view/list/advice.h"
 #include "view/moves/run_text.h"
 #include "view/overview/overview_views.h"
 #include "view/polled/eligible_text.h"
@@ -22,7 +23,7 @@
 enum { MARGIN = 2, INDENT = 2, COLUMNS_MIN = 30, STEP_ROWS = 3, DIRS_NAMED = 2, VOTERS_NAMED = 9 };
 enum { DUTIES_SHOWN = 3 };
 
-#define SEE_RESCUE "open this line in view 1, or run kafops rescue."
+#define SEE_RESCUE "{open|run kafops rescue}."
 
 struct cause_writer {
 	const struct view *view;
@@ -96,7 +97,7 @@ static const char *hurt_text(const struct cause_writer *wr, const struct hurt *h
 }
 
 static const char open_step[] =
-	"Open this line in view 1, and read the steps before you change anything.";
+	"{Open|open this line in view 1}, and read the steps before you change anything.";
 
 /* A part of a procedure can do harm, so a long one is left to its page. */
 static const char *whole_step(const struct cause_writer *wr, const char *step)
@@ -121,10 +122,10 @@ static const char *start_step(
 			"meta.properties.",
 			returned->id);
 	if (risk.n_cut > 0)
-		return start_caution(wr->cl, br->id, wr->ar);
+		return start_caution_advice(wr->cl, br->id, wr->ar);
 	if (risk.n_stranded > 0)
 		return arena_printf(wr->ar,
-			"Start broker %d, and keep its data. Then run kafops rescue.\n%s", br->id,
+			"Start broker %d, and keep its data. Then {rescue}.\n%s", br->id,
 			lost_eligible_text(risk.n_stranded, wr->ar));
 	if (cause->hurt[HARM_OFFLINE].n_partitions > 0)
 		return arena_printf(wr->ar,
@@ -136,14 +137,17 @@ static const char *start_step(
 		return arena_printf(wr->ar, "Start broker %d.", br->id);
 	if (cause->move)
 		return arena_printf(wr->ar,
-			"Start broker %d. If it is lost for good, cancel its moves in view 5.",
+			"Start broker %d. If it is lost for good, {moves and cancel its "
+			"moves|cancel its moves in view 5}.",
 			br->id);
 	if (br->replicas == 0)
 		return arena_printf(wr->ar,
-			"Start broker %d. If it is retired, run kafops unregister %d.", br->id,
-			br->id);
+			"Start broker %d. If it is retired, {unregister on the broker|run kafops "
+			"unregister %d}.",
+			br->id, br->id);
 	return arena_printf(wr->ar,
-		"Start broker %d. If it is lost for good, run kafops plan --replace-lost.", br->id);
+		"Start broker %d. If it is lost for good, {open|run kafops plan --replace-lost}.",
+		br->id);
 }
 
 static struct cause_text broker_down(
@@ -197,7 +201,7 @@ static struct cause_text dir_offline(
 	struct cause_text text = { .state = "offline", .opens = &dir_list };
 	bool may_be_only_copy = cause->hurt[HARM_UNUSABLE].n_partitions > 0 ||
 		cause->hurt[HARM_OFFLINE].n_partitions > 0 || !cluster_counts_are_whole(wr->cl);
-	const char *paths = "", *caution = start_caution(wr->cl, cause->broker, wr->ar);
+	const char *paths = "", *caution = start_caution_advice(wr->cl, cause->broker, wr->ar);
 	size_t n = 0;
 
 	for (size_t i = 0; br && br->disks && i < br->disks->n_dirs; i++) {
@@ -217,10 +221,9 @@ static struct cause_text dir_offline(
 	/* safe-to-stop never allows the stop of a broker that a stopped partition needs. */
 	text.step = arena_printf(wr->ar,
 		may_be_only_copy || cause->hurt[HARM_UNDER_MIN].n_partitions > 0
-			? "Repair the disk%s\nRestart broker %d next. kafops safe-to-stop %d shows "
+			? "Repair the disk%s\nRestart broker %d next. {Safe-to-stop=%d} to see "
 			  "what that stops."
-			: "Repair the disk%s Restart broker %d when kafops safe-to-stop %d allows "
-			  "it.",
+			: "Repair the disk%s Before you restart broker %d, {safe-to-stop=%d}.",
 		may_be_only_copy ? ", and keep its data: it may be the only copy." : ".",
 		cause->broker, cause->broker);
 	if (br && broker_hides_failed_dirs(br)) {
@@ -251,7 +254,7 @@ static struct cause_text lagging(const struct cause_writer *wr, const struct hea
 			arena_printf(wr->ar, ", at least %s behind", UNITS_BYTES(backlog->bytes));
 	if (backlog->throttle < INT64_MAX)
 		text.step = arena_printf(wr->ar,
-			"A throttle limits the copy to %s/s. Review it with kafops throttles.",
+			"A throttle limits the copy to %s/s. {Throttles} to review it.",
 			UNITS_BYTES(backlog->throttle));
 	else if (backlog->is_unexplained)
 		text.step = "The cause is unknown. If it lasts, read its server.log and run kafops "
@@ -351,14 +354,14 @@ static struct cause_text no_leader(const struct cause_writer *wr, const struct h
 			.detail = lost_eligible_text(n_stranded, wr->ar),
 			.step = "To elect the best replica, " SEE_RESCUE, .opens = &rescue_list };
 	return (struct cause_text){ "The controller has elected", "no leader",
-		.step = "If this lasts, run kafops dirs, and read the controller's log.",
+		.step = "If this lasts, {dirs for the log dirs}, and read the controller's log.",
 		.opens = &partition_list, .arg = cause->hurt[HARM_OFFLINE].worst[0].name };
 }
 
 static struct cause_text move_holds(const struct cause_writer *wr, const struct health_cause *cause)
 {
-	const char *step =
-		"Speed up or cancel the moves, or lower the min ISR with kafops configs.";
+	const char *step = "Speed up or cancel the moves. Or {set on the topic|run kafops configs} "
+			   "to lower the min ISR.";
 
 	for (size_t i = 0; i < wr->cl->n_topics; i++)
 		if (kafka_pins_min_isr(wr->cl, wr->cl->topics[i]))
@@ -372,7 +375,8 @@ static struct cause_text few_replicas(
 {
 	return (struct cause_text){ "Partitions have", "fewer replicas",
 		" than min.insync.replicas",
-		.step = "Lower min.insync.replicas with kafops configs, or add replicas.",
+		.step = "Add replicas, or {set on the topic|run kafops configs} to lower "
+			"min.insync.replicas.",
 		.opens = &partition_list, .arg = cause->hurt[HARM_UNDER_MIN].worst[0].name };
 }
 
@@ -392,7 +396,7 @@ static struct cause_text move_stuck(const struct cause_writer *wr, const struct 
 {
 	return (struct cause_text){ arena_printf(wr->ar, "The %s is", moves_text(wr, cause)),
 		"stuck", .detail = move_advice(wr->cl, cause->move, wr->ar).why,
-		.step = "Open the move in view 5 to see how to continue or cancel it.",
+		.step = "{Open|open the move in view 5} to see how to continue or cancel it.",
 		.opens = &move_page, .arg = cause->move->key };
 }
 
@@ -400,10 +404,13 @@ static struct cause_text deletion_waiting(
 	const struct cause_writer *wr, const struct health_cause *cause)
 {
 	const struct deletion *dl = cause->deletion;
+	bool has_action = dl->acts & (DELETION_ACT_PUT_MARKER | DELETION_ACT_MOVE_CONTROLLER);
+	const char *step = *dl->act ? dl->act : dl->next;
 
 	return (struct cause_text){ arena_printf(wr->ar, "The %s is", deletions_text(wr, cause)),
 		"waiting", *dl->why ? arena_printf(wr->ar, ": %s", dl->why) : NULL,
-		.step = whole_step(wr, *dl->act ? dl->act : dl->next), .opens = &deletion_list };
+		.step = has_action && wr->view->world->guide ? open_step : whole_step(wr, step),
+		.opens = &deletion_list };
 }
 
 static struct cause_text internal_deleting(
@@ -412,7 +419,7 @@ static struct cause_text internal_deleting(
 	return (struct cause_text){ "An internal topic is", "being deleted",
 		.detail =
 			"Consumer offsets, transactions or the index of tiered data will be lost.",
-		.step = "Warn the owners of the clients, and follow it with kafops deletions.",
+		.step = "Warn the owners of the clients, and {deletions} to follow it.",
 		.opens = &deletion_list };
 }
 
@@ -429,7 +436,8 @@ static struct cause_text run_unfinished(
 		entry->is_stalled && entry->holder
 			? arena_printf(
 				  wr->ar, "Continue or end %s, which drives it.", entry->holder)
-			: "Resume or cancel it in view 7 of kafops --operate.",
+			: "{Open to resume or cancel it|resume or cancel it in view 7 of kafops "
+			  "--operate}.",
 		&progress_page, entry->id };
 }
 
@@ -558,7 +566,7 @@ static void put_cause(
 	put_title(rows, wr, cause, &text);
 	put_effects(rows, wr, cause);
 	put_text(rows, wr, text.detail, CELL_NORMAL);
-	put_text(rows, wr, text.step, CELL_HEADING);
+	put_text(rows, wr, advice_text(wr->view, text.step, wr->ar), CELL_HEADING);
 	for (size_t i = first; i < rows->n; i++) {
 		rows->v[i].continues = i > first;
 		rows->v[i].is_live = cause->kind == CAUSE_BROKER_SILENT ||
@@ -635,7 +643,7 @@ void cause_rows_put(struct overview_rows *rows, const struct view *view,
 		rows->n = before;
 		put_wrapped(rows, &wr,
 			(struct overview_line){ "causes",
-				arena_printf(wr.ar, "%s. Press Enter here to list all.",
+				view_advice(view, "%s. {Open here|run kafops status} to list all.",
 					str_counted(wr.ar, causes->n - i, "more cause")),
 				.opens = &cause_page, .arg = "" });
 		break;

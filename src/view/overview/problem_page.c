@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "core/problems/problems.h"
+#include "view/list/advice.h"
 #include "view/overview/overview_views.h"
 
 enum { LABEL_COLUMNS = 6 };
@@ -149,7 +150,7 @@ static void describe(struct view *view)
 	push_since(view, last);
 	push_text(view, "What", t->what, t->is_poison ? CELL_WRONG : CELL_NORMAL);
 	push_text(view, "Effect", t->next, CELL_NORMAL);
-	push_text(view, "Do", t->mends, CELL_NORMAL);
+	push_text(view, "Do", advice_text(view, t->mends, view->page.text), CELL_NORMAL);
 	push_commands(view, last);
 	if (t->n_parts > 0)
 		push_parts(view, last);

@@ -95,7 +95,8 @@ static void describe(struct view *view)
 	}
 	if (lines->proposed_throttle > 0 && view->world->form->fa.settings.within == 0)
 		view_line(view, CELL_NORMAL,
-			"Proposed throttle: %s/s, from measured copies. Press t to change it.",
+			"Proposed throttle: %s/s, from measured copies. {Set-throttle} to change "
+			"it.",
 			UNITS_BYTES(lines->proposed_throttle));
 	if (totals.n_errors == 0 && totals.n_changed > 0)
 		page_row(&view->page, PLAN_ROW_CONTINUE, "",

@@ -133,8 +133,8 @@ static void put_safe_ways(struct view *view)
 	page_gap(pg);
 	page_text(pg, "",
 		"For Kafka's tool, press Esc until you are at Plan, then A and D. This sets all "
-		"log dirs to any, and also removes moves between log dirs from the plan. Press u "
-		"to undo it.",
+		"log dirs to any, and also removes moves between log dirs from the plan. You can "
+		"undo it there.",
 		CELL_NORMAL);
 }
 
@@ -169,7 +169,7 @@ static void describe(struct view *view)
 		page_text(pg, "", "Press 5 to follow the moves, and 7 to return.", CELL_NORMAL);
 	if (changes_preferred_leader(view->world->form->ed->plan))
 		page_text(pg, "",
-			"At the end, elect the new preferred leaders: in the overview, press E on "
+			"At the end, elect the new preferred leaders: press 1, then E on "
 			"the line \"Not preferred\". This needs --operate.",
 			CELL_NORMAL);
 	if (kafka_tool_needs_zookeeper(view->cl) == KNOW_PRESENT)

@@ -154,9 +154,9 @@ static void put_scope(struct view *view, const struct plan_scope *scope)
 			strchr(scope->origin, ':') ? "log dir" : "broker", scope->origin);
 	if (scope->topics.n == 0)
 		view_line(view, CELL_NORMAL,
-			"For all topics. To plan for fewer, select them in topics and press R.");
+			"For all topics. To plan for fewer, {reassign on a selection}.");
 	else if (n_moving > 0)
-		view_line(view, CELL_DEGRADED, "Only for %s. First cancel %s in view 5, with C.",
+		view_line(view, CELL_DEGRADED, "Only for %s. First cancel %s: {cancel}.",
 			scope_text(view, scope), view_counted(view, n_moving, "move"));
 	else
 		view_line(view, CELL_BUSY, "Only for %s. Press 7 to plan for all topics.",

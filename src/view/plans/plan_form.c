@@ -341,7 +341,7 @@ void plan_describe_step(struct view *view, int step)
 		view_line(view, totals.n_errors > 0 ? CELL_WRONG : CELL_NORMAL, "%s",
 			plan_summary_text(&totals, view->page.text));
 	if (form->draft_error.code && !form->is_saved)
-		view_line(view, CELL_WRONG, "Can't keep a draft, so press w to save the plan: %s",
+		view_line(view, CELL_WRONG, "Can't keep a draft, so {save} to save the plan: %s",
 			form->draft_error.text);
 }
 

@@ -8,6 +8,7 @@
 #include "view/text/disk_text.h"
 
 enum { TOPIC_COLUMNS = 18, IDS_COLUMNS = 24, WIDE_DIRS_COLUMNS = 40, WIDE = 120 };
+enum { ERROR_COLUMNS = sizeof("error: broker 1001 twice") - 1 };
 
 /* A row names its partition, so that it survives edits and changes of the cluster. */
 struct plan_row {
@@ -215,10 +216,10 @@ static size_t describe_rows(struct view *view)
 
 	plan_describe_step(view, 2);
 	view_empty(view,
-		"No partition changes. Press c to see the findings, a to show all partitions, or "
-		"Esc to choose another goal.");
+		"No partition changes. {Check} to see the findings, or {all} to show all "
+		"partitions.");
 	if (plan_form_has_started(view->world->form))
-		view_empty(view, "No partition is left to move. Press a to show all partitions.");
+		view_empty(view, "No partition is left to move. {All} to show all partitions.");
 	if (last)
 		measure_ids(rows, last->replicas, last->n_replicas);
 	return fit_column(view, "topic", rows->topic_columns, TOPIC_COLUMNS + spare / 2) +
@@ -246,6 +247,8 @@ static void describe_list(struct view *view)
 	const struct plan_rows *rows = view->state;
 
 	describe_rows(view);
+	if (plan_check_totals(view->world->form->ed->check).n_errors > 0)
+		view_column_at(view, view_column(view->type, "finding"))->min = ERROR_COLUMNS;
 	fit_column(view, "now", rows->ids_columns, IDS_COLUMNS);
 	fit_column(view, "from", from_columns(view), (size_t)view->page.width / 8);
 	fit_column(view, "dirs", view->page.width < WIDE ? 0 : (size_t)view->page.width / 6,

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/cluster/health.h"
 #include "core/rescue/offline.h"
+#include "view/list/advice.h"
 #include "view/list/view.h"
 
 void start_order_add(
@@ -25,7 +26,7 @@ void start_order_fini(struct start_order *order)
 	mem_free(&order->n_waiting);
 }
 
-const char *start_caution(const struct cluster *cl, int32_t broker, struct arena *ar)
+const char *start_caution_advice(const struct cluster *cl, int32_t broker, struct arena *ar)
 {
 	struct start_risk risk = start_risk_of(cl, broker);
 
@@ -35,7 +36,7 @@ const char *start_caution(const struct cluster *cl, int32_t broker, struct arena
 
 	if (risk.is_back)
 		return arena_printf(ar,
-			"Run kafops rescue before you start broker %d. The start can cut the "
+			"{Rescue} before you start broker %d. The start can cut the "
 			"newest records of %s from broker %d, the last leader.",
 			broker, partitions, risk.last_leader);
 	if (risk.is_mutual)
@@ -47,6 +48,11 @@ const char *start_caution(const struct cluster *cl, int32_t broker, struct arena
 		"Don't start broker %d yet: that can cut the newest records of %s. Bring back "
 		"broker %d, the last leader, and check again. If it is lost, start broker %d.",
 		broker, partitions, risk.last_leader, broker);
+}
+
+const char *start_caution(const struct cluster *cl, int32_t broker, struct arena *ar)
+{
+	return advice_text(NULL, start_caution_advice(cl, broker, ar), ar);
 }
 
 const char *lost_eligible_text(size_t n, struct arena *ar)
@@ -67,7 +73,7 @@ const char *start_order_text(
 	for (size_t i = 0; order->n_waiting && i < cl->n_brokers; i++) {
 		if (order->n_waiting[i] <= most)
 			continue;
-		caution = start_caution(cl, cl->brokers[i]->id, ar);
+		caution = start_caution_advice(cl, cl->brokers[i]->id, ar);
 		if (!caution) {
 			most = order->n_waiting[i];
 			first = cl->brokers[i]->id;
@@ -75,13 +81,13 @@ const char *start_order_text(
 	}
 	if (most > 0)
 		return arena_printf(ar,
-			"Start broker %d first: %s %s waiting for it. If it is lost, see kafops "
-			"rescue.",
+			"Start broker %d first: %s %s waiting for it. If it is lost, {rescue|see "
+			"kafops rescue}.",
 			first, str_counted(ar, most, "offline partition"),
 			most == 1 ? "is" : "are");
 	if (!caution && order->n_stranded > 0)
-		return arena_printf(
-			ar, "%s See kafops rescue.", lost_eligible_text(order->n_stranded, ar));
+		return arena_printf(ar, "%s {Rescue|see kafops rescue}.",
+			lost_eligible_text(order->n_stranded, ar));
 	return caution;
 }
 
@@ -94,6 +100,6 @@ void eligible_describe(struct view *view, const struct topic *tp)
 	const char *text = start_order_text(&order, view->cl, view->page.text);
 
 	if (text)
-		view_line(view, CELL_NORMAL, "%s", text);
+		view_line(view, CELL_NORMAL, "%s", advice_text(view, text, view->page.text));
 	start_order_fini(&order);
 }

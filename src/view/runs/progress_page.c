@@ -6,6 +6,7 @@
 #include "base/utf8.h"
 #include "core/health/report.h"
 #include "core/run/run_counts.h"
+#include "view/list/advice.h"
 #include "view/plans/plan_form.h"
 #include "view/polled/eligible_text.h"
 #include "view/runs/run_report.h"
@@ -22,10 +23,11 @@ static const char *next_text(
 	if (entry->is_stalled)
 		return run_stalled_text(entry, view->page.text);
 	if (entry->status && entry->status->has_full_dir)
-		return "Press F to cancel the copies into the full disk, or free space and press c "
+		return "{Cancel-full} to cancel the copies into the full disk, or free space and "
+		       "{resume} "
 		       "to resume.";
 	if (run->mode == RUN_PAUSED)
-		return "Press c to resume. A paused run doesn't finish without kafops, and "
+		return "{Resume} to resume. A paused run doesn't finish without kafops, and "
 		       "stays paused after you quit.";
 	if (entry->held == HELD_BY_NONE)
 		return run_keys_text(run, view->cl, view->page.text);
@@ -33,14 +35,14 @@ static const char *next_text(
 		return "kafops restores the original replicas, then the throttles.";
 	if (run->mode == RUN_STOPPING)
 		return "The moving partitions finish, and no others start. Then kafops restores "
-		       "the throttles. Press c to resume the run instead.";
+		       "the throttles. {Resume} to resume the run instead.";
 	if (run_awaits_confirmation(run))
-		return "The run stops after the moving partitions. Press c to confirm its topics.";
+		return "The run stops after the moving partitions. {Resume} to confirm its topics.";
 	if (run_needs_continue(run))
-		return "The run stops after the moving partitions. Press t to set the throttle "
-		       "again and retry, or c to resume at your own risk.";
+		return "The run stops after the moving partitions. {Throttle} to set the throttle "
+		       "again and retry, or {resume} to resume at your own risk.";
 	if (entry->status && entry->status->has_closed_gate)
-		return "The run resumes by itself when this is resolved. Press c to resume "
+		return "The run resumes by itself when this is resolved. {Resume} to resume "
 		       "anyway.";
 	if (entry->status && entry->status->blocker)
 		return "The run resumes by itself when this is resolved.";
@@ -126,7 +128,7 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 		put_leader_throttle(pg, pr);
 	if (is_paused && run_counts_of(run, view->cl).moving > 0)
 		page_text(pg, "PAUSE", progress_floor_text(pr, pg->text), CELL_DEGRADED);
-	page_text(pg, "NEXT", next_text(view, entry, after_stuck),
+	page_text(pg, "NEXT", advice_text(view, next_text(view, entry, after_stuck), pg->text),
 		is_paused ? CELL_DEGRADED : CELL_NORMAL);
 	put_errors(pg, run);
 	run_put_unmet(pg, run, view->cl);

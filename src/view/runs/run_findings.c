@@ -76,20 +76,23 @@ void run_put_unmet(struct page *pg, const struct run *run, const struct cluster 
 
 const char *run_keys_text(const struct run *run, const struct cluster *cl, struct arena *ar)
 {
-	const char *keys = "Press c to resume the run, or C to cancel these partitions.";
+	const char *keys = "{Resume} to resume the run, or {cancel} to cancel these partitions.";
 
 	if (run_unidentified(run, cl))
-		keys = "Press c to confirm its topics and resume the run, or C to cancel these "
+		keys = "{Resume} to confirm its topics and resume the run, or {cancel} to cancel "
+		       "these "
 		       "partitions.";
 	else if (run->mode == RUN_ACTIVE && run_needs_continue(run))
-		keys = "The throttle doesn't hold. Press c to resume at your own risk, t to set "
-		       "it again and retry, or C to cancel these partitions.";
+		keys = "The throttle doesn't hold. {Resume} to resume at your own risk, {throttle} "
+		       "to set "
+		       "it again and retry, or {cancel} to cancel these partitions.";
 	else if (run->by_state[PART_WAITING] + run_count_started(run) == 0)
-		keys = "When all brokers are up, press c to restore the throttles and end the "
-		       "run. If a broker never returns, press X to close the run and leave its "
+		keys = "When all brokers are up, {resume} to restore the throttles and end the "
+		       "run. If a broker never returns, {close-run} to close the run and leave its "
 		       "throttle.";
 	else if (run->by_state[PART_WAITING] == 0 && run_may_close(run, cl, NULL))
-		keys = "These moves can't be cancelled. Press c to keep following them, or X to "
+		keys = "These moves can't be cancelled. {Resume} to keep following them, or "
+		       "{close-run} to "
 		       "close the run and leave them.";
 	return arena_printf(
 		ar, "No process drives this run. Left: %s. %s", run_left_text(run, cl, ar), keys);

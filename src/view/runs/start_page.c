@@ -39,7 +39,8 @@ static void put_verdict(struct view *view)
 		view_line(view, CELL_BUSY, "Nothing has been sent yet. Press Enter to confirm.");
 	else if (!form->is_additional && plan_has_kind(form->findings, "other-moves"))
 		view_line(view, CELL_WRONG,
-			"Other moves are in progress. Press 5 to see them, or a to run next to "
+			"Other moves are in progress. {Moves} to see them, or {additional} to run "
+			"next to "
 			"them.");
 	else
 		view_line(view, CELL_WRONG, "The run can't start.");

@@ -141,7 +141,7 @@ static void put_throttle_advice(struct strbuf *sb, const struct cluster *cl, con
 	else if (le.rate == 0)
 		strbuf_put(sb, " for good: its rate is 0");
 	if (v[0].is_needed) {
-		strbuf_put(sb, ". A running move may need it: see :throttles.");
+		strbuf_put(sb, ". A running move may need it: {throttles}.");
 		return;
 	}
 	strbuf_put(sb, ". No move needs it. To remove it:\n");
@@ -171,7 +171,7 @@ void under_put_advice(struct strbuf *sb, const struct cluster *cl, const struct 
 		break;
 	case UNDER_DIR_OFFLINE:
 		put_brokers(sb, "Repair the disk of ", v, n);
-		strbuf_printf(sb, "%s. Check :safe-to-stop %d, then restart that broker. A restart alone doesn't help.",
+		strbuf_printf(sb, "%s. {Safe-to-stop=%d}, then restart that broker. A restart alone doesn't help.",
 			topic_count(&cl->totals, PT_OFFLINE) > 0 ? " without losing its data" : "", v[0].broker);
 		break;
 	case UNDER_SILENT:

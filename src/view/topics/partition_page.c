@@ -2,6 +2,7 @@
 /* The page of a partition such as "orders-3": why it is offline or degraded, and what to do. */
 #include <string.h>
 
+#include "view/list/advice.h"
 #include "view/list/view_needs.h"
 #include "view/polled/eligible_text.h"
 #include "view/text/broker_facts.h"
@@ -45,7 +46,7 @@ static bool may_lead(const struct partition *pt, int32_t id)
 
 static void advise(struct opened_partition *op, const char *text)
 {
-	page_text(op->pg, op->label, text, CELL_HEADING);
+	page_text(op->pg, op->label, advice_text(op->view, text, op->pg->text), CELL_HEADING);
 	op->label = "";
 }
 
@@ -97,8 +98,10 @@ static void describe_rescue(struct opened_partition *op, const struct offline_to
 	}
 	if (rescue->n_candidates > 0)
 		way = arena_printf(op->pg->text, "elect broker %d", rescue->leader);
-	page_printf(
-		op->pg, "RESCUE", CELL_NORMAL, "%s, press X to %s.", rescue_condition(total), way);
+	page_text(op->pg, "RESCUE",
+		view_advice(op->view, "%s, {rescue-now|run kafops rescue} to %s.",
+			rescue_condition(total), way),
+		CELL_NORMAL);
 	page_text(op->pg, "", rescue_price(&total->sum, op->view->now, op->pg->text),
 		rescue_keeps_all(rescue) ? CELL_NORMAL : CELL_WRONG);
 	describe_readers(op);
@@ -121,7 +124,7 @@ static void describe_offline(struct opened_partition *op)
 		if (has_failed_dir(op, total.waiting_for.v[i]))
 			advise(op,
 				arena_printf(ar,
-					"After the repair, check :safe-to-stop %d, then restart "
+					"After the repair, {safe-to-stop=%d}, then restart "
 					"the broker.",
 					total.waiting_for.v[i]));
 	if (total.waiting_for.n == 0 && total.n_stranded == 0)
@@ -142,7 +145,7 @@ static void advise_on(struct opened_partition *op, enum under_cause cause)
 	const struct under_item *items = under_causes_of(&op->causes, cause, &n);
 
 	for (size_t i = 0; items && i < n; i++) {
-		const char *caution = start_caution(op->cl, items[i].broker, op->pg->text);
+		const char *caution = start_caution_advice(op->cl, items[i].broker, op->pg->text);
 
 		if (caution) {
 			advise(op, caution);
@@ -186,8 +189,8 @@ static void describe_online(struct opened_partition *op)
 		advise_on(op, cause);
 	if (op->min_isr > pt->n_replicas)
 		advise(op,
-			"Add replicas in view 7, or lower min.insync.replicas with kafops "
-			"configs.");
+			"Add replicas in view 7, or {set on the topic|run kafops configs} to lower "
+			"min.insync.replicas.");
 	if (pt->flags & PT_MOVING)
 		advise(op, "Press 5 to follow the move, to change its throttle or to cancel it.");
 	if (pt->flags & PT_RECOVERING)

@@ -188,10 +188,11 @@ static void describe(struct view *view)
 	if (rows->is_mixed) {
 		view_line(view, CELL_NORMAL,
 			"To rescue only where the last leader is back, filter by re-elect and "
-			"press X.%s",
+			"{rescue-now|run kafops rescue}.%s",
 			view->arg ? "" : " Do the same inside each mixed topic.");
 	} else if (rows->possible.n > 0) {
-		view_line(view, CELL_NORMAL, "%s, press X to go on with what is left.",
+		view_line(view, CELL_NORMAL,
+			"%s, {rescue-now|run kafops rescue} to go on with what is left.",
 			rows->condition);
 		view_line(view, CELL_NORMAL, "%s",
 			rescue_price(&rows->possible, view->now, view->page.text));

@@ -333,7 +333,7 @@ static void t7a_a_replica_that_stays_though_nothing_is_in_the_way(void **state)
 	stage_rest(st, LONG);
 	stage_holds(st, 3, 3000);
 	assert_topic(st, "T7a waiting likely: no-trigger 3 likely, refused-stale 3 guess");
-	assert_string_equal(st->de->act, "Restart broker 3. If that doesn't help, move the controller: press a.");
+	assert_string_equal(st->de->act, "Restart broker 3. If that doesn't help, move the controller: {new-controller|use the console}.");
 	assert_int_equal(st->de->acts, DELETION_ACT_RESTART | DELETION_ACT_MOVE_CONTROLLER);
 	stage_free(&st);
 }
@@ -758,7 +758,7 @@ static void without_its_marker_nothing_is_advised_before_the_marker(void **state
 	stage_rest(st, LONG);
 	stage_holds(st, 3, 3000);
 	stage_look(st);
-	assert_true(str_starts(st->de->act, "Write the deletion marker again: press a."));
+	assert_true(str_starts(st->de->act, "Write the deletion marker again: {write-marker|use the console}."));
 	assert_int_equal(st->de->acts, DELETION_ACT_PUT_MARKER);
 	stage_free(&st);
 }
@@ -803,7 +803,7 @@ static void a_broker_that_is_down_is_started_before_another_is_restarted(void **
 	stage_rest(st, LONG);
 	stage_holds(st, 1, 1000);
 	assert_topic(st, "T1 queued certain: ineligible-left-over guess");
-	assert_has(st->de->act, "If only this topic stays: Restart one broker that has a replica of the topic. If that doesn't help, move the controller: press a.");
+	assert_has(st->de->act, "If only this topic stays: Restart one broker that has a replica of the topic. If that doesn't help, move the controller: {new-controller|use the console}.");
 	stage_down(st, 2);
 	stage_look(st);
 	stage_rest(st, LONG);
@@ -829,7 +829,7 @@ static void a_controller_that_does_not_work_is_moved_and_not_restarted(void **st
 	assert_topic(st, "T1 queued certain: controller-silent 4 likely");
 	assert_string_equal(st->de->why, "controller 4 doesn't work");
 	assert_string_equal(st->de->blockers[0].text, "/controller in ZooKeeper names broker 4 (b4.example), but this broker doesn't work as controller");
-	assert_true(str_starts(st->de->act, "Move the controller: press a. Don't restart a broker before that"));
+	assert_true(str_starts(st->de->act, "Move the controller: {new-controller|use the console}. Don't restart a broker before that"));
 	assert_int_equal(st->de->acts, DELETION_ACT_MOVE_CONTROLLER);
 	stage_free(&st);
 }

@@ -22,7 +22,7 @@ static void no_key_is_bound_twice_in_one_place(void **state)
 			/* A replay's keys work on every screen. */
 			wa |= wa & IN_REPLAY ? IN_ALL : 0;
 			wb |= wb & IN_REPLAY ? IN_ALL : 0;
-			if (a == b || !(wa & wb))
+			if (a == b || !(wa & wb) || b == ACTION_ACTS) /* three pages keep their own a */
 				continue;
 			while (keymap_next_key(&ka, &x))
 				for (kb = keymap_row(b)->keys; keymap_next_key(&kb, &y);)
@@ -146,26 +146,11 @@ static void keys_are_looked_up_by_place(void **state)
 	assert_int_equal(keymap_by_name(IN_BROKERS, "delete"), ACTION_NONE);
 }
 
-/* But for ":", which is left out first, and R in topics, which displaces others once topics are selected. */
-static void labels_fit_into_eighty_columns(void **state)
+static void a_verb_fits_its_column_of_the_menu(void **state)
 {
-	static const uint64_t places[] = { IN_OVERVIEW, IN_TOPICS, IN_TOPIC, IN_BROKERS, IN_BROKER, IN_GOALS, IN_CHECK, IN_COMMANDS, IN_HELP, IN_PROMPT };
-
-	for (size_t p = 0; p < sizeof(places) / sizeof(places[0]); p++) {
-		size_t columns = 0;
-
-		for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++) {
-			const struct action_row *ar = keymap_row(a);
-
-			if (ar->where == IN_CANCELLING && (places[p] & (IN_TOPIC | IN_BROKER)))
-				continue; /* it displaces another key, but only during a move */
-			if (a == ACTION_UNREGISTER)
-				continue; /* the same, but only on a retired broker */
-			if ((ar->where & places[p]) && *ar->label && a != ACTION_COMMAND && (a != ACTION_REASSIGN || places[p] != IN_TOPICS))
-				columns += strcspn(ar->keys, " ") + 1 + utf8_columns(ar->label) + 1;
-		}
-		assert_true(columns <= 80 + 1); /* behind the last there is no blank */
-	}
+	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++)
+		if (utf8_columns(keymap_row(a)->label) > 24)
+			fail_msg("too long: %s", keymap_row(a)->label);
 }
 
 UNIT_MAIN()
@@ -181,7 +166,7 @@ UNIT_MAIN()
 		cmocka_unit_test(a_line_of_help_is_one_line),
 		cmocka_unit_test(keys_that_tmux_screen_and_flow_control_take_are_not_used),
 		cmocka_unit_test(keys_are_looked_up_by_place),
-		cmocka_unit_test(labels_fit_into_eighty_columns),
+		cmocka_unit_test(a_verb_fits_its_column_of_the_menu),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -146,7 +146,7 @@ static void long_names_cut_no_row_and_hide_no_step(void **state)
 	expect("Start broker 3");
 	expect("0/d1");
 	expect("8 offline:");
-	expect("Restart broker 2 next. kafops safe-to-stop 2 shows what that stops.");
+	expect("Restart broker 2 next. Run kafops safe-to-stop 2 to see what that stops.");
 	expect("Offline              20");
 }
 

@@ -205,7 +205,7 @@ static void a_stopped_group_has_not_read_a_partition_without_a_commit(void **unu
 	flow_watch(fl, 10);
 	assert_string_equal(state(), "stopped");
 	assert_has(PAGE, "latest, Java's default, it skips up to 100 records");
-	assert_has(PAGE, "press o on orders 1, and type earliest");
+	assert_has(PAGE, "reset-offsets on orders 1, and type earliest");
 	billing->protocol = "";
 	flow_watch(fl, 10);
 	assert_string_equal(state(), "idle");

@@ -855,10 +855,10 @@ static void a_run_says_what_it_needs(void **state)
 	run->mode = RUN_PAUSED;
 	assert_shows(&progress_page, "doesn't finish without kafops");
 	status.has_full_dir = true;
-	assert_shows(&progress_page, "Press F");
+	assert_shows(&progress_page, "cancel-full to cancel");
 	run->mode = RUN_ACTIVE;
 	entry = (struct run_entry){ run->id, .argument = run->id, .run = run };
-	assert_shows(&progress_page, "Press c to resume");
+	assert_shows(&progress_page, "resume to resume");
 	entry.held = HELD_BY_OTHER;
 	entry.holder = "process 7 on ops2";
 	assert_shows(&progress_page, "DRIVER process 7 on ops2");

@@ -251,7 +251,7 @@ static void a_broker_down_is_not_well_and_says_what_of_it(void **state)
 		"  Broker 3 (b3.example) is down since 22:13:45\n"
 		"    1 offline: b\n"
 		"    Start broker 3, and keep its data: the offline partitions need it.\n"
-		"    If it is lost for good, open this line in view 1, or run kafops rescue.\n"
+		"    If it is lost for good, run kafops rescue.\n"
 		"\n"
 		"  Brokers             2/3 ! 1 down\n"
 		"  Controller            1   for 17s\n"

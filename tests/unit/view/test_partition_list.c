@@ -454,7 +454,7 @@ static void a_partitions_page_explains_each_replica(void **state)
 		"BROKER 3     down", "can't lead", "BROKER 1004  down", "can lead: it was in sync", "BROKER 1     up", "can't lead", NULL });
 	assert_page(fx, "1", (const char *const[]){ "repair the disk of broker 2 and keep", "log dir offline", "/d2", NULL });
 	assert_page(fx, "2", (const char *const[]){ "1 of 2 replicas is in sync. Min ISR is 2, so producers", "Start broker 3", "leader", "down", NULL });
-	assert_page(fx, "3", (const char *const[]){ "under-min", "lower min.insync.replicas with kafops configs", NULL });
+	assert_page(fx, "3", (const char *const[]){ "under-min", "kafops configs to lower min.insync.replicas", NULL });
 	assert_page(fx, "4", (const char *const[]){ "isn't known yet", "BROKER 1  unknown", NULL });
 	assert_page(fx, "5", (const char *const[]){ "no longer lists", NULL });
 	fixture_free(&fx);

@@ -158,7 +158,7 @@ static void the_row_under_the_cursor_has_its_command(void **state)
 	li.fx->at += 6 * 60 * 1000;
 	look(&li, "", -1);
 	assert_int_equal(view_head(li.vm, "topic:b/4", lines), 4);
-	assert_string_equal(lines[0].text, "Leftover: its moves are over. Press C to review all. To remove only this one:");
+	assert_string_equal(lines[0].text, "Leftover: its moves are over. Run kafops throttles --clear-leftover to review all. To remove only this one:");
 	assert_string_equal(lines[1].text, "  kafka-configs --bootstrap-server b1:9092 --alter \\");
 	assert_string_equal(lines[2].text, "    --entity-type topics --entity-name b \\");
 	assert_string_equal(lines[3].text, "    --delete-config follower.replication.throttled.replicas");

@@ -97,7 +97,6 @@ static void with_a_broker_dead_the_effect_and_the_first_topics_fit_a_small_scree
 	assert_in_range(line_of(&be, "team12.40: Still receives writes"), 1, 7);
 	assert_in_range(line_of(&be, "team12.00  "), 1, 14);
 	assert_in_range(line_of(&be, "team12.05  "), 1, 18);
-	assert_int_equal(line_of(&be, "Press Esc, then D to see all"), 0);
 	end(&be);
 }
 
