@@ -4,6 +4,7 @@
 
 #include <string.h>
 #include <strings.h>
+#include <sys/param.h>
 
 #include "ui/obstacle.h"
 #include "ui/terminal/canvas.h"
@@ -214,8 +215,7 @@ static void paint_rule(const struct console *co, const struct menu *menu, int y,
 	int count_x = width - 1 - canvas_columns(count);
 
 	canvas_hline(0, y, width);
-	canvas_put(1, y, canvas_columns(title) < count_x ? canvas_columns(title) : count_x - 1,
-		STYLE_PLACE, title);
+	canvas_put(1, y, MIN(canvas_columns(title), count_x - 1), STYLE_PLACE, title);
 	if (menu->n > 0)
 		canvas_put(count_x, y, canvas_columns(count), STYLE_DIM, count);
 }
@@ -248,7 +248,7 @@ static void paint_entry(const struct console *co, const struct menu_entry *entry
 	canvas_put(NOTE_X, y, width - NOTE_X, bar | STYLE_DIM, note);
 }
 
-/* A narrow menu explains only the chosen action, in its last line. */
+/* A narrow menu explains only the chosen action, in a rule below it. */
 void menu_paint(const struct console *co, const struct layout *lo)
 {
 	struct menu menu;
@@ -262,7 +262,7 @@ void menu_paint(const struct console *co, const struct layout *lo)
 
 	if (room > PAGE_ROWS + UNCOVERED_LINES)
 		room -= UNCOVERED_LINES;
-	int n = (int)menu.n < room ? (int)menu.n : room;
+	int n = MIN((int)menu.n, room);
 	int first = (int)menu.cursor - n / 2;
 
 	if (first > (int)menu.n - n)
@@ -276,5 +276,7 @@ void menu_paint(const struct console *co, const struct layout *lo)
 		return;
 	const char *note = menu.n > 0 ? note_of(&menu.v[menu.cursor]) : "No action matches.";
 
-	canvas_put(0, end, lo->width, STYLE_DIM, arena_printf(co->ar, "  %s", note));
+	canvas_hline(0, end, lo->width);
+	canvas_put(1, end, MIN(canvas_columns(note) + 2, lo->width - 1), STYLE_NORMAL,
+		arena_printf(co->ar, " %s", note));
 }

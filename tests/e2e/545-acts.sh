@@ -75,9 +75,10 @@ ok '... and waits' wait_text -E "there +waiting .*broker $dead down"
 sandbox zk delete /admin/delete_topics/there >/dev/null 2>&1
 keys Enter
 ok 'a marker that is taken away is noticed' wait_text 'Write the deletion marker again'
-keys a
-ok 'it can be put again from here' wait_text -E 'ACTION +Write the deletion marker again'
+keys G
 ok '... and removing one is advised against' wait_text "Don't remove the deletion marker"
+keys a
+ok 'it can be put again from here' wait_text '> write the marker again'
 keys Enter
 wait_text 'Write the deletion marker of 1 topic in'
 writes_checked

@@ -150,7 +150,7 @@ WAIT=120 ok 'a deletion waits for a controller that does not answer' wait_text -
 keys Enter
 wait_text 'WHY'
 keys a
-ok 'then moving the controller is on offer, as the last resort' wait_text -E 'ACTION +Move the controller to another broker, as the last resort'
+ok 'then moving the controller is on offer, as the last resort' wait_text 'move the controller to another broker, as the last resort'
 keys Enter
 ok 'what that does is said' wait_text 'kafops deletes the node /controller'
 ok '... to the end' wait_text 'Every broker reloads its metadata'

@@ -58,7 +58,9 @@ is '... and no broker gets a request' "$(wc -l <"$scratch/requests")" 0
 console_start 80x24 --bootstrap-server "$address" --record "$scratch/trace" --log-file "$scratch/debug"
 keys 3
 wait_text '3 brokers'
-ok 'the footer has the key' screen_has 'c settings'
+keys a
+ok 'the menu has the key' screen_has -E 'show settings +c'
+keys Escape
 poll has_requests settings 3
 is 'a console reads all settings only while they are on view' "$(requests all-keys)" 0
 keys g c

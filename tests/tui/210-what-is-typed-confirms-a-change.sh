@@ -46,19 +46,18 @@ resize 80 24
 keys Escape
 ok 'Esc leaves everything as it was' wait_message '12 topics selected'
 
-# ---- the answer typed before it is asked for ----
+# ---- one page ----
 begin_at 80 24 cluster 30
 mark web.clicks
 keys D
-ok 'a check with warnings comes before the question' wait_text 'Press Enter to continue'
-for key in w q e 2 . D; do
-	keys "$key"
-	ok "... where $key runs no command" wait_message "Press Enter to continue, then type the topic's name."
-	keys Down
-done
-ok '... and no key says otherwise' eval '! last_has "q back" && last_has "Esc cancel"'
+ok 'the warnings and the question are on one page' eval "screen_has 'Broker 3 is down' && message_has \"Type the topic's name\""
 keys Enter
-ok '... and Enter leads to the question' wait_message "Type the topic's name to delete it:"
+ok '... where Enter alone does nothing' message_has "Type the topic's name to delete it:"
+keys web Tab
+ok '... and Tab shows the batch command' screen_has 'kafops delete --topic web.clicks --expect-count 1'
+ok '... and keeps the answer' message_has 'to delete it: web'
+keys Tab
+ok '... or hides it' screen_lacks 'kafops delete'
 begin_at 80 24 cluster 30
 keys A D
 wait_text '1 error'
@@ -138,7 +137,7 @@ ok 'D in an opened topic says where it works' wait_message 'D does nothing here.
 keys '*'
 ok '... and so does *' wait_message '* does nothing here. It works in topics: press 2'
 keys 4 a
-ok 'a in the list of deletions opens none, and says what does' wait_message 'a works in an opened deletion. Press Enter to open one'
+ok 'a in the list of deletions opens the menu' wait_message 'find an action:'
 
 # ---- what changes while it is asked ----
 begin_at 80 24 marks 18.5 --speed 0.5
@@ -159,6 +158,12 @@ keys . D web
 poll was_drawn 'to delete it: web'
 ok 'a broker dies at the question' wait_text 'broker 3 is down: '
 ok '... which is said below, too' wait_message 'Changed since you pressed D: broker 3 is down'
+for key in w q e a 2 . D; do
+	keys "$key"
+	ok "... where $key runs no command" wait_message "Press Enter to continue, then type the topic's name."
+	keys Down
+done
+ok '... and no key says otherwise' eval '! last_has "q back" && last_has "Esc cancel"'
 keys Enter
 ok '... and can be gone on with, typing anew' wait_message "Type the topic's name to delete it:"
 ok '... from the start' message_lacks ': web'
@@ -183,7 +188,7 @@ kill -HUP "$(console_pid)"
 ok 'SIGHUP does, too' ended_with 129
 shell_start
 send '$KAFOPS replay $TRACES/marks.trace --at 5 --operate' Enter
-wait_text 'D delete'
+wait_text 'a actions'
 keys D
 wait_message "Type the topic's name"
 typed __a
@@ -194,5 +199,5 @@ send fg Enter
 ok 'and fg comes back to the question' wait_message ': __a'
 typed udit
 keys Escape
-ok '... which can be left' wait_text 'D delete'
+ok '... which can be left' wait_text 'a actions'
 done_testing

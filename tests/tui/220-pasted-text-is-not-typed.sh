@@ -81,7 +81,7 @@ wait_gone "don't paste it"
 pasted $'audit.log\n'
 ok '... the more so with an Enter' wait_message "type it, don't paste it"
 keys Enter
-ok '... and there is nothing there' wait_message "Nothing was sent. Type the topic's name"
+ok '... and there is nothing there' wait_message -E "^Type the topic's name to delete it:( +type it, don't paste it)?$"
 keys Escape
 
 # ---- in parts ----

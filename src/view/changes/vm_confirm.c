@@ -112,12 +112,11 @@ static void put_group(struct page *pg, const char *before, const struct finding_
 	enum severity sv, size_t n_items)
 {
 	static const char *const labels[] = { "", "!", "E" };
-	static const enum cell_style styles[] = { CELL_DIM, CELL_BUSY, CELL_WRONG };
 	SCOPED_STRBUF(text);
 
 	strbuf_put(&text, before);
 	finding_group_text(fg, n_items, &text);
-	page_text(pg, labels[sv], text.s, styles[sv]);
+	page_text(pg, labels[sv], text.s, sv == SEVERITY_INFO ? CELL_DIM : CELL_NORMAL);
 }
 
 static void put_left_out(struct confirm_page *cp)
@@ -153,7 +152,9 @@ static size_t put_findings(struct confirm_page *cp, enum severity sv, const char
 		if (fi->severity != sv || !is_listed(cp, fi))
 			continue;
 		n++;
-		page_text(cp->pg, "", n == 1 ? title : NULL, CELL_NORMAL);
+		if (n == 1)
+			page_text(cp->pg, "", title,
+				sv == SEVERITY_ERROR ? CELL_WRONG : CELL_DEGRADED);
 		put_group(cp->pg, "", &cp->groups[i], sv, cp->cm->n_items);
 	}
 	if (n > 0 && title != NULL)
