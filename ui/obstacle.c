@@ -4,6 +4,7 @@
 
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
+#include "ui/views/panes.h"
 #include "view/events/event_views.h"
 #include "view/groups/peek_text.h"
 #include "view/overview/overview_views.h"
@@ -107,6 +108,10 @@ static const char *page_obstacle(const struct console *co, enum action a)
 
 	if (a == ACTION_OPEN && !screen_target(sc, &to))
 		return "This line has no details to open.";
+	if (a == ACTION_NEXT_PANE && co->st.hides_panes)
+		return "The other panes are hidden. {Panes} to show them.";
+	if (a == ACTION_NEXT_PANE && panes_next(&co->st) < 0)
+		return "There is no other pane to go to.";
 	if (a == ACTION_FILTER && !can_filter(sc->type))
 		return "This page has no filter.";
 	if (a == ACTION_SORT_REVERSE && screen_table(sc)->sort_col < 0)

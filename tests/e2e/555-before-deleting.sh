@@ -86,7 +86,8 @@ ok 'while the question is open it is told when writes are asked for again' wait_
 ok '... and the group' wait_text -E '! Consumer groups with offsets on these topics: billing\.'
 ok '... beside what has to be typed' screen_has 'Type how many topics to delete'
 typed 2
-ok '... then which topic was written to' wait_text -E '! team\.busy received writes in the last 10 s'
+ok '... then which topic was written to' wait_text -E '! team\.busy: Still receives writes'
+is '... once' "$(screen | grep -c 'receive[sd] writes')" 1
 ok '... and what was typed before that has to be typed anew' wait_text -E 'to delete: +new warning: type it again'
 keys Escape
 wait_text '2 topics selected'

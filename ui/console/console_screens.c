@@ -89,14 +89,7 @@ void console_move(struct console *co, enum action a)
 
 void console_next_pane(struct console *co)
 {
-	int next = panes_next(&co->st);
-
-	if (next >= 0)
-		panes_choose(&co->st, next);
-	else if (co->st.hides_panes)
-		console_say(co, false, "The other panes are hidden. Press | to show them.");
-	else
-		console_say(co, false, "There is no other pane to go to.");
+	panes_choose(&co->st, panes_next(&co->st));
 }
 
 void console_toggle_panes(struct console *co)
