@@ -214,7 +214,7 @@ static void paint_rule(const struct console *co, const struct menu *menu, int y,
 	const char *count = arena_printf(co->ar, " %zu of %zu ", menu->cursor + 1, menu->n);
 	int count_x = width - 1 - canvas_columns(count);
 
-	canvas_hline(0, y, width);
+	canvas_hline(0, y, width, STYLE_RULE);
 	canvas_put(1, y, MIN(canvas_columns(title), count_x - 1), STYLE_PLACE, title);
 	if (menu->n > 0)
 		canvas_put(count_x, y, canvas_columns(count), STYLE_DIM, count);
@@ -276,7 +276,7 @@ void menu_paint(const struct console *co, const struct layout *lo)
 		return;
 	const char *note = menu.n > 0 ? note_of(&menu.v[menu.cursor]) : "No action matches.";
 
-	canvas_hline(0, end, lo->width);
+	canvas_hline(0, end, lo->width, STYLE_RULE);
 	canvas_put(1, end, MIN(canvas_columns(note) + 2, lo->width - 1), STYLE_NORMAL,
 		arena_printf(co->ar, " %s", note));
 }
