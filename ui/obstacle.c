@@ -2,6 +2,7 @@
 /* The obstacles that a screen and its cursor make. Changes, plans and runs add their own. */
 #include "ui/obstacle.h"
 
+#include "ui/duties/duty_keys.h"
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
 #include "ui/views/panes.h"
@@ -63,13 +64,18 @@ static const uint8_t traits[ACTION_COUNT] = {
 	[ACTION_PLAN_ACCEPT] = NEEDS_ROWS,
 };
 
+static bool begins_duty(const struct console *co, enum action a)
+{
+	return a == ACTION_OPEN && (console_where(co) & IN_DUTIES);
+}
+
 static const char *pause_obstacle(const struct console *co, enum action a)
 {
 	const struct action_row *row = keymap_row(a);
 	bool is_general = row->where == IN_ALL || row->where == IN_REPLAY || !*row->label;
+	bool only_looks = (traits[a] & ONLY_LOOKS) && !begins_duty(co, a);
 
-	if (!screens_top(&co->st)->frozen || is_general || a == ACTION_STOP ||
-		(traits[a] & ONLY_LOOKS))
+	if (!screens_top(&co->st)->frozen || is_general || a == ACTION_STOP || only_looks)
 		return NULL;
 	return "The screen is paused. {Pause} to resume.";
 }
@@ -106,7 +112,7 @@ static const char *page_obstacle(const struct console *co, enum action a)
 	struct view_target to = { .type = NULL };
 	struct item it;
 
-	if (a == ACTION_OPEN && !screen_target(sc, &to))
+	if (a == ACTION_OPEN && !begins_duty(co, a) && !screen_target(sc, &to))
 		return "This line has no details to open.";
 	if (a == ACTION_NEXT_PANE && co->st.hides_panes)
 		return "The other panes are hidden. {Panes} to show them.";
@@ -141,7 +147,7 @@ const char *action_obstacle(const struct console *co, enum action a)
 {
 	static const char *(*const sources[])(const struct console *, enum action) = {
 		pause_obstacle, row_obstacle, page_obstacle, console_change_obstacle,
-		console_command_obstacle, runs_obstacle, planner_obstacle
+		console_command_obstacle, runs_obstacle, planner_obstacle, duty_keys_obstacle
 	};
 
 	for (size_t i = 0; i < sizeof(sources) / sizeof(*sources); i++) {

@@ -175,11 +175,7 @@ static void begin_step(struct console *co, const struct view *view, const struct
 		.exact = step->topic,
 		.recreation = step->kind == LOST_RECREATE ? RECREATE_ALSO : RECREATE_IF_ALONE };
 
-	if (step->state == LOST_WAITING)
-		console_say(co, false, "This step can't begin yet: %s.", step->text);
-	else if (step->state != LOST_OPEN || step->duty)
-		console_say(co, false, "This step has nothing to do.");
-	else if (step->kind <= LOST_RECREATE)
+	if (step->kind <= LOST_RECREATE)
 		console_begin_rescue(co, &rescue, ACTION_OPEN);
 	else if (step->kind == LOST_REPLACE)
 		plan_replacement(co, broker);
@@ -191,24 +187,54 @@ static void begin_step(struct console *co, const struct view *view, const struct
 
 /* ---- keys ---- */
 
+/* Of the row under the cursor; NULL if it has none. */
+static const struct lost_step *step_here(const struct screen *sc)
+{
+	return sc->type == &lost_broker_page ? lost_page_step(sc->view, screen_key(sc)) : NULL;
+}
+
+static const struct duty *duty_here(const struct screen *sc)
+{
+	const struct lost_step *step = step_here(sc);
+
+	return duties_find(sc->view->world->duties, step ? step->duty : screen_key(sc));
+}
+
+static bool is_duty_key(const struct screen *sc, enum action a)
+{
+	return sc->type->where == IN_DUTIES && (a == ACTION_OPEN || a == ACTION_DISMISS_DUTY);
+}
+
+const char *duty_keys_obstacle(const struct console *co, enum action a)
+{
+	const struct screen *sc = screens_top(&co->st);
+
+	if (!is_duty_key(sc, a) || duty_here(sc))
+		return NULL;
+	const struct lost_step *step = step_here(sc);
+
+	if (a == ACTION_DISMISS_DUTY)
+		return "This row has no duty to dismiss.";
+	if (step && step->opens)
+		return NULL;
+	if (step && step->state == LOST_WAITING)
+		return arena_printf(co->ar, "This step can't begin yet: %s.", step->text);
+	if (!step || step->state != LOST_OPEN || step->duty)
+		return "This step has nothing to do.";
+	return NULL;
+}
+
 bool duty_keys_act(struct console *co, enum action a)
 {
 	const struct screen *sc = screens_top(&co->st);
-	const struct lost_step *step = NULL;
 
-	if (sc->type->where != IN_DUTIES || (a != ACTION_OPEN && a != ACTION_DISMISS_DUTY))
+	if (!is_duty_key(sc, a))
 		return false;
-	if (console_is_frozen(co))
-		return true;
-	if (sc->type == &lost_broker_page)
-		step = lost_page_step(sc->view, screen_key(sc));
-	const struct duty *duty =
-		duties_find(co->world.facts.duties, step ? step->duty : screen_key(sc));
+	const struct lost_step *step = step_here(sc);
+	const struct duty *duty = duty_here(sc);
 
-	if (a == ACTION_DISMISS_DUTY && duty)
+	if (a == ACTION_DISMISS_DUTY)
 		ask_dismiss(co, duty);
-	else if (a == ACTION_DISMISS_DUTY)
-		console_say(co, false, "This row has no duty to dismiss.");
 	else if (step && step->opens)
 		console_open(co, step->opens, step->arg);
 	else if (duty)

@@ -7,6 +7,8 @@
 
 /* False: no such page is shown, or the action isn't one of theirs. */
 bool duty_keys_act(struct console *co, enum action a);
+/* For ui/obstacle.h. */
+const char *duty_keys_obstacle(const struct console *co, enum action a);
 /* Moves the cursor to a lost broker's next step, when that has changed. */
 void duty_keys_update(struct console *co);
 

@@ -202,9 +202,13 @@ static void put_total(struct shell_writer *wr, const struct command_item *items,
 
 static void put_rescue(struct shell_writer *wr, const struct command_item *items, size_t n)
 {
+	bool recreates = false;
+
 	put_partitions(wr, items, n);
 	put(wr, "--accept-data-loss");
-	if (items->rescue->is_recreation)
+	for (size_t i = 0; i < n; i++)
+		recreates |= items[i].rescue->is_recreation;
+	if (recreates)
 		put(wr, "--recreate-empty");
 }
 
@@ -247,7 +251,9 @@ static void put_reset(struct shell_writer *wr, const struct command_item *items,
 
 	put_option(wr, "--group", reset->group);
 	put_partitions(wr, items, n);
-	if (target.kind == RESET_OFFSET || target.kind == RESET_SHIFT)
+	if (target.kind == RESET_OFFSET)
+		put_option(wr, targets[target.kind], items->after);
+	else if (target.kind == RESET_SHIFT)
 		put(wr, "%s %lld", targets[target.kind], (long long)target.n);
 	else if (target.kind == RESET_TIME)
 		put(wr, "%s %s", targets[target.kind], UNITS_RFC3339((wall_ms){ target.n }));
@@ -292,15 +298,29 @@ static const struct batch_form {
 		.remark = "The command removes all leftover throttles, also unselected ones." },
 };
 
+/* One command has one offset, and one value for a setting. */
+static bool can_join(const struct batch_form *form, const struct command *cm,
+	const struct command_item *first, const struct command_item *next)
+{
+	bool sets_offset = cm->scope.reset && cm->scope.reset->target.kind == RESET_OFFSET;
+	bool sets_same_setting =
+		cm->ops == &command_alter_configs && str_same(first->setting, next->setting);
+
+	if (cm->is_undo)
+		return true;
+	if (form->is_per_topic && !str_same(first->topic, next->topic))
+		return false;
+	return !(sets_offset || sets_same_setting) || str_same(first->after, next->after);
+}
+
 /* Returns the number of items that the command covers. */
 static size_t put_command(struct shell_writer *wr, const struct batch_form *form, size_t first)
 {
 	const struct command *cm = wr->cg->cm;
 	const struct command_item *items = cm->items + first;
-	bool is_per_topic = form->is_per_topic && !cm->is_undo;
 	size_t n = 1;
 
-	while (first + n < cm->n_items && (!is_per_topic || str_same(items[n].topic, items->topic)))
+	while (first + n < cm->n_items && can_join(form, cm, items, items + n))
 		n++;
 	begin(wr, form->command);
 	if (cm->is_undo)

@@ -142,7 +142,7 @@ static const char *start_step(
 			br->id);
 	if (br->replicas == 0)
 		return arena_printf(wr->ar,
-			"Start broker %d. If it is retired, {unregister on the broker|run kafops "
+			"Start broker %d. If it is retired, {open|run kafops "
 			"unregister %d}.",
 			br->id, br->id);
 	return arena_printf(wr->ar,
