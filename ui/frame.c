@@ -88,7 +88,7 @@ static void frame_content(struct console *co, const struct layout *lo)
 		frame_connecting(co, lo);
 	if (frame_banner(co, banner)) {
 		frame_clear(lo, lo->title, 1);
-		canvas_put(1, lo->title, lo->width - 1, STYLE_WRONG, banner);
+		canvas_put_cell(1, lo->title, lo->width - 1, STYLE_NORMAL, cell_of(CELL_WRONG, banner));
 	}
 }
 

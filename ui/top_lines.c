@@ -1,47 +1,33 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Line 1 has the verdict, the cluster, the connection and the mode. Line 2 has the tabs. */
 #include "ui/top_lines.h"
 
 #include <string.h>
 
 #include "base/str.h"
+#include "core/health/report.h"
 #include "ui/console/console.h"
 #include "ui/console/status.h"
 #include "ui/terminal/canvas.h"
 #include "ui/terminal/layout.h"
 
-/* "9lkx3A", "STALE 9999 s", "reading 43 %": what comes after doesn't jump. */
-enum { FRAME_CLUSTER_COLUMNS = 6, FRAME_CONN_COLUMNS = 12 };
+enum { USUAL_WIDTH = 80 };
 
-enum {
-	PIECE_NAME,
-	PIECE_CLUSTER,
-	PIECE_WHERE,
-	PIECE_BROKERS,
-	PIECE_CTRL,
-	PIECE_CONN,
-	PIECE_MODE,
-	PIECE_CLOCK,
-	PIECES
-};
+enum piece_id { VERDICT, CLUSTER, BROKERS, TRAFFIC, GROUPS, NOTE, CONNECTION, MODE, CLOCK, PIECES };
 
-struct frame_piece {
-	char full[STATUS_WORD_MAX], brief[STATUS_WORD_MAX];
+struct piece {
+	char full[STATUS_TEXT_MAX];  /* "": not shown */
+	char brief[STATUS_WORD_MAX]; /* "": it has no short form */
 	unsigned style;
 };
 
-/* Where it is connected: the whole connect string, or its first server and the chroot. */
-static void frame_where(const char *zookeeper, struct frame_piece *fp)
+static void set_piece(struct piece *piece, unsigned style, const char *text)
 {
-	const char *chroot = strchr(zookeeper, '/');
-	size_t n = strcspn(zookeeper, ",/");
-
-	str_printf(fp->full, STATUS_WORD_MAX, "%.40s%s", zookeeper,
-		strlen(zookeeper) > 40 ? "..." : "");
-	str_printf(fp->brief, STATUS_WORD_MAX, "%.*s%s%.20s", n < 24 ? (int)n : 24, zookeeper,
-		zookeeper[n] == ',' ? ",.." : "", chroot ? chroot : "");
+	str_printf(piece->full, sizeof(piece->full), "%s", text);
+	piece->style = style;
 }
 
-static unsigned frame_tint(const char *tint)
+static unsigned tint_style(const char *tint)
 {
 	static const char *const tints[] = { "red", "green", "yellow", "blue", "magenta", "cyan" };
 
@@ -51,90 +37,146 @@ static unsigned frame_tint(const char *tint)
 	return STYLE_STRONG;
 }
 
-static void frame_status_texts(const struct console *co, struct frame_piece fp[PIECES])
+static unsigned verdict_style(const struct health_report *report)
+{
+	if (report->headline == HEADLINE_HEALTHY)
+		return STYLE_BADGE_GOOD;
+	if (report->headline == HEADLINE_UNKNOWN)
+		return STYLE_BADGE_UNKNOWN;
+	for (enum health_kind kind = 0; kind < HEALTH_KINDS; kind++)
+		if (report->of[kind].count > 0 && health_kind_level(kind) == HEALTH_CRITICAL)
+			return STYLE_BADGE_WRONG;
+	return STYLE_BADGE_DEGRADED;
+}
+
+/* The inputs that cost a pass over the topics don't change the headline, so they are left out. */
+static void describe_verdict(const struct console *co, struct piece *piece)
+{
+	const struct world_facts *world = &co->world.facts;
+	struct health_input in = { .cl = world->cl,
+		.policy = world->policy,
+		.problems = world->problems,
+		.deletions = world->deletions };
+	struct health_report report = health_report_of(&in, co->ar);
+
+	set_piece(piece, verdict_style(&report),
+		arena_printf(co->ar, " %s ", headline_word(report.headline)));
+}
+
+static void describe_cluster(const struct console *co, struct piece pieces[PIECES])
 {
 	const struct cluster *cl = session_cluster(co->ss);
+	enum cell_style of_brokers =
+		status_brokers(cl, pieces[BROKERS].full, pieces[BROKERS].brief);
 
-	str_printf(fp[PIECE_NAME].full, STATUS_WORD_MAX, "kafops");
-	status_name(cl, &co->opt->policy, fp[PIECE_CLUSTER].full, fp[PIECE_CLUSTER].brief);
-	fp[PIECE_CLUSTER].style = frame_tint(co->opt->tint);
-	frame_where(session_address(co->ss), &fp[PIECE_WHERE]);
-	fp[PIECE_BROKERS].style = canvas_style_of(
-		status_brokers(cl, fp[PIECE_BROKERS].full, fp[PIECE_BROKERS].brief));
-	fp[PIECE_CTRL].style =
-		canvas_style_of(status_controller(cl, fp[PIECE_CTRL].full, fp[PIECE_CTRL].brief));
-	fp[PIECE_CONN].style =
-		canvas_style_of(zktext_state(cl, session_mono(co->ss), fp[PIECE_CONN].full));
-	if (session_replay(co->ss).is_replay) { /* the recorded connection is no longer live */
-		str_printf(fp[PIECE_CONN].full, STATUS_WORD_MAX, "REPLAY %s",
-			UNITS_DUR(session_replay(co->ss).at));
-		fp[PIECE_CONN].style = STYLE_STRONG;
-	}
-	str_printf(fp[PIECE_MODE].full, STATUS_WORD_MAX, "%s", status_mode(cl, &co->opt->policy));
-	fp[PIECE_MODE].style = status_operates(cl, &co->opt->policy) ? STYLE_OPERATE : STYLE_NORMAL;
-	str_printf(fp[PIECE_CLOCK].full, STATUS_WORD_MAX, "%s", UNITS_CLOCK(session_now(co->ss)));
+	status_name(cl, &co->opt->policy, pieces[CLUSTER].full, pieces[CLUSTER].brief);
+	pieces[CLUSTER].style = tint_style(co->opt->tint);
+	pieces[BROKERS].style = cluster_is_stale(cl) ? STYLE_DIM : canvas_style_of(of_brokers);
+	status_traffic(cl, session_now(co->ss), pieces[TRAFFIC].full);
+	status_groups(cl, session_now(co->ss), pieces[GROUPS].full);
+	pieces[GROUPS].style = STYLE_DEGRADED;
 }
 
-static void frame_status(const struct console *co, const struct layout *lo)
+static void describe_time(const struct console *co, struct piece pieces[PIECES])
 {
-	static const struct {
-		uint8_t brief_at, drop_at;
-	} steps[PIECES] = {
-		[PIECE_WHERE] = { 1, 2 },
-		[PIECE_NAME] = { 0, 3 },
-		[PIECE_CLOCK] = { 0, 4 },
-		[PIECE_BROKERS] = { 5, 0 },
-		[PIECE_CTRL] = { 6, 8 },
-		[PIECE_CONN] = { 7, 0 },
-		[PIECE_CLUSTER] = { 9, 0 },
-	};
-	struct frame_piece fp[PIECES] = { 0 };
-	struct layout_piece lp[PIECES] = { 0 };
-
-	frame_status_texts(co, fp);
-	for (size_t i = 0; i < PIECES; i++) {
-		lp[i].full = canvas_columns(fp[i].full);
-		lp[i].brief = fp[i].brief[0] ? canvas_columns(fp[i].brief) : lp[i].full;
-		lp[i].brief_at = steps[i].brief_at;
-		lp[i].drop_at = steps[i].drop_at;
-		lp[i].to_right = i == PIECE_CLOCK;
-	}
-	if (lp[PIECE_CLUSTER].full < FRAME_CLUSTER_COLUMNS)
-		lp[PIECE_CLUSTER].full = lp[PIECE_CLUSTER].brief = FRAME_CLUSTER_COLUMNS;
-	if (lp[PIECE_CONN].full < FRAME_CONN_COLUMNS)
-		lp[PIECE_CONN].full = FRAME_CONN_COLUMNS;
-	layout_line(lp, PIECES, lo->width);
-	for (size_t i = 0; i < PIECES; i++)
-		if (lp[i].x >= 0)
-			canvas_put(lp[i].x, lo->status, lp[i].is_brief ? lp[i].brief : lp[i].full,
-				fp[i].style,
-				lp[i].is_brief && fp[i].brief[0] ? fp[i].brief : fp[i].full);
-}
-
-static void frame_views(struct console *co, const struct layout *lo)
-{
+	const struct cluster *cl = session_cluster(co->ss);
 	const struct screen *sc = screens_top(&co->st);
-	char note[STATUS_TEXT_MAX], brief[STATUS_WORD_MAX];
-	int x, w;
+	struct replay_info replay = session_replay(co->ss);
+	struct piece *note = &pieces[NOTE], *connection = &pieces[CONNECTION];
+	mono_ms now = session_mono(co->ss);
+	enum cell_style trouble = zktext_state(cl, now, connection->full);
 
-	status_replay_state(co->ss, session_cluster(co->ss), session_mono(co->ss), note, brief);
-	if (!session_replay(co->ss).is_replay)
-		status_dirs_age(session_cluster(co->ss), session_mono(co->ss), note, brief);
-	if (sc->frozen) {
-		str_printf(
-			note, sizeof(note), "PAUSED at %s, P resumes", UNITS_CLOCK(sc->frozen_at));
-		str_printf(brief, sizeof(brief), "PAUSED");
+	if (replay.is_replay) {
+		set_piece(connection, STYLE_STRONG,
+			arena_printf(co->ar, "REPLAY %s", UNITS_DUR(replay.at)));
+		status_replay_state(co->ss, cl, now, note->full, note->brief);
+		note->style = trouble ? canvas_style_of(trouble) : STYLE_DIM;
+	} else {
+		connection->style = trouble ? canvas_style_of(trouble) : STYLE_GOOD;
+		status_dirs_age(cl, now, note->full, note->brief);
+		note->style = STYLE_DIM;
 	}
-	x = tabs_paint(co, lo->views, lo->width - (*brief ? canvas_columns(brief) + 1 : 0));
-	w = canvas_columns(note) <= lo->width - x ? canvas_columns(note) : canvas_columns(brief);
-	if (w > 0 && w <= lo->width - x)
-		canvas_put_right(lo->width - w, lo->views, w,
-			sc->frozen ? STYLE_WRONG : STYLE_NORMAL,
-			w == canvas_columns(note) ? note : brief);
+	if (sc->frozen) {
+		set_piece(note, STYLE_WRONG,
+			arena_printf(
+				co->ar, "PAUSED at %s, P resumes", UNITS_CLOCK(sc->frozen_at)));
+		str_printf(note->brief, sizeof(note->brief), "PAUSED");
+	}
+	set_piece(&pieces[CLOCK], STYLE_NORMAL, UNITS_CLOCK(session_now(co->ss)));
+}
+
+static void describe_mode(const struct console *co, struct piece *piece)
+{
+	const struct cluster *cl = session_cluster(co->ss);
+	const char *mode = status_mode(cl, &co->opt->policy);
+
+	if (status_operates(cl, &co->opt->policy))
+		set_piece(piece, STYLE_OPERATE, arena_printf(co->ar, " %s ", mode));
+	else
+		set_piece(piece, STYLE_DIM, mode);
+}
+
+static const char *text_of(const struct piece *piece, bool is_brief)
+{
+	return is_brief && piece->brief[0] ? piece->brief : piece->full;
+}
+
+/* The steps in which line 1 gives up room. In a replay, only kafops can show the time. */
+static struct layout_piece steps_of(enum piece_id id, bool is_replay)
+{
+	const struct layout_piece steps[PIECES] = {
+		[NOTE] = { .brief_at = 1 },
+		[TRAFFIC] = { .drop_at = 2 },
+		[CLOCK] = { .drop_at = is_replay ? 6 : 3 },
+		[GROUPS] = { .drop_at = 4 },
+		[BROKERS] = { .brief_at = 5, .drop_at = 8 },
+		[CLUSTER] = { .brief_at = 7 },
+		[VERDICT] = { .drop_at = 9 },
+	};
+
+	return steps[id];
+}
+
+static void paint_pieces(const struct piece pieces[PIECES], const struct layout *lo, bool is_replay)
+{
+	struct layout_piece places[PIECES];
+	const struct piece *shown[PIECES];
+	size_t n = 0;
+
+	for (enum piece_id id = 0; id < PIECES; id++) {
+		int padding = lo->width >= USUAL_WIDTH && id != VERDICT;
+
+		if (!pieces[id].full[0])
+			continue;
+		places[n] = steps_of(id, is_replay);
+		places[n].full = canvas_columns(text_of(&pieces[id], false)) + padding;
+		places[n].brief = canvas_columns(text_of(&pieces[id], true)) + padding;
+		places[n].to_right = id >= NOTE;
+		shown[n++] = &pieces[id];
+	}
+	layout_line(places, n, lo->width);
+	for (size_t i = 0; i < n; i++) {
+		const char *text = text_of(shown[i], places[i].is_brief);
+
+		if (places[i].x >= 0)
+			canvas_put(places[i].x, lo->status, canvas_columns(text), shown[i]->style,
+				text);
+	}
 }
 
 void top_lines_paint(struct console *co, const struct layout *lo)
 {
-	frame_status(co, lo);
-	frame_views(co, lo);
+	struct piece pieces[PIECES] = { 0 }, *note = &pieces[NOTE];
+	int room = lo->width;
+
+	describe_verdict(co, &pieces[VERDICT]);
+	describe_cluster(co, pieces);
+	describe_time(co, pieces);
+	describe_mode(co, &pieces[MODE]);
+	if (lo->width < USUAL_WIDTH && note->full[0]) {
+		room -= canvas_put_right(0, lo->views, lo->width, note->style, note->brief) + 1;
+		note->full[0] = '\0';
+	}
+	paint_pieces(pieces, lo, session_replay(co->ss).is_replay);
+	tabs_paint(co, lo->views, room);
 }

@@ -22,11 +22,14 @@
 #include "ui/frame.h"
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
+#include "ui/terminal/canvas.h"
 #include "ui/terminal/keymap.h"
 #include "ui/terminal/term.h"
 
 enum { UI_FRAME_MS = 60, UI_FRAMES_AHEAD = 3, UI_GAP_MS = 15, UI_DELAY_MIN_MS = 100, UI_AWAY_MS = 200 };
 _Static_assert(1000 / UI_FRAME_MS + UI_FRAMES_AHEAD <= 20, "20 frames a second at most");
+/* A storm of changes must not fill a line of 8 kB/s. Frames may be so far ahead of this rate. */
+enum { UI_BYTES_PER_MS = 5, UI_BACKLOG_MS = 1000 };
 
 struct ui {
 	struct console co;
@@ -34,6 +37,7 @@ struct ui {
 	dur_ms wait;          /* until the next turn, at the latest */
 	mono_ms painted;      /* the last frame, on the real clock also in a replay */
 	dur_ms credit;        /* for frames, left at that moment */
+	mono_ms line_free;    /* when a slow line will have carried the frames that no key has caused */
 	bool is_keyed;        /* a key was read since the last frame */
 	int64_t tick;         /* of the clock that was painted */
 };
@@ -99,7 +103,7 @@ static void ui_take_message(struct console *co)
 		console_say(co, true, "%s", err.text);
 }
 
-/* Brings the screens up to date, and paints unless kafops is in the background. */
+/* Brings the screens up to date, and paints unless kafops is in the background or the line is full. */
 static void ui_frame(struct console *co, const struct changes *ch, bool is_seen)
 {
 	term_size(&co->width, &co->height);
@@ -133,6 +137,20 @@ static dur_ms ui_frame_wait(void *ctx)
 	return gap > due ? gap : due;
 }
 
+/* The time until a slow line has room for a frame; 0 or less: now. */
+static dur_ms ui_line_wait(const struct ui *ui, mono_ms real)
+{
+	return ui->is_keyed ? 0 : ui->line_free.ms - real.ms - UI_BACKLOG_MS;
+}
+
+static void ui_count_output(struct ui *ui, mono_ms real)
+{
+	if (ui->line_free.ms < real.ms)
+		ui->line_free = real;
+	if (!ui->is_keyed && cluster_was_read(session_cluster(ui->co.ss)))
+		ui->line_free.ms += canvas_bytes_sent() / UI_BYTES_PER_MS;
+}
+
 /* Paints where it is time; how long to sleep then. */
 static dur_ms ui_turn(struct ui *ui, const struct changes *ch)
 {
@@ -151,7 +169,13 @@ static dur_ms ui_turn(struct ui *ui, const struct changes *ch)
 		return wait;
 	if (!ch)
 		return dur_sooner(wait, ui_frame_wait(ui) > 0 ? ui_frame_wait(ui) : 0);
+	if (ui_line_wait(ui, real) > 0) {
+		wait = dur_sooner(wait, ui_line_wait(ui, real));
+		is_seen = false;
+	}
 	ui_frame(&ui->co, ch, is_seen);
+	if (is_seen)
+		ui_count_output(ui, real);
 	ui->tick = tick;
 	ui->credit = ui_credit(ui, real) > UI_FRAME_MS ? ui_credit(ui, real) - UI_FRAME_MS : 0;
 	ui->painted = real;

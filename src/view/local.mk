@@ -47,6 +47,7 @@ libview_a_SOURCES = \
 	include/view/text/disk_text.h \
 	include/view/text/duty_lines.h \
 	include/view/text/event_text.h \
+	include/view/text/partition_strip.h \
 	include/view/text/sparkline.h \
 	include/view/text/topic_facts.h \
 	include/view/text/under_text.h \
@@ -145,6 +146,7 @@ libview_a_SOURCES = \
 	src/view/text/disk_text.c \
 	src/view/text/duty_lines.c \
 	src/view/text/event_text.c \
+	src/view/text/partition_strip.c \
 	src/view/text/sparkline.c \
 	src/view/text/topic_facts.c \
 	src/view/text/under_text.c \

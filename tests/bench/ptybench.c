@@ -208,7 +208,7 @@ static bool is_healthy_overview(const struct console *co)
 {
 	char line[COLS + 1];
 
-	for (int row = 0; row < FIRST_ROW; row++) {
+	for (int row = 1; row < FIRST_ROW; row++) { /* the badge in row 0 lacks the doubts */
 		line_text(co, row, line);
 		if (strstr(line, "HEALTHY"))
 			return !strstr(line, "UNHEALTHY") && !strstr(line, "controllers") && !strstr(line, "log dirs");

@@ -40,19 +40,19 @@ ended_with 0
 profile 'operate = yes' 'cluster-id = Zml4dHVyZS1jbHVzdGVyLQ' 'protected = legacy\..*'
 console_start --cluster prod-eu
 ok 'the profile says where the cluster is' wait_text 'payments_eu'
-ok '... what it is called, and that it may be changed' wait_text -E '^kafops +prod-eu .*OPERATE'
-operate_stands_out() { tmx capture-pane -pe | grep -qP '\e\[(0;)?1;7m(\e\[[1-9][0-9;]*m)*OPERATE'; }
-ok '... in bold and reverse' operate_stands_out
+ok '... what it is called, and that it may be changed' wait_text -E '^ [A-Z]+ +prod-eu .*OPERATE'
+operate_stands_out() { tmx capture-pane -pe | grep -qP '\e\[((0;)?1;7|48;5;127)m(\e\[[1-9][0-9;]*m)* OPERATE'; }
+ok '... as a badge' operate_stands_out
 keys q
 ok 'it ends' ended_with 0
 console_start --cluster prod-eu --read-only
-ok '--read-only goes before the profile' wait_text -E '^kafops +prod-eu .*READ-ONLY'
+ok '--read-only goes before the profile' wait_text -E '^ [A-Z]+ +prod-eu .*READ-ONLY'
 keys q
 ended_with 0
 profile 'operate = yes' 'cluster-id = another'
 console_start --cluster prod-eu
 ok 'another cluster than the profile is for has a banner' wait_text 'WRONG CLUSTER: profile "prod-eu" expects another, but this is Zml4dHVyZS1jbHVz'
-ok '... and is not operated' wait_text -E '^kafops +prod-eu .*READ-ONLY'
+ok '... and is not operated' wait_text -E '^ [A-Z]+ +prod-eu .*READ-ONLY'
 keys q
 ended_with 0
 

@@ -120,7 +120,7 @@ poll is_not_registered "$dead"
 ok 'a dry run for people says it, too' grep -q "warning: Broker $dead is down. The deletion will wait for the [0-9]* replicas there (team\.a and " "$scratch/err"
 ok '... and shows the known part of a size' grep -q '^team\.a .*iB?' "$scratch/out"
 console_start --zookeeper "$KAFOPS_ZK" --operate
-ok 'it may operate' wait_text -E '^kafops .*OPERATE'
+ok 'it may operate' wait_text -E '^ [A-Z]+ .*OPERATE'
 wait_text ' live ' && keys 2
 wait_text -E 'team\.a'
 keys '*'

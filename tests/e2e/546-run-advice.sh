@@ -214,7 +214,7 @@ jq -c --arg at "$(date -u +%FT%T.000Z)" --arg cluster "$CLUSTER_ID" \
     <(head -n 1 "$top_srcdir/tests/released/78d5035/journal") >>"$scratch/.local/state/kafops/journal"
 console_start "${console[@]}"
 ok 'an unanswered request of a run does not hide the run' wait_text 'Run grow is paused: 0 of 1 done, 1 moving'
-ok '... and does not mark the journal' screen_lacks '8journal!'
+ok '... and does not mark the journal' screen_lacks -E '8 (journal|jrnl)!'
 set_replicas 1,2 ''
 ok 'the message follows the moves' wait_gone '1 moving'
 terminals_stop

@@ -45,7 +45,7 @@ ok 'there are topics' wait_text -E 'quiet\.02' && wait_text ' live '
 ok 'one is asked for, and no answer comes' delete_it quiet.00 1 || bail_out "it was not asked for: $(screen)"
 console_also "${cluster[@]}" --operate
 wait_text ' live ' && wait_text -E 'quiet\.02'
-ok 'of a request of another console that goes on nothing is said to be wrong' screen_lacks -E 'UNKNOWN|journal!'
+ok 'of a request of another console that goes on nothing is said to be wrong' screen_lacks -E 'OUTCOME UNKNOWN|8 (journal|jrnl)!'
 keys 8
 ok 'view 8 says who carries it out' wait_text -E 'sending, process [0-9]+'
 keys C-c
@@ -62,7 +62,7 @@ poll test ! -e "/proc/$pid"
 
 console_start "${cluster[@]}" --operate
 ok 'the next start says so at once' wait_text -E 'delete-topics [0-9a-f]{16}: OUTCOME UNKNOWN. Press 8 to see how to find out'
-ok 'and marks the view that tells more' screen_has '8journal!'
+ok 'and marks the view that tells more' screen_has -E '8 (journal|jrnl)!'
 wait_text -E 'quiet\.00 +1 .* 0 B'
 keys D
 screen_says() { screen | tr -s ' \n' ' ' | grep -Eq "$1"; }

@@ -79,7 +79,8 @@ mkdir -p "$scratch/profile"
 printf '[profile test]\nbootstrap-server = %s\n' "$KAFOPS_BOOTSTRAP" >"$scratch/profile/config"
 console_start --config "$scratch/profile/config" --cluster test --record "$scratch/trace"
 ok 'a profile with only brokers opens the console' \
-    wait_text -E "^kafops +test .* 3/3 brokers +ctrl $controller +polled [0-9] s .* READ-ONLY"
+    wait_text -E "^ [A-Z]+ +test .* 3/3 brokers .* polled [0-9] s .* READ-ONLY"
+ok '... which names the controller' poll shows_controller "$controller"
 ok '... which counts the topics' wait_text '4 topics, 6 partitions: all in sync'
 must sandbox make new 1 "@$controller"
 ok '... and shows a new topic' wait_text -E '^. new +1 +1 ok '
@@ -125,7 +126,7 @@ must sandbox kill-broker "$controller"
 ok 'without a working controller, the console is stale' wait_text 'STALE: no working controller'
 ok '... and a batch answer is incomplete' stale_exits topics
 must sandbox kill-broker "$other"
-ok 'without a broker, line 1 has the age of the data' wait_text -E '^kafops .* STALE [0-9]+ s '
+ok 'without a broker, line 1 has the age of the data' wait_text -E '^ [A-Z]+ .* STALE [0-9]+ s '
 enter :quit
 ok 'the console ends' ended_with 0
 

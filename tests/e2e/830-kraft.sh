@@ -82,7 +82,7 @@ must sandbox kill-controller "$first"
 ok 'a lost controller is unhealthy' wait_text -E "UNHEALTHY +controller $first lost"
 ok '... but two of three controllers give complete answers' all_exit_with 0 "${queries[@]}"
 ok '... and status is a warning' exits_with 1 status
-wait_text -E 'ctrl 10[123] e[0-9]+ +live'
+wait_text -E '^ [A-Z]+ .* live '
 
 pid=CONTROLLER${second}_PID
 kill -KILL "${!pid}"
@@ -106,7 +106,7 @@ ok '... and says why' all_blame_controllers "${changes[@]}"
 is 'no change has reached the journal' "$(journal 'map(select(.phase == "intent")) | length')" 0
 
 must sandbox start-controller "$first"
-ok 'the console is live again with the majority' wait_text -E 'ctrl 10[123] e[0-9]+ +live'
+ok 'the console is live again with the majority' wait_text -E '^ [A-Z]+ .* live '
 must sandbox sync
 ok '... and the cluster is unchanged' poll partitions_are "$(printf '%s\n' '__consumer_offsets-0 2 2' 'orders-0 1 1' users-{0..19}' 2 2')"
 ok '... and a batch answer is complete' poll exits_with 0 topics

@@ -36,7 +36,8 @@ for client in "${clients[@]}"; do
 done
 ok 'kafka-topics lists only the other topic' poll prints orders sandbox kafka topics --list
 console_start "${login[@]}"
-ok 'the console is live with SCRAM over TLS' wait_text -E 'ctrl 101 e[0-9]+ +live'
+ok 'the console is live with SCRAM over TLS' wait_text -E '^ [A-Z]+ .* live '
+ok '... and reads the quorum' poll shows_controller 101
 terminals_stop
 
 install -m 600 <(cat "$KAFOPS_CLIENTS/mtls-pem.properties" - <<<ssl.enabled.protocols=TLSv1.3) "$KAFOPS_CLIENTS/tls13.properties"
@@ -73,7 +74,7 @@ ok 'a reset without READ fails' \
 ok '... and names the right' said 'READ on the group'
 
 console_start "${login[@]}"
-ok 'the console is live without the quorum' wait_text -E '^kafops .* live'
+ok 'the console is live without the quorum' wait_text -E '^ [A-Z]+ .* live'
 must sandbox make audit 1 1
 ok '... and shows a new topic' wait_text -E '^. audit '
 ok '... and the topic that was not deleted' screen_has -E '^. orders '

@@ -31,7 +31,7 @@ END
 }
 
 # A loaded machine can cause an election at any time, so these ask the sandbox again.
-console_names_leader() { local id; id=$(sandbox controller) && screen_has -E " ctrl $id e[0-9]+ +live"; }
+console_names_leader() { local id; id=$(sandbox controller) && shows_controller "$id" && screen_has " live "; }
 info_names_leader() { local id; id=$(sandbox controller) && prints "$id" items 'select(.name == "controller").value' info; }
 
 roles() { batch brokers --json | jq -r '[.controllers[].role] | sort | join(" ")'; }

@@ -41,7 +41,8 @@ follow_changes_by_others()
 {
     console_start KAFOPS_LOG_FILE="$scratch/read-only.log" --zookeeper "$KAFOPS_ZK"
     ok 'the console opens read-only on the cluster' \
-        wait_text -E "^kafops +$cluster_name .* 3/3 brokers +ctrl $controller .* live .* READ-ONLY"
+        wait_text -E "^ [A-Z]+ +$cluster_name .* 3/3 brokers .* live .* READ-ONLY"
+    ok '... names its controller' poll shows_controller "$controller"
     ok '... and counts its topics' wait_text '6 topics, 9 partitions: all in sync'
 
     must sandbox kafka topics --create --topic old.tmp.a --replica-assignment "$controller"

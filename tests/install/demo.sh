@@ -41,7 +41,7 @@ check_demo()
         ok "the groups are printed, ${size/ / x }" printed groups "$size" 'GROUP +STATE' ' shipping-service '
         ok "the help is printed, ${size/ / x }" printed help "$size" 'KEY +MEANS' 'Enter +open'
     done
-    is 'all 12 screens are live' "$(grep -c '^kafops .* live ' "$scratch/screens")" 12
+    is 'all 12 screens are live' "$(grep -c '^ [A-Z]* .* live ' "$scratch/screens")" 12
     # Whatever the demo started has our mark in its environment.
     is 'the cluster of the demo is stopped' "$(grep -las -- "DEMO_MARK=$scratch" /proc/[0-9]*/environ)" ''
 }

@@ -252,6 +252,15 @@ cursor_is() { [ "$(screen | sed -n '/^> /{s/^> \([^ ]*\).*/\1/p;q}')" = "$1" ]; 
 
 wait_cursor() { poll cursor_is "$1"; }
 
+# shows_controller ID: view 3 names this controller. ID is a regular expression. Returns to the open view.
+shows_controller()
+{
+    local status=0
+    keys 3 || return
+    screen_has -E "; controller $1\\b" || status=1
+    keys q && return "$status"
+}
+
 # terminal_has FORMAT VALUE: compares one of tmux's formats, such as alternate_on.
 terminal_has() { [ "$(tmx display-message -p "#{$1}")" = "$2" ]; }
 

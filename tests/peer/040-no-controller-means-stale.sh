@@ -22,6 +22,6 @@ wait_text '3 topics, 3 partitions: all in sync'
 forget_requests
 poll has_requests reassignments 2
 state paused-1 controller-2 shrunk
-ok 'a paused controller does not hide its successor' wait_text 'ctrl 2'
+ok 'a paused controller does not hide its successor' poll shows_controller 2
 ok '... or what the successor reports' wait_text '1 under-replicated'
 done_testing

@@ -6,7 +6,10 @@
 brokers_up 3
 state kraft lack-cluster
 console_start --bootstrap-server "$address" --record "$scratch/trace"
-ok "line 1 names the quorum's leader" wait_text 'ctrl 101 e7'
+keys 3
+ok "view 3 names the quorum's leader" wait_text '; controller 101'
+ok '... and its epoch' wait_text 'controller epoch 7'
+keys 2
 for fault in frozen minority; do
     state kraft "$fault"
     ok "$fault: the console is stale" wait_text "STALE: the controllers don't answer"
@@ -51,5 +54,5 @@ keys :
 answer quit
 ended_with 0
 console_start replay "$scratch/trace" --speed 0
-ok 'the recording plays, also of brokers before Kafka 4.0' wait_text 'ctrl 101 e7'
+ok 'the recording plays, also of brokers before Kafka 4.0' poll shows_controller 101
 done_testing

@@ -19,11 +19,11 @@ leads() {
 
 ok "without an option it opens first" open_overview 13
 ok "and says what is wrong" wait_text "UNHEALTHY   1 broker down; 1 partition offline"
-ok "line 2 marks the views that need a look" wait_text "1overview 2topics! 3brokers! 4deletions 5moves "
+ok "line 2 marks the views that need a look" wait_text "1 home 2 topics! 3 brokers! 4 del 5 moves "
 ok "the cause" leads 0 "Rescue: 1 offline partition" "start broker 3"
 ok "Brokers" leads 1 "3 brokers: 2 up, 1 down"
 ok "Controller" leads 2 "broker 1   up since"
-ok "Topics" leads 3 "2topics" "tmp.load-test"
+ok "Topics" leads 3 "2 topics" "tmp.load-test"
 ok "Offline" leads 4 "/offline/" "1 of 14 topics"
 ok "Under min ISR" leads 5 "/under-min/"
 ok "Under-replicated" leads 6 "/under/" "13 of 14 topics"
@@ -61,7 +61,7 @@ ok "q ends" ended_with 0
 
 ok "well: no mark" open_overview 5
 ok "says so" wait_text "HEALTHY   brokers not queried: min ISR and log dirs unknown"
-ok "no view is marked" wait_text "1overview 2topics 3brokers 4deletions 5moves "
+ok "no view is marked" wait_text "1 home 2 topics 3 brokers 4 del 5 moves "
 ok "--view names the first one" console_start KAFOPS_VIEW= replay --view brokers "$TRACES/cluster.trace" --at 13
 ok "which it is" wait_text "3 brokers: 2 up"
 keys q

@@ -48,11 +48,14 @@ up TERM=xterm-256color
 ok "the start keeps the terminal's palette" eval 'has_colours && ! raw_has "]104"'
 
 # styled TEXT: the first line with TEXT, with @ for each change of style.
-styled() { tmx capture-pane -pe | grep -m1 -F -- "$1" | sed -E $'s/(\x1b\\[[0-9;]*m)+/@/g; s/^@//; s/[@ ]*$//'; }
-is "the cursor row has one style" "$(styled '> ' | tr -cd '>@')" '>'
+styled() { tmx capture-pane -pe -S 2 | grep -m1 -F -- "$1" | sed -E $'s/(\x1b\\[[0-9;]*m)+/@/g; s/^@//; s/[@ ]*$//'; }
+is "with 256 colours, the cursor row keeps the colour of its state" "$(styled '> ' | grep -o '@offline@')" @offline@
+is "the badge of an outage is red" "$(tmx capture-pane -pe | grep -c '48;5;160m UNHEALTHY ')" 1
+up TERM=xterm
+is "with 8 colours, the cursor row has one style" "$(styled '> ' | tr -cd '>@')" '>'
 keys 3 Down
 is "only the state of a broker that is down has a colour" "$(styled kafka03 | grep -o '@down@')" @down@
-ok "line 2 keeps the help's key next to marks" screen_has -E '^1overview 2topics! .* 9events 0groups .*\?'
+ok "each tab has a name, also next to marks" screen_has -E '^( [0-9] [a-z]{3,}!?){10}$'
 keys 1 Down
 is "only the verdict of the headline has a colour" "$(styled UNHEALTHY | grep -o 'UNHEALTHY@')" UNHEALTHY@
 is "... and only the state of a cause" "$(styled 'Broker 3' | grep -o 'is @down@')" 'is @down@'

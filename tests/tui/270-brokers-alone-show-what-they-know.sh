@@ -37,7 +37,9 @@ ok 'until a broker answers, the screen has the error' screen_has 'last error  ka
 ok '... and does not mention ZooKeeper' screen_lacks ZooKeeper
 
 at 160x50 3
-ok 'line 1 has no controller epoch' first_line_has -E 'ctrl 1 +REPLAY'
+keys 3
+ok 'view 3 names the controller' screen_has '; controller 1'
+ok '... without an epoch' screen_lacks 'controller epoch'
 keys 6 Enter /
 answer not-listed
 ok 'a filter finds the replicas whose topic is not listed' screen_has '8 of 49 shown'

@@ -78,5 +78,6 @@ ok 'after an hour, the headline has forgotten' screen_lacks 'was offline'
 # ---- line 2 ----
 console_start replay "$TRACES/cluster.trace" --at 13
 keys P
-ok 'marks and PAUSED fit next to ten views' screen_has -E '^1overview 2topics! 3brokers! .* 9events 0groups .*\? +PAUSED$'
+ok 'marks fit next to the names of ten views' screen_has -E '^ 1 home 2 topics! 3 brokers!( [0-9] [a-z]+){7}$'
+ok '... and PAUSED fits in line 1' first_line_has PAUSED
 done_testing

@@ -8,12 +8,14 @@
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
+#include "core/groups/groups.h"
 #include "core/pattern/policy.h"
+#include "core/rates/rates.h"
 #include "view/text/broker_facts.h"
 #include "view/overview/overview_facts.h"
 #include "view/polled/polled_text.h"
 
-enum { STATUS_ID_SHOWN = 6, STATUS_NAME_BRIEF = 10, STATUS_DIRS_OLD_MS = 60000 };
+enum { STATUS_ID_SHOWN = 6, STATUS_NAME_BRIEF = 10, STATUS_DIRS_OLD_MS = 60000, STATUS_RECENT_MS = 150000 };
 
 /* ---- line 1 ------------------------------------------------------------------ */
 
@@ -69,24 +71,28 @@ enum cell_style status_brokers(const struct cluster *cl, char out[STATUS_WORD_MA
 	return cluster_brokers_are_known(cl) && up < all ? CELL_WRONG : CELL_NORMAL;
 }
 
-enum cell_style status_controller(const struct cluster *cl, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX])
+static bool is_recent(const struct cluster *cl, wall_ms seen, wall_ms now)
 {
-	bool absent = cl->controller_fact.know == KNOW_ABSENT;
-	char id[16] = "?";
-
-	if (cl->controller_fact.know == KNOW_PRESENT)
-		str_printf(id, sizeof(id), "%d", cl->controller.broker);
-	else if (absent)
-		str_printf(id, sizeof(id), "-");
-	str_printf(brief, STATUS_WORD_MAX, "ctrl %s", id);
-	if (cluster_controller_epoch(cl) >= 0)
-		str_printf(out, STATUS_WORD_MAX, "ctrl %s e%d", id, cluster_controller_epoch(cl));
-	else
-		str_printf(out, STATUS_WORD_MAX, "ctrl %s%s", id, behaviour_of(cl)->has_znodes ? " e?" : "");
-	return absent && !cluster_is_stale(cl) ? CELL_WRONG : CELL_NORMAL;
+	return !cluster_is_stale(cl) && now.ms - seen.ms < STATUS_RECENT_MS;
 }
 
-/* ---- line 2 ------------------------------------------------------------------ */
+void status_traffic(const struct cluster *cl, wall_ms now, char out[STATUS_WORD_MAX])
+{
+	double per_s = cluster_inflow(cl);
+
+	out[0] = '\0';
+	if (per_s >= 0 && is_recent(cl, rates_seen(cl), now))
+		str_printf(out, STATUS_WORD_MAX, "in %s/s", UNITS_BYTES(rate_whole(per_s)));
+}
+
+void status_groups(const struct cluster *cl, wall_ms now, char out[STATUS_WORD_MAX])
+{
+	size_t n = traffic_in_trouble(cl->traffic);
+
+	out[0] = '\0';
+	if (n > 0 && is_recent(cl, cl->traffic->seen, now))
+		str_printf(out, STATUS_WORD_MAX, "%s group%s in trouble", UNITS_COUNT((int64_t)n), n == 1 ? "" : "s");
+}
 
 void status_dirs_age(const struct cluster *cl, mono_ms now, char out[STATUS_TEXT_MAX], char brief[STATUS_WORD_MAX])
 {

@@ -23,8 +23,9 @@ const char *status_mode(const struct cluster *cl, const struct policy *po);
 bool status_other_cluster(const struct cluster *cl, const struct policy *po, char out[STATUS_TEXT_MAX]);
 /* "3/3 brokers", "?/? brokers", "3/3 up, 1 unreachable". */
 enum cell_style status_brokers(const struct cluster *cl, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX]);
-/* "ctrl 1 e5", "ctrl - e5", "ctrl ?". */
-enum cell_style status_controller(const struct cluster *cl, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX]);
+/* "in 212 MiB/s" and "2 groups in trouble". Line 1 queries nothing, so each is "" unless it is known and recent. */
+void status_traffic(const struct cluster *cl, wall_ms now, char out[STATUS_WORD_MAX]);
+void status_groups(const struct cluster *cl, wall_ms now, char out[STATUS_WORD_MAX]);
 
 /* "sizes and log dirs 4m old", in brief "sizes 4m old": the oldest answer of a connected broker, from one minute on. Otherwise "". */
 void status_dirs_age(const struct cluster *cl, mono_ms now, char out[STATUS_TEXT_MAX], char brief[STATUS_WORD_MAX]);

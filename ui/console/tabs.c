@@ -74,11 +74,11 @@ static bool has_group_in_trouble(const struct console *co)
 	return traffic_in_trouble(co->world.facts.cl->traffic) > 0;
 }
 
-/* The help has the lowest rank, because the line of keys names it too. */
 static const struct tab tabs[N_TABS] = {
-#define TAB(id, name, keys, type, help, rank, mark) { ACTION_VIEW_##id, &(type), rank, mark },
+#define TAB(id, name, keys, type, help, brief, rank, mark) \
+	{ ACTION_VIEW_##id, &(type), brief, rank, mark },
 #include "ui/terminal/actions.def"
-	{ ACTION_HELP, &help_page, 10, NULL },
+	{ ACTION_HELP, &help_page, NULL, 0, NULL },
 };
 
 const struct tab *tab_at(size_t i)
@@ -106,55 +106,120 @@ const struct tab *tab_named(const char *name)
 	return NULL;
 }
 
-struct tab_label {
-	const char *name; /* "" if it doesn't fit */
-	bool is_open, is_marked;
-	int rank;
+struct tab_line {
+	struct tab_label {
+		const char *key, *name;
+		bool is_marked;
+	} labels[N_TABS];
+	size_t open;       /* N_TABS: none */
+	size_t first, end; /* the tabs that are shown */
+	bool is_tight;     /* only a marked tab has a column for the mark */
 };
 
-/* The open view keeps its name, and the marked views keep theirs longest. */
-static struct tab_label *next_to_shorten(struct tab_label labels[N_TABS])
+/* With the blank before it. */
+static int label_width(const struct tab_line *line, size_t i)
 {
-	struct tab_label *next = NULL;
+	const struct tab_label *label = &line->labels[i];
+	int mark = label->is_marked || !line->is_tight;
 
-	for (struct tab_label *label = labels; label < labels + N_TABS; label++) {
-		if (label->is_open || !*label->name)
-			continue;
-		if (!next || label->is_marked < next->is_marked ||
-			(label->is_marked == next->is_marked && label->rank < next->rank))
-			next = label;
-	}
-	return next;
+	return (int)(1 + strlen(label->key) + 1 + strlen(label->name)) + mark;
 }
 
-int tabs_paint(struct console *co, int y, int width)
+static int line_width(const struct tab_line *line)
 {
-	struct tab_label labels[N_TABS], *label;
-	int x = 0, used = N_TABS - 1;
+	int width = 0;
+
+	for (size_t i = line->first; i < line->end; i++)
+		width += label_width(line, i);
+	return width;
+}
+
+/* False: all names are short already. */
+static bool shorten_next(struct tab_line *line)
+{
+	const struct tab *next = NULL;
+
+	for (size_t i = 0; i < TAB_HELP; i++) {
+		bool is_short = str_same(line->labels[i].name, tabs[i].brief);
+
+		if (!is_short && (!next || tabs[i].rank < next->rank))
+			next = &tabs[i];
+	}
+	if (next)
+		line->labels[next - tabs].name = next->brief;
+	return next != NULL;
+}
+
+/* Keeps the tabs around the open one. */
+static void scroll_line(struct tab_line *line, int width)
+{
+	while (line_width(line) > width && line->first + 1 < line->end) {
+		bool has_more_before = 2 * line->open >= line->first + line->end;
+
+		if (has_more_before && line->open < TAB_HELP)
+			line->first++;
+		else
+			line->end--;
+	}
+}
+
+static void fit_line(struct tab_line *line, int width)
+{
+	struct tab_line shortened;
+
+	if (line_width(line) > width)
+		line->end = TAB_HELP; /* the line of keys names it too */
+	line->is_tight = line_width(line) > width;
+	shortened = *line;
+	while (line_width(&shortened) > width && shorten_next(&shortened))
+		continue;
+	if (line_width(&shortened) <= width)
+		*line = shortened;
+	else
+		scroll_line(line, width - canvas_columns(" …"));
+}
+
+static int put_word(int x, int y, unsigned style, const char *text)
+{
+	return x + canvas_put(x, y, canvas_columns(text), style, text);
+}
+
+static void paint_label(const struct tab_label *label, int x, int y, bool is_open)
+{
+	x = put_word(x, y, is_open ? STYLE_OPEN_TAB : STYLE_STRONG, label->key);
+	x = put_word(x, y, is_open ? STYLE_OPEN_TAB : STYLE_DIM, " ");
+	if (is_open)
+		x = put_word(x, y, STYLE_OPEN_TAB, label->name);
+	else
+		x = put_word(x, y, label->is_marked ? STYLE_NORMAL : STYLE_DIM, label->name);
+	if (label->is_marked)
+		put_word(x, y, STYLE_WRONG, "!");
+}
+
+void tabs_paint(struct console *co, int y, int width)
+{
+	struct tab_line line = { .open = N_TABS, .end = N_TABS };
+	int x = 0;
 
 	for (size_t i = 0; i < N_TABS; i++) {
 		const struct tab *tab = &tabs[i];
 
-		labels[i] = (struct tab_label){ .name = tab_name(tab),
-			.is_open = str_same(tab_name(tab), screens_main(&co->st)->type->tab),
-			.is_marked = tab->needs_attention && tab->needs_attention(co),
-			.rank = tab->rank };
-		used += (int)(strlen(tab_key(tab, co->ar)) + strlen(labels[i].name)) +
-			labels[i].is_marked;
+		line.labels[i] = (struct tab_label){ .key = tab_key(tab, co->ar),
+			.name = tab_name(tab),
+			.is_marked = tab->needs_attention && tab->needs_attention(co) };
+		if (str_same(tab_name(tab), screens_main(&co->st)->type->tab))
+			line.open = i;
 	}
-	while (used > width && (label = next_to_shorten(labels))) {
-		used -= (int)strlen(label->name);
-		label->name = "";
-	}
+	fit_line(&line, width);
 	for (size_t i = 0; i < N_TABS; i++) {
-		const char *text = arena_printf(co->ar, "%s%s%s", tab_key(&tabs[i], co->ar),
-			labels[i].name, labels[i].is_marked ? "!" : "");
-
-		x += canvas_put(x, y, canvas_columns(text),
-			labels[i].is_open ? STYLE_PLACE : STYLE_NORMAL, text);
-		co->tab_ends[i] = x++;
+		if (i >= line.first && i < line.end) {
+			paint_label(&line.labels[i], x + 1, y, i == line.open);
+			x += label_width(&line, i);
+		}
+		co->tab_ends[i] = x;
 	}
-	return x;
+	if (line.end < TAB_HELP)
+		put_word(x, y, STYLE_DIM, " …");
 }
 
 const struct tab *tab_painted_at(const struct console *co, int x)

@@ -12,7 +12,7 @@ struct arena;
 struct console;
 
 enum {
-#define TAB(id, name, keys, type, help, rank, mark) TAB_##id,
+#define TAB(id, name, keys, type, help, brief, rank, mark) TAB_##id,
 #include "ui/terminal/actions.def"
 	TAB_HELP,
 	N_TABS
@@ -21,7 +21,8 @@ enum {
 struct tab {
 	enum action action; /* its row in actions.def has the view's name and key */
 	const struct view_type *type;
-	int rank; /* if line 2 is too narrow, the lowest rank loses its name first */
+	const char *brief; /* the name in a narrow line 2; NULL: the tab is left out */
+	int rank;          /* the lowest rank is shortened first */
 	bool (*needs_attention)(const struct console *co); /* the tab gets a "!"; may be NULL */
 };
 
@@ -30,8 +31,8 @@ const struct tab *tab_at(size_t i);
 const struct tab *tab_named(const char *name);
 const char *tab_name(const struct tab *tab);
 const char *tab_key(const struct tab *tab, struct arena *ar);
-/* Paints the tabs into `width` columns if they can fit. Returns the first free column. */
-int tabs_paint(struct console *co, int y, int width);
+/* Paints the tabs into `width` columns. If the short names don't fit either, the line scrolls. */
+void tabs_paint(struct console *co, int y, int width);
 /* The tab that was last painted at this column, or NULL. */
 const struct tab *tab_painted_at(const struct console *co, int x);
 

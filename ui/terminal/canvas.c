@@ -25,6 +25,7 @@ static const struct {
 	[STYLE_DIM] = { A_DIM, DEFAULT, DEFAULT, 152, 0 },
 	[STYLE_STRONG] = { A_BOLD, DEFAULT, DEFAULT, 0, 0 },
 	[STYLE_PLACE] = { A_BOLD, COLOR_CYAN, COLOR_CYAN, 0, 0 },
+	[STYLE_OPEN_TAB] = { A_BOLD | A_UNDERLINE, COLOR_CYAN, COLOR_CYAN, 0, 0 },
 	[STYLE_GOOD] = { A_NORMAL, COLOR_GREEN, COLOR_GREEN, 120, 0 },
 	[STYLE_CHART] = { A_NORMAL, COLOR_CYAN, 68, 153, 0 },
 	[STYLE_RULE] = { A_DIM, DEFAULT, 244, 0, 0 },
@@ -53,9 +54,10 @@ static struct {
 	struct pen pens[2 * STYLE_CURSOR];
 	bool has_cursor;
 	int cursor_x, cursor_y;
+	struct strbuf text, mapped, part, words;
+	int bytes_sent;
 	struct rect clip;
-	struct strbuf text, mapped, part;
-} canvas = { .text.s = strbuf_nothing, .mapped.s = strbuf_nothing, .part.s = strbuf_nothing };
+} canvas = { .text.s = strbuf_nothing, .mapped.s = strbuf_nothing, .part.s = strbuf_nothing, .words.s = strbuf_nothing };
 
 /* ---- styles --------------------------------------------------------------------- */
 
@@ -312,9 +314,30 @@ int canvas_put_right(int x, int y, int width, unsigned style, const char *text)
 	return canvas_paint(x, y, width, style, cell_of(CELL_NORMAL, text), true);
 }
 
+/* Drops the word that `width` would cut. A long name is cut anyway, because its start says more. */
+static struct cell whole_words(struct cell cell, int width)
+{
+	enum { WORD_MAX = 18 };
+	size_t fit, end;
+
+	if (!cell.text || width < 2 || canvas_columns(cell.text) <= width)
+		return cell;
+	end = fit = utf8_fit(cell.text, (size_t)width - 1);
+	while (end > 0 && cell.text[end - 1] != ' ')
+		end--;
+	if (end <= strspn(cell.text, " ") || fit - end > WORD_MAX)
+		return cell;
+	strbuf_clear(&canvas.words);
+	strbuf_printf(&canvas.words, "%.*s…", (int)end, cell.text);
+	cell.text = canvas.words.s;
+	if (cell.n_attrs > end)
+		cell.n_attrs = (uint32_t)end;
+	return cell;
+}
+
 int canvas_put_cell(int x, int y, int width, unsigned base, struct cell cell)
 {
-	return canvas_paint(x, y, width, base, cell, false);
+	return canvas_paint(x, y, width, base, whole_words(cell, width), false);
 }
 
 int canvas_put_cell_right(int x, int y, int width, unsigned base, struct cell cell)
@@ -372,8 +395,45 @@ void canvas_cursor(int x, int y)
 	canvas.cursor_y = y < LINES ? y : LINES - 1;
 }
 
+/* Curses doesn't count its output, so this compares its two pictures of a line. */
+static int line_bytes(int y)
+{
+	enum { COLUMNS_MAX = 512, MOVE_BYTES = 7, STYLE_BYTES = 20, SIGN_BYTES = 3 };
+	static cchar_t before[COLUMNS_MAX + 1], after[COLUMNS_MAX + 1];
+	int n = COLS < COLUMNS_MAX ? COLS : COLUMNS_MAX, bytes = 0, next_x = -1;
+	struct pen last = { 0 }, pen = { 0 };
+
+	memset(before, 0, (size_t)n * sizeof(*before)); /* wide characters leave the end unused */
+	memset(after, 0, (size_t)n * sizeof(*after));
+	mvwin_wchnstr(newscr, y, 0, before, n);
+	mvwin_wchnstr(stdscr, y, 0, after, n);
+	for (int x = 0; x < n; x++) {
+		wchar_t wc[CCHARW_MAX + 1] = { 0 };
+
+		if (memcmp(&before[x], &after[x], sizeof(*after)) == 0)
+			continue;
+		getcchar(&after[x], wc, &pen.attrs, &pen.pair, NULL);
+		bytes += wc[0] < 0x80 ? 1 : SIGN_BYTES;
+		if (x != next_x)
+			bytes += MOVE_BYTES;
+		if (pen.attrs != last.attrs || pen.pair != last.pair)
+			bytes += STYLE_BYTES;
+		last = pen;
+		next_x = x + 1;
+	}
+	return bytes;
+}
+
+int canvas_bytes_sent(void)
+{
+	return canvas.bytes_sent;
+}
+
 void canvas_end(void)
 {
+	canvas.bytes_sent = 0;
+	for (int y = 0; y < LINES; y++)
+		canvas.bytes_sent += line_bytes(y);
 	curs_set(canvas.has_cursor ? 1 : 0);
 	if (canvas.has_cursor)
 		move(canvas.cursor_y, canvas.cursor_x);

@@ -24,6 +24,7 @@ enum canvas_style {
 	STYLE_DIM,        /* zero of a count, old */
 	STYLE_STRONG,     /* bold: titles, keys */
 	STYLE_PLACE,      /* the one accent: where one is */
+	STYLE_OPEN_TAB,   /* the accent, underlined */
 	STYLE_GOOD,       /* green */
 	STYLE_CHART,      /* blue */
 	STYLE_RULE,       /* the lines between panes */
@@ -48,6 +49,8 @@ enum canvas_charset {
 void canvas_init(enum canvas_charset charset, bool color);
 void canvas_begin(void);
 void canvas_end(void);
+/* About how many bytes the last frame has sent to the terminal. */
+int canvas_bytes_sent(void);
 /* The next canvas_end sends everything. */
 void canvas_repaint(void);
 
@@ -58,7 +61,7 @@ int canvas_put_right(int x, int y, int width, unsigned style, const char *text);
 
 unsigned canvas_style_of(enum cell_style style);
 /* Like canvas_put, with the cell's styles and shapes. `base` is the style of its CELL_NORMAL parts.
- * STYLE_CURSOR in `base` applies to all parts. */
+ * STYLE_CURSOR in `base` applies to all parts. A text that is too long ends after a whole word. */
 int canvas_put_cell(int x, int y, int width, unsigned base, struct cell cell);
 int canvas_put_cell_right(int x, int y, int width, unsigned base, struct cell cell);
 

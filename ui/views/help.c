@@ -168,6 +168,10 @@ void help_marks(const struct help_sink *si)
 		help_entry(si, key, marks[i].help);
 	}
 	help_entry(si, "4*", "LEADER column: not the preferred leader");
+	help_title(si, "PARTITIONS: one sign each, or the worst of several");
+	help_entry(si, "x ! ~", "offline, under min ISR, under-replicated");
+	help_entry(si, "> - E", "moving, being deleted, unreadable");
+	help_entry(si, "square or .", "in sync");
 	help_title(si, "WHERE: broker id and log dir");
 	help_entry(si, "4:d1>d2 63%", "is being copied from d1 to d2 on broker 4, 63 % done");
 	help_entry(si, "4:?", "unknown: no report from the broker, or a log dir is offline");
@@ -176,7 +180,7 @@ void help_marks(const struct help_sink *si)
 	help_title(si, "In any column");
 	help_entry(si, "?", "unknown");
 	help_entry(si, "-", "none");
-	help_entry(si, "ord…", "the text is cut to fit its column; $ in ASCII");
+	help_entry(si, "…", "the text is cut to fit its column; $ in ASCII");
 	help_entry(si, "1.2 TiB?", "at least: some brokers have not reported yet");
 	help_entry(si, "≤03:09", "at 03:09 or earlier: kafops started after the change");
 	help_entry(si, "≥2h", "for 2 hours or longer, for the same reason");

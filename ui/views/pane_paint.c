@@ -13,6 +13,7 @@
 
 /* In a pane of WRAP_HEIGHT lines, a head line may take HEAD_LINES. The table keeps TABLE_MIN. */
 enum { WRAP_HEIGHT = 12, HEAD_LINES = 3, TABLE_MIN = 3 };
+enum { ROOMY_WIDTH = 120 };
 
 struct painter {
 	const struct screens *st;
@@ -82,14 +83,19 @@ static size_t title_length(const char *title, int width)
 }
 
 /* A text in the rule, between two blanks. Returns the column after them. */
-static int put_label(int x, int room, unsigned style, const char *text)
+static int put_styled_label(int x, int room, unsigned style, struct cell text)
 {
-	int width = MIN(canvas_columns(text), room);
+	int width = MIN(canvas_columns(text.text), room);
 
 	if (width <= 0)
 		return x;
 	canvas_put(x - 1, 0, width + 2, STYLE_NORMAL, "");
-	return x + canvas_put(x, 0, width, style, text) + 1;
+	return x + canvas_put_cell(x, 0, width, style, text) + 1;
+}
+
+static int put_label(int x, int room, unsigned style, const char *text)
+{
+	return put_styled_label(x, room, style, cell_of(CELL_NORMAL, text));
 }
 
 /* Why the pane doesn't show the present, or "". For a single pane, the frame says so. */
@@ -118,15 +124,10 @@ static int put_title(const struct painter *pa, const struct screen *sc, int x)
 {
 	const struct table *tb = screen_table(sc);
 	int room = sc->rect.width - x;
-	char *title = arena_strndup(pa->ar, tb->title, title_length(tb->title, room));
-	int end = put_label(x, room, is_accented(pa, sc) ? STYLE_PLACE : STYLE_STRONG, title);
+	struct cell title =
+		cell_slice(pa->ar, table_title(tb, pa->ar), 0, title_length(tb->title, room));
 
-	if (tb->title_styled > 0 && tb->title_styled < strlen(title))
-		title[tb->title_styled] = '\0';
-	if (tb->title_style != CELL_NORMAL)
-		canvas_put(x, 0, MIN(canvas_columns(title), room), canvas_style_of(tb->title_style),
-			title);
-	return end;
+	return put_styled_label(x, room, is_accented(pa, sc) ? STYLE_PLACE : STYLE_STRONG, title);
 }
 
 static void paint_labels(const struct painter *pa, const struct screen *sc)
@@ -180,6 +181,8 @@ static void paint_table(const struct painter *pa, struct screen *sc, struct rect
 	int gap = body.height > TABLE_MIN;
 
 	sc->table_y = body.y + titles_y;
+	sc->tw.is_roomy =
+		pa->st->width >= ROOMY_WIDTH && !pa->st->hides_panes && !sc->type->is_dense;
 	sc->tw.is_unfocused = sc != screens_top(pa->st);
 	sc->tw.hides_cursor = sc->tw.is_unfocused && sc != screens_main(pa->st);
 	tablewin_sync(&sc->tw, tb, (size_t)MAX(body.height - titles_y - 1, 0));

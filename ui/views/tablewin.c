@@ -181,14 +181,37 @@ void tablewin_copy_place(struct tablewin *to, const struct tablewin *from)
 struct tablewin_cols {
 	uint16_t widths[TABLE_COLUMNS_MAX];
 	int x[TABLE_COLUMNS_MAX];
-	size_t n_hidden;
+	size_t n_hidden; /* for lack of room */
 };
+
+/* Replaces `widths` with those for one more blank between columns. False: that would hide too much. */
+static bool tablewin_spread(struct column *cols, size_t n_cols, int width, uint16_t *widths)
+{
+	enum { MINOR_NEED = 6, LONG_TEXT = 60 };
+	uint16_t spread[TABLE_COLUMNS_MAX];
+
+	for (size_t i = 0; i < n_cols; i++) {
+		cols[i].min++;
+		cols[i].max++;
+	}
+	table_layout(&(struct table){ cols, .n_cols = n_cols }, (size_t)width + 1, spread);
+	for (size_t i = 0; i < n_cols; i++) {
+		bool is_spared = spread[i] == 0 && cols[i].need >= MINOR_NEED;
+
+		spread[i] -= spread[i] > 0;
+		if (spread[i] < widths[i] && spread[i] < LONG_TEXT && !is_spared)
+			return false;
+	}
+	memcpy(widths, spread, n_cols * sizeof(*widths));
+	return true;
+}
 
 static struct tablewin_cols tablewin_cols(const struct tablewin *tw, const struct table *tb, int width)
 {
 	struct column cols[TABLE_COLUMNS_MAX];
 	struct tablewin_cols tc = { 0 };
-	int x = TABLEWIN_MARK;
+	bool has_titles = tw->has_cursor && tb->n_cols > 0 && *tb->cols[0].title;
+	int x = TABLEWIN_MARK, gap = 1;
 
 	for (size_t i = 0; i < tb->n_cols; i++) {
 		cols[i] = tb->cols[i];
@@ -196,10 +219,14 @@ static struct tablewin_cols tablewin_cols(const struct tablewin *tw, const struc
 			cols[i].need = NEED_NEVER;
 	}
 	table_layout(&(struct table){ cols, .n_cols = tb->n_cols }, width > 0 ? (size_t)width : 0, tc.widths);
+	if (tw->is_roomy && has_titles && tablewin_spread(cols, tb->n_cols, width, tc.widths))
+		gap++;
 	for (size_t i = 0; i < tb->n_cols; i++) {
 		tc.x[i] = x;
-		x += tc.widths[i] + (tc.widths[i] > 0);
-		tc.n_hidden += tc.widths[i] == 0;
+		if (tc.widths[i] > 0)
+			x += tc.widths[i] + gap;
+		else if (cols[i].need != NEED_NEVER)
+			tc.n_hidden++;
 	}
 	return tc;
 }
@@ -208,7 +235,7 @@ void tablewin_shift(struct tablewin *tw, const struct table *tb, size_t width, i
 {
 	if (by < 0)
 		tw->shift -= tw->shift > 0;
-	else if (tablewin_cols(tw, tb, (int)width).n_hidden > tw->shift && tw->shift + 2 < tb->n_cols)
+	else if (tablewin_cols(tw, tb, (int)width).n_hidden > 0 && tw->shift + 2 < tb->n_cols)
 		tw->shift++;
 }
 
@@ -224,7 +251,7 @@ static void tablewin_paint_header(const struct table *tb, const struct tablewin_
 	for (size_t i = 0; i < tb->n_cols; i++) {
 		const struct column *co = &tb->cols[i];
 		bool sorted = tb->sort_col == (int)i;
-		unsigned style = sorted ? STYLE_PLACE : STYLE_STRONG;
+		unsigned style = sorted ? STYLE_PLACE : STYLE_DIM;
 		int at = tc->x[i], w = tc->widths[i];
 
 		if (!w)

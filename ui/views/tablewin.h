@@ -29,6 +29,7 @@ struct tablewin {
 	bool has_cursor;  /* false: a text to scroll in (help) */
 	bool is_unfocused; /* the cursor has no bar */
 	bool hides_cursor;
+	bool is_roomy;    /* two blanks between columns, if that costs only minor ones */
 };
 
 void tablewin_init(struct tablewin *tw, bool has_cursor);

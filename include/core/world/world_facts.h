@@ -8,6 +8,7 @@
 /* All is borrowed. What no view reads may be NULL. */
 struct world_facts {
 	const struct cluster *cl;
+	const char *address; /* of ZooKeeper or the bootstrap servers */
 	const struct policy *policy;
 	const struct problems *problems;
 	const struct deletions *deletions;

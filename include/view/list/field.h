@@ -89,6 +89,7 @@ enum {
 	FIELD_NEEDS_DATA = 1 << 8, /* is hidden, not shown last, without `has_data` */
 	FIELD_APART = 1 << 9,      /* aligned right, with one more blank before the next column */
 	FIELD_PICTURE = 1 << 10,   /* only for the screen: exports leave it out */
+	FIELD_REASON = 1 << 11,    /* grows before less needed columns are shown; needs `fit` */
 	FIELD_AMOUNT = FIELD_RIGHT | FIELD_BIG_FIRST
 };
 

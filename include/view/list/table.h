@@ -34,6 +34,7 @@ struct column {
 	bool grows;             /* takes what is left, up to max */
 	bool is_name;           /* what does not fit is left out of the middle, so that names stay different */
 	bool is_path;           /* what does not fit is cut at the left: which one it is stands at the end */
+	bool is_reason;         /* grows before less needed columns are shown */
 	bool is_picture;        /* only for the screen: exports leave it out */
 	bool big_first;         /* natural direction of sorting: largest first (numbers that one fears) */
 };
@@ -56,7 +57,7 @@ struct table {
 	char sort_text[64];                   /* right of the title line, "by URP, then name" */
 	char empty[TABLE_TITLE_MAX];          /* why there is no row */
 	uint8_t title_style;
-	size_t title_styled;                  /* only so many bytes get the style; 0: all */
+	size_t title_from, title_styled;      /* only the bytes between them get the style; 0, 0: all */
 	/* Cells of row i; strings live in `ar` or longer. Only right after an update: cells are made from the cluster as it is. */
 	void (*fill)(const struct table *tb, size_t i, struct row *out, struct arena *ar);
 	/* The key of row i: survives sorting and filtering. Borrowed until the next update, or call where a view says so. `key` and
@@ -74,6 +75,7 @@ void row_put(struct row *ro, size_t col, const char *text, enum cell_style style
 void row_set_old(struct row *ro);
 /* The cells of row i. Clears `ar` first. */
 struct row table_row(const struct table *tb, size_t i, struct arena *ar);
+struct cell table_title(const struct table *tb, struct arena *ar);
 /* The order and its words, from the query: `own` where no column of the table is sorted by ("worst, then name"), else "by URP,
  * then TIE", without the tie for column `tie_col`, which has none (-1: all have). */
 void table_set_sort(struct table *tb, const struct query *qu, const char *own, int tie_col, const char *tie);

@@ -24,7 +24,7 @@
 #include "view/list/query.h"
 #include "view/list/views.h"
 
-enum { VIEW_HEAD_MAX = 12, VIEW_FOOT_MAX = 2, VIEW_ARG_MAX = 1100 };
+enum { VIEW_HEAD_MAX = 24, VIEW_FOOT_MAX = 2, VIEW_ARG_MAX = 1100 };
 
 /* Reasons for an update, next to the model's CHG_* bits. */
 enum {
@@ -218,6 +218,8 @@ void view_each_word(const struct view_type *type,
 /* For `describe`. view_title appends. Head lines after VIEW_HEAD_MAX are dropped. */
 void view_title(struct view *view, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
 void view_title_style(struct view *view, enum cell_style style);
+/* Gives the style only to this part of the title, unless an earlier call has styled another. */
+void view_title_highlight(struct view *view, enum cell_style style, const char *part);
 void view_line(struct view *view, enum cell_style style, const char *fmt, ...)
 	__attribute__((format(printf, 3, 4)));
 void view_line_cell(struct view *view, struct cell line); /* made in view->page.text */
@@ -248,6 +250,8 @@ bool view_target_set(struct view_target *to, const struct view_type *type, const
 bool view_enter_named(const struct view *view, const char *key, struct view_target *to);
 /* An `is_outdated`: the filter has a word with a value, and brokers or sizes have changed. */
 bool view_conditions_changed(struct view *view, const struct changes *ch);
+/* The view is wider or taller than on a terminal of 80x24, so pictures needn't displace facts. */
+bool view_is_large(const struct view *view);
 /* For a field's `has_data`: some broker has reported its log dirs. */
 bool view_has_disks(const struct view *view);
 /* The index of a column that the list must have. */

@@ -23,6 +23,8 @@ bool topic_count_is_whole(const struct topic *tp, unsigned flag);
 void topic_rf_range(const struct topic *tp, int32_t *low, int32_t *high);
 /* The partition with the fewest replicas in sync, of the largest factor among those; NULL when no state is known. */
 const struct partition *topic_worst(const struct topic *tp);
+/* The size of the ISR, but 0 if the partition is offline: Kafka may keep its last leader listed. */
+int32_t partition_live_isr(const struct partition *pt);
 /* How many brokers lead a partition of it, as far as states are known. */
 size_t topic_leaders(const struct topic *tp);
 /* Read in an earlier epoch, in part at least, and not again yet. */

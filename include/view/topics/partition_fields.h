@@ -4,10 +4,10 @@
 #define VIEW_TOPICS_PARTITION_FIELDS_H
 
 #include "view/list/view.h"
+#include "view/text/partition_strip.h"
 
 extern const struct view_type partition_page;
 
-enum cell_style state_style(enum topic_state state);
 struct value state_value(const struct item *it, enum topic_state state);
 
 struct value topic_get_name(const struct item *it);

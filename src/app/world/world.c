@@ -84,6 +84,7 @@ void world_open(struct world *world, const struct options *opt, struct session *
 	*world = (struct world){ .facts = { .cl = session_cluster(ss), .policy = &opt->policy },
 		.ss = ss,
 		.parts = parts };
+	world->facts.address = session_address(ss);
 	if (parts & (WORLD_GATE | WORLD_RUNS | WORLD_DUTIES)) {
 		operate_init(&world->op, opt, ss);
 		world->facts.operate = &world->op;

@@ -135,11 +135,11 @@ static bool has_several_brokers(const struct view *view)
 
 static const struct field fields[] = {
 	{ get_name, "SETTING", "name", FIELD_NAME | FIELD_BY_TEXT | FIELD_SEARCH, .min = 20,
-		.fit = 28, .max = 56, .json = "name" },
+		.fit = 25, .max = 56, .json = "name" },
 	{ get_brokers, "BROKERS", "broker", FIELD_NEEDS_DATA, .min = 7, .fit = 24, .need = 1,
 		.has_data = has_several_brokers, .json = "broker" },
 	{ get_value, "VALUE", "value", FIELD_GROWS | FIELD_BY_TEXT | FIELD_SEARCH, .min = 10,
-		.fit = 16, .max = 60, .json = "value" },
+		.fit = 21, .max = 60, .json = "value" },
 	{ get_source, "SOURCE", "source", .min = 7, .need = 2, .json = "source" },
 	{ get_difference, "DIFFERS", "differs", FIELD_GROWS, .min = 8, .fit = 22, .max = 200,
 		.json = "differs" },

@@ -326,6 +326,22 @@ static void describe_hot(struct view *view)
 	ids_fini(&hot);
 }
 
+static void describe_cluster(struct view *view)
+{
+	const struct cluster *cl = view->cl;
+	struct arena *ar = view->page.text;
+	struct cell line = { 0 };
+
+	cell_printf(&line, ar, CELL_DIM, "Cluster %s", cl->cluster_id ? cl->cluster_id : "?");
+	if (cluster_controller_epoch(cl) >= 0)
+		cell_printf(
+			&line, ar, CELL_DIM, ", controller epoch %d", cluster_controller_epoch(cl));
+	view->foot[view->n_foot++] = line;
+	if (view->world->address)
+		view->foot[view->n_foot++] =
+			cell_of(CELL_DIM, arena_printf(ar, "Address %s", view->world->address));
+}
+
 static void describe(struct view *view)
 {
 	const struct cluster *cl = view->cl;
@@ -339,7 +355,8 @@ static void describe(struct view *view)
 					    : view_all(view));
 	if (cluster_brokers_are_known(cl)) {
 		view_title(view, ": %zu up, %zu down", up, cl->n_brokers - up);
-		view_title_style(view, up < cl->n_brokers ? CELL_WRONG : CELL_NORMAL);
+		if (up < cl->n_brokers)
+			view_title_highlight(view, CELL_WRONG, "down");
 	}
 	if (cl->controller_fact.know == KNOW_PRESENT) {
 		view_title(view, "; controller %d", cl->controller.broker);
@@ -348,10 +365,11 @@ static void describe(struct view *view)
 				UNITS_DUR(view->now.ms - cl->zk.controller_since.ms));
 	} else if (cl->controller_fact.know == KNOW_ABSENT) {
 		view_title(view, "; no controller");
-		view_title_style(view, CELL_WRONG);
+		view_title_highlight(view, CELL_WRONG, "no controller");
 	} else if (cl->controller_fact.know == KNOW_UNREADABLE) {
 		view_title(view, "; controller unreadable: %s", why_text(cl->controller_why));
 	}
+	describe_cluster(view);
 	quorum_describe(view);
 	describe_hot(view);
 	polled_explain(view, POLL_DISKS, "Sizes and log dirs");

@@ -91,7 +91,7 @@ static struct value get_brokers(const struct item *it)
 static const struct field fields[] = {
 	{ get_time, "TIME", "time", FIELD_BIG_FIRST, .min = 11 },
 	{ get_sign, "!", "sign", FIELD_BIG_FIRST, .min = 1 },
-	{ get_kind, "EVENT", "event", FIELD_BY_TEXT, .min = EVENT_KIND_COLUMNS },
+	{ get_kind, "EVENT", "event", FIELD_BY_TEXT, .min = EVENT_KIND_COLUMNS, .fit = 32 },
 	{ get_text, "WHAT", "text", FIELD_BY_TEXT | FIELD_GROWS, .min = 80, .max = 400 },
 	{ get_partitions, "PARTS", "partitions", FIELD_AMOUNT, .min = 7, .need = 1 },
 	{ get_utc, "UTC", "at", FIELD_BIG_FIRST, .min = 24, .need = 2 },

@@ -183,7 +183,8 @@ static const struct field fields[] = {
 		.json = "type" },
 	{ get_topics, "TOPICS", "topics", FIELD_BY_TEXT | FIELD_SEARCH, .min = 24, .need = 6,
 		.json = "topics" },
-	{ get_why, "WHY", "why", FIELD_GROWS, .min = 26, .max = 200, .need = 1, .json = "why" },
+	{ get_why, "WHY", "why", FIELD_REASON, .min = 26, .fit = 26, .max = 200, .need = 1,
+		.json = "why" },
 	{ field_text, MEMBER(kafka_state), .json = "kafka_state" },
 	{ get_lag_known, .json = "lag_known" },
 	{ get_lost, .json = "lost" },
@@ -246,8 +247,9 @@ static void describe(struct view *view)
 		view_title(view, ": %s", counts);
 	if (age > (dur_ms)2 * TRAFFIC_ON_VIEW_MS)
 		view_title(view, "   %s old", UNITS_AGE(age));
-	if (traffic_in_trouble(tr) > 0 && !view->arg)
-		view_title_style(view, CELL_DEGRADED);
+	for (enum group_state state = 0; state <= GROUP_SLOW && !view->arg; state++)
+		view_title_highlight(view, state <= GROUP_STUCK ? CELL_WRONG : CELL_DEGRADED,
+			group_state_name(state));
 	if (why)
 		view_line(view, CELL_DEGRADED, "Groups may be missing: %s.", why);
 	if (tr->n_unqueried > 0)

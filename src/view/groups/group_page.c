@@ -216,7 +216,7 @@ static struct value order(const struct item *it)
 static void style(const struct item *it, struct row *row)
 {
 	if (has_alarm(part(it)))
-		row->style = CELL_WRONG;
+		row->cells[view_column(&group_page, "lag")].style = CELL_WRONG;
 	else if (part(it)->is_left)
 		row->style = CELL_DIM;
 }
@@ -229,14 +229,24 @@ static size_t text_columns(const struct view *view)
 						    : 3 * LABEL_COLUMNS;
 }
 
+static void labelled_line(struct view *view, const char *label, struct cell text)
+{
+	struct cell line = { 0 };
+
+	cell_printf(&line, view->page.text, CELL_DIM, "%-*s", LABEL_COLUMNS, label);
+	cell_append(&line, view->page.text, text);
+	view_line_cell(view, line);
+}
+
 /* The last line takes the rest, which the screen cuts. */
 static void paragraph(struct view *view, const char *label, enum cell_style style, const char *text)
 {
-	for (int line = 1; text && *text; line++, label = "") {
-		size_t n = line < PARAGRAPH_LINES ? utf8_fit_words(text, text_columns(view))
-						  : strlen(text);
+	int most = view->height >= TALL_ROWS ? 2 * PARAGRAPH_LINES : PARAGRAPH_LINES;
 
-		view_line(view, style, "%-*s%.*s", LABEL_COLUMNS, label, (int)n, text);
+	for (int line = 1; text && *text; line++, label = "") {
+		size_t n = line < most ? utf8_fit_words(text, text_columns(view)) : strlen(text);
+
+		labelled_line(view, label, cell_of(style, arena_strndup(view->page.text, text, n)));
 		text += n + strspn(text + n, " ");
 	}
 }
@@ -249,7 +259,9 @@ static void describe_title(struct view *view, const struct consumer_group *gr)
 	if (state && (gr->since.exact || gr->state < GROUP_OK))
 		view_title(view, " for %s%s", gr->since.exact ? "" : ">",
 			UNITS_AGE(view->now.ms - gr->since.at.ms));
-	view_title_style(view, gr->state <= GROUP_SLOW ? group_style(gr) : CELL_NORMAL);
+	if (state && gr->state <= GROUP_SLOW)
+		view_title_highlight(
+			view, group_style(gr), arena_printf(view->page.text, "   %s", state));
 	if (!gr->is_current)
 		return;
 	view_title(view, "   lag %s", UNITS_COUNT_SO_FAR(gr->sum.lag, gr->sum.n_unknown == 0));
@@ -305,12 +317,13 @@ static void describe_past(struct view *view, const struct consumer_group *gr)
 
 static void describe_chart(struct view *view, const struct consumer_group *gr)
 {
-	size_t room = text_columns(view) / 2, n = gr->n_samples < room ? gr->n_samples : room;
+	size_t room = text_columns(view) / (view->page.width < 80 ? 3 : 2),
+	       n = gr->n_samples < room ? gr->n_samples : room;
 	const struct group_sample *first = gr->samples + gr->n_samples - n;
 	int64_t lags[GROUP_SAMPLES];
 	struct sparkline line = { lags, (int)n, .height = view->height >= TALL_ROWS ? 3 : 1,
 		.is_ascii = view->is_ascii };
-	SCOPED_STRBUF(out);
+	struct arena *ar = view->page.text;
 
 	if (view->n_head + (size_t)line.height > VIEW_HEAD_MAX)
 		line.height = 1;
@@ -319,13 +332,14 @@ static void describe_chart(struct view *view, const struct consumer_group *gr)
 		line.top = lags[i] > line.top ? lags[i] : line.top;
 	}
 	for (int y = line.height - 1; n > 1 && line.top > 0 && y >= 0; y--) {
-		strbuf_clear(&out);
-		sparkline_put(&out, &line, y);
-		if (y == line.height - 1)
-			strbuf_printf(&out, "  up to %s in the last %s", UNITS_COUNT(line.top),
+		struct cell chart = sparkline_cell(ar, CELL_CHART, &line, y);
+		bool is_top = y == line.height - 1;
+
+		if (is_top)
+			cell_printf(&chart, ar, CELL_DIM, "  up to %s in the last %s",
+				UNITS_COUNT(line.top),
 				UNITS_AGE(first[n - 1].at.ms - first->at.ms));
-		view_line(view, CELL_NORMAL, "%-*s%s", LABEL_COLUMNS,
-			y == line.height - 1 ? "LAG" : "", out.s);
+		labelled_line(view, is_top ? "LAG" : "", chart);
 	}
 }
 
@@ -345,7 +359,7 @@ static void describe(struct view *view)
 	}
 	describe_title(view, gr);
 	duty_lines_of_group(view, gr->name);
-	paragraph(view, "WHY", gr->state <= GROUP_SLOW ? group_style(gr) : CELL_NORMAL,
+	paragraph(view, "WHY", gr->state <= GROUP_SLOW ? CELL_HEADING : CELL_NORMAL,
 		group_why(view->cl, gr, (struct topic_filter){ 0 }, false, ar));
 	paragraph(view, "NEXT", CELL_NORMAL, group_next_text(view->cl, gr, view->now, ar));
 	paragraph(
@@ -355,6 +369,8 @@ static void describe(struct view *view)
 	describe_past(view, gr);
 	if (gr->n_samples > 0)
 		describe_chart(view, gr);
+	if (view_is_large(view))
+		view_line(view, CELL_NORMAL, "%s", "");
 	view_empty(view, "%s",
 		gr->is_current ? "The group has no offsets." : "Its offsets are unknown.");
 }

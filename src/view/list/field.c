@@ -10,7 +10,7 @@
 
 #include "base/utf8.h"
 
-enum { REPLICAS_NAMED = 3 };
+enum { REPLICAS_NAMED = 3, REASON_STEP = 4 };
 enum { NEED_LAST = 200 }; /* of a column that has no data */
 
 const char *item_printf(const struct item *it, const char *fmt, ...)
@@ -307,9 +307,9 @@ struct column field_column(const struct field *field)
 	return (struct column){ field->title, field->name,
 		.right = field->flags & (FIELD_RIGHT | FIELD_APART),
 		.is_apart = field->flags & FIELD_APART,
-		.grows = field->flags & (FIELD_GROWS | FIELD_NAME | FIELD_PATH),
-		.is_name = field->flags & FIELD_NAME, .is_path = field->flags & FIELD_PATH,
-		.is_picture = field->flags & FIELD_PICTURE,
+		.grows = field->flags & (FIELD_GROWS | FIELD_NAME | FIELD_PATH | FIELD_REASON),
+		.is_reason = field->flags & FIELD_REASON, .is_name = field->flags & FIELD_NAME,
+		.is_path = field->flags & FIELD_PATH, .is_picture = field->flags & FIELD_PICTURE,
 		.big_first = field->flags & FIELD_BIG_FIRST };
 }
 
@@ -324,6 +324,8 @@ void field_fit(
 	bool is_empty = field->has_data ? !field->has_data(view)
 					: (field->flags & FIELD_IF_ANY) && widest == 0;
 
+	if (col->is_reason) /* so that a changing number in it rarely moves the columns */
+		widest += REASON_STEP - widest % REASON_STEP;
 	col->min = clamp(widest, field->min, field->fit) + col->is_apart;
 	col->max = clamp(field->fit ? widest : field->max, col->min, field->max);
 	col->need = !is_empty                     ? field->need

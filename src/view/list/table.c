@@ -36,6 +36,18 @@ struct row table_row(const struct table *tb, size_t i, struct arena *ar)
 	return ro;
 }
 
+struct cell table_title(const struct table *tb, struct arena *ar)
+{
+	struct cell_attr *attrs;
+
+	if (tb->title_styled == 0)
+		return cell_of(tb->title_style, tb->title);
+	attrs = arena_alloc(ar, tb->title_styled * sizeof(*attrs));
+	for (size_t i = tb->title_from; i < tb->title_styled; i++)
+		attrs[i].style = tb->title_style;
+	return (struct cell){ .text = tb->title, .n_attrs = (uint32_t)tb->title_styled, .attrs = attrs };
+}
+
 void table_set_sort(struct table *tb, const struct query *qu, const char *own, int tie_col, const char *tie)
 {
 	int col = qu->sort_col >= 0 && (size_t)qu->sort_col < tb->n_cols ? qu->sort_col : -1;
@@ -117,6 +129,22 @@ static size_t table_next_needed(const struct table *tb, const uint16_t *widths)
 	return best;
 }
 
+/* Gives the spare room to the columns that grow, from the left. Returns the columns used then. */
+static size_t table_grow(const struct table *tb, size_t width, size_t used, uint16_t *widths)
+{
+	for (size_t i = 0; i < tb->n_cols && used < width; i++) {
+		size_t more = width - used;
+
+		if (!tb->cols[i].grows || widths[i] == 0)
+			continue;
+		if (more > (size_t)(tb->cols[i].max - widths[i]))
+			more = (size_t)(tb->cols[i].max - widths[i]);
+		widths[i] = (uint16_t)(widths[i] + more);
+		used += more;
+	}
+	return used;
+}
+
 void table_layout(const struct table *tb, size_t width, uint16_t *widths)
 {
 	size_t used = TABLE_MARK_COLUMNS, next;
@@ -140,17 +168,10 @@ void table_layout(const struct table *tb, size_t width, uint16_t *widths)
 		widths[next] = tb->cols[next].min;
 		used += cost;
 		is_first = false;
+		if (tb->cols[next].is_reason)
+			used = table_grow(tb, width, used, widths);
 	}
-	for (size_t i = 0; i < tb->n_cols && used < width; i++) {
-		size_t more = width - used;
-
-		if (!tb->cols[i].grows || widths[i] == 0)
-			continue;
-		if (more > (size_t)(tb->cols[i].max - widths[i]))
-			more = (size_t)(tb->cols[i].max - widths[i]);
-		widths[i] = (uint16_t)(widths[i] + more);
-		used += more;
-	}
+	table_grow(tb, width, used, widths);
 }
 
 /* ---- text ---------------------------------------------------------------- */

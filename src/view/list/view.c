@@ -101,6 +101,7 @@ static void describe(struct view *view)
 	page_begin(&view->page);
 	view->page.tb.title[0] = '\0';
 	view->page.tb.title_style = CELL_NORMAL;
+	view->page.tb.title_from = view->page.tb.title_styled = 0;
 	view->n_head = view->n_foot = 0;
 	view->legend = NULL;
 	view->n_explained = 0;
@@ -208,6 +209,18 @@ void view_title(struct view *view, const char *fmt, ...)
 void view_title_style(struct view *view, enum cell_style style)
 {
 	view->page.tb.title_style = style;
+}
+
+void view_title_highlight(struct view *view, enum cell_style style, const char *part)
+{
+	struct table *tb = &view->page.tb;
+	const char *found = strstr(tb->title, part);
+
+	if (!found || !*part || tb->title_styled > 0)
+		return;
+	tb->title_style = style;
+	tb->title_from = (size_t)(found - tb->title);
+	tb->title_styled = tb->title_from + strlen(part);
 }
 
 void view_line(struct view *view, enum cell_style style, const char *fmt, ...)
@@ -324,6 +337,13 @@ bool view_enter_named(const struct view *view, const char *key, struct view_targ
 		return false;
 	return is_topic ||
 		(str_starts(key, "broker:") && str_to_i64(to->arg, INT32_MIN, INT32_MAX, &id));
+}
+
+bool view_is_large(const struct view *view)
+{
+	enum { USUAL_WIDTH = 80, USUAL_HEIGHT = 19 };
+
+	return view->page.width > USUAL_WIDTH || view->height > USUAL_HEIGHT;
 }
 
 bool view_has_disks(const struct view *view)

@@ -33,6 +33,11 @@ void topic_rf_range(const struct topic *tp, int32_t *low, int32_t *high)
 	}
 }
 
+int32_t partition_live_isr(const struct partition *pt)
+{
+	return pt->flags & PT_OFFLINE ? 0 : (int32_t)pt->n_isr;
+}
+
 const struct partition *topic_worst(const struct topic *tp)
 {
 	const struct partition *worst = NULL;
@@ -42,8 +47,8 @@ const struct partition *topic_worst(const struct topic *tp)
 
 		if (!(pt->flags & PT_KNOWN))
 			continue;
-		if (!worst || pt->n_isr < worst->n_isr ||
-		    (pt->n_isr == worst->n_isr && partition_rf(pt) > partition_rf(worst)))
+		if (!worst || partition_live_isr(pt) < partition_live_isr(worst) ||
+		    (partition_live_isr(pt) == partition_live_isr(worst) && partition_rf(pt) > partition_rf(worst)))
 			worst = pt;
 	}
 	return worst;

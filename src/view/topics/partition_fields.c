@@ -6,19 +6,12 @@
 
 #include "view/text/disk_text.h"
 
-enum cell_style state_style(enum topic_state state)
-{
-	if (state == TOPIC_OFFLINE || state == TOPIC_UNREADABLE)
-		return CELL_WRONG;
-	if (state == TOPIC_UNDER_MIN || state == TOPIC_UNDER)
-		return CELL_DEGRADED;
-	return state == TOPIC_OK ? CELL_NORMAL : state == TOPIC_UNKNOWN ? CELL_DIM : CELL_BUSY;
-}
-
 struct value state_value(const struct item *it, enum topic_state state)
 {
 	if (state == TOPIC_UNKNOWN && item_is_batch(it))
 		return value_unknown();
+	if (state == TOPIC_OK) /* only trouble stands out in the column */
+		return value_ranked(state, CELL_NORMAL, health_topic_word(state));
 	return value_ranked(state, state_style(state), health_topic_word(state));
 }
 

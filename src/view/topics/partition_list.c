@@ -44,6 +44,28 @@ static struct value get_leader(const struct item *it)
 	return value_printf(it, pt->leader, CELL_NORMAL, "%d%s", pt->leader, sign);
 }
 
+/* Gives each broker in "4! 1~ 2" the colour of its mark. */
+static struct cell styled_replicas(const struct item *it, const char *text)
+{
+	static const uint8_t styles[] = { [REPLICA_OUT_OF_SYNC] = CELL_DEGRADED,
+		[REPLICA_ADDING] = CELL_BUSY,
+		[REPLICA_REMOVING] = CELL_BUSY,
+		[REPLICA_BROKER_DOWN] = CELL_WRONG,
+		[REPLICA_DIR_OFFLINE] = CELL_WRONG,
+		[REPLICA_UNKNOWN] = CELL_DIM };
+	size_t len = strlen(text);
+	struct cell_attr *attrs = arena_alloc(it->ar, (len + 1) * sizeof(*attrs));
+	const int32_t *id = it->pt->ids;
+
+	for (size_t i = 0; i < len; i++) {
+		if (text[i] == ' ')
+			id++;
+		else
+			attrs[i].style = styles[health_replica(it->cl, it->pt, *id)];
+	}
+	return (struct cell){ .text = text, .n_attrs = (uint32_t)len, .attrs = attrs };
+}
+
 static struct value get_replicas(const struct item *it)
 {
 	const struct partition *pt = it->pt;
@@ -52,6 +74,8 @@ static struct value get_replicas(const struct item *it)
 		return value_ids(pt->ids, pt->n_replicas);
 	if (pt->n_replicas == 0)
 		return value_ranked(RANK_LAST, CELL_NORMAL, "none");
+	if (it->form == FORM_SCREEN)
+		return value_cell(it, pt->ids[0], styled_replicas(it, partition_replicas_text(it)));
 	return value_ranked(pt->ids[0], CELL_NORMAL, partition_replicas_text(it));
 }
 
@@ -257,9 +281,9 @@ static const struct field fields[] = {
 	{ get_state, "STATE", "state", .min = 10, .need = 1, .json = "state" },
 	{ get_leader_epoch, "EPOCH", "leader_epoch", FIELD_AMOUNT, .min = 6, .need = 5,
 		.json = "leader_epoch" },
-	{ get_controller_epoch, "CTRL EPOCH", "controller_epoch", FIELD_AMOUNT, .min = 10,
-		.need = 7, .has_data = view_has_registrations },
-	{ get_changed, "CHANGED", "changed", FIELD_RIGHT, .min = 10, .need = 6,
+	{ get_controller_epoch, "CTRL EPOCH", "controller_epoch", FIELD_AMOUNT | FIELD_NEEDS_DATA,
+		.min = 10, .need = 7, .has_data = view_has_registrations },
+	{ get_changed, "CHANGED", "changed", FIELD_RIGHT | FIELD_NEEDS_DATA, .min = 10, .need = 6,
 		.has_data = view_has_times },
 	{ topic_get_name, .json = "topic" },
 	{ topic_get_source, .json = "from" },

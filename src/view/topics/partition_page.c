@@ -314,7 +314,8 @@ static void describe_state(struct opened_partition *op)
 
 	view_title(op->view, "   %s%s", health_topic_word(state),
 		view_since(op->view, partition_since(pt, state)));
-	view_title_style(op->view, state_style(state));
+	view_title_highlight(op->view, state_style(state),
+		arena_printf(op->pg->text, "   %s", health_topic_word(state)));
 	if (state == TOPIC_DELETING)
 		advise(op, "The topic is queued for deletion. Press 4 to follow it.");
 	else if (state == TOPIC_UNREADABLE)

@@ -13,6 +13,7 @@
 #include "view/polled/eligible_text.h"
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
+#include "view/text/partition_strip.h"
 #include "view/text/topic_facts.h"
 #include "view/text/under_text.h"
 
@@ -83,9 +84,16 @@ static void set_title(struct view *view, const struct topic *tp)
 		put_min_isr(view, tp);
 }
 
-/* Config overrides but for that in the title. */
+/* Config overrides but for that in the title. They start with what a narrow title has no room for. */
 static void head_overrides(struct view *view, const struct topic *tp, struct strbuf *sb)
 {
+	enum { RULE_COLUMNS = 2 };
+	char *title = view->page.tb.title, *min_isr = strstr(title, "   min.insync");
+
+	if (min_isr && (int)strlen(title) > view->page.width - RULE_COLUMNS) {
+		strbuf_put(sb, min_isr + strspn(min_isr, " "));
+		*min_isr = '\0';
+	}
 	for (size_t i = 0; i < tp->config.n; i++)
 		if (strcmp(tp->config.v[i].key, min_isr_name) != 0)
 			strbuf_printf(sb, "%s%s %s", sb->len ? "   " : "", tp->config.v[i].key, tp->config.v[i].value);
@@ -99,6 +107,37 @@ static void put_count(struct strbuf *sb, const struct topic *tp, unsigned flag, 
 
 	if (n > 0)
 		strbuf_printf(sb, "%s%s %s", sb->len ? ", " : "", UNITS_COUNT(n), words);
+}
+
+/* Only the first count, which is the worst, has the colour. */
+static void head_put_counts(struct view *view, struct strbuf *sb, enum cell_style style)
+{
+	struct arena *ar = view->page.text;
+	char *worst = arena_strndup(ar, sb->s, sb->len);
+	static const char *const ends[] = { ", ", ": ", " since " };
+
+	for (size_t i = 0; i < sizeof(ends) / sizeof(ends[0]); i++) {
+		char *end = strstr(worst, ends[i]);
+
+		if (end)
+			*end = '\0';
+	}
+	view_line_cell(view, cell_highlight(ar, arena_strdup(ar, sb->s), worst, style));
+	strbuf_clear(sb);
+}
+
+/* For more partitions than one glance at the table shows. */
+static void head_strip(struct view *view, const struct topic *tp)
+{
+	enum { FEW_PARTITIONS = 12 };
+	struct cell strip;
+
+	if (tp->n_parts <= FEW_PARTITIONS || !view_is_large(view))
+		return;
+	strip = partition_strip(view->page.text, tp, view->page.width - 2);
+	if (topic_is_old(view->cl, tp))
+		strip.style = CELL_OLD;
+	view_line_cell(view, strip);
 }
 
 /* The line that is always there: what is wrong, or that nothing is. */
@@ -131,7 +170,8 @@ static void head_health(struct view *view, const struct topic *tp, const struct 
 		strbuf_printf(sb, "%s%s not read yet", sb->len ? ", " : "", UNITS_COUNT((int64_t)(tp->n_parts - known - unreadable)));
 	if (style == CELL_NORMAL)
 		put_count(sb, tp, PT_NOT_PREFERRED, "not preferred");
-	head_put(view, sb, style);
+	head_put_counts(view, sb, style);
+	head_strip(view, tp);
 	if (!has_cause && uc->n > 0) {
 		strbuf_put(sb, "Under-replicated");
 		under_put_short(sb, uc, under);
@@ -295,5 +335,7 @@ void topic_head(struct view *view, const struct topic *tp, wall_ms recreated)
 	head_overrides(view, tp, &sb);
 	head_identity(view, tp, &sb);
 	view_explain_rates(view);
+	if (view_is_large(view))
+		view_line(view, CELL_NORMAL, "%s", "");
 	under_causes_fini(&causes);
 }

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The list of topics, and the fields of `kafops topics`. A row's key is the topic's name. */
+#include <sys/param.h>
+
 #include "base/utf8.h"
 #include "core/select/choice.h"
 #include "view/list/rate_fields.h"
@@ -10,7 +12,7 @@
 #include "view/text/topic_facts.h"
 #include "view/topics/partition_fields.h"
 
-enum { MINUTE_MS = 60000 };
+enum { MINUTE_MS = 60000, STRIP_MIN = 12, STRIP_MAX = 32, ID_COLUMNS = 22 };
 
 static struct value get_partitions(const struct item *it)
 {
@@ -51,7 +53,7 @@ static struct value get_state_for(const struct item *it)
 	if (it->form == FORM_ORDER)
 		return value_time(VALUE_AGE, since.at);
 	if (lasted < MINUTE_MS)
-		return value_ranked(0, state_style(state), since.exact ? "<1m" : NULL);
+		return value_ranked(0, CELL_NORMAL, since.exact ? "<1m" : NULL);
 	return value_printf(it, 0, CELL_NORMAL, "%s%s", since.exact ? "" : "≥", UNITS_AGE(lasted));
 }
 
@@ -119,13 +121,14 @@ static const char *doubt(const struct item *it)
 static struct value get_worst_isr(const struct item *it)
 {
 	const struct partition *pt = topic_worst(it->tp);
-	int32_t factor;
+	int32_t factor, live;
 
 	if (!pt)
 		return value_unknown();
 	factor = partition_rf(pt);
-	return value_printf(it, (int64_t)pt->n_isr * (REPLICAS_MAX + 1) - factor, CELL_NORMAL,
-		"%d/%d%s", pt->n_isr, factor, doubt(it));
+	live = partition_live_isr(pt);
+	return value_printf(it, (int64_t)live * (REPLICAS_MAX + 1) - factor, CELL_NORMAL, "%d/%d%s",
+		live, factor, doubt(it));
 }
 
 static struct value get_leaders(const struct item *it)
@@ -164,6 +167,28 @@ static struct value get_id(const struct item *it)
 	for (size_t i = 0; i < sizeof(rank); i++, s += *s != '\0')
 		rank = rank << 8 | (unsigned char)*s;
 	return value_ranked((int64_t)(rank >> 1), CELL_NORMAL, it->tp->topic_id);
+}
+
+static size_t id_width(const struct item *it)
+{
+	return it->tp->topic_id ? ID_COLUMNS : 0;
+}
+
+static int strip_columns(const struct view *view)
+{
+	return MIN(MAX(view->page.width / 7, STRIP_MIN), STRIP_MAX);
+}
+
+static struct value get_strip(const struct item *it)
+{
+	if (it->form == FORM_ORDER)
+		return get_state(it);
+	return value_cell(it, 0, partition_strip(it->ar, it->tp, strip_columns(it->view)));
+}
+
+static size_t strip_width(const struct item *it)
+{
+	return it->tp->n_parts;
 }
 
 static struct value is_mixed(const struct item *it)
@@ -209,15 +234,18 @@ static const struct field fields[] = {
 		.need = 6, .has_data = view_has_rates, .json = "records_per_s" },
 	{ rate_get_bytes, "BYTES/S", "bytes_per_s", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 8,
 		.need = 5, .has_data = view_has_rates, .json = "bytes_per_s" },
-	{ get_created, "AGE", "age", FIELD_AMOUNT, .min = 4, .need = 6, .has_data = view_has_times,
-		.json = "created_at" },
+	{ get_created, "AGE", "age", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 4, .need = 6,
+		.has_data = view_has_times, .json = "created_at" },
 	{ get_worst_isr, "WORST ISR", "worst_isr", FIELD_RIGHT, .min = 9, .need = 7 },
 	{ get_leaders, "LEADERS", "leaders", FIELD_RIGHT, .min = 11, .need = 8 },
 	{ get_overrides, "OVERR", "overrides", FIELD_AMOUNT, .min = 5, .need = 9,
 		.json = "overrides" },
-	{ get_id, "TOPIC ID", "topic_id", .min = 22, .need = 10, .json = "topic_id" },
-	{ get_changed, "CHANGED", "changed", FIELD_RIGHT, .min = 7, .need = 11,
+	{ get_id, "TOPIC ID", "topic_id", FIELD_IF_ANY | FIELD_NEEDS_DATA, .min = ID_COLUMNS,
+		.fit = ID_COLUMNS, .width = id_width, .need = 10, .json = "topic_id" },
+	{ get_changed, "CHANGED", "changed", FIELD_RIGHT | FIELD_NEEDS_DATA, .min = 7, .need = 11,
 		.has_data = view_has_times },
+	{ get_strip, "PARTITIONS", "strip", FIELD_PICTURE, .min = 10, .fit = STRIP_MAX,
+		.need = NEED_NEVER, .width = strip_width },
 	{ get_flagged, .arg = PT_UNDER_MIN, .json = "under_min_isr" },
 	{ get_flagged, .arg = PT_AT_MIN, .json = "at_min_isr" },
 	{ get_flagged, .arg = PT_NOT_PREFERRED, .json = "not_preferred" },
@@ -273,12 +301,17 @@ static bool title_problems(struct view *view)
 			view_title(view, "%s%s %s", view->qu.n_words > 0 ? "cluster: " : "",
 				view_counted(view, n, "partition"), states[i].word);
 		is_wrong |= n > 0;
+		if (n > 0)
+			view_title_highlight(view,
+				states[i].flag == PT_OFFLINE ? CELL_WRONG : CELL_DEGRADED,
+				states[i].word);
 	}
 	if (is_wrong)
 		view_title(view, "; ");
 	room = view->page.width - (int)strlen(view_table(view)->title) - 1;
 	if (brokers_put_down(&down, view->cl, view->now, room)) {
 		view_title(view, "%s; ", down.s);
+		view_title_highlight(view, CELL_DEGRADED, "down");
 		is_wrong = true;
 	}
 	return is_wrong;
@@ -304,12 +337,27 @@ static void title(struct view *view)
 	view_title(view, "%s",
 		view_so_far(
 			view, cl->n_partitions, cluster_assignments_are_whole(cl), "partition"));
-	if (is_wrong)
-		view_title_style(view,
-			topic_count(&cl->totals, PT_OFFLINE) > 0 ? CELL_WRONG : CELL_DEGRADED);
-	else if (cl->n_partitions > 0 && cluster_counts_are_whole(cl) &&
+	if (!is_wrong && cl->n_partitions > 0 && cluster_counts_are_whole(cl) &&
 		topic_count(&cl->totals, PT_ALIVE_UNKNOWN) == 0)
 		view_title(view, ": all in sync");
+	if (!cluster_is_stale(cl))
+		view_title_highlight(view, CELL_GOOD, "all in sync");
+}
+
+/* In a large view, the strip comes before the counts that it draws. */
+static void place_strip(struct view *view)
+{
+	static const struct {
+		const char *column;
+		uint8_t need;
+	} needs[] = { { "strip", 1 }, { "bytes", 2 }, { "under_replicated", 6 }, { "offline", 6 } };
+	struct column *strip = view_column_at(view, view_column(view->type, "strip"));
+
+	strip->min = strip->max = MIN(strip->min, strip_columns(view));
+	for (size_t i = 0; view_is_large(view) && i < sizeof(needs) / sizeof(needs[0]); i++)
+		if (!view_is_sorted_by(view, needs[i].column))
+			view_column_at(view, view_column(view->type, needs[i].column))->need =
+				needs[i].need;
 }
 
 static void describe(struct view *view)
@@ -320,6 +368,7 @@ static void describe(struct view *view)
 		view_title(view, "not read yet");
 	else
 		title(view);
+	place_strip(view);
 	view_explain_rates(view);
 	polled_explain(view, POLL_DISKS, "Sizes");
 	polled_explain(view, POLL_REASSIGNING, "Moves");

@@ -108,6 +108,10 @@ static void updated_replicas_equal_a_new_list_in_every_order(void **state)
 
 static int n_ranks, n_cells;
 
+static void describe_nothing(struct view *view)
+{
+}
+
 static struct value count_reads(const struct item *it)
 {
 	n_ranks += it->form == FORM_ORDER;
@@ -125,6 +129,7 @@ static void only_changed_topics_are_ranked_and_only_painted_cells_are_made(void 
 	struct strbuf out;
 
 	type.fields = fields;
+	type.describe = describe_nothing;
 	view = view_new(&type, fx->world, NULL);
 	update(view, fx, &qu);
 	set_state(fx, 7, 0, 1);

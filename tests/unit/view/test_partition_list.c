@@ -604,7 +604,8 @@ static void without_an_override_min_isr_is_the_brokers_own(void **state)
 	fixture_said(fx, "settings 9 min.insync.replicas=1\n");
 	update(vm, fx, &qu);
 	head(vm, lines);
-	assert_string_equal(lines[0].text, "orders   2 partitions   RF 2 to 3   min.insync.replicas 1 to 2 (brokers' defaults)");
+	assert_string_equal(lines[0].text, "orders   2 partitions   RF 2 to 3");
+	assert_string_equal(lines[head(vm, lines) - 2].text, "min.insync.replicas 1 to 2 (brokers' defaults)");
 	view_free(&vm);
 	fixture_free(&fx);
 }

@@ -214,7 +214,7 @@ static void what_is_not_all_read_is_not_all_in_sync(void **state)
 	fixture_znode(fx, "/brokers/topics/b", "{\"version\":1,\"partitions\":{\"0\":[1],\"1\":[1]}}");
 	set_state(fx, "b", 0, 1, "1");
 	update(vm, fx, &qu);
-	assert_text(vm, 110,
+	assert_text(vm, 90,
 		"  TOPIC    PARTS  RF STATE        FOR  URP OFFL     SIZE  AGE WORST ISR     LEADERS OVERR\n"
 		"  a            1   1 ok             -    0    0        ?   4s       1/1    1 broker     ?\n"
 		"  b            2   1 ?              ?    ?    ?        ?   1s      1/1?   1? broker     ?\n");
@@ -304,7 +304,7 @@ static void sorting_by_each_column_keeps_unknown_last(void **state)
 			update(vm, fx, &qu);
 			assert_int_equal(tb->n_rows, 4);
 			/* c is known by name alone; a name, a state and overrides it has; d is well, for no time; sizes nobody told. */
-			if (strcmp(tb->cols[col].name, "topic") && strcmp(tb->cols[col].name, "state") && strcmp(tb->cols[col].name, "overrides") &&
+			if (strcmp(tb->cols[col].name, "topic") && strcmp(tb->cols[col].name, "state") && !tb->cols[col].is_picture && strcmp(tb->cols[col].name, "overrides") &&
 			    strcmp(tb->cols[col].name, "state_for") && strcmp(tb->cols[col].name, "bytes") && !strstr(tb->cols[col].name, "_per_s"))
 				assert_string_equal(tb->key(tb, 3), "c");
 		}
