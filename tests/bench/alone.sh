@@ -123,3 +123,28 @@ alone_real()
     note "kafka-reassign-partitions --generate: $(of alone-generate) ms," \
         "$(ratio "$(of alone-generate)" "$(of alone-drain)") x kafops plan; the aim is 15"
 }
+
+panes_first_screen()
+{
+    start_brokers answering --topics 80 --partitions 25
+    for _ in $(seq 31); do
+        KAFOPS_VIEW=overview "$bench/ptybench-wall" live "$KAFOPS" --bootstrap-server "$bootstrap" >>"$scratch/panes"
+        KAFOPS_VIEW=overview "$bench/ptybench-wall" live "$KAFOPS" --bootstrap-server "$bootstrap" --no-panes >>"$scratch/no-panes"
+    done
+    note "first screen at 160x50, 2,000 partitions, medians of 31: $(of panes) ms, with --no-panes $(of no-panes) ms"
+    figure 'the first screen with panes / without' "$(ratio "$(of panes)" "$(of no-panes)")" x '<=' 1.1
+    kill "$served"
+}
+
+panes_keys()
+{
+    local view median p99 cpu
+    start_brokers answering --topics 4000 --partitions 50 --brokers 12
+    for view in overview topics brokers dirs; do
+        { read -r median p99 _ && read -r _ cpu _; } < <(KAFOPS_VIEW=$view "$bench/ptybench-wall" keys \
+            $'jjjjjjjj\tj\tkkkkkkkk' 300 "$KAFOPS" --bootstrap-server "$bootstrap")
+        figure "a key with panes, 200,000 partitions, $view, 99 %" "$p99" ms '<' 50
+        note "median $median ms; processor time, 99 %: $cpu ms"
+    done
+    kill "$served"
+}

@@ -7,7 +7,7 @@
 # tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools.
 #
 #   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events
-#                           and, without ZooKeeper: alone (on mdserve, no JVM), alone-real, kraft (kraft-small
+#                           and, without ZooKeeper: alone and panes (on mdserve, no JVM), alone-real, kraft (kraft-small
 #                           and kraft-large), topics (topics-sandbox, topics-zookeeper and topics-kraft), groups,
 #                           forecast, rescue, rates and trips (trips-commands and trips-headline). All without a name
 #
@@ -22,7 +22,7 @@
 . "$(dirname "$0")/trips.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events alone alone-real kraft topics groups forecast rescue rates trips}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events alone panes alone-real kraft topics groups forecast rescue rates trips}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -207,6 +207,11 @@ fi
 if wanted alone; then
     alone_small
     alone_large
+fi
+
+if wanted panes; then
+    panes_first_screen
+    panes_keys
 fi
 
 # status_against_topics CLUSTER OPTIONS...: the two commands take turns.

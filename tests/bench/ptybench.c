@@ -28,6 +28,8 @@
  *                                           it is pressed first, and must bring PTYBENCH_TEXT to line 4
  *   ptybench rss PROGRAM ARGS...            resident KiB when loaded
  *   ptybench key N PROGRAM ARGS...          N times: ms from a key to the bytes that answer it; "median p99 max"
+ *   ptybench keys KEYS N PROGRAM ARGS...    N keys, from KEYS in turn: ms until the console reports the key's frame.
+ *                                           Prints "median p99 max", and in a second line the same in processor ms
  *   ptybench typing KEYS N PROGRAM ARGS...  types KEYS when loaded; then N times: ms from a key in the command line to its echo.
  *                                           Prints "median p99 max"
  *   ptybench tour KEYS PROGRAM ARGS...      "live load_cpu keys_cpu peak_kib": ms to live, processor ms until then, processor
@@ -68,6 +70,7 @@ struct console {
 	VTerm *vt;
 	VTermScreen *screen;
 	size_t bytes;
+	size_t n_titles; /* with KAFOPS_REPORT_KEYS, a title follows the frame of each key */
 };
 
 static double now_ms(void)
@@ -84,15 +87,25 @@ static void die(const char *what)
 	exit(1);
 }
 
+static int count_title(VTermProp prop, VTermValue *value, void *ctx)
+{
+	struct console *co = ctx;
+
+	co->n_titles += prop == VTERM_PROP_TITLE;
+	return 1;
+}
+
 static void console_start(struct console *co, char **argv)
 {
+	static const VTermScreenCallbacks callbacks = { .settermprop = count_title };
 	struct winsize ws = { .ws_row = ROWS, .ws_col = COLS };
 
 	co->vt = vterm_new(ROWS, COLS);
 	vterm_set_utf8(co->vt, 1);
 	co->screen = vterm_obtain_screen(co->vt);
 	vterm_screen_reset(co->screen, 1);
-	co->bytes = 0;
+	vterm_screen_set_callbacks(co->screen, &callbacks, co);
+	co->bytes = co->n_titles = 0;
 	co->pid = forkpty(&co->fd, NULL, NULL, &ws);
 	if (co->pid < 0)
 		die("no pseudo-terminal");
@@ -638,6 +651,40 @@ static int mode_key(int n, char **argv)
 	return 0;
 }
 
+/* After every tenth key, the cursor rests, so that later keys meet the work for the details. */
+static int mode_keys(const char *keys, size_t n, char **argv)
+{
+	double *took = calloc(n, sizeof(*took)), *used = calloc(n, sizeof(*used));
+	struct console co;
+
+	setenv("KAFOPS_REPORT_KEYS", "1", 1);
+	console_start(&co, argv);
+	wait_for(&co, is_live, "never live");
+	settle(&co, 2000);
+	for (size_t i = 0; i < n; i++) {
+		double begun = now_ms() + (i % 10 ? 30 : 200 + rand() % 200);
+
+		while (now_ms() < begun)
+			console_read(&co, 2);
+		size_t n_titles = co.n_titles;
+		double cpu = cpu_ms(co.pid);
+
+		begun = now_ms();
+		key_ms(&co, keys[i % strlen(keys)]);
+		while (co.n_titles == n_titles)
+			if (!console_read(&co, 1) || now_ms() - begun > WAIT_MS)
+				die("a key had no frame");
+		took[i] = now_ms() - begun;
+		used[i] = cpu_ms(co.pid) - cpu;
+	}
+	print_spread(took, n);
+	print_spread(used, n);
+	console_end(&co);
+	free(took);
+	free(used);
+	return 0;
+}
+
 static bool has_echo(const struct console *co)
 {
 	char line[COLS + 1];
@@ -749,6 +796,8 @@ int main(int argc, char **argv)
 		return mode_rss(argv + 2);
 	if (argc >= 4 && strcmp(argv[1], "key") == 0)
 		return mode_key((int)strtol(argv[2], NULL, 10), argv + 3);
+	if (argc >= 5 && strcmp(argv[1], "keys") == 0)
+		return mode_keys(argv[2], strtoul(argv[3], NULL, 10), argv + 4);
 	if (argc >= 5 && strcmp(argv[1], "typing") == 0)
 		return mode_typing(argv[2], (int)strtol(argv[3], NULL, 10), argv + 4);
 	if (argc >= 4 && strcmp(argv[1], "tour") == 0)

@@ -124,13 +124,6 @@ keys P; ok "P lets it go on" wait_gone "PAUSED"
 ok "with what came meanwhile" wait_text "deleting"
 keys Right; ok "Right needs no more than a key" wait_text "14 topics"
 
-# Button 1 pressed and let go, in the old coding that tmux's terminfo entry has: column and line, from 1, plus 32.
-click() {
-	local x y
-	x=$(printf %x $(($1 + 32)))
-	y=$(printf %x $(($2 + 32)))
-	console_input 1 send-keys -H 1b 5b 4d 20 "$x" "$y" 1b 5b 4d 23 "$x" "$y"
-}
 keys Left
 click 10 7; ok "a click moves the cursor" wait_cursor __consumer_offsets
 click 4 4; ok "a click on a column's title sorts by it" wait_text "TOPIC↑"

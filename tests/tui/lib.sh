@@ -51,3 +51,11 @@ is_held_up()
 
 # was_idle: the console, which has ended, used less than a second of processor time.
 was_idle() { awk '{ exit !($1 + $2 < 1) }' "$pane/cpu" || { diag <"$pane/cpu"; return 1; }; }
+
+# Button 1 pressed and let go, in the old coding that tmux's terminfo entry has: column and line, from 1, plus 32.
+click() {
+	local x y
+	x=$(printf %x $(($1 + 32)))
+	y=$(printf %x $(($2 + 32)))
+	console_input 1 send-keys -H 1b 5b 4d 20 "$x" "$y" 1b 5b 4d 23 "$x" "$y"
+}

@@ -210,6 +210,7 @@ tests_unit_ui_unit_SOURCES = \
 	tests/unit/ui/test_lineedit.c \
 	tests/unit/ui/test_mouse.c \
 	tests/unit/ui/test_needs.c \
+	tests/unit/ui/test_panes.c \
 	tests/unit/ui/test_paste.c \
 	tests/unit/ui/test_screen.c \
 	tests/unit/ui/test_status.c \
