@@ -69,7 +69,7 @@ static bool contains(struct rect rect, int x, int y)
 int panes_at(const struct screens *st, int x, int y)
 {
 	for (int i = 0; i < PANES_MAX; i++)
-		if (can_have_focus(st, i) && contains(panes_shown(st, i)->rect, x, y))
+		if (can_have_focus(st, i) && contains(screens_main(st)->panes[i]->rect, x, y))
 			return i;
 	return -1;
 }
