@@ -19,6 +19,7 @@ size_t deletions_with_strays(const struct deletions *all); /* `all` may be NULL 
 /* The replicas of an ineligible topic that went to ReplicaDeletionIneligible. */
 size_t deletion_count_ineligible(const struct deletion *dl);
 enum cell_style deletion_state_style(const struct deletion *dl);
+struct cell deletion_meter(const struct deletion *dl, int columns, struct arena *ar);
 /* In a few words, for a list: what it is waiting for; at the end what is worth knowing of it. "" when it goes on. Never NULL. */
 const char *deletion_why_text(const struct deletion *dl, wall_ms now, struct arena *ar);
 /* What a person can do, and what the restart of a broker that it advises does to other topics. That is counted now: it changes with every ISR. */

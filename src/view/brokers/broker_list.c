@@ -192,10 +192,27 @@ static struct value get_listeners(const struct item *it)
 	return value_json(list);
 }
 
+/* A single listener would only repeat the address. */
+static bool has_several_listeners(const struct view *view)
+{
+	for (size_t i = 0; i < view->cl->n_brokers; i++)
+		if (view->cl->brokers[i]->info.n_endpoints > 1)
+			return true;
+	return false;
+}
+
 static struct value get_overrides(const struct item *it)
 {
 	return value_if(
 		fact_is_known(&it->br->config_fact), VALUE_COUNT, (int64_t)it->br->config.n);
+}
+
+static bool has_overrides(const struct view *view)
+{
+	for (size_t i = 0; i < view->cl->n_brokers; i++)
+		if (view->cl->brokers[i]->config.n > 0)
+			return true;
+	return false;
 }
 
 static struct value get_epoch(const struct item *it)
@@ -236,9 +253,10 @@ static const struct field fields[] = {
 	{ get_rack, "RACK", "rack", FIELD_SEARCH | FIELD_BY_TEXT | FIELD_IF_ANY, .min = 4,
 		.fit = 20, .need = 2, .json = "rack" },
 	{ get_listeners, "LISTENERS", "listeners", FIELD_NEEDS_DATA | FIELD_GROWS | FIELD_BY_TEXT,
-		.min = 9, .fit = 40, .max = 240, .need = 9, .has_data = view_has_registrations,
+		.min = 9, .fit = 40, .max = 240, .need = 9, .has_data = has_several_listeners,
 		.json = "endpoints" },
-	{ get_overrides, "OVERR", "overrides", FIELD_AMOUNT, .min = 5, .need = 10 },
+	{ get_overrides, "OVERR", "overrides", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 5,
+		.need = 10, .has_data = has_overrides },
 	{ get_epoch, "EPOCH", "czxid", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 14, .need = 11,
 		.has_data = view_has_registrations },
 	{ get_host, .json = "host" },

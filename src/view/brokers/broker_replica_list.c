@@ -205,7 +205,8 @@ static void title(struct view *view, const struct broker *br)
 		view_title(view, "   controller");
 	if (br->has_info && br->info.rack)
 		view_title(view, "   rack %s", br->info.rack);
-	view_title_style(view, alive == KNOW_ABSENT ? CELL_WRONG : CELL_NORMAL);
+	if (alive == KNOW_ABSENT)
+		view_title_highlight(view, CELL_WRONG, "down");
 }
 
 /* The offline partitions that get a leader when this broker starts. */
@@ -334,7 +335,7 @@ static void describe(struct view *view)
 	if (!br) {
 		view_title(view, "broker %d   not registered, and no topic has a replica on it",
 			id_of(view));
-		view_title_style(view, CELL_WRONG);
+		view_title_highlight(view, CELL_WRONG, "not registered");
 		return;
 	}
 	replicas = view_so_far(view, br->replicas, is_whole, "replica");
@@ -349,6 +350,8 @@ static void describe(struct view *view)
 	if (br->leaders > 0 || opened->catch_up.n_replicas == 0) /* else it repeats the catch-up */
 		broker_traffic_describe(view, br, &opened->traffic);
 	head_settings(view, br);
+	if (view_is_large(view))
+		view_line(view, CELL_NORMAL, "%s", "");
 }
 
 static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)

@@ -150,8 +150,10 @@ void dir_fillers_describe(struct view *view, const struct dir_fillers *all, cons
 		const char *peak = peak_text(view->cl, br, one->topic, one->peak, ar);
 		struct cell line = topic_rate_cell(view, one->topic, columns, one->per_s, sum);
 
-		cell_printf(&line, ar, CELL_NORMAL, " %8s, %s%s", UNITS_BYTES(one->size),
-			one->peak == NEVER_MS ? "" : "up to ", peak ? peak : "?");
+		cell_printf(&line, ar, CELL_NORMAL, " %8s", UNITS_BYTES(one->size));
+		if (peak)
+			cell_printf(&line, ar, CELL_NORMAL, ", %s%s",
+				one->peak == NEVER_MS ? "" : "up to ", peak);
 		view_line_cell(view, line);
 	}
 }

@@ -15,6 +15,7 @@
 #include "view/text/disk_text.h"
 
 enum { BAR_COLUMNS = 10, SHORT_PATH = 14 /* leaves room for INCOMING at 80 columns */ };
+enum { WIDE = 120 };
 
 struct dir_totals {
 	size_t *ends;                /* by broker: the index after its last row */
@@ -305,8 +306,8 @@ static const struct field fields[] = {
 	{ get_as_of, "AS OF", "told", .min = 10, .need = 8 },
 	{ get_host, "HOST", "host", FIELD_NAME | FIELD_BY_TEXT, .min = 9, .fit = 24, .max = 120,
 		.need = 9, .width = host_width },
-	{ get_why, "WHY", "why", FIELD_GROWS | FIELD_BY_TEXT | FIELD_IF_ANY, .min = 20, .fit = 44,
-		.max = 240, .need = 1 },
+	{ get_why, "WHY", "why", FIELD_GROWS | FIELD_BY_TEXT | FIELD_IF_ANY | FIELD_NEEDS_DATA,
+		.min = 20, .fit = 44, .max = 240, .need = 1 },
 	{ get_incoming, "INCOMING", "incoming", FIELD_GROWS | FIELD_NEEDS_DATA, .min = 15,
 		.max = 60, .need = 3, .has_data = has_futures },
 	{ get_error, .json = "error" },
@@ -430,7 +431,7 @@ static void describe(struct view *view)
 	size_t n_unlisted = unlisted_total(view->cl);
 
 	/* The numbers of known log dirs matter more. Enter shows the whole reason. */
-	if (all->n_dirs > 0)
+	if (all->n_dirs > 0 && view->page.width < WIDE)
 		view_column_at(view, why)->min = fields[why].min;
 	if (all->n_future > 0 && path->min > SHORT_PATH)
 		path->min = SHORT_PATH;
@@ -454,7 +455,8 @@ static void describe(struct view *view)
 	}
 	view_explain_rates(view);
 	polled_explain(view, POLL_DISKS, "Log dirs");
-	view_title_style(view, all->n_errors > 0 ? CELL_WRONG : CELL_NORMAL);
+	if (all->n_errors > 0)
+		view_title_highlight(view, CELL_WRONG, all->n_offline > 0 ? "offline" : "error");
 
 	if (view->n_all > 0)
 		view_no_match(view, all->n_dirs, true, "log dir");

@@ -386,7 +386,8 @@ static void describe(struct view *view)
 		view_title(view, " (Kafka error %d)", dir->error);
 	if (address)
 		view_title(view, "   %s", address);
-	view_title_style(view, dir && dir->error ? CELL_WRONG : CELL_NORMAL);
+	if (dir && dir->error)
+		view_title_highlight(view, CELL_WRONG, disk_dir_word(dir));
 
 	if (br && dir && !dir->error)
 		head_content(view, br, dir);
@@ -395,6 +396,8 @@ static void describe(struct view *view)
 			UNITS_MOMENT(br->disks_seen, view->now), why);
 	else if (why)
 		view_line(view, CELL_DIM, "%s", why);
+	if (view->n_all > 0 && view_is_large(view))
+		view_line(view, CELL_NORMAL, "%s", "");
 
 	if (!br)
 		view_empty(

@@ -9,6 +9,8 @@
 #include "view/deletions/deletion_text.h"
 #include "view/deletions/deletion_views.h"
 
+enum { BAR_COLUMNS = 10 };
+
 /* A deletion's place in the default order. The view's state points to an array of these. */
 struct deletion_place {
 	int rank;
@@ -76,6 +78,16 @@ static struct value get_replicas(const struct item *it)
 static struct value get_in_phase(const struct item *it)
 {
 	return replica_count(it, deletion(it)->n_by_phase[it->arg]);
+}
+
+static struct value get_bar(const struct item *it)
+{
+	const struct deletion *dl = it->of;
+
+	if (dl->n_replicas == 0 || deletion_state_is_end(dl->state))
+		return value_ranked(RANK_LAST, CELL_NORMAL, "");
+	return value_cell(it, disk_percent(dl->n_by_phase[PHASE_DONE], (int64_t)dl->n_replicas),
+		deletion_meter(dl, BAR_COLUMNS, it->ar));
 }
 
 static size_t phase_width(const struct item *it)
@@ -265,6 +277,8 @@ static const struct field fields[] = {
 	{ field_text, "TOPIC", "topic", FIELD_NAME | FIELD_BY_TEXT, .min = 12, .fit = 24,
 		.max = 260, .json = "topic", .arg = offsetof(struct deletion, topic) },
 	{ get_state, "STATE", "state", .min = 9, .fit = 24, .json = "state" },
+	{ get_bar, "PROGRESS", "progress", FIELD_BIG_FIRST | FIELD_NEEDS_DATA | FIELD_PICTURE,
+		.min = BAR_COLUMNS + 2, .need = 6, .has_data = can_wait },
 	{ get_in_phase, "DONE", "done", FIELD_AMOUNT | FIELD_NEEDS_DATA, PHASE_DONE, .min = 4,
 		.fit = 16, .need = 2, .width = phase_width, .has_data = can_wait },
 	{ get_in_phase, "WAIT", "waiting", FIELD_AMOUNT | FIELD_NEEDS_DATA, PHASE_WAITING, .min = 4,
@@ -274,7 +288,7 @@ static const struct field fields[] = {
 	{ get_age, "AGE", "age", FIELD_AMOUNT, .min = 4 },
 	{ get_attempts, "TRY", "attempts", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 3, .fit = 16,
 		.need = 4, .has_data = can_wait, .json = "attempts" },
-	{ get_why, "WHY", "why", FIELD_GROWS | FIELD_BY_TEXT, .min = 14, .fit = 30, .max = 120,
+	{ get_why, "WHY", "why", FIELD_GROWS | FIELD_BY_TEXT, .min = 14, .fit = 40, .max = 120,
 		.json = "blockers" },
 	{ get_replicas, "REPL", "replicas", FIELD_AMOUNT, .min = 4, .fit = 16, .need = 7,
 		.json = "replicas_total" },
@@ -284,7 +298,7 @@ static const struct field fields[] = {
 		.fit = 16, .need = 9, .width = phase_width, .has_data = can_wait },
 	{ get_requested, "REQUESTED", "marked", .min = 10, .need = 10, .json = "marked_at" },
 	{ get_next, "NEXT", "next", FIELD_GROWS | FIELD_BY_TEXT | FIELD_NEEDS_DATA, .min = 20,
-		.fit = 20, .max = 160, .need = 6, .has_data = can_wait, .json = "next_trigger" },
+		.fit = 60, .max = 160, .need = 11, .has_data = can_wait, .json = "next_trigger" },
 	{ get_ineligible, "INELIGIBLE", "ineligible", FIELD_NEEDS_DATA, .min = 10, .need = 5,
 		.has_data = can_wait, .json = "ineligible" },
 	{ get_czxid, .json = "czxid" },
@@ -430,8 +444,10 @@ static void title(struct view *view)
 		view_title(view, "; %s more queued, not shown", view_count(view, more));
 	if (view->n_all > queued)
 		view_title(view, "; %s ended", view_count(view, view->n_all - queued));
-	if (by_state[DELETION_WAITING] + by_state[DELETION_RESURRECTED] + more > 0)
-		view_title_style(view, CELL_WRONG);
+	view_title_highlight(view, CELL_WRONG, "waiting");
+	view_title_highlight(view, CELL_WRONG, "not shown");
+	if (by_state[DELETION_RESURRECTED] > 0)
+		view_title_highlight(view, CELL_WRONG, "ended");
 }
 
 static void describe_immediate(struct view *view)

@@ -13,8 +13,9 @@ enum {
 	ATTEMPTS_SHOWN = 50,
 	ABREAST_MAX = 16,
 	BAR_COLUMNS = 36,
-	FIRST_SCREEN = 17, /* rows below the bar at 80x24 */
-	ATTEMPTS_FIRST = 3 /* the newest, always on the first screen */
+	RESULT_COLUMNS = 23, /* "8 deleted, 4 ineligible" */
+	FIRST_SCREEN = 17,   /* rows below the bar at 80x24 */
+	ATTEMPTS_FIRST = 3   /* the newest, always on the first screen */
 };
 
 /* ---- sentences ---- */
@@ -184,19 +185,27 @@ static size_t put_attempts(struct view *view, const struct deletion *dl, size_t 
 		width = n > width ? n : width;
 		when_width = k > when_width ? k : when_width;
 	}
-	page_row(pg, "", "     TRY",
-		arena_printf(pg->text, "%-*s  %-*s  RESULT", when_width, "WHEN", width, "TRIGGER"),
-		CELL_HEADING);
+	bool is_abreast = when_width + width + 4 + RESULT_COLUMNS <= (int)page_columns(pg);
+
+	page_printf(pg, "     TRY", CELL_HEADING, "%-*s  %-*s RESULT", when_width, "WHEN",
+		is_abreast ? width + 1 : 0, is_abreast ? "TRIGGER" : "TRIGGER,");
 	for (size_t i = from; i-- > to;) {
 		const struct deletion_attempt *at = &dl->attempts[i];
-		char *text = arena_printf(pg->text, "%-*s  %-*s  %s", when_width,
-			UNITS_MOMENT(at->began, view->now), width, at->trigger,
-			at->outcome ? at->outcome : "in progress");
+		const char *label = arena_printf(pg->text, "%8zu", i + 1);
+		const char *start = arena_printf(pg->text, "%-*s  %-*s", when_width,
+			UNITS_MOMENT(at->began, view->now), width, at->trigger);
+
+		if (!is_abreast) {
+			page_text(pg, label, start, CELL_NORMAL);
+			label = "";
+			start = arena_printf(pg->text, "%*s", when_width, "");
+		}
+		char *text = arena_printf(
+			pg->text, "%s  %s", start, at->outcome ? at->outcome : "in progress");
 
 		if (at->why_at > 0 && utf8_columns(text) > page_columns(pg))
 			text[strlen(text) - strlen(at->outcome + at->why_at)] = '\0';
-		page_text(pg, arena_printf(pg->text, "%8zu", i + 1), text,
-			at->outcome ? CELL_NORMAL : CELL_BUSY);
+		page_text(pg, label, text, at->outcome ? CELL_NORMAL : CELL_BUSY);
 	}
 	return to;
 }
@@ -233,9 +242,7 @@ static void put_bar(struct view *view, const struct deletion *dl)
 
 	if (dl->n_replicas == 0 || deletion_state_is_end(dl->state))
 		return;
-	struct cell line = cell_meter(view->page.text,
-		dl->state == DELETION_WAITING ? CELL_DEGRADED : CELL_BUSY, (int64_t)done,
-		(int64_t)dl->n_replicas, room);
+	struct cell line = deletion_meter(dl, room, view->page.text);
 
 	cell_printf(&line, view->page.text, CELL_NORMAL, "  %s of %s replica%s deleted",
 		UNITS_COUNT((int64_t)done), UNITS_COUNT((int64_t)dl->n_replicas),
@@ -255,7 +262,7 @@ static void put_page(struct view *view, const struct deletion *dl)
 	put_why(view, dl);
 	page_gap(pg);
 	older = put_last_attempts(view, dl);
-	if (pg->n_rows > FIRST_SCREEN) {
+	if (pg->n_rows > FIRST_SCREEN && (int)pg->n_rows + 2 > view->height) {
 		pg->n_rows = 0;
 		put_last_attempts(view, dl);
 		page_gap(pg);
@@ -326,7 +333,7 @@ static void title_state(struct view *view, const struct deletion *dl)
 		view_title(view, "   requested %s ago", UNITS_DUR(view->now.ms - dl->marked_at.ms));
 	if (dl->ended_at.ms)
 		view_title(view, ", ended %s", UNITS_MOMENT(dl->ended_at, view->now));
-	view_title_style(view, deletion_state_style(dl));
+	view_title_highlight(view, deletion_state_style(dl), deletion_state_name(dl->state));
 }
 
 const struct deletion *deletion_by_key(const struct deletions *all, const char *key)

@@ -61,6 +61,13 @@ enum cell_style deletion_state_style(const struct deletion *dl)
 	}
 }
 
+struct cell deletion_meter(const struct deletion *dl, int columns, struct arena *ar)
+{
+	enum cell_style style = dl->state == DELETION_WAITING ? CELL_DEGRADED : CELL_BUSY;
+
+	return cell_meter(ar, style, dl->n_by_phase[PHASE_DONE], (int64_t)dl->n_replicas, columns);
+}
+
 static const char *end_text(const struct deletion *dl, wall_ms now, struct arena *ar)
 {
 	if (dl->is_unmarked)

@@ -215,9 +215,10 @@ static const struct field fields[] = {
 		.json = "bytes_per_s" },
 	{ get_left, "LEFT", "left", FIELD_AMOUNT, MEMBER(progress.eta.likely), .min = 8, .need = 2,
 		.json = "seconds_left" },
-	{ get_state, "STATE", "state", FIELD_GROWS | FIELD_SEARCH, .min = 14, .fit = 27,
+	{ get_state, "STATE", "state", FIELD_GROWS | FIELD_SEARCH, .min = 14, .fit = 34,
 		.max = 44 },
-	{ get_owner, "STARTED", "owner", FIELD_NAME | FIELD_BY_TEXT | FIELD_SEARCH | FIELD_IF_ANY,
+	{ get_owner, "STARTED", "owner",
+		FIELD_NAME | FIELD_BY_TEXT | FIELD_SEARCH | FIELD_IF_ANY | FIELD_NEEDS_DATA,
 		.min = 7, .fit = 16, .max = 40, .need = 6, .json = "owner" },
 	{ get_left, MEMBER(progress.eta.earliest), .json = "seconds_left_min" },
 	{ get_left, MEMBER(progress.eta.latest), .json = "seconds_left_max" },
@@ -429,7 +430,8 @@ static void describe(struct view *view)
 		view_title(view, ": %s", progress_text(&pr, view->now, view->page.text));
 	describe_phases(view);
 	if (sum->by_phase[MOVE_STUCK] > 0)
-		view->head[0].style = CELL_WRONG;
+		view->head[0] =
+			cell_highlight(view->page.text, view->head[0].text, "stuck", CELL_WRONG);
 	if (hides_done(view) && !run_entry_open_at(view->world->runs, 0) &&
 		count_in_phase(view, MOVE_DONE) > 0)
 		view_append(view, " (too many to list)");

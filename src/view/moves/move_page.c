@@ -113,7 +113,7 @@ static void describe(struct view *view)
 	if (mv->stalled.at.ms)
 		view_title(view, " since %s",
 			UNITS_SINCE(mv->stalled.at, mv->stalled.exact, view->now));
-	view_title_style(view, move_style(mv));
+	view_title_highlight(view, move_style(mv), move_phase_name(mv->phase));
 	describe_bar(view, mv);
 	advice = move_advice(view->cl, mv, pg->text);
 	page_text(pg, "WHY", advice.why, CELL_HEADING);

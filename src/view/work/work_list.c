@@ -17,7 +17,7 @@ enum {
 
 struct work_rows {
 	struct works all;
-	size_t n_items, n_stuck;
+	size_t n_items;
 	size_t first; /* the row that one line shows */
 	bool is_one_line, is_pending, has_catch_up;
 	wall_ms made;
@@ -160,8 +160,6 @@ static size_t count(struct view *view)
 		.made = view->now };
 	for (size_t i = 0; i < all.n; i++) {
 		rows->n_items += all.v[i].n;
-		if (all.v[i].state == WORK_STUCK)
-			rows->n_stuck += all.v[i].n;
 		if (all.v[i].state < all.v[rows->first].state)
 			rows->first = i;
 	}
@@ -217,7 +215,6 @@ static void fit_columns(struct view *view)
 
 static void describe(struct view *view)
 {
-	const struct work_rows *rows = view->state;
 	struct table *tb = &view->page.tb;
 
 	view_title(view, "In progress");
@@ -226,12 +223,9 @@ static void describe(struct view *view)
 	if (tb->sort_col >= 0)
 		return;
 	tb->sort_text[0] = '\0';
-	if (rows->all.n > 1 && rows->n_stuck > 0)
-		str_printf(tb->sort_text, sizeof(tb->sort_text), "%s of %s stuck",
-			view_count(view, rows->n_stuck), view_count(view, rows->n_items));
-	else if (rows->all.n > 1)
-		str_printf(tb->sort_text, sizeof(tb->sort_text), "%s",
-			view_count(view, rows->n_items));
+	if (view->height > 0 && tb->n_rows > (size_t)view->height)
+		str_printf(tb->sort_text, sizeof(tb->sort_text), "%d of %s, stuck first",
+			view->height, view_counted(view, tb->n_rows, "row"));
 }
 
 static struct pane_lines lines(const struct view *view)
