@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 . "$(dirname "$0")/lib.sh"
+console_env+=(KAFOPS_NO_PANES=)
 
 look() { # NAME W H AT TRACE KEY...
 	local name=$1 w=$2 h=$3 at=$4 trace=$5 view=topics

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Case UI-04: down to 1x1 and back, and two hundred random sizes.
 . "$(dirname "$0")/lib.sh"
+console_env+=(KAFOPS_NO_PANES=)
 GENERATE= # Compares with goldens that others make.
 
 alive() { console_is_up && ! console_has_ended; }

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Case UI-07, and: 8 colours, mono, ASCII.
 . "$(dirname "$0")/lib.sh"
+console_env+=(KAFOPS_NO_PANES=)
 
 colours() { LC_ALL=C grep -aoE $'\x1b\\[[0-9;:]*m' "$pane/raw" | grep -cE '[[;:](3[0-9]|4[0-9]|9[0-7]|10[0-7])([;:m])'; }
 has_colours() { [ "$(colours)" -gt 0 ]; }

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Case UI-10.
 . "$(dirname "$0")/lib.sh"
+console_env+=(KAFOPS_NO_PANES=)
 
 stopped() {
 	wait_text "Stopped" || return 1

@@ -33,4 +33,17 @@ second=$(screen | head -1 | grep -o '03:00:[0-9][0-9]' | tail -c 3)
 ticks=$((10#$second - 20 + 1))
 diag "$(($(size) - before)) bytes in $ticks ticks"
 ok "a tick of the clock sends a few bytes" test $(($(size) - before)) -lt $((ticks * 200))
+
+# Case UI-09. The margin is for the frames of the two keys, and the second that frames may be ahead.
+python3 -B "$top_srcdir/tests/tui/long_trace.py" storm "$scratch/storm.trace" || bail_out "no trace was made"
+console_start 160x50 KAFOPS_NO_PANES= TERM=xterm-256color replay "$scratch/storm.trace" --at 2
+copied 0
+before=$(size) begun=$(date +%s%3N)
+keys .
+ok "the screen follows a storm" poll first_line_has -E '03:00:(0[5-9]|[1-5][0-9])'
+keys .
+copied 2
+sent=$(($(size) - before)) ms=$(($(date +%s%3N) - begun))
+diag "$sent bytes in $ms ms"
+ok "... without filling a line of 8 kB/s" test "$sent" -lt $((ms * 6 + 25000))
 done_testing

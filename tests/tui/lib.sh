@@ -25,7 +25,7 @@ same_as_golden()
 
 # golden NAME: compares the screen. Leaves out what each new view or key would change: lines 1
 # and 2, which golden/frame has, and the length of the help.
-golden() { screen | sed -E '1,2d; s/^( Help) +lines [0-9]+ to [0-9]+ of [0-9]+$/\1/' | same_as_golden "$1"; }
+golden() { screen | sed -E '1,2d; s/^([^ ]* Help) .* lines [0-9]+ to [0-9]+ of .*/\1/' | same_as_golden "$1"; }
 
 first_line() { head -n 1; }
 first_line_has() { screen | first_line | terminal_grep "$@"; }

@@ -2,9 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Makes the traces that are too large for the repository.
 
-usage: long_trace.py incident|week FILE
+usage: long_trace.py incident|week|storm FILE
 """
 
+import random
 import sys
 
 import mktrace as mk
@@ -73,7 +74,22 @@ def week(path):
     tr.save()
 
 
+def storm(path):
+    """From 2 s to 62 s, 500 partitions change their state each second."""
+    tr = mk.Trace(path)
+    chance = random.Random(1)
+    topics = {f"{name}.{i}": (3, 3, 1) for name in mk.TOPICS for i in range(4)}
+    tr.conn("up")
+    tr.put("root", rc="ok")
+    mk.load(tr, mk.HOSTS, {name: [mk.state(1, [1, 2, 3])] * 3 for name in topics}, topics)
+    for i in range(30000):
+        node = f"/brokers/topics/{chance.choice(list(topics))}/partitions/{i % 3}/state"
+        isr = [1, 2] if chance.random() < 0.2 else [1, 2, 3]
+        tr.at(2 + i / 500).node(node, mk.state(1, isr, 6 + i))
+    tr.save()
+
+
 if __name__ == "__main__":
     if len(sys.argv) != 3:
         sys.exit(__doc__)
-    {"incident": incident, "week": week}[sys.argv[1]](sys.argv[2])
+    {"incident": incident, "week": week, "storm": storm}[sys.argv[1]](sys.argv[2])

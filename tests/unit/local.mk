@@ -103,6 +103,7 @@ tests_unit_view_unit_SOURCES = \
 	tests/unit/view/test_appraisal_text.c \
 	tests/unit/view/test_broker_list.c \
 	tests/unit/view/test_broker_replica_list.c \
+	tests/unit/view/test_cell.c \
 	tests/unit/view/test_conditions.c \
 	tests/unit/view/test_deletion_list.c \
 	tests/unit/view/test_dir_list.c \

@@ -15,7 +15,13 @@
 #include "view/text/sparkline.h"
 #include "view/topics/partition_fields.h"
 
-enum { LABEL_COLUMNS = 8, PARAGRAPH_LINES = 3, TALL_ROWS = 30, MEMBERS_NAMED = 3 };
+enum {
+	LABEL_COLUMNS = 8,
+	PARAGRAPH_LINES = 3,
+	TALL_ROWS = 30,
+	USUAL_WIDTH = 80,
+	MEMBERS_NAMED = 3
+};
 
 /* ---- partitions ---- */
 
@@ -241,7 +247,8 @@ static void labelled_line(struct view *view, const char *label, struct cell text
 /* The last line takes the rest, which the screen cuts. */
 static void paragraph(struct view *view, const char *label, enum cell_style style, const char *text)
 {
-	int most = view->height >= TALL_ROWS ? 2 * PARAGRAPH_LINES : PARAGRAPH_LINES;
+	bool is_slim = view->height >= TALL_ROWS || view->page.width < USUAL_WIDTH;
+	int most = is_slim ? 2 * PARAGRAPH_LINES : PARAGRAPH_LINES;
 
 	for (int line = 1; text && *text; line++, label = "") {
 		size_t n = line < most ? utf8_fit_words(text, text_columns(view)) : strlen(text);
@@ -317,7 +324,7 @@ static void describe_past(struct view *view, const struct consumer_group *gr)
 
 static void describe_chart(struct view *view, const struct consumer_group *gr)
 {
-	size_t room = text_columns(view) / (view->page.width < 80 ? 3 : 2),
+	size_t room = text_columns(view) / (view->page.width < USUAL_WIDTH ? 3 : 2),
 	       n = gr->n_samples < room ? gr->n_samples : room;
 	const struct group_sample *first = gr->samples + gr->n_samples - n;
 	int64_t lags[GROUP_SAMPLES];

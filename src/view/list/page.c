@@ -10,13 +10,25 @@ enum { COL_LABEL, COL_TEXT, COLS };
 
 enum { COMMAND_MIN = 40, TEXT_MIN = 20, TEXT_MAX = 100 /* a line longer than that is hard to read */, MARGIN = 2 + 1 + 1 };
 
+/* A label in capitals looks like the title of a column. */
+static enum cell_style label_style(const struct table *tb, const struct page_row *ro)
+{
+	bool has_titles = *tb->cols[COL_LABEL].title;
+
+	if (ro->is_wide)
+		return ro->style;
+	if (has_titles || !ro->label || ro->label[strspn(ro->label, "ABCDEFGHIJKLMNOPQRSTUVWXYZ ")])
+		return CELL_NORMAL;
+	return ro->style == CELL_WRONG || ro->style == CELL_DEGRADED ? ro->style : CELL_DIM;
+}
+
 static void page_fill(const struct table *tb, size_t i, struct row *out, struct arena *ar)
 {
 	const struct page_row *ro = &((const struct page *)tb->vm)->rows[i];
 	struct cell *styled = &out->cells[ro->is_wide ? COL_LABEL : COL_TEXT];
 
 	out->is_wide = ro->is_wide;
-	row_put(out, COL_LABEL, ro->label, ro->is_wide ? ro->style : CELL_NORMAL);
+	row_put(out, COL_LABEL, ro->label, label_style(tb, ro));
 	row_put(out, COL_TEXT, ro->text, ro->style);
 	styled->attrs = ro->attrs;
 	styled->n_attrs = ro->n_attrs;

@@ -9,6 +9,7 @@
 #include "core/cluster/cluster.h"
 #include "core/pattern/policy.h"
 #include "tests/lib/fixture.h"
+#include "tests/lib/fixture_traffic.h"
 #include "tests/lib/unit.h"
 #include "ui/console/status.h"
 
@@ -196,6 +197,20 @@ static void log_dirs_show_the_age_of_the_oldest_answer_from_one_minute_on(void *
 	fixture_free(&fx);
 }
 
+static void groups_in_trouble_are_counted_only_while_that_is_recent(void **state)
+{
+	struct flow *fl = flow_new();
+	char out[STATUS_WORD_MAX];
+
+	flow_group(fl, "billing")->stuck = 1;
+	flow_watch(fl, 120);
+	status_groups(fixture_cluster(fl->fx), fixture_now(fl->fx), out);
+	assert_string_equal(out, "1 group in trouble");
+	status_groups(fixture_cluster(fl->fx), (wall_ms){ fixture_now(fl->fx).ms + 600000 }, out);
+	assert_string_equal(out, "");
+	flow_free(&fl);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -207,6 +222,7 @@ UNIT_MAIN()
 		cmocka_unit_test(brokers_of_another_cluster_are_named),
 		cmocka_unit_test(the_name_is_the_profiles_or_the_beginning_of_the_id),
 		cmocka_unit_test(another_cluster_than_the_profiles_is_told_and_not_operated),
+		cmocka_unit_test(groups_in_trouble_are_counted_only_while_that_is_recent),
 		cmocka_unit_test(log_dirs_show_the_age_of_the_oldest_answer_from_one_minute_on),
 	};
 

@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/problems/problems.h"
 #include "tests/lib/fixture_traffic.h"
 #include "tests/lib/unit.h"
@@ -70,6 +71,27 @@ static void the_list_has_the_worst_group_first(void **unused)
 	assert_true(strstr(list, "zeta") < strstr(list, "mail") &&
 		strstr(list, "mail") < strstr(list, "billing"));
 	assert_has(list, "reads 30/s of 300/s written");
+}
+
+static void the_reason_gets_its_room_before_minor_columns(void **unused)
+{
+	billing->stuck = 2;
+	flow_watch(fl, 120);
+	const char *why = group_why(fixture_cluster(fl->fx), flow_find(fl, "billing"),
+		(struct topic_filter){ 0 }, true, fl->ar);
+
+	for (int width = 60 + (int)strlen(why); width < 200; width++)
+		assert_has(show(&group_list, NULL, width), why);
+}
+
+static void the_page_loses_no_word_in_a_narrow_pane(void **unused)
+{
+	billing->stuck = 2;
+	flow_watch(fl, 120);
+	const char *page = show(&group_page, GROUP_KEY "billing", 55);
+
+	for (const char *line = strchr(page, '\n') + 1; *line; line = strchr(line, '\n') + 1)
+		assert_in_range(utf8_columnsn(line, strcspn(line, "\n")), 0, 55);
 }
 
 static void the_page_names_the_stuck_partition_and_its_member(void **unused)
@@ -476,6 +498,8 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(the_list_has_the_worst_group_first),
+		TEST(the_reason_gets_its_room_before_minor_columns),
+		TEST(the_page_loses_no_word_in_a_narrow_pane),
 		TEST(the_page_names_the_stuck_partition_and_its_member),
 		TEST(an_open_transaction_is_named_as_the_cause),
 		TEST(the_member_that_keeps_leaving_is_named),
