@@ -71,7 +71,10 @@ static void describe_cluster(const struct console *co, struct piece pieces[PIECE
 
 	status_name(cl, &co->opt->policy, pieces[CLUSTER].full, pieces[CLUSTER].brief);
 	pieces[CLUSTER].style = tint_style(co->opt->tint);
-	pieces[BROKERS].style = cluster_is_stale(cl) ? STYLE_DIM : canvas_style_of(of_brokers);
+	pieces[BROKERS].style = STYLE_DIM;
+	if (cluster_is_stale(cl))
+		return;
+	pieces[BROKERS].style = canvas_style_of(of_brokers);
 	status_traffic(cl, session_now(co->ss), pieces[TRAFFIC].full);
 	status_groups(cl, session_now(co->ss), pieces[GROUPS].full);
 	pieces[GROUPS].style = STYLE_DEGRADED;

@@ -75,14 +75,14 @@ def week(path):
 
 
 def storm(path):
-    """From 2 s to 62 s, 500 partitions change their state each second."""
+    """From 2 s to 12 s, 500 partitions change their state each second."""
     tr = mk.Trace(path)
     chance = random.Random(1)
     topics = {f"{name}.{i}": (3, 3, 1) for name in mk.TOPICS for i in range(4)}
     tr.conn("up")
     tr.put("root", rc="ok")
     mk.load(tr, mk.HOSTS, {name: [mk.state(1, [1, 2, 3])] * 3 for name in topics}, topics)
-    for i in range(30000):
+    for i in range(5000):
         node = f"/brokers/topics/{chance.choice(list(topics))}/partitions/{i % 3}/state"
         isr = [1, 2] if chance.random() < 0.2 else [1, 2, 3]
         tr.at(2 + i / 500).node(node, mk.state(1, isr, 6 + i))

@@ -71,9 +71,9 @@ enum cell_style status_brokers(const struct cluster *cl, char out[STATUS_WORD_MA
 	return cluster_brokers_are_known(cl) && up < all ? CELL_WRONG : CELL_NORMAL;
 }
 
-static bool is_recent(const struct cluster *cl, wall_ms seen, wall_ms now)
+static bool is_recent(wall_ms seen, wall_ms now)
 {
-	return !cluster_is_stale(cl) && now.ms - seen.ms < STATUS_RECENT_MS;
+	return now.ms - seen.ms < STATUS_RECENT_MS;
 }
 
 void status_traffic(const struct cluster *cl, wall_ms now, char out[STATUS_WORD_MAX])
@@ -81,7 +81,7 @@ void status_traffic(const struct cluster *cl, wall_ms now, char out[STATUS_WORD_
 	double per_s = cluster_inflow(cl);
 
 	out[0] = '\0';
-	if (per_s >= 0 && is_recent(cl, rates_seen(cl), now))
+	if (per_s >= 0 && is_recent(rates_seen(cl), now))
 		str_printf(out, STATUS_WORD_MAX, "in %s/s", UNITS_BYTES(rate_whole(per_s)));
 }
 
@@ -90,7 +90,7 @@ void status_groups(const struct cluster *cl, wall_ms now, char out[STATUS_WORD_M
 	size_t n = traffic_in_trouble(cl->traffic);
 
 	out[0] = '\0';
-	if (n > 0 && is_recent(cl, cl->traffic->seen, now))
+	if (n > 0 && is_recent(cl->traffic->seen, now))
 		str_printf(out, STATUS_WORD_MAX, "%s group%s in trouble", UNITS_COUNT((int64_t)n), n == 1 ? "" : "s");
 }
 

@@ -127,7 +127,7 @@ static int put_title(const struct painter *pa, const struct screen *sc, int x)
 	struct cell title =
 		cell_slice(pa->ar, table_title(tb, pa->ar), 0, title_length(tb->title, room));
 
-	return put_styled_label(x, room, is_accented(pa, sc) ? STYLE_PLACE : STYLE_STRONG, title);
+	return put_styled_label(x, room, STYLE_STRONG, title);
 }
 
 static void paint_labels(const struct painter *pa, const struct screen *sc)

@@ -3,6 +3,8 @@
  * The list of brokers, and the fields of `kafops brokers`. A row's key is the broker's id.
  * A KRaft controller that is no broker has a row too, with its struct voter in it->of.
  */
+#include <string.h>
+
 #include "broker_traffic.h"
 #include "view/list/rate_fields.h"
 #include "view/list/view.h"
@@ -348,16 +350,21 @@ static void describe_cluster(struct view *view)
 {
 	const struct cluster *cl = view->cl;
 	struct arena *ar = view->page.text;
+	const char *address = view->world->address;
 	struct cell line = { 0 };
 
 	cell_printf(&line, ar, CELL_DIM, "Cluster %s", cl->cluster_id ? cl->cluster_id : "?");
 	if (cluster_controller_epoch(cl) >= 0)
 		cell_printf(
 			&line, ar, CELL_DIM, ", controller epoch %d", cluster_controller_epoch(cl));
+	if (address &&
+		(int)(strlen(line.text) + strlen(", via ") + strlen(address)) >= view->page.width) {
+		view->foot[view->n_foot++] = line;
+		line = cell_of(CELL_DIM, arena_printf(ar, "via %s", address));
+	} else if (address) {
+		cell_printf(&line, ar, CELL_DIM, ", via %s", address);
+	}
 	view->foot[view->n_foot++] = line;
-	if (view->world->address)
-		view->foot[view->n_foot++] =
-			cell_of(CELL_DIM, arena_printf(ar, "Address %s", view->world->address));
 }
 
 static void describe(struct view *view)

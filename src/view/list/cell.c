@@ -107,6 +107,11 @@ static void draw_blocks(
 
 	if (eighths == 0 && part > 0 && whole > 0)
 		eighths = 1;
+	/* A thin part of a block would leave a wide gap before the track. */
+	bool ends_thin = eighths > SHAPE_FULL && eighths % SHAPE_FULL <= SHAPE_FULL / 2;
+
+	if (ends_thin && rest.shape == SHAPE_TRACK)
+		eighths -= eighths % SHAPE_FULL;
 	for (size_t i = 0; i < cell->n_attrs; i++, eighths -= SHAPE_FULL) {
 		if (eighths >= SHAPE_FULL)
 			attrs[i].shape = SHAPE_FULL;

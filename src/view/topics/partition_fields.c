@@ -10,8 +10,6 @@ struct value state_value(const struct item *it, enum topic_state state)
 {
 	if (state == TOPIC_UNKNOWN && item_is_batch(it))
 		return value_unknown();
-	if (state == TOPIC_OK) /* only trouble stands out in the column */
-		return value_ranked(state, CELL_NORMAL, health_topic_word(state));
 	return value_ranked(state, state_style(state), health_topic_word(state));
 }
 

@@ -438,6 +438,21 @@ static void explain_signs(struct view *view, const struct topic *tp)
 		explain_sign(view, "size? at least");
 }
 
+/* A narrow view keeps no room for a copy between log dirs. The marks in REPLICAS imply the ISR. */
+static void fit_narrow_view(struct view *view)
+{
+	enum { USUAL_WIDTH = 80, THREE_REPLICAS = sizeof("1:d1 2:d1 3:d1") - 1 };
+	struct column *where = view_column_at(view, view_column(view->type, "where"));
+
+	where->is_reason = view->page.width < USUAL_WIDTH;
+	if (!where->is_reason)
+		return;
+	if (where->min > THREE_REPLICAS)
+		where->min = THREE_REPLICAS;
+	if (!view_is_sorted_by(view, "isr"))
+		view_column_at(view, view_column(view->type, "isr"))->need = 4;
+}
+
 static void describe(struct view *view)
 {
 	const struct topic *tp = cluster_topic_find(view->cl, view->arg);
@@ -450,6 +465,7 @@ static void describe(struct view *view)
 	}
 	topic_head(
 		view, tp, opened->recreated.ms && tp->created.ms ? tp->created : opened->recreated);
+	fit_narrow_view(view);
 	explain_signs(view, tp);
 	duty_lines_of_topic(view, tp->name);
 	if (tp->node.know == KNOW_UNREADABLE)

@@ -344,20 +344,33 @@ static void title(struct view *view)
 		view_title_highlight(view, CELL_GOOD, "all in sync");
 }
 
+static struct column *column_named(struct view *view, const char *name)
+{
+	return view_column_at(view, view_column(view->type, name));
+}
+
 /* In a large view, the strip comes before the counts that it draws. */
 static void place_strip(struct view *view)
 {
 	static const struct {
 		const char *column;
 		uint8_t need;
-	} needs[] = { { "strip", 1 }, { "bytes", 2 }, { "under_replicated", 6 }, { "offline", 6 } };
-	struct column *strip = view_column_at(view, view_column(view->type, "strip"));
+	} needs[] = { { "strip", 1 }, { "bytes", 2 }, { "bytes_per_s", 2 }, { "state_for", 3 },
+		{ "replication_factor", 6 }, { "offline", 6 }, { "under_replicated", 7 },
+		{ "records_per_s", 7 }, { "age", 7 } };
+	struct column *strip = column_named(view, "strip"), *name = column_named(view, "topic");
 
 	strip->min = strip->max = MIN(strip->min, strip_columns(view));
-	for (size_t i = 0; view_is_large(view) && i < sizeof(needs) / sizeof(needs[0]); i++)
-		if (!view_is_sorted_by(view, needs[i].column))
-			view_column_at(view, view_column(view->type, needs[i].column))->need =
-				needs[i].need;
+	if (!view_is_large(view))
+		return;
+	name->min = MIN(name->min, view->page.width * 2 / 5);
+	for (size_t i = 0; i < sizeof(needs) / sizeof(needs[0]); i++) {
+		struct column *col = column_named(view, needs[i].column);
+		bool is_hidden = col->need == NEED_NEVER && col != strip;
+
+		if (!is_hidden && !view_is_sorted_by(view, needs[i].column))
+			col->need = needs[i].need;
+	}
 }
 
 static void describe(struct view *view)
