@@ -53,8 +53,12 @@ is 'it is aborted' "$(abort first)" aborted
 is '... and the reader goes on' "$(committed first)" 'before after'
 
 must sandbox make __transaction_state 1 @2 cleanup.policy=compact
+began=$EPOCHSECONDS
 open=$(raw open busy pay-1)
 ok 'a transaction that its coordinator knows is open' is_judged busy '^open'
+ok '... with its owner and its time left' grep -Eq ' pay-1 +open +it times out in ' <(batch transactions --topic busy)
+started=$(($(date -d "$(items .times_out_at transactions --topic busy)" +%s) - 900))
+ok "... which is the producer's timeout after its start" test "$began" -le "$started" -a "$started" -le "$EPOCHSECONDS"
 is '... and is not aborted' "$(abort busy)" refused
 ok '... while the other one still hangs' is_judged second '^hanging'
 

@@ -31,6 +31,12 @@ state no-state-topic
 is '... and if the cluster has no coordinator at all' "$(listed .state)" '0 "hanging"'
 
 is_kept listed-here open 'a timeout of 1m'
+ok '... and its timeout has ended' warns 'ended .* ago'
+state listed-here starts-2100
+is 'the timeout counts from the start' "$(listed .times_out_at)" '0 "2100-01-01T00:01:00.000Z"'
+ok 'the table has the owner and the time left' grep -Eq ' pay-1 +open +it times out in ' <(alone transactions --topic pay)
+state listed-here no-start
+is 'without a start, that time is unknown' "$(listed .times_out_at)" '0 null'
 is_kept coordinator-down unknown 'a coordinator is down'
 is_kept loading unknown 'down or loading'
 is_kept hidden-id unknown 'may not describe all transactional ids'

@@ -314,7 +314,8 @@ def transactions(broker, body):
         error = 14 if has("loading") and broker == 3 else error
         partitions = compact_text("pay") + compact_ids([0 if has("listed-here") else 1]) + b"\0"
         return (pack("h", error) + compact_text(name) + compact_text("Ongoing")
-                + pack("iqqh", 60000, 1, 77 if error == 0 else 0, 4)
+                + pack("iqqh", 60000, -1 if has("no-start") else 4102444800000 if has("starts-2100") else 1,
+                       77 if error == 0 else 0, 4)
                 + compact_array([partitions] * (error == 0)) + b"\0")
 
     return pack("i", 0) + compact_array([describe(take_compact_text(body))

@@ -162,6 +162,7 @@ struct reported_transaction {
 	const char *id;
 	int16_t error;
 	int32_t timeout_ms;
+	int64_t started; /* in ms, by the coordinator's clock; -1: no transaction is open */
 	int64_t producer_id;
 	struct reported_offsets partitions;
 };

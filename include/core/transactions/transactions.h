@@ -18,6 +18,7 @@ struct open_transaction {
 	int64_t start;
 	int64_t held;       /* the partition's high watermark less its last stable offset */
 	wall_ms last_write; /* by the producer's clock; {0}: unknown */
+	wall_ms times_out;  /* of an open one, by the coordinator's clock; {0}: unknown */
 	const char *id;     /* transactional; NULL: no coordinator lists the producer */
 	enum transaction_state state;
 	const char *why;

@@ -10,7 +10,7 @@
 		"records_held", "transactional_id", "state", "why"
 #define TABLE_FIELDS \
 	"topic", "partition=PART", "producer_id=PRODUCER", "start_offset=START", \
-		"records_held=HELD", "state"
+		"records_held=HELD", "transactional_id=OWNER", "state"
 
 static bool check_usage(const struct batch_job *job, struct err *err)
 {
@@ -89,7 +89,10 @@ static void list(struct batch_job *job)
 	all = transactions_open(
 		job->cl, job->opt->value[OPT_OLDER_THAN] ? job->opt->older_than : -1, &n, job->ar);
 	for (size_t i = 0; i < n; i++) {
-		json_push(job->items, item_of(&all[i]));
+		json_t *item = item_of(&all[i]);
+
+		json_put(item, "times_out_at", batch_time(all[i].times_out));
+		json_push(job->items, item);
 		if (!hanging && all[i].state == TRANSACTION_HANGING)
 			hanging = &all[i];
 	}
@@ -105,7 +108,7 @@ static void list(struct batch_job *job)
 const struct batch_command cmd_transactions = {
 	.list = BATCH_TOPICS,
 	.nothing = "no transaction is open",
-	.fields = (const char *const[]){ FIELDS, NULL },
+	.fields = (const char *const[]){ FIELDS, "times_out_at", NULL },
 	.table_fields = (const char *const[]){ TABLE_FIELDS, "why", NULL },
 	.asks = ASK_METADATA | ASK_SETTINGS,
 	.needs = NEED_TRANSACTIONS,

@@ -282,6 +282,7 @@ static void take_described(
 
 	listed->is_described = true;
 	copy->timeout_ms = one->timeout_ms;
+	copy->started = one->started;
 	copy->partitions.n = one->partitions.n;
 	copy->partitions.v =
 		arena_alloc(su->ar, (one->partitions.n + 1) * sizeof(*copy->partitions.v));
@@ -398,6 +399,30 @@ static void judge_age(
 	}
 }
 
+static void judge_open(const struct transaction_list *tl, struct open_transaction *tx,
+	const struct reported_transaction *reported)
+{
+	dur_ms timeout = larger(reported->timeout_ms, 0);
+	bool has_start = reported->started > 0 && reported->started < INT64_MAX - timeout;
+
+	tx->state = TRANSACTION_OPEN;
+	if (!has_start) {
+		tx->why = arena_printf(tl->ar, "its coordinator knows it, and has a timeout of %s",
+			UNITS_DUR(timeout));
+		return;
+	}
+	tx->times_out.ms = reported->started + timeout;
+	dur_ms left = tx->times_out.ms - tl->cl->traffic->seen.ms;
+
+	if (left > 0)
+		tx->why = arena_printf(tl->ar, "it times out in %s, after a timeout of %s",
+			UNITS_DUR(left), UNITS_DUR(timeout));
+	else
+		tx->why = arena_printf(tl->ar,
+			"a timeout of %s ended %s ago, so its coordinator should abort it",
+			UNITS_DUR(timeout), UNITS_DUR(-left));
+}
+
 static void judge(
 	const struct transaction_list *tl, struct open_transaction *tx, const struct held_by *by)
 {
@@ -406,9 +431,7 @@ static void judge(
 
 	tx->id = listed ? listed->transaction.id : NULL;
 	if (listed && has_partition(listed, tx)) {
-		tx->state = TRANSACTION_OPEN;
-		tx->why = arena_printf(tl->ar, "its coordinator knows it, and has a timeout of %s",
-			UNITS_DUR(larger(listed->transaction.timeout_ms, 0)));
+		judge_open(tl, tx, &listed->transaction);
 	} else if (listed && !listed->is_described) {
 		tx->why = "its coordinator didn't describe it";
 	} else if (!listed && tl->doubt) {

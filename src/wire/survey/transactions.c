@@ -103,7 +103,7 @@ static void read_described(struct wire_pass *ps, struct reported_transaction *on
 	one->id = wire_get_id(ps->rd, ps->ar, "transactional id");
 	wire_get_string(ps->rd, "state");
 	one->timeout_ms = wire_get_i32(ps->rd, "timeout");
-	wire_get_i64(ps->rd, "start time");
+	one->started = wire_get_i64(ps->rd, "start time");
 	one->producer_id = wire_get_i64(ps->rd, "producer id");
 	wire_get_i16(ps->rd, "producer epoch");
 	one->partitions.v = wire_pass_here(ps, PARTITIONS);
