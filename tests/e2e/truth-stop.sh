@@ -130,12 +130,14 @@ scenario_restart()
 {
     local accept
     [ "$version" != 2.5.1 ] || { restart_in "${modes[0]}"; return; }
-    must sandbox make solo 1 @2 min.insync.replicas=2
+    printf '%s\n' 'pair 1 @1,3 min.insync.replicas=2' 'solo 1 @2 min.insync.replicas=2' | must sandbox make
     poll prints '3 never' verdict "${modes[0]}" 2
-    accept=$(in_mode "${modes[0]}" safe-to-stop 2 | grep -o -- '--accept .*')
-    is 'a single replica needs the option that kafops prints' "$accept" '--accept solo'
+    in_mode "${modes[0]}" safe-to-stop 2 >"$scratch/advice.log"
+    ok 'a single replica needs the option that kafops prints' grep -q 'outage, use --accept solo$' "$scratch/advice.log"
+    accept=$(sed -n 's/^For a rolling restart of all brokers, use //p' "$scratch/advice.log")
+    is '... and the restart also needs the topics of the other brokers' "$accept" "--accept 'pair|solo'"
     restart_in "${modes[0]}" "$accept"
-    must sandbox kafka topics --delete --topic solo
+    must sandbox kafka topics --delete --topic 'pair|solo'
 }
 
 scenario_restart_alone()

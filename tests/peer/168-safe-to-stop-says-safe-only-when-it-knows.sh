@@ -22,7 +22,8 @@ alone safe-to-stop 2 >"$scratch/table"
 is 'the verdict comes first' "$(head -c 10 "$scratch/table")" 'NEVER SAFE'
 is '... and only harmful effects have rows' "$(awk '/^t[0-9] / { print $3 }' "$scratch/table")" under-min-isr
 ok 'the verdict has advice' grep -q 'Topic t1 has 2 replicas and min ISR 2' <(alone safe-to-stop 2)
-ok '... which names the topics to accept' grep -q 'use --accept t1$' <(alone safe-to-stop 2)
+ok '... which names the topics to accept' grep -q 'outage, use --accept t1$' <(alone safe-to-stop 2)
+ok '... also for a rolling restart' grep -q '^For a rolling restart.* --accept t1$' <(alone safe-to-stop 2)
 ok 'no leader is a dash in the table' grep -Eq '^t1 +0 +offline +1 +- ' <(alone safe-to-stop 1,2)
 is '... and -1 in JSON' "$(answer_of '[.items[] | select(.effect == "offline")][0].next_leader' safe-to-stop 1,2)" '3 -1'
 is 'TSV has only items' "$(alone safe-to-stop 2 --output tsv 2>/dev/null | cut -f 3 | xargs)" 'effect at-min-isr under-min-isr at-min-isr'

@@ -95,7 +95,12 @@ bool whatif_parse_nodes(const char *text, struct ids *nodes);
 /* Replaces `wi`, which is zero at first. Advances question->since while Metadata can be wrong. */
 void whatif_update(struct whatif *wi, struct stop_question *question);
 void whatif_fini(struct whatif *wi);
-/* The topics whose configs the verdict needs. The caller frees the array, but not the names. */
+/* Whether the stop of some single broker harms the topic, even while all replicas are in sync. */
+enum know whatif_restart_harms(const struct cluster *cl, const struct topic *tp);
+/*
+ * The topics whose configs the verdict needs; without `nodes`, all topics. The caller frees the
+ * array, but not the names.
+ */
 const char **whatif_topics(const struct cluster *cl, const struct ids *nodes, size_t *n);
 
 static inline bool effect_blocks(const struct effect *effect)

@@ -18,5 +18,7 @@ struct whatif_text {
 
 struct whatif_text whatif_text_of(
 	const struct stop_question *question, const struct whatif *wi, struct arena *ar);
+/* The --accept for a restart of all brokers, one at a time. It needs the configs of all topics. */
+const char *whatif_restart_advice(const struct stop_question *question, struct arena *ar);
 
 #endif

@@ -42,6 +42,8 @@ static void put_verdict(struct strbuf *out, const struct stop_job *stop)
 	put_line(out, stop->text.harm);
 	put_line(out, stop->text.advice);
 	put_line(out, stop->text.accept);
+	if (*stop->text.accept)
+		put_line(out, whatif_restart_advice(&stop->question, stop->wi.ar));
 	put_line(out, stop->text.down);
 	put_line(out, stop->text.rest);
 }
@@ -115,7 +117,12 @@ static void ask_again(struct batch_job *job)
 {
 	struct stop_job *stop = job->stop;
 	size_t n;
-	const char **topics = whatif_topics(job->cl, &stop->question.nodes, &n);
+
+	batch_date_answer(job);
+	whatif_update(&stop->wi, &stop->question);
+	bool advises_restart = stop->wi.verdict == STOP_NEVER && job->opt->output != OUTPUT_JSON;
+	const char **topics =
+		whatif_topics(job->cl, advises_restart ? NULL : &stop->question.nodes, &n);
 
 	session_need(job->world.ss, job,
 		(struct need){ .facts = NEED_OVERRIDES,
@@ -123,8 +130,6 @@ static void ask_again(struct batch_job *job)
 			.topics = topics,
 			.n_topics = n });
 	mem_free(&topics);
-	batch_date_answer(job);
-	whatif_update(&stop->wi, &stop->question);
 }
 
 /* Answers that can change the verdict are on their way. */

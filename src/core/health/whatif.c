@@ -481,6 +481,29 @@ bool whatif_parse_nodes(const char *text, struct ids *nodes)
 	return true;
 }
 
+enum know whatif_restart_harms(const struct cluster *cl, const struct topic *tp)
+{
+	enum know harms = tp->node.know == KNOW_PRESENT ? KNOW_ABSENT : KNOW_UNKNOWN;
+
+	if (tp->deleting)
+		return KNOW_ABSENT;
+	for (size_t i = 0; i < tp->n_parts; i++) {
+		const struct partition *pt = &tp->parts[i];
+		int32_t n_targets = pt->n_replicas - pt->n_removing;
+
+		/* Each replica can lead at some time of the restart. */
+		for (size_t k = 0; k < pt->n_replicas; k++) {
+			int32_t min_isr = cluster_min_isr_in_force(cl, tp, pt->ids[k], n_targets);
+
+			if (n_targets == 1 || n_targets <= min_isr)
+				return KNOW_PRESENT;
+			if (min_isr < 0)
+				harms = KNOW_UNKNOWN;
+		}
+	}
+	return harms;
+}
+
 static bool touches(const struct ids *nodes, const struct topic *tp)
 {
 	for (size_t i = 0; i < tp->n_parts; i++)
@@ -495,7 +518,7 @@ const char **whatif_topics(const struct cluster *cl, const struct ids *nodes, si
 
 	*n = 0;
 	for (size_t i = 0; i < cl->n_topics; i++)
-		if (touches(nodes, cl->topics[i]))
+		if (!nodes || touches(nodes, cl->topics[i]))
 			names[(*n)++] = cl->topics[i]->name;
 	return names;
 }

@@ -176,6 +176,16 @@ static const char *lasting_advice(
 		worst->min_isr > 1 && worst->n_replicas > 1 ? ", lower min.insync.replicas" : "");
 }
 
+static void put_accept(struct strbuf *sb, const struct strbuf *pattern, size_t n_topics)
+{
+	strbuf_put(sb, "use --accept ");
+	if (pattern->len <= PATTERN_SHOWN_BYTES)
+		strbuf_put_shell(sb, pattern->s);
+	else
+		strbuf_printf(sb, "with a pattern that matches all %zu topics with lasting harm.",
+			n_topics);
+}
+
 /* The pattern replaces the one in use, so it includes that one. */
 static const char *accept_advice(
 	const struct stop_question *question, const struct whatif *wi, struct arena *ar)
@@ -196,12 +206,40 @@ static const char *accept_advice(
 		n++;
 		pattern_add_topic(&pattern, last);
 	}
-	strbuf_put(&sb, "To accept the outage, use --accept ");
-	if (pattern.len <= PATTERN_SHOWN_BYTES)
-		strbuf_put_shell(&sb, pattern.s);
-	else
-		strbuf_printf(
-			&sb, "with a pattern that matches all %zu topics with lasting harm.", n);
+	strbuf_put(&sb, "To accept the outage, ");
+	put_accept(&sb, &pattern, n);
+	return strbuf_to_arena(&sb, ar);
+}
+
+const char *whatif_restart_advice(const struct stop_question *question, struct arena *ar)
+{
+	const struct cluster *cl = question->cl;
+	size_t n_harmed = 0, n_unknown = 0;
+	SCOPED_STRBUF(pattern);
+	SCOPED_STRBUF(sb);
+
+	strbuf_put(&pattern, question->accepted ? pattern_prepared(question->accepted) : "");
+	for (size_t i = 0; i < cl->n_topics; i++) {
+		const struct topic *tp = cl->topics[i];
+		enum know harms = whatif_restart_harms(cl, tp);
+
+		if (harms == KNOW_ABSENT || pattern_matches(question->accepted, tp->name))
+			continue;
+		if (harms == KNOW_UNKNOWN) {
+			n_unknown++;
+		} else {
+			n_harmed++;
+			pattern_add_topic(&pattern, tp->name);
+		}
+	}
+	if (n_harmed == 0)
+		return "";
+	if (n_unknown > 0)
+		strbuf_printf(&sb,
+			"The min ISR of %s is unknown, so the next list may be incomplete. ",
+			str_counted(ar, n_unknown, "topic"));
+	strbuf_put(&sb, "For a rolling restart of all brokers, ");
+	put_accept(&sb, &pattern, n_harmed);
 	return strbuf_to_arena(&sb, ar);
 }
 

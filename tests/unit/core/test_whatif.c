@@ -408,6 +408,20 @@ static void the_advised_pattern_accepts_all_lasting_harm(void **unused)
 	assert_non_null(strstr(text.rest, "You accept that 1 partition would be offline: a.b."));
 }
 
+static void one_pattern_serves_a_rolling_restart(void **unused)
+{
+	with_zookeeper(TOPIC("a", "1") STATE("a", "1", "1") TOPIC("b", "2,3") STATE("b", "2", "2,3")
+			MIN_ISR("b", "2") TOPIC("c", "1,2,3") STATE("c", "1", "1,2,3")
+				MIN_ISR("c", "2"));
+	assert_string_equal(text_accepting(NULL).accept, "To accept the outage, use --accept a");
+	assert_string_equal(whatif_restart_advice(&question, ar),
+		"For a rolling restart of all brokers, use --accept 'a|b'");
+	text_accepting("a|b");
+	assert_string_equal(whatif_restart_advice(&question, ar), "");
+	assert_true(str_starts(stopping("2"), "safe"));
+	assert_true(str_starts(stopping("3"), "safe"));
+}
+
 static void only_a_very_long_pattern_is_not_printed(void **unused)
 {
 	const char *topics = "";
@@ -460,6 +474,7 @@ UNIT_MAIN()
 		TEST(a_kraft_move_can_end_without_a_kept_replica),
 		TEST(the_advised_pattern_accepts_all_lasting_harm),
 		TEST(consumers_stop_under_min_isr_from_kafka_3_7_on),
+		TEST(one_pattern_serves_a_rolling_restart),
 		TEST(only_a_very_long_pattern_is_not_printed),
 		TEST(only_ids_with_commas_are_a_list),
 	};
