@@ -37,6 +37,12 @@ static const char *views(void)
 	return names + 1;
 }
 
+/* The other option of this name takes a state. */
+static bool is_until_time(const struct option *op)
+{
+	return strcmp(op->name, "--until") == 0 && strcmp(op->arg, "TIME") == 0;
+}
+
 /* The words that the option takes; NULL if it takes anything. tests/install/completion.sh compares them with the program. */
 static const char *values(const struct option *op)
 {
@@ -48,6 +54,8 @@ static const char *values(const struct option *op)
 		{ "--from", "both zookeeper brokers" },
 	};
 
+	if (is_until_time(op))
+		return NULL;
 	if (strcmp(op->name, "--view") == 0)
 		return views();
 	for (size_t i = 0; i < sizeof(known) / sizeof(known[0]); i++)
@@ -95,7 +103,7 @@ static void put_options_with_arg(const char *between)
 	const char *sep = "";
 
 	for (size_t i = 0; i < N_OPTIONS; i++)
-		if (needs_value(&options[i])) {
+		if (needs_value(&options[i]) && !is_until_time(&options[i])) {
 			printf("%s%s", sep, options[i].name);
 			sep = between;
 		}
@@ -153,7 +161,11 @@ static void bash(void)
 	for (size_t i = 0; i < N_OPTIONS; i++) {
 		const struct option *op = &options[i];
 
-		if (values(op))
+		if (is_until_time(op))
+			continue;
+		if (strcmp(op->name, "--until") == 0)
+			printf("    %s) [ \"$command\" != wait ] || words='%s' ;;\n", op->name, values(op));
+		else if (values(op))
 			printf("    %s) words='%s' ;;\n", op->name, values(op));
 		else if (takes_profile(op))
 			printf("    %s) words=$(%s) ;;\n", op->name, print_profiles);

@@ -77,7 +77,7 @@ struct options {
 	enum from from;
 	dur_ms timeout;
 	bool watch;
-	wall_ms since;             /* {0}: all events */
+	wall_ms since, until_time; /* {0}: no limit */
 	bool with_partitions;
 	bool execute, wait, clear_leftover, dismiss;
 	const char *expect_count, *expect_cluster; /* NULL: not given */

@@ -117,9 +117,9 @@ static bool need_duration(const char *value, dur_ms min, dur_ms max, dur_ms *out
 	return true;
 }
 
-static bool set_since(struct options *opt, enum option_id id, const char *value, struct err *err)
+static bool set_moment(struct options *opt, enum option_id id, const char *value, struct err *err)
 {
-	return units_parse_moment(value, clock_wall(), &opt->since) ||
+	return units_parse_moment(value, clock_wall(), id == OPT_SINCE ? &opt->since : &opt->until_time) ||
 		err_set(err, ERR_USAGE, "\"%s\" is not a time. Write 10m, 02:10 or 2026-01-02T02:10:00Z", STR_QUOTE(value, 40));
 }
 
@@ -500,7 +500,30 @@ static bool take_option(struct options *opt, int argc, const char *const *argv, 
 	if (is_given_once(&rows[id]) && opt->value[id] != NULL)
 		return err_set(err, ERR_USAGE, "%s is given twice%s", rows[id].name,
 			str_same(rows[id].arg, "BROKERS") || id == OPT_REPLACE || id == OPT_ADD_CONFIG || id == OPT_DELETE_CONFIG ? "; put a comma between the values" : "");
+	if (id == OPT_UNTIL_TIME) { /* take_until parses it */
+		opt->value[id] = value;
+		return true;
+	}
 	return options_set(opt, id, value, rows[id].name, BY_OPTION, err);
+}
+
+/* --until is a state or a time. That depends on the command, which may follow the option. */
+static bool take_until(struct options *opt, struct err *err)
+{
+	const char *value = opt->value[OPT_UNTIL_TIME];
+	bool is_time = opt->command != NULL && options_applies(OPT_UNTIL_TIME, opt->command);
+	enum option_id id = is_time ? OPT_UNTIL_TIME : OPT_UNTIL;
+
+	if (value == NULL)
+		return true;
+	opt->value[OPT_UNTIL_TIME] = NULL;
+	if (!options_set(opt, id, value, rows[id].name, BY_OPTION, err))
+		return oddchar_explain(value, err);
+	if (is_time && opt->until_time.ms <= opt->since.ms)
+		return err_set(err, ERR_USAGE, "--until must be later than %s", UNITS_RFC3339(opt->since));
+	if (is_time && opt->watch)
+		return err_set(err, ERR_USAGE, "--until doesn't work with --watch. To stop watching, use --for TIME");
+	return true;
 }
 
 static bool take_broker(struct options *opt, const char *word, struct err *err)
@@ -647,6 +670,8 @@ bool options_parse_words(int argc, const char *const *argv, struct options *out,
 			return oddchar_explain(argv[i], err);
 		}
 	}
+	if (!take_until(out, err))
+		return false;
 	if (str_same(out->command, "status") && out->value[OPT_TIMEOUT] == NULL)
 		out->timeout = 10000; /* a monitoring system expects a quick answer */
 	if (out->by != NULL && typed_is(out->by, SIZE_MAX, "traffic") && out->sample == 0)

@@ -6,12 +6,20 @@
 #include "core/timeline/store.h"
 
 struct record;
+struct record_item;
 struct run_list;
 
 /* Both add only the events that the timeline lacks. `runs` may be NULL. */
 void own_changes_add_runs(struct timeline *tl, const struct run_list *runs);
 void own_changes_add_record(struct timeline *tl, const struct record *re);
 
+/* The record is a request of a run or of a rescue, and so no change of its own. */
+bool own_changes_is_step(const struct record *re);
+/* -1: the item is about no partition. */
+int32_t own_changes_partition(const struct record_item *it);
+
+/* A recent rescue has set the replicas of this move, or restored them. */
+bool own_changes_rescue(const struct timeline *tl, const struct timeline_row *move);
 /* A run had this partition in its plan between the times. */
 bool own_changes_move(const struct run_list *runs, const char *topic, int32_t partition,
 	wall_ms from, wall_ms to);

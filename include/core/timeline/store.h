@@ -40,6 +40,7 @@ struct timeline {
 	uint64_t version;    /* grows with each change */
 	const char *warning; /* borrowed */
 	wall_ms now;         /* {0}: unknown */
+	wall_ms recorded;    /* nothing is recorded after this time; {0}: nothing at all */
 };
 
 void timeline_fini(struct timeline *tl);

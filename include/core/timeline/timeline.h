@@ -32,7 +32,7 @@ enum timeline_kind {
 	TIMELINE_DELETION_ENDED, /* the topic still exists; else it is TIMELINE_TOPIC_DELETED */
 	TIMELINE_DIR_OFFLINE,    /* broker; name: the log dir */
 	TIMELINE_DIR_ONLINE,
-	TIMELINE_KAFOPS_CHANGE, /* name: the command; user; after: its effect */
+	TIMELINE_KAFOPS_CHANGE, /* name: the command; user; after: its effect; rows: its values */
 	TIMELINE_GAP, /* nothing was recorded from `from` ({0}: ever) to `at`; name: why */
 	/* Without a broker: unclean elections. Else shorter copies; before, after: their bytes. */
 	TIMELINE_DATA_LOST,

@@ -9,5 +9,7 @@
 const char *event_text(const struct timeline_event *ev, struct arena *ar);
 /* Without topic and partition: "leader 7 to 4, ISR 7,4,9 to 4,9". May be empty. */
 const char *event_row_text(const struct timeline_row *row, struct arena *ar);
+/* "2 to 1", "set to 1" or "removed, was 2". Each value may be NULL. */
+const char *event_values_text(const char *before, const char *after, struct arena *ar);
 
 #endif

@@ -263,6 +263,22 @@ static void read_own_changes(struct recorder *rc)
 	(void)!journal_read(path, &rc->journal, &reader, NULL, NULL);
 }
 
+/* A rescue is in the journal before its first step, and explains the moves that follow. */
+static bool may_see_new_rescue(const struct recorder *rc)
+{
+	const struct cluster *cl = rc->facts->cl;
+	uint64_t position = rc->causes.position;
+	wall_ms last_tick = { rc->now.ms - LONGEST_SLEEP_MS };
+	const struct transition *tr;
+
+	if (timeline_peak(&rc->tl, MEASURE_OFFLINE, last_tick, rc->now) <= 0)
+		return false;
+	while ((tr = transitions_next(&cl->transitions, &position)))
+		if (tr->kind == TRANSITION_ASSIGNMENT)
+			return true;
+	return false;
+}
+
 static void tick(struct recorder *rc)
 {
 	struct timeline_gap *gap = &rc->gap;
@@ -295,6 +311,8 @@ bool recorder_update(struct recorder *rc)
 	notice_suspension(rc, before);
 	update_phase(rc);
 	if (sees_cluster(rc)) {
+		if (may_see_new_rescue(rc))
+			read_own_changes(rc);
 		causes_read(&rc->causes, rc->now);
 		timeline_sample_cluster(&rc->tl, rc->facts->cl, rc->now);
 	}
@@ -302,6 +320,8 @@ bool recorder_update(struct recorder *rc)
 		tick(rc);
 	if (rc->phase == RECORDER_RECORDING && (!rc->opt->command || rc->opt->watch))
 		archive_save(&rc->archive, rc->now, rc->mono);
+	rc->tl.recorded =
+		sees_cluster(rc) ? rc->now : wall_latest(rc->gap.from, rc->archive.reader.until);
 	rc->reported = rc->tl.version;
 	return rc->reported != reported;
 }

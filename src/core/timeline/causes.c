@@ -387,7 +387,8 @@ static void take_assignment(struct causes *cs, const struct transition *tr)
 	}
 	move->ended = is_end ? tr->at : (wall_ms){ 0 };
 	row.before = move->origin[0] ? move->origin : NULL;
-	if (own_changes_move(cs->facts->runs, tr->topic, tr->partition, tr->at, tr->at))
+	if (own_changes_move(cs->facts->runs, tr->topic, tr->partition, tr->at, tr->at) ||
+		own_changes_rescue(cs->tl, &row))
 		return;
 	seal_if_has(find(cs, is_end ? TIMELINE_MOVE_STARTED : TIMELINE_MOVE_ENDED, BROKER_NONE),
 		tr->topic, tr->partition);

@@ -2,25 +2,33 @@
 /* Reads run files and journal records, whose times are the same for every process. */
 #include "core/timeline/own_changes.h"
 
+#include <string.h>
+
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/change/record.h"
 #include "core/run/run_list.h"
 
 enum { LAG_MS = 10000 }; /* another process can see the last changes of a run so much later */
+enum { RESCUE_MS = 300000 };
 
-/* NULL: the timeline has the event, or has dropped it. */
-static struct timeline_entry *open_once(struct timeline *tl, const struct timeline_event *ev)
+/* False: the timeline has the event, or has dropped it. */
+static bool is_missing(const struct timeline *tl, const struct timeline_event *ev)
 {
 	if (tl->n >= TIMELINE_EVENTS_MAX && ev->at.ms <= tl->v[0]->ev.at.ms)
-		return NULL;
-	for (size_t i = tl->n; i-- > 0;) {
+		return false;
+	for (size_t i = tl->n; i-- > 0 && tl->v[i]->latest.ms >= ev->at.ms;) {
 		const struct timeline_event *old = &tl->v[i]->ev;
 
 		if (old->at.ms == ev->at.ms && old->kind == ev->kind && str_same(old->run, ev->run))
-			return NULL;
+			return false;
 	}
-	return timeline_open(tl, ev);
+	return true;
+}
+
+static struct timeline_entry *open_once(struct timeline *tl, const struct timeline_event *ev)
+{
+	return is_missing(tl, ev) ? timeline_open(tl, ev) : NULL;
 }
 
 static const char *result_of(const struct run *run, struct arena *ar)
@@ -95,6 +103,53 @@ void own_changes_add_runs(struct timeline *tl, const struct run_list *runs)
 	arena_free(&ar);
 }
 
+bool own_changes_is_step(const struct record *re)
+{
+	const struct command_ops *ops = record_ops(re);
+
+	return re->run || ops == &command_order_replicas || ops == &command_elect_unclean;
+}
+
+/* Only the items of a command with an undo have the number. The others have "orders:3". */
+int32_t own_changes_partition(const struct record_item *it)
+{
+	const char *colon = it->name ? strchr(it->name, ':') : NULL;
+
+	if (it->has_key)
+		return it->partition;
+	return colon ? str_number(colon + 1, strcspn(colon + 1, " ")) : -1;
+}
+
+/* A row needs a topic. The change of a broker's setting is an event of its own. */
+static bool has_values_of_topics(const struct record *re)
+{
+	bool has_values = false;
+
+	for (size_t i = 0; i < re->n_items; i++) {
+		if (!re->items[i].topic || !re->items[i].topic[0])
+			return false;
+		has_values |= re->items[i].before || re->items[i].after;
+	}
+	return has_values;
+}
+
+static void add_values(struct timeline *tl, struct timeline_entry *en, const struct record *re)
+{
+	for (size_t i = 0; i < re->n_items; i++) {
+		const struct record_item *it = &re->items[i];
+
+		timeline_add_row(tl, en,
+			(struct timeline_row){ .kind = TIMELINE_KAFOPS_CHANGE,
+				.partition = own_changes_partition(it),
+				.leader_before = LEADER_UNKNOWN,
+				.leader_after = LEADER_UNKNOWN,
+				.at = re->at,
+				.topic = it->topic,
+				.before = it->before,
+				.after = it->after });
+	}
+}
+
 void own_changes_add_record(struct timeline *tl, const struct record *re)
 {
 	struct timeline_event ev = timeline_event_of(TIMELINE_KAFOPS_CHANGE, re->at);
@@ -104,11 +159,39 @@ void own_changes_add_record(struct timeline *tl, const struct record *re)
 	ev.after = re->effect;
 	if (re->n_items == 1 && re->items[0].topic && re->items[0].topic[0])
 		ev.topic = re->items[0].topic;
-	struct timeline_entry *en =
-		re->phase == RECORD_INTENT && !re->run ? open_once(tl, &ev) : NULL;
+	if (re->phase != RECORD_INTENT || own_changes_is_step(re) || !is_missing(tl, &ev))
+		return;
+	/* The rows are only requests, so they don't count as changed partitions. */
+	struct timeline_entry *en = timeline_open_saved(tl, &ev, 0);
 
-	if (en)
-		timeline_close(tl, en);
+	if (has_values_of_topics(re))
+		add_values(tl, en, re);
+	timeline_close(tl, en);
+}
+
+static bool requests_replicas(const struct timeline_event *rescue, const struct timeline_row *move)
+{
+	for (size_t i = 0; i < rescue->n_rows; i++) {
+		const struct timeline_row *row = &rescue->rows[i];
+
+		if (row->partition == move->partition && str_same(row->topic, move->topic))
+			return str_same(move->after, row->after) ||
+				str_same(move->after, row->before);
+	}
+	return false;
+}
+
+bool own_changes_rescue(const struct timeline *tl, const struct timeline_row *move)
+{
+	for (size_t i = tl->n; i-- > 0 && tl->v[i]->latest.ms >= move->at.ms - RESCUE_MS;) {
+		const struct timeline_event *ev = &tl->v[i]->ev;
+		bool is_rescue = ev->kind == TIMELINE_KAFOPS_CHANGE &&
+			str_same(ev->name, command_rescue.name);
+
+		if (is_rescue && requests_replicas(ev, move))
+			return true;
+	}
+	return false;
 }
 
 /* After the clock has stepped back, a later time of the run can be earlier than its start. */

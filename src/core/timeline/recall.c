@@ -201,7 +201,9 @@ static void read_rows(const struct timeline *tl, const struct cluster *cl, const
 		from.ms && i-- > 0 && tl->v[i]->latest.ms >= from.ms - CAUSE_LONGEST_MS;) {
 		const struct timeline_event *ev = &tl->v[i]->ev;
 
-		for (size_t r = ev->n_rows; ev->kind != TIMELINE_DATA_LOST && r-- > 0;) {
+		if (ev->kind == TIMELINE_DATA_LOST || ev->kind == TIMELINE_KAFOPS_CHANGE)
+			continue;
+		for (size_t r = ev->n_rows; r-- > 0;) {
 			const struct timeline_row *row = &ev->rows[r];
 			struct onset *onset =
 				map_find(onsets, subject_key(key, row->topic, row->partition));

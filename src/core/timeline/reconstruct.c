@@ -129,8 +129,9 @@ static void supersede_all(const struct timeline *tl, struct timeline_gap *gap)
 		/* A time long after the gap is from before the clock stepped back. */
 		bool is_old =
 			since.ms <= gap->to.ms && ev->at.ms > gap->to.ms + 2 * CAUSE_LONGEST_MS;
+		bool is_request = ev->run || ev->kind == TIMELINE_KAFOPS_CHANGE;
 
-		if (last.ms <= since.ms || is_old || ev->run || ev->kind == TIMELINE_DATA_LOST)
+		if (last.ms <= since.ms || is_old || is_request || ev->kind == TIMELINE_DATA_LOST)
 			continue;
 		supersede_rows(gap, ev);
 		if (ev->kind == TIMELINE_BROKER_UP || ev->kind == TIMELINE_BROKER_DOWN)

@@ -8,7 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 
-enum { DAY_MS = 86400000, MINUTES_FROM_MS = 600000 };
+enum { DAY_MS = 86400000, MINUTES_FROM_MS = 600000, VALUES_SHOWN = 3 };
 
 static void put_clause(struct strbuf *out, const char *text)
 {
@@ -25,7 +25,7 @@ static const char *value_text(const char *value)
 	return *value ? value : "empty";
 }
 
-static const char *setting_text(const char *before, const char *after, struct arena *ar)
+const char *event_values_text(const char *before, const char *after, struct arena *ar)
 {
 	if (before && after)
 		return arena_printf(ar, "%s to %s", value_text(before), value_text(after));
@@ -53,13 +53,14 @@ const char *event_row_text(const struct timeline_row *row, struct arena *ar)
 {
 	bool is_move = row->kind == TIMELINE_MOVE_STARTED || row->kind == TIMELINE_MOVE_ENDED ||
 		row->kind == TIMELINE_PARTITIONS_ADDED;
+	bool is_value = row->kind == TIMELINE_CONFIG_CHANGED || row->kind == TIMELINE_KAFOPS_CHANGE;
 	const char *list = is_move ? "replicas" : "ISR";
 	SCOPED_STRBUF(out);
 
 	if (timeline_row_has_bytes(row))
 		return sizes_text(row->before, row->after, ar);
-	if (row->kind == TIMELINE_CONFIG_CHANGED && (row->before || row->after))
-		return setting_text(row->before, row->after, ar);
+	if (is_value && (row->before || row->after))
+		return event_values_text(row->before, row->after, ar);
 	if (row->leader_before != LEADER_UNKNOWN && row->leader_before != row->leader_after)
 		strbuf_printf(&out, "leader %s to %s", leader_text(row->leader_before, ar),
 			leader_text(row->leader_after, ar));
@@ -170,7 +171,7 @@ static const char *config_text(const struct timeline_event *ev, struct arena *ar
 	if (!ev->name)
 		return arena_printf(ar, "%s, values unknown", owner);
 	return arena_printf(
-		ar, "%s %s: %s", owner, ev->name, setting_text(ev->before, ev->after, ar));
+		ar, "%s %s: %s", owner, ev->name, event_values_text(ev->before, ev->after, ar));
 }
 
 static const char *by_text(const struct timeline_event *ev, struct arena *ar)
@@ -185,6 +186,24 @@ static const char *run_text(const struct timeline_event *ev, struct arena *ar)
 	if (ev->kind == TIMELINE_MOVE_STARTED)
 		return arena_printf(ar, "run %s: %s%s", ev->run, n, by_text(ev, ar));
 	return arena_printf(ar, "run %s: %s", ev->run, ev->after ? ev->after : n);
+}
+
+/* The values are in the order of the names in the command's effect. */
+static const char *command_text(const struct timeline_event *ev, struct arena *ar)
+{
+	const char *effect = ev->after ? ev->after : ev->name;
+	const char *opening = str_same(ev->name, "rescue") ? " (replicas " : " (";
+	SCOPED_STRBUF(out);
+
+	strbuf_put(&out, effect ? effect : "?");
+	for (size_t i = 0; i < ev->n_rows && i < VALUES_SHOWN; i++) {
+		strbuf_put(&out, i == 0 ? opening : "; ");
+		strbuf_put(&out, event_values_text(ev->rows[i].before, ev->rows[i].after, ar));
+	}
+	if (ev->n_rows > 0)
+		strbuf_put(&out, ev->n_rows > VALUES_SHOWN ? "; ...)" : ")");
+	strbuf_put(&out, by_text(ev, ar));
+	return strbuf_to_arena(&out, ar);
 }
 
 /* Seconds matter only in a short time, and the date only in a long one. */
@@ -250,12 +269,7 @@ static const char *what_text(const struct timeline_event *ev, struct arena *ar)
 	case TIMELINE_CONFIG_CHANGED:
 		return config_text(ev, ar);
 	case TIMELINE_KAFOPS_CHANGE:
-		return ev->run ? run_text(ev, ar)
-			       : arena_printf(ar, "%s%s",
-					 ev->after          ? ev->after
-						 : ev->name ? ev->name
-							    : "?",
-					 by_text(ev, ar));
+		return ev->run ? run_text(ev, ar) : command_text(ev, ar);
 	case TIMELINE_DATA_LOST:
 		return loss_text(ev, ar);
 	case TIMELINE_GROUP_STATE:
