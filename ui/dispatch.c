@@ -24,6 +24,7 @@
 #include "view/brokers/comparison_text.h"
 #include "view/duties/duty_views.h"
 #include "view/events/event_views.h"
+#include "view/incident/incident.h"
 #include "view/overview/overview_views.h"
 #include "view/plans/plan_form.h"
 
@@ -96,6 +97,16 @@ static void console_open_topic(struct console *co, const char *name)
 		console_say(co, true, behaviour_of(session_cluster(co->ss))->hides_topics ? "The brokers list no topic named %s." : "No topic is named %s.", name);
 	else
 		console_open(co, &partition_list, name);
+}
+
+static void console_open_incident(struct console *co, const char *typed)
+{
+	wall_ms now = session_now(co->ss), since = { now.ms - INCIDENT_DEFAULT_MS };
+
+	if (!*typed || (units_parse_moment(typed, now, &since) && since.ms < now.ms))
+		console_open(co, &incident_page, UNITS_RFC3339(since));
+	else
+		console_say(co, true, "Name a time in the past, such as 3h or 02:10.");
 }
 
 /* Without typed ids, for the row under the cursor. */
@@ -222,6 +233,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_OPEN: console_enter(co); break;
 	case ACTION_EVENT_TOPIC: console_enter_to(co, event_topic_target); break;
 	case ACTION_EVENT_BROKER: console_enter_to(co, event_broker_target); break;
+	case ACTION_INCIDENT_REPORT: console_open_incident(co, arg); break;
 	case ACTION_SAFE_TO_STOP: console_open_whatif(co, arg); break;
 	case ACTION_SETTINGS: console_open_settings(co, arg); break;
 	case ACTION_ALL_SETTINGS: console_open_settings(co, "all"); break;

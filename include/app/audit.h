@@ -56,6 +56,8 @@ struct audit_unknown audit_last_unknown(struct audit *au, wall_ms now);
 bool audit_is_under_way(const struct record *re, wall_ms now);
 
 struct audit *audit_new(void);  /* of the default place (io/files/journal); reads nothing yet */
+/* The same, but it skips the requests of runs, and most records outside these times. `until` {0}: no end. */
+struct audit *audit_new_changes(wall_ms since, wall_ms until);
 struct audit *audit_new_index(void); /* the same, but keeps only the index and no records */
 struct audit *audit_new_ledger(void); /* the same, but keeps only the debts (core/duties/ledger.h) */
 /* Begins the first read, for a large journal in a thread. audit_refresh waits for that thread, and audit_state must not be called meanwhile. */

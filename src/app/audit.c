@@ -27,6 +27,7 @@ struct audit {
 	struct ledger ledger;
 	struct statefile_task loading; /* owns all other members while it is busy */
 	atomic_bool is_cancelled;
+	char since[UNITS_TEXT_MAX], until[UNITS_TEXT_MAX]; /* of audit_new_changes, as in a record; "": no limit */
 	struct audit_bad bad[AUDIT_BAD_MAX];
 	size_t n_bad, n_bad_all;
 	struct err error;         /* code ERR_NONE: none */
@@ -36,6 +37,16 @@ struct audit {
 struct audit *audit_new(void)
 {
 	return mem_zalloc(sizeof(struct audit));
+}
+
+struct audit *audit_new_changes(wall_ms since, wall_ms until)
+{
+	struct audit *au = audit_new();
+
+	units_rfc3339(au->since, wall_latest(since, (wall_ms){ 1 }));
+	if (until.ms != 0) /* an outcome follows its intent */
+		units_rfc3339(au->until, (wall_ms){ until.ms + AUDIT_UNKNOWN_MS });
+	return au;
 }
 
 struct audit *audit_new_index(void)
@@ -139,10 +150,26 @@ static bool read_anew(struct audit *au, const struct journal_reader *rd, struct 
 	return journal_read(au->path, &au->place, rd, NULL, err);
 }
 
+/* A line without a time is parsed, so that it counts as damaged. */
+static bool is_wanted_change(const struct audit *au, const char *line)
+{
+	static const char key[] = "\"at\":\"";
+	const char *at = strstr(line, key);
+
+	if (at == NULL)
+		return true;
+	at += strlen(key);
+	if (strcmp(at, au->since) < 0 || (au->until[0] != '\0' && strcmp(at, au->until) > 0))
+		return false;
+	return strstr(at, "\"run\":\"") == NULL || strstr(at, "\"duty\":\"") != NULL;
+}
+
 static bool wants_line(void *ctx, const char *line)
 {
 	struct audit *au = ctx;
 
+	if (au->since[0] != '\0')
+		return is_wanted_change(au, line);
 	return !au->is_cancelled && (!au->is_ledger || ledger_wants(&au->ledger, line));
 }
 

@@ -379,7 +379,7 @@ static bool does_without_sources(const struct answer *an)
 	const struct batch_job *job = &an->job;
 
 	/* The profile names the history of a cluster that is down. */
-	if (an->command == &cmd_events)
+	if (an->command == &cmd_events || an->command == &cmd_report)
 		return job->opt->policy.expected_cluster_id && !job->opt->watch;
 	/* The brokers that have answered in time may have reported an outage. */
 	return an->command->is_plugin && an->asking.brokers.failure.code == ERR_TIMEOUT && job->cl->metadata_fact.know == KNOW_PRESENT;
@@ -417,6 +417,8 @@ static int run_with_session(struct answer *an, struct session *ss)
 		an->command->run(&an->job);
 	} else {
 		an->env.complete = !asking_warn(&an->asking, &an->job);
+		if (an->command == &cmd_report)
+			batch_warn(&an->job, "for a report while the cluster is down, use a profile with its cluster-id. The files in ~/.local/state/kafops/events are named by that id");
 		/* What was set can be said all the same. */
 		an->job.cl = NULL;
 		if (an->command == &cmd_info || an->command->is_plugin)

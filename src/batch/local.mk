@@ -42,6 +42,7 @@ libbatch_a_SOURCES = \
 	src/batch/commands/cmd_moves.c \
 	src/batch/commands/cmd_peek.c \
 	src/batch/commands/cmd_plan.c \
+	src/batch/commands/cmd_report.c \
 	src/batch/commands/cmd_safe_to_stop.c \
 	src/batch/commands/cmd_status.c \
 	src/batch/commands/cmd_topics.c \

@@ -14,6 +14,7 @@ libview_a_SOURCES = \
 	include/view/events/event_views.h \
 	include/view/groups/group_text.h \
 	include/view/groups/peek_text.h \
+	include/view/incident/incident.h \
 	include/view/list/advice.h \
 	include/view/list/cell.h \
 	include/view/list/condition.h \
@@ -89,6 +90,17 @@ libview_a_SOURCES = \
 	src/view/groups/group_text.c \
 	src/view/groups/peek_page.c \
 	src/view/groups/peek_text.c \
+	src/view/incident/incident.c \
+	src/view/incident/incident_changes.c \
+	src/view/incident/incident_gaps.c \
+	src/view/incident/incident_lines.c \
+	src/view/incident/incident_losses.c \
+	src/view/incident/incident_markdown.c \
+	src/view/incident/incident_outages.c \
+	src/view/incident/incident_page.c \
+	src/view/incident/incident_parts.h \
+	src/view/incident/incident_timeline.c \
+	src/view/incident/periods.c \
 	src/view/list/advice.c \
 	src/view/list/cell.c \
 	src/view/list/condition.c \

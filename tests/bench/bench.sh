@@ -436,6 +436,15 @@ if wanted events; then
     figure '... all 20,000 events' "$(of all-events)" ms '<' 1000
     timed status-text 10 "$KAFOPS" status --bootstrap-server "$bootstrap"
     figure '... the text of kafops status' "$(of status-text)" ms '<' 1000
+    # In the worst case, each event of the history takes partitions offline or brings them back.
+    history=$XDG_STATE_HOME/kafops/events/$id.events
+    awk -F '\t' -v OFS='\t' '$1 == "event" { is_loss = n++ % 8000 < 4000; print "counts", $3, 0, n, n, n }
+        $1 == "row" { $6 = is_loss ? 1 : -1; $7 = is_loss ? -1 : 1 } 1' "$history" >"$scratch/outages"
+    mv "$scratch/outages" "$history"
+    yes "$(tail -n 2 "$top_srcdir/tests/released/78d5035/journal")" | head -n 100000 >"$XDG_STATE_HOME/kafops/journal"
+    for _ in $(seq 5); do timed report 100 "$KAFOPS" report --since 1971-01-01 --bootstrap-server "$bootstrap"; done
+    figure '... kafops report, with 100,000 journal lines of runs' "$(of report)" ms '<' 1000
+    rm "$XDG_STATE_HOME/kafops/journal"
     kill "$served"
 fi
 

@@ -13,7 +13,7 @@ cd "$scratch" || exit
 # Each of these exits with 0 on the healthy cluster.
 queries=(topics describe brokers deletions moves dirs throttles events info groups rescue transactions
     'reset-offsets --group group-0 --all-topics --to-latest'
-    'peek --topic users --partition 0 --offset 0'
+    'peek --topic users --partition 0 --offset 0' report
     'configs --topic orders' 'configs --topic orders --add-config retention.ms=1h' 'add-partitions --topic orders --total 2'
     'delete --topic orders' 'elect --topic orders' 'plan --drain 1' 'throttles --clear-leftover'
     'reassign --reassignment-json-file plan' 'reassign --verify --reassignment-json-file unchanged' 'reassign --list'

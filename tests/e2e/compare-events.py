@@ -71,4 +71,5 @@ def main():
     return n_missing > 0 or n_states < 20
 
 
-sys.exit(main())
+if __name__ == "__main__":
+    sys.exit(main())

@@ -12,6 +12,7 @@
 #include "ui/console/export.h"
 #include "ui/terminal/term.h"
 #include "view/groups/peek_text.h"
+#include "view/incident/incident.h"
 
 void console_copy(struct console *co)
 {
@@ -125,6 +126,8 @@ void console_write(struct console *co, const char *path)
 
 	if (*path)
 		write_view(co, path, false);
+	else if (sc->type == &incident_page)
+		ask_for_path(co, write_view, "kafops-incident.md");
 	else
 		ask_for_path(co, write_view, arena_printf(co->key_ar, "kafops-%s.txt", subject));
 }

@@ -4,12 +4,15 @@
 
 #include "app/audit.h"
 #include "app/session/operate.h"
+#include "view/incident/incident.h"
 
 void journal_source_read(struct journal_source *source, struct view *view, wall_ms now)
 {
 	bool is_due = !source->audit || source->second != now.ms / 1000;
 	struct audit_state st;
 
+	if (!source->audit && view->type == &incident_page)
+		source->audit = audit_new_changes(incident_page_since(view), (wall_ms){ 0 });
 	if (!source->audit)
 		source->audit = audit_new();
 	if (is_due)

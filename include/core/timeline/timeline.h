@@ -109,6 +109,8 @@ void timeline_worst_outage(const struct timeline *tl, enum timeline_measure meas
 /* Why events are not being saved or could not be loaded, as sentences. NULL: no problem. */
 const char *timeline_warning(const struct timeline *tl);
 
+/* When the event or gap may have begun. {0} for the first gap. */
+wall_ms timeline_earliest(const struct timeline_event *ev);
 /* The clock has stepped back since `at` was noted, so the real time is unknown. */
 bool timeline_is_future(wall_ms at, wall_ms now);
 

@@ -138,14 +138,6 @@ static bool wants_event(struct batch_job *job, const struct timeline_event *ev)
 	return is_wanted;
 }
 
-/* A gap, and an event in a gap, begin at `from`. The first gap has no beginning. */
-static bool begins_after(const struct timeline_event *ev, wall_ms until)
-{
-	bool is_range = ev->from.ms || ev->kind == TIMELINE_GAP;
-
-	return (is_range ? ev->from : ev->at).ms > until.ms;
-}
-
 static json_t *stream_item(void *ctx, size_t at)
 {
 	const struct event_items *items = ctx;
@@ -171,7 +163,7 @@ static void list_events(struct batch_job *job)
 			continue;
 		}
 		has_begun |= ev->at.ms >= job->opt->since.ms;
-		if (job->opt->until_time.ms && begins_after(ev, job->opt->until_time))
+		if (job->opt->until_time.ms && timeline_earliest(ev).ms > job->opt->until_time.ms)
 			continue;
 		/* --watch prints an open event when it is complete. */
 		if (ev->at.ms < job->opt->since.ms || (ev->is_open && job->opt->watch) ||

@@ -145,7 +145,7 @@ static void add_values(struct timeline *tl, struct timeline_entry *en, const str
 				.leader_after = LEADER_UNKNOWN,
 				.at = re->at,
 				.topic = it->topic,
-				.before = it->before,
+				.before = it->before ? it->before : it->default_value,
 				.after = it->after });
 	}
 }

@@ -63,6 +63,13 @@ enum severity timeline_severity(const struct timeline_event *ev)
 	return SEVERITY_INFO;
 }
 
+wall_ms timeline_earliest(const struct timeline_event *ev)
+{
+	bool is_range = ev->from.ms || ev->kind == TIMELINE_GAP;
+
+	return is_range ? ev->from : ev->at;
+}
+
 bool timeline_is_future(wall_ms at, wall_ms now)
 {
 	return now.ms && at.ms > now.ms + TIMELINE_SKEW_MS;

@@ -72,6 +72,7 @@ static void the_manual_lists_every_field_in_order(void **state)
 	assert_documented("configs of brokers", cmd_broker_configs.fields);
 	assert_documented("add\\-partitions", cmd_add_partitions.fields);
 	assert_documented("rescue", cmd_rescue.fields);
+	assert_documented("report", cmd_report.fields);
 	assert_documented("peek", cmd_peek.fields);
 	assert_documented("transactions", cmd_transactions.fields);
 	assert_documented("deletions", cmd_deletions.fields);

@@ -1,0 +1,315 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Joins the parts of an incident report, and writes what is open and the summary. */
+#include "core/cluster/unlisted.h"
+#include "core/duties/duties.h"
+#include "core/health/report.h"
+#include "core/pattern/policy.h"
+#include "core/problems/problems.h"
+#include "core/throttles/throttle.h"
+#include "incident_parts.h"
+#include "view/runs/run_report.h"
+
+enum { NAMES_SHOWN = 4 };
+
+const char *incident_heading(enum incident_section section)
+{
+	static const char *const headings[INCIDENT_SECTIONS] = { "Summary", "Impact", "Timeline",
+		"Still open", "Not recorded" };
+
+	return headings[section];
+}
+
+/* ---- what is open ---- */
+
+static void add_duties(struct incident_draft *dr, const struct duties *duties)
+{
+	for (size_t i = 0; i < duties->n; i++) {
+		const struct duty *duty = &duties->v[i];
+		struct incident_line *line = incident_add(dr, INCIDENT_OPEN,
+			duty_kind_name(duty->kind), "Duty", "%s. %s", duty->title, duty->detail);
+
+		line->at = duty->since;
+		if (duty->n_commands == 1)
+			line->command = incident_copy(dr, duty->commands[0]);
+		else
+			line->command = incident_command(dr, "status");
+	}
+	if (duties->gap || duties->is_loading) {
+		incident_add(dr, INCIDENT_UNRECORDED, "duties", "Duties", "%s",
+			duties->gap ? duties->gap : "kafops is still reading the journal.");
+		dr->is_damaged = true;
+	}
+}
+
+static void add_open_runs(struct incident_draft *dr, const struct run_list *runs)
+{
+	for (size_t i = 0; i < runs->n; i++) {
+		const struct run_entry *entry = &runs->v[i];
+
+		if (!entry->run || entry->run->ended_at.ms)
+			continue;
+		struct incident_line *line =
+			incident_add(dr, INCIDENT_OPEN, "run", "Run", "%s hasn't ended: %s.",
+				entry->id, run_report_counts(entry->run, dr->cl, dr->ar));
+
+		line->name = incident_copy(dr, entry->id);
+		line->command = run_command(entry, runs->options, "--report", dr->ar);
+	}
+}
+
+/* Returns the word of the headline. */
+static const char *add_health(struct incident_draft *dr)
+{
+	const struct world_facts *world = dr->question->world;
+	struct health_input in = { .cl = dr->cl,
+		.policy = world->policy,
+		.problems = world->problems,
+		.deletions = world->deletions,
+		.moves = world->moves,
+		.n_leftover = problems_throttles_of(world->problems, dr->cl)->n_leftover,
+		.n_unlisted = unlisted_total(dr->cl),
+		.runs = world->runs };
+	struct health_report health = health_report_of(&in, dr->ar);
+
+	if (dr->question->failure && health.headline != HEADLINE_UNHEALTHY) {
+		health.headline = HEADLINE_UNKNOWN;
+		health.summary = dr->question->failure;
+	}
+	const char *word = headline_word(health.headline);
+	struct incident_line *line = incident_add(dr, INCIDENT_OPEN, "health", "Cluster",
+		"%s at %s%s%s.", word, incident_time(dr, dr->question->now),
+		*health.summary ? ": " : "", health.summary);
+
+	line->name = word;
+	line->at = dr->question->now;
+	line->alarm = headline_word(HEADLINE_UNHEALTHY);
+	return word;
+}
+
+/* ---- the summary ---- */
+
+static bool has_no_history(const struct incident_draft *dr)
+{
+	return dr->unrecorded >= dr->until.ms - dr->since.ms;
+}
+
+/* No record of a problem doesn't prove that there was none. */
+static const char *none_text(const struct incident_draft *dr, const char *what)
+{
+	if (has_no_history(dr))
+		return "Unknown, because nothing was recorded in this time.";
+	if (dr->unrecorded > 0 || dr->is_damaged)
+		return arena_printf(
+			dr->ar, "kafops recorded no %s, but its records are incomplete.", what);
+	return arena_printf(dr->ar, "kafops recorded no %s.", what);
+}
+
+/* NULL: the event is no failure. */
+static const char *failure_of(const struct incident_draft *dr, const struct timeline_event *ev)
+{
+	if (ev->kind == TIMELINE_BROKER_DOWN)
+		return arena_printf(dr->ar, "Broker %d went down", ev->broker);
+	if (ev->kind == TIMELINE_DIR_OFFLINE)
+		return arena_printf(dr->ar, "A log dir of broker %d failed", ev->broker);
+	if (ev->kind == TIMELINE_CONTROLLER_CHANGED && ev->broker == BROKER_NONE)
+		return "The cluster lost its controller";
+	if (ev->kind == TIMELINE_ISR_SHRUNK && ev->broker != BROKER_NONE)
+		return arena_printf(dr->ar, "Broker %d fell out of sync", ev->broker);
+	return ev->n_offline > 0 ? "Leaders were lost" : NULL;
+}
+
+/* The worst come first. A broker that only fell out of sync counts if nothing else failed. */
+static void put_failures(struct strbuf *text, const struct incident_draft *dr)
+{
+	enum { TOOK_OFFLINE, FAILED, LAGGED };
+	const struct timeline_event *ev;
+	size_t n = 0;
+
+	for (int pass = TOOK_OFFLINE; pass < LAGGED || (pass == LAGGED && n == 0); pass++) {
+		for (size_t i = 0; (ev = timeline_at(dr->tl, i)); i++) {
+			int level = ev->kind == TIMELINE_ISR_SHRUNK ? LAGGED : FAILED;
+
+			if (ev->n_offline > 0)
+				level = TOOK_OFFLINE;
+			if (level != pass || !incident_has_event(dr, ev))
+				continue;
+			const char *failure = failure_of(dr, ev);
+
+			if (!failure || n++ >= NAMES_SHOWN)
+				continue;
+			strbuf_printf(text, " %s %s %s%s.", failure, ev->from.ms ? "before" : "at",
+				incident_time(dr, ev->at),
+				ev->n_offline ? ", which took partitions offline" : "");
+		}
+	}
+	if (n > NAMES_SHOWN)
+		strbuf_printf(text, " The history has %s.",
+			str_counted(dr->ar, n - NAMES_SHOWN, "more failure"));
+}
+
+static bool has_outage(const struct incident_draft *dr)
+{
+	return dr->has_rescue || dr->outages[MEASURE_OFFLINE] || dr->outages[MEASURE_UNDER_MIN];
+}
+
+/* An operator often starts kafops only after the failure. */
+static void put_earlier_failure(struct strbuf *text, const struct incident_draft *dr)
+{
+	const struct cluster *cl = dr->cl;
+	struct ids down = { 0 };
+
+	strbuf_put(text, " The failure began earlier, or wasn't recorded.");
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cluster_broker_alive(cl, cl->brokers[i]->id) == KNOW_ABSENT)
+			ids_push(&down, cl->brokers[i]->id);
+	if (dr->down)
+		strbuf_printf(text, " Down during the rescue: broker %s.", dr->down);
+	else if (down.n > 0)
+		strbuf_printf(
+			text, " Down now: broker %s.", ids_listed(&down, NAMES_SHOWN, dr->ar));
+	ids_fini(&down);
+}
+
+static void add_cause(struct incident_draft *dr)
+{
+	SCOPED_STRBUF(text);
+
+	put_failures(&text, dr);
+	if (text.len == 0 && (has_outage(dr) || dr->outages[MEASURE_UNDER]))
+		put_earlier_failure(&text, dr);
+	if (dr->blindness)
+		strbuf_printf(
+			&text, " kafops couldn't see the cluster for a while: %s.", dr->blindness);
+	incident_add(dr, INCIDENT_SUMMARY, "cause", "What broke", "%s",
+		text.len > 0 ? text.s + 1 : none_text(dr, "failure"));
+}
+
+static void add_length(struct incident_draft *dr)
+{
+	enum timeline_measure end = has_outage(dr) ? MEASURE_UNDER : MEASURES;
+	SCOPED_STRBUF(text);
+
+	for (enum timeline_measure measure = 0; measure < end; measure++)
+		if (dr->outages[measure])
+			strbuf_printf(
+				&text, "%s %s", text.len ? ", and" : "Up to", dr->outages[measure]);
+	if (dr->has_rescue && !dr->outages[MEASURE_OFFLINE])
+		strbuf_printf(&text, "%sThe rescued partitions were offline for an unknown time",
+			text.len > 0 ? ". " : "");
+	strbuf_put(&text, text.len > 0 ? "." : none_text(dr, "outage"));
+	if (dr->unrecorded > 0 && !has_no_history(dr))
+		strbuf_printf(&text, " Not recorded: %s of %s.",
+			UNITS_DUR(larger(dr->unrecorded, 1000)),
+			UNITS_DUR(dr->until.ms - dr->since.ms));
+	incident_add(dr, INCIDENT_SUMMARY, "duration", "How long", "%s", text.s);
+}
+
+static void put_names(struct strbuf *text, const struct incident_draft *dr, const char *noun,
+	const struct map *names)
+{
+	if (map_count(names) > 0)
+		strbuf_printf(text, "%s%s (%s)", text->len > 0 ? " and " : "",
+			str_counted(dr->ar, map_count(names), noun),
+			incident_names(dr, names, NAMES_SHOWN));
+}
+
+static void add_summary(struct incident_draft *dr, const char *health)
+{
+	size_t n_open = dr->out->sections[INCIDENT_OPEN].n - 1; /* without the health */
+	const char *changes = "No change with kafops is recorded";
+	SCOPED_STRBUF(hurt);
+
+	add_cause(dr);
+	add_length(dr);
+	put_names(&hurt, dr, "topic", dr->topics);
+	put_names(&hurt, dr, "group", dr->groups);
+	if (hurt.len == 0 && has_outage(dr))
+		strbuf_put(&hurt, "The topics are unknown");
+	strbuf_put(&hurt, hurt.len > 0 ? "." : none_text(dr, "affected topic or group"));
+	incident_add(dr, INCIDENT_SUMMARY, "affected", "Who was hurt", "%s", hurt.s);
+	incident_add(dr, INCIDENT_SUMMARY, "loss", "What was lost", "%s",
+		dr->loss ? dr->loss : none_text(dr, "loss"));
+	if (dr->n_changes > 0)
+		changes = arena_printf(dr->ar, "%s with kafops, by %s",
+			str_counted(dr->ar, dr->n_changes, "change"),
+			incident_names(dr, dr->users, NAMES_SHOWN));
+	incident_add(dr, INCIDENT_SUMMARY, "response", "What was done",
+		"%s. The cluster is now %s, and kafops knows of %s.", changes, health,
+		n_open > 0 ? str_counted(dr->ar, n_open, "open task") : "no open task");
+}
+
+/* ---- all ---- */
+
+static void add_title(struct incident_draft *dr)
+{
+	const struct policy *policy = dr->question->world->policy;
+	const char *name = dr->cluster_id ? dr->cluster_id : "with an unknown id";
+
+	if (policy->profile && *policy->profile &&
+		!policy_expects_other_cluster(policy, dr->cluster_id))
+		name = arena_printf(dr->ar, "%s (%s)", policy->profile, name);
+	dr->out->title = arena_printf(dr->ar, "Incident report for cluster %s", name);
+	dr->out->period = arena_printf(dr->ar, "From %s to %s. Times are in UTC.",
+		incident_date(dr, dr->since), incident_date(dr, dr->until));
+}
+
+static void fill_if_empty(
+	struct incident_draft *dr, enum incident_section section, const char *what)
+{
+	if (dr->out->sections[section].n == 0)
+		incident_add(dr, section, "none", NULL, "%s", none_text(dr, what));
+}
+
+struct incident incident_of(const struct incident_question *question)
+{
+	const struct world_facts *world = question->world;
+	struct incident out = { .ar = arena_new(0) };
+	struct incident_draft dr = { .question = question,
+		.cl = world->cl,
+		.tl = world->timeline,
+		.cluster_id = world->cl->cluster_id,
+		.since = question->since,
+		.until = question->until,
+		.out = &out,
+		.ar = out.ar,
+		.topics = map_new(),
+		.groups = map_new(),
+		.users = map_new() };
+
+	if (!dr.cluster_id)
+		dr.cluster_id = world->policy->expected_cluster_id;
+	add_title(&dr);
+	const char *health = add_health(&dr);
+
+	incident_read_changes(&dr);
+	incident_add_gaps(&dr);
+	incident_add_outages(&dr);
+	incident_add_losses(&dr);
+	incident_add_groups(&dr);
+	incident_add_timeline(&dr);
+	if (world->duties)
+		add_duties(&dr, world->duties);
+	if (world->runs)
+		add_open_runs(&dr, world->runs);
+	add_summary(&dr, health);
+	fill_if_empty(&dr, INCIDENT_IMPACT, "impact");
+	fill_if_empty(&dr, INCIDENT_TIMELINE, "event");
+	incident_add(&dr, INCIDENT_UNRECORDED, "limits", "Limits",
+		"kafops records only while a console or \"kafops events --watch\" runs. It doesn't "
+		"see "
+		"the errors of clients, or who used another tool, account or host.");
+	out.has_harmed_topics = map_count(dr.topics) > 0;
+	incident_free_changes(&dr);
+	map_free(&dr.topics, NULL);
+	map_free(&dr.groups, NULL);
+	map_free(&dr.users, NULL);
+	mem_free(&dr.gaps.v);
+	return out;
+}
+
+void incident_fini(struct incident *incident)
+{
+	for (enum incident_section section = 0; section < INCIDENT_SECTIONS; section++)
+		mem_free(&incident->sections[section].v);
+	arena_free(&incident->ar);
+}

@@ -1,0 +1,254 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The groups that an incident has hurt, and the records that it has cost. */
+#include <string.h>
+
+#include "core/cluster/outcome.h"
+#include "core/groups/readers.h"
+#include "core/timeline/own_changes.h"
+#include "incident_parts.h"
+
+enum { GROUP_LINES = 4, NAMES_SHOWN = 8 };
+
+/* ---- groups ---- */
+
+/* `harms` has a set of phrases for each group. */
+static void add_harm(struct map *harms, const char *group, const char *phrase)
+{
+	if (!group)
+		return;
+	if (!map_find(harms, group))
+		map_set(harms, group, map_new());
+	incident_add_name(map_find(harms, group), phrase);
+}
+
+static void free_set(void *value)
+{
+	struct map *set = value;
+
+	map_free(&set, NULL);
+}
+
+static void find_cut_commits(const struct record *re, struct map *harms)
+{
+	for (size_t i = 0; i < re->n_items; i++) {
+		const char *text = re->items[i].commits;
+		json_t *commits = text ? json_read(text, strlen(text), NULL) : NULL;
+
+		for (size_t k = 0; k < json_array_size(commits); k++)
+			add_harm(harms,
+				json_string_value(
+					json_object_get(json_array_get(commits, k), "group")),
+				"had committed beyond the end of a rescued log");
+		json_decref(commits);
+	}
+}
+
+static void find_readers(struct incident_draft *dr, struct map *harms)
+{
+	const struct traffic *tr = dr->cl->traffic;
+	const char *why = tr->n_rounds > 0 ? traffic_why_incomplete(tr) : "the groups weren't read";
+	struct map *readers = readers_by_topic(tr, dr->ar);
+	const char *topic;
+
+	for (struct map_iter it = map_iter(dr->topics); map_next(&it, &topic, NULL);)
+		for (const struct topic_reader *rd = map_find(readers, topic); rd; rd = rd->next)
+			add_harm(harms, rd->group->name, arena_printf(dr->ar, "reads %s", topic));
+	map_free(&readers, NULL);
+	if (why)
+		incident_add(dr, INCIDENT_UNRECORDED, "groups", "Groups",
+			"Readers of the topics may be missing: %s.", why);
+}
+
+void incident_add_groups(struct incident_draft *dr)
+{
+	const struct journal_facts *journal = dr->question->journal;
+	struct map *harms = map_new(), *others = map_new();
+	const struct timeline_event *ev;
+	const char *group;
+	void *phrases;
+
+	for (size_t i = 0; i < journal->n; i++)
+		if (incident_has_record(dr, journal->records[i]))
+			find_cut_commits(journal->records[i], harms);
+	for (size_t i = 0; (ev = timeline_at(dr->tl, i)); i++)
+		if (ev->kind == TIMELINE_GROUP_STATE && timeline_severity(ev) > SEVERITY_INFO &&
+			incident_has_event(dr, ev))
+			add_harm(harms, ev->name, arena_printf(dr->ar, "was %s", ev->after));
+	if (map_count(dr->topics) > 0)
+		find_readers(dr, harms);
+	for (struct map_iter it = map_iter(harms); map_next(&it, &group, &phrases);) {
+		struct incident_line *line = incident_add(dr, INCIDENT_IMPACT, "group", "Group",
+			"%s %s.", STR_QUOTE(group, 300), incident_names(dr, phrases, NAMES_SHOWN));
+
+		line->name = incident_copy(dr, group);
+		line->is_detail = map_count(dr->groups) >= GROUP_LINES;
+		incident_add_name(dr->groups, group);
+		if (line->is_detail)
+			incident_add_name(others, group);
+	}
+	if (map_count(others) > 0)
+		incident_add(dr, INCIDENT_IMPACT, "more", "Groups", "Also affected: %s.",
+			incident_names(dr, others, NAMES_SHOWN));
+	map_free(&harms, free_set);
+	map_free(&others, NULL);
+}
+
+/* ---- records ---- */
+
+enum loss_kind { LOSS_EMPTIED, LOSS_CUT, LOSS_SHORTER, LOSS_KINDS };
+
+static const struct {
+	const char *kind, *effect, *cause;
+} loss_words[LOSS_KINDS] = {
+	[LOSS_EMPTIED] = { "emptied", "lost all records", "an empty replica was elected" },
+	[LOSS_CUT] = { "unclean-election", "may have lost the newest records",
+		"an out-of-sync replica was elected" },
+	[LOSS_SHORTER] = { "shorter-copy", "lost records",
+		"the only in-sync copy came back shorter" },
+};
+
+struct loss_sum {
+	struct map *partitions; /* the least number of lost records, in an int64_t */
+	struct map *topics;
+	size_t n_unnamed; /* partitions of events without rows */
+	int64_t n_records;
+};
+
+/* A rescue that was resumed has the same loss twice, and its event has it a third time. */
+static void add_loss(struct incident_draft *dr, struct loss_sum *sum, const char *topic,
+	int32_t partition, int64_t n_records)
+{
+	const char *key = arena_printf(dr->ar, "%s:%d", topic, partition);
+	int64_t *known = map_find(sum->partitions, key);
+
+	if (!known) {
+		known = arena_alloc(dr->ar, sizeof(*known));
+		map_set(sum->partitions, key, known);
+	}
+	if (n_records > *known) {
+		sum->n_records = disk_bytes_plus(sum->n_records, n_records - *known);
+		*known = n_records;
+	}
+	incident_add_name(sum->topics, topic);
+	incident_add_name(dr->topics, topic);
+}
+
+/* The journal of an earlier release has the loss and the groups only in its findings. */
+static void quote_findings(struct incident_draft *dr, const struct record *re)
+{
+	for (size_t i = 0; i < re->n_findings; i++) {
+		const struct finding *fi = &re->findings[i];
+		bool is_price =
+			str_same(fi->kind, "data-loss") || str_same(fi->kind, "groups-beyond-end");
+
+		if (is_price && fi->text)
+			incident_add(dr, INCIDENT_IMPACT, "warning", "Rescue",
+				"At %s kafops warned, with local times: \"%s\"",
+				incident_time(dr, re->at), fi->text);
+	}
+}
+
+static void take_rescue(struct incident_draft *dr, const struct record *re, struct loss_sum *sums)
+{
+	bool has_logs = false, has_loss = false;
+
+	for (size_t i = 0; i < re->n_items; i++) {
+		const struct record_item *it = &re->items[i];
+		bool is_emptied = incident_item_is_recreation(it) && it->outcome == OUTCOME_DONE;
+		bool is_certain = it->has_log && it->outcome == OUTCOME_DONE;
+
+		has_logs |= it->has_log;
+		dr->has_rescue = true;
+		if (it->down)
+			dr->down = it->down;
+		if (!incident_item_may_be_done(it))
+			continue;
+		has_loss = true;
+		add_loss(dr, &sums[is_emptied ? LOSS_EMPTIED : LOSS_CUT], it->topic,
+			own_changes_partition(it), is_certain ? it->n_lost : 0);
+	}
+	if (has_loss && !has_logs)
+		quote_findings(dr, re);
+}
+
+static void take_event(
+	struct incident_draft *dr, const struct timeline_event *ev, struct loss_sum *sums)
+{
+	struct loss_sum *sum = &sums[ev->name ? LOSS_EMPTIED : LOSS_CUT];
+
+	if (ev->broker != BROKER_NONE)
+		sum = &sums[LOSS_SHORTER];
+	for (size_t i = 0; i < ev->n_rows; i++)
+		add_loss(dr, sum, ev->rows[i].topic, ev->rows[i].partition, 0);
+	if (ev->n_rows > 0)
+		return;
+	sum->n_unnamed += ev->n_partitions;
+	incident_add_name(sum->topics, ev->topic ? ev->topic : "unknown topics");
+}
+
+/* Adds its sentence to `summary`. */
+static void add_sum(struct incident_draft *dr, enum loss_kind kind, const struct loss_sum *sum,
+	struct strbuf *summary)
+{
+	size_t n = (size_t)larger((int64_t)map_count(sum->partitions), (int64_t)sum->n_unnamed);
+	const char *partitions = str_counted(dr->ar, n, "partition"), *number = "number unknown";
+
+	if (n == 0)
+		return;
+	if (sum->n_records > 0)
+		number = arena_printf(dr->ar, "at least %s lost", UNITS_COUNT(sum->n_records));
+	struct incident_line *line = incident_add(dr, INCIDENT_IMPACT, loss_words[kind].kind,
+		"Loss", "%s of %s %s (%s), because %s.", partitions,
+		incident_names(dr, sum->topics, NAMES_SHOWN), loss_words[kind].effect, number,
+		loss_words[kind].cause);
+
+	line->n_partitions = (int64_t)n;
+	line->alarm = loss_words[kind].effect;
+	if (sum->n_records > 0)
+		line->n_records = sum->n_records;
+	strbuf_printf(summary, " %s %s (%s).", partitions, loss_words[kind].effect, number);
+}
+
+void incident_add_losses(struct incident_draft *dr)
+{
+	struct loss_sum sums[LOSS_KINDS];
+	size_t n_destructive = 0, n_deleted = 0;
+	const struct timeline_event *ev;
+	SCOPED_STRBUF(summary);
+	const char *key;
+	void *value;
+
+	for (enum loss_kind kind = 0; kind < LOSS_KINDS; kind++)
+		sums[kind] = (struct loss_sum){ .partitions = map_new(), .topics = map_new() };
+	for (struct map_iter it = map_iter(dr->changes); map_next(&it, NULL, &value);) {
+		const struct record *re = ((struct incident_change *)value)->intent;
+
+		if (record_ops(re) == &command_rescue)
+			take_rescue(dr, re, sums);
+		else if (re->danger == DANGER_DESTROYS)
+			n_destructive += record_count(re, OUTCOME_REFUSED) < re->n_items;
+	}
+	for (size_t i = 0; (ev = timeline_at(dr->tl, i)); i++) {
+		if (!incident_has_event(dr, ev))
+			continue;
+		if (ev->kind == TIMELINE_DATA_LOST && !incident_explains(dr, ev))
+			take_event(dr, ev, sums);
+		if (ev->kind == TIMELINE_TOPIC_DELETED || ev->kind == TIMELINE_TOPIC_RECREATED)
+			n_deleted += ev->n_topics;
+	}
+	for (struct map_iter it = map_iter(sums[LOSS_EMPTIED].partitions);
+		map_next(&it, &key, NULL);)
+		map_remove(sums[LOSS_CUT].partitions, key);
+	for (enum loss_kind kind = 0; kind < LOSS_KINDS; kind++) {
+		add_sum(dr, kind, &sums[kind], &summary);
+		map_free(&sums[kind].partitions, NULL);
+		map_free(&sums[kind].topics, NULL);
+	}
+	if (n_deleted > 0)
+		strbuf_printf(&summary, " Deleted: %s.", str_counted(dr->ar, n_deleted, "topic"));
+	if (n_destructive > 0)
+		strbuf_printf(&summary, " kafops sent %s to remove records.",
+			str_counted(dr->ar, n_destructive, "change"));
+	if (summary.len > 0)
+		dr->loss = arena_strdup(dr->ar, summary.s + 1);
+}
