@@ -6,7 +6,7 @@
 # tests/bench/zkseed, and the brokers of tests/bench/mdserve; the console runs in a pseudo-terminal of
 # tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools.
 #
-#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events
+#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events journal
 #                           and, without ZooKeeper: alone and panes (on mdserve, no JVM), alone-real, kraft (kraft-small
 #                           and kraft-large), topics (topics-sandbox, topics-zookeeper and topics-kraft), groups,
 #                           forecast, rescue, rates and trips (trips-commands and trips-headline). All without a name
@@ -22,7 +22,7 @@
 . "$(dirname "$0")/trips.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events alone panes alone-real kraft topics groups forecast rescue rates trips}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events journal alone panes alone-real kraft topics groups forecast rescue rates trips}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -445,6 +445,22 @@ if wanted events; then
     for _ in $(seq 5); do timed report 100 "$KAFOPS" report --since 1971-01-01 --bootstrap-server "$bootstrap"; done
     figure '... kafops report, with 100,000 journal lines of runs' "$(of report)" ms '<' 1000
     rm "$XDG_STATE_HOME/kafops/journal"
+    kill "$served"
+fi
+
+if wanted journal; then
+    start_brokers answering --topics 80 --partitions 25
+    mkdir -p "$scratch/long/kafops"
+    yes "$(cat "$top_srcdir/tests/released/journal")" | head -n 100000 >"$scratch/long/kafops/journal"
+    for _ in $(seq 15); do
+        console first "$KAFOPS" --bootstrap-server "$bootstrap" >>"$scratch/no-journal"
+        XDG_STATE_HOME=$scratch/long console first "$KAFOPS" --bootstrap-server "$bootstrap" >>"$scratch/long-journal"
+        XDG_STATE_HOME=$scratch/long timed duties 1 "$KAFOPS" status --json --bootstrap-server "$bootstrap"
+    done
+    note "first screen without a journal: $(of no-journal) ms (medians of 15)"
+    figure 'first screen with a journal of 100,000 lines' "$(of long-journal)" ms '<' \
+        "$(awk -v ms="$(of no-journal)" 'BEGIN { print ms + 20 }')"
+    figure '... kafops status, with its duties' "$(of duties)" ms '<' 500
     kill "$served"
 fi
 

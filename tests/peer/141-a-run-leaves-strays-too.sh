@@ -43,4 +43,16 @@ is '... and its stray stays until --dismiss' "$(answer_of "$strays" deletions --
 is '... and no longer' "$(answer_of .items deletions)" '0 []'
 cp "$top_srcdir/tests/released/memory-3.json" "$memory"
 is 'a file of version 3 opens' "$(answer_of "$strays" deletions)" '0 ["t1","done",2,[0]]'
+
+# strays_on JQ: the move has left strays on these brokers.
+strays_on() { jq ".deletions[0].replicas |= map(.broker = ($1))" "$scratch/moved.json" >"$memory"; }
+brokers_with_strays() { answer_of '[.items[].strays[].broker]' deletions; }
+state kraft kafka-3.7 fenced lack-cluster
+strays_on 4
+is 'a fenced broker keeps its strays' "$(brokers_with_strays)" '0 [4]'
+alone unregister 4 --operate --execute >/dev/null 2>&1
+is '... until it is unregistered' "$(brokers_with_strays)" '0 []'
+state kraft kafka-3.7 fenced
+strays_on '2, 4'
+is '... by any tool, and other brokers keep theirs' "$(brokers_with_strays)" '0 [2]'
 done_testing

@@ -92,8 +92,8 @@ is 'after a kill and a death, it elects what is left' "$(rescue); $(replicas)" '
 incident
 console_start --bootstrap-server "$address" --view overview --operate
 wait_text 'If it is lost for good'
-keys Enter
-ok 'Enter on the cause opens the list' wait_text -E 'orders +1 +1 +elect'
+keys : rescue Enter
+ok 'the list has the partition' wait_text -E 'orders +1 +1 +elect'
 keys X
 ok 'X shows the choice, and leaves the recreation for later' wait_text 'Rescue 1 partition'
 keys Enter

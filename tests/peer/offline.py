@@ -11,6 +11,9 @@ words in FOLDER/state:
   many              50 more topics of 100 partitions like orders-0. Set it before the start
   offsets-offline   __consumer_offsets is like orders, too. Set it before the start
   moving            broker 4 is being added to orders-0. Set it before the start
+  pairs             the 3 partitions of pairs are on the dead brokers 1 and 5. Set it before the start
+  grown             the online logs end at 400
+  commit=N, member, no-group  billing stands at N, has a member, or was deleted
   back-1            broker 1 runs, and leads the partitions without a leader
   stale-1           broker 1 runs with logs that end at 300, but isn't in the ISR
   down-3, silent-3  broker 3 is dead, or doesn't answer about its logs
@@ -44,7 +47,7 @@ import time
 from kafka_wire import (array, compact_array, compact_ids, compact_text, ids, pack, take,
                         take_compact_text, take_count, take_text, text)
 
-VERSIONS = {1: 11, 2: 2, 3: 7, 9: 3, 15: 2, 16: 2, 27: 1, 29: 2, 32: 1, 35: 1, 43: 1, 45: 0, 46: 0,
+VERSIONS = {1: 11, 2: 2, 3: 7, 8: 3, 9: 3, 15: 2, 16: 2, 27: 1, 29: 2, 32: 1, 35: 1, 43: 1, 45: 0, 46: 0,
             61: 0, 65: 0, 66: 0}
 FLEXIBLE = {27, 29, 45, 46, 61, 65, 66}
 STATE_TOPIC, OFFSETS_TOPIC = "__transaction_state", "__consumer_offsets"
@@ -53,6 +56,7 @@ SECRET = b"a customer's record"
 folder = sys.argv[1]
 listeners = {broker: socket.create_server(("127.0.0.1", 0)) for broker in (1, 2, 3, 4)}
 changes = []
+committed = [250]
 facts = set()
 growth = itertools.count()
 
@@ -79,6 +83,8 @@ topics = {"orders": [Partition([1, 2, 3])], "solo": [Partition([1])], "pay": [Pa
           OFFSETS_TOPIC: [Partition([1, 2, 3]) if has("offsets-offline") else Partition([4], 4)],
           STATE_TOPIC: [Partition([3], 3), Partition([4], 4)]}
 topics |= {f"t{number}": [Partition([1, 2, 3]) for _ in range(100)] for number in range(50 * has("many"))}
+if has("pairs"):
+    topics["pairs"] = [Partition([1, 5]) for _ in range(3)]
 if has("moving"):
     topics["orders"][0].replicas, topics["orders"][0].adding = [1, 2, 3, 4], [4]
 
@@ -110,7 +116,7 @@ def lose(broker, word):
 
 def log_of(broker, name, state):
     """The end and the last epoch."""
-    if name == "solo" and broker != 1:
+    if name in ("solo", "pairs") and broker != 1:
         return 0, -1
     if broker == 2 and "old-epoch" in state:
         return 300, 1
@@ -195,16 +201,29 @@ def configs(broker, body):
 
 def groups(broker, body):
     return pack("ih", 0, 0) + array([text("billing") + text("consumer")]
-                                    * (broker == topics[OFFSETS_TOPIC][0].leader))
+                                    * (broker == topics[OFFSETS_TOPIC][0].leader and not has("no-group")))
 
 
 def members(broker, body):
-    return pack("i", 0) + array([pack("h", 0) + text(take_text(body)) + text("Empty") + text("consumer")
-                                 + text("") + array([]) for _ in range(take(body, "i"))])
+    running = [text("m1") + text("app") + text("/10.0.0.7") + pack("ii", 0, 0)] * has("member")
+    rest = text("Stable" if running else "Empty") + text("consumer") + text("") + array(running)
+    return pack("i", 0) + array([pack("h", 0) + text(take_text(body)) + rest for _ in range(take(body, "i"))])
 
 
 def commits(broker, body):
-    return pack("i", 0) + array([text("orders") + array([pack("iqhh", 0, 250, 0, 0)])]) + pack("h", 0)
+    offset = next((int(word[len("commit="):]) for word in words() if word.startswith("commit=")), committed[-1])
+    return pack("i", 0) + array([text("orders") + array([pack("iqhh", 0, offset, 0, 0)])]) + pack("h", 0)
+
+
+def commit(broker, body):
+    def answer(name, number):
+        committed.append(take(body, "q"))
+        take_text(body)
+        changed(broker, f"change commit {name}={committed[-1]}")
+        return pack("h", 0)
+
+    _ = take_text(body), take(body, "i"), take_text(body), take(body, "q")
+    return pack("i", 0) + for_partitions(body, answer)
 
 
 def offsets(broker, body):
@@ -213,6 +232,7 @@ def offsets(broker, body):
         if name not in topics or (name == STATE_TOPIC and "no-state-topic" in state):
             return pack("hqq", 3, -1, -1)
         end = log_of(broker, name, state)[0] if replica == -2 else 116 + next(growth) * ("busy" in state)
+        end = 400 if replica != -2 and "grown" in state else end
         is_held = is_stable and name == "pay" and "ended" not in facts
         return pack("hqq", 0, -1, 0 if wanted == -2 else 101 if is_held else end)
 
@@ -249,6 +269,7 @@ def order(broker, body):
         part.adding = [replica for replica in target if replica not in origin]
         part.removing = [replica for replica in origin if replica not in target]
         if part.leader in target:
+            part.isr += [replica for replica in part.adding if replica not in part.isr]
             part.adding, part.removing = [], []
         part.replicas = target + part.removing
         lists.append(f"{name}={','.join(map(str, target))}")
@@ -333,7 +354,7 @@ def abort(broker, body):
 def serve(broker, connection):
     handlers = {1: fetch, 2: offsets, 3: metadata, 9: commits, 15: members, 16: groups, 18: api_versions,
                 27: abort, 29: acls, 32: configs, 35: dirs, 43: elect, 45: order, 46: moves,
-                61: producers, 65: transactions, 66: list_transactions}
+                61: producers, 65: transactions, 66: list_transactions, 8: commit}
     try:
         with connection, connection.makefile("rb") as stream:
             while True:

@@ -20,7 +20,7 @@ leads() {
 ok "without an option it opens first" open_overview 13
 ok "and says what is wrong" wait_text "UNHEALTHY   1 broker down; 1 partition offline"
 ok "line 2 marks the views that need a look" wait_text "1 home 2 topics! 3 brokers! 4 del 5 moves "
-ok "the cause" leads 0 "Rescue: 1 offline partition" "start broker 3"
+ok "the cause" leads 0 "If broker 3 is gone for good" "Elect the best replica" "start broker 3"
 ok "Brokers" leads 1 "3 brokers: 2 up, 1 down"
 ok "Controller" leads 2 "broker 1   up since"
 ok "Topics" leads 3 "2 topics" "tmp.load-test"

@@ -31,7 +31,8 @@ static enum select_result select_resets(void *ctx, struct command **cm)
 		if (debt_commit(debt, cl) > debt->wanted)
 			command_add_reset(*cm, cl, &reset, debt->topic, debt->partition);
 	}
-	(*cm)->note = "Each target is the offset at which the rescued log ended.";
+	(*cm)->note = "Each target is the end of the rescued log. All later records were written "
+		      "after the rescue.";
 	if ((*cm)->n_items + (*cm)->n_left_out > 0)
 		return SELECT_DONE;
 	struct finding obstacle = reset_obstacle(cl, reset.group, co->ar);
@@ -134,6 +135,8 @@ static bool is_of_step(void *ctx, const struct topic *tp, int32_t partition)
 
 	if (scope->step->kind == LOST_INTERNAL && !str_same(tp->name, scope->step->topic))
 		return false;
+	if (!(pt->flags & PT_OFFLINE) && !topic_is_internal(tp->name))
+		return true; /* its rescue was interrupted */
 	return lost_step_of_partition(scope->cl, scope->broker, tp, pt) == scope->step->kind;
 }
 

@@ -47,7 +47,7 @@ struct lost_steps {
 /* `ar` owns all texts. */
 struct lost_steps lost_steps_of(
 	const struct world_facts *world, int32_t broker, wall_ms now, struct arena *ar);
-/* The step that rescues this partition, or finishes its rescue. LOST_STEPS: there is none. */
+/* The step that rescues this partition. LOST_STEPS: it is offline for another reason. */
 enum lost_step_kind lost_step_of_partition(const struct cluster *cl, int32_t broker,
 	const struct topic *tp, const struct partition *pt);
 

@@ -79,7 +79,6 @@ const struct batch_command cmd_clear_leftover = {
 		"error", NULL },
 	.asks = ASK_METADATA | ASK_REASSIGNING | ASK_SETTINGS, /* as for cmd_elect */
 	.asks_alone = ASK_DISKS, /* only log dirs show the topics that are not listed */
-	.remembers = true,       /* to dismiss the strays of the broker */
 	.parts = WORLD_DELETIONS | WORLD_RUNS,
 	.reads_config = batch_any_topic,
 	.change = &removal,
@@ -120,6 +119,7 @@ const struct batch_command cmd_unregister = {
 		NULL },
 	.table_fields = (const char *const[]){ "broker", "action", "registered", "error", NULL },
 	.asks_alone = ASK_FENCED | ASK_DISKS, /* log dirs show the topics that are not listed */
+	.remembers = true,                    /* to dismiss the strays of the broker */
 	.parts = WORLD_DELETIONS | WORLD_GATE,
 	.change = &unregistration,
 	.act = batch_change,

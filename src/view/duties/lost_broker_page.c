@@ -115,7 +115,7 @@ static void put_title(struct view *view, int32_t id, const struct lost_step *ste
 			"%zu of %s done", n_done, view_counted(view, n, "step"));
 }
 
-static const char *closing_text(const struct view *view)
+static const char *closing_text(const struct view *view, const struct broker *br)
 {
 	const struct lost_page *page = view->state;
 
@@ -123,6 +123,8 @@ static const char *closing_text(const struct view *view)
 		return advice_text(view, page->next->help, view->page.text);
 	if (view->world->duties->n > 0)
 		return view_advice(view, "No step is left here. For the other duties, {duties}.");
+	if (br && br->up && br->under_followers > 0)
+		return "No step is left. Stop no other broker until this broker is in sync.";
 	return "Nothing is left to do.";
 }
 
@@ -151,7 +153,7 @@ static void describe(struct view *view)
 			put_step(&view->page, step, step == page->next);
 	}
 	page_gap(&view->page);
-	put_paragraph(view, CELL_NORMAL, closing_text(view));
+	put_paragraph(view, CELL_NORMAL, closing_text(view, cluster_broker_find(view->cl, id)));
 	put_paragraph(view, CELL_DEGRADED, duties->gap);
 }
 

@@ -53,6 +53,7 @@ struct loss {
 	int64_t bytes;          /* of its replicas, as their leaders report them */
 	size_t n_closed[DUTY_KINDS], n_dismissed[DUTY_KINDS];
 	struct group_tally at_risk, running, beyond;
+	size_t n_uncommitted; /* partitions of the running groups */
 };
 
 /* ---- the facts ---- */
@@ -158,13 +159,13 @@ static void count_rescued(struct loss *lo, const struct debt *debt)
 		return;
 	enum lost_step_kind kind = lost_step_of_partition(lo->cl, lo->id, tp, pt);
 
-	if (!debt->is_closed) {
+	if (kind == LOST_ELECT && debt->is_recreation)
+		kind = LOST_RECREATE;
+	if (debt->is_closed) {
+		lo->rescues[kind].n_rescued++;
+	} else {
 		lo->rescues[kind].n_interrupted++;
 		add_topic(lo, &lo->rescues[kind], tp->name);
-	} else if (kind == LOST_ELECT && debt->is_recreation) {
-		lo->rescues[LOST_RECREATE].n_rescued++;
-	} else {
-		lo->rescues[kind].n_rescued++;
 	}
 }
 
@@ -177,6 +178,7 @@ static void add_group(struct loss *lo, struct group_tally *tally, const struct c
 static void count_group(struct loss *lo, const struct consumer_group *gr)
 {
 	bool is_at_risk = duties_of_group(lo->world->duties, gr->name) != NULL, is_beyond = false;
+	size_t n_uncommitted = 0;
 
 	for (size_t i = 0; i < gr->n_parts; i++) {
 		const struct partition_log *log = gr->parts[i].log;
@@ -185,14 +187,17 @@ static void count_group(struct loss *lo, const struct consumer_group *gr)
 		str_printf(name, sizeof(name), "%s:%d", log->topic, log->partition);
 		const struct rescue_option *op = map_find(lo->ends, name);
 
+		n_uncommitted += gr->parts[i].offset < 0;
 		is_at_risk |= op && group_is_beyond(gr, log->topic, log->partition, op->end);
 		is_beyond |=
 			group_next_read(&gr->parts[i], READ_UNCOMMITTED).place == COMMIT_BEYOND_END;
 	}
 	if (is_at_risk)
 		add_group(lo, &lo->at_risk, gr);
-	if (is_at_risk && group_is_running(gr))
+	if (is_at_risk && group_is_running(gr)) {
 		add_group(lo, &lo->running, gr);
+		lo->n_uncommitted += n_uncommitted;
+	}
 	if (is_beyond && !is_at_risk)
 		add_group(lo, &lo->beyond, gr);
 }
@@ -224,15 +229,22 @@ static void stop_readers(const struct loss *lo, struct lost_step *step)
 {
 	const struct traffic *tr = lo->cl->traffic;
 	bool has_offline = lo->total.sum.n > 0;
-	bool is_unread = tr->n_rounds == 0 || (has_offline && !tr->offline);
+	bool has_live_logs = lo->rescues[LOST_ELECT].offline.n > 0;
+	bool is_unread = tr->n_rounds == 0 || (has_live_logs && !tr->offline);
 
 	step->name = "Stop the readers";
 	if (is_unread) {
-		set(step, LOST_WAITING, "reading the groups");
+		set(step, LOST_WAITING, "the groups aren't read yet");
 	} else if (lo->running.n > 0) {
 		set(step, LOST_OPEN, groups_have(lo, lo->running, "running consumers"));
 		step->help = "Stop these consumers, and keep them stopped until they are reset. "
 			     "Otherwise they skip new records. {Open} to see where they run.";
+		if (lo->n_uncommitted > 0)
+			step->help = arena_printf(lo->ar,
+				"%s\nThey have no commit in %s. Give them an offset there too, or "
+				"auto.offset.reset=latest skips what is written while they are "
+				"stopped.",
+				step->help, str_counted(lo->ar, lo->n_uncommitted, "partition"));
 		open_group(lo, step, lo->running.first);
 	} else if (has_offline && traffic_why_incomplete(tr)) {
 		set(step, LOST_UNKNOWN,
@@ -264,7 +276,7 @@ static void rescue(const struct loss *lo, struct lost_step *step, const char *na
 			rescue_price(&tally->offline, lo->now, ar));
 	} else if (tally->n_interrupted > 0) {
 		set(step, LOST_OPEN,
-			arena_printf(ar, "the rescue of %s is unfinished",
+			arena_printf(ar, "unfinished for %s",
 				str_counted(ar, tally->n_interrupted, "partition")));
 		step->help = "The replica lists may not be final. {Open} to finish the rescue.";
 	} else if (tally->n_rescued > 0) {
@@ -348,6 +360,10 @@ static void restore_factors(const struct loss *lo, struct lost_step *step)
 			count_move(lo, &moves, duty->debts.v[k].topic, duty->debts.v[k].partition);
 		if (!step->duty && moves.n_moving < moves.n)
 			step->duty = arena_strdup(lo->ar, duty->key);
+	}
+	if (lo->rescues[LOST_RECREATE].n_interrupted > 0) {
+		set(step, LOST_WAITING, "after the rescue");
+		return;
 	}
 	if (follow_moves(lo, step, moves))
 		return;
