@@ -111,7 +111,8 @@ void works_add_deletions(struct works *all, const struct view *view)
 	for (size_t first = 0; first < n;) {
 		size_t n_alike = 1;
 
-		while (first + n_alike < n && compare_reasons(open[first], open[first + n_alike]) == 0)
+		while (first + n_alike < n &&
+			compare_reasons(open[first], open[first + n_alike]) == 0)
 			n_alike++;
 		if (n_alike <= SINGLE_ROWS_MAX)
 			n_alike = 1;

@@ -209,7 +209,7 @@ static struct catch_up report(int64_t leader_mib, int64_t copy_mib)
 		arena_printf(ar,
 			"dir /d1\nholds orders 0 size=%lld\ndisks 1\n"
 			"dir /d1\nholds orders 0 size=%lld\ndisks 2\n",
-			(long long)(leader_mib * MIB), (long long)(copy_mib * MIB)));
+			(long long)leader_mib * MIB, (long long)copy_mib * MIB));
 	update();
 	fp->fx->at = end;
 	return catch_up_of(view->cl, cluster_broker_find(view->cl, 2));
