@@ -9,7 +9,7 @@
 
 enum { STALL_MS = 30000 }; /* the default of replica.lag.time.max.ms */
 
-struct backlog {
+struct lagging_replicas {
 	const struct cluster *cl;
 	const struct broker *br;
 	struct catch_up result;
@@ -26,15 +26,15 @@ bool broker_may_catch_up(const struct cluster *cl, const struct broker *br)
 	return !br->disks->broker_returned.ms && broker_reports_sizes(cl, br->id);
 }
 
-static void add_throttled(struct backlog *backlog, int32_t broker, int64_t bytes)
+static void add_throttled(struct lagging_replicas *backlog, int32_t broker, int64_t bytes)
 {
 	int64_t *sum = &backlog->throttled[cluster_broker_place(backlog->cl, broker)];
 
 	*sum = disk_bytes_plus(*sum, bytes);
 }
 
-static void add_replica(struct backlog *backlog, const struct topic *tp, const struct partition *pt,
-	const struct under_lists *lists)
+static void add_replica(struct lagging_replicas *backlog, const struct topic *tp,
+	const struct partition *pt, const struct under_lists *lists)
 {
 	struct under_item item = { .broker = backlog->br->id };
 
@@ -52,7 +52,7 @@ static void add_replica(struct backlog *backlog, const struct topic *tp, const s
 		add_throttled(backlog, pt->leader, item.bytes);
 }
 
-static void add_topic(struct backlog *backlog, const struct topic *tp)
+static void add_topic(struct lagging_replicas *backlog, const struct topic *tp)
 {
 	struct under_lists lists = under_lists_of(tp);
 
@@ -66,7 +66,7 @@ static void add_topic(struct backlog *backlog, const struct topic *tp)
 }
 
 /* Returns the mean rate that the throttles allow for all that is left; INT64_MAX: any. */
-static int64_t find_throttle(struct backlog *backlog)
+static int64_t find_throttle(struct lagging_replicas *backlog)
 {
 	double longest = 0;
 
@@ -91,7 +91,7 @@ static int64_t find_throttle(struct backlog *backlog)
 	return longest > 0 ? rate_whole((double)backlog->left / longest) : INT64_MAX;
 }
 
-static void forecast_end(struct backlog *backlog, int64_t limit)
+static void forecast_end(struct lagging_replicas *backlog, int64_t limit)
 {
 	const struct rate_gauge *gauge = &backlog->br->disks->backfill.gauge;
 	struct measured_rate measured = { .rate = rate_whole(gauge_rate(gauge, WINDOW_QUOTA)),
@@ -112,7 +112,7 @@ static void forecast_end(struct backlog *backlog, int64_t limit)
 
 struct catch_up catch_up_of(const struct cluster *cl, const struct broker *br)
 {
-	struct backlog backlog = {
+	struct lagging_replicas backlog = {
 		.cl = cl, .br = br, .result = { .has_all_sizes = true, .throttle = INT64_MAX }
 	};
 

@@ -227,13 +227,13 @@ static void add_up(struct moves *all)
 		all->ended_done = all->ended_total = 0;
 }
 
-static struct open_group *group_of(struct moves *all, const struct move *mv)
+static struct active_move_group *group_of(struct moves *all, const struct move *mv)
 {
 	size_t at = lower_bound(i, all->n_groups, all->groups[i].broker < mv->broker);
 
 	if (at == all->n_groups || all->groups[at].broker != mv->broker) {
 		array_insert(all->groups, all->n_groups, at);
-		all->groups[at] = (struct open_group){ .broker = mv->broker };
+		all->groups[at] = (struct active_move_group){ .broker = mv->broker };
 	}
 	return &all->groups[at];
 }
@@ -250,7 +250,7 @@ static void follow_groups(struct moves *all)
 		if (move_is_active(mv)) {
 			group_of(all, mv)->round = all->round;
 		} else if (has_finished && !cluster_run_of(all->cl, partition)) {
-			struct open_group *group = group_of(all, mv);
+			struct active_move_group *group = group_of(all, mv);
 
 			group->finished = disk_bytes_plus(group->finished, mv->progress.done);
 		}

@@ -57,7 +57,7 @@ struct inflow {
 };
 
 /* A struct move_group exists while one of its moves is active. */
-struct open_group {
+struct active_move_group {
 	int32_t broker;   /* as in its moves */
 	int64_t finished; /* bytes of its moves that are done */
 	uint64_t round;   /* the last one with an active move */
@@ -70,7 +70,7 @@ struct moves {
 	bool is_sorted, is_outdated;
 	struct inflow *inflows;
 	size_t n_inflows;
-	struct open_group *groups; /* sorted by broker */
+	struct active_move_group *groups; /* sorted by broker */
 	size_t n_groups;
 	struct move_totals totals;
 	int64_t ended_done, ended_total; /* of moves that finished while others still ran */

@@ -528,7 +528,7 @@ size_t move_groups_count(const struct moves *all)
 struct move_group move_group_at(
 	const struct moves *all, size_t at, const struct run_list *runs, wall_ms now)
 {
-	const struct open_group *state = &all->groups[at];
+	const struct active_move_group *state = &all->groups[at];
 	struct move_group group = { .has_one_route = true };
 	struct tally ta = empty_tally(all, now);
 	const struct move *mv, *last = NULL;

@@ -252,8 +252,8 @@ static const struct field fields[] = {
 		.min = 9, .need = 8, .has_data = view_has_rates, .json = "bytes_written_per_s" },
 	{ get_dirs, "DIRS", "dirs", FIELD_RIGHT, .min = 5, .need = 5, .has_data = view_has_disks,
 		.json = "log_dirs" },
-	{ get_rack, "RACK", "rack", FIELD_SEARCH | FIELD_BY_TEXT | FIELD_IF_ANY, .min = 4,
-		.fit = 20, .need = 2, .json = "rack" },
+	{ get_rack, "RACK", "rack", FIELD_NEEDS_DATA | FIELD_SEARCH | FIELD_BY_TEXT | FIELD_IF_ANY,
+		.min = 4, .fit = 20, .need = 2, .json = "rack" },
 	{ get_listeners, "LISTENERS", "listeners", FIELD_NEEDS_DATA | FIELD_GROWS | FIELD_BY_TEXT,
 		.min = 9, .fit = 40, .max = 240, .need = 9, .has_data = has_several_listeners,
 		.json = "endpoints" },
@@ -398,6 +398,8 @@ static void describe(struct view *view)
 	quorum_describe(view);
 	describe_hot(view);
 	polled_explain(view, POLL_DISKS, "Sizes and log dirs");
+	if (view->n_head > 0 && view_is_large(view))
+		view_line(view, CELL_NORMAL, "%s", "");
 
 	if (cl->broker_ids_fact.know == KNOW_UNREADABLE)
 		view_empty(view, "/brokers/ids can't be read: %s", why_text(cl->broker_ids_why));

@@ -224,9 +224,13 @@ static void head_waiting(struct view *view, int32_t id)
 		for (size_t j = 0; j < tp->n_parts && topic_count(&tp->counts, PT_OFFLINE) > 0; j++)
 			n += health_waits_for(cl, &tp->parts[j], id);
 	}
-	if (n > 0)
-		view_line(view, CELL_WRONG, "%s %s waiting for this broker",
-			view_counted(view, n, "offline partition"), n == 1 ? "is" : "are");
+	if (n > 0) {
+		struct cell line = cell_of(CELL_WRONG, view_counted(view, n, "offline partition"));
+
+		cell_printf(&line, view->page.text, CELL_NORMAL, " %s waiting for this broker",
+			n == 1 ? "is" : "are");
+		view_line_cell(view, line);
+	}
 	const char *caution = start_caution(cl, id, view->page.text);
 
 	if (caution)

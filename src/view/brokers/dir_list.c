@@ -267,6 +267,8 @@ static struct value get_why(const struct item *it)
 {
 	const char *why = broker_disks_why(it->cl, it->br, it->ar);
 
+	if (str_same(why, it->br->link.error)) /* the column HOST has the address */
+		why = it->br->link.error + it->br->link.reason_at;
 	/* The head has a refusal once. */
 	if (why && str_same(why, poll_refusal(it->cl, POLL_DISKS)))
 		why = it->dir
@@ -307,7 +309,7 @@ static const struct field fields[] = {
 	{ get_host, "HOST", "host", FIELD_NAME | FIELD_BY_TEXT, .min = 9, .fit = 24, .max = 120,
 		.need = 9, .width = host_width },
 	{ get_why, "WHY", "why", FIELD_GROWS | FIELD_BY_TEXT | FIELD_IF_ANY | FIELD_NEEDS_DATA,
-		.min = 20, .fit = 44, .max = 240, .need = 1 },
+		.min = 20, .fit = 56, .max = 240, .need = 1 },
 	{ get_incoming, "INCOMING", "incoming", FIELD_GROWS | FIELD_NEEDS_DATA, .min = 15,
 		.max = 60, .need = 3, .has_data = has_futures },
 	{ get_error, .json = "error" },

@@ -3,6 +3,8 @@
  * What happens if some nodes stop now: the verdict, and a row per effect. The view's argument is
  * the list of ids. Also has the fields of `kafops safe-to-stop`.
  */
+#include <string.h>
+
 #include "view/brokers/whatif_text.h"
 #include "view/list/view.h"
 
@@ -184,7 +186,7 @@ static void head_lines(
 
 static void describe(struct view *view)
 {
-	static const enum cell_style styles[] = { [STOP_SAFE] = CELL_NORMAL,
+	static const enum cell_style styles[] = { [STOP_SAFE] = CELL_GOOD,
 		[STOP_WAIT] = CELL_DEGRADED,
 		[STOP_NEVER] = CELL_WRONG,
 		[STOP_UNKNOWN] = CELL_DEGRADED };
@@ -193,9 +195,10 @@ static void describe(struct view *view)
 	enum cell_style style = styles[opened->wi.verdict];
 
 	view_title(view, "%s", text.headline);
-	view_title_style(view, style);
-	head_lines(view, style, "WHY", text.doubt);
-	head_lines(view, style, *text.doubt ? "ALSO" : "WHY", text.harm);
+	view_title_highlight(view, style,
+		arena_strndup(view->page.text, text.headline, strcspn(text.headline, " ")));
+	head_lines(view, CELL_HEADING, "WHY", text.doubt);
+	head_lines(view, CELL_HEADING, *text.doubt ? "ALSO" : "WHY", text.harm);
 	head_lines(view, CELL_NORMAL, "DO", text.advice);
 	head_lines(view, CELL_NORMAL, "NOTE", text.down);
 	head_lines(view, CELL_NORMAL, "NOTE", text.rest);

@@ -162,7 +162,7 @@ static void put_partitions(struct view *view, const struct deletion *dl)
 			"Unknown: kafops has not seen this topic's partitions in ZooKeeper.",
 			CELL_DIM);
 	else
-		page_printf(&view->page, "    PART", CELL_HEADING, "BROKER: REPLICA STATE%s",
+		page_printf(&view->page, "    PART", CELL_DIM, "BROKER: REPLICA STATE%s",
 			dl->n_by_phase[PHASE_WAITING] > 0 ? ", waiting first" : "");
 	measure(view, dl, widths);
 	put_rows(view, dl, widths, true);
@@ -187,7 +187,7 @@ static size_t put_attempts(struct view *view, const struct deletion *dl, size_t 
 	}
 	bool is_abreast = when_width + width + 4 + RESULT_COLUMNS <= (int)page_columns(pg);
 
-	page_printf(pg, "     TRY", CELL_HEADING, "%-*s  %-*s RESULT", when_width, "WHEN",
+	page_printf(pg, "     TRY", CELL_DIM, "%-*s  %-*s RESULT", when_width, "WHEN",
 		is_abreast ? width + 1 : 0, is_abreast ? "TRIGGER" : "TRIGGER,");
 	for (size_t i = from; i-- > to;) {
 		const struct deletion_attempt *at = &dl->attempts[i];

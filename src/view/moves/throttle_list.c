@@ -128,7 +128,8 @@ static void describe(struct view *view)
 		view_title(view, " (%zu new: a move may still start)", n_new);
 	if (all->n_unread > 0)
 		view_title(view, "; %s not read", unread);
-	view_title_style(view, all->n_leftover > 0 ? CELL_DEGRADED : CELL_NORMAL);
+	if (all->n_leftover > 0)
+		view_title_highlight(view, CELL_DEGRADED, "leftover");
 	if (all->n_unread > 0)
 		view_empty(view, "No throttle found so far. %s can't be read or %s not read yet.",
 			unread, all->n_unread == 1 ? "is" : "are");

@@ -64,7 +64,7 @@ static void put_heading(const struct lane_table *table, const struct run_lane *l
 				? arena_printf(table->ar, "THROTTLE %s", rate_text(table, throttle))
 				: "NO THROTTLE",
 			table->cells, table->cells > 0 ? last : "", "LEFT", "DISK"),
-		CELL_HEADING);
+		CELL_DIM);
 }
 
 /* Of the fullest log dir; -1: unknown. The run may know sizes that the broker doesn't report. */

@@ -8,7 +8,7 @@
 /* In the order of the list. */
 enum work_state { WORK_STUCK, WORK_HELD, WORK_RUNNING };
 
-struct work {
+struct work_item {
 	const char *key;
 	const char *kind, *name; /* "delete", "orders" */
 	enum work_state state;
@@ -24,7 +24,7 @@ struct work {
 };
 
 struct works {
-	struct work *v;
+	struct work_item *v;
 	size_t n, cap;
 };
 

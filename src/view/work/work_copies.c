@@ -15,12 +15,12 @@ static const char *stuck_text(const struct view *view, const struct progress *pr
 	return arena_printf(view->kept, "%s stuck: %s", UNITS_COUNT((int64_t)pr->n_stuck), why);
 }
 
-static struct work *add_copy(
+static struct work_item *add_copy(
 	struct works *all, const struct view *view, const char *kind, const struct progress *pr)
 {
-	struct work *work = array_push(all->v, all->n, all->cap);
+	struct work_item *work = array_push(all->v, all->n, all->cap);
 
-	*work = (struct work){ .kind = kind,
+	*work = (struct work_item){ .kind = kind,
 		.state = WORK_RUNNING,
 		.n = 1,
 		.amount = progress_bytes_text(pr, view->kept),
@@ -40,7 +40,7 @@ static void add_run(struct works *all, const struct view *view, const struct run
 	const struct run *run = entry->run;
 	struct progress pr = progress_of(view->world->moves, NULL, entry, view->now);
 	struct cell state = run_entry_state(entry);
-	struct work *work = add_copy(all, view, "run", &pr);
+	struct work_item *work = add_copy(all, view, "run", &pr);
 
 	work->key = arena_printf(ar, "run:%s", entry->id);
 	work->name = run_entry_name(entry, ar);
@@ -100,7 +100,7 @@ static void add_group(struct works *all, const struct view *view, const struct m
 	struct arena *ar = view->kept;
 	const struct move *mv = group->worst;
 	const char *kind = move_is_between_dirs(mv) ? "log dir" : "reassign";
-	struct work *work = add_copy(all, view, kind, &group->progress);
+	struct work_item *work = add_copy(all, view, kind, &group->progress);
 
 	work->key = arena_printf(ar, "moves:%d", mv->broker);
 	work->name = group_name(group, ar);
@@ -146,7 +146,7 @@ void works_add_catch_ups(struct works *all, const struct view *view)
 		if (catch_up.n_replicas == 0)
 			continue;
 		struct progress pr = catch_up_progress(&catch_up);
-		struct work *work = add_copy(all, view, "catch-up", &pr);
+		struct work_item *work = add_copy(all, view, "catch-up", &pr);
 
 		work->key = arena_printf(ar, "broker:%d", br->id);
 		work->name = arena_printf(ar, "broker %d", br->id);

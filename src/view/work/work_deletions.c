@@ -71,7 +71,7 @@ static void add_row(
 {
 	struct arena *ar = view->kept;
 	const char *first = deletion_key(group[0], ar);
-	struct work work = { .kind = "delete",
+	struct work_item work = { .kind = "delete",
 		.state = state_of(group[0]),
 		.n = n,
 		.amount = "",

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The progress pane: all work that is under way, stuck work first. it->of is a struct work. */
+/* The progress pane: all work that is under way, stuck work first. it->of is a struct work_item. */
 #include "base/utf8.h"
 #include "core/moves/catch_up.h"
 #include "view/moves/run_text.h"
@@ -33,7 +33,7 @@ static const uint8_t styles[] = {
 static struct value get_bar(const struct item *it)
 {
 	const struct work_rows *rows = it->view->state;
-	const struct work *work = it->of;
+	const struct work_item *work = it->of;
 	int columns = rows->widths[COLUMN_BAR] == LONG_BAR ? LONG_BAR : SHORT_BAR;
 
 	if (work->total <= 0)
@@ -45,7 +45,7 @@ static struct value get_bar(const struct item *it)
 
 static size_t status_width(const struct item *it)
 {
-	const struct work *work = it->of;
+	const struct work_item *work = it->of;
 
 	return utf8_columns(work->status);
 }
@@ -53,7 +53,7 @@ static size_t status_width(const struct item *it)
 static struct value get_status(const struct item *it)
 {
 	const struct work_rows *rows = it->view->state;
-	const struct work *work = it->of;
+	const struct work_item *work = it->of;
 	struct cell cell = cell_of(styles[work->state], work->status);
 	struct cell whole = cell;
 
@@ -74,7 +74,7 @@ static bool hides_rows(const struct view *view)
 static struct value get_more(const struct item *it)
 {
 	const struct work_rows *rows = it->view->state;
-	const struct work *work = it->of;
+	const struct work_item *work = it->of;
 
 	return value_printf(
 		it, 0, CELL_DIM, "+%s more", UNITS_COUNT((int64_t)(rows->n_items - work->n)));
@@ -86,7 +86,7 @@ static size_t padded_width(const struct item *it)
 	return utf8_columns(field_text(it).text) + (it->view->page.width >= LONG_BAR_FROM ? 2 : 0);
 }
 
-#define TEXT(member) .arg = offsetof(struct work, member), .width = padded_width
+#define TEXT(member) .arg = offsetof(struct work_item, member), .width = padded_width
 
 static const struct field fields[] = {
 	{ field_text, "WORK", "work", FIELD_BY_TEXT | FIELD_SEARCH, TEXT(kind), .min = 3,
@@ -176,12 +176,12 @@ static bool load(struct item *it)
 
 static const char *key_of(const struct item *it, int32_t *partition)
 {
-	return ((const struct work *)it->of)->key;
+	return ((const struct work_item *)it->of)->key;
 }
 
 static struct value order(const struct item *it)
 {
-	return value_of(VALUE_NUMBER, ((const struct work *)it->of)->state);
+	return value_of(VALUE_NUMBER, ((const struct work_item *)it->of)->state);
 }
 
 static void style(const struct item *it, struct row *row)
@@ -241,7 +241,7 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 
 	if (!view_item(view, key, &it))
 		return false;
-	const struct work *work = it.of;
+	const struct work_item *work = it.of;
 
 	if (work->arg)
 		return view_target_set(to, work->opens, work->arg);
@@ -255,7 +255,7 @@ static void copy(const struct view *view, const char *key, struct strbuf *out)
 	struct item it;
 
 	if (view_item(view, key, &it))
-		strbuf_put(out, ((const struct work *)it.of)->name);
+		strbuf_put(out, ((const struct work_item *)it.of)->name);
 }
 
 /* Deletions, moves and runs are followed whichever view is shown. */

@@ -119,7 +119,7 @@ static void a_broker_that_never_was_there_holds_what_topics_name(void **state)
 	assert_int_equal(view_head(vm, "", head), 3);
 	assert_string_equal(head[2].text, "address unknown");
 	assert_string_equal(head[0].text, "1 offline partition is waiting for this broker");
-	assert_int_equal(head[0].style, CELL_WRONG);
+	assert_int_equal(cell_attr_at(head[0], 0).style, CELL_WRONG);
 	assert_non_null(strstr(view_table(vm)->title, "broker 7   down"));
 	assert_int_equal(view_table(vm)->title_style, CELL_WRONG);
 	assert_int_equal(view_table(none)->n_rows, 0);
