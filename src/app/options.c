@@ -603,6 +603,8 @@ static bool check(const struct options *opt, struct err *err)
 		return err_set(err, ERR_USAGE, "wait for what? Write --until healthy, --until deleted, --until moved or --until caught-up");
 	if (str_same(command, "wait") && (opt->until == UNTIL_CAUGHT_UP) != (opt->group != NULL))
 		return err_set(err, ERR_USAGE, opt->group ? "--group needs --until caught-up" : "which groups? Write --group PATTERN");
+	if (str_same(command, "report") && opt->since.ms > clock_wall().ms)
+		return err_set(err, ERR_USAGE, "--since is in the future, so there is nothing to report");
 	if (opt->max_behind > 0 && opt->group == NULL)
 		return err_set(err, ERR_USAGE, "--max-behind needs --group PATTERN");
 	if (str_same(command, "wait") && opt->value[OPT_ISOLATION] != NULL && opt->group == NULL)

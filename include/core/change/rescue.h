@@ -56,6 +56,10 @@ struct rescue_sum command_rescue_sum(const struct command *cm);
 struct finding rescue_recheck(
 	const struct command_item *it, const struct cluster *cl, bool is_ordered, struct arena *ar);
 
+/* By the name of a command in the journal or in an event, which may be NULL. */
+bool rescue_is_command(const char *name);
+bool rescue_is_step(const char *name);
+
 /* ---- rescue_driver.c ---- */
 
 /* What the driver needs next. Without any member, it waits. The caller takes the pointers. */

@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops report: one item per line of the incident report. Its table form is Markdown. */
 #include "app/audit.h"
-#include "base/err.h"
 #include "batch/groups.h"
 #include "batch/wait.h"
 #include "core/timeline/store.h"
-#include "io/clock.h"
 #include "view/incident/incident.h"
 
 enum { LOOK_EVERY_MS = 200 };
@@ -147,12 +145,6 @@ static void run(struct batch_job *job)
 	audit_free(&audit);
 }
 
-static bool check_usage(const struct batch_job *job, struct err *err)
-{
-	return job->opt->since.ms <= clock_wall().ms ||
-		err_set(err, ERR_USAGE, "--since is in the future, so there is nothing to report");
-}
-
 static bool reads_config(struct batch_job *job, const struct topic *tp)
 {
 	return incident_reads_config(job->cl, tp);
@@ -167,7 +159,6 @@ const struct batch_command cmd_report = {
 	.remembers = true,
 	.parts = WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS | WORLD_EVENTS |
 		WORLD_DUTIES,
-	.check_usage = check_usage,
 	.reads_config = reads_config,
 	.run = run,
 };

@@ -6,7 +6,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/change/record.h"
+#include "core/change/rescue.h"
 #include "core/run/run_list.h"
 
 enum { LAG_MS = 10000 }; /* another process can see the last changes of a run so much later */
@@ -105,9 +105,7 @@ void own_changes_add_runs(struct timeline *tl, const struct run_list *runs)
 
 bool own_changes_is_step(const struct record *re)
 {
-	const struct command_ops *ops = record_ops(re);
-
-	return re->run || ops == &command_order_replicas || ops == &command_elect_unclean;
+	return re->run || rescue_is_step(re->command);
 }
 
 /* Only the items of a command with an undo have the number. The others have "orders:3". */
@@ -185,8 +183,7 @@ bool own_changes_rescue(const struct timeline *tl, const struct timeline_row *mo
 {
 	for (size_t i = tl->n; i-- > 0 && tl->v[i]->latest.ms >= move->at.ms - RESCUE_MS;) {
 		const struct timeline_event *ev = &tl->v[i]->ev;
-		bool is_rescue = ev->kind == TIMELINE_KAFOPS_CHANGE &&
-			str_same(ev->name, command_rescue.name);
+		bool is_rescue = ev->kind == TIMELINE_KAFOPS_CHANGE && rescue_is_command(ev->name);
 
 		if (is_rescue && requests_replicas(ev, move))
 			return true;

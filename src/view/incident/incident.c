@@ -57,8 +57,7 @@ static void add_open_runs(struct incident_draft *dr, const struct run_list *runs
 	}
 }
 
-/* Returns the word of the headline. */
-static const char *add_health(struct incident_draft *dr)
+static enum headline add_health(struct incident_draft *dr)
 {
 	const struct world_facts *world = dr->question->world;
 	struct health_input in = { .cl = dr->cl,
@@ -83,7 +82,7 @@ static const char *add_health(struct incident_draft *dr)
 	line->name = word;
 	line->at = dr->question->now;
 	line->alarm = headline_word(HEADLINE_UNHEALTHY);
-	return word;
+	return health.headline;
 }
 
 /* ---- the summary ---- */
@@ -100,7 +99,7 @@ static const char *none_text(const struct incident_draft *dr, const char *what)
 		return "Unknown, because nothing was recorded in this time.";
 	if (dr->unrecorded > 0 || dr->is_damaged)
 		return arena_printf(
-			dr->ar, "kafops recorded no %s, but its records are incomplete.", what);
+			dr->ar, "kafops recorded no %s, but its history is incomplete.", what);
 	return arena_printf(dr->ar, "kafops recorded no %s.", what);
 }
 
@@ -213,10 +212,10 @@ static void put_names(struct strbuf *text, const struct incident_draft *dr, cons
 			incident_names(dr, names, NAMES_SHOWN));
 }
 
-static void add_summary(struct incident_draft *dr, const char *health)
+static void add_summary(struct incident_draft *dr, enum headline health)
 {
 	size_t n_open = dr->out->sections[INCIDENT_OPEN].n - 1; /* without the health */
-	const char *changes = "No change with kafops is recorded";
+	const char *changes = "No change with kafops is recorded", *tasks = "";
 	SCOPED_STRBUF(hurt);
 
 	add_cause(dr);
@@ -233,9 +232,12 @@ static void add_summary(struct incident_draft *dr, const char *health)
 		changes = arena_printf(dr->ar, "%s with kafops, by %s",
 			str_counted(dr->ar, dr->n_changes, "change"),
 			incident_names(dr, dr->users, NAMES_SHOWN));
+	if (n_open > 0)
+		tasks = arena_printf(dr->ar, ", with %s", str_counted(dr->ar, n_open, "open task"));
+	else if (health == HEADLINE_HEALTHY)
+		tasks = ", and kafops knows of no open task";
 	incident_add(dr, INCIDENT_SUMMARY, "response", "What was done",
-		"%s. The cluster is now %s, and kafops knows of %s.", changes, health,
-		n_open > 0 ? str_counted(dr->ar, n_open, "open task") : "no open task");
+		"%s. The cluster is now %s%s.", changes, headline_word(health), tasks);
 }
 
 /* ---- all ---- */
@@ -279,7 +281,7 @@ struct incident incident_of(const struct incident_question *question)
 	if (!dr.cluster_id)
 		dr.cluster_id = world->policy->expected_cluster_id;
 	add_title(&dr);
-	const char *health = add_health(&dr);
+	enum headline health = add_health(&dr);
 
 	incident_read_changes(&dr);
 	incident_add_gaps(&dr);

@@ -111,24 +111,25 @@ static void add_request(
 
 static void add_requests(struct incident_draft *dr, const struct incident_change *change)
 {
-	const struct command_ops *ops = record_ops(change->intent);
 	char key[EFFECT_KEY_MAX];
 
 	for (size_t i = 0; i < change->intent->n_items; i++) {
 		const struct record_item *it = &change->intent->items[i];
 		int32_t partition = own_changes_partition(it);
+		bool names_leader =
+			partition >= 0 && !it->consumer_group && requested_leader(it) >= 0;
 
-		if (ops == &command_rescue) {
+		if (rescue_is_command(change->intent->command)) {
 			add_request(dr, change, replicas_key(key, it->topic, partition, it->after));
 			add_request(
 				dr, change, replicas_key(key, it->topic, partition, it->before));
 		}
 		if (!incident_item_may_be_done(it))
 			continue;
-		if (ops == &command_rescue || ops == &command_elect_leaders)
+		if (names_leader)
 			add_request(dr, change,
 				leader_key(key, it->topic, partition, requested_leader(it)));
-		if (ops == &command_alter_configs)
+		if (it->setting)
 			add_request(
 				dr, change, setting_key(key, it->topic, it->setting, it->after));
 	}
@@ -202,8 +203,7 @@ bool incident_explains(const struct incident_draft *dr, const struct timeline_ev
 		return false;
 	/* An earlier release has also recorded the steps of a rescue. */
 	if (ev->kind == TIMELINE_KAFOPS_CHANGE)
-		return map_find(dr->requests, command_key(key, ev->at)) ||
-			own_changes_is_step(&(struct record){ .command = ev->name });
+		return map_find(dr->requests, command_key(key, ev->at)) || rescue_is_step(ev->name);
 	for (size_t i = 0; i < ev->n_rows; i++)
 		if (!explains_row(dr, ev, &ev->rows[i]))
 			return false;
@@ -248,7 +248,7 @@ static struct incident_value value_of_item(
 		.after = value_or_default(dr, it->after, it),
 		.outcome = outcome ? outcome : "unknown" };
 
-	if (record_ops(re) != &command_rescue)
+	if (!rescue_is_command(re->command))
 		return value;
 	if (incident_item_is_recreation(it)) {
 		value.name = arena_printf(dr->ar, "%s recreated empty, replicas", value.name);

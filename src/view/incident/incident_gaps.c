@@ -12,9 +12,9 @@ static void add_gap(struct incident_draft *dr, wall_ms from, wall_ms to, const c
 	if (from.ms >= to.ms)
 		return;
 	periods_add(&dr->gaps, from.ms, to.ms);
-	struct incident_line *line = incident_add(dr, INCIDENT_UNRECORDED, "gap", "Gap",
-		"%s to %s (%s): %s.", incident_time(dr, from), incident_time(dr, to),
-		UNITS_DUR(to.ms - from.ms), why);
+	struct incident_line *line =
+		incident_add(dr, INCIDENT_UNRECORDED, "gap", "Gap", "%s (%s): %s.",
+			incident_range(dr, from, "to", to), UNITS_DUR(to.ms - from.ms), why);
 
 	line->from = from;
 	line->at = to;

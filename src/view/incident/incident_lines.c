@@ -43,6 +43,15 @@ const char *incident_time(const struct incident_draft *dr, wall_ms at)
 	return at.ms / DAY_MS == dr->until.ms / DAY_MS ? date + DATE_BYTES : date;
 }
 
+const char *incident_range(
+	const struct incident_draft *dr, wall_ms from, const char *word, wall_ms to)
+{
+	bool is_one_day = from.ms / DAY_MS == to.ms / DAY_MS;
+
+	return arena_printf(dr->ar, "%s %s %s", incident_time(dr, from), word,
+		is_one_day ? incident_time(dr, to) : incident_date(dr, to));
+}
+
 const char *incident_names(const struct incident_draft *dr, const struct map *names, size_t max)
 {
 	struct map_iter it = map_iter(names);

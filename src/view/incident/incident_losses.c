@@ -2,6 +2,7 @@
 /* The groups that an incident has hurt, and the records that it has cost. */
 #include <string.h>
 
+#include "core/change/rescue.h"
 #include "core/cluster/outcome.h"
 #include "core/groups/readers.h"
 #include "core/timeline/own_changes.h"
@@ -223,7 +224,7 @@ void incident_add_losses(struct incident_draft *dr)
 	for (struct map_iter it = map_iter(dr->changes); map_next(&it, NULL, &value);) {
 		const struct record *re = ((struct incident_change *)value)->intent;
 
-		if (record_ops(re) == &command_rescue)
+		if (rescue_is_command(re->command))
 			take_rescue(dr, re, sums);
 		else if (re->danger == DANGER_DESTROYS)
 			n_destructive += record_count(re, OUTCOME_REFUSED) < re->n_items;

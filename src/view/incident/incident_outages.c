@@ -93,9 +93,8 @@ static void add_measure(
 	const char *peak = str_counted(dr->ar, (uint64_t)times->peak, "partition");
 	bool continues = to.ms == dr->until.ms;
 	struct incident_line *line = incident_add(dr, INCIDENT_IMPACT, kind, label,
-		"%s at the peak, for %s between %s and %s%s.", peak, how_long,
-		incident_time(dr, from), incident_time(dr, to),
-		continues ? ", and not over by then" : "");
+		"%s at the peak, for %s between %s%s.", peak, how_long,
+		incident_range(dr, from, "and", to), continues ? ", and not over by then" : "");
 
 	line->from = from;
 	line->at = to;
@@ -224,16 +223,18 @@ static void find_offline(struct offline_search *se)
 			end_offline(se, value, end);
 }
 
-static int by_length(const void *a, const void *b)
+static int by_harm(const void *a, const void *b)
 {
 	const struct offline_topic *x = a, *y = b;
+	double excess = (double)x->length * (double)x->n_partitions -
+		(double)y->length * (double)y->n_partitions;
 
-	if (x->length != y->length)
-		return x->length > y->length ? -1 : 1;
+	if (excess != 0)
+		return excess > 0 ? -1 : 1;
 	return strcmp(x->name, y->name);
 }
 
-/* The longest first. */
+/* The worst first. */
 static const struct offline_topic *measure_topics(const struct offline_search *se)
 {
 	struct offline_topic *all =
@@ -251,7 +252,7 @@ static const struct offline_topic *measure_topics(const struct offline_search *s
 		mem_free(&topic->periods.v);
 		all[n++] = *topic;
 	}
-	qsort(all, n, sizeof(*all), by_length);
+	qsort(all, n, sizeof(*all), by_harm);
 	return all;
 }
 
@@ -281,8 +282,7 @@ static void add_offline_topics(struct incident_draft *dr, const struct outage_ti
 			incident_add_name(others, line->name);
 	}
 	if (map_count(others) > 0)
-		incident_add(dr, INCIDENT_IMPACT, "more", "Topics",
-			"Also offline, but not for longer: %s.",
+		incident_add(dr, INCIDENT_IMPACT, "more", "Topics", "Also offline: %s.",
 			incident_names(dr, others, TOPICS_NAMED));
 	map_free(&others, NULL);
 	map_free(&se.partitions, NULL);

@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "core/traffic/traffic.h"
 #include "view/incident/incident.h"
+#include "view/list/advice.h"
 #include "view/list/view_needs.h"
 
 enum { REFRESH_MS = 10000, LABEL_COLUMNS = 20 };
@@ -71,8 +72,8 @@ static void describe(struct view *view)
 {
 	const struct incident *report = &((struct incident_state *)view->state)->report;
 
-	view_title(view, "%s. Press w to save it.", report->title);
-	view_line(view, CELL_DIM, "%s", report->period);
+	view_title(view, "%s", report->title);
+	view_line(view, CELL_DIM, "%s", view_advice(view, "%s {Write} to save.", report->period));
 	for (enum incident_section section = 0; section < INCIDENT_SECTIONS; section++) {
 		if (section > 0)
 			page_gap(&view->page);

@@ -78,6 +78,9 @@ const char *incident_copy(const struct incident_draft *dr, const char *text);
 const char *incident_date(const struct incident_draft *dr, wall_ms at);
 /* In UTC. Without the date, if that is the report's last day. */
 const char *incident_time(const struct incident_draft *dr, wall_ms at);
+/* Both times have a date if one needs it. */
+const char *incident_range(
+	const struct incident_draft *dr, wall_ms from, const char *word, wall_ms to);
 /* "a, b and 3 more" */
 const char *incident_names(const struct incident_draft *dr, const struct map *names, size_t max);
 void incident_add_name(struct map *names, const char *name);

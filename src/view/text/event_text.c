@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/change/rescue.h"
 
 enum { DAY_MS = 86400000, MINUTES_FROM_MS = 600000, VALUES_SHOWN = 3 };
 
@@ -192,7 +193,7 @@ static const char *run_text(const struct timeline_event *ev, struct arena *ar)
 static const char *command_text(const struct timeline_event *ev, struct arena *ar)
 {
 	const char *effect = ev->after ? ev->after : ev->name;
-	const char *opening = str_same(ev->name, "rescue") ? " (replicas " : " (";
+	const char *opening = rescue_is_command(ev->name) ? " (replicas " : " (";
 	SCOPED_STRBUF(out);
 
 	strbuf_put(&out, effect ? effect : "?");

@@ -312,3 +312,14 @@ const struct command_ops command_elect_unclean = {
 	.obstacle = election_obstacle,
 	.evidence = election_evidence,
 };
+
+bool rescue_is_command(const char *name)
+{
+	return str_same(name, command_rescue.name);
+}
+
+bool rescue_is_step(const char *name)
+{
+	return str_same(name, command_order_replicas.name) ||
+		str_same(name, command_elect_unclean.name);
+}
