@@ -152,7 +152,7 @@ static void put_overview(FILE *out)
 
 	fputs("kafops: operations console for Apache Kafka. Read-only without --operate.\n"
 	      "usage: kafops CLUSTER [OPTION...]          open the console; ? lists its keys\n"
-	      "       kafops COMMAND CLUSTER [OPTION...]  run one command\n\n",
+	      "       kafops COMMAND CLUSTER [OPTION...]  run one command\n",
 		out);
 	for (size_t i = 0; i < ROWS; i++) {
 		if (rows[i].job) {

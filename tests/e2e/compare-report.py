@@ -53,7 +53,7 @@ def main():
                agrees("topics", len(topics), len({one[0] for one in offline}))]
     for name, item in [(None, total), *topics.items()]:
         own = [one for one in offline if name in (None, one[0])]
-        results += [agrees(f"partitions of {name or 'all'}", item["partitions"], len({one[:2] for one in own})),
+        results += [agrees(name or "all topics", item["partitions"], len({one[:2] for one in own})),
                     agrees("seconds", item["duration_ms"] / 1000, len(tenths(own) - gaps) / 10, 2 * POLL_S)]
     return not all(results)
 

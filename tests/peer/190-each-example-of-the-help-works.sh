@@ -15,7 +15,7 @@ commands=$(sed -n '/^Inspect/,/^$/s/^[A-Za-z]* \+\([a-z-]*\) .*/\1/p' overview)
 for page in $commands $(grep -o 'kafops help [a-z]\+' overview | cut -d' ' -f3); do
     "$KAFOPS" help "$page" >"./$page"
 done
-options=$(sed -n 's/^OPTION([A-Z_]*, "\([^"]*\)".*/\1/p' "$top_srcdir/include/app/options.def" | sort)
+options=$(sed -n 's/^OPTION([A-Z_]*, "\([^"]*\)".*/\1/p' "$top_srcdir/include/app/options.def" | sort -u)
 
 ok '--help fits in 40 lines' test "$(wc -l <overview)" -le 40
 is 'no line of any page is wider than 80 columns' "$(grep -E '^.{81}' -- *)" ''
