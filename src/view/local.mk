@@ -120,17 +120,27 @@ libview_a_SOURCES = \
 	src/view/moves/move_text.c \
 	src/view/moves/run_text.c \
 	src/view/moves/throttle_list.c \
+	src/view/overview/broker_pane.c \
 	src/view/overview/cause_rows.c \
 	src/view/overview/cause_rows.h \
+	src/view/overview/chart.c \
+	src/view/overview/chart.h \
+	src/view/overview/event_rows.c \
+	src/view/overview/event_rows.h \
+	src/view/overview/group_pane.c \
+	src/view/overview/line_list.c \
+	src/view/overview/line_list.h \
 	src/view/overview/overview_facts.c \
 	src/view/overview/overview_lines.c \
 	src/view/overview/overview_lines.h \
 	src/view/overview/overview_page.c \
+	src/view/overview/panes.c \
+	src/view/overview/panes.h \
+	src/view/overview/partition_pane.c \
 	src/view/overview/problem_page.c \
 	src/view/overview/recent.c \
 	src/view/overview/recent.h \
-	src/view/overview/wall.c \
-	src/view/overview/wall.h \
+	src/view/overview/traffic_pane.c \
 	src/view/plans/check_page.c \
 	src/view/plans/commands_page.c \
 	src/view/plans/forecast_text.c \

@@ -9,7 +9,7 @@
 #   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events journal
 #                           and, without ZooKeeper: alone and panes (on mdserve, no JVM), alone-real, kraft (kraft-small
 #                           and kraft-large), topics (topics-sandbox, topics-zookeeper and topics-kraft), groups,
-#                           forecast, rescue, rates and trips (trips-commands and trips-headline). All without a name
+#                           forecast, rescue, rates, overview and trips (trips-commands and trips-headline). All without a name
 #
 # IDLE_SECONDS: how long large clusters idle (default: up to 300, to include the rarest poll).
 # TRIP_MS: a round trip in the part trips (default: 300).
@@ -22,7 +22,7 @@
 . "$(dirname "$0")/trips.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events journal alone panes alone-real kraft topics groups forecast rescue rates trips}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events journal alone panes alone-real kraft topics groups forecast rescue rates overview trips}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -38,7 +38,7 @@ best() { sort -n | head -1; }
 median() { sort -n | awk '{ v[NR] = $1 } END { print v[int((NR + 1) / 2)] }'; }
 of() { median <"$scratch/$1"; }
 ratio() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.2f", a / b }'; }
-console() { KAFOPS_VIEW=${console_view:-topics} "$bench/ptybench" "$@"; }
+console() { KAFOPS_VIEW=${console_view:-topics} "$bench/ptybench${console_size:-}" "$@"; }
 overview() { KAFOPS_VIEW='' "$bench/ptybench" overview "$@"; }
 tool_ms()
 {
@@ -374,6 +374,10 @@ fi
 
 if wanted rescue; then
     many_offline
+fi
+
+if wanted overview; then
+    busy_overview
 fi
 
 if wanted rates; then

@@ -66,6 +66,23 @@ many_groups()
     cluster_down
 }
 
+busy_overview()
+{
+    local own bytes
+    ten_thousand_partitions
+    sandbox commit 100 'bench-.*' || bail_out "can't create the groups"
+    sandbox produce 500 'bench-.*'
+    note 'the overview at 160x50: 10,000 partitions and 100 groups under writes, three brokers of Kafka 4.4.0'
+    local console_view=overview console_size=-wall window=$((window > 60 ? window : 60))
+    # Until their code is compiled, the brokers' load falls by more than a console costs.
+    console idle "${WARM_UP:-150}" "$KAFOPS" --bootstrap-server "$bootstrap" >/dev/null
+    broker_cost '... the overview, a broker above its baseline' 2 22 "$BROKER1_PID" "$BROKER2_PID" "$BROKER3_PID"
+    read -r _ _ bytes <"$scratch/idle"
+    figure '... the overview, kafops' "$own" '%core' '<' 1
+    figure '... the overview, to the terminal' $((bytes / (22 + window))) B/s '<' 1000
+    cluster_down
+}
+
 # Each topic has records of 2 days ago, 1 day ago and now. Its group has read the first record.
 many_forecasts()
 {

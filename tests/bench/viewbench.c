@@ -422,7 +422,8 @@ static void bench_storm(const struct query *qu)
 	struct problems *problems = problems_new();
 	struct world_facts world = { .cl = model_cluster(md), .problems = problems, .timeline = &tl };
 	struct causes causes = { &tl, .facts = &world };
-	struct view *vm = view_new(&overview_page, &world, NULL);
+	struct view *panes[16];
+	size_t n_panes = 0;
 	double all[ROUNDS], frame[ROUNDS];
 
 	model_apply(md, event_conn(1, (mono_ms){ 1 }, bench_now, &(struct conn_info){ .state = CONN_UP }));
@@ -433,8 +434,12 @@ static void bench_storm(const struct query *qu)
 		set_state(md, i / PARTITIONS, i % PARTITIONS, true);
 	model_apply(md, event_new(EV_LOADED, 1, (mono_ms){ 1 }, bench_now));
 	causes.position = world.cl->transitions.end;
-	view_resize(vm, 160);
-	view_set_terminal(vm, 44, false);
+	for (const struct pane_row *row = overview_page.panes; row->left; row++) {
+		if (row->left != &work_list)
+			panes[n_panes++] = view_new(row->left, &world, NULL);
+		if (row->right)
+			panes[n_panes++] = view_new(row->right, &world, NULL);
+	}
 	for (size_t round = 0; round < ROUNDS; round++) {
 		struct changes ch;
 		struct strbuf out;
@@ -455,9 +460,12 @@ static void bench_storm(const struct query *qu)
 		causes_end(&causes);
 		frame[round] = processor_ms();
 		ch = model_changes(md);
-		view_update(vm, &ch, qu, bench_now);
 		strbuf_init(&out);
-		table_print(view_table(vm), 160, 0, SCREEN, false, &out);
+		for (size_t i = 0; i < n_panes; i++) {
+			view_set_terminal(panes[i], SCREEN / 3, false);
+			view_update(panes[i], &ch, qu, bench_now);
+			table_print(view_table(panes[i]), 80, 0, SCREEN / 3, false, &out);
+		}
 		strbuf_fini(&out);
 		frame[round] = processor_ms() - frame[round];
 		all[round] += processor_ms() - begun;
@@ -468,7 +476,8 @@ static void bench_storm(const struct query *qu)
 	}
 	report("view.storm.all", all);
 	report("view.storm.frame", frame);
-	view_free(&vm);
+	while (n_panes > 0)
+		view_free(&panes[--n_panes]);
 	problems_free(&problems);
 	timeline_fini(&tl);
 	model_free(&md);

@@ -21,22 +21,24 @@ else
 fi
 printf '%s\n' "lonely 3 @$victim" 'orders 4 @1,2' | must sandbox make
 
-console_start 160x50 KAFOPS_VIEW=overview "${cluster[@]}"
+console_start 160x50 KAFOPS_VIEW=overview KAFOPS_NO_PANES= "${cluster[@]}"
 must wait_text -E 'Topics +2 +7 partitions'
 must wait_text -E '^ HEALTHY'
 must sandbox kill-broker "$victim"
-ok 'the headline shows the incident' wait_text -E '^ UNHEALTHY .*3 partitions offline'
-ok '... and so does the table of brokers' wait_text -E "^ +$victim down"
+ok 'the headline shows the incident' wait_text -E '^. 1 broker down.*3 partitions offline'
+ok '... as unhealthy' first_line_has UNHEALTHY
+ok '... and so does the table of brokers' wait_text -E "^ +$victim +down"
 # The headline forgets an outage of under 2 s. The history lists the partitions after 5 s.
 poll grep -rqs --include='*.events' '^row.leader-changed.*lonely' "$scratch"
 must sandbox start-broker "$victim"
 
 ok 'after the recovery, the headline remembers' \
-    wait_text -E "^ HEALTHY +3 partitions were offline (from|for) .*; broker $victim was down"
+    wait_text -E "^. 3 partitions were offline (from|for) .*; broker $victim was down"
+ok '... and the cluster is healthy' wait_text -E '^ HEALTHY'
 ok 'a line says when, and for how long' screen_has -E "Offline +0 +was 3 from $clock to $clock \("
 ok 'an event names the cause' screen_has -E "$clock +! broker-down +$victim .*3 partitions offline"
 ok '... and another the return' screen_has -E "$clock +broker-up +$victim"
-ok 'the sparkline shows the peak' screen_has -E '^ +max 3 +█'
+ok 'the sparkline shows the peak' screen_has -E '^ +max 3 +▇'
 show_screen
 
 keys 9 /
@@ -44,9 +46,9 @@ typed 'broker-down lonely'
 keys Enter Enter
 ok 'the event opens into its partitions, the offline ones first' screen_has -E '^> lonely +[0-2] '
 keys Enter
-ok 'Enter opens the topic' screen_has -E '^ lonely +3 partitions'
+ok 'Enter opens the topic' screen_has -E '^─ lonely +3 partitions'
 keys Escape b
-ok 'b opens the broker' screen_has -E "^ broker $victim "
+ok 'b opens the broker' screen_has -E "^─ broker $victim "
 
 console_start 80x24 KAFOPS_VIEW=overview "${cluster[@]}"
 ok 'a console that opens later remembers too, also at 80x24' \

@@ -10,7 +10,7 @@ python3 -B "$top_srcdir/tests/tui/long_trace.py" incident "$trace" || bail_out "
 # overview_at SIZE TIME OPTION...
 overview_at()
 {
-    console_start "$1" KAFOPS_VIEW=overview replay "$trace" --at "${@:2}" &&
+    console_start "$1" KAFOPS_VIEW=overview KAFOPS_NO_PANES= replay "$trace" --at "${@:2}" &&
         poll first_line_has "03:${2%m}:00"
 }
 
@@ -22,12 +22,12 @@ for size in 200x60 160x50 120x40 80x24; do
 done
 ok 'the headline remembers' screen_has 'HEALTHY   1 partition was offline from 03:30 to 03:33; broker 3 was down'
 keys G Enter
-ok 'Enter opens an event of the overview' screen_has -E '^ broker-down +03:30:00'
+ok 'Enter opens an event of the overview' screen_has -E '^(─|-) broker-down +03:30:00'
 
 overview_at 120x40 32m --ascii --no-color || bail_out "the replay did not get there"
 ok 'the incident, in ASCII and without colour' golden wall-ascii-120x40
-keys G Enter
-ok 'Enter opens a broker of the table' screen_has -E '^ broker 3 '
+keys Tab Tab Tab Enter
+ok 'Enter opens a broker of the table' screen_has -E '^(─|-) broker 3 '
 
 # ---- view 9 ----
 overview_at 80x24 40m || bail_out "the replay did not get there"
@@ -47,11 +47,11 @@ ok 'Enter opens the topic at the partition' screen_has -E "^> +$partition +1\* +
 keys Escape
 ok 'Esc returns to the row' screen_has -E "^> web.clicks +$partition "
 keys b
-ok 'b opens the broker' screen_has -E '^ broker 3 '
+ok 'b opens the broker' screen_has -E '^(─|-) broker 3 '
 keys Escape Escape Escape t
 ok 't needs a single topic' message_has 'not about a single topic'
 keys Escape / retention Enter t
-ok 't opens the topic of an event' screen_has -E '^ audit.log +1 partition'
+ok 't opens the topic of an event' screen_has -E '^─ audit.log +1 partition'
 keys Escape Escape w C-u
 typed "$scratch/events.tsv"
 keys Enter

@@ -37,6 +37,7 @@ struct overview_throttles {
 
 /* All zero at first. */
 struct overview_sums {
+	bool skips_causes; /* set by the owner: `causes` and `n_unlisted` stay empty */
 	struct overview_sum of[OVERVIEW_KINDS];
 	/* Partitions that lack nobody in the ISR but replicas that are being added: Kafka's own metric counts them as under-replicated. */
 	uint32_t only_moving;

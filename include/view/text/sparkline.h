@@ -12,11 +12,10 @@ struct sparkline {
 	int64_t top; /* the value that fills the whole height */
 	int height;  /* in rows */
 	bool is_ascii;
+	bool leaves_gap; /* the top doesn't touch the row above */
 };
 
-/* Appends row `y`. The bottom row is 0. */
-void sparkline_put(struct strbuf *out, const struct sparkline *line, int y);
-/* The same in a style. Zeros and unknown values are dim. */
+/* Row `y`; the bottom row is 0. Unknown values are dots, but blank before the first known one. */
 struct cell sparkline_cell(
 	struct arena *ar, enum cell_style style, const struct sparkline *line, int y);
 

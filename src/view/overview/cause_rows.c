@@ -462,28 +462,25 @@ static struct cause_text (*const texts[CAUSE_KINDS])(
 
 /* ---- rows ---- */
 
-/* Wraps line.label. Only a title has a key, and only its first row isn't indented. */
+/* Wraps line.cell, or else line.label. Only a title has a key, and its first row no indent. */
 static void put_wrapped(
 	struct overview_rows *rows, const struct cause_writer *wr, struct overview_line line)
 {
-	const char *text = line.label;
+	struct cell whole = line.cell.text ? line.cell : cell_of(line.text_style, line.label);
+	const char *text = whole.text;
 
 	for (size_t at = 0; text && text[at]; at += strspn(text + at, " \n")) {
 		size_t indent = at == 0 && *line.key ? 0 : INDENT;
 		size_t n = overview_fit(text + at, wr->columns + INDENT - indent);
-		size_t from = line.from > at ? line.from : at,
-		       to = line.to < at + n ? line.to : at + n;
 		struct overview_line *row = array_push(rows->v, rows->n, rows->cap);
 
 		*row = line;
 		row->key = at == 0 ? line.key : "";
-		row->label = arena_printf(wr->ar, "%*s%.*s", (int)indent, "", (int)n, text + at);
+		row->cell = cell_of(CELL_NORMAL, arena_printf(wr->ar, "%*s", (int)indent, ""));
+		cell_append(&row->cell, wr->ar, cell_slice(wr->ar, whole, at, n));
+		row->label = row->cell.text;
 		row->count = row->text = "";
 		row->is_wide = true;
-		row->from = from < to ? from - at + indent : 0;
-		row->to = from < to ? to - at + indent : 0;
-		if (line.to > 0 && row->to == 0)
-			row->text_style = CELL_NORMAL;
 		at += n;
 	}
 }
@@ -503,14 +500,16 @@ static void put_title(struct overview_rows *rows, const struct cause_writer *wr,
 	struct overview_line title = { arena_printf(wr->ar, "cause:%d:%d:%zu", (int)cause->kind,
 					       cause->broker, cause->variant),
 		arena_printf(wr->ar, "%s%s%s", subject, text->state, text->rest ? text->rest : ""),
-		.text_style = has_failed ? CELL_WRONG : CELL_DEGRADED, .from = strlen(subject),
-		.to = strlen(subject) + strlen(text->state), .opens = text->opens,
+		.text_style = has_failed ? CELL_WRONG : CELL_DEGRADED, .opens = text->opens,
 		.arg = arena_strdup(wr->ar, text->arg ? text->arg : "") };
 
+	cell_printf(&title.cell, wr->ar, CELL_NORMAL, "%s", subject);
+	cell_printf(&title.cell, wr->ar, title.text_style, "%s", text->state);
 	/* Keeps "since" and its time in one row. */
 	if (text->rest && *text->rest == ' ' && utf8_columns(title.label) > wr->columns + INDENT &&
-		utf8_columnsn(title.label, title.to) <= wr->columns + INDENT)
-		title.label = arena_printf(wr->ar, "%s%s\n%s", subject, text->state, text->rest);
+		utf8_columns(title.cell.text) <= wr->columns + INDENT)
+		cell_printf(&title.cell, wr->ar, CELL_NORMAL, "\n");
+	cell_append(&title.cell, wr->ar, cell_of(CELL_NORMAL, text->rest));
 	if (cause->problem)
 		title.key = arena_printf(wr->ar, "problem:%s", cause->problem->key);
 	put_wrapped(rows, wr, title);
@@ -594,11 +593,13 @@ static void put_duty(
 	struct overview_rows *rows, const struct cause_writer *wr, const struct duty *duty)
 {
 	const char *key = arena_strdup(wr->ar, duty->key);
+	const char *title = arena_printf(wr->ar, "To do: %s", duty->title);
 	size_t first = rows->n;
 
 	put_wrapped(rows, wr,
-		(struct overview_line){ key, arena_printf(wr->ar, "To do: %s", duty->title),
-			.text_style = CELL_DEGRADED, .to = strlen("To do"), .opens = &duty_page,
+		(struct overview_line){ .key = key,
+			.cell = cell_highlight(wr->ar, title, "To do", CELL_DEGRADED),
+			.opens = &duty_page,
 			.arg = key });
 	if (str_same(wr->view->arg, OVERVIEW_AS_TEXT)) {
 		put_text(rows, wr, duty->detail, CELL_NORMAL);

@@ -58,7 +58,8 @@ static struct overview_tally tally_of(const struct overview_sums *os, const stru
 	for (size_t i = 0; topic_count(&tp->counts, PT_NOT_PREFERRED) > 0 && i < tp->n_parts; i++)
 		if (tp->parts[i].flags & PT_NOT_PREFERRED)
 			ta.prefers = preferred_by_both(ta.prefers, tp->parts[i].ids[0]);
-	topic_harms_find(&ta.harms, cl, tp, &os->failed);
+	if (!os->skips_causes)
+		topic_harms_find(&ta.harms, cl, tp, &os->failed);
 	return ta;
 }
 
@@ -158,7 +159,7 @@ static void update_topics(struct overview_sums *os, const struct cluster *cl, co
 		sums_add_up(os, cl);
 		return;
 	}
-	any = look_at_causes(os, cl, ch->bits);
+	any = !os->skips_causes && look_at_causes(os, cl, ch->bits);
 	for (size_t i = 0; i < ch->n_topics; i++) {
 		bool is_there;
 		size_t at = cluster_topic_place(cl, ch->topics[i]->name, &is_there);
@@ -248,7 +249,7 @@ void overview_sums_update(struct overview_sums *os, const struct view *view, con
 {
 	if (view->reasons & VIEW_THROTTLE_CHANGES)
 		count_throttles(&os->throttles, problems_throttles_of(view->world->problems, view->cl));
-	if (view->reasons & (CHG_DISKS | CHG_TOPICS | CHG_BROKERS | CHG_CLUSTER))
+	if (!os->skips_causes && (view->reasons & (CHG_DISKS | CHG_TOPICS | CHG_BROKERS | CHG_CLUSTER)))
 		os->n_unlisted = unlisted_total(view->cl);
 	update_topics(os, view->cl, ch);
 }

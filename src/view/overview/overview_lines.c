@@ -156,6 +156,8 @@ static void line_zookeeper(const struct overview_look *lo, struct overview_line 
 		return;
 	}
 	li->is_live = true;
+	li->opens = &broker_list;
+	li->arg = "";
 	li->text_style = (uint8_t)zktext_put_session(sb, lo->cl, STATE_COLUMNS);
 }
 
@@ -465,6 +467,10 @@ static void line_problems(const struct overview_look *lo, struct overview_line *
 	if (n == 0 && !behaviour_of(lo->cl)->has_znodes)
 		li->key = NULL;
 	put_kinds(sb, lo);
+	if (n > 0) {
+		li->opens = &problem_page;
+		li->arg = arena_strdup(lo->text, lo->others[0]->key);
+	}
 }
 
 /* ---- all of them -------------------------------------------------------------------------- */
@@ -474,31 +480,43 @@ struct line_def {
 	/* What it writes to `sb` becomes the line's text. It clears the key of a line that says nothing in this mode. */
 	void (*make)(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb);
 	enum overview_rank rank;
+	unsigned panes; /* LINES_* */
 };
 
 static const struct line_def line_defs[] = {
-	{ "brokers", "Brokers", line_brokers, RANK_REPEATED },
-	{ "controller", "Controller", line_controller, RANK_BACKGROUND },
-	{ "topics", "Topics", line_topics, RANK_BACKGROUND },
-	{ "zookeeper", "ZooKeeper", line_zookeeper, RANK_BACKGROUND },
-	{ "", "", NULL, RANK_GAP },
-	{ "offline", "Offline", line_offline, RANK_HARM },
-	{ "under-min", "Under min ISR", line_under_min, RANK_HARM },
-	{ "under", "Under-replicated", line_under, RANK_HARM },
-	{ "only-moving", "  by reassignment", line_only_moving, RANK_EMPTY },
-	{ "at-min", "At min ISR", line_at_min, RANK_EMPTY },
-	{ "not-preferred", "Not preferred", line_not_preferred, RANK_ACTIVE },
-	{ "", "", NULL, RANK_GAP },
-	{ "groups", "Groups in trouble", line_groups, RANK_ACTIVE },
-	{ "deletions", "Deletions", line_deletions, RANK_ACTIVE },
-	{ "moves", "Moves", line_moves, RANK_ACTIVE },
-	{ "throttles", "Throttles", line_throttles, RANK_ACTIVE },
-	{ "dirs", "Log dirs", line_dirs, RANK_REPEATED },
-	{ "truths", "Other problems", line_problems, RANK_ACTIVE },
+	{ "brokers", "Brokers", line_brokers, RANK_REPEATED, LINES_OF_BROKERS },
+	{ "controller", "Controller", line_controller, RANK_BACKGROUND, LINES_OF_BROKERS },
+	{ "topics", "Topics", line_topics, RANK_BACKGROUND, LINES_OF_TOPICS },
+	{ "zookeeper", "ZooKeeper", line_zookeeper, RANK_BACKGROUND, 0 },
+	{ "", "", NULL, RANK_GAP, 0 },
+	{ "offline", "Offline", line_offline, RANK_HARM, LINES_OF_PARTITIONS },
+	{ "under-min", "Under min ISR", line_under_min, RANK_HARM, LINES_OF_PARTITIONS },
+	{ "under", "Under-replicated", line_under, RANK_HARM, LINES_OF_PARTITIONS },
+	{ "only-moving", "  by reassignment", line_only_moving, RANK_EMPTY, LINES_OF_PARTITIONS },
+	{ "at-min", "At min ISR", line_at_min, RANK_EMPTY, LINES_OF_PARTITIONS },
+	{ "not-preferred", "Not preferred", line_not_preferred, RANK_ACTIVE, LINES_OF_PARTITIONS },
+	{ "", "", NULL, RANK_GAP, 0 },
+	{ "groups", "Groups in trouble", line_groups, RANK_ACTIVE, 0 },
+	{ "deletions", "Deletions", line_deletions, RANK_ACTIVE, LINES_OF_PARTITIONS },
+	{ "moves", "Moves", line_moves, RANK_ACTIVE, LINES_OF_PARTITIONS },
+	{ "throttles", "Throttles", line_throttles, RANK_ACTIVE, LINES_OF_PARTITIONS },
+	{ "dirs", "Log dirs", line_dirs, RANK_REPEATED, LINES_OF_BROKERS | LINES_THAT_WARN },
+	{ "truths", "Other problems", line_problems, RANK_ACTIVE, 0 },
 };
 _Static_assert(sizeof(line_defs) / sizeof(line_defs[0]) <= OVERVIEW_LINES_MAX, "room for every line");
 
-size_t overview_lines(const struct overview_look *lo, struct overview_line out[OVERVIEW_LINES_MAX])
+struct overview_look overview_look_of(const struct view *view, const struct overview_sums *sums)
+{
+	return (struct overview_look){ .cl = view->cl, .world = view->world, .sums = sums, .dirs = overview_dirs(view->cl),
+		.now = view->now, .width = view->page.width, .text = view->kept };
+}
+
+bool overview_line_is_empty(const struct overview_line *line)
+{
+	return line->count_style == CELL_DIM && !*line->text;
+}
+
+size_t overview_lines(const struct overview_look *lo, unsigned which, struct overview_line out[OVERVIEW_LINES_MAX])
 {
 	SCOPED_STRBUF(sb);
 	size_t n = 0;
@@ -506,6 +524,8 @@ size_t overview_lines(const struct overview_look *lo, struct overview_line out[O
 	for (size_t i = 0; i < sizeof(line_defs) / sizeof(line_defs[0]); i++) {
 		struct overview_line *li = &out[n];
 
+		if (which != LINES_ALL && !(line_defs[i].panes & which))
+			continue;
 		if (!line_defs[i].make && lo->width < OVERVIEW_NARROW) /* a row is worth more there */
 			continue;
 		*li = (struct overview_line){ .key = line_defs[i].key, .label = line_defs[i].label, .count = "", .text = "", .rank = line_defs[i].rank };

@@ -21,11 +21,11 @@ struct overview_line {
 	const char *text;     /* may be hostile */
 	uint8_t count_style, text_style; /* enum cell_style */
 	bool is_live;         /* never old: it is about the connection itself */
-	bool is_wide;         /* the label takes the whole width, in `text_style` */
+	bool is_wide;         /* the label takes the whole width */
 	bool is_past;         /* the text is about an outage that has ended */
 	bool is_reconstructed; /* an event that has the sign r */
 	bool continues;       /* it belongs to the row above */
-	size_t from, to;      /* of a wide row: only these bytes of the label get the style; 0, 0: all */
+	struct cell cell;     /* a wide row's label with its styles; else a chart in place of the text */
 	const struct view_type *opens; /* with `arg`; NULL: the key decides */
 	const char *arg;
 	enum overview_rank rank; /* of a counter that shows something */
@@ -51,7 +51,14 @@ struct overview_look {
 /* The bytes of `text` for one row: up to a newline, and whole words if possible. */
 size_t overview_fit(const char *text, size_t columns);
 
-/* How many. */
-size_t overview_lines(const struct overview_look *lo, struct overview_line out[OVERVIEW_LINES_MAX]);
+/* The panes share the counters. A counter with LINES_THAT_WARN needs a person if it is degraded. */
+enum { LINES_OF_BROKERS = 1, LINES_OF_PARTITIONS = 2, LINES_OF_TOPICS = 4, LINES_THAT_WARN = 8, LINES_ALL = 0 };
+
+/* Without other problems. Texts go to view->kept. */
+struct overview_look overview_look_of(const struct view *view, const struct overview_sums *sums);
+/* `which` is one of LINES_*. Returns the number of lines. */
+size_t overview_lines(const struct overview_look *lo, unsigned which, struct overview_line out[OVERVIEW_LINES_MAX]);
+/* The count is zero or unknown, and there is no text. */
+bool overview_line_is_empty(const struct overview_line *line);
 
 #endif

@@ -52,13 +52,13 @@ static void append(const struct view *view, const char **text, const char *more)
 	*text = arena_printf(view->kept, "%s%s%s", *text, **text ? "; " : "", more);
 }
 
-static struct overview_line *line_named(struct overview_line *lines, size_t n, const char *key)
+enum timeline_measure recent_measure_of(const char *key)
 {
-	size_t i = 0;
+	enum timeline_measure measure = 0;
 
-	while (i + 1 < n && !str_same(lines[i].key, key))
-		i++;
-	return &lines[i];
+	while (measure < MEASURES && !str_same(measures[measure].key, key))
+		measure++;
+	return measure;
 }
 
 /* The peak may have been much shorter than the outage. */
@@ -205,17 +205,20 @@ const char *recent_losses(const struct view *view)
 
 const char *recent_describe(const struct view *view, struct overview_line *lines, size_t n)
 {
-	const char *headline = "", *text;
+	const char *headline = "", *brokers = NULL;
 
-	if (!view->world->timeline)
-		return "";
-	for (enum timeline_measure measure = 0; measure < MEASURES; measure++) {
-		text = recall_outage(view, measure, line_named(lines, n, measures[measure].key));
-		if (text && !*headline)
-			headline = text;
+	for (size_t i = 0; view->world->timeline && i < n; i++) {
+		enum timeline_measure measure = recent_measure_of(lines[i].key);
+		const char *outage = NULL;
+
+		if (measure < MEASURES)
+			outage = recall_outage(view, measure, &lines[i]);
+		else if (str_same(lines[i].key, "brokers"))
+			brokers = recall_brokers(view, &lines[i]);
+		if (outage && !*headline)
+			headline = outage;
 	}
-	text = recall_brokers(view, line_named(lines, n, "brokers"));
-	if (text)
-		append(view, &headline, text);
+	if (brokers)
+		append(view, &headline, brokers);
 	return headline;
 }

@@ -8,22 +8,6 @@
 
 enum { LEVELS = 8 }; /* of one row */
 
-/* A long time without data gets a word between its dots. Returns the number of columns. */
-static int put_unknown(struct strbuf *out, const int64_t *values, int columns)
-{
-	static const char word[] = " unknown ";
-	int n = 0, length = (int)strlen(word);
-
-	while (n < columns && values[n] < 0)
-		n++;
-	for (int i = 0; i < n; i++) {
-		int at = i - (n - length) / 2;
-
-		strbuf_putc(out, n > length + 1 && at >= 0 && at < length ? word[at] : '.');
-	}
-	return n;
-}
-
 /* Any value above 0 must differ from "_", which is 0. */
 static const char *level_sign(int level, bool is_bottom, bool is_ascii)
 {
@@ -31,7 +15,7 @@ static const char *level_sign(int level, bool is_bottom, bool is_ascii)
 	static const char *const ascii[] = { " ", " ", "=", "=", "=", "#", "#", "#", "#" };
 
 	if (level <= 0)
-		return is_bottom ? "_" : " ";
+		return " ";
 	if (is_bottom && level == 1)
 		level = 2;
 	return (is_ascii ? ascii : blocks)[level < LEVELS ? level : LEVELS];
@@ -40,7 +24,7 @@ static const char *level_sign(int level, bool is_bottom, bool is_ascii)
 /* Rounded up. */
 static int level_of(const struct sparkline *line, int64_t value)
 {
-	int most = line->height * LEVELS;
+	int most = line->height * LEVELS - line->leaves_gap;
 	double level;
 
 	if (value <= 0 || value >= line->top)
@@ -49,31 +33,29 @@ static int level_of(const struct sparkline *line, int64_t value)
 	return (int)level + (level > (int)level);
 }
 
-void sparkline_put(struct strbuf *out, const struct sparkline *line, int y)
-{
-	for (int i = 0; i < line->n; i++) {
-		int level = level_of(line, line->values[i]) - y * LEVELS;
-
-		if (line->values[i] < 0 && y == 0)
-			i += put_unknown(out, line->values + i, line->n - i) - 1;
-		else
-			strbuf_put(out, level_sign(level, y == 0, line->is_ascii));
-	}
-}
-
 struct cell sparkline_cell(
 	struct arena *ar, enum cell_style style, const struct sparkline *line, int y)
 {
-	struct cell_attr *attrs;
+	struct cell_attr *attrs =
+		arena_alloc(ar, (size_t)(line->n + 1) * strlen("█") * sizeof(*attrs));
+	bool has_begun = false;
 	SCOPED_STRBUF(text);
 
-	sparkline_put(&text, line, y);
-	attrs = arena_alloc(ar, (text.len + 1) * sizeof(*attrs));
-	for (size_t i = 0; i < text.len; i++) {
-		if (text.s[i] == '_')
-			attrs[i] = (struct cell_attr){ CELL_DIM, SHAPE_BASELINE };
-		else if (strchr(".unknown", text.s[i]))
-			attrs[i].style = CELL_DIM;
+	for (int i = 0; i < line->n; i++) {
+		int64_t value = line->values[i];
+
+		has_begun |= value >= 0;
+		if (y == 0 && value == 0) {
+			attrs[text.len] = (struct cell_attr){ CELL_DIM, SHAPE_BASELINE };
+			strbuf_putc(&text, '_');
+		} else if (y == 0 && value < 0 && has_begun) {
+			attrs[text.len].style = CELL_DIM;
+			strbuf_putc(&text, '.');
+		} else {
+			int level = level_of(line, value) - y * LEVELS;
+
+			strbuf_put(&text, level_sign(level, y == 0, line->is_ascii));
+		}
 	}
 	return (struct cell){ .text = arena_strdup(ar, text.s),
 		.style = style,

@@ -7,9 +7,9 @@
 #include <cmocka.h>
 
 #include "base/err.h"
-#include "core/moves/progress.h"
 #include "core/problems/problems.h"
 #include "core/timeline/store.h"
+#include "src/view/overview/panes.h"
 #include "tests/lib/fixture.h"
 #include "tests/lib/unit.h"
 #include "view/overview/overview_views.h"
@@ -92,26 +92,20 @@ static void assert_shows(const struct screen *sc, const char *part)
 		fail_msg("\"%s\" is not in:\n%s", part, sc->text.s);
 }
 
-static void the_wall_fits_every_height_and_events_move_nothing(void **state)
+static void open_pane(struct screen *sc, const struct view_type *type)
+{
+	view_free(&sc->view);
+	sc->view = view_new(type, sc->fx->world, NULL);
+}
+
+static void the_events_fill_every_height(void **state)
 {
 	struct screen *sc = *state;
-	size_t broker_rows[100];
 
-	for (int height = 17; height < 100; height++) {
-		const struct table *tb = show(sc, 160, height, 0);
-
-		broker_rows[height] =
-			tb->find(tb, "broker:1") < tb->n_rows ? tb->find(tb, "broker:1") : 0;
-	}
 	for (int i = 0; i < 100; i++)
 		add_event(sc, 0, TIMELINE_CONTROLLER_CHANGED, 1);
-	for (int height = 17; height < 100; height++) {
-		const struct table *tb = show(sc, 160, height, 0);
-
-		assert_int_equal(tb->n_rows, height);
-		if (broker_rows[height] > 0)
-			assert_int_equal(tb->find(tb, "broker:1"), broker_rows[height]);
-	}
+	for (int height = 17; height < 100; height++)
+		assert_int_equal(show(sc, 160, height, 0)->n_rows, height);
 }
 
 static void a_broker_that_is_down_is_shown_if_not_all_fit(void **state)
@@ -121,9 +115,10 @@ static void a_broker_that_is_down_is_shown_if_not_all_fit(void **state)
 
 	fixture_children(sc->fx, "/brokers/topics", (const char *const[]){ "t", NULL });
 	fixture_znode(sc->fx, "/brokers/topics/t", "{\"version\":1,\"partitions\":{\"0\":[77]}}");
-	tb = show(sc, 120, 34, 0);
-	assert_true(tb->find(tb, "broker:77") < tb->n_rows);
-	assert_shows(sc, "and 28 more brokers");
+	open_pane(sc, &broker_pane);
+	tb = show(sc, 60, 4, 0);
+	assert_int_equal(tb->find(tb, "broker:77"), 0);
+	assert_string_equal(tb->sort_text, "31 in all, worst first, controller 1");
 }
 
 static void a_small_outage_does_not_hide_a_larger_one(void **state)
@@ -241,7 +236,9 @@ static void an_outage_between_gaps_gets_no_exact_times(void **state)
 	show(sc, 120, 34, 30);
 	assert_shows(sc, "12 partitions were offline before ");
 	assert_shows(sc, "was 12 until ≤");
-	assert_shows(sc, "###. unknown ..___");
+	open_pane(sc, &partition_pane);
+	show(sc, 49, 4, 30);
+	assert_shows(sc, "##.......___");
 }
 
 static void a_broker_that_flaps_is_counted(void **state)
@@ -296,32 +293,10 @@ static void an_old_event_lists_its_partitions_until_it_is_dropped(void **state)
 	assert_false(event_row_list.load(&it));
 }
 
-static void a_run_gets_a_bar_and_moves_no_broker(void **state)
-{
-	struct screen *sc = *state;
-	struct run_part parts[4] = { 0 };
-	struct run run = { .parts = parts, .n_parts = 4, .by_state[PART_DONE] = 1 };
-	struct run_entry entry = { "drain-8", .run = &run, .held = HELD_BY_OTHER };
-	const struct table *tb = show(sc, 160, 44, 0);
-	struct moves *moves = moves_new();
-	size_t row = tb->find(tb, "broker:1");
-
-	for (size_t i = 0; i < run.n_parts; i++)
-		parts[i] = (struct run_part){ .target.topic = "t",
-			.state = i ? PART_WAITING : PART_DONE };
-	sc->fx->world->moves = moves;
-	sc->fx->world->runs = &(struct run_list){ &entry, .n = 1 };
-	show(sc, 160, 44, 0);
-	assert_shows(sc, "running    [#####---------------]  25%  1 of 4 done");
-	assert_int_equal(tb->find(tb, "broker:1"), row);
-	moves_free(&moves);
-}
-
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_setup_teardown(
-			the_wall_fits_every_height_and_events_move_nothing, begin, end),
+		cmocka_unit_test_setup_teardown(the_events_fill_every_height, begin, end),
 		cmocka_unit_test_setup_teardown(
 			a_broker_that_is_down_is_shown_if_not_all_fit, begin, end),
 		cmocka_unit_test_setup_teardown(
@@ -345,7 +320,6 @@ UNIT_MAIN()
 			an_earlier_start_does_not_hide_that_a_broker_was_down, begin, end),
 		cmocka_unit_test_setup_teardown(
 			an_old_event_lists_its_partitions_until_it_is_dropped, begin, end),
-		cmocka_unit_test_setup_teardown(a_run_gets_a_bar_and_moves_no_broker, begin, end),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

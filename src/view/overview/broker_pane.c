@@ -1,0 +1,314 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The overview's brokers with their fullest disks. Lines about the controller and the log dirs
+ * follow them. For such a line, it->of is its struct overview_line.
+ */
+#include "core/change/address_map.h"
+#include "line_list.h"
+#include "panes.h"
+#include "recent.h"
+#include "view/list/rate_fields.h"
+#include "view/overview/overview_views.h"
+#include "view/text/broker_facts.h"
+#include "view/text/disk_text.h"
+
+enum { LEAST_BROKERS = 3, LABEL_COLUMNS = 10, COUNT_COLUMNS = 5, QUIET_MS = 10000 };
+/* After the bar: " 100 %!", and ", 10h30m left". */
+enum { PERCENT_COLUMNS = 7, LEFT_COLUMNS = 13, PROBLEM_COLUMNS = 22 };
+/* From this use on, a disk is yellow. In thousandths, like DISK_FULL. */
+enum { DISK_HIGH = 800 };
+
+struct broker_state {
+	struct overview_rows rows; /* below the brokers */
+	size_t n_brokers;
+	int64_t most_bytes; /* not 0: no disk's size is known, so the bars compare the brokers */
+	bool has_filling;
+	wall_ms made;
+};
+
+/* In thousandths; -1 is unknown. */
+static int fullest_disk(const struct disks *ds)
+{
+	int most = -1;
+
+	for (size_t i = 0; ds && i < ds->n_dirs; i++)
+		if (disk_dir_used(&ds->dirs[i]) > most)
+			most = disk_dir_used(&ds->dirs[i]);
+	return most;
+}
+
+/* -1: no log dir will be full within a day. */
+static dur_ms until_full(const struct broker *br, wall_ms now)
+{
+	dur_ms least = -1;
+
+	for (size_t i = 0; br->disks && i < br->disks->n_dirs; i++)
+		if (dir_is_filling(br, &br->disks->dirs[i]))
+			least = dur_sooner(least, dir_until_full(br, &br->disks->dirs[i], now));
+	return least;
+}
+
+/* NULL: the broker answers, and its log dirs work. */
+static const char *problem_of(const struct item *it)
+{
+	const struct disks *ds = broker_current_disks(it->cl, it->br);
+
+	if (cluster_broker_is_silent(it->cl, it->br)) {
+		if (it->br->link.map == LINK_MAP_WRONG)
+			return "wrongly mapped";
+		return map_lacks(it->cl, it->br) ? "not in the address map" : "doesn't answer";
+	}
+	if (ds && disks_offline(ds) > 0)
+		return item_printf(
+			it, "%s offline", str_counted(it->ar, disks_offline(ds), "log dir"));
+	return NULL;
+}
+
+static int bar_columns(const struct view *view)
+{
+	const struct broker_state *pane = view->state;
+	int columns = view->page.width / 4;
+
+	if (pane->has_filling)
+		columns -= LEFT_COLUMNS / 2;
+	return clamped(columns, 8, 80);
+}
+
+static struct cell disk_meter(const struct item *it, int used)
+{
+	dur_ms left = until_full(it->br, it->now);
+	enum cell_style style = CELL_GOOD;
+
+	if (used >= DISK_FULL)
+		style = CELL_WRONG;
+	else if (used >= DISK_HIGH || left >= 0)
+		style = CELL_DEGRADED;
+	struct cell cell = cell_meter(it->ar, style, used, 1000, bar_columns(it->view) - 2);
+
+	cell_printf(&cell, it->ar, CELL_NORMAL, " %3d %%", used / 10);
+	if (used >= DISK_FULL)
+		cell_printf(&cell, it->ar, style, "!");
+	if (left >= 0)
+		cell_printf(&cell, it->ar, style, "  %s left", rate_time_text(left, it->ar));
+	return cell;
+}
+
+static struct value get_disk(const struct item *it)
+{
+	const struct broker_state *pane = it->view->state;
+
+	if (!it->br)
+		return value_text("");
+	const struct disks *ds = broker_current_disks(it->cl, it->br);
+	const char *problem = problem_of(it);
+
+	if (problem)
+		return value_ranked(0, CELL_WRONG, problem);
+	if (fullest_disk(ds) >= 0)
+		return value_cell(it, 0, disk_meter(it, fullest_disk(ds)));
+	if (!ds || pane->most_bytes == 0)
+		return value_unknown();
+	return value_cell(it, 0,
+		cell_bar(it->ar, CELL_CHART, disks_size(ds), pane->most_bytes,
+			bar_columns(it->view)));
+}
+
+static bool has_brokers(const struct view *view)
+{
+	return brokers_are_queried(view->cl);
+}
+
+static bool has_rates(const struct view *view)
+{
+	return view_has_rates(view) && view_has_disks(view);
+}
+
+/* The column of the list of brokers that has the same name. it->arg is this column's index. */
+static struct value get_listed(const struct item *it)
+{
+	if (!it->br)
+		return value_unknown();
+	return pane_borrow(&broker_list, broker_pane.fields[it->arg].name, it);
+}
+
+enum { ID, STATE, SINCE, ADDRESS, RACK, LEADERS, REPLICAS, UNDER, INFLOW, SIZE, DISK };
+
+static const struct field fields[] = {
+	{ get_listed, "ID", "broker", FIELD_APART | FIELD_SEARCH, ID, .min = 2, .fit = 11 },
+	{ get_listed, "STATE", "state", FIELD_SEARCH, STATE, .min = 5 },
+	{ get_listed, "SINCE", "since", 0, SINCE, .min = 11, .need = 6 },
+	{ get_listed, "ADDRESS", "address", FIELD_NAME | FIELD_SEARCH, ADDRESS, .min = 7, .fit = 22,
+		.max = 60, .need = 7 },
+	{ get_listed, "RACK", "rack", FIELD_IF_ANY | FIELD_NEEDS_DATA | FIELD_SEARCH, RACK,
+		.min = 4, .fit = 16, .need = 5 },
+	{ get_listed, "LEADERS", "leaders", FIELD_RIGHT, LEADERS, .min = 7 },
+	{ get_listed, "REPLICAS", "replicas", FIELD_RIGHT, REPLICAS, .min = 8, .need = 4 },
+	{ get_listed, "UNDER", "under_replicated_followers", FIELD_RIGHT, UNDER, .min = 5, .fit = 9,
+		.need = 2 },
+	{ get_listed, "IN/S", "bytes_in_per_s", FIELD_RIGHT | FIELD_NEEDS_DATA, INFLOW, .min = 8,
+		.need = 1, .has_data = has_rates },
+	{ get_listed, "SIZE", "bytes", FIELD_RIGHT | FIELD_NEEDS_DATA, SIZE, .min = 8, .need = 3,
+		.has_data = view_has_disks },
+	{ get_disk, "FULLEST DISK", "disk", FIELD_NEEDS_DATA, .has_data = has_brokers },
+	{ 0 },
+};
+
+static void put_lines(struct view *view)
+{
+	struct overview_sums none = { 0 };
+	struct overview_look look = overview_look_of(view, &none);
+	struct overview_line lines[OVERVIEW_LINES_MAX];
+	int columns = view->page.width - PANE_MARGIN - LABEL_COLUMNS - COUNT_COLUMNS - 3;
+
+	look.width = OVERVIEW_WIDE; /* the texts are wrapped */
+	size_t n = overview_lines(&look, LINES_OF_BROKERS, lines);
+	const char *present = lines[0].text;
+
+	recent_describe(view, lines, n);
+	/* The first line counts the brokers, as the table does. */
+	bool is_repeated = view->cl->n_brokers > 0 && lines[0].text == present;
+
+	if (view->cl->n_brokers > 0)
+		line_put_gap(view);
+	for (size_t i = is_repeated; i < n; i++)
+		line_put_wrapped(view, lines[i], (size_t)clamped(columns, 2, INT16_MAX));
+}
+
+static size_t count(struct view *view)
+{
+	struct overview_dirs dirs = overview_dirs(view->cl);
+	struct broker_state *pane = view->state;
+
+	pane->made = view->now;
+	pane->n_brokers = view->cl->n_brokers;
+	pane->has_filling = dirs.filling != NULL;
+	pane->most_bytes = 0;
+	for (size_t i = 0; !dirs.fullest && i < pane->n_brokers; i++) {
+		const struct disks *ds = view->cl->brokers[i]->disks;
+
+		if (ds && disks_size(ds) > pane->most_bytes)
+			pane->most_bytes = disks_size(ds);
+	}
+	pane->rows.n = 0;
+	put_lines(view);
+	return pane->n_brokers + pane->rows.n;
+}
+
+static bool load(struct item *it)
+{
+	const struct broker_state *pane = it->view->state;
+
+	it->br = NULL;
+	it->of = NULL;
+	if (it->at >= pane->n_brokers)
+		it->of = &pane->rows.v[it->at - pane->n_brokers];
+	else if (it->at < it->cl->n_brokers)
+		it->br = it->cl->brokers[it->at];
+	return it->br || it->of;
+}
+
+static const char *key_of(const struct item *it, int32_t *partition)
+{
+	return it->br ? item_printf(it, "broker:%d", it->br->id) : line_key(it, partition);
+}
+
+static bool all_fit(const struct view *view)
+{
+	return (int)view->cl->n_brokers < view->height;
+}
+
+/* If all brokers fit, only those that have failed leave their places. */
+static struct value order(const struct item *it)
+{
+	enum { FAILED = -200, OUT_OF_SYNC, FILLING, RESTARTED, LINE = 1 };
+
+	if (!it->br)
+		return value_of(VALUE_NUMBER, LINE);
+	struct since since = broker_since(it->cl, it->br);
+	int used = fullest_disk(it->br->disks);
+	int rank = -used / 10;
+
+	if (cluster_broker_alive(it->cl, it->br->id) == KNOW_ABSENT || problem_of(it))
+		rank = FAILED;
+	else if (all_fit(it->view))
+		rank = 0;
+	else if (it->br->under_followers > 0)
+		rank = OUT_OF_SYNC;
+	else if (used >= DISK_FULL || until_full(it->br, it->now) >= 0)
+		rank = FILLING;
+	else if (since.exact && it->now.ms - since.at.ms < RECENT_MS)
+		rank = RESTARTED;
+	return value_of(VALUE_NUMBER, rank);
+}
+
+static void style(const struct item *it, struct row *row)
+{
+	const struct overview_line *line = it->of;
+
+	if (line) {
+		*row = (struct row){ .mark = row->mark, .is_wide = true };
+		cell_printf(row->cells, it->ar, CELL_NORMAL, "%-*s", LABEL_COLUMNS, line->label);
+		cell_printf(
+			row->cells, it->ar, line->count_style, " %*s", COUNT_COLUMNS, line->count);
+		cell_printf(row->cells, it->ar,
+			line->text_style == CELL_WRONG ? CELL_NORMAL : CELL_DIM, "  %s",
+			line->text);
+	} else if (it->br->under_followers > 0) {
+		row->cells[UNDER].style = CELL_DEGRADED;
+	}
+	if (cluster_is_stale(it->cl))
+		row_set_old(row);
+}
+
+static void describe(struct view *view)
+{
+	const struct broker_state *pane = view->state;
+	struct column *disk = view_column_at(view, DISK);
+	const struct cluster *cl = view->cl;
+	int columns = bar_columns(view) + PERCENT_COLUMNS + pane->has_filling * LEFT_COLUMNS;
+	const char *controller = "";
+
+	disk->min = disk->max = (uint16_t)clamped(columns, PROBLEM_COLUMNS, INT16_MAX);
+	disk->title = pane->most_bytes > 0 ? "RELATIVE SIZE" : "FULLEST DISK";
+	view_title(view, "Brokers");
+	if (cl->controller_fact.know == KNOW_PRESENT)
+		controller =
+			arena_printf(view->page.text, ", controller %d", cl->controller.broker);
+	pane_note(view, "%s in all%s%s",
+		UNITS_COUNT_SO_FAR((int64_t)cl->n_brokers, cluster_brokers_are_known(cl)),
+		all_fit(view) ? "" : ", worst first", controller);
+	view_empty(view, "no broker matches /%s/", view->qu.text);
+}
+
+static bool is_outdated(struct view *view, const struct changes *ch)
+{
+	const struct broker_state *pane = view->state;
+
+	return view->now.ms / QUIET_MS != pane->made.ms / QUIET_MS;
+}
+
+static struct pane_lines lines(const struct view *view)
+{
+	const struct broker_state *pane = view->state;
+
+	return (struct pane_lines){ .least = 1 + LEAST_BROKERS,
+		.most = 1 + (int)(pane->n_brokers + pane->rows.n) };
+}
+
+const struct view_type broker_pane = {
+	.tab = "overview",
+	.where = IN_OVERVIEW,
+	.state_size = sizeof(struct broker_state),
+	.close = line_close,
+	.rebuild_on = VIEW_ANY_CHANGE & ~VIEW_TICK,
+	.is_outdated = is_outdated,
+	.describe = describe,
+	.enter = line_enter,
+	.lines = lines,
+	.fields = fields,
+	.count = count,
+	.load = load,
+	.key = key_of,
+	.order = order,
+	.style = style,
+};

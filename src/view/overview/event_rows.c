@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writes the overview's last events. A row's key is "event:ID". */
+#include "event_rows.h"
+
+#include "base/utf8.h"
+#include "line_list.h"
+#include "panes.h"
+#include "recent.h"
+#include "view/events/event_views.h"
+#include "view/overview/overview_views.h"
+
+enum { MARGIN = 2, TIME_COLUMNS = 11, CLOCK_COLUMNS = 8 };
+enum { USUAL_KIND_COLUMNS = 13, WIDE_KIND_COLUMNS = 20 };
+/* The pane's filter searches so many events. */
+enum { EVENTS_MAX = 100 };
+enum { MINUTE_MS = 60000 };
+
+struct event_state {
+	struct overview_rows rows;
+	wall_ms made;
+};
+
+static int kind_columns(const struct view *view)
+{
+	if (line_list_is_text(view))
+		return EVENT_KIND_COLUMNS;
+	return view->page.width >= OVERVIEW_WIDE ? WIDE_KIND_COLUMNS : USUAL_KIND_COLUMNS;
+}
+
+static void put_event(struct view *view, const struct timeline_event *ev)
+{
+	struct arena *ar = view->kept;
+	const char *time = event_time_text(ev, view->now, ar), *text = event_text(ev, ar);
+	bool is_aligned = line_list_is_text(view) || view->page.width >= OVERVIEW_WIDE;
+	int used = (int)utf8_columns(time) + (view->is_ascii && str_starts(time, "≤")); /* "<=" */
+	int columns = is_aligned || used > CLOCK_COLUMNS ? TIME_COLUMNS : CLOCK_COLUMNS;
+	struct cell sign = event_sign(ev), row = { 0 };
+
+	cell_printf(&row, ar, CELL_DIM, "%s%*s ", time, clamped(columns - used, 0, columns), "");
+	cell_printf(&row, ar, sign.style, "%1s %-*s ", sign.text, kind_columns(view),
+		timeline_kind_name(ev->kind));
+	if (!line_list_is_text(view))
+		text = line_clauses(ar, text,
+			view->page.width - MARGIN - (int)utf8_columns(row.text) - view->is_ascii);
+	cell_append(&row, ar, cell_of(sign.style == CELL_DIM ? CELL_DIM : CELL_NORMAL, text));
+
+	const char *key = arena_printf(ar, "event:%llu", (unsigned long long)ev->id);
+	struct overview_line *line = line_put_wide(view, key, row);
+
+	line->is_live = true;
+	line->is_reconstructed = ev->is_reconstructed && ev->kind != TIMELINE_GAP;
+}
+
+/* The newest of the worst events of the last hour. NULL: none was a problem. */
+static const struct timeline_event *recent_problem(const struct view *view)
+{
+	const struct timeline *tl = view->world->timeline;
+	const struct timeline_event *worst = NULL;
+
+	for (size_t i = timeline_count(tl); i-- > 0;) {
+		const struct timeline_event *ev = timeline_at(tl, i);
+
+		if (view->now.ms - ev->at.ms > RECENT_MS)
+			break;
+		if (!timeline_is_future(ev->at, view->now) &&
+			timeline_severity(ev) > (worst ? timeline_severity(worst) : SEVERITY_INFO))
+			worst = ev;
+	}
+	return worst;
+}
+
+static bool has_only_gaps(const struct timeline *tl)
+{
+	for (size_t i = 0; tl && i < timeline_count(tl); i++)
+		if (timeline_at(tl, i)->kind != TIMELINE_GAP)
+			return false;
+	return true;
+}
+
+/* A recent problem keeps the last row, so that its recovery doesn't push it out. */
+void event_rows_put(struct view *view, int room)
+{
+	const struct timeline *tl = view->world->timeline;
+
+	if (has_only_gaps(tl))
+		return;
+	const struct timeline_event *problem = recent_problem(view);
+
+	for (size_t i = timeline_count(tl); i > 0 && room > 0; room--) {
+		const struct timeline_event *ev = timeline_at(tl, --i);
+
+		if (ev == problem)
+			problem = NULL;
+		put_event(view, room == 1 && problem ? problem : ev);
+	}
+}
+
+/* ---- the pane ---- */
+
+static bool is_outdated(struct view *view, const struct changes *ch)
+{
+	const struct event_state *pane = view->state;
+
+	return view->now.ms / MINUTE_MS != pane->made.ms / MINUTE_MS;
+}
+
+static size_t count(struct view *view)
+{
+	struct event_state *pane = view->state;
+
+	pane->made = view->now;
+	pane->rows.n = 0;
+	event_rows_put(view, *view->qu.text ? EVENTS_MAX : view->height);
+	return pane->rows.n;
+}
+
+static void describe(struct view *view)
+{
+	const struct timeline *tl = view->world->timeline;
+	size_t n = tl ? timeline_count(tl) : 0;
+
+	view_title(view, "Events");
+	if (tl && timeline_warning(tl)) {
+		view_title(view, ": %s", timeline_warning(tl));
+		view_title_style(view, CELL_WRONG);
+	}
+	line_describe(view);
+	if (n == 0)
+		view_empty(view, "No event yet.");
+	else if (has_only_gaps(tl))
+		view_empty(view, "No event since %s.",
+			event_time_text(timeline_at(tl, n - 1), view->now, view->page.text));
+}
+
+static struct pane_lines lines(const struct view *view)
+{
+	const struct timeline *tl = view->world->timeline;
+	int n = has_only_gaps(tl) ? 1 : (int)timeline_count(tl);
+
+	/* The charts need spare lines more. A wide terminal is usually tall too. */
+	return (struct pane_lines){ .least = 1, .most = clamped(n, 1, view->page.width / 20) };
+}
+
+const struct view_type event_pane = {
+	LINE_LIST,
+	.is_dense = true,
+	.state_size = sizeof(struct event_state),
+	.close = line_close,
+	.rebuild_on = VIEW_EVENTS | VIEW_WIDTH,
+	.is_outdated = is_outdated,
+	.describe = describe,
+	.lines = lines,
+	.count = count,
+};
