@@ -91,6 +91,7 @@ static const struct shown_key {
 	{ ACTION_CLEAR_LEFTOVER, .label = "clear leftover" },
 	{ ACTION_SKIP_RECORD, "skip", .where = IN_PEEK },
 	{ ACTION_RESCUE, .label = "rescue" },
+	{ ACTION_DISMISS_DUTY, .label = "dismiss" },
 	{ ACTION_ALL_SETTINGS, .label = "all brokers" },
 	{ ACTION_MOVE_CONTROLLER, .label = "move controller" },
 	{ ACTION_TOGGLE_ITEM, .label = "select" },

@@ -136,6 +136,7 @@ bool gate_journal(struct gate *g, enum record_phase phase, int32_t broker, struc
 		.at = fa.now,
 		.phase = phase,
 		.is_format_2 = !cm->ops->has_format_1,
+		.is_undo = cm->is_undo,
 		.who = *g->opt.who,
 		.cluster_id = fa.cl->cluster_id,
 		.zookeeper = g->opt.zookeeper,

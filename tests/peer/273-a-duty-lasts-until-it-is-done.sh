@@ -22,6 +22,8 @@ is 'a retention under an hour is' "$(duties .text)" \
 is '... and the exit status stays' "$(answer_of '.items[].status' status)" '0 "ok"'
 do_duty --operate --execute --expect-count 1
 is '... until its command restores the value' "$(duties)" '[]'
+alone configs --operate --execute --expect-count 1 --undo "$(tail -n 1 "$journal" | jq -r .id)" >/dev/null 2>&1
+is 'an undo leaves no duty' "$? $(duties)" '0 []'
 configure t1 --add-config retention.ms=50m
 console_start --bootstrap-server "$address" --operate --view overview
 ok 'the overview lists a duty' wait_text 'To do: retention.ms of t1 is still lowered'
@@ -53,7 +55,10 @@ is 'a reset by another tool ends the duty' "$(duties)" '[]'
 state grown commit=320
 is '... also when the group reads on' "$(duties)" '[]'
 after_rescue no-group
+sed -i 's/"at":"20../"at":"2020/' "$journal"
 is 'a deleted group has no duty' "$(duties)" '[]'
+state grown commit=320
+is '... nor has a new group with its name' "$(duties)" '[]'
 after_rescue back-1
 is "the old broker's return doesn't end it" "$(duties)" '["reset-needed"]'
 is 'a dismissal needs a known kind' "$(answer_of . status --dismiss-duty reset)" '3 '

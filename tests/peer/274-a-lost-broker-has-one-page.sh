@@ -51,6 +51,16 @@ ok 'a run returns to the page too' wait_text -E 'done +Restore replication facto
 is '... and gives each partition its old factor' \
     "$(answer_of '[.items[].replicas | length]' describe --topic 'pairs|solo')" '0 [2,2,2,1]'
 
+state grown
+is_next 'Replace its replicas +4 partitions'
+keys Enter
+wait_text '4 partitions change'
+keys Enter
+confirm_run
+ok 'a broker that dies again gets its remaining steps' is_next 'Forget broker 1'
+keys Enter 3
+ok '... and the last one removes it from the console' wait_text '3 brokers: 3 up, 0 down'
+
 incident offsets-offline
 open_page
 ok 'the offsets come first, because they show the readers' is_next 'Rescue the internal topics'

@@ -27,6 +27,16 @@ enum topic_effect {
 	EFFECT_ADDS_PARTITIONS
 };
 
+/* What a command's records mean for the duties (core/duties/ledger.h). */
+enum aftermath {
+	AFTERMATH_NONE,
+	AFTERMATH_REPLICAS, /* it may leave a partition with one replica */
+	AFTERMATH_CUT,      /* it may cut a log below a commit */
+	AFTERMATH_COMMITS,  /* it may repair that */
+	AFTERMATH_SETTINGS,
+	AFTERMATH_CLEANING /* a cancel leaves retention off, which only the run knows */
+};
+
 /* What a command's needs are for. */
 enum command_phase {
 	PHASE_SELECT, /* the items; their selection waits for one round with these needs */
@@ -92,6 +102,7 @@ struct command_ops {
 	const char *name; /* in the journal: "delete-topics" */
 	enum danger danger;
 	enum topic_effect effect;
+	enum aftermath aftermath;
 	enum request_api api;
 	bool to_zookeeper; /* else a request goes to its items' broker, or to the controller */
 	/* Items in a request; 0: policy.group_topics. Only a reset of offsets splits a topic. */

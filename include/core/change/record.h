@@ -78,6 +78,7 @@ struct record {
 	wall_ms at;
 	enum record_phase phase;
 	bool is_format_2;      /* the first release skips it; more records may continue its items and findings */
+	bool is_undo;          /* only written if set */
 	struct record_who who;
 	const char *cluster_id;      /* NULL unknown */
 	const char *zookeeper;       /* servers and chroot as given; NULL: none */

@@ -70,7 +70,7 @@ void aftermath_put(struct record_item *out, const struct record *re, const struc
 {
 	const struct command_ops *ops = record_ops(re);
 
-	if (ops == &command_alter_configs) {
+	if (ops->aftermath == AFTERMATH_SETTINGS) {
 		const struct described_topic *dt = described_find(cl, it->topic);
 		const struct reported_config *config =
 			dt ? described_config(dt, it->setting) : NULL;
@@ -85,6 +85,6 @@ void aftermath_put(struct record_item *out, const struct record *re, const struc
 		return;
 	put_log(out, it->rescue, cl, ar);
 	/* The election directly follows a round, so it has the latest commits. */
-	if (ops == &command_elect_unclean)
+	if (ops->aftermath == AFTERMATH_CUT)
 		out->commits = commits_beyond(it, cl->traffic, ar);
 }

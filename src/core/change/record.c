@@ -333,6 +333,8 @@ json_t *record_json(const struct record *re)
 	json_put(obj, "user", put_members(json_object(), &re->who, user_members));
 	json_put(obj, "items", items);
 	json_put(obj, "findings", findings);
+	if (re->is_undo)
+		json_put(obj, "undo", json_true());
 	return put_members(obj, re, top_members);
 }
 
@@ -523,6 +525,7 @@ bool record_read(const char *line, size_t n, struct record **out, struct err *er
 		ok = err_set(err, ERR_UNSUPPORTED, "written by a later version of kafops (v %lld)",
 			(long long)version);
 	re->is_format_2 = version >= 2;
+	re->is_undo = json_is_true(json_object_get(obj, "undo"));
 	ok = ok && read_id(obj, &re->id, err) && read_time(obj, &re->at, err) &&
 		read_phase(obj, &re->phase, err) && read_members(obj, re, top_members, err) &&
 		read_parts(obj, re, err);

@@ -15,7 +15,7 @@
 #include "core/cluster/outcome.h"
 #include "core/configs/retention.h"
 
-enum { SHORT_RETENTION_MS = 3600000 };
+enum { SHORT_RETENTION_MS = 3600000, COMMAND_NAME_MAX = 32 };
 
 static const struct {
 	const char *name;
@@ -142,7 +142,7 @@ static struct debt debt_of(
 		.partition = it->partition,
 		.broker = it->broker,
 		.name = kind == DUTY_RESET ? it->consumer_group : it->setting,
-		.identity.czxid = it->identity.czxid,
+		.identity = it->identity,
 		.id = re->id,
 		.at = re->at,
 		.down = it->down };
@@ -236,7 +236,6 @@ static void take_setting(
 	struct ledger *ledger, const struct record *re, const struct record_item *it)
 {
 	struct debt debt = debt_of(DUTY_SETTING, re, it), *earlier = find_open(ledger, &debt);
-	bool is_undo = re->effect && str_starts(re->effect, "restore ");
 
 	debt.override = it->before;
 	debt.wanted = retention_limit(it->before ? it->before : it->default_value, 1);
@@ -246,7 +245,7 @@ static void take_setting(
 		debt.wanted = SHORT_RETENTION_MS;
 	bool is_still_lowered = earlier && debt.wanted < earlier->wanted;
 
-	if (re->phase == RECORD_INTENT && !is_undo && !is_still_lowered && is_lowering(&debt))
+	if (re->phase == RECORD_INTENT && !re->is_undo && !is_still_lowered && is_lowering(&debt))
 		put(ledger, debt);
 	if (!earlier || it->outcome != OUTCOME_DONE)
 		return;
@@ -343,18 +342,27 @@ struct record debts_note(const struct debt *v, size_t n, enum duty_state state, 
 bool ledger_wants(const struct ledger *ledger, const char *line)
 {
 	const char *command = strstr(line, "\"command\":\"");
+	char name[COMMAND_NAME_MAX];
 
 	if (!command)
 		return false;
 	command += strlen("\"command\":\"");
-	if (str_starts(command, command_alter_configs.name))
+	if (!str_copyn(name, sizeof(name), command, strcspn(command, "\"")))
+		return false;
+	const struct command_ops *ops = command_ops_find(name);
+
+	switch (ops ? ops->aftermath : AFTERMATH_NONE) {
+	case AFTERMATH_NONE:
+		return false;
+	case AFTERMATH_SETTINGS:
 		return strstr(command, "min.insync.replicas") || strstr(command, "retention.ms");
-	if (str_starts(command, command_move_log_dirs.name))
+	case AFTERMATH_CLEANING:
 		return strstr(command, "\"duty\":") != NULL;
-	if (str_starts(command, command_reset_offsets.name))
+	case AFTERMATH_COMMITS:
 		return ledger->n_open_resets > 0;
-	return str_starts(command, command_rescue.name) ||
-		str_starts(command, command_elect_unclean.name);
+	default:
+		return true;
+	}
 }
 
 void ledger_take(struct ledger *ledger, const struct record *re)
@@ -366,13 +374,13 @@ void ledger_take(struct ledger *ledger, const struct record *re)
 
 		if (duty_kind_of(re->duty) < DUTY_KINDS)
 			take_note(ledger, re, it);
-		else if (ops == &command_rescue)
+		else if (ops->aftermath == AFTERMATH_REPLICAS)
 			take_rescue(ledger, re, it);
-		else if (ops == &command_elect_unclean)
+		else if (ops->aftermath == AFTERMATH_CUT)
 			take_election(ledger, re, it);
-		else if (ops == &command_reset_offsets)
+		else if (ops->aftermath == AFTERMATH_COMMITS)
 			take_reset(ledger, re, it);
-		else if (ops == &command_alter_configs)
+		else if (ops->aftermath == AFTERMATH_SETTINGS)
 			take_setting(ledger, re, it);
 	}
 	if (re->phase == RECORD_OUTCOME && ledger->debts)

@@ -351,6 +351,7 @@ static const char *unconfirmed(
 const struct command_ops command_alter_configs = {
 	.name = "alter-configs",
 	.danger = DANGER_REVERSIBLE,
+	.aftermath = AFTERMATH_SETTINGS,
 	.effect = EFFECT_EDITS_CONFIG,
 	.api = REQUEST_ALTER_CONFIGS,
 	.group = 200,

@@ -208,6 +208,7 @@ static void needs(const struct command *cm, const struct command_facts *fa,
 const struct command_ops command_rescue = {
 	.name = "rescue",
 	.danger = DANGER_DESTROYS,
+	.aftermath = AFTERMATH_REPLICAS,
 	.api = REQUEST_STEPS,
 	.group = SIZE_MAX,
 	.is_resumable = true,
@@ -300,6 +301,7 @@ static struct command_words election_words(
 const struct command_ops command_elect_unclean = {
 	.name = "elect-unclean",
 	.danger = DANGER_DESTROYS,
+	.aftermath = AFTERMATH_CUT,
 	.api = REQUEST_ELECT_UNCLEAN,
 	.group = 500,
 	.item_ms = 20,

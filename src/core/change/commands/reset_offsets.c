@@ -375,6 +375,7 @@ static const char *unconfirmed(
 const struct command_ops command_reset_offsets = {
 	.name = "reset-offsets",
 	.danger = DANGER_DISRUPTIVE,
+	.aftermath = AFTERMATH_COMMITS,
 	.api = REQUEST_COMMIT_OFFSETS,
 	.group = 1000, /* a request is one record batch, of at most 1 MiB by default */
 	.inverse = &command_reset_offsets,
