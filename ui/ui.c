@@ -39,6 +39,7 @@ struct ui {
 	dur_ms credit;        /* for frames, left at that moment */
 	mono_ms line_free;    /* when a slow line will have carried the frames that no key has caused */
 	bool is_keyed;        /* a key was read since the last frame */
+	bool was_keyed;       /* the last frame answered a key */
 	int64_t tick;         /* of the clock that was painted */
 };
 
@@ -69,7 +70,7 @@ static bool ui_input(void *ctx)
 			frame_arrange(&ui->co);
 		console_key(&ui->co, &ev);
 		ui->co.pace.keyed_at = session_mono(ui->co.ss);
-		ui->is_keyed = true;
+		ui->is_keyed = ui->loop.has_key = true;
 	}
 	ui->loop.input_fd = term_fd();
 	return !ui->co.quit && !term_is_lost();
@@ -126,14 +127,16 @@ static dur_ms ui_credit(const struct ui *ui, mono_ms real)
 	return !ui->painted.ms || grown > most ? most : grown;
 }
 
-/* The time until a frame may be painted; 0 or less: now. A key waits for no credit. */
+/* The time until a frame may be painted; 0 or less: now. A key waits only after the frame of another key. */
 static dur_ms ui_frame_wait(void *ctx)
 {
 	const struct ui *ui = ctx;
 	mono_ms real = term_now();
 	dur_ms gap = ui->painted.ms ? UI_GAP_MS - mono_since(real, ui->painted) : 0;
-	dur_ms due = ui->is_keyed ? 0 : UI_FRAME_MS - ui_credit(ui, real);
+	dur_ms due = UI_FRAME_MS - ui_credit(ui, real);
 
+	if (ui->is_keyed)
+		return ui->was_keyed ? gap : 0;
 	return gap > due ? gap : due;
 }
 
@@ -179,6 +182,7 @@ static dur_ms ui_turn(struct ui *ui, const struct changes *ch)
 	ui->tick = tick;
 	ui->credit = ui_credit(ui, real) > UI_FRAME_MS ? ui_credit(ui, real) - UI_FRAME_MS : 0;
 	ui->painted = real;
+	ui->was_keyed = ui->is_keyed;
 	ui->is_keyed = false;
 	return ui->co.is_busy ? 0 : wait;
 }

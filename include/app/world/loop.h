@@ -20,7 +20,9 @@ struct loop {
 
 	int signal; /* that asks for the end; 0: none. It stops the runs */
 	bool has_lost_reader;
-	bool has_more; /* events are left in the queue */
+	bool has_more;    /* events are left in the queue */
+	bool has_key;     /* set by read_keys */
+	bool has_yielded; /* the last turn only answered a key */
 };
 
 /* Sleeps until something is due, at most `wait` (-1: no limit). False if a signal has come, or

@@ -18,6 +18,11 @@ static dur_ms hold_time(const struct loop *loop)
 	return loop->hold ? loop->hold(loop->ctx) : 0;
 }
 
+static bool is_driving(const struct world *world)
+{
+	return world->runner && runner_is_busy(world->runner);
+}
+
 /* A console blocks the terminal's signals. It gets them only here, so it never sleeps on one. */
 static void poll_for(struct pollfd *fds, nfds_t n, dur_ms wait)
 {
@@ -37,8 +42,7 @@ static void sleep_for(struct loop *loop, dur_ms wait)
 	const struct world *world = loop->world;
 	dur_ms due = world_wait(world), held = hold_time(loop);
 	/* While an update is held, only a run needs new events at once. */
-	bool ignores_events =
-		due == 0 && held > 0 && !(world->runner && runner_is_busy(world->runner));
+	bool ignores_events = due == 0 && held > 0 && !is_driving(world);
 	/* A pipe without a reader reports an error, whatever the events are. */
 	struct pollfd fds[FDS] = { [FD_SIGNALS] = { exit_fd(), POLLIN, 0 },
 		[FD_SESSION] = { ignores_events ? -1 : session_fd(world->ss), POLLIN, 0 },
@@ -57,6 +61,20 @@ static void sleep_for(struct loop *loop, dur_ms wait)
 		loop->signal = SIGHUP; /* the terminal is gone, also if no signal has come */
 }
 
+static void drain_and_drive(struct loop *loop)
+{
+	struct world *world = loop->world;
+
+	do {
+		world_record(world);
+		loop->has_more = session_drain(world->ss);
+	} while (loop->has_more && !loop->read_keys && !(loop->signal = exit_signal()));
+	if (loop->signal && world->runner)
+		runner_stop(world->runner);
+	world_drive(world);
+	world_record(world); /* after the runs, which may explain new moves */
+}
+
 bool loop_turn(struct loop *loop, dur_ms wait)
 {
 	struct world *world = loop->world;
@@ -68,14 +86,13 @@ bool loop_turn(struct loop *loop, dur_ms wait)
 	if (loop->read_keys && (loop->signal || !loop->read_keys(loop->ctx)))
 		return false;
 	session_tick(world->ss); /* a key may take a while, or move a replay */
-	do {
-		world_record(world);
-		loop->has_more = session_drain(world->ss);
-	} while (loop->has_more && !loop->read_keys && !(loop->signal = exit_signal()));
-	if (loop->signal && world->runner)
-		runner_stop(world->runner);
-	world_drive(world);
-	world_record(world); /* after the runs, which may explain new moves */
+	/* A step of a run waits for the disk. A key comes first, but not twice in a row. */
+	loop->has_yielded = loop->has_key && !loop->has_yielded && is_driving(world);
+	loop->has_key = false;
+	if (loop->has_yielded)
+		loop->has_more = true;
+	else
+		drain_and_drive(loop);
 	is_held = hold_time(loop) > 0;
 	if (!is_held)
 		world_update(world);
