@@ -177,19 +177,6 @@ static void console_escape(struct console *co)
 		screens_pop(&co->st, session_now(co->ss));
 }
 
-static void console_freeze(struct console *co)
-{
-	struct screen *sc = screens_top(&co->st);
-
-	screen_requery(sc, session_now(co->ss)); /* the copy must be of this turn */
-	if (!sc->frozen) {
-		screen_freeze(sc, session_now(co->ss));
-		return;
-	}
-	frozen_free(&sc->frozen);
-	screen_requery(sc, session_now(co->ss));
-}
-
 /* What came of a request that is out is written down by this program alone: the first time that is said. */
 static void console_quit(struct console *co)
 {
@@ -297,7 +284,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	case ACTION_TOPIC: console_open_topic(co, arg); break;
 	case ACTION_NEXT_PANE: console_next_pane(co); break;
 	case ACTION_PANES: console_toggle_panes(co); break;
-	case ACTION_PAUSE: console_freeze(co); break;
+	case ACTION_PAUSE: screens_toggle_pause(&co->st, session_now(co->ss)); break;
 	case ACTION_COPY:
 	case ACTION_RUN_COPY:
 	case ACTION_STRAYS_COPY:

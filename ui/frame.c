@@ -211,14 +211,9 @@ static void frame_prompt(const struct console *co, const struct layout *lo)
 	canvas_cursor(x + (int)cursor, lo->message);
 }
 
-/* Of the focused pane, or else of the details. */
 static const char *frame_legend(const struct console *co)
 {
-	const struct screen *sc = screens_top(&co->st), *second = panes_shown(&co->st, PANE_SECOND);
-
-	if (!sc->view->legend && second)
-		sc = second;
-	return sc->frozen ? NULL : sc->view->legend;
+	return panes_have_legends(&co->st) ? NULL : screen_legend(screens_top(&co->st));
 }
 
 static bool frame_has_state(const struct console *co)
@@ -309,9 +304,9 @@ void frame_paint(struct console *co)
 		frame_too_small(&lo);
 	} else {
 		arena_clear(co->ar);
-		frame_footer(co, &lo);
 		top_lines_paint(co, &lo);
 		frame_content(co, &lo);
+		frame_footer(co, &lo);
 		frame_preview(co, &lo);
 		frame_sort(co, &lo);
 		menu_paint(co, &lo);

@@ -57,4 +57,12 @@ console_start 160x50 replay "$TRACES/cluster.trace" --at 35 --ascii
 ok 'rules are ASCII if need be' screen_has -E '^- .*-\+- '
 keys 4
 ok 'a deletion has its details' screen_has -E '^- team12.clicks.v1'
+
+console_start 160x50 replay "$TRACES/cluster.trace" --at 35 --view overview
+typed ":write $scratch/overview.txt" && keys Enter
+ok 'the overview is written as a whole' grep -q Controller "$scratch/overview.txt"
+keys P
+before=$(screen | tail -n +3)
+keys ']'
+is '... and paused as a whole' "$(screen | tail -n +3)" "$before"
 done_testing

@@ -56,11 +56,19 @@ static void ask_for_path(struct console *co, console_save_fn *save, const char *
 	prompt_open(&co->pr, PROMPT_FILE, proposal);
 }
 
+/* The overview is written as a whole, whatever the terminal's size. */
+static struct screen *screen_to_write(const struct console *co)
+{
+	struct screen *sc = screens_main(&co->st);
+
+	return screen_is_grid(sc) ? sc : screens_top(&co->st);
+}
+
 /* "cluster 9lkx... at zk1:2181/kafka, 2026-03-14T03:00:13.000Z, /clicks/, worst, then name" */
 static const char *console_about(const struct console *co)
 {
 	const struct cluster *cl = session_cluster(co->ss);
-	const struct screen *sc = screens_top(&co->st);
+	const struct screen *sc = screen_to_write(co);
 	const char *filter = sc->qu.text;
 
 	return arena_printf(co->ar, "cluster %s at %s, %s%s%s%s, %s", cl->cluster_id ? cl->cluster_id : "?", session_address(co->ss),
@@ -94,15 +102,14 @@ static void write_value(struct console *co, const char *path, bool overwrite)
 /* The end of the name chooses the format of a table. */
 static void write_view(struct console *co, const char *path, bool overwrite)
 {
-	static const struct changes none;
-	struct screen *sc = screens_top(&co->st);
+	struct screen *sc = screen_to_write(co);
 	const struct table *tb = screen_table(sc);
 	const char *ending = strrchr(path, '.'), *about = console_about(co);
 	struct cell head[VIEW_HEAD_MAX];
 	struct err err = { 0 };
 	SCOPED_STRBUF(text);
 
-	view_update(sc->view, &none, &sc->qu, session_now(co->ss)); /* the cells must be of this turn */
+	screen_requery(sc, session_now(co->ss)); /* the cells must be of this turn */
 	if (sc->type->write)
 		sc->type->write(sc->view, &text);
 	else if (ending && strcasecmp(ending, ".tsv") == 0)
@@ -121,7 +128,7 @@ static void write_view(struct console *co, const char *path, bool overwrite)
 
 void console_write(struct console *co, const char *path)
 {
-	const struct screen *sc = screens_top(&co->st);
+	const struct screen *sc = screen_to_write(co);
 	const char *subject = sc->type->write ? sc->view->arg : sc->type->tab;
 
 	if (*path)

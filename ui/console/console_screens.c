@@ -47,7 +47,7 @@ void console_open(struct console *co, const struct view_type *type, const char *
 {
 	arg = arg ? arena_strdup(co->ar, arg) : NULL; /* it may belong to the paused screen */
 	if (co->st.n > 0)
-		frozen_free(&screens_top(&co->st)->frozen);
+		screens_resume(&co->st);
 	screens_push(&co->st, type, arg, session_now(co->ss));
 }
 
@@ -56,7 +56,7 @@ void console_view(struct console *co, const struct view_type *type)
 {
 	if (screens_main(&co->st)->type != type) {
 		console_change_away(co);
-		frozen_free(&screens_top(&co->st)->frozen);
+		screens_resume(&co->st);
 	}
 	if (!screens_pop_to(&co->st, type, session_now(co->ss)))
 		console_open(co, type, NULL);

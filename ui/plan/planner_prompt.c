@@ -7,7 +7,7 @@
 #include "ui/terminal/term.h"
 #include "view/plans/plan_fields.h"
 
-enum { FOOTER_HEIGHT = 3, CHECK_OTHER_LINES = 7 /* the frame, the header and the hint */ };
+enum { FOOTER_HEIGHT = 3 };
 
 static struct completions completions_of(const struct console *co)
 {
@@ -213,9 +213,8 @@ static struct plan_footer form_footer(const struct console *co)
 static bool has_more_rows(const struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
-	size_t page = (size_t)(co->height - CHECK_OTHER_LINES) - sc->view->n_head;
 
-	return sc->tw.top + page < screen_table(sc)->n_rows;
+	return sc->tw.top + sc->tw.page < screen_table(sc)->n_rows;
 }
 
 static const char *check_hint(const struct console *co)

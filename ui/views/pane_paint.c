@@ -13,7 +13,7 @@
 
 /* In a pane of WRAP_HEIGHT lines, a head line may take HEAD_LINES. The table keeps TABLE_MIN. */
 enum { WRAP_HEIGHT = 12, HEAD_LINES = 3, TABLE_MIN = 3 };
-enum { ROOMY_WIDTH = 120 };
+enum { ROOMY_WIDTH = 120, LEGEND_LINES = 2 };
 
 struct painter {
 	const struct screens *st;
@@ -148,7 +148,22 @@ static void paint_labels(const struct painter *pa, const struct screen *sc)
 
 /* ---- below the rule ---- */
 
-/* This and the next function take their lines from `body`. */
+static bool is_roomy(const struct painter *pa)
+{
+	return pa->st->width >= ROOMY_WIDTH && !pa->st->hides_panes;
+}
+
+/* This and the next two functions take their lines from `body`. */
+static void paint_legend(const char *legend, struct rect *body)
+{
+	if (!legend || body->height <= 2 * TABLE_MIN)
+		return;
+	int lines = paragraph_lines(body->width, LEGEND_LINES, legend);
+
+	body->height -= lines;
+	paragraph_paint(body->y + body->height, body->width, lines, cell_of(CELL_DIM, legend));
+}
+
 static void paint_foot(const struct view *view, struct rect *body)
 {
 	for (size_t i = view->n_foot; i-- > 0 && body->height > 2 * TABLE_MIN;) {
@@ -178,32 +193,41 @@ static void paint_table(const struct painter *pa, struct screen *sc, struct rect
 {
 	const struct table *tb = screen_table(sc);
 	int titles_y = sc->type->is_dense ? -1 : 0; /* at -1, they are cut off */
-	int gap = body.height > TABLE_MIN;
 
 	sc->table_y = body.y + titles_y;
-	sc->tw.is_roomy =
-		pa->st->width >= ROOMY_WIDTH && !pa->st->hides_panes && !sc->type->is_dense;
+	sc->tw.is_roomy = is_roomy(pa) && !sc->type->is_dense;
 	sc->tw.is_unfocused = sc != screens_top(pa->st);
 	sc->tw.hides_cursor = sc->tw.is_unfocused && sc != screens_main(pa->st);
 	tablewin_sync(&sc->tw, tb, (size_t)MAX(body.height - titles_y - 1, 0));
-	canvas_clip(sc->rect.x, sc->rect.y + body.y, body.width, body.height);
+	canvas_clip(sc->rect.x, sc->rect.y + body.y, sc->rect.width, body.height);
 	if (tb->n_rows > 0)
-		tablewin_paint(&sc->tw, tb, titles_y, body.width, body.height - titles_y, pa->ar);
-	else
-		paragraph_paint(
-			gap, body.width, body.height - gap, cell_of(CELL_NORMAL, tb->empty));
+		tablewin_paint(
+			&sc->tw, tb, titles_y, sc->rect.width, body.height - titles_y, pa->ar);
+}
+
+static void paint_empty(const struct table *tb, struct rect body)
+{
+	int gap = body.height > TABLE_MIN;
+
+	if (tb->n_rows == 0 && body.height > 0)
+		paragraph_paint(body.y + gap, body.width, body.height - gap,
+			cell_of(CELL_NORMAL, tb->empty));
 }
 
 static void paint_pane(const struct painter *pa, struct screen *sc)
 {
 	struct rect rect = sc->rect;
-	struct rect body = {
-		.y = has_rule(sc), .width = rect.width, .height = rect.height - has_rule(sc)
-	};
+	int indent = is_roomy(pa); /* texts begin where the title and the table do */
+	struct rect body = { .y = has_rule(sc),
+		.width = rect.width - indent,
+		.height = rect.height - has_rule(sc) };
 
-	canvas_clip(rect.x, rect.y, rect.width, rect.height);
+	canvas_clip(rect.x + indent, rect.y, body.width, rect.height);
+	if (panes_have_legends(pa->st))
+		paint_legend(screen_legend(sc), &body);
 	paint_foot(sc->view, &body);
 	paint_head(sc, &body);
+	paint_empty(screen_table(sc), body);
 	paint_table(pa, sc, body);
 	canvas_clip(rect.x, rect.y, rect.width, 1);
 	if (has_rule(sc))
@@ -213,18 +237,16 @@ static void paint_pane(const struct painter *pa, struct screen *sc)
 
 void pane_paint_all(const struct screens *st, struct arena *ar)
 {
-	struct painter pa = { .st = st, .ar = ar };
+	struct painter pa = { .st = st, .ar = ar, .has_several = panes_are_several(st) };
 	struct screen *shown[PANES_MAX];
-	int n = 0, n_rules = 0;
+	int n = 0;
 
 	for (int i = 0; i < PANES_MAX; i++) {
 		struct screen *sc = panes_shown(st, i);
 
 		if (sc)
 			shown[n++] = sc;
-		n_rules += has_rule(sc);
 	}
-	pa.has_several = n_rules > 1;
 	for (int i = 0; i < n; i++)
 		if (has_rule(shown[i]) && !st->hides_panes)
 			paint_rule(&pa, shown[i]);

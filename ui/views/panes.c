@@ -42,6 +42,23 @@ struct screen *panes_shown(const struct screens *st, int pane)
 	return sc && sc->rect.height > 0 ? sc : NULL;
 }
 
+bool panes_are_several(const struct screens *st)
+{
+	int n = 0;
+
+	for (int i = 0; i < PANES_MAX; i++) {
+		const struct screen *sc = panes_shown(st, i);
+
+		n += sc && sc->rect.height > 1;
+	}
+	return n > 1;
+}
+
+bool panes_have_legends(const struct screens *st)
+{
+	return panes_shown(st, PANE_MAIN) && panes_are_several(st);
+}
+
 static bool can_have_focus(const struct screens *st, int pane)
 {
 	const struct screen *sc = panes_shown(st, pane);
@@ -119,24 +136,26 @@ static struct screen *want_pane(
 	return *sc;
 }
 
-static struct pane_lines lines_of(const struct screen *sc)
+static struct pane_lines usual_lines(const struct screen *sc)
 {
-	struct pane_lines lines = { .least = 1, .most = 1 };
+	int n_rows = (int)screen_table(sc)->n_rows;
+	int above = (int)sc->view->n_head + !sc->type->is_dense;
 
+	if (n_rows == 0)
+		return (struct pane_lines){ .least = 1, .most = 1 };
+	return (struct pane_lines){ .least = above + 1, .most = above + n_rows };
+}
+
+static struct pane_lines lines_of(struct screen *sc)
+{
 	if (!sc)
 		return (struct pane_lines){ 0 };
-	size_t n_rows = screen_table(sc)->n_rows;
-
-	if (sc->type->lines && !sc->frozen) {
-		lines = sc->type->lines(sc->view);
-	} else if (n_rows > 0) {
-		int above = (int)sc->view->n_head + !sc->type->is_dense;
-
-		lines = (struct pane_lines){ .least = above + 1, .most = above + (int)n_rows };
-	}
-	if (sc->qu.text[0]) /* or nobody could clear the filter */
-		lines.most = MAX(lines.most, 1);
-	return lines;
+	if (sc->frozen)
+		return sc->lines;
+	sc->lines = sc->type->lines ? sc->type->lines(sc->view) : usual_lines(sc);
+	if (sc->qu.text[0]) /* it stays, so that the user can clear the filter */
+		sc->lines.most = MAX(sc->lines.most, 1);
+	return sc->lines;
 }
 
 static void add_row(struct arrangement *ar, struct screen *left, int least, int most)
@@ -226,7 +245,9 @@ static void add_details(struct arrangement *ar)
 	if (details && is_beside) {
 		add_right(ar, details, ar->room.area.width * DETAILS_PERCENT / 100);
 	} else if (details) {
-		int lines = lines_of(ar->sc).most + (int)ar->sc->view->n_foot + 1;
+		const struct view *list = ar->sc->view;
+		int lines =
+			usual_lines(ar->sc).most + (int)list->n_foot + (list->legend != NULL) + 1;
 
 		ar->rows[0].most = MAX(lines, LIST_LINES_MIN);
 		add_row(ar, details, 1, INT_MAX);
@@ -306,7 +327,7 @@ static void close_unwanted(struct arrangement *ar)
 {
 	if (!ar->is_wanted[PANE_MAIN]) {
 		ar->sc->panes[PANE_MAIN] = NULL;
-		ar->sc->is_behind = true;
+		frozen_free(&ar->sc->frozen);
 	}
 	for (int i = PANE_SECOND; i < PANES_MAX; i++)
 		if (!ar->is_wanted[i])

@@ -27,6 +27,10 @@ struct pane_room {
 void panes_arrange(struct screens *st, const struct pane_room *room, wall_ms now);
 /* NULL if that pane isn't shown. */
 struct screen *panes_shown(const struct screens *st, int pane);
+/* The progress in one line doesn't count. */
+bool panes_are_several(const struct screens *st);
+/* Each pane shows its own legend. Otherwise the line of messages has that of the focused pane. */
+bool panes_have_legends(const struct screens *st);
 /* The pane that Tab goes to, and the pane at a place. -1: none that can have the focus. */
 int panes_next(const struct screens *st);
 int panes_at(const struct screens *st, int x, int y);

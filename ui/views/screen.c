@@ -40,6 +40,11 @@ void screen_free(struct screen **pp)
 	mem_free(pp);
 }
 
+bool screen_is_grid(const struct screen *sc)
+{
+	return !sc->panes[PANE_MAIN];
+}
+
 void screen_focus(struct screen *sc, int pane)
 {
 	if (pane == sc->focus)
@@ -68,6 +73,11 @@ const struct table *screen_table(const struct screen *sc)
 	return sc->frozen ? &sc->frozen->tb : view_table(sc->view);
 }
 
+const char *screen_legend(const struct screen *sc)
+{
+	return sc->frozen ? NULL : sc->view->legend;
+}
+
 const char *screen_key(const struct screen *sc)
 {
 	const char *key = tablewin_key(&sc->tw, screen_table(sc));
@@ -83,7 +93,7 @@ size_t screen_head(const struct screen *sc, struct cell *lines)
 	return sc->frozen->n_head;
 }
 
-void screen_freeze(struct screen *sc, wall_ms now)
+static void screen_freeze(struct screen *sc, wall_ms now)
 {
 	struct cell head[VIEW_HEAD_MAX];
 	size_t n = screen_head(sc, head);
@@ -158,7 +168,7 @@ static void screens_keep(struct screens *st, size_t n, wall_ms now)
 
 static bool is_focus_aside(const struct screen *sc)
 {
-	return sc->panes[PANE_MAIN] && sc->focus != PANE_MAIN;
+	return !screen_is_grid(sc) && sc->focus != PANE_MAIN;
 }
 
 bool screens_can_pop(const struct screens *st)
@@ -196,6 +206,7 @@ bool screens_update(struct screens *st, const struct changes *ch, wall_ms now)
 	bool differs = false;
 
 	for (size_t level = 0; level < st->n; level++) {
+		st->v[level]->is_behind |= screen_is_grid(st->v[level]);
 		for (int i = 0; i < PANES_MAX; i++) {
 			struct screen *pane = st->v[level]->panes[i];
 
@@ -206,4 +217,28 @@ bool screens_update(struct screens *st, const struct changes *ch, wall_ms now)
 		}
 	}
 	return differs;
+}
+
+void screens_toggle_pause(struct screens *st, wall_ms now)
+{
+	const struct screen *sc = screens_main(st);
+	bool pauses = !screens_top(st)->frozen;
+
+	for (int i = 0; i < PANES_MAX; i++) {
+		struct screen *pane = sc->panes[i];
+
+		if (!pane || (i != sc->focus && !screen_is_grid(sc)))
+			continue;
+		frozen_free(&pane->frozen);
+		screen_requery(pane, now); /* a copy must be of this turn */
+		if (pauses)
+			screen_freeze(pane, now);
+	}
+}
+
+void screens_resume(struct screens *st)
+{
+	for (int i = 0; i < PANES_MAX; i++)
+		if (screens_main(st)->panes[i])
+			frozen_free(&screens_main(st)->panes[i]->frozen);
 }

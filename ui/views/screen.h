@@ -37,6 +37,7 @@ struct screen {
 	struct frozen *frozen;   /* while paused */
 	wall_ms frozen_at;
 	struct rect rect;        /* all zero: not shown. The first of several lines is the rule */
+	struct pane_lines lines; /* that it wants; they stay while it is paused */
 	int table_y;             /* the line of the column titles in `rect`, as last painted */
 
 	/* Only in a screen of the stack. */
@@ -71,10 +72,16 @@ bool screens_pop_to(struct screens *st, const struct view_type *type, wall_ms no
 /* Brings the top one up to date. Those that it covers cost nothing: they are left behind, and may point to what is gone, until they come
  * up. True when the top one may look different. */
 bool screens_update(struct screens *st, const struct changes *ch, wall_ms now);
+/* Pauses or resumes the focused pane, or a whole grid. */
+void screens_toggle_pause(struct screens *st, wall_ms now);
+/* All panes of the last screen. */
+void screens_resume(struct screens *st);
 
 /* It is empty until screen_requery. */
 struct screen *screen_new(const struct screens *st, const struct view_type *type, const char *arg);
 void screen_free(struct screen **pp);
+/* The panes of its view_type replace it, and its own view isn't updated. */
+bool screen_is_grid(const struct screen *sc);
 void screen_focus(struct screen *sc, int pane);
 /* What Enter opens for the row under the cursor. False if nothing. */
 bool screen_target(const struct screen *sc, struct view_target *to);
@@ -82,10 +89,10 @@ bool screen_target(const struct screen *sc, struct view_target *to);
 const struct table *screen_table(const struct screen *sc);
 /* At most VIEW_HEAD_MAX lines above the table. */
 size_t screen_head(const struct screen *sc, struct cell *lines);
+/* NULL if it has none, or is paused. */
+const char *screen_legend(const struct screen *sc);
 /* The key of the row under the cursor, in a page too; "" if there is none. */
 const char *screen_key(const struct screen *sc);
-/* Pauses a screen that isn't paused. frozen_free resumes it. */
-void screen_freeze(struct screen *sc, wall_ms now);
 /* Applies the query at once, outside the turn of the frame. */
 void screen_requery(struct screen *sc, wall_ms now);
 
