@@ -275,13 +275,13 @@ static void frame_too_small(const struct layout *lo)
 		canvas_put(0, 0, lo->width, STYLE_NORMAL, text);
 }
 
-void frame_arrange(struct console *co)
+static bool frame_place_panes(struct console *co)
 {
 	struct layout lo = layout_frame(co->width, co->height);
 	char banner[STATUS_TEXT_MAX];
 
 	if (lo.too_small)
-		return;
+		return false;
 	int top = lo.title + (frame_banner(co, banner) && !frame_banner_covers_title(co));
 	int footer = frame_footer_lines(planner_footer(co), &lo);
 	struct pane_room room = {
@@ -292,7 +292,13 @@ void frame_arrange(struct console *co)
 		.holds_focus = co->pr.kind != PROMPT_NONE || co->is_sorting || co->change_from,
 	};
 
-	panes_arrange(&co->st, &room, session_now(co->ss));
+	return panes_arrange(&co->st, &room, session_now(co->ss));
+}
+
+void frame_arrange(struct console *co)
+{
+	if (frame_place_panes(co))
+		frame_place_panes(co);
 }
 
 void frame_paint(struct console *co)

@@ -12,6 +12,10 @@ enum {
 	DETAILS_FROM = 150,
 	WIDE_LIST_DETAILS_FROM = 220,
 
+	/* A narrow terminal of this size shows the panes of a grid one below the other. */
+	STACK_COLUMNS = 60,
+	STACK_LINES = 44,
+
 	VERY_TALL = 40,
 	SIDE_COLUMNS_MAX = 60,
 	DETAILS_PERCENT = 45,
@@ -28,9 +32,10 @@ struct arrangement {
 	struct pane_room room;
 	wall_ms now;
 	bool is_wanted[PANES_MAX];
-	struct layout_row rows[PANE_ROWS_MAX];
-	struct screen *left[PANE_ROWS_MAX], *right[PANE_ROWS_MAX];
+	struct layout_row rows[PANES_MAX];
+	struct screen *left[PANES_MAX], *right[PANES_MAX];
 	size_t n_rows;
+	bool has_refitted;
 };
 
 /* ---- the focus ---- */
@@ -160,7 +165,7 @@ static struct pane_lines lines_of(struct screen *sc)
 
 static void add_row(struct arrangement *ar, struct screen *left, int least, int most)
 {
-	assert(ar->n_rows < PANE_ROWS_MAX);
+	assert(ar->n_rows < PANES_MAX);
 	ar->left[ar->n_rows] = left;
 	ar->rows[ar->n_rows++] = (struct layout_row){ .least = least, .most = most };
 }
@@ -181,14 +186,15 @@ static void add_grid(struct arrangement *ar)
 		struct screen *right = want_pane(ar, pane++, row->right, NULL);
 		struct pane_lines a = lines_of(left), b = lines_of(right);
 
-		if (a.most > 0 && b.most > 0) {
+		if (a.most > 0 && b.most > 0 && ar->room.area.width >= PANES_WIDE) {
 			add_row(ar, left, MAX(a.least, b.least), MAX(a.most, b.most));
 			add_right(ar, right, (ar->room.area.width - LAYOUT_DIVIDER) / 2);
-		} else if (a.most > 0) {
-			add_row(ar, left, a.least, a.most);
-		} else if (b.most > 0) {
-			add_row(ar, right, b.least, b.most);
+			continue;
 		}
+		if (a.most > 0)
+			add_row(ar, left, a.least, a.most);
+		if (b.most > 0)
+			add_row(ar, right, b.least, b.most);
 	}
 }
 
@@ -282,13 +288,19 @@ static void add_progress(struct arrangement *ar)
 	}
 }
 
+static bool fits_grid(const struct pane_room *room)
+{
+	if (room->area.width >= PANES_WIDE)
+		return room->terminal_height >= PANES_TALL;
+	return room->area.width >= STACK_COLUMNS && room->terminal_height >= STACK_LINES;
+}
+
 static void add_panes(struct arrangement *ar)
 {
 	struct screen *sc = ar->sc;
 	bool is_alone = ar->st->hides_panes || sc->type->fills_screen;
-	bool is_large = ar->room.area.width >= PANES_WIDE && ar->room.terminal_height >= PANES_TALL;
 
-	if (sc->type->panes && is_large && !is_alone)
+	if (sc->type->panes && fits_grid(&ar->room) && !is_alone)
 		add_grid(ar);
 	if (ar->n_rows > 0)
 		return;
@@ -334,17 +346,19 @@ static void close_unwanted(struct arrangement *ar)
 			screen_free(&ar->sc->panes[i]);
 }
 
-static void fit_view(const struct arrangement *ar, struct screen *pane)
+static void fit_view(struct arrangement *ar, struct screen *pane)
 {
 	if (pane->rect.height > 0) {
 		view_resize(pane->view, pane->rect.width);
 		view_set_terminal(pane->view, MAX(pane->rect.height - 1, 1), ar->st->is_ascii);
 	}
-	if (pane->view->reasons || pane->is_behind || !pane->view->is_built)
+	if (pane->view->reasons || pane->is_behind || !pane->view->is_built) {
 		screen_requery(pane, ar->now);
+		ar->has_refitted = true;
+	}
 }
 
-void panes_arrange(struct screens *st, const struct pane_room *room, wall_ms now)
+bool panes_arrange(struct screens *st, const struct pane_room *room, wall_ms now)
 {
 	struct screen *sc = screens_main(st);
 	struct arrangement ar = { .st = st, .sc = sc, .room = *room, .now = now };
@@ -366,4 +380,5 @@ void panes_arrange(struct screens *st, const struct pane_room *room, wall_ms now
 		if (sc->panes[i])
 			fit_view(&ar, sc->panes[i]);
 	sc->is_arranged = true;
+	return ar.has_refitted;
 }

@@ -23,8 +23,9 @@ struct pane_room {
 	const struct view_type *progress; /* may be NULL */
 };
 
-/* Opens, closes, places and resizes panes. Call it after screens_update. */
-void panes_arrange(struct screens *st, const struct pane_room *room, wall_ms now);
+/* Opens, closes, places and resizes panes. Call it after screens_update. True if a view has
+ * changed, so that it may want other lines now. */
+bool panes_arrange(struct screens *st, const struct pane_room *room, wall_ms now);
 /* NULL if that pane isn't shown. */
 struct screen *panes_shown(const struct screens *st, int pane);
 /* The progress in one line doesn't count. */

@@ -258,6 +258,13 @@ static void a_new_first_pane_gets_the_focus_until_the_user_works_in_another(void
 	assert_string_equal(panes(120, 30), "alerts 120x3, *topics 120x5, page 120x18");
 }
 
+static void a_tall_narrow_terminal_stacks_the_grid(void **state)
+{
+	show(&grid);
+	n_work = 2;
+	assert_string_equal(panes(80, 50), "*work 80x3, topics 80x5, page 80x38");
+}
+
 static int count_updates(void)
 {
 	arrange(160, 50);
@@ -289,6 +296,7 @@ UNIT_MAIN()
 		CLAIM(progress_takes_a_fifth_or_one_line_and_nothing_of_a_confirmation),
 		CLAIM(a_side_pane_never_has_the_focus),
 		CLAIM(a_new_first_pane_gets_the_focus_until_the_user_works_in_another),
+		CLAIM(a_tall_narrow_terminal_stacks_the_grid),
 		CLAIM(hidden_covered_and_replaced_views_are_not_updated),
 	};
 
