@@ -64,6 +64,9 @@ for size in "80 24" "160 50"; do
 	look dir "$1" "$2" 13 disks 6 Down Enter
 	look dir-orphan "$1" "$2" 13 disks 6 / o r p h a n s Enter Enter
 done
+look moves-details 160 50 30 moves 5
+look deletions-details 160 50 35 cluster 4
+look topics-details 120 30 23 disks
 look overview-well 40 10 5 cluster
 look overview-unwell 40 10 13 cluster
 look overview-further 40 10 13 cluster Down Down Down Down Down

@@ -314,10 +314,19 @@ int canvas_put_right(int x, int y, int width, unsigned style, const char *text)
 	return canvas_paint(x, y, width, style, cell_of(CELL_NORMAL, text), true);
 }
 
-/* Drops the word that `width` would cut. A long name is cut anyway, because its start says more. */
-static struct cell whole_words(struct cell cell, int width)
+/* "orders.eve" or "9lk", but neither a word nor a number. */
+static bool starts_name(const char *text, size_t len)
 {
 	enum { WORD_MAX = 18 };
+	bool is_word = strcspn(text, "0123456789._/") >= len;
+	bool is_number = strspn(text, "0123456789.,:") >= len;
+
+	return len > WORD_MAX || !(is_word || is_number);
+}
+
+/* Drops the word that `width` would cut. A name is cut anyway, because its start says more. */
+static struct cell whole_words(struct cell cell, int width)
+{
 	size_t fit, end;
 
 	if (!cell.text || width < 2 || canvas_columns(cell.text) <= width)
@@ -325,7 +334,7 @@ static struct cell whole_words(struct cell cell, int width)
 	end = fit = utf8_fit(cell.text, (size_t)width - 1);
 	while (end > 0 && cell.text[end - 1] != ' ')
 		end--;
-	if (end <= strspn(cell.text, " ") || fit - end > WORD_MAX)
+	if (!strchr(cell.text, ' ') || starts_name(cell.text + end, fit - end))
 		return cell;
 	strbuf_clear(&canvas.words);
 	strbuf_printf(&canvas.words, "%.*s…", (int)end, cell.text);

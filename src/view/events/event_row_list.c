@@ -143,7 +143,7 @@ static void describe(struct view *view)
 	}
 	view_title(view, "%s   %s (%s)", timeline_kind_name(ev->kind),
 		event_time_text(ev, view->now, ar), UNITS_RFC3339(ev->at));
-	view_title_style(view, event_sign(ev).style);
+	view_title_highlight(view, event_sign(ev).style, timeline_kind_name(ev->kind));
 	view_line(view, CELL_NORMAL, "%s", event_text(ev, ar));
 	if (ev->kind == TIMELINE_DATA_LOST)
 		view_line(view, CELL_NORMAL,

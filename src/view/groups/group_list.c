@@ -173,7 +173,7 @@ static const struct field fields[] = {
 	{ get_since, "FOR", "for", FIELD_AMOUNT, .min = 4, .json = "since" },
 	{ get_lag, "LAG", "lag", FIELD_AMOUNT, .min = 9, .fit = 16, .json = "lag" },
 	{ get_behind, "BEHIND", "behind", FIELD_AMOUNT, .min = 6, .json = "seconds_behind" },
-	{ get_left, "LEFT", "left", FIELD_AMOUNT, .min = 5, .json = "seconds_left" },
+	{ get_left, "LEFT", "left", FIELD_AMOUNT | FIELD_APART, .min = 5, .json = "seconds_left" },
 	{ get_until_loss, "LOSS IN", "loss", FIELD_RIGHT, .min = 7, .need = 2,
 		.json = "seconds_until_loss" },
 	{ get_members, "MEMBERS", "members", FIELD_AMOUNT, .min = 7, .need = 3, .json = "members" },
@@ -183,7 +183,7 @@ static const struct field fields[] = {
 		.json = "type" },
 	{ get_topics, "TOPICS", "topics", FIELD_BY_TEXT | FIELD_SEARCH, .min = 24, .need = 6,
 		.json = "topics" },
-	{ get_why, "WHY", "why", FIELD_REASON, .min = 26, .fit = 26, .max = 200, .need = 1,
+	{ get_why, "WHY", "why", FIELD_REASON, .min = 25, .fit = 25, .max = 200, .need = 1,
 		.json = "why" },
 	{ field_text, MEMBER(kafka_state), .json = "kafka_state" },
 	{ get_lag_known, .json = "lag_known" },
@@ -232,6 +232,8 @@ static void describe(struct view *view)
 	const char *counts = group_counts_text(tr, GROUP_CATCHING_UP, view->page.text);
 	dur_ms age = view->now.ms - tr->seen.ms;
 
+	if (view_is_large(view) && !view_is_sorted_by(view, "left")) /* after WHY */
+		view_column_at(view, view_column(view->type, "left"))->need = 2;
 	if (view->arg)
 		view_title(view, "Readers of %s: ", view->arg);
 	if (tr->n_rounds == 0) {

@@ -8,7 +8,7 @@ enum { SOON_MS = 24 * 60 * 60 * 1000 };
 enum cell_style group_style(const struct consumer_group *gr)
 {
 	static const enum cell_style styles[GROUP_STATES] = { CELL_WRONG, CELL_WRONG, CELL_WRONG,
-		CELL_DEGRADED, CELL_DEGRADED, CELL_NORMAL, CELL_BUSY, CELL_DIM, CELL_NORMAL,
+		CELL_DEGRADED, CELL_DEGRADED, CELL_NORMAL, CELL_BUSY, CELL_DIM, CELL_GOOD,
 		CELL_DIM };
 
 	if (!gr->is_current && group_state_of(gr) == GROUP_UNKNOWN)

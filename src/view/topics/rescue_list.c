@@ -182,7 +182,7 @@ static void describe(struct view *view)
 
 	view_title(view, "Rescue%s%s: %s", view->arg ? " of " : "", view->arg ? view->arg : "",
 		view_so_far(view, rows->sum.n, is_whole, "offline partition"));
-	view_title_style(view, rows->sum.n > 0 ? CELL_WRONG : CELL_NORMAL);
+	view_title_highlight(view, rows->sum.n > 0 ? CELL_WRONG : CELL_NORMAL, "offline");
 	for (const char *line = rows->advice; line && *line; line = strchr(line, '\n') + 1)
 		view_line(view, CELL_HEADING, "%.*s", (int)strcspn(line, "\n"), line);
 	if (rows->is_mixed) {
