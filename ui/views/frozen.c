@@ -14,7 +14,6 @@ struct frozen_row {
 	uint8_t style;
 	char mark;
 	bool is_wide;
-	uint16_t from, to;
 };
 
 static const struct frozen_row *row_at(const struct table *tb, size_t i)
@@ -27,11 +26,7 @@ static void frozen_fill(const struct table *tb, size_t i, struct row *out, struc
 {
 	const struct frozen_row *row = row_at(tb, i);
 
-	*out = (struct row){ .style = row->style,
-		.mark = row->mark,
-		.is_wide = row->is_wide,
-		.from = row->from,
-		.to = row->to };
+	*out = (struct row){ .style = row->style, .mark = row->mark, .is_wide = row->is_wide };
 	memcpy(out->cells, row->cells, tb->n_cols * sizeof(*row->cells));
 }
 
@@ -73,7 +68,7 @@ struct frozen *frozen_new(const struct table *tb, const struct cell *head, size_
 
 		copy_cells(cells, row.cells, tb->n_cols, fz->ar);
 		fz->rows[i] = (struct frozen_row){ arena_strdup(fz->ar, tb->key(tb, i)), cells,
-			row.style, row.mark, row.is_wide, row.from, row.to };
+			row.style, row.mark, row.is_wide };
 	}
 	arena_free(&scratch);
 	return fz;

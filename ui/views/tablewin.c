@@ -241,11 +241,6 @@ void tablewin_shift(struct tablewin *tw, const struct table *tb, size_t width, i
 
 /* ---- paint -------------------------------------------------------------------------- */
 
-static unsigned tablewin_style(unsigned cell, unsigned row, bool cursor)
-{
-	return canvas_style_of(cell ? cell : row) | (cursor ? STYLE_CURSOR : 0);
-}
-
 static void tablewin_paint_header(const struct table *tb, const struct tablewin_cols *tc, int y, int width)
 {
 	for (size_t i = 0; i < tb->n_cols; i++) {
@@ -317,24 +312,10 @@ static size_t tablewin_keep(const struct tablewin_names *na, size_t col, const c
 	return utf8_difference(text, at > na->set.v ? at[-1] : NULL, at + 1 < na->set.v + na->set.n ? at[1] : NULL);
 }
 
-static void tablewin_paint_wide(const struct row *row, bool cursor, int x, int y, int width)
-{
-	const struct cell *ce = &row->cells[0];
-	char part[TABLE_CUT_MAX];
-	int before;
-
-	canvas_put_cell(x, y, width, tablewin_style(CELL_NORMAL, row->style, cursor), row->to ? cell_of(CELL_NORMAL, ce->text) : *ce);
-	if (!row->to || !str_copyn(part, sizeof(part), ce->text, row->to))
-		return;
-	before = canvas_columns(part) - canvas_columns(part + row->from);
-	if (canvas_columns(part) <= width)
-		canvas_put(x + before, y, canvas_columns(part + row->from), tablewin_style(ce->style, row->style, cursor), part + row->from);
-}
-
 static void tablewin_paint_row(const struct tablewin *tw, const struct table *tb, const struct tablewin_cols *tc, const struct tablewin_names *na,
 	const struct row *row, bool cursor, int y, int width)
 {
-	unsigned base = tablewin_style(CELL_NORMAL, row->style, cursor);
+	unsigned base = canvas_style_of(row->style) | (cursor ? STYLE_CURSOR : 0);
 	char mark[2] = { row->mark ? row->mark : ' ', '\0' };
 
 	if (!tw->has_cursor && tablewin_is_title(row)) {
@@ -343,7 +324,7 @@ static void tablewin_paint_row(const struct tablewin *tw, const struct table *tb
 	}
 	canvas_put(0, y, cursor ? width : TABLEWIN_MARK, base, tw->has_cursor || mark[0] != ' ' ? mark : "");
 	if (row->is_wide) {
-		tablewin_paint_wide(row, cursor, TABLEWIN_MARK, y, width - TABLEWIN_MARK);
+		canvas_put_cell(TABLEWIN_MARK, y, width - TABLEWIN_MARK, base, row->cells[0]);
 		return;
 	}
 	for (size_t i = 0; i < tb->n_cols; i++) {

@@ -44,7 +44,6 @@ struct row {
 	uint8_t style;          /* of the whole row where a cell says CELL_NORMAL */
 	char mark;              /* first column: ' ', '*' selected, 'E' error */
 	bool is_wide;           /* the first cell takes the whole width, and the others are empty */
-	uint16_t from, to;      /* in a wide row, only these bytes get the style; 0, 0: all */
 };
 
 struct table {

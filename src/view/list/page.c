@@ -10,16 +10,36 @@ enum { COL_LABEL, COL_TEXT, COLS };
 
 enum { COMMAND_MIN = 40, TEXT_MIN = 20, TEXT_MAX = 100 /* a line longer than that is hard to read */, MARGIN = 2 + 1 + 1 };
 
-/* A label in capitals looks like the title of a column. */
-static enum cell_style label_style(const struct table *tb, const struct page_row *ro)
+/* "WARNING", but not a key in the help. */
+static bool has_caption(const struct page *pg, const struct page_row *ro)
 {
-	bool has_titles = *tb->cols[COL_LABEL].title;
+	bool has_titles = *pg->cols[COL_LABEL].title;
 
-	if (ro->is_wide)
+	if (has_titles || ro->is_wide || !ro->label || !*ro->label)
+		return false;
+	return ro->label[strspn(ro->label, "ABCDEFGHIJKLMNOPQRSTUVWXYZ ")] == '\0';
+}
+
+static bool is_alarm(const struct page_row *ro)
+{
+	return ro->style == CELL_WRONG || ro->style == CELL_DEGRADED;
+}
+
+static enum cell_style label_style(const struct page *pg, const struct page_row *ro)
+{
+	if (has_caption(pg, ro))
+		return is_alarm(ro) ? ro->style : CELL_DIM;
+	return ro->is_wide ? ro->style : CELL_NORMAL;
+}
+
+/* A caption takes the colour of its paragraph. */
+static enum cell_style text_style(const struct page *pg, const struct page_row *ro)
+{
+	if (!is_alarm(ro))
 		return ro->style;
-	if (has_titles || !ro->label || ro->label[strspn(ro->label, "ABCDEFGHIJKLMNOPQRSTUVWXYZ ")])
-		return CELL_NORMAL;
-	return ro->style == CELL_WRONG || ro->style == CELL_DEGRADED ? ro->style : CELL_DIM;
+	while (ro > pg->rows && ro->label && !*ro->label && ro[-1].style == ro->style)
+		ro--;
+	return has_caption(pg, ro) ? CELL_NORMAL : ro->style;
 }
 
 static void page_fill(const struct table *tb, size_t i, struct row *out, struct arena *ar)
@@ -28,8 +48,8 @@ static void page_fill(const struct table *tb, size_t i, struct row *out, struct 
 	struct cell *styled = &out->cells[ro->is_wide ? COL_LABEL : COL_TEXT];
 
 	out->is_wide = ro->is_wide;
-	row_put(out, COL_LABEL, ro->label, label_style(tb, ro));
-	row_put(out, COL_TEXT, ro->text, ro->style);
+	row_put(out, COL_LABEL, ro->label, label_style(tb->vm, ro));
+	row_put(out, COL_TEXT, ro->text, text_style(tb->vm, ro));
 	styled->attrs = ro->attrs;
 	styled->n_attrs = ro->n_attrs;
 }
