@@ -168,8 +168,7 @@ static void put_lines(struct view *view)
 	/* The first line counts the brokers, as the table does. */
 	bool is_repeated = view->cl->n_brokers > 0 && lines[0].text == present;
 
-	if (view->cl->n_brokers > 0)
-		line_put_gap(view);
+	line_put_gap(view);
 	for (size_t i = is_repeated; i < n; i++)
 		line_put_wrapped(view, lines[i], (size_t)clamped(columns, 2, INT16_MAX));
 }
@@ -194,12 +193,22 @@ static size_t count(struct view *view)
 	return pane->n_brokers + pane->rows.n;
 }
 
+/* Between the brokers and the lines. */
+static bool has_gap(const struct view *view)
+{
+	const struct broker_state *pane = view->state;
+
+	return pane->n_brokers > 0 && (int)(pane->n_brokers + pane->rows.n) < view->height;
+}
+
 static bool load(struct item *it)
 {
 	const struct broker_state *pane = it->view->state;
 
 	it->br = NULL;
 	it->of = NULL;
+	if (it->at == pane->n_brokers && !has_gap(it->view))
+		return false;
 	if (it->at >= pane->n_brokers)
 		it->of = &pane->rows.v[it->at - pane->n_brokers];
 	else if (it->at < it->cl->n_brokers)

@@ -141,7 +141,13 @@ static void put_events(struct view *view)
 		event_rows_put(view, view->height);
 		return;
 	}
-	if (view->height - (int)ov->rows.n > FEWEST_EVENT_ROWS)
+	const struct timeline *tl = view->world->timeline;
+	bool has_spare_row = view->height - (int)ov->rows.n > FEWEST_EVENT_ROWS;
+
+	if (has_spare_row && tl && timeline_warning(tl))
+		line_put_wide(view, "",
+			cell_of(CELL_WRONG, arena_strdup(view->kept, timeline_warning(tl))));
+	else if (has_spare_row)
 		line_put_gap(view);
 	event_rows_put(view, view->height - (int)ov->rows.n);
 }

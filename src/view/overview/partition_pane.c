@@ -11,6 +11,7 @@
 
 enum { CHART_ROWS_MAX = 10, LEAST_ROWS = 4, ROWS_TO_WRAP = 10, STRIPS_MIN = 2 };
 enum { NAME_COLUMNS_MAX = 60, NOTE_COLUMNS = 11 };
+enum { TEXT_COLUMNS = 44 }; /* next to a chart */
 /* Ages and charts change without a change of the cluster. */
 enum { QUIET_MS = 10000 };
 
@@ -34,12 +35,12 @@ static int64_t read_peak(const struct timeline *tl, int measure, wall_ms from, w
 	return timeline_peak(tl, (enum timeline_measure)measure, from, (wall_ms){ to.ms + 1 });
 }
 
-static void read_charts(struct view *view)
+static void read_charts(struct view *view, int columns)
 {
 	struct chart_source source = { .read = read_peak, .what = MEASURE_OFFLINE };
 	struct partition_state *pane = view->state;
 
-	pane->axis = chart_axis_of(view, source, text_columns(view));
+	pane->axis = chart_axis_of(view, source, columns);
 	pane->n_charts = 0;
 	for (source.what = 0; source.what < MEASURES; source.what++) {
 		pane->charts[source.what] = chart_of(view, source, pane->axis);
@@ -88,7 +89,7 @@ static void put_chart(
 	}
 }
 
-/* With `chart_rows` 0, the chart takes the place of the text. */
+/* With `chart_rows` 0, the chart is in the row, and the text follows if it has room. */
 static void put_counter(struct view *view, struct overview_line line, int chart_rows, bool wraps)
 {
 	const struct partition_state *pane = view->state;
@@ -99,11 +100,16 @@ static void put_counter(struct view *view, struct overview_line line, int chart_
 
 	if (is_flat || (has_chart && chart_rows == 0)) {
 		line.cell = chart_row(view, &pane->charts[measure], style, 0, 1);
+		if (pane->axis.columns < text_columns(view))
+			cell_printf(&line.cell, view->kept, CELL_NORMAL, "  %s",
+				line_clauses(view->kept, line.text, TEXT_COLUMNS - 2));
 		line.text = "";
 	}
 	if (!wraps)
 		line.text = line_clauses(view->kept, line.text, text_columns(view));
-	line_put_wrapped(view, line, (size_t)text_columns(view));
+	bool has_spare_rows = view->height > pane->n_counters;
+
+	line_put_wrapped(view, line, has_spare_rows ? (size_t)text_columns(view) : INT16_MAX);
 	if (has_chart)
 		put_chart(view, &pane->charts[measure], style, chart_rows);
 	if (measure == MEASURES - 1 && chart_rows > 0) {
@@ -178,7 +184,7 @@ static size_t count(struct view *view)
 	pane->made = view->now;
 	pane->rows.n = 0;
 	pane->n_counters = read_counters(view, lines);
-	read_charts(view);
+	read_charts(view, text_columns(view));
 	int spare = view->height - pane->n_counters;
 	int for_charts = spare - 1;
 
@@ -186,6 +192,8 @@ static size_t count(struct view *view)
 		for_charts = spare / 2;
 	if (pane->n_charts > 0)
 		chart_rows = clamped(for_charts / pane->n_charts, 0, CHART_ROWS_MAX);
+	if (pane->n_charts > 0 && chart_rows == 0 && text_columns(view) >= 2 * TEXT_COLUMNS)
+		read_charts(view, text_columns(view) - TEXT_COLUMNS);
 	for (int i = 0; i < pane->n_counters; i++)
 		put_counter(view, lines[i], chart_rows, spare >= ROWS_TO_WRAP);
 	put_strips(view, view->height - (int)pane->rows.n);
