@@ -77,7 +77,7 @@ static int bar_columns(const struct view *view)
 static struct cell disk_meter(const struct item *it, int used)
 {
 	dur_ms left = until_full(it->br, it->now);
-	enum cell_style style = CELL_GOOD;
+	enum cell_style style = CELL_CHART;
 
 	if (used >= DISK_FULL)
 		style = CELL_WRONG;
@@ -283,8 +283,8 @@ static void describe(struct view *view)
 	if (cl->controller_fact.know == KNOW_PRESENT)
 		controller =
 			arena_printf(view->page.text, ", controller %d", cl->controller.broker);
-	pane_note(view, "%s in all%s%s",
-		UNITS_COUNT_SO_FAR((int64_t)cl->n_brokers, cluster_brokers_are_known(cl)),
+	pane_note(view, "%s%s%s",
+		view_so_far(view, cl->n_brokers, cluster_brokers_are_known(cl), "broker"),
 		all_fit(view) ? "" : ", worst first", controller);
 	view_empty(view, "no broker matches /%s/", view->qu.text);
 }

@@ -13,7 +13,7 @@ enum { MARGIN = 2, TIME_COLUMNS = 11, CLOCK_COLUMNS = 8 };
 enum { USUAL_KIND_COLUMNS = 13, WIDE_KIND_COLUMNS = 20 };
 /* The pane's filter searches so many events. */
 enum { EVENTS_MAX = 100 };
-enum { MINUTE_MS = 60000 };
+enum { USUAL_EVENTS = 3, MINUTE_MS = 60000 };
 
 struct event_state {
 	struct overview_rows rows;
@@ -132,13 +132,20 @@ static void describe(struct view *view)
 			event_time_text(timeline_at(tl, n - 1), view->now, view->page.text));
 }
 
+/* The other panes need spare lines more than old events do. A wide terminal is usually tall too. */
 static struct pane_lines lines(const struct view *view)
 {
 	const struct timeline *tl = view->world->timeline;
-	int n = has_only_gaps(tl) ? 1 : (int)timeline_count(tl);
+	size_t n = has_only_gaps(tl) ? 0 : timeline_count(tl);
+	int most = 0;
 
-	/* The charts need spare lines more. A wide terminal is usually tall too. */
-	return (struct pane_lines){ .least = 1, .most = clamped(n, 1, view->page.width / 20) };
+	for (; n > 0 && most < view->page.width / 20; most++) {
+		bool is_old = view->now.ms - timeline_at(tl, --n)->at.ms > RECENT_MS;
+
+		if (is_old && most >= USUAL_EVENTS)
+			break;
+	}
+	return (struct pane_lines){ .least = 1, .most = most > 0 ? most : 1 };
 }
 
 const struct view_type event_pane = {

@@ -104,7 +104,7 @@ static void describe(struct view *view)
 		pane_note(
 			view, "%s of %s in trouble", view_count(view, traffic_in_trouble(tr)), all);
 	else if (tr->n_groups > 0)
-		pane_note(view, "%s in all", all);
+		pane_note(view, "%s", view_so_far(view, tr->n_groups, !why, "group"));
 	else
 		pane_note(view, "%s", "");
 	if (why && tr->n_groups > 0)

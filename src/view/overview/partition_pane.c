@@ -204,14 +204,18 @@ static void describe(struct view *view)
 {
 	const struct partition_state *pane = view->state;
 	const struct cluster *cl = view->cl;
-	const char *span = "";
+	const char *span = chart_span_text(view, pane->axis);
+	bool shows_totals = (int)pane->rows.n <= view->height;
 
 	view_title(view, "Partitions");
-	if (pane->n_charts > 0)
-		span = arena_printf(view->page.text, ", %s", chart_span_text(view, pane->axis));
-	pane_note(view, "%s in %s%s",
-		UNITS_COUNT_SO_FAR((int64_t)cl->n_partitions, cluster_assignments_are_whole(cl)),
-		view_so_far(view, cl->n_topics, fact_is_known(&cl->topics_fact), "topic"), span);
+	if (shows_totals)
+		pane_note(view, "%s", span);
+	else
+		pane_note(view, "%s in %s, %s",
+			UNITS_COUNT_SO_FAR(
+				(int64_t)cl->n_partitions, cluster_assignments_are_whole(cl)),
+			view_so_far(view, cl->n_topics, fact_is_known(&cl->topics_fact), "topic"),
+			span);
 	line_describe(view);
 }
 

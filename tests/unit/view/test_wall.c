@@ -118,7 +118,7 @@ static void a_broker_that_is_down_is_shown_if_not_all_fit(void **state)
 	open_pane(sc, &broker_pane);
 	tb = show(sc, 60, 4, 0);
 	assert_int_equal(tb->find(tb, "broker:77"), 0);
-	assert_string_equal(tb->sort_text, "31 in all, worst first, controller 1");
+	assert_string_equal(tb->sort_text, "31 brokers, worst first, controller 1");
 }
 
 static void a_small_outage_does_not_hide_a_larger_one(void **state)
