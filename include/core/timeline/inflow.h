@@ -10,7 +10,7 @@ struct timeline;
 enum { INFLOW_SLOT_MS = 2000, INFLOW_SLOTS = 2048 };
 
 /* A ring. A slot's number is its time divided by INFLOW_SLOT_MS. All zero: empty. */
-struct inflow {
+struct inflow_ring {
 	float per_s[INFLOW_SLOTS]; /* -1: unknown */
 	int64_t first, last;
 };

@@ -36,7 +36,7 @@ struct timeline {
 	size_t n_rows, n_bare;           /* the first n_bare entries have no rows */
 	struct timeline_sample *samples; /* by time */
 	size_t n_samples, cap_samples;
-	struct inflow inflow;
+	struct inflow_ring inflow;
 	uint64_t version;    /* grows with each change */
 	const char *warning; /* borrowed */
 	wall_ms now;         /* {0}: unknown */

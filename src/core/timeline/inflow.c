@@ -8,7 +8,7 @@
 
 enum { HELD_SLOTS = 60000 / INFLOW_SLOT_MS };
 
-static float rate_in(const struct inflow *in, int64_t slot)
+static float rate_in(const struct inflow_ring *in, int64_t slot)
 {
 	if (in->last == 0 || slot < in->first || slot > in->last + HELD_SLOTS)
 		return -1;
@@ -20,7 +20,7 @@ static float rate_in(const struct inflow *in, int64_t slot)
 void inflow_note(struct timeline *tl, wall_ms now, double per_s)
 {
 	int64_t slot = larger(now.ms / INFLOW_SLOT_MS, 0);
-	struct inflow *in = &tl->inflow;
+	struct inflow_ring *in = &tl->inflow;
 
 	if (in->last == 0 || slot < in->first || slot - in->last >= INFLOW_SLOTS)
 		in->first = in->last = slot;

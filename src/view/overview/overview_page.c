@@ -221,6 +221,7 @@ static const char *findings_text(const struct view *view, struct arena *ar)
 {
 	const struct overview_state *ov = view->state;
 	const struct traffic *tr = view->cl->traffic;
+	bool counts_groups = view->type == &overview_page && !line_list_is_text(view);
 	SCOPED_STRBUF(text);
 
 	if (*ov->losses) {
@@ -233,7 +234,7 @@ static const char *findings_text(const struct view *view, struct arena *ar)
 		put_finding(&text, ov->report.summary);
 		put_finding(&text, ov->recent);
 	}
-	if (traffic_in_trouble(tr) > 0 && !line_list_is_text(view))
+	if (traffic_in_trouble(tr) > 0 && counts_groups)
 		put_finding(&text,
 			arena_printf(ar, "groups: %s", group_counts_text(tr, GROUP_SLOW, ar)));
 	return strbuf_to_arena(&text, ar);
