@@ -32,15 +32,10 @@ enum { CONSOLE_WHEEL_ROWS = 3, CONSOLE_REPLAY_STEP_MS = 10000 };
 
 /* ---- screens ----------------------------------------------------------------- */
 
-static const struct view_type *const view_of_action[ACTION_COUNT] = {
-#define VIEW(id, name, keys, type, help) [ACTION_VIEW_##id] = &(type),
-#include "ui/terminal/actions.def"
-};
-
 /* The key of the topics shows all topics, also after a filter was typed. */
 static void console_view_by_key(struct console *co, enum action a)
 {
-	console_view(co, view_of_action[a]);
+	console_view(co, console_view_of(a));
 	if (a == ACTION_VIEW_TOPICS && screens_top(&co->st)->qu.text[0])
 		console_filter(co, "");
 }
@@ -212,7 +207,7 @@ static void console_act(struct console *co, enum action a, const char *arg)
 	arena_clear(co->key_ar);
 	if (planner_act(co, a, arg) || runs_act(co, a) || duty_keys_act(co, a) || console_command_act(co, a, arg))
 		return;
-	if (view_of_action[a]) {
+	if (console_view_of(a)) {
 		console_view_by_key(co, a);
 		return;
 	}

@@ -56,6 +56,15 @@ static bool is_tab(enum action a)
 }
 
 /* Line 2 has the tabs, so only a search lists them. */
+static bool is_listed(const struct console *co, const struct action_row *row)
+{
+	bool is_open_view = console_view_of(row->id) == screens_main(&co->st)->type;
+
+	if (!(row->where & console_where(co)) || !*row->label || is_open_view)
+		return false;
+	return co->pr.le.text[0] || !is_tab(row->id);
+}
+
 static void add_matches(const struct console *co, enum match match, struct menu *menu)
 {
 	const char *typed = co->pr.le.text;
@@ -64,10 +73,8 @@ static void add_matches(const struct console *co, enum match match, struct menu 
 
 	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++) {
 		const struct action_row *row = keymap_row(a);
-		bool is_listed =
-			(row->where & console_where(co)) && *row->label && (*typed || !is_tab(a));
 
-		if (!is_listed || match_of(row, typed, co->ar) != match)
+		if (!is_listed(co, row) || match_of(row, typed, co->ar) != match)
 			continue;
 		struct menu_entry entry = { .action = a, .obstacle = action_obstacle(co, a) };
 
@@ -165,7 +172,8 @@ enum action menu_key(struct console *co, const struct term_event *ev)
 		move_cursor(co, rows_of_key(ev->key));
 		return ACTION_NONE;
 	}
-	if (co->menu_cursor == ACTION_GO_ON && console_refuse_paste(co, ev))
+	if (co->menu_cursor == ACTION_GO_ON && ev->key == KEYS_ENTER &&
+		console_refuse_paste(co, ev))
 		return ACTION_NONE;
 	enum prompt_result result = console_prompt_edit(co, ev);
 

@@ -110,6 +110,7 @@ static const char *page_obstacle(const struct console *co, enum action a)
 	const struct screen *sc = screens_top(&co->st);
 	bool needs_partition =
 		(a == ACTION_PEEK || a == ACTION_SKIP_RECORD) && sc->type == &group_page;
+	bool needs_brokers = a == ACTION_RECONNECT || (a == ACTION_PEEK && sc->type == &peek_page);
 	struct view_target to = { .type = NULL };
 	struct item it;
 
@@ -139,7 +140,7 @@ static const char *page_obstacle(const struct console *co, enum action a)
 		return "No partition is under the cursor.";
 	if (a == ACTION_SAVE_VALUE)
 		return peek_why_unsaved(co->peek);
-	if (a == ACTION_RECONNECT && session_replay(co->ss).is_replay)
+	if (needs_brokers && session_replay(co->ss).is_replay)
 		return "This is a recording.";
 	return NULL;
 }

@@ -175,6 +175,12 @@ pasted() { printf %s "$1" | tmx load-buffer - && console_input 1 paste-buffer -p
 # answer TEXT: confirms a change. The console treats an Enter that directly follows another key as pasted.
 answer() { typed "$1" && keys Enter; }
 
+# choose TEXT: runs the first action that the menu lists for TEXT. The last line shows how to open the menu.
+choose()
+{
+    if screen | tail -n 1 | grep -q :actions; then keys :actions Enter; else keys a; fi && answer "$1"
+}
+
 # confirm_run: on the page before a run, confirms it with the number of partitions that the page shows.
 confirm_run()
 {

@@ -35,8 +35,9 @@ by_key()
     keys : "${console[0]}" Enter
     wait_text -E "${console[1]}"
     keys "${console[@]:2}"
-    wait_text -E 'Enter continue|^Type '
-    screen_has -E '^Type ' || keys Enter
+    wait_text -E 'Enter (continue|accept) +.*Tab batch'
+    shown=$(shown_command)
+    screen_has 'Enter accept' || keys Enter
     for text in "${answers[@]}"; do
         answer "$text"
     done
@@ -58,6 +59,10 @@ compare()
     "${peer[@]}"
     by_key
     is '... and the console has the same items and findings' "$(intent)" "$of_batch"
+    local old_address=$address
+    "${peer[@]}"
+    run_shown "${shown//$old_address/$address}"
+    is '... as has the command that the console shows' "$(intent)" "$of_batch"
 }
 
 # has_both_ways ID: both the console and batch name the command.

@@ -25,6 +25,18 @@ keys Enter
 answer 1
 ok 'the console has the same warning as batch' wait_text "can't confirm 1 offset"
 
+state groups commit-ignored commit-hangs
+keys o latest Enter
+wait_text '40 -> 100'
+forget_requests
+answer 1
+poll has_requests 'commit\b' 1
+state groups commit-ignored offsets-hang
+wait_message 'is reset'
+keys o earliest Enter
+state groups commit-ignored
+ok 'the next change waits for the warning about the last one' poll eval 'screen | xargs -d "\n" | grep -q "next *change *was *not *begun"'
+
 state kraft movable groups mixed-replicas emptied
 console_start --bootstrap-server "$address" --operate --view groups
 wait_text billing

@@ -36,6 +36,10 @@ answer_of()
 # delete TOPIC ARG...: prints the exit status and the action.
 delete() { answer_of '.items[].action' delete --operate --execute --expect-count 1 --topic "$@"; }
 
+# shown_command: on a confirmation, prints the batch command that Tab shows.
+shown_command() { keys Tab && screen | sed -n '/^ *kafops [a-z-]* /,/--execute$/{p;/--execute$/q}' && keys Tab; }
+run_shown() { isolated bash -c "kafops() { '$KAFOPS' \"\$@\"; }; $1" </dev/null >"$scratch/answer.log" 2>&1; }
+
 warns() { grep -qE -- "$1" "$scratch/answer.log"; }
 forget_requests() { : >"$scratch/requests"; }
 # topics_read: prints the topics whose configs were requested, with repetitions.

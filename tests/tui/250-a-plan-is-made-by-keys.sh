@@ -101,7 +101,7 @@ ok '... so the bad entry stays' grep -qF '["1"]' bad.json
 after '... but writes a new file' 'Saved an incomplete plan' w Enter yes Enter
 
 console 8
-after 'R without a topic plans nothing' 'No topic to reassign' /nothing Enter R
+after 'R without a topic plans nothing' 'No row to reassign' /nothing Enter R
 console 8
 after 'a goal that fails says why' 'Broker 9 is unknown' 3 R Enter C-u 9 Enter
 ok '... and asks again' wait_text 'brokers to drain: 9'

@@ -207,6 +207,7 @@ tests_unit_ui_unit_SOURCES = \
 	tests/lib/unit.c \
 	tests/unit/ui/test_console_command.c \
 	tests/unit/ui/test_escape.c \
+	tests/unit/ui/test_hints.c \
 	tests/unit/ui/test_journal_source.c \
 	tests/unit/ui/test_keymap.c \
 	tests/unit/ui/test_layout.c \

@@ -130,6 +130,7 @@ void console_sort_reverse(struct console *co);
 void console_sort_letters(const struct table *tb, char out[TABLE_COLUMNS_MAX]);
 
 /* console_screens.c */
+const struct view_type *console_view_of(enum action a); /* NULL unless it is a VIEW or a TAB */
 /* Where keys are looked up now: IN_*. */
 uint64_t console_where(const struct console *co);
 bool console_is_frozen(struct console *co); /* and says so */

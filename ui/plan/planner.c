@@ -356,8 +356,12 @@ bool planner_key(struct console *co, const struct term_event *ev)
 const char *planner_obstacle(const struct console *co, enum action a)
 {
 	const struct plan_form *form = &co->planner->form;
+	bool has_rows = *screen_key(screens_top(&co->st)) || console_count_selected(co) > 0;
 	bool varies_throttle = a == ACTION_PLAN_TIMETABLE || a == ACTION_PLAN_GIVE_WAY;
 
+	if (a == ACTION_REASSIGN && !has_rows &&
+		(console_where(co) & (IN_TOPICS | IN_TOPIC | IN_MOVES)))
+		return "No row to reassign. {Plan} to plan for all topics.";
 	if (a == ACTION_PLAN_DISCARD && !planner_can_discard(co))
 		return "This works on a draft or on the open plan.";
 	if (a == ACTION_PLAN_LIMITS && screens_top(&co->st)->type == &limit_page)

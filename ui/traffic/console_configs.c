@@ -4,6 +4,7 @@
 
 #include "app/audit.h"
 #include "core/change/alter_configs.h"
+#include "core/configs/configs.h"
 #include "core/configs/retention.h"
 #include "ui/console/console.h"
 
@@ -104,15 +105,19 @@ static void find_topics(struct console *co, struct configs_ui *ui)
 	mem_free(&marks);
 }
 
+static int64_t limit_of(const struct described_topic *described, const char *key)
+{
+	const struct reported_config *config = described ? described_config(described, key) : NULL;
+
+	return retention_limit(config ? config->value : NULL, 1);
+}
+
 static struct retention_limits limits_of(const struct cluster *cl, const char *topic)
 {
-	const struct topic *tp = cluster_topic_find(cl, topic);
-	struct retention_limits limits = { .ms = -1, .bytes = -1 };
+	const struct described_topic *described = described_find(cl, topic);
 
-	for (size_t i = 0; i < cl->n_brokers && (limits.ms < 0 || limits.bytes < 0); i++)
-		if (cl->brokers[i]->up)
-			limits = retention_of(tp, cl->brokers[i]).all;
-	return limits;
+	return (struct retention_limits){ .ms = limit_of(described, "retention.ms"),
+		.bytes = limit_of(described, "retention.bytes") };
 }
 
 /* "Now: 7d, no size limit. ", or "" if that is unknown. */
@@ -138,7 +143,7 @@ static const char *present_retention(
 		ar, "Now: %s%s. ", now.ms == NEVER_MS ? "no time limit" : UNITS_DUR(now.ms), size);
 }
 
-/* Without ZooKeeper, the present retention is read while the question is open. */
+/* The present retention is read while the question is open. */
 void console_configs_update(struct console *co)
 {
 	struct configs_ui *ui = co->configs;
@@ -150,7 +155,7 @@ void console_configs_update(struct console *co)
 		for (size_t i = 0; i < ui->n_topics; i++)
 			topics[i] = ui->topics[i].name;
 		need_add(&needs,
-			(struct need){ .facts = NEED_OVERRIDES,
+			(struct need){ .facts = NEED_TOPIC_SETTINGS,
 				.topics = topics,
 				.n_topics = ui->n_topics });
 		str_printf(ui->help, sizeof(ui->help),
