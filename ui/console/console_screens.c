@@ -6,13 +6,13 @@
 
 #include "ui/views/panes.h"
 #include "ui/views/scr_confirm.h"
+#include "view/duties/duty_views.h"
+#include "view/overview/overview_views.h"
+#include "view/plans/plan_form.h"
 
 static const struct view_type *const view_of_action[ACTION_COUNT] = {
 #define VIEW(id, name, keys, type, help) [ACTION_VIEW_##id] = &(type),
 #include "ui/terminal/actions.def"
-#include "view/duties/duty_views.h"
-#include "view/overview/overview_views.h"
-#include "view/plans/plan_form.h"
 };
 
 const struct view_type *console_view_of(enum action a)

@@ -139,6 +139,7 @@ static bool has_distinct_brokers(struct console *co, struct err *err)
 {
 	struct plan_entry entry = { 0 };
 
+	plan_edit_preview(co->planner->form.ed);
 	plan_edit_entry(co->planner->form.ed, co->planner->row, co->key_ar, &entry);
 	for (size_t i = 1; i < entry.n_replicas; i++)
 		if (ids_has(entry.replicas, i, entry.replicas[i]))
@@ -154,10 +155,8 @@ static bool accept_cell(struct console *co, const char *text, struct err *err)
 
 	if (!planner_stage_cell(co, text, err))
 		return false;
-	if (co->question.input == INPUT_TARGETS && !has_distinct_brokers(co, err)) {
-		plan_edit_preview(pl->form.ed);
+	if (co->question.input == INPUT_TARGETS && !has_distinct_brokers(co, err))
 		return false;
-	}
 	pl->form.is_typing = false;
 	finish_step(co, plan_edit_commit(pl->form.ed));
 	return true;
