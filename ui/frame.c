@@ -160,7 +160,7 @@ static void frame_footer(const struct console *co, const struct layout *lo)
 		paragraph_paint(lo->message - has_hint - used, lo->width, used, footer.text);
 	}
 	if (has_hint)
-		canvas_put(1, lo->message - 1, lo->width - 1, canvas_style_of(footer.hint.style), footer.hint.text);
+		canvas_put_cell(1, lo->message - 1, lo->width - 1, STYLE_NORMAL, footer.hint);
 }
 
 /* Paints the line editor over the cell that is being edited. False if there is none, or no room. */

@@ -14,7 +14,7 @@
 enum {
 	VERB_X = 2,
 	KEY_X = VERB_X + 25,
-	NOTE_X = KEY_X + 7,
+	NOTE_X = KEY_X + 8,
 	HELP_COLUMNS = 61,
 	PAGE_ROWS = 10,
 	UNCOVERED_LINES = 4

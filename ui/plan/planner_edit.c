@@ -135,10 +135,12 @@ bool planner_stage_cell(struct console *co, const char *text, struct err *err)
 }
 
 /* The field stays open, because digits that correct the list would switch views. */
-static bool has_distinct_brokers(struct console *co, struct err *err)
+static bool has_distinct_brokers(struct console *co, const char *text, struct err *err)
 {
 	struct plan_entry entry = { 0 };
 
+	if (!planner_stage_cell(co, text, err))
+		return false;
 	plan_edit_preview(co->planner->form.ed);
 	plan_edit_entry(co->planner->form.ed, co->planner->row, co->key_ar, &entry);
 	for (size_t i = 1; i < entry.n_replicas; i++)
@@ -153,9 +155,9 @@ static bool accept_cell(struct console *co, const char *text, struct err *err)
 {
 	struct plan_ui *pl = co->planner;
 
-	if (!planner_stage_cell(co, text, err))
+	if (co->question.input == INPUT_TARGETS && !has_distinct_brokers(co, text, err))
 		return false;
-	if (co->question.input == INPUT_TARGETS && !has_distinct_brokers(co, err))
+	if (!planner_stage_cell(co, text, err))
 		return false;
 	pl->form.is_typing = false;
 	finish_step(co, plan_edit_commit(pl->form.ed));

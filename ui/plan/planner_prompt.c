@@ -130,7 +130,7 @@ static struct plan_footer question_footer(const struct console *co)
 	for (size_t i = 0; i < words.n && line.len < (size_t)co->width; i++)
 		strbuf_printf(&line, " %s", words.v[i]);
 	if (words.n > 0 && !co->pr.is_proposed)
-		footer.hint = cell_of(CELL_BUSY, arena_strdup(co->ar, line.s));
+		footer.hint = cell_of(CELL_DIM, arena_strdup(co->ar, line.s));
 	return footer;
 }
 
@@ -145,11 +145,11 @@ static struct cell menu_hint(const struct console *co)
 	if (sc->type != &goal_page)
 		return cell_of(CELL_NORMAL, "Press Esc to return to the goals.");
 	if (*taken)
-		return cell_of(CELL_BUSY, arena_printf(co->ar, "Limits: %s", taken));
+		return cell_of(CELL_HEADING, arena_printf(co->ar, "Limits: %s", taken));
 	if (*all)
 		return cell_of(CELL_DEGRADED, "None of your limits applies to this goal.");
 	if (planner_can_add(co))
-		return cell_of(CELL_BUSY,
+		return cell_of(CELL_HEADING,
 			arena_printf(co->ar, "After Enter, you can add to the open plan %s.",
 				form->name));
 	return cell_of(CELL_NORMAL,

@@ -4,6 +4,7 @@
 #define VIEW_PLANS_FORECAST_TEXT_H
 
 #include "core/reassign/forecast.h"
+#include "view/list/cell.h"
 
 struct plan_line {
 	const char *text;       /* without indentation; may hold unprintable text from a file */
@@ -16,6 +17,7 @@ struct plan_line {
 		LINE_COMMAND, /* for a shell, so it isn't wrapped */
 		LINE_OPTION   /* the console has a key for it */
 	} role;
+	struct cell bars; /* `text` with its shapes, if it has bars */
 };
 
 struct plan_lines {

@@ -306,9 +306,8 @@ static void describe(struct view *view)
 	const struct journal_rows *rows = view->state;
 	const char *all = view_counted(view, rows->n_commands, "command");
 
-	if (jf->error || rows->n_unknown > 0 || jf->n_bad > 0)
-		view_title_style(view, CELL_WRONG);
 	if (jf->error) {
+		view_title_style(view, CELL_WRONG);
 		view_title(view, "%s", jf->error);
 		view_empty(view, "%s", jf->error);
 		return;
@@ -325,6 +324,8 @@ static void describe(struct view *view)
 	if (jf->n_bad > 0)
 		view_title(view, ", %s (byte %s)", view_counted(view, jf->n_bad, "unreadable line"),
 			view_count(view, jf->bad_at));
+	view_title_highlight(view, CELL_WRONG, "unknown outcome");
+	view_title_highlight(view, CELL_WRONG, "unreadable");
 	if (jf->n_left_out > 0)
 		view_title(view, ", %s older records not shown", view_count(view, jf->n_left_out));
 	view_empty(view, "No change was requested from this account on this host");

@@ -565,7 +565,7 @@ static void put_cause(
 	put_title(rows, wr, cause, &text);
 	put_effects(rows, wr, cause);
 	put_text(rows, wr, text.detail, CELL_NORMAL);
-	put_text(rows, wr, advice_text(wr->view, text.step, wr->ar), CELL_HEADING);
+	put_text(rows, wr, advice_text(wr->view, text.step, wr->ar), CELL_NORMAL);
 	for (size_t i = first; i < rows->n; i++) {
 		rows->v[i].continues = i > first;
 		rows->v[i].is_live = cause->kind == CAUSE_BROKER_SILENT ||

@@ -146,9 +146,10 @@ static void describe(struct view *view)
 	view_title(view, "%s%s%s%.200s", t->is_poison ? "CRITICAL   " : "",
 		t->n_own > 1 ? problem_kind_names(t->kind) : problem_kind_name(t->kind),
 		*t->subject ? ": " : "", t->subject);
-	view_title_style(view, t->is_poison && !last->solved.ms ? CELL_WRONG : CELL_NORMAL);
+	if (t->is_poison && !last->solved.ms)
+		view_title_highlight(view, CELL_WRONG, "CRITICAL");
 	push_since(view, last);
-	push_text(view, "What", t->what, t->is_poison ? CELL_WRONG : CELL_NORMAL);
+	push_text(view, "What", t->what, t->is_poison ? CELL_HEADING : CELL_NORMAL);
 	push_text(view, "Effect", t->next, CELL_NORMAL);
 	push_text(view, "Do", advice_text(view, t->mends, view->page.text), CELL_NORMAL);
 	push_commands(view, last);

@@ -78,7 +78,11 @@ static void put_findings(struct page *pg, struct plan_lines lines, bool wants_er
 static void put_lines(struct page *pg, struct plan_lines lines)
 {
 	for (size_t i = 0; i < lines.n; i++)
-		page_row(pg, "", "", lines.v[i].text, plan_severity_style(lines.v[i].severity));
+		if (lines.v[i].bars.text)
+			page_cell(pg, "", "", lines.v[i].bars);
+		else
+			page_row(pg, "", "", lines.v[i].text,
+				plan_severity_style(lines.v[i].severity));
 }
 
 static void describe(struct view *view)

@@ -169,7 +169,8 @@ static void describe(struct view *view)
 		page_text(pg, "", "Press 5 to follow the moves, and 7 to return.", CELL_NORMAL);
 	if (changes_preferred_leader(view->world->form->ed->plan))
 		page_text(pg, "",
-			"At the end, elect the new preferred leaders with kafops elect.",
+			"At the end, elect the new preferred leaders with kafops elect, which "
+			"needs --operate.",
 			CELL_NORMAL);
 	if (kafka_tool_needs_zookeeper(view->cl) == KNOW_PRESENT)
 		page_text(pg, "", "With the tool of Kafka 2.6 or newer, leave out --zookeeper.",

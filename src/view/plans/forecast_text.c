@@ -407,15 +407,21 @@ static void add_table(struct writer *wr, const struct forecast *fc)
 }
 
 /* Only an empty broker has an empty bar. */
-static const char *bar_text(struct arena *ar, struct broker_bytes bytes, int64_t most, int columns)
+static void put_bar(
+	struct cell *line, struct arena *ar, struct broker_bytes bytes, int64_t most, int columns)
 {
 	int64_t signs =
 		bytes.known > 0 ? (int64_t)((double)bytes.known * columns / (double)most + 0.5) : 0;
 
-	if (!bytes.is_whole && bytes.known == 0)
-		return arena_printf(ar, "%8s  %*s", "?", columns + 2, "");
-	return arena_printf(ar, "%8s%c %s", UNITS_BYTES(bytes.known), bytes.is_whole ? ' ' : '?',
-		table_bar(ar, signs + (bytes.known > 0 && signs == 0), columns, columns));
+	if (!bytes.is_whole && bytes.known == 0) {
+		cell_printf(line, ar, CELL_NORMAL, "%8s  %*s", "?", columns + 2, "");
+		return;
+	}
+	cell_printf(line, ar, CELL_NORMAL, "%8s%c ", UNITS_BYTES(bytes.known),
+		bytes.is_whole ? ' ' : '?');
+	cell_append(line, ar,
+		cell_meter(
+			ar, CELL_CHART, signs + (bytes.known > 0 && signs == 0), columns, columns));
 }
 
 /* What a block of bars shows. */
@@ -456,13 +462,15 @@ static void add_bars(struct writer *wr, const struct forecast *fc, int block)
 	add_line(wr, plain,
 		arena_printf(wr->ar, "BROKER %8s  %-*s  %8s", "BEFORE", columns + 2, titles[block],
 			"AFTER"));
-	for (size_t i = 0; i < fc->n_brokers; i++)
-		add_line(wr, plain,
-			arena_printf(wr->ar, "%6d %s  %s", fc->brokers[i].id,
-				bar_text(wr->ar, bar_of(&fc->brokers[i], block, false), most,
-					columns),
-				bar_text(wr->ar, bar_of(&fc->brokers[i], block, true), most,
-					columns)));
+	for (size_t i = 0; i < fc->n_brokers; i++) {
+		struct plan_line line = plain;
+
+		cell_printf(&line.bars, wr->ar, CELL_NORMAL, "%6d ", fc->brokers[i].id);
+		put_bar(&line.bars, wr->ar, bar_of(&fc->brokers[i], block, false), most, columns);
+		cell_printf(&line.bars, wr->ar, CELL_NORMAL, "  ");
+		put_bar(&line.bars, wr->ar, bar_of(&fc->brokers[i], block, true), most, columns);
+		add_line(wr, line, line.bars.text);
+	}
 }
 
 struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar)

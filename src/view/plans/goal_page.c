@@ -222,20 +222,20 @@ static void describe(struct view *view)
 	put_first_row(view, form);
 	for (size_t i = 0; i < sizeof(menu) / sizeof(*menu); i++) {
 		page_row(pg, goal_name(menu[i]), goal_rows[menu[i]].title,
-			goal_rows[menu[i]].summary, CELL_NORMAL);
+			goal_rows[menu[i]].summary, CELL_DIM);
 		if (menu[i] == GOAL_SPREAD_LEADERS)
 			page_row(pg, PLAN_ROW_TRAFFIC, "Balance the traffic",
-				"relieve a hot broker; measures for 30 seconds", CELL_NORMAL);
+				"relieve a hot broker; measures for 30 seconds", CELL_DIM);
 	}
 	page_row(pg, PLAN_ROW_LOAD, "Load a file or paste",
-		"a plan, a topics-to-move file, output of Kafka's tool", CELL_NORMAL);
+		"a plan, a topics-to-move file, output of Kafka's tool", CELL_DIM);
 	page_row(pg, PLAN_ROW_BY_HAND, "Edit by hand", "start from the current assignment",
-		CELL_NORMAL);
+		CELL_DIM);
 	page_row(pg, PLAN_ROW_DRAFTS, "Drafts and runs",
 		arena_printf(pg->text, "%s, %s",
 			view_so_far(view, form->drafts.n, !form->drafts_error.code, "draft"),
 			view_counted(view, count_runs(view), "run")),
-		form->drafts.n > 0 ? CELL_BUSY : CELL_NORMAL);
+		form->drafts.n > 0 ? CELL_NORMAL : CELL_DIM);
 	keep_matching_rows(view);
 }
 

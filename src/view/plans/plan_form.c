@@ -314,6 +314,7 @@ void plan_put_steps(struct view *view, int step)
 
 	for (int i = 1; steps[i - 1]; i++)
 		view_title(view, i == step ? "%s[%s]" : "%s%s", i > 1 ? " > " : "", steps[i - 1]);
+	view_title_highlight(view, CELL_CHART, steps[step - 1]);
 }
 
 void plan_describe_step(struct view *view, int step)

@@ -304,7 +304,7 @@ static void a_group_can_be_stuck_at_the_last_record(void **unused)
 	fl->end[0]++;
 	flow_watch(fl, 60);
 	assert_string_equal(state(), "stuck");
-	assert_has(PAGE, "x skips it");
+	assert_has(PAGE, "to skip it if it is bad");
 }
 
 static void no_record_is_fetched_for_a_healthy_group(void **unused)

@@ -501,7 +501,7 @@ static void a_leftover_throttle_comes_with_the_command_that_removes_it(void **st
 static void for_a_log_dir_offline_the_disk_comes_before_a_restart(void **state)
 {
 	assert_advice("", "dir /d1\ndir /d2 error=56\ndisks 9\n",
-		(const char *const[]){ "Repair the disk of broker 9. Check :safe-to-stop 9, then restart that broker.", NULL });
+		(const char *const[]){ "Repair the disk of broker 9. Run kafops safe-to-stop 9, then restart that broker.", NULL });
 	assert_advice("/brokers/topics/u\t{\"version\":1,\"partitions\":{\"0\":[9]}}\n"
 		"/brokers/topics/u/partitions/0/state\t{\"controller_epoch\":7,\"leader\":-1,\"version\":1,\"leader_epoch\":5,\"isr\":[9]}\n",
 		"dir /d1\ndir /d2 error=56\ndisks 9\n",
