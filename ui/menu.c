@@ -228,9 +228,17 @@ static void paint_rule(const struct console *co, const struct menu *menu, int y,
 		canvas_put(count_x, y, canvas_columns(count), STYLE_DIM, count);
 }
 
-static const char *note_of(const struct menu_entry *entry)
+/* The backticks of the help are for the manual. */
+static const char *note_of(const struct menu_entry *entry, struct arena *ar)
 {
-	return entry->obstacle ? entry->obstacle : keymap_row(entry->action)->help;
+	SCOPED_STRBUF(help);
+
+	if (entry->obstacle)
+		return entry->obstacle;
+	for (const char *ch = keymap_row(entry->action)->help; *ch; ch++)
+		if (*ch != '`')
+			strbuf_putc(&help, *ch);
+	return strbuf_to_arena(&help, ar);
 }
 
 static bool has_room_for_help(int width)
@@ -244,7 +252,8 @@ static void paint_entry(const struct console *co, const struct menu_entry *entry
 	bool is_chosen = entry->action == co->menu_cursor;
 	unsigned bar = is_chosen ? STYLE_CURSOR : 0;
 	const char *key = *row->keys ? keymap_way(console_where(co), row->id, co->ar) : "";
-	const char *note = entry->obstacle || has_room_for_help(width) ? note_of(entry) : "";
+	const char *note =
+		entry->obstacle || has_room_for_help(width) ? note_of(entry, co->ar) : "";
 
 	if (canvas_columns(note) > width - NOTE_X && !has_room_for_help(width))
 		note = "not now";
@@ -282,7 +291,8 @@ void menu_paint(const struct console *co, const struct layout *lo)
 		paint_entry(co, &menu.v[first + i], end - n + i, lo->width);
 	if (!has_last_line)
 		return;
-	const char *note = menu.n > 0 ? note_of(&menu.v[menu.cursor]) : "No action matches.";
+	const char *note =
+		menu.n > 0 ? note_of(&menu.v[menu.cursor], co->ar) : "No action matches.";
 
 	canvas_hline(0, end, lo->width, STYLE_RULE);
 	canvas_put(1, end, MIN(canvas_columns(note) + 2, lo->width - 1), STYLE_NORMAL,

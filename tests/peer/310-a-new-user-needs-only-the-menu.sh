@@ -62,11 +62,7 @@ ok 'the command of a run passes its check' run_shown "${command/--execute/}"
 confirm_run
 ok 'an edited plan runs' wait_text 'u undo'
 
-keys 2 && choose 'add part' && answer 2
-wait_text -E '^Type ' && answer 1
-ok 'the advised reset stays after partitions are added' eval "wait_text Finished && screen_has 'kafops reset-offsets'"
-keys Escape
-
+keys 2
 choose pattern && answer 'tmp.*'
 choose delete
 wait_text 'Type how many topics'
@@ -75,4 +71,9 @@ run_shown "${command/--execute/--json}"
 is 'a pattern over several lines selects the same topics' "$(grep -v '^kafops: ' "$scratch/answer.log" | jq '.items | length')" 9
 answer 9 && answer script
 ok 'topics are deleted by a pattern' wait_text '9 topics are deleted'
+
+state kraft movable groups growth-ignored
+keys 2 && choose 'add part' && answer 2
+wait_text -E '^Type ' && answer 1
+ok 'the advised reset stays after partitions are added' eval "wait_text Finished && screen_has 'kafops reset-offsets'"
 done_testing

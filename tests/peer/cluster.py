@@ -101,6 +101,7 @@ The words in FOLDER/state take effect with the next request:
   no-commits        ... and no group has a commit
   future-record     ... and the record at offset 20 is dated tomorrow
   undated           ... and no record has a timestamp
+  growth-ignored    a request for more partitions is accepted, but adds none
   remote-dir        each replica is also in a remote log dir
   dir-move          each replica is being copied to another log dir
   configurable      with movable, each topic has the settings of DEFAULTS, and t1 a sensitive one
@@ -579,6 +580,8 @@ def validate(broker, body):
         body.read(8)
     log(broker, "validate", *names)
     errors = {name: 3 if is_deleted(name) else 17 if name in queued else 37 for name in names}
+    if has("growth-ignored"):
+        errors = dict.fromkeys(names, 0)
     return pack("i", 0) + array([text(name) + pack("h", errors[name]) + text(None) for name in names])
 
 
