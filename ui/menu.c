@@ -4,7 +4,6 @@
 
 #include <string.h>
 #include <strings.h>
-#include <sys/param.h>
 
 #include "ui/obstacle.h"
 #include "ui/terminal/canvas.h"
@@ -13,10 +12,11 @@
 
 enum {
 	VERB_X = 2,
-	KEY_X = VERB_X + 25,
+	KEY_X = VERB_X + 26,
 	NOTE_X = KEY_X + 8,
 	HELP_COLUMNS = 61,
 	PAGE_ROWS = 10,
+	ROWS_MAX = 22,
 	UNCOVERED_LINES = 4
 };
 
@@ -38,9 +38,11 @@ static bool has_words(const char *text, const char *typed, struct arena *ar)
 
 static enum match match_of(const struct action_row *row, const char *typed, struct arena *ar)
 {
+	const char *start = arena_printf(ar, "%.*s", (int)strlen(typed), row->label);
+
 	if (strcasecmp(row->label, typed) == 0)
 		return MATCH_WHOLE;
-	if (strncasecmp(row->label, typed, strlen(typed)) == 0)
+	if (strcasecmp(start, typed) == 0)
 		return MATCH_START;
 	if (has_words(arena_printf(ar, "%s %s", row->label, row->name), typed, ar))
 		return MATCH_WORDS;
@@ -188,6 +190,11 @@ enum action menu_key(struct console *co, const struct term_event *ev)
 
 /* ---- painting ---- */
 
+static int smaller(int a, int b)
+{
+	return a < b ? a : b;
+}
+
 /* The menu may cover the row, so its title names the row. NULL: the page as a whole. */
 static const char *subject_of(const struct console *co)
 {
@@ -223,7 +230,7 @@ static void paint_rule(const struct console *co, const struct menu *menu, int y,
 	int count_x = width - 1 - canvas_columns(count);
 
 	canvas_hline(0, y, width, STYLE_RULE);
-	canvas_put(1, y, MIN(canvas_columns(title), count_x - 1), STYLE_PLACE, title);
+	canvas_put(1, y, smaller(canvas_columns(title), count_x - 1), STYLE_PLACE, title);
 	if (menu->n > 0)
 		canvas_put(count_x, y, canvas_columns(count), STYLE_DIM, count);
 }
@@ -278,8 +285,8 @@ void menu_paint(const struct console *co, const struct layout *lo)
 	int room = end - lo->content - 1;
 
 	if (room > PAGE_ROWS + UNCOVERED_LINES)
-		room -= UNCOVERED_LINES;
-	int n = MIN((int)menu.n, room);
+		room = smaller(room - UNCOVERED_LINES, ROWS_MAX);
+	int n = smaller((int)menu.n, room);
 	int first = (int)menu.cursor - n / 2;
 
 	if (first > (int)menu.n - n)
@@ -295,6 +302,6 @@ void menu_paint(const struct console *co, const struct layout *lo)
 		menu.n > 0 ? note_of(&menu.v[menu.cursor], co->ar) : "No action matches.";
 
 	canvas_hline(0, end, lo->width, STYLE_RULE);
-	canvas_put(1, end, MIN(canvas_columns(note) + 2, lo->width - 1), STYLE_NORMAL,
+	canvas_put(1, end, smaller(canvas_columns(note) + 2, lo->width - 1), STYLE_NORMAL,
 		arena_printf(co->ar, " %s", note));
 }

@@ -123,7 +123,7 @@ static const char *page_obstacle(const struct console *co, enum action a)
 	if (a == ACTION_FILTER && !can_filter(sc->type))
 		return "This page has no filter.";
 	if (a == ACTION_SORT_REVERSE && screen_table(sc)->sort_col < 0)
-		return "{Sort} to choose a column first.";
+		return "The default order can't be reversed.";
 	if (a == ACTION_EVENT_TOPIC && !event_topic_target(sc->view, screen_key(sc), &to))
 		return "This event is not about a single topic.";
 	if (a == ACTION_EVENT_BROKER && !event_broker_target(sc->view, screen_key(sc), &to))

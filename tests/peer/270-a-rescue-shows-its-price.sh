@@ -80,7 +80,7 @@ is 'batches that find no room are fetched again' \
 
 incident
 console_start --bootstrap-server "$address" --view overview --record "$scratch/rescue.trace"
-ok 'the overview names the rescue after the start' wait_text 'If it is lost for good, open this line'
+ok 'the overview names the rescue after the start' wait_text 'If it is lost for good, press Enter'
 keys : rescue Enter
 ok 'the list has both ways' wait_text -E 'orders +1 +1 +elect'
 keys Enter

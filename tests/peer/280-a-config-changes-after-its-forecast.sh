@@ -110,8 +110,9 @@ ok 'the check names the group' wait_text -E 'can lose unread records: billing'
 keys Enter
 ok 'the question says that an undo restores no records' wait_text 'but not the records'
 answer 1
-ok 'the retention is changed' wait_text '1 setting is changed. To undo that'
-keys c
+ok 'the retention is changed' wait_text '1 setting is changed'
+ok '... and the advised reset stays on view' screen_has 'kafops reset-offsets'
+keys Enter c
 wait_text -E 'retention.ms +335000'
 keys u
 wait_text 'Restore the config of 1 topic'

@@ -199,7 +199,7 @@ begin_at 5 --cluster prod-eu
 keys :
 typed 'save-marks marks.txt'
 keys Enter
-ok 'no file is written of no marks' wait_message 'No topic is selected. No file was written.'
+ok 'no file is written of no marks' wait_message 'Nothing is selected.'
 keys '*'
 typed 'web.*,mail.*'
 keys Enter

@@ -63,7 +63,7 @@ bool runs_act(struct console *co, enum action a)
 
 /* ---- obstacles ---- */
 
-#define NO_OPEN_RUN "This needs an open run. {Runs} for a list."
+#define NO_OPEN_RUN "This needs an open run."
 
 static bool can_resume(const struct run_entry *entry)
 {

@@ -120,7 +120,7 @@ static const struct problem_advice way_back_advice = {
 	"Partitions whose only in-sync replica has the old id stay offline until a broker with the old id is up. A reassignment can't move them.",
 	"The broker needs its old id back. First move the replicas of broker {broker} to other brokers, where possible. Wait until the moves are done and "
 	"no partition has broker {broker} as its only in-sync replica. Check that the broker has its old disks. Then " RESTORE_ID
-	"Don't enable unclean leader election. If the old disks are lost, {rescue}.",
+	"Don't enable unclean leader election. If the old disks are lost, {rescue|see kafops rescue}.",
 	PLAN_COMMAND " --execute --additional", .needs_2_6 = true,
 };
 

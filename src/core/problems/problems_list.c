@@ -163,7 +163,8 @@ static void put_value(const struct problem_list *tl, const struct joined *jo, co
 		strbuf_put(sb, UNITS_COUNT((int64_t)jo->n_own));
 }
 
-/* Braces in a template are placeholders where a small letter follows; JSON has none there. */
+/* Braces in a template are placeholders where a small letter follows; JSON has none there.
+ * Braces with a bar name an action, and stay for view/list/advice.h. */
 static void fill_into(const struct problem_list *tl, const struct joined *jo, const char *text, struct strbuf *sb)
 {
 	while (*text != '\0') {
@@ -171,7 +172,7 @@ static void fill_into(const struct problem_list *tl, const struct joined *jo, co
 
 		strbuf_printf(sb, "%.*s", (int)n, text);
 		text += n;
-		if (text[0] == '{' && text[1] >= 'a' && text[1] <= 'z') {
+		if (text[0] == '{' && text[1] >= 'a' && text[1] <= 'z' && text[strcspn(text, "|}")] != '|') {
 			n = strcspn(text + 1, "}");
 			put_value(tl, jo, text + 1, n, sb);
 			text += n + 2;

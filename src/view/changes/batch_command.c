@@ -11,7 +11,6 @@
 #include "core/pattern/pattern.h"
 #include "view/list/advice.h"
 #include "view/plans/plan_form.h"
-#include "view/runs/run_views.h"
 
 #define INDENT "    "
 
@@ -304,7 +303,7 @@ static bool can_join(const struct batch_form *form, const struct command *cm,
 {
 	bool sets_offset = cm->scope.reset && cm->scope.reset->target.kind == RESET_OFFSET;
 	bool sets_same_setting =
-		cm->ops == &command_alter_configs && str_same(first->setting, next->setting);
+		cm->ops->effect == EFFECT_EDITS_CONFIG && str_same(first->setting, next->setting);
 
 	if (cm->is_undo)
 		return true;
@@ -376,11 +375,10 @@ static void put_rate(struct shell_writer *wr, const char *name, int64_t rate)
 		put(wr, "%s none", name);
 }
 
-void batch_command_of_start(struct view *view)
+void batch_command_of_start(struct view *view, const struct run *run, bool is_additional)
 {
 	const struct plan_form *plan = view->world->form;
-	const struct run_form *form = view->world->run_form;
-	const struct plan_settings *settings = &form->run->settings.plan;
+	const struct plan_settings *settings = &run->settings.plan;
 	struct shell_writer wr = writer_of_runs(view);
 
 	begin(&wr, "reassign");
@@ -395,29 +393,29 @@ void batch_command_of_start(struct view *view)
 		put(&wr, "--max-fill %d", settings->fill_percent);
 	if (settings->reuses_old_copies)
 		put(&wr, "--reuse-old-copies");
-	if (form->is_additional)
+	if (is_additional)
 		put(&wr, "--additional");
-	put(&wr, "--expect-partitions %zu", form->run->n_parts);
+	put(&wr, "--expect-partitions %zu", run->n_parts);
 	end(&wr);
 	if (!plan->is_saved)
 		remark(&wr, view_advice(view, "{Save} to save the plan as FILE."));
 	page_gap(wr.pg);
 }
 
-void batch_command_of_cancel(struct view *view)
+void batch_command_of_cancel(
+	struct view *view, const char *run_id, bool is_all, size_t n_partitions)
 {
-	const struct run_form *form = view->world->run_form;
 	struct shell_writer wr = writer_of_runs(view);
 
 	begin(&wr, "reassign");
-	if (form->cancel_run[0])
-		put_option(&wr, "--cancel", form->cancel_run);
-	else if (form->cancels_all)
-		put(&wr, "--cancel --expect-partitions %zu", form->cancel->n);
+	if (run_id[0])
+		put_option(&wr, "--cancel", run_id);
+	else if (is_all)
+		put(&wr, "--cancel --expect-partitions %zu", n_partitions);
 	else
 		put(&wr, "--cancel --reassignment-json-file FILE");
 	end(&wr);
-	if (!form->cancel_run[0] && !form->cancels_all)
+	if (!run_id[0] && !is_all)
 		remark(&wr, "FILE is a plan with only these partitions.");
 	page_gap(wr.pg);
 }

@@ -503,7 +503,7 @@ static void put_title(struct overview_rows *rows, const struct cause_writer *wr,
 		.text_style = has_failed ? CELL_WRONG : CELL_DEGRADED, .opens = text->opens,
 		.arg = arena_strdup(wr->ar, text->arg ? text->arg : "") };
 
-	cell_printf(&title.cell, wr->ar, CELL_NORMAL, "%s", subject);
+	cell_printf(&title.cell, wr->ar, CELL_HEADING, "%s", subject);
 	cell_printf(&title.cell, wr->ar, title.text_style, "%s", text->state);
 	/* Keeps "since" and its time in one row. */
 	if (text->rest && *text->rest == ' ' && utf8_columns(title.label) > wr->columns + INDENT &&

@@ -83,7 +83,7 @@ static void describe(struct view *view)
 		view_line(view, CELL_WRONG, "%s can't be cancelled, and will keep moving.",
 			view_counted(view, form->cancel->n - n, "other partition"));
 	if (form->shows_command)
-		batch_command_of_cancel(view);
+		batch_command_of_cancel(view, form->cancel_run, form->cancels_all, form->cancel->n);
 	run_put_findings(&view->page, form->cancel);
 	put_partitions(view, form->cancel, true);
 	if (n == 0)

@@ -106,7 +106,7 @@ static void describe(struct view *view)
 	plan_describe_step(view, 4);
 	put_verdict(view);
 	if (view->world->run_form->shows_command)
-		batch_command_of_start(view);
+		batch_command_of_start(view, run, view->world->run_form->is_additional);
 	run_put_findings(pg, view->world->run_form->findings);
 	if (has_copies || has_dirs) {
 		page_printf(pg, "THROTTLE", rate > 0 ? CELL_NORMAL : CELL_DEGRADED,

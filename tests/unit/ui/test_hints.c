@@ -451,6 +451,7 @@ static void explore_scene(void)
 {
 	static const char *const views[] = {
 		":help",
+		":incident-report",
 #define VIEW(id, name, keys, type, help) ":" name,
 #include "ui/terminal/actions.def"
 	};
