@@ -24,7 +24,7 @@ expect its poison yes
 expect its moves yes
 expect its what names broker 2, but this broker itself names broker 1
 expect its what 1 partition has no leader although an in-sync replica is up: pay 0
-expect its mends Move the controller
+expect its mends Move the controller: {move-controller|use the console}.
 expect its mends Don't restart
 expect truths 1
 # What waits for a controller is a part of it, and has no advice of its own.

@@ -18,7 +18,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "app/world/loop.h"
 #include "base/hash.h"
 #include "tests/lib/fixture.h"
 #include "tests/lib/scratch.h"
@@ -44,6 +43,7 @@ static const struct scene {
 	{ "disks", 25, 80, 24, "78d5035/unfinished.json" },
 	{ "cluster", 35, 160, 50, NULL },
 	{ "moves", 60, 160, 50, NULL },
+	{ "hand-made", 2, 160, 50, NULL },
 	{ "unwell", 5, 80, 24, NULL },
 	{ "incident-kraft", 60, 160, 50, NULL },
 	{ "../../released/groups", 60, 160, 50, NULL },
@@ -119,11 +119,13 @@ static bool attempt(const char *what)
 /* All of a frame but its painting. */
 static void settle(void)
 {
-	static const struct changes none;
+	do {
+		world_update(&co.world);
+		struct changes changes = session_changes(co.ss);
 
-	do
-		console_update(&co, &none);
-	while (co.is_busy);
+		console_update(&co, &changes);
+		world_clear_changes(&co.world);
+	} while (co.is_busy);
 	frame_arrange(&co);
 	tablewin_sync(&focused()->tw, screen_table(focused()), (size_t)focused()->rect.height);
 	co.is_shown = true;
@@ -469,7 +471,6 @@ static void explore_scene(void)
 	world_update(&co.world);
 	if (scene->run)
 		add_run(scene->run);
-	focused()->is_behind = true;
 	settle();
 	for (size_t i = 0; i < sizeof(views) / sizeof(*views); i++) {
 		if (attempt(views[i])) {
