@@ -43,7 +43,7 @@ static const struct scene {
 	{ "disks", 25, 80, 24, "78d5035/unfinished.json" },
 	{ "cluster", 35, 160, 50, NULL },
 	{ "moves", 60, 160, 50, NULL },
-	{ "hand-made", 2, 160, 50, NULL },
+	{ "away", 6, 160, 50, NULL },
 	{ "unwell", 5, 80, 24, NULL },
 	{ "incident-kraft", 60, 160, 50, NULL },
 	{ "../../released/groups", 60, 160, 50, NULL },
