@@ -143,7 +143,9 @@ static dur_ms ui_frame_wait(void *ctx)
 /* The time until a slow line has room for a frame; 0 or less: now. */
 static dur_ms ui_line_wait(const struct ui *ui, mono_ms real)
 {
-	return ui->is_keyed ? 0 : ui->line_free.ms - real.ms - UI_BACKLOG_MS;
+	if (ui->is_keyed || console_is_confirming(&ui->co))
+		return 0;
+	return ui->line_free.ms - real.ms - UI_BACKLOG_MS;
 }
 
 static void ui_count_output(struct ui *ui, mono_ms real)
