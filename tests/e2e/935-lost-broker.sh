@@ -52,14 +52,14 @@ start_console()
 {
     local cluster=(--bootstrap-server "$KAFOPS_BOOTSTRAP")
     [ -z "${KAFOPS_ZK:-}" ] || cluster=(--zookeeper "$KAFOPS_ZK")
-    console_start "${cluster[@]}" --operate --view overview
+    console_start KAFOPS_NO_PANES= "${cluster[@]}" --operate --view overview
 }
 
 # open_page BROKER: from its cause on the overview.
 open_page()
 {
     keys 1 && wait_text -E "Broker $1 .*is down" && keys g || return
-    screen_has -E "^> *Broker $1 " || keys Down
+    for _ in 1 2 3; do screen_has -E "^> *Broker $1 " || keys Down; done
     keys Enter
     wait_text "roker $1 is gone for good"
 }
@@ -101,7 +101,7 @@ the_broker_is_lost()
     write doomed 50
     poll prints 0 unread doomed
     must sandbox kill-broker 4
-    wait_text '4 partitions offline'
+    wait_text -E 'Offline +4 '
     must sandbox start-broker 2
     incident_peak
     : >written
@@ -114,7 +114,6 @@ the_partitions_are_rescued()
     screen | diag
     must sandbox consume shipping stop
     ok 'then the election is next' is_next 'Elect the best replica +2 partitions of orders'
-    wait_text 'newest records'
     keys Enter
     confirm 2
     ok '... and returns to the page' is_next 'Recreate empty +2 partitions of logs'

@@ -185,7 +185,7 @@ choose()
 confirm_run()
 {
     wait_text 'Nothing has been sent yet' && keys Enter && wait_text 'Type how many partitions' &&
-        answer "$(screen | sed -nE 's/^ ([0-9,]+) partitions? change.*/\1/p')"
+        answer "$(screen | sed -nE 's/^ +([0-9,]+) partitions? change.*/\1/p')"
 }
 
 # keys_pressed: prints how many keys the console has read since its start.

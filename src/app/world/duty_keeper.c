@@ -18,6 +18,7 @@ struct duty_keeper {
 	mono_ms updated; /* {0}: an update is due */
 	mono_ms retry;   /* of notes that couldn't be written */
 	wall_ms groups_read;
+	bool was_read; /* the cluster, in the last update */
 };
 
 struct duty_keeper *duty_keeper_new(const struct world *world)
@@ -133,12 +134,15 @@ bool duty_keeper_update(struct duty_keeper *keeper, bool is_urgent)
 {
 	const struct traffic *tr = keeper->world->facts.cl->traffic;
 	mono_ms now = session_mono(keeper->world->ss);
+	bool is_read = cluster_was_read(keeper->world->facts.cl);
 	uint64_t digest = keeper->duties.digest;
 
 	if (tr->round == tr->n_rounds && !tr->skips_groups)
 		keeper->groups_read = tr->begun;
 	if (!keeper->journal || audit_is_loading(keeper->journal))
 		return false;
+	is_urgent |= is_read != keeper->was_read;
+	keeper->was_read = is_read;
 	if (!is_urgent && keeper->updated.ms && mono_since(now, keeper->updated) < UPDATE_MS)
 		return false;
 	keeper->updated = now;
