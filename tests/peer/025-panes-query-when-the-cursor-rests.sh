@@ -5,33 +5,36 @@
 
 console_env+=(KAFOPS_NO_PANES=)
 
-# hold_down ROWS: each key gets its own frame. tmux sets the pace, so no process has to start in time.
-hold_down()
+# hold KEY KEY: presses both 30 times, each with its own frame. tmux sets the pace, so that no
+# process has to start in time.
+hold()
 {
-    local commands=()
-    for _ in $(seq "$1"); do commands+=(send-keys Down \; run-shell -d 0.02 \;); done
-    console_input "$1" "${commands[@]}"
+    local key commands=()
+    for _ in $(seq 30); do
+        for key; do commands+=(send-keys "$key" \; run-shell -d 0.02 \;); done
+    done
+    console_input 60 "${commands[@]}"
 }
 
 # is_rare REQUEST: a few are regular, or follow a pause of a busy machine.
 is_rare()
 {
     diag "$(requests "$1") requests: $1"
-    [ "$(requests "$1")" -le 10 ]
+    [ "$(requests "$1")" -le 6 ]
 }
 
 brokers_up 300
-state groups late-groups
+state groups
 console_start 160x30 --bootstrap-server "$address" --view groups --operate
-wait_text -E '^─ .*602 groups.*┬─ '
+wait_text -E '^─ .*2 groups.*┬─ '
 forget_requests
-hold_down 60
-ok 'Down over 60 groups starts no round for each' is_rare offsets
+hold Down Up
+ok 'a cursor that passes over groups starts no round for each' is_rare groups
 
 keys 2
 wait_text '┬─ '
 forget_requests
-hold_down 60
+hold Down Down
 ok 'Down over 60 topics reads no config for each' is_rare configs
 ok '... and no offsets' is_rare offsets
 ok '... and no sizes' is_rare dirs

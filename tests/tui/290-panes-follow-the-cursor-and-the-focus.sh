@@ -62,7 +62,7 @@ console_start 160x50 replay "$TRACES/cluster.trace" --at 35 --view overview
 typed ":write $scratch/overview.txt" && keys Enter
 ok 'the overview is written as a whole' grep -q Controller "$scratch/overview.txt"
 keys P
-before=$(screen | tail -n +3)
+before=$(screen | sed '1,2d; $d')
 keys ']'
-is '... and paused as a whole' "$(screen | tail -n +3)" "$before"
+is '... and paused as a whole' "$(screen | sed '1,2d; $d')" "$before"
 done_testing
