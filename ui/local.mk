@@ -32,8 +32,6 @@ libui_a_SOURCES = \
 	ui/frame.h \
 	ui/key_line.c \
 	ui/key_line.h \
-	ui/top_lines.c \
-	ui/top_lines.h \
 	ui/menu.c \
 	ui/menu.h \
 	ui/obstacle.c \
@@ -79,6 +77,8 @@ libui_a_SOURCES = \
 	ui/terminal/terminfo.c \
 	ui/terminal/terminfo.def \
 	ui/terminal/terminfo.h \
+	ui/top_lines.c \
+	ui/top_lines.h \
 	ui/traffic/console_configs.c \
 	ui/traffic/console_groups.c \
 	ui/traffic/console_peek.c \
@@ -92,12 +92,12 @@ libui_a_SOURCES = \
 	ui/views/help.h \
 	ui/views/journal_source.c \
 	ui/views/journal_source.h \
-	ui/views/scr_confirm.c \
-	ui/views/scr_confirm.h \
 	ui/views/pane_paint.c \
 	ui/views/pane_paint.h \
 	ui/views/panes.c \
 	ui/views/panes.h \
+	ui/views/scr_confirm.c \
+	ui/views/scr_confirm.h \
 	ui/views/screen.c \
 	ui/views/screen.h \
 	ui/views/tablewin.c \
