@@ -67,7 +67,7 @@ keys Escape; ok "and to the brokers" wait_text "3 brokers: 2 up"
 keys Escape '?'; wait_text "lines 1 to 18"
 keys Space; ok "Space goes a page on in the help" wait_text "lines 18 to 35"
 keys Escape; wait_text "broker 3 down"
-keys : Tab; ok "Tab on an empty line lists what there is" wait_text "open filter sort"
+keys : Tab; ok "Tab on an empty line lists what there is" wait_text "open select select-pattern"
 keys Escape
 keys : ; typed "sort urp"; keys Enter; ok ":sort takes a column by its title" wait_text "URP↓"
 keys : ; typed "sort nope"; keys Enter; ok "and says which is none" wait_text "No column is named nope"

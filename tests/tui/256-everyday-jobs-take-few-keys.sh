@@ -30,7 +30,7 @@ ok '... and only change the order' screen_has 'Changes the order of the replicas
 starts_within 'take the leaders off broker 2' 13
 
 console
-after 'the topics offer R' 'move replicas            R' 2 a
+after 'the topics offer R' 'move replicas             R' 2 a
 console
 keys 2
 after 'R on a topic asks for its brokers' 'to brokers:' G Up R Enter

@@ -171,7 +171,7 @@ static const char *text_of(const struct screen *sc)
 	put_words(&text, tb->title);
 	for (size_t i = 0; i < n_head; i++)
 		put_words(&text, head[i].text);
-	for (size_t i = 0; i < tb->n_rows && (i < 3 || !sc->type->fields); i++) {
+	for (size_t i = 0; i < tb->n_rows && (i < 3 || !(sc->type->where & IN_LISTS)); i++) {
 		struct row row = table_row(tb, i, co.ar);
 
 		for (size_t k = 0; k < tb->n_cols; k++)
@@ -355,7 +355,7 @@ static const char *case_of(struct menu_entry entry)
 		return arena_printf(ar, "%s: %s", label, entry.obstacle);
 	if (keymap_find(focused()->type->where, KEYS_ENTER) != entry.action)
 		return label;
-	bool has_alike_rows = focused()->type->fields &&
+	bool has_alike_rows = (focused()->type->where & IN_LISTS) &&
 		!(focused()->type->where & (IN_MOVES | IN_DELETIONS | IN_GROUPS));
 
 	return arena_printf(ar, "%s %p %zu", label, (const void *)scene,
