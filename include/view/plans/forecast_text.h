@@ -37,7 +37,8 @@ const char *forecast_time_text(const struct forecast *fc, struct arena *ar);
 struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar);
 /* The same in two parts, for the console. The second has `width` columns, and also bars of
  * each broker's bytes before and after. */
-struct plan_lines forecast_total_lines(const struct forecast *fc, struct arena *ar);
+struct plan_lines forecast_total_lines(
+	const struct forecast *fc, const char *throttle_hint, struct arena *ar);
 struct plan_lines forecast_table_lines(const struct forecast *fc, int width, struct arena *ar);
 
 #endif

@@ -2,6 +2,7 @@
 /* Step 3 of a plan: its findings and its forecast. */
 #include <string.h>
 
+#include "view/list/advice.h"
 #include "view/plans/forecast_text.h"
 #include "view/plans/plan_form.h"
 
@@ -40,7 +41,8 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	fc = forecast_of(ck, view->kept);
 	lines->version = view->world->form->version;
 	lines->findings = finding_lines(view);
-	lines->totals = forecast_total_lines(&fc, view->kept);
+	lines->totals = forecast_total_lines(
+		&fc, view_advice(view, ". {Set-throttle} to set one."), view->kept);
 	lines->table = forecast_table_lines(&fc, view->page.width - CURSOR_COLUMNS, view->kept);
 	lines->proposed_throttle = fc.proposed_throttle;
 	return true;
@@ -57,8 +59,10 @@ static const char *key_of(const struct plan_line *line, size_t number, struct ar
 		key.topic && key.partition >= 0 ? plan_key_text(key, ar) : "");
 }
 
-static void put_findings(struct page *pg, struct plan_lines lines, bool wants_errors)
+static void put_findings(struct view *view, struct plan_lines lines, bool wants_errors)
 {
+	struct page *pg = &view->page;
+
 	for (size_t i = 0; i < lines.n; i++) {
 		const struct plan_line *line = &lines.v[i];
 
@@ -67,7 +71,9 @@ static void put_findings(struct page *pg, struct plan_lines lines, bool wants_er
 		if (line->role == LINE_COMMAND)
 			page_command(pg, "", line->text + strspn(line->text, " "), "-");
 		else if (line->role == LINE_OPTION)
-			page_row(pg, "", "", "         To accept the outage instead, press A.",
+			page_row(pg, "", "",
+				view_advice(view,
+					"         To accept the outage instead, {accept-outage}."),
 				CELL_NORMAL);
 		else
 			page_row(pg, key_of(line, i, pg->text), "", line->text,
@@ -94,7 +100,7 @@ static void describe(struct view *view)
 	if (plan_form_has_started(view->world->form)) {
 		page_row(&view->page, PLAN_ROW_CONTINUE, "",
 			"NEXT     Follow the plan, or show how to verify it", CELL_NORMAL);
-		put_findings(&view->page, lines->findings, false);
+		put_findings(view, lines->findings, false);
 		return;
 	}
 	if (lines->proposed_throttle > 0 && view->world->form->fa.settings.within == 0)
@@ -108,10 +114,10 @@ static void describe(struct view *view)
 				? "NEXT     Save the plan, and show how to run it"
 				: "NEXT     Show what the run will do, then confirm it",
 			CELL_NORMAL);
-	put_findings(&view->page, lines->findings, true);
+	put_findings(view, lines->findings, true);
 	if (totals.n_changed > 0)
 		put_lines(&view->page, lines->totals);
-	put_findings(&view->page, lines->findings, false);
+	put_findings(view, lines->findings, false);
 	if (totals.n_changed > 0)
 		put_lines(&view->page, lines->table);
 	view_empty(view, "The plan changes nothing.");

@@ -484,11 +484,12 @@ struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar)
 	return take_lines(&wr);
 }
 
-struct plan_lines forecast_total_lines(const struct forecast *fc, struct arena *ar)
+struct plan_lines forecast_total_lines(
+	const struct forecast *fc, const char *throttle_hint, struct arena *ar)
 {
 	struct writer wr = { .ar = ar, .width = FORECAST_COLUMNS };
 
-	add_totals(&wr, fc, ". Press t to set one.");
+	add_totals(&wr, fc, throttle_hint);
 	return take_lines(&wr);
 }
 

@@ -84,8 +84,9 @@ static void put_leader_throttle(struct page *pg, const struct progress *pr)
 		pr->leader, UNITS_BYTES(pr->leader_rate));
 }
 
-static void put_errors(struct page *pg, const struct run *run)
+static void put_errors(struct view *view, const struct run *run)
 {
+	struct page *pg = &view->page;
 	size_t n = 0;
 
 	for (size_t i = 0; i < run->n_parts; i++) {
@@ -97,8 +98,8 @@ static void put_errors(struct page *pg, const struct run *run)
 				part->target.topic, part->target.partition, why_text(part->error));
 	}
 	if (n > ERRORS_SHOWN)
-		page_printf(pg, "", CELL_WRONG, "and %zu more. Press r for the report.",
-			n - ERRORS_SHOWN);
+		page_printf(pg, "", CELL_WRONG, "and %zu more. %s", n - ERRORS_SHOWN,
+			view_advice(view, "{Report} for the report."));
 }
 
 static void put_advice(struct view *view, const struct run_entry *entry, const struct progress *pr)
@@ -130,7 +131,7 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 		page_text(pg, "PAUSE", progress_floor_text(pr, pg->text), CELL_DEGRADED);
 	page_text(pg, "NEXT", advice_text(view, next_text(view, entry, after_stuck), pg->text),
 		is_paused ? CELL_DEGRADED : CELL_NORMAL);
-	put_errors(pg, run);
+	put_errors(view, run);
 	run_put_unmet(pg, run, view->cl);
 	if (entry->held == HELD_BY_OTHER)
 		page_printf(pg, "DRIVER", CELL_NORMAL, "%s. %s",
@@ -227,13 +228,15 @@ static void put_result(struct view *view, const struct run *run)
 		page_printf(pg, "VERIFIED", CELL_NORMAL,
 			"%s reached the planned replicas and log dirs.",
 			view_counted(view, n_done, "partition"));
-	put_errors(pg, run);
+	put_errors(view, run);
 	run_put_unmet(pg, run, view->cl);
 	page_text(pg, "THROTTLE", restore_text(run, pg->text), CELL_NORMAL);
-	page_printf(pg, "NEXT", CELL_NORMAL,
-		"Press y to copy a summary for the ticket, r to read the report, or w to save "
-		"it.%s",
-		run_can_undo(run) ? " Press u to plan the undo." : "");
+	page_text(pg, "NEXT",
+		view_advice(view,
+			"{Copy-summary} to copy a summary for the ticket, or {report} to read and "
+			"save the report.%s",
+			run_can_undo(run) ? " {Undo-run} to plan the undo." : ""),
+		CELL_NORMAL);
 }
 
 static void put_log(struct view *view, const struct run_entry *entry)

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "view/list/advice.h"
 #include "view/runs/run_report.h"
 #include "view/runs/run_views.h"
 
@@ -68,8 +69,8 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 			page_text(pg, "", line, CELL_NORMAL);
 	}
 	page_end(pg);
-	str_printf(pg->tb.title, sizeof(pg->tb.title), "Report as of %s. Press w to save it.",
-		UNITS_CLOCK(view->now));
+	str_printf(pg->tb.title, sizeof(pg->tb.title), "Report as of %s. %s",
+		UNITS_CLOCK(view->now), view_advice(view, "{Write} to save it."));
 	return true;
 }
 
