@@ -80,7 +80,7 @@ ok 'SC-11: an illegal name is marked' wait_text -E '! *x;rm'
 keys 3
 ok 'ZN-08: the console shows the host as unknown' wait_text -E ' [?]:9092'
 keys 2
-straight() { screen | grep -E "wide|combining|orders|payments.eu" | grep -oE "(ok|offline|under) .*" | awk '{ print length($0) }' | sort -u | wc -l | grep -qx "[12]"; }
+straight() { screen | grep -E "wide|combining|orders|payments.eu" | grep -oE "(ok|offline|under) .* " | awk '{ print length($0) }' | sort -u | wc -l | grep -qx "[12]"; }
 ok 'the columns behind wide and combining names stand straight' poll straight
 keys / ; typed bad.json; keys Enter Enter
 ok 'opening it says why' wait_text -E 'bad JSON|JSON at|line 1'

@@ -78,8 +78,6 @@ struct cell table_title(const struct table *tb, struct arena *ar);
 /* The order and its words, from the query: `own` where no column of the table is sorted by ("worst, then name"), else "by URP,
  * then TIE", without the tie for column `tie_col`, which has none (-1: all have). */
 void table_set_sort(struct table *tb, const struct query *qu, const char *own, int tie_col, const char *tie);
-/* "[######----]" with `columns` signs between the brackets. It is full only if `part` has reached `whole`. */
-const char *table_bar(struct arena *ar, int64_t part, int64_t whole, int columns);
 /* Columns that units_count takes for n. */
 uint16_t table_count_columns(uint64_t n);
 /* The same without commas. */

@@ -71,11 +71,6 @@ uint16_t table_number_columns(int64_t n)
 	return columns;
 }
 
-const char *table_bar(struct arena *ar, int64_t part, int64_t whole, int columns)
-{
-	return cell_meter(ar, CELL_NORMAL, part, whole, columns).text;
-}
-
 uint16_t table_count_columns(uint64_t n)
 {
 	uint16_t columns = 0;

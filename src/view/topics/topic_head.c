@@ -171,7 +171,6 @@ static void head_health(struct view *view, const struct topic *tp, const struct 
 	if (style == CELL_NORMAL)
 		put_count(sb, tp, PT_NOT_PREFERRED, "not preferred");
 	head_put_counts(view, sb, style);
-	head_strip(view, tp);
 	if (!has_cause && uc->n > 0) {
 		strbuf_put(sb, "Under-replicated");
 		under_put_short(sb, uc, under);
@@ -319,6 +318,7 @@ void topic_head(struct view *view, const struct topic *tp, wall_ms recreated)
 	SCOPED_STRBUF(sb);
 
 	set_title(view, tp);
+	head_strip(view, tp);
 	under_causes_add_topic(&causes, view->cl, tp);
 	head_health(view, tp, &causes, &sb);
 	if (behaviour_of(view->cl)->empties_isr)
