@@ -208,6 +208,8 @@ may_search+='|^src/base/err\.c$|^src/core/reassign/plan_goal\.c$|^src/io/files/(
 may_search+='|^src/core/timeline/timeline_text\.c$|^src/view/changes/journal_wording\.c$'
 # These replace a sign for an ASCII terminal, or compare two dates.
 may_search+='|^ui/terminal/canvas\.c$|^src/view/list/table\.c$|^src/view/runs/run_ticket\.c$'
+# This finds the word that its caller wants in colour.
+may_search+='|^src/view/list/cell\.c$'
 
 (cd "$top_srcdir" && cut -f2 "$scratch/files" | grep '\.c$' | grep -vE "$may_search" | xargs awk '
 	function is_suspect(name, haystack, needle) {

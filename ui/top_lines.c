@@ -15,13 +15,13 @@ enum { USUAL_WIDTH = 80 };
 
 enum piece_id { VERDICT, CLUSTER, BROKERS, TRAFFIC, GROUPS, NOTE, CONNECTION, MODE, CLOCK, PIECES };
 
-struct piece {
+struct top_piece {
 	char full[STATUS_TEXT_MAX];  /* "": not shown */
 	char brief[STATUS_WORD_MAX]; /* "": it has no short form */
 	unsigned style;
 };
 
-static void set_piece(struct piece *piece, unsigned style, const char *text)
+static void set_piece(struct top_piece *piece, unsigned style, const char *text)
 {
 	str_printf(piece->full, sizeof(piece->full), "%s", text);
 	piece->style = style;
@@ -50,7 +50,7 @@ static unsigned verdict_style(const struct health_report *report)
 }
 
 /* The inputs that cost a pass over the topics don't change the headline, so they are left out. */
-static void describe_verdict(const struct console *co, struct piece *piece)
+static void describe_verdict(const struct console *co, struct top_piece *piece)
 {
 	const struct world_facts *world = &co->world.facts;
 	struct health_input in = { .cl = world->cl,
@@ -63,7 +63,7 @@ static void describe_verdict(const struct console *co, struct piece *piece)
 		arena_printf(co->ar, " %s ", headline_word(report.headline)));
 }
 
-static void describe_cluster(const struct console *co, struct piece pieces[PIECES])
+static void describe_cluster(const struct console *co, struct top_piece pieces[PIECES])
 {
 	const struct cluster *cl = session_cluster(co->ss);
 	enum cell_style of_brokers =
@@ -80,12 +80,12 @@ static void describe_cluster(const struct console *co, struct piece pieces[PIECE
 	pieces[GROUPS].style = STYLE_DEGRADED;
 }
 
-static void describe_time(const struct console *co, struct piece pieces[PIECES])
+static void describe_time(const struct console *co, struct top_piece pieces[PIECES])
 {
 	const struct cluster *cl = session_cluster(co->ss);
 	const struct screen *sc = screens_top(&co->st);
 	struct replay_info replay = session_replay(co->ss);
-	struct piece *note = &pieces[NOTE], *connection = &pieces[CONNECTION];
+	struct top_piece *note = &pieces[NOTE], *connection = &pieces[CONNECTION];
 	mono_ms now = session_mono(co->ss);
 	enum cell_style trouble = zktext_state(cl, now, connection->full);
 
@@ -108,7 +108,7 @@ static void describe_time(const struct console *co, struct piece pieces[PIECES])
 	set_piece(&pieces[CLOCK], STYLE_NORMAL, UNITS_CLOCK(session_now(co->ss)));
 }
 
-static void describe_mode(const struct console *co, struct piece *piece)
+static void describe_mode(const struct console *co, struct top_piece *piece)
 {
 	const struct cluster *cl = session_cluster(co->ss);
 	const char *mode = status_mode(cl, &co->opt->policy);
@@ -119,7 +119,7 @@ static void describe_mode(const struct console *co, struct piece *piece)
 		set_piece(piece, STYLE_DIM, mode);
 }
 
-static const char *text_of(const struct piece *piece, bool is_brief)
+static const char *text_of(const struct top_piece *piece, bool is_brief)
 {
 	return is_brief && piece->brief[0] ? piece->brief : piece->full;
 }
@@ -140,10 +140,11 @@ static struct layout_piece steps_of(enum piece_id id, bool is_replay)
 	return steps[id];
 }
 
-static void paint_pieces(const struct piece pieces[PIECES], const struct layout *lo, bool is_replay)
+static void paint_pieces(
+	const struct top_piece pieces[PIECES], const struct layout *lo, bool is_replay)
 {
 	struct layout_piece places[PIECES];
-	const struct piece *shown[PIECES];
+	const struct top_piece *shown[PIECES];
 	size_t n = 0;
 
 	for (enum piece_id id = 0; id < PIECES; id++) {
@@ -169,7 +170,7 @@ static void paint_pieces(const struct piece pieces[PIECES], const struct layout 
 
 void top_lines_paint(struct console *co, const struct layout *lo)
 {
-	struct piece pieces[PIECES] = { 0 }, *note = &pieces[NOTE];
+	struct top_piece pieces[PIECES] = { 0 }, *note = &pieces[NOTE];
 	int room = lo->width;
 
 	describe_verdict(co, &pieces[VERDICT]);

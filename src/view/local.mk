@@ -18,11 +18,14 @@ libview_a_SOURCES = \
 	include/view/list/advice.h \
 	include/view/list/cell.h \
 	include/view/list/condition.h \
+	include/view/list/duty_lines.h \
 	include/view/list/field.h \
 	include/view/list/page.h \
+	include/view/list/partition_strip.h \
 	include/view/list/query.h \
 	include/view/list/rate_fields.h \
 	include/view/list/selection.h \
+	include/view/list/sparkline.h \
 	include/view/list/table.h \
 	include/view/list/view.h \
 	include/view/list/view_needs.h \
@@ -46,10 +49,7 @@ libview_a_SOURCES = \
 	include/view/runs/run_views.h \
 	include/view/text/broker_facts.h \
 	include/view/text/disk_text.h \
-	include/view/text/duty_lines.h \
 	include/view/text/event_text.h \
-	include/view/text/partition_strip.h \
-	include/view/text/sparkline.h \
 	include/view/text/topic_facts.h \
 	include/view/text/under_text.h \
 	include/view/topics/partition_fields.h \
@@ -104,13 +104,16 @@ libview_a_SOURCES = \
 	src/view/list/advice.c \
 	src/view/list/cell.c \
 	src/view/list/condition.c \
+	src/view/list/duty_lines.c \
 	src/view/list/field.c \
 	src/view/list/list.c \
 	src/view/list/list.h \
 	src/view/list/page.c \
+	src/view/list/partition_strip.c \
 	src/view/list/query.c \
 	src/view/list/rate_fields.c \
 	src/view/list/selection.c \
+	src/view/list/sparkline.c \
 	src/view/list/table.c \
 	src/view/list/view.c \
 	src/view/list/view_needs.c \
@@ -166,10 +169,7 @@ libview_a_SOURCES = \
 	src/view/runs/start_page.c \
 	src/view/text/broker_facts.c \
 	src/view/text/disk_text.c \
-	src/view/text/duty_lines.c \
 	src/view/text/event_text.c \
-	src/view/text/partition_strip.c \
-	src/view/text/sparkline.c \
 	src/view/text/topic_facts.c \
 	src/view/text/under_text.c \
 	src/view/topics/config_list.c \

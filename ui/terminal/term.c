@@ -303,7 +303,7 @@ static enum canvas_charset term_charset(void)
 {
 	if (term.ascii)
 		return CHARSET_ASCII;
-	return strstr(termname(), "linux") ? CHARSET_CONSOLE : CHARSET_UNICODE;
+	return str_starts(termname(), "linux") ? CHARSET_CONSOLE : CHARSET_UNICODE;
 }
 
 bool term_up(const struct options *opt, struct err *err)

@@ -3,8 +3,8 @@
 #ifndef VIEW_TOPICS_PARTITION_FIELDS_H
 #define VIEW_TOPICS_PARTITION_FIELDS_H
 
+#include "view/list/partition_strip.h"
 #include "view/list/view.h"
-#include "view/text/partition_strip.h"
 
 extern const struct view_type partition_page;
 

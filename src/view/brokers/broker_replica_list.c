@@ -8,13 +8,13 @@
 #include "broker_traffic.h"
 #include "core/cluster/types/ids.h"
 #include "view/list/advice.h"
+#include "view/list/duty_lines.h"
 #include "view/list/view_needs.h"
 #include "view/moves/catch_up_text.h"
 #include "view/polled/eligible_text.h"
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
 #include "view/text/disk_text.h"
-#include "view/text/duty_lines.h"
 #include "view/topics/partition_fields.h"
 
 enum { BAR_COLUMNS = 14, MANY_REPLICAS = 1000 };

@@ -10,9 +10,9 @@
 #include "core/groups/next.h"
 #include "view/groups/group_text.h"
 #include "view/list/advice.h"
+#include "view/list/duty_lines.h"
+#include "view/list/sparkline.h"
 #include "view/list/view_needs.h"
-#include "view/text/duty_lines.h"
-#include "view/text/sparkline.h"
 #include "view/topics/partition_fields.h"
 
 enum {

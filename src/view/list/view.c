@@ -214,13 +214,13 @@ void view_title_style(struct view *view, enum cell_style style)
 void view_title_highlight(struct view *view, enum cell_style style, const char *part)
 {
 	struct table *tb = &view->page.tb;
-	const char *found = strstr(tb->title, part);
+	size_t end = cell_highlight(view->page.text, tb->title, part, style).n_attrs;
 
-	if (!found || !*part || tb->title_styled > 0)
+	if (end == 0 || tb->title_styled > 0)
 		return;
 	tb->title_style = style;
-	tb->title_from = (size_t)(found - tb->title);
-	tb->title_styled = tb->title_from + strlen(part);
+	tb->title_from = end - strlen(part);
+	tb->title_styled = end;
 }
 
 void view_line(struct view *view, enum cell_style style, const char *fmt, ...)

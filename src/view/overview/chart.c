@@ -6,7 +6,7 @@
 
 #include "base/array.h"
 #include "recent.h"
-#include "view/text/sparkline.h"
+#include "view/list/sparkline.h"
 
 enum { MINUTE_MS = 60000, TICK_COLUMNS = 12 };
 

@@ -4,7 +4,7 @@
 #include "core/rates/rates.h"
 #include "panes.h"
 #include "view/groups/group_text.h"
-#include "view/text/sparkline.h"
+#include "view/list/sparkline.h"
 
 enum { LEAST_ROWS = 4, OLD_MS = 45000 };
 /* A chart is at least as high as the records of this time, so that a small lag looks small. */

@@ -6,8 +6,8 @@
 #include "line_list.h"
 #include "panes.h"
 #include "recent.h"
+#include "view/list/partition_strip.h"
 #include "view/overview/overview_views.h"
-#include "view/text/partition_strip.h"
 
 enum { CHART_ROWS_MAX = 10, LEAST_ROWS = 4, ROWS_TO_WRAP = 10, STRIPS_MIN = 2 };
 enum { NAME_COLUMNS_MAX = 60, NOTE_COLUMNS = 11 };

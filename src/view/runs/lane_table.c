@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "view/list/sparkline.h"
 #include "view/runs/run_views.h"
 #include "view/text/disk_text.h"
-#include "view/text/sparkline.h"
 
 /* TEXT_COLUMNS: a row without its bar and its sparkline, with the margin. */
 enum { TEXT_COLUMNS = 55, BAR_MIN = 10, BAR_MAX = 40, CELLS_MIN = 15 };

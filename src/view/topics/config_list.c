@@ -4,9 +4,9 @@
  * A row's key is the setting's name. it->of is a struct reported_config.
  */
 #include "core/configs/configs.h"
+#include "view/list/duty_lines.h"
 #include "view/list/view.h"
 #include "view/list/view_needs.h"
-#include "view/text/duty_lines.h"
 #include "view/topics/partition_fields.h"
 
 static const struct reported_config *config(const struct item *it)

@@ -6,11 +6,11 @@
 #include "core/cluster/assignment.h"
 #include "core/cluster/types/ids.h"
 #include "topic_head.h"
+#include "view/list/duty_lines.h"
 #include "view/list/rate_fields.h"
 #include "view/list/view_needs.h"
 #include "view/polled/polled_text.h"
 #include "view/text/disk_text.h"
-#include "view/text/duty_lines.h"
 #include "view/text/topic_facts.h"
 #include "view/topics/partition_fields.h"
 

@@ -13,7 +13,7 @@
 #include "view/polled/eligible_text.h"
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
-#include "view/text/partition_strip.h"
+#include "view/list/partition_strip.h"
 #include "view/text/topic_facts.h"
 #include "view/text/under_text.h"
 
@@ -45,11 +45,15 @@ static void put_size(struct view *view, const struct topic *tp)
 		view_title(view, "   %s%s", UNITS_BYTES_SO_FAR(tp->size_bytes, cluster_size_is_whole(view->cl, tp)), topic_is_tiered(tp) ? " local" : "");
 }
 
-/* "   min.insync.replicas 2 (default)": what the leaders' own settings say where the topic has no override; "1 to 2" where they differ. */
-static void put_min_isr(struct view *view, const struct topic *tp)
+/* "min.insync.replicas 2 (default)", or NULL: what the leaders' own settings say where the topic has no override; "1 to 2" where they differ. */
+static const char *min_isr_text(struct view *view, const struct topic *tp)
 {
+	const char *own = kafka_config_find(&tp->config, min_isr_name);
+	struct arena *ar = view->page.text;
 	int32_t low = -1, high = -1;
 
+	if (own)
+		return arena_printf(ar, "%s %s", min_isr_name, own);
 	for (size_t i = 0; i < tp->n_parts; i++) {
 		int32_t n = cluster_min_isr(view->cl, tp, &tp->parts[i]);
 
@@ -58,17 +62,16 @@ static void put_min_isr(struct view *view, const struct topic *tp)
 		low = low < 0 || n < low ? n : low;
 		high = n > high ? n : high;
 	}
-	if (high >= 0 && low == high)
-		view_title(view, "   min.insync.replicas %d (default)", low);
-	else if (high >= 0)
-		view_title(view, "   min.insync.replicas %d to %d (brokers' defaults)", low, high);
+	if (high < 0)
+		return NULL;
+	if (low == high)
+		return arena_printf(ar, "%s %d (default)", min_isr_name, low);
+	return arena_printf(ar, "%s %d to %d (brokers' defaults)", min_isr_name, low, high);
 }
 
-/* "orders.events   48 partitions   RF 3   1.2 TiB   min.insync.replicas 2": what matters for safety. */
+/* "orders.events   48 partitions   RF 3   1.2 TiB" */
 static void set_title(struct view *view, const struct topic *tp)
 {
-	const char *min = kafka_config_find(&tp->config, min_isr_name);
-
 	if (tp->node.know != KNOW_PRESENT && tp->n_parts == 0) {
 		view_title(view, tp->node.know == KNOW_UNREADABLE ? "unreadable" : "not read yet");
 	} else {
@@ -78,22 +81,19 @@ static void set_title(struct view *view, const struct topic *tp)
 		put_rf(view, tp);
 		put_size(view, tp);
 	}
-	if (min)
-		view_title(view, "   %s %s", min_isr_name, min);
-	else
-		put_min_isr(view, tp);
 }
 
-/* Config overrides but for that in the title. They start with what a narrow title has no room for. */
+/* The min ISR matters for safety, so it is in the title if that has room. */
 static void head_overrides(struct view *view, const struct topic *tp, struct strbuf *sb)
 {
 	enum { RULE_COLUMNS = 2 };
-	char *title = view->page.tb.title, *min_isr = strstr(title, "   min.insync");
+	const char *min_isr = min_isr_text(view, tp);
+	int room = view->page.width - RULE_COLUMNS - (int)strlen(view_table(view)->title);
 
-	if (min_isr && (int)strlen(title) > view->page.width - RULE_COLUMNS) {
-		strbuf_put(sb, min_isr + strspn(min_isr, " "));
-		*min_isr = '\0';
-	}
+	if (min_isr && (int)(strlen("   ") + strlen(min_isr)) <= room)
+		view_title(view, "   %s", min_isr);
+	else if (min_isr)
+		strbuf_put(sb, min_isr);
 	for (size_t i = 0; i < tp->config.n; i++)
 		if (strcmp(tp->config.v[i].key, min_isr_name) != 0)
 			strbuf_printf(sb, "%s%s %s", sb->len ? "   " : "", tp->config.v[i].key, tp->config.v[i].value);
@@ -109,21 +109,19 @@ static void put_count(struct strbuf *sb, const struct topic *tp, unsigned flag, 
 		strbuf_printf(sb, "%s%s %s", sb->len ? ", " : "", UNITS_COUNT(n), words);
 }
 
-/* Only the first count, which is the worst, has the colour. */
-static void head_put_counts(struct view *view, struct strbuf *sb, enum cell_style style)
+/* "2 offline", as the line of counts begins; "" if nothing is wrong. */
+static const char *worst_count(const struct topic *tp, struct arena *ar)
 {
-	struct arena *ar = view->page.text;
-	char *worst = arena_strndup(ar, sb->s, sb->len);
-	static const char *const ends[] = { ", ", ": ", " since " };
+	static const struct {
+		unsigned flag;
+		const char *words;
+	} states[] = { { PT_OFFLINE, "offline" }, { PT_UNDER_MIN, "under min ISR" },
+		{ PT_UNDER, "under-replicated" }, { PT_UNREADABLE, "unreadable" } };
+	SCOPED_STRBUF(sb);
 
-	for (size_t i = 0; i < sizeof(ends) / sizeof(ends[0]); i++) {
-		char *end = strstr(worst, ends[i]);
-
-		if (end)
-			*end = '\0';
-	}
-	view_line_cell(view, cell_highlight(ar, arena_strdup(ar, sb->s), worst, style));
-	strbuf_clear(sb);
+	for (size_t i = 0; i < sizeof(states) / sizeof(states[0]) && sb.len == 0; i++)
+		put_count(&sb, tp, states[i].flag, states[i].words);
+	return strbuf_to_arena(&sb, ar);
 }
 
 /* For more partitions than one glance at the table shows. */
@@ -147,6 +145,7 @@ static void head_health(struct view *view, const struct topic *tp, const struct 
 	uint32_t unreadable = topic_count(&tp->counts, PT_UNREADABLE);
 	bool is_offline = topic_count(&tp->counts, PT_OFFLINE) > 0, has_cause;
 	enum cell_style style = CELL_NORMAL;
+	struct arena *ar = view->page.text;
 
 	put_count(sb, tp, PT_OFFLINE, "offline");
 	strbuf_put(sb, view_since(view, topic_since(tp, TOPIC_OFFLINE)));
@@ -170,7 +169,8 @@ static void head_health(struct view *view, const struct topic *tp, const struct 
 		strbuf_printf(sb, "%s%s not read yet", sb->len ? ", " : "", UNITS_COUNT((int64_t)(tp->n_parts - known - unreadable)));
 	if (style == CELL_NORMAL)
 		put_count(sb, tp, PT_NOT_PREFERRED, "not preferred");
-	head_put_counts(view, sb, style);
+	view_line_cell(view, cell_highlight(ar, arena_strdup(ar, sb->s), worst_count(tp, ar), style));
+	strbuf_clear(sb);
 	if (!has_cause && uc->n > 0) {
 		strbuf_put(sb, "Under-replicated");
 		under_put_short(sb, uc, under);

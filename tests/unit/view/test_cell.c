@@ -10,7 +10,7 @@
 #include "base/mem.h"
 #include "core/cluster/cluster.h"
 #include "tests/lib/unit.h"
-#include "view/text/partition_strip.h"
+#include "view/list/partition_strip.h"
 
 static struct arena *ar;
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Names the duties of a topic, a group or a broker above its table. */
-#include "view/text/duty_lines.h"
+#include "view/list/duty_lines.h"
 
 #include "core/duties/duties.h"
 #include "view/list/advice.h"

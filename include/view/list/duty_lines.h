@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The head lines that show open duties on the page that they concern. */
-#ifndef VIEW_TEXT_DUTY_LINES_H
-#define VIEW_TEXT_DUTY_LINES_H
+#ifndef VIEW_LIST_DUTY_LINES_H
+#define VIEW_LIST_DUTY_LINES_H
 
 #include "view/list/view.h"
 

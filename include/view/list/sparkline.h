@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Draws values over time, one column each. Pure. */
-#ifndef VIEW_TEXT_SPARKLINE_H
-#define VIEW_TEXT_SPARKLINE_H
+#ifndef VIEW_LIST_SPARKLINE_H
+#define VIEW_LIST_SPARKLINE_H
 
 #include "base/str.h"
 #include "view/list/cell.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Draws the states of a topic's partitions, one sign each. Pure. */
-#ifndef VIEW_TEXT_PARTITION_STRIP_H
-#define VIEW_TEXT_PARTITION_STRIP_H
+#ifndef VIEW_LIST_PARTITION_STRIP_H
+#define VIEW_LIST_PARTITION_STRIP_H
 
 #include "core/cluster/health.h"
 #include "view/list/cell.h"

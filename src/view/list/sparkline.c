@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Draws a row of a sparkline, with blocks or in ASCII. */
-#include "view/text/sparkline.h"
+#include "view/list/sparkline.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The sign and the colour of each state of a partition. */
-#include "view/text/partition_strip.h"
+#include "view/list/partition_strip.h"
 
 #include <sys/param.h>
 
