@@ -346,15 +346,15 @@ static int put_needs(struct view *view, size_t room)
 	struct overview_state *ov = view->state;
 
 	ov->rows.n = 0;
+	cause_rows_put(&ov->rows, view, &ov->causes, room);
+	int causes_end = (int)ov->rows.n;
+
 	if (*ov->losses) {
 		struct cell row = cell_of(CELL_WRONG, "Data loss");
 
 		cell_printf(&row, view->kept, CELL_NORMAL, ": %s", ov->losses);
 		line_put_wide(view, "losses", row)->is_past = true;
 	}
-	cause_rows_put(&ov->rows, view, &ov->causes, room);
-	int causes_end = (int)ov->rows.n;
-
 	put_warnings(view);
 	ov->needs_person = ov->rows.n > 0;
 	put_findings(view);
@@ -380,6 +380,8 @@ static void describe_needs(struct view *view)
 	const struct overview_state *ov = view->state;
 
 	view_title(view, "%s", ov->needs_person ? "Needs you" : "Health");
+	if (*ov->losses && ov->n_wanted > view->height) /* its row may be out of sight */
+		view_title(view, ": %s", ov->losses);
 	if (ov->report.headline == HEADLINE_UNHEALTHY)
 		view_title_style(view, CELL_WRONG);
 	else if (ov->needs_person)

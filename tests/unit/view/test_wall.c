@@ -185,6 +185,10 @@ static void the_headline_remembers_lost_data_for_an_hour(void **state)
 	assert_null(strstr(show(sc, 80, 18, 61)->title, "lost"));
 	add_event(sc, 24 * 60, TIMELINE_DATA_LOST, 1);
 	assert_null(strstr(show(sc, 80, 18, 62)->title, "lost"));
+	open_pane(sc, overview_page.panes->left);
+	assert_non_null(strstr(show(sc, 120, 2, 59)->title, "records may be lost"));
+	show(sc, 120, 9, 59);
+	assert_shows(sc, "Data loss: records may be lost");
 }
 
 static void few_rows_keep_the_problem_of_the_last_hour(void **state)
