@@ -1,6 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 . "$(dirname "$0")/lib.sh"
+console_env+=(KAFOPS_NO_PANES=)
 
 mkdir -p "$scratch/.config/kafops"
 chmod 700 "$scratch/.config/kafops"
