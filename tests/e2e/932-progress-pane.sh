@@ -28,7 +28,7 @@ from=$(items .log_dir dirs --replicas --topic audit.log)
 dir_throttle 200000
 wait_config 1 brokers/1 log.dirs.io.max
 
-console_start 160x50 "${connect[@]}" --view topics ${RECORD:+--record "$RECORD"}
+console_start 160x50 KAFOPS_NO_PANES= "${connect[@]}" --view topics ${RECORD:+--record "$RECORD"}
 wait_text old.clicks
 keys End
 ok 'the cursor is on a topic' cursor_is orders
@@ -49,7 +49,7 @@ ok '... and advances' poll copy_has_grown "$(copied)"
 
 screen | tee "$scratch/screen" | diag
 ok 'one screen has the topics' grep -qE '^  audit.log ' "$scratch/screen"
-is '... the replicas of the topic under the cursor' "$(grep -cE '│.* 3!' "$scratch/screen")" 3
+is '... the replicas of the topic under the cursor' "$(grep -cE ' 1\*? 2~? 3!' "$scratch/screen")" 3
 ok '... the deletion with its retry' grep -qE "$retry" "$scratch/screen"
 ok '... and the move' grep -qE "$move" "$scratch/screen"
 

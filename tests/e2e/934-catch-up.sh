@@ -23,7 +23,7 @@ sandbox kafka configs --alter --entity-type brokers --entity-name 2 \
     --add-config follower.replication.throttled.rate=3145728 >"$scratch/tool.log" 2>&1
 load orders 100
 
-console_start 160x50 "${connect[@]}" --view topics ${RECORD:+--record "$RECORD"}
+console_start 160x50 KAFOPS_NO_PANES= "${connect[@]}" --view topics ${RECORD:+--record "$RECORD"}
 wait_text orders
 sandbox stop-broker 2
 rm -r "${BROKER2_DIR:?}"/d[12]/{orders-*,*-checkpoint}
