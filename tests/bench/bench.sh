@@ -442,7 +442,7 @@ if wanted events; then
     figure '... the text of kafops status' "$(of status-text)" ms '<' 1000
     # In the worst case, each event of the history takes partitions offline or brings them back.
     history=$XDG_STATE_HOME/kafops/events/$id.events
-    awk -F '\t' -v OFS='\t' '$1 == "event" { is_loss = n++ % 8000 < 4000; print "counts", $3, 0, n, n, n }
+    awk -F '\t' -v OFS='\t' '$1 == "event" { is_loss = n++ % 8000 < 4000; $(13 - is_loss) = 10; print "counts", $3, 0, n, n, n }
         $1 == "row" { $6 = is_loss ? 1 : -1; $7 = is_loss ? -1 : 1 } 1' "$history" >"$scratch/outages"
     mv "$scratch/outages" "$history"
     yes "$(tail -n 2 "$top_srcdir/tests/released/78d5035/journal")" | head -n 100000 >"$XDG_STATE_HOME/kafops/journal"
