@@ -111,8 +111,10 @@ static void select_partitions(
 
 static const char *unavailable(const struct cluster *cl, const struct command_subject *subject)
 {
-	if (topic_count(subject->topic ? &subject->topic->counts : &cl->totals, PT_NOT_PREFERRED) >
-		0)
+	const struct topic_counts *counts = subject->topic ? &subject->topic->counts : &cl->totals;
+
+	/* Old data can't tell. The check says why it is old. */
+	if (cluster_is_stale(cl) || topic_count(counts, PT_NOT_PREFERRED) > 0)
 		return NULL;
 	return "All leaders are the preferred ones.";
 }
