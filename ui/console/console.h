@@ -105,7 +105,8 @@ struct console {
 };
 
 /* console_guide.c */
-const char *console_advice(const struct console *co, const char *text); /* for the focused pane; in scratch memory */
+/* For the focused pane, in scratch memory. It keeps printf's conversions, and adds none. */
+const char *console_advice(const struct console *co, const char *text) __attribute__((format_arg(2)));
 /* For struct advice_guide. */
 bool console_put_way(void *ctx, const struct view *view, const char *action, const char *argument, struct strbuf *out);
 

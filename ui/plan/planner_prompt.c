@@ -173,8 +173,8 @@ static const char *row_help(const struct console *co)
 static struct plan_footer form_footer(const struct console *co)
 {
 	struct plan_footer footer = {
-		.text = { row_help(co), CELL_DIM },
-		.hint = { "Next: {check} for warnings, time and disk use.", CELL_NORMAL },
+		.text = cell_of(CELL_DIM, row_help(co)),
+		.hint = cell_of(CELL_NORMAL, "Next: {check} for warnings, time and disk use."),
 		.height = FOOTER_HEIGHT,
 	};
 	const struct screen *sc = screens_top(&co->st);
