@@ -12,6 +12,7 @@ version=${1:-2.8.2}
 
 # The other cluster lives as long as this test, in a folder of its own.
 other() { KAFOPS_SANDBOX_DIR=$scratch/other sandbox "$@"; }
+lists_topic() { [[ $(kcat -L -b "127.0.0.1:$1") == *'topic "pay"'* ]]; }
 need_kafka "$version"
 at_exit 'other down >/dev/null 2>&1'
 other up --kafka "$version" --brokers 1 >"$scratch/other.env" 2>"$scratch/other.log" || { diag <"$scratch/other.log"; bail_out "the other cluster didn't start"; }
@@ -26,6 +27,10 @@ ok 'with those of the cluster nothing disagrees' expect_truths
 # A session that takes the node and does nothing stands for a controller that hangs right after its election.
 controller=$(sandbox controller)
 sandbox make pay 1 "@$controller,$((3 - controller))"
+# A follower that hasn't heard of the topic when the controller resigns would leave the ISR.
+echo replicated | kcat -P -b "$KAFOPS_BOOTSTRAP" -t pay -X acks=all || bail_out "can't write to pay"
+poll lists_topic "$BROKER1_PORT"
+poll lists_topic "$BROKER2_PORT"
 printf 'delete\t/controller\ncreate-e\t/controller\t{"version":1,"brokerid":%d,"timestamp":"1700000000000"}\n' $((3 - controller)) >"$scratch/taken"
 sandbox pause-broker 1
 sandbox pause-broker 2
