@@ -73,6 +73,7 @@ busy_overview()
     sandbox commit 100 'bench-.*' || bail_out "can't create the groups"
     sandbox produce 500 'bench-.*'
     note 'the overview at 160x50: 10,000 partitions and 100 groups under writes, three brokers of Kafka 4.4.0'
+    # shellcheck disable=SC2034  # console() reads them
     local console_view=overview console_size=-wall window=$((window > 60 ? window : 60))
     # Until their code is compiled, the brokers' load falls by more than a console costs.
     console idle "${WARM_UP:-150}" "$KAFOPS" --bootstrap-server "$bootstrap" >/dev/null

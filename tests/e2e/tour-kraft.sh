@@ -89,7 +89,7 @@ lose_broker_and_controller()
 drain_broker()
 {
     keys 3
-    wait_text -E "^. +$stopped +[0-9.:]+ +up .* 0 B +2 " # the plan needs this broker's log dirs
+    wait_text -E "^. +$stopped +[0-9.:]+ +up .* 0 B .* 2( |\$)" # the plan needs this broker's log dirs
     keys 7 Down Enter
     enter "$drained"
     ok 'the console plans a drain' wait_text -E '3 partitions change, 7\.[0-9] MiB to copy; 0 errors'

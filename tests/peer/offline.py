@@ -211,7 +211,8 @@ def members(broker, body):
 
 
 def commits(broker, body):
-    offset = next((int(word[len("commit="):]) for word in words() if word.startswith("commit=")), committed[-1])
+    forced = [int(word[len("commit="):]) for word in words() if word.startswith("commit=")]
+    offset = forced[0] if forced else committed[-1]
     return pack("i", 0) + array([text("orders") + array([pack("iqhh", 0, offset, 0, 0)])]) + pack("h", 0)
 
 
