@@ -3,6 +3,7 @@
 #include "schedule_parts.h"
 
 enum { HICCUP_MS = 250, HICCUP_TIMES = 4 };
+enum { SMALL_ANSWER_BYTES = 50 * 1000, SMALL_ANSWER_REST_MS = 1000 };
 
 struct poll_times poll_times_usual(void)
 {
@@ -165,7 +166,12 @@ static dur_ms rest_after(const struct schedule *sched, const struct slot *slot, 
 	/* One pause of the broker must not freeze the view for minutes. */
 	if (slot->is_first_over)
 		took = dur_sooner(took, dur_longer(slot->took * HICCUP_TIMES, HICCUP_MS));
-	return (took + 1) * slot->timer.pace->slow; /* times are rounded down */
+	dur_ms rest = (took + 1) * slot->timer.pace->slow; /* times are rounded down */
+
+	/* A small answer is late because of the network or a queue, and is little work. */
+	if (sched->kraft.is_on && slot->timer.bytes <= SMALL_ANSWER_BYTES)
+		return dur_sooner(rest, dur_longer(took * sched->times.slow, SMALL_ANSWER_REST_MS));
+	return rest;
 }
 
 void slot_plan(struct schedule *sched, struct slot *slot, size_t bytes, mono_ms now)

@@ -106,6 +106,7 @@ static void many_changes_take_a_small_share_of_a_broker(void **state)
 	dur_ms busy = 0;
 
 	sim->took[POLL_METADATA] = 100;
+	sim->bytes[POLL_METADATA] = 5000000;
 	sim->took[POLL_TOPICS] = 4;
 	sim->bytes[POLL_SETTINGS] = 200000;
 	run(sim, 60000, 100);
@@ -114,6 +115,16 @@ static void many_changes_take_a_small_share_of_a_broker(void **state)
 	assert_in_range(busy, 1, 60000 * 35 / 1000);
 	assert_in_range(sim->sent[POLL_TOPICS], 60, 300);
 	assert_in_range(sim->sent[POLL_SETTINGS], 8 * BROKERS, 12 * BROKERS);
+}
+
+static void a_small_cluster_with_late_answers_is_read_each_second(void **state)
+{
+	struct simulation *sim = *state;
+
+	sim->took[POLL_METADATA] = 200;
+	sim->bytes[POLL_METADATA] = 1000;
+	run(sim, 20000, 100);
+	assert_in_range(sim->sent[POLL_METADATA], 18, 20);
 }
 
 static void a_broker_whose_offset_stops_is_replaced(void **state)
@@ -166,6 +177,7 @@ UNIT_MAIN()
 		TEST(ticks_cause_no_request),
 		TEST(a_change_makes_metadata_moves_and_settings_due),
 		TEST(many_changes_take_a_small_share_of_a_broker),
+		TEST(a_small_cluster_with_late_answers_is_read_each_second),
 		TEST(a_broker_whose_offset_stops_is_replaced),
 		TEST(a_late_offset_is_reported_before_the_view_is_stale),
 		TEST(another_broker_reports_its_offset_before_it_gives_configs),
