@@ -18,14 +18,14 @@ version=${1:-2.8.2}
 partitions=(orders:0 orders:1 logs:0 logs:1)
 harness_env+=(XDG_STATE_HOME="$scratch/state")
 
-# write NAME COUNT: writes to each partition, and adds what Kafka acknowledges to the file written.
+# write NAME COUNT [MS]: writes to each partition, and adds what Kafka acknowledges in time to the file written.
 write()
 {
     local partition records
     for partition in "${partitions[@]}"; do
         records=$(seq -f "$1-$partition-%g" "$2")
         kcat -P -b "127.0.0.1:$BROKER1_PORT" -t "${partition%:*}" -p "${partition#*:}" \
-            -X message.timeout.ms=3000 <<<"$records" 2>/dev/null && echo "$records" >>written
+            -X message.timeout.ms="${3:-60000}" <<<"$records" 2>/dev/null && echo "$records" >>written
     done
 }
 
@@ -33,7 +33,7 @@ produce()
 {
     local round=0
     until [ -e stop-producing ]; do
-        write "steady$((round++))" 1
+        write "steady$((round++))" 1 3000
         sleep 0.5
     done
 }
@@ -41,12 +41,12 @@ produce()
 start_shipping() { must sandbox consume shipping orders,logs picky log="$scratch/processed" "$@"; }
 # unread PATTERN: counts these acknowledged records that the consumer didn't get.
 unread() { comm -23 <(grep "$1" written | sort -u) <(sort -u processed) | wc -l; }
-lists() { items ".$1 | join(\"\")" describe --topic "$2" | xargs; }
+lists() { items ".$1 | join(\"\")" describe --topic "$2" | sort | xargs; }
 duties() { items '[.findings[] | select(.commands) | .kind] | join(" ")' status; }
 is_next() { wait_text -E "^> +next +$1"; }
 # confirm COUNT: on the page of a check.
-confirm() { { screen_has -E '[Tt]ype the number' || keys Enter; } && wait_text -E '[Tt]ype the number' && answer "$1"; }
-run_plan() { keys Enter && wait_text -E '0 errors|[Nn]o errors' && keys Enter && confirm_run; }
+confirm() { wait_text -E '[Tt]ype the number' && answer "$1"; }
+run_plan() { keys Enter && wait_text '0 errors' && keys t && enter 50MiB/s && keys Enter && confirm_run; }
 
 start_console()
 {
@@ -120,7 +120,7 @@ the_partitions_are_rescued()
     keys Enter
     confirm 2
     ok 'the group would skip new records' is_next 'Reset the readers +Group shipping would skip'
-    is 'the recreated partitions are spread' "$(lists replicas logs | tr ' ' '\n' | sort | xargs)" '1 2'
+    ok 'the recreated partitions are spread' poll prints '1 2' lists replicas logs
 }
 
 kafops_restarts()
@@ -151,6 +151,7 @@ the_rest_is_done()
     is_next 'Replace its replicas +4 partitions'
     ok 'a run replaces the replicas' run_plan
     wait_text -E 'done +Replace its replicas'
+    PAUSE=1 poll prints '' items 'select(.section == "open" and .kind == "run")' report
     if [ -z "${KAFOPS_ZK:-}" ]; then
         ok 'strays are expected on the dead broker' grep -qx 4 <(items '.strays[].broker' deletions)
         ok 'the broker is unregistered' unregister 4

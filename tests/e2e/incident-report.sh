@@ -33,11 +33,14 @@ incident_check()
     [ -z "${REPORT_COPY:-}" ] || cp "$report" "$REPORT_COPY"
     ok 'the report has at most 60 lines' test "$(wc -l <"$report")" -le 60
     ok '... and names the lost broker' grep -q "What broke.*Broker $1 went down" "$report"
+    ok '... and the time offline' grep -q "How long.* $incident_offline partitions offline for [0-9]" "$report"
+    ok '... and the loss' grep -q 'What was lost.*lost all records.*lost the newest records' "$report"
     ok '... and the group' grep -q "Who was hurt.*$2" "$report"
     ok '... and who reset it, with the offsets' grep -Eq "Change by [^ ]+: .*group $2.* from [0-9]+ to [0-9]+" "$report"
     is "its offline partitions are the controller's metric" "$(reported impact offline .partitions)" "$incident_offline"
     is '... and each of them is a loss' "$(reported impact 'emptied|unclean-election' .partitions | jq -s add)" "$incident_offline"
-    is 'a rescue is one line' "$(reported timeline 'data-lost|kafops-change' '.name // "loss"' | grep -c 'loss\|emptied\|order\|unclean')" 0
+    is 'each of the two rescues is one line' "$(grep -c 'Change by [^ ]*: rescue ' "$report")" 2
+    is '... without its steps' "$(reported timeline 'data-lost|kafops-change' '.name // "loss"' | grep -c 'loss\|emptied\|order\|unclean')" 0
     ok "its topics and times agree with the controller's log" \
         "${top_srcdir:?}/tests/e2e/compare-report.py" "$scratch/controller.txt" "$scratch/report.json"
     is 'nothing is open' "$(reported open '.*' .name)" HEALTHY
