@@ -88,13 +88,13 @@ wall_ms line_time(struct saved_line *line, int field)
 	return (wall_ms){ number_of(line, field, 0, LAST_MS) };
 }
 
-bool line_header(char **text, const char *end, const char *name, struct err *err)
+bool line_header(char **text, const char *end, const char *name, int newest, struct err *err)
 {
 	struct saved_line line;
 	int32_t format = line_next(text, end, &line) ? line_number(&line, 1, 1) : 0;
 
 	if (format == 0 || line.is_damaged || !str_same(line.fields[0], name))
 		return err_set(err, ERR_FORMAT, "its first line is damaged");
-	return format == 1 ||
+	return format <= newest ||
 		err_set(err, ERR_UNSUPPORTED, "a newer kafops wrote it, in format %d", format);
 }

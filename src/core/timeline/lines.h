@@ -23,7 +23,7 @@ bool line_next(char **text, const char *end, struct saved_line *line);
 /* Both mark the line as damaged if the field is no such number. */
 int32_t line_number(struct saved_line *line, int field, int32_t min);
 wall_ms line_time(struct saved_line *line, int field);
-/* Reads the line "NAME 1". ERR_UNSUPPORTED: the format is newer. */
-bool line_header(char **text, const char *end, const char *name, struct err *err);
+/* Reads the line "NAME FORMAT". ERR_UNSUPPORTED: the format is above `newest`. */
+bool line_header(char **text, const char *end, const char *name, int newest, struct err *err);
 
 #endif

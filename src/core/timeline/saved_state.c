@@ -11,6 +11,7 @@
 #include "subjects.h"
 
 #define NAME "kafops-state"
+#define FORMAT 1
 
 static const char *const words[SAVED_SUBJECTS] = { "controller", "broker", "dir", "broker-config",
 	"topic", "config", "p" };
@@ -119,7 +120,7 @@ void saved_state_write(const struct cluster *cl, const char *login, wall_ms now,
 	struct arena *ar = arena_new(0);
 	char controller[IDS_MAX];
 
-	strbuf_put(out, NAME "\t1\n");
+	strbuf_printf(out, NAME "\t%d\n", FORMAT);
 	if (cl->controller_fact.know == KNOW_PRESENT)
 		put_fact(out, SAVED_CONTROLLER,
 			(struct saved_fact){ NULL, -1, cl->zk.controller_since,
@@ -208,7 +209,7 @@ bool saved_state_read(struct saved_state *state, struct strbuf *text, struct err
 	char *next = state->text = strbuf_take(text);
 	struct saved_line line = { 0 };
 	struct saved_fact *topic = NULL;
-	bool is_ok = line_header(&next, state->text + len, NAME, err);
+	bool is_ok = line_header(&next, state->text + len, NAME, FORMAT, err);
 
 	while (is_ok && !line.is_damaged && line_next(&next, state->text + len, &line)) {
 		if (str_same(line.fields[0], "at")) {

@@ -7,6 +7,7 @@
 #include "lines.h"
 
 #define NAME "kafops-events"
+#define FORMAT 2 /* a reader of format 1 takes the values of a command for ISRs */
 #define UNTIL "until"
 
 enum { IS_RECONSTRUCTED = 1, IS_OPEN = 2 };
@@ -58,7 +59,7 @@ static void put_sample(struct strbuf *out, const struct timeline_sample *sample)
 void timeline_write(const struct timeline *tl, uint64_t since, wall_ms now, struct strbuf *out)
 {
 	if (since == 0)
-		strbuf_put(out, NAME "\t1\n");
+		strbuf_printf(out, NAME "\t%d\n", FORMAT);
 	for (size_t i = 0; since < tl->version && i < tl->n; i++)
 		if (tl->v[i]->version > since)
 			put_event(out, &tl->v[i]->ev);
@@ -194,7 +195,7 @@ bool timeline_read(
 	struct saved_line line;
 	char *next = text;
 
-	if (rd->offset == 0 && !line_header(&next, text + len, NAME, err))
+	if (rd->offset == 0 && !line_header(&next, text + len, NAME, FORMAT, err))
 		return false;
 	const char *end = next + finished_length(next, len - (size_t)(next - text));
 
