@@ -11,7 +11,7 @@ open_page()
     wait_text -E 'Broker 1 .*is down' && keys g Enter
 }
 
-incident grown pairs member
+incident grown pairs member uncommitted
 open_page
 ok 'a running reader must stop first' is_next 'Stop the readers +billing has running consumers'
 ok '... but the start of the broker loses less' screen_has 'To lose the least, start broker 1'
@@ -34,6 +34,7 @@ keys Enter
 confirm 4
 ok 'the reset is next' is_next 'Reset the readers +Group billing would skip 50 new records'
 ok '... and earlier steps stay done' screen_has -E 'done +Elect the best replica +1 partition'
+ok 'a stopped reader without a commit gets a warning' wait_text 'billing has no commit in orders-1'
 
 state grown back-1
 ok 'the page notices that the broker is back' wait_text 'Broker 1 is back'
@@ -42,6 +43,7 @@ keys Enter
 wait_text '250 -> 200'
 confirm 1
 ok '... and the group is still reset' wait_text -E 'done +Reset the readers'
+ok 'the warning lasts after the reset' screen_has 'billing has no commit in orders-1'
 is_next 'Restore replication factors +3 partitions'
 keys Enter
 wait_text -E '0 errors|[Nn]o errors'

@@ -12,6 +12,7 @@ words in FOLDER/state:
   offsets-offline   __consumer_offsets is like orders, too. Set it before the start
   moving            broker 4 is being added to orders-0. Set it before the start
   pairs             the 3 partitions of pairs are on the dead brokers 1 and 5. Set it before the start
+  uncommitted       orders-1 is online, and billing has no commit there. Set it before the start
   grown             the online logs end at 400
   commit=N, member, no-group  billing stands at N, has a member, or was deleted
   back-1            broker 1 runs, and leads the partitions without a leader
@@ -85,6 +86,8 @@ topics = {"orders": [Partition([1, 2, 3])], "solo": [Partition([1])], "pay": [Pa
 topics |= {f"t{number}": [Partition([1, 2, 3]) for _ in range(100)] for number in range(50 * has("many"))}
 if has("pairs"):
     topics["pairs"] = [Partition([1, 5]) for _ in range(3)]
+if has("uncommitted"):
+    topics["orders"].append(Partition([2], 2))
 if has("moving"):
     topics["orders"][0].replicas, topics["orders"][0].adding = [1, 2, 3, 4], [4]
 

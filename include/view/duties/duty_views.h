@@ -41,7 +41,8 @@ struct lost_step {
 
 struct lost_steps {
 	struct lost_step v[LOST_STEPS];
-	const char *advice; /* the ways that lose less than a rescue, as from rescue_advice */
+	const char *advice;  /* the ways that lose less than a rescue, as from rescue_advice */
+	const char *warning; /* about readers without a commit; may be NULL, and hostile */
 };
 
 /* `ar` owns all texts. */

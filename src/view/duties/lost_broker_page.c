@@ -154,6 +154,7 @@ static void describe(struct view *view)
 	}
 	page_gap(&view->page);
 	put_paragraph(view, CELL_NORMAL, closing_text(view, cluster_broker_find(view->cl, id)));
+	put_paragraph(view, CELL_DEGRADED, page->steps.warning);
 	put_paragraph(view, CELL_DEGRADED, duties->gap);
 }
 

@@ -53,7 +53,10 @@ struct loss {
 	int64_t bytes;          /* of its replicas, as their leaders report them */
 	size_t n_closed[DUTY_KINDS], n_dismissed[DUTY_KINDS];
 	struct group_tally at_risk, running, beyond;
-	size_t n_uncommitted; /* partitions of the running groups */
+	struct map *cut_groups; /* a rescue has cut a log below their commit */
+	/* Partitions without a commit, of the groups that stop for the rescue. */
+	size_t n_uncommitted;
+	const char *first_uncommitted; /* "billing has no commit in orders-1" */
 };
 
 /* ---- the facts ---- */
@@ -150,6 +153,8 @@ static void count_rescued(struct loss *lo, const struct debt *debt)
 	const struct topic *tp = cluster_topic_find(lo->cl, debt->topic);
 	const struct partition *pt = topic_partition_find(tp, debt->partition);
 
+	if (debt->kind == DUTY_RESET && debt->name)
+		map_set(lo->cut_groups, debt->name, lo);
 	if (debt->kind != DEBT_ELECTION) {
 		lo->n_closed[debt->kind]++;
 		lo->n_dismissed[debt->kind] += debt->is_dismissed;
@@ -175,10 +180,22 @@ static void add_group(struct loss *lo, struct group_tally *tally, const struct c
 		tally->first = arena_strdup(lo->ar, gr->name);
 }
 
+static void count_uncommitted(struct loss *lo, const struct consumer_group *gr)
+{
+	for (size_t i = 0; gr->is_current && i < gr->n_parts; i++) {
+		const struct partition_log *log = gr->parts[i].log;
+
+		if (gr->parts[i].offset >= 0)
+			continue;
+		if (lo->n_uncommitted++ == 0)
+			lo->first_uncommitted = arena_printf(lo->ar, "%s has no commit in %s-%d",
+				STR_QUOTE(gr->name, 80), log->topic, log->partition);
+	}
+}
+
 static void count_group(struct loss *lo, const struct consumer_group *gr)
 {
 	bool is_at_risk = duties_of_group(lo->world->duties, gr->name) != NULL, is_beyond = false;
-	size_t n_uncommitted = 0;
 
 	for (size_t i = 0; i < gr->n_parts; i++) {
 		const struct partition_log *log = gr->parts[i].log;
@@ -187,17 +204,18 @@ static void count_group(struct loss *lo, const struct consumer_group *gr)
 		str_printf(name, sizeof(name), "%s:%d", log->topic, log->partition);
 		const struct rescue_option *op = map_find(lo->ends, name);
 
-		n_uncommitted += gr->parts[i].offset < 0;
 		is_at_risk |= op && group_is_beyond(gr, log->topic, log->partition, op->end);
 		is_beyond |=
 			group_next_read(&gr->parts[i], READ_UNCOMMITTED).place == COMMIT_BEYOND_END;
 	}
 	if (is_at_risk)
 		add_group(lo, &lo->at_risk, gr);
-	if (is_at_risk && group_is_running(gr)) {
+	if (is_at_risk && group_is_running(gr))
 		add_group(lo, &lo->running, gr);
-		lo->n_uncommitted += n_uncommitted;
-	}
+	bool awaits_start = map_find(lo->cut_groups, gr->name) && !group_is_running(gr);
+
+	if (is_at_risk || awaits_start)
+		count_uncommitted(lo, gr);
 	if (is_beyond && !is_at_risk)
 		add_group(lo, &lo->beyond, gr);
 }
@@ -239,12 +257,6 @@ static void stop_readers(const struct loss *lo, struct lost_step *step)
 		set(step, LOST_OPEN, groups_have(lo, lo->running, "running consumers"));
 		step->help = "Stop these consumers, and keep them stopped until they are reset. "
 			     "Otherwise they skip new records. {Open} to see where they run.";
-		if (lo->n_uncommitted > 0)
-			step->help = arena_printf(lo->ar,
-				"%s\nThey have no commit in %s. Give them an offset there too, or "
-				"auto.offset.reset=latest skips what is written while they are "
-				"stopped.",
-				step->help, str_counted(lo->ar, lo->n_uncommitted, "partition"));
 		open_group(lo, step, lo->running.first);
 	} else if (has_offline && traffic_why_incomplete(tr)) {
 		set(step, LOST_UNKNOWN,
@@ -430,6 +442,21 @@ static void retire(const struct loss *lo, struct lost_step *step)
 	}
 }
 
+/* No step sets these offsets, because only the operator knows where the group should begin. */
+static const char *uncommitted_warning(const struct loss *lo)
+{
+	const char *others = "";
+
+	if (lo->n_uncommitted == 0)
+		return NULL;
+	if (lo->n_uncommitted > 1)
+		others = arena_printf(lo->ar, " (1 of %zu missing commits)", lo->n_uncommitted);
+	return arena_printf(lo->ar,
+		"Group %s%s. With auto.offset.reset=latest, it skips the records that arrive "
+		"while it is stopped. Set an offset on the group's page before you start it.",
+		lo->first_uncommitted, others);
+}
+
 struct lost_steps lost_steps_of(
 	const struct world_facts *world, int32_t broker, wall_ms now, struct arena *ar)
 {
@@ -440,7 +467,8 @@ struct lost_steps lost_steps_of(
 		.id = broker,
 		.now = now,
 		.ar = ar,
-		.ends = map_new() };
+		.ends = map_new(),
+		.cut_groups = map_new() };
 	struct lost_steps steps = { .advice = NULL };
 
 	for (size_t i = 0; i < cl->n_topics; i++)
@@ -462,10 +490,12 @@ struct lost_steps lost_steps_of(
 	replace_replicas(&lo, &steps.v[LOST_REPLACE]);
 	retire(&lo, &steps.v[LOST_RETIRE]);
 	steps.advice = rescue_advice(cl, &lo.total, ar);
+	steps.warning = uncommitted_warning(&lo);
 
 	for (enum lost_step_kind kind = 0; kind <= LOST_RECREATE; kind++)
 		mem_free(&lo.rescues[kind].topics);
 	offline_total_fini(&lo.total);
 	map_free(&lo.ends, NULL);
+	map_free(&lo.cut_groups, NULL);
 	return steps;
 }
