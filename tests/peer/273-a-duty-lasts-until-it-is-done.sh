@@ -29,6 +29,9 @@ console_start --bootstrap-server "$address" --operate --view overview
 ok 'the overview lists a duty' wait_text 'To do: retention.ms of t1 is still lowered'
 keys : 'topic t1' Enter
 ok "... and so does its topic's page" screen_has 'To do: retention.ms of t1'
+keys c
+wait_text 'Config of t1'
+ok '... and its config' screen_has 'To do: retention.ms of t1'
 keys : duties Enter Enter
 wait_text '50m -> 7d (default)'
 keys Enter
@@ -47,6 +50,20 @@ cp "$journal" "$scratch/rescued"
 is 'a group that looks fine still needs its reset' "$(duties '.severity, .text')" \
     '["info","Group billing would skip 50 new records. A rescue cut orders-0 below its commit."]'
 ok '... and the text of status has the command' grep -q 'reset-offsets .* --to-offset 200' <(alone status 2>&1)
+jq -c 'select(.command == "rescue" and .phase == "intent") | . + {v: 4, phase: "note", command: "move-log-dirs",
+    duty: "restart-needed", duty_state: "open", items: [{topic: "logs", partition: 0, broker: 2}]}' \
+    "$scratch/rescued" >>"$journal"
+console_start --bootstrap-server "$address" --view groups
+wait_text billing
+keys Enter
+ok "a group's page has its duty" wait_text 'To do: Group billing would skip'
+keys 3 Down Enter
+ok "a broker's page has its duty" wait_text 'To do: Broker 2 needs a restart'
+keys q Down Enter
+wait_text -E '^ broker 3 '
+is "... and no other broker's" "$(screen | grep -c 'To do')" 0
+terminals_stop
+cp "$scratch/rescued" "$journal"
 state grown commit=320
 ok 'a group that has read on gets the price of both ways' \
     grep -q 'may have missed offsets 200 to 249 of orders-0. A reset repeats up to 120' <<<"$(duties .text)"
@@ -64,12 +81,16 @@ is "the old broker's return doesn't end it" "$(duties)" '["reset-needed"]'
 is 'a dismissal needs a known kind' "$(answer_of . status --dismiss-duty reset)" '3 '
 is '... and leaves other kinds' "$(duties .kind --dismiss-duty setting-lowered)" '["reset-needed"]'
 is '... and lasts' "$(duties .kind --dismiss-duty reset-needed) $(duties)" '[] []'
+ok '... and the report names its group' grep -q 'dismiss the duty reset-needed of billing' <(alone report 2>&1)
 after_rescue
 sed -i 's/"scripted"/"other"/' "$journal"
 is "another cluster's rescue is no duty here" "$(duties)" '[]'
 sed '/"intent".*"elect-unclean"/s/"items".*//' "$scratch/rescued" >"$journal"
 duties >/dev/null
 ok 'a damaged line is reported' warns 'Duties may be missing.*1 unreadable line'
+sed '/"intent".*"elect-unclean"/s/.*"items"//' "$scratch/rescued" >"$journal"
+duties >/dev/null
+ok '... also if it has lost the name of its command' warns 'Duties may be missing'
 { sed '/"intent".*"elect-unclean"/q' "$scratch/rescued"; yes "$(cat "$top_srcdir/tests/released/journal")" | head -n 1000; } >"$journal"
 is 'an election without an outcome counts, also before many old records' "$(duties)" '["reset-needed"]'
 do_duty

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The facts that the journal keeps for duties, because the cluster soon stops showing them. Pure.
- */
+/* Facts that the journal keeps for duties, because the cluster soon stops showing them. Pure. */
 #ifndef CORE_CHANGE_AFTERMATH_H
 #define CORE_CHANGE_AFTERMATH_H
 
@@ -11,5 +10,8 @@ void aftermath_put(struct record_item *out, const struct record *re, const struc
 	const struct cluster *cl, struct arena *ar);
 /* The name of a group in the cluster. The journal has a name with a NUL only in printable form. */
 const char *journaled_group(const struct traffic *tr, const char *stored);
+
+bool record_item_may_be_done(const struct record_item *it);
+bool record_item_is_recreation(const struct record_item *it); /* in a rescue */
 
 #endif

@@ -2,9 +2,12 @@
 /* Records where a rescue cuts a log and which groups are beyond that, and a setting's default. */
 #include "core/change/aftermath.h"
 
+#include <string.h>
+
 #include "base/str.h"
 #include "core/change/rescue.h"
 #include "core/change/undo.h"
+#include "core/cluster/outcome.h"
 #include "core/configs/configs.h"
 #include "core/groups/readers.h"
 
@@ -14,6 +17,17 @@ const char *journaled_group(const struct traffic *tr, const char *stored)
 		if (json_text_is(stored, tr->groups[i]->name))
 			return tr->groups[i]->name;
 	return stored;
+}
+
+bool record_item_may_be_done(const struct record_item *it)
+{
+	return it->outcome != OUTCOME_REFUSED && it->kafka_error != RESCUE_NOT_NEEDED;
+}
+
+/* An election only reorders the list, and a recreation replaces it with one new broker. */
+bool record_item_is_recreation(const struct record_item *it)
+{
+	return it->after && !strchr(it->after, ',') && !str_same(it->before, it->after);
 }
 
 static void push_commit(json_t *commits, const char *group, json_t *offset)

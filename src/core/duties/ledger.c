@@ -10,6 +10,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/change/aftermath.h"
 #include "core/change/rescue.h"
 #include "core/change/reset_offsets.h"
 #include "core/cluster/outcome.h"
@@ -156,7 +157,6 @@ static struct debt debt_of(
 
 /* ---- rescues ---- */
 
-/* A recreation replaces the list by one new broker, and an election only reorders it. */
 static void take_rescue(
 	struct ledger *ledger, const struct record *re, const struct record_item *it)
 {
@@ -166,7 +166,7 @@ static void take_rescue(
 		close_debt(ledger, begun);
 	if (re->phase != RECORD_INTENT || !it->before || !it->after)
 		return;
-	debt.is_recreation = !strchr(it->after, ',') && !str_same(it->before, it->after);
+	debt.is_recreation = record_item_is_recreation(it);
 	debt.wanted = 1;
 	for (const char *at = it->before; *at; at++)
 		debt.wanted += *at == ',';
@@ -276,7 +276,7 @@ static void remove_refused(struct ledger *ledger, const struct record *re)
 	for (size_t i = 0; i < re->n_items; i++) {
 		struct record_item *it = &re->items[i];
 
-		if (it->outcome == OUTCOME_REFUSED || it->kafka_error == RESCUE_NOT_NEEDED)
+		if (!record_item_may_be_done(it))
 			map_set(refused, item_key(&item, it->topic, it->partition, it->setting),
 				it);
 	}
@@ -344,8 +344,8 @@ bool ledger_wants(const struct ledger *ledger, const char *line)
 	const char *command = strstr(line, "\"command\":\"");
 	char name[COMMAND_NAME_MAX];
 
-	if (!command)
-		return false;
+	if (!command) /* the parser reports the damage */
+		return true;
 	command += strlen("\"command\":\"");
 	if (!str_copyn(name, sizeof(name), command, strcspn(command, "\"")))
 		return false;

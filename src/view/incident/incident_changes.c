@@ -2,6 +2,7 @@
 /* One line for each command in the journal, which also stands for the events that it caused. */
 #include <string.h>
 
+#include "core/change/aftermath.h"
 #include "core/change/rescue.h"
 #include "core/cluster/outcome.h"
 #include "core/timeline/own_changes.h"
@@ -18,17 +19,6 @@ struct requested_effect {
 	const struct incident_change *change;
 	const struct requested_effect *earlier;
 };
-
-bool incident_item_may_be_done(const struct record_item *it)
-{
-	return it->outcome != OUTCOME_REFUSED && it->kafka_error != RESCUE_NOT_NEEDED;
-}
-
-/* An election only reorders the list, and a recreation replaces it with one new broker. */
-bool incident_item_is_recreation(const struct record_item *it)
-{
-	return it->after && !strchr(it->after, ',') && !str_same(it->before, it->after);
-}
 
 static int32_t requested_leader(const struct record_item *it)
 {
@@ -124,7 +114,7 @@ static void add_requests(struct incident_draft *dr, const struct incident_change
 			add_request(
 				dr, change, replicas_key(key, it->topic, partition, it->before));
 		}
-		if (!incident_item_may_be_done(it))
+		if (!record_item_may_be_done(it))
 			continue;
 		if (names_leader)
 			add_request(dr, change,
@@ -250,7 +240,7 @@ static struct incident_value value_of_item(
 
 	if (!rescue_is_command(re->command))
 		return value;
-	if (incident_item_is_recreation(it)) {
+	if (record_item_is_recreation(it)) {
 		value.name = arena_printf(dr->ar, "%s recreated empty, replicas", value.name);
 	} else {
 		value.name = arena_printf(dr->ar, "%s leader", value.name);
@@ -336,6 +326,26 @@ static void add_change(struct incident_draft *dr, const struct incident_change *
 	line->command = "kafops journal";
 }
 
+static void add_dismissal(struct incident_draft *dr, const struct record *re)
+{
+	struct map *subjects = map_new();
+
+	for (size_t i = 0; i < re->n_items; i++) {
+		const struct record_item *it = &re->items[i];
+
+		if (it->consumer_group)
+			incident_add_name(subjects, it->consumer_group);
+		else if (it->broker != BROKER_NONE)
+			incident_add_name(subjects, arena_printf(dr->ar, "broker %d", it->broker));
+		else
+			incident_add_name(subjects, it->topic);
+	}
+	add_line(dr, re, "duty-dismissed",
+		arena_printf(dr->ar, "dismiss the duty %s of %s.", re->duty,
+			incident_names(dr, subjects, VALUES_SHOWN)));
+	map_free(&subjects, NULL);
+}
+
 void incident_add_changes(struct incident_draft *dr)
 {
 	const struct journal_facts *journal = dr->question->journal;
@@ -348,7 +358,6 @@ void incident_add_changes(struct incident_draft *dr)
 
 		if (re->duty && str_same(re->duty_state, "dismissed") &&
 			incident_has_record(dr, re))
-			add_line(dr, re, "duty-dismissed",
-				arena_printf(dr->ar, "dismiss the duty %s.", re->duty));
+			add_dismissal(dr, re);
 	}
 }

@@ -2,6 +2,7 @@
 /* The groups that an incident has hurt, and the records that it has cost. */
 #include <string.h>
 
+#include "core/change/aftermath.h"
 #include "core/change/rescue.h"
 #include "core/cluster/outcome.h"
 #include "core/groups/readers.h"
@@ -155,14 +156,14 @@ static void take_rescue(struct incident_draft *dr, const struct record *re, stru
 
 	for (size_t i = 0; i < re->n_items; i++) {
 		const struct record_item *it = &re->items[i];
-		bool is_emptied = incident_item_is_recreation(it) && it->outcome == OUTCOME_DONE;
+		bool is_emptied = record_item_is_recreation(it) && it->outcome == OUTCOME_DONE;
 		bool is_certain = it->has_log && it->outcome == OUTCOME_DONE;
 
 		has_logs |= it->has_log;
 		dr->has_rescue = true;
 		if (it->down)
 			dr->down = it->down;
-		if (!incident_item_may_be_done(it))
+		if (!record_item_may_be_done(it))
 			continue;
 		has_loss = true;
 		add_loss(dr, &sums[is_emptied ? LOSS_EMPTIED : LOSS_CUT], it->topic,

@@ -96,8 +96,6 @@ void incident_free_changes(struct incident_draft *dr);
 void incident_add_changes(struct incident_draft *dr);
 /* The line of a change already tells this event. */
 bool incident_explains(const struct incident_draft *dr, const struct timeline_event *ev);
-bool incident_item_may_be_done(const struct record_item *it);
-bool incident_item_is_recreation(const struct record_item *it);
 /* "orders:0 5 to 3; orders:1 7 to 4; 8 more" */
 const char *incident_values_text(
 	const struct incident_draft *dr, const struct incident_value *values, size_t n);
