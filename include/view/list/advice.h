@@ -29,7 +29,8 @@ struct advice_guide {
 };
 
 /* Replaces the actions in `text`, which may be NULL. Batch may pass NULL as `view`. */
-const char *advice_text(const struct view *view, const char *text, struct arena *ar);
+const char *advice_text(const struct view *view, const char *text, struct arena *ar)
+	__attribute__((format_arg(2)));
 /* The same with a format. Valid until the next `describe`. */
 const char *view_advice(const struct view *view, const char *fmt, ...)
 	__attribute__((format(printf, 2, 3)));
