@@ -135,6 +135,7 @@ static void console_open_settings(struct console *co, const char *brokers)
 
 void console_update(struct console *co, const struct changes *ch)
 {
+	co->seen.is_outdated = true;
 	if (co->awaits_journal)
 		console_look_back(co, true);
 	console_marks_update(co, ch);
@@ -198,6 +199,10 @@ static void console_toggle_command(struct console *co)
 
 static void console_act(struct console *co, enum action a, const char *arg)
 {
+	if (action_may_use_row(a) && !console_return_to_row(co)) {
+		console_say(co, true, "The row is no longer listed. Nothing was done.");
+		return;
+	}
 	const char *obstacle = action_obstacle(co, a);
 
 	if (obstacle) {
@@ -538,7 +543,11 @@ void console_key(struct console *co, const struct term_event *ev)
 {
 	bool was_pending = co->message[0] && !co->is_shown;
 
+	if (!co->seen.is_outdated)
+		console_note_row(co);
 	console_take_key(co, ev);
+	if (ev->key != KEYS_RESIZE)
+		co->seen.is_outdated = false; /* a key that is typed ahead builds on this key */
 	co->is_hint |= !was_pending && !co->is_shown;
 }
 

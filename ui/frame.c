@@ -318,6 +318,7 @@ void frame_paint(struct console *co)
 		menu_paint(co, &lo);
 		frame_message(co, &lo);
 		key_line_paint(co, &lo);
+		console_note_row(co);
 	}
 	canvas_end();
 }

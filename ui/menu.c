@@ -127,8 +127,9 @@ void menu_open(struct console *co)
 {
 	struct screen *sc = screens_top(&co->st);
 
+	console_return_to_row(co);
 	tablewin_move(&sc->tw, screen_table(sc), 0); /* from now on, the cursor follows its row */
-	str_printf(co->menu_row, sizeof(co->menu_row), "%s", screen_key(sc));
+	console_note_row(co);
 	prompt_open(&co->pr, PROMPT_MENU, "");
 	reset_cursor(co);
 }
@@ -141,16 +142,10 @@ static bool needs_argument(enum action a)
 static enum action choose(struct console *co)
 {
 	enum action chosen = co->menu_cursor;
-	bool has_same_row = strncmp(co->menu_row, screen_key(screens_top(&co->st)),
-				    sizeof(co->menu_row) - 1) == 0;
 
 	if (chosen == ACTION_NONE)
 		return ACTION_NONE;
 	prompt_close(&co->pr, false);
-	if (!has_same_row && co->menu_row[0]) {
-		console_say(co, true, "The row is no longer listed. Nothing was done.");
-		return ACTION_NONE;
-	}
 	if (!needs_argument(chosen) || action_obstacle(co, chosen))
 		return chosen;
 	prompt_open(&co->pr, PROMPT_COMMAND, arena_printf(co->ar, "%s ", keymap_row(chosen)->name));

@@ -17,7 +17,8 @@ enum {
 	NEEDS_ROW = 1 << 1,
 	NEEDS_ROWS = 1 << 2,    /* a row or a selection */
 	NEEDS_SUBJECT = 1 << 3, /* the same, or an opened topic or group */
-	NEEDS_SELECTION = 1 << 4
+	NEEDS_SELECTION = 1 << 4,
+	IGNORES_ROW = 1 << 5
 };
 
 static const uint8_t traits[ACTION_COUNT] = {
@@ -31,8 +32,15 @@ static const uint8_t traits[ACTION_COUNT] = {
 	[ACTION_SETTINGS] = ONLY_LOOKS,
 	[ACTION_ALL_SETTINGS] = ONLY_LOOKS,
 	[ACTION_REASSIGN] = ONLY_LOOKS,
-	[ACTION_PANES] = ONLY_LOOKS,
-	[ACTION_WRITE] = ONLY_LOOKS,
+	[ACTION_PANES] = ONLY_LOOKS | IGNORES_ROW,
+	[ACTION_WRITE] = ONLY_LOOKS | IGNORES_ROW,
+	[ACTION_SORT] = IGNORES_ROW,
+	[ACTION_SORT_REVERSE] = IGNORES_ROW,
+	[ACTION_MARK_PATTERN] = IGNORES_ROW,
+	[ACTION_MARKS_LOAD] = IGNORES_ROW,
+	[ACTION_SELECT_STUCK] = IGNORES_ROW,
+	[ACTION_RUN_CANCEL_ALL] = IGNORES_ROW,
+	[ACTION_STOP] = IGNORES_ROW,
 	[ACTION_SAVE_VALUE] = ONLY_LOOKS,
 	[ACTION_STRAYS_COPY] = ONLY_LOOKS,
 	[ACTION_COPY_COMMAND] = ONLY_LOOKS,
@@ -70,13 +78,23 @@ static bool begins_duty(const struct console *co, enum action a)
 	return a == ACTION_OPEN && (console_where(co) & IN_DUTIES);
 }
 
-static const char *pause_obstacle(const struct console *co, enum action a)
+static bool is_general(enum action a)
 {
 	const struct action_row *row = keymap_row(a);
-	bool is_general = row->where == IN_ALL || row->where == IN_REPLAY || !*row->label;
+
+	return row->where == IN_ALL || row->where == IN_REPLAY || !*row->label;
+}
+
+bool action_may_use_row(enum action a)
+{
+	return !is_general(a) && !(traits[a] & IGNORES_ROW) && !console_view_of(a);
+}
+
+static const char *pause_obstacle(const struct console *co, enum action a)
+{
 	bool only_looks = (traits[a] & ONLY_LOOKS) && !begins_duty(co, a);
 
-	if (!screens_top(&co->st)->frozen || is_general || a == ACTION_STOP || only_looks)
+	if (!screens_top(&co->st)->frozen || is_general(a) || a == ACTION_STOP || only_looks)
 		return NULL;
 	return "The screen is paused. {Pause} to resume.";
 }

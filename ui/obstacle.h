@@ -11,4 +11,6 @@
  */
 const char *action_obstacle(const struct console *co, enum action a);
 
+bool action_may_use_row(enum action a);
+
 #endif

@@ -217,5 +217,6 @@ tests_unit_ui_unit_SOURCES = \
 	tests/unit/ui/test_panes.c \
 	tests/unit/ui/test_paste.c \
 	tests/unit/ui/test_screen.c \
+	tests/unit/ui/test_seen_row.c \
 	tests/unit/ui/test_status.c \
 	tests/unit/ui/test_tablewin.c

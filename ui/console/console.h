@@ -51,6 +51,14 @@ struct want_pace {
 	mono_ms due;                 /* console_want has put something off until then; {0}: nothing */
 };
 
+/* What the operator saw before a key, or before the open prompt. */
+struct seen_row {
+	const struct screen *screen; /* only to compare */
+	char key[VIEW_ARG_MAX];
+	bool has_selection;
+	bool is_outdated;            /* the rows have been updated since */
+};
+
 typedef void console_save_fn(struct console *co, const char *path, bool overwrite);
 
 struct console {
@@ -75,7 +83,7 @@ struct console {
 	struct run_ui *runs;
 	struct prompt pr;
 	enum action menu_cursor;         /* while the prompt is PROMPT_MENU */
-	char menu_row[VIEW_ARG_MAX];     /* the key of the row that the menu is for */
+	struct seen_row seen;
 	struct ui_question question;        /* while the prompt is PROMPT_QUESTION */
 	struct err mistake;              /* in its answer */
 	struct query before;             /* the filter before the prompt that changes it, */
@@ -189,6 +197,9 @@ void console_select(struct console *co, enum action a);
 size_t console_count_selected(const struct console *co); /* rows, or topics in their list */
 /* The selected rows, else the row under the cursor. Valid until the next action. */
 struct row_places console_selection(struct console *co);
+void console_note_row(struct console *co); /* does nothing while a prompt is open */
+/* Moves the cursor back to the noted row. False: that row or the whole selection has disappeared. */
+bool console_return_to_row(struct console *co);
 
 /* console_pattern.c: marking by a pattern, with what it would take */
 void console_pattern_open(struct console *co);

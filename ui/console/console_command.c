@@ -179,7 +179,7 @@ static bool take_parameter(struct console *co, const char *text, struct err *err
 
 	if (!co->asking->ops->parameter->is_valid(text, err))
 		return false;
-	if (!find_subject(co, co->asking->on, &subject))
+	if (!console_return_to_row(co) || !find_subject(co, co->asking->on, &subject))
 		return err_set(err, ERR_NOT_FOUND, "%s",
 			UNSENT(.event = "The row no longer exists", .advice = "Press Esc."));
 	begin(co, co->asking, &subject);

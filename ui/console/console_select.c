@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The keys that select replicas, partitions, moves, and the rows of a plan. */
+#include <string.h>
+
 #include "base/map.h"
 #include "ui/console/console.h"
 
@@ -50,4 +52,28 @@ struct row_places console_selection(struct console *co)
 	const struct screen *sc = screens_top(&co->st);
 
 	return selection_places(sc->view, screen_key(sc), co->key_ar);
+}
+
+void console_note_row(struct console *co)
+{
+	if (co->pr.kind != PROMPT_NONE)
+		return;
+	co->seen.screen = screens_top(&co->st);
+	co->seen.has_selection = console_count_selected(co) > 0;
+	co->seen.is_outdated = false;
+	str_printf(co->seen.key, sizeof(co->seen.key), "%s", screen_key(co->seen.screen));
+}
+
+bool console_return_to_row(struct console *co)
+{
+	const struct seen_row *seen = &co->seen;
+	const struct screen *sc = screens_top(&co->st);
+
+	if (seen->screen != sc)
+		return true;
+	if (seen->has_selection && console_count_selected(co) == 0)
+		return false;
+	if (!seen->key[0] || strncmp(seen->key, screen_key(sc), sizeof(seen->key) - 1) == 0)
+		return true;
+	return console_move_to(co, seen->key);
 }
