@@ -181,8 +181,10 @@ static void paint_head(const struct screen *sc, struct rect *body)
 	int kept = n_rows > 0 ? (int)MIN(n_rows + !sc->type->is_dense, TABLE_MIN) : 0;
 
 	for (size_t i = 0; i < n && body->height > kept; i++) {
-		int lines = paragraph_paint(
-			body->y, body->width, MIN(most, body->height - kept), head[i]);
+		/* A view that wraps its own lines doesn't know of the indent. */
+		bool fits = head[i].text && canvas_columns(head[i].text) <= sc->rect.width - 2;
+		int room = fits ? 1 : MIN(most, body->height - kept);
+		int lines = paragraph_paint(body->y, body->width, room, head[i]);
 
 		body->y += lines;
 		body->height -= lines;
