@@ -33,6 +33,9 @@ ok 'only the topic with min ISR 2 was hurt' has 'Who was hurt.* 1 topic \(t1\)'
 ok '... for a minute' has 'Under min ISR.* for 1m'
 ok 'minor events give way' has 'Left out.* 84 minor events.*`kafops events '
 ok '... but a later failure does not' has 'Down: broker 2'
+sed -i 's/^counts.1700000070000.*/counts\t1700000070000\t0\t1\t1\t0/' "$folder/events/scripted.events"
+report --since 1700000080000 --until 1700000300000
+ok 'a later failure is not the cause of an outage' has 'What broke.* began earlier.* Broker 2 went down'
 alone configs --topic t1 --add-config min.insync.replicas=1 --operate --execute --expect-count 1 >configs.log 2>&1
 ok "a change's event has its old and new value" grep -q 'kafops-change.*min.insync.replicas (2 to 1)' <(alone events)
 

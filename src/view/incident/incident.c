@@ -169,13 +169,39 @@ static void put_earlier_failure(struct strbuf *text, const struct incident_draft
 	ids_fini(&down);
 }
 
+/* When partitions were first offline in the report's time; {0}: never. */
+static wall_ms first_offline(const struct incident_draft *dr)
+{
+	const struct incident_lines *impact = &dr->out->sections[INCIDENT_IMPACT];
+
+	for (size_t i = 0; i < impact->n; i++)
+		if (str_same(impact->v[i].kind, "offline"))
+			return impact->v[i].from;
+	return (wall_ms){ 0 };
+}
+
+/* A failure doesn't explain partitions that were offline before it. */
+static bool lacks_cause(const struct incident_draft *dr)
+{
+	wall_ms offline = first_offline(dr);
+	const struct timeline_event *ev;
+
+	for (size_t i = 0; (ev = timeline_at(dr->tl, i)); i++) {
+		bool is_later = offline.ms && ev->at.ms - TIMELINE_SKEW_MS > offline.ms;
+
+		if (!is_later && incident_has_event(dr, ev) && failure_of(dr, ev))
+			return false;
+	}
+	return has_outage(dr) || dr->outages[MEASURE_UNDER];
+}
+
 static void add_cause(struct incident_draft *dr)
 {
 	SCOPED_STRBUF(text);
 
-	put_failures(&text, dr);
-	if (text.len == 0 && (has_outage(dr) || dr->outages[MEASURE_UNDER]))
+	if (lacks_cause(dr))
 		put_earlier_failure(&text, dr);
+	put_failures(&text, dr);
 	if (dr->blindness)
 		strbuf_printf(
 			&text, " kafops couldn't see the cluster for a while: %s.", dr->blindness);
