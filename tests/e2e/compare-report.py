@@ -3,7 +3,7 @@
 """compare-report.py LOG REPORT: the offline topics and their times agree with the controller's log.
 
 LOG is as for compare-events.py. REPORT is the output of kafops report --json. Only the time that
-kafops has recorded counts, and each start and end may differ by one poll.
+kafops has recorded counts, and each time may differ by one poll.
 """
 import json
 import runpy
@@ -11,7 +11,7 @@ import sys
 from datetime import datetime
 from pathlib import Path
 
-POLL_S = 3
+POLL_S = 6  # a KRaft change that looks like a tick shows with the regular poll: 5 s and its jitter
 logged = runpy.run_path(str(Path(__file__).with_name("compare-events.py")))["logged"]
 
 
@@ -54,7 +54,7 @@ def main():
     for name, item in [(None, total), *topics.items()]:
         own = [one for one in offline if name in (None, one[0])]
         results += [agrees(name or "all topics", item["partitions"], len({one[:2] for one in own})),
-                    agrees("seconds", item["duration_ms"] / 1000, len(tenths(own) - gaps) / 10, 2 * POLL_S)]
+                    agrees("seconds", item["duration_ms"] / 1000, len(tenths(own) - gaps) / 10, POLL_S)]
     return not all(results)
 
 
