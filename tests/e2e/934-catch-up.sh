@@ -18,7 +18,11 @@ is_in_sync()
 
 groups_cluster "${1:-4.4.0}" 2
 sandbox make orders 2 @1,2 'follower.replication.throttled.replicas=*'
-sandbox fill orders 360000000 >/dev/null
+# kcat's large batches are much faster than `sandbox fill`.
+for partition in 0 1; do
+    yes "$(printf %050000d 0)" | head -n 3600 | kcat -P -b "$KAFOPS_BOOTSTRAP" -t orders -p "$partition" -X linger.ms=100 ||
+        bail_out "can't fill the topic"
+done
 sandbox kafka configs --alter --entity-type brokers --entity-name 2 \
     --add-config follower.replication.throttled.rate=3145728 >"$scratch/tool.log" 2>&1
 load orders 100
