@@ -8,7 +8,6 @@
 #include "view/text/disk_text.h"
 
 enum { TOPIC_COLUMNS = 18, IDS_COLUMNS = 24, WIDE_DIRS_COLUMNS = 40, WIDE = 120 };
-enum { ERROR_COLUMNS = sizeof("error: broker 1001 twice") - 1 };
 
 /* A row names its partition, so that it survives edits and changes of the cluster. */
 struct plan_row {
@@ -242,13 +241,26 @@ static size_t from_columns(struct view *view)
 	return view->page.width < WIDE ? columns : 2 * columns + 1;
 }
 
+/* FROM gives way first, because the footer also shows where the replicas are. */
+static void make_room_for_errors(struct view *view)
+{
+	const struct cluster *cl = view->cl;
+	int32_t highest_id = cl->n_brokers > 0 ? cl->brokers[cl->n_brokers - 1]->id : 0;
+	struct column *finding = view_column_at(view, view_column(view->type, "finding"));
+	struct column *from = view_column_at(view, view_column(view->type, "from"));
+
+	finding->min = strlen("error: broker  twice") + table_number_columns(highest_id);
+	if (!view_is_sorted_by(view, "from"))
+		from->need = NEED_NEVER - 1;
+}
+
 static void describe_list(struct view *view)
 {
 	const struct plan_rows *rows = view->state;
 
 	describe_rows(view);
 	if (plan_check_totals(view->world->form->ed->check).n_errors > 0)
-		view_column_at(view, view_column(view->type, "finding"))->min = ERROR_COLUMNS;
+		make_room_for_errors(view);
 	fit_column(view, "now", rows->ids_columns, IDS_COLUMNS);
 	fit_column(view, "from", from_columns(view), (size_t)view->page.width / 8);
 	fit_column(view, "dirs", view->page.width < WIDE ? 0 : (size_t)view->page.width / 6,

@@ -117,6 +117,13 @@ static void the_bars_follow_each_edit_and_show_changed_brokers_first(void **stat
 	assert_has(shown(&plan_bars, ""), "2 ##########++++++++++      1       2\n");
 }
 
+static void an_error_and_the_bytes_to_copy_fit_80_columns(void **state)
+{
+	edit(a0, "59,59");
+	assert_has(shown(&plan_list, ""), "error: broker 59 twice\n");
+	assert_has(shown(&plan_list, ""), " COPY ");
+}
+
 static void the_filter_finds_old_and_new_brokers(void **state)
 {
 	edit((struct plan_key){ "a", 0 }, "7,2");
@@ -622,6 +629,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(the_bars_follow_each_edit_and_show_changed_brokers_first),
+		TEST(an_error_and_the_bytes_to_copy_fit_80_columns),
 		TEST(the_filter_finds_old_and_new_brokers),
 		TEST(a_bulk_edit_is_one_step),
 		TEST(a_preview_is_checked_and_leaves_no_trace),
