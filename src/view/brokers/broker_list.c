@@ -194,11 +194,10 @@ static struct value get_listeners(const struct item *it)
 	return value_json(list);
 }
 
-/* A single listener would only repeat the address. */
-static bool has_several_listeners(const struct view *view)
+static bool has_listeners(const struct view *view)
 {
 	for (size_t i = 0; i < view->cl->n_brokers; i++)
-		if (view->cl->brokers[i]->info.n_endpoints > 1)
+		if (broker_listeners_are_known(view->cl, view->cl->brokers[i]))
 			return true;
 	return false;
 }
@@ -212,7 +211,7 @@ static struct value get_overrides(const struct item *it)
 static bool has_overrides(const struct view *view)
 {
 	for (size_t i = 0; i < view->cl->n_brokers; i++)
-		if (view->cl->brokers[i]->config.n > 0)
+		if (fact_is_known(&view->cl->brokers[i]->config_fact))
 			return true;
 	return false;
 }
@@ -255,7 +254,7 @@ static const struct field fields[] = {
 	{ get_rack, "RACK", "rack", FIELD_NEEDS_DATA | FIELD_SEARCH | FIELD_BY_TEXT | FIELD_IF_ANY,
 		.min = 4, .fit = 20, .need = 2, .json = "rack" },
 	{ get_listeners, "LISTENERS", "listeners", FIELD_NEEDS_DATA | FIELD_GROWS | FIELD_BY_TEXT,
-		.min = 9, .fit = 40, .max = 240, .need = 9, .has_data = has_several_listeners,
+		.min = 9, .fit = 40, .max = 240, .need = 9, .has_data = has_listeners,
 		.json = "endpoints" },
 	{ get_overrides, "OVERR", "overrides", FIELD_AMOUNT | FIELD_NEEDS_DATA, .min = 5,
 		.need = 10, .has_data = has_overrides },
