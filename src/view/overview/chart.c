@@ -79,7 +79,7 @@ static dur_ms tick_of(struct chart_axis axis)
 	return RECENT_MS / 2;
 }
 
-struct cell chart_times(const struct view *view, struct chart_axis axis)
+struct cell chart_times(const struct view *view, struct chart_axis axis, int indent)
 {
 	dur_ms apart = tick_of(axis);
 	SCOPED_STRBUF(text);
@@ -91,7 +91,7 @@ struct cell chart_times(const struct view *view, struct chart_axis axis)
 		if (tick.ms < from + axis.step && i >= (int)text.len)
 			strbuf_printf(&text, "%*s%.5s", i - (int)text.len, "", UNITS_CLOCK(tick));
 	}
-	return cell_of(CELL_DIM, strbuf_to_arena(&text, view->kept));
+	return cell_of(CELL_DIM, arena_printf(view->kept, "%*s%s", indent, "", text.s));
 }
 
 const char *chart_span_text(const struct view *view, struct chart_axis axis)

@@ -35,8 +35,8 @@ struct chart chart_of(const struct view *view, struct chart_source source, struc
 /* Row `y` of `height` rows. The bottom row is 0. */
 struct cell chart_row(const struct view *view, const struct chart *chart, enum cell_style style,
 	int y, int height);
-/* The times below a chart. */
-struct cell chart_times(const struct view *view, struct chart_axis axis);
+/* The times below a chart that begins after `indent` columns. */
+struct cell chart_times(const struct view *view, struct chart_axis axis, int indent);
 /* "last 15m" */
 const char *chart_span_text(const struct view *view, struct chart_axis axis);
 

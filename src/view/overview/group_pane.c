@@ -6,7 +6,7 @@
 #include "view/groups/group_text.h"
 #include "view/list/sparkline.h"
 
-enum { LEAST_ROWS = 4, OLD_MS = 45000 };
+enum { LEAST_ROWS = 4 };
 /* A chart is at least as high as the records of this time, so that a small lag looks small. */
 enum { SCALE_SECONDS = 10 };
 /* Of all columns but the name and the chart, with their gaps. */
@@ -98,8 +98,8 @@ static void describe(struct view *view)
 
 	chart->min = chart->max = (uint16_t)chart_columns(view);
 	view_title(view, "Groups");
-	if (tr->n_groups > 0 && view->now.ms - tr->seen.ms > OLD_MS)
-		view_title(view, " as of %s", UNITS_MOMENT(tr->seen, view->now));
+	if (tr->n_groups > 0)
+		pane_title_age(view, tr->seen);
 	if (traffic_in_trouble(tr) > 0)
 		pane_note(
 			view, "%s of %s in trouble", view_count(view, traffic_in_trouble(tr)), all);

@@ -9,7 +9,7 @@
 #include "core/traffic/traffic.h"
 
 /* The time between two rounds grows with the partitions, as their cost does. */
-enum { MS_PER_PARTITION = 3, SLOWEST_MS = 30000 };
+enum { MS_PER_PARTITION = 3, SLOWEST_MS = 30000, OVERDUE_MS = 45000 };
 /* A rate needs two samples, so the first rounds follow each other quickly. */
 enum { FIRST_ROUNDS = 3, FIRST_ROUNDS_MS = 2500 };
 
@@ -20,6 +20,12 @@ void pane_note(struct view *view, const char *fmt, ...)
 	va_start(ap, fmt);
 	vsnprintf(view->page.tb.sort_text, sizeof(view->page.tb.sort_text), fmt, ap);
 	va_end(ap);
+}
+
+void pane_title_age(struct view *view, wall_ms seen)
+{
+	if (seen.ms && view->now.ms - seen.ms > OVERDUE_MS)
+		view_title(view, " as of %s", UNITS_MOMENT(seen, view->now));
 }
 
 const char *pane_name(const struct view *view, const char *name, int columns)

@@ -19,6 +19,8 @@ static inline int clamped(int n, int least, int most)
 
 /* Sets the text at the right of the pane's rule. */
 void pane_note(struct view *view, const char *fmt, ...) __attribute__((format(printf, 2, 3)));
+/* Adds " as of 03:09:51" to the title if a round is overdue. `seen` may be {0}. */
+void pane_title_age(struct view *view, wall_ms seen);
 /* A name in exactly so many columns, in view->kept. */
 const char *pane_name(const struct view *view, const char *name, int columns);
 /* What a column of another list shows for the item. */

@@ -112,12 +112,8 @@ static void put_counter(struct view *view, struct overview_line line, int chart_
 	line_put_wrapped(view, line, has_spare_rows ? (size_t)text_columns(view) : INT16_MAX);
 	if (has_chart)
 		put_chart(view, &pane->charts[measure], style, chart_rows);
-	if (measure == MEASURES - 1 && chart_rows > 0) {
-		struct cell times = chart_times(view, pane->axis);
-
-		times.text = arena_printf(view->kept, "%*s%s", line_indent(view), "", times.text);
-		line_put_wide(view, "", times);
-	}
+	if (measure == MEASURES - 1 && chart_rows > 0)
+		line_put_wide(view, "", chart_times(view, pane->axis, line_indent(view)));
 }
 
 /* The state of a topic that isn't ok, or else its size. */

@@ -14,7 +14,6 @@ enum { RATE_COLUMNS = 10, NAME_COLUMNS_MIN = 12 };
 enum { LEAST_ROWS = 4, ROWS_FOR_TIMES = 3, ROWS_FOR_GAP = 8 };
 /* Each broker reports on its own, so a large cluster's topics aren't ranked for each report. */
 enum { PARTITIONS_PER_MS = 10 };
-enum { OLD_MS = 45000 };
 
 struct traffic_state {
 	struct overview_rows rows;
@@ -129,12 +128,8 @@ static void put_chart(struct view *view, int room)
 		cell_append(&row, view->kept, chart_row(view, &pane->chart, CELL_CHART, y, height));
 		line_put_wide(view, is_first ? "topics" : "", row)->continues = !is_first;
 	}
-	if (!has_times)
-		return;
-	struct cell times = chart_times(view, pane->axis);
-
-	times.text = arena_printf(view->kept, "%*s %s", RATE_COLUMNS, "", times.text);
-	line_put_wide(view, "", times);
+	if (has_times)
+		line_put_wide(view, "", chart_times(view, pane->axis, RATE_COLUMNS + 1));
 	if (has_gap)
 		line_put_gap(view);
 }
@@ -209,11 +204,9 @@ static size_t count(struct view *view)
 static void describe(struct view *view)
 {
 	const struct traffic_state *pane = view->state;
-	wall_ms seen = rates_seen(view->cl);
 
 	view_title(view, "Traffic");
-	if (seen.ms && view->now.ms - seen.ms > OLD_MS)
-		view_title(view, " as of %s", UNITS_MOMENT(seen, view->now));
+	pane_title_age(view, rates_seen(view->cl));
 	pane_note(view, "%s", "");
 	if (pane->chart.peak > 0)
 		pane_note(view, "max %s/s, %s", UNITS_BYTES(pane->chart.peak),
