@@ -384,9 +384,10 @@ static void describe_run(struct view *view, const struct run_entry *entry)
 	}
 	if (!problem && entry->status)
 		problem = entry->status->blocker;
+	/* The key that resumes works only on a move of this run. */
 	if (!problem && entry->run->mode == RUN_PAUSED)
 		problem = view_advice(
-			view, "A paused run doesn't finish without kafops. {Resume} to resume it.");
+			view, "A paused run doesn't finish without kafops. {Plan} to resume it.");
 	if (problem)
 		view_line(view, CELL_DEGRADED, "%s", problem);
 }

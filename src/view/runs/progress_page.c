@@ -24,8 +24,7 @@ static const char *next_text(
 		return run_stalled_text(entry, view->page.text);
 	if (entry->status && entry->status->has_full_dir)
 		return "{Cancel-full} to cancel the copies into the full disk, or free space and "
-		       "{resume} "
-		       "to resume.";
+		       "{resume} to resume.";
 	if (run->mode == RUN_PAUSED)
 		return "{Resume} to resume. A paused run doesn't finish without kafops, and "
 		       "stays paused after you quit.";

@@ -80,20 +80,17 @@ const char *run_keys_text(const struct run *run, const struct cluster *cl, struc
 
 	if (run_unidentified(run, cl))
 		keys = "{Resume} to confirm its topics and resume the run, or {cancel} to cancel "
-		       "these "
-		       "partitions.";
+		       "these partitions.";
 	else if (run->mode == RUN_ACTIVE && run_needs_continue(run))
 		keys = "The throttle doesn't hold. {Resume} to resume at your own risk, {throttle} "
-		       "to set "
-		       "it again and retry, or {cancel} to cancel these partitions.";
+		       "to set it again and retry, or {cancel} to cancel these partitions.";
 	else if (run->by_state[PART_WAITING] + run_count_started(run) == 0)
 		keys = "When all brokers are up, {resume} to restore the throttles and end the "
 		       "run. If a broker never returns, {close-run} to close the run and leave its "
 		       "throttle.";
 	else if (run->by_state[PART_WAITING] == 0 && run_may_close(run, cl, NULL))
 		keys = "These moves can't be cancelled. {Resume} to keep following them, or "
-		       "{close-run} to "
-		       "close the run and leave them.";
+		       "{close-run} to close the run and leave them.";
 	return arena_printf(
 		ar, "No process drives this run. Left: %s. %s", run_left_text(run, cl, ar), keys);
 }
