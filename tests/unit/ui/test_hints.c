@@ -19,6 +19,8 @@
 #include <unistd.h>
 
 #include "base/hash.h"
+#include "core/run/driver.h"
+#include "io/files/memory.h"
 #include "tests/lib/fixture.h"
 #include "tests/lib/scratch.h"
 #include "tests/lib/unit.h"
@@ -37,20 +39,37 @@ enum { SEEN_MAX = 1 << 16, ROWS_MAX = 24, HINT_CONTEXT = 10 };
 static const struct scene {
 	const char *trace;
 	int second, width, height;
-	const char *run; /* a file in tests/released */
+	const char *run;  /* a file in tests/released */
+	const char *view; /* NULL: all views */
 } scenes[] = {
-	{ "spare", 5, 80, 24, "78d5035/finished.json" },
-	{ "disks", 25, 80, 24, "78d5035/unfinished.json" },
-	{ "cluster", 35, 160, 50, NULL },
-	{ "moves", 60, 160, 50, NULL },
-	{ "away", 6, 160, 50, NULL },
-	{ "unwell", 5, 80, 24, NULL },
-	{ "incident-kraft", 60, 160, 50, NULL },
-	{ "../../released/groups", 60, 160, 50, NULL },
+	{ "spare", 5, 80, 24, .run = "78d5035/finished.json" },
+	{ "disks", 25, 80, 24, .run = "78d5035/unfinished.json" },
+	{ "cluster", 35, 160, .height = 50 },
+	{ "moves", 60, 160, .height = 50 },
+	{ "away", 6, 160, .height = 50 },
+	{ "unwell", 5, 80, .height = 24 },
+	{ "incident-kraft", 60, 160, .height = 50 },
+	{ "../../released/groups", 60, 160, .height = 50 },
+	/* Recorded with peer/cluster.py, whose cluster has strays in released/memory-3.json. */
+	{ "strays", 8, 160, 50, .view = ":deletions" },
+	{ "strays", 8, 80, 24, .view = ":settings all" },
 };
 
-/* No trace has the facts for these pages. */
-static const uint64_t out_of_reach = IN_BROKER_CONFIG | IN_STRAYS;
+/* The states in which an open run's page is explored. In a replay, the runner refuses orders. */
+static const struct driven_run {
+	const char *name;
+	enum run_holder held;
+	enum run_mode mode;
+	struct driver_status status;
+} driven_runs[] = {
+	{ "running", HELD_BY_US, .mode = RUN_ACTIVE },
+	{ "paused", HELD_BY_US, .mode = RUN_PAUSED },
+	{ "stopping", HELD_BY_US, .mode = RUN_STOPPING },
+	{ "cancelling", HELD_BY_US, .mode = RUN_CANCELLING },
+	{ "waiting", HELD_BY_US, RUN_ACTIVE, { .blocker = "A gate.", .has_closed_gate = true } },
+	{ "full disk", HELD_BY_US, RUN_PAUSED, { .blocker = "A disk.", .has_full_dir = true } },
+	{ "driven elsewhere", HELD_BY_OTHER, .mode = RUN_ACTIVE },
+};
 
 /* Shared by all processes. */
 static struct findings_so_far {
@@ -62,6 +81,9 @@ static struct findings_so_far {
 static struct console co;
 static struct arena *ar;
 static const struct scene *scene;
+static const struct driven_run *driven;
+static struct run *run;
+static struct run_entry run_entry;
 static char tests_folder[PATH_MAX];
 static const char *path; /* what was pressed */
 static regex_t hint_pattern, brace_pattern;
@@ -84,10 +106,14 @@ static struct screen *focused(void)
 	return screens_top(&co.st);
 }
 
-/* True only once for a kind of page and a text. */
+/* True only once for a kind of page and a text. Each state of a driven run is a kind. */
 static bool is_new(const struct screen *sc, const char *text)
 {
-	uint64_t hash = hash_text(hash_int(HASH_START, (int64_t)(uintptr_t)sc->type), text) | 1;
+	const void *kind = sc->type;
+
+	if (driven && sc->type->where == IN_PROGRESS)
+		kind = driven;
+	uint64_t hash = hash_text(hash_int(HASH_START, (int64_t)(uintptr_t)kind), text) | 1;
 	size_t at = (hash >> 8) % SEEN_MAX;
 
 	while (all->seen[at] && all->seen[at] != hash)
@@ -440,13 +466,54 @@ static const char *released(const char *name)
 /* A replay reads no runs. */
 static void add_run(const char *name)
 {
-	static struct run_entry entry;
-	static struct run_list list = { .v = &entry, .n = 1, .options = { "", "" } };
+	static struct run_list list = { .v = &run_entry, .n = 1, .options = { "", "" } };
 	const char *text = released(name);
 
-	entry.run = run_read(text, strlen(text), NULL);
-	entry.id = entry.path = entry.argument = entry.run->id;
+	run_entry.run = run = run_read(text, strlen(text), NULL);
+	run_entry.id = run_entry.path = run_entry.argument = run->id;
 	co.world.facts.runs = co.runs->list = &list;
+}
+
+static void remember(void *model, struct deletion_history *history)
+{
+	model_remember(model, history);
+}
+
+/* A replay reads no saved deletions. */
+static void add_strays(void)
+{
+	struct err err = { 0 };
+	struct memory *memory = memory_open_requests("scripted", &err);
+
+	if (!memory || !memory_read(memory, remember, session_model(co.ss), &err))
+		complain("memory-3.json", err.text);
+	memory_close(&memory);
+}
+
+static void explore_driven_runs(void)
+{
+	for (size_t i = 0; i < sizeof(driven_runs) / sizeof(*driven_runs); i++) {
+		if (!attempt(driven_runs[i].name))
+			continue;
+		driven = &driven_runs[i];
+		run->mode = driven->mode;
+		run_entry.held = driven->held;
+		if (driven->held == HELD_BY_US)
+			run_entry.status = &driven->status;
+		runs_open(&co, run->id);
+		settle();
+		explore();
+		_exit(0);
+	}
+}
+
+static void explore_view(const char *command)
+{
+	if (!attempt(command))
+		return;
+	enter(command);
+	explore();
+	_exit(0);
 }
 
 static void explore_scene(void)
@@ -471,14 +538,17 @@ static void explore_scene(void)
 	world_update(&co.world);
 	if (scene->run)
 		add_run(scene->run);
+	if (str_same(scene->trace, "strays"))
+		add_strays();
 	settle();
-	for (size_t i = 0; i < sizeof(views) / sizeof(*views); i++) {
-		if (attempt(views[i])) {
-			enter(views[i]);
-			explore();
-			_exit(0);
-		}
+	if (scene->view) {
+		explore_view(scene->view);
+		return;
 	}
+	for (size_t i = 0; i < sizeof(views) / sizeof(*views); i++)
+		explore_view(views[i]);
+	if (run_entry_is_open(&run_entry))
+		explore_driven_runs();
 }
 
 static void each_hint_and_each_entry_of_the_menu_works_where_it_appears(void **state)
@@ -491,10 +561,10 @@ static void each_hint_and_each_entry_of_the_menu_works_where_it_appears(void **s
 	}
 	print_message("followed %zu hints and %zu entries\n", all->n_hints, all->n_entries);
 	for (uint64_t place = 1; place & IN_ALL; place <<= 1)
-		if (!((all->places | out_of_reach) & place))
+		if (!(all->places & place))
 			print_message("no scene reaches: %s\n", keymap_place(place));
 	assert_int_equal(all->n_failures, 0);
-	assert_true((all->places | out_of_reach) == IN_ALL);
+	assert_true(all->places == IN_ALL);
 	assert_true(all->n_hints > 0);
 }
 
@@ -504,10 +574,11 @@ static int set_up(void **state)
 	ar = arena_new(0);
 	path = "";
 	if (!realpath(fixture_case(".."), tests_folder) || scratch_enter(state) ||
-		mkdir("kafops", 0700))
+		mkdir("kafops", 0700) || mkdir("kafops/memory", 0700))
 		return -1;
 	setenv("XDG_STATE_HOME", scratch, 1);
 	scratch_write("kafops/journal", released("journal"));
+	scratch_write("kafops/memory/scripted.requests.json", released("memory-3.json"));
 	return all == MAP_FAILED || regcomp(&hint_pattern, HINT, REG_EXTENDED) ||
 		regcomp(&brace_pattern, "[{][[:alpha:]][a-z-]+[|}= ]", REG_EXTENDED);
 }
