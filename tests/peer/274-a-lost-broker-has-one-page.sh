@@ -60,8 +60,15 @@ wait_text '4 partitions change'
 keys Enter
 confirm_run
 ok 'a broker that dies again gets its remaining steps' is_next 'Forget broker 1'
-keys Enter 3
-ok '... and the last one removes it from the console' wait_text '3 brokers: 3 up, 0 down'
+(
+    umask 077
+    sed 's/"cluster_id":"[^"]*"/"cluster_id":"scripted"/' "$top_srcdir/tests/released/78d5035/unfinished.json" \
+        >"$XDG_STATE_HOME/kafops/runs/scripted/drain-1-20261226-141024.json"
+)
+keys Enter
+ok 'an open run is still left to do' wait_text "a run hasn't ended. To follow it, type :runs"
+keys 3
+ok 'the last step removes the broker from the console' wait_text '3 brokers: 3 up, 0 down'
 
 incident offsets-offline
 open_page

@@ -8,6 +8,7 @@
 #include "core/groups/groups.h"
 #include "view/list/advice.h"
 #include "view/list/view_needs.h"
+#include "view/runs/run_views.h"
 
 enum { MARGIN = 3, STATE_COLUMNS = 9, NAME_COLUMNS = 29, TEXT_MIN = 20, TEXT_MAX = 100 };
 
@@ -121,6 +122,9 @@ static const char *closing_text(const struct view *view, const struct broker *br
 
 	if (page->next)
 		return advice_text(view, page->next->help, view->page.text);
+	if (run_entry_open_at(view->world->runs, 0))
+		return view_advice(
+			view, "No step is left, but a run hasn't ended. To follow it, {runs}.");
 	if (view->world->duties->n > 0)
 		return view_advice(view, "No step is left here. For the other duties, {duties}.");
 	if (br && br->up && br->under_followers > 0)
