@@ -81,7 +81,9 @@ is "the old broker's return doesn't end it" "$(duties)" '["reset-needed"]'
 is 'a dismissal needs a known kind' "$(answer_of . status --dismiss-duty reset)" '3 '
 is '... and leaves other kinds' "$(duties .kind --dismiss-duty setting-lowered)" '["reset-needed"]'
 is '... and lasts' "$(duties .kind --dismiss-duty reset-needed) $(duties)" '[] []'
-ok '... and the report names its group' grep -q 'dismiss the duty reset-needed of billing' <(alone report 2>&1)
+report=$(alone report 2>&1)
+ok '... and the report names its group' grep -q 'dismiss the duty reset-needed of billing' <<<"$report"
+ok "... with the group's topics" grep -q 'billing had committed .* It reads orders' <<<"$report"
 after_rescue
 sed -i 's/"scripted"/"other"/' "$journal"
 is "another cluster's rescue is no duty here" "$(duties)" '[]'

@@ -13,21 +13,44 @@ enum { GROUP_LINES = 4, NAMES_SHOWN = 8 };
 
 /* ---- groups ---- */
 
-/* `harms` has a set of phrases for each group. */
-static void add_harm(struct map *harms, const char *group, const char *phrase)
+struct group_harm {
+	struct map *phrases; /* "was stuck" */
+	struct map *topics;  /* the affected topics that it reads */
+};
+
+static struct group_harm *need_harm(struct map *harms, const char *group)
 {
-	if (!group)
-		return;
-	if (!map_find(harms, group))
-		map_set(harms, group, map_new());
-	incident_add_name(map_find(harms, group), phrase);
+	if (!map_find(harms, group)) {
+		struct group_harm harm = { .phrases = map_new(), .topics = map_new() };
+
+		map_set(harms, group, mem_dup(&harm, sizeof(harm)));
+	}
+	return map_find(harms, group);
 }
 
-static void free_set(void *value)
+static void add_harm(struct map *harms, const char *group, const char *phrase)
 {
-	struct map *set = value;
+	if (group)
+		incident_add_name(need_harm(harms, group)->phrases, phrase);
+}
 
-	map_free(&set, NULL);
+static void free_harm(void *value)
+{
+	struct group_harm *harm = value;
+
+	map_free(&harm->phrases, NULL);
+	map_free(&harm->topics, NULL);
+	mem_free(&harm);
+}
+
+static const char *harm_text(const struct incident_draft *dr, const struct group_harm *harm)
+{
+	const char *phrases = incident_names(dr, harm->phrases, NAMES_SHOWN);
+	const char *topics = incident_names(dr, harm->topics, NAMES_SHOWN);
+
+	if (!*topics)
+		return phrases;
+	return arena_printf(dr->ar, "%s%sreads %s", phrases, *phrases ? ". It " : "", topics);
 }
 
 static void find_cut_commits(const struct record *re, struct map *harms)
@@ -54,7 +77,7 @@ static void find_readers(struct incident_draft *dr, struct map *harms)
 
 	for (struct map_iter it = map_iter(dr->topics); map_next(&it, &topic, NULL);)
 		for (const struct topic_reader *rd = map_find(readers, topic); rd; rd = rd->next)
-			add_harm(harms, rd->group->name, arena_printf(dr->ar, "reads %s", topic));
+			incident_add_name(need_harm(harms, rd->group->name)->topics, topic);
 	map_free(&readers, NULL);
 	if (why)
 		incident_add(dr, INCIDENT_UNRECORDED, "groups", "Groups",
@@ -67,7 +90,7 @@ void incident_add_groups(struct incident_draft *dr)
 	struct map *harms = map_new(), *others = map_new();
 	const struct timeline_event *ev;
 	const char *group;
-	void *phrases;
+	void *harm;
 
 	for (size_t i = 0; i < journal->n; i++)
 		if (incident_has_record(dr, journal->records[i]))
@@ -78,9 +101,9 @@ void incident_add_groups(struct incident_draft *dr)
 			add_harm(harms, ev->name, arena_printf(dr->ar, "was %s", ev->after));
 	if (map_count(dr->topics) > 0)
 		find_readers(dr, harms);
-	for (struct map_iter it = map_iter(harms); map_next(&it, &group, &phrases);) {
+	for (struct map_iter it = map_iter(harms); map_next(&it, &group, &harm);) {
 		struct incident_line *line = incident_add(dr, INCIDENT_IMPACT, "group", "Group",
-			"%s %s.", STR_QUOTE(group, 300), incident_names(dr, phrases, NAMES_SHOWN));
+			"%s %s.", STR_QUOTE(group, 300), harm_text(dr, harm));
 
 		line->name = incident_copy(dr, group);
 		line->is_detail = map_count(dr->groups) >= GROUP_LINES;
@@ -91,7 +114,7 @@ void incident_add_groups(struct incident_draft *dr)
 	if (map_count(others) > 0)
 		incident_add(dr, INCIDENT_IMPACT, "more", "Groups", "Also affected: %s.",
 			incident_names(dr, others, NAMES_SHOWN));
-	map_free(&harms, free_set);
+	map_free(&harms, free_harm);
 	map_free(&others, NULL);
 }
 
