@@ -28,6 +28,7 @@ static enum select_result select_resets(void *ctx, struct command **cm)
 		const struct debt *debt = &duty->debts.v[i];
 
 		reset.target.n = debt->wanted;
+		reset.is_unread = debt_commit(debt, cl) == debt->found;
 		if (debt_commit(debt, cl) > debt->wanted)
 			command_add_reset(*cm, cl, &reset, debt->topic, debt->partition);
 	}

@@ -12,6 +12,7 @@ struct reset {
 	enum isolation isolation; /* of RESET_SKIP_RECORD, whose round needs RECORDS_OF_FOCUS */
 	bool allows_new_group;
 	bool is_export; /* nothing will be sent, so the group may have members */
+	bool is_unread; /* the group hasn't read the records between the target and its commit */
 };
 
 /* Without items. Its needs are the group, these topics, and all that the target depends on. */

@@ -191,7 +191,8 @@ static const char *detail_of(
 		return arena_printf(ar, "%s, skips %s", detail, UNITS_COUNT(effect.skipped));
 	if (it->after && effect.repeated > 0)
 		return arena_printf(ar, "%s, %s %s", detail,
-			it->reset->is_undo ? "gets back" : "repeats", UNITS_COUNT(effect.repeated));
+			it->reset->is_unread ? "gets back" : "repeats",
+			UNITS_COUNT(effect.repeated));
 	return detail;
 }
 
@@ -224,7 +225,8 @@ static void complete(struct command *cm, const struct cluster *cl, const struct 
 	*ch.choice = (struct reset_choice){ .target = reset->target,
 		.allows_new_group = reset->allows_new_group,
 		.is_export = reset->is_export,
-		.is_undo = cm->is_undo };
+		.is_undo = cm->is_undo,
+		.is_unread = reset->is_unread || cm->is_undo };
 	it->reset = ch.choice;
 	if (it->reason)
 		return;

@@ -11,6 +11,7 @@
 struct reset_choice {
 	struct reset_target target;
 	bool allows_new_group, is_export, is_undo;
+	bool is_unread; /* going back repeats nothing */
 	bool is_clamped, passes_aborted, is_undated, is_near_deletion;
 	bool passes_undated; /* the group's next record has no timestamp, and is skipped */
 };

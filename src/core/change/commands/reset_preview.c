@@ -34,7 +34,7 @@ struct reset_tally {
 	size_t n;
 	const struct command_item *named[NAMED_MAX];
 	struct reset_effect effect;
-	bool has_unknown;
+	bool has_unknown, has_duplicates;
 	int64_t at_stake; /* without the reset */
 };
 
@@ -55,6 +55,7 @@ static void tally_add(
 		sum->named[sum->n] = it;
 	sum->n++;
 	sum->has_unknown |= effect.skipped < 0;
+	sum->has_duplicates |= effect.repeated > 0 && !it->reset->is_unread;
 	sum->effect.skipped += not_negative(effect.skipped);
 	sum->effect.repeated += not_negative(effect.repeated);
 	sum->at_stake += without_reset(it, cl).at_stake;
@@ -294,7 +295,7 @@ const char *reset_summary(const struct command *cm, const struct cluster *cl, st
 	const char *skipped = str_counted(ar, (uint64_t)sum.effect.skipped, noun);
 	const char *repeated = str_counted(ar, (uint64_t)sum.effect.repeated, noun);
 
-	if (sum.effect.skipped == 0 && cm->is_undo)
+	if (sum.effect.skipped == 0 && !sum.has_duplicates)
 		return arena_printf(ar, "The group will get back %s%s.", repeated, limit);
 	if (sum.effect.skipped == 0)
 		return arena_printf(ar, "The group will read %s again%s.", repeated, limit);
