@@ -117,20 +117,58 @@ static const char *failure_of(const struct incident_draft *dr, const struct time
 	return ev->n_offline > 0 ? "Leaders were lost" : NULL;
 }
 
+/* KRaft fences a dead broker some seconds later, and only then do its partitions go offline. */
+static size_t cause_of(const struct incident_draft *dr, size_t index)
+{
+	enum { FENCING_MS = 60000 };
+	const struct timeline_event *effect = timeline_at(dr->tl, index);
+
+	if (effect->kind != TIMELINE_ISR_SHRUNK)
+		return index;
+	for (size_t i = index; i-- > 0;) {
+		const struct timeline_event *ev = timeline_at(dr->tl, i);
+		bool is_same_broker = ev->broker == effect->broker;
+		bool has_returned = is_same_broker && ev->kind == TIMELINE_BROKER_UP;
+
+		if (has_returned || effect->at.ms - ev->at.ms > FENCING_MS)
+			break;
+		if (is_same_broker && ev->kind == TIMELINE_BROKER_DOWN)
+			return i;
+	}
+	return index;
+}
+
+enum failure_level { UNREPORTED, TOOK_OFFLINE, FAILED, LAGGED };
+
+/* One for each event of the history. */
+static const enum failure_level *failure_levels(const struct incident_draft *dr)
+{
+	size_t n = timeline_count(dr->tl);
+	enum failure_level *levels = arena_alloc(dr->ar, (n + 1) * sizeof(*levels));
+
+	for (size_t i = 0; i < n; i++) {
+		const struct timeline_event *ev = timeline_at(dr->tl, i);
+
+		if (!incident_has_event(dr, ev))
+			continue;
+		if (ev->n_offline > 0)
+			levels[cause_of(dr, i)] = TOOK_OFFLINE;
+		else
+			levels[i] = ev->kind == TIMELINE_ISR_SHRUNK ? LAGGED : FAILED;
+	}
+	return levels;
+}
+
 /* The worst come first. A broker that only fell out of sync counts if nothing else failed. */
 static void put_failures(struct strbuf *text, const struct incident_draft *dr)
 {
-	enum { TOOK_OFFLINE, FAILED, LAGGED };
+	const enum failure_level *levels = failure_levels(dr);
 	const struct timeline_event *ev;
 	size_t n = 0;
 
 	for (int pass = TOOK_OFFLINE; pass < LAGGED || (pass == LAGGED && n == 0); pass++) {
 		for (size_t i = 0; (ev = timeline_at(dr->tl, i)); i++) {
-			int level = ev->kind == TIMELINE_ISR_SHRUNK ? LAGGED : FAILED;
-
-			if (ev->n_offline > 0)
-				level = TOOK_OFFLINE;
-			if (level != pass || !incident_has_event(dr, ev))
+			if ((int)levels[i] != pass)
 				continue;
 			const char *failure = failure_of(dr, ev);
 
@@ -138,7 +176,7 @@ static void put_failures(struct strbuf *text, const struct incident_draft *dr)
 				continue;
 			strbuf_printf(text, " %s %s %s%s.", failure, ev->from.ms ? "before" : "at",
 				incident_time(dr, ev->at),
-				ev->n_offline ? ", which took partitions offline" : "");
+				pass == TOOK_OFFLINE ? ", which took partitions offline" : "");
 		}
 	}
 	if (n > NAMES_SHOWN)
