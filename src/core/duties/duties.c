@@ -58,6 +58,7 @@ static enum debt_verdict judge_reset(const struct debt *debt, const struct duty_
 	const struct partition_log *log = traffic_log(tr, debt->topic, debt->partition);
 	bool lists_all = tr->n_rounds > 0 && !traffic_why_incomplete(tr) && !tr->is_loading;
 	bool is_later = fa->groups_read.ms > debt->at.ms;
+	bool is_settled = fa->groups_read.ms - debt->at.ms >= SETTLE_MS;
 	int64_t commit = debt_commit(debt, fa->cl);
 
 	if (!debt->name)
@@ -67,7 +68,7 @@ static enum debt_verdict judge_reset(const struct debt *debt, const struct duty_
 	if (!is_later)
 		return DEBT_OPEN;
 	if (commit < 0)
-		return done_if_settled(debt, fa);
+		return is_settled ? DEBT_DONE : DEBT_HIDDEN;
 	bool is_deleted = log && (log->range.start >= debt->found || log->range.start >= commit);
 
 	return commit <= debt->wanted || is_deleted ? DEBT_DONE : DEBT_OPEN;

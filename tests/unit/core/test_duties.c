@@ -8,6 +8,7 @@
 
 #include "base/str.h"
 #include "core/duties/duties.h"
+#include "core/groups/readers.h"
 #include "core/run/run_list.h"
 #include "tests/lib/fixture.h"
 #include "tests/lib/unit.h"
@@ -157,6 +158,27 @@ static void only_a_reset_to_the_lowest_rescued_end_counts(void **state)
 	assert_int_equal(count_duties(), 0);
 }
 
+static void a_group_that_one_early_round_missed_is_not_deleted(void **state)
+{
+	struct traffic no_groups = *fixture_cluster(fx)->traffic;
+	struct cluster cl = *fixture_cluster(fx);
+	struct duty_facts fa = {
+		.ledger = &ledger, .cl = &cl, .cluster_id = "c", .now = fixture_now(fx)
+	};
+	size_t at = 0;
+
+	no_groups.n_rounds = 1;
+	cl.traffic = &no_groups;
+	journal("intent", "elect-unclean", CUT(200, 250));
+	fa.groups_read.ms = ledger_next(&ledger, "c", &at)->at.ms + 1000;
+	duties = duties_derive(&fa);
+	assert_int_equal(duties.done.n, 0);
+	duties_fini(&duties);
+	fa.groups_read = fa.now;
+	duties = duties_derive(&fa);
+	assert_int_equal(duties.done.n, 1);
+}
+
 static void a_dismissal_does_not_cover_a_later_change(void **state)
 {
 	journal("intent", "alter-configs", EDIT("2", "1"));
@@ -196,6 +218,7 @@ UNIT_MAIN()
 		DUTY_TEST(a_recreation_by_an_earlier_release_needs_its_factor),
 		DUTY_TEST(a_recreated_or_deleted_topic_has_no_duty),
 		DUTY_TEST(only_a_reset_to_the_lowest_rescued_end_counts),
+		DUTY_TEST(a_group_that_one_early_round_missed_is_not_deleted),
 		DUTY_TEST(a_dismissal_does_not_cover_a_later_change),
 		DUTY_TEST(a_restart_is_needed_also_when_the_run_is_no_longer_listed),
 	};
