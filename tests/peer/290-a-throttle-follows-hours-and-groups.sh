@@ -39,6 +39,8 @@ wait_text t1
 keys 7
 ok 'the menu offers a balance by traffic, and still fits' eval "wait_text 'Balance the traffic' && screen_has 'Drafts and runs'"
 after '... which measures first' 'Measuring the traffic for another' G Up Up Up Up Up Up Enter
+after '... and takes no text meanwhile' '^waiting +to leave, press Esc' 6
+ok '... and explains Enter' screen_has 'less exact rates'
 keys Escape
 answer ":plan $scratch/plan.json"
 wait_text '1 partition changes'

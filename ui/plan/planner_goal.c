@@ -42,8 +42,8 @@ static const char *missing_sample(const struct console *co)
 		rates_sample_time(pl->form.fa.cl) >= SAMPLE_DEFAULT_MS - 2000)
 		return NULL;
 	str_printf(pl->waiting, sizeof(pl->waiting),
-		"Measuring the traffic%s%s. The plan appears when that is done. Press Esc to "
-		"cancel.",
+		"Measuring the traffic%s%s. The plan appears when that is done. Press Enter to "
+		"plan now, with less exact rates.",
 		left > 0 ? " for another " : "", left > 0 ? UNITS_DUR(left + 999) : "");
 	return pl->waiting;
 }
@@ -175,6 +175,15 @@ void planner_goal_update(struct console *co)
 	make_plan(co, "", NULL);
 }
 
+static bool refuse_text(struct console *co, int32_t key)
+{
+	bool is_character = key >= ' ' && key < KEYS_UP;
+
+	if (is_character)
+		prompt_note(&co->pr, "to leave, press Esc");
+	return is_character;
+}
+
 static bool start(struct console *co, enum goal_kind kind, const char *text, struct err *err)
 {
 	struct plan_ui *pl = co->planner;
@@ -192,7 +201,9 @@ static bool start(struct console *co, enum goal_kind kind, const char *text, str
 	pl->measured_since = session_mono(co->ss);
 	if (goal.by_traffic)
 		model_restart_sample(session_model(co->ss));
-	console_ask(co, (struct ui_question){ "waiting ", .answer = make_plan }, "");
+	console_ask(co,
+		(struct ui_question){ "waiting ", .answer = make_plan, .take_key = refuse_text },
+		"");
 	planner_goal_update(co);
 	return true;
 }
