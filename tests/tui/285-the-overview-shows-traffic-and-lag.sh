@@ -23,6 +23,8 @@ keys Escape Tab Down Enter
 ok '... a broker' screen_has 'broker 2   up since'
 keys Escape Tab Enter
 ok '... and a group' screen_has 'billing-1'
+keys 0 x
+ok 'a skip guesses no partition of a healthy group' message_has 'Choose a partition, then press x.'
 
 overview_at 120x30 23
 ok 'an incident leaves room for each pane' golden living-incident-120x30
@@ -31,4 +33,9 @@ ok 'Enter opens the topics of a counter' screen_has '/offline/'
 
 overview_at 120x30 26 --ascii --no-color
 ok 'stale data, in ASCII' golden living-stale-120x30
+
+python3 -B "$top_srcdir/tests/tui/busy_trace.py" "$trace" 3 mailer || bail_out "no trace was made"
+overview_at 160x50 10
+keys 0 && choose 'view next'
+ok 'the list of groups leads to the record of a stuck group' screen_has 'Next record of mailer'
 done_testing

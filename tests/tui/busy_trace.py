@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Makes the trace of a cluster with producers and consumer groups.
 
-usage: busy_trace.py FILE [BROKERS]
+usage: busy_trace.py FILE [BROKERS [STUCK_GROUP]]
 
 The trace begins at 03:00. The group clickstream is slow from 03:15, broker 3 dies at 03:20, and
 nothing answers from 03:24. The brokers after the third have no replicas.
@@ -90,7 +90,7 @@ def report_offsets(tr, broker, states, second):
         step(tr, broker, what, (2, 2), mk.array32(topics))
 
 
-def report_round(tr, brokers, states, second):
+def report_round(tr, brokers, states, second, stuck_group):
     tr.lines.append({"t": tr.t, "ev": "traffic", "what": "begun"})
     for broker in brokers:
         report_disks(tr, broker, second)
@@ -98,7 +98,7 @@ def report_round(tr, brokers, states, second):
         step(tr, broker, "groups", (16, 1), b"\0\0" + mk.array32(listed))
     step(tr, 1, "classic groups", (15, 1), mk.array32([described(group) for group in GROUPS]))
     for group, topic in GROUPS.items():
-        offset = commit_of(group, second)
+        offset = commit_of(group, 0 if group == stuck_group else second)
         commits = [struct.pack(">iqhh", p, offset, 0, 0) for p in range(len(states[topic]))]
         step(tr, 1, "commits", (9, 3), mk.array32([of_topic(topic, commits)]) + b"\0\0", group=group)
     for broker in brokers[:3]:
@@ -106,7 +106,7 @@ def report_round(tr, brokers, states, second):
     tr.lines.append({"t": tr.t, "ev": "traffic", "what": "ended"})
 
 
-def main(path, n_brokers="3"):
+def main(path, n_brokers="3", stuck_group=None):
     brokers = list(range(1, int(n_brokers) + 1))
     states = mk.healthy()
     tr = mk.Trace(path)
@@ -119,7 +119,7 @@ def main(path, n_brokers="3"):
         tr.link(broker, "up")
     tr.asked()
     for second in range(0, SILENCE_AT, ROUND_SECONDS):
-        report_round(tr.at(second), brokers, states, second)
+        report_round(tr.at(second), brokers, states, second, stuck_group)
         if second == DEATH_AT:
             mk.HOSTS = dict.fromkeys(brokers)
             mk.broker_dies(tr.at(second + 1), states, 3, seconds=0.25)
@@ -132,6 +132,6 @@ def main(path, n_brokers="3"):
 
 
 if __name__ == "__main__":
-    if len(sys.argv) not in (2, 3):
+    if len(sys.argv) not in (2, 3, 4):
         sys.exit(__doc__)
     main(*sys.argv[1:])

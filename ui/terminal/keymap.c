@@ -142,7 +142,7 @@ const char *keymap_place(uint64_t where)
 	case IN_ANY_TOPIC: return "Topics and a topic";
 	case IN_ANY_BROKER: return "Brokers and a broker";
 	case IN_ANY_GROUP: return "Groups and a group";
-	case IN_PEEKING: return "A group and a record";
+	case IN_PEEKING: return "Groups, a group and a record";
 	case IN_RETAINING: return "Topics, a topic and a log dir";
 	case IN_CONFIGURING: return "Topics, a topic, its config and a log dir";
 	case IN_CONFIRMING: return "Before a change, a run or a cancel";

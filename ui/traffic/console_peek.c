@@ -46,6 +46,28 @@ static void open_page(struct console *co, bool is_skipping)
 	console_open(co, &peek_page, NULL);
 }
 
+/* The group's page lists the worst partition first. */
+static void open_from_list(struct console *co, bool is_skipping)
+{
+	const char *group = screen_key(screens_top(&co->st));
+	struct item it;
+
+	if (!*group) {
+		console_say(co, true, "No row is under the cursor.");
+		return;
+	}
+	console_open(co, &group_page, group);
+	const struct screen *sc = screens_top(&co->st);
+	const struct group_partition *worst =
+		view_item(sc->view, screen_key(sc), &it) ? it.of : NULL;
+
+	if (worst && worst->is_stuck)
+		open_page(co, is_skipping);
+	else
+		console_say(
+			co, false, "Choose a partition, then press %c.", is_skipping ? 'x' : 'v');
+}
+
 /* Also cancels a skip, and asks for the isolation level again. */
 static void fetch_again(struct console *co)
 {
@@ -101,7 +123,9 @@ static void continue_skip(struct console *co)
 
 void console_peek(struct console *co, bool is_skipping)
 {
-	if (!is_on_view(co))
+	if (screens_top(&co->st)->type == &group_list)
+		open_from_list(co, is_skipping);
+	else if (!is_on_view(co))
 		open_page(co, is_skipping);
 	else if (is_skipping)
 		co->peek->is_skipping = co->peek->is_new = true;
