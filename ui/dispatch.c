@@ -321,8 +321,10 @@ static void console_run(struct console *co, char *line)
 	n = strcspn(line, " ");
 	if (line[n])
 		line[n++] = '\0';
-	if (!*line)
+	if (!*line) { /* a footer's ":actions" reads as if the colon were the key */
+		console_act(co, ACTION_ACTS, "");
 		return;
+	}
 	a = !strcmp(line, "q") ? ACTION_QUIT : keymap_by_name(console_where(co), line);
 	if (a == ACTION_NONE && line[n] && names_brokers(keymap_by_name(IN_ALL, line)))
 		a = keymap_by_name(IN_ALL, line);

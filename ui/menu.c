@@ -208,7 +208,7 @@ static const char *subject_of(const struct console *co)
 		if (rows.n > 0)
 			return arena_printf(co->ar, "%s %d", rows.v->topic, rows.v->partition);
 	}
-	if (sc->type == &dir_list)
+	if (sc->type == &dir_list || sc->type->where == IN_PLAN)
 		return screen_key(sc);
 	tb->fill(tb, sc->tw.row, &row, co->ar);
 	if (!sc->type->noun || !row.cells[0].text)

@@ -26,6 +26,9 @@ wait_text '2 topics selected'
 look goals R
 look question Up Enter
 look form 1 Enter
+after 'the colon and Enter open the menu' 'find an action' : Enter
+ok '... which names the partition' screen_has -E 'Actions for web[.a-z]+-[0-9]'
+keys Escape
 look edit Enter C-u 3,3
 after 'Esc takes the edit back' '0 errors' Escape
 look dirs d C-u 3 Tab
