@@ -35,7 +35,7 @@ overview_at 120x30 26 --ascii --no-color
 ok 'stale data, in ASCII' golden living-stale-120x30
 
 python3 -B "$top_srcdir/tests/tui/busy_trace.py" "$trace" 3 mailer || bail_out "no trace was made"
-overview_at 160x50 10
+overview_at 160x50 14
 keys 0 && choose 'view next'
-ok 'the list of groups leads to the record of a stuck group' screen_has 'Next record of mailer'
+ok 'the list of groups leads to the record of a stuck group' screen_has 'mailer in mail.outbound 0'
 done_testing

@@ -15,7 +15,7 @@ import sys
 import mktrace as mk
 
 ROUND_SECONDS = 10
-SLOW_AT, DEATH_AT, SILENCE_AT = 900, 1200, 1440
+STUCK_AT, SLOW_AT, DEATH_AT, SILENCE_AT = 120, 900, 1200, 1440
 RECORD_BYTES = 2048
 MIB_PER_SECOND = {
     "web.clicks": 9,
@@ -90,6 +90,12 @@ def report_offsets(tr, broker, states, second):
         step(tr, broker, what, (2, 2), mk.array32(topics))
 
 
+def report_past(tr, group: str) -> None:
+    """A group is stuck only after kafops has read its past."""
+    empty_past = struct.pack(">q", 0) + mk.array32([mk.text16(group)]) + mk.array32([])
+    tr.answer(1, 1, 0, mk.array32([empty_past]), ev="traffic", what="past")
+
+
 def report_round(tr, brokers, states, second, stuck_group):
     tr.lines.append({"t": tr.t, "ev": "traffic", "what": "begun"})
     for broker in brokers:
@@ -98,11 +104,13 @@ def report_round(tr, brokers, states, second, stuck_group):
         step(tr, broker, "groups", (16, 1), b"\0\0" + mk.array32(listed))
     step(tr, 1, "classic groups", (15, 1), mk.array32([described(group) for group in GROUPS]))
     for group, topic in GROUPS.items():
-        offset = commit_of(group, 0 if group == stuck_group else second)
+        offset = commit_of(group, min(second, STUCK_AT) if group == stuck_group else second)
         commits = [struct.pack(">iqhh", p, offset, 0, 0) for p in range(len(states[topic]))]
         step(tr, 1, "commits", (9, 3), mk.array32([of_topic(topic, commits)]) + b"\0\0", group=group)
     for broker in brokers[:3]:
         report_offsets(tr, broker, states, second)
+    if stuck_group and second > STUCK_AT:
+        report_past(tr, stuck_group)
     tr.lines.append({"t": tr.t, "ev": "traffic", "what": "ended"})
 
 
