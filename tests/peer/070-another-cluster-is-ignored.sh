@@ -14,4 +14,12 @@ ok '... and a change is refused' wait_text 'The brokers that answer belong to an
 keys Escape
 state healthy
 ok '... until the right brokers answer' wait_gone 'ANOTHER CLUSTER'
+
+keys D
+wait_text "Type the topic's name"
+state other-cluster
+wait_text 'Changed since you pressed D'
+keys 0 q 5
+ok 'if an error closes a question, the rest of the answer runs no command' \
+    wait_message 'The question was withdrawn'
 done_testing

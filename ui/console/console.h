@@ -73,6 +73,7 @@ struct console {
 	struct previewer *previewer;     /* while a pattern is being typed, else NULL */
 	struct preview preview;          /* its last look */
 	bool asks_cluster;               /* the confirmation is at its second question */
+	bool has_lost_question;          /* a change in the cluster closed it, perhaps during the answer */
 	bool awaits_verdict;             /* the answer is typed, and the change reads the cluster again */
 	const struct screen *change_from; /* the screen that waits for a check, only to compare; NULL: none does */
 	const struct command_key *asking; /* the command whose parameter is being typed */

@@ -42,6 +42,7 @@ const char *console_shortened(struct console *co, const char *text, size_t colum
 static void ask(struct console *co, bool asks_cluster)
 {
 	co->asks_cluster = asks_cluster;
+	co->has_lost_question = false;
 	prompt_open(&co->pr, PROMPT_CONFIRM, "");
 	str_printf(co->pr.question, sizeof(co->pr.question), "%s",
 		asks_cluster ? "Type the cluster's name, too: "
@@ -268,6 +269,7 @@ void console_change_select(struct console *co, struct command *cm, enum action a
 		.appraise_ms = APPRAISE_MS };
 
 	co->change_from = NULL;
+	co->has_lost_question = false;
 	co->awaits_verdict = false;
 	if (co->world.op.unconfirmed != NULL) {
 		command_free(&cm);
@@ -348,6 +350,7 @@ static void take_news(struct console *co, enum gate_verdict news)
 		console_say(co, true, "Changed since you pressed %s: %.*s",
 			co->world.op.change->cm->key, (int)strcspn(lines, "\n"), lines);
 		co->is_until_unchanged = true;
+		co->has_lost_question = true;
 	}
 	console_change_page(co);
 }

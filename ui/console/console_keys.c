@@ -59,9 +59,9 @@ bool console_key_is_text(const struct console *co, int32_t key)
 	if (!console_is_confirming(co) || key <= 0 || key > 127 || (a != ACTION_NONE && keymap_row(a)->where == IN_CONFIRM))
 		return false;
 	if (strchr(others, (int)key))
-		return awaits_enter(co);
+		return awaits_enter(co) || co->has_lost_question;
 	if (a == ACTION_BACK || a == ACTION_ACTS)
-		return is_before_question(co);
+		return is_before_question(co) || co->has_lost_question;
 	return strchr(letters, (int)key);
 }
 
@@ -81,6 +81,8 @@ bool console_say_too_early(struct console *co, const struct term_event *ev)
 		console_say(co, false, "Press Enter to continue, then type %s.", co->world.op.change->findings.words.answer_name);
 	else if (awaits_enter(co))
 		console_say(co, false, "This change needs no typed answer. Press Enter to send it, or Esc to cancel.");
+	else if (co->has_lost_question)
+		console_say(co, false, "The question was withdrawn because of the error above. Press Esc to cancel.");
 	else
 		console_say_elsewhere(co, key);
 	return true;
