@@ -37,12 +37,9 @@ void planner_update(struct console *co, const struct changes *ch)
 	uint64_t where = screens_top(&co->st)->type->where;
 
 	co->planner->form.fa.now = session_now(co->ss);
-	if (where & IN_GOALS) {
+	if (where & IN_GOALS)
 		planner_list_drafts(co);
-		planner_goal_update(co);
-	} else {
-		co->planner->form.is_measuring = false;
-	}
+	planner_goal_update(co);
 	if (co->planner->form.ed && !co->planner->draft && (ch->bits & CHG_CLUSTER))
 		planner_keep_draft(co); /* the cluster id may be known now */
 	co->is_busy =
