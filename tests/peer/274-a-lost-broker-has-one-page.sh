@@ -36,7 +36,7 @@ ok 'the reset is next' is_next 'Reset the readers +Group billing would skip 50 n
 ok '... and earlier steps stay done' screen_has -E 'done +Elect the best replica +1 partition'
 ok 'a stopped reader without a commit gets a warning' wait_text 'billing has no commit in orders-1'
 
-state grown back-1
+state grown back-1 late-sizes-1
 ok 'the page notices that the broker is back' wait_text 'Broker 1 is back'
 ok '... which keeps its replicas' screen_has -E 'Replace its replicas +not needed'
 keys Enter
@@ -46,7 +46,9 @@ ok '... and the group is still reset' wait_text -E 'done +Reset the readers'
 ok 'the warning lasts after the reset' screen_has 'billing has no commit in orders-1'
 is_next 'Restore replication factors +3 partitions'
 keys Enter
-wait_text -E '0 errors|[Nn]o errors'
+wait_text 'Waiting for the brokers to report the sizes'
+state grown back-1
+ok 'the plan appears when the sizes arrive' wait_text '0 errors'
 keys Enter
 confirm_run
 ok 'a run returns to the page too' wait_text -E 'done +Restore replication factors'

@@ -18,6 +18,7 @@ words in FOLDER/state:
   back-1            broker 1 runs, and leads the partitions without a leader
   stale-1           broker 1 runs with logs that end at 300, but isn't in the ISR
   down-3, silent-3  broker 3 is dead, or doesn't answer about its logs
+  late-sizes-3      broker 3 reports no sizes until the word is removed
   old-epoch         the log of broker 2 ends at 300, with an older epoch
   watermark         broker 2 knows a high watermark of 300. With old-epoch
   compacted, unclean  each topic has this cleanup.policy, or unclean elections
@@ -184,6 +185,8 @@ def moves(broker, body):
 
 
 def dirs(broker, body):
+    while has(f"late-sizes-{broker}"):
+        time.sleep(0.02)
     return pack("i", 0) + array([pack("h", 0) + text("/d") + array([])])
 
 
