@@ -266,8 +266,10 @@ static size_t host_width(const struct item *it)
 static struct value get_why(const struct item *it)
 {
 	const char *why = broker_disks_why(it->cl, it->br, it->ar);
+	const char *host = get_host(it).text;
 
-	if (str_same(why, it->br->link.error)) /* the column HOST has the address */
+	/* The address stays if it isn't the one in the column HOST. */
+	if (str_same(why, it->br->link.error) && host && str_starts(why, host))
 		why = it->br->link.error + it->br->link.reason_at;
 	/* The head has a refusal once. */
 	if (why && str_same(why, poll_refusal(it->cl, POLL_DISKS)))
