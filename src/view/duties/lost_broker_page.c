@@ -129,7 +129,7 @@ static const char *closing_text(const struct view *view, const struct broker *br
 		return view_advice(view, "No step is left here. For the other duties, {duties}.");
 	if (br && br->up && br->under_followers > 0)
 		return "No step is left. Stop no other broker until this broker is in sync.";
-	return "Nothing is left to do.";
+	return "Nothing is left to do. For the post-mortem, run kafops report.";
 }
 
 static void describe(struct view *view)

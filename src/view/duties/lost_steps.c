@@ -243,6 +243,16 @@ static void open_group(const struct loss *lo, struct lost_step *step, const char
 	step->arg = arena_printf(lo->ar, GROUP_KEY "%s", group);
 }
 
+static const char *running_consumers(const struct loss *lo)
+{
+	const struct consumer_group *gr = traffic_group(lo->cl->traffic, lo->running.first);
+
+	if (gr->n_members == 0)
+		return "running consumers";
+	return arena_printf(lo->ar, "running consumers, one on %s",
+		STR_QUOTE(member_host(&gr->members[0]), 80));
+}
+
 static void stop_readers(const struct loss *lo, struct lost_step *step)
 {
 	const struct traffic *tr = lo->cl->traffic;
@@ -254,9 +264,9 @@ static void stop_readers(const struct loss *lo, struct lost_step *step)
 	if (is_unread) {
 		set(step, LOST_WAITING, "the groups aren't read yet");
 	} else if (lo->running.n > 0) {
-		set(step, LOST_OPEN, groups_have(lo, lo->running, "running consumers"));
+		set(step, LOST_OPEN, groups_have(lo, lo->running, running_consumers(lo)));
 		step->help = "Stop these consumers, and keep them stopped until they are reset. "
-			     "Otherwise they skip new records. {Open} to see where they run.";
+			     "Otherwise they skip new records. {Open} to see the members.";
 		open_group(lo, step, lo->running.first);
 	} else if (has_offline && traffic_why_incomplete(tr)) {
 		set(step, LOST_UNKNOWN,
