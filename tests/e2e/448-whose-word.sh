@@ -28,7 +28,7 @@ ok 'with those of the cluster nothing disagrees' expect_truths
 controller=$(sandbox controller)
 sandbox make pay 1 "@$controller,$((3 - controller))"
 # A follower that hasn't heard of the topic when the controller resigns would leave the ISR.
-echo replicated | kcat -P -b "$KAFOPS_BOOTSTRAP" -t pay -X acks=all || bail_out "can't write to pay"
+echo replicated | must kcat -P -b "$KAFOPS_BOOTSTRAP" -t pay -X acks=all
 poll lists_topic "$BROKER1_PORT"
 poll lists_topic "$BROKER2_PORT"
 printf 'delete\t/controller\ncreate-e\t/controller\t{"version":1,"brokerid":%d,"timestamp":"1700000000000"}\n' $((3 - controller)) >"$scratch/taken"

@@ -26,7 +26,7 @@ must wait_text -E 'Topics +2 +7 partitions'
 must wait_text -E '^ HEALTHY'
 must sandbox kill-broker "$victim"
 ok 'the headline shows the incident' wait_text -E '^. 1 broker down.*3 partitions offline'
-ok '... as unhealthy' first_line_has UNHEALTHY
+ok '... as unhealthy' screen_has -E '^ UNHEALTHY'
 ok '... and so does the table of brokers' wait_text -E "^ +$victim +down"
 # The headline forgets an outage of under 2 s. The history lists the partitions after 5 s.
 poll grep -rqs --include='*.events' '^row.leader-changed.*lonely' "$scratch"

@@ -9,9 +9,6 @@ COLUMNS=120 LINES=30 WAIT=${WAIT:-90}
 # A console that loses its session reads everything again, which would hide a lost watch.
 console_env+=(KAFOPS_ZK_SESSION_TIMEOUT=120s)
 
-# must COMMAND...: a step of the setup. The script ends if the step fails.
-must() { "$@" >"$scratch/step" 2>&1 || { diag <"$scratch/step"; bail_out "failed: $*"; }; }
-
 # prints TEXT COMMAND...: the command succeeds and prints TEXT. A wait that fails shows the difference.
 prints()
 {

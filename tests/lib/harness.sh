@@ -82,6 +82,9 @@ bail_out()
     exit 1
 }
 
+# must COMMAND...: a step of the setup. The script ends if the step fails.
+must() { "$@" >"$scratch/step" 2>&1 || { diag <"$scratch/step"; bail_out "failed: $*"; }; }
+
 # skip CLAIM REASON: a check that can't run on this machine.
 skip() { printf 'ok %d - %s # SKIP %s\n' $((++harness_checks)) "$1" "$2"; }
 
