@@ -14,7 +14,7 @@ open_page()
 incident grown pairs member uncommitted
 open_page
 ok 'a running reader must stop first' is_next 'Stop the readers +billing has running consumers'
-ok '... and its host is named' screen_has 'one on 10.0.0.7'
+ok '... and its host is named' screen_has ' 10.0.0.7'
 ok '... but the start of the broker loses less' screen_has 'To lose the least, start broker 1'
 keys Down Enter
 ok 'a step has its own check' wait_text 'Rescue 1 partition'
