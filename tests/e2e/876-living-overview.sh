@@ -10,6 +10,7 @@
 . "$(dirname "$0")/groups-lib.sh"
 
 block='(▁|▂|▃|▄|▅|▆|▇|█)'
+WAIT=180 # a producer that starts slowly catches up before its rate is steady
 
 groups_cluster "${1:-4.4.0}" 2
 printf '%s\n' 'web.clicks 12 2' 'orders 6 2' 'audit 3 2' | must sandbox make
