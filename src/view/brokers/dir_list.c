@@ -266,10 +266,9 @@ static size_t host_width(const struct item *it)
 static struct value get_why(const struct item *it)
 {
 	const char *why = broker_disks_why(it->cl, it->br, it->ar);
-	const char *host = get_host(it).text;
+	bool host_has_address = str_same(get_host(it).text, it->br->link.address);
 
-	/* The address stays if it isn't the one in the column HOST. */
-	if (str_same(why, it->br->link.error) && host && str_starts(why, host))
+	if (str_same(why, it->br->link.error) && host_has_address)
 		why = it->br->link.error + it->br->link.reason_at;
 	/* The head has a refusal once. */
 	if (why && str_same(why, poll_refusal(it->cl, POLL_DISKS)))
