@@ -22,4 +22,6 @@ wait_text 'Changed since you pressed D'
 keys 0 q 5
 ok 'if an error closes a question, the rest of the answer runs no command' \
     wait_message 'The question was withdrawn'
+keys Enter q
+ok '... and after its Enter, keys work again' wait_gone 'Delete 1 topic'
 done_testing

@@ -70,6 +70,8 @@ bool console_say_too_early(struct console *co, const struct term_event *ev)
 	const struct change *cg = co->world.op.change;
 	int32_t key = ev->key;
 
+	if (key == KEYS_ENTER) /* it ends the answer */
+		co->has_lost_question = false;
 	/* Where Enter alone confirms, pasted text must not send the change. */
 	if (key == KEYS_ENTER && ev->is_behind && cg->step == CHANGE_CHECKED && !cg->findings.words.answer) {
 		console_say(co, false, "%s", UNSENT(.reason = "this Enter may be pasted.", .advice = "Press Enter again."));
