@@ -266,9 +266,9 @@ static size_t host_width(const struct item *it)
 static struct value get_why(const struct item *it)
 {
 	const char *why = broker_disks_why(it->cl, it->br, it->ar);
-	bool host_has_address = str_same(get_host(it).text, it->br->link.address);
 
-	if (str_same(why, it->br->link.error) && host_has_address)
+	/* The column HOST may show the address already. */
+	if (str_same(why, it->br->link.error) && str_same(get_host(it).text, it->br->link.address))
 		why = it->br->link.error + it->br->link.reason_at;
 	/* The head has a refusal once. */
 	if (why && str_same(why, poll_refusal(it->cl, POLL_DISKS)))
