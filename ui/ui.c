@@ -197,6 +197,12 @@ static dur_ms ui_want_wait(const struct console *co)
 	return MAX(mono_since(co->pace.due, session_mono(co->ss)), 0);
 }
 
+/* A paused replay hasn't reached its position yet, so another frame follows. */
+static bool ui_is_seeking(const struct ui *ui)
+{
+	return ui->loop.has_more && session_replay(ui->co.ss).paused;
+}
+
 static void ui_show(void *ctx, const struct changes *ch)
 {
 	struct ui *ui = ctx;
@@ -205,6 +211,7 @@ static void ui_show(void *ctx, const struct changes *ch)
 	ui->co.dirty |= console_peek_has_arrived(&ui->co);
 	ui->co.dirty |= ui_want_wait(&ui->co) == 0;
 	ui->wait = ui_turn(ui, ch);
+	ui->co.dirty |= ui_is_seeking(ui);
 	if (!ui->co.dirty)
 		ui->wait = dur_sooner(ui->wait, ui_want_wait(&ui->co));
 	if (!ui->co.dirty && !ui->co.is_busy)

@@ -46,4 +46,9 @@ copied 2
 sent=$(($(size) - before)) ms=$(($(date +%s%3N) - begun))
 diag "$sent bytes in $ms ms"
 ok "... without filling a line of 8 kB/s" test "$sent" -lt $((ms * 6 + 25000))
+
+# The counts above start at the first report, so no frame may follow it.
+console_start 80x24 replay "$scratch/storm.trace" --at 11
+copied 0
+ok "the first report waits until a replay has reached --at" first_line_has 03:00:11
 done_testing
