@@ -102,7 +102,7 @@ static int run_live(const struct options *opt)
 	const struct err *why;
 	int status;
 
-	if (opt->command_config != NULL || opt->zk_auth != NULL)
+	if (opt->command_config != NULL || opt->zk_auth != NULL || opt->zk_tls_config_file != NULL)
 		exit_forbid_core();
 	exit_unblock(); /* a file may be a pipe that nobody writes to */
 	reach = reach_new(opt, clock_wall());

@@ -47,8 +47,10 @@ struct options {
 	struct zkconnect connect;
 	dur_ms zk_session_timeout;
 	bool zk_allow_readonly_server;
-	const char *zk_auth;          /* the file of digest:FILE, NULL: nobody in particular */
-	const char *zk_tls_config_file; /* never set: refused */
+	const char *zk_auth;          /* the file of digest:FILE or sasl:FILE, NULL: none */
+	bool zk_auth_is_sasl;
+	const char *zk_tls_config_file; /* NULL: no TLS */
+	struct route zk_route;        /* --zk-proxy; it has no map */
 	/* brokers */
 	const char *command_config;   /* file, NULL: none */
 	const char *bootstrap_server; /* as given, NULL: not */

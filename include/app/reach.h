@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * How brokers and ZooKeeper are reached, read once at the start: the client settings of --command-config with all that they
- * point to (env:, file:, stores of certificates), the brokers to begin with, the user for ZooKeeper's access lists.
+ * point to (env:, file:, stores of certificates), the brokers to begin with, and ZooKeeper's TLS settings and credentials.
  *
  * Nothing is connected to.
  * Lives until the connections that borrow from it are gone.
@@ -24,6 +24,7 @@ struct options;
 struct reach;
 struct secret;
 struct strbuf;
+struct zk_access;
 
 /* Never NULL. `now` judges certificates. May wait for a disk. Each note goes to the log, too. */
 struct reach *reach_new(const struct options *opt, wall_ms now);
@@ -66,6 +67,10 @@ void reach_put_command_errors(struct strbuf *out);
 
 /* user:password of --zk-auth digest:FILE; NULL without. */
 const struct secret *reach_zk_digest(const struct reach *re);
+/* NULL for a plain connection: no TLS, no SASL and no proxy. */
+const struct zk_access *reach_zk_access(const struct reach *re);
+/* The settings of --zk-tls-config-file. Never NULL. */
+const struct client_config *reach_zk_config(const struct reach *re);
 /* What the ZooKeeper client library is, and whether it was built with TLS and SASL. */
 const char *reach_zk_library(void);
 bool reach_zk_has_tls(void);

@@ -15,7 +15,6 @@
 #include "core/pattern/pattern.h"
 #include "core/rates/rates.h"
 #include "io/clock.h"
-#include "io/zookeeper/zk.h"
 
 enum kind { FLAG, TEXT, TIME, NUMBER, WORD, SHORT_FOR, CUSTOM };
 #define DAY_MS 86400000LL
@@ -43,13 +42,13 @@ static bool set_zookeeper(struct options *opt, enum option_id id, const char *va
 	return true;
 }
 
-/* A sentence about a scheme that ZooKeeper has and we don't. */
+/* A sentence about how to use one of ZooKeeper's schemes. */
 static const char *scheme_text(const char *value, size_t n)
 {
 	static const struct { const char *name, *text; } schemes[] = {
-		{ "sasl", "this ZooKeeper client library has no SASL. Use digest:FILE" },
-		{ "kerberos", "this ZooKeeper client library has no SASL. Use digest:FILE" },
-		{ "x509", "this ZooKeeper client library has no TLS. Use digest:FILE" },
+		{ "sasl", "write sasl:FILE, where FILE is a JAAS file with a Client section" },
+		{ "kerberos", "for Kerberos, write sasl:FILE, where FILE is a JAAS file with a Client section" },
+		{ "x509", "for a client certificate, use --zk-tls-config-file" },
 		{ "ip", "ZooKeeper sees your address itself. The scheme ip needs no option" },
 		{ "world", "the scheme world needs no option" },
 		{ "auth", "the scheme auth is for access lists only. To log in, write digest:FILE" },
@@ -59,7 +58,7 @@ static const char *scheme_text(const char *value, size_t n)
 	for (size_t i = 0; i < sizeof(schemes) / sizeof(schemes[0]); i++)
 		if (strlen(schemes[i].name) == n && strncmp(schemes[i].name, value, n) == 0)
 			return schemes[i].text;
-	return "write digest:FILE, where the first line of FILE is user:password";
+	return "write sasl:JAAS_FILE or digest:FILE, where the first line of FILE is user:password";
 }
 
 /* Nothing of the value is shown in errors: somebody may have written the password itself. */
@@ -67,22 +66,20 @@ static bool set_zk_auth(struct options *opt, enum option_id id, const char *valu
 {
 	size_t n = strcspn(value, ":");
 	const char *file = value + n + (value[n] == ':');
+	bool is_digest = n == strlen("digest") && str_starts(value, "digest");
+	bool is_sasl = n == strlen("sasl") && str_starts(value, "sasl");
 
-	if (n != strlen("digest") || strncmp(value, "digest", n) != 0)
+	if (!is_digest && !is_sasl)
 		return err_set(err, ERR_USAGE, "%s", scheme_text(value, n));
 	if (file[0] == '\0')
-		return err_set(err, ERR_USAGE, "the file is missing; %s", scheme_text("", 0));
+		return err_set(err, ERR_USAGE, "the file is missing; %s", scheme_text(value, n));
+	if (is_sasl && strpbrk(file, ":\";") != NULL)
+		return err_set(err, ERR_USAGE, "write the name of a JAAS file after sasl:, never the password. Other users of this machine could see it");
 	if (strchr(file, ':') != NULL)
 		return err_set(err, ERR_USAGE, "write the name of a file (without a colon) after digest:, never the password. Other users of this machine could see it. The first line of the file is user:password");
 	opt->zk_auth = file;
+	opt->zk_auth_is_sasl = is_sasl;
 	return true;
-}
-
-static bool set_zk_tls_config_file(struct options *opt, enum option_id id, const char *value, struct err *err)
-{
-	if (zk_library_has_tls())
-		return err_set(err, ERR_USAGE, "kafops has no TLS for ZooKeeper. Start a TLS tunnel such as stunnel, and write its address after --zookeeper");
-	return err_set(err, ERR_USAGE, "this ZooKeeper client library (%s) has no TLS and no SASL. Start a TLS tunnel such as stunnel, and write its address after --zookeeper", zk_library());
 }
 
 static bool set_bootstrap_server(struct options *opt, enum option_id id, const char *value, struct err *err)
@@ -97,6 +94,8 @@ static bool set_route(struct options *opt, enum option_id id, const char *value,
 {
 	SCOPED_STRBUF(text);
 
+	if (id == OPT_ZK_PROXY)
+		return route_set_proxy(&opt->zk_route, value, err);
 	if (id == OPT_PROXY)
 		return route_set_proxy(&opt->route, value, err);
 	if (!route_add_map(&opt->route, value, err))
@@ -332,7 +331,7 @@ bool options_set(struct options *opt, enum option_id id, const char *value, cons
 {
 	const struct option_row *row = &rows[id];
 	/* These may hold a password, or be too long for a message. */
-	bool is_quoted = id != OPT_ZK_AUTH && id != OPT_PROXY && id != OPT_MAP_ADDRESS;
+	bool is_quoted = id != OPT_ZK_AUTH && id != OPT_ZK_PROXY && id != OPT_PROXY && id != OPT_MAP_ADDRESS;
 
 	if (!set_field(opt, id, value, err))
 		return wrap_value(err, origin == BY_FILE ? row->name + strspn(row->name, "-") : by, is_quoted ? value : NULL);

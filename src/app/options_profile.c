@@ -12,7 +12,7 @@
 static const struct { const char *key; enum option_id id; } shared[] = {
 	{ "zookeeper", OPT_ZOOKEEPER }, { "bootstrap-server", OPT_BOOTSTRAP_SERVER }, { "command-config", OPT_COMMAND_CONFIG },
 	{ "zk-auth", OPT_ZK_AUTH }, { "log-file", OPT_LOG_FILE }, { "view", OPT_VIEW }, { "max-fill", OPT_MAX_FILL },
-	{ "runs-dir", OPT_RUNS_DIR }, { "proxy", OPT_PROXY },
+	{ "runs-dir", OPT_RUNS_DIR }, { "proxy", OPT_PROXY }, { "zk-tls-config-file", OPT_ZK_TLS_CONFIG_FILE }, { "zk-proxy", OPT_ZK_PROXY },
 };
 enum { SHARED = sizeof(shared) / sizeof(shared[0]) };
 

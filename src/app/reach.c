@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * In order: the file's lines (core/settings/properties), what they mean (core/settings/client_config), the places they point to (stores, by
- * io/net/net), the brokers to begin with, the file of --zk-auth. The first error ends it; what can be shown of the file is kept.
+ * io/net/net), the brokers to begin with, ZooKeeper's files. The first error ends it; what can be shown of the file is kept.
  */
 #include "app/reach.h"
 
@@ -43,6 +43,10 @@ struct reach {
 	struct bootstrap bootstrap;
 	const char *bootstrap_text;
 	struct secret digest;
+	struct client_config zk_config; /* of --zk-tls-config-file, with the route of --zk-proxy */
+	struct client_login zk_login;
+	struct zk_access zk_access;
+	char zk_warning[ERR_TEXT_MAX]; /* about a weak certificate, once it was taken */
 	struct err err;
 	struct reach_texts notes, warnings;
 	size_t n_taken;              /* of the warnings */
@@ -179,19 +183,21 @@ static void note_unused(struct reach *re, enum client_use use, const char *what)
 		note(&re->notes, "%s: %s: %s", re->file, what, list.s);
 }
 
-static void note_settings(struct reach *re)
+static void take_notes(struct reach *re, const char *file, const struct client_config *cc)
 {
-	const struct client_config *cc = &re->config;
-
 	for (size_t i = 0; i < cc->n_notes; i++) {
 		const struct client_note *cn = &cc->notes[i];
 
 		if (cn->at.line > 0)
-			note(cn->is_warning ? &re->warnings : &re->notes, "%s:%u: %s", re->file,
-			     cn->at.line, cn->text);
+			note(cn->is_warning ? &re->warnings : &re->notes, "%s:%u: %s", file, cn->at.line, cn->text);
 		else
-			note(&re->notes, "%s: %s", re->file, cn->text);
+			note(&re->notes, "%s: %s", file, cn->text);
 	}
+}
+
+static void note_settings(struct reach *re)
+{
+	take_notes(re, re->file, &re->config);
 	note_unused(re, CLIENT_UNKNOWN, "unknown settings, ignored");
 	note_unused(re, CLIENT_NO_MEANING, "settings that kafops ignores");
 }
@@ -329,7 +335,7 @@ static bool find_bootstrap(struct reach *re, const struct options *opt, struct e
 	       wrap_setting(re, "bootstrap.servers", err);
 }
 
-/* ---- the user for ZooKeeper ------------------------------------------------------------------ */
+/* ---- ZooKeeper ------------------------------------------------------------------------------- */
 
 static bool take_first_line(struct reach *re, const struct secret *bytes, struct err *err)
 {
@@ -343,24 +349,82 @@ static bool take_first_line(struct reach *re, const struct secret *bytes, struct
 	return true;
 }
 
-static bool read_digest(struct reach *re, const char *path, struct err *err)
+static bool take_zk_auth(struct reach *re, const struct options *opt, const struct secret *text, struct err *err)
 {
-	struct secret bytes, text;
+	if (!opt->zk_auth_is_sasl)
+		return take_first_line(re, text, err);
+	re->zk_access.login = &re->zk_login;
+	return client_login_read_zookeeper(secret_reveal(text), &re->zk_login, err);
+}
+
+static bool read_zk_auth(struct reach *re, const struct options *opt, struct err *err)
+{
+	size_t max_bytes = opt->zk_auth_is_sasl ? PROPERTIES_INPUT_MAX_BYTES : DIGEST_FILE_MAX_BYTES;
+	const char *path = opt->zk_auth;
+	struct secret bytes = { 0 }, text = { 0 };
+	bool others_may_read = false, is_ok;
+
+	if (!path)
+		return true;
+	is_ok = slurp_file(path, max_bytes, &bytes, &others_may_read, err) || err_wrap(err, "--zk-auth");
+	typed_text(secret_reveal(&bytes), bytes.n, false, &text);
+	if (is_ok && !take_zk_auth(re, opt, &text, err))
+		is_ok = err_wrap(err, "--zk-auth: %s", path);
+	if (is_ok && others_may_read && re->zk_login.mechanism != CLIENT_GSSAPI)
+		note_readable(re, path);
+	secret_fini(&bytes);
+	secret_fini(&text);
+	return is_ok;
+}
+
+static bool open_zk_stores(struct reach *re, wall_ms now, struct err *err)
+{
+	char reworded[ERR_TEXT_MAX];
+	struct err why = { 0 };
+	const char *text;
+
+	re->zk_access.tls = net_tls_new(&re->zk_config.tls, now, &why);
+	if (!re->zk_access.tls) {
+		zk_reword(reworded, sizeof(reworded), why.text);
+		return err_set(err, why.code, "%s", reworded);
+	}
+	for (size_t i = 0; (text = net_tls_note(re->zk_access.tls, i)) != NULL; i++) {
+		zk_reword(reworded, sizeof(reworded), text);
+		note(&re->notes, "%s", reworded);
+	}
+	return true;
+}
+
+static bool read_zk_tls(struct reach *re, const char *path, wall_ms now, struct err *err)
+{
+	struct properties pp = { .v = NULL };
+	struct secret bytes = { 0 };
 	bool others_may_read, is_ok;
 
 	if (!path)
 		return true;
-	secret_init(&bytes);
-	secret_init(&text);
-	is_ok = slurp_file(path, DIGEST_FILE_MAX_BYTES, &bytes, &others_may_read, err) || err_wrap(err, "--zk-auth");
-	if (is_ok && others_may_read)
-		note_readable(re, path);
-	typed_text(secret_reveal(&bytes), bytes.n, false, &text);
-	if (is_ok && !take_first_line(re, &text, err))
-		is_ok = err_wrap(err, "--zk-auth: %s", path);
+	if (!slurp_file(path, PROPERTIES_INPUT_MAX_BYTES, &bytes, &others_may_read, err)) {
+		secret_fini(&bytes);
+		return err_wrap(err, "--zk-tls-config-file");
+	}
+	is_ok = properties_read(secret_reveal(&bytes), bytes.n, &pp, err) &&
+		client_config_read_zookeeper(&pp, fetch, re, &re->zk_config, err) && open_zk_stores(re, now, err);
+	properties_fini(&pp);
 	secret_fini(&bytes);
-	secret_fini(&text);
-	return is_ok;
+	take_notes(re, path, &re->zk_config);
+	if (others_may_read && holds_secret(&re->zk_config))
+		note_readable(re, path);
+	return is_ok || err_wrap(err, "--zk-tls-config-file: %s", path);
+}
+
+static const char *take_zk_warning(struct reach *re)
+{
+	const char *text = re->zk_access.tls ? net_tls_warning(re->zk_access.tls) : NULL;
+
+	if (!text || re->zk_warning[0])
+		return NULL;
+	zk_reword(re->zk_warning, sizeof(re->zk_warning), text);
+	return re->zk_warning;
 }
 
 /* ---- the whole ---------------------------------------------------------------------------- */
@@ -379,13 +443,15 @@ static void note_options(struct reach *re, const struct options *opt)
 /* Next to a proxy, ZooKeeper on loopback is probably forwarded already. That is only a note. */
 static void note_zookeeper_route(struct reach *re, const struct options *opt)
 {
+	if (route_is_set(&opt->zk_route))
+		return;
 	for (size_t i = 0; opt->has_zookeeper && opt->from != FROM_BROKERS && i < opt->connect.n_servers; i++) {
 		const struct zkserver *server = &opt->connect.servers[i];
 		bool is_mapped = route_find(&opt->route, server->host, server->port) != NULL;
 
 		if (is_mapped || route_proxy(&opt->route))
 			note(is_mapped || !host_is_loopback(server->host) ? &re->warnings : &re->notes,
-			     "%s doesn't apply to ZooKeeper. ZooKeeper needs a plain port forward (ssh -L), with its local address in --zookeeper",
+			     "%s doesn't apply to ZooKeeper. Use --zk-proxy, or a port forward (ssh -L) with its local address in --zookeeper",
 			     is_mapped ? "--map-address" : "--proxy");
 	}
 }
@@ -403,7 +469,10 @@ struct reach *reach_new(const struct options *opt, wall_ms now)
 	/* The first error ends it, and stays. */
 	(void)(read_file(re, &re->err) && open_tls(re, now, &re->err) && open_token_server(re, now, &re->err) &&
 	       find_bootstrap(re, opt, &re->err) &&
-	       read_digest(re, opt->zk_auth, &re->err));
+	       read_zk_auth(re, opt, &re->err) && read_zk_tls(re, opt->zk_tls_config_file, now, &re->err));
+	route_copy(&opt->zk_route, &re->zk_config.route);
+	if (route_is_set(&opt->zk_route))
+		re->zk_access.route = &re->zk_config.route;
 	route_copy(&opt->route, &re->config.route);
 	return re;
 }
@@ -422,6 +491,9 @@ void reach_free(struct reach **pp)
 	net_tls_free(&re->tls);
 	client_config_fini(&re->config);
 	secret_fini(&re->digest);
+	net_tls_free(&re->zk_access.tls);
+	client_config_fini(&re->zk_config);
+	client_login_fini(&re->zk_login);
 	for (size_t i = 0; i < NOTES_MAX; i++) {
 		mem_free(&re->notes.v[i]);
 		mem_free(&re->warnings.v[i]);
@@ -445,7 +517,9 @@ const char *reach_take_warning(struct reach *re)
 
 	if (re->n_taken == re->warnings.n && re->tls)
 		text = net_tls_warning(re->tls);
-	re->n_taken += text != NULL;
+	if (!text)
+		return take_zk_warning(re);
+	re->n_taken++;
 	return text;
 }
 
@@ -497,6 +571,19 @@ void reach_put_command_errors(struct strbuf *out)
 const struct secret *reach_zk_digest(const struct reach *re)
 {
 	return secret_is_set(&re->digest) ? &re->digest : NULL;
+}
+
+const struct zk_access *reach_zk_access(const struct reach *re)
+{
+	const struct zk_access *access = &re->zk_access;
+	bool is_plain = !access->tls && !access->login && !access->route;
+
+	return is_plain ? NULL : access;
+}
+
+const struct client_config *reach_zk_config(const struct reach *re)
+{
+	return &re->zk_config;
 }
 
 const char *reach_zk_library(void)

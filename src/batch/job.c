@@ -347,7 +347,7 @@ void batch_say(const char *text)
 const char *batch_connection(const struct batch_job *job)
 {
 	static const enum option_id ways[] = { OPT_CLUSTER, OPT_CONFIG, OPT_ZOOKEEPER, OPT_ZK_AUTH, OPT_BOOTSTRAP_SERVER, OPT_COMMAND_CONFIG,
-		OPT_PROXY, OPT_MAP_ADDRESS };
+		OPT_PROXY, OPT_MAP_ADDRESS, OPT_ZK_TLS_CONFIG_FILE, OPT_ZK_PROXY };
 	static const char *const names[OPTIONS_COUNT] = {
 #define OPTION(id, name, ...) name,
 #include "app/options.def"

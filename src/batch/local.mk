@@ -54,6 +54,7 @@ libbatch_a_SOURCES = \
 	src/batch/diagnosis/replication.c \
 	src/batch/diagnosis/rights.c \
 	src/batch/diagnosis/steps.c \
+	src/batch/diagnosis/zookeeper.c \
 	src/batch/duties.c \
 	src/batch/groups.c \
 	src/batch/job.c \

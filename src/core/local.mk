@@ -383,6 +383,7 @@ libcore_a_SOURCES = \
 	src/core/settings/client_config_strimzi.c \
 	src/core/settings/client_config_tls.c \
 	src/core/settings/client_config_unsecured.c \
+	src/core/settings/client_config_zookeeper.c \
 	src/core/settings/config_keys.c \
 	src/core/settings/config_keys.def \
 	src/core/settings/jaas.c \

@@ -143,15 +143,23 @@ libio_a_SOURCES = \
 	src/io/who.c \
 	src/io/write/port_write.c \
 	src/io/zookeeper/zk.c \
+	src/io/zookeeper/zk_frames.c \
+	src/io/zookeeper/zk_frames.h \
 	src/io/zookeeper/zk_lanes.c \
+	src/io/zookeeper/zk_link.c \
+	src/io/zookeeper/zk_link.h \
 	src/io/zookeeper/zk_lists.c \
 	src/io/zookeeper/zk_log.c \
 	src/io/zookeeper/zk_near.c \
 	src/io/zookeeper/zk_parts.h \
 	src/io/zookeeper/zk_reads.c \
+	src/io/zookeeper/zk_relay.c \
+	src/io/zookeeper/zk_relay.h \
+	src/io/zookeeper/zk_relayed.c \
 	src/io/zookeeper/zk_rounds.c \
 	src/io/zookeeper/zk_session.c \
 	src/io/zookeeper/zk_tell.c \
+	src/io/zookeeper/zk_terms.c \
 	src/io/zookeeper/zk_tree.c \
 	src/io/zookeeper/zk_tree.h \
 	src/io/zookeeper/zk_watch.c \

@@ -6,7 +6,7 @@
 # tests/bench/zkseed, and the brokers of tests/bench/mdserve; the console runs in a pseudo-terminal of
 # tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools.
 #
-#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events journal
+#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events journal relay
 #                           and, without ZooKeeper: alone and panes (on mdserve, no JVM), alone-real, kraft (kraft-small
 #                           and kraft-large), topics (topics-sandbox, topics-zookeeper and topics-kraft), groups,
 #                           forecast, rescue, rates, overview and trips (trips-commands and trips-headline). All without a name
@@ -20,9 +20,10 @@
 . "$(dirname "$0")/topics.sh"
 . "$(dirname "$0")/groups.sh"
 . "$(dirname "$0")/trips.sh"
+. "$(dirname "$0")/relay.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events journal alone panes alone-real kraft topics groups forecast rescue rates overview trips}
+names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events journal alone panes alone-real kraft topics groups forecast rescue rates overview trips relay}
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -467,6 +468,8 @@ if wanted journal; then
     figure '... kafops status, with its duties' "$(of duties)" ms '<' 500
     kill "$served"
 fi
+
+if wanted relay; then cost_of_relay; fi
 
 if wanted wire; then
     "$bench/wirebench" | tee "$scratch/wire" | diag

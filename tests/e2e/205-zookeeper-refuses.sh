@@ -63,5 +63,5 @@ KAFOPS_ZK=127.0.0.1:$server_port
 before=$(now_ms)
 topics ''
 ok 'a refused port is told after about a second, not after 30' in_time 'the refusal' $(($(now_ms) - before)) 2000
-says '... with what to look at' ": no ZooKeeper session: $KAFOPS_ZK refused. Does ZooKeeper run there, and is that its client port? Behind a jump host, ZooKeeper needs a plain port forward."
+says '... with what to look at' ": no ZooKeeper session: $KAFOPS_ZK refused. Does ZooKeeper run there, and is that its client port? Behind a jump host, use --zk-proxy or a port forward."
 done_testing

@@ -34,7 +34,7 @@ zk_up --kafka 3.9.1 --zk-jvm -Dzookeeper.sessionRequireClientSASLAuth=true \
     --zk-jvm -Dzookeeper.authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider
 before=$(now_ms)
 topics /kafka >/dev/null
-advice='kafops can log in with a digest user (--zk-auth), but not with SASL'
+advice='Add --zk-auth sasl:JAAS_FILE'
 ok 'a server that demands a login is named' grep -q "$KAFOPS_ZK demands a login. $advice" "$scratch/err"
 ok '... at once' in_time 'the message' $(($(now_ms) - before)) 1500
 sandbox down

@@ -40,7 +40,7 @@ says()
     is "$1: a command ends with status 5" "$status" 5
     # The client library waits up to 1.5 s for an answer to its good-bye.
     ok '... within its time' in_time "$1" "$took" $((limit * 1000 + 1500))
-    ok "... and says what the server does" grep -Eqx "kafops: $server: no ZooKeeper session within ${limit}s: $server $2( \([0-9]+ tr(y|ies)\))?. Is that ZooKeeper's client port, without TLS\?${3:-}" "$scratch/$1.err" ||
+    ok "... and says what the server does" grep -Eqx "kafops: $server: no ZooKeeper session within ${limit}s: $server $2( \([0-9]+ tr(y|ies)\))?. Is that ZooKeeper's client port\? A TLS port needs --zk-tls-config-file\.${3:-}" "$scratch/$1.err" ||
         explain "$1"
     console_select "${terminal[$1]}"
     ok '... so does the console' wait_text -E "last error  $2"

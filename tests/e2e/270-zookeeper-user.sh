@@ -66,8 +66,6 @@ ok '... not what is in it' no_secret "$scratch/out" "$scratch/err" "$scratch/not
 chmod 600 "$scratch/ops"
 run info --json --zk-auth "digest:$scratch/ops"
 is '... and is silent when they may not' "$(warnings)" ''
-run topics --zk-tls-config-file x
-is 'TLS is refused with the way there is' "$status,$(grep -c 'no TLS.*stunnel' "$scratch/err")" 2,1
 
 # ---- the console ----
 console_start --zookeeper "$KAFOPS_ZK/kafka" --zk-auth "digest:$scratch/ops" -v --record "$scratch/trace"

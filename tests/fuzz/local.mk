@@ -11,7 +11,8 @@ test_programs += \
 	tests/fuzz/replay_settings \
 	tests/fuzz/replay_token \
 	tests/fuzz/replay_wire \
-	tests/fuzz/replay_zkdata
+	tests/fuzz/replay_zkdata \
+	tests/fuzz/replay_zookeeper
 tests_fuzz_replay_events_SOURCES = tests/fuzz/fuzz_events.c $(REPLAY_MAIN)
 tests_fuzz_replay_events_LDADD = $(FIXTURES) libview.a $(CORE_LIBS) $(CMOCKA_LIBS)
 tests_fuzz_replay_files_SOURCES = tests/fuzz/fuzz_files.c $(REPLAY_MAIN)
@@ -24,6 +25,7 @@ tests_fuzz_replay_settings_SOURCES = tests/fuzz/fuzz_settings.c $(REPLAY_MAIN)
 tests_fuzz_replay_token_SOURCES = tests/fuzz/fuzz_token.c $(REPLAY_MAIN)
 tests_fuzz_replay_wire_SOURCES = tests/fuzz/fuzz_wire.c $(REPLAY_MAIN)
 tests_fuzz_replay_zkdata_SOURCES = tests/fuzz/fuzz_zkdata.c $(REPLAY_MAIN)
+tests_fuzz_replay_zookeeper_SOURCES = tests/fuzz/fuzz_zookeeper.c $(REPLAY_MAIN)
 
 if FUZZ
 FUZZER_MAIN = tests/fuzz/fuzz.c tests/fuzz/libfuzzer.c
@@ -37,7 +39,8 @@ test_programs += \
 	tests/fuzz/fuzz_settings \
 	tests/fuzz/fuzz_token \
 	tests/fuzz/fuzz_wire \
-	tests/fuzz/fuzz_zkdata
+	tests/fuzz/fuzz_zkdata \
+	tests/fuzz/fuzz_zookeeper
 tests_fuzz_fuzz_events_SOURCES = tests/fuzz/fuzz_events.c $(FUZZER_MAIN)
 tests_fuzz_fuzz_events_LDADD = $(tests_fuzz_replay_events_LDADD)
 tests_fuzz_fuzz_events_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
@@ -60,4 +63,6 @@ tests_fuzz_fuzz_wire_SOURCES = tests/fuzz/fuzz_wire.c $(FUZZER_MAIN)
 tests_fuzz_fuzz_wire_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
 tests_fuzz_fuzz_zkdata_SOURCES = tests/fuzz/fuzz_zkdata.c $(FUZZER_MAIN)
 tests_fuzz_fuzz_zkdata_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
+tests_fuzz_fuzz_zookeeper_SOURCES = tests/fuzz/fuzz_zookeeper.c $(FUZZER_MAIN)
+tests_fuzz_fuzz_zookeeper_LDFLAGS = $(AM_LDFLAGS) $(FUZZ_CFLAGS)
 endif

@@ -35,7 +35,8 @@ security_need()
 {
     local tools=() tool
     [ "$tls" = no ] || tools+=(openssl keytool)
-    [ "$sasl" = no ] || tools+=(openssl krb5kdc kadmin.local kdb5_util kinit)
+    [ "$zk_secure" = no ] || tools+=(openssl)
+    [[ $sasl = no && $zk_secure != kerberos ]] || tools+=(openssl krb5kdc kadmin.local kdb5_util kinit)
     PATH=$PATH:/usr/sbin:/sbin
     for tool in "${tools[@]}"; do
         command -v "$tool" >/dev/null ||
@@ -69,6 +70,7 @@ mechanisms()
 security_jvm()
 {
     access_jvm
+    zk_secure_jvm
     [ "$sasl" = yes ] || return 0
     printf '%s\n' "-Djava.security.krb5.conf=$dir/kdc/krb5.conf"
     # Kafka before 2.3 asks a class of the JDK's own for the realm (KerberosUtil).
@@ -155,9 +157,11 @@ END
         kdb5_util create -s -r "$realm" -P "$store_password"
     kdc_admin >"$home/kadmin.log" 2>&1 <<END
 addprinc -randkey kafka/localhost
+addprinc -randkey zookeeper/localhost
 addprinc -randkey admin
 addprinc -randkey watcher
 ktadd -k $home/kafka.keytab kafka/localhost
+ktadd -k $home/zookeeper.keytab zookeeper/localhost
 ktadd -k $dir/clients/admin.keytab admin
 ktadd -k $dir/clients/watcher-and-admin.keytab -norandkey watcher admin
 END
@@ -450,6 +454,7 @@ security_env()
         done
     done
     access_env
+    zk_secure_env
     [ ! -d "$dir/clients" ] || printf 'KAFOPS_CLIENTS %s\n' "$dir/clients"
     [ "$sasl" = no ] || printf 'KAFOPS_KRB5_CONFIG %s\n' "$dir/kdc/krb5.conf"
 }

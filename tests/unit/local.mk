@@ -29,6 +29,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_choice.c \
 	tests/unit/core/test_client_config.c \
 	tests/unit/core/test_client_config_oauth.c \
+	tests/unit/core/test_client_config_zookeeper.c \
 	tests/unit/core/test_command.c \
 	tests/unit/core/test_config_keys.c \
 	tests/unit/core/test_deletion.c \

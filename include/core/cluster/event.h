@@ -154,6 +154,7 @@ struct conn_info {
 	uint8_t state;           /* enum conn_state */
 	uint8_t loss;            /* enum conn_loss: how the session before this one was lost */
 	uint8_t cause;           /* enum conn_cause, of `error` */
+	uint8_t step;            /* enum link_step, of the last attempt through the relay; not in traces */
 	bool readonly_server;    /* the server is cut off from its quorum: data may be old */
 	bool is_refused;         /* by every server of the list, for a second or longer, or for want of a login: a batch command need not wait */
 	int32_t tries;           /* attempts since the last session */
@@ -163,7 +164,7 @@ struct conn_info {
 	int64_t session_id;      /* 0 when no session */
 	char server[160];        /* "zk2.example:2181" (with the name as given), "" when none yet */
 	char chroot[512];        /* "/kafka"; "" none, or not recorded */
-	char error[160];         /* last error: "refused", "name does not resolve", "" when none */
+	char error[320];         /* last error: "refused", "name does not resolve", "" when none */
 };
 
 /* The bytes behind an event, kept only while a trace is recorded. */

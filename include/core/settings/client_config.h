@@ -42,7 +42,10 @@ enum { CLIENT_NOTES_MAX = 256, CLIENT_REQUEST_TIMEOUT_DEFAULT_MS = 30000 };
 /* org.apache.kafka.common.security.auth.SecurityProtocol */
 enum client_protocol { CLIENT_PLAINTEXT, CLIENT_SSL, CLIENT_SASL_PLAINTEXT, CLIENT_SASL_SSL };
 
-enum client_mechanism { CLIENT_PLAIN, CLIENT_SCRAM_SHA_256, CLIENT_SCRAM_SHA_512, CLIENT_GSSAPI, CLIENT_OAUTHBEARER };
+enum client_mechanism {
+	CLIENT_PLAIN, CLIENT_SCRAM_SHA_256, CLIENT_SCRAM_SHA_512, CLIENT_GSSAPI, CLIENT_OAUTHBEARER,
+	CLIENT_DIGEST_MD5 /* only for ZooKeeper */
+};
 
 /* Bits of client_tls.versions. */
 enum { CLIENT_TLS_1_0 = 1, CLIENT_TLS_1_1 = 2, CLIENT_TLS_1_2 = 4, CLIENT_TLS_1_3 = 8 };
@@ -85,7 +88,7 @@ struct client_token_server {
 
 struct client_login {
 	enum client_mechanism mechanism; /* where the protocol is SASL_* */
-	/* PLAIN and SCRAM: both set. */
+	/* PLAIN, SCRAM and DIGEST-MD5: both set. */
 	char *username;
 	struct secret password;
 	bool is_token;                   /* a delegation token (ScramLoginModule's tokenauth, KIP-48) */
@@ -158,6 +161,12 @@ typedef bool client_fetch(void *ctx, enum client_value_kind kind, const char *na
  * No settings at all are fine: PLAINTEXT. */
 bool client_config_read(const struct properties *pp, client_fetch *fetch, void *ctx, struct client_config *out, struct err *err)
 	__attribute__((warn_unused_result));
+/* The same for the zookeeper.ssl.* settings of --zk-tls-config-file. Fills in `tls`, `settings` and `notes`.
+ * A file that doesn't enable TLS is an error. */
+bool client_config_read_zookeeper(const struct properties *pp, client_fetch *fetch, void *ctx, struct client_config *out, struct err *err)
+	__attribute__((warn_unused_result));
+/* Reads ZooKeeper's login from the text of a JAAS file. On failure `out` is zeroed. */
+bool client_login_read_zookeeper(const char *text, struct client_login *out, struct err *err) __attribute__((warn_unused_result));
 void client_config_fini(struct client_config *cc);
 /* What can be shown of settings that client_config_read refuses: `settings` and nothing else. Fetches nothing. */
 void client_config_list(const struct properties *pp, struct client_config *out);

@@ -56,6 +56,8 @@ bool net_tls_put_trust(struct strbuf *out, const struct net_tls *tls);
  * Until NET_OPEN it may take `timeout_ms`. What fails at once is told by net_on_ready, too. */
 struct net *net_new(const char *host, int port, const struct route *route, struct net_tls *tls, dur_ms timeout_ms, mono_ms now);
 void net_free(struct net **pp);
+/* Before the first net_on_ready: tries the first `n` addresses of the name last. Any `n` is valid. */
+void net_rotate(struct net *nt, size_t n);
 
 enum net_state net_state(const struct net *nt);
 /* The step in progress, or the one that failed. STEP_KAFKA once the connection was open. With a proxy there is no STEP_NAME, and

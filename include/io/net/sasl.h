@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Logging in by SASL, bytes in, bytes out: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 and
+ * Logging in by SASL, bytes in, bytes out: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, DIGEST-MD5 and
  * GSSAPI by Cyrus SASL (whose ticket: io/net/sasl_kerberos), OAUTHBEARER by hand (RFC 7628; it is one message).
  *
  * The authorization id is always empty: one acts as who one is. There is no security

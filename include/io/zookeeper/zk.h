@@ -20,10 +20,20 @@
 #include "base/units.h"
 #include "core/settings/zkconnect.h"
 
+struct client_login;
 struct err;
 struct evq;
+struct net_tls;
+struct route;
 struct secret;
 struct zk;
+
+/* What the library lacks, and the relay adds (zk_relay.h). Each member may be NULL. */
+struct zk_access {
+	struct net_tls *tls;
+	const struct client_login *login;
+	const struct route *route;
+};
 
 struct zk_options {
 	struct zkconnect connect;
@@ -36,6 +46,7 @@ struct zk_options {
 	bool may_write;              /* io/zookeeper/zk_write may be used; without it there is nothing that could write */
 	bool keep_raw;               /* events carry their bytes, for a trace */
 	const struct secret *digest; /* user:password for access lists of the scheme digest; copied by zk_new. NULL: nobody */
+	const struct zk_access *access; /* borrowed until zk_free; NULL: the library connects directly */
 };
 
 struct zk *zk_new(const struct zk_options *opt, struct evq *q, struct err *err) __attribute__((warn_unused_result));
@@ -51,9 +62,12 @@ struct zk_stats {
 };
 void zk_get_stats(struct zk *zk, struct zk_stats *out);
 
+/* Rewrites a message of io/net, which names brokers and their settings, with ZooKeeper's terms. Thread: any. */
+void zk_reword(char *out, size_t size, const char *message);
+
 /* The library behind it and its version: "ZooKeeper client 3.8.0". Static storage. */
 const char *zk_library(void);
-/* What it was built with, as configure found; neither is used here: what no packaged library has can't be tested. */
+/* What it was built with, as configure found; kafops uses neither, because the relay has both. */
 bool zk_library_has_tls(void);
 bool zk_library_has_sasl(void);
 

@@ -25,5 +25,7 @@ json_t *zktext_session_json(const struct cluster *cl);
 /* False: a batch command can't read the cluster. `within` is the timeout once it is over. */
 bool zktext_check(
 	const struct cluster *cl, const char *servers, const char *within, struct err *err);
+/* The first step that the last connection hasn't passed. STEP_NONE for a plain connection. */
+enum link_step zktext_step(const struct cluster *cl);
 
 #endif

@@ -29,10 +29,12 @@ static void put_option(struct strbuf *out, const struct options *opt, enum optio
 
 	if (value == NULL || opt->origin[id] == BY_FILE)
 		return;
-	if (id == OPT_CONFIG || id == OPT_COMMAND_CONFIG || id == OPT_RUNS_DIR)
+	if (id == OPT_CONFIG || id == OPT_COMMAND_CONFIG || id == OPT_RUNS_DIR ||
+		id == OPT_ZK_TLS_CONFIG_FILE)
 		value = absolute(value, ar);
 	else if (id == OPT_ZK_AUTH && opt->zk_auth != NULL)
-		value = arena_printf(ar, "digest:%s", absolute(opt->zk_auth, ar));
+		value = arena_printf(ar, "%s:%s", opt->zk_auth_is_sasl ? "sasl" : "digest",
+			absolute(opt->zk_auth, ar));
 	strbuf_printf(out, " --%s ", name);
 	strbuf_put_shell(out, value);
 }
@@ -47,6 +49,8 @@ struct run_options runner_options(const struct options *opt, struct arena *ar)
 	put_option(&cluster, opt, OPT_CLUSTER, "cluster", ar);
 	put_option(&cluster, opt, OPT_ZOOKEEPER, "zookeeper", ar);
 	put_option(&cluster, opt, OPT_ZK_AUTH, "zk-auth", ar);
+	put_option(&cluster, opt, OPT_ZK_TLS_CONFIG_FILE, "zk-tls-config-file", ar);
+	put_option(&cluster, opt, OPT_ZK_PROXY, "zk-proxy", ar);
 	put_option(&cluster, opt, OPT_BOOTSTRAP_SERVER, "bootstrap-server", ar);
 	put_option(&cluster, opt, OPT_COMMAND_CONFIG, "command-config", ar);
 	put_option(&cluster, opt, OPT_PROXY, "proxy", ar);

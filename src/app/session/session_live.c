@@ -37,6 +37,7 @@ static bool open_zookeeper(struct session *ss, const struct options *opt, struct
 		.may_write = ask.operate,
 		.keep_raw = opt->record_file != NULL,
 		.digest = reach_zk_digest(ss->live.reach),
+		.access = reach_zk_access(ss->live.reach),
 	};
 
 	ss->live.zk = zk_new(&zo, ss->live.queue, err);

@@ -44,14 +44,12 @@ static const char *feature_text(const struct cluster *cl)
 }
 
 /* Each line of the client settings, those without effect, too (the warnings say why); secrets are masked already. */
-static void put_settings(struct batch_job *job)
+static void put_settings(struct batch_job *job, const char *file, const struct client_config *cc)
 {
-	const struct client_config *cc = reach_config(job->reach);
-
 	for (size_t i = 0; i < cc->n_settings; i++) {
 		const struct client_setting *st = &cc->settings[i];
 
-		info_put(job, st->key, json_text(st->shown), arena_printf(job->ar, "%s:%u", reach_file(job->reach), st->at.line));
+		info_put(job, st->key, json_text(st->shown), arena_printf(job->ar, "%s:%u", file, st->at.line));
 	}
 }
 
@@ -66,7 +64,7 @@ static void warn_of_reach(struct batch_job *job)
 		batch_warn(job, "%s", text);
 }
 
-/* What of --zk-auth and the like is possible at all. */
+/* What the library has. kafops adds TLS and SASL itself. */
 static void put_library(struct batch_job *job)
 {
 	info_put(job, "zookeeper_library", json_text(reach_zk_library()), "build");
@@ -135,7 +133,8 @@ static void run(struct batch_job *job)
 	put_library(job);
 	if (job->reach) {
 		warn_of_reach(job);
-		put_settings(job);
+		put_settings(job, reach_file(job->reach), reach_config(job->reach));
+		put_settings(job, job->opt->zk_tls_config_file, reach_zk_config(job->reach));
 	}
 	if (job->cl) {
 		put_cluster(job);
@@ -143,6 +142,8 @@ static void run(struct batch_job *job)
 	}
 	for (size_t i = 0; job->links && i < job->links->n_brokers; i++)
 		put_link(job, job->links->brokers[i]);
+	if (job->world.ss)
+		diagnosis_put_zookeeper(job, session_cluster(job->world.ss));
 	if (job->links && job->reach)
 		diagnosis_make(job);
 }

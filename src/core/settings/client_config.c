@@ -281,8 +281,9 @@ static bool ends_inside_pem(const char *text)
 	return false;
 }
 
-static bool keep_value(struct config_build *cb, enum setting setting, const struct property *pr, size_t entry, struct err *err)
+static bool keep_value(struct config_build *cb, const struct config_key *row, const struct property *pr, size_t entry, struct err *err)
 {
+	enum setting setting = row->setting;
 	struct client_value *cv = &cb->values[setting];
 	bool is_expanded;
 
@@ -295,7 +296,7 @@ static bool keep_value(struct config_build *cb, enum setting setting, const stru
 	if (pr->stray_blank.line > 0 && !is_password(setting))
 		warn_stray_blank(cb->cc, cv, pr->stray_blank);
 	secret_setn(&cv->v, secret_reveal(&pr->value), pr->value.n);
-	if (config_key_find(pr->key)->shown == CONFIG_SHOWN && config_text_has_secret(secret_reveal(&cv->v)))
+	if (row->shown == CONFIG_SHOWN && config_text_has_secret(secret_reveal(&cv->v)))
 		return config_fail(cb, setting, ERR_FORMAT, err, "the value includes another setting. Write each setting on a line of its own, "
 				   "without a backslash at the end");
 	if (!is_password(setting))
@@ -402,7 +403,13 @@ static bool read_entry(struct config_build *cb, const struct properties *pp, siz
 	if (!row || row->setting == SETTING_NONE)
 		return true;
 	note_raw(cb->cc, pp, pr);
-	return keep_value(cb, row->setting, pr, i, err);
+	return keep_value(cb, row, pr, i, err);
+}
+
+bool config_read_as(struct config_build *cb, const struct property *pr, const struct config_key *row, struct err *err)
+{
+	list_entry(cb->cc, cb->pp, pr, row, false);
+	return keep_value(cb, row, pr, cb->cc->n_settings - 1, err);
 }
 
 static bool is_of_jaas_file(const struct property *pr)
@@ -483,7 +490,7 @@ static bool read_all(struct config_build *cb, const struct properties *pp, struc
 	       (!client_protocol_has_tls(cc->protocol) || config_read_tls(cb, err));
 }
 
-bool client_config_read(const struct properties *pp, client_fetch *fetch, void *ctx, struct client_config *out, struct err *err)
+bool config_build(config_reader *read, const struct properties *pp, client_fetch *fetch, void *ctx, struct client_config *out, struct err *err)
 {
 	struct config_build cb = { .cc = out, .pp = pp, .fetch = fetch, .ctx = ctx };
 	bool is_ok;
@@ -493,12 +500,17 @@ bool client_config_read(const struct properties *pp, client_fetch *fetch, void *
 	out->tls.versions = CLIENT_TLS_1_2 | CLIENT_TLS_1_3;
 	out->settings = mem_array(pp->n + 1, sizeof(*out->settings));
 	out->notes = mem_array(CLIENT_NOTES_MAX, sizeof(*out->notes));
-	is_ok = read_all(&cb, pp, err);
+	is_ok = read(&cb, pp, err);
 	for (size_t i = 0; i < SETTINGS; i++)
 		secret_fini(&cb.values[i].v);
 	if (!is_ok)
 		client_config_fini(out);
 	return is_ok;
+}
+
+bool client_config_read(const struct properties *pp, client_fetch *fetch, void *ctx, struct client_config *out, struct err *err)
+{
+	return config_build(read_all, pp, fetch, ctx, out, err);
 }
 
 void client_config_list(const struct properties *pp, struct client_config *out)

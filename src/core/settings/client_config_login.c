@@ -21,6 +21,7 @@ static const char *const mechanism_names[] = {
 	[CLIENT_SCRAM_SHA_512] = "SCRAM-SHA-512",
 	[CLIENT_GSSAPI] = "GSSAPI",
 	[CLIENT_OAUTHBEARER] = "OAUTHBEARER",
+	[CLIENT_DIGEST_MD5] = "DIGEST-MD5",
 };
 
 #define N_MECHANISMS (sizeof(mechanism_names) / sizeof(mechanism_names[0]))
@@ -38,7 +39,7 @@ static bool read_mechanism(struct config_build *cb, struct err *err)
 	if (config_is_msk(cb))
 		text = "OAUTHBEARER";
 	cb->cc->login.mechanism = CLIENT_GSSAPI;
-	for (size_t i = 0; text && i < N_MECHANISMS; i++)
+	for (size_t i = 0; text && i <= CLIENT_OAUTHBEARER; i++)
 		if (strcasecmp(text, mechanism_names[i]) == 0) {
 			cb->cc->login.mechanism = (enum client_mechanism)i;
 			return true;
@@ -157,6 +158,15 @@ static bool read_service(struct config_build *cb, const struct jaas *ja, struct 
 	return true;
 }
 
+static void take_kerberos_options(const struct jaas *ja, struct client_login *lg)
+{
+	lg->principal = option(ja, "principal");
+	lg->keytab = option(ja, "keyTab");
+	lg->use_keytab = option_is_true(ja, "useKeyTab");
+	if (option_is_true(ja, "useTicketCache"))
+		lg->ticket_cache = option(ja, "ticketCache");
+}
+
 static bool read_kerberos(struct config_build *cb, const struct jaas *ja, struct err *err)
 {
 	struct client_login *lg = &cb->cc->login;
@@ -165,15 +175,65 @@ static bool read_kerberos(struct config_build *cb, const struct jaas *ja, struct
 		return false;
 	if (!read_service(cb, ja, err))
 		return false;
-	lg->principal = ja->module ? option(ja, "principal") : config_take(cb, SETTING_KRB_PRINCIPAL);
-	lg->keytab = ja->module ? option(ja, "keyTab") : config_take(cb, SETTING_KRB_KEYTAB);
-	lg->use_keytab = ja->module ? option_is_true(ja, "useKeyTab") : lg->keytab != NULL;
-	if (option_is_true(ja, "useTicketCache"))
-		lg->ticket_cache = option(ja, "ticketCache");
+	if (ja->module) {
+		take_kerberos_options(ja, lg);
+	} else {
+		lg->principal = config_take(cb, SETTING_KRB_PRINCIPAL);
+		lg->keytab = config_take(cb, SETTING_KRB_KEYTAB);
+		lg->use_keytab = lg->keytab != NULL;
+	}
 	if (lg->use_keytab && !lg->principal)
 		return config_fail(cb, ja->module ? SETTING_JAAS : SETTING_KRB_PRINCIPAL, ERR_USAGE, err,
 				   "a keytab also needs the principal");
 	return true;
+}
+
+/* ---- ZooKeeper --------------------------------------------------------------------- */
+
+/* ZooKeeper's client ignores serviceName. It has a system property, which kafops accepts as an option. */
+static bool read_zookeeper_kerberos(const struct jaas *ja, struct client_login *lg, struct err *err)
+{
+	lg->mechanism = CLIENT_GSSAPI;
+	lg->service = option(ja, "zookeeper.sasl.client.username");
+	take_kerberos_options(ja, lg);
+	if (lg->use_keytab && !lg->principal)
+		return err_set(err, ERR_FORMAT, "section Client: a keytab also needs the option principal");
+	return true;
+}
+
+/* Any module with a user and a password means DIGEST-MD5, also PlainLoginModule (SecurityUtils.createSaslClient). */
+static bool read_zookeeper_password(const struct jaas *ja, struct client_login *lg, struct err *err)
+{
+	const struct secret *password = jaas_find(ja, "password");
+
+	lg->mechanism = CLIENT_DIGEST_MD5;
+	lg->username = option(ja, "username");
+	if (!lg->username || !password)
+		return err_set(err, ERR_FORMAT, "section Client: the login module needs the option %s", lg->username ? "password" : "username");
+	secret_setn(&lg->password, secret_reveal(password), password->n);
+	return true;
+}
+
+bool client_login_read_zookeeper(const char *text, struct client_login *out, struct err *err)
+{
+	struct jaas ja;
+	bool is_ok;
+
+	*out = (struct client_login){ .username = NULL };
+	if (!jaas_read_file(text, "Client", &ja, err))
+		return false;
+	if (jaas_module_is(&ja, "Krb5LoginModule"))
+		is_ok = read_zookeeper_kerberos(&ja, out, err);
+	else
+		is_ok = read_zookeeper_password(&ja, out, err);
+	if (!out->service)
+		out->service = mem_strdup("zookeeper");
+	jaas_fini(&ja);
+	if (!is_ok) {
+		client_login_fini(out);
+		*out = (struct client_login){ .username = NULL };
+	}
+	return is_ok;
 }
 
 /* ---- the whole -------------------------------------------------------------------- */

@@ -46,6 +46,14 @@ static inline bool config_is_given(const struct config_build *cb, enum setting s
 	return config_has(cb, setting) && cb->values[setting].v.n > 0;
 }
 
+/* Sets the defaults in `out`, and lets `read` fill it in. On failure `out` is zeroed. */
+typedef bool config_reader(struct config_build *cb, const struct properties *pp, struct err *err);
+bool config_build(config_reader *read, const struct properties *pp, client_fetch *fetch, void *ctx, struct client_config *out, struct err *err)
+	__attribute__((warn_unused_result));
+/* Lists an entry and keeps its value, as if it had the name of `row`. */
+bool config_read_as(struct config_build *cb, const struct property *pr, const struct config_key *row, struct err *err)
+	__attribute__((warn_unused_result));
+
 /* NULL when not set. Borrowed; not for what is secret. */
 const char *config_text(const struct config_build *cb, enum setting setting);
 /* A copy for the struct client_config; NULL when not set or empty. */

@@ -39,6 +39,7 @@ struct tokens {
 	unsigned begin;
 	struct secret text;    /* TOKEN_TEXT */
 	/* Of the whole. */
+	const char *file;      /* the text of a JAAS file; NULL for the value of a setting */
 	unsigned open_quote;   /* where a quote begins that its line doesn't close; 0 for none */
 	struct odd_place odd;  /* the first that seems to stand for a plain character */
 	struct odd_place curly; /* the first curly quote between plain quotes */
@@ -247,8 +248,20 @@ static bool is_char(const struct tokens *tk, int32_t c)
 
 /* ---- JaasConfig ------------------------------------------------------------- */
 
-static bool fail_at(unsigned at, const char *what, struct err *err)
+static unsigned line_of(const char *file, unsigned at)
 {
+	struct tokens tk = { .s = file, .n = strlen(file), .at = 1 };
+	unsigned line = 1;
+
+	while (tk.n > 0 && tk.at < at)
+		line += take(&tk) == '\n';
+	return line;
+}
+
+static bool fail_at(const struct tokens *tk, unsigned at, const char *what, struct err *err)
+{
+	if (tk->file)
+		return err_set(err, ERR_FORMAT, "line %u: %s", line_of(tk->file, at), what);
 	return err_set(err, ERR_FORMAT, "character %u: %s", at, what);
 }
 
@@ -256,8 +269,8 @@ static bool fail_at(unsigned at, const char *what, struct err *err)
 static bool fail_open(const struct tokens *tk, unsigned at, const char *what, struct err *err)
 {
 	if (tk->open_quote > 0)
-		return fail_at(tk->open_quote, "this quote isn't closed on the same line", err);
-	return fail_at(at, what, err);
+		return fail_at(tk, tk->open_quote, "this quote isn't closed on the same line", err);
+	return fail_at(tk, at, what, err);
 }
 
 static bool has_nul(const struct secret *sc)
@@ -267,10 +280,10 @@ static bool has_nul(const struct secret *sc)
 
 static bool read_module(struct tokens *tk, struct jaas *ja, struct err *err)
 {
-	if (next(tk) == TOKEN_END)
+	if (next(tk) == TOKEN_END && !tk->file)
 		return err_set(err, ERR_FORMAT, "the value is empty. Write MODULE required NAME=\"VALUE\" ... ;");
 	if (tk->kind != TOKEN_TEXT || tk->text.n == 0 || has_nul(&tk->text))
-		return fail_at(tk->begin, "expected the class name of a login module", err);
+		return fail_at(tk, tk->begin, "expected the class name of a login module", err);
 	ja->module = mem_strdup(secret_reveal(&tk->text));
 	return true;
 }
@@ -278,11 +291,11 @@ static bool read_module(struct tokens *tk, struct jaas *ja, struct err *err)
 /* The two ways to quote or wrap the whole that come up again and again have a sentence of their own. */
 static bool fail_flag(const struct tokens *tk, const struct jaas *ja, struct err *err)
 {
-	if (strchr(ja->module, ' '))
-		return fail_at(1, "remove the quotes around the whole value. Only the values of options have quotes", err);
-	if (is_char(tk, '{'))
-		return fail_at(tk->begin, "this is the form of a JAAS file. Write only the part between { and }", err);
-	return fail_at(tk->begin, "expected \"required\" after the login module "
+	if (!tk->file && strchr(ja->module, ' '))
+		return fail_at(tk, 1, "remove the quotes around the whole value. Only the values of options have quotes", err);
+	if (!tk->file && is_char(tk, '{'))
+		return fail_at(tk, tk->begin, "this is the form of a JAAS file. Write only the part between { and }", err);
+	return fail_at(tk, tk->begin, "expected \"required\" after the login module "
 		       "(or requisite, sufficient, optional)", err);
 }
 
@@ -313,7 +326,7 @@ static bool keep_option(struct tokens *tk, const char *name, struct jaas *ja, st
 	struct jaas_option *op = find_option(ja, name);
 
 	if (has_nul(&tk->text))
-		return fail_at(tk->begin, "an option can't contain a NUL character", err);
+		return fail_at(tk, tk->begin, "an option can't contain a NUL character", err);
 	/* A name has no curly quote. If one was meant to end the name, the password is in it. */
 	if (is_shown(name) && tk->curly.at > tk->begin && tk->odd.at == 0)
 		tk->odd = tk->curly;
@@ -357,34 +370,92 @@ static bool read_entry(struct tokens *tk, struct jaas *ja, struct err *err)
 	for (;;) {
 		if (next(tk) == TOKEN_END)
 			return fail_open(tk, tk->begin, "it must end with ;", err);
+		if (tk->file && is_char(tk, '}'))
+			return fail_open(tk, tk->begin, "the login module must end with ; before the }", err);
 		if (is_char(tk, ';'))
-			break;
+			return true;
 		if (!read_option(tk, ja, err))
 			return false;
 	}
-	return next(tk) == TOKEN_END || fail_at(tk->begin, "only one login module and one ; are allowed", err);
 }
 
-bool jaas_read(const char *s, struct jaas *out, struct err *err)
+static bool read_value(struct tokens *tk, struct jaas *ja, struct err *err)
 {
-	struct tokens tk = { .s = s, .n = strlen(s), .at = 1 };
+	if (!read_entry(tk, ja, err))
+		return false;
+	return next(tk) == TOKEN_END || fail_at(tk, tk->begin, "only one login module and one ; are allowed", err);
+}
+
+/* ---- a file: sun.security.provider.ConfigFile --------------------------------- */
+
+static bool skip_section(struct tokens *tk, struct err *err)
+{
+	while (next(tk) != TOKEN_END)
+		if (is_char(tk, '}'))
+			return true;
+	return fail_open(tk, tk->begin, "a section must end with };", err);
+}
+
+static bool read_section(struct tokens *tk, const char *section, struct jaas *ja, struct err *err)
+{
+	while (next(tk) != TOKEN_END) {
+		bool is_name = tk->kind == TOKEN_TEXT;
+		bool is_wanted = is_name && str_same(secret_reveal(&tk->text), section);
+
+		if (is_char(tk, ';'))
+			continue;
+		next(tk);
+		if (!is_name || !is_char(tk, '{'))
+			return fail_at(tk, tk->begin, "expected a section of a JAAS file: NAME { ... };", err);
+		if (is_wanted)
+			return read_entry(tk, ja, err) && skip_section(tk, err);
+		if (!skip_section(tk, err))
+			return false;
+	}
+	return err_set(err, ERR_NOT_FOUND, "the file has no section %s. Add %s { ... }; as in the brokers' JAAS file", section, section);
+}
+
+/* ---- both forms --------------------------------------------------------------- */
+
+static bool fail_odd(const struct tokens *tk, struct err *err)
+{
+	const struct oddchar *odd = oddchar_of(tk->odd.c);
+	char what[ERR_TEXT_MAX];
+
+	str_printf(what, sizeof(what), "replace %s (U+%04X) with %s", odd->name, (unsigned)tk->odd.c, odd->plain == ' ' ? "a space" : "\"");
+	return fail_at(tk, tk->odd.at, what, err);
+}
+
+/* Without a section, `s` is the value of a setting. */
+static bool read_text(const char *s, const char *section, struct jaas *out, struct err *err)
+{
+	struct tokens tk = { .s = s, .n = strlen(s), .at = 1, .file = section ? s : NULL };
 	struct err why = { 0 };
 	bool is_ok;
 
 	*out = (struct jaas){ .module = NULL };
-	if (tk.n > JAAS_INPUT_MAX_BYTES)
+	if (!section && tk.n > JAAS_INPUT_MAX_BYTES)
 		return err_set(err, ERR_LIMIT, "the value has %zu bytes; the limit is %d", tk.n, JAAS_INPUT_MAX_BYTES);
 	out->v = mem_array(JAAS_OPTIONS_MAX, sizeof(*out->v));
-	is_ok = read_entry(&tk, out, &why) && tk.odd.at == 0;
+	is_ok = section ? read_section(&tk, section, out, &why) : read_value(&tk, out, &why);
 	if (tk.odd.at > 0)
-		err_set(err, ERR_FORMAT, "character %u: replace %s (U+%04X) with %s", tk.odd.at, oddchar_of(tk.odd.c)->name,
-			(unsigned)tk.odd.c, oddchar_of(tk.odd.c)->plain == ' ' ? "a space" : "\"");
+		is_ok = fail_odd(&tk, err);
 	else if (!is_ok)
 		err_copy(err, &why);
 	secret_fini(&tk.text);
 	if (!is_ok)
 		jaas_fini(out);
 	return is_ok;
+}
+
+bool jaas_read(const char *s, struct jaas *out, struct err *err)
+{
+	return read_text(s, NULL, out, err);
+}
+
+bool jaas_read_file(const char *text, const char *section, struct jaas *out, struct err *err)
+{
+	return read_text(text, section, out, err);
 }
 
 void jaas_fini(struct jaas *ja)

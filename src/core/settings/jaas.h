@@ -41,6 +41,8 @@ struct jaas {
 
 /* Reads `s`, UTF-8. ERR_FORMAT, ERR_LIMIT. On failure `out` is zeroed. */
 bool jaas_read(const char *s, struct jaas *out, struct err *err) __attribute__((warn_unused_result));
+/* Reads the first login module of a section of a JAAS file. Errors name the line. ERR_NOT_FOUND without that section. */
+bool jaas_read_file(const char *text, const char *section, struct jaas *out, struct err *err) __attribute__((warn_unused_result));
 void jaas_fini(struct jaas *ja);
 
 /* NULL when there is no such option. Borrowed. */

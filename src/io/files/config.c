@@ -29,7 +29,7 @@ static const struct key {
 	{ "group-topics", NUMBER, 1, 1000 }, { "leftover-minutes", NUMBER, 0, 10080 },
 	{ "tint", TINT, 0, 0 }, { "log-file", FILE_NAME, 0, 0 }, { "view", TEXT, 0, 0 },
 	{ "log-dir-size", TEXTS, 0, 0 }, { "max-fill", TEXT, 0, 0 }, { "runs-dir", FILE_NAME, 0, 0 },
-	{ "proxy", TEXT, 0, 0 }, { "map-address", TEXTS, 0, 0 },
+	{ "proxy", TEXT, 0, 0 }, { "map-address", TEXTS, 0, 0 }, { "zk-tls-config-file", FILE_NAME, 0, 0 }, { "zk-proxy", TEXT, 0, 0 },
 };
 enum { KEYS = sizeof(keys) / sizeof(keys[0]) };
 
@@ -233,16 +233,16 @@ static void put_resolved(struct strbuf *out, const char *file, const char *name)
 
 static void keep_value(struct config_reader *rd, const struct key *key, size_t at, const char *text)
 {
-	static const char digest[] = "digest:";
+	const char *scheme = str_starts(text, "sasl:") ? "sasl:" : "digest:";
 	struct config *cf = rd->cf;
 	SCOPED_STRBUF(value);
 	SCOPED_STRBUF(place);
 
 	if (key->kind == FILE_NAME) {
 		put_resolved(&value, cf->file, text);
-	} else if (key->kind == SCHEME_FILE && str_starts(text, digest) && !str_same(text, digest)) {
-		strbuf_put(&value, digest);
-		put_resolved(&value, cf->file, text + strlen(digest));
+	} else if (key->kind == SCHEME_FILE && str_starts(text, scheme) && !str_same(text, scheme)) {
+		strbuf_put(&value, scheme);
+		put_resolved(&value, cf->file, text + strlen(scheme));
 	} else {
 		strbuf_put(&value, text);
 	}

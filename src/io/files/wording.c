@@ -25,6 +25,8 @@ void wording_explain_conn(struct conn_info *conn)
 		{ "by the server", CONN_CAUSE_CLOSED },
 	};
 
+	if (str_starts(conn->error, "failed at ")) /* the relay's errors include their advice */
+		return;
 	for (size_t i = 0; i < sizeof(wordings) / sizeof(wordings[0]) && !conn->cause; i++)
 		if (strstr(conn->error, wordings[i].words))
 			conn->cause = (uint8_t)wordings[i].cause;

@@ -49,6 +49,7 @@ struct net {
 	size_t order[RESOLVE_ADDRS_MAX];
 	int why[RESOLVE_ADDRS_MAX];    /* errno by address; 0 when it has not failed */
 	size_t n_begun;                /* of `order` */
+	size_t rotation;               /* where in `order` to begin */
 	mono_ms last_begun;
 	struct attempt attempts[NET_FDS_MAX];
 	int fd;                        /* of the one that answered, else -1 */
@@ -346,7 +347,7 @@ static void begin_attempts(struct net *nt, mono_ms now)
 		if (n_busy > 0 && mono_since(now, nt->last_begun) < NET_NEXT_ADDRESS_MS)
 			return;
 		nt->last_begun = now;
-		begin_attempt(nt, at, nt->order[nt->n_begun++]);
+		begin_attempt(nt, at, nt->order[(nt->rotation + nt->n_begun++) % nt->addresses.n]);
 	}
 	if (n_busy == 0)
 		fail_refused(nt);
@@ -489,6 +490,11 @@ void net_free(struct net **pp)
 	let_go(*pp);
 	resolve_fini(&(*pp)->addresses);
 	mem_free(pp);
+}
+
+void net_rotate(struct net *nt, size_t n)
+{
+	nt->rotation = n;
 }
 
 enum net_state net_state(const struct net *nt)

@@ -19,6 +19,8 @@
  *   [owner] closes the handle (joining its threads), frees what hung on it,
  *     opens the next one with the next epoch. A batch command's is closed as soon as all is read, and is the last.
  *
+ * With TLS, SASL or a proxy, the library connects to our relay (zk_relay.h), which resolves the names and reports the failures.
+ *
  * Why a handle is not kept over a lost connection: the library would send all
  * watches in one packet, which for 50,000 partitions is over the server's limit.
  *
@@ -60,6 +62,7 @@
 #include "base/thread.h"
 #include "io/clock.h"
 #include "zk_parts.h"
+#include "zk_relay.h"
 
 enum {
 	SESSION_TIMEOUT_MS = 10 * 1000,
@@ -109,6 +112,7 @@ static struct zk_handle *handle_open(struct zk *zk, unsigned attempt, bool with_
 	zk->h = h;
 	zk->is_lost = false;
 	zk->failures = zk->refusals = 0;
+	zk->relayed = (struct zk_relayed){ .step = STEP_NONE };
 	zk->is_taken = zk->awaits_watcher = false;
 	pthread_mutex_unlock(&zk->lock);
 	zoo_set_debug_level(ZOO_LOG_LEVEL_INFO); /* of the whole process; failures come at ERROR */
@@ -358,7 +362,7 @@ static void owner_loop(struct zk *zk)
 		mono_ms begin = clock_mono();
 		enum session_end out;
 
-		if (!resolve(zk)) {
+		if (!zk->relay && !resolve(zk)) {
 			zk_round_failed(zk, true);
 			resolve_wait = dur_doubled(resolve_wait, RETRY_REFUSED_MAX_MS, BACKOFF_MAX_MS);
 			owner_pause(zk, resolve_wait);
@@ -372,7 +376,10 @@ static void owner_loop(struct zk *zk)
 			out = owner_session(zk, attempt, false);
 		if (out == OUT_STOP)
 			return;
-		if (out == OUT_NOT_UP) {
+		if (out == OUT_NOT_UP && zk->relayed.is_rejected) {
+			attempt++;
+			pause_between(zk, zk_relayed_pause(zk));
+		} else if (out == OUT_NOT_UP) {
 			attempt++;
 			retry = dur_doubled(retry, RETRY_FIRST_MS, zk_round_failed(zk, false) ? RETRY_REFUSED_MAX_MS : BACKOFF_MAX_MS);
 			pause_between(zk, retry);
@@ -399,6 +406,7 @@ static void zk_destroy(void *arg)
 	for (size_t i = 0; i < zk->n_want; i++)
 		mem_free(&zk->want[i]);
 	mem_free(&zk->want);
+	zk_relay_free(&zk->relay);
 	resolve_fini(&zk->addrs);
 	secret_fini(&zk->digest);
 	assert(zk->changes == NULL);
@@ -455,6 +463,7 @@ struct zk *zk_new(const struct zk_options *opt, struct evq *q, struct err *err)
 	if (opt->digest != NULL)
 		secret_setn(&zk->digest, secret_reveal(opt->digest), opt->digest->n);
 	zk->opt.digest = opt->digest != NULL ? &zk->digest : NULL;
+	zk->has_credentials = opt->digest || (opt->access && opt->access->login);
 	zk->q = q;
 	zk->epoch = 1;
 	zk->conn.state = CONN_CONNECTING;
@@ -462,7 +471,12 @@ struct zk *zk_new(const struct zk_options *opt, struct evq *q, struct err *err)
 	str_printf(zk->conn.chroot, sizeof(zk->conn.chroot), "%s", zk->opt.connect.chroot);
 	init_locks(zk);
 	zoo_deterministic_conn_order(1);         /* our order, not another shuffle */
-	zk_register(zk);
+	if (!opt->access) {
+		zk_register(zk);
+	} else if (!zk_relayed_start(zk, err)) {
+		zk_destroy(zk);
+		return NULL;
+	}
 	zk_tell_conn(zk);
 	zk->owner = thread_start(owner_main, zk);
 	if (zk->owner != NULL)
@@ -489,6 +503,7 @@ void zk_free(struct zk **pp)
 	pthread_cond_broadcast(&zk->changed);
 	pthread_mutex_unlock(&zk->lock);
 	thread_wait(zk->owner, until);
+	zk_relay_stop(zk->relay); /* the owner may outlive what the relay has borrowed */
 	pthread_mutex_lock(&zk->out_lock);
 	zk->q = NULL;
 	pthread_mutex_unlock(&zk->out_lock);

@@ -20,6 +20,14 @@
 #include "base/log.h"
 #include "base/str.h"
 
+/* One port of the relay stands for all addresses of a name. A session id starts with its server's id (SessionTrackerImpl). */
+static bool is_at_other_server(const struct zk_handle *h, zhandle_t *zh)
+{
+	enum { SERVER_ID_SHIFT = 56 };
+
+	return h->zk->relay && (uint64_t)(zoo_client_id(zh)->client_id ^ zoo_client_id(h->zh)->client_id) >> SERVER_ID_SHIFT != 0;
+}
+
 static void take_event(struct zk_lane *ln, zhandle_t *zh, int type, int state)
 {
 	struct zk_handle *h = ln->h;
@@ -28,7 +36,7 @@ static void take_event(struct zk_lane *ln, zhandle_t *zh, int type, int state)
 		return;
 	if (ln->zh != NULL && state != ZOO_CONNECTED_STATE)
 		zk_handle_lost(h, state);
-	if (ln->zh != NULL || state != ZOO_CONNECTED_STATE)
+	if (ln->zh != NULL || state != ZOO_CONNECTED_STATE || is_at_other_server(h, zh))
 		return;
 	zk_say_who(h, zh);
 	ln->zh = zh;

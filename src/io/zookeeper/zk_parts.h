@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * What io/zookeeper/zk.c (owner and UI side), io/zookeeper/zk_session.c and io/zookeeper/zk_reads.c (completion side), io/zookeeper/zk_lanes.c (more
- * sessions to read by), io/zookeeper/zk_near.c (where Kafka is when it isn't here), io/zookeeper/zk_rounds.c (between sessions), io/zookeeper/zk_log.c (the library's log), io/zookeeper/zk_tell.c (the state of the connection) and io/zookeeper/zk_write.c
- * (what is changed) share. For these nine only. The story is at the head of zk.c.
+ * sessions to read by), io/zookeeper/zk_near.c (where Kafka is when it isn't here), io/zookeeper/zk_rounds.c (between sessions), io/zookeeper/zk_log.c (the library's log), io/zookeeper/zk_relayed.c (the relay's reports), io/zookeeper/zk_tell.c (the state of the connection) and io/zookeeper/zk_write.c
+ * (what is changed) share. For these ten only. The story is at the head of zk.c.
  */
 #ifndef IO_ZOOKEEPER_ZK_PARTS_H
 #define IO_ZOOKEEPER_ZK_PARTS_H
@@ -21,6 +21,7 @@ struct zk_change;
 struct zk_near;
 struct zk_read;
 struct zk_refused;
+struct zk_relay;
 
 enum { ZK_MAGIC = 0x7a6b3031, HANDLE_MAGIC = 0x7a6b6831, TELL_FAILURE_EVERY_MS = 500 /* of attempts to connect */ };
 
@@ -78,10 +79,19 @@ struct zk_handle {
 	struct zk_near *near;   /* the last search for Kafka elsewhere; NULL: none */
 };
 
+/* What the relay has reported about the attempt under way. */
+struct zk_relayed {
+	enum link_step step;
+	unsigned rejections;    /* failures that other settings or certificates would fix */
+	bool is_rejected;       /* by all servers, or a login was refused */
+};
+
 struct zk {
 	uint32_t magic;
 	struct zk_options opt;
 	struct secret digest;   /* opt.digest is this, or NULL */
+	struct zk_relay *relay; /* NULL for a plain connection. With it, `addrs` has its ports and never changes */
+	bool has_credentials;   /* of --zk-auth */
 	struct thread *owner;
 	atomic_bool stop;
 	struct zk *next_registered;
@@ -102,6 +112,7 @@ struct zk {
 	unsigned failures;      /* of the attempt under way */
 	unsigned refusals;      /* those of them after which nothing gets better by waiting */
 	mono_ms refused_since;  /* every attempt since then had nothing but refusals; {0}: the last one had not */
+	struct zk_relayed relayed;
 	bool is_taken;          /* a server took the connection of the attempt under way, and has said nothing yet */
 	bool awaits_watcher;    /* the server answered; the session watcher decides whether that is a session */
 	/* 1 + a server of opt.connect; 0 none: */
@@ -153,6 +164,15 @@ void zk_unregister(struct zk *zk);
 void zk_on_log(const char *line);
 /* For other connections than the session's: their failures are no news of the session. */
 void zk_on_other_log(const char *line);
+
+/* ---- zk_relayed.c ---- */
+
+/* Sets zk->relay and zk->addrs. Before the owner starts. */
+bool zk_relayed_start(struct zk *zk, struct err *err);
+/* Names the step that takes long. Under zk->lock. */
+void zk_relayed_set_silence(struct zk *zk);
+/* How long to wait after an attempt was rejected. */
+dur_ms zk_relayed_pause(struct zk *zk);
 
 /* ---- zk_session.c ---- */
 

@@ -48,8 +48,8 @@ static enum conn_loss loss_kind(const struct zk_handle *h, int state)
 static const char *login_text(const struct zk *zk, int state)
 {
 	if (state == ZK_LOGIN_DEMANDED)
-		return zk->opt.digest == NULL ? "demands a login. kafops can log in with a digest user (--zk-auth), but not with SASL" :
-			"demands another login than --zk-auth. kafops can't log in with SASL: use a server or port that doesn't demand it";
+		return !zk->has_credentials ? "demands a login. Add --zk-auth sasl:JAAS_FILE" :
+			"demands another login than that of --zk-auth. For SASL, use --zk-auth sasl:JAAS_FILE";
 	return "refuses the credentials of --zk-auth";
 }
 
@@ -135,7 +135,7 @@ enum znode_rc zk_rc_of(const struct zk_handle *h, int rc, char *text, size_t siz
 	*rc_text = text;
 	if (rc == ZNOAUTH) {
 		/* READ is the one right that anything here asks for. */
-		zk_set_text(text, size, h->zk->opt.digest == NULL ? "no permission: ZooKeeper's access list lacks the right r (read). Log in with --zk-auth" :
+		zk_set_text(text, size, !h->zk->has_credentials ? "no permission: ZooKeeper's access list lacks the right r (read). Log in with --zk-auth" :
 			    "no permission: the user in --zk-auth lacks the right r (read)");
 		return ZNODE_NO_PERMISSION;
 	}
@@ -374,6 +374,8 @@ static void handle_up(struct zk_handle *h, zhandle_t *zh, int state)
 	pthread_mutex_lock(&zk->lock);
 	h->is_up = true;
 	zk->conn.state = CONN_UP;
+	if (zk->relay)
+		zk->conn.step = STEP_DONE;
 	zk->conn.tries = 0;
 	zk->conn.is_refused = false;
 	zk->refused_since = (mono_ms){ 0 };

@@ -51,7 +51,9 @@ void zk_tell_later(struct zk *zk)
 
 void zk_set_silence(struct zk *zk)
 {
-	if (zk->is_taken)
+	if (zk->relay)
+		zk_relayed_set_silence(zk);
+	else if (zk->is_taken)
 		zk_set_error(zk, CONN_CAUSE_OTHER_SERVICE, "accepts the connection, but does not answer");
 	else
 		zk_set_error(zk, CONN_CAUSE_UNREACHABLE, "no answer");

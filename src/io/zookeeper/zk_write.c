@@ -107,7 +107,7 @@ static void tell_failed(struct zk *zk, struct zk_change *ch, int rc, const char 
 		tell_lost(zk, ch);
 	} else if (rc == ZNOAUTH) {
 		tell(zk, ch, OUTCOME_REFUSED, "nothing was changed: no permission. ZooKeeper's ACL must allow %s%s", right,
-		     zk->opt.digest == NULL ? ". Give your credentials by --zk-auth" : " to the user of --zk-auth");
+		     !zk->has_credentials ? ". Give your credentials by --zk-auth" : " to the user of --zk-auth");
 	} else if (rc == ZNOTREADONLY) {
 		tell(zk, ch, OUTCOME_REFUSED, "nothing was changed: the ZooKeeper server has lost its quorum and is read-only");
 	} else if (rc < ZAPIERROR || !ch->is_sent) {

@@ -10,8 +10,8 @@
 enum { SILENT_MS = 5000, OTHER_CLUSTER_MS = 600000, HOUR_MS = 3600000 };
 
 #define OPEN_BROKERS "Open the cluster with --bootstrap-server, and without --zookeeper"
-#define FORWARD "Behind a jump host, ZooKeeper needs a plain port forward."
-#define CLIENT_PORT "Is that ZooKeeper's client port, without TLS?"
+#define FORWARD "Behind a jump host, use --zk-proxy or a port forward."
+#define CLIENT_PORT "Is that ZooKeeper's client port? A TLS port needs --zk-tls-config-file."
 
 static const char *const advice_for[CONN_CAUSES] = {
 	[CONN_CAUSE_OTHER] = "",
@@ -211,6 +211,16 @@ json_t *zktext_session_json(const struct cluster *cl)
 	json_put(items, "zookeeper_latency_ms",
 		co->server[0] && co->latency >= 0 ? json_integer(co->latency) : json_null());
 	return items;
+}
+
+enum link_step zktext_step(const struct cluster *cl)
+{
+	const struct conn_info *co = &cl->zk.conn;
+	bool lacks_login = co->state != CONN_UP && co->loss == CONN_LOSS_AUTH;
+
+	if (co->step != STEP_NONE && lacks_login)
+		return STEP_LOGIN;
+	return (enum link_step)co->step;
 }
 
 /* Waiting doesn't help with these. */

@@ -234,7 +234,7 @@ static void client_settings_have_two_names(void **state)
 
 static void a_user_for_zookeeper_is_a_file_never_a_password(void **state)
 {
-	static const char form[] = "write digest:FILE, where the first line of FILE is user:password";
+	static const char form[] = "write sasl:JAAS_FILE or digest:FILE, where the first line of FILE is user:password";
 	static const char never[] = "--zk-auth: write the name of a file (without a colon) after digest:, never the password. "
 		"Other users of this machine could see it. The first line of the file is user:password";
 	struct options opt;
@@ -249,7 +249,7 @@ static void a_user_for_zookeeper_is_a_file_never_a_password(void **state)
 	assert_true(str_printf(why, sizeof(why), "--zk-auth: the file is missing; %s", form));
 	assert_refused("topics --zk-auth digest:", why);
 	assert_refused("topics --zk-auth digest", why);
-	assert_refused("topics --zk-auth sasl:f", "--zk-auth: this ZooKeeper client library has no SASL. Use digest:FILE");
+	assert_refused("topics --zk-auth sasl:ops:geheim", "--zk-auth: write the name of a JAAS file after sasl:, never the password. Other users of this machine could see it");
 	assert_refused("topics --zk-auth ip:192.0.2.7", "--zk-auth: ZooKeeper sees your address itself. The scheme ip needs no option");
 	setenv("KAFOPS_ZK_AUTH", "digest:ops:geheim", 1);
 	assert_true(str_printf(why, sizeof(why), "KAFOPS_ZK_AUTH%s", never + strlen("--zk-auth")));
@@ -257,16 +257,14 @@ static void a_user_for_zookeeper_is_a_file_never_a_password(void **state)
 	unsetenv("KAFOPS_ZK_AUTH");
 }
 
-static void tls_to_zookeeper_names_a_tunnel(void **state)
+static void zookeeper_has_a_proxy_of_its_own(void **state)
 {
 	struct options opt;
 	struct err err;
 
-	assert_false(parse("topics --zk-tls-config-file f", &opt, &err));
-	assert_int_equal(err.code, ERR_USAGE);
-	assert_non_null(strstr(err.text, "stunnel"));
-	assert_non_null(strstr(err.text, "--zookeeper"));
-	assert_true(str_ends(err.text, "write its address after --zookeeper"));
+	assert_true(parse("topics --zookeeper zk --zk-proxy socks5://127.0.0.1:1080", &opt, &err));
+	assert_true(route_is_set(&opt.zk_route));
+	assert_false(route_is_set(&opt.route));
 }
 
 static void the_last_of_repeated_options_holds(void **state)
@@ -384,6 +382,7 @@ static void info_lists_what_the_console_and_itself_go_by(void **state)
 		"zk-allow-read-only-server=no (default)\n"
 		"zk-auth= (default)\n"
 		"zk-tls-config-file= (default)\n"
+		"zk-proxy= (default)\n"
 		"bootstrap-server= (default)\n"
 		"command-config= (default)\n"
 		"proxy= (default)\n"
@@ -498,7 +497,7 @@ UNIT_MAIN()
 {
 	static const char *const variables[] = {
 		"KAFOPS_ZOOKEEPER", "KAFOPS_ZK_SESSION_TIMEOUT", "KAFOPS_ASCII", "KAFOPS_NO_MOUSE", "KAFOPS_NO_CLIPBOARD", "KAFOPS_LOG_FILE", "NO_COLOR",
-		"KAFOPS_ZK_AUTH", "KAFOPS_BOOTSTRAP_SERVER", "KAFOPS_COMMAND_CONFIG", "KAFOPS_CLUSTER",
+		"KAFOPS_ZK_AUTH", "KAFOPS_ZK_TLS_CONFIG_FILE", "KAFOPS_ZK_PROXY", "KAFOPS_BOOTSTRAP_SERVER", "KAFOPS_COMMAND_CONFIG", "KAFOPS_CLUSTER",
 		"KAFOPS_CONFIG", "XDG_CONFIG_HOME",
 	};
 	const struct CMUnitTest tests[] = {
@@ -515,7 +514,7 @@ UNIT_MAIN()
 		cmocka_unit_test(servers_to_begin_with_have_ports),
 		cmocka_unit_test(client_settings_have_two_names),
 		cmocka_unit_test(a_user_for_zookeeper_is_a_file_never_a_password),
-		cmocka_unit_test(tls_to_zookeeper_names_a_tunnel),
+		cmocka_unit_test(zookeeper_has_a_proxy_of_its_own),
 		cmocka_unit_test(the_last_of_repeated_options_holds),
 		cmocka_unit_test(variables_are_asked_only_where_the_command_line_is_silent),
 		cmocka_unit_test(a_word_too_many_is_named),

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The steps of a connection to a broker, in their order. */
+/* The steps of a connection to a broker or to ZooKeeper, in their order. */
 #ifndef CORE_CLUSTER_TYPES_STEP_H
 #define CORE_CLUSTER_TYPES_STEP_H
 
@@ -11,7 +11,7 @@ enum link_step {
 	STEP_NAME,
 	STEP_TCP,
 	STEP_TLS,
-	STEP_KAFKA, /* the server answers as a broker */
+	STEP_KAFKA, /* the server answers as a broker, or ZooKeeper opens a session */
 	STEP_LOGIN,
 	STEP_ID, /* a mapped address leads to the broker that was meant */
 	STEP_DONE,

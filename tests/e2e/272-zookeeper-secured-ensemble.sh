@@ -1,0 +1,63 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# Kafka 3.9.1 with zookeeper.set.acl=true, on three ZooKeeper servers with mutual TLS and an
+# enforced login. $1 is digest or kerberos. NO_BROKERS=1 runs the part that needs no broker.
+
+# shellcheck source=../lib/harness.sh
+. "$(dirname "$0")/../lib/harness.sh"
+# shellcheck source=../lib/zk-secure.sh
+. "$top_srcdir/tests/lib/zk-secure.sh"
+command -v jq >/dev/null || skip_all "jq is not installed"
+
+ensemble=(--zk-ensemble 3 --zk-secure "${1:-digest}")
+has_brokers() { [ -z "${NO_BROKERS:-}" ]; }
+has_left_server() { [ "$(console_server)" != "$1" ] && screen_has -E 'live [0-9]'; }
+
+is_protected()
+{
+    sandbox zk getAcl "$1" 2>&1 | tr -d "\n'" >"$scratch/acl"
+    grep -qE 'sasl,admin[^:]*: cdrwa' "$scratch/acl" && grep -q 'world,anyone: r' "$scratch/acl"
+}
+
+is_deleted()
+{
+    isolated "$KAFOPS" topics "${secure[@]}" --from zookeeper --output tsv >"$scratch/topics" &&
+        grep -qw orders "$scratch/topics" && ! grep -qw "$1" "$scratch/topics"
+}
+
+if has_brokers; then
+    kafka_up 3.9.1 2 "${ensemble[@]}" "${long_sessions[@]}"
+    must sandbox make orders 3 2
+else
+    zk_up --kafka 3.9.1 "${ensemble[@]}"
+    must seed_without_brokers
+    must sandbox zk setAcl /admin/delete_topics auth::cdrwa,world:anyone:r
+fi
+use_secure_sandbox
+ok "only the brokers' user may write a marker" is_protected /admin/delete_topics
+
+console_start 120x30 "${secure[@]}" --operate --view topics -v
+ok 'the console lists the topics' wait_text -E 'orders +3 '
+ok '... and is live' wait_text -E 'live [0-9]'
+if has_brokers; then
+    wait_text '2/2 brokers'
+    must sandbox stop-broker 2
+    ok '... so it sees a broker stop' wait_text '1/2 brokers'
+fi
+
+lost=$(console_server)
+must sandbox kill-zk "$lost"
+ok 'after the loss of its server, it logs in to another' poll has_left_server "$lost"
+# A topic that never had a leader can only be deleted by its marker.
+must create_topic_node never 2
+ok '... and its watches fire' wait_text -E 'never +1 '
+ok 'it writes a deletion marker' write_marker never
+ok '... with the ACL of its parent' is_protected /admin/delete_topics/never
+ok 'a command passes over the lost server' is_deleted absent
+if has_brokers; then
+    must sandbox start-broker 2
+    ok 'the console sees the deletion finish' wait_text -E 'never +done'
+    ok '... and the topic is deleted' poll is_deleted never
+fi
+done_testing
