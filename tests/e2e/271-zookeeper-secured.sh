@@ -17,10 +17,7 @@ must seed_without_brokers
 must sandbox zk setAcl /brokers/topics/orders auth::cdrwa
 certs=$KAFOPS_SANDBOX_DIR/certs plain=localhost:$ZK1_PORT
 
-# The paths of this profile are relative. Options override it.
-printf '%s\n' '[profile secure]' "zookeeper = $KAFOPS_ZK_SECURE" 'zk-tls-config-file = zk-tls.properties' \
-    'zk-auth = sasl:zk.jaas' >"$KAFOPS_CLIENTS/config"
-profile=(--config "$KAFOPS_CLIENTS/config" --cluster secure)
+# Options override the profile.
 fails() { stops_at "$1" "$2" "${profile[@]}" "${@:3}"; }
 leaders() { isolated "$KAFOPS" describe --topic orders --json --from zookeeper "$@" | jq -c '[.items[].leader]'; }
 
@@ -29,6 +26,13 @@ is '... and shows each step' "$(steps_that ok)" 'name tcp tls session login'
 is 'the login of a profile reads a protected node' "$(leaders "${profile[@]}")" '[1,2,3]'
 is "... which another user can't" "$(leaders "${profile[@]}" --zk-auth "sasl:$KAFOPS_CLIENTS/zk-watcher.jaas")" '[null]'
 is 'SASL works without TLS' "$(leaders --zookeeper "$plain" --zk-auth "sasl:$jaas")" '[1,2,3]'
+
+# ---- a read that needs several sessions, with an answer that exceeds the relay's buffer ----
+seq -f "create-r	/big/brokers/topics/$(printf '%0100d' 0)-%g	"'{"version":1,"partitions":{"0":[1]}}' 3000 >"$scratch/big"
+must sandbox zk-batch "$scratch/big"
+zk_info "${profile[@]}" --zookeeper "$KAFOPS_ZK_SECURE/big"
+is 'a large tree is read whole' "$(jq '.items[] | select(.name == "partitions") | .value' "$scratch/out")" 3000
+ok '... while kafops opens a further session' grep -q 'using 2 sessions' "$scratch/info.log"
 
 # ---- a proxy: only its table leads from this port to the TLS port ----
 mkdir "$scratch/proxy"
@@ -63,7 +67,7 @@ if [ "$mechanism" = kerberos ]; then
 fi
 
 # ---- the console ----
-console_start 120x30 "${secure[@]}" --operate --view topics -v --record "$scratch/trace"
+console_start 120x30 "${profile[@]}" --operate --view topics -v --record "$scratch/trace"
 ok 'the console reads the protected node' wait_text -E 'orders +3 +3'
 must sandbox stop-zk
 wait_text STALE

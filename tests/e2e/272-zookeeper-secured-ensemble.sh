@@ -17,7 +17,9 @@ has_left_server() { [ "$(console_server)" != "$1" ] && screen_has -E 'live [0-9]
 is_protected()
 {
     sandbox zk getAcl "$1" 2>&1 | tr -d "\n'" >"$scratch/acl"
-    grep -qE 'sasl,admin[^:]*: cdrwa' "$scratch/acl" && grep -q 'world,anyone: r' "$scratch/acl"
+    grep -qE 'sasl,admin[^:]*: cdrwa' "$scratch/acl" && grep -q 'world,anyone: r' "$scratch/acl" && return
+    diag "$(cat "$scratch/acl")"
+    return 1
 }
 
 is_deleted()
@@ -27,6 +29,7 @@ is_deleted()
 }
 
 if has_brokers; then
+    # shellcheck disable=SC2154  # cluster.sh sets long_sessions
     kafka_up 3.9.1 2 "${ensemble[@]}" "${long_sessions[@]}"
     must sandbox make orders 3 2
 else
@@ -37,7 +40,7 @@ fi
 use_secure_sandbox
 ok "only the brokers' user may write a marker" is_protected /admin/delete_topics
 
-console_start 120x30 "${secure[@]}" --operate --view topics -v
+console_start 120x30 "${profile[@]}" --operate --view topics -v
 ok 'the console lists the topics' wait_text -E 'orders +3 '
 ok '... and is live' wait_text -E 'live [0-9]'
 if has_brokers; then
@@ -53,8 +56,9 @@ ok 'after the loss of its server, it logs in to another' poll has_left_server "$
 must create_topic_node never 2
 ok '... and its watches fire' wait_text -E 'never +1 '
 ok 'it writes a deletion marker' write_marker never
-ok '... with the ACL of its parent' is_protected /admin/delete_topics/never
 ok 'a command passes over the lost server' is_deleted absent
+must sandbox start-zk "$lost" # ZooKeeper's shell gives up at a dead server
+ok 'the marker has the ACL of its parent' is_protected /admin/delete_topics/never
 if has_brokers; then
     must sandbox start-broker 2
     ok 'the console sees the deletion finish' wait_text -E 'never +done'

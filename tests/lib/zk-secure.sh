@@ -3,12 +3,17 @@
 #
 # For the tests of ZooKeeper with TLS and SASL. The script sets $tls to its --zk-tls-config-file.
 
-# use_secure_sandbox: sets $tls, $jaas and the options `secure`, after `up --zk-secure`.
+# use_secure_sandbox: sets $tls, $jaas and the options `secure` and `profile`, after `up --zk-secure`.
 use_secure_sandbox()
 {
     tls=$KAFOPS_CLIENTS/zk-tls.properties jaas=$KAFOPS_CLIENTS/zk.jaas
     # shellcheck disable=SC2034
     secure=(--zookeeper "$KAFOPS_ZK_SECURE" --zk-tls-config-file "$tls" --zk-auth "sasl:$jaas")
+    # shellcheck disable=SC2034
+    profile=(--config "$KAFOPS_CLIENTS/config" --cluster secure)
+    printf '%s\n' '[profile secure]' "zookeeper = $KAFOPS_ZK_SECURE" 'zk-tls-config-file = zk-tls.properties' \
+        'zk-auth = sasl:zk.jaas' 'many-percent = 100' >"$KAFOPS_CLIENTS/config"
+    chmod 600 "$KAFOPS_CLIENTS/config"
     harness_env+=(KRB5_CONFIG="${KAFOPS_KRB5_CONFIG:-/dev/null}")
 }
 
@@ -63,7 +68,7 @@ seed_without_brokers()
 {
     {
         sed 's,^,create-r\t,' "$top_srcdir/tests/cases/fixture-a.zktree" | grep -vE '/brokers/ids/|/controller\s'
-        printf 'create-r\t%s\n' /brokers/ids /admin/delete_topics
+        printf 'create-r\t%s\n' /brokers/ids
     } | sandbox zk-batch
 }
 

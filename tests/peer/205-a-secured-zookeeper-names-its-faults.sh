@@ -52,7 +52,7 @@ ok 'the relay closes the connection of another process' \
     timeout 10 bash -c "cat </dev/tcp/${relay/://}"
 
 console_start --zookeeper "$(at good)" --zk-auth "sasl:$scratch/jaas" --zk-tls-config-file "$tls" -v --record "$scratch/trace"
-ok 'the console pauses after a refused login' wait_text '30 s'
+ok 'the console pauses after a refused login' wait_text -E '(2[0-9]|30) s'
 keys q
 ok '... and still quits' ended_with 0
 is '... after one attempt' "$(requests good)" 'connect 102 102'

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154  # the sandbox and security.sh set the variables
 # SPDX-License-Identifier: Apache-2.0
 #
 # What `sandbox up --zk-secure digest|kerberos` adds. Sourced by the sandbox.

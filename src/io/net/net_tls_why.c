@@ -169,6 +169,16 @@ bool net_tls_blame(struct net_session *ns, X509_STORE_CTX *sc)
 
 /* ---- the rest of the handshake ------------------------------------------------------- */
 
+#define EXPIRED_TEXT "the client certificate has expired (ssl.keystore.location)"
+
+/* Java's alert doesn't say so. */
+static bool has_expired_identity(const struct net_session *ns)
+{
+	const X509 *x = SSL_CTX_get0_certificate(ns->tls->ctx);
+
+	return x && X509_cmp_current_time(X509_get0_notAfter(x)) < 0;
+}
+
 /* NULL unless the alert can be about the client certificate. */
 static const char *certificate_alert_text(const struct net_session *ns, int alert)
 {
@@ -178,10 +188,12 @@ static const char *certificate_alert_text(const struct net_session *ns, int aler
 	case SSL_AD_CERTIFICATE_UNKNOWN:
 	case SSL_AD_CERTIFICATE_REQUIRED:
 	case SSL_AD_NO_CERTIFICATE:
+		if (has_expired_identity(ns))
+			return EXPIRED_TEXT;
 		return ns->tls->has_identity ? "the broker refuses the client certificate (ssl.keystore.location)" :
 					       "the broker requires a client certificate. Set ssl.keystore.location";
 	case SSL_AD_CERTIFICATE_EXPIRED:
-		return "the client certificate has expired (ssl.keystore.location)";
+		return EXPIRED_TEXT;
 	case SSL_AD_CERTIFICATE_REVOKED:
 		return "the client certificate is revoked (ssl.keystore.location)";
 	case SSL_AD_UNKNOWN_CA:
@@ -257,7 +269,9 @@ bool net_tls_explain_end(const struct net_session *ns, struct err *err)
 {
 	if (!ns->was_asked || ns->was_read)
 		return false;
-	if (ns->tls->has_identity)
+	if (has_expired_identity(ns))
+		err_because(err, ERR_REFUSED, BECAUSE_CLIENT_CERTIFICATE, EXPIRED_TEXT);
+	else if (ns->tls->has_identity)
 		err_because(err, ERR_NET, BECAUSE_CLIENT_CERTIFICATE, "the broker closed the connection after it received the client certificate. Does it trust the certificate (ssl.keystore.location)?");
 	else
 		err_because(err, ERR_NET, BECAUSE_CLIENT_CERTIFICATE, "the broker closed the connection without a client certificate. If it requires one, set ssl.keystore.location");

@@ -10,6 +10,7 @@
 #include <stdint.h>
 #include <string.h>
 #include <sys/prctl.h>
+#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -20,7 +21,7 @@
 #include "base/str.h"
 #include "io/clock.h"
 
-enum { END_WAIT_MS = 2000, END_STEP_MS = 5, CHUNK_BYTES = 1024 };
+enum { END_WAIT_MS = 2000, END_STEP_MS = 5, CHUNK_BYTES = 1024, OWN_FDS_MAX = 16384 };
 
 static atomic_int running; /* the process group of the program, if positive */
 static atomic_bool keeps_errors;
@@ -93,6 +94,18 @@ static const char **environment_new(const char *const *changes)
 	return all;
 }
 
+/* ZooKeeper's library opens its sockets without SOCK_CLOEXEC, and they carry our login. */
+static void close_network_sockets(void)
+{
+	for (int fd = STDERR_FILENO + 1; fd < OWN_FDS_MAX; fd++) {
+		int domain = AF_UNIX;
+		socklen_t size = sizeof(domain);
+
+		if (getsockopt(fd, SOL_SOCKET, SO_DOMAIN, &domain, &size) == 0 && domain != AF_UNIX)
+			close(fd);
+	}
+}
+
 /* Runs after fork. The program gets its own process group, so that its children end with it. */
 static void execute(const char *const *argv, const char *const *env, int out, int errors)
 {
@@ -102,6 +115,7 @@ static void execute(const char *const *argv, const char *const *env, int out, in
 	setpgid(0, 0);
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	(void)signal(SIGPIPE, SIG_DFL);
+	close_network_sockets();
 	sigemptyset(&none);
 	sigprocmask(SIG_SETMASK, &none, NULL);
 	if (null >= 0 && dup2(null, STDIN_FILENO) >= 0 && dup2(out, STDOUT_FILENO) >= 0 &&

@@ -28,7 +28,7 @@ struct listener {
 			  */
 };
 
-struct slot {
+struct relay_slot {
 	struct zk_link *link; /* NULL: free */
 	size_t server;
 	enum link_step reported;
@@ -44,7 +44,7 @@ struct zk_relay {
 	size_t n_listeners;
 	mono_ms next_accept;
 	bool has_warned;
-	struct slot slots[SLOTS];
+	struct relay_slot slots[SLOTS];
 	struct zk_relay_report refusal; /* of the last login */
 	dur_ms login_pause;
 	atomic_llong next_login; /* monotonic */
@@ -107,7 +107,7 @@ static bool admits(struct zk_relay *relay, int fd)
 	return true;
 }
 
-static struct slot *free_slot(struct zk_relay *relay)
+static struct relay_slot *free_slot(struct zk_relay *relay)
 {
 	for (size_t i = 0; i < SLOTS; i++)
 		if (!relay->slots[i].link)
@@ -128,7 +128,7 @@ static void pause_accepting(struct zk_relay *relay, size_t server)
 static void accept_connection(struct zk_relay *relay, size_t server)
 {
 	const struct listener *listener = &relay->listeners[server];
-	struct slot *slot = free_slot(relay);
+	struct relay_slot *slot = free_slot(relay);
 	int fd = accept4(listener->fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
 	int yes = 1;
 
@@ -139,7 +139,7 @@ static void accept_connection(struct zk_relay *relay, size_t server)
 		return;
 	}
 	setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &yes, sizeof(yes));
-	*slot = (struct slot){ .server = server };
+	*slot = (struct relay_slot){ .server = server };
 	slot->link = zk_link_new(
 		fd, &relay->opt->connect.servers[server], relay->opt->access, listener->failures);
 }
@@ -159,7 +159,7 @@ dur_ms zk_relay_login_pause(struct zk_relay *relay)
 	return dur_longer(atomic_load(&relay->next_login) - clock_mono().ms, 0);
 }
 
-static void run_slot(struct zk_relay *relay, struct slot *slot)
+static void run_slot(struct zk_relay *relay, struct relay_slot *slot)
 {
 	struct zk_relay_report report = { .server = slot->server };
 	bool is_alive = zk_link_run(slot->link, &report.err);

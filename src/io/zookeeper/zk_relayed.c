@@ -53,6 +53,7 @@ static void set_failure(struct zk *zk, const struct zk_relay_report *report)
 	zk->conn.cause = CONN_CAUSE_OTHER;
 	zk->conn.step = (uint8_t)step;
 	zk_set_server(zk, zk->tried);
+	log_put(LOG_WARN, "zk", "%s %s", zk->conn.server, zk->conn.error);
 }
 
 static void on_failure(struct zk *zk, const struct zk_relay_report *report)
@@ -63,7 +64,6 @@ static void on_failure(struct zk *zk, const struct zk_relay_report *report)
 	/* A server that is down must not hide why another has rejected the connection. */
 	if (is_rejection(report) || zk->relayed.rejections == 0)
 		set_failure(zk, report);
-	log_put(LOG_WARN, "zk", "%s %s", zk->conn.server, zk->conn.error);
 	zk->conn.tries++;
 	zk->failures++;
 	zk->refusals += is_unreachable || is_rejection(report);

@@ -16,7 +16,11 @@ static const struct term {
 	{ "TLS: TLS:", "TLS:" }, /* the step's title, and the prefix of an alert */
 	{ "--proxy", "--zk-proxy" },
 	{ "ssl.key.password", "zookeeper.ssl.keystore.password" },
-	{ "ssl.", "zookeeper.ssl." },
+	{ "ssl.keystore", "zookeeper.ssl.keystore" },
+	{ "ssl.truststore", "zookeeper.ssl.truststore" },
+	{ "ssl.cipher.suites", "zookeeper.ssl.cipher.suites" },
+	{ "ssl.enabled.protocols", "zookeeper.ssl.enabled.protocols" },
+	{ "ssl.endpoint.identification", "zookeeper.ssl.endpoint.identification" },
 	{ "sasl.jaas.config", "the JAAS file" },
 	{ "sasl.kerberos.service.name", "zookeeper.sasl.client.username in the JAAS file" },
 	{ "the client settings", "whether the port uses TLS" },

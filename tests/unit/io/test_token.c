@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -318,6 +319,19 @@ static void a_child_gets_a_changed_environment(void **state)
 	assert_string_equal(secret_reveal(&got.text), "new-b-\n");
 }
 
+static void a_child_inherits_no_network_socket(void **state)
+{
+	char path[32];
+	const char *argv[] = { "test", "!", "-S", path, NULL };
+	struct child child = { .argv = argv };
+	int fd = socket(AF_INET, SOCK_STREAM, 0);
+
+	str_printf(path, sizeof(path), "/proc/self/fd/%d", fd);
+	assert_int_equal(access(path, F_OK), 0);
+	assert_true(child_run(&child, &got.text, NULL));
+	close(fd);
+}
+
 static bool decode(int status, const char *text)
 {
 	struct secret body = { 0 };
@@ -421,6 +435,7 @@ UNIT_MAIN()
 		TEST(hidden_error_output_stays_writable_after_the_command),
 		TEST(a_background_child_may_keep_the_output_open),
 		TEST(a_child_gets_a_changed_environment),
+		TEST(a_child_inherits_no_network_socket),
 		TEST(the_end_is_exp_or_else_expires_in),
 		TEST(an_answer_may_have_a_bom_and_huge_numbers),
 		TEST(only_known_codes_of_a_server_are_shown),
