@@ -113,7 +113,7 @@ static void files_are_looked_for_beside_the_file_or_at_home(void **state)
 	assert_value("command-config = ~/c", "command-config", "/home/ops/c");
 	assert_value("zk-auth = digest:zk", "zk-auth", "digest:/etc/zk");
 	assert_value("zk-auth = digest:~/zk", "zk-auth", "digest:/home/ops/zk");
-	assert_value("zk-auth = sasl:zk", "zk-auth", "sasl:zk");
+	assert_value("zk-auth = sasl:zk", "zk-auth", "sasl:/etc/zk");
 	assert_value("log-file = log/k", "log-file", "/etc/log/k");
 }
 
