@@ -59,12 +59,33 @@ EXTRA_PROGRAMS = kafops-portable
 kafops_portable_SOURCES = src/main.c src/io/net/portable.c
 kafops_portable_LDFLAGS = $(AM_LDFLAGS) -static-libgcc -s
 kafops_portable_LDADD = libbatch.a libui.a libapp.a libview.a libio.a libwire.a libcore.a libbase.a $(PORTABLE_LIBS)
+needs_libraries = { echo 'make $@ needs static libraries. Debian: apt-get install liblz4-dev libzstd-dev zlib1g-dev' >&2; exit 1; }
 portable:
-	@$(MAKE) $(AM_MAKEFLAGS) kafops-portable$(EXEEXT) || \
-		{ echo 'make portable needs static libraries. Debian: apt-get install liblz4-dev libzstd-dev zlib1g-dev' >&2; exit 1; }
+	@$(MAKE) $(AM_MAKEFLAGS) kafops-portable$(EXEEXT) || $(needs_libraries)
 	@echo "kafops-portable is ready. It needs glibc $$(objdump -T kafops-portable$(EXEEXT) | \
 		sed -n 's/.*GLIBC_\([0-9.]*\).*/\1/p' | sort -uV | tail -n 1) or later."
 .PHONY: portable
+
+# The portable program with glibc built in, for any Linux. `make release` packs it with the installed data files.
+EXTRA_PROGRAMS += kafops-static
+kafops_static_SOURCES = $(kafops_portable_SOURCES) src/io/static.c
+kafops_static_LDFLAGS = $(kafops_portable_LDFLAGS) -static-pie -Wl,--wrap=dlopen,--wrap=__libc_dlopen_mode,-Map=kafops-static.map
+kafops_static_LDADD = $(kafops_portable_LDADD)
+release_name = $(distdir)-linux-$$(uname -m)
+CLEANFILES += kafops-static.map $(release_name).tar.gz $(release_name).tar.gz.sha256
+release:
+	@$(MAKE) $(AM_MAKEFLAGS) kafops-static$(EXEEXT) || $(needs_libraries)
+	@rm -rf $(release_name)
+	@$(MAKE) $(AM_MAKEFLAGS) install-data DESTDIR="$$(pwd)/$(release_name)" \
+		datadir=/share mandir=/share/man docdir=/share/doc/kafops >/dev/null
+	@install -D kafops-static$(EXEEXT) $(release_name)/bin/kafops
+	@$(INSTALL_DATA) $(srcdir)/README $(srcdir)/LICENSE $(release_name)/share/doc/kafops
+	@$(srcdir)/scripts/licenses kafops-static.map $(release_name)/share/doc/kafops/licenses
+	@tar --sort=name --owner=0 --group=0 --mode=go=rX --remove-files -czf $(release_name).tar.gz $(release_name)
+	@sha256sum $(release_name).tar.gz >$(release_name).tar.gz.sha256
+	@echo "Ignore the linker's warnings about shared libraries at runtime. This program loads none."
+	@echo "$(release_name).tar.gz and its checksum are ready."
+.PHONY: release
 
 # The Debian package, built from the files of the source tarball. Needs debhelper and the packages in debian/control.
 # The tests don't run again: that is what `make check` is for.

@@ -75,7 +75,7 @@ LIBS="$ZOOKEEPER_LIBS $LIBS"
 AC_CHECK_FUNCS([zookeeper_init_ssl zookeeper_init_sasl])
 LIBS=$save_LIBS
 AC_SUBST([ZOOKEEPER_LIBS])
-# For `make portable`: every library but glibc's as a static one. They refer to each other in circles.
+# For `make portable` and `make release`: every library but glibc's as a static one. They refer to each other in circles.
 AC_SUBST([PORTABLE_LIBS], ["-Wl,--start-group -l:libncursesw.a -l:libtinfo.a -l:libzookeeper_mt.a -l:librdkafka.a \
 -l:libssl.a -l:libcrypto.a -l:libsasl2.a -l:libjansson.a -l:libpcre2-8.a -l:liblz4.a -l:libzstd.a -l:libz.a -Wl,--end-group \
 -lresolv -lm -lpthread -ldl"])

@@ -136,8 +136,8 @@ library "curses only in ui/terminal/canvas.c and term*.c" \
 	'^ui\/terminal\/(canvas|term|term_keys)\.c$'
 library "librdkafka only in io/rdk" '^(librdkafka\/|rdkafka)' \
 	'^(src\/io\/rdk\/rdk[a-z0-9_]*\.c|src\/io\/rdk\/rdk_parts\.h)$'
-library "OpenSSL only in io/net_tls*, io/stores* and io/msk_sign" '^openssl\/' \
-	'^(src\/io\/net\/(net_tls|stores)[a-z0-9_]*\.c|src\/io\/net\/(net_tls|stores)_parts\.h|src\/io\/token\/msk_sign\.c)$'
+library "OpenSSL only in io/net_tls*, io/stores*, io/msk_sign and io/static" '^openssl\/' \
+	'^(src\/io\/net\/(net_tls|stores)[a-z0-9_]*\.c|src\/io\/net\/(net_tls|stores)_parts\.h|src\/io\/token\/msk_sign\.c|src\/io\/static\.c)$'
 library "Cyrus SASL only in io/sasl" '^sasl\/' '^(src|include)\/io\/net\/(sasl|portable)\.[ch]$'
 library "GSSAPI only in io/sasl_kerberos" '^(gssapi|krb5)' '^src\/io\/net\/sasl_kerberos\.c$'
 library "libcurl only in io/token/http" '^curl\/' '^src\/io\/token\/http\.c$'
@@ -145,7 +145,7 @@ library "libcurl only in io/token/http" '^curl\/' '^src\/io\/token\/http\.c$'
 # What is neither of the above must stand here: one look before it grows.
 # dlfcn.h is left out on purpose: it would call past nm. Only io/token/http has it, for libcurl.
 libc_headers='assert.h arpa/inet.h ctype.h dirent.h errno.h fcntl.h float.h getopt.h grp.h inttypes.h
-	langinfo.h limits.h locale.h malloc.h math.h netdb.h netinet/in.h netinet/tcp.h poll.h pthread.h pwd.h
+	langinfo.h limits.h locale.h malloc.h math.h netdb.h netinet/in.h netinet/tcp.h nss.h poll.h pthread.h pwd.h
 	setjmp.h signal.h stdalign.h stdarg.h stdatomic.h stdbool.h stddef.h stdint.h stdio.h stdlib.h
 	stdnoreturn.h string.h strings.h sys/eventfd.h sys/file.h sys/ioctl.h sys/mman.h sys/param.h sys/prctl.h sys/random.h
 	sys/resource.h sys/select.h sys/socket.h sys/stat.h sys/time.h sys/timerfd.h sys/types.h

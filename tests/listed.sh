@@ -12,6 +12,7 @@ unlisted()
     local file
     for file in {e2e,tui}/[0-9]*.sh ./*.sh install/*.sh bench/*-test.sh unit/*/test_*.c fuzz/fuzz_*.c; do
         [ "$file" != install/fresh.sh ] || continue # a long suite
+        [ "$file" != install/root.sh ] || continue  # a library
         file=${file#./} file=${file/fuzz_/replay_}
         grep -qE "^${file%.*}( |$)" "$scratch/listed" || echo "$file"
     done
@@ -33,7 +34,7 @@ misplaced()
     for list in src/*/local.mk ui/local.mk; do
         folder=${list%/*}
         diff <(grep -oP '^\t\K\S+' "$list") <(find "$folder" "${folder/src/include}" \
-            \( -name '*.[ch]' -o -name '*.def' \) ! -name portable.c | LC_ALL=C sort -u)
+            \( -name '*.[ch]' -o -name '*.def' \) ! -name portable.c ! -name static.c | LC_ALL=C sort -u)
     done
 )
 

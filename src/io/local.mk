@@ -15,6 +15,7 @@ libio_a_SOURCES = \
 	include/io/files/userfile.h \
 	include/io/kafka/kafka_write.h \
 	include/io/kafka/kclient.h \
+	include/io/linkage.h \
 	include/io/net/net.h \
 	include/io/net/net_tls.h \
 	include/io/net/resolve.h \
@@ -86,6 +87,7 @@ libio_a_SOURCES = \
 	src/io/kafka/sender.h \
 	src/io/kafka/steps.c \
 	src/io/kafka/steps.h \
+	src/io/linkage.c \
 	src/io/net/net.c \
 	src/io/net/net_tls.c \
 	src/io/net/net_tls_check.c \

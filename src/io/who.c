@@ -9,18 +9,25 @@
 
 #include "base/mem.h"
 #include "core/change/record.h"
+#include "io/linkage.h"
 
 enum { NAME_MAX_BYTES = 256 };
 
 static char *login_name(uid_t uid)
 {
 	char name[NAME_MAX_BYTES];
+	const char *logname = getenv("LOGNAME");
 	const struct passwd *pw;
 
 	if (getlogin_r(name, sizeof(name)) == 0 && name[0] != '\0')
 		return mem_strdup(name);
 	pw = getpwuid(uid);
-	return pw != NULL ? mem_strdup(pw->pw_name) : NULL;
+	if (pw != NULL)
+		return mem_strdup(pw->pw_name);
+	/* The static program can't query a directory such as LDAP. */
+	if (linkage_is_static() && logname != NULL && logname[0] != '\0')
+		return mem_strndup(logname, strnlen(logname, NAME_MAX_BYTES));
+	return NULL;
 }
 
 static char *host_name(void)

@@ -65,7 +65,9 @@ The words in FOLDER/state take effect with the next request:
   no-eligible       ... and no replica of them is eligible
   movable           a healthy cluster with topic ids and an empty broker 3. Configs can be changed, and
                     reassignments end at once. Set it before kafops starts
-  oauth             the brokers accept any login, and write "MECHANISM TOKEN" to FOLDER/logins
+  tls=good, tls=remote  new connections use TLS, with this certificate of certs.sh in FOLDER/certs
+  oauth             the brokers accept any login, and write "MECHANISM TOKEN" to FOLDER/logins.
+                    SCRAM works with the password "secret"
   one-login         ... with sessions of 1.5 s, and refuse a second login on a connection
   quote-login       ... and refuse a token for Amazon MSK with its decoded text
   refuse-login      ... and refuse any token, which they quote
@@ -111,9 +113,12 @@ The words in FOLDER/state take effect with the next request:
   commit-lost       ... and the answer to a commit is lost
 """
 import base64
+import hashlib
+import hmac
 import io
 import os
 import socket
+import ssl
 import struct
 import sys
 import threading
@@ -269,7 +274,22 @@ def handshake(broker, body):
     return pack("h", 0) + array([text("OAUTHBEARER"), text("AWS_MSK_IAM")])
 
 
+def scram(message):
+    """The server's next message (RFC 5802). Only the client checks a proof."""
+    if message.startswith(b"n,"):
+        first = b"r=" + message.split(b",r=")[1] + b"server,s=" + base64.b64encode(b"salt") + b",i=4096"
+        login.messages = [message.split(b",", 2)[2], first]
+        return first
+    digest = "sha" + login.mechanism[-3:]
+    key = hmac.digest(hashlib.pbkdf2_hmac(digest, b"secret", b"salt", 4096), b"Server Key", digest)
+    signed = b",".join([*login.messages, message.split(b",p=")[0]])
+    return b"v=" + base64.b64encode(hmac.digest(key, signed, digest))
+
+
 def authenticate(broker, body):
+    if login.mechanism.startswith("SCRAM"):
+        answer = scram(body.read(take(body, "i")))
+        return pack("h", 0) + text(None) + pack("i", len(answer)) + answer + pack("q", 0)
     if login.mechanism == "PLAIN":
         return pack("h", 0) + text(None) + pack("iq", 0, 0)
     fields = body.read(take(body, "i")).decode().split("auth=Bearer ")[1]
@@ -707,12 +727,22 @@ def refuse_tails(broker, body):
     return pack("i", 0) + array([own]) + text("scripted") + pack("i", 1) + array(refused)
 
 
+def with_tls(connection):
+    for name in ("good", "remote"):
+        if has(f"tls={name}"):
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+            context.load_cert_chain(f"{folder}/certs/{name}.pem", f"{folder}/certs/{name}.key")
+            return context.wrap_socket(connection, server_side=True)
+    return connection
+
+
 def serve(broker, connection):
     handlers = {18: api_versions, 3: metadata, 35: dirs, 46: reassignments, 32: configs, 55: quorum,
                 20: delete, 37: validate, 60: cluster, 64: unregister, 75: eligible,
                 43: refuse_election, 44: alter_configs, 45: reassign, 17: handshake, 36: authenticate,
                 16: list_groups, 15: members, 9: commits, 2: offsets, 8: commit, 47: remove_offsets}
     try:
+        connection = with_tls(connection)
         with connection, connection.makefile("rb") as stream:
             while True:
                 body = io.BytesIO(stream.read(take(stream, "i")))

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * What the portable program (`make portable`) has instead of system parts: no Kerberos, no plug-ins of Cyrus SASL from the
- * host, and the CA certificates wherever the host has them. Linked into that program only, before libio.a.
+ * What the programs of `make portable` and `make release` have instead of system parts: no Kerberos, no plug-ins of Cyrus
+ * SASL from the host, and the CA certificates wherever the host has them. Linked into these programs only, before libio.a.
  */
 #include <sasl/sasl.h>
 #include <stdlib.h>
 #include <unistd.h>
 
 #include "base/err.h"
+#include "io/linkage.h"
 #include "io/net/sasl_kerberos.h"
 
 /* ---- Kerberos: takes the place of io/net/sasl_kerberos.c, because Debian has no static Kerberos libraries ------------- */
@@ -15,8 +16,8 @@
 bool sasl_kerberos_take(const struct client_login *how, void **cred, struct err *err)
 {
 	*cred = NULL;
-	return err_set(err, ERR_UNSUPPORTED, "GSSAPI: the portable kafops has no Kerberos. Install the Debian package, or build kafops on "
-		       "this host");
+	return err_set(err, ERR_UNSUPPORTED, "GSSAPI: the %s kafops has no Kerberos. Install the Debian package, or build kafops on "
+		       "this host", linkage_is_static() ? "static" : "portable");
 }
 
 void sasl_kerberos_free(void **cred)
@@ -31,6 +32,8 @@ bool sasl_kerberos_fails(const struct client_login *how, const char *host, const
 
 const char *sasl_kerberos_library(void)
 {
+	if (linkage_is_static())
+		return "no Kerberos (GSSAPI) in the static program";
 	return "no Kerberos (GSSAPI) in the portable program";
 }
 
@@ -72,13 +75,15 @@ NO_CURL(curl_slist_free_all)
 
 /* ---- paths ----------------------------------------------------------------------------------- */
 
-/* OpenSSL looks for CA certificates where Debian has them. Other systems have one of these files. */
+/* OpenSSL looks for CA certificates where Debian has them. Other systems have one of these files, or only a folder. */
 static void find_certificates(void)
 {
 	static const char *const files[] = {
 		"/etc/ssl/certs/ca-certificates.crt", /* Debian, Arch */
 		"/etc/pki/tls/certs/ca-bundle.crt",   /* Red Hat */
 		"/etc/ssl/ca-bundle.pem",             /* SUSE */
+		"/etc/ssl/cert.pem",                  /* Alpine */
+		"/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem", /* Fedora */
 	};
 
 	if (getenv("SSL_CERT_FILE") || getenv("SSL_CERT_DIR") || access("/usr/lib/ssl/certs", F_OK) == 0)
@@ -88,6 +93,8 @@ static void find_certificates(void)
 			setenv("SSL_CERT_FILE", files[i], 1);
 			return;
 		}
+	if (access("/etc/ssl/certs", R_OK) == 0)
+		setenv("SSL_CERT_DIR", "/etc/ssl/certs", 1);
 }
 
 __attribute__((constructor)) static void prepare(void)

@@ -20,6 +20,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/settings/client_config.h"
+#include "io/linkage.h"
 #include "io/slurp.h"
 #include "net_tls_parts.h"
 #include "stores_parts.h"
@@ -136,6 +137,10 @@ bool store_legacy_load(struct store_legacy *lg, const struct store_how *how, str
 {
 	if (lg->ctx)
 		return true;
+	if (linkage_is_static())
+		return err_set(err, ERR_UNSUPPORTED, "%s: the store uses old ciphers, which the static kafops lacks. "
+			       "Convert the store with keytool -importkeystore of Java 17. If its key has another password, "
+			       "check ssl.key.password first", how->name);
 	lg->ctx = OSSL_LIB_CTX_new();
 	lg->own = OSSL_PROVIDER_load(lg->ctx, "legacy");
 	lg->usual = OSSL_PROVIDER_load(lg->ctx, "default");

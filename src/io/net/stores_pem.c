@@ -15,6 +15,7 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "io/linkage.h"
 
 enum { PEM_LINE = 64 };
 
@@ -180,6 +181,9 @@ static bool add_key(struct pem *pm, const struct block *bl, const struct secret 
 		return store_items_add_key(pm->it, pm->how, sk, err);
 	if (was_asked && pm->how->key_password->n == 0)
 		return err_set(err, ERR_REFUSED, "%s: the private key is encrypted. Set ssl.key.password", pm->how->name);
+	if (was_asked && linkage_is_static())
+		return err_set(err, ERR_REFUSED, "%s: can't decrypt the private key. Check ssl.key.password. If the key uses an old "
+			       "cipher, which the static kafops lacks, convert the key with openssl pkcs8 -topk8 -v2 aes256", pm->how->name);
 	if (was_asked)
 		return err_set(err, ERR_REFUSED, "%s: wrong password for the private key. Check ssl.key.password",
 			       pm->how->name);

@@ -16,6 +16,7 @@
 #include "base/str.h"
 #include "core/settings/client_config.h"
 #include "io/clock.h"
+#include "io/linkage.h"
 
 enum { PEM_FILES = 3 };
 
@@ -64,6 +65,10 @@ bool http_load(struct err *err)
 {
 	static pthread_once_t once = PTHREAD_ONCE_INIT;
 
+	if (linkage_is_static())
+		return err_set(err, ERR_UNSUPPORTED,
+			"a token server needs libcurl, which the static kafops can't load. Set "
+			"sasl.oauthbearer.token.command, or build kafops on this host");
 	pthread_once(&once, load_library);
 	return curl.is_loaded ||
 		err_set(err, ERR_UNSUPPORTED,
@@ -75,6 +80,8 @@ const char *http_library(void)
 {
 	static char text[64];
 
+	if (linkage_is_static())
+		return "no libcurl in the static program, so no OAuth tokens over HTTPS";
 	if (!http_load(NULL))
 		return "no libcurl on this host, so no OAuth tokens over HTTPS";
 	str_printf(text, sizeof(text), "libcurl %s", curl.version_info(CURLVERSION_FIRST)->version);
