@@ -5,7 +5,7 @@
  */
 #include <nss.h>
 #include <openssl/crypto.h>
-#include <stdlib.h>
+#include <stddef.h>
 
 #include "io/linkage.h"
 
@@ -41,6 +41,5 @@ __attribute__((constructor)) static void ignore_host_settings(void)
 	__nss_configure_lookup("hosts", "files dns");
 	__nss_configure_lookup("passwd", "files");
 	/* If the host's openssl.cnf names a provider that can't be loaded, TLS may not start. */
-	if (!getenv("OPENSSL_CONF"))
-		OPENSSL_init_crypto(OPENSSL_INIT_NO_LOAD_CONFIG, NULL);
+	OPENSSL_init_crypto(OPENSSL_INIT_NO_LOAD_CONFIG, NULL);
 }

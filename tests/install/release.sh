@@ -99,9 +99,8 @@ END
 printf '%s\n' 'openssl_conf = init' '[init]' 'providers = providers' '[providers]' 'legacy = active' \
     'base = active' '[active]' 'activate = 1' | put /usr/lib/ssl/openssl.cnf
 ok "a provider in the host's openssl.cnf doesn't break TLS" connects
-isolated OPENSSL_CONF=/usr/lib/ssl/openssl.cnf "${bare[@]}" /kafops topics --bootstrap-server "$server" \
-    --command-config /settings --timeout 3s >answer.log 2>&1
-ok "... and isn't loaded even if OPENSSL_CONF names that file" warns '^kafops: '
+harness_env+=(OPENSSL_CONF=/usr/lib/ssl/openssl.cnf)
+ok '... even if OPENSSL_CONF names that file' connects
 put /etc/passwd <<<"local:x:$bare_uid:$bare_uid::/:"
 must delete_topic t3
 is 'user names come from /etc/passwd, whatever nsswitch.conf says' "$(last_user)" "$bare_uid local"
