@@ -15,7 +15,7 @@ AM_PROG_AR
 AC_PROG_RANLIB
 AC_SUBST([ARFLAGS], [cr])
 PKG_PROG_PKG_CONFIG
-AS_IF([test "x$ac_prog_cc_stdc" != xc11], [AC_MSG_ERROR([a C11 compiler is needed])])
+AS_CASE([$ac_prog_cc_stdc], [no|c89|c99], [AC_MSG_ERROR([a compiler for C11 or later is needed])])
 
 AC_ARG_ENABLE([werror], [AS_HELP_STRING([--enable-werror], [treat warnings as errors])])
 AC_ARG_ENABLE([asan], [AS_HELP_STRING([--enable-asan], [address and undefined behaviour sanitizers])])
