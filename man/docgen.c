@@ -131,8 +131,18 @@ static void docgen_option(const char *id, const struct docgen_option *op)
 	}
 }
 
+static void docgen_help_in(const char *command, const char *help)
+{
+	fputs(".br\n\\fB", stdout);
+	docgen_text(command);
+	fputs("\\fR: ", stdout);
+	docgen_text(help);
+	putchar('\n');
+}
+
 static void docgen_options(void)
 {
+#define HELP_IN(command, help) docgen_help_in(command, help);
 #define GROUP(title, is_shared) docgen_heading(title);
 #define OPTION(id, name, arg, env, kind, field, commands, help) \
 	docgen_option(#id, &(struct docgen_option){ name, arg, env, commands, help });

@@ -23,15 +23,16 @@ static const struct usage_row {
 #include "batch/commands.def"
 };
 
-/* A row of options.def: a group, an option, or an alias of the option before it. */
+/* A row of options.def: a group, an option, or an ALIAS or HELP_IN of the option before it. */
 static const struct usage_option {
-	const char *group, *alias, *name, *arg, *env, *help;
+	const char *group, *alias, *name, *arg, *env, *page, *help;
 	enum option_id id;
 	bool is_shared;
 } options[] = {
 #define GROUP(title, shared) { .group = (title), .is_shared = (shared) },
 #define OPTION(i, n, a, e, kind, field, commands, h) \
 	{ .id = OPT_##i, .name = (n), .arg = (a), .env = (e), .help = (h) },
+#define HELP_IN(p, h) { .page = (p), .help = (h) },
 #define ALIAS(n, i) { .alias = (n) },
 #include "app/options.def"
 };
@@ -73,11 +74,20 @@ static void put_examples(FILE *out, size_t at)
 static void put_names(struct strbuf *text, size_t at)
 {
 	strbuf_put(text, options[at].name);
-	while (++at < OPTIONS && options[at].alias)
-		strbuf_printf(text, ", %s", options[at].alias);
+	while (++at < OPTIONS && !options[at].name)
+		if (options[at].alias)
+			strbuf_printf(text, ", %s", options[at].alias);
 }
 
-static void put_option(FILE *out, size_t at)
+static const char *help_in(const char *page, size_t at)
+{
+	for (size_t i = at + 1; i < OPTIONS && !options[i].name; i++)
+		if (str_same(options[i].page, page))
+			return options[i].help;
+	return options[at].help;
+}
+
+static void put_option(FILE *out, const char *page, size_t at)
 {
 	const struct usage_option *op = &options[at];
 	SCOPED_STRBUF(head);
@@ -88,7 +98,7 @@ static void put_option(FILE *out, size_t at)
 	if (op->env)
 		strbuf_printf(&head, "   $%s", op->env);
 	put_wrapped(out, NAME_INDENT, head.s);
-	put_wrapped(out, TEXT_INDENT, op->help);
+	put_wrapped(out, TEXT_INDENT, help_in(page, at));
 }
 
 /* The page "connect" explains the shared groups, and every other page its own options. */
@@ -106,7 +116,7 @@ static void put_groups(FILE *out, const char *page)
 			if (title)
 				fprintf(out, "\n%s\n", title);
 			title = NULL;
-			put_option(out, i);
+			put_option(out, page, i);
 		}
 	}
 }

@@ -26,6 +26,36 @@ is 'a page that --help names explains each option' \
 is 'each page has an example' "$(grep -L '^  kafops ' -- *)" ''
 is "a page has only the command's own options" "$(grep -c -e '^  --drain' -e '^  --view' reassign)" 0
 
+# explanations PAGE: prints what the page says about its options, as one line.
+explanations() { sed -n '/^Shared options/q; s/^      //p' "$1" | tr '\n' ' '; }
+
+# foreign_words PAGE: prints the other commands that the explanations name, and the options that it lacks.
+foreign_words()
+{
+    local others
+    others=$(grep -vx "$1" <<<"$commands" | paste -sd'|')
+    explanations "$1" | grep -oE "kafops ($others)\b|\. ($others)(:| and)"
+    explanations "$1" | grep -oE -- '--[a-z-]+' | grep -xF -- "$options" |
+        grep -vxFf <(grep '^  -' "$1" | grep -oE -- '--[a-z-]+')
+}
+
+# unused_helps: prints each HELP_IN that its page doesn't show.
+unused_helps()
+{
+    sed -n 's/^HELP_IN("\([^"]*\)", "\(.*\)")$/\1 \2/p' "$top_srcdir/include/app/options.def" |
+        while read -r page help; do
+            [[ $(explanations "$page") == *"$help"* ]] || echo "$page: $help"
+        done
+}
+
+is '... and explains them without other commands' \
+    "$(for page in $commands; do foreign_words "$page" | sed "s/^/$page: /"; done)" ''
+is '... in the words for this command' "$(unused_helps)" ''
+is 'only status offers the formats for monitoring' "$(grep -l nagios -- *)" status
+is 'the job Move has only commands about moves' \
+    "$(awk '/^[A-Z]/ { job = $1; $1 = ""; $0 = $0 } job == "Move" { print $1 }' overview | xargs)" \
+    'plan reassign moves elect throttles'
+
 mapfile -t examples < <(sed -sn '/^Examples/,/^$/{/^  [^#]/p}' -- * | sed -z 's/ \\\n */ /g' | sort -u)
 examples=("${examples[@]#  }")
 
