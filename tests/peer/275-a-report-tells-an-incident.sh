@@ -41,7 +41,10 @@ ok 'a broker that is fenced after its death is one failure' \
 sed -i 's/^counts.1700000070000.*/counts\t1700000070000\t0\t1\t1\t0/' "$folder/events/scripted.events"
 report --since 1700000080000 --until 1700000300000
 ok 'a later failure is not the cause of an outage' has 'What broke.* began earlier.* Broker 2 went down'
-alone configs --topic t1 --add-config min.insync.replicas=1 --operate --execute --expect-count 1 >configs.log 2>&1
+state movable configurable
+for value in 2 1; do
+    alone configs --topic t1 --add-config "min.insync.replicas=$value" --operate --execute --expect-count 1 >configs.log 2>&1
+done
 ok "a change's event has its old and new value" grep -q 'kafops-change.*min.insync.replicas (2 to 1)' <(alone events)
 
 # ---- kafops starts during the outage ----

@@ -107,6 +107,7 @@ The words in FOLDER/state take effect with the next request:
   remote-dir        each replica is also in a remote log dir
   dir-move          each replica is being copied to another log dir
   configurable      with movable, each topic has the settings of DEFAULTS, and t1 a sensitive one
+  lack-alter        ... and the brokers offer no IncrementalAlterConfigs
   invalid-TOPIC     ... and Kafka refuses each change of this topic
   alter-lost        ... and the answer to a change is lost
   alter-hangs       ... or held back
@@ -254,7 +255,7 @@ def api_versions(broker, body):
     offered = [pack("hhhb", key, 0, 10 if name == "metadata" and has("movable") else last, 0)
                for name, (key, last) in VERSIONS.items() if not has(f"lack-{name}")]
     offered += [pack("hhhb", key, 0, 1, 0) for key in (43, 45) if has("movable")]
-    offered += [pack("hhhb", 44, 0, 0, 0)] if has("movable") else []
+    offered += [pack("hhhb", 44, 0, 0, 0)] if has("movable") and not has("lack-alter") else []
     offered += [pack("hhhb", key, 0, 1, 0) for key in (17, 36) if has("oauth")]
     offered += [pack("hhhb", 1, 0, 16, 0)] if has("kafka-3.7") else []
     offered += [pack("hhhb", key, 0, last, 0) for key, last in GROUP_VERSIONS.items()

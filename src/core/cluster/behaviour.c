@@ -138,6 +138,22 @@ bool kafka_lacks_move_api(const struct cluster *cl)
 	return is_before(oldest_version(cl), KAFKA_VERSION(2, 4)) == KNOW_PRESENT;
 }
 
+bool kafka_lacks_config_api(const struct cluster *cl)
+{
+	bool is_connected = false;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct link_info *link = &cl->brokers[i]->link;
+
+		if (link->state != LINK_UP)
+			continue;
+		if (!link->lacks_config_api)
+			return false;
+		is_connected = true;
+	}
+	return is_connected;
+}
+
 enum know kafka_tool_needs_zookeeper(const struct cluster *cl)
 {
 	return is_before(oldest_version(cl), KAFKA_VERSION(2, 6));

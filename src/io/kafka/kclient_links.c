@@ -52,6 +52,16 @@ static void put_error(const struct klink *ln, struct link_info *li)
 	li->has_via = !is_wrong && (route_proxy(route) || route_find(route, ln->host, ln->port));
 }
 
+/* A Kafka-compatible service can lack any API, whichever version the others suggest. */
+static void put_missing_apis(const struct kconn *conn, struct link_info *li)
+{
+	int16_t version;
+	struct err err;
+
+	err_init(&err);
+	li->lacks_config_api = !kconn_choose(conn, WIRE_ALTER_CONFIGS, &version, &err);
+}
+
 void klink_tell(struct klink *ln)
 {
 	struct link_info li = { .state = ln->state, .tries = ln->tries, .last_answer = ln->last_answer, .latency = ln->latency };
@@ -61,6 +71,8 @@ void klink_tell(struct klink *ln)
 		li.least_version = kconn_least_version(ln->conn);
 		li.is_kraft = kconn_is_kraft(ln->conn);
 	}
+	if (ln->conn && kconn_state(ln->conn) == KCONN_READY)
+		put_missing_apis(ln->conn, &li);
 	li.is_plain = ln->kc->opt.config->protocol == CLIENT_PLAINTEXT;
 	li.step = ln->step;
 	li.map = ln->map;

@@ -6,6 +6,7 @@
 
 #include "base/map.h"
 #include "config_effects.h"
+#include "core/cluster/behaviour.h"
 #include "core/groups/readers.h"
 #include "core/needs/need.h"
 #include "core/pattern/policy.h"
@@ -178,6 +179,10 @@ static struct finding complete_item(
 	const struct reported_config *config = dt ? described_config(dt, it->setting) : NULL;
 	struct finding ob = obstacle_of_topic(cm, it, fa, cm->text);
 
+	if (!ob.kind && kafka_lacks_config_api(fa->cl))
+		ob = obstacle_new("unsupported",
+			"kafops can't change configs here, because the brokers don't support "
+			"IncrementalAlterConfigs. Apache Kafka does since 2.3.");
 	if (!ob.kind)
 		ob = refuse_unread(it, fa, cm->text);
 	if (!ob.kind)
