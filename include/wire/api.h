@@ -34,6 +34,9 @@ const struct wire_api_row *wire_api_get(enum wire_api api);
 bool wire_api_speaks(enum wire_api api, int16_t version);
 bool wire_api_is_flexible(enum wire_api api, int16_t version);
 
+/* Later versions of OffsetCommit carry no retention time, so wire_api_choose avoids them. */
+enum { WIRE_LAST_COMMIT_WITH_RETENTION = 4 };
+
 /* A range of versions that a broker offers. */
 struct wire_range {
 	int16_t key, min, max;

@@ -99,6 +99,7 @@ int64_t wire_get_tagged_i64(struct wire_reader *rd, int64_t tag);
 struct wire_writer {
 	uint8_t *data;      /* heap, the writer's */
 	size_t n, cap, max; /* bytes */
+	int16_t version;    /* of the request that was begun */
 	bool is_flexible;
 	struct err err;
 };

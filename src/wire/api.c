@@ -65,6 +65,13 @@ static bool no_common(const struct wire_api_row *row, const struct wire_range *o
 		offer->min, offer->max, ours.s);
 }
 
+static int highest_wanted(enum wire_api api, const struct wire_range *offer)
+{
+	if (api == WIRE_OFFSET_COMMIT && offer->min <= WIRE_LAST_COMMIT_WITH_RETENTION)
+		return WIRE_LAST_COMMIT_WITH_RETENTION;
+	return VERSION_MAX;
+}
+
 bool wire_api_choose(enum wire_api api, const struct wire_range *offered, size_t n, int16_t *version, struct err *err)
 {
 	const struct wire_api_row *row = wire_api_get(api);
@@ -74,7 +81,7 @@ bool wire_api_choose(enum wire_api api, const struct wire_range *offered, size_t
 		i++;
 	if (i == n)
 		return err_set(err, ERR_UNSUPPORTED, "%s: the broker doesn't support it. Apache Kafka does since %s", row->name, row->since);
-	for (int v = VERSION_MAX; v >= 0; v--) {
+	for (int v = highest_wanted(api, &offered[i]); v >= 0; v--) {
 		if (v < offered[i].min || v > offered[i].max || !has_version(row->versions, v))
 			continue;
 		*version = (int16_t)v;

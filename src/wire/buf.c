@@ -322,6 +322,7 @@ void wire_writer_clear(struct wire_writer *wr)
 	if (wr->data)
 		explicit_bzero(wr->data, wr->n);
 	wr->n = 0;
+	wr->version = 0;
 	wr->is_flexible = false;
 	err_init(&wr->err);
 }

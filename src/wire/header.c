@@ -14,6 +14,7 @@ void wire_request_begin(struct wire_writer *wr, enum wire_api api, int16_t versi
 	wire_put_i16(wr, version);
 	wire_put_i32(wr, correlation);
 	wire_put_string(wr, client_id, "client id");
+	wr->version = version;
 	wr->is_flexible = wire_api_is_flexible(api, version);
 	wire_put_tags(wr);
 }

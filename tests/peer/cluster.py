@@ -100,6 +100,7 @@ The words in FOLDER/state take effect with the next request:
   offsets-lost      ... and ListOffsets closes the connection
   commit-hangs      ... and a commit is executed, but gets no answer until the word is removed
   commit-ignored    ... and a commit is accepted, but the offset stays
+  commit-6          ... and OffsetCommit has only version 6
   no-commits        ... and no group has a commit
   future-record     ... and the record at offset 20 is dated tomorrow
   undated           ... and no record has a timestamp
@@ -258,7 +259,8 @@ def api_versions(broker, body):
     offered += [pack("hhhb", 44, 0, 0, 0)] if has("movable") and not has("lack-alter") else []
     offered += [pack("hhhb", key, 0, 1, 0) for key in (17, 36) if has("oauth")]
     offered += [pack("hhhb", 1, 0, 16, 0)] if has("kafka-3.7") else []
-    offered += [pack("hhhb", key, 0, last, 0) for key, last in GROUP_VERSIONS.items()
+    ranges = {key: (0, last) for key, last in GROUP_VERSIONS.items()} | ({8: (6, 6)} if has("commit-6") else {})
+    offered += [pack("hhhb", key, *versions, 0) for key, versions in ranges.items()
                 if has("groups") and not (key == 47 and has("lack-remove"))]
     offered += [pack("hhhb", 18, 0, 5 if has("kraft") and has("kafka-4.4") else 3, 0)]
     tags = b"\0"
@@ -693,13 +695,16 @@ def offsets(broker, body):
 
 def commit(broker, body):
     def answer(name):
-        offset, _ = take(body, "q"), take_text(body)
+        offset = take(body, "q")
+        if has("commit-6"):
+            take(body, "i")  # the leader epoch
+        take_text(body)
         if not has("member-joins") and not has("commit-ignored"):
             committed.setdefault(group, {})[name] = offset
         return pack("h", 25 * has("member-joins"))
 
     group, _, _ = take_text(body), take(body, "i"), take_text(body)
-    log(broker, "commit", "kept", take(body, "q"))
+    log(broker, "commit", "kept", -1 if has("commit-6") else take(body, "q"))
     results = for_partitions(body, answer)
     wait_while("commit-hangs")
     if has("commit-lost"):

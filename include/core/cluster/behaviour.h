@@ -67,6 +67,8 @@ bool kafka_assigns_topic_ids(const struct cluster *cl);
 bool kafka_lacks_move_api(const struct cluster *cl);
 /* No connected broker can change a single config (before 2.3, and some compatible services). */
 bool kafka_lacks_config_api(const struct cluster *cl);
+/* A broker takes no retention time with a commit (some compatible services). */
+bool kafka_lacks_fixed_expiry(const struct cluster *cl);
 /* kafka-reassign-partitions needs --zookeeper up to 2.5, and refuses it from 2.6 on. */
 enum know kafka_tool_needs_zookeeper(const struct cluster *cl);
 /* Unless all brokers are known to be safe from broker_breaks_named_dirs(). */

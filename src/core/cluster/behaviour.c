@@ -154,6 +154,14 @@ bool kafka_lacks_config_api(const struct cluster *cl)
 	return is_connected;
 }
 
+bool kafka_lacks_fixed_expiry(const struct cluster *cl)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->link.lacks_fixed_expiry)
+			return true;
+	return false;
+}
+
 enum know kafka_tool_needs_zookeeper(const struct cluster *cl)
 {
 	return is_before(oldest_version(cl), KAFKA_VERSION(2, 6));

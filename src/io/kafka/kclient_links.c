@@ -60,6 +60,8 @@ static void put_missing_apis(const struct kconn *conn, struct link_info *li)
 
 	err_init(&err);
 	li->lacks_config_api = !kconn_choose(conn, WIRE_ALTER_CONFIGS, &version, &err);
+	if (kconn_choose(conn, WIRE_OFFSET_COMMIT, &version, &err))
+		li->lacks_fixed_expiry = version > WIRE_LAST_COMMIT_WITH_RETENTION;
 }
 
 void klink_tell(struct klink *ln)

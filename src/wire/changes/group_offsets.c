@@ -10,7 +10,7 @@
 #include "wire/change.h"
 #include "wire/pass.h"
 
-enum { NO_GENERATION = -1 };
+enum { NO_GENERATION = -1, NO_LEADER_EPOCH = -1 };
 
 static void put_offset(struct wire_writer *wr, const struct command_item *it)
 {
@@ -19,6 +19,8 @@ static void put_offset(struct wire_writer *wr, const struct command_item *it)
 	if (it->metadata_after && !base64_read(&metadata, it->metadata_after))
 		strbuf_clear(&metadata);
 	wire_put_i64(wr, strtoll(it->after, NULL, 10));
+	if (wr->version >= 6)
+		wire_put_i32(wr, NO_LEADER_EPOCH);
 	wire_put_id(wr, metadata.s, "metadata");
 }
 
@@ -27,7 +29,10 @@ static void encode_commit(struct wire_writer *wr, const struct request *rq)
 	wire_put_id(wr, rq->items[0].consumer_group, "group");
 	wire_put_i32(wr, NO_GENERATION);
 	wire_put_string(wr, "", "member");
-	wire_put_i64(wr, rq->retention_ms);
+	if (wr->version >= 7)
+		wire_put_string(wr, NULL, "group instance");
+	if (wr->version <= WIRE_LAST_COMMIT_WITH_RETENTION)
+		wire_put_i64(wr, rq->retention_ms);
 	wire_put_partitions(wr, rq, put_offset);
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What a reset means for the records that the group gets. Each finding sums up its partitions. */
+#include "core/cluster/behaviour.h"
 #include "reset_parts.h"
 
 enum { NAMED_MAX = 3 };
@@ -240,7 +241,13 @@ static void say_expiry(struct check *ck, const char *group)
 {
 	dur_ms fixed = reset_fixed_retention(ck->cl, group);
 
-	if (fixed > 0)
+	if (fixed <= 0)
+		return;
+	if (kafka_lacks_fixed_expiry(ck->cl))
+		check_warn(ck, "early-expiry",
+			"The brokers take no expiry time, so the new offsets may expire as early "
+			"as the old ones. Start the group soon.");
+	else
 		check_info(ck, "fixed-expiry",
 			"A new offset expires on %s, unless the group commits on its partition "
 			"before then.",
