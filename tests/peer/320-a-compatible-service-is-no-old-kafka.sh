@@ -6,7 +6,7 @@
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 
-brokers_up orders,other
+brokers_up orders,other,third,zones
 
 state movable groups configurable lack-alter
 is 'a preview refuses a change whose API is missing' \
@@ -19,4 +19,17 @@ is 'a reset works if OffsetCommit starts at version 6' \
     "$(answer_of '.items[].action' reset-offsets --group billing --topic orders --to-offset 55 \
         --operate --execute --expect-partitions 1)" '0 "reset"'
 ok '... and warns that it can set no expiry' warns 'may expire as early'
+
+state redpanda
+console_start --bootstrap-server "$address" --operate --view topics
+wait_text orders
+ok "a Redpanda cluster's name is the start of its own id" screen_has ' 5f3a9c '
+keys D
+wait_text '2 warnings'
+answer orders
+answer redpan
+ok 'the console still takes the old name' poll has_requests delete 1
+is 'a command refuses another start of the id' "$(delete other --expect-cluster redpa | cut -c1)" 3
+is '... and takes the new name' "$(delete other --expect-cluster 5f3a9c | cut -c1)" 0
+is '... and the old name' "$(delete third --expect-cluster redpan | cut -c1)" 0
 done_testing

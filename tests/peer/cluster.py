@@ -75,6 +75,7 @@ The words in FOLDER/state take effect with the next request:
   other-cluster-2   ... only on broker 2
   2-leads-to-3      broker 3 answers new connections to the port of broker 2; also with other ids
   kafka-4.4         with kraft: ApiVersions 5 checks the broker's id
+  redpanda          the cluster id begins as in every Redpanda cluster
   odd-id            the cluster id has quotes, a bar, a backslash and a newline
   groups            each log has the offsets 10 to 100, and broker 1 coordinates two groups on the first
                     topic: billing stands at 40, and audit has a member and no lag
@@ -239,6 +240,8 @@ def take_text(body):
 def cluster_id(broker):
     if has("other-cluster") or has(f"other-cluster-{broker}"):
         return "other"
+    if has("redpanda"):
+        return "redpanda.5f3a9c1e-77"
     return 'a"b|c\\d\ne' if has("odd-id") else "scripted"
 
 

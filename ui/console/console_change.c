@@ -131,10 +131,12 @@ static void take_answer(struct console *co)
 	const struct command_words *words = &co->world.op.change->findings.words;
 	const char *name = co->asks_cluster ? "the cluster's name" : words->answer_name;
 	const char *typed = co->pr.le.text;
+	struct command_facts fa = operate_facts(&co->world.op);
+	bool is_old_name = co->asks_cluster && command_is_old_cluster_name(typed, &fa);
 
 	if (*typed == '\0')
 		return;
-	if (!is_answer(typed, co->asks_cluster ? words->cluster : words->answer)) {
+	if (!is_old_name && !is_answer(typed, co->asks_cluster ? words->cluster : words->answer)) {
 		const char *wrong =
 			arena_printf(co->ar, "%s isn't %s", console_shortened(co, typed, 12), name);
 

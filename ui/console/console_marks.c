@@ -7,6 +7,7 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/behaviour.h"
 #include "core/cluster/cluster.h"
 #include "core/model/model.h"
 #include "core/pattern/policy.h"
@@ -211,7 +212,8 @@ static void console_say_loaded(struct console *co, const struct choice_loaded *l
 
 	strbuf_printf(&sb, "%zu of %zu topic%s selected", lo->tally.marked, lo->n_names, lo->n_names == 1 ? "" : "s");
 	if (is_foreign)
-		strbuf_printf(&sb, "; SAVED ON ANOTHER CLUSTER (%.6s)", lo->cluster_id);
+		strbuf_printf(&sb, "; SAVED ON ANOTHER CLUSTER (%.*s)", CLUSTER_SHORT_ID,
+			cluster_id_distinct(lo->cluster_id));
 	if (lo->n_already > 0)
 		strbuf_printf(&sb, "; %zu already selected", lo->n_already);
 	if (lo->n_gone > 0)

@@ -6,6 +6,7 @@
 #include "app/session/session.h"
 #include "core/change/address_map.h"
 #include "base/str.h"
+#include "core/cluster/behaviour.h"
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
 #include "core/groups/groups.h"
@@ -15,7 +16,7 @@
 #include "view/overview/overview_facts.h"
 #include "view/polled/polled_text.h"
 
-enum { STATUS_ID_SHOWN = 6, STATUS_NAME_BRIEF = 10, STATUS_DIRS_OLD_MS = 60000, STATUS_RECENT_MS = 150000 };
+enum { STATUS_NAME_BRIEF = 10, STATUS_DIRS_OLD_MS = 60000, STATUS_RECENT_MS = 150000 };
 
 /* ---- line 1 ------------------------------------------------------------------ */
 
@@ -24,7 +25,7 @@ void status_name(const struct cluster *cl, const struct policy *po, char out[STA
 	if (po->profile)
 		str_printf(out, STATUS_WORD_MAX, "%s", po->profile);
 	else if (cl->cluster_id_fact.know == KNOW_PRESENT && cl->cluster_id)
-		str_printf(out, STATUS_WORD_MAX, "%.*s", STATUS_ID_SHOWN, cl->cluster_id);
+		str_printf(out, STATUS_WORD_MAX, "%.*s", CLUSTER_SHORT_ID, cluster_id_distinct(cl->cluster_id));
 	else
 		str_printf(out, STATUS_WORD_MAX, "%s", cl->cluster_id_fact.know == KNOW_ABSENT ? "-" : "?");
 	if (strlen(out) > STATUS_NAME_BRIEF)

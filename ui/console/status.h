@@ -14,7 +14,7 @@ struct session;
 
 enum { STATUS_TEXT_MAX = SESSION_TEXT_MAX, STATUS_WORD_MAX = SESSION_WORD_MAX };
 
-/* The profile, or else "9lkx3A": the first six characters of the cluster's id, "?" while unknown, "-" when there is none. And a short form of it. */
+/* The profile, or else "9lkx3A": the first six characters of cluster_id_distinct(), "?" while unknown, "-" when there is none. And a short form of it. */
 void status_name(const struct cluster *cl, const struct policy *po, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX]);
 /* "OPERATE" where the cluster may be changed: it is allowed, and the cluster has the id that the profile expects. Else "READ-ONLY". */
 bool status_operates(const struct cluster *cl, const struct policy *po);

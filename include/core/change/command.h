@@ -253,8 +253,10 @@ const char *command_size_text(struct arena *ar, const struct command_totals *sum
 
 /* "12 topics: a, b, ... and 2 more" */
 const char *command_names(struct arena *ar, const struct command *cm);
-/* The profile's name, else the first six characters of the cluster id; "" if unknown. */
+/* The profile's name, else the first six characters of cluster_id_distinct(); "" if unknown. */
 const char *command_cluster_name(struct arena *ar, const struct command_facts *fa);
+/* Earlier releases called each Redpanda cluster "redpan", and that name still confirms a change. */
+bool command_is_old_cluster_name(const char *typed, const struct command_facts *fa);
 
 /* The resets that keep readers from skipping records after a change. */
 struct reset_advice {

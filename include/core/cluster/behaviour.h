@@ -42,6 +42,10 @@ struct behaviour {
 
 const struct behaviour *behaviour_of(const struct cluster *cl);
 
+enum { CLUSTER_SHORT_ID = 6 }; /* so many characters of its id name a cluster */
+/* The id without the prefix that all Redpanda clusters share. */
+const char *cluster_id_distinct(const char *id);
+
 /* ---- by Kafka version, which a broker never reports directly ---- */
 
 /*

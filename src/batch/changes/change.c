@@ -168,11 +168,15 @@ static void advise_resets(struct batch_change *bc)
 		batch_note(bc->job, TEXT_MORE_RESETS, advice->n_omitted);
 }
 
-static bool names_cluster(const struct batch_job *job, const char *name)
+static bool names_cluster(const struct batch_change *bc)
 {
-	const char *typed = job->opt->expect_cluster;
+	const char *typed = bc->job->opt->expect_cluster;
+	struct command_facts fa = operate_facts(bc->op);
 
-	return typed && (str_same(typed, name) || str_same(typed, job->cl->cluster_id));
+	if (!typed)
+		return false;
+	return str_same(typed, command_cluster_name(bc->cm->text, &fa)) ||
+		str_same(typed, fa.cl->cluster_id) || command_is_old_cluster_name(typed, &fa);
 }
 
 static size_t count_of(const struct batch_change *bc)
@@ -220,13 +224,11 @@ static const char *why_miscounted(const struct batch_change *bc, const struct co
 static bool is_expected(struct batch_change *bc, const struct command_words *words)
 {
 	const char *why = why_miscounted(bc, words);
-	struct command_facts fa = operate_facts(bc->op);
 	bool checks_name = words->cluster || bc->job->opt->expect_cluster;
 
 	if (why) {
 		bc->unfit = count_option(bc->job->command->change);
-	} else if (checks_name &&
-		!names_cluster(bc->job, command_cluster_name(bc->cm->text, &fa))) {
+	} else if (checks_name && !names_cluster(bc)) {
 		bc->unfit = "--expect-cluster";
 		why = arena_printf(bc->cm->text,
 			"%s --expect-cluster NAME, with the name from line 1 of the console.",

@@ -8,6 +8,7 @@
 #include "base/array.h"
 #include "base/err.h"
 #include "base/str.h"
+#include "core/cluster/behaviour.h"
 #include "core/pattern/policy.h"
 
 const struct command_ops *command_ops_find(const char *name)
@@ -208,9 +209,23 @@ const char *command_names(struct arena *ar, const struct command *cm)
 	return n < cm->n_items ? arena_printf(ar, "%s and %s more", text, more) : text;
 }
 
+static bool has_profile(const struct command_facts *fa)
+{
+	return fa->po->profile != NULL && *fa->po->profile != '\0';
+}
+
 const char *command_cluster_name(struct arena *ar, const struct command_facts *fa)
 {
-	if (fa->po->profile != NULL && *fa->po->profile != '\0')
+	if (has_profile(fa))
 		return fa->po->profile;
-	return fa->cl->cluster_id != NULL ? arena_printf(ar, "%.6s", fa->cl->cluster_id) : "";
+	if (fa->cl->cluster_id == NULL)
+		return "";
+	return arena_printf(ar, "%.*s", CLUSTER_SHORT_ID, cluster_id_distinct(fa->cl->cluster_id));
+}
+
+bool command_is_old_cluster_name(const char *typed, const struct command_facts *fa)
+{
+	if (has_profile(fa) || fa->cl->cluster_id == NULL)
+		return false;
+	return strlen(typed) == CLUSTER_SHORT_ID && str_starts(fa->cl->cluster_id, typed);
 }

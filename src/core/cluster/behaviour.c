@@ -2,9 +2,12 @@
 /* Derives the behaviours from the mode, and from the Kafka versions of the brokers. */
 #include "core/cluster/behaviour.h"
 
+#include "base/str.h"
 #include "core/cluster/cluster.h"
 
 enum { REGISTRATION_WITH_FEATURES = 5 }; /* KIP-584, Kafka 2.7 */
+
+static const char redpanda_prefix[] = "redpanda.";
 
 static const struct behaviour by_mode[] = {
 	[MODE_ZOOKEEPER] = { "zookeeper", "ZooKeeper", .has_znodes = true, .knows_times = true,
@@ -21,6 +24,15 @@ static const struct behaviour by_mode[] = {
 const struct behaviour *behaviour_of(const struct cluster *cl)
 {
 	return &by_mode[cl->mode];
+}
+
+const char *cluster_id_distinct(const char *id)
+{
+	size_t length = sizeof(redpanda_prefix) - 1;
+
+	if (str_starts(id, redpanda_prefix) && id[length] != '\0')
+		return id + length;
+	return id;
 }
 
 /* ---- versions; 0 is unknown ---- */

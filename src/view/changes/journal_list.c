@@ -8,6 +8,7 @@
 
 #include "base/map.h"
 #include "base/utf8.h"
+#include "core/cluster/behaviour.h"
 #include "core/cluster/outcome.h"
 #include "journal_wording.h"
 #include "view/changes/journal_views.h"
@@ -154,8 +155,9 @@ static void set_texts(struct view *view, struct journal_row *row)
 	row->texts[TEXT_USER] = re->who.login ? arena_strdup(ar, re->who.login) : "?";
 	row->texts[TEXT_HOST] = re->who.host ? arena_strdup(ar, re->who.host) : "?";
 	row->texts[TEXT_COMMAND] = re->command ? arena_strdup(ar, re->command) : "?";
-	row->texts[TEXT_CLUSTER] =
-		re->cluster_id ? arena_strndup(ar, re->cluster_id, CLUSTER_COLUMNS - 1) : "?";
+	row->texts[TEXT_CLUSTER] = re->cluster_id
+		? arena_printf(ar, "%.*s", CLUSTER_SHORT_ID, cluster_id_distinct(re->cluster_id))
+		: "?";
 	put_outcome(&sb, view, row);
 	row->texts[TEXT_OUTCOME] = arena_strdup(ar, sb.s);
 	strbuf_clear(&sb);
