@@ -32,4 +32,14 @@ ok 'the console still takes the old name' poll has_requests delete 1
 is 'a command refuses another start of the id' "$(delete other --expect-cluster redpa | cut -c1)" 3
 is '... and takes the new name' "$(delete other --expect-cluster 5f3a9c | cut -c1)" 0
 is '... and the old name' "$(delete third --expect-cluster redpan | cut -c1)" 0
+
+keys 2
+state redpanda down-2
+is "a dead broker isn't in sync, although Redpanda says so" \
+    "$(answer_of '[.items[].isr]' describe --under-replicated-partitions | cut -c3-)" '[[1]]'
+ok '... also in an open console' wait_text -E 'zones .* under'
+state redpanda
+ok '... until the broker returns' wait_text -E 'zones .* ok'
+state down-2
+is "Kafka's own ISR stays as reported" "$(answer_of '[.items[].isr]' describe | cut -c3-)" '[[1,2]]'
 done_testing

@@ -65,6 +65,8 @@ bool kafka_marks_moves(const struct cluster *cl, const struct topic *tp);
 bool kafka_pins_min_isr(const struct cluster *cl, const struct topic *tp);
 /* A broker that missed a deletion keeps the folder as a stray (KRaft, from 3.7 on). */
 bool kafka_keeps_strays(const struct cluster *cl);
+/* Metadata lists a replica as in sync although its broker is down (Redpanda). */
+bool kafka_keeps_dead_in_isr(const struct cluster *cl);
 /* The controller gives each topic an id (protocol 2.8 and later). */
 bool kafka_assigns_topic_ids(const struct cluster *cl);
 /* A running broker is known to lack the API for reassignments (before 2.4). */

@@ -138,6 +138,11 @@ bool kafka_pins_min_isr(const struct cluster *cl, const struct topic *tp)
 	return false;
 }
 
+bool kafka_keeps_dead_in_isr(const struct cluster *cl)
+{
+	return cl->cluster_id && str_starts(cl->cluster_id, redpanda_prefix);
+}
+
 bool kafka_assigns_topic_ids(const struct cluster *cl)
 {
 	const struct broker *controller = cluster_broker_find(cl, cl->controller.broker);

@@ -10,6 +10,7 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/behaviour.h"
 #include "core/cluster/error_codes.h"
 #include "core/cluster/metadata.h"
 #include "core/settings/servers.h"
@@ -187,6 +188,20 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 	return changed || flags != pt->flags;
 }
 
+/* Leaves the brokers that the answer doesn't list out of the ISR. As in Kafka, the ISR never becomes empty. */
+static bool take_partition_without_dead(const struct telling *te, struct topic *tp, struct partition *pt, const struct md_partition *mp)
+{
+	int32_t isr[REPLICAS_MAX];
+	struct md_partition live = *mp;
+
+	live.isr = isr;
+	live.n_isr = 0;
+	for (uint32_t i = 0; i < model_bounded(mp->n_isr); i++)
+		if (is_told(te->says, mp->isr[i]))
+			isr[live.n_isr++] = mp->isr[i];
+	return take_partition(te, tp, pt, live.n_isr > 0 ? &live : mp);
+}
+
 /* ---- topics ------------------------------------------------------------------------------ */
 
 /* The node isn't known: partitions and replicas as the brokers have them. */
@@ -207,6 +222,7 @@ static bool fill_node(const struct telling *te, struct topic *tp, const struct m
 static void take_topic(const struct telling *te, struct topic *tp, const struct md_topic *mt)
 {
 	bool changed = tp->md_missing > 0;
+	bool keeps_dead = kafka_keeps_dead_in_isr(&te->md->cl);
 
 	tp->md_missing = 0;
 	tp->md_visible = true;
@@ -215,8 +231,14 @@ static void take_topic(const struct telling *te, struct topic *tp, const struct 
 	for (uint32_t i = 0; i < mt->n_partitions; i++) {
 		const struct partition *found = topic_partition_find(tp, mt->partitions[i].partition);
 
-		if (found != NULL)
-			changed |= take_partition(te, tp, &tp->parts[found - tp->parts], &mt->partitions[i]);
+		if (found == NULL)
+			continue;
+		struct partition *pt = &tp->parts[found - tp->parts];
+
+		if (keeps_dead)
+			changed |= take_partition_without_dead(te, tp, pt, &mt->partitions[i]);
+		else
+			changed |= take_partition(te, tp, pt, &mt->partitions[i]);
 	}
 	if (changed)
 		model_topic_mark(te->md, tp);
