@@ -264,6 +264,13 @@ static void add_move(struct health_causes *all, const struct move *mv)
 		cause->move = mv;
 }
 
+static void count_deletion(struct health_cause *cause, const struct deletion *dl)
+{
+	if (cause->n_deletions++ == 0)
+		cause->deletion = dl;
+}
+
+/* The first blocker always gets a cause. Further brokers that are down have one already. */
 static void add_deletion(struct health_causes *all, const struct deletion *dl)
 {
 	enum blocker_kind kind = dl->n_blockers > 0 ? dl->blockers[0].kind : BLOCKER_UNKNOWN;
@@ -278,8 +285,13 @@ static void add_deletion(struct health_causes *all, const struct deletion *dl)
 		cause = find(all, CAUSE_NO_CONTROLLER, BROKER_NONE, 0);
 	if (!cause)
 		cause = add(all, CAUSE_DELETION_WAITING, broker, kind);
-	if (cause->n_deletions++ == 0)
-		cause->deletion = dl;
+	count_deletion(cause, dl);
+	for (size_t i = 1; i < dl->n_blockers; i++) {
+		struct health_cause *other = failed_broker(all, dl->blockers[i].broker);
+
+		if (dl->blockers[i].kind == BLOCKER_BROKER_DOWN && other && other != cause)
+			count_deletion(other, dl);
+	}
 }
 
 static void add_blocked_work(
