@@ -40,8 +40,24 @@ FORCE:
 .PHONY: FORCE
 CLEANFILES = commit.h $(EXTRA_PROGRAMS) $(EXTRA_LIBRARIES)
 
+# ---- the recording of `kafops demo`, and the README's pictures of it --------
+nodist_libapp_a_SOURCES = demo_trace.c
+CLEANFILES += demo_trace.c
+demo_trace.c: src/app/demo.trace
+	@{ printf '#include "app/demo.h"\nconst char demo_trace[] =\n' && \
+		sed 's/[\\"?]/\\&/g; s/.*/"&\\n"/' $(srcdir)/src/app/demo.trace && echo ';'; } >$@.new
+	@mv $@.new $@
+# The newest Kafka with ZooKeeper also reports the size of its disks.
+update-demo:
+	$(srcdir)/scripts/demo --kafka 3.9.1 --record $(srcdir)/src/app/demo.trace
+	$(MAKE) $(AM_MAKEFLAGS) update-pictures
+update-pictures: kafops$(EXEEXT)
+	KAFOPS=$(abs_builddir)/kafops $(srcdir)/scripts/pictures $(srcdir)/pictures
+.PHONY: update-demo update-pictures
+
 # ---- packages ---------------------------------------------------------------
-EXTRA_DIST = README LICENSE include/README src/core/deletion/rules.md scripts .ci/run .clang-format .clang-tidy
+EXTRA_DIST = README README.md pictures LICENSE include/README src/app/demo.trace src/core/deletion/rules.md \
+	scripts .ci/run .clang-format .clang-tidy
 # A tarball has no git history, so the commit is in a file there.
 # The tarball also gets all of tests/, without what a build in the source folder leaves there.
 dist-hook:
@@ -79,7 +95,7 @@ release:
 	@$(MAKE) $(AM_MAKEFLAGS) install-data DESTDIR="$$(pwd)/$(release_name)" \
 		datadir=/share mandir=/share/man docdir=/share/doc/kafops >/dev/null
 	@install -D kafops-static$(EXEEXT) $(release_name)/bin/kafops
-	@$(INSTALL_DATA) $(srcdir)/README $(srcdir)/LICENSE $(release_name)/share/doc/kafops
+	@$(INSTALL_DATA) $(srcdir)/README.md $(srcdir)/LICENSE $(release_name)/share/doc/kafops
 	@$(srcdir)/scripts/licenses kafops-static.map $(release_name)/share/doc/kafops/licenses
 	@tar --sort=name --owner=0 --group=0 --mode=go=rX --remove-files -czf $(release_name).tar.gz $(release_name)
 	@sha256sum $(release_name).tar.gz >$(release_name).tar.gz.sha256

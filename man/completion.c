@@ -13,6 +13,7 @@ static const struct command {
 #define COMMAND(id, name, operand, brief, words) { name, words },
 #include "batch/commands.def"
 	{ "replay", "open a recording in the console" },
+	{ "demo", "try the console on a built-in recording" },
 };
 
 /* `arg` is NULL for a flag, `commands` for an option of all commands, as in app/options.def. */

@@ -49,7 +49,7 @@ finds_its_own_sample()
 
 files=("$@")
 if [ $# = 0 ]; then
-    mapfile -t files < <(find src include ui doc man scripts README -type f \
+    mapfile -t files < <(find src include ui doc man scripts README.md -type f \
         \( -name '*.[ch]' -o -name '*.def' -o -name '*.md' -o -path 'man/*.[0-9]' -o -path 'scripts/*' -o -name README \) ! -path include/README | sort)
 fi
 found=$(find_words "${files[@]}")

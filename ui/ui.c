@@ -270,6 +270,9 @@ int ui_run(struct session *ss, const struct options *opt)
 		return EXIT_USAGE;
 	}
 	console_init(&ui.co, ss, opt, first);
+	if (opt->is_demo && !session_replay(ss).paused)
+		console_say(&ui.co, false, "This is one minute of a real cluster. Press 2 for its topics, 4 for a blocked "
+			"deletion, 5 for a move, and . to pause.");
 	ui_loop(&ui);
 	sig = ui.loop.signal;
 	if (!sig && term_is_lost())

@@ -40,7 +40,8 @@ enum color_mode { COLOR_AUTO, COLOR_ALWAYS, COLOR_NEVER };
 
 struct options {
 	const char *command;          /* NULL: the console */
-	const char *replay_file;      /* kafops replay FILE */
+	const char *replay_file;      /* kafops replay FILE; for the demo, only a name */
+	bool is_demo;                 /* the replay of the built-in recording */
 	const char *subject, *parameter; /* of a change, as `name` and `parameter` of struct command_subject; NULL: not given */
 	bool has_zookeeper;
 	char zookeeper[1024];         /* as given */

@@ -2,6 +2,7 @@
 # One file per line, sorted.
 libapp_a_SOURCES = \
 	include/app/audit.h \
+	include/app/demo.h \
 	include/app/draftfile.h \
 	include/app/exit.h \
 	include/app/file_names.h \

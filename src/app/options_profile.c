@@ -115,7 +115,7 @@ static void decide_mode(struct options *opt, bool is_replay)
 bool options_take_profile(struct options *opt, struct err *err)
 {
 	const struct config_value *tint;
-	bool is_replay = opt->command != NULL && strcmp(opt->command, "replay") == 0;
+	bool is_replay = opt->replay_file != NULL;
 
 	if (is_replay && (opt->cluster == NULL || opt->origin[OPT_CLUSTER] != BY_OPTION))
 		return true; /* a variable is meant for what is live, and this may be of another cluster */

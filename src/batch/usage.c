@@ -58,7 +58,7 @@ static void put_wrapped(FILE *out, int indent, const char *text)
 /* Those from row `at` to the next row of another kind. */
 static void put_examples(FILE *out, size_t at)
 {
-	fputs("\nExamples\n", out);
+	fputs("Examples\n", out);
 	for (; at < ROWS && rows[at].line; at++) {
 		fprintf(out, "  # %s\n  ", rows[at].text);
 		for (const char *p = rows[at].line; *p; p++) {
@@ -153,6 +153,7 @@ static void put_page(FILE *out, size_t at)
 	put_groups(out, row->name);
 	if (!is_connect)
 		put_shared_names(out, row->name);
+	fputc('\n', out);
 	put_examples(out, at + 1);
 }
 

@@ -36,7 +36,7 @@ cd "$scratch" || exit
 ok 'the checksum fits a copy of the archive' sha256sum --check "$name.tar.gz.sha256"
 must tar -xf "$name.tar.gz"
 is 'the archive has manuals and completions' "$(lacking "$name/share" man/man1/kafops.1 man/man5/kafops-config.5 \
-    doc/kafops/{README,LICENSE,install.md} bash-completion/completions/kafops zsh/site-functions/_kafops \
+    doc/kafops/{README.md,LICENSE,install.md} bash-completion/completions/kafops zsh/site-functions/_kafops \
     fish/vendor_completions.d/kafops.fish)" ''
 is "... and the libraries' licenses" "$(lacking "$name/share/doc/kafops/licenses" common-licenses/LGPL-2.1 \
     cyrus-sasl2 glibc jansson librdkafka libzstd lz4 ncurses openssl pcre2 zlib zookeeper)" ''
@@ -48,9 +48,8 @@ static --version >answer.log
 is 'the program starts alone' "$(head -n 1 answer.log)" "$("$KAFOPS" --version | head -n 1)"
 ok '--version says that it has no Kerberos' warns 'no Kerberos .* static'
 ok '... and no libcurl' warns 'no libcurl in the static program'
-put /trace <"$top_srcdir/tests/tui/traces/steady.trace"
-terminal_run "${bare[@]}" /kafops replay /trace --speed 0
-ok 'the console shows a replay' wait_text -E 'TOPIC +PARTS'
+terminal_run "${bare[@]}" /kafops demo
+ok 'kafops demo plays' wait_text audit.archive
 keys q
 ok '... and q ends it' ended_with 0
 

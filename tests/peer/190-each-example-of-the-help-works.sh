@@ -19,7 +19,7 @@ options=$(sed -n 's/^OPTION([A-Z_]*, "\([^"]*\)".*/\1/p' "$top_srcdir/include/ap
 
 ok '--help fits in 40 lines' test "$(wc -l <overview)" -le 40
 is 'no line of any page is wider than 80 columns' "$(grep -E '^.{81}' -- *)" ''
-is '--help lists each command' "$(grep -vx replay <<<"$commands")" \
+is '--help lists each command' "$(grep -vxE 'replay|demo' <<<"$commands")" \
     "$(sed -n 's/^COMMAND([a-z_]*, "\([^"]*\)".*/\1/p' "$top_srcdir/include/batch/commands.def")"
 is 'a page that --help names explains each option' \
     "$(grep -hB1 '^      [^ ]' -- * | grep -oE '^  -[a-z-]+' | tr -d ' ' | sort -u)" "$options"
@@ -123,10 +123,10 @@ opens_console()
     prepare "${examples[$1]}" || return
     at_exit "kill $brokers"
     terminal_run "${settings[@]}" bash -c "cd $home && exec $line"
-    wait_text -E '[0-9]/3 brokers'
+    wait_text -E '[0-9]/[35] brokers'
 }
 
-is_console() { [[ ${examples[$1]} =~ ^kafops\ (-|replay) ]]; }
+is_console() { [[ ${examples[$1]} =~ ^kafops\ (-|replay|demo) ]]; }
 has_room() { [ "$(jobs -rp | wc -l)" -lt 12 ]; }
 has_succeeded() { poll test -s "$scratch/$1.status" && [ "$(<"$scratch/$1.status")" = 0 ] || ! diag <"$scratch/$1.out"; }
 

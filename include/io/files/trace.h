@@ -56,6 +56,8 @@ void trace_close(struct trace_writer **pp);
 struct trace;
 /* Checks the whole file, and keeps only an index of it in memory. A torn last line is tolerated (trace_is_torn); any other bad line is an error with its number. */
 struct trace *trace_open(const char *path, struct err *err) __attribute__((warn_unused_result));
+/* The same for whole lines in memory. `text` must outlive the trace. */
+struct trace *trace_open_text(const char *text, struct err *err) __attribute__((warn_unused_result));
 void trace_free(struct trace **pp);
 bool trace_is_torn(const struct trace *tr);
 const char *trace_zookeeper(const struct trace *tr);

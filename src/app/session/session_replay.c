@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A session that plays a trace, by the trace's clock. */
 #include "session_parts.h"
+#include "app/demo.h"
 #include "app/exit.h"
 #include "base/str.h"
 #include "io/clock.h"
@@ -10,7 +11,10 @@ bool player_open(struct session *ss, const struct options *opt, struct err *err)
 {
 	struct player *pl = &ss->play;
 
-	pl->trace = trace_open(opt->replay_file, err);
+	if (opt->is_demo)
+		pl->trace = trace_open_text(demo_trace, err);
+	else
+		pl->trace = trace_open(opt->replay_file, err);
 	if (pl->trace == NULL)
 		return false;
 	if (trace_is_torn(pl->trace))

@@ -36,6 +36,7 @@ struct trace_line {
 struct trace {
 	uint32_t magic;
 	int fd;
+	const char *text; /* instead of a file */
 	bool is_torn;
 	char *zookeeper;
 	wall_ms started_at;
@@ -379,6 +380,8 @@ static bool scan(struct trace *tr, struct trace_scan *sc, struct err *err)
 	char chunk[CHUNK_BYTES];
 	ssize_t n;
 
+	if (tr->text != NULL)
+		return scan_chunk(tr, sc, tr->text, strlen(tr->text), err);
 	while ((n = read(tr->fd, chunk, sizeof(chunk))) != 0) {
 		if (n < 0 && errno != EINTR)
 			return err_set(err, ERR_IO, "%s", strerror(errno));
@@ -389,11 +392,9 @@ static bool scan(struct trace *tr, struct trace_scan *sc, struct err *err)
 	return sc->line.len == 0 || tr->is_torn || read_line(tr, sc->at, &sc->line, err);
 }
 
-static bool read_file(struct trace *tr, const char *path, struct err *err)
+static bool open_file(struct trace *tr, const char *path, struct err *err)
 {
-	struct trace_scan sc = { .number = 1 };
 	struct stat st;
-	bool ok;
 
 	tr->fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
 	if (tr->fd < 0)
@@ -402,6 +403,14 @@ static bool read_file(struct trace *tr, const char *path, struct err *err)
 		return err_set(err, ERR_IO, "not a regular file");
 	if (st.st_size > TRACE_FILE_MAX_BYTES)
 		return err_set(err, ERR_LIMIT, "it is larger than 4 GiB, the limit for a recording");
+	return true;
+}
+
+static bool index_lines(struct trace *tr, struct err *err)
+{
+	struct trace_scan sc = { .number = 1 };
+	bool ok;
+
 	strbuf_init(&sc.line);
 	ok = scan(tr, &sc, err) || err_wrap(err, "line %zu", sc.number);
 	strbuf_fini(&sc.line);
@@ -413,10 +422,20 @@ struct trace *trace_open(const char *path, struct err *err)
 	struct trace *tr = mem_zalloc(sizeof(*tr));
 
 	tr->magic = TRACE_MAGIC;
-	if (!read_file(tr, path, err)) {
+	if (!open_file(tr, path, err) || !index_lines(tr, err)) {
 		err_wrap(err, "%s", path);
 		trace_free(&tr);
 	}
+	return tr;
+}
+
+struct trace *trace_open_text(const char *text, struct err *err)
+{
+	struct trace *tr = mem_alloc(sizeof(*tr));
+
+	*tr = (struct trace){ .magic = TRACE_MAGIC, .fd = -1, .text = text };
+	if (!index_lines(tr, err))
+		trace_free(&tr);
 	return tr;
 }
 
@@ -470,18 +489,30 @@ dur_ms trace_time(const struct trace *tr, size_t i)
 	return tr->lines[i].t;
 }
 
+/* NULL: the file has changed. */
+static json_t *read_again(const struct trace *tr, const struct trace_line *ln)
+{
+	json_t *obj = NULL;
+	char *text;
+
+	if (tr->text != NULL)
+		return json_read_object(tr->text + ln->at, ln->len, NULL);
+	text = mem_alloc(ln->len);
+	if (pread(tr->fd, text, ln->len, ln->at) == (ssize_t)ln->len)
+		obj = json_read_object(text, ln->len, NULL);
+	mem_free(&text);
+	return obj;
+}
+
 struct event *trace_event(const struct trace *tr, size_t i)
 {
 	const struct trace_line *ln;
 	struct event *ev;
 	json_t *obj;
-	char *text;
 
 	assert(i < tr->n);
 	ln = &tr->lines[i];
-	text = mem_alloc(ln->len);
-	obj = pread(tr->fd, text, ln->len, ln->at) == (ssize_t)ln->len ? json_read_object(text, ln->len, NULL) : NULL;
-	mem_free(&text);
+	obj = read_again(tr, ln);
 	ev = obj != NULL ? event_of_line(tr, obj, ln->t, NULL) : NULL;
 	json_decref(obj);
 	return ev;
