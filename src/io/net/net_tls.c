@@ -168,7 +168,12 @@ struct net_tls *net_tls_new(const struct client_tls *from, wall_ms now, struct e
 	struct net_tls *tls = mem_zalloc(sizeof(*tls));
 
 	tls->ctx = SSL_CTX_new(TLS_client_method());
-	assert(tls->ctx != NULL);
+	if (!tls->ctx) {
+		err_set(err, ERR_UNSUPPORTED, "OpenSSL can't start TLS. Check the providers in openssl.cnf, or in the file that OPENSSL_CONF names");
+		ERR_clear_error();
+		mem_free(&tls);
+		return NULL;
+	}
 	pthread_mutex_init(&tls->lock, NULL);
 	tls->socket = socket_method();
 	tls->must_verify = from->must_verify;
