@@ -80,7 +80,7 @@ bool wire_api_choose(enum wire_api api, const struct wire_range *offered, size_t
 	while (i < n && offered[i].key != row->key)
 		i++;
 	if (i == n)
-		return err_set(err, ERR_UNSUPPORTED, "%s: the broker doesn't support it. Apache Kafka does since %s", row->name, row->since);
+		return err_set(err, ERR_UNSUPPORTED, "%s: the broker doesn't support it. Apache Kafka added it in %s", row->name, row->since);
 	for (int v = highest_wanted(api, &offered[i]); v >= 0; v--) {
 		if (v < offered[i].min || v > offered[i].max || !has_version(row->versions, v))
 			continue;

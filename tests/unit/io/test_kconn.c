@@ -173,7 +173,7 @@ static void it_hears_the_versions_first_and_is_ready_then(void **state)
 	assert_true(kconn_choose(ca.kc, WIRE_DESCRIBE_LOG_DIRS, &version, &ca.err));
 	assert_int_equal(version, 1);
 	assert_false(kconn_choose(ca.kc, WIRE_LIST_REASSIGNMENTS, &version, &ca.err));
-	assert_string_equal(ca.err.text, "broker 3: ListPartitionReassignments: the broker doesn't support it. Apache Kafka does since 2.4");
+	assert_string_equal(ca.err.text, "broker 3: ListPartitionReassignments: the broker doesn't support it. Apache Kafka added it in 2.4");
 	assert_int_equal(kconn_deadline(ca.kc).ms, 0);
 	end(&ca);
 }

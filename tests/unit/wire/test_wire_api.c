@@ -113,8 +113,8 @@ static void without_a_common_version_a_sentence_says_why(void **unused)
 	assert_none(WIRE_DESCRIBE_LOG_DIRS, future, 2, "DescribeLogDirs: the broker supports versions 6 to 7, kafops supports 0 to 5");
 	assert_none(WIRE_LIST_REASSIGNMENTS, old, 2, "ListPartitionReassignments: the broker supports versions 0 to -1, kafops supports 0");
 	assert_none(WIRE_LIST_REASSIGNMENTS, kafka_1_1, COUNT(kafka_1_1),
-		    "ListPartitionReassignments: the broker doesn't support it. Apache Kafka does since 2.4");
-	assert_none(WIRE_METADATA, NULL, 0, "Metadata: the broker doesn't support it. Apache Kafka does since 0.8");
+		    "ListPartitionReassignments: the broker doesn't support it. Apache Kafka added it in 2.4");
+	assert_none(WIRE_METADATA, NULL, 0, "Metadata: the broker doesn't support it. Apache Kafka added it in 0.8");
 }
 
 static void metadata_that_could_make_a_topic_is_not_spoken(void **unused)

@@ -182,7 +182,7 @@ static struct finding complete_item(
 	if (!ob.kind && kafka_lacks_config_api(fa->cl))
 		ob = obstacle_new("unsupported",
 			"kafops can't change configs here, because the brokers don't support "
-			"IncrementalAlterConfigs. Apache Kafka does since 2.3.");
+			"IncrementalAlterConfigs. Apache Kafka added it in 2.3.");
 	if (!ob.kind)
 		ob = refuse_unread(it, fa, cm->text);
 	if (!ob.kind)
