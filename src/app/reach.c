@@ -20,6 +20,7 @@
 #include "base/str.h"
 #include "base/typed.h"
 #include "core/settings/client_config.h"
+#include "core/settings/login_expand.h"
 #include "core/settings/properties.h"
 #include "core/settings/servers.h"
 #include "io/net/net.h"
@@ -354,7 +355,8 @@ static bool take_zk_auth(struct reach *re, const struct options *opt, const stru
 	if (!opt->zk_auth_is_sasl)
 		return take_first_line(re, text, err);
 	re->zk_access.login = &re->zk_login;
-	return client_login_read_zookeeper(secret_reveal(text), &re->zk_login, err);
+	return client_login_read_zookeeper(secret_reveal(text), &re->zk_login, err) &&
+	       login_expand(&re->zk_login, getenv("HOME"), getenv("LOGNAME"), err);
 }
 
 static bool read_zk_auth(struct reach *re, const struct options *opt, struct err *err)

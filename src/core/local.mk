@@ -105,6 +105,7 @@ libcore_a_SOURCES = \
 	include/core/select/preview.h \
 	include/core/settings/client_config.h \
 	include/core/settings/config_keys.h \
+	include/core/settings/login_expand.h \
 	include/core/settings/properties.h \
 	include/core/settings/route.h \
 	include/core/settings/servers.h \
@@ -388,6 +389,7 @@ libcore_a_SOURCES = \
 	src/core/settings/config_keys.def \
 	src/core/settings/jaas.c \
 	src/core/settings/jaas.h \
+	src/core/settings/login_expand.c \
 	src/core/settings/properties.c \
 	src/core/settings/route.c \
 	src/core/settings/servers.c \

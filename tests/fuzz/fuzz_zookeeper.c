@@ -11,11 +11,12 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/settings/client_config.h"
+#include "core/settings/login_expand.h"
 #include "src/io/zookeeper/zk_frames.h"
 
 const char *const fuzz_words[] = { "Client", "{", "};", ";", "=", "\"", "\\", "//", "/*", "*/",
-	"\n", " required ", "env:X", "${a:b}", "zookeeper.ssl.", "\xe2\x80\x9c",
-	"\xff\xff\xff\xff" };
+	"\n", " required ", "env:X", "${a:b}", "${user.home}", "${/}", "zookeeper.ssl.",
+	"\xe2\x80\x9c", "\xff\xff\xff\xff" };
 const size_t fuzz_n_words = sizeof(fuzz_words) / sizeof(fuzz_words[0]);
 
 static bool read_jaas(const uint8_t *bytes, size_t n, struct err *err)
@@ -25,6 +26,7 @@ static bool read_jaas(const uint8_t *bytes, size_t n, struct err *err)
 	bool is_ok = client_login_read_zookeeper(text, &login, err);
 
 	assert(is_ok == (login.service != NULL));
+	is_ok = is_ok && login_expand(&login, "/home/ops", NULL, err);
 	if (is_ok && login.mechanism != CLIENT_GSSAPI)
 		assert(login.username && secret_is_set(&login.password));
 	client_login_fini(&login);

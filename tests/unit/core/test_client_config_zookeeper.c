@@ -10,6 +10,7 @@
 
 #include "base/err.h"
 #include "core/settings/client_config.h"
+#include "core/settings/login_expand.h"
 #include "tests/lib/unit.h"
 
 #define ENABLED "zookeeper.ssl.client.enable=true\n"
@@ -70,6 +71,32 @@ static void a_bad_jaas_file_is_explained_without_its_password(void **state)
 	}
 }
 
+static void the_users_java_properties_are_expanded(void **state)
+{
+	static const char text[] = "Client { Krb5LoginModule required principal=\"${user.name}\"\n"
+				   "keyTab=\"${user.home}${/}$a${{b}}${c\"; };";
+	struct client_login login;
+
+	assert_true(client_login_read_zookeeper(text, &login, NULL));
+	assert_true(login_expand(&login, "/home/ann", "ann", NULL));
+	assert_string_equal(login.principal, "ann");
+	assert_string_equal(login.keytab, "/home/ann/$a${{b}}${c");
+	client_login_fini(&login);
+}
+
+static void an_unknown_java_property_is_no_password(void **state)
+{
+	static const char text[] = "Client { M required username=ops password=\"${hidden}\"; };";
+	struct client_login login;
+	struct err err = { 0 };
+
+	assert_true(client_login_read_zookeeper(text, &login, NULL));
+	assert_false(login_expand(&login, "/home/ann", "ann", &err));
+	assert_non_null(strstr(err.text, "the option password"));
+	assert_null(strstr(err.text, "hidden"));
+	client_login_fini(&login);
+}
+
 static bool read_tls(const char *text, struct client_config *cc)
 {
 	struct properties pp;
@@ -124,6 +151,8 @@ UNIT_MAIN()
 		cmocka_unit_test(only_the_section_client_counts),
 		cmocka_unit_test(the_kerberos_service_is_not_that_of_the_brokers),
 		cmocka_unit_test(a_bad_jaas_file_is_explained_without_its_password),
+		cmocka_unit_test(the_users_java_properties_are_expanded),
+		cmocka_unit_test(an_unknown_java_property_is_no_password),
 		cmocka_unit_test(the_tls_settings_of_a_broker_are_skipped),
 		cmocka_unit_test(a_file_never_means_plain_text),
 		cmocka_unit_test(a_check_that_kafops_skips_is_a_warning),
