@@ -83,7 +83,7 @@ struct zk_handle {
 struct zk_relayed {
 	enum link_step step;
 	unsigned rejections;    /* failures that other settings or certificates would fix */
-	bool is_rejected;       /* by all servers, or a login was refused */
+	bool is_rejected;       /* by all reachable servers, or a login was refused */
 };
 
 struct zk {

@@ -60,6 +60,7 @@ static void on_failure(struct zk *zk, const struct zk_relay_report *report)
 {
 	bool is_unreachable = report->err.code == ERR_NET && report->step <= STEP_TCP;
 	bool is_login_refused = report->err.causes & BECAUSE_LOGIN_REFUSED;
+	bool have_all_rejected; /* except for those that are down */
 
 	/* A server that is down must not hide why another has rejected the connection. */
 	if (is_rejection(report) || zk->relayed.rejections == 0)
@@ -68,7 +69,8 @@ static void on_failure(struct zk *zk, const struct zk_relay_report *report)
 	zk->failures++;
 	zk->refusals += is_unreachable || is_rejection(report);
 	zk->relayed.rejections += is_rejection(report);
-	if (is_login_refused || zk->relayed.rejections >= zk->addrs.n) {
+	have_all_rejected = zk->relayed.rejections > 0 && zk->refusals >= zk->addrs.n;
+	if (is_login_refused || have_all_rejected) {
 		zk->relayed.is_rejected = true;
 		zk->conn.is_refused = true;
 		zk->is_lost = true;
