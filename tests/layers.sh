@@ -210,6 +210,8 @@ may_search+='|^src/core/timeline/timeline_text\.c$|^src/view/changes/journal_wor
 may_search+='|^ui/terminal/canvas\.c$|^src/view/list/table\.c$|^src/view/runs/run_ticket\.c$'
 # This finds the word that its caller wants in colour.
 may_search+='|^src/view/list/cell\.c$'
+# This puts ZooKeeper's terms into the messages of io/net, and decides nothing.
+may_search+='|^src/io/zookeeper/zk_terms\.c$'
 
 (cd "$top_srcdir" && cut -f2 "$scratch/files" | grep '\.c$' | grep -vE "$may_search" | xargs awk '
 	function is_suspect(name, haystack, needle) {
@@ -255,6 +257,12 @@ may_search+='|^src/view/list/cell\.c$'
 	{ line[FNR] = $0 }
 	END { check_file() }' /dev/null) >"$scratch/bad" 2>&1
 claim "no file searches a text that kafops wrote" "$scratch/bad"
+
+# The relay itself doubles the prefix TLS.
+sed -n '/TLS: TLS:/d; s/^\t{ "\([^"]*\)",.*/\1/p' "$top_srcdir/src/io/zookeeper/zk_terms.c" | while read -r term; do
+	grep -qF -- "$term" "$top_srcdir"/src/io/net/*.c || echo "$term"
+done >"$scratch/bad"
+claim "io/net still uses each term of ZooKeeper's glossary" "$scratch/bad"
 
 # ---- symbols -----------------------------------------------------------------
 # $scratch/symbols: object, undefined symbol.

@@ -94,7 +94,10 @@ static const char **environment_new(const char *const *changes)
 	return all;
 }
 
-/* ZooKeeper's library opens its sockets without SOCK_CLOEXEC, and they carry our login. */
+/*
+ * ZooKeeper's library opens its sockets without SOCK_CLOEXEC, and they carry our login.
+ * Other descriptors stay open, because the command may read one that the user passed to kafops.
+ */
 static void close_network_sockets(void)
 {
 	for (int fd = STDERR_FILENO + 1; fd < OWN_FDS_MAX; fd++) {

@@ -25,11 +25,9 @@ struct zk_link *zk_link_new(
 	int fd, const struct zkserver *server, const struct zk_access *access, size_t rotation);
 void zk_link_free(struct zk_link **pp);
 
-/* Fills at most ZK_LINK_FDS_MAX of `fds` and returns their number. May shorten *wait (-1: no
- * limit). */
+/* Fills up to ZK_LINK_FDS_MAX `fds`, and returns how many. May shorten *wait (-1: no limit). */
 size_t zk_link_poll(const struct zk_link *link, struct pollfd *fds, dur_ms *wait);
-/* Does what needs no waiting. False when the link has ended; `err` stays unset if the library hung
- * up. */
+/* Advances the link. False when it has ended; `err` stays unset if the library hung up. */
 bool zk_link_run(struct zk_link *link, struct err *err);
 /* The step in progress, or the one that failed. */
 enum link_step zk_link_step(const struct zk_link *link);

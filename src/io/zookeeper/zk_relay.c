@@ -24,8 +24,7 @@ enum {
 
 struct listener {
 	int fd;
-	size_t failures; /* a name may have several addresses, and each failure moves on to the next
-			  */
+	size_t failures; /* each one moves on to the name's next address */
 };
 
 struct relay_slot {
@@ -82,8 +81,7 @@ static bool is_from_this_process(int accepted)
 		bool is_other_end = get_ends(fd, &far) && is_same_address(&far.own, &near.peer) &&
 			is_same_address(&far.peer, &near.own);
 
-		/* It must still be connected: the library may have reused the port after a reset.
-		 */
+		/* Checks again, because the library may have reused the port after a reset. */
 		if (is_other_end)
 			return get_ends(accepted, &near);
 	}

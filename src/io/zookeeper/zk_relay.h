@@ -27,8 +27,7 @@ struct zk_relay_report {
 /* Thread: the relay's. A failure is reported before the library sees its connection close. */
 typedef void zk_relay_fn(void *ctx, const struct zk_relay_report *report);
 
-/* Borrows `opt` until zk_relay_stop. `addrs` gets the addresses for the library, for resolve_fini.
- */
+/* Borrows `opt` until zk_relay_stop. The caller owns `addrs`, the addresses for the library. */
 struct zk_relay *zk_relay_new(const struct zk_options *opt, zk_relay_fn *report, void *ctx,
 	struct resolve_result *addrs, struct err *err);
 /* Ends the thread and its connections. The ports stay bound, so no other process can take them. */

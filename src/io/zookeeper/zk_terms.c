@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A glossary from the terms of io/net to ZooKeeper's. It only changes words, and decides nothing.
+/*
+ * A glossary from the terms of io/net to ZooKeeper's, so that io/net needs each message only once.
+ * It only changes words, and decides nothing. tests/layers.sh checks that io/net uses each term.
  */
 #include "io/zookeeper/zk.h"
 
@@ -7,7 +9,7 @@
 
 #include "base/str.h"
 
-/* The first match counts. */
+/* Settings have their whole names, because a store may be called ssl.keystore.jks. */
 static const struct term {
 	const char *kafka, *zookeeper;
 } terms[] = {
@@ -16,8 +18,11 @@ static const struct term {
 	{ "TLS: TLS:", "TLS:" }, /* the step's title, and the prefix of an alert */
 	{ "--proxy", "--zk-proxy" },
 	{ "ssl.key.password", "zookeeper.ssl.keystore.password" },
-	{ "ssl.keystore", "zookeeper.ssl.keystore" },
-	{ "ssl.truststore", "zookeeper.ssl.truststore" },
+	{ "ssl.keystore)", "zookeeper.ssl.keystore)" },
+	{ "ssl.keystore.location", "zookeeper.ssl.keystore.location" },
+	{ "ssl.keystore.password", "zookeeper.ssl.keystore.password" },
+	{ "ssl.truststore.location", "zookeeper.ssl.truststore.location" },
+	{ "ssl.truststore.password", "zookeeper.ssl.truststore.password" },
 	{ "ssl.cipher.suites", "zookeeper.ssl.cipher.suites" },
 	{ "ssl.enabled.protocols", "zookeeper.ssl.enabled.protocols" },
 	{ "ssl.endpoint.identification", "zookeeper.ssl.endpoint.identification" },
