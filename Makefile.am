@@ -76,7 +76,8 @@ kafops_portable_SOURCES = src/main.c src/io/net/portable.c
 kafops_portable_LDFLAGS = $(AM_LDFLAGS) -static-libgcc -s
 kafops_portable_LDADD = libbatch.a libui.a libapp.a libview.a libio.a libwire.a libcore.a libbase.a $(PORTABLE_LIBS)
 needs_libraries = { echo 'make $@ needs static libraries. Debian: apt-get install liblz4-dev libzstd-dev zlib1g-dev' >&2; exit 1; }
-portable:
+# This target and release wait for kafops, so that `make -j all portable` builds no object twice at once.
+portable: kafops$(EXEEXT)
 	@$(MAKE) $(AM_MAKEFLAGS) kafops-portable$(EXEEXT) || $(needs_libraries)
 	@echo "kafops-portable is ready. It needs glibc $$(objdump -T kafops-portable$(EXEEXT) | \
 		sed -n 's/.*GLIBC_\([0-9.]*\).*/\1/p' | sort -uV | tail -n 1) or later."
@@ -89,7 +90,7 @@ kafops_static_LDFLAGS = $(kafops_portable_LDFLAGS) -static-pie -Wl,--wrap=dlopen
 kafops_static_LDADD = $(kafops_portable_LDADD)
 release_name = $(distdir)-linux-$$(uname -m)
 CLEANFILES += kafops-static.map $(release_name).tar.gz $(release_name).tar.gz.sha256
-release:
+release: kafops$(EXEEXT)
 	@$(MAKE) $(AM_MAKEFLAGS) kafops-static$(EXEEXT) || $(needs_libraries)
 	@rm -rf $(release_name)
 	@$(MAKE) $(AM_MAKEFLAGS) install-data DESTDIR="$$(pwd)/$(release_name)" \
