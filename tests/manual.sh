@@ -39,7 +39,7 @@ cited_sections() { cat doc/*.md | tr '\n' ' ' | grep -oP '("\K[^"]+(?=" in kafop
 login_of()
 {
     sed -n "/^## $1\$/,/^## /s/^    //p" doc/connecting.md >"$scratch/client.properties"
-    isolated "$KAFOPS" info --command-config "$scratch/client.properties" >"$scratch/info.log" 2>&1
+    isolated SSL_CERT_FILE="$scratch/ca.pem" "$KAFOPS" info --command-config "$scratch/client.properties" >"$scratch/info.log" 2>&1
     echo "$? $(awk '$1 == "sasl.mechanism" { print $2 }' "$scratch/info.log")"
 }
 
@@ -49,6 +49,9 @@ ok 'KEYS in kafops(1) has each key' has_each "$(plain kafops.1 '.SH KEYS' '.SH F
 ok 'kafops-journal(5) names each change' has_each "$(plain kafops-journal.5 '.B command' .TP)" < <(changes)
 ok 'install.md has each version that configure needs' has_each "$(tr -d '`' <doc/install.md)" < <(library_rows)
 ok 'kafops(1) has each section that doc/ cites' has_each "$(grep '^\.S[HS]' man/kafops.1)" < <(cited_sections)
+
+# The examples use the system's CAs, and this machine may have none.
+must openssl req -x509 -newkey ed25519 -nodes -subj /CN=ca -keyout "$scratch/ca.key" -out "$scratch/ca.pem"
 is 'kafops accepts the example for PLAIN' "$(login_of PLAIN)" '0 PLAIN'
 is '... for SCRAM' "$(login_of SCRAM)" '0 SCRAM-SHA-512'
 is '... and for Kerberos' "$(login_of Kerberos)" '0 GSSAPI'

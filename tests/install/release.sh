@@ -16,7 +16,7 @@ secured() { static "$@" --bootstrap-server "$server" --command-config /settings 
 settings() { printf '%s\n' "$@" | put /settings; }
 show_answer() { diag <"$scratch/answer.log" && false; }
 connects() { { secured topics && warns '^t0 '; } || show_answer; }
-fails_with() { { ! secured topics --timeout 3s && warns "$1"; } || show_answer; }
+fails_with() { { ! secured topics && warns "$1"; } || show_answer; }
 last_user() { static journal --json | jq -r '.items | map(select(.phase == "intent")) | last.user | "\(.uid) \(.login)"'; }
 delete_topic() { secured delete --operate --execute --expect-count 1 --topic "$1" || show_answer; }
 
@@ -135,6 +135,27 @@ state tls=good oauth groups
 server=$address
 secured peek --topic t0 --partition 0 --offset 50
 ok "librdkafka logs in too, and gets the broker's refusal to read" warns 'needs READ on the topic'
+
+# ---- ZooKeeper ----
+
+"$top_srcdir/tests/peer/zookeeper.py" certs &
+at_exit "kill $!"
+poll test -f certs/ready
+put /jaas <<<'Client { DigestLoginModule required username=ops password=secret; };'
+printf 'zookeeper.ssl.%s\n' client.enable=true truststore.location=/ca.pem | put /zk-tls
+put_hosts zk.invalid
+echo '127.0.0.2 zk.invalid' >>"$root/etc/hosts"
+put /etc/host.conf <<<'multi on'
+
+# sends_login HOST SERVER OPTION...: this server of zookeeper.py gets the login, which it refuses.
+sends_login()
+{
+    static topics --zookeeper "$1:$(cat "certs/$2.port")" --zk-auth sasl:/jaas "${@:3}" >answer.log 2>&1
+    warns 'refused the login as ops' || show_answer
+}
+
+ok 'it has TLS and DIGEST-MD5 for ZooKeeper' sends_login 127.0.0.1 good --zk-tls-config-file /zk-tls
+ok "after a failure, it tries a name's next address" sends_login zk.invalid pair
 
 # ---- what the static program lacks ----
 

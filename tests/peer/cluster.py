@@ -262,7 +262,9 @@ def api_versions(broker, body):
     offered += [pack("hhhb", 44, 0, 0, 0)] if has("movable") and not has("lack-alter") else []
     offered += [pack("hhhb", key, 0, 1, 0) for key in (17, 36) if has("oauth")]
     offered += [pack("hhhb", 1, 0, 16, 0)] if has("kafka-3.7") else []
-    ranges = {key: (0, last) for key, last in GROUP_VERSIONS.items()} | ({8: (6, 6)} if has("commit-6") else {})
+    ranges = {key: (0, last) for key, last in GROUP_VERSIONS.items()}
+    if has("commit-6"):
+        ranges[8] = (6, 6)
     offered += [pack("hhhb", key, *versions, 0) for key, versions in ranges.items()
                 if has("groups") and not (key == 47 and has("lack-remove"))]
     offered += [pack("hhhb", 18, 0, 5 if has("kraft") and has("kafka-4.4") else 3, 0)]

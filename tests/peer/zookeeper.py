@@ -7,6 +7,9 @@ usage: zookeeper.py FOLDER
 FOLDER has the certificates of certs.sh. For each server in SERVERS, it gets NAME.port, and
 NAME.requests with one line for each request: "connect", or the operation's number.
 The file `ready` comes last.
+
+Nothing listens on the port of `down`. `pair` has two addresses: 127.0.0.1 closes each connection,
+as a server without a quorum does, and 127.0.0.2 refuses the login.
 """
 
 import contextlib
@@ -18,7 +21,7 @@ import sys
 import threading
 
 CERTIFICATES = ("good", "expired", "wrong-host")
-SERVERS = (*CERTIFICATES, "refusing", "ignoring", "closing", "unproven", "silent", "http")
+SERVERS = (*CERTIFICATES, "refusing", "ignoring", "closing", "unproven", "silent", "http", "down", "pair")
 CHALLENGE = b'realm="zk-sasl-md5",nonce="abc",charset=utf-8,algorithm=md5-sess'
 AUTH_FAILED = -115
 folder = pathlib.Path(sys.argv[1])
@@ -46,6 +49,8 @@ def serve(name, connection, log):
 
     read()
     print("connect", file=log, flush=True)
+    if name == "pair" and connection.getsockname()[0] == "127.0.0.1":
+        return
     if name == "http":
         connection.sendall(b"HTTP/1.1 400 Bad Request\r\n\r\n")
         return
@@ -71,12 +76,21 @@ class Handler(socketserver.BaseRequestHandler):
             serve(name, connection, log)
 
 
-def main():
-    for name in SERVERS:
-        server = socketserver.ThreadingTCPServer(("127.0.0.1", 0), Handler)
-        server.name = name
-        (folder / f"{name}.port").write_text(str(server.server_address[1]))
+def start(name, host, port):
+    server = socketserver.ThreadingTCPServer((host, port), Handler, bind_and_activate=False)
+    server.name = name
+    server.server_bind()
+    (folder / f"{name}.port").write_text(str(server.server_address[1]))
+    (folder / f"{name}.requests").touch()
+    if name != "down":
+        server.server_activate()
         threading.Thread(target=server.serve_forever, daemon=True).start()
+    return server
+
+
+def main():
+    servers = {name: start(name, "127.0.0.1", 0) for name in SERVERS}
+    start("pair", "127.0.0.2", servers["pair"].server_address[1])
     (folder / "ready").touch()
     threading.Event().wait()
 
