@@ -3,7 +3,7 @@
 #
 # tests/install/fresh.sh ROOT: follows the README and doc/install.md on a fresh Debian, with the last commit.
 # Create ROOT with `debootstrap --variant=minbase RELEASE ROOT`; this test changes only copies.
-# Needs root and about ten minutes. Kafka's jars are copied from this machine's cache.
+# Needs root and about 25 minutes. Kafka's jars are copied from this machine's cache.
 # Writes one file in tests/results for each Debian release.
 
 if [ -f "${1:-}/etc/debian_version" ] && [ -z "${RESULT_NAME:-}" ]; then
@@ -43,10 +43,11 @@ for system in builder user; do
     cp -a "$1" "$scratch/$system"
     printf '127.0.0.1 localhost %s\n' "$(hostname)" >"$scratch/$system/etc/hosts"
 done
-mkdir -p "$tree" "$scratch/builder/root/.cache/kafops/jars" "$scratch/bare/root"
+mkdir -p "$tree" "$scratch/builder/root/.cache/kafops/jars" "$scratch"/{bare,static}/root
 git -C "$top_srcdir" archive HEAD | tar -xC "$tree"
 sandbox prepare --kafka 2.8.2
-cp -a "${KAFOPS_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/kafops}/jars/2.8.2" \
+sandbox prepare --kraft --kafka 4.4.0
+cp -a "${KAFOPS_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/kafops}/jars/"{2.8.2,4.4.0} \
     "$scratch/builder/root/.cache/kafops/jars"
 
 echo "Debian $(cat "$1/etc/debian_version"), Kafka 2.8.2"
@@ -56,9 +57,11 @@ ok 'that command works' inside builder "$(grep 'apt-get install' "$scratch/out" 
 ok 'scripts/demo --shot then prints its screens without installing more' inside builder \
     '/kafops/scripts/demo --shot >/screens 2>&1 || { cat /screens; exit 1; }
     grep "^help, 160 x 50" /screens && ! grep "installing packages" /screens'
-ok 'make deb and make portable succeed' inside builder \
+ok 'scripts/check passes' inside builder /kafops/scripts/check
+echo "scripts/check: $(tail -n 1 "$scratch/out")"
+ok 'make deb, make portable and make release succeed' inside builder \
     "$install build-essential debhelper liblz4-dev libzstd-dev zlib1g-dev
-    make -C /kafops/build/demo deb portable"
+    make -C /kafops/build/demo deb portable release"
 cp "$tree"/build/demo/deb/kafops_*.deb "$scratch/user/kafops.deb"
 ok 'the package installs on another fresh system' inside user "apt-get update; $install /kafops.deb"
 
@@ -69,4 +72,6 @@ kafka_up 2.8.2 3
 sandbox topics >/dev/null
 ok 'the installed program deletes a topic' deletes user /usr/bin/kafops audit.access
 ok 'the portable program deletes a topic with nothing but glibc' deletes bare /kafops orders.events
+tar -xf "$tree"/build/demo/kafops-*-linux-*.tar.gz -C "$scratch/static" --strip-components=1
+ok 'the static program deletes a topic without any library' deletes static /bin/kafops web.errors
 done_testing
