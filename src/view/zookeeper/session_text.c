@@ -273,6 +273,11 @@ bool zktext_check(
 		return err_set(err, ERR_TIMEOUT,
 			"%s: read only %u of %u nodes within %s. Allow more time with --timeout",
 			servers, cl->zk.load_done, cl->zk.load_total, within);
+	if (!co->error[0] && co->loss != CONN_LOSS_NONE)
+		return err_set(err, ERR_TIMEOUT,
+			"%s: can't read ZooKeeper within %s: kafops lost its session with %s. "
+			"Check the network and the server's log",
+			servers, within, co->server);
 	if (!co->error[0])
 		return err_set(err, ERR_TIMEOUT,
 			"%s: no ZooKeeper session within %s: no server answered", servers, within);

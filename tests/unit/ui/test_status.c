@@ -5,6 +5,7 @@
 #include <cmocka.h>
 #include <string.h>
 
+#include "base/err.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
 #include "core/pattern/policy.h"
@@ -180,6 +181,16 @@ static void the_connection_says_how_it_is(void **state)
 	assert_string_equal(out, "STALE 15 s");
 }
 
+static void a_server_that_dropped_the_session_has_answered(void **state)
+{
+	static struct cluster cl;
+	struct err err = { 0 };
+
+	cl.zk.conn = (struct conn_info){ .state = CONN_CONNECTING, .loss = CONN_LOSS_DROPPED, .server = "zk2" };
+	assert_false(zktext_check(&cl, "zk1,zk2", "2s", &err));
+	assert_non_null(strstr(err.text, "lost its session with zk2"));
+}
+
 static void log_dirs_show_the_age_of_the_oldest_answer_from_one_minute_on(void **state)
 {
 	struct fixture *fx = fixture_new();
@@ -215,6 +226,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_connection_says_how_it_is),
+		cmocka_unit_test(a_server_that_dropped_the_session_has_answered),
 		cmocka_unit_test(nothing_is_said_of_brokers_that_were_not_asked_or_answer),
 		cmocka_unit_test(a_broker_that_is_registered_but_unreachable_is_counted),
 		cmocka_unit_test(brokers_that_never_answered_say_why),
