@@ -6,6 +6,7 @@
 #include "client_config_parts.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "base/str.h"
 #include "base/typed.h"
@@ -29,13 +30,35 @@ static bool has_value(const struct property *pr, const char *word)
 	return pr && typed_is(secret_reveal(&pr->value), pr->value.n, word);
 }
 
+static void warn(struct client_config *cc, const struct property *pr, const char *text)
+{
+	config_note(cc, pr->key_at, "%s: %s", pr->key, text);
+	cc->notes[cc->n_notes - 1].is_warning = true;
+}
+
+/* ZooKeeper's own manual writes keyStore and trustStore. */
+static void warn_of_spelling(struct config_build *cb, const char *missing_key)
+{
+	SCOPED_STRBUF(text);
+
+	strbuf_printf(&text, "this spelling is ignored. Write %s", missing_key);
+	for (size_t i = 0; i < cb->pp->n; i++) {
+		if (strcasecmp(cb->pp->v[i].key, missing_key) == 0) {
+			warn(cb->cc, &cb->pp->v[i], text.s);
+			return;
+		}
+	}
+}
+
 static bool read_shared_keys(struct config_build *cb, struct err *err)
 {
 	for (size_t i = 0; i < sizeof(shared_keys) / sizeof(shared_keys[0]); i++) {
 		const struct property *pr = properties_find(cb->pp, shared_keys[i]);
 		const struct config_key *row = config_key_find(shared_keys[i] + strlen(PREFIX));
 
-		if (pr && pr->value.n > 0 && !config_read_as(cb, pr, row, err))
+		if (!pr)
+			warn_of_spelling(cb, shared_keys[i]);
+		else if (pr->value.n > 0 && !config_read_as(cb, pr, row, err))
 			return false;
 	}
 	return true;
@@ -49,12 +72,6 @@ static bool read_protocol(struct config_build *cb, struct err *err)
 	if (!pr || has_value(pr, "tls") || config_has(cb, SETTING_TLS_VERSIONS))
 		return true;
 	return config_read_as(cb, pr, config_key_find("ssl.enabled.protocols"), err);
-}
-
-static void warn(struct client_config *cc, const struct property *pr, const char *text)
-{
-	config_note(cc, pr->key_at, "%s: %s", pr->key, text);
-	cc->notes[cc->n_notes - 1].is_warning = true;
 }
 
 /* As in Kafka, any value but HTTPS disables the check. Only an empty value is surely meant so. */

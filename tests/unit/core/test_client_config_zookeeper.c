@@ -145,6 +145,17 @@ static void a_check_that_kafops_skips_is_a_warning(void **state)
 	client_config_fini(&cc);
 }
 
+static void zookeepers_own_spelling_is_a_warning(void **state)
+{
+	struct client_config cc;
+
+	assert_true(read_tls(ENABLED "zookeeper.ssl.trustStore.location=/zk\n", &cc));
+	assert_int_equal(cc.n_notes, 1);
+	assert_true(cc.notes[0].is_warning);
+	assert_non_null(strstr(cc.notes[0].text, "Write zookeeper.ssl.truststore.location"));
+	client_config_fini(&cc);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -156,6 +167,7 @@ UNIT_MAIN()
 		cmocka_unit_test(the_tls_settings_of_a_broker_are_skipped),
 		cmocka_unit_test(a_file_never_means_plain_text),
 		cmocka_unit_test(a_check_that_kafops_skips_is_a_warning),
+		cmocka_unit_test(zookeepers_own_spelling_is_a_warning),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
