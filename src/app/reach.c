@@ -23,6 +23,7 @@
 #include "core/settings/login_expand.h"
 #include "core/settings/properties.h"
 #include "core/settings/servers.h"
+#include "io/files/userfile.h"
 #include "io/net/net.h"
 #include "io/net/stores.h"
 #include "io/slurp.h"
@@ -338,11 +339,23 @@ static bool find_bootstrap(struct reach *re, const struct options *opt, struct e
 
 /* ---- ZooKeeper ------------------------------------------------------------------------------- */
 
+static bool is_jaas_file(const struct secret *text)
+{
+	struct client_login login;
+
+	if (!client_login_read_zookeeper(secret_reveal(text), &login, NULL))
+		return false;
+	client_login_fini(&login);
+	return true;
+}
+
 static bool take_first_line(struct reach *re, const struct secret *bytes, struct err *err)
 {
 	const char *s = secret_reveal(bytes), *end = memchr(s, '\n', bytes->n), *colon;
 	size_t n = end ? (size_t)(end - s) : bytes->n;
 
+	if (is_jaas_file(bytes))
+		return err_set(err, ERR_FORMAT, "this is a JAAS file. Write sasl: instead of digest: before its name");
 	colon = memchr(s, ':', n);
 	if (!colon || colon == s || colon == s + n - 1 || memchr(s, '\0', n) != NULL)
 		return err_set(err, ERR_FORMAT, "the first line must be user:password");
@@ -362,12 +375,15 @@ static bool take_zk_auth(struct reach *re, const struct options *opt, const stru
 static bool read_zk_auth(struct reach *re, const struct options *opt, struct err *err)
 {
 	size_t max_bytes = opt->zk_auth_is_sasl ? PROPERTIES_INPUT_MAX_BYTES : DIGEST_FILE_MAX_BYTES;
-	const char *path = opt->zk_auth;
+	char path[USERFILE_PATH_MAX];
 	struct secret bytes = { 0 }, text = { 0 };
 	bool others_may_read = false, is_ok;
 
-	if (!path)
+	if (!opt->zk_auth)
 		return true;
+	/* Shells don't expand the ~ in sasl:~/jaas.conf. */
+	if (!userfile_path(opt->zk_auth, path, err))
+		return err_wrap(err, "--zk-auth");
 	is_ok = slurp_file(path, max_bytes, &bytes, &others_may_read, err) || err_wrap(err, "--zk-auth");
 	typed_text(secret_reveal(&bytes), bytes.n, false, &text);
 	if (is_ok && !take_zk_auth(re, opt, &text, err))

@@ -62,8 +62,14 @@ ok 'a wrong password or mechanism' fails login 'the login as admin' --zk-auth "s
 if [ "$mechanism" = kerberos ]; then
     sed 's/admin@/nobody@/' "$jaas" >"$scratch/wrong"
     ok 'a principal that the keytab lacks' fails login 'principal in the JAAS file' --zk-auth "sasl:$scratch/wrong"
+    sed 's,keyTab="/,keyTab=",' "$jaas" >"$scratch/wrong"
+    ok 'a missing keytab with a relative name' fails login 'no such file' --zk-auth "sasl:$scratch/wrong"
+    sed 's,keyTab=",&file:,' "$jaas" >"$scratch/prefixed"
+    ok "a keytab's name can begin with file:" zk_info "${profile[@]}" --zk-auth "sasl:$scratch/prefixed"
+    unknown=127.0.0.1:${KAFOPS_ZK_SECURE#*:}
     ok 'a server name that the KDC lacks' fails login 'no ticket for the server as zookeeper/127.0.0.1' \
-        --zookeeper "127.0.0.1:${KAFOPS_ZK_SECURE#*:}"
+        --zookeeper "$unknown,$unknown"
+    is "... doesn't keep kafops from the next server" "$(grep -c 'zk: .*no ticket for the server' "$scratch/info.log")" 2
 fi
 
 # ---- the console ----

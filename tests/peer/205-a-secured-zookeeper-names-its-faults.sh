@@ -29,6 +29,10 @@ fails() { stops_at "$2" "$3" --zookeeper "$(at "$1")" "${login[@]}" "${@:4}"; }
 
 ok 'a JAAS file needs the section Client' stops_at '' 'other-jaas: the file has no section Client' \
     --zookeeper "$(at good)" --zk-auth "sasl:$scratch/other-jaas"
+ok "kafops expands the ~ after sasl:, because shells don't" says_once 'other-jaas: the file has no section' 1 \
+    env HOME="$scratch" "$KAFOPS" topics --zookeeper "$(at good)" --zk-auth sasl:~/other-jaas
+ok 'a JAAS file after digest: is named' stops_at '' 'jaas: this is a JAAS file. Write sasl:' \
+    --zookeeper "$(at good)" --zk-auth "digest:$scratch/jaas"
 ok 'a wrong store password is named' fails good '' 'wrong password.* zookeeper.ssl.keystore.password' \
     --zk-tls-config-file "$(tls_with keystore.password=wrong-secret)"
 ok "a store's name isn't taken for a setting" fails good '' ': ssl.keystore.jks' \
@@ -56,7 +60,9 @@ ok "a JAAS file can use Java's user.name" stops_at login 'the login as ann' \
 ok 'a server without SASL is named' fails ignoring login 'ignored the login'
 is '... and gets no read' "$(requests ignoring)" 'connect 102'
 ok 'a server must prove that it knows the password' fails unproven login "the server can't prove"
-ok 'an old server closes the connection' fails closing login 'closed the connection during the login'
+ok 'an old server closes the connection' stops_at login 'closed the connection during the login' "${login[@]}" \
+    --zookeeper "$(at closing),$(at closing),$(at closing)"
+is '... as a dying one does, so one more server is tried' "$(requests closing)" 'connect 102 connect 102'
 ok 'another service is named' fails http session 'a web server .* not ZooKeeper'
 
 # The console waits for the login, so the relay is open.

@@ -30,6 +30,8 @@ void sasl_first_end(struct sasl_first **pp);
 bool sasl_first_is_done(struct sasl_first *sf);
 /* Readable when it is done; -1 when it was from the start. */
 int sasl_first_fd(const struct sasl_first *sf);
+/* When done: it has failed before the server's name mattered, so any other server would fail too. */
+bool sasl_first_lacks_credentials(const struct sasl_first *sf);
 /* When done, once: hands over the login and the token; *is_last as *is_done of sasl_login_step. */
 bool sasl_first_take(struct sasl_first *sf, struct sasl_login **login, struct secret *token, bool *is_last, struct err *err)
 	__attribute__((warn_unused_result));

@@ -133,6 +133,11 @@ int sasl_first_fd(const struct sasl_first *sf)
 	return sf->wake;
 }
 
+bool sasl_first_lacks_credentials(const struct sasl_first *sf)
+{
+	return !sf->is_ok && !sf->login;
+}
+
 bool sasl_first_take(struct sasl_first *sf, struct sasl_login **login, struct secret *token, bool *is_last, struct err *err)
 {
 	assert(sasl_first_is_done(sf));

@@ -6,6 +6,7 @@
 #include <gssapi/gssapi_krb5.h>
 #include <krb5/krb5.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #include "base/err.h"
@@ -51,12 +52,21 @@ static bool no_ticket(const struct client_login *how, OM_uint32 minor, struct er
 	return err_set(err, ERR_REFUSED, "GSSAPI: no Kerberos ticket: %s (%s)", why, remedy(how));
 }
 
+/* Java accepts the prefix in any case, but MIT's library only in upper case. */
+static const char *without_file_prefix(const char *name)
+{
+	size_t n = strlen("FILE:");
+
+	return strncasecmp(name, "FILE:", n) == 0 ? name + n : name;
+}
+
 /* Kerberos says of a file that isn't there only that there are no credentials. */
 static bool check_file(const char *name, const char *option, struct err *err)
 {
-	const char *path = str_starts(name, "FILE:") ? name + 5 : name;
+	const char *path = without_file_prefix(name);
+	bool has_other_type = *path != '/' && strchr(path, ':') != NULL; /* such as KEYRING: */
 
-	if (*path != '/' || access(path, R_OK) == 0)
+	if (has_other_type || access(path, R_OK) == 0)
 		return true;
 	return err_set(err, ERR_REFUSED, "GSSAPI: %s: %s (%s in sasl.jaas.config)", path,
 		       errno == ENOENT ? "there is no such file" : "it can't be read", option);
@@ -91,9 +101,9 @@ static bool acquire(const struct client_login *how, gss_name_t name, void **cred
 	if (how->use_keytab)
 		elements[store.count++] = (gss_key_value_element_desc){ "ccache", cache };
 	if (how->use_keytab && how->keytab)
-		elements[store.count++] = (gss_key_value_element_desc){ "client_keytab", how->keytab };
+		elements[store.count++] = (gss_key_value_element_desc){ "client_keytab", without_file_prefix(how->keytab) };
 	if (!how->use_keytab && how->ticket_cache)
-		elements[store.count++] = (gss_key_value_element_desc){ "ccache", how->ticket_cache };
+		elements[store.count++] = (gss_key_value_element_desc){ "ccache", without_file_prefix(how->ticket_cache) };
 	major = gss_acquire_cred_from(&minor, name, GSS_C_INDEFINITE, &krb5, GSS_C_INITIATE, &store, &found, NULL, NULL);
 	*cred = found;
 	return major == GSS_S_COMPLETE || no_ticket(how, minor, err);

@@ -35,6 +35,7 @@ struct zk_link {
 	struct sasl_first *first;
 	struct sasl_login *sasl;
 	bool is_sasl_done; /* the server has proved itself, and only has to accept our last token */
+	bool was_login_cut;
 	bool may_have_more; /* TLS may hold bytes that poll(2) doesn't show */
 	struct buffer to_server, to_library, sasl_answer;
 };
@@ -232,15 +233,17 @@ static bool send_token(struct zk_link *link, const struct secret *token, struct 
 static bool begin_login(struct zk_link *link, struct err *err)
 {
 	struct secret token = { 0 };
-	bool is_ok;
+	bool is_ok, has_bad_keytab;
 
 	if (!sasl_first_is_done(link->first))
 		return true;
+	has_bad_keytab =
+		link->access->login->use_keytab && sasl_first_lacks_credentials(link->first);
 	link->phase = LOGGING_IN;
 	is_ok = sasl_first_take(link->first, &link->sasl, &token, &link->is_sasl_done, err) &&
 		send_token(link, &token, err);
 	/* A KDC counts wrong keys, too. */
-	if (link->access->login->use_keytab && err->code == ERR_REFUSED)
+	if (has_bad_keytab && err->code == ERR_REFUSED)
 		err->causes |= BECAUSE_LOGIN_REFUSED;
 	secret_fini(&token);
 	sasl_first_end(&link->first);
@@ -287,8 +290,8 @@ static bool log_in(struct zk_link *link, struct err *err)
 	bool is_whole;
 
 	if (!exchange(link, frame, &is_whole, &why)) {
-		/* That is how older servers refuse a login. */
-		if (net_is_closed(link->net))
+		link->was_login_cut = net_is_closed(link->net);
+		if (link->was_login_cut)
 			return fail_login(link, "closed the connection during", err);
 		return err_copy(err, &why);
 	}
@@ -421,6 +424,11 @@ bool zk_link_run(struct zk_link *link, struct err *err)
 			return false;
 	} while (link->phase != before);
 	return true;
+}
+
+bool zk_link_was_login_cut(const struct zk_link *link)
+{
+	return link->was_login_cut;
 }
 
 enum link_step zk_link_step(const struct zk_link *link)

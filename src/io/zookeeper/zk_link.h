@@ -29,6 +29,8 @@ void zk_link_free(struct zk_link **pp);
 size_t zk_link_poll(const struct zk_link *link, struct pollfd *fds, dur_ms *wait);
 /* Advances the link. False when it has ended; `err` stays unset if the library hung up. */
 bool zk_link_run(struct zk_link *link, struct err *err);
+/* The server has closed the connection during the login. zk_link_run reports that as a refusal. */
+bool zk_link_was_login_cut(const struct zk_link *link);
 /* The step in progress, or the one that failed. */
 enum link_step zk_link_step(const struct zk_link *link);
 

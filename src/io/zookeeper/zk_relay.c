@@ -31,6 +31,7 @@ struct relay_slot {
 	struct zk_link *link; /* NULL: free */
 	size_t server;
 	enum link_step reported;
+	bool follows_cut_login;
 };
 
 struct zk_relay {
@@ -45,6 +46,7 @@ struct zk_relay {
 	bool has_warned;
 	struct relay_slot slots[SLOTS];
 	struct zk_relay_report refusal; /* of the last login */
+	bool was_login_cut;             /* and none has succeeded since */
 	dur_ms login_pause;
 	atomic_llong next_login; /* monotonic */
 };
@@ -137,7 +139,7 @@ static void accept_connection(struct zk_relay *relay, size_t server)
 		return;
 	}
 	setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &yes, sizeof(yes));
-	*slot = (struct relay_slot){ .server = server };
+	*slot = (struct relay_slot){ .server = server, .follows_cut_login = relay->was_login_cut };
 	slot->link = zk_link_new(
 		fd, &relay->opt->connect.servers[server], relay->opt->access, listener->failures);
 }
@@ -157,20 +159,32 @@ dur_ms zk_relay_login_pause(struct zk_relay *relay)
 	return dur_longer(atomic_load(&relay->next_login) - clock_mono().ms, 0);
 }
 
+/* Old servers refuse a login by closing the connection. A server that stops does that only once. */
+static void excuse_cut_login(struct zk_relay *relay, struct err *err)
+{
+	relay->was_login_cut = true;
+	*err = (struct err){ .code = ERR_NONE };
+	err_set(err, ERR_NET, "the server closed the connection");
+}
+
 static void run_slot(struct zk_relay *relay, struct relay_slot *slot)
 {
 	struct zk_relay_report report = { .server = slot->server };
 	bool is_alive = zk_link_run(slot->link, &report.err);
 	bool has_failed, has_advanced;
 
+	if (zk_link_was_login_cut(slot->link) && !slot->follows_cut_login)
+		excuse_cut_login(relay, &report.err);
 	report.step = zk_link_step(slot->link);
 	has_failed = report.err.code != ERR_NONE && slot->reported != STEP_DONE;
 	has_advanced = is_alive && report.step != slot->reported;
 	slot->reported = report.step;
 	if (report.err.causes & BECAUSE_LOGIN_REFUSED)
 		pause_logins(relay, &report);
-	if (has_advanced && report.step == STEP_DONE)
+	if (has_advanced && report.step == STEP_DONE) {
 		relay->login_pause = 0;
+		relay->was_login_cut = false;
+	}
 	if (has_failed || has_advanced)
 		relay->report(relay->ctx, &report);
 	if (is_alive)
