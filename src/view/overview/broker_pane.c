@@ -250,6 +250,16 @@ static struct value order(const struct item *it)
 	return value_of(VALUE_NUMBER, rank);
 }
 
+/* The row is the last that fits, and its sentence continues below. */
+static bool is_cut_off(const struct item *it)
+{
+	const struct broker_state *pane = it->view->state;
+	size_t next = it->at + 1 - pane->n_brokers;
+	bool is_last = (int)it->at + 1 == it->view->height;
+
+	return is_last && next < pane->rows.n && pane->rows.v[next].continues;
+}
+
 static void style(const struct item *it, struct row *row)
 {
 	const struct overview_line *line = it->of;
@@ -260,8 +270,8 @@ static void style(const struct item *it, struct row *row)
 		cell_printf(
 			row->cells, it->ar, line->count_style, " %*s", COUNT_COLUMNS, line->count);
 		cell_printf(row->cells, it->ar,
-			line->text_style == CELL_WRONG ? CELL_NORMAL : CELL_DIM, "  %s",
-			line->text);
+			line->text_style == CELL_WRONG ? CELL_NORMAL : CELL_DIM, "  %s%s",
+			line->text, is_cut_off(it) ? " …" : "");
 	} else if (it->br->under_followers > 0) {
 		row->cells[UNDER].style = CELL_DEGRADED;
 	}

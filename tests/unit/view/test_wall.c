@@ -257,6 +257,19 @@ static void a_broker_that_flaps_is_counted(void **state)
 	assert_shows(sc, "broker 7 was down 3 times until ");
 }
 
+static void a_sentence_that_the_pane_cuts_off_is_marked(void **state)
+{
+	struct screen *sc = *state;
+
+	add_event(sc, 0, TIMELINE_BROKER_DOWN, 7);
+	add_event(sc, 1, TIMELINE_BROKER_UP, 7);
+	open_pane(sc, &broker_pane);
+	show(sc, 55, BROKERS + 2, 10);
+	assert_shows(sc, "…\n");
+	show(sc, 55, BROKERS + 3, 10);
+	assert_null(strstr(sc->text.s, "…"));
+}
+
 static void an_earlier_start_does_not_hide_that_a_broker_was_down(void **state)
 {
 	struct screen *sc = *state;
@@ -320,6 +333,8 @@ UNIT_MAIN()
 		cmocka_unit_test_setup_teardown(
 			a_past_outage_leads_to_its_event_also_if_reconstructed, begin, end),
 		cmocka_unit_test_setup_teardown(a_broker_that_flaps_is_counted, begin, end),
+		cmocka_unit_test_setup_teardown(
+			a_sentence_that_the_pane_cuts_off_is_marked, begin, end),
 		cmocka_unit_test_setup_teardown(
 			an_earlier_start_does_not_hide_that_a_broker_was_down, begin, end),
 		cmocka_unit_test_setup_teardown(
