@@ -83,8 +83,9 @@ static struct value get_in_phase(const struct item *it)
 static struct value get_bar(const struct item *it)
 {
 	const struct deletion *dl = it->of;
+	bool is_deleted = dl->state == DELETION_DONE || dl->state == DELETION_RECREATED;
 
-	if (dl->n_replicas == 0 || deletion_state_is_end(dl->state))
+	if (dl->n_replicas == 0 || (deletion_state_is_end(dl->state) && !is_deleted))
 		return value_ranked(RANK_LAST, CELL_NORMAL, "");
 	return value_cell(it, disk_percent(dl->n_by_phase[PHASE_DONE], (int64_t)dl->n_replicas),
 		deletion_meter(dl, BAR_COLUMNS, it->ar));

@@ -65,6 +65,8 @@ struct cell deletion_meter(const struct deletion *dl, int columns, struct arena 
 {
 	enum cell_style style = dl->state == DELETION_WAITING ? CELL_DEGRADED : CELL_BUSY;
 
+	if (deletion_state_is_end(dl->state))
+		style = CELL_DIM;
 	return cell_meter(ar, style, dl->n_by_phase[PHASE_DONE], (int64_t)dl->n_replicas, columns);
 }
 
