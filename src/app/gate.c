@@ -427,8 +427,10 @@ enum gate_verdict gate_confirm(struct gate *g, const char *answer, const char *c
 
 	if (verdict != GATE_OK)
 		return verdict;
-	if (g->opt.no_journal != NULL)
+	if (g->opt.no_journal != NULL) {
+		g->change.read_only = g->opt.no_journal; /* the practice ends here */
 		return refuse(g, g->opt.no_journal);
+	}
 	enter(g, CHANGE_CONFIRMING);
 	return is_typed ? start_sending(g) : refuse(g, "Not confirmed. Type the answer exactly.");
 }

@@ -99,6 +99,7 @@ struct console {
 	uint64_t until_answer;           /* the message is about this request, and ends with its answer; 0: it isn't */
 	bool is_hint;                    /* the message answers a key */
 	mono_ms shown_at;                /* when the message came onto the screen */
+	bool has_said_end;               /* of the demo, since it last played */
 	bool dirty;                      /* something typed shows */
 	bool is_busy;                    /* a plan is being checked, a slice in each frame */
 	bool is_sorting;                 /* the next key chooses the column to sort by */

@@ -30,6 +30,20 @@ void console_say(struct console *co, bool is_bad, const char *fmt, ...)
 	co->dirty = true;
 }
 
+static void say_end_of_demo(struct console *co)
+{
+	struct replay_info replay = session_replay(co->ss);
+	bool has_ended = co->opt->is_demo && replay.at_end && replay.next == replay.length;
+	bool would_interrupt = co->pr.kind != PROMPT_NONE || console_is_confirming(co) || console_is_unread(co);
+
+	if (!has_ended) {
+		co->has_said_end = false;
+	} else if (!co->has_said_end && !would_interrupt) {
+		console_say(co, false, "The recording has ended. Press . to play it again, or 7 to plan a move.");
+		co->has_said_end = true;
+	}
+}
+
 /* A message hides the selection, the legend, and that no broker answers. Only a failure stays until the next key. */
 void console_expire_message(struct console *co)
 {
@@ -40,6 +54,7 @@ void console_expire_message(struct console *co)
 	if ((co->until_answer && change_running(co->world.op.change) != co->until_answer) ||
 	    (!co->is_bad && mono_since(now, co->shown_at) >= (co->is_hint ? HINT_MS : NEWS_MS)))
 		co->message[0] = '\0';
+	say_end_of_demo(co);
 }
 
 bool console_is_unread(const struct console *co)

@@ -38,6 +38,8 @@ static const char *missing_sample(const struct console *co)
 	struct plan_ui *pl = co->planner;
 	dur_ms left = SAMPLE_DEFAULT_MS - mono_since(session_mono(co->ss), pl->measured_since);
 
+	if (session_replay(co->ss).paused) /* no time passes */
+		return NULL;
 	if (left <= -SAMPLE_DEFAULT_MS ||
 		rates_sample_time(pl->form.fa.cl) >= SAMPLE_DEFAULT_MS - 2000)
 		return NULL;
@@ -199,7 +201,7 @@ static bool start(struct console *co, enum goal_kind kind, const char *text, str
 	pl->sizes_since = oldest_useful_report(co);
 	pl->form.is_measuring = goal.by_traffic;
 	pl->measured_since = session_mono(co->ss);
-	if (goal.by_traffic)
+	if (goal.by_traffic && !session_replay(co->ss).is_replay)
 		model_restart_sample(session_model(co->ss));
 	console_ask(co,
 		(struct ui_question){ "waiting ", .answer = make_plan, .take_key = refuse_text },

@@ -244,6 +244,7 @@ enum cluster_mode { MODE_ZOOKEEPER, MODE_BROKERS, MODE_KRAFT };
 
 struct cluster {
 	enum cluster_mode mode;
+	bool is_replayed;            /* the facts come from a recording, so nothing can be queried */
 	uint64_t facts_gen;          /* rises with each event, or part of one, that the model takes */
 	uint64_t structure_gen;      /* rises when topics, brokers, assignments, markers or configs may have changed */
 	mono_ms last_activity;       /* a znode changed after the first reading, or metadata lacked a topic; {0}: never */

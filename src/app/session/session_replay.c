@@ -21,10 +21,11 @@ bool player_open(struct session *ss, const struct options *opt, struct err *err)
 		str_printf(ss->message, sizeof(ss->message), "%s: the last line is incomplete. Everything before it is played.", opt->replay_file);
 	model_set_dir_sizes(ss->model, opt->plan.sizes, opt->plan.n_sizes);
 	model_set_mode(ss->model, trace_mode(pl->trace));
+	model_set_replayed(ss->model);
 	pl->speed = opt->speed;
 	pl->real = clock_mono();
 	if (opt->at >= 0) {
-		pl->at = opt->at;
+		pl->at = dur_sooner(opt->at, trace_length(pl->trace));
 		pl->paused = true;
 	} else if (pl->speed <= 0) {
 		pl->at = trace_length(pl->trace);

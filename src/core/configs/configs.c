@@ -209,7 +209,11 @@ const char *why_undescribed(const struct cluster *cl, const char *topic)
 		return "the topic no longer exists";
 	if (cluster_is_stale(cl))
 		return cluster_stale_reason(cl);
-	return br && br->failure ? br->failure : "no broker has answered yet";
+	if (br && br->failure)
+		return br->failure;
+	if (cl->is_replayed)
+		return "the recording doesn't have it at this point";
+	return "no broker has answered yet";
 }
 
 const struct reported_config *described_config(const struct described_topic *dt, const char *key)

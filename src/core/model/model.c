@@ -576,6 +576,11 @@ void model_set_mode(struct model *md, enum cluster_mode mode)
 	md->cl.mode = mode;
 }
 
+void model_set_replayed(struct model *md)
+{
+	md->cl.is_replayed = true;
+}
+
 void model_set_runs(struct model *md, struct run_lookup runs)
 {
 	md->cl.runs = runs;
@@ -588,7 +593,7 @@ void model_reset(struct model *md)
 {
 	struct run_lookup runs = md->cl.runs;
 	uint64_t gen = md->cl.topics_gen, facts = md->cl.facts_gen, structure = md->cl.structure_gen;
-	bool waits_for_new = md->waits_for_new;
+	bool waits_for_new = md->waits_for_new, is_replayed = md->cl.is_replayed;
 	enum cluster_mode mode = md->cl.mode == MODE_KRAFT ? MODE_BROKERS : md->cl.mode;
 	uint64_t position = md->cl.transitions.end + 1; /* behind it, every reader gets a gap */
 
@@ -597,6 +602,7 @@ void model_reset(struct model *md)
 	md->cl.transitions.first = md->cl.transitions.end = position;
 	md->waits_for_new = waits_for_new;
 	md->cl.mode = mode;
+	md->cl.is_replayed = is_replayed;
 	md->cl.runs = runs;
 	md->cl.topics_gen = gen + 1;
 	md->cl.facts_gen = facts + 1;

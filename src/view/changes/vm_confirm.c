@@ -203,7 +203,8 @@ static const char *put_check(struct confirm_page *cp)
 	bool asks = cg->step == CHANGE_CONFIRMING;
 	size_t errors, warnings;
 
-	put_alert(cp, "NOT SENT", cg->refused);
+	if (!str_same(cg->refused, cg->read_only)) /* put_next_step explains read-only mode */
+		put_alert(cp, "NOT SENT", cg->refused);
 	put_alert(cp,
 		arena_strdup(cp->ar,
 			UNSENT(.event = arena_printf(
