@@ -17,6 +17,7 @@
 #include "app/world/loop.h"
 #include "base/err.h"
 #include "base/log.h"
+#include "core/duties/duties.h"
 #include "core/model/model.h"
 #include "ui/dispatch.h"
 #include "ui/frame.h"
@@ -203,6 +204,12 @@ static bool ui_is_seeking(const struct ui *ui)
 	return ui->loop.has_more && session_replay(ui->co.ss).paused;
 }
 
+/* A large journal is read in the background, so a later frame shows what it has. */
+static bool ui_awaits_journal(const struct console *co)
+{
+	return co->awaits_journal || co->world.facts.duties->is_loading;
+}
+
 static void ui_show(void *ctx, const struct changes *ch)
 {
 	struct ui *ui = ctx;
@@ -214,7 +221,7 @@ static void ui_show(void *ctx, const struct changes *ch)
 	ui->co.dirty |= ui_is_seeking(ui);
 	if (!ui->co.dirty)
 		ui->wait = dur_sooner(ui->wait, ui_want_wait(&ui->co));
-	if (!ui->co.dirty && !ui->co.is_busy)
+	if (!ui->co.dirty && !ui->co.is_busy && !ui_awaits_journal(&ui->co))
 		term_report();
 	ui->wait = ui->co.quit ? 0 : dur_sooner(ui->wait, term_wait());
 }

@@ -107,4 +107,11 @@ ok '... and need their old factor' grep -q 'plan .* --topic pairs --replication-
 incident offsets-offline
 rescue orders 1
 ok 'groups that were unknown are a duty too' grep -q 'Unknown groups may skip' <<<"$(duties .text)"
+
+incident grown
+{ yes "$(cat "$top_srcdir/tests/released/journal")" | head -n 3000; sed '/"intent".*"elect-unclean"/q' "$scratch/rescued"; } |
+    install -D -m 600 /dev/stdin "$journal"
+console_start --bootstrap-server "$address" --view events
+ok 'the first report waits for a large journal' message_has 'OUTCOME UNKNOWN'
+ok '... whose last changes become events' wait_text 'rescue 1 partition'
 done_testing

@@ -15,7 +15,7 @@ struct world_facts {
 	const struct moves *moves;
 	const struct run_list *runs;
 	const struct timeline *timeline;
-	const struct operate *operate; /* only code in ui can look into it */
+	const struct operate *operate; /* only app and ui can look into it */
 	const struct duties *duties;   /* their changes count as those of `problems` */
 	/* Each grows when its part changes. */
 	struct world_versions {

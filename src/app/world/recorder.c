@@ -5,6 +5,8 @@
  */
 #include "app/world/recorder.h"
 
+#include "app/audit.h"
+#include "app/session/operate.h"
 #include "app/session/session.h"
 #include "archive.h"
 #include "base/mem.h"
@@ -247,20 +249,32 @@ static void take_record(void *ctx, struct record *re)
 	record_free(&re);
 }
 
+static void read_runs(struct recorder *rc)
+{
+	if (rc->runs_version != rc->facts->versions.runs)
+		own_changes_add_runs(&rc->tl, rc->facts->runs);
+	rc->runs_version = rc->facts->versions.runs;
+}
+
 /* Every kafops of this account appends to the journal, also one that records no events. */
-static void read_own_changes(struct recorder *rc)
+static void read_journal(struct recorder *rc)
 {
 	struct journal_reader reader = { rc, .record = take_record };
 	char path[JOURNAL_PATH_MAX];
 
-	if (rc->runs_version != rc->facts->versions.runs)
-		own_changes_add_runs(&rc->tl, rc->facts->runs);
-	rc->runs_version = rc->facts->versions.runs;
 	if (!rc->cluster_id || !journal_default_path(path, NULL))
 		return;
 	if (!rc->journal.inode)
 		rc->journal = journal_tail(path, JOURNAL_TAIL_BYTES);
 	(void)!journal_read(path, &rc->journal, &reader, NULL, NULL);
+}
+
+/* Only after the start of a console with a large journal. */
+static bool is_loading_journal(const struct recorder *rc)
+{
+	const struct operate *op = rc->facts->operate;
+
+	return op && audit_is_loading(op->journal);
 }
 
 /* A rescue is in the journal before its first step, and explains the moves that follow. */
@@ -295,7 +309,9 @@ static void tick(struct recorder *rc)
 	if (rc->phase == RECORDER_RECORDING && gap->before.at.ms &&
 		(age > COMPARE_MS || !reconstruct_more(&rc->tl, rc->facts, gap, rc->now)))
 		saved_state_fini(&gap->before);
-	read_own_changes(rc);
+	read_runs(rc);
+	if (!is_loading_journal(rc)) /* parsing its tail would delay the first screen */
+		read_journal(rc);
 }
 
 bool recorder_update(struct recorder *rc)
@@ -311,8 +327,10 @@ bool recorder_update(struct recorder *rc)
 	notice_suspension(rc, before);
 	update_phase(rc);
 	if (sees_cluster(rc)) {
-		if (may_see_new_rescue(rc))
-			read_own_changes(rc);
+		if (may_see_new_rescue(rc)) {
+			read_runs(rc);
+			read_journal(rc);
+		}
 		causes_read(&rc->causes, rc->now);
 		timeline_sample_cluster(&rc->tl, rc->facts->cl, rc->now);
 	}
