@@ -16,7 +16,7 @@ enum {
 	ONLY_LOOKS = 1 << 0, /* works on a paused screen, as do the actions of every page */
 	NEEDS_ROW = 1 << 1,
 	NEEDS_ROWS = 1 << 2,    /* a row or a selection */
-	NEEDS_SUBJECT = 1 << 3, /* the same, or an opened topic or group */
+	NEEDS_SUBJECT = 1 << 3, /* the same, or an opened topic, group or record */
 	NEEDS_SELECTION = 1 << 4,
 	IGNORES_ROW = 1 << 5
 };
@@ -63,6 +63,8 @@ static const uint8_t traits[ACTION_COUNT] = {
 	[ACTION_REMOVE_OVERRIDE] = NEEDS_ROW,
 	[ACTION_RESET_OFFSETS] = NEEDS_SUBJECT,
 	[ACTION_UNDO_RESET] = NEEDS_SUBJECT,
+	[ACTION_PEEK] = NEEDS_SUBJECT,
+	[ACTION_SKIP_RECORD] = NEEDS_SUBJECT,
 	[ACTION_PLAN_CHOOSE] = NEEDS_ROW,
 	[ACTION_PLAN_EDIT] = NEEDS_ROW,
 	[ACTION_PLAN_DIRS] = NEEDS_ROW,
@@ -103,7 +105,8 @@ static const char *row_obstacle(const struct console *co, enum action a)
 {
 	bool has_row = *screen_key(screens_top(&co->st)) != '\0';
 	bool has_rows = has_row || console_count_selected(co) > 0;
-	bool has_subject = has_rows || (console_where(co) & (IN_TOPIC | IN_CONFIGS | IN_GROUP));
+	bool is_opened = console_where(co) & (IN_TOPIC | IN_CONFIGS | IN_GROUP | IN_PEEK);
+	bool has_subject = has_rows || is_opened;
 	unsigned lacking = 0;
 
 	if ((traits[a] & NEEDS_SELECTION) && console_count_selected(co) == 0 && !co->range_from)

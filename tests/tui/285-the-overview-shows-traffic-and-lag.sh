@@ -38,4 +38,6 @@ python3 -B "$top_srcdir/tests/tui/busy_trace.py" "$trace" 3 mailer || bail_out "
 overview_at 160x50 14
 keys 0 && choose 'view next'
 ok 'the list of groups leads to the record of a stuck group' screen_has 'mailer in mail.outbound 0'
+keys 0 /nothing Enter v
+ok '... and needs a row for that' message_has 'No row is under the cursor.'
 done_testing

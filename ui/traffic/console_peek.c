@@ -52,10 +52,6 @@ static void open_from_list(struct console *co, bool is_skipping)
 	const char *group = screen_key(screens_top(&co->st));
 	struct item it;
 
-	if (!*group) {
-		console_say(co, true, "No row is under the cursor.");
-		return;
-	}
 	console_open(co, &group_page, group);
 	const struct screen *sc = screens_top(&co->st);
 	const struct group_partition *worst =
