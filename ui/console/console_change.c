@@ -42,7 +42,7 @@ const char *console_shortened(struct console *co, const char *text, size_t colum
 static void ask(struct console *co, bool asks_cluster)
 {
 	co->asks_cluster = asks_cluster;
-	co->has_lost_question = false;
+	co->has_lost_question = false; /* :continue comes here without the page's Enter */
 	prompt_open(&co->pr, PROMPT_CONFIRM, "");
 	str_printf(co->pr.question, sizeof(co->pr.question), "%s",
 		asks_cluster ? "Type the cluster's name, too: "
