@@ -65,6 +65,8 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_kraft.c \
 	tests/unit/core/test_data_lost.c \
 	tests/unit/core/test_timeline.c \
+	tests/unit/core/test_timeline_file.c \
+	tests/unit/core/test_timeline_gaps.c \
 	tests/unit/core/test_transitions.c \
 	tests/unit/core/test_health_report.c \
 	tests/unit/core/test_under_cause.c \

@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writes and reads the history file of the events. */
+#include "core/timeline/reconstruct.h"
+#include "core/timeline/timeline_text.h"
+#include "tests/unit/core/timeline_world.h"
+
+static enum err_code read_text(struct timeline *into, struct timeline_reader *rd, const char *text)
+{
+	struct err err = { 0 };
+
+	timeline_read(
+		into, rd, arena_strdup(ar, text + rd->offset), strlen(text) - rd->offset, &err);
+	return err.code;
+}
+
+static void a_reader_that_follows_the_file_gets_each_event_once(void **unused)
+{
+	struct timeline_reader rd = { 1, .to = { INT64_MAX } };
+	struct timeline copy = { 0 };
+	struct strbuf file;
+
+	strbuf_init(&file);
+	znode("/config/topics/a", CONFIG("\"x\":\"tab\\t, line\\n, \\\\e\",\"y\":\"\""));
+	children("/brokers/ids", NAMES("1"));
+	pass(0);
+	timeline_write(&tl, 0, fixture_now(fx), &file);
+	uint64_t written = tl.version;
+
+	read_text(&copy, &rd, file.s);
+	assert_string_equal(lines_of(&copy, 0), lines_of(&tl, 0));
+	kill_broker_2();
+	news();
+	timeline_write(&tl, written, fixture_now(fx), &file);
+	read_text(&copy, &rd, arena_strndup(ar, file.s, file.len - 3)); /* still being written */
+	assert_true(timeline_at(&copy, 2)->is_open);
+	read_text(&copy, &rd, file.s);
+	assert_string_equal(lines_of(&copy, 0), lines_of(&tl, 0));
+	assert_int_equal(copy.n_rows, tl.n_rows);
+	assert_int_equal(rd.n_damaged, 0);
+	assert_int_equal(rd.until.ms, fixture_now(fx).ms);
+	timeline_fini(&copy);
+	strbuf_fini(&file);
+}
+
+static void what_two_processes_saw_appears_once_in_either_order(void **unused)
+{
+	const char *file =
+		"kafops-events\t1\nevent\tbroker-down\t1700000400900\t0\t1\t0\t2\t-1\t0\t0\t"
+		"0\t0\t0\t\tkafka\nuntil\t1700000401000\n";
+
+	for (int is_file_first = 0; is_file_first <= 1; is_file_first++) {
+		struct timeline_reader rd = { 1, .to = { INT64_MAX } };
+
+		children("/brokers/ids", NAMES("1", "2"));
+		start_watching();
+		fx->at = 400000;
+		if (is_file_first)
+			read_text(&tl, &rd, file);
+		children("/brokers/ids", NAMES("1"));
+		pass(0);
+		read_text(&tl, &rd, file);
+		assert_string_equal(news(), "broker-down 2 (kafka)\n");
+	}
+}
+
+static void no_event_is_read_twice_after_the_clock_has_stepped_back(void **unused)
+{
+	struct timeline_reader rd = { 1, .to = { INT64_MAX } };
+	struct strbuf file;
+
+	kill_broker_2();
+	pass(-300000);
+	start_broker_2();
+	news();
+	size_t n = timeline_count(&tl);
+
+	strbuf_init(&file);
+	timeline_write(&tl, 0, fixture_now(fx), &file);
+	read_text(&tl, &rd, file.s);
+	strbuf_fini(&file);
+	assert_int_equal(timeline_count(&tl), n);
+}
+
+static void a_damaged_line_costs_only_its_event(void **unused)
+{
+	struct timeline_reader rd = { 1, .to = { INT64_MAX } }, other = rd;
+
+	assert_int_equal(read_text(&tl, &rd,
+				 "kafops-events\t1\nevent\tbroker-down\tnoon\nrow\n"
+				 "event\tof-the-future\t5\t0\t1\t0\t2\t-1\t0\t0\t0\t0\t0\n"
+				 "event\tbroker-up\t6\t0\t2\t0\t2\t-1\t0\t0\t0\t0\t0\nuntil\t7\n"),
+		ERR_NONE);
+	assert_int_equal(rd.n_damaged, 2);
+	assert_string_equal(lines_of(&tl, 0), "broker-up 2\n");
+	assert_int_equal(read_text(&tl, &other, "kafops-events\t3\n"), ERR_UNSUPPORTED);
+	assert_int_equal(read_text(&tl, &other, "{}\n"), ERR_FORMAT);
+}
+
+static void read_sample(const char *name, struct strbuf *text)
+{
+	FILE *file = fopen(fixture_case(arena_printf(ar, "../released/events-1/%s", name)), "r");
+
+	assert_non_null(file);
+	strbuf_init(text);
+	for (int c = getc(file); c != EOF; c = getc(file))
+		strbuf_putc(text, (char)c);
+	fclose(file);
+}
+
+static void files_of_format_1_open_whole(void **unused)
+{
+	struct timeline_reader rd = { 1, .to = { INT64_MAX } };
+	struct saved_state saved = { 0 };
+	struct timeline_outage outage;
+	struct strbuf text;
+
+	read_sample("incident.events", &text);
+	assert_int_equal(read_text(&tl, &rd, text.s), ERR_NONE);
+	strbuf_fini(&text);
+	assert_int_equal(rd.n_damaged, 0);
+	assert_string_equal(lines_of(&tl, tl.n - 13),
+		"gap not recorded before 06:08:19\n"
+		"broker-down 3 (kafka3.example): 2 partitions offline, 9 changed, 2 new leaders\n"
+		"broker-up 3 (kafka3.example): 2 partitions online again\n"
+		"isr-expanded broker 3 joined the ISR of 7 partitions of 2 topics\n"
+		"controller-changed 1 to 2\nisr-shrunk busy 0: ISR 2,3 to 2\n"
+		"isr-expanded busy 0: ISR 2 to 2,3\ntopic-created short, 2 partitions\n"
+		"move-started run plan-20261227-060916: 2 partitions, by oncall\n"
+		"move-ended run plan-20261227-060916: 2 done\n"
+		"config-changed orders retention.ms: set to 86400000\n"
+		"deletion-started short\ntopic-deleted short, 2 partitions\n");
+	assert_true(timeline_last_outage(&tl, MEASURE_OFFLINE, (wall_ms){ 1 }, &outage));
+	assert_int_equal(outage.peak, 2);
+	read_sample("incident.state", &text);
+	assert_true(saved_state_read(&saved, &text, NULL));
+	assert_string_equal(saved_state_find(&saved, SAVED_PARTITION, "busy", 0)->value, "2,3");
+	assert_string_equal(saved_state_find(&saved, SAVED_CONFIG, "orders", -1)->value,
+		"retention.ms=86400000\n");
+	saved_state_fini(&saved);
+}
+
+UNIT_MAIN()
+{
+	const struct CMUnitTest tests[] = {
+		TEST(a_reader_that_follows_the_file_gets_each_event_once),
+		TEST(what_two_processes_saw_appears_once_in_either_order),
+		TEST(no_event_is_read_twice_after_the_clock_has_stepped_back),
+		TEST(a_damaged_line_costs_only_its_event),
+		TEST(files_of_format_1_open_whole),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
