@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 . "$(dirname "$0")/lib.sh"
 console_env+=(KAFOPS_NO_PANES=)
-console_env+=(KAFOPS_NO_PANES=)
 
 mkdir -p "$scratch/.config/kafops"
 chmod 700 "$scratch/.config/kafops"
