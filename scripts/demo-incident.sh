@@ -11,10 +11,9 @@ start_cluster()
 {
     "$sandbox" up "$@" --set 1:broker.rack=rack-a --set 2:broker.rack=rack-b --set 3:broker.rack=rack-c
     "$sandbox" topics
-    "$sandbox" produce 60 '(orders|payments|web|email|search|iot)\..*'
+    "$sandbox" produce 100 '(orders|payments|web|email|search|iot)\..*'
     "$sandbox" consume billing payments.ledger,payments.refunds healthy members=2
     "$sandbox" consume orders-indexer orders.events stuck=3
-    "$sandbox" consume shipping-service orders.events healthy
     "$sandbox" consume clickstream web.clicks,web.sessions,web.searches healthy
     "$sandbox" add-broker --set 4:broker.rack=rack-d
     "$sandbox" add-broker --set 5:broker.rack=rack-e

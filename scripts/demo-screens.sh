@@ -10,7 +10,7 @@ KAFOPS=$program
 . "$kafops_top/tests/lib/harness.sh"
 export KAFOPS_SANDBOX_DIR=$folder
 
-open_console() { console_start 160x50 KAFOPS_VIEW= KAFOPS_NO_PANES= "${connect[@]}" --operate "$@"; }
+open_console() { console_start 160x50 KAFOPS_VIEW= KAFOPS_NO_PANES= "$address" --operate "$@"; }
 
 # capture_live PATTERN: sets `shown`, so that the screen that was checked is also printed.
 capture_live()
@@ -83,6 +83,7 @@ record_incident()
     play_incident >&2
     wait_text -E '^ HEALTHY'
     wait_gone 'In progress'
+    sleep 15 # for the rates of the brokers that have returned
     terminals_stop
     end_after_fault
     install -m 644 "$scratch/trace" "$1"

@@ -16,6 +16,7 @@
 #include "base/err.h"
 #include "base/log.h"
 #include "base/mem.h"
+#include "base/str.h"
 #include "batch/batch.h"
 #include "batch/usage.h"
 #include "commit.h"
@@ -63,6 +64,8 @@ static bool check_console(const struct options *opt, const struct reach *reach, 
 		return err_set(err, ERR_USAGE, "the profile %s has no servers. Write bootstrap-server = kafka1:9092 or zookeeper = zk1:2181,zk2:2181/kafka into %s",
 			opt->cluster, opt->config.file);
 	options_profiles_text(opt, profiles, sizeof(profiles));
+	if (profiles[0] == '\0')
+		str_printf(profiles, sizeof(profiles), ". Without a cluster, try: kafops demo");
 	return err_set(err, ERR_USAGE, "which cluster? Write: kafops --zookeeper zk1:2181,zk2:2181/kafka, or --bootstrap-server kafka1:9092%s", profiles);
 }
 

@@ -111,6 +111,7 @@ static void ui_frame(struct console *co, const struct changes *ch, bool is_seen)
 	term_size(&co->width, &co->height);
 	co->st.is_ascii = term_is_ascii();
 	console_update(co, ch);
+	console_say_end_of_demo(co);
 	co->dirty = true;
 	if (!is_seen)
 		return;
@@ -278,8 +279,8 @@ int ui_run(struct session *ss, const struct options *opt)
 	}
 	console_init(&ui.co, ss, opt, first);
 	if (opt->is_demo && !session_replay(ss).paused)
-		console_say(&ui.co, false, "This is one minute of a real cluster. Press 2 for its topics, 4 for a blocked "
-			"deletion, 5 for a move, and . to pause.");
+		console_say(&ui.co, false, "In this recording of a real cluster, two brokers stop after a few seconds. "
+			"Press 2 for topics, 4 for deletions, 5 for moves, and . to pause.");
 	ui_loop(&ui);
 	sig = ui.loop.signal;
 	if (!sig && term_is_lost())

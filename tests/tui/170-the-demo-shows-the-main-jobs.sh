@@ -19,7 +19,7 @@ is 'each of the two brokers is named as its cause' "$(screen | grep -c 'It block
 keys ']' ']'
 ok 'the deletion is retried' screen_has 'try 2: broker 5 down'
 ok 'a group is stuck' screen_has 'orders-indexer is stuck'
-keys ']' ']'
+keys ']' ']' ']' ']'
 ok 'after a minute, the cluster is healthy' first_line_has -E '^ HEALTHY .*end of replay'
 keys 4
 ok '... and the deletion is done' screen_has -E 'legacy.clicks +done'
@@ -29,6 +29,7 @@ keys D
 answer 2
 ok 'a confirmed change is only practice' screen_has 'this is a recording'
 
+ok 'kafops without a cluster offers the demo' says_once 'try: kafops demo' 2 "$KAFOPS"
 ok 'the demo takes no cluster' says_once "--cluster doesn't work with kafops demo" 2 "$KAFOPS" demo --cluster prod
 ok "the README's pictures can be drawn" "$top_srcdir/scripts/pictures" "$scratch"
 is '... and it shows each of them' "$(grep -oP '\(pictures/\K[^)]+' "$top_srcdir/README.md" | sort)" \

@@ -126,6 +126,7 @@ void console_say(struct console *co, bool is_bad, const char *fmt, ...) __attrib
 /* The message was not shown yet, or it reports a failure and no key was pressed since. Automatic messages wait until it is read. */
 bool console_is_unread(const struct console *co);
 void console_expire_message(struct console *co);
+void console_say_end_of_demo(struct console *co); /* once, if `kafops demo` has reached its end */
 void console_look_back(struct console *co, bool is_start); /* at the start, and when something was sent: what the journal has */
 
 /* console_query.c: filter and order of the screen on view */

@@ -30,7 +30,7 @@ void console_say(struct console *co, bool is_bad, const char *fmt, ...)
 	co->dirty = true;
 }
 
-static void say_end_of_demo(struct console *co)
+void console_say_end_of_demo(struct console *co)
 {
 	struct replay_info replay = session_replay(co->ss);
 	bool has_ended = co->opt->is_demo && replay.at_end && replay.next == replay.length;
@@ -54,7 +54,6 @@ void console_expire_message(struct console *co)
 	if ((co->until_answer && change_running(co->world.op.change) != co->until_answer) ||
 	    (!co->is_bad && mono_since(now, co->shown_at) >= (co->is_hint ? HINT_MS : NEWS_MS)))
 		co->message[0] = '\0';
-	say_end_of_demo(co);
 }
 
 bool console_is_unread(const struct console *co)
