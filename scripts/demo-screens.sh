@@ -48,8 +48,10 @@ print_incident()
     keys 0
     print_screen groups 'orders-indexer +stuck'
     recover >&2
-    keys 4
-    print_screen deleted 'legacy\.clicks +(done|deleted)'
+    if [ "$kraft" = no ]; then
+        keys 4
+        print_screen deleted 'legacy\.clicks +done'
+    fi
 }
 
 print_screens()
@@ -59,6 +61,7 @@ print_screens()
     print_incident
     keys 1
     wait_text -E 'Log dirs +10( |$)'
+    wait_gone 'In progress'
     print_screen overview '^ HEALTHY'
     keys 2
     print_screen topics 'audit\.access'

@@ -33,7 +33,7 @@ check_demo()
     is "scripts/demo --shot${1:+ $1} exits with status 0" "$status" 0 || diag <"$scratch/demo.log"
     for size in '80 24' '160 50'; do
         ok "the overview of a cluster with 5 brokers is printed, ${size/ / x }" \
-            printed overview "$size" '^ HEALTHY .* 5/5 .*OPERATE' 'Offline +0 '
+            printed overview "$size" '^ HEALTHY .* 5/5 .*OPERATE' 'Offline +0( |$)'
         ok "the list of topics is printed, ${size/ / x }" printed topics "$size" 'TOPIC .*STATE' 'audit\.access .* ok '
         ok "a topic with its partitions is printed, ${size/ / x }" printed topic "$size" 'orders\.events' ' 11 +[1-3]\*? '
         ok "the list of brokers is printed, ${size/ / x }" \
