@@ -147,7 +147,7 @@ static void report(struct tail_reading *re)
 		ev = read_decode(&answer, &re->failure);
 	if (ev)
 		rdk_report(re->rd, ev);
-	else
+	else if (re->failure.code != ERR_NONE) /* or the time is over */
 		err_copy(&re->rd->fatal, &re->failure);
 	wire_writer_fini(&wr);
 }

@@ -76,7 +76,7 @@ static int tear_down(void **unused)
 	return 0;
 }
 
-static rd_kafka_mock_cluster_t *start_cluster(void)
+static rd_kafka_mock_cluster_t *start_empty_cluster(void)
 {
 	rd_kafka_conf_t *conf = rd_kafka_conf_new();
 	char text[256];
@@ -88,8 +88,22 @@ static rd_kafka_mock_cluster_t *start_cluster(void)
 
 	world.server.port =
 		(int)strtol(strchr(rd_kafka_mock_cluster_bootstraps(cluster), ':') + 1, NULL, 10);
+	return cluster;
+}
+
+static rd_kafka_mock_cluster_t *start_cluster(void)
+{
+	rd_kafka_mock_cluster_t *cluster = start_empty_cluster();
+
 	assert_int_equal(rd_kafka_mock_topic_create(cluster, OFFSETS_TOPIC, 3, 1), 0);
 	return cluster;
+}
+
+/* Kafka lists no partitions with this error. librdkafka 2.8 crashes if its mock does. */
+static void add_forbidden_topic(rd_kafka_mock_cluster_t *cluster, const char *topic)
+{
+	assert_int_equal(rd_kafka_mock_topic_create(cluster, topic, 0, 1), 0);
+	rd_kafka_mock_topic_set_error(cluster, topic, RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED);
 }
 
 static void produce(const void *key, size_t n_key, void *value, size_t n_value)
@@ -197,8 +211,7 @@ static void each_search_of_a_step_has_its_own_result(void **unused)
 		FROM(OFFSETS_TOPIC, 1, 3), FROM(OFFSETS_TOPIC, 1, 99), FROM(OFFSETS_TOPIC, 2, 0),
 		FROM(OFFSETS_TOPIC, 7, 0), FROM("secret", 0, 0) };
 
-	rd_kafka_mock_topic_set_error(
-		start_cluster(), "secret", RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED);
+	add_forbidden_topic(start_cluster(), "secret");
 	for (int i = 0; i < 3; i++)
 		commit("billing", i);
 	world.opt.keeps_raw = true;
@@ -277,8 +290,7 @@ static void a_tail_is_read_after_its_start_and_pushed_after_its_release(void **u
 
 static void a_refusal_before_the_start_ends_the_thread_and_is_kept(void **unused)
 {
-	rd_kafka_mock_topic_set_error(
-		start_cluster(), OFFSETS_TOPIC, RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED);
+	add_forbidden_topic(start_empty_cluster(), OFFSETS_TOPIC);
 	struct rdk *rd = rdk_connect(&world.opt, TRAFFIC_PAST, world.queue, NULL);
 
 	assert_true(threads_end());
@@ -290,8 +302,7 @@ static void a_refusal_before_the_start_ends_the_thread_and_is_kept(void **unused
 
 static void a_missing_right_is_named(void **unused)
 {
-	rd_kafka_mock_topic_set_error(
-		start_cluster(), OFFSETS_TOPIC, RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED);
+	add_forbidden_topic(start_empty_cluster(), OFFSETS_TOPIC);
 	assert_fails_with("needs READ on " OFFSETS_TOPIC);
 }
 
@@ -299,6 +310,16 @@ static void a_dead_broker_is_named(void **unused)
 {
 	world.opt.patience = SHORT_MS;
 	assert_fails_with("127.0.0.1:1");
+}
+
+static void tails_without_a_leader_fail_when_the_time_is_over(void **unused)
+{
+	rd_kafka_mock_cluster_t *cluster = start_cluster();
+
+	for (int partition = 0; partition < 3; partition++)
+		rd_kafka_mock_partition_set_leader(cluster, OFFSETS_TOPIC, partition, -1);
+	world.opt.patience = 3 * SHORT_MS;
+	assert_non_null(read_tails()->why);
 }
 
 static void with_a_proxy_librdkafka_never_connects_directly(void **unused)
@@ -363,6 +384,7 @@ UNIT_MAIN()
 		TEST(a_refusal_before_the_start_ends_the_thread_and_is_kept),
 		TEST(a_missing_right_is_named),
 		TEST(a_dead_broker_is_named),
+		TEST(tails_without_a_leader_fail_when_the_time_is_over),
 		TEST(with_a_proxy_librdkafka_never_connects_directly),
 		TEST(a_mapped_name_needs_no_name_server),
 		TEST(a_login_that_librdkafka_lacks_is_named),
