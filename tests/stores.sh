@@ -67,12 +67,12 @@ trusts() { # COUNT SUBJECT...: exactly these, in any order
 	shift
 	[ "$(grep -c BEGIN "$out/trust.pem")" = "$n" ] &&
 		[ "$(openssl crl2pkcs7 -nocrl -certfile "$out/trust.pem" | openssl pkcs7 -print_certs -noout |
-			sed -n 's/^subject=//p' | sort)" = "$(printf '%s\n' "$@" | sort)" ]
+			sed -n 's/^subject=CN *= */CN = /p' | sort)" = "$(printf '%s\n' "$@" | sort)" ]
 }
 
 # The chain begins with this subject, and the key fits the certificate.
 key_fits() {
-	[ "$(openssl x509 -in "$out/chain.pem" -noout -subject)" = "subject=$1" ] &&
+	[ "$(openssl x509 -in "$out/chain.pem" -noout -subject -nameopt oneline)" = "subject=$1" ] &&
 		[ "$(openssl x509 -in "$out/chain.pem" -noout -pubkey)" = "$(openssl pkey -in "$out/key.pem" -pubout)" ]
 }
 
@@ -303,7 +303,7 @@ i=0
 for store in $stores; do
 	open ssl.truststore.location="$PWD/$store" ssl.truststore.password=secret1
 	by_us=$(openssl crl2pkcs7 -nocrl -certfile "$out/trust.pem" | openssl pkcs7 -print_certs -noout |
-		sed -n 's/^subject=CN = / CN=/p' | sort -u | tr -d '\n')
+		sed -n 's/^subject=CN *= */ CN=/p' | sort -u | tr -d '\n')
 	printed="Java:${by_java[i]:-}, we:$by_us"
 	ok "$store trusts whom it trusts in Java" [ "$by_us" = "${by_java[i]:-}" ]
 	i=$((i + 1))

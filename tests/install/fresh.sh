@@ -17,10 +17,12 @@ fi
 [ -f "${1:-}/etc/debian_version" ] || bail_out "usage: $0 ROOT, a folder that debootstrap made"
 
 # inside SYSTEM LINE: runs a shell line in a copy of ROOT. The mounts end with the line.
+# Java needs a mount point to report the size of a disk.
 # shellcheck disable=SC2016  # the inner shell expands them
 inside()
 {
-    unshare -m sh -c 'mount -t proc proc "$1/proc" &&
+    unshare -m sh -c 'mount --bind "$1" "$1" && mount -t proc proc "$1/proc" &&
+        mount -t tmpfs -o ro none "$1/sys" &&
         mount -t devpts -o newinstance devpts "$1/dev/pts" &&
         exec env -i PATH=/usr/sbin:/usr/bin HOME=/root LANG=C.UTF-8 DEBIAN_FRONTEND=noninteractive \
             chroot "$1" bash -ec "$2"' _ "$scratch/$1" "$2" >"$scratch/out" 2>&1 </dev/null && return

@@ -256,7 +256,10 @@ def check_id(broker, body):
 
 
 def api_versions(broker, body):
-    offered = [pack("hhhb", key, 0, 10 if name == "metadata" and has("movable") else last, 0)
+    newest_metadata = 10 if has("movable") else VERSIONS["metadata"][1]
+    if b"librdkafka" in body.getvalue():
+        newest_metadata = 4  # for refuse_tails
+    offered = [pack("hhhb", key, 0, newest_metadata if name == "metadata" else last, 0)
                for name, (key, last) in VERSIONS.items() if not has(f"lack-{name}")]
     offered += [pack("hhhb", key, 0, 1, 0) for key in (43, 45) if has("movable")]
     offered += [pack("hhhb", 44, 0, 0, 0)] if has("movable") and not has("lack-alter") else []

@@ -148,7 +148,8 @@ def for_compact_partitions(body, answer):
 
 
 def api_versions(broker, body):
-    offered = [pack("hhhb", key, 0, last, 0) for key, last in VERSIONS.items()
+    versions = VERSIONS | {3: 4} if b"librdkafka" in body.getvalue() else VERSIONS
+    offered = [pack("hhhb", key, 0, last, 0) for key, last in versions.items()
                if key < 65 or not has("kafka-2.8")]
     return pack("h", 0) + compact_array(offered) + pack("ib", 0, 0)
 

@@ -68,6 +68,7 @@ static void begin(struct world *wo, unsigned asks, bool once)
 	assert_non_null(wo->rk);
 	wo->cluster = rd_kafka_mock_cluster_new(wo->rk, BROKERS);
 	assert_non_null(wo->cluster);
+	rd_kafka_mock_set_apiversion(wo->cluster, 3, 0, 2); /* Metadata, as in librdkafka 2.0 */
 	read_addresses(wo);
 	wo->config.request_timeout_ms = 10000;
 	wo->times = poll_times_usual();
