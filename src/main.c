@@ -14,6 +14,7 @@
 #include "app/reach.h"
 #include "app/session/session.h"
 #include "base/err.h"
+#include "base/fd.h"
 #include "base/log.h"
 #include "base/mem.h"
 #include "base/str.h"
@@ -139,7 +140,7 @@ static void fill_descriptors(void)
 /* Each broker needs a few descriptors. */
 static void raise_file_limit(void)
 {
-	const rlim_t enough = 16384;
+	const rlim_t enough = OWN_FDS_MAX;
 	struct rlimit limit;
 
 	if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur >= enough)

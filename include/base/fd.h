@@ -15,6 +15,9 @@ enum { FD_READ_FLAGS = O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK };
 /* Like strerror, for any thread. Valid until the block ends. */
 #define ERRNO_TEXT(error) strerror_r(error, (char[128]){ 0 }, 128)
 
+/* kafops raises its file limit to this, and searches its own descriptors up to it. */
+enum { OWN_FDS_MAX = 16384 };
+
 /* Continues after short and interrupted writes. */
 bool fd_write_all(int fd, const char *data, size_t size);
 /* Appends what one read(2) of at most `most` bytes returns. The result is that of read(2). */

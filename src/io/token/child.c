@@ -21,7 +21,7 @@
 #include "base/str.h"
 #include "io/clock.h"
 
-enum { END_WAIT_MS = 2000, END_STEP_MS = 5, CHUNK_BYTES = 1024, OWN_FDS_MAX = 16384 };
+enum { END_WAIT_MS = 2000, END_STEP_MS = 5, CHUNK_BYTES = 1024 };
 
 static atomic_int running; /* the process group of the program, if positive */
 static atomic_bool keeps_errors;

@@ -15,8 +15,7 @@
 #include "zk_link.h"
 
 enum {
-	SLOTS = 16,          /* the session, its lanes, a search, and some that are ending */
-	OWN_FDS_MAX = 16384, /* a new socket gets the lowest free descriptor */
+	SLOTS = 16, /* the session, its lanes, a search, and some that are ending */
 	ACCEPT_PAUSE_MS = 500,
 	LOGIN_PAUSE_FIRST_MS = 30 * 1000,
 	LOGIN_PAUSE_MAX_MS = 300 * 1000
@@ -72,7 +71,7 @@ static bool is_same_address(const struct sockaddr_in *a, const struct sockaddr_i
 	return a->sin_port == b->sin_port && a->sin_addr.s_addr == b->sin_addr.s_addr;
 }
 
-/* Tries each descriptor, because a chroot may lack /proc. */
+/* Tries each descriptor, because a chroot may lack /proc. A new socket gets the lowest one. */
 static bool is_from_this_process(int accepted)
 {
 	struct ends near, far;
