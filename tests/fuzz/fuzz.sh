@@ -26,6 +26,7 @@ all=
 for program in $programs; do
     make -s -C "$here" "tests/fuzz/fuzz_$program" "tests/fuzz/replay_$program" >&2
     for target in $("$here/tests/fuzz/replay_$program" --targets); do
+        [ -z "${program_of[$target]:-}" ] || { echo "fuzz: two targets are named $target" >&2; exit 2; }
         program_of[$target]=$program
         all+=" $target"
     done

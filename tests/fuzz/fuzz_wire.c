@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Fuzz targets: `buf`, the reader of wire/buf, and each decoder of the wire
- * layer, by the name of its API; a way is a version. The payload is a frame
+ * layer, by its id in apis.def; a way is a version. The payload is a frame
  * without its prefix. What comes out must hold what the headers promise. Seeds
  * are the answers in tests/wire/vectors.
  */
@@ -462,7 +462,7 @@ const struct fuzz_target fuzz_targets[] = {
 	{ .name = "buf", .n_ways = 2, .run = fuzz_buf }, /* classic, flexible */
 	{ .name = "records", .n_ways = 2, .run = fuzz_records },
 #define API(id, key, api_name, versions, flexible_from, effect, since) \
-	{ .name = api_name, .which = WIRE_##id, .n_ways = N_VERSIONS(versions), .run = fuzz_api, .is_seed = is_answer, .skip = WIRE_PREFIX_BYTES },
+	{ .name = #id, .which = WIRE_##id, .n_ways = N_VERSIONS(versions), .run = fuzz_api, .is_seed = is_answer, .skip = WIRE_PREFIX_BYTES },
 #include "wire/apis.def"
 };
 const size_t fuzz_n_targets = sizeof(fuzz_targets) / sizeof(fuzz_targets[0]);
