@@ -18,6 +18,7 @@ from trial import Trial, delays
 NETWORK = ("--set", "*:replica.fetch.min.bytes=9000000", "--set", "*:replica.fetch.wait.max.ms=200")
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the cluster is stopped
+signal.signal(signal.SIGHUP, lambda *_: sys.exit(129))  # kafops must not inherit a nohup
 ALL = {**scenarios.SCENARIOS, **kraft_scenarios.SCENARIOS}
 SCENARIOS = {**ALL, **rates.SCENARIOS, "hidden-rate": scenarios.hidden_rate}
 GROUPS = {"all": ALL, "rates": rates.SCENARIOS}
