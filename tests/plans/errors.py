@@ -129,6 +129,16 @@ def too_few_replicas(cluster):
             says(cluster.run("produce", "safe", 0, 1)[1], "NotEnoughReplicas")
 
 
+def outage(cluster):
+    with claim("outage: Kafka runs the plan, and producers with acks=all fail during the copy"):
+        cluster.create("single", [[1]], "--config", "min.insync.replicas=2")
+        cluster.must("produce", "single", 0, 3000)
+        force(cluster, "outage", plan_text(entry("single", [1, 2])), tool=["--throttle", 10000])
+        wait("the new replica", lambda: ("single-0", 2) in disks())
+        says(cluster.run("produce", "single", 0, 1)[1], "NotEnoughReplicas")
+    cancel_moves(cluster)
+
+
 def bad_dirs(cluster):
     is_old = cluster.version < "2.6"
     result = "Kafka refuses the plan" if is_old else "Kafka's tool fails, but the replica moves"
@@ -296,6 +306,8 @@ def run(version):
         too_few_replicas(cluster)
         bad_dirs(cluster)
         moving_partition(cluster)
+        if version >= "3.7":
+            outage(cluster)
         old_copy(cluster)
         broken_throttle(cluster)
         new_topic(cluster, "stays", [1])
@@ -308,5 +320,7 @@ def run(version):
         kinds = set(re.findall(r'"(.+)", ERROR', table))
         kinds.remove("new-replica-blocked")  # only up to Kafka 2.6
         kinds.remove("throttle-unreadable")  # a limit of kafops, not of Kafka
+        if version < "3.7":
+            kinds.remove("outage")
         kinds -= {"dir-cordoned", "broker-cordoned"}  # only on KRaft, see e2e/850
         equal(kinds - tested_kinds, set())
