@@ -326,7 +326,7 @@ static struct disks *disks_of(const struct fixture_plan *fp, const struct fixtur
 
 		str_printf(
 			path, sizeof(path), "%s%d", br->dir_prefix ? br->dir_prefix : "/d", d + 1);
-		disks_add_dir(ds, path, is_offline ? STORAGE_ERROR : 0,
+		disks_add_dir(ds, path, is_offline ? STORAGE_ERROR : br->dir_error,
 			br->volume[d] && !is_offline ? br->volume[d] : -1, -1);
 		ds->dirs[d].is_cordoned = br->cordoned_dirs >> d & 1;
 	}

@@ -27,6 +27,7 @@ struct fixture_broker {
 	int64_t volume[FIXTURE_DIRS_MAX]; /* bytes; 0: not reported */
 	unsigned offline_dirs;            /* a bit per log dir */
 	unsigned cordoned_dirs;           /* the same */
+	int16_t dir_error;                /* of each log dir that isn't offline */
 	int min_isr;                      /* 1 at first */
 	const char *version;              /* borrowed; "3.9" at first; NULL: unknown */
 	bool is_down;

@@ -235,7 +235,7 @@ static void report_unplaced(
 			gc->pm.nodes[re->home].id);
 	for (int node = 0; node < gc->pm.n_nodes; node++)
 		if (placement_is_candidate(&gc->pm, re, node)) {
-			goal_report_no_room(gc, entry, re, what);
+			goal_report_no_room(gc, entry, re, what, gc->cl->brokers[node]);
 			return;
 		}
 	for (const struct barred *barred = re->part->barred; barred; barred = barred->next)

@@ -136,10 +136,18 @@ void goal_reserve_room(struct disk *disk, int64_t bytes)
 }
 
 void goal_report_no_room(struct goal_context *gc, const struct plan_entry *entry,
-	const struct replica *re, const char *what)
+	const struct replica *re, const char *what, const struct broker *target)
 {
 	bool is_sized = plan_partition_bytes(gc->cl, re->part->tp, re->part->pt) >= 0;
 
+	if (target->disks && disks_unread(target->disks) > 0) {
+		plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
+			"Can't place %s: broker %d reports an error for a log dir, and no other "
+			"log dir can take it. Check the broker's log, then plan again.",
+			what, target->id)
+			->brief = "log dir error";
+		return;
+	}
 	plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
 		"Can't place %s (%s): every log dir that could take it would be more than %d %% "
 		"full. Free disk space or add capacity, then plan again.",

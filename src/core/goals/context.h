@@ -45,9 +45,9 @@ bool goal_skips_deletion(struct goal_context *gc, const struct topic *tp);
 struct disk goal_disk(const struct goal_context *gc, int32_t broker, const struct disk_dir *dir);
 /* For the rest of a copy in progress. */
 void goal_reserve_room(struct disk *disk, int64_t bytes);
-/* `what` names the replica: "the replica from broker 8". */
+/* `what` names the replica: "the replica from broker 8". `target` could take it, given room. */
 void goal_report_no_room(struct goal_context *gc, const struct plan_entry *entry,
-	const struct replica *re, const char *what);
+	const struct replica *re, const char *what, const struct broker *target);
 /* `what` names the nodes, and `causes` begins a sentence. */
 void goal_report_unbalanced(struct goal_context *gc, const char *what, const char *causes);
 

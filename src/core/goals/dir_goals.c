@@ -213,7 +213,7 @@ static void report_unplaced(struct dir_context *dc, const struct part *part)
 	struct plan_entry key = part_key(part);
 
 	if (part->can_name_dir)
-		goal_report_no_room(dc->gc, &key, part->replicas, "the replica");
+		goal_report_no_room(dc->gc, &key, part->replicas, "the replica", dc->br);
 	else
 		plan_report(dc->gc->plan, &key, SEVERITY_ERROR, "cannot-place",
 			"Can't place the replica: the topic's name is too long for a move between "

@@ -229,6 +229,16 @@ static void replicas_are_counted_if_a_broker_reports_no_sizes(void **state)
 	expect(GOAL_DRAIN, "1", "t0=2 warning:planned-by-count");
 }
 
+static void a_dir_that_reports_an_error_is_not_called_full(void **state)
+{
+	(void)state;
+	given("--", "1", 10);
+	fixture_plan_broker(fp, 2)->dir_error = -1;
+	expect(GOAL_DRAIN, "1", "error:cannot-place");
+	assert_non_null(strstr(plan->findings[0].text, "broker 2 reports an error"));
+	assert_null(strstr(plan->findings[0].text, "full"));
+}
+
 static void tight_disks_are_packed_where_largest_first_fails(void **state)
 {
 	(void)state;
@@ -919,6 +929,7 @@ UNIT_MAIN()
 		TEST(empty_partitions_spread_by_count),
 		TEST(empty_partitions_spread_over_log_dirs_too),
 		TEST(replicas_are_counted_if_a_broker_reports_no_sizes),
+		TEST(a_dir_that_reports_an_error_is_not_called_full),
 		TEST(tight_disks_are_packed_where_largest_first_fails),
 		TEST(a_copy_goes_to_the_dir_with_the_most_room_or_the_fewest_bytes),
 		TEST(a_long_topic_name_gets_no_dir),
