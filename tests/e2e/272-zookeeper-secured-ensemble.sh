@@ -28,6 +28,15 @@ is_deleted()
         grep -qw orders "$scratch/topics" && ! grep -qw "$1" "$scratch/topics"
 }
 
+zookeeper-shell() { sandbox zk-shell "$@"; }
+
+# Runs the command on the screen, in a folder with the files that it names.
+follow_advice()
+(
+    cd "$KAFOPS_CLIENTS" && cp zk.jaas jaas.conf &&
+        eval "$(screen | grep -o 'KAFKA_OPTS=.*')" >&2
+)
+
 if has_brokers; then
     # shellcheck disable=SC2154  # cluster.sh sets long_sessions
     kafka_up 3.9.1 2 "${ensemble[@]}" "${long_sessions[@]}"
@@ -64,4 +73,13 @@ if has_brokers; then
     ok 'the console sees the deletion finish' wait_text -E 'never +done'
     ok '... and the topic is deleted' poll is_deleted never
 fi
+
+must sandbox zk set /config/topics/orders '{"version":1,"config":{"retention.ms":86400000}}'
+must sandbox zk setAcl /config/topics/orders auth::cdrwa,world:anyone:r
+console_start 260x40 "${profile[@]}" --view overview
+wait_text "config that Kafka can't read"
+keys Enter
+ok 'a suggested zookeeper-shell command works with TLS and the login' follow_advice
+keys Escape
+ok '... and fixes the problem' wait_gone "config that Kafka can't read"
 done_testing

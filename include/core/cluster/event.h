@@ -157,6 +157,7 @@ struct conn_info {
 	uint8_t loss;            /* enum conn_loss: how the session before this one was lost */
 	uint8_t cause;           /* enum conn_cause, of `error` */
 	uint8_t step;            /* enum link_step, of the last attempt through the relay; not in traces */
+	bool has_tls, has_sasl;  /* as configured; not in traces */
 	bool readonly_server;    /* the server is cut off from its quorum: data may be old */
 	bool is_refused;         /* by every server of the list, for a second or longer, or for want of a login: a batch command need not wait */
 	int32_t tries;           /* attempts since the last session */

@@ -23,6 +23,8 @@ bool tool_word_is_plain(const char *s);
 void tool_put_server(struct strbuf *out, const struct cluster *cl, int32_t broker);
 /* For kafka-leader-election, which knows --command-config only from Kafka 4.2 on. */
 void tool_put_election_server(struct strbuf *out, const struct cluster *cl, int32_t broker);
+/* zookeeper-shell up to its verb, with TLS and a login if kafops uses them. */
+void tool_put_zookeeper_shell(struct strbuf *out, const struct cluster *cl);
 /* Makes a change of one topic's config that removes no records. For an internal topic, which kafops guards, it is Kafka's tool. */
 const char *tool_config_command(const struct cluster *cl, const char *topic, const char *change, struct arena *ar);
 

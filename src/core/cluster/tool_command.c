@@ -67,6 +67,21 @@ void tool_put_election_server(struct strbuf *out, const struct cluster *cl, int3
 	put_server(out, cl, broker, "--admin.config");
 }
 
+void tool_put_zookeeper_shell(struct strbuf *out, const struct cluster *cl)
+{
+	const struct conn_info *conn = &cl->zk.conn;
+
+	if (conn->has_sasl)
+		strbuf_put(out, "KAFKA_OPTS=-Djava.security.auth.login.config=jaas.conf ");
+	strbuf_put(out, "zookeeper-shell ");
+	if (conn->server[0] != '\0')
+		strbuf_printf(out, "%s%s", conn->server, conn->chroot);
+	else
+		strbuf_put(out, TOOL_ADDRESS_UNKNOWN);
+	if (conn->has_tls)
+		strbuf_put(out, " -zk-tls-config-file zk-tls.properties");
+}
+
 const char *tool_config_command(const struct cluster *cl, const char *topic, const char *change, struct arena *ar)
 {
 	bool is_own = !topic_is_internal(topic);

@@ -13,8 +13,8 @@
 #include "problems_parts.h"
 #include "core/problems/topic_config.h"
 
-#define SET_COMMAND "zookeeper-shell {zk} set /config/topics/{topic} '{data}'"
-#define GET_COMMAND "zookeeper-shell {zk} get /config/topics/{topic}"
+#define SET_COMMAND "{zk-shell} set /config/topics/{topic} '{data}'"
+#define GET_COMMAND "{zk-shell} get /config/topics/{topic}"
 #define BY_COMMAND "Check the values in the command, then run it. It keeps all overrides. "
 #define BY_HAND \
 	"Read the node. Write it again with `set`, with a valid value in double quotes. Before you " \
@@ -37,7 +37,7 @@ static const struct problem_advice type_manual_advice = { topic_next, BY_HAND AF
 static const struct problem_advice value_advice = { value_next, BEFORE_VALUE BY_COMMAND AFTER_VALUE, .command = SET_COMMAND };
 static const struct problem_advice value_manual_advice = { value_next, BEFORE_VALUE BY_HAND AFTER_VALUE, .command = GET_COMMAND };
 /* Values in these nodes can be secrets: they are not shown. */
-static const struct problem_advice broker_advice = { broker_next, broker_mends, .command = "zookeeper-shell {zk} get {place}" };
+static const struct problem_advice broker_advice = { broker_next, broker_mends, .command = "{zk-shell} get {place}" };
 
 /*
  * Returns the node with all values corrected. An override is never dropped, because the default can

@@ -13,8 +13,8 @@ static const struct problem_advice absent_advice = {
 	"The brokers should elect a controller within a second. Look in controller.log and server.log of each broker for the error after the last "
 	"election, and check that the brokers reach ZooKeeper. When the cause is fixed and /controller still doesn't exist, create and delete it: this "
 	"starts an election. Don't restart or stop a broker before a controller works: the partitions that it leads would go offline.",
-	"zookeeper-shell {zk} create /controller '{\"version\":1,\"brokerid\":-1,\"timestamp\":\"0\"}'\n"
-	"zookeeper-shell {zk} delete /controller", .moves_controller = false,
+	"{zk-shell} create /controller '{\"version\":1,\"brokerid\":-1,\"timestamp\":\"0\"}'\n"
+	"{zk-shell} delete /controller", .moves_controller = false,
 };
 
 static const struct problem_advice denied_advice = {

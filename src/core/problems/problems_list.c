@@ -157,8 +157,8 @@ static void put_value(const struct problem_list *tl, const struct joined *jo, co
 		strbuf_put(sb, jo->first->plan);
 	else if (strncmp(name, "kafka", n) == 0)
 		strbuf_put(sb, tl->kafka);
-	else if (strncmp(name, "zk", n) == 0)
-		strbuf_put(sb, tl->zk);
+	else if (strncmp(name, "zk-shell", n) == 0)
+		strbuf_put(sb, tl->zk_shell);
 	else
 		strbuf_put(sb, UNITS_COUNT((int64_t)jo->n_own));
 }
@@ -307,7 +307,7 @@ static void put_problem(struct problem_list *tl, const struct joined *jo, struct
 
 void problem_list_init(struct problem_list *tl)
 {
-	*tl = (struct problem_list){ .by_key = map_new(), .text = arena_new(0), .kafka = mem_strdup(""), .zk = mem_strdup("") };
+	*tl = (struct problem_list){ .by_key = map_new(), .text = arena_new(0), .kafka = mem_strdup(""), .zk_shell = mem_strdup("") };
 }
 
 void problem_list_fini(struct problem_list *tl)
@@ -315,7 +315,7 @@ void problem_list_fini(struct problem_list *tl)
 	map_free(&tl->by_key, NULL);
 	arena_free(&tl->text);
 	mem_free(&tl->kafka);
-	mem_free(&tl->zk);
+	mem_free(&tl->zk_shell);
 	mem_free(&tl->v);
 }
 
@@ -387,9 +387,9 @@ bool problem_list_connect(struct problem_list *tl, const struct cluster *cl)
 	bool is_changed;
 
 	tool_put_server(&kafka, cl, BROKER_NONE);
-	strbuf_printf(&zk, "%s%s", cl->zk.conn.server[0] != '\0' ? cl->zk.conn.server : TOOL_ADDRESS_UNKNOWN, cl->zk.conn.server[0] != '\0' ? cl->zk.conn.chroot : "");
+	tool_put_zookeeper_shell(&zk, cl);
 	is_changed = set_address(&tl->kafka, &kafka);
-	return set_address(&tl->zk, &zk) || is_changed;
+	return set_address(&tl->zk_shell, &zk) || is_changed;
 }
 
 const char *problem_kind_name(enum problem_kind kind)

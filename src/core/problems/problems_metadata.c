@@ -47,14 +47,14 @@ static const struct problem_advice node_advice = {
 	UNTIL_ELECTION,
 	CORRECT_NODE "The node needs `partitions`: an object with a list of broker ids, as numbers, for each partition. Keep the replicas that the partitions have. "
 	"`topic_id` must be the id in the file partition.metadata of the topic's replicas. If no replica has this file, remove `topic_id`.",
-	.command = "zookeeper-shell {zk} get /brokers/topics/{topic}",
+	.command = "{zk-shell} get /brokers/topics/{topic}",
 };
 
 static const struct problem_advice state_advice = {
 	UNTIL_ELECTION,
 	CORRECT_NODE "The node needs `leader`, `leader_epoch` and `controller_epoch` as numbers, and `isr` as a list of numbers. Change only what is wrong. "
 	"If `leader_epoch` is missing, take the last one in the file leader-epoch-checkpoint of the leader's replica.",
-	.command = "zookeeper-shell {zk} get /brokers/topics/{topic}/partitions/{partition}/state",
+	.command = "{zk-shell} get /brokers/topics/{topic}/partitions/{partition}/state",
 };
 
 /* Also where the brokers' metadata has filled in for the node. */

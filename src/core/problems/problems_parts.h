@@ -28,7 +28,7 @@ enum problem_group {
 
 /*
  * What to do about a finding. Placeholders are filled in: {topic}, {partition}, {broker}, {place} (a log dir, a znode, a setting),
- * {n} (findings), {plan} (see sighting; {data}: the same as one value), {kafka} and {zk} (where the tools connect to). What several findings don't share, and names that
+ * {n} (findings), {plan} (see sighting; {data}: the same as one value), {kafka} and {zk-shell} (where the tools connect to). What several findings don't share, and names that
  * a shell would take for something else, are a word in capitals.
  */
 struct problem_advice {
@@ -110,7 +110,7 @@ struct problem_list {
 	size_t n, cap;
 	struct map *by_key;    /* of a problem or a part of one -> its index + 1 */
 	struct arena *text;
-	char *kafka, *zk;         /* addresses for commands */
+	char *kafka, *zk_shell;   /* how commands reach the cluster */
 };
 void problem_list_init(struct problem_list *tl);
 void problem_list_fini(struct problem_list *tl);

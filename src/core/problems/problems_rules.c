@@ -19,7 +19,7 @@ enum { SECOND = 1000, MINUTE = 60000 };
 	KIND(MARKER_WITHOUT_TOPIC) | KIND(METADATA_LISTS_GONE) | KIND(METADATA_MISSES) | KIND(STATE_DIFFERS) | KIND(REPLICA_REFUSED))
 
 #define RESTORE_TOPIC_ID "Read the id in the file partition.metadata of a replica, and write the node again with this `topic_id`, with `set`. "
-#define GET_TOPIC "zookeeper-shell {zk} get /brokers/topics/{topic}"
+#define GET_TOPIC "{zk-shell} get /brokers/topics/{topic}"
 
 const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 	[PROBLEM_NO_CONTROLLER] = {
@@ -41,7 +41,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"(snapshot and transaction log) from before the loss, then start the brokers. Before the start, compare the cluster id in ZooKeeper with "
 			"cluster.id in meta.properties of each log dir. If the ids differ, ZooKeeper doesn't have the old data yet: don't edit or delete "
 			"meta.properties. Without a backup, leave the brokers running and copy all log dirs to a safe place first.",
-			.command = "zookeeper-shell {zk} get /cluster/id",
+			.command = "{zk-shell} get /cluster/id",
 		},
 	},
 	[PROBLEM_CONFIG_TYPE] = {
@@ -63,7 +63,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"about ten times a second, until the node is deleted.",
 			"Delete the node before the next election. Moves in progress continue. Submit new moves with --bootstrap-server, not with "
 			"--zookeeper: the controller may not notice a new node.",
-			.command = "zookeeper-shell {zk} delete /admin/reassign_partitions",
+			.command = "{zk-shell} delete /admin/reassign_partitions",
 		},
 	},
 	[PROBLEM_REASSIGN_QUOTED] = {
@@ -74,7 +74,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"so does each one after it.",
 			"Before the next election, reassign these partitions to the replicas that they have now, in the same order. This removes the entries. "
 			"PLAN.json names each partition of the node with these replicas, as numbers.",
-			"zookeeper-shell {zk} get /admin/reassign_partitions\n"
+			"{zk-shell} get /admin/reassign_partitions\n"
 			REASSIGN_COMMAND " --reassignment-json-file PLAN.json --execute --additional", .needs_2_6 = true,
 		},
 	},
@@ -106,7 +106,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"Don't restart brokers yet. Write the node again without this partition, with `set`. Then move the controller: {move-controller|use the console}. After that, restart "
 			"the partition's brokers one by one, while no partition is under-replicated. While a broker is stopped, move the partition's directory out "
 			"of its log dirs (the name has two hyphens before the number).",
-			"zookeeper-shell {zk} get /brokers/topics/{topic}", .moves_controller = true,
+			"{zk-shell} get /brokers/topics/{topic}", .moves_controller = true,
 		},
 	},
 	[PROBLEM_EPOCH_TYPE] = {
@@ -116,7 +116,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"created, moved or deleted.",
 			"Don't restart the controller. Write a number that is larger than each epoch before: controller.log of the brokers has the last "
 			"one. With a smaller number, brokers ignore the next controller.",
-			.command = "zookeeper-shell {zk} set /controller_epoch NUMBER",
+			.command = "{zk-shell} set /controller_epoch NUMBER",
 		},
 	},
 	[PROBLEM_ELECTION_TYPE] = {
@@ -125,7 +125,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.advice = {
 			"After the next election of a controller, each new controller fails at once, many times a second, until the node is deleted.",
 			"Delete the node. It is only a request to elect preferred leaders. To repeat the request, use kafka-leader-election.",
-			.command = "zookeeper-shell {zk} delete /admin/preferred_replica_election",
+			.command = "{zk-shell} delete /admin/preferred_replica_election",
 		},
 	},
 	[PROBLEM_REASSIGN_LEFTOVER] = {
@@ -204,7 +204,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"kafops ignores what these brokers report. Log dirs, sizes and the controller's moves are unknown.",
 			"Start kafops with the bootstrap servers of the cluster that uses this ZooKeeper. If they are right, check where the host names and ports in "
 			"/brokers/ids lead from this machine (DNS, tunnels), and whether the brokers use another ZooKeeper or chroot.",
-			.command = "zookeeper-shell {zk} get /cluster/id",
+			.command = "{zk-shell} get /cluster/id",
 		},
 	},
 	[PROBLEM_CONTROLLER_DIFFERS] = {
@@ -257,7 +257,7 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			"A working controller removes such a marker at once. This controller has not seen it, is busy, or can't remove it because the marker has child nodes.",
 			"Wait: the marker is removed with the next deletion or the next election. If it stays, look for child nodes of the marker. If it "
 			"has any, delete the child nodes, not the marker.",
-			.command = "zookeeper-shell {zk} ls /admin/delete_topics/{topic}",
+			.command = "{zk-shell} ls /admin/delete_topics/{topic}",
 		},
 	},
 	[PROBLEM_METADATA_LISTS_GONE] = {

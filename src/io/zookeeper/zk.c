@@ -468,6 +468,8 @@ struct zk *zk_new(const struct zk_options *opt, struct evq *q, struct err *err)
 	zk->epoch = 1;
 	zk->conn.state = CONN_CONNECTING;
 	zk->conn.latency = -1;
+	zk->conn.has_tls = opt->access && opt->access->tls;
+	zk->conn.has_sasl = opt->access && opt->access->login;
 	str_printf(zk->conn.chroot, sizeof(zk->conn.chroot), "%s", zk->opt.connect.chroot);
 	init_locks(zk);
 	zoo_deterministic_conn_order(1);         /* our order, not another shuffle */
