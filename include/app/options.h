@@ -142,6 +142,10 @@ void options_fini(struct options *opt);
 void options_profiles_text(const struct options *opt, char *out, size_t size);
 /* The i-th thing about profile and environment that the operator should know, a sentence; false behind the last. */
 bool options_note(const struct options *opt, size_t i, char *out, size_t size);
+/* With its dashes. */
+const char *options_name(enum option_id id);
+/* The options that lead to a cluster, which a suggested command repeats. Ends with OPTIONS_COUNT. */
+extern const enum option_id options_of_connection[];
 /* `command` is "console" for none. */
 bool options_applies(enum option_id id, const char *command);
 /* Each option that has a meaning for the console or `info`, in order, for `info`: its name without dashes, the value in use,

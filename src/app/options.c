@@ -284,6 +284,15 @@ static bool word_in(const char *list, const char *word)
 	return false;
 }
 
+const enum option_id options_of_connection[] = { OPT_CONFIG, OPT_CLUSTER, OPT_ZOOKEEPER, OPT_ZK_AUTH,
+	OPT_ZK_TLS_CONFIG_FILE, OPT_ZK_PROXY, OPT_BOOTSTRAP_SERVER, OPT_COMMAND_CONFIG, OPT_PROXY,
+	OPT_MAP_ADDRESS, OPTIONS_COUNT };
+
+const char *options_name(enum option_id id)
+{
+	return rows[id].name;
+}
+
 bool options_applies(enum option_id id, const char *command)
 {
 	return rows[id].commands == NULL || word_in(rows[id].commands, command);

@@ -346,19 +346,13 @@ void batch_say(const char *text)
 
 const char *batch_connection(const struct batch_job *job)
 {
-	static const enum option_id ways[] = { OPT_CLUSTER, OPT_CONFIG, OPT_ZOOKEEPER, OPT_ZK_AUTH, OPT_BOOTSTRAP_SERVER, OPT_COMMAND_CONFIG,
-		OPT_PROXY, OPT_MAP_ADDRESS, OPT_ZK_TLS_CONFIG_FILE, OPT_ZK_PROXY };
-	static const char *const names[OPTIONS_COUNT] = {
-#define OPTION(id, name, ...) name,
-#include "app/options.def"
-	};
 	SCOPED_STRBUF(out);
 
-	for (size_t i = 0; i < sizeof(ways) / sizeof(*ways); i++) {
-		if (job->opt->value[ways[i]] == NULL || job->opt->origin[ways[i]] != BY_OPTION)
+	for (const enum option_id *id = options_of_connection; *id != OPTIONS_COUNT; id++) {
+		if (job->opt->value[*id] == NULL || job->opt->origin[*id] != BY_OPTION)
 			continue;
-		strbuf_printf(&out, " %s ", names[ways[i]]);
-		strbuf_put_shell(&out, job->opt->value[ways[i]]);
+		strbuf_printf(&out, " %s ", options_name(*id));
+		strbuf_put_shell(&out, job->opt->value[*id]);
 	}
 	return strbuf_to_arena(&out, job->ar);
 }

@@ -22,8 +22,8 @@ static const char *absolute(const char *given, struct arena *ar)
 }
 
 /* What the profile has set needs no option. */
-static void put_option(struct strbuf *out, const struct options *opt, enum option_id id,
-	const char *name, struct arena *ar)
+static void put_option(
+	struct strbuf *out, const struct options *opt, enum option_id id, struct arena *ar)
 {
 	const char *value = opt->value[id];
 
@@ -35,7 +35,7 @@ static void put_option(struct strbuf *out, const struct options *opt, enum optio
 	else if (id == OPT_ZK_AUTH && opt->zk_auth != NULL)
 		value = arena_printf(ar, "%s:%s", opt->zk_auth_is_sasl ? "sasl" : "digest",
 			absolute(opt->zk_auth, ar));
-	strbuf_printf(out, " --%s ", name);
+	strbuf_printf(out, " %s ", options_name(id));
 	strbuf_put_shell(out, value);
 }
 
@@ -44,20 +44,12 @@ struct run_options runner_options(const struct options *opt, struct arena *ar)
 	SCOPED_STRBUF(cluster);
 	SCOPED_STRBUF(folder);
 
-	if (opt->cluster != NULL)
-		put_option(&cluster, opt, OPT_CONFIG, "config", ar);
-	put_option(&cluster, opt, OPT_CLUSTER, "cluster", ar);
-	put_option(&cluster, opt, OPT_ZOOKEEPER, "zookeeper", ar);
-	put_option(&cluster, opt, OPT_ZK_AUTH, "zk-auth", ar);
-	put_option(&cluster, opt, OPT_ZK_TLS_CONFIG_FILE, "zk-tls-config-file", ar);
-	put_option(&cluster, opt, OPT_ZK_PROXY, "zk-proxy", ar);
-	put_option(&cluster, opt, OPT_BOOTSTRAP_SERVER, "bootstrap-server", ar);
-	put_option(&cluster, opt, OPT_COMMAND_CONFIG, "command-config", ar);
-	put_option(&cluster, opt, OPT_PROXY, "proxy", ar);
-	put_option(&cluster, opt, OPT_MAP_ADDRESS, "map-address", ar);
+	for (const enum option_id *id = options_of_connection; *id != OPTIONS_COUNT; id++)
+		if (*id != OPT_CONFIG || opt->cluster != NULL)
+			put_option(&cluster, opt, *id, ar);
 	if (opt->from == FROM_BROKERS)
-		put_option(&cluster, opt, OPT_FROM, "from", ar);
-	put_option(&folder, opt, OPT_RUNS_DIR, "runs-dir", ar);
+		put_option(&cluster, opt, OPT_FROM, ar);
+	put_option(&folder, opt, OPT_RUNS_DIR, ar);
 	return (struct run_options){ strbuf_to_arena(&cluster, ar), strbuf_to_arena(&folder, ar) };
 }
 
