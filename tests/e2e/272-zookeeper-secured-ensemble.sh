@@ -72,14 +72,14 @@ if has_brokers; then
     must sandbox start-broker 2
     ok 'the console sees the deletion finish' wait_text -E 'never +done'
     ok '... and the topic is deleted' poll is_deleted never
-fi
 
-must sandbox zk set /config/topics/orders '{"version":1,"config":{"retention.ms":86400000}}'
-must sandbox zk setAcl /config/topics/orders auth::cdrwa,world:anyone:r
-console_start 260x40 "${profile[@]}" --view overview
-wait_text "config that Kafka can't read"
-keys Enter
-ok 'a suggested zookeeper-shell command works with TLS and the login' follow_advice
-keys Escape
-ok '... and fixes the problem' wait_gone "config that Kafka can't read"
+    must sandbox zk set /config/topics/orders '{"version":1,"config":{"retention.ms":86400000}}'
+    must sandbox zk setAcl /config/topics/orders auth::cdrwa,world:anyone:r
+    console_start 260x40 "${profile[@]}" --view overview
+    wait_text "config that Kafka can't read"
+    keys Enter
+    ok 'a suggested zookeeper-shell command works with TLS and the login' follow_advice
+    keys Escape
+    ok '... and fixes the problem' wait_gone "config that Kafka can't read"
+fi
 done_testing
