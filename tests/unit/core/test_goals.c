@@ -234,7 +234,7 @@ static void a_dir_that_reports_an_error_is_not_called_full(void **state)
 	(void)state;
 	given("--", "1", 10);
 	fixture_plan_broker(fp, 2)->dir_error = -1;
-	expect(GOAL_DRAIN, "1", "error:cannot-place");
+	expect(GOAL_DRAIN, "1", "t0=1 error:cannot-place");
 	assert_non_null(strstr(plan->findings[0].text, "broker 2 reports an error"));
 	assert_null(strstr(plan->findings[0].text, "full"));
 }
