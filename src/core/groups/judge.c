@@ -399,7 +399,9 @@ static struct since find_blocked(struct consumer_group *gr, bool is_read, struct
 	for (size_t i = 0; i < gr->n_parts; i++) {
 		struct group_partition *pa = &gr->parts[i];
 		dur_ms lasted = sampled_at(gr).ms - pa->blocker_since.ms;
-		bool came_later = gr->state == GROUP_STUCK && lasted < LEAST_PATIENCE_MS;
+		/* A transaction that holds the next record is the cause, even if found late. */
+		bool came_later = gr->state == GROUP_STUCK && lasted < LEAST_PATIENCE_MS &&
+			pa->blocker != BLOCKED_BY_TRANSACTION;
 		struct since since = stuck;
 
 		if (hides_records(pa->blocker)) {

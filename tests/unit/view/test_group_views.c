@@ -359,6 +359,21 @@ static void an_offline_partition_blocks_its_group_under_the_cause(void **unused)
 	problems_free(&problems);
 }
 
+static void a_late_fetch_that_finds_the_transaction_ends_stuck_at_once(void **unused)
+{
+	flow_watch(fl, 60);
+	billing->stuck = 0;
+	fl->aborted.from = fl->end[0];
+	fl->aborted.to = fl->open_transaction = fl->end[0] + 3;
+	fl->refuses_records = true;
+	flow_watch(fl, 120);
+	assert_string_equal(state(), "stuck");
+	fl->refuses_records = false;
+	for (int round = 0; round < 40 && !flow_find(fl, "billing")->parts[0].blocker; round++)
+		flow_watch(fl, 10);
+	assert_string_equal(state(), "blocked");
+}
+
 static void the_end_of_a_transaction_leaves_time_to_commit(void **unused)
 {
 	flow_watch(fl, 60);
@@ -520,6 +535,7 @@ UNIT_MAIN()
 		TEST(without_the_right_to_read_no_skip_is_advised),
 		TEST(progress_ends_stuck_although_lag_is_left),
 		TEST(an_offline_partition_blocks_its_group_under_the_cause),
+		TEST(a_late_fetch_that_finds_the_transaction_ends_stuck_at_once),
 		TEST(the_end_of_a_transaction_leaves_time_to_commit),
 		TEST(different_subscriptions_are_named_in_place_of_a_skip),
 		TEST(a_subscribed_partition_without_a_member_is_not_left),
