@@ -10,6 +10,7 @@ at 1020400
 dir /d1
 dir /d2
 disks 3
+expect deletion a replica 0 3 phase done likely state Successful likely rule R2
 at 1022400
 dir /d1 error=56
 dir /d2

@@ -526,6 +526,14 @@ static bool is_heard(const struct deletion_analysis *an, const struct history_re
 	return hr->gone.ms != 0 ? an->snap->now.ms - since >= DELETION_ANSWER_MS : deletion_is_settled(an);
 }
 
+/* A broker stops listing a log before it renames the folder, which fails on a broken disk (LogManager.asyncDelete). */
+static bool may_still_fail(const struct deletion_analysis *an, const struct history_replica *hr)
+{
+	bool has_just_gone = hr->gone.ms != 0 && an->snap->now.ms - hr->gone.ms < DELETION_ANSWER_MS;
+
+	return has_just_gone && !deletion_is_settled(an);
+}
+
 static void cap(struct replica_verdict *rv, uint8_t most)
 {
 	if (rv->phase_certainty > most)
@@ -542,6 +550,8 @@ struct replica_verdict deletion_judge(const struct deletion_analysis *an, const 
 
 	if (rv.state == RSM_DELETION_SUCCESSFUL && rv.certainty == CERTAINTY_CERTAIN && !is_heard(an, hr)) {
 		rv.certainty = CERTAINTY_LIKELY;
+		if (may_still_fail(an, hr))
+			cap(&rv, CERTAINTY_LIKELY);
 		if (rv.also == NULL)
 			rv.also = "The controller may not know this yet.";
 	}
