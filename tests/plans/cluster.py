@@ -53,7 +53,7 @@ def disks():
 
 def note_failed_dirs():
     for log in HOME.glob("broker-*/broker.log"):
-        for failure in re.findall(r".*LogDirFailureChannel.*(?:\n.*){1,12}", log.read_text())[:1]:
+        for failure in re.findall(r"(?m)^.*LogDirFailureChannel.*(?:\n.*){1,12}", log.read_text())[:1]:
             note(failure)
 
 
