@@ -100,11 +100,15 @@ class Run:
 
     def drive(self):
         report, output = self.folder / "report", self.folder / "output"
-        deadline = time.monotonic() + 2 * PATIENCE_S
+        # A slow broker can take longer to apply a throttle than most processes live.
+        kills_end = time.monotonic() + PATIENCE_S
+        is_spared = False
         while not ((saved := self.saved()) and saved["ended_at"]):
-            assert time.monotonic() < deadline, f"{self.topic} doesn't end"
+            assert not is_spared, f"{self.topic} doesn't end"
+            is_spared = time.monotonic() > kills_end
+            moment = [2 * PATIENCE_S * 10 ** 6] if is_spared else self.moment(saved)
             n_records = len(self.records())
-            words = [KILLAT, report, *self.moment(saved), "--", *self.command(saved),
+            words = [KILLAT, report, *moment, "--", *self.command(saved),
                      "--for", f"{PATIENCE_S}s"]
             with output.open("a") as out:
                 subprocess.run(list(map(str, words)), stdout=out, stderr=out, check=False,
