@@ -222,11 +222,19 @@ is_reported() { [ -s "$run/report" ]; }
 
 console_line() { printf '%q ' "$@"; }
 
+# Enter selects only the topics that kafops has read.
+select_topics()
+{
+    seen '[0-9] topics?, [0-9]+ partition|partitions? under-replicated' &&
+        send '*' && send -l "$prefix\\..*" && seen " $n_topics topics? \(.* of all\)" &&
+        send Enter && seen "$n_topics topics? selected"
+}
+
 kill_console()
 {
     enter "clear; $(console_line "${slowly[@]}" TERM=screen-256color "$tools/killat" "$run/report" "${moment[@]}" -- \
         "$KAFOPS" "${to_cluster[@]}" --operate --view topics)"
-    if seen '[0-9] topics?, [0-9]+ partition|partitions? under-replicated' && send '*' && send -l "$prefix\\..*" && send Enter && seen "$n_topics topics? selected"; then
+    if select_topics; then
         send D
         # What was found stands first, where there is any of it; then comes the question.
         if seen "Press Enter to continue|can't be undone" && { ! screen_has 'Press Enter to continue' || { send Enter && seen "can't be undone"; }; }; then
@@ -268,7 +276,7 @@ look_by_console()
 # ---- after a kill ----
 
 # note CLAIM TEXT
-note() { printf 'bad %s: %s\n' "$1" "$2" >>"$run/judged"; }
+note() { printf 'bad %s: %s\n' "$1" "$(tr -s ' \n' ' ' <<<"$2")" >>"$run/judged"; }
 
 look_after()
 {
@@ -303,7 +311,7 @@ end_run()
     python3 "$top_srcdir/tests/e2e/kill_judge.py" "$run" >>"$run/judged" 2>"$run/judge.err" || note journal "it can't be judged: $(tail -n 1 "$run/judge.err")"
     sed -n 's/^intended //p' "$run/judged" >>"$scratch/intended"
     awk -v run="$nth_run" -v by="$group_name" -v kind="$kind" '/^step / { print run "\t" by "\t" kind "\t" $2 }' "$run/judged" >>"$table"
-    grep '^bad ' "$run/judged" | cut -c 1-600 >"$run/bad"
+    grep '^bad ' "$run/judged" | cut -c 1-2400 >"$run/bad"
     if [ -s "$run/bad" ]; then
         diag "run $nth_run ($group_name, $kind, $(sed -n 's/^step //p' "$run/judged"), ${moment[*]/#$scratch\//}):"
         diag <"$run/bad"
