@@ -28,7 +28,7 @@ printf '1..13\n'
 one=dead-broker-2.8.2.trace two=bad-dir-2.8.2.trace
 claim 'it waits for the broker that was killed' "$one" 11 '^11\.0 deletion t T4 waiting certain .* why=broker 1 down '
 claim 'that broker holds two replicas' "$one" 11 '^11\.0 blocker t broker-down certain broker=1 dir=- replicas=2'
-claim 'what it does not hold is deleted' "$one" 11 ' replica t [01] [23] R2 done certain Successful (likely|certain) ' 4
+claim 'the other replicas were deleted a moment ago' "$one" 11 ' replica t [01] [23] R2 done likely Successful likely ' 4
 claim 'what it holds waits' "$one" 11 ' replica t [01] 1 R1 waiting certain ' 2
 claim 'after the election all wait, those deleted before made again' "$one" 18 ' replica t [01] [23] R11 waiting likely Online likely ' 4
 claim 'those of the dead broker are known to be Offline then' "$one" 18 ' replica t [01] 1 R1 waiting certain Offline certain ' 2
