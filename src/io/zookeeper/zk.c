@@ -463,13 +463,13 @@ struct zk *zk_new(const struct zk_options *opt, struct evq *q, struct err *err)
 	if (opt->digest != NULL)
 		secret_setn(&zk->digest, secret_reveal(opt->digest), opt->digest->n);
 	zk->opt.digest = opt->digest != NULL ? &zk->digest : NULL;
-	zk->has_credentials = opt->digest || (opt->access && opt->access->login);
 	zk->q = q;
 	zk->epoch = 1;
 	zk->conn.state = CONN_CONNECTING;
 	zk->conn.latency = -1;
 	zk->conn.has_tls = opt->access && opt->access->tls;
 	zk->conn.has_sasl = opt->access && opt->access->login;
+	zk->has_credentials = opt->digest || zk->conn.has_sasl;
 	str_printf(zk->conn.chroot, sizeof(zk->conn.chroot), "%s", zk->opt.connect.chroot);
 	init_locks(zk);
 	zoo_deterministic_conn_order(1);         /* our order, not another shuffle */
