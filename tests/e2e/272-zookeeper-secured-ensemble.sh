@@ -33,8 +33,8 @@ zookeeper-shell() { sandbox zk-shell "$@"; }
 # Runs the command on the screen, in a folder with the files that it names.
 follow_advice()
 (
-    cd "$KAFOPS_CLIENTS" && cp zk.jaas jaas.conf &&
-        eval "$(screen | grep -o 'KAFKA_OPTS=.*')" >&2
+    advice=$(screen | grep -o 'KAFKA_OPTS=.*') || exit
+    cd "$KAFOPS_CLIENTS" && cp zk.jaas jaas.conf && eval "$advice" >&2
 )
 
 if has_brokers; then
