@@ -11,7 +11,9 @@ dir /d1
 dir /d2
 disks 3
 expect deletion a replica 0 3 phase done likely state Successful likely rule R2
-at 1022400
+# The next answer is late.
+at 1025400
+expect deletion a replica 0 3 phase done likely state Successful likely rule R2
 dir /d1 error=56
 dir /d2
 disks 3

@@ -526,12 +526,17 @@ static bool is_heard(const struct deletion_analysis *an, const struct history_re
 	return hr->gone.ms != 0 ? an->snap->now.ms - since >= DELETION_ANSWER_MS : deletion_is_settled(an);
 }
 
-/* A broker stops listing a log before it renames the folder, which fails on a broken disk (LogManager.asyncDelete). */
-static bool may_still_fail(const struct deletion_analysis *an, const struct history_replica *hr)
+/* A broker stops listing a log before it renames the folder, which fails on a broken disk (LogManager.asyncDelete).
+ * Only a later answer of that broker shows the failure. */
+static bool may_still_fail(const struct deletion_analysis *an, const struct history_replica *hr,
+			   const struct broker_status *bs)
 {
-	bool has_just_gone = hr->gone.ms != 0 && an->snap->now.ms - hr->gone.ms < DELETION_ANSWER_MS;
+	bool has_just_gone = an->snap->now.ms - hr->gone.ms < DELETION_ANSWER_MS;
+	bool has_later_answer = bs != NULL && bs->told.ms > hr->gone.ms;
 
-	return has_just_gone && !deletion_is_settled(an);
+	if (hr->gone.ms == 0 || deletion_is_settled(an))
+		return false;
+	return has_just_gone || !has_later_answer;
 }
 
 static void cap(struct replica_verdict *rv, uint8_t most)
@@ -550,11 +555,11 @@ struct replica_verdict deletion_judge(const struct deletion_analysis *an, const 
 
 	if (rv.state == RSM_DELETION_SUCCESSFUL && rv.certainty == CERTAINTY_CERTAIN && !is_heard(an, hr)) {
 		rv.certainty = CERTAINTY_LIKELY;
-		if (may_still_fail(an, hr))
-			cap(&rv, CERTAINTY_LIKELY);
 		if (rv.also == NULL)
 			rv.also = "The controller may not know this yet.";
 	}
+	if (rv.state == RSM_DELETION_SUCCESSFUL && may_still_fail(an, hr, bs))
+		cap(&rv, CERTAINTY_LIKELY);
 	rv.sign = (uint8_t)sign;
 	rv.presence = (uint8_t)last_presence(an, hr, bs);
 	cap(&rv, an->cap);

@@ -698,6 +698,7 @@ static void p21_a_dir_taken_out_of_the_brokers_list_may_keep_the_files(void **st
 	stage_rest(st, REST);
 	stage_said(st, "dir /d2\ndisks 3\n");
 	stage_rest(st, 3000); /* the controller has heard of it */
+	stage_said(st, "dir /d2\ndisks 3\n");
 	assert_replica(st, 3, "R2 done likely Successful certain");
 	assert_names(st, 3, LOOKALIKE_DIR_REMOVED);
 	stage_free(&st);
