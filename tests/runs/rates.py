@@ -79,7 +79,9 @@ def measure(t, start, throttle, records):
     bursts = {broker: 11 * throttle + max(sampler.most_at_once[broker], 1) * MIB for broker in total}
     ahead = max((copied[broker] - throttle * (after - first)) / bursts[broker]
                 for _, after, copied in sampler.samples for broker in copied)
-    times = [(left, end - at) for at, left in shown if (begun + end) / 2 <= at < end]
+    # The run can end between two samples, and then reports no time left.
+    last_copying = max(before for before, _, copied in sampler.samples if copied != total)
+    times = [(left, end - at) for at, left in shown if (begun + end) / 2 <= at < last_copying]
     misses = [(left, round(taken)) for left, taken in times
               if left is None or abs(left - taken) > 15 and not taken / 1.5 <= left <= taken * 1.5]
     busiest = max(total, key=total.get)
