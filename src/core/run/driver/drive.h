@@ -277,7 +277,7 @@ bool dirs_are_as_planned(const struct driver *dr, const struct run_part *part);
 
 /* gates.c. The texts say why a partition must wait; NULL: it needn't. */
 void gates_set(struct driver *dr);
-/* A resumed run waits for the brokers that its waiting partitions need. */
+/* A resumed run waits for the brokers that it needs to start its partitions. */
 void gates_await_targets(struct driver *dr);
 const char *gates_of_cluster(struct driver *dr);
 /* gates_of_task compares this task with the min.insync.replicas of its topic. */
