@@ -246,6 +246,29 @@ static void check_restored(
 				before[s] ? before[s] : "unset");
 }
 
+/* To an earlier run, such a copy is the move of the tool that has set the list and the rate. */
+static bool second_run_has_listed_copy(struct world *w, int32_t id)
+{
+	EACH_PART (w, pt) {
+		const char *list = pt->topic->config_before[THROTTLE_FOLLOWER_LIST];
+		unsigned added = replicas_mask(&pt->target) & ~replicas_mask(&pt->original);
+		bool is_listed = list && strstr(list, arena_printf(w->ar, "%d:%d", pt->id, id));
+
+		if (pt->owner == &w->processes[1] && is_listed && (added & BIT(id)))
+			return true;
+	}
+	return false;
+}
+
+static void check_broker_restored(struct world *w, int32_t id)
+{
+	struct sim_broker *br = &w->brokers[id];
+
+	if (!br->config[THROTTLE_FOLLOWER_RATE] && second_run_has_listed_copy(w, id))
+		br->config_before[THROTTLE_FOLLOWER_RATE] = NULL;
+	check_restored(w, arena_printf(w->ar, "broker %d", id), br->config, br->config_before);
+}
+
 static void check_done(struct world *w, const struct sim_part *pt)
 {
 	if (!replicas_same(&pt->replicas, &pt->target))
@@ -298,8 +321,7 @@ void check_end(struct world *w)
 		if (w->brokers[id].has_marker)
 			fail(w, "restored: broker %d has " SETTING_BARRIER, id);
 	EACH_BROKER (w, id)
-		check_restored(w, arena_printf(w->ar, "broker %d", id), w->brokers[id].config,
-			w->brokers[id].config_before);
+		check_broker_restored(w, id);
 	for (int t = 0; t < TOPICS; t++)
 		if (!w->topics[t].is_deleting)
 			check_restored(w, w->topics[t].name, w->topics[t].config,

@@ -73,17 +73,24 @@ static void remember(struct driver *dr, struct run_rate *rate, int64_t value, in
 	dr->run->gen++;
 }
 
-/* The copy is running or about to start, and belongs to no run of this folder. */
-static bool is_foreign_copy(
+/* Whether the copy is another tool's, and running or about to start. Unknown if a run of this
+ * folder has another plan for the partition: then the entry may only be left over. */
+static enum know foreign_copy(
 	const struct driver *dr, const struct topic *tp, int32_t partition, int32_t id)
 {
 	const struct partition *pt = topic_partition_find(tp, partition);
-	const struct plan_entry entry = { .topic = tp->name, .partition = partition };
+	const struct run_part *part = run_find(dr->run, tp->name, partition);
 
-	if (!pt || run_find(dr->run, tp->name, partition) || part_other_run(dr->fa, &entry))
-		return false;
-	return ids_has(partition_adding(pt), pt->n_adding, id) ||
+	if (!pt)
+		return KNOW_ABSENT;
+	bool is_pending = ids_has(partition_adding(pt), pt->n_adding, id) ||
 		!ids_has(pt->ids, pt->n_replicas, id);
+
+	for (size_t i = 0; !part && i < dr->fa->n_others; i++)
+		part = run_find(dr->fa->others[i], tp->name, partition);
+	if (!is_pending || (part && part_adds(part, id)))
+		return KNOW_ABSENT;
+	return part ? KNOW_UNKNOWN : KNOW_PRESENT;
 }
 
 /* A tool that lists single new replicas also sets the rate. A rate for "*" is meant to stay. */
@@ -98,10 +105,14 @@ static enum know serves_foreign_move(const struct driver *dr, int32_t id)
 
 		if (!is_known && topic_count(&tp->counts, PT_MOVING) > 0)
 			serves = KNOW_UNKNOWN;
-		for (size_t i = 0; i < list.n; i++)
-			if (list.v[i].broker == id &&
-				is_foreign_copy(dr, tp, list.v[i].partition, id))
-				serves = KNOW_PRESENT;
+		for (size_t i = 0; i < list.n && serves != KNOW_PRESENT; i++) {
+			if (list.v[i].broker != id)
+				continue;
+			enum know copy = foreign_copy(dr, tp, list.v[i].partition, id);
+
+			if (copy != KNOW_ABSENT)
+				serves = copy;
+		}
 		throttle_list_fini(&list);
 	}
 	return serves;
