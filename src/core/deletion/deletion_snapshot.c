@@ -229,6 +229,8 @@ mono_ms deletion_comes_at(const struct deletion_analysis *an)
 	for (size_t i = 0; i < an->hist->n_replicas; i++) {
 		wall_ms gone = an->hist->replicas[i].gone, asked = wall_latest(gone, an->begun);
 
+		if (gone.ms != 0)
+			sooner(&at, an->snap, (wall_ms){ gone.ms + DELETION_ANSWER_MS });
 		if (gone.ms != 0 && asked.ms <= an->snap->now.ms)
 			sooner(&at, an->snap, (wall_ms){ asked.ms + DELETION_ANSWER_MS });
 		if (an->brokers[i] != NULL) {
