@@ -10,6 +10,7 @@
 #include "app/session/session.h"
 #include "archive.h"
 #include "base/mem.h"
+#include "core/cluster/health.h"
 #include "core/change/record.h"
 #include "core/timeline/causes.h"
 #include "core/timeline/own_changes.h"
@@ -22,6 +23,7 @@
 enum {
 	TICK_MS = 900, /* a console wakes each second anyway */
 	LONGEST_SLEEP_MS = 1500,
+	RECALL_PAUSE_MS = 50, /* per 1,000 under-replicated partitions */
 	SUSPENDED_MS = 15000, /* between two updates */
 	WAKE_MS = 3000,       /* until the connections show what a suspension did to them */
 	FOLLOW_MS = TIMELINE_SKEW_MS + CAUSE_LONGEST_MS + ARCHIVE_HEARTBEAT_MS,
@@ -51,8 +53,9 @@ struct recorder {
 	struct strbuf state; /* of the cluster, when the gap began */
 	struct journal_place journal;
 	uint64_t runs_version, reported, recalled;
+	bool needs_partition_recall;
 	wall_ms now; /* of the last update, like `mono` */
-	mono_ms mono, next_tick, awake;
+	mono_ms mono, next_tick, next_recall, awake;
 	int64_t boot_ms; /* of the last update; counts a suspension, and no step of the clock */
 };
 
@@ -344,17 +347,32 @@ bool recorder_update(struct recorder *rc)
 	return rc->reported != reported;
 }
 
+/* It visits every unhealthy partition, so in a large outage it can't follow each event. */
+static void recall_partitions(struct recorder *rc)
+{
+	dur_ms thousands = topic_count(&rc->facts->cl->totals, PT_UNDER) / 1000;
+
+	recall_partition_times(&rc->tl, session_model(rc->ss));
+	rc->needs_partition_recall = false;
+	if (!rc->opt->command || rc->opt->watch)
+		rc->next_recall = (mono_ms){ rc->mono.ms + thousands * RECALL_PAUSE_MS };
+}
+
 void recorder_recall(struct recorder *rc)
 {
 	uint64_t version = rc->tl.version + rc->facts->cl->n_disks + rc->facts->cl->structure_gen;
 
-	if (is_replay(rc) || !sees_cluster(rc) || rc->recalled == version)
+	if (is_replay(rc) || !sees_cluster(rc))
 		return;
-	rc->recalled = version;
-	recall_broker_times(&rc->tl, session_model(rc->ss));
-	/* The model has seen each later change of a partition itself. */
-	if (mono_since(rc->mono, rc->since) < FOLLOW_MS)
-		recall_partition_times(&rc->tl, session_model(rc->ss));
+	if (rc->recalled != version) {
+		rc->recalled = version;
+		recall_broker_times(&rc->tl, session_model(rc->ss));
+		/* The model has seen each later change of a partition itself. */
+		if (mono_since(rc->mono, rc->since) < FOLLOW_MS)
+			rc->needs_partition_recall = true;
+	}
+	if (rc->needs_partition_recall && rc->mono.ms >= rc->next_recall.ms)
+		recall_partitions(rc);
 }
 
 dur_ms recorder_wait(const struct recorder *rc)
