@@ -117,13 +117,15 @@ if wanted latency; then
     note "quiet, 200 changes: median $median, 99th $p99, slowest $max ms"
     figure 'write to terminal, quiet, median' "$median" ms '<' 20
     figure 'write to terminal, quiet, 99th percentile' "$p99" ms '<' 50
-    "$bench/zkseed" "$servers/big" change --topics 2000 --partitions 25 --changes-per-s 1000 --count 60000 >"$scratch/changes" &
+    "$bench/zkseed" "$servers/big" change --topics 2000 --partitions 25 --changes-per-s 1000 --count 120000 >"$scratch/changes" &
     changing=$!
     read -r median p99 max < <(console latency "$servers/big" aaa-00000 200 "$KAFOPS" --zookeeper "$servers/big")
     kill "$changing"
     wait "$changing" 2>/dev/null
     note "1,000 changes a second ($(wc -l <"$scratch/changes") made), 200 changes: median $median, 99th $p99, slowest $max ms"
     figure 'write to terminal, 1,000 changes/s, 99th percentile' "$p99" ms '<' 100
+    read -r median p99 max < <(console latency "$servers/big" aaa-00000 40 "$KAFOPS" --zookeeper "$servers/big")
+    figure '... in a new console, with the outage that they left, median' "$median" ms '<' 20
     read -r median p99 max < <(console key 100 "$KAFOPS" --zookeeper "$servers/big")
     figure 'a key is answered, 99th percentile' "$p99" ms '<' 50
 fi

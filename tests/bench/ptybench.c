@@ -462,7 +462,8 @@ static int mode_latency(const char *hosts, const char *topic, int n, char **argv
 	for (int i = 0; i < n; i++) {
 		const char *what = data[(i + 1) % 2];
 		char wanted = i % 2 ? 'o' : 'u';
-		double pause = now_ms() + 60 + rand() % 90, begun;
+		/* Each change repaints the headline. Ten a second would reach the console's limit for slow lines. */
+		double pause = now_ms() + 200 + rand() % 90, begun;
 
 		while (now_ms() < pause)
 			console_read(&co, 5);
