@@ -82,8 +82,9 @@ struct plan_key plan_key_parse(const char *text, struct arena *ar);
 
 /* Writes the five steps as the title. */
 void plan_put_steps(struct view *view, int step);
-/* Writes the title, and from step 2 on the plan's name and totals. */
-void plan_describe_step(struct view *view, int step);
+/* Writes the title, and from step 2 on the plan's name and totals.
+ * Returns true if the plan has errors. */
+bool plan_describe_step(struct view *view, int step);
 enum cell_style plan_severity_style(enum severity severity);
 
 /* The key of the row that leads on. A finding's key is "NUMBER:ROW-KEY". */

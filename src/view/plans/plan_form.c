@@ -317,7 +317,7 @@ void plan_put_steps(struct view *view, int step)
 	view_title_highlight(view, CELL_CHART, steps[step - 1]);
 }
 
-void plan_describe_step(struct view *view, int step)
+bool plan_describe_step(struct view *view, int step)
 {
 	const struct plan_form *form = view->world->form;
 	struct table *tb = &view->page.tb;
@@ -328,7 +328,7 @@ void plan_describe_step(struct view *view, int step)
 		step = phase == PLAN_DONE ? 5 : 4;
 	plan_put_steps(view, step);
 	if (step == 1)
-		return;
+		return false;
 	totals = plan_check_totals(form->ed->check);
 	str_printf(tb->sort_text, sizeof(tb->sort_text), "%s, %s",
 		table_cut(&(struct column){ .is_name = true }, form->name,
@@ -344,6 +344,7 @@ void plan_describe_step(struct view *view, int step)
 	if (form->draft_error.code && !form->is_saved)
 		view_line(view, CELL_WRONG, "Can't keep a draft, so {save} to save the plan: %s",
 			form->draft_error.text);
+	return totals.n_errors > 0;
 }
 
 void plan_form_add_needs(

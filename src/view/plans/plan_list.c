@@ -213,7 +213,6 @@ static size_t describe_rows(struct view *view)
 	struct plan_rows *rows = view->state;
 	size_t spare = view->page.width > 80 ? (size_t)(view->page.width - 80) : 0;
 
-	plan_describe_step(view, 2);
 	view_empty(view,
 		"No partition changes. {Check} to see the findings, or {all} to show all "
 		"partitions.");
@@ -257,9 +256,10 @@ static void make_room_for_errors(struct view *view)
 static void describe_list(struct view *view)
 {
 	const struct plan_rows *rows = view->state;
+	bool has_errors = plan_describe_step(view, 2);
 
 	describe_rows(view);
-	if (plan_check_totals(view->world->form->ed->check).n_errors > 0)
+	if (has_errors)
 		make_room_for_errors(view);
 	fit_column(view, "now", rows->ids_columns, IDS_COLUMNS);
 	fit_column(view, "from", from_columns(view), (size_t)view->page.width / 8);
@@ -271,6 +271,8 @@ static void describe_matrix(struct view *view)
 {
 	const struct cluster *cl = view->cl;
 	struct plan_rows *rows = view->state;
+
+	plan_describe_step(view, 2);
 	size_t used = describe_rows(view) + 1, col = MATRIX_FIRST_BROKER, at = rows->first_broker;
 
 	for (; at < cl->n_brokers && col < TABLE_COLUMNS_MAX; at++, col++) {
