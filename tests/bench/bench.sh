@@ -125,7 +125,7 @@ if wanted latency; then
     note "1,000 changes a second ($(wc -l <"$scratch/changes") made), 200 changes: median $median, 99th $p99, slowest $max ms"
     figure 'write to terminal, 1,000 changes/s, 99th percentile' "$p99" ms '<' 100
     read -r median p99 max < <(console latency "$servers/big" aaa-00000 40 "$KAFOPS" --zookeeper "$servers/big")
-    figure '... in a new console, with the outage that they left, median' "$median" ms '<' 20
+    figure 'write to terminal, new console during an outage, median' "$median" ms '<' 20
     read -r median p99 max < <(console key 100 "$KAFOPS" --zookeeper "$servers/big")
     figure 'a key is answered, 99th percentile' "$p99" ms '<' 50
 fi

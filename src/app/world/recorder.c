@@ -347,7 +347,7 @@ bool recorder_update(struct recorder *rc)
 	return rc->reported != reported;
 }
 
-/* It visits every unhealthy partition, so in a large outage it can't follow each event. */
+/* A recall visits every unhealthy partition, so a large outage needs a pause between recalls. */
 static void recall_partitions(struct recorder *rc)
 {
 	dur_ms thousands = topic_count(&rc->facts->cl->totals, PT_UNDER) / 1000;

@@ -246,7 +246,7 @@ static void check_restored(
 				before[s] ? before[s] : "unset");
 }
 
-/* To an earlier run, such a copy is the move of the tool that has set the list and the rate. */
+/* The first run mistakes a listed copy of the second run for another tool's move. */
 static bool second_run_has_listed_copy(struct world *w, int32_t id)
 {
 	EACH_PART (w, pt) {

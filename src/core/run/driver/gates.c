@@ -55,7 +55,7 @@ void gates_await_targets(struct driver *dr)
 {
 	for (size_t p = 0; p < dr->run->n_parts; p++) {
 		const struct run_part *part = &dr->run->parts[p];
-		bool may_need_request = part->state < PART_COPYING; /* the last one may be lost */
+		bool may_need_request = part->state < PART_COPYING; /* a request can get lost */
 
 		for (size_t i = 0; may_need_request && i < part->target.n_replicas; i++)
 			if (needs_broker(dr, part, i))

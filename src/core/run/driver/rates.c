@@ -74,7 +74,8 @@ static void remember(struct driver *dr, struct run_rate *rate, int64_t value, in
 }
 
 /* Whether the copy is another tool's, and running or about to start. Unknown if a run of this
- * folder has another plan for the partition: then the entry may only be left over. */
+ * folder has another plan for the partition, also a finished one. The entry may then be left
+ * over, and in doubt the run restores the rate. */
 static enum know foreign_copy(
 	const struct driver *dr, const struct topic *tp, int32_t partition, int32_t id)
 {
