@@ -200,7 +200,7 @@ enum { SELFTEST_RUNS = 400 };
 
 /* Where to begin to look: the first seed that showed it when this was written, so that the test is quick. */
 static const uint64_t broken_seeds[SIM_BROKENS] = {
-	[SIM_SOUND] = 1, [SIM_BROKEN_DISKS] = 10, [SIM_BROKEN_ERROR] = 110, [SIM_BROKEN_IDS] = 65, [SIM_BROKEN_TOPICS] = 11,
+	[SIM_SOUND] = 1, [SIM_BROKEN_DISKS] = 1688, [SIM_BROKEN_ERROR] = 110, [SIM_BROKEN_IDS] = 65, [SIM_BROKEN_TOPICS] = 11,
 	[SIM_BROKEN_STATE] = 110, [SIM_BROKEN_WORD] = 21, [SIM_BROKEN_JOURNAL] = 1, [SIM_BROKEN_COUNT] = 1, [SIM_BROKEN_VIEW] = 1, [SIM_BROKEN_LOSS] = 340,
 };
 
