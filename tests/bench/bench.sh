@@ -6,13 +6,32 @@
 # tests/bench/zkseed, and the brokers of tests/bench/mdserve; the console runs in a pseudo-terminal of
 # tests/bench/ptybench. `real` is a real cluster of three brokers, beside Kafka's own tools.
 #
-#   bench.sh [NAME...]      load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events journal relay
-#                           and, without ZooKeeper: alone and panes (on mdserve, no JVM), alone-real, kraft (kraft-small
-#                           and kraft-large), topics (topics-sandbox, topics-zookeeper and topics-kraft), groups,
-#                           forecast, rescue, rates, overview and trips (trips-commands and trips-headline). All without a name
+#   bench.sh [NAME...]      runs the named parts of `all_parts` (default: all)
+#
+# Smaller parts: kraft-small, kraft-large, topics-sandbox, topics-zookeeper, topics-kraft, trips-commands
+# and trips-headline.
 #
 # IDLE_SECONDS: how long large clusters idle (default: up to 300, to include the rarest poll).
 # TRIP_MS: a round trip in the part trips (default: 300).
+
+# The parts of one entry share a cluster.
+all_parts=(
+    kraft topics groups forecast rescue rates overview trips relay runs 'real plan alone-real'
+    'load first latency idle scale brokers' idle60 status alone panes
+    view mark deletion events journal wire
+)
+
+# Each entry has its own process, so that a broken part doesn't end a run of hours.
+if [ $# -eq 0 ]; then
+    trap 'exit 130' INT
+    status=0
+    for parts in "${all_parts[@]}"; do
+        printf '\n[%s]\n' "$parts"
+        bash "$0" "$parts" || status=1
+    done
+    printf '\n%d minutes\n' $((SECONDS / 60))
+    exit "$status"
+fi
 
 . "$(dirname "$0")/lib.sh"
 . "$(dirname "$0")/alone.sh"
@@ -23,7 +42,7 @@
 . "$(dirname "$0")/relay.sh"
 
 missed=0
-names=${*:-load first latency idle scale brokers idle60 real view mark deletion wire plan runs status events journal alone panes alone-real kraft topics groups forecast rescue rates overview trips relay}
+names=$*
 
 # figure NAME VALUE UNIT OP TARGET: a line, and whether the target holds.
 figure()
@@ -487,5 +506,5 @@ if wanted wire; then
     figure '... the UI thread is held at once, beside ZooKeeper' "$(word metadata.beside)" ms '<' 16
 fi
 
-printf '\n%d figures missed\n' "$missed"
+printf '%d figures missed\n' "$missed"
 [ "$missed" -eq 0 ]
