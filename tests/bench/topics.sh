@@ -48,6 +48,7 @@ many_topics()
     against_kcat "$1" 2000
     took_warm many-plan 1 plan --broker-list 1,2,3 --topics-to-move-json-file "$scratch/many.json" --output plan
     [ "$(grep -o bench- "$scratch/many-plan.out" | wc -l)" -eq 2000 ] || bail_out 'the plan is too short'
+    rm -f "$scratch/many-generate"
     for _ in $(seq 5); do
         timed many-generate 5 sandbox kafka --stock reassign-partitions --bootstrap-server "$bootstrap" \
             --generate --topics-to-move-json-file "$scratch/many.json" --broker-list 1,2,3
