@@ -16,6 +16,7 @@
 #include "base/utf8.h"
 #include "core/settings/client_config.h"
 #include "core/settings/config_keys.h"
+#include "src/core/settings/client_config_parts.h"
 #include "src/core/settings/jaas.h"
 #include "core/settings/properties.h"
 
@@ -106,8 +107,10 @@ static bool is_public(const struct properties *pp, const char *secret)
 	for (size_t i = 0; i < pp->n; i++) {
 		const struct config_key *key = config_key_find(pp->v[i].key);
 		const char *value = secret_reveal(&pp->v[i].value);
+		bool is_shown = key ? key->shown != CONFIG_SECRET : config_is_provider_key(pp->v[i].key);
+		bool is_reference = strstr(value, "env:") || strstr(value, "file:");
 
-		if (strstr(value, secret) && ((key && key->shown != CONFIG_SECRET) || strstr(value, "env:") || strstr(value, "file:")))
+		if (strstr(value, secret) && (is_shown || is_reference))
 			return true;
 	}
 	return strstr("***=***;", secret) != NULL;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the files of core/settings/client_config share. Nobody else includes this. */
+/* What the files of core/settings/client_config share. */
 #ifndef CORE_SETTINGS_CLIENT_CONFIG_PARTS_H
 #define CORE_SETTINGS_CLIENT_CONFIG_PARTS_H
 
