@@ -558,8 +558,11 @@ struct replica_verdict deletion_judge(const struct deletion_analysis *an, const 
 		if (rv.also == NULL)
 			rv.also = "The controller may not know this yet.";
 	}
-	if (rv.state == RSM_DELETION_SUCCESSFUL && may_still_fail(an, hr, bs))
+	if (rv.state == RSM_DELETION_SUCCESSFUL && may_still_fail(an, hr, bs)) {
 		cap(&rv, CERTAINTY_LIKELY);
+		if (rv.also == NULL)
+			rv.also = "The broker may still report a failure.";
+	}
 	rv.sign = (uint8_t)sign;
 	rv.presence = (uint8_t)last_presence(an, hr, bs);
 	cap(&rv, an->cap);

@@ -105,6 +105,7 @@ static void r2_that_the_controller_has_heard_of_it_is_certain_a_moment_later(voi
 	assert_says(st, 1, "The controller may not know this yet.");
 	stage_rest(st, HEARD);
 	assert_replica(st, 1, "R2 done likely Successful likely");
+	assert_says(st, 1, "The broker may still report a failure.");
 	stage_holds(st, 1, -1); /* the rename has not failed */
 	assert_replica(st, 1, "R2 done certain Successful certain");
 	stage_free(&st);
