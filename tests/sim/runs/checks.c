@@ -260,11 +260,28 @@ static bool second_run_has_listed_copy(struct world *w, int32_t id)
 	return false;
 }
 
+static bool has_warned_of_dropped_rate(struct world *w, int32_t id)
+{
+	const char *rate = w->brokers[id].config_before[THROTTLE_FOLLOWER_RATE];
+
+	if (!rate)
+		return false;
+	const char *warning = arena_printf(w->ar, "won't restore %s=%s on broker %d,",
+		throttle_setting_name(THROTTLE_FOLLOWER_RATE), rate, id);
+
+	EACH_PROCESS (w, pr)
+		for (size_t i = 0; pr->saved && i < pr->saved->n_notes; i++)
+			if (strstr(pr->saved->notes[i].text, warning))
+				return true;
+	return false;
+}
+
 static void check_broker_restored(struct world *w, int32_t id)
 {
 	struct sim_broker *br = &w->brokers[id];
+	bool may_drop = second_run_has_listed_copy(w, id) && has_warned_of_dropped_rate(w, id);
 
-	if (!br->config[THROTTLE_FOLLOWER_RATE] && second_run_has_listed_copy(w, id))
+	if (!br->config[THROTTLE_FOLLOWER_RATE] && may_drop)
 		br->config_before[THROTTLE_FOLLOWER_RATE] = NULL;
 	check_restored(w, arena_printf(w->ar, "broker %d", id), br->config, br->config_before);
 }
