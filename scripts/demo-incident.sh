@@ -10,11 +10,13 @@
 start_cluster()
 {
     "$sandbox" up "$@" --set 1:broker.rack=rack-a --set 2:broker.rack=rack-b --set 3:broker.rack=rack-c
+    say "creating topics and consumers"
     "$sandbox" topics
     "$sandbox" produce 100 '(orders|payments|web|email|search|iot)\..*'
     "$sandbox" consume billing payments.ledger,payments.refunds healthy members=2
     "$sandbox" consume orders-indexer orders.events stuck=3
     "$sandbox" consume clickstream web.clicks,web.sessions,web.searches healthy
+    say "adding brokers 4 and 5"
     "$sandbox" add-broker --set 4:broker.rack=rack-d
     "$sandbox" add-broker --set 5:broker.rack=rack-e
     "$sandbox" make <<END
@@ -23,6 +25,7 @@ legacy.clicks 6 @1,4,5
 search.index 4 @1,4,5
 warehouse.exports 18 @1,2,3
 END
+    say "writing records"
     "$sandbox" fill audit.archive 30000000
     "$sandbox" fill warehouse.exports 54000000
     "$sandbox" fill legacy.clicks 3000000
