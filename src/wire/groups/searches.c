@@ -40,16 +40,20 @@ static struct found_record read_found(struct wire_reader *rd)
 
 bool wire_searches_decode(struct wire_reader *rd, struct traffic_answer *out, struct err *err)
 {
-	out->n_searches = wire_get_count(rd, SEARCH_BYTES, SEARCH_BYTES, "searches");
-	out->searches = arena_alloc(out->ar, (out->n_searches + 1) * sizeof(*out->searches));
-	for (uint32_t i = 0; i < out->n_searches && wire_reader_ok(rd); i++) {
-		struct reported_search *place = &out->searches[i];
+	uint32_t n = wire_get_count(rd, SEARCH_BYTES, SEARCH_BYTES, "searches");
+
+	out->n_searches = 0;
+	out->searches = arena_alloc(out->ar, (n + 1) * sizeof(*out->searches));
+	for (uint32_t i = 0; i < n && wire_reader_ok(rd); i++) {
+		struct reported_search *place = &out->searches[out->n_searches];
 
 		place->topic = wire_get_name(rd, out->ar, "topic");
 		place->partition = wire_get_partition(rd, "partition");
 		place->search.from = wire_get_i64(rd, "from");
 		for (int level = 0; level < ISOLATIONS; level++)
 			place->search.found[level] = read_found(rd);
+		if (place->partition >= 0)
+			out->n_searches++;
 	}
 	return wire_reader_end(rd, err);
 }

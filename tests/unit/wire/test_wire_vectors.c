@@ -591,6 +591,26 @@ static void codes_have_kafkas_names(void **unused)
 	mem_free(&data);
 }
 
+static void a_recorded_search_of_an_invalid_partition_is_left_out(void **state)
+{
+	const struct reported_search searches[] = {
+		{ .topic = "a", .partition = -5 },
+		{ .topic = "b", .partition = 3 },
+	};
+	struct traffic_answer an = { .ar = arena_new(1024) };
+	struct wire_writer wr;
+	struct wire_reader rd;
+
+	wire_writer_init(&wr, WIRE_FRAME_MAX_BYTES);
+	wire_searches_encode(&wr, searches, 2);
+	wire_reader_init(&rd, wr.data, wr.n, false);
+	assert_true(wire_searches_decode(&rd, &an, NULL));
+	assert_int_equal(an.n_searches, 1);
+	assert_string_equal(an.searches[0].topic, "b");
+	wire_writer_fini(&wr);
+	arena_free(&an.ar);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -601,6 +621,7 @@ UNIT_MAIN()
 		cmocka_unit_test(an_answer_with_a_byte_too_many_fails),
 		cmocka_unit_test(flipped_bits_give_an_answer_or_an_error),
 		cmocka_unit_test(codes_have_kafkas_names),
+		cmocka_unit_test(a_recorded_search_of_an_invalid_partition_is_left_out),
 	};
 
 	return cmocka_run_group_tests(tests, read_vectors, free_vectors);
