@@ -260,6 +260,15 @@ static bool second_run_has_listed_copy(struct world *w, int32_t id)
 	return false;
 }
 
+size_t count_notes(const struct process *pr, const char *part)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; pr->saved && i < pr->saved->n_notes; i++)
+		n += strstr(pr->saved->notes[i].text, part) != NULL;
+	return n;
+}
+
 static bool has_warned_of_dropped_rate(struct world *w, int32_t id)
 {
 	const char *rate = w->brokers[id].config_before[THROTTLE_FOLLOWER_RATE];
@@ -270,9 +279,8 @@ static bool has_warned_of_dropped_rate(struct world *w, int32_t id)
 		throttle_setting_name(THROTTLE_FOLLOWER_RATE), rate, id);
 
 	EACH_PROCESS (w, pr)
-		for (size_t i = 0; pr->saved && i < pr->saved->n_notes; i++)
-			if (strstr(pr->saved->notes[i].text, warning))
-				return true;
+		if (count_notes(pr, warning))
+			return true;
 	return false;
 }
 

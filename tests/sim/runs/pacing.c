@@ -180,25 +180,16 @@ int64_t pacing_due(const struct process *pr)
 
 /* ---- the ends of scenarios ---- */
 
-static size_t count_notes(const struct world *w, const char *part)
-{
-	const struct run *run = w->processes->saved;
-	size_t n = 0;
-
-	for (size_t i = 0; i < run->n_notes; i++)
-		n += strstr(run->notes[i].text, part) != NULL;
-	return n;
-}
-
 void falls_and_returns_once(struct world *w)
 {
-	if (count_notes(w, "because group billing") < 2 || count_notes(w, "as you set it") != 1)
+	if (count_notes(w->processes, "because group billing") < 2 ||
+		count_notes(w->processes, "as you set it") != 1)
 		fail(w, "way: the throttle hasn't fallen and returned once");
 }
 
 void rarely_tries_again(struct world *w)
 {
-	size_t n = count_notes(w, "because group billing");
+	size_t n = count_notes(w->processes, "because group billing");
 
 	if (n < 2 || n > 12)
 		fail(w, "way: the throttle fell %zu times", n);
@@ -206,32 +197,34 @@ void rarely_tries_again(struct world *w)
 
 void names_ignored_group(struct world *w)
 {
-	if (count_notes(w, "billing hasn't improved") != 1)
+	if (count_notes(w->processes, "billing hasn't improved") != 1)
 		fail(w, "way: the run doesn't say that it ignores the group");
 }
 
 void returns_at_once(struct world *w)
 {
-	if (count_notes(w, "hasn't improved") || count_notes(w, "as you set it") != 1)
+	if (count_notes(w->processes, "hasn't improved") ||
+		count_notes(w->processes, "as you set it") != 1)
 		fail(w, "way: the run still gives way after the operator has resumed it");
 }
 
 void names_deleted_group(struct world *w)
 {
-	if (count_notes(w, "billing no longer exists") != 1)
+	if (count_notes(w->processes, "billing no longer exists") != 1)
 		fail(w, "way: the run doesn't name the deleted group");
 }
 
 void names_unknown_group(struct world *w)
 {
-	if (!count_notes(w, "billing is unknown: broker 2") ||
-		!count_notes(w, "has had an unknown lag"))
+	if (!count_notes(w->processes, "billing is unknown: broker 2") ||
+		!count_notes(w->processes, "has had an unknown lag"))
 		fail(w, "way: the run doesn't name the unknown group");
 }
 
 void follows_each_step(struct world *w)
 {
-	if (count_notes(w, "by the timetable") < 3 || count_notes(w, "outside the timetable") < 3)
+	if (count_notes(w->processes, "by the timetable") < 3 ||
+		count_notes(w->processes, "outside the timetable") < 3)
 		fail(w, "speed: the run hasn't followed the timetable");
 }
 

@@ -343,6 +343,8 @@ void check_dir_copy(struct world *w, const struct sim_part *pt, int32_t id, int6
 void check_excuse(struct process *pr);
 void check_tick(struct world *w);
 void check_end(struct world *w);
+/* How many notes of the saved run contain `part`. */
+size_t count_notes(const struct process *pr, const char *part);
 
 /* faults.c */
 void faults_draw(struct world *w);
