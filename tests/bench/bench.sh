@@ -21,11 +21,13 @@ all_parts=(
     view mark deletion events journal wire
 )
 
-# Each entry has its own process, so that a broken part doesn't end a run of hours.
-if [ $# -eq 0 ]; then
+[ $# -gt 0 ] || set -- "${all_parts[@]}"
+
+# Each argument has its own process and scratch folder. A broken part then doesn't end a run of hours.
+if [ $# -gt 1 ]; then
     trap 'exit 130' INT
     status=0
-    for parts in "${all_parts[@]}"; do
+    for parts; do
         printf '\n[%s]\n' "$parts"
         bash "$0" "$parts" || status=1
     done
