@@ -16,7 +16,6 @@
 #include "base/utf8.h"
 #include "core/settings/client_config.h"
 #include "core/settings/config_keys.h"
-#include "src/core/settings/client_config_parts.h"
 #include "src/core/settings/jaas.h"
 #include "core/settings/properties.h"
 
@@ -101,13 +100,22 @@ static bool is_told(const struct client_config *cc, const char *secret)
 	return false;
 }
 
+/* Stated here again, so that a mistake in the program's rule is a finding. */
+static bool is_public_provider_key(const char *key)
+{
+	if (!str_starts(key, "config.providers."))
+		return str_same(key, "config.providers");
+	return str_ends(key, ".class") || str_ends(key, ".param.allowed.paths") ||
+	       str_ends(key, ".param.allowlist.pattern");
+}
+
 /* Is the text also the value of a setting that is no secret, a reference, or a name? Then it may be seen. */
 static bool is_public(const struct properties *pp, const char *secret)
 {
 	for (size_t i = 0; i < pp->n; i++) {
 		const struct config_key *key = config_key_find(pp->v[i].key);
 		const char *value = secret_reveal(&pp->v[i].value);
-		bool is_shown = key ? key->shown != CONFIG_SECRET : config_is_provider_key(pp->v[i].key);
+		bool is_shown = key ? key->shown != CONFIG_SECRET : is_public_provider_key(pp->v[i].key);
 		bool is_reference = strstr(value, "env:") || strstr(value, "file:");
 
 		if (strstr(value, secret) && (is_shown || is_reference))
