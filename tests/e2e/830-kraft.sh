@@ -24,12 +24,12 @@ changes=('delete --topic orders --expect-count 1' 'elect --topic orders' 'thrott
     'reassign --reassignment-json-file plan --expect-partitions 1' 'reassign --cancel --expect-partitions 1')
 changes=("${changes[@]/%/ --operate --execute}")
 
-# untried_commands: those in --help that neither list has. `journal` and `replay` read local files,
-# and `status`, `wait` and `safe-to-stop` have exit statuses of their own.
+# untried_commands: those in --help that neither list has. `journal`, `replay` and `demo` need no
+# cluster, and `status`, `wait` and `safe-to-stop` have exit statuses of their own.
 untried_commands()
 {
     "$KAFOPS" --help | sed -n '/^Inspect/,/^$/s/^[A-Za-z]* \+\([a-z-]*\) .*/\1/p' |
-        grep -vxF -f <(printf '%s\n' journal replay status wait safe-to-stop "${queries[@]%% *}" "${changes[@]%% *}")
+        grep -vxF -f <(printf '%s\n' journal replay demo status wait safe-to-stop "${queries[@]%% *}" "${changes[@]%% *}")
 }
 
 # all_exit_with REGEX COMMAND...: runs the commands in parallel, because each waits for the controllers.
