@@ -164,9 +164,17 @@ static void fail_so(struct call *ca, enum err_code code, const char *text)
 static void it_hears_the_versions_first_and_is_ready_then(void **state)
 {
 	struct call ca;
+	struct strbuf script;
 	int16_t version = -1;
 
-	begin(&ca, "accept; expect ApiVersions 3 07 6b61666f7073 06 302e312e30 00; answer " VERSIONS_V3 "; bye", 0);
+	/* The request has two compact strings: "kafops" and its version. */
+	strbuf_init(&script);
+	strbuf_printf(&script, "accept; expect ApiVersions 3 07 6b61666f7073 %02zx ", strlen(PACKAGE_VERSION) + 1);
+	for (const char *c = PACKAGE_VERSION; *c; c++)
+		strbuf_printf(&script, "%02x", (unsigned)*c);
+	strbuf_put(&script, " 00; answer " VERSIONS_V3 "; bye");
+	begin(&ca, script.s, 0);
+	strbuf_fini(&script);
 	be_ready(&ca);
 	assert_true(kconn_choose(ca.kc, WIRE_METADATA, &version, &ca.err));
 	assert_int_equal(version, 9);
