@@ -5,26 +5,12 @@
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../lib/harness.sh"
+# shellcheck source=../lib/commit.sh
+. "$top_srcdir/tests/lib/commit.sh"
 
 bench=${top_builddir:?}/tests/bench
 # Your own profiles and journals stay out of the measurement.
 export XDG_CONFIG_HOME=${scratch:?}/config XDG_STATE_HOME=$scratch/state
-
-# program_of COMMIT: prints the path of that commit's program, configured like this build.
-# The program is kept in against/ for the next run.
-program_of()
-(
-    options=$("$top_builddir/config.status" --config)
-    program=$top_builddir/against/$1-$(cksum <<<"$options" | cut -d' ' -f1)/kafops
-    unset MAKEFLAGS MFLAGS
-    [ -x "$program" ] || {
-        mkdir "$scratch/source-$1" && cd "$scratch/source-$1" &&
-            git -C "$top_srcdir" archive "$1" | tar -x &&
-            autoreconf -fi && eval "./configure $options" && make -j"$(nproc)" kafops &&
-            install -D kafops "$program"
-    } >"$scratch/build.log" 2>&1 || { tail -n 20 "$scratch/build.log" >&2; exit 1; }
-    echo "$program"
-)
 
 # bench_zookeeper: sets `servers`. The heap is for several trees of 200,000 partitions.
 # It starts at its full size, because each step of growth pauses ZooKeeper.

@@ -1,0 +1,148 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Runs episodes while the watchers watch, and keeps what judge.py needs."""
+
+import contextlib
+import os
+import re
+import time
+from dataclasses import dataclass, field
+
+import routine
+from faults import FAULTS, Fault
+from tap import happens
+from watchers import Account, Console, Recorder, StatusLoop
+
+ALARM_SECONDS = 60
+POLL_SECONDS = 1.5  # a watcher that polls sees the end of the work by then
+# The history joins changes that are closer, so a fault keeps this distance from routine work.
+APART_SECONDS = 3
+
+
+@dataclass
+class Episode:
+    name: str
+    begin: float = field(default_factory=time.time)
+    fault: Fault = None
+    injected: float = 0
+    repaired: float = 0  # when the repair began
+    recovered: float = 0
+    missed_by: list = field(default_factory=list)
+    delays: dict = field(default_factory=dict)  # by watcher: seconds to our alarm, and to the release's
+
+
+class Generator:
+    def __init__(self, cluster, source, random, stack):
+        self.random, self.episodes = random, []
+        self.account = Account(os.environ["KAFOPS"], source)
+        self.operator = routine.Operator(cluster, self.account, random)
+        self.operator.set_up()
+        stack.callback(lambda: self.operator.run and self.operator.run.kill())
+        self.recorder = started(stack, Recorder, self.account)
+        self.console = started(stack, Console, self.account)
+        self.status = started(stack, StatusLoop, self.account)
+        self.console.wait_healthy()
+
+    def run(self, name):
+        """A name is routine work, or a fault with an optional -in-drain or -while-suspended."""
+        episode = Episode(name)
+        self.episodes.append(episode)
+        self.operator.uses_kafops = self.random.random() < 0.5
+        if self.operator.uses_kafops:
+            episode.name += " by kafops"
+        if name in routine.WORK:
+            self.run_routine(episode, routine.WORK[name])
+        else:
+            kind, variant = re.fullmatch(r"(.*?)(|-in-drain|-while-suspended)", name).groups()
+            self.run_fault(episode, FAULTS[kind], variant)
+        return episode
+
+    def run_routine(self, episode, work):
+        watcher = self.random.choice([self.console, self.recorder])
+        disturbance = self.random.choice(["suspended", "restarted", *[None] * 6])
+        if disturbance:
+            episode.name += f", {type(watcher).__name__.lower()} {disturbance}"
+        if disturbance == "suspended":
+            watcher.suspend()
+        work(self.operator)
+        if disturbance == "suspended":
+            watcher.resume()
+        elif disturbance == "restarted":
+            watcher.restart()
+        self.operator.settle()
+        time.sleep(POLL_SECONDS)
+
+    def run_fault(self, episode, kind, variant):
+        operator = self.operator
+        drained = operator.broker_to_drain()
+        fault = kind(operator, self.random.choice([drained, self.random.choice(routine.BROKERS[1:])]))
+        episode.name += f", broker {fault.broker}"
+        fault.prepare()
+        if variant == "-in-drain":
+            episode.name += f" while {drained} is drained"
+            operator.start_slowly(operator.drain_plan(drained))
+        if variant == "-while-suspended":
+            with self.suspended_console():
+                self.inject(episode, fault, [self.status])
+        else:
+            self.inject(episode, fault, [self.status, self.console])
+        episode.repaired = time.time()
+        fault.repair()
+        if variant == "-in-drain":
+            operator.speed_up()
+            operator.finish()
+        operator.settle()
+        self.status.wait_healthy()
+        self.console.wait_healthy()
+        time.sleep(APART_SECONDS)
+        episode.recovered = time.time()
+
+    @contextlib.contextmanager
+    def suspended_console(self):
+        """The console misses a deletion and the block's fault, and then becomes the only recorder."""
+        topic = self.operator.spare_topic()
+        self.console.restart()
+        self.console.wait_healthy()
+        self.console.suspend()
+        self.operator.delete(topic)
+        yield
+        time.sleep(2 * APART_SECONDS)
+        self.console.resume()
+        time.sleep(2 * APART_SECONDS)
+        self.recorder.stop()
+        time.sleep(2 * APART_SECONDS)
+        self.recorder.start()
+
+    def timed_pairs(self, stack):
+        """Our watchers and the release's. Consoles that start together poll at the same times."""
+        if not os.environ["RELEASE"]:
+            return []
+        ours = Account(self.account.program, self.account.source)
+        release = Account(os.environ["RELEASE"], self.account.source)
+        return [(started(stack, Console, ours), started(stack, Console, release)),
+                (self.status, started(stack, StatusLoop, release))]
+
+    def inject(self, episode, fault, watchers):
+        def shows_cause(watcher):
+            return any(sample.is_alarm and re.search(fault.pattern(fault.cause), sample.text)
+                       for sample in watcher.between(episode.injected)[-3:])
+
+        def delay(watcher):
+            alarms = (sample for sample in watcher.between(episode.injected) if sample.is_alarm)
+            return next((sample.at - episode.injected for sample in alarms), None)
+
+        with contextlib.ExitStack() as stack:
+            pairs = self.timed_pairs(stack)
+            time.sleep(APART_SECONDS)
+            episode.fault, episode.injected = fault, time.time()
+            fault.inject()
+            happens(lambda: all(map(shows_cause, watchers)) and all(delay(ours) for ours, _ in pairs),
+                    ALARM_SECONDS)
+            episode.missed_by = [watcher for watcher in watchers if not shows_cause(watcher)]
+            time.sleep(APART_SECONDS)
+            episode.delays = {ours.name: (delay(ours), delay(release)) for ours, release in pairs}
+
+
+def started(stack, kind, account):
+    watcher = kind(account)
+    stack.callback(watcher.stop)
+    return watcher
