@@ -560,7 +560,7 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	char note[CONSOLE_MESSAGE_MAX];
 
 	*co = (struct console){ .ss = ss, .opt = opt, .dirty = true };
-	model_wait_for_new_topics(session_model(ss));
+	model_allow_grace(session_model(ss));
 	co->ar = arena_new(0);
 	co->key_ar = arena_new(0);
 	world_open(&co->world, opt, ss, WORLD_PROBLEMS | WORLD_DELETIONS | WORLD_MOVES | WORLD_RUNS | WORLD_EVENTS | WORLD_DUTIES);

@@ -27,6 +27,7 @@
 #include "batch/configs.h"
 #include "core/change/record.h"
 #include "core/change/unsent.h"
+#include "core/health/transients.h"
 #include "view/polled/polled_text.h"
 #include "view/text/broker_facts.h"
 
@@ -391,9 +392,6 @@ static int run_with_session(struct answer *an, struct session *ss)
 	struct session_stats stats;
 	char message[ERR_TEXT_MAX];
 
-	session_tick(ss);
-	an->job.begun = session_mono(ss);
-	asking_wait(&an->asking, &an->job);
 	if (an->job.loop.signal != 0 && an->job.opt->execute)
 		batch_say(UNSENT(.event = "Interrupted"));
 	if (an->job.loop.signal != 0)
@@ -455,6 +453,68 @@ static int prepare(struct answer *an)
 	return err.code == ERR_USAGE ? EXIT_USAGE : EXIT_FAILED;
 }
 
+/* Such a command raises alarms, or saves what it sees in the history. */
+static bool judges_health(const struct batch_command *command)
+{
+	return (command->parts | command->table_parts) & WORLD_EVENTS;
+}
+
+/* Opens a session, and waits for its first reading. NULL: it can't be opened. */
+static struct session *read_once(struct answer *an, struct err *err)
+{
+	struct batch_job *job = &an->job;
+	struct session *ss = session_new(job->opt, an->reach, an->asking.ask, err);
+
+	if (!ss)
+		return NULL;
+	if (judges_health(an->command))
+		model_allow_grace(session_model(ss));
+	job->cl = session_cluster(ss);
+	world_open(&job->world, job->opt, ss, 0);
+	job->loop.world = &job->world;
+	exit_unblock();
+	session_tick(ss);
+	if (job->begun.ms == 0)
+		job->begun = session_mono(ss);
+	asking_wait(&an->asking, job);
+	return ss;
+}
+
+/* Another reading must fit into --timeout, even if it takes as long as all so far. */
+static bool can_read_again(const struct answer *an)
+{
+	const struct asking *as = &an->asking;
+	dur_ms spent = mono_since(session_mono(an->job.world.ss), an->job.begun);
+
+	if (!judges_health(an->command) || as->ask.watch || asked_has_failed(&as->zookeeper))
+		return false;
+	return 2 * (spent + TRANSIENT_MS) < an->job.opt->timeout;
+}
+
+static struct session *read_cluster(struct answer *an, struct err *err)
+{
+	const struct asking unasked = an->asking;
+	struct batch_job *job = &an->job;
+	struct session *ss = read_once(an, err);
+	struct transients last = { 0 };
+
+	while (ss && can_read_again(an) && transients_need_reading(&last, job->cl, session_now(ss))) {
+		mono_ms deadline = batch_deadline(job, TRANSIENT_MS);
+
+		while (batch_wait(job, deadline, -1))
+			continue;
+		if (job->loop.signal)
+			break;
+		world_close(&job->world);
+		session_free(&ss);
+		exit_block();
+		an->asking = unasked;
+		ss = read_once(an, err);
+	}
+	transients_fini(&last);
+	return ss;
+}
+
 static int run_command(struct answer *an, const struct options *opt)
 {
 	struct session *ss;
@@ -470,17 +530,13 @@ static int run_command(struct answer *an, const struct options *opt)
 		return status;
 	an->asking.ask.expects_configs = batch_expects_configs(&an->job);
 	an->asking.ask.judges_only = batch_judges_only(&an->job) && !opt->with_replicas;
-	ss = session_new(opt, an->reach, an->asking.ask, &err);
+	ss = read_cluster(an, &err);
 	if (!ss && is_info_of_file(an)) {
 		batch_warn(&an->job, "%s", err.text);
 		return run_without_cluster(an);
 	}
 	if (!ss)
 		return batch_give_up(opt, err.text, err.code == ERR_USAGE ? EXIT_USAGE : EXIT_FAILED);
-	an->job.cl = session_cluster(ss);
-	world_open(&an->job.world, opt, ss, 0);
-	an->job.loop.world = &an->job.world;
-	exit_unblock();
 	status = run_with_session(an, ss);
 	world_close(&an->job.world);
 	session_free(&ss);

@@ -62,6 +62,7 @@ libcore_a_SOURCES = \
 	include/core/health/causes.h \
 	include/core/health/report.h \
 	include/core/health/thresholds.h \
+	include/core/health/transients.h \
 	include/core/health/whatif.h \
 	include/core/model/model.h \
 	include/core/moves/catch_up.h \
@@ -250,6 +251,7 @@ libcore_a_SOURCES = \
 	src/core/health/causes.c \
 	src/core/health/report.c \
 	src/core/health/thresholds.c \
+	src/core/health/transients.c \
 	src/core/health/whatif.c \
 	src/core/model/model.c \
 	src/core/model/model_assignments.c \
@@ -259,6 +261,7 @@ libcore_a_SOURCES = \
 	src/core/model/model_configs.c \
 	src/core/model/model_disks.c \
 	src/core/model/model_forget.c \
+	src/core/model/model_grace.c \
 	src/core/model/model_history.c \
 	src/core/model/model_identity.c \
 	src/core/model/model_kraft.c \

@@ -84,6 +84,7 @@ struct partition {
 	wall_ms changed;   /* mtime of the state node */
 	struct since offline_since, under_since, under_min_since; /* of PT_OFFLINE, PT_UNDER, PT_UNDER_MIN */
 	mono_ms held_since; /* Metadata has shown other replicas since then (model_assignments.c); {0}: no */
+	wall_ms grace_until; /* routine work may explain a missing state or ISR member (model_grace.c); {0}: no */
 	struct reported_state *reported; /* NULL: nothing beyond */
 	struct eligible *eligible; /* only without a leader; NULL: no answer since the last change of the state */
 };
@@ -116,7 +117,7 @@ struct topic {
 	int32_t rf;               /* of the lowest partition, without those being added; -1 unknown */
 	struct identity identity; /* unknown while `node` is provisional */
 	wall_ms created, changed; /* ctime, mtime of the topic node; {0} unknown */
-	wall_ms creating_until;   /* a partition without a state node is being created (model_wait_for_new_topics); {0}: it is offline */
+	wall_ms grace_due;        /* no grace period of a partition ends earlier; {0}: none has one */
 	wall_ms last_change;      /* newest mtime among topic node, states and config */
 	int64_t states_zxid;      /* newest mzxid among its state nodes */
 	struct partition *parts;  /* sorted by id */
@@ -255,6 +256,7 @@ struct cluster {
 	char *cluster_id_before;     /* another cluster was read before this one, by the same connect string; NULL: none */
 	wall_ms cluster_id_changed;  /* when that was noticed */
 	struct fact controller_fact; struct zk_controller controller; char *controller_why;
+	wall_ms election_until;      /* the grace period of a missing controller (model_grace.c); {0}: none */
 
 	/* The lists: know of the node itself, with `why` when unreadable. */
 	struct fact broker_ids_fact; char *broker_ids_why;
@@ -378,6 +380,10 @@ bool cluster_controller_is_denied(const struct cluster *cl);
 enum know cluster_broker_accepts(const struct broker *br);
 /* Registered, and its connection fails or a request has had no answer for too long, while other brokers answer. */
 bool cluster_broker_is_silent(const struct cluster *cl, const struct broker *br);
+/* A broker is down, doesn't answer, or has an offline log dir. */
+bool cluster_has_failed_broker(const struct cluster *cl);
+/* The controller has just resigned although all brokers work, so another one is about to take over. */
+bool cluster_is_electing(const struct cluster *cl);
 /* kafops has no descriptor left for a connection to so many brokers. */
 size_t cluster_brokers_over_file_limit(const struct cluster *cl);
 /* A mapped address may lead to another broker, and kafops can't check that. */

@@ -4,7 +4,7 @@
  * definitions (doc/kafka-in-zookeeper.md#health), as pure functions.
  *
  *   offline       no leader, no state node, or the leader isn't registered (TopicCommand, unavailable)
- *   under         some member of replicas that isn't being added is not in the ISR
+ *   under         a replica is not in the ISR, unless a move adds it, or removes it and has all its targets in sync
  *   under-min     no live leader, or |ISR| < the min ISR in force (cluster_min_isr_in_force)
  *   at-min        |ISR| == the min ISR in force, with a leader or without, as kafka-topics has it (the brokers' metric asks for one)
  *   not-preferred leader is not the first replica, unless that one is being added and not yet in the ISR
@@ -41,6 +41,11 @@ bool health_count_is_open(const struct topic_counts *counts, unsigned flag);
 
 /* Whether the broker holds a replica that should be in the ISR and isn't: what makes a partition under-replicated. */
 bool health_misses(const struct partition *pt, int32_t broker);
+bool health_misses_any(const struct partition *pt);
+/* A replica is on a broker that is down, or in an offline log dir. */
+bool health_has_failed_replica(const struct cluster *cl, const struct partition *pt);
+/* The partition has a grace period, and no failure explains its state better. */
+bool health_is_in_grace(const struct cluster *cl, const struct partition *pt);
 
 /* The brokers that can become the leader: the eligible replicas, else the last known ones, else the ISR. Borrowed. */
 struct ids health_candidates(const struct partition *pt);

@@ -55,12 +55,12 @@ void model_apply(struct model *md, struct event *ev);
 bool model_apply_part(struct model *md, struct event **pp) __attribute__((warn_unused_result));
 
 /*
- * For who watches: a partition without a state node, of a topic created less than MODEL_CREATING_MS ago, is being created, not offline
- * (PT_ALIVE_UNKNOWN). A command that answers once can't wait for more, so it is off at first.
+ * Turns on the grace periods of routine work, for the console and the commands that judge health. A new partition has
+ * MODEL_CREATING_MS to get its state node (PT_ALIVE_UNKNOWN). A move has MODEL_GRACE_MS between two znodes, and so has an election.
  */
-enum { MODEL_CREATING_MS = 10000 };
-void model_wait_for_new_topics(struct model *md);
-/* What time alone changes: such a topic is not new any more. */
+enum { MODEL_CREATING_MS = 10000, MODEL_GRACE_MS = 2000 };
+void model_allow_grace(struct model *md);
+/* Ends the grace periods whose time is over. */
 void model_settle(struct model *md, wall_ms now);
 /* Until model_settle changes something; -1: it won't. */
 dur_ms model_settle_wait(const struct model *md, wall_ms now);

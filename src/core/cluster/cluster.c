@@ -177,6 +177,23 @@ bool cluster_controller_is_denied(const struct cluster *cl)
 	return cl->controller_denials >= 2 && cl->metadata_fact.know == KNOW_PRESENT;
 }
 
+bool cluster_has_failed_broker(const struct cluster *cl)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+		bool has_offline_dir = br->disks != NULL && disks_offline(br->disks) > 0;
+
+		if (!br->up || has_offline_dir || cluster_broker_is_silent(cl, br))
+			return true;
+	}
+	return false;
+}
+
+bool cluster_is_electing(const struct cluster *cl)
+{
+	return cl->election_until.ms != 0 && !cluster_has_failed_broker(cl);
+}
+
 size_t cluster_brokers_over_file_limit(const struct cluster *cl)
 {
 	size_t n = 0;

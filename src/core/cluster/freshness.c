@@ -79,6 +79,9 @@ static struct staleness staleness_of_answers(const struct cluster *cl)
 			"No broker answers, so the data may be old. Try again when one answers." };
 	if (behaviour_of(cl)->has_quorum)
 		return standstills[cl->kraft.standstill];
+	if (cluster_is_electing(cl))
+		return (struct staleness){ "the controller is changing",
+			"The brokers are electing a controller. Try again in a moment." };
 	if (cl->controller_fact.know != KNOW_PRESENT || !controller || cl->lacks_controller ||
 		cluster_broker_is_silent(cl, controller))
 		return cluster_has_unchecked_map(cl) ? no_controller_or_wrong_map : no_controller;

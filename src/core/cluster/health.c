@@ -14,18 +14,47 @@ static bool is_adding(const struct partition *pt, int32_t id)
 	return ids_has(partition_adding(pt), pt->n_adding, id);
 }
 
+static bool is_removing(const struct partition *pt, int32_t id)
+{
+	return ids_has(partition_removing(pt), pt->n_removing, id);
+}
+
+/* The controller then drops the removed replicas from the ISR, and from the assignment in a later write. */
+static bool is_move_ending(const struct partition *pt)
+{
+	for (uint32_t i = 0; i < pt->n_replicas; i++)
+		if (!isr_has(pt, pt->ids[i]) && !is_removing(pt, pt->ids[i]))
+			return false;
+	return pt->n_removing < pt->n_replicas;
+}
+
 bool health_misses(const struct partition *pt, int32_t broker)
 {
-	return !isr_has(pt, broker) && ids_has(pt->ids, pt->n_replicas, broker) && !is_adding(pt, broker);
+	if (isr_has(pt, broker) || !ids_has(pt->ids, pt->n_replicas, broker) || is_adding(pt, broker))
+		return false;
+	return !is_removing(pt, broker) || !is_move_ending(pt);
 }
 
 /* Better than |R| - |ISR|: an adding member that has joined would hide one that is missing. */
-static bool is_under(const struct partition *pt)
+bool health_misses_any(const struct partition *pt)
 {
 	for (uint32_t i = 0; i < pt->n_replicas; i++)
 		if (health_misses(pt, pt->ids[i]))
 			return true;
 	return false;
+}
+
+bool health_has_failed_replica(const struct cluster *cl, const struct partition *pt)
+{
+	for (uint32_t i = 0; i < pt->n_replicas; i++)
+		if (cluster_broker_alive(cl, pt->ids[i]) == KNOW_ABSENT || partition_is_offline_on(pt, pt->ids[i]))
+			return true;
+	return false;
+}
+
+bool health_is_in_grace(const struct cluster *cl, const struct partition *pt)
+{
+	return pt->grace_until.ms != 0 && !health_has_failed_replica(cl, pt);
 }
 
 /* A first replica that is being added counts only once it has joined (ControllerContext.hasPreferredLeader). */
@@ -66,7 +95,7 @@ uint32_t health_partition(const struct cluster *cl, const struct topic *tp, cons
 	flags |= PT_KNOWN;
 	if (pt->state.know == KNOW_ABSENT)
 		flags |= PT_NO_STATE;
-	if (pt->state.know == KNOW_ABSENT && tp->creating_until.ms != 0 && !tp->deleting)
+	if (pt->state.know == KNOW_ABSENT && pt->grace_until.ms != 0 && !tp->deleting)
 		return flags | PT_NO_LEADER | PT_ALIVE_UNKNOWN;
 	if (pt->reported != NULL && pt->reported->differs)
 		flags |= PT_DIFFERS;
@@ -75,7 +104,7 @@ uint32_t health_partition(const struct cluster *cl, const struct topic *tp, cons
 	if (!tp->deleting && alive != KNOW_PRESENT)
 		flags |= alive == KNOW_ABSENT ? PT_OFFLINE : PT_ALIVE_UNKNOWN;
 	/* A deletion takes replicas and leaders away by design: Kafka counts neither of a topic that is queued for it. */
-	if (!tp->deleting && is_under(pt))
+	if (!tp->deleting && health_misses_any(pt) && !health_is_in_grace(cl, pt))
 		flags |= PT_UNDER;
 	if (!tp->deleting && is_off_preferred(pt))
 		flags |= PT_NOT_PREFERRED;
@@ -197,7 +226,7 @@ enum replica_state health_replica(const struct cluster *cl, const struct partiti
 		return REPLICA_UNKNOWN;
 	if (is_adding(pt, broker))
 		return REPLICA_ADDING;
-	if (ids_has(partition_removing(pt), pt->n_removing, broker))
+	if (is_removing(pt, broker))
 		return REPLICA_REMOVING;
 	return isr_has(pt, broker) ? REPLICA_IN_SYNC : REPLICA_OUT_OF_SYNC;
 }

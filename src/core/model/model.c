@@ -482,6 +482,7 @@ void model_apply(struct model *md, struct event *ev)
 		assert(ev->kind < sizeof(handlers) / sizeof(handlers[0]));
 		if (handlers[ev->kind] != NULL)
 			handlers[ev->kind](md, ev);
+		model_grace_controller(md);
 		model_requests_settle(md);
 		model_history_due(md);
 	}
@@ -593,14 +594,14 @@ void model_reset(struct model *md)
 {
 	struct run_lookup runs = md->cl.runs;
 	uint64_t gen = md->cl.topics_gen, facts = md->cl.facts_gen, structure = md->cl.structure_gen;
-	bool waits_for_new = md->waits_for_new, is_replayed = md->cl.is_replayed;
+	bool allows_grace = md->grace.is_allowed, is_replayed = md->cl.is_replayed;
 	enum cluster_mode mode = md->cl.mode == MODE_KRAFT ? MODE_BROKERS : md->cl.mode;
 	uint64_t position = md->cl.transitions.end + 1; /* behind it, every reader gets a gap */
 
 	model_fini(md);
 	model_init(md);
 	md->cl.transitions.first = md->cl.transitions.end = position;
-	md->waits_for_new = waits_for_new;
+	md->grace.is_allowed = allows_grace;
 	md->cl.mode = mode;
 	md->cl.is_replayed = is_replayed;
 	md->cl.runs = runs;

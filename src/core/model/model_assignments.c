@@ -10,12 +10,17 @@
 #include "core/cluster/metadata.h"
 #include "model_priv.h"
 
+/* A partition has all its original replicas until the move ends. */
 static bool has_ended(const struct assignment *move, const struct md_partition *mp)
 {
-	for (uint32_t i = 0; i < move->removing.n; i++)
-		if (ids_has(mp->replicas, mp->n_replicas, move->removing.v[i]))
-			return false;
-	return move->removing.n > 0;
+	for (uint32_t i = 0; i < move->replicas.n; i++) {
+		int32_t id = move->replicas.v[i];
+		bool is_original = !ids_has(move->adding.v, move->adding.n, id);
+
+		if (is_original && !ids_has(mp->replicas, mp->n_replicas, id))
+			return true;
+	}
+	return false;
 }
 
 static bool may_be_moving(const struct partition *pt, const struct md_partition *mp)
@@ -65,6 +70,8 @@ static struct assignment merged(const struct cluster *cl, const char *topic, str
 
 	if (cl->mode != MODE_ZOOKEEPER && model_is_behind(pt, mp))
 		return assignment_of(pt);
+	if (pt && move && has_ended(move, mp) && looks_unfinished(pt, mp))
+		move = NULL; /* the next move has begun, and isn't listed yet */
 	if (pt && !move && cl->reassigning_fact.know == KNOW_PRESENT && may_be_moving(pt, mp)) {
 		dur_ms patience = looks_unfinished(pt, mp) ? cluster_cache_delay(cl) : 0;
 

@@ -168,21 +168,26 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 	struct turn tu = { is_alone, te->ev->seen_wall, te->ev->seen_wall };
 	bool fills = may_fill(&pt->state), changed = false;
 	bool differs = !fills && differs_from_state(&te->md->cl, pt, mp);
+	bool had_grace = pt->grace_until.ms != 0;
 	uint32_t flags = pt->flags;
 
 	if (!fills && !differs && mp->n_offline == 0 && pt->reported == NULL)
 		return false; /* nearly all, nearly always */
 	if (is_alone && model_is_behind(pt, mp))
 		return false;
-	if (fills && mp->n_offline == 0 && pt->reported == NULL && !is_new_state(pt, mp)) {
+	if (model_grace_holds_state(te->md, tp, pt, mp))
+		return false;
+	if (fills && mp->n_offline == 0 && pt->reported == NULL && !had_grace && !is_new_state(pt, mp)) {
 		pt->state = model_fact(te->ev);
 		return false;
 	}
 	model_tally(te->md, tp, pt, -1);
-	if (fills)
+	if (fills) {
 		changed = fill_state(te, tp, pt, mp);
+		model_grace_state(te->md, tp, pt);
+	}
 	changed |= take_word(te, pt, mp, differs);
-	if (changed)
+	if (changed || had_grace)
 		model_judge(te->md, tp, pt, &tu);
 	model_tally(te->md, tp, pt, 1);
 	return changed || flags != pt->flags;
@@ -491,6 +496,7 @@ static void take_controller(const struct telling *te)
 		cl->zk.controller_since = (wall_ms){ 0 };
 		cl->zk.controller_term.czxid = 0;
 	}
+	model_grace_controller(te->md);
 	take_denial(te);
 	if (cl->controller_fact.source != SOURCE_ZOOKEEPER || cl->controller_fact.know != KNOW_PRESENT || cl->controller.broker == says) {
 		cl->controller_polls = 0;

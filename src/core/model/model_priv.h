@@ -19,6 +19,17 @@ struct waiting_config {
 	wall_ms changed;
 };
 
+struct grace {
+	bool is_allowed;
+	bool has_controller;      /* after the last event */
+	wall_ms due;              /* no grace period ends earlier; {0}: there is none */
+	struct held_shrink {      /* the last partition of model_grace_holds_state */
+		uint32_t topic_serial;
+		int32_t partition, leader_epoch;
+		mono_ms since, answer; /* the first and the last answer with the smaller ISR */
+	} shrink;
+};
+
 struct model {
 	struct cluster cl;
 	int64_t newest_zxid;     /* the highest mzxid that was read */
@@ -39,8 +50,7 @@ struct model {
 	uint8_t source;           /* of that event */
 	bool was_read;            /* the first reading was complete before that event */
 	wall_ms epoch_written;    /* mtime of /controller_epoch; {0} unknown */
-	bool waits_for_new;       /* model_wait_for_new_topics */
-	wall_ms creating_due;     /* the first topic.creating_until; {0}: none */
+	struct grace grace;
 	wall_ms history_due;      /* when time alone changes a history; {0}: none */
 };
 
@@ -218,12 +228,19 @@ struct turn {
 struct turn model_turn(const struct event *ev, bool was_sure);
 /* Judges a partition whose share is not in the counts, and keeps since when it is as it is (struct since). */
 void model_judge(struct model *md, struct topic *tp, struct partition *pt, const struct turn *tu);
-/* The node of a topic that wasn't known was read: whether it is being created. Before its partitions are judged. */
-void model_topic_is_new(struct model *md, struct topic *tp, const struct event *ev);
 /* Judges all of a topic again: its surroundings changed. */
 void model_judge_topic(struct model *md, struct topic *tp, const struct turn *tu);
 /* The same for what a broker leads, because its settings changed. BROKER_NONE: for all, because brokers came or went. */
 void model_judge_led(struct model *md, int32_t broker, const struct event *ev);
+
+/* model_grace.c. Call the first three after the change, and before the partition is judged. */
+void model_grace_new_partition(struct model *md, struct topic *tp, struct partition *pt);
+void model_grace_assignment(struct model *md, struct topic *tp, struct partition *pt);
+void model_grace_state(struct model *md, struct topic *tp, struct partition *pt);
+/* True: the reported state may be the end of a move, and counts only if a later answer repeats it. */
+bool model_grace_holds_state(struct model *md, const struct topic *tp, const struct partition *pt, const struct md_partition *mp);
+/* After each event that may change the controller. */
+void model_grace_controller(struct model *md);
 
 /* model_clock.c: compares the times of nodes with this host's clock. Before the event is applied. */
 void model_clock_note(struct model *md, const struct event *ev);

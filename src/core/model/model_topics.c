@@ -280,8 +280,11 @@ static void topic_merge_parts(struct model *md, struct topic *tp, const struct a
 			pt->leader = BROKER_NONE;
 			pt->leader_epoch = pt->controller_epoch = -1;
 		}
+		if (pt->state.know == KNOW_UNKNOWN)
+			model_grace_new_partition(md, tp, pt);
 		model_note_assignment(md, tp, pt, &list[j]);
 		partition_assign(pt, &list[j]);
+		model_grace_assignment(md, tp, pt);
 	}
 	while (i < tp->n_parts)
 		partition_fini(&tp->parts[i++]);
@@ -307,8 +310,6 @@ static void topic_take_stat(struct model *md, struct topic *tp, const struct eve
 		model_note_topic(md, TRANSITION_TOPIC_RECREATED, tp);
 		free_partitions(tp);
 	}
-	if (now.czxid != tp->identity.czxid)
-		model_topic_is_new(md, tp, ev);
 	if (tp->topic_id != NULL && strlen(tp->topic_id) == TOPIC_ID_LENGTH)
 		memcpy(now.topic_id, tp->topic_id, TOPIC_ID_LENGTH);
 	tp->identity = now;
@@ -468,6 +469,7 @@ void model_state(struct model *md, struct event *ev)
 		tp->states_zxid = ev->stat.mzxid;
 	partition_take_state(pt, ev);
 	model_reported_meets_state(pt);
+	model_grace_state(md, tp, pt);
 	model_judge(md, tp, pt, &tu);
 	model_tally(md, tp, pt, 1);
 	tp->last_change = wall_latest(tp->last_change, pt->changed);

@@ -170,7 +170,7 @@ static void a_topic_that_is_being_created_is_no_problem_until_it_takes_too_long(
 	struct over ov = over_new();
 	wall_ms due;
 
-	model_wait_for_new_topics(ov.fx->md);
+	model_allow_grace(ov.fx->md);
 	fixture_load_text(ov.fx, healthy);
 	ov.fx->at += MODEL_CREATING_MS;
 	model_settle(ov.fx->md, fixture_now(ov.fx)); /* the others are as new */
