@@ -263,6 +263,28 @@ jars_bring()
     mv "$new" "$kafops_cache/jars/$version"
 }
 
+# tiered_jar VERSION: prints the path of the jar with Kafka's LocalTieredStorage, and downloads it
+# first if needed. It is among Kafka's tests, so it stays off the brokers' class path.
+tiered_jar()
+{
+    local classifier=test folder=$kafops_cache/jars/tiered name
+    [ "$1" != 4.4.0 ] || classifier=test-fixtures
+    name=kafka-storage-$1-$classifier.jar
+    if [ ! -f "$folder/$name" ]; then
+        say "downloading the tiered storage of Kafka $1 (only the first time)"
+        mkdir -p "$folder"
+        (
+            flock 9
+            rm -rf "$folder/.new"
+            kafops_quietly mvn -B -Dstyle.color=never -f "$kafops_cache/jars/$1/pom.xml" dependency:copy \
+                "-Dartifact=org.apache.kafka:kafka-storage:$1:jar:$classifier" -DoutputDirectory="$folder/.new"
+            mv "$folder/.new/$name" "$folder"
+        ) 9>"$kafops_cache/jars/.lock" >&2
+        [ -f "$folder/$name" ] || die "can't download $name"
+    fi
+    printf '%s\n' "$folder/$name"
+}
+
 # ---- the build ----
 
 # build NAME [CONFIGURE-OPTIONS...]: configures and compiles the program in

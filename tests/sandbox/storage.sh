@@ -1,0 +1,133 @@
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck shell=bash disable=SC2154  # the sandbox sets the variables
+#
+# The brokers' disks and their remote storage. Sourced by the sandbox.
+#
+#   disk-N-D/   the tmpfs of --small-dir. Log dir D of broker N is a link to its folder kafka/
+#   tiered/     the remote storage of --tiered, for all brokers
+
+tiered=no
+small_dirs=()
+
+# ---- the host's disk ----
+
+# roomy_library: prints the path of the compiled roomy.c.
+roomy_library()
+{
+    local library
+    library=$kafops_cache/classes/roomy-$(cksum <"$here/roomy.c" | tr ' ' -).so
+    if [ ! -f "$library" ]; then
+        mkdir -p "${library%/*}"
+        kafops_quietly cc -shared -fPIC -o "$library.$$" "$here/roomy.c"
+        mv "$library.$$" "$library"
+    fi
+    printf '%s\n' "$library"
+}
+
+# hide_host_disk: changes the array `command` of a broker that reports the size of its disks.
+hide_host_disk()
+{
+    local library
+    kafka_at_least 3 3 || return 0
+    library=$(roomy_library)
+    command=(env "LD_PRELOAD=$library" "ROOMY_DIR=$dir" "${command[@]}")
+}
+
+# ---- small disks ----
+
+add_small_dir()
+{
+    [[ $1 =~ ^([0-9]+|\*):[12]=[1-9][0-9]*[kmg]$ ]] || die "--small-dir wants N:D=SIZE, such as 2:1=64m, not '$1'"
+    small_dirs+=("$1")
+}
+
+# mount_small_dirs N
+mount_small_dirs()
+{
+    local spec broker d size disk
+    for spec in "${small_dirs[@]}"; do
+        IFS=':=' read -r broker d size <<<"$spec"
+        [ "$broker" = "$1" ] || [ "$broker" = '*' ] || continue
+        disk=$dir/disk-$1-$d
+        mkdir "$disk"
+        mount -t tmpfs -o "size=$size" kafops-sandbox "$disk" || die "--small-dir needs the right to mount a tmpfs"
+        mkdir "$disk/kafka"
+        rmdir "$dir/broker-$1/d$d"
+        ln -s "$disk/kafka" "$dir/broker-$1/d$d"
+    done
+}
+
+unmount_small_dirs()
+{
+    local disk
+    for disk in "$dir"/disk-*-[12]; do
+        [ -d "$disk" ] || continue
+        ! mountpoint -q "$disk" || umount -l "$disk"
+        rmdir "$disk"
+    done
+}
+
+verb_free_disk()
+{
+    mountpoint -q "$dir/disk-${1:-}-${2:-}" || die "log dir ${2:-} of broker ${1:-} has no disk of its own (see: up --small-dir)"
+    rm -f "$dir/disk-$1-$2/foreign"
+}
+
+verb_fill_disk()
+{
+    local blocks free block_size missing
+    [[ ${3:-} =~ ^([1-9][0-9]?|100)$ ]] || die "fill-disk wants N D PERCENT"
+    verb_free_disk "$1" "$2"
+    read -r blocks free block_size < <(stat -f -c '%b %a %S' "$dir/disk-$1-$2")
+    missing=$((free - blocks * (100 - $3) / 100))
+    [ "$missing" -gt 0 ] || return 0
+    # The broker may take the last blocks first.
+    head -c $((missing * block_size)) /dev/zero >"$dir/disk-$1-$2/foreign" || [ "$3" = 100 ]
+}
+
+# ---- tiered storage ----
+
+# tiered_broker N REPLICAS: Kafka's own LocalTieredStorage keeps the segments in a folder.
+tiered_broker()
+{
+    local home=$dir/broker-$1 jar
+    jar=$(tiered_jar "$kafka")
+    mkdir -p "$dir/tiered"
+    set_properties "$home/server.properties" \
+        remote.log.storage.system.enable=true \
+        remote.log.storage.manager.class.name=org.apache.kafka.server.log.remote.storage.LocalTieredStorage \
+        "remote.log.storage.manager.class.path=$jar" \
+        "rsm.config.dir=$dir/tiered" \
+        remote.log.metadata.manager.listener.name=PLAINTEXT \
+        rlmm.config.remote.log.metadata.topic.num.partitions=1 \
+        "rlmm.config.remote.log.metadata.topic.replication.factor=$2" \
+        rlmm.config.remote.log.metadata.topic.min.isr=1 \
+        remote.log.manager.task.interval.ms=1000 \
+        log.retention.check.interval.ms=2000 \
+        log.initial.task.delay.ms=1000
+    kafka_at_least 3 8 || set_properties "$home/server.properties" "log.dirs=$home/d1"
+}
+
+verb_fail_remote()
+{
+    [ "$tiered" = yes ] || die "this sandbox has no remote storage (see: up --tiered)"
+    replace_by_file "$dir/tiered/kafka-tiered-storage"
+}
+
+verb_heal_remote() { restore_folder "$dir/tiered/kafka-tiered-storage"; }
+
+# ---- failures ----
+
+replace_by_file()
+{
+    [ -d "$1" ] || die "$1 isn't a dir (failed already?)"
+    mv "$1" "$1.away"
+    printf 'not a dir\n' >"$1"
+}
+
+restore_folder()
+{
+    [ -d "$1.away" ] || die "$1 hasn't failed"
+    rm -f "$1"
+    mv "$1.away" "$1"
+}
