@@ -44,7 +44,8 @@ static unsigned verdict_style(const struct health_report *report)
 	if (report->headline == HEADLINE_UNKNOWN)
 		return STYLE_BADGE_UNKNOWN;
 	for (enum health_kind kind = 0; kind < HEALTH_KINDS; kind++)
-		if (report->of[kind].count > 0 && health_kind_level(kind) == HEALTH_CRITICAL)
+		if (report->of[kind].is_critical ||
+			(report->of[kind].count > 0 && health_kind_level(kind) == HEALTH_CRITICAL))
 			return STYLE_BADGE_WRONG;
 	return STYLE_BADGE_DEGRADED;
 }

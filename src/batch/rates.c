@@ -4,6 +4,7 @@
 #include "batch/groups.h"
 #include "batch/wait.h"
 #include "core/rates/rates.h"
+#include "view/text/full_dir_text.h"
 
 enum { LOOK_EVERY_MS = 1000 };
 
@@ -82,6 +83,17 @@ static void warn_unmeasured(struct batch_job *job)
 	}
 }
 
+static void note_overdue(struct batch_job *job, const struct broker *br)
+{
+	for (size_t i = 0; br->disks && i < br->disks->n_dirs; i++) {
+		const struct disk_dir *dir = &br->disks->dirs[i];
+		const char *text = dir_retention_text(job->cl, br, dir, job->ar);
+
+		if (text)
+			batch_note(job, "Broker %d, %s: %s", br->id, dir->path, text);
+	}
+}
+
 bool batch_measure(struct batch_job *job, const char *const *columns)
 {
 	if (job->opt->sample == 0)
@@ -91,6 +103,8 @@ bool batch_measure(struct batch_job *job, const char *const *columns)
 	if (is_read) {
 		batch_finish_rates(job);
 		warn_unmeasured(job);
+		for (size_t i = 0; !job->command->is_plugin && i < job->cl->n_brokers; i++)
+			note_overdue(job, job->cl->brokers[i]);
 	}
 	if (columns)
 		add_columns(job, columns);

@@ -46,7 +46,8 @@ json_t *status_item(const struct status_answer *answer)
 
 	for (enum health_kind kind = 0; kind < HEALTH_KINDS; kind++) {
 		const struct health_finding *found = &answer->report.of[kind];
-		enum health_level level = thresholds_level(answer->thresholds, kind, found->count);
+		enum health_level level =
+			thresholds_level_in(answer->thresholds, &answer->report, kind);
 		json_t *finding;
 
 		if (found->count == 0)
@@ -116,7 +117,7 @@ static void put_performance(
 /* Of the smaller findings, the line names what is unchecked, and what a threshold raises. */
 static void put_reasons(struct strbuf *out, const struct status_answer *answer)
 {
-	bool is_healthy = answer->report.headline == HEADLINE_HEALTHY;
+	bool is_healthy = headline_is_working(answer->report.headline);
 	const char *separator = is_healthy ? "" : ", ";
 	const char *suspected = answer->report.of[HEALTH_SUSPECTED_PROBLEM].text;
 
@@ -131,11 +132,14 @@ static void put_reasons(struct strbuf *out, const struct status_answer *answer)
 		bool is_raised =
 			thresholds_level(answer->thresholds, kind, found->count) != HEALTH_OK;
 		bool is_named = is_raised || kind == HEALTH_UNCHECKED;
+		bool is_in_summary =
+			health_kind_level(kind) != HEALTH_OK && kind < HEALTH_GROUP_LOSING_DATA;
 
 		if (kind == HEALTH_BROKER_SLOW)
 			is_named = is_healthy; /* else the summary has it */
-		if (found->count == 0 || !is_named ||
-			(health_kind_level(kind) != HEALTH_OK && kind < HEALTH_GROUP_LOSING_DATA))
+		if (kind == HEALTH_DIR_FULL && found->count > 0)
+			is_in_summary = !is_healthy && strstr(answer->report.summary, found->text);
+		if (found->count == 0 || !is_named || is_in_summary)
 			continue;
 		strbuf_put(out, separator);
 		put_plugin_text(out, found->text);

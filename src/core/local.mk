@@ -76,6 +76,7 @@ libcore_a_SOURCES = \
 	include/core/problems/problems.h \
 	include/core/problems/topic_config.h \
 	include/core/problems/under_cause.h \
+	include/core/rates/full_dirs.h \
 	include/core/rates/rates.h \
 	include/core/reassign/forecast.h \
 	include/core/reassign/plan.h \
@@ -307,6 +308,7 @@ libcore_a_SOURCES = \
 	src/core/problems/topic_config.c \
 	src/core/problems/under_cause.c \
 	src/core/rates/filling.c \
+	src/core/rates/full_dirs.c \
 	src/core/rates/rates.c \
 	src/core/rates/sizes.c \
 	src/core/reassign/check/forecast.c \

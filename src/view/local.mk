@@ -49,6 +49,7 @@ libview_a_SOURCES = \
 	include/view/runs/run_views.h \
 	include/view/text/broker_facts.h \
 	include/view/text/disk_text.h \
+	include/view/text/full_dir_text.h \
 	include/view/text/event_text.h \
 	include/view/text/topic_facts.h \
 	include/view/text/under_text.h \
@@ -169,6 +170,7 @@ libview_a_SOURCES = \
 	src/view/runs/start_page.c \
 	src/view/text/broker_facts.c \
 	src/view/text/disk_text.c \
+	src/view/text/full_dir_text.c \
 	src/view/text/event_text.c \
 	src/view/text/topic_facts.c \
 	src/view/text/under_text.c \

@@ -55,8 +55,8 @@ ok '... and a follower writes more than it leads' near 5 200000 \
     "$(of broker 2 bytes_written_per_s) - $(of broker 2 bytes_in_per_s)" brokers.json
 is 'a topic at its retention fills no disk' \
     "$(jq -c '[.items[] | select(.broker == 3) | .growth_bytes_per_s, .seconds_until_full] | unique' dirs.json)" '[null,0]'
-is 'a disk that fills leaves the cluster healthy' \
-    "$(jq -r '.items[] | [.status, (.findings[].kind | select(test("log-dir")))] | join(" ")' status.json)" 'ok log-dir-filling'
+is 'a disk that fills in minutes is critical' \
+    "$(jq -r '.items[] | [.status, (.findings[].kind | select(test("log-dir")))] | join(" ")' status.json)" 'critical log-dir-full log-dir-filling'
 
 ok 'the overview shows when it is full' wait_text -E 'Log dirs .*! full in 1h[12][0-9]m: broker 1'
 screen | diag

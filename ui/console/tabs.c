@@ -9,6 +9,7 @@
 #include "base/typed.h"
 #include "core/deletion/deletion.h"
 #include "core/groups/groups.h"
+#include "core/rates/full_dirs.h"
 #include "ui/console/console.h"
 #include "ui/terminal/canvas.h"
 #include "ui/views/help.h"
@@ -48,9 +49,11 @@ static bool has_stuck_move(const struct console *co)
 	return moves_totals(co->world.moves)->by_phase[MOVE_STUCK] > 0;
 }
 
-static bool has_offline_dir(const struct console *co)
+static bool has_offline_or_full_dir(const struct console *co)
 {
-	return overview_dirs(co->world.facts.cl).n_offline > 0;
+	const struct cluster *cl = co->world.facts.cl;
+
+	return overview_dirs(cl).n_offline > 0 || full_dirs_of(cl).n > 0;
 }
 
 /* Paused, waiting or unfinished. */

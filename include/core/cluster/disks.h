@@ -16,6 +16,16 @@
 #include "core/cluster/rate_gauge.h"
 #include "core/cluster/types/ids.h"
 
+enum dir_level { DIR_FINE, DIR_WARNING, DIR_CRITICAL };
+
+/* See core/rates/full_dirs.h. */
+struct dir_alarm {
+	enum dir_level by_use, by_time;
+	int percent;
+	dur_ms left;                 /* only with `by_time` */
+	bool overflows;              /* the copies in progress don't fit */
+};
+
 struct disk_dir {
 	char *path;                  /* as the broker says it */
 	int16_t error;               /* Kafka's code; 56 (KAFKA_STORAGE_ERROR): offline; 0 none */
@@ -33,7 +43,13 @@ struct disk_dir {
 	double growth_per_s;
 	dur_ms until_full;
 	bool may_fill;               /* within two days, if retention deleted nothing */
+	struct dir_alarm alarm;
+	struct dir_alarm last_alarm; /* of the last report without an error before this one */
+	const char *filler;          /* with an alarm by time: the topic that adds most; else NULL */
+	const struct replica_growth *overdue; /* the fastest log that retention doesn't hold, or NULL */
 };
+
+static inline const struct dir_alarm *disk_dir_latest_alarm(const struct disk_dir *dir) { return dir->error ? &dir->last_alarm : &dir->alarm; }
 
 /* A value of --log-dir-size. */
 struct dir_size {
@@ -82,11 +98,30 @@ static inline uint32_t disk_origin(const struct identity *topic)
 	return (uint32_t)((identity_hash(topic) * UINT64_C(0x9e3779b97f4a7c15)) >> 32) | 2;
 }
 
+/* A log is past its limit if it exceeds it by more than a segment. */
+enum retention_state {
+	RETENTION_UNJUDGED,
+	RETENTION_HOLDS,
+	RETENTION_DUE,               /* the log has just passed its limit */
+	RETENTION_SUSPECT,           /* it was far past its limit when kafops began to watch */
+	RETENTION_FAILS              /* it has stayed past its limit for two checks */
+};
+
+struct retention_watch {
+	dur_ms time;                 /* since the log last shrank, or was within its limit */
+	uint32_t limits;             /* a hash, to notice a change */
+	enum retention_state state;
+};
+
+enum { DISK_SAMPLES = 6 };
+
 /* A replica whose size has changed in some window of its gauge. */
 struct replica_growth {
 	uint32_t at;                 /* its index */
 	struct rate_gauge gauge;
 	float per_s;                 /* in WINDOW_RECENT; -1: unknown */
+	float samples[DISK_SAMPLES]; /* the rate between two reports, newest first; -1: it shrank */
+	struct retention_watch retention;
 	float record_bytes;          /* while retention hides its growth: the size of a record; else 0 */
 	bool is_estimate, has_shrunk;
 	bool is_copy;                /* it isn't in sync */
@@ -123,6 +158,7 @@ struct disks {
 	/* By the model; see core/rates/rates.h. */
 	mono_ms seen;
 	dur_ms apart;                /* from the answer before */
+	int n_samples;               /* in each of `growing` */
 	struct rate_gauge idle;            /* of each replica that isn't in `growing` */
 	struct replica_growth *growing;
 	size_t n_growing, cap_growing;

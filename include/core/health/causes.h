@@ -18,6 +18,7 @@ enum health_cause_kind {
 	CAUSE_NO_LEADER,    /* although no replica that could lead is known to have failed */
 	CAUSE_MOVE_HOLDS,   /* the ISR stays too small until an added replica joins it */
 	CAUSE_FEW_REPLICAS, /* fewer than min ISR */
+	CAUSE_DIR_FULL,
 	CAUSE_LAGGING,
 	CAUSE_MOVE_STUCK,
 	CAUSE_DELETION_WAITING,
@@ -83,6 +84,7 @@ struct health_cause {
 	const struct deletion *deletion;
 	const struct problem *problem;
 	const struct run_entry *run;
+	const struct disk_dir *full_dir;
 };
 
 /* {0} is empty. */

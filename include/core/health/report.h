@@ -8,7 +8,13 @@
 
 struct run_entry;
 
-enum headline { HEADLINE_HEALTHY, HEADLINE_UNHEALTHY, HEADLINE_UNKNOWN };
+enum headline { HEADLINE_HEALTHY, HEADLINE_UNHEALTHY, HEADLINE_UNKNOWN, HEADLINE_AT_RISK };
+
+/* AT RISK is healthy but for a full log dir. It blocks no work, because a move may be the cure. */
+static inline bool headline_is_working(enum headline headline)
+{
+	return headline == HEADLINE_HEALTHY || headline == HEADLINE_AT_RISK;
+}
 
 /* The values are the exit statuses of a monitoring plugin. */
 enum health_level { HEALTH_OK, HEALTH_WARNING, HEALTH_CRITICAL, HEALTH_UNKNOWN };
@@ -27,6 +33,7 @@ enum health_kind {
 	HEALTH_DIR_OFFLINE,
 	HEALTH_UNDER_MIN_ISR,
 	HEALTH_UNDER_REPLICATED,
+	HEALTH_DIR_FULL,
 	HEALTH_SUSPECTED_PROBLEM,
 	HEALTH_INCOMPLETE,
 	HEALTH_UNCHECKED,
@@ -53,6 +60,7 @@ struct health_finding {
 	size_t count;      /* 0: not found */
 	const char *text;  /* "2 partitions offline"; NULL if not found. May be hostile */
 	bool is_undecided; /* kafops can't check all of it, so the count may be too low */
+	bool is_critical;  /* although its kind is only a warning */
 };
 
 struct health_report {

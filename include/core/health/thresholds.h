@@ -20,6 +20,9 @@ bool thresholds_parse(struct threshold *of, const char *text, struct err *err)
 	__attribute__((warn_unused_result));
 enum health_level thresholds_level(
 	const struct thresholds *th, enum health_kind kind, size_t count);
+/* The same, but without a threshold a finding can be critical by itself. */
+enum health_level thresholds_level_in(
+	const struct thresholds *th, const struct health_report *report, enum health_kind kind);
 /* The worst level: critical, then warning, then unknown. */
 enum health_level thresholds_status(
 	const struct thresholds *th, const struct health_report *report);

@@ -73,7 +73,9 @@ void rates_restart_sample(struct cluster *cl);
 int64_t retention_peak(const struct retention *re, const struct broker *br, double per_s);
 /* A copy grows until it has the size of its leader. -1: unknown. */
 int64_t copy_final_size(const struct cluster *cl, const struct disk_replica *re);
-/* Sets the growth of each log dir, and the time until it is full */
+/* Retention doesn't hold the log, so it grows as measured. `growth` may be NULL. */
+bool replica_is_overdue(const struct replica_growth *growth);
+/* Sets the growth of each log dir, the time until it is full, and its alarm. */
 void forecast_dirs(const struct cluster *cl, const struct broker *br);
 
 #endif

@@ -60,6 +60,8 @@ void overview_sums_update(struct overview_sums *os, const struct view *view, con
 
 /* The log dirs that brokers have told of, now or before. */
 struct overview_dirs {
+	size_t n_unsized;
+	const char *overdue_topic; /* retention fails for it, in a log dir that is not full; or NULL */
 	size_t n_brokers;              /* which did */
 	size_t n_dirs, n_offline;
 	size_t n_future;               /* replicas that are being copied into one from another of the same broker, by what can be asked */

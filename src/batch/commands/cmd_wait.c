@@ -75,7 +75,7 @@ static void check_health(struct waiting *wa)
 	for (size_t i = 0; i < job->cl->n_topics && wa->n_wanted < WANTED_MAX; i++)
 		if (job->cl->topics[i]->config_fact.know == KNOW_UNKNOWN)
 			wa->wanted[wa->n_wanted++] = job->cl->topics[i]->name;
-	if (report.headline != HEADLINE_HEALTHY) {
+	if (!headline_is_working(report.headline)) {
 		wa->healthy_since = (mono_ms){ 0 };
 		add_pending(wa, NULL, report.summary);
 		return;

@@ -10,6 +10,7 @@
 #include "core/moves/moves.h"
 #include "core/problems/problems.h"
 #include "core/problems/under_cause.h"
+#include "core/rates/full_dirs.h"
 #include "core/run/run_list.h"
 
 /* ---- one topic ---- */
@@ -197,6 +198,9 @@ static void add_brokers(struct health_causes *all, const struct cluster *cl)
 			add(all, CAUSE_DIR_OFFLINE, br->id, 0);
 		if (cluster_broker_is_silent(cl, br) || br->link.map == LINK_MAP_WRONG)
 			add(all, CAUSE_BROKER_SILENT, br->id, 0);
+		for (size_t k = 0; br->disks && k < br->disks->n_dirs; k++)
+			if (dir_full_level(br, &br->disks->dirs[k]) != DIR_FINE)
+				add(all, CAUSE_DIR_FULL, br->id, k)->full_dir = &br->disks->dirs[k];
 	}
 }
 
@@ -319,6 +323,8 @@ static int worst_first(const void *left, const void *right)
 			return a->hurt[harm].n_partitions > b->hurt[harm].n_partitions ? -1 : 1;
 	if (a->kind != b->kind)
 		return a->kind < b->kind ? -1 : 1;
+	if (a->full_dir && dir_urgency_cmp(a->full_dir, b->full_dir) != 0)
+		return dir_urgency_cmp(a->full_dir, b->full_dir);
 	if (a->broker != b->broker)
 		return a->broker < b->broker ? -1 : 1;
 	return (a->variant > b->variant) - (a->variant < b->variant);

@@ -10,6 +10,7 @@
 #include "core/moves/moves.h"
 #include "core/pattern/policy.h"
 #include "core/problems/problems.h"
+#include "core/rates/full_dirs.h"
 #include "core/rates/rates.h"
 #include "core/run/run_list.h"
 
@@ -29,6 +30,7 @@ static const struct {
 	[HEALTH_DIR_OFFLINE] = { "log-dir-offline", HEALTH_CRITICAL },
 	[HEALTH_UNDER_MIN_ISR] = { "under-min-isr", HEALTH_CRITICAL },
 	[HEALTH_UNDER_REPLICATED] = { "under-replicated", HEALTH_WARNING },
+	[HEALTH_DIR_FULL] = { "log-dir-full", HEALTH_WARNING },
 	[HEALTH_SUSPECTED_PROBLEM] = { "suspected-problem", HEALTH_UNKNOWN },
 	[HEALTH_INCOMPLETE] = { "incomplete", HEALTH_UNKNOWN },
 	[HEALTH_UNCHECKED] = { "unchecked", HEALTH_OK },
@@ -255,6 +257,22 @@ static void find_filling(struct survey *su)
 		"log dirs full within a day");
 }
 
+static void find_full(struct survey *su)
+{
+	struct full_dirs full = full_dirs_of(su->cl);
+	SCOPED_STRBUF(text);
+
+	su->of[HEALTH_DIR_FULL].is_undecided = full.has_unknown;
+	if (full.n == 0)
+		return;
+	if (full.n > 1)
+		strbuf_printf(&text, "%zu log dirs short of space: ", full.n);
+	strbuf_printf(&text, "%s of broker %d is %s", full.n > 1 ? "one" : "a log dir",
+		full.broker->id, dir_full_state(full.dir, su->ar));
+	add(su, HEALTH_DIR_FULL, full.n, strbuf_to_arena(&text, su->ar));
+	su->of[HEALTH_DIR_FULL].is_critical = dir_full_level(full.broker, full.dir) == DIR_CRITICAL;
+}
+
 static void find_partitions(struct survey *su)
 {
 	add_counted(su, HEALTH_OFFLINE, partitions(su, PT_OFFLINE), "partition offline",
@@ -400,9 +418,12 @@ static void mark_undecided(struct survey *su)
 static const char *listed(
 	const struct survey *su, const char *text, enum health_kind first, enum health_kind last)
 {
-	for (enum health_kind kind = first; kind <= last; kind++)
-		if (su->of[kind].count > 0)
+	for (enum health_kind kind = first; kind <= last; kind++) {
+		bool is_outranked = kind == HEALTH_DIR_FILLING && su->of[HEALTH_DIR_FULL].count > 0;
+
+		if (su->of[kind].count > 0 && !is_outranked)
 			text = joined(su->ar, text, su->of[kind].text);
+	}
 	return text;
 }
 
@@ -411,8 +432,8 @@ static void judge_stale(struct survey *su, struct health_report *report)
 {
 	const struct cluster *cl = su->cl;
 	bool is_unhealthy = cluster_awaits_controller(cl);
-	const char *old = listed(su, "", is_unhealthy ? HEALTH_CONTROLLER_DOWN : HEALTH_NO_BROKERS,
-		HEALTH_UNDER_REPLICATED);
+	const char *old = listed(
+		su, "", is_unhealthy ? HEALTH_CONTROLLER_DOWN : HEALTH_NO_BROKERS, HEALTH_DIR_FULL);
 
 	add(su, HEALTH_STALE, 1, is_unhealthy ? "the data may be old" : cluster_stale_reason(cl));
 	report->headline = is_unhealthy ? HEADLINE_UNHEALTHY : HEADLINE_UNKNOWN;
@@ -443,8 +464,15 @@ static void judge(struct survey *su, struct health_report *report)
 	report->summary = listed(su, report->summary,
 		*report->summary ? HEALTH_INCOMPLETE : HEALTH_SUSPECTED_PROBLEM, HEALTH_INCOMPLETE);
 	if (*report->summary) {
+		report->summary = listed(su, report->summary, HEALTH_DIR_FULL, HEALTH_DIR_FULL);
 		report->summary =
 			listed(su, report->summary, HEALTH_BROKER_SLOW, HEALTH_BROKER_SLOW);
+		return;
+	}
+	if (su->of[HEALTH_DIR_FULL].count > 0) {
+		report->headline = HEADLINE_AT_RISK;
+		report->summary =
+			listed(su, su->of[HEALTH_DIR_FULL].text, HEALTH_UNCHECKED, HEALTH_PROBLEM);
 		return;
 	}
 	report->headline = HEADLINE_HEALTHY;
@@ -465,6 +493,7 @@ struct health_report health_report_of(const struct health_input *in, struct aren
 	find_brokers(&su);
 	find_slow(&su);
 	find_filling(&su);
+	find_full(&su);
 	find_partitions(&su);
 	if (cluster_is_stale(in->cl))
 		judge_stale(&su, &report);
@@ -481,7 +510,7 @@ bool health_is_current(const struct health_report *report, enum health_kind kind
 
 const char *headline_word(enum headline headline)
 {
-	static const char *const words[] = { "HEALTHY", "UNHEALTHY", "UNKNOWN" };
+	static const char *const words[] = { "HEALTHY", "UNHEALTHY", "UNKNOWN", "AT RISK" };
 
 	return words[headline];
 }

@@ -62,6 +62,16 @@ enum health_level thresholds_level(const struct thresholds *th, enum health_kind
 	return !warning.is_set && critical.from > 0 ? HEALTH_WARNING : HEALTH_OK;
 }
 
+enum health_level thresholds_level_in(
+	const struct thresholds *th, const struct health_report *report, enum health_kind kind)
+{
+	bool has_threshold = th->warning[kind].is_set || th->critical[kind].is_set;
+
+	if (report->of[kind].is_critical && !has_threshold)
+		return HEALTH_CRITICAL;
+	return thresholds_level(th, kind, report->of[kind].count);
+}
+
 enum health_level thresholds_status(const struct thresholds *th, const struct health_report *report)
 {
 	static const int ranks[] = {
@@ -70,7 +80,7 @@ enum health_level thresholds_status(const struct thresholds *th, const struct he
 	enum health_level worst = HEALTH_OK;
 
 	for (enum health_kind kind = 0; kind < HEALTH_KINDS; kind++) {
-		enum health_level level = thresholds_level(th, kind, report->of[kind].count);
+		enum health_level level = thresholds_level_in(th, report, kind);
 
 		if (health_is_current(report, kind) && ranks[level] > ranks[worst])
 			worst = level;

@@ -271,6 +271,8 @@ static void note_failures(struct model *md, struct broker *br, struct disks *fre
 
 		if (was != NULL)
 			model_note_number(md, (struct transition){ TRANSITION_LOG_DIR, .broker = br->id, .name = dir->path }, was->error, dir->error);
+		if (was != NULL)
+			dir->last_alarm = *disk_dir_latest_alarm(was);
 		if (dir->error == 0)
 			continue;
 		dir->failed = was != NULL && was->error != 0 ? was->failed : md->seen;

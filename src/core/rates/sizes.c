@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Feeds the gauges of a broker's replicas, by comparing each report of sizes with the last one. */
+#include <string.h>
+
 #include "base/array.h"
 #include "core/rates/rates.h"
 #include "core/throttles/throttle.h"
 #include "core/throttles/throttle_effect.h"
 #include "core/traffic/answers.h"
+
+enum { SHORTEST_SAMPLE_MS = 1000 };
 
 struct size_comparison {
 	const struct cluster *cl;
@@ -142,6 +146,27 @@ static bool has_moved_unseen(const struct size_comparison *cmp, const struct dis
 	return !disks_replica(cmp->last, re->topic, re->partition, true);
 }
 
+/* For the alarm, which believes neither a single sample nor the config alone. */
+static void remember_sample(const struct size_comparison *cmp, struct replica_growth *growth,
+	const struct replica_growth *old, int64_t gain)
+{
+	dur_ms apart = cmp->fresh->apart;
+	bool was_idle = !old && gauge_rate(&cmp->last->idle, WINDOW_RECENT) >= 0;
+
+	if (old) {
+		memcpy(growth->samples, old->samples, sizeof(growth->samples));
+		growth->retention = old->retention;
+	}
+	if (apart >= SHORTEST_SAMPLE_MS) {
+		memmove(growth->samples + 1, growth->samples, (DISK_SAMPLES - 1) * sizeof(float));
+		growth->samples[0] = gain < 0 ? -1 : (float)gain * 1000 / (float)apart;
+	}
+	if (gain < 0 || was_idle)
+		growth->retention = (struct retention_watch){ .state = RETENTION_HOLDS };
+	else if (growth->retention.state != RETENTION_HOLDS)
+		growth->retention.time += apart;
+}
+
 /* `was` is the same replica in the last report. */
 static void sample_replica(
 	struct size_comparison *cmp, const struct disk_replica *was, const struct disk_replica *re)
@@ -168,6 +193,8 @@ static void sample_replica(
 		growth.gauge = (struct rate_gauge){ 0 };
 	else if (gain >= 0)
 		gauge_add(&growth.gauge, gain, cmp->fresh->apart);
+	if (!was_copy)
+		remember_sample(cmp, &growth, old, gain);
 	growth.is_resting = gain == 0 && !gauge_has_risen(&growth.gauge, WINDOW_RECENT);
 	if (!growth.is_resting)
 		growth.has_shrunk = gain < 0 || (old && old->has_shrunk);
@@ -230,6 +257,9 @@ void rates_take_sizes(
 		return;
 	}
 	fresh->apart = mono_since(seen, last->seen);
+	fresh->n_samples = last->n_samples;
+	if (fresh->apart >= SHORTEST_SAMPLE_MS && fresh->n_samples < DISK_SAMPLES)
+		fresh->n_samples++;
 	fresh->idle = last->idle;
 	gauge_add(&fresh->idle, 0, fresh->apart);
 	sample_replicas(&cmp);

@@ -9,6 +9,7 @@
 #include "broker_traffic.h"
 #include "core/configs/retention.h"
 #include "view/text/disk_text.h"
+#include "view/text/full_dir_text.h"
 
 enum { NAMED = 3 };
 
@@ -20,6 +21,8 @@ static int64_t peak_of(
 		? copy_final_size(cl, re)
 		: retention_peak(&limits, br, rate_of_replica(br, re).per_s);
 
+	if (replica_is_overdue(replica_growth_find(br->disks, re)))
+		return NEVER_MS;
 	return peak >= 0 && peak < re->size_bytes ? re->size_bytes : peak;
 }
 
@@ -139,6 +142,10 @@ void dir_fillers_describe(struct view *view, const struct dir_fillers *all, cons
 			view_line(view, CELL_NORMAL, "No replica grows.");
 		return;
 	}
+	const char *overdue = dir_retention_text(view->cl, br, dir, ar);
+
+	if (overdue)
+		view_line(view, CELL_DEGRADED, "%s", overdue);
 	describe_outlook(view, br, dir);
 	for (size_t i = 0; i < all->n; i++) {
 		sum += all->v[i].per_s;

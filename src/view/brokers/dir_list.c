@@ -7,6 +7,7 @@
 
 #include "base/array.h"
 #include "base/utf8.h"
+#include "core/rates/full_dirs.h"
 #include "dir_fillers.h"
 #include "view/list/view.h"
 #include "view/list/view_needs.h"
@@ -390,7 +391,7 @@ static const char *search_text(const struct item *it)
 		state ? state : "?", host ? host : "?");
 }
 
-/* Offline log dirs, then those with another error, then those that fill, then the fullest. */
+/* Log dirs with an error, then by alarm. Within a level, those that fill, then the fullest. */
 static struct value order(const struct item *it)
 {
 	if (!it->dir)
@@ -398,10 +399,11 @@ static struct value order(const struct item *it)
 	if (it->dir->error)
 		return get_state(it);
 	dur_ms left = dir_until_full(it->br, it->dir, it->now);
+	int64_t first = 3 * HORIZON_MS * (DIR_CRITICAL - dir_full_level(it->br, it->dir));
 
 	if (is_within_horizon(left))
-		return value_of(VALUE_NUMBER, 2 + left);
-	return value_of(VALUE_NUMBER, 2 * HORIZON_MS - used_of(it));
+		return value_of(VALUE_NUMBER, first + 2 + left);
+	return value_of(VALUE_NUMBER, first + 2 * HORIZON_MS - used_of(it));
 }
 
 static void style(const struct item *it, struct row *row)

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "core/cluster/types/ids.h"
+#include "core/rates/full_dirs.h"
 #include "dir_fillers.h"
 #include "view/list/view_needs.h"
 #include "view/polled/polled_text.h"
@@ -365,6 +366,9 @@ static void head_content(struct view *view, const struct broker *br, const struc
 	}
 	head_volume(view, dir);
 	dir_fillers_describe(view, &((const struct opened_dir *)view->state)->fillers, br, dir);
+	if (dir_full_level(br, dir) != DIR_FINE && dir->n_replicas > 0)
+		view_line(view, CELL_NORMAL,
+			"{Reassign} to move the selected replicas, or to free a size.");
 	view_explain_rates(view);
 }
 

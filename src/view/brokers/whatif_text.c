@@ -3,9 +3,12 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
 #include "core/pattern/pattern.h"
+#include "core/rescue/offline.h"
 #include "view/polled/quorum_text.h"
+#include "view/text/full_dir_text.h"
 
 enum { NODES_SHOWN = 8, TOPICS_SHOWN = 2, PATTERN_SHOWN_BYTES = 2000 };
 
@@ -382,6 +385,29 @@ static const char *down_text(const struct stop_question *question, struct arena 
 	return strbuf_to_arena(&sb, ar);
 }
 
+/* NULL: the restart isn't the cure for an outage. */
+static const char *offline_dir_advice(const struct stop_question *question, struct arena *ar)
+{
+	const struct cluster *cl = question->cl;
+	size_t n_stopped =
+		topic_count(&cl->totals, PT_OFFLINE) + topic_count(&cl->totals, PT_UNDER_MIN);
+	const char *step = "Repair the disk or free space, and keep its data.";
+
+	if (question->nodes.n != 1 || n_stopped == 0)
+		return NULL;
+	const struct broker *br = cluster_broker_find(cl, question->nodes.v[0]);
+
+	if (!br || !br->up || !br->disks || disks_offline(br->disks) == 0 ||
+		start_risk_of(cl, br->id).n_cut > 0)
+		return NULL;
+	if (broker_ran_out_of_space(br))
+		step = "It was last seen full. " FREE_SPACE_STEP;
+	return arena_printf(ar,
+		"Only a restart brings back the offline log dir of broker %d. %s Then restart the "
+		"broker, and plan for an outage until it is back.",
+		br->id, step);
+}
+
 struct whatif_text whatif_text_of(
 	const struct stop_question *question, const struct whatif *wi, struct arena *ar)
 {
@@ -401,6 +427,8 @@ struct whatif_text whatif_text_of(
 	if (wi->verdict == STOP_WAIT)
 		text.advice = wait_advice(question->cl, wi, ar);
 	if (wi->verdict == STOP_NEVER)
+		text.advice = offline_dir_advice(question, ar);
+	if (!text.advice)
 		text.advice = lasting_advice(question->cl, wi, question->nodes.n, ar);
 	if (wi->verdict == STOP_UNKNOWN) {
 		struct doubt_text doubt = doubt_text(wi, ar);

@@ -19,6 +19,7 @@
 #include "view/polled/quorum_text.h"
 #include "view/runs/run_views.h"
 #include "view/text/broker_facts.h"
+#include "view/text/full_dir_text.h"
 
 enum { MARGIN = 2, INDENT = 2, COLUMNS_MIN = 30, STEP_ROWS = 3, DIRS_NAMED = 2, VOTERS_NAMED = 9 };
 enum { DUTIES_SHOWN = 3 };
@@ -40,6 +41,8 @@ struct cause_text {
 	const char *detail, *step;
 	const struct view_type *opens;
 	const char *arg;
+	const char *command; /* only for batch */
+	bool is_critical;
 };
 
 /* ---- phrases ---- */
@@ -150,6 +153,14 @@ static const char *start_step(
 		br->id);
 }
 
+static const char *last_use_text(const struct cause_writer *wr, const struct disk_dir *dir)
+{
+	const struct dir_alarm *alarm = disk_dir_latest_alarm(dir);
+
+	return arena_printf(wr->ar, "%d %% full%s", alarm->percent,
+		alarm->by_use == DIR_FINE ? ", and filling fast" : "");
+}
+
 static struct cause_text broker_down(
 	const struct cause_writer *wr, const struct health_cause *cause)
 {
@@ -162,6 +173,12 @@ static struct cause_text broker_down(
 	text.rest = view_since(wr->view, broker_since(wr->cl, br));
 	if (br->disks && disks_offline(br->disks) > 0)
 		text.detail = "It had an offline log dir. Check its disks before the start.";
+	/* A broker stops when its last log dir fails. */
+	for (size_t i = 0; br->disks && i < br->disks->n_dirs; i++)
+		if (dir_was_full(&br->disks->dirs[i]))
+			text.detail = arena_printf(wr->ar, "%s was last seen %s.\n" FREE_SPACE_STEP,
+				name_text(wr, br->disks->dirs[i].path),
+				last_use_text(wr, &br->disks->dirs[i]));
 	text.step = start_step(wr, cause, br);
 	text.opens = &lost_broker_page;
 	return text;
@@ -194,6 +211,48 @@ static struct cause_text broker_silent(
 	return text;
 }
 
+static struct cause_text dir_full(const struct cause_writer *wr, const struct health_cause *cause)
+{
+	const struct broker *br = cluster_broker_find(wr->cl, cause->broker);
+	const struct run_list *runs = wr->view->world->runs;
+	const struct disk_dir *dir = cause->full_dir;
+	struct full_dir_text full = full_dir_text_of(wr->cl, br, dir, wr->ar);
+	struct cause_text text = {
+		.subject =
+			arena_printf(wr->ar, "Broker %d, %s is", br->id, name_text(wr, dir->path)),
+		.state = dir_full_state(dir, wr->ar),
+		.detail = full.detail,
+		.step = full.step,
+		.opens = &dir_replica_list,
+		.arg = arena_printf(wr->ar, "%d:%s", br->id, dir->path),
+		.is_critical = dir_full_level(br, dir) == DIR_CRITICAL,
+	};
+
+	if (full.culprit)
+		text.rest = arena_printf(wr->ar, ". %s", full.culprit);
+	if (full.options)
+		text.command = arena_printf(wr->ar, "kafops plan%s %s",
+			runs && runs->options.cluster ? runs->options.cluster : "", full.options);
+	return text;
+}
+
+/* The data is intact, so a rescue would lose records for nothing. */
+static const char *free_and_restart_step(
+	const struct cause_writer *wr, const struct health_cause *cause, const char *caution)
+{
+	if (caution)
+		return arena_printf(wr->ar, FREE_SPACE_STEP "\n%s", caution);
+	for (enum harm harm = 0; harm < HARM_UNDER; harm++)
+		if (cause->hurt[harm].n_partitions > 0)
+			return arena_printf(wr->ar,
+				FREE_SPACE_STEP
+				"\nThen restart broker %d, which ends this outage.\n"
+				"{Safe-to-stop=%d} to see what the restart interrupts.",
+				cause->broker, cause->broker);
+	return arena_printf(wr->ar, FREE_SPACE_STEP "\n{Safe-to-stop=%d}, then restart broker %d.",
+		cause->broker, cause->broker);
+}
+
 static struct cause_text dir_offline(
 	const struct cause_writer *wr, const struct health_cause *cause)
 {
@@ -212,17 +271,25 @@ static struct cause_text dir_offline(
 		paths = arena_printf(
 			wr->ar, "%s%s %s", paths, n > 1 ? "," : "", name_text(wr, dir->path));
 		text.rest = n > 1 ? NULL : view_since(wr->view, disk_dir_since(dir));
+		if (dir_was_full(dir))
+			text.detail = arena_printf(wr->ar, "%s was last seen %s.",
+				disks_offline(br->disks) > 1 ? name_text(wr, dir->path) : "It",
+				last_use_text(wr, dir));
 	}
 	if (n > DIRS_NAMED)
 		paths = arena_printf(wr->ar, "%s and %zu more", paths, n - DIRS_NAMED);
 	text.subject = arena_printf(wr->ar,
 		n > 1 ? "Log dirs%s of broker %d are" : "Log dir%s of broker %d is", paths,
 		cause->broker);
+	if (broker_ran_out_of_space(br)) {
+		text.step = free_and_restart_step(wr, cause, caution);
+		return text;
+	}
 	/* safe-to-stop never allows the stop of a broker that a stopped partition needs. */
 	text.step = arena_printf(wr->ar,
 		may_be_only_copy || cause->hurt[HARM_UNDER_MIN].n_partitions > 0
-			? "Repair the disk%s\nRestart broker %d next. {Safe-to-stop=%d} to see "
-			  "what that stops."
+			? "Repair the disk or free space%s\nRestart broker %d next. "
+			  "{Safe-to-stop=%d} to see what that stops."
 			: "Repair the disk%s Before you restart broker %d, {safe-to-stop=%d}.",
 		may_be_only_copy ? ", and keep its data: it may be the only copy." : ".",
 		cause->broker, cause->broker);
@@ -438,7 +505,7 @@ static struct cause_text run_unfinished(
 				  wr->ar, "Continue or end %s, which drives it.", entry->holder)
 			: "{Open to resume or cancel it|resume or cancel it in view 7 of kafops "
 			  "--operate}.",
-		&progress_page, entry->id };
+		.opens = &progress_page, .arg = entry->id };
 }
 
 static struct cause_text (*const texts[CAUSE_KINDS])(
@@ -454,6 +521,7 @@ static struct cause_text (*const texts[CAUSE_KINDS])(
 	[CAUSE_NO_LEADER] = no_leader,
 	[CAUSE_MOVE_HOLDS] = move_holds,
 	[CAUSE_FEW_REPLICAS] = few_replicas,
+	[CAUSE_DIR_FULL] = dir_full,
 	[CAUSE_LAGGING] = lagging,
 	[CAUSE_MOVE_STUCK] = move_stuck,
 	[CAUSE_DELETION_WAITING] = deletion_waiting,
@@ -491,12 +559,20 @@ static void put_text(struct overview_rows *rows, const struct cause_writer *wr, 
 	put_wrapped(rows, wr, (struct overview_line){ "", text, .text_style = style });
 }
 
+/* A shell needs it in one line. */
+static void put_command(
+	struct overview_rows *rows, const struct cause_writer *wr, const char *command)
+{
+	*array_push(rows->v, rows->n, rows->cap) = (struct overview_line){ "",
+		arena_printf(wr->ar, "  %s", command), "", "", .is_wide = true };
+}
+
 static void put_title(struct overview_rows *rows, const struct cause_writer *wr,
 	const struct health_cause *cause, const struct cause_text *text)
 {
 	const char *subject = text->subject ? arena_printf(wr->ar, "%s ", text->subject) : "";
-	bool has_failed =
-		cause->kind <= CAUSE_NO_LEADER || cause->hurt[HARM_UNDER_MIN].n_partitions > 0;
+	bool has_failed = text->is_critical || cause->kind <= CAUSE_NO_LEADER ||
+		cause->hurt[HARM_UNDER_MIN].n_partitions > 0;
 	struct overview_line title = { arena_printf(wr->ar, "cause:%d:%d:%zu", (int)cause->kind,
 					       cause->broker, cause->variant),
 		arena_printf(wr->ar, "%s%s%s", subject, text->state, text->rest ? text->rest : ""),
@@ -566,6 +642,8 @@ static void put_cause(
 	put_effects(rows, wr, cause);
 	put_text(rows, wr, text.detail, CELL_NORMAL);
 	put_text(rows, wr, advice_text(wr->view, text.step, wr->ar), CELL_NORMAL);
+	if (text.command && !wr->view->world->guide)
+		put_command(rows, wr, text.command);
 	for (size_t i = first; i < rows->n; i++) {
 		rows->v[i].continues = i > first;
 		rows->v[i].is_live = cause->kind == CAUSE_BROKER_SILENT ||
@@ -603,10 +681,8 @@ static void put_duty(
 			.arg = key });
 	if (str_same(wr->view->arg, OVERVIEW_AS_TEXT)) {
 		put_text(rows, wr, duty->detail, CELL_NORMAL);
-		for (size_t i = 0; i < duty->n_commands; i++) /* a shell needs each in one line */
-			*array_push(rows->v, rows->n, rows->cap) = (struct overview_line){ "",
-				arena_printf(wr->ar, "  %s", duty->commands[i]), "", "",
-				.is_wide = true };
+		for (size_t i = 0; i < duty->n_commands; i++)
+			put_command(rows, wr, duty->commands[i]);
 	}
 	for (size_t i = first + 1; i < rows->n; i++)
 		rows->v[i].continues = true;

@@ -5,6 +5,7 @@
 #include "core/cluster/assignment.h"
 #include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
+#include "core/rates/full_dirs.h"
 #include "core/throttles/throttle.h"
 #include "core/problems/problems.h"
 #include "view/list/view.h"
@@ -185,7 +186,12 @@ static void dirs_add(struct overview_dirs *od, const struct broker *br, const st
 		od->n_offline++;
 		return;
 	}
-	if (dir_is_filling(br, dir) && (!od->filling || dir->until_full < od->filling_dir->until_full)) {
+	bool is_cause = dir_full_level(br, dir) != DIR_FINE;
+
+	od->n_unsized += used < 0;
+	if (!is_cause && broker_has_rates(br) && dir->overdue && dir->overdue->retention.state == RETENTION_FAILS)
+		od->overdue_topic = br->disks->replicas[dir->overdue->at].topic;
+	if (!is_cause && dir_is_filling(br, dir) && (!od->filling || dir->until_full < od->filling_dir->until_full)) {
 		od->filling = br;
 		od->filling_dir = dir;
 	}

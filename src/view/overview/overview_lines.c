@@ -420,6 +420,10 @@ static void line_dirs(const struct overview_look *lo, struct overview_line *li, 
 	}
 	if (lo->sums->n_unlisted > 0)
 		strbuf_printf(sb, "%s%zu replica%s not listed", sb->len ? "; " : "", lo->sums->n_unlisted, lo->sums->n_unlisted == 1 ? "" : "s");
+	if (od->overdue_topic) {
+		strbuf_printf(sb, "%sretention isn't working for %s", sb->len ? "; " : "", od->overdue_topic);
+		li->count_style = od->n_offline > 0 ? CELL_WRONG : CELL_DEGRADED;
+	}
 	if (od->filling) {
 		strbuf_printf(sb, "%sfull in %s: ", sb->len ? "; " : "", rate_time_text(dir_until_full(od->filling, od->filling_dir, lo->now), lo->text));
 		put_dir(sb, od->filling, od->filling_dir);
@@ -430,6 +434,8 @@ static void line_dirs(const struct overview_look *lo, struct overview_line *li, 
 		strbuf_printf(sb, "%sfullest %d %%%s", sb->len ? "; " : "", od->fullest_used / 10, has_room ? ": " : "");
 		if (has_room)
 			put_dir(sb, od->fullest, od->fullest_dir);
+		if (od->n_unsized > 0)
+			strbuf_printf(sb, "; %zu of unknown size", od->n_unsized);
 	}
 	if (od->n_brokers < cluster_brokers_up(cl))
 		strbuf_printf(sb, "%s%zu of %zu brokers reported theirs", sb->len ? "; " : "", od->n_brokers, cl->n_brokers);

@@ -244,13 +244,17 @@ static void describe(struct view *view)
 {
 	static const uint8_t styles[] = { [HEADLINE_HEALTHY] = CELL_NORMAL,
 		[HEADLINE_UNHEALTHY] = CELL_WRONG,
-		[HEADLINE_UNKNOWN] = CELL_DEGRADED };
+		[HEADLINE_UNKNOWN] = CELL_DEGRADED,
+		[HEADLINE_AT_RISK] = CELL_DEGRADED };
 	const struct overview_state *ov = view->state;
 	const char *verdict = headline_word(ov->report.headline);
 	const char *findings = findings_text(view, view->page.text);
+	enum cell_style style = styles[ov->report.headline];
 
+	if (ov->report.headline == HEADLINE_AT_RISK && ov->report.of[HEALTH_DIR_FULL].is_critical)
+		style = CELL_WRONG;
 	view_title(view, "%s%s%s", verdict, *findings ? "   " : "", findings);
-	view_title_highlight(view, styles[ov->report.headline], verdict);
+	view_title_highlight(view, style, verdict);
 	line_describe(view);
 }
 
@@ -382,7 +386,7 @@ static void describe_needs(struct view *view)
 	view_title(view, "%s", ov->needs_person ? "Needs you" : "Health");
 	if (*ov->losses && ov->n_wanted > view->height) /* its row may be out of sight */
 		view_title(view, ": %s", ov->losses);
-	if (ov->report.headline == HEADLINE_UNHEALTHY)
+	if (ov->report.headline == HEADLINE_UNHEALTHY || ov->report.of[HEALTH_DIR_FULL].is_critical)
 		view_title_style(view, CELL_WRONG);
 	else if (ov->needs_person)
 		view_title_style(view, CELL_DEGRADED);

@@ -8,6 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "view/polled/eligible_text.h"
+#include "view/text/full_dir_text.h"
 
 enum { BROKERS_NAMED = 6, CAUTIONS_MAX = 2 };
 
@@ -86,6 +87,10 @@ static void put_first_way(
 			down->n > 0 ? "; " : "", broken->n == 1 ? "" : "s",
 			brokers_text(broken, ar));
 	strbuf_put(out, ".\n");
+	if (broken->n > 0)
+		strbuf_put(out,
+			"If a disk is only full, free space and restart its broker instead of a "
+			"rescue.\n");
 }
 
 /* A start also affects the partitions that this advice doesn't cover. */
@@ -102,7 +107,7 @@ static void put_caution(struct strbuf *out, const struct cluster *cl, int32_t id
 
 /* The brokers that are away, by the advice that they get. */
 struct absent_brokers {
-	struct ids down, broken, older, risky;
+	struct ids down, full, broken, older, risky;
 };
 
 static struct absent_brokers sort_absent(
@@ -127,6 +132,8 @@ static struct absent_brokers sort_absent(
 			ids_push(&absent.older, id);
 		else if (cluster_broker_alive(cl, id) == KNOW_ABSENT)
 			ids_push(&absent.down, id);
+		else if (broker_ran_out_of_space(cluster_broker_find(cl, id)))
+			ids_push(&absent.full, id);
 		else
 			ids_push(&absent.broken, id);
 	}
@@ -140,6 +147,11 @@ const char *rescue_advice(
 	struct absent_brokers absent = sort_absent(cl, total);
 	SCOPED_STRBUF(out);
 
+	if (absent.full.n > 0)
+		strbuf_printf(&out,
+			"A log dir of %s was last seen full.\n" FREE_SPACE_STEP
+			"\nThen restart the broker. That ends the outage without a rescue.\n",
+			brokers_text(&absent.full, ar));
 	put_first_way(&out, &absent.down, &absent.broken, ar);
 	if (total->n_returned > 0)
 		put_both_ways(&out, total, ar);
@@ -154,6 +166,7 @@ const char *rescue_advice(
 	if (total->n_stranded > 0)
 		strbuf_printf(&out, "%s\n", lost_eligible_text(total->n_stranded, ar));
 	ids_fini(&absent.down);
+	ids_fini(&absent.full);
 	ids_fini(&absent.broken);
 	ids_fini(&absent.older);
 	ids_fini(&absent.risky);

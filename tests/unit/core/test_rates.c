@@ -8,6 +8,8 @@
 #include <cmocka.h>
 
 #include "base/mem.h"
+#include "core/health/thresholds.h"
+#include "core/rates/full_dirs.h"
 #include "core/rates/rates.h"
 #include "tests/lib/fixture_traffic.h"
 #include "tests/lib/unit.h"
@@ -21,6 +23,8 @@ enum { RECORD = 1000, HOUR_S = 3600 };
 static struct flow *fl;
 static const struct cluster *cl;
 static int64_t volume, segment, kept; /* the last two in records; `kept` 0: all */
+
+static int64_t other_volume, copied; /* of a second log dir, to which partition 0 moves */
 
 static void report_sizes(void)
 {
@@ -39,6 +43,13 @@ static void report_sizes(void)
 		for (int i = 0; i < FLOW_PARTITIONS; i++)
 			disks_add_replica(
 				ev->u.disks, i, false, (fl->end[i] - fl->start[i]) * RECORD, 0);
+		if (other_volume > 0) {
+			int dir = disks_add_dir(
+				ev->u.disks, "/e", 0, other_volume, other_volume - copied);
+
+			disks_add_topic(ev->u.disks, dir, "orders");
+			disks_add_replica(ev->u.disks, 0, true, copied, 1);
+		}
 		disks_finish(ev->u.disks);
 		model_apply(fl->fx->md, ev);
 	}
@@ -76,7 +87,7 @@ static int set_up(void **unused)
 	fl->need.topics = &topic;
 	fl->need.n_topics = 1;
 	volume = 3000 * MB;
-	kept = 0;
+	kept = other_volume = copied = 0;
 	configure(300, "");
 	return 0;
 }
@@ -268,6 +279,163 @@ static void a_round_without_the_groups_leaves_them_current(void **unused)
 	assert_int_equal(flow_find(fl, "billing")->parts->log->range.end, 3000);
 }
 
+/* ---- the alarm ---- */
+
+static const struct disk_dir *first_dir(void)
+{
+	return cl->brokers[0]->disks->dirs;
+}
+
+static struct health_report health(void)
+{
+	return health_report_of(&(struct health_input){ .cl = cl }, fl->ar);
+}
+
+static enum health_level level_with(struct thresholds th)
+{
+	struct health_report report = health();
+
+	return thresholds_level_in(&th, &report, HEALTH_DIR_FULL);
+}
+
+static enum health_level level(void)
+{
+	return level_with((struct thresholds){ 0 });
+}
+
+static enum health_level level_after_sample(int per_s)
+{
+	for (int i = 0; i < FLOW_PARTITIONS; i++)
+		fl->writes_per_s[i] = per_s;
+	watch(10);
+	return level();
+}
+
+static void an_hour_is_a_warning_and_a_quarter_is_critical(void **unused)
+{
+	volume = 1200 * MB;
+	watch(350);
+	assert_int_equal(level(), HEALTH_OK);
+	watch(100);
+	assert_int_equal(level(), HEALTH_WARNING);
+	assert_int_equal(health().headline, HEADLINE_AT_RISK);
+	assert_string_equal(first_dir()->filler, "orders");
+	watch(2600);
+	assert_int_equal(level(), HEALTH_WARNING);
+	watch(100);
+	assert_int_equal(level(), HEALTH_CRITICAL);
+}
+
+static void a_threshold_replaces_the_level_by_a_count(void **unused)
+{
+	struct thresholds th = { .warning[HEALTH_DIR_FULL].is_set = true };
+
+	volume = 100 * MB;
+	watch(30);
+	assert_int_equal(level(), HEALTH_CRITICAL);
+	assert_int_equal(level_with(th), HEALTH_OK);
+	th.warning[HEALTH_DIR_FULL].from = 2;
+	assert_int_equal(level_with(th), HEALTH_WARNING);
+}
+
+static void an_unknown_size_is_neither_full_nor_fine(void **unused)
+{
+	volume = -1;
+	watch(100);
+	assert_int_equal(health().headline, HEADLINE_HEALTHY);
+	assert_true(health().of[HEALTH_DIR_FULL].is_undecided);
+}
+
+static void a_burst_is_no_alarm(void **unused)
+{
+	static const int rates[] = { 0, 9000, 1, 1, 0, 0, 1, 1, 9000, 9000, 1, 1 };
+
+	for (size_t i = 0; i < sizeof(rates) / sizeof(rates[0]); i++)
+		assert_int_equal(level_after_sample(rates[i]), HEALTH_OK);
+}
+
+static void a_time_that_hovers_does_not_flap(void **unused)
+{
+	volume = 1000 * MB;
+	watch(30);
+	for (int i = 0; i < 30; i++)
+		assert_int_equal(level_after_sample(i % 10 < 7 ? 80 : 100), HEALTH_WARNING);
+	for (int i = 0; i < 30; i++)
+		assert_int_equal(level_after_sample(i % 3 ? 0 : 200), HEALTH_WARNING);
+	watch(50);
+	assert_int_equal(level(), HEALTH_OK);
+}
+
+static void a_percentage_that_hovers_does_not_flap(void **unused)
+{
+	static const int per_mille[] = { 949, 951, 945, 989, 991, 985, 979, 939, 949 };
+	char levels[10] = "";
+
+	flow_pass(fl, 100);
+	for (int i = 0; i < 9; i++) {
+		volume = 30 * MB * 1000 / per_mille[i];
+		levels[i] = (char)('0' + level_after_sample(0));
+	}
+	assert_string_equal(levels, "011122100");
+}
+
+static void a_copy_counts_by_its_remaining_bytes(void **unused)
+{
+	flow_pass(fl, 1000);
+	other_volume = 110 * MB;
+	for (; copied < 80 * MB; copied += 10 * MB)
+		assert_int_equal(level_after_sample(0), HEALTH_OK);
+	other_volume = 95 * MB;
+	assert_int_equal(level_after_sample(0), HEALTH_CRITICAL);
+}
+
+/* ---- retention that doesn't work ---- */
+
+static void assert_grows_as_measured(void)
+{
+	assert_non_null(first_dir()->overdue);
+	assert_near(first_dir()->growth_per_s, 300000);
+	assert_near(until_full() / 1000, first_dir()->usable_bytes / 300000);
+}
+
+static void a_log_that_stays_past_its_size_grows_as_measured(void **unused)
+{
+	configure(30,
+		"remote.storage.enable=true local.retention.bytes=2000000 segment.bytes=1000000");
+	watch(90);
+	assert_int_equal(until_full(), NEVER_MS);
+	watch(20);
+	assert_grows_as_measured();
+	segment = 1000;
+	kept = 2000;
+	watch(10);
+	assert_int_equal(until_full(), NEVER_MS);
+}
+
+static void a_log_that_stays_past_its_time_grows_as_measured(void **unused)
+{
+	configure(10, "retention.ms=20000 segment.bytes=1000000");
+	watch(100);
+	assert_grows_as_measured();
+}
+
+static void a_short_sample_only_suspects_retention(void **unused)
+{
+	configure(300, "retention.bytes=2000000 segment.bytes=1000000");
+	flow_pass(fl, 1000);
+	watch(30);
+	assert_grows_as_measured();
+	assert_int_equal(first_dir()->overdue->retention.state, RETENTION_SUSPECT);
+}
+
+static void a_new_limit_gets_two_checks(void **unused)
+{
+	watch(1000);
+	configure(300, "retention.bytes=2000000 segment.bytes=1000000");
+	watch(590);
+	assert_null(first_dir()->overdue);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -288,6 +456,17 @@ UNIT_MAIN()
 		TEST(at_twice_the_usual_load_only_the_excess_fills_a_disk),
 		TEST(an_unknown_retention_gives_no_time),
 		TEST(a_round_without_the_groups_leaves_them_current),
+		TEST(an_hour_is_a_warning_and_a_quarter_is_critical),
+		TEST(a_threshold_replaces_the_level_by_a_count),
+		TEST(an_unknown_size_is_neither_full_nor_fine),
+		TEST(a_burst_is_no_alarm),
+		TEST(a_time_that_hovers_does_not_flap),
+		TEST(a_percentage_that_hovers_does_not_flap),
+		TEST(a_copy_counts_by_its_remaining_bytes),
+		TEST(a_log_that_stays_past_its_size_grows_as_measured),
+		TEST(a_log_that_stays_past_its_time_grows_as_measured),
+		TEST(a_short_sample_only_suspects_retention),
+		TEST(a_new_limit_gets_two_checks),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

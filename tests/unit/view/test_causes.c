@@ -158,7 +158,8 @@ static void a_leader_that_stays_in_a_failed_log_dir_is_named(void **state)
 	show();
 	fixture_said(fx, "dir /d1 error=56\ndir /d2\nholds b 0 size=1\ndisks 2\n");
 	show();
-	expect("1 with an unusable leader: a\n    Repair the disk, and keep its data");
+	expect("1 with an unusable leader: a\n    Repair the disk or free space, and keep its "
+	       "data");
 	fixture_said(fx, "dir /d1\ndir /d2\ndisks 2\n");
 	show();
 	assert_null(strstr(screen, "Repair"));
@@ -239,6 +240,64 @@ static void a_change_of_the_followed_broker_is_not_shown_as_stale(void **state)
 	assert_string_equal(text, "STALE");
 }
 
+/* /d1 of broker 2 has 1 GB, of which 1 % is free. `others` lists more log dirs. */
+static void show_full_dir(int megabytes_of_logs, const char *others)
+{
+	fixture_said(fx,
+		arena_printf(ar,
+			"dir /d1 total=1000000000 usable=10000000\n"
+			"holds a 0 size=%d000000\n%sdisks 2\n",
+			megabytes_of_logs, others));
+	show();
+}
+
+static void a_full_log_dir_gets_a_move_only_if_there_is_room(void **state)
+{
+	add_topic("a", "2,1", 2, "2,1");
+	fixture_load_text(fx, tree.s);
+	show_full_dir(980, "dir /d2 total=1000000000 usable=500000000\n");
+	assert_true(str_starts(view_table(view)->title, "AT RISK"));
+	expect("Broker 2, /d1 is 99 % full\n    No other log dir");
+	show_full_dir(980, "dir /d2 total=2000000000 usable=2000000000\n");
+	expect("Move 133MiB away");
+	expect("which deletes records");
+	expect("kafops plan --free 2:/d1=133MiB");
+}
+
+static void other_files_that_fill_a_disk_are_named(void **state)
+{
+	add_topic("a", "2,1", 2, "2,1");
+	fixture_load_text(fx, tree.s);
+	show_full_dir(2, "");
+	expect("99 % full. Other files fill it\n    Kafka's logs are only 1.9 MiB of 944 MiB");
+	show_full_dir(2, "dir /d2 total=1000000000 usable=10000000\nholds b 0 size=980000000\n");
+	assert_null(strstr(screen, "Other files"));
+}
+
+static void a_log_dir_that_was_full_needs_space_and_no_rescue(void **state)
+{
+	add_topic("a", "2", -1, "2");
+	fixture_load_text(fx, tree.s);
+	show_full_dir(2, "dir /d2\n");
+	for (int i = 0; i < 2; i++)
+		fixture_said(fx, "dir /d1 error=56\ndir /d2\ndisks 2\n");
+	show();
+	expect("It was last seen 99 % full.\n    Free space");
+	expect("Then restart broker 2, which ends this outage.");
+	assert_null(strstr(screen, "rescue"));
+}
+
+static void a_broker_that_stopped_with_a_full_disk_needs_space(void **state)
+{
+	add_topic("a", "2,1", 1, "1");
+	fixture_load_text(fx, tree.s);
+	show_full_dir(2, "");
+	fixture_children(fx, "/brokers/ids", (const char *const[]){ "1", "3", NULL });
+	show();
+	expect("/d1 was last seen 99 % full.\n    Free space");
+	assert_null(strstr(screen, "is 99 % full"));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -253,6 +312,10 @@ UNIT_MAIN()
 		TEST(a_silent_leader_of_a_known_version_does_not_hide_few_replicas),
 		TEST(an_assignment_can_hold_a_partition_under_min_isr),
 		TEST(a_change_of_the_followed_broker_is_not_shown_as_stale),
+		TEST(a_full_log_dir_gets_a_move_only_if_there_is_room),
+		TEST(other_files_that_fill_a_disk_are_named),
+		TEST(a_log_dir_that_was_full_needs_space_and_no_rescue),
+		TEST(a_broker_that_stopped_with_a_full_disk_needs_space),
 	};
 
 	return cmocka_run_group_tests_name("view/overview/causes", tests, NULL, NULL);

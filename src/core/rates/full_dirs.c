@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Gives each log dir its level. A level ends later than it begins, so that it doesn't flap. */
+#include "core/rates/full_dirs.h"
+
+#include "base/mem.h"
+#include "base/str.h"
+
+enum { MINUTE_MS = 60000, HOUR_MS = 60 * MINUTE_MS, IMMINENT_MS = 2 * MINUTE_MS };
+/* One burst of writes can span two samples. */
+enum { SAMPLES_TO_BEGIN = 3, SAMPLES_TO_LAST = 2 };
+
+static const struct {
+	struct {
+		int percent, time;
+	} begins, lasts;
+} limits[] = {
+	[DIR_WARNING] = { .begins = { .percent = 95, .time = HOUR_MS },
+		.lasts = { .percent = 94, .time = DIR_ALARM_HORIZON_MS } },
+	[DIR_CRITICAL] = { .begins = { .percent = 99, .time = 15 * MINUTE_MS },
+		.lasts = { .percent = 98, .time = 22 * MINUTE_MS } },
+};
+
+/* ---- the rule ---- */
+
+static enum dir_level level_by_use(int percent, enum dir_level before)
+{
+	for (enum dir_level level = DIR_CRITICAL; level > DIR_FINE; level--) {
+		bool lasts = before >= level && percent >= limits[level].lasts.percent;
+
+		if (lasts || percent >= limits[level].begins.percent)
+			return level;
+	}
+	return DIR_FINE;
+}
+
+/* The time that `n` samples confirm, or all if there are fewer. */
+static dur_ms confirmed_time(const struct dir_outlook *outlook, int n)
+{
+	if (n > outlook->n_samples)
+		n = outlook->n_samples;
+	return outlook->by_sample[n - 1];
+}
+
+static enum dir_level level_by_time(const struct dir_outlook *outlook, enum dir_level before)
+{
+	if (outlook->overflows)
+		return DIR_CRITICAL;
+	if (outlook->n_samples < SAMPLES_TO_LAST)
+		return DIR_FINE;
+	dur_ms certain = dur_longer(outlook->left, confirmed_time(outlook, SAMPLES_TO_BEGIN));
+	dur_ms possible = confirmed_time(outlook, SAMPLES_TO_LAST);
+
+	for (enum dir_level level = DIR_CRITICAL; level > DIR_FINE; level--) {
+		bool lasts = before >= level && possible <= limits[level].lasts.time;
+
+		if (lasts || certain <= limits[level].begins.time)
+			return level;
+	}
+	return DIR_FINE;
+}
+
+struct dir_alarm dir_alarm_of(const struct disk_dir *dir, const struct dir_outlook *outlook)
+{
+	struct disk_space space = disk_dir_space(dir);
+	struct dir_alarm alarm = { 0 };
+
+	/* Redpanda lists remote storage as a log dir. */
+	if (dir->error || space.total <= 0 || str_starts(dir->path, "remote://"))
+		return alarm;
+	if (space.usable < space.total)
+		alarm.percent = disk_percent(space.total - space.usable, space.total);
+	alarm.by_use = level_by_use(alarm.percent, dir->last_alarm.by_use);
+	if (outlook)
+		alarm.by_time = level_by_time(outlook, dir->last_alarm.by_time);
+	if (alarm.by_time == DIR_FINE)
+		return alarm;
+	alarm.overflows = outlook->overflows;
+	alarm.left = outlook->left;
+	if (!alarm.overflows && alarm.left > limits[alarm.by_time].lasts.time) /* writes pause */
+		alarm.left = confirmed_time(outlook, SAMPLES_TO_LAST);
+	return alarm;
+}
+
+/* ---- its readers ---- */
+
+static enum dir_level level_of(const struct dir_alarm *alarm)
+{
+	return alarm->by_use > alarm->by_time ? alarm->by_use : alarm->by_time;
+}
+
+static bool has_current_disks(const struct broker *br)
+{
+	return br->up && br->disks && !br->disks->broker_returned.ms;
+}
+
+enum dir_level dir_full_level(const struct broker *br, const struct disk_dir *dir)
+{
+	return has_current_disks(br) ? level_of(&dir->alarm) : DIR_FINE;
+}
+
+const char *dir_full_state(const struct disk_dir *dir, struct arena *ar)
+{
+	const struct dir_alarm *alarm = &dir->alarm;
+
+	if (alarm->by_use > alarm->by_time || alarm->percent >= 100)
+		return arena_printf(ar, "%d %% full", alarm->percent);
+	if (alarm->overflows)
+		return "too small for its copies";
+	if (alarm->left < MINUTE_MS)
+		return "full in <1m";
+	if (alarm->left < HOUR_MS)
+		return arena_printf(ar, "full in %s", UNITS_AGE(alarm->left));
+	return arena_printf(ar, "full in %s", UNITS_DUR(alarm->left));
+}
+
+int dir_urgency_cmp(const struct disk_dir *a, const struct disk_dir *b)
+{
+	const struct dir_alarm *x = &a->alarm, *y = &b->alarm;
+
+	if (level_of(x) != level_of(y))
+		return (int)level_of(y) - (int)level_of(x);
+	if (x->by_time != y->by_time)
+		return (int)y->by_time - (int)x->by_time;
+	if (x->left / MINUTE_MS != y->left / MINUTE_MS)
+		return x->left < y->left ? -1 : 1;
+	return y->percent - x->percent;
+}
+
+struct full_dirs full_dirs_of(const struct cluster *cl)
+{
+	struct full_dirs full = { 0 };
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+
+		full.has_unknown |= br->up && !has_current_disks(br);
+		for (size_t k = 0; has_current_disks(br) && k < br->disks->n_dirs; k++) {
+			const struct disk_dir *dir = &br->disks->dirs[k];
+
+			full.has_unknown |= dir->error || disk_dir_space(dir).total <= 0;
+			if (dir_full_level(br, dir) == DIR_FINE)
+				continue;
+			full.n++;
+			if (!full.dir || dir_urgency_cmp(dir, full.dir) < 0) {
+				full.broker = br;
+				full.dir = dir;
+			}
+		}
+	}
+	return full;
+}
+
+bool dir_was_full(const struct disk_dir *dir)
+{
+	const struct dir_alarm *alarm = disk_dir_latest_alarm(dir);
+	bool was_imminent = alarm->by_time == DIR_CRITICAL && alarm->left <= IMMINENT_MS;
+
+	return alarm->by_use != DIR_FINE || was_imminent;
+}
+
+bool broker_ran_out_of_space(const struct broker *br)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; br && br->disks && i < br->disks->n_dirs; i++)
+		n += disk_dir_is_offline(&br->disks->dirs[i]) && dir_was_full(&br->disks->dirs[i]);
+	return n > 0 && n == disks_offline(br->disks);
+}
