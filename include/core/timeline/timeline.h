@@ -95,6 +95,8 @@ size_t timeline_count(const struct timeline *tl);
 const struct timeline_event *timeline_at(const struct timeline *tl, size_t i);
 /* NULL: the timeline has dropped the event. */
 const struct timeline_event *timeline_find(const struct timeline *tl, uint64_t id);
+/* Event `i` is the start of a broker that was up before, so no event shows when it went down. */
+bool timeline_is_unseen_restart(const struct timeline *tl, size_t i);
 
 /* The most partitions between the two times. -1: all of that time is unknown. */
 int32_t timeline_peak(

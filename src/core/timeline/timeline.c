@@ -93,6 +93,23 @@ const struct timeline_event *timeline_find(const struct timeline *tl, uint64_t i
 	return NULL;
 }
 
+bool timeline_is_unseen_restart(const struct timeline *tl, size_t i)
+{
+	const struct timeline_event *start = &tl->v[i]->ev;
+
+	if (start->kind != TIMELINE_BROKER_UP || !start->is_reconstructed)
+		return false;
+	while (i-- > 0) {
+		const struct timeline_event *ev = &tl->v[i]->ev;
+		bool is_about_life =
+			ev->kind == TIMELINE_BROKER_UP || ev->kind == TIMELINE_BROKER_DOWN;
+
+		if (is_about_life && ev->broker == start->broker)
+			return ev->kind == TIMELINE_BROKER_UP;
+	}
+	return false;
+}
+
 const char *timeline_warning(const struct timeline *tl)
 {
 	return tl->warning;
@@ -289,10 +306,14 @@ static bool is_same_change(const struct timeline_event *a, const struct timeline
 		return false;
 	if (is_loss(a) && b->kind == TIMELINE_ISR_SHRUNK)
 		return true;
-	return a->kind == b->kind && a->partition == b->partition && str_same(a->topic, b->topic) &&
-		str_same(a->after, b->after) &&
-		(a->kind == TIMELINE_BROKER_UP || a->kind == TIMELINE_BROKER_DOWN ||
-			str_same(a->name, b->name));
+	if (a->kind != b->kind)
+		return false;
+	if (a->kind == TIMELINE_BROKER_UP || a->kind == TIMELINE_BROKER_DOWN)
+		return true;
+	if (a->kind == TIMELINE_DIR_OFFLINE)
+		return str_same(a->name, b->name);
+	return a->partition == b->partition && str_same(a->topic, b->topic) &&
+		str_same(a->after, b->after) && str_same(a->name, b->name);
 }
 
 struct timeline_entry *timeline_find_same(

@@ -104,9 +104,11 @@ static const char *none_text(const struct incident_draft *dr, const char *what)
 }
 
 /* NULL: the event is no failure. */
-static const char *failure_of(const struct incident_draft *dr, const struct timeline_event *ev)
+static const char *failure_of(const struct incident_draft *dr, size_t index)
 {
-	if (ev->kind == TIMELINE_BROKER_DOWN)
+	const struct timeline_event *ev = timeline_at(dr->tl, index);
+
+	if (ev->kind == TIMELINE_BROKER_DOWN || timeline_is_unseen_restart(dr->tl, index))
 		return arena_printf(dr->ar, "Broker %d went down", ev->broker);
 	if (ev->kind == TIMELINE_DIR_OFFLINE)
 		return arena_printf(dr->ar, "A log dir of broker %d failed", ev->broker);
@@ -170,11 +172,12 @@ static void put_failures(struct strbuf *text, const struct incident_draft *dr)
 		for (size_t i = 0; (ev = timeline_at(dr->tl, i)); i++) {
 			if ((int)levels[i] != pass)
 				continue;
-			const char *failure = failure_of(dr, ev);
+			const char *failure = failure_of(dr, i);
+			bool is_earlier = ev->from.ms || ev->kind == TIMELINE_BROKER_UP;
 
 			if (!failure || n++ >= NAMES_SHOWN)
 				continue;
-			strbuf_printf(text, " %s %s %s%s.", failure, ev->from.ms ? "before" : "at",
+			strbuf_printf(text, " %s %s %s%s.", failure, is_earlier ? "before" : "at",
 				incident_time(dr, ev->at),
 				pass == TOOK_OFFLINE ? ", which took partitions offline" : "");
 		}
@@ -227,7 +230,7 @@ static bool lacks_cause(const struct incident_draft *dr)
 	for (size_t i = 0; (ev = timeline_at(dr->tl, i)); i++) {
 		bool is_later = offline.ms && ev->at.ms - TIMELINE_SKEW_MS > offline.ms;
 
-		if (!is_later && incident_has_event(dr, ev) && failure_of(dr, ev))
+		if (!is_later && incident_has_event(dr, ev) && failure_of(dr, i))
 			return false;
 	}
 	return has_outage(dr) || dr->outages[MEASURE_UNDER];

@@ -119,9 +119,16 @@ static struct restarts find_restarts(const struct view *view)
 			timeline_is_future(ev->at, view->now) ||
 			cluster_broker_alive(view->cl, ev->broker) != KNOW_PRESENT)
 			continue;
-		ids_add(ev->kind == TIMELINE_BROKER_UP ? &found.started : &found.down, ev->broker);
-		if (ev->kind == TIMELINE_BROKER_DOWN && found.n_down++ == 0 && !ev->from.ms)
+		bool is_stop = ev->kind == TIMELINE_BROKER_DOWN;
+
+		if (is_stop && found.n_down == 0 && !ev->from.ms)
 			found.span.from = ev->at;
+		if (is_stop || timeline_is_unseen_restart(tl, i)) {
+			ids_add(&found.down, ev->broker);
+			found.n_down++;
+		}
+		if (!is_stop)
+			ids_add(&found.started, ev->broker);
 		if (ev->kind == TIMELINE_BROKER_UP &&
 			(found.n_down == 0 || ids_has(found.down.v, found.down.n, ev->broker))) {
 			found.span.to = ev->at;

@@ -257,6 +257,18 @@ static void a_broker_that_flaps_is_counted(void **state)
 	assert_shows(sc, "broker 7 was down 3 times until ");
 }
 
+static void a_restart_in_a_gap_is_a_second_outage(void **state)
+{
+	struct screen *sc = *state;
+
+	add_event(sc, 0, TIMELINE_BROKER_DOWN, 7);
+	add_event(sc, 1, TIMELINE_BROKER_UP, 7);
+	add_event(sc, 5, TIMELINE_BROKER_UP, 7);
+	sc->tl.v[2]->ev.is_reconstructed = true;
+	show(sc, 80, 18, 10);
+	assert_shows(sc, "broker 7 was down 2 times until ");
+}
+
 static void a_sentence_that_the_pane_cuts_off_is_marked(void **state)
 {
 	struct screen *sc = *state;
@@ -333,6 +345,7 @@ UNIT_MAIN()
 		cmocka_unit_test_setup_teardown(
 			a_past_outage_leads_to_its_event_also_if_reconstructed, begin, end),
 		cmocka_unit_test_setup_teardown(a_broker_that_flaps_is_counted, begin, end),
+		cmocka_unit_test_setup_teardown(a_restart_in_a_gap_is_a_second_outage, begin, end),
 		cmocka_unit_test_setup_teardown(
 			a_sentence_that_the_pane_cuts_off_is_marked, begin, end),
 		cmocka_unit_test_setup_teardown(
