@@ -14,7 +14,7 @@ struct partition;
 
 /* The data may be old or incomplete. */
 bool cluster_is_stale(const struct cluster *cl);
-/* Changes reach kafops, and a poll has had an answer after `since`. The data can still be stale,
+/* Changes reach kafops, and a poll from after `since` has an answer. The data can still be stale,
  * as when the cluster has no controller. */
 bool cluster_is_observed(const struct cluster *cl, mono_ms since);
 /* Only while it is stale. Why, in a few words: "no answer from ZooKeeper". */

@@ -24,12 +24,15 @@ struct causes {
 	size_t n, cap;
 	struct map *moves; /* by partition: the moves in progress, and those that have just ended */
 	wall_ms last, next_purge;
+	wall_ms skipped_from, skipped_to; /* the last gap; {0}: there was none */
 };
 
 /* Reads the new transitions, and closes the events that are complete. */
 void causes_read(struct causes *cs, wall_ms now);
 /* Skips the transitions of a gap, except those that can't be reconstructed. */
-void causes_skip(struct causes *cs);
+void causes_skip(struct causes *cs, wall_ms from, wall_ms to);
+/* When the oldest open event began; `now` if none is open. */
+wall_ms causes_open_since(const struct causes *cs, wall_ms now);
 /* Until causes_read can close an event; -1: none is open. */
 dur_ms causes_wait(const struct causes *cs, wall_ms now);
 /* Closes all events. causes_read can go on afterwards. */

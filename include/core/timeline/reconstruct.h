@@ -15,6 +15,7 @@ struct timeline_gap {
 	struct saved_state before; /* may be empty */
 	dur_ms lost;       /* before `from`: the history file ends earlier than the saved state */
 	const char *login; /* of this process, as in a saved state */
+	mono_ms saved; /* the time of `before`; {0}: it is older than all facts of this process */
 };
 
 /* Adds the gap and its events. Of the facts, it reads the cluster and the runs. */

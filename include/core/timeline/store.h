@@ -28,6 +28,7 @@ struct timeline_entry {
 	wall_ms latest; /* no entry up to this one is later, even if the clock has stepped back */
 	size_t cap_rows;
 	bool has_lost_rows;
+	bool is_revision; /* it has replaced a closed event that had fewer rows */
 };
 
 struct timeline {

@@ -15,11 +15,13 @@ void timeline_write(const struct timeline *tl, uint64_t since, wall_ms now, stru
 
 /* Reads one file in parts, as it grows. */
 struct timeline_reader {
-	uint64_t file;    /* above 0; differs for each file */
-	wall_ms from, to; /* only what happened after `from` and until `to` is taken */
-	size_t offset;    /* in the file, of the next part */
-	wall_ms until;    /* the history is complete until then; {0}: unknown */
-	size_t n_damaged; /* lines */
+	uint64_t file;                /* above 0; differs for each file */
+	wall_ms from, to;             /* only what happened after `from` and until `to` is taken */
+	size_t offset;                /* in the file, of the next part */
+	wall_ms until;                /* the history is complete until then; {0}: unknown */
+	size_t n_damaged;             /* lines */
+	wall_ms counts_from;          /* the timeline has its own counts until then */
+	struct timeline_sample first; /* the file's counts at that time; at {0}: unknown */
 };
 
 /*

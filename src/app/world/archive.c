@@ -4,6 +4,7 @@
 
 #include "base/log.h"
 #include "core/timeline/causes.h"
+#include "core/timeline/repeats.h"
 #include "io/files/events_file.h"
 
 enum {
@@ -52,6 +53,7 @@ void archive_follow(struct archive *ar)
 {
 	struct timeline_reader *rd = &ar->reader;
 	size_t n_damaged = rd->n_damaged;
+	uint64_t version = ar->tl->version;
 	struct err err = { 0 };
 	SCOPED_STRBUF(text);
 	bool is_new;
@@ -67,6 +69,8 @@ void archive_follow(struct archive *ar)
 				rd->from, (wall_ms){ rd->until.ms - 2 * CAUSE_LONGEST_MS });
 		}
 		timeline_read(ar->tl, rd, text.s, text.len, &err);
+		if (text.len > 0)
+			repeats_remove(ar->tl, rd->from, version);
 	}
 	if (err.code == ERR_FORMAT || rd->n_damaged > n_damaged)
 		warn(ar, "Some events are lost, because the history file was damaged",

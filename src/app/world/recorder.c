@@ -23,9 +23,9 @@
 enum {
 	TICK_MS = 900, /* a console wakes each second anyway */
 	LONGEST_SLEEP_MS = 1500,
-	RECALL_PAUSE_MS = 50, /* per 1,000 under-replicated partitions */
-	SUSPENDED_MS = 15000, /* between two updates */
-	WAKE_MS = 3000,       /* until the connections show what a suspension did to them */
+	RECALL_PAUSE_MS = 50,            /* per 1,000 under-replicated partitions */
+	SUSPENDED_MS = TIMELINE_SKEW_MS, /* between two updates */
+	WAKE_MS = 3000, /* until the connections show what a suspension did to them */
 	FOLLOW_MS = TIMELINE_SKEW_MS + CAUSE_LONGEST_MS + ARCHIVE_HEARTBEAT_MS,
 	COMPARE_MS = 600000, /* after a gap, for configs that are still unknown */
 	JOURNAL_TAIL_BYTES = 1 << 20
@@ -129,28 +129,58 @@ const struct timeline *recorder_timeline(const struct recorder *rc)
 
 /* ---- gaps ---- */
 
-static void fill_gap(struct recorder *rc)
+/* Reads the file's news. True: another process has recorded until the end of the gap. */
+static bool follow_to_end(struct recorder *rc)
+{
+	archive_follow(&rc->archive);
+	wall_ms until = rc->archive.reader.until;
+
+	return until.ms >= rc->gap.to.ms && !timeline_is_future(until, rc->now);
+}
+
+static void read_state(struct recorder *rc)
 {
 	struct timeline_gap *gap = &rc->gap;
-	wall_ms until = rc->archive.reader.until;
-	bool is_covered = until.ms >= gap->to.ms && !timeline_is_future(until, rc->now);
 
-	archive_unfollow(&rc->archive);
+	if (rc->archive.reader.until.ms > gap->from.ms || rc->state.len == 0)
+		archive_read_state(&rc->archive, &gap->before);
+	else
+		saved_state_read(&gap->before, &rc->state, NULL);
+	if (gap->before.at.ms && gap->before.at.ms <= rc->now.ms)
+		gap->saved.ms = rc->mono.ms - (rc->now.ms - gap->before.at.ms);
+}
+
+static void reconstruct(struct recorder *rc)
+{
+	struct timeline_gap *gap = &rc->gap;
+	wall_ms recorded = wall_latest(gap->from, rc->archive.reader.until);
+
+	gap->from = wall_latest(recorded, gap->before.at);
+	gap->from = gap->from.ms < gap->to.ms ? gap->from : (wall_ms){ gap->to.ms - 1 };
+	if (timeline_is_future(recorded, rc->now))
+		recorded.ms = 0;
+	gap->lost = dur_longer(gap->from.ms - recorded.ms, 0);
+	gap->login = archive_login(&rc->archive);
+	reconstruct_gap(&rc->tl, rc->facts, gap);
+}
+
+/*
+ * A state that was saved after the gap can be newer than the model, and would show each change in
+ * reverse. A writer saves the history first, so the second look at the history rules that out.
+ */
+static void fill_gap(struct recorder *rc)
+{
+	bool is_covered = follow_to_end(rc);
+
 	if (!is_covered) {
-		if (until.ms > gap->from.ms || rc->state.len == 0)
-			archive_read_state(&rc->archive, &gap->before);
-		else
-			saved_state_read(&gap->before, &rc->state, NULL);
-		wall_ms recorded = wall_latest(gap->from, until);
-
-		gap->from = wall_latest(recorded, gap->before.at);
-		gap->from = gap->from.ms < gap->to.ms ? gap->from : (wall_ms){ gap->to.ms - 1 };
-		if (timeline_is_future(recorded, rc->now))
-			recorded.ms = 0;
-		gap->lost = dur_longer(gap->from.ms - recorded.ms, 0);
-		gap->login = archive_login(&rc->archive);
-		reconstruct_gap(&rc->tl, rc->facts, gap);
+		read_state(rc);
+		is_covered = follow_to_end(rc);
 	}
+	archive_unfollow(&rc->archive);
+	if (is_covered)
+		saved_state_fini(&rc->gap.before);
+	else
+		reconstruct(rc);
 	strbuf_fini(&rc->state);
 	enter(rc, RECORDER_RECORDING);
 }
@@ -168,26 +198,36 @@ static void begin_gap(struct recorder *rc, wall_ms from, const char *why)
 
 static void confirm_gap(struct recorder *rc)
 {
+	/* Another process may have seen a change first, and has the rest of the open events. */
+	wall_ms adopt_from = { causes_open_since(&rc->causes, rc->gap.from).ms - TIMELINE_SKEW_MS };
+
 	causes_end(&rc->causes);
 	timeline_put_unknown(&rc->tl, rc->gap.from);
 	archive_leave(&rc->archive, rc->gap.from, false);
-	rc->archive.reader = (struct timeline_reader){ rc->archive.reader.file, rc->gap.from,
-		.to = { INT64_MAX } };
+	rc->archive.reader = (struct timeline_reader){ .file = rc->archive.reader.file,
+		.from = adopt_from,
+		.to = { INT64_MAX },
+		.counts_from = rc->gap.from };
 	enter(rc, RECORDER_BLIND);
 }
 
 static void end_gap(struct recorder *rc)
 {
-	if (rc->phase == RECORDER_BLIND)
-		causes_skip(&rc->causes);
 	/* If the clock has stepped back, the file has old events with later times. */
-	if (rc->phase == RECORDER_STARTING)
-		archive_follow(&rc->archive);
+	archive_follow(&rc->archive);
+	if (rc->phase == RECORDER_BLIND)
+		causes_skip(&rc->causes, rc->gap.from, (wall_ms){ rc->now.ms + TIMELINE_SKEW_MS });
 	rc->gap.to = rc->now;
 	rc->archive.reader.to = (wall_ms){ rc->now.ms + TIMELINE_SKEW_MS };
 	rc->next_tick = rc->mono;
 	timeline_put_unknown(&rc->tl, rc->now);
 	enter(rc, RECORDER_FOLLOWING);
+}
+
+static void read_clocks(struct recorder *rc)
+{
+	rc->now = rc->tl.now = session_now(rc->ss);
+	rc->mono = session_mono(rc->ss);
 }
 
 static void notice_suspension(struct recorder *rc, wall_ms before)
@@ -198,18 +238,24 @@ static void notice_suspension(struct recorder *rc, wall_ms before)
 	rc->boot_ms = boot_ms;
 	if (!was_suspended && !session_is_looking_away(rc->ss))
 		return;
+	if (was_suspended) { /* perhaps after the session's last tick */
+		session_tick(rc->ss);
+		read_clocks(rc);
+	}
 	rc->awake = (mono_ms){ rc->mono.ms + WAKE_MS };
 	if (sees_cluster(rc))
 		begin_gap(rc, before, "kafops was suspended");
 	if (rc->phase == RECORDER_INTERRUPTED)
 		confirm_gap(rc);
+	if (rc->phase == RECORDER_BLIND)
+		rc->since = rc->mono;
 }
 
 static void update_phase(struct recorder *rc)
 {
 	const struct cluster *cl = rc->facts->cl;
 	bool is_observed = cluster_is_observed(cl, (mono_ms){ 0 });
-	/* A connection returns before its first answer does. */
+	/* A connection returns before its first answer does, and an answer can wait in a socket. */
 	bool is_back = rc->mono.ms >= rc->awake.ms && cluster_is_observed(cl, rc->since);
 
 	if (rc->phase == RECORDER_STARTING ? cluster_was_read(cl)
@@ -325,8 +371,7 @@ bool recorder_update(struct recorder *rc)
 	wall_ms before = rc->now;
 	uint64_t reported = rc->reported;
 
-	rc->now = rc->tl.now = session_now(rc->ss);
-	rc->mono = session_mono(rc->ss);
+	read_clocks(rc);
 	notice_suspension(rc, before);
 	update_phase(rc);
 	if (sees_cluster(rc)) {

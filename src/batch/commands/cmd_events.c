@@ -220,7 +220,7 @@ static void watch_look(struct watch *wa, const struct changes *ch)
 	for (size_t i = 0; watch->printed != tl->version && i < tl->n; i++) {
 		const struct timeline_entry *en = tl->v[i];
 
-		if (en->version > watch->printed && !en->ev.is_open &&
+		if (en->version > watch->printed && !en->ev.is_open && !en->is_revision &&
 			wants_event(wa->job, &en->ev) && !print_event(wa, &en->ev))
 			return;
 	}

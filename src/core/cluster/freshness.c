@@ -114,7 +114,8 @@ bool cluster_is_observed(const struct cluster *cl, mono_ms since)
 	if (!behaviour_of(cl)->is_polled)
 		return !cluster_is_stale(cl);
 	return cluster_was_read(cl) && !cl->foreign_id && !has_lost_brokers(cl) &&
-		cl->metadata_fact.know == KNOW_PRESENT && cl->metadata_fact.seen.ms >= since.ms;
+		cl->metadata_fact.know == KNOW_PRESENT &&
+		fact_as_of(cl, &cl->metadata_fact, since).ms >= since.ms;
 }
 
 const char *cluster_stale_reason(const struct cluster *cl)

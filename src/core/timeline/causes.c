@@ -10,6 +10,7 @@
 #include "base/str.h"
 #include "core/cluster/assignment.h"
 #include "core/timeline/own_changes.h"
+#include "core/timeline/repeats.h"
 #include "subjects.h"
 
 enum {
@@ -585,6 +586,8 @@ static void take_overflow(struct causes *cs, wall_ms now)
 
 static void take(struct causes *cs, const struct transition *tr, wall_ms now)
 {
+	if (repeats_adopted_change(cs->tl, tr, cs->skipped_from, cs->skipped_to))
+		return;
 	switch (tr->kind) {
 	case TRANSITION_GAP:
 		take_overflow(cs, now);
@@ -663,13 +666,20 @@ void causes_read(struct causes *cs, wall_ms now)
 	cs->last = now;
 }
 
-void causes_skip(struct causes *cs)
+void causes_skip(struct causes *cs, wall_ms from, wall_ms to)
 {
 	const struct transition *tr;
 
+	cs->skipped_from = from;
+	cs->skipped_to = to;
 	while ((tr = transitions_next(&cs->facts->cl->transitions, &cs->position)))
 		if (tr->kind == TRANSITION_SHORTER_COPY)
-			take_shorter_copy(cs, tr);
+			take(cs, tr, to);
+}
+
+wall_ms causes_open_since(const struct causes *cs, wall_ms now)
+{
+	return cs->n > 0 ? cs->v[0].en->ev.at : now;
 }
 
 dur_ms causes_wait(const struct causes *cs, wall_ms now)

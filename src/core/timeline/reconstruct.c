@@ -160,6 +160,14 @@ static const struct saved_fact *take_saved(
 	return fact || gs->is_late ? fact : &unknown_fact;
 }
 
+/* A poll from before the saved state would show each change in reverse. The next poll tells it. */
+static bool is_outdated(const struct gap_search *gs, const struct fact *fact)
+{
+	mono_ms then = gs->gap->saved;
+
+	return fact_is_known(fact) && fact_as_of(gs->cl, fact, then).ms < then.ms;
+}
+
 /* Reads the line "key=value" at *text, and advances. False at the end. */
 static bool next_setting(struct gap_search *gs, const char **text, struct kafka_setting *out)
 {
@@ -225,6 +233,8 @@ static void compare_dirs(struct gap_search *gs, const struct broker *br)
 		struct clue clue = clue_of(gs,
 			dir->error ? TIMELINE_DIR_OFFLINE : TIMELINE_DIR_ONLINE, (wall_ms){ 0 });
 
+		if (br->disks_fact.seen.ms < gs->gap->saved.ms)
+			continue;
 		clue.broker = br->id;
 		clue.name = dir->path;
 		if (old && old->value && !str_same(old->value, dir->error ? "offline" : "online"))
@@ -238,7 +248,9 @@ static void compare_configs_and_dirs(struct gap_search *gs)
 		const struct broker *br = gs->cl->brokers[i];
 
 		compare_dirs(gs, br);
-		if (fact_is_known(&br->config_fact))
+		if (is_outdated(gs, &br->config_fact))
+			take_saved(gs, SAVED_BROKER_CONFIG, "", br->id);
+		else if (fact_is_known(&br->config_fact))
 			compare_config(gs, take_saved(gs, SAVED_BROKER_CONFIG, "", br->id), NULL,
 				br->id, &br->config, br->config_changed);
 	}
@@ -247,7 +259,9 @@ static void compare_configs_and_dirs(struct gap_search *gs)
 		/* Kafka writes the config of a new topic before the topic. */
 		bool is_rewritten = tp->config_changed.ms > tp->created.ms;
 
-		if (fact_is_known(&tp->config_fact))
+		if (is_outdated(gs, &tp->config_fact))
+			take_saved(gs, SAVED_CONFIG, tp->name, -1);
+		else if (fact_is_known(&tp->config_fact))
 			compare_config(gs, take_saved(gs, SAVED_CONFIG, tp->name, -1), tp->name,
 				BROKER_NONE, &tp->config,
 				is_rewritten ? tp->config_changed : (wall_ms){ 0 });

@@ -127,13 +127,17 @@ static struct timeline_entry *take_event(
 		return NULL;
 	remove_earlier_version(tl, &ev, rd->file);
 	struct timeline_entry *same = timeline_find_same(tl, &ev, rd->file);
+	bool is_known = same && (same->file || same->ev.kind == ev.kind);
+	bool completes = is_known && !same->ev.is_open && !(flags & IS_OPEN) &&
+		same->ev.kind == ev.kind && ev.n_partitions > same->ev.n_partitions;
 
-	if (same && (same->file || same->ev.kind == ev.kind))
+	if (is_known && !completes)
 		return NULL;
-	if (same && !same->ev.is_open) /* this process has seen only the end of the cause */
+	if (same && !same->ev.is_open) /* this process has seen only a part of the cause */
 		timeline_remove(tl, same);
 	struct timeline_entry *en = timeline_open_saved(tl, &ev, rd->file);
 
+	en->is_revision = completes;
 	return flags & IS_OPEN ? NULL : en;
 }
 
@@ -153,15 +157,20 @@ static void take_row(struct timeline *tl, struct timeline_entry *en, struct save
 		timeline_add_row(tl, en, row);
 }
 
-static void take_sample(
-	struct timeline *tl, const struct timeline_reader *rd, struct saved_line *line)
+static void take_sample(struct timeline *tl, struct timeline_reader *rd, struct saved_line *line)
 {
 	struct timeline_sample sample = { .at = line_time(line, 1) };
 
 	sample.is_reconstructed = line_number(line, 2, 0) & IS_RECONSTRUCTED;
 	for (int measure = 0; measure < MEASURES; measure++)
 		sample.counts[measure] = line_number(line, 3 + measure, -1);
-	if (!line->is_damaged && is_wanted(rd, sample.at))
+	if (line->is_damaged)
+		return;
+	bool is_early = sample.at.ms <= rd->counts_from.ms;
+
+	if (is_early && sample.at.ms >= rd->first.at.ms)
+		rd->first = sample;
+	if (!is_early && is_wanted(rd, sample.at))
 		timeline_put_sample(tl, sample);
 }
 
@@ -199,6 +208,8 @@ bool timeline_read(
 		return false;
 	const char *end = next + finished_length(next, len - (size_t)(next - text));
 
+	if (rd->offset == 0)
+		rd->first.at.ms = 0;
 	rd->n_damaged += rd->offset == 0 && end == next; /* a new file appears whole */
 	while (line_next(&next, end, &line)) {
 		bool is_row = str_same(line.fields[0], "row");
@@ -218,6 +229,11 @@ bool timeline_read(
 		else
 			line.is_damaged = true;
 		rd->n_damaged += line.is_damaged;
+	}
+	if (rd->first.at.ms && rd->until.ms > rd->counts_from.ms) {
+		rd->first.at = rd->counts_from;
+		timeline_put_sample(tl, rd->first);
+		rd->first.at.ms = 0;
 	}
 	rd->offset += (size_t)(end - text);
 	return true;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes and reads the history file of the events. */
 #include "core/timeline/reconstruct.h"
+#include "core/timeline/repeats.h"
 #include "core/timeline/timeline_text.h"
 #include "tests/unit/core/timeline_world.h"
 
@@ -61,6 +62,57 @@ static void what_two_processes_saw_appears_once_in_either_order(void **unused)
 		read_text(&tl, &rd, file);
 		assert_string_equal(news(), "broker-down 2 (kafka)\n");
 	}
+}
+
+/* Reads these lines of another process, in which spaces stand for tabs. */
+static void adopt(const char *lines)
+{
+	struct timeline_reader rd = {
+		.file = 1, .to = { INT64_MAX }, .counts_from = fixture_now(fx)
+	};
+	char *text = arena_printf(ar, "kafops-events 2\n%s\nuntil 1700000500000\n", lines);
+	uint64_t shown = tl.version;
+
+	for (char *space = text; (space = strchr(space, ' '));)
+		*space = '\t';
+	read_text(&tl, &rd, text);
+	assert_int_equal(rd.n_damaged, 0);
+	repeats_remove(&tl, rd.from, shown);
+}
+
+static void an_event_that_a_suspension_has_cut_gives_way_to_the_whole_one(void **unused)
+{
+	state("a", 0, 1, "1");
+	pass(0);
+	causes_end(&causes);
+	adopt("event isr-shrunk 1700000400100 0 1 0 2 -1 2 2 0 0 0\n"
+	      "row isr-shrunk 1700000400100 a 0 -2 -2 1,2 1\n"
+	      "row isr-shrunk 1700000402000 c 0 -2 -2 1,2 1");
+	assert_string_equal(
+		news(), "isr-shrunk broker 2 left the ISR of 2 partitions of 2 topics\n");
+}
+
+static void a_late_poll_does_not_repeat_an_adopted_change(void **unused)
+{
+	fixture_said(fx, "dir /d\ndisks 1\n");
+	wall_ms from = fixture_now(fx);
+
+	adopt("event dir-offline 1700000410000 0 1 0 1 -1 0 0 0 0 0  /d");
+	fx->at += 60000;
+	causes_skip(&causes, from, fixture_now(fx));
+	fixture_said(fx, "dir /d error=56\ndisks 1\n");
+	assert_string_equal(news(), "dir-offline broker 1 /d\n");
+	fixture_said(fx, "dir /d\ndisks 1\ndir /d error=56\ndisks 1\n");
+	assert_string_equal(news(), "dir-online broker 1 /d\ndir-offline broker 1 /d\n");
+}
+
+static void adopted_counts_hold_from_the_start_of_the_gap(void **unused)
+{
+	wall_ms from = fixture_now(fx);
+
+	timeline_put_unknown(&tl, from);
+	adopt("counts 1700000100000 0 0 0 3");
+	assert_int_equal(timeline_peak(&tl, MEASURE_UNDER, from, from), 3);
 }
 
 static void no_event_is_read_twice_after_the_clock_has_stepped_back(void **unused)
@@ -144,6 +196,9 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		TEST(a_reader_that_follows_the_file_gets_each_event_once),
 		TEST(what_two_processes_saw_appears_once_in_either_order),
+		TEST(an_event_that_a_suspension_has_cut_gives_way_to_the_whole_one),
+		TEST(a_late_poll_does_not_repeat_an_adopted_change),
+		TEST(adopted_counts_hold_from_the_start_of_the_gap),
 		TEST(no_event_is_read_twice_after_the_clock_has_stepped_back),
 		TEST(a_damaged_line_costs_only_its_event),
 		TEST(files_of_format_1_open_whole),
