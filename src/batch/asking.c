@@ -130,7 +130,7 @@ static void time_out(struct asking *as, const struct batch_job *job, const char 
 
 static void wait_for_all(struct asking *as, struct batch_job *job, dur_ms timeout)
 {
-	mono_ms deadline = batch_deadline(job, timeout);
+	mono_ms deadline = { job->begun.ms + timeout };
 	bool has_requested = false;
 
 	for (dur_ms every = 0; batch_wait(job, deadline, every) && !job->loop.signal; every = LOOK_EVERY_MS) {

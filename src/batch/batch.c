@@ -498,7 +498,7 @@ static struct session *read_cluster(struct answer *an, struct err *err)
 	struct session *ss = read_once(an, err);
 	struct transients last = { 0 };
 
-	while (ss && can_read_again(an) && transients_need_reading(&last, job->cl, session_now(ss))) {
+	while (ss && can_read_again(an) && transients_need_reading(&last, job->cl, session_mono(ss), session_now(ss))) {
 		mono_ms deadline = batch_deadline(job, TRANSIENT_MS);
 
 		while (batch_wait(job, deadline, -1))

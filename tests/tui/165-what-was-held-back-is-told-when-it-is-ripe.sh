@@ -42,13 +42,13 @@ at() { sed "s/^{\"t\":0/{\"t\":$1/"; }
 {
 	grep -v -e 'brokers/topics/a.good' -e '"t":300000' -e '"/admin/delete_topics"' "$TRACES/ripening.trace" | sed 's/"a.good"//'
 	grep '"/brokers/topics"' "$TRACES/ripening.trace" | at 2000
-	grep '"/brokers/topics/a.good"' "$TRACES/ripening.trace" | sed 's/"ctime":[0-9]*/"ctime":1773457202000/' | at 2000
+	grep '"/brokers/topics/a.good"' "$TRACES/ripening.trace" | sed 's/\("[cm]time"\):[0-9]*/\1:1773457202000/g' | at 2000
 	echo '{"t":2000,"ev":"znode","epoch":1,"path":"/brokers/topics/a.good/partitions/0/state","rc":"absent"}'
 	grep '"t":300000' "$TRACES/ripening.trace"
 } >"$scratch/new.trace"
 ok "a topic is created" console_start KAFOPS_VIEW= replay "$scratch/new.trace" --at 3s --speed 4 --delay 1m
 ok "its partition is not offline at first" wait_text "Topics                1"
-ok "... so the headline says that it is being created" screen_has 'UNKNOWN   1 partition is being created'
+ok "... so the headline says that it is being created" screen_has 'HEALTHY   1 partition is being created'
 ok "... and not unhealthy" screen_lacks UNHEALTHY
 keys .
 ok "after 10 s it is offline" wait_text "UNHEALTHY   1 partition offline"

@@ -71,6 +71,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_health_report.c \
 	tests/unit/core/test_under_cause.c \
 	tests/unit/core/test_group_states.c \
+	tests/unit/core/test_quiet.c \
 	tests/unit/core/test_rounds.c \
 	tests/unit/core/test_rates.c \
 	tests/unit/core/test_plan_traffic.c \

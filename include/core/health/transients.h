@@ -14,10 +14,11 @@ enum { TRANSIENT_MS = 1000 }; /* between two readings */
 struct transients {
 	struct map *partitions;
 	bool lacks_controller;
+	const char *suspected; /* the name of a problem, or NULL */
 };
 
 /* Takes a reading. True: it has such findings, none for the second time, and no certain fault. */
-bool transients_need_reading(struct transients *last, const struct cluster *cl, wall_ms now);
+bool transients_need_reading(struct transients *last, const struct cluster *cl, mono_ms mono, wall_ms now);
 void transients_fini(struct transients *last);
 
 #endif

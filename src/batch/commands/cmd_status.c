@@ -5,6 +5,7 @@
 #include "batch/groups.h"
 #include "batch/rates.h"
 #include "batch/status_formats.h"
+#include "batch/wait.h"
 #include "core/cluster/unlisted.h"
 #include "core/problems/problems.h"
 #include "core/throttles/throttle.h"
@@ -178,6 +179,17 @@ static void read_duties(struct batch_job *job)
 		batch_warn(job, "%s", job->world.facts.duties->gap);
 }
 
+/* A sample can end during an election, or before a new topic is read. */
+static void await_whole_view(struct batch_job *job)
+{
+	mono_ms deadline = batch_deadline(job, MODEL_GRACE_MS);
+
+	while (cluster_is_electing(job->cl) || !cluster_counts_are_whole(job->cl))
+		if (!batch_wait(job, deadline, -1))
+			break;
+	batch_date_answer(job);
+}
+
 static void run(struct batch_job *job)
 {
 	struct status_job *status = arena_alloc(job->ar, sizeof(*status));
@@ -188,6 +200,8 @@ static void run(struct batch_job *job)
 	else if (!job->groups && job->cl)
 		batch_measure(job, NULL);
 	read_duties(job);
+	if (job->cl && job->opt->sample > 0)
+		await_whole_view(job);
 	*status = (struct status_job){ job, answer_of(job) };
 	json_push(job->items, status_item(answer));
 	job->plugin_status = (int)answer->level;

@@ -168,12 +168,14 @@ static void find_controllers(struct survey *su)
 	const struct cluster *cl = su->cl;
 	bool is_problem = problems && problems_poison(problems) > 0 &&
 		problems_at(problems, 0)->kind == PROBLEM_NO_CONTROLLER;
+	bool is_missing = cl->controller_fact.know == KNOW_ABSENT && cl->n_brokers > 0 &&
+		!cluster_is_electing(cl);
 	SCOPED_STRBUF(lost);
 	size_t n_lost;
 
 	if (cluster_awaits_controller(cl))
 		add(su, HEALTH_NO_CONTROLLER, 1, cluster_stale_reason(cl));
-	else if (cl->controller_fact.know == KNOW_ABSENT && cl->n_brokers > 0 && !is_problem)
+	else if (is_missing && !is_problem)
 		add(su, HEALTH_NO_CONTROLLER, 1, "no controller");
 	n_lost = quorum_put_lost(&lost, cl);
 	add(su, HEALTH_CONTROLLER_DOWN, n_lost, strbuf_to_arena(&lost, su->ar));
@@ -342,7 +344,7 @@ static void find_missing(struct survey *su)
 	if (cl->controller_fact.know == KNOW_UNREADABLE)
 		add(su, kind, 1, "the controller's node can't be read");
 	if (cluster_brokers_are_known(cl))
-		add_counted(su, kind, partitions(su, PT_ALIVE_UNKNOWN),
+		add_counted(su, HEALTH_UNCHECKED, partitions(su, PT_ALIVE_UNKNOWN),
 			"partition is being created", "partitions are being created");
 	if (su->of[kind].count == 0 && !cluster_counts_are_whole(cl))
 		add(su, kind, 1, "offline partitions unknown");

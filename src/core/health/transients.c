@@ -4,6 +4,7 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
+#include "core/problems/problems.h"
 
 enum { OLD_MS = 60000 }; /* long enough for clocks that differ */
 
@@ -44,18 +45,34 @@ static bool may_be_electing(const struct cluster *cl)
 	return cl->controller_fact.know == KNOW_ABSENT || cl->lacks_controller;
 }
 
-bool transients_need_reading(struct transients *last, const struct cluster *cl, wall_ms now)
+static const char *suspected_problem(const struct cluster *cl, mono_ms mono, wall_ms now)
 {
-	struct transients found = { .partitions = map_new(),
-		.lacks_controller = may_be_electing(cl) };
-	bool is_certain =
-		cluster_has_failed_broker(cl) || (found.lacks_controller && last->lacks_controller);
+	struct problems *problems = problems_new();
 
+	problems_update(problems, cl, NULL, mono, now);
+	const char *name = problems_suspected(problems);
+
+	problems_free(&problems);
+	return name;
+}
+
+bool transients_need_reading(struct transients *last, const struct cluster *cl, mono_ms mono, wall_ms now)
+{
+	if (cluster_has_failed_broker(cl))
+		return false;
+	struct transients found = { .partitions = map_new(),
+		.lacks_controller = may_be_electing(cl),
+		.suspected = suspected_problem(cl, mono, now) };
+	bool is_certain = found.lacks_controller && last->lacks_controller;
+
+	is_certain |= found.suspected && str_same(found.suspected, last->suspected);
 	for (size_t i = 0; !is_certain && i < cl->n_topics; i++)
 		is_certain = !add_topic(&found, last, cl, cl->topics[i], now);
 	transients_fini(last);
 	*last = found;
-	return !is_certain && (found.lacks_controller || map_count(found.partitions) > 0);
+	if (is_certain)
+		return false;
+	return found.lacks_controller || found.suspected || map_count(found.partitions) > 0;
 }
 
 void transients_fini(struct transients *last)

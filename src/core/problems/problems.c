@@ -73,7 +73,7 @@ static struct found *found_new(struct problems *tr, const struct sighting *si, c
 		.topic = mem_strdup_or_null(si->topic), .place = mem_strdup_or_null(si->place),
 	};
 	fo->first = tr->mono;
-	fo->may_be_old = tr->is_frozen;
+	fo->may_be_old = tr->is_frozen && !si->is_recent;
 	tr->is_changed |= problem_rules[si->kind].causes != 0; /* what it may cause is held back */
 	map_set(tr->by_key, key, fo);
 	return fo;

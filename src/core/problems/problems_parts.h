@@ -75,6 +75,7 @@ struct sighting {
 	mono_ms answer;      /* of the answer that has it; another one is counted again */
 	int32_t answers;     /* how many had it in a row, where the model counts them; 0: counted here */
 	dur_ms hold;         /* 0: as the rule says */
+	bool is_recent;      /* its node was just written, so it isn't suspected before its hold time is over */
 	bool is_harmless;    /* not critical, though its kind is */
 	const struct problem_advice *advice; /* static; NULL: as the rule has it. Those with the same `mends` are joined */
 	const char *plan;    /* for the command: entries of a reassignment, as problems_plan writes them, or the data of a node; NULL: none */

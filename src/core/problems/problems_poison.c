@@ -46,20 +46,21 @@ static void see_node(const struct problem_scan *scan, enum problem_kind kind, co
 
 /* ---- its entries ------------------------------------------------------------------------------- */
 
-static struct sighting entry_sighting(const struct cluster *cl, const struct zk_move *mv, const char *key)
+static struct sighting entry_sighting(const struct problem_scan *scan, const struct zk_move *mv, const char *key)
 {
 	struct sighting si = SIGHTING(PROBLEM_REASSIGN_LEFTOVER);
 
 	si.topic = mv->topic;
 	si.partition = mv->partition;
-	si.since = cl->zk.reassign_changed;
+	si.since = scan->cl->zk.reassign_changed;
+	si.is_recent = cluster_age(scan->cl, si.since, scan->now) < problem_rules[si.kind].hold;
 	si.key = key;
 	return si;
 }
 
 static void see_homeless(const struct problem_scan *scan, const struct zk_move *mv, const char *what)
 {
-	struct sighting si = entry_sighting(scan->cl, mv, "homeless");
+	struct sighting si = entry_sighting(scan, mv, "homeless");
 	char wanted[IDS_TEXT_MAX];
 
 	si.advice = &homeless_advice;
@@ -70,7 +71,7 @@ static void see_homeless(const struct problem_scan *scan, const struct zk_move *
 static void see_idle(const struct problem_scan *scan, const struct zk_move *mv, const struct partition *pt)
 {
 	bool is_done = partition_heads_for(pt, mv->replicas.v, mv->replicas.n);
-	struct sighting si = entry_sighting(scan->cl, mv, is_done ? "done" : "idle");
+	struct sighting si = entry_sighting(scan, mv, is_done ? "done" : "idle");
 	char wanted[IDS_TEXT_MAX], has[IDS_TEXT_MAX];
 
 	SCOPED_STRBUF(plan);

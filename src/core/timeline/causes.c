@@ -9,6 +9,7 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/cluster/assignment.h"
+#include "core/cluster/health.h"
 #include "core/timeline/own_changes.h"
 #include "core/timeline/repeats.h"
 #include "subjects.h"
@@ -396,21 +397,30 @@ static void take_assignment(struct causes *cs, const struct transition *tr)
 	timeline_add_row(cs->tl, join(cs, row.kind, BROKER_NONE, tr->at), row);
 }
 
+/* It may have joined the ISR again already. */
+static bool is_needed_in_isr(const struct partition *pt, int32_t broker)
+{
+	int32_t target[REPLICAS_MAX];
+
+	return ids_has(target, partition_target(pt, target), broker) || health_misses(pt, broker);
+}
+
 /* During a move, new replicas join the ISR, old ones leave it, and the leader follows. */
 static bool is_part_of_move(const struct causes *cs, const struct state_change *ch)
 {
 	const struct timeline_row *row = &ch->row;
 	const struct partition *pt =
 		cluster_partition_find(cs->facts->cl, row->topic, row->partition);
-	int32_t target[REPLICAS_MAX];
 	char key[KEY_MAX];
 	const struct seen_move *move = map_count(cs->moves) > 0
 		? map_find(cs->moves, subject_key(key, row->topic, row->partition))
 		: NULL;
 
-	if (!pt || row->leader_before == BROKER_NONE || row->leader_after == BROKER_NONE ||
-		(ch->left != BROKER_NONE &&
-			ids_has(target, partition_target(pt, target), ch->left)))
+	if (!pt || row->leader_before == BROKER_NONE || row->leader_after == BROKER_NONE)
+		return false;
+	if (health_is_in_grace(cs->facts->cl, pt))
+		return true;
+	if (ch->left != BROKER_NONE && is_needed_in_isr(pt, ch->left))
 		return false;
 	if (partition_is_moving(pt))
 		return ch->joined == BROKER_NONE ||

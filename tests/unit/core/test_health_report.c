@@ -62,9 +62,17 @@ static enum health_level status_after(dur_ms time)
 	return thresholds_status(&(struct thresholds){ 0 }, &report);
 }
 
+static void a_plan_that_was_just_written_is_not_suspected(void **state)
+{
+	fixture_znode(fx, REASSIGN, ENTRY);
+	assert_int_equal(status_after(0), HEALTH_OK);
+	assert_int_equal(status_after(30000), HEALTH_CRITICAL);
+}
+
 static void a_critical_problem_of_unknown_age_is_not_healthy(void **state)
 {
 	fixture_znode(fx, REASSIGN, ENTRY);
+	fx->at += 30000;
 	assert_string_equal(report_after(0).summary, "suspected: leftover reassignment entry");
 	assert_int_equal(status_after(0), HEALTH_UNKNOWN);
 	assert_int_equal(status_after(30000), HEALTH_CRITICAL);
@@ -94,6 +102,7 @@ static void an_ignored_finding_does_not_hide_a_suspected_problem(void **state)
 	struct thresholds th = { .warning[HEALTH_UNDER_REPLICATED] = { true, 10 } };
 
 	fixture_znode(fx, REASSIGN, ENTRY);
+	fx->at += 30000;
 	fixture_znode(fx, "/brokers/topics/a/partitions/0/state",
 		"{\"controller_epoch\":5,\"leader\":2,\"version\":1,\"leader_epoch\":1,\"isr\":[2]"
 		"}");
@@ -192,6 +201,7 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		CLAIM(a_critical_problem_of_unknown_age_is_not_healthy),
 		CLAIM(few_replicas_are_minor_only_if_the_leader_is_known_to_cap_min_isr),
+		CLAIM(a_plan_that_was_just_written_is_not_suspected),
 		CLAIM(an_ignored_finding_does_not_hide_a_suspected_problem),
 		CLAIM(an_unreadable_controller_is_not_counted_as_working),
 		CLAIM(a_new_critical_problem_may_still_pass),

@@ -176,13 +176,13 @@ static void a_topic_that_is_being_created_is_no_problem_until_it_takes_too_long(
 	model_settle(ov.fx->md, fixture_now(ov.fx)); /* the others are as new */
 	create_topic(ov.fx);
 	look(&ov, "");
-	assert_string_equal(ov.tb->title, "UNKNOWN   2 partitions are being created");
+	assert_string_equal(ov.tb->title, "HEALTHY   2 partitions are being created; brokers not queried: min ISR and log dirs unknown");
 	assert_int_equal(topic_count(&fixture_cluster(ov.fx)->totals, PT_OFFLINE), 0);
 	due.ms = fixture_now(ov.fx).ms + model_settle_wait(ov.fx->md, fixture_now(ov.fx));
 	assert_true(due.ms == cluster_topic_find(fixture_cluster(ov.fx), "new")->created.ms + MODEL_CREATING_MS);
 	model_settle(ov.fx->md, (wall_ms){ due.ms - 1 });
 	look(&ov, "");
-	assert_true(str_starts(ov.tb->title, "UNKNOWN"));
+	assert_true(str_starts(ov.tb->title, "HEALTHY"));
 	model_settle(ov.fx->md, due);
 	look(&ov, "");
 	assert_string_equal(ov.tb->title, "UNHEALTHY   2 partitions offline; 2 under min ISR; 2 under-replicated");
