@@ -8,7 +8,7 @@ from cluster import HOME, disks, sandbox
 from tap import wait
 from watchers import DISK_BYTES
 
-BROKER = r"Broker @ \S+ "
+BROKER = r"Broker @ (?:\S+ )?"
 
 
 class Fault:

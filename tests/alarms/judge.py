@@ -13,7 +13,7 @@ from tap import figure, note
 MOST_LATER_SECONDS = 2
 EXAMPLES = 3
 KINDS = ("false alarms", "missed alarms", "wrong causes", "late alarms", "wrong events", "wrong reports")
-BLAMED = re.compile(r"Broker (\d+) \S+ (?:is down|is out of sync|doesn't answer)"
+BLAMED = re.compile(r"Broker (\d+) (?:\S+ )?(?:is down|is out of sync|doesn't answer)"
                     r"|of broker (\d+) is offline|Broker (\d+), \S+ is .*full")
 OUTAGES = ("offline", "under-min-isr", "under-replicated")
 
@@ -46,8 +46,8 @@ class Judge:
     def error(self, kind, at, text):
         episode = [episode for episode in self.episodes if episode.begin <= at][-1]
         self.errors[kind, episode.name] += 1
-        if self.errors[kind, episode.name] <= EXAMPLES:
-            lines = [line.rstrip() for line in str(text).splitlines()[:10]]
+        if self.errors[kind, episode.name] == 1:
+            lines = [line.rstrip(" ─") for line in str(text).splitlines()[:8]]
             note("\n".join([f"{kind}: {episode.name}, at {moment(at)}", *lines]))
 
     def events_between(self, begin, end):

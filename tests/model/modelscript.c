@@ -176,7 +176,8 @@ static void expect_because(struct script *sc, const struct topic *tp)
 {
 	static const char *const causes[UNDER_CAUSES] = {
 		[UNDER_BROKER_DOWN] = "broker-down", [UNDER_MOVE_WAITS] = "move-waits", [UNDER_NO_LEADER] = "no-leader", [UNDER_DIR_OFFLINE] = "dir-offline",
-		[UNDER_SILENT] = "silent", [UNDER_THROTTLED] = "throttled", [UNDER_COPYING] = "copying", [UNDER_UNKNOWN] = "unknown",
+		[UNDER_SILENT] = "silent", [UNDER_THROTTLED] = "throttled", [UNDER_COPYING] = "copying", [UNDER_UNMEASURED] = "unmeasured",
+		[UNDER_UNKNOWN] = "unknown",
 	};
 	struct under_causes uc = { .n = 0 };
 	struct strbuf is, wanted;

@@ -19,6 +19,9 @@ is '... that leave out what brokers do not know' "$(gauges | value_of kafops_fin
 ok '... and as the overview' grep -qE '^ +Brokers +2/2 +all up' <(alone status)
 is '... and in TSV' "$(alone status --output tsv | cut -f1 | xargs)" 'status ok'
 
+state shrunk heals
+forget_requests
+is 'an ISR that is whole in the second reading is no alarm' "$(status --timeout 60)" '0 ["ok"]'
 state shrunk
 is 'a partition under min ISR is critical' "$(status)" '2 ["critical","under-min-isr","under-replicated"]'
 state shrunk forbid-t1

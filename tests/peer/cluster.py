@@ -22,6 +22,7 @@ The words in FOLDER/state take effect with the next request:
   dead              the brokers close each connection at its next request
   deposed           broker 1 denies that it is the controller
   shrunk            broker 2 isn't in the ISR of t1
+  heals             ... only until FOLDER/requests has a request for the log dirs
   rate, hidden-rate broker 1 and the default have a follower rate, shown or hidden
   drifted           the brokers' settings differ, and two of them contain a password. A request for only a
                     broker's own settings is also logged as "all-keys"
@@ -160,6 +161,13 @@ listeners = {broker: socket.create_server(("127.0.0.1", 0)) for broker in (1, 2,
 def has(word):
     with open(f"{folder}/state") as file:
         return word in file.read().split()
+
+
+def is_shrunk():
+    if not has("heals"):
+        return has("shrunk")
+    with open(f"{folder}/requests") as requests:
+        return " dirs" not in requests.read()
 
 
 def addresses(prefix):
@@ -408,7 +416,7 @@ def metadata(broker, body):
 
     def topic(name):
         is_behind = broker == 2 and has("behind-2")
-        isr = ids(1) if name == "t1" and has("shrunk") and not is_behind else ids(1, 2)
+        isr = ids(1) if name == "t1" and is_shrunk() and not is_behind else ids(1, 2)
         replicas = ids(1, 2, 4) if name == "t0" and has("fenced-replica") else ids(1, 2)
         offline = [pack("hiii", 5, number, -1, 7) + ids(3, 2 if has("leader-back") else 4)
                    + (ids(4) if has("lack-eligible") else ids()) + ids(3, 4)

@@ -41,7 +41,7 @@ enum harm {
 struct backlog {
 	int64_t bytes;    /* at least */
 	int64_t throttle; /* the lowest, in bytes/s; INT64_MAX: none */
-	bool is_unexplained;
+	bool is_unexplained, is_unmeasured;
 };
 
 /* What each cause does to one topic. {0} is empty. */

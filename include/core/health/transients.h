@@ -18,7 +18,8 @@ struct transients {
 };
 
 /* Takes a reading. True: it has such findings, none for the second time, and no certain fault. */
-bool transients_need_reading(struct transients *last, const struct cluster *cl, mono_ms mono, wall_ms now);
+bool transients_need_reading(
+	struct transients *last, const struct cluster *cl, mono_ms mono, wall_ms now);
 void transients_fini(struct transients *last);
 
 #endif

@@ -12,6 +12,9 @@
 
 enum { MOVE_STEPS_MAX = 8, MOVE_KEPT_MS = 10 * 60 * 1000 };
 
+/* A command needs so long to find that a copy has stalled. */
+#define MOVE_SAMPLE_OPTION "--sample 40s"
+
 /* In the order of the list. */
 enum move_phase {
 	MOVE_STUCK,
@@ -79,6 +82,7 @@ struct move {
 	int32_t waits_for;    /* a broker, or BROKER_NONE */
 	struct since stalled; /* of a move that is stuck, queued or leftover */
 	struct move_progress progress;
+	bool has_grown;   /* two reports have shown different sizes of a copy */
 	int percent;      /* never falls; 100 only when nothing is left to copy */
 	int64_t throttle; /* the lowest rate that limits the move; INT64_MAX: none is known */
 	struct move_step {

@@ -25,7 +25,8 @@ enum under_cause {
 	UNDER_DIR_OFFLINE,   /* the replica lies in a log dir that is offline */
 	UNDER_SILENT,        /* its broker is registered and doesn't answer, while others do */
 	UNDER_THROTTLED,     /* a replication throttle limits the copy */
-	UNDER_COPYING,       /* nothing of all that; it has bytes to copy, and isn't known to be stuck */
+	UNDER_COPYING,       /* nothing of all that; it has bytes to copy, and its size has changed since it dropped out */
+	UNDER_UNMEASURED,    /* it has bytes to copy, and only another report of sizes can show whether it does */
 	UNDER_UNKNOWN,       /* nothing of all that is known */
 	UNDER_CAUSES
 };

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops moves and kafops throttles: what is being copied, and what limits the copies. */
-#include "batch/job.h"
+#include "batch/groups.h"
 #include "batch/reported.h"
+#include "batch/wait.h"
 #include "batch/watch.h"
 #include "core/moves/moves.h"
 #include "core/throttles/held_replicas.h"
@@ -14,6 +15,9 @@ static const char *const move_fields[] = { "topic", "partition", "phase", "addin
 	NULL };
 static const char *const move_columns[] = { "topic", "partition=PART", "move", "percent=DONE",
 	"bytes_total=SIZE", "phase", "why", NULL };
+
+static const char *const sampled_columns[] = { "topic", "partition=PART", "move", "percent=DONE",
+	"bytes_total=SIZE", "bytes_per_s=BYTES/S", "phase", "why", NULL };
 
 /* --watch prints JSON, whatever --output says. */
 static json_t *item_of(struct batch_job *job, const struct move *mv)
@@ -66,8 +70,25 @@ static bool has_leftover_replicas(const struct cluster *cl)
 	return false;
 }
 
+static void sample_moves(struct batch_job *job)
+{
+	mono_ms deadline = batch_deadline(job, job->opt->sample);
+
+	batch_follow(job, NULL, 0, ASK_DISKS);
+	while (batch_wait(job, deadline, -1))
+		continue;
+	batch_date_answer(job);
+	job->table_fields = sampled_columns;
+	if (!cluster_is_stale(job->cl))
+		return;
+	batch_warn(job, "the data may be old: %s", cluster_stale_reason(job->cl));
+	job->is_undecided = true;
+}
+
 static void list_moves(struct batch_job *job)
 {
+	if (job->opt->sample > 0)
+		sample_moves(job);
 	struct throttles throttles = throttles_of(job->cl);
 	const struct moves *all = job->world.moves;
 	const struct move *mv;
@@ -76,12 +97,11 @@ static void list_moves(struct batch_job *job)
 		if (batch_wants_text(job, mv->topic))
 			json_push(job->items, item_of(job, mv));
 	warn_unknown(job);
-	if (json_array_size(job->items) > 0 &&
-		moves_totals(all)->by_phase[MOVE_COPYING] +
-				moves_totals(all)->by_phase[MOVE_SUBMITTED] >
-			0)
-		batch_note(
-			job, "for measured rates and stalled copies, use --watch or the console");
+	const size_t *by_phase = moves_totals(all)->by_phase;
+	bool has_copies = by_phase[MOVE_COPYING] + by_phase[MOVE_SUBMITTED] > 0;
+
+	if (json_array_size(job->items) > 0 && has_copies && job->opt->sample == 0)
+		batch_note(job, "for measured rates and stalled copies, add " MOVE_SAMPLE_OPTION);
 	if (throttles.n_leftover > 0)
 		batch_note(
 			job, "leftover throttles can slow down replication: see kafops throttles");

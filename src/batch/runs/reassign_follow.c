@@ -83,7 +83,8 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 		advise(fo,
 			arena_printf(fo->ar, "%s %d is %s. %s See: %s", mv->topic, mv->partition,
 				mv->phase == MOVE_STUCK ? "stuck" : "waiting",
-				advice.why ? advice.why : "", reassign_other_command(re, "moves")));
+				advice.why ? advice.why : "",
+				reassign_other_command(re, "moves " MOVE_SAMPLE_OPTION)));
 		break;
 	}
 }

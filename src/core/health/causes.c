@@ -20,6 +20,7 @@ static void backlog_add(struct backlog *sum, struct backlog more)
 	sum->bytes = disk_bytes_plus(sum->bytes, more.bytes);
 	sum->throttle = more.throttle < sum->throttle ? more.throttle : sum->throttle;
 	sum->is_unexplained |= more.is_unexplained;
+	sum->is_unmeasured |= more.is_unmeasured;
 }
 
 static struct topic_harm *blame(struct topic_harms *harms, const struct partition *pt,
@@ -80,7 +81,10 @@ static void blame_followers(struct topic_harms *harms, const struct cluster *cl,
 			blame(harms, pt, CAUSE_BROKER_SILENT, it.broker);
 		else
 			backlog_add(&blame(harms, pt, CAUSE_LAGGING, it.broker)->backlog,
-				(struct backlog){ it.bytes, it.rate, it.cause == UNDER_UNKNOWN });
+				(struct backlog){ .bytes = it.bytes,
+					.throttle = it.rate,
+					.is_unexplained = it.cause == UNDER_UNKNOWN,
+					.is_unmeasured = it.cause == UNDER_UNMEASURED });
 	}
 }
 

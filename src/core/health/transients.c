@@ -56,7 +56,8 @@ static const char *suspected_problem(const struct cluster *cl, mono_ms mono, wal
 	return name;
 }
 
-bool transients_need_reading(struct transients *last, const struct cluster *cl, mono_ms mono, wall_ms now)
+bool transients_need_reading(
+	struct transients *last, const struct cluster *cl, mono_ms mono, wall_ms now)
 {
 	if (cluster_has_failed_broker(cl))
 		return false;

@@ -235,6 +235,7 @@ static void add_bytes(struct move *mv)
 		done = sum_if_known(done, copy->done);
 		total = sum_if_known(total, larger(copy->source_size, copy->done));
 		is_complete &= copy->is_complete;
+		mv->has_grown |= copy->has_grown;
 	}
 	if (done != mv->progress.done)
 		mv->news = MOVE_NEW_BYTES;

@@ -136,11 +136,20 @@ static bool may_move(const struct cluster *cl, const struct topic *tp)
 	return topic_count(&tp->counts, PT_MOVING) > 0 || cl->zk.reassign.n > 0 || znode_is_unread(cl, &cl->zk.reassign_fact) || !topic_moves_are_known(cl, tp);
 }
 
-static bool is_stuck(const struct cluster *cl, const struct topic *tp, const struct partition *pt, int32_t broker)
+/* Of a replica that is behind. Growth from the time when it was in sync proves no copy. */
+static enum under_cause progress_cause(const struct cluster *cl, const struct topic *tp, const struct partition *pt, const struct broker *br)
 {
-	const struct disk_replica *dr = cluster_disk_replica(cl, broker, tp->name, pt->id, false, NULL);
+	const struct disk_replica *dr = disks_replica(br->disks, tp->name, pt->id, false);
+	int64_t previous_report = br->disks_seen.ms - br->disks->apart;
+	bool was_in_sync = pt->under_since.exact && previous_report < pt->under_since.at.ms;
 
-	return (dr != NULL && dr->has_not_grown) || cluster_replica_is_refused(cl, broker, tp->name, pt->id) || cluster_topic_id_differs(cl, tp);
+	if (cluster_replica_is_refused(cl, br->id, tp->name, pt->id) || cluster_topic_id_differs(cl, tp))
+		return UNDER_UNKNOWN;
+	if (br->disks->apart == 0)
+		return UNDER_UNMEASURED;
+	if (dr == NULL || dr->has_not_grown)
+		return UNDER_UNKNOWN;
+	return was_in_sync ? UNDER_UNMEASURED : UNDER_COPYING;
 }
 
 void under_cause_of_replica(const struct cluster *cl, const struct topic *tp, const struct partition *pt, const struct under_lists *li, struct under_item *it)
@@ -162,7 +171,9 @@ void under_cause_of_replica(const struct cluster *cl, const struct topic *tp, co
 		it->is_needed = may_move(cl, tp);
 		return;
 	}
-	it->cause = is_known && it->has_all_bytes && it->bytes > 0 && !is_stuck(cl, tp, pt, it->broker) ? UNDER_COPYING : UNDER_UNKNOWN;
+	it->cause = UNDER_UNKNOWN;
+	if (br && is_known && it->has_all_bytes && it->bytes > 0)
+		it->cause = progress_cause(cl, tp, pt, br);
 }
 
 static bool has_live_leader(const struct cluster *cl, const struct partition *pt)

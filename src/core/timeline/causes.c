@@ -397,12 +397,13 @@ static void take_assignment(struct causes *cs, const struct transition *tr)
 	timeline_add_row(cs->tl, join(cs, row.kind, BROKER_NONE, tr->at), row);
 }
 
-/* It may have joined the ISR again already. */
+/* A replica that the partition keeps may have joined the ISR again already. */
 static bool is_needed_in_isr(const struct partition *pt, int32_t broker)
 {
-	int32_t target[REPLICAS_MAX];
-
-	return ids_has(target, partition_target(pt, target), broker) || health_misses(pt, broker);
+	if (ids_has(partition_removing(pt), pt->n_removing, broker))
+		return health_misses(pt, broker);
+	return ids_has(pt->ids, pt->n_replicas, broker) &&
+		!ids_has(partition_adding(pt), pt->n_adding, broker);
 }
 
 /* During a move, new replicas join the ISR, old ones leave it, and the leader follows. */
@@ -420,8 +421,8 @@ static bool is_part_of_move(const struct causes *cs, const struct state_change *
 		return false;
 	if (health_is_in_grace(cs->facts->cl, pt))
 		return true;
-	if (ch->left != BROKER_NONE && is_needed_in_isr(pt, ch->left))
-		return false;
+	if (ch->left != BROKER_NONE)
+		return !is_needed_in_isr(pt, ch->left);
 	if (partition_is_moving(pt))
 		return ch->joined == BROKER_NONE ||
 			ids_has(partition_adding(pt), pt->n_adding, ch->joined);

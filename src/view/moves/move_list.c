@@ -99,8 +99,16 @@ static struct value get_left(const struct item *it)
 	return value_ranked(end->ms, CELL_NORMAL, range);
 }
 
+/* Scripts rely on the phase `copying`, so they learn this from the field `why`. */
+static bool lacks_growth(const struct move *mv)
+{
+	return mv->phase == MOVE_COPYING && !mv->has_grown;
+}
+
 static struct value get_phase(const struct item *it)
 {
+	if (it->form == FORM_TABLE && lacks_growth(it->of))
+		return value_text("started");
 	return value_ranked(move(it)->phase, CELL_NORMAL, move_phase_name(move(it)->phase));
 }
 
@@ -139,6 +147,9 @@ static struct value get_why(const struct item *it)
 {
 	struct move_advice advice = move_advice(it->cl, it->of, it->ar);
 
+	if (!advice.why && lacks_growth(it->of))
+		advice = (struct move_advice){ .brief = "progress unknown",
+			.why = "kafops hasn't seen the copy grow, so its progress is unknown." };
 	return value_text(it->form == FORM_TABLE ? advice.brief : advice.why);
 }
 

@@ -326,6 +326,10 @@ static struct cause_text lagging(const struct cause_writer *wr, const struct hea
 	else if (backlog->is_unexplained)
 		text.step = "The cause is unknown. If it lasts, read its server.log and run kafops "
 			    "info.";
+	else if (backlog->is_unmeasured && str_same(wr->view->arg, OVERVIEW_AS_TEXT))
+		text.step = "Stop no other broker. To see whether it catches up, add --sample 10s.";
+	else if (backlog->is_unmeasured)
+		text.step = "Stop no other broker. kafops is measuring whether it catches up.";
 	else
 		text.step = "It is copying. Stop no other broker until it is in sync.";
 	return text;

@@ -76,6 +76,10 @@ static void put_cause(struct strbuf *sb, enum under_cause cause, const struct un
 		put_brokers(sb, "copying to ", v, n);
 		put_left(sb, le);
 		break;
+	case UNDER_UNMEASURED:
+		put_brokers(sb, "out of sync on ", v, n);
+		put_left(sb, le);
+		break;
 	default:
 		put_brokers(sb, "out of sync on ", v, n);
 		strbuf_put(sb, ", cause unknown");
@@ -178,6 +182,7 @@ void under_put_advice(struct strbuf *sb, const struct cluster *cl, const struct 
 		strbuf_printf(sb, "Check the broker on its host: it is registered in %s, but doesn't answer kafops.\n"
 			"kafops info shows where the connection stops.", behaviour_of(cl)->origin);
 		break;
+	case UNDER_UNMEASURED:
 	case UNDER_UNKNOWN:
 		strbuf_put(sb, "If it stays out of sync, run kafops info to try the inter-broker addresses.");
 		break;

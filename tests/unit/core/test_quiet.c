@@ -361,7 +361,9 @@ static int count_readings(void)
 	struct transients last = { 0 };
 	int n = 1;
 
-	while (n < 9 && transients_need_reading(&last, fixture_cluster(fx), (mono_ms){ fx->at }, fixture_now(fx)))
+	while (n < 9 &&
+		transients_need_reading(
+			&last, fixture_cluster(fx), (mono_ms){ fx->at }, fixture_now(fx)))
 		n++;
 	transients_fini(&last);
 	return n;
@@ -392,12 +394,14 @@ UNIT_MAIN()
 		IN_BOTH(no_moment_of_a_move_is_an_alarm_or_a_problem),
 		IN_BOTH(an_original_replica_that_drops_out_of_a_move_is_an_alarm_at_once),
 		IN_BOTH(an_election_of_the_controller_is_an_alarm_only_if_it_lasts),
-		CLAIM(an_assigned_replica_that_never_joins_is_an_alarm_after_the_grace, with_zookeeper),
+		CLAIM(an_assigned_replica_that_never_joins_is_an_alarm_after_the_grace,
+			with_zookeeper),
 		CLAIM(a_shrink_by_the_controller_is_an_alarm_at_the_next_poll, through_brokers),
 		CLAIM(a_broker_that_leaves_two_isrs_is_an_alarm_at_once, through_brokers),
 		CLAIM(an_added_partition_has_some_seconds_for_its_first_leader, with_zookeeper),
 		CLAIM(a_controller_that_dies_gets_no_grace, with_zookeeper),
-		CLAIM(a_command_reads_again_only_for_a_new_finding_without_a_failure, with_zookeeper),
+		CLAIM(a_command_reads_again_only_for_a_new_finding_without_a_failure,
+			with_zookeeper),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

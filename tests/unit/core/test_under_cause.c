@@ -14,6 +14,7 @@
 static const char *const causes[UNDER_CAUSES] = {
 	[UNDER_BROKER_DOWN] = "down", [UNDER_MOVE_WAITS] = "move-waits", [UNDER_NO_LEADER] = "no-leader", [UNDER_DIR_OFFLINE] = "dir",
 	[UNDER_SILENT] = "silent", [UNDER_THROTTLED] = "throttled", [UNDER_COPYING] = "copying", [UNDER_UNKNOWN] = "unknown",
+	[UNDER_UNMEASURED] = "unmeasured",
 };
 
 /* All topics: "down 3: 2 of 2 partitions, 1 topics". */
@@ -33,7 +34,7 @@ static void assert_causes(const struct fixture *fx, const char *expected)
 			uc.n_partitions[it->cause], uc.n_topics[it->cause]);
 		if (it->cause == UNDER_THROTTLED)
 			strbuf_printf(&out, ", %lld/s by %d%s", (long long)it->rate, it->sides, it->is_needed ? ", needed" : "");
-		if (it->cause == UNDER_THROTTLED || it->cause == UNDER_COPYING)
+		if (it->cause == UNDER_THROTTLED || it->cause == UNDER_COPYING || it->cause == UNDER_UNMEASURED)
 			strbuf_printf(&out, ", %lld%s to copy", (long long)it->bytes, it->has_all_bytes ? "" : "?");
 		strbuf_putc(&out, '\n');
 	}
@@ -113,7 +114,7 @@ static void a_log_dir_that_is_offline_comes_before_a_throttle(void **state)
 	fixture_znode(fx, "/config/brokers/3", "{\"version\":1,\"config\":{\"follower.replication.throttled.rate\":\"1000\"}}");
 	fixture_said(fx, "dir /d1\nholds a 0 size=40\nholds a 1 size=100\ndir /d2 error=56\ndisks 3\n"
 		"dir /d1\nholds a 0 size=100\ndisks 1\ndir /d1\nholds a 1 size=100\ndisks 2\n");
-	assert_causes(fx, "dir 3: 1 of 1 partitions, 1 topics\ncopying 3: 1 of 1 partitions, 1 topics, 60 to copy\nunknown 3: 1 of 1 partitions, 1 topics\n");
+	assert_causes(fx, "dir 3: 1 of 1 partitions, 1 topics\nunmeasured 3: 1 of 1 partitions, 1 topics, 60 to copy\nunknown 3: 1 of 1 partitions, 1 topics\n");
 	fixture_free(&fx);
 }
 
@@ -158,13 +159,24 @@ static void a_replica_that_does_not_grow_is_not_copying(void **state)
 	fixture_free(&fx);
 }
 
+static void growth_from_before_a_replica_dropped_out_is_no_copy(void **state)
+{
+	struct fixture *fx = cluster_of(STATE("a", "0", "1", "1,2,3") STATE("a", "1", "2", "2,3,1") STATE("b", "0", "2", "2,3"));
+
+	fixture_said(fx, "dir /d1\nholds b 0 size=1000\ndisks 3\n");
+	fixture_znode(fx, "/brokers/topics/b/partitions/0/state", "{\"controller_epoch\":1,\"leader\":2,\"leader_epoch\":1,\"isr\":[2]}");
+	fixture_said(fx, "dir /d1\nholds b 0 size=5000\ndisks 2\ndir /d1\nholds b 0 size=2000\ndisks 3\n");
+	assert_causes(fx, "unmeasured 3: 1 of 1 partitions, 1 topics, 3000 to copy\n");
+	fixture_free(&fx);
+}
+
 static void a_config_that_cannot_be_read_leaves_the_cause_open(void **state)
 {
 	struct fixture *fx = cluster_of(without_3);
 
 	fixture_said(fx, "dir /d1\nholds b 0 size=5000\ndisks 2\ndir /d1\nholds b 0 size=2000\ndisks 3\n");
 	fixture_znode(fx, "/config/topics/b", "{\"version\":1,\"config\":{}}");
-	assert_causes(fx, "copying 3: 1 of 1 partitions, 1 topics, 3000 to copy\nunknown 3: 2 of 2 partitions, 1 topics\n");
+	assert_causes(fx, "unmeasured 3: 1 of 1 partitions, 1 topics, 3000 to copy\nunknown 3: 2 of 2 partitions, 1 topics\n");
 	fixture_unreadable(fx, "/config/topics/b", "no permission to read it");
 	assert_causes(fx, "unknown 3: 3 of 3 partitions, 2 topics\n");
 	fixture_free(&fx);
@@ -189,6 +201,7 @@ UNIT_MAIN()
 		cmocka_unit_test(a_log_dir_that_is_offline_comes_before_a_throttle),
 		cmocka_unit_test(a_throttle_that_holds_a_replica_back_has_its_rate_and_what_is_left),
 		cmocka_unit_test(a_replica_that_does_not_grow_is_not_copying),
+		cmocka_unit_test(growth_from_before_a_replica_dropped_out_is_no_copy),
 		cmocka_unit_test(a_config_that_cannot_be_read_leaves_the_cause_open),
 		cmocka_unit_test(a_broker_that_is_up_and_does_not_answer_is_the_cause),
 	};
