@@ -271,7 +271,6 @@ libcore_a_SOURCES = \
 	src/core/model/model_metadata.c \
 	src/core/model/model_observe.c \
 	src/core/model/model_priv.h \
-	src/core/model/model_recall.c \
 	src/core/model/model_refuser.c \
 	src/core/model/model_requests.c \
 	src/core/model/model_topics.c \

@@ -126,6 +126,9 @@ class Generator:
             return any(sample.is_alarm and re.search(fault.pattern(fault.cause), sample.text)
                        for sample in watcher.between(episode.injected)[-3:])
 
+        def is_recorded():
+            return not fault.events or fault.events[0] in self.recorder.output.read_text()[n_printed:]
+
         def delay(watcher):
             alarms = (sample for sample in watcher.between(episode.injected) if sample.is_alarm)
             return next((sample.at - episode.injected for sample in alarms), None)
@@ -133,12 +136,14 @@ class Generator:
         with contextlib.ExitStack() as stack:
             pairs = self.timed_pairs(stack)
             time.sleep(APART_SECONDS)
+            n_printed = len(self.recorder.output.read_text())
             episode.fault, episode.injected = fault, time.time()
             fault.inject()
             happens(lambda: all(map(shows_cause, watchers)) and all(delay(ours) for ours, _ in pairs),
                     ALARM_SECONDS)
             episode.missed_by = [watcher for watcher in watchers if not shows_cause(watcher)]
             time.sleep(APART_SECONDS)
+            happens(is_recorded, ALARM_SECONDS)
             episode.delays = {ours.name: (delay(ours), delay(release)) for ours, release in pairs}
 
 

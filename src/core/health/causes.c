@@ -338,10 +338,13 @@ void health_causes_of(struct health_causes *out, const struct health_causes *sum
 	const struct health_input *in, const struct health_report *report)
 {
 	const struct health_finding *of = report->of;
+	/* Only a controller can tell a replica that lags from one that a move adds. */
+	bool may_blame_lag = cluster_shows_moves(in->cl) || !cluster_awaits_controller(in->cl);
 
 	out->n = 0;
 	for (size_t i = 0; i < sum->n; i++)
-		*array_push(out->v, out->n, out->cap) = sum->v[i];
+		if (sum->v[i].kind != CAUSE_LAGGING || may_blame_lag)
+			*array_push(out->v, out->n, out->cap) = sum->v[i];
 	if (of[HEALTH_NO_CONTROLLER].count > 0)
 		explain_no_leader(out, add(out, CAUSE_NO_CONTROLLER, BROKER_NONE, 0));
 	if (of[HEALTH_NO_BROKERS].count > 0)

@@ -6,6 +6,8 @@
 #include "base/mem.h"
 #include "schedule_parts.h"
 
+enum { BUSY_CONTROLLER_MS = 250 };
+
 static struct slot *find_slot(struct schedule *sched, enum poll_kind kind, int32_t id)
 {
 	struct polled_broker *br = target_find(sched, id);
@@ -13,6 +15,19 @@ static struct slot *find_slot(struct schedule *sched, enum poll_kind kind, int32
 	if (poll_types[kind]->read.target != READ_TO_EACH)
 		return &sched->cluster[kind];
 	return br ? &br->slots[kind] : NULL;
+}
+
+/*
+ * In ZooKeeper mode, the list of moves waits in the controller's queue. Moves end meanwhile, and
+ * the earlier Metadata would show their new replicas as out of sync.
+ */
+static bool outdates_metadata(const struct schedule *sched, const struct slot *slot)
+{
+	bool is_first_list = slot->kind == POLL_REASSIGNING && !slot->is_first_over;
+
+	if (!is_first_list || slot->is_refused || !sched->times.is_alone || sched->kraft.is_on)
+		return false;
+	return slot->took > 2 * sched->metadata->took + BUSY_CONTROLLER_MS;
 }
 
 void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, size_t bytes,
@@ -25,6 +40,10 @@ void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, 
 	kraft_note_view(sched, slot, now);
 	slot->is_refused = is_refused;
 	slot_plan(sched, slot, bytes, now);
+	if (outdates_metadata(sched, slot)) {
+		sched->metadata->is_first_over = false;
+		sched->metadata->timer.due = (mono_ms){ 0 };
+	}
 	slot->n_not_controller = 0;
 	if (is_refused)
 		slot->n_left = 0;

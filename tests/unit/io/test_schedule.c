@@ -238,6 +238,29 @@ static void who_is_not_the_controller_leads_to_metadata_and_once_more(void **sta
 	schedule_free(&wo.kp);
 }
 
+static void metadata_is_repeated_after_a_list_of_moves_that_had_to_wait(void **state)
+{
+	struct poll_times times = poll_times_alone();
+	struct schedule *kp = schedule_new(&times, MD | REASSIGNING, true, 1);
+	static const enum poll_kind order[] = { POLL_METADATA, POLL_REASSIGNING, POLL_METADATA };
+	mono_ms now = { 1000 };
+	enum poll_kind kind;
+	int32_t id = 0;
+
+	schedule_brokers(kp, &id, 1, now);
+	schedule_link(kp, id, LINK_UP, now);
+	schedule_controller(kp, id);
+	for (size_t i = 0; i < sizeof(order) / sizeof(*order); i++) {
+		assert_false(schedule_is_first_over(kp));
+		assert_true(schedule_next(kp, now, &kind, &id));
+		assert_int_equal(kind, order[i]);
+		now.ms += kind == POLL_REASSIGNING ? 2000 : 2;
+		schedule_answered(kp, kind, id, 100, false, now);
+	}
+	assert_true(schedule_is_first_over(kp));
+	schedule_free(&kp);
+}
+
 static void brokers_that_come_later_are_asked_as_well(void **state)
 {
 	static const int32_t later[] = { 0, 1, 2 };
@@ -1112,6 +1135,7 @@ UNIT_MAIN()
 		cmocka_unit_test(metadata_of_no_use_is_asked_of_another),
 		cmocka_unit_test(without_a_controller_reassignments_are_given_up),
 		cmocka_unit_test(who_is_not_the_controller_leads_to_metadata_and_once_more),
+		cmocka_unit_test(metadata_is_repeated_after_a_list_of_moves_that_had_to_wait),
 		cmocka_unit_test(brokers_that_come_later_are_asked_as_well),
 		cmocka_unit_test(metadata_that_was_given_up_is_asked_of_who_comes_later),
 		cmocka_unit_test(one_candidate_is_tried_for_metadata_and_after_a_while_the_next),
