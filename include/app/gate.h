@@ -63,7 +63,7 @@ void gate_drop(struct gate *g);
 
 enum gate_verdict {
 	GATE_OK,
-	GATE_WARNED,  /* the appraisal has added a warning */
+	GATE_WARNED,  /* the appraisal or a rate has added a warning */
 	GATE_CHANGED, /* see change.difference */
 	GATE_REFUSED  /* see change.refused */
 };

@@ -225,22 +225,24 @@ static void check(struct gate *g, const struct command_facts *fa)
 static enum gate_verdict check_again(struct gate *g, const struct command_facts *fa)
 {
 	struct change *cg = &g->change;
-	size_t n_warnings = cg->findings.n_warnings;
+	struct findings last = cg->findings;
 	char *before = strbuf_take(&cg->difference);
 	bool is_same;
 
-	if (g->seen.text == NULL)
-		g->seen = cg->findings;
-	else
-		findings_fini(&cg->findings);
 	check(g, fa);
+	bool has_new_warning = findings_add_warning(&last, &cg->findings);
+
+	if (g->seen.text == NULL)
+		g->seen = last;
+	else
+		findings_fini(&last);
 	if (!findings_differ(&g->seen, &cg->findings, &cg->difference) &&
 		!str_same(g->seen.words.cluster, cg->findings.words.cluster))
 		strbuf_put(&cg->difference, "the confirmation now asks for different input");
 	is_same = str_same(before, cg->difference.s);
 	mem_free(&before);
 	if (is_same)
-		return cg->findings.n_warnings > n_warnings ? GATE_WARNED : GATE_OK;
+		return has_new_warning ? GATE_WARNED : GATE_OK;
 	cg->step = CHANGE_CHECKED;
 	return GATE_CHANGED;
 }
@@ -318,6 +320,8 @@ static bool is_touched(const struct command *cm, const struct changes *ch)
 	const uint32_t frequent = CHG_TOPIC | CHG_PROGRESS | CHG_COUNTS | CHG_DISKS;
 	bool is = ch == NULL || (ch->bits & ~frequent) != 0;
 
+	if (!is && cm->ops->effect == EFFECT_DELETES)
+		is = (ch->bits & CHG_DISKS) != 0; /* new sizes give new rates */
 	for (size_t i = 0; !is && i < ch->n_topics; i++)
 		is = command_has_topic(cm, ch->topics[i]->name);
 	return is;

@@ -135,6 +135,7 @@ keys Enter
 ok 'then the effect' wait_text -E 'Together 6 of [0-9,]+ partitions'
 ok '... which names what is left out' wait_text 'Left out: __consumer_offsets: An internal topic'
 ok '... with the last word' wait_text "This can't be undone"
+wait_appraised
 answer 3
 ok 'another number is not taken' wait_text -E "3 isn't the number of topics. Nothing was sent"
 keys C-u

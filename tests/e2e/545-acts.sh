@@ -48,6 +48,7 @@ keys Enter
 wait_text -E '^ 1 topic selected'
 keys D
 ok 'what is well goes to the question at once' wait_text "Type the topic's name to delete it:"
+writes_checked
 mkdir -p "$scratch/.local/state/kafops/journal"
 answer there
 wait_text "Type the cluster's name, too:"

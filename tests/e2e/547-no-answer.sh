@@ -22,12 +22,7 @@ said_by plan 600000 0 keep
 
 arrived() { grep -c ' arrived ' "$scratch/peer.log"; }
 has_arrived() { [ "$(arrived)" = "$1" ]; }
-# A late warning of the check discards what was typed before it.
-type_name()
-{
-    wait_text "Type the topic's name" && answer "$1" || return
-    screen_lacks "Type the topic's name" || answer "$1"
-}
+type_name() { wait_text "Type the topic's name" && wait_appraised && answer "$1"; }
 # Asks for the topic under the cursor, whatever the check says.
 delete_it()
 {

@@ -51,6 +51,7 @@ ok "Kafka's tool cancels it so" grep -q 'Successfully cancelled partition reassi
 ok 'which the check notices by itself' wait_text 'moving is no longer being reassigned'
 keys Enter
 ok '... and then it can be gone on with' wait_text "Type the topic's name to delete it:"
+wait_appraised
 answer moving
 wait_text "Type the cluster's name, too:" && answer "$cluster"
 ok 'it goes' poll is_gone moving
@@ -61,6 +62,7 @@ wait_text -E 'moving +done'
 marks 'many\..*' 45
 keys D
 wait_text 'Delete 45 topics in '
+wait_appraised
 answer 45
 ok 'of many topics the name of the cluster is asked for, too' wait_text "Type the cluster's name, too:"
 typed "$cluster"
@@ -86,6 +88,7 @@ out()
     marks "$1" "$2"
     keys D
     wait_text -E "Delete $2 topics in "
+    wait_appraised
     answer "$2"
     wait_text "Type the cluster's name, too:"
     typed "$cluster"
@@ -122,6 +125,7 @@ wait_text ' live ' && wait_text -E 'keep.me'
 marks 'many\.4.' 6
 keys D
 wait_text 'Delete 6 topics in '
+wait_appraised
 typed 6
 keys C-z
 ok 'Ctrl-Z at the question' wait_text -E '^\[1\]\+ +Stopped'

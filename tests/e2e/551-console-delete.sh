@@ -33,7 +33,7 @@ keys D
 ok 'the effect on one screen' wait_text 'Delete 2 topics in '
 ok '... with its share' wait_text 'Together 3 of 94 partitions'
 # A new warning discards a typed answer. The check for writes warns if a broker doesn't know the new topics yet.
-wait_text -E "Checking for writes, [0-9]+ s left|No writes to these topics|Can't tell whether these topics receive writes"
+wait_appraised
 answer 3
 ok 'another number is not taken' wait_text -E "3 isn't the number of topics. Nothing was sent"
 keys C-u
@@ -82,6 +82,7 @@ ok 'nobody can be asked' wait_text 'No broker is the controller'
 wait_text 'Press z to write the deletion marker' && keys z
 wait_text 'Write the deletion marker of 1 topic in'
 keys Enter
+wait_appraised
 answer other.c
 ok 'the marker can be put' poll is_marked other.c
 ok '... and it waits for a controller' wait_text -E 'other\.c +(queued|waiting)'

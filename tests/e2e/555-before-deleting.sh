@@ -3,7 +3,7 @@
 #
 # What is asked of brokers before topics are deleted (io/rdk, app/session/operate), on Kafka 2.5.1, 2.8.2 and 3.9.1: a topic under load is told as written to, a
 # quiet one as quiet; a consumer group with offsets is named; a user without rights is told as one that may not see groups. In the console it is told
-# while the question is open, and who confirms sooner has "not known yet" in the journal.
+# while the question is open, and an earlier answer waits for the check.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
@@ -91,7 +91,12 @@ is '... once' "$(screen | grep -c 'receive[sd] writes')" 1
 ok '... and what was typed before that has to be typed anew' wait_text -E 'to delete: +new warning: type it again'
 keys Escape
 wait_text '2 topics selected'
-keys u
+typed D
+ok 'with a known rate, the first frame has it as the first warning' \
+    grep -qE 'team\.busy: Still receives writes: [0-9.]+ [A-Za-z]+/s' <(screen | grep -m1 '^ *! ')
+ok '... and in the row' screen_has -E 'team\.busy .* replicas .* [1-9][0-9.]* [A-Za-z]+/s'
+screen | diag
+keys Escape u
 looked
 told
 is 'a user without rights on groups is told that they are not known, and why' "$(warnings watcher)" \
@@ -107,22 +112,29 @@ ok '--timeout bounds it' eval 'warnings short | grep -q "tell whether this topic
 ok 'no password is in a log or a message' eval '! grep -l -e "-secret" -e guessed "$scratch"/*.log "$scratch"/*.err "$scratch"/*.out'
 ok 'none of it was in the way' test "$(jq -rs '[.[].items[].action] | unique | join(" ")' "$scratch"/{all,quiet,watcher,keytab,short}.out)" = would-delete
 
-# ---- who does not wait ----
+# ---- an answer before the check has ended ----
 
 cluster=$(sandbox zk-get /cluster/id | jq -r .id | cut -c1-6)
-console_start --zookeeper "$KAFOPS_ZK" --operate
-wait_text ' live ' && wait_text -E other.quiet
-keys '/' && typed other && keys Enter
-wait_text '1 of 4 topics'
-keys D
-wait_text "Type the topic's name"
-answer other.quiet
-# One topic in four is more than 5 %.
-wait_text "cluster's name"
-answer "$cluster"
-gone() { ! sandbox zk-get /brokers/topics/other.quiet >/dev/null 2>&1; }
-ok 'who confirms sooner deletes' poll gone
-ok '... and the journal has that it was not known yet' eval '"$KAFOPS" journal --json | jq -ne "input | [.items[].findings[]? | select(.kind == \"last-writes-unknown\").text] | any(test(\"Still checking\"))" >/dev/null'
-keys q
+# confirm_at_once TOPIC: in a new console, which has no rates. One topic in four is more than 5 %.
+confirm_at_once()
+{
+    console_also --zookeeper "$KAFOPS_ZK" --operate
+    wait_text ' live ' && wait_text "$1"
+    keys / && answer "$1"
+    wait_text '1 of 4 topics'
+    keys D
+    wait_gone 'Checking consumer groups'
+    answer "$1" && answer "$cluster"
+}
+exists() { sandbox zk-get "/brokers/topics/$1" >/dev/null 2>&1; }
+terminals_stop
+confirm_at_once team.busy
+ok 'Enter waits for the check for writes' message_has 'Waiting for the check for writes'
+confirm_at_once other.quiet
+ok '... then deletes a quiet topic' poll eval '! exists other.quiet'
+is '... and the journal has the result' "$(journal '[.items[].findings[]?.kind | select(test("writes"))] | join(" ")')" no-writes
+console_select 0
+ok '... but asks again for a topic with a producer' wait_text -E 'to delete it: +Nothing was sent'
+ok '... which still exists' exists team.busy
 down
 done_testing

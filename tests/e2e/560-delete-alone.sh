@@ -32,8 +32,8 @@ selects() { keys 2 '*' && typed "$1" && keys Enter && wait_text '1 topic selecte
 # confirms NAME: a warning makes the check wait for Enter, and a late one discards the answer.
 confirms()
 {
-    wait_text -E "Checking for writes, [0-9]+ s left|No writes to|Can't tell whether" || return
     screen_has "Type the topic's name" || keys Enter
+    wait_appraised
     answer "$1"
 }
 

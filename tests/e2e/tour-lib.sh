@@ -79,9 +79,8 @@ select_topics()
 # confirm_deletion TOPIC: a warning makes the check wait for Enter, and a late one would discard the answer.
 confirm_deletion()
 {
-    wait_text -E "Checking for writes, [0-9]+ s left|No writes to|Can't tell whether"
-    wait_gone 'Checking consumer groups'
     screen_has "Type the topic's name" || keys Enter
+    wait_appraised
     answer "$1"
 }
 

@@ -244,6 +244,9 @@ wait_text() { poll screen_has "$@"; }
 
 wait_gone() { poll screen_lacks "$@"; }
 
+# wait_appraised: at the question of a deletion, waits until the answer would be sent at once.
+wait_appraised() { wait_gone -E 'Checking consumer groups|Enter waits for the result'; }
+
 # message_lines: prints the two lines above the key hints.
 message_lines() { tail -n 3 | head -n 2; }
 

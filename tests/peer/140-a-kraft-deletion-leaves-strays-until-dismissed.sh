@@ -53,6 +53,7 @@ wait_text -E '^> t29 '
 keys D
 ok 'the console knows the size that it saw' wait_text 'Broker 2 is down, so 1 copy (1.0 KiB)'
 keys Enter
+wait_appraised
 answer t29
 ok '... and lists its own strays and those of the command' wait_text '2 with stray folders'
 wait_text -E '^> t(1|29) '

@@ -80,6 +80,7 @@ The words in FOLDER/state take effect with the next request:
   odd-id            the cluster id has quotes, a bar, a backslash and a newline
   groups            each log has the offsets 10 to 100, and broker 1 coordinates two groups on the first
                     topic: billing stands at 40, and audit has a member and no lag
+  written-TOPIC     ... and the log and the replicas of this topic grow, faster and faster
   odd-group         ... and ODD_NAME is a group at 5, and the client id and host of its member
   many-groups       ... and 50,000 groups like billing
   hide-others       ... and the login may describe no other group
@@ -145,6 +146,7 @@ OFFSETS_TOPIC = "__consumer_offsets"
 ODD_NAME = 'a"b\\c\td\ne\x1b[31m$(f)\0'
 
 applied = 100
+started = time.monotonic()
 folder = sys.argv[1]
 topics = [f"t{i}" for i in range(int(sys.argv[2]))] if sys.argv[2].isdigit() else sys.argv[2].split(",")
 assigned = dict.fromkeys([*topics, OFFSETS_TOPIC], (1, 2))
@@ -461,10 +463,17 @@ def eligible(broker, body):
     return pack("bi", 0, 0) + compact(described) + pack("bb", -1, 0)
 
 
+def written(name):
+    """The records that the state has added to the topic."""
+    if not has(f"written-{name}"):
+        return 0
+    return 100 + int((time.monotonic() - started) ** 2 * 10)
+
+
 def dirs(broker, body):
     log(broker, "dirs")
-    replicas = [text(name) + array([pack("iqq?", 0, 1000, 0, False)]) for name in topics
-                if not is_deleted(name) and broker in assigned[name]]
+    replicas = [text(name) + array([pack("iqq?", 0, 1000 + 50 * written(name), 0, False)])
+                for name in topics if not is_deleted(name) and broker in assigned[name]]
     listed = {"/d": replicas}
     if has("remote-dir"):
         listed["remote://bucket"] = replicas
@@ -684,7 +693,7 @@ def offsets(broker, body):
     """ListOffsets. A record is written each second, and the last one now."""
     def answer(name):
         wanted, now = take(body, "q"), int(time.time() * 1000)
-        offset = {-1: 100, -2: 10}.get(wanted, max(10, 99 - (now - wanted) // 1000))
+        offset = {-1: 100 + written(name), -2: 10}.get(wanted, max(10, 99 - (now - wanted) // 1000))
         found = (-1, -1) if wanted > now else (now - (99 - offset) * 1000, offset)
         if wanted >= 0 and offset >= 20 and has("future-record"):
             found = (now + 86400000, 20)

@@ -17,6 +17,8 @@
 
 enum { APPRAISE_MS = 14000 };
 
+#define AWAITS_WRITES "Waiting for the check for writes before sending. Esc cancels."
+
 /* Shows the page from its first line. */
 static void console_change_page(struct console *co)
 {
@@ -76,11 +78,13 @@ static void confirm(struct console *co)
 {
 	operate_confirm(&co->world.op);
 	co->awaits_verdict = co->world.op.step == FLOW_CONFIRMED;
-	if (co->awaits_verdict)
+	if (!co->awaits_verdict)
+		show_verdict(co, co->world.op.verdict);
+	else if (co->world.op.change->findings.awaits_writes)
+		console_say(co, false, AWAITS_WRITES);
+	else
 		console_say(co, false, "Reading the %ss again before sending. Esc cancels.",
 			co->world.op.change->cm->ops->noun);
-	else
-		show_verdict(co, co->world.op.verdict);
 }
 
 /* Leaving the page takes the typed answer back. */
@@ -95,6 +99,10 @@ static void await_verdict(struct console *co)
 	if (op->step == FLOW_CONFIRMED) {
 		operate_stop_waiting(op);
 		ask(co, false);
+		console_change_page(co);
+	} else if (op->verdict == GATE_WARNED && op->change->step == CHANGE_CONFIRMING) {
+		ask(co, false);
+		prompt_note(&co->pr, UNSENT(.event = NULL));
 		console_change_page(co);
 	} else if (op->change->step != CHANGE_NONE) {
 		show_verdict(co, op->verdict);
@@ -186,6 +194,8 @@ static const char *go_on_obstacle(const struct change *cg)
 {
 	if (cg->step == CHANGE_DONE)
 		return NULL;
+	if (cg->step == CHANGE_CONFIRMING && cg->findings.awaits_writes)
+		return AWAITS_WRITES;
 	if (cg->step != CHANGE_CHECKED)
 		return "The change is being sent.";
 	if (cg->read_only == NULL && cg->findings.n_errors > 0)

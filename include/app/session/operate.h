@@ -7,7 +7,7 @@
  *   operate_confirm  sends through the gate, and waits until the cluster shows the change
  *
  * The gate gets the session's facts, its write port if it has one, and the user's journal.
- * It never waits for the appraisal of topics before their deletion.
+ * A confirmed deletion waits for the appraisal only if a topic has no rate.
  */
 #ifndef APP_SESSION_OPERATE_H
 #define APP_SESSION_OPERATE_H
@@ -38,7 +38,7 @@ enum flow_step {
 	FLOW_SELECTING, /* reads what the items are made from */
 	FLOW_SELECTED,  /* with `reads_again`: reads before the check of a confirmed order */
 	FLOW_CHECKED,   /* the gate has the change, and waits for the operator */
-	FLOW_CONFIRMED, /* with `reads_again`: reads after the typed answer */
+	FLOW_CONFIRMED, /* after the typed answer: `reads_again`, or awaits the check for writes */
 	FLOW_SENDING,
 	FLOW_VERIFYING /* waits until the change is in force */
 };

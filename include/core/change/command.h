@@ -98,6 +98,16 @@ struct finding {
 	uint64_t digest;
 };
 
+/* Warnings are shown by harm, in this order. */
+enum warning_rank {
+	WARNS_OF_WRITES,
+	WARNS_OF_UNKNOWN_WRITES,
+	WARNS_OF_READERS,
+	WARNS_OF_OTHER,
+	WARNING_RANKS
+};
+enum warning_rank finding_rank(const struct finding *fi);
+
 struct command_ops {
 	const char *name; /* in the journal: "delete-topics" */
 	enum danger danger;
@@ -251,6 +261,9 @@ struct command_totals command_totals(const struct command *cm);
 /* "809 KiB", "at least 809 KiB" or "size unknown". */
 const char *command_size_text(struct arena *ar, const struct command_totals *sum);
 
+/* "4.6 KiB/s", or "50 records/s" if the sizes show no writes yet. NULL: unknown. */
+const char *command_rate_text(struct arena *ar, double bytes_per_s, double records_per_s);
+
 /* "12 topics: a, b, ... and 2 more" */
 const char *command_names(struct arena *ar, const struct command *cm);
 /* The profile's name, else the first six characters of cluster_id_distinct(); "" if unknown. */
@@ -272,6 +285,7 @@ struct findings {
 	size_t n, cap, n_errors, n_warnings;
 	struct command_words words;
 	struct reset_advice resets;
+	bool awaits_writes; /* a topic has no rate, and the appraisal of writes is pending */
 	uint64_t digest;    /* differs if the items or the findings differ */
 	struct arena *text; /* owns all strings */
 };
@@ -284,6 +298,8 @@ const struct finding *findings_find(const struct findings *fs, const char *kind,
 /* The findings of one severity about the item `name`, or with NULL about the whole command. */
 const struct finding *findings_about(
 	const struct findings *fs, enum severity sv, const char *name, size_t *n);
+/* `now` warns of a topic, or of the command, in a kind that `before` doesn't. */
+bool findings_add_warning(const struct findings *before, const struct findings *now);
 /* What changed between two checks, one line each. False: nothing that matters. */
 bool findings_differ(const struct findings *before, const struct findings *now, struct strbuf *out);
 

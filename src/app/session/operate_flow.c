@@ -286,8 +286,26 @@ static void send_after_read(struct operate *op)
 	enter(op, FLOW_CHECKED);
 }
 
+/* The operator has answered without knowing of these writes, or of a new warning. */
+static void send_after_appraisal(struct operate *op, enum gate_verdict news)
+{
+	if (op->change->step != CHANGE_CONFIRMING) {
+		op->verdict = GATE_CHANGED;
+		enter(op, FLOW_CHECKED);
+	} else if (news == GATE_WARNED || op->ap.n_active > 0) {
+		op->verdict = GATE_WARNED;
+		enter(op, FLOW_CHECKED);
+	} else if (!op->change->findings.awaits_writes) {
+		send_confirmed(op);
+	}
+}
+
 void operate_confirm(struct operate *op)
 {
+	if (op->change->findings.awaits_writes) {
+		enter(op, FLOW_CONFIRMED);
+		return;
+	}
 	if (!op->change->cm->ops->reads_again || op->order.is_confirmed) {
 		send_confirmed(op);
 		return;
@@ -363,8 +381,10 @@ enum gate_verdict operate_update(struct operate *op, const struct changes *ch)
 	operate_drive_rescue(op);
 	enum gate_verdict news = gate_update(op->gate, ch);
 
-	if (op->step == FLOW_CONFIRMED)
+	if (op->step == FLOW_CONFIRMED && op->change->cm->ops->reads_again)
 		send_after_read(op);
+	else if (op->step == FLOW_CONFIRMED)
+		send_after_appraisal(op, news);
 	if (op->step == FLOW_CHECKED && !change_is_open(op->change))
 		end(op);
 	if (op->step == FLOW_CHECKED)

@@ -134,14 +134,15 @@ static bool await_check(struct batch_change *bc)
 }
 
 /* Findings about items are warnings only next to a table, which has no column for them. */
-static void warn_findings(struct batch_job *job, const struct findings *fs, bool of_items)
+static void warn_findings(
+	struct batch_job *job, const struct findings *fs, enum warning_rank rank, bool of_items)
 {
 	size_t n;
 	struct finding_group *groups = finding_groups(fs->v, fs->n, &n);
 	SCOPED_STRBUF(text);
 
 	for (size_t i = 0; i < n && (!of_items || job->opt->output == OUTPUT_TABLE); i++) {
-		if ((groups[i].n_names > 0) != of_items ||
+		if ((groups[i].n_names > 0) != of_items || finding_rank(groups[i].first) != rank ||
 			groups[i].first->severity == SEVERITY_INFO)
 			continue;
 		strbuf_clear(&text);
@@ -292,7 +293,7 @@ static void report_and_execute(struct batch_change *bc)
 	struct findings left_out = command_left_out(bc->cm);
 	mono_ms deadline = batch_deadline(bc->job, appraisal_limit(opt));
 
-	warn_findings(bc->job, &left_out, true);
+	warn_findings(bc->job, &left_out, WARNS_OF_OTHER, true);
 	findings_fini(&left_out);
 	/* "Nothing to do" is wrong if, for example, this is another cluster. */
 	if (bc->cm->n_items == 0 && (bc->cm->ops->effect == EFFECT_DELETES || fs->n_errors == 1)) {
@@ -304,8 +305,10 @@ static void report_and_execute(struct batch_change *bc)
 	}
 	while (operate_is_appraising(bc->op) && batch_wait(bc->job, deadline, CHANGE_TURN_MS))
 		continue;
-	warn_findings(bc->job, fs, false);
-	warn_findings(bc->job, fs, true);
+	for (enum warning_rank rank = 0; rank < WARNING_RANKS; rank++) {
+		warn_findings(bc->job, fs, rank, false);
+		warn_findings(bc->job, fs, rank, true);
+	}
 	if (opt->execute)
 		execute(bc);
 	else if (fs->n_errors > 0)

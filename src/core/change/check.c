@@ -246,3 +246,16 @@ const struct finding *findings_about(
 	*n = end - at;
 	return end > at ? &fs->v[at] : NULL;
 }
+
+static bool has_warning_like(const struct findings *fs, const struct finding *fi)
+{
+	return fs->n > 0 && bsearch(fi, fs->v, fs->n, sizeof(*fs->v), finding_cmp) != NULL;
+}
+
+bool findings_add_warning(const struct findings *before, const struct findings *now)
+{
+	for (size_t i = 0; i < now->n; i++)
+		if (now->v[i].severity == SEVERITY_WARNING && !has_warning_like(before, &now->v[i]))
+			return true;
+	return now->n_warnings > before->n_warnings;
+}

@@ -32,6 +32,8 @@ void command_needs(const struct command *cm, const struct command_facts *fa,
 
 	if (compares_configs && phase != PHASE_SELECT)
 		command_need_topics(cm, (struct need){ .facts = NEED_OVERRIDES }, list);
+	if (ops->effect == EFFECT_DELETES && phase == PHASE_CHECK)
+		need_add(list, (struct need){ .asks = ASK_DISKS }); /* keeps the rates fresh */
 	if (adds_partitions && phase == PHASE_SELECT)
 		need_add(list, (struct need){ .facts = NEED_LAG });
 	if (adds_partitions && phase == PHASE_CHECK)

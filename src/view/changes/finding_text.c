@@ -12,8 +12,14 @@
 /* What two findings have in common that stand together. */
 static void put_key(const struct finding *fi, struct strbuf *key)
 {
+	const char *text = or_unknown(fi->text);
+
+	if (fi->cause != NULL)
+		text = fi->cause;
+	else if (fi->text_of_many != NULL && finding_rank(fi) == WARNS_OF_WRITES)
+		text = fi->text_of_many; /* each topic has its own rate */
 	strbuf_clear(key);
-	strbuf_printf(key, "%d %s: %s", (int)fi->severity, or_unknown(fi->kind), fi->cause != NULL ? fi->cause : or_unknown(fi->text));
+	strbuf_printf(key, "%d %s: %s", (int)fi->severity, or_unknown(fi->kind), text);
 }
 
 static void add(struct finding_group *fg, const struct finding *fi)

@@ -13,7 +13,7 @@
 #include "view/changes/batch_command.h"
 #include "view/changes/finding_text.h"
 
-enum { SHORT_LIST = 6, DETAIL_COLUMNS = 16, NUMBERS_COLUMNS = 46 };
+enum { SHORT_LIST = 6, DETAIL_COLUMNS = 16, NUMBERS_COLUMNS = 46, RATE_COLUMNS = 12 };
 
 /* All that one page is made of. */
 struct confirm_page {
@@ -47,29 +47,63 @@ static size_t name_columns(const struct command *cm, size_t most)
 	return widest;
 }
 
-static const char *detail_of(struct arena *ar, const struct command_item *it)
+/* NULL: unknown. */
+static const char *rate_of(struct arena *ar, const struct command_item *it)
 {
+	return it->has_rates ? command_rate_text(ar, it->bytes_per_s, it->records_per_s) : NULL;
+}
+
+static bool has_any_rate(const struct confirm_page *cp)
+{
+	for (size_t i = 0; i < cp->cm->n_items; i++)
+		if (rate_of(cp->ar, &cp->cm->items[i]) != NULL)
+			return true;
+	return false;
+}
+
+static const char *detail_of(struct arena *ar, const struct command_item *it, bool shows_rate)
+{
+	const char *amounts = "?";
+
 	if (it->detail != NULL)
 		return it->detail;
+	if (it->size_bytes >= 0)
+		amounts = arena_strdup(ar, UNITS_BYTES_SO_FAR(it->size_bytes, it->size_is_whole));
+	if (shows_rate) {
+		const char *rate = rate_of(ar, it);
+
+		amounts = arena_printf(ar, "%8s  %9s", amounts, rate != NULL ? rate : "? B/s");
+	}
 	return arena_printf(ar, "%5s partition%s %6s replica%s  %s", UNITS_COUNT(it->n_partitions),
 		it->n_partitions == 1 ? " " : "s", UNITS_COUNT(it->n_replicas),
-		it->n_replicas == 1 ? " " : "s",
-		it->size_bytes < 0 ? "?" : UNITS_BYTES_SO_FAR(it->size_bytes, it->size_is_whole));
+		it->n_replicas == 1 ? " " : "s", amounts);
+}
+
+static enum cell_style style_of(const struct command_item *it)
+{
+	if (it->is_deselected)
+		return CELL_DIM;
+	if (it->has_rates && (it->bytes_per_s > 0 || it->records_per_s > 0))
+		return CELL_WRONG;
+	return CELL_NORMAL;
 }
 
 static void put_items(struct confirm_page *cp)
 {
 	size_t room = page_columns(cp->pg),
 	       rest = cp->cm->items[0].detail != NULL ? DETAIL_COLUMNS : NUMBERS_COLUMNS;
+	bool shows_rates = has_any_rate(cp);
 	size_t columns;
 
+	if (shows_rates)
+		rest += RATE_COLUMNS;
 	if (cp->cm->ops->detail_columns > 0)
 		rest = cp->cm->ops->detail_columns;
 	columns = name_columns(cp->cm, room > rest ? room - rest : 0);
 
 	for (size_t i = 0; i < cp->cm->n_items; i++) {
 		const struct command_item *it = &cp->cm->items[i];
-		const char *name = it->name, *detail = detail_of(cp->ar, it);
+		const char *name = it->name, *detail = detail_of(cp->ar, it, shows_rates);
 		bool has_key = change_can_deselect(cp->cg);
 
 		if (utf8_columns(name) > columns) {
@@ -81,7 +115,7 @@ static void put_items(struct confirm_page *cp)
 			arena_printf(cp->ar, "%s%*s  %s%s", name,
 				(int)(columns - utf8_columns(name)), "",
 				it->is_deselected ? "stays: " : "", detail),
-			it->is_deselected ? CELL_DIM : CELL_NORMAL);
+			style_of(it));
 	}
 }
 
@@ -112,11 +146,14 @@ static void put_group(struct page *pg, const char *before, const struct finding_
 	enum severity sv, size_t n_items)
 {
 	static const char *const labels[] = { "", "!", "E" };
+	enum cell_style style = sv == SEVERITY_INFO ? CELL_DIM : CELL_NORMAL;
 	SCOPED_STRBUF(text);
 
+	if (finding_rank(fg->first) == WARNS_OF_WRITES)
+		style = CELL_WRONG;
 	strbuf_put(&text, before);
 	finding_group_text(fg, n_items, &text);
-	page_text(pg, labels[sv], text.s, sv == SEVERITY_INFO ? CELL_DIM : CELL_NORMAL);
+	page_text(pg, labels[sv], text.s, style);
 }
 
 static void put_left_out(struct confirm_page *cp)
@@ -146,16 +183,18 @@ static size_t put_findings(struct confirm_page *cp, enum severity sv, const char
 {
 	size_t n = 0;
 
-	for (size_t i = 0; i < cp->n_groups; i++) {
-		const struct finding *fi = cp->groups[i].first;
+	for (enum warning_rank rank = 0; rank < WARNING_RANKS; rank++) {
+		for (size_t i = 0; i < cp->n_groups; i++) {
+			const struct finding *fi = cp->groups[i].first;
 
-		if (fi->severity != sv || !is_listed(cp, fi))
-			continue;
-		n++;
-		if (n == 1)
-			page_text(cp->pg, "", title,
-				sv == SEVERITY_ERROR ? CELL_WRONG : CELL_DEGRADED);
-		put_group(cp->pg, "", &cp->groups[i], sv, cp->cm->n_items);
+			if (fi->severity != sv || finding_rank(fi) != rank || !is_listed(cp, fi))
+				continue;
+			n++;
+			if (n == 1)
+				page_text(cp->pg, "", title,
+					sv == SEVERITY_ERROR ? CELL_WRONG : CELL_DEGRADED);
+			put_group(cp->pg, "", &cp->groups[i], sv, cp->cm->n_items);
+		}
 	}
 	if (n > 0 && title != NULL)
 		page_gap(cp->pg);
@@ -370,11 +409,27 @@ static uint64_t digest_of(const struct confirm_page *cp)
 
 	for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++)
 		hash = hash_text(hash, texts[i]);
-	for (size_t i = 0; i < cp->cm->n_items; i++)
+	for (size_t i = 0; i < cp->cm->n_items; i++) {
 		hash = hash_int(hash, cp->cm->items[i].state);
+		hash = hash_int(hash, cp->cm->items[i].bytes_per_s < 0);
+	}
 	for (size_t i = 0; i < cg->findings.n; i++)
 		hash = hash_text(hash, cg->findings.v[i].text);
 	return hash;
+}
+
+/* The check has neither of these findings if a warning about a rate answers the question. */
+static void describe_writes(struct confirm_page *cp, mono_ms now)
+{
+	const struct findings *fs = &cp->cg->findings;
+	struct strbuf *line = &cp->appraisal[1];
+
+	if (!findings_find(fs, "last-writes-unknown", NULL) &&
+		!findings_find(fs, "no-writes", NULL))
+		return;
+	cp->warns[1] = appraisal_text_writes(cp->fa->ap, cp->cm->n_items, now, line);
+	if (fs->awaits_writes && cp->cg->step == CHANGE_CONFIRMING)
+		strbuf_put(line, " Enter waits for the result.");
 }
 
 bool vm_confirm_update(
@@ -387,7 +442,7 @@ bool vm_confirm_update(
 	strbuf_init(&cp.appraisal[1]);
 	if (change_is_open(cg) && fa->ap != NULL) {
 		cp.warns[0] = appraisal_text_groups(fa->ap, cg->cm->n_items, &cp.appraisal[0]);
-		cp.warns[1] = appraisal_text_writes(fa->ap, cg->cm->n_items, now, &cp.appraisal[1]);
+		describe_writes(&cp, now);
 	}
 	vm->digest = cg->step != CHANGE_NONE ? digest_of(&cp) : 1;
 	if (vm->digest != before) {

@@ -222,6 +222,7 @@ static void a_page_is_made_again_only_when_something_on_it_differs(void **state)
 	assert_true(remade(&be));
 	assert_false(remade(&be));
 	be.fa.ap = &ap;
+	be.found[8] = (struct finding){ .kind = "last-writes-unknown", .text = "Still checking." };
 	assert_true(remade(&be));
 	be.now.ms += 1000;
 	assert_true(remade(&be)); /* "asking again in 8 s" */

@@ -1,0 +1,80 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# The check for writes takes 10 s, so the consoles run side by side.
+
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+readonly waiting='Waiting for the check for writes' rate='[0-9.]+ (KiB|B|records)/s'
+readonly cluster='kraft groups written-busy written-known'
+printf '[profile k]\nmany-percent = 100\n' >"$scratch/config"
+
+open_on()
+{
+    console_also 120x30 --bootstrap-server "$address" --config "$scratch/config" --cluster k --operate --view topics
+    wait_text -E "^. $1 "
+    keys / && answer "$1"
+}
+
+# confirm_at_once TOPIC
+confirm_at_once() { open_on "$1" && keys D && answer "$1"; }
+first_warning() { screen | grep -m1 '^ *! '; }
+first_warning_has() { first_warning | grep -qE "$1"; }
+is_red() { tmx capture-pane -p -e | grep -qE $'\e''\[[0-9;]*31m[^'$'\e'"]*$1"; }
+deleted() { sed -n 's/^. delete //p' "$scratch/requests" | xargs; }
+
+brokers_up known,busy,quiet,spared,idle,late
+state "$cluster"
+open_on known
+open_on idle
+open_on late
+
+confirm_at_once spared
+ok 'without a rate, Enter waits and says so' message_has "$waiting"
+keys Escape
+confirm_at_once busy
+confirm_at_once quiet
+ok 'a topic without writes is deleted after the check' wait_text -E 'quiet +done'
+console_select 4
+ok 'if the check finds writes, kafops asks again' wait_text -E 'to delete it: +Nothing was sent'
+ok '... and shows them' first_warning_has 'Still receives writes'
+is '... and neither that topic nor a cancelled one is deleted' "$(deleted)" quiet
+answer busy
+ok '... until the second answer' wait_text -E 'busy +done'
+
+console_select 0
+wait_text -E '^> known .*B .*B '
+state "$cluster" offsets-hang
+keys D
+ok 'the first frame has a known rate in the row' screen_has -E "known .*replicas .* $rate"
+ok '... and in a warning' first_warning_has "Still receives writes: $rate"
+ok '... in red' is_red 'Still receives writes'
+state "$cluster"
+wait_text 'Consumer groups with offsets'
+ok '... which stays above the readers' first_warning_has 'Still receives writes'
+typed known
+shown=$(first_warning)
+
+console_select 1
+wait_text -E '^> idle .* 0 B'
+keys D
+wait_text 'No consumer group'
+answer idle
+ok 'a rate of 0 that still holds needs no wait' message_lacks "$waiting"
+wait_text -E 'idle +done'
+
+console_select 2
+wait_text -E '^> late .* 0 B'
+state "$cluster" written-late offsets-hang
+keys D
+answer late
+state "$cluster" written-late
+ok 'an old rate of 0 hides no new producer' wait_text -E 'to delete it: +Nothing was sent'
+
+console_select 0
+wait_gone "$shown"
+ok 'a changing rate keeps what was typed' screen_has 'to delete it: known'
+keys Enter
+ok '... and Enter deletes' wait_text -E 'known +done'
+done_testing
