@@ -93,7 +93,7 @@ keys Escape
 wait_text '2 topics selected'
 typed D
 ok 'with a known rate, the first frame has it as the first warning' \
-    grep -qE 'team\.busy: Still receives writes: [0-9.]+ [A-Za-z]+/s' <(screen | grep -m1 '^ *! ')
+    grep -qE 'team\.busy: Still receives writes .[0-9.]+ [A-Za-z]+/s' <(screen | grep -m1 '^ *! ')
 ok '... and in the row' screen_has -E 'team\.busy .* replicas .* [1-9][0-9.]* [A-Za-z]+/s'
 screen | diag
 keys Escape u

@@ -24,10 +24,10 @@ first_warning_has() { first_warning | grep -qE "$1"; }
 is_red() { tmx capture-pane -p -e | grep -qE $'\e''\[[0-9;]*31m[^'$'\e'"]*$1"; }
 deleted() { sed -n 's/^. delete //p' "$scratch/requests" | xargs; }
 
-brokers_up known,busy,quiet,spared,idle,late
+brokers_up known,busy,quiet,spared,resting,late
 state "$cluster"
 open_on known
-open_on idle
+open_on resting
 open_on late
 
 confirm_at_once spared
@@ -48,7 +48,7 @@ wait_text -E '^> known .*B .*B '
 state "$cluster" offsets-hang
 keys D
 ok 'the first frame has a known rate in the row' screen_has -E "known .*replicas .* $rate"
-ok '... and in a warning' first_warning_has "Still receives writes: $rate"
+ok '... and in a warning' first_warning_has "Still receives writes .$rate"
 ok '... in red' is_red 'Still receives writes'
 state "$cluster"
 wait_text 'Consumer groups with offsets'
@@ -57,19 +57,19 @@ typed known
 shown=$(first_warning)
 
 console_select 1
-wait_text -E '^> idle .* 0 B'
+wait_text -E '^> resting .* 0 B'
 keys D
 wait_text 'No consumer group'
-answer idle
+answer resting
 ok 'a rate of 0 that still holds needs no wait' message_lacks "$waiting"
-wait_text -E 'idle +done'
+wait_text -E 'resting +done'
 
 console_select 2
 wait_text -E '^> late .* 0 B'
-state "$cluster" written-late offsets-hang
+state "$cluster" appended-late offsets-hang
 keys D
 answer late
-state "$cluster" written-late
+state "$cluster" appended-late
 ok 'an old rate of 0 hides no new producer' wait_text -E 'to delete it: +Nothing was sent'
 
 console_select 0

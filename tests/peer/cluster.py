@@ -52,6 +52,7 @@ The words in FOLDER/state take effect with the next request:
   kafka-3.7         the brokers offer the Fetch of Kafka 3.7
   at-2=HOST:PORT    Metadata has this address for broker 2; also for brokers that don't exist
   inter-2=HOST:PORT broker 2 has this inter-broker address
+  inner-tls         ... and that listener uses TLS
   down-2            Metadata omits broker 2
   deletion-disabled the controller refuses deletions
   few-replicas      t0 has min.insync.replicas=3
@@ -81,6 +82,7 @@ The words in FOLDER/state take effect with the next request:
   groups            each log has the offsets 10 to 100, and broker 1 coordinates two groups on the first
                     topic: billing stands at 40, and audit has a member and no lag
   written-TOPIC     ... and the log and the replicas of this topic grow, faster and faster
+  appended-TOPIC    ... and its log has 50 more records, which the sizes don't show yet
   odd-group         ... and ODD_NAME is a group at 5, and the client id and host of its member
   many-groups       ... and 50,000 groups like billing
   hide-others       ... and the login may describe no other group
@@ -529,6 +531,8 @@ def settings_of(broker, kind, name):
     inter = addresses("inter").get(broker)
     listener = inter and [("inter.broker.listener.name", "INNER", FROM_DEFAULT),
                           ("advertised.listeners", "INNER2://:1, inner://" + ":".join(inter), FROM_DEFAULT)]
+    if listener and has("inner-tls"):
+        listener += [("listener.security.protocol.map", "INNER2:PLAINTEXT, INNER:SASL_SSL", FROM_DEFAULT)]
     return [("min.insync.replicas", "1", FROM_DEFAULT)] + rates + protocol + tiered + (listener or [])
 
 
@@ -693,7 +697,8 @@ def offsets(broker, body):
     """ListOffsets. A record is written each second, and the last one now."""
     def answer(name):
         wanted, now = take(body, "q"), int(time.time() * 1000)
-        offset = {-1: 100 + written(name), -2: 10}.get(wanted, max(10, 99 - (now - wanted) // 1000))
+        end = 100 + written(name) + 50 * has(f"appended-{name}")
+        offset = {-1: end, -2: 10}.get(wanted, max(10, 99 - (now - wanted) // 1000))
         found = (-1, -1) if wanted > now else (now - (99 - offset) * 1000, offset)
         if wanted >= 0 and offset >= 20 and has("future-record"):
             found = (now + 86400000, 20)

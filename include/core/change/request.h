@@ -85,7 +85,7 @@ struct command_item {
 
 	/* Only for a whole topic. */
 	uint32_t n_partitions, n_replicas;
-	int64_t size_bytes; /* -1: unknown */
+	int64_t size_bytes;                /* -1: unknown */
 	double bytes_per_s, records_per_s; /* at the last check of a deletion; -1: unknown */
 	bool has_rates;                    /* that check has set them */
 	bool size_is_whole;

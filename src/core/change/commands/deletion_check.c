@@ -295,7 +295,7 @@ static const char *writes_text(struct check *ck, const char *fact, const char *r
 		effect = "Stop the producers first, or they may recreate the topic at once.";
 	if (rate == NULL)
 		return arena_printf(ck->out.text, "%s. %s", fact, effect);
-	return arena_printf(ck->out.text, "%s: %s. %s", fact, rate, effect);
+	return arena_printf(ck->out.text, "%s (%s). %s", fact, rate, effect);
 }
 
 static bool is_active(const struct appraisal *ap, const char *topic)
