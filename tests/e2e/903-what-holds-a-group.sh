@@ -29,6 +29,7 @@ for topic in lost thin; do
     sandbox consume "of-$topic" "$topic" healthy auto.commit.interval.ms=1000
 done
 sandbox consume billing orders stuck=1 auto.commit.interval.ms=1000
+sandbox consume queue orders share
 jars=${KAFOPS_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/kafops}/jars/$1
 java -XX:TieredStopAtLevel=1 -cp "$jars/*" "$top_srcdir/tests/e2e/HeldGroups.java" "$KAFOPS_BOOTSTRAP" \
     >"$scratch/held.log" 2>&1 &
@@ -40,6 +41,8 @@ done
 
 console_start 250x50 "${connect[@]}" --view groups
 row_is of-thin ok
+ok 'a share group without its state topic is named at the first look' \
+    wait_text -E " queue .*can't create __share_group_state with 3 replicas on 2 brokers"
 sandbox stop-broker 2
 ok 'a partition that no member reads is named' row_is blind '[^ ]+' 'no member reads orders 1'
 is '... and its group has not caught up' "$(items .reached wait --until caught-up --group blind --for 3s)" false
@@ -49,6 +52,7 @@ ok 'a commit in an open transaction blocks its group' row_is exact blocked "hold
 ok 'an offline partition blocks its group' row_is of-lost blocked 'lost 0: no leader'
 ok 'so does a high watermark that stands under min ISR' row_is of-thin blocked 'thin 0: under min ISR'
 is '... and its group has not caught up' "$(items .reached wait --until caught-up --group of-thin --for 3s)" false
+ok 'that share group is blocked' row_is queue blocked __share_group_state
 row_is billing stuck
 screen | diag
 sandbox consume billing orders healthy

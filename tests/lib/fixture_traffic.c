@@ -147,6 +147,14 @@ static struct reported_group report_group(
 		.members = arena_alloc(
 			an->ar, sizeof(*out.members) * (size_t)(group->n_members + 1)) };
 
+	if (group->is_share)
+		out.type = "share";
+	if (an->kind == TRAFFIC_SHARE && group->n_members > 0)
+		out.members[out.n_members++] = (struct reported_member){ .id = "m0",
+			.client_id = "app-0",
+			.host = "/10.0.0.1",
+			.subscribed = group->subscribed,
+			.n_subscribed = 1 };
 	if (an->kind == TRAFFIC_COMMITS && !fl->hides_topics)
 		out.offsets = offsets_of(group, FLOW_NONE, an->ar);
 	if (an->kind == TRAFFIC_STABLE_COMMITS && group->has_pending_commit) {

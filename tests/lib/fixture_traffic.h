@@ -24,6 +24,7 @@ struct flow_group {
 	unsigned uncommitted;      /* a bit for each partition on which it has no commit */
 	const char *subscribed[2]; /* the topic of each member; NULL: unknown */
 	bool has_pending_commit;   /* on partition 0 */
+	bool is_share;             /* its members get no partition */
 	bool is_listed_twice;      /* each partition in OffsetFetch */
 	int64_t position[FLOW_PARTITIONS], committed[FLOW_PARTITIONS];
 	unsigned seen; /* a bit for each state that a round has given it */

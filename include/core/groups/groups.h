@@ -15,6 +15,8 @@ struct bracket {
 
 enum { NO_MEMBER = -1 };
 
+#define SHARE_STATE_TOPIC "__share_group_state"
+
 /* What in the cluster holds the reader of a partition back. */
 enum group_blocker {
 	BLOCKED_BY_NOTHING,
@@ -23,6 +25,7 @@ enum group_blocker {
 	BLOCKED_BY_TRANSACTION,
 	BLOCKED_BY_PENDING_COMMIT, /* an open transaction has committed an offset of the group */
 	BLOCKED_BY_OFFSETS_TOPIC,  /* the group's partition of it is under min ISR */
+	BLOCKED_BY_SHARE_START,    /* a share group gets no partition without SHARE_STATE_TOPIC */
 	GROUP_BLOCKERS
 };
 

@@ -76,6 +76,14 @@ void query_blockers(struct next_step *ns, const struct consumer_group *gr)
 				gr->coordinator, TRAFFIC_STABLE_COMMITS, .name = gr->name });
 }
 
+/* Kafka assigns a partition to a share group only after it has stored the partition's state. */
+static bool cannot_store_share_state(const struct cluster *cl)
+{
+	const struct topic *tp = cluster_topic_find(cl, SHARE_STATE_TOPIC);
+
+	return !tp || topic_count(&tp->counts, PT_UNDER_MIN) > 0;
+}
+
 enum group_blocker blocker_of(
 	const struct cluster *cl, const struct consumer_group *gr, const struct group_partition *pa)
 {
@@ -84,6 +92,8 @@ enum group_blocker blocker_of(
 
 	if (pa->is_left)
 		return BLOCKED_BY_NOTHING;
+	if (gr->type == GROUP_SHARE && pa->is_unassigned && cannot_store_share_state(cl))
+		return BLOCKED_BY_SHARE_START;
 	if (has_faults)
 		pt = cluster_partition_find(cl, pa->log->topic, pa->log->partition);
 	if (has_flag(pt, PT_OFFLINE | PT_NO_LEADER))

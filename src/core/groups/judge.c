@@ -76,7 +76,7 @@ dur_ms partition_patience(const struct consumer_group *gr, const struct group_pa
 {
 	dur_ms patience = patience_of(gr, (dur_ms)USUAL_INTERVAL_MS * INTERVALS);
 
-	if (pa->blocker == BLOCKED_BY_NO_LEADER)
+	if (pa->blocker == BLOCKED_BY_NO_LEADER || pa->blocker == BLOCKED_BY_SHARE_START)
 		return LEAST_PATIENCE_MS;
 	return pa->is_unassigned ? larger(patience, DISCOVERY_MS) : patience;
 }
@@ -388,7 +388,8 @@ static struct since find_stuck(struct consumer_group *gr, bool may_be_stuck)
 /* The log shows no unread record then, so only the blocker's age counts. */
 static bool hides_records(enum group_blocker blocker)
 {
-	return blocker == BLOCKED_BY_NO_LEADER || blocker == BLOCKED_BY_MIN_ISR;
+	return blocker == BLOCKED_BY_NO_LEADER || blocker == BLOCKED_BY_MIN_ISR ||
+		blocker == BLOCKED_BY_SHARE_START;
 }
 
 /* Marks the blocked partitions, as find_stuck does. `stuck` is its result. */
@@ -483,7 +484,7 @@ static bool looks_healthy(const struct consumer_group *gr)
 		const struct log_range *range = &pa->log->range;
 		dur_ms waited = least_wait(gr, pa);
 
-		if (hides_records(pa->blocker))
+		if (hides_records(pa->blocker) || (gr->type == GROUP_SHARE && pa->is_unassigned))
 			return false;
 		if (pa->is_unassigned && waited < partition_patience(gr, pa))
 			continue;

@@ -285,8 +285,9 @@ static void add_topic(struct finder *fi, const struct topic *tp)
 
 	for (size_t i = 0; tp && i < tp->n_parts; i++) {
 		struct reported_offset one = { .topic = tp->name, .partition = tp->parts[i].id };
+		bool has_records = !is_empty(log_need(fi->tr, logs, one.partition));
 
-		if (!is_empty(log_need(fi->tr, logs, one.partition)))
+		if (has_records || fi->gr->type == GROUP_SHARE)
 			finder_need(fi, &one)->is_of_read_topic = true;
 	}
 }
@@ -297,12 +298,13 @@ void group_add_unclaimed(const struct cluster *cl, struct consumer_group *gr)
 
 	for (size_t i = 0; i < gr->n_parts; i++)
 		gr->parts[i].is_of_read_topic = false;
-	/* A simple group reads only what it commits, and a share group has no commits. */
-	if (gr->type == GROUP_SIMPLE || gr->type == GROUP_SHARE)
+	/* A simple group reads only what it commits. */
+	if (gr->type == GROUP_SIMPLE)
 		return;
 	for (size_t i = 0; i < gr->subscribed.n; i++)
 		add_topic(&fi, cluster_topic_find(cl, gr->subscribed.v[i]));
-	for (size_t at = 0; at < fi.n_sorted;) {
+	/* A share group has no commits that could show more topics. */
+	for (size_t at = 0; gr->type != GROUP_SHARE && at < fi.n_sorted;) {
 		const char *topic = gr->parts[at].log->topic;
 		const struct topic *tp = cluster_topic_find(cl, topic);
 		size_t n_read = 0;

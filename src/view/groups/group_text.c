@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "view/groups/group_text.h"
 
+#include "base/typed.h"
 #include "core/groups/next.h"
 
 enum { SOON_MS = 24 * 60 * 60 * 1000 };
@@ -102,7 +103,12 @@ static bool is_stuck(const struct group_partition *pa)
 
 static bool is_blocked(const struct group_partition *pa)
 {
-	return pa->is_blocked;
+	return pa->is_blocked && pa->blocker != BLOCKED_BY_SHARE_START;
+}
+
+static bool awaits_share_state(const struct group_partition *pa)
+{
+	return pa->blocker == BLOCKED_BY_SHARE_START;
 }
 
 static bool is_unassigned(const struct group_partition *pa)
@@ -205,6 +211,47 @@ static void explain_blocked(struct explaining *ex)
 			blockers[blocked.first->blocker].why);
 	if (blocked.n > 1)
 		say(ex, "%s blocked", str_counted(ex->ar, blocked.n - 1, "more partition"));
+}
+
+#define SHARE_REPLICAS "share.coordinator.state.topic.replication.factor"
+
+/* The replicas that SHARE_STATE_TOPIC would get. 0: unknown, or enough brokers are up. */
+static int32_t unmet_share_replicas(const struct explaining *ex)
+{
+	const struct broker *br = cluster_broker_find(ex->cl, ex->gr->coordinator);
+	const char *setting = br ? broker_setting(br, SHARE_REPLICAS) : NULL;
+	int32_t n = setting ? typed_number(setting, SIZE_MAX) : 0;
+
+	return n > (int32_t)cluster_brokers_up(ex->cl) ? n : 0;
+}
+
+static void explain_share_state(struct explaining *ex)
+{
+	int32_t n_replicas = unmet_share_replicas(ex);
+
+	if (cluster_topic_find(ex->cl, SHARE_STATE_TOPIC))
+		say(ex, SHARE_STATE_TOPIC " is offline or under min ISR");
+	else if (n_replicas > 0)
+		say(ex, "Kafka can't create " SHARE_STATE_TOPIC " with %d replicas on %s",
+			n_replicas, str_counted(ex->ar, cluster_brokers_up(ex->cl), "broker"));
+	else
+		say(ex, "the brokers list no " SHARE_STATE_TOPIC ", which a share group needs");
+}
+
+static const char *help_for_share_state(const struct explaining *ex)
+{
+	size_t n_up = cluster_brokers_up(ex->cl);
+
+	if (cluster_topic_find(ex->cl, SHARE_STATE_TOPIC))
+		return REPAIR_CLUSTER;
+	if (unmet_share_replicas(ex) == 0)
+		return "Look for " SHARE_STATE_TOPIC " in the coordinator's log. Kafka creates it "
+		       "only if as many brokers are up as " SHARE_REPLICAS " says.";
+	return arena_printf(ex->ar,
+		"Start more brokers. Or set " SHARE_REPLICAS "=%zu and "
+		"share.coordinator.state.topic.min.isr=%d in each broker's file, and restart the "
+		"brokers.",
+		n_up, n_up > 2 ? 2 : 1);
 }
 
 static void explain_assignment(struct explaining *ex)
@@ -310,6 +357,8 @@ static void explain_state(struct explaining *ex)
 			lost.names);
 	if (find(ex, is_blocked).n > 0)
 		explain_blocked(ex);
+	if (find(ex, awaits_share_state).n > 0)
+		explain_share_state(ex);
 	explain_assignment(ex);
 	if (gr->state == GROUP_REBALANCING)
 		explain_rebalance(ex);
@@ -471,6 +520,8 @@ const char *group_help_text(
 			"To raise the retention, {retention on the topic|run kafops configs}. %s",
 			start ? start : "");
 	case GROUP_BLOCKED:
+		if (gr->is_current && find(&ex, awaits_share_state).n > 0)
+			return help_for_share_state(&ex);
 		if (!gr->is_current || blocked.n == 0)
 			return REPAIR_CLUSTER;
 		return blockers[blocked.first->blocker].help;

@@ -333,12 +333,27 @@ static void the_check_knows_no_readers_while_a_coordinator_moves(void **unused)
 	appraisal_fini(ap);
 }
 
+static void a_share_group_without_its_state_topic_is_blocked_and_never_ok(void **unused)
+{
+	billing->is_share = true;
+	billing->subscribed[0] = "orders";
+	flow_watch(fl, 20);
+	assert_int_equal(found()->sum.n_unknown, FLOW_PARTITIONS);
+	assert_int_equal(group_state_of(found()), GROUP_UNKNOWN); /* Kafka may be creating it */
+	flow_watch(fl, 400);
+	assert_int_equal(billing->seen, 1u << GROUP_UNKNOWN | 1u << GROUP_BLOCKED);
+	billing->n_members = 0;
+	flow_watch(fl, 30);
+	assert_int_equal(group_state_of(found()), GROUP_IDLE);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		TEST(a_cluster_without_groups_is_known_to_have_none),
+		TEST(a_share_group_without_its_state_topic_is_blocked_and_never_ok),
 		TEST(groups_on_one_topic_share_its_requests),
 		TEST(a_group_without_lag_takes_three_round_trips),
 		TEST(the_first_tails_begin_right_after_the_commits),
