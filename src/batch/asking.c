@@ -72,12 +72,40 @@ const char *asked_text(const struct asked *sd, char out[ASKED_TEXT_MAX])
 	return out;
 }
 
+/* A bootstrap server that works, but has taken much of the time. NULL: none. */
+static const struct link_info *slow_bootstrap(const struct cluster *cl)
+{
+	for (size_t i = 0; i < cl->bootstrap.n; i++) {
+		const struct link_info *link = &cl->bootstrap.v[i];
+		bool owes_metadata = link->state == LINK_UP && link->latency < 0 && cl->n_brokers == 0;
+
+		if (owes_metadata || link->latency >= LINK_FAST_MS)
+			return link;
+	}
+	return NULL;
+}
+
+static bool blame_bootstrap(const struct cluster *cl, const struct link_info *slow, const char *within, struct err *err)
+{
+	char broker[32] = "";
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (str_same(cl->brokers[i]->link.address, slow->address))
+			str_printf(broker, sizeof(broker), " (broker %d)", cl->brokers[i]->id);
+	return err_set(err, ERR_TIMEOUT, "the bootstrap server %s%s is slow, so %s within %s. Use another one, or allow more time with --timeout",
+		slow->address, broker, slow->latency < 0 ? "no metadata came" : "not all answers came", within);
+}
+
 static bool brokers_timed_out(const struct cluster *cl, const char *within, struct err *err)
 {
+	const struct link_info *slow = slow_bootstrap(cl);
+
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		if (cl->brokers[i]->link.error[0] != '\0')
 			return err_set(err, ERR_TIMEOUT, "not all brokers answered within %s; broker %d: %s", within, cl->brokers[i]->id,
 				cl->brokers[i]->link.error);
+	if (slow)
+		return blame_bootstrap(cl, slow, within, err);
 	if (cl->n_links_up == 0 && cl->bootstrap.n > 0 && cl->bootstrap.v[0].error[0] != '\0')
 		return err_set(err, ERR_TIMEOUT, "no broker answered within %s; %s", within, cl->bootstrap.v[0].error);
 	return err_set(err, ERR_TIMEOUT, "not all brokers answered within %s. Allow more time with --timeout%s", within,

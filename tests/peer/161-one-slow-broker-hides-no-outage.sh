@@ -15,6 +15,15 @@ ok 'status reports what the other brokers know, and names the slow one' \
 ok '... and the gauges keep their label' \
     says 'kafops_status.cluster="scripted". 2' "$(alone status --output prometheus --timeout 2 2>/dev/null)"
 
+# The handshake and Metadata take 4 s, and broker 1 needs as long again for its first report.
+state kraft leaderless slow-1=2
+plugin --timeout 3500ms >"$scratch/short" &
+ok 'a slow broker as the only bootstrap server is named, and hides no outage' \
+    says 'CRITICAL - .* partitions offline.*broker 1. is slow' "$(plugin --timeout 7)"
+wait $!
+ok '... and without its metadata, its address is named' \
+    says "UNKNOWN - .*$address" "$(cat "$scratch/short")"
+
 for mode in healthy kraft; do
     state "$mode" crowd
     ok "$mode: a low soft limit of open files is raised" says 'KAFOPS OK' "$(ulimit -Sn 40 && plugin)"

@@ -148,10 +148,29 @@ static bool may_send(const struct forwarded *fw)
 		schedule_quota_delay(fw->kc->polls, fw->broker, fw->kc->now) == 0;
 }
 
+/* The first requests go out before kafops knows any other broker. They are reads, and can repeat.
+ */
+static void leave_slow_bootstrap(struct forwarded *fw)
+{
+	if (!fw->conn || fw->broker >= 0)
+		return;
+	const struct klink *used = klink_find(fw->kc, fw->broker), *next = choose_link(fw);
+
+	if (!used || used->latency < LINK_FAST_MS || !next || next->id < 0)
+		return;
+	kconn_free(&fw->conn);
+	while (fw->sent.n > 0) {
+		struct read_call call = call_queue_pop(&fw->sent);
+
+		call_queue_push(&fw->due, &call);
+	}
+}
+
 void forwarded_turn(struct forwarded *fw)
 {
 	struct err err = { 0 };
 
+	leave_slow_bootstrap(fw);
 	if (!fw->conn && fw->due.n > 0)
 		connect_broker(fw);
 	if (!fw->conn)
