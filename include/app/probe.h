@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Tries whether addresses accept TCP connections. Sends nothing. Thread: UI thread; it waits. */
+/*
+ * Tries whether addresses accept TCP connections, or reads their certificates. Sends no request
+ * and no credentials. Thread: UI thread; it waits.
+ */
 #ifndef APP_PROBE_H
 #define APP_PROBE_H
 
@@ -11,7 +14,9 @@ struct route;
 
 struct probe {
 	struct zkserver server; /* port 0: not to be tried */
+	bool uses_tls;
 	bool is_open;
+	wall_ms expiry; /* of its certificate, which isn't verified; {0}: unknown */
 	struct err err; /* why it isn't open; not set if there was no result in time */
 };
 

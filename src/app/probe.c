@@ -22,7 +22,8 @@ static void turn(struct probe *probe, struct net **net, bool has_proxy, mono_ms 
 	if (is_ok && has_proxy && net_state(*net) == NET_OPEN)
 		is_ok = net_read(*net, &byte, 1, &n, &probe->err);
 	probe->is_open = is_ok && net_state(*net) == NET_OPEN;
-	if (!is_ok || (probe->is_open && (!has_proxy || n > 0)))
+	probe->expiry = net_certificate_expiry(*net);
+	if (!is_ok || probe->expiry.ms || (probe->is_open && (!has_proxy || n > 0)))
 		net_free(net);
 }
 
@@ -30,12 +31,13 @@ void probe_all(struct probe *probes, size_t n, const struct route *route, dur_ms
 {
 	struct net **nets = mem_array(n + 1, sizeof(struct net *));
 	struct pollfd *fds = mem_array(n * NET_FDS_MAX + 1, sizeof(*fds));
+	struct net_tls *tls = net_tls_new_unverified();
 	mono_ms now = clock_mono(), end = { now.ms + limit };
 
 	for (size_t i = 0; i < n && limit > 0; i++)
 		if (probes[i].server.port > 0)
-			nets[i] = net_new(probes[i].server.host, probes[i].server.port, route, NULL,
-				limit, now);
+			nets[i] = net_new(probes[i].server.host, probes[i].server.port, route,
+				probes[i].uses_tls ? tls : NULL, limit, now);
 	for (; exit_signal() == 0; now = clock_mono()) {
 		mono_ms until = end;
 		size_t n_fds = 1;
@@ -55,6 +57,7 @@ void probe_all(struct probe *probes, size_t n, const struct route *route, dur_ms
 	}
 	for (size_t i = 0; i < n; i++)
 		net_free(&nets[i]);
+	net_tls_free(&tls);
 	mem_free(&fds);
 	mem_free(&nets);
 }

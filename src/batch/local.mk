@@ -49,6 +49,7 @@ libbatch_a_SOURCES = \
 	src/batch/commands/cmd_wait.c \
 	src/batch/configs.c \
 	src/batch/diagnosis/advice.c \
+	src/batch/diagnosis/certificates.c \
 	src/batch/diagnosis/diagnosis.c \
 	src/batch/diagnosis/diagnosis_parts.h \
 	src/batch/diagnosis/replication.c \

@@ -14,9 +14,9 @@
 version=${1:-4.4.0}
 # Brokers use the listener PLAINTEXT, and kafops uses SSL.
 if [ "$version" = 3.9.1 ]; then
-    kafka_up "$version" 2 --tls
+    kafka_up "$version" 2 --tls --bad-certificates
 else
-    kraft_up "$version" 2 --controllers 1 --tls
+    kraft_up "$version" 2 --controllers 1 --tls --bad-certificates
 fi
 serve closed python3 -c 'import signal, socket
 s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1], flush=True); signal.pause()'
@@ -34,6 +34,10 @@ must sandbox start-broker 2 --set "2:advertised.listeners=PLAINTEXT://$closed,SS
 poll has_leader
 ok 'info reaches both brokers' poll says 'kafops reaches 2 of 2 brokers' batch info
 ok '... and says nothing of the address while no replica lags' eval '! says inter-broker batch info'
+ok 'info shows the expiry of a listener that wants a client certificate' says ', MTLS: expires on' batch info
+expired='FAIL: the certificate of EXPIRED has expired on brokers 1, 2'
+ok '... and an expired certificate as a fault' says "$expired" batch info
+[ -z "${KAFOPS_ZK:-}" ] || ok '... also by the registration' says "$expired" secure info --zookeeper "$KAFOPS_ZK"
 
 echo '{"version":1,"partitions":[{"topic":"solo","partition":0,"replicas":[2,1]}]}' >"$scratch/plan.json"
 must batch reassign --reassignment-json-file "$scratch/plan.json" --operate --execute --expect-partitions 1 --no-wait

@@ -199,4 +199,22 @@ ok 'a proxy that reports success and then closes hides nothing' says 'possible c
 state "inter-1=$silent" "inter-2=$silent"
 table --bootstrap-server "$address"
 is 'without lag kafops tries no inter-broker address' "$(wc -c <silent.stderr)" 0
+
+# ---- the certificates of listeners ----
+
+# expired_listener NAME: it wants a client certificate, and takes one connection.
+expired_listener() { serve "$1" "$top_builddir/tests/peer/peer" --tls certs/expired.{pem,key} --client-ca certs/ca.pem accept-fails; }
+expired_listener inner
+state kraft inner-tls "inter-1=127.0.0.1:$server_port" "inter-2=$closed"
+table --bootstrap-server "$address"
+ok 'an expired inter-broker certificate is shown, though kafops uses no TLS' says 'broker 1, inner (inter-broker): EXPIRED on 2021-02-03'
+ok '... as a fault' says 'FAIL: the certificate of inner (inter-broker) has expired on broker 1'
+ok '... with the setting to change' says listener.name.inner.ssl.keystore.location
+ok 'the expiry of an unreachable listener is unknown' says 'broker 2, inner (inter-broker): unknown'
+expired_listener hostless
+state kraft tls=good inner-tls "inter-1=:$server_port"
+printf '%s\n' security.protocol=SSL ssl.ca.location=certs/ca.pem >tls
+is 'the items have each listener, also one without a host and the one that kafops uses' \
+    "$(info --bootstrap-server "$address" --command-config tls --output tsv | awk '/^broker_1.*_certificate/ { print $1, $2 }' | xargs)" \
+    'broker_1_listener_inner_certificate expired broker_1_listener_unnamed_certificate ok'
 done_testing

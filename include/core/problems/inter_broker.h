@@ -1,10 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The addresses by which brokers reach each other, and the replicas that depend on them. */
+/* The brokers' listeners, and the replicas that depend on the inter-broker one. */
 #ifndef CORE_PROBLEMS_INTER_BROKER_H
 #define CORE_PROBLEMS_INTER_BROKER_H
 
 #include "core/cluster/cluster.h"
 #include "core/settings/servers.h"
+
+struct arena;
+
+struct tls_listener {
+	const char *name;
+	struct zkserver at; /* as advertised */
+	bool is_inter_broker;
+};
+
+/* The advertised listeners with TLS, as far as the registration or the settings show them. */
+struct tls_listener *broker_tls_listeners(
+	const struct cluster *cl, const struct broker *br, struct arena *ar, size_t *n);
 
 /* False: unknown. */
 bool inter_broker_address(const struct cluster *cl, const struct broker *br, struct zkserver *out);

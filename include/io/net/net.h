@@ -43,6 +43,8 @@ enum net_state { NET_RESOLVING, NET_CONNECTING, NET_ASKING_PROXY, NET_HANDSHAKIN
  * error names the setting. Versions below TLS 1.2 are of use only when they alone are enabled: then what OpenSSL forbids
  * with them (security level 0) is allowed, too. Cipher names that OpenSSL does not know are left out; with none left: ERR_UNSUPPORTED. */
 struct net_tls *net_tls_new(const struct client_tls *from, wall_ms now, struct err *err) __attribute__((warn_unused_result));
+/* Only for reading certificates: accepts any, and presents none. NULL: OpenSSL can't start. */
+struct net_tls *net_tls_new_unverified(void);
 void net_tls_free(struct net_tls **pp); /* after the nets that use it */
 /* What is no error, sentence by sentence (io/net/stores: to be made printable); NULL behind the last. Borrowed. */
 const char *net_tls_note(const struct net_tls *tls, size_t i);
@@ -63,6 +65,8 @@ enum net_state net_state(const struct net *nt);
 /* The step in progress, or the one that failed. STEP_KAFKA once the connection was open. With a proxy there is no STEP_NAME, and
  * STEP_TCP is the proxy's connection to the broker. A tunnel that ends before the broker's first byte fails at STEP_TCP. */
 enum link_step net_step(const struct net *nt);
+/* Of the server's own certificate, even if the handshake failed later. {0}: none was seen. */
+wall_ms net_certificate_expiry(const struct net *nt);
 /* "host:port", brackets round IPv6. With a route: "b1:9092 via 127.0.0.1:19092", "b1:9092 via proxy 127.0.0.1:1080". */
 const char *net_name(const struct net *nt);
 /* What to wait for: fills fds[0..NET_FDS_MAX), returns how many. None after a failure. */

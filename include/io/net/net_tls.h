@@ -9,6 +9,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/units.h"
+
 struct err;
 struct net_session;
 struct net_tls;
@@ -25,6 +27,7 @@ enum net_io {
 struct net_session *net_session_new(struct net_tls *tls, const char *host, int fd, struct err *err) __attribute__((warn_unused_result));
 void net_session_free(struct net_session **pp); /* says good-bye if it can; *pp may be NULL */
 
+wall_ms net_session_expiry(const struct net_session *ns); /* as net_certificate_expiry */
 /* Has the peer sent a byte? */
 bool net_session_has_heard(const struct net_session *ns);
 

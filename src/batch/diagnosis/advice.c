@@ -422,6 +422,8 @@ void advice_put(struct diagnosis *dg)
 			br->id);
 		break;
 	}
+	if (dg->expired)
+		diagnosis_say(dg, 2, "A certificate has expired on %s; see above.", dg->expired);
 	if (dg->suspect)
 		diagnosis_say(
 			dg, 2, "Replicas lag. A possible cause is the address %s.", dg->suspect);

@@ -138,6 +138,8 @@ void diagnosis_make(struct batch_job *job)
 	rights_put(&dg);
 	if (job->cl && !job->loop.signal)
 		replication_put(&dg, extra_time(job));
+	if (job->cl && !job->loop.signal)
+		certificates_put(&dg, extra_time(job));
 	advice_put(&dg);
 	if (job->opt->output == OUTPUT_TABLE)
 		job->closing = strbuf_take(&dg.text);

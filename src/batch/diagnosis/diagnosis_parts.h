@@ -37,6 +37,7 @@ struct diagnosis {
 	const struct server *entry;             /* the first server that works, or NULL */
 	enum result describe, describe_configs; /* the rights on the cluster */
 	const char *suspect; /* an inter-broker address that may block replicas */
+	const char *expired; /* the brokers with an expired certificate; NULL: none */
 	struct strbuf text;
 };
 
@@ -72,6 +73,10 @@ void rights_put(struct diagnosis *dg);
 /* ---- replication.c ---- */
 /* Says nothing unless replicas lag. Waits at most `limit`. */
 void replication_put(struct diagnosis *dg, dur_ms limit);
+
+/* ---- certificates.c ---- */
+/* Says nothing unless a broker has a TLS listener. Waits at most `limit`. */
+void certificates_put(struct diagnosis *dg, dur_ms limit);
 
 /* ---- advice.c ---- */
 /* One paragraph for each step at which servers stop, and the result. */

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
 
@@ -51,15 +52,96 @@ static bool find_listed(const char *list, const char *name, struct zkserver *out
 	return false;
 }
 
+/* "NAME://HOST:PORT,..."; "" if unknown. */
+static const char *advertised_list(const struct broker *br)
+{
+	const char *list = broker_setting(br, "advertised.listeners");
+
+	if (!list || !list[0])
+		list = broker_setting(br, "listeners");
+	return list ? list : "";
+}
+
 bool inter_broker_address(const struct cluster *cl, const struct broker *br, struct zkserver *out)
 {
-	const char *name = listener_name(cl), *list = broker_setting(br, "advertised.listeners");
+	const char *name = listener_name(cl);
 
 	if (behaviour_of(cl)->has_znodes)
 		return find_registered(br, name, out);
-	if (!list || !list[0])
-		list = broker_setting(br, "listeners");
-	return name && list && find_listed(list, name, out);
+	return name && find_listed(advertised_list(br), name, out);
+}
+
+/* Takes the next "NAME:VALUE" from a list with commas. Returns NAME, or NULL at the end. */
+static const char *next_pair(const char **list, const char **value, struct arena *ar)
+{
+	const char *name = *list + strspn(*list, ", \t");
+	size_t n_name = strcspn(name, ":, \t");
+	const char *rest = name + n_name + strspn(name + n_name, ":/ \t");
+	size_t n_value = strcspn(rest, ", \t");
+
+	*list = rest + n_value;
+	*value = arena_strndup(ar, rest, n_value);
+	return *name != '\0' ? arena_strndup(ar, name, n_name) : NULL;
+}
+
+static const char *protocol_of(const struct broker *br, const char *listener, struct arena *ar)
+{
+	const char *map = broker_setting(br, "listener.security.protocol.map"), *name, *protocol;
+
+	while (map && (name = next_pair(&map, &protocol, ar)))
+		if (strcasecmp(name, listener) == 0)
+			return protocol;
+	return listener;
+}
+
+static bool is_tls(const char *protocol)
+{
+	return strcasecmp(protocol, "SSL") == 0 || strcasecmp(protocol, "SASL_SSL") == 0;
+}
+
+enum { LISTENERS_MAX = 32 };
+
+static size_t add_registered(const struct broker *br, struct tls_listener *v)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < br->info.n_endpoints && n < LISTENERS_MAX; i++) {
+		const struct endpoint *ep = &br->info.endpoints[i];
+
+		if (ep->protocol && is_tls(ep->protocol) &&
+			find_registered(br, ep->listener, &v[n].at))
+			v[n++].name = ep->listener;
+	}
+	return n;
+}
+
+/* An entry without a host listens on all interfaces, so the host that kafops uses leads to it. */
+static size_t add_listed(const struct broker *br, struct tls_listener *v, struct arena *ar)
+{
+	const char *list = advertised_list(br), *own = br->link.address, *name, *address;
+	const char *own_port = strrchr(own, ':');
+	size_t n = 0;
+
+	while (n < LISTENERS_MAX && (name = next_pair(&list, &address, ar))) {
+		if (own_port && !strchr(address, ':'))
+			address = arena_printf(ar, "%.*s:%s", (int)(own_port - own), own, address);
+		if (is_tls(protocol_of(br, name, ar)) &&
+			zkserver_parse(address, strlen(address), &v[n].at))
+			v[n++].name = name;
+	}
+	return n;
+}
+
+struct tls_listener *broker_tls_listeners(
+	const struct cluster *cl, const struct broker *br, struct arena *ar, size_t *n)
+{
+	struct tls_listener *v = arena_alloc(ar, LISTENERS_MAX * sizeof(*v));
+	const char *inner = listener_name(cl);
+
+	*n = behaviour_of(cl)->has_znodes ? add_registered(br, v) : add_listed(br, v, ar);
+	for (size_t i = 0; i < *n; i++)
+		v[i].is_inter_broker = inner && strcasecmp(v[i].name, inner) == 0;
+	return v;
 }
 
 static bool note_partition(const struct cluster *cl, const struct partition *pt, bool *is_needed)

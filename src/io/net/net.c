@@ -54,6 +54,7 @@ struct net {
 	struct attempt attempts[NET_FDS_MAX];
 	int fd;                        /* of the one that answered, else -1 */
 	struct net_session *session;
+	wall_ms certificate_expiry;
 	bool wants_out, is_closed, has_heard;
 };
 
@@ -429,6 +430,7 @@ static void step_handshaking(struct net *nt)
 	enum net_io io = net_session_handshake(nt->session, &nt->err);
 
 	nt->wants_out = io == NET_IO_WANTS_OUT;
+	nt->certificate_expiry = net_session_expiry(nt->session);
 	nt->has_heard = net_session_has_heard(nt->session);
 	if (io == NET_IO_DONE) {
 		nt->state = NET_OPEN;
@@ -505,6 +507,11 @@ enum net_state net_state(const struct net *nt)
 enum link_step net_step(const struct net *nt)
 {
 	return nt->step;
+}
+
+wall_ms net_certificate_expiry(const struct net *nt)
+{
+	return nt->certificate_expiry;
 }
 
 int net_socket(const struct net *nt)

@@ -5,6 +5,7 @@
 #include <assert.h>
 #include <errno.h>
 #include <string.h>
+#include <time.h>
 #include <openssl/bio.h>
 #include <openssl/err.h>
 #include <openssl/pem.h>
@@ -163,7 +164,7 @@ static bool set_rules(struct net_tls *tls, const struct client_tls *from, struct
 	return true;
 }
 
-struct net_tls *net_tls_new(const struct client_tls *from, wall_ms now, struct err *err)
+static struct net_tls *context_new(struct err *err)
 {
 	struct net_tls *tls = mem_zalloc(sizeof(*tls));
 
@@ -176,6 +177,24 @@ struct net_tls *net_tls_new(const struct client_tls *from, wall_ms now, struct e
 	}
 	pthread_mutex_init(&tls->lock, NULL);
 	tls->socket = socket_method();
+	return tls;
+}
+
+struct net_tls *net_tls_new_unverified(void)
+{
+	struct net_tls *tls = context_new(NULL);
+
+	if (tls)
+		set_versions(tls->ctx, CLIENT_TLS_1_2 | CLIENT_TLS_1_3);
+	return tls;
+}
+
+struct net_tls *net_tls_new(const struct client_tls *from, wall_ms now, struct err *err)
+{
+	struct net_tls *tls = context_new(err);
+
+	if (!tls)
+		return NULL;
 	tls->must_verify = from->must_verify;
 	tls->must_check_host = from->must_check_host;
 	if (!set_rules(tls, from, err) || !net_tls_set_trust(tls, from, now, err) || !set_identity(tls, from, now, err))
@@ -225,8 +244,17 @@ const char *net_tls_ciphers(const struct net_tls *tls)
 static int on_verify(int is_ok, X509_STORE_CTX *sc)
 {
 	SSL *ssl = X509_STORE_CTX_get_ex_data(sc, SSL_get_ex_data_X509_STORE_CTX_idx());
+	struct net_session *ns = SSL_get_app_data(ssl);
+	struct tm until = { 0 };
 
-	return net_tls_judge(SSL_get_app_data(ssl), is_ok, sc);
+	if (ASN1_TIME_to_tm(X509_get0_notAfter(X509_STORE_CTX_get0_cert(sc)), &until) == 1)
+		ns->expiry.ms = (int64_t)timegm(&until) * 1000;
+	return net_tls_judge(ns, is_ok, sc);
+}
+
+wall_ms net_session_expiry(const struct net_session *ns)
+{
+	return ns->expiry;
 }
 
 static bool is_address(const char *host)

@@ -38,6 +38,7 @@ struct net_session {
 	char host[ZKCONNECT_HOST_MAX];
 	unsigned char first[NET_FIRST_BYTES]; /* of what the peer said */
 	size_t n_first;
+	wall_ms expiry;            /* of the peer's own certificate; {0}: none was seen */
 	bool is_eof;
 	bool was_asked;            /* for a certificate of ours */
 	bool was_read;             /* anything, so we were let in */
