@@ -21,7 +21,8 @@ struct full_dirs {
 	size_t n;
 	const struct broker *broker; /* of the most urgent */
 	const struct disk_dir *dir;
-	bool has_unknown; /* the size of a live broker's log dir */
+	bool has_unknown;   /* the size of a live broker's log dir */
+	bool needs_samples; /* a log dir grows fast enough for an alarm by time */
 };
 
 struct full_dirs full_dirs_of(const struct cluster *cl);

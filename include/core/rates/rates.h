@@ -73,6 +73,9 @@ void rates_restart_sample(struct cluster *cl);
 int64_t retention_peak(const struct retention *re, const struct broker *br, double per_s);
 /* A copy grows until it has the size of its leader. -1: unknown. */
 int64_t copy_final_size(const struct cluster *cl, const struct disk_replica *re);
+/* The bytes of the replicas that moves take out of the log dir. */
+int64_t dir_leaving_bytes(
+	const struct cluster *cl, const struct broker *br, const struct disk_dir *dir);
 /* Retention doesn't hold the log, so it grows as measured. `growth` may be NULL. */
 bool replica_is_overdue(const struct replica_growth *growth);
 /* Sets the growth of each log dir, the time until it is full, and its alarm. */

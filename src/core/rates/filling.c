@@ -271,12 +271,11 @@ static void forecast_dir(struct disk_dir *dir, struct dir_future *future)
 
 /* ---- the alarm ---- */
 
-/* The bytes of the replicas that moves take out of the log dir. */
-static double leaving_bytes(
+int64_t dir_leaving_bytes(
 	const struct cluster *cl, const struct broker *br, const struct disk_dir *dir)
 {
 	const struct disks *ds = br->disks;
-	double bytes = 0;
+	int64_t bytes = 0;
 
 	for (size_t i = 0; i < ds->n_replicas; i++) {
 		const struct disk_replica *re = &ds->replicas[i];
@@ -287,7 +286,7 @@ static double leaving_bytes(
 		bool is_removed = pt && ids_has(partition_removing(pt), pt->n_removing, br->id);
 
 		if (is_removed || disks_replica(ds, re->topic, re->partition, true))
-			bytes += (double)re->size_bytes;
+			bytes = disk_bytes_plus(bytes, re->size_bytes);
 	}
 	return bytes;
 }
@@ -389,7 +388,7 @@ static void judge_dir(const struct cluster *cl, const struct broker *br, struct 
 		return;
 	}
 	if (future->to_copy > 0)
-		room = least(usable, room + leaving_bytes(cl, br, dir));
+		room = least(usable, room + (double)dir_leaving_bytes(cl, br, dir));
 	if (room < 0)
 		dir->alarm = dir_alarm_of(dir, &(struct dir_outlook){ .overflows = true });
 	else

@@ -126,6 +126,14 @@ int dir_urgency_cmp(const struct disk_dir *a, const struct disk_dir *b)
 	return y->percent - x->percent;
 }
 
+static bool may_fill_soon(const struct disk_dir *dir)
+{
+	double growth = dir->growth_per_s * DIR_ALARM_HORIZON_MS / 1000;
+
+	return dir->may_fill && dir->until_full <= DIR_ALARM_HORIZON_MS &&
+		growth > (double)disk_dir_space(dir).usable;
+}
+
 struct full_dirs full_dirs_of(const struct cluster *cl)
 {
 	struct full_dirs full = { 0 };
@@ -138,6 +146,7 @@ struct full_dirs full_dirs_of(const struct cluster *cl)
 			const struct disk_dir *dir = &br->disks->dirs[k];
 
 			full.has_unknown |= dir->error || disk_dir_space(dir).total <= 0;
+			full.needs_samples |= may_fill_soon(dir);
 			if (dir_full_level(br, dir) == DIR_FINE)
 				continue;
 			full.n++;

@@ -41,7 +41,7 @@ struct cause_text {
 	const char *detail, *step;
 	const struct view_type *opens;
 	const char *arg;
-	const char *command; /* only for batch */
+	const char *commands[2]; /* only for batch */
 	bool is_critical;
 };
 
@@ -214,15 +214,15 @@ static struct cause_text broker_silent(
 static struct cause_text dir_full(const struct cause_writer *wr, const struct health_cause *cause)
 {
 	const struct broker *br = cluster_broker_find(wr->cl, cause->broker);
-	const struct run_list *runs = wr->view->world->runs;
 	const struct disk_dir *dir = cause->full_dir;
-	struct full_dir_text full = full_dir_text_of(wr->cl, br, dir, wr->ar);
+	struct full_dir_text full = full_dir_text_of(wr->view->world, br, dir, wr->ar);
 	struct cause_text text = {
 		.subject =
 			arena_printf(wr->ar, "Broker %d, %s is", br->id, name_text(wr, dir->path)),
 		.state = dir_full_state(dir, wr->ar),
 		.detail = full.detail,
 		.step = full.step,
+		.commands = { full.plan_command, full.run_command },
 		.opens = &dir_replica_list,
 		.arg = arena_printf(wr->ar, "%d:%s", br->id, dir->path),
 		.is_critical = dir_full_level(br, dir) == DIR_CRITICAL,
@@ -230,9 +230,6 @@ static struct cause_text dir_full(const struct cause_writer *wr, const struct he
 
 	if (full.culprit)
 		text.rest = arena_printf(wr->ar, ". %s", full.culprit);
-	if (full.options)
-		text.command = arena_printf(wr->ar, "kafops plan%s %s",
-			runs && runs->options.cluster ? runs->options.cluster : "", full.options);
 	return text;
 }
 
@@ -646,8 +643,8 @@ static void put_cause(
 	put_effects(rows, wr, cause);
 	put_text(rows, wr, text.detail, CELL_NORMAL);
 	put_text(rows, wr, advice_text(wr->view, text.step, wr->ar), CELL_NORMAL);
-	if (text.command && !wr->view->world->guide)
-		put_command(rows, wr, text.command);
+	for (size_t i = 0; i < 2 && text.commands[i] && !wr->view->world->guide; i++)
+		put_command(rows, wr, text.commands[i]);
 	for (size_t i = first; i < rows->n; i++) {
 		rows->v[i].continues = i > first;
 		rows->v[i].is_live = cause->kind == CAUSE_BROKER_SILENT ||

@@ -3,18 +3,22 @@
 #include "view/text/full_dir_text.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/pattern/pattern.h"
 #include "core/rates/rates.h"
 #include "core/reassign/plan_facts.h"
+#include "core/run/run_list.h"
 #include "core/traffic/answers.h"
+#include "view/list/view.h"
 
 enum { MIB = 1 << 20, GIB = 1 << 30 };
 
 struct full_dir {
 	const struct cluster *cl;
+	const struct run_list *runs; /* may be NULL */
 	const struct broker *br;
 	const struct disk_dir *dir;
 	struct arena *ar;
@@ -141,7 +145,6 @@ static const char *plan_options(const struct full_dir *fd, const char *size, con
 		strbuf_put(&options, " --topic ");
 		strbuf_put_shell(&options, pattern.s);
 	}
-	strbuf_put(&options, " --output-file free.json");
 	return strbuf_to_arena(&options, fd->ar);
 }
 
@@ -190,25 +193,66 @@ static const char *last_resort(const struct full_dir *fd)
 	return "shorten its retention, which deletes records";
 }
 
+/* Without the given sizes, a plan could fill another log dir. A profile brings its own. */
+static const char *cluster_options(const struct full_dir *fd)
+{
+	SCOPED_STRBUF(options);
+
+	if (fd->runs && fd->runs->options.cluster)
+		strbuf_put(&options, fd->runs->options.cluster);
+	bool has_profile = strstr(options.s, " --cluster ") != NULL;
+
+	for (size_t i = 0; !has_profile && i < fd->cl->n_dir_sizes; i++) {
+		const struct dir_size *size = &fd->cl->dir_sizes[i];
+		SCOPED_STRBUF(value);
+
+		if (size->broker != BROKER_NONE)
+			strbuf_printf(&value, "%d%s", size->broker, size->path ? ":" : "=");
+		if (size->path)
+			strbuf_printf(&value, "%s=", size->path);
+		strbuf_printf(&value, "%lld", (long long)size->bytes);
+		strbuf_put(&options, " --log-dir-size ");
+		strbuf_put_shell(&options, value.s);
+	}
+	return strbuf_to_arena(&options, fd->ar);
+}
+
 static void advise_move(struct full_dir_text *text, const struct full_dir *fd)
 {
-	const char *what = choose_move(fd, &text->options);
+	int64_t leaving = dir_leaving_bytes(fd->cl, fd->br, fd->dir);
+	const char *goal = NULL;
 
-	if (what)
+	if (leaving > 0) {
 		text->step = arena_printf(fd->ar,
-			"Move %s away: {open|make the plan below, and run it}.\n"
-			"If that is too slow, %s.",
-			what, last_resort(fd));
-	else
+			"%s is moving away. {Moves} to see how long that takes.\n"
+			"If that isn't enough, %s.",
+			UNITS_BYTES(leaving), last_resort(fd));
+		return;
+	}
+	const char *what = choose_move(fd, &goal);
+
+	if (!what) {
 		text->step = arena_printf(fd->ar,
 			"No other log dir can take the replicas.\nEnlarge the disk, or %s.",
 			last_resort(fd));
+		return;
+	}
+	text->step = arena_printf(fd->ar,
+		"To move %s away, {open|run the commands below}.\nIf that is too slow, %s.", what,
+		last_resort(fd));
+	text->plan_command = arena_printf(
+		fd->ar, "kafops plan%s %s --output-file free.json", cluster_options(fd), goal);
+	text->run_command = arena_printf(fd->ar,
+		"kafops reassign%s --reassignment-json-file free.json", cluster_options(fd));
 }
 
-struct full_dir_text full_dir_text_of(const struct cluster *cl, const struct broker *br,
+struct full_dir_text full_dir_text_of(const struct world_facts *world, const struct broker *br,
 	const struct disk_dir *dir, struct arena *ar)
 {
-	const struct full_dir fd = { .cl = cl, .br = br, .dir = dir, .ar = ar };
+	const struct cluster *cl = world->cl;
+	const struct full_dir fd = {
+		.cl = cl, .runs = world->runs, .br = br, .dir = dir, .ar = ar
+	};
 	struct full_dir_text text = { .detail = dir_retention_text(cl, br, dir, ar) };
 	struct disk_space space = disk_dir_space(dir);
 	int64_t used = space.total - space.usable, logs = bytes_of_logs(&fd);

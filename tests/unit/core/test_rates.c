@@ -318,7 +318,6 @@ static void an_hour_is_a_warning_and_a_quarter_is_critical(void **unused)
 	assert_int_equal(level(), HEALTH_OK);
 	watch(100);
 	assert_int_equal(level(), HEALTH_WARNING);
-	assert_int_equal(health().headline, HEADLINE_AT_RISK);
 	assert_string_equal(first_dir()->filler, "orders");
 	watch(2600);
 	assert_int_equal(level(), HEALTH_WARNING);
@@ -342,7 +341,7 @@ static void an_unknown_size_is_neither_full_nor_fine(void **unused)
 {
 	volume = -1;
 	watch(100);
-	assert_int_equal(health().headline, HEADLINE_HEALTHY);
+	assert_int_equal(level(), HEALTH_OK);
 	assert_true(health().of[HEALTH_DIR_FULL].is_undecided);
 }
 

@@ -259,7 +259,7 @@ static void a_full_log_dir_gets_a_move_only_if_there_is_room(void **state)
 	assert_true(str_starts(view_table(view)->title, "AT RISK"));
 	expect("Broker 2, /d1 is 99 % full\n    No other log dir");
 	show_full_dir(980, "dir /d2 total=2000000000 usable=2000000000\n");
-	expect("Move 133MiB away");
+	expect("To move 133MiB away");
 	expect("which deletes records");
 	expect("kafops plan --free 2:/d1=133MiB");
 }
