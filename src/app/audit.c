@@ -7,6 +7,7 @@
 #include "base/err.h"
 #include "base/array.h"
 #include "base/str.h"
+#include "core/change/joined.h"
 #include "core/change/undo.h"
 #include "core/cluster/outcome.h"
 #include "core/duties/ledger.h"
@@ -248,18 +249,27 @@ struct audit_state audit_state(const struct audit *au)
 	};
 }
 
-/* An intent counts unless an outcome has followed it. */
+static bool may_have_changed(const struct record *change, const char *subject)
+{
+	for (size_t i = 0; i < change->n_items; i++) {
+		const struct record_item *it = &change->items[i];
+
+		if (joined_may_be_done(change, it) && json_text_is(it->consumer_group ? it->consumer_group : it->topic, subject))
+			return true;
+	}
+	return false;
+}
+
 static uint64_t last_change_of(const struct audit_state *read, const struct command_ops *ops, const char *subject, const struct cluster *cl)
 {
-	for (size_t i = read->n; i-- > 0;) {
-		const struct record *re = read->records[i];
-		bool may_be_sent = re->phase == RECORD_OUTCOME || (re->phase == RECORD_INTENT && intents_find(read->open, re->id) != NULL);
+	struct joined_changes all = joined_of(read->records, read->n);
+	uint64_t id = 0;
 
-		for (size_t k = 0; may_be_sent && record_ops(re) == ops && str_same(re->cluster_id, cl->cluster_id) && k < re->n_items; k++)
-			if (re->items[k].outcome != OUTCOME_REFUSED && json_text_is(re->items[k].consumer_group ? re->items[k].consumer_group : re->items[k].topic, subject))
-				return re->id;
-	}
-	return 0;
+	for (size_t i = all.n; id == 0 && i-- > 0;)
+		if (record_ops(all.v[i]) == ops && str_same(all.v[i]->cluster_id, cl->cluster_id) && may_have_changed(all.v[i], subject))
+			id = all.v[i]->id;
+	joined_fini(&all);
+	return id;
 }
 
 struct command *audit_undo(const struct command_ops *inverse, uint64_t id, const char *subject, const struct cluster *cl, struct err *err)

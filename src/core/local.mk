@@ -10,6 +10,7 @@ libcore_a_SOURCES = \
 	include/core/change/command.h \
 	include/core/change/commands.def \
 	include/core/change/intents.h \
+	include/core/change/joined.h \
 	include/core/change/move_commands.h \
 	include/core/change/port_write.h \
 	include/core/change/record.h \
@@ -167,6 +168,7 @@ libcore_a_SOURCES = \
 	src/core/change/guards.c \
 	src/core/change/guards.h \
 	src/core/change/intents.c \
+	src/core/change/joined.c \
 	src/core/change/obstacle.c \
 	src/core/change/protection.c \
 	src/core/change/reader_check.c \

@@ -11,7 +11,6 @@ void aftermath_put(struct record_item *out, const struct record *re, const struc
 /* The name of a group in the cluster. The journal has a name with a NUL only in printable form. */
 const char *journaled_group(const struct traffic *tr, const char *stored);
 
-bool record_item_may_be_done(const struct record_item *it);
 bool record_item_is_recreation(const struct record_item *it); /* in a rescue */
 
 #endif

@@ -65,6 +65,7 @@ struct record_item {
 	int64_t end_offset, n_lost;  /* at least so many records are lost; -1 unknown */
 	const char *down;            /* its replicas on brokers that were down: "3,4"; NULL: none */
 	const char *commits;         /* those beyond the end, as JSON: [{"group":"a","offset":7}]; may be NULL */
+	bool is_closed;              /* only in a change (joined.h): a note, and no answer, gave the outcome */
 };
 
 /* Unique in the record: "orders", "orders:3". */
@@ -99,6 +100,7 @@ struct record {
 	const char *text;            /* of a refusal or a note: why, what; NULL: none */
 	const char *run;             /* the id of the run that sent the command; NULL: none */
 	const char *duty, *duty_state; /* of a note about a duty: "reset-needed", "done"; else NULL */
+	wall_ms answered;            /* only in a change (joined.h): its last outcome; {0}: none */
 };
 
 struct record *record_new(void);

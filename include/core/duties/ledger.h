@@ -41,6 +41,7 @@ struct debt {
 /* All zero: empty. */
 struct ledger {
 	struct map *debts;
+	struct map *pending; /* by id: the changes that lack an outcome */
 	struct arena *ar;
 	size_t n_open_resets;
 };

@@ -19,11 +19,6 @@ const char *journaled_group(const struct traffic *tr, const char *stored)
 	return stored;
 }
 
-bool record_item_may_be_done(const struct record_item *it)
-{
-	return it->outcome != OUTCOME_REFUSED && it->kafka_error != RESCUE_NOT_NEEDED;
-}
-
 /* An election only reorders the list, and a recreation replaces it with one new broker. */
 bool record_item_is_recreation(const struct record_item *it)
 {

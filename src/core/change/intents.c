@@ -8,6 +8,7 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/change/command.h"
+#include "core/change/joined.h"
 #include "core/cluster/outcome.h"
 
 void intents_init(struct intents *in)
@@ -47,22 +48,6 @@ static void open_one(struct intents *in, const struct record *re)
 	}
 	in->v = mem_realloc_array(in->v, in->n + 1, sizeof(in->v[0]));
 	in->v[in->n++] = record_copy(re);
-}
-
-/* Items are sorted by name in both, so each search goes on where the one before ended; a file that was edited costs a second round. */
-static void settle(struct record *open, const struct record *re)
-{
-	size_t at = 0;
-
-	for (size_t i = 0; i < re->n_items; i++) {
-		if (re->items[i].outcome == RECORD_NO_OUTCOME)
-			continue;
-		for (size_t tries = 0; tries < open->n_items; tries++, at = (at + 1) % open->n_items)
-			if (strcmp(record_item_name(&open->items[at]), record_item_name(&re->items[i])) == 0) {
-				open->items[at].outcome = re->items[i].outcome;
-				break;
-			}
-	}
 }
 
 size_t record_count(const struct record *re, int outcome)
@@ -146,13 +131,12 @@ void intents_take(struct intents *in, const struct record *re)
 	if (re->cluster_id != NULL && may_delete_late)
 		for (size_t i = 0; i < re->n_items; i++)
 			index_deletion(in, re, &re->items[i]);
-	if (re->phase == RECORD_INTENT && at == in->n && record_count(re, RECORD_NO_OUTCOME) > 0)
-		open_one(in, re);
-	else if (re->phase == RECORD_INTENT && at < in->n && re->is_format_2)
-		record_append(in->v[at], re);
-	if ((re->phase != RECORD_OUTCOME && re->phase != RECORD_NOTE) || at == in->n)
+	if (at == in->n) {
+		if (re->phase == RECORD_INTENT && record_count(re, RECORD_NO_OUTCOME) > 0)
+			open_one(in, re);
 		return;
-	settle(in->v[at], re);
+	}
+	record_join(in->v[at], re, JOIN_OWNS);
 	if (record_count(in->v[at], RECORD_NO_OUTCOME) == 0)
 		drop(in, at);
 }

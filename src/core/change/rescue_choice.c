@@ -6,6 +6,7 @@
 
 #include "base/map.h"
 #include "core/change/check.h"
+#include "core/change/joined.h"
 #include "core/cluster/assignment.h"
 #include "core/cluster/outcome.h"
 #include "core/reassign/plan_facts.h"
@@ -13,7 +14,6 @@
 struct begun_rescue {
 	const struct record *intent;
 	const struct record_item *item;
-	bool has_ended;
 };
 
 /* A broker retries a request for a minute, and the controller may be slow. */
@@ -32,20 +32,18 @@ struct chooser {
 
 /* ---- the journal ---- */
 
+static bool is_settled(const struct record_item *it)
+{
+	return it->outcome == OUTCOME_DONE || it->outcome == OUTCOME_REFUSED;
+}
+
 static void take_item(struct chooser *ch, const struct record *re, const struct record_item *it)
 {
-	struct begun_rescue *begun = map_find(ch->begun, record_item_name(it));
-	struct begun_rescue new = { re, it, false };
+	struct begun_rescue begun = { .intent = re, .item = it };
 
-	if (re->phase == RECORD_INTENT)
-		map_free_block(
-			map_set(ch->begun, record_item_name(it), mem_dup(&new, sizeof(new))));
-	else if (!begun || begun->intent->id != re->id)
-		return;
-	else if (it->outcome == OUTCOME_UNKNOWN)
-		begun->has_ended = true;
-	else if (it->outcome != RECORD_NO_OUTCOME)
-		map_free_block(map_remove(ch->begun, record_item_name(it)));
+	map_free_block(map_remove(ch->begun, record_item_name(it)));
+	if (!is_settled(it))
+		map_set(ch->begun, record_item_name(it), mem_dup(&begun, sizeof(begun)));
 }
 
 /* An earlier process may have left a request that Kafka still executes. */
@@ -54,20 +52,20 @@ static void take_step(struct chooser *ch, const struct record *re, struct map *l
 	for (size_t i = 0; ch->fa->now.ms - re->at.ms < LATE_MS && i < re->n_items; i++) {
 		struct record_item *it = &re->items[i];
 
-		if (re->phase == RECORD_INTENT && !map_find(late, record_item_name(it)))
-			map_set(late, record_item_name(it), it);
-		else if (it->outcome == OUTCOME_DONE || it->outcome == OUTCOME_REFUSED)
+		if (is_settled(it))
 			map_remove(late, record_item_name(it));
+		else if (!map_find(late, record_item_name(it)))
+			map_set(late, record_item_name(it), it);
 	}
 }
 
-static void read_journal(struct chooser *ch)
+static void read_journal(struct chooser *ch, const struct joined_changes *changes)
 {
-	for (size_t i = 0; i < ch->rq->n_records; i++) {
-		const struct record *re = ch->rq->records[i];
+	for (size_t i = 0; i < changes->n; i++) {
+		const struct record *re = changes->v[i];
 		const struct command_ops *ops = record_ops(re);
 
-		if (!str_same(re->cluster_id, ch->cl->cluster_id))
+		if (re->phase != RECORD_INTENT || !str_same(re->cluster_id, ch->cl->cluster_id))
 			continue;
 		if (ops == &command_order_replicas || ops == &command_elect_unclean)
 			take_step(ch, re,
@@ -239,7 +237,8 @@ static void add_partition(struct chooser *ch, const struct topic *tp, const stru
 		rc->option = rescue_option_of(ch->cl, tp, pt, ar);
 		ob = choose(ch, rc, pt);
 	}
-	if (begun && !begun->has_ended && ch->rq->is_under_way(begun->intent, ch->fa->now))
+	if (begun && begun->item->outcome == RECORD_NO_OUTCOME &&
+		ch->rq->is_under_way(begun->intent, ch->fa->now))
 		command_leave_out(&it, ITEM_EXCLUDED, "under-way",
 			"Another kafops on this host is rescuing the partition.");
 	else if (topic_is_internal(tp->name) && !str_same(tp->name, ch->rq->exact))
@@ -283,8 +282,9 @@ struct command *command_rescue_new(const struct command_facts *fa, const struct 
 {
 	struct chooser ch = { command_new(&command_rescue), fa, fa->cl, rq, map_new(), map_new(),
 		map_new(), mem_array(fa->cl->n_brokers + 1, sizeof(uint32_t)) };
+	struct joined_changes changes = joined_of(rq->records, rq->n_records);
 
-	read_journal(&ch);
+	read_journal(&ch, &changes);
 	for (size_t i = 0; i < fa->cl->n_topics; i++) {
 		const struct topic *tp = fa->cl->topics[i];
 
@@ -305,6 +305,7 @@ struct command *command_rescue_new(const struct command_facts *fa, const struct 
 	map_free(&ch.late_orders, NULL);
 	map_free(&ch.late_elections, NULL);
 	mem_free(&ch.n_added);
+	joined_fini(&changes);
 	return ch.cm;
 }
 

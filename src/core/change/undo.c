@@ -3,10 +3,9 @@
 #include "core/change/undo.h"
 
 #include "base/err.h"
-#include "base/map.h"
 #include "core/change/aftermath.h"
 #include "core/change/check.h"
-#include "core/cluster/outcome.h"
+#include "core/change/joined.h"
 #include "core/groups/groups.h"
 
 void undo_put_key(struct record_item *out, const struct command_item *it)
@@ -52,9 +51,8 @@ static void add_inverse(struct command *cm, const struct cluster *cl, const stru
 	command_append(cm, cl, &it);
 }
 
-/* `added` has the names of the items that have had their turn. */
-static bool add_record(struct command *cm, const struct cluster *cl, const struct record *re,
-	struct map *added, struct err *err)
+static bool add_change(
+	struct command *cm, const struct cluster *cl, const struct record *re, struct err *err)
 {
 	if (cl->cluster_id == NULL || !str_same(re->cluster_id, cl->cluster_id))
 		return err_set(err, ERR_REFUSED,
@@ -63,7 +61,7 @@ static bool add_record(struct command *cm, const struct cluster *cl, const struc
 		if (record_ops(re)->inverse != cm->ops || !it->has_key)
 			return err_set(err, ERR_REFUSED, "%s can't undo a change of %s.",
 				cm->ops->name, re->command ? re->command : "an unknown command");
-		if (!map_set(added, record_item_name(it), cm) && it->outcome != OUTCOME_REFUSED)
+		if (joined_may_be_done(re, it))
 			add_inverse(cm, cl, it);
 	}
 	return true;
@@ -73,17 +71,15 @@ struct command *command_undo(const struct command_ops *inverse, const struct rec
 	size_t n, uint64_t id, const struct cluster *cl, struct err *err)
 {
 	struct command *cm = command_new(inverse);
-	struct map *added = map_new();
+	struct joined_changes all = joined_of(records, n);
+	const struct record *change = joined_find(&all, id);
 	bool is_ok = true;
 
 	cm->is_undo = true;
 	cm->undone = id;
-	/* Outcomes come first. An item that has only its intent may have been sent. */
-	for (size_t i = n; is_ok && i-- > 0;)
-		if (records[i]->id == id &&
-			(records[i]->phase == RECORD_OUTCOME || records[i]->phase == RECORD_INTENT))
-			is_ok = add_record(cm, cl, records[i], added, err);
-	map_free(&added, NULL);
+	if (change && (change->phase == RECORD_INTENT || change->phase == RECORD_OUTCOME))
+		is_ok = add_change(cm, cl, change, err);
+	joined_fini(&all);
 	if (is_ok && cm->n_items + cm->n_left_out == 0)
 		is_ok = err_set(err, ERR_NOT_FOUND,
 			"The journal has no executed change with this id. See kafops journal.");

@@ -11,6 +11,8 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/change/aftermath.h"
+#include "core/change/intents.h"
+#include "core/change/joined.h"
 #include "core/change/rescue.h"
 #include "core/change/reset_offsets.h"
 #include "core/cluster/outcome.h"
@@ -46,8 +48,16 @@ enum duty_kind duty_kind_of(const char *name)
 
 /* ---- the map ---- */
 
+static void free_change(void *value)
+{
+	struct record *change = value;
+
+	record_free(&change);
+}
+
 void ledger_fini(struct ledger *ledger)
 {
+	map_free(&ledger->pending, free_change);
 	map_free(&ledger->debts, NULL);
 	arena_free(&ledger->ar);
 	*ledger = (struct ledger){ 0 };
@@ -102,6 +112,7 @@ static struct debt *put(struct ledger *ledger, struct debt debt)
 
 	if (!ledger->debts) {
 		ledger->debts = map_new();
+		ledger->pending = map_new();
 		ledger->ar = arena_new(0);
 	}
 	if (kept)
@@ -276,7 +287,7 @@ static void remove_refused(struct ledger *ledger, const struct record *re)
 	for (size_t i = 0; i < re->n_items; i++) {
 		struct record_item *it = &re->items[i];
 
-		if (!record_item_may_be_done(it))
+		if (!joined_may_be_done(re, it))
 			map_set(refused, item_key(&item, it->topic, it->partition, it->setting),
 				it);
 	}
@@ -291,6 +302,22 @@ static void remove_refused(struct ledger *ledger, const struct record *re)
 		map_remove(ledger->debts, key);
 	}
 	map_free(&refused, NULL);
+}
+
+static void follow_change(struct ledger *ledger, const struct record *re)
+{
+	char id[RECORD_ID_MAX];
+	struct record *change = map_find(ledger->pending, record_id_text(id, re->id));
+
+	if (!change) {
+		if (re->phase == RECORD_INTENT)
+			map_set(ledger->pending, id, record_copy(re));
+		return;
+	}
+	record_join(change, re, JOIN_OWNS);
+	remove_refused(ledger, change);
+	if (record_count(change, RECORD_NO_OUTCOME) == 0)
+		free_change(map_remove(ledger->pending, id));
 }
 
 static void take_note(struct ledger *ledger, const struct record *re, const struct record_item *it)
@@ -383,6 +410,6 @@ void ledger_take(struct ledger *ledger, const struct record *re)
 		else if (ops->aftermath == AFTERMATH_SETTINGS)
 			take_setting(ledger, re, it);
 	}
-	if (re->phase == RECORD_OUTCOME && ledger->debts)
-		remove_refused(ledger, re);
+	if (ledger->debts)
+		follow_change(ledger, re);
 }

@@ -8,6 +8,7 @@
 
 #include "base/map.h"
 #include "base/utf8.h"
+#include "core/change/joined.h"
 #include "core/cluster/behaviour.h"
 #include "core/cluster/outcome.h"
 #include "journal_wording.h"
@@ -26,7 +27,7 @@ struct journal_row {
 	struct journal_row *commands, *next; /* a run has a linked list of its commands */
 
 	/* Valid only while the rows are made. */
-	const struct record *first;
+	const struct record *change;
 	size_t done, refused, unknown;
 	const char *why; /* of the first refusal */
 };
@@ -76,10 +77,13 @@ static const struct field fields[] = {
 	{ 0 },
 };
 
-static void add_record(struct journal_row *row, const struct record *re)
+static void count_outcomes(struct journal_row *row, const struct record *re)
 {
 	row->outcomes |= re->phase == RECORD_REFUSED ? HAS_REFUSED : 0;
-	for (size_t i = 0; re->phase == RECORD_OUTCOME && i < re->n_items; i++) {
+	for (size_t i = 0; i < re->n_items; i++) {
+		if (re->phase == RECORD_REFUSED || re->phase == RECORD_NOTE ||
+			re->items[i].is_closed)
+			continue;
 		row->done += re->items[i].outcome == OUTCOME_DONE;
 		row->refused += re->items[i].outcome == OUTCOME_REFUSED;
 		row->unknown += re->items[i].outcome == OUTCOME_UNKNOWN;
@@ -98,7 +102,7 @@ static void put_count(struct strbuf *out, size_t n, const char *word)
 static void put_outcome(struct strbuf *out, const struct view *view, struct journal_row *row)
 {
 	const struct journal_facts *jf = view->journal;
-	const struct record *re = row->first, *intent = intents_find(jf->open, re->id);
+	const struct record *re = row->change, *intent = intents_find(jf->open, re->id);
 	bool is_open = intent && record_count(intent, RECORD_NO_OUTCOME) > 0;
 
 	if (re->phase == RECORD_REFUSED) {
@@ -136,7 +140,7 @@ static void put_outcome(struct strbuf *out, const struct view *view, struct jour
 
 static void put_what(struct strbuf *out, const struct journal_row *row)
 {
-	const struct record *re = row->first;
+	const struct record *re = row->change;
 	bool has_reason = re->phase != RECORD_INTENT && re->text;
 
 	if (has_reason)
@@ -148,7 +152,7 @@ static void put_what(struct strbuf *out, const struct journal_row *row)
 
 static void set_texts(struct view *view, struct journal_row *row)
 {
-	const struct record *re = row->first;
+	const struct record *re = row->change;
 	struct arena *ar = view->kept;
 	SCOPED_STRBUF(sb);
 
@@ -199,14 +203,14 @@ static size_t group_runs(struct view *view, struct journal_rows *rows)
 	for (size_t i = 0; i < rows->n_commands; i++) {
 		struct journal_row *row = rows->v[i], *run;
 
-		if (!row->first->run) {
+		if (!row->change->run) {
 			rows->v[n++] = row;
 			continue;
 		}
-		if (!(run = map_find(runs, row->first->run))) {
+		if (!(run = map_find(runs, row->change->run))) {
 			run = rows->v[n++] = arena_alloc(view->kept, sizeof(*run));
 			*run = *row; /* its first command gives the time and the user */
-			run->id = arena_strdup(view->kept, row->first->run);
+			run->id = arena_strdup(view->kept, row->change->run);
 			map_set(runs, run->id, run);
 			rows->n_runs++;
 		}
@@ -241,34 +245,29 @@ static size_t count(struct view *view)
 {
 	const struct journal_facts *jf = view->journal;
 	struct journal_rows *rows = view->state;
-	struct map *by_id = map_new();
+	struct joined_changes changes = joined_of(jf->records, jf->n);
 	size_t n = 0;
 
 	*rows = (struct journal_rows){ jf->version, jf->running,
 		.v = arena_alloc(view->kept, (jf->n + 1) * sizeof(*rows->v)) };
-	for (size_t i = 0; i < jf->n; i++) {
-		const struct record *re = jf->records[i];
-		char id[RECORD_ID_MAX];
-		struct journal_row *row = map_find(by_id, record_id_text(id, re->id));
+	for (size_t i = 0; i < changes.n; i++) {
+		const struct record *re = changes.v[i];
 
-		if (!row && view->arg && !str_same(re->run, view->arg))
+		if (view->arg && !str_same(re->run, view->arg))
 			continue;
-		if (!row) {
-			row = rows->v[n++] = arena_alloc(view->kept, sizeof(*row));
-			*row = (struct journal_row){ arena_strdup(view->kept, id), re->at,
-				.first = re };
-			map_set(by_id, row->id, row);
-		}
-		add_record(row, re);
-	}
-	map_free(&by_id, NULL);
-	for (size_t i = 0; i < n; i++) {
-		set_texts(view, rows->v[i]);
-		rows->n_unknown += (rows->v[i]->outcomes & HAS_UNKNOWN) != 0;
+		struct journal_row *row = rows->v[n++] = arena_alloc(view->kept, sizeof(*row));
+
+		row->id = record_id_text(arena_alloc(view->kept, RECORD_ID_MAX), re->id);
+		row->at = re->at;
+		row->change = re;
+		count_outcomes(row, re);
+		set_texts(view, row);
+		rows->n_unknown += (row->outcomes & HAS_UNKNOWN) != 0;
 	}
 	rows->n_commands = n;
 	if (!view->arg)
 		n = group_runs(view, rows);
+	joined_fini(&changes);
 	qsort(rows->v, n, sizeof(*rows->v), newest_first);
 	return n;
 }

@@ -16,7 +16,7 @@ enum {
 };
 
 struct requested_effect {
-	const struct incident_change *change;
+	const struct record *change;
 	const struct requested_effect *earlier;
 };
 
@@ -26,44 +26,6 @@ static int32_t requested_leader(const struct record_item *it)
 }
 
 /* ---- reading ---- */
-
-static void take_intent(struct incident_draft *dr, const char *id, const struct record *re)
-{
-	struct incident_change *change = map_find(dr->changes, id);
-
-	if (change) { /* a large intent has several parts */
-		record_append(change->intent, re);
-		map_clear(change->items, NULL);
-	} else {
-		change = arena_alloc(dr->ar, sizeof(*change));
-		*change = (struct incident_change){
-			.intent = record_copy(re), .items = map_new(), .ended = re->at
-		};
-		map_set(dr->changes, id, change);
-	}
-}
-
-static void take_outcome(struct incident_change *change, const struct record *re)
-{
-	struct record *intent = change->intent;
-
-	if (map_count(change->items) == 0)
-		for (size_t i = 0; i < intent->n_items; i++)
-			map_set(change->items, record_item_name(&intent->items[i]),
-				&intent->items[i]);
-	for (size_t i = 0; i < re->n_items; i++) {
-		struct record_item *it = map_find(change->items, record_item_name(&re->items[i]));
-
-		if (it && re->items[i].outcome != RECORD_NO_OUTCOME) {
-			it->outcome = re->items[i].outcome;
-			it->kafka_error = re->items[i].kafka_error;
-		}
-	}
-	if (re->phase == RECORD_OUTCOME)
-		change->ended = re->at;
-	else
-		change->is_closed = true;
-}
 
 static const char *leader_key(char *key, const char *topic, int32_t partition, int32_t leader)
 {
@@ -90,8 +52,7 @@ static const char *command_key(char *key, wall_ms at)
 	return key;
 }
 
-static void add_request(
-	struct incident_draft *dr, const struct incident_change *change, const char *key)
+static void add_request(struct incident_draft *dr, const struct record *change, const char *key)
 {
 	struct requested_effect *request = arena_alloc(dr->ar, sizeof(*request));
 
@@ -99,22 +60,22 @@ static void add_request(
 	request->earlier = map_set(dr->requests, key, request);
 }
 
-static void add_requests(struct incident_draft *dr, const struct incident_change *change)
+static void add_requests(struct incident_draft *dr, const struct record *change)
 {
 	char key[EFFECT_KEY_MAX];
 
-	for (size_t i = 0; i < change->intent->n_items; i++) {
-		const struct record_item *it = &change->intent->items[i];
+	for (size_t i = 0; i < change->n_items; i++) {
+		const struct record_item *it = &change->items[i];
 		int32_t partition = own_changes_partition(it);
 		bool names_leader =
 			partition >= 0 && !it->consumer_group && requested_leader(it) >= 0;
 
-		if (rescue_is_command(change->intent->command)) {
+		if (rescue_is_command(change->command)) {
 			add_request(dr, change, replicas_key(key, it->topic, partition, it->after));
 			add_request(
 				dr, change, replicas_key(key, it->topic, partition, it->before));
 		}
-		if (!record_item_may_be_done(it))
+		if (!joined_may_be_done(change, it))
 			continue;
 		if (names_leader)
 			add_request(dr, change,
@@ -129,39 +90,26 @@ void incident_read_changes(struct incident_draft *dr)
 {
 	const struct journal_facts *journal = dr->question->journal;
 	char id[RECORD_ID_MAX], key[EFFECT_KEY_MAX];
-	void *change;
 
+	dr->journal = joined_of(journal->records, journal->n);
 	dr->changes = map_new();
 	dr->requests = map_new();
-	for (size_t i = 0; i < journal->n; i++) {
-		const struct record *re = journal->records[i];
+	for (size_t i = 0; i < dr->journal.n; i++) {
+		struct record *change = dr->journal.v[i];
+		bool is_command = change->phase == RECORD_INTENT && !own_changes_is_step(change);
 
-		change = map_find(dr->changes, record_id_text(id, re->id));
-		if (own_changes_is_step(re) || re->duty ||
-			!str_same(re->cluster_id, dr->cluster_id))
+		if (!is_command || !incident_has_record(dr, change))
 			continue;
-		if (re->phase == RECORD_INTENT && incident_has_record(dr, re)) {
-			take_intent(dr, id, re);
-			add_request(dr, map_find(dr->changes, id), command_key(key, re->at));
-		} else if (change && re->phase != RECORD_INTENT) {
-			take_outcome(change, re);
-		}
-	}
-	for (struct map_iter it = map_iter(dr->changes); map_next(&it, NULL, &change);)
+		map_set(dr->changes, record_id_text(id, change->id), change);
+		add_request(dr, change, command_key(key, change->at));
 		add_requests(dr, change);
-}
-
-static void change_fini(void *value)
-{
-	struct incident_change *change = value;
-
-	record_free(&change->intent);
-	map_free(&change->items, NULL);
+	}
 }
 
 void incident_free_changes(struct incident_draft *dr)
 {
-	map_free(&dr->changes, change_fini);
+	joined_fini(&dr->journal);
+	map_free(&dr->changes, NULL);
 	map_free(&dr->requests, NULL);
 }
 
@@ -180,9 +128,13 @@ static bool explains_row(const struct incident_draft *dr, const struct timeline_
 		leader_key(key, row->topic, row->partition, row->leader_after);
 	const struct requested_effect *request = map_find(dr->requests, key);
 
-	while (request && request->change->intent->at.ms > row->at.ms)
+	while (request && request->change->at.ms > row->at.ms)
 		request = request->earlier;
-	return request && timeline_earliest(ev).ms <= request->change->ended.ms + EFFECT_MS;
+	if (!request)
+		return false;
+	wall_ms ended = wall_latest(request->change->at, request->change->answered);
+
+	return timeline_earliest(ev).ms <= ended.ms + EFFECT_MS;
 }
 
 bool incident_explains(const struct incident_draft *dr, const struct timeline_event *ev)
@@ -294,17 +246,18 @@ static struct incident_line *add_line(
 	return line;
 }
 
-static void add_change(struct incident_draft *dr, const struct incident_change *change)
+static void add_change(struct incident_draft *dr, const struct record *re)
 {
-	const struct record *re = change->intent;
 	struct incident_value *values = arena_alloc(dr->ar, (re->n_items + 1) * sizeof(*values));
 	size_t n_unknown = record_count(re, OUTCOME_UNKNOWN) + record_count(re, RECORD_NO_OUTCOME);
 	size_t n_needless = 0;
+	bool is_closed = false;
 	SCOPED_STRBUF(text);
 
 	for (size_t i = 0; i < re->n_items; i++) {
 		values[i] = value_of_item(dr, re, &re->items[i]);
 		n_needless += re->items[i].kafka_error == RESCUE_NOT_NEEDED;
+		is_closed |= re->items[i].is_closed;
 	}
 	put_effect(&text, dr, re, values);
 	strbuf_putc(&text, '.');
@@ -317,7 +270,7 @@ static void add_change(struct incident_draft *dr, const struct incident_change *
 	line->n_values = re->n_items;
 	dr->n_changes++;
 	incident_add_name(dr->users, user_of(re));
-	if (n_unknown == 0 || change->is_closed)
+	if (n_unknown == 0 || is_closed)
 		return;
 	line = incident_add(dr, INCIDENT_OPEN, "outcome-unknown", "Change",
 		"The outcome of %s at %s is unknown.", why_text(re->command),

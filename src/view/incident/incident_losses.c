@@ -186,7 +186,7 @@ static void take_rescue(struct incident_draft *dr, const struct record *re, stru
 		dr->has_rescue = true;
 		if (it->down)
 			dr->down = it->down;
-		if (!record_item_may_be_done(it))
+		if (!joined_may_be_done(re, it))
 			continue;
 		has_loss = true;
 		add_loss(dr, &sums[is_emptied ? LOSS_EMPTIED : LOSS_CUT], it->topic,
@@ -246,7 +246,7 @@ void incident_add_losses(struct incident_draft *dr)
 	for (enum loss_kind kind = 0; kind < LOSS_KINDS; kind++)
 		sums[kind] = (struct loss_sum){ .partitions = map_new(), .topics = map_new() };
 	for (struct map_iter it = map_iter(dr->changes); map_next(&it, NULL, &value);) {
-		const struct record *re = ((struct incident_change *)value)->intent;
+		const struct record *re = value;
 
 		if (rescue_is_command(re->command))
 			take_rescue(dr, re, sums);

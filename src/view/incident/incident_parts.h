@@ -6,6 +6,7 @@
 #include "base/array.h"
 #include "base/map.h"
 #include "base/str.h"
+#include "core/change/joined.h"
 #include "core/timeline/store.h"
 #include "core/traffic/answers.h"
 #include "view/incident/incident.h"
@@ -37,14 +38,6 @@ dur_ms periods_overlap(const struct periods *list, int64_t from, int64_t to);
 
 /* ---- the report ---- */
 
-/* A command in the journal, with the outcomes of its items. */
-struct incident_change {
-	struct record *intent;
-	struct map *items; /* by name */
-	wall_ms ended;
-	bool is_closed; /* by a note, so an unknown outcome no longer matters */
-};
-
 struct incident_draft {
 	const struct incident_question *question;
 	const struct cluster *cl;
@@ -55,7 +48,8 @@ struct incident_draft {
 	struct arena *ar;
 
 	struct periods gaps;
-	struct map *changes;  /* struct incident_change by id, oldest first */
+	struct joined_changes journal;
+	struct map *changes;  /* those of the report: struct record by id, oldest first */
 	struct map *requests; /* struct requested_effect, by what an event would show */
 
 	/* For the summary. */
