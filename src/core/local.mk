@@ -127,9 +127,11 @@ libcore_a_SOURCES = \
 	include/core/timeline/reconstruct.h \
 	include/core/timeline/repeats.h \
 	include/core/timeline/saved_state.h \
+	include/core/timeline/silences.h \
 	include/core/timeline/store.h \
 	include/core/timeline/timeline.h \
 	include/core/timeline/timeline_text.h \
+	include/core/timeline/unread.h \
 	include/core/traffic/answers.h \
 	include/core/traffic/step.h \
 	include/core/traffic/traffic.h \
@@ -424,10 +426,12 @@ libcore_a_SOURCES = \
 	src/core/timeline/repeats.c \
 	src/core/timeline/samples.c \
 	src/core/timeline/saved_state.c \
+	src/core/timeline/silences.c \
 	src/core/timeline/subjects.c \
 	src/core/timeline/subjects.h \
 	src/core/timeline/timeline.c \
 	src/core/timeline/timeline_text.c \
+	src/core/timeline/unread.c \
 	src/core/traffic/brokers.c \
 	src/core/traffic/logs.c \
 	src/core/traffic/step.c \

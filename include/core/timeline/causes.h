@@ -6,7 +6,9 @@
 #ifndef CORE_TIMELINE_CAUSES_H
 #define CORE_TIMELINE_CAUSES_H
 
+#include "core/timeline/silences.h"
 #include "core/timeline/store.h"
+#include "core/timeline/unread.h"
 #include "core/world/world_facts.h"
 
 enum {
@@ -23,6 +25,10 @@ struct causes {
 	struct open_cause *v;
 	size_t n, cap;
 	struct map *moves; /* by partition: the moves in progress, and those that have just ended */
+	struct state_change **undecided; /* the model doesn't know yet whether they are faults */
+	size_t n_undecided, cap_undecided;
+	struct silences silences;
+	struct unread_peaks unread;
 	wall_ms last, next_purge;
 	wall_ms skipped_from, skipped_to; /* the last gap; {0}: there was none */
 };

@@ -36,7 +36,8 @@ enum timeline_kind {
 	TIMELINE_GAP, /* nothing was recorded from `from` ({0}: ever) to `at`; name: why */
 	/* Without a broker: unclean elections. Else shorter copies; before, after: their bytes. */
 	TIMELINE_DATA_LOST,
-	TIMELINE_GROUP_STATE, /* name: the group; before, after: as in TRANSITION_GROUP */
+	TIMELINE_GROUP_STATE,   /* name: the group; before, after: as in TRANSITION_GROUP */
+	TIMELINE_BROKER_SILENT, /* broker; name: its host; after: how long, if it has ended */
 	TIMELINE_KINDS
 };
 
@@ -72,6 +73,7 @@ struct timeline_event {
 	uint32_t n_topics, n_partitions;                /* that the cause changed */
 	uint32_t n_leaders;                             /* partitions that got another leader */
 	uint32_t n_offline, n_online; /* partitions that lost their leader, or got one again */
+	int64_t n_unread;             /* records that were deleted before the group read them */
 	/* Oldest first. An old event has none, and a partition that changed twice has two. */
 	struct timeline_row *rows;
 	size_t n_rows;

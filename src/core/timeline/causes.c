@@ -201,6 +201,7 @@ static void take_group(struct causes *cs, const struct transition *tr)
 	timeline_set_text(&cause->en->ev.name, tr->name);
 	timeline_set_text(&cause->en->ev.before, tr->before.text);
 	timeline_set_text(&cause->en->ev.after, tr->after.text);
+	cause->en->ev.n_unread = unread_take(&cs->unread, cs->facts->cl, tr);
 	seal(cause);
 }
 
@@ -397,16 +398,7 @@ static void take_assignment(struct causes *cs, const struct transition *tr)
 	timeline_add_row(cs->tl, join(cs, row.kind, BROKER_NONE, tr->at), row);
 }
 
-/* A replica that the partition keeps may have joined the ISR again already. */
-static bool is_needed_in_isr(const struct partition *pt, int32_t broker)
-{
-	if (ids_has(partition_removing(pt), pt->n_removing, broker))
-		return health_misses(pt, broker);
-	return ids_has(pt->ids, pt->n_replicas, broker) &&
-		!ids_has(partition_adding(pt), pt->n_adding, broker);
-}
-
-/* During a move, new replicas join the ISR, old ones leave it, and the leader follows. */
+/* During a move, new replicas join the ISR, and the leader follows. */
 static bool is_part_of_move(const struct causes *cs, const struct state_change *ch)
 {
 	const struct timeline_row *row = &ch->row;
@@ -417,12 +409,9 @@ static bool is_part_of_move(const struct causes *cs, const struct state_change *
 		? map_find(cs->moves, subject_key(key, row->topic, row->partition))
 		: NULL;
 
-	if (!pt || row->leader_before == BROKER_NONE || row->leader_after == BROKER_NONE)
+	if (!pt || row->leader_before == BROKER_NONE || row->leader_after == BROKER_NONE ||
+		ch->left != BROKER_NONE)
 		return false;
-	if (health_is_in_grace(cs->facts->cl, pt))
-		return true;
-	if (ch->left != BROKER_NONE)
-		return !is_needed_in_isr(pt, ch->left);
 	if (partition_is_moving(pt))
 		return ch->joined == BROKER_NONE ||
 			ids_has(partition_adding(pt), pt->n_adding, ch->joined);
@@ -447,6 +436,22 @@ static int32_t only_in(
 	return found;
 }
 
+/* One poll can show a failed replica and one that a move has removed. The failed one counts. */
+static int32_t missed_replica(const struct cluster *cl, const struct transition *isr, int32_t left)
+{
+	const struct partition *pt = cluster_partition_find(cl, isr->topic, isr->partition);
+
+	if (!pt || health_misses(pt, left))
+		return left;
+	for (uint32_t i = 0; i < isr->before.n_ids; i++) {
+		int32_t id = isr->before.ids[i];
+
+		if (!ids_has(isr->after.ids, isr->after.n_ids, id) && health_misses(pt, id))
+			return id;
+	}
+	return left;
+}
+
 /* The model appends the ISR right after the leader, if one write changed both. */
 static void read_state(struct causes *cs, const struct transition *tr, struct state_change *ch)
 {
@@ -468,6 +473,8 @@ static void read_state(struct causes *cs, const struct transition *tr, struct st
 	ch->row.before = subject_ids(ch->before, isr->before.ids, isr->before.n_ids);
 	ch->row.after = subject_ids(ch->after, isr->after.ids, isr->after.n_ids);
 	ch->left = only_in(&isr->before, &isr->after, ch->row.leader_before);
+	if (ch->left != BROKER_NONE)
+		ch->left = missed_replica(cs->facts->cl, isr, ch->left);
 	ch->joined = only_in(&isr->after, &isr->before, ch->row.leader_after);
 	if (tr->kind == TRANSITION_ISR)
 		ch->row.kind =
@@ -484,6 +491,60 @@ static void add_loss(struct causes *cs, int32_t broker, const struct state_chang
 	else if (en->ev.kind == TIMELINE_LEADER_CHANGED && ch->left != BROKER_NONE)
 		en->ev.kind = TIMELINE_ISR_SHRUNK;
 	timeline_add_row(cs->tl, en, ch->row);
+}
+
+/* Whether the model takes it for a fault that the broker is not in the ISR. */
+static enum verdict is_fault(
+	const struct cluster *cl, const struct partition *pt, const struct state_change *ch)
+{
+	if (!pt || is_being_deleted(cl, ch->row.topic) || !health_misses(pt, ch->left))
+		return VERDICT_NO;
+	return pt->flags & PT_UNDER ? VERDICT_YES : VERDICT_UNDECIDED;
+}
+
+static void take_shrink(struct causes *cs, const struct state_change *ch)
+{
+	const struct cluster *cl = cs->facts->cl;
+	const struct partition *pt = cluster_partition_find(cl, ch->row.topic, ch->row.partition);
+	bool has_flapped = pt && ids_has(pt->isr, pt->n_isr, ch->left) && !partition_is_moving(pt);
+	enum verdict verdict = is_fault(cl, pt, ch);
+
+	if (verdict == VERDICT_YES || has_flapped || ch->row.leader_after == BROKER_NONE) {
+		add_loss(cs, ch->left, ch);
+	} else if (verdict == VERDICT_UNDECIDED) {
+		struct state_change *copy = mem_dup(ch, sizeof(*ch));
+
+		copy->row.topic = mem_strdup(ch->row.topic);
+		copy->row.before = copy->before;
+		copy->row.after = copy->after;
+		*array_push(cs->undecided, cs->n_undecided, cs->cap_undecided) = copy;
+	}
+}
+
+static void free_change(struct state_change *ch)
+{
+	mem_free(&ch->row.topic);
+	mem_free(&ch);
+}
+
+static void decide_shrinks(struct causes *cs)
+{
+	const struct cluster *cl = cs->facts->cl;
+	size_t n = 0;
+
+	for (size_t i = 0; i < cs->n_undecided; i++) {
+		struct state_change *ch = cs->undecided[i];
+		enum verdict verdict = is_fault(
+			cl, cluster_partition_find(cl, ch->row.topic, ch->row.partition), ch);
+
+		if (verdict == VERDICT_YES)
+			add_loss(cs, ch->left, ch);
+		if (verdict == VERDICT_UNDECIDED)
+			cs->undecided[n++] = ch;
+		else
+			free_change(ch);
+	}
+	cs->n_undecided = n;
 }
 
 static void add_gain(
@@ -525,7 +586,7 @@ static void take_state(struct causes *cs, const struct transition *tr)
 	if (was_offline && find(cs, TIMELINE_BROKER_UP, row->leader_after))
 		add_gain(cs, TIMELINE_BROKER_UP, row->leader_after, row);
 	else if (!was_offline && ch.left != BROKER_NONE)
-		add_loss(cs, ch.left, &ch);
+		take_shrink(cs, &ch);
 	else if (row->leader_after == BROKER_NONE)
 		add_loss(cs, row->leader_before, &ch);
 	else if (!was_offline && ch.joined != BROKER_NONE)
@@ -671,6 +732,9 @@ void causes_read(struct causes *cs, wall_ms now)
 			close_complete(cs, cs->last = tr->at);
 		take(cs, tr, now);
 	}
+	decide_shrinks(cs);
+	silences_update(&cs->silences, cs->tl, cs->facts->cl, now);
+	unread_update(&cs->unread, cs->facts->cl);
 	complete_open(cs);
 	close_complete(cs, now);
 	purge_moves(cs, now);
@@ -703,6 +767,11 @@ void causes_end(struct causes *cs)
 	while (cs->n > 0)
 		close_first(cs);
 	mem_free(&cs->v);
-	cs->cap = 0;
+	while (cs->n_undecided > 0)
+		free_change(cs->undecided[--cs->n_undecided]);
+	mem_free(&cs->undecided);
+	cs->cap = cs->cap_undecided = 0;
+	silences_fini(&cs->silences);
+	unread_fini(&cs->unread);
 	map_free(&cs->moves, map_free_block);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * A fact has changed if it differs from the saved one, or if ZooKeeper has written it in the gap.
- * Only ZooKeeper knows when. doc/monitoring.md says what each source remembers.
+ * Only ZooKeeper knows when. kafops(1) says what each source remembers.
  */
 #include "core/timeline/reconstruct.h"
 
@@ -23,6 +23,7 @@ struct broker_summary {
 	int32_t n_offline, n_under; /* until it started */
 	wall_ms *writes;            /* of the partitions that lack it, while it is down */
 	size_t n_writes, cap_writes;
+	bool has_kept_lead; /* of a partition, in the same epoch: it hasn't restarted */
 };
 
 struct gap_search {
@@ -299,6 +300,22 @@ static void collect_writes(struct gap_search *gs, const struct topic *tp)
 	}
 }
 
+static void find_kept_leads(struct gap_search *gs, const struct topic *tp)
+{
+	for (const struct partition *pt = tp->parts; pt && pt < tp->parts + tp->n_parts; pt++) {
+		if (!ids_has(pt->ids, pt->n_replicas, pt->leader))
+			continue;
+		struct broker_summary *summary = summary_of(gs, pt->leader);
+
+		if (summary->has_kept_lead)
+			continue;
+		const struct saved_fact *old = saved(gs, SAVED_PARTITION, tp->name, pt->id);
+
+		summary->has_kept_lead = old->value && old->leader == pt->leader &&
+			old->leader_epoch == pt->leader_epoch;
+	}
+}
+
 static int by_time(const void *a, const void *b)
 {
 	const wall_ms *x = a, *y = b;
@@ -375,7 +392,7 @@ static bool has_restarted(const struct gap_search *gs, const struct topic *tp,
 		time_of(gs, pt->changed).ms >= start->at.ms;
 }
 
-/* Without another replica, only a time without a leader raises the leader epoch by 2. */
+/* Without another replica, a restart raises the leader epoch by 2. So can a cancelled move. */
 static bool was_offline(const struct gap_search *gs, const struct topic *tp,
 	const struct partition *pt, const struct saved_fact *old)
 {
@@ -387,6 +404,8 @@ static bool was_offline(const struct gap_search *gs, const struct topic *tp,
 		return false;
 	if (behaviour_of(gs->cl)->knows_times)
 		return has_restarted(gs, tp, pt, pt->leader);
+	if (summary_of(gs, pt->leader)->has_kept_lead)
+		return false;
 	return old->value && old->leader_epoch >= 0 && pt->leader_epoch - old->leader_epoch >= 2;
 }
 
@@ -581,8 +600,10 @@ void reconstruct_gap(struct timeline *tl, const struct world_facts *facts, struc
 		.brokers = mem_array(cl->n_brokers + 1, sizeof(*gs.brokers)) };
 
 	supersede_all(tl, gap);
-	for (size_t i = 0; i < cl->n_topics; i++)
+	for (size_t i = 0; i < cl->n_topics; i++) {
 		collect_writes(&gs, cl->topics[i]);
+		find_kept_leads(&gs, cl->topics[i]);
+	}
 	for (size_t i = 0; cluster_brokers_are_known(cl) && i < cl->n_brokers; i++)
 		compare_broker(&gs, cl->brokers[i]);
 	compare_controller(&gs);

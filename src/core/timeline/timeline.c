@@ -40,7 +40,7 @@ static const char *const kind_names[TIMELINE_KINDS] = { "broker-up", "broker-dow
 	"controller-changed", "leader-changed", "isr-shrunk", "isr-expanded", "partition-changed",
 	"partitions-added", "topic-created", "topic-deleted", "topic-recreated", "config-changed",
 	"move-started", "move-ended", "deletion-started", "deletion-ended", "dir-offline",
-	"dir-online", "kafops-change", "gap", "data-lost", "group-state-changed" };
+	"dir-online", "kafops-change", "gap", "data-lost", "group-state-changed", "broker-silent" };
 
 const char *timeline_kind_name(enum timeline_kind kind)
 {
@@ -58,7 +58,10 @@ enum severity timeline_severity(const struct timeline_event *ev)
 	if (ev->n_offline > 0 || ev->kind == TIMELINE_DIR_OFFLINE || ev->kind == TIMELINE_DATA_LOST)
 		return SEVERITY_ERROR;
 	if (ev->kind == TIMELINE_BROKER_DOWN || ev->kind == TIMELINE_ISR_SHRUNK ||
-		(ev->kind == TIMELINE_CONTROLLER_CHANGED && ev->broker == BROKER_NONE))
+		ev->kind == TIMELINE_BROKER_SILENT)
+		return SEVERITY_WARNING;
+	/* While the event is open, an election may follow. */
+	if (ev->kind == TIMELINE_CONTROLLER_CHANGED && ev->broker == BROKER_NONE && !ev->is_open)
 		return SEVERITY_WARNING;
 	return SEVERITY_INFO;
 }
@@ -229,7 +232,8 @@ static bool goes_before(
 	const struct timeline_entry *en, const struct timeline_entry *other, wall_ms now)
 {
 	bool is_found_later = en->ev.is_reconstructed || en->ev.run ||
-		en->ev.kind == TIMELINE_KAFOPS_CHANGE || en->ev.kind == TIMELINE_GAP;
+		en->ev.kind == TIMELINE_KAFOPS_CHANGE || en->ev.kind == TIMELINE_GAP ||
+		en->ev.kind == TIMELINE_BROKER_SILENT;
 
 	if (timeline_is_future(other->ev.at, now) ||
 		(en->ev.run && str_same(en->ev.run, other->ev.run)))
@@ -308,7 +312,8 @@ static bool is_same_change(const struct timeline_event *a, const struct timeline
 		return true;
 	if (a->kind != b->kind)
 		return false;
-	if (a->kind == TIMELINE_BROKER_UP || a->kind == TIMELINE_BROKER_DOWN)
+	if (a->kind == TIMELINE_BROKER_UP || a->kind == TIMELINE_BROKER_DOWN ||
+		a->kind == TIMELINE_BROKER_SILENT)
 		return true;
 	if (a->kind == TIMELINE_DIR_OFFLINE)
 		return str_same(a->name, b->name);

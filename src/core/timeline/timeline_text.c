@@ -41,6 +41,8 @@ static void put_event(struct strbuf *out, const struct timeline_event *ev)
 		line_put_number(out, numbers[i]);
 	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++)
 		line_put_text(out, texts[i]);
+	if (ev->n_unread > 0)
+		line_put_number(out, ev->n_unread);
 	strbuf_putc(out, '\n');
 	for (size_t i = 0; !ev->is_open && i < ev->n_rows; i++)
 		put_row(out, &ev->rows[i]);
@@ -123,6 +125,8 @@ static struct timeline_entry *take_event(
 	ev.partition = line_number(line, 7, -1);
 	for (int i = 0; i < (int)(sizeof(counts) / sizeof(*counts)); i++)
 		*counts[i] = (uint32_t)line_number(line, 8 + i, 0);
+	if (texts[6] && !str_to_i64(texts[6], 0, INT64_MAX, &ev.n_unread))
+		line->is_damaged = true;
 	if (line->is_damaged || ev.kind == TIMELINE_KINDS || !is_wanted(rd, ev.at))
 		return NULL;
 	remove_earlier_version(tl, &ev, rd->file);

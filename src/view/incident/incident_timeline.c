@@ -2,6 +2,7 @@
 /* The timeline of an incident report: every change, and as many events as stay readable. */
 #include <stdlib.h>
 
+#include "core/run/run_list.h"
 #include "incident_parts.h"
 #include "view/text/event_text.h"
 
@@ -32,6 +33,7 @@ static const char *const openings[TIMELINE_KINDS] = {
 	[TIMELINE_KAFOPS_CHANGE] = "Change requested:",
 	[TIMELINE_DATA_LOST] = "Data loss in",
 	[TIMELINE_GROUP_STATE] = "State of group",
+	[TIMELINE_BROKER_SILENT] = "Unreachable: broker",
 };
 
 static enum event_rank rank_of(const struct incident_draft *dr, const struct timeline_event *ev)
@@ -48,6 +50,7 @@ static enum event_rank rank_of(const struct incident_draft *dr, const struct tim
 	case TIMELINE_BROKER_UP:
 		return ev->is_reconstructed ? RANK_MINOR : RANK_MAJOR;
 	case TIMELINE_BROKER_DOWN:
+	case TIMELINE_BROKER_SILENT:
 	case TIMELINE_DIR_ONLINE:
 	case TIMELINE_CONFIG_CHANGED:
 	case TIMELINE_TOPIC_DELETED:
@@ -58,10 +61,47 @@ static enum event_rank rank_of(const struct incident_draft *dr, const struct tim
 	}
 }
 
+/* NULL: kafops hasn't read the run's file. */
+static const struct run *find_run(const struct incident_draft *dr, const char *id)
+{
+	const struct run_list *runs = dr->question->world->runs;
+
+	for (size_t i = 0; runs && i < runs->n; i++)
+		if (runs->v[i].run && str_same(runs->v[i].run->id, id))
+			return runs->v[i].run;
+	return NULL;
+}
+
+/* The replicas stay on their brokers, so the values become "2:/data/d1" and "2:/data/d2". */
+static void name_log_dirs(
+	const struct incident_draft *dr, const struct run_part *part, struct incident_value *value)
+{
+	SCOPED_STRBUF(before);
+	SCOPED_STRBUF(after);
+
+	for (size_t i = 0; part->target.dirs && i < part->target.n_replicas; i++) {
+		const char *from = NULL, *to = part->target.dirs[i];
+		const char *comma = after.len > 0 ? "," : "";
+
+		if (part->original.dirs && i < part->original.n_replicas)
+			from = part->original.dirs[i];
+		if (!to || str_same(from, to))
+			continue;
+		strbuf_printf(&before, "%s%d:%s", comma, part->target.replicas[i],
+			from ? from : "unknown");
+		strbuf_printf(&after, "%s%d:%s", comma, part->target.replicas[i], to);
+	}
+	if (after.len == 0)
+		return;
+	value->before = incident_copy(dr, before.s);
+	value->after = incident_copy(dr, after.s);
+}
+
 static void describe_run(
 	struct incident_draft *dr, const struct timeline_event *ev, struct incident_line *line)
 {
 	struct incident_value *values = arena_alloc(dr->ar, (ev->n_rows + 1) * sizeof(*values));
+	const struct run *run = find_run(dr, ev->run);
 	const char *replicas = "unknown";
 
 	for (size_t i = 0; i < ev->n_rows; i++) {
@@ -69,6 +109,13 @@ static void describe_run(
 			arena_printf(dr->ar, "%s:%d", ev->rows[i].topic, ev->rows[i].partition);
 		values[i].before = incident_copy(dr, ev->rows[i].before);
 		values[i].after = incident_copy(dr, ev->rows[i].after);
+		if (!run || !str_same(values[i].before, values[i].after))
+			continue;
+		const struct run_part *part =
+			run_find(run, ev->rows[i].topic, ev->rows[i].partition);
+
+		if (part)
+			name_log_dirs(dr, part, &values[i]);
 	}
 	if (ev->n_rows > 0)
 		replicas = incident_values_text(dr, values, ev->n_rows);

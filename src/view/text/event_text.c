@@ -8,6 +8,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/change/rescue.h"
+#include "core/timeline/causes.h"
 
 enum { DAY_MS = 86400000, MINUTES_FROM_MS = 600000, VALUES_SHOWN = 3 };
 
@@ -175,6 +176,20 @@ static const char *config_text(const struct timeline_event *ev, struct arena *ar
 		ar, "%s %s: %s", owner, ev->name, event_values_text(ev->before, ev->after, ar));
 }
 
+static const char *group_text(const struct timeline_event *ev, struct arena *ar)
+{
+	SCOPED_STRBUF(out);
+
+	strbuf_printf(&out, "%s: ", ev->name ? ev->name : "?");
+	if (ev->before)
+		strbuf_printf(&out, "%s to ", ev->before);
+	strbuf_put(&out, ev->after ? ev->after : "deleted");
+	if (ev->n_unread > 0)
+		strbuf_printf(&out, ", %s deleted unread",
+			str_counted(ar, (uint64_t)ev->n_unread, "record"));
+	return strbuf_to_arena(&out, ar);
+}
+
 static const char *by_text(const struct timeline_event *ev, struct arena *ar)
 {
 	return ev->user ? arena_printf(ar, ", by %s", ev->user) : "";
@@ -247,6 +262,9 @@ static const char *what_text(const struct timeline_event *ev, struct arena *ar)
 	case TIMELINE_BROKER_UP:
 	case TIMELINE_BROKER_DOWN:
 		return arena_printf(ar, "%d%s%s", ev->broker, name, effects_text(ev, true, ar));
+	case TIMELINE_BROKER_SILENT:
+		return arena_printf(ar, "%d%s: no answer for at least %s", ev->broker, name,
+			ev->after ? ev->after : UNITS_DUR(CAUSE_LONGEST_MS));
 	case TIMELINE_DIR_OFFLINE:
 	case TIMELINE_DIR_ONLINE:
 		return arena_printf(ar, "broker %d %s%s", ev->broker, ev->name ? ev->name : "?",
@@ -274,9 +292,7 @@ static const char *what_text(const struct timeline_event *ev, struct arena *ar)
 	case TIMELINE_DATA_LOST:
 		return loss_text(ev, ar);
 	case TIMELINE_GROUP_STATE:
-		return arena_printf(ar, "%s: %s%s%s", ev->name ? ev->name : "?",
-			ev->before ? ev->before : "", ev->before ? " to " : "",
-			ev->after ? ev->after : "deleted");
+		return group_text(ev, ar);
 	case TIMELINE_GAP:
 		return gap_text(ev, ar);
 	default:

@@ -148,6 +148,72 @@ static void a_move_is_its_start_and_its_end(void **unused)
 		news(), "move-started b 0: replicas 2 to 1\nmove-ended b 0: replicas 2 to 1\n");
 }
 
+static void begin_to_replace_broker_2_by_3(void)
+{
+	children("/brokers/ids", NAMES("1", "2", "3"));
+	znode("/brokers/topics/a",
+		"{\"version\":2,\"partitions\":{\"0\":[1,3,2],\"1\":[2,1]},"
+		"\"adding_replicas\":{\"0\":[3]},\"removing_replicas\":{\"0\":[2]}}");
+	news();
+}
+
+static void an_original_replica_that_drops_out_during_its_move_is_an_event(void **unused)
+{
+	begin_to_replace_broker_2_by_3();
+	state("a", 0, 1, "1");
+	assert_string_equal(news(), "isr-shrunk a 0: ISR 1,2 to 1\n");
+}
+
+static void an_added_replica_that_a_cancel_removes_is_no_event(void **unused)
+{
+	begin_to_replace_broker_2_by_3();
+	state("a", 0, 1, "1,2,3");
+	state("a", 0, 1, "1,2");
+	assert_string_equal(news(), "");
+}
+
+static void a_smaller_isr_waits_for_the_verdict_of_the_model(void **unused)
+{
+	struct partition *pt = fixture_cluster(fx)->topics[0]->parts;
+
+	state("a", 0, 1, "1");
+	pt->flags ^= PT_UNDER;
+	assert_string_equal(news(), "");
+	pt->flags ^= PT_UNDER;
+	assert_string_equal(news(), "isr-shrunk a 0: ISR 1,2 to 1\n");
+}
+
+static void the_moment_between_two_controllers_is_no_problem(void **unused)
+{
+	znode("/controller", NULL);
+	pass(500);
+	assert_int_equal(timeline_severity(timeline_at(&tl, 0)), SEVERITY_INFO);
+	news();
+	assert_int_equal(timeline_severity(timeline_at(&tl, 0)), SEVERITY_WARNING);
+}
+
+static void silence_broker_2(void)
+{
+	fixture_said(fx, "link 1 up\nlink 2 up\n");
+	pass(0);
+	fixture_said(fx, "link 2 failed\n");
+	assert_string_equal(news(), "");
+}
+
+static void a_silent_broker_is_an_event_unless_it_dies(void **unused)
+{
+	silence_broker_2();
+	fixture_said(fx, "link 2 up\n");
+	assert_true(str_starts(news(), "broker-silent 2 (kafka): no answer for at least 1"));
+	silence_broker_2();
+	pass(60000);
+	assert_string_equal(news(), "broker-silent 2 (kafka): no answer for at least 30s\n");
+	silence_broker_2();
+	children("/brokers/ids", NAMES("1"));
+	pass(60000);
+	assert_string_equal(news(), "broker-down 2 (kafka)\n");
+}
+
 static void a_run_is_a_few_events_without_its_moves_and_throttles(void **unused)
 {
 	struct run_part part = { .target = { "b", (int32_t[]){ 1 }, .n_replicas = 1 },
@@ -314,6 +380,11 @@ UNIT_MAIN()
 		TEST(one_value_on_many_topics_is_one_event),
 		TEST(a_secret_reaches_neither_an_event_nor_a_file),
 		TEST(a_move_is_its_start_and_its_end),
+		TEST(an_original_replica_that_drops_out_during_its_move_is_an_event),
+		TEST(an_added_replica_that_a_cancel_removes_is_no_event),
+		TEST(a_smaller_isr_waits_for_the_verdict_of_the_model),
+		TEST(the_moment_between_two_controllers_is_no_problem),
+		TEST(a_silent_broker_is_an_event_unless_it_dies),
 		TEST(a_run_is_a_few_events_without_its_moves_and_throttles),
 		TEST(the_counts_tell_an_outage_without_the_moment_of_the_failover),
 		TEST(a_slow_failover_is_no_outage_until_the_controller_is_overdue),

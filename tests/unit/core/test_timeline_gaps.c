@@ -182,6 +182,23 @@ static void without_zookeeper_a_change_has_a_range_of_times(void **unused)
 		"topic-recreated c, 1 partition" BETWEEN GAP "config-changed a x: 1 to 2" BETWEEN);
 }
 
+static void a_cancelled_move_of_an_only_replica_is_no_restart(void **unused)
+{
+	model_set_mode(fx->md, MODE_BROKERS);
+	for (int after = 0; after <= 1; after++) {
+		fixture_said(fx,
+			arena_printf(ar,
+				"lives 1\nsays a 0 leader=1 epoch=%d replicas=1 isr=1\n"
+				"says b 0 leader=1 epoch=0 replicas=1 isr=1\n"
+				"metadata 1 all controller=1\nreassigning 1\n",
+				2 * after));
+		if (!after)
+			begin_gap(true);
+	}
+	assert_true(str_starts(end_gap(), "partition-changed a 0"));
+	assert_int_equal(timeline_peak(&tl, MEASURE_OFFLINE, gap.from, gap.to), -1);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -193,6 +210,8 @@ UNIT_MAIN()
 		TEST(a_failed_dir_does_not_get_the_time_of_an_earlier_outage),
 		TEST(a_new_process_has_the_times_of_the_history),
 		TEST(a_change_that_was_recorded_after_the_saved_state_is_not_repeated),
+		cmocka_unit_test_setup_teardown(
+			a_cancelled_move_of_an_only_replica_is_no_restart, begin_empty, end),
 		cmocka_unit_test_setup_teardown(
 			without_zookeeper_a_change_has_a_range_of_times, begin_empty, end),
 	};
