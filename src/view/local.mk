@@ -34,6 +34,7 @@ libview_a_SOURCES = \
 	include/view/moves/catch_up_text.h \
 	include/view/moves/move_text.h \
 	include/view/moves/run_text.h \
+	include/view/overview/cause_titles.h \
 	include/view/overview/overview_facts.h \
 	include/view/overview/overview_views.h \
 	include/view/plans/forecast_text.h \
@@ -127,6 +128,7 @@ libview_a_SOURCES = \
 	src/view/overview/broker_pane.c \
 	src/view/overview/cause_rows.c \
 	src/view/overview/cause_rows.h \
+	src/view/overview/cause_titles.c \
 	src/view/overview/chart.c \
 	src/view/overview/chart.h \
 	src/view/overview/event_rows.c \

@@ -35,7 +35,7 @@ ok 'minor events give way' has 'Left out.* 84 minor events.*`kafops events '
 ok '... but a later failure does not' has 'Down: broker 2'
 printf '%s\n' 'event isr-shrunk 1700000211000 0 3 0 2 -1 1 1 0 1 0' 'until 1700000300000' |
     tr ' ' '\t' >>"$folder/events/scripted.events"
-report --until 1700000300000
+report --since 1700000080000 --until 1700000300000
 ok 'a broker that is fenced after its death is one failure' \
     has 'What broke:.. Broker 2 went down at 22:16:40, which took partitions offline\.$'
 sed -i 's/^counts.1700000070000.*/counts\t1700000070000\t0\t1\t1\t0/' "$folder/events/scripted.events"

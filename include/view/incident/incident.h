@@ -50,7 +50,8 @@ struct incident {
 		struct incident_line *v;
 		size_t n, cap;
 	} sections[INCIDENT_SECTIONS];
-	bool has_harmed_topics;
+	bool needs_groups;
+	bool lacks_changes; /* the journal is unreadable, or has too many records in this time */
 	struct arena *ar;
 };
 

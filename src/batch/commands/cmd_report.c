@@ -134,10 +134,17 @@ static void run(struct batch_job *job)
 	question->journal = &journal;
 	struct incident report = incident_of(question);
 
-	if (report.has_harmed_topics && job->cl->n_links_up > 0 && !job->failure) {
+	if (report.needs_groups && job->cl->n_links_up > 0 && !job->failure) {
 		read_groups(job);
 		incident_fini(&report);
 		report = incident_of(question);
+	}
+	if (report.lacks_changes) {
+		job->is_undecided = true;
+		batch_warn(job, "the report lacks changes: %s",
+			read.error ? read.error
+				   : "the journal has too many in this time. Choose a shorter time "
+				     "with --since and --until");
 	}
 	answer(job, question, &report);
 	question->journal = NULL;

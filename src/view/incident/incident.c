@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Joins the parts of an incident report, and writes what is open and the summary. */
+#include <stdlib.h>
+
 #include "core/cluster/unlisted.h"
 #include "core/duties/duties.h"
 #include "core/health/report.h"
@@ -57,6 +59,18 @@ static void add_open_runs(struct incident_draft *dr, const struct run_list *runs
 	}
 }
 
+static void add_faults(struct incident_draft *dr)
+{
+	for (size_t i = 0; i < dr->faults.n; i++) {
+		if (dr->faults.v[i].kind == CAUSE_RUN_UNFINISHED) /* each open run has its line */
+			continue;
+		struct incident_line *line = incident_add(
+			dr, INCIDENT_OPEN, "fault", "Fault", "%s.", dr->faults.v[i].text);
+
+		line->command = incident_command(dr, "status");
+	}
+}
+
 static enum headline add_health(struct incident_draft *dr)
 {
 	const struct world_facts *world = dr->question->world;
@@ -82,6 +96,9 @@ static enum headline add_health(struct incident_draft *dr)
 	line->name = word;
 	line->at = dr->question->now;
 	line->alarm = headline_word(HEADLINE_UNHEALTHY);
+	if (cluster_was_read(dr->cl))
+		dr->faults = cause_titles_of(world, &in, &health, dr->ar);
+	add_faults(dr);
 	return health.headline;
 }
 
@@ -111,33 +128,65 @@ static const char *failure_of(const struct incident_draft *dr, size_t index)
 	if (ev->kind == TIMELINE_BROKER_DOWN || timeline_is_unseen_restart(dr->tl, index))
 		return arena_printf(dr->ar, "Broker %d went down", ev->broker);
 	if (ev->kind == TIMELINE_DIR_OFFLINE)
-		return arena_printf(dr->ar, "A log dir of broker %d failed", ev->broker);
-	if (ev->kind == TIMELINE_CONTROLLER_CHANGED && ev->broker == BROKER_NONE)
+		return arena_printf(dr->ar, "Log dir %s of broker %d failed",
+			ev->name ? ev->name : "?", ev->broker);
+	if (ev->kind == TIMELINE_BROKER_SILENT)
+		return arena_printf(dr->ar, "Broker %d stopped answering", ev->broker);
+	if (ev->kind == TIMELINE_CONTROLLER_CHANGED && timeline_severity(ev) > SEVERITY_INFO)
 		return "The cluster lost its controller";
 	if (ev->kind == TIMELINE_ISR_SHRUNK && ev->broker != BROKER_NONE)
 		return arena_printf(dr->ar, "Broker %d fell out of sync", ev->broker);
 	return ev->n_offline > 0 ? "Leaders were lost" : NULL;
 }
 
-/* KRaft fences a dead broker some seconds later, and only then do its partitions go offline. */
-static size_t cause_of(const struct incident_draft *dr, size_t index)
+static bool breaks_broker(const struct timeline_event *ev)
 {
-	enum { FENCING_MS = 60000 };
-	const struct timeline_event *effect = timeline_at(dr->tl, index);
+	return ev->kind == TIMELINE_BROKER_DOWN || ev->kind == TIMELINE_DIR_OFFLINE ||
+		ev->kind == TIMELINE_BROKER_SILENT;
+}
 
-	if (effect->kind != TIMELINE_ISR_SHRUNK)
-		return index;
-	for (size_t i = index; i-- > 0;) {
-		const struct timeline_event *ev = timeline_at(dr->tl, i);
-		bool is_same_broker = ev->broker == effect->broker;
-		bool has_returned = is_same_broker && ev->kind == TIMELINE_BROKER_UP;
+/* Searches from the event in one direction. Returns `index` if its broker has no failure nearby. */
+static size_t failure_near(const struct incident_draft *dr, size_t index, int step)
+{
+	enum { NEAR_MS = 60000 };
+	const struct timeline_event *effect = timeline_at(dr->tl, index), *ev;
 
-		if (has_returned || effect->at.ms - ev->at.ms > FENCING_MS)
+	for (size_t i = index + (size_t)step; (ev = timeline_at(dr->tl, i)); i += (size_t)step) {
+		if (llabs(effect->at.ms - ev->at.ms) > NEAR_MS)
 			break;
-		if (is_same_broker && ev->kind == TIMELINE_BROKER_DOWN)
+		if (ev->broker != effect->broker)
+			continue;
+		if (ev->kind == TIMELINE_BROKER_UP || ev->kind == TIMELINE_ISR_EXPANDED)
+			break;
+		if (breaks_broker(ev))
 			return i;
 	}
 	return index;
+}
+
+/* KRaft fences a dead broker seconds later, and a poll finds a failed disk after its effects. */
+static size_t cause_of(const struct incident_draft *dr, size_t index)
+{
+	enum timeline_kind kind = timeline_at(dr->tl, index)->kind;
+
+	if (kind != TIMELINE_ISR_SHRUNK && kind != TIMELINE_LEADER_CHANGED)
+		return index;
+	size_t cause = failure_near(dr, index, -1);
+
+	if (cause == index)
+		cause = failure_near(dr, index, 1);
+	return timeline_at(dr->tl, cause)->at.ms <= dr->until.ms ? cause : index;
+}
+
+/* The follower was out of sync for a reason of its own, and not only while its broker stopped. */
+static bool is_own_lag(const struct incident_draft *dr, size_t index)
+{
+	size_t cause = cause_of(dr, index);
+	const struct timeline_event *ev = timeline_at(dr->tl, cause);
+	bool is_later_stop = ev->kind == TIMELINE_BROKER_DOWN &&
+		ev->at.ms - timeline_at(dr->tl, index)->at.ms > TIMELINE_SKEW_MS;
+
+	return cause == index || is_later_stop || !incident_has_event(dr, ev);
 }
 
 enum failure_level { UNREPORTED, TOOK_OFFLINE, FAILED, LAGGED };
@@ -147,28 +196,74 @@ static const enum failure_level *failure_levels(const struct incident_draft *dr)
 {
 	size_t n = timeline_count(dr->tl);
 	enum failure_level *levels = arena_alloc(dr->ar, (n + 1) * sizeof(*levels));
+	struct ids lagged = { 0 };
 
 	for (size_t i = 0; i < n; i++) {
 		const struct timeline_event *ev = timeline_at(dr->tl, i);
 
 		if (!incident_has_event(dr, ev))
 			continue;
-		if (ev->n_offline > 0)
+		if (ev->n_offline > 0) {
 			levels[cause_of(dr, i)] = TOOK_OFFLINE;
-		else
-			levels[i] = ev->kind == TIMELINE_ISR_SHRUNK ? LAGGED : FAILED;
+		} else if (ev->kind != TIMELINE_ISR_SHRUNK) {
+			if (levels[i] == UNREPORTED)
+				levels[i] = FAILED;
+		} else if (!ids_has(lagged.v, lagged.n, ev->broker) && is_own_lag(dr, i)) {
+			levels[i] = LAGGED;
+			ids_add(&lagged, ev->broker);
+		}
 	}
+	ids_fini(&lagged);
 	return levels;
 }
 
-/* The worst come first. A broker that only fell out of sync counts if nothing else failed. */
-static void put_failures(struct strbuf *text, const struct incident_draft *dr)
+static bool tells_fault(const struct timeline_event *ev, const struct cause_title *fault)
 {
-	const enum failure_level *levels = failure_levels(dr);
-	const struct timeline_event *ev;
+	switch (fault->kind) {
+	case CAUSE_BROKER_DOWN:
+		return ev->kind == TIMELINE_BROKER_DOWN;
+	case CAUSE_DIR_OFFLINE:
+		return ev->kind == TIMELINE_DIR_OFFLINE;
+	case CAUSE_BROKER_SILENT:
+		return ev->kind == TIMELINE_BROKER_SILENT;
+	case CAUSE_LAGGING:
+		return ev->kind == TIMELINE_ISR_SHRUNK;
+	case CAUSE_NO_CONTROLLER:
+		return ev->kind == TIMELINE_CONTROLLER_CHANGED;
+	default:
+		return false;
+	}
+}
+
+/* Adds the overview's causes that the events in `told` don't name. Blocked work is only open. */
+static void put_faults(struct strbuf *text, const struct incident_draft *dr,
+	const struct timeline_event *const *told, size_t n_told)
+{
 	size_t n = 0;
 
-	for (int pass = TOOK_OFFLINE; pass < LAGGED || (pass == LAGGED && n == 0); pass++) {
+	for (size_t i = 0; i < dr->faults.n; i++) {
+		const struct cause_title *fault = &dr->faults.v[i];
+		bool is_told = false;
+
+		for (size_t k = 0; k < n_told; k++)
+			is_told |= told[k]->broker == fault->broker && tells_fault(told[k], fault);
+		if (is_told || fault->kind >= CAUSE_MOVE_STUCK || n++ >= NAMES_SHOWN)
+			continue;
+		strbuf_printf(text, " %s%s.", n == 1 ? "Now: " : "", fault->text);
+	}
+	if (n > NAMES_SHOWN)
+		strbuf_printf(text, " The cluster has %s.",
+			str_counted(dr->ar, n - NAMES_SHOWN, "more fault"));
+}
+
+/* The worst come first. A broker that only fell out of sync is named once. */
+static void put_failures(struct strbuf *text, const struct incident_draft *dr, bool adds_present)
+{
+	const enum failure_level *levels = failure_levels(dr);
+	const struct timeline_event *ev, *told[NAMES_SHOWN];
+	size_t n = 0, n_told = 0;
+
+	for (int pass = TOOK_OFFLINE; pass <= LAGGED; pass++) {
 		for (size_t i = 0; (ev = timeline_at(dr->tl, i)); i++) {
 			if ((int)levels[i] != pass)
 				continue;
@@ -177,6 +272,7 @@ static void put_failures(struct strbuf *text, const struct incident_draft *dr)
 
 			if (!failure || n++ >= NAMES_SHOWN)
 				continue;
+			told[n_told++] = ev;
 			strbuf_printf(text, " %s %s %s%s.", failure, is_earlier ? "before" : "at",
 				incident_time(dr, ev->at),
 				pass == TOOK_OFFLINE ? ", which took partitions offline" : "");
@@ -185,6 +281,8 @@ static void put_failures(struct strbuf *text, const struct incident_draft *dr)
 	if (n > NAMES_SHOWN)
 		strbuf_printf(text, " The history has %s.",
 			str_counted(dr->ar, n - NAMES_SHOWN, "more failure"));
+	if (adds_present)
+		put_faults(text, dr, told, n_told);
 }
 
 static bool has_outage(const struct incident_draft *dr)
@@ -195,19 +293,9 @@ static bool has_outage(const struct incident_draft *dr)
 /* An operator often starts kafops only after the failure. */
 static void put_earlier_failure(struct strbuf *text, const struct incident_draft *dr)
 {
-	const struct cluster *cl = dr->cl;
-	struct ids down = { 0 };
-
 	strbuf_put(text, " The failure began earlier, or wasn't recorded.");
-	for (size_t i = 0; i < cl->n_brokers; i++)
-		if (cluster_broker_alive(cl, cl->brokers[i]->id) == KNOW_ABSENT)
-			ids_push(&down, cl->brokers[i]->id);
 	if (dr->down)
 		strbuf_printf(text, " Down during the rescue: broker %s.", dr->down);
-	else if (down.n > 0)
-		strbuf_printf(
-			text, " Down now: broker %s.", ids_listed(&down, NAMES_SHOWN, dr->ar));
-	ids_fini(&down);
 }
 
 /* When partitions were first offline in the report's time; {0}: never. */
@@ -238,11 +326,12 @@ static bool lacks_cause(const struct incident_draft *dr)
 
 static void add_cause(struct incident_draft *dr)
 {
+	bool is_unexplained = lacks_cause(dr);
 	SCOPED_STRBUF(text);
 
-	if (lacks_cause(dr))
+	if (is_unexplained)
 		put_earlier_failure(&text, dr);
-	put_failures(&text, dr);
+	put_failures(&text, dr, is_unexplained || incident_has_time(dr, dr->question->now));
 	if (dr->blindness)
 		strbuf_printf(
 			&text, " kafops couldn't see the cluster for a while: %s.", dr->blindness);
@@ -296,9 +385,12 @@ static void add_summary(struct incident_draft *dr, enum headline health)
 	incident_add(dr, INCIDENT_SUMMARY, "loss", "What was lost", "%s",
 		dr->loss ? dr->loss : none_text(dr, "loss"));
 	if (dr->n_changes > 0)
-		changes = arena_printf(dr->ar, "%s with kafops, by %s",
+		changes = arena_printf(dr->ar, "%s%s with kafops, by %s",
+			dr->out->lacks_changes ? "At least " : "",
 			str_counted(dr->ar, dr->n_changes, "change"),
 			incident_names(dr, dr->users, NAMES_SHOWN));
+	else if (dr->out->lacks_changes)
+		changes = "The changes with kafops are unknown";
 	if (n_open > 0)
 		tasks = arena_printf(dr->ar, ", with %s", str_counted(dr->ar, n_open, "open task"));
 	else if (health == HEADLINE_HEALTHY)
@@ -367,7 +459,6 @@ struct incident incident_of(const struct incident_question *question)
 		"kafops records only while a console or \"kafops events --watch\" runs. It doesn't "
 		"see "
 		"the errors of clients, or who used another tool, account or host.");
-	out.has_harmed_topics = map_count(dr.topics) > 0;
 	incident_free_changes(&dr);
 	map_free(&dr.topics, NULL);
 	map_free(&dr.groups, NULL);

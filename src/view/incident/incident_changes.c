@@ -163,7 +163,9 @@ const char *incident_values_text(
 		const struct incident_value *value = &values[i];
 
 		strbuf_printf(&text, "%s%s", i > 0 ? "; " : "", value->name);
-		if (value->before || value->after)
+		if (value->before && str_same(value->before, value->after))
+			strbuf_printf(&text, " stays at %s", STR_QUOTE(value->before, 200));
+		else if (value->before || value->after)
 			strbuf_printf(&text, " %s%s", value->before && value->after ? "from " : "",
 				STR_QUOTE(event_values_text(value->before, value->after, dr->ar),
 					200));

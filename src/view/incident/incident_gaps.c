@@ -84,6 +84,7 @@ static void add_journal(struct incident_draft *dr)
 {
 	const struct journal_facts *journal = dr->question->journal;
 
+	dr->out->lacks_changes = journal->error || journal->n_left_out > 0;
 	add_damage(dr, "journal", "Journal", journal->error);
 	if (journal->n_bad > 0)
 		add_damage(dr, "journal", "Journal",

@@ -71,7 +71,6 @@ static void find_cut_commits(const struct record *re, struct map *harms)
 static void find_readers(struct incident_draft *dr, struct map *harms)
 {
 	const struct traffic *tr = dr->cl->traffic;
-	const char *why = tr->n_rounds > 0 ? traffic_why_incomplete(tr) : "the groups weren't read";
 	struct map *readers = readers_by_topic(tr, dr->ar);
 	const char *topic;
 
@@ -79,9 +78,21 @@ static void find_readers(struct incident_draft *dr, struct map *harms)
 		for (const struct topic_reader *rd = map_find(readers, topic); rd; rd = rd->next)
 			incident_add_name(need_harm(harms, rd->group->name)->topics, topic);
 	map_free(&readers, NULL);
+}
+
+static void add_unknown_groups(struct incident_draft *dr)
+{
+	const struct traffic *tr = dr->cl->traffic;
+	const char *why = tr->n_rounds > 0 ? traffic_why_incomplete(tr) : "the groups weren't read";
+
 	if (why)
 		incident_add(dr, INCIDENT_UNRECORDED, "groups", "Groups",
-			"Readers of the topics may be missing: %s.", why);
+			"Affected groups and their losses may be missing: %s.", why);
+}
+
+static bool is_losing_now(const struct incident_draft *dr, const struct consumer_group *gr)
+{
+	return incident_has_time(dr, dr->question->now) && group_state_of(gr) == GROUP_LOSING_DATA;
 }
 
 void incident_add_groups(struct incident_draft *dr)
@@ -99,8 +110,15 @@ void incident_add_groups(struct incident_draft *dr)
 		if (ev->kind == TIMELINE_GROUP_STATE && timeline_severity(ev) > SEVERITY_INFO &&
 			incident_has_event(dr, ev))
 			add_harm(harms, ev->name, arena_printf(dr->ar, "was %s", ev->after));
+	for (size_t i = 0; i < dr->cl->traffic->n_groups; i++)
+		if (is_losing_now(dr, dr->cl->traffic->groups[i]))
+			add_harm(harms, dr->cl->traffic->groups[i]->name, "was losing-data");
 	if (map_count(dr->topics) > 0)
 		find_readers(dr, harms);
+	dr->out->needs_groups =
+		map_count(dr->topics) > 0 || incident_has_time(dr, dr->question->now);
+	if (dr->out->needs_groups)
+		add_unknown_groups(dr);
 	for (struct map_iter it = map_iter(harms); map_next(&it, &group, &harm);) {
 		struct incident_line *line = incident_add(dr, INCIDENT_IMPACT, "group", "Group",
 			"%s %s.", STR_QUOTE(group, 300), harm_text(dr, harm));
@@ -234,6 +252,69 @@ static void add_sum(struct incident_draft *dr, enum loss_kind kind, const struct
 	strbuf_printf(summary, " %s %s (%s).", partitions, loss_words[kind].effect, number);
 }
 
+/* ---- records that a group hasn't read ---- */
+
+/* Each console records the same loss again, so the highest count is the only certain one. */
+static void note_unread(struct map *groups, const char *group, int64_t n_records)
+{
+	const int64_t *known = map_find(groups, group);
+
+	if (!known || *known < n_records)
+		map_free_block(map_set(groups, group, mem_dup(&n_records, sizeof(n_records))));
+}
+
+static struct map *find_unread(const struct incident_draft *dr)
+{
+	const struct traffic *tr = dr->cl->traffic;
+	struct map *groups = map_new();
+	const struct timeline_event *ev;
+
+	for (size_t i = 0; (ev = timeline_at(dr->tl, i)); i++) {
+		if (ev->kind != TIMELINE_GROUP_STATE || !ev->name || !incident_has_event(dr, ev))
+			continue;
+		if (ev->n_unread > 0 || str_same(ev->after, group_state_name(GROUP_LOSING_DATA)))
+			note_unread(groups, ev->name, ev->n_unread);
+	}
+	for (size_t i = 0; i < tr->n_groups; i++)
+		if (is_losing_now(dr, tr->groups[i]))
+			note_unread(groups, tr->groups[i]->name, tr->groups[i]->sum.lost);
+	return groups;
+}
+
+static void add_unread(struct incident_draft *dr, struct strbuf *summary)
+{
+	struct map *groups = find_unread(dr);
+	const char *group;
+	size_t n = 0;
+	void *value;
+
+	for (struct map_iter it = map_iter(groups); map_next(&it, &group, &value);) {
+		int64_t n_records = *(int64_t *)value;
+		const char *records = "records";
+
+		if (n_records > 0)
+			records = arena_printf(dr->ar, "at least %s",
+				str_counted(dr->ar, (uint64_t)n_records, "record"));
+		struct incident_line *line = incident_add(dr, INCIDENT_IMPACT, "deleted-unread",
+			"Loss", "Kafka deleted %s that group %s had not read.", records,
+			STR_QUOTE(group, 300));
+
+		line->name = incident_copy(dr, group);
+		line->alarm = "deleted";
+		line->is_detail = n++ >= GROUP_LINES;
+		if (n_records > 0)
+			line->n_records = n_records;
+		if (!line->is_detail)
+			strbuf_printf(summary, " %s", line->text);
+	}
+	if (n > GROUP_LINES)
+		strbuf_printf(summary, " %s lost records too.",
+			str_counted(dr->ar, n - GROUP_LINES, "more group"));
+	map_free(&groups, map_free_block);
+}
+
+/* ---- all losses ---- */
+
 void incident_add_losses(struct incident_draft *dr)
 {
 	struct loss_sum sums[LOSS_KINDS];
@@ -269,11 +350,14 @@ void incident_add_losses(struct incident_draft *dr)
 		map_free(&sums[kind].partitions, NULL);
 		map_free(&sums[kind].topics, NULL);
 	}
+	add_unread(dr, &summary);
 	if (n_deleted > 0)
 		strbuf_printf(&summary, " Deleted: %s.", str_counted(dr->ar, n_deleted, "topic"));
 	if (n_destructive > 0)
 		strbuf_printf(&summary, " kafops sent %s to remove records.",
 			str_counted(dr->ar, n_destructive, "change"));
+	if (summary.len > 0 && dr->out->lacks_changes)
+		strbuf_put(&summary, " The changes that the report lacks may have removed more.");
 	if (summary.len > 0)
 		dr->loss = arena_strdup(dr->ar, summary.s + 1);
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
+#include "core/timeline/store.h"
 #include "core/traffic/traffic.h"
 #include "view/incident/incident.h"
 #include "view/list/advice.h"
@@ -25,11 +26,16 @@ wall_ms incident_page_since(const struct view *view)
 
 static struct incident report_of(const struct view *view)
 {
+	/* The frame can be later than the last recording, and that is no gap. */
+	wall_ms now = view->world->timeline->now;
+
+	if (!now.ms)
+		now = view->now;
 	struct incident_question question = { .world = view->world,
 		.journal = view->journal,
 		.since = incident_page_since(view),
-		.until = view->now,
-		.now = view->now };
+		.until = now,
+		.now = now };
 
 	return incident_of(&question);
 }
@@ -109,7 +115,7 @@ static void needs(const struct view *view, struct row_span shown, struct need_li
 			topics[n++] = cl->topics[i]->name;
 	need_add(list, (struct need){ .facts = NEED_OVERRIDES, .topics = topics, .n_topics = n });
 	mem_free(&topics);
-	if (((struct incident_state *)view->state)->report.has_harmed_topics)
+	if (((struct incident_state *)view->state)->report.needs_groups)
 		need_facts(list, NEED_LAG);
 }
 

@@ -10,6 +10,7 @@
 #include "core/timeline/store.h"
 #include "core/traffic/answers.h"
 #include "view/incident/incident.h"
+#include "view/overview/cause_titles.h"
 
 static inline int64_t smaller(int64_t a, int64_t b)
 {
@@ -53,6 +54,7 @@ struct incident_draft {
 	struct map *requests; /* struct requested_effect, by what an event would show */
 
 	/* For the summary. */
+	struct cause_titles faults; /* now */
 	dur_ms unrecorded;
 	const char *blindness; /* why a running kafops didn't record; NULL: it always did */
 	bool is_damaged;

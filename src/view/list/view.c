@@ -297,7 +297,7 @@ const char *view_counted(const struct view *view, size_t n, const char *noun)
 
 const char *view_since(const struct view *view, struct since since)
 {
-	if (!since.at.ms)
+	if (!since.at.ms || !view->now.ms)
 		return "";
 	return arena_printf(view->page.text, " since %s%s", UNITS_MOMENT(since.at, view->now),
 		since.exact ? "" : " or earlier");
