@@ -57,10 +57,8 @@ class Operator:
     def plan(self, *goal):
         return json.loads(self.account.must("plan", *goal, "--any-log-dir", "--output", "plan"))["partitions"]
 
-    def start(self, entries, throttle=None):
-        """Kafka's tool limits no copy unless it gets a throttle."""
+    def start(self, entries, *options):
         PLAN.write_text(plan_text(*entries))
-        options = ("--throttle", throttle) if throttle else ()
         if not self.uses_kafops:
             output = self.cluster.execute(*options)
             assert "Successfully started" in output, output
@@ -77,13 +75,15 @@ class Operator:
 
     def start_slowly(self, entries):
         """Returns while a partition of `archive` is being copied."""
-        if not self.uses_kafops:
+        if self.uses_kafops:
+            self.start(entries, "--throttle", SLOW)
+        else:
             self.throttle(SLOW)
-        self.start(entries, SLOW)
+            self.start(entries)
         wait("a copy", lambda: any(len(ids) > 2 for ids in self.partitions("archive").values()))
 
     def throttle(self, rate):
-        """The tool's own throttle can reach a broker after the copy has ended."""
+        """The tool's own throttle can come too late, and would starve the topics with writes."""
         self.cluster.configure("topics", "archive", "follower.replication.throttled.replicas=*")
         for broker in BROKERS:
             self.cluster.configure("brokers", broker, f"follower.replication.throttled.rate={rate},"

@@ -40,7 +40,7 @@ struct read_type {
 	size_t most_subjects;   /* in a request of a round; 0: READ_NAMES_MAX */
 	int16_t many_since;     /* earlier versions take only one subject */
 	bool needs_zookeeper;   /* on a broker that has one (io/kafka/guarded.h) */
-	bool is_forwarded;      /* by a KRaft broker (io/kafka/forwarded.h) */
+	bool is_forwarded;      /* to a controller (io/kafka/forwarded.h) */
 	bool needs_checked_map; /* a wrong broker behind the address map would answer it, too */
 	const char *forbidden;  /* names the missing right, and what is unknown without it */
 	const char *forbidden_alone; /* without ZooKeeper; short enough for a row of a screen */

@@ -115,6 +115,10 @@ const char *kafka_stopped_clients(const struct cluster *cl, int32_t leader)
 
 bool kafka_marks_moves(const struct cluster *cl, const struct topic *tp)
 {
+	const struct broker *controller = cluster_broker_find(cl, cl->controller.broker);
+
+	if (controller && controller->link.least_version >= KAFKA_VERSION(2, 4))
+		return true;
 	return tp->json_version >= 2 || cl->reassigning_fact.know == KNOW_PRESENT;
 }
 

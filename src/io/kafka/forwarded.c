@@ -59,6 +59,8 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 
 static dur_ms deadline(const struct forwarded *fw)
 {
+	if (!fw->kc->is_kraft)
+		return kclient_patience(fw->kc);
 	return dur_sooner(FORWARDED_DEADLINE_MS, kclient_patience(fw->kc));
 }
 
@@ -85,6 +87,8 @@ static const struct klink *choose_link(const struct forwarded *fw)
 {
 	const struct kclient *kc = fw->kc;
 
+	if (!kc->is_kraft)
+		return klink_find(kc, fw->broker);
 	for (size_t i = 0; i < kc->n_links; i++) {
 		const struct klink *link = kc->links[(fw->n_failures + i) % kc->n_links];
 
@@ -132,6 +136,12 @@ static void lose_connection(struct forwarded *fw, const struct err *err)
 
 void forwarded_send(struct forwarded *fw, const struct read_call *call)
 {
+	/* The schedule has given up the calls to the previous controller. */
+	if (!fw->kc->is_kraft && call->broker != fw->broker) {
+		kconn_free(&fw->conn);
+		fw->due.n = fw->sent.n = 0;
+		fw->broker = call->broker;
+	}
 	call_queue_push(&fw->due, call);
 }
 

@@ -416,6 +416,27 @@ static void take_guarded_result(
 	}
 }
 
+/* In ZooKeeper mode. The time in the controller's queue says nothing about its broker. */
+static void take_queued_result(
+	struct kclient *kc, const struct read_call *call, struct call_result *result)
+{
+	enum poll_kind kind = call->row->poll;
+	struct klink *ln = klink_find(kc, call->broker);
+
+	if (!ln || !schedule_is_open(kc->polls, kind, ln->id)) {
+		event_free(&result->ev);
+	} else if (result->ev) {
+		on_event(&ln->asks[kind], result->ev, result->bytes);
+	} else if (result->end == CALL_UNUSABLE) {
+		on_no_event(&ln->asks[kind], &result->err);
+	} else if (result->end == CALL_UNSUPPORTED) {
+		on_unsupported(ln, kind, &result->err, call_why(result));
+	} else {
+		schedule_answered(kc->polls, kind, ln->id, 0, false, kc->now);
+		doubt_controller(kc, kind, ln->id, result->err.text);
+	}
+}
+
 /* A failure that casts doubt on the controllers is no refusal, so the poll keeps its pace. */
 static void take_forwarded_result(
 	struct kclient *kc, const struct read_call *call, struct call_result *result)
@@ -423,6 +444,10 @@ static void take_forwarded_result(
 	enum poll_kind kind = call->row->poll;
 	struct event *ev = result->ev;
 
+	if (!kc->is_kraft) {
+		take_queued_result(kc, call, result);
+		return;
+	}
 	if (!ev) {
 		result->broker = BROKER_NONE; /* it only passes the request on */
 		warn(kc, 1u << kind, result);

@@ -10,7 +10,8 @@ enum read_route sender_route(const struct kclient *kc, const struct read_row *ro
 {
 	if (row->type->needs_zookeeper && !kc->is_kraft)
 		return VIA_GUARD;
-	if (row->type->is_forwarded && kc->is_kraft)
+	/* A command that reads once waits for the controller's queue anyway. */
+	if (row->type->is_forwarded && (kc->is_kraft || !kc->opt.once))
 		return VIA_FORWARDING;
 	return VIA_LINK;
 }

@@ -159,7 +159,8 @@ mono_ms schedule_deadline(const struct schedule *sched, mono_ms now)
 static dur_ms rest_after(const struct schedule *sched, const struct slot *slot, dur_ms took)
 {
 	/* The answer may have waited for another request, for ZooKeeper or for a controller. */
-	if (is_guarded(sched, slot) || is_forwarded(sched, slot) || slot == sched->kraft.applied)
+	if (is_guarded(sched, slot) || slot->type->read.is_forwarded ||
+		slot == sched->kraft.applied)
 		return 0;
 	if (!slot->timer.pace->slow)
 		return took * sched->times.slow;
