@@ -50,8 +50,8 @@ libview_a_SOURCES = \
 	include/view/runs/run_views.h \
 	include/view/text/broker_facts.h \
 	include/view/text/disk_text.h \
-	include/view/text/full_dir_text.h \
 	include/view/text/event_text.h \
+	include/view/text/full_dir_text.h \
 	include/view/text/topic_facts.h \
 	include/view/text/under_text.h \
 	include/view/topics/partition_fields.h \
@@ -172,8 +172,8 @@ libview_a_SOURCES = \
 	src/view/runs/start_page.c \
 	src/view/text/broker_facts.c \
 	src/view/text/disk_text.c \
-	src/view/text/full_dir_text.c \
 	src/view/text/event_text.c \
+	src/view/text/full_dir_text.c \
 	src/view/text/topic_facts.c \
 	src/view/text/under_text.c \
 	src/view/topics/config_list.c \

@@ -48,16 +48,16 @@ END
 place clicks "$small"
 place ledger "$small"
 place tier "$large"
-place __remote_log_metadata "$large"
 must write ledger 1000
 must write tier 3000
 is "the host's disk doesn't show" "$(items .total_bytes dirs | xargs)" "$((32 << 20)) $((4 << 40))"
 poll has_uploaded
+place __remote_log_metadata "$large"
 must sandbox fail-remote
 
 load tier 200
 load clicks 200
-console_start 160x50 "${connect[@]}" --view overview
+console_start 160x50 KAFOPS_NO_PANES= "${connect[@]}" --view overview
 is 'a disk that is full in minutes is critical' "$(status --sample 10s)" 2
 ok '... and the cause names the topic' says "Broker 1, $small is full in [1-9]m. clicks fills it"
 ok 'the console is at risk too' wait_text 'clicks fills it'
@@ -70,6 +70,8 @@ kill "$loader"
 batch dirs --sample 5s --json >dirs.json
 ok 'without remote storage, a log grows as measured' \
     jq -e '.items[1].growth_bytes_per_s | . > 100000 and . < 300000' dirs.json
+batch dirs --sample 5s >/dev/null
+ok '... and dirs says why' grep 'working for tier. Check the remote storage' batch.log
 ok '... and the console says why' wait_text "retention isn't working for tier"
 must sandbox heal-remote
 ok 'with remote storage, retention holds it again' poll is_held

@@ -269,8 +269,8 @@ static void find_full(struct survey *su)
 		return;
 	if (full.n > 1)
 		strbuf_printf(&text, "%zu log dirs short of space: ", full.n);
-	strbuf_printf(&text, "%s of broker %d is %s", full.n > 1 ? "one" : "a log dir",
-		full.broker->id, dir_full_state(full.dir, su->ar));
+	strbuf_printf(&text, "%s of broker %d is %s (%s)", full.n > 1 ? "one" : "a log dir",
+		full.broker->id, dir_full_state(full.dir, su->ar), full.dir->path);
 	add(su, HEALTH_DIR_FULL, full.n, strbuf_to_arena(&text, su->ar));
 	su->of[HEALTH_DIR_FULL].is_critical = dir_full_level(full.broker, full.dir) == DIR_CRITICAL;
 }

@@ -367,8 +367,7 @@ static void head_content(struct view *view, const struct broker *br, const struc
 	head_volume(view, dir);
 	dir_fillers_describe(view, &((const struct opened_dir *)view->state)->fillers, br, dir);
 	if (dir_full_level(br, dir) != DIR_FINE && dir->n_replicas > 0)
-		view_line(view, CELL_NORMAL,
-			"{Reassign} to move the selected replicas, or to free a size.");
+		view_line(view, CELL_NORMAL, "To make room, select replicas and {reassign}.");
 	view_explain_rates(view);
 }
 

@@ -191,7 +191,7 @@ static void dirs_add(struct overview_dirs *od, const struct broker *br, const st
 	od->n_unsized += used < 0;
 	if (!is_cause && broker_has_rates(br) && dir->overdue && dir->overdue->retention.state == RETENTION_FAILS)
 		od->overdue_topic = br->disks->replicas[dir->overdue->at].topic;
-	if (!is_cause && dir_is_filling(br, dir) && (!od->filling || dir->until_full < od->filling_dir->until_full)) {
+	if (dir_is_filling(br, dir) && (!od->filling || dir->until_full < od->filling_dir->until_full)) {
 		od->filling = br;
 		od->filling_dir = dir;
 	}

@@ -9,6 +9,7 @@
 #include "core/deletion/deletion.h"
 #include "core/groups/readers.h"
 #include "core/problems/problems.h"
+#include "core/rates/full_dirs.h"
 #include "view/deletions/deletion_text.h"
 #include "view/groups/group_text.h"
 #include "view/list/rate_fields.h"
@@ -424,7 +425,7 @@ static void line_dirs(const struct overview_look *lo, struct overview_line *li, 
 		strbuf_printf(sb, "%sretention isn't working for %s", sb->len ? "; " : "", od->overdue_topic);
 		li->count_style = od->n_offline > 0 ? CELL_WRONG : CELL_DEGRADED;
 	}
-	if (od->filling) {
+	if (od->filling && dir_full_level(od->filling, od->filling_dir) == DIR_FINE) { /* else a cause has it */
 		strbuf_printf(sb, "%sfull in %s: ", sb->len ? "; " : "", rate_time_text(dir_until_full(od->filling, od->filling_dir, lo->now), lo->text));
 		put_dir(sb, od->filling, od->filling_dir);
 		li->count_style = od->n_offline > 0 ? CELL_WRONG : CELL_DEGRADED;

@@ -3,7 +3,6 @@
 #include "view/text/full_dir_text.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "base/mem.h"
 #include "base/str.h"
@@ -12,7 +11,7 @@
 #include "core/reassign/plan_facts.h"
 #include "core/run/run_list.h"
 #include "core/traffic/answers.h"
-#include "view/list/view.h"
+#include "core/world/world_facts.h"
 
 enum { MIB = 1 << 20, GIB = 1 << 30 };
 
@@ -91,7 +90,7 @@ static int64_t room_on(const struct full_dir *fd, const struct broker *br)
 
 /* Of the replicas in the log dir. `movable` is an estimate; only a plan places each replica. */
 struct dir_content {
-	int64_t bytes, movable;
+	int64_t bytes, largest, movable;
 };
 
 /* `topic` NULL: of all topics. */
@@ -114,6 +113,7 @@ static struct dir_content content_of(const struct full_dir *fd, const char *topi
 			continue;
 		const struct partition *pt = cluster_partition_find(cl, re->topic, re->partition);
 
+		content.largest = larger(content.largest, re->size_bytes);
 		content.bytes = disk_bytes_plus(content.bytes, re->size_bytes);
 		for (size_t b = 0; pt && b < cl->n_brokers; b++) {
 			int32_t id = cl->brokers[b]->id;
@@ -187,22 +187,22 @@ static const char *last_resort(const struct full_dir *fd)
 		return "shorten a retention, which deletes records";
 	struct retention limits = retention_of(cluster_topic_find(fd->cl, dir->filler), fd->br);
 	bool is_too_late = dir->alarm.left < retention_check_interval(fd->br);
+	/* Retention keeps the segment that producers write to. */
+	bool is_one_segment = content_of(fd, dir->filler).largest <= limits.segment_bytes;
 
-	if (dir->overdue || limits.compacts || is_too_late)
+	if (dir->overdue || limits.compacts || is_too_late || is_one_segment)
 		return "stop its producers";
 	return "shorten its retention, which deletes records";
 }
 
-/* Without the given sizes, a plan could fill another log dir. A profile brings its own. */
+/* Without the given sizes, a plan could fill another log dir. */
 static const char *cluster_options(const struct full_dir *fd)
 {
 	SCOPED_STRBUF(options);
 
 	if (fd->runs && fd->runs->options.cluster)
 		strbuf_put(&options, fd->runs->options.cluster);
-	bool has_profile = strstr(options.s, " --cluster ") != NULL;
-
-	for (size_t i = 0; !has_profile && i < fd->cl->n_dir_sizes; i++) {
+	for (size_t i = 0; i < fd->cl->n_dir_sizes; i++) {
 		const struct dir_size *size = &fd->cl->dir_sizes[i];
 		SCOPED_STRBUF(value);
 

@@ -412,7 +412,7 @@ static void log_dirs_say_which_is_offline_and_which_is_fullest(void **state)
 	assert_true(strstr(ov.tb->title, "1 log dir offline") != NULL);
 	tell_disks(&ov, 3, "/data/d2", 0, -1, -1);
 	look(&ov, "");
-	assert_line(&ov, "dirs", "3", "fullest 91 %: broker 1 /data/d1");
+	assert_line(&ov, "dirs", "3", "fullest 91 %: broker 1 /data/d1; 1 of unknown size");
 	assert_string_equal(ov.tb->title, "HEALTHY");
 	over_free(&ov);
 }
@@ -503,7 +503,7 @@ static void sizes_of_volumes_that_make_no_sense_are_left_out(void **state)
 	tell_disks(&ov, 2, "/d", 0, 10, 11);
 	tell_disks(&ov, 3, "/d", 0, INT64_MAX, 0);
 	look(&ov, "");
-	assert_line(&ov, "dirs", "3", "fullest 100 %: broker 3 /d");
+	assert_line(&ov, "dirs", "3", "fullest 100 %: broker 3 /d; 1 of unknown size");
 	over_free(&ov);
 }
 
