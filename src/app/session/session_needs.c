@@ -115,6 +115,42 @@ static void need_eligible(struct needs *needs, const struct cluster *cl)
 	poll_subjects_fill(&needs->subjects[POLL_ELIGIBLE], topics, n);
 }
 
+/* Metadata has an offline replica on a broker whose log dirs were all online at the last poll. */
+static bool has_unseen_failed_dir(const struct cluster *cl, const struct topic *tp)
+{
+	if (topic_count(&tp->counts, PT_UNDER) + topic_count(&tp->counts, PT_OFFLINE) == 0)
+		return false;
+	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
+		for (size_t i = 0; pt->reported && i < pt->reported->n_offline; i++) {
+			const struct broker *br = cluster_broker_find(cl, pt->reported->offline[i]);
+
+			if (br && br->up && br->disks && disks_offline(br->disks) == 0)
+				return true;
+		}
+	}
+	return false;
+}
+
+/* The next regular poll can be minutes away, and a restart before it would hide the failure. */
+static void need_failed_dirs(struct live *li, const struct cluster *cl)
+{
+	enum { CHECK_EVERY_MS = 500 };
+	mono_ms now = clock_mono();
+	bool is_hurt =
+		topic_count(&cl->totals, PT_UNDER) + topic_count(&cl->totals, PT_OFFLINE) > 0;
+
+	if (!is_hurt || now.ms < li->next_dir_check.ms)
+		return;
+	li->next_dir_check.ms = now.ms + CHECK_EVERY_MS;
+	for (size_t i = 0; i < cl->n_topics; i++) {
+		if (has_unseen_failed_dir(cl, cl->topics[i])) {
+			li->needs.sizes_from = now;
+			li->next_dir_check.ms = now.ms + HOT_MS;
+			return;
+		}
+	}
+}
+
 bool session_awaits_eligible(const struct session *ss)
 {
 	enum know know = session_cluster(ss)->eligible_fact.know;
@@ -154,6 +190,7 @@ void live_pass_needs(struct session *ss)
 		need_deletions(needs, cl, li->may_validate);
 	if (behaviour_of(cl)->empties_isr)
 		need_eligible(needs, cl);
+	need_failed_dirs(li, cl);
 	configs_choose(ss);
 	kclient_need(li->kafka, needs);
 }

@@ -102,6 +102,7 @@ struct live {
 	struct config_needs configs;
 	struct needs needs;      /* the next snapshot for the kafka thread */
 	bool is_away;            /* session_set_away */
+	mono_ms next_dir_check; /* of need_failed_dirs */
 	struct broker_address bootstrap[SERVERS_MAX]; /* if there is any, the brokers are those that these name */
 	size_t n_bootstrap;
 };
