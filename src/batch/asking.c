@@ -30,9 +30,6 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 
 	of_brokers |= opt->watch && command->watch ? command->watch->also_asks : 0;
 	of_brokers |= opt->sample > 0 ? ASK_METADATA | ASK_DISKS | ASK_SETTINGS : 0; /* for the rates and the retention */
-	/* A verdict must not wait for a busy controller. One reading takes the moves from ZooKeeper. */
-	if ((command->parts & WORLD_PROBLEMS) && opt->sample == 0)
-		of_brokers &= ~(unsigned)ASK_REASSIGNING;
 	memset(as, 0, sizeof(*as));
 	if (opt->from == FROM_ZOOKEEPER && !opt->has_zookeeper)
 		return err_set(err, ERR_USAGE, "which cluster? Write --zookeeper zk1:2181,zk2:2181/kafka");
@@ -48,6 +45,9 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	as->ask.operate = command->act != NULL && opt->execute && opt->policy.operate;
 	as->ask.fills_configs = opt->watch && (command->parts & WORLD_EVENTS);
 	as->ask.memory = command->remembers;
+	/* A verdict must not wait for a busy controller. One reading takes the moves from ZooKeeper. */
+	if ((command->parts & WORLD_PROBLEMS) && !as->ask.watch)
+		of_brokers &= ~(unsigned)ASK_REASSIGNING;
 	/* Metadata for want of ZooKeeper; and where they may be of another cluster, for that stands there. */
 	if (opt->from != FROM_ZOOKEEPER)
 		as->ask.brokers = of_brokers | (as->ask.zookeeper && opt->from == FROM_BOTH && !has_bootstrap(reach) ? 0 : ASK_METADATA);

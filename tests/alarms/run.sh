@@ -21,21 +21,40 @@ for tool in python3 kcat; do
     command -v "$tool" >/dev/null || skip_all "$tool is not installed"
 done
 if [ $# -gt 0 ]; then
-    setups=$1 release=
+    setups=("$1") release=
     read -ra episodes <<<"${ALARMS_ONLY:-drain replication-factor create grow delete killed-in-drain}"
 else
-    setups=${ALARMS_SETUPS:-2.5.1 3.9.1 3.9.1-alone 4.4.0}
-    release=${ALARMS_RELEASE:-$(program_of $release_commit)} || bail_out "can't build $release_commit"
+    read -ra setups <<<"${ALARMS_SETUPS:-2.5.1 3.9.1 3.9.1-alone 4.4.0}"
     read -ra episodes <<<"${ALARMS_ONLY:-}"
+    release=${ALARMS_RELEASE:-$(program_of $release_commit)} || bail_out "can't build $release_commit"
 fi
+declare -A pids
 
-for setup in $setups; do
-    need_kafka "${setup%-alone}"
-    env KAFOPS="${ALARMS_PROGRAM:-$KAFOPS}" RELEASE="$release" PYTHONPATH="$top_srcdir/tests/plans" \
-        PROGRAM_ENV="$(printf '%s\n' "${harness_env[@]}")" \
-        python3 -B "$top_srcdir/tests/alarms/main.py" "$setup" "${SEED:-1}" "${episodes[@]}"
-    is "$setup: routine work is quiet, and each fault is an alarm with its cause" $? 0
-    cluster_down
+start_setup()
+{
+    need_kafka "${1%-alone}"
+    mkdir "$scratch/$1"
+    env KAFOPS="${ALARMS_PROGRAM:-$KAFOPS}" RELEASE="$release" KAFOPS_SANDBOX_DIR="$scratch/$1/sandbox" \
+        PYTHONPATH="$top_srcdir/tests/plans" PROGRAM_ENV="$(printf '%s\n' "${harness_env[@]}")" \
+        python3 -B "$top_srcdir/tests/alarms/main.py" "$1" "${SEED:-1}" "${episodes[@]}" >"$scratch/$1.log" &
+    pids[$1]=$!
+}
+
+finish_setup()
+{
+    local status=0
+    wait "${pids[$1]}" || status=$?
+    unset "pids[$1]"
+    cat "$scratch/$1.log"
+    is "$1: routine work is quiet, and each fault is an alarm with its cause" $status 0
+}
+
+# shellcheck disable=SC2016  # at_exit expands it
+at_exit 'for pid in "${pids[@]}"; do kill "$pid"; wait "$pid"; done'
+# Two clusters at a time: more would starve each other.
+for ((first = 0; first < ${#setups[@]}; first += 2)); do
+    for setup in "${setups[@]:first:2}"; do start_setup "$setup"; done
+    for setup in "${setups[@]:first:2}"; do finish_setup "$setup"; done
 done
 echo "time: $((SECONDS / 60)) min $((SECONDS % 60)) s"
 done_testing
