@@ -459,6 +459,15 @@ static bool judges_health(const struct batch_command *command)
 	return (command->parts | command->table_parts) & WORLD_EVENTS;
 }
 
+static void use_session(struct batch_job *job, struct session *ss)
+{
+	world_close(&job->world);
+	world_open(&job->world, job->opt, ss, 0);
+	job->cl = session_cluster(ss);
+	job->loop.world = &job->world;
+	exit_unblock();
+}
+
 /* Opens a session, and waits for its first reading. NULL: it can't be opened. */
 static struct session *read_once(struct answer *an, struct err *err)
 {
@@ -469,10 +478,7 @@ static struct session *read_once(struct answer *an, struct err *err)
 		return NULL;
 	if (judges_health(an->command))
 		model_allow_grace(session_model(ss));
-	job->cl = session_cluster(ss);
-	world_open(&job->world, job->opt, ss, 0);
-	job->loop.world = &job->world;
-	exit_unblock();
+	use_session(job, ss);
 	session_tick(ss);
 	if (job->begun.ms == 0)
 		job->begun = session_mono(ss);
@@ -480,37 +486,52 @@ static struct session *read_once(struct answer *an, struct err *err)
 	return ss;
 }
 
-/* Another reading must fit into --timeout, even if it takes as long as all so far. */
-static bool can_read_again(const struct answer *an)
+/* Replaces the session with a later one. False: that one has failed, so the first one still counts. */
+static bool read_again(struct answer *an, struct session **ss, const struct asking *unasked)
+{
+	const struct asking first = an->asking;
+	mono_ms deadline = batch_deadline(&an->job, TRANSIENT_MS);
+	struct err err = { 0 };
+
+	while (batch_wait(&an->job, deadline, -1))
+		continue;
+	if (an->job.loop.signal)
+		return false;
+	exit_block(); /* for the new threads */
+	an->asking = *unasked;
+	struct session *next = read_once(an, &err);
+	bool has_lost_brokers = asked_has_failed(&an->asking.brokers) && !asked_has_failed(&first.brokers);
+
+	if (!next || has_lost_brokers || asked_has_failed(&an->asking.zookeeper)) {
+		an->asking = first;
+		use_session(&an->job, *ss);
+		session_free(&next);
+		return false;
+	}
+	session_free(ss);
+	*ss = next;
+	return true;
+}
+
+static bool needs_reading(const struct answer *an, const struct session *ss, struct transients *last)
 {
 	const struct asking *as = &an->asking;
-	dur_ms spent = mono_since(session_mono(an->job.world.ss), an->job.begun);
+	dur_ms left = an->job.opt->timeout - mono_since(session_mono(ss), an->job.begun);
 
-	if (!judges_health(an->command) || as->ask.watch || asked_has_failed(&as->zookeeper))
+	if (!judges_health(an->command) || as->ask.watch || asked_has_failed(&as->zookeeper) || left <= TRANSIENT_MS)
 		return false;
-	return 2 * (spent + TRANSIENT_MS) < an->job.opt->timeout;
+	return transients_need_reading(last, an->job.cl, session_mono(ss), session_now(ss));
 }
 
 static struct session *read_cluster(struct answer *an, struct err *err)
 {
 	const struct asking unasked = an->asking;
-	struct batch_job *job = &an->job;
 	struct session *ss = read_once(an, err);
 	struct transients last = { 0 };
 
-	while (ss && can_read_again(an) && transients_need_reading(&last, job->cl, session_mono(ss), session_now(ss))) {
-		mono_ms deadline = batch_deadline(job, TRANSIENT_MS);
-
-		while (batch_wait(job, deadline, -1))
-			continue;
-		if (job->loop.signal)
+	while (ss && needs_reading(an, ss, &last))
+		if (!read_again(an, &ss, &unasked))
 			break;
-		world_close(&job->world);
-		session_free(&ss);
-		exit_block();
-		an->asking = unasked;
-		ss = read_once(an, err);
-	}
 	transients_fini(&last);
 	return ss;
 }

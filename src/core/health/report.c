@@ -33,6 +33,7 @@ static const struct {
 	[HEALTH_DIR_FULL] = { "log-dir-full", HEALTH_WARNING },
 	[HEALTH_SUSPECTED_PROBLEM] = { "suspected-problem", HEALTH_UNKNOWN },
 	[HEALTH_INCOMPLETE] = { "incomplete", HEALTH_UNKNOWN },
+	[HEALTH_CREATING] = { "being-created", HEALTH_OK },
 	[HEALTH_UNCHECKED] = { "unchecked", HEALTH_OK },
 	[HEALTH_BROKER_SLOW] = { "broker-slow", HEALTH_OK },
 	[HEALTH_DIR_FILLING] = { "log-dir-filling", HEALTH_OK },
@@ -344,7 +345,7 @@ static void find_missing(struct survey *su)
 	if (cl->controller_fact.know == KNOW_UNREADABLE)
 		add(su, kind, 1, "the controller's node can't be read");
 	if (cluster_brokers_are_known(cl))
-		add_counted(su, HEALTH_UNCHECKED, partitions(su, PT_ALIVE_UNKNOWN),
+		add_counted(su, HEALTH_CREATING, partitions(su, PT_ALIVE_UNKNOWN),
 			"partition is being created", "partitions are being created");
 	if (su->of[kind].count == 0 && !cluster_counts_are_whole(cl))
 		add(su, kind, 1, "offline partitions unknown");
@@ -474,13 +475,13 @@ static void judge(struct survey *su, struct health_report *report)
 	if (su->of[HEALTH_DIR_FULL].count > 0) {
 		report->headline = HEADLINE_AT_RISK;
 		report->summary =
-			listed(su, su->of[HEALTH_DIR_FULL].text, HEALTH_UNCHECKED, HEALTH_PROBLEM);
+			listed(su, su->of[HEALTH_DIR_FULL].text, HEALTH_CREATING, HEALTH_PROBLEM);
 		return;
 	}
 	report->headline = HEADLINE_HEALTHY;
 	report->summary =
 		listed(su, is_polled && su->in->n_unlisted == 0 ? "as the brokers report it" : "",
-			HEALTH_UNCHECKED, HEALTH_PROBLEM);
+			HEALTH_CREATING, HEALTH_PROBLEM);
 }
 
 struct health_report health_report_of(const struct health_input *in, struct arena *ar)
