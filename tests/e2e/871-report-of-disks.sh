@@ -26,6 +26,6 @@ must sandbox fail-dir 1 "$from"
 poll is_recorded '\(isr-shrunk\|leader-changed\|dir-offline\)'
 began=$(now_ms)
 poll is_recorded dir-offline
-in_time 'the failed log dir follows its partitions into the history' $(($(now_ms) - began)) 3000
+ok 'the failed log dir follows its partitions into the history' in_time 'the event' $(($(now_ms) - began)) 3000
 ok '... and is the cause' grep -q "What broke:.. Log dir /.*/d$from of broker 1 failed" <(alone report)
 done_testing
