@@ -7,7 +7,7 @@
 #include "lines.h"
 
 #define NAME "kafops-events"
-#define FORMAT 2 /* a reader of format 1 takes the values of a command for ISRs */
+#define FORMAT 3 /* an older writer would drop the kinds and fields that it doesn't know */
 #define UNTIL "until"
 
 enum { IS_RECONSTRUCTED = 1, IS_OPEN = 2 };

@@ -144,19 +144,32 @@ static void a_damaged_line_costs_only_its_event(void **unused)
 		ERR_NONE);
 	assert_int_equal(rd.n_damaged, 2);
 	assert_string_equal(lines_of(&tl, 0), "broker-up 2\n");
-	assert_int_equal(read_text(&tl, &other, "kafops-events\t3\n"), ERR_UNSUPPORTED);
+	assert_int_equal(read_text(&tl, &other, "kafops-events\t4\n"), ERR_UNSUPPORTED);
 	assert_int_equal(read_text(&tl, &other, "{}\n"), ERR_FORMAT);
 }
 
 static void read_sample(const char *name, struct strbuf *text)
 {
-	FILE *file = fopen(fixture_case(arena_printf(ar, "../released/events-1/%s", name)), "r");
+	FILE *file = fopen(fixture_case(arena_printf(ar, "../released/%s", name)), "r");
 
 	assert_non_null(file);
 	strbuf_init(text);
 	for (int c = getc(file); c != EOF; c = getc(file))
 		strbuf_putc(text, (char)c);
 	fclose(file);
+}
+
+static void a_file_of_format_2_opens_whole(void **unused)
+{
+	struct timeline_reader rd = { 1, .to = { INT64_MAX } };
+	struct strbuf text;
+
+	read_sample("4022dae1/shrunk.events", &text);
+	assert_int_equal(read_text(&tl, &rd, text.s), ERR_NONE);
+	strbuf_fini(&text);
+	assert_int_equal(rd.n_damaged, 0);
+	assert_string_equal(
+		lines_of(&tl, 1), "isr-shrunk t1 0: ISR 1,2 to 1\nisr-expanded t1 0: ISR 1 to 1,2\n");
 }
 
 static void files_of_format_1_open_whole(void **unused)
@@ -166,7 +179,7 @@ static void files_of_format_1_open_whole(void **unused)
 	struct timeline_outage outage;
 	struct strbuf text;
 
-	read_sample("incident.events", &text);
+	read_sample("events-1/incident.events", &text);
 	assert_int_equal(read_text(&tl, &rd, text.s), ERR_NONE);
 	strbuf_fini(&text);
 	assert_int_equal(rd.n_damaged, 0);
@@ -183,7 +196,7 @@ static void files_of_format_1_open_whole(void **unused)
 		"deletion-started short\ntopic-deleted short, 2 partitions\n");
 	assert_true(timeline_last_outage(&tl, MEASURE_OFFLINE, (wall_ms){ 1 }, &outage));
 	assert_int_equal(outage.peak, 2);
-	read_sample("incident.state", &text);
+	read_sample("events-1/incident.state", &text);
 	assert_true(saved_state_read(&saved, &text, NULL));
 	assert_string_equal(saved_state_find(&saved, SAVED_PARTITION, "busy", 0)->value, "2,3");
 	assert_string_equal(saved_state_find(&saved, SAVED_CONFIG, "orders", -1)->value,
@@ -202,6 +215,7 @@ UNIT_MAIN()
 		TEST(no_event_is_read_twice_after_the_clock_has_stepped_back),
 		TEST(a_damaged_line_costs_only_its_event),
 		TEST(files_of_format_1_open_whole),
+		TEST(a_file_of_format_2_opens_whole),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
