@@ -35,7 +35,7 @@ poll has_leader
 ok 'info reaches both brokers' poll says 'kafops reaches 2 of 2 brokers' batch info
 ok '... and says nothing of the address while no replica lags' eval '! says inter-broker batch info'
 ok 'info shows the expiry of a listener that wants a client certificate' says ', MTLS: expires on' batch info
-expired='FAIL: the certificate of EXPIRED has expired on brokers 1, 2'
+expired='FAIL: the certificate of EXPIRED has expired on broker 1'
 ok '... and an expired certificate as a fault' says "$expired" batch info
 [ -z "${KAFOPS_ZK:-}" ] || ok '... also by the registration' says "$expired" secure info --zookeeper "$KAFOPS_ZK"
 
