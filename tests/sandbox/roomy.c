@@ -23,17 +23,17 @@ static bool is_on_host_disk(int fd)
 	return dir && stat(dir, &host) == 0 && fstat(fd, &file) == 0 && host.st_dev == file.st_dev;
 }
 
-int statvfs64(const char *path, struct statvfs64 *out)
+int statvfs64(const char *file, struct statvfs64 *buf)
 {
-	int fd = open(path, O_PATH | O_CLOEXEC);
+	int fd = open(file, O_PATH | O_CLOEXEC);
 
 	if (fd < 0)
 		return -1;
-	int result = fstatvfs64(fd, out);
+	int result = fstatvfs64(fd, buf);
 
 	if (result == 0 && is_on_host_disk(fd)) {
-		out->f_blocks = 4 * TIB / out->f_frsize;
-		out->f_bfree = out->f_bavail = 3 * TIB / out->f_frsize;
+		buf->f_blocks = 4 * TIB / buf->f_frsize;
+		buf->f_bfree = buf->f_bavail = 3 * TIB / buf->f_frsize;
 	}
 	close(fd);
 	return result;
@@ -41,8 +41,8 @@ int statvfs64(const char *path, struct statvfs64 *out)
 
 #if defined(__LP64__) && !defined(_FILE_OFFSET_BITS)
 /* Newer JVMs call this name. Both structs have the same layout. */
-int statvfs(const char *path, struct statvfs *out)
+int statvfs(const char *file, struct statvfs *buf)
 {
-	return statvfs64(path, (struct statvfs64 *)out);
+	return statvfs64(file, (struct statvfs64 *)buf);
 }
 #endif
