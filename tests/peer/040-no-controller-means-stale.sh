@@ -19,11 +19,15 @@ done
 echo request.timeout.ms=600000 >"$scratch/client.properties"
 console_start --bootstrap-server "$address" --command-config "$scratch/client.properties"
 wait_text '3 topics, 3 partitions: all in sync'
-state frozen
-forget_requests
-ok 'a controller with a long queue still answers other requests' poll has_requests metadata 8
-ok '... and is no alarm' screen_lacks -E 'UNHEALTHY|unreachable'
+for isr in shrunk healthy shrunk healthy; do
+    state frozen $isr
+    forget_requests
+    poll has_requests metadata 2
+done
+ok 'a controller with a long queue is no alarm while it changes partitions' screen_lacks -E 'controller|unreachable'
+ok '... but when it stops' wait_text 'no working controller'
 state healthy
+poll screen_lacks 'no working controller'
 forget_requests
 poll has_requests reassignments 2
 state paused-1 controller-2 shrunk

@@ -11,6 +11,11 @@ struct forwarded {
 	int32_t broker;     /* of the last connection, as the schedule names it */
 	size_t n_failures;  /* each one moves on to the next broker */
 	struct call_queue due, sent;
+
+	/* While a call is open in ZooKeeper mode. */
+	uint64_t digest; /* of the partitions in Metadata */
+	mono_ms still_since;
+	int n_still; /* answers with that digest; 0: none has come since the call */
 };
 
 struct forwarded *forwarded_new(struct kclient *kc)
@@ -142,7 +147,44 @@ void forwarded_send(struct forwarded *fw, const struct read_call *call)
 		fw->due.n = fw->sent.n = 0;
 		fw->broker = call->broker;
 	}
+	fw->n_still = 0;
 	call_queue_push(&fw->due, call);
+}
+
+static uint64_t digest_of(const struct metadata *md)
+{
+	uint64_t digest = 0;
+
+	for (uint32_t i = 0; i < md->n_topics; i++)
+		for (uint32_t k = 0; k < md->topics[i].n_partitions; k++) {
+			const struct md_partition *mp = &md->topics[i].partitions[k];
+
+			digest = digest * 31 + (uint32_t)mp->leader_epoch;
+			digest = digest * 31 + mp->n_replicas;
+			digest = digest * 31 + mp->n_isr;
+		}
+	return digest;
+}
+
+void forwarded_take_metadata(struct forwarded *fw, const struct metadata *md)
+{
+	enum { LEAST_ANSWERS = 3 }; /* kafops may have been suspended between two */
+	const struct kclient *kc = fw->kc;
+
+	if (kc->is_kraft || !kc->opt.is_alone || fw->sent.n == 0)
+		return;
+	uint64_t digest = digest_of(md);
+
+	if (fw->n_still == 0 || digest != fw->digest) {
+		fw->digest = digest;
+		fw->still_since = kc->now;
+		fw->n_still = 0;
+	}
+	fw->n_still++;
+	if (fw->n_still < LEAST_ANSWERS || mono_since(kc->now, fw->still_since) < kc->times.silent)
+		return;
+	kconn_free(&fw->conn);
+	fail(fw, &fw->sent, "the controller doesn't answer, and changes no partition");
 }
 
 void forwarded_withdraw(struct forwarded *fw, const void *ctx)

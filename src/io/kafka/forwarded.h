@@ -8,6 +8,7 @@
 #ifndef IO_KAFKA_FORWARDED_H
 #define IO_KAFKA_FORWARDED_H
 
+#include "core/cluster/metadata.h"
 #include "request.h"
 
 struct forwarded *forwarded_new(struct kclient *kc);
@@ -15,6 +16,8 @@ void forwarded_free(struct forwarded **pp);
 /* As in sender.h. On KRaft, any broker may get the call. */
 void forwarded_send(struct forwarded *fw, const struct read_call *call);
 void forwarded_withdraw(struct forwarded *fw, const void *ctx);
+/* Without ZooKeeper, a controller that neither answers nor changes any partition is stuck. */
+void forwarded_take_metadata(struct forwarded *fw, const struct metadata *md);
 void forwarded_turn(struct forwarded *fw);
 void forwarded_watch(const struct forwarded *fw); /* as kclient_watch */
 

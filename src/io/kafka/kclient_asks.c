@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/cluster/metadata.h"
 #include "core/settings/client_config.h"
+#include "forwarded.h"
 #include "guarded.h"
 #include "io/clock.h"
 #include "kclient_parts.h"
@@ -123,6 +124,7 @@ static void take_metadata(struct kclient *kc, const struct metadata_answer *ma)
 	if (!ma->is_all)
 		return;
 	kc->has_metadata = true;
+	forwarded_take_metadata(kc->forwarded, md);
 	if (kc->opt.judges_only)
 		schedule_omit_settings(kc->polls, md);
 	if (!kc->is_kraft)

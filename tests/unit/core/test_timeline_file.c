@@ -168,8 +168,8 @@ static void a_file_of_format_2_opens_whole(void **unused)
 	assert_int_equal(read_text(&tl, &rd, text.s), ERR_NONE);
 	strbuf_fini(&text);
 	assert_int_equal(rd.n_damaged, 0);
-	assert_string_equal(
-		lines_of(&tl, 1), "isr-shrunk t1 0: ISR 1,2 to 1\nisr-expanded t1 0: ISR 1 to 1,2\n");
+	assert_string_equal(lines_of(&tl, 1),
+		"isr-shrunk t1 0: ISR 1,2 to 1\nisr-expanded t1 0: ISR 1 to 1,2\n");
 }
 
 static void files_of_format_1_open_whole(void **unused)
