@@ -127,7 +127,7 @@ class Generator:
                        for sample in watcher.between(episode.injected)[-3:])
 
         def is_recorded():
-            return not fault.events or fault.events[0] in self.recorder.output.read_text()[n_printed:]
+            return fault.events[0] in self.recorder.output.read_text()[n_printed:]
 
         def delay(watcher):
             alarms = (sample for sample in watcher.between(episode.injected) if sample.is_alarm)

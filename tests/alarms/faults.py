@@ -14,8 +14,8 @@ BROKER = r"Broker @ (?:\S+ )?"
 class Fault:
     cause = None  # a console and status must show it
     lie = r"(?!)"  # they must not show it
-    events = ()  # the history must have each kind exactly once for the broker
-    broke = None  # in "What broke" of the report; None: nothing broke
+    events = ()  # the history must have each kind for the broker
+    broke = None  # in "What broke" of the report
 
     def __init__(self, operator, broker):
         self.operator, self.cluster, self.broker = operator, operator.cluster, broker
@@ -73,6 +73,8 @@ class FailedDisk(Fault):
 
 class FullDisk(Fault):
     cause = r"Broker @, \S+ is .*full"
+    events = ("dir-full",)
+    broke = "of broker @ was short of space"
 
     def prepare(self):
         self.topic = self.operator.create([[self.broker]])

@@ -15,6 +15,7 @@ EXAMPLES = 3
 KINDS = ("false alarms", "missed alarms", "wrong causes", "late alarms", "wrong events", "wrong reports")
 BLAMED = re.compile(r"Broker (\d+) (?:\S+ )?(?:is down|is out of sync|doesn't answer)"
                     r"|of broker (\d+) is offline|Broker (\d+), \S+ is .*full")
+PROBLEMS = ("broker-down", "broker-silent", "isr-shrunk", "dir-offline", "data-lost")
 OUTAGES = ("offline", "under-min-isr", "under-replicated")
 
 
@@ -32,7 +33,9 @@ def is_problem(event):
         return event["broker"] is None
     if event["event"] == "group-state-changed":
         return event["after"] in ("losing-data", "blocked", "stuck", "rebalancing")
-    return event["offline"] or event["event"] in ("broker-down", "isr-shrunk", "dir-offline", "data-lost")
+    if event["event"] == "dir-full":
+        return event["after"] is not None
+    return event["offline"] or event["event"] in PROBLEMS
 
 
 class Judge:
@@ -90,13 +93,14 @@ class Judge:
         events = self.events_between(episode.injected, episode.recovered)
         counts = Counter(event["event"] for event in events if event["broker"] == fault.broker)
         for kind in fault.events:
-            if counts[kind] != 1:
+            is_doubled = counts[kind] > 1 and kind != "dir-full"  # which comes once for each level
+            if counts[kind] == 0 or is_doubled:
                 self.error("wrong events", episode.injected, f"{counts[kind]} times {kind}")
         for event in self.events_between(episode.injected, episode.repaired):
             if is_problem(event) and event["broker"] not in (fault.broker, None):
                 self.error("wrong events", episode.injected, f"{event['event']}: {event['text']}")
         broke = self.report(episode.injected, episode.recovered)["cause"]
-        if fault.broke and not re.search(fault.pattern(fault.broke), broke):
+        if not re.search(fault.pattern(fault.broke), broke):
             self.error("wrong reports", episode.injected, broke)
 
     def check_topics(self):

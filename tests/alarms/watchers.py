@@ -156,7 +156,7 @@ class Recorder:
 
     def start(self):
         with self.output.open("w") as output:
-            self.process = self.account.spawn("events", "--watch", "--since", "0s", output=output)
+            self.process = self.account.spawn("events", "--watch", "--since", "0s", *DISK_SIZE, output=output)
         wait("the recorder's snapshot", lambda: "snapshot" in self.output.read_text())
 
     def suspend(self):

@@ -45,6 +45,7 @@ struct disk_dir {
 	bool may_fill;               /* within two days, if retention deleted nothing */
 	struct dir_alarm alarm;
 	struct dir_alarm last_alarm; /* of the last report without an error before this one */
+	enum dir_level noted_level;  /* of the last transition, or else of the first report */
 	const char *filler;          /* with an alarm by time: the topic that adds most; else NULL */
 	const struct replica_growth *overdue; /* the fastest log that retention doesn't hold, or NULL */
 };

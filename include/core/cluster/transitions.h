@@ -24,6 +24,7 @@ enum transition_kind {
 	TRANSITION_TOPIC_RECREATED,  /* topic, whose deletion the model didn't see */
 	TRANSITION_CONFIG,           /* topic, broker or neither (the default), and name; text */
 	TRANSITION_LOG_DIR,          /* broker, name; number: Kafka's error code, 0 if online */
+	TRANSITION_LOG_DIR_FULL,     /* broker, name; text: "96 % full". NULL: it has room again */
 	TRANSITION_DELETION,         /* topic; number: 1 while it has a deletion marker */
 	TRANSITION_UNCLEAN_ELECTION, /* topic, partition; number: the leader, ids: the ISR */
 	TRANSITION_SHORTER_COPY,     /* topic, partition, broker; bytes */

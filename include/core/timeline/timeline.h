@@ -38,6 +38,8 @@ enum timeline_kind {
 	TIMELINE_DATA_LOST,
 	TIMELINE_GROUP_STATE,   /* name: the group; before, after: as in TRANSITION_GROUP */
 	TIMELINE_BROKER_SILENT, /* broker; name: its host; after: how long, if it has ended */
+	TIMELINE_DIR_FULL, /* broker; name: the log dir; after: "96 % full", or NULL if it has room
+			    */
 	TIMELINE_KINDS
 };
 

@@ -10,6 +10,7 @@
 
 #include "base/map.h"
 #include "base/mem.h"
+#include "core/rates/full_dirs.h"
 #include "core/rates/rates.h"
 #include "model_priv.h"
 
@@ -269,10 +270,11 @@ static void note_failures(struct model *md, struct broker *br, struct disks *fre
 	for (size_t i = 0; i < fresh->n_dirs; i++) {
 		struct disk_dir *dir = &fresh->dirs[i], *was = disks_dir(br->disks, dir->path);
 
-		if (was != NULL)
+		if (was != NULL) {
 			model_note_number(md, (struct transition){ TRANSITION_LOG_DIR, .broker = br->id, .name = dir->path }, was->error, dir->error);
-		if (was != NULL)
 			dir->last_alarm = *disk_dir_latest_alarm(was);
+			dir->noted_level = was->noted_level;
+		}
 		if (dir->error == 0)
 			continue;
 		dir->failed = was != NULL && was->error != 0 ? was->failed : md->seen;
@@ -284,6 +286,24 @@ static void note_failures(struct model *md, struct broker *br, struct disks *fre
 	}
 	if (disks_unread(fresh) == 0)
 		disks_free(&br->lost);
+}
+
+static void note_level(struct model *md, const struct broker *br, struct disk_dir *dir, bool is_first)
+{
+	struct transition tr = { .kind = TRANSITION_LOG_DIR_FULL, .broker = br->id, .name = dir->path };
+	enum dir_level level = dir_full_level(br, dir);
+
+	if (dir->error != 0 || !br->up || level == dir->noted_level)
+		return;
+	dir->noted_level = level;
+	if (is_first)
+		return;
+	struct arena *ar = arena_new(0);
+
+	if (level != DIR_FINE)
+		tr.after.text = dir_full_state(dir, ar);
+	model_note(md, tr);
+	arena_free(&ar);
 }
 
 /* The same disks must not count under two ids. New disks at the old address have no old replica. */
@@ -306,6 +326,7 @@ static void forget_old_id(struct model *md, const struct broker *br)
 void model_disks(struct model *md, struct event *ev)
 {
 	struct broker *br = model_broker_need(md, ev->id);
+	bool is_first = br->disks == NULL;
 
 	model_take_fact(ev, &br->disks_fact, &br->disks_why);
 	md->bits |= CHG_DISKS | CHG_BROKERS;
@@ -316,7 +337,7 @@ void model_disks(struct model *md, struct event *ev)
 	merge(md, br, ev->u.disks);
 	rates_take_sizes(&md->cl, br, ev->u.disks, ev->seen);
 	note_failures(md, br, ev->u.disks);
-	md->cl.n_disks += br->disks == NULL;
+	md->cl.n_disks += is_first;
 	disks_free(&br->disks);
 	br->disks = ev->u.disks;
 	br->disks_seen = ev->seen_wall;
@@ -325,6 +346,8 @@ void model_disks(struct model *md, struct event *ev)
 	for (size_t i = 0; i < br->disks->n_dirs; i++)
 		br->disks->dirs[i].given_bytes = dir_size_of(md->cl.dir_sizes, md->cl.n_dir_sizes, br->id, br->disks->dirs[i].path);
 	rates_update(&md->cl, br);
+	for (size_t i = 0; i < br->disks->n_dirs; i++)
+		note_level(md, br, &br->disks->dirs[i], is_first);
 	forget_old_id(md, br);
 	model_observe_disks(md, br);
 }

@@ -194,6 +194,15 @@ static void take_log_dir(struct causes *cs, const struct transition *tr)
 	}
 }
 
+static void take_full_dir(struct causes *cs, const struct transition *tr)
+{
+	struct open_cause *cause = begin(cs, TIMELINE_DIR_FULL, tr->broker, tr->at);
+
+	timeline_set_text(&cause->en->ev.name, tr->name);
+	timeline_set_text(&cause->en->ev.after, tr->after.text);
+	seal(cause);
+}
+
 static void take_group(struct causes *cs, const struct transition *tr)
 {
 	struct open_cause *cause = begin(cs, TIMELINE_GROUP_STATE, BROKER_NONE, tr->at);
@@ -698,6 +707,9 @@ static void take(struct causes *cs, const struct transition *tr, wall_ms now)
 	case TRANSITION_LOG_DIR:
 		take_log_dir(cs, tr);
 		break;
+	case TRANSITION_LOG_DIR_FULL:
+		take_full_dir(cs, tr);
+		break;
 	case TRANSITION_DELETION:
 		take_deletion(cs, tr);
 		break;
@@ -748,7 +760,7 @@ void causes_skip(struct causes *cs, wall_ms from, wall_ms to)
 	cs->skipped_from = from;
 	cs->skipped_to = to;
 	while ((tr = transitions_next(&cs->facts->cl->transitions, &cs->position)))
-		if (tr->kind == TRANSITION_SHORTER_COPY)
+		if (tr->kind == TRANSITION_SHORTER_COPY || tr->kind == TRANSITION_LOG_DIR_FULL)
 			take(cs, tr, to);
 }
 

@@ -131,6 +131,8 @@ static bool has_same_subject(const struct timeline_event *ev, const struct trans
 		return false;
 	if (tr->kind == TRANSITION_LOG_DIR)
 		return ev->kind == TIMELINE_DIR_OFFLINE || ev->kind == TIMELINE_DIR_ONLINE;
+	if (tr->kind == TRANSITION_LOG_DIR_FULL)
+		return ev->kind == TIMELINE_DIR_FULL;
 	if (tr->kind == TRANSITION_CONFIG)
 		return ev->kind == TIMELINE_CONFIG_CHANGED && has_row(ev, tr);
 	return ev->kind == TIMELINE_DATA_LOST && has_row(ev, tr);
@@ -140,6 +142,8 @@ static bool has_same_value(const struct timeline_event *ev, const struct transit
 {
 	if (tr->kind == TRANSITION_LOG_DIR)
 		return (ev->kind == TIMELINE_DIR_ONLINE) == (tr->after.number == 0);
+	if (tr->kind == TRANSITION_LOG_DIR_FULL)
+		return !ev->after == !tr->after.text;
 	return tr->kind == TRANSITION_SHORTER_COPY || str_same(ev->after, tr->after.text);
 }
 
@@ -147,7 +151,7 @@ static bool may_be_older(const struct transition *tr, wall_ms than)
 {
 	if (tr->kind == TRANSITION_CONFIG)
 		return !tr->topic || tr->at.ms - tr->unseen <= than.ms;
-	if (tr->kind == TRANSITION_SHORTER_COPY)
+	if (tr->kind == TRANSITION_SHORTER_COPY || tr->kind == TRANSITION_LOG_DIR_FULL)
 		return tr->at.ms - DISK_POLL_MS <= than.ms;
 	return tr->kind == TRANSITION_LOG_DIR || tr->kind == TRANSITION_GROUP;
 }

@@ -40,7 +40,8 @@ static const char *const kind_names[TIMELINE_KINDS] = { "broker-up", "broker-dow
 	"controller-changed", "leader-changed", "isr-shrunk", "isr-expanded", "partition-changed",
 	"partitions-added", "topic-created", "topic-deleted", "topic-recreated", "config-changed",
 	"move-started", "move-ended", "deletion-started", "deletion-ended", "dir-offline",
-	"dir-online", "kafops-change", "gap", "data-lost", "group-state-changed", "broker-silent" };
+	"dir-online", "kafops-change", "gap", "data-lost", "group-state-changed", "broker-silent",
+	"dir-full" };
 
 const char *timeline_kind_name(enum timeline_kind kind)
 {
@@ -59,6 +60,8 @@ enum severity timeline_severity(const struct timeline_event *ev)
 		return SEVERITY_ERROR;
 	if (ev->kind == TIMELINE_BROKER_DOWN || ev->kind == TIMELINE_ISR_SHRUNK ||
 		ev->kind == TIMELINE_BROKER_SILENT)
+		return SEVERITY_WARNING;
+	if (ev->kind == TIMELINE_DIR_FULL && ev->after)
 		return SEVERITY_WARNING;
 	/* While the event is open, an election may follow. */
 	if (ev->kind == TIMELINE_CONTROLLER_CHANGED && ev->broker == BROKER_NONE && !ev->is_open)
@@ -315,6 +318,8 @@ static bool is_same_change(const struct timeline_event *a, const struct timeline
 	if (a->kind == TIMELINE_BROKER_UP || a->kind == TIMELINE_BROKER_DOWN ||
 		a->kind == TIMELINE_BROKER_SILENT)
 		return true;
+	if (a->kind == TIMELINE_DIR_FULL)
+		return str_same(a->name, b->name) && !a->after == !b->after;
 	if (a->kind == TIMELINE_DIR_OFFLINE)
 		return str_same(a->name, b->name);
 	return a->partition == b->partition && str_same(a->topic, b->topic) &&

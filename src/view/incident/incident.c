@@ -130,6 +130,9 @@ static const char *failure_of(const struct incident_draft *dr, size_t index)
 	if (ev->kind == TIMELINE_DIR_OFFLINE)
 		return arena_printf(dr->ar, "Log dir %s of broker %d failed",
 			ev->name ? ev->name : "?", ev->broker);
+	if (ev->kind == TIMELINE_DIR_FULL && ev->after)
+		return arena_printf(dr->ar, "Log dir %s of broker %d was short of space (%s)",
+			ev->name ? ev->name : "?", ev->broker, ev->after);
 	if (ev->kind == TIMELINE_BROKER_SILENT)
 		return arena_printf(dr->ar, "Broker %d stopped answering", ev->broker);
 	if (ev->kind == TIMELINE_CONTROLLER_CHANGED && timeline_severity(ev) > SEVERITY_INFO)
@@ -226,6 +229,8 @@ static bool tells_fault(const struct timeline_event *ev, const struct cause_titl
 		return ev->kind == TIMELINE_DIR_OFFLINE;
 	case CAUSE_BROKER_SILENT:
 		return ev->kind == TIMELINE_BROKER_SILENT;
+	case CAUSE_DIR_FULL:
+		return ev->kind == TIMELINE_DIR_FULL;
 	case CAUSE_LAGGING:
 		return ev->kind == TIMELINE_ISR_SHRUNK;
 	case CAUSE_NO_CONTROLLER:
@@ -318,7 +323,8 @@ static bool lacks_cause(const struct incident_draft *dr)
 	for (size_t i = 0; (ev = timeline_at(dr->tl, i)); i++) {
 		bool is_later = offline.ms && ev->at.ms - TIMELINE_SKEW_MS > offline.ms;
 
-		if (!is_later && incident_has_event(dr, ev) && failure_of(dr, i))
+		if (!is_later && ev->kind != TIMELINE_DIR_FULL && incident_has_event(dr, ev) &&
+			failure_of(dr, i))
 			return false;
 	}
 	return has_outage(dr) || dr->outages[MEASURE_UNDER];

@@ -34,6 +34,7 @@ static const char *const openings[TIMELINE_KINDS] = {
 	[TIMELINE_DATA_LOST] = "Data loss in",
 	[TIMELINE_GROUP_STATE] = "State of group",
 	[TIMELINE_BROKER_SILENT] = "Unreachable: broker",
+	[TIMELINE_DIR_FULL] = "Disk space on",
 };
 
 static enum event_rank rank_of(const struct incident_draft *dr, const struct timeline_event *ev)
@@ -51,6 +52,7 @@ static enum event_rank rank_of(const struct incident_draft *dr, const struct tim
 		return ev->is_reconstructed ? RANK_MINOR : RANK_MAJOR;
 	case TIMELINE_BROKER_DOWN:
 	case TIMELINE_BROKER_SILENT:
+	case TIMELINE_DIR_FULL:
 	case TIMELINE_DIR_ONLINE:
 	case TIMELINE_CONFIG_CHANGED:
 	case TIMELINE_TOPIC_DELETED:

@@ -265,6 +265,9 @@ static const char *what_text(const struct timeline_event *ev, struct arena *ar)
 	case TIMELINE_BROKER_SILENT:
 		return arena_printf(ar, "%d%s: no answer for at least %s", ev->broker, name,
 			ev->after ? ev->after : UNITS_DUR(CAUSE_LONGEST_MS));
+	case TIMELINE_DIR_FULL:
+		return arena_printf(ar, "broker %d %s: %s", ev->broker, ev->name ? ev->name : "?",
+			ev->after ? ev->after : "no longer at risk");
 	case TIMELINE_DIR_OFFLINE:
 	case TIMELINE_DIR_ONLINE:
 		return arena_printf(ar, "broker %d %s%s", ev->broker, ev->name ? ev->name : "?",

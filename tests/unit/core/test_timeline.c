@@ -54,6 +54,18 @@ static void a_clean_shutdown_gives_up_its_partitions_in_the_same_event(void **un
 	assert_string_equal(news(), "broker-down 2 (kafka): 2 partitions changed, 1 new leader\n");
 }
 
+static void a_full_log_dir_is_an_event_when_its_level_changes(void **unused)
+{
+	static const int free_percent[] = { 50, 4, 3, 1, 50 };
+
+	for (size_t i = 0; i < sizeof(free_percent) / sizeof(*free_percent); i++)
+		fixture_said(fx,
+			arena_printf(ar, "dir /d total=100 usable=%d\ndisks 2", free_percent[i]));
+	assert_string_equal(news(),
+		"dir-full broker 2 /d: 96 % full\ndir-full broker 2 /d: 99 % full\n"
+		"dir-full broker 2 /d: no longer at risk\n");
+}
+
 static void an_isr_that_flaps_stays_in_order(void **unused)
 {
 	state("a", 0, 1, "1");
@@ -373,6 +385,7 @@ UNIT_MAIN()
 		TEST(a_dead_controller_counts_only_the_partitions_that_stay_offline),
 		TEST(a_partition_that_was_offline_for_seconds_returns_in_its_own_event),
 		TEST(a_clean_shutdown_gives_up_its_partitions_in_the_same_event),
+		TEST(a_full_log_dir_is_an_event_when_its_level_changes),
 		TEST(an_isr_that_flaps_stays_in_order),
 		TEST(an_election_of_the_controller_is_one_event),
 		TEST(a_storm_of_elections_is_one_event),
