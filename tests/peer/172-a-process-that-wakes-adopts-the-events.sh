@@ -31,9 +31,12 @@ watch successor b
 watch only c
 watch leaver d
 watch heir d
+console_start 120x35 XDG_STATE_HOME="$scratch/e" --view overview --bootstrap-server "$address"
+wait_text ' HEALTHY'
+pids[console]=$(console_pid)
 sleepers=(reader sleeping_writer only heir)
 
-signal STOP "${sleepers[@]}"
+signal STOP console "${sleepers[@]}"
 # The length of the pause is the claim.
 wake=$(($(now_ms) + 7000))
 state down-2 shrunk retention
@@ -43,11 +46,12 @@ for name in writer successor leaver; do
 done
 end leaver
 poll has_passed "$wake"
-signal CONT "${sleepers[@]}"
+signal CONT console "${sleepers[@]}"
 for name in "${sleepers[@]}"; do
     poll grep -q broker-down "$name.out"
     poll grep -q config-changed "$name.out"
 done
+ok 'a console that wakes claims no exact time for what it missed' wait_text -E 'Under-replicated .* (≤|at least|before)'
 end writer
 end successor
 for pair in reader:a sleeping_writer:b only:c heir:d; do

@@ -93,6 +93,8 @@ void model_histories_kept(struct model *md);
 void model_recall_broker(struct model *md, int32_t broker, const char *dir, struct since since);
 /* The same for a partition that has the flag PT_OFFLINE, PT_UNDER_MIN or PT_UNDER. The model keeps a better time. */
 void model_recall_partition(struct model *md, const char *topic, int32_t partition, unsigned flag, struct since since);
+/* kafops has seen nothing since `from`, so a poll after that dates a problem too late. */
+void model_doubt_times(struct model *md, wall_ms from);
 
 /* Call it when a run opens or ends, and with {0} before `runs.ctx` is freed. */
 void model_set_runs(struct model *md, struct run_lookup runs);

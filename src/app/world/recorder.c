@@ -215,8 +215,10 @@ static void end_gap(struct recorder *rc)
 {
 	/* If the clock has stepped back, the file has old events with later times. */
 	archive_follow(&rc->archive);
-	if (rc->phase == RECORDER_BLIND)
+	if (rc->phase == RECORDER_BLIND) {
 		causes_skip(&rc->causes, rc->gap.from, (wall_ms){ rc->now.ms + TIMELINE_SKEW_MS });
+		model_doubt_times(session_model(rc->ss), rc->gap.from);
+	}
 	rc->gap.to = rc->now;
 	rc->archive.reader.to = (wall_ms){ rc->now.ms + TIMELINE_SKEW_MS };
 	rc->next_tick = rc->mono;

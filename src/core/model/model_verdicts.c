@@ -220,3 +220,21 @@ void model_recall_partition(
 	*old = since;
 	model_topic_mark(md, tp);
 }
+
+void model_doubt_times(struct model *md, wall_ms from)
+{
+	if (behaviour_of(&md->cl)->knows_times)
+		return;
+	for (size_t i = 0; i < md->cl.n_topics; i++) {
+		struct topic *tp = md->cl.topics[i];
+
+		if (topic_count(&tp->counts, PT_UNDER) + topic_count(&tp->counts, PT_UNDER_MIN) == 0)
+			continue;
+		for (struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
+			pt->offline_since.exact &= pt->offline_since.at.ms <= from.ms;
+			pt->under_since.exact &= pt->under_since.at.ms <= from.ms;
+			pt->under_min_since.exact &= pt->under_min_since.at.ms <= from.ms;
+		}
+		model_topic_mark(md, tp);
+	}
+}
