@@ -177,7 +177,7 @@ bool batch_sample(struct batch_job *job, struct need need)
 
 	/* A log dir's alarm needs growth in several samples: see core/rates/full_dirs.c. */
 	if (job->command->is_plugin && sample > GAUGE_LEAST_MS)
-		n = dur_longer(n, sample < TRAFFIC_ON_VIEW_MS ? 2 : 3);
+		n = dur_longer(n, 3);
 	if (!batch_read_round(job, need))
 		return false;
 	mono_ms begun = session_mono(job->world.ss); /* a first round can take seconds */

@@ -6,7 +6,7 @@
 # shellcheck source=lib.sh
 . "$(dirname "$0")/lib.sh"
 
-readonly waiting='Waiting for the check for writes' rate='[0-9.]+ (KiB|B|records)/s'
+readonly waiting='Checking for writes before sending' rate='[0-9.]+ (KiB|B|records)/s'
 readonly cluster='kraft groups written-busy written-known'
 printf '[profile k]\nmany-percent = 100\n' >"$scratch/config"
 

@@ -17,7 +17,7 @@
 
 enum { APPRAISE_MS = 14000 };
 
-#define AWAITS_WRITES "Waiting for the check for writes before sending. Esc cancels."
+#define AWAITS_WRITES "Checking for writes before sending. Esc cancels."
 
 /* Shows the page from its first line. */
 static void console_change_page(struct console *co)

@@ -179,6 +179,22 @@ static void read_duties(struct batch_job *job)
 		batch_warn(job, "%s", job->world.facts.duties->gap);
 }
 
+/* A typing error would turn the alarm off. */
+static void warn_of_unused_sizes(struct batch_job *job)
+{
+	for (size_t i = 0; i < job->cl->n_dir_sizes; i++) {
+		const struct dir_size *size = &job->cl->dir_sizes[i];
+		const struct broker *br = cluster_broker_find(job->cl, size->broker);
+
+		if (size->broker != BROKER_NONE && !br)
+			batch_warn(job, "--log-dir-size names broker %d, which is unknown",
+				size->broker);
+		else if (br && br->disks && size->path && !disks_dir(br->disks, size->path))
+			batch_warn(job, "--log-dir-size names %s, which is no log dir of broker %d",
+				size->path, br->id);
+	}
+}
+
 /* A sample can end during an election, or before a new topic is read. */
 static void await_whole_view(struct batch_job *job)
 {
@@ -202,6 +218,8 @@ static void run(struct batch_job *job)
 	read_duties(job);
 	if (job->cl && job->opt->sample > 0)
 		await_whole_view(job);
+	if (job->cl)
+		warn_of_unused_sizes(job);
 	*status = (struct status_job){ job, answer_of(job) };
 	json_push(job->items, status_item(answer));
 	job->plugin_status = (int)answer->level;

@@ -311,7 +311,10 @@ static void add_samples(struct dir_future futures[FUTURES], const struct cluster
 			continue;
 		if (!log.re)
 			log = growing_log_of(cl, br, growth);
-		add_writes(&futures[i], &log, rate_for(growth, i));
+		bool has_limits = add_writes(&futures[i], &log, rate_for(growth, i));
+
+		if (!has_limits && !growth->has_shrunk) /* the disk is the only evidence */
+			add_rise(&futures[i], log.re->topic, rate_for(growth, i), HUGE_VAL);
 	}
 }
 

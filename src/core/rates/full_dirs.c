@@ -48,12 +48,13 @@ static enum dir_level level_by_time(const struct dir_outlook *outlook, enum dir_
 	if (outlook->n_samples < SAMPLES_TO_LAST)
 		return DIR_FINE;
 	dur_ms certain = dur_longer(outlook->left, confirmed_time(outlook, SAMPLES_TO_BEGIN));
+	bool may_begin = outlook->n_samples >= SAMPLES_TO_BEGIN;
 	dur_ms possible = confirmed_time(outlook, SAMPLES_TO_LAST);
 
 	for (enum dir_level level = DIR_CRITICAL; level > DIR_FINE; level--) {
 		bool lasts = before >= level && possible <= limits[level].lasts.time;
 
-		if (lasts || certain <= limits[level].begins.time)
+		if (lasts || (may_begin && certain <= limits[level].begins.time))
 			return level;
 	}
 	return DIR_FINE;

@@ -386,7 +386,8 @@ static void add_summary(struct incident_draft *dr, enum headline health)
 	put_names(&hurt, dr, "group", dr->groups);
 	if (hurt.len == 0 && has_outage(dr))
 		strbuf_put(&hurt, "The topics are unknown");
-	strbuf_put(&hurt, hurt.len > 0 ? "." : none_text(dr, "affected topic or group"));
+	strbuf_put(
+		&hurt, hurt.len > 0 ? "." : none_text(dr, "topic or group that stopped working"));
 	incident_add(dr, INCIDENT_SUMMARY, "affected", "Who was hurt", "%s", hurt.s);
 	incident_add(dr, INCIDENT_SUMMARY, "loss", "What was lost", "%s",
 		dr->loss ? dr->loss : none_text(dr, "loss"));

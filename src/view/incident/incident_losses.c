@@ -357,7 +357,8 @@ void incident_add_losses(struct incident_draft *dr)
 		strbuf_printf(&summary, " kafops sent %s to remove records.",
 			str_counted(dr->ar, n_destructive, "change"));
 	if (summary.len > 0 && dr->out->lacks_changes)
-		strbuf_put(&summary, " The changes that the report lacks may have removed more.");
+		strbuf_put(&summary,
+			" Some changes are missing from this report, so more may be lost.");
 	if (summary.len > 0)
 		dr->loss = arena_strdup(dr->ar, summary.s + 1);
 }

@@ -191,8 +191,9 @@ static const char *last_resort(const struct full_dir *fd)
 	bool is_one_segment = content_of(fd, dir->filler).largest <= limits.segment_bytes;
 
 	if (dir->overdue || limits.compacts || is_too_late || is_one_segment)
-		return "stop its producers";
-	return "shorten its retention, which deletes records";
+		return arena_printf(fd->ar, "stop the producers of %s", dir->filler);
+	return arena_printf(
+		fd->ar, "shorten the retention of %s, which deletes records", dir->filler);
 }
 
 /* Without the given sizes, a plan could fill another log dir. */
@@ -240,6 +241,9 @@ static void advise_move(struct full_dir_text *text, const struct full_dir *fd)
 	text->step = arena_printf(fd->ar,
 		"To move %s away, {open|run the commands below}.\nIf that is too slow, %s.", what,
 		last_resort(fd));
+	if (full_dirs_of(fd->cl).has_unknown)
+		text->step = arena_printf(fd->ar,
+			"%s\nThe free space of some other log dirs is unknown.", text->step);
 	text->plan_command = arena_printf(
 		fd->ar, "kafops plan%s %s --output-file free.json", cluster_options(fd), goal);
 	text->run_command = arena_printf(fd->ar,
@@ -260,15 +264,19 @@ struct full_dir_text full_dir_text_of(const struct world_facts *world, const str
 	if (used - space.total / 2 > logs) {
 		text.culprit = "Other files fill it";
 		text.detail = arena_printf(ar,
-			"Kafka's logs are only %s of %s. Deleted logs stay for a minute.",
+			"Kafka's logs are only %s of %s used. Deleted logs stay for a minute.",
 			UNITS_BYTES(logs), UNITS_BYTES(used));
 		text.step = FREE_SPACE_STEP;
 		if (dir->alarm.by_use != DIR_FINE)
 			return text;
+	} else if (used - space.total / 10 > logs && !text.detail) {
+		text.detail = arena_printf(ar,
+			"Other files take %s. After a move or a deletion, wait a minute first.",
+			UNITS_BYTES(used - logs));
 	}
 	if (dir->alarm.overflows) {
-		text.step = "Enlarge the disk, or {moves and cancel the moves to it|cancel the "
-			    "moves to it: see kafops moves}.";
+		text.step = "Enlarge the disk. If moves cause the copies, {moves and cancel "
+			    "them|cancel them: see kafops moves}.";
 		return text;
 	}
 	if (dir->filler)

@@ -330,7 +330,7 @@ static void a_threshold_replaces_the_level_by_a_count(void **unused)
 	struct thresholds th = { .warning[HEALTH_DIR_FULL].is_set = true };
 
 	volume = 100 * MB;
-	watch(30);
+	watch(40);
 	assert_int_equal(level(), HEALTH_CRITICAL);
 	assert_int_equal(level_with(th), HEALTH_OK);
 	th.warning[HEALTH_DIR_FULL].from = 2;
@@ -345,6 +345,16 @@ static void an_unknown_size_is_neither_full_nor_fine(void **unused)
 	assert_true(health().of[HEALTH_DIR_FULL].is_undecided);
 }
 
+static void a_log_with_an_unknown_retention_fills_a_disk_as_measured(void **unused)
+{
+	fixture_said(fl->fx, "settings 1 min.insync.replicas=1\nsettings 2 min.insync.replicas=1");
+	volume = 100 * MB;
+	watch(30);
+	assert_int_equal(level(), HEALTH_OK); /* two samples may be one burst */
+	watch(10);
+	assert_int_equal(level(), HEALTH_CRITICAL);
+}
+
 static void a_burst_is_no_alarm(void **unused)
 {
 	static const int rates[] = { 0, 9000, 1, 1, 0, 0, 1, 1, 9000, 9000, 1, 1 };
@@ -356,7 +366,7 @@ static void a_burst_is_no_alarm(void **unused)
 static void a_time_that_hovers_does_not_flap(void **unused)
 {
 	volume = 1000 * MB;
-	watch(30);
+	watch(40);
 	for (int i = 0; i < 30; i++)
 		assert_int_equal(level_after_sample(i % 10 < 7 ? 80 : 100), HEALTH_WARNING);
 	for (int i = 0; i < 30; i++)
@@ -458,6 +468,7 @@ UNIT_MAIN()
 		TEST(an_hour_is_a_warning_and_a_quarter_is_critical),
 		TEST(a_threshold_replaces_the_level_by_a_count),
 		TEST(an_unknown_size_is_neither_full_nor_fine),
+		TEST(a_log_with_an_unknown_retention_fills_a_disk_as_measured),
 		TEST(a_burst_is_no_alarm),
 		TEST(a_time_that_hovers_does_not_flap),
 		TEST(a_percentage_that_hovers_does_not_flap),

@@ -272,6 +272,8 @@ static void other_files_that_fill_a_disk_are_named(void **state)
 	expect("99 % full. Other files fill it\n    Kafka's logs are only 1.9 MiB of 944 MiB");
 	show_full_dir(2, "dir /d2 total=1000000000 usable=10000000\nholds b 0 size=980000000\n");
 	assert_null(strstr(screen, "Other files"));
+	show_full_dir(600, "");
+	expect("Other files take 372 MiB. After a move or a deletion, wait a minute first.");
 }
 
 static void a_log_dir_that_was_full_needs_space_and_no_rescue(void **state)
