@@ -44,10 +44,10 @@ add_small_dir()
 # mount_small_dirs N
 mount_small_dirs()
 {
-    local spec broker d size disk
+    local spec n d size disk
     for spec in "${small_dirs[@]}"; do
-        IFS=':=' read -r broker d size <<<"$spec"
-        [ "$broker" = "$1" ] || [ "$broker" = '*' ] || continue
+        IFS=':=' read -r n d size <<<"$spec"
+        [ "$n" = "$1" ] || [ "$n" = '*' ] || continue
         disk=$dir/disk-$1-$d
         mkdir "$disk"
         mount -t tmpfs -o "size=$size" kafops-sandbox "$disk" || die "--small-dir needs the right to mount a tmpfs"
