@@ -28,6 +28,7 @@ class Episode:
     recovered: float = 0
     missed_by: list = field(default_factory=list)
     delays: dict = field(default_factory=dict)  # by watcher: seconds to our alarm, and to the release's
+    has_head_start: bool = False  # of the release's console; see follows_victim
 
 
 class Generator:
@@ -145,6 +146,13 @@ class Generator:
             time.sleep(APART_SECONDS)
             happens(is_recorded, ALARM_SECONDS)
             episode.delays = {ours.name: (delay(ours), delay(release)) for ours, release in pairs}
+            if pairs and self.operator.cluster.is_kraft:
+                episode.has_head_start = list(map(follows_victim, pairs[0])) == [False, True]
+
+
+def follows_victim(console):
+    """On KRaft, a console follows the broker that it reaches first, and sees a hang of that one sooner."""
+    return any("ApiVersions within 3s" in sample.text for sample in console.samples)
 
 
 def started(stack, kind, account):

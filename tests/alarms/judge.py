@@ -85,6 +85,8 @@ class Judge:
                 if blamed - {fault.broker} or re.search(fault.lie, sample.text):
                     self.error("wrong causes", sample.at, sample.text)
         for name, (ours, release) in episode.delays.items():
+            if name == "console" and episode.has_head_start:
+                continue
             if release and (not ours or ours > release + MOST_LATER_SECONDS):
                 self.error("late alarms", episode.injected, f"{name}: {ours} s, the release {release} s")
 
@@ -144,6 +146,8 @@ class Judge:
             pairs = episode.delays.values()
             cells = [f"{delay:8.1f}" if delay else "    none" for pair in pairs for delay in pair]
             figure(f"  {episode.name:66}{''.join(cells)}")
+            if episode.has_head_start:
+                figure("    consoles not compared: by chance, only the release's followed that broker")
             differences += [ours - release for ours, release in pairs if ours and release]
         if differences:
             figure(f"  later than the release: median {statistics.median(differences):.1f} s, "

@@ -18,7 +18,7 @@ is '... in gauges' "$(gauges | value_of kafops_brokers/up)" 2
 is '... that leave out what brokers do not know' "$(gauges | value_of kafops_findings/deletion-waiting)" none
 ok '... and as the overview' grep -qE '^ +Brokers +2/2 +all up' <(alone status)
 is '... and in TSV' "$(alone status --output tsv | cut -f1 | xargs)" 'status ok'
-ok 'a size for a log dir that does not exist is named' grep -q 'no log dir of broker 1' <(alone status --log-dir-size 1:/nope=1MB 2>&1)
+ok 'a size for a log dir that does not exist is named' grep -q 'no such log dir' <(alone status --log-dir-size 1:/nope=1MB 2>&1)
 
 state shrunk heals
 forget_requests

@@ -73,7 +73,7 @@ printf 'kafops-events\t4\n' >"$file"
 alone events --watch --for 0.1 >/dev/null 2>&1
 is 'a file of a newer version stays as it is' "$(xargs <"$file")" 'kafops-events 4'
 is '... with a warning' "$(warnings)" \
-    "0 \"Events are neither loaded nor saved: can't read FILE: a newer kafops wrote it, in format 3.\""
+    "0 \"Events are neither loaded nor saved: can't read FILE: a newer kafops wrote it, in format 4.\""
 
 rm "$file"
 watch full

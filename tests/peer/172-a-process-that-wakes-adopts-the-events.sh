@@ -51,7 +51,7 @@ for name in "${sleepers[@]}"; do
     poll grep -q broker-down "$name.out"
     poll grep -q config-changed "$name.out"
 done
-ok 'a console that wakes claims no exact time for what it missed' wait_text -E 'Under-replicated .* (≤|at least|before)'
+ok 'a console that wakes claims no exact time for what it missed' wait_text -E 'Under-replicated .* in 1 topic$'
 end writer
 end successor
 for pair in reader:a sleeping_writer:b only:c heir:d; do

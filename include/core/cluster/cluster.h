@@ -380,6 +380,8 @@ bool cluster_controller_is_denied(const struct cluster *cl);
 enum know cluster_broker_accepts(const struct broker *br);
 /* Registered, and its connection fails or a request has had no answer for too long, while other brokers answer. */
 bool cluster_broker_is_silent(const struct cluster *cl, const struct broker *br);
+/* False: the size names a broker or a log dir that is known not to exist. */
+bool cluster_may_use_size(const struct cluster *cl, const struct dir_size *size);
 /* A broker is down, doesn't answer, or has an offline log dir. */
 bool cluster_has_failed_broker(const struct cluster *cl);
 /* The controller has just resigned although all brokers work, so another one is about to take over. */

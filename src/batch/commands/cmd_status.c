@@ -184,14 +184,12 @@ static void warn_of_unused_sizes(struct batch_job *job)
 {
 	for (size_t i = 0; i < job->cl->n_dir_sizes; i++) {
 		const struct dir_size *size = &job->cl->dir_sizes[i];
-		const struct broker *br = cluster_broker_find(job->cl, size->broker);
 
-		if (size->broker != BROKER_NONE && !br)
-			batch_warn(job, "--log-dir-size names broker %d, which is unknown",
-				size->broker);
-		else if (br && br->disks && size->path && !disks_dir(br->disks, size->path))
-			batch_warn(job, "--log-dir-size names %s, which is no log dir of broker %d",
-				size->path, br->id);
+		if (!cluster_may_use_size(job->cl, size))
+			batch_warn(job,
+				"the size for %d:%s isn't used, because there is no such log dir. "
+				"Correct --log-dir-size or the profile",
+				size->broker, size->path ? size->path : "");
 	}
 }
 

@@ -177,6 +177,15 @@ bool cluster_controller_is_denied(const struct cluster *cl)
 	return cl->controller_denials >= 2 && cl->metadata_fact.know == KNOW_PRESENT;
 }
 
+bool cluster_may_use_size(const struct cluster *cl, const struct dir_size *size)
+{
+	const struct broker *br = cluster_broker_find(cl, size->broker);
+
+	if (!br)
+		return size->broker == BROKER_NONE || !cluster_brokers_are_known(cl);
+	return !size->path || !br->disks || disks_dir(br->disks, size->path);
+}
+
 bool cluster_has_failed_broker(const struct cluster *cl)
 {
 	for (size_t i = 0; i < cl->n_brokers; i++) {

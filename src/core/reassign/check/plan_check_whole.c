@@ -117,21 +117,12 @@ static void check_within(struct report *rp, const struct plan_check *ck)
 	arena_free(&ar);
 }
 
-static bool may_apply(const struct cluster *cl, const struct dir_size *size)
-{
-	const struct broker *br = cluster_broker_find(cl, size->broker);
-
-	if (!br)
-		return size->broker == BROKER_NONE || !cluster_brokers_are_known(cl);
-	return !size->path || !br->disks || disks_dir(br->disks, size->path);
-}
-
 static void check_sizes_apply(struct report *rp, const struct plan_facts *fa)
 {
 	for (size_t i = 0; i < fa->settings.n_sizes; i++) {
 		const struct dir_size *size = &fa->settings.sizes[i];
 
-		if (!may_apply(fa->cl, size))
+		if (!cluster_may_use_size(fa->cl, size))
 			REPORT(rp, KIND_SIZE_UNUSED, size->broker, NULL,
 				"The size for %d:%s isn't used, because there is no such %s. "
 				"Correct --log-dir-size or the profile.",
