@@ -152,11 +152,13 @@ class Console(Sampler):
 class Recorder:
     def __init__(self, account):
         self.account, self.output = account, account.home / "events"
+        # Version 1.0 refuses the option.
+        self.size = DISK_SIZE if "--log-dir-size" in account.must("events", "--help") else ()
         self.start()
 
     def start(self):
         with self.output.open("w") as output:
-            self.process = self.account.spawn("events", "--watch", "--since", "0s", *DISK_SIZE, output=output)
+            self.process = self.account.spawn("events", "--watch", "--since", "0s", *self.size, output=output)
         wait("the recorder's snapshot", lambda: "snapshot" in self.output.read_text())
 
     def suspend(self):
