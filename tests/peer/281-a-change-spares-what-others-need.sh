@@ -8,8 +8,9 @@ add() { answer_of '[.items[] | .error // .action]' add-partitions --total 2 --to
 edit() { answer_of '[.items[] | .error // .findings[].kind]' configs "$@"; }
 execute() { edit --operate --execute --expect-count 1 --expect-cluster script "$@"; }
 
-single=(connect-configs eu.connect-configs _schemas mm2-configs.a.internal _confluent-ksql-a_command_topic)
-brokers_up "orders,gold,connect-offsets$(printf ',%s' "${single[@]}")"
+single=(connect-configs eu.connect-configs _schemas mm2-configs.a.internal _confluent-ksql-a_command_topic
+    connect-cluster-configs __amazon_msk_connect_configs_a)
+brokers_up "orders,gold,__my-offset,connect-offsets$(printf ',%s' "${single[@]}")"
 state "${usual[@]}"
 printf '[profile strict]\nprotected = gold\n[profile lax]\nprotected = gold\nprotected-by-hand = yes\n' >"$scratch/config"
 
@@ -18,6 +19,10 @@ for topic in "${single[@]}"; do
 done
 is 'another protected topic gets one by its name' "$(add connect-offsets)" '0 ["would-add"]'
 ok '... with a warning about its owner' warns 'Kafka Connect stores its state here'
+is "a pattern spares Strimzi's Connect topics" "$(answer_of '[.items[].action] | unique' delete --topic 'connect-.*')" \
+    '3 ["refused"]'
+is 'an unknown name with two underscores is not refused' "$(answer_of '.items[].action' delete --topic '__my.*')" '0 "would-delete"'
+ok '... but gets a warning' warns 'probably stores its state here'
 is 'a profile protects against new partitions' "$(add gold --config "$scratch/config" --cluster strict)" '3 ["protected"]'
 is '... unless it allows the exact name' "$(add gold --config "$scratch/config" --cluster lax)" '0 ["would-add"]'
 

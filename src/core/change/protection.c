@@ -87,6 +87,9 @@ static void warn_of_owner(struct check *ck, const struct topic *tp)
 	if (policy_protection(ck->fa->po, tp->name, NULL) > PROTECTION_NONE)
 		check_warn(ck, "protected", "%s.",
 			policy_protection_text(ck->out.text, ck->fa->po, tp->name));
+	else if (!tp->internal && str_starts(tp->name, "__"))
+		check_warn(ck, "reserved-name",
+			"The name begins with __, so a program probably stores its state here.");
 }
 
 void check_protection(struct check *ck)

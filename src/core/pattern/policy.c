@@ -26,52 +26,86 @@ void policy_fini(struct policy *po)
 	*po = (struct policy){ .profile = NULL };
 }
 
+enum { ONE_PARTITION = 1, COMPACTION = 2, CONFIG_LOG = ONE_PARTITION | COMPACTION };
+
+static const char connect_rule[] = "(.*[._-])?connect-(configs|offsets|status)";
+static const char strimzi_rule[] = "(.*[._-])?(connect|mirrormaker2)-cluster-(configs|offsets|status)";
+static const char msk_rule[] = "__(amazon_)?msk_connect_(configs|offsets|status)_.*";
+static const char mirror_rule[] = "mm2-.*\\.internal";
+
 /*
  * Topics that other programs keep their state in. Each rule is a pattern for people and, to be decided at once for any name, its parts: what
- * the name begins with, what it ends in, and whether something ending in a separator may stand before it.
+ * the name begins with, what it ends in, and whether something ending in a separator may stand before it. The first row that matches counts.
+ * The needs are those of KafkaConfigBackingStore, TopicAdmin, OffsetSyncStore, Schema Registry's KafkaStore and ksqlDB's CommandTopic.
  */
-static const struct { const char *rule, *start, *end; bool has_prefix; const char *owner; } defaults[] = {
-	{ "(.*[._-])?connect-(configs|offsets|status)", "connect-configs", "", true, "Kafka Connect" },
-	{ "(.*[._-])?connect-(configs|offsets|status)", "connect-offsets", "", true, "Kafka Connect" },
-	{ "(.*[._-])?connect-(configs|offsets|status)", "connect-status", "", true, "Kafka Connect" },
-	{ "_schemas", "_schemas", "", false, "Schema Registry" },
-	{ "_confluent.*", "_confluent", NULL, false, "Confluent Platform" },
-	{ "mm2-.*\\.internal", "mm2-", ".internal", false, "MirrorMaker 2" },
+static const struct state_topic {
+	const char *rule, *start, *end;
+	bool has_prefix;
+	const char *owner;
+	unsigned needs;
+} defaults[] = {
+	{ connect_rule, "connect-configs", "", true, "Kafka Connect", CONFIG_LOG },
+	{ connect_rule, "connect-offsets", "", true, "Kafka Connect", COMPACTION },
+	{ connect_rule, "connect-status", "", true, "Kafka Connect", COMPACTION },
+	{ strimzi_rule, "connect-cluster-configs", "", true, "Kafka Connect", CONFIG_LOG },
+	{ strimzi_rule, "connect-cluster-offsets", "", true, "Kafka Connect", COMPACTION },
+	{ strimzi_rule, "connect-cluster-status", "", true, "Kafka Connect", COMPACTION },
+	{ strimzi_rule, "mirrormaker2-cluster-configs", "", true, "MirrorMaker 2", CONFIG_LOG },
+	{ strimzi_rule, "mirrormaker2-cluster-offsets", "", true, "MirrorMaker 2", COMPACTION },
+	{ strimzi_rule, "mirrormaker2-cluster-status", "", true, "MirrorMaker 2", COMPACTION },
+	{ msk_rule, "__msk_connect_configs_", NULL, false, "MSK Connect", CONFIG_LOG },
+	{ msk_rule, "__msk_connect_offsets_", NULL, false, "MSK Connect", COMPACTION },
+	{ msk_rule, "__msk_connect_status_", NULL, false, "MSK Connect", COMPACTION },
+	{ msk_rule, "__amazon_msk_connect_configs_", NULL, false, "MSK Connect", CONFIG_LOG },
+	{ msk_rule, "__amazon_msk_connect_offsets_", NULL, false, "MSK Connect", COMPACTION },
+	{ msk_rule, "__amazon_msk_connect_status_", NULL, false, "MSK Connect", COMPACTION },
+	{ "__CruiseControlMetrics", "__CruiseControlMetrics", "", false, "Cruise Control", 0 },
+	{ "__KafkaCruiseControl.*", "__KafkaCruiseControl", NULL, false, "Cruise Control", 0 },
+	{ "strimzi\\.cruisecontrol\\..*", "strimzi.cruisecontrol.", NULL, false, "Cruise Control", 0 },
+	{ "_schemas", "_schemas", "", false, "Schema Registry", CONFIG_LOG },
+	{ "_confluent.*", "_confluent", "_command_topic", false, "Confluent Platform", ONE_PARTITION },
+	{ "_confluent.*", "_confluent", NULL, false, "Confluent Platform", 0 },
+	{ mirror_rule, "mm2-configs.", ".internal", false, "MirrorMaker 2", CONFIG_LOG },
+	{ mirror_rule, "mm2-offsets.", ".internal", false, "MirrorMaker 2", COMPACTION },
+	{ mirror_rule, "mm2-status.", ".internal", false, "MirrorMaker 2", COMPACTION },
+	{ mirror_rule, "mm2-offset-syncs.", ".internal", false, "MirrorMaker 2", ONE_PARTITION },
+	{ mirror_rule, "mm2-", ".internal", false, "MirrorMaker 2", 0 },
 };
 enum { DEFAULTS = sizeof(defaults) / sizeof(defaults[0]) };
 
 /* `end` NULL: any text may follow; "": none; else it ends so. */
-static bool is_default(size_t i, const char *topic)
+static bool matches(const struct state_topic *row, const char *topic, size_t len)
 {
-	size_t start = strlen(defaults[i].start), len = strlen(topic);
+	size_t start = strlen(row->start);
 
-	if (defaults[i].has_prefix && len > start && strchr("._-", topic[len - start - 1]) != NULL)
+	if (row->has_prefix && len > start && strchr("._-", topic[len - start - 1]) != NULL)
 		topic += len - start;
-	if (!str_starts(topic, defaults[i].start))
+	if (!str_starts(topic, row->start))
 		return false;
 	topic += start;
-	return defaults[i].end == NULL || (*defaults[i].end == '\0' ? *topic == '\0' : str_ends(topic, defaults[i].end));
+	return row->end == NULL || (*row->end == '\0' ? *topic == '\0' : str_ends(topic, row->end));
 }
 
-/* By KafkaConfigBackingStore, TopicAdmin, OffsetSyncStore, Schema Registry's KafkaStore and ksqlDB's CommandTopic. */
+static const struct state_topic *find_default(const char *topic)
+{
+	size_t len = strlen(topic);
+
+	for (size_t i = 0; i < DEFAULTS; i++)
+		if (matches(&defaults[i], topic, len))
+			return &defaults[i];
+	return NULL;
+}
+
 struct owner_needs topic_owner_needs(const char *topic)
 {
-	size_t i = 0;
+	const struct state_topic *row = find_default(topic);
 
-	while (i < DEFAULTS && !is_default(i, topic))
-		i++;
-	if (i == DEFAULTS)
+	if (!row)
 		return (struct owner_needs){ .owner = NULL };
-	bool has_schemas = str_same(topic, "_schemas");
-	bool has_configs = str_ends(topic, "connect-configs") || str_starts(topic, "mm2-configs.");
-	bool has_progress = str_ends(topic, "connect-offsets") || str_starts(topic, "mm2-offsets.") ||
-		str_ends(topic, "connect-status") || str_starts(topic, "mm2-status.");
-	bool is_one_log = str_starts(topic, "mm2-offset-syncs.") || str_ends(topic, "_command_topic");
-
 	return (struct owner_needs){
-		.owner = defaults[i].owner,
-		.one_partition = has_schemas || has_configs || is_one_log,
-		.compaction = has_schemas || has_configs || has_progress,
+		.owner = row->owner,
+		.one_partition = row->needs & ONE_PARTITION,
+		.compaction = row->needs & COMPACTION,
 	};
 }
 
@@ -91,12 +125,12 @@ enum protection policy_protection(const struct policy *po, const char *topic, co
 			*rule = pattern_prepared(po->protected_topics[i]);
 			return PROTECTION_PROFILE;
 		}
-	for (size_t i = 0; i < DEFAULTS && !po->no_default_protection; i++)
-		if (is_default(i, topic)) {
-			*rule = defaults[i].rule;
-			return PROTECTION_DEFAULT;
-		}
-	return PROTECTION_NONE;
+	const struct state_topic *row = find_default(topic);
+
+	if (!row || po->no_default_protection)
+		return PROTECTION_NONE;
+	*rule = row->rule;
+	return PROTECTION_DEFAULT;
 }
 
 const char *policy_protection_text(struct arena *ar, const struct policy *po, const char *topic)
@@ -105,9 +139,8 @@ const char *policy_protection_text(struct arena *ar, const struct policy *po, co
 
 	if (policy_protection(po, topic, &rule) == PROTECTION_PROFILE)
 		return arena_printf(ar, "Protected by the profile (%s)", rule);
-	for (size_t i = 0; i < DEFAULTS; i++)
-		if (rule == defaults[i].rule)
-			return arena_printf(ar, "%s stores its state here. Protected by default (%s)",
-				defaults[i].owner, rule);
+	if (rule)
+		return arena_printf(ar, "%s stores its state here. Protected by default (%s)",
+			topic_owner_needs(topic).owner, rule);
 	return "Not protected";
 }

@@ -42,8 +42,13 @@ static void default_rules_protect_what_their_patterns_match(void **state)
 		".connect-status", "xconnect-status", "connect-statuses", "connect-status.old", "connect-status-connect-status", "connect-", "connect-connect-status",
 		"_schemas", "_schemas2", "a._schemas", "__schemas", "_confluent", "_confluent-metrics", "_confluent.support", "__confluent", "confluent", "_conflu",
 		"mm2-offsets.a.internal", "mm2-.internal", "mm2-internal", "mm2.internal", "mm2-a.internal.b", "a.mm2-b.internal", "mm2-ainternal", "mm2-", "orders", "",
+		"connect-cluster-configs", "my-connect-cluster-status", "mirrormaker2-cluster-offsets", "connect-cluster-events", "__msk_connect_status_a",
+		"__amazon_msk_connect_configs_a_1", "__msk_connect_status", "__CruiseControlMetrics", "__KafkaCruiseControlPartitionMetricSamples",
+		"strimzi.cruisecontrol.metrics", "strimzi.cruisecontrol",
 	};
-	static const char *const rules[] = { "(.*[._-])?connect-(configs|offsets|status)", "_schemas", "_confluent.*", "mm2-.*\\.internal", NULL };
+	static const char *const rules[] = { "(.*[._-])?connect-(configs|offsets|status)", "_schemas", "_confluent.*", "mm2-.*\\.internal",
+		"(.*[._-])?(connect|mirrormaker2)-cluster-(configs|offsets|status)", "__(amazon_)?msk_connect_(configs|offsets|status)_.*",
+		"__CruiseControlMetrics", "__KafkaCruiseControl.*", "strimzi\\.cruisecontrol\\..*", NULL };
 	struct policy po;
 	struct err err;
 
