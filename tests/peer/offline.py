@@ -22,6 +22,7 @@ words in FOLDER/state:
   old-epoch         the log of broker 2 ends at 300, with an older epoch
   watermark         broker 2 knows a high watermark of 300. With old-epoch
   compacted, unclean  each topic has this cleanup.policy, or unclean elections
+  tiered            each topic uses tiered storage. With forbid-configs, the login can't see that
   small-answers     an answer to Fetch has room for one batch
   forbid-REQUEST    the login lacks the right: fetch, order, producers or acls
   refuse-once       the next list is refused, because the controller has moved
@@ -199,10 +200,14 @@ def configs(broker, body):
             take_text(body)
         values = {"min.insync.replicas": "1", "transaction.max.timeout.ms": "900000",
                   "log.cleanup.policy": "compact" if "compacted" in state else "delete",
-                  "unclean.leader.election.enable": str("unclean" in state).lower()}
+                  "unclean.leader.election.enable": str("unclean" in state).lower(),
+                  "remote.log.storage.system.enable": str("tiered" in state).lower()}
         entries = [text(key) + text(value) + pack("?b?", False, 5, False) + array([])
                    for key, value in values.items() if kind == 4 and name]
-        results.append(pack("h", 0) + text(None) + pack("b", kind) + text(name) + array(entries))
+        error = 29 * (kind == 2 and "forbid-configs" in state)
+        if kind == 2 and "tiered" in state and not error:
+            entries = [text("remote.storage.enable") + text("true") + pack("?b?i", False, 1, False, 0)]
+        results.append(pack("h", error) + text(None) + pack("b", kind) + text(name) + array(entries))
     return pack("i", 0) + array(results)
 
 

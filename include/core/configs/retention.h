@@ -22,6 +22,8 @@ struct retention retention_of(const struct topic *tp, const struct broker *br);
 extern const char *const tiering_keys[];
 /* By its overrides, its described defaults or a remote log dir. Its size is then unknown. */
 bool topic_has_remote_data(const struct cluster *cl, const struct topic *tp);
+/* The same, but unknown if the brokers have remote storage and the topic's config isn't read. */
+enum know topic_remote_data(const struct cluster *cl, const struct topic *tp);
 /* A setting in units of `unit`, with the special values of a limit. `text` may be NULL. */
 int64_t retention_limit(const char *text, int64_t unit);
 /* The broker's value for retention.ms or segment.ms, as a limit. */

@@ -39,6 +39,7 @@ struct rescue_option {
 	int64_t lost;                 /* at least; -1: unknown */
 	bool has_failed_disk;         /* under another replica, which may be better */
 	bool has_lost_eligible;
+	enum know remote_data;
 	/* The last leader, if it runs again but Kafka waits for another replica. Else BROKER_NONE.
 	 */
 	int32_t returned;
@@ -72,7 +73,8 @@ struct start_risk start_risk_of(const struct cluster *cl, int32_t broker);
 /* Of some options. All zero: none. */
 struct rescue_sum {
 	size_t n, n_blocked;
-	size_t n_recreated, n_emptied; /* those without a live replica; those that start empty */
+	size_t n_recreated, n_emptied;   /* those without a live replica; those that start empty */
+	size_t n_tiered, n_maybe_tiered; /* of those that start empty */
 	size_t n_whole,
 		n_losing;   /* rescue_keeps_all(); they keep records and lose some for certain */
 	size_t n_undated;   /* they keep records, and the time of the last is unknown */

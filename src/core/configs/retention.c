@@ -121,6 +121,15 @@ bool topic_has_remote_data(const struct cluster *cl, const struct topic *tp)
 	return topic_is_tiered(tp);
 }
 
+enum know topic_remote_data(const struct cluster *cl, const struct topic *tp)
+{
+	if (topic_has_remote_data(cl, tp))
+		return KNOW_PRESENT;
+	if (!fact_is_known(&tp->config_fact) && cluster_has_tiering(cl))
+		return KNOW_UNKNOWN;
+	return KNOW_ABSENT;
+}
+
 dur_ms retention_check_interval(const struct broker *br)
 {
 	dur_ms interval = broker_limit(br, "log.retention.check.interval.ms", 1);

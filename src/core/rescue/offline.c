@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/cluster/assignment.h"
 #include "core/cluster/health.h"
+#include "core/configs/retention.h"
 #include "core/traffic/answers.h"
 #include "core/traffic/step.h"
 
@@ -510,6 +511,7 @@ struct rescue_option rescue_option_of(const struct cluster *cl, const struct top
 		.stopped_copies.v = arena_alloc(ar, room * sizeof(int32_t)),
 		.candidates = arena_alloc(ar, room * sizeof(*op.candidates)),
 		.has_lost_eligible = partition_has_lost_eligible(pt),
+		.remote_data = topic_remote_data(cl, tp),
 		.returned = BROKER_NONE,
 		.leader = BROKER_NONE,
 		.end = -1,
@@ -550,6 +552,8 @@ void rescue_sum_add(struct rescue_sum *sum, const struct rescue_option *op)
 	sum->n++;
 	sum->n_blocked += op->obstacle != RESCUE_POSSIBLE;
 	sum->n_recreated += op->obstacle == RESCUE_POSSIBLE && op->n_candidates == 0;
+	sum->n_tiered += op->end == 0 && op->remote_data == KNOW_PRESENT;
+	sum->n_maybe_tiered += op->end == 0 && op->remote_data == KNOW_UNKNOWN;
 	if (rescue_keeps_all(op)) {
 		sum->n_whole++;
 		return;
@@ -582,11 +586,31 @@ static void put_shortened(
 	strbuf_put(out, ". ");
 }
 
+/* A leader deletes the segments of epochs that its log lacks (RemoteLogManager). */
+static void put_erased(struct strbuf *out, const struct rescue_sum *sum, struct arena *ar)
+{
+	if (sum->n_tiered > 0)
+		strbuf_printf(out, "Kafka will ERASE all remote segments of %s. ",
+			str_counted(ar, sum->n_tiered, "tiered partition"));
+	if (sum->n_maybe_tiered > 0)
+		strbuf_printf(out,
+			"remote.storage.enable is unknown for %s. If it is on, Kafka will ERASE "
+			"all "
+			"remote segments there. ",
+			str_counted(ar, sum->n_maybe_tiered, "partition"));
+	if (sum->n_tiered + sum->n_maybe_tiered > 0)
+		strbuf_put(out,
+			"Copy them from remote storage before the rescue, because the brokers' "
+			"disks "
+			"may not have these records. ");
+}
+
 const char *rescue_price(const struct rescue_sum *sum, wall_ms now, struct arena *ar)
 {
 	SCOPED_STRBUF(out);
 
-	if (sum->n_whole == sum->n)
+	put_erased(&out, sum, ar);
+	if (sum->n_whole == sum->n && out.len == 0)
 		return "kafops has compared all replicas, and knows of no loss.";
 	if (sum->n_emptied > 0 && sum->n == 1)
 		strbuf_put(&out, "The partition starts EMPTY. ");

@@ -353,11 +353,13 @@ static void check_writers(struct check *ck, const struct topic *tp)
 
 static void check_tiered(struct check *ck, const struct topic *tp)
 {
-	if (topic_has_remote_data(ck->cl, tp))
+	enum know remote = topic_remote_data(ck->cl, tp);
+
+	if (remote == KNOW_PRESENT)
 		check_warn(ck, "remote-data",
 			"Tiered storage is on, so the remote data is deleted too. The size counts "
 			"only local data.");
-	else if (!fact_is_known(&tp->config_fact) && cluster_has_tiering(ck->cl))
+	else if (remote == KNOW_UNKNOWN)
 		check_warn(ck, "remote-data",
 			"remote.storage.enable is unknown. If it is on, the remote data is deleted "
 			"too. The size counts only local data.");

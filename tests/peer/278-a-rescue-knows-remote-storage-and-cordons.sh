@@ -1,0 +1,16 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+rescue() { answer_of '.items[] | [.leader, .action]' rescue --topic "$@"; }
+
+incident tiered
+rescue solo >/dev/null
+ok 'the price of an empty start begins with the remote segments' warns 'warning: Kafka will ERASE all remote.*Copy them'
+rescue orders >/dev/null
+ok '... and an election erases none' eval '! warns ERASE'
+state tiered forbid-configs
+rescue solo >/dev/null
+ok 'a topic whose config is unknown may be tiered' warns 'If it is on, Kafka will ERASE'
+done_testing
