@@ -13,4 +13,10 @@ ok '... and an election erases none' eval '! warns ERASE'
 state tiered forbid-configs
 rescue solo >/dev/null
 ok 'a topic whose config is unknown may be tiered' warns 'If it is on, Kafka will ERASE'
+
+state tiered remote-3 old-epoch
+is 'a last batch in remote storage is ranked by its epoch' "$(rescue orders)" '0 [3,"would-elect"]'
+state tiered remote-3 remote-down
+is 'without remote storage, kafops does not choose' "$(rescue orders)" '3 [null,"refused"]'
+ok '... and offers the choice' grep -q 'stop the brokers of the shorter logs' <(alone rescue --topic orders 2>&1)
 done_testing

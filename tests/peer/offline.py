@@ -23,6 +23,7 @@ words in FOLDER/state:
   watermark         broker 2 knows a high watermark of 300. With old-epoch
   compacted, unclean  each topic has this cleanup.policy, or unclean elections
   tiered            each topic uses tiered storage. With forbid-configs, the login can't see that
+  remote-3          only remote storage has the last batch of broker 3. With remote-down, its read fails
   small-answers     an answer to Fetch has room for one batch
   forbid-REQUEST    the login lacks the right: fetch, order, producers or acls
   refuse-once       the next list is refused, because the controller has moved
@@ -264,12 +265,15 @@ def fetch(broker, body):
         is_full = ("small-answers" in state and bool(sent)) or f"no-batch-{broker}" in state
         sent.append(name)
         watermark = end if broker == 2 and "watermark" in state else 50
+        if f"remote-{broker}" in state and (replica == -3 or "remote-down" in state):
+            return pack("hqqqiii", 109 if replica == -3 else -1, -1, -1, -1, -1, -1, 0)
         return (pack("hqqqii", 29 * ("forbid-fetch" in state), watermark, -1, 0, -1, -1)
                 + (pack("i", 0) if is_full else pack("i", len(batch)) + batch))
 
     state, sent = words(), []
     log(broker, "fetch")
-    body.read(25)
+    replica = take(body, "i")
+    body.read(21)
     return pack("ihi", 0, 0, 0) + for_partitions(body, answer)
 
 

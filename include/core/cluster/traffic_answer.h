@@ -27,7 +27,7 @@ enum traffic_kind {
 struct traffic_subject {
 	int32_t broker;
 	enum traffic_kind kind;
-	int64_t time;     /* of TRAFFIC_BY_TIME */
+	int64_t time;     /* of TRAFFIC_BY_TIME; for a last batch, the wait for remote storage */
 	const char *name; /* of a group or a topic, or a transactional id */
 	int32_t partition;
 	int64_t number;          /* an offset to fetch, a producer id, or the place of an edit */

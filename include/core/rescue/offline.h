@@ -17,6 +17,7 @@ struct replica_log {
 	int32_t n_transactions; /* open */
 	int16_t error;
 	enum { BATCH_UNREAD, BATCH_FOUND, BATCH_NONE } batch;
+	bool is_remote;      /* only remote storage has the last batch */
 	const char *failure; /* of a request */
 };
 

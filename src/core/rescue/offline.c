@@ -28,6 +28,7 @@ struct offline_survey {
 };
 
 enum { STAGE_ENDS, STAGE_PRODUCERS, STAGE_FIRST_BATCHES };
+enum { REMOTE_WAIT_MS = 3000 };
 enum { CIRCLE_MAX = 6 }; /* brokers that wait for each other */
 
 static struct replica_log unread_log(int32_t broker)
@@ -101,6 +102,8 @@ static void query_replicas(struct next_step *ns, const struct surveyed_partition
 			continue;
 		if (stage == STAGE_PRODUCERS)
 			subject.kind = TRAFFIC_PRODUCERS;
+		else if (log->is_remote)
+			subject.time = REMOTE_WAIT_MS;
 		if (stage == STAGE_PRODUCERS ? log->n_transactions < 0 : log->batch == BATCH_UNREAD)
 			step_add(ns, subject);
 	}
@@ -197,7 +200,13 @@ static void take_batches(struct offline_survey *su, int32_t broker, const struct
 			continue;
 		su->n_settled++;
 		may_be_full |= one->is_found;
-		if (one->error != 0 && one->error != ERROR_OUT_OF_RANGE) {
+		if (one->error == ERROR_ONLY_REMOTE && !log->is_remote) {
+			log->is_remote = true;
+			continue;
+		}
+		bool is_empty = one->error == ERROR_OUT_OF_RANGE && !log->is_remote;
+
+		if (one->error != 0 && !is_empty) {
 			log->error = one->error;
 			continue;
 		}
@@ -376,6 +385,10 @@ static const char *failure_of(
 	if (log->error == ERROR_TOPIC_FORBIDDEN)
 		return log->end < 0 ? "this login needs DESCRIBE on the topic"
 				    : "this login needs READ on the topic";
+	if (log->is_remote)
+		return "it can't read its last records from remote storage. Repair the storage, or "
+		       "choose by the ends of the logs: stop the brokers of the shorter logs, and "
+		       "rescue again";
 	if (log->error != 0)
 		return arena_printf(ar, "it answers with error %d", log->error);
 	if (log->failure || (br && br->failure))

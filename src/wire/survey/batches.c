@@ -7,8 +7,9 @@
 /*
  * The id with which a broker copies between its own log dirs. It needs only READ on the topic.
  * With the id -2, a fetch stops at the high watermark, and a follower's last batch lies above it.
+ * But only that id reads remote storage.
  */
-enum { FUTURE_REPLICA = -3 };
+enum { FUTURE_REPLICA = -3, DEBUGGER = -2 };
 enum { NO_SESSION = -1, UNKNOWN = -1, ANSWER_BYTES = 16 << 20 };
 /* Places in a batch. Formats 0 and 1 have the same place for the format, and no epoch. */
 enum { AT_EPOCH = 12, AT_FORMAT = 16, AT_TIME_1 = 18, AT_TIME_2 = 35, HEADER_BYTES = 43 };
@@ -45,8 +46,10 @@ static void put_position(struct wire_writer *wr, const struct traffic_subject *s
 
 void wire_batches_encode(struct wire_writer *wr, const struct read_request *request)
 {
-	wire_put_i32(wr, FUTURE_REPLICA);
-	wire_put_i32(wr, 0); /* the longest wait */
+	int32_t remote_wait_ms = request->n > 0 ? (int32_t)request->subjects[0].time : 0;
+
+	wire_put_i32(wr, remote_wait_ms > 0 ? DEBUGGER : FUTURE_REPLICA);
+	wire_put_i32(wr, remote_wait_ms);
 	wire_put_i32(wr, 0); /* the fewest bytes */
 	wire_put_i32(wr, ANSWER_BYTES);
 	wire_put_i8(wr, 0);  /* read_uncommitted */
