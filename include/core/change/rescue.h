@@ -23,6 +23,8 @@ struct rescue_choice {
 	struct rescue_option option; /* as the operator saw it */
 	int32_t leader;              /* to elect; BROKER_NONE: only finish an earlier rescue */
 	struct ids old, order;       /* the list to restore, and the list for the election */
+	struct ids
+		running; /* `order` without stopped brokers, if Kafka may refuse them; else empty */
 	bool reorders, is_recreation;
 	bool has_late_order,
 		has_late_election; /* of the earlier rescue: Kafka may still execute it */

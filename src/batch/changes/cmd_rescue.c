@@ -289,12 +289,12 @@ static void advise_factors(struct batch_job *job, const struct command *cm)
 		const struct partition *pt =
 			cluster_partition_find(job->cl, it->topic, it->partition);
 
-		if (it->state != ITEM_DONE || !pt || pt->n_replicas >= it->rescue->old.n ||
+		if (it->state != ITEM_DONE || !pt ||
+			pt->n_replicas - pt->n_removing >= (int)it->rescue->old.n ||
 			str_same(last, it->topic) || ++n > COMMANDS_MAX)
 			continue;
 		if (n == 1)
-			batch_note(
-				job, "A recreated partition has one replica. To plan the others:");
+			batch_note(job, "The rescue has left fewer replicas. To plan the others:");
 		last = it->topic;
 		batch_note(job, "  kafops plan%s --topic %s --replication-factor %u",
 			batch_connection(job), topic_argument(last, job->ar), it->rescue->old.n);

@@ -176,6 +176,36 @@ static struct ids ranked_order(const struct rescue_choice *rc, struct arena *ar)
 	return order;
 }
 
+/*
+ * Kafka would elect a worse replica, so the order must change. KRaft refuses a list with a cordoned
+ * or unregistered broker. No API shows or lifts the cordon of a broker that is down.
+ */
+static struct finding prepare_for_refusal(
+	struct rescue_choice *rc, const struct cluster *cl, struct arena *ar)
+{
+	struct ids running = ids_new(ar, rc->order.n);
+
+	for (size_t i = 0; i < rc->order.n; i++) {
+		const struct broker *br = cluster_broker_find(cl, rc->order.v[i]);
+
+		if (!br || !br->up)
+			continue;
+		if (disks_are_cordoned(br->disks)) {
+			rc->leader = BROKER_NONE;
+			return obstacle_new("broker-cordoned",
+				arena_printf(ar,
+					"Broker %d is cordoned, so Kafka refuses to put the best "
+					"replica "
+					"first. Remove its cordoned.log.dirs, and rescue again.",
+					br->id));
+		}
+		running.v[running.n++] = br->id;
+	}
+	if (running.n < rc->order.n && behaviour_of(cl)->keeps_registrations)
+		rc->running = running;
+	return NO_OBSTACLE;
+}
+
 static struct finding choose(
 	struct chooser *ch, struct rescue_choice *rc, const struct partition *pt)
 {
@@ -196,6 +226,8 @@ static struct finding choose(
 		rc->order.v[rc->order.n++] = rc->leader;
 	} else if (rc->reorders) {
 		rc->order = ranked_order(rc, ar);
+		if (rc->leader != op->kafka_choice)
+			return prepare_for_refusal(rc, ch->cl, ar);
 	}
 	return NO_OBSTACLE;
 }

@@ -21,6 +21,7 @@ struct rescued_partition {
 	bool is_skipped;     /* it gets no election */
 	bool is_reordered;   /* its list may differ from the old one */
 	bool has_late_order; /* a new order got no answer, and wasn't seen */
+	bool drops_stopped;  /* Kafka has refused the order, so rc->running replaces it */
 	struct sent_step order, election;
 	int32_t leader;      /* the first that was seen */
 	const char *why;     /* it is skipped; may be NULL */
@@ -77,6 +78,11 @@ static const struct partition *partition_of(
 	const struct rescue_driver *dr, const struct rescued_partition *rp)
 {
 	return topic_partition_find(command_item_topic(rp->it, dr->cl), rp->it->partition);
+}
+
+static const struct ids *order_of(const struct rescued_partition *rp)
+{
+	return rp->drops_stopped ? &rp->rc->running : &rp->rc->order;
 }
 
 static void skip(struct rescue_driver *dr, struct rescued_partition *rp, const char *why)
@@ -150,7 +156,7 @@ static bool order_replicas(struct rescue_driver *dr, struct rescue_need *need)
 	bool is_waiting = false;
 
 	EACH_RESCUED (rp, dr) {
-		const struct ids *order = &rp->rc->order;
+		const struct ids *order = order_of(rp);
 
 		if (rp->is_skipped || !rp->rc->reorders ||
 			(may_have_been_done(rp->order) &&
@@ -337,6 +343,10 @@ static void conclude(
 		text = arena_printf(dr->ar, "%s kafops elected no leader%s.", text,
 			rp->is_reordered && pt ? ", and restored the order" : "");
 	}
+	if (rp->drops_stopped && rp->is_reordered)
+		text = arena_printf(dr->ar,
+			"%s Kafka refused the stopped brokers, so the replicas are now %s.", text,
+			ids_text(rc->running.v, rc->running.n, dr->ar));
 	out->name = mem_strdup(rp->it->name);
 	out->text = mem_strdup(text);
 }
@@ -359,7 +369,7 @@ static void observe(struct rescue_driver *dr, const char *stop)
 			skip(dr, rp, stop);
 		rp->is_reordered &= !ob.kind;
 		rp->has_late_order &=
-			!ob.kind && !partition_heads_for(pt, rp->rc->order.v, rp->rc->order.n);
+			!ob.kind && !partition_heads_for(pt, order_of(rp)->v, order_of(rp)->n);
 	}
 }
 
@@ -401,9 +411,14 @@ static void take_item(
 	struct rescued_partition *rp = &dr->v[command_item_find(dr->cm, it) - dr->cm->items];
 	struct sent_step sent = { refusal ? ITEM_NOT_SENT : it->state, it->kafka_error };
 	const char *failure = refusal ? refusal : it->text ? command_item_why(it) : NULL;
+	bool may_drop = dr->phase == PHASE_ORDER && rp->rc->running.n > 0 && !rp->drops_stopped;
 
 	if (is_final)
 		sent = (struct sent_step){ ITEM_FAILED, -1 };
+	if (may_drop && sent.error == ERROR_INVALID_REPLICAS) {
+		rp->drops_stopped = true;
+		sent = (struct sent_step){ .state = ITEM_PENDING };
+	}
 	rp->failure = sent.state != ITEM_DONE && failure ? arena_strdup(dr->ar, failure) : NULL;
 	*(dr->phase == PHASE_ELECT ? &rp->election : &rp->order) = sent;
 	rp->has_late_order |= dr->phase == PHASE_ORDER && sent.state == ITEM_UNKNOWN;

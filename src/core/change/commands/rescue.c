@@ -115,7 +115,7 @@ static void check_stopped_copies(struct check *ck)
 static void check_effects(struct check *ck)
 {
 	struct rescue_sum sum = command_rescue_sum(ck->cm);
-	size_t n_recreated = 0, n_open = 0, n_broken = 0;
+	size_t n_recreated = 0, n_open = 0, n_broken = 0, n_may_drop = 0;
 	bool keeps_strays = kafka_keeps_strays(ck->cl);
 
 	for (const struct command_item *it = ck->cm->items;
@@ -124,6 +124,7 @@ static void check_effects(struct check *ck)
 
 		n_recreated += rescue_starts_empty(it->rescue);
 		n_broken += op->has_failed_disk;
+		n_may_drop += it->rescue->running.n > 0;
 		n_open += op->n_candidates > 0 && op->candidates[0].n_transactions > 0;
 	}
 	if (sum.n > 0) {
@@ -137,6 +138,12 @@ static void check_effects(struct check *ck)
 			"In %s, a running broker has its replica in an offline log dir. That "
 			"replica may be better, if you can repair the disk.",
 			str_counted(ck->out.text, n_broken, "partition"));
+	if (n_may_drop > 0)
+		check_warn(ck, "may-drop-replicas",
+			"If a stopped broker was cordoned or unregistered, Kafka refuses a new "
+			"order "
+			"with it. The rescue then removes the stopped brokers from %s.",
+			str_counted(ck->out.text, n_may_drop, "partition"));
 	if (n_recreated > 0)
 		check_warn(ck, "recreate",
 			"If an old broker returns, it %s the only real copy of %s%s. Copy the "
