@@ -700,13 +700,36 @@ static void an_older_run_continues_and_reports_the_outage(void **state)
 	assert_int_equal(n_warnings, 1);
 }
 
-static void a_run_reports_an_outage_that_begins_during_a_copy(void **state)
+static void follow_a_copy(const char *accept)
 {
 	entry(0, 4, 2, NULL);
-	run = run_new(plan, facts.cl, &(struct run_settings){ 0 }, facts.now);
+	run = run_new(plan, facts.cl, &(struct run_settings){ .plan.accept = accept }, facts.now);
 	driver = driver_new(run);
 	start_foreign_move();
 	step_to_the_end();
+}
+
+static void a_run_cancels_a_copy_that_begins_to_stop_clients(void **state)
+{
+	follow_a_copy(NULL);
+	raise_min_isr();
+	command_free(&(struct command *){ driver_step(driver, &facts) });
+	assert_true(run->parts[0].is_cancelling);
+}
+
+static void a_copy_goes_on_if_its_cancel_would_not_help(void **state)
+{
+	follow_a_copy(NULL);
+	fixture_plan_broker(fp, 1)->is_down = true;
+	fixture_plan_apply(fp);
+	raise_min_isr();
+	command_free(&(struct command *){ driver_step(driver, &facts) });
+	assert_false(run->parts[0].is_cancelling);
+}
+
+static void an_accepted_outage_during_a_copy_is_only_reported(void **state)
+{
+	follow_a_copy("t");
 	size_t n_before = run->n_notes;
 
 	raise_min_isr();
@@ -809,7 +832,9 @@ UNIT_MAIN()
 		TEST(a_run_starts_no_outage_that_was_not_accepted),
 		TEST(a_resumed_run_knows_what_was_accepted),
 		TEST(an_older_run_continues_and_reports_the_outage),
-		TEST(a_run_reports_an_outage_that_begins_during_a_copy),
+		TEST(a_run_cancels_a_copy_that_begins_to_stop_clients),
+		TEST(a_copy_goes_on_if_its_cancel_would_not_help),
+		TEST(an_accepted_outage_during_a_copy_is_only_reported),
 		TEST(a_throttle_without_waiting_is_a_warning),
 		TEST(an_undo_leaves_out_a_recreated_topic),
 		TEST(each_goal_is_checked_at_the_end),

@@ -78,6 +78,13 @@ void check_min_isr(struct report *rp, const struct entry_diff *df)
 		check_after_move(rp, df);
 }
 
+bool relies_on_override(const struct entry_diff *df)
+{
+	return df->n_added > 0 && df->tp->min_isr == df->n_present &&
+		kafka_caps_min_isr(df->cl, df->pt->leader) == KNOW_PRESENT &&
+		!pattern_matches(df->ck->accepted, df->tp->name);
+}
+
 /* A negative value removes the override. */
 static const char *config_command(
 	const struct cluster *cl, const char *topic, int32_t min_isr, struct arena *ar)

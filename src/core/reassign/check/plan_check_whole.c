@@ -351,6 +351,15 @@ static void check_strays(struct report *rp, const struct plan_check *ck)
 	arena_free(&ar);
 }
 
+static void announce_cancel(struct report *rp, const struct plan_check *ck)
+{
+	if (ck->by_mark[MARK_MAY_STOP])
+		REPORT(rp, KIND_MAY_CANCEL, BROKER_NONE, NULL,
+			"If min.insync.replicas rises during the move of %s, clients stop. kafops "
+			"then cancels that move, but only while it drives the run.",
+			partitions_text(rp, ck->by_mark[MARK_MAY_STOP]));
+}
+
 void check_whole_rules(struct report *rp, const struct plan_check *ck)
 {
 	check_sizes_apply(rp, ck->fa);
@@ -369,6 +378,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	check_throttle_rules(rp, ck);
 	check_traffic_rules(rp, ck);
 	check_within(rp, ck);
+	announce_cancel(rp, ck);
 	if (ck->by_mark[MARK_CHANGED]) {
 		check_controller(rp, ck->fa->cl);
 		if (!ck->fa->is_for_run) /* the start of a run checks them */

@@ -242,6 +242,11 @@ static inline bool drive_is_closing(const struct driver *dr)
 			dr->run->is_throttle_broken || dr->run->is_unconfirmed);
 }
 
+static inline bool drive_accepts_outage(const struct driver *dr, const struct task *task)
+{
+	return !dr->run->refuses_outages || pattern_matches(dr->accepted, task->tp->name);
+}
+
 /* The broker is receiving a copy from the leader, or is about to. */
 static inline bool task_copies_to(const struct task *task, int32_t broker)
 {

@@ -35,15 +35,53 @@ static void follow_waiting(struct driver *dr, struct task *task)
 			task->attempt.error);
 }
 
+/* The added replicas have raised the min ISR in force, and the other replicas are healthy. */
+static bool stops_clients(const struct driver *dr, const struct task *task)
+{
+	unsigned flags = task->pt->flags & (PT_UNDER_MIN | PT_UNDER | PT_OFFLINE);
+
+	return task->pt->n_adding > 0 && flags == PT_UNDER_MIN &&
+		kafka_caps_min_isr(dr->cl, task->pt->leader) == KNOW_PRESENT;
+}
+
+/* After the cancel, Kafka caps the min ISR at the number of original replicas. */
+static bool cancel_ends_outage(const struct driver *dr, const struct task *task)
+{
+	const struct plan_entry *original = &task->part->original;
+	const char *kind;
+
+	for (size_t i = 0; i < original->n_replicas; i++)
+		if (!partition_is_served_by(dr->cl, task->pt, original->replicas[i]))
+			return false;
+	return !part_cancel_refusal(dr->cl, &task->part->target, &kind);
+}
+
+/* The gate has let the move start, so min.insync.replicas has risen since. */
+static void handle_outage(struct driver *dr, struct task *task)
+{
+	struct run_part *part = task->part;
+	bool has_tried = part->error != NULL;
+
+	if (drive_accepts_outage(dr, task) || has_tried || !cancel_ends_outage(dr, task)) {
+		watch_note_outage(dr, task);
+		return;
+	}
+	part->is_cancelling = true;
+	part->error = arena_printf(dr->run->ar,
+		"min.insync.replicas rose to %d, so the move stopped %s. The cancel ends that "
+		"outage.",
+		cluster_min_isr(dr->cl, task->tp, task->pt),
+		kafka_stopped_clients(dr->cl, task->pt->leader));
+	drive_note_part(dr, part, SEVERITY_ERROR, drive_text(dr, "Cancelling. %s", part->error));
+}
+
 static void follow_moving(struct driver *dr, struct task *task)
 {
 	struct run_part *part = task->part;
 
 	drive_set_state(dr, part, PART_COPYING);
-	if (!part->is_cancelling && task->pt->n_adding > 0 &&
-		(task->pt->flags & (PT_UNDER_MIN | PT_UNDER | PT_OFFLINE)) == PT_UNDER_MIN &&
-		kafka_caps_min_isr(dr->cl, task->pt->leader) == KNOW_PRESENT)
-		watch_note_outage(dr, task);
+	if (!part->is_cancelling && stops_clients(dr, task))
+		handle_outage(dr, task);
 	if (!part->is_cancelling || !require(task, NEED_CANCEL))
 		return;
 	const char *why =

@@ -196,8 +196,7 @@ bool gates_need_config(const struct driver *dr, const struct task *task)
 /* After a resume, the leader's version can be unknown for a moment. */
 static const char *gate_of_outage(struct driver *dr, const struct task *task)
 {
-	if (!dr->run->refuses_outages || !part_would_stop(task->part, dr->cl) ||
-		pattern_matches(dr->accepted, task->tp->name))
+	if (!part_would_stop(task->part, dr->cl) || drive_accepts_outage(dr, task))
 		return NULL;
 	if (kafka_caps_min_isr(dr->cl, task->pt->leader) == KNOW_UNKNOWN)
 		return drive_text(dr, "The move may stop %s:%d. It waits until broker %d answers.",

@@ -66,6 +66,14 @@ static void add_marks(
 				.version = task ? task->added_at.ms : 0 };
 }
 
+/* A higher min.insync.replicas would stop the partition's clients until the copy ends. */
+static bool depends_on_min_isr(const struct cluster *cl, const struct run_part *part)
+{
+	const struct partition *pt = part_lookup(cl, &part->target);
+
+	return pt && pt->n_adding > 0 && kafka_caps_min_isr(cl, pt->leader) == KNOW_PRESENT;
+}
+
 static void add_task(
 	struct polled_subjects *polled, const struct driver *dr, const struct task *task)
 {
@@ -76,7 +84,7 @@ static void add_task(
 
 	add_name(&polled->moving, target->topic);
 	add_marks(polled, dr, task->part);
-	if (is_throttled || gates_need_config(dr, task))
+	if (is_throttled || gates_need_config(dr, task) || depends_on_min_isr(dr->cl, task->part))
 		add_name(&polled->configured, target->topic);
 }
 
