@@ -51,6 +51,9 @@ is 'wrong options are refused' "$(printed 1,x) $(printed 1 --topic t0) $(printed
 is 'a change is refused' "$(printed 1,2 --add-config 'log.retention.ms=1h,a=[b,c]' --delete-config d --operate --execute)" 2
 ok "... with Kafka's command, which knows no units" grep -qF "kafka-configs --bootstrap-server $address --alter \
 --entity-type brokers --entity-name 2 --add-config 'a=[b,c],log.retention.ms=3600000' --delete-config d" "$scratch/answer.log"
+ok '... and the warning of a shorter retention' warns 'log.retention.ms: Kafka can delete records'
+printed all --delete-config min.insync.replicas >/dev/null
+ok '... or of any change of min ISR' warns "If a partition is offline, don't run this command"
 printed all --add-config ssl.key.password=hunter2 >/dev/null
 ok '... and repeats no password' warns "--entity-default --add-config '?ssl.key.password=SECRET"
 is '... and no broker gets a request' "$(wc -l <"$scratch/requests")" 0

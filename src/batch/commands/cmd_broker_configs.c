@@ -76,6 +76,31 @@ static void say_commands(const struct batch_job *job, struct config_edits edits)
 				job->ar, "Replace SECRET with the value of %s.", edits.v[i].key));
 }
 
+/* The change reaches each topic without an override. kafops hasn't read the cluster. */
+static const char *warning_for(const struct config_edit *edit)
+{
+	const char *key = edit->key;
+
+	if (str_same(key, "min.insync.replicas"))
+		return "If a partition is offline, don't run this command. Any change can make "
+		       "Kafka "
+		       "forget the eligible replicas of all topics, so the partition would stay "
+		       "offline. A higher value stops producers with acks=all where too few "
+		       "replicas "
+		       "are in sync. See kafops status first.";
+	if (str_same(key, "unclean.leader.election.enable") &&
+		!config_has_word(edit->value, "false"))
+		return "Kafka may elect a replica that is out of sync, which loses records. For an "
+		       "offline partition, use kafops rescue.";
+	if (str_same(key, "message.max.bytes"))
+		return "With a lower value, brokers will refuse larger batches.";
+	if (str_starts(key, "log.retention.") || str_same(key, "log.cleanup.policy"))
+		return "Kafka can delete records of all topics without an override, also unread "
+		       "ones. "
+		       "To count them, preview the same change with kafops configs --topic '.*'.";
+	return NULL;
+}
+
 static bool refuse_change(struct batch_job *job, struct err *err)
 {
 	const struct options *opt = job->opt;
@@ -85,6 +110,13 @@ static bool refuse_change(struct batch_job *job, struct err *err)
 		return false;
 	if (edits.n == 0)
 		return true;
+	for (size_t i = 0; i < edits.n; i++) {
+		const char *warning = warning_for(&edits.v[i]);
+
+		if (warning)
+			batch_say(
+				arena_printf(job->ar, "warning: %s: %s", edits.v[i].key, warning));
+	}
 	batch_say("--broker only reads settings. To make this change, run:");
 	say_commands(job, edits);
 	return err_set(err, ERR_USAGE,
