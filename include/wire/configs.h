@@ -69,6 +69,8 @@ bool wire_configs_decode(struct wire_reader *rd, int16_t version, struct arena *
 
 /* Kafka hides a setting by its type, so it would show the login in a URL. */
 bool wire_config_is_secret(const struct wire_config *config);
+/* With a dynamic log.retention.ms, a broker reports the default of log.retention.hours. Only a synonym has the number in its file. */
+const char *wire_config_own_value(const struct wire_config *config);
 /* For a trace: writes the answer in `rd` again, without secrets and synonyms. */
 void wire_configs_censor(struct wire_writer *wr, int16_t version, struct wire_reader *rd);
 

@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "base/mem.h"
+#include "base/str.h"
 #include "core/zookeeper/zkdata.h"
 #include "wire/pass.h"
 
@@ -121,12 +122,25 @@ bool wire_config_is_secret(const struct wire_config *config)
 	return config->is_sensitive || (config->value && zk_value_is_secret(config->value));
 }
 
+const char *wire_config_own_value(const struct wire_config *config)
+{
+	for (uint32_t i = 0; config->value && i < config->n_synonyms; i++) {
+		const struct wire_synonym *sy = &config->synonyms[i];
+		bool is_own = str_same(sy->name, config->name) && sy->source == config->source;
+		int64_t number;
+
+		if (is_own && sy->value && str_to_i64(sy->value, INT64_MIN, INT64_MAX, &number))
+			return sy->value;
+	}
+	return config->value;
+}
+
 static void put_config(struct wire_writer *wr, int16_t version, const struct wire_config *config)
 {
 	bool is_secret = wire_config_is_secret(config);
 
 	wire_put_string(wr, config->name, "setting");
-	wire_put_string(wr, is_secret ? NULL : config->value, "value");
+	wire_put_string(wr, is_secret ? NULL : wire_config_own_value(config), "value");
 	wire_put_bool(wr, config->is_read_only);
 	if (version == 0)
 		wire_put_bool(wr, config->is_default);

@@ -190,7 +190,7 @@ static void encode_broker_configs(struct wire_writer *wr, const struct read_requ
 	struct wire_config_query query = { .type = WIRE_RESOURCE_BROKER, .name = name };
 
 	str_printf(name, sizeof(name), "%d", (int)request->broker);
-	wire_configs_encode(wr, request->version, &query, 1, false);
+	wire_configs_encode(wr, request->version, &query, 1, true);
 }
 
 static struct reported_config broker_config_of(const struct wire_config *from, struct arena *ar)
@@ -201,7 +201,7 @@ static struct reported_config broker_config_of(const struct wire_config *from, s
 	if (config.is_sensitive)
 		config.value = SETTING_HIDDEN;
 	else if (from->value)
-		config.value = arena_strdup(ar, from->value);
+		config.value = arena_strdup(ar, wire_config_own_value(from));
 	if (from->is_default)
 		config.source = CONFIG_OF_KAFKA;
 	else if (from->source >= WIRE_SOURCE_BROKER && from->source <= WIRE_SOURCE_STATIC)
