@@ -50,6 +50,7 @@ libcore_a_SOURCES = \
 	include/core/cluster/unlisted.h \
 	include/core/configs/comparison.h \
 	include/core/configs/configs.h \
+	include/core/configs/owners.h \
 	include/core/configs/retention.h \
 	include/core/deletion/deletion.h \
 	include/core/duties/duties.h \
@@ -205,6 +206,7 @@ libcore_a_SOURCES = \
 	src/core/configs/comparison.c \
 	src/core/configs/configs.c \
 	src/core/configs/edits.c \
+	src/core/configs/owners.c \
 	src/core/configs/retention.c \
 	src/core/deletion/deletion.c \
 	src/core/deletion/deletion_advice.c \

@@ -61,6 +61,7 @@ The words in FOLDER/state take effect with the next request:
   offline-TOPIC     with movable, the topic also has partition 1, only on the dead broker 4
   retention         t0 has another override
   tiered            t0 uses tiered storage
+  managed           the brokers have the log dirs of Strimzi, and Confluent's balancer
   throttled         t2 has throttled replicas
   leaderless        all topics but t0 also have the partitions of LEADERLESS, on the dead brokers 3 and 4
   leader-back, no-last-leader  their last leader is broker 2 instead of 4, or Kafka has erased it
@@ -524,6 +525,9 @@ def settings_of(broker, kind, name):
         return [(RATE, "777" if has("rate") else None, FROM_CLUSTER)] if any_rate else []
     if has("drifted"):
         return drifted_settings(broker)
+    if has("managed"):
+        return [("log.dirs", f"/var/lib/kafka/data-0/kafka-log{broker}", FROM_FILE),
+                ("confluent.balancer.enable", "true", FROM_FILE), ("min.insync.replicas", "1", FROM_FILE)]
     rates = [(RATE, "5000" if has("rate") else None, FROM_BROKER)] if name == "1" and any_rate else []
     protocol = [("inter.broker.protocol.version", version, FROM_DEFAULT)
                 for version in ("2.6", "2.8") if has(f"protocol-{version}")]

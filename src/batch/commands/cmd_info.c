@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* kafops info: every option with what set it, then what was found of the cluster. */
-#include "base/err.h"
 #include "app/reach.h"
+#include "base/err.h"
 #include "base/str.h"
 #include "batch/diagnosis.h"
 #include "batch/job.h"
+#include "core/configs/owners.h"
 #include "core/settings/client_config.h"
 #include "view/zookeeper/session_text.h"
 
@@ -73,6 +74,13 @@ static void put_library(struct batch_job *job)
 	info_put(job, "zookeeper_library_sasl", json_boolean(reach_zk_has_sasl()), "build");
 }
 
+/* Without a trace there is no item: the login may only lack the right to see the trace. */
+static void put_owners(struct batch_job *job)
+{
+	for (const struct owner *ow = NULL; (ow = owner_next(job->cl, ow));)
+		put_text(job, "managed_by", ow->name);
+}
+
 static void put_cluster(struct batch_job *job)
 {
 	const struct cluster *cl = job->cl;
@@ -90,6 +98,7 @@ static void put_cluster(struct batch_job *job)
 	put_count(job, "topics", has_topics, (int64_t)cl->n_topics);
 	put_count(job, "partitions", has_topics, (int64_t)cl->n_partitions);
 	put_count(job, "replicas", has_topics, (int64_t)cl->n_replicas);
+	put_owners(job);
 	batch_warn_fact(job, &cl->cluster_id_fact, "/cluster/id", cl->cluster_id_why);
 	batch_warn_fact(job, &cl->controller_fact, "/controller", cl->controller_why);
 	batch_warn_fact(job, &cl->kraft.quorum_fact, "the controllers", cl->kraft.quorum_why);

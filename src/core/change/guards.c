@@ -2,6 +2,7 @@
 /* Guards topics by the `effect` of a command: protected, being deleted, offline, or being read. */
 #include "guards.h"
 
+#include "core/configs/owners.h"
 #include "core/removal/removal.h"
 
 /* The kinds and texts differ by effect, because scripts know them. */
@@ -106,13 +107,24 @@ static bool guard_new_partitions(struct check *ck, const struct command_item *fi
 	return true;
 }
 
+static void check_owners(struct check *ck, enum owned_change change)
+{
+	for (const struct owner *ow = NULL; (ow = owner_next(ck->cl, ow));)
+		if (ow->warnings[change] && ck->cm->n_items > 0)
+			check_warn(ck, "owner", "%s", ow->warnings[change]);
+}
+
 bool check_guards(struct check *ck)
 {
 	const struct command *cm = ck->cm;
 
 	check_protection(ck);
-	if (cm->ops->effect == EFFECT_EDITS_CONFIG)
+	if (cm->ops->effect == EFFECT_DELETES)
+		check_owners(ck, OWNED_DELETIONS);
+	if (cm->ops->effect == EFFECT_EDITS_CONFIG) {
 		guard_edits(ck);
+		check_owners(ck, OWNED_CONFIGS);
+	}
 	if (cm->ops->effect == EFFECT_ADDS_PARTITIONS && cm->n_items > 0)
 		return guard_new_partitions(ck, cm->items);
 	return true;

@@ -16,6 +16,7 @@ static const char *const keys[] = {
 	"advertised.listeners",
 	"auto.create.topics.enable",
 	"auto.leader.rebalance.enable",
+	"confluent.balancer.enable",
 	"default.replication.factor",
 	"delete.topic.enable",
 	"follower.replication.throttled.rate",

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
+#include "core/configs/owners.h"
 #include "core/strays/strays.h"
 #include "plan_check_impl.h"
 
@@ -32,6 +33,13 @@ static void check_controller(struct report *rp, const struct cluster *cl)
 		REPORT(rp, KIND_NO_CONTROLLER, BROKER_NONE, NULL,
 			"The cluster has no active controller. No reassignment starts "
 			"until there is one.");
+}
+
+static void check_owners(struct report *rp, const struct cluster *cl)
+{
+	for (const struct owner *ow = NULL; (ow = owner_next(cl, ow));)
+		if (ow->warnings[OWNED_MOVES])
+			REPORT(rp, KIND_OWNER, BROKER_NONE, NULL, "%s", ow->warnings[OWNED_MOVES]);
 }
 
 static void check_other_moves(struct report *rp, const struct plan_check *ck)
@@ -381,6 +389,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	announce_cancel(rp, ck);
 	if (ck->by_mark[MARK_CHANGED]) {
 		check_controller(rp, ck->fa->cl);
+		check_owners(rp, ck->fa->cl);
 		if (!ck->fa->is_for_run) /* the start of a run checks them */
 			check_other_moves(rp, ck);
 	} else if (!ck->by_severity[SEVERITY_ERROR]) {

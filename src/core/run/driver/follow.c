@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Compares one partition of a run with the cluster, and decides which request it needs. */
+#include "core/configs/owners.h"
 #include "drive.h"
 
 /* Returns the error if Kafka has refused this request for good. */
@@ -69,9 +70,10 @@ static void handle_outage(struct driver *dr, struct task *task)
 	part->is_cancelling = true;
 	part->error = arena_printf(dr->run->ar,
 		"min.insync.replicas rose to %d, so the move stopped %s. The cancel ends that "
-		"outage.",
+		"outage.%s",
 		cluster_min_isr(dr->cl, task->tp, task->pt),
-		kafka_stopped_clients(dr->cl, task->pt->leader));
+		kafka_stopped_clients(dr->cl, task->pt->leader),
+		owner_remark(dr->cl, OWNED_CONFIGS, dr->scratch));
 	drive_note_part(dr, part, SEVERITY_ERROR, drive_text(dr, "Cancelling. %s", part->error));
 }
 

@@ -4,6 +4,7 @@
  * is the run's own if it names a replica that the run adds, and wasn't in the list before.
  */
 #include "core/cluster/health.h"
+#include "core/configs/owners.h"
 #include "drive.h"
 
 struct list_entries {
@@ -162,8 +163,8 @@ static void edit_list(
 	if (lv->memo->was_in_place && lv->present.n == 0 && lv->add.n > 0)
 		run_note(dr->run, dr->wall, SEVERITY_WARNING,
 			"The throttle of topic %s was removed outside this run. kafops sets it "
-			"again.",
-			lv->tp->name);
+			"again.%s",
+			lv->tp->name, owner_remark(dr->cl, OWNED_CONFIGS, dr->scratch));
 	lv->memo->was_in_place = false;
 	command_add_followers(cm, dr->cl, lv->tp->name, &edit);
 }
