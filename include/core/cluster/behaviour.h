@@ -71,6 +71,8 @@ bool kafka_keeps_dead_in_isr(const struct cluster *cl);
 bool kafka_assigns_topic_ids(const struct cluster *cl);
 /* A running broker is known to lack the API for reassignments (before 2.4). */
 bool kafka_lacks_move_api(const struct cluster *cl);
+/* A read of remote storage ends with the wait of the client's fetch (before 3.8). */
+bool kafka_cancels_remote_reads(const struct cluster *cl);
 /* No connected broker can change a single config (before 2.3, and some compatible services). */
 bool kafka_lacks_config_api(const struct cluster *cl);
 /* A broker takes no retention time with a commit (some compatible services). */

@@ -37,6 +37,7 @@ struct rdk_options {
 	dur_ms patience; /* for all of it */
 	bool keeps_raw;  /* for a trace */
 	uint32_t peek_id; /* the answer repeats it */
+	bool may_be_remote; /* see kafka_cancels_remote_reads */
 	bool keeps_contents; /* of the records, in a step with one subject */
 };
 

@@ -61,6 +61,7 @@ struct rdk *live_connect_reading(
 	opt.client_id = reach_client_id(li->reach);
 	/* A search has no time for a dead bootstrap server. */
 	if (kind == TRAFFIC_RECORDS) {
+		opt.may_be_remote = kafka_cancels_remote_reads(session_cluster(ss));
 		opt.servers = connected;
 		opt.n_servers = connected_addresses(session_cluster(ss), connected, ar);
 	}

@@ -159,6 +159,14 @@ bool kafka_lacks_move_api(const struct cluster *cl)
 	return is_before(oldest_version(cl), KAFKA_VERSION(2, 4)) == KNOW_PRESENT;
 }
 
+bool kafka_cancels_remote_reads(const struct cluster *cl)
+{
+	bool is_fixed = is_before(oldest_version(cl), KAFKA_VERSION(3, 8)) == KNOW_ABSENT;
+
+	return !is_fixed &&
+		(cluster_has_tiering(cl) || cluster_topic_find(cl, "__remote_log_metadata"));
+}
+
 bool kafka_lacks_config_api(const struct cluster *cl)
 {
 	bool is_connected = false;

@@ -362,6 +362,7 @@ static struct rdk *rdk_make(const struct rdk_options *opt, struct evq *q)
 	rd->patience = opt->patience;
 	rd->keeps_raw = opt->keeps_raw;
 	rd->keeps_contents = opt->keeps_contents;
+	rd->may_be_remote = opt->may_be_remote;
 	rd->peek_id = opt->peek_id;
 	rd->protocol = opt->config->protocol;
 	client_login_copy(&opt->config->login, &rd->login);

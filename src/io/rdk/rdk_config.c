@@ -52,7 +52,8 @@ static bool set_plain(const struct rdk *rd, enum isolation isolation, rd_kafka_c
 		{ "auto.offset.reset", reads_tails ? "earliest" : "error" },
 		/* librdkafka raises this for a larger batch. */
 		{ "max.partition.fetch.bytes", reads_tails ? "1048576" : "65536" },
-		{ "fetch.wait.max.ms", "10" },
+		/* Kafka 3.7 cancels a remote read after this time (KAFKA-15776). */
+		{ "fetch.wait.max.ms", rd->may_be_remote ? "2000" : "10" },
 		{ "isolation.level", isolation == READ_COMMITTED ? "read_committed" : "read_uncommitted" },
 		{ "log.connection.close", "false" },
 		{ "socket.connection.setup.timeout.ms", "5000" },

@@ -27,7 +27,7 @@ struct rdk {
 	atomic_bool stop;
 	enum traffic_kind kind;
 	dur_ms patience;
-	bool keeps_raw, keeps_contents;
+	bool keeps_raw, keeps_contents, may_be_remote;
 	uint32_t peek_id;
 
 	/* Copies. */
