@@ -3,6 +3,7 @@
 #include "view/moves/move_text.h"
 #include "core/cluster/assignment.h"
 #include "core/cluster/unlisted.h"
+#include "core/configs/retention.h"
 #include "core/throttles/throttle_effect.h"
 
 #include <string.h>
@@ -105,6 +106,13 @@ static const struct move_advice idle_quorum = { "controller @ is idle",
 	"All target replicas are in sync, but the controller (node @) hasn't ended the move.",
 	"A change of the partition's state ends the move.",
 	"Press 1 to check the controllers, and read the log of node @." };
+static const struct move_advice remote_unread = { "check remote storage",
+	"The copy on broker @ hasn't begun. A new replica of a tiered topic first reads remote "
+	"storage.",
+	"If remote storage has failed, the copy begins by itself after the repair.",
+	"Check remote storage and the topic __remote_log_metadata. Then search server.log of "
+	"broker @ "
+	"for this partition." };
 static const struct move_advice no_isr = { "no leader",
 	"The partition has no leader and no in-sync replica.",
 	"The copy starts when the partition has a leader.",
@@ -129,6 +137,15 @@ static const char *sharers_text(const struct cluster *cl, int32_t id, struct are
 	return text;
 }
 
+static bool may_wait_for_remote(const struct cluster *cl, const struct move *mv)
+{
+	const struct topic *tp = cluster_topic_find(cl, mv->topic);
+	/* A leader without local records has the size of an empty copy. */
+	bool stands = mv->blocker == MOVE_NO_GROWTH || mv->blocker == MOVE_NOT_IN_ISR;
+
+	return stands && mv->progress.done <= 0 && tp && topic_remote_data(cl, tp) != KNOW_ABSENT;
+}
+
 static struct move_advice blocker_advice(
 	const struct cluster *cl, const struct move *mv, struct arena *ar)
 {
@@ -147,6 +164,8 @@ static struct move_advice blocker_advice(
 		ad.help = "Check the throttle and server.log of broker @. To copy again from the "
 			  "start, move the replica to its current log dir, then to the target log "
 			  "dir.";
+	if (may_wait_for_remote(cl, mv))
+		ad = remote_unread;
 	return (struct move_advice){ with_broker(ad.brief, id, ar), with_broker(ad.why, id, ar),
 		with_broker(ad.next, id, ar), with_broker(ad.help, id, ar) };
 }

@@ -30,6 +30,7 @@ enum mark {
 	MARK_BLOCKED,  /* the move waits for a replica or a leader */
 	MARK_STOPS,    /* the partition is under min ISR during its copy */
 	MARK_MAY_STOP, /* ... or would be, if the topic lost its override of min ISR */
+	MARK_TIERED,   /* it adds a replica to a topic with remote data */
 	MARKS
 };
 

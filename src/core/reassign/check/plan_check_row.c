@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
+#include "core/configs/retention.h"
 #include "core/rates/rates.h"
 #include "plan_check_impl.h"
 
@@ -221,6 +222,7 @@ struct check_row *row_new(struct plan_check *ck, size_t at)
 	row->marks |= (df.change == PLAN_MOVE && df.min_isr < 0) << MARK_NO_MIN_ISR;
 	row->marks |= df.stops << MARK_STOPS;
 	row->marks |= relies_on_override(&df) << MARK_MAY_STOP;
+	row->marks |= (df.n_added > 0 && topic_has_remote_data(df.cl, df.tp)) << MARK_TIERED;
 	row->marks |= is_blocked(row) << MARK_BLOCKED;
 	add_steps(ck, row, &df);
 	return row;

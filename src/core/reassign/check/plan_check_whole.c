@@ -190,6 +190,11 @@ static void check_known(struct report *rp, const struct plan_check *ck)
 			"The size of %s is unknown, because no broker has reported it. Not "
 			"checked: whether these copies fit on the disks.",
 			partitions_text(rp, n[MARK_UNSIZED]));
+	if (n[MARK_TIERED])
+		REPORT(rp, KIND_TIERED, BROKER_NONE, NULL,
+			"For %s, Kafka copies at most the local bytes, which the forecast counts. "
+			"Such a copy begins only while remote storage works.",
+			str_counted(rp->ar, n[MARK_TIERED], "tiered partition"));
 	if (n[MARK_NO_MIN_ISR])
 		REPORT(rp, KIND_MIN_ISR_UNKNOWN, BROKER_NONE, NULL,
 			"min.insync.replicas is unknown for %s%s. Not checked: whether the plan "
