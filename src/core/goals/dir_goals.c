@@ -203,6 +203,14 @@ static void balance(struct dir_context *dc)
 {
 	char what[48];
 
+	for (size_t i = 0; i < dc->br->disks->n_dirs; i++)
+		if (dc->br->disks->dirs[i].is_cordoned)
+			plan_report_broker(dc->gc->plan, dc->br->id, SEVERITY_WARNING,
+				"dir-cordoned",
+				"Log dir %s of broker %d is cordoned, so it gets no replicas. To "
+				"use "
+				"it, change cordoned.log.dirs.",
+				dc->br->disks->dirs[i].path, dc->br->id);
 	str_printf(what, sizeof(what), "log dirs of broker %d", dc->br->id);
 	if (!balance_loads(dc->pm))
 		goal_report_unbalanced(dc->gc, what, "Large replicas, full disks");

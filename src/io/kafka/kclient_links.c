@@ -52,6 +52,8 @@ static void put_error(const struct klink *ln, struct link_info *li)
 	li->has_via = !is_wrong && (route_proxy(route) || route_find(route, ln->host, ln->port));
 }
 
+enum { FIRST_DIRS_WITH_CORDONS = 5 };
+
 /* A Kafka-compatible service can lack any API, whichever version the others suggest. */
 static void put_missing_apis(const struct kconn *conn, struct link_info *li)
 {
@@ -62,6 +64,8 @@ static void put_missing_apis(const struct kconn *conn, struct link_info *li)
 	li->lacks_config_api = !kconn_choose(conn, WIRE_ALTER_CONFIGS, &version, &err);
 	if (kconn_choose(conn, WIRE_OFFSET_COMMIT, &version, &err))
 		li->lacks_fixed_expiry = version > WIRE_LAST_COMMIT_WITH_RETENTION;
+	if (kconn_choose(conn, WIRE_DESCRIBE_LOG_DIRS, &version, &err))
+		li->has_cordons = version >= FIRST_DIRS_WITH_CORDONS;
 }
 
 void klink_tell(struct klink *ln)

@@ -10,6 +10,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/cluster/tool_command.h"
+#include "core/reassign/plan_goal.h"
 #include "core/run/part.h"
 #include "core/run/run_counts.h"
 #include "core/run/unmet.h"
@@ -368,6 +369,57 @@ static void put_commands(struct run_reporter *rp)
 			  "a log dir offline.");
 }
 
+/* Sets cordoned.log.dirs to `dirs`, or removes the setting if `dirs` is empty. */
+static void put_cordon_command(struct run_reporter *rp, int32_t broker, const char *dirs)
+{
+	const char *alter = arena_printf(rp->ar, "--alter --broker %d", broker);
+	const char *setting = arena_printf(rp->ar, "cordoned.log.dirs=[%s]", dirs);
+
+	if (*dirs)
+		put_tool(rp, "configs", with_option(rp, alter, "--add-config", setting));
+	else
+		put_tool(rp, "configs",
+			with_option(rp, alter, "--delete-config", "cordoned.log.dirs"));
+}
+
+/* Without `path`, for the whole broker. Both commands keep the broker's other cordons. */
+static void put_cordon(struct run_reporter *rp, const struct broker *br, const char *path)
+{
+	if (!br || !br->link.has_cordons || !br->disks)
+		return;
+	const struct disk_dir *emptied = path ? disks_dir(br->disks, path) : NULL;
+	const char *wanted = "*";
+	SCOPED_STRBUF(present);
+
+	if (disks_are_cordoned(br->disks) || (emptied && emptied->is_cordoned))
+		return;
+	for (size_t i = 0; i < br->disks->n_dirs; i++)
+		if (br->disks->dirs[i].is_cordoned)
+			strbuf_printf(
+				&present, "%s%s", present.len ? "," : "", br->disks->dirs[i].path);
+	if (path)
+		wanted = arena_printf(rp->ar, "%s%s%s", present.s, present.len ? "," : "", path);
+	begin_section(rp,
+		arena_printf(rp->ar, "To keep new topics off %sbroker %d, cordon it",
+			path ? "the log dir of " : "", br->id));
+	put_cordon_command(rp, br->id, wanted);
+	put(rp, "", "A cordon blocks an undo, a cancel and a rescue. To lift it:");
+	put_cordon_command(rp, br->id, present.s);
+}
+
+static void put_cordons(struct run_reporter *rp)
+{
+	const struct run *run = rp->run;
+	const struct goal *emptier = run->goal.emptier;
+
+	if (!run->ended_at.ms || run->by_state[PART_DONE] < run->n_parts)
+		return;
+	for (size_t i = 0; i < run->goal.drained.n; i++)
+		put_cordon(rp, cluster_broker_find(rp->cl, run->goal.drained.v[i]), NULL);
+	if (emptier)
+		put_cordon(rp, cluster_broker_find(rp->cl, emptier->brokers.v[0]), emptier->dir);
+}
+
 static void put_next_step(struct run_reporter *rp)
 {
 	const struct run *run = rp->run;
@@ -411,6 +463,7 @@ void run_report(const struct run_entry *entry, struct run_options options, const
 	put_throttles(&rp);
 	put_timeline(&rp);
 	put_commands(&rp);
+	put_cordons(&rp);
 	put_next_step(&rp);
 	arena_free(&rp.ar);
 }
