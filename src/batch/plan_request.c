@@ -39,6 +39,7 @@ static const char *limit_value(const struct options *opt, int source, enum goal_
 		[LIMIT_MAX_BYTES] = opt->max_bytes,
 		[LIMIT_EXCLUDE_TOPIC] = opt->exclude_topic,
 		[LIMIT_BY] = opt->by,
+		[LIMIT_FACTOR] = source == GOAL_FACTOR ? NULL : opt->factor,
 	};
 
 	return values[limit];
@@ -50,7 +51,8 @@ static bool find_source(const struct options *opt, int *source, struct err *err)
 
 	*source = GOAL_TO; /* which is a limit if there is another goal */
 	for (int i = 0; i < SOURCES; i++) {
-		const char *name = i == GOAL_TO ? NULL : opt->set_by[sources[i]];
+		bool is_limit = i == GOAL_TO || (i == GOAL_FACTOR && *source == GOAL_DRAIN);
+		const char *name = is_limit ? NULL : opt->set_by[sources[i]];
 
 		if (name && first)
 			return err_set(err, ERR_USAGE, "a plan has one goal. Use either %s or %s",
@@ -100,8 +102,12 @@ static bool parse_goal(
 	struct plan_request *rq, int source, const struct options *opt, struct err *err)
 {
 	struct goal *goal = &rq->goal;
-	const char *arg = source == GOAL_TO ? opt->to : opt->goal_arg;
+	const char *arg = opt->goal_arg;
 
+	if (source == GOAL_TO)
+		arg = opt->to;
+	else if (source == GOAL_FACTOR)
+		arg = opt->factor;
 	if (!goal_parse(goal, source, arg, rq->plan->ar, err))
 		return err_wrap(err, "--%s %s", goal_name(source), STR_QUOTE(arg, 40));
 	for (enum goal_limit limit = 0; limit < GOAL_LIMITS; limit++)

@@ -35,6 +35,7 @@ enum goal_limit {
 	LIMIT_MAX_BYTES,       /* "500GB" */
 	LIMIT_EXCLUDE_TOPIC,   /* a pattern */
 	LIMIT_BY,              /* "size" or "traffic" */
+	LIMIT_FACTOR,          /* "2" */
 	GOAL_LIMITS
 };
 
@@ -56,6 +57,7 @@ struct goal {
 	int64_t max_bytes;     /* that a balance copies; 0: no limit */
 	const char *excluded_topics; /* a pattern; NULL: none */
 	bool by_traffic;             /* the balance evens out rates, not sizes */
+	int32_t most_replicas;       /* of a drained partition; 0: no limit */
 	bool has_limit[GOAL_LIMITS];
 
 	/* Set by plan_goal_read, because the text doesn't have the whole selection. */

@@ -154,15 +154,6 @@ static void drain_broker(struct goal_context *gc, uint32_t nth)
 	}
 }
 
-void goal_drain(struct goal_context *gc)
-{
-	if (!goal_can_receive(gc, &gc->goal->replacements))
-		return;
-	for (uint32_t i = 0; i < gc->goal->brokers.n; i++)
-		drain_broker(gc, i);
-	complete_lists(&gc->pm);
-}
-
 static bool is_target(const struct goal_context *gc, const struct replica *re)
 {
 	return goal_names_target(gc->goal, id_of(gc, re->home));
@@ -277,13 +268,27 @@ void goal_replace_lost(struct goal_context *gc)
 	complete_lists(&gc->pm);
 }
 
+enum welcome { BROKER_DRAINED, BROKER_LIMITED, BROKER_WELCOME };
+
+/* When a list gets shorter, the goal and its limits also say which replicas should stay. */
+static enum welcome welcome_of(const struct goal *goal, int32_t id)
+{
+	bool is_outside = goal->targets.n > 0 && !goal_names_target(goal, id);
+
+	if (goal->kind == GOAL_DRAIN && goal_names(goal, id))
+		return BROKER_DRAINED;
+	if (goal->kind != GOAL_FIX_RACKS && (is_outside || goal_excludes(goal, id)))
+		return BROKER_LIMITED;
+	return BROKER_WELCOME;
+}
+
 /*
  * The best replica to remove, among those with at least `mates` rack mates; or NULL.
  * The ISR ranks first, because its last member has all the data, even on a broker that is down.
  */
 static struct replica *most_dispensable(const struct goal_context *gc, struct part *part, int mates)
 {
-	enum { CRITERIA = 8 };
+	enum { CRITERIA = 9 };
 	struct ids in_sync = health_candidates(part->pt);
 	struct replica *best = NULL;
 	int64_t best_rank[CRITERIA] = { INT64_MAX };
@@ -296,6 +301,7 @@ static struct replica *most_dispensable(const struct goal_context *gc, struct pa
 		int64_t rank[CRITERIA] = {
 			ids_has(in_sync.v, in_sync.n, id_of(gc, re->node)),
 			!goal_is_lost(gc, re),
+			welcome_of(gc->goal, node->id),
 			!node->is_cordoned,
 			replica_leads(re) ? (is_barred_leader ? -1 : 1) : 0,
 			-placement_rack_mates(&gc->pm, re, re->node),
@@ -326,11 +332,11 @@ static void remove_replica(struct placement *pm, struct replica *re)
 }
 
 /* If the preferred leader is removed, the first in-sync replica takes its place. */
-static void shrink(struct goal_context *gc, struct part *part)
+static void shrink(struct goal_context *gc, struct part *part, int factor)
 {
 	int preferred = part->replicas[0].node;
 
-	while (part->n > gc->goal->factor)
+	while (part->n > factor)
 		remove_replica(&gc->pm, most_dispensable(gc, part, 0));
 	for (int i = 0; part->replicas[0].node != preferred && i < part->n; i++)
 		if (!gc->pm.nodes[part->replicas[i].node].is_excluded &&
@@ -357,9 +363,56 @@ void goal_set_factor(struct goal_context *gc)
 		struct replicas leaders = placement_select(pm, replica_leads);
 
 		for (size_t i = 0; i < leaders.n; i++)
-			shrink(gc, leaders.v[i]->part);
+			shrink(gc, leaders.v[i]->part, gc->goal->factor);
 	}
 	complete_lists(pm);
+}
+
+static bool is_drained(const struct goal_context *gc, const struct part *part)
+{
+	for (const struct replica *re = part->replicas; re < part->replicas + part->n; re++)
+		if (goal_names(gc->goal, id_of(gc, re->home)) && goal_may_move(gc, re))
+			return true;
+	return false;
+}
+
+/* Kafka fills a new replica before it drops the old ones. Without one, it needn't wait. */
+static void check_shorter_list(struct goal_context *gc, const struct part *part)
+{
+	const struct partition *pt = part->pt;
+	struct ids in_sync = health_candidates(pt);
+	struct plan_entry key = part_key(part);
+
+	for (const struct replica *re = part->replicas; re < part->replicas + part->n; re++) {
+		if (re->node == NOWHERE) /* which is an error already */
+			return;
+		int32_t id = id_of(gc, re->node);
+
+		if (ids_has(in_sync.v, in_sync.n, id) || !ids_has(pt->ids, pt->n_replicas, id))
+			return;
+	}
+	plan_report(gc->plan, &key, SEVERITY_ERROR, "isr-dropped",
+		"The drain would drop the last in-sync replica. Wait until another replica is in "
+		"sync, then plan again.")
+		->brief = "drops the ISR";
+}
+
+void goal_drain(struct goal_context *gc)
+{
+	struct part *end = gc->pm.parts + gc->pm.n_parts;
+	int most = gc->goal->most_replicas;
+
+	if (!goal_can_receive(gc, &gc->goal->replacements))
+		return;
+	for (struct part *part = gc->pm.parts; most > 0 && part < end; part++)
+		if (!part->tp->deleting && is_drained(gc, part))
+			shrink(gc, part, most);
+	for (uint32_t i = 0; i < gc->goal->brokers.n; i++)
+		drain_broker(gc, i);
+	complete_lists(&gc->pm);
+	for (const struct part *part = gc->pm.parts; most > 0 && part < end; part++)
+		if (part->needs_entry)
+			check_shorter_list(gc, part);
 }
 
 static bool has_cordoned_replica(const struct goal_context *gc, const struct part *part)

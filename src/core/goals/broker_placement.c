@@ -211,6 +211,21 @@ static bool has_cordoned_broker(const struct placement *pm)
 	return false;
 }
 
+/* A broker that is down counts, because its repair is the better advice. */
+static bool report_too_few_brokers(struct goal_context *gc, const struct plan_entry *entry)
+{
+	int n_left = gc->pm.n_nodes - (int)gc->goal->brokers.n;
+
+	if (gc->goal->kind != GOAL_DRAIN || n_left < 1 || n_left >= entry->n_replicas)
+		return false;
+	plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
+		"The partition needs %d brokers, and the drain leaves %d. Add a broker, or keep "
+		"fewer replicas: add --replication-factor %d.",
+		entry->n_replicas, n_left, n_left)
+		->brief = "no broker left";
+	return true;
+}
+
 static void report_unplaced(
 	struct goal_context *gc, const struct plan_entry *entry, const struct replica *re)
 {
@@ -315,7 +330,7 @@ static void write_partition(struct goal_context *gc, const struct part *part)
 		ids[entry.n_replicas++] = gc->pm.nodes[node].id;
 	}
 	plan_set(gc->plan, &entry);
-	if (unplaced)
+	if (unplaced && !report_too_few_brokers(gc, &entry))
 		report_unplaced(gc, &entry, unplaced);
 }
 

@@ -27,13 +27,14 @@ enum {
 	MAX_BYTES = 1 << LIMIT_MAX_BYTES,
 	TOPICS = 1 << LIMIT_EXCLUDE_TOPIC,
 	BY = 1 << LIMIT_BY,
+	FACTOR = 1 << LIMIT_FACTOR,
 };
 
 static const struct {
 	const char *name;
 	unsigned limits;
 } kinds[GOAL_KINDS] = {
-	[GOAL_DRAIN] = { "drain", TO | BROKERS | TOPICS },
+	[GOAL_DRAIN] = { "drain", TO | BROKERS | TOPICS | FACTOR },
 	[GOAL_REPLACE] = { "replace", TO | BROKERS | TOPICS },
 	[GOAL_ADD] = { "add", TO | BROKERS | TOLERANCE | MAX_BYTES | TOPICS | BY },
 	[GOAL_FACTOR] = { "replication-factor", TO | BROKERS | TOPICS },
@@ -60,6 +61,7 @@ static const struct {
 	[LIMIT_MAX_BYTES] = { "max-bytes", "--rebalance and --add" },
 	[LIMIT_EXCLUDE_TOPIC] = { "exclude-topic", "every goal" },
 	[LIMIT_BY] = { "by", "--rebalance and --add" },
+	[LIMIT_FACTOR] = { "replication-factor", "--drain, or a goal of its own" },
 };
 
 const char *goal_name(enum goal_kind kind)
@@ -230,6 +232,12 @@ static bool read_tenths(const char *s, int *out)
 	return !*oddchar_skip_blanks(s) && *out <= TOLERANCE_MAX;
 }
 
+static bool read_factor(const char *s, int32_t *out)
+{
+	return read_number(&s, out) && !*s && *out >= 1 && *out <= REPLICAS_MAX;
+}
+
+static const char replica_count[] = "a number of replicas, such as 3";
 static const char broker_list[] = "broker ids separated by commas, such as 8,9";
 
 /* Returns what the argument should be, or NULL if it is valid. */
@@ -242,10 +250,7 @@ static const char *read_argument(struct goal *goal, const char *s)
 	case GOAL_REPLACE_LOST:
 		return *oddchar_skip_blanks(s) ? "no value" : NULL;
 	case GOAL_FACTOR:
-		if (!read_number(&s, &goal->factor) || *s || goal->factor < 1 ||
-			goal->factor > REPLICAS_MAX)
-			return "a number of replicas, such as 3";
-		return NULL;
+		return read_factor(s, &goal->factor) ? NULL : replica_count;
 	case GOAL_DRAIN_DIR:
 		return read_dir(goal, s) ? NULL
 					 : "a broker id and an absolute path, such as 3:/data/d2";
@@ -277,6 +282,8 @@ static const char *read_limit(struct goal *goal, enum goal_limit limit, const ch
 		return NULL;
 	case LIMIT_MAX_BYTES:
 		return read_size(s, &goal->max_bytes) ? NULL : "a size above 0, such as 500GB";
+	case LIMIT_FACTOR:
+		return read_factor(s, &goal->most_replicas) ? NULL : replica_count;
 	case LIMIT_BY:
 		goal->by_traffic = typed_is(s, SIZE_MAX, "traffic");
 		return goal->by_traffic || typed_is(s, SIZE_MAX, "size") ? NULL : "size or traffic";
@@ -529,6 +536,8 @@ static void put_argument(struct strbuf *out, const struct goal *goal, struct are
 		strbuf_printf(out, " %d", goal->factor);
 	if (goal->by_traffic)
 		strbuf_put(out, BY_TRAFFIC);
+	if (goal->most_replicas)
+		strbuf_printf(out, " --replication-factor %d", goal->most_replicas);
 	if (goal->targets.n > 0)
 		strbuf_printf(out, " --to %s", ids_text(goal->targets.v, goal->targets.n, ar));
 	if (goal->excluded.n > 0)

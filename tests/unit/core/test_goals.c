@@ -319,6 +319,37 @@ static void a_smaller_factor_drops_dead_and_lagging_replicas_first(void **state)
 	expect(GOAL_FACTOR, "2", "t0=1,2 t1=1,3");
 }
 
+static void a_drain_with_a_factor_shortens_only_the_drained_lists(void **state)
+{
+	given("----", "3,1,2 1,2,4 3", 10);
+	expect(GOAL_DRAIN, "3 --replication-factor 2", "t0=1,2 t2=4");
+	assert_string_equal(plan->goal.text, "drain 3 --replication-factor 2");
+}
+
+static void a_drain_suggests_a_factor_only_if_too_few_brokers_remain(void **state)
+{
+	given("----", "1,2,3 4", 10);
+	make(GOAL_DRAIN, "3,4");
+	assert_non_null(strstr(plan->findings[0].text, "--replication-factor 2"));
+	fixture_plan_broker(fp, 4)->is_down = true;
+	make(GOAL_DRAIN, "3");
+	assert_non_null(strstr(plan->findings[0].text, "Add or repair a broker"));
+}
+
+static void a_drain_keeps_an_in_sync_replica(void **state)
+{
+	given("--", "1,2", 10);
+	partition(0)->out_of_sync = 2;
+	expect(GOAL_DRAIN, "1 --replication-factor 1", "t0=2 error:isr-dropped");
+}
+
+static void limits_decide_among_healthy_replicas(void **state)
+{
+	given("---", "3,1,2 1,2,3", 10);
+	partition(1)->out_of_sync = 2;
+	expect(GOAL_FACTOR, "2 --to 1,2", "t0=1,2 t1=1,3");
+}
+
 static void a_smaller_factor_keeps_the_last_member_of_the_isr(void **state)
 {
 	(void)state;
@@ -937,6 +968,10 @@ UNIT_MAIN()
 		TEST(only_selected_topics_move),
 		TEST(a_replica_that_the_replacement_has_goes_elsewhere),
 		TEST(a_smaller_factor_drops_dead_and_lagging_replicas_first),
+		TEST(a_drain_with_a_factor_shortens_only_the_drained_lists),
+		TEST(a_drain_suggests_a_factor_only_if_too_few_brokers_remain),
+		TEST(a_drain_keeps_an_in_sync_replica),
+		TEST(limits_decide_among_healthy_replicas),
 		TEST(a_smaller_factor_keeps_the_last_member_of_the_isr),
 		TEST(racks_are_fixed_only_where_another_rack_has_room),
 		TEST(leaders_pass_along_a_chain_but_not_to_a_lagging_replica),
