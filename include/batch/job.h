@@ -37,6 +37,7 @@ struct batch_job {
 	const struct cluster *links;       /* whose connections to brokers info tells, without an answer, too; NULL: none was tried */
 	const struct session_stats *stats; /* NULL when there are none */
 	struct pattern *pattern;           /* NULL: all topics */
+	struct pattern *excluded;          /* of delete --exclude-topic; may be NULL. A plan leaves that to its goal */
 	struct pattern *groups;            /* of --group; NULL: all, or an exact name */
 	/* The items of kafops groups. `pa` is NULL without --partitions. */
 	struct group_rows { struct group_row { const struct consumer_group *gr; const struct group_partition *pa; } *v; size_t n, cap; } group_rows;

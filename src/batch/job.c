@@ -71,6 +71,10 @@ bool batch_job_init(struct batch_job *job, const struct options *opt, const stru
 		pattern_free(&job->pattern);
 		return err_wrap(err, "--group");
 	}
+	if (opt->exclude_topic && str_same(opt->command, "delete") && !(job->excluded = pattern_new(opt->exclude_topic, err))) {
+		pattern_free(&job->pattern);
+		return err_wrap(err, "--exclude-topic");
+	}
 	job->ar = arena_new(0);
 	job->items = json_array();
 	job->warnings = json_array();
@@ -83,6 +87,7 @@ void batch_job_fini(struct batch_job *job)
 	if (job->command && job->command->release)
 		job->command->release(job);
 	pattern_free(&job->pattern);
+	pattern_free(&job->excluded);
 	pattern_free(&job->groups);
 	arena_free(&job->ar);
 	mem_free(&job->closing);
@@ -109,6 +114,8 @@ bool batch_wants_text(struct batch_job *job, const char *name)
 		batch_warn(job, "No topic is selected: %s. Write --topic without a repeat inside a repeat, such as (a+)+.", err.text);
 	}
 	job->has_match |= found == PATTERN_YES;
+	if (found == PATTERN_YES && job->excluded) /* in doubt, the topic stays */
+		is_excluded |= pattern_test(job->excluded, name, NULL) != PATTERN_NO;
 	return found == PATTERN_YES && !is_excluded;
 }
 
