@@ -642,7 +642,7 @@ static void a_topic_being_moved_is_refused_whoever_says_so(void **state)
 	fixture_znode(w->fx, "/brokers/topics/orders",
 		"{\"version\":3,\"partitions\":{\"0\":[1,2,3,4],\"1\":[2,3,4],\"2\":[3,4,1]},\"adding_replicas\":{\"0\":[4]},\"removing_replicas\":{\"0\":[1]}}");
 	assert_has(found(w, SEVERITY_ERROR, "under-reassignment", "orders"), "Partition 0 is being reassigned.");
-	assert_has(found(w, SEVERITY_ERROR, "under-reassignment", "orders"), "kafka-reassign-partitions --bootstrap-server b1.example:9092 --cancel --preserve-throttles --reassignment-json-file PLAN.json");
+	assert_has(found(w, SEVERITY_ERROR, "under-reassignment", "orders"), "kafops reassign --cancel");
 	fixture_said(w->fx, "reassigns payments_eu 0 replicas=2,3,1 adding=1\nreassigning 2\n");
 	found(w, SEVERITY_ERROR, "under-reassignment", "payments_eu");
 	fixture_znode(w->fx, "/admin/reassign_partitions", "{\"version\":1,\"partitions\":[{\"topic\":\"payments.eu\",\"partition\":0,\"replicas\":[1,2]}]}");

@@ -10,7 +10,6 @@
 #include "core/change/intents.h"
 #include "core/cluster/appraisal.h"
 #include "core/cluster/health.h"
-#include "core/cluster/tool_command.h"
 #include "core/configs/retention.h"
 #include "core/deletion/deletion.h"
 #include "core/pattern/policy.h"
@@ -120,12 +119,24 @@ static void check_asked(struct check *ck)
  * A deletion would leave the move behind in the controller and on the disks. Without
  * --preserve-throttles, Kafka's tool also removes the throttles of all other moves.
  */
+static const char *cancel_advice(struct check *ck, const struct topic *tp, int32_t partition)
+{
+	struct replica_name moving = { tp->name, partition, BROKER_NONE };
+	const char *run = cluster_run_of(ck->cl, moving);
+
+	if (run)
+		return arena_printf(
+			ck->out.text, ", or cancel its run: kafops reassign --cancel %s", run);
+	if (kafka_lacks_move_api(ck->cl))
+		return ".";
+	return ", or cancel it first: see kafops reassign --cancel.";
+}
+
 static void check_moving(struct check *ck, const struct topic *tp)
 {
 	const struct deletion_checker *own = ck->own;
 	size_t at;
 	struct ids moving = { NULL, 0 }, entries = { NULL, 0 };
-	SCOPED_STRBUF(server);
 
 	for (size_t i = 0; i < tp->n_parts; i++)
 		if ((tp->parts[i].flags & PT_MOVING) ||
@@ -134,7 +145,6 @@ static void check_moving(struct check *ck, const struct topic *tp)
 	at = lower_bound(i, own->n_entries, topic_name_cmp(own->entries[i].topic, tp->name) < 0);
 	for (; at < own->n_entries && str_same(own->entries[at].topic, tp->name); at++)
 		ids_add(&entries, own->entries[at].partition);
-	tool_put_server(&server, ck->cl, BROKER_NONE);
 	if (moving.n > 0 && behaviour_of(ck->cl)->deletes_at_once)
 		check_warn(ck, "under-reassignment",
 			"%s %s being reassigned. The deletion ends the reassignment, but doesn't "
@@ -144,12 +154,9 @@ static void check_moving(struct check *ck, const struct topic *tp)
 	else if (moving.n > 0)
 		check_error(ck, "under-reassignment",
 			"%s %s being reassigned. Deleting the topic now would leave parts of the "
-			"reassignment behind. Wait until it is done, or cancel it first. PLAN.json "
-			"is the plan of the reassignment (Kafka 2.6 or later): "
-			"kafka-reassign-partitions --bootstrap-server %s --cancel "
-			"--preserve-throttles --reassignment-json-file PLAN.json",
+			"reassignment behind. Wait until it is done%s",
 			check_ids(ck->out.text, "Partition", &moving), moving.n == 1 ? "is" : "are",
-			server.s)
+			cancel_advice(ck, tp, moving.v[0]))
 			->is_volatile = true;
 	else if (entries.n > 0)
 		check_error(ck, "under-reassignment",
