@@ -339,8 +339,7 @@ static void explain_file(struct batch_job *job)
 	const struct reset_rows *rows = &job->reset->rows;
 
 	if (rows->column)
-		batch_warn(job, "The file has several columns with offsets. kafops reads \"%s\".",
-			rows->column);
+		batch_warn(job, "kafops reads the offsets from the column \"%s\".", rows->column);
 	if (rows->n_of_others > 0)
 		batch_warn(job, "kafops ignores %s of other groups.",
 			str_counted(job->ar, rows->n_of_others, "line"));

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/str.h"
 #include "base/typed.h"
@@ -116,11 +117,10 @@ static bool has_number(const struct cells *cells)
 static int offset_column(struct csv_reader *rd, const struct cells *cells)
 {
 	int target = COLUMN(cells, "newoffset", "target", "targetoffset", "offset");
-	int current = COLUMN(cells, "committed", "committedoffset", "currentoffset", "position");
+	int current = COLUMN(cells, "committed", "committedoffset", "currentoffset", "position",
+		"consumeroffset");
 	const char *last = cell_at(cells, cells->n - 1);
 
-	if (target != NO_COLUMN && current != NO_COLUMN)
-		rd->rows->column = arena_strdup(rd->ar, cells->v[target]);
 	if (target != NO_COLUMN)
 		return target;
 	if (current != NO_COLUMN || cells->n > 4 || rd->heading.partition != cells->n - 2)
@@ -129,6 +129,24 @@ static int offset_column(struct csv_reader *rd, const struct cells *cells)
 		!str_casefind(last, "behind"))
 		return cells->n - 1;
 	return COLUMN(cells, "end", "start", "logstart");
+}
+
+/* Any other column could have the offsets that the operator means. */
+static bool check_other_columns(struct csv_reader *rd, const struct cells *cells, struct err *err)
+{
+	const struct columns *co = &rd->heading;
+	const char *chosen = cells->v[co->offset];
+
+	for (int i = 0; i < cells->n; i++) {
+		if (i == co->group || i == co->topic || i == co->partition || i == co->offset)
+			continue;
+		if (strcasecmp(cells->v[i], chosen) == 0)
+			return err_set(err, ERR_FORMAT,
+				"two columns have the heading \"%s\". Remove or rename one",
+				STR_QUOTE(chosen, 40));
+		rd->rows->column = arena_strdup(rd->ar, chosen);
+	}
+	return true;
 }
 
 static bool read_heading(
@@ -153,9 +171,9 @@ static bool read_heading(
 	if (co->offset == NO_COLUMN)
 		return err_set(err, ERR_FORMAT,
 			"the heading has no column \"offset\". kafops doesn't read another column, "
-			"such as \"%s\", as offsets",
+			"such as \"%s\", as offsets. Rename the column that has them",
 			STR_QUOTE(cells->v[cells->n - 1], 40));
-	return true;
+	return check_other_columns(rd, cells, err);
 }
 
 static bool read_numbers(

@@ -174,6 +174,17 @@ static void our_own_listing_and_a_quoted_separator_are_read(void **unused)
 	assert_int_equal(rows.v[0].offset, 50);
 }
 
+static void the_chosen_column_is_named_unless_it_has_a_namesake(void **state)
+{
+	struct reset_rows rows;
+
+	assert_true(
+		reset_read_csv(case_text("R-second-offset-column.csv"), "g", fl->ar, &rows, NULL));
+	assert_string_equal(rows.column, "offset");
+	assert_string_equal(read_csv(case_text("R-consumer-offset-heading.csv")), "t0-0=17 ");
+	assert_non_null(strstr(read_csv(case_text("R-same-heading-twice.csv")), "two columns"));
+}
+
 static void a_file_has_a_limit_of_lines(void **unused)
 {
 	char *text = arena_alloc(fl->ar, RESET_LINES_MAX + 2);
@@ -313,6 +324,7 @@ UNIT_MAIN()
 		TEST(a_pasted_time_is_utc_in_any_local_zone),
 		TEST(a_file_that_could_be_misread_is_refused),
 		TEST(our_own_listing_and_a_quoted_separator_are_read),
+		TEST(the_chosen_column_is_named_unless_it_has_a_namesake),
 		TEST(a_file_has_a_limit_of_lines),
 		TEST(a_target_that_retention_reaches_soon_is_noticed),
 		TEST(an_expiry_is_fixed_only_if_kafkas_own_is_near_or_unknown),
