@@ -14,6 +14,10 @@ is 'a preview refuses a change whose API is missing' \
 alone configs --topic orders --add-config segment.bytes=2000000 >"$scratch/answer.log" 2>&1
 ok '... and names the API' warns "don't support IncrementalAlterConfigs"
 
+state movable groups lack-remove
+is 'so does the preview of a removal of offsets' \
+    "$(answer_of '.items[].error' reset-offsets --group billing --topic orders --delete-offsets)" '3 "cannot-remove"'
+
 state groups commit-6
 is 'a reset works if OffsetCommit starts at version 6' \
     "$(answer_of '.items[].action' reset-offsets --group billing --topic orders --to-offset 55 \

@@ -84,7 +84,7 @@ bool kafka_tool_may_break_dirs(const struct cluster *cl);
 
 /* As kafka_lacks_move_api(), for one broker. */
 bool broker_lacks_move_api(const struct broker *br);
-/* It can't remove a single offset of a group (before 2.4). `br` may be NULL. */
+/* It can't remove a single offset of a group (before 2.4, and some services). `br` may be NULL. */
 bool broker_keeps_offsets(const struct broker *br);
 /* A rate of <default> limits the broker: from 3.9.0 on (KAFKA-10190). `br` may be NULL. */
 enum know broker_obeys_default_rate(const struct broker *br);

@@ -210,7 +210,7 @@ bool broker_lacks_move_api(const struct broker *br)
 
 bool broker_keeps_offsets(const struct broker *br)
 {
-	return br && broker_lacks_move_api(br);
+	return br && (br->link.keeps_offsets || broker_lacks_move_api(br));
 }
 
 enum know broker_obeys_default_rate(const struct broker *br)

@@ -117,7 +117,8 @@ static struct finding obstacle(const struct command_item *it, const struct clust
 
 	if (!it->after && gr && broker_keeps_offsets(cluster_broker_find(cl, gr->coordinator)))
 		return obstacle_new("cannot-remove",
-			"Kafka removes single offsets only from 2.4 on, so this offset stays.");
+			"The broker lacks OffsetDelete, which Kafka has from 2.4 on, so this "
+			"offset stays.");
 	return obstacle_of_partition(it, tp);
 }
 
