@@ -93,6 +93,12 @@ static bool is_alpha(int32_t c)
 	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c >= 0xa0 || c == '-' || c == '_' || c == '$';
 }
 
+/* The JDK's reader of JAAS files also takes a star. Kafka's reader of the setting doesn't. */
+static bool is_word(const struct tokens *tk)
+{
+	return is_alpha(peek(tk)) || (tk->file && peek(tk) == '*');
+}
+
 static bool is_eol(int32_t c)
 {
 	return c == '\n' || c == '\r';
@@ -211,7 +217,7 @@ static void take_word(struct tokens *tk)
 {
 	const char *s = tk->s;
 
-	while (is_alpha(peek(tk)) || is_numeric(peek(tk))) {
+	while (is_word(tk) || is_numeric(peek(tk))) {
 		note_odd(tk, "\" ", &tk->odd);
 		take(tk);
 	}
@@ -230,7 +236,7 @@ static enum token_kind next(struct tokens *tk)
 		tk->kind = TOKEN_END;
 	} else if (is_numeric(c)) {
 		take_number(tk);
-	} else if (is_alpha(c)) {
+	} else if (is_word(tk)) {
 		take_word(tk);
 	} else if (c == '"' || c == '\'') {
 		take_quoted(tk);

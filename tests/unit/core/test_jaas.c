@@ -261,6 +261,16 @@ static void an_unknown_option_may_be_a_piece_of_a_password(void **state)
 #define OPEN "\xe2\x80\x9c"
 #define CLOSE "\xe2\x80\x9d"
 
+static void a_file_needs_no_quotes_around_a_star(void **state)
+{
+	struct jaas ja;
+
+	(void)state;
+	assert_true(jaas_read_file("Client { M required password=ab*cd; };", "Client", &ja, NULL));
+	assert_option(&ja, "password", "ab*cd");
+	jaas_fini(&ja);
+}
+
 static void a_character_from_a_word_processor_is_named(void **state)
 {
 	struct jaas ja;
@@ -288,6 +298,7 @@ UNIT_MAIN()
 		cmocka_unit_test(sizes_are_bounded),
 		cmocka_unit_test(values_are_masked_but_for_harmless_ones),
 		cmocka_unit_test(an_unknown_option_may_be_a_piece_of_a_password),
+		cmocka_unit_test(a_file_needs_no_quotes_around_a_star),
 		cmocka_unit_test(a_character_from_a_word_processor_is_named),
 	};
 
