@@ -135,12 +135,18 @@ static void say_no_endpoint(struct session *ss, const struct broker *br, enum cl
 {
 	struct link_info info = { .state = LINK_FAILED, .latency = -1 };
 	struct event *ev;
+	const char *wanted = client_protocol_name(protocol);
+	bool has_listener = false;
 	SCOPED_STRBUF(has);
 
-	for (size_t i = 0; i < br->info.n_endpoints; i++)
+	for (size_t i = 0; i < br->info.n_endpoints; i++) {
+		has_listener |= str_same(br->info.endpoints[i].protocol, wanted);
 		strbuf_printf(&has, "%s%s", i > 0 ? ", " : "", br->info.endpoints[i].protocol);
-	str_printf(info.error, sizeof(info.error), "no listener for security.protocol %s, only for %s",
-		   client_protocol_name(protocol), has.len > 0 ? has.s : "none");
+	}
+	if (has_listener)
+		str_printf(info.error, sizeof(info.error), "its %s listener has no host or no port. Set advertised.listeners", wanted);
+	else
+		str_printf(info.error, sizeof(info.error), "no listener for security.protocol %s, only for %s", wanted, has.len > 0 ? has.s : "none");
 	ev = event_link(br->id, &info, clock_mono(), clock_wall());
 	live_record(ss, ev);
 	model_apply(ss->model, ev);
