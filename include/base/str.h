@@ -85,6 +85,8 @@ void strbuf_printf(struct strbuf *sb, const char *fmt, ...) __attribute__((forma
 void strbuf_vprintf(struct strbuf *sb, const char *fmt, va_list ap) __attribute__((format(printf, 2, 0)));
 /* Appends `s` as one word of a shell command, in quotes where it needs them. */
 void strbuf_put_shell(struct strbuf *sb, const char *s);
+/* Appends "NAME VALUE" for a shell, or "NAME=VALUE" if the value could be taken for an option. */
+void strbuf_put_option(struct strbuf *sb, const char *name, const char *value);
 /* Hands over the heap string (free with mem_free); the buffer is as after init. */
 char *strbuf_take(struct strbuf *sb);
 /* Copies the text into the arena, and frees the buffer. */

@@ -422,6 +422,13 @@ void strbuf_put_shell(struct strbuf *sb, const char *s)
 	strbuf_putc(sb, '\'');
 }
 
+void strbuf_put_option(struct strbuf *sb, const char *name, const char *value)
+{
+	strbuf_put(sb, name);
+	strbuf_putc(sb, *value == '-' ? '=' : ' ');
+	strbuf_put_shell(sb, value);
+}
+
 void str_tidy_path(char *path)
 {
 	char *to = path;

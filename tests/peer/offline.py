@@ -15,6 +15,7 @@ words in FOLDER/state:
   uncommitted       orders-1 is online, and billing has no commit there. Set it before the start
   grown             the online logs end at 400
   commit=N, member, no-group  billing stands at N, has a member, or was deleted
+  odd-group         billing has the name --execute
   back-1            broker 1 runs, and leads the partitions without a leader
   stale-1           broker 1 runs with logs that end at 300, but isn't in the ISR
   down-3, silent-3  broker 3 is dead, or doesn't answer about its logs
@@ -213,7 +214,8 @@ def configs(broker, body):
 
 
 def groups(broker, body):
-    return pack("ih", 0, 0) + array([text("billing") + text("consumer")]
+    name = "--execute" if has("odd-group") else "billing"
+    return pack("ih", 0, 0) + array([text(name) + text("consumer")]
                                     * (broker == topics[OFFSETS_TOPIC][0].leader and not has("no-group")))
 
 

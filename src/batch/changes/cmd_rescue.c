@@ -271,9 +271,9 @@ static void advise_resets(struct batch_job *job, const struct command_item *it, 
 				"Groups are beyond the new end. Stop them, and reset them before "
 				"they skip new records:");
 		strbuf_clear(&group);
-		strbuf_put_shell(&group, tr->groups[i]->name);
+		strbuf_put_option(&group, "--group", tr->groups[i]->name);
 		batch_note(job,
-			"  kafops reset-offsets%s --group %s --topic %s --partition %d --to-offset "
+			"  kafops reset-offsets%s %s --topic %s --partition %d --to-offset "
 			"%lld --operate --execute --expect-partitions 1",
 			batch_connection(job), group.s, topic_argument(it->topic, job->ar),
 			it->partition, (long long)end);

@@ -55,10 +55,8 @@ static void advise(struct check *ck, const struct advised_reset *reset)
 	}
 	for (const char *at = reset->topic; *at; at++)
 		strbuf_printf(&pattern, *at == '.' ? "\\%c" : "%c", *at);
-	strbuf_put(&text, "--group ");
-	strbuf_put_shell(&text, reset->group);
-	strbuf_put(&text, " --topic ");
-	strbuf_put_shell(&text, pattern.s);
+	strbuf_put_option(&text, "--group", reset->group);
+	strbuf_put_option(&text, " --topic", pattern.s);
 	for (uint32_t i = 0; i < reset->partitions.n; i++)
 		strbuf_printf(&text, i == 0 ? " --partition %d" : ",%d", reset->partitions.v[i]);
 	strbuf_printf(&text, " %s", reset->target);

@@ -43,13 +43,21 @@ static const char *quoted(const char *text, struct arena *ar)
 	return strbuf_to_arena(&out, ar);
 }
 
+static const char *option(const char *name, const char *value, struct arena *ar)
+{
+	SCOPED_STRBUF(out);
+
+	strbuf_put_option(&out, name, value);
+	return strbuf_to_arena(&out, ar);
+}
+
 static const char *topic_option(const char *const *topics, size_t n, struct arena *ar)
 {
 	SCOPED_STRBUF(pattern);
 
 	for (size_t i = 0; i < n; i++)
 		pattern_add_topic(&pattern, topics[i]);
-	return arena_printf(ar, "--topic %s", quoted(pattern.s, ar));
+	return option("--topic", pattern.s, ar);
 }
 
 static void add_command(const struct duty_writer *wr, const char *command, const char *options)
@@ -112,10 +120,11 @@ static void describe_reset(const struct duty_writer *wr)
 		}
 		add_command(wr, "reset-offsets",
 			arena_printf(ar,
-				"--group %s %s --partition %d --to-offset %lld --operate --execute "
+				"%s %s --partition %d --to-offset %lld --operate --execute "
 				"--expect-partitions 1",
-				quoted(debt->name, ar), topic_option(&debt->topic, 1, ar),
-				debt->partition, (long long)debt->wanted));
+				option("--group", debt->name, ar),
+				topic_option(&debt->topic, 1, ar), debt->partition,
+				(long long)debt->wanted));
 	}
 	duty->verb = "reset the group";
 	duty->title = arena_printf(ar, "Group %s %s %s", STR_QUOTE(wr->first->name, 80),

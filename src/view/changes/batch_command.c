@@ -60,8 +60,8 @@ static void put_option(struct shell_writer *wr, const char *name, const char *va
 
 	if (!value)
 		return;
-	strbuf_put_shell(&quoted, value);
-	put(wr, "%s %s", name, quoted.s);
+	strbuf_put_option(&quoted, name, value);
+	put(wr, "%s", quoted.s);
 }
 
 /* Each of the options is quoted, and follows a blank. */

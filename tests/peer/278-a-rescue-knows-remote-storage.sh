@@ -19,4 +19,11 @@ is 'a last batch in remote storage is ranked by its epoch' "$(rescue orders)" '0
 state tiered remote-3 remote-down
 is 'without remote storage, kafops does not choose' "$(rescue orders)" '3 [null,"refused"]'
 ok '... and offers the choice' grep -q 'stop the brokers of the shorter logs' <(alone rescue --topic orders 2>&1)
+
+incident odd-group
+reset=$(alone rescue --topic orders --operate --execute --accept-data-loss --expect-partitions 1 2>&1 |
+    grep -o 'kafops reset-offsets.*')
+state odd-group grown
+run_shown "$reset"
+ok 'the printed reset works for a group that is named like an option' has_requests 'change commit orders=200' 1
 done_testing
