@@ -336,6 +336,8 @@ static int answer_print(struct answer *an)
 			    is_detailed(an) ? an->command->detail_table_fields : an->command->table_fields, &err)) {
 		batch_say(err.text);
 		say_sent(an);
+		if (exit_signal() != 0 && !an->command->is_plugin) /* a hangup also ends the output */
+			return exit_status_of_signal(exit_signal());
 		return an->command->is_plugin ? HEALTH_UNKNOWN : an->job.sent_id != 0 ? EXIT_SOME_FAILED : EXIT_FAILED;
 	}
 	say_warnings(an);
