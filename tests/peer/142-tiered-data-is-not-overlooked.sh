@@ -7,7 +7,6 @@ brokers_up t0,t1,_tmp,__remote_log_metadata,__share_group_state
 state kraft tiered
 is 'a pattern spares the index of the remote data' \
     "$(answer_of '[.items[] | select(.action == "would-delete").topic]' delete --topic '_.*')" '5 ["_tmp"]'
-ok 'the check says that it lacks the share groups' warns 'uses share groups'
 is 'excluded topics are no failure' \
     "$(answer_of '[.items[].topic]' delete --topic '.*' --exclude-internal --exclude-topic 't0,_t.*')" '0 ["t1"]'
 remote='[.items[] | select(.findings | tostring | test("remote data is deleted too")).topic]'

@@ -516,7 +516,6 @@ enum warning_rank finding_rank(const struct finding *fi)
 		{ "last-writes-unknown", WARNS_OF_UNKNOWN_WRITES },
 		{ "consumer-groups", WARNS_OF_READERS },
 		{ "consumer-groups-unknown", WARNS_OF_READERS },
-		{ "share-groups-unknown", WARNS_OF_READERS },
 	};
 
 	if (fi->severity != SEVERITY_WARNING)
@@ -563,10 +562,6 @@ static void check_groups(struct check *ck, const struct appraisal *ap)
 		check_warn(ck, "consumer-groups-unknown", "%s", unknown);
 	else if (ap->n_groups == 0)
 		check_info(ck, "no-consumer-groups", "%s", found);
-	if (cluster_topic_find(ck->cl, "__share_group_state"))
-		check_warn(ck, "share-groups-unknown",
-			"This cluster uses share groups, and kafops can't see which topics they "
-			"read. Check that with kafka-share-groups.sh.");
 }
 
 static int entry_cmp(const void *a, const void *b)
