@@ -73,6 +73,16 @@ static void remember(struct driver *dr, struct run_rate *rate, int64_t value, in
 	dr->run->gen++;
 }
 
+/* The partition in a run of this folder, or NULL. */
+static const struct run_part *known_part(const struct driver *dr, const char *topic, int32_t id)
+{
+	const struct run_part *part = run_find(dr->run, topic, id);
+
+	for (size_t i = 0; !part && i < dr->fa->n_others; i++)
+		part = run_find(dr->fa->others[i], topic, id);
+	return part;
+}
+
 /* Whether the copy is another tool's, and running or about to start. Unknown if a run of this
  * folder has another plan for the partition, also a finished one. The entry may then be left
  * over, and in doubt the run restores the rate. */
@@ -80,22 +90,20 @@ static enum know foreign_copy(
 	const struct driver *dr, const struct topic *tp, int32_t partition, int32_t id)
 {
 	const struct partition *pt = topic_partition_find(tp, partition);
-	const struct run_part *part = run_find(dr->run, tp->name, partition);
+	const struct run_part *part = known_part(dr, tp->name, partition);
 
 	if (!pt)
 		return KNOW_ABSENT;
 	bool is_pending = ids_has(partition_adding(pt), pt->n_adding, id) ||
 		!ids_has(pt->ids, pt->n_replicas, id);
 
-	for (size_t i = 0; !part && i < dr->fa->n_others; i++)
-		part = run_find(dr->fa->others[i], tp->name, partition);
 	if (!is_pending || (part && part_adds(part, id)))
 		return KNOW_ABSENT;
 	return part ? KNOW_UNKNOWN : KNOW_PRESENT;
 }
 
 /* A tool that lists single new replicas also sets the rate. A rate for "*" is meant to stay. */
-static enum know serves_foreign_move(const struct driver *dr, int32_t id)
+static enum know has_foreign_copy(const struct driver *dr, int32_t id)
 {
 	enum know serves = unlisted_moves(dr->cl, id) > 0 ? KNOW_UNKNOWN : KNOW_ABSENT;
 
@@ -119,6 +127,26 @@ static enum know serves_foreign_move(const struct driver *dr, int32_t id)
 	return serves;
 }
 
+static enum know has_foreign_dir_move(const struct driver *dr, const struct broker *br)
+{
+	if (!br || !br->disks)
+		return KNOW_UNKNOWN;
+	for (size_t i = 0; i < br->disks->n_replicas; i++) {
+		const struct disk_replica *log = &br->disks->replicas[i];
+
+		if (log->is_future && !known_part(dr, log->topic, log->partition))
+			return KNOW_PRESENT;
+	}
+	return KNOW_ABSENT;
+}
+
+static enum know serves_foreign_move(const struct driver *dr, const struct rate_view *rv)
+{
+	if (rv->setting == THROTTLE_DIR_RATE)
+		return has_foreign_dir_move(dr, rv->br);
+	return has_foreign_copy(dr, rv->id);
+}
+
 /* A previous rate that its owner has given up would stay for good if the run restored it. */
 static void review_before(struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
 {
@@ -130,8 +158,7 @@ static void review_before(struct driver *dr, struct run_rate *rate, const struct
 		return;
 	if (!rv->present)
 		why = "another tool has removed the setting";
-	else if (rate->is_borrowed && is_restoring &&
-		serves_foreign_move(dr, rv->id) == KNOW_ABSENT)
+	else if (rate->is_borrowed && is_restoring && serves_foreign_move(dr, rv) == KNOW_ABSENT)
 		why = "the moves that used it have ended";
 	else
 		return;
@@ -147,8 +174,7 @@ static struct run_rate *open_rate(
 {
 	struct run *run = dr->run;
 	const char *before = rv->present;
-	bool is_borrowed = before && rv->setting == THROTTLE_FOLLOWER_RATE &&
-		serves_foreign_move(dr, rv->id) == KNOW_PRESENT;
+	bool is_borrowed = before && serves_foreign_move(dr, rv) == KNOW_PRESENT;
 
 	for (size_t i = 0; i < dr->fa->n_others; i++) {
 		const struct run_rate *other = rate_of_other(dr, i, rv);
