@@ -94,7 +94,7 @@ public class KafkaTool {
         System.exit(0);
     }
 
-    private static Properties properties(String servers) {
+    static Properties properties(String servers) {
         Properties p = new Properties();
         p.put("bootstrap.servers", servers);
         p.put("client.id", "sandbox");
@@ -125,7 +125,7 @@ public class KafkaTool {
             System.exit(1);
     }
 
-    private static NewTopic topic(String[] field, int brokers) {
+    static NewTopic topic(String[] field, int brokers) {
         Map<String, String> configs = new HashMap<>();
         for (int i = 3; i < field.length; i++) {
             String[] pair = field[i].split("=", 2);
