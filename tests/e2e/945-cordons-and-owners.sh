@@ -23,10 +23,23 @@ try_record() { client managed -P -X acks=all -X retries=0 -X message.timeout.ms=
 
 start_cluster()
 {
-    production_up "$version" 4 --set 1:log.retention.hours=24
-    printf '%s\n' 'managed 1 @1 min.insync.replicas=1' 'first 1 @1' 'second 1 @1' 'shrunk 6 @1,2,3' 'ranked 1 @2,3,4' |
-        must sandbox make
+    production_up "$version" 4 --set 1:log.retention.hours=24 --set '*:offsets.topic.num.partitions=1' \
+        --set '*:share.coordinator.state.topic.num.partitions=1'
+    printf '%s\n' 'managed 1 @1 min.insync.replicas=1' {first,second,__consumer_offsets,__share_group_state}' 1 @1' \
+        'shrunk 6 @1,2,3' 'ranked 1 @2,3,4' 'jobs 1 @2' | must sandbox make
     for topic in managed first second; do write $topic 10000; done
+}
+
+queue_offset() { items '.committed // 0' groups --group queue --partitions; }
+queue_reads() { write jobs 10 && [[ $(queue_offset) =~ ^[1-9] ]]; }
+
+a_share_group()
+{
+    must sandbox consume queue jobs share
+    poll queue_reads
+    must sandbox consume queue stop
+    ok 'the check of a deletion names a share group' says queue delete --topic jobs
+    ok '... and does not call it invisible' eval "! said 'see which topics'"
 }
 
 a_hidden_setting()
@@ -109,6 +122,18 @@ a_cordoned_broker_dies()
     ok '... on the running brokers' poll prints 3,4 replicas_of ranked
 }
 
-run_chapters start_cluster a_hidden_setting a_reverted_min_isr two_accounts an_emptied_dir a_smaller_cluster \
-    a_cordoned_broker_dies
+a_share_group_beyond_the_end()
+{
+    local reset
+    must rescue jobs --recreate-empty
+    reset=$(sed -n 's/.* kafka-share-groups //p' said.log)
+    write jobs 1
+    ok 'peek says where the share group stands' says 'beyond the end' peek --group queue --topic jobs --partition 0
+    ok "... without a consumer's setting" eval '! said auto.offset.reset'
+    eval "sandbox kafka share-groups $reset" 2>&1 | diag
+    is 'the printed reset works' "$(queue_offset)" 0
+}
+
+run_chapters start_cluster a_share_group a_hidden_setting a_reverted_min_isr two_accounts an_emptied_dir \
+    a_smaller_cluster a_cordoned_broker_dies a_share_group_beyond_the_end
 done_testing

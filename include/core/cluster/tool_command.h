@@ -27,5 +27,7 @@ void tool_put_election_server(struct strbuf *out, const struct cluster *cl, int3
 void tool_put_zookeeper_shell(struct strbuf *out, const struct cluster *cl);
 /* Makes a change of one topic's config that removes no records. For an internal topic, which kafops guards, it is Kafka's tool. */
 const char *tool_config_command(const struct cluster *cl, const char *topic, const char *change, struct arena *ar);
+/* kafops resets no share group. */
+const char *tool_share_reset(const struct cluster *cl, const char *group, const char *topic, int32_t partition, int64_t offset, struct arena *ar);
 
 #endif

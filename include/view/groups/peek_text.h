@@ -15,7 +15,8 @@ void peek_put_record(struct strbuf *out, const struct peek *pk, size_t columns, 
 
 /* Each returns sentences, or NULL if there is nothing to say. */
 const char *peek_failure_text(const struct peek *pk, struct arena *ar);
-const char *peek_place_text(const struct peek *pk, struct arena *ar); /* outside the log */
+const char *peek_place_text(
+	const struct peek *pk, const struct traffic *tr, struct arena *ar); /* outside the log */
 const char *peek_absence_text(const struct peek *pk, struct arena *ar);
 const char *peek_isolation_text(const struct peek *pk, struct arena *ar); /* the levels differ */
 /* Why there is no value to save, or NULL. */

@@ -6,6 +6,7 @@
 #include "change.h"
 #include "core/change/rescue.h"
 #include "core/cluster/assignment.h"
+#include "core/cluster/tool_command.h"
 #include "core/groups/readers.h"
 #include "core/pattern/pattern.h"
 #include "view/list/field.h"
@@ -270,6 +271,12 @@ static void advise_resets(struct batch_job *job, const struct command_item *it, 
 			batch_note(job,
 				"Groups are beyond the new end. Stop them, and reset them before "
 				"they skip new records:");
+		if (tr->groups[i]->type == GROUP_SHARE) {
+			batch_note(job, "  %s",
+				tool_share_reset(job->cl, tr->groups[i]->name, it->topic,
+					it->partition, end, job->ar));
+			continue;
+		}
 		strbuf_clear(&group);
 		strbuf_put_option(&group, "--group", tr->groups[i]->name);
 		batch_note(job,

@@ -119,7 +119,7 @@ static bool locate(struct batch_job *job, struct peek *wanted)
 static void explain(struct batch_job *job, const struct peek *pk)
 {
 	const char *failure = peek_failure_text(pk, job->ar);
-	const char *place = peek_place_text(pk, job->ar);
+	const char *place = peek_place_text(pk, job->cl->traffic, job->ar);
 	const char *absence = peek_absence_text(pk, job->ar);
 	const char *difference = peek_isolation_text(pk, job->ar);
 
@@ -170,7 +170,7 @@ static void run(struct batch_job *job)
 	struct next_read next = peek_next(pk, pk->isolation);
 
 	if (!pk->group && next.kind != NEXT_UNKNOWN && next.place == COMMIT_BEYOND_END) {
-		batch_fail(job, peek_place_text(pk, job->ar));
+		batch_fail(job, peek_place_text(pk, job->cl->traffic, job->ar));
 		return;
 	}
 	while (pk->is_fetching && batch_wait(job, deadline, LOOK_EVERY_MS))

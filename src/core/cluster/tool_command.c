@@ -97,3 +97,15 @@ const char *tool_config_command(const struct cluster *cl, const char *topic, con
 	strbuf_printf(&sb, " %s%s", change, is_own ? " --operate --execute --expect-count 1" : "");
 	return strbuf_to_arena(&sb, ar);
 }
+
+const char *tool_share_reset(const struct cluster *cl, const char *group, const char *topic, int32_t partition, int64_t offset, struct arena *ar)
+{
+	SCOPED_STRBUF(sb);
+
+	strbuf_put(&sb, "kafka-share-groups --bootstrap-server ");
+	tool_put_server(&sb, cl, BROKER_NONE);
+	strbuf_put_option(&sb, " --reset-offsets --group", group);
+	strbuf_put_option(&sb, " --topic", topic);
+	strbuf_printf(&sb, ":%d --to-offset %lld --execute", partition, (long long)offset);
+	return strbuf_to_arena(&sb, ar);
+}

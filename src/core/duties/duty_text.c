@@ -4,7 +4,9 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/cluster/tool_command.h"
 #include "core/configs/configs.h"
+#include "core/groups/readers.h"
 #include "core/pattern/pattern.h"
 #include "core/run/run_list.h"
 
@@ -103,6 +105,24 @@ static void describe_unseen(const struct duty_writer *wr)
 			wr->ar, "%s --partitions", topic_option(wr->topics, wr->n_topics, wr->ar)));
 }
 
+static void add_reset(const struct duty_writer *wr, const struct debt *debt)
+{
+	const struct consumer_group *gr = traffic_group(wr->fa->cl->traffic, debt->name);
+	struct arena *ar = wr->ar;
+
+	if (gr && gr->type == GROUP_SHARE) {
+		wr->duty->commands[wr->duty->n_commands++] = tool_share_reset(
+			wr->fa->cl, debt->name, debt->topic, debt->partition, debt->wanted, ar);
+		return;
+	}
+	add_command(wr, "reset-offsets",
+		arena_printf(ar,
+			"%s %s --partition %d --to-offset %lld --operate --execute "
+			"--expect-partitions 1",
+			option("--group", debt->name, ar), topic_option(&debt->topic, 1, ar),
+			debt->partition, (long long)debt->wanted));
+}
+
 static void describe_reset(const struct duty_writer *wr)
 {
 	struct duty *duty = wr->duty;
@@ -118,13 +138,7 @@ static void describe_reset(const struct duty_writer *wr)
 			n_repeated = disk_bytes_plus(n_repeated, commit - debt->wanted);
 			moved = moved ? moved : debt;
 		}
-		add_command(wr, "reset-offsets",
-			arena_printf(ar,
-				"%s %s --partition %d --to-offset %lld --operate --execute "
-				"--expect-partitions 1",
-				option("--group", debt->name, ar),
-				topic_option(&debt->topic, 1, ar), debt->partition,
-				(long long)debt->wanted));
+		add_reset(wr, debt);
 	}
 	duty->verb = "reset the group";
 	duty->title = arena_printf(ar, "Group %s %s %s", STR_QUOTE(wr->first->name, 80),

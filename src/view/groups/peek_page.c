@@ -64,7 +64,7 @@ static void describe(struct view *view)
 	if (pk->is_skipping && (!difference || pk->is_isolation_chosen))
 		describe_skip(view, pk);
 	page_text(pg, "ERROR", peek_failure_text(pk, pg->text), CELL_WRONG);
-	page_text(pg, "WARNING", peek_place_text(pk, pg->text), CELL_WRONG);
+	page_text(pg, "WARNING", peek_place_text(pk, view->cl->traffic, pg->text), CELL_WRONG);
 	page_text(pg, "NEXT", peek_absence_text(pk, pg->text), CELL_NORMAL);
 	page_text(pg, "NOTE", difference, CELL_NORMAL);
 	if (peek_next(pk, pk->isolation).kind == NEXT_RECORD)

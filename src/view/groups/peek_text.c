@@ -155,7 +155,7 @@ static const char *why_outside(const struct peek *pk, enum commit_place place, s
 		(long long)pk->offset, (long long)pk->range.end);
 }
 
-const char *peek_place_text(const struct peek *pk, struct arena *ar)
+const char *peek_place_text(const struct peek *pk, const struct traffic *tr, struct arena *ar)
 {
 	struct next_read next = peek_next(pk, pk->isolation);
 
@@ -164,6 +164,14 @@ const char *peek_place_text(const struct peek *pk, struct arena *ar)
 	const char *why = why_outside(pk, next.place, ar);
 
 	if (!pk->group || next.kind != NEXT_BY_POLICY)
+		return why;
+	const struct consumer_group *gr = traffic_group(tr, pk->group);
+	bool is_share = gr && gr->type == GROUP_SHARE;
+
+	if (is_share && next.place == COMMIT_MISSING)
+		return arena_printf(
+			ar, "%s The group's share.auto.offset.reset decides where it starts.", why);
+	if (is_share)
 		return why;
 	return arena_printf(ar,
 		"%s With auto.offset.reset=latest, Java's default, the group skips up to %s. With "
