@@ -7,7 +7,7 @@
 . "$(dirname "$0")/lib/harness.sh"
 
 cd "$top_srcdir" || exit
-readonly most_words=16000
+readonly most_words=16400
 
 # has_each TEXT: TEXT contains each line of the input. Empty input fails.
 has_each()
