@@ -15,6 +15,8 @@ is 'only its size is marked as local' "$(alone topics 2>&1 | awk '/KiB local/ { 
 is '... and is still a number in JSON' "$(answer_of '.items[].size_bytes' topics --topic t0)" '0 2000'
 console_start --bootstrap-server "$address" --view topics
 ok '... and the console marks it, too' wait_text -E 't0 .* KiB local'
+answer ":write $scratch/topics.csv"
+ok '... but writes a number to a file' poll grep -qs '^t0,.*,2000,' "$scratch/topics.csv"
 state kraft tiered forbid-t1
 is 'a topic whose config is unknown may be tiered' "$(answer_of "$remote" delete --topic t1)" '0 ["t1"]'
 done_testing

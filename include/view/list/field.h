@@ -33,8 +33,9 @@ struct item {
 	wall_ms now;
 	struct arena *ar; /* for the texts of values */
 	enum form form;
-	unsigned arg; /* of the field that is read */
-	size_t at;    /* the entity's index in its list, before filtering and sorting */
+	bool is_for_program; /* as in the table */
+	unsigned arg;        /* of the field that is read */
+	size_t at;           /* the entity's index in its list, before filtering and sorting */
 
 	/* The entity. What doesn't apply is NULL. */
 	const struct topic *tp;

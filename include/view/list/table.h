@@ -55,6 +55,7 @@ struct table {
 	char title[TABLE_TITLE_MAX];          /* left of the title line */
 	char sort_text[64];                   /* right of the title line, "by URP, then name" */
 	char empty[TABLE_TITLE_MAX];          /* why there is no row */
+	bool is_for_program;                  /* cells have plain numbers, for CSV and TSV */
 	uint8_t title_style;
 	size_t title_from, title_styled;      /* only the bytes between them get the style; 0, 0: all */
 	/* Cells of row i; strings live in `ar` or longer. Only right after an update: cells are made from the cluster as it is. */

@@ -218,9 +218,18 @@ static struct value get(const struct field *field, struct item *it)
 	return field->get(it);
 }
 
+/* A lower bound is unknown, as in a batch command. */
+static struct value without_unit(struct value value)
+{
+	if (value.type == VALUE_COUNT || value.type == VALUE_BYTES ||
+		value.type == VALUE_BYTES_SHORT)
+		value.type = value.is_bound ? VALUE_UNKNOWN : VALUE_NUMBER;
+	return value;
+}
+
 struct cell field_cell(const struct field *field, struct item *it)
 {
-	struct value value = get(field, it);
+	struct value value = it->is_for_program ? without_unit(get(field, it)) : get(field, it);
 	char buf[UNITS_TEXT_MAX];
 	const char *text = text_of(value, it->now, buf);
 	struct cell cell = { .text = text };

@@ -600,6 +600,7 @@ static void fill_row(const struct table *tb, size_t i, struct row *out, struct a
 		row_put(out, 0, list->names[it.at], CELL_NORMAL);
 		return;
 	}
+	it.is_for_program = tb->is_for_program;
 	for (size_t col = 0; col < tb->n_cols; col++)
 		out->cells[col] = field_cell(&list->type->fields[col], &it);
 	if (list->type->style)

@@ -14,7 +14,7 @@ struct value rate_bytes_value(const struct item *it, struct rate rate)
 {
 	int64_t n = rounded(rate.per_s);
 
-	if (rate.per_s >= 0 && rate.is_estimate && it->form == FORM_SCREEN)
+	if (rate.per_s >= 0 && rate.is_estimate && it->form == FORM_SCREEN && !it->is_for_program)
 		return value_printf(it, n, CELL_NORMAL, "~%s", UNITS_BYTES(n));
 	return value_if(rate.per_s >= 0, VALUE_BYTES, n);
 }

@@ -327,13 +327,15 @@ static void put_tsv(struct strbuf *out, const char *text)
 static void put_separated(const struct table *tb, const char *separator, void (*put_cell)(struct strbuf *, const char *), struct strbuf *out)
 {
 	struct arena *ar = arena_new(0);
+	struct table plain = *tb;
 
+	plain.is_for_program = true;
 	for (size_t i = 0; i < tb->n_cols; i++)
 		if (!tb->cols[i].is_picture)
 			strbuf_printf(out, "%s%s", i ? separator : "", tb->cols[i].name);
 	strbuf_putc(out, '\n');
 	for (size_t i = 0; i < tb->n_rows; i++) {
-		struct row ro = table_row(tb, i, ar);
+		struct row ro = table_row(&plain, i, ar);
 
 		for (size_t c = 0; c < tb->n_cols; c++) {
 			const char *text = ro.cells[c].text ? ro.cells[c].text : "";

@@ -90,8 +90,9 @@ static struct value get_size(const struct item *it)
 
 static struct value get_marked_size(const struct item *it)
 {
-	if (it->form == FORM_DATA || it->form == FORM_ORDER || !topic_is_tiered(it->tp) ||
-		it->tp->n_sized == 0)
+	bool needs_number = it->form == FORM_DATA || it->form == FORM_ORDER || it->is_for_program;
+
+	if (needs_number || !topic_is_tiered(it->tp) || it->tp->n_sized == 0)
 		return get_size(it);
 	return value_text(item_printf(it, "%s local",
 		UNITS_BYTES_SO_FAR(it->tp->size_bytes, cluster_size_is_whole(it->cl, it->tp))));
