@@ -29,7 +29,7 @@ enum mark {
 	MARK_CHANGES_DIR,
 	MARK_BLOCKED,  /* the move waits for a replica or a leader */
 	MARK_STOPS,    /* the partition is under min ISR during its copy */
-	MARK_MAY_STOP, /* ... or would be, if the topic lost its override of min ISR */
+	MARK_MAY_STOP, /* ... or would be, if min.insync.replicas rose by one */
 	MARK_TIERED,   /* it adds a replica to a topic with remote data */
 	MARKS
 };
@@ -182,8 +182,8 @@ void check_named_dirs(struct report *rp, const struct plan_check *ck);
 
 /* plan_check_min_isr.c, for valid entries */
 void check_min_isr(struct report *rp, const struct entry_diff *df);
-/* The topic's own min.insync.replicas is just low enough, and no outage is accepted. */
-bool relies_on_override(const struct entry_diff *df);
+/* min.insync.replicas is just low enough, and no outage is accepted. */
+bool is_close_to_outage(const struct entry_diff *df);
 
 /* plan_check_goal.c */
 void check_entry_goal(struct report *rp, const struct entry_diff *df);

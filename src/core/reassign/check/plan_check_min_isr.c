@@ -78,9 +78,9 @@ void check_min_isr(struct report *rp, const struct entry_diff *df)
 		check_after_move(rp, df);
 }
 
-bool relies_on_override(const struct entry_diff *df)
+bool is_close_to_outage(const struct entry_diff *df)
 {
-	return df->n_added > 0 && df->tp->min_isr == df->n_present &&
+	return df->n_added > 0 && df->min_isr == df->n_present &&
 		kafka_caps_min_isr(df->cl, df->pt->leader) == KNOW_PRESENT &&
 		!pattern_matches(df->ck->accepted, df->tp->name);
 }

@@ -221,7 +221,7 @@ struct check_row *row_new(struct plan_check *ck, size_t at)
 		row->leader_now = row->leader_then;
 	row->marks |= (df.change == PLAN_MOVE && df.min_isr < 0) << MARK_NO_MIN_ISR;
 	row->marks |= df.stops << MARK_STOPS;
-	row->marks |= relies_on_override(&df) << MARK_MAY_STOP;
+	row->marks |= is_close_to_outage(&df) << MARK_MAY_STOP;
 	row->marks |= (df.n_added > 0 && topic_has_remote_data(df.cl, df.tp)) << MARK_TIERED;
 	row->marks |= is_blocked(row) << MARK_BLOCKED;
 	add_steps(ck, row, &df);

@@ -64,6 +64,8 @@ struct task {
 	bool lacks_throttle;
 	bool is_put_back;
 	bool is_outage_noted;
+	mono_ms outage_since;  /* the facts show that the move stops clients */
+	bool has_tried_cancel; /* to end that outage */
 	struct dir_task dirs[];
 };
 

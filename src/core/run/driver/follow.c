@@ -61,12 +61,20 @@ static bool cancel_ends_outage(const struct driver *dr, const struct task *task)
 static void handle_outage(struct driver *dr, struct task *task)
 {
 	struct run_part *part = task->part;
-	bool has_tried = part->error != NULL;
+	mono_ms config_as_of = fact_as_of(dr->cl, &task->tp->config_fact, dr->now);
 
-	if (drive_accepts_outage(dr, task) || has_tried || !cancel_ends_outage(dr, task)) {
+	if (drive_accepts_outage(dr, task) || task->has_tried_cancel ||
+		!cancel_ends_outage(dr, task)) {
 		watch_note_outage(dr, task);
 		return;
 	}
+	/* A cancel discards the copy, so later polls must show the outage too. */
+	if (!task->outage_since.ms)
+		task->outage_since = dr->now;
+	if (!task_shows(dr, task, task->outage_since, 0) ||
+		!is_past_at(config_as_of, task->outage_since, 0))
+		return;
+	task->has_tried_cancel = true;
 	part->is_cancelling = true;
 	part->error = arena_printf(dr->run->ar,
 		"min.insync.replicas rose to %d, so the move stopped %s. The cancel ends that "
@@ -84,6 +92,8 @@ static void follow_moving(struct driver *dr, struct task *task)
 	drive_set_state(dr, part, PART_COPYING);
 	if (!part->is_cancelling && stops_clients(dr, task))
 		handle_outage(dr, task);
+	else
+		task->outage_since.ms = 0;
 	if (!part->is_cancelling || !require(task, NEED_CANCEL))
 		return;
 	const char *why =
