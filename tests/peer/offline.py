@@ -27,6 +27,7 @@ words in FOLDER/state:
   remote-3          only remote storage has the last batch of broker 3. With remote-down, its read fails
   small-answers     an answer to Fetch has room for one batch
   forbid-REQUEST    the login lacks the right: fetch, order, producers or acls
+  cordoned-1        KRaft mode, where each list with broker 1 is refused. Set it before the start
   refuse-once       the next list is refused, because the controller has moved
   no-batch-3        broker 3 returns no batch, and no error
   lose-order, lose-elect  this request gets no answer, and isn't executed
@@ -154,7 +155,11 @@ def api_versions(broker, body):
     versions = VERSIONS | {3: 4} if b"librdkafka" in body.getvalue() else VERSIONS
     offered = [pack("hhhb", key, 0, last, 0) for key, last in versions.items()
                if key < 65 or not has("kafka-2.8")]
-    return pack("h", 0) + compact_array(offered) + pack("ib", 0, 0)
+    tags = b"\0"
+    if has("cordoned-1"):
+        offered += [pack("hhhb", key, 0, 0, 0) for key in (55, 64)]
+        tags = pack("bbbq", 1, 1, 8, int(time.monotonic() * 2) + len(changes))  # the applied offset
+    return pack("h", 0) + compact_array(offered) + pack("i", 0) + tags
 
 
 def metadata(broker, body):
@@ -284,6 +289,8 @@ def order(broker, body):
     def answer(name, number):
         part, target = topics[name][number], [take(body, "i") for _ in range(take_count(body))]
         body.read(1)
+        if 1 in target and has("cordoned-1"):
+            return pack("hb", 39, 0)
         origin = [replica for replica in part.replicas if replica not in part.adding]
         part.adding = [replica for replica in target if replica not in origin]
         part.removing = [replica for replica in origin if replica not in target]
@@ -301,7 +308,8 @@ def order(broker, body):
     lists = []
     body.read(4)
     results = for_compact_partitions(body, answer)
-    changed(broker, "change order", *lists[:2])
+    if lists:
+        changed(broker, "change order", *lists[:2])
     return pack("ihb", 0, 0, 0) + results + b"\0"
 
 

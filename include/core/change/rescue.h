@@ -26,6 +26,7 @@ struct rescue_choice {
 	struct ids
 		running; /* `order` without stopped brokers, if Kafka may refuse them; else empty */
 	bool reorders, is_recreation;
+	bool has_dropped; /* the earlier rescue has sent `running` */
 	bool has_late_order,
 		has_late_election; /* of the earlier rescue: Kafka may still execute it */
 	int32_t earlier_choice;

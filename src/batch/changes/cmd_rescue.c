@@ -301,7 +301,7 @@ static void advise_factors(struct batch_job *job, const struct command *cm)
 			str_same(last, it->topic) || ++n > COMMANDS_MAX)
 			continue;
 		if (n == 1)
-			batch_note(job, "The rescue has left fewer replicas. To plan the others:");
+			batch_note(job, "The rescue has left fewer replicas. To restore them:");
 		last = it->topic;
 		batch_note(job, "  kafops plan%s --topic %s --replication-factor %u",
 			batch_connection(job), topic_argument(last, job->ar), it->rescue->old.n);

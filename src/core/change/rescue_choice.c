@@ -108,6 +108,16 @@ static const struct begun_rescue *find_begun(
 	return identity_differs(&it->identity, &was) ? NULL : begun;
 }
 
+/* The list is `order` without some brokers, and begins with the same broker. */
+static bool is_shortened(struct ids list, struct ids order)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < order.n && n < list.n; i++)
+		n += order.v[i] == list.v[n];
+	return n > 0 && n == list.n && n < order.n && list.v[0] == order.v[0];
+}
+
 /* Takes over the earlier lists, unless the partition has been given other replicas since. */
 static void resume(struct rescue_choice *rc, const struct begun_rescue *begun,
 	const struct partition *pt, struct arena *ar)
@@ -121,7 +131,10 @@ static void resume(struct rescue_choice *rc, const struct begun_rescue *begun,
 	rc->earlier_choice = order.n > 0 ? order.v[0] : BROKER_NONE;
 	if (old.n == 0 || order.n == 0 || ids_same(old.v, old.n, order.v, order.n))
 		return;
-	if (!ids_same_set(target, n, old.v, old.n) && !ids_same(target, n, order.v, order.n))
+	rc->has_dropped = is_shortened((struct ids){ target, n }, order);
+	if (rc->has_dropped)
+		rc->running = parse_ids(ids_text(target, n, ar), ar);
+	else if (!ids_same_set(target, n, old.v, old.n) && !ids_same(target, n, order.v, order.n))
 		return;
 	rc->is_recreation = !ids_has(old.v, old.n, order.v[0]);
 	if (rc->is_recreation && partition_is_at(pt, order.v, order.n) && (pt->flags & PT_OFFLINE))
@@ -192,16 +205,15 @@ static struct finding prepare_for_refusal(
 			continue;
 		if (disks_are_cordoned(br->disks)) {
 			rc->leader = BROKER_NONE;
-			return obstacle_new("broker-cordoned",
-				arena_printf(ar,
-					"Broker %d is cordoned, so Kafka refuses to put the best "
-					"replica "
-					"first. Remove its cordoned.log.dirs, and rescue again.",
-					br->id));
+			rc->option.why = arena_printf(ar,
+				"Broker %d is cordoned, so Kafka refuses to put the best replica "
+				"first. Remove its cordoned.log.dirs, and rescue again.",
+				br->id);
+			return obstacle_new("broker-cordoned", rc->option.why);
 		}
 		running.v[running.n++] = br->id;
 	}
-	if (running.n < rc->order.n && behaviour_of(cl)->keeps_registrations)
+	if (rc->has_dropped || (running.n < rc->order.n && behaviour_of(cl)->keeps_registrations))
 		rc->running = running;
 	return NO_OBSTACLE;
 }

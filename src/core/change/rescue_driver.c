@@ -58,6 +58,7 @@ struct rescue_driver *rescue_driver_new(const struct command *cm)
 		dr.v[i] = (struct rescued_partition){ &cm->items[i], rc,
 			.is_skipped = rc->leader == BROKER_NONE,
 			.is_reordered = rc->reorders && rc->begun,
+			.drops_stopped = rc->has_dropped && !rc->is_recreation,
 			.has_late_order = rc->has_late_order, .order.state = ITEM_PENDING,
 			.election.state = ITEM_PENDING, .leader = BROKER_NONE,
 			.why = rc->option.why };
@@ -146,7 +147,20 @@ static bool has_own_list(const struct partition *pt, const struct rescue_choice 
 	uint16_t n = partition_target(pt, target);
 
 	return ids_same_set(target, n, rc->old.v, rc->old.n) ||
-		ids_same(target, n, rc->order.v, rc->order.n) || (rc->begun && rc->is_recreation);
+		ids_same(target, n, rc->order.v, rc->order.n) || (rc->begun && rc->is_recreation) ||
+		rc->has_dropped;
+}
+
+/* The operator has accepted only the removal of brokers that are down. */
+static bool would_drop_running(const struct rescue_driver *dr, const struct rescued_partition *rp)
+{
+	const struct ids *order = order_of(rp), *old = &rp->rc->old;
+
+	for (size_t i = 0; rp->drops_stopped && !rp->is_reordered && i < old->n; i++)
+		if (!ids_has(order->v, order->n, old->v[i]) &&
+			cluster_broker_alive(dr->cl, old->v[i]) != KNOW_ABSENT)
+			return true;
+	return false;
 }
 
 /* A list that the partition seems to have is sent too, because that may be an old view. */
@@ -167,6 +181,9 @@ static bool order_replicas(struct rescue_driver *dr, struct rescue_need *need)
 			continue;
 		if (!has_own_list(partition_of(dr, rp), rp->rc))
 			skip(dr, rp, "the partition is being reassigned");
+		else if (would_drop_running(dr, rp))
+			skip(dr, rp,
+				"Kafka refuses the new order, and a stopped broker has started");
 		else if (is_late(dr) || is_refused(rp->order))
 			skip(dr, rp,
 				rp->failure ? rp->failure : "Kafka doesn't show the new order");
@@ -345,8 +362,9 @@ static void conclude(
 	}
 	if (rp->drops_stopped && rp->is_reordered)
 		text = arena_printf(dr->ar,
-			"%s Kafka refused the stopped brokers, so the replicas are now %s.", text,
-			ids_text(rc->running.v, rc->running.n, dr->ar));
+			"%s Kafka refused the stopped brokers, so kafops requested the replicas "
+			"%s.",
+			text, ids_text(rc->running.v, rc->running.n, dr->ar));
 	out->name = mem_strdup(rp->it->name);
 	out->text = mem_strdup(text);
 }

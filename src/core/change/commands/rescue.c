@@ -141,8 +141,8 @@ static void check_effects(struct check *ck)
 	if (n_may_drop > 0)
 		check_warn(ck, "may-drop-replicas",
 			"If a stopped broker was cordoned or unregistered, Kafka refuses a new "
-			"order "
-			"with it. The rescue then removes the stopped brokers from %s.",
+			"order with it. The rescue then removes the stopped brokers from %s, which "
+			"lowers the replication factor.",
 			str_counted(ck->out.text, n_may_drop, "partition"));
 	if (n_recreated > 0)
 		check_warn(ck, "recreate",

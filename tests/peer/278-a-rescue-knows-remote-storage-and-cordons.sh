@@ -20,6 +20,18 @@ state tiered remote-3 remote-down
 is 'without remote storage, kafops does not choose' "$(rescue orders)" '3 [null,"refused"]'
 ok '... and offers the choice' grep -q 'stop the brokers of the shorter logs' <(alone rescue --topic orders 2>&1)
 
+incident cordoned-1 hold-1
+execute=(orders --operate --execute --accept-data-loss --expect-partitions 1)
+alone rescue --topic "${execute[@]}" >/dev/null 2>&1 &
+poll has_requests 'change order' 1
+pkill -KILL -f -- "rescue .* $address\$"
+wait $!
+state cordoned-1
+alone rescue --topic "${execute[@]}" >"$scratch/answer.log" 2>&1
+is 'a rescue that was killed continues without the broker that Kafka refuses' $? 0
+is '... and keeps that list' "$(changes)" 'order orders=3,2; order orders=3,2; elect orders=3'
+ok '... and advises the old factor' warns '--replication-factor 3'
+
 incident odd-group
 reset=$(alone rescue --topic orders --operate --execute --accept-data-loss --expect-partitions 1 2>&1 |
     grep -o 'kafops reset-offsets.*')
