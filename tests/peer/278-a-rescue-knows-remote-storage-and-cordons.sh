@@ -18,7 +18,7 @@ state tiered remote-3 old-epoch
 is 'a last batch in remote storage is ranked by its epoch' "$(rescue orders)" '0 [3,"would-elect"]'
 state tiered remote-3 remote-down
 is 'without remote storage, kafops does not choose' "$(rescue orders)" '3 [null,"refused"]'
-ok '... and offers the choice' grep -q 'stop the brokers of the shorter logs' <(alone rescue --topic orders 2>&1)
+ok '... and offers the choice' grep -q 'To choose by hand' <(alone rescue --topic orders 2>&1)
 
 incident cordoned-1 hold-1
 execute=(orders --operate --execute --accept-data-loss --expect-partitions 1)

@@ -385,10 +385,6 @@ static const char *failure_of(
 	if (log->error == ERROR_TOPIC_FORBIDDEN)
 		return log->end < 0 ? "this login needs DESCRIBE on the topic"
 				    : "this login needs READ on the topic";
-	if (log->is_remote)
-		return "it can't read its last records from remote storage. Repair the storage, or "
-		       "choose by the ends of the logs: stop the brokers of the shorter logs, and "
-		       "rescue again";
 	if (log->error != 0)
 		return arena_printf(ar, "it answers with error %d", log->error);
 	if (log->failure || (br && br->failure))
@@ -452,6 +448,11 @@ static void find_replicas(struct rescue_option *op, const struct cluster *cl,
 	}
 }
 
+static const char remote_advice[] =
+	" Its last records are in remote storage, so check that storage. To choose by hand, find "
+	"the highest epoch in the replicas' leader-epoch-checkpoint files, and then the longest "
+	"log. Stop the other brokers, and rescue again.";
+
 static void find_obstacle(struct rescue_option *op, const struct cluster *cl,
 	const struct partition *pt, struct arena *ar)
 {
@@ -470,8 +471,9 @@ static void find_obstacle(struct rescue_option *op, const struct cluster *cl,
 		}
 		if (log->end < 0 || (log->batch == BATCH_UNREAD && op->n_candidates > 1)) {
 			op->obstacle = RESCUE_UNREAD;
-			op->why = arena_printf(ar, "Can't compare the replica on broker %d: %s.",
-				log->broker, failure_of(cl, log, ar));
+			op->why = arena_printf(ar, "Can't compare the replica on broker %d: %s.%s",
+				log->broker, failure_of(cl, log, ar),
+				log->is_remote ? remote_advice : "");
 		}
 	}
 	if (!(pt->flags & PT_NO_LEADER)) {
@@ -608,14 +610,12 @@ static void put_erased(struct strbuf *out, const struct rescue_sum *sum, struct 
 	if (sum->n_maybe_tiered > 0)
 		strbuf_printf(out,
 			"remote.storage.enable is unknown for %s. If it is on, Kafka will ERASE "
-			"all "
-			"remote segments there. ",
+			"all remote segments there. ",
 			str_counted(ar, sum->n_maybe_tiered, "partition"));
 	if (sum->n_tiered + sum->n_maybe_tiered > 0)
 		strbuf_put(out,
 			"Copy them from remote storage before the rescue, because the brokers' "
-			"disks "
-			"may not have these records. ");
+			"disks may not have these records. ");
 }
 
 const char *rescue_price(const struct rescue_sum *sum, wall_ms now, struct arena *ar)
