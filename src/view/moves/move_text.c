@@ -143,7 +143,9 @@ static bool may_wait_for_remote(const struct cluster *cl, const struct move *mv)
 	/* A leader without local records has the size of an empty copy. */
 	bool stands = mv->blocker == MOVE_NO_GROWTH || mv->blocker == MOVE_NOT_IN_ISR;
 
-	return stands && mv->progress.done <= 0 && tp && topic_remote_data(cl, tp) != KNOW_ABSENT;
+	if (!stands || mv->progress.done > 0 || move_is_between_dirs(mv))
+		return false;
+	return tp && topic_has_remote_data(cl, tp);
 }
 
 static struct move_advice blocker_advice(
