@@ -26,7 +26,7 @@ start_cluster()
     production_up "$version" 4 --set 1:log.retention.hours=24 --set '*:offsets.topic.num.partitions=1' \
         --set '*:share.coordinator.state.topic.num.partitions=1'
     printf '%s\n' 'managed 1 @1 min.insync.replicas=1' {first,second,__consumer_offsets,__share_group_state}' 1 @1' \
-        'shrunk 6 @1,2,3' 'ranked 1 @2,3,4' 'jobs 1 @2' | must sandbox make
+        'shrunk 6 @1,2,3' | must sandbox make
     for topic in managed first second; do write $topic 10000; done
 }
 
@@ -35,6 +35,7 @@ queue_reads() { write jobs 10 && [[ $(queue_offset) =~ ^[1-9] ]]; }
 
 a_share_group()
 {
+    must sandbox make jobs 1 @2
     must sandbox consume queue jobs share
     poll queue_reads
     must sandbox consume queue stop
@@ -100,15 +101,16 @@ an_emptied_dir()
 a_smaller_cluster()
 {
     write shrunk 100
-    must batch plan --drain 2 --replication-factor 2 --topic shrunk --output-file shrunk.json
+    must batch plan --drain 2 --replication-factor 2 --output-file shrunk.json
     ok 'a drain with a lower factor runs' run_plan shrunk
     is '... and only drops replicas' "$(replicas_of shrunk | sort -u) $(records shrunk)" '1,3 100'
-    must run_printed shrunk 1
-    ok 'the printed command cordons the broker' poll prints "$BROKER2_DIR/d1 $BROKER2_DIR/d2" cordoned
 }
 
 a_cordoned_broker_dies()
 {
+    must sandbox make ranked 1 @2,3,4
+    must run_printed shrunk 1
+    ok 'the printed command cordons the broker' poll prints "$BROKER2_DIR/d1 $BROKER2_DIR/d2" cordoned
     write ranked 100
     must sandbox stop-broker 3
     write ranked 100
@@ -134,6 +136,6 @@ a_share_group_beyond_the_end()
     is 'the printed reset works' "$(queue_offset)" 0
 }
 
-run_chapters start_cluster a_share_group a_hidden_setting a_reverted_min_isr two_accounts an_emptied_dir \
-    a_smaller_cluster a_cordoned_broker_dies a_share_group_beyond_the_end
+run_chapters start_cluster a_hidden_setting a_reverted_min_isr two_accounts an_emptied_dir \
+    a_smaller_cluster a_share_group a_cordoned_broker_dies a_share_group_beyond_the_end
 done_testing

@@ -385,7 +385,7 @@ static void put_cordon_command(struct run_reporter *rp, int32_t broker, const ch
 /* Without `path`, for the whole broker. Both commands keep the broker's other cordons. */
 static void put_cordon(struct run_reporter *rp, const struct broker *br, const char *path)
 {
-	if (!br || !br->link.has_cordons || !br->disks)
+	if (!br || !br->link.has_cordons || !br->disks || (!path && br->replicas > 0))
 		return;
 	const struct disk_dir *emptied = path ? disks_dir(br->disks, path) : NULL;
 	const char *wanted = "*";
@@ -401,7 +401,7 @@ static void put_cordon(struct run_reporter *rp, const struct broker *br, const c
 		wanted = arena_printf(rp->ar, "%s%s%s", present.s, present.len ? "," : "", path);
 	begin_section(rp,
 		arena_printf(rp->ar, "To keep new topics off %sbroker %d, cordon it",
-			path ? "the log dir of " : "", br->id));
+			path ? arena_printf(rp->ar, "%s of ", path) : "", br->id));
 	put_cordon_command(rp, br->id, wanted);
 	put(rp, "", "A cordon blocks an undo, a cancel and a rescue. To lift it:");
 	put_cordon_command(rp, br->id, present.s);
@@ -412,7 +412,8 @@ static void put_cordons(struct run_reporter *rp)
 	const struct run *run = rp->run;
 	const struct goal *emptier = run->goal.emptier;
 
-	if (!run->ended_at.ms || run->by_state[PART_DONE] < run->n_parts)
+	if (!rp->cl || !run->ended_at.ms || run->is_goal_missed ||
+		run->by_state[PART_DONE] < run->n_parts)
 		return;
 	for (size_t i = 0; i < run->goal.drained.n; i++)
 		put_cordon(rp, cluster_broker_find(rp->cl, run->goal.drained.v[i]), NULL);
