@@ -9,6 +9,7 @@
 #include "batch/groups.h"
 #include "change.h"
 #include "core/deletion/deletion.h"
+#include "core/pattern/pattern.h"
 #include "core/select/choice.h"
 #include "view/changes/appraisal_text.h"
 
@@ -409,10 +410,20 @@ static bool follow(struct batch_change *bc)
 	return pr.n_open > 0;
 }
 
+static void warn_of_unused_exclusion(struct batch_job *job)
+{
+	for (size_t i = 0; i < job->cl->n_topics; i++)
+		if (pattern_matches(job->excluded, job->cl->topics[i]->name))
+			return;
+	batch_warn(job, "warning: --exclude-topic matches no topic. Check its spelling.");
+}
+
 static void draft(struct batch_change *bc)
 {
 	bc->job->lacks_configs = false; /* the check warns of it, and no field needs a config */
 	batch_change_draft(bc);
+	if (bc->job->excluded)
+		warn_of_unused_exclusion(bc->job);
 	leave_out_repeats(bc);
 	add_unlisted(bc);
 }
