@@ -43,7 +43,7 @@ up
 marks moving 1
 keys D
 ok 'what moves is named' wait_text 'Partitions 0, 2 are being reassigned'
-ok '... and with what that is cancelled' wait_text -E 'kafka-reassign-partitions --bootstrap-server [^ ]+ --cancel'
+ok '... and with what that is cancelled' wait_text PLAN.json
 keys Enter
 ok '... and it is refused' wait_text -E 'Nothing can be sent until the errors are resolved\.$'
 tool --cancel --preserve-throttles

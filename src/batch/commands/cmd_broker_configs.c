@@ -83,11 +83,9 @@ static const char *warning_for(const struct config_edit *edit)
 
 	if (str_same(key, "min.insync.replicas"))
 		return "If a partition is offline, don't run this command. Any change can make "
-		       "Kafka "
-		       "forget the eligible replicas of all topics, so the partition would stay "
-		       "offline. A higher value stops producers with acks=all where too few "
-		       "replicas "
-		       "are in sync. See kafops status first.";
+		       "Kafka forget the eligible replicas of all topics, so the partition would "
+		       "stay offline. A higher value stops producers with acks=all where too few "
+		       "replicas are in sync. See kafops status first.";
 	if (str_same(key, "unclean.leader.election.enable") &&
 		!config_has_word(edit->value, "false"))
 		return "Kafka may elect a replica that is out of sync, which loses records. For an "
@@ -96,8 +94,8 @@ static const char *warning_for(const struct config_edit *edit)
 		return "With a lower value, brokers will refuse larger batches.";
 	if (str_starts(key, "log.retention.") || str_same(key, "log.cleanup.policy"))
 		return "Kafka can delete records of all topics without an override, also unread "
-		       "ones. "
-		       "To count them, preview the same change with kafops configs --topic '.*'.";
+		       "ones. To count them, preview the same change with kafops configs --topic "
+		       "'.*'.";
 	return NULL;
 }
 

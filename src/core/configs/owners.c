@@ -59,12 +59,10 @@ static const struct owner owners[] = {
 	{
 		.name = "Strimzi",
 		.has_trace = has_strimzi,
-		.warnings[OWNED_CONFIGS] =
-			"Strimzi reverts the configs of a topic that has a KafkaTopic: "
-			"make the change there, or " UNMANAGE,
-		.warnings[OWNED_DELETIONS] =
-			"Strimzi recreates a topic that has a KafkaTopic, without its records: "
-			"delete the KafkaTopic instead.",
+		.warnings[OWNED_CONFIGS] = "Strimzi reverts the configs of a topic that has a "
+					   "KafkaTopic: make the change there, or " UNMANAGE,
+		.warnings[OWNED_DELETIONS] = "Strimzi recreates a topic that has a KafkaTopic, "
+					     "without its records: delete the KafkaTopic instead.",
 		.warnings[OWNED_MOVES] =
 			"Strimzi can remove the throttle list and a lowered min ISR from a topic "
 			"that has a KafkaTopic: for the run, " UNMANAGE,
@@ -72,16 +70,14 @@ static const struct owner owners[] = {
 	{
 		.name = "Cruise Control",
 		.has_trace = has_cruise_control,
-		.warnings[OWNED_MOVES] =
-			"Cruise Control cancels the moves of other tools before its "
-			"own: pause its self-healing for the run.",
+		.warnings[OWNED_MOVES] = "Cruise Control cancels the moves of other tools before "
+					 "its own: pause its self-healing for the run.",
 	},
 	{
 		.name = "Confluent's balancer",
 		.has_trace = has_balancer,
-		.warnings[OWNED_MOVES] =
-			"Confluent's balancer moves replicas by itself, and may undo "
-			"this plan while confluent.balancer.enable is true.",
+		.warnings[OWNED_MOVES] = "Confluent's balancer moves replicas by itself, and may "
+					 "undo this plan while confluent.balancer.enable is true.",
 	},
 	{
 		.name = "Amazon MSK",

@@ -208,8 +208,7 @@ static void balance(struct dir_context *dc)
 			plan_report_broker(dc->gc->plan, dc->br->id, SEVERITY_WARNING,
 				"dir-cordoned",
 				"Log dir %s of broker %d is cordoned, so it gets no replicas. To "
-				"use "
-				"it, change cordoned.log.dirs.",
+				"use it, change cordoned.log.dirs.",
 				dc->br->disks->dirs[i].path, dc->br->id);
 	str_printf(what, sizeof(what), "log dirs of broker %d", dc->br->id);
 	if (!balance_loads(dc->pm))

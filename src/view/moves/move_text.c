@@ -111,8 +111,7 @@ static const struct move_advice remote_unread = { "check remote storage",
 	"storage.",
 	"If remote storage has failed, the copy begins by itself after the repair.",
 	"Check remote storage and the topic __remote_log_metadata. Then search server.log of "
-	"broker @ "
-	"for this partition." };
+	"broker @ for this partition." };
 static const struct move_advice no_isr = { "no leader",
 	"The partition has no leader and no in-sync replica.",
 	"The copy starts when the partition has a leader.",

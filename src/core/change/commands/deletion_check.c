@@ -115,10 +115,6 @@ static void check_asked(struct check *ck)
 		->is_volatile = true;
 }
 
-/*
- * A deletion would leave the move behind in the controller and on the disks. Without
- * --preserve-throttles, Kafka's tool also removes the throttles of all other moves.
- */
 static const char *cancel_advice(struct check *ck, const struct topic *tp, int32_t partition)
 {
 	struct replica_name moving = { tp->name, partition, BROKER_NONE };
@@ -129,9 +125,10 @@ static const char *cancel_advice(struct check *ck, const struct topic *tp, int32
 			ck->out.text, ", or cancel its run: kafops reassign --cancel %s", run);
 	if (kafka_lacks_move_api(ck->cl))
 		return ".";
-	return ", or cancel it first: see kafops reassign --cancel.";
+	return ", or cancel it first: kafops reassign --cancel --reassignment-json-file PLAN.json";
 }
 
+/* A deletion would leave the move behind in the controller and on the disks. */
 static void check_moving(struct check *ck, const struct topic *tp)
 {
 	const struct deletion_checker *own = ck->own;
