@@ -63,9 +63,37 @@ static void blame_offline(struct topic_harms *harms, const struct cluster *cl,
 		blame(harms, pt, CAUSE_NO_LEADER, BROKER_NONE);
 }
 
+static bool is_removing(const struct partition *pt, int32_t id)
+{
+	return ids_has(partition_removing(pt), pt->n_removing, id);
+}
+
+/*
+ * A target that is down, if all other targets are in sync; else BROKER_NONE. The controller may
+ * have dropped the removed replicas from the ISR just before that broker died.
+ */
+static int32_t lost_target(const struct cluster *cl, const struct partition *pt)
+{
+	int32_t lost = BROKER_NONE;
+
+	for (size_t i = 0; i < pt->n_replicas; i++) {
+		int32_t id = pt->ids[i];
+
+		if (is_removing(pt, id) || ids_has(pt->isr, pt->n_isr, id))
+			continue;
+		if (cluster_broker_alive(cl, id) != KNOW_ABSENT)
+			return BROKER_NONE;
+		lost = id;
+	}
+	return lost;
+}
+
 static void blame_followers(struct topic_harms *harms, const struct cluster *cl,
 	const struct topic *tp, const struct partition *pt, const struct under_lists *lists)
 {
+	int32_t lost = pt->n_removing > 0 ? lost_target(cl, pt) : BROKER_NONE;
+	bool has_dropped = false;
+
 	for (size_t i = 0; i < pt->n_replicas; i++) {
 		struct under_item it = { .broker = pt->ids[i], .cause = UNDER_BROKER_DOWN };
 
@@ -79,6 +107,8 @@ static void blame_followers(struct topic_harms *harms, const struct cluster *cl,
 			blame(harms, pt, CAUSE_DIR_OFFLINE, it.broker);
 		else if (it.cause == UNDER_SILENT)
 			blame(harms, pt, CAUSE_BROKER_SILENT, it.broker);
+		else if (lost != BROKER_NONE)
+			has_dropped = true;
 		else
 			backlog_add(&blame(harms, pt, CAUSE_LAGGING, it.broker)->backlog,
 				(struct backlog){ .bytes = it.bytes,
@@ -86,6 +116,8 @@ static void blame_followers(struct topic_harms *harms, const struct cluster *cl,
 					.is_unexplained = it.cause == UNDER_UNKNOWN,
 					.is_unmeasured = it.cause == UNDER_UNMEASURED });
 	}
+	if (has_dropped && !health_misses(pt, lost))
+		blame(harms, pt, CAUSE_BROKER_DOWN, lost);
 }
 
 /* All replicas are in sync, except those that a move adds. */

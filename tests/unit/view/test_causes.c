@@ -251,6 +251,19 @@ static void show_full_dir(int megabytes_of_logs, const char *others)
 	show();
 }
 
+static void a_target_that_dies_as_its_move_ends_is_the_only_cause(void **state)
+{
+	add_topic("a", "1,2,3", 1, "1,2");
+	fixture_load_text(fx, tree.s);
+	fixture_znode(fx, "/brokers/topics/a",
+		"{\"version\":2,\"partitions\":{\"0\":[1,2,4,3]},"
+		"\"adding_replicas\":{\"0\":[4]},\"removing_replicas\":{\"0\":[3]}}");
+	show();
+	assert_null(strstr(screen, "Broker 3"));
+	expect("Broker 4 is down");
+	expect("1 under-replicated: a");
+}
+
 static void a_full_log_dir_gets_a_move_only_if_there_is_room(void **state)
 {
 	add_topic("a", "2,1", 2, "2,1");
@@ -314,6 +327,7 @@ UNIT_MAIN()
 		TEST(a_silent_leader_of_a_known_version_does_not_hide_few_replicas),
 		TEST(an_assignment_can_hold_a_partition_under_min_isr),
 		TEST(a_change_of_the_followed_broker_is_not_shown_as_stale),
+		TEST(a_target_that_dies_as_its_move_ends_is_the_only_cause),
 		TEST(a_full_log_dir_gets_a_move_only_if_there_is_room),
 		TEST(other_files_that_fill_a_disk_are_named),
 		TEST(a_log_dir_that_was_full_needs_space_and_no_rescue),
