@@ -131,7 +131,10 @@ class Generator:
             return fault.events[0] in self.recorder.output.read_text()[n_printed:]
 
         def delay(watcher):
-            alarms = (sample for sample in watcher.between(episode.injected) if sample.is_alarm)
+            """An alarm that ends while the fault lasts was a false one, as the release has in a drain."""
+            healthy = [sample.at for sample in watcher.between(episode.injected) if sample.is_healthy()]
+            since = max(healthy, default=episode.injected)
+            alarms = (sample for sample in watcher.between(since) if sample.is_alarm)
             return next((sample.at - episode.injected for sample in alarms), None)
 
         with contextlib.ExitStack() as stack:
