@@ -8,11 +8,12 @@ import time
 from dataclasses import dataclass, field
 
 import routine
-from faults import FAULTS, Fault
+from faults import FAULTS, Fault, Hanging
 from tap import happens
 from watchers import Account, Console, Recorder, StatusLoop
 
 ALARM_SECONDS = 60
+SILENT_SECONDS = 5  # until a console says that a broker doesn't answer
 POLL_SECONDS = 1.5  # a watcher that polls sees the end of the work by then
 # The history joins changes that are closer, so a fault keeps this distance from routine work.
 APART_SECONDS = 3
@@ -28,7 +29,7 @@ class Episode:
     recovered: float = 0
     missed_by: list = field(default_factory=list)
     delays: dict = field(default_factory=dict)  # by watcher: seconds to our alarm, and to the release's
-    has_head_start: bool = False  # of the release's console; see follows_victim
+    has_head_start: bool = False  # of the release's console
 
 
 class Generator:
@@ -150,12 +151,12 @@ class Generator:
             happens(is_recorded, ALARM_SECONDS)
             episode.delays = {ours.name: (delay(ours), delay(release)) for ours, release in pairs}
             if pairs and self.operator.cluster.is_kraft:
-                episode.has_head_start = list(map(follows_victim, pairs[0])) == [False, True]
+                episode.has_head_start = isinstance(fault, Hanging) and has_head_start(*map(delay, pairs[0]))
 
 
-def follows_victim(console):
-    """On KRaft, a console follows the broker that it reaches first, and sees a hang of that one sooner."""
-    return any("ApiVersions within 3s" in sample.text for sample in console.samples)
+def has_head_start(ours, release):
+    """On KRaft, a console follows the broker that it reaches first. Only that one's hang shows so soon."""
+    return bool(ours and release) and release < SILENT_SECONDS <= ours
 
 
 def started(stack, kind, account):
