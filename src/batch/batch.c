@@ -470,72 +470,111 @@ static void use_session(struct batch_job *job, struct session *ss)
 	exit_unblock();
 }
 
-/* Opens a session, and waits for its first reading. NULL: it can't be opened. */
-static struct session *read_once(struct answer *an, struct err *err)
+/* NULL: it can't be opened. */
+static struct session *open_session(struct answer *an, struct err *err)
 {
-	struct batch_job *job = &an->job;
-	struct session *ss = session_new(job->opt, an->reach, an->asking.ask, err);
+	struct session *ss = session_new(an->job.opt, an->reach, an->asking.ask, err);
 
 	if (!ss)
 		return NULL;
 	if (judges_health(an->command))
 		model_allow_grace(session_model(ss));
-	use_session(job, ss);
+	use_session(&an->job, ss);
 	session_tick(ss);
-	if (job->begun.ms == 0)
-		job->begun = session_mono(ss);
-	asking_wait(&an->asking, job);
 	return ss;
 }
 
-/* Replaces the session with a later one. False: that one has failed, so the first one still counts. */
-static bool read_again(struct answer *an, struct session **ss, const struct asking *unasked)
+/* A command that judges health may read the cluster several times. */
+struct readings {
+	struct session *ss; /* of the last one that counts */
+	struct asking unasked;
+	struct transients found;
+	mono_ms first_begun, last_begun;
+};
+
+/* Waits a moment for the new session's Metadata. */
+static bool controller_has_worked(struct batch_job *job, const struct cluster *before)
 {
-	const struct asking first = an->asking;
-	mono_ms deadline = batch_deadline(&an->job, TRANSIENT_MS);
+	mono_ms deadline = batch_deadline(job, TRANSIENT_MS);
+
+	while (job->cl->metadata_fact.know != KNOW_PRESENT)
+		if (!batch_wait(job, deadline, TRANSIENT_MS / 20))
+			return false;
+	return controller_progress(job->cl) != controller_progress(before);
+}
+
+/* Waits for the new session. False: the earlier reading is the better one. */
+static bool finish_reading(struct answer *an, struct readings *rs, const struct asking *earlier)
+{
+	struct batch_job *job = &an->job;
+	const struct cluster *before = session_cluster(rs->ss);
+
+	rs->last_begun = session_mono(job->world.ss);
+	if (controller_may_be_busy(before)) {
+		if (!controller_has_worked(job, before))
+			return false;
+		job->begun = rs->last_begun; /* the default time limit counts again */
+	}
+	asking_wait(&an->asking, job);
+	bool has_lost_brokers = asked_has_failed(&an->asking.brokers) && !asked_has_failed(&earlier->brokers);
+
+	return !has_lost_brokers && !asked_has_failed(&an->asking.zookeeper);
+}
+
+/* Replaces the session with a later one. False: that one has failed, so the earlier one still counts. */
+static bool read_again(struct answer *an, struct readings *rs)
+{
+	const struct asking earlier = an->asking;
 	struct err err = { 0 };
 
-	while (batch_wait(&an->job, deadline, -1))
+	while (batch_wait(&an->job, (mono_ms){ rs->last_begun.ms + TRANSIENT_MS }, -1))
 		continue;
 	if (an->job.loop.signal)
 		return false;
 	exit_block(); /* for the new threads */
-	an->asking = *unasked;
-	struct session *next = read_once(an, &err);
-	bool has_lost_brokers = asked_has_failed(&an->asking.brokers) && !asked_has_failed(&first.brokers);
+	an->asking = rs->unasked;
+	struct session *next = open_session(an, &err);
 
-	if (!next || has_lost_brokers || asked_has_failed(&an->asking.zookeeper)) {
-		an->asking = first;
-		use_session(&an->job, *ss);
+	if (!next || !finish_reading(an, rs, &earlier)) {
+		an->asking = earlier;
+		use_session(&an->job, rs->ss);
 		session_free(&next);
 		return false;
 	}
-	session_free(ss);
-	*ss = next;
+	session_free(&rs->ss);
+	rs->ss = next;
 	return true;
 }
 
-static bool needs_reading(const struct answer *an, const struct session *ss, struct transients *last)
+static bool needs_reading(const struct answer *an, struct readings *rs)
 {
-	const struct asking *as = &an->asking;
-	dur_ms left = an->job.opt->timeout - mono_since(session_mono(ss), an->job.begun);
+	enum { BUSY_CONTROLLER_MS = 20000 }; /* no reading begins later */
+	const struct options *opt = an->job.opt;
+	mono_ms now = session_mono(rs->ss);
 
-	if (!judges_health(an->command) || as->ask.watch || asked_has_failed(&as->zookeeper) || left <= TRANSIENT_MS)
+	if (!judges_health(an->command) || an->asking.ask.watch || asked_has_failed(&an->asking.zookeeper))
 		return false;
-	return transients_need_reading(last, an->job.cl, session_mono(ss), session_now(ss));
+	if (controller_may_be_busy(an->job.cl))
+		return !opt->value[OPT_TIMEOUT] && mono_since(now, rs->first_begun) < BUSY_CONTROLLER_MS;
+	if (mono_since(now, an->job.begun) + TRANSIENT_MS >= opt->timeout)
+		return false;
+	return transients_need_reading(&rs->found, an->job.cl, now, session_now(rs->ss));
 }
 
 static struct session *read_cluster(struct answer *an, struct err *err)
 {
-	const struct asking unasked = an->asking;
-	struct session *ss = read_once(an, err);
-	struct transients last = { 0 };
+	struct readings rs = { .unasked = an->asking };
 
-	while (ss && needs_reading(an, ss, &last))
-		if (!read_again(an, &ss, &unasked))
+	rs.ss = open_session(an, err);
+	if (!rs.ss)
+		return NULL;
+	an->job.begun = rs.first_begun = rs.last_begun = session_mono(rs.ss);
+	asking_wait(&an->asking, &an->job);
+	while (needs_reading(an, &rs))
+		if (!read_again(an, &rs))
 			break;
-	transients_fini(&last);
-	return ss;
+	transients_fini(&rs.found);
+	return rs.ss;
 }
 
 static int run_command(struct answer *an, const struct options *opt)

@@ -20,6 +20,10 @@ The words in FOLDER/state take effect with the next request:
   controller-2      broker 2 is the controller
   empty-cache       Metadata has no broker, no controller and no topic, as after a start
   dead              the brokers close each connection at its next request
+  long-queue        a request for the reassignments never gets an answer
+  worked            the leader epochs have risen
+  ended-move        t0 also has partition 1, as in a move to broker 2 that is no longer listed. The
+                    leader epochs rise with each answer
   deposed           broker 1 denies that it is the controller
   shrunk            broker 2 isn't in the ISR of t1
   heals             ... only until FOLDER/requests has a request for the log dirs
@@ -124,6 +128,7 @@ import base64
 import hashlib
 import hmac
 import io
+import itertools
 import os
 import socket
 import ssl
@@ -149,6 +154,7 @@ OFFSETS_TOPIC = "__consumer_offsets"
 ODD_NAME = 'a"b\\c\td\ne\x1b[31m$(f)\0'
 
 applied = 100
+epochs = itertools.count()
 started = time.monotonic()
 folder = sys.argv[1]
 topics = [f"t{i}" for i in range(int(sys.argv[2]))] if sys.argv[2].isdigit() else sys.argv[2].split(",")
@@ -426,7 +432,11 @@ def metadata(broker, body):
         offline = [pack("hiii", 5, number, -1, 7) + ids(3, 2 if has("leader-back") else 4)
                    + (ids(4) if has("lack-eligible") else ids()) + ids(3, 4)
                    for number in LEADERLESS if has("leaderless") and name != "t0"]
-        led = pack("hiii", 0, 0, 1, 0) + replicas + isr + ids()
+        epoch = next(epochs) if has("ended-move") else has("worked")
+        led = pack("hiii", 0, 0, 1, epoch) + replicas + isr + ids()
+        if name == "t0" and has("ended-move"):
+            led = pack("hiii", 0, 0, 1, epoch) + ids(1) * 2 + ids()
+            offline = [pack("hiii", 0, 1, 1, 0) + ids(2, 1) + ids(1) + ids()]
         if name == "t1" and has("fenced-only"):
             led = pack("hiii", 5, 0, -1, 0) + ids(4) * 3
         return pack("h", 0) + text(name) + b"\0" + array([led] + offline)
@@ -487,7 +497,10 @@ def dirs(broker, body):
 
 
 def reassignments(broker, body):
+    is_queued = has("long-queue")
     log(broker, "reassignments")
+    if is_queued:
+        threading.Event().wait()
     if not has("forbid-reassignments"):
         wait_while("frozen")
     is_controller = has("kraft") or (broker == controller() and not has("deposed"))

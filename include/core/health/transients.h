@@ -8,11 +8,12 @@
 
 #include "core/cluster/cluster.h"
 
-enum { TRANSIENT_MS = 1000 }; /* between two readings */
+enum { TRANSIENT_MS = 1000 }; /* from the start of one reading to the next */
 
 /* Of the last reading. {0} is empty. */
 struct transients {
 	struct map *partitions;
+	uint64_t progress; /* see controller_progress */
 	bool lacks_controller;
 	const char *suspected; /* the name of a problem, or NULL */
 };
@@ -21,5 +22,13 @@ struct transients {
 bool transients_need_reading(
 	struct transients *last, const struct cluster *cl, mono_ms mono, wall_ms now);
 void transients_fini(struct transients *last);
+
+/*
+ * In ZooKeeper mode, the list of moves waits in the controller's queue. True: the controller's
+ * broker has answered, but not that request, and no other broker has failed.
+ */
+bool controller_may_be_busy(const struct cluster *cl);
+/* Changes when the controller starts or ends a move, but not when a leader changes an ISR. */
+uint64_t controller_progress(const struct cluster *cl);
 
 #endif

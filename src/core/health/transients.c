@@ -16,12 +16,59 @@ static bool is_old(const struct cluster *cl, const struct partition *pt, wall_ms
 	return pt->changed.ms != 0 && cluster_age(cl, pt->changed, now) >= OLD_MS;
 }
 
+uint64_t controller_progress(const struct cluster *cl)
+{
+	uint64_t sum = 0;
+
+	for (size_t t = 0; t < cl->n_topics; t++)
+		for (size_t i = 0; i < cl->topics[t]->n_parts; i++)
+			sum += (uint32_t)cl->topics[t]->parts[i].leader_epoch;
+	return sum;
+}
+
+bool controller_may_be_busy(const struct cluster *cl)
+{
+	const struct broker *controller = cluster_broker_find(cl, cl->controller.broker);
+
+	if (cluster_shows_moves(cl) || behaviour_of(cl)->has_quorum || !controller)
+		return false;
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+
+		if (!br->up || cluster_broker_is_silent(cl, br) != (br == controller))
+			return false;
+	}
+	return controller->link.step == STEP_DONE;
+}
+
+/* Without the replicas that listed moves add. */
+static int shortest_list(const struct topic *tp)
+{
+	int shortest = REPLICAS_MAX;
+
+	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
+		if (pt->n_replicas - pt->n_adding < shortest)
+			shortest = pt->n_replicas - pt->n_adding;
+	return shortest;
+}
+
+/* During many moves, a broker's Metadata can be seconds behind the controller's list of moves. */
+static bool cache_may_lag(
+	const struct transients *found, const struct transients *last, const struct cluster *cl)
+{
+	bool is_busy = topic_count(&cl->totals, PT_MOVING) > 0 || found->progress != last->progress;
+
+	return is_busy && cluster_cache_delay(cl) > 0;
+}
+
 /* False: the fault of a partition is certain. */
 static bool add_topic(struct transients *found, const struct transients *last,
 	const struct cluster *cl, const struct topic *tp, wall_ms now)
 {
 	if (topic_count(&tp->counts, PT_UNDER) + topic_count(&tp->counts, PT_OFFLINE) == 0)
 		return true;
+	int usual = shortest_list(tp);
+
 	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
 		char key[ZNODE_NAME_MAX + UNITS_TEXT_MAX];
 
@@ -29,8 +76,10 @@ static bool add_topic(struct transients *found, const struct transients *last,
 			continue;
 		str_printf(key, sizeof(key), "%d %s", pt->id, tp->name);
 		bool is_repeated = last->partitions && map_find(last->partitions, key);
+		bool may_have_moved = !(pt->flags & (PT_OFFLINE | PT_MOVING)) &&
+			pt->n_isr >= usual && cache_may_lag(found, last, cl);
 
-		if (is_repeated || is_old(cl, pt, now))
+		if ((is_repeated && !may_have_moved) || is_old(cl, pt, now))
 			return false;
 		map_set(found->partitions, key, &in_set);
 	}
@@ -62,6 +111,7 @@ bool transients_need_reading(
 	if (cluster_has_failed_broker(cl))
 		return false;
 	struct transients found = { .partitions = map_new(),
+		.progress = controller_progress(cl),
 		.lacks_controller = may_be_electing(cl),
 		.suspected = suspected_problem(cl, mono, now) };
 	bool is_certain = found.lacks_controller && last->lacks_controller;
