@@ -185,9 +185,18 @@ static void take_end(const struct cluster *cl, int32_t broker, const struct repo
 	}
 }
 
-/* The first replica with a record gets its batch. Later ones may only have found no room. */
-static void take_batches(struct offline_survey *su, int32_t broker, const struct traffic_answer *an)
+/* Kafka 3.7 has no error for it. It begins the remote read, and gives up at once. */
+static bool may_be_remote(const struct cluster *cl, const struct reported_batch *batch)
 {
+	if (batch->error == 0 && !batch->is_found)
+		return kafka_cancels_remote_reads(cl);
+	return batch->error == ERROR_ONLY_REMOTE;
+}
+
+/* The first replica with a record gets its batch. Later ones may only have found no room. */
+static void take_batches(const struct cluster *cl, int32_t broker, const struct traffic_answer *an)
+{
+	struct offline_survey *su = cl->traffic->next_offline;
 	bool may_be_full = false;
 
 	for (const struct reported_batch *one = an->batches;
@@ -200,7 +209,7 @@ static void take_batches(struct offline_survey *su, int32_t broker, const struct
 			continue;
 		su->n_settled++;
 		may_be_full |= one->is_found;
-		if (one->error == ERROR_ONLY_REMOTE && !log->is_remote) {
+		if (!log->is_remote && may_be_remote(cl, one)) {
 			log->is_remote = true;
 			continue;
 		}
@@ -258,7 +267,7 @@ void offline_take(const struct cluster *cl, const struct event *ev)
 		take_failure(tr->next_offline, ev);
 	for (uint32_t i = 0; i < an->offsets.n; i++)
 		take_end(cl, ev->id, &an->offsets.v[i]);
-	take_batches(tr->next_offline, ev->id, an);
+	take_batches(cl, ev->id, an);
 	take_producers(tr->next_offline, ev->id, an);
 }
 
