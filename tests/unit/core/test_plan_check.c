@@ -323,7 +323,7 @@ CLAIM(only_a_dir_that_receives_can_be_too_full_and_its_peak_counts)
 	assert_list("1,3/d2", "W:dir-nearly-full", "Broker 3 /d2 reaches 95 %");
 	set("t", 1, "2,3/d2");
 	set("u", 0, "1/d2");
-	assert_found("E:dir-full", "105 %");
+	assert_found("E:dir-full I:may-cancel", "105 %");
 }
 
 CLAIM(copies_need_their_throttle)
