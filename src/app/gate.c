@@ -11,6 +11,7 @@
 #include "core/change/undo.h"
 #include "core/change/unsent.h"
 #include "core/cluster/outcome.h"
+#include "core/configs/configs.h"
 #include "core/model/model.h"
 #include "core/pattern/policy.h"
 #include "core/traffic/traffic.h"
@@ -64,8 +65,8 @@ static struct record_item record_item_of(
 	const struct command_ops *ops, const struct command_item *it)
 {
 	struct record_item out = { it->topic, it->identity, -1, -1, it->size_bytes,
-		RECORD_NO_OUTCOME, it->kafka_error, it->text, NULL, it->before,
-		.after = it->after };
+		RECORD_NO_OUTCOME, it->kafka_error, it->text, NULL, config_masked(it->before),
+		.after = config_masked(it->after) };
 
 	if (it->detail != NULL) {
 		out.name = it->name;

@@ -135,12 +135,25 @@ const char *wire_config_own_value(const struct wire_config *config)
 	return config->value;
 }
 
+static void put_synonyms(struct wire_writer *wr, const struct wire_synonym *v, uint32_t n)
+{
+	wire_put_count(wr, n, "synonyms");
+	for (uint32_t i = 0; i < n; i++) {
+		bool is_secret = v[i].value && zk_value_is_secret(v[i].value);
+
+		wire_put_string(wr, v[i].name, "synonym");
+		wire_put_string(wr, is_secret ? NULL : v[i].value, "synonym's value");
+		wire_put_i8(wr, v[i].source);
+		wire_put_tags(wr);
+	}
+}
+
 static void put_config(struct wire_writer *wr, int16_t version, const struct wire_config *config)
 {
 	bool is_secret = wire_config_is_secret(config);
 
 	wire_put_string(wr, config->name, "setting");
-	wire_put_string(wr, is_secret ? NULL : wire_config_own_value(config), "value");
+	wire_put_string(wr, is_secret ? NULL : config->value, "value");
 	wire_put_bool(wr, config->is_read_only);
 	if (version == 0)
 		wire_put_bool(wr, config->is_default);
@@ -148,7 +161,7 @@ static void put_config(struct wire_writer *wr, int16_t version, const struct wir
 		wire_put_i8(wr, config->source);
 	wire_put_bool(wr, is_secret);
 	if (version >= 1)
-		wire_put_count(wr, 0, "synonyms");
+		put_synonyms(wr, config->synonyms, is_secret ? 0 : config->n_synonyms);
 	if (version >= 3) {
 		wire_put_i8(wr, config->type);
 		wire_put_string(wr, NULL, "documentation");

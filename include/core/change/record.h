@@ -26,7 +26,7 @@
 struct err;
 struct strbuf;
 
-enum { RECORD_VERSION = 4, RECORD_ITEMS_MAX = 100000 };
+enum { RECORD_VERSION = 5, RECORD_ITEMS_MAX = 100000 };
 /* Items, and findings, in one record of format 2. So many fit into a line with the longest names. */
 enum { RECORD_PART_MAX = 5000, RECORD_COMMITS_PART_MAX = 200 };
 

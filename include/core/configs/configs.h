@@ -60,5 +60,11 @@ void query_validation(struct next_step *ns, const struct need *need);
 void configs_take(const struct cluster *cl, const struct event *ev);
 void configs_publish(struct traffic *tr);
 void described_free(void *p);
+/*
+ * A value with a secret, such as a URL with a password, becomes SETTING_HIDDEN. Only a round's
+ * description and a change keep the real value, to compare and to send it. `value` may be NULL.
+ */
+const char *config_masked(const char *value);
+bool config_has_secret(const char *value);
 
 #endif

@@ -12,6 +12,7 @@
 #include "core/change/record.h"
 #include "core/change/unsent.h"
 #include "core/cluster/appraisal.h"
+#include "core/configs/configs.h"
 #include "view/changes/finding_text.h"
 
 /* Five seconds after a signal, the program ends without an answer. */
@@ -410,8 +411,8 @@ static json_t *member_of(
 	if (str_same(field, "setting"))
 		return json_text(it->setting);
 	if (str_same(field, form->before))
-		return json_text(it->before);
-	return str_same(field, form->after) ? json_text(it->after) : json_null();
+		return json_text(config_masked(it->before));
+	return str_same(field, form->after) ? json_text(config_masked(it->after)) : json_null();
 }
 
 static void put_item(struct batch_change *bc, const struct command_item *it)

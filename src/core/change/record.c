@@ -296,9 +296,23 @@ static json_t *put_members(json_t *obj, const void *base, const struct record_me
 	return obj;
 }
 
-/* An older kafops would undo a reset without its metadata, so it must skip such a record. */
+static bool has_masked_setting(const struct record *re)
+{
+	for (size_t i = 0; i < re->n_items; i++)
+		if (str_same(re->items[i].before, SETTING_HIDDEN) ||
+			str_same(re->items[i].after, SETTING_HIDDEN))
+			return record_ops(re)->effect == EFFECT_EDITS_CONFIG;
+	return false;
+}
+
+/*
+ * An older kafops would compare a masked value, or undo a reset without its metadata. So it must
+ * skip such a record.
+ */
 static int format_of(const struct record *re)
 {
+	if (has_masked_setting(re))
+		return 5;
 	if (re->duty)
 		return 4;
 	for (size_t i = 0; i < re->n_items; i++)

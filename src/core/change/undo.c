@@ -46,6 +46,10 @@ static void add_inverse(struct command *cm, const struct cluster *cl, const stru
 			"The topic was deleted and recreated after the change.");
 	else if (str_same(it.after, SETTING_HIDDEN))
 		command_leave_out(&it, ITEM_EXCLUDED, "unread", "The previous value is unknown.");
+	else if (str_same(it.before, SETTING_HIDDEN))
+		command_leave_out(&it, ITEM_EXCLUDED, "unread",
+			"The value has a secret, so kafops can't tell whether it has changed "
+			"since.");
 	if (cm->ops->adapt_undo)
 		cm->ops->adapt_undo(cm, cl, &it);
 	command_append(cm, cl, &it);

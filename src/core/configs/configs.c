@@ -59,7 +59,7 @@ static bool may_validate(const struct described_topic *dt, struct config_edits e
 	for (size_t i = 0; dt && i < edits.n; i++) {
 		const struct reported_config *config = described_config(dt, edits.v[i].key);
 
-		if (!config || config->is_sensitive)
+		if (!config || config->is_sensitive || config_has_secret(edits.v[i].value))
 			return false;
 	}
 	return dt != NULL;

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/configs/configs.h"
+#include "core/zookeeper/zkdata.h"
 
 enum { QUOTED = 60 };
 
@@ -178,6 +179,16 @@ bool config_values_same(const char *a, const char *b)
 	}
 }
 
+bool config_has_secret(const char *value)
+{
+	return value && zk_value_is_secret(value);
+}
+
+const char *config_masked(const char *value)
+{
+	return config_has_secret(value) ? SETTING_HIDDEN : value;
+}
+
 const char *config_value_text(const char *key, const char *value, struct arena *ar)
 {
 	bool is_time = str_ends(key, ".ms");
@@ -185,7 +196,7 @@ const char *config_value_text(const char *key, const char *value, struct arena *
 
 	if (!value || (!is_time && !str_ends(key, ".bytes")) ||
 		!str_to_i64(value, -1, INT64_MAX, &n))
-		return value;
+		return config_masked(value);
 	if (n <= 0 || n == INT64_MAX)
 		return n > 0 || (n < 0 && str_starts(key, "retention.")) ? "no limit" : value;
 	return arena_strdup(ar,

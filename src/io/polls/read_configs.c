@@ -82,8 +82,9 @@ static struct kafka_config settings_from(
 		if (config->source != source && !is_old_override)
 			continue;
 		out.v[out.n].key = mem_strdup(config->name);
-		out.v[out.n++].value = mem_strdup(
-			config->is_sensitive || !config->value ? SETTING_HIDDEN : config->value);
+		out.v[out.n++].value =
+			mem_strdup(wire_config_is_secret(config) || !config->value ? SETTING_HIDDEN
+										   : config->value);
 	}
 	qsort(out.v, out.n, sizeof(*out.v), kafka_setting_cmp);
 	out.v = mem_realloc_array(out.v, out.n + 1, sizeof(*out.v));
@@ -327,6 +328,7 @@ const struct poll_type poll_topic_configs = {
 	.read.has_read_zookeeper = has_read_zookeeper,
 	.read.encode = encode_topics,
 	.read.decode = decode_topics,
+	.read.censor = censor_settings,
 	.when = POLL_SWEEP,
 	.pace = { .every = 5000 },
 	.view = POLL_VIEW_KNOWN_IF_REPEATED,
@@ -343,6 +345,7 @@ const struct poll_type poll_shared_configs = {
 	.read.forbidden = topics_forbidden,
 	.read.encode = encode_topics,
 	.read.decode = decode_topics,
+	.read.censor = censor_settings,
 	.when = POLL_SWEEP,
 	.pace = { .every = 5000 },
 	.on_kraft = POLL_ONLY_ON_KRAFT,
@@ -375,6 +378,7 @@ const struct read_type step_configs = {
 	.has_read_zookeeper = has_accepted_a_topic,
 	.encode = wire_descriptions_encode,
 	.decode = decode_descriptions,
+	.censor = censor_settings,
 };
 
 static struct event *decode_verdicts(

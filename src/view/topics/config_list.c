@@ -20,8 +20,9 @@ static bool is_override(const struct item *it)
 }
 
 /* "604800000 (7d)" */
-static struct value shown(const struct item *it, const char *value)
+static struct value shown(const struct item *it, const char *real)
 {
+	const char *value = config_masked(real);
 	const char *plain = config_value_text(config(it)->key, value, it->ar);
 
 	if (!value)

@@ -120,7 +120,7 @@ static void a_line_that_is_no_record_is_an_error(void **state)
 	refused_line("", "");
 	refused_line("{\"v\":1,\"id\":\"01", "");
 	refused_line("[1]", "object");
-	refused_line("{\"v\":5,\"id\":\"0000000000000001\",\"at\":\"2026-01-02T03:04:05.678Z\",\"phase\":\"intent\"}", "later version");
+	refused_line("{\"v\":6,\"id\":\"0000000000000001\",\"at\":\"2026-01-02T03:04:05.678Z\",\"phase\":\"intent\"}", "later version");
 	refused_line("{\"v\":1,\"id\":\"1\",\"at\":\"2026-01-02T03:04:05.678Z\",\"phase\":\"intent\"}", "id");
 	refused_line("{\"v\":1,\"id\":\"0000000000000001\",\"at\":\"yesterday\",\"phase\":\"intent\"}", "at");
 	refused_line("{\"v\":1,\"id\":\"0000000000000001\",\"at\":\"2026-01-02T03:04:05.678Z\",\"phase\":\"guess\"}", "phase");

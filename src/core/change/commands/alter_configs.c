@@ -129,6 +129,9 @@ static struct finding refuse_setting(
 	if (str_ends(it->setting, ".replication.throttled.replicas"))
 		return obstacle_new(
 			"throttle", "Throttled replicas belong to moves. See kafops throttles.");
+	if (str_same(it->after, SETTING_HIDDEN) && !config->is_sensitive)
+		return obstacle_new("invalid-value",
+			SETTING_HIDDEN " only stands for a secret. Write the real value.");
 	if (config->is_sensitive)
 		return obstacle_new("sensitive",
 			"The setting is sensitive, so the journal can't keep it. Change it with "
@@ -250,7 +253,7 @@ static bool has_changed(const struct command_item *it, const struct cluster *cl)
 
 	return !config_values_same(described_override(dt, it->setting), it->before) ||
 		(fact_is_known(&tp->config_fact) && tp->config_fact.seen.ms > dt->seen.ms &&
-			!str_same(it->before, SETTING_HIDDEN) &&
+			!str_same(config_masked(it->before), SETTING_HIDDEN) &&
 			!config_values_same(
 				kafka_config_find(&tp->config, it->setting), it->before));
 }
@@ -266,6 +269,10 @@ static void check_item(struct check *ck, const struct topic *tp)
 		check_error(ck, "config-changed", "The setting has just changed. Start again.");
 	else
 		check_config_effect(ck, tp);
+	if (config_has_secret(it->before) || config_has_secret(it->after))
+		check_warn(ck, "no-undo",
+			"The journal doesn't keep a value with a secret, so this setting can't be "
+			"undone.");
 }
 
 static void check(struct check *ck)
