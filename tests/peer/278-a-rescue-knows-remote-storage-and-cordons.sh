@@ -31,6 +31,7 @@ alone rescue --topic "${execute[@]}" >"$scratch/answer.log" 2>&1
 is 'a rescue that was killed continues without the broker that Kafka refuses' $? 0
 is '... and keeps that list' "$(changes)" 'order orders=3,2; order orders=3,2; elect orders=3'
 ok '... and advises the old factor' warns '--replication-factor 3'
+ok '... which stays a duty' grep -q 'Replicas are missing in orders-0' <(alone status 2>&1)
 
 incident odd-group
 reset=$(alone rescue --topic orders --operate --execute --accept-data-loss --expect-partitions 1 2>&1 |

@@ -31,6 +31,7 @@ enum topic_effect {
 enum aftermath {
 	AFTERMATH_NONE,
 	AFTERMATH_REPLICAS, /* it may leave a partition with one replica */
+	AFTERMATH_LIST,     /* it may remove the stopped brokers from a partition */
 	AFTERMATH_CUT,      /* it may cut a log below a commit */
 	AFTERMATH_COMMITS,  /* it may repair that */
 	AFTERMATH_SETTINGS,

@@ -87,10 +87,9 @@ void aftermath_put(struct record_item *out, const struct record *re, const struc
 		if (config && !config->is_sensitive)
 			out->default_value = config_masked(config->without_override);
 	}
-	if (!it->rescue)
-		return;
-	undo_put_key(out, it);
-	if (re->phase != RECORD_INTENT || it->rescue->leader == BROKER_NONE)
+	if (it->rescue || ops->aftermath == AFTERMATH_LIST)
+		undo_put_key(out, it);
+	if (!it->rescue || re->phase != RECORD_INTENT || it->rescue->leader == BROKER_NONE)
 		return;
 	put_log(out, it->rescue, cl, ar);
 	/* The election directly follows a round, so it has the latest commits. */

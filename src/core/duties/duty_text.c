@@ -163,6 +163,8 @@ static void describe_replicas(const struct duty_writer *wr)
 	duty->title = arena_printf(wr->ar, "Replicas are missing in %s", partitions_phrase(wr));
 	duty->detail = arena_printf(wr->ar, "A rescue recreated %s with 1 of %lld replicas.",
 		duty->debts.n == 1 ? "the partition" : "each partition", factor);
+	if (!wr->first->is_recreation)
+		duty->detail = "A rescue had to remove the stopped brokers.";
 	add_command(wr, "plan",
 		arena_printf(wr->ar, "%s --replication-factor %lld",
 			topic_option(wr->topics, wr->n_topics, wr->ar), factor));

@@ -168,6 +168,15 @@ static struct debt debt_of(
 
 /* ---- rescues ---- */
 
+static int64_t count_brokers(const char *list)
+{
+	int64_t n = 1;
+
+	for (const char *at = list; *at; at++)
+		n += *at == ',';
+	return n;
+}
+
 static void take_rescue(
 	struct ledger *ledger, const struct record *re, const struct record_item *it)
 {
@@ -178,13 +187,25 @@ static void take_rescue(
 	if (re->phase != RECORD_INTENT || !it->before || !it->after)
 		return;
 	debt.is_recreation = record_item_is_recreation(it);
-	debt.wanted = 1;
-	for (const char *at = it->before; *at; at++)
-		debt.wanted += *at == ',';
+	debt.wanted = count_brokers(it->before);
 	if (it->has_log)
 		put(ledger, debt);
 	debt.kind = DUTY_REPLICAS;
 	if (debt.is_recreation && debt.wanted > 1 && !find_open(ledger, &debt))
+		put(ledger, debt);
+}
+
+static void take_list(struct ledger *ledger, const struct record *re, const struct record_item *it)
+{
+	struct debt like = debt_of(DEBT_ELECTION, re, it);
+	const struct debt *rescue = find_open(ledger, &like);
+
+	if (re->phase != RECORD_INTENT || !rescue || !it->after)
+		return;
+	struct debt debt = *rescue;
+
+	debt.kind = DUTY_REPLICAS;
+	if (count_brokers(it->after) < debt.wanted && !find_open(ledger, &debt))
 		put(ledger, debt);
 }
 
@@ -403,6 +424,8 @@ void ledger_take(struct ledger *ledger, const struct record *re)
 			take_note(ledger, re, it);
 		else if (ops->aftermath == AFTERMATH_REPLICAS)
 			take_rescue(ledger, re, it);
+		else if (ops->aftermath == AFTERMATH_LIST)
+			take_list(ledger, re, it);
 		else if (ops->aftermath == AFTERMATH_CUT)
 			take_election(ledger, re, it);
 		else if (ops->aftermath == AFTERMATH_COMMITS)

@@ -270,6 +270,7 @@ static struct command_words order_words(
 const struct command_ops command_order_replicas = {
 	.name = "order-replicas",
 	.danger = DANGER_REVERSIBLE,
+	.aftermath = AFTERMATH_LIST,
 	.api = REQUEST_ALTER_REASSIGNMENTS,
 	.group = 5000,
 	.item_ms = 50,
