@@ -40,6 +40,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	/* Without bootstrap servers it is ZooKeeper that says where brokers are. */
 	as->ask.zookeeper = opt->has_zookeeper && (opt->from != FROM_BROKERS || !has_bootstrap(reach));
 	as->ask.only_brokers = opt->from == FROM_BROKERS;
+	as->ask.counts_config_changes = command == &cmd_info;
 	as->ask.no_states = command->no_states && opt->sample == 0;
 	as->ask.watch = opt->watch || opt->sample > 0 || command->act != NULL;
 	as->ask.operate = command->act != NULL && opt->execute && opt->policy.operate;

@@ -54,7 +54,7 @@ enum event_kind {
 	EV_TOPIC_CONFIG,     /* name; u.config */
 	EV_CONFIG_BROKERS,   /* u.list */
 	EV_BROKER_CONFIG,    /* name ("3" or "<default>"); u.config */
-	EV_CONFIG_CHANGES,   /* u.list: a hint only */
+	EV_CONFIG_CHANGES,   /* u.list: only counted */
 	EV_FEATURE,          /* u.feature */
 	EV_MIGRATION,        /* u.migration */
 	EV_ROOT,             /* the chroot: present or absent; `name` is the first node of it that is missing. Where no Kafka cluster is there, but

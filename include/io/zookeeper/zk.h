@@ -42,6 +42,7 @@ struct zk_options {
 	bool allow_readonly_server;  /* connect to a server that has lost its quorum, if no other is there */
 	bool once;                   /* batch: read all once, set no watches; the session ends with that, and nothing is told of its end */
 	bool only_brokers;           /* nothing but the cluster's id and who its brokers are: the rest is asked of them */
+	bool counts_config_changes;  /* also with `once` */
 	bool no_states;              /* neither states of partitions nor configs: whose the replicas are is enough */
 	bool may_write;              /* io/zookeeper/zk_write may be used; without it there is nothing that could write */
 	bool keep_raw;               /* events carry their bytes, for a trace */

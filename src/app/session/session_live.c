@@ -33,6 +33,7 @@ static bool open_zookeeper(struct session *ss, const struct options *opt, struct
 		.allow_readonly_server = opt->zk_allow_readonly_server,
 		.once = reads_once(opt, ask),
 		.only_brokers = ask.only_brokers,
+		.counts_config_changes = ask.counts_config_changes,
 		.no_states = ask.no_states,
 		.may_write = ask.operate,
 		.keep_raw = opt->record_file != NULL,

@@ -355,6 +355,12 @@ static const char *advice_of(struct diagnosis *dg, const struct stopped *group)
 	}
 }
 
+/* A broker lists these nodes when it starts. Each takes 28 bytes, and jute.maxbuffer is 4 MiB. */
+static bool has_too_many_changes(const struct cluster *cl)
+{
+	return cl->zk.n_config_changes > (4 << 20) / 28;
+}
+
 static const char *put_group(struct diagnosis *dg, const struct stopped *group)
 {
 	enum link_step step = group->v[0]->step;
@@ -369,6 +375,8 @@ static const char *put_group(struct diagnosis *dg, const struct stopped *group)
 		advise_proxy(dg);
 	else if (step == STEP_NAME || step == STEP_TCP)
 		advise_network(dg, group);
+	else if (step == STEP_KAFKA && has_too_many_changes(dg->cl))
+		diagnosis_say(dg, 2, "The broker may be failing to start: see the result.");
 	else if (step == STEP_LOGIN || !advise_certificates(dg, group->v[0]))
 		diagnosis_say(dg, 2, "%s", advice_of(dg, group));
 	if (dg->job->opt->timeout < AMPLE_TIMEOUT_MS && (group->v[0]->causes & BECAUSE_TIME_LIMIT))
@@ -410,6 +418,11 @@ void advice_put(struct diagnosis *dg)
 	if (n_down > 0)
 		diagnosis_say(dg, 2, "Not tried: %s that %s down.",
 			str_counted(dg->ar, n_down, "broker"), n_down == 1 ? "is" : "are");
+	if (has_too_many_changes(dg->cl))
+		diagnosis_say(dg, 2,
+			"/config/changes has %s children. A broker can't list so many, and fails "
+			"when it starts. Raise -Djute.maxbuffer of the brokers.",
+			UNITS_COUNT((int64_t)dg->cl->zk.n_config_changes));
 	if (rights_are_lacking(dg))
 		diagnosis_say(dg, 2, "This login lacks rights; see above.");
 	for (size_t i = 0; i < dg->n_servers; i++) {

@@ -361,6 +361,11 @@ static void on_controller_epoch(struct model *md, struct event *ev)
 	cl->zk.epoch_rises[0] = ev->stat.mtime.ms != 0 ? ev->stat.mtime : ev->seen_wall;
 }
 
+static void on_config_changes(struct model *md, struct event *ev)
+{
+	md->cl.zk.n_config_changes = ev->u.list.n;
+}
+
 static void on_feature(struct model *md, struct event *ev)
 {
 	if (take_fact(md, ev, &md->cl.zk.feature_fact, &md->cl.zk.feature_why))
@@ -387,7 +392,7 @@ static void (*const handlers[EV_OUTCOME + 1])(struct model *md, struct event *ev
 	[EV_ELECTION] = on_election,
 	[EV_CONFIG_TOPICS] = model_topic_configs_list, [EV_TOPIC_CONFIG] = model_topic_config,
 	[EV_CONFIG_BROKERS] = model_broker_configs_list, [EV_BROKER_CONFIG] = model_broker_config,
-	[EV_FEATURE] = on_feature, [EV_MIGRATION] = on_migration, [EV_ROOT] = on_root,
+	[EV_FEATURE] = on_feature, [EV_MIGRATION] = on_migration, [EV_ROOT] = on_root, [EV_CONFIG_CHANGES] = on_config_changes,
 	[EV_LINK] = model_link, [EV_BROKERS_ASKED] = model_brokers_asked,
 #define POLL(id, type, event, name, payload, free, handler, fact) [event] = handler,
 #include "core/cluster/reads.def"

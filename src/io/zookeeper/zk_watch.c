@@ -451,7 +451,7 @@ static bool is_wanted_root(const struct zk_watch *w, enum zkpath_kind kind)
 {
 	/* A hint at what is to come is of no use to who does not stay. */
 	if (w->opt->once && kind == ZKPATH_CONFIG_CHANGES)
-		return false;
+		return w->opt->counts_config_changes;
 	if (w->opt->no_states && (kind == ZKPATH_CONFIG_TOPICS || kind == ZKPATH_CONFIG_BROKERS || kind == ZKPATH_CONFIG_CHANGES))
 		return false;
 	return !w->opt->only_brokers || kind == ZKPATH_BROKER_IDS || kind == ZKPATH_CLUSTER_ID;
