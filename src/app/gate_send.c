@@ -3,6 +3,7 @@
 #include "gate_parts.h"
 
 #include "core/cluster/outcome.h"
+#include "core/configs/configs.h"
 
 enum { REQUEST_TIMEOUT_MS = 15000 };
 
@@ -258,7 +259,8 @@ static void take_outcome(
 	it->text = command_answer_text(ops, g->opt.facts(g->opt.ctx).cl, it);
 	it->is_unsent = it->text == NULL && answer->is_unsent;
 	if (it->text == NULL && answer->text != NULL)
-		it->text = arena_strdup(g->change.cm->text, answer->text);
+		it->text = arena_strdup(g->change.cm->text,
+			config_has_secret(it->after) ? config_masked(answer->text) : answer->text);
 	if (it->state == ITEM_FAILED && !ops->is_per_broker &&
 		(answer->is_for_all || ops->needs_order))
 		stop(g,
