@@ -8,7 +8,8 @@
 #include "base/err.h"
 #include "base/mem.h"
 
-enum { RESET_LINES_MAX = 1000000 };
+/* Each offset of the group becomes an item, which takes some kB until it is printed. */
+enum { RESET_LINES_MAX = 1000000, RESET_OFFSETS_MAX = 200000 };
 
 /* Sorted by topic and partition. The arena owns all of it. */
 struct reset_rows {

@@ -279,6 +279,10 @@ static bool drop_repetitions(struct reset_rows *rows, struct err *err)
 				last->line, row->line, row->partition, STR_QUOTE(row->topic, 80));
 	}
 	rows->n = n;
+	if (n > RESET_OFFSETS_MAX)
+		return err_set(err, ERR_LIMIT,
+			"it has more than %s offsets of this group. Split it",
+			UNITS_COUNT(RESET_OFFSETS_MAX));
 	return true;
 }
 

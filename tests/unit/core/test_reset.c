@@ -185,6 +185,15 @@ static void the_chosen_column_is_named_unless_it_has_a_namesake(void **state)
 	assert_non_null(strstr(read_csv(case_text("R-same-heading-twice.csv")), "two columns"));
 }
 
+static void a_file_has_a_limit_of_offsets(void **state)
+{
+	SCOPED_STRBUF(text);
+
+	for (int i = 0; i <= RESET_OFFSETS_MAX; i++)
+		strbuf_printf(&text, "t,%d,1\n", i);
+	assert_non_null(strstr(read_csv(text.s), "more than 200,000 offsets"));
+}
+
 static void a_file_has_a_limit_of_lines(void **unused)
 {
 	char *text = arena_alloc(fl->ar, RESET_LINES_MAX + 2);
@@ -325,6 +334,7 @@ UNIT_MAIN()
 		TEST(a_file_that_could_be_misread_is_refused),
 		TEST(our_own_listing_and_a_quoted_separator_are_read),
 		TEST(the_chosen_column_is_named_unless_it_has_a_namesake),
+		TEST(a_file_has_a_limit_of_offsets),
 		TEST(a_file_has_a_limit_of_lines),
 		TEST(a_target_that_retention_reaches_soon_is_noticed),
 		TEST(an_expiry_is_fixed_only_if_kafkas_own_is_near_or_unknown),
