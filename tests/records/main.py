@@ -14,6 +14,7 @@ import topic_changes
 from history import History
 from program import SCRATCH, Answer, Unusable
 from tap import figure, note
+from topic import IS_TIERED, await_retention
 
 THREADS = 20
 COMMIT_EVERY_SECONDS = 4
@@ -85,6 +86,8 @@ def look(history):
 
 def run(histories, sample_seconds):
     phase("histories", histories, History.build)
+    if IS_TIERED:
+        await_retention("uploads")
     with futures.ThreadPoolExecutor() as pool:
         sample = pool.submit(sample_groups, histories, sample_seconds)
         phase("groups, wait and peek", histories, look)

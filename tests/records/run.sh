@@ -6,7 +6,7 @@
 #   run.sh VERSION   the short run
 #   run.sh           `make truth-records`
 #
-# From outside: RECORDS_PROGRAM (another kafops), RECORDS_VERSIONS (VERSION:HISTORIES...),
+# From outside: RECORDS_PROGRAM (another kafops), RECORDS_VERSIONS (VERSION[-tiered]:HISTORIES...),
 # RECORDS_ONLY (the numbers of histories), SEED. KEEP=1 keeps the story of each history.
 
 # shellcheck source=../lib/harness.sh
@@ -14,7 +14,7 @@
 # shellcheck source=../e2e/groups-lib.sh
 . "$(dirname "$0")/../e2e/groups-lib.sh"
 
-runs=${RECORDS_VERSIONS:-4.4.0:300 2.8.2:100} sample_seconds=60
+runs=${RECORDS_VERSIONS:-4.4.0:300 2.8.2:100 4.4.0-tiered:56} sample_seconds=60
 [ $# = 0 ] || runs=$1:42 sample_seconds=12
 command -v python3 >/dev/null || skip_all "python3 is not installed"
 
@@ -28,8 +28,10 @@ done
 for run in $runs; do
     version=${run%:*}
     read -ra numbers <<<"${RECORDS_ONLY:-$(seq -s ' ' "${run#*:}")}"
-    groups_cluster "$version" 1 "${options[@]}"
-    env KAFOPS="${RECORDS_PROGRAM:-$KAFOPS}" KAFOPS_BOOTSTRAP="$KAFOPS_BOOTSTRAP" \
+    tiered=()
+    [[ $version != *-tiered ]] || tiered=(--tiered)
+    groups_cluster "${version%-tiered}" 1 "${options[@]}" "${tiered[@]}"
+    env RECORDS_TIERED="${tiered[*]}" KAFOPS="${RECORDS_PROGRAM:-$KAFOPS}" KAFOPS_BOOTSTRAP="$KAFOPS_BOOTSTRAP" \
         PYTHONPATH="$top_srcdir/tests/plans" PROGRAM_ENV="$(printf '%s\n' "${harness_env[@]}")" \
         python3 -B "$top_srcdir/tests/records/main.py" "$version" "${SEED:-1}" "$sample_seconds" "${numbers[@]}"
     is "$version: in ${#numbers[@]} histories, the readers get what kafops has announced" $? 0

@@ -2,6 +2,7 @@
 """A topic on the real broker, and the list of all records that were written to it."""
 
 import itertools
+import os
 import time
 from typing import NamedTuple
 
@@ -13,6 +14,8 @@ BEGUN_MS = int(time.time()) * 1000
 # Kafka compares segment.ms with timestamps, so newer records start a new segment.
 CONFIG = {"segment.ms": HOUR_MS // 2}
 COMPACTED = {"cleanup.policy": "compact", "min.cleanable.dirty.ratio": 0}
+IS_TIERED = bool(os.environ.get("RECORDS_TIERED"))  # all topics but the compacted ones
+DELETED = {"remote.storage.enable": "true", "local.retention.ms": 1000} if IS_TIERED else {}
 
 
 class Record(NamedTuple):
@@ -40,7 +43,7 @@ class Topic:
         self.records = {}  # by number
         self.numbers = itertools.count(1000)
         self.open = set()  # the records of the open transaction
-        java("create", name, n_partitions, *pairs(CONFIG), *pairs(COMPACTED if kind == "compacted" else {}))
+        java("create", name, n_partitions, *pairs(CONFIG | (COMPACTED if kind == "compacted" else DELETED)))
         self.await_partitions(n_partitions)
 
     def await_partitions(self, count):

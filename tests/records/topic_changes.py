@@ -4,7 +4,7 @@
 import re
 
 from program import confirm, follow, preview_of
-from topic import await_retention, hours_ago
+from topic import IS_TIERED, await_retention, hours_ago
 
 
 def announced_losses(history, preview):
@@ -87,7 +87,7 @@ def retention_by_time(history):
 def retention_by_size(history):
     limit = history.random.choice([100, 250, 10**9])
     change = Retention(history, f"retention.bytes={limit}")
-    if limit == 10**9:
+    if limit == 10**9 and not IS_TIERED:  # no API shows the remote size
         history.check("retention: a reader that can lose nothing gets no warning",
                       history.reader.group not in change.preview.text, change.evidence)
 
