@@ -13,13 +13,21 @@
 version=${1:-4.4.0}
 remote_segments() { find "$KAFOPS_SANDBOX_DIR/tiered" -path "*/$1-0-*" -name '*.log' | wc -l; }
 local_bytes() { cat "$KAFOPS_SANDBOX_DIR/broker-$2"/d?/"$1"-0/*.log | wc -c; }
+has_shrunk() { [ "$(local_bytes "$@")" -lt 7100000 ]; }
+
+reset_to()
+{
+    items '"\(.target) \(.action)"' reset-offsets --group billing --topic moved "$@" --operate --execute --expect-partitions 1
+}
 
 start_cluster()
 {
     production_up "$version" 4 --tiered
     printf '%s remote.storage.enable=true local.retention.ms=1000 segment.bytes=1048576\n' \
         'solo 1 @2' 'ranked 1 @2,3,4' 'moved 1 @1' | must sandbox make
+    must sandbox make mixed 1 @1 remote.storage.enable=true local.retention.bytes=6000000 segment.bytes=1048576
     for topic in solo ranked moved; do write $topic 3000; done
+    write mixed 12000
     poll prints 0 local_bytes moved 1
     plan __remote_log_metadata 1
     must run_plan __remote_log_metadata
@@ -28,6 +36,50 @@ start_cluster()
 a_remote_record()
 {
     is 'peek reads a remote record' "$(items .offset peek --topic moved --partition 0 --offset 7)" 7
+    poll env PYTHONPATH="$top_srcdir/tests/lib" python3 -B "$top_srcdir/tests/e2e/raw_client.py" \
+        "$KAFOPS_BOOTSTRAP" commit billing moved 7
+    is 'a reset skips a remote record' "$(reset_to --partition 0 --skip-record)" '8 reset'
+    is '... and finds one by its time' "$(reset_to --by-duration 1h)" '0 reset'
+}
+
+sizes()
+{
+    poll has_shrunk mixed 1
+    ok 'a size is marked as local' says 'MiB local' topics --topic mixed
+    is 'dirs has the bytes on the disk' "$(items .size_bytes dirs --replicas --topic mixed)" "$(local_bytes mixed 1)"
+    ok 'safe-to-stop names the index of the remote data' says 'Tiered storage would stall' safe-to-stop 1
+}
+
+moves_of_local_data()
+{
+    local forecast dir=$BROKER4_DIR/d1
+    plan mixed 4
+    must run_plan mixed --throttle 1000 --no-wait
+    ok 'a move is cancelled' exits_with 0 reassign --cancel --operate --execute --expect-partitions 1
+    is '... and keeps its records' "$(replicas_of mixed) $(records mixed)" '1 12000'
+    forecast=$(items .bytes_to_copy plan --reassignment-json-file mixed.json)
+    must run_plan mixed
+    diag "forecast $forecast bytes, copied $(local_bytes mixed 4)"
+    ok 'a move copies at most its forecast' test "$(local_bytes mixed 4)" -le "$forecast"
+    [ "$version" != 3.7.2 ] || return 0 # which has one log dir
+    [ ! -d "$dir/mixed-0" ] || dir=$BROKER4_DIR/d2
+    plan mixed 4 "\"$dir\""
+    ok 'a replica moves to another log dir' run_plan mixed
+    is '... with all records' "$(records mixed)" 12000
+}
+
+removals()
+{
+    local execute=(--topic mixed --operate --execute --expect-count 1 --expect-cluster "$(kraft_cluster_name)")
+    is 'a shorter local retention removes no records' \
+        "$(items .records_removed configs --add-config local.retention.bytes=1,local.retention.ms=1s "${execute[@]}" | sort -u)" 0
+    poll prints 0 local_bytes mixed 4
+    is '... as a consumer confirms' "$(records mixed)" 12000
+    is 'a shorter retention counts the remote records' \
+        "$(items .records_removed configs --add-config retention.ms=1s "${execute[@]}")" 12000
+    ok '... which Kafka removes' poll prints 0 remote_segments mixed
+    ok 'a deletion names the remote data' says 'remote data is deleted too' delete --topic moved "${execute[@]:2}"
+    ok '... which Kafka deletes' poll prints 0 remote_segments moved
 }
 
 a_move()
@@ -60,5 +112,5 @@ rescues()
     ok '... until Kafka erases them' poll prints 0 remote_segments solo
 }
 
-run_chapters start_cluster a_remote_record a_move rescues
+run_chapters start_cluster a_remote_record sizes a_move moves_of_local_data removals rescues
 done_testing

@@ -39,6 +39,8 @@ a_share_group()
     must sandbox consume queue jobs share
     poll queue_reads
     must sandbox consume queue stop
+    console_start 160x50 --bootstrap-server "$KAFOPS_BOOTSTRAP" --operate --view groups
+    wait_text -E 'queue +(stopped|idle)'
     ok 'the check of a deletion names a share group' says queue delete --topic jobs
     ok '... and does not call it invisible' eval "! said 'see which topics'"
 }
@@ -69,6 +71,24 @@ a_reverted_min_isr()
     ok '... and a producer with acks=all works' try_record last
     diag "the run ended $((SECONDS - begun)) s after the operator's start"
     is '... and no acknowledged record is missing' "$(grep -cvxFf <(client managed -C -e -o 10000) acknowledged)" 0
+    must sandbox manage stop
+}
+
+a_reverted_throttle_list()
+{
+    local run
+    must sandbox make listed 1 @1
+    write listed 60000
+    plan listed 3
+    run_plan listed --throttle 2MB &
+    run=$!
+    poll prints 1,3 replicas_of listed
+    must sandbox manage 600 listed 1 1
+    wait $run
+    diag "exit status $?"
+    grep ^kafops: listed.log | diag
+    is 'a move survives the removal of its throttle list' "$(replicas_of listed) $(records listed)" '3 60000'
+    is '... and leaves no throttle' "$(items .setting throttles)" ''
     must sandbox manage stop
 }
 
@@ -124,18 +144,25 @@ a_cordoned_broker_dies()
     ok '... on the running brokers' poll prints 3,4 replicas_of ranked
 }
 
+# Kafka reports no offset of a share group for an offline partition. Only the console remembers it.
 a_share_group_beyond_the_end()
 {
     local reset
-    must rescue jobs --recreate-empty
+    ok 'a command says that it may miss a group' says "Groups that kafops can't see" rescue --topic jobs
+    keys : rescue Enter
+    wait_text -E 'jobs .*recreate'
+    keys X
+    wait_text 'type the number of partitions'
+    answer 1
+    ok 'the rescue in the console leaves a duty' poll says kafka-share-groups status
     reset=$(sed -n 's/.* kafka-share-groups //p' said.log)
     write jobs 1
     ok 'peek says where the share group stands' says 'beyond the end' peek --group queue --topic jobs --partition 0
     ok "... without a consumer's setting" eval '! said auto.offset.reset'
-    eval "sandbox kafka share-groups $reset" 2>&1 | diag
+    eval "sandbox kafka share-groups $reset" 2>&1 | head | diag
     is 'the printed reset works' "$(queue_offset)" 0
 }
 
-run_chapters start_cluster a_hidden_setting a_reverted_min_isr two_accounts an_emptied_dir \
-    a_smaller_cluster a_share_group a_cordoned_broker_dies a_share_group_beyond_the_end
+run_chapters start_cluster a_hidden_setting a_reverted_min_isr a_reverted_throttle_list two_accounts \
+    an_emptied_dir a_smaller_cluster a_share_group a_cordoned_broker_dies a_share_group_beyond_the_end
 done_testing
