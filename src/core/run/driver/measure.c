@@ -5,6 +5,7 @@
  * If a broker exceeds the throttle, kafops writes the throttle again and gives the broker one
  * partition at a time. If the broker exceeds it again, the run waits for the operator.
  */
+#include "core/configs/owners.h"
 #include "drive.h"
 
 enum {
@@ -116,8 +117,9 @@ static void react(struct driver *dr, struct run_rate *rate, struct gauge *ga)
 		return;
 	if (ga->trial_ms > 0 || memo->is_foreign) {
 		run->is_throttle_broken = true;
-		run_note(run, dr->wall, SEVERITY_ERROR, "%s%s", what,
-			memo->is_foreign ? "" : " Writing the throttle again didn't help.");
+		run_note(run, dr->wall, SEVERITY_ERROR, "%s%s%s", what,
+			memo->is_foreign ? "" : " Writing the throttle again didn't help.",
+			owner_remark(dr->cl, OWNED_CONFIGS, dr->scratch));
 		return;
 	}
 	run_note(run, dr->wall, SEVERITY_WARNING, "%s kafops writes the throttle again.", what);
