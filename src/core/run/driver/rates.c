@@ -266,6 +266,17 @@ static const char *obstacle(struct driver *dr, const struct rate_view *rv)
 	return rv->memo->attempt.error ? "refuses the change" : NULL;
 }
 
+/* Another account's run may have set the rate between two of its copies, and ended since. */
+static void note_unjudged(
+	struct driver *dr, const struct run_rate *rate, const struct rate_view *rv)
+{
+	if (rate->before && serves_foreign_move(dr, rv) != KNOW_PRESENT)
+		run_note(dr->run, dr->wall, SEVERITY_INFO,
+			"Broker %d has its earlier rate of %s again, which no move is known to "
+			"use. If it isn't meant to stay, see kafops throttles.",
+			rv->id, rate->before);
+}
+
 static void close_rate(struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
 {
 	bool is_as_before = !rate->is_borrowed && str_same(rv->present, rate->before);
@@ -277,6 +288,8 @@ static void close_rate(struct driver *dr, struct run_rate *rate, const struct ra
 		throttle_setting_name(rv->setting), rv->present ? rv->present : "not set",
 		is_as_before ? ", as before the run" : "")
 		->kind = is_as_before ? NOTE_RATE : NOTE_EVENT;
+	if (str_same(rv->present, rate->before))
+		note_unjudged(dr, rate, rv);
 }
 
 /* Requests the rate that the runs want. True: the facts show it, or a rate that must stay. */
