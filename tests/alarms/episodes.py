@@ -142,8 +142,9 @@ class Generator:
             pairs = self.timed_pairs(stack)
             time.sleep(APART_SECONDS)
             n_printed = len(self.recorder.output.read_text())
-            episode.fault, episode.injected = fault, time.time()
-            fault.inject()
+            with between_calls(pairs[1] if pairs and isinstance(fault, Hanging) else ()):
+                episode.fault, episode.injected = fault, time.time()
+                fault.inject()
             happens(lambda: all(map(shows_cause, watchers)) and all(delay(ours) for ours, _ in pairs),
                     ALARM_SECONDS)
             episode.missed_by = [watcher for watcher in watchers if not shows_cause(watcher)]
@@ -152,6 +153,15 @@ class Generator:
             episode.delays = {ours.name: (delay(ours), delay(release)) for ours, release in pairs}
             if pairs and self.operator.cluster.is_kraft:
                 episode.has_head_start = isinstance(fault, Hanging) and has_head_start(*map(delay, pairs[0]))
+
+
+@contextlib.contextmanager
+def between_calls(loops):
+    """Requests have different time limits, so a hang in the middle of a call would be timed by chance."""
+    with contextlib.ExitStack() as stack:
+        for loop in loops:
+            stack.enter_context(loop.sampling)
+        yield
 
 
 def has_head_start(ours, release):

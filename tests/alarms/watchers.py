@@ -69,12 +69,14 @@ class Sampler:
     def __init__(self, account):
         self.account, self.samples = account, []
         self.has_ended = threading.Event()
+        self.sampling = threading.Lock()
         self.thread = threading.Thread(target=self.loop, daemon=True)
         self.thread.start()
 
     def loop(self):
         while not self.has_ended.wait(self.pause):
-            self.samples.append(self.take())
+            with self.sampling:
+                self.samples.append(self.take())
 
     def stop(self):
         self.has_ended.set()
