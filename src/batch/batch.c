@@ -495,10 +495,11 @@ struct readings {
 /* Waits a moment for the new session's Metadata. */
 static bool controller_has_worked(struct batch_job *job, const struct cluster *before)
 {
-	mono_ms deadline = batch_deadline(job, TRANSIENT_MS);
+	enum { METADATA_MS = 1500, TURN_MS = 50 };
+	mono_ms deadline = batch_deadline(job, METADATA_MS);
 
 	while (job->cl->metadata_fact.know != KNOW_PRESENT)
-		if (!batch_wait(job, deadline, TRANSIENT_MS / 20))
+		if (!batch_wait(job, deadline, TURN_MS))
 			return false;
 	return controller_progress(job->cl) != controller_progress(before);
 }

@@ -8,7 +8,7 @@
 
 #include "core/cluster/cluster.h"
 
-enum { TRANSIENT_MS = 1000 }; /* from the start of one reading to the next */
+enum { TRANSIENT_MS = 700 }; /* from the start of one reading to the next */
 
 /* Of the last reading. {0} is empty. */
 struct transients {
