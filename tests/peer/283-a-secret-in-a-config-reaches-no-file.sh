@@ -11,7 +11,7 @@ brokers_up orders
 state kraft movable groups configurable
 console_start --bootstrap-server "$address" --view topics --record "$scratch/trace"
 wait_text orders
-keys : configs Enter
+keys End c
 wait_text retention.ms
 
 is 'a value with a secret is set, and masked' "$(set_note https://u:hunter2@a.example)" '0 [null,"(hidden)","set"]'
