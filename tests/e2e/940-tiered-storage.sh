@@ -64,7 +64,13 @@ moves_of_local_data()
     [ "$version" != 3.7.2 ] || return 0 # which has one log dir
     [ ! -d "$dir/mixed-0" ] || dir=$BROKER4_DIR/d2
     plan mixed 4 "\"$dir\""
-    ok 'a replica moves to another log dir' run_plan mixed
+    must sandbox fail-remote
+    run_plan mixed &
+    ok 'without remote storage, a log-dir move names it' poll grep -q 'Check remote storage' mixed.log
+    ok '... and so does peek' says 'remote storage' peek --topic mixed --partition 0 --offset 7
+    ok '... and a reset by time' says 'remote storage' reset-offsets --group billing --topic moved --by-duration 1h
+    must sandbox heal-remote
+    ok 'the move ends after the repair' wait $!
     is '... with all records' "$(records mixed)" 12000
 }
 

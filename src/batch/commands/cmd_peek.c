@@ -135,6 +135,8 @@ static void explain(struct batch_job *job, const struct peek *pk)
 			job, "%s To see it, add --isolation-level read_uncommitted.", difference);
 	else if (difference)
 		batch_warn(job, "%s", difference);
+	if (failure && cluster_topic_find(job->cl, "__remote_log_metadata"))
+		batch_note(job, "If the topic is tiered, check remote storage.");
 }
 
 static void save(struct batch_job *job, const struct peek *pk, const char *path)

@@ -260,5 +260,7 @@ const char *log_failure(const struct cluster *cl, const struct partition_log *lo
 		return "its new leader reports no end until enough replicas have caught up";
 	if (log->error == ERROR_OLD_FORMAT)
 		return "its records have no timestamps";
+	if ((log->error < 0 || log->error == ERROR_TIMED_OUT) && cluster_has_tiering(cl))
+		return "its leader reports an error, perhaps of remote storage";
 	return leader && leader->failure ? "its leader doesn't answer" : "its leader is changing";
 }

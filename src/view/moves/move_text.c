@@ -107,7 +107,7 @@ static const struct move_advice idle_quorum = { "controller @ is idle",
 	"A change of the partition's state ends the move.",
 	"Press 1 to check the controllers, and read the log of node @." };
 static const struct move_advice remote_unread = { "check remote storage",
-	"The copy on broker @ hasn't begun. A new replica of a tiered topic first reads remote "
+	"The copy on broker @ hasn't begun. A copy of a tiered topic first reads remote "
 	"storage.",
 	"If remote storage has failed, the copy begins by itself after the repair.",
 	"Check remote storage and the topic __remote_log_metadata. Then search server.log of "
@@ -142,7 +142,7 @@ static bool may_wait_for_remote(const struct cluster *cl, const struct move *mv)
 	/* A leader without local records has the size of an empty copy. */
 	bool stands = mv->blocker == MOVE_NO_GROWTH || mv->blocker == MOVE_NOT_IN_ISR;
 
-	if (!stands || mv->progress.done > 0 || move_is_between_dirs(mv))
+	if (!stands || mv->progress.done > 0)
 		return false;
 	return tp && topic_has_remote_data(cl, tp);
 }

@@ -4,6 +4,7 @@
  * it exists. Any other changes its dir after the reassignment, whose leader epochs could end the
  * move.
  */
+#include "core/configs/retention.h"
 #include "drive.h"
 
 enum {
@@ -107,8 +108,18 @@ static void watch_copy(struct driver *dr, const struct dir_replica *re)
 	dt->odd_report.ms = 0;
 	mono_ms since = mono_latest(memo->dir_progress_at, dt->answered_at);
 
-	if (re->logs.future->size_bytes == 0 &&
-		is_reported_after(re, (mono_ms){ since.ms + (STALL_MS << doublings) }))
+	if (re->logs.future->size_bytes != 0 ||
+		!is_reported_after(re, (mono_ms){ since.ms + (STALL_MS << doublings) }))
+		return;
+	/* A tiered copy first reads remote storage. A restart would only turn retention off. */
+	if (topic_remote_data(dr->cl, re->task->tp) != KNOW_ABSENT &&
+		!broker_may_stall_dir_moves(re->logs.br))
+		drive_block(dr,
+			drive_text(dr,
+				"The copy of topic %s on broker %d hasn't begun. Check remote "
+				"storage, and the broker's server.log.",
+				re->task->tp->name, re->id));
+	else
 		dt->need = DIR_RETURN;
 }
 
