@@ -10,6 +10,15 @@ rescue solo >/dev/null
 ok 'the price of an empty start begins with the remote segments' warns 'warning: Kafka will ERASE all remote.*Copy them'
 rescue orders >/dev/null
 ok '... and an election erases none' eval '! warns ERASE'
+ok '... but may leave lost records there' warns 'Remote storage may still hold'
+console_start --bootstrap-server "$address" --operate --view overview
+wait_text 'Broker 1'
+keys : rescue Enter
+wait_text -E 'solo .*recreate'
+keys End Enter X
+ok 'the last line before the question names the remote data' wait_text 'Kafka ERASES the remote data'
+keys Escape : quit Enter
+ended_with 0
 state tiered forbid-configs
 rescue solo >/dev/null
 ok 'a topic whose config is unknown may be tiered' warns 'If it is on, Kafka will ERASE'

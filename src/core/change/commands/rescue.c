@@ -115,14 +115,16 @@ static void check_stopped_copies(struct check *ck)
 static void check_effects(struct check *ck)
 {
 	struct rescue_sum sum = command_rescue_sum(ck->cm);
-	size_t n_recreated = 0, n_open = 0, n_broken = 0, n_may_drop = 0;
+	size_t n_recreated = 0, n_open = 0, n_broken = 0, n_may_drop = 0, n_cut_tiered = 0;
 	bool keeps_strays = kafka_keeps_strays(ck->cl);
 
 	for (const struct command_item *it = ck->cm->items;
 		sum.n > 0 && it < ck->cm->items + ck->cm->n_items; it++) {
 		const struct rescue_option *op = &it->rescue->option;
+		bool is_tiered = op->remote_data == KNOW_PRESENT;
 
 		n_recreated += rescue_starts_empty(it->rescue);
+		n_cut_tiered += is_tiered && op->end > 0 && !rescue_keeps_all(op);
 		n_broken += op->has_failed_disk;
 		n_may_drop += it->rescue->running.n > 0;
 		n_open += op->n_candidates > 0 && op->candidates[0].n_transactions > 0;
@@ -146,11 +148,17 @@ static void check_effects(struct check *ck)
 			str_counted(ck->out.text, n_may_drop, "partition"));
 	if (n_recreated > 0)
 		check_warn(ck, "recreate",
-			"If an old broker returns, it %s the only real copy of %s%s. Copy the "
+			"If an old broker returns, it %s %s of %s%s. Copy the "
 			"folders from its disk first, if you may need them.",
 			keeps_strays ? "moves" : "deletes",
+			sum.n_tiered > 0 ? "its local part" : "the only real copy",
 			str_counted(ck->out.text, n_recreated, "recreated partition"),
 			keeps_strays ? " to a -stray folder" : "");
+	if (n_cut_tiered > 0)
+		check_warn(ck, "remote-data",
+			"Remote storage may still hold the newest records of %s. Kafka won't serve "
+			"them, so copy those segments if you need them.",
+			str_counted(ck->out.text, n_cut_tiered, "tiered partition"));
 	if (n_open > 0)
 		check_warn(ck, "open-transactions",
 			"A transaction will be open in %s, and may hang. Run kafops transactions "
@@ -180,6 +188,13 @@ static void check(struct check *ck)
 	check_effects(ck);
 }
 
+static const char *last_warning(const struct command *cm)
+{
+	if (command_rescue_sum(cm).n_tiered > 0)
+		return "There is no undo: Kafka ERASES the remote data of an empty partition.";
+	return "There is no undo: a broker that returns drops its newer records.";
+}
+
 static struct command_words words(
 	const struct command *cm, const struct command_facts *fa, struct arena *ar)
 {
@@ -188,7 +203,7 @@ static struct command_words words(
 		.effect = arena_printf(ar, "rescue %s", command_names(ar, cm)),
 		.request =
 			"AlterPartitionReassignments and ElectLeaders (unclean) to the controller",
-		.warning = "There is no undo: a broker that returns drops its newer records.",
+		.warning = last_warning(cm),
 		.question = "To accept the loss, type the number of partitions: ",
 		.answer_name = "the number of partitions",
 		.answer = arena_printf(ar, "%zu", cm->n_items),
