@@ -203,12 +203,14 @@ void broker_placement_read(struct goal_context *gc)
 	}
 }
 
-static bool has_cordoned_broker(const struct placement *pm)
+/* A broker that only its cordon keeps from the partition, or BROKER_NONE. */
+static int32_t cordoned_outsider(const struct goal_context *gc, const struct plan_entry *entry)
 {
-	for (int i = 0; i < pm->n_nodes; i++)
-		if (pm->nodes[i].is_cordoned)
-			return true;
-	return false;
+	for (const struct node *node = gc->pm.nodes; node < gc->pm.nodes + gc->pm.n_nodes; node++)
+		if (node->is_cordoned && !goal_names(gc->goal, node->id) &&
+			!plan_entry_has(entry, node->id))
+			return node->id;
+	return BROKER_NONE;
 }
 
 /* A broker that is down counts, because its repair is the better advice. */
@@ -220,7 +222,7 @@ static bool report_too_few_brokers(struct goal_context *gc, const struct plan_en
 		return false;
 	plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
 		"The partition needs %d brokers, and the drain leaves %d. Add a broker, or keep "
-		"fewer replicas: add --replication-factor %d.",
+		"fewer replicas: write --replication-factor %d after the drained brokers.",
 		entry->n_replicas, n_left, n_left)
 		->brief = "no broker left";
 	return true;
@@ -274,11 +276,21 @@ static void report_unplaced(
 			->brief = "no broker left";
 		return;
 	}
+	int32_t cordoned = cordoned_outsider(gc, entry);
+
+	if (cordoned != BROKER_NONE) {
+		plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
+			"Can't place %s, because broker %d is cordoned. Remove its "
+			"cordoned.log.dirs or add a broker, then plan again.",
+			what, cordoned)
+			->brief = "no broker left";
+		return;
+	}
 	plan_report(gc->plan, entry, SEVERITY_ERROR, "cannot-place",
 		"Can't place %s: the partition needs %d brokers. Every remaining broker already "
-		"has a replica, is down%s or has an offline log dir. Add or repair a broker, then "
+		"has a replica, is down or has an offline log dir. Add or repair a broker, then "
 		"plan again.",
-		what, re->part->n, has_cordoned_broker(&gc->pm) ? ", is cordoned" : "")
+		what, re->part->n)
 		->brief = "no broker left";
 }
 

@@ -841,6 +841,14 @@ static void a_list_that_changes_loses_its_cordoned_replica(void **state)
 	assert_non_null(strstr(plan->findings->text, "cordoned.log.dirs of broker 2"));
 }
 
+static void a_refusal_names_the_cordoned_broker_that_could_help(void **state)
+{
+	given("--", "1", 10);
+	fixture_plan_broker(fp, 2)->cordoned_dirs = 1;
+	make(GOAL_DRAIN, "1");
+	assert_non_null(strstr(plan->findings->text, "broker 2 is cordoned"));
+}
+
 static void all_is_a_size_in_any_case(void **state)
 {
 	given("--", "1", 10);
@@ -1003,6 +1011,7 @@ UNIT_MAIN()
 		TEST(a_smaller_factor_makes_no_excluded_broker_the_leader),
 		TEST(freeing_space_leaves_partitions_with_a_cordoned_replica),
 		TEST(a_list_that_changes_loses_its_cordoned_replica),
+		TEST(a_refusal_names_the_cordoned_broker_that_could_help),
 		TEST(all_is_a_size_in_any_case),
 		TEST(leaders_end_even_outside_the_band_too),
 		TEST(lost_replicas_are_replaced_if_a_leader_remains),

@@ -141,7 +141,8 @@ static struct finding refusal_of(
 	if (n_hosts < (size_t)tp->rf)
 		return obstacle_new("few-brokers",
 			arena_printf(ar,
-				"Each partition needs %d brokers, but only %zu can take a replica.",
+				"Each partition needs %d brokers, but only %zu can take a replica. "
+				"Brokers that are down or cordoned can't.",
 				tp->rf, n_hosts));
 	return NO_OBSTACLE;
 }
