@@ -74,6 +74,19 @@ a_reverted_min_isr()
     must sandbox manage stop
 }
 
+a_revert_without_a_driver()
+{
+    local id
+    must batch configs --topic managed --add-config min.insync.replicas=1 --operate --execute --expect-count 1
+    must run_plan managed --throttle 1000 --no-wait
+    id=$(sed -n 's/^kafops: Run \(.*\) is saved.*/\1/p' managed.log)
+    must batch configs --topic managed --add-config min.insync.replicas=2 --operate --execute --expect-count 1
+    ok 'without a driver, the revert stops a producer' poll eval '! try_record early'
+    ok '... and the preview of the resume announces the cancel' says 'resumed run cancels it' reassign --resume "$id"
+    exits_with 5 reassign --resume "$id" --operate --execute
+    ok '... which ends the outage' try_record late
+}
+
 a_reverted_throttle_list()
 {
     local run
@@ -85,9 +98,8 @@ a_reverted_throttle_list()
     poll prints 1,3 replicas_of listed
     must sandbox manage 600 listed 1 1
     wait $run
-    diag "exit status $?"
-    grep ^kafops: listed.log | diag
-    is 'a move survives the removal of its throttle list' "$(replicas_of listed) $(records listed)" '3 60000'
+    is 'a move survives the removal of its throttle list' "$? $(replicas_of listed) $(records listed)" '0 3 60000'
+    ok '... and sets the list again' grep -q 'kafops sets it again' listed.log
     is '... and leaves no throttle' "$(items .setting throttles)" ''
     must sandbox manage stop
 }
@@ -163,6 +175,6 @@ a_share_group_beyond_the_end()
     is 'the printed reset works' "$(queue_offset)" 0
 }
 
-run_chapters start_cluster a_hidden_setting a_reverted_min_isr a_reverted_throttle_list two_accounts \
-    an_emptied_dir a_smaller_cluster a_share_group a_cordoned_broker_dies a_share_group_beyond_the_end
+run_chapters start_cluster a_hidden_setting a_reverted_min_isr a_revert_without_a_driver a_reverted_throttle_list \
+    two_accounts an_emptied_dir a_smaller_cluster a_share_group a_cordoned_broker_dies a_share_group_beyond_the_end
 done_testing

@@ -53,5 +53,7 @@ static inline bool part_keeps_replicas(const struct run_part *part)
 	return ids_same(part->target.replicas, part->target.n_replicas, part->original.replicas,
 		part->original.n_replicas);
 }
+/* The added replicas have raised the min ISR in force, and the other replicas are healthy. */
+bool move_stops_clients(const struct cluster *cl, const struct partition *pt);
 
 #endif

@@ -131,15 +131,15 @@ static int show_dry_run(struct reassign *re, const struct run *run, const char *
 }
 
 /* Turns the loop, so earlier entries of the run list become invalid. */
-static void read_waiting_configs(struct reassign *re, const struct run *run)
+static void read_open_configs(struct reassign *re, const struct run *run)
 {
-	struct plan *waiting = plan_new();
+	struct plan *open = plan_new();
 
 	for (size_t i = 0; i < run->n_parts; i++)
-		if (run->parts[i].state == PART_WAITING)
-			plan_set(waiting, &run->parts[i].target);
-	batch_read_plan_configs(re->job, waiting);
-	plan_free(&waiting);
+		if (run->parts[i].state < PART_DONE)
+			plan_set(open, &run->parts[i].target);
+	batch_read_plan_configs(re->job, open);
+	plan_free(&open);
 }
 
 /* Advances `at` to the next topic. 0: no waiting move would stop this topic. */
@@ -183,15 +183,30 @@ static void warn_of_outages(struct reassign *re, const struct run *run)
 	pattern_free(&accepted);
 }
 
+static void warn_of_stopped_clients(struct reassign *re, const struct run *run)
+{
+	for (const struct run_part *part = run->parts; part < run->parts + run->n_parts; part++) {
+		const struct partition *pt = part_lookup(re->job->cl, &part->target);
+
+		if (pt && part->state < PART_DONE && move_stops_clients(re->job->cl, pt))
+			batch_warn(re->job, "The move of %s:%d stops its clients now.%s",
+				part->target.topic, pt->id,
+				run->refuses_outages
+					? " Unless you accepted that, the resumed run cancels it."
+					: "");
+	}
+}
+
 static int preview_resume(struct reassign *re, const struct run_entry *entry, const char *id)
 {
-	read_waiting_configs(re, entry->run);
+	read_open_configs(re, entry->run);
 	entry = reassign_find(re, id);
 	if (!entry)
 		return EXIT_FAILED;
 	if (!re->opt->has_same_topics && run_unidentified(entry->run, re->job->cl))
 		batch_warn(re->job, RUN_UNCONFIRMED " To confirm, add --same-topics.");
 	warn_of_outages(re, entry->run);
+	warn_of_stopped_clients(re, entry->run);
 	return show_dry_run(re, entry->run, "resume the run");
 }
 

@@ -96,6 +96,14 @@ const char *part_map_refusal(const struct run *run, const struct run_part *part,
 	return NULL;
 }
 
+bool move_stops_clients(const struct cluster *cl, const struct partition *pt)
+{
+	unsigned flags = pt->flags & (PT_UNDER_MIN | PT_UNDER | PT_OFFLINE);
+
+	return pt->n_adding > 0 && flags == PT_UNDER_MIN &&
+		kafka_caps_min_isr(cl, pt->leader) == KNOW_PRESENT;
+}
+
 bool part_would_stop(const struct run_part *part, const struct cluster *cl)
 {
 	const struct topic *tp = cluster_topic_find(cl, part->target.topic);

@@ -214,6 +214,17 @@ static const char *restore_text(const struct run *run, struct arena *ar)
 	return text;
 }
 
+/* Of the first partition that has one, such as a higher min ISR. */
+static void put_cancel_reason(struct page *pg, const struct run *run)
+{
+	for (const struct run_part *part = run->parts; part < run->parts + run->n_parts; part++)
+		if (part->state == PART_CANCELLED && part->error) {
+			page_printf(pg, "CANCELLED", CELL_DEGRADED, "%s %d: %s", part->target.topic,
+				part->target.partition, part->error);
+			return;
+		}
+}
+
 static void put_result(struct view *view, const struct run *run)
 {
 	struct page *pg = &view->page;
@@ -221,6 +232,7 @@ static void put_result(struct view *view, const struct run *run)
 
 	view_append(view, "; ended %s, after %s", UNITS_MOMENT(run->ended_at, view->now),
 		UNITS_DUR(run->ended_at.ms - run->started_at.ms));
+	put_cancel_reason(pg, run);
 	page_text(pg, "GOAL", run_goal_text(run, view->cl, pg->text),
 		run->is_goal_missed ? CELL_DEGRADED : CELL_NORMAL);
 	if (n_done > 0)

@@ -36,15 +36,6 @@ static void follow_waiting(struct driver *dr, struct task *task)
 			task->attempt.error);
 }
 
-/* The added replicas have raised the min ISR in force, and the other replicas are healthy. */
-static bool stops_clients(const struct driver *dr, const struct task *task)
-{
-	unsigned flags = task->pt->flags & (PT_UNDER_MIN | PT_UNDER | PT_OFFLINE);
-
-	return task->pt->n_adding > 0 && flags == PT_UNDER_MIN &&
-		kafka_caps_min_isr(dr->cl, task->pt->leader) == KNOW_PRESENT;
-}
-
 /* After the cancel, Kafka caps the min ISR at the number of original replicas. */
 static bool cancel_ends_outage(const struct driver *dr, const struct task *task)
 {
@@ -90,7 +81,7 @@ static void follow_moving(struct driver *dr, struct task *task)
 	struct run_part *part = task->part;
 
 	drive_set_state(dr, part, PART_COPYING);
-	if (!part->is_cancelling && stops_clients(dr, task))
+	if (!part->is_cancelling && move_stops_clients(dr->cl, task->pt))
 		handle_outage(dr, task);
 	else
 		task->outage_since.ms = 0;
