@@ -21,6 +21,9 @@ is '... and has no undo' "$(edit --undo "$(last_id)" | cut -c1)" 3
 ok 'the console masks it' wait_text -E 'note +\(hidden\)'
 is 'the real values are compared' "$(set_note https://u:hunter2@b.example)" '0 ["(hidden)","(hidden)","set"]'
 is 'the mask is never sent' "$(set_note '(hidden)' | cut -c1) $(requests alter-configs)" '3 2'
+for value in https://u:hunter2/x@a.example '{"password":"hunter2"}' 'https://a.example?token=hunter2'; do
+    is "$value is a secret too" "$(set_note "$value")" '0 ["(hidden)","(hidden)","set"]'
+done
 keys : quit Enter
 ended_with 0
 {

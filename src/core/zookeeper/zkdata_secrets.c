@@ -68,6 +68,11 @@ static bool has_login_in_url(const char *value)
 		at += 3;
 		if (at[strcspn(at, "@/?# ")] == '@')
 			return true;
+		/* After the colon comes no port, so the password has a slash. */
+		const char *colon = at + strcspn(at, ":/?#,[ ");
+
+		if (*colon == ':' && !strchr("/?#, ", colon[1 + strspn(colon + 1, "0123456789")]) && colon[strcspn(colon, "@ ")] == '@')
+			return true;
 	}
 	return false;
 }
@@ -76,7 +81,8 @@ static bool has_login_in_url(const char *value)
 bool zk_value_is_secret(const char *value)
 {
 	static const char *const words[] = {
-		"LoginModule", "PRIVATE KEY-----", "encryptedPassword", "password=", "password:", "passwd=", "secret=", "stored_key=", NULL
+		"LoginModule", "PRIVATE KEY-----", "encryptedPassword", "password=", "password:", "passwd=", "secret=", "stored_key=",
+		"password\":", "secret\":", "token=", NULL
 	};
 
 	return has_any(value, words) || has_login_in_url(value);
