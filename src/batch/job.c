@@ -113,9 +113,9 @@ bool batch_wants_text(struct batch_job *job, const char *name)
 		job->has_given_up = job->is_undecided = true;
 		batch_warn(job, "No topic is selected: %s. Write --topic without a repeat inside a repeat, such as (a+)+.", err.text);
 	}
+	if (job->excluded && pattern_test(job->excluded, name, NULL) != PATTERN_NO) /* in doubt, the topic stays */
+		return false;
 	job->has_match |= found == PATTERN_YES;
-	if (found == PATTERN_YES && job->excluded) /* in doubt, the topic stays */
-		is_excluded |= pattern_test(job->excluded, name, NULL) != PATTERN_NO;
 	return found == PATTERN_YES && !is_excluded;
 }
 

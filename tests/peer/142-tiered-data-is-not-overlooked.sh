@@ -9,8 +9,9 @@ is 'a pattern spares the index of the remote data' \
     "$(answer_of '[.items[] | select(.action == "would-delete").topic]' delete --topic '_.*')" '5 ["_tmp"]'
 is 'excluded topics are no failure' \
     "$(answer_of '[.items[].topic]' delete --topic '.*' --exclude-internal --exclude-topic 't0,_t.*')" '0 ["t1"]'
-answer_of . delete --topic t1 --exclude-topic tl >/dev/null
+answer_of . delete --topic t1 --exclude-topic t0,tl >/dev/null
 ok 'a mistyped exclusion gets a warning' warns 'matches no topic'
+is 'if all topics are excluded, none matches' "$(answer_of .items delete --topic t1 --exclude-topic t1)" '1 []'
 remote='[.items[] | select(.findings | tostring | test("remote data is deleted too")).topic]'
 is 'deleting a tiered topic warns of its remote data' "$(answer_of "$remote" delete --topic 't.')" '0 ["t0"]'
 is 'only its size is marked as local' "$(alone topics 2>&1 | awk '/KiB local/ { print $1 }')" t0

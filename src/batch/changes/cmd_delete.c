@@ -410,12 +410,27 @@ static bool follow(struct batch_change *bc)
 	return pr.n_open > 0;
 }
 
-static void warn_of_unused_exclusion(struct batch_job *job)
+static bool matches_a_topic(const struct cluster *cl, struct pattern *pattern)
 {
-	for (size_t i = 0; i < job->cl->n_topics; i++)
-		if (pattern_matches(job->excluded, job->cl->topics[i]->name))
-			return;
-	batch_warn(job, "warning: --exclude-topic matches no topic. Check its spelling.");
+	for (size_t i = 0; i < cl->n_topics; i++)
+		if (pattern_matches(pattern, cl->topics[i]->name))
+			return true;
+	return false;
+}
+
+/* A comma inside brackets leaves parts that are no patterns. */
+static void warn_of_unused_exclusions(struct batch_job *job)
+{
+	for (char *rest = arena_strdup(job->ar, job->opt->exclude_topic); rest;) {
+		const char *part = strsep(&rest, ",");
+		struct pattern *pattern = pattern_new(part, &(struct err){ 0 });
+
+		if (pattern && !matches_a_topic(job->cl, pattern))
+			batch_warn(job,
+				"warning: --exclude-topic %s matches no topic. Check its spelling.",
+				STR_QUOTE(part, 80));
+		pattern_free(&pattern);
+	}
 }
 
 static void draft(struct batch_change *bc)
@@ -423,7 +438,7 @@ static void draft(struct batch_change *bc)
 	bc->job->lacks_configs = false; /* the check warns of it, and no field needs a config */
 	batch_change_draft(bc);
 	if (bc->job->excluded)
-		warn_of_unused_exclusion(bc->job);
+		warn_of_unused_exclusions(bc->job);
 	leave_out_repeats(bc);
 	add_unlisted(bc);
 }
