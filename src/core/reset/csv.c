@@ -125,6 +125,7 @@ static int offset_column(struct csv_reader *rd, const struct cells *cells)
 		return target;
 	if (current != NO_COLUMN || cells->n > 4 || rd->heading.partition != cells->n - 2)
 		return current;
+	rd->rows->column = arena_strdup(rd->ar, last);
 	if (str_casefind(last, "offset") && !str_casefind(last, "lag") &&
 		!str_casefind(last, "behind"))
 		return cells->n - 1;
