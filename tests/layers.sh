@@ -144,7 +144,7 @@ library "libcurl only in io/token/http" '^curl\/' '^src\/io\/token\/http\.c$'
 
 # What is neither of the above must stand here: one look before it grows.
 # dlfcn.h is left out on purpose: it would call past nm. Only io/token/http has it, for libcurl.
-libc_headers='assert.h arpa/inet.h ctype.h dirent.h errno.h fcntl.h float.h getopt.h grp.h inttypes.h
+libc_headers='assert.h arpa/inet.h ctype.h dirent.h errno.h fcntl.h float.h fnmatch.h getopt.h grp.h inttypes.h
 	langinfo.h limits.h locale.h malloc.h math.h netdb.h netinet/in.h netinet/tcp.h nss.h poll.h pthread.h pwd.h
 	setjmp.h signal.h stdalign.h stdarg.h stdatomic.h stdbool.h stddef.h stdint.h stdio.h stdlib.h
 	stdnoreturn.h string.h strings.h sys/eventfd.h sys/file.h sys/ioctl.h sys/mman.h sys/param.h sys/prctl.h sys/random.h

@@ -45,21 +45,21 @@ static struct disk_run run_of(const struct disks *ds, const char *name)
 /* ---- orphans -------------------------------------------------------------------------- */
 
 /* What is known of a name that lies on disks. */
-struct owner {
+struct log_owner {
 	const struct topic *tp;  /* NULL: no such topic */
 	bool is_known;           /* whose the replicas are, and that they are to stay */
 };
 
 /* What is queued for deletion is nobody's orphan. */
-static struct owner owner_of(const struct cluster *cl, const char *name)
+static struct log_owner owner_of(const struct cluster *cl, const char *name)
 {
 	const struct topic *tp = cluster_topic_find(cl, name);
 	bool is_going = tp != NULL ? tp->deleting : strset_has(&cl->zk.markers, name);
 
-	return (struct owner){ tp, !is_going && cluster_owner_is_known(cl, name) };
+	return (struct log_owner){ tp, !is_going && cluster_owner_is_known(cl, name) };
 }
 
-static bool is_orphan(const struct owner *ow, int32_t partition, int32_t broker)
+static bool is_orphan(const struct log_owner *ow, int32_t partition, int32_t broker)
 {
 	const struct partition *pt;
 
@@ -78,14 +78,14 @@ static void set_orphan(struct disks *ds, struct disk_replica *dr, bool orphan)
 	ds->dirs[dr->dir].n_orphans += orphan ? 1u : (uint32_t)-1;
 }
 
-static void judge(struct disks *ds, struct disk_replica *dr, const struct owner *ow, int32_t broker)
+static void judge(struct disks *ds, struct disk_replica *dr, const struct log_owner *ow, int32_t broker)
 {
 	set_orphan(ds, dr, is_orphan(ow, dr->partition, broker));
 	if (dr->origin == 0 && ow->is_known)
 		dr->origin = dr->is_orphan ? DISK_ORIGIN_UNKNOWN : disk_origin(&ow->tp->identity);
 }
 
-static void reflag_run(struct model *md, struct broker *br, struct disk_run r, const struct owner *ow)
+static void reflag_run(struct model *md, struct broker *br, struct disk_run r, const struct log_owner *ow)
 {
 	for (size_t i = 0; i < r.n; i++)
 		judge(br->disks, &r.v[i], ow, br->id);
@@ -96,7 +96,7 @@ static void reflag_run(struct model *md, struct broker *br, struct disk_run r, c
 void model_disks_reflag(struct model *md, const char *name)
 {
 	struct cluster *cl = &md->cl;
-	struct owner ow;
+	struct log_owner ow;
 
 	if (cl->n_disks == 0)
 		return;
@@ -112,7 +112,7 @@ void model_disks_reflag_all(struct model *md)
 		struct disk_run r = run_at(br->disks, 0);
 
 		for (size_t at = r.n; r.n > 0; r = run_at(br->disks, at), at += r.n) {
-			struct owner ow = owner_of(&md->cl, r.v[0].topic);
+			struct log_owner ow = owner_of(&md->cl, r.v[0].topic);
 
 			reflag_run(md, br, r, &ow);
 		}
@@ -157,7 +157,7 @@ void model_disks_size_topic(struct model *md, struct topic *tp)
 /* Which are orphans, and for how many answers they have been. Both runs are of one name, in one order. */
 static void flag_run(struct model *md, struct disks *ds, int32_t broker, struct disk_run before, struct disk_run now)
 {
-	struct owner ow = owner_of(&md->cl, now.v[0].topic);
+	struct log_owner ow = owner_of(&md->cl, now.v[0].topic);
 	size_t j = 0;
 
 	for (size_t i = 0; i < now.n; i++) {
