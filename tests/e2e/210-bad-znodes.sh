@@ -64,6 +64,9 @@ is 'a broker that cannot be read is up all the same' "$(ask brokers | jq -c '[.i
 is 'SC-11: each illegal name gets a warning, and -h none' \
     "$(ask topics --topic 'a.b,x.rm,caf.*,-h,q+' | jq -c '[(.items | length), (.warnings[] | select(test("illegal topic name"))[:1])]')" '[5,"a","c","q","x"]'
 is 'ZN-08: a broker without a host is up' "$(ask brokers | jq -c '.items[] | select(.broker == 10) | [.state, .host, .port]')" '["up",null,9092]'
+printf 'create-r\t/hostless/brokers/%s\t%s\n' topics '' ids/10 "$(cat "$cases/ZN-08-broker-empty-host.znode")" | must sandbox zk-batch -
+"$KAFOPS" dirs --zookeeper "$KAFOPS_ZK/hostless" >"$scratch/hostless.log" 2>&1
+ok '... and the missing host is why it has no connection' grep -q 'has no host' "$scratch/hostless.log"
 table_is_text()
 {
     "$KAFOPS" topics --from zookeeper --zookeeper "$KAFOPS_ZK/kafka" >"$scratch/table" 2>/dev/null &&

@@ -631,6 +631,11 @@ static void the_controller_stays_while_a_marker_is_missing(void **state)
 	world_free(w);
 }
 
+static const char *run_of_orders(const void *ctx, struct replica_name what)
+{
+	return str_same(what.topic, "orders") ? ctx : NULL;
+}
+
 static void a_topic_being_moved_is_refused_whoever_says_so(void **state)
 {
 	struct world *w = world_new(&command_delete_topics);
@@ -643,6 +648,8 @@ static void a_topic_being_moved_is_refused_whoever_says_so(void **state)
 		"{\"version\":3,\"partitions\":{\"0\":[1,2,3,4],\"1\":[2,3,4],\"2\":[3,4,1]},\"adding_replicas\":{\"0\":[4]},\"removing_replicas\":{\"0\":[1]}}");
 	assert_has(found(w, SEVERITY_ERROR, "under-reassignment", "orders"), "Partition 0 is being reassigned.");
 	assert_has(found(w, SEVERITY_ERROR, "under-reassignment", "orders"), "kafops reassign --cancel");
+	model_set_runs(w->fx->md, (struct run_lookup){ .find = run_of_orders, .ctx = "r-7" });
+	assert_has(found(w, SEVERITY_ERROR, "under-reassignment", "orders"), "kafops reassign --cancel r-7");
 	fixture_said(w->fx, "reassigns payments_eu 0 replicas=2,3,1 adding=1\nreassigning 2\n");
 	found(w, SEVERITY_ERROR, "under-reassignment", "payments_eu");
 	fixture_znode(w->fx, "/admin/reassign_partitions", "{\"version\":1,\"partitions\":[{\"topic\":\"payments.eu\",\"partition\":0,\"replicas\":[1,2]}]}");
