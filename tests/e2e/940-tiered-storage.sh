@@ -69,6 +69,7 @@ moves_of_local_data()
     ok 'without remote storage, a log-dir move names it' poll grep -q 'Check remote storage' mixed.log
     ok '... and so does peek' says 'remote storage' peek --topic mixed --partition 0 --offset 7
     ok '... and a reset by time' says 'remote storage' reset-offsets --group billing --topic moved --by-duration 1h
+    ok '... and the age of a lag' says 'remote storage' groups --group billing
     must sandbox heal-remote
     ok 'the move ends after the repair' wait $!
     is '... with all records' "$(records mixed)" 12000

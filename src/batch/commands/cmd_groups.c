@@ -5,6 +5,7 @@
 
 #include "base/array.h"
 #include "batch/groups.h"
+#include "core/cluster/disks.h"
 #include "view/groups/group_text.h"
 
 enum { CELL_COLUMNS = 60 }; /* a longer name widens only its own row */
@@ -113,6 +114,9 @@ static const char *why_undated(const struct batch_job *job, const struct consume
 			continue;
 		if (pa->unread.is_dateless)
 			return "timestamps are missing, or in the future";
+		if (cluster_has_tiering(job->cl))
+			return "remote storage fails, or the search has reached its limit. Try "
+			       "--group, --sample or a longer --timeout";
 		return "the search has reached its limit. Use --group, --sample or a longer "
 		       "--timeout";
 	}
