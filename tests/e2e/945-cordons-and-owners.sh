@@ -165,6 +165,7 @@ a_share_group_beyond_the_end()
     wait_text -E 'jobs .*recreate'
     keys X
     wait_text 'type the number of partitions'
+    ok "the check doesn't name a consumer's setting" eval 'screen_has "beyond the new end" && screen_lacks auto.offset.reset'
     answer 1
     ok 'the rescue in the console leaves a duty' poll says kafka-share-groups status
     reset=$(sed -n 's/.* kafka-share-groups //p' said.log)

@@ -92,8 +92,8 @@ struct next_read group_after_rescue(
 	const struct consumer_group *gr, const char *topic, int32_t partition, int64_t end);
 bool group_is_beyond(
 	const struct consumer_group *gr, const char *topic, int32_t partition, int64_t end);
-/* Both outcomes for a group beyond the end, in sentences. */
-const char *rescue_reader_outcomes(int64_t at_stake, struct arena *ar);
+/* The outcomes for groups beyond the end, in sentences. Share groups have no policy for this. */
+const char *rescue_reader_outcomes(bool has_policy, int64_t at_stake, struct arena *ar);
 
 /* ---- for the rounds ---- */
 

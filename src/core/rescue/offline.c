@@ -675,10 +675,12 @@ bool group_is_beyond(
 	return group_after_rescue(gr, topic, partition, end).place == COMMIT_BEYOND_END;
 }
 
-const char *rescue_reader_outcomes(int64_t at_stake, struct arena *ar)
+const char *rescue_reader_outcomes(bool has_policy, int64_t at_stake, struct arena *ar)
 {
 	const char *earliest = "gets them";
 
+	if (!has_policy)
+		return "A share group may skip new records below its offset.";
 	if (at_stake > 0)
 		earliest = arena_printf(
 			ar, "reads up to %s again", str_counted(ar, (uint64_t)at_stake, "record"));

@@ -83,7 +83,7 @@ static void describe_readers(struct opened_partition *op)
 
 	page_printf(op->pg, "", CELL_NORMAL, "Group %s %s committed beyond the new end. %s",
 		first->name, n > 1 ? arena_printf(op->pg->text, "and %zu more have", n - 1) : "has",
-		rescue_reader_outcomes(next.at_stake, op->pg->text));
+		rescue_reader_outcomes(first->type != GROUP_SHARE, next.at_stake, op->pg->text));
 }
 
 static void describe_rescue(struct opened_partition *op, const struct offline_total *total)

@@ -67,11 +67,15 @@ static void check_groups(struct check *ck)
 	const char *why = traffic_why_incomplete(tr);
 	SCOPED_STRBUF(names);
 	int64_t at_stake = 0;
+	bool has_policy = false;
 	size_t n = 0;
 
 	for (size_t i = 0; i < tr->n_groups; i++) {
 		why = why ? why : tr->groups[i]->failure;
-		if (loses_position(tr->groups[i], ck->cm, &at_stake) && n++ < GROUPS_NAMED)
+		if (!loses_position(tr->groups[i], ck->cm, &at_stake))
+			continue;
+		has_policy |= tr->groups[i]->type != GROUP_SHARE;
+		if (n++ < GROUPS_NAMED)
 			strbuf_printf(&names, "%s%s", n > 1 ? ", " : "", tr->groups[i]->name);
 	}
 	if (n > 0)
@@ -80,7 +84,7 @@ static void check_groups(struct check *ck)
 			"Stop it first, and reset it afterwards.",
 			n == 1 ? "A group has" : arena_printf(ck->out.text, "%zu groups have", n),
 			names.s, n > GROUPS_NAMED ? " and others" : "",
-			rescue_reader_outcomes(at_stake, ck->out.text));
+			rescue_reader_outcomes(has_policy, at_stake, ck->out.text));
 	if (why)
 		check_warn(ck, "groups-unknown",
 			"Groups that kafops can't see may be beyond the new end: %s.", why)
