@@ -11,12 +11,17 @@ ok 'the price of an empty start begins with the remote segments' warns 'warning:
 rescue orders >/dev/null
 ok '... and an election erases none' eval '! warns ERASE'
 ok '... but may leave lost records there' warns 'Remote storage may still hold'
+state tiered late-configs
 console_start --bootstrap-server "$address" --operate --view overview
 wait_text 'Broker 1'
 keys : rescue Enter
 wait_text -E 'solo .*recreate'
 keys End Enter X
-ok 'the last line before the question names the remote data' wait_text 'Kafka ERASES the remote data'
+ok 'the last line before the question names the remote data' wait_text 'Kafka may ERASE the remote data'
+state tiered
+ok 'a config that arrives late is shown before anything is sent' wait_text 'CHANGED since'
+keys Enter
+ok '... and makes that line certain' wait_text 'Kafka ERASES the remote data'
 keys Escape : quit Enter
 ended_with 0
 state tiered forbid-configs

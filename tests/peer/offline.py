@@ -24,6 +24,7 @@ words in FOLDER/state:
   watermark         broker 2 knows a high watermark of 300. With old-epoch
   compacted, unclean  each topic has this cleanup.policy, or unclean elections
   tiered            each topic uses tiered storage. With forbid-configs, the login can't see that
+  late-configs      DescribeConfigs doesn't know any topic yet
   remote-3          only remote storage has the last batch of broker 3. With remote-down, its read fails
   small-answers     an answer to Fetch has room for one batch
   forbid-REQUEST    the login lacks the right: fetch, order, producers or acls
@@ -212,6 +213,8 @@ def configs(broker, body):
         entries = [text(key) + text(value) + pack("?b?", False, 5, False) + array([])
                    for key, value in values.items() if kind == 4 and name]
         error = 29 * (kind == 2 and "forbid-configs" in state)
+        if kind == 2 and "late-configs" in state:
+            error = 3
         if kind == 2 and "tiered" in state and not error:
             entries = [text("remote.storage.enable") + text("true") + pack("?b?i", False, 1, False, 0)]
         results.append(pack("h", error) + text(None) + pack("b", kind) + text(name) + array(entries))

@@ -54,7 +54,9 @@ struct rescue_request {
 /* For the wanted partitions that are offline, or whose rescue is unfinished. */
 struct command *command_rescue_new(const struct command_facts *fa, const struct rescue_request *rq);
 /* Of the items that get a leader. */
-struct rescue_sum command_rescue_sum(const struct command *cm);
+struct rescue_sum command_rescue_sum(const struct command *cm, const struct cluster *cl);
+/* By the present facts, because a topic's config can arrive after the choice. */
+enum know rescue_remote_data(const struct command_item *it, const struct cluster *cl);
 /* Why the choice no longer holds. `is_ordered`: Kafka must now have the same choice. */
 struct finding rescue_recheck(
 	const struct command_item *it, const struct cluster *cl, bool is_ordered, struct arena *ar);

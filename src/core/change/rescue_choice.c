@@ -9,6 +9,7 @@
 #include "core/change/joined.h"
 #include "core/cluster/assignment.h"
 #include "core/cluster/outcome.h"
+#include "core/configs/retention.h"
 #include "core/reassign/plan_facts.h"
 
 struct begun_rescue {
@@ -353,13 +354,25 @@ struct command *command_rescue_new(const struct command_facts *fa, const struct 
 	return ch.cm;
 }
 
-struct rescue_sum command_rescue_sum(const struct command *cm)
+enum know rescue_remote_data(const struct command_item *it, const struct cluster *cl)
+{
+	const struct topic *tp = command_item_topic(it, cl);
+
+	return tp ? topic_remote_data(cl, tp) : it->rescue->option.remote_data;
+}
+
+struct rescue_sum command_rescue_sum(const struct command *cm, const struct cluster *cl)
 {
 	struct rescue_sum sum = { 0 };
 
-	for (size_t i = 0; i < cm->n_items; i++)
-		if (cm->items[i].rescue->leader != BROKER_NONE)
-			rescue_sum_add(&sum, &cm->items[i].rescue->option);
+	for (size_t i = 0; i < cm->n_items; i++) {
+		const struct command_item *it = &cm->items[i];
+		struct rescue_option option = it->rescue->option;
+
+		option.remote_data = rescue_remote_data(it, cl);
+		if (it->rescue->leader != BROKER_NONE)
+			rescue_sum_add(&sum, &option);
+	}
 	return sum;
 }
 

@@ -118,14 +118,14 @@ static void check_stopped_copies(struct check *ck)
 
 static void check_effects(struct check *ck)
 {
-	struct rescue_sum sum = command_rescue_sum(ck->cm);
+	struct rescue_sum sum = command_rescue_sum(ck->cm, ck->cl);
 	size_t n_recreated = 0, n_open = 0, n_broken = 0, n_may_drop = 0, n_cut_tiered = 0;
 	bool keeps_strays = kafka_keeps_strays(ck->cl);
 
 	for (const struct command_item *it = ck->cm->items;
 		sum.n > 0 && it < ck->cm->items + ck->cm->n_items; it++) {
 		const struct rescue_option *op = &it->rescue->option;
-		bool is_tiered = op->remote_data == KNOW_PRESENT;
+		bool is_tiered = rescue_remote_data(it, ck->cl) == KNOW_PRESENT;
 
 		n_recreated += rescue_starts_empty(it->rescue);
 		n_cut_tiered += is_tiered && op->end > 0 && !rescue_keeps_all(op);
@@ -192,10 +192,14 @@ static void check(struct check *ck)
 	check_effects(ck);
 }
 
-static const char *last_warning(const struct command *cm)
+static const char *last_warning(const struct command *cm, const struct cluster *cl)
 {
-	if (command_rescue_sum(cm).n_tiered > 0)
+	struct rescue_sum sum = command_rescue_sum(cm, cl);
+
+	if (sum.n_tiered > 0)
 		return "There is no undo: Kafka ERASES the remote data of an empty partition.";
+	if (sum.n_maybe_tiered > 0)
+		return "There is no undo: Kafka may ERASE the remote data of an empty partition.";
 	return "There is no undo: a broker that returns drops its newer records.";
 }
 
@@ -207,7 +211,7 @@ static struct command_words words(
 		.effect = arena_printf(ar, "rescue %s", command_names(ar, cm)),
 		.request =
 			"AlterPartitionReassignments and ElectLeaders (unclean) to the controller",
-		.warning = last_warning(cm),
+		.warning = last_warning(cm, fa->cl),
 		.question = "To accept the loss, type the number of partitions: ",
 		.answer_name = "the number of partitions",
 		.answer = arena_printf(ar, "%zu", cm->n_items),
@@ -226,6 +230,8 @@ static void needs(const struct command *cm, const struct command_facts *fa,
 		return;
 	if (phase == PHASE_CHECK)
 		need.every = TRAFFIC_ON_VIEW_MS;
+	if (phase == PHASE_CHECK && cluster_has_tiering(fa->cl))
+		command_need_topics(cm, (struct need){ .facts = NEED_OVERRIDES }, list);
 	if (phase == PHASE_SEND) /* the driver requests its rounds */
 		need.asks = ASK_METADATA | ASK_REASSIGNING;
 	need_add(list, need);
