@@ -208,7 +208,7 @@ int64_t disks_size(const struct disks *ds);       /* bytes over all dirs */
 struct cluster;
 struct topic;
 
-/* With tiered storage, the log dirs have only a part of the data. False if the setting is unknown. */
+/* With tiered storage, the log dirs have only a part of the data. Without the brokers' settings, Kafka's own topic shows it. */
 bool cluster_has_tiering(const struct cluster *cl);
 bool topic_is_tiered(const struct topic *tp);
 

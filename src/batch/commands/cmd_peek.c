@@ -135,7 +135,7 @@ static void explain(struct batch_job *job, const struct peek *pk)
 			job, "%s To see it, add --isolation-level read_uncommitted.", difference);
 	else if (difference)
 		batch_warn(job, "%s", difference);
-	if (failure && cluster_topic_find(job->cl, "__remote_log_metadata"))
+	if (failure && cluster_has_tiering(job->cl))
 		batch_note(job, "If the topic is tiered, check remote storage.");
 }
 

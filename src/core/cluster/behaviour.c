@@ -163,8 +163,7 @@ bool kafka_cancels_remote_reads(const struct cluster *cl)
 {
 	bool is_fixed = is_before(oldest_version(cl), KAFKA_VERSION(3, 8)) == KNOW_ABSENT;
 
-	return !is_fixed &&
-		(cluster_has_tiering(cl) || cluster_topic_find(cl, "__remote_log_metadata"));
+	return !is_fixed && cluster_has_tiering(cl);
 }
 
 bool kafka_lacks_config_api(const struct cluster *cl)

@@ -340,10 +340,16 @@ static bool is_true(const char *value)
 
 bool cluster_has_tiering(const struct cluster *cl)
 {
-	for (size_t i = 0; i < cl->n_brokers; i++)
-		if (is_true(broker_setting(cl->brokers[i], "remote.log.storage.system.enable")))
+	bool is_reported = false;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const char *value = broker_setting(cl->brokers[i], "remote.log.storage.system.enable");
+
+		if (is_true(value))
 			return true;
-	return false;
+		is_reported |= value != NULL;
+	}
+	return !is_reported && cluster_topic_find(cl, "__remote_log_metadata");
 }
 
 bool topic_is_tiered(const struct topic *tp)
