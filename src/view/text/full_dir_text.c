@@ -142,8 +142,7 @@ static const char *plan_options(const struct full_dir *fd, const char *size, con
 		&options, arena_printf(fd->ar, "%d:%s=%s", fd->br->id, fd->dir->path, size));
 	if (topic) {
 		pattern_add_topic(&pattern, topic);
-		strbuf_put(&options, " --topic ");
-		strbuf_put_shell(&options, pattern.s);
+		strbuf_put_option(&options, " --topic", pattern.s);
 	}
 	return strbuf_to_arena(&options, fd->ar);
 }
@@ -244,10 +243,12 @@ static void advise_move(struct full_dir_text *text, const struct full_dir *fd)
 	if (full_dirs_of(fd->cl).has_unknown)
 		text->step = arena_printf(fd->ar,
 			"%s\nThe free space of some other log dirs is unknown.", text->step);
-	text->plan_command = arena_printf(
-		fd->ar, "kafops plan%s %s --output-file free.json", cluster_options(fd), goal);
-	text->run_command = arena_printf(fd->ar,
-		"kafops reassign%s --reassignment-json-file free.json", cluster_options(fd));
+	const char *cluster = cluster_options(fd);
+
+	text->plan_command =
+		arena_printf(fd->ar, "kafops plan%s %s --output-file free.json", cluster, goal);
+	text->run_command = arena_printf(
+		fd->ar, "kafops reassign%s --reassignment-json-file free.json", cluster);
 }
 
 struct full_dir_text full_dir_text_of(const struct world_facts *world, const struct broker *br,
