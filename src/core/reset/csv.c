@@ -132,20 +132,25 @@ static int offset_column(struct csv_reader *rd, const struct cells *cells)
 	return COLUMN(cells, "end", "start", "logstart");
 }
 
-/* Any other column could have the offsets that the operator means. */
+static bool is_chosen(const struct columns *co, int i)
+{
+	return i == co->group || i == co->topic || i == co->partition || i == co->offset;
+}
+
+/* Any other column could have the values that the operator means. */
 static bool check_other_columns(struct csv_reader *rd, const struct cells *cells, struct err *err)
 {
 	const struct columns *co = &rd->heading;
-	const char *chosen = cells->v[co->offset];
 
 	for (int i = 0; i < cells->n; i++) {
-		if (i == co->group || i == co->topic || i == co->partition || i == co->offset)
+		if (is_chosen(co, i))
 			continue;
-		if (strcasecmp(cells->v[i], chosen) == 0)
-			return err_set(err, ERR_FORMAT,
-				"two columns have the heading \"%s\". Remove or rename one",
-				STR_QUOTE(chosen, 40));
-		rd->rows->column = arena_strdup(rd->ar, chosen);
+		for (int k = 0; k < cells->n; k++)
+			if (is_chosen(co, k) && strcasecmp(cells->v[i], cells->v[k]) == 0)
+				return err_set(err, ERR_FORMAT,
+					"two columns have the heading \"%s\". Remove or rename one",
+					STR_QUOTE(cells->v[k], 40));
+		rd->rows->column = arena_strdup(rd->ar, cells->v[co->offset]);
 	}
 	return true;
 }

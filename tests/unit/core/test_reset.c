@@ -183,6 +183,7 @@ static void the_chosen_column_is_named_unless_it_has_a_namesake(void **state)
 	assert_string_equal(rows.column, "offset");
 	assert_string_equal(read_csv(case_text("R-consumer-offset-heading.csv")), "t0-0=17 ");
 	assert_non_null(strstr(read_csv(case_text("R-same-heading-twice.csv")), "two columns"));
+	assert_non_null(strstr(read_csv("topic,topic,partition,offset\nt0,t1,0,1"), "two columns"));
 }
 
 static void a_file_has_a_limit_of_offsets(void **state)
