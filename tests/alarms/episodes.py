@@ -28,6 +28,7 @@ class Episode:
     repaired: float = 0  # when the repair began
     recovered: float = 0
     missed_by: list = field(default_factory=list)
+    bystanders: set = field(default_factory=set)  # see judge.py
     delays: dict = field(default_factory=dict)  # by watcher: seconds to our alarm, and to the release's
     has_head_start: bool = False  # of the release's console
 

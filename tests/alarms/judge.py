@@ -7,6 +7,7 @@ import time
 from collections import Counter
 from datetime import datetime, timezone
 
+from cluster import HOME
 from episodes import APART_SECONDS
 from tap import figure, note
 
@@ -15,6 +16,7 @@ EXAMPLES = 3
 KINDS = ("false alarms", "missed alarms", "wrong causes", "late alarms", "wrong events", "wrong reports")
 BLAMED = re.compile(r"Broker (\d+) (?:\S+ )?(?:is down|is out of sync|doesn't answer)"
                     r"|of broker (\d+) is offline|Broker (\d+), \S+ is .*full")
+SHRINK = re.compile(r"^(\S+ \S+) INFO .* Shrinking ISR from ([\d,]+) to ([\d,]+)", re.MULTILINE)
 PROBLEMS = ("broker-down", "broker-silent", "isr-shrunk", "dir-offline", "data-lost")
 OUTAGES = ("offline", "under-min-isr", "under-replicated")
 
@@ -36,6 +38,21 @@ def is_problem(event):
     if event["event"] == "dir-full":
         return event["after"] is not None
     return event["offline"] or event["event"] in PROBLEMS
+
+
+def bystanders(episode):
+    """Other brokers that fell behind during the fault, by the leaders' own logs."""
+    dropped = set()
+    for log in HOME.glob("broker-*/broker.log"):
+        for at, before, after in SHRINK.findall(log.read_text(errors="replace")):
+            if episode.injected <= seconds(f"{at}Z") < episode.repaired:
+                dropped |= set(before.split(",")) - set(after.split(","))
+    return set(map(int, dropped)) - {episode.fault.broker}
+
+
+def compared_delays(episode):
+    return {name: pair for name, pair in episode.delays.items()
+            if name != "console" or not episode.has_head_start}
 
 
 class Judge:
@@ -82,11 +99,9 @@ class Judge:
         for watcher in self.watchers:
             for sample in watcher.between(episode.injected, episode.repaired):
                 blamed = {int("".join(groups)) for groups in BLAMED.findall(sample.text)}
-                if blamed - {fault.broker} or re.search(fault.lie, sample.text):
+                if blamed - {fault.broker, *episode.bystanders} or re.search(fault.lie, sample.text):
                     self.error("wrong causes", sample.at, sample.text)
-        for name, (ours, release) in episode.delays.items():
-            if name == "console" and episode.has_head_start:
-                continue
+        for name, (ours, release) in compared_delays(episode).items():
             if release and (not ours or ours > release + MOST_LATER_SECONDS):
                 self.error("late alarms", episode.injected, f"{name}: {ours} s, the release {release} s")
 
@@ -99,7 +114,7 @@ class Judge:
             if counts[kind] == 0 or is_doubled:
                 self.error("wrong events", episode.injected, f"{counts[kind]} times {kind}")
         for event in self.events_between(episode.injected, episode.repaired):
-            if is_problem(event) and event["broker"] not in (fault.broker, None):
+            if is_problem(event) and event["broker"] not in (fault.broker, None, *episode.bystanders):
                 self.error("wrong events", episode.injected, f"{event['event']}: {event['text']}")
         broke = self.report(episode.injected, episode.recovered)["cause"]
         if not re.search(fault.pattern(fault.broke), broke):
@@ -121,6 +136,7 @@ class Judge:
     def check(self):
         begin = self.episodes[0].begin
         for episode in self.faults:
+            episode.bystanders = bystanders(episode)
             self.check_quiet(begin, episode.injected)
             self.check_alarm(episode)
             self.check_story(episode)
@@ -136,6 +152,9 @@ class Judge:
         for kind in KINDS:
             found = {name: count for (of, name), count in self.errors.items() if of == kind}
             figure(f"  {sum(found.values()):5}  {kind:15}{'; '.join(list(found)[:EXAMPLES])}")
+        for episode in self.faults:
+            for broker in episode.bystanders:
+                figure(f"  {episode.name}: by its leader's log, broker {broker} fell behind too")
         if any(episode.delays for episode in self.faults):
             self.print_delays()
 
@@ -148,6 +167,7 @@ class Judge:
             figure(f"  {episode.name:66}{''.join(cells)}")
             if episode.has_head_start:
                 figure("    consoles not compared: by chance, only the release's followed that broker")
+            pairs = compared_delays(episode).values()
             differences += [ours - release for ours, release in pairs if ours and release]
         if differences:
             figure(f"  later than the release: median {statistics.median(differences):.1f} s, "

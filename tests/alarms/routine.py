@@ -78,13 +78,20 @@ class Operator:
         if self.uses_kafops:
             self.start(entries, "--throttle", SLOW)
         else:
+            self.list_new_replicas(entries)
             self.throttle(SLOW)
             self.start(entries)
         wait("a copy", lambda: any(len(ids) > 2 for ids in self.partitions("archive").values()))
 
-    def throttle(self, rate):
+    def list_new_replicas(self, entries):
         """The tool's own throttle can come too late, and would starve the topics with writes."""
-        self.cluster.configure("topics", "archive", "follower.replication.throttled.replicas=*")
+        present = self.partitions("archive")
+        new = [f"{planned['partition']}:{broker}" for planned in entries if planned["topic"] == "archive"
+               for broker in planned["replicas"] if broker not in present[planned["partition"]]]
+        setting = f"follower.replication.throttled.replicas=[{','.join(new)}]"
+        self.cluster.configure("topics", "archive", setting)
+
+    def throttle(self, rate):
         for broker in BROKERS:
             self.cluster.configure("brokers", broker, f"follower.replication.throttled.rate={rate},"
                                    f"leader.replication.throttled.rate={rate}")
