@@ -9,28 +9,29 @@
 tiered=no
 small_dirs=()
 
-# ---- the host's disk ----
+# ---- preloaded libraries ----
 
-# roomy_library: prints the path of the compiled roomy.c.
-roomy_library()
+# library_of NAME: prints the path of the compiled NAME.c.
+library_of()
 {
     local library
-    library=$kafops_cache/classes/roomy-$(cksum <"$here/roomy.c" | tr ' ' -).so
+    library=$kafops_cache/classes/$1-$(cksum <"$here/$1.c" | tr ' ' -).so
     if [ ! -f "$library" ]; then
         mkdir -p "${library%/*}"
-        kafops_quietly cc -shared -fPIC -o "$library.$$" "$here/roomy.c"
+        kafops_quietly cc -shared -fPIC -o "$library.$$" "$here/$1.c"
         mv "$library.$$" "$library"
     fi
     printf '%s\n' "$library"
 }
 
-# hide_host_disk: changes the array `command` of a broker that reports the size of its disks.
-hide_host_disk()
+# preload_storage: changes the array `command` of a broker that reports the size of its disks.
+preload_storage()
 {
-    local library
+    local libraries
     kafka_at_least 3 3 || return 0
-    library=$(roomy_library)
-    command=(env "LD_PRELOAD=$library" "ROOMY_DIR=$dir" "${command[@]}")
+    libraries=$(library_of roomy)
+    [ "$tiered" = no ] || libraries+=:$(library_of paused_remote)
+    command=(env "LD_PRELOAD=$libraries" "ROOMY_DIR=$dir" "REMOTE_PAUSE=$dir/tiered/paused" "${command[@]}")
 }
 
 # ---- small disks ----
@@ -108,9 +109,13 @@ tiered_broker()
     kafka_at_least 3 8 || set_properties "$home/server.properties" "log.dirs=$home/d1"
 }
 
+need_remote() { [ "$tiered" = yes ] || die "this sandbox has no remote storage (see: up --tiered)"; }
+verb_pause_remote() { need_remote && touch "$dir/tiered/paused"; }
+verb_resume_remote() { need_remote && rm -f "$dir/tiered/paused"; }
+
 verb_fail_remote()
 {
-    [ "$tiered" = yes ] || die "this sandbox has no remote storage (see: up --tiered)"
+    need_remote
     replace_by_file "$dir/tiered/kafka-tiered-storage"
 }
 
