@@ -81,6 +81,8 @@ libio_a_SOURCES = \
 	src/io/kafka/kconn_who.c \
 	src/io/kafka/recheck.c \
 	src/io/kafka/recheck.h \
+	src/io/kafka/remote.c \
+	src/io/kafka/remote.h \
 	src/io/kafka/request.c \
 	src/io/kafka/request.h \
 	src/io/kafka/sender.c \

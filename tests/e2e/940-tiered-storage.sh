@@ -42,6 +42,17 @@ a_remote_record()
     is '... and finds one by its time' "$(reset_to --by-duration 1h)" '0 reset'
 }
 
+slow_storage()
+{
+    must sandbox pause-remote
+    ok 'while remote storage hangs, a reset by time names it' \
+        says 'perhaps in remote storage' reset-offsets --group billing --topic moved --by-duration 1h
+    ok '... and a shorter retention is still offered' \
+        says 'To make this change' configs --topic moved --add-config retention.ms=5s
+    ok '... with a warning' said 'delete.* ALL'
+    must sandbox resume-remote
+}
+
 sizes()
 {
     poll has_shrunk mixed 1
@@ -119,5 +130,5 @@ rescues()
     ok '... until Kafka erases them' poll prints 0 remote_segments solo
 }
 
-run_chapters start_cluster a_remote_record sizes a_move moves_of_local_data removals rescues
+run_chapters start_cluster a_remote_record slow_storage sizes a_move moves_of_local_data removals rescues
 done_testing

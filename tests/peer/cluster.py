@@ -106,6 +106,7 @@ The words in FOLDER/state take effect with the next request:
   beyond-end        ... or at 9999
   rival-reset       ... and billing moves to 33 when ListOffsets searches by time
   offsets-hang      ... and ListOffsets gets no answer until the word is removed
+  search-hangs      ... the same for a search by time only, which is logged as "search"
   offset-error      ... and each offset comes with an error
   offsets-lost      ... and ListOffsets closes the connection
   commit-hangs      ... and a commit is executed, but gets no answer until the word is removed
@@ -723,6 +724,9 @@ def offsets(broker, body):
             found = (-1, 100)
         if wanted == -2 and has("trimmed"):
             found = (-1, 45)
+        if wanted >= 0 and has("search-hangs"):
+            log(broker, "search")
+            wait_while("search-hangs")
         if wanted >= 0 and has("undated"):
             found = (-1, -1)
         if wanted >= 0 and has("rival-reset"):

@@ -39,6 +39,7 @@ struct traffic_step {
 	struct arena *ar;
 	struct traffic_subject *v;
 	size_t n, cap;
+	bool has_tiering; /* the cluster */
 };
 
 /* A partition that is assigned to a member, or an offset in it. */
@@ -97,7 +98,7 @@ enum isolation { READ_COMMITTED, READ_UNCOMMITTED, ISOLATIONS };
 enum found_kind {
 	FOUND_FAILURE,   /* no answer in time, or another error */
 	FOUND_FORBIDDEN, /* the login lacks READ on the topic */
-	FOUND_LIMIT,     /* too many offsets without a record */
+	FOUND_LIMIT,     /* the time was over before a record came */
 	FOUND_END,       /* no record lies before `offset`, where such a consumer waits */
 	FOUND_RECORD
 };

@@ -103,7 +103,8 @@ struct traffic {
 	struct traffic_broker {
 		int32_t id;
 		bool has_listed, is_unreachable;
-		char *failure; /* the first of the round */
+		bool has_slow_search; /* by time. The broker answers other requests */
+		char *failure;        /* the first of the round */
 	} * brokers;
 	size_t n_brokers;
 	int64_t clock_offset; /* the wall clock minus the monotonic clock */

@@ -23,7 +23,8 @@ const char *found_failure(enum found_kind kind)
 	case FOUND_FORBIDDEN:
 		return "this login needs READ on the topic";
 	case FOUND_LIMIT:
-		return "too many offsets in a row have no committed record";
+		return "no committed record came in time. Many are aborted, or the broker or its "
+		       "remote storage is slow";
 	default:
 		return NULL;
 	}

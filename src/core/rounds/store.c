@@ -496,6 +496,14 @@ static void fail_broker(const struct cluster *cl, const struct event *ev)
 	note_failure(cl->traffic, ev->id, why)->is_unreachable |= ev->know != KNOW_ABSENT;
 }
 
+static void fail_search(const struct cluster *cl, const struct event *ev)
+{
+	if (ev->know == KNOW_ABSENT)
+		broker_need(cl->traffic, ev->id)->has_slow_search = true;
+	else
+		fail_broker(cl, ev);
+}
+
 static void fail_survey(const struct cluster *cl, const struct event *ev);
 
 static const struct {

@@ -262,5 +262,9 @@ const char *log_failure(const struct cluster *cl, const struct partition_log *lo
 		return "its records have no timestamps";
 	if ((log->error < 0 || log->error == ERROR_TIMED_OUT) && cluster_has_tiering(cl))
 		return "its leader reports an error, perhaps of remote storage";
-	return leader && leader->failure ? "its leader doesn't answer" : "its leader is changing";
+	if (leader && leader->failure)
+		return "its leader doesn't answer";
+	if (leader && leader->has_slow_search)
+		return "its leader's search takes too long, perhaps in remote storage";
+	return "its leader is changing";
 }

@@ -34,6 +34,8 @@ void step_add(struct next_step *ns, struct traffic_subject subject)
 
 	if (subject.broker == BROKER_NONE || (br && br->is_unreachable))
 		return;
+	if (subject.kind == TRAFFIC_BY_TIME && br && br->has_slow_search)
+		return;
 	if (subject.name != ns->name) {
 		ns->name = subject.name;
 		ns->copy = arena_strdup(ns->step->ar, subject.name);
@@ -73,6 +75,7 @@ struct traffic_step *step_end(struct next_step *ns)
 		if (n == 0 || subject_cmp(&step->v[n - 1], &step->v[i]) != 0)
 			step->v[n++] = step->v[i];
 	step->n = n;
+	step->has_tiering = cluster_has_tiering(ns->cl);
 	return step;
 }
 

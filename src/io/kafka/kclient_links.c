@@ -344,6 +344,7 @@ void klinks_take_cluster_id(struct kclient *kc, const char *id)
 
 		if (ln->map == LINK_UNMAPPED)
 			continue;
+		remote_close(ln);
 		kconn_free(&ln->conn);
 		schedule_link(kc->polls, ln->id, LINK_NONE, kc->now);
 		ln->map = LINK_MAP_PENDING;
@@ -406,6 +407,7 @@ void klinks_turn(struct kclient *kc)
 			turn(ln);
 		kasks_note_silence(ln);
 		give_up_if_slow(ln);
+		remote_turn(ln);
 		if (atomic_load(&kc->stop))
 			return;
 		kc->now = clock_mono(); /* a turn can take a while: an answer, a step of a login */
@@ -419,6 +421,7 @@ void klinks_watch(struct kclient *kc)
 		struct klink *ln = kc->links[i];
 
 		kclient_watch(kc, ln->conn, &ln->is_ready);
+		kclient_watch(kc, ln->remote.conn, NULL);
 		if (ln->conn)
 			kclient_wake_at(kc, mono_earliest(kasks_silent_at(ln), kasks_too_slow_at(ln)));
 		else if (is_wanted(ln))
@@ -444,6 +447,7 @@ static struct klink *link_new(struct kclient *kc, const struct broker_address *a
 
 static void link_free(struct klink **pp)
 {
+	remote_close(*pp);
 	kconn_free(&(*pp)->conn);
 	call_queue_fini(&(*pp)->calls);
 	mem_free(&(*pp)->host);

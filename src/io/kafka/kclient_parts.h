@@ -17,6 +17,7 @@
 #include "io/polls/schedule.h"
 #include "kconn.h"
 #include "recheck.h"
+#include "remote.h"
 #include "request.h"
 
 struct event;
@@ -68,6 +69,7 @@ struct klink {
 	struct kask asks[POLL_KINDS];
 	struct kask ping;         /* ApiVersions, only to see that the broker answers */
 	struct call_queue calls;  /* open on `conn` */
+	struct remote_line remote;
 };
 
 struct kclient {

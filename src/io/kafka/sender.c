@@ -13,6 +13,8 @@ enum read_route sender_route(const struct kclient *kc, const struct read_row *ro
 	/* A command that reads once waits for the controller's queue anyway. */
 	if (row->type->is_forwarded && (kc->is_kraft || !kc->opt.once))
 		return VIA_FORWARDING;
+	if (row->type->reads_remote && kc->step && kc->step->has_tiering)
+		return VIA_REMOTE;
 	return VIA_LINK;
 }
 
@@ -60,6 +62,9 @@ void sender_send(struct kclient *kc, const struct read_call *call)
 	case VIA_LINK:
 		send_on_link(kc, *call);
 		break;
+	case VIA_REMOTE:
+		remote_send(klink_find(kc, call->broker), *call);
+		break;
 	case VIA_GUARD:
 		guarded_send(kc->guard, call);
 		break;
@@ -71,8 +76,10 @@ void sender_send(struct kclient *kc, const struct read_call *call)
 
 void sender_withdraw(struct kclient *kc, const void *ctx)
 {
-	for (size_t i = 0; i < kc->n_links; i++)
+	for (size_t i = 0; i < kc->n_links; i++) {
 		call_queue_withdraw(&kc->links[i]->calls, ctx);
+		call_queue_withdraw(&kc->links[i]->remote.calls, ctx);
+	}
 	guarded_withdraw(kc->guard, ctx);
 	forwarded_withdraw(kc->forwarded, ctx);
 }

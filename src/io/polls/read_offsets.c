@@ -150,6 +150,7 @@ static struct event *decode_by_time(
 const struct read_type step_by_time = {
 	.api = WIRE_LIST_OFFSETS,
 	.most_subjects = READ_PARTITIONS_MAX,
+	.reads_remote = true,
 	.encode = encode_by_time,
 	.decode = decode_by_time,
 };
