@@ -8,6 +8,8 @@ reset() { alone reset-offsets --group billing --topic t0 --by-duration 1h >"$scr
 
 state kraft tiered groups all-stopped
 ok 'a search by time works with tiered storage' reset
+state kraft tiered groups all-stopped search-lost
+ok '... also if its connection fails' reset
 state kraft tiered groups all-stopped search-hangs
 reset
 is 'a reset without its search is refused' $? 3

@@ -107,6 +107,7 @@ The words in FOLDER/state take effect with the next request:
   rival-reset       ... and billing moves to 33 when ListOffsets searches by time
   offsets-hang      ... and ListOffsets gets no answer until the word is removed
   search-hangs      ... the same for a search by time only, which is logged as "search"
+  search-lost       ... and the first search by time loses its connection
   offset-error      ... and each offset comes with an error
   offsets-lost      ... and ListOffsets closes the connection
   commit-hangs      ... and a commit is executed, but gets no answer until the word is removed
@@ -711,6 +712,9 @@ def for_partitions(body, answer):
     return array(results)
 
 
+has_lost_search = threading.Event()
+
+
 def offsets(broker, body):
     """ListOffsets. A record is written each second, and the last one now."""
     def answer(name):
@@ -724,6 +728,9 @@ def offsets(broker, body):
             found = (-1, 100)
         if wanted == -2 and has("trimmed"):
             found = (-1, 45)
+        if wanted >= 0 and has("search-lost") and not has_lost_search.is_set():
+            has_lost_search.set()
+            raise OSError
         if wanted >= 0 and has("search-hangs"):
             log(broker, "search")
             wait_while("search-hangs")

@@ -23,8 +23,8 @@ const char *found_failure(enum found_kind kind)
 	case FOUND_FORBIDDEN:
 		return "this login needs READ on the topic";
 	case FOUND_LIMIT:
-		return "no committed record came in time. Many are aborted, or the broker or its "
-		       "remote storage is slow";
+		return "no committed record arrived in time (aborted transactions, a slow broker "
+		       "or slow remote storage)";
 	default:
 		return NULL;
 	}

@@ -498,7 +498,7 @@ static void fail_broker(const struct cluster *cl, const struct event *ev)
 
 static void fail_search(const struct cluster *cl, const struct event *ev)
 {
-	if (ev->know == KNOW_ABSENT)
+	if (ev->know == KNOW_ABSENT && cluster_has_tiering(cl))
 		broker_need(cl->traffic, ev->id)->has_slow_search = true;
 	else
 		fail_broker(cl, ev);

@@ -69,7 +69,7 @@ struct klink {
 	struct kask asks[POLL_KINDS];
 	struct kask ping;         /* ApiVersions, only to see that the broker answers */
 	struct call_queue calls;  /* open on `conn` */
-	struct remote_line remote;
+	struct remote_conn remote;
 };
 
 struct kclient {

@@ -1,26 +1,35 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "remote.h"
 
+#include "base/log.h"
 #include "kclient_parts.h"
 
-enum { RETRY_MS = 5000, OPEN_MOST_MS = 60 * 60000 };
+enum {
+	RETRY_MS = 30000,
+	IDLE_MS = 60000, /* a firewall may drop an idle connection silently */
+	OPEN_MOST_MS = 60 * 60000
+};
 
-bool remote_prepare(struct klink *ln)
+bool remote_connect(struct klink *ln)
 {
-	struct remote_line *line = &ln->remote;
 	struct kclient *kc = ln->kc;
 	struct err err = { 0 };
 
-	if (line->conn)
-		return kconn_state(line->conn) == KCONN_READY && !remote_is_overdue(ln);
-	if (kc->now.ms < line->retry_at.ms || !klogin_may_try(kc, ln->id, &err))
+	ln->remote.used_at = kc->now;
+	if (ln->remote.conn)
+		return true;
+	if (kc->now.ms < ln->remote.retry_at.ms || !klogin_may_try(kc, ln->id, &err))
 		return false;
 	struct kconn_where where = kclient_where(kc, klink_broker(ln), ln->host, ln->port);
 
-	line->conn = kconn_new(&where, kc->now);
-	line->retry_at.ms = kc->now.ms + RETRY_MS;
+	ln->remote.conn = kconn_new(&where, kc->now);
 	kclient_wake(kc);
-	return false;
+	return true;
+}
+
+bool remote_is_ready(const struct klink *ln)
+{
+	return ln->remote.conn && kconn_state(ln->remote.conn) == KCONN_READY;
 }
 
 bool remote_is_overdue(const struct klink *ln)
@@ -31,13 +40,12 @@ bool remote_is_overdue(const struct klink *ln)
 static void on_answer(void *ctx, const struct kconn_answer *answer)
 {
 	struct klink *ln = ctx;
-	struct read_call call = call_queue_pop(&ln->remote.calls);
-	struct call_result result = { .end = CALL_FAILED, .broker = ln->id, .names_broker = true };
 
 	if (answer->err)
-		result.err = *answer->err;
-	else
-		result = request_decode(ln->kc, &call, ln->id, answer);
+		return; /* remote_turn gets the same error */
+	struct read_call call = call_queue_pop(&ln->remote.calls);
+	struct call_result result = request_decode(ln->kc, &call, ln->id, answer);
+
 	call_report(ln->kc, &call, &result);
 }
 
@@ -59,15 +67,20 @@ void remote_send(struct klink *ln, struct read_call call)
 
 void remote_turn(struct klink *ln)
 {
+	struct remote_conn *remote = &ln->remote;
+	struct kclient *kc = ln->kc;
+	bool is_idle = remote->calls.n == 0 && mono_since(kc->now, remote->used_at) > IDLE_MS;
 	struct err err = { 0 };
 
-	if (!ln->remote.conn)
+	if (!remote->conn)
 		return;
-	if (ln->state == LINK_FAILED) { /* a host that has died closes no connection */
+	if (is_idle || ln->state == LINK_FAILED) {
 		remote_close(ln);
-	} else if (!kconn_on_ready(ln->remote.conn, ln->kc->now, &err)) {
-		klinks_take_failure(ln->kc, ln->remote.conn, &err);
+	} else if (!kconn_on_ready(remote->conn, kc->now, &err)) {
+		log_put(LOG_WARN, "kclient", "%s (second connection)", err.text);
+		klinks_take_failure(kc, remote->conn, &err);
 		remote_close(ln);
+		remote->retry_at.ms = kc->now.ms + RETRY_MS;
 	}
 }
 

@@ -18,6 +18,7 @@ struct read_call {
 	const struct read_caller *caller;    /* NULL: withdrawn */
 	void *ctx;                           /* the caller's */
 	const struct traffic_subject *first; /* for the decoder; borrowed, may be NULL */
+	bool is_remote; /* goes on the second connection of its link (remote.h) */
 	/* From request_send on. */
 	size_t n_subjects;
 	mono_ms sent;

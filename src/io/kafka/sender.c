@@ -13,8 +13,6 @@ enum read_route sender_route(const struct kclient *kc, const struct read_row *ro
 	/* A command that reads once waits for the controller's queue anyway. */
 	if (row->type->is_forwarded && (kc->is_kraft || !kc->opt.once))
 		return VIA_FORWARDING;
-	if (row->type->reads_remote && kc->step && kc->step->has_tiering)
-		return VIA_REMOTE;
 	return VIA_LINK;
 }
 
@@ -60,10 +58,10 @@ void sender_send(struct kclient *kc, const struct read_call *call)
 {
 	switch (sender_route(kc, call->row)) {
 	case VIA_LINK:
-		send_on_link(kc, *call);
-		break;
-	case VIA_REMOTE:
-		remote_send(klink_find(kc, call->broker), *call);
+		if (call->is_remote)
+			remote_send(klink_find(kc, call->broker), *call);
+		else
+			send_on_link(kc, *call);
 		break;
 	case VIA_GUARD:
 		guarded_send(kc->guard, call);

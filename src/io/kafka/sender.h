@@ -13,7 +13,6 @@ enum read_route {
 	VIA_LINK,       /* at once, so the link must be up, and a quota's delay must be over */
 	VIA_GUARD,      /* guarded.h */
 	VIA_FORWARDING, /* forwarded.h */
-	VIA_REMOTE,     /* remote.h. At once, so remote_prepare must have agreed */
 };
 
 enum read_route sender_route(const struct kclient *kc, const struct read_row *row);

@@ -15,10 +15,11 @@ enum { OPEN_MAX = 32, OPEN_SUBJECTS_MAX = 400 };
 struct step_lane {
 	int32_t broker;
 	const struct traffic_subject *answered, *sent, *end;
-	uint32_t n_open; /* on the link, or on the line to remote storage */
+	uint32_t n_open; /* on the link */
 	mono_ms heard;   /* the broker's time to answer counts from here */
 	bool was_over_quota;
-	bool must_drain; /* the next request waits for all open ones */
+	bool must_drain;   /* the next request waits for all open ones */
+	bool lacks_remote; /* the second connection has failed, so the link takes its requests */
 };
 
 static struct step_lane *lane_of(const struct kclient *kc, int32_t broker)
@@ -170,15 +171,16 @@ static const struct read_caller off_link = {
 	.take_result = take_off_link_result,
 };
 
-static enum read_route route_of(const struct kclient *kc, const struct traffic_subject *subject)
-{
-	return sender_route(kc, read_of_step(subject->kind));
-}
-
-/* Each broker has these connections for itself, and they take many requests at once. */
 static bool goes_on_link(const struct kclient *kc, const struct traffic_subject *subject)
 {
-	return route_of(kc, subject) == VIA_LINK || route_of(kc, subject) == VIA_REMOTE;
+	return sender_route(kc, read_of_step(subject->kind)) == VIA_LINK;
+}
+
+static bool is_remote(const struct kclient *kc, const struct step_lane *lane,
+	const struct traffic_subject *subject)
+{
+	return kc->step->has_tiering && !lane->lacks_remote &&
+		read_of_step(subject->kind)->type->reads_remote;
 }
 
 static void send_next(struct kclient *kc, struct step_lane *lane)
@@ -186,7 +188,8 @@ static void send_next(struct kclient *kc, struct step_lane *lane)
 	struct read_call call = { .row = read_of_step(lane->sent->kind),
 		.broker = lane->broker,
 		.ctx = lane,
-		.first = lane->sent };
+		.first = lane->sent,
+		.is_remote = is_remote(kc, lane, lane->sent) };
 
 	if (goes_on_link(kc, lane->sent)) {
 		call.caller = &on_link;
@@ -222,9 +225,9 @@ static bool may_send(const struct kclient *kc, const struct step_lane *lane)
 	if (!goes_on_link(kc, lane->sent))
 		return !kc->off_link && lane->n_open == 0;
 	/* The answers of two connections could overtake each other. */
-	if (route_of(kc, lane->sent) != route_of(kc, lane->answered))
+	if (is_remote(kc, lane, lane->sent) != is_remote(kc, lane, lane->answered))
 		return false;
-	if (route_of(kc, lane->sent) == VIA_REMOTE && !remote_prepare(klink_find(kc, lane->broker)))
+	if (is_remote(kc, lane, lane->sent) && !remote_is_ready(klink_find(kc, lane->broker)))
 		return false;
 	/* Over its quota, a client gets a new delay with each answer. */
 	if (lane->was_over_quota || lane->must_drain)
@@ -237,12 +240,26 @@ static bool is_late(const struct kclient *kc, const struct step_lane *lane)
 	return mono_since(kc->now, lane->heard) >= patience(kc);
 }
 
+static void follow_remote(struct kclient *kc, struct step_lane *lane, struct klink *ln)
+{
+	bool has_failed = !remote_connect(ln);
+
+	if (has_failed || (is_late(kc, lane) && !remote_is_ready(ln))) {
+		withdraw(kc, lane);
+		lane->lacks_remote = true;
+		lane->sent = lane->answered;
+		lane->heard = kc->now;
+	} else if (is_late(kc, lane) || remote_is_overdue(ln)) {
+		withdraw(kc, lane);
+		skip_kind(kc, lane, "a search by time has no answer");
+	}
+}
+
 static void lane_turn(struct kclient *kc, struct step_lane *lane)
 {
 	struct klink *ln = klink_find(kc, lane->broker);
 	dur_ms delay = schedule_quota_delay(kc->polls, lane->broker, kc->now);
 	bool is_off_link = ln && ln->state == LINK_UP && !goes_on_link(kc, lane->answered);
-	bool is_remote = route_of(kc, lane->answered) == VIA_REMOTE;
 	char why[ERR_TEXT_MAX];
 
 	lane->was_over_quota |= delay > 0;
@@ -257,9 +274,8 @@ static void lane_turn(struct kclient *kc, struct step_lane *lane)
 		str_printf(why, sizeof(why), "this client is over its quota. Try again in %s",
 			UNITS_DUR(delay));
 		give_up(kc, lane, why);
-	} else if (is_remote && (is_late(kc, lane) || remote_is_overdue(ln))) {
-		withdraw(kc, lane);
-		skip_kind(kc, lane, "a search by time has no answer");
+	} else if (ln->state == LINK_UP && is_remote(kc, lane, lane->answered)) {
+		follow_remote(kc, lane, ln);
 	} else if (is_late(kc, lane)) {
 		str_printf(why, sizeof(why), "no answer within %s", UNITS_LIMIT(patience(kc)));
 		give_up(kc, lane, why);
