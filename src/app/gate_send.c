@@ -258,9 +258,10 @@ static void take_outcome(
 	it->kafka_error = answer->kafka_error;
 	it->text = command_answer_text(ops, g->opt.facts(g->opt.ctx).cl, it);
 	it->is_unsent = it->text == NULL && answer->is_unsent;
+	if (it->text == NULL && answer->kafka_error != 0 && config_has_secret(it->after))
+		it->text = "the broker's message is hidden, because it may quote the secret";
 	if (it->text == NULL && answer->text != NULL)
-		it->text = arena_strdup(g->change.cm->text,
-			config_has_secret(it->after) ? config_masked(answer->text) : answer->text);
+		it->text = arena_strdup(g->change.cm->text, answer->text);
 	if (it->state == ITEM_FAILED && !ops->is_per_broker &&
 		(answer->is_for_all || ops->needs_order))
 		stop(g,
