@@ -376,7 +376,8 @@ static const char *put_group(struct diagnosis *dg, const struct stopped *group)
 	else if (step == STEP_NAME || step == STEP_TCP)
 		advise_network(dg, group);
 	else if (step == STEP_KAFKA && has_too_many_changes(dg->cl))
-		diagnosis_say(dg, 2, "The broker may be failing to start: see the result.");
+		diagnosis_say(
+			dg, 2, "The broker may be failing to start: see /config/changes below.");
 	else if (step == STEP_LOGIN || !advise_certificates(dg, group->v[0]))
 		diagnosis_say(dg, 2, "%s", advice_of(dg, group));
 	if (dg->job->opt->timeout < AMPLE_TIMEOUT_MS && (group->v[0]->causes & BECAUSE_TIME_LIMIT))
@@ -420,8 +421,8 @@ void advice_put(struct diagnosis *dg)
 			str_counted(dg->ar, n_down, "broker"), n_down == 1 ? "is" : "are");
 	if (has_too_many_changes(dg->cl))
 		diagnosis_say(dg, 2,
-			"/config/changes has %s children. A broker can't list so many, and fails "
-			"when it starts. Raise -Djute.maxbuffer of the brokers.",
+			"/config/changes has %s children. With the default jute.maxbuffer, a "
+			"broker can't list them and fails to start. Raise it on the brokers.",
 			UNITS_COUNT((int64_t)dg->cl->zk.n_config_changes));
 	if (rights_are_lacking(dg))
 		diagnosis_say(dg, 2, "This login lacks rights; see above.");

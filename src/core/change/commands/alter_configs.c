@@ -131,7 +131,7 @@ static struct finding refuse_setting(
 			"throttle", "Throttled replicas belong to moves. See kafops throttles.");
 	if (str_same(it->after, SETTING_HIDDEN) && !config->is_sensitive)
 		return obstacle_new("invalid-value",
-			SETTING_HIDDEN " only stands for a secret. Write the real value.");
+			SETTING_HIDDEN " is a placeholder for a secret. Enter the real value.");
 	if (config->is_sensitive)
 		return obstacle_new("sensitive",
 			"The setting is sensitive, so the journal can't keep it. Change it with "
