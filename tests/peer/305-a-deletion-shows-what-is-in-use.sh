@@ -7,13 +7,14 @@
 . "$(dirname "$0")/lib.sh"
 
 readonly waiting='Checking for writes before sending' rate='[0-9.]+ (KiB|B|records)/s'
-readonly cluster='kraft groups written-busy written-known'
+readonly before='kraft groups written-known'
+readonly cluster="$before written-busy"
 printf '[profile k]\nmany-percent = 100\n' >"$scratch/config"
 
 open_on()
 {
     console_also 120x30 --bootstrap-server "$address" --config "$scratch/config" --cluster k --operate --view topics
-    wait_text -E "^. $1 "
+    wait_text -E "^. $1 .*B "
     keys / && answer "$1"
 }
 
@@ -25,7 +26,7 @@ is_red() { tmx capture-pane -p -e | grep -qE $'\e''\[[0-9;]*31m[^'$'\e'"]*$1"; }
 deleted() { sed -n 's/^. delete //p' "$scratch/requests" | xargs; }
 
 brokers_up known,busy,quiet,spared,resting,late
-state "$cluster"
+state "$before"
 open_on known
 open_on resting
 open_on late
@@ -33,7 +34,9 @@ open_on late
 confirm_at_once spared
 ok 'without a rate, Enter waits and says so' message_has "$waiting"
 keys Escape
+# The writes begin after the answer, because their warning would discard a half-typed one.
 confirm_at_once busy
+state "$cluster"
 confirm_at_once quiet
 ok 'a topic without writes is deleted after the check' wait_text -E 'quiet +done'
 console_select 4
@@ -66,7 +69,7 @@ wait_text -E 'resting +done'
 
 console_select 2
 wait_text -E '^> late .* 0 B'
-state "$cluster" appended-late offsets-hang
+state "$cluster" offsets-hang
 keys D
 answer late
 state "$cluster" appended-late

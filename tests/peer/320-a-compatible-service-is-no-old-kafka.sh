@@ -26,7 +26,8 @@ ok '... and warns that it can set no expiry' warns 'may expire as early'
 
 state redpanda
 console_start --bootstrap-server "$address" --operate --view topics
-wait_text orders
+wait_text ' HEALTHY '
+wait_text -E 'orders .* 2\.0 KiB'
 ok "a Redpanda cluster's name is the start of its own id" screen_has ' 5f3a9c '
 keys D
 wait_text '2 warnings'
