@@ -139,7 +139,9 @@ static struct traffic_step *two_groups(void)
 {
 	const struct traffic_subject groups[] = { { 1, TRAFFIC_PAST, 0, "billing", .partition = 1 },
 		{ 1, TRAFFIC_PAST, 0, "quiet", .partition = 2 } };
-	struct traffic_step step = { arena_new(0), mem_dup(groups, sizeof(groups)), 2, 2 };
+	struct traffic_step step = {
+		.ar = arena_new(0), .v = mem_dup(groups, sizeof(groups)), .n = 2
+	};
 
 	return mem_dup(&step, sizeof(step));
 }
@@ -188,7 +190,7 @@ static const struct event *read_tails(void)
 
 static const struct reported_search *search(const struct traffic_subject *v, size_t n)
 {
-	struct traffic_step step = { arena_new(0), mem_dup(v, n * sizeof(*v)), n, n };
+	struct traffic_step step = { .ar = arena_new(0), .v = mem_dup(v, n * sizeof(*v)), .n = n };
 
 	await(begin_step(mem_dup(&step, sizeof(step)), NULL));
 	assert_null(world.answer->why);
