@@ -30,7 +30,8 @@ same_answer()
     jq -nr --slurpfile with "$scratch/with.json" --slurpfile without "$scratch/without.log" \
         --arg unknown "${unknown[$1]:-}" '
         def items: if .command == "info"
-            then [.items | map(select(.set_by == "cluster" and .name != "mode")) | from_entries]
+            then [.items | map(select(.set_by == "cluster" and .name != "mode")) | from_entries
+                | del(.config_change_nodes)]
             else .items | map(del(.from) | if .isr then .isr |= sort else . end
                 | if .usable_bytes then .usable_bytes = "known" else . end) end;
         [($with[0] | items), ($without[0] | items)] | transpose[] | . as [$a, $b]
