@@ -9,7 +9,7 @@ python3 -B "$top_srcdir/tests/tui/long_trace.py" week "$scratch/week.trace" || b
 # play_until TIME CLOCK: shows the wall screen until then.
 play_until()
 {
-    console_start 160x50 KAFOPS_VIEW=overview replay "$scratch/week.trace" --at "$1" &&
+    WAIT=100 console_start 160x50 KAFOPS_VIEW=overview replay "$scratch/week.trace" --at "$1" &&
         WAIT=100 wait_text -E "^. $2 .* isr-expanded"
 }
 
