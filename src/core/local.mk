@@ -104,6 +104,7 @@ libcore_a_SOURCES = \
 	include/core/run/run_counts.h \
 	include/core/run/run_list.h \
 	include/core/run/shares.h \
+	include/core/run/small.h \
 	include/core/run/unmet.h \
 	include/core/select/choice.h \
 	include/core/select/preview.h \
@@ -357,8 +358,10 @@ libcore_a_SOURCES = \
 	src/core/run/checks/reversal.c \
 	src/core/run/checks/run_check.c \
 	src/core/run/checks/unmet.c \
+	src/core/run/driver/backlog.c \
 	src/core/run/driver/barrier.c \
 	src/core/run/driver/barrier.h \
+	src/core/run/driver/budget.c \
 	src/core/run/driver/dirs.c \
 	src/core/run/driver/drive.c \
 	src/core/run/driver/drive.h \
@@ -366,6 +369,7 @@ libcore_a_SOURCES = \
 	src/core/run/driver/follow.c \
 	src/core/run/driver/gates.c \
 	src/core/run/driver/lists.c \
+	src/core/run/driver/load.c \
 	src/core/run/driver/measure.c \
 	src/core/run/driver/needs.c \
 	src/core/run/driver/orders.c \
@@ -373,6 +377,7 @@ libcore_a_SOURCES = \
 	src/core/run/driver/rates.c \
 	src/core/run/driver/requests.c \
 	src/core/run/driver/schedule.c \
+	src/core/run/driver/schedule.h \
 	src/core/run/driver/settings.c \
 	src/core/run/driver/watch.c \
 	src/core/run/file/run_format.h \

@@ -71,6 +71,7 @@ struct need {
 
 	dur_ms every;   /* between two rounds; 0: only in rounds that begin for another reason */
 	bool is_urgent; /* its polls have the highest pace, even in the background */
+	mono_ms sizes_from; /* log dirs that were requested earlier are due at once */
 
 	const char *group, *group_pattern; /* with neither: all groups */
 	const char *const *topics;

@@ -65,15 +65,6 @@ struct forecast {
 	size_t n_brokers;
 };
 
-struct rounds_time {
-	dur_ms least, likely, most;
-};
-
-/*
- * A throttled run sends `parallel` partitions in each round (0: RUN_PARALLEL). If it must poll for
- * its throttles, `n` partitions take this long, however small they are. Otherwise all times are 0.
- */
-struct rounds_time forecast_rounds(const struct cluster *cl, size_t n, uint32_t parallel);
 /* All lists and texts are in `ar`. */
 struct forecast forecast_of(const struct plan_check *ck, struct arena *ar);
 /* Doesn't count the leaders, which saves a third of the time. */

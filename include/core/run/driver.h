@@ -66,7 +66,7 @@ bool driver_leave(struct driver *dr);
 const struct driver_status *driver_status(const struct driver *dr);
 /* What a run needs while this process holds it. */
 void run_add_needs(const struct run *run, struct need_list *needs);
-/* For a cluster that is polled: the driver writes nothing until these facts are current. */
+/* What the next steps need. On a polled cluster, they write nothing until it is current. */
 void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct need_list *needs);
 
 #endif

@@ -14,6 +14,9 @@ struct shares {
 	int64_t throttle;
 	bool is_final; /* nothing will adjust the rates when a copy ends */
 	size_t n_brokers;
+	struct broker_limit {
+		int64_t in, out; /* the throttle, unless the caller lowers it */
+	} * limits;
 	struct share_copy {
 		size_t leader, target;
 		int64_t writes; /* of producers to the partition; -1: unknown */
@@ -26,14 +29,14 @@ struct shares {
 		size_t n_in, n_out;
 		size_t n_in_seen; /* copies whose end changes the rates at once */
 		double writes_in, writes_out, fetch_in, fetch_out;
-		double demand; /* what it would send, if each target had the rate 1 */
+		double demand; /* what it would send, if each target had its whole limit */
 	} * brokers;
 };
 
 void shares_init(struct shares *sh, size_t n_brokers, int64_t throttle, bool is_final);
 void shares_fini(struct shares *sh);
 void shares_add(struct shares *sh, struct share_copy copy);
-/* Fills in `brokers`, so that no broker sends or receives more than the throttle. */
+/* Fills in `brokers`, so that no broker sends or receives more than its limit. */
 void shares_divide(struct shares *sh);
 enum share_limit { SHARE_ADMITTED, SHARE_WRITES, SHARE_FETCHES };
 /* Keeps the copies from index `first` on only if each rate is enough for them. */

@@ -111,14 +111,13 @@ static bool may_have_new_run(struct runner *rn)
 
 static void declare_needs(struct runner *rn)
 {
-	bool is_polled = behaviour_of(session_cluster(rn->op->ss))->is_polled;
 	struct need_list needs = { 0 };
 
 	for (size_t i = 0; i < rn->n_slots; i++) {
 		if (rn->slots[i]->lease == NULL)
 			continue;
 		run_add_needs(rn->slots[i]->run, &needs);
-		if (!is_polled || rn->slots[i]->driver == NULL)
+		if (rn->slots[i]->driver == NULL)
 			continue;
 		struct run_facts fa = turn_facts(rn, rn->slots[i]);
 

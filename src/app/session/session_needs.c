@@ -255,8 +255,10 @@ void session_declare(struct session *ss, const void *owner, struct need_list *ne
 	if (!li->rounds.begun.ms && needs_have(declared, NEEDS_OF_FULL_ROUNDS))
 		li->rounds.begun = clock_mono();
 	li->needs.often = 0;
-	for (size_t i = 0; i < declared->n; i++)
+	for (size_t i = 0; i < declared->n; i++) {
 		li->needs.often |= declared->v[i].asks;
+		li->needs.sizes_from = mono_latest(li->needs.sizes_from, declared->v[i].sizes_from);
+	}
 	need_partitions(li, declared);
 	need_marks(&li->needs, declared);
 	li->configs.next_choice = (mono_ms){ 0 };

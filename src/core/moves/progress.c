@@ -4,12 +4,16 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/reassign/forecast.h"
+#include "core/reassign/plan_facts.h"
 #include "core/run/run_counts.h"
+#include "core/run/small.h"
 #include "moves_parts.h"
 
 /* A run's throttle also limits what a leader sends. */
 enum { LANE_SENT = COPY_NONE, LANE_KINDS };
+/* The starts that show the pace of tiny partitions: their age, and their least number. */
+enum { RECENT_MS = 60000, RECENT_LEAST = 10 };
+enum { ONE_MOVE_MS = 1000 }; /* of an empty partition */
 
 /* The copies that share one throttle. */
 struct copy_lane {
@@ -20,6 +24,7 @@ struct copy_lane {
 	int64_t wanted;        /* the rate that this run has set on the broker; 0: none */
 	mono_ms seen;          /* when `left` was true */
 	bool is_planned, has_work, has_started, lacks_sizes;
+	bool has_small; /* such copies use the throttle, but not the rate on the broker */
 };
 
 struct tally {
@@ -29,7 +34,7 @@ struct tally {
 	struct progress pr;
 	struct copy_lane *lanes; /* by broker, then by kind; one more broker for the unknown ones */
 	size_t n_runs, n_other_moves;
-	bool is_on_hold; /* the end depends on an operator, or on a consumer group */
+	bool is_on_hold; /* the end depends on an operator, a consumer group or a gate */
 	bool is_blocked; /* a closed gate lets no partition start */
 };
 
@@ -158,6 +163,7 @@ static void add_run_copy(struct tally *ta, const struct run_entry *entry,
 	struct copy_lane *sent = lane_of(ta,
 		copy && copy->source >= 0 ? copy->source : part->original.replicas[0], LANE_SENT);
 
+	lane->has_small |= part->bytes > 0 && part->bytes / SMALL_COPY_SECONDS <= throttle && part->state == PART_WAITING;
 	add_copy(sent, copy, left, throttle);
 	if (follows_timetable(entry))
 		lane->run = sent->run = run;
@@ -196,16 +202,46 @@ static int64_t add_part(
 	return most;
 }
 
-static void add_rounds(struct tally *ta, const struct run *run)
+/* Tiny partitions take time by their number. The run's last minute shows how much. */
+static void add_tiny_partitions(struct tally *ta, const struct run *run)
 {
-	struct rounds_time left =
-		forecast_rounds(ta->cl, run->by_state[PART_WAITING], run->settings.parallel);
-	int64_t now = ta->now.ms;
+	double n_waiting = 0, n_recent = 0;
+	dur_ms span = 0;
 
-	if (left.most > 0)
-		ta->pr.sum.eta = eta_later(ta->pr.sum.eta,
-			(struct eta){
-				{ now + left.least }, { now + left.likely }, { now + left.most } });
+	for (const struct run_part *part = run->parts; part < run->parts + run->n_parts; part++) {
+		dur_ms age = ta->now.ms - part->sent_at.ms;
+
+		if (part->bytes < 0 || !copy_is_tiny(part->bytes, run_throttle_now(run)) || part_count_copies(part) == 0)
+			continue;
+		if (part->state == PART_WAITING) {
+			n_waiting++;
+		} else if (part->sent_at.ms && age <= RECENT_MS) {
+			n_recent++;
+			span = dur_longer(span, age);
+		}
+	}
+	if (n_waiting == 0)
+		return;
+	double ms_each = 1000.0 / PARTITIONS_PER_SECOND_LEAST;
+
+	if (run->settings.parallel && run->settings.parallel < RUN_PARALLEL)
+		ms_each = (double)ONE_MOVE_MS / run->settings.parallel;
+	if (span >= QUOTA_WINDOW_MS && n_recent >= RECENT_LEAST)
+		ms_each = (double)span / n_recent;
+	dur_ms time = (dur_ms)(n_waiting * ms_each);
+	struct eta eta = { .earliest = { ta->now.ms + time / 2 },
+		.likely = { ta->now.ms + time },
+		.latest = { ta->now.ms + time + time / 4 + QUOTA_WINDOW_MS } };
+
+	ta->pr.sum.eta = eta_later(ta->pr.sum.eta, eta);
+}
+
+/* The run copies nothing, and has named what it waits for. */
+static bool is_waiting(const struct run_entry *entry)
+{
+	const char *blocker = entry->status ? entry->status->blocker : run_noted_blocker(entry->run);
+
+	return (blocker || entry->error) && entry->run->by_state[PART_COPYING] == 0;
 }
 
 static void add_run(struct tally *ta, const struct run_entry *entry)
@@ -228,13 +264,14 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 					 .run = follows_timetable(entry) ? run : NULL },
 				pace_at(throttle), ta->now));
 	if (has_waiting && throttle > 0)
-		add_rounds(ta, run);
+		add_tiny_partitions(ta, run);
 	for (size_t i = 0; i < run->n_rates; i++)
 		if (run->rates[i].setting == THROTTLE_FOLLOWER_RATE)
 			lane_of(ta, run->rates[i].broker, COPY_BETWEEN_BROKERS)->wanted =
 				entry->held == HELD_BY_NONE ? INT64_MAX : run->rates[i].wanted;
 	ta->is_on_hold |= run->mode == RUN_PAUSED || run->mode == RUN_CANCELLING ||
 		(entry->held == HELD_BY_NONE ? has_waiting : run->lag_throttle > 0);
+	ta->is_on_hold |= is_waiting(entry);
 	ta->pr.has_all_times &= !(has_waiting && entry->status && entry->status->blocker);
 	ta->is_blocked |= entry->status && entry->status->has_closed_gate;
 	ta->n_runs++;
@@ -310,6 +347,12 @@ static void add_all(struct tally *ta, const struct run_list *runs)
 
 /* ---- rate and time ---- */
 
+/* The broker's `present` rate is the run's own, and small copies come on top of it. */
+static bool small_copies_use_rest(const struct copy_lane *lane, int64_t present)
+{
+	return lane->has_small && present >= lane->wanted && present <= lane->throttle;
+}
+
 /*
  * A run lowers a target's rate while its leaders feed other targets, and raises it afterwards.
  * A rate at the floor is from a pause that has just ended. Any other lower rate isn't the run's.
@@ -318,7 +361,7 @@ static int64_t throttle_ahead(const struct copy_lane *lane, int64_t present)
 {
 	int64_t rate = present;
 
-	if (lane->throttle && lane->throttle <= present)
+	if (lane->throttle && (lane->throttle <= present || small_copies_use_rest(lane, present)))
 		rate = lane->throttle;
 	else if (lane->throttle && (present >= lane->wanted || present <= lane->floor))
 		rate = present + (lane->throttle - present) / 2;
@@ -401,6 +444,8 @@ static int64_t throttle_now(
 	int64_t planned =
 		kind == COPY_BETWEEN_DIRS ? run->settings.plan.dir_throttle : run_throttle_now(run);
 
+	if (inflow && small_copies_use_rest(lane, inflow->throttle))
+		return planned;
 	if (inflow && inflow->n_copies > 0 && inflow->throttle > inflow->floor &&
 		inflow->throttle < INT64_MAX)
 		return inflow->throttle;

@@ -79,12 +79,17 @@ static void block_without_leader(struct moves *all, struct move *mv, const struc
 			(struct since){ mv->pickup.at, pt->offline_since.exact });
 }
 
-/* Polls can show a move before its entry in the throttle list. That must not reset the rate. */
+/*
+ * Polls can show a move before its entry in the throttle list, and a run gives small copies no
+ * entry. Neither must reset the rate.
+ */
 static bool follows_throttled_copy(const struct moves *all, const struct copy *copy)
 {
 	const struct inflow *inflow = inflow_find(all, copy->broker, false);
 
-	return !copy->has_grown && inflow && inflow->throttle < INT64_MAX;
+	if (!inflow || inflow->throttle == INT64_MAX)
+		return false;
+	return !copy->has_grown || copy->source_size / QUOTA_WINDOW_SECONDS <= inflow->throttle;
 }
 
 /* Returns true if the replica is in sync. */

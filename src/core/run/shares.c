@@ -14,11 +14,15 @@ void shares_init(struct shares *sh, size_t n_brokers, int64_t throttle, bool is_
 {
 	*sh = (struct shares){ throttle, is_final, n_brokers,
 		.brokers = mem_array(n_brokers, sizeof(*sh->brokers)) };
+	sh->limits = mem_array(n_brokers, sizeof(*sh->limits));
+	for (size_t i = 0; i < n_brokers; i++)
+		sh->limits[i].in = sh->limits[i].out = throttle;
 }
 
 void shares_fini(struct shares *sh)
 {
 	mem_free(&sh->copies);
+	mem_free(&sh->limits);
 	mem_free(&sh->brokers);
 }
 
@@ -51,7 +55,8 @@ static void add_demands(struct shares *sh)
 		size_t n_sharing = sh->brokers[copy->target].n_in_seen +
 			(n_unseen ? n_unseen[copy->leader * sh->n_brokers + copy->target] : 0);
 
-		sh->brokers[copy->leader].demand += 1.0 / (double)n_sharing;
+		sh->brokers[copy->leader].demand +=
+			(double)sh->limits[copy->target].in / (double)n_sharing;
 	}
 	mem_free(&n_unseen);
 }
@@ -65,7 +70,7 @@ void shares_divide(struct shares *sh)
 		/* With unknown writes, a copy gets its target for itself. */
 		double writes = copy->writes < 0 ? (double)sh->throttle / 4 : (double)copy->writes;
 
-		brokers[copy->target].rate = sh->throttle;
+		brokers[copy->target].rate = sh->limits[copy->target].in;
 		brokers[copy->target].n_in++;
 		brokers[copy->target].n_in_seen += !may_end_unseen(sh, copy);
 		brokers[copy->target].writes_in += writes;
@@ -76,11 +81,15 @@ void shares_divide(struct shares *sh)
 	}
 	add_demands(sh);
 	for (size_t i = 0; i < sh->n; i++) {
-		struct broker_share *target = &brokers[sh->copies[i].target];
-		double demand = brokers[sh->copies[i].leader].demand;
+		const struct share_copy *copy = &sh->copies[i];
+		struct broker_share *target = &brokers[copy->target];
+		double overload =
+			brokers[copy->leader].demand / (double)sh->limits[copy->leader].out;
+
 		/* The small terms absorb the rounding of the sum. */
-		int64_t rate = demand < 1.000001 ? sh->throttle
-						 : (int64_t)((double)sh->throttle / demand + 0.001);
+		if (overload < 1.000001)
+			continue;
+		int64_t rate = (int64_t)((double)sh->limits[copy->target].in / overload + 0.001);
 
 		if (rate < target->rate)
 			target->rate = rate > 0 ? rate : 1;
@@ -89,7 +98,7 @@ void shares_divide(struct shares *sh)
 
 /* A target may always have one copy. But one leader can't feed any number of such targets. */
 static enum share_limit limit_of(
-	const struct shares *sh, const struct broker_share *before, const struct broker_share *now)
+	int64_t most_out, const struct broker_share *before, const struct broker_share *now)
 {
 	bool gets_more = now->n_in > 1 && (now->n_in > before->n_in || now->rate < before->rate);
 	bool sends_more = before->n_out > 0 && now->n_out > before->n_out;
@@ -97,11 +106,11 @@ static enum share_limit limit_of(
 	/* An empty partition adds no fetch. */
 	if ((gets_more && now->fetch_in > (double)now->rate * FETCH_SECONDS &&
 		    (now->fetch_in > before->fetch_in || now->rate < before->rate)) ||
-		(sends_more && now->fetch_out > (double)sh->throttle * FETCH_SECONDS &&
+		(sends_more && now->fetch_out > (double)most_out * FETCH_SECONDS &&
 			now->fetch_out > before->fetch_out))
 		return SHARE_FETCHES;
 	if ((gets_more && now->writes_in > (double)now->rate / 4) ||
-		(sends_more && now->writes_out > (double)sh->throttle / 2))
+		(sends_more && now->writes_out > (double)most_out / 2))
 		return SHARE_WRITES;
 	return SHARE_ADMITTED;
 }
@@ -118,7 +127,7 @@ enum share_limit shares_admit(struct shares *sh, size_t first)
 	sh->n = n;
 	shares_divide(sh);
 	for (size_t i = 0; !limit && i < sh->n_brokers; i++)
-		limit = limit_of(sh, &before[i], &sh->brokers[i]);
+		limit = limit_of(sh->limits[i].out, &before[i], &sh->brokers[i]);
 	if (limit)
 		sh->n = first;
 	mem_free(&before);

@@ -170,6 +170,7 @@ static void copy(struct world *w, struct sim_part *pt, int32_t id, int64_t rate)
 	log->bytes += bytes;
 	if (pt->adding & BIT(id) && !log->was_in_sync) {
 		check_copy(w, pt, id, bytes);
+		pt->unlisted_bytes += log->is_listed ? 0 : bytes;
 		if (pt == w->parts && log->bytes > pt->bytes / 3)
 			world_reach(w, pt->owner, AT_COPYING);
 	}

@@ -10,6 +10,8 @@
 enum { REACTION_MS = 15000 };
 /* A broker may be ahead of its throttle by the bytes of this time. Kafka averages over 11 s. */
 enum { BURST_SECONDS = 3 };
+/* A copy of so many seconds of the throttle needs no entry in the list. */
+enum { SMALL_SECONDS = 4, WINDOW_SECONDS = 11 };
 enum { LARGE_MB = 55 };
 
 static const char *text_of(struct world *w, const struct replicas *list)
@@ -109,12 +111,15 @@ static bool must_throttle(const struct process *pr, enum direction direction)
 		!pr->w->ignores_rates;
 }
 
-static void count(struct process *pr, int32_t id, enum direction direction, int64_t bytes)
+static void count(
+	struct process *pr, int32_t id, enum direction direction, int64_t bytes, bool is_limited)
 {
 	pr->traffic[id][direction].total += bytes;
 	if (direction != BETWEEN_DIRS && (pr->was_lowered || pr->w->now < pr->paused_until))
 		bytes = MAX(bytes - FLOOR_RATE * TICK / SECOND, 0);
-	pr->traffic[id][direction].excess += bytes;
+	pr->traffic[id][direction].burst += bytes;
+	if (is_limited)
+		pr->traffic[id][direction].excess += bytes;
 	pr->last_copy_at = pr->w->now;
 }
 
@@ -128,13 +133,15 @@ void check_copy(struct world *w, const struct sim_part *pt, int32_t id, int64_t 
 {
 	if (!pt->owner || pt->foreign_target.n || !bytes)
 		return;
-	if (must_throttle(pt->owner, RECEIVED) &&
-		(!pt->logs[id].is_listed ||
-			broker_rate(w, id, THROTTLE_FOLLOWER_RATE) == INT64_MAX))
+	bool is_limited =
+		pt->logs[id].is_listed && broker_rate(w, id, THROTTLE_FOLLOWER_RATE) < INT64_MAX;
+	bool is_small = pt->bytes <= SMALL_SECONDS * throttle_of(pt->owner, RECEIVED);
+
+	if (must_throttle(pt->owner, RECEIVED) && !is_limited && !is_small)
 		fail(w, "unthrottled: broker %d copies %s", id, pt->name);
-	count(pt->owner, id, RECEIVED, bytes);
+	count(pt->owner, id, RECEIVED, bytes, is_limited);
 	if (!w->is_polled || !pt->topic->is_deleting) /* a known limit, see ../README */
-		count(pt->owner, pt->leader, SENT, bytes);
+		count(pt->owner, pt->leader, SENT, bytes, is_limited);
 	check_room(w, pt, id, pt->logs[id].dir);
 }
 
@@ -155,7 +162,7 @@ void check_dir_copy(struct world *w, const struct sim_part *pt, int32_t id, int6
 	if (must_throttle(pt->owner, BETWEEN_DIRS) &&
 		broker_rate(w, id, THROTTLE_DIR_RATE) == INT64_MAX)
 		fail(w, "unthrottled: broker %d copies %s between log dirs", id, pt->name);
-	count(pt->owner, id, BETWEEN_DIRS, bytes);
+	count(pt->owner, id, BETWEEN_DIRS, bytes, true);
 	check_room(w, pt, id, pt->logs[id].future_dir);
 }
 
@@ -167,10 +174,11 @@ static void check_rate(struct process *pr, int32_t id, enum direction direction)
 	int64_t rate = throttle_of(pr, direction);
 
 	tr->excess = MAX(tr->excess - rate * TICK / SECOND, 0);
+	tr->burst = MAX(tr->burst - rate * TICK / SECOND, 0);
 	if (!must_throttle(pr, direction) ||
 		(direction == SENT && pr->w->now < pr->impaired_at + REACTION_MS))
-		tr->excess = 0;
-	if (tr->excess > BURST_SECONDS * rate)
+		tr->excess = tr->burst = 0;
+	if (tr->excess > BURST_SECONDS * rate || tr->burst > WINDOW_SECONDS * rate)
 		fail(pr->w, "rate: broker %d %s more than the throttle of run %d", id,
 			verbs[direction], pr->number);
 }
@@ -190,7 +198,7 @@ static void check_parallel(struct process *pr)
 	EACH_PART (pr->w, pt)
 		n += pt->owner == pr && !pt->foreign_target.n && !pt->topic->is_deleting &&
 			(part_is_moving(pt) || has_future(pr->w, pt));
-	if (n > pr->settings.parallel)
+	if (pr->settings.parallel && n > pr->settings.parallel)
 		fail(pr->w, "parallel: run %d moves %u partitions at once", pr->number, n);
 }
 
@@ -231,7 +239,7 @@ void check_tick(struct world *w)
 			check_dir_queue(pr, id);
 		EACH_BROKER (w, id)
 			for (enum direction direction = 0; direction < DIRECTIONS; direction++)
-				if (pr->traffic[id][direction].excess)
+				if (pr->traffic[id][direction].burst)
 					check_rate(pr, id, direction);
 	}
 }

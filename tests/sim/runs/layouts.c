@@ -54,7 +54,7 @@ static void add_brokers(struct world *w, int32_t n, int64_t volume_mb)
 		w->brokers[id].is_running = w->brokers[id].is_registered = true;
 }
 
-/* The run gets the partitions that are added next. */
+/* The run gets the partitions that are added next. A `parallel` of 0 is the default. */
 static struct process *add_run(struct world *w, int64_t throttle_mb, int64_t parallel)
 {
 	struct process *pr = &w->processes[w->n_processes++];
@@ -282,6 +282,45 @@ void busy_drain(struct world *w)
 		layout_add(w, ORDERS, "2,1", "2,3", 30)->writes = 3 * MB / 10;
 }
 
+/* Drains broker 1, which leads half of the partitions. Half of the bytes are in small ones. */
+void mixed_drain(struct world *w)
+{
+	add_brokers(w, 4, 100000);
+	add_run(w, 2, 0);
+	for (int i = 0; i < 78; i++) {
+		int other = 2 + i % 3, target = 2 + (i + 1) % 3;
+
+		layout_add(w, i % 2, arena_printf(w->ar, i % 2 ? "%d,1" : "1,%d", other),
+			arena_printf(w->ar, "%d,%d", other, target),
+			i < 6 ? 30 : (int)draw(w, 0, 5));
+	}
+}
+
+void small_copies(struct world *w)
+{
+	add_brokers(w, 4, 10000);
+	add_run(w, 2, 0);
+	for (int i = 0; i < 36; i++)
+		layout_add(w, ORDERS, i % 2 ? "2" : "1", "3", 5);
+}
+
+void small_copies_of_two_runs(struct world *w)
+{
+	small_copies(w);
+	add_run(w, 2, 0)->starts_at = 20 * SECOND;
+	for (int i = 0; i < 4; i++)
+		layout_add(w, USERS, "4", "3", 5);
+}
+
+/* The first partition has its turn last. By its size alone, it is still small then. */
+void small_and_busy(struct world *w)
+{
+	add_brokers(w, 3, 100000);
+	add_run(w, 20, 1);
+	layout_add(w, ORDERS, "1", "2", 0)->writes = 2 * MB;
+	layout_add(w, USERS, "1", "2", 420);
+}
+
 void queued_dirs(struct world *w)
 {
 	add_brokers(w, 2, 10000);
@@ -308,7 +347,7 @@ static const char *random_replicas(struct world *w)
 static void add_random_run(struct world *w)
 {
 	int64_t throttle_mb = draw(w, 0, 5) ? draw(w, 2, 10) : 0;
-	struct process *pr = add_run(w, throttle_mb, draw(w, 1, 6));
+	struct process *pr = add_run(w, throttle_mb, draw(w, 1, 6) % 6);
 
 	pr->starts_at = pr->number == 1 ? 0 : draw(w, 2, 40) * SECOND;
 	for (int64_t n = draw(w, 1, 6); n > 0; n--) {

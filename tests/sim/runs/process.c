@@ -168,6 +168,8 @@ static struct run *new_run(struct process *pr)
 	settings.parallel += pr->w->defect == IGNORES_PARALLEL;
 	if (pr->w->defect == IGNORES_PACING)
 		settings.plan.timetable = settings.plan.give_way = NULL;
+	if (pr->w->defect == RAISES_THROTTLE)
+		settings.plan.throttle += settings.plan.throttle / 5;
 	if (!plan_check_totals(check).n_errors) {
 		run = run_new(plan, fa.cl, &settings, process_wall(pr->w));
 		run->user = "oncall";

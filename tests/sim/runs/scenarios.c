@@ -29,6 +29,28 @@ static void uses_throttle(struct world *w)
 		fail(w, "speed: the busiest broker has used %d %% of the throttle", percent);
 }
 
+static void lists_only_large_copies(struct world *w)
+{
+	EACH_PART (w, pt)
+		if (pt->unlisted_bytes != (pt->bytes <= 5 * MB ? pt->bytes : 0))
+			fail(w, "result: %s got %jd bytes without an entry", pt->name,
+				(intmax_t)pt->unlisted_bytes);
+	uses_throttle(w);
+}
+
+static void lists_busy_copy(struct world *w)
+{
+	if (w->parts->unlisted_bytes > 0)
+		fail(w, "unthrottled: %s has heavy writes, but no entry", w->parts->name);
+}
+
+static void lists_copies_of_second_run(struct world *w)
+{
+	EACH_PART (w, pt)
+		if (pt->owner != w->processes && pt->unlisted_bytes > 0)
+			fail(w, "unthrottled: %s doesn't share the broker's rate", pt->name);
+}
+
 static void is_cancelled(struct world *w)
 {
 	if (!replicas_same(&w->parts->replicas, &w->parts->original) ||
@@ -351,5 +373,25 @@ const struct scenario scenarios[] = {
 	{ "the rate of another account's run isn't restored after its end", two_accounts,
 		.moments = ONCE },
 	{ "... nor after that run has removed it", two_accounts_with_one_rate, .moments = ONCE },
+
+	{ "small partitions use the throttle without entries", small_copies,
+		.check = lists_only_large_copies, .moments = ONCE },
+	{ "... also next to large ones", mixed_drain, .check = lists_only_large_copies,
+		.moments = ONCE },
+	{ "a partition with heavy writes isn't small", small_and_busy, .check = lists_busy_copy,
+		.moments = ONCE },
+	{ "small copies of two runs share the rate", small_copies_of_two_runs,
+		.check = lists_copies_of_second_run, .moments = ONCE },
+	{ "a restart gives small copies no second burst", small_copies, process_restarts,
+		.moments = MOVING },
+	{ "small and large copies resume within the throttle", mixed_drain, process_restarts,
+		.moments = MOVING },
+	{ "small copies don't pile up while the controller hangs", small_copies, controller_hangs,
+		.moments = MOVING },
+	{ "... nor while their target is down", small_copies, target_dies, .moments = MOVING },
+	{ "a lowered throttle applies to small copies", small_copies, operator_lowers,
+		.moments = MOVING },
+	{ "a pause holds small copies", mixed_drain, operator_pauses, .moments = MOVING },
+	FINDS("a burst of small copies", small_copies, RAISES_THROTTLE, "rate"),
 };
 const size_t n_scenarios = COUNT(scenarios);

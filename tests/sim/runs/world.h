@@ -62,6 +62,7 @@ struct sim_part {
 	struct replicas original, target, foreign_target;
 	int target_dirs[BROKERS + 1];
 	int n_submissions;
+	int64_t unlisted_bytes; /* copied without an entry in the follower list */
 	bool may_be_cancelled;
 	int64_t foreign_at; /* when another tool submitted foreign_target */
 };
@@ -91,7 +92,8 @@ struct notice {
 /* What a broker has copied for one run. */
 struct copied {
 	int64_t total;
-	int64_t excess; /* over the throttle */
+	int64_t excess; /* over the throttle, of the copies that Kafka limits */
+	int64_t burst;  /* the same of all copies */
 };
 enum direction { RECEIVED, SENT, BETWEEN_DIRS, DIRECTIONS };
 
@@ -185,7 +187,8 @@ enum defect {
 	HIDES_FULL_DISK,
 	NEVER_COMPLETES,
 	LEAVES_RATE,
-	IGNORES_PACING
+	IGNORES_PACING,
+	RAISES_THROTTLE
 };
 
 /* The consumer group that the first run may give way to. A time of 0 means never. */
@@ -262,6 +265,7 @@ layout_fn small_drain, large_copy, two_runs, wide_drain, busy_drain, queued_dirs
 layout_fn unthrottled_copy, copies_to_one_dir, moves_to_one_dir;
 layout_fn born_with_list, list_with_empty_item, slow_copies, many_dirs, behind_other_move;
 layout_fn two_accounts, two_accounts_with_one_rate;
+layout_fn mixed_drain, small_copies, small_copies_of_two_runs, small_and_busy;
 layout_fn one_by_one, many_waves, two_targets, timed_copies, polite_copies, polite_copy;
 /* `now` and `then` are like "1,3/2": broker 3 has the replica in log dir 2. `then` may be NULL. */
 struct sim_part *layout_add(struct world *w, int topic, const char *now, const char *then, int mb);

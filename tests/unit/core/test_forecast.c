@@ -43,7 +43,7 @@ CLAIM(the_text_shows_each_affected_broker)
 		"1 partition changes, 191 MiB to copy; 0 errors, 0 warnings");
 	assert_string_equal(forecast_text(),
 		"Copy     191 MiB to 1 broker and between log dirs, at most 1 MB/s (977 KiB/s)\n"
-		"Time     1m29s to 3m51s, longer if producers write (not measured)\n\n"
+		"Time     1m29s to 4m11s, longer if producers write (not measured)\n\n"
 		"BROKER    REPLICAS     LEADERS    IN   OUT LOG DIR             NOW  PEAK   END\n"
 		"     1         1>0         1>0     0   95M /d1                 10%   10%    0%\n"
 		"     2           2           1     0     0 /d1                 20%   20%   10%\n"
@@ -126,20 +126,18 @@ CLAIM(a_leader_that_feeds_two_copies_takes_twice_as_long)
 	set("t", 0, "3,4");
 	assert_int_equal(forecast().brokers[0].bytes_out, 200 * MB);
 	assert_int_equal(forecast().seconds_min, 189);
-	assert_int_equal(forecast().seconds_max, 231);
+	assert_int_equal(forecast().seconds_max, 251);
 }
 
-CLAIM(without_zookeeper_many_small_partitions_take_several_rounds)
+CLAIM(many_small_partitions_take_time_by_their_number)
 {
 	for (int i = 0; i < 110; i++)
 		fixture_plan_topic(fp, arena_printf(ar, "small%d", i), "1", 1000);
 	apply();
 	for (int i = 0; i < 110; i++)
 		set(arena_printf(ar, "small%d", i), 0, "4");
-	assert_int_equal(forecast().seconds_max, 11);
-	model_set_mode(fp->fx->md, MODE_BROKERS);
-	assert_int_equal(forecast().seconds_min, 3);
-	assert_int_equal(forecast().seconds_max, 110);
+	assert_int_equal(forecast().seconds_min, 1);
+	assert_int_equal(forecast().seconds_max, 23);
 }
 
 CLAIM(what_is_not_measured_is_unknown)
@@ -185,7 +183,7 @@ CLAIM(a_copy_slower_than_the_producers_never_ends)
 	assert_int_equal(forecast().lowest_rate, MB + 1);
 	facts.settings.throttle = 2 * MB;
 	assert_false(forecast().never);
-	assert_int_equal(forecast().seconds_max, 275);
+	assert_int_equal(forecast().seconds_max, 299);
 	assert_contains(forecast_text(), "If all partitions start at once");
 }
 
@@ -213,7 +211,7 @@ CLAIM(a_follower_list_of_all_replicas_uses_up_the_throttle)
 	assert_true(forecast().never);
 	facts.settings.throttle = 0;
 	configure("brokers/<default>", "follower.replication.throttled.rate", "3000000");
-	assert_int_equal(forecast().seconds_max, 143);
+	assert_int_equal(forecast().seconds_max, 155);
 }
 
 CLAIM(within_chooses_the_lowest_throttle_that_ends_in_time)
@@ -239,7 +237,7 @@ CLAIM(half_of_the_highest_copy_rate_after_the_burst_is_proposed)
 	set("t", 0, "1,4");
 	assert_int_equal(forecast().proposed_throttle, 2 * MB);
 	facts.settings.within = 360000;
-	assert_in_range(forecast().proposed_throttle, 280000, 320000);
+	assert_in_range(forecast().proposed_throttle, 320000, 360000);
 }
 
 CLAIM(a_throttled_copy_says_nothing_about_an_unthrottled_one)
@@ -298,7 +296,7 @@ CLAIM(a_copy_is_never_slower_than_one_fetch_in_11_s)
 {
 	facts.settings.throttle = 1000;
 	set("t", 0, "1,4");
-	assert_in_range(forecast_of(check, ar).seconds_max, 1000, 1200);
+	assert_in_range(forecast_of(check, ar).seconds_max, 1000, 1300);
 	facts.settings = (struct plan_settings){ .within = 24 * 3600 * 1000 };
 	assert_in_range(forecast_of(check, ar).throttle, 95000, 96000);
 }
@@ -324,7 +322,7 @@ UNIT_MAIN()
 		WORLD_TEST(findings_of_one_kind_are_counted_and_wrapped),
 		WORLD_TEST(any_is_the_online_dir_with_the_fewest_partitions_each_time),
 		WORLD_TEST(a_leader_that_feeds_two_copies_takes_twice_as_long),
-		WORLD_TEST(without_zookeeper_many_small_partitions_take_several_rounds),
+		WORLD_TEST(many_small_partitions_take_time_by_their_number),
 		WORLD_TEST(what_is_not_measured_is_unknown),
 		WORLD_TEST(a_produce_rate_needs_11_seconds_and_ignores_retention),
 		WORLD_TEST(a_copy_slower_than_the_producers_never_ends),

@@ -165,7 +165,7 @@ CLAIM(the_forecast_follows_the_timetable)
 	assert_int_equal(forecast_of(check, ar).seconds_min, 1000 - 11);
 	facts.settings.timetable = "00:00-01:00=1MB";
 	assert_in_range(forecast_of(check, ar).seconds_min, 100 + 90 - 12, 100 + 90 - 11);
-	assert_in_range(forecast_of(check, ar).seconds_max, 219, 220);
+	assert_in_range(forecast_of(check, ar).seconds_max, 239, 240);
 }
 
 UNIT_MAIN()

@@ -375,7 +375,7 @@ static bool touches_topic(const char *offsets)
 CLAIM(a_throttle_entry_waits_until_the_offsets_show_the_same_topic)
 {
 	fixture_said(fx, OFFSETS(100));
-	drain(1000000);
+	drain(1);
 	assert_false(touches_topic(""));
 	assert_true(touches_topic(OFFSETS(100)));
 }
@@ -383,7 +383,7 @@ CLAIM(a_throttle_entry_waits_until_the_offsets_show_the_same_topic)
 CLAIM(a_recreated_topic_gets_no_throttle_entry)
 {
 	fixture_said(fx, OFFSETS(100));
-	drain(1000000);
+	drain(1);
 	assert_false(touches_topic(""));
 	assert_false(touches_topic(OFFSETS(5)));
 	assert_false(touches_topic("")); /* the next Metadata replaces the topic */

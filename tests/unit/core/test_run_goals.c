@@ -181,7 +181,7 @@ static bool is_held_back(struct driver *driver, const struct run_facts *facts)
 	return driver_status(driver)->pace != NULL;
 }
 
-static void a_raised_throttle_starts_small_partitions_before_writes_are_measured(void **state)
+static void only_small_partitions_start_together_before_writes_are_measured(void **state)
 {
 	fixture_plan_topic(fp, "u", "1 1 1", 4000000);
 	make("replace 1=3 --exclude-topic t");
@@ -189,11 +189,12 @@ static void a_raised_throttle_starts_small_partitions_before_writes_are_measured
 	struct driver *driver = driver_new(run);
 	struct run_facts facts = { cl, .now = now, .mono = { fp->fx->at + 1 } };
 
-	run->settings.plan.throttle = 2000000;
+	run->settings.plan.throttle = 1200000;
 	assert_true(is_held_back(driver, &facts));
 	assert_true(driver_status(driver)->is_measuring);
-	assert_true(driver_order(
-		driver, &facts, &(struct run_order){ ORDER_THROTTLE, .rate = 50000000 }, NULL));
+	driver_free(&driver);
+	run->settings.plan.throttle = 2000000;
+	driver = driver_new(run);
 	assert_false(is_held_back(driver, &facts));
 	driver_free(&driver);
 }
@@ -210,7 +211,7 @@ UNIT_MAIN()
 		TEST(a_topic_that_was_moved_can_be_excluded),
 		TEST(a_factor_that_goes_back_is_a_warning),
 		TEST(a_finished_balance_says_whether_it_is_met),
-		TEST(a_raised_throttle_starts_small_partitions_before_writes_are_measured),
+		TEST(only_small_partitions_start_together_before_writes_are_measured),
 	};
 
 	return cmocka_run_group_tests_name("core/run_goals", tests, NULL, NULL);

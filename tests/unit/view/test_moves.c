@@ -635,19 +635,40 @@ static void the_time_of_a_run_includes_waiting_partitions(void **state)
 	assert_shows(&progress_page, "45-59s left");
 }
 
-static void without_zookeeper_the_time_of_a_run_includes_its_rounds(void **state)
+static void the_time_of_tiny_partitions_follows_their_recent_pace(void **state)
+{
+	enum { DONE = 20, WAITING = 200 };
+	struct run_part parts[DONE + WAITING];
+
+	start_run();
+	update();
+	struct run many = *run;
+	const struct run_entry driven = { .run = &many, .held = HELD_BY_US };
+
+	many.parts = parts;
+	many.n_parts = DONE + WAITING;
+	for (int i = 0; i < DONE + WAITING; i++) {
+		parts[i] = run->parts[1];
+		parts[i].bytes = 1000;
+		parts[i].state = i < DONE ? PART_DONE : PART_WAITING;
+		parts[i].sent_at.ms = 0;
+	}
+	assert_int_equal(progress_of(all, NULL, &driven, now()).sum.eta.likely.ms - now().ms, 4000);
+	for (int i = 0; i < DONE; i++)
+		parts[i].sent_at.ms = now().ms - (i + 1) * INT64_C(2000);
+	assert_int_equal(
+		progress_of(all, NULL, &driven, now()).sum.eta.likely.ms - now().ms, 400000);
+}
+
+static void a_run_that_waits_and_copies_nothing_has_no_time(void **state)
 {
 	start_run();
-	run->settings.parallel = 1;
-	for (int i = 0; i < 2; i++) {
-		set_part(i, PART_WAITING);
-		run->parts[i].bytes = 1000;
-	}
-	update();
-	assert_in_range(
-		progress_of(all, NULL, &entry, now()).sum.eta.latest.ms - now().ms, 1, 11000);
-	model_set_mode(fx->md, MODE_BROKERS);
-	assert_int_equal(progress_of(all, NULL, &entry, now()).sum.eta.latest.ms - now().ms, 60000);
+	set_part(0, PART_WAITING);
+	assert_shows(&progress_page, "m left");
+	status.blocker = "Broker 4 hasn't applied the throttle yet.";
+	assert_shows(&progress_page, "WAITING");
+	assert_shows(&progress_page, "end unknown");
+	assert_lacks(&progress_page, " left");
 }
 
 static void a_growing_partition_counts_its_planned_bytes(void **state)
@@ -1266,7 +1287,8 @@ static const struct CMUnitTest tests[] = {
 	TEST(a_finished_move_leaves_the_list_with_its_run),
 	TEST(a_move_that_the_run_has_not_sent_has_no_owner),
 	TEST(the_time_of_a_run_includes_waiting_partitions),
-	TEST(without_zookeeper_the_time_of_a_run_includes_its_rounds),
+	TEST(the_time_of_tiny_partitions_follows_their_recent_pace),
+	TEST(a_run_that_waits_and_copies_nothing_has_no_time),
 	TEST(a_growing_partition_counts_its_planned_bytes),
 	TEST(a_replica_that_stays_is_not_called_a_target),
 	TEST(a_replica_without_bytes_is_not_copying),

@@ -8,16 +8,17 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/rates/rates.h"
+#include "core/run/small.h"
 #include "core/throttles/throttle.h"
 #include "plan_check_impl.h"
 
 enum {
 	BURST_SECONDS = QUOTA_WINDOW_SECONDS, /* how early or late a throttled copy can end */
-	SLACK_PERCENT = 10,                   /* an estimate: no lane is busy all the time */
-	WRITES_SHARE = 4, /* a run limits its copies, so that writes use 1/4 of the rate */
+	SLACK_PERCENT = 20,   /* Kafka reaches about 90 % of a rate, and no lane is always busy */
+	WRITES_SHARE = 4,     /* a run limits its copies, so that writes use 1/4 of the rate */
+	WARM_UP_SECONDS = 10, /* a run of many partitions begins with small batches */
+	LISTED_WEIGHT = 3 /* under the list "*", a small partition takes so many times as long */
 };
-/* A round of a run. The longest is from Kafka 2.8.2 on an overloaded machine. */
-enum { ROUND_LEAST_MS = 1000, ROUND_LIKELY_MS = 5000, ROUND_MOST_MS = 30000 };
 #define RATE_MAX (INT64_C(1) << 50)
 
 /* A copy also passes a listed lane if its topic's present throttle list names the replica. */
@@ -53,6 +54,7 @@ struct work {
 	struct forecast fc;
 	struct copy_traffic *traffic;
 	struct throttle_list leaders, followers; /* of the topic being added */
+	int64_t n_partitions;                    /* that get a new replica, with their weights */
 };
 
 static double larger(double a, double b)
@@ -168,6 +170,8 @@ static void add_copies(
 		else if (!is_out_listed)
 			to->has_unlisted = true;
 	}
+	if (nth > 0)
+		wk->n_partitions += wk->followers.is_all ? LISTED_WEIGHT : 1;
 	/* Without a leader, any replica may become the source. */
 	for (size_t i = 0; nth > 0 && pt->leader < 0 && i < pt->n_replicas; i++)
 		traffic_of(wk, pt->ids[i])->may_send = true;
@@ -444,25 +448,20 @@ static void set_times(struct forecast *fc, const struct timing *tm)
 		fc->seconds_max = whole(with_slack(tm->copies.max + tm->dir_moves.max));
 }
 
-struct rounds_time forecast_rounds(const struct cluster *cl, size_t n, uint32_t parallel)
+/* Small partitions move while large ones copy, so the longer of both times counts. */
+static void allow_for_partitions(struct forecast *fc, int64_t n)
 {
-	size_t at_once = parallel ? parallel : RUN_PARALLEL;
-	dur_ms rounds = behaviour_of(cl)->is_polled ? (dur_ms)((n + at_once - 1) / at_once) : 0;
+	int64_t least = n / PARTITIONS_PER_SECOND_MOST;
+	int64_t most = n / PARTITIONS_PER_SECOND_LEAST + BURST_SECONDS;
 
-	return (struct rounds_time){ rounds * ROUND_LEAST_MS, rounds * ROUND_LIKELY_MS,
-		rounds * ROUND_MOST_MS };
-}
-
-/* The next round is prepared while partitions copy, so the longer of both times counts. */
-static void allow_for_rounds(struct forecast *fc, const struct plan_check *ck)
-{
-	struct rounds_time rounds = forecast_rounds(ck->fa->cl, ck->by_mark[MARK_ADDS], 0);
-
-	if (fc->throttle <= 0 || fc->seconds_max < 0)
+	if (fc->throttle <= 0 || fc->seconds_max < 0 || n == 0)
 		return;
-	fc->seconds_min = whole(larger((double)fc->seconds_min, (double)rounds.least / 1000));
-	fc->seconds_max =
-		whole(larger((double)fc->seconds_max, with_slack((double)rounds.most / 1000)));
+	if (n > RUN_PARALLEL)
+		most += WARM_UP_SECONDS;
+	if (least > fc->seconds_min)
+		fc->seconds_min = least;
+	if (most > fc->seconds_max)
+		fc->seconds_max = most;
 }
 
 /* If errors leave nothing to count, 0 would read as "nothing to copy". */
@@ -509,7 +508,7 @@ struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *a
 	wk.fc.measured = ck->measured;
 	timing = wk.fc.timetable ? timing_by_timetable(&wk) : timing_at(&wk, wk.fc.throttle);
 	set_times(&wk.fc, &timing);
-	allow_for_rounds(&wk.fc, ck);
+	allow_for_partitions(&wk.fc, wk.n_partitions);
 	mem_free(&wk.traffic);
 	return wk.fc;
 }

@@ -86,13 +86,14 @@ void drive_cancelled_elsewhere(struct driver *dr, struct run_part *part)
 
 struct broker_memo *drive_broker(struct driver *dr, int32_t id)
 {
-	size_t at = lower_bound(i, dr->n_brokers, dr->brokers[i].id < id);
+	size_t at = lower_bound(i, dr->n_brokers, dr->brokers[i]->id < id);
 
-	if (at == dr->n_brokers || dr->brokers[at].id != id) {
+	if (at == dr->n_brokers || dr->brokers[at]->id != id) {
 		array_insert(dr->brokers, dr->n_brokers, at);
-		dr->brokers[at].id = id;
+		dr->brokers[at] = mem_zalloc(sizeof(**dr->brokers));
+		dr->brokers[at]->id = id;
 	}
-	return &dr->brokers[at];
+	return dr->brokers[at];
 }
 
 /* A missing connection or controller says nothing about the request. */

@@ -24,6 +24,9 @@ enum {
 	UNMARKED_MAX = 200 /* partitions whose marks are polled at once, long before their turn */
 };
 
+#define THROTTLE_NOT_APPLIED \
+	"Broker %d hasn't applied the throttle yet. No copy to it starts until it has."
+
 /* The attempts at one request. */
 struct retry {
 	mono_ms not_before, answered_at;
@@ -57,10 +60,13 @@ struct task {
 	enum task_need need, last_need;
 	struct retry attempt; /* at last_need */
 	mono_ms added_at, answered_at, arrived_at;
-	mono_ms odd_since;  /* the facts show a change that the run may not have made */
-	mono_ms listed_at;  /* since then the follower list names the new replicas */
-	mono_ms settled_at; /* the log dirs are as planned, too */
-	bool is_small, holds_slot;
+	mono_ms odd_since;      /* the facts show a change that the run may not have made */
+	mono_ms listed_at;      /* since then the follower list names the new replicas */
+	mono_ms settled_at;     /* the log dirs are as planned, too */
+	int64_t budgeted_under; /* the throttle, if the budget limits its copies; else 0 */
+	int64_t price;          /* of one such copy, in bytes */
+	bool is_small;          /* so it doesn't count against the default of --parallel */
+	bool holds_slot;
 	bool lacks_throttle;
 	bool is_put_back;
 	bool is_outage_noted;
@@ -77,7 +83,7 @@ struct measured_copy {
 	int32_t broker;
 	int64_t size; /* in the last report; -1: unknown */
 	mono_ms ended_at;
-	bool is_final;
+	bool is_final, is_budgeted;
 };
 
 /* What a broker copies under one of its rates. */
@@ -90,14 +96,55 @@ struct gauge {
 	dur_ms busy_ms;                   /* of copying, since `from` */
 	double excess, excess_over_floor; /* bytes */
 	bool was_paused;                  /* since then; such a time is left out of mean and peak */
-	double lead;                      /* bytes ahead of the throttle itself, at `from` */
+	double lead;                      /* listed bytes ahead of the throttle, at `from` */
 	int64_t excess_bytes, window_bytes; /* copied since there is an excess, and for the peak */
 	dur_ms excess_ms, window_ms;
 	dur_ms trial_ms; /* that the throttle must still hold, after it was exceeded */
 };
 
+/* The copies that remain in a lane, in bytes. Small ones count until they are scheduled. */
+struct lane_work {
+	int64_t large_bytes, small_bytes, largest_small;
+	int64_t most_writes; /* per second, to one large partition */
+};
+
+/* Limits the copies of a lane that no follower list names. See budget.c. */
+struct budget {
+	int share;    /* tenths of the throttle */
+	int withheld; /* from the listed copies: the share, or more until the debt fits it */
+	double debt, in_flight; /* seconds of the throttle */
+	mono_ms listed_at;      /* the last step in which the lane had a listed copy */
+	bool is_saving;         /* for a partition that doesn't fit yet */
+};
+
+/* What a broker receives, or what it sends as a leader. The throttle limits each of the two. */
+struct broker_lane {
+	struct lane_work work;
+	struct budget budget;
+};
+
+struct small_part {
+	struct run_part *part;
+	int32_t leader;
+	int64_t price;   /* 0 without a throttle */
+	int64_t backlog; /* of its fullest lane */
+	bool is_tiny;
+};
+
+/* The partitions that were queued at the last review. */
+struct backlog {
+	struct run_part **all; /* of the run, largest first */
+	struct run_part **large;
+	struct small_part *small; /* most urgent first */
+	size_t n_large, n_small;
+	mono_ms reviewed_at;
+	int64_t throttle; /* at that time */
+};
+
 struct broker_memo {
 	int32_t id;
+	struct broker_lane in, out;
+	bool shares_rate;           /* another run or tool also uses its follower rate */
 	bool was_up, was_reachable; /* since the gates were set */
 	bool is_noted_down;
 	int64_t arrived; /* bytes that its last report may lack */
@@ -169,14 +216,20 @@ struct driver {
 
 	struct task **tasks; /* sorted like the run's partitions */
 	size_t n_tasks, cap_tasks;
-	struct task **task_of;   /* by the index of a partition */
-	struct run_part **queue; /* largest first */
-	size_t queue_head;
+	struct task **task_of; /* by the index of a partition */
+	struct backlog backlog;
+	struct lane_use *lanes; /* the memory of lanes_of */
+	size_t cap_lanes;
+	int n_earned_slots;  /* for small partitions under a throttle */
+	int32_t late_broker; /* a copy has long waited for its throttle; else BROKER_NONE */
+	mono_ms paid_at;     /* of the budgets */
+	mono_ms started_at, arrived_at; /* of the last partition */
+	mono_ms sizes_from; /* the run waits for reports of log dirs from this time on */
 	const struct run_part *unmarked[UNMARKED_MAX];
 	size_t n_unmarked;
 	mono_ms scanned_at; /* for those */
 
-	struct broker_memo *brokers; /* sorted by id */
+	struct broker_memo **brokers; /* sorted by id */
 	size_t n_brokers;
 	struct map *settings;     /* setting_memo */
 	struct pattern *accepted; /* settings.plan.accept; may be NULL */
@@ -208,7 +261,6 @@ void drive_end(struct driver *dr, struct run_part *part, enum part_state state, 
 void drive_note_part(
 	struct driver *dr, const struct run_part *part, enum severity severity, const char *text);
 void drive_cancelled_elsewhere(struct driver *dr, struct run_part *part);
-/* Valid until the next call. */
 struct broker_memo *drive_broker(struct driver *dr, int32_t id);
 /* Takes an item that was sent or left out. True: it has, or may have, taken effect. */
 bool attempt_record(struct driver *dr, struct retry *at, const struct command_item *it);
@@ -242,6 +294,11 @@ static inline bool drive_is_closing(const struct driver *dr)
 	return dr->n_tasks == 0 &&
 		(dr->run->by_state[PART_WAITING] == 0 || dr->run->mode >= RUN_STOPPING ||
 			dr->run->is_throttle_broken || dr->run->is_unconfirmed);
+}
+
+static inline bool drive_is_queued(const struct driver *dr, const struct run_part *part)
+{
+	return part->state == PART_WAITING && !dr->task_of[part - dr->run->parts];
 }
 
 static inline bool drive_accepts_outage(const struct driver *dr, const struct task *task)
@@ -299,11 +356,23 @@ const char *gates_of_dir(
 /* Names a nearly full log dir that the partition is being copied into. */
 const char *gates_full_dir(struct driver *dr, const struct task *task);
 
+/* backlog.c */
+void backlog_init(struct backlog *bl, struct run *run);
+void backlog_fini(struct backlog *bl);
+void backlog_review(struct driver *dr);
+
+/* budget.c. Removes the task from the budget if it is no longer small. */
+void budget_follow(struct driver *dr, struct task *task);
+void budget_step(struct driver *dr);
+
+/* needs.c. Sets sizes_from. */
+void needs_hasten_sizes(struct driver *dr);
+
 /* schedule.c */
-void schedule_init(struct driver *dr);
 void schedule_tasks(struct driver *dr);
-/* The copies in progress, and optionally those that are about to start. */
-void schedule_shares(const struct driver *dr, struct shares *sh, bool with_waiting);
+void schedule_note_arrival(struct driver *dr, const struct task *task);
+/* The listed copies in progress, and optionally those that are about to start. */
+void schedule_shares(struct driver *dr, struct shares *sh, bool with_waiting);
 
 /* settings.c, rates.c and lists.c add what differs to `cm`, and mark tasks that lack a throttle. */
 struct setting_memo *setting_memo(

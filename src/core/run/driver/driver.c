@@ -22,7 +22,7 @@ struct driver *driver_new(struct run *run)
 	strbuf_init(&dr->noted);
 	strbuf_init(&dr->gate);
 	strbuf_init(&dr->failure);
-	schedule_init(dr);
+	backlog_init(&dr->backlog, run);
 	pace_begin(dr, 0);
 	if (run_noted_blocker(run))
 		strbuf_put(&dr->noted, run_noted_blocker(run));
@@ -42,7 +42,10 @@ void driver_free(struct driver **pp)
 		mem_free(&dr->tasks[i]);
 	mem_free(&dr->tasks);
 	mem_free(&dr->task_of);
-	mem_free(&dr->queue);
+	backlog_fini(&dr->backlog);
+	mem_free(&dr->lanes);
+	for (size_t i = 0; i < dr->n_brokers; i++)
+		mem_free(&dr->brokers[i]);
 	mem_free(&dr->brokers);
 	mem_free(&dr->copies);
 	map_free(&dr->settings, setting_memo_free);
@@ -126,7 +129,7 @@ static void drop_ended_tasks(struct driver *dr)
 			continue;
 		}
 		if (task->is_put_back)
-			dr->queue_head = 0;
+			dr->backlog.reviewed_at.ms = 0;
 		dr->task_of[task->part - dr->run->parts] = NULL;
 		dr->schedule_at.ms = 0;
 		mem_free(&task);
@@ -172,6 +175,11 @@ static void start_tasks(struct driver *dr)
 
 	dr->status.is_giving_way = false;
 	gate = has_more ? gates_of_cluster(dr) : NULL;
+	for (size_t i = 0; i < dr->n_tasks; i++)
+		budget_follow(dr, dr->tasks[i]);
+	drop_ended_tasks(dr);
+	backlog_review(dr);
+	budget_step(dr);
 
 	dr->may_start = has_more && !gate;
 	if (dr->may_start) {
@@ -293,7 +301,7 @@ static void note_link_error(struct driver *dr)
 static void note_outages(struct driver *dr)
 {
 	for (size_t i = 0; i < dr->n_brokers; i++) {
-		struct broker_memo *memo = &dr->brokers[i];
+		struct broker_memo *memo = dr->brokers[i];
 		bool is_down = cluster_broker_alive(dr->cl, memo->id) != KNOW_PRESENT;
 
 		if (is_down == memo->is_noted_down || (is_down && !memo->was_up))
@@ -312,6 +320,8 @@ static void report(struct driver *dr, bool is_sending)
 	dr->status.is_settled = !is_sending && dr->n_restoring == 0;
 	if (dr->status.phase < DRIVER_SUBMITTED && !drive_is_past(dr, dr->retry_at, LAG_MS))
 		drive_block(dr, dr->failure.s);
+	if (dr->late_broker != BROKER_NONE && dr->run->by_state[PART_COPYING] == 0)
+		drive_block(dr, drive_text(dr, THROTTLE_NOT_APPLIED, dr->late_broker));
 	if (dr->run->is_closed)
 		dr->status.blocker = NULL;
 	note_blocker(dr);
@@ -384,6 +394,7 @@ struct command *driver_step(struct driver *dr, const struct run_facts *fa)
 	start_tasks(dr);
 	cm = requests_next(dr);
 	measure_add_copies(dr);
+	needs_hasten_sizes(dr);
 	if (cm) {
 		dr->run->sent_at = dr->wall;
 		if (request_is_forwarded(dr, cm))

@@ -244,7 +244,8 @@ static void arrive(struct driver *dr, struct task *task)
 		memo->arrived = disk_bytes_plus(memo->arrived, size - reported);
 		memo->arrived_at = dr->now;
 	}
-	task->arrived_at = dr->now;
+	task->arrived_at = dr->arrived_at = dr->now;
+	schedule_note_arrival(dr, task);
 	part->has_arrived = true;
 	dr->run->gen++;
 }

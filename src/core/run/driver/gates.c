@@ -116,7 +116,7 @@ const char *gates_of_cluster(struct driver *dr)
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		drive_broker(dr, cl->brokers[i]->id);
 	for (size_t i = dr->n_brokers; i-- > 0;) {
-		const char *gate = gate_of_broker(dr, &dr->brokers[i]);
+		const char *gate = gate_of_broker(dr, dr->brokers[i]);
 
 		why = gate ? gate : why;
 	}

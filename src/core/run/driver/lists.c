@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Keeps exactly the replicas that a run is copying in the follower lists of their topics. An entry
- * is the run's own if it names a replica that the run adds, and wasn't in the list before.
+ * Keeps exactly the replicas that a run is copying in the follower lists of their topics, except
+ * those of the budget. An entry is the run's own if it names a replica that the run adds, and
+ * wasn't in the list before.
  */
 #include "core/cluster/health.h"
 #include "core/configs/owners.h"
@@ -36,8 +37,10 @@ static bool is_unchecked(const struct driver *dr, const struct task *task)
 
 static bool needs_entry(const struct driver *dr, const struct task *task, int32_t broker)
 {
-	return (dr->run->settings.plan.throttle || dr->run->mode == RUN_PAUSED) && task &&
-		task_copies_to(task, broker) && !is_unchecked(dr, task);
+	if (!task || !task_copies_to(task, broker) || is_unchecked(dr, task))
+		return false;
+	return dr->run->mode == RUN_PAUSED ||
+		(dr->run->settings.plan.throttle && !task->budgeted_under);
 }
 
 static size_t topic_place(const struct run *run, const char *name)
@@ -261,7 +264,7 @@ void lists_reconcile(struct driver *dr, struct command *cm)
 	for (size_t t = 0; t < dr->n_tasks; t++) {
 		struct task *task = dr->tasks[t];
 
-		if (task->lacks_throttle || !run->settings.plan.throttle)
+		if (task->lacks_throttle || !run->settings.plan.throttle || task->budgeted_under)
 			task->listed_at.ms = 0;
 		else if (!task->listed_at.ms)
 			task->listed_at = dr->now;

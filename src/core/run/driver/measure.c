@@ -68,6 +68,7 @@ static void add_copy(struct driver *dr, struct task *task, size_t i, enum thrott
 	bool is_new = setting == THROTTLE_DIR_RATE ? !task->dirs[i].has_begun
 						   : task->part->state == PART_SUBMITTED;
 
+	copy.is_budgeted = task->budgeted_under && setting == THROTTLE_FOLLOWER_RATE;
 	copy.size = is_new ? disk_bytes_plus(0, size_of(dr, &copy)) : -1;
 	if (ga->n_copies++ == 0)
 		end_idle_time(dr, ga, run_throttle(dr->run, setting));
@@ -138,8 +139,8 @@ static void raise_peak(struct run_rate *rate, int64_t bytes, dur_ms time)
 }
 
 /* Kafka allows a burst of one quota window, and one more fetch of each copy. */
-static void judge(
-	struct driver *dr, struct run_rate *rate, struct gauge *ga, int64_t bytes, dur_ms time)
+static void judge(struct driver *dr, struct run_rate *rate, struct gauge *ga, int64_t bytes,
+	int64_t listed, dur_ms time)
 {
 	double throttle = (double)rate->throttle;
 	double fetch = (double)broker_fetch_bytes(cluster_broker_find(dr->cl, rate->broker));
@@ -154,7 +155,7 @@ static void judge(
 		ga->excess_bytes = ga->excess_ms = 0;
 	ga->excess_bytes = disk_bytes_plus(ga->excess_bytes, bytes);
 	ga->excess_ms += time < ga->busy_ms || ga->busy_ms == 0 ? time : ga->busy_ms;
-	ga->lead = drained(ga->lead, bytes, throttle, time);
+	ga->lead = drained(ga->lead, listed, throttle, time);
 	ga->lead = ga->lead < burst ? ga->lead : burst;
 	ga->excess = drained(ga->excess, bytes, limit, time);
 	ga->excess_over_floor =
@@ -194,7 +195,7 @@ static void take_report(struct driver *dr, struct run_rate *rate, const struct b
 	dur_ms time = mono_since(br->disks_asked, ga->from) + br->disks->round_trip;
 	dur_ms by_wall = br->disks_seen.ms - ga->from_wall.ms;
 	bool is_whole = true;
-	int64_t bytes = 0;
+	int64_t bytes = 0, listed = 0;
 
 	for (struct measured_copy *copy = dr->copies; copy && copy < dr->copies + dr->n_copies;
 		copy++) {
@@ -203,8 +204,11 @@ static void take_report(struct driver *dr, struct run_rate *rate, const struct b
 		int64_t size = size_of(dr, copy);
 
 		is_whole &= copy->size >= 0;
-		if (copy->size >= 0 && size > copy->size)
+		if (copy->size >= 0 && size > copy->size) {
 			bytes = disk_bytes_plus(bytes, size - copy->size);
+			if (!copy->is_budgeted)
+				listed = disk_bytes_plus(listed, size - copy->size);
+		}
 		/* A log that an offline dir hides hasn't grown when a restart shows it again. */
 		copy->size = size < 0 && copy->size == 0 ? 0 : size;
 		copy->is_final = copy->ended_at.ms && br->disks_asked.ms >= copy->ended_at.ms;
@@ -213,7 +217,7 @@ static void take_report(struct driver *dr, struct run_rate *rate, const struct b
 		record(dr, rate, ga, bytes);
 	ga->was_paused = false;
 	if (ga->from.ms >= ga->judge_from.ms)
-		judge(dr, rate, ga, bytes, time > by_wall ? time : by_wall);
+		judge(dr, rate, ga, bytes, listed, time > by_wall ? time : by_wall);
 	ga->busy_ms = 0;
 	ga->from = br->disks_asked;
 	ga->from_wall = br->disks_seen;
@@ -228,8 +232,11 @@ static void follow_copies(struct driver *dr)
 		copy++) {
 		const struct task *task = dr->task_of[copy->part - dr->run->parts];
 		struct gauge *ga = gauge_of(dr, copy->broker, copy->setting);
+		/* The budget waits between copies, as Kafka's throttle waits between fetches. */
+		bool awaits_next = copy->is_budgeted && dr->may_start &&
+			drive_broker(dr, copy->broker)->in.work.small_bytes > 0;
 
-		if (!copy->ended_at.ms && ga->counted_at.ms != dr->now.ms) {
+		if ((!copy->ended_at.ms || awaits_next) && ga->counted_at.ms != dr->now.ms) {
 			ga->busy_ms += mono_since(dr->now, mono_latest(ga->counted_at, ga->from));
 			ga->counted_at = dr->now;
 		}
@@ -276,7 +283,7 @@ void measure_retry(struct driver *dr)
 	dr->n_repairs += dr->run->is_throttle_broken;
 	dr->run->is_throttle_broken = false;
 	for (size_t i = 0; i < dr->n_brokers; i++)
-		dr->brokers[i].gauges[0].trial_ms = dr->brokers[i].gauges[1].trial_ms = 0;
+		dr->brokers[i]->gauges[0].trial_ms = dr->brokers[i]->gauges[1].trial_ms = 0;
 }
 
 bool measure_is_ahead(struct driver *dr, int32_t broker, enum throttle_setting setting)

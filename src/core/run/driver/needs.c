@@ -3,7 +3,7 @@
 #include "core/throttles/lag_limit.h"
 #include "drive.h"
 
-enum { MARKS_AGE_MS = 60000, SCAN_MS = 1000 };
+enum { MARKS_AGE_MS = 60000, SCAN_MS = 1000, FIRST_SAMPLE_MS = 1000 };
 
 struct topic_names {
 	const char **v;
@@ -49,9 +49,10 @@ static void find_unmarked(struct driver *dr)
 {
 	dr->scanned_at = dr->now;
 	dr->n_unmarked = 0;
-	for (size_t i = dr->queue_head; i < dr->run->n_parts && dr->n_unmarked < UNMARKED_MAX; i++)
-		if (dr->queue[i]->state == PART_WAITING && lacks_marks(dr, dr->queue[i]))
-			dr->unmarked[dr->n_unmarked++] = dr->queue[i];
+	for (size_t i = 0; i < dr->run->n_parts && dr->n_unmarked < UNMARKED_MAX; i++)
+		if (dr->backlog.all[i]->state == PART_WAITING &&
+			lacks_marks(dr, dr->backlog.all[i]))
+			dr->unmarked[dr->n_unmarked++] = dr->backlog.all[i];
 }
 
 static void add_marks(
@@ -79,12 +80,12 @@ static void add_task(
 {
 	const struct run *run = dr->run;
 	const struct plan_entry *target = &task->part->target;
-	bool is_throttled = run->settings.plan.throttle || run->settings.plan.dir_throttle ||
-		run->mode == RUN_PAUSED;
+	bool is_throttled = run->settings.plan.throttle || run->settings.plan.dir_throttle;
+	bool has_list = (is_throttled && !task->budgeted_under) || run->mode == RUN_PAUSED;
 
 	add_name(&polled->moving, target->topic);
 	add_marks(polled, dr, task->part);
-	if (is_throttled || gates_need_config(dr, task) || depends_on_min_isr(dr->cl, task->part))
+	if (has_list || gates_need_config(dr, task) || depends_on_min_isr(dr->cl, task->part))
 		add_name(&polled->configured, target->topic);
 }
 
@@ -94,6 +95,10 @@ void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct need
 	const struct run *run = dr->run;
 
 	drive_enter(dr, fa);
+	if (dr->sizes_from.ms)
+		need_add(needs, (struct need){ .sizes_from = dr->sizes_from });
+	if (!behaviour_of(dr->cl)->is_polled)
+		return;
 	for (size_t i = 0; i < dr->n_tasks; i++)
 		add_task(&polled, dr, dr->tasks[i]);
 	for (size_t i = 0; i < run->n_topics; i++)
@@ -117,6 +122,22 @@ void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct need
 	mem_free(&polled.moving.v);
 	mem_free(&polled.configured.v);
 	mem_free(&polled.marks.v);
+}
+
+/* Regular reports are 10 s apart. A run waits for them to learn the writes, and to verify. */
+void needs_hasten_sizes(struct driver *dr)
+{
+	const struct run *run = dr->run;
+	bool has_more = run->by_state[PART_WAITING] > 0;
+	bool needs_writes = has_more && run->settings.plan.throttle;
+	bool is_verifying = !has_more && run->by_state[PART_IN_SYNC] == dr->n_tasks;
+
+	if (is_verifying && dr->arrived_at.ms && dr->n_tasks + dr->n_copies > 0)
+		dr->sizes_from.ms = dr->arrived_at.ms + 1;
+	else if (needs_writes && drive_is_past(dr, dr->began_at, QUOTA_WINDOW_MS))
+		dr->sizes_from.ms = dr->began_at.ms + QUOTA_WINDOW_MS;
+	else if (needs_writes && drive_is_past(dr, dr->began_at, FIRST_SAMPLE_MS))
+		dr->sizes_from.ms = dr->began_at.ms + FIRST_SAMPLE_MS;
 }
 
 void run_add_needs(const struct run *run, struct need_list *needs)

@@ -148,7 +148,7 @@ static void ignore_unimproved(struct driver *dr)
 /* ---- the limit ---- */
 
 /* The throttle at which each running copy still gains on its producers. INT64_MAX: none runs. */
-static int64_t lowest_useful(const struct driver *dr)
+static int64_t lowest_useful(struct driver *dr)
 {
 	struct shares sh;
 	double lowest = 0;

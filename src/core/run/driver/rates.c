@@ -23,15 +23,20 @@ static const struct run_rate *rate_of_other(
 	return rate && !rate->is_restored ? rate : NULL;
 }
 
+static bool is_of_another_run(const struct driver *dr, const struct rate_view *rv)
+{
+	for (size_t i = 0; i < dr->fa->n_others; i++)
+		if (rate_of_other(dr, i, rv))
+			return true;
+	return false;
+}
+
 /* A run has set the rate, and knows what it was before. */
 static bool is_of_a_run(const struct driver *dr, const struct rate_view *rv)
 {
 	const struct run_rate *rate = find_rate(dr->run, rv->id, rv->setting);
 
-	for (size_t i = 0; i < dr->fa->n_others; i++)
-		if (rate_of_other(dr, i, rv))
-			return true;
-	return rate && !rate->is_restored;
+	return is_of_another_run(dr, rv) || (rate && !rate->is_restored);
 }
 
 static struct rate_view view_of(struct driver *dr, int32_t id, enum throttle_setting setting)
@@ -337,11 +342,7 @@ static void name_blocker(struct driver *dr, const struct rate_view *rv, const ch
 				rv->id, why));
 	else if (since.ms && drive_is_past(dr, since, SETTLE_MS) &&
 		(!rv->memo->is_awaited || rate_is_pending(rv)))
-		drive_block(dr,
-			drive_text(dr,
-				"Broker %d hasn't applied the throttle yet. No copy to it starts "
-				"until it has.",
-				rv->id));
+		drive_block(dr, drive_text(dr, THROTTLE_NOT_APPLIED, rv->id));
 }
 
 /* `needed` is 0 if no throttled copy goes to the broker. */
@@ -355,6 +356,9 @@ static void reconcile(struct driver *dr, struct command *cm, struct run_rate *ra
 	bool is_settled = barrier_step(dr, cm, rv, needed, is_written) && is_written;
 	const char *why = is_settled || rv->memo->is_awaited ? NULL : obstacle(dr, rv);
 
+	if (rv->setting == THROTTLE_FOLLOWER_RATE)
+		drive_broker(dr, rv->id)->shares_rate = is_of_another_run(dr, rv) ||
+			rv->memo->is_foreign || (rate->is_borrowed && rate->before);
 	dr->status.lacks_throttle |= why && rv->br && rv->br->up;
 	if (!is_settled && (is_closing || needed))
 		name_blocker(dr, rv, why);
@@ -421,6 +425,24 @@ static mono_ms last_listed(const struct driver *dr, int32_t id, enum throttle_se
 	return last;
 }
 
+/* A copy of the budget doesn't use the rate. It only waits to learn whether others do. */
+static bool lacks_rate(
+	struct driver *dr, const struct task *task, size_t i, const struct rate_view *rv)
+{
+	if (!is_about_to_start(task, i, rv->setting))
+		return rv->memo->attempt.error != NULL;
+	if (task->budgeted_under && rv->setting == THROTTLE_FOLLOWER_RATE)
+		return !rv->memo->was_in_place || drive_broker(dr, rv->id)->shares_rate;
+	return !barrier_is_passed(rv, listed_at(task, rv->setting));
+}
+
+static void hold_task(struct driver *dr, struct task *task, const struct rate_view *rv)
+{
+	setting_hold_task(dr, barrier_memo(dr, rv), task);
+	if (drive_is_past(dr, mono_latest(task->added_at, task->arrived_at), SETTLE_MS))
+		dr->late_broker = rv->id;
+}
+
 static void reconcile_setting(struct driver *dr, struct command *cm, enum throttle_setting setting,
 	const struct shares *sh)
 {
@@ -440,15 +462,14 @@ static void reconcile_setting(struct driver *dr, struct command *cm, enum thrott
 			size_t at = cluster_broker_place(dr->cl, id);
 
 			if (!views[at].memo) {
+				int64_t share = sh ? sh->brokers[at].rate : 0;
+
 				views[at] = view_of(dr, id, setting);
 				barrier_require(&views[at], last_listed(dr, id, setting));
-				provide(dr, cm, &views[at], sh ? sh->brokers[at].rate : throttle);
+				provide(dr, cm, &views[at], share ? share : throttle);
 			}
-			if (is_about_to_start(dr->tasks[t], i, setting)
-					? !barrier_is_passed(
-						  &views[at], listed_at(dr->tasks[t], setting))
-					: views[at].memo->attempt.error != NULL)
-				setting_hold_task(dr, barrier_memo(dr, &views[at]), dr->tasks[t]);
+			if (lacks_rate(dr, dr->tasks[t], i, &views[at]))
+				hold_task(dr, dr->tasks[t], &views[at]);
 		}
 	for (size_t i = 0; i < run->n_rates; i++) {
 		struct run_rate *rate = &run->rates[i];
@@ -466,6 +487,7 @@ void rates_reconcile(struct driver *dr, struct command *cm)
 {
 	struct shares sh, sent;
 
+	dr->late_broker = BROKER_NONE;
 	/* The rates must hold before and after the next partitions start. */
 	schedule_shares(dr, &sh, true);
 	schedule_shares(dr, &sent, false);

@@ -13,7 +13,7 @@ static void take_partition(struct driver *dr, struct task *task, const struct co
 		dr->unanswered_at = dr->now;
 	if (task->need != NEED_START || part->state != PART_SUBMITTED)
 		return;
-	task->answered_at = dr->now;
+	task->answered_at = dr->started_at = dr->now;
 	part->is_accepted = it->state == ITEM_DONE;
 	if (!was_sent)
 		part->sent_at.ms = 0;

@@ -1,82 +1,48 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Chooses the partitions that move next: the largest first, spread over the disks. */
+/*
+ * Chooses the partitions that move next. Large ones get a share of a broker's rate, and are spread
+ * over the disks. Small ones move next to them, as the budget allows.
+ */
+#include "schedule.h"
+
 #include <stdlib.h>
 
 #include "core/rates/rates.h"
-#include "drive.h"
 
 enum {
-	SMALL_BYTES = 1 << 20, /* one fetch */
-	SMALL_MAX = 2000,      /* small partitions that move at once */
-	IDLE_BYTES = 64 << 10, /* a smaller partition is assumed to have no writes */
-	CHOICE = 256,          /* candidates beyond the free slots */
-	BLOCKED_MAX = 2000,    /* partitions to look past, while others move */
-	MEASURE_MS = 30000,    /* writes that aren't measured by then never will be */
-	HELD_SECONDS = 10,     /* a log is assumed to hold the writes of at least this time */
 	SCHEDULE_MS = 1000,
-	DIR_QUEUE_SECONDS = 10, /* of moves between log dirs that may wait on a broker */
-	DIR_SPEED = 10 << 20    /* assumed for that, without a throttle */
+	CHOICE = 256,          /* large candidates beyond the free slots */
+	BLOCKED_MAX = 2000,    /* partitions to look past, while others move */
+	SMALL_MAX = 2000,      /* small partitions that move at once */
+	PROMPT_MS = 4000,      /* a small copy that takes longer shows that the brokers are busy */
+	BATCH_MS = 250,        /* between small batches, so that other requests get a turn */
+	HELD_SECONDS = 10,     /* a log is assumed to hold the writes of at least this time */
+	IDLE_BYTES = 64 << 10, /* a smaller partition is assumed to have no writes */
+	MEASURE_MS = 30000     /* writes that aren't measured by then never will be */
 };
 
-struct disk_load {
-	size_t n_copies;
-	int64_t incoming;
-};
-
-/* The moves between the log dirs of one broker. */
-struct dir_queue {
-	size_t n;
-	int64_t bytes;
-};
-
-/* One end of a copy. */
-struct disk_use {
-	struct disk_load *load;
-	int32_t broker;
-	const struct disk_dir *dir; /* that receives `bytes`; NULL: a source, or unknown */
-	int64_t bytes;
-	enum { USE_SOURCE, USE_NEW_REPLICA, USE_OTHER_DIR } kind;
-};
-
+/* A partition whose gates are open. */
 struct candidate {
-	struct run_part *part; /* NULL: decided */
-	const struct topic *tp;
-	const struct partition *pt;
-	struct disk_use *uses;
-	size_t n_uses;
-	bool is_small;
+	struct task *task; /* not yet one of the driver's */
+	struct disk_uses uses;
+	int64_t backlog; /* of its fullest lane */
+	size_t rank;     /* by size */
+	bool is_decided;
 };
 
-struct round {
+struct choice {
 	struct driver *dr;
-	struct disk_load **loads; /* by broker, then by log dir */
-	struct dir_queue *queues; /* by broker */
-	size_t *n_new;            /* replicas, by broker */
+	struct load *load;
 	struct shares shares;
-	struct candidate *v;
-	size_t n, cap;
-	int64_t n_free, n_free_small;
-	const char *gate;
-	bool is_measuring; /* the writes to some candidate */
+	int64_t n_free, n_free_small; /* slots */
+	size_t n_blocked;
+	const char *gate;  /* the first closed one */
+	bool is_measuring; /* the writes to some large candidate */
 };
 
-static int larger_first(const void *a, const void *b)
-{
-	const struct run_part *x = *(struct run_part *const *)a, *y = *(struct run_part *const *)b;
+/* ---- the rates of listed copies ---- */
 
-	if (x->bytes != y->bytes)
-		return x->bytes > y->bytes ? -1 : 1;
-	return (x > y) - (x < y);
-}
-
-void schedule_init(struct driver *dr)
-{
-	dr->queue = mem_array(dr->run->n_parts + 1, sizeof(*dr->queue));
-	for (size_t i = 0; i < dr->run->n_parts; i++)
-		dr->queue[i] = &dr->run->parts[i];
-	qsort(dr->queue, dr->run->n_parts, sizeof(*dr->queue), larger_first);
-}
-
+/* -1: unknown. */
 static int64_t writes_of(const struct driver *dr, const struct task *task)
 {
 	int64_t writes = rate_whole(rate_of_bytes(dr->cl, task->tp, task->pt, WINDOW_QUOTA).per_s);
@@ -100,328 +66,352 @@ static bool copies_may_end_unseen(const struct driver *dr, const struct task *ta
 	return !task->tp || (n > 1 && cluster_isr_delay(dr->cl) > 0);
 }
 
-/* Copies without a known leader share the index after the last broker. */
 static void add_shares(const struct driver *dr, struct shares *sh, const struct task *task)
 {
 	const struct cluster *cl = dr->cl;
-	bool may_end_unseen = copies_may_end_unseen(dr, task);
+	/* Copies without a known leader share the index after the last broker. */
+	struct share_copy copy = { .leader = cl->n_brokers,
+		.may_end_unseen = copies_may_end_unseen(dr, task) };
 
+	if (task->pt && task->pt->leader >= 0)
+		copy.leader = cluster_broker_place(cl, task->pt->leader);
+	if (task->pt)
+		copy.writes = writes_of(dr, task);
 	for (size_t i = 0; i < task->part->target.n_replicas; i++) {
 		int32_t id = task->part->target.replicas[i];
 
 		if (!task_copies_to(task, id) || cluster_broker_alive(cl, id) != KNOW_PRESENT)
 			continue;
-		int64_t fetch = broker_fetch_bytes(cluster_broker_find(cl, id));
-
-		if (task->part->bytes >= 0 && task->part->bytes < fetch)
-			fetch = task->part->bytes;
-		shares_add(sh,
-			(struct share_copy){ task->pt && task->pt->leader >= 0
-					? cluster_broker_place(cl, task->pt->leader)
-					: cl->n_brokers,
-				cluster_broker_place(cl, id), task->pt ? writes_of(dr, task) : 0,
-				fetch, may_end_unseen });
+		copy.target = cluster_broker_place(cl, id);
+		copy.fetch = broker_fetch_bytes(cluster_broker_find(cl, id));
+		if (task->part->bytes >= 0 && task->part->bytes < copy.fetch)
+			copy.fetch = task->part->bytes;
+		shares_add(sh, copy);
 	}
 }
 
-void schedule_shares(const struct driver *dr, struct shares *sh, bool with_waiting)
+void schedule_shares(struct driver *dr, struct shares *sh, bool with_waiting)
 {
-	shares_init(
-		sh, dr->cl->n_brokers + 1, run_throttle_now(dr->run), dr->run->settings.no_wait);
-	for (size_t i = 0; sh->throttle && i < dr->n_tasks; i++)
-		if (with_waiting || dr->tasks[i]->part->state != PART_WAITING)
-			add_shares(dr, sh, dr->tasks[i]);
-}
+	const struct cluster *cl = dr->cl;
 
-static struct disk_load *load_of(struct round *rd, const struct broker *br, size_t dir)
-{
-	struct disk_load **loads = &rd->loads[cluster_broker_place(rd->dr->cl, br->id)];
-
-	if (!*loads)
-		*loads = arena_alloc(rd->dr->scratch,
-			(1 + (br->disks ? br->disks->n_dirs : 0)) * sizeof(**loads));
-	return &(*loads)[dir];
-}
-
-static void add_uses(struct round *rd, struct candidate *ca, size_t i, int64_t size)
-{
-	const struct plan_entry *target = &ca->part->target;
-	const struct disk_dir *dir = gates_target_dir(rd->dr, ca->part, i);
-	bool is_new = !ca->part->has_arrived && part_adds(ca->part, target->replicas[i]);
-
-	if (!dir && !is_new)
+	shares_init(sh, cl->n_brokers + 1, run_throttle_now(dr->run), dr->run->settings.no_wait);
+	if (!sh->throttle)
 		return;
-	struct replica_logs to = part_logs(rd->dr->cl, target, target->replicas[i]);
-	struct replica_logs from = is_new ? part_logs(rd->dr->cl, target, ca->pt->leader) : to;
-	const struct disk_replica *copy = is_new ? to.current : to.future;
+	/* A copy that leaves the budget needs a rate while the budget still has all. */
+	int64_t least = larger(sh->throttle / 10, 1);
 
-	if (to.br)
-		ca->uses[ca->n_uses++] = (struct disk_use){
-			load_of(rd, to.br, dir ? (size_t)(dir - to.br->disks->dirs) : 0), to.br->id,
-			dir, size - disk_bytes_plus(0, copy ? copy->size_bytes : 0),
-			is_new ? USE_NEW_REPLICA : USE_OTHER_DIR
-		};
-	if (from.br)
-		ca->uses[ca->n_uses++] = (struct disk_use){
-			.load = load_of(rd, from.br, from.current ? from.current->dir : 0)
-		};
-}
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker_memo *memo = drive_broker(dr, cl->brokers[i]->id);
 
-static struct candidate candidate_of(struct round *rd, const struct task *task)
-{
-	const struct run_settings *settings = &rd->dr->run->settings;
-	struct candidate ca = { task->part, task->tp, .pt = task->pt };
-	int64_t size = plan_partition_bytes(rd->dr->cl, task->tp, task->pt);
-	bool is_throttled = settings->plan.throttle || settings->plan.dir_throttle;
+		sh->limits[i].in = larger(budget_rest(dr, &memo->in), least);
+		sh->limits[i].out = larger(budget_rest(dr, &memo->out), least);
+	}
+	for (size_t i = 0; i < dr->n_tasks; i++) {
+		const struct task *task = dr->tasks[i];
+		bool counts = with_waiting || task->part->state != PART_WAITING;
 
-	ca.uses = arena_alloc(rd->dr->scratch, sizeof(*ca.uses) * 2 * ca.part->target.n_replicas);
-	for (size_t i = 0; i < ca.part->target.n_replicas; i++)
-		add_uses(rd, &ca, i, disk_bytes_plus(0, size));
-	ca.is_small = !settings->parallel &&
-		((ca.n_uses == 0 && ca.part->bytes == 0) ||
-			(!is_throttled && size >= 0 && size < SMALL_BYTES));
-	return ca;
-}
-
-static void occupy(struct round *rd, const struct candidate *ca)
-{
-	for (const struct disk_use *use = ca->uses; use < ca->uses + ca->n_uses; use++) {
-		size_t at = cluster_broker_place(rd->dr->cl, use->broker);
-
-		use->load->n_copies++;
-		use->load->incoming = disk_bytes_plus(use->load->incoming, use->bytes);
-		rd->n_new[at] += use->kind == USE_NEW_REPLICA;
-		if (use->kind == USE_OTHER_DIR) {
-			rd->queues[at].n++;
-			rd->queues[at].bytes = disk_bytes_plus(rd->queues[at].bytes, use->bytes);
-		}
+		if (counts && !task->budgeted_under && !task->part->has_arrived)
+			add_shares(dr, sh, task);
 	}
 }
 
-static size_t busiest_disk(const struct candidate *ca)
+/* Gives the partition's copies their shares. If the rates are too low for that, it says why. */
+static const char *take_shares(struct choice *ch, const struct task *task)
 {
-	size_t most = 0;
+	struct shares *sh = &ch->shares;
+	size_t first = sh->n;
 
-	for (size_t i = 0; i < ca->n_uses; i++)
-		if (ca->uses[i].load->n_copies > most)
-			most = ca->uses[i].load->n_copies;
-	return most;
-}
+	if (!sh->throttle || sh->is_final)
+		return NULL;
+	add_shares(ch->dr, sh, task);
+	if (sh->n == first)
+		return NULL;
+	for (size_t i = first; ch->is_measuring && i < sh->n; i++)
+		sh->copies[i].writes = -1;
+	enum share_limit limit = shares_admit(sh, first);
 
-static bool is_open(struct round *rd, const char *gate)
-{
-	if (!rd->gate)
-		rd->gate = gate;
-	return gate == NULL;
-}
-
-static bool has_room(struct round *rd, const struct candidate *ca)
-{
-	for (size_t i = 0; i < ca->n_uses; i++) {
-		const struct disk_use *use = &ca->uses[i];
-
-		if (use->dir &&
-			!is_open(rd,
-				gates_of_dir(rd->dr, use->broker, use->dir,
-					disk_bytes_plus(use->load->incoming, use->bytes))))
-			return false;
-	}
-	return true;
-}
-
-/* A broker copies one replica per thread. Retention is off for those that wait, too. */
-static bool fits_dir_queue(struct round *rd, const struct disk_use *use, const struct dir_queue *qu)
-{
-	const struct run_settings *settings = &rd->dr->run->settings;
-	const struct disks *ds = cluster_broker_find(rd->dr->cl, use->broker)->disks;
-	int64_t speed = settings->plan.dir_throttle ? settings->plan.dir_throttle : DIR_SPEED;
-
-	if (settings->no_wait || qu->n < 2 || qu->n < ds->n_dirs / 2 ||
-		disk_bytes_plus(qu->bytes, use->bytes) / DIR_QUEUE_SECONDS <= speed)
-		return true;
-	if (!rd->dr->pace)
-		rd->dr->pace = "A broker gets few moves between log dirs at once, because they "
-			       "switch retention off.";
-	return false;
-}
-
-static bool fits_broker(struct round *rd, const struct disk_use *use)
-{
-	size_t at = cluster_broker_place(rd->dr->cl, use->broker);
-	bool is_new = use->kind == USE_NEW_REPLICA;
-	enum throttle_setting setting = is_new ? THROTTLE_FOLLOWER_RATE : THROTTLE_DIR_RATE;
-	size_t n_admitted = is_new ? rd->n_new[at] : rd->queues[at].n;
-
-	if (!is_open(rd, measure_gate(rd->dr, use->broker, setting, n_admitted)))
-		return false;
-	if (!measure_is_ahead(rd->dr, use->broker, setting))
-		return is_new || fits_dir_queue(rd, use, &rd->queues[at]);
-	if (!rd->dr->pace)
-		rd->dr->pace = "The copies are ahead of the throttle, so the next partition waits.";
-	return false;
-}
-
-static bool fits_brokers(struct round *rd, const struct candidate *ca)
-{
-	for (size_t i = 0; i < ca->n_uses; i++)
-		if (ca->uses[i].kind != USE_SOURCE && !fits_broker(rd, &ca->uses[i]))
-			return false;
-	return true;
-}
-
-static bool is_queued(const struct driver *dr, const struct run_part *part)
-{
-	return part->state == PART_WAITING && !dr->task_of[part - dr->run->parts];
-}
-
-static bool consider(struct round *rd, struct run_part *part)
-{
-	struct task task = { .part = part };
-
-	if (!follow_look_up(rd->dr, &task)) {
-		if (!task.tp && part->state == PART_WAITING)
-			is_open(rd, rd->dr->status.blocker);
-		return false;
-	}
-	const char *gate = gates_of_task(rd->dr, &task);
-
-	if (part->state != PART_WAITING || !is_open(rd, gate))
-		return false;
-	struct candidate ca = candidate_of(rd, &task);
-
-	if (!has_room(rd, &ca))
-		return false;
-	*array_push(rd->v, rd->n, rd->cap) = ca;
-	return true;
-}
-
-static void gather(struct round *rd)
-{
-	struct driver *dr = rd->dr;
-	int64_t n_large = 0, n_small = 0, n_blocked = 0;
-
-	while (dr->queue_head < dr->run->n_parts && !is_queued(dr, dr->queue[dr->queue_head]))
-		dr->queue_head++;
-	for (size_t i = dr->queue_head; i < dr->run->n_parts; i++) {
-		if (!is_queued(dr, dr->queue[i]))
-			continue;
-		if (!consider(rd, dr->queue[i]))
-			n_blocked++;
-		else if (rd->v[rd->n - 1].is_small)
-			n_small++;
-		else
-			n_large++;
-		if (n_large >= rd->n_free + CHOICE || n_small > rd->n_free_small ||
-			(n_blocked > BLOCKED_MAX && dr->n_tasks > 0))
-			break;
-	}
-}
-
-static bool leaves_enough_rate(struct round *rd, const struct candidate *ca)
-{
-	const struct task task = { ca->part, ca->tp, .pt = ca->pt };
-	size_t first = rd->shares.n;
-
-	if (!rd->shares.throttle || rd->shares.is_final)
-		return true;
-	add_shares(rd->dr, &rd->shares, &task);
-	for (size_t i = first; rd->is_measuring && i < rd->shares.n; i++)
-		rd->shares.copies[i].writes = -1;
-	enum share_limit limit =
-		rd->shares.n > first ? shares_admit(&rd->shares, first) : SHARE_ADMITTED;
-
-	if (limit == SHARE_ADMITTED || rd->dr->pace)
-		return limit == SHARE_ADMITTED;
-	rd->dr->status.is_measuring = limit != SHARE_FETCHES && rd->is_measuring;
+	if (limit == SHARE_ADMITTED)
+		return NULL;
 	if (limit == SHARE_FETCHES)
-		rd->dr->pace = "kafops starts more partitions when these are done. More at once "
-			       "would exceed the throttle.";
-	else if (rd->is_measuring)
-		rd->dr->pace =
-			"kafops measures the producers' writes before it sends more partitions.";
-	else
-		rd->dr->pace = "With more partitions at once, the producers' writes would use too "
-			       "much of the throttle.";
+		return "kafops starts more partitions when these are done. More at once would "
+		       "exceed the throttle.";
+	if (!ch->is_measuring)
+		return "With more partitions at once, the producers' writes would use too much of "
+		       "the throttle.";
+	if (!ch->dr->pace)
+		ch->dr->status.is_measuring = true;
+	return "kafops measures the producers' writes before it sends more partitions.";
+}
+
+/* ---- any partition ---- */
+
+/* True: the gate is closed. The operator may have to act, so the first one becomes the blocker. */
+static bool is_closed(struct choice *ch, const char *gate)
+{
+	if (!ch->gate)
+		ch->gate = gate;
+	return gate != NULL;
+}
+
+/* The same for a wait that ends by itself. */
+static bool must_wait(struct choice *ch, const char *why)
+{
+	if (!ch->dr->pace)
+		ch->dr->pace = why;
+	return why != NULL;
+}
+
+static bool passes_gates(struct choice *ch, struct candidate *ca)
+{
+	struct driver *dr = ch->dr;
+	const struct run_part *part = ca->task->part;
+
+	if (!follow_look_up(dr, ca->task)) {
+		if (!ca->task->tp && part->state == PART_WAITING)
+			is_closed(ch, dr->status.blocker);
+		return false;
+	}
+	const char *gate = gates_of_task(dr, ca->task);
+
+	if (part->state != PART_WAITING || is_closed(ch, gate))
+		return false;
+	ca->uses = load_uses(ch->load, ca->task);
+	return !is_closed(ch, load_gate_of_room(dr, ca->uses));
+}
+
+/* False: a gate holds the partition back, or has ended it. */
+static bool make_candidate(struct choice *ch, struct run_part *part, struct candidate *ca)
+{
+	*ca = (struct candidate){ .task = arena_alloc(ch->dr->scratch, sizeof(*ca->task)) };
+	ca->task->part = part;
+	if (passes_gates(ch, ca))
+		return true;
+	ch->n_blocked++;
 	return false;
 }
 
-static void admit(struct round *rd, const struct candidate *ca)
+static bool has_searched_enough(const struct choice *ch)
 {
-	int64_t *n_free = ca->is_small ? &rd->n_free_small : &rd->n_free;
+	return ch->n_blocked > BLOCKED_MAX && ch->dr->n_tasks > 0;
+}
 
-	if (*n_free <= 0 || !has_room(rd, ca) || !fits_brokers(rd, ca) ||
-		!leaves_enough_rate(rd, ca))
+static struct task *start(struct choice *ch, const struct candidate *ca)
+{
+	struct task *task = drive_add_task(ch->dr, ca->task->part);
+
+	load_add(ca->uses);
+	follow_task(ch->dr, task);
+	return task;
+}
+
+/* ---- large partitions ---- */
+
+static const char *why_no_rate(struct driver *dr, const struct task *task)
+{
+	struct lane_uses lanes = lanes_of(dr, task->part, task->pt->leader, 0);
+
+	for (size_t i = 0; run_throttle_now(dr->run) && i < lanes.n; i++)
+		if (budget_rest(dr, lanes.v[i].lane) == 0)
+			return AHEAD_OF_THROTTLE;
+	return NULL;
+}
+
+static void try_large(struct choice *ch, const struct candidate *ca)
+{
+	struct driver *dr = ch->dr;
+
+	if (is_closed(ch, load_gate_of_room(dr, ca->uses)) ||
+		is_closed(ch, load_gate_of_excess(dr, ca->uses)))
 		return;
-	struct task *task = drive_add_task(rd->dr, ca->part);
-
-	--*n_free;
-	occupy(rd, ca);
-	task->is_small = ca->is_small;
-	follow_task(rd->dr, task);
+	if (must_wait(ch, load_why_busy(dr, ca->uses)) || must_wait(ch, why_no_rate(dr, ca->task)))
+		return;
+	if (must_wait(ch, take_shares(ch, ca->task)))
+		return;
+	start(ch, ca);
+	ch->n_free--;
 }
 
-/* Each pass allows more copies per disk. */
-static void choose(struct round *rd)
+static int fuller_lane_first(const void *a, const void *b)
 {
-	for (size_t level = 0, n_left = rd->n; n_left > 0 && rd->n_free > 0;
-		level += 1 + level / 16)
-		for (size_t i = 0; i < rd->n; i++) {
-			if (!rd->v[i].part || busiest_disk(&rd->v[i]) > level)
+	const struct candidate *x = a, *y = b;
+
+	if (x->backlog != y->backlog)
+		return x->backlog > y->backlog ? -1 : 1;
+	return (x->rank > y->rank) - (x->rank < y->rank);
+}
+
+/* Finds up to `most` candidates among the largest partitions, and returns their number. */
+static size_t gather_large(struct choice *ch, struct candidate *found, size_t most)
+{
+	struct driver *dr = ch->dr;
+	size_t n = 0;
+
+	for (size_t i = 0; i < dr->backlog.n_large && n < most && !has_searched_enough(ch); i++) {
+		struct run_part *part = dr->backlog.large[i];
+		struct candidate *ca = &found[n];
+
+		if (!drive_is_queued(dr, part) || !make_candidate(ch, part, ca))
+			continue;
+		struct lane_uses lanes = lanes_of(dr, part, ca->task->pt->leader, 0);
+
+		ca->backlog = lanes_backlog(&lanes);
+		ca->rank = n++;
+		/* Brokers report at different times. The first to report must not get all slots. */
+		ch->is_measuring |= writes_of(dr, ca->task) < 0;
+	}
+	return n;
+}
+
+static void choose_large(struct choice *ch)
+{
+	struct driver *dr = ch->dr;
+	size_t most = (size_t)ch->n_free + CHOICE;
+
+	if (most > dr->backlog.n_large)
+		most = dr->backlog.n_large;
+	struct candidate *found = arena_alloc(dr->scratch, (most + 1) * sizeof(*found));
+	size_t n = gather_large(ch, found, most);
+	size_t n_undecided = n;
+
+	schedule_shares(dr, &ch->shares, true);
+	if (ch->shares.throttle && !dr->run->settings.parallel)
+		qsort(found, n, sizeof(*found), fuller_lane_first);
+	/* Each pass allows more copies per disk. */
+	for (size_t per_disk = 0; n_undecided > 0 && ch->n_free > 0; per_disk += 1 + per_disk / 16)
+		for (struct candidate *ca = found; ca < found + n && ch->n_free > 0; ca++) {
+			if (ca->is_decided || load_busiest(ca->uses) > per_disk)
 				continue;
-			admit(rd, &rd->v[i]);
-			rd->v[i].part = NULL;
-			n_left--;
+			try_large(ch, ca);
+			ca->is_decided = true;
+			n_undecided--;
 		}
+	shares_fini(&ch->shares);
 }
 
-/* Brokers report at different times. The partitions of the first must not take all slots. */
-static bool is_measuring(const struct round *rd)
+/* ---- small partitions ---- */
+
+/* A lane saves up for the first partition that it can't take. Only tiny ones may pass that one. */
+static bool fits_budget(struct choice *ch, const struct small_part *small)
 {
-	for (size_t i = 0; rd->shares.throttle && i < rd->n; i++)
-		if (writes_of(rd->dr,
-			    &(struct task){ rd->v[i].part, rd->v[i].tp, .pt = rd->v[i].pt }) < 0)
-			return true;
+	bool fits = true;
+	struct lane_uses lanes = lanes_of(ch->dr, small->part, small->leader, small->price);
+
+	for (size_t i = 0; i < lanes.n; i++) {
+		struct budget *budget = &lanes.v[i].lane->budget;
+		bool has_room = budget_has_room(ch->dr, &lanes.v[i]);
+
+		budget->is_saving |= !has_room;
+		fits &= small->is_tiny ? has_room : !budget->is_saving;
+	}
+	return !must_wait(ch, fits ? NULL : AHEAD_OF_THROTTLE);
+}
+
+/* `small` is from the last review, which is good enough to rule a partition out. */
+static void try_small(struct choice *ch, struct small_part small)
+{
+	struct driver *dr = ch->dr;
+	struct candidate ca;
+
+	if (!fits_budget(ch, &small) || !make_candidate(ch, small.part, &ca))
+		return;
+	if (!backlog_is_small(dr, ca.task) || is_closed(ch, load_gate_of_excess(dr, ca.uses)))
+		return;
+	small.leader = ca.task->pt->leader;
+	small.price = budget_price(dr, ca.task);
+	bool is_budgeted = small.price >= 0;
+
+	if (is_budgeted && !fits_budget(ch, &small))
+		return;
+	if (!is_budgeted && must_wait(ch, load_why_busy(dr, ca.uses)))
+		return;
+	struct task *task = start(ch, &ca);
+
+	task->is_small = !dr->run->settings.parallel;
+	if (is_budgeted)
+		budget_charge(dr, task, small.price);
+	ch->n_free_small--;
+}
+
+/* Small partitions go in few and large requests. */
+static bool is_batch_due(const struct choice *ch)
+{
+	struct driver *dr = ch->dr;
+
+	if (!run_throttle_now(dr->run))
+		return ch->n_free_small >= SMALL_MAX / 2;
+	if (drive_is_past(dr, dr->started_at, BATCH_MS))
+		return true;
+	dr->schedule_at.ms = dr->started_at.ms + BATCH_MS;
 	return false;
 }
 
-static void fill_slots(struct round *rd)
+static void choose_small(struct choice *ch)
 {
-	struct driver *dr = rd->dr;
+	struct driver *dr = ch->dr;
+	const struct backlog *bl = &dr->backlog;
 
-	rd->loads = arena_alloc(dr->scratch, (dr->cl->n_brokers + 1) * sizeof(*rd->loads));
-	rd->queues = arena_alloc(dr->scratch, (dr->cl->n_brokers + 1) * sizeof(*rd->queues));
-	rd->n_new = arena_alloc(dr->scratch, (dr->cl->n_brokers + 1) * sizeof(*rd->n_new));
-	for (size_t i = 0; i < dr->n_tasks; i++)
-		if (dr->tasks[i]->pt) {
-			struct candidate ca = candidate_of(rd, dr->tasks[i]);
+	if (dr->run->settings.parallel)
+		ch->n_free_small = ch->n_free;
+	for (size_t i = 0; i < dr->n_brokers; i++)
+		dr->brokers[i]->in.budget.is_saving = dr->brokers[i]->out.budget.is_saving = false;
+	for (size_t i = 0; i < bl->n_small && ch->n_free_small > 0 && !has_searched_enough(ch); i++)
+		if (drive_is_queued(dr, bl->small[i].part))
+			try_small(ch, bl->small[i]);
+}
 
-			occupy(rd, &ca);
-		}
-	schedule_shares(dr, &rd->shares, true);
-	gather(rd);
-	rd->is_measuring = is_measuring(rd);
-	choose(rd);
-	shares_fini(&rd->shares);
-	mem_free(&rd->v);
+/*
+ * A broker creates the logs of a batch before it starts any copy, so a large batch leaves the
+ * throttle unused. Small partitions therefore earn more slots only while they arrive promptly.
+ */
+void schedule_note_arrival(struct driver *dr, const struct task *task)
+{
+	if (!task->is_small)
+		return;
+	bool is_prompt = !task->answered_at.ms || !drive_is_past(dr, task->answered_at, PROMPT_MS);
+
+	if (is_prompt && RUN_PARALLEL + dr->n_earned_slots < SMALL_MAX)
+		dr->n_earned_slots++;
+	if (!is_prompt && dr->n_earned_slots > 0)
+		dr->n_earned_slots--;
+}
+
+/* ---- both ---- */
+
+static void count_free_slots(struct choice *ch)
+{
+	const struct driver *dr = ch->dr;
+	uint32_t parallel = dr->run->settings.parallel;
+
+	ch->n_free = parallel ? parallel : RUN_PARALLEL;
+	ch->n_free_small =
+		run_throttle_now(dr->run) ? RUN_PARALLEL + dr->n_earned_slots : SMALL_MAX;
+	for (size_t i = 0; i < dr->n_tasks; i++) {
+		if (dr->tasks[i]->is_small)
+			ch->n_free_small -= dr->tasks[i]->holds_slot;
+		else
+			ch->n_free -= dr->tasks[i]->holds_slot;
+	}
 }
 
 void schedule_tasks(struct driver *dr)
 {
-	uint32_t parallel = dr->run->settings.parallel;
-	struct round rd = { dr, .n_free = parallel ? parallel : RUN_PARALLEL,
-		.n_free_small = SMALL_MAX };
+	struct choice ch = { .dr = dr };
 
 	if (!drive_is_past(dr, dr->schedule_at, 0))
 		return;
-	for (size_t i = 0; i < dr->n_tasks; i++)
-		*(dr->tasks[i]->is_small ? &rd.n_free_small : &rd.n_free) -=
-			dr->tasks[i]->holds_slot;
 	dr->schedule_at.ms = dr->now.ms + SCHEDULE_MS;
 	dr->is_at_fill_limit = dr->status.is_measuring = false;
 	dr->pace = NULL;
-	/* Small partitions go in large requests. */
-	if (rd.n_free > 0 && rd.n_free_small >= SMALL_MAX / 2)
-		fill_slots(&rd);
+	count_free_slots(&ch);
+	bool wants_large = dr->backlog.n_large > 0 && ch.n_free > 0;
+	bool wants_small = dr->backlog.n_small > 0 && is_batch_due(&ch);
+
+	if (wants_large || wants_small)
+		ch.load = load_of_tasks(dr);
+	if (wants_large)
+		choose_large(&ch);
+	if (wants_small)
+		choose_small(&ch);
 	strbuf_clear(&dr->gate);
-	strbuf_put(&dr->gate, rd.gate ? rd.gate : "");
+	strbuf_put(&dr->gate, ch.gate ? ch.gate : "");
 }
