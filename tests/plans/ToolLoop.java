@@ -12,6 +12,7 @@
 //   produce TOPIC PARTITION RECORDS  writes records of 10,000 bytes with acks=all
 //   fill TOPIC PARTITIONS RECORDS    the same for each of the first PARTITIONS partitions
 //   load TOPIC PARTITIONS RECORDS    fills every second in the background, until the JVM ends
+//                                    (a fourth word sets the bytes of a record in these three)
 //   reassign TOPIC PARTITION ID...   starts or changes a reassignment, which 2.5.1's tool can't do
 //   cancel                           cancels all reassignments, which 2.5.1's tool can't do
 
@@ -93,11 +94,11 @@ public class ToolLoop {
         else if (command.equals("delete"))
             call(zk, "delete", args[0], -1);
         else if (command.equals("produce"))
-            produce(args[0], number(args[1]), number(args[1]) + 1, number(args[2]));
+            produce(args[0], number(args[1]), number(args[1]) + 1, number(args[2]), value(args));
         else if (command.equals("fill"))
-            produce(args[0], 0, number(args[1]), number(args[2]));
+            produce(args[0], 0, number(args[1]), number(args[2]), value(args));
         else if (command.equals("load"))
-            load(args[0], number(args[1]), number(args[2]));
+            load(args[0], number(args[1]), number(args[2]), value(args));
         else if (command.equals("reassign"))
             reassign(new TopicPartition(args[0], number(args[1])),
                 Arrays.stream(args).skip(2).map(ToolLoop::number).collect(Collectors.toList()));
@@ -109,6 +110,10 @@ public class ToolLoop {
 
     private static int number(String text) {
         return Integer.parseInt(text);
+    }
+
+    private static byte[] value(String[] args) {
+        return new byte[args.length > 3 ? number(args[3]) : 10000];
     }
 
     private static void put(String path, byte[] data) throws Exception {
@@ -141,25 +146,25 @@ public class ToolLoop {
     }
 
     private static List<Future<?>> send(KafkaProducer<byte[], byte[]> producer, String topic,
-            int from, int to, int records) {
+            int from, int to, int records, byte[] value) {
         List<Future<?>> sent = new ArrayList<>();
-        byte[] value = new byte[10000];
         for (int partition = from; partition < to; partition++)
             for (int i = 0; i < records; i++)
                 sent.add(producer.send(new ProducerRecord<>(topic, partition, null, value)));
         return sent;
     }
 
-    private static void produce(String topic, int from, int to, int records) throws Exception {
+    private static void produce(String topic, int from, int to, int records, byte[] value)
+            throws Exception {
         try (var producer = producer()) {
-            for (Future<?> answer : send(producer, topic, from, to, records))
+            for (Future<?> answer : send(producer, topic, from, to, records, value))
                 answer.get();
         }
     }
 
-    private static void load(String topic, int partitions, int records) {
+    private static void load(String topic, int partitions, int records, byte[] value) {
         var producer = producer();
         Executors.newSingleThreadScheduledExecutor().scheduleAtFixedRate(
-            () -> send(producer, topic, 0, partitions, records), 0, 1, TimeUnit.SECONDS);
+            () -> send(producer, topic, 0, partitions, records, value), 0, 1, TimeUnit.SECONDS);
     }
 }
