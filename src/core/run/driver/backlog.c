@@ -23,13 +23,18 @@ static int larger_first(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-/* Tiny partitions come last, because they would take all slots and leave the throttle unused. */
+/*
+ * Tiny partitions come last, because they would take all slots and leave the throttle unused. They
+ * keep the run's order, which spreads a batch over many brokers and few topics.
+ */
 static int more_urgent_first(const void *a, const void *b)
 {
 	const struct small_part *x = a, *y = b;
 
 	if (x->is_tiny != y->is_tiny)
 		return x->is_tiny ? 1 : -1;
+	if (x->is_tiny)
+		return (x->part > y->part) - (x->part < y->part);
 	if (x->backlog != y->backlog)
 		return x->backlog > y->backlog ? -1 : 1;
 	return larger_first(&x->part, &y->part);

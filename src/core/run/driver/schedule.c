@@ -11,12 +11,13 @@
 
 enum {
 	SCHEDULE_MS = 1000,
-	CHOICE = 256,          /* large candidates beyond the free slots */
-	BLOCKED_MAX = 2000,    /* partitions to look past, while others move */
-	SMALL_MAX = 2000,      /* small partitions that move at once */
-	PROMPT_MS = 4000,      /* a small copy that takes longer shows that the brokers are busy */
-	BATCH_MS = 250,        /* between small batches, so that other requests get a turn */
-	HELD_SECONDS = 10,     /* a log is assumed to hold the writes of at least this time */
+	CHOICE = 256,       /* large candidates beyond the free slots */
+	BLOCKED_MAX = 2000, /* partitions to look past, while others move */
+	SMALL_MAX = 2000,   /* small partitions that move at once */
+	PROMPT_MS = 4000,   /* a small copy that takes less shows that the brokers can take more */
+	LATE_MS = 8000,     /* much longer ones would tie up the whole budget */
+	BATCH_MS = 500,     /* between small batches, so that other requests get a turn */
+	HELD_SECONDS = 10,  /* a log is assumed to hold the writes of at least this time */
 	IDLE_BYTES = 64 << 10, /* a smaller partition is assumed to have no writes */
 	MEASURE_MS = 30000     /* writes that aren't measured by then never will be */
 };
@@ -36,7 +37,6 @@ struct choice {
 	struct shares shares;
 	int64_t n_free, n_free_small; /* slots */
 	size_t n_blocked;
-	const char *gate;  /* the first closed one */
 	bool is_measuring; /* the writes to some large candidate */
 };
 
@@ -148,8 +148,8 @@ static const char *take_shares(struct choice *ch, const struct task *task)
 /* True: the gate is closed. The operator may have to act, so the first one becomes the blocker. */
 static bool is_closed(struct choice *ch, const char *gate)
 {
-	if (!ch->gate)
-		ch->gate = gate;
+	if (gate && ch->dr->gate.len == 0)
+		strbuf_put(&ch->dr->gate, gate);
 	return gate != NULL;
 }
 
@@ -332,6 +332,19 @@ static void try_small(struct choice *ch, struct small_part small)
 	ch->n_free_small--;
 }
 
+/* The log dirs of a further batch would go first, and delay this one. A stuck one doesn't count. */
+static bool has_unsent_batch(const struct driver *dr)
+{
+	for (size_t i = 0; i < dr->n_tasks; i++) {
+		const struct task *task = dr->tasks[i];
+
+		if (task->budgeted_under && task->part->state == PART_WAITING &&
+			!drive_is_past(dr, task->added_at, LATE_MS))
+			return true;
+	}
+	return false;
+}
+
 /* Small partitions go in few and large requests. */
 static bool is_batch_due(const struct choice *ch)
 {
@@ -340,7 +353,7 @@ static bool is_batch_due(const struct choice *ch)
 	if (!run_throttle_now(dr->run))
 		return ch->n_free_small >= SMALL_MAX / 2;
 	if (drive_is_past(dr, dr->started_at, BATCH_MS))
-		return true;
+		return !has_unsent_batch(dr);
 	dr->schedule_at.ms = dr->started_at.ms + BATCH_MS;
 	return false;
 }
@@ -365,13 +378,13 @@ static void choose_small(struct choice *ch)
  */
 void schedule_note_arrival(struct driver *dr, const struct task *task)
 {
-	if (!task->is_small)
+	if (!task->is_small || !task->answered_at.ms)
 		return;
-	bool is_prompt = !task->answered_at.ms || !drive_is_past(dr, task->answered_at, PROMPT_MS);
+	dur_ms time = mono_since(dr->now, task->answered_at);
 
-	if (is_prompt && RUN_PARALLEL + dr->n_earned_slots < SMALL_MAX)
+	if (time < PROMPT_MS && RUN_PARALLEL + dr->n_earned_slots < SMALL_MAX)
 		dr->n_earned_slots++;
-	if (!is_prompt && dr->n_earned_slots > 0)
+	if (time > LATE_MS && dr->n_earned_slots > 0)
 		dr->n_earned_slots--;
 }
 
@@ -400,18 +413,21 @@ void schedule_tasks(struct driver *dr)
 	if (!drive_is_past(dr, dr->schedule_at, 0))
 		return;
 	dr->schedule_at.ms = dr->now.ms + SCHEDULE_MS;
-	dr->is_at_fill_limit = dr->status.is_measuring = false;
-	dr->pace = NULL;
 	count_free_slots(&ch);
 	bool wants_large = dr->backlog.n_large > 0 && ch.n_free > 0;
 	bool wants_small = dr->backlog.n_small > 0 && is_batch_due(&ch);
+	/* Between two batches, the reasons why small partitions wait still hold. */
+	bool is_between_batches = dr->backlog.n_small > 0 && !wants_small;
 
+	if (!is_between_batches) {
+		dr->is_at_fill_limit = dr->status.is_measuring = false;
+		dr->pace = NULL;
+		strbuf_clear(&dr->gate);
+	}
 	if (wants_large || wants_small)
 		ch.load = load_of_tasks(dr);
 	if (wants_large)
 		choose_large(&ch);
 	if (wants_small)
 		choose_small(&ch);
-	strbuf_clear(&dr->gate);
-	strbuf_put(&dr->gate, ch.gate ? ch.gate : "");
 }
