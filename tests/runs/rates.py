@@ -10,7 +10,7 @@ from collections import Counter
 
 import debugger
 from cluster import PLAN, disks, entry
-from tap import equal, figure
+from tap import equal, figure, wait
 from trial import Run
 
 SCENARIOS = {}
@@ -153,3 +153,23 @@ def applied_late(t):
 def low_rate(t):
     """At once, the partitions would get ten times the rate."""
     copy_to_one_broker(t, 12, 200, 100_000)
+
+
+@scenario
+def small_copies(t):
+    """No list names these copies, and no restart of kafops gives them a second burst."""
+    def start():
+        run = t.start(*[[t.b]] * 50, options=("--throttle", "1MB"))
+        for _ in range(2):
+            n_logs = count_logs()
+            wait("another copy", lambda before=n_logs: count_logs() > before)
+            run.process.kill()
+            run.exits(-9)
+            run.resume()
+        return run
+
+    def count_logs():
+        return sum(broker == t.b and name.startswith(t.topic) for name, broker in disks())
+
+    t.create(*[[t.a]] * 50, records=160)
+    measure(t, start, 1_000_000, 0)

@@ -163,7 +163,8 @@ static void add_run_copy(struct tally *ta, const struct run_entry *entry,
 	struct copy_lane *sent = lane_of(ta,
 		copy && copy->source >= 0 ? copy->source : part->original.replicas[0], LANE_SENT);
 
-	lane->has_small |= part->bytes > 0 && part->bytes / SMALL_COPY_SECONDS <= throttle && part->state == PART_WAITING;
+	if (part->state == PART_WAITING && part->bytes > 0)
+		lane->has_small |= part->bytes / SMALL_COPY_SECONDS <= throttle;
 	add_copy(sent, copy, left, throttle);
 	if (follows_timetable(entry))
 		lane->run = sent->run = run;
@@ -206,18 +207,20 @@ static int64_t add_part(
 static void add_tiny_partitions(struct tally *ta, const struct run *run)
 {
 	double n_waiting = 0, n_recent = 0;
-	dur_ms span = 0;
+	dur_ms oldest = 0, newest = RECENT_MS;
 
 	for (const struct run_part *part = run->parts; part < run->parts + run->n_parts; part++) {
 		dur_ms age = ta->now.ms - part->sent_at.ms;
+		bool is_tiny = part->bytes >= 0 && copy_is_tiny(part->bytes, run_throttle_now(run));
 
-		if (part->bytes < 0 || !copy_is_tiny(part->bytes, run_throttle_now(run)) || part_count_copies(part) == 0)
+		if (!is_tiny || part_count_copies(part) == 0)
 			continue;
 		if (part->state == PART_WAITING) {
 			n_waiting++;
 		} else if (part->sent_at.ms && age <= RECENT_MS) {
 			n_recent++;
-			span = dur_longer(span, age);
+			oldest = dur_longer(oldest, age);
+			newest = dur_sooner(newest, age);
 		}
 	}
 	if (n_waiting == 0)
@@ -226,8 +229,8 @@ static void add_tiny_partitions(struct tally *ta, const struct run *run)
 
 	if (run->settings.parallel && run->settings.parallel < RUN_PARALLEL)
 		ms_each = (double)ONE_MOVE_MS / run->settings.parallel;
-	if (span >= QUOTA_WINDOW_MS && n_recent >= RECENT_LEAST)
-		ms_each = (double)span / n_recent;
+	if (oldest - newest >= QUOTA_WINDOW_MS && n_recent >= RECENT_LEAST)
+		ms_each = (double)(oldest - newest) / (n_recent - 1);
 	dur_ms time = (dur_ms)(n_waiting * ms_each);
 	struct eta eta = { .earliest = { ta->now.ms + time / 2 },
 		.likely = { ta->now.ms + time },
@@ -237,11 +240,18 @@ static void add_tiny_partitions(struct tally *ta, const struct run *run)
 }
 
 /* The run copies nothing, and has named what it waits for. */
-static bool is_waiting(const struct run_entry *entry)
+static bool is_waiting(const struct run_entry *entry, wall_ms now)
 {
-	const char *blocker = entry->status ? entry->status->blocker : run_noted_blocker(entry->run);
+	const struct run *run = entry->run;
+	const char *blocker = entry->status ? entry->status->blocker : run_noted_blocker(run);
 
-	return (blocker || entry->error) && entry->run->by_state[PART_COPYING] == 0;
+	if (!(blocker || entry->error) || run->by_state[PART_COPYING] > 0)
+		return false;
+	/* A gate may hold one partition, while the others are between two batches. */
+	for (const struct run_part *part = run->parts; part < run->parts + run->n_parts; part++)
+		if (part->has_arrived && now.ms - part->sent_at.ms < QUOTA_WINDOW_MS)
+			return false;
+	return true;
 }
 
 static void add_run(struct tally *ta, const struct run_entry *entry)
@@ -271,7 +281,7 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 				entry->held == HELD_BY_NONE ? INT64_MAX : run->rates[i].wanted;
 	ta->is_on_hold |= run->mode == RUN_PAUSED || run->mode == RUN_CANCELLING ||
 		(entry->held == HELD_BY_NONE ? has_waiting : run->lag_throttle > 0);
-	ta->is_on_hold |= is_waiting(entry);
+	ta->is_on_hold |= is_waiting(entry, ta->now);
 	ta->pr.has_all_times &= !(has_waiting && entry->status && entry->status->blocker);
 	ta->is_blocked |= entry->status && entry->status->has_closed_gate;
 	ta->n_runs++;

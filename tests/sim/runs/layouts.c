@@ -304,6 +304,32 @@ void small_copies(struct world *w)
 		layout_add(w, ORDERS, i % 2 ? "2" : "1", "3", 5);
 }
 
+/* Nearly empty at first. After a stall of 40 s, they hold 30 s of the throttle. */
+void growing_copies(struct world *w)
+{
+	add_brokers(w, 4, 10000);
+	add_run(w, 4, 0);
+	for (int i = 0; i < 20; i++)
+		layout_add(w, ORDERS, "1", "3", 1)->writes = 3 * MB / 20;
+}
+
+/* The target of the large partition is above the fill limit. */
+void small_behind_gate(struct world *w)
+{
+	add_brokers(w, 4, 10000);
+	add_run(w, 2, 2);
+	layout_add(w, ORDERS, "1", "2/1", 20);
+	for (int i = 0; i < 4; i++)
+		layout_add(w, ORDERS, "1", "3", 2);
+	w->brokers[2].dirs[1].other_bytes = w->volume * 88 / 100;
+}
+
+void small_and_one_large(struct world *w)
+{
+	small_copies(w);
+	layout_add(w, USERS, "1", "3", 600);
+}
+
 void small_copies_of_two_runs(struct world *w)
 {
 	small_copies(w);

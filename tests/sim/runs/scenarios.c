@@ -38,6 +38,28 @@ static void lists_only_large_copies(struct world *w)
 	uses_throttle(w);
 }
 
+static void frees_disk(struct world *w, const struct action *ac)
+{
+	if (w->processes->saved->by_state[PART_DONE] != w->n_parts - 1)
+		fail(w, "speed: the gate of %s holds other partitions back", ac->pt->name);
+	w->brokers[2].dirs[1].other_bytes = 0;
+}
+
+static void frees_disk_later(struct world *w, const struct action *ac)
+{
+	world_schedule(w, (struct action){ .fn = frees_disk, .delay = ac->duration, .pt = ac->pt });
+}
+
+static void starts_small_before_large_ends(struct world *w)
+{
+	const struct run *run = w->processes->saved;
+	wall_ms large_end = run_find(run, "users", 0)->ended_at;
+
+	for (size_t i = 0; i < run->n_parts; i++)
+		if (run->parts[i].sent_at.ms > large_end.ms - 10 * SECOND)
+			fail(w, "speed: a small partition has waited for the large one");
+}
+
 static void lists_busy_copy(struct world *w)
 {
 	if (w->parts->unlisted_bytes > 0)
@@ -392,6 +414,13 @@ const struct scenario scenarios[] = {
 	{ "a lowered throttle applies to small copies", small_copies, operator_lowers,
 		.moments = MOVING },
 	{ "a pause holds small copies", mixed_drain, operator_pauses, .moments = MOVING },
+	{ "small copies that grow during a stall get entries", growing_copies, target_dies,
+		.moments = MOVING },
+	{ "the gate of a large partition doesn't hold small ones", small_behind_gate,
+		frees_disk_later, .moments = ONCE },
+	{ "small copies go on next to a large one after a restart", small_and_one_large,
+		process_restarts, .check = starts_small_before_large_ends,
+		.moments = BIT(AT_IN_SYNC) },
 	FINDS("a burst of small copies", small_copies, RAISES_THROTTLE, "rate"),
 };
 const size_t n_scenarios = COUNT(scenarios);

@@ -31,12 +31,14 @@ static int more_urgent_first(const void *a, const void *b)
 {
 	const struct small_part *x = a, *y = b;
 
+	if (x->is_gated != y->is_gated) /* so that each choice sees their gates */
+		return x->is_gated ? -1 : 1;
 	if (x->is_tiny != y->is_tiny)
 		return x->is_tiny ? 1 : -1;
 	if (x->is_tiny)
 		return (x->part > y->part) - (x->part < y->part);
-	if (x->backlog != y->backlog)
-		return x->backlog > y->backlog ? -1 : 1;
+	if (x->lane_bytes != y->lane_bytes)
+		return x->lane_bytes > y->lane_bytes ? -1 : 1;
 	return larger_first(&x->part, &y->part);
 }
 
@@ -45,6 +47,7 @@ void backlog_init(struct backlog *bl, struct run *run)
 	bl->all = mem_array(run->n_parts + 1, sizeof(*bl->all));
 	bl->large = mem_array(run->n_parts + 1, sizeof(*bl->large));
 	bl->small = mem_array(run->n_parts + 1, sizeof(*bl->small));
+	bl->is_gated = mem_array(run->n_parts + 1, sizeof(*bl->is_gated));
 	for (size_t i = 0; i < run->n_parts; i++)
 		bl->all[i] = &run->parts[i];
 	qsort(bl->all, run->n_parts, sizeof(*bl->all), larger_first);
@@ -55,6 +58,7 @@ void backlog_fini(struct backlog *bl)
 	mem_free(&bl->all);
 	mem_free(&bl->large);
 	mem_free(&bl->small);
+	mem_free(&bl->is_gated);
 }
 
 struct lane_uses lanes_of(
@@ -79,7 +83,7 @@ struct lane_uses lanes_of(
 	return (struct lane_uses){ .v = dr->lanes, .n = n };
 }
 
-int64_t lanes_backlog(const struct lane_uses *lanes)
+int64_t lanes_most_bytes(const struct lane_uses *lanes)
 {
 	int64_t most = 0;
 
@@ -108,6 +112,17 @@ bool backlog_is_small(struct driver *dr, const struct task *task)
 	return size >= 0 && size < UNTHROTTLED_SMALL_BYTES;
 }
 
+static bool has_live_copy(const struct driver *dr, const struct task *task)
+{
+	for (size_t i = 0; i < task->part->target.n_replicas; i++) {
+		int32_t id = task->part->target.replicas[i];
+
+		if (task_copies_to(task, id) && cluster_broker_alive(dr->cl, id) == KNOW_PRESENT)
+			return true;
+	}
+	return false;
+}
+
 static void add_large_work(struct driver *dr, const struct task *task)
 {
 	const struct run_part *part = task->part;
@@ -133,7 +148,10 @@ static void add_small(struct driver *dr, const struct task *task)
 		.price = larger(budget_price(dr, task), 0) };
 
 	small.is_tiny = copy_is_tiny(small.price, run_throttle_now(dr->run));
+	small.is_gated = dr->backlog.is_gated[small.part - dr->run->parts];
 	dr->backlog.small[dr->backlog.n_small++] = small;
+	if (small.is_gated)
+		return;
 	struct lane_uses lanes = lanes_of(dr, small.part, small.leader, small.price);
 
 	for (size_t i = 0; i < lanes.n; i++) {
@@ -155,7 +173,7 @@ static void add_queued(struct driver *dr, struct run_part *part)
 		return;
 	}
 	dr->backlog.large[dr->backlog.n_large++] = part;
-	if (task.pt && task.pt->leader >= 0)
+	if (task.pt && !dr->backlog.is_gated[part - dr->run->parts])
 		add_large_work(dr, &task);
 }
 
@@ -166,7 +184,7 @@ static void sort_small(struct driver *dr)
 	for (struct small_part *small = bl->small; small < bl->small + bl->n_small; small++) {
 		struct lane_uses lanes = lanes_of(dr, small->part, small->leader, small->price);
 
-		small->backlog = lanes_backlog(&lanes);
+		small->lane_bytes = lanes_most_bytes(&lanes);
 	}
 	qsort(bl->small, bl->n_small, sizeof(*bl->small), more_urgent_first);
 }
@@ -189,7 +207,7 @@ void backlog_review(struct driver *dr)
 	for (size_t i = 0; i < dr->n_tasks; i++) {
 		const struct task *task = dr->tasks[i];
 
-		if (task->pt && !task->budgeted_under && !task->part->has_arrived)
+		if (task->pt && !task->budgeted_under && has_live_copy(dr, task))
 			add_large_work(dr, task);
 	}
 	for (size_t i = 0; run->mode < RUN_STOPPING && i < run->n_parts; i++)

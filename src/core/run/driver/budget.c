@@ -4,22 +4,22 @@
  *
  * An entry in a follower list takes longer to write, confirm and remove than a small copy takes. So
  * a small copy gets no entry, and Kafka neither counts nor slows it. In each lane, these copies get
- * a share of the throttle, and the rates of the listed copies get the rest.
+ * a portion of the throttle, and the rates of the listed copies get the rest.
  *
- * A copy adds its bytes to the lane's debt, and the share pays the debt off. Like Kafka's own
- * burst, the debt is at most one quota window of the share. It never falls below the bytes in
- * flight, because copies that stall may all arrive at once. So the throttle also outlasts a kill.
+ * A copy adds its bytes to the lane's debt, and the portion pays the debt off. Like Kafka's own
+ * burst, the debt is at most one quota window of the portion. It never falls below the bytes in
+ * flight, because copies that stall may all arrive at once.
  */
 #include "core/rates/rates.h"
 #include "core/run/run_counts.h"
 #include "schedule.h"
 
 enum {
-	TENTHS = 10,    /* shares are coarse, because each change rewrites the brokers' rates */
-	COPY_MS = 2000, /* until a small copy is in sync */
-	HELD_SECONDS =
-		60, /* before its second size, a log is assumed to hold so much of its writes */
-	WRITES_SHARE = 4 /* a listed copy keeps so many times the rate of its producers */
+	TENTHS = 10,      /* portions are coarse, because each change rewrites the brokers' rates */
+	COPY_MS = 2000,   /* until a small copy is in sync */
+	STALL_MS = 30000, /* a copy that takes longer leaves the budget, and gets an entry */
+	UNMEASURED_SECONDS = 60, /* a log is assumed to hold so much of its unmeasured writes */
+	WRITES_FACTOR = 4        /* a listed copy keeps so many times the rate of its producers */
 };
 
 static double seconds_of(const struct driver *dr, int64_t bytes)
@@ -27,42 +27,37 @@ static double seconds_of(const struct driver *dr, int64_t bytes)
 	return (double)bytes / (double)run_throttle_now(dr->run);
 }
 
-static double debt_limit(int share)
+static double debt_limit(int portion)
 {
-	return (double)(share * QUOTA_WINDOW_SECONDS) / TENTHS;
+	return (double)(portion * QUOTA_WINDOW_SECONDS) / TENTHS;
 }
 
 /* Rounds a part of the throttle up. */
-static int share_of(double part)
+static int portion_of(double part)
 {
-	int share = 0;
+	int portion = 0;
 
-	while (share < TENTHS && share < part * TENTHS)
-		share++;
-	return share;
+	while (portion < TENTHS && portion < part * TENTHS)
+		portion++;
+	return portion;
 }
 
-/* 0: a copy can't use the budget, because it is between log dirs, or others need its rate. */
-static int64_t count_copies(struct driver *dr, const struct task *task)
+/* Kafka must limit a copy between log dirs, and one whose rate others use too. */
+static bool needs_kafkas_throttle(struct driver *dr, const struct task *task)
 {
 	const struct run_part *part = task->part;
 	const char *list =
 		kafka_config_find(&task->tp->config, throttle_setting_name(THROTTLE_FOLLOWER_LIST));
-	int64_t n = 0;
 
-	if (str_same(list, "*"))
-		return 0;
 	for (size_t i = 0; i < part->target.n_replicas; i++) {
 		enum copy_kind kind = part_copy_kind(part, i);
 
-		if (kind == COPY_NONE)
-			continue;
-		if (kind == COPY_BETWEEN_DIRS ||
-			drive_broker(dr, part->target.replicas[i])->shares_rate)
-			return 0;
-		n++;
+		if (kind == COPY_BETWEEN_DIRS)
+			return true;
+		if (kind != COPY_NONE && drive_broker(dr, part->target.replicas[i])->shares_rate)
+			return true;
 	}
-	return n;
+	return str_same(list, "*");
 }
 
 /* The size of the leader's log in `ahead` from now; -1: unknown. */
@@ -85,14 +80,16 @@ static double expected_size(const struct driver *dr, const struct task *task, du
 	if (writes < 0 && logs.br->disks->n_samples > 0)
 		writes = growth ? (double)growth->samples[0] : 0;
 	if (writes < 0)
-		return size + size / HELD_SECONDS * (double)age / 1000;
+		return size + size / UNMEASURED_SECONDS * (double)age / 1000;
 	return size + writes * (double)(age + ahead) / 1000;
 }
 
 /* The writes of a quota window count, so a partition with heavy writes is never small. */
 static bool is_small_under(struct driver *dr, const struct task *task, double throttle)
 {
-	double n_copies = (double)count_copies(dr, task);
+	if (needs_kafkas_throttle(dr, task))
+		return false;
+	double n_copies = (double)part_count_copies(task->part);
 	double size = expected_size(dr, task, QUOTA_WINDOW_MS);
 
 	return n_copies > 0 && size >= 0 && n_copies * size <= throttle * SMALL_COPY_SECONDS;
@@ -112,7 +109,7 @@ bool budget_has_room(const struct driver *dr, const struct lane_use *use)
 	const struct budget *budget = &use->lane->budget;
 
 	return use->bytes == 0 ||
-		budget->debt + seconds_of(dr, use->bytes) <= debt_limit(budget->share);
+		budget->debt + seconds_of(dr, use->bytes) <= debt_limit(budget->portion);
 }
 
 void budget_charge(struct driver *dr, struct task *task, int64_t price)
@@ -136,8 +133,8 @@ int64_t budget_rest(const struct driver *dr, const struct broker_lane *lane)
 	return throttle - throttle / TENTHS * lane->budget.withheld;
 }
 
-/* With a share by their bytes, the small and the large partitions of a lane end together. */
-static int wanted_share(const struct driver *dr, const struct lane_work *work)
+/* With a portion by their bytes, the small and the large partitions of a lane end together. */
+static int wanted_portion(const struct driver *dr, const struct lane_work *work)
 {
 	if (work->small_bytes == 0)
 		return 0;
@@ -146,58 +143,82 @@ static int wanted_share(const struct driver *dr, const struct lane_work *work)
 	if (dr->run->settings.parallel)
 		return 0;
 	double small = (double)work->small_bytes;
-	int share = share_of(small / (small + (double)work->large_bytes));
-	int least = share_of(seconds_of(dr, work->largest_small) / QUOTA_WINDOW_SECONDS);
+	int portion = portion_of(small / (small + (double)work->large_bytes));
+	int least = portion_of(seconds_of(dr, work->largest_small) / QUOTA_WINDOW_SECONDS);
 	int64_t slowest = larger(work->most_writes, THROTTLE_FLOOR);
-	int most = TENTHS - share_of(WRITES_SHARE * seconds_of(dr, slowest));
+	int most = TENTHS - portion_of(WRITES_FACTOR * seconds_of(dr, slowest));
 
 	if (most > TENTHS / 2)
 		most = TENTHS / 2;
 	if (least > most)
 		return 0;
-	if (share > most)
+	if (portion > most)
 		return most;
-	return share > least ? share : least;
+	return portion > least ? portion : least;
+}
+
+static bool has_listed_copy(const struct driver *dr, const struct budget *budget)
+{
+	return budget->had_listed_at.ms == dr->now.ms;
 }
 
 /* The last listed copies may have used the burst of the rate that the budget takes over. */
-static void raise_share(const struct driver *dr, struct budget *budget, int share)
+static void raise_portion(const struct driver *dr, struct budget *budget, int portion)
 {
-	mono_ms used_at = mono_latest(budget->listed_at, dr->not_before);
+	mono_ms used_at = mono_latest(budget->had_listed_at, dr->not_before);
 
 	if (!drive_is_past(dr, used_at, QUOTA_WINDOW_MS)) {
 		double forgotten = (double)mono_since(dr->now, used_at) / QUOTA_WINDOW_MS;
 
-		budget->debt += debt_limit(share - budget->withheld) * (1 - forgotten);
+		budget->debt += debt_limit(portion - budget->withheld) * (1 - forgotten);
 	}
-	budget->withheld = share;
+	if (has_listed_copy(dr, budget))
+		budget->raised_at = dr->now;
+	budget->withheld = portion;
 }
 
-static void adjust_share(const struct driver *dr, struct broker_lane *lane)
+static void adjust_portion(const struct driver *dr, struct broker_lane *lane)
 {
 	struct budget *budget = &lane->budget;
-	int wanted = wanted_share(dr, &lane->work);
-	/* A lower rate takes effect late, so a share doesn't rise while a listed copy runs. */
-	bool may_rise = budget->listed_at.ms != dr->now.ms;
+	int wanted = wanted_portion(dr, &lane->work);
+	/* While listed copies run, each rise costs a part of the burst. */
+	int least_rise = budget->withheld > 0 && has_listed_copy(dr, budget) ? 2 : 1;
 
-	if (wanted > budget->withheld && may_rise)
-		raise_share(dr, budget, wanted);
-	int needed = share_of(budget->in_flight / QUOTA_WINDOW_SECONDS);
+	if (wanted >= budget->withheld + least_rise)
+		raise_portion(dr, budget, wanted);
+	int needed = portion_of(budget->in_flight / QUOTA_WINDOW_SECONDS);
 
 	if (needed < wanted)
 		needed = wanted;
 	if (needed < budget->withheld && budget->debt <= debt_limit(needed))
 		budget->withheld = needed;
-	budget->share = wanted < budget->withheld ? wanted : budget->withheld;
+	budget->portion = wanted < budget->withheld ? wanted : budget->withheld;
 }
 
 /* `in_flight` is that of the last step, so it has all copies that may have run since. */
-static void pay_off(struct budget *budget, dur_ms time)
+static void pay_off(const struct driver *dr, struct budget *budget, dur_ms time)
 {
-	budget->debt -= (double)time / 1000 * budget->withheld / TENTHS;
+	bool awaits_lower_rates = dr->rates_in_force_at.ms < budget->raised_at.ms;
+
+	if (!awaits_lower_rates)
+		budget->debt -= (double)time / 1000 * budget->withheld / TENTHS;
 	if (budget->debt < budget->in_flight)
 		budget->debt = budget->in_flight;
 	budget->in_flight = 0;
+}
+
+/* The copies in flight have grown beyond the burst, or a new leader has got too many of them. */
+static bool is_overdrawn(struct driver *dr, const struct task *task)
+{
+	struct lane_uses lanes = lanes_of(dr, task->part, task->pt->leader, 0);
+
+	for (size_t i = 0; i < lanes.n; i++) {
+		const struct budget *budget = &lanes.v[i].lane->budget;
+
+		if (budget->in_flight > debt_limit(budget->withheld + 1))
+			return true;
+	}
+	return false;
 }
 
 /* A copy that has started may grow somewhat, because an entry would come too late for it. */
@@ -205,6 +226,8 @@ static bool stays_in_budget(struct driver *dr, const struct task *task)
 {
 	double throttle = (double)run_throttle_now(dr->run);
 
+	if (drive_is_past(dr, task->added_at, STALL_MS) || is_overdrawn(dr, task))
+		return false;
 	return throttle >= (double)task->budgeted_under && is_small_under(dr, task, 2 * throttle);
 }
 
@@ -234,7 +257,7 @@ static void count_task(struct driver *dr, const struct task *task)
 		if (task->budgeted_under)
 			budget->in_flight += seconds_of(dr, lanes.v[i].bytes);
 		else
-			budget->listed_at = dr->now;
+			budget->had_listed_at = dr->now;
 	}
 }
 
@@ -244,15 +267,15 @@ void budget_step(struct driver *dr)
 
 	dr->paid_at = dr->now;
 	for (size_t i = 0; i < dr->n_brokers; i++) {
-		pay_off(&dr->brokers[i]->in.budget, time);
-		pay_off(&dr->brokers[i]->out.budget, time);
+		pay_off(dr, &dr->brokers[i]->in.budget, time);
+		pay_off(dr, &dr->brokers[i]->out.budget, time);
 	}
 	if (!run_throttle_now(dr->run))
 		return;
 	for (size_t i = 0; i < dr->n_tasks; i++)
 		count_task(dr, dr->tasks[i]);
 	for (size_t i = 0; i < dr->n_brokers; i++) {
-		adjust_share(dr, &dr->brokers[i]->in);
-		adjust_share(dr, &dr->brokers[i]->out);
+		adjust_portion(dr, &dr->brokers[i]->in);
+		adjust_portion(dr, &dr->brokers[i]->out);
 	}
 }

@@ -65,7 +65,7 @@ struct task {
 	mono_ms settled_at;     /* the log dirs are as planned, too */
 	int64_t budgeted_under; /* the throttle, if the budget limits its copies; else 0 */
 	int64_t price;          /* of one such copy, in bytes */
-	bool is_small;          /* so it doesn't count against the default of --parallel */
+	bool has_small_slot;    /* so it doesn't count against the default of --parallel */
 	bool holds_slot;
 	bool lacks_throttle;
 	bool is_put_back;
@@ -110,10 +110,11 @@ struct lane_work {
 
 /* Limits the copies of a lane that no follower list names. See budget.c. */
 struct budget {
-	int share;    /* tenths of the throttle */
-	int withheld; /* from the listed copies: the share, or more until the debt fits it */
+	int portion;  /* tenths of the throttle */
+	int withheld; /* from the listed copies: the portion, or more until the debt fits it */
 	double debt, in_flight; /* seconds of the throttle */
-	mono_ms listed_at;      /* the last step in which the lane had a listed copy */
+	mono_ms had_listed_at;  /* the last step in which the lane had a listed copy */
+	mono_ms raised_at;      /* when `withheld` last rose in such a step */
 	bool is_saving;         /* for a partition that doesn't fit yet */
 };
 
@@ -126,9 +127,9 @@ struct broker_lane {
 struct small_part {
 	struct run_part *part;
 	int32_t leader;
-	int64_t price;   /* 0 without a throttle */
-	int64_t backlog; /* of its fullest lane */
-	bool is_tiny;
+	int64_t price;      /* 0 without a throttle */
+	int64_t lane_bytes; /* of its fullest lane */
+	bool is_tiny, is_gated;
 };
 
 /* The partitions that were queued at the last review. */
@@ -137,6 +138,8 @@ struct backlog {
 	struct run_part **large;
 	struct small_part *small; /* most urgent first */
 	size_t n_large, n_small;
+	bool *is_gated; /* at its last try, by the index of a partition; it then counts as no work
+			 */
 	mono_ms reviewed_at;
 	int64_t throttle; /* at that time */
 };
@@ -220,9 +223,10 @@ struct driver {
 	struct backlog backlog;
 	struct lane_use *lanes; /* the memory of lanes_of */
 	size_t cap_lanes;
-	int n_earned_slots;  /* for small partitions under a throttle */
-	int32_t late_broker; /* a copy has long waited for its throttle; else BROKER_NONE */
-	mono_ms paid_at;     /* of the budgets */
+	int n_earned_slots;        /* for small partitions under a throttle */
+	int32_t late_broker;       /* a copy has long waited for its throttle; else BROKER_NONE */
+	mono_ms rates_in_force_at; /* then no target of a listed copy had too high a rate */
+	mono_ms paid_at;           /* of the budgets */
 	mono_ms started_at, arrived_at; /* of the last partition */
 	mono_ms sizes_from; /* the run waits for reports of log dirs from this time on */
 	const struct run_part *unmarked[UNMARKED_MAX];

@@ -443,6 +443,15 @@ static void hold_task(struct driver *dr, struct task *task, const struct rate_vi
 		dr->late_broker = rv->id;
 }
 
+static void note_rates_in_force(
+	struct driver *dr, const struct rate_view *views, const struct shares *sh)
+{
+	for (size_t i = 0; i < dr->cl->n_brokers; i++)
+		if (sh->brokers[i].rate && views[i].memo && !views[i].memo->barrier.is_in_force)
+			return;
+	dr->rates_in_force_at = dr->now;
+}
+
 static void reconcile_setting(struct driver *dr, struct command *cm, enum throttle_setting setting,
 	const struct shares *sh)
 {
@@ -471,6 +480,8 @@ static void reconcile_setting(struct driver *dr, struct command *cm, enum thrott
 			if (lacks_rate(dr, dr->tasks[t], i, &views[at]))
 				hold_task(dr, dr->tasks[t], &views[at]);
 		}
+	if (sh)
+		note_rates_in_force(dr, views, sh);
 	for (size_t i = 0; i < run->n_rates; i++) {
 		struct run_rate *rate = &run->rates[i];
 

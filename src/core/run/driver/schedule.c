@@ -26,8 +26,8 @@ enum {
 struct candidate {
 	struct task *task; /* not yet one of the driver's */
 	struct disk_uses uses;
-	int64_t backlog; /* of its fullest lane */
-	size_t rank;     /* by size */
+	int64_t lane_bytes; /* of its fullest lane */
+	size_t rank;        /* by size */
 	bool is_decided;
 };
 
@@ -97,7 +97,7 @@ void schedule_shares(struct driver *dr, struct shares *sh, bool with_waiting)
 	shares_init(sh, cl->n_brokers + 1, run_throttle_now(dr->run), dr->run->settings.no_wait);
 	if (!sh->throttle)
 		return;
-	/* A copy that leaves the budget needs a rate while the budget still has all. */
+	/* Keep a tenth for copies that leave the budget. */
 	int64_t least = larger(sh->throttle / 10, 1);
 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
@@ -146,7 +146,7 @@ static const char *take_shares(struct choice *ch, const struct task *task)
 /* ---- any partition ---- */
 
 /* True: the gate is closed. The operator may have to act, so the first one becomes the blocker. */
-static bool is_closed(struct choice *ch, const char *gate)
+static bool note_gate(struct choice *ch, const char *gate)
 {
 	if (gate && ch->dr->gate.len == 0)
 		strbuf_put(&ch->dr->gate, gate);
@@ -154,7 +154,7 @@ static bool is_closed(struct choice *ch, const char *gate)
 }
 
 /* The same for a wait that ends by itself. */
-static bool must_wait(struct choice *ch, const char *why)
+static bool note_wait(struct choice *ch, const char *why)
 {
 	if (!ch->dr->pace)
 		ch->dr->pace = why;
@@ -168,15 +168,15 @@ static bool passes_gates(struct choice *ch, struct candidate *ca)
 
 	if (!follow_look_up(dr, ca->task)) {
 		if (!ca->task->tp && part->state == PART_WAITING)
-			is_closed(ch, dr->status.blocker);
+			note_gate(ch, dr->status.blocker);
 		return false;
 	}
 	const char *gate = gates_of_task(dr, ca->task);
 
-	if (part->state != PART_WAITING || is_closed(ch, gate))
+	if (part->state != PART_WAITING || note_gate(ch, gate))
 		return false;
 	ca->uses = load_uses(ch->load, ca->task);
-	return !is_closed(ch, load_gate_of_room(dr, ca->uses));
+	return !note_gate(ch, load_gate_of_room(dr, ca->uses));
 }
 
 /* False: a gate holds the partition back, or has ended it. */
@@ -184,10 +184,11 @@ static bool make_candidate(struct choice *ch, struct run_part *part, struct cand
 {
 	*ca = (struct candidate){ .task = arena_alloc(ch->dr->scratch, sizeof(*ca->task)) };
 	ca->task->part = part;
-	if (passes_gates(ch, ca))
-		return true;
-	ch->n_blocked++;
-	return false;
+	bool is_gated = !passes_gates(ch, ca);
+
+	ch->dr->backlog.is_gated[part - ch->dr->run->parts] = is_gated;
+	ch->n_blocked += is_gated;
+	return !is_gated;
 }
 
 static bool has_searched_enough(const struct choice *ch)
@@ -220,12 +221,12 @@ static void try_large(struct choice *ch, const struct candidate *ca)
 {
 	struct driver *dr = ch->dr;
 
-	if (is_closed(ch, load_gate_of_room(dr, ca->uses)) ||
-		is_closed(ch, load_gate_of_excess(dr, ca->uses)))
+	if (note_gate(ch, load_gate_of_room(dr, ca->uses)) ||
+		note_gate(ch, load_gate_of_excess(dr, ca->uses)))
 		return;
-	if (must_wait(ch, load_why_busy(dr, ca->uses)) || must_wait(ch, why_no_rate(dr, ca->task)))
+	if (note_wait(ch, load_why_busy(dr, ca->uses)) || note_wait(ch, why_no_rate(dr, ca->task)))
 		return;
-	if (must_wait(ch, take_shares(ch, ca->task)))
+	if (note_wait(ch, take_shares(ch, ca->task)))
 		return;
 	start(ch, ca);
 	ch->n_free--;
@@ -235,8 +236,8 @@ static int fuller_lane_first(const void *a, const void *b)
 {
 	const struct candidate *x = a, *y = b;
 
-	if (x->backlog != y->backlog)
-		return x->backlog > y->backlog ? -1 : 1;
+	if (x->lane_bytes != y->lane_bytes)
+		return x->lane_bytes > y->lane_bytes ? -1 : 1;
 	return (x->rank > y->rank) - (x->rank < y->rank);
 }
 
@@ -254,7 +255,7 @@ static size_t gather_large(struct choice *ch, struct candidate *found, size_t mo
 			continue;
 		struct lane_uses lanes = lanes_of(dr, part, ca->task->pt->leader, 0);
 
-		ca->backlog = lanes_backlog(&lanes);
+		ca->lane_bytes = lanes_most_bytes(&lanes);
 		ca->rank = n++;
 		/* Brokers report at different times. The first to report must not get all slots. */
 		ch->is_measuring |= writes_of(dr, ca->task) < 0;
@@ -303,7 +304,7 @@ static bool fits_budget(struct choice *ch, const struct small_part *small)
 		budget->is_saving |= !has_room;
 		fits &= small->is_tiny ? has_room : !budget->is_saving;
 	}
-	return !must_wait(ch, fits ? NULL : AHEAD_OF_THROTTLE);
+	return !note_wait(ch, fits ? NULL : AHEAD_OF_THROTTLE);
 }
 
 /* `small` is from the last review, which is good enough to rule a partition out. */
@@ -312,27 +313,31 @@ static void try_small(struct choice *ch, struct small_part small)
 	struct driver *dr = ch->dr;
 	struct candidate ca;
 
-	if (!fits_budget(ch, &small) || !make_candidate(ch, small.part, &ca))
+	if (!dr->backlog.is_gated[small.part - dr->run->parts] && !fits_budget(ch, &small))
 		return;
-	if (!backlog_is_small(dr, ca.task) || is_closed(ch, load_gate_of_excess(dr, ca.uses)))
+	if (!make_candidate(ch, small.part, &ca) || !backlog_is_small(dr, ca.task))
 		return;
+	if (note_gate(ch, load_gate_of_excess(dr, ca.uses))) {
+		ch->n_blocked++;
+		return;
+	}
 	small.leader = ca.task->pt->leader;
 	small.price = budget_price(dr, ca.task);
 	bool is_budgeted = small.price >= 0;
 
 	if (is_budgeted && !fits_budget(ch, &small))
 		return;
-	if (!is_budgeted && must_wait(ch, load_why_busy(dr, ca.uses)))
+	if (!is_budgeted && note_wait(ch, load_why_busy(dr, ca.uses)))
 		return;
 	struct task *task = start(ch, &ca);
 
-	task->is_small = !dr->run->settings.parallel;
+	task->has_small_slot = !dr->run->settings.parallel;
 	if (is_budgeted)
 		budget_charge(dr, task, small.price);
 	ch->n_free_small--;
 }
 
-/* The log dirs of a further batch would go first, and delay this one. A stuck one doesn't count. */
+/* Log-dir requests go first, so a new batch would delay the unsent batch. */
 static bool has_unsent_batch(const struct driver *dr)
 {
 	for (size_t i = 0; i < dr->n_tasks; i++) {
@@ -378,7 +383,7 @@ static void choose_small(struct choice *ch)
  */
 void schedule_note_arrival(struct driver *dr, const struct task *task)
 {
-	if (!task->is_small || !task->answered_at.ms)
+	if (!task->has_small_slot || !task->answered_at.ms)
 		return;
 	dur_ms time = mono_since(dr->now, task->answered_at);
 
@@ -399,7 +404,7 @@ static void count_free_slots(struct choice *ch)
 	ch->n_free_small =
 		run_throttle_now(dr->run) ? RUN_PARALLEL + dr->n_earned_slots : SMALL_MAX;
 	for (size_t i = 0; i < dr->n_tasks; i++) {
-		if (dr->tasks[i]->is_small)
+		if (dr->tasks[i]->has_small_slot)
 			ch->n_free_small -= dr->tasks[i]->holds_slot;
 		else
 			ch->n_free -= dr->tasks[i]->holds_slot;
@@ -417,7 +422,8 @@ void schedule_tasks(struct driver *dr)
 	bool wants_large = dr->backlog.n_large > 0 && ch.n_free > 0;
 	bool wants_small = dr->backlog.n_small > 0 && is_batch_due(&ch);
 	/* Between two batches, the reasons why small partitions wait still hold. */
-	bool is_between_batches = dr->backlog.n_small > 0 && !wants_small;
+	bool is_between_batches =
+		run_throttle_now(dr->run) && dr->backlog.n_small > 0 && !wants_small;
 
 	if (!is_between_batches) {
 		dr->is_at_fill_limit = dr->status.is_measuring = false;

@@ -25,7 +25,7 @@ struct lane_uses {
 struct lane_uses lanes_of(
 	struct driver *dr, const struct run_part *part, int32_t leader, int64_t bytes);
 /* The bytes that remain in the fullest lane. That lane decides when the run ends. */
-int64_t lanes_backlog(const struct lane_uses *lanes);
+int64_t lanes_most_bytes(const struct lane_uses *lanes);
 bool backlog_is_small(struct driver *dr, const struct task *task);
 
 /* budget.c. The bytes of one copy if it starts now; -1: the budget can't take the partition. */
