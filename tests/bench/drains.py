@@ -44,15 +44,15 @@ class Case:
 
 
 MIXED = [Topics(4, 20, 5 * MB), Topics(36, 20, 10_000)]
-HALF_MB = [Topics(2, 8, 50 * MB), Topics(40, 80, 500_000)]
+HALF_MB = [Topics(2, 8, 25 * MB), Topics(40, 80, 500_000)]
 CASES = {
     "mixed": Case("4.4.0", MIXED),
     "many": Case("4.4.0", [Topics(4, 80, 1_250_000), Topics(36, 80, 2_500)]),
     "zookeeper": Case("2.8.2", MIXED),
     "large": Case("4.4.0", [Topics(4, 8, 12_500_000)]),
     "writes": Case("4.4.0", [Topics(4, 20, 5 * MB, writes=10_000), Topics(36, 20, 10_000)]),
-    "holds": Case("4.4.0", HALF_MB, throttle=8 * MB, is_timed=False),
-    "holds-zookeeper": Case("2.8.2", HALF_MB, throttle=8 * MB, is_timed=False),
+    "holds": Case("4.4.0", HALF_MB, throttle=4 * MB, is_timed=False),
+    "holds-zookeeper": Case("2.8.2", HALF_MB, is_timed=False),
 }
 
 

@@ -3,18 +3,26 @@
 #ifndef CORE_RUN_SMALL_H
 #define CORE_RUN_SMALL_H
 
-#include <stdbool.h>
-#include <stdint.h>
+#include "core/cluster/cluster.h"
 
 /* A partition is small if all its copies together take at most this time at the throttle. */
 enum { SMALL_COPY_SECONDS = 3 };
-/* Empty partitions that a run moves in a second, as measured by make bench BENCH=drains. */
-enum { PARTITIONS_PER_SECOND_LEAST = 50, PARTITIONS_PER_SECOND_MOST = 100 };
+
+/*
+ * Kafka moves between this many empty partitions in a second and twice as many, as measured on two
+ * cores. With ZooKeeper, the controller and the brokers handle one partition at a time.
+ */
+static inline int partitions_per_second(const struct cluster *cl)
+{
+	bool has_zookeeper = behaviour_of(cl)->has_znodes || behaviour_of(cl)->hides_zookeeper;
+
+	return has_zookeeper ? 8 : 35;
+}
 
 /* The number of such copies decides how long they take, not their bytes. */
-static inline bool copy_is_tiny(int64_t bytes, int64_t throttle)
+static inline bool copy_is_tiny(const struct cluster *cl, int64_t bytes, int64_t throttle)
 {
-	return bytes <= throttle / PARTITIONS_PER_SECOND_MOST;
+	return bytes <= throttle / 2 / partitions_per_second(cl);
 }
 
 #endif

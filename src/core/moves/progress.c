@@ -211,7 +211,7 @@ static void add_tiny_partitions(struct tally *ta, const struct run *run)
 
 	for (const struct run_part *part = run->parts; part < run->parts + run->n_parts; part++) {
 		dur_ms age = ta->now.ms - part->sent_at.ms;
-		bool is_tiny = part->bytes >= 0 && copy_is_tiny(part->bytes, run_throttle_now(run));
+		bool is_tiny = part->bytes >= 0 && copy_is_tiny(ta->cl, part->bytes, run_throttle_now(run));
 
 		if (!is_tiny || part_count_copies(part) == 0)
 			continue;
@@ -225,9 +225,9 @@ static void add_tiny_partitions(struct tally *ta, const struct run *run)
 	}
 	if (n_waiting == 0)
 		return;
-	double ms_each = 1000.0 / PARTITIONS_PER_SECOND_LEAST;
+	double ms_each = 1000.0 / partitions_per_second(ta->cl);
 
-	if (run->settings.parallel && run->settings.parallel < RUN_PARALLEL)
+	if (run->settings.parallel && run->settings.parallel * ms_each < ONE_MOVE_MS)
 		ms_each = (double)ONE_MOVE_MS / run->settings.parallel;
 	if (oldest - newest >= QUOTA_WINDOW_MS && n_recent >= RECENT_LEAST)
 		ms_each = (double)(oldest - newest) / (n_recent - 1);

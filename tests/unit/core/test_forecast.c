@@ -136,8 +136,8 @@ CLAIM(many_small_partitions_take_time_by_their_number)
 	apply();
 	for (int i = 0; i < 110; i++)
 		set(arena_printf(ar, "small%d", i), 0, "4");
-	assert_int_equal(forecast().seconds_min, 1);
-	assert_int_equal(forecast().seconds_max, 23);
+	assert_int_equal(forecast().seconds_min, 6);
+	assert_int_equal(forecast().seconds_max, 34);
 }
 
 CLAIM(what_is_not_measured_is_unknown)

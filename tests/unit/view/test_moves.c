@@ -653,7 +653,8 @@ static void the_time_of_tiny_partitions_follows_their_recent_pace(void **state)
 		parts[i].state = i < DONE ? PART_DONE : PART_WAITING;
 		parts[i].sent_at.ms = 0;
 	}
-	assert_int_equal(progress_of(all, NULL, &driven, now()).sum.eta.likely.ms - now().ms, 4000);
+	assert_int_equal(
+		progress_of(all, NULL, &driven, now()).sum.eta.likely.ms - now().ms, 25000);
 	for (int i = 0; i < DONE; i++)
 		parts[i].sent_at.ms = now().ms - (i + 1) * INT64_C(2000);
 	assert_int_equal(

@@ -17,7 +17,7 @@ enum {
 	SLACK_PERCENT = 20,   /* Kafka reaches about 90 % of a rate, and no lane is always busy */
 	WRITES_SHARE = 4,     /* a run limits its copies, so that writes use 1/4 of the rate */
 	WARM_UP_SECONDS = 10, /* a run of many partitions begins with small batches */
-	LISTED_WEIGHT = 3 /* under the list "*", a small partition takes so many times as long */
+	LISTED_WEIGHT = 2 /* under the list "*", a small partition takes so many times as long */
 };
 #define RATE_MAX (INT64_C(1) << 50)
 
@@ -151,6 +151,7 @@ static void add_copies(
 	struct lane *from = traffic_of(wk, pt->leader)->lanes;
 	bool is_out_listed = from[LANE_LISTED_OUT].set_rate >= 0 &&
 		throttle_list_has(&wk->leaders, pt->id, pt->leader);
+	bool waits_for_polls = wk->followers.is_all && behaviour_of(wk->cl)->is_polled;
 	int nth = 0;
 
 	for (const struct log_step *step = row->steps; step < row->steps + row->n_steps; step++) {
@@ -171,7 +172,7 @@ static void add_copies(
 			to->has_unlisted = true;
 	}
 	if (nth > 0)
-		wk->n_partitions += wk->followers.is_all ? LISTED_WEIGHT : 1;
+		wk->n_partitions += waits_for_polls ? LISTED_WEIGHT : 1;
 	/* Without a leader, any replica may become the source. */
 	for (size_t i = 0; nth > 0 && pt->leader < 0 && i < pt->n_replicas; i++)
 		traffic_of(wk, pt->ids[i])->may_send = true;
@@ -449,10 +450,10 @@ static void set_times(struct forecast *fc, const struct timing *tm)
 }
 
 /* Small partitions move while large ones copy, so the longer of both times counts. */
-static void allow_for_partitions(struct forecast *fc, int64_t n)
+static void allow_for_partitions(struct forecast *fc, const struct cluster *cl, int64_t n)
 {
-	int64_t least = n / PARTITIONS_PER_SECOND_MOST;
-	int64_t most = n / PARTITIONS_PER_SECOND_LEAST + BURST_SECONDS;
+	int64_t least = n / partitions_per_second(cl) / 2;
+	int64_t most = n / partitions_per_second(cl) + BURST_SECONDS;
 
 	if (fc->throttle <= 0 || fc->seconds_max < 0 || n == 0)
 		return;
@@ -508,7 +509,7 @@ struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *a
 	wk.fc.measured = ck->measured;
 	timing = wk.fc.timetable ? timing_by_timetable(&wk) : timing_at(&wk, wk.fc.throttle);
 	set_times(&wk.fc, &timing);
-	allow_for_partitions(&wk.fc, wk.n_partitions);
+	allow_for_partitions(&wk.fc, cl, wk.n_partitions);
 	mem_free(&wk.traffic);
 	return wk.fc;
 }

@@ -147,7 +147,7 @@ static void add_small(struct driver *dr, const struct task *task)
 		.leader = task->pt->leader,
 		.price = larger(budget_price(dr, task), 0) };
 
-	small.is_tiny = copy_is_tiny(small.price, run_throttle_now(dr->run));
+	small.is_tiny = copy_is_tiny(dr->cl, small.price, run_throttle_now(dr->run));
 	small.is_gated = dr->backlog.is_gated[small.part - dr->run->parts];
 	dr->backlog.small[dr->backlog.n_small++] = small;
 	if (small.is_gated)
