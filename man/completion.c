@@ -31,7 +31,7 @@ enum { N_COMMANDS = sizeof(commands) / sizeof(commands[0]), N_OPTIONS = sizeof(o
 static const char *views(void)
 {
 	static const char names[] =
-#define TAB(id, name, keys, type, help, brief, rank, mark) " " name
+#define TAB(id, name, ...) " " name
 #include "ui/terminal/actions.def"
 		;
 

@@ -27,8 +27,8 @@ plain() { sed -n "/^$2/,/^$3/p" "man/$1" | sed 's/\\f[BIR]//g; s/\\-/-/g'; }
 
 key_helps()
 {
-    sed -nE 's/^(ACTION|CHANGE|TAB|VIEW)\(.*, +(IN_[A-Z_]+|[a-z]+_(page|list)), *"([^"]*)".*/\4/p' \
-        ui/terminal/actions.def | tr -d '`'
+    sed -nE -e 's/^(ACTION|CHANGE|TAB|VIEW)\(.*, +(IN_[A-Z_]+|[a-z]+_(page|list)), *"([^"]*)".*/\4/p' \
+        -e 's/^LINE\(.*"([^"]*)".*/\1/p' ui/terminal/actions.def | tr -d '`'
 }
 
 changes() { sed -n 's/^COMMAND(\(.*\))$/\1/p' include/core/change/commands.def | tr _ -; }

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # One file per line, sorted.
 libui_a_SOURCES = \
+	ui/action.c \
+	ui/action.h \
 	ui/console/console.h \
 	ui/console/console_change.c \
 	ui/console/console_command.c \
@@ -9,6 +11,7 @@ libui_a_SOURCES = \
 	ui/console/console_keys.c \
 	ui/console/console_marks.c \
 	ui/console/console_message.c \
+	ui/console/console_open.c \
 	ui/console/console_out.c \
 	ui/console/console_pattern.c \
 	ui/console/console_query.c \
@@ -34,8 +37,6 @@ libui_a_SOURCES = \
 	ui/key_line.h \
 	ui/menu.c \
 	ui/menu.h \
-	ui/obstacle.c \
-	ui/obstacle.h \
 	ui/plan/planner.c \
 	ui/plan/planner.h \
 	ui/plan/planner_draft.c \
@@ -51,8 +52,9 @@ libui_a_SOURCES = \
 	ui/runs/runs.h \
 	ui/runs/runs_cancel.c \
 	ui/runs/runs_keys.c \
-	ui/runs/runs_parts.h \
 	ui/runs/runs_steer.c \
+	ui/shared_keys.c \
+	ui/shared_keys.h \
 	ui/terminal/actions.def \
 	ui/terminal/canvas.c \
 	ui/terminal/canvas.h \

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "ui/obstacle.h"
+#include "ui/action.h"
 #include "ui/terminal/canvas.h"
 #include "ui/terminal/layout.h"
 #include "ui/terminal/term.h"
@@ -60,7 +60,7 @@ static bool is_tab(enum action a)
 /* Line 2 has the tabs, so only a search lists them. */
 static bool is_listed(const struct console *co, const struct action_row *row)
 {
-	bool is_open_view = console_view_of(row->id) == screens_main(&co->st)->type;
+	bool is_open_view = action_ops(row->id)->view == screens_main(&co->st)->type;
 
 	if (!(row->where & console_where(co)) || !*row->label || is_open_view)
 		return false;
@@ -134,11 +134,6 @@ void menu_open(struct console *co)
 	reset_cursor(co);
 }
 
-static bool needs_argument(enum action a)
-{
-	return a == ACTION_TOPIC || a == ACTION_MARKS_SAVE || a == ACTION_MARKS_LOAD;
-}
-
 static enum action choose(struct console *co)
 {
 	enum action chosen = co->menu_cursor;
@@ -146,7 +141,7 @@ static enum action choose(struct console *co)
 	if (chosen == ACTION_NONE)
 		return ACTION_NONE;
 	prompt_close(&co->pr, false);
-	if (!needs_argument(chosen) || action_obstacle(co, chosen))
+	if (!(keymap_row(chosen)->flags & NEEDS_ARGUMENT) || action_obstacle(co, chosen))
 		return chosen;
 	prompt_open(&co->pr, PROMPT_COMMAND, arena_printf(co->ar, "%s ", keymap_row(chosen)->name));
 	return ACTION_NONE;

@@ -60,6 +60,8 @@ struct seen_row {
 };
 
 typedef void console_save_fn(struct console *co, const char *path, bool overwrite);
+/* Why an action can't be used now, or NULL. The text may name actions, as in view/list/advice.h. */
+typedef const char *obstacle_fn(const struct console *co);
 
 struct console {
 	struct session *ss;
@@ -132,17 +134,17 @@ void console_look_back(struct console *co, bool is_start); /* at the start, and 
 /* console_query.c: filter and order of the screen on view */
 void console_filter(struct console *co, const char *text);
 void console_filter_live(struct console *co);
-void console_filter_open(struct console *co);
+void console_filter_open(struct console *co, const char *typed); /* asks if `typed` is "" */
 void console_filter_cancel(struct console *co);
 void console_sort_by(struct console *co, int col);
-void console_sort_named(struct console *co, const char *name);
+void console_sort(struct console *co, const char *name); /* asks for the column if `name` is "" */
 void console_sort_key(struct console *co, int32_t key); /* a column's letter; any other key leaves the order as it is */
 void console_sort_reverse(struct console *co);
 /* The letter of each column while one is chosen to sort by: the first of its title that no column before it has. */
 void console_sort_letters(const struct table *tb, char out[TABLE_COLUMNS_MAX]);
+obstacle_fn console_filter_obstacle, console_reverse_obstacle;
 
 /* console_screens.c */
-const struct view_type *console_view_of(enum action a); /* NULL unless it is a VIEW or a TAB */
 /* Where keys are looked up now: IN_*. */
 uint64_t console_where(const struct console *co);
 bool console_is_frozen(struct console *co); /* and says so */
@@ -152,19 +154,37 @@ void console_change_away(struct console *co);
 void console_open(struct console *co, const struct view_type *type, const char *arg);
 void console_view(struct console *co, const struct view_type *type); /* returns to it, if it is open */
 struct screen *console_show(struct console *co, const struct view_type *type); /* the same, with its rows up to date */
-void console_move(struct console *co, enum action a);
+void console_move(struct console *co, long rows);
+void console_move_pages(struct console *co, long pages);
+void console_move_to_end(struct console *co, int direction); /* -1: the first row; 1: the last row */
 void console_next_pane(struct console *co);
 void console_toggle_panes(struct console *co);
 bool console_move_to(struct console *co, const char *key); /* false: no row has this key */
+obstacle_fn console_pane_obstacle;
+
+/* console_open.c: the actions that open a page */
+void console_view_unfiltered(struct console *co, const struct view_type *type);
+void console_enter_to(struct console *co, bool (*enter)(const struct view *, const char *, struct view_target *));
+void console_enter(struct console *co);
+void console_toggle_help(struct console *co);
+void console_open_topic(struct console *co, const char *name);
+void console_open_of_topic(struct console *co, const struct view_type *type); /* the opened topic, or the one under the cursor */
+void console_open_incident(struct console *co, const char *typed);
+void console_open_whatif(struct console *co, const char *typed);
+void console_open_settings(struct console *co, const char *brokers);
+obstacle_fn console_event_topic_obstacle, console_event_broker_obstacle, console_all_settings_obstacle;
 
 /* console_replay.c */
 void console_replay_to_event(struct console *co, bool is_next);
+void console_replay_step(struct console *co, int steps);
+obstacle_fn console_replay_obstacle; /* for an action that needs live brokers */
 
 /* console_file.c */
 bool console_complete_file(struct console *co); /* false: the prompt doesn't ask for a file */
 
 /* console_question.c */
 void console_ask(struct console *co, struct ui_question question, const char *text);
+void console_ask_unless_typed(struct console *co, struct ui_question question, const char *typed); /* else `typed` is the answer */
 bool console_is_yes(const char *text);
 bool console_is_count(const char *text, size_t n, struct err *err); /* of partitions */
 enum prompt_result console_prompt_edit(struct console *co, const struct term_event *ev); /* a key or pasted text */
@@ -178,6 +198,7 @@ void console_write(struct console *co, const char *path);
 void console_save_value(struct console *co, const char *path);
 /* Says why a file wasn't written, or asks whether to overwrite it. */
 void console_file_failed(struct console *co, const char *path, console_save_fn *save, const struct err *err);
+obstacle_fn console_copy_command_obstacle, console_value_obstacle;
 
 /* console_marks.c: topics marked by hand, and sets of them as files */
 void console_mark(struct console *co);
@@ -196,13 +217,17 @@ void console_marks_say(struct console *co, const struct choice_tally *tally);
 const char *console_marks_text(const struct console *co); /* in scratch memory */
 
 /* console_select.c: selected replicas, partitions and moves; D never sees them */
-void console_select(struct console *co, enum action a);
+void console_select_row(struct console *co);
+void console_select_all(struct console *co);
+void console_select_none(struct console *co);
+void console_select_stuck(struct console *co);
 size_t console_count_selected(const struct console *co); /* rows, or topics in their list */
 /* The selected rows, else the row under the cursor. Valid until the next action. */
 struct row_places console_selection(struct console *co);
 void console_note_row(struct console *co); /* does nothing while a prompt is open */
 /* Moves the cursor back to the noted row. False: that row or the whole selection has disappeared. */
 bool console_return_to_row(struct console *co);
+obstacle_fn console_stuck_obstacle;
 
 /* console_pattern.c: marking by a pattern, with what it would take */
 void console_pattern_open(struct console *co);
@@ -222,14 +247,15 @@ void console_change_go_on(struct console *co);
 void console_change_znode(struct console *co);
 bool console_change_key(struct console *co, const struct term_event *ev); /* while it is typed; true: nothing else is done */
 void console_change_toggle_command(struct console *co);
-const char *console_change_obstacle(const struct console *co, enum action a); /* for ui/obstacle.h */
 void console_change_stop(struct console *co);
 void console_change_toggle(struct console *co);
 void console_change_update(struct console *co); /* what the facts do to it */
+obstacle_fn console_go_on_obstacle, console_znode_obstacle, console_stop_obstacle, console_toggle_obstacle;
 
 /* console_command.c: the keys that begin a change */
 struct subject_source;
-extern const struct subject_source on_topics;
+extern const struct subject_source on_cluster, on_broker, on_topics, on_topic, on_partitions, on_not_preferred, on_controller_problem,
+	on_stalled_deletion;
 /* A CHANGE row of actions.def. */
 struct command_key {
 	enum action action;
@@ -237,13 +263,12 @@ struct command_key {
 	const struct subject_source *on;
 };
 void console_command_start(struct console *co, const struct command_key *key, const char *typed); /* asks for a parameter if `typed` is "" */
-bool console_command_act(struct console *co, enum action a, const char *typed); /* false: `a` begins no change */
+const char *console_command_obstacle(const struct console *co, const struct command_key *key);
 void console_put_marker(struct console *co);    /* of the opened deletion */
 void console_dismiss(struct console *co);       /* the stray folders of the opened deletion */
-const char *console_command_obstacle(const struct console *co, enum action a); /* for ui/obstacle.h */
+obstacle_fn console_marker_obstacle, console_strays_obstacle;
 
 /* console_groups.c */
-void console_open_of_topic(struct console *co, const struct view_type *type); /* the opened topic, or the one under the cursor */
 void console_reset(struct console *co, bool is_undo); /* of offsets */
 void console_reset_end(struct console *co);
 void console_skip(struct console *co, const struct peek *pk); /* only if that record is still the next one */
@@ -254,14 +279,20 @@ bool console_parse_isolation(const char *text, enum isolation *out, struct err *
 void console_peek(struct console *co, bool is_skipping);
 bool console_peek_has_arrived(const struct console *co); /* the model announces no record */
 void console_peek_update(struct console *co);
+obstacle_fn console_peek_obstacle, console_skip_obstacle;
 
 /* console_configs.c */
 void console_configs_update(struct console *co);
-void console_edit_configs(struct console *co, enum action a, const char *typed);
+void console_edit_retention(struct console *co, const char *typed);
+void console_edit_configs(struct console *co, const char *typed);
+void console_edit_value(struct console *co, const char *typed);
+void console_remove_override(struct console *co);
+void console_undo_config(struct console *co);
 
 /* console_rescue.c */
 void console_rescue(struct console *co);
 void console_begin_rescue(struct console *co, const struct rescue_request *rq, enum action a);
+obstacle_fn console_rescue_obstacle;
 
 /* console_keys.c */
 /* On the pages of a change, letters are taken for the answer that confirms it: they run no command, except the page's own. */

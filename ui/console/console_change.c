@@ -164,8 +164,10 @@ bool console_change_key(struct console *co, const struct term_event *ev)
 {
 	int32_t key = ev->key;
 
-	if (key == KEYS_UP || key == KEYS_DOWN || key == KEYS_PGUP || key == KEYS_PGDN)
-		console_move(co, keymap_find(IN_CONFIRM, key));
+	if (key == KEYS_UP || key == KEYS_DOWN)
+		console_move(co, key == KEYS_UP ? -1 : 1);
+	else if (key == KEYS_PGUP || key == KEYS_PGDN)
+		console_move_pages(co, key == KEYS_PGUP ? -1 : 1);
 	else if (console_refuse_paste(co, ev))
 		return true;
 	else if (key == KEYS_ENTER)
@@ -177,7 +179,7 @@ bool console_change_key(struct console *co, const struct term_event *ev)
 	return true;
 }
 
-static const char *fallback_obstacle(const struct console *co)
+const char *console_znode_obstacle(const struct console *co)
 {
 	const struct behaviour *kafka = behaviour_of(session_cluster(co->ss));
 
@@ -190,8 +192,10 @@ static const char *fallback_obstacle(const struct console *co)
 	return "z writes to ZooKeeper, so it doesn't work in KRaft mode.";
 }
 
-static const char *go_on_obstacle(const struct change *cg)
+const char *console_go_on_obstacle(const struct console *co)
 {
+	const struct change *cg = co->world.op.change;
+
 	if (cg->step == CHANGE_DONE)
 		return NULL;
 	if (cg->step == CHANGE_CONFIRMING && cg->findings.awaits_writes)
@@ -201,23 +205,6 @@ static const char *go_on_obstacle(const struct change *cg)
 	if (cg->read_only == NULL && cg->findings.n_errors > 0)
 		return "Nothing can be sent until the errors are resolved.";
 	return cg->read_only;
-}
-
-const char *console_change_obstacle(const struct console *co, enum action a)
-{
-	const struct change *cg = co->world.op.change;
-
-	if (a == ACTION_GO_ON)
-		return go_on_obstacle(cg);
-	if (a == ACTION_BY_ZNODE)
-		return fallback_obstacle(co);
-	if (a == ACTION_TOGGLE_ITEM && !change_can_deselect(cg))
-		return "This change has no items to unselect.";
-	if (a == ACTION_STOP && !change_running(cg))
-		return "Nothing is being sent.";
-	if (a == ACTION_SHOW_COMMAND && console_is_confirming(co) && !change_is_open(cg))
-		return "The change has been sent.";
-	return NULL;
 }
 
 void console_change_toggle_command(struct console *co)
@@ -232,10 +219,24 @@ void console_change_znode(struct console *co)
 	console_change_page(co);
 }
 
+const char *console_stop_obstacle(const struct console *co)
+{
+	if (!change_running(co->world.op.change))
+		return "Nothing is being sent.";
+	return NULL;
+}
+
 void console_change_stop(struct console *co)
 {
 	gate_stop(co->world.op.gate);
 	console_say(co, false, "kafops stops after the next answer.");
+}
+
+const char *console_toggle_obstacle(const struct console *co)
+{
+	if (!change_can_deselect(co->world.op.change))
+		return "This change has no items to unselect.";
+	return NULL;
 }
 
 void console_change_toggle(struct console *co)

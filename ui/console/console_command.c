@@ -55,9 +55,7 @@ static bool is_on_not_preferred(const struct console *co, struct command_subject
 
 static bool is_controller_problem(const struct console *co, struct command_subject *subject)
 {
-	const struct screen *sc = screens_top(&co->st);
-
-	return sc->type == &problem_page && problem_page_moves_controller(sc->view);
+	return problem_page_moves_controller(screens_top(&co->st)->view);
 }
 
 /* The opened deletion, also on the page of one of its partitions. May be NULL. */
@@ -80,26 +78,20 @@ static bool is_stalled_deletion(const struct console *co, struct command_subject
 
 #define NO_TOPIC "No topic is under the cursor."
 
-static const struct subject_source on_cluster = { .find = NULL };
-static const struct subject_source on_broker = { find_broker,
+const struct subject_source on_cluster = { .find = NULL };
+const struct subject_source on_broker = { find_broker,
 	.without = "No broker is under the cursor." };
 const struct subject_source on_topics = { find_topic, NO_TOPIC, .takes_topics = true,
 	.ends_range = true };
-static const struct subject_source on_topic = { find_topic, .without = NO_TOPIC };
-static const struct subject_source on_partitions = { find_topic, NO_TOPIC, .takes_partitions = true,
+const struct subject_source on_topic = { find_topic, .without = NO_TOPIC };
+const struct subject_source on_partitions = { find_topic, NO_TOPIC, .takes_partitions = true,
 	.ends_range = true };
-static const struct subject_source on_not_preferred = { is_on_not_preferred,
+const struct subject_source on_not_preferred = { is_on_not_preferred,
 	"This works on the line Not preferred.", .ends_range = true };
-static const struct subject_source on_controller_problem = { is_controller_problem,
+const struct subject_source on_controller_problem = { is_controller_problem,
 	.without = "A new controller doesn't solve this problem." };
-static const struct subject_source on_stalled_deletion = { is_stalled_deletion,
+const struct subject_source on_stalled_deletion = { is_stalled_deletion,
 	.without = "A new controller doesn't help this deletion." };
-
-static const struct command_key command_keys[ACTION_COUNT] = {
-#define CHANGE(id, name, keys, label, where, help, command, subjects) \
-	[ACTION_##id] = { ACTION_##id, &command_##command, &(subjects) },
-#include "ui/terminal/actions.def"
-};
 
 /* For selected topics, the subject is the cluster. */
 static bool find_subject(
@@ -110,7 +102,7 @@ static bool find_subject(
 	return on->find(co, subject);
 }
 
-static const char *obstacle_of(const struct console *co, const struct command_key *key)
+const char *console_command_obstacle(const struct console *co, const struct command_key *key)
 {
 	struct command_subject subject = { .topic = NULL };
 
@@ -195,15 +187,10 @@ static void ask_parameter(struct console *co, const struct command_key *key, con
 		? arena_printf(co->key_ar, "%s has %s. %s", console_shortened(co, tp->name, 25),
 			  str_counted(co->key_ar, tp->n_parts, "partition"), parameter->question)
 		: parameter->question;
-	struct err err = { 0 };
 
 	co->asking = key;
-	if (*typed == '\0')
-		console_ask(co,
-			(struct ui_question){ question, parameter->help, .answer = take_parameter },
-			"");
-	else if (!take_parameter(co, typed, &err))
-		console_say(co, true, "%s", err.text);
+	console_ask_unless_typed(co,
+		(struct ui_question){ question, parameter->help, .answer = take_parameter }, typed);
 }
 
 void console_command_start(struct console *co, const struct command_key *key, const char *typed)
@@ -220,14 +207,14 @@ void console_command_start(struct console *co, const struct command_key *key, co
 		begin(co, key, &subject);
 }
 
-bool console_command_act(struct console *co, enum action a, const char *typed)
-{
-	if (command_keys[a].ops != NULL)
-		console_command_start(co, &command_keys[a], typed);
-	return command_keys[a].ops != NULL;
-}
-
 /* ---- the actions for an opened deletion ---- */
+
+const char *console_marker_obstacle(const struct console *co)
+{
+	if (!deletion_needs(co, DELETION_ACT_PUT_MARKER))
+		return "This deletion needs no new marker.";
+	return NULL;
+}
 
 /* For the topic of this deletion, even if another topic has its name now. */
 void console_put_marker(struct console *co)
@@ -249,6 +236,15 @@ void console_put_marker(struct console *co)
 	console_change_begin(co, cm, ACTION_PUT_MARKER);
 }
 
+const char *console_strays_obstacle(const struct console *co)
+{
+	const struct deletion *de = opened_deletion(co);
+
+	if (de == NULL || de->strays.n == 0)
+		return "This deletion has no stray folders.";
+	return NULL;
+}
+
 void console_dismiss(struct console *co)
 {
 	const struct deletion *de = opened_deletion(co);
@@ -260,19 +256,4 @@ void console_dismiss(struct console *co)
 		console_say(co, false, "Dismissed. kafops removed no folder.");
 	else
 		console_say(co, true, "Dismissed only in this console: %s", err.text);
-}
-
-const char *console_command_obstacle(const struct console *co, enum action a)
-{
-	if (command_keys[a].ops != NULL)
-		return obstacle_of(co, &command_keys[a]);
-	if (a == ACTION_PUT_MARKER && !deletion_needs(co, DELETION_ACT_PUT_MARKER))
-		return "This deletion needs no new marker.";
-	if (a == ACTION_STRAYS_COPY || a == ACTION_STRAYS_DISMISS) {
-		const struct deletion *de = opened_deletion(co);
-
-		if (de == NULL || de->strays.n == 0)
-			return "This deletion has no stray folders.";
-	}
-	return NULL;
 }

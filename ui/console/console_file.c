@@ -16,16 +16,11 @@ static const char *typed_name(const struct console *co)
 		return line;
 	if (co->pr.kind != PROMPT_COMMAND || !command[length])
 		return NULL;
-	switch (keymap_by_name(console_where(co), arena_strndup(co->ar, command, length))) {
-	case ACTION_VIEW_PLAN:
-	case ACTION_PLAN_SAVE:
-	case ACTION_WRITE:
-	case ACTION_MARKS_SAVE:
-	case ACTION_MARKS_LOAD:
-		return command + length + strspn(command + length, " ");
-	default:
+	enum action a = keymap_by_name(console_where(co), arena_strndup(co->ar, command, length));
+
+	if (a == ACTION_NONE || !(keymap_row(a)->flags & TAKES_FILE))
 		return NULL;
-	}
+	return command + length + strspn(command + length, " ");
 }
 
 /* Stops at a byte that the line can't hold: without that byte, the name is another file's. */

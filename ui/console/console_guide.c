@@ -80,10 +80,9 @@ bool console_put_way(void *ctx, const struct view *view, const char *action, con
 		return true;
 	}
 	const struct action_row *row = keymap_row(a);
-	bool is_first_in_menu = a < ACTION_OPEN;
 	uint64_t where = add_approach(&way, view, row);
 
-	add_step(&way, where, is_first_in_menu ? ACTION_ACTS : a);
+	add_step(&way, where, row->flags & ADVISES_MENU ? ACTION_ACTS : a);
 	return true;
 }
 

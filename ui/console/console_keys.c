@@ -43,7 +43,7 @@ void console_say_elsewhere(struct console *co, int32_t key)
 /* The next Enter sends the change, or asks for the answer. */
 static bool awaits_enter(const struct console *co)
 {
-	return co->world.op.change->step == CHANGE_CHECKED && !console_change_obstacle(co, ACTION_GO_ON);
+	return co->world.op.change->step == CHANGE_CHECKED && !console_go_on_obstacle(co);
 }
 
 static bool is_before_question(const struct console *co)

@@ -13,6 +13,14 @@
 #include "ui/terminal/term.h"
 #include "view/groups/peek_text.h"
 #include "view/incident/incident.h"
+#include "view/overview/overview_views.h"
+
+const char *console_copy_command_obstacle(const struct console *co)
+{
+	if (!problem_page_has_command(screens_top(&co->st)->view))
+		return "This page has no command.";
+	return NULL;
+}
 
 void console_copy(struct console *co)
 {
@@ -137,6 +145,11 @@ void console_write(struct console *co, const char *path)
 		ask_for_path(co, write_view, "kafops-incident.md");
 	else
 		ask_for_path(co, write_view, arena_printf(co->key_ar, "kafops-%s.txt", subject));
+}
+
+const char *console_value_obstacle(const struct console *co)
+{
+	return peek_why_unsaved(co->peek);
 }
 
 void console_save_value(struct console *co, const char *path)

@@ -7,6 +7,8 @@
 
 #include "base/err.h"
 #include "base/str.h"
+#include "view/overview/overview_views.h"
+#include "view/plans/plan_form.h"
 
 void console_filter(struct console *co, const char *text)
 {
@@ -49,10 +51,24 @@ void console_filter_live(struct console *co)
 		tablewin_reset(&sc->tw);
 }
 
-void console_filter_open(struct console *co)
+const char *console_filter_obstacle(const struct console *co)
+{
+	const struct view_type *type = screens_top(&co->st)->type;
+	bool filters_itself = type == &goal_page || type == &overview_page || type->where == IN_HELP;
+
+	if (!type->fields && !filters_itself)
+		return "This page has no filter.";
+	return NULL;
+}
+
+void console_filter_open(struct console *co, const char *typed)
 {
 	struct screen *sc = screens_top(&co->st);
 
+	if (*typed) {
+		console_filter(co, typed);
+		return;
+	}
 	co->before = sc->qu;
 	tablewin_copy_place(&co->before_tw, &sc->tw);
 	prompt_open(&co->pr, PROMPT_FILTER, "");
@@ -82,10 +98,14 @@ void console_sort_by(struct console *co, int col)
 }
 
 /* By the title of a column, or the name it has in files. */
-void console_sort_named(struct console *co, const char *name)
+void console_sort(struct console *co, const char *name)
 {
 	const struct table *tb = screen_table(screens_top(&co->st));
 
+	if (!*name) {
+		co->is_sorting = true;
+		return;
+	}
 	for (size_t i = 0; i < tb->n_cols; i++)
 		if (!strcasecmp(tb->cols[i].title, name) || !strcasecmp(tb->cols[i].name, name)) {
 			console_sort_by(co, (int)i);
@@ -130,6 +150,13 @@ void console_sort_key(struct console *co, int32_t key)
 		console_sort_by(co, -1);
 	else if (key < KEYS_UP) /* not for Esc, an arrow or the mouse */
 		console_say(co, false, "No column has the key %s. The order is unchanged.", keymap_key_text(key, text));
+}
+
+const char *console_reverse_obstacle(const struct console *co)
+{
+	if (screen_table(screens_top(&co->st))->sort_col < 0)
+		return "The default order can't be reversed.";
+	return NULL;
 }
 
 void console_sort_reverse(struct console *co)

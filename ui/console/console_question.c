@@ -14,6 +14,16 @@ void console_ask(struct console *co, struct ui_question question, const char *te
 	str_printf(co->pr.question, sizeof(co->pr.question), "%s", question.label);
 }
 
+void console_ask_unless_typed(struct console *co, struct ui_question question, const char *typed)
+{
+	struct err err = { 0 };
+
+	if (!*typed)
+		console_ask(co, question, "");
+	else if (!question.answer(co, typed, &err))
+		console_say(co, true, "%s", err.text);
+}
+
 bool console_is_yes(const char *text)
 {
 	return typed_is(text, SIZE_MAX, "y") || typed_is(text, SIZE_MAX, "yes");

@@ -1,9 +1,23 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Moves a replay from event to event. It stops at the end of the event's second. */
+/* Moves a replay in steps, or to the end of an event's second. */
 #include "ui/console/console.h"
 #include "view/events/event_views.h"
 
-enum { SECOND_MS = 1000 };
+enum { SECOND_MS = 1000, STEP_MS = 10000 };
+
+const char *console_replay_obstacle(const struct console *co)
+{
+	if (session_replay(co->ss).is_replay)
+		return "This is a recording.";
+	return NULL;
+}
+
+void console_replay_step(struct console *co, int steps)
+{
+	session_replay_seek(co->ss, session_replay(co->ss).at + (dur_ms)steps * STEP_MS);
+	if (steps < 0)
+		world_restart(&co->world); /* what was found lies ahead now */
+}
 
 /* Plays at once, because the next key depends on the events up to that time. */
 static void catch_up(struct console *co)

@@ -6,19 +6,6 @@
 
 #include "ui/views/panes.h"
 #include "ui/views/scr_confirm.h"
-#include "view/duties/duty_views.h"
-#include "view/overview/overview_views.h"
-#include "view/plans/plan_form.h"
-
-static const struct view_type *const view_of_action[ACTION_COUNT] = {
-#define VIEW(id, name, keys, type, help) [ACTION_VIEW_##id] = &(type),
-#include "ui/terminal/actions.def"
-};
-
-const struct view_type *console_view_of(enum action a)
-{
-	return view_of_action[a];
-}
 
 uint64_t console_where(const struct console *co)
 {
@@ -84,20 +71,32 @@ struct screen *console_show(struct console *co, const struct view_type *type)
 	return screens_top(&co->st);
 }
 
-void console_move(struct console *co, enum action a)
+void console_move(struct console *co, long rows)
 {
 	struct screen *sc = screens_top(&co->st);
-	const struct table *tb = screen_table(sc);
-	long page = sc->tw.page > 1 ? (long)sc->tw.page - 1 : 1;
 
-	if (a == ACTION_UP || a == ACTION_DOWN)
-		tablewin_move(&sc->tw, tb, a == ACTION_UP ? -1 : 1);
-	else if (a == ACTION_PAGE_UP || a == ACTION_PAGE_DOWN || a == ACTION_HELP_PAGE)
-		tablewin_move(&sc->tw, tb, a == ACTION_PAGE_UP ? -page : page);
-	else if (a == ACTION_FIRST || a == ACTION_LAST)
-		tablewin_move(&sc->tw, tb, (long)tb->n_rows * (a == ACTION_FIRST ? -1 : 1));
-	else if (a == ACTION_LEFT || a == ACTION_RIGHT)
-		tablewin_shift(&sc->tw, tb, (size_t)sc->rect.width, a == ACTION_LEFT ? -1 : 1);
+	tablewin_move(&sc->tw, screen_table(sc), rows);
+}
+
+void console_move_pages(struct console *co, long pages)
+{
+	long shown = (long)screens_top(&co->st)->tw.page;
+
+	console_move(co, pages * (shown > 1 ? shown - 1 : 1));
+}
+
+void console_move_to_end(struct console *co, int direction)
+{
+	console_move(co, direction * (long)screen_table(screens_top(&co->st))->n_rows);
+}
+
+const char *console_pane_obstacle(const struct console *co)
+{
+	if (co->st.hides_panes)
+		return "The other panes are hidden. {Panes} to show them.";
+	if (panes_next(&co->st) < 0)
+		return "There is no other pane to go to.";
+	return NULL;
 }
 
 void console_next_pane(struct console *co)

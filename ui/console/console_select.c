@@ -3,39 +3,53 @@
 #include <string.h>
 
 #include "base/map.h"
+#include "core/moves/moves.h"
 #include "ui/console/console.h"
 
-static void select_row(struct console *co, struct view *view)
+void console_select_row(struct console *co)
 {
+	struct view *view = screens_top(&co->st)->view;
 	const char *key = screen_key(screens_top(&co->st));
 
 	if (*key && !selection_toggle(view, key))
 		console_say(co, false, "%s",
 			view->type->unselectable ? view->type->unselectable
 						 : "This row no longer exists.");
-	console_move(co, ACTION_DOWN);
+	console_move(co, 1);
 }
 
-void console_select(struct console *co, enum action a)
+void console_select_all(struct console *co)
+{
+	struct view *view = screens_top(&co->st)->view;
+	const char *why = "The list is empty.";
+
+	selection_add_shown(view, NULL);
+	if (view_table(view)->n_rows > 0 && view->type->unselectable)
+		why = view->type->unselectable;
+	if (map_count(view->selected) == 0)
+		console_say(co, false, "Nothing was selected. %s", why);
+}
+
+void console_select_none(struct console *co)
+{
+	selection_clear(screens_top(&co->st)->view);
+}
+
+const char *console_stuck_obstacle(const struct console *co)
+{
+	if (moves_totals(co->world.moves)->by_phase[MOVE_STUCK] == 0)
+		return "No move is stuck.";
+	return NULL;
+}
+
+void console_select_stuck(struct console *co)
 {
 	struct view *view = screens_top(&co->st)->view;
 
-	if (a == ACTION_SELECT_ROW) {
-		select_row(co, view);
-	} else if (a == ACTION_SELECT_NONE) {
-		selection_clear(view);
-	} else if (a == ACTION_SELECT_ALL) {
-		selection_add_shown(view, NULL);
-	} else {
-		selection_clear(view);
-		selection_add_shown(view, "stuck");
-	}
-	if (a != ACTION_SELECT_ROW && a != ACTION_SELECT_NONE && map_count(view->selected) == 0)
-		console_say(co, false, "Nothing was selected. %s",
-			a == ACTION_SELECT_STUCK ? "No stuck move is listed."
-				: view_table(view)->n_rows > 0 && view->type->unselectable
-				? view->type->unselectable
-				: "The list is empty.");
+	selection_clear(view);
+	selection_add_shown(view, "stuck");
+	if (map_count(view->selected) == 0)
+		console_say(co, false, "Nothing was selected. No stuck move is listed.");
 }
 
 size_t console_count_selected(const struct console *co)

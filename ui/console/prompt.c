@@ -111,19 +111,8 @@ enum prompt_result prompt_key(struct prompt *pr, int32_t key)
 	pr->is_proposed = false;
 	pr->note[0] = '\0';
 	switch (keymap_find(IN_PROMPT, key)) {
-	case ACTION_LINE_ACCEPT: return PROMPT_ACCEPTED;
-	case ACTION_LINE_CANCEL: return PROMPT_CANCELLED;
-	case ACTION_LINE_COMPLETE: return PROMPT_COMPLETE;
-	case ACTION_LINE_OLDER: return prompt_recall(pr, -1);
-	case ACTION_LINE_NEWER: return prompt_recall(pr, 1);
-	case ACTION_LINE_LEFT: return prompt_edit(pr, lineedit_left);
-	case ACTION_LINE_RIGHT: return prompt_edit(pr, lineedit_right);
-	case ACTION_LINE_FIRST: return prompt_edit(pr, lineedit_first);
-	case ACTION_LINE_LAST: return prompt_edit(pr, lineedit_last);
-	case ACTION_LINE_BACKSPACE: return prompt_edit(pr, lineedit_backspace);
-	case ACTION_LINE_DELETE: return prompt_edit(pr, lineedit_delete);
-	case ACTION_LINE_WORD: return prompt_edit(pr, lineedit_delete_word);
-	case ACTION_LINE_CLEAR: return prompt_edit(pr, lineedit_clear);
+#define LINE(id, keys, label, help, result, ...) case ACTION_LINE_##id: return result;
+#include "ui/terminal/actions.def"
 	default: return prompt_insert(pr, key, replaces);
 	}
 }

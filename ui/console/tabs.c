@@ -78,7 +78,7 @@ static bool has_group_in_trouble(const struct console *co)
 }
 
 static const struct tab tabs[N_TABS] = {
-#define TAB(id, name, keys, type, help, brief, rank, mark) \
+#define TAB(id, name, keys, type, help, brief, rank, mark, ...) \
 	{ ACTION_VIEW_##id, &(type), brief, rank, mark },
 #include "ui/terminal/actions.def"
 	{ ACTION_HELP, &help_page, NULL, 0, NULL },

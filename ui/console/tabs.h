@@ -12,7 +12,7 @@ struct arena;
 struct console;
 
 enum {
-#define TAB(id, name, keys, type, help, brief, rank, mark) TAB_##id,
+#define TAB(id, ...) TAB_##id,
 #include "ui/terminal/actions.def"
 	TAB_HELP,
 	N_TABS

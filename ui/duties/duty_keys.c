@@ -110,17 +110,6 @@ static bool dismiss(struct console *co, const char *text, struct err *err)
 	return true;
 }
 
-static void ask_dismiss(struct console *co, const struct duty *duty)
-{
-	console_ask(co,
-		(struct ui_question){ .label = "Dismiss this duty? (yes or no) ",
-			.help = arena_printf(
-				co->key_ar, "%s. kafops won't remind you again.", duty->title),
-			.subject = arena_strdup(co->key_ar, duty->key),
-			.answer = dismiss },
-		"");
-}
-
 /* ---- the steps of a lost broker ---- */
 
 struct step_scope {
@@ -204,22 +193,12 @@ static const struct duty *duty_here(const struct screen *sc)
 	return duties_find(sc->view->world->duties, step ? step->duty : screen_key(sc));
 }
 
-static bool is_duty_key(const struct screen *sc, enum action a)
-{
-	return sc->type->where == IN_DUTIES && (a == ACTION_OPEN || a == ACTION_DISMISS_DUTY);
-}
-
-const char *duty_keys_obstacle(const struct console *co, enum action a)
+const char *duty_keys_begin_obstacle(const struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
-
-	if (!is_duty_key(sc, a) || duty_here(sc))
-		return NULL;
 	const struct lost_step *step = step_here(sc);
 
-	if (a == ACTION_DISMISS_DUTY)
-		return "This row has no duty to dismiss.";
-	if (step && step->opens)
+	if (duty_here(sc) || (step && step->opens))
 		return NULL;
 	if (step && step->state == LOST_WAITING)
 		return arena_printf(co->ar, "This step can't begin yet: %s.", step->text);
@@ -228,24 +207,38 @@ const char *duty_keys_obstacle(const struct console *co, enum action a)
 	return NULL;
 }
 
-bool duty_keys_act(struct console *co, enum action a)
+void duty_keys_begin(struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
-
-	if (!is_duty_key(sc, a))
-		return false;
 	const struct lost_step *step = step_here(sc);
 	const struct duty *duty = duty_here(sc);
 
-	if (a == ACTION_DISMISS_DUTY)
-		ask_dismiss(co, duty);
-	else if (step && step->opens)
+	if (step && step->opens)
 		console_open(co, step->opens, step->arg);
 	else if (duty)
 		begin_duty(co, duty);
 	else if (step)
 		begin_step(co, sc->view, step);
-	return true;
+}
+
+const char *duty_keys_dismiss_obstacle(const struct console *co)
+{
+	if (!duty_here(screens_top(&co->st)))
+		return "This row has no duty to dismiss.";
+	return NULL;
+}
+
+void duty_keys_dismiss(struct console *co)
+{
+	const struct duty *duty = duty_here(screens_top(&co->st));
+
+	console_ask(co,
+		(struct ui_question){ .label = "Dismiss this duty? (yes or no) ",
+			.help = arena_printf(
+				co->key_ar, "%s. kafops won't remind you again.", duty->title),
+			.subject = arena_strdup(co->key_ar, duty->key),
+			.answer = dismiss },
+		"");
 }
 
 void duty_keys_update(struct console *co)

@@ -5,10 +5,10 @@
 
 #include "ui/console/console.h"
 
-/* False: no such page is shown, or the action isn't one of theirs. */
-bool duty_keys_act(struct console *co, enum action a);
-/* For ui/obstacle.h. */
-const char *duty_keys_obstacle(const struct console *co, enum action a);
+/* For the duty or the step under the cursor. */
+void duty_keys_begin(struct console *co);
+void duty_keys_dismiss(struct console *co);
+obstacle_fn duty_keys_begin_obstacle, duty_keys_dismiss_obstacle;
 /* Moves the cursor to a lost broker's next step, when that has changed. */
 void duty_keys_update(struct console *co);
 

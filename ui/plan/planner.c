@@ -47,8 +47,6 @@ void planner_update(struct console *co, const struct changes *ch)
 	planner_start_update(co);
 }
 
-static void planner_continue(struct console *co);
-
 /* ---- saving ---- */
 
 static bool write_file(struct console *co, bool overwrite, struct err *err)
@@ -133,7 +131,14 @@ static const char *save_help(const struct plan_form *form)
 	return "The file works with kafka-reassign-partitions and with kafops.";
 }
 
-static void planner_save(struct console *co, const char *path)
+const char *planner_save_obstacle(const struct console *co)
+{
+	if (co->planner->form.ed->plan->n == 0)
+		return "The plan is empty.";
+	return NULL;
+}
+
+void planner_save(struct console *co, const char *path)
 {
 	const struct plan_form *form = &co->planner->form;
 	const struct ui_question question = { "save to: ", save_help(form), .answer = save_file,
@@ -162,7 +167,7 @@ static bool set_throttle(struct console *co, const char *text, struct err *err)
 	return true;
 }
 
-static void ask_throttle(struct console *co)
+void planner_ask_throttle(struct console *co)
 {
 	const char *help = arena_printf(co->key_ar,
 		"A throttle limits each broker's copy rate, so that clients keep their share of "
@@ -185,9 +190,21 @@ static bool set_pacing(struct console *co, const char *text, struct err *err)
 	return true;
 }
 
+const char *planner_pacing_obstacle(const struct console *co)
+{
+	if (co->planner->form.fa.settings.throttle == 0)
+		return "{Set-throttle} and type a rate first.";
+	return NULL;
+}
+
+void planner_ask_pacing(struct console *co, enum run_verb verb)
+{
+	runs_ask_pacing(co, verb, &co->planner->form.fa.settings, "", set_pacing);
+}
+
 /* Asks for what step 4 still needs. Each answer calls this again.
  * From step 4 itself, and if kafops can't run the plan, it leads to Kafka's tool. */
-static void planner_continue(struct console *co)
+void planner_continue(struct console *co)
 {
 	struct plan_form *form = &co->planner->form;
 	struct plan_totals totals = { 0 };
@@ -205,7 +222,7 @@ static void planner_continue(struct console *co)
 		console_say(co, true, "The plan has errors. Fix them first.");
 	else if (!form->has_chosen_throttle && form->fa.settings.throttle == 0 &&
 		(totals.bytes > 0 || totals.n_unsized > 0))
-		ask_throttle(co);
+		planner_ask_throttle(co);
 	else if ((console_where(co) & IN_CHECK) && !runs_refusal(co) &&
 		!plan_form_has_started(form))
 		planner_offer_start(co);
@@ -216,7 +233,14 @@ static void planner_continue(struct console *co)
 			&co->st, &commands_page, session_zookeeper(co->ss), session_now(co->ss));
 }
 
-static void toggle_outage(struct console *co)
+const char *planner_outage_obstacle(const struct console *co)
+{
+	if (plan_outages_of(co->planner->form.ed->check, co->ar).n == 0)
+		return "The check has found no outage to accept.";
+	return NULL;
+}
+
+void planner_toggle_outage(struct console *co)
 {
 	struct plan_form *form = &co->planner->form;
 	struct plan_outages outages = plan_outages_of(form->ed->check, co->key_ar);
@@ -228,7 +252,7 @@ static void toggle_outage(struct console *co)
 			str_counted(co->key_ar, outages.n, "topic"));
 }
 
-static void open_finding(struct console *co)
+void planner_open_finding(struct console *co)
 {
 	struct plan_ui *pl = co->planner;
 	const char *key = arena_strdup(co->key_ar, screen_key(screens_top(&co->st)));
@@ -250,7 +274,7 @@ static void open_finding(struct console *co)
 
 /* ---- actions ---- */
 
-static void open_view(struct console *co, const char *path)
+void planner_open_view(struct console *co, const char *path)
 {
 	bool was_in_menu = console_where(co) & IN_GOALS;
 	bool may_follow = !*path && !(console_where(co) & (IN_GOALS | IN_PROGRESS));
@@ -278,52 +302,17 @@ static void open_view(struct console *co, const char *path)
 		console_show(co, &plan_list);
 }
 
-static void open_limits(struct console *co)
+const char *planner_limits_obstacle(const struct console *co)
 {
-	console_show(co, &limit_page);
+	if (screens_top(&co->st)->type == &limit_page)
+		return "These are the limits.";
+	return NULL;
 }
 
-static void open_check(struct console *co)
+void planner_open_check(struct console *co)
 {
 	plan_form_check(&co->planner->form);
 	console_show(co, &check_page);
-}
-
-static void (*const handlers[ACTION_COUNT])(struct console *co) = {
-	[ACTION_PLAN_CHOOSE] = planner_choose,
-	[ACTION_PLAN_LIMITS] = open_limits,
-	[ACTION_PLAN_DISCARD] = planner_ask_discard,
-	[ACTION_PLAN_CHECK] = open_check,
-	[ACTION_PLAN_FINDING] = open_finding,
-	[ACTION_PLAN_THROTTLE] = ask_throttle,
-	[ACTION_PLAN_OUTAGE] = toggle_outage,
-	[ACTION_PLAN_COMMANDS] = planner_continue,
-	[ACTION_PLAN_COPY_COMMAND] = console_copy,
-	[ACTION_RUN_START] = planner_ask_start,
-	[ACTION_RUN_ADDITIONAL] = planner_toggle_additional,
-	[ACTION_RUN_UNDO] = planner_undo_run,
-	[ACTION_RUN_AGAIN] = planner_plan_again,
-};
-
-bool planner_act(struct console *co, enum action a, const char *arg)
-{
-	planner_note_action(co, a);
-	co->planner->continues = false;
-	if (handlers[a])
-		handlers[a](co);
-	else if (a == ACTION_VIEW_PLAN)
-		open_view(co, arg);
-	else if (a == ACTION_REASSIGN)
-		planner_enter(co, true);
-	else if (a == ACTION_PLAN_TIMETABLE || a == ACTION_PLAN_GIVE_WAY)
-		runs_ask_pacing(co, a == ACTION_PLAN_TIMETABLE ? ORDER_TIMETABLE : ORDER_GIVE_WAY,
-			&co->planner->form.fa.settings, "", set_pacing);
-	else if (a == ACTION_PLAN_SAVE)
-		planner_save(co, arg);
-	else if (!(console_where(co) & IN_PLAN) || !planner_edit(co, a))
-		return false;
-	screen_requery(screens_top(&co->st), session_now(co->ss));
-	return true;
 }
 
 static bool is_pasted_plan(const struct console *co, const struct term_event *ev)
@@ -348,30 +337,4 @@ bool planner_key(struct console *co, const struct term_event *ev)
 		return false;
 	planner_answer_key(co, ev);
 	return true;
-}
-
-const char *planner_obstacle(const struct console *co, enum action a)
-{
-	const struct plan_form *form = &co->planner->form;
-	bool has_rows = *screen_key(screens_top(&co->st)) || console_count_selected(co) > 0;
-	bool varies_throttle = a == ACTION_PLAN_TIMETABLE || a == ACTION_PLAN_GIVE_WAY;
-
-	if (a == ACTION_REASSIGN && !has_rows &&
-		(console_where(co) & (IN_TOPICS | IN_TOPIC | IN_MOVES)))
-		return "No row to reassign. {Plan} to plan for all topics.";
-	if (a == ACTION_PLAN_DISCARD && !planner_can_discard(co))
-		return "This works on a draft or on the open plan.";
-	if (a == ACTION_PLAN_LIMITS && screens_top(&co->st)->type == &limit_page)
-		return "These are the limits.";
-	if (varies_throttle && form->fa.settings.throttle == 0)
-		return "{Set-throttle} and type a rate first.";
-	if (a == ACTION_PLAN_OUTAGE && plan_outages_of(form->ed->check, co->ar).n == 0)
-		return "The check has found no outage to accept.";
-	if (a == ACTION_PLAN_UNDO && form->ed->n_done == 0)
-		return "Nothing to undo.";
-	if (a == ACTION_PLAN_REDO && form->ed->n_done == form->ed->n_steps)
-		return "Nothing to redo.";
-	if (a == ACTION_PLAN_SAVE && form->ed->plan->n == 0)
-		return "The plan is empty.";
-	return NULL;
 }

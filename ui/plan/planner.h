@@ -5,16 +5,15 @@
 
 #include "core/reassign/plan_goal.h"
 #include "ui/console/console.h"
+#include "view/plans/plan_form.h"
 
 void planner_init(struct console *co);
 void planner_fini(struct console *co);
 void planner_update(struct console *co, const struct changes *ch);
-/* Returns false if the action is not the planner's. */
-bool planner_act(struct console *co, enum action a, const char *arg);
+/* Call it before each action. A paste counts as ACTION_NONE. */
+void planner_note_action(struct console *co, enum action a);
 /* Sees every key first. Returns true if it took the key: a list, or a pasted plan. */
 bool planner_key(struct console *co, const struct term_event *ev);
-/* For ui/obstacle.h. */
-const char *planner_obstacle(const struct console *co, enum action a);
 /* Returns false, and warns, if closing the plan would lose it. Repeating the action confirms. */
 bool planner_may_drop(struct console *co);
 /* Plans a goal for these replicas, and opens its check. The started run returns to this screen. */
@@ -34,5 +33,45 @@ struct plan_footer {
 };
 
 struct plan_footer planner_footer(const struct console *co);
+
+/* ---- for the rows of actions.def ---- */
+
+/* The goals. */
+void planner_open_view(struct console *co, const char *path);
+void planner_enter(struct console *co, bool is_reassign);
+void planner_choose(struct console *co);
+void planner_ask_discard(struct console *co);
+void planner_undo_run(struct console *co);
+void planner_plan_again(struct console *co);
+obstacle_fn planner_reassign_obstacle, planner_limits_obstacle, planner_discard_obstacle;
+
+/* The form. */
+void planner_edit_cell(struct console *co, enum plan_input input);
+/* Edits the selected rows, else the row under the cursor. `verb` is for the message. */
+void planner_apply(struct console *co, void (*edit)(struct plan_editor *ed, struct plan_key key),
+	const char *verb);
+void planner_ask_replace(struct console *co);
+void planner_remove(struct console *co);
+void planner_copy_down(struct console *co);
+void planner_undo(struct console *co, bool is_redo);
+void planner_compare(struct console *co);
+void planner_save(struct console *co, const char *path);
+void planner_toggle_unchanged(struct console *co);
+void planner_toggle_matrix(struct console *co);
+/* Both return false if the matrix doesn't take the key. */
+bool planner_leave_matrix(struct console *co);
+bool planner_scroll_matrix(struct console *co, bool to_right);
+obstacle_fn planner_undo_obstacle, planner_redo_obstacle, planner_save_obstacle;
+
+/* The check and the start. */
+void planner_open_check(struct console *co);
+void planner_open_finding(struct console *co);
+void planner_ask_throttle(struct console *co);
+void planner_ask_pacing(struct console *co, enum run_verb verb);
+void planner_toggle_outage(struct console *co);
+void planner_continue(struct console *co);
+void planner_toggle_additional(struct console *co);
+void planner_ask_start(struct console *co);
+obstacle_fn planner_pacing_obstacle, planner_outage_obstacle;
 
 #endif

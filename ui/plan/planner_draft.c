@@ -42,8 +42,7 @@ void planner_keep_draft(struct console *co)
 
 void planner_note_action(struct console *co, enum action a)
 {
-	if (a == ACTION_COMMAND || a == ACTION_ACTS)
-		return;
+	co->planner->continues = false;
 	co->planner->has_warned &= a == co->planner->last_action;
 	co->planner->last_action = a;
 }
@@ -197,11 +196,13 @@ static bool discard(struct console *co, const char *text, struct err *err)
 	return true;
 }
 
-bool planner_can_discard(const struct console *co)
+const char *planner_discard_obstacle(const struct console *co)
 {
 	const char *key = screen_key(screens_top(&co->st));
 
-	return key[0] == '/' || str_same(key, PLAN_ROW_CONTINUE);
+	if (key[0] != '/' && !str_same(key, PLAN_ROW_CONTINUE))
+		return "This works on a draft or on the open plan.";
+	return NULL;
 }
 
 void planner_ask_discard(struct console *co)

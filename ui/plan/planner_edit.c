@@ -20,8 +20,8 @@ static struct plan_key cursor_of(const struct console *co)
 	return plan_key_parse(screen_key(screens_top(&co->st)), co->key_ar);
 }
 
-/* The selected partitions, else the one in pl->row. */
-static struct plan_keys targets_of(struct console *co)
+/* The selected partitions, else `row`. */
+static struct plan_keys targets_of(struct console *co, struct plan_key row)
 {
 	struct plan_ui *pl = co->planner;
 	struct map_iter it = map_iter(pl->form.selected);
@@ -33,8 +33,8 @@ static struct plan_keys targets_of(struct console *co)
 		keys.v[keys.n] = plan_key_parse(text, co->key_ar);
 		keys.n += keys.v[keys.n].topic != NULL;
 	}
-	if (keys.n == 0 && pl->row.topic)
-		keys.v[keys.n++] = pl->row;
+	if (keys.n == 0 && row.topic)
+		keys.v[keys.n++] = row;
 	return keys;
 }
 
@@ -58,10 +58,10 @@ static void commit(struct console *co, const char *verb)
 		console_say(co, false, "No partition was %s.", verb);
 }
 
-static void apply_to_targets(struct console *co,
-	void (*edit)(struct plan_editor *ed, struct plan_key key), const char *verb)
+void planner_apply(struct console *co, void (*edit)(struct plan_editor *ed, struct plan_key key),
+	const char *verb)
 {
-	struct plan_keys keys = targets_of(co);
+	struct plan_keys keys = targets_of(co, cursor_of(co));
 
 	for (size_t i = 0; i < keys.n; i++)
 		edit(co->planner->form.ed, keys.v[i]);
@@ -81,7 +81,13 @@ void planner_reveal(struct console *co, const char *key)
 	console_move_to(co, key);
 }
 
-static void toggle_matrix(struct console *co)
+void planner_toggle_unchanged(struct console *co)
+{
+	co->planner->form.shows_all = !co->planner->form.shows_all;
+	co->planner->form.rows_gen++;
+}
+
+void planner_toggle_matrix(struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
 	const struct view_type *other = sc->type == &plan_list ? &plan_matrix : &plan_list;
@@ -96,29 +102,32 @@ static void toggle_matrix(struct console *co)
 }
 
 /* Esc clears a filter first. */
-static bool leave_matrix(struct console *co)
+bool planner_leave_matrix(struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
 
 	if (sc->type != &plan_matrix || sc->qu.text[0])
 		return false;
-	toggle_matrix(co);
+	planner_toggle_matrix(co);
+	screen_requery(screens_top(&co->st), session_now(co->ss));
 	return true;
 }
 
-static bool scroll_matrix(struct console *co, bool to_right)
+bool planner_scroll_matrix(struct console *co, bool to_right)
 {
 	const struct screen *sc = screens_top(&co->st);
 	struct plan_form *form = &co->planner->form;
-	size_t shown = screen_table(sc)->n_cols - MATRIX_FIRST_BROKER, step = shown / 2 + 1;
-	size_t end = form->first_broker + shown, all = form->fa.cl->n_brokers;
 
 	if (sc->type != &plan_matrix || sc->frozen)
 		return false;
+	size_t shown = screen_table(sc)->n_cols - MATRIX_FIRST_BROKER, step = shown / 2 + 1;
+	size_t end = form->first_broker + shown, all = form->fa.cl->n_brokers;
+
 	if (!to_right)
 		form->first_broker -= form->first_broker < step ? form->first_broker : step;
 	else if (end < all)
 		form->first_broker += all - end < step ? all - end : step;
+	screen_requery(screens_top(&co->st), session_now(co->ss));
 	return true;
 }
 
@@ -164,7 +173,7 @@ static bool accept_cell(struct console *co, const char *text, struct err *err)
 	return true;
 }
 
-static void edit_cell(struct console *co, bool is_dirs)
+void planner_edit_cell(struct console *co, enum plan_input input)
 {
 	static const struct ui_question replicas = { "new replicas: ",
 		"Type broker ids with commas. The first is the preferred leader. A first digit "
@@ -177,13 +186,15 @@ static void edit_cell(struct console *co, bool is_dirs)
 	struct plan_ui *pl = co->planner;
 	struct plan_entry entry;
 	const char *text = "";
+	bool is_dirs = input == INPUT_DIRS;
 
+	pl->row = cursor_of(co);
 	if (!pl->row.topic || !plan_edit_entry(pl->form.ed, pl->row, co->key_ar, &entry))
 		return;
 	/* From now on, the cursor follows the row. */
 	console_move_to(co, plan_key_text(pl->row, co->key_ar));
 	if (is_dirs && screens_top(&co->st)->type == &plan_matrix)
-		toggle_matrix(co);
+		planner_toggle_matrix(co);
 	if (!is_dirs)
 		text = ids_text(entry.replicas, entry.n_replicas, co->key_ar);
 	else if (entry.dirs)
@@ -199,7 +210,7 @@ static void edit_cell(struct console *co, bool is_dirs)
 
 static bool replace(struct console *co, const char *text, struct err *err)
 {
-	struct plan_keys keys = targets_of(co);
+	struct plan_keys keys = targets_of(co, co->planner->row);
 	struct goal goal;
 
 	if (!goal_parse(&goal, GOAL_REPLACE, text, co->key_ar, err))
@@ -211,7 +222,7 @@ static bool replace(struct console *co, const char *text, struct err *err)
 	return true;
 }
 
-static void ask_replace(struct console *co)
+void planner_ask_replace(struct console *co)
 {
 	size_t n = map_count(co->planner->form.selected);
 	const char *help = arena_printf(co->key_ar,
@@ -219,27 +230,47 @@ static void ask_replace(struct console *co)
 		n > 0 ? str_counted(co->key_ar, n, "selected partition")
 		      : "this row. For more rows, first select them with Space or A");
 
+	co->planner->row = cursor_of(co);
 	console_ask(co,
 		(struct ui_question){ "replace OLD=NEW: ", help, INPUT_BROKERS, .answer = replace },
 		"");
 }
 
-static void copy_down(struct console *co)
+void planner_remove(struct console *co)
+{
+	planner_apply(co, plan_edit_remove, "removed from the plan");
+	map_clear(co->planner->form.selected, NULL);
+}
+
+void planner_copy_down(struct console *co)
 {
 	struct plan_ui *pl = co->planner;
-	struct plan_key source = pl->row;
+	struct plan_key source = cursor_of(co);
 	struct plan_keys keys;
 
 	if (map_count(pl->form.selected) == 0)
-		console_move(co, ACTION_DOWN);
-	pl->row = cursor_of(co);
-	keys = targets_of(co);
+		console_move(co, 1);
+	keys = targets_of(co, cursor_of(co));
 	for (size_t i = 0; source.topic && i < keys.n; i++)
 		plan_edit_copy(pl->form.ed, keys.v[i], source);
 	commit(co, "changed");
 }
 
-static void undo(struct console *co, bool is_redo)
+const char *planner_undo_obstacle(const struct console *co)
+{
+	if (co->planner->form.ed->n_done == 0)
+		return "Nothing to undo.";
+	return NULL;
+}
+
+const char *planner_redo_obstacle(const struct console *co)
+{
+	if (co->planner->form.ed->n_done == co->planner->form.ed->n_steps)
+		return "Nothing to redo.";
+	return NULL;
+}
+
+void planner_undo(struct console *co, bool is_redo)
 {
 	struct plan_editor *ed = co->planner->form.ed;
 	size_t n = is_redo ? plan_edit_redo(ed) : plan_edit_undo(ed);
@@ -251,7 +282,7 @@ static void undo(struct console *co, bool is_redo)
 		partitions(co, n));
 }
 
-static void compare(struct console *co)
+void planner_compare(struct console *co)
 {
 	struct plan_form *form = &co->planner->form;
 	const struct plan *plan = form->ed->plan;
@@ -272,54 +303,4 @@ static void compare(struct console *co)
 		"first read the plan.%s",
 		partitions(co, plan->n), n_done, n_missing, n_outdated,
 		n_outdated > 0 ? " Press N to keep a target anyway, or A and N for all." : "");
-}
-
-bool planner_edit(struct console *co, enum action a)
-{
-	struct plan_form *form = &co->planner->form;
-
-	co->planner->row = cursor_of(co);
-	switch (a) {
-	case ACTION_PLAN_EDIT:
-	case ACTION_PLAN_DIRS:
-		edit_cell(co, a == ACTION_PLAN_DIRS);
-		break;
-	case ACTION_PLAN_ANY_DIRS:
-		apply_to_targets(co, plan_edit_any_dirs, "set to any log dir");
-		break;
-	case ACTION_PLAN_REPLACE:
-		ask_replace(co);
-		break;
-	case ACTION_PLAN_COPY_DOWN:
-		copy_down(co);
-		break;
-	case ACTION_PLAN_REMOVE:
-		apply_to_targets(co, plan_edit_remove, "removed from the plan");
-		map_clear(form->selected, NULL);
-		break;
-	case ACTION_PLAN_ACCEPT:
-		apply_to_targets(
-			co, plan_edit_accept, "updated to start from the current replicas");
-		break;
-	case ACTION_PLAN_UNDO:
-	case ACTION_PLAN_REDO:
-		undo(co, a == ACTION_PLAN_REDO);
-		break;
-	case ACTION_PLAN_COMPARE:
-		compare(co);
-		break;
-	case ACTION_PLAN_ALL:
-		form->shows_all = !form->shows_all;
-		form->rows_gen++;
-		break;
-	case ACTION_PLAN_MATRIX:
-		toggle_matrix(co);
-		break;
-	case ACTION_ESCAPE:
-		return leave_matrix(co);
-	default:
-		return (a == ACTION_LEFT || a == ACTION_RIGHT) &&
-			scroll_matrix(co, a == ACTION_RIGHT);
-	}
-	return true;
 }

@@ -36,24 +36,18 @@ void planner_begin(struct console *co, struct plan_editor *ed, const char *name,
 /* Forgets the plan and its draft. No screen of the plan may be open. */
 void planner_close(struct console *co);
 void planner_keep_draft(struct console *co);
-/* A paste counts as ACTION_NONE. */
-void planner_note_action(struct console *co, enum action a);
 void planner_list_drafts(struct console *co);
 void planner_open_draft(struct console *co, const char *path);
-bool planner_can_discard(const struct console *co);
-void planner_ask_discard(struct console *co);
 /* A file's name without folder and extensions. */
 const char *planner_stem(const char *path, struct arena *ar);
 
 /* planner_edit.c */
-bool planner_edit(struct console *co, enum action a);
 /* Replaces the uncommitted edits by the text of the cell that is being typed. */
 bool planner_stage_cell(struct console *co, const char *text, struct err *err);
 /* Moves the form's cursor to the row, if necessary without the filter. */
 void planner_reveal(struct console *co, const char *key);
 
 /* planner_scope.c */
-void planner_enter(struct console *co, bool is_reassign);
 void planner_scope_replicas(struct console *co, const struct replica_name *replicas, size_t n);
 bool planner_can_add(const struct console *co);
 /* Limits the goals to a topic's name, or to a pattern. */
@@ -75,15 +69,10 @@ void planner_goal_update(struct console *co);
 void planner_load(struct console *co, const char *path);
 void planner_paste(struct console *co, const struct term_event *ev);
 
-/* planner_menu.c */
-void planner_choose(struct console *co);
-void planner_undo_run(struct console *co);
-void planner_plan_again(struct console *co);
+/* planner_menu.c has only actions, which are in planner.h. */
 
 /* planner_start.c */
 void planner_start_update(struct console *co);
 void planner_offer_start(struct console *co);
-void planner_toggle_additional(struct console *co);
-void planner_ask_start(struct console *co);
 
 #endif

@@ -82,6 +82,15 @@ static const char *take_scope(struct console *co, const struct screen *sc)
 	return goal_name(likely_goal(session_cluster(co->ss), scope->origin));
 }
 
+const char *planner_reassign_obstacle(const struct console *co)
+{
+	bool has_rows = *screen_key(screens_top(&co->st)) || console_count_selected(co) > 0;
+
+	if (!has_rows && (console_where(co) & (IN_TOPICS | IN_TOPIC | IN_MOVES)))
+		return "No row to reassign. {Plan} to plan for all topics.";
+	return NULL;
+}
+
 void planner_enter(struct console *co, bool is_reassign)
 {
 	struct plan_ui *pl = co->planner;

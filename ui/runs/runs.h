@@ -33,10 +33,6 @@ void runs_init(struct console *co);
 void runs_fini(struct console *co);
 /* Call with each turn, also without a frame. */
 void runs_follow(struct console *co);
-/* Returns false if the action isn't about runs or moves. */
-bool runs_act(struct console *co, enum action a);
-/* For ui/obstacle.h. */
-const char *runs_obstacle(const struct console *co, enum action a);
 
 /* Shows or hides the batch command on the page before a run or a cancel. */
 void runs_toggle_command(struct console *co);
@@ -66,5 +62,26 @@ void runs_ask_pacing(struct console *co, enum run_verb verb, const struct plan_s
 	const char *remark, bool (*answer)(struct console *co, const char *text, struct err *err));
 /* That answer. NULL: none. */
 const char *runs_pacing_of(const char *text);
+
+/* ---- for the rows of actions.def ---- */
+
+/* runs_cancel.c */
+void runs_offer_cancel(struct console *co, bool wants_all);
+void runs_ask_cancel(struct console *co);
+obstacle_fn runs_cancel_obstacle, runs_cancel_all_obstacle, runs_confirm_obstacle;
+
+/* runs_steer.c */
+void runs_steer(struct console *co, enum run_verb verb);
+/* Proposes the present rate plus so many quarters of it. 0: proposes nothing. */
+void runs_ask_throttle(struct console *co, int quarters);
+void runs_steer_pacing(struct console *co, enum run_verb verb);
+
+/* runs_keys.c */
+void runs_open_here(struct console *co);
+void runs_open_report(struct console *co);
+void runs_open_leftovers(struct console *co);
+obstacle_fn runs_leftovers_obstacle, runs_entry_obstacle, runs_undo_obstacle,
+	runs_steering_obstacle, runs_throttle_obstacle, runs_resume_obstacle, runs_pause_obstacle,
+	runs_cancel_full_obstacle, runs_pacing_obstacle, runs_close_obstacle;
 
 #endif

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Cancels the selected moves, a run or all moves. Only the partitions on the page take part. */
-#include "runs_parts.h"
+#include "ui/runs/runs.h"
 
 #include "core/change/unsent.h"
 
@@ -54,14 +54,19 @@ static bool row_has_move(const struct console *co)
 	return has_move;
 }
 
-const char *runs_cancel_obstacle(const struct console *co, bool wants_all)
+const char *runs_cancel_all_obstacle(const struct console *co)
+{
+	if (moves_totals(co->world.moves)->n_active > 0 || run_entry_open_at(co->runs->list, 0))
+		return NULL;
+	return NOTHING_MOVES;
+}
+
+const char *runs_cancel_obstacle(const struct console *co)
 {
 	const struct run_entry *entry = runs_entry_here(co);
-	bool has_work =
-		moves_totals(co->world.moves)->n_active > 0 || run_entry_open_at(co->runs->list, 0);
 
-	if (wants_all || screens_top(&co->st)->view->selection.n > 0)
-		return has_work ? NULL : NOTHING_MOVES;
+	if (screens_top(&co->st)->view->selection.n > 0)
+		return runs_cancel_all_obstacle(co);
 	if (!(console_where(co) & IN_ANY_RUN))
 		return row_has_move(co) ? NULL : NOTHING_MOVES;
 	if (!run_entry_is_open(entry))
@@ -127,6 +132,13 @@ static bool cancel(struct console *co, const char *text, struct err *err)
 	runs_changed(co);
 	screens_pop(&co->st, session_now(co->ss));
 	return true;
+}
+
+const char *runs_confirm_obstacle(const struct console *co)
+{
+	if (run_count_cancellable(co->runs->form.cancel) == 0)
+		return "Nothing can be cancelled.";
+	return NULL;
 }
 
 void runs_ask_cancel(struct console *co)

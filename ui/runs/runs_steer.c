@@ -6,7 +6,7 @@
 #include "core/change/unsent.h"
 #include "core/run/run_counts.h"
 #include "core/run/unmet.h"
-#include "runs_parts.h"
+#include "ui/runs/runs.h"
 #include "view/runs/run_report.h"
 
 static const struct {

@@ -10,7 +10,7 @@
 #include "ui/terminal/lineedit.h"
 
 static const struct action_row keymap_rows[] = {
-#define ACTION(id, name, keys, label, where, help) { ACTION_##id, name, keys, label, where, help },
+#define ACTION(id, name, keys, label, where, help, call, flags, ...) { ACTION_##id, name, keys, label, where, help, flags },
 #include "ui/terminal/actions.def"
 };
 
@@ -68,19 +68,29 @@ bool keymap_next_key(const char **at, int32_t *key)
 	return true;
 }
 
+static bool is_key_of(const struct action_row *row, int32_t key)
+{
+	const char *at = row->keys;
+	int32_t k;
+
+	while (keymap_next_key(&at, &k))
+		if (k == key && k != KEYS_NONE)
+			return true;
+	return false;
+}
+
 enum action keymap_find(uint64_t where, int32_t key)
 {
-	for (size_t i = 0; i < KEYMAP_ROWS; i++) {
-		const char *at = keymap_rows[i].keys;
-		int32_t k;
+	enum action general = ACTION_NONE;
 
-		if (!(keymap_rows[i].where & where))
+	for (const struct action_row *row = keymap_rows; row < keymap_rows + KEYMAP_ROWS; row++) {
+		if (!(row->where & where) || !is_key_of(row, key))
 			continue;
-		while (keymap_next_key(&at, &k))
-			if (k == key && k != KEYS_NONE)
-				return keymap_rows[i].id;
+		if (row->where != IN_ALL)
+			return row->id;
+		general = row->id;
 	}
-	return ACTION_NONE;
+	return general;
 }
 
 enum action keymap_by_name(uint64_t where, const char *name)
@@ -116,14 +126,20 @@ const char *keymap_key_text(int32_t key, char out[KEYMAP_KEY_MAX])
 	return out;
 }
 
+bool keymap_has_key(uint64_t where, enum action a)
+{
+	const char *at = keymap_row(a)->keys;
+	int32_t key;
+
+	return keymap_next_key(&at, &key) && keymap_find(where, key) == a;
+}
+
 const char *keymap_way(uint64_t where, enum action a, struct arena *ar)
 {
 	const struct action_row *row = keymap_row(a);
-	const char *end = row->keys;
-	int32_t key;
 
-	if (keymap_next_key(&end, &key) && keymap_find(where, key) == a)
-		return arena_strndup(ar, row->keys, (size_t)(end - row->keys));
+	if (keymap_has_key(where, a))
+		return arena_strndup(ar, row->keys, strcspn(row->keys, " "));
 	return arena_printf(ar, ":%s", row->name);
 }
 

@@ -57,21 +57,52 @@ enum {
 
 enum action {
 	ACTION_NONE = 0,
-#define ACTION(id, name, keys, label, where, help) ACTION_##id,
+#define ACTION(id, ...) ACTION_##id,
 #include "ui/terminal/actions.def"
 	ACTION_COUNT
 };
 
+enum action_flag {
+	/* An action of every page, or without a label, has these two anyway. */
+	WHILE_PAUSED = 1 << 0,    /* works on a paused screen */
+	IGNORES_ROW = 1 << 1,     /* works although the row that the operator saw has disappeared */
+
+	/* The common obstacles. */
+	NEEDS_ROW = 1 << 2,
+	NEEDS_ROWS = 1 << 3,      /* a row or a selection */
+	NEEDS_SUBJECT = 1 << 4,   /* a row, a selection, or an opened topic, group or record */
+	NEEDS_SELECTION = 1 << 5,
+	NEEDS_RUNNER = 1 << 6,    /* kafops may change moves in this cluster */
+	STEERS_RUN = 1 << 7,      /* needs the runner and an open run */
+
+	/* The text after `:name`. */
+	NEEDS_ARGUMENT = 1 << 8,  /* the menu asks for it */
+	TAKES_FILE = 1 << 9,      /* Tab completes it */
+	TAKES_BROKERS = 1 << 10,  /* with their ids, the action works everywhere */
+
+	REFRESHES = 1 << 11,      /* the rows are updated at once, for a key that is typed ahead */
+	CHOOSES_ACTION = 1 << 12, /* only leads to another action, so it doesn't interrupt "repeat this to confirm" */
+	ADVISES_MENU = 1 << 13,   /* advice names the key of the menu instead of `:name` */
+
+	/* Its section of the help screen. The default is the page's own section. */
+	HELP_VIEWS = 1 << 14,
+	HELP_MOVING = 1 << 15,
+	HELP_OMITS = 1 << 16,
+	HELP_SECTIONS = HELP_VIEWS | HELP_MOVING | HELP_OMITS
+};
+
+/* The part of a row that every folder may read. ui/action.h has its functions. */
 struct action_row {
 	enum action id;
 	const char *name, *keys, *label;
 	uint64_t where;
 	const char *help;
+	unsigned flags;
 };
 
 /* The row of an action, not of ACTION_NONE. Rows stand in the order of the table. */
 const struct action_row *keymap_row(enum action a);
-/* ACTION_NONE when the key means nothing there. */
+/* ACTION_NONE when the key means nothing there. A page's own key hides a key of every page. */
 enum action keymap_find(uint64_t where, int32_t key);
 /* By the name that `:` takes, or took in an earlier version, among those that work `where`. */
 enum action keymap_by_name(uint64_t where, const char *name);
@@ -84,6 +115,8 @@ bool keymap_next_key(const char **at, int32_t *key);
 enum { KEYMAP_KEY_MAX = 16 };
 const char *keymap_key_text(int32_t key, char out[KEYMAP_KEY_MAX]);
 
+/* False if the action has no key, or if another action hides its key `where`. */
+bool keymap_has_key(uint64_t where, enum action a);
 /* The first key of an action, or ":name" if it has no key of its own `where`. */
 const char *keymap_way(uint64_t where, enum action a, struct arena *ar);
 

@@ -165,67 +165,86 @@ void console_configs_update(struct console *co)
 	session_declare(co->ss, &co->configs, &needs);
 }
 
-static void ask(struct console *co, const struct configs_ui *ui)
+/* Sets co->configs. Returns false, and says why, if no edit can begin. */
+static bool begin(struct console *co, enum action a)
 {
-	const char *scope = ui->n_topics == 1 ? console_shortened(co, ui->topics->name, 30)
-					      : str_counted(ui->ar, ui->n_topics, "topic");
-
-	if (ui->action == ACTION_RETENTION)
-		console_ask(co,
-			(struct ui_question){ arena_printf(ui->ar, "Retention of %s: ", scope),
-				ui->help, .answer = take_retention },
-			"");
-	else if (ui->setting)
-		console_ask(co,
-			(struct ui_question){ arena_printf(ui->ar, "%s=", ui->setting),
-				"the new value; times and sizes can have units: 6h, 50GB",
-				.answer = take_value },
-			"");
-	else
-		console_ask(co,
-			(struct ui_question){ arena_printf(ui->ar, "Set on %s: ", scope),
-				"KEY=VALUE,KEY=VALUE sets overrides, and -KEY,KEY removes them",
-				.answer = take_settings },
-			"");
-}
-
-static bool begin_undo(struct console *co, const char *topic, struct err *err)
-{
-	struct command *cm =
-		audit_undo(&command_alter_configs, 0, topic, session_cluster(co->ss), err);
-
-	if (cm)
-		console_change_begin(co, cm, ACTION_UNDO_CONFIG);
-	return cm != NULL;
-}
-
-void console_edit_configs(struct console *co, enum action a, const char *typed)
-{
-	struct configs_ui *ui;
-	struct err err = { 0 };
-
 	if (change_running(co->world.op.change)) {
 		console_say(co, true, "Another change is still being sent. Wait until it is done.");
-		return;
+		return false;
 	}
 	console_range_drop(co);
-	ui = co->configs = arena_alloc(co->key_ar, sizeof(*ui));
-	*ui = (struct configs_ui){ co->key_ar, screens_top(&co->st), .action = a };
-	find_topics(co, ui);
-	if (ui->screen->type == &config_list)
-		ui->setting = arena_strdup(ui->ar, screen_key(ui->screen));
-	if (ui->n_topics == 0 || (str_same(ui->setting, "") && a != ACTION_UNDO_CONFIG))
-		err_set(&err, ERR_NOT_FOUND, "This list has no row to change.");
-	else if (a == ACTION_UNDO_CONFIG)
-		begin_undo(co, ui->topics->name, &err);
-	else if (a == ACTION_REMOVE_OVERRIDE)
-		take_edits(co, NULL, ui->setting, &err);
-	else if (*typed)
-		(a == ACTION_RETENTION        ? take_retention
-				: ui->setting ? take_value
-					      : take_settings)(co, typed, &err);
-	else
-		ask(co, ui);
+	co->configs = arena_alloc(co->key_ar, sizeof(*co->configs));
+	*co->configs = (struct configs_ui){ co->key_ar, screens_top(&co->st), .action = a };
+	find_topics(co, co->configs);
+	if (co->configs->n_topics == 0)
+		console_say(co, true, "This list has no row to change.");
+	return co->configs->n_topics > 0;
+}
+
+static const char *scope_text(struct console *co)
+{
+	if (co->configs->n_topics == 1)
+		return console_shortened(co, co->configs->topics->name, 30);
+	return str_counted(co->key_ar, co->configs->n_topics, "topic");
+}
+
+void console_edit_retention(struct console *co, const char *typed)
+{
+	if (!begin(co, ACTION_RETENTION))
+		return;
+	struct ui_question question = { .label = arena_printf(
+						co->key_ar, "Retention of %s: ", scope_text(co)),
+		.help = co->configs->help,
+		.answer = take_retention };
+
+	console_ask_unless_typed(co, question, typed);
+}
+
+void console_edit_configs(struct console *co, const char *typed)
+{
+	if (!begin(co, ACTION_EDIT_CONFIGS))
+		return;
+	struct ui_question question = { .label = arena_printf(
+						co->key_ar, "Set on %s: ", scope_text(co)),
+		.help = "KEY=VALUE,KEY=VALUE sets overrides, and -KEY,KEY removes them",
+		.answer = take_settings };
+
+	console_ask_unless_typed(co, question, typed);
+}
+
+void console_edit_value(struct console *co, const char *typed)
+{
+	if (!begin(co, ACTION_EDIT_VALUE))
+		return;
+	co->configs->setting = arena_strdup(co->key_ar, screen_key(co->configs->screen));
+	struct ui_question question = { .label = arena_printf(
+						co->key_ar, "%s=", co->configs->setting),
+		.help = "the new value; times and sizes can have units: 6h, 50GB",
+		.answer = take_value };
+
+	console_ask_unless_typed(co, question, typed);
+}
+
+void console_remove_override(struct console *co)
+{
+	const char *setting = arena_strdup(co->key_ar, screen_key(screens_top(&co->st)));
+	struct err err = { 0 };
+
+	if (begin(co, ACTION_REMOVE_OVERRIDE) && !take_edits(co, NULL, setting, &err))
+		console_say(co, true, "%s", err.text);
+}
+
+void console_undo_config(struct console *co)
+{
+	struct err err = { 0 };
+
+	if (!begin(co, ACTION_UNDO_CONFIG))
+		return;
+	struct command *cm = audit_undo(&command_alter_configs, 0, co->configs->topics->name,
+		session_cluster(co->ss), &err);
+
+	if (cm)
+		console_change_begin(co, cm, co->configs->action);
 	if (err.code != ERR_NONE)
 		console_say(co, true, "%s", err.text);
 }

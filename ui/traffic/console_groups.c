@@ -31,9 +31,7 @@ void console_reset_end(struct console *co)
 static const char *group_on_view(const struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
-	const char *key = sc->type == &group_page ? sc->view->arg
-		: sc->type == &group_list         ? screen_key(sc)
-						  : NULL;
+	const char *key = sc->type == &group_page ? sc->view->arg : screen_key(sc);
 
 	return key && str_starts(key, GROUP_KEY) ? key + strlen(GROUP_KEY) : NULL;
 }
@@ -283,13 +281,4 @@ void console_skip(struct console *co, const struct peek *pk)
 	console_reset_end(co);
 	co->reset = mem_dup(&ui, sizeof(ui));
 	begin(co);
-}
-
-void console_open_of_topic(struct console *co, const struct view_type *type)
-{
-	const struct screen *sc = screens_top(&co->st);
-	const char *topic = console_where(co) & IN_TOPIC ? sc->view->arg : screen_key(sc);
-
-	if (topic && *topic)
-		console_open(co, type, arena_strdup(co->key_ar, topic));
 }

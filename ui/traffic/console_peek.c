@@ -117,6 +117,23 @@ static void continue_skip(struct console *co)
 	}
 }
 
+const char *console_skip_obstacle(const struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st);
+	struct item it;
+
+	if (sc->type == &group_page && !view_item(sc->view, screen_key(sc), &it))
+		return "No partition is under the cursor.";
+	return NULL;
+}
+
+const char *console_peek_obstacle(const struct console *co)
+{
+	if (is_on_view(co))
+		return console_replay_obstacle(co);
+	return console_skip_obstacle(co);
+}
+
 void console_peek(struct console *co, bool is_skipping)
 {
 	if (screens_top(&co->st)->type == &group_list)

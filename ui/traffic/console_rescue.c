@@ -39,6 +39,15 @@ void console_begin_rescue(struct console *co, const struct rescue_request *rq, e
 		console_say(co, true, "%s", err.text);
 }
 
+const char *console_rescue_obstacle(const struct console *co)
+{
+	const struct view *view = screens_top(&co->st)->view;
+
+	if (view->type == &partition_page && !partition_page_is_offline(view))
+		return "This partition isn't offline.";
+	return NULL;
+}
+
 void console_rescue(struct console *co)
 {
 	struct rescue_scope scope = { co, screens_top(&co->st)->view };

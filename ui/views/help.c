@@ -25,12 +25,12 @@ static void help_entry(const struct help_sink *si, const char *key, const char *
 }
 
 /* "Up k", or ":topic" for what has no key. */
-static void help_action(const struct help_sink *si, const struct action_row *ar)
+static void help_action(const struct help_sink *si, const struct action_row *ar, bool has_key)
 {
 	char key[64];
 
 	str_printf(key, sizeof(key), ":%s", ar->name);
-	help_entry(si, *ar->keys ? ar->keys : key, ar->help);
+	help_entry(si, has_key ? ar->keys : key, ar->help);
 }
 
 /* The keys that work in exactly this place, under its title. */
@@ -43,7 +43,7 @@ static void help_place(const struct help_sink *si, uint64_t place)
 			continue;
 		if (n++ == 0)
 			help_title(si, keymap_place(place));
-		help_action(si, keymap_row(a));
+		help_action(si, keymap_row(a), *keymap_row(a)->keys != '\0');
 	}
 }
 
@@ -52,15 +52,16 @@ void help_typing(const struct help_sink *si)
 	help_place(si, IN_PROMPT);
 }
 
-/* A part of the list, in the table's order. */
-static void help_range(const struct help_sink *si, const char *title, uint64_t where, enum action first, enum action last)
+/* `section` is one of HELP_SECTIONS, or 0. */
+static void help_section(const struct help_sink *si, const char *title, uint64_t where, unsigned section)
 {
 	help_title(si, title);
-	for (enum action a = first; a <= last; a++)
-		if (a == ACTION_ACTS && keymap_find(where, 'a') != a)
-			help_entry(si, ":actions", keymap_row(a)->help);
-		else if (keymap_row(a)->where & where)
-			help_action(si, keymap_row(a));
+	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++) {
+		const struct action_row *row = keymap_row(a);
+
+		if ((row->where & where) && (row->flags & HELP_SECTIONS) == section)
+			help_action(si, row, keymap_has_key(where, a));
+	}
 }
 
 /* The next higher `where` in the key table, which follows the order of views.def. IN_PROMPT is the last. */
@@ -94,11 +95,11 @@ static void help_keys_here(const struct help_sink *si, uint64_t where)
 {
 	uint64_t view = where & ~(uint64_t)IN_REPLAY;
 
-	help_range(si, keymap_place(view), view, ACTION_NONE + 1, ACTION_UP - 1);
+	help_section(si, keymap_place(view), view, 0);
 	if (where & IN_REPLAY)
-		help_range(si, keymap_place(IN_REPLAY), IN_REPLAY, ACTION_REPLAY_BACK, ACTION_REPLAY_PAUSE);
-	help_range(si, "Views", view, ACTION_VIEW_OVERVIEW, ACTION_TOPIC);
-	help_range(si, "Moving around", view, ACTION_UP, ACTION_RIGHT);
+		help_section(si, keymap_place(IN_REPLAY), IN_REPLAY, 0);
+	help_section(si, "Views", view, HELP_VIEWS);
+	help_section(si, "Moving around", view, HELP_MOVING);
 }
 
 void help_filter(const struct help_sink *si, uint64_t where)

@@ -24,11 +24,11 @@
 #include "tests/lib/fixture.h"
 #include "tests/lib/scratch.h"
 #include "tests/lib/unit.h"
+#include "ui/action.h"
 #include "ui/dispatch.h"
 #include "ui/frame.h"
 #include "ui/key_line.h"
 #include "ui/menu.h"
-#include "ui/obstacle.h"
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
 #include "ui/terminal/term.h"
@@ -521,7 +521,8 @@ static void explore_scene(void)
 	static const char *const views[] = {
 		":help",
 		":incident-report",
-#define VIEW(id, name, keys, type, help) ":" name,
+#define VIEW(id, name, ...) ":" name,
+#define TAB VIEW
 #include "ui/terminal/actions.def"
 	};
 	struct options opt = { .replay_file = arena_printf(

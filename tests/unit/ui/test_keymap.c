@@ -9,6 +9,7 @@
 
 #include "base/utf8.h"
 #include "tests/lib/unit.h"
+#include "ui/action.h"
 #include "ui/terminal/keymap.h"
 
 static void no_key_is_bound_twice_in_one_place(void **state)
@@ -22,7 +23,7 @@ static void no_key_is_bound_twice_in_one_place(void **state)
 			/* A replay's keys work on every screen. */
 			wa |= wa & IN_REPLAY ? IN_ALL : 0;
 			wb |= wb & IN_REPLAY ? IN_ALL : 0;
-			if (a == b || !(wa & wb) || b == ACTION_ACTS) /* three pages keep their own a */
+			if (a == b || !(wa & wb) || a == ACTION_ACTS || b == ACTION_ACTS) /* three pages keep their own a */
 				continue;
 			while (keymap_next_key(&ka, &x))
 				for (kb = keymap_row(b)->keys; keymap_next_key(&kb, &y);)
@@ -153,6 +154,17 @@ static void a_verb_fits_its_column_of_the_menu(void **state)
 			fail_msg("too long: %s", keymap_row(a)->label);
 }
 
+static void each_hint_has_a_label_and_its_own_rank(void **state)
+{
+	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++) {
+		const struct action_hint *hint = &action_ops(a)->hint;
+
+		assert_int_equal(hint->rank > 0, hint->label || hint->label_of);
+		for (enum action b = a + 1; hint->rank > 0 && b < ACTION_COUNT; b++)
+			assert_int_not_equal(hint->rank, action_ops(b)->hint.rank);
+	}
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -167,6 +179,7 @@ UNIT_MAIN()
 		cmocka_unit_test(keys_that_tmux_screen_and_flow_control_take_are_not_used),
 		cmocka_unit_test(keys_are_looked_up_by_place),
 		cmocka_unit_test(a_verb_fits_its_column_of_the_menu),
+		cmocka_unit_test(each_hint_has_a_label_and_its_own_rank),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Passes Enter, Esc, q, Left, Right and Tab to the folder that owns the page. */
+#include "ui/shared_keys.h"
+
+#include "ui/duties/duty_keys.h"
+#include "ui/plan/planner.h"
+#include "ui/runs/runs.h"
+
+const char *shared_open_obstacle(const struct console *co)
+{
+	struct view_target to;
+
+	if (console_where(co) & IN_DUTIES)
+		return duty_keys_begin_obstacle(co);
+	if (!screen_target(screens_top(&co->st), &to))
+		return "This line has no details to open.";
+	return NULL;
+}
+
+void shared_open(struct console *co)
+{
+	if (console_where(co) & IN_DUTIES)
+		duty_keys_begin(co);
+	else
+		console_enter(co);
+}
+
+void shared_escape(struct console *co)
+{
+	struct screen *sc = screens_top(&co->st);
+
+	if (planner_leave_matrix(co) || console_range_drop(co) || console_change_cancel(co))
+		return;
+	if (console_is_confirming(co)) {
+		console_change_leave(co);
+		return;
+	}
+	if (sc->qu.text[0] && !sc->frozen && !sc->is_filtered_by_row)
+		console_filter(co, "");
+	else
+		screens_pop(&co->st, session_now(co->ss));
+}
+
+void shared_back(struct console *co)
+{
+	if (console_is_confirming(co))
+		console_change_leave(co);
+	else if (!screens_pop(&co->st, session_now(co->ss)))
+		shared_quit(co);
+}
+
+/* Only this process can record the outcome of a pending request, so the first attempt warns. */
+void shared_quit(struct console *co)
+{
+	uint64_t out = change_running(co->world.op.change);
+	char id[RECORD_ID_MAX];
+
+	if (out == co->quit_told || out == 0) {
+		if (planner_may_drop(co))
+			runs_quit(co);
+		return;
+	}
+	co->quit_told = out;
+	console_say(co, true, "%s %s has no answer yet. Press q again to quit anyway.",
+		co->world.op.change->cm->ops->name, record_id_text(id, out));
+	co->until_answer = out;
+}
+
+void shared_shift(struct console *co, int columns)
+{
+	struct screen *sc = screens_top(&co->st);
+
+	if (!planner_scroll_matrix(co, columns > 0))
+		tablewin_shift(&sc->tw, screen_table(sc), (size_t)sc->rect.width, columns);
+}
+
+const char *shared_command_obstacle(const struct console *co)
+{
+	if (console_is_confirming(co) && !change_is_open(co->world.op.change))
+		return "The change has been sent.";
+	return NULL;
+}
+
+void shared_toggle_command(struct console *co)
+{
+	if (console_is_confirming(co))
+		console_change_toggle_command(co);
+	else
+		runs_toggle_command(co);
+}
