@@ -140,6 +140,10 @@ static enum action choose(struct console *co)
 
 	if (chosen == ACTION_NONE)
 		return ACTION_NONE;
+	if (!(keymap_row(chosen)->where & console_where(co))) { /* the page has changed */
+		reset_cursor(co);
+		return ACTION_NONE;
+	}
 	prompt_close(&co->pr, false);
 	if (!(keymap_row(chosen)->flags & NEEDS_ARGUMENT) || action_obstacle(co, chosen))
 		return chosen;

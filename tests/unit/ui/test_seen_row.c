@@ -131,6 +131,14 @@ static void the_menu_of_a_selection_is_not_for_the_cursor(void **state)
 	assert_refused();
 }
 
+static void the_menu_is_not_for_another_page(void **state)
+{
+	type("aselect by pattern");
+	console_show(&co, &broker_list);
+	type("\n");
+	assert_int_equal(co.pr.kind, PROMPT_MENU);
+}
+
 static void the_menu_quits_without_its_row(void **state)
 {
 	go_to(DELETED);
@@ -196,6 +204,7 @@ UNIT_MAIN()
 		CLAIM(a_command_is_not_for_a_new_first_row),
 		CLAIM(the_menu_is_not_for_the_next_row),
 		CLAIM(the_menu_of_a_selection_is_not_for_the_cursor),
+		CLAIM(the_menu_is_not_for_another_page),
 		CLAIM(the_menu_quits_without_its_row),
 		CLAIM(a_key_after_a_skipped_frame_is_for_the_painted_row),
 		CLAIM(a_key_is_for_the_next_row_only_after_a_frame),
