@@ -61,9 +61,6 @@ PKG_CHECK_MODULES([CURL], [libcurl >= 7.61])
 AC_SEARCH_LIBS([dlopen], [dl])
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1], [have_cmocka=yes], [have_cmocka=no])
 AM_CONDITIONAL([HAVE_CMOCKA], [test "x$have_cmocka" = xyes])
-# For the bench alone: a terminal emulator to measure the screen with.
-PKG_CHECK_MODULES([VTERM], [vterm], [have_vterm=yes], [have_vterm=no])
-AM_CONDITIONAL([HAVE_VTERM], [test "x$have_vterm" = xyes])
 AC_SEARCH_LIBS([pthread_create], [pthread], [], [AC_MSG_ERROR([POSIX threads are needed])])
 AC_CHECK_HEADER([zookeeper/zookeeper.h], [],
 	[AC_MSG_ERROR([the ZooKeeper C client's header is missing (Debian: libzookeeper-mt-dev)])])

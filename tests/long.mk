@@ -64,18 +64,11 @@ soak: all tests/tools/truthreplay
 fuzz:
 	$(LONG_SUITE) fuzz 'FUZZ_TARGETS FUZZ_RUNS' bash $(srcdir)/tests/fuzz/fuzz.sh
 
-bench: tests/bench/eventbench tests/bench/goalbench tests/bench/formbench tests/bench/record.so
-bench: all tests/bench/zkseed tests/bench/zkread tests/bench/deletionbench tests/bench/markbench tests/bench/viewbench tests/bench/wirebench tests/bench/wordbench tests/bench/mdserve
-if HAVE_VTERM
-	$(MAKE) $(AM_MAKEFLAGS) tests/bench/ptybench tests/bench/ptybench-wall
-	if [ -n "$(AGAINST)" ]; then \
-		RESULT_COMMAND="make bench AGAINST=$(AGAINST)" \
-		$(LONG_SUITE) bench-against 'ROUNDS IDLE_SECONDS' bash $(srcdir)/tests/bench/against.sh "$(AGAINST)"; \
-	else \
-		$(LONG_SUITE) bench 'BENCH IDLE_SECONDS' bash $(srcdir)/tests/bench/bench.sh $(BENCH); \
-	fi
-else
-	@echo 'make bench needs libvterm (Debian: libvterm-dev), and configure run again'; exit 1
-endif
+bench: all tests/bench/goalbench tests/bench/mdserve tests/bench/zkread tests/bench/zkseed
+	$(LONG_SUITE) bench 'BENCH AGAINST AGAINST_PROGRAM' bash $(srcdir)/tests/bench/bench.sh
+
+.PHONY: update-speed
+update-speed:
+	cd $(srcdir) && python3 -B tests/bench/publish.py tests/results/bench.txt doc/speed.md README.md
 
 CLEANFILES += *-partial.txt

@@ -15,8 +15,6 @@
 # shellcheck source=../lib/commit.sh
 . "$(dirname "$0")/../lib/commit.sh"
 
-readonly release_commit=4022dae1
-
 for tool in python3 kcat; do
     command -v "$tool" >/dev/null || skip_all "$tool is not installed"
 done

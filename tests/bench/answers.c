@@ -19,13 +19,25 @@ void answers_set_id(struct wire_writer *wr, int32_t correlation)
 	wire_patch_i32(wr, 0, correlation);
 }
 
-/* As zkseed has it. */
-static int32_t replica(const struct answers *an, int64_t t, int64_t p, int64_t r)
+/* 24 bits that look random. */
+static int64_t scatter(int64_t number)
 {
-	return (int32_t)(1 + (t + p + r) % an->brokers);
+	uint64_t bits = ((uint64_t)number + 1) * UINT64_C(0x9e3779b97f4a7c15);
+
+	return (int64_t)((bits ^ bits >> 31) * UINT64_C(0x9e3779b97f4a7c15) >> 40);
 }
 
-static void put_topic_name(const struct answers *an, struct wire_writer *wr, int64_t t)
+static int32_t replica(const struct answers *an, int64_t t, int64_t p, int64_t r)
+{
+	if (an->new_brokers == 0)
+		return (int32_t)(1 + (t + p + r) % an->brokers); /* as in zkseed */
+	int64_t per_rack = (an->brokers - an->new_brokers) / an->rf;
+	int64_t place = scatter((t * an->partitions + p) * an->rf + r) % per_rack;
+
+	return (int32_t)(1 + place * an->rf + r);
+}
+
+void answers_put_topic_name(const struct answers *an, struct wire_writer *wr, int64_t t)
 {
 	char name[128];
 
@@ -49,7 +61,7 @@ static void put_partition(const struct answers *an, struct wire_writer *wr, int6
 	wire_put_i32(wr, replica(an, t, p, 0));
 	wire_put_i32(wr, 0); /* leader epoch */
 	put_replicas(an, wr, t, p, an->rf);
-	put_replicas(an, wr, t, p, an->rf - (an->has_shrunk && t % 100 == 0 && p == 0)); /* the ISR */
+	put_replicas(an, wr, t, p, an->rf); /* the ISR */
 	wire_put_count(wr, 0, "offline");
 	wire_put_tags(wr);
 }
@@ -59,7 +71,7 @@ static void put_topic(const struct answers *an, struct wire_writer *wr, int64_t 
 	bool is_known = t >= 0 && t < an->topics;
 
 	wire_put_i16(wr, is_known ? 0 : 3);
-	put_topic_name(an, wr, t);
+	answers_put_topic_name(an, wr, t);
 	wire_put_bool(wr, false);
 	wire_put_count(wr, is_known ? (size_t)an->partitions : 0, "partitions");
 	for (int64_t p = 0; is_known && p < an->partitions; p++)
@@ -76,10 +88,12 @@ void answers_metadata(const struct answers *an, struct wire_writer *wr, const in
 	wire_put_i32(wr, 0);
 	wire_put_count(wr, (size_t)an->brokers, "brokers");
 	for (int64_t b = 1; b <= an->brokers; b++) {
+		const char rack[] = { (char)('a' + b % an->rf), '\0' };
+
 		wire_put_i32(wr, (int32_t)b);
 		wire_put_string(wr, "127.0.0.1", "host");
 		wire_put_i32(wr, an->port + (int32_t)b - 1);
-		wire_put_string(wr, NULL, "rack");
+		wire_put_string(wr, an->new_brokers > 0 ? rack : NULL, "rack");
 		wire_put_tags(wr);
 	}
 	wire_put_string(wr, "kNv3pXoQTmuHx2d0aFqZxw", "cluster id");
@@ -102,13 +116,13 @@ static bool holds(const struct answers *an, int64_t broker, int64_t t, int64_t p
 }
 
 /* Topics take turns between the dirs. */
-static void put_topic_in_dir(const struct answers *an, struct wire_writer *wr, int64_t broker, int64_t t, int64_t grown, int64_t round)
+static void put_topic_in_dir(const struct answers *an, struct wire_writer *wr, int64_t broker, int64_t t)
 {
 	size_t n = 0;
 
 	for (int64_t p = 0; p < an->partitions; p++)
 		n += holds(an, broker, t, p);
-	put_topic_name(an, wr, t);
+	answers_put_topic_name(an, wr, t);
 	wire_put_count(wr, n, "partitions");
 	for (int64_t p = 0; p < an->partitions; p++) {
 		int64_t nth = t * an->partitions + p;
@@ -116,7 +130,7 @@ static void put_topic_in_dir(const struct answers *an, struct wire_writer *wr, i
 		if (!holds(an, broker, t, p))
 			continue;
 		wire_put_i32(wr, (int32_t)p);
-		wire_put_i64(wr, nth * 1000003 + (nth % 100 < grown ? round : 0));
+		wire_put_i64(wr, scatter(-nth) << nth % 11);
 		wire_put_i64(wr, 0);
 		wire_put_bool(wr, false);
 		wire_put_tags(wr);
@@ -124,7 +138,7 @@ static void put_topic_in_dir(const struct answers *an, struct wire_writer *wr, i
 	wire_put_tags(wr);
 }
 
-void answers_logdirs(const struct answers *an, struct wire_writer *wr, int64_t broker, int64_t grown, int64_t round)
+void answers_logdirs(const struct answers *an, struct wire_writer *wr, int64_t broker)
 {
 	char path[32];
 
@@ -137,7 +151,7 @@ void answers_logdirs(const struct answers *an, struct wire_writer *wr, int64_t b
 		wire_put_string(wr, path, "log directory");
 		wire_put_count(wr, (size_t)(an->topics / ANSWERS_DIRS + (d < an->topics % ANSWERS_DIRS)), "topics");
 		for (int64_t t = d; t < an->topics; t += ANSWERS_DIRS)
-			put_topic_in_dir(an, wr, broker, t, grown, round);
+			put_topic_in_dir(an, wr, broker, t);
 		wire_put_tags(wr);
 	}
 	wire_put_tags(wr);
@@ -192,6 +206,7 @@ void answers_versions(struct wire_writer *wr, int16_t version)
 {
 	static const int16_t offered[][2] = {
 		{ 3, ANSWERS_VERSION_METADATA }, { 18, 3 }, { 32, ANSWERS_VERSION_CONFIGS }, { 35, ANSWERS_VERSION_LOGDIRS }, { 46, 0 },
+		{ 2, ANSWERS_VERSION_OFFSETS }, { 9, ANSWERS_VERSION_COMMITS }, { 15, ANSWERS_VERSION_GROUPS }, { 16, ANSWERS_VERSION_GROUPS },
 	};
 
 	answers_begin(wr, WIRE_API_VERSIONS, version);

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Measures the quality of the goals' plans in random clusters, and their speed in a huge one.
+ * Measures the quality of the goals' plans in random clusters.
  * Prints name TAB value TAB unit, and exits with 1 if a plan breaks a rule.
  *
- *   goalbench               1,000 small clusters, 100 large ones, and the speed
- *   goalbench SMALL LARGE   so many clusters, without the speed
+ *   goalbench               1,000 small clusters and 100 large ones
+ *   goalbench SMALL LARGE   so many clusters
  */
 #include "goalbench.h"
 
@@ -317,8 +317,6 @@ int main(int argc, char **argv)
 		fputs("usage: goalbench [SMALL LARGE]\n", stderr);
 		return 2;
 	}
-	if (argc == 1)
-		require(measure_speed(), "each goal has a plan for the huge cluster");
 	run_trials(n_small, true, "goal_small_above_least");
 	run_trials(n_large, false, "goal_large_above_bound");
 	run_traffic_trials(argc == 1 ? n_small : n_small / 3);

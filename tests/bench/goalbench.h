@@ -60,9 +60,6 @@ int between(int low, int high);
 void require(bool holds, const char *claim);
 
 /* goalbench_traffic.c */
-struct fixture_plan;
-/* Lets 30 s pass. The caller frees the result. */
-void measure_traffic(struct fixture_plan *fp);
 void run_traffic_trials(int64_t n);
 
 /* goalbench_oracle.c */
@@ -76,8 +73,5 @@ struct result oracle_best(const struct trial *tr);
 /* No plan misses less, and no plan that misses so little moves less. */
 struct result oracle_bound(const struct trial *tr);
 bool oracle_leaders_are_best(const struct trial *tr);
-
-/* goalbench_speed.c: false if a plan has errors or is empty. */
-bool measure_speed(void);
 
 #endif

@@ -139,7 +139,8 @@ static struct fixture_plan *describe(const struct small_cluster *sc)
 	return fp;
 }
 
-void measure_traffic(struct fixture_plan *fp)
+/* Lets 30 s pass. */
+static void measure_traffic(struct fixture_plan *fp)
 {
 	model_restart_sample(fp->fx->md);
 	fixture_plan_pass(fp, 30);

@@ -1,21 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * The brokers of the cluster that zkseed seeds: each listens on a port of its own on 127.0.0.1 and answers what kafops
- * asks (ApiVersions, Metadata, DescribeLogDirs, DescribeConfigs, ListPartitionReassignments) at once, from bytes made
- * once (tests/bench/answers). So what is measured is the console.
+ * asks at once, mostly from bytes made once (tests/bench/answers). So what is measured is the console.
  *
- *   mdserve MODE [--topics N] [--partitions P] [--rf R] [--brokers B] [--prefix S]      as of zkseed
+ *   mdserve MODE [--topics N] [--partitions P] [--brokers B] [--new-brokers N] [--groups N]
  *
- * --slow MS delays each Metadata answer about all topics, as a large cluster does, and prints a line for it:
- *   "metadata" TAB time of the request TAB time of the answer's last byte, in ms
- * SIGUSR2 shrinks some ISRs, or expands them again.
+ * MODE is `answering`, or `refusing`: the ports are reserved, and connections are refused.
+ * After SIGUSR1, the answers to DescribeLogDirs wait for SIGUSR2.
  *
- * MODE is `answering`, `silent` (brokers accept connections and never answer) or `refusing` (the
- * ports are reserved, and connections are refused).
- *
- * Prints the first broker's port (the next ones follow it), to be given to zkseed as --port. On SIGUSR1 it prints a line a broker:
- *   id TAB requests since the last SIGUSR1 TAB name=requests for each API
- * and "end". Ends when its parent does, or by SIGTERM.
+ * Prints the first broker's port (the next ones follow it), to be given to zkseed as --port.
+ * Ends when its parent does, or by SIGTERM.
  */
 #include <arpa/inet.h>
 #include <errno.h>
@@ -27,7 +21,6 @@
 #include <sys/prctl.h>
 #include <sys/signalfd.h>
 #include <sys/socket.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "base/mem.h"
@@ -36,7 +29,7 @@
 #include "wire/api.h"
 #include "tests/lib/api_find.h"
 
-enum { BROKERS_MAX = 64, CLIENTS_MAX = 512, FRAME_MAX = 1 << 20, APIS_MAX = 64, FIRST_PORT = 20000, LAST_PORT = 32000, TOPICS_MAX = 10000 };
+enum { BROKERS_MAX = 64, CLIENTS_MAX = 512, FRAME_MAX = 1 << 20, FIRST_PORT = 20000, LAST_PORT = 32000, TOPICS_MAX = 10000 };
 
 struct client {
 	int fd, broker;          /* index */
@@ -45,14 +38,12 @@ struct client {
 };
 
 static struct {
-	bool is_silent, is_refusing;
+	bool is_refusing, holds_dirs;
 	struct answers an;
-	int64_t slow_ms;
 	int listeners[BROKERS_MAX];
 	struct wire_writer metadata, logdirs[BROKERS_MAX], reassigning;
 	struct client clients[CLIENTS_MAX];
 	size_t n_clients;
-	unsigned long asked[BROKERS_MAX][APIS_MAX];
 	int signals;
 } sv = { .an = { .prefix = "bench-", .topics = 2000, .partitions = 25, .rf = 3, .brokers = 3 } };
 
@@ -161,26 +152,6 @@ static int64_t topic_number(struct wire_span name)
 	return str_to_i64(digits + strspn(digits, " "), 0, INT32_MAX, &n) ? n : -1;
 }
 
-static double now_ms(void)
-{
-	struct timespec ts;
-
-	clock_gettime(CLOCK_MONOTONIC, &ts);
-	return (double)ts.tv_sec * 1e3 + (double)ts.tv_nsec / 1e6;
-}
-
-static void answer_all_topics(const struct client *cl, int32_t id)
-{
-	double begun = now_ms();
-
-	poll(NULL, 0, (int)sv.slow_ms);
-	answer(cl, &sv.metadata, id);
-	if (sv.slow_ms == 0)
-		return;
-	printf("metadata\t%.1f\t%.1f\n", begun, now_ms());
-	fflush(stdout);
-}
-
 /* Of all topics when the list is null. */
 static void on_metadata(const struct client *cl, struct wire_reader *rd, int32_t id)
 {
@@ -189,7 +160,7 @@ static void on_metadata(const struct client *cl, struct wire_reader *rd, int32_t
 	struct wire_writer wr;
 
 	if (n == 0) {
-		answer_all_topics(cl, id);
+		answer(cl, &sv.metadata, id);
 		return;
 	}
 	n -= 1;
@@ -218,9 +189,8 @@ static bool on_request(const struct client *cl, const uint8_t *frame, size_t n)
 	id = wire_get_i32(&rd, "correlation id");
 	(void)wire_get_string_or_null(&rd, "client id");
 	row = wire_api_find(key);
-	if (row == NULL || key >= APIS_MAX || !wire_reader_ok(&rd))
+	if (row == NULL || !wire_reader_ok(&rd))
 		return false;
-	sv.asked[cl->broker][key]++;
 	rd.is_flexible = version >= row->flexible_from;
 	wire_skip_tags(&rd);
 	if (key == wire_api_get(WIRE_API_VERSIONS)->key) {
@@ -235,8 +205,43 @@ static bool on_request(const struct client *cl, const uint8_t *frame, size_t n)
 		answer_once(cl, &wr, id);
 	} else if (key == wire_api_get(WIRE_LIST_REASSIGNMENTS)->key) {
 		answer(cl, &sv.reassigning, id);
+	} else if (key == wire_api_get(WIRE_LIST_GROUPS)->key && version == ANSWERS_VERSION_GROUPS) {
+		answers_groups(&sv.an, &wr, cl->broker + 1);
+		answer_once(cl, &wr, id);
+	} else if (key == wire_api_get(WIRE_DESCRIBE_GROUPS)->key && version == ANSWERS_VERSION_GROUPS) {
+		answers_members(&sv.an, &wr, &rd);
+		answer_once(cl, &wr, id);
+	} else if (key == wire_api_get(WIRE_OFFSET_FETCH)->key && version == ANSWERS_VERSION_COMMITS) {
+		answers_commits(&sv.an, &wr, &rd);
+		answer_once(cl, &wr, id);
+	} else if (key == wire_api_get(WIRE_LIST_OFFSETS)->key && version == ANSWERS_VERSION_OFFSETS) {
+		answers_offsets(&wr, &rd);
+		answer_once(cl, &wr, id);
 	} else {
 		return false;
+	}
+	return true;
+}
+
+static bool is_held(const uint8_t *frame)
+{
+	return sv.holds_dirs && (frame[0] << 8 | frame[1]) == wire_api_get(WIRE_DESCRIBE_LOG_DIRS)->key;
+}
+
+/* False: these brokers can't answer a request. */
+static bool answer_client(struct client *cl)
+{
+	while (cl->n >= 4) {
+		size_t n = (size_t)cl->buf[0] << 24 | (size_t)cl->buf[1] << 16 | (size_t)cl->buf[2] << 8 | cl->buf[3];
+
+		if (n > FRAME_MAX - 4)
+			return false;
+		if (cl->n < n + 4 || is_held(cl->buf + 4))
+			break;
+		if (!on_request(cl, cl->buf + 4, n))
+			return false;
+		memmove(cl->buf, cl->buf + 4 + n, cl->n - 4 - n);
+		cl->n -= 4 + n;
 	}
 	return true;
 }
@@ -248,43 +253,8 @@ static bool read_client(struct client *cl)
 
 	if (got <= 0)
 		return false;
-	if (sv.is_silent)
-		return true;
 	cl->n += (size_t)got;
-	while (cl->n >= 4) {
-		size_t n = (size_t)cl->buf[0] << 24 | (size_t)cl->buf[1] << 16 | (size_t)cl->buf[2] << 8 | cl->buf[3];
-
-		if (n > FRAME_MAX - 4)
-			return false;
-		if (cl->n < n + 4)
-			break;
-		if (!on_request(cl, cl->buf + 4, n))
-			return false;
-		memmove(cl->buf, cl->buf + 4 + n, cl->n - 4 - n);
-		cl->n -= 4 + n;
-	}
-	return true;
-}
-
-/* ---- counts ------------------------------------------------------------------------------ */
-
-static void print_counts(void)
-{
-	for (int64_t b = 0; b < sv.an.brokers; b++) {
-		const struct wire_api_row *row;
-		unsigned long all = 0;
-
-		for (int16_t k = 0; k < APIS_MAX; k++)
-			all += sv.asked[b][k];
-		printf("%d\t%lu\t", (int)b + 1, all);
-		for (int16_t k = 0; k < APIS_MAX; k++)
-			if (sv.asked[b][k] > 0 && (row = wire_api_find(k)) != NULL)
-				printf(" %s=%lu", row->name, sv.asked[b][k]);
-		printf("\n");
-	}
-	printf("end\n");
-	fflush(stdout);
-	memset(sv.asked, 0, sizeof(sv.asked));
+	return answer_client(cl);
 }
 
 /* False when the end is asked for. */
@@ -294,13 +264,10 @@ static bool on_signal(void)
 
 	if (read(sv.signals, &si, sizeof(si)) != sizeof(si))
 		return true;
-	if (si.ssi_signo == SIGUSR1)
-		print_counts();
-	if (si.ssi_signo == SIGUSR2) {
-		sv.an.has_shrunk = !sv.an.has_shrunk;
-		wire_writer_fini(&sv.metadata);
-		answers_metadata(&sv.an, &sv.metadata, NULL, 0);
-	}
+	sv.holds_dirs = si.ssi_signo == SIGUSR1;
+	for (size_t i = sv.n_clients; i-- > 0;)
+		if (!answer_client(&sv.clients[i]))
+			drop_client(i);
 	return si.ssi_signo != SIGTERM;
 }
 
@@ -335,7 +302,7 @@ static void make_answers(void)
 	answers_metadata(&sv.an, &sv.metadata, NULL, 0);
 	answers_reassigning(&sv.reassigning);
 	for (int64_t b = 0; b < sv.an.brokers; b++)
-		answers_logdirs(&sv.an, &sv.logdirs[b], b + 1, 0, 0);
+		answers_logdirs(&sv.an, &sv.logdirs[b], b + 1);
 }
 
 static void take_signals(void)
@@ -354,25 +321,22 @@ static void take_signals(void)
 static void options(int argc, char **argv)
 {
 	const struct { const char *name; int64_t *v, most; } numbers[] = {
-		{ "--topics", &sv.an.topics, 100000 }, { "--partitions", &sv.an.partitions, 100000 }, { "--rf", &sv.an.rf, 16 },
-		{ "--brokers", &sv.an.brokers, BROKERS_MAX }, { "--slow", &sv.slow_ms, 60000 },
+		{ "--topics", &sv.an.topics, 100000 }, { "--partitions", &sv.an.partitions, 100000 }, { "--groups", &sv.an.groups, 100000 },
+		{ "--brokers", &sv.an.brokers, BROKERS_MAX }, { "--new-brokers", &sv.an.new_brokers, BROKERS_MAX },
 	};
 	const char *mode = argc > 1 ? argv[1] : "";
 
-	sv.is_silent = strcmp(mode, "silent") == 0;
 	sv.is_refusing = strcmp(mode, "refusing") == 0;
-	if (!sv.is_silent && !sv.is_refusing && strcmp(mode, "answering") != 0)
-		die("the first argument must be answering, silent or refusing");
+	if (!sv.is_refusing && strcmp(mode, "answering") != 0)
+		die("the first argument must be answering or refusing");
 	for (int i = 2; i < argc; i += 2) {
-		bool ok = i + 1 < argc && strcmp(argv[i], "--prefix") == 0;
+		bool ok = false;
 
-		if (ok)
-			sv.an.prefix = argv[i + 1];
 		for (size_t k = 0; i + 1 < argc && k < sizeof(numbers) / sizeof(numbers[0]); k++)
 			if (strcmp(argv[i], numbers[k].name) == 0)
 				ok = str_to_i64(argv[i + 1], 1, numbers[k].most, numbers[k].v);
 		if (!ok)
-			die("usage: mdserve MODE [--topics N] [--partitions P] [--rf R] [--brokers B] [--prefix S] [--slow MS]");
+			die("usage: mdserve MODE [--topics N] [--partitions P] [--brokers B] [--new-brokers N] [--groups N]");
 	}
 }
 

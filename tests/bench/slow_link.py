@@ -2,33 +2,28 @@
 # SPDX-License-Identifier: Apache-2.0
 """A slow link to brokers on 127.0.0.1. A TCP connect also takes one round trip.
 
-usage: slow_link.py FOLDER PORT... [--tls CERTIFICATE KEY]
+usage: slow_link.py FOLDER PORT...
 
-Each PORT gets a port of the link, which replaces it in the brokers' answers. With --tls, clients
-speak TLS 1.3, and the brokers plain text. Files in FOLDER:
+Each PORT gets a port of the link, which replaces it in the brokers' answers.
+Files in FOLDER:
 
   delay      you write the milliseconds of a round trip, for the next connections
   address    of the first broker; written when the link listens
-  open       the number of open connections
-  requests   one line for each request: the time in ms, the number of the connection, the API key
 """
 
 import argparse
 import asyncio
 import contextlib
 import functools
-import itertools
 import pathlib
-import ssl
 import struct
-import time
 
 HOST = "127.0.0.1"
 METADATA, DESCRIBE_CLUSTER = 3, 60
 
 
-async def listen(handler, port, tls=None):
-    server = await asyncio.start_server(functools.partial(handler, port), HOST, 0, ssl=tls, backlog=256)
+async def listen(handler, port):
+    server = await asyncio.start_server(functools.partial(handler, port), HOST, 0, backlog=256)
     return server.sockets[0].getsockname()[1]
 
 
@@ -62,23 +57,13 @@ class Link:
     def __init__(self, folder):
         self.folder = folder
         self.ports = {}  # the link's, by the broker's
-        self.numbers = itertools.count(1)
-        self.log = open(folder / "requests", "a", buffering=1)
-        self.n_open = 0
-        self.count_open(0)
-
-    def count_open(self, change):
-        self.n_open += change
-        (self.folder / "open").write_text(f"{self.n_open}\n")
 
     async def delay(self, port, reader, writer):
-        self.count_open(+1)
         seconds = int((self.folder / "delay").read_text()) / 1000
         await asyncio.sleep(seconds)
         far_reader, far_writer = await asyncio.open_connection(HOST, port)
         await asyncio.gather(copy_late(reader, far_writer, seconds / 2),
                              copy_late(far_reader, writer, seconds / 2))
-        self.count_open(-1)
 
     async def relay(self, port, reader, writer):
         far_reader, far_writer = await asyncio.open_connection(HOST, port)
@@ -87,10 +72,8 @@ class Link:
                              self.copy_answers(far_reader, writer, open_keys))
 
     async def copy_requests(self, reader, writer, open_keys):
-        number = next(self.numbers)
         async for frame in frames(reader):
             open_keys.append(int.from_bytes(frame[4:6], "big"))
-            print(round(time.time() * 1000), number, open_keys[-1], file=self.log)
             write(writer, frame)
         writer.close()
 
@@ -107,16 +90,10 @@ async def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("folder", type=pathlib.Path)
     parser.add_argument("ports", type=int, nargs="+")
-    parser.add_argument("--tls", nargs=2)
     args = parser.parse_args()
-    tls = None
-    if args.tls:
-        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        tls.minimum_version = ssl.TLSVersion.TLSv1_3
-        tls.load_cert_chain(*args.tls)
     link = Link(args.folder)
     for port in args.ports:
-        link.ports[port] = await listen(link.delay, await listen(link.relay, port, tls))
+        link.ports[port] = await listen(link.delay, await listen(link.relay, port))
     (args.folder / "address").write_text(f"{HOST}:{link.ports[args.ports[0]]}\n")
     await asyncio.Event().wait()
 

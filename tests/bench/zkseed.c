@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Seeds a ZooKeeper with the znodes of a Kafka cluster that does not exist, and
- * changes them at a given rate. A tool of the tests and the bench: it writes.
+ * changes them. A tool of the tests and the bench: it writes.
  *
  *   zkseed CONNECT seed   [--topics N] [--partitions P] [--rf R] [--brokers B] [--prefix S] [--port N]
  *   zkseed CONNECT delete [the same]
- *   zkseed CONNECT change [the same] [--changes-per-s R] [--count N] [--spread T]
+ *   zkseed CONNECT change [the same] [--per-line N] [--count N] [--spread T]
  *
  * `seed` and the brokers of mdserve: --port N says that broker 1 listens on 127.0.0.1 at N, the next one at N+1.
  *
@@ -15,7 +15,8 @@
  * from below, its config and its marker.
  * `change` writes the state nodes of the first T topics (default: all) in turn and
  * prints a line for each: the wall clock in microseconds when it was sent and
- * when it was acknowledged, topic, partition, the leader epoch written.
+ * when it was acknowledged, topic, partition, the leader epoch written. With
+ * --per-line, it makes N changes for each empty line on standard input.
  */
 #include <pthread.h>
 #include <stdarg.h>
@@ -31,7 +32,7 @@ enum { OPS_MAX = 200, IN_FLIGHT_MAX = 40, NAME_MAX_BYTES = 128 };
 
 static struct {
 	const char *connect, *prefix;
-	int64_t topics, partitions, rf, brokers, count, spread, per_s, port;
+	int64_t topics, partitions, rf, brokers, count, spread, per_line, port;
 } opt = { .prefix = "bench-", .topics = 2000, .partitions = 25, .rf = 3, .brokers = 3, .count = 1000 };
 
 static zhandle_t *zh;
@@ -404,20 +405,15 @@ static void change_one(int64_t i, int64_t spread, struct strbuf *sb)
 static void change(void)
 {
 	int64_t spread = opt.spread > 0 && opt.spread < opt.topics ? opt.spread : opt.topics;
-	int64_t begin;
 	struct strbuf sb;
 
 	zh = start(opt.connect);
 	ready();
 	strbuf_init(&sb);
-	setvbuf(stdout, NULL, opt.per_s > 0 && opt.per_s <= 100 ? _IOLBF : _IOFBF, 1 << 16);
-	begin = wall_us();
+	setvbuf(stdout, NULL, opt.per_line > 0 ? _IOLBF : _IOFBF, 1 << 16);
 	for (int64_t i = 0; i < opt.count; i++) {
-		if (opt.per_s > 0) {
-			int64_t ahead = begin + i * 1000000 / opt.per_s - wall_us();
-			if (ahead > 0)
-				usleep((useconds_t)ahead);
-		}
+		if (opt.per_line > 0 && i % opt.per_line == 0 && getchar() == EOF)
+			break;
 		change_one(i, spread, &sb);
 	}
 	wait_below(1);
@@ -429,14 +425,14 @@ static void change(void)
 static void usage(void)
 {
 	die("usage: zkseed CONNECT seed|delete|change [--topics N] [--partitions P] [--rf R] [--brokers B] [--prefix S]\n"
-	    "       [--port N] [--changes-per-s R] [--count N] [--spread T]");
+	    "       [--port N] [--per-line N] [--count N] [--spread T]");
 }
 
 static void options(int argc, char **argv)
 {
 	const struct { const char *name; int64_t *v; } numbers[] = {
 		{ "--topics", &opt.topics }, { "--partitions", &opt.partitions }, { "--rf", &opt.rf }, { "--brokers", &opt.brokers },
-		{ "--changes-per-s", &opt.per_s }, { "--count", &opt.count }, { "--spread", &opt.spread }, { "--port", &opt.port }
+		{ "--per-line", &opt.per_line }, { "--count", &opt.count }, { "--spread", &opt.spread }, { "--port", &opt.port }
 	};
 
 	for (int i = 3; i + 1 < argc; i += 2) {

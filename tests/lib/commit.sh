@@ -3,6 +3,9 @@
 #
 # Builds the program of another commit, for a comparison.
 
+# shellcheck disable=SC2034  # for the suites
+readonly release_commit=4022dae1
+
 # program_of COMMIT: prints the path of that commit's program, configured like this build.
 # The program is kept in against/ for the next run.
 program_of()

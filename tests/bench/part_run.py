@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A console that drives a run of 20,000 empty partitions on Kafka 2.8.2."""
+
+import subprocess
+
+from cluster import PLAN, Cluster, disks, entry, plan_text
+from tap import happens
+from terminal import LOADED, Console
+from turns import figure, fresh_state, take_turns, words
+from verdict import DELAY
+
+TOPICS, PARTITIONS = 200, 100
+# For thousands of partitions on a broker.
+LARGE = ("--broker-jvm", "-Xmx2g", "--zk-jvm", "-Xmx1g", "--set", "*:log.index.size.max.bytes=4096",
+         "--set", "*:log.segment.delete.delay.ms=1")
+
+
+def is_settled(cluster):
+    is_moving = any(len(replicas) > 1 for replicas in cluster.assignment().values())
+    return not is_moving and len(disks()) == TOPICS * PARTITIONS
+
+
+def key_in_run(program, cluster):
+    """Each turn starts its own run, because a release may not read the run files of its successor."""
+    assert happens(lambda: is_settled(cluster), 600), "the brokers still create or move logs"
+    PLAN.write_text(plan_text(*(entry(topic, [1 + replicas[0] % 3], partition)
+                                for (topic, partition), replicas in cluster.assignment().items())))
+    env = fresh_state()
+    options = ["--operate", *cluster.source()]
+    start = [program, "reassign", *options, "--execute", "--reassignment-json-file", PLAN,
+             "--expect-partitions", TOPICS * PARTITIONS, "--for", "1s", "--timeout", 120]
+    started = subprocess.run(words(start), env=env, capture_output=True, text=True)
+    assert started.returncode == 4, started.stdout[-2000:] + started.stderr[-2000:]
+
+    with Console(program, *options, env=env) as console:
+        console.wait(LOADED)
+        steps = {"7": "> Resume a run", "\r": "No process drives", "c": r"Resume it\?",
+                 "yes\r": r"RUNNING .* done"}
+        for keys, effect in steps.items():
+            console.press(keys)
+            console.wait(effect)
+        done = console.shows(r"([\d,]+) of [\d,]+ done")[1]
+        has_advanced = rf" (?!{done} )[\d,]+ of [\d,]+ done"
+        return console.slowest_key(until=has_advanced, then_ms=4000)
+
+
+def figures():
+    with Cluster("2.8.2", "---", *LARGE) as cluster:
+        for number in range(TOPICS):
+            cluster.create(f"t{number}", [[1 + number % 3]] * PARTITIONS)
+        samples = take_turns(5, lambda program: key_in_run(program, cluster))
+        yield figure("Slowest key, run of 20,000 partitions", DELAY, samples)
