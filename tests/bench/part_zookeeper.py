@@ -26,9 +26,9 @@ def change_ms(console, zookeeper):
     """Shrinks and expands an ISR of the first topic. zkseed prints when it has sent a change."""
     times = []
     with background(TOOLS / "zkseed", zookeeper, "change", "--topics", 1, "--partitions", 1,
-                    "--count", 6, "--per-line", 1) as writer:
-        for state in ("under", "ok") * 3:
-            console.rest(250)  # more changes would reach the console's limit for slow terminals
+                    "--count", 4, "--per-line", 1) as writer:
+        for state in ("under", "ok") * 2:
+            console.rest(800)  # more changes would reach the console's limit for slow terminals
             print(file=writer.stdin, flush=True)
             console.wait(rf"(?m)^..bench-00000 +\d+ +\d+ +{state} ")
             shown = time.time()
