@@ -8,13 +8,12 @@ import re
 import socket
 import struct
 import subprocess
-import tempfile
+import sys
 import time
 from pathlib import Path
 from statistics import mean
 
 from cluster import PLAN, SANDBOX, sandbox
-from tap import wait
 from terminal import LOADED, Console, both_consoles, first_screen_ms, idle_shares
 from turns import PROGRAMS, background, command_figure, command_ms, figure, now_ms, take_turns
 from verdict import DELAY, OURS, SHARE, TIME, TRIPS, Peer, Row
@@ -22,7 +21,6 @@ from verdict import DELAY, OURS, SHARE, TIME, TRIPS, Peer, Row
 TOPICS = [f"bench-{number}" for number in range(80)]
 BROKERS = (1, 2, 3)
 API_VERSIONS, ALTER_REASSIGNMENTS = 18, 45
-TRIP_MS = 200
 
 
 def start_cluster():
@@ -133,23 +131,18 @@ def idle(pids, source):
     yield Row("A broker with that console", f"{watched:.1f} %", notes=[f"{alone:.1f} % without"])
 
 
+def count_trips(program, command, text, ports):
+    with background(sys.executable, Path(__file__).with_name("slow_link.py"), *ports) as link:
+        address = link.stdout.readline().strip()
+        command_ms([program, command, "--bootstrap-server", address], text, 1)
+        link.kill()
+        return int(link.stdout.readlines()[-1])
+
+
 def trips(ports):
-    folder = Path(tempfile.mkdtemp())
-    address = folder / "address"
-
-    def count(program, command, text):
-        args = [program, command, "--bootstrap-server", address.read_text().strip()]
-        times = {}
-        for delay in 0, TRIP_MS:
-            (folder / "delay").write_text(str(delay))
-            times[delay] = command_ms(args, text, 1)
-        return (times[TRIP_MS] - times[0]) / TRIP_MS
-
-    with background(Path(__file__).with_name("slow_link.py"), folder, *ports):
-        wait("the link", lambda: address.exists() and address.read_text())
-        for command, text in ("describe", "bench-"), ("status", "HEALTHY"), ("groups", "group-"):
-            samples = take_turns(5, lambda program: count(program, command, text))
-            yield figure(f"`{command}`, slow link", TRIPS, samples)
+    for command, text in ("describe", "bench-"), ("status", "HEALTHY"), ("groups", "group-"):
+        samples = take_turns(5, lambda program: count_trips(program, command, text, ports))
+        yield figure(f"`{command}`, slow link", TRIPS, samples)
 
 
 def figures():

@@ -2,23 +2,21 @@
 # SPDX-License-Identifier: Apache-2.0
 """A slow link to brokers on 127.0.0.1. A TCP connect also takes one round trip.
 
-usage: slow_link.py FOLDER PORT...
+usage: slow_link.py PORT...
 
-Each PORT gets a port of the link, which replaces it in the brokers' answers.
-Files in FOLDER:
-
-  delay      you write the milliseconds of a round trip, for the next connections
-  address    of the first broker; written when the link listens
+Each PORT gets a port of the link, which replaces it in the brokers' answers. Prints the address
+of the first broker, and then the number of each round trip that ends. A request belongs to the round
+trip after the last one that has ended, so the time for work doesn't count.
 """
 
 import argparse
 import asyncio
 import contextlib
 import functools
-import pathlib
 import struct
 
 HOST = "127.0.0.1"
+TRIP_SECONDS = 0.2
 METADATA, DESCRIBE_CLUSTER = 3, 60
 
 
@@ -39,62 +37,55 @@ def write(writer, data):
         writer.write(data)
 
 
-async def copy_late(reader, writer, seconds):
-    later = asyncio.get_running_loop().call_later
-    with contextlib.suppress(OSError):
-        while data := await reader.read(1 << 20):
-            later(seconds, write, writer, data)
-    later(seconds, writer.close)
-
-
 def wire_address(port):
     return HOST.encode() + struct.pack(">i", port)
 
 
 class Link:
-    """A connection passes delay(), which copies bytes, and then relay(), which copies frames."""
-
-    def __init__(self, folder):
-        self.folder = folder
+    def __init__(self):
         self.ports = {}  # the link's, by the broker's
+        self.trips = 0
 
-    async def delay(self, port, reader, writer):
-        seconds = int((self.folder / "delay").read_text()) / 1000
-        await asyncio.sleep(seconds)
-        far_reader, far_writer = await asyncio.open_connection(HOST, port)
-        await asyncio.gather(copy_late(reader, far_writer, seconds / 2),
-                             copy_late(far_reader, writer, seconds / 2))
+    def end_trip(self, number):
+        if number > self.trips:
+            self.trips = number
+            print(number, flush=True)
 
     async def relay(self, port, reader, writer):
+        trip = self.trips + 1
+        await asyncio.sleep(TRIP_SECONDS)
+        self.end_trip(trip)
         far_reader, far_writer = await asyncio.open_connection(HOST, port)
-        open_keys = []
-        await asyncio.gather(self.copy_requests(reader, far_writer, open_keys),
-                             self.copy_answers(far_reader, writer, open_keys))
+        pending = []  # the API key and the round trip of each request
+        await asyncio.gather(self.copy_requests(reader, far_writer, pending),
+                             self.copy_answers(far_reader, writer, pending))
 
-    async def copy_requests(self, reader, writer, open_keys):
+    async def copy_requests(self, reader, writer, pending):
         async for frame in frames(reader):
-            open_keys.append(int.from_bytes(frame[4:6], "big"))
+            pending.append((int.from_bytes(frame[4:6], "big"), self.trips + 1))
             write(writer, frame)
         writer.close()
 
-    async def copy_answers(self, reader, writer, open_keys):
+    async def copy_answers(self, reader, writer, pending):
+        later = asyncio.get_running_loop().call_later
         async for frame in frames(reader):
-            if open_keys.pop(0) in (METADATA, DESCRIBE_CLUSTER):
+            key, trip = pending.pop(0)
+            if key in (METADATA, DESCRIBE_CLUSTER):
                 for real, own in self.ports.items():
                     frame = frame.replace(wire_address(real), wire_address(own))
-            write(writer, frame)
-        writer.close()
+            later(TRIP_SECONDS, self.end_trip, trip)
+            later(TRIP_SECONDS, write, writer, frame)
+        later(TRIP_SECONDS, writer.close)
 
 
 async def main():
     parser = argparse.ArgumentParser()
-    parser.add_argument("folder", type=pathlib.Path)
     parser.add_argument("ports", type=int, nargs="+")
     args = parser.parse_args()
-    link = Link(args.folder)
+    link = Link()
     for port in args.ports:
-        link.ports[port] = await listen(link.delay, await listen(link.relay, port))
-    (args.folder / "address").write_text(f"{HOST}:{link.ports[args.ports[0]]}\n")
+        link.ports[port] = await listen(link.relay, port)
+    print(f"{HOST}:{link.ports[args.ports[0]]}", flush=True)
     await asyncio.Event().wait()
 
 

@@ -20,7 +20,7 @@ TIME = Kind("ms", limit=1.2, slack=2)
 # The slowest of many keys, or a wait for a poll. Both depend on chance.
 DELAY = Kind("ms", limit=1.5, slack=5)
 MEMORY = Kind("MB", limit=1.1)
-TRIPS = Kind("trips", limit=1, slack=0.5)
+TRIPS = Kind("trips", limit=1.1)  # the count of `groups` varies by one
 SHARE = Kind("%")
 
 
