@@ -93,8 +93,8 @@ def against_tools(source):
                          peer=Peer("`kcat -L`", limit=1.3, is_goal=True),
                          peer_args=["kcat", "-L", "-b", source[1]])
     yield against("topics", ["--describe"], ["topics"], "bench-", 80, times_as_fast=8)
-    yield against("consumer-groups", ["--describe", "--all-groups"], ["groups"], "group-", 100,
-                  times_as_fast=8)
+    yield against("consumer-groups", ["--describe", "--all-groups", "--timeout", 120000], ["groups"],
+                  "group-", 100, times_as_fast=8)
     PLAN.write_text(json.dumps({"version": 1, "topics": [{"topic": topic} for topic in TOPICS]}))
     layout = ["--broker-list", "1,2,3", "--topics-to-move-json-file", PLAN]
     yield against("reassign-partitions", ["--generate", *layout], ["plan", *layout, "--output", "plan"],

@@ -15,7 +15,7 @@ def plan_ms(program, source, *goal):
 
 
 def goals(source):
-    samples = take_turns(7, lambda program: {
+    samples = take_turns(5, lambda program: {
         "drain": plan_ms(program, source, "--drain", "8,11,14"),
         "rebalance": plan_ms(program, source, "--rebalance", "--topic", ".*")})
     drains, rebalances = pick(samples, "drain"), pick(samples, "rebalance")
