@@ -27,15 +27,16 @@ def key_in_run(program, cluster):
                                 for (topic, partition), replicas in cluster.assignment().items())))
     env = fresh_state()
     options = ["--operate", *cluster.source()]
+    # Without --parallel, hundreds of empty partitions move at once, and the next turn waits for them.
     start = [program, "reassign", *options, "--execute", "--reassignment-json-file", PLAN,
-             "--expect-partitions", TOPICS * PARTITIONS, "--for", "1s", "--timeout", 120]
+             "--expect-partitions", TOPICS * PARTITIONS, "--parallel", 50, "--for", "1s", "--timeout", 120]
     started = subprocess.run(words(start), env=env, capture_output=True, text=True)
     assert started.returncode == 4, started.stdout[-2000:] + started.stderr[-2000:]
 
     with Console(program, *options, env=env) as console:
         console.wait(LOADED)
         steps = {"7": "> Resume a run", "\r": "No process drives", "c": r"Resume it\?",
-                 "yes\r": r"RUNNING .* done"}
+                 "yes\r": r"(RUNNING|WAITING) .* done"}
         for keys, effect in steps.items():
             console.press(keys)
             console.wait(effect)
