@@ -38,6 +38,9 @@ int32_t live_leader(const struct partition *pt);
 /* logs.c */
 struct topic_logs *logs_need(struct traffic *tr, const char *topic);
 struct partition_log *log_need(struct traffic *tr, struct topic_logs *logs, int32_t partition);
+const struct topic_logs *logs_find(const struct traffic *tr, const char *topic);
+/* `logs` may be NULL. */
+struct partition_log *logs_partition(const struct topic_logs *logs, int32_t partition);
 struct partition_log *log_find(const struct traffic *tr, const char *topic, int32_t partition);
 void logs_begin(struct traffic *tr);
 void logs_take(struct traffic *tr, const struct traffic_answer *an, wall_ms now);

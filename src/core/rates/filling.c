@@ -30,19 +30,24 @@ static double kept_bytes(const struct retention *re, double per_s)
 }
 
 /* Kafka deletes only whole segments, and only at its next check. */
-static double extra_bytes(const struct retention *re, const struct broker *br, double per_s)
+static double extra_bytes(const struct retention *re, dur_ms check_interval, double per_s)
 {
 	return least((double)re->segment_bytes, written_in(per_s, re->segment_ms)) +
-		written_in(per_s, retention_check_interval(br));
+		written_in(per_s, check_interval);
 }
 
-int64_t retention_peak(const struct retention *re, const struct broker *br, double per_s)
+static int64_t peak_bytes(const struct retention *re, dur_ms check_interval, double per_s)
 {
-	double peak = kept_bytes(re, per_s) + extra_bytes(re, br, per_s);
+	double peak = kept_bytes(re, per_s) + extra_bytes(re, check_interval, per_s);
 
 	if (re->local.ms < 0 || re->local.bytes < 0)
 		return -1;
 	return peak < (double)NEVER_MS / 2 ? (int64_t)peak : NEVER_MS;
+}
+
+int64_t retention_peak(const struct retention *re, const struct broker *br, double per_s)
+{
+	return peak_bytes(re, retention_check_interval(br), per_s);
 }
 
 int64_t copy_final_size(const struct cluster *cl, const struct disk_replica *re)
@@ -128,26 +133,41 @@ struct dir_future {
 	bool lacks_limits;
 };
 
-/* What a forecast reads of one replica. */
+/* What a forecast reads of one replica. It moves along the replicas of a broker. */
 struct growing_log {
+	const struct cluster *cl;
 	const struct broker *br;
+	dur_ms check_interval;
+
+	/* Of the topic. */
+	struct retention limits;
+	const struct topic_logs *logs;
+
 	const struct replica_growth *growth;
 	const struct disk_replica *re;
-	struct retention limits;
 	bool is_untrimmed; /* if the log's start is unknown, the alarm is late rather than false */
 };
 
-static struct growing_log growing_log_of(
-	const struct cluster *cl, const struct broker *br, const struct replica_growth *growth)
+static struct growing_log growing_log_begin(const struct cluster *cl, const struct broker *br)
 {
-	const struct disk_replica *re = &br->disks->replicas[growth->at];
-	const struct partition_log *log = traffic_log(cl->traffic, re->topic, re->partition);
+	return (struct growing_log){
+		.cl = cl, .br = br, .check_interval = retention_check_interval(br)
+	};
+}
 
-	return (struct growing_log){ .br = br,
-		.growth = growth,
-		.re = re,
-		.limits = retention_of(cluster_topic_find(cl, re->topic), br),
-		.is_untrimmed = !growth->has_shrunk && log && log->range.start == 0 };
+static void growing_log_move(struct growing_log *log, const struct replica_growth *growth)
+{
+	const struct disk_replica *re = &log->br->disks->replicas[growth->at];
+
+	if (!log->re || log->re->topic != re->topic) {
+		log->limits = retention_of(cluster_topic_find(log->cl, re->topic), log->br);
+		log->logs = logs_find(log->cl->traffic, re->topic);
+	}
+	const struct partition_log *offsets = logs_partition(log->logs, re->partition);
+
+	log->growth = growth;
+	log->re = re;
+	log->is_untrimmed = !growth->has_shrunk && offsets && offsets->range.start == 0;
 }
 
 static void add_rise(struct dir_future *future, const char *topic, double per_s, double room)
@@ -162,7 +182,8 @@ static void add_limited(struct dir_future *future, const struct growing_log *log
 	const struct retention *limits = &log->limits;
 	const char *topic = log->re->topic;
 	double size = (double)log->re->size_bytes;
-	double kept = kept_bytes(limits, per_s), extra = extra_bytes(limits, log->br, per_s);
+	double kept = kept_bytes(limits, per_s),
+	       extra = extra_bytes(limits, log->check_interval, per_s);
 
 	if (log->is_untrimmed) {
 		add_rise(future, topic, per_s, kept + extra - size);
@@ -182,7 +203,7 @@ static void add_limited(struct dir_future *future, const struct growing_log *log
 /* False: the log's limits are unknown, so nothing is added. */
 static bool add_writes(struct dir_future *future, const struct growing_log *log, double per_s)
 {
-	int64_t peak = retention_peak(&log->limits, log->br, per_s);
+	int64_t peak = peak_bytes(&log->limits, log->check_interval, per_s);
 
 	if (peak < 0)
 		return false;
@@ -196,9 +217,10 @@ static bool add_writes(struct dir_future *future, const struct growing_log *log,
 	return true;
 }
 
-static void add_replica(struct dir_future *future, const struct cluster *cl,
-	const struct broker *br, struct replica_growth *growth)
+static void add_replica(
+	struct dir_future *future, struct growing_log *log, struct replica_growth *growth)
 {
+	const struct broker *br = log->br;
 	const struct disk_replica *re = &br->disks->replicas[growth->at];
 	struct disk_dir *dir = &br->disks->dirs[re->dir];
 	double per_s = (double)growth->per_s;
@@ -206,19 +228,18 @@ static void add_replica(struct dir_future *future, const struct cluster *cl,
 	if (per_s > 0)
 		future->written += per_s;
 	if (growth->is_copy) {
-		double missing = (double)copy_final_size(cl, re) - (double)re->size_bytes;
+		double missing = (double)copy_final_size(log->cl, re) - (double)re->size_bytes;
 
 		add_rise(future, re->topic, per_s, missing);
 		if (missing > 0 && !re->is_orphan)
 			future->to_copy += missing;
 		return;
 	}
-	struct growing_log log = growing_log_of(cl, br, growth);
-
-	judge_retention(growth, br, &log.limits);
+	growing_log_move(log, growth);
+	judge_retention(growth, br, &log->limits);
 	if (replica_is_overdue(growth) && (!dir->overdue || growth->per_s > dir->overdue->per_s))
 		dir->overdue = growth;
-	if (!add_writes(future, &log, per_s)) {
+	if (!add_writes(future, log, per_s)) {
 		future->lacks_limits = true;
 		add_rise(future, re->topic, per_s, HUGE_VAL);
 	}
@@ -301,20 +322,18 @@ static double rate_for(const struct replica_growth *growth, int future)
 	return (double)growth->samples[future];
 }
 
-static void add_samples(struct dir_future futures[FUTURES], const struct cluster *cl,
-	const struct broker *br, const struct replica_growth *growth)
+static void add_samples(struct dir_future futures[FUTURES], struct growing_log *log,
+	const struct replica_growth *growth)
 {
-	struct growing_log log = { 0 };
-
 	for (int i = 0; i < FUTURES; i++) {
 		if (rate_for(growth, i) <= 0)
 			continue;
-		if (!log.re)
-			log = growing_log_of(cl, br, growth);
-		bool has_limits = add_writes(&futures[i], &log, rate_for(growth, i));
+		if (log->growth != growth)
+			growing_log_move(log, growth);
+		bool has_limits = add_writes(&futures[i], log, rate_for(growth, i));
 
 		if (!has_limits && !growth->has_shrunk) /* the disk is the only evidence */
-			add_rise(&futures[i], log.re->topic, rate_for(growth, i), HUGE_VAL);
+			add_rise(&futures[i], log->re->topic, rate_for(growth, i), HUGE_VAL);
 	}
 }
 
@@ -359,12 +378,13 @@ static void judge_samples(
 	const struct disks *ds = br->disks;
 	struct dir_outlook outlook = { .n_samples = ds->n_samples };
 	struct dir_future futures[FUTURES] = { 0 };
+	struct growing_log log = growing_log_begin(cl, br);
 	dur_ms times[FUTURES];
 
 	for (size_t i = 0; i < ds->n_growing; i++)
 		if (&ds->dirs[ds->replicas[ds->growing[i].at].dir] == dir &&
 			!ds->growing[i].is_copy)
-			add_samples(futures, cl, br, &ds->growing[i]);
+			add_samples(futures, &log, &ds->growing[i]);
 	for (int i = 0; i < FUTURES; i++)
 		times[i] = time_to_take(&futures[i], room);
 	outlook.left = times[PRESENT];
@@ -402,12 +422,13 @@ void forecast_dirs(const struct cluster *cl, const struct broker *br)
 {
 	const struct disks *ds = br->disks;
 	struct dir_future *futures = mem_array(ds->n_dirs + 1, sizeof(*futures));
+	struct growing_log log = growing_log_begin(cl, br);
 
 	for (size_t i = 0; i < ds->n_dirs; i++)
 		ds->dirs[i].overdue = NULL;
 	for (size_t i = 0; i < ds->n_growing; i++)
 		if (ds->growing[i].per_s > 0 || ds->growing[i].is_copy)
-			add_replica(&futures[ds->replicas[ds->growing[i].at].dir], cl, br,
+			add_replica(&futures[ds->replicas[ds->growing[i].at].dir], &log,
 				&ds->growing[i]);
 	for (size_t i = 0; i < ds->n_dirs; i++) {
 		forecast_dir(&ds->dirs[i], &futures[i]);

@@ -58,6 +58,9 @@ static double bytes_per_s(const struct replica_growth *growth, const struct part
 void rates_update(const struct cluster *cl, const struct broker *br)
 {
 	struct disks *ds = br->disks;
+	const struct topic_logs *logs = NULL;
+	const struct topic *tp = NULL;
+	const char *topic = NULL;
 
 	ds->led_per_s = ds->written_per_s = 0;
 	for (size_t i = 0; i < ds->n_growing; i++) {
@@ -66,9 +69,14 @@ void rates_update(const struct cluster *cl, const struct broker *br)
 		if (growth->is_resting)
 			continue;
 		const struct disk_replica *re = &ds->replicas[growth->at];
-		const struct topic *tp = cluster_topic_find(cl, re->topic);
+
+		if (re->topic != topic) {
+			topic = re->topic;
+			tp = cluster_topic_find(cl, topic);
+			logs = logs_find(cl->traffic, topic);
+		}
 		const struct partition *pt = topic_partition_find(tp, re->partition);
-		struct partition_log *log = log_find(cl->traffic, re->topic, re->partition);
+		struct partition_log *log = logs_partition(logs, re->partition);
 		bool leads = !re->is_future && live_leader(pt) == br->id;
 
 		if (log && leads && log->trimmed.ms && !retention_of(tp, br).compacts &&

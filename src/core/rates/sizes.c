@@ -16,6 +16,11 @@ struct size_comparison {
 	const struct disks *last;
 	struct disks *fresh;
 
+	/* All lists have the same order, so one pass needs no search. */
+	size_t next_replica, next_growth; /* in `last` */
+	const char *topic;                /* of the last lookup */
+	const struct topic *tp;
+
 	/* Of the replicas that reassignments add to the broker. */
 	int64_t copied;
 	bool has_copy, has_throttle;
@@ -34,12 +39,29 @@ const struct replica_growth *replica_growth_find(
 	return at < ds->n_growing && ds->growing[at].at == place ? &ds->growing[at] : NULL;
 }
 
-bool disk_replica_is_copy(const struct cluster *cl, int32_t broker, const struct disk_replica *re)
+static bool is_copy_of(const struct partition *pt, int32_t broker, const struct disk_replica *re)
 {
-	const struct partition *pt = cluster_partition_find(cl, re->topic, re->partition);
-
 	return re->is_future ||
 		(pt && (pt->flags & PT_KNOWN) && !ids_has(pt->isr, pt->n_isr, broker));
+}
+
+bool disk_replica_is_copy(const struct cluster *cl, int32_t broker, const struct disk_replica *re)
+{
+	return is_copy_of(cluster_partition_find(cl, re->topic, re->partition), broker, re);
+}
+
+static const struct topic *topic_of(struct size_comparison *cmp, const struct disk_replica *re)
+{
+	if (cmp->topic != re->topic)
+		cmp->tp = cluster_topic_find(cmp->cl, re->topic);
+	cmp->topic = re->topic;
+	return cmp->tp;
+}
+
+static const struct partition *partition_of(
+	struct size_comparison *cmp, const struct disk_replica *re)
+{
+	return topic_partition_find(topic_of(cmp, re), re->partition);
 }
 
 /* ---- the speed of copies ---- */
@@ -65,7 +87,7 @@ static bool may_limit(const struct cluster *cl, const struct topic *tp, const st
 
 static void count_copy(struct size_comparison *cmp, const struct disk_replica *re, int64_t gain)
 {
-	const struct topic *tp = cluster_topic_find(cmp->cl, re->topic);
+	const struct topic *tp = topic_of(cmp, re);
 	const struct partition *pt = topic_partition_find(tp, re->partition);
 
 	if (!pt || re->is_future || !ids_has(partition_adding(pt), pt->n_adding, cmp->broker))
@@ -98,7 +120,7 @@ static void count_backfill(struct size_comparison *cmp, const struct disk_replic
 {
 	if (gain == 0 || re->is_future)
 		return;
-	const struct partition *pt = cluster_partition_find(cmp->cl, re->topic, re->partition);
+	const struct partition *pt = partition_of(cmp, re);
 
 	if (!pt || ids_has(partition_adding(pt), pt->n_adding, cmp->broker))
 		return;
@@ -127,7 +149,7 @@ static void keep(struct disks *fresh, const struct disk_replica *re, struct repl
 
 static void sample_new_replica(struct size_comparison *cmp, const struct disk_replica *re)
 {
-	bool is_copy = disk_replica_is_copy(cmp->cl, cmp->broker, re);
+	bool is_copy = is_copy_of(partition_of(cmp, re), cmp->broker, re);
 
 	if (is_copy)
 		count_backfill(cmp, re, re->size_bytes);
@@ -167,11 +189,24 @@ static void remember_sample(const struct size_comparison *cmp, struct replica_gr
 		growth->retention.time += apart;
 }
 
+static const struct replica_growth *advance_to_growth(
+	struct size_comparison *cmp, const struct disk_replica *was)
+{
+	const struct disks *last = cmp->last;
+	size_t place = (size_t)(was - last->replicas);
+
+	while (cmp->next_growth < last->n_growing && last->growing[cmp->next_growth].at < place)
+		cmp->next_growth++;
+	if (cmp->next_growth == last->n_growing || last->growing[cmp->next_growth].at != place)
+		return NULL;
+	return &last->growing[cmp->next_growth];
+}
+
 /* `was` is the same replica in the last report. */
 static void sample_replica(
 	struct size_comparison *cmp, const struct disk_replica *was, const struct disk_replica *re)
 {
-	const struct replica_growth *old = replica_growth_find(cmp->last, was);
+	const struct replica_growth *old = advance_to_growth(cmp, was);
 	int64_t gain = larger(re->size_bytes, 0) - larger(was->size_bytes, 0);
 
 	if (has_moved_unseen(cmp, was, re))
@@ -183,7 +218,7 @@ static void sample_replica(
 	bool was_copy = old && old->is_copy;
 
 	if (gain != 0 || was_copy)
-		growth.is_copy = disk_replica_is_copy(cmp->cl, cmp->broker, re);
+		growth.is_copy = is_copy_of(partition_of(cmp, re), cmp->broker, re);
 	if (growth.is_copy)
 		count_copy(cmp, re, gain);
 	if (growth.is_copy || was_copy)
@@ -212,6 +247,30 @@ static bool is_before(const struct disk_replica *a, const struct disk_replica *b
 		(a->partition == b->partition && a->is_future < b->is_future);
 }
 
+/* As disks_topic for the last report. */
+static const struct disk_replica *advance_to_topic(
+	struct size_comparison *cmp, const char *topic, size_t *n)
+{
+	const struct disks *last = cmp->last;
+
+	while (cmp->next_replica < last->n_replicas) {
+		const struct disk_replica *first = &last->replicas[cmp->next_replica];
+		size_t n_left = last->n_replicas - cmp->next_replica;
+		int order = topic_name_cmp(first->topic, topic);
+
+		if (order > 0)
+			break;
+		*n = 1;
+		while (*n < n_left && first[*n].topic == first->topic)
+			++*n;
+		cmp->next_replica += *n;
+		if (order == 0)
+			return first;
+	}
+	*n = 0;
+	return NULL;
+}
+
 static void sample_replicas(struct size_comparison *cmp)
 {
 	const struct disk_replica *was = NULL;
@@ -221,7 +280,7 @@ static void sample_replicas(struct size_comparison *cmp)
 		const struct disk_replica *re = &cmp->fresh->replicas[i];
 
 		if (i == 0 || re->topic != re[-1].topic)
-			was = disks_topic(cmp->last, re->topic, &n_left);
+			was = advance_to_topic(cmp, re->topic, &n_left);
 		for (; n_left > 0 && is_before(was, re); n_left--)
 			was++;
 		if (n_left > 0 && !is_before(re, was))
@@ -237,7 +296,7 @@ static void mark_copies(struct size_comparison *cmp)
 	for (size_t i = 0; i < cmp->fresh->n_replicas; i++) {
 		const struct disk_replica *re = &cmp->fresh->replicas[i];
 
-		if (disk_replica_is_copy(cmp->cl, cmp->broker, re))
+		if (is_copy_of(partition_of(cmp, re), cmp->broker, re))
 			keep(cmp->fresh, re, (struct replica_growth){ .is_copy = true });
 	}
 }

@@ -43,12 +43,21 @@ struct partition_log *log_need(struct traffic *tr, struct topic_logs *logs, int3
 	return logs->v[at];
 }
 
-struct partition_log *log_find(const struct traffic *tr, const char *topic, int32_t partition)
+const struct topic_logs *logs_find(const struct traffic *tr, const char *topic)
 {
-	const struct topic_logs *logs = map_find(tr->logs, topic);
+	return map_find(tr->logs, topic);
+}
+
+struct partition_log *logs_partition(const struct topic_logs *logs, int32_t partition)
+{
 	size_t at = logs ? place_of(logs, partition) : 0;
 
 	return logs && at < logs->n && logs->v[at]->partition == partition ? logs->v[at] : NULL;
+}
+
+struct partition_log *log_find(const struct traffic *tr, const char *topic, int32_t partition)
+{
+	return logs_partition(logs_find(tr, topic), partition);
 }
 
 const struct partition_log *traffic_log(
