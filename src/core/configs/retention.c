@@ -92,14 +92,24 @@ struct retention retention_of(const struct topic *tp, const struct broker *br)
 const char *const tiering_keys[] = { "remote.storage.enable", "confluent.tier.enable",
 	"redpanda.remote.write", "redpanda.remote.read", NULL };
 
+static bool dir_has_topic(const struct disks *ds, size_t dir, const char *topic)
+{
+	size_t n = 0;
+	const struct disk_replica *v = disks_topic(ds, topic, &n);
+
+	for (size_t i = 0; i < n; i++)
+		if (v[i].dir == dir)
+			return true;
+	return false;
+}
+
 /* Redpanda lists remote storage as a log dir. */
 static bool has_remote_dir(const struct broker *br, const char *topic)
 {
-	size_t n = 0;
-	const struct disk_replica *v = br && br->disks ? disks_topic(br->disks, topic, &n) : NULL;
+	const struct disks *ds = br ? br->disks : NULL;
 
-	for (size_t i = 0; v && i < n; i++)
-		if (str_starts(br->disks->dirs[v[i].dir].path, "remote://"))
+	for (size_t i = 0; ds && i < ds->n_dirs; i++)
+		if (str_starts(ds->dirs[i].path, "remote://") && dir_has_topic(ds, i, topic))
 			return true;
 	return false;
 }
