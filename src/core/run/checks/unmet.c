@@ -145,12 +145,33 @@ static void find_lists(struct plan *out, const struct run *run, const struct clu
 	}
 }
 
-static void find_leftovers(struct plan *out, const struct run_part *part, const struct cluster *cl)
+/* Most brokers delete a replica at once, so one report proves nothing. */
+static bool is_lasting_orphan(const struct disk_replica *log)
+{
+	return log->is_orphan && log->orphan_polls >= 2;
+}
+
+static bool has_lasting_orphan(const struct disks *ds)
+{
+	if (!ds || !disks_have_orphans(ds))
+		return false;
+	for (size_t i = 0; i < ds->n_replicas; i++)
+		if (is_lasting_orphan(&ds->replicas[i]))
+			return true;
+	return false;
+}
+
+/* `keepers` are the brokers with a lasting orphan. They save a search for each done partition. */
+static void find_leftovers(struct plan *out, const struct run_part *part, const struct cluster *cl,
+	const struct ids *keepers)
 {
 	const struct plan_entry *entry = part->state == PART_DONE ? &part->original : &part->target;
 
 	for (size_t i = 0; i < entry->n_replicas; i++) {
 		int32_t id = entry->replicas[i];
+
+		if (part->state == PART_DONE && !ids_has(keepers->v, keepers->n, id))
+			continue;
 		const struct disk_replica *log = part_logs(cl, entry, id).current;
 
 		if (part->state == PART_CANCELLED && part->sent_at.ms != 0 && !part->has_arrived &&
@@ -160,9 +181,8 @@ static void find_leftovers(struct plan *out, const struct run_part *part, const 
 				->broker = id;
 			continue;
 		}
-		/* Most brokers delete a replica at once, so one report proves nothing. */
 		if (!log || !log->is_orphan ||
-			(log->orphan_polls < 2 &&
+			(!is_lasting_orphan(log) &&
 				(part->state == PART_DONE ||
 					!broker_keeps_cancelled_copies(
 						cluster_broker_find(cl, id)))))
@@ -182,6 +202,19 @@ static void find_leftovers(struct plan *out, const struct run_part *part, const 
 	}
 }
 
+static void find_all_leftovers(struct plan *out, const struct run *run, const struct cluster *cl)
+{
+	struct ids keepers = { 0 };
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (has_lasting_orphan(cl->brokers[i]->disks))
+			ids_push(&keepers, cl->brokers[i]->id);
+	for (size_t i = 0; i < run->n_parts; i++)
+		if (run->parts[i].state >= PART_DONE)
+			find_leftovers(out, &run->parts[i], cl, &keepers);
+	ids_fini(&keepers);
+}
+
 struct plan *run_unmet(const struct run *run, const struct cluster *cl)
 {
 	struct plan *out = plan_new();
@@ -194,9 +227,7 @@ struct plan *run_unmet(const struct run *run, const struct cluster *cl)
 	find_rates(out, run, cl);
 	find_lists(out, run, cl);
 	find_uncleaned(out, run, cl);
-	for (size_t i = 0; i < run->n_parts; i++)
-		if (run->parts[i].state >= PART_DONE)
-			find_leftovers(out, &run->parts[i], cl);
+	find_all_leftovers(out, run, cl);
 	return out;
 }
 
