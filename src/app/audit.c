@@ -162,7 +162,7 @@ static bool is_wanted_change(const struct audit *au, const char *line)
 	at += strlen(key);
 	if (strcmp(at, au->since) < 0 || (au->until[0] != '\0' && strcmp(at, au->until) > 0))
 		return false;
-	return strstr(at, "\"run\":\"") == NULL || strstr(at, "\"duty\":\"") != NULL;
+	return !record_line_has_run(at) || strstr(at, "\"duty\":\"") != NULL;
 }
 
 static bool wants_line(void *ctx, const char *line)

@@ -112,6 +112,8 @@ void record_who_fini(struct record_who *who);
 
 json_t *record_json(const struct record *re);                   /* new reference */
 void record_write(const struct record *re, struct strbuf *out); /* appends it as one line, without the line's end */
+/* Whether the line has a `run`, without parsing it. A quote within a text is escaped, so no text can match. */
+bool record_line_has_run(const char *line);
 /* Reads what record_write wrote, and lines of which fields are missing. False: it is none, or of a later version. */
 bool record_read(const char *line, size_t n, struct record **out, struct err *err) __attribute__((warn_unused_result));
 

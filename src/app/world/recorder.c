@@ -300,6 +300,12 @@ static void take_record(void *ctx, struct record *re)
 	record_free(&re);
 }
 
+/* The events of a run come from its file, and its lines in the journal are large. */
+static bool wants_line(void *ctx, const char *line)
+{
+	return !record_line_has_run(line);
+}
+
 static void read_runs(struct recorder *rc)
 {
 	if (rc->runs_version != rc->facts->versions.runs)
@@ -310,7 +316,7 @@ static void read_runs(struct recorder *rc)
 /* Every kafops of this account appends to the journal, also one that records no events. */
 static void read_journal(struct recorder *rc)
 {
-	struct journal_reader reader = { rc, .record = take_record };
+	struct journal_reader reader = { rc, .record = take_record, .wants = wants_line };
 	char path[JOURNAL_PATH_MAX];
 
 	if (!rc->cluster_id || !journal_default_path(path, NULL))

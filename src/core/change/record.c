@@ -352,6 +352,11 @@ json_t *record_json(const struct record *re)
 	return put_members(obj, re, top_members);
 }
 
+bool record_line_has_run(const char *line)
+{
+	return strstr(line, "\"run\":\"") != NULL;
+}
+
 void record_write(const struct record *re, struct strbuf *out)
 {
 	json_t *obj = record_json(re);
