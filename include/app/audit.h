@@ -60,7 +60,7 @@ struct audit *audit_new(void);  /* of the default place (io/files/journal); read
 struct audit *audit_new_changes(wall_ms since, wall_ms until);
 struct audit *audit_new_index(void); /* the same, but keeps only the index and no records */
 struct audit *audit_new_ledger(void); /* the same, but keeps only the debts (core/duties/ledger.h) */
-/* Begins the first read, for a large journal in a thread. audit_refresh waits for that thread, and audit_state must not be called meanwhile. */
+/* If much of the journal is unread, reads it in a thread. audit_refresh waits for that thread, and audit_state must not be called meanwhile. */
 void audit_load(struct audit *au);
 bool audit_is_loading(const struct audit *au);
 /* Reads what is new. NULL: the journal can't be read. */

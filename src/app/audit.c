@@ -203,7 +203,10 @@ static void load(void *au)
 
 void audit_load(struct audit *au)
 {
-	if (journal_default_path(au->path, NULL) && journal_tail(au->path, SMALL_JOURNAL_BYTES).offset > 0)
+	if (audit_is_loading(au))
+		return;
+	statefile_task_wait(&au->loading);
+	if (journal_default_path(au->path, NULL) && journal_tail(au->path, SMALL_JOURNAL_BYTES).offset > au->place.offset)
 		statefile_task_start(&au->loading, load, au);
 }
 

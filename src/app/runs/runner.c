@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "app/audit.h"
 #include "core/run/run_check.h"
 
 enum { SCAN_MS = 1000, ORDER_POLL_MS = 100 };
@@ -90,11 +91,19 @@ static void poll_slot(struct runner *rn, struct run_slot *slot)
 /* Another user or host may have finished a run that has open intents in our journal. */
 static void settle_journal(struct runner *rn, struct run_slot *slot)
 {
-	if (slot->has_ended && slot->run != NULL && !slot->has_settled_journal &&
-		rn->opt->policy.operate) {
-		operate_close_intents(rn->op, slot->id);
-		slot->has_settled_journal = true;
-	}
+	bool is_due = slot->has_ended && slot->run != NULL && !slot->has_settled_journal;
+	bool is_console = rn->opt->command == NULL;
+
+	if (!is_due || !rn->opt->policy.operate)
+		return;
+	/* Parsing the lines of a large run takes a second, and keys must not wait for that. */
+	if (is_console && !slot->has_requested_journal)
+		audit_load(rn->op->journal);
+	slot->has_requested_journal = true;
+	if (audit_is_loading(rn->op->journal))
+		return;
+	operate_close_intents(rn->op, slot->id);
+	slot->has_settled_journal = true;
 }
 
 /* A new move or throttle may belong to a run that another process has just saved. */

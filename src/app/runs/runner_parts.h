@@ -26,7 +26,7 @@ struct run_slot {
 	struct err error;
 	char holder[LEASE_HOLDER_MAX]; /* "": none */
 	bool is_stalled;               /* the holder */
-	bool has_settled_journal;
+	bool has_requested_journal, has_settled_journal;
 
 	struct lease *lease;   /* NULL: this process doesn't drive the run */
 	struct driver *driver; /* stays after the lease, until the file changes */

@@ -585,6 +585,26 @@ static void a_run_that_has_ended_elsewhere_leaves_no_open_intent(void **state)
 	assert_int_equal(audit_index(bob.op.journal, &err)->n, 0);
 }
 
+static void an_intent_is_also_closed_after_a_thread_has_read_a_large_journal(void **state)
+{
+	struct run *ended = new_run("one", 0);
+	SCOPED_STRBUF(journal);
+
+	start(&ann, "one", 0);
+	pass(&ann, 0);
+	runner_free(&ann.rn);
+	assert_true(teamfile_read("kafops/journal", SIZE_MAX, &journal, NULL));
+	while (journal.len < 1000000)
+		strbuf_putc(&journal, '\n');
+	scratch_write("kafops/journal", journal.s);
+	ended->ended_at.ms = FIXTURE_START;
+	write_run(FOLDER "one.json", ended);
+	pass(&bob, 1000);
+	audit_refresh(bob.op.journal); /* waits for the thread */
+	pass(&bob, 1000);
+	assert_int_equal(audit_index(bob.op.journal, &err)->n, 0);
+}
+
 /* ---- orders ---- */
 
 static void an_order_reaches_the_holder_in_100_ms_and_a_refusal_returns(void **state)
@@ -799,6 +819,7 @@ UNIT_MAIN()
 		TEST(an_order_reaches_the_holder_in_100_ms_and_a_refusal_returns),
 		TEST(an_order_outlives_both_processes_and_a_damaged_one_is_skipped),
 		TEST(a_run_that_has_ended_elsewhere_leaves_no_open_intent),
+		TEST(an_intent_is_also_closed_after_a_thread_has_read_a_large_journal),
 		TEST(an_order_that_is_not_taken_in_time_is_withdrawn),
 		TEST(an_order_that_the_holder_is_reading_is_not_called_withdrawn),
 		TEST(the_sender_takes_over_if_the_holder_exits),
