@@ -7,7 +7,6 @@
 #include "base/str.h"
 #include "core/cluster/health.h"
 #include "core/timeline/causes.h"
-#include "subjects.h"
 
 static const unsigned flags[MEASURES] = { PT_OFFLINE, PT_UNDER_MIN, PT_UNDER };
 
@@ -192,10 +191,21 @@ static bool is_about_state(const struct timeline_row *row)
 		row->kind == TIMELINE_ISR_EXPANDED || row->kind == TIMELINE_PARTITION_CHANGED;
 }
 
+/* `onsets` has an array for each unhealthy topic, in the order of its partitions. */
+static struct onset *onset_find(const struct map *onsets, const struct timeline_row *row)
+{
+	struct onset *v = map_find(onsets, row->topic);
+
+	if (!v)
+		return NULL;
+	const struct partition *pt = topic_partition_find(v->tp, row->partition);
+
+	return pt ? &v[pt - v->tp->parts] : NULL;
+}
+
 static void read_rows(const struct timeline *tl, const struct cluster *cl, const struct map *onsets)
 {
 	wall_ms from = unhealthy_from(tl);
-	char key[KEY_MAX];
 
 	for (size_t i = tl->n;
 		from.ms && i-- > 0 && tl->v[i]->latest.ms >= from.ms - CAUSE_LONGEST_MS;) {
@@ -205,8 +215,7 @@ static void read_rows(const struct timeline *tl, const struct cluster *cl, const
 			continue;
 		for (size_t r = ev->n_rows; r-- > 0;) {
 			const struct timeline_row *row = &ev->rows[r];
-			struct onset *onset =
-				map_find(onsets, subject_key(key, row->topic, row->partition));
+			struct onset *onset = onset_find(onsets, row);
 
 			if (onset && is_about_state(row))
 				take_row(cl, onset, row, time_of(tl, ev, row->at));
@@ -218,23 +227,22 @@ static void read_rows(const struct timeline *tl, const struct cluster *cl, const
 
 static void add_onsets(struct map *onsets, const struct topic *tp, struct arena *ar)
 {
-	char key[KEY_MAX];
-
 	if (topic_count(&tp->counts, PT_UNDER) + topic_count(&tp->counts, PT_UNDER_MIN) == 0)
 		return;
+	struct onset *v = arena_alloc(ar, tp->n_parts * sizeof(*v));
+	unsigned any_open = 0;
+
 	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++) {
 		unsigned open = pt->flags &
 			((pt->offline_since.exact ? 0 : PT_OFFLINE) |
 				(pt->under_min_since.exact ? 0 : PT_UNDER_MIN) |
 				(pt->under_since.exact ? 0 : PT_UNDER));
 
-		if (!open)
-			continue;
-		struct onset *onset = arena_alloc(ar, sizeof(*onset));
-
-		*onset = (struct onset){ tp, pt, .open = open };
-		map_set(onsets, subject_key(key, tp->name, pt->id), onset);
+		v[pt - tp->parts] = (struct onset){ .tp = tp, .pt = pt, .open = open };
+		any_open |= open;
 	}
+	if (any_open)
+		map_set(onsets, tp->name, v);
 }
 
 static void pass_on(const struct timeline *tl, struct model *md, const struct map *onsets,
@@ -247,12 +255,17 @@ static void pass_on(const struct timeline *tl, struct model *md, const struct ma
 	void *value;
 
 	for (struct map_iter it = map_iter(onsets); map_next(&it, NULL, &value);) {
-		const struct onset *onset = value;
+		const struct onset *v = value;
+		const struct topic *tp = v->tp;
 
-		model_recall_partition(
-			md, onset->tp->name, onset->pt->id, flag, onset->since[measure]);
-		if (onset->open & flag)
-			model_recall_partition(md, onset->tp->name, onset->pt->id, flag, steady);
+		for (size_t i = 0; i < tp->n_parts; i++) {
+			struct since since = v[i].since[measure];
+
+			if (since.at.ms)
+				model_recall_partition(md, tp->name, v[i].pt->id, flag, since);
+			if (v[i].open & flag)
+				model_recall_partition(md, tp->name, v[i].pt->id, flag, steady);
+		}
 	}
 }
 
