@@ -13,6 +13,7 @@ enum {
 	RETRY_MS = 10000,
 	STATE_EVERY_MS = 5000,
 	STATE_BYTES_PER_MS = 100, /* a large state is saved less often */
+	PARTITIONS_PER_PAUSE_MS = 100,
 	SLACK_BYTES = 1 << 20
 };
 
@@ -139,6 +140,18 @@ static void check_head(struct archive *ar)
 		give_up(ar, &err);
 }
 
+/*
+ * In a large cluster, the events of a gap, the whole history and the state each take a noticeable
+ * time. Pauses between them let the console answer keys.
+ */
+static void schedule_first_writes(struct archive *ar, mono_ms mono)
+{
+	dur_ms pause = (dur_ms)ar->cl->n_partitions / PARTITIONS_PER_PAUSE_MS;
+
+	ar->first_write = (mono_ms){ mono.ms + pause };
+	ar->next_state = (mono_ms){ mono.ms + 2 * pause };
+}
+
 static bool take_over(struct archive *ar, mono_ms mono)
 {
 	struct err err = { 0 };
@@ -151,7 +164,7 @@ static bool take_over(struct archive *ar, mono_ms mono)
 		return false;
 	}
 	ar->written = ar->saved = 0;
-	ar->next_state = mono;
+	schedule_first_writes(ar, mono);
 	check_head(ar);
 	return ar->file != NULL;
 }
@@ -205,6 +218,8 @@ void archive_save(struct archive *ar, wall_ms now, mono_ms mono)
 {
 	if (!ar->file || events_file_is_busy(ar->file) ||
 		!(events_file_is_locked(ar->file) ? finish_write(ar, mono) : take_over(ar, mono)))
+		return;
+	if (mono.ms < ar->first_write.ms)
 		return;
 	bool saves_state = ar->saved != state_version(ar) && mono.ms >= ar->next_state.ms;
 	bool has_news = saves_state || ar->written != ar->tl->version;

@@ -20,7 +20,7 @@ struct archive {
 	uint64_t saved;          /* the sum of the versions in the saved state */
 	size_t size, whole_size; /* of the file, now and when it was replaced */
 	wall_ms until;           /* in the last write */
-	mono_ms last_write, next_lock, next_state;
+	mono_ms first_write, last_write, next_lock, next_state;
 	bool has_write_warning;
 	char warning[2 * ERR_TEXT_MAX];
 };
