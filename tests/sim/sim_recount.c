@@ -89,10 +89,15 @@ void sim_check_model(struct sim *si)
 {
 	const struct cluster *cl = model_cluster(si->con->md);
 	struct tally ta;
+	size_t n_sized = 0;
 
 	memset(&ta, 0, sizeof(ta));
-	for (size_t i = 0; i < cl->n_topics; i++)
+	for (size_t i = 0; i < cl->n_topics; i++) {
 		count_topic(si, &ta, cl->topics[i]);
+		n_sized += cl->topics[i]->n_sized;
+	}
+	if (n_sized != cl->n_sized)
+		sim_fail(si, "model: %zu replicas have a size; counted %zu", cl->n_sized, n_sized);
 	compare_brokers(si, &ta);
 	if (si->broken == SIM_BROKEN_COUNT && si->now > SIM_BROKEN_MS)
 		ta.n_replicas++;

@@ -313,6 +313,8 @@ struct cluster {
 	size_t n_dir_sizes;
 	struct run_lookup runs;      /* {0}: no run is known */
 	struct transitions transitions;
+	size_t n_sized;              /* the sum of topic.n_sized */
+	size_t n_configs_refused;    /* topics whose config a broker has refused */
 };
 
 /*

@@ -79,6 +79,7 @@ void throttles_fini(struct throttles *th);
 struct throttles_memo {
 	struct throttles th;
 	uint64_t facts_gen, structure_gen; /* of the cluster when it was made */
+	size_t n_unread_above_topics;      /* that part of th.n_unread can change without structure_gen */
 	unsigned n_made;     /* times so far, for tests */
 };
 const struct throttles *throttles_memo_of(struct throttles_memo *me, const struct cluster *cl);

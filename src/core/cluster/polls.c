@@ -89,12 +89,13 @@ const char *poll_failure(const struct cluster *cl, const struct broker *br, enum
 const char *poll_refusal(const struct cluster *cl, enum poll_kind kind)
 {
 	const char *why = poll_failure(cl, NULL, kind);
+	bool has_refused_topic = kind == POLL_TOPIC_CONFIGS && cl->n_configs_refused > 0;
 
 	if (!behaviour_of(cl)->is_polled || cluster_is_stale(cl))
 		return NULL;
 	if (kind == POLL_REASSIGNING && cl->reassigning_fact.know == KNOW_UNREADABLE)
 		return why_text(cl->reassigning_why);
-	for (size_t i = 0; !why && kind == POLL_TOPIC_CONFIGS && i < cl->n_topics; i++)
+	for (size_t i = 0; !why && has_refused_topic && i < cl->n_topics; i++)
 		if (cl->topics[i]->config_fact.know == KNOW_UNREADABLE)
 			return why_text(cl->topics[i]->config_why);
 	for (size_t i = 0; !why && i < cl->n_brokers; i++) {

@@ -41,7 +41,7 @@ static size_t count_of_topic(const struct disks *disks, const char *topic, const
 	return n;
 }
 
-/* The overview counts after each answer of a broker, so this walks both sorted lists together. */
+/* Walks both sorted lists together. */
 static size_t count_replicas(const struct cluster *cl, const struct broker *br, const char *dir)
 {
 	size_t n = 0, at = 0;
@@ -73,11 +73,20 @@ size_t unlisted_last_seen(const struct cluster *cl, const struct broker *br, con
 	return behaviour_of(cl)->hides_topics && br->disks ? count_replicas(cl, br, dir) : 0;
 }
 
+/* A replica on disk counts for the size of a listed topic, or else it is unlisted. */
 size_t unlisted_total(const struct cluster *cl)
 {
+	size_t n_on_disk = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct disks *disks = cl->brokers[i]->disks;
+
+		for (size_t d = 0; disks && d < disks->n_dirs; d++)
+			n_on_disk += disks->dirs[d].n_replicas;
+	}
 	size_t n = 0;
 
-	for (size_t i = 0; i < cl->n_brokers; i++)
+	for (size_t i = 0; n_on_disk != cl->n_sized && i < cl->n_brokers; i++)
 		n += cl->brokers[i]->up ? unlisted_last_seen(cl, cl->brokers[i], NULL) : 0;
 	return n;
 }

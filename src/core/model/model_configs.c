@@ -236,14 +236,21 @@ void model_reported_configs(struct model *md, struct broker *br, struct event *e
 	md->cl.structure_gen += has_changed || old.know != br->config_fact.know;
 }
 
+bool model_config_is_refused(const struct topic *tp)
+{
+	return tp->config_fact.know == KNOW_UNREADABLE && tp->config_fact.source == SOURCE_BROKERS;
+}
+
 static void take_topic_config(struct model *md, struct topic *tp, struct topic_config *config, const struct event *ev)
 {
 	enum know old = tp->config_fact.know;
 	struct turn turn = { old == KNOW_PRESENT, ev->seen_wall, ev->seen_wall };
 	bool has_changed = replace_config(md, tp->name, BROKER_NONE, old == KNOW_PRESENT && config->is_read, &tp->config, &config->overrides);
 
+	md->cl.n_configs_refused -= model_config_is_refused(tp);
 	tp->config_fact = model_fact(ev);
 	tp->config_fact.know = config->is_read ? KNOW_PRESENT : KNOW_UNREADABLE;
+	md->cl.n_configs_refused += model_config_is_refused(tp);
 	model_text_take(&tp->config_why, &config->why);
 	if (!has_changed && old == tp->config_fact.know)
 		return;

@@ -145,6 +145,7 @@ static void resize(struct model *md, const char *name, struct disk_run before, s
 		return;
 	tp->size_bytes = (int64_t)((uint64_t)tp->size_bytes + (uint64_t)is - (uint64_t)was);
 	tp->n_sized += n_now - n_before;
+	md->cl.n_sized = md->cl.n_sized + n_now - n_before;
 	model_topic_mark(md, tp);
 }
 

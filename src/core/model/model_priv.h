@@ -138,6 +138,7 @@ void model_broker_configs_list(struct model *md, struct event *ev);
 void model_topic_configs(struct model *md, struct event *ev);
 /* Without ZooKeeper, a broker's settings also give its config and the default config. */
 void model_reported_configs(struct model *md, struct broker *br, struct event *ev);
+bool model_config_is_refused(const struct topic *tp); /* it counts in cluster.n_configs_refused */
 void model_broker_configs_clear(struct model *md);
 /* A broker that is new here takes over its config; one that goes leaves it behind. */
 void model_broker_config_meet(struct model *md, struct broker *br);

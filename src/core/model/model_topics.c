@@ -127,6 +127,8 @@ static void topic_drop(struct model *md, struct topic *tp)
 {
 	model_tally_topic(md, tp, -1);
 	md->cl.n_topics_read -= tp->node.know == KNOW_PRESENT;
+	md->cl.n_sized -= tp->n_sized;
+	md->cl.n_configs_refused -= model_config_is_refused(tp);
 	model_topic_unmark(md, tp);
 	keep_config(md, tp);
 	map_remove(md->cl.topic_by_name, tp->name);

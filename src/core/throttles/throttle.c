@@ -379,9 +379,6 @@ static void look_at_brokers(struct scan *sc)
 		const struct broker_config *bc = j < cl->n_configs_only ? &cl->configs_only[j] : NULL;
 		bool is_there = bc == NULL || (br != NULL && br->id < bc->id);
 
-		/* Only ZooKeeper knows the rates of a broker that is down. */
-		if (!is_there || br->up || !behaviour_of(cl)->is_polled)
-			sc->out->n_unread += !fact_is_known(is_there ? &br->config_fact : &bc->fact);
 		if (is_there)
 			look_at_rates(sc, &br->config, br->id, br);
 		else
@@ -554,6 +551,20 @@ static void scan_fini(struct scan *sc)
 	mem_free(&sc->v);
 }
 
+/* The lists of brokers and topics, and the configs of brokers. */
+static size_t count_unread_above_topics(const struct cluster *cl)
+{
+	size_t n = znode_is_unread(cl, &cl->zk.config_brokers_fact) + !fact_is_known(&cl->topics_fact);
+
+	/* Only ZooKeeper knows the rates of a broker that is down. */
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up || !behaviour_of(cl)->is_polled)
+			n += !fact_is_known(&cl->brokers[i]->config_fact);
+	for (size_t i = 0; i < cl->n_configs_only; i++)
+		n += !fact_is_known(&cl->configs_only[i].fact);
+	return n;
+}
+
 struct throttles throttles_of(const struct cluster *cl)
 {
 	struct throttles th = { .names = arena_new(256) };
@@ -562,7 +573,7 @@ struct throttles throttles_of(const struct cluster *cl)
 
 	gather_moves(&sc);
 	share_moves(&sc);
-	th.n_unread = znode_is_unread(cl, &cl->zk.config_brokers_fact) + !fact_is_known(&cl->topics_fact);
+	th.n_unread = count_unread_above_topics(cl);
 	look_at_brokers(&sc);
 	for (size_t i = 0; i < cl->n_topics; i++) {
 		th.n_unread += !fact_is_known(&cl->topics[i]->config_fact);
@@ -590,7 +601,8 @@ void throttles_fini(struct throttles *th)
 
 const struct throttles *throttles_memo_of(struct throttles_memo *me, const struct cluster *cl)
 {
-	bool is_still_empty = me->th.n + me->th.n_unread == 0 && me->structure_gen == cl->structure_gen;
+	size_t n_unread = count_unread_above_topics(cl);
+	bool is_still_empty = me->th.n == 0 && me->structure_gen == cl->structure_gen && me->n_unread_above_topics == n_unread;
 
 	if (me->th.names != NULL && (is_still_empty || me->facts_gen == cl->facts_gen))
 		return &me->th;
@@ -598,6 +610,7 @@ const struct throttles *throttles_memo_of(struct throttles_memo *me, const struc
 	me->th = throttles_of(cl);
 	me->facts_gen = cl->facts_gen;
 	me->structure_gen = cl->structure_gen;
+	me->n_unread_above_topics = n_unread;
 	me->n_made++;
 	return &me->th;
 }

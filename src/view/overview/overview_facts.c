@@ -131,8 +131,11 @@ static bool lacks_only_down_followers(const struct overview_tally *ta)
 static bool look_at_causes(struct overview_sums *os, const struct cluster *cl, uint32_t bits)
 {
 	bool is_all = update_faults(os, cl) || (bits & CHG_BROKERS), any = false;
+	bool is_healthy = os->of[OVERVIEW_UNDER].n_topics + os->of[OVERVIEW_UNDER_MIN].n_topics == 0;
 
 	if (!is_all && !(bits & cause_bits))
+		return false;
+	if (is_healthy && os->causes.n == 0 && os->failed.n == 0)
 		return false;
 	for (size_t i = 0; i < os->n_tallies; i++) {
 		struct overview_tally *ta = &os->tallies[i];
@@ -250,7 +253,7 @@ static void count_throttles(struct overview_throttles *ot, const struct throttle
 
 /* ---- all ---- */
 
-/* The throttles and the unlisted replicas each cost a pass over the topics. */
+/* The throttles and the unlisted replicas can each cost a pass over the topics. */
 void overview_sums_update(struct overview_sums *os, const struct view *view, const struct changes *ch)
 {
 	if (view->reasons & VIEW_THROTTLE_CHANGES)

@@ -6,6 +6,9 @@
 
 #include <cmocka.h>
 
+#include "base/mem.h"
+#include "core/cluster/polls.h"
+#include "core/cluster/unlisted.h"
 #include "core/problems/problems.h"
 #include "core/throttles/throttle.h"
 #include "tests/lib/fixture.h"
@@ -118,6 +121,80 @@ static void only_a_changed_znode_starts_a_search_for_the_first_throttle(void **s
 	fixture_free(&fx);
 }
 
+#define TOPIC_A "says a 0 leader=1 replicas=1,2 isr=1,2\n"
+#define TOPIC_B "says b 0 leader=1 replicas=1,2 isr=1,2\n"
+#define METADATA "metadata 1 all controller=1 cluster=c\n"
+
+static struct fixture *without_zookeeper(void)
+{
+	struct fixture *fx = fixture_new();
+
+	model_set_mode(fx->md, MODE_BROKERS);
+	fixture_said(fx, "link 1 up\nlives 1 2\n" TOPIC_A TOPIC_B METADATA);
+	fixture_said(fx, usual_answers);
+	return fx;
+}
+
+static void unknown_configs_start_no_search_for_throttles_but_stay_counted(void **state)
+{
+	struct fixture *fx = without_zookeeper();
+	const struct cluster *cl = fixture_cluster(fx);
+	struct throttles_memo memo = { 0 };
+
+	assert_int_equal(throttles_memo_of(&memo, cl)->n_unread, 4);
+	fixture_said(fx, usual_answers);
+	assert_int_equal(throttles_memo_of(&memo, cl)->n_unread, 4);
+	assert_int_equal(memo.n_made, 1);
+	fixture_said(fx, "lives 1\n" TOPIC_A TOPIC_B METADATA);
+	assert_int_equal(throttles_memo_of(&memo, cl)->n_unread, 3);
+	fixture_said(fx, "topic-config a retention.ms=1\n");
+	assert_int_equal(throttles_memo_of(&memo, cl)->n_unread, 2);
+	throttles_fini(&memo.th);
+	fixture_free(&fx);
+}
+
+static void a_replica_is_unlisted_only_while_metadata_omits_its_topic(void **state)
+{
+	struct fixture *fx = without_zookeeper();
+	const struct cluster *cl = fixture_cluster(fx);
+
+	assert_int_equal(unlisted_total(cl), 0);
+	fixture_said(fx, "lives 1 2\n" TOPIC_B METADATA);
+	assert_int_equal(unlisted_total(cl), 1);
+	fixture_said(fx, "lives 1 2\n" TOPIC_A TOPIC_B METADATA);
+	assert_int_equal(unlisted_total(cl), 0);
+	fixture_said(fx, "dir /d\nholds hidden 0 size=5\ndisks 1\n");
+	assert_int_equal(unlisted_total(cl), 1);
+	fixture_free(&fx);
+}
+
+static void refuse_config(struct fixture *fx, const char *topic)
+{
+	struct topic_config config = { .topic = mem_strdup(topic), .why = mem_strdup("forbidden") };
+	struct event *ev =
+		event_of_broker(EV_TOPIC_CONFIGS, 1, NULL, (mono_ms){ fx->at }, fixture_now(fx));
+
+	ev->u.topic_configs.v = mem_dup(&config, sizeof(config));
+	ev->u.topic_configs.n = 1;
+	model_apply(fx->md, ev);
+}
+
+static void a_refused_config_counts_until_it_is_read_or_its_topic_is_deleted(void **state)
+{
+	struct fixture *fx = without_zookeeper();
+	const struct cluster *cl = fixture_cluster(fx);
+
+	refuse_config(fx, "a");
+	refuse_config(fx, "a");
+	refuse_config(fx, "b");
+	assert_int_equal(cl->n_configs_refused, 2);
+	fixture_said(fx, "topic-config a retention.ms=1\n");
+	assert_string_equal(poll_refusal(cl, POLL_TOPIC_CONFIGS), "forbidden");
+	fixture_said(fx, "lives 1 2\n" TOPIC_A METADATA);
+	assert_int_equal(cl->n_configs_refused, 0);
+	fixture_free(&fx);
+}
+
 static size_t count_problems(struct problems *problems, struct fixture *fx)
 {
 	struct changes changes = model_changes(fx->md);
@@ -153,6 +230,9 @@ UNIT_MAIN()
 		cmocka_unit_test(offline_dirs_orphans_and_future_replicas_are_not_quiet),
 		cmocka_unit_test(brokers_that_disagree_with_zookeeper_are_queried_again_as_usual),
 		cmocka_unit_test(only_a_changed_znode_starts_a_search_for_the_first_throttle),
+		cmocka_unit_test(unknown_configs_start_no_search_for_throttles_but_stay_counted),
+		cmocka_unit_test(a_replica_is_unlisted_only_while_metadata_omits_its_topic),
+		cmocka_unit_test(a_refused_config_counts_until_it_is_read_or_its_topic_is_deleted),
 		cmocka_unit_test(a_rejected_config_is_a_problem_until_its_znode_changes),
 	};
 
