@@ -166,11 +166,11 @@ static void query_logs(struct next_step *ns)
 {
 	void *value;
 
-	for (struct map_iter it = map_iter(ns->tr->logs); map_next(&it, NULL, &value);) {
-		const struct topic_logs *logs = value;
-		const struct topic *tp = cluster_topic_find(ns->cl, logs->name);
+	for (size_t t = 0; t < ns->cl->n_topics; t++) {
+		const struct topic *tp = ns->cl->topics[t];
+		const struct topic_logs *logs = logs_find(ns->tr, tp->name);
 
-		for (size_t i = 0; tp && i < logs->n; i++)
+		for (size_t i = 0; logs && i < logs->n; i++)
 			if (logs->v[i]->used == ns->tr->round)
 				query_range(ns, tp, logs->v[i]->partition);
 	}

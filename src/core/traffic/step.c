@@ -61,6 +61,51 @@ static int subject_cmp(const void *a, const void *b)
 	return order ? order : ids_cmp(&x->partition, &y->partition);
 }
 
+/* A broker has a bucket for each kind, after one bucket for unknown brokers with a lower id. */
+enum { BROKER_BUCKETS = 1 + TRAFFIC_KINDS };
+
+static size_t bucket_of(const struct cluster *cl, const struct traffic_subject *subject)
+{
+	size_t place = cluster_broker_place(cl, subject->broker);
+
+	if (place == cl->n_brokers || cl->brokers[place]->id != subject->broker)
+		return place * BROKER_BUCKETS;
+	return place * BROKER_BUCKETS + 1 + subject->kind;
+}
+
+static void sort_bucket(struct traffic_subject *v, size_t n)
+{
+	size_t n_sorted = 1;
+
+	while (n_sorted < n && subject_cmp(&v[n_sorted - 1], &v[n_sorted]) <= 0)
+		n_sorted++;
+	if (n_sorted < n)
+		qsort(v, n, sizeof(*v), subject_cmp);
+}
+
+/* Large steps are made in the order of the topics, so most buckets need no sorting. */
+static void sort_subjects(struct traffic_step *step, const struct cluster *cl)
+{
+	size_t n_buckets = cl->n_brokers * BROKER_BUCKETS + 1;
+	size_t *next = mem_array(n_buckets + 1, sizeof(*next)); /* the free place of each bucket */
+	struct traffic_subject *sorted = mem_array(step->n, sizeof(*sorted));
+
+	for (size_t i = 0; i < step->n; i++)
+		next[bucket_of(cl, &step->v[i]) + 1]++;
+	for (size_t b = 1; b < n_buckets; b++)
+		next[b] += next[b - 1];
+	for (size_t i = 0; i < step->n; i++)
+		sorted[next[bucket_of(cl, &step->v[i])]++] = step->v[i];
+	for (size_t b = 0, first = 0; b < n_buckets; b++) {
+		sort_bucket(&sorted[first], next[b] - first);
+		first = next[b];
+	}
+	mem_free(&next);
+	mem_free(&step->v);
+	step->v = sorted;
+	step->cap = step->n;
+}
+
 struct traffic_step *step_end(struct next_step *ns)
 {
 	struct traffic_step *step = ns->step;
@@ -70,7 +115,7 @@ struct traffic_step *step_end(struct next_step *ns)
 		traffic_step_free(&step);
 		return NULL;
 	}
-	qsort(step->v, step->n, sizeof(*step->v), subject_cmp);
+	sort_subjects(step, ns->cl);
 	for (size_t i = 0; i < step->n; i++)
 		if (n == 0 || subject_cmp(&step->v[n - 1], &step->v[i]) != 0)
 			step->v[n++] = step->v[i];

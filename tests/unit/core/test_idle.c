@@ -11,6 +11,7 @@
 #include "core/cluster/unlisted.h"
 #include "core/problems/problems.h"
 #include "core/throttles/throttle.h"
+#include "core/traffic/step.h"
 #include "tests/lib/fixture.h"
 #include "tests/lib/unit.h"
 
@@ -195,6 +196,35 @@ static void a_refused_config_counts_until_it_is_read_or_its_topic_is_deleted(voi
 	fixture_free(&fx);
 }
 
+/* Brokers 0, 3 and 4 are unknown. */
+static void a_step_is_sorted_without_repeats_from_any_order(void **state)
+{
+	enum { BROKERS = 5, PARTITIONS = 3, PER_BROKER = TRAFFIC_KINDS * PARTITIONS };
+	enum { SUBJECTS = BROKERS * PER_BROKER, PRIME = 101 };
+	struct fixture *fx = healthy();
+	struct next_step ns = step_begin(fixture_cluster(fx), NULL);
+
+	for (int i = 0; i < 2 * SUBJECTS; i++) {
+		int place = i * PRIME % SUBJECTS;
+		struct traffic_subject subject = { .broker = place / PER_BROKER,
+			.kind = (enum traffic_kind)(place % PER_BROKER / PARTITIONS),
+			.name = "a",
+			.partition = place % PARTITIONS };
+
+		step_add(&ns, subject);
+	}
+	struct traffic_step *step = step_end(&ns);
+
+	assert_int_equal(step->n, SUBJECTS);
+	for (int i = 0; i < SUBJECTS; i++) {
+		assert_int_equal(step->v[i].broker, i / PER_BROKER);
+		assert_int_equal(step->v[i].kind, i % PER_BROKER / PARTITIONS);
+		assert_int_equal(step->v[i].partition, i % PARTITIONS);
+	}
+	traffic_step_free(&step);
+	fixture_free(&fx);
+}
+
 static size_t count_problems(struct problems *problems, struct fixture *fx)
 {
 	struct changes changes = model_changes(fx->md);
@@ -233,6 +263,7 @@ UNIT_MAIN()
 		cmocka_unit_test(unknown_configs_start_no_search_for_throttles_but_stay_counted),
 		cmocka_unit_test(a_replica_is_unlisted_only_while_metadata_omits_its_topic),
 		cmocka_unit_test(a_refused_config_counts_until_it_is_read_or_its_topic_is_deleted),
+		cmocka_unit_test(a_step_is_sorted_without_repeats_from_any_order),
 		cmocka_unit_test(a_rejected_config_is_a_problem_until_its_znode_changes),
 	};
 
