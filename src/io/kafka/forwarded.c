@@ -77,14 +77,9 @@ static void send_next(struct forwarded *fw)
 		.on_answer = on_answer,
 		.ctx = fw };
 	struct read_call call = call_queue_pop(&fw->due);
-	struct call_result failure;
 
-	if (!call.caller)
-		return;
-	if (request_send(fw->kc, &call, &channel, &failure))
-		call_queue_push(&fw->sent, &call);
-	else
-		call_report(fw->kc, &call, &failure);
+	if (call.caller)
+		request_submit(fw->kc, call, &channel, &fw->sent);
 }
 
 /* Only a broker that answers other polls. */

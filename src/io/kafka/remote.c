@@ -56,12 +56,8 @@ void remote_send(struct klink *ln, struct read_call call)
 		.timeout = OPEN_MOST_MS,
 		.on_answer = on_answer,
 		.ctx = ln };
-	struct call_result failure;
 
-	if (request_send(ln->kc, &call, &channel, &failure))
-		call_queue_push(&ln->remote.calls, &call);
-	else
-		call_report(ln->kc, &call, &failure);
+	request_submit(ln->kc, call, &channel, &ln->remote.calls);
 	kclient_wake(ln->kc);
 }
 

@@ -101,6 +101,17 @@ bool request_send(struct kclient *kc, struct read_call *call, const struct reque
 		channel->ctx, &failure->err);
 }
 
+void request_submit(struct kclient *kc, struct read_call call,
+	const struct request_channel *channel, struct call_queue *sent)
+{
+	struct call_result failure;
+
+	if (request_send(kc, &call, channel, &failure))
+		call_queue_push(sent, &call);
+	else
+		call_report(kc, &call, &failure);
+}
+
 static void take_quota(struct kclient *kc, int32_t id, const struct kconn_answer *answer)
 {
 	dur_ms delay = read_quota_delay(answer->api, answer->version, answer->rd);

@@ -88,6 +88,9 @@ bool request_check(const struct kclient *kc, const struct read_call *call,
 /* The only function that sends a read. It begins with request_check. */
 bool request_send(struct kclient *kc, struct read_call *call, const struct request_channel *channel,
 	struct call_result *failure);
+/* Sends the call and appends it to `sent`, or reports the failure to its caller. */
+void request_submit(struct kclient *kc, struct read_call call,
+	const struct request_channel *channel, struct call_queue *sent);
 /* Also passes a quota's delay to the schedule. `id` is the schedule's id of the broker. */
 struct call_result request_decode(struct kclient *kc, const struct read_call *call, int32_t id,
 	const struct kconn_answer *answer);

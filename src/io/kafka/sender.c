@@ -47,10 +47,7 @@ static void send_on_link(struct kclient *kc, struct read_call call)
 		call_report(kc, &call, &failure);
 		return;
 	}
-	if (request_send(kc, &call, &channel, &failure))
-		call_queue_push(&ln->calls, &call);
-	else
-		call_report(kc, &call, &failure);
+	request_submit(kc, call, &channel, &ln->calls);
 	ln->is_ready = true;
 }
 
