@@ -421,7 +421,7 @@ void klinks_watch(struct kclient *kc)
 		struct klink *ln = kc->links[i];
 
 		kclient_watch(kc, ln->conn, &ln->is_ready);
-		kclient_watch(kc, ln->remote.conn, NULL);
+		kclient_watch(kc, ln->remote.conn, &ln->remote.is_ready);
 		if (ln->conn)
 			kclient_wake_at(kc, mono_earliest(kasks_silent_at(ln), kasks_too_slow_at(ln)));
 		else if (is_wanted(ln))

@@ -23,7 +23,7 @@ bool remote_connect(struct klink *ln)
 	struct kconn_where where = kclient_where(kc, klink_broker(ln), ln->host, ln->port);
 
 	ln->remote.conn = kconn_new(&where, kc->now);
-	kclient_wake(kc);
+	ln->remote.is_ready = true;
 	return true;
 }
 
@@ -58,7 +58,7 @@ void remote_send(struct klink *ln, struct read_call call)
 		.ctx = ln };
 
 	request_submit(ln->kc, call, &channel, &ln->remote.calls);
-	kclient_wake(ln->kc);
+	ln->remote.is_ready = true;
 }
 
 void remote_turn(struct klink *ln)
@@ -72,7 +72,15 @@ void remote_turn(struct klink *ln)
 		return;
 	if (is_idle || ln->state == LINK_FAILED) {
 		remote_close(ln);
-	} else if (!kconn_on_ready(remote->conn, kc->now, &err)) {
+		return;
+	}
+	mono_ms deadline = kconn_deadline(remote->conn);
+	bool is_due = deadline.ms && kc->now.ms >= deadline.ms;
+
+	if (!remote->is_ready && !is_due)
+		return;
+	remote->is_ready = false;
+	if (!kconn_on_ready(remote->conn, kc->now, &err)) {
 		log_put(LOG_WARN, "kclient", "%s (second connection)", err.text);
 		klinks_take_failure(kc, remote->conn, &err);
 		remote_close(ln);

@@ -18,6 +18,7 @@ struct remote_conn {
 	struct kconn *conn; /* NULL: none */
 	struct call_queue calls;
 	mono_ms used_at, retry_at;
+	bool is_ready; /* takes part in the next turn */
 };
 
 /* Connects if necessary. False: the connection has just failed, and its calls get no result. */
