@@ -128,6 +128,8 @@ struct command_ops {
 	bool can_deselect;  /* the operator may leave out single items; needs check_items */
 	bool reads_again;   /* a new round comes right before the request */
 	bool has_format_1;  /* of the journal: only for the commands of the first release */
+	/* The check needs the configs of tiered topics. EFFECT_DELETES implies this. */
+	bool erases_remote_data;
 	const struct command_ops *fallback; /* offered for the same items if the check fails */
 	const struct command_parameter *parameter; /* NULL: none */
 	/* Sets the items' `before` again; see undo.h. NULL: the command has no undo. */

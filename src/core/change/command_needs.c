@@ -26,7 +26,8 @@ void command_needs(const struct command *cm, const struct command_facts *fa,
 	enum command_phase phase, struct need_list *list)
 {
 	const struct command_ops *ops = cm->ops;
-	bool may_be_tiered = ops->effect == EFFECT_DELETES && cluster_has_tiering(fa->cl);
+	bool erases_remote_data = ops->effect == EFFECT_DELETES || ops->erases_remote_data;
+	bool may_be_tiered = erases_remote_data && cluster_has_tiering(fa->cl);
 	bool compares_configs = may_be_tiered || command_has_settings(cm);
 	bool adds_partitions = ops->effect == EFFECT_ADDS_PARTITIONS && cm->n_items > 0;
 

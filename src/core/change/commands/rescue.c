@@ -230,8 +230,6 @@ static void needs(const struct command *cm, const struct command_facts *fa,
 		return;
 	if (phase == PHASE_CHECK)
 		need.every = TRAFFIC_ON_VIEW_MS;
-	if (phase == PHASE_CHECK && cluster_has_tiering(fa->cl))
-		command_need_topics(cm, (struct need){ .facts = NEED_OVERRIDES }, list);
 	if (phase == PHASE_SEND) /* the driver requests its rounds */
 		need.asks = ASK_METADATA | ASK_REASSIGNING;
 	need_add(list, need);
@@ -240,6 +238,7 @@ static void needs(const struct command *cm, const struct command_facts *fa,
 const struct command_ops command_rescue = {
 	.name = "rescue",
 	.danger = DANGER_DESTROYS,
+	.erases_remote_data = true,
 	.aftermath = AFTERMATH_REPLICAS,
 	.api = REQUEST_STEPS,
 	.group = SIZE_MAX,
