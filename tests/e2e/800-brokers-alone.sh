@@ -15,7 +15,7 @@ version=${1:-2.8.2}
 declare -A unknown=(
     [topics]='created_at deleting'
     [brokers]='since endpoints'
-    [info]='controller_since controller_epoch migration feature_versioning'
+    [info]='controller_since controller_epoch migration feature_versioning config_change_nodes'
 )
 
 alone() { isolated timeout 180 "$KAFOPS" "$@" --bootstrap-server "$KAFOPS_BOOTSTRAP" --timeout 60s </dev/null; }
@@ -30,8 +30,7 @@ same_answer()
     jq -nr --slurpfile with "$scratch/with.json" --slurpfile without "$scratch/without.log" \
         --arg unknown "${unknown[$1]:-}" '
         def items: if .command == "info"
-            then [.items | map(select(.set_by == "cluster" and .name != "mode")) | from_entries
-                | del(.config_change_nodes)]
+            then [.items | map(select(.set_by == "cluster" and .name != "mode")) | from_entries]
             else .items | map(del(.from) | if .isr then .isr |= sort else . end
                 | if .usable_bytes then .usable_bytes = "known" else . end) end;
         [($with[0] | items), ($without[0] | items)] | transpose[] | . as [$a, $b]

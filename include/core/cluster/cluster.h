@@ -228,7 +228,8 @@ struct zookeeper_facts {
 	int64_t brokers_zxid;            /* when a broker last registered or left; 0 unknown */
 	struct fact controller_epoch_fact; int32_t controller_epoch; char *controller_epoch_why;
 	bool controller_epoch_is_bad; /* it has data that is no number: no controller can start after the next election */
-	size_t n_config_changes; /* children of /config/changes; 0 unknown */
+	bool knows_config_changes;
+	size_t n_config_changes; /* children of /config/changes */
 	struct fact feature_fact; struct zk_feature feature; char *feature_why;
 	wall_ms epoch_rises[EPOCH_RISES]; /* when the controller epoch was written, newest first, as far as each was seen; {0} none */
 	struct fact migration_fact; char *migration_why;

@@ -98,8 +98,8 @@ static void put_cluster(struct batch_job *job)
 	put_count(job, "topics", has_topics, (int64_t)cl->n_topics);
 	put_count(job, "partitions", has_topics, (int64_t)cl->n_partitions);
 	put_count(job, "replicas", has_topics, (int64_t)cl->n_replicas);
-	if (cl->zk.n_config_changes > 0)
-		put_count(job, "config_change_nodes", true, (int64_t)cl->zk.n_config_changes);
+	put_count(job, "config_change_nodes", cl->zk.knows_config_changes,
+		(int64_t)cl->zk.n_config_changes);
 	put_owners(job);
 	batch_warn_fact(job, &cl->cluster_id_fact, "/cluster/id", cl->cluster_id_why);
 	batch_warn_fact(job, &cl->controller_fact, "/controller", cl->controller_why);

@@ -364,6 +364,7 @@ static void on_controller_epoch(struct model *md, struct event *ev)
 static void on_config_changes(struct model *md, struct event *ev)
 {
 	md->cl.zk.n_config_changes = ev->u.list.n;
+	md->cl.zk.knows_config_changes = ev->know != KNOW_UNREADABLE;
 }
 
 static void on_feature(struct model *md, struct event *ev)

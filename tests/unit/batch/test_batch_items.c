@@ -506,6 +506,11 @@ static void info_says_what_was_found(void **state)
 	assert_non_null(strstr(text, "{\"name\":\"partitions\",\"value\":11,\"set_by\":\"cluster\"}\n"));
 	assert_non_null(strstr(text, "{\"name\":\"zookeeper_server\",\"value\":\"zk1.example:2181\",\"set_by\":\"session\"}\n"));
 	assert_non_null(strstr(text, "{\"name\":\"zookeeper_session_id\",\"value\":\"0x1234\",\"set_by\":\"session\"}\n"));
+	assert_non_null(strstr(text, "{\"name\":\"config_change_nodes\",\"value\":0,"));
+	mem_free(&text);
+	fixture_children_unreadable(fx, "/config/changes", "no permission");
+	text = answer_of(fx, &cmd_info, &opt, true);
+	assert_non_null(strstr(text, "{\"name\":\"config_change_nodes\",\"value\":null,"));
 	mem_free(&text);
 	fixture_free(&fx);
 }
