@@ -75,6 +75,14 @@ static void sum_add(struct overview_sum *su, const struct overview_tally *ta, in
 	su->since.exact &= ta->since[k].exact;
 }
 
+static bool adds_to_sums(const struct overview_tally *ta)
+{
+	for (int k = 0; k < OVERVIEW_KINDS; k++)
+		if (ta->has[k])
+			return true;
+	return ta->harms.n > 0 || ta->prefers != BROKER_NONE;
+}
+
 static void sums_add_up(struct overview_sums *os, const struct cluster *cl)
 {
 	for (int k = 0; k < OVERVIEW_KINDS; k++)
@@ -170,10 +178,12 @@ static void update_topics(struct overview_sums *os, const struct cluster *cl, co
 
 		if (!is_there)
 			continue;
+		any |= adds_to_sums(&os->tallies[at]);
 		topic_harms_fini(&os->tallies[at].harms);
 		os->tallies[at] = tally_of(os, cl, cl->topics[at]);
+		any |= adds_to_sums(&os->tallies[at]);
 	}
-	if (any || ch->n_topics > 0)
+	if (any)
 		sums_add_up(os, cl);
 }
 
