@@ -151,9 +151,11 @@ class Drain:
                 self.cluster.must("load", f"t{number}", topics.partitions, 1, topics.writes)
 
     def plan(self):
+        has_writes = any(topics.writes for topics in self.case.topics)
+        sample = ["--sample", "12s"] if has_writes else []
         answer = json.loads(subprocess.check_output(self.kafops(
             "plan", "--drain", DRAINED, "--throttle", self.case.throttle, "--output-file", PLAN,
-            "--json"), stderr=subprocess.DEVNULL))
+            "--json", *sample), stderr=subprocess.DEVNULL))
         self.items = answer["items"]
         self.forecast = answer["forecast"]["seconds_min"], answer["forecast"]["seconds_max"]
 
