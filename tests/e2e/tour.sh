@@ -236,9 +236,9 @@ check_the_records()
     is 'only the selected topics were ever queued for deletion' "$(deletion_markers)" 'tmp.a tmp.b'
     # shellcheck disable=SC2046  # session ids
     is 'the read-only console wrote nothing to ZooKeeper' "$(writes_of $(sessions_in "$scratch/read-only.log"))" ''
-    ok 'the drain throttled the new replicas before it reassigned them' in_txnlog_order \
-        "set /config/topics/clicks .*$follower_list\":\"[01]:$controller" \
-        'set /brokers/topics/clicks .*"adding_replicas":\{"'
+    ok 'the drain throttled the full partition before it reassigned it' in_txnlog_order \
+        "set /config/brokers/$stopped .*$follower_rate\":\"10240\"" \
+        'set /brokers/topics/orders .*"adding_replicas":\{"'
     ok 'the drain of the log dir was throttled' in_txnlog_order \
         "set /config/brokers/$controller .*log.dirs.io.max.bytes.per.second\":\"1000000000\""
     ok 'no throttle of a run is left' poll prints "$own_throttles" kafka_throttles

@@ -42,7 +42,7 @@ static int more_urgent_first(const void *a, const void *b)
 	return larger_first(&x->part, &y->part);
 }
 
-void backlog_init(struct backlog *bl, struct run *run)
+void backlog_init(struct run_backlog *bl, struct run *run)
 {
 	bl->all = mem_array(run->n_parts + 1, sizeof(*bl->all));
 	bl->large = mem_array(run->n_parts + 1, sizeof(*bl->large));
@@ -53,7 +53,7 @@ void backlog_init(struct backlog *bl, struct run *run)
 	qsort(bl->all, run->n_parts, sizeof(*bl->all), larger_first);
 }
 
-void backlog_fini(struct backlog *bl)
+void backlog_fini(struct run_backlog *bl)
 {
 	mem_free(&bl->all);
 	mem_free(&bl->large);
@@ -179,7 +179,7 @@ static void add_queued(struct driver *dr, struct run_part *part)
 
 static void sort_small(struct driver *dr)
 {
-	struct backlog *bl = &dr->backlog;
+	struct run_backlog *bl = &dr->backlog;
 
 	for (struct small_part *small = bl->small; small < bl->small + bl->n_small; small++) {
 		struct lane_uses lanes = lanes_of(dr, small->part, small->leader, small->price);
@@ -191,7 +191,7 @@ static void sort_small(struct driver *dr)
 
 void backlog_review(struct driver *dr)
 {
-	struct backlog *bl = &dr->backlog;
+	struct run_backlog *bl = &dr->backlog;
 	const struct run *run = dr->run;
 	size_t n_open = run->by_state[PART_WAITING] + dr->n_tasks;
 	dur_ms every =

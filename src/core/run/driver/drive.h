@@ -133,7 +133,7 @@ struct small_part {
 };
 
 /* The partitions that were queued at the last review. */
-struct backlog {
+struct run_backlog {
 	struct run_part **all; /* of the run, largest first */
 	struct run_part **large;
 	struct small_part *small; /* most urgent first */
@@ -220,7 +220,7 @@ struct driver {
 	struct task **tasks; /* sorted like the run's partitions */
 	size_t n_tasks, cap_tasks;
 	struct task **task_of; /* by the index of a partition */
-	struct backlog backlog;
+	struct run_backlog backlog;
 	struct lane_use *lanes; /* the memory of lanes_of */
 	size_t cap_lanes;
 	int n_earned_slots;        /* for small partitions under a throttle */
@@ -361,8 +361,8 @@ const char *gates_of_dir(
 const char *gates_full_dir(struct driver *dr, const struct task *task);
 
 /* backlog.c */
-void backlog_init(struct backlog *bl, struct run *run);
-void backlog_fini(struct backlog *bl);
+void backlog_init(struct run_backlog *bl, struct run *run);
+void backlog_fini(struct run_backlog *bl);
 void backlog_review(struct driver *dr);
 
 /* budget.c. Removes the task from the budget if it is no longer small. */

@@ -12,7 +12,7 @@ struct disk_load {
 	int64_t incoming;
 };
 
-struct broker_load {
+struct broker_copies {
 	struct disk_load *dirs; /* NULL: no copy so far */
 	size_t n_new_replicas;
 	size_t n_dir_moves;
@@ -21,13 +21,13 @@ struct broker_load {
 
 struct load {
 	struct driver *dr;
-	struct broker_load *brokers; /* in the order of the cluster's brokers */
+	struct broker_copies *brokers; /* in the order of the cluster's brokers */
 };
 
 struct disk_use {
 	enum { USE_SOURCE, USE_NEW_REPLICA, USE_OTHER_DIR } kind;
 	const struct broker *br;
-	struct broker_load *broker;
+	struct broker_copies *broker;
 	struct disk_load *disk;
 	const struct disk_dir *dir; /* that receives `bytes`; NULL: a source, or unknown */
 	int64_t bytes;
@@ -35,7 +35,7 @@ struct disk_use {
 
 static struct disk_use use_of(struct load *load, const struct broker *br, size_t dir)
 {
-	struct broker_load *broker = &load->brokers[cluster_broker_place(load->dr->cl, br->id)];
+	struct broker_copies *broker = &load->brokers[cluster_broker_place(load->dr->cl, br->id)];
 	size_t n_dirs = br->disks ? br->disks->n_dirs : 0;
 
 	if (!broker->dirs)
@@ -85,7 +85,7 @@ struct disk_uses load_uses(struct load *load, const struct task *task)
 void load_add(struct disk_uses uses)
 {
 	for (const struct disk_use *use = uses.v; use < uses.v + uses.n; use++) {
-		struct broker_load *broker = use->broker;
+		struct broker_copies *broker = use->broker;
 
 		use->disk->n_copies++;
 		use->disk->incoming = disk_bytes_plus(use->disk->incoming, use->bytes);

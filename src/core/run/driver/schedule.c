@@ -31,7 +31,7 @@ struct candidate {
 	bool is_decided;
 };
 
-struct choice {
+struct part_choice {
 	struct driver *dr;
 	struct load *load;
 	struct shares shares;
@@ -116,7 +116,7 @@ void schedule_shares(struct driver *dr, struct shares *sh, bool with_waiting)
 }
 
 /* Gives the partition's copies their shares. If the rates are too low for that, it says why. */
-static const char *take_shares(struct choice *ch, const struct task *task)
+static const char *take_shares(struct part_choice *ch, const struct task *task)
 {
 	struct shares *sh = &ch->shares;
 	size_t first = sh->n;
@@ -146,7 +146,7 @@ static const char *take_shares(struct choice *ch, const struct task *task)
 /* ---- any partition ---- */
 
 /* True: the gate is closed. The operator may have to act, so the first one becomes the blocker. */
-static bool note_gate(struct choice *ch, const char *gate)
+static bool note_gate(struct part_choice *ch, const char *gate)
 {
 	if (gate && ch->dr->gate.len == 0)
 		strbuf_put(&ch->dr->gate, gate);
@@ -154,14 +154,14 @@ static bool note_gate(struct choice *ch, const char *gate)
 }
 
 /* The same for a wait that ends by itself. */
-static bool note_wait(struct choice *ch, const char *why)
+static bool note_wait(struct part_choice *ch, const char *why)
 {
 	if (!ch->dr->pace)
 		ch->dr->pace = why;
 	return why != NULL;
 }
 
-static bool passes_gates(struct choice *ch, struct candidate *ca)
+static bool passes_gates(struct part_choice *ch, struct candidate *ca)
 {
 	struct driver *dr = ch->dr;
 	const struct run_part *part = ca->task->part;
@@ -180,7 +180,7 @@ static bool passes_gates(struct choice *ch, struct candidate *ca)
 }
 
 /* False: a gate holds the partition back, or has ended it. */
-static bool make_candidate(struct choice *ch, struct run_part *part, struct candidate *ca)
+static bool make_candidate(struct part_choice *ch, struct run_part *part, struct candidate *ca)
 {
 	*ca = (struct candidate){ .task = arena_alloc(ch->dr->scratch, sizeof(*ca->task)) };
 	ca->task->part = part;
@@ -191,12 +191,12 @@ static bool make_candidate(struct choice *ch, struct run_part *part, struct cand
 	return !is_gated;
 }
 
-static bool has_searched_enough(const struct choice *ch)
+static bool has_searched_enough(const struct part_choice *ch)
 {
 	return ch->n_blocked > BLOCKED_MAX && ch->dr->n_tasks > 0;
 }
 
-static struct task *start(struct choice *ch, const struct candidate *ca)
+static struct task *start(struct part_choice *ch, const struct candidate *ca)
 {
 	struct task *task = drive_add_task(ch->dr, ca->task->part);
 
@@ -217,7 +217,7 @@ static const char *why_no_rate(struct driver *dr, const struct task *task)
 	return NULL;
 }
 
-static void try_large(struct choice *ch, const struct candidate *ca)
+static void try_large(struct part_choice *ch, const struct candidate *ca)
 {
 	struct driver *dr = ch->dr;
 
@@ -242,7 +242,7 @@ static int fuller_lane_first(const void *a, const void *b)
 }
 
 /* Finds up to `most` candidates among the largest partitions, and returns their number. */
-static size_t gather_large(struct choice *ch, struct candidate *found, size_t most)
+static size_t gather_large(struct part_choice *ch, struct candidate *found, size_t most)
 {
 	struct driver *dr = ch->dr;
 	size_t n = 0;
@@ -263,7 +263,7 @@ static size_t gather_large(struct choice *ch, struct candidate *found, size_t mo
 	return n;
 }
 
-static void choose_large(struct choice *ch)
+static void choose_large(struct part_choice *ch)
 {
 	struct driver *dr = ch->dr;
 	size_t most = (size_t)ch->n_free + CHOICE;
@@ -292,7 +292,7 @@ static void choose_large(struct choice *ch)
 /* ---- small partitions ---- */
 
 /* A lane saves up for the first partition that it can't take. Only tiny ones may pass that one. */
-static bool fits_budget(struct choice *ch, const struct small_part *small)
+static bool fits_budget(struct part_choice *ch, const struct small_part *small)
 {
 	bool fits = true;
 	struct lane_uses lanes = lanes_of(ch->dr, small->part, small->leader, small->price);
@@ -308,7 +308,7 @@ static bool fits_budget(struct choice *ch, const struct small_part *small)
 }
 
 /* `small` is from the last review, which is good enough to rule a partition out. */
-static void try_small(struct choice *ch, struct small_part small)
+static void try_small(struct part_choice *ch, struct small_part small)
 {
 	struct driver *dr = ch->dr;
 	struct candidate ca;
@@ -351,7 +351,7 @@ static bool has_unsent_batch(const struct driver *dr)
 }
 
 /* Small partitions go in few and large requests. */
-static bool is_batch_due(const struct choice *ch)
+static bool is_batch_due(const struct part_choice *ch)
 {
 	struct driver *dr = ch->dr;
 
@@ -363,10 +363,10 @@ static bool is_batch_due(const struct choice *ch)
 	return false;
 }
 
-static void choose_small(struct choice *ch)
+static void choose_small(struct part_choice *ch)
 {
 	struct driver *dr = ch->dr;
-	const struct backlog *bl = &dr->backlog;
+	const struct run_backlog *bl = &dr->backlog;
 
 	if (dr->run->settings.parallel)
 		ch->n_free_small = ch->n_free;
@@ -395,7 +395,7 @@ void schedule_note_arrival(struct driver *dr, const struct task *task)
 
 /* ---- both ---- */
 
-static void count_free_slots(struct choice *ch)
+static void count_free_slots(struct part_choice *ch)
 {
 	const struct driver *dr = ch->dr;
 	uint32_t parallel = dr->run->settings.parallel;
@@ -413,7 +413,7 @@ static void count_free_slots(struct choice *ch)
 
 void schedule_tasks(struct driver *dr)
 {
-	struct choice ch = { .dr = dr };
+	struct part_choice ch = { .dr = dr };
 
 	if (!drive_is_past(dr, dr->schedule_at, 0))
 		return;
