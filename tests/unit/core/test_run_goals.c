@@ -181,6 +181,21 @@ static bool is_held_back(struct driver *driver, const struct run_facts *facts)
 	return driver_status(driver)->pace != NULL;
 }
 
+static void small_partitions_that_follow_large_ones_say_so(void **state)
+{
+	fixture_plan_topic(fp, "large", "1", 4000000);
+	fixture_plan_topic(fp, "small", "1", 1000);
+	make("replace 1=3 --exclude-topic t");
+	struct run *run = start();
+	struct driver *driver = driver_new(run);
+	struct run_facts facts = { .cl = cl, .now = now, .mono = { fp->fx->at + 1 } };
+
+	run->settings.plan.throttle = 100000;
+	assert_true(is_held_back(driver, &facts));
+	assert_non_null(strstr(driver_status(driver)->pace, "wait for large ones"));
+	driver_free(&driver);
+}
+
 static void only_small_partitions_start_together_before_writes_are_measured(void **state)
 {
 	fixture_plan_topic(fp, "u", "1 1 1", 4000000);
@@ -211,6 +226,7 @@ UNIT_MAIN()
 		TEST(a_topic_that_was_moved_can_be_excluded),
 		TEST(a_factor_that_goes_back_is_a_warning),
 		TEST(a_finished_balance_says_whether_it_is_met),
+		TEST(small_partitions_that_follow_large_ones_say_so),
 		TEST(only_small_partitions_start_together_before_writes_are_measured),
 	};
 

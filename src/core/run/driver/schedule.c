@@ -294,6 +294,7 @@ static void choose_large(struct part_choice *ch)
 /* A lane saves up for the first partition that it can't take. Only tiny ones may pass that one. */
 static bool fits_budget(struct part_choice *ch, const struct small_part *small)
 {
+	const char *why = AHEAD_OF_THROTTLE;
 	bool fits = true;
 	struct lane_uses lanes = lanes_of(ch->dr, small->part, small->leader, small->price);
 
@@ -301,10 +302,13 @@ static bool fits_budget(struct part_choice *ch, const struct small_part *small)
 		struct budget *budget = &lanes.v[i].lane->budget;
 		bool has_room = budget_has_room(ch->dr, &lanes.v[i]);
 
+		if (!has_room && budget->portion == 0)
+			why = "The small partitions wait for large ones, which need the whole "
+			      "throttle.";
 		budget->is_saving |= !has_room;
 		fits &= small->is_tiny ? has_room : !budget->is_saving;
 	}
-	return !note_wait(ch, fits ? NULL : AHEAD_OF_THROTTLE);
+	return !note_wait(ch, fits ? NULL : why);
 }
 
 /* `small` is from the last review, which is good enough to rule a partition out. */
