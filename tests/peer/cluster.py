@@ -658,7 +658,7 @@ def validate(broker, body):
 
 def list_groups(broker, body):
     log(broker, "groups")
-    names = [name for name in committed if name != ODD_NAME or has("odd-group")]
+    names = [name for name in list(committed) if name != ODD_NAME or has("odd-group")]
     names += [f"tmp-{number}" for number in range(50000 * has("many-groups") + 600 * has("late-groups"))]
     listed = [text(name) + text("consumer") for name in names if broker == 1]
     error = 14 * (broker == 1 and has("loading"))
@@ -700,7 +700,7 @@ def commits(broker, body):
     if has("beyond-end"):
         offsets = {topics[0]: 9999}
     return pack("i", 0) + array([text(topic) + array([pack("iqhh", 0, offset, 0, 88 * has("offset-error"))])
-                                 for topic, offset in offsets.items()]) + pack("h", 0)
+                                 for topic, offset in dict(offsets).items()]) + pack("h", 0)
 
 
 def for_partitions(body, answer):
