@@ -16,7 +16,8 @@ struct progress {
 	int64_t left;  /* bytes */
 	int64_t floor; /* the rate that the present copies get under any throttle */
 	size_t n_stuck;
-	const struct move *stuck; /* the first one; NULL: none */
+	const struct move *stuck;  /* the first one; NULL: none */
+	const struct move *outrun; /* the first one that is slower than its writes; NULL: none */
 	/* The lowest leader throttle that holds a copy below its run's throttle. Runs set none. */
 	int64_t leader_rate; /* 0: none */
 	int32_t leader;

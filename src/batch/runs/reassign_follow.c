@@ -71,6 +71,12 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 					? "ignore the groups that are behind"
 					: "resume at your own risk",
 				reassign_command(re, "--control", entry)));
+	if (pr.outrun && run->mode != RUN_PAUSED)
+		advise(fo,
+			arena_printf(fo->ar, "%s %d: %s To raise the throttle: %s --throttle RATE",
+				pr.outrun->topic, pr.outrun->partition,
+				move_advice(re->job->cl, pr.outrun, fo->ar).why,
+				reassign_command(re, "--control", entry)));
 	for (size_t i = 0; run->mode != RUN_PAUSED && (mv = moves_at(re->job->world.moves, i));
 		i++) {
 		const struct run_part *part =

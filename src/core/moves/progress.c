@@ -65,6 +65,8 @@ static void add_state(struct tally *ta, const struct move *mv, bool is_saved)
 {
 	if (mv->phase == MOVE_STUCK && ta->pr.n_stuck++ == 0)
 		ta->pr.stuck = mv;
+	if (mv->blocker == MOVE_WRITES && !ta->pr.outrun)
+		ta->pr.outrun = mv;
 	ta->pr.has_all_times &= mv->blocker == MOVE_UNBLOCKED || mv->blocker == MOVE_OTHER_COPIES ||
 		(mv->blocker == MOVE_UNREPORTED && is_saved);
 	ta->pr.has_work = true;
@@ -439,7 +441,8 @@ static void add_lanes(struct tally *ta)
 					kind);
 		}
 	pr->has_all_times &= pr->has_all_sizes;
-	if (ta->is_on_hold || pr->stuck) { /* the time of the other copies would promise an end */
+	/* The time of the other copies would promise an end. */
+	if (ta->is_on_hold || pr->stuck) {
 		pr->sum.eta = (struct eta){ 0 };
 		pr->has_all_times = false;
 	}

@@ -83,6 +83,15 @@ static void put_leader_throttle(struct page *pg, const struct progress *pr)
 		pr->leader, UNITS_BYTES(pr->leader_rate));
 }
 
+static void put_outrun(struct view *view, const struct move *mv)
+{
+	struct page *pg = &view->page;
+
+	page_printf(pg, "SLOW", CELL_DEGRADED, "%s %d: %s %s", mv->topic, mv->partition,
+		move_advice(view->cl, mv, pg->text).why,
+		view_advice(view, "{Throttle} to raise the throttle."));
+}
+
 static void put_errors(struct view *view, const struct run *run)
 {
 	struct page *pg = &view->page;
@@ -124,6 +133,8 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 	}
 	if (pr->stuck && !is_paused)
 		after_stuck = put_stuck(view, pr);
+	if (pr->outrun && !is_paused)
+		put_outrun(view, pr->outrun);
 	if (pr->leader_rate > 0 && !is_paused)
 		put_leader_throttle(pg, pr);
 	if (is_paused && run_counts_of(run, view->cl).moving > 0)

@@ -1092,6 +1092,15 @@ static void a_run_names_the_leader_throttle_that_slows_it(void **state)
 	assert_lacks(&progress_page, "SLOW");
 }
 
+static void a_run_names_the_copy_that_producers_outrun(void **state)
+{
+	start_run();
+	for (int i = 1; i < 5; i++)
+		sizes(100 * i, 10 * i);
+	assert_shows(&progress_page, "SLOW orders 0: Producers write faster than broker");
+	assert_shows(&progress_page, "to raise the throttle");
+}
+
 static void a_run_says_that_it_restored_an_earlier_throttle(void **state)
 {
 	struct run_rate rate = {
@@ -1328,6 +1337,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(a_log_dir_rate_counts_the_first_burst_like_the_report),
 	TEST(a_log_dir_rate_counts_moves_between_two_reports),
 	TEST(a_run_names_the_leader_throttle_that_slows_it),
+	TEST(a_run_names_the_copy_that_producers_outrun),
 	TEST(a_run_says_that_it_restored_an_earlier_throttle),
 	TEST(a_cancel_that_worked_says_so),
 	TEST(without_a_throttle_the_bars_compare_the_brokers),
