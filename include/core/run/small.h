@@ -7,10 +7,12 @@
 
 /* A partition is small if all its copies together take at most this time at the throttle. */
 enum { SMALL_COPY_SECONDS = 3 };
+/* The other copies get at least so many times the rate of their producers, and of Kafka's floor. */
+enum { WRITES_SHARE = 4 };
 
 /*
- * Kafka moves between this many empty partitions in a second and twice as many, as measured on two
- * cores. With ZooKeeper, the controller and the brokers handle one partition at a time.
+ * Kafka moves between this many empty partitions in a second and twice as many, by a few runs on
+ * two cores. With ZooKeeper, the controller and the brokers handle one partition at a time.
  */
 static inline int partitions_per_second(const struct cluster *cl)
 {

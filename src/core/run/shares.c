@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/array.h"
+#include "core/run/small.h"
 
 /* The last fetch of each quota window may exceed the rate. Kafka itself keeps about 1 s below it.
  */
@@ -68,7 +69,8 @@ void shares_divide(struct shares *sh)
 	for (size_t i = 0; i < sh->n; i++) {
 		const struct share_copy *copy = &sh->copies[i];
 		/* With unknown writes, a copy gets its target for itself. */
-		double writes = copy->writes < 0 ? (double)sh->throttle / 4 : (double)copy->writes;
+		double writes = copy->writes < 0 ? (double)sh->throttle / WRITES_SHARE
+						 : (double)copy->writes;
 
 		brokers[copy->target].rate = sh->limits[copy->target].in;
 		brokers[copy->target].n_in++;
@@ -109,7 +111,7 @@ static enum share_limit limit_of(
 		(sends_more && now->fetch_out > (double)most_out * FETCH_SECONDS &&
 			now->fetch_out > before->fetch_out))
 		return SHARE_FETCHES;
-	if ((gets_more && now->writes_in > (double)now->rate / 4) ||
+	if ((gets_more && now->writes_in > (double)now->rate / WRITES_SHARE) ||
 		(sends_more && now->writes_out > (double)most_out / 2))
 		return SHARE_WRITES;
 	return SHARE_ADMITTED;

@@ -304,6 +304,15 @@ void small_copies(struct world *w)
 		layout_add(w, ORDERS, i % 2 ? "2" : "1", "3", 5);
 }
 
+/* Too large for the budget, but each copy takes less time than measuring the writes. */
+void short_copies(struct world *w)
+{
+	add_brokers(w, 3, 10000);
+	add_run(w, 10, 0);
+	for (int i = 0; i < 4; i++)
+		layout_add(w, ORDERS, "1", "3", 50);
+}
+
 /* Nearly empty at first. After a stall of 40 s, they hold 30 s of the throttle. */
 void growing_copies(struct world *w)
 {

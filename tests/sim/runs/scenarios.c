@@ -60,6 +60,17 @@ static void starts_small_before_large_ends(struct world *w)
 			fail(w, "speed: a small partition has waited for the large one");
 }
 
+static void starts_three_before_measuring_ends(struct world *w)
+{
+	const struct run *run = w->processes->saved;
+	int n_early = 0;
+
+	for (size_t i = 0; i < run->n_parts; i++)
+		n_early += run->parts[i].sent_at.ms - run->started_at.ms < 10 * SECOND;
+	if (n_early < 3)
+		fail(w, "speed: the copies have gone one at a time");
+}
+
 static void lists_busy_copy(struct world *w)
 {
 	if (w->parts->unlisted_bytes > 0)
@@ -402,6 +413,8 @@ const struct scenario scenarios[] = {
 		.moments = ONCE },
 	{ "a partition with heavy writes isn't small", small_and_busy, .check = lists_busy_copy,
 		.moments = ONCE },
+	{ "short copies start while the writes are measured", short_copies,
+		.check = starts_three_before_measuring_ends, .moments = ONCE },
 	{ "small copies of two runs share the rate", small_copies_of_two_runs,
 		.check = lists_copies_of_second_run, .moments = ONCE },
 	{ "a restart gives small copies no second burst", small_copies, process_restarts,

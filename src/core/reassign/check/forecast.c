@@ -15,7 +15,6 @@
 enum {
 	BURST_SECONDS = QUOTA_WINDOW_SECONDS, /* how early or late a throttled copy can end */
 	SLACK_PERCENT = 20,   /* Kafka reaches about 90 % of a rate, and no lane is always busy */
-	WRITES_SHARE = 4,     /* a run limits its copies, so that writes use 1/4 of the rate */
 	WARM_UP_SECONDS = 10, /* a run of many partitions begins with small batches */
 	LISTED_WEIGHT = 2 /* under the list "*", a small partition takes so many times as long */
 };
@@ -449,7 +448,7 @@ static void set_times(struct forecast *fc, const struct timing *tm)
 		fc->seconds_max = whole(with_slack(tm->copies.max + tm->dir_moves.max));
 }
 
-/* Small partitions move while large ones copy, so the longer of both times counts. */
+/* Small partitions move while large ones copy, unless those need all of a low throttle. */
 static void allow_for_partitions(struct forecast *fc, const struct cluster *cl, int64_t n)
 {
 	int64_t least = n / partitions_per_second(cl) / 2;
@@ -457,6 +456,8 @@ static void allow_for_partitions(struct forecast *fc, const struct cluster *cl, 
 
 	if (fc->throttle <= 0 || fc->seconds_max < 0 || n == 0)
 		return;
+	if (fc->throttle - fc->throttle / 10 < (int64_t)WRITES_SHARE * THROTTLE_FLOOR)
+		fc->seconds_max += n / partitions_per_second(cl);
 	if (n > RUN_PARALLEL)
 		most += WARM_UP_SECONDS;
 	if (least > fc->seconds_min)

@@ -95,11 +95,11 @@ int64_t lanes_most_bytes(const struct lane_uses *lanes)
 	return most;
 }
 
-bool backlog_is_small(struct driver *dr, const struct task *task)
+bool backlog_is_small(const struct driver *dr, const struct task *task, int64_t price)
 {
 	const struct run_settings *settings = &dr->run->settings;
 
-	if (budget_price(dr, task) >= 0)
+	if (price >= 0)
 		return true;
 	if (settings->parallel)
 		return false;
@@ -141,11 +141,11 @@ static void add_large_work(struct driver *dr, const struct task *task)
 	}
 }
 
-static void add_small(struct driver *dr, const struct task *task)
+static void add_small(struct driver *dr, const struct task *task, int64_t price)
 {
-	struct small_part small = { .part = task->part,
-		.leader = task->pt->leader,
-		.price = larger(budget_price(dr, task), 0) };
+	struct small_part small = {
+		.part = task->part, .leader = task->pt->leader, .price = larger(price, 0)
+	};
 
 	small.is_tiny = copy_is_tiny(dr->cl, small.price, run_throttle_now(dr->run));
 	small.is_gated = dr->backlog.is_gated[small.part - dr->run->parts];
@@ -168,8 +168,10 @@ static void add_queued(struct driver *dr, struct run_part *part)
 	struct task task = { .part = part, .tp = cluster_topic_find(dr->cl, part->target.topic) };
 
 	task.pt = topic_partition_find(task.tp, part->target.partition);
-	if (task.pt && backlog_is_small(dr, &task)) {
-		add_small(dr, &task);
+	int64_t price = task.pt ? budget_price(dr, &task) : -1;
+
+	if (task.pt && backlog_is_small(dr, &task, price)) {
+		add_small(dr, &task, price);
 		return;
 	}
 	dr->backlog.large[dr->backlog.n_large++] = part;

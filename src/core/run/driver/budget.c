@@ -15,11 +15,9 @@
 #include "schedule.h"
 
 enum {
-	TENTHS = 10,      /* portions are coarse, because each change rewrites the brokers' rates */
-	COPY_MS = 2000,   /* until a small copy is in sync */
-	STALL_MS = 30000, /* a copy that takes longer leaves the budget, and gets an entry */
-	UNMEASURED_SECONDS = 60, /* a log is assumed to hold so much of its unmeasured writes */
-	WRITES_FACTOR = 4        /* a listed copy keeps so many times the rate of its producers */
+	TENTHS = 10,     /* portions are coarse, because each change rewrites the brokers' rates */
+	COPY_MS = 2000,  /* until a small copy is in sync */
+	STALL_MS = 30000 /* a copy that takes longer leaves the budget, and gets an entry */
 };
 
 static double seconds_of(const struct driver *dr, int64_t bytes)
@@ -60,25 +58,51 @@ static bool needs_kafkas_throttle(struct driver *dr, const struct task *task)
 	return str_same(list, "*");
 }
 
-/* The size of the leader's log in `ahead` from now; -1: unknown. */
-static double expected_size(const struct driver *dr, const struct task *task, dur_ms ahead)
+/* Without `current` if the leader's last report says nothing about its present log. */
+static struct replica_logs leader_logs(const struct driver *dr, const struct task *task)
 {
 	struct replica_logs logs = part_logs(dr->cl, &task->part->target, task->pt->leader);
 
 	if (!logs.current || logs.current->size_bytes < 0 ||
 		logs.br->disks_fact.know != KNOW_PRESENT)
-		return -1;
+		return (struct replica_logs){ 0 };
 	/* A new leader may have been catching up at its last report. */
 	const struct replica_growth *growth = replica_growth_find(logs.br->disks, logs.current);
 
 	if (growth && growth->is_copy)
+		return (struct replica_logs){ 0 };
+	return logs;
+}
+
+static double writes_so_far(struct replica_logs logs)
+{
+	double writes = rate_of_replica(logs.br, logs.current).per_s;
+
+	if (writes >= 0 || logs.br->disks->n_samples == 0)
+		return writes;
+	const struct replica_growth *growth = replica_growth_find(logs.br->disks, logs.current);
+
+	return growth ? (double)growth->samples[0] : 0;
+}
+
+int64_t budget_early_writes(const struct driver *dr, const struct task *task)
+{
+	struct replica_logs logs = leader_logs(dr, task);
+
+	return logs.current ? rate_whole(writes_so_far(logs)) : -1;
+}
+
+/* The size of the leader's log in `ahead` from now; -1: unknown. */
+static double expected_size(const struct driver *dr, const struct task *task, dur_ms ahead)
+{
+	struct replica_logs logs = leader_logs(dr, task);
+
+	if (!logs.current)
 		return -1;
 	double size = (double)logs.current->size_bytes;
-	double writes = rate_of_replica(logs.br, logs.current).per_s;
+	double writes = writes_so_far(logs);
 	dur_ms age = mono_since(dr->now, logs.br->disks_asked);
 
-	if (writes < 0 && logs.br->disks->n_samples > 0)
-		writes = growth ? (double)growth->samples[0] : 0;
 	if (writes < 0)
 		return size + size / UNMEASURED_SECONDS * (double)age / 1000;
 	return size + writes * (double)(age + ahead) / 1000;
@@ -146,7 +170,7 @@ static int wanted_portion(const struct driver *dr, const struct lane_work *work)
 	int portion = portion_of(small / (small + (double)work->large_bytes));
 	int least = portion_of(seconds_of(dr, work->largest_small) / QUOTA_WINDOW_SECONDS);
 	int64_t slowest = larger(work->most_writes, THROTTLE_FLOOR);
-	int most = TENTHS - portion_of(WRITES_FACTOR * seconds_of(dr, slowest));
+	int most = TENTHS - portion_of(WRITES_SHARE * seconds_of(dr, slowest));
 
 	if (most > TENTHS / 2)
 		most = TENTHS / 2;

@@ -42,18 +42,27 @@ struct part_choice {
 
 /* ---- the rates of listed copies ---- */
 
-/* -1: unknown. */
+/*
+ * -1: unknown. Such copies go one at a time, which leaves the throttle unused if they end before
+ * the measurement does. So short copies get an estimate.
+ */
 static int64_t writes_of(const struct driver *dr, const struct task *task)
 {
-	int64_t writes = rate_whole(rate_of_bytes(dr->cl, task->tp, task->pt, WINDOW_QUOTA).per_s);
+	int64_t measured =
+		rate_whole(rate_of_bytes(dr->cl, task->tp, task->pt, WINDOW_QUOTA).per_s);
+	int64_t bytes = task->part->bytes, throttle = run_throttle_now(dr->run);
 
-	if (writes < 0 &&
-		(task->part->bytes < IDLE_BYTES || drive_is_past(dr, dr->began_at, MEASURE_MS)))
+	if (measured >= 0)
+		return measured;
+	if (bytes < IDLE_BYTES || drive_is_past(dr, dr->began_at, MEASURE_MS))
 		return 0;
-	/* Copies of under a second would leave the throttle unused if they went one at a time. */
-	if (writes < 0 && task->part->bytes < run_throttle_now(dr->run))
-		return task->part->bytes / HELD_SECONDS;
-	return writes;
+	if (bytes < throttle)
+		return bytes / HELD_SECONDS;
+	int64_t early = budget_early_writes(dr, task);
+
+	if (early < 0 || bytes / QUOTA_WINDOW_SECONDS > throttle)
+		return -1;
+	return larger(early, bytes / UNMEASURED_SECONDS);
 }
 
 /* The last copy of a listed partition ends the move. The others only change the ISR. */
@@ -319,14 +328,16 @@ static void try_small(struct part_choice *ch, struct small_part small)
 
 	if (!dr->backlog.is_gated[small.part - dr->run->parts] && !fits_budget(ch, &small))
 		return;
-	if (!make_candidate(ch, small.part, &ca) || !backlog_is_small(dr, ca.task))
+	if (!make_candidate(ch, small.part, &ca))
+		return;
+	small.leader = ca.task->pt->leader;
+	small.price = budget_price(dr, ca.task);
+	if (!backlog_is_small(dr, ca.task, small.price))
 		return;
 	if (note_gate(ch, load_gate_of_excess(dr, ca.uses))) {
 		ch->n_blocked++;
 		return;
 	}
-	small.leader = ca.task->pt->leader;
-	small.price = budget_price(dr, ca.task);
 	bool is_budgeted = small.price >= 0;
 
 	if (is_budgeted && !fits_budget(ch, &small))

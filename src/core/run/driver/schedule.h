@@ -9,6 +9,8 @@
 
 #define AHEAD_OF_THROTTLE "The copies are ahead of the throttle, so the next partition waits."
 
+enum { UNMEASURED_SECONDS = 60 }; /* a log is assumed to hold so much of its unmeasured writes */
+
 /* A lane that the copies of a partition pass, and their bytes in it. */
 struct lane_use {
 	struct broker_lane *lane;
@@ -26,10 +28,13 @@ struct lane_uses lanes_of(
 	struct driver *dr, const struct run_part *part, int32_t leader, int64_t bytes);
 /* The bytes that remain in the fullest lane. That lane decides when the run ends. */
 int64_t lanes_most_bytes(const struct lane_uses *lanes);
-bool backlog_is_small(struct driver *dr, const struct task *task);
+/* `price` is that of budget_price. */
+bool backlog_is_small(const struct driver *dr, const struct task *task, int64_t price);
 
 /* budget.c. The bytes of one copy if it starts now; -1: the budget can't take the partition. */
 int64_t budget_price(struct driver *dr, const struct task *task);
+/* The writes per second, already from the first two reports of sizes; -1: unknown. */
+int64_t budget_early_writes(const struct driver *dr, const struct task *task);
 bool budget_has_room(const struct driver *dr, const struct lane_use *use);
 void budget_charge(struct driver *dr, struct task *task, int64_t price);
 /* What the budget leaves of the throttle for the lane's listed copies. */
