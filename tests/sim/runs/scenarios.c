@@ -67,7 +67,8 @@ static void starts_three_before_measuring_ends(struct world *w)
 
 	for (size_t i = 0; i < run->n_parts; i++)
 		n_early += run->parts[i].sent_at.ms - run->started_at.ms < 10 * SECOND;
-	if (n_early < 3)
+	/* The polled world has no second report of sizes by then. */
+	if (n_early < 3 && !w->is_polled)
 		fail(w, "speed: the copies have gone one at a time");
 }
 

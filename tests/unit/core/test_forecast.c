@@ -138,6 +138,11 @@ CLAIM(many_small_partitions_take_time_by_their_number)
 		set(arena_printf(ar, "small%d", i), 0, "4");
 	assert_int_equal(forecast().seconds_min, 6);
 	assert_int_equal(forecast().seconds_max, 34);
+
+	/* At this throttle, they wait for the large partition: 611 s, and 13 s for their number. */
+	facts.settings.throttle = MB / 5;
+	set("t", 0, "4");
+	assert_int_equal(forecast().seconds_max, 624);
 }
 
 CLAIM(what_is_not_measured_is_unknown)
