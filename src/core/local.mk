@@ -373,6 +373,7 @@ libcore_a_SOURCES = \
 	src/core/run/driver/measure.c \
 	src/core/run/driver/needs.c \
 	src/core/run/driver/orders.c \
+	src/core/run/driver/outflow.c \
 	src/core/run/driver/pace.c \
 	src/core/run/driver/rates.c \
 	src/core/run/driver/requests.c \

@@ -159,6 +159,7 @@ static int64_t follower_quota(const struct world *w, int32_t id)
 {
 	int64_t rate = MIN(broker_rate(w, id, THROTTLE_FOLLOWER_RATE), FULL_SPEED);
 
+	rate += rate * w->overshoot_percent / 100;
 	return w->defect == DOUBLES_RATE ? 2 * rate : w->defect == HALVES_RATE ? rate / 2 : rate;
 }
 

@@ -178,6 +178,8 @@ static void check_rate(struct process *pr, int32_t id, enum direction direction)
 	if (!must_throttle(pr, direction) ||
 		(direction == SENT && pr->w->now < pr->impaired_at + REACTION_MS))
 		tr->excess = tr->burst = 0;
+	if (pr->w->overshoot_percent > 0) /* only Kafka's whole burst is a limit then */
+		tr->excess = 0;
 	if (tr->excess > BURST_SECONDS * rate || tr->burst > WINDOW_SECONDS * rate)
 		fail(pr->w, "rate: broker %d %s more than the throttle of run %d", id,
 			verbs[direction], pr->number);

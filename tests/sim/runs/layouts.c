@@ -313,6 +313,16 @@ void short_copies(struct world *w)
 		layout_add(w, ORDERS, "1", "3", 50);
 }
 
+/* Each target stays far below the throttle, but their leader doesn't. */
+void overshooting_targets(struct world *w)
+{
+	add_brokers(w, 4, 10000);
+	add_run(w, 6, 0);
+	for (int target = 2; target <= 4; target++)
+		layout_add(w, ORDERS, "1", arena_printf(w->ar, "%d", target), 400);
+	w->overshoot_percent = 15;
+}
+
 /* Nearly empty at first. After a stall of 40 s, they hold 30 s of the throttle. */
 void growing_copies(struct world *w)
 {

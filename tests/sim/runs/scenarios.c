@@ -435,6 +435,8 @@ const struct scenario scenarios[] = {
 	{ "small copies go on next to a large one after a restart", small_and_one_large,
 		process_restarts, .check = starts_small_before_large_ends,
 		.moments = BIT(AT_IN_SYNC) },
+	{ "a leader keeps the throttle if its targets exceed their shares", overshooting_targets,
+		.check = uses_throttle, .moments = ONCE },
 	FINDS("a burst of small copies", small_copies, RAISES_THROTTLE, "rate"),
 };
 const size_t n_scenarios = COUNT(scenarios);

@@ -208,7 +208,8 @@ struct world {
 	int64_t now;
 	struct arena *ar;
 	bool is_traced;
-	bool is_polled; /* kafops has no ZooKeeper */
+	bool is_polled;        /* kafops has no ZooKeeper */
+	int overshoot_percent; /* of a follower's rate, as whole fetches cause it */
 	enum defect defect;
 	const char *failure; /* the first; it starts with the name of the check */
 
@@ -262,7 +263,7 @@ void fail(struct world *w, const char *fmt, ...) __attribute__((format(printf, 2
 /* layouts.c */
 typedef void layout_fn(struct world *w);
 layout_fn small_drain, large_copy, two_runs, wide_drain, busy_drain, queued_dirs, random_layout;
-layout_fn short_copies;
+layout_fn short_copies, overshooting_targets;
 layout_fn unthrottled_copy, copies_to_one_dir, moves_to_one_dir;
 layout_fn born_with_list, list_with_empty_item, slow_copies, many_dirs, behind_other_move;
 layout_fn two_accounts, two_accounts_with_one_rate;

@@ -80,7 +80,7 @@ struct measured_copy {
 	const struct run_part *part;
 	size_t replica;
 	enum throttle_setting setting;
-	int32_t broker;
+	int32_t broker, leader;
 	int64_t size; /* in the last report; -1: unknown */
 	mono_ms ended_at;
 	bool is_final, is_budgeted;
@@ -144,9 +144,16 @@ struct run_backlog {
 	int64_t throttle; /* at that time */
 };
 
+/* What a leader sends for listed copies, in bytes. */
+struct outflow {
+	int64_t reported; /* by some of its targets, and not yet in `lead` */
+	double lead;      /* ahead of the throttle */
+};
+
 struct broker_memo {
 	int32_t id;
 	struct broker_lane in, out;
+	struct outflow outflow;
 	bool shares_rate;           /* another run or tool also uses its follower rate */
 	bool was_up, was_reachable; /* since the gates were set */
 	bool is_noted_down;
@@ -226,6 +233,7 @@ struct driver {
 	int n_earned_slots;        /* for small partitions under a throttle */
 	int32_t late_broker;       /* a copy has long waited for its throttle; else BROKER_NONE */
 	mono_ms rates_in_force_at; /* then no target of a listed copy had too high a rate */
+	mono_ms outflows_at;       /* the leads of all leaders are known up to this time */
 	mono_ms paid_at;           /* of the budgets */
 	mono_ms started_at, arrived_at; /* of the last partition */
 	mono_ms sizes_from; /* the run waits for reports of log dirs from this time on */
@@ -406,6 +414,11 @@ bool measure_is_ahead(struct driver *dr, int32_t broker, enum throttle_setting s
 /* Why the broker gets no copy in addition to those that are admitted, or NULL. */
 const char *measure_gate(
 	struct driver *dr, int32_t broker, enum throttle_setting setting, size_t n_admitted);
+
+/* outflow.c. Call it after measure_step. */
+void outflows_step(struct driver *dr);
+/* Lowers the limits of the leaders that are ahead of the throttle. */
+void outflows_limit(struct driver *dr, struct shares *sh);
 
 /* pace.c. pace_begin reads the groups to give way to. Only rounds after `round` count. */
 void pace_begin(struct driver *dr, uint32_t round);

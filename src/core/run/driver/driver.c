@@ -155,6 +155,7 @@ static void follow_tasks(struct driver *dr)
 			full = gates_full_dir(dr, task);
 	}
 	measure_step(dr);
+	outflows_step(dr);
 	drop_ended_tasks(dr);
 	dr->status.has_full_dir = full != NULL;
 	if (!full)

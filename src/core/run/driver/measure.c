@@ -62,7 +62,7 @@ static void end_idle_time(struct driver *dr, struct gauge *ga, int64_t throttle)
 static void add_copy(struct driver *dr, struct task *task, size_t i, enum throttle_setting setting)
 {
 	struct measured_copy copy = { task->part, i, setting,
-		.broker = task->part->target.replicas[i] };
+		.broker = task->part->target.replicas[i], .leader = BROKER_NONE };
 	struct gauge *ga = gauge_of(dr, copy.broker, setting);
 	/* The last report may be old, so a copy that was running before counts from the next. */
 	bool is_new = setting == THROTTLE_DIR_RATE ? !task->dirs[i].has_begun
@@ -188,13 +188,22 @@ static void record(struct driver *dr, struct run_rate *rate, struct gauge *ga, i
 	dr->run->gen++;
 }
 
+static void charge_leader(struct driver *dr, const struct measured_copy *copy, int64_t bytes)
+{
+	if (copy->is_budgeted || copy->setting != THROTTLE_FOLLOWER_RATE || copy->leader < 0)
+		return;
+	struct outflow *out = &drive_broker(dr, copy->leader)->outflow;
+
+	out->reported = disk_bytes_plus(out->reported, bytes);
+}
+
 static void take_report(struct driver *dr, struct run_rate *rate, const struct broker *br)
 {
 	struct gauge *ga = gauge_of(dr, br->id, rate->setting);
 	/* The monotonic clock stands still while this machine sleeps. */
 	dur_ms time = mono_since(br->disks_asked, ga->from) + br->disks->round_trip;
 	dur_ms by_wall = br->disks_seen.ms - ga->from_wall.ms;
-	bool is_whole = true;
+	bool is_whole = true, is_judged = ga->from.ms >= ga->judge_from.ms;
 	int64_t bytes = 0, listed = 0;
 
 	for (struct measured_copy *copy = dr->copies; copy && copy < dr->copies + dr->n_copies;
@@ -208,6 +217,8 @@ static void take_report(struct driver *dr, struct run_rate *rate, const struct b
 			bytes = disk_bytes_plus(bytes, size - copy->size);
 			if (!copy->is_budgeted)
 				listed = disk_bytes_plus(listed, size - copy->size);
+			if (is_judged)
+				charge_leader(dr, copy, size - copy->size);
 		}
 		/* A log that an offline dir hides hasn't grown when a restart shows it again. */
 		copy->size = size < 0 && copy->size == 0 ? 0 : size;
@@ -216,7 +227,7 @@ static void take_report(struct driver *dr, struct run_rate *rate, const struct b
 	if (is_whole && !ga->was_paused)
 		record(dr, rate, ga, bytes);
 	ga->was_paused = false;
-	if (ga->from.ms >= ga->judge_from.ms)
+	if (is_judged)
 		judge(dr, rate, ga, bytes, listed, time > by_wall ? time : by_wall);
 	ga->busy_ms = 0;
 	ga->from = br->disks_asked;
@@ -242,6 +253,8 @@ static void follow_copies(struct driver *dr)
 		}
 		if (!copy->ended_at.ms && !has_begun(task, copy->replica, copy->setting))
 			copy->ended_at = dr->now;
+		if (!copy->ended_at.ms && task && task->pt)
+			copy->leader = task->pt->leader;
 		if (copy->is_final || !run_throttle(dr->run, copy->setting) ||
 			(copy->ended_at.ms &&
 				(copy->part->state > PART_DONE || copy->part->is_cancelling ||

@@ -122,6 +122,7 @@ void schedule_shares(struct driver *dr, struct shares *sh, bool with_waiting)
 		if (counts && !task->budgeted_under && !task->part->has_arrived)
 			add_shares(dr, sh, task);
 	}
+	outflows_limit(dr, sh);
 }
 
 /* Gives the partition's copies their shares. If the rates are too low for that, it says why. */
