@@ -26,6 +26,12 @@ look() { # NAME KEY...
 	resize 80 24
 }
 
+keys P :
+ok 'a prompt on a paused screen names Enter' screen_has 'Enter accept'
+keys Escape P
+after 'the help has the report of an incident' ':incident-report ' '?' /incident Enter
+keys q
+
 after 'a read-only console cancels nothing' 'Read-only' q K
 console_start replay --operate --view moves "$TRACES/moves.trace" --at 65
 wait_text '1 stuck'

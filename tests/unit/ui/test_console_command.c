@@ -70,6 +70,13 @@ static int tear_down(void **state)
 	return 0;
 }
 
+static void a_change_remembers_the_key_that_began_it(void **state)
+{
+	type("5T");
+	assert_non_null(co.world.op.change->cm);
+	assert_string_equal(co.world.op.change->cm->key, "T");
+}
+
 static void the_key_asks_until_the_parameter_is_valid(void **state)
 {
 	console_command_start(&co, &key, "");
@@ -106,6 +113,8 @@ static void each_selected_topic_gets_the_parameter(void **state)
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test_setup_teardown(
+			a_change_remembers_the_key_that_began_it, set_up, tear_down),
 		CLAIM(the_key_asks_until_the_parameter_is_valid),
 		CLAIM(a_parameter_after_the_name_needs_no_question),
 		CLAIM(each_selected_topic_gets_the_parameter),
