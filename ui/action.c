@@ -12,7 +12,7 @@
 #include "view/duties/duty_views.h"
 #include "view/events/event_views.h"
 #include "view/overview/overview_views.h"
-#include "view/plans/goal_menu.h"
+#include "view/plans/goal_form.h"
 
 /* ---- for the hints of the last line ---- */
 
@@ -60,6 +60,8 @@ static const char *escape_label(const struct console *co)
 {
 	if (!is_unfiltered(co))
 		return "show all";
+	if (console_field_takes(co, 'q'))
+		return "back";
 	if (!console_is_confirming(co))
 		return NULL;
 	return change_is_open(co->world.op.change) ? "cancel" : "back";

@@ -5,7 +5,7 @@
 
 #include "ui/console/console.h"
 
-/* How the last line shows an action that has no obstacle. Enter needs no hint, and comes first. */
+/* How the last line shows an action that has no obstacle. Enter comes first, without a rank. */
 struct action_hint {
 	int rank; /* unique; a narrow line drops the highest rank first. 0: not shown */
 	const char *label;

@@ -34,6 +34,7 @@ void console_update(struct console *co, const struct changes *ch)
 	console_change_update(co);
 	planner_update(co, ch);
 	screens_update(&co->st, ch, session_now(co->ss));
+	console_form_follow(co);
 	duty_keys_update(co);
 }
 
@@ -218,6 +219,7 @@ static void console_click(struct console *co, int x, int y)
 	case TABLEWIN_ROW:
 		if (sc->tw.has_cursor)
 			tablewin_move_to(&sc->tw, tb, which);
+		console_form_click(co, x - sc->rect.x);
 		break;
 	case TABLEWIN_HEADER:
 		if ((sc->type->where & IN_LISTS) && !sc->type->is_dense && !console_is_frozen(co))
@@ -281,6 +283,7 @@ void console_key(struct console *co, const struct term_event *ev)
 	if (!co->seen.is_outdated)
 		console_note_row(co);
 	console_take_key(co, ev);
+	console_form_follow(co);
 	if (ev->key != KEYS_RESIZE)
 		co->seen.is_outdated = false; /* a key that is typed ahead builds on this key */
 	co->is_hint |= !was_pending && !co->is_shown;

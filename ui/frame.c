@@ -84,6 +84,8 @@ static void frame_content(struct console *co, const struct layout *lo)
 	char banner[STATUS_TEXT_MAX];
 
 	pane_paint_all(&co->st, co->ar);
+	console_form_follow(co);
+	console_form_paint(co);
 	if (!screens_main(&co->st)->type->is_text)
 		frame_connecting(co, lo);
 	if (frame_banner(co, banner)) {

@@ -7,6 +7,14 @@
 #include "ui/action.h"
 #include "ui/terminal/canvas.h"
 
+static bool is_text_here(const struct console *co, const char *name)
+{
+	int32_t key = KEYS_NONE;
+
+	return co->pr.kind == PROMPT_NONE && keymap_next_key(&name, &key) &&
+		console_field_takes(co, key);
+}
+
 static void add(const struct console *co, enum action a, struct action_hint hint, uint64_t where,
 	struct key_line *line)
 {
@@ -19,6 +27,11 @@ static void add(const struct console *co, enum action a, struct action_hint hint
 		return;
 	const char *key = keymap_way(where, a, co->ar);
 
+	if (is_text_here(co, key)) {
+		if (!(keymap_row(a)->flags & CHOOSES_ACTION) || is_text_here(co, ":"))
+			return;
+		key = arena_printf(co->ar, ":%s", keymap_row(a)->name);
+	}
 	line->v[line->n++] = (struct key_hint){
 		.action = a, .key = key, .label = key[0] == ':' ? "" : label, .stays = hint.stays
 	};
@@ -44,8 +57,10 @@ struct key_line key_line_of(const struct console *co)
 						  { .key = "Esc", .label = "cancel" } },
 			.n = 2 };
 	if (enter != ACTION_NONE)
-		add(co, enter, (struct action_hint){ .label = keymap_row(enter)->label }, where,
-			&line);
+		add(co, enter,
+			(struct action_hint){ .label = keymap_row(enter)->label,
+				.label_of = action_ops(enter)->hint.label_of },
+			where, &line);
 	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++)
 		if (action_ops(a)->hint.rank > 0 && (keymap_row(a)->where & where))
 			ranked[n++] = a;

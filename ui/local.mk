@@ -7,6 +7,7 @@ libui_a_SOURCES = \
 	ui/console/console_change.c \
 	ui/console/console_command.c \
 	ui/console/console_file.c \
+	ui/console/console_form.c \
 	ui/console/console_guide.c \
 	ui/console/console_keys.c \
 	ui/console/console_marks.c \

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Passes Enter, Esc, q, Left, Right and Tab to the folder that owns the page. */
+/* Passes Enter, Esc, q, /, Left, Right and Tab to the folder that owns the page. */
 #include "ui/shared_keys.h"
 
 #include "ui/duties/duty_keys.h"
@@ -64,6 +64,13 @@ void shared_quit(struct console *co)
 	console_say(co, true, "%s %s has no answer yet. Press q again to quit anyway.",
 		co->world.op.change->cm->ops->name, record_id_text(id, out));
 	co->until_answer = out;
+}
+
+void shared_filter(struct console *co, const char *typed)
+{
+	if (screens_top(&co->st)->type == &goal_page)
+		console_show(co, &job_page);
+	console_filter_open(co, typed);
 }
 
 void shared_shift(struct console *co, int columns)

@@ -2,6 +2,7 @@
 # One file per line, sorted.
 libapp_a_SOURCES = \
 	include/app/audit.h \
+	include/app/background.h \
 	include/app/demo.h \
 	include/app/draftfile.h \
 	include/app/exit.h \
@@ -22,6 +23,7 @@ libapp_a_SOURCES = \
 	include/app/world/recorder.h \
 	include/app/world/world.h \
 	src/app/audit.c \
+	src/app/background.c \
 	src/app/draftfile.c \
 	src/app/exit.c \
 	src/app/file_names.c \

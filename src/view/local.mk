@@ -20,6 +20,7 @@ libview_a_SOURCES = \
 	include/view/list/condition.h \
 	include/view/list/duty_lines.h \
 	include/view/list/field.h \
+	include/view/list/form.h \
 	include/view/list/page.h \
 	include/view/list/partition_strip.h \
 	include/view/list/query.h \
@@ -38,7 +39,8 @@ libview_a_SOURCES = \
 	include/view/overview/overview_facts.h \
 	include/view/overview/overview_views.h \
 	include/view/plans/forecast_text.h \
-	include/view/plans/goal_menu.h \
+	include/view/plans/goal_form.h \
+	include/view/plans/plan_bars.h \
 	include/view/plans/plan_fields.h \
 	include/view/plans/plan_form.h \
 	include/view/plans/plan_input.h \
@@ -108,6 +110,7 @@ libview_a_SOURCES = \
 	src/view/list/condition.c \
 	src/view/list/duty_lines.c \
 	src/view/list/field.c \
+	src/view/list/form.c \
 	src/view/list/list.c \
 	src/view/list/list.h \
 	src/view/list/page.c \
@@ -149,9 +152,13 @@ libview_a_SOURCES = \
 	src/view/overview/traffic_pane.c \
 	src/view/plans/check_page.c \
 	src/view/plans/commands_page.c \
+	src/view/plans/draft_page.c \
 	src/view/plans/forecast_text.c \
+	src/view/plans/goal_form.c \
+	src/view/plans/goal_jobs.c \
 	src/view/plans/goal_page.c \
-	src/view/plans/limit_page.c \
+	src/view/plans/goal_result.c \
+	src/view/plans/goal_table.c \
 	src/view/plans/plan_bars.c \
 	src/view/plans/plan_fields.c \
 	src/view/plans/plan_form.c \

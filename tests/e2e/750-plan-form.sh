@@ -23,9 +23,9 @@ is_complete() { [ "$(shown verify | grep -c 'partition orders-. .*complete')" = 
 
 console_start --zookeeper "$KAFOPS_ZK"
 wait_text ' live ' && wait_text '4/4 brokers' && wait_text scratch
-keys 3 ':sort broker' Enter g Down Down R Enter
-ok 'R proposes the broker under the cursor' wait_text 'brokers to drain: 3'
-keys Enter
+keys 3 ':sort broker' Enter g Down Down R
+ok 'R proposes the broker under the cursor' wait_text -E '^ +3 .*\[x\] +- '
+keys Enter && wait_text '[Plan]'
 ok 'the drain is planned with sizes' wait_text -E '3 partitions change, [0-9.]+ [KM]iB to copy; 0 errors'
 keys Enter C-u 1,1
 ok 'an error appears while typing' wait_text -E 'orders +0 +3,1 +1,1 .*error: broker 1 twice'
@@ -42,7 +42,7 @@ ok 'so is a deleted topic' wait_text -E 'scratch +0 +- .*error'
 kill -KILL "$(console_pid)"
 console_also --zookeeper "$KAFOPS_ZK"
 wait_text ' live ' && wait_text -E '3/. brokers' && wait_text orders
-keys 7 G Enter
+keys 7 d
 ok 'after SIGKILL the menu offers the draft' wait_text -E '> Open a draft +drain-3, last changed'
 keys Enter
 ok '... with the first edit' wait_text -E 'orders +0 +3,1 +1,2 '

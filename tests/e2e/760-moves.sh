@@ -95,7 +95,7 @@ before=$(throttles)
 [ -n "$before" ] || bail_out "Kafka's tool has left no throttle"
 poll is_at orders "$target:[^ ]*"    # the source deletes its replica after the move
 home=$(place orders)
-keys 7 Down Enter && enter "$target"
+plan_drain "$target"
 wait_text -E '1 partition changes, .* to copy; 0 errors'
 keys c t && enter 50KiB/s && keys Enter
 ok 'step 4 says where it is safe to stop' wait_text -E 'STOP +You can pause'
@@ -117,7 +117,7 @@ ok 'c continues the run' poll has_rate 102400
 console_start KAFOPS_VIEW= --operate --zookeeper "$KAFOPS_ZK"
 ok 'after the terminal is lost, the console offers the run' wait_text -E "Run drain-$target is unfinished"
 keys 7
-ok '... first in view 7' wait_text -E '> Resume a run'
+ok '... first in view 7' wait_text -E '> +\[ Resume a run'
 keys Enter c
 wait_text -E 'takes over' && enter yes
 ok 'the run is resumed' wait_text 'RUNNING '
@@ -136,13 +136,13 @@ ok '... and restores broker and log dir' poll is_at orders "$home"
 # drain_dir: moves audit.log back, and opens the move.
 drain_dir()
 {
-    wait_text 'log dir to free' && enter "$source:$to=all"
+    keys Enter && wait_text '[Plan]'
     wait_text -E '1 partition changes, .* to copy; 0 errors'
     keys c t && enter 200KiB/s && keys Enter && confirm 1
     wait_text -E 'RUNNING +free' && keys Enter
     wait_text -E '> audit.log +0 .*(copying|queued|stuck)' && keys Enter
 }
-keys 6 R Enter && drain_dir
+keys 6 / && enter "broker:$source ${to##*/}" && keys R && drain_dir
 ok 'a log-dir move names its run' wait_text -E 'STARTED +run free'
 keys C && wait_text -E 'Cancel the move of 1 '
 ok 'a cancel warns that retention stays off' screen_has 'retention and compaction stay'

@@ -20,7 +20,7 @@ alone=(KAFOPS_VIEW= --operate --bootstrap-server "$KAFOPS_BOOTSTRAP")
 
 console_start "${alone[@]}"
 wait_text 'all up'
-keys 7 Down Enter && enter 1
+plan_drain 1
 wait_text -E '2 partitions change, .* to copy; 0 errors'
 keys c t && enter 100KiB/s && keys Enter
 [ "$version" != 2.5.1 ] || ok 'the check names the limit without topic ids' wait_text 'no topic ids'
@@ -35,7 +35,7 @@ ok '+ raises the throttle by a quarter' poll has_rate 128000
 
 console_start "${alone[@]}"
 wait_text 'Run drain-1 is unfinished'
-keys 7 && wait_text '> Resume a run' && keys Enter c
+keys 7 && wait_text 'Resume a run' && keys Enter c
 if [ "$version" = 2.5.1 ]; then
     ok 'a resumed run asks whether its topics are the same' wait_text 'Are they the same topics?'
 else

@@ -20,7 +20,7 @@ prints() { [ "$(items "${@:2}" | xargs)" = "$1" ]; } # TEXT FILTER ARG...
 find_row() { choose filter && answer "$1"; }
 run_plan()
 {
-    wait_text ' 0 errors' && choose run && keys Enter
+    wait_text '[Plan]' && choose run && keys Enter
     screen_lacks -E '^throttle:' || answer 10MB
     confirm_run && wait_text 'u undo'
 }
@@ -35,7 +35,7 @@ wait_gone 'Delete 2 topics'
 
 keys 2 && find_row hot && choose retention
 ok 'the question has the present retention' wait_text 'Now: 7d'
-keys Escape && choose move && find_row hand && keys Enter Enter && answer 2 && run_plan
+keys Escape && choose move && find_row hand && keys Enter Enter Enter && answer 2 && run_plan
 ok 'an edited plan runs' poll prints 2 '.replicas[]' describe --topic hot
 
 poll prints 2 .broker dirs --replicas --topic hot

@@ -150,8 +150,7 @@ drain_broker()
     console_select 1
     keys 3
     wait_text -E "^. +$stopped +[0-9.:]+ +up .* 0 B .* 2( |\$)" # the plan needs this broker's log dirs
-    keys 7 Down Enter
-    enter "$drained"
+    plan_drain "$drained"
     ok 'the console makes the same plan' wait_text -E '3 partitions change, 7\.[0-9] MiB to copy; 0 errors'
     start_shown_plan 10KiB/s 3
     ok 'the run moves the empty partitions, and the throttle holds the full one' \

@@ -228,7 +228,6 @@ static void fuzz_prompt(int which, size_t way, const uint8_t *bytes, size_t n)
 		    ed, (struct plan_key){ "a", 0 }, text, &err))
 		fuzz_check_failure(&err);
 	assert(plan_complete(ed->cl, INPUT_DIRS, &entry, text, ed->ar).start <= strlen(text));
-	text = plan_input_path(ed->cl, text, ed->ar);
 	for (enum goal_kind kind = 0; kind < GOAL_KINDS; kind++)
 		goal_parse(&goal, kind, text, ed->ar, NULL);
 	plan_goal_read(text, ed->ar);

@@ -181,6 +181,23 @@ choose()
     if screen | tail -n 1 | grep -q :actions; then keys :actions Enter; else keys a; fi && answer "$1"
 }
 
+# go_down_to PATTERN: moves the cursor down to the row that begins with this regular expression.
+go_down_to()
+{
+    local step
+    for ((step = 0; step < 40; step++)); do
+        screen_has -E "^> +$1" && return
+        keys Down || return
+    done
+    script_fails "the cursor reaches no row that begins with $1"
+}
+
+# choose_goal TEXT: on the page Goal, chooses the first goal that has TEXT.
+choose_goal() { keys "/$1" Enter Enter; }
+
+# plan_drain BROKER: opens the page Goal, and from there the plan that empties the broker.
+plan_drain() { keys 7 && choose_goal drain && go_down_to "$1\\b" && keys Space Enter && wait_text '[Plan]'; }
+
 # confirm_run: on the page before a run, confirms it with the number of partitions that the page shows.
 confirm_run()
 {

@@ -37,11 +37,9 @@ is 'a sample can be too short' "$(answer_of '[.findings[].kind]' plan --rebalanc
 console_start 80x24 --operate --bootstrap-server "$address"
 wait_text t1
 keys 7
-ok 'the menu offers a balance by traffic, and still fits' eval "wait_text 'Balance the traffic' && screen_has 'Drafts and runs'"
-after '... which measures first' 'Measuring the traffic for another' G Up Up Up Up Up Up Enter
-after '... and takes no text meanwhile' '^waiting +to leave, press Esc' 6
-ok '... and explains Enter' screen_has 'less exact rates'
-keys Escape
+choose_goal traffic
+ok 'a balance by traffic measures first' wait_text 'Measuring the traffic for another'
+after '... and says how to plan at once' 'Press Enter to plan now' Enter
 answer ":plan $scratch/plan.json"
 wait_text '1 partition changes'
 after 'a timetable needs a throttle in the form, too' 'Press t and type a rate first' c H

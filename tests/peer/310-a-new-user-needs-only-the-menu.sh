@@ -48,8 +48,8 @@ keys 3 && choose settings && wait_text 'c all brokers' && choose compare
 ok 'the last line drops a key that has done its work' screen_lacks 'c all brokers'
 
 keys 7 && choose filter && answer hand
-ok 'the goals have a filter' screen_lacks Drain
-keys Enter Down Enter 1,1 Enter
+ok 'the goals have a filter' screen_lacks Balance
+keys Enter Enter Down Enter 1,1 Enter
 ok 'a list with a broker twice stays open' screen_has 'Broker 1 is in the list twice'
 ok '... and its finding is whole' screen_has 'error: broker 1 twice'
 keys BSpace 3 Enter

@@ -24,8 +24,9 @@ console 8
 keys /web. Enter A
 wait_text '2 topics selected'
 look goals R
-look question Up Enter
-look form 1 Enter
+choose_goal drain
+look result Down Down Space
+look form Enter
 after 'the colon and Enter open the menu' 'find an action' : Enter
 ok '... which names the partition' screen_has -E 'Actions for web[.a-z]+-[0-9]'
 keys Escape
@@ -53,17 +54,17 @@ ok '... which is under the cursor' wait_cursor web.sessions
 console 8
 exec {lock}<"$(drafts drain-1)"
 flock "$lock"
-after 'the draft of another console stays there' 'it is open in another console' 7 G Enter Enter
+after 'the draft of another console stays there' 'it is open in another console' 7 d Enter
 exec {lock}<&-
 after 'a draft survives a hang-up' '1 error' Enter
 after '... with its throttle' '50 MiB/s' c
-after 'a new plan keeps the earlier plan' 'drain-1 is now under Drafts' q q G Up Enter
+after 'a new plan keeps the earlier plan' 'drain-1 is now under Drafts' q q /hand Enter Enter Enter
 resize 44 24
 after 'a matrix shows the brokers that fit' '2 of 3 brokers shown' m
 after '... and Right the others' 'NEW       2   3' Right
 resize 80 24
 truncate -s -9 "$(drafts drain-1)"
-after 'a draft without its end is reported' 'Later edits are missing' q G Enter Enter
+after 'a draft without its end is reported' 'Later edits are missing' q d Enter
 
 plan_of '"replicas":[3,2],"from":[7,8]' >old.json
 after 'n compares with now' '1 reassigned' ':plan old.json' Enter n
@@ -77,7 +78,7 @@ pasted "$(printf '%s\n%s\n%5000s\n%s\n%s\n' 'Current partition replica assignmen
 ok 'pasted output of --generate asks for one of its plans' wait_text 'proposed or current'
 after '... and loads it' '3,2,1' proposed Enter
 echo '{"version":1,"topics":[{"topic":"audit.log"}]}' >topics.json
-after 'a topics file limits the goals' 'Only for audit.log' ':plan topics.json' Enter
+after 'a topics file limits the goals' 'only audit.log' ':plan topics.json' Enter
 cp "$top_srcdir"/tests/cases/G-02* proposals.json
 console 8
 after 'proposals of Cruise Control are named' 'proposals of Cruise Control' ':plan proposals.json' Enter
@@ -90,7 +91,7 @@ folder=$(dirname "$(drafts drain-1 | head -n 1)")
 echo 'kafops-draft 5' | tee "$folder/later.1.draft" >"$folder/later.2.spare"
 echo 'kafops-draft 1' >"$folder/killed.3.spare"
 console 8
-after 'a draft of a later format is not opened' 'open the draft: a later version' 7 G Enter Enter
+after 'a draft of a later format is not opened' 'open the draft: a later version' 7 d Enter
 after '... or discarded' 'discard the draft: a later version' D yes Enter
 ok '... or changed' test "$(cat "$folder"/later.*)" = $'kafops-draft 5\nkafops-draft 5'
 ok 'the spare file of a killed console is deleted' test ! -e "$folder/killed.3.spare"
@@ -106,10 +107,10 @@ after '... but writes a new file' 'Saved an incomplete plan' w Enter yes Enter
 console 8
 after 'R without a topic plans nothing' 'No row to reassign' /nothing Enter R
 console 8
-after 'a goal that fails says why' 'Broker 9 is unknown' 3 R Enter C-u 9 Enter
-ok '... and asks again' wait_text 'brokers to drain: 9'
+after 'a goal that fails says why' 'The topic needs 2 brokers' G R Down Down Space
+after '... and stays on its page' '[Goal]' Enter
 console 8
-after 'a log dir may have its short name' 'to copy; ' 6 R Enter C-u 3:d2 Enter Enter
+after 'a log dir is chosen by its box' 'free-3-d2' 6 R Down Right Right Down Down Space Enter
 after 'the check says how to get a time' 'without a throttle. Press t' c
 after 'a time is offered only if it works' '(50MiB/s) or none' t
 console 8
@@ -125,13 +126,13 @@ ok 'a removed draft is recreated' test -n "$(drafts old)"
 after 'a folder is not offered for overwriting' 'is a folder' w . Enter
 rm -rf "$folder"
 console 8
-after 'a hang-up recreates the draft with all edits' '2,1,3   -     1:d2' 7 G Enter Enter
+after 'a hang-up recreates the draft with all edits' '2,1,3   -     1:d2' 7 d Enter
 
 console 3 XDG_STATE_HOME="$scratch/old.json"
-after 'a goal waits for the sizes' 'Waiting for the brokers' 6 R Enter Enter Enter
+after 'a goal waits for the sizes' 'Waiting for the brokers' 6 R Enter
 after '... unless Enter says to plan now' 'to copy' Enter
 console 8 XDG_STATE_HOME="$scratch/old.json"
-after 'R on a partition leads to its row' '> __consumer_offsets    1' Enter Down R G Up Enter
+after 'R on a partition leads to its row' '> __consumer_offsets    1' Enter Down R Space G Enter Enter
 after 'a draft that is not written is reported' "Can't keep a draft" Enter C-u 1 Enter
 after '... and quitting warns' 'has no draft' :quit Enter
 keys Down

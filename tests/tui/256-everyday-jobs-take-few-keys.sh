@@ -17,36 +17,43 @@ starts_within() { # JOB KEYS
 }
 
 console
-after 'balancing asks about an empty broker' 'empty brokers to fill: 4' 7 Enter
-after '... and fills it' ' 4:d' Enter
+after 'the page Goal opens with the result of a balance' 'partitions change' 7
+after '... which fills the empty broker' ' 4:d' Enter
 after 'Tab offers a rate' 'Tab completes: 50MiB/s' c Enter
 keys Tab Enter
 starts_within 'balance the cluster' 11
 
 console
-after 'leaders move without data' ' 0 errors' 7 Down Down Down Enter 2 Enter
+after 'leaders move without data' ' 0 errors' 7 Right Right Right Down Down Space Enter
 after '... and without a question about the throttle' 'Nothing has been sent yet' c Enter
 ok '... and only change the order' screen_has 'Changes the order of the replicas'
-starts_within 'take the leaders off broker 2' 13
+starts_within 'take the leaders off broker 2' 14
 
 console
 after 'the topics offer R' 'move replicas             R' 2 a
 console
 keys 2
-after 'R on a topic asks for its brokers' 'to brokers:' G Up R Enter
-after '... and moves only this topic' 'Goal: --to 2,4 --topic web.clicks' 2,4 Enter
+after 'R on a topic asks for its brokers' 'Check the brokers that get' G Up R Enter
+after '... and moves only this topic' 'Goal: --to 2,4 --topic web.clicks' Down Space Down Down Space Enter
 keys c Enter Tab Enter
-starts_within 'move a topic' 16
+starts_within 'move a topic' 18
 
 console
-after 'without a selection, the menu asks for the topic' 'topics to move:' 7 Down Down Enter
-after '... which must exist' 'No topic matches' x Enter
-console
-keys 7 Down Down Enter m Tab Enter 2,4 Enter c Enter Tab Enter
-starts_within 'move a topic from the menu' 18
+after 'without a selection, Enter leads to the topics' '> Topics' 7 Right Right Down Space Down Space Enter
+after '... where letters and digits are text' '[q2a ' q2a
+ok '... and a name must exist' screen_has 'No topic matches'
+resize 130 30
+after 'a resize loses nothing' '[q2ab ' b
+ok '... and a field offers only the keys that work there' screen_has -E 'review the plan +Esc back$'
+after 'Tab completes a topic' '1 topic' C-u m Tab
+keys C-u && pasted $'web.clicks\nweb.sessions\n'
+ok 'pasted lines are separate topics' screen_has '2 topics'
+after 'the values outlast another view' '[web.clicks,web.sessions' F3 7
+go_down_to Except && pasted '{"partitions":[{"topic":"web.clicks","partition":0,"replicas":[3,2]}]}'
+ok 'a plan that is pasted into a field is loaded' screen_has 'pasted, not saved'
 
 console
-after 'R on replicas offers to move them' '> Move 3 replicas' 6 Enter Space Space Space R
+after 'R on replicas offers to move them' '[x] only 3 replicas' 6 Enter Space Space Space R
 after '... and no others' '3 partitions change' Enter
 ok 'the form shows where they are now' screen_has -E '__consumer_offsets +4 .* 3:d1 +3:d2 '
 ok '... and that the plan is for the selection' screen_has 'Planned for 3 replicas only.'
@@ -57,57 +64,48 @@ starts_within 'move the three largest replicas off a disk' 14
 # ---- what R offers ----
 
 console
-after 'on a broker: a drain' '> Drain brokers' 3 R
-after '... and its id for the leaders' 'off brokers: 1' Down Down Enter
-after '... which a digit replaces' 'off brokers: 2' 2
-after 'on an empty broker: a balance' '> Balance the cluster' Escape 3 G R
-after 'a retired broker stays empty' 'rebalance, not saved' Enter none Enter
+after 'on a broker: a drain' '< Empty brokers >' 3 R
+ok '... with that broker checked, and its size afterwards' screen_has -E '^ +1 .*\[x\] +- .* 0$'
+after '... and next the goals that fit a broker' '< Move leaders off >' Right
+after 'on an empty broker: a balance' '< Balance the cluster >' 3 G R
+after 'a retired broker stays empty' 'the goal is already met' Down Down Down Down Space
 console
-after 'on a log dir: to free it' 'space to free: all' 6 R Enter Enter
-after '... by a size with a unit' 'Type a size with a unit' 100 Enter
-after '... and not by more' '100 GiB to copy' GiB Enter
+after 'on a log dir: to free it' '< Free a log dir >' 6 R
+go_down_to Amount
+after '... by a size with a unit' 'Type a size with a unit' 100
+after '... and not by more' '100 GiB to copy' GiB
 console
-after 'on partitions: to move them' 'Only for 2 partitions' 2 G Enter Space Space R
-after '... or to edit them together' '2 partitions selected' G Up Enter
+after 'on partitions: to move them' 'only 2 partitions' 2 G Enter Space Space R
+after '... or to edit them together' '2 partitions selected' Space G Enter Enter
 console disks 25
-after 'on a broker that is down: to replace its replicas' '> Replace lost replicas' 3 R
+after 'on a broker that is down: to replace its replicas' '< Replace lost replicas >' 3 R
 console moves 65
 after 'on a move: to cancel it first' 'First cancel 1 move' 5 R
 
 # ---- adding to the open plan ----
 
 console
-keys 2 G R Enter 3,4 Enter
-after 'R says that a plan is open' 'you can add to the open plan to-3-4' 2 Up R
-after '... and offers to add to it' 'Add to the open plan? (yes or no) yes' Enter
-after 'a goal that fails adds nothing' 'Broker 9 is unknown' Enter 9 Enter
-after 'the plan gets the new rows' 'Added to the plan' C-u 1,4 Enter
+keys 2 G R Enter Down Down Space Down Space Enter
+after 'R offers to add to the open plan' '[x] add to to-3-4' 2 Up R
+after 'a goal that fails adds nothing' "can't be planned" Enter Space Enter
+after 'the plan gets the new rows' 'Added to the plan' Down Down Down Space Enter
 ok '... and keeps its rows' screen_has -E 'web.sessions +0 .* (3,4|4,3) '
 keys '/leader:1 rack:r4 size>50G' Enter
 is 'the form has the filters of every list' "$(screen | grep -c '^. web')" 2
-after 'no starts a new plan' 'to-3-4 is now under Drafts and runs' 3 R Enter no Enter Enter
-after '... and the open plan is whole there' '12 partitions change' q G Enter Enter
+after 'without the check, a new plan starts' 'to-3-4 is now under Drafts and runs' 3 R Down Space Enter
+after '... and the open plan is whole there' '12 partitions change' q d Enter
 
 # ---- limits ----
 
 console
-row_of_drain() { screen | grep -n 'Drain brokers' | cut -d: -f1; }
-keys 7
-is 'drafts move no row of the menu' "$(row_of_drain)" 7
-ok '... which fits the screen' screen_has -E 'Drafts and runs +[1-9] drafts'
-after 'a limit is checked' 'expected a size' l Down Down Down Enter lots Enter
-after 'the menu names the limits' 'Limits: --max-bytes 100GiB' C-u 100GiB Enter Escape
-after '... and says where they do not apply' 'None of your limits applies' Down
-after 'an excluded broker is not asked about' 'the goal is already met' \
-	Up l Down Enter 4 Enter Escape Enter
-after 'an empty answer removes a limit' 'no broker is excluded' q l Down Enter C-u Enter
-after 'a limit that contradicts the goal is refused' "can't be both drained and a target" \
-	Up Enter 4 Enter Escape g Down Down Enter 4 Enter
-after 'a drain keeps to its limits' 'Goal: --drain 1 --to 4' C-u 1 Enter
+keys 7 && go_down_to 'Copy up to'
+after 'a limit is checked in its field' 'Type a size with a unit' lots
+after '... to which Enter returns' '> Copy up to' Up Up Enter
+after '... and then applies' 'Goal: --add 4 --max-bytes 100GiB' 100GiB Enter
 console
-after 'a draft keeps the limits' 'Goal: --drain 1 --to 4' 7 G Enter Enter
+after ':limits leads to the brokers that may receive' 'Only the checked brokers get' 3 R :limits Enter Down
+ok 'a goal shows only its own fields' screen_lacks 'Copy up to'
+after 'a drain keeps to its limits' 'Goal: --drain 1 --to 4' Space Down Space Enter
 console
-keys 7 l Enter 4 Enter Escape Down Enter
-after 'a word that only begins with --to keeps that limit' 'Goal: --drain 1 --to 4' \
-	'1 --exclude-topic my--topic' Enter
+after 'a draft keeps the limits' 'Goal: --drain 1 --to 4' 7 d Enter
 done_testing

@@ -180,6 +180,7 @@ unit_programs += tests/unit/app/unit
 tests_unit_app_unit_LDADD = $(FIXTURES) $(APP_LIBS) $(CMOCKA_LIBS)
 tests_unit_app_unit_SOURCES = \
 	tests/lib/unit.c \
+	tests/unit/app/test_background.c \
 	tests/unit/app/test_commands.c \
 	tests/unit/app/test_every_change.c \
 	tests/unit/app/test_gate.c \

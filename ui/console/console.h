@@ -21,6 +21,7 @@
 #include "ui/views/screen.h"
 #include "ui/views/tablewin.h"
 #include "view/list/advice.h"
+#include "view/list/form.h"
 #include "view/list/selection.h"
 #include "view/list/table.h"
 #include "view/plans/plan_input.h"
@@ -59,6 +60,23 @@ struct seen_row {
 	bool is_outdated;            /* the rows have been updated since */
 };
 
+/* The cursor within the row of a form. */
+struct field_cursor {
+	int row_id;         /* of the row's first field, so the rows of a table keep the column; -1: none */
+	int column;
+	struct prompt line; /* edits a text */
+};
+
+/* What a key has done to a field. */
+struct form_edit {
+	int id;
+	int32_t item;
+	const char *text; /* the new value of a text */
+	bool is_checked;  /* the new value of a box */
+	int step;         /* of a choice: -1 or 1, and 0 for Space */
+};
+
+typedef void form_edit_fn(struct console *co, struct form_edit edit);
 typedef void console_save_fn(struct console *co, const char *path, bool overwrite);
 /* Why an action can't be used now, or NULL. The text may name actions, as in view/list/advice.h. */
 typedef const char *obstacle_fn(const struct console *co);
@@ -86,6 +104,7 @@ struct console {
 	struct run_ui *runs;
 	struct prompt pr;
 	enum action menu_cursor;         /* while the prompt is PROMPT_MENU */
+	struct field_cursor field;
 	struct seen_row seen;
 	struct ui_question question;        /* while the prompt is PROMPT_QUESTION */
 	struct err mistake;              /* in its answer */
@@ -103,7 +122,7 @@ struct console {
 	mono_ms shown_at;                /* when the message came onto the screen */
 	bool has_said_end;               /* of the demo, since it last played */
 	bool dirty;                      /* something typed shows */
-	bool is_busy;                    /* a plan is being checked, a slice in each frame */
+	bool is_busy;                    /* a plan is being made or checked, so another frame follows */
 	bool is_sorting;                 /* the next key chooses the column to sort by */
 	bool quit;
 	bool awaits_journal;             /* it is still being read, so `unknown_at` isn't set yet */
@@ -161,6 +180,18 @@ void console_next_pane(struct console *co);
 void console_toggle_panes(struct console *co);
 bool console_move_to(struct console *co, const char *key); /* false: no row has this key */
 obstacle_fn console_pane_obstacle;
+
+/* console_form.c: the fields of view/list/form.h */
+const struct form_field *console_field(const struct console *co); /* under the cursor, or NULL */
+void console_form_follow(struct console *co); /* call it when the cursor or the page may have changed */
+void console_form_click(struct console *co, int x);
+void console_form_press(struct console *co, form_edit_fn *apply);
+void console_form_step(struct console *co, int step, form_edit_fn *apply); /* to the next value of a choice, or the next field of the row */
+bool console_field_takes(const struct console *co, int32_t key); /* as text, so the key runs no action */
+bool console_form_key(struct console *co, const struct term_event *ev, form_edit_fn *apply); /* false: the field doesn't take it */
+void console_form_paint(const struct console *co);
+const char *console_press_label(const struct console *co);
+obstacle_fn console_press_obstacle;
 
 /* console_open.c: the actions that open a page */
 void console_view_unfiltered(struct console *co, const struct view_type *type);

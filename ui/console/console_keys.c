@@ -56,6 +56,8 @@ bool console_key_is_text(const struct console *co, int32_t key)
 	static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ", others[] = "0123456789._-";
 	enum action a = keymap_find(IN_CONFIRM, key);
 
+	if (console_field_takes(co, key))
+		return true;
 	if (!console_is_confirming(co) || key <= 0 || key > 127 || (a != ACTION_NONE && keymap_row(a)->where == IN_CONFIRM))
 		return false;
 	if (strchr(others, (int)key))

@@ -54,7 +54,7 @@ void console_filter_live(struct console *co)
 const char *console_filter_obstacle(const struct console *co)
 {
 	const struct view_type *type = screens_top(&co->st)->type;
-	bool filters_itself = type == &goal_page || type == &overview_page || type->where == IN_HELP;
+	bool filters_itself = type == &goal_page || type == &job_page || type == &overview_page || type->where == IN_HELP;
 
 	if (!type->fields && !filters_itself)
 		return "This page has no filter.";

@@ -135,6 +135,22 @@ enum prompt_result prompt_paste(struct prompt *pr, const char *text, size_t n)
 	return PROMPT_EDITED;
 }
 
+enum prompt_result prompt_paste_list(struct prompt *pr, const char *text, size_t n)
+{
+	SCOPED_STRBUF(lines);
+	SCOPED_STRBUF(list);
+
+	strbuf_putn(&lines, text, n);
+	for (char *rest = lines.s; rest;) {
+		const char *word = strsep(&rest, "\r\n\t");
+
+		if (*word && list.len > 0 && !str_ends(list.s, ","))
+			strbuf_putc(&list, ',');
+		strbuf_put(&list, word);
+	}
+	return prompt_paste(pr, list.s, list.len);
+}
+
 /* ---- completion ----------------------------------------------------------------- */
 
 struct prompt_match {

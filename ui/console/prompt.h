@@ -44,6 +44,8 @@ void prompt_close(struct prompt *pr, bool accepted);
 enum prompt_result prompt_key(struct prompt *pr, int32_t key);
 /* Pasted text as it was sent, without its line ends and what else can't stand in a line. What does not fit is not taken in part: the note says so. */
 enum prompt_result prompt_paste(struct prompt *pr, const char *text, size_t n);
+/* The same with commas between the lines: "2\n3" must not become broker 23. */
+enum prompt_result prompt_paste_list(struct prompt *pr, const char *text, size_t n);
 /* Sets the note; a long text is cut. */
 void prompt_note(struct prompt *pr, const char *text);
 /* "/", ":", "write to: ", ... */

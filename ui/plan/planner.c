@@ -25,6 +25,7 @@ void planner_fini(struct console *co)
 {
 	struct plan_ui *pl = co->planner;
 
+	background_free(&pl->planning.job);
 	draftfile_close(&pl->draft);
 	plan_form_fini(&pl->form);
 	arena_free(&pl->drafts_ar);
@@ -39,12 +40,12 @@ void planner_update(struct console *co, const struct changes *ch)
 	co->planner->form.fa.now = session_now(co->ss);
 	if (where & IN_GOALS)
 		planner_list_drafts(co);
-	planner_goal_update(co);
 	if (co->planner->form.ed && !co->planner->draft && (ch->bits & CHG_CLUSTER))
 		planner_keep_draft(co); /* the cluster id may be known now */
 	co->is_busy =
 		plan_form_update(&co->planner->form, ch, where & IN_PLANNED, session_mono(co->ss));
 	planner_start_update(co);
+	co->is_busy |= planner_goal_update(co);
 }
 
 /* ---- saving ---- */
@@ -295,18 +296,16 @@ void planner_open_view(struct console *co, const char *path)
 	}
 	if (may_follow && runs_open_driven(co, NULL))
 		return;
-	planner_enter(co, false);
+	planner_show_goal(co);
 	if (*path)
 		planner_load(co, path);
 	else if (co->planner->form.ed && !was_in_menu)
 		console_show(co, &plan_list);
 }
 
-const char *planner_limits_obstacle(const struct console *co)
+void planner_edit_field(struct console *co, struct form_edit edit)
 {
-	if (screens_top(&co->st)->type == &limit_page)
-		return "These are the limits.";
-	return NULL;
+	planner_edit_goal(co, edit);
 }
 
 void planner_open_check(struct console *co)
@@ -319,6 +318,8 @@ static bool is_pasted_plan(const struct console *co, const struct term_event *ev
 {
 	if (ev->key != KEYS_PASTE || !(console_where(co) & IN_GOALS))
 		return false;
+	if (co->pr.kind == PROMPT_NONE && console_field_takes(co, ev->key))
+		return ev->text && memchr(ev->text, '{', ev->n) && memchr(ev->text, '"', ev->n);
 	return co->pr.kind == PROMPT_NONE ||
 		(co->pr.kind == PROMPT_QUESTION && (!ev->text || memchr(ev->text, '{', ev->n)));
 }
@@ -326,12 +327,16 @@ static bool is_pasted_plan(const struct console *co, const struct term_event *ev
 bool planner_key(struct console *co, const struct term_event *ev)
 {
 	co->planner->form.last_key = session_mono(co->ss);
+	if (ev->key != KEYS_ENTER) /* no page may open while the operator does something else */
+		co->planner->planning.is_awaited = false;
 	if (is_pasted_plan(co, ev)) {
 		planner_note_action(co, ACTION_NONE);
 		prompt_close(&co->pr, false);
 		planner_paste(co, ev);
 		return true;
 	}
+	if (console_form_key(co, ev, planner_edit_field))
+		return true;
 	if (co->pr.kind != PROMPT_QUESTION || co->question.input == INPUT_OTHER ||
 		keymap_find(IN_ALL, ev->key) == ACTION_REPAINT)
 		return false;

@@ -12,7 +12,7 @@ void planner_fini(struct console *co);
 void planner_update(struct console *co, const struct changes *ch);
 /* Call it before each action. A paste counts as ACTION_NONE. */
 void planner_note_action(struct console *co, enum action a);
-/* Sees every key first. Returns true if it took the key: a list, or a pasted plan. */
+/* Sees every key first. Returns true if it took the key: text, or a pasted plan. */
 bool planner_key(struct console *co, const struct term_event *ev);
 /* Returns false, and warns, if closing the plan would lose it. Repeating the action confirms. */
 bool planner_may_drop(struct console *co);
@@ -40,10 +40,13 @@ struct plan_footer planner_footer(const struct console *co);
 void planner_open_view(struct console *co, const char *path);
 void planner_enter(struct console *co, bool is_reassign);
 void planner_choose(struct console *co);
+const char *planner_choose_label(const struct console *co);
+void planner_go_to_limits(struct console *co);
+form_edit_fn planner_edit_field;
 void planner_ask_discard(struct console *co);
 void planner_undo_run(struct console *co);
 void planner_plan_again(struct console *co);
-obstacle_fn planner_reassign_obstacle, planner_limits_obstacle, planner_discard_obstacle;
+obstacle_fn planner_reassign_obstacle, planner_choose_obstacle, planner_discard_obstacle;
 
 /* The form. */
 void planner_edit_cell(struct console *co, enum plan_input input);

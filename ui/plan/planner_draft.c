@@ -85,6 +85,17 @@ void planner_report_unsaved(struct console *co)
 		text.s, form->draft_error.text);
 }
 
+void planner_reset_goal(struct console *co)
+{
+	struct plan_ui *pl = co->planner;
+
+	background_free(&pl->planning.job);
+	pl->planning = (struct planning){ .job = NULL };
+	pl->caller = NULL;
+	goal_form_fini(&pl->form.goal);
+	goal_form_init(&pl->form.goal);
+}
+
 void planner_begin(struct console *co, struct plan_editor *ed, const char *name, const char *path)
 {
 	struct plan_ui *pl = co->planner;
@@ -102,10 +113,10 @@ void planner_begin(struct console *co, struct plan_editor *ed, const char *name,
 		pl->form.is_stale = true;
 	}
 	pl->form.is_saved = path && str_copy(pl->form.path, sizeof(pl->form.path), path);
-	pl->has_warned = pl->is_reassign = false;
+	pl->has_warned = false;
 	planner_keep_draft(co);
 	planner_list_drafts(co);
-	console_move_to(co, PLAN_ROW_CONTINUE);
+	console_move_to(co, GOAL_ROW_CONTINUE);
 	console_show(co, ed->plan->n == 0 && ed->plan->n_findings > 0 ? &check_page : &plan_list);
 }
 
@@ -147,7 +158,7 @@ static void restore(struct console *co, struct draftfile *old, const char *path)
 		console_say(co, true, "The draft %s is damaged. {Discard} to discard it.", path);
 		return;
 	}
-	plan_scope_fini(&pl->form.scope);
+	planner_reset_goal(co);
 	planner_begin(co, ed, planner_stem(path, co->key_ar), NULL);
 	if (!is_whole)
 		console_say(co, true, "The draft is damaged after %s. Later edits are missing.",
@@ -181,9 +192,10 @@ static bool discard(struct console *co, const char *text, struct err *err)
 
 	if (!console_is_yes(text))
 		return true;
-	if (str_same(pl->subject, PLAN_ROW_CONTINUE)) {
+	if (str_same(pl->subject, GOAL_ROW_CONTINUE)) {
 		pl->draft = NULL;
 		plan_editor_free(&pl->form.ed);
+		planner_reset_goal(co);
 	} else {
 		df = draftfile_open(pl->subject, err);
 	}
@@ -200,7 +212,7 @@ const char *planner_discard_obstacle(const struct console *co)
 {
 	const char *key = screen_key(screens_top(&co->st));
 
-	if (key[0] != '/' && !str_same(key, PLAN_ROW_CONTINUE))
+	if (key[0] != '/' && !str_same(key, GOAL_ROW_CONTINUE))
 		return "This works on a draft or on the open plan.";
 	return NULL;
 }

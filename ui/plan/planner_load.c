@@ -18,7 +18,7 @@ static void begin_loaded(struct console *co, struct plan *plan, enum plan_use us
 	if (pl->subject && !is_plain)
 		name = arena_printf(co->key_ar, "%s-edited", name);
 	strbuf_fini(&pl->text);
-	plan_scope_fini(&pl->form.scope);
+	planner_reset_goal(co);
 	plan_add_origins(plan, pl->form.fa.cl);
 	planner_begin(co, plan_editor_new(plan, &pl->form.fa), name, is_plain ? pl->subject : NULL);
 }
@@ -42,14 +42,15 @@ static void load_topics(struct console *co)
 	struct plan *faults = plan_new();
 
 	planner_enter(co, false);
-	if (!plan_read_topics(faults, pl->text.s, pl->text.len, &pl->form.scope.topics)) {
+	if (!plan_read_topics(faults, pl->text.s, pl->text.len, &pl->form.goal.scope.topics)) {
 		begin_loaded(co, faults, PLAN_USE_NONE);
 		return;
 	}
 	plan_free(&faults);
-	if (pl->form.scope.topics.n > 0)
-		planner_ask_goal(co, GOAL_KAFKA_LAYOUT);
-	else
+	pl->form.goal.job = goal_job_of(GOAL_KAFKA_LAYOUT, false);
+	planner_goal_changed(co);
+	planner_go_to_field(co, SET_TARGETS);
+	if (pl->form.goal.scope.topics.n == 0)
 		console_say(co, true, "The file names no topic.");
 }
 

@@ -1,169 +1,176 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What Enter does in the menu of goals and on its pages, and the plans that start from a run. */
+/* The keys of the page Goal, and the plans that start from a run or a duty. */
 #include <string.h>
 
-#include "base/oddchar.h"
-#include "base/typed.h"
 #include "core/run/unmet.h"
 #include "planner_parts.h"
 
-/* ---- limits ---- */
+/* ---- the fields ---- */
 
-/* Balancing takes every limit, so it can check all of them together. */
-static bool set_limit(struct console *co, const char *text, struct err *err)
+static size_t step_around(size_t at, int step, size_t n)
 {
-	struct plan_ui *pl = co->planner;
-	char **limits = pl->form.limits, *before = limits[pl->limit];
-	struct goal goal;
+	return (step < 0 ? at + n - 1 : at + 1) % n;
+}
 
-	text = oddchar_skip_blanks(text);
-	limits[pl->limit] = *text ? mem_strdup(text) : NULL;
-	if (!goal_parse(&goal, GOAL_REBALANCE, goal_limits_text(&pl->form, GOAL_KINDS, co->key_ar),
-		    co->key_ar, err)) {
-		mem_free(&limits[pl->limit]);
-		limits[pl->limit] = before;
-		return false;
+static void step_job(struct goal_form *gf, int step)
+{
+	size_t at = 0;
+
+	while (goal_job_at(gf, at) != gf->job)
+		at++;
+	gf->job = goal_job_at(gf, step_around(at, step, GOAL_JOBS));
+}
+
+static void step_broker(struct goal_form *gf, const struct cluster *cl, int step)
+{
+	size_t at = plan_broker_index(cl, gf->dir_broker);
+
+	if (cl->n_brokers > 0)
+		gf->dir_broker = cl->brokers[step_around(at, step, cl->n_brokers)]->id;
+	gf->dir[0] = '\0';
+}
+
+static void check_dir(struct goal_form *gf, const struct cluster *cl, struct form_edit edit)
+{
+	const struct broker *br = cluster_broker_find(cl, gf->dir_broker);
+
+	gf->dir[0] = '\0';
+	if (edit.is_checked && br && br->disks && (size_t)edit.item < br->disks->n_dirs)
+		str_printf(gf->dir, sizeof(gf->dir), "%s", br->disks->dirs[edit.item].path);
+}
+
+/* Unchecking all also covers a broker that has no box now, and may get one later. */
+static void check_brokers(struct goal_form *gf, const struct cluster *cl, struct form_edit edit)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+		bool is_meant = edit.item == BROKER_NONE || edit.item == br->id;
+
+		if (is_meant && (!edit.is_checked || !goal_form_barrier(gf, edit.id, br)))
+			goal_form_check(gf, edit.id, br->id, edit.is_checked);
 	}
-	mem_free(&before);
-	return true;
 }
 
-static void ask_limit(struct console *co, const char *name)
+static void set_value(struct goal_form *gf, const struct cluster *cl, struct form_edit edit)
 {
-	struct plan_ui *pl = co->planner;
-
-	for (pl->limit = 0; !str_same(name, goal_limit_name(pl->limit)); pl->limit++)
-		continue;
-	const struct goal_row *row = &limit_rows[pl->limit];
-	const char *value = pl->form.limits[pl->limit];
-
-	console_ask(co,
-		(struct ui_question){ row->question,
-			arena_printf(co->key_ar, "%s%s", row->help,
-				value ? " Ctrl-U and Enter remove the limit." : ""),
-			row->input, .answer = set_limit },
-		value ? value : "");
+	if (edit.id < GOAL_SETS)
+		check_brokers(gf, cl, edit);
+	else if (edit.id < GOAL_TEXTS_END)
+		str_printf(gf->texts[edit.id].typed, FORM_TEXT_MAX, "%s", edit.text);
+	else if (edit.id == CHOICE_JOB)
+		step_job(gf, edit.step);
+	else if (edit.id == CHOICE_BROKER)
+		step_broker(gf, cl, edit.step);
+	else if (edit.id == BOX_DIR)
+		check_dir(gf, cl, edit);
+	else if (edit.id == BOX_SELECTION)
+		gf->ignores_scope = !edit.is_checked;
+	else if (edit.id == BOX_ADDS)
+		gf->adds = edit.is_checked;
 }
 
-/* ---- goals ---- */
+static void open_row(struct console *co)
+{
+	const char *key = arena_strdup(co->key_ar, screen_key(screens_top(&co->st)));
+	const struct goal_job *job = goal_job_named(key);
 
-/* Selects the rows that were selected where R was pressed, so that an edit applies to all. */
-static void edit_by_hand(struct console *co)
+	if (job) {
+		co->planner->form.goal.job = job;
+		planner_goal_changed(co);
+		console_show(co, &goal_page);
+		planner_go_to_field(co, CHOICE_JOB);
+	} else if (str_starts(key, GOAL_ROW_RUN)) {
+		runs_open(co, key + strlen(GOAL_ROW_RUN));
+	} else if (str_same(key, GOAL_ROW_RUNS)) {
+		console_show(co, &runs_list);
+	} else {
+		planner_open_draft(co, key);
+	}
+}
+
+void planner_edit_goal(struct console *co, struct form_edit edit)
 {
 	struct plan_form *form = &co->planner->form;
-	const struct plan_scope *scope = &form->scope;
 
-	if (co->planner->adds) {
-		strset_fini(&form->topics);
+	if (edit.id == BUTTON_REVIEW) {
+		planner_review(co);
+	} else if (edit.id == BUTTON_CONTINUE) {
 		console_show(co, &plan_list);
+	} else if (edit.id == BUTTON_RUN) {
+		open_row(co);
+	} else if (edit.id == BUTTON_DRAFTS) {
+		console_show(co, &draft_page);
+	} else if (edit.id == BUTTON_LOAD) {
+		planner_load(co, "");
+	} else if (edit.id == CHOICE_JOB && edit.step == 0) {
+		console_show(co, &job_page);
+		console_move_to(co, form->goal.job->name);
 	} else {
-		planner_begin(co, plan_editor_new(plan_new(), &form->fa), "by-hand", NULL);
-	}
-	form->shows_all = true;
-	form->rows_gen++;
-	map_clear(form->selected, NULL);
-	for (size_t i = 0; i < scope->n_replicas; i++) {
-		struct plan_key row = { scope->replicas[i].topic, scope->replicas[i].partition };
-		const char *key = plan_key_text(row, co->key_ar);
-
-		if (scope->n_replicas > 1)
-			map_set(form->selected, key, form->selected);
-		if (i == 0)
-			console_move_to(co, key);
+		set_value(&form->goal, form->fa.cl, edit);
+		planner_goal_changed(co);
 	}
 }
 
-static void move_replicas(struct console *co)
-{
-	const char *origin = co->planner->form.scope.origin;
+/* ---- actions ---- */
 
-	if (strchr(origin, ':'))
-		planner_start_goal(co, GOAL_FREE, arena_printf(co->key_ar, "%s=all", origin));
-	else
-		planner_start_goal(co, GOAL_DRAIN, origin);
+const char *planner_choose_obstacle(const struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st);
+
+	if (sc->type != &goal_page && !*screen_key(sc))
+		return "No row is under the cursor.";
+	return NULL;
 }
 
-static void start_row(struct console *co, const char *key, bool adds)
+const char *planner_choose_label(const struct console *co)
 {
-	co->planner->adds = adds;
-	if (!adds && !planner_may_drop(co))
-		return;
-	if (str_same(key, PLAN_ROW_BY_HAND))
-		edit_by_hand(co);
-	else if (str_same(key, PLAN_ROW_TRAFFIC))
-		planner_start_goal(co, GOAL_REBALANCE, "--by traffic");
-	else if (str_same(key, PLAN_ROW_REPLICAS))
-		move_replicas(co);
-	else
-		planner_ask_goal(co, goal_of_row(key));
-}
+	const struct form_field *field = console_field(co);
 
-static bool answer_add(struct console *co, const char *text, struct err *err)
-{
-	bool adds = console_is_yes(text);
-
-	if (!adds && !typed_is(text, SIZE_MAX, "n") && !typed_is(text, SIZE_MAX, "no"))
-		return err_set(err, ERR_USAGE, "Type yes or no.");
-	if (adds && plan_edit_source_error(co->planner->form.ed))
-		return err_set(err, ERR_REFUSED,
-			"The open plan is incomplete. Press Esc and 7, and fix its errors first.");
-	start_row(co, co->planner->subject, adds);
-	return true;
-}
-
-static void ask_add(struct console *co, const char *key)
-{
-	const struct plan_form *form = &co->planner->form;
-
-	co->planner->subject = key;
-	console_ask(co,
-		(struct ui_question){ "Add to the open plan? (yes or no) ",
-			arena_printf(co->key_ar,
-				"The plan %s has %s. With no, kafops starts a new plan, and the "
-				"open plan stays %s.",
-				form->name, str_counted(co->key_ar, form->ed->plan->n, "partition"),
-				form->is_saved ? "in its file" : "as a draft"),
-			.answer = answer_add },
-		plan_edit_source_error(form->ed) ? "no" : "yes");
-	co->pr.is_proposed = true;
+	if (screens_top(&co->st)->type != &goal_page)
+		return "choose";
+	return field && field->verb ? field->verb : "review the plan";
 }
 
 void planner_choose(struct console *co)
 {
-	const char *key = arena_strdup(co->key_ar, screen_key(screens_top(&co->st)));
+	const struct form_field *field = console_field(co);
 
-	if (str_same(key, PLAN_ROW_CONTINUE))
-		console_show(co, &plan_list);
-	else if (str_starts(key, PLAN_ROW_RUN))
-		runs_open(co, key + strlen(PLAN_ROW_RUN));
-	else if (str_same(key, PLAN_ROW_DRAFTS))
-		console_show(co, &draft_page);
-	else if (str_same(key, PLAN_ROW_RUNS))
-		console_show(co, &runs_list);
-	else if (str_same(key, PLAN_ROW_LOAD))
-		planner_load(co, "");
-	else if (str_starts(key, "--"))
-		ask_limit(co, key + strlen("--"));
-	else if (key[0] == '/')
-		planner_open_draft(co, key);
-	else if (*key && planner_can_add(co))
-		ask_add(co, key);
-	else if (*key)
-		start_row(co, key, false);
+	if (screens_top(&co->st)->type != &goal_page)
+		open_row(co);
+	else if (field && field->kind == FORM_BUTTON)
+		console_form_press(co, planner_edit_goal);
+	else
+		planner_review(co);
+}
+
+void planner_go_to_limits(struct console *co)
+{
+	console_show(co, &goal_page);
+	if (!planner_go_to_field(co, SET_BARRED) && !planner_go_to_field(co, TEXT_EXCEPT))
+		planner_go_to_field(co, TEXT_TOPICS);
 }
 
 void planner_plan_for(struct console *co, enum goal_kind kind, const char *argument,
 	const struct replica_name *replicas, size_t n)
 {
-	struct plan_ui *pl = co->planner;
+	const struct view_type *caller = screens_top(&co->st)->type;
+	struct plan_form *form = &co->planner->form;
+	struct err err = { 0 };
+	struct goal goal;
 
+	if (!goal_parse(&goal, kind, argument, co->key_ar, &err)) {
+		console_say(co, true, "%s", err.text);
+		return;
+	}
 	if (!planner_may_drop(co))
 		return;
-	plan_scope_fini(&pl->form.scope);
-	planner_scope_replicas(co, replicas, n);
-	pl->adds = false;
-	pl->caller = screens_top(&co->st)->type;
-	planner_start_goal(co, kind, argument);
+	planner_reset_goal(co);
+	goal_form_fill(&form->goal, &goal, form->fa.cl);
+	goal_form_select(&form->goal, replicas, n);
+	planner_show_goal(co);
+	planner_go_to_field(co, CHOICE_JOB);
+	co->planner->caller = caller;
+	planner_review(co);
 }
 
 /* ---- from a run ---- */
@@ -188,16 +195,16 @@ void planner_plan_again(struct console *co)
 	const struct run_entry *entry = runs_entry_here(co);
 	struct plan_goal goal = entry && entry->run ? entry->run->goal : (struct plan_goal){ 0 };
 
-	if (!planner_may_drop(co))
-		return;
 	planner_enter(co, false);
 	if (goal.n == 0)
 		return;
-	if (goal.v->had_selection)
+	if (goal.v->had_selection) {
 		console_say(co, false,
 			"The run was for a selection. Select the rows again, and press R there.");
-	else
-		planner_propose_goal(co, goal.v->kind, goal_argument(goal.v, co->key_ar));
-	if (goal.later && !goal.v->had_selection)
+		return;
+	}
+	goal_form_fill(&co->planner->form.goal, goal.v, session_cluster(co->ss));
+	planner_goal_changed(co);
+	if (goal.later)
 		console_say(co, false, "This is the run's first goal. Then came --%s.", goal.later);
 }

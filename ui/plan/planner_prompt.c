@@ -43,21 +43,6 @@ static void each_completion(void *ctx, prompt_take_fn *take, void *take_ctx)
 				co->ar, "%.*s%s", (int)words.start, co->pr.le.text, words.v[i]));
 }
 
-/* The prompt would join pasted lines, and "2\n3" must not become broker 23. */
-static enum prompt_result paste_list(struct console *co, const struct term_event *ev)
-{
-	SCOPED_STRBUF(list);
-
-	for (char *rest = arena_strndup(co->ar, ev->text, ev->n); rest;) {
-		const char *word = strsep(&rest, "\r\n\t");
-
-		if (*word && list.len > 0 && !str_ends(list.s, ","))
-			strbuf_putc(&list, ',');
-		strbuf_put(&list, word);
-	}
-	return prompt_paste(&co->pr, list.s, list.len);
-}
-
 void planner_answer_key(struct console *co, const struct term_event *ev)
 {
 	struct plan_form *form = &co->planner->form;
@@ -65,8 +50,8 @@ void planner_answer_key(struct console *co, const struct term_event *ev)
 
 	if (ev->key == ',' || ev->key == ' ')
 		co->pr.is_proposed = false;
-	result =
-		ev->key == KEYS_PASTE && ev->text ? paste_list(co, ev) : console_answer_key(co, ev);
+	result = ev->key == KEYS_PASTE && ev->text ? prompt_paste_list(&co->pr, ev->text, ev->n)
+						   : console_answer_key(co, ev);
 	if (result == PROMPT_COMPLETE) {
 		prompt_complete(&co->pr, each_completion, co);
 		co->pr.note[0] = '\0'; /* the footer lists the completions */
@@ -132,28 +117,6 @@ static struct plan_footer question_footer(const struct console *co)
 	if (words.n > 0 && !co->pr.is_proposed)
 		footer.hint = cell_of(CELL_DIM, arena_strdup(co->ar, line.s));
 	return footer;
-}
-
-/* Names the limits, so that none applies unseen. */
-static struct cell menu_hint(const struct console *co)
-{
-	const struct plan_form *form = &co->planner->form;
-	const struct screen *sc = screens_top(&co->st);
-	const char *all = goal_limits_text(form, GOAL_KINDS, co->ar);
-	const char *taken = goal_limits_text(form, goal_of_row(screen_key(sc)), co->ar);
-
-	if (sc->type != &goal_page)
-		return cell_of(CELL_NORMAL, "Press Esc to return to the goals.");
-	if (*taken)
-		return cell_of(CELL_HEADING, arena_printf(co->ar, "Limits: %s", taken));
-	if (*all)
-		return cell_of(CELL_DEGRADED, "None of your limits applies to this goal.");
-	if (planner_can_add(co))
-		return cell_of(CELL_HEADING,
-			arena_printf(co->ar, "After Enter, you can add to the open plan %s.",
-				form->name));
-	return cell_of(CELL_NORMAL,
-		"Choosing a goal only makes a plan. Nothing is sent before you confirm a run.");
 }
 
 static const char *row_help(const struct console *co)
@@ -249,6 +212,7 @@ static struct plan_footer confirmation_footer(const struct console *co)
 
 struct plan_footer planner_footer(const struct console *co)
 {
+	const struct form_field *field = console_field(co);
 	struct plan_footer footer = { .height = 1 };
 
 	if (co->pr.kind == PROMPT_QUESTION)
@@ -259,7 +223,7 @@ struct plan_footer planner_footer(const struct console *co)
 	case IN_PLAN:
 		return form_footer(co);
 	case IN_GOALS:
-		footer.hint = menu_hint(co);
+		footer.hint = cell_of(CELL_DIM, field ? field->help : NULL);
 		return footer;
 	case IN_COMMANDS:
 		footer.hint.text = has_more_rows(co) ? "PgDn shows more." : NULL;

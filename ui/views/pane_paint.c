@@ -10,6 +10,7 @@
 #include "ui/terminal/canvas.h"
 #include "ui/terminal/paragraph.h"
 #include "ui/views/panes.h"
+#include "view/list/form.h"
 
 /* In a pane of WRAP_HEIGHT lines, a head line may take HEAD_LINES. The table keeps TABLE_MIN. */
 enum { WRAP_HEIGHT = 12, HEAD_LINES = 3, TABLE_MIN = 3 };
@@ -201,6 +202,8 @@ static void paint_table(const struct painter *pa, struct screen *sc, struct rect
 	sc->tw.is_unfocused = sc != screens_top(pa->st);
 	sc->tw.hides_cursor = sc->tw.is_unfocused && sc != screens_main(pa->st);
 	tablewin_sync(&sc->tw, tb, (size_t)MAX(body.height - titles_y - 1, 0));
+	if (!sc->frozen && form_count_fields(sc->view, screen_key(sc)) > 0)
+		sc->tw.is_unfocused = true; /* only the field gets the bar */
 	canvas_clip(sc->rect.x, sc->rect.y + body.y, sc->rect.width, body.height);
 	if (tb->n_rows > 0)
 		tablewin_paint(

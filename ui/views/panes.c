@@ -8,7 +8,7 @@
 
 enum {
 	/* The terminal's columns from which a second pane is at the right. */
-	SIDE_FROM = 140,
+	SIDE_FROM = 120,
 	DETAILS_FROM = 150,
 	WIDE_LIST_DETAILS_FROM = 220,
 
@@ -18,6 +18,7 @@ enum {
 
 	VERY_TALL = 40,
 	SIDE_COLUMNS_MAX = 60,
+	MAIN_COLUMNS_MIN = 80,
 	DETAILS_PERCENT = 45,
 	LIST_LINES_MIN = 8,
 	PROGRESS_SHARE = 5 /* at most a fifth of the lines */
@@ -263,9 +264,10 @@ static void add_details(struct arrangement *ar)
 static void add_side(struct arrangement *ar)
 {
 	struct screen *side = want_pane(ar, PANE_SECOND, ar->sc->type->side, ar->sc->view->arg);
+	int width = ar->room.area.width, spare = width - MAIN_COLUMNS_MIN - LAYOUT_DIVIDER;
 
 	if (lines_of(side).most > 0)
-		add_right(ar, side, MIN(ar->room.area.width / 3, SIDE_COLUMNS_MAX));
+		add_right(ar, side, MIN(MIN(width / 3, spare), SIDE_COLUMNS_MAX));
 }
 
 static void add_progress(struct arrangement *ar)
@@ -349,6 +351,7 @@ static void close_unwanted(struct arrangement *ar)
 static void fit_view(struct arrangement *ar, struct screen *pane)
 {
 	if (pane->rect.height > 0) {
+		pane->view->has_side = pane->type->side && pane->panes[PANE_SECOND];
 		view_resize(pane->view, pane->rect.width);
 		view_set_terminal(pane->view, MAX(pane->rect.height - 1, 1), ar->st->is_ascii);
 	}

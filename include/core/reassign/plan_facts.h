@@ -32,6 +32,8 @@ struct plan_facts {
 	struct plan_settings settings;
 	bool is_for_run; /* kafops runs the plan: no warnings about Kafka's own tool */
 	wall_ms now;     /* only for the forecast of a timetable */
+
+	bool is_throttle_pending; /* the console will ask for it, so its lack is no finding */
 };
 
 /* The disk under a log dir. */

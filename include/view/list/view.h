@@ -10,6 +10,7 @@
  * To add a list, write one file like src/view/moves/throttle_list.c. Then add a row each to
  * views.def, which gives the IN_* bit for `where`, and to src/view/local.mk. A VIEW row in
  * ui/terminal/actions.def gives it a `:` command.
+ * For a page with fields to fill in, read the head of view/list/form.h.
  * Thread: UI thread; pure.
  */
 #ifndef VIEW_LIST_VIEW_H
@@ -68,6 +69,7 @@ struct view {
 	wall_ms now;
 	int height;       /* the lines of its pane, below the rule; 0 if unknown */
 	bool is_ascii;    /* the terminal has no other characters */
+	bool has_side;    /* its side pane is shown */
 	uint32_t reasons; /* CHG_* and VIEW_* */
 	bool is_built;
 
@@ -83,6 +85,8 @@ struct view {
 	const char *explained[VIEW_SIGNS_MAX]; /* the entries of the legend */
 	size_t n_explained;
 	const char *legend; /* explains the signs in the table; NULL if there are none */
+
+	struct form_field *form_fields; /* see view/list/form.h; NULL if the page is no form */
 
 	/* See view/list/selection.h. */
 	struct map

@@ -6,28 +6,20 @@
 #include "core/goals/goal.h"
 #include "core/reassign/plan_draft.h"
 #include "view/list/view.h"
+#include "view/plans/goal_form.h"
 #include "view/plans/plan_input.h"
 #include "view/plans/plan_progress.h"
 
 enum { PLAN_NAME_MAX = 40 };
-
-/* What the next goal may move. A cleared struct means everything. */
-struct plan_scope {
-	struct strset topics;
-	struct replica_name *replicas; /* or partitions, of `topics`; see struct goal */
-	size_t n_replicas;
-	char origin[VIEW_ARG_MAX]; /* "8" or "8:/data/d1", where R was pressed; may be "" */
-};
+enum { LARGE_PLAN = 2500 }; /* partitions; a pass over more would delay a key */
 
 struct plan_form {
 	struct plan_facts fa;
 	struct plan_settings options; /* that every plan starts with */
 	const char *refusal;          /* why kafops can't run a plan itself; NULL: it can */
 
-	/* For the menu. */
-	struct plan_scope scope;
-	char *limits[GOAL_LIMITS]; /* as typed; NULL: not set */
-	bool is_measuring;         /* a goal waits for its sample of the traffic */
+	struct goal_form goal;
+	bool is_measuring; /* a goal waits for its sample of the traffic */
 	struct draft_list drafts;
 	struct err drafts_error;
 
@@ -49,9 +41,6 @@ struct plan_form {
 	bool is_checking;
 	mono_ms next_check, last_key;
 };
-
-/* Leaves the scope cleared. */
-void plan_scope_fini(struct plan_scope *scope);
 
 void plan_form_init(
 	struct plan_form *form, const struct cluster *cl, const struct plan_settings *settings);
@@ -90,7 +79,7 @@ enum cell_style plan_severity_style(enum severity severity);
 /* The key of the row that leads on. A finding's key is "NUMBER:ROW-KEY". */
 #define PLAN_ROW_CONTINUE "continue"
 
-extern const struct view_type goal_page, plan_matrix, plan_bars, check_page, commands_page;
+extern const struct view_type plan_matrix, plan_bars, check_page, commands_page;
 
 /* What the open plan needs, whichever view is shown. */
 void plan_form_add_needs(

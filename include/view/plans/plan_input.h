@@ -11,8 +11,7 @@ enum plan_input {
 	INPUT_TARGETS, /* brokers that are up */
 	INPUT_TOPICS,
 	INPUT_RATE,
-	INPUT_PATH, /* "3:/data/d1" */
-	INPUT_DIRS  /* "3:d1 5:d2", for the replicas of an entry */
+	INPUT_DIRS /* "3:d1 5:d2", for the replicas of an entry */
 };
 
 /* "11:d1 5:d2", as it is typed, or "any" if the entry names no log dir. */
@@ -24,8 +23,6 @@ bool plan_input_replicas(
 	struct plan_editor *ed, struct plan_key key, const char *text, struct err *err);
 bool plan_input_dirs(
 	struct plan_editor *ed, struct plan_key key, const char *text, struct err *err);
-/* Turns "3:d1" into "3:/data/d1". Returns any other text as it is. */
-const char *plan_input_path(const struct cluster *cl, const char *text, struct arena *ar);
 /* A rate, a time, or "none". "50m" and "50M" could be both, and are refused. */
 bool plan_input_throttle(struct plan_settings *settings, const char *text, struct err *err);
 /* A rate, or "none" for 0. For prompts that take no time. */

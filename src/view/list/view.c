@@ -104,6 +104,7 @@ static void describe(struct view *view)
 	view->page.tb.title_from = view->page.tb.title_styled = 0;
 	view->n_head = view->n_foot = 0;
 	view->legend = NULL;
+	view->form_fields = NULL;
 	view->n_explained = 0;
 	if (view->list) {
 		list_set_widths(view->list);

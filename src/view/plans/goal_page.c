@@ -1,120 +1,82 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Step 1 of a plan: the menu of goals, and its page of drafts and runs. */
-#include <string.h>
-
+/* Step 1 of a plan: the form for its goal. */
 #include "view/moves/run_text.h"
-#include "view/plans/goal_menu.h"
+#include "view/plans/forecast_text.h"
+#include "view/plans/plan_form.h"
 
-const struct goal_row goal_rows[GOAL_KINDS] = {
-	[GOAL_REBALANCE] = { .title = "Balance the cluster",
-		"even out the bytes; asks about empty brokers" },
-	[GOAL_ADD] = { .question = "empty brokers to fill: ",
-		INPUT_TARGETS,
-		"Press Enter to give these brokers their share. If a broker is retired, type only "
-		"the other ids, or none." },
-	[GOAL_DRAIN] = { "Drain brokers", "move all replicas to other brokers",
-		"brokers to drain: ", INPUT_BROKERS,
-		"Type the ids of the brokers to empty, for example 8 or 8,9." },
-	[GOAL_TO] = { "Move to brokers", "put topics or partitions on the brokers that you name",
-		"to brokers: ", INPUT_TARGETS,
-		"Type the ids of the brokers that get the replicas, for example 2,4." },
-	[GOAL_DEMOTE] = { "Move leaders off", "a broker keeps its data; others lead",
-		"move leaders off brokers: ", INPUT_BROKERS,
-		"Type the ids of the brokers, for example 3 or 3,4. After the run, u gives the "
-		"leaders back." },
-	[GOAL_REPLACE] = { "Replace a broker", "give its replicas to another broker",
-		"replace OLD=NEW: ", INPUT_BROKERS,
-		"Type the old and the new broker id, for example 8=11." },
-	[GOAL_REPLACE_LOST] = { .title = "Replace lost replicas",
-		"those on dead brokers and failed disks" },
-	[GOAL_FACTOR] = { "Set replication factor", "add or remove replicas",
-		"replication factor: ", INPUT_OTHER,
-		"Type the number of replicas for each partition, for example 3." },
-	[GOAL_FIX_RACKS] = { .title = "Fix racks", "spread replicas over the racks" },
-	[GOAL_SPREAD_LEADERS] = { .title = "Spread leaders",
-		"change only the order of replicas; no data moves" },
-	[GOAL_FREE] = { "Free a log dir", "some of its space, or all of it", "log dir to free: ",
-		INPUT_PATH, "Type the broker id and the log dir, for example 3:/data/d2." },
-	[GOAL_DRAIN_DIR] = { .question = "log dir to drain: ",
-		INPUT_PATH,
-		"Type the broker id and the log dir, for example 3:/data/d2." },
-	[GOAL_BALANCE_DIRS] = { "Balance log dirs",
-		"balance one broker with the fewest bytes moved", "brokers to balance: ",
-		INPUT_TARGETS, "Type the ids of the brokers, for example 3 or 3,4." },
-	[GOAL_KAFKA_LAYOUT] = { "Kafka's own layout",
-		"same as kafka-reassign-partitions --generate", "broker list: ", INPUT_TARGETS,
-		"Type all brokers for the topics, for example 1,2,3. Most replicas will move." },
+static const struct form_field text_fields[GOAL_TEXTS_END] = {
+	[TEXT_AMOUNT] = { .label = "Amount",
+		.blank = "all",
+		.help = "Type how much space to free, such as 500GiB." },
+	[TEXT_TOPICS] = { .label = "Topics",
+		.blank = "all",
+		.input = INPUT_TOPICS,
+		.has_signs = true,
+		.help = "Type names with commas, or a pattern such as orders.* (Tab completes)." },
+	[TEXT_EXCEPT] = { .label = "Except",
+		.blank = "none",
+		.input = INPUT_TOPICS,
+		.has_signs = true,
+		.help = "These topics stay. Type names with commas, or a pattern such as tmp.*" },
+	[TEXT_REPLICAS] = { .label = "Replicas",
+		.blank = "as they are",
+		.help = "Type the number of replicas for each partition. A drain can only lower "
+			"it." },
+	[TEXT_TOLERANCE] = { .label = "Tolerance",
+		.blank = "5 %",
+		.help = "Type how far from the mean still counts as balanced." },
+	[TEXT_MAX_BYTES] = { .label = "Copy up to",
+		.blank = "no limit",
+		.help = "Type a size, such as 500GiB. The balance gets as near as that allows." },
 };
 
-/* The most frequent jobs come first. */
-static const enum goal_kind menu[] = { GOAL_REBALANCE, GOAL_DRAIN, GOAL_TO, GOAL_DEMOTE,
-	GOAL_REPLACE, GOAL_REPLACE_LOST, GOAL_FACTOR, GOAL_FIX_RACKS, GOAL_SPREAD_LEADERS,
-	GOAL_FREE, GOAL_BALANCE_DIRS, GOAL_KAFKA_LAYOUT };
-
-enum goal_kind goal_of_row(const char *key)
+/* Always one line, so that the fields keep their places. */
+static void put_headline(struct view *view, const struct goal_form *gf)
 {
-	enum goal_kind kind = 0;
+	const struct goal_result *result = goal_result_of(gf);
 
-	if (str_same(key, PLAN_ROW_TRAFFIC))
-		return GOAL_REBALANCE;
-	while (kind < GOAL_KINDS && !str_same(key, goal_name(kind)))
-		kind++;
-	return kind;
-}
-
-/* ---- drafts and runs ---- */
-
-static void put_run(struct view *view, const struct run_entry *entry)
-{
-	struct arena *ar = view->page.text;
-	struct cell state = run_entry_state(entry);
-
-	page_row(&view->page, arena_printf(ar, PLAN_ROW_RUN "%s", entry->id),
-		entry->held == HELD_BY_NONE ? "Resume a run" : "Follow a run",
-		arena_printf(ar, "%s, %s: %s", run_entry_name(entry, ar), state.text,
-			run_done_text(entry->run, view->cl, ar)),
-		state.style);
-}
-
-static void put_draft(struct view *view, const struct draft_info *draft)
-{
-	struct arena *ar = view->page.text;
-	const char *state = draft->is_open ? "open in another console"
-					   : arena_printf(ar, "last changed %s ago",
-						     UNITS_AGE(view->now.ms - draft->changed.ms));
-
-	page_row(&view->page, arena_strdup(ar, draft->path), "Open a draft",
-		arena_printf(ar, "%s, %s", draft->name, state),
-		draft->is_open ? CELL_DIM : CELL_NORMAL);
-}
-
-static size_t count_runs(const struct view *view)
-{
-	return view->world->runs ? view->world->runs->n + view->world->runs->n_older : 0;
-}
-
-static void describe_drafts(struct view *view)
-{
-	const struct plan_form *form = view->world->form;
-	const struct run_entry *entry;
-
-	plan_describe_step(view, 1);
-	if (form->drafts_error.code)
-		view_line(view, CELL_WRONG, "Can't list drafts: %s", form->drafts_error.text);
+	if (gf->lack.code)
+		view_line(view, CELL_BUSY, "%s", gf->lack.text);
+	else if (gf->waiting[0])
+		view_line(view, CELL_BUSY, "%s", gf->waiting);
+	else if (gf->job->kind == GOAL_KINDS)
+		view_line(view, CELL_NORMAL, "You choose each change on the next page.");
+	else if (gf->is_outdated || !result)
+		view_line(view, CELL_DIM, "Planning...");
+	else if (result->has_failed)
+		view_line(view, CELL_WRONG, "This goal can't be planned.");
 	else
-		view_line(view, CELL_NORMAL,
-			"kafops keeps each plan that you haven't saved or run as a draft.");
-	for (size_t i = 0; (entry = run_entry_open_at(view->world->runs, i)); i++)
-		put_run(view, entry);
-	for (size_t i = 0; i < form->drafts.n; i++)
-		put_draft(view, &form->drafts.v[i]);
-	page_row(&view->page, PLAN_ROW_RUNS, "List the runs",
-		arena_printf(view->page.text, "%s; read a report, or undo a run",
-			view_counted(view, count_runs(view), "run")),
-		CELL_NORMAL);
+		view_line(view, result->totals.n_errors > 0 ? CELL_WRONG : CELL_HEADING, "%s",
+			plan_summary_text(&result->totals, view->page.text));
 }
 
-/* ---- the menu ---- */
+static void put_open_work(struct view *view, const struct plan_form *form)
+{
+	const struct run_entry *entry = run_entry_open_at(view->world->runs, 0);
+	struct form_field button = { .kind = FORM_BUTTON, .verb = "open" };
+	struct arena *ar = view->page.text;
+
+	if (form->ed) {
+		button.key = GOAL_ROW_CONTINUE;
+		button.id = BUTTON_CONTINUE;
+		button.value = "Continue the plan";
+		button.note = arena_printf(ar, "%s, %s, %s", form->name,
+			view_counted(view, form->ed->plan->n, "partition"),
+			form->is_saved ? "saved" : "not saved");
+		button.help = "Return to the open plan as it is.";
+	} else if (entry) {
+		button.key = arena_printf(ar, GOAL_ROW_RUN "%s", entry->id);
+		button.id = BUTTON_RUN;
+		button.value = entry->held == HELD_BY_NONE ? "Resume a run" : "Follow a run";
+		button.note = arena_printf(ar, "%s, %s: %s", run_entry_name(entry, ar),
+			run_entry_state(entry).text, run_done_text(entry->run, view->cl, ar));
+		button.help = "Open the page of this run.";
+	}
+	if (button.key)
+		form_put(view, button);
+	else
+		page_gap(&view->page);
+}
 
 static const char *scope_text(struct view *view, const struct plan_scope *scope)
 {
@@ -143,101 +105,133 @@ static size_t count_moving(const struct cluster *cl, const struct plan_scope *sc
 	return n;
 }
 
-static void put_scope(struct view *view, const struct plan_scope *scope)
+static void put_selection(struct view *view, const struct goal_form *gf)
 {
-	struct table *tb = &view->page.tb;
-	size_t n_moving = count_moving(view->cl, scope);
+	size_t n_moving = count_moving(view->cl, &gf->scope);
+	struct form_field box = { .kind = FORM_BOX,
+		.key = "selection",
+		.id = BOX_SELECTION,
+		.label = "Selection",
+		.value = arena_printf(view->page.text, "only %s", scope_text(view, &gf->scope)),
+		.is_checked = !gf->ignores_scope,
+		.help = "Uncheck this to plan for other topics too." };
 
-	tb->sort_text[0] = '\0';
-	if (scope->origin[0])
-		str_printf(tb->sort_text, sizeof(tb->sort_text), "%s %s",
-			strchr(scope->origin, ':') ? "log dir" : "broker", scope->origin);
-	if (scope->topics.n == 0)
-		view_line(view, CELL_NORMAL,
-			"For all topics. To plan for fewer, {reassign on a selection}.");
-	else if (n_moving > 0)
-		view_line(view, CELL_DEGRADED, "Only for %s. First cancel %s: {cancel}.",
-			scope_text(view, scope), view_counted(view, n_moving, "move"));
-	else
-		view_line(view, CELL_BUSY, "Only for %s. Press 7 to plan for all topics.",
-			scope_text(view, scope));
+	if (n_moving > 0)
+		box.error = arena_printf(view->page.text, "First cancel %s in view 5.",
+			view_counted(view, n_moving, "move"));
+	form_put(view, box);
 }
 
-/* Always one row, so that the goals keep their places. */
-static void put_first_row(struct view *view, const struct plan_form *form)
+static void put_subject(struct view *view, const struct plan_form *form)
 {
-	const struct run_entry *entry = run_entry_open_at(view->world->runs, 0);
-	const struct plan_scope *scope = &form->scope;
-	struct page *pg = &view->page;
+	const struct goal_form *gf = &form->goal;
 
-	if (scope->n_replicas > 0 && scope->origin[0])
-		page_row(pg, PLAN_ROW_REPLICAS,
-			arena_printf(pg->text, "Move %s",
-				view_counted(view, scope->n_replicas, "replica")),
-			strchr(scope->origin, ':')
-				? "off this log dir, to other log dirs or brokers"
-				: "off this broker",
-			CELL_NORMAL);
-	else if (form->ed)
-		page_row(pg, PLAN_ROW_CONTINUE, "Continue the plan",
-			arena_printf(pg->text, "%s, %s, %s", form->name,
-				view_counted(view, form->ed->plan->n, "partition"),
-				form->is_saved ? "saved" : "not saved"),
-			CELL_NORMAL);
-	else if (entry)
-		put_run(view, entry);
-	else
-		page_gap(pg);
+	form_put(view,
+		(struct form_field){ .kind = FORM_CHOICE,
+			.key = GOAL_ROW_JOB,
+			.id = CHOICE_JOB,
+			.label = "Goal",
+			.value = gf->job->title,
+			.note = gf->job->summary,
+			.help = "Left and Right change the goal. Nothing is sent before you "
+				"confirm a run." });
+	if (gf->scope.topics.n > 0)
+		put_selection(view, gf);
+	if (gf->may_add)
+		form_put(view,
+			(struct form_field){ .kind = FORM_BOX,
+				.key = "open plan",
+				.id = BOX_ADDS,
+				.label = "Open plan",
+				.value = arena_printf(view->page.text, "add to %s", form->name),
+				.is_checked = gf->adds,
+				.help = "Uncheck this for a new plan. The open plan stays in its "
+					"draft or file." });
 }
 
-static void keep_matching_rows(struct view *view)
+static void put_text(struct view *view, const struct goal_form *gf, enum goal_field id)
 {
-	struct page *pg = &view->page;
-	size_t n = 0;
+	const struct goal_text *text = &gf->texts[id];
+	struct form_field field = text_fields[id];
 
-	for (size_t i = 0; i < pg->n_rows; i++) {
-		const char *text =
-			arena_printf(pg->text, "%s %s", pg->rows[i].label, pg->rows[i].text);
-		bool matches = true;
+	if (!goal_job_has(gf->job, id) || (id == TEXT_TOPICS && goal_form_has_selection(gf)))
+		return;
+	field.key = field.label;
+	field.id = (int)id;
+	field.value = text->typed;
+	if (id == TEXT_TOPICS && gf->job->kind == GOAL_TO)
+		field.blank = NULL;
+	if (text->error.code)
+		field.error = text->error.text;
+	if (field.input == INPUT_TOPICS && (text->typed[0] || text->n_topics > 0))
+		field.note = view_counted(view, text->n_topics, "topic");
+	form_put(view, field);
+}
 
-		for (size_t k = 0; k < view->qu.n_words; k++) {
-			bool has_word = str_casefind(text, view->qu.words[k].text);
+static void put_buttons(struct view *view, const struct plan_form *form)
+{
+	struct arena *ar = view->page.text;
+	struct cell line = cell_of(CELL_NORMAL, form_fit(view, "", view->type->label_columns + 1));
+	struct form_field buttons[] = {
+		{ .id = BUTTON_REVIEW,
+			.value = "Review the plan",
+			.help = "Show each partition, and edit the plan." },
+		{ .id = BUTTON_DRAFTS,
+			.value = "Drafts and runs",
+			.verb = "open",
+			.help = "Continue an unsaved plan, read a report, or undo a run." },
+		{ .id = BUTTON_LOAD,
+			.value = "Load a file",
+			.verb = "load",
+			.help = "Load or paste a plan, a topics-to-move file, or output of Kafka's "
+				"tool." },
+	};
 
-			matches &= has_word != view->qu.words[k].negated;
-		}
-		if (matches)
-			pg->rows[n++] = pg->rows[i];
+	if (form->drafts.n > 0)
+		buttons[1].value = arena_printf(ar, "Drafts (%zu) and runs", form->drafts.n);
+	for (size_t i = 0; i < sizeof(buttons) / sizeof(*buttons); i++) {
+		buttons[i].kind = FORM_BUTTON;
+		buttons[i].key = "buttons";
+		form_append(view, &line, buttons[i]);
+		cell_printf(&line, ar, CELL_NORMAL, "  ");
 	}
-	pg->n_rows = n;
-	view_empty(view, "No goal matches /%s/.", view->qu.text);
+	page_wide_cell(&view->page, "buttons", line);
 }
 
 static void describe(struct view *view)
 {
 	const struct plan_form *form = view->world->form;
-	struct page *pg = &view->page;
+	const struct goal_form *gf = &form->goal;
+	const struct goal_result *result = goal_result_of(gf);
 
-	plan_describe_step(view, 1);
-	put_scope(view, &form->scope);
-	put_first_row(view, form);
-	for (size_t i = 0; i < sizeof(menu) / sizeof(*menu); i++) {
-		page_row(pg, goal_name(menu[i]), goal_rows[menu[i]].title,
-			goal_rows[menu[i]].summary, CELL_DIM);
-		if (menu[i] == GOAL_SPREAD_LEADERS)
-			page_row(pg, PLAN_ROW_TRAFFIC, "Balance the traffic",
-				"relieve a hot broker; measures for 30 seconds", CELL_DIM);
+	plan_put_steps(view, 1);
+	put_headline(view, gf);
+	put_open_work(view, form);
+	put_subject(view, form);
+	if (goal_job_has(gf->job, BOX_DIR))
+		goal_put_dirs(view);
+	put_text(view, gf, TEXT_AMOUNT);
+	if (gf->job->columns[0]) {
+		page_gap(&view->page);
+		goal_put_brokers(view);
+		page_gap(&view->page);
 	}
-	page_row(pg, PLAN_ROW_LOAD, "Load a file or paste",
-		"a plan, a topics-to-move file, output of Kafka's tool", CELL_DIM);
-	page_row(pg, PLAN_ROW_BY_HAND, "Edit by hand", "start from the current assignment",
-		CELL_DIM);
-	page_row(pg, PLAN_ROW_DRAFTS, "Drafts and runs",
-		arena_printf(pg->text, "%s, %s",
-			view_so_far(view, form->drafts.n, !form->drafts_error.code, "draft"),
-			view_counted(view, count_runs(view), "run")),
-		form->drafts.n > 0 ? CELL_NORMAL : CELL_DIM);
-	keep_matching_rows(view);
+	for (enum goal_field id = TEXT_TOPICS; id < GOAL_TEXTS_END; id++)
+		put_text(view, gf, id);
+	put_buttons(view, form);
+	if (result && result->n_findings > 0 && !view->has_side) {
+		page_gap(&view->page);
+		goal_result_put_findings(view, result);
+	}
 }
 
-const struct view_type goal_page = { MENU_PAGE, .is_dense = true, .describe = describe };
-const struct view_type draft_page = { MENU_PAGE, .describe = describe_drafts };
+const struct view_type goal_page = {
+	.tab = "plan",
+	.where = IN_GOALS,
+	.asks = ASK_DISKS,
+	.is_dense = true,
+	.side = &result_pane,
+	.describe_on = VIEW_ALWAYS,
+	.label_columns = 10,
+	.describe = describe,
+};

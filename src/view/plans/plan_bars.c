@@ -1,23 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The brokers before and after the plan, as bars next to its form. */
+#include "view/plans/plan_bars.h"
+
 #include <limits.h>
 #include <stdlib.h>
 
-#include "core/reassign/forecast.h"
 #include "view/plans/plan_form.h"
 
-enum measure { MEASURE_SIZE, MEASURE_LED, MEASURE_REPLICAS, MEASURE_LEADERS, MEASURES };
 enum { NUMBER_COLUMNS = 6, FIGURES_COLUMNS = 2 * NUMBER_COLUMNS + 7, BLOCK_LINES_LEAST = 8 };
 
-static const char *const titles[MEASURES] = { [MEASURE_SIZE] = "Size",
+static const char *const titles[BAR_MEASURES] = { [MEASURE_SIZE] = "Size",
 	[MEASURE_LED] = "Bytes in per second",
 	[MEASURE_REPLICAS] = "Replicas",
 	[MEASURE_LEADERS] = "Preferred leaders" };
-
-struct broker_bar {
-	int32_t id;
-	int64_t before, after; /* -1: unknown */
-};
 
 /* One measure of all brokers. */
 struct bar_block {
@@ -51,13 +46,23 @@ static struct broker_bar bar_of(const struct forecast_broker *br, enum measure m
 	}
 }
 
-static struct bar_block block_of(const struct forecast *fc, enum measure measure, struct arena *ar)
+struct broker_bars plan_bars_of(const struct forecast_broker *br)
 {
-	struct bar_block block = { .measure = measure, .n = fc->n_brokers };
+	struct broker_bars bars;
+
+	for (enum measure measure = 0; measure < BAR_MEASURES; measure++)
+		bars.of[measure] = bar_of(br, measure);
+	return bars;
+}
+
+static struct bar_block block_of(
+	const struct broker_bars *brokers, size_t n, enum measure measure, struct arena *ar)
+{
+	struct bar_block block = { .measure = measure, .n = n };
 
 	block.v = arena_alloc(ar, (block.n + 1) * sizeof(*block.v));
 	for (size_t i = 0; i < block.n; i++) {
-		struct broker_bar bar = bar_of(&fc->brokers[i], measure);
+		struct broker_bar bar = brokers[i].of[measure];
 
 		block.v[i] = bar;
 		block.has_change |= bar.before != bar.after;
@@ -118,7 +123,7 @@ static struct cell bar_cell(
 	return (struct cell){ .text = text, .n_attrs = (uint32_t)columns, .attrs = attrs };
 }
 
-static const char *amount_text(const struct view *view, enum measure measure, int64_t amount)
+const char *plan_amount_text(const struct view *view, enum measure measure, int64_t amount)
 {
 	if (amount < 0)
 		return "?";
@@ -153,9 +158,10 @@ static void put_block(struct view *view, struct bar_block *block, int lines)
 			bar->id, is_down ? '!' : ' ');
 		cell_append(&row, pg->text, bar_cell(bar, block->highest, columns, pg->text));
 		cell_printf(&row, pg->text, CELL_NORMAL, " %*s", NUMBER_COLUMNS,
-			amount_text(view, block->measure, bar->before));
+			plan_amount_text(view, block->measure, bar->before));
 		cell_printf(&row, pg->text, bar->after == bar->before ? CELL_DIM : CELL_HEADING,
-			"  %*s", NUMBER_COLUMNS, amount_text(view, block->measure, bar->after));
+			"  %*s", NUMBER_COLUMNS,
+			plan_amount_text(view, block->measure, bar->after));
 		page_wide_cell(pg, "", row);
 	}
 	if (n < block->n)
@@ -173,22 +179,24 @@ static int drop_unchanged(struct bar_block *blocks, int n)
 	return kept > 0 ? kept : 1;
 }
 
-static void put_blocks(struct view *view, const struct forecast *fc)
+void plan_bars_put(struct view *view, const struct broker_bars *brokers, size_t n_brokers)
 {
-	int room = view->height > 0 ? view->height + 1 : INT_MAX; /* the last block has no gap */
-	int lines = (int)fc->n_brokers + 2, n = 0;
-	struct bar_block blocks[MEASURES];
+	int used = view->page.n_rows > 0 ? (int)view->page.n_rows
+					 : -1; /* the first row needs no gap */
+	int room = view->height > 0 ? view->height - used : INT_MAX;
+	int lines = (int)n_brokers + 2, n = 0;
+	struct bar_block blocks[BAR_MEASURES];
 
-	for (enum measure measure = 0; measure < MEASURES; measure++) {
-		blocks[n] = block_of(fc, measure, view->page.text);
+	for (enum measure measure = 0; measure < BAR_MEASURES; measure++) {
+		blocks[n] = block_of(brokers, n_brokers, measure, view->page.text);
 		n += blocks[n].highest > 0;
 	}
-	if (n * lines > room)
+	if (n > 0 && n * lines > room)
 		n = drop_unchanged(blocks, n);
 	while (n > 1 && room / n < lines && room / n < BLOCK_LINES_LEAST)
 		n--;
 	for (int i = 0; i < n; i++) {
-		if (i > 0)
+		if (view->page.n_rows > 0)
 			page_gap(&view->page);
 		put_block(view, &blocks[i], room / n - 1);
 	}
@@ -215,11 +223,15 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 
 static void describe(struct view *view)
 {
-	const struct plan_outcome *outcome = view->state;
+	const struct forecast *fc = &((const struct plan_outcome *)view->state)->forecast;
+	struct broker_bars *bars =
+		arena_alloc(view->page.text, (fc->n_brokers + 1) * sizeof(*bars));
 
 	view_title(view, "Brokers");
 	view_empty(view, "No broker has replicas.");
-	put_blocks(view, &outcome->forecast);
+	for (size_t i = 0; i < fc->n_brokers; i++)
+		bars[i] = plan_bars_of(&fc->brokers[i]);
+	plan_bars_put(view, bars, fc->n_brokers);
 }
 
 const struct view_type plan_bars = {

@@ -10,7 +10,6 @@
 #include "view/plans/forecast_text.h"
 
 enum {
-	LARGE_PLAN = 2500, /* partitions; a pass over more would delay a key */
 	ANY_TIME_MS = 3600 * 1000,
 	CHECK_PAUSE_MS = 1000,
 	ENTRIES_PER_MS = 20, /* on average, while the cluster keeps changing */
@@ -19,28 +18,20 @@ enum {
 		CHG_REASSIGN | CHG_METADATA | CHG_CLUSTER | CHG_PROGRESS
 };
 
-void plan_scope_fini(struct plan_scope *scope)
-{
-	strset_fini(&scope->topics);
-	mem_free(&scope->replicas);
-	*scope = (struct plan_scope){ 0 };
-}
-
 void plan_form_init(
 	struct plan_form *form, const struct cluster *cl, const struct plan_settings *settings)
 {
 	*form = (struct plan_form){ .fa = { .cl = cl, .settings = *settings } };
 	form->options = *settings;
 	form->selected = map_new();
+	goal_form_init(&form->goal);
 }
 
 void plan_form_fini(struct plan_form *form)
 {
 	plan_editor_free(&form->ed);
 	map_free(&form->selected, NULL);
-	plan_scope_fini(&form->scope);
-	for (size_t i = 0; i < GOAL_LIMITS; i++)
-		mem_free(&form->limits[i]);
+	goal_form_fini(&form->goal);
 	strset_fini(&form->topics);
 	mem_free(&form->drafts.v);
 	mem_free(&form->accepted);
@@ -199,7 +190,7 @@ void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *
 	form->first_broker = 0;
 	form->version++;
 	form->rows_gen++;
-	strset_fill(&form->topics, (const char *const *)form->scope.topics.v, form->scope.topics.n);
+	strset_fill(&form->topics, (const char *const *)form->goal.topics.v, form->goal.topics.n);
 	map_clear(form->selected, NULL);
 	restore_choices(form);
 	update_throttle(form);
@@ -263,6 +254,7 @@ bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_
 {
 	bool is_paced;
 
+	form->goal.is_stale |= (ch->bits & CHECKED_CHANGES) != 0;
 	if (!form->ed)
 		return false;
 	form->is_stale |= (ch->bits & CHECKED_CHANGES) != 0;

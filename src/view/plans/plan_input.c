@@ -114,18 +114,6 @@ static bool is_one_dir(struct plan_editor *ed, const char *text)
 	return path && disks_dir(ds, path);
 }
 
-const char *plan_input_path(const struct cluster *cl, const char *text, struct arena *ar)
-{
-	const char *word = oddchar_skip_blanks(text), *path;
-	size_t colon = strcspn(word, ":");
-	int32_t id = str_number(word, colon);
-
-	if (!word[colon] || id < 0)
-		return text;
-	path = path_of(disks_of(cl, id), word + colon + 1, ar);
-	return path ? arena_printf(ar, "%d:%s", id, path) : text;
-}
-
 static bool read_dir(struct plan_editor *ed, const struct plan_entry *entry, const char *word,
 	const char **dirs, struct err *err)
 {
@@ -265,8 +253,6 @@ static struct completions complete_at(const struct cluster *cl, enum plan_input 
 		for (size_t k = 0; br->disks && k < br->disks->n_dirs; k++) {
 			const struct disk_dir *dir = &br->disks->dirs[k];
 
-			if (input == INPUT_PATH)
-				offer(&out, text, arena_printf(ar, "%d:%s", br->id, dir->path));
 			if (input == INPUT_DIRS && !dir->error && plan_entry_has(entry, br->id))
 				offer(&out, text,
 					arena_printf(ar, "%d:%s", br->id,
@@ -288,5 +274,5 @@ struct completions plan_complete(const struct cluster *cl, enum plan_input input
 		if (words.n > 0)
 			return words;
 	}
-	return complete_at(cl, input, entry, text, input == INPUT_PATH ? 0 : strlen(text), ar);
+	return complete_at(cl, input, entry, text, strlen(text), ar);
 }

@@ -29,7 +29,7 @@
 #include "ui/frame.h"
 #include "ui/key_line.h"
 #include "ui/menu.h"
-#include "ui/plan/planner.h"
+#include "ui/plan/planner_parts.h"
 #include "ui/runs/runs.h"
 #include "ui/terminal/term.h"
 #include "ui/views/panes.h"
@@ -151,9 +151,12 @@ static void settle(void)
 
 		console_update(&co, &changes);
 		world_clear_changes(&co.world);
+		if (co.planner->planning.job)
+			background_wait(co.planner->planning.job);
 	} while (co.is_busy);
 	frame_arrange(&co);
 	tablewin_sync(&focused()->tw, screen_table(focused()), (size_t)focused()->rect.height);
+	console_note_row(&co);
 	co.is_shown = true;
 }
 
@@ -350,6 +353,8 @@ static void choose(struct menu_entry entry)
 	const char *before = appearance();
 
 	all->n_entries++;
+	if (from == &draft_page)
+		console_move(&co, 0);
 	settle(); /* earlier attempts have changed the drafts */
 	enter(":actions");
 	console_key(&co,
@@ -372,11 +377,22 @@ static void choose(struct menu_entry entry)
 		follow_hints_in(arena_printf(ar, "%s ", co.message), screens_main(&co.st)->focus);
 }
 
+static bool is_at_valid_plan(void)
+{
+	if (!(focused()->type->where & IN_PLANNED))
+		return false;
+	struct plan_totals totals = plan_check_totals(co.planner->form.ed->check);
+
+	return totals.n_changed > 0 && totals.n_errors == 0;
+}
+
 /* Enter is tried on each row of a page, and on the first row of a list with such details. */
 static const char *case_of(struct menu_entry entry)
 {
 	const char *label = keymap_row(entry.action)->label;
 
+	if (is_at_valid_plan())
+		label = arena_printf(ar, "valid plan: %s", label);
 	if (entry.obstacle)
 		return arena_printf(ar, "%s: %s", label, entry.obstacle);
 	if (keymap_find(focused()->type->where, KEYS_ENTER) != entry.action)

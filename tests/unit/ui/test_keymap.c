@@ -159,6 +159,8 @@ static void each_hint_has_a_label_and_its_own_rank(void **state)
 	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++) {
 		const struct action_hint *hint = &action_ops(a)->hint;
 
+		if (strcmp(keymap_row(a)->keys, "Enter") == 0) /* it comes first, without a rank */
+			continue;
 		assert_int_equal(hint->rank > 0, hint->label || hint->label_of);
 		for (enum action b = a + 1; hint->rank > 0 && b < ACTION_COUNT; b++)
 			assert_int_not_equal(hint->rank, action_ops(b)->hint.rank);

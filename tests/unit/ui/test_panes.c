@@ -151,7 +151,7 @@ static void assert_tiled(void)
 		if (!sc)
 			continue;
 		assert_true(sc->rect.x == x && sc->rect.y == y);
-		assert_true(sc->rect.width >= LAYOUT_WIDTH_MIN);
+		assert_true(sc->rect.width >= LAYOUT_WIDTH_MIN - (x > 0 ? LAYOUT_DIVIDER : 0));
 		assert_int_equal(sc->view->page.width, sc->rect.width);
 		x += sc->rect.width + LAYOUT_DIVIDER;
 		if (x == room.area.width + LAYOUT_DIVIDER) {

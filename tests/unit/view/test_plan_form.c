@@ -390,9 +390,9 @@ static void a_draft_remembers_which_replicas_the_goal_leaves(void **state)
 	size_t n_warnings;
 	bool is_whole;
 
-	strset_fill(&form.scope.topics, (const char *[]){ "a" }, 1);
+	strset_fill(&form.goal.scope.topics, (const char *[]){ "a" }, 1);
 	assert_true(goal_parse(&goal, GOAL_DRAIN, "1", plan->ar, NULL));
-	goal.topics = &form.scope.topics;
+	goal.topics = &form.goal.scope.topics;
 	goal_plan(plan, &goal, &form.fa);
 	plan_form_take(&form, plan_editor_new(plan, &form.fa), "x");
 	n_warnings = plan_check_totals(form.ed->check).n_warnings;
@@ -618,7 +618,6 @@ static void a_log_dir_may_end_in_a_slash_or_a_number(void **state)
 	assert_true(plan_input_dirs(form.ed, a0, "2: d1/, 4:/mnt/disk 1/", NULL));
 	commit(1);
 	assert_string_equal(entries(form.ed), "a 0 4,2 4:disk 1 2:d1;");
-	assert_string_equal(plan_input_path(cl, " 4:disk 2/ ", ar), "4:/mnt/disk 2");
 	words = plan_complete(cl, INPUT_DIRS, &form.ed->plan->v[0], "2:d1 4:disk ", ar);
 	assert_int_equal(words.start, 5);
 	assert_int_equal(words.n, 2);

@@ -57,6 +57,8 @@ static bool throttles_copies(const struct plan_check *ck)
 
 static void check_missing(struct report *rp, const struct plan_check *ck)
 {
+	if (ck->fa->is_throttle_pending)
+		return;
 	if (ck->by_mark[MARK_ADDS] && !throttles_copies(ck))
 		REPORT(rp, KIND_NO_THROTTLE, BROKER_NONE, NULL,
 			"%s. Copies at full speed can slow down clients. Set a rate (--throttle, "

@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Plans a goal, and shows the result next to the page Goal. */
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/utf8.h"
+#include "core/run/reversal.h"
+#include "view/plans/plan_form.h"
+
+enum { FINDING_MARGIN = 5, FINDING_COLUMNS_MIN = 20, WARNING_COLUMNS = 130 };
+
+/* ---- planning ---- */
+
+struct digest {
+	struct goal_result *result;
+	const char *kinds[RESULT_FINDINGS];
+};
+
+static void put_place(struct strbuf *out, const struct plan_finding *finding)
+{
+	if (finding->topic && finding->partition >= 0)
+		strbuf_printf(out, "%s %d: ", finding->topic, finding->partition);
+	else if (finding->topic)
+		strbuf_printf(out, "%s: ", finding->topic);
+}
+
+/* Keeps the first finding of each kind. */
+static bool collect(const struct plan_finding *finding, void *ctx)
+{
+	struct digest *all = ctx;
+	struct goal_result *result = all->result;
+	SCOPED_STRBUF(text);
+	size_t at = 0;
+	bool explains_plan = result->totals.n_changed == 0 || finding->n_staying > 0;
+
+	if (finding->severity == SEVERITY_INFO && !explains_plan)
+		return true;
+	while (at < result->n_findings && !str_same(all->kinds[at], finding->kind))
+		at++;
+	if (at == RESULT_FINDINGS || result->findings[at].n++ > 0)
+		return true;
+	all->kinds[result->n_findings++] = finding->kind;
+	put_place(&text, finding);
+	strbuf_put(&text, finding->text);
+	result->findings[at].severity = finding->severity;
+	str_printf(result->findings[at].text, FORM_TEXT_MAX, "%.*s", FORM_TEXT_MAX - 1, text.s);
+	return true;
+}
+
+static bool has_whole_error(const struct plan *plan)
+{
+	for (size_t i = 0; i < plan->n_findings; i++)
+		if (plan->findings[i].severity == SEVERITY_ERROR && plan->findings[i].partition < 0)
+			return true;
+	return false;
+}
+
+static struct plan_editor *make_plan(
+	const struct world_facts *world, const struct goal *goal, const struct plan_facts *fa)
+{
+	const struct plan_form *form = world->form;
+	struct plan *plan = form->goal.adds ? plan_edit_snapshot(form->ed, goal) : plan_new();
+
+	goal_plan(plan, goal, fa);
+	reversal_check(plan, goal, fa->cl, world->runs, fa->now);
+	return plan_editor_new(plan, fa);
+}
+
+void goal_result_write(const struct world_facts *world, const struct goal *goal, struct strbuf *out)
+{
+	struct plan_facts fa = world->form->fa;
+	struct goal_result result = { .n_findings = 0 };
+	struct digest all = { .result = &result };
+
+	fa.settings = world->form->options;
+	fa.settings.timetable = fa.settings.give_way = NULL;
+	fa.is_throttle_pending = true;
+	struct plan_editor *ed = make_plan(world, goal, &fa);
+	struct forecast fc = forecast_of_brokers(ed->check, ed->ar);
+
+	result.totals = plan_check_totals(ed->check);
+	result.has_failed = has_whole_error(ed->plan);
+	result.n_brokers = fc.n_brokers;
+	plan_check_skim(ed->check, 1, collect, &all);
+	strbuf_putn(out, (const char *)&result, sizeof(result));
+	for (size_t i = 0; i < fc.n_brokers; i++) {
+		struct broker_bars bars = plan_bars_of(&fc.brokers[i]);
+
+		strbuf_putn(out, (const char *)&bars, sizeof(bars));
+	}
+	strbuf_putn(out, ed->draft.s, ed->draft.len);
+	plan_editor_free(&ed);
+}
+
+const struct goal_result *goal_result_of(const struct goal_form *gf)
+{
+	return gf->result.len > 0 ? (const void *)gf->result.s : NULL;
+}
+
+struct plan_editor *goal_result_open(const struct goal_form *gf, const struct plan_facts *fa)
+{
+	const struct goal_result *result = (const void *)gf->result.s;
+	size_t start = sizeof(*result) + result->n_brokers * sizeof(*result->brokers);
+	const struct strbuf draft = { .s = gf->result.s + start, .len = gf->result.len - start };
+	bool is_whole = false;
+
+	return plan_draft_read(&draft, fa, &is_whole);
+}
+
+/* ---- showing ---- */
+
+/* Only an error needs its advice here. The page Start has all of each finding. */
+static const char *brief_text(const struct result_finding *finding, struct arena *ar)
+{
+	const char *text = finding->text;
+	size_t n = utf8_fit_words(text, WARNING_COLUMNS);
+
+	if (text[n] && finding->severity != SEVERITY_ERROR)
+		text = arena_printf(ar, "%.*s ...", (int)n, text);
+	if (finding->n == 1)
+		return text;
+	return arena_printf(ar, "%s And %s more.", text, UNITS_COUNT((int64_t)finding->n - 1));
+}
+
+void goal_result_put_findings(struct view *view, const struct goal_result *result)
+{
+	static const char signs[] = {
+		[SEVERITY_INFO] = '-', [SEVERITY_WARNING] = '!', [SEVERITY_ERROR] = 'E'
+	};
+	struct page *pg = &view->page;
+	size_t columns = (size_t)MAX(pg->width - FINDING_MARGIN, FINDING_COLUMNS_MIN);
+
+	for (size_t i = 0; i < result->n_findings; i++) {
+		enum severity severity = result->findings[i].severity;
+		const char *rest = brief_text(&result->findings[i], pg->text);
+
+		for (char sign = signs[severity]; *rest; sign = ' ') {
+			size_t n = utf8_fit_words(rest, columns);
+			struct cell line = { 0 };
+
+			cell_printf(&line, pg->text, plan_severity_style(severity), "%c ", sign);
+			cell_printf(&line, pg->text, CELL_NORMAL, "%.*s", (int)n, rest);
+			page_wide_cell(pg, "", line);
+			rest += n + strspn(rest + n, " ");
+		}
+	}
+}
+
+static void describe(struct view *view)
+{
+	const struct goal_result *result = goal_result_of(&view->world->form->goal);
+
+	view_title(view, "Result");
+	view_empty(view, "No plan yet.");
+	if (!result)
+		return;
+	goal_result_put_findings(view, result);
+	if (!result->has_failed)
+		plan_bars_put(view, result->brokers, result->n_brokers);
+}
+
+const struct view_type result_pane = {
+	.tab = "plan",
+	.where = IN_GOALS,
+	.is_text = true,
+	.is_dense = true,
+	.describe_on = VIEW_ALWAYS,
+	.describe = describe,
+};
