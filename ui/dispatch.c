@@ -35,6 +35,7 @@ void console_update(struct console *co, const struct changes *ch)
 	planner_update(co, ch);
 	screens_update(&co->st, ch, session_now(co->ss));
 	console_form_follow(co);
+	planner_follow_cursor(co);
 	duty_keys_update(co);
 }
 
@@ -284,6 +285,7 @@ void console_key(struct console *co, const struct term_event *ev)
 		console_note_row(co);
 	console_take_key(co, ev);
 	console_form_follow(co);
+	planner_follow_cursor(co);
 	if (ev->key != KEYS_RESIZE)
 		co->seen.is_outdated = false; /* a key that is typed ahead builds on this key */
 	co->is_hint |= !was_pending && !co->is_shown;

@@ -44,6 +44,7 @@ libui_a_SOURCES = \
 	ui/plan/planner_edit.c \
 	ui/plan/planner_goal.c \
 	ui/plan/planner_load.c \
+	ui/plan/planner_matrix.c \
 	ui/plan/planner_menu.c \
 	ui/plan/planner_parts.h \
 	ui/plan/planner_prompt.c \

@@ -29,7 +29,7 @@ void shared_escape(struct console *co)
 {
 	struct screen *sc = screens_top(&co->st);
 
-	if (planner_leave_matrix(co) || console_range_drop(co) || console_change_cancel(co))
+	if (console_range_drop(co) || console_change_cancel(co))
 		return;
 	if (console_is_confirming(co)) {
 		console_change_leave(co);
@@ -77,7 +77,7 @@ void shared_shift(struct console *co, int columns)
 {
 	struct screen *sc = screens_top(&co->st);
 
-	if (!planner_scroll_matrix(co, columns > 0))
+	if (!planner_move_in_matrix(co, columns > 0))
 		tablewin_shift(&sc->tw, screen_table(sc), (size_t)sc->rect.width, columns);
 }
 

@@ -82,14 +82,17 @@ libcore_a_SOURCES = \
 	include/core/rates/rates.h \
 	include/core/reassign/forecast.h \
 	include/core/reassign/plan.h \
+	include/core/reassign/plan_cell.h \
 	include/core/reassign/plan_check.h \
 	include/core/reassign/plan_draft.h \
 	include/core/reassign/plan_edit.h \
 	include/core/reassign/plan_facts.h \
 	include/core/reassign/plan_goal.h \
 	include/core/reassign/plan_json.h \
+	include/core/reassign/plan_marks.h \
 	include/core/reassign/plan_moves.h \
 	include/core/reassign/plan_outage.h \
+	include/core/reassign/plan_trial.h \
 	include/core/removal/removal.h \
 	include/core/rescue/offline.h \
 	include/core/reset/csv.h \
@@ -246,6 +249,7 @@ libcore_a_SOURCES = \
 	src/core/goals/place.c \
 	src/core/goals/placement.c \
 	src/core/goals/placement.h \
+	src/core/goals/reasons.c \
 	src/core/goals/traffic_balance.c \
 	src/core/goals/traffic_goal.c \
 	src/core/groups/ages.c \
@@ -338,10 +342,12 @@ libcore_a_SOURCES = \
 	src/core/reassign/json/plan_json_reader.h \
 	src/core/reassign/json/plan_json_write.c \
 	src/core/reassign/plan.c \
+	src/core/reassign/plan_cell.c \
 	src/core/reassign/plan_draft.c \
 	src/core/reassign/plan_edit.c \
 	src/core/reassign/plan_facts.c \
 	src/core/reassign/plan_goal.c \
+	src/core/reassign/plan_marks.c \
 	src/core/reassign/plan_moves.c \
 	src/core/removal/removal.c \
 	src/core/rescue/offline.c \

@@ -44,6 +44,7 @@ libview_a_SOURCES = \
 	include/view/plans/plan_fields.h \
 	include/view/plans/plan_form.h \
 	include/view/plans/plan_input.h \
+	include/view/plans/plan_matrix.h \
 	include/view/plans/plan_progress.h \
 	include/view/polled/eligible_text.h \
 	include/view/polled/polled_text.h \
@@ -150,6 +151,7 @@ libview_a_SOURCES = \
 	src/view/overview/recent.c \
 	src/view/overview/recent.h \
 	src/view/overview/traffic_pane.c \
+	src/view/plans/candidates.c \
 	src/view/plans/check_page.c \
 	src/view/plans/commands_page.c \
 	src/view/plans/draft_page.c \
@@ -159,11 +161,13 @@ libview_a_SOURCES = \
 	src/view/plans/goal_page.c \
 	src/view/plans/goal_result.c \
 	src/view/plans/goal_table.c \
+	src/view/plans/goal_values.c \
 	src/view/plans/plan_bars.c \
 	src/view/plans/plan_fields.c \
 	src/view/plans/plan_form.c \
 	src/view/plans/plan_input.c \
 	src/view/plans/plan_list.c \
+	src/view/plans/plan_matrix.c \
 	src/view/plans/plan_progress.c \
 	src/view/polled/eligible_text.c \
 	src/view/polled/polled_text.c \

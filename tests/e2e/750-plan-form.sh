@@ -27,7 +27,7 @@ keys 3 ':sort broker' Enter g Down Down R
 ok 'R proposes the broker under the cursor' wait_text -E '^ +3 .*\[x\] +- '
 keys Enter && wait_text '[Plan]'
 ok 'the drain is planned with sizes' wait_text -E '3 partitions change, [0-9.]+ [KM]iB to copy; 0 errors'
-keys Enter C-u 1,1
+keys m Enter C-u 1,1
 ok 'an error appears while typing' wait_text -E 'orders +0 +3,1 +1,1 .*error: broker 1 twice'
 keys BSpace 2
 ok '... and vanishes' wait_text '0 errors'
@@ -44,7 +44,7 @@ console_also --zookeeper "$KAFOPS_ZK"
 wait_text ' live ' && wait_text -E '3/. brokers' && wait_text orders
 keys 7 d
 ok 'after SIGKILL the menu offers the draft' wait_text -E '> Open a draft +drain-3, last changed'
-keys Enter
+keys Enter m
 ok '... with the first edit' wait_text -E 'orders +0 +3,1 +1,2 '
 ok '... and the second' wait_text -E 'orders +1 +3,1 +1,4 '
 keys G x g f

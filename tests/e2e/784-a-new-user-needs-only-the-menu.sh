@@ -35,7 +35,7 @@ wait_gone 'Delete 2 topics'
 
 keys 2 && find_row hot && choose retention
 ok 'the question has the present retention' wait_text 'Now: 7d'
-keys Escape && choose move && find_row hand && keys Enter Enter Enter && answer 2 && run_plan
+keys Escape && choose move && find_row hand && keys Enter Enter && choose matrix && keys Enter && answer 2 && run_plan
 ok 'an edited plan runs' poll prints 2 '.replicas[]' describe --topic hot
 
 poll prints 2 .broker dirs --replicas --topic hot

@@ -46,7 +46,7 @@ console_env+=(XDG_STATE_HOME="$XDG_STATE_HOME")
 console_start --bootstrap-server "$address" --operate --throttle 1MB
 wait_text 'all in sync'
 answer ":plan $scratch/plan.json"
-wait_text 'stops clients'
+keys m && wait_text 'stops clients'
 keys c
 ok 'the check shows the command that avoids the outage' screen_has 'min.insync.replicas=2'
 keys A

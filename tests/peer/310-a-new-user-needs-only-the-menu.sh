@@ -49,12 +49,12 @@ ok 'the last line drops a key that has done its work' screen_lacks 'c all broker
 
 keys 7 && choose filter && answer hand
 ok 'the goals have a filter' screen_lacks Balance
-keys Enter Enter Down Enter 1,1 Enter
+keys Enter Enter && choose matrix && keys Down Enter 1,1 Enter
 ok 'a list with a broker twice stays open' screen_has 'Broker 1 is in the list twice'
 ok '... and its finding is whole' screen_has 'error: broker 1 twice'
 keys BSpace 3 Enter
-choose matrix && keys Escape
-ok 'Esc in the matrix returns to the list' screen_has -E 't0 +0 +1,2 +1,3'
+choose matrix
+ok 'the matrix has the edit of the list' screen_has -E 't0 +0 .* L.* -.*\+R'
 choose run && keys Enter && wait_text -E '^throttle:' && answer 10MB
 choose save && answer "$scratch/plan.json"
 command=$(shown_command)

@@ -26,7 +26,7 @@ wait_text '2 topics selected'
 look goals R
 choose_goal drain
 look result Down Down Space
-look form Enter
+look form Enter m
 after 'the colon and Enter open the menu' 'find an action' : Enter
 ok '... which names the partition' screen_has -E 'Actions for web[.a-z]+-[0-9]'
 keys Escape
@@ -34,6 +34,7 @@ look edit Enter C-u 3,3
 after 'Esc takes the edit back' '0 errors' Escape
 look dirs d C-u 3 Tab
 look matrix 2 Enter m
+keys m
 look check c t 50MiB/s Enter
 after 'saving warns that the plan names log dirs' 'names log dirs.' Enter
 after 'step 4 says how to avoid unsafe log dirs' 'then A and D' Enter
@@ -60,8 +61,8 @@ after 'a draft survives a hang-up' '1 error' Enter
 after '... with its throttle' '50 MiB/s' c
 after 'a new plan keeps the earlier plan' 'drain-1 is now under Drafts' q q /hand Enter Enter Enter
 resize 44 24
-after 'a matrix shows the brokers that fit' '2 of 3 brokers shown' m
-after '... and Right the others' 'NEW       2   3' Right
+ok 'a matrix shows the brokers that fit' screen_has '1 more'
+keys m
 resize 80 24
 truncate -s -9 "$(drafts drain-1)"
 after 'a draft without its end is reported' 'Later edits are missing' q d Enter
@@ -88,12 +89,12 @@ pasted "$(cat "$top_srcdir"/tests/cases/G-01*)"
 ok 'two pasted plans under other headings are refused' wait_text 'The text has 2 plans'
 
 folder=$(dirname "$(drafts drain-1 | head -n 1)")
-echo 'kafops-draft 5' | tee "$folder/later.1.draft" >"$folder/later.2.spare"
+echo 'kafops-draft 6' | tee "$folder/later.1.draft" >"$folder/later.2.spare"
 echo 'kafops-draft 1' >"$folder/killed.3.spare"
 console 8
 after 'a draft of a later format is not opened' 'open the draft: a later version' 7 d Enter
 after '... or discarded' 'discard the draft: a later version' D yes Enter
-ok '... or changed' test "$(cat "$folder"/later.*)" = $'kafops-draft 5\nkafops-draft 5'
+ok '... or changed' test "$(cat "$folder"/later.*)" = $'kafops-draft 6\nkafops-draft 6'
 ok 'the spare file of a killed console is deleted' test ! -e "$folder/killed.3.spare"
 
 plan_of '"replicas":[3,2]},{"topic":"web.clicks","partition":1,"replicas":["1"]' >bad.json
@@ -114,7 +115,7 @@ after 'a log dir is chosen by its box' 'free-3-d2' 6 R Down Right Right Down Dow
 after 'the check says how to get a time' 'without a throttle. Press t' c
 after 'a time is offered only if it works' '(50MiB/s) or none' t
 console 8
-after 'a first digit replaces the cell' ' 3,1 ' ':plan old.json' Enter N Enter 3,1 Enter
+after 'a first digit replaces the cell' ' 3,1 ' ':plan old.json' Enter m N Enter 3,1 Enter
 after 'a first comma extends it' ' 3,1,2 ' Enter ,2 Enter
 rm -r "$folder"
 keys Enter
@@ -126,14 +127,14 @@ ok 'a removed draft is recreated' test -n "$(drafts old)"
 after 'a folder is not offered for overwriting' 'is a folder' w . Enter
 rm -rf "$folder"
 console 8
-after 'a hang-up recreates the draft with all edits' '2,1,3   -     1:d2' 7 d Enter
+after 'a hang-up recreates the draft with all edits' '2,1,3   -     1:d2' 7 d Enter m
 
 console 3 XDG_STATE_HOME="$scratch/old.json"
 after 'a goal waits for the sizes' 'Waiting for the brokers' 6 R Enter
 after '... unless Enter says to plan now' 'to copy' Enter
 console 8 XDG_STATE_HOME="$scratch/old.json"
 after 'R on a partition leads to its row' '> __consumer_offsets    1' Enter Down R Space G Enter Enter
-after 'a draft that is not written is reported' "Can't keep a draft" Enter C-u 1 Enter
+after 'a draft that is not written is reported' "Can't keep a draft" m Enter C-u 1 Enter
 after '... and quitting warns' 'has no draft' :quit Enter
 keys Down
 wait_gone 'has no draft'

@@ -18,7 +18,7 @@ starts_within() { # JOB KEYS
 
 console
 after 'the page Goal opens with the result of a balance' 'partitions change' 7
-after '... which fills the empty broker' ' 4:d' Enter
+after '... which fills the empty broker' '+R d' Enter
 after 'Tab offers a rate' 'Tab completes: 50MiB/s' c Enter
 keys Tab Enter
 starts_within 'balance the cluster' 11
@@ -55,7 +55,7 @@ ok 'a plan that is pasted into a field is loaded' screen_has 'pasted, not saved'
 console
 after 'R on replicas offers to move them' '[x] only 3 replicas' 6 Enter Space Space Space R
 after '... and no others' '3 partitions change' Enter
-ok 'the form shows where they are now' screen_has -E '__consumer_offsets +4 .* 3:d1 +3:d2 '
+ok 'the matrix shows the new log dir' screen_has -E '__consumer_offsets +4 .*[LR]>d2'
 ok '... and that the plan is for the selection' screen_has 'Planned for 3 replicas only.'
 ok '... under a short name' screen_has 'free-3-d1-kafka, not saved'
 keys c Enter Tab Enter
@@ -89,6 +89,7 @@ keys 2 G R Enter Down Down Space Down Space Enter
 after 'R offers to add to the open plan' '[x] add to to-3-4' 2 Up R
 after 'a goal that fails adds nothing' "can't be planned" Enter Space Enter
 after 'the plan gets the new rows' 'Added to the plan' Down Down Down Space Enter
+keys m
 ok '... and keeps its rows' screen_has -E 'web.sessions +0 .* (3,4|4,3) '
 keys '/leader:1 rack:r4 size>50G' Enter
 is 'the form has the filters of every list' "$(screen | grep -c '^. web')" 2
@@ -108,4 +109,31 @@ ok 'a goal shows only its own fields' screen_lacks 'Copy up to'
 after 'a drain keeps to its limits' 'Goal: --drain 1 --to 4' Space Down Space Enter
 console
 after 'a draft keeps the limits' 'Goal: --drain 1 --to 4' 7 d Enter
+
+# ---- the matrix ----
+
+console
+plan_drain 1
+after 'the cursor starts on the new replica, with the reason for it' 'chosen: ' /web.clicks Enter
+ok '... and for the move' screen_has 'Broker 1 is being emptied.'
+after 'Enter removes a replica, and the row is marked' '* 2>1' Enter
+after 'the last replica stays' 'keeps the last replica' Right Right Left Enter
+after 'Enter adds a replica with its log dir' '[+R d' Left Enter
+after 'L makes it the leader' '[+L d' L
+row() { screen | grep -E '^. web.clicks +1 ' | tr -d '[]> '; }
+before=$(row)
+keys d
+ok 'd goes to the next log dir' test "$(row)" != "$before"
+before=$(row)
+console
+after 'a draft has the pin and the values of its goal' '[x] keep 1 row that you edited' 7 d Enter Escape
+go_down_to '2\b'
+after 'a pin that contradicts the goal is named' 'Pinned row web.clicks 1: Broker 2' Right Space
+after 'the goal is planned again' 'around 1 pinned row' Space Down Space Enter
+keys /pinned Enter
+is '... and the pinned row stays' "$(row)" "$before"
+console
+keys 7 && go_down_to Except && keys 'tmp('
+console
+after 'a lost terminal keeps what was typed into the goal' '[tmp( ' 7 d Enter
 done_testing

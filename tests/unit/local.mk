@@ -122,6 +122,7 @@ tests_unit_view_unit_SOURCES = \
 	tests/unit/view/test_causes.c \
 	tests/unit/view/test_overview_page.c \
 	tests/unit/view/test_overview_panes.c \
+	tests/unit/view/test_plan_matrix.c \
 	tests/unit/view/test_wall.c \
 	tests/unit/view/test_partition_list.c \
 	tests/unit/view/test_plan_form.c \

@@ -263,7 +263,7 @@ void planner_open_finding(struct console *co)
 	if (row && about.topic && plan_find(pl->form.ed->plan, about.topic, about.partition)) {
 		screens_pop(&co->st, session_now(co->ss));
 		if (!(console_where(co) & IN_PLAN))
-			console_show(co, &plan_list);
+			planner_show_rows(co);
 		planner_reveal(co, row + 1);
 	} else if (row) {
 		console_say(co, false, "This finding is not about a row. Press Esc to go back.");
@@ -300,7 +300,7 @@ void planner_open_view(struct console *co, const char *path)
 	if (*path)
 		planner_load(co, path);
 	else if (co->planner->form.ed && !was_in_menu)
-		console_show(co, &plan_list);
+		planner_show_rows(co);
 }
 
 void planner_edit_field(struct console *co, struct form_edit edit)

@@ -10,6 +10,8 @@
 void planner_init(struct console *co);
 void planner_fini(struct console *co);
 void planner_update(struct console *co, const struct changes *ch);
+/* Call it when the cursor or the rows may have changed. */
+void planner_follow_cursor(struct console *co);
 /* Call it before each action. A paste counts as ACTION_NONE. */
 void planner_note_action(struct console *co, enum action a);
 /* Sees every key first. Returns true if it took the key: text, or a pasted plan. */
@@ -61,9 +63,14 @@ void planner_compare(struct console *co);
 void planner_save(struct console *co, const char *path);
 void planner_toggle_unchanged(struct console *co);
 void planner_toggle_matrix(struct console *co);
-/* Both return false if the matrix doesn't take the key. */
-bool planner_leave_matrix(struct console *co);
-bool planner_scroll_matrix(struct console *co, bool to_right);
+void planner_toggle_pin(struct console *co);
+/* In the matrix, these three act on the cursor's cell. */
+void planner_edit_replicas(struct console *co);
+void planner_edit_dirs(struct console *co);
+void planner_make_leader(struct console *co);
+const char *planner_edit_label(const struct console *co);
+bool planner_move_in_matrix(struct console *co, bool to_right); /* false: not in the matrix */
+obstacle_fn planner_pin_obstacle, planner_leader_obstacle, planner_dirs_obstacle;
 obstacle_fn planner_undo_obstacle, planner_redo_obstacle, planner_save_obstacle;
 
 /* The check and the start. */

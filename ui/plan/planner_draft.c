@@ -17,9 +17,17 @@ static const char *draft_folder(const struct console *co)
 		id ? id : session_zookeeper(co->ss));
 }
 
+/* The console has ended before the goal was planned. */
+static bool has_only_values(const struct plan_editor *ed)
+{
+	return ed->goal_values && !ed->plan->goal.text && ed->plan->n == 0;
+}
+
 static bool is_unsaved(const struct plan_form *form)
 {
-	return form->ed && !form->is_saved && (form->ed->plan->n > 0 || form->ed->n_done > 0);
+	if (!form->ed || form->is_saved)
+		return false;
+	return form->ed->plan->n > 0 || form->ed->n_done > 0 || has_only_values(form->ed);
 }
 
 /* A saved plan has a draft, too, so that its next edit only needs to be appended. */
@@ -64,12 +72,31 @@ bool planner_may_drop(struct console *co)
 	return false;
 }
 
+static void keep_goal_values(struct console *co)
+{
+	struct plan_form *form = &co->planner->form;
+	SCOPED_STRBUF(values);
+
+	if (form->ed)
+		planner_keep_draft(co);
+	if (form->ed && form->draft_error.code)
+		return;
+	if (!form->goal.has_made_plan)
+		planner_begin(
+			co, plan_editor_new(plan_new(), &form->fa), form->goal.job->name, NULL);
+	goal_values_write(&form->goal, &values);
+	plan_edit_keep_goal(form->ed, values.s);
+	form->is_saved = false;
+}
+
 /* Ctrl-C and other signals end the console without a question. */
 void planner_report_unsaved(struct console *co)
 {
 	const struct plan_form *form = &co->planner->form;
 	SCOPED_STRBUF(text);
 
+	if (form->goal.is_edited && !co->quit)
+		keep_goal_values(co);
 	if (!is_unsaved(form))
 		return;
 	planner_keep_draft(co); /* the file may have been removed */
@@ -96,6 +123,11 @@ void planner_reset_goal(struct console *co)
 	goal_form_init(&pl->form.goal);
 }
 
+void planner_show_rows(struct console *co)
+{
+	console_show(co, co->planner->form.shows_list ? &plan_list : &plan_matrix);
+}
+
 void planner_begin(struct console *co, struct plan_editor *ed, const char *name, const char *path)
 {
 	struct plan_ui *pl = co->planner;
@@ -108,6 +140,8 @@ void planner_begin(struct console *co, struct plan_editor *ed, const char *name,
 	console_show(co, &goal_page);
 	draftfile_close(&pl->draft);
 	plan_form_take(&pl->form, ed, name);
+	pl->form.goal.has_made_plan = ed->goal_values != NULL;
+	pl->form.goal.is_edited = pl->form.goal.drops_pins = false;
 	if (!has_sample) { /* the console may have been open for days */
 		model_restart_sample(session_model(co->ss));
 		pl->form.is_stale = true;
@@ -117,7 +151,12 @@ void planner_begin(struct console *co, struct plan_editor *ed, const char *name,
 	planner_keep_draft(co);
 	planner_list_drafts(co);
 	console_move_to(co, GOAL_ROW_CONTINUE);
-	console_show(co, ed->plan->n == 0 && ed->plan->n_findings > 0 ? &check_page : &plan_list);
+	if (has_only_values(ed))
+		console_move_to(co, GOAL_ROW_JOB);
+	else if (ed->plan->n == 0 && ed->plan->n_findings > 0)
+		console_show(co, &check_page);
+	else
+		planner_show_rows(co);
 }
 
 void planner_close(struct console *co)
@@ -159,6 +198,8 @@ static void restore(struct console *co, struct draftfile *old, const char *path)
 		return;
 	}
 	planner_reset_goal(co);
+	if (ed->goal_values && goal_values_read(&pl->form.goal, ed->goal_values))
+		goal_form_read(&pl->form.goal, pl->form.fa.cl, &(struct goal){ 0 }, co->ar);
 	planner_begin(co, ed, planner_stem(path, co->key_ar), NULL);
 	if (!is_whole)
 		console_say(co, true, "The draft is damaged after %s. Later edits are missing.",

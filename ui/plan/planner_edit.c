@@ -5,11 +5,6 @@
 #include "planner_parts.h"
 #include "view/plans/plan_fields.h"
 
-struct plan_keys {
-	struct plan_key *v;
-	size_t n;
-};
-
 static const char *partitions(const struct console *co, size_t n)
 {
 	return str_counted(co->key_ar, n, "partition");
@@ -47,12 +42,43 @@ static void finish_step(struct console *co, size_t n)
 	planner_keep_draft(co);
 }
 
-static void commit(struct console *co, const char *verb)
+struct plan_keys planner_targets(struct console *co)
+{
+	return targets_of(co, cursor_of(co));
+}
+
+size_t planner_commit(struct console *co)
 {
 	size_t n = plan_edit_commit(co->planner->form.ed);
 
 	finish_step(co, n);
-	if (n > 0)
+	return n;
+}
+
+/* A row that named a log dir gets a new broker without one. */
+static bool resets_dir(const struct plan_editor *ed)
+{
+	for (size_t i = 0; i < ed->staged.set.n; i++) {
+		const struct plan_entry *entry = &ed->staged.set.v[i];
+		const struct plan_entry *old = plan_find(ed->plan, entry->topic, entry->partition);
+
+		for (size_t k = 0; old && old->dirs && k < entry->n_replicas; k++)
+			if (!plan_dir(entry, k) && !plan_entry_has(old, entry->replicas[k]) &&
+				!ids_has(entry->from, entry->n_from, entry->replicas[k]))
+				return true;
+	}
+	return false;
+}
+
+static void commit(struct console *co, const char *verb)
+{
+	bool has_reset = resets_dir(co->planner->form.ed);
+	size_t n = planner_commit(co);
+
+	if (has_reset)
+		console_say(co, false, "%s %s. The new broker chooses the log dir, or {edit-dirs}.",
+			partitions(co, n), verb);
+	else if (n > 0)
 		console_say(co, false, "%s %s. {Undo} to undo.", partitions(co, n), verb);
 	else
 		console_say(co, false, "No partition was %s.", verb);
@@ -94,41 +120,12 @@ void planner_toggle_matrix(struct console *co)
 	const char *filter = arena_strdup(co->key_ar, sc->qu.text);
 	struct tablewin cursor = { 0 };
 
+	co->planner->form.shows_list = other == &plan_list;
 	tablewin_copy_place(&cursor, &sc->tw);
 	screens_pop(&co->st, session_now(co->ss));
 	tablewin_copy_place(&console_show(co, other)->tw, &cursor);
 	tablewin_fini(&cursor);
 	console_filter(co, filter);
-}
-
-/* Esc clears a filter first. */
-bool planner_leave_matrix(struct console *co)
-{
-	const struct screen *sc = screens_top(&co->st);
-
-	if (sc->type != &plan_matrix || sc->qu.text[0])
-		return false;
-	planner_toggle_matrix(co);
-	screen_requery(screens_top(&co->st), session_now(co->ss));
-	return true;
-}
-
-bool planner_scroll_matrix(struct console *co, bool to_right)
-{
-	const struct screen *sc = screens_top(&co->st);
-	struct plan_form *form = &co->planner->form;
-
-	if (sc->type != &plan_matrix || sc->frozen)
-		return false;
-	size_t shown = screen_table(sc)->n_cols - MATRIX_FIRST_BROKER, step = shown / 2 + 1;
-	size_t end = form->first_broker + shown, all = form->fa.cl->n_brokers;
-
-	if (!to_right)
-		form->first_broker -= form->first_broker < step ? form->first_broker : step;
-	else if (end < all)
-		form->first_broker += all - end < step ? all - end : step;
-	screen_requery(screens_top(&co->st), session_now(co->ss));
-	return true;
 }
 
 /* ---- edits ---- */
@@ -169,7 +166,7 @@ static bool accept_cell(struct console *co, const char *text, struct err *err)
 	if (!planner_stage_cell(co, text, err))
 		return false;
 	pl->form.is_typing = false;
-	finish_step(co, plan_edit_commit(pl->form.ed));
+	commit(co, "changed");
 	return true;
 }
 
@@ -193,11 +190,9 @@ void planner_edit_cell(struct console *co, enum plan_input input)
 		return;
 	/* From now on, the cursor follows the row. */
 	console_move_to(co, plan_key_text(pl->row, co->key_ar));
-	if (is_dirs && screens_top(&co->st)->type == &plan_matrix)
-		planner_toggle_matrix(co);
 	if (!is_dirs)
 		text = ids_text(entry.replicas, entry.n_replicas, co->key_ar);
-	else if (entry.dirs)
+	else
 		text = plan_dirs_text(pl->form.fa.cl, &entry, co->key_ar);
 	pl->form.is_typing = strlen(text) < LINEEDIT_MAX;
 	if (pl->form.is_typing)
@@ -225,10 +220,10 @@ static bool replace(struct console *co, const char *text, struct err *err)
 void planner_ask_replace(struct console *co)
 {
 	size_t n = map_count(co->planner->form.selected);
-	const char *help = arena_printf(co->key_ar,
-		"Type two broker ids, for example 8=11. This changes the column NEW of %s.",
-		n > 0 ? str_counted(co->key_ar, n, "selected partition")
-		      : "this row. For more rows, first select them with Space or A");
+	const char *help =
+		arena_printf(co->key_ar, "Type two broker ids, for example 8=11. This changes %s.",
+			n > 0 ? str_counted(co->key_ar, n, "selected partition")
+			      : "this row. For more rows, first select them with Space or A");
 
 	co->planner->row = cursor_of(co);
 	console_ask(co,
@@ -240,6 +235,26 @@ void planner_remove(struct console *co)
 {
 	planner_apply(co, plan_edit_remove, "removed from the plan");
 	map_clear(co->planner->form.selected, NULL);
+}
+
+const char *planner_pin_obstacle(const struct console *co)
+{
+	if (!co->planner->form.ed->goal_values)
+		return "Only the plan of one goal from the page Goal has pins.";
+	return NULL;
+}
+
+void planner_toggle_pin(struct console *co)
+{
+	struct plan_editor *ed = co->planner->form.ed;
+	struct plan_keys keys = planner_targets(co);
+	bool pins = false;
+
+	for (size_t i = 0; i < keys.n; i++)
+		pins |= !plan_edit_is_pinned(ed, keys.v[i]);
+	for (size_t i = 0; i < keys.n; i++)
+		plan_edit_pin(ed, keys.v[i], pins);
+	commit(co, pins ? "pinned" : "unpinned");
 }
 
 void planner_copy_down(struct console *co)

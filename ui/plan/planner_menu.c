@@ -67,6 +67,9 @@ static void set_value(struct goal_form *gf, const struct cluster *cl, struct for
 		gf->ignores_scope = !edit.is_checked;
 	else if (edit.id == BOX_ADDS)
 		gf->adds = edit.is_checked;
+	else if (edit.id == BOX_PINS)
+		gf->drops_pins = !edit.is_checked;
+	gf->is_edited |= edit.id != CHOICE_JOB;
 }
 
 static void open_row(struct console *co)
@@ -95,7 +98,7 @@ void planner_edit_goal(struct console *co, struct form_edit edit)
 	if (edit.id == BUTTON_REVIEW) {
 		planner_review(co);
 	} else if (edit.id == BUTTON_CONTINUE) {
-		console_show(co, &plan_list);
+		planner_show_rows(co);
 	} else if (edit.id == BUTTON_RUN) {
 		open_row(co);
 	} else if (edit.id == BUTTON_DRAFTS) {

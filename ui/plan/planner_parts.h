@@ -41,6 +41,8 @@ void planner_reset_goal(struct console *co);
 void planner_begin(struct console *co, struct plan_editor *ed, const char *name, const char *path);
 /* Forgets the plan and its draft. No screen of the plan may be open. */
 void planner_close(struct console *co);
+/* Shows the matrix or the list, whichever the operator has used last. */
+void planner_show_rows(struct console *co);
 void planner_keep_draft(struct console *co);
 void planner_list_drafts(struct console *co);
 void planner_open_draft(struct console *co, const char *path);
@@ -48,6 +50,10 @@ void planner_open_draft(struct console *co, const char *path);
 const char *planner_stem(const char *path, struct arena *ar);
 
 /* planner_edit.c */
+/* The selected partitions, else the one under the cursor. */
+struct plan_keys planner_targets(struct console *co);
+/* Commits the staged edits, and returns the number of their rows. */
+size_t planner_commit(struct console *co);
 /* Replaces the uncommitted edits by the text of the cell that is being typed. */
 bool planner_stage_cell(struct console *co, const char *text, struct err *err);
 /* Moves the form's cursor to the row, if necessary without the filter. */

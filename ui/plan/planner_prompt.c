@@ -122,54 +122,60 @@ static struct plan_footer question_footer(const struct console *co)
 static const char *row_help(const struct console *co)
 {
 	const struct screen *sc = screens_top(&co->st);
-	const struct plan_goal *goal = &co->planner->form.ed->plan->goal;
-	const char *now = "";
+	const struct plan_form *form = &co->planner->form;
+	const struct plan_goal *goal = &form->ed->plan->goal;
+	const char *only = goal->later ? NULL : goal->selection;
+	const char *why = sc->view->has_side ? "" : candidates_row_text(form, co->ar);
+	SCOPED_STRBUF(text);
 	struct item it;
 
-	if (view_item(sc->view, screen_key(sc), &it) && it.pt)
-		now = arena_printf(co->ar, "Now on %s. ", plan_places_text(&it, false));
-	return arena_printf(co->ar, "%s%s.", now,
-		goal->has_options ? arena_printf(co->ar, "Goal: --%s", goal->text)
-				  : "The first broker of NEW is the preferred leader");
+	if (!goal->selection && form->topics.n > 0)
+		only = str_counted(co->ar, form->topics.n, "topic");
+	if (sc->type == &plan_list && view_item(sc->view, screen_key(sc), &it) && it.pt)
+		strbuf_printf(&text, "Now on %s. ", plan_places_text(&it, false));
+	else if (*why)
+		strbuf_printf(&text, "%s ", why);
+	if (goal->has_options)
+		strbuf_printf(&text, "Goal: --%s. ", goal->text);
+	if (only)
+		strbuf_printf(&text, "Planned for %s only.", only);
+	return strbuf_to_arena(&text, co->ar);
+}
+
+/* NULL if the row needs none. */
+static const char *row_advice(const struct console *co)
+{
+	const struct screen *sc = screens_top(&co->st);
+	size_t n_selected = map_count(co->planner->form.selected);
+	struct item it;
+
+	if (n_selected > 0)
+		return arena_printf(co->ar, "%s selected. {Unselect-rows} to clear the selection.",
+			str_counted(co->ar, n_selected, "partition"));
+	if (plan_form_has_started(&co->planner->form))
+		return "Next: {check}, then Enter, to follow or verify the plan.";
+	if (!view_item(sc->view, screen_key(sc), &it) || !it.of)
+		return NULL;
+	if (plan_entry_is_outdated(it.of, it.pt))
+		return "{Accept-now} to keep this target anyway, or {remove} to remove it from the "
+		       "plan.";
+	return it.pt ? NULL : "{Remove} to remove the partition from the plan.";
 }
 
 static struct plan_footer form_footer(const struct console *co)
 {
-	struct plan_footer footer = {
-		.text = cell_of(CELL_DIM, row_help(co)),
-		.hint = cell_of(CELL_NORMAL, "Next: {check} for warnings, time and disk use."),
-		.height = FOOTER_HEIGHT,
-	};
-	const struct screen *sc = screens_top(&co->st);
-	size_t n_selected = map_count(co->planner->form.selected);
-	size_t n_topics = co->planner->form.topics.n;
-	const struct plan_goal *goal = &co->planner->form.ed->plan->goal;
-	const char *only = goal->later ? NULL : goal->selection;
-	struct item it;
+	struct plan_footer footer = { .text = cell_of(CELL_DIM, row_help(co)),
+		.height = FOOTER_HEIGHT };
+	const char *advice = row_advice(co);
 
-	if (!goal->selection && n_topics > 0)
-		only = str_counted(co->ar, n_topics, "topic");
-	if (plan_form_has_started(&co->planner->form))
-		footer.hint.text = "Next: {check}, then Enter, to follow or verify the plan.";
-	else if (only)
-		footer.hint.text =
-			arena_printf(co->ar, "Planned for %s only. %s", only, footer.hint.text);
 	put_finding(co, &footer.text);
-	if (n_selected > 0)
-		footer.hint.text =
-			arena_printf(co->ar, "%s selected. {Actions} to edit them together.",
-				str_counted(co->ar, n_selected, "partition"));
-	else if (view_item(sc->view, screen_key(sc), &it) && it.of &&
-		plan_entry_is_outdated(it.of, it.pt))
-		footer.hint.text = "{Accept-now} to keep this target anyway, or {remove} to remove "
-				   "it from the plan.";
-	else if (footer.text.style != CELL_DIM &&
-		strlen(footer.text.text) > (size_t)co->width * 7 / 4)
-		footer.hint.text = NULL; /* the finding needs this line, too */
-	else if (footer.text.style == CELL_WRONG)
-		footer.hint.text =
-			"{Edit} to edit the partition, or {remove} to remove it from the plan.";
-	footer.hint.text = console_advice(co, footer.hint.text);
+	bool needs_all_lines = footer.text.style != CELL_DIM &&
+		strlen(footer.text.text) > (size_t)co->width * 7 / 4;
+
+	if (advice)
+		footer.hint.text = console_advice(co, advice);
+	else if (screens_top(&co->st)->type == &plan_matrix && !needs_all_lines)
+		footer.hint = candidates_cell_text(&co->planner->form, co->ar);
 	return footer;
 }
 

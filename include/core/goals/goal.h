@@ -5,6 +5,7 @@
 
 #include "core/reassign/plan_facts.h"
 #include "core/reassign/plan_goal.h"
+#include "core/reassign/plan_marks.h"
 
 /*
  * Adds an entry for each partition that changes, and sets plan->goal. A partition with a replica
@@ -15,5 +16,9 @@
  * cluster as these entries leave it, changes them where it must, and joins plan->goal.
  */
 void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_facts *fa);
+/* The same for the form. The entries that `pins` names stay as they are. Appends to `reasons` why
+ * each replica leaves or gets its broker. Both may be NULL. */
+void goal_plan_around(struct plan *plan, const struct goal *goal, const struct plan_facts *fa,
+	const struct plan_marks *pins, struct plan_marks *reasons);
 
 #endif

@@ -71,6 +71,9 @@ struct forecast forecast_of(const struct plan_check *ck, struct arena *ar);
 struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *ar);
 /* Only the replicas, leaders, rates and log dirs of the brokers. Fast enough for each edit. */
 struct forecast forecast_of_brokers(const struct plan_check *ck, struct arena *ar);
+/* The same for one broker, without its leaders, so it reads no partition. */
+struct forecast_broker forecast_of_broker(
+	const struct plan_check *ck, const struct broker *br, struct arena *ar);
 struct broker_bytes forecast_broker_bytes(const struct forecast_broker *br, bool is_after);
 /* Stores the rates of the forecast in the checked plan, for its file. */
 void forecast_keep_throttles(struct plan_check *ck);

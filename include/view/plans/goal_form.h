@@ -29,6 +29,7 @@ enum goal_field {
 	BOX_DIR,
 	BOX_SELECTION,
 	BOX_ADDS,
+	BOX_PINS,
 	BUTTON_REVIEW,
 	BUTTON_CONTINUE,
 	BUTTON_RUN,
@@ -100,6 +101,9 @@ struct goal_form {
 	struct plan_scope scope;
 	bool ignores_scope;
 	bool may_add, adds; /* to the open plan */
+	bool has_made_plan; /* the open plan, which a new result then replaces */
+	bool drops_pins;
+	bool is_edited; /* no draft has these values */
 
 	/* By goal_form_read. */
 	struct strset topics; /* that may move; empty: all */
@@ -134,6 +138,10 @@ const char *goal_form_barrier(
 /* The goal borrows from `gf` and `ar`. Editing by hand has only a selection. */
 bool goal_form_read(
 	struct goal_form *gf, const struct cluster *cl, struct goal *goal, struct arena *ar);
+
+/* goal_values.c: the values as a draft stores them. Reading needs a new form. */
+void goal_values_write(const struct goal_form *gf, struct strbuf *out);
+bool goal_values_read(struct goal_form *gf, const char *text);
 
 /* goal_result.c */
 /* Plans and checks the goal, which can take seconds. */

@@ -8,9 +8,6 @@
 
 extern const struct field plan_fields[], matrix_fields[];
 
-/* The first of the matrix's columns for brokers. The view gives them their titles and widths. */
-enum { MATRIX_FIRST_BROKER = 3 };
-
 /*
  * Makes `it`, which has its cluster and arena, the item of the plan's entry `at`. An item with only
  * `tp` and `pt` is a partition that the plan doesn't name.

@@ -8,6 +8,7 @@
 #include "view/list/view.h"
 #include "view/plans/goal_form.h"
 #include "view/plans/plan_input.h"
+#include "view/plans/plan_matrix.h"
 #include "view/plans/plan_progress.h"
 
 enum { PLAN_NAME_MAX = 40 };
@@ -34,8 +35,8 @@ struct plan_form {
 	bool has_chosen_throttle; /* else the proposed throttle applies */
 
 	struct map *selected; /* a set of row keys */
-	bool shows_all, is_typing;
-	size_t first_broker;        /* index of the matrix's first column */
+	bool shows_all, shows_list, is_typing;
+	struct matrix_cursor cursor;
 	uint64_t version, rows_gen; /* rise with every change, and when rows must be listed again */
 	bool is_stale;              /* the cluster has changed since the last whole check */
 	bool is_checking;

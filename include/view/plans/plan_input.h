@@ -14,6 +14,9 @@ enum plan_input {
 	INPUT_DIRS /* "3:d1 5:d2", for the replicas of an entry */
 };
 
+/* "d1", or the whole path if the broker hasn't reported it. */
+const char *plan_dir_label(
+	const struct cluster *cl, int32_t broker, const char *path, struct arena *ar);
 /* "11:d1 5:d2", as it is typed, or "any" if the entry names no log dir. */
 const char *plan_dirs_text(
 	const struct cluster *cl, const struct plan_entry *entry, struct arena *ar);

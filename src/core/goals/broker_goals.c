@@ -127,7 +127,7 @@ static void drain_broker(struct goal_context *gc, uint32_t nth)
 	pm->nodes[node].is_open = false;
 	for (struct part *part = pm->parts; part < pm->parts + pm->n_parts; part++) {
 		for (struct replica *re = part->replicas; re < part->replicas + part->n; re++) {
-			if (re->home != node)
+			if (re->home != node || goal_is_pinned(gc, part->tp->name, part->pt->id))
 				continue;
 			n_unselected += !goal_may_move(gc, re);
 			if (!goal_may_move(gc, re) || goal_skips_deletion(gc, part->tp))

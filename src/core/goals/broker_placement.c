@@ -342,6 +342,8 @@ static void write_partition(struct goal_context *gc, const struct part *part)
 		ids[entry.n_replicas++] = gc->pm.nodes[node].id;
 	}
 	plan_set(gc->plan, &entry);
+	if (gc->reasons)
+		goal_note_reasons(gc, part, &origin, &entry);
 	if (unplaced && !report_too_few_brokers(gc, &entry))
 		report_unplaced(gc, &entry, unplaced);
 }

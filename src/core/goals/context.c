@@ -18,6 +18,11 @@ int goal_partition_cmp(const void *a, const void *b)
 	return order ? order : ids_cmp(&x->partition, &y->partition);
 }
 
+bool goal_is_pinned(const struct goal_context *gc, const char *topic, int32_t partition)
+{
+	return gc->pins && plan_marks_have(gc->pins, topic, partition);
+}
+
 bool goal_selects_replica(
 	const struct goal_context *gc, const char *topic, int32_t partition, int32_t broker)
 {
@@ -25,6 +30,8 @@ bool goal_selects_replica(
 	size_t n = gc->goal->n_replicas,
 	       at = lower_bound(i, n, goal_partition_cmp(&v[i], &replica) < 0);
 
+	if (goal_is_pinned(gc, topic, partition))
+		return false;
 	for (; at < n && goal_partition_cmp(&v[at], &replica) == 0; at++)
 		if (v[at].broker == BROKER_NONE || broker == BROKER_NONE || v[at].broker == broker)
 			return true;

@@ -16,6 +16,9 @@ struct goal_context {
 	bool is_by_topic;              /* the operator has selected what to move */
 	struct placement pm;
 	const struct topic *skipped; /* the last topic that goal_skips_deletion reported */
+
+	const struct plan_marks *pins; /* may be NULL, like `reasons` */
+	struct plan_marks *reasons;
 };
 
 /* For a finding about the partition. */
@@ -26,6 +29,7 @@ static inline struct plan_entry part_key(const struct part *part)
 
 /* context.c */
 bool goal_selects(const struct goal_context *gc, const struct topic *tp);
+bool goal_is_pinned(const struct goal_context *gc, const char *topic, int32_t partition);
 /* For a partition of a selected topic. The broker BROKER_NONE stands for any of its replicas. */
 bool goal_selects_replica(
 	const struct goal_context *gc, const char *topic, int32_t partition, int32_t broker);
@@ -54,6 +58,10 @@ void goal_report_unbalanced(struct goal_context *gc, const char *what, const cha
 /* broker_placement.c: node i is cl->brokers[i]. */
 void broker_placement_read(struct goal_context *gc);
 void broker_placement_write(struct goal_context *gc);
+
+/* reasons.c: notes why `entry`, which the placement has made of `part`, differs from `origin`. */
+void goal_note_reasons(struct goal_context *gc, const struct part *part,
+	const struct plan_entry *origin, const struct plan_entry *entry);
 
 /* broker_goals.c: these run between broker_placement_read and broker_placement_write. */
 void goal_drain(struct goal_context *gc); /* also replaces */

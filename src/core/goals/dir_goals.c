@@ -124,7 +124,7 @@ static bool read_log(
 		part->is_fixed |=
 			future || tp->deleting || pt->flags & PT_MOVING || !part->can_name_dir;
 	placement_add_replica(dc->pm, part, planned ? (int)(planned - dc->br->disks->dirs) : home);
-	return !future && !part->is_fixed;
+	return (!future && !part->is_fixed) || goal_is_pinned(dc->gc, tp->name, pt->id);
 }
 
 static void read_pending_log(const struct pending_log *log, void *ctx)

@@ -210,7 +210,7 @@ static void make_entries(struct goal_context *gc)
 	}
 	if (goal->any_log_dir)
 		plan_use_any_dirs(plan, gc->cl);
-	if (plan->n == 0 && !plan_has_error(plan))
+	if (plan->n == 0 && !plan_has_error(plan) && !gc->pins)
 		plan_report(plan, NULL, SEVERITY_INFO, "nothing-to-do", "%s",
 			plan_has_finding(plan, SEVERITY_WARNING) || may_leave_unlisted(goal, gc->cl)
 				? gc->earlier.n ? "The goal adds nothing. See the warnings."
@@ -220,10 +220,17 @@ static void make_entries(struct goal_context *gc)
 
 void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_facts *fa)
 {
+	goal_plan_around(plan, goal, fa, NULL, NULL);
+}
+
+void goal_plan_around(struct plan *plan, const struct goal *goal, const struct plan_facts *fa,
+	const struct plan_marks *pins, struct plan_marks *reasons)
+{
 	struct goal narrowed = *goal;
 	struct strset topics = { 0 };
 	struct goal_context gc = { plan, &narrowed, fa, fa->cl,
-		.is_by_topic = goal->topics || goal->n_replicas > 0 };
+		.is_by_topic = goal->topics || goal->n_replicas > 0, .pins = pins,
+		.reasons = reasons };
 
 	set_earlier_aside(&gc);
 	gc.replicas = mem_array(goal->n_replicas + 1, sizeof(*gc.replicas));

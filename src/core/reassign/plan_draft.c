@@ -12,7 +12,7 @@
 #include "core/reassign/plan_json.h"
 
 #define MAGIC "kafops-draft "
-enum { FORMAT = 4 };
+enum { FORMAT = 5 };
 
 struct draft_reader {
 	const char *at, *end; /* *end is NUL */
@@ -77,6 +77,8 @@ void plan_draft_put_choices(struct strbuf *out, const struct plan_choices *choic
 	json_put(object, "accept", json_text(choices->accept));
 	json_put(object, "timetable", json_text(choices->timetable));
 	json_put(object, "give_way", json_text(choices->give_way));
+	if (choices->typed)
+		json_put(object, "typed", json_text(choices->typed));
 	put_object(out, "choices", object);
 }
 
@@ -88,8 +90,34 @@ void plan_draft_put_plan(struct strbuf *out, const struct plan *plan)
 	put_entries(out, "plan", plan);
 }
 
+void plan_draft_put_goal(struct strbuf *out, const char *values)
+{
+	SCOPED_STRBUF(body);
+
+	strbuf_put(&body, values);
+	put_record(out, "goal", &body);
+}
+
+static void put_marks(struct strbuf *out, const char *kind, const struct plan_marks *marks)
+{
+	SCOPED_STRBUF(body);
+
+	if (marks->n == 0)
+		return;
+	plan_marks_write(&body, marks);
+	put_record(out, kind, &body);
+}
+
+void plan_draft_put_marks(
+	struct strbuf *out, const struct plan_marks *pins, const struct plan_marks *reasons)
+{
+	put_marks(out, "pins", pins);
+	put_marks(out, "reasons", reasons);
+}
+
 void plan_draft_put_patch(struct strbuf *out, const struct plan_patch *patch)
 {
+	put_marks(out, "flips", &patch->flips);
 	put_entries(out, "remove", &(struct plan){ .v = patch->remove.v, .n = patch->remove.n });
 	put_entries(out, "set", &(struct plan){ .v = patch->set.v, .n = patch->set.n });
 }
@@ -175,13 +203,32 @@ static bool read_choices(struct draft_reader *rd, struct plan_editor *ed)
 		(struct plan_choices){ json_is_integer(json_object_get(object, "throttle")),
 			amount(object, "throttle"), amount(object, "within_ms"),
 			amount(object, "log_dir_throttle"), string(object, "accept"),
-			string(object, "timetable"), string(object, "give_way") });
+			string(object, "timetable"), string(object, "give_way"),
+			string(object, "typed") });
 	json_decref(object);
 	return true;
 }
 
+static bool read_goal(struct draft_reader *rd, struct plan_editor *ed)
+{
+	if (!read_record(rd, "goal"))
+		return false;
+	plan_edit_keep_goal(ed, arena_strndup(ed->ar, rd->body, rd->size));
+	return true;
+}
+
+static struct plan_marks read_marks(struct draft_reader *rd, const char *kind, struct arena *ar)
+{
+	json_t *object = read_record(rd, kind) ? json_read_object(rd->body, rd->size, NULL) : NULL;
+	struct plan_marks marks = plan_marks_read(object, ar);
+
+	json_decref(object);
+	return marks;
+}
+
 static bool read_edit(struct draft_reader *rd, struct plan_editor *ed)
 {
+	struct plan_marks flips = read_marks(rd, "flips", ed->plan->ar);
 	struct plan *remove = read_entries(rd, "remove");
 	struct plan *set = remove ? read_entries(rd, "set") : NULL;
 	struct plan_entries *staged = &ed->staged.set;
@@ -193,7 +240,11 @@ static bool read_edit(struct draft_reader *rd, struct plan_editor *ed)
 	/* Not plan_edit_set: the edit must not depend on how the cluster is now. */
 	for (size_t i = 0; is_whole && i < set->n; i++)
 		*array_push(staged->v, staged->n, staged->cap) = set->v[i];
-	plan_edit_commit(ed);
+	if (is_whole)
+		ed->staged.flips = flips;
+	else
+		mem_free(&flips.v);
+	plan_edit_commit_as_staged(ed);
 	plan_free(&remove);
 	plan_free(&set);
 	return is_whole;
@@ -239,7 +290,10 @@ struct plan_editor *plan_draft_read(
 		return NULL;
 	read_findings(start, plan);
 	ed = plan_editor_new(plan, fa);
+	struct plan_marks pins = read_marks(&rd, "pins", plan->ar);
+
+	plan_edit_take_marks(ed, pins, read_marks(&rd, "reasons", plan->ar));
 	while (*is_whole && rd.at < rd.end)
-		*is_whole = read_choices(&rd, ed) || read_edit(&rd, ed);
+		*is_whole = read_choices(&rd, ed) || read_goal(&rd, ed) || read_edit(&rd, ed);
 	return ed;
 }

@@ -23,6 +23,7 @@ static void patch_fini(struct plan_patch *patch)
 {
 	mem_free(&patch->set.v);
 	mem_free(&patch->remove.v);
+	mem_free(&patch->flips.v);
 	*patch = (struct plan_patch){ 0 };
 }
 
@@ -48,6 +49,8 @@ void plan_editor_free(struct plan_editor **pp)
 	for (size_t i = 0; i < ed->n_steps; i++)
 		patch_fini(&ed->steps[i]);
 	mem_free(&ed->steps);
+	mem_free(&ed->pins.v);
+	mem_free(&ed->reasons.v);
 	patch_fini(&ed->staged);
 	patch_fini(&ed->preview);
 	strbuf_fini(&ed->draft);
@@ -147,13 +150,63 @@ struct plan *plan_edit_snapshot(const struct plan_editor *ed, const struct goal 
 
 void plan_edit_choose(struct plan_editor *ed, struct plan_choices choices)
 {
-	const char **texts[] = { &ed->choices.accept, &ed->choices.timetable,
-		&ed->choices.give_way };
+	const char **texts[] = { &ed->choices.accept, &ed->choices.timetable, &ed->choices.give_way,
+		&ed->choices.typed };
 
 	ed->choices = choices;
 	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++)
 		*texts[i] = *texts[i] ? arena_strdup(ed->plan->ar, *texts[i]) : NULL;
 	plan_draft_put_choices(&ed->draft, &choices);
+}
+
+/* ---- pins ---- */
+
+void plan_edit_keep_goal(struct plan_editor *ed, const char *values)
+{
+	ed->goal_values = arena_strdup(ed->plan->ar, values);
+	plan_draft_put_goal(&ed->draft, values);
+}
+
+void plan_edit_take_marks(struct plan_editor *ed, struct plan_marks pins, struct plan_marks reasons)
+{
+	ed->pins = pins;
+	ed->reasons = reasons;
+	plan_draft_put_marks(&ed->draft, &pins, &reasons);
+}
+
+bool plan_edit_is_pinned(const struct plan_editor *ed, struct plan_key key)
+{
+	return plan_marks_have(&ed->pins, key.topic, key.partition);
+}
+
+struct plan *plan_edit_pinned(const struct plan_editor *ed)
+{
+	struct plan *plan = plan_new();
+
+	for (size_t i = 0; i < ed->pins.n; i++) {
+		struct plan_key key = { ed->pins.v[i].topic, ed->pins.v[i].partition };
+		struct plan_entry entry;
+
+		if (cluster_partition_find(ed->cl, key.topic, key.partition) &&
+			plan_edit_entry(ed, key, plan->ar, &entry))
+			plan_set(plan, &entry);
+	}
+	return plan;
+}
+
+void plan_edit_pin(struct plan_editor *ed, struct plan_key key, bool is_pinned)
+{
+	struct plan_mark pin = { .topic = key.topic, .partition = key.partition };
+
+	if (ed->goal_values && plan_edit_is_pinned(ed, key) != is_pinned)
+		plan_marks_append(&ed->staged.flips, pin, ed->plan->ar);
+}
+
+static void pin_all(struct plan_editor *ed, const struct plan_entries *list)
+{
+	for (size_t i = 0; i < list->n; i++)
+		plan_edit_pin(
+			ed, (struct plan_key){ list->v[i].topic, list->v[i].partition }, true);
 }
 
 /* ---- staging ---- */
@@ -260,8 +313,10 @@ void plan_edit_accept(struct plan_editor *ed, struct plan_key key)
 /* Replaces the patch by its inverse, which borrows only from the plan. */
 static void apply(struct plan_editor *ed, struct plan_patch *patch)
 {
-	struct plan_patch inverse = { 0 };
+	struct plan_patch inverse = { .flips = patch->flips };
 
+	plan_marks_flip(&ed->pins, &patch->flips);
+	patch->flips.v = NULL;
 	for (size_t i = 0; i < patch->set.n; i++) {
 		const struct plan_entry *entry = &patch->set.v[i];
 		const struct plan_entry *old = plan_find(ed->plan, entry->topic, entry->partition);
@@ -282,6 +337,13 @@ static void apply(struct plan_editor *ed, struct plan_patch *patch)
 	*patch = inverse;
 }
 
+static size_t count_rows(const struct plan_patch *patch)
+{
+	size_t n = patch->set.n + patch->remove.n;
+
+	return n > 0 ? n : patch->flips.n;
+}
+
 static size_t apply_step(struct plan_editor *ed, struct plan_patch *step)
 {
 	const struct plan_entry *first;
@@ -291,7 +353,9 @@ static size_t apply_step(struct plan_editor *ed, struct plan_patch *step)
 	first = step->set.n > 0 ? step->set.v : step->remove.v;
 	if (first)
 		ed->last = (struct plan_key){ first->topic, first->partition };
-	return step->set.n + step->remove.n;
+	else if (step->flips.n > 0)
+		ed->last = (struct plan_key){ step->flips.v->topic, step->flips.v->partition };
+	return count_rows(step);
 }
 
 static struct plan_patch take_staged(struct plan_editor *ed)
@@ -301,6 +365,7 @@ static struct plan_patch take_staged(struct plan_editor *ed)
 	ed->staged = (struct plan_patch){ 0 };
 	sort(&patch.set);
 	sort(&patch.remove);
+	plan_marks_sort(&patch.flips);
 	return patch;
 }
 
@@ -319,7 +384,14 @@ void plan_edit_cancel(struct plan_editor *ed)
 
 size_t plan_edit_commit(struct plan_editor *ed)
 {
-	size_t n = ed->staged.set.n + ed->staged.remove.n;
+	pin_all(ed, &ed->staged.set);
+	pin_all(ed, &ed->staged.remove);
+	return plan_edit_commit_as_staged(ed);
+}
+
+size_t plan_edit_commit_as_staged(struct plan_editor *ed)
+{
+	size_t n = count_rows(&ed->staged);
 
 	if (n > 0) {
 		while (ed->n_steps > ed->n_done)

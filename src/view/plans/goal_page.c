@@ -137,6 +137,16 @@ static void put_subject(struct view *view, const struct plan_form *form)
 				"confirm a run." });
 	if (gf->scope.topics.n > 0)
 		put_selection(view, gf);
+	if (gf->has_made_plan && form->ed->pins.n > 0 && gf->job->kind != GOAL_KINDS)
+		form_put(view,
+			(struct form_field){ .kind = FORM_BOX,
+				.key = "pins",
+				.id = BOX_PINS,
+				.label = "Pins",
+				.value = arena_printf(view->page.text, "keep %s that you edited",
+					view_counted(view, form->ed->pins.n, "row")),
+				.is_checked = !gf->drops_pins,
+				.help = "The goal plans the other rows around the pinned rows." });
 	if (gf->may_add)
 		form_put(view,
 			(struct form_field){ .kind = FORM_BOX,

@@ -37,7 +37,10 @@ static bool collect(const struct plan_finding *finding, void *ctx)
 		return true;
 	while (at < result->n_findings && !str_same(all->kinds[at], finding->kind))
 		at++;
-	if (at == RESULT_FINDINGS || result->findings[at].n++ > 0)
+	if (at == RESULT_FINDINGS)
+		return true;
+	result->findings[at].n++;
+	if (at < result->n_findings)
 		return true;
 	all->kinds[result->n_findings++] = finding->kind;
 	put_place(&text, finding);
@@ -55,15 +58,70 @@ static bool has_whole_error(const struct plan *plan)
 	return false;
 }
 
+static struct plan *first_entries(
+	const struct plan_form *form, const struct goal *goal, struct plan_marks *pins)
+{
+	if (form->goal.adds)
+		return plan_edit_snapshot(form->ed, goal);
+	if (!form->goal.has_made_plan || form->goal.drops_pins)
+		return plan_new();
+	struct plan *plan = plan_edit_pinned(form->ed);
+
+	for (size_t i = 0; i < plan->n; i++) {
+		struct plan_mark pin = { .topic = plan->v[i].topic,
+			.partition = plan->v[i].partition };
+
+		plan_marks_append(pins, pin, plan->ar);
+	}
+	return plan;
+}
+
+/* The form has only one goal, so it can't make a plan of several goals again. */
 static struct plan_editor *make_plan(
 	const struct world_facts *world, const struct goal *goal, const struct plan_facts *fa)
 {
-	const struct plan_form *form = world->form;
-	struct plan *plan = form->goal.adds ? plan_edit_snapshot(form->ed, goal) : plan_new();
+	struct plan_marks pins = { 0 }, reasons = { 0 };
+	struct plan *plan = first_entries(world->form, goal, &pins);
+	SCOPED_STRBUF(values);
 
-	goal_plan(plan, goal, fa);
+	goal_plan_around(plan, goal, fa, pins.n > 0 ? &pins : NULL, &reasons);
 	reversal_check(plan, goal, fa->cl, world->runs, fa->now);
-	return plan_editor_new(plan, fa);
+	struct plan_editor *ed = plan_editor_new(plan, fa);
+
+	plan_edit_take_marks(ed, pins, reasons);
+	goal_values_write(&world->form->goal, &values);
+	if (!world->form->goal.adds)
+		plan_edit_keep_goal(ed, values.s);
+	return ed;
+}
+
+struct conflicts {
+	const struct plan_editor *ed;
+	struct digest *all;
+};
+
+static bool collect_conflict(const struct plan_finding *finding, void *ctx)
+{
+	const struct conflicts *conflicts = ctx;
+	struct plan_finding named = *finding;
+
+	if (finding->severity != SEVERITY_ERROR && !str_same(finding->kind, "goal-missed"))
+		return true;
+	named.topic = arena_printf(conflicts->ed->ar, "Pinned row %s", finding->topic);
+	return collect(&named, conflicts->all);
+}
+
+/* The pins that keep the plan from its goal come first. The whole check counts them again. */
+static void collect_conflicts(const struct plan_editor *ed, struct digest *all)
+{
+	struct conflicts conflicts = { .ed = ed, .all = all };
+
+	for (size_t i = 0; i < ed->pins.n; i++)
+		plan_check_entry(ed->check,
+			plan_place(ed->plan, ed->pins.v[i].topic, ed->pins.v[i].partition),
+			collect_conflict, &conflicts);
+	for (size_t i = 0; i < all->result->n_findings; i++)
+		all->result->findings[i].n = 0;
 }
 
 void goal_result_write(const struct world_facts *world, const struct goal *goal, struct strbuf *out)
@@ -81,6 +139,8 @@ void goal_result_write(const struct world_facts *world, const struct goal *goal,
 	result.totals = plan_check_totals(ed->check);
 	result.has_failed = has_whole_error(ed->plan);
 	result.n_brokers = fc.n_brokers;
+	if (!result.has_failed)
+		collect_conflicts(ed, &all);
 	plan_check_skim(ed->check, 1, collect, &all);
 	strbuf_putn(out, (const char *)&result, sizeof(result));
 	for (size_t i = 0; i < fc.n_brokers; i++) {

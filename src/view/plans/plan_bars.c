@@ -227,7 +227,9 @@ static void describe(struct view *view)
 	struct broker_bars *bars =
 		arena_alloc(view->page.text, (fc->n_brokers + 1) * sizeof(*bars));
 
-	view_title(view, "Brokers");
+	candidates_put(view);
+	if (view->page.n_rows == 0)
+		view_title(view, "Brokers");
 	view_empty(view, "No broker has replicas.");
 	for (size_t i = 0; i < fc->n_brokers; i++)
 		bars[i] = plan_bars_of(&fc->brokers[i]);
@@ -236,7 +238,7 @@ static void describe(struct view *view)
 
 const struct view_type plan_bars = {
 	.tab = "plan",
-	.where = IN_CHECK,
+	.where = IN_PLAN,
 	.is_text = true,
 	.is_dense = true,
 	.state_size = sizeof(struct plan_outcome),

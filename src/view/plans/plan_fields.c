@@ -69,23 +69,38 @@ static struct value value_copied_ids(const struct item *it, const int32_t *ids, 
 	return value_ids(memcpy(copy, ids, n * sizeof(*ids)), n);
 }
 
+/* The brokers that only this side has are red or green. */
+static struct cell marked_ids(const struct item *it, const int32_t *ids, size_t n)
+{
+	int32_t others[REPLICAS_MAX];
+	size_t n_others = replicas_of(it, it->arg == NOW ? NEW : NOW, others);
+	struct cell cell = cell_of(CELL_NORMAL, ids_text(ids, n, it->ar));
+	struct cell_attr *attrs = arena_alloc(it->ar, (strlen(cell.text) + 1) * sizeof(*attrs));
+
+	for (; cell.text[cell.n_attrs]; cell.n_attrs++) {
+		if (cell.text[cell.n_attrs] == ',')
+			ids++;
+		else if (n_others == 0 || !ids_has(others, n_others, *ids))
+			attrs[cell.n_attrs].style = it->arg == NOW ? CELL_WRONG : CELL_GOOD;
+	}
+	cell.attrs = attrs;
+	if (it->arg == NEW && effect_of(it).change == PLAN_NONE)
+		cell.style = CELL_DIM;
+	return cell;
+}
+
 static struct value get_replicas(const struct item *it)
 {
 	int32_t ids[REPLICAS_MAX];
 	size_t n = replicas_of(it, it->arg, ids);
-	bool is_same = it->arg == NEW && effect_of(it).change == PLAN_NONE;
-	SCOPED_STRBUF(sb);
 
 	if (it->arg == NOW && !it->pt)
 		return value_none(true);
 	if (item_is_batch(it))
 		return value_copied_ids(it, ids, n);
-	for (size_t i = 0; i < n && it->form != FORM_ORDER; i++) {
-		strbuf_put(&sb, i ? "," : "");
-		strbuf_put(&sb, item_number(it, ids[i]));
-	}
-	return value_ranked(n ? ids[0] : RANK_LAST, is_same ? CELL_DIM : CELL_NORMAL,
-		strbuf_to_arena(&sb, it->ar));
+	if (n == 0 || it->form == FORM_ORDER)
+		return value_ranked(n > 0 ? ids[0] : RANK_LAST, CELL_NORMAL, "");
+	return value_cell(it, ids[0], marked_ids(it, ids, n));
 }
 
 /* The replicas that only the side it->arg has. */
@@ -202,6 +217,18 @@ static bool is_running(const struct item *it)
 	return form && it->of && plan_entry_runs_well(form->ed, it->of);
 }
 
+static bool has_pin(const struct item *it)
+{
+	struct plan_key key = { get_topic(it).text, (int32_t)get_partition(it).n };
+
+	return it->view && plan_edit_is_pinned(it->view->world->form->ed, key);
+}
+
+static struct value get_pinned(const struct item *it)
+{
+	return value_of(VALUE_BOOL, has_pin(it));
+}
+
 static struct value get_finding(const struct item *it)
 {
 	static const enum cell_style styles[] = { CELL_DIM, CELL_DEGRADED, CELL_WRONG };
@@ -213,6 +240,8 @@ static struct value get_finding(const struct item *it)
 		return value_ranked(SEVERITY_INFO, CELL_BUSY, "moving as planned");
 	if (it->of && it->form != FORM_ORDER)
 		plan_check_entry(checked->ck, checked->at, put_first_finding, &sb);
+	if (sb.len == 0 && has_pin(it))
+		strbuf_put(&sb, "* pinned");
 	return value_ranked(severity, styles[severity], strbuf_to_arena(&sb, it->ar));
 }
 
@@ -226,20 +255,24 @@ static struct value is_outdated(const struct item *it)
 	return value_of(VALUE_BOOL, it->of && plan_entry_is_outdated(it->of, it->pt));
 }
 
-/* The role of the matrix's broker number it->arg. */
-static struct value get_role(const struct item *it)
+/* "* 3>4": the pin, and a new number of replicas or the worst finding. */
+static struct value get_note(const struct item *it)
 {
-	size_t at = it->view->world->form->first_broker + it->arg;
-	int32_t broker = at < it->cl->n_brokers ? it->cl->brokers[at]->id : BROKER_NONE;
+	static const char *const words[] = {
+		[SEVERITY_INFO] = "", [SEVERITY_WARNING] = "!", [SEVERITY_ERROR] = "ERR"
+	};
+	bool is_pinned = has_pin(it);
+	enum severity severity = is_running(it) ? SEVERITY_INFO : effect_of(it).severity;
 	int32_t ids[REPLICAS_MAX];
-	bool has_now = ids_has(ids, replicas_of(it, NOW, ids), broker);
-	size_t n = replicas_of(it, NEW, ids);
+	size_t n_now = replicas_of(it, NOW, ids), n_new = replicas_of(it, NEW, ids);
+	const char *word = words[severity];
 
-	if (n == 0 || !ids_has(ids, n, broker))
-		return has_now ? value_ranked(2, CELL_BUSY, "-") : value_ranked(0, CELL_DIM, ".");
-	if (has_now)
-		return value_ranked(1, CELL_NORMAL, ids[0] == broker ? "L" : "R");
-	return value_ranked(3, CELL_BUSY, ids[0] == broker ? "L+" : "R+");
+	if (n_now != n_new && severity != SEVERITY_ERROR) {
+		word = item_printf(it, "%zu>%zu", n_now, n_new);
+		severity = SEVERITY_WARNING;
+	}
+	return value_printf(it, 2 * severity + is_pinned, plan_severity_style(severity), "%c %s",
+		is_pinned ? '*' : ' ', word);
 }
 
 /* The replicas now and in the plan. */
@@ -266,6 +299,7 @@ static struct value get_size(const struct item *it)
 	LEADER_CONDITION(get_leaders), BROKER_CONDITION(get_brokers), SIZE_CONDITION(get_size), \
 	{ get_severity, .word = "error", "has an error" }, \
 	{ get_severity, .word = "warning", "has a warning, and no error" }, \
+	{ get_pinned, .word = "pinned", "stays as it is if the goal changes" }, \
 	{ is_outdated, .word = "outdated", "was reassigned since the plan was made" }
 /* clang-format on */
 
@@ -290,21 +324,23 @@ const struct field plan_fields[] = {
 
 #define BROKER(i) \
 	{ \
-		get_role, "", "", FIELD_AMOUNT, .arg = (i) \
+		matrix_get_cell, "", "", FIELD_BIG_FIRST, .arg = (i) \
 	}
 #define BROKERS(i) BROKER(i), BROKER((i) + 1), BROKER((i) + 2)
 
 const struct field matrix_fields[] = {
 	{ get_topic, "TOPIC", "topic", FIELD_NAME, .min = 12 },
 	{ get_partition, "PART", "partition", FIELD_APART, .min = 4 },
-	{ get_replicas, "NEW", "new", .arg = NEW, .min = 7 },
+	{ get_note, "NOTE", "finding", FIELD_BIG_FIRST, .min = 5 },
+	{ get_bytes, "COPY", "copy", FIELD_AMOUNT, .min = 7, .need = 1 },
 	BROKERS(0),
 	BROKERS(3),
 	BROKERS(6),
 	BROKERS(9),
 	BROKERS(12),
 	BROKERS(15),
-	BROKERS(18),
+	BROKER(18),
+	BROKER(19),
 	FILTER_WORDS,
 	{ 0 },
 };

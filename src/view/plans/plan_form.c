@@ -31,6 +31,7 @@ void plan_form_fini(struct plan_form *form)
 {
 	plan_editor_free(&form->ed);
 	map_free(&form->selected, NULL);
+	ids_fini(&form->cursor.row_brokers);
 	goal_form_fini(&form->goal);
 	strset_fini(&form->topics);
 	mem_free(&form->drafts.v);
@@ -81,7 +82,8 @@ static void keep_choices(struct plan_form *form)
 	plan_edit_choose(form->ed,
 		(struct plan_choices){ form->has_chosen_throttle, settings->throttle,
 			settings->within, dir_throttle ? dir_throttle : form->options.dir_throttle,
-			settings->accept, settings->timetable, settings->give_way });
+			settings->accept, settings->timetable, settings->give_way,
+			form->ed->choices.typed });
 }
 
 static void copy_pacing(struct plan_form *form, const char *timetable, const char *give_way)
@@ -187,7 +189,8 @@ void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *
 	form->path[0] = '\0';
 	form->is_saved = form->shows_all = form->is_stale = false;
 	form->progress = plan_progress_of(ed);
-	form->first_broker = 0;
+	form->cursor.topic[0] = '\0';
+	form->cursor.is_steered = false;
 	form->version++;
 	form->rows_gen++;
 	strset_fill(&form->topics, (const char *const *)form->goal.topics.v, form->goal.topics.n);

@@ -18,6 +18,15 @@ static const struct disks *disks_of(const struct cluster *cl, int32_t broker)
 	return br ? br->disks : NULL;
 }
 
+const char *plan_dir_label(
+	const struct cluster *cl, int32_t broker, const char *path, struct arena *ar)
+{
+	const struct disks *ds = disks_of(cl, broker);
+	const struct disk_dir *dir = ds ? disks_dir(ds, path) : NULL;
+
+	return dir ? disk_dir_label(ds, (size_t)(dir - ds->dirs), ar) : path;
+}
+
 const char *plan_dirs_text(
 	const struct cluster *cl, const struct plan_entry *entry, struct arena *ar)
 {
@@ -25,15 +34,10 @@ const char *plan_dirs_text(
 
 	if (!entry->dirs)
 		return "any";
-	for (size_t i = 0; i < entry->n_replicas; i++) {
-		const struct disks *ds = disks_of(cl, entry->replicas[i]);
-		const char *path = entry->dirs[i];
-		const struct disk_dir *dir = path ? disks_dir(ds, path) : NULL;
-
-		if (path)
+	for (size_t i = 0; i < entry->n_replicas; i++)
+		if (entry->dirs[i])
 			strbuf_printf(&sb, "%s%d:%s", sb.len ? " " : "", entry->replicas[i],
-				dir ? disk_dir_label(ds, (size_t)(dir - ds->dirs), ar) : path);
-	}
+				plan_dir_label(cl, entry->replicas[i], entry->dirs[i], ar));
 	return strbuf_to_arena(&sb, ar);
 }
 
@@ -135,6 +139,22 @@ static bool read_dir(struct plan_editor *ed, const struct plan_entry *entry, con
 	return true;
 }
 
+/* A log dir alone is for the only replica that the entry adds or moves. */
+static const char *with_broker(
+	struct plan_editor *ed, const struct plan_entry *entry, const char *text)
+{
+	const char *whole = text;
+	size_t n_changed = 0;
+
+	for (size_t i = 0; i < entry->n_replicas; i++) {
+		if (!plan_dir(entry, i) && ids_has(entry->from, entry->n_from, entry->replicas[i]))
+			continue;
+		whole = arena_printf(ed->ar, "%d:%s", entry->replicas[i], text);
+		n_changed++;
+	}
+	return n_changed == 1 && is_one_dir(ed, whole) ? whole : text;
+}
+
 bool plan_input_dirs(struct plan_editor *ed, struct plan_key key, const char *text, struct err *err)
 {
 	struct plan_entry entry;
@@ -142,6 +162,7 @@ bool plan_input_dirs(struct plan_editor *ed, struct plan_key key, const char *te
 
 	if (!find_entry(ed, key, &entry, err))
 		return false;
+	text = with_broker(ed, &entry, text);
 	dirs = arena_alloc(ed->ar, (entry.n_replicas + 1) * sizeof(*dirs));
 	while (*(text += strspn(text, ", "))) {
 		const char *word =

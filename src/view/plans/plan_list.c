@@ -7,7 +7,7 @@
 #include "view/plans/plan_form.h"
 #include "view/text/disk_text.h"
 
-enum { TOPIC_COLUMNS = 18, IDS_COLUMNS = 24, WIDE_DIRS_COLUMNS = 40, WIDE = 120 };
+enum { TOPIC_COLUMNS = 18, IDS_COLUMNS = 24, WIDE_DIRS_COLUMNS = 40, NARROW = 100, WIDE = 120 };
 
 /* A row names its partition, so that it survives edits and changes of the cluster. */
 struct plan_row {
@@ -21,10 +21,9 @@ struct plan_rows {
 	size_t n, cap;
 	struct arena *names;
 	uint64_t gen, version;
-	size_t first_broker;
 	bool searches_partition;
 	size_t topic_columns, partition_columns, ids_columns;
-	char titles[TABLE_COLUMNS_MAX][UNITS_TEXT_MAX];
+	struct matrix_columns matrix;
 };
 
 static void open_rows(struct view *view)
@@ -38,6 +37,7 @@ static void close_rows(struct view *view)
 	struct plan_rows *rows = view->state;
 
 	arena_free(&rows->names);
+	ids_fini(&rows->matrix.order);
 	mem_free(&rows->v);
 }
 
@@ -70,12 +70,18 @@ static void add_row(struct plan_rows *rows, const char *topic, int32_t partition
 		(struct plan_row){ name, partition, (uint32_t)at };
 }
 
+static bool is_shown_unchanged(const struct plan_form *form, const struct plan_entry *entry)
+{
+	return form->shows_all || plan_marks_have(&form->ed->pins, entry->topic, entry->partition);
+}
+
 static void add_entry(struct plan_rows *rows, const struct plan_form *form, size_t at)
 {
 	const struct plan_entry *entry = &form->ed->plan->v[at];
 	struct plan_effect effect = plan_check_effect(form->ed->check, at);
 
-	if (!form->shows_all && effect.change == PLAN_NONE && effect.severity == SEVERITY_INFO)
+	if (effect.change == PLAN_NONE && effect.severity == SEVERITY_INFO &&
+		!is_shown_unchanged(form, entry))
 		return;
 	add_row(rows, entry->topic, entry->partition, at);
 	measure_ids(rows, entry->replicas, entry->n_replicas);
@@ -92,7 +98,9 @@ static size_t add_topic(
 
 		while (at < plan->n && plan_entry_cmp(&plan->v[at], &key) < 0)
 			add_entry(rows, form, at++);
-		if (at == plan->n || plan_entry_cmp(&plan->v[at], &key) > 0)
+		bool has_entry = at < plan->n && plan_entry_cmp(&plan->v[at], &key) == 0;
+
+		if (!has_entry && is_shown_unchanged(form, &key))
 			add_row(rows, key.topic, key.partition, at);
 	}
 	return at;
@@ -131,7 +139,7 @@ static size_t count(struct view *view)
 			continue;
 		for (size_t k = 0; k < tp->n_parts; k++)
 			measure_ids(rows, tp->parts[k].ids, tp->parts[k].n_replicas);
-		if (form->shows_all)
+		if (form->shows_all || plan_marks_have_topic(&form->ed->pins, tp->name))
 			at = add_topic(rows, form, tp, at);
 	}
 	while (at < form->ed->plan->n)
@@ -143,12 +151,9 @@ static size_t count(struct view *view)
 static bool is_outdated(struct view *view, const struct changes *ch)
 {
 	const struct plan_form *form = view->world->form;
-	struct plan_rows *rows = view->state;
-	bool has_scrolled = rows->first_broker != form->first_broker;
+	const struct plan_rows *rows = view->state;
 
-	rows->first_broker = form->first_broker;
-	return (rows->gen != form->rows_gen && !form->is_typing) ||
-		(has_scrolled && view->qu.sort_col >= MATRIX_FIRST_BROKER);
+	return rows->gen != form->rows_gen && !form->is_typing;
 }
 
 static const struct plan_row *row_of(const struct item *it)
@@ -221,8 +226,7 @@ static size_t describe_rows(struct view *view)
 	if (last)
 		measure_ids(rows, last->replicas, last->n_replicas);
 	return fit_column(view, "topic", rows->topic_columns, TOPIC_COLUMNS + spare / 2) +
-		fit_column(view, "partition", rows->partition_columns + 1, IDS_COLUMNS) +
-		fit_column(view, "new", rows->ids_columns, IDS_COLUMNS);
+		fit_column(view, "partition", rows->partition_columns + 1, IDS_COLUMNS);
 }
 
 /* Room for one replica, and on a wide screen for two. */
@@ -261,40 +265,29 @@ static void describe_list(struct view *view)
 	describe_rows(view);
 	if (has_errors)
 		make_room_for_errors(view);
+	fit_column(view, "new", rows->ids_columns, IDS_COLUMNS);
 	fit_column(view, "now", rows->ids_columns, IDS_COLUMNS);
 	fit_column(view, "from", from_columns(view), (size_t)view->page.width / 8);
 	fit_column(view, "dirs", view->page.width < WIDE ? 0 : (size_t)view->page.width / 6,
 		WIDE_DIRS_COLUMNS);
 }
 
+const struct matrix_columns *matrix_columns_of(const struct view *view)
+{
+	return &((const struct plan_rows *)view->state)->matrix;
+}
+
+/* On a narrow screen, the column COPY gets only the room that the brokers leave. */
 static void describe_matrix(struct view *view)
 {
-	const struct cluster *cl = view->cl;
 	struct plan_rows *rows = view->state;
 
 	plan_describe_step(view, 2);
-	size_t used = describe_rows(view) + 1, col = MATRIX_FIRST_BROKER, at = rows->first_broker;
+	size_t used = 1 + describe_rows(view) + fit_column(view, "finding", 0, 0);
 
-	for (; at < cl->n_brokers && col < TABLE_COLUMNS_MAX; at++, col++) {
-		char *title = rows->titles[col];
-		size_t columns = strlen(" L+");
-
-		str_printf(title, UNITS_TEXT_MAX, "%d%s", cl->brokers[at]->id,
-			cl->brokers[at]->up ? "" : "!");
-		widen(&columns, strlen(title));
-		used += columns + 1;
-		if (used > (size_t)view->page.width && col > MATRIX_FIRST_BROKER)
-			break;
-		*view_column_at(view, (int)col) = (struct column){ title, title, .right = true,
-			.min = columns, .max = columns, .big_first = true };
-	}
-	view->page.tb.n_cols = col;
-	view_line(view, CELL_DIM,
-		"L preferred leader   R replica   + added   - removed   ! broker down");
-	if (at - rows->first_broker < cl->n_brokers)
-		view_line(view, CELL_NORMAL,
-			"%zu of %zu brokers shown. Left and Right show the others.",
-			at - rows->first_broker, cl->n_brokers);
+	if (view->page.width > NARROW || view_is_sorted_by(view, "copy"))
+		used += fit_column(view, "copy", 0, 0);
+	matrix_lay_out(view, &rows->matrix, used);
 }
 
 #define PLAN_ROWS \
@@ -307,4 +300,4 @@ static void describe_matrix(struct view *view)
 const struct view_type plan_list = { PLAN_ROWS, .describe = describe_list, .fields = plan_fields,
 	.side = &plan_bars };
 const struct view_type plan_matrix = { PLAN_ROWS, .describe = describe_matrix,
-	.fields = matrix_fields };
+	.fields = matrix_fields, .side = &plan_bars };

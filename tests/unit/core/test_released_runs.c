@@ -92,12 +92,29 @@ static void the_draft_has_its_finding_its_plan_and_its_edit(void **state)
 	fixture_plan_free(&fp);
 }
 
+static void a_draft_of_format_5_has_its_pin_and_its_reasons(void **state)
+{
+	struct fixture_plan *fp = fixture_plan_new(4);
+	const struct plan_facts fa = { .cl = fixture_plan_apply(fp) };
+	const struct strbuf draft = { .s = text, .len = load("format-5.draft") };
+	bool is_whole = false;
+	struct plan_editor *ed = plan_draft_read(&draft, &fa, &is_whole);
+
+	assert_true(is_whole);
+	assert_non_null(ed->goal_values);
+	assert_true(plan_edit_is_pinned(ed, (struct plan_key){ "web.sessions", 2 }));
+	assert_int_equal(plan_marks_reason(&ed->reasons, "web.sessions", 0, 4), REASON_EVEN_BYTES);
+	plan_editor_free(&ed);
+	fixture_plan_free(&fp);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_runs_are_written_as_they_were_read),
 		cmocka_unit_test(the_plan_is_written_as_it_was_read),
 		cmocka_unit_test(the_draft_has_its_finding_its_plan_and_its_edit),
+		cmocka_unit_test(a_draft_of_format_5_has_its_pin_and_its_reasons),
 	};
 
 	return cmocka_run_group_tests_name("core/released_runs", tests, NULL, NULL);

@@ -465,19 +465,10 @@ static void a_draft_of_format_1_is_read_whole(void **state)
 	*strchr(sample, '1') = '2';
 	plan_form_take(&form, ed = plan_draft_read(&text, &form.fa, &is_whole), "x");
 	assert_true(is_whole);
-	*strchr(sample, '2') = '4';
+	*strchr(sample, '2') = '5';
 	assert_string_equal(ed->draft.s, sample);
-	*strchr(sample, '4') = '5';
+	*strchr(sample, '5') = '6';
 	assert_null(plan_draft_read(&text, &form.fa, &is_whole));
-}
-
-static void the_matrix_reaches_the_last_of_60_brokers(void **state)
-{
-	edit(a0, "60,2");
-	assert_has(shown(&plan_matrix, ""), "60,2      -   R   .");
-	form.first_broker = 50;
-	assert_has(shown(&plan_matrix, ""), " 59  60\n");
-	assert_has(shown(&plan_matrix, ""), "  .  L+\n");
 }
 
 static void the_commands_fit_the_version_of_kafka(void **state)
@@ -648,7 +639,6 @@ UNIT_MAIN()
 		TEST(a_draft_remembers_which_replicas_the_goal_leaves),
 		TEST(a_draft_keeps_its_throttles_and_accepted_outages),
 		TEST(a_draft_of_format_1_is_read_whole),
-		TEST(the_matrix_reaches_the_last_of_60_brokers),
 		TEST(the_commands_fit_the_version_of_kafka),
 		TEST(a_plan_that_is_unsafe_for_the_tool_says_how_kafops_runs_it),
 		TEST(many_errors_leave_room_for_the_time),

@@ -557,6 +557,15 @@ struct forecast forecast_of_brokers(const struct plan_check *ck, struct arena *a
 	return fc;
 }
 
+struct forecast_broker forecast_of_broker(
+	const struct plan_check *ck, const struct broker *br, struct arena *ar)
+{
+	struct forecast_broker loads = { .id = br->id };
+
+	add_loads(&loads, ck, br, ar);
+	return loads;
+}
+
 struct broker_bytes forecast_broker_bytes(const struct forecast_broker *br, bool is_after)
 {
 	struct broker_bytes bytes = { .is_whole = br->n_dirs > 0 };

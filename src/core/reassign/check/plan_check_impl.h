@@ -150,7 +150,7 @@ const struct inherited *inherited_of(
 	const struct plan_check *ck, const char *topic, int32_t partition, size_t *n);
 
 /* plan_check_row.c */
-void diff_init(struct entry_diff *df, const struct plan_check *ck, size_t at);
+void diff_init(struct entry_diff *df, const struct plan_check *ck, const struct plan_entry *entry);
 bool diff_adds(const struct entry_diff *df, size_t replica);
 bool diff_changes_dir(const struct entry_diff *df, size_t replica);
 /* NULL: unknown. */

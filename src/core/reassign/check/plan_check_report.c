@@ -2,6 +2,7 @@
 /* Hands out the totals and the findings of a check. */
 #include "base/array.h"
 #include "base/str.h"
+#include "core/reassign/plan_trial.h"
 #include "plan_check_impl.h"
 
 enum { IDS_SHOWN = 24 };
@@ -23,7 +24,7 @@ enum severity kind_severity(enum kind kind)
 /* A new replication factor is no finding if the whole topic gets it. */
 static bool applies(const struct check_row *row, enum kind kind)
 {
-	return kind != KIND_MIXED_REPLICATION || topic_is_mixed(row->topic);
+	return kind != KIND_MIXED_REPLICATION || (row && topic_is_mixed(row->topic));
 }
 
 static bool is_wanted(const struct report *rp, enum kind kind)
@@ -135,7 +136,7 @@ static void report_row(struct report *rp, const struct plan_check *ck, size_t at
 		.column = entry->column };
 	for (size_t i = 0; i < row->n_kinds; i++)
 		if (is_wanted(rp, row->kinds[i]) && rp->n_found[row->kinds[i]] < n_texts) {
-			diff_init(&df, ck, at);
+			diff_init(&df, ck, &ck->plan->v[at]);
 			check_entry_rules(rp, &df);
 			return;
 		}
@@ -156,6 +157,21 @@ void plan_check_entry(const struct plan_check *ck, size_t at, plan_finding_fn *f
 		for (size_t i = 0; i < n; i++)
 			deliver(&rp, inherited[i].finding);
 		report_row(&rp, ck, at, SIZE_MAX);
+	}
+	arena_free(&rp.ar);
+}
+
+void plan_check_trial(
+	const struct plan_check *ck, const struct plan_entry *entry, plan_finding_fn *fn, void *ctx)
+{
+	struct report rp = { .fn = fn, .ctx = ctx, .ar = arena_new(0) };
+	struct entry_diff df;
+
+	rp.finding = (struct plan_finding){ .topic = entry->topic, .partition = entry->partition };
+	diff_init(&df, ck, entry);
+	for (int severity = SEVERITY_ERROR; severity > SEVERITY_INFO; severity--) {
+		rp.severity = (enum severity)severity;
+		check_entry_rules(&rp, &df);
 	}
 	arena_free(&rp.ar);
 }

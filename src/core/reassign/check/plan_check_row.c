@@ -72,10 +72,8 @@ static int32_t min_isr_of(const struct entry_diff *df)
 	return min_isr >= 0 ? min_isr : cluster_min_isr(df->cl, df->tp, df->pt);
 }
 
-void diff_init(struct entry_diff *df, const struct plan_check *ck, size_t at)
+void diff_init(struct entry_diff *df, const struct plan_check *ck, const struct plan_entry *entry)
 {
-	const struct plan_entry *entry = &ck->plan->v[at];
-
 	arena_clear(ck->scratch);
 	df->ck = ck;
 	df->cl = ck->fa->cl;
@@ -192,7 +190,7 @@ struct check_row *row_new(struct plan_check *ck, size_t at)
 	struct check_row *row;
 	size_t n_steps;
 
-	diff_init(&df, ck, at);
+	diff_init(&df, ck, &ck->plan->v[at]);
 	check_entry_rules(&rp, &df);
 	n_steps = df.is_valid ? most_steps(&df) : 0;
 	row = mem_zalloc(sizeof(*row) + n_steps * sizeof(struct log_step) + rp.n_kinds);

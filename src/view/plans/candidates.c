@@ -1,0 +1,268 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Explains the cursor's row: why it changes, and which other brokers could take its replica. */
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "base/utf8.h"
+#include "core/reassign/plan_trial.h"
+#include "view/plans/plan_form.h"
+
+enum { CANDIDATES_MIN = 4, HEIGHT_SHARE = 4, RACK_COLUMNS_MAX = 10, FREE_COLUMNS = 5 };
+
+static const char *const reason_texts[PLAN_REASONS] = {
+	[REASON_DRAINED] = "is being emptied",
+	[REASON_REPLACED] = "is being replaced",
+	[REASON_LOST] = "has lost its replica",
+	[REASON_CORDONED] = "is cordoned",
+	[REASON_NO_TARGET] = "is no target",
+	[REASON_SURPLUS] = "has a surplus replica",
+	[REASON_SHARED_RACK] = "shares its rack",
+	[REASON_FREES_DIR] = "frees a log dir",
+	[REASON_BALANCE] = "gives, for the balance",
+	[REASON_REPLACEMENT] = "replacement",
+	[REASON_ONLY_BROKER] = "no other fits",
+	[REASON_BEST_RACK] = "best rack",
+	[REASON_EVEN_BYTES] = "evens sizes",
+	[REASON_EVEN_COUNTS] = "evens counts",
+	[REASON_EVEN_TRAFFIC] = "evens traffic",
+};
+
+/* In the order of the pane. */
+enum standing { STANDING_CHOSEN, STANDING_POSSIBLE, STANDING_WARNED, STANDING_REFUSED };
+
+struct prospect {
+	int32_t id;
+	const char *rack;
+	int64_t free, room; /* in its roomiest log dir, and up to the limit there; -1: unknown */
+	enum standing standing;
+	struct cell verdict;
+	struct arena *ar;
+};
+
+struct asked_row {
+	const struct plan_form *form;
+	struct plan_key key;
+	struct plan_entry entry;
+	const struct partition *pt;
+	int64_t bytes;
+	size_t place; /* that a candidate would take in the list; it may be the end */
+};
+
+static struct plan_cell cell_on(const struct asked_row *row, int32_t broker)
+{
+	return plan_cell_of(row->form->fa.cl, row->key.topic, row->pt, &row->entry, broker);
+}
+
+/* A candidate replaces the added replica, unless the row is short of one. */
+static bool find_subject(const struct plan_form *form, struct asked_row *row, struct arena *ar)
+{
+	*row = (struct asked_row){ .form = form, .key = matrix_cursor_row(&form->cursor) };
+	if (!row->key.topic || !plan_edit_entry(form->ed, row->key, ar, &row->entry))
+		return false;
+	const struct topic *tp = cluster_topic_find(form->fa.cl, row->key.topic);
+
+	row->pt = topic_partition_find(tp, row->key.partition);
+	if (!row->pt || row->entry.n_replicas >= REPLICAS_MAX)
+		return false;
+	row->bytes = plan_partition_bytes(form->fa.cl, tp, row->pt);
+	row->place = row->entry.n_replicas;
+	for (size_t i = 0; i < row->entry.n_replicas && row->entry.n_replicas >= row->entry.n_from;
+		i++)
+		if (!cell_on(row, row->entry.replicas[i]).is_present)
+			row->place = i;
+	return true;
+}
+
+/* NULL if the goal hasn't made this change. */
+static const char *reason_for(const struct asked_row *row, int32_t broker)
+{
+	return reason_texts[plan_marks_reason(
+		&row->form->ed->reasons, row->key.topic, row->key.partition, broker)];
+}
+
+/* ---- one candidate ---- */
+
+static void read_room(const struct plan_facts *fa, const struct broker *br, struct prospect *it)
+{
+	for (size_t i = 0; br && br->up && br->disks && i < br->disks->n_dirs; i++) {
+		const struct disk_dir *dir = &br->disks->dirs[i];
+		struct volume volume = plan_volume(fa, br->id, dir);
+
+		if (dir->error || volume.total < 0 || volume.used < 0)
+			continue;
+		it->free = MAX(it->free, MAX(volume.total - volume.used, 0));
+		it->room = MAX(it->room, MAX(volume.limit - volume.used, 0));
+	}
+}
+
+static bool take_objection(const struct plan_finding *finding, void *ctx)
+{
+	struct prospect *it = ctx;
+
+	if (finding->broker != it->id && !str_same(finding->kind, "rack-spread"))
+		return true;
+	it->standing = finding->severity == SEVERITY_ERROR ? STANDING_REFUSED : STANDING_WARNED;
+	it->verdict = cell_of(plan_severity_style(finding->severity),
+		arena_strdup(it->ar, finding->brief ? finding->brief : finding->kind));
+	return false;
+}
+
+static void try_broker(const struct asked_row *row, struct prospect *it)
+{
+	struct plan_entry trial = row->entry;
+	int32_t *ids = arena_alloc(it->ar, (trial.n_replicas + 1U) * sizeof(*ids));
+
+	for (size_t i = 0; i < trial.n_replicas; i++)
+		ids[i] = trial.replicas[i];
+	ids[row->place] = it->id;
+	trial.n_replicas += row->place == trial.n_replicas;
+	trial.replicas = ids;
+	trial.dirs = NULL;
+	it->standing = STANDING_POSSIBLE;
+	it->verdict = cell_of(CELL_NORMAL, "possible");
+	if (it->room >= 0 && it->room < row->bytes) {
+		it->standing = STANDING_WARNED;
+		it->verdict = cell_of(CELL_DEGRADED,
+			arena_printf(
+				it->ar, "disk above %d %%", plan_fill_percent(&row->form->fa)));
+	}
+	plan_check_trial(row->form->ed->check, &trial, take_objection, it);
+}
+
+static struct cell present_text(const struct asked_row *row, int32_t broker, struct arena *ar)
+{
+	struct plan_cell cell = cell_on(row, broker);
+	const char *text = cell.is_planned ? "keeps its replica" : "loses its replica";
+
+	if (cell.dir_now)
+		text = arena_printf(ar, "%s, now in %s", text,
+			plan_dir_label(row->form->fa.cl, broker, cell.dir_now, ar));
+	return cell_of(CELL_NORMAL, text);
+}
+
+static struct prospect candidate_of(const struct asked_row *row, int32_t broker, struct arena *ar)
+{
+	const struct broker *br = cluster_broker_find(row->form->fa.cl, broker);
+	struct prospect it = {
+		.id = broker, .rack = plan_rack(br), .free = -1, .room = -1, .ar = ar
+	};
+	struct plan_cell cell = cell_on(row, broker);
+
+	read_room(&row->form->fa, br, &it);
+	if (cell.is_present) {
+		it.verdict = present_text(row, broker, ar);
+	} else if (!cell.is_planned) {
+		try_broker(row, &it);
+	} else if (reason_for(row, broker)) {
+		it.verdict =
+			cell_of(CELL_GOOD, arena_printf(ar, "chosen: %s", reason_for(row, broker)));
+	} else {
+		bool is_pinned = plan_edit_is_pinned(row->form->ed, row->key);
+
+		it.verdict = cell_of(CELL_GOOD, is_pinned ? "chosen by you" : "chosen");
+	}
+	return it;
+}
+
+/* ---- texts ---- */
+
+const char *candidates_row_text(const struct plan_form *form, struct arena *ar)
+{
+	struct asked_row row;
+
+	if (!find_subject(form, &row, ar))
+		return "";
+	for (size_t i = 0; i < row.pt->n_replicas; i++) {
+		int32_t broker = row.pt->ids[i];
+
+		if (!plan_entry_has(&row.entry, broker) && reason_for(&row, broker))
+			return arena_printf(ar, "Broker %d %s.", broker, reason_for(&row, broker));
+	}
+	return "";
+}
+
+struct cell candidates_cell_text(const struct plan_form *form, struct arena *ar)
+{
+	struct cell line = { 0 };
+	struct asked_row row;
+
+	if (!find_subject(form, &row, ar))
+		return line;
+	struct prospect it = candidate_of(&row, form->cursor.broker, ar);
+
+	cell_printf(&line, ar, CELL_HEADING, "Broker %d   ", it.id);
+	if (it.rack)
+		cell_printf(&line, ar, CELL_NORMAL, "%s%s   ",
+			str_starts(it.rack, "rack") ? "" : "rack ", it.rack);
+	if (it.free >= 0)
+		cell_printf(&line, ar, CELL_NORMAL, "%s free   ", UNITS_BYTES(it.free));
+	cell_append(&line, ar, it.verdict);
+	return line;
+}
+
+/* ---- the pane ---- */
+
+static int best_first(const void *a, const void *b)
+{
+	const struct prospect *x = a, *y = b;
+
+	if (x->standing != y->standing)
+		return x->standing < y->standing ? -1 : 1;
+	if (x->free != y->free)
+		return x->free > y->free ? -1 : 1;
+	return ids_cmp(&x->id, &y->id);
+}
+
+static void put_table(struct view *view, const struct prospect *v, size_t n)
+{
+	struct page *pg = &view->page;
+	int id_columns = (int)strlen("ID"), rack_columns = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		id_columns = MAX(id_columns, table_number_columns(v[i].id));
+		if (v[i].rack)
+			rack_columns = MAX(
+				rack_columns, (int)MAX(utf8_columns(v[i].rack), strlen("RACK")));
+	}
+	rack_columns = MIN(rack_columns, MIN(RACK_COLUMNS_MAX, pg->width / 8));
+	page_wide_row(pg,
+		arena_printf(pg->text, "%*s %-*.*s %*s", id_columns, "ID", rack_columns,
+			rack_columns, "RACK", FREE_COLUMNS, "FREE"),
+		CELL_DIM);
+	for (size_t i = 0; i < n; i++) {
+		bool has_cursor = v[i].id == view->world->form->cursor.broker;
+		const char *rack = v[i].rack;
+		struct cell line = { 0 };
+
+		if (rack && (int)utf8_columns(rack) > rack_columns)
+			rack = matrix_rack_end(rack);
+		cell_printf(&line, pg->text, has_cursor ? CELL_HEADING : CELL_NORMAL,
+			"%*d %s %*s  ", id_columns, v[i].id, form_fit(view, rack, rack_columns),
+			FREE_COLUMNS, plan_amount_text(view, MEASURE_SIZE, v[i].free));
+		cell_append(&line, pg->text, v[i].verdict);
+		page_wide_cell(pg, "", line);
+	}
+}
+
+void candidates_put(struct view *view)
+{
+	const struct plan_form *form = view->world->form;
+	struct page *pg = &view->page;
+	struct prospect *v = arena_alloc(pg->text, (view->cl->n_brokers + 1) * sizeof(*v));
+	size_t n = 0, most = (size_t)MAX(view->height / HEIGHT_SHARE, CANDIDATES_MIN);
+	struct asked_row row;
+
+	if (!find_subject(form, &row, pg->text))
+		return;
+	view_title(view, "%s %d", row.key.topic, row.key.partition);
+	page_wide_row(pg, candidates_row_text(form, pg->text), CELL_NORMAL);
+	for (size_t i = 0; i < view->cl->n_brokers; i++)
+		if (!cell_on(&row, view->cl->brokers[i]->id).is_present)
+			v[n++] = candidate_of(&row, view->cl->brokers[i]->id, pg->text);
+	qsort(v, n, sizeof(*v), best_first);
+	if (n > 0)
+		put_table(view, v, MIN(n, most));
+	if (n > most)
+		page_wide_row(pg, arena_printf(pg->text, "and %zu more", n - most), CELL_DIM);
+}
