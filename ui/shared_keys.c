@@ -92,6 +92,8 @@ void shared_toggle_command(struct console *co)
 {
 	if (console_is_confirming(co))
 		console_change_toggle_command(co);
+	else if (console_where(co) & IN_START)
+		planner_toggle_command(co);
 	else
 		runs_toggle_command(co);
 }

@@ -46,6 +46,7 @@ libview_a_SOURCES = \
 	include/view/plans/plan_input.h \
 	include/view/plans/plan_matrix.h \
 	include/view/plans/plan_progress.h \
+	include/view/plans/start_form.h \
 	include/view/polled/eligible_text.h \
 	include/view/polled/polled_text.h \
 	include/view/polled/quorum_text.h \
@@ -152,7 +153,6 @@ libview_a_SOURCES = \
 	src/view/overview/recent.h \
 	src/view/overview/traffic_pane.c \
 	src/view/plans/candidates.c \
-	src/view/plans/check_page.c \
 	src/view/plans/commands_page.c \
 	src/view/plans/draft_page.c \
 	src/view/plans/forecast_text.c \
@@ -169,6 +169,7 @@ libview_a_SOURCES = \
 	src/view/plans/plan_list.c \
 	src/view/plans/plan_matrix.c \
 	src/view/plans/plan_progress.c \
+	src/view/plans/start_form.c \
 	src/view/polled/eligible_text.c \
 	src/view/polled/polled_text.c \
 	src/view/polled/quorum_text.c \

@@ -50,8 +50,8 @@ ok '... and the second' wait_text -E 'orders +1 +3,1 +1,4 '
 keys G x g f
 ok 'x and f repair the plan' wait_text -E '2 partitions change, .* to copy; 0 errors'
 
-keys A D U c t && enter 10MiB/s
-ok 'the forecast has the throttle' wait_text -E 'Copy .* to 1 broker, at most 10 MiB/s'
+keys A D U c && enter 10MiB/s
+ok 'the forecast has the throttle' wait_text -E 'Time +[0-9]+s to'
 ok '... and the empty broker' wait_text -E '^ +3 +2>0'
 keys Enter && enter "$scratch/plan.json"
 ok 'step 4 shows the commands' wait_text 'execute --throttle 10485760'
@@ -59,5 +59,5 @@ wait_text 'Press 5 to follow the moves'    # the line below the last command
 screen >"$scratch/commands"
 ok "Kafka's tool starts the saved plan" grep -q 'Successfully started' <<<"$(shown execute)"
 ok '... and verifies it' poll is_complete
-ok 'the form ends at step 5' wait_text 'The cluster matches the plan'
+ok 'the form shows the end' wait_text 'The cluster matches the plan'
 done_testing

@@ -97,10 +97,10 @@ poll is_at orders "$target:[^ ]*"    # the source deletes its replica after the 
 home=$(place orders)
 plan_drain "$target"
 wait_text -E '1 partition changes, .* to copy; 0 errors'
-keys c t && enter 50KiB/s && keys Enter
-ok 'step 4 says where it is safe to stop' wait_text -E 'STOP +You can pause'
+keys c && enter 50KiB/s
+ok 'the start says that it is safe to stop' wait_text 'You can pause'
 is '... and has sent nothing' "$(throttles)" "$before"
-confirm 1
+confirm_run
 ok 'the drain runs' wait_text -E "RUNNING +drain-$target: 0 of 1 done, 1 moving"
 ok '... with its throttle' poll has_rate 51200
 keys Enter
@@ -123,13 +123,13 @@ wait_text -E 'takes over' && enter yes
 ok 'the run is resumed' wait_text 'RUNNING '
 keys t && enter none
 ok '... and finishes' wait_text -E "DONE +drain-$target: 1 of 1 done"
-ok 'step 5 checks the goal' wait_text -E "GOAL +Broker $target is empty"
+ok 'the run checks the goal' wait_text -E "GOAL +Broker $target is empty"
 ok 'the brokers agree' poll is_at orders "$source:[^ ]*"
 is 'the throttles are as before' "$(throttles)" "$before"
 keys r w && enter "$scratch/report" && wait_text -E 'Saved to'
 ok 'w saves the report' grep -q "Broker $target is empty" "$scratch/report"
 
-keys q u t && enter none && keys Enter && confirm 1
+keys q u && enter none && confirm_run
 ok 'u plans the undo, which runs like any plan' wait_text -E 'DONE +undo-drain'
 ok '... and restores broker and log dir' poll is_at orders "$home"
 
@@ -138,7 +138,7 @@ drain_dir()
 {
     keys Enter && wait_text '[Plan]'
     wait_text -E '1 partition changes, .* to copy; 0 errors'
-    keys c t && enter 200KiB/s && keys Enter && confirm 1
+    keys c && enter 200KiB/s && confirm_run
     wait_text -E 'RUNNING +free' && keys Enter
     wait_text -E '> audit.log +0 .*(copying|queued|stuck)' && keys Enter
 }

@@ -22,10 +22,10 @@ console_start "${alone[@]}"
 wait_text 'all up'
 plan_drain 1
 wait_text -E '2 partitions change, .* to copy; 0 errors'
-keys c t && enter 100KiB/s && keys Enter
+keys c && enter 100KiB/s
 [ "$version" != 2.5.1 ] || ok 'the check names the limit without topic ids' wait_text 'no topic ids'
 ok 'the check does not name ZooKeeper' screen_lacks ZooKeeper
-keys Enter && wait_text 'Type how many' && answer 2
+confirm_run
 ok 'the drain runs' wait_text -E 'RUNNING +drain-1: 0 of 2 done, 1 moving'
 ok '... with its throttle' poll has_rate 102400
 ok 'the page has the rate of the target' wait_text -E '^ +2 +[0-9.]+ [KM]iB/s +█'

@@ -30,28 +30,28 @@ finishes_within() { # JOB KEYS
     ok "$1 takes $(keys_pressed) keys" test "$(keys_pressed)" -le "$2"
     ok '... and the run finishes' wait_text 'u undo'
 }
-with_throttle() { wait_text '[Plan]' && keys c Enter && wait_text -E '^throttle:' && keys Tab Enter; }
+with_throttle() { wait_text '[Plan]' && keys c Tab; }
 
 console
-keys 7 Right Right Right Down Down Space Enter && wait_text '[Plan]' && keys c Enter
-finishes_within 'taking the leaders off broker 2' 13
+keys 7 Right Right Right Down Down Space Enter && wait_text '[Plan]' && keys c
+finishes_within 'taking the leaders off broker 2' 11
 ok '... so that broker 1 leads' poll prints '1 1 1 1 1 1' .leader describe --topic orders
-keys u Enter
-finishes_within '... and giving them back' 18
+keys u
+finishes_within '... and giving them back' 14
 ok '... so that broker 2 leads again' poll prints '2 2 2 2 2 2' .leader describe --topic orders
 
 console
 keys 6 s b g Enter Space Space Space R Enter && with_throttle
 ok 'the plan has the selected replicas' screen_has '3 partitions change'
-finishes_within 'moving three replicas off a disk of broker 1' 17
+finishes_within 'moving three replicas off a disk of broker 1' 15
 
 console
 keys 7 Enter && with_throttle
-finishes_within 'balancing the cluster' 11
+finishes_within 'balancing the cluster' 8
 ok '... and fills the empty broker' poll prints true 'select(.broker == 4) | .replicas > 0' brokers
 
 console
 keys 7 Right Right Down Down Space Down Down Space Down h Tab Enter && with_throttle
-finishes_within 'moving a topic' 20
+finishes_within 'moving a topic' 18
 ok '... on brokers 2 and 4' poll prints '2,4 2,4' '.replicas | sort | join(",")' describe --topic hot
 done_testing

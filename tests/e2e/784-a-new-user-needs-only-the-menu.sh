@@ -20,8 +20,8 @@ prints() { [ "$(items "${@:2}" | xargs)" = "$1" ]; } # TEXT FILTER ARG...
 find_row() { choose filter && answer "$1"; }
 run_plan()
 {
-    wait_text '[Plan]' && choose run && keys Enter
-    screen_lacks -E '^throttle:' || answer 10MB
+    wait_text '[Plan]' && choose run
+    cursor_is Confirm || answer 10MB
     confirm_run && wait_text 'u undo'
 }
 

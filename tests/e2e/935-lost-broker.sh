@@ -46,7 +46,7 @@ duties() { items '[.findings[] | select(.commands) | .kind] | join(" ")' status;
 is_next() { wait_text -E "^> +next +$1"; }
 # confirm COUNT: on the page of a check.
 confirm() { wait_text -E '[Tt]ype the number' && answer "$1"; }
-run_plan() { keys Enter && wait_text '[Check]' && keys t && enter 50MiB/s && keys Enter && confirm_run; }
+run_plan() { keys Enter && wait_text '[Start]' && keys :set-throttle Enter && enter 50MiB/s && confirm_run; }
 
 start_console()
 {

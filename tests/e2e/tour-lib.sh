@@ -87,12 +87,9 @@ confirm_deletion()
 # start_shown_plan RATE COUNT: runs the plan on the screen, which moves COUNT partitions.
 start_shown_plan()
 {
-    keys c t
+    keys c :set-throttle Enter
     enter "$1"
-    keys Enter
-    wait_text 'Nothing has been sent yet'
-    keys Enter
-    wait_text 'Type how many partitions to move'
+    wait_cursor Confirm
     answer "$2"
 }
 

@@ -198,10 +198,10 @@ choose_goal() { keys "/$1" Enter Enter; }
 # plan_drain BROKER: opens the page Goal, and from there the plan that empties the broker.
 plan_drain() { keys 7 && choose_goal drain && go_down_to "$1\\b" && keys Space Enter && wait_text '[Plan]'; }
 
-# confirm_run: on the page before a run, confirms it with the number of partitions that the page shows.
+# confirm_run: on the page Start, confirms the run with the number of partitions that the page shows.
 confirm_run()
 {
-    wait_text 'Nothing has been sent yet' && keys Enter && wait_text 'Type how many partitions' &&
+    wait_text '[Start]' && { cursor_is Confirm || keys Enter; } && wait_cursor Confirm &&
         answer "$(screen | sed -nE 's/^ +([0-9,]+) partitions? change.*/\1/p')"
 }
 

@@ -53,9 +53,8 @@ keys A
 ok 'A accepts the outage' screen_has '0 errors'
 keys A
 ok '... and revokes that' screen_has '1 error'
-keys A g Enter
-ok 'the last page before the run repeats the outage' wait_text 'OUTAGE'
-keys Enter
+keys Space Enter
+ok 'the confirmation repeats the outage' wait_text 'OUTAGE'
 answer 1
 ok 'the run starts' poll has_requests 'reassign\b' 1
 is '... and stores the pattern' "$(jq -r .accept "$XDG_STATE_HOME"/kafops/runs/*/plan-*[0-9].json)" t0

@@ -50,7 +50,6 @@ keys Enter
 wait_text 'Waiting for the brokers to report the sizes'
 state grown back-1
 ok 'the plan appears when the sizes arrive' wait_text '0 errors'
-keys Enter
 confirm_run
 ok 'a run returns to the page too' wait_text -E 'done +Restore replication factors'
 is '... and gives each partition its old factor' \
@@ -60,7 +59,6 @@ state grown
 is_next 'Replace its replicas +4 partitions'
 keys Enter
 wait_text '4 partitions change'
-keys Enter
 confirm_run
 ok 'a broker that dies again gets its remaining steps' is_next 'Forget broker 1'
 (

@@ -42,19 +42,12 @@ ok 'a balance by traffic measures first' wait_text 'Measuring the traffic for an
 after '... and says how to plan at once' 'Press Enter to plan now' Enter
 answer ":plan $scratch/plan.json"
 wait_text '1 partition changes'
-after 'a timetable needs a throttle in the form, too' 'Press t and type a rate first' c H
-keys t && answer 1MB
-keys H && answer Sat
-ok 'a wrong timetable gets an example' wait_text 'write each part as'
-keys C-u && answer 00:00-24:00=2MB
-ok 'the check shows the timetable' wait_text 'by the timetable 00:00-24:00=2MB'
-ok '... and a time, however small the copy is' screen_has -E 'Time +[0-9]+s to'
-keys W && answer billing=10s
-ok '... and the group that is behind' wait_text 'Group billing is'
-keys t && answer none
-ok '... and keeps its throttle' wait_text 'Type a rate, because the plan has a timetable'
-keys Escape g Enter
-ok 'the start repeats both' wait_text -E 'GIVE WAY +billing=10s'
+after 'a timetable needs a throttle in the form, too' 'needs a rate as the throttle' c :set-timetable Enter Sat
+after 'a wrong timetable gets an example' 'write each part as' Up 1MB
+after 'a timetable gives a time, however small the copy is' 'Time +[0-9]+s to' Down 00:00-24:00=2MB
+after 'the page names the group that is behind' 'Group billing is' Down billing=10s
+after 'without a rate, Enter leads to the timetable' '> Timetable' Up Up none Enter
+keys Up 1MB
 confirm_run
 ok "the run's page says why the throttle is what it is" wait_text -E 'TIMETABLE +2 MB/s .* for 00:00-24:00'
 run=$(echo "$XDG_STATE_HOME"/kafops/runs/scripted/drain-2-*.json)

@@ -55,7 +55,7 @@ ok '... and its finding is whole' screen_has 'error: broker 1 twice'
 keys BSpace 3 Enter
 choose matrix
 ok 'the matrix has the edit of the list' screen_has -E 't0 +0 .* L.* -.*\+R'
-choose run && keys Enter && wait_text -E '^throttle:' && answer 10MB
+choose run && answer 10MB
 choose save && answer "$scratch/plan.json"
 command=$(shown_command)
 ok 'the command of a run passes its check' run_shown "${command/--execute/}"

@@ -35,11 +35,11 @@ after 'Esc takes the edit back' '0 errors' Escape
 look dirs d C-u 3 Tab
 look matrix 2 Enter m
 keys m
-look check c t 50MiB/s Enter
+look start c 50MiB/s Enter
 after 'saving warns that the plan names log dirs' 'names log dirs.' Enter
 after 'step 4 says how to avoid unsafe log dirs' 'then A and D' Enter
 ok '... and shows no command until then' screen_lacks --execute
-look run q q A D U c Enter Enter yes Enter
+look run q q A D U c Enter Enter Enter yes Enter
 keys 5 && wait_gone 'Start all moves'
 after '7 returns from the moves' 'Start all moves' 7
 after 'a file is not overwritten silently' 'drain-1.json exists' w Enter
@@ -58,7 +58,7 @@ flock "$lock"
 after 'the draft of another console stays there' 'it is open in another console' 7 d Enter
 exec {lock}<&-
 after 'a draft survives a hang-up' '1 error' Enter
-after '... with its throttle' '50 MiB/s' c
+after '... with its throttle' '[50 MiB/s' c
 after 'a new plan keeps the earlier plan' 'drain-1 is now under Drafts' q q /hand Enter Enter Enter
 resize 44 24
 ok 'a matrix shows the brokers that fit' screen_has '1 more'
@@ -112,8 +112,12 @@ after 'a goal that fails says why' 'The topic needs 2 brokers' G R Down Down Spa
 after '... and stays on its page' '[Goal]' Enter
 console 8
 after 'a log dir is chosen by its box' 'free-3-d2' 6 R Down Right Right Down Down Space Enter
-after 'the check says how to get a time' 'without a throttle. Press t' c
-after 'a time is offered only if it works' '(50MiB/s) or none' t
+after 'a time is offered only if it works' '(50MiB/s), or none' c
+is '... and the missing throttle is no finding' "$(screen | grep -cE 'no throttle|without a throttle')" 0
+after 'Enter does not pass the empty throttle' 'needs a valid value first' Enter
+pasted "$(plan_of '"replicas":[1]')"
+ok 'a plan is not pasted into the throttle' screen_has 'Not pasted'
+after 'the time follows the typed rate' ' Time ' 50MB
 console 8
 after 'a first digit replaces the cell' ' 3,1 ' ':plan old.json' Enter m N Enter 3,1 Enter
 after 'a first comma extends it' ' 3,1,2 ' Enter ,2 Enter

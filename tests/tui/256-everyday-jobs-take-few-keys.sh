@@ -19,15 +19,14 @@ starts_within() { # JOB KEYS
 console
 after 'the page Goal opens with the result of a balance' 'partitions change' 7
 after '... which fills the empty broker' '+R d' Enter
-after 'Tab offers a rate' 'Tab completes: 50MiB/s' c Enter
-keys Tab Enter
-starts_within 'balance the cluster' 11
+after 'Tab offers a rate' '[50MiB/s ' c Tab
+starts_within 'balance the cluster' 8
 
 console
 after 'leaders move without data' ' 0 errors' 7 Right Right Right Down Down Space Enter
-after '... and without a question about the throttle' 'Nothing has been sent yet' c Enter
-ok '... and only change the order' screen_has 'Changes the order of the replicas'
-starts_within 'take the leaders off broker 2' 14
+after '... and without a question about the throttle' '> Confirm' c
+ok '... and only change the order' screen_has 'no data to copy'
+starts_within 'take the leaders off broker 2' 12
 
 console
 after 'the topics offer R' 'move replicas             R' 2 a
@@ -35,8 +34,8 @@ console
 keys 2
 after 'R on a topic asks for its brokers' 'Check the brokers that get' G Up R Enter
 after '... and moves only this topic' 'Goal: --to 2,4 --topic web.clicks' Down Space Down Down Space Enter
-keys c Enter Tab Enter
-starts_within 'move a topic' 18
+keys c Tab
+starts_within 'move a topic' 16
 
 console
 after 'without a selection, Enter leads to the topics' '> Topics' 7 Right Right Down Space Down Space Enter
@@ -58,8 +57,8 @@ after '... and no others' '3 partitions change' Enter
 ok 'the matrix shows the new log dir' screen_has -E '__consumer_offsets +4 .*[LR]>d2'
 ok '... and that the plan is for the selection' screen_has 'Planned for 3 replicas only.'
 ok '... under a short name' screen_has 'free-3-d1-kafka, not saved'
-keys c Enter Tab Enter
-starts_within 'move the three largest replicas off a disk' 14
+keys c Tab
+starts_within 'move the three largest replicas off a disk' 12
 
 # ---- what R offers ----
 

@@ -49,11 +49,15 @@ after '... and is shown before it is sent' 'Nothing has been sent yet' MiB/s Ent
 ok '... with the whole new value' wait_text '> 50 MiB/s'
 
 echo '{"version":1,"partitions":[{"topic":"web.sessions","partition":2,"replicas":[2,1]}]}' >"$scratch/add.json"
-keys ':plan ~/add.json' Enter c t 20MiB/s Enter Enter
-after 'a run does not start next to other moves' 'until the errors are resolved' Enter
-look run-start a
-after '... unless the operator allows it' 'how many partitions to move' Enter
+after 'Enter leads to the box for other moves' '> Others' ':plan ~/add.json' Enter c 20MiB/s Enter
+go_down_to Confirm && answer 1
+ok 'a run does not start next to other moves' screen_has 'until the errors are resolved'
+look run-start :additional Enter Enter
+pasted 1
+ok 'the confirmation must be typed' screen_has "don't paste it"
+after '... and so must its Enter' 'Press Enter again' 2 Enter
+after 'a wrong number starts nothing' "isn't the number" Enter
 answer 1
-ok 'a run that is refused stays at step 4' wait_text 'this is a recording'
-after "K shows the command for Kafka's tool" '--execute --throttle 20971520' K
+ok 'a run that is refused stays on its page' wait_text 'this is a recording'
+after ":commands shows the command for Kafka's tool" '--execute --throttle 20971520' :commands Enter
 done_testing

@@ -14,6 +14,8 @@ static void add_step(struct way *way, uint64_t where, enum action a)
 {
 	const char *key = keymap_way(where, a, way->co->ar);
 
+	if (where == IN_START && !key[1]) /* a field would take the letter as text */
+		key = arena_printf(way->co->ar, ":%s", keymap_row(a)->name);
 	if (way->has_step)
 		strbuf_put(way->out, ", then ");
 	if (key[0] == ':')

@@ -3,9 +3,7 @@
 #include <string.h>
 
 #include "app/planfile.h"
-#include "base/oddchar.h"
 #include "core/reassign/forecast.h"
-#include "core/reassign/plan_outage.h"
 #include "planner_parts.h"
 #include "ui/terminal/term.h"
 #include "view/moves/run_text.h"
@@ -156,121 +154,26 @@ void planner_save(struct console *co, const char *path)
 	}
 }
 
-/* ---- steps 3 and 4 ---- */
-
-static bool set_throttle(struct console *co, const char *text, struct err *err)
-{
-	if (!plan_form_set_throttle(&co->planner->form, text, err))
-		return false;
-	planner_keep_draft(co);
-	if (co->planner->continues)
-		planner_continue(co);
-	return true;
-}
-
-void planner_ask_throttle(struct console *co)
-{
-	const char *help = arena_printf(co->key_ar,
-		"A throttle limits each broker's copy rate, so that clients keep their share of "
-		"network and disks. Type a rate (50MiB/s)%s or none.",
-		plan_form_accepts_time(&co->planner->form) ? ", the time to finish in (4h)," : "");
-
-	console_ask(co,
-		(struct ui_question){ "throttle: ", help, INPUT_RATE, .answer = set_throttle }, "");
-}
-
-static bool set_pacing(struct console *co, const char *text, struct err *err)
-{
-	if (!plan_form_set_pacing(&co->planner->form, co->runs->verb == ORDER_TIMETABLE,
-		    runs_pacing_of(text), err))
-		return oddchar_explain(text, err);
-	planner_keep_draft(co);
-	if (co->runs->verb == ORDER_GIVE_WAY)
-		console_say(co, false, "The run will give way to %s.",
-			runs_pacing_of(text) ? text : "no group");
-	return true;
-}
-
-const char *planner_pacing_obstacle(const struct console *co)
-{
-	if (co->planner->form.fa.settings.throttle == 0)
-		return "{Set-throttle} and type a rate first.";
-	return NULL;
-}
-
-void planner_ask_pacing(struct console *co, enum run_verb verb)
-{
-	runs_ask_pacing(co, verb, &co->planner->form.fa.settings, "", set_pacing);
-}
-
-/* Asks for what step 4 still needs. Each answer calls this again.
- * From step 4 itself, and if kafops can't run the plan, it leads to Kafka's tool. */
+/* Saving calls this again. */
 void planner_continue(struct console *co)
 {
 	struct plan_form *form = &co->planner->form;
-	struct plan_totals totals = { 0 };
-	const struct run_entry *owner;
 
 	plan_form_check(form);
-	if (!plan_form_has_started(form)) {
-		totals = plan_check_totals(form->ed->check);
-	} else if ((owner = plan_owner(co->runs->list, form->ed->plan))) {
-		runs_open(co, owner->id);
+	bool has_started = plan_form_has_started(form);
+	const struct run_entry *owner =
+		has_started ? plan_owner(co->runs->list, form->ed->plan) : NULL;
+
+	if (!has_started && planner_show_lack(co))
 		return;
-	}
 	co->planner->continues = true;
-	if (totals.n_errors > 0)
-		console_say(co, true, "The plan has errors. Fix them first.");
-	else if (!form->has_chosen_throttle && form->fa.settings.throttle == 0 &&
-		(totals.bytes > 0 || totals.n_unsized > 0))
-		planner_ask_throttle(co);
-	else if ((console_where(co) & IN_CHECK) && !runs_refusal(co) &&
-		!plan_form_has_started(form))
-		planner_offer_start(co);
+	if (owner)
+		runs_open(co, owner->id);
 	else if (!form->is_saved)
 		planner_save(co, "");
 	else
 		screens_push(
 			&co->st, &commands_page, session_zookeeper(co->ss), session_now(co->ss));
-}
-
-const char *planner_outage_obstacle(const struct console *co)
-{
-	if (plan_outages_of(co->planner->form.ed->check, co->ar).n == 0)
-		return "The check has found no outage to accept.";
-	return NULL;
-}
-
-void planner_toggle_outage(struct console *co)
-{
-	struct plan_form *form = &co->planner->form;
-	struct plan_outages outages = plan_outages_of(form->ed->check, co->key_ar);
-
-	plan_form_accept(form, outages.accept);
-	planner_keep_draft(co);
-	if (outages.accept)
-		console_say(co, false, "The run may stop %s.",
-			str_counted(co->key_ar, outages.n, "topic"));
-}
-
-void planner_open_finding(struct console *co)
-{
-	struct plan_ui *pl = co->planner;
-	const char *key = arena_strdup(co->key_ar, screen_key(screens_top(&co->st)));
-	const char *row = strchr(key, ':');
-	struct plan_key about = plan_key_parse(row ? row + 1 : "", co->key_ar);
-
-	if (row && about.topic && plan_find(pl->form.ed->plan, about.topic, about.partition)) {
-		screens_pop(&co->st, session_now(co->ss));
-		if (!(console_where(co) & IN_PLAN))
-			planner_show_rows(co);
-		planner_reveal(co, row + 1);
-	} else if (row) {
-		console_say(co, false, "This finding is not about a row. Press Esc to go back.");
-	} else if (plan_check_totals(pl->form.ed->check).n_changed > 0 ||
-		plan_form_has_started(&pl->form)) {
-		planner_continue(co);
-	}
 }
 
 /* ---- actions ---- */
@@ -305,13 +208,10 @@ void planner_open_view(struct console *co, const char *path)
 
 void planner_edit_field(struct console *co, struct form_edit edit)
 {
-	planner_edit_goal(co, edit);
-}
-
-void planner_open_check(struct console *co)
-{
-	plan_form_check(&co->planner->form);
-	console_show(co, &check_page);
+	if (edit.id < GOAL_FIELDS)
+		planner_edit_goal(co, edit);
+	else
+		planner_edit_start(co, edit);
 }
 
 static bool is_pasted_plan(const struct console *co, const struct term_event *ev)

@@ -18,7 +18,7 @@ void planner_note_action(struct console *co, enum action a);
 bool planner_key(struct console *co, const struct term_event *ev);
 /* Returns false, and warns, if closing the plan would lose it. Repeating the action confirms. */
 bool planner_may_drop(struct console *co);
-/* Plans a goal for these replicas, and opens its check. The started run returns to this screen. */
+/* Plans a goal for these replicas, and opens its start. The started run returns to this screen. */
 void planner_plan_for(struct console *co, enum goal_kind kind, const char *argument,
 	const struct replica_name *replicas, size_t n);
 
@@ -73,15 +73,15 @@ bool planner_move_in_matrix(struct console *co, bool to_right); /* false: not in
 obstacle_fn planner_pin_obstacle, planner_leader_obstacle, planner_dirs_obstacle;
 obstacle_fn planner_undo_obstacle, planner_redo_obstacle, planner_save_obstacle;
 
-/* The check and the start. */
-void planner_open_check(struct console *co);
-void planner_open_finding(struct console *co);
-void planner_ask_throttle(struct console *co);
-void planner_ask_pacing(struct console *co, enum run_verb verb);
-void planner_toggle_outage(struct console *co);
+/* The start. */
+void planner_open_start(struct console *co);
+void planner_enter_at_start(struct console *co);
+const char *planner_start_label(const struct console *co);
+void planner_go_to_start(struct console *co);
+/* Goes to the field. A box also changes. */
+void planner_use_field(struct console *co, enum start_field id);
+void planner_toggle_command(struct console *co);
+/* Leads to the commands for Kafka's tool, or to the run that has the plan. */
 void planner_continue(struct console *co);
-void planner_toggle_additional(struct console *co);
-void planner_ask_start(struct console *co);
-obstacle_fn planner_pacing_obstacle, planner_outage_obstacle;
 
 #endif

@@ -154,7 +154,7 @@ void planner_begin(struct console *co, struct plan_editor *ed, const char *name,
 	if (has_only_values(ed))
 		console_move_to(co, GOAL_ROW_JOB);
 	else if (ed->plan->n == 0 && ed->plan->n_findings > 0)
-		console_show(co, &check_page);
+		planner_open_start(co);
 	else
 		planner_show_rows(co);
 }

@@ -264,7 +264,7 @@ static void open_result(struct console *co, const struct goal_result *result)
 	else
 		planner_begin(co, ed, ed->plan->goal.title, NULL);
 	if (pl->caller)
-		planner_open_check(co);
+		planner_open_start(co);
 }
 
 /* The open plan and the facts may change before the page is shown again. */

@@ -178,7 +178,7 @@ void planner_plan_for(struct console *co, enum goal_kind kind, const char *argum
 
 /* ---- from a run ---- */
 
-/* The inverse needs no edits, so it starts at the check. */
+/* The inverse needs no edits, so it opens at the start. */
 void planner_undo_run(struct console *co)
 {
 	const struct run_entry *entry = runs_entry_here(co);
@@ -189,7 +189,7 @@ void planner_undo_run(struct console *co)
 			plan_editor_new(run_inverse(entry->run, session_cluster(co->ss)),
 				&co->planner->form.fa),
 			arena_printf(co->ar, "undo-%s", run_entry_name(entry, co->ar)), NULL);
-		console_show(co, &check_page);
+		planner_open_start(co);
 	}
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the files of the planner share. Each calls only the files that are listed before it. */
+/* What the files of the planner share. */
 #ifndef UI_PLAN_PLANNER_PARTS_H
 #define UI_PLAN_PLANNER_PARTS_H
 
@@ -30,8 +30,8 @@ struct plan_ui {
 	struct plan_key row; /* that the open question is about */
 	const char *subject; /* the file that it is about */
 	struct strbuf text;  /* being loaded */
-	bool continues;      /* to step 4 after the answer */
-	size_t n_warnings;   /* when the confirmation of the start was asked */
+	bool continues;      /* to Kafka's tool after the answer */
+	size_t n_warnings;   /* when the operator began to type the confirmation */
 };
 
 /* planner_draft.c */
@@ -84,6 +84,8 @@ form_edit_fn planner_edit_goal;
 
 /* planner_start.c */
 void planner_start_update(struct console *co);
-void planner_offer_start(struct console *co);
+form_edit_fn planner_edit_start;
+/* Returns true, and leads there, if a field or an error of the plan needs the operator first. */
+bool planner_show_lack(struct console *co);
 
 #endif

@@ -186,23 +186,6 @@ static bool has_more_rows(const struct console *co)
 	return sc->tw.top + sc->tw.page < screen_table(sc)->n_rows;
 }
 
-static const char *check_hint(const struct console *co)
-{
-	struct plan_totals totals = plan_check_totals(co->planner->form.ed->check);
-	const char *hint = "No errors. Press Enter on NEXT to continue.";
-	const char *more = " PgDn shows more.";
-
-	if (plan_form_has_started(&co->planner->form))
-		hint = "Press Enter on NEXT to continue.";
-	else if (totals.n_changed == 0)
-		hint = "There is nothing to run. Press Esc to go back.";
-	else if (totals.n_errors > 0)
-		hint = "Fix the errors first. Enter goes to the partition.";
-	else
-		more = " PgDn shows the disk use.";
-	return arena_printf(co->ar, "%s%s", hint, has_more_rows(co) ? more : "");
-}
-
 /* The last warning stays above the question, however long the page is. */
 static struct plan_footer confirmation_footer(const struct console *co)
 {
@@ -229,13 +212,11 @@ struct plan_footer planner_footer(const struct console *co)
 	case IN_PLAN:
 		return form_footer(co);
 	case IN_GOALS:
+	case IN_START:
 		footer.hint = cell_of(CELL_DIM, field ? field->help : NULL);
 		return footer;
 	case IN_COMMANDS:
 		footer.hint.text = has_more_rows(co) ? "PgDn shows more." : NULL;
-		return footer;
-	case IN_CHECK:
-		footer.hint.text = check_hint(co);
 		return footer;
 	default:
 		return (struct plan_footer){ 0 };

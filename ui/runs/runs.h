@@ -34,7 +34,7 @@ void runs_fini(struct console *co);
 /* Call with each turn, also without a frame. */
 void runs_follow(struct console *co);
 
-/* Shows or hides the batch command on the page before a run or a cancel. */
+/* Shows or hides the batch command on the page before a cancel. */
 void runs_toggle_command(struct console *co);
 /* Opens the page of a run. */
 void runs_open(struct console *co, const char *id);
@@ -57,11 +57,6 @@ const struct run_entry *runs_entry_here(const struct console *co);
 void runs_quit(struct console *co);
 /* After the screen has closed: prints how to resume. */
 void runs_report_unfinished(const struct console *co);
-/* Asks for a timetable or for the groups to give way to, and keeps `verb` for the answer. */
-void runs_ask_pacing(struct console *co, enum run_verb verb, const struct plan_settings *settings,
-	const char *remark, bool (*answer)(struct console *co, const char *text, struct err *err));
-/* That answer. NULL: none. */
-const char *runs_pacing_of(const char *text);
 
 /* ---- for the rows of actions.def ---- */
 

@@ -260,13 +260,13 @@ void runs_ask_throttle(struct console *co, int quarters)
 
 /* ---- a throttle that varies ---- */
 
-const char *runs_pacing_of(const char *text)
+static const char *pacing_of(const char *text)
 {
 	text = oddchar_skip_blanks(text);
 	return *text && !typed_is(text, SIZE_MAX, "none") ? text : NULL;
 }
 
-void runs_ask_pacing(struct console *co, enum run_verb verb, const struct plan_settings *settings,
+static void ask_pacing(struct console *co, enum run_verb verb, const struct plan_settings *settings,
 	const char *remark, bool (*answer)(struct console *co, const char *text, struct err *err))
 {
 	const char *present = verb == ORDER_TIMETABLE ? settings->timetable : settings->give_way;
@@ -285,7 +285,7 @@ void runs_ask_pacing(struct console *co, enum run_verb verb, const struct plan_s
 
 static bool set_run_pacing(struct console *co, const char *text, struct err *err)
 {
-	struct run_order order = { co->runs->verb, .text = runs_pacing_of(text) };
+	struct run_order order = { co->runs->verb, .text = pacing_of(text) };
 	bool is_timetable = order.verb == ORDER_TIMETABLE;
 
 	if (!plan_read_pacing(
@@ -299,6 +299,6 @@ void runs_steer_pacing(struct console *co, enum run_verb verb)
 {
 	const struct run_entry *entry = choose_run(co, verb);
 
-	runs_ask_pacing(co, verb, &entry->run->settings.plan, driver_text(entry, co->key_ar),
+	ask_pacing(co, verb, &entry->run->settings.plan, driver_text(entry, co->key_ar),
 		set_run_pacing);
 }

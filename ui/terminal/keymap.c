@@ -149,8 +149,8 @@ const char *keymap_place(uint64_t where)
 	case IN_ALL: return "Everywhere";
 	case IN_LISTS: return "Lists";
 	case IN_WRITING: return "Everywhere but in a plan or a record";
-	case IN_PLANNED: return "Plan: from the form on";
-	case IN_CHECKED: return "Plan: the check, and before the run";
+	case IN_PLANNED: return "Plan: from the matrix on";
+	case IN_FORMS: return "Plan: the goal and the start";
 	case IN_FOLLOWING: return "Moves and a move";
 	case IN_ANY_RUN: return "Runs and a run";
 	case IN_REPORTING: return "A run and its report";
@@ -166,7 +166,7 @@ const char *keymap_place(uint64_t where)
 	case IN_OFFLINE: return "Rescue and a partition";
 	case IN_STEERING: return "Moves and runs";
 	case IN_REASSIGNING: return "Topics, brokers, log dirs, replicas and moves";
-	case IN_SELECTING: return "Partitions, replicas, moves and the form";
+	case IN_SELECTING: return "Partitions, replicas, moves and the plan";
 	case IN_CANCELLING: return "Moves, runs, partitions and replicas";
 	case IN_OPENING: return "Rows that can be opened";
 #define PAGE(id, title) case IN_##id: return title;

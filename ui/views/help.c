@@ -90,11 +90,22 @@ void help_all_keys(const struct help_sink *si)
 	}
 }
 
+static void help_run(const struct help_sink *si)
+{
+	help_title(si, "What a run does");
+	help_entry(si, "kafops", "saves the current replicas and throttles, then starts the partitions step by step. It waits if a broker is lost or a disk fills. "
+		"At the end it verifies the result, elects new preferred leaders and restores the throttles");
+	help_entry(si, "Kafka", "copies each new replica, and deletes the old one only when the copy has caught up. If nothing is copied, the replica list changes at once");
+	help_entry(si, "you", "can pause, stop, cancel or quit at any time. After you quit, Kafka finishes the moving partitions, and you can resume the rest");
+}
+
 /* On the screen: what works in the view that it was opened from, and nothing else. */
 static void help_keys_here(const struct help_sink *si, uint64_t where)
 {
 	uint64_t view = where & ~(uint64_t)IN_REPLAY;
 
+	if (view == IN_START)
+		help_run(si);
 	help_section(si, keymap_place(view), view, 0);
 	if (where & IN_REPLAY)
 		help_section(si, keymap_place(IN_REPLAY), IN_REPLAY, 0);

@@ -6,6 +6,8 @@
 #include "core/reassign/forecast.h"
 #include "view/list/cell.h"
 
+enum { PLAN_LABEL_COLUMNS = 9 }; /* at the start of a finding or a total */
+
 struct plan_line {
 	const char *text;       /* without indentation; may hold unprintable text from a file */
 	enum severity severity; /* for the colour */
@@ -35,10 +37,10 @@ struct plan_lines plan_finding_lines(
 const char *forecast_time_text(const struct forecast *fc, struct arena *ar);
 /* Bytes, time, bars of the traffic, and a table of the brokers that change, in 78 columns. */
 struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar);
-/* The same in two parts, for the console. The second has `width` columns, and also bars of
- * each broker's bytes before and after. */
-struct plan_lines forecast_total_lines(
-	const struct forecast *fc, const char *throttle_hint, struct arena *ar);
-struct plan_lines forecast_table_lines(const struct forecast *fc, int width, struct arena *ar);
+/* The same in two parts, for the console. The first leaves out what the page Start has in its
+ * fields. The second can also have bars of each broker's bytes before and after. */
+struct plan_lines forecast_total_lines(const struct forecast *fc, int width, struct arena *ar);
+struct plan_lines forecast_table_lines(
+	const struct forecast *fc, int width, bool has_bars, struct arena *ar);
 
 #endif

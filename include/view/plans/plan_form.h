@@ -10,6 +10,7 @@
 #include "view/plans/plan_input.h"
 #include "view/plans/plan_matrix.h"
 #include "view/plans/plan_progress.h"
+#include "view/plans/start_form.h"
 
 enum { PLAN_NAME_MAX = 40 };
 enum { LARGE_PLAN = 2500 }; /* partitions; a pass over more would delay a key */
@@ -20,6 +21,7 @@ struct plan_form {
 	const char *refusal;          /* why kafops can't run a plan itself; NULL: it can */
 
 	struct goal_form goal;
+	struct start_form start;
 	bool is_measuring; /* a goal waits for its sample of the traffic */
 	struct draft_list drafts;
 	struct err drafts_error;
@@ -48,6 +50,8 @@ void plan_form_init(
 void plan_form_fini(struct plan_form *form);
 /* Takes the editor, in place of the earlier plan. */
 void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *name);
+/* Forgets the throttle and what varies it. `dir_throttle` may be 0. */
+void plan_form_reset_throttles(struct plan_form *form, int64_t dir_throttle);
 /* The rate also applies between log dirs, unless the options have a rate for that. */
 bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err *err);
 /* Sets the timetable, or else the groups to give way to. NULL: none. */
@@ -70,17 +74,14 @@ bool plan_form_accepts_time(struct plan_form *form);
 const char *plan_key_text(struct plan_key key, struct arena *ar);
 struct plan_key plan_key_parse(const char *text, struct arena *ar);
 
-/* Writes the five steps as the title. */
+/* Writes the four steps as the title. */
 void plan_put_steps(struct view *view, int step);
 /* Writes the title, and from step 2 on the plan's name and totals.
  * Returns true if the plan has errors. */
 bool plan_describe_step(struct view *view, int step);
 enum cell_style plan_severity_style(enum severity severity);
 
-/* The key of the row that leads on. A finding's key is "NUMBER:ROW-KEY". */
-#define PLAN_ROW_CONTINUE "continue"
-
-extern const struct view_type plan_matrix, plan_bars, check_page, commands_page;
+extern const struct view_type plan_matrix, plan_bars, commands_page;
 
 /* What the open plan needs, whichever view is shown. */
 void plan_form_add_needs(

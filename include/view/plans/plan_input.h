@@ -14,6 +14,8 @@ enum plan_input {
 	INPUT_DIRS /* "3:d1 5:d2", for the replicas of an entry */
 };
 
+/* "50 MiB" or "3 MB": exact, so that a field gives the same size again. */
+const char *plan_size_text(char out[UNITS_TEXT_MAX], int64_t bytes);
 /* "d1", or the whole path if the broker hasn't reported it. */
 const char *plan_dir_label(
 	const struct cluster *cl, int32_t broker, const char *path, struct arena *ar);

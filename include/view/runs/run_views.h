@@ -7,15 +7,16 @@
 
 /* Nothing of this has been sent. */
 struct run_form {
-	struct run *run;       /* for start_page: what the open plan would start */
+	struct run *run;       /* for start_page: what the open plan would start; NULL: it can't */
 	struct plan *findings; /* of run_check_start */
 	bool is_additional;    /* the operator allows the run next to other moves */
+	char cluster[VIEW_ARG_MAX]; /* its name, for the confirmation */
 
 	struct plan *cancel;           /* for cancel_page: the result of run_check_cancel */
 	char cancel_run[VIEW_ARG_MAX]; /* the id, if a whole run is cancelled; else "" */
 	bool cancels_all;
 
-	bool shows_command; /* both pages begin with the batch command */
+	bool shows_command; /* both pages show the batch command */
 };
 
 extern const struct view_type start_page, cancel_page;

@@ -11,7 +11,12 @@
 #include "core/throttles/throttle_advice.h"
 #include "view/list/table.h"
 
-enum { LABEL_COLUMNS = 9, TEXT_COLUMNS_MIN = 20, FORECAST_COLUMNS = 78, DIR_COLUMNS = 17 };
+enum {
+	LABEL_COLUMNS = PLAN_LABEL_COLUMNS,
+	TEXT_COLUMNS_MIN = 20,
+	FORECAST_COLUMNS = 78,
+	DIR_COLUMNS = 17
+};
 enum { OUTAGES_SHOWN = 20 };
 
 struct writer {
@@ -286,20 +291,17 @@ static void add_traffic(struct writer *wr, const struct forecast *fc)
 				UNITS_DUR(fc->measured + 500)));
 }
 
-/* `hint` follows the time if that needs a throttle. */
-static void add_totals(struct writer *wr, const struct forecast *fc, const char *hint)
+static void add_totals(struct writer *wr, const struct forecast *fc, bool shows_time)
 {
 	const struct plan_line warning = { .severity = SEVERITY_WARNING, .partition = -1 };
 	struct arena *ar = wr->ar;
-	const char *time = forecast_time_text(fc, ar);
 
-	add_wrapped(wr, plain, "Copy", copy_text(fc, ar));
 	if (fc->n_left_out > 0)
 		add_wrapped(wr, plain, "",
 			arena_printf(ar, "not counted: %s with errors",
 				str_counted(ar, fc->n_left_out, "partition")));
-	add_wrapped(wr, fc->never ? warning : plain, "Time",
-		time == no_throttle ? arena_printf(ar, "%s%s", time, hint) : time);
+	if (shows_time)
+		add_wrapped(wr, fc->never ? warning : plain, "Time", forecast_time_text(fc, ar));
 	add_traffic(wr, fc);
 	if (fc->limit.setting)
 		add_wrapped(wr, warning, "",
@@ -477,27 +479,28 @@ struct plan_lines forecast_lines(const struct forecast *fc, struct arena *ar)
 {
 	struct writer wr = { .ar = ar, .width = FORECAST_COLUMNS };
 
-	add_totals(&wr, fc, "");
+	add_wrapped(&wr, plain, "Copy", copy_text(fc, ar));
+	add_totals(&wr, fc, true);
 	for (int block = 0; block < BARS_OF_SIZE; block++)
 		add_bars(&wr, fc, block);
 	add_table(&wr, fc);
 	return take_lines(&wr);
 }
 
-struct plan_lines forecast_total_lines(
-	const struct forecast *fc, const char *throttle_hint, struct arena *ar)
-{
-	struct writer wr = { .ar = ar, .width = FORECAST_COLUMNS };
-
-	add_totals(&wr, fc, throttle_hint);
-	return take_lines(&wr);
-}
-
-struct plan_lines forecast_table_lines(const struct forecast *fc, int width, struct arena *ar)
+struct plan_lines forecast_total_lines(const struct forecast *fc, int width, struct arena *ar)
 {
 	struct writer wr = { .ar = ar, .width = width };
 
-	for (int block = 0; block <= BARS_OF_SIZE; block++)
+	add_totals(&wr, fc, forecast_time_text(fc, ar) != no_throttle);
+	return take_lines(&wr);
+}
+
+struct plan_lines forecast_table_lines(
+	const struct forecast *fc, int width, bool has_bars, struct arena *ar)
+{
+	struct writer wr = { .ar = ar, .width = width };
+
+	for (int block = 0; has_bars && block <= BARS_OF_SIZE; block++)
 		add_bars(&wr, fc, block);
 	add_table(&wr, fc);
 	return take_lines(&wr);

@@ -2,13 +2,13 @@
 /* Turns the values of the page Goal into a goal, and a goal into values. */
 #include "view/plans/goal_form.h"
 
-#include <inttypes.h>
 #include <string.h>
 
 #include "base/array.h"
 #include "base/oddchar.h"
 #include "base/typed.h"
 #include "core/pattern/pattern.h"
+#include "view/plans/plan_input.h"
 
 void goal_form_init(struct goal_form *gf)
 {
@@ -116,16 +116,10 @@ static void fill_set(struct goal_form *gf, enum goal_field set, struct ids broke
 		ids_add(&gf->sets[set], brokers.v[i]);
 }
 
-/* Exact, so that the goal stays the same. */
 static void fill_size(struct goal_text *text, int64_t bytes)
 {
-	int64_t rounded = 0;
-
-	if (bytes <= 0)
-		return;
-	units_bytes(text->typed, bytes);
-	if (!units_parse_bytes(text->typed, &rounded) || rounded != bytes)
-		str_printf(text->typed, FORM_TEXT_MAX, "%" PRId64 " B", bytes);
+	if (bytes > 0)
+		plan_size_text(text->typed, bytes);
 }
 
 static void fill_brokers(struct goal_form *gf, const struct goal *goal, const struct cluster *cl)

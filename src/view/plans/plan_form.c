@@ -56,6 +56,7 @@ static int64_t update_throttle(struct plan_form *form)
 	const struct plan *saved = form->ed->plan;
 	int64_t rate = settings->throttle;
 
+	form->fa.is_throttle_pending = !form->has_chosen_throttle;
 	if (!form->has_chosen_throttle) {
 		rate = forecast_of_traffic(form->ed->check, ar).proposed_throttle;
 		rate = settings->throttle = rate > 0 ? rate : 0;
@@ -129,6 +130,17 @@ bool plan_form_accepts_time(struct plan_form *form)
 	return has_rate;
 }
 
+void plan_form_reset_throttles(struct plan_form *form, int64_t dir_throttle)
+{
+	copy_pacing(form, NULL, NULL);
+	form->fa.settings.throttle = form->fa.settings.within = 0;
+	form->has_chosen_throttle = false;
+	form->fa.is_throttle_pending = true;
+	form->ed->choices.dir_throttle = dir_throttle;
+	keep_choices(form);
+	form->version++;
+}
+
 bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err *err)
 {
 	struct plan_settings before = form->fa.settings;
@@ -141,11 +153,6 @@ bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err
 	} else if (!plan_input_throttle(&form->fa.settings, text, err)) {
 		return false;
 	}
-	if (!plan_check_pacing(&form->fa.settings, NULL)) {
-		form->fa.settings = before;
-		return err_set(err, ERR_USAGE, "Type a rate, because the plan %s.",
-			before.timetable ? "has a timetable (H)" : "gives way to groups (W)");
-	}
 	form->has_chosen_throttle = true;
 	form->version++;
 	if (update_throttle(form) > 0 || form->fa.settings.within == 0) {
@@ -154,6 +161,7 @@ bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err
 	}
 	form->fa.settings = before;
 	form->has_chosen_throttle = had_chosen;
+	form->fa.is_throttle_pending = !had_chosen;
 	return err_set(err, ERR_USAGE,
 		"A time works only for copies between brokers, with known sizes. Type a rate, for "
 		"example 50MiB/s.");
@@ -187,6 +195,7 @@ void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *
 	form->has_chosen_throttle = form->fa.settings.throttle > 0 || form->options.within > 0 ||
 		form->options.is_throttle_given;
 	form->path[0] = '\0';
+	form->start = (struct start_form){ .is_proposed = false };
 	form->is_saved = form->shows_all = form->is_stale = false;
 	form->progress = plan_progress_of(ed);
 	form->cursor.topic[0] = '\0';
@@ -305,7 +314,7 @@ enum cell_style plan_severity_style(enum severity severity)
 
 void plan_put_steps(struct view *view, int step)
 {
-	static const char *const steps[] = { "Goal", "Plan", "Check", "Run", "Verify", NULL };
+	static const char *const steps[] = { "Goal", "Plan", "Start", "Run", NULL };
 
 	for (int i = 1; steps[i - 1]; i++)
 		view_title(view, i == step ? "%s[%s]" : "%s%s", i > 1 ? " > " : "", steps[i - 1]);
@@ -320,7 +329,7 @@ bool plan_describe_step(struct view *view, int step)
 	struct plan_totals totals;
 
 	if (step > 1 && phase != PLAN_NOT_RUNNING)
-		step = phase == PLAN_DONE ? 5 : 4;
+		step = 4;
 	plan_put_steps(view, step);
 	if (step == 1)
 		return false;

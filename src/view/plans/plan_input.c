@@ -18,6 +18,20 @@ static const struct disks *disks_of(const struct cluster *cl, int32_t broker)
 	return br ? br->disks : NULL;
 }
 
+const char *plan_size_text(char out[UNITS_TEXT_MAX], int64_t bytes)
+{
+	static const char *const units[] = { "B", "kB", "MB", "GB", "TB", NULL };
+	const char *const *unit = units;
+	int64_t rounded = 0;
+
+	if (units_parse_bytes(units_bytes(out, bytes), &rounded) && rounded == bytes)
+		return out;
+	for (; bytes % 1000 == 0 && unit[1]; unit++)
+		bytes /= 1000;
+	str_printf(out, UNITS_TEXT_MAX, "%lld %s", (long long)bytes, *unit);
+	return out;
+}
+
 const char *plan_dir_label(
 	const struct cluster *cl, int32_t broker, const char *path, struct arena *ar)
 {

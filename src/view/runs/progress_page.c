@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The page of a run. The step Run shows its progress, and the step Verify its result. */
+/* Step 4 of a plan: the progress of its run, and at the end the verified result. */
 #include <ctype.h>
 #include <limits.h>
 
@@ -304,8 +304,7 @@ static void describe(struct view *view)
 	const struct run *run = entry ? entry->run : NULL;
 	struct run_lanes more = { 0 };
 
-	plan_put_steps(
-		view, run && run->by_state[PART_WAITING] + run_count_started(run) == 0 ? 5 : 4);
+	plan_put_steps(view, 4);
 	view_empty(view, "The runs folder no longer lists the run %s.", view->arg);
 	if (entry)
 		put_state(view, entry);

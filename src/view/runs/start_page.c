@@ -1,136 +1,310 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Step 4 before the confirmation: what kafops and Kafka will do, and where it is safe to stop. */
+/* Step 3 of a plan: the settings of its run, the forecast, the findings and the confirmation. */
+#include <string.h>
+
 #include "core/reassign/plan_outage.h"
-#include "core/run/run_check.h"
-#include "core/run/run_counts.h"
 #include "view/changes/batch_command.h"
 #include "view/plans/forecast_text.h"
 #include "view/plans/plan_form.h"
 #include "view/runs/run_views.h"
 
+enum { CURSOR_COLUMNS = 2, COUNT_COLUMNS = 8 };
+
+/* In view->kept. Making these reads the whole plan, so a new second doesn't. */
 struct start_state {
 	uint64_t version;
-	const char *time; /* in view->kept */
-	bool never;
+	struct forecast fc;
+	struct plan_lines findings, totals, table;
+	struct plan_outages outages;
+	bool has_targets; /* a broker receives a copy */
 };
 
 static bool is_outdated(struct view *view, const struct changes *ch)
 {
+	const struct plan_check *ck = view->world->form->ed->check;
+	int width = (int)page_columns(&view->page) + PLAN_LABEL_COLUMNS;
 	struct start_state *state = view->state;
-	struct forecast fc;
 
-	if (state->version == view->world->form->version)
+	if (state->version == view->world->form->version && !(view->reasons & VIEW_WIDTH))
 		return false;
 	arena_clear(view->kept);
-	fc = forecast_of(view->world->form->ed->check, view->kept);
-	*state = (struct start_state){ view->world->form->version,
-		forecast_time_text(&fc, view->kept), fc.never };
+	*state = (struct start_state){ .version = view->world->form->version,
+		.fc = forecast_of(ck, view->kept),
+		.findings = plan_finding_lines(ck, 1, width, view->kept),
+		.outages = plan_outages_of(ck, view->kept) };
+	state->totals = forecast_total_lines(&state->fc, width, view->kept);
+	state->table = forecast_table_lines(
+		&state->fc, view->page.width - CURSOR_COLUMNS, !view->has_side, view->kept);
+	for (size_t i = 0; i < state->fc.n_brokers; i++)
+		state->has_targets |= state->fc.brokers[i].bytes_in != 0;
 	return true;
 }
 
-static void put_verdict(struct view *view)
-{
-	const struct run_form *form = view->world->run_form;
+/* ---- the fields ---- */
 
-	if (plan_check_totals(view->world->form->ed->check).n_errors > 0 || form->run->n_parts == 0)
-		view_line(view, CELL_WRONG,
-			"The cluster has changed, and the plan can't run. Press Esc to see why.");
-	else if (!plan_has_error(form->findings))
-		view_line(view, CELL_BUSY, "Nothing has been sent yet. Press Enter to confirm.");
-	else if (!form->is_additional && plan_has_kind(form->findings, "other-moves"))
-		view_line(view, CELL_WRONG,
-			"Other moves are in progress. {Moves} to see them, or {additional} to run "
-			"next to "
-			"them.");
-	else
-		view_line(view, CELL_WRONG, "The run can't start.");
+/* A field that doesn't apply stays while it has a text. */
+static void put_text(struct view *view, bool applies, struct form_field field)
+{
+	const struct start_text *text = start_form_text(view->world->form, field.id);
+
+	field.key = field.label;
+	field.value = text->typed;
+	if (text->error.code)
+		field.error = text->error.text;
+	if (applies || text->typed[0])
+		form_put(view, field);
 }
 
-static bool removes_replicas(const struct run *run)
+static const char *throttle_note(const struct view *view)
 {
-	for (size_t i = 0; i < run->n_parts; i++)
-		if (run->parts[i].target.n_replicas < run->parts[i].original.n_replicas)
-			return true;
-	return false;
+	const struct plan_form *form = view->world->form;
+	const struct start_state *state = view->state;
+
+	if (form->start.is_proposed)
+		return "per broker; from measured copies";
+	if (!form->has_chosen_throttle && !start_form_needs_throttle(form))
+		return NULL;
+	if (!form->has_chosen_throttle)
+		return state->has_targets && state->fc.bytes > 0
+			? "a rate (50MiB/s), a time (4h), or none"
+			: "a rate (50MiB/s), or none";
+	if (state->fc.throttle <= 0)
+		return NULL;
+	if (form->fa.settings.within > 0)
+		return arena_printf(
+			view->page.text, "%s/s per broker", UNITS_BYTES(state->fc.throttle));
+	return "per broker";
 }
 
-static const char *kafkas_part(const struct run *run, bool copies)
+static void put_throttles(struct view *view)
 {
-	if (copies)
-		return "Copies each replica, and deletes the old copy only when the new copy has "
-		       "caught up. Clients continue to read and write.";
-	if (removes_replicas(run))
-		return "Changes the replica lists at once, and deletes the replicas that the plan "
-		       "removes. No data is copied.";
-	return "Changes the order of the replicas at once. No data is copied or deleted.";
+	const struct plan_form *form = view->world->form;
+	const struct start_state *state = view->state;
+	int64_t dir_rate = form->fa.settings.dir_throttle;
+	const char *usual_dir_rate = "as the throttle";
+
+	if (form->has_chosen_throttle && dir_rate != state->fc.throttle)
+		usual_dir_rate = dir_rate > 0
+			? arena_printf(view->page.text, "%s/s", UNITS_BYTES(dir_rate))
+			: "none";
+	put_text(view, true,
+		(struct form_field){ .id = TEXT_THROTTLE,
+			.label = "Throttle",
+			.blank = start_form_needs_throttle(form) ? NULL : "none",
+			.note = throttle_note(view),
+			.input = INPUT_RATE,
+			.help = "This limits each broker's copies, so that clients keep their "
+				"share." });
+	put_text(view, state->fc.changes_dirs,
+		(struct form_field){ .id = TEXT_DIR_THROTTLE,
+			.label = "Log dirs",
+			.blank = usual_dir_rate,
+			.input = INPUT_RATE,
+			.help = "Type another rate for the copies between a broker's log dirs." });
+	put_text(view, state->has_targets,
+		(struct form_field){ .id = TEXT_TIMETABLE,
+			.label = "Timetable",
+			.blank = "none",
+			.has_signs = true,
+			.help = "Type other rates for some hours, such as "
+				"22:00-06:00=200MB,Sat-Sun=200MB." });
+	put_text(view, state->has_targets,
+		(struct form_field){ .id = TEXT_GIVE_WAY,
+			.label = "Give way",
+			.blank = "to no group",
+			.has_signs = true,
+			.help = "Slow down while these groups are so far behind, such as "
+				"billing,audit.*=2m." });
 }
 
-static void put_steps(struct page *pg, size_t n_stopped, bool elects, const char *kafka)
+static void put_consents(struct view *view)
 {
-	page_printf(pg, "KAFOPS", CELL_NORMAL,
-		"Saves the current replicas and throttles, then starts the partitions step by "
-		"step. Waits if a broker is lost or a disk fills. At the end verifies the result%s "
-		"and restores the throttles.",
-		elects ? ", elects new preferred leaders" : "");
-	if (n_stopped > 0)
+	const struct run_form *run_form = view->world->run_form;
+	const struct start_state *state = view->state;
+
+	if (state->outages.n > 0)
+		form_put(view,
+			(struct form_field){ .kind = FORM_BOX,
+				.key = "outage",
+				.id = BOX_OUTAGE,
+				.label = "Outage",
+				.value = arena_printf(view->page.text,
+					"accept that the run stops %s",
+					view_counted(view, state->outages.n, "topic")),
+				.is_checked = !state->outages.accept,
+				.help = "Their clients stop until the copies are in sync." });
+	if (run_form->is_additional || plan_has_kind(run_form->findings, "other-moves"))
+		form_put(view,
+			(struct form_field){ .kind = FORM_BOX,
+				.key = "additional",
+				.id = BOX_ADDITIONAL,
+				.label = "Others",
+				.value = "start next to other moves",
+				.is_checked = run_form->is_additional,
+				.help = "View 5 shows the moves that are in progress." });
+}
+
+/* ---- forecast and findings ---- */
+
+static void put_labelled(
+	struct page *pg, const char *key, const struct plan_line *line, enum cell_style style)
+{
+	if (line->severity != SEVERITY_INFO)
+		style = plan_severity_style(line->severity);
+	page_row(pg, key, arena_strndup(pg->text, line->text, strcspn(line->text, " ")),
+		line->text + PLAN_LABEL_COLUMNS, style);
+}
+
+/* The cursor stops on the first line of a finding. */
+static const char *key_of(const struct plan_line *line, size_t number, struct arena *ar)
+{
+	struct plan_key key = { line->topic, line->partition };
+
+	if (line->text[0] == ' ')
+		return "";
+	return arena_printf(ar, "%zu:%s", number,
+		key.topic && key.partition >= 0 ? plan_key_text(key, ar) : "");
+}
+
+static void put_findings(struct page *pg, struct plan_lines lines, bool wants_errors)
+{
+	for (size_t i = 0; i < lines.n; i++) {
+		const struct plan_line *line = &lines.v[i];
+		bool is_about_error = line->severity == SEVERITY_ERROR || line->role != LINE_FACT;
+
+		if (is_about_error != wants_errors || line->role == LINE_OPTION)
+			continue;
+		if (line->role == LINE_COMMAND)
+			page_command(pg, "", line->text + strspn(line->text, " "), "-");
+		else
+			put_labelled(pg, key_of(line, i, pg->text), line, CELL_NORMAL);
+	}
+}
+
+static void put_table(struct page *pg, struct plan_lines lines)
+{
+	for (size_t i = 0; i < lines.n; i++) {
+		const struct plan_line *line = &lines.v[i];
+		bool is_heading = i > 0 && !line[-1].text[0];
+
+		if (line->bars.text)
+			page_wide_cell(pg, "", line->bars);
+		else
+			page_wide_row(pg, line->text, is_heading ? CELL_DIM : CELL_NORMAL);
+	}
+}
+
+/* ---- the confirmation ---- */
+
+static void put_tool_button(struct view *view, const char *text)
+{
+	form_put(view,
+		(struct form_field){ .kind = FORM_BUTTON,
+			.key = "tool",
+			.id = BUTTON_TOOL,
+			.value = text,
+			.verb = "continue",
+			.help = "This sends nothing to the cluster." });
+}
+
+/* The field stays if an error appears, so that the digits of an answer open no view. */
+static void put_confirmation(struct view *view, bool has_errors)
+{
+	const struct run_form *run_form = view->world->run_form;
+	size_t n_stopped = plan_stopped_partitions(view->world->form->ed->check);
+	struct page *pg = &view->page;
+
+	if (n_stopped > 0 && !has_errors)
 		page_printf(pg, "OUTAGE", CELL_WRONG,
 			"The clients of %s stop until the copy is in sync. A pause or a low "
 			"throttle prolongs that.",
-			str_counted(pg->text, n_stopped, "partition"));
-	else
-		page_text(pg, "KAFKA", kafka, CELL_NORMAL);
-	page_text(pg, "STOP",
-		"You can pause, stop, cancel or quit at any time. After you quit, Kafka finishes "
-		"the moving partitions, and you can resume the rest.",
-		CELL_NORMAL);
+			view_counted(view, n_stopped, "partition"));
+	if (run_form->run && !has_errors)
+		page_printf(pg, "", CELL_HEADING, "This starts a run of %s in cluster %s.",
+			view_counted(view, run_form->run->n_parts, "partition"), run_form->cluster);
+	put_text(view, true,
+		(struct form_field){ .id = TEXT_CONFIRM,
+			.label = "Confirm",
+			.note = "Type how many partitions to move.",
+			.error = has_errors ? "Resolve the errors first." : NULL,
+			.verb = "start the run",
+			.must_be_typed = true,
+			.columns = COUNT_COLUMNS,
+			.help = "Nothing has been sent yet. You can pause, stop or cancel the run "
+				"at any time." });
 }
 
-static void put_pacing(struct page *pg, const struct plan_settings *settings)
+/* The headline also counts the findings about the run. Returns the totals. */
+static struct plan_totals put_headline(struct view *view)
 {
-	page_text(pg, "TIMETABLE", settings->timetable, CELL_NORMAL);
-	page_text(pg, "GIVE WAY", settings->give_way, CELL_NORMAL);
-	if (!plan_is_paced(settings))
-		page_text(pg, "", "Press H for a timetable, or W to give way to consumers.",
-			CELL_DIM);
+	const struct plan *findings = view->world->run_form->findings;
+	struct plan_totals totals = plan_check_totals(view->world->form->ed->check);
+
+	plan_describe_step(view, 3);
+	for (size_t i = 0; i < findings->n_findings; i++) {
+		totals.n_errors += findings->findings[i].severity == SEVERITY_ERROR;
+		totals.n_warnings += findings->findings[i].severity == SEVERITY_WARNING;
+	}
+	if (view->world->form->progress.phase == PLAN_NOT_RUNNING)
+		view->head[0] = cell_of(totals.n_errors > 0 ? CELL_WRONG : CELL_HEADING,
+			plan_summary_text(&totals, view->page.text));
+	return totals;
+}
+
+static void put_end(struct view *view, bool has_errors)
+{
+	const struct run_form *run_form = view->world->run_form;
+	const char *refusal = view->world->form->refusal;
+
+	if (run_form->shows_command && run_form->run)
+		batch_command_of_start(view, run_form->run, run_form->is_additional);
+	if (refusal) {
+		page_text(&view->page, "", refusal, CELL_HEADING);
+		put_tool_button(view, "Save the plan, and show how to run it");
+	} else {
+		put_confirmation(view, has_errors);
+	}
 }
 
 static void describe(struct view *view)
 {
 	const struct start_state *state = view->state;
-	const struct run *run = view->world->run_form->run;
+	struct plan_totals totals = put_headline(view);
 	struct page *pg = &view->page;
-	bool has_copies = run_has_copy(run, COPY_BETWEEN_BROKERS);
-	bool has_dirs = run_has_copy(run, COPY_BETWEEN_DIRS);
-	int64_t rate = has_copies ? run->settings.plan.throttle : run->settings.plan.dir_throttle;
 
-	plan_describe_step(view, 4);
-	put_verdict(view);
-	if (view->world->run_form->shows_command)
-		batch_command_of_start(view, run, view->world->run_form->is_additional);
-	run_put_findings(pg, view->world->run_form->findings);
-	if (has_copies || has_dirs) {
-		page_printf(pg, "THROTTLE", rate > 0 ? CELL_NORMAL : CELL_DEGRADED,
-			"%s. Press t to change it, now or later.",
-			run_throttle_text(run, pg->text));
-		if (has_copies && rate > 0)
-			put_pacing(pg, &run->settings.plan);
-		page_text(pg, "TIME", state->time, state->never ? CELL_WRONG : CELL_NORMAL);
+	view_empty(view, "The plan changes nothing.");
+	if (plan_form_has_started(view->world->form)) {
+		put_tool_button(view, "Follow the plan, or show how to verify it");
+		put_findings(pg, state->findings, false);
+		return;
+	}
+	if (totals.n_changed > 0) {
+		put_throttles(view);
+		put_consents(view);
+		for (size_t i = 0; i < state->totals.n; i++)
+			put_labelled(pg, "", &state->totals.v[i], CELL_HEADING);
 		page_gap(pg);
 	}
-	put_steps(pg, plan_stopped_partitions(view->world->form->ed->check),
-		has_copies || !has_dirs, kafkas_part(run, has_copies || has_dirs));
+	put_findings(pg, state->findings, true);
+	run_put_findings(pg, view->world->run_form->findings);
+	put_findings(pg, state->findings, false);
+	if (totals.n_changed == 0)
+		return;
+	if (state->findings.n > 0)
+		page_gap(pg);
+	put_end(view, totals.n_errors > 0);
+	put_table(pg, state->table);
 }
 
 const struct view_type start_page = {
 	.tab = "plan",
 	.where = IN_START,
-	.fills_screen = true,
+	.side = &plan_bars,
 	.asks = ASK_DISKS | ASK_REASSIGNING,
-	.is_text = true,
 	.state_size = sizeof(struct start_state),
 	.is_outdated = is_outdated,
 	.describe_on = VIEW_ALWAYS,
 	.describe = describe,
-	.label_columns = 9,
+	.label_columns = PLAN_LABEL_COLUMNS,
 	.needs = plan_check_needs,
 };

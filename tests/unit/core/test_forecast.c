@@ -76,11 +76,11 @@ CLAIM(the_console_shows_the_bytes_of_every_broker_before_and_after)
 
 	set("t", 0, "2,1");
 	fc = forecast();
-	assert_null(strstr(joined(forecast_table_lines(&fc, 54, ar)), "BEFORE"));
+	assert_null(strstr(joined(forecast_table_lines(&fc, 54, true, ar)), "BEFORE"));
 	set("t", 0, "4,2");
 	fc = forecast();
 	fc.brokers[2].n_dirs = 0;
-	assert_non_null(strstr(joined(forecast_table_lines(&fc, 54, ar)),
+	assert_non_null(strstr(joined(forecast_table_lines(&fc, 54, true, ar)),
 		"BROKER   BEFORE  size             AFTER\n"
 		"     1   95 MiB  [#####-----]       0 B  [----------]\n"
 		"     2  191 MiB  [##########]   191 MiB  [##########]\n"

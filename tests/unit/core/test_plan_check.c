@@ -332,7 +332,7 @@ CLAIM(copies_need_their_throttle)
 	assert_list("1/d2,2", "W:no-throttle", "between log dirs");
 	configure("brokers/1", "replica.alter.log.dirs.io.max.bytes.per.second", "1000");
 	assert_found("", "");
-	assert_list("1,4", "W:no-throttle", "--throttle, or t in the console");
+	assert_list("1,4", "W:no-throttle", "(--throttle)");
 	facts.settings.within = 60000;
 	assert_found("", "");
 }

@@ -329,7 +329,10 @@ static void explore(void);
 static void answer_questions(void)
 {
 	static const char *const answers[] = { "", "10MB", "1", "99", "earliest" };
+	const struct form_field *field = console_field(&co);
 
+	if (co.pr.kind == PROMPT_NONE && field && field->id == TEXT_THROTTLE)
+		enter("10MB");
 	for (size_t i = 0; co.pr.kind == PROMPT_QUESTION && i < sizeof(answers) / sizeof(*answers);
 		i++) {
 		if (co.question.is_file && !co.pr.is_proposed)

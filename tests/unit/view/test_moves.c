@@ -1218,14 +1218,14 @@ static void the_gate_of_another_process_is_shown(void **state)
 	assert_shows(&progress_page, "RUNNING");
 }
 
-static void step_5_shows_what_differs_from_the_plan(void **state)
+static void an_ended_run_shows_what_differs_from_the_plan(void **state)
 {
 	start_run();
 	set_part(0, PART_DONE);
 	set_part(1, PART_FAILED);
 	run->parts[1].error = "The topic was deleted.";
 	run->ended_at = fixture_now(fx);
-	assert_shows(&progress_page, "[Verify] FAILED   drain-1: 1 of 2 done, 1 failed");
+	assert_shows(&progress_page, "[Run] FAILED   drain-1: 1 of 2 done, 1 failed");
 	assert_shows(&progress_page, "orders 1: The topic was deleted.");
 	assert_shows(&report_page, "oncall");
 }
@@ -1346,7 +1346,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(brokers_without_room_follow_the_log),
 	TEST(the_page_has_advice_only_when_needed_and_no_routine_lines),
 	TEST(the_gate_of_another_process_is_shown),
-	TEST(step_5_shows_what_differs_from_the_plan),
+	TEST(an_ended_run_shows_what_differs_from_the_plan),
 	TEST(a_damaged_run_file_is_listed_with_its_error),
 	TEST(a_cancel_without_an_original_in_sync_is_refused),
 };

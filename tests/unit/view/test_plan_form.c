@@ -11,12 +11,15 @@
 #include "tests/lib/fixture_plan.h"
 #include "tests/lib/unit.h"
 #include "view/plans/plan_form.h"
+#include "view/runs/run_views.h"
 
 static const struct plan_key a0 = { "a", 0 }, a1 = { "a", 1 }, b0 = { "b-1", 0 };
 static const struct changes none;
 static struct fixture_plan *fp;
 static struct plan_form form;
-static struct world_facts world = { .form = &form };
+static struct plan no_findings;
+static struct run_form run_form = { .findings = &no_findings };
+static struct world_facts world = { .form = &form, .run_form = &run_form };
 static struct arena *ar;
 static struct view *view;
 
@@ -223,11 +226,12 @@ static void a_measured_copy_rate_gives_the_proposed_throttle(void **state)
 		fixture_plan_partition(fp, "moving", 0)->copied += 10000000;
 		change_cluster();
 	}
-	assert_has(shown(&check_page, ""), "at most");
-	assert_has(view->head[1].text, "Proposed throttle");
-	assert_true(plan_form_set_throttle(&form, "none", NULL));
+	start_form_open(&form);
+	assert_has(shown(&start_page, ""), "from measured copies");
+	assert_int_equal(start_form_next(&form), TEXT_CONFIRM);
+	start_form_type(&form, TEXT_THROTTLE, "none");
 	change_cluster();
-	assert_has(shown(&check_page, ""), "no throttle");
+	assert_has(shown(&start_page, ""), "no throttle");
 }
 
 static void completion_offers_live_brokers_that_are_not_named_yet(void **state)
@@ -554,11 +558,34 @@ static void many_errors_leave_room_for_the_time(void **state)
 	edit(a1, "4,99,1,1");
 	edit(b0, "4,99,1,1");
 	change_cluster();
-	text = shown(&check_page, "");
+	text = shown(&start_page, "");
 	assert_has(text, "Time ");
 	for (time = strstr(text, "Time "); text < time; text++)
 		n_lines += *text == '\n';
-	assert_in_range(n_lines, 3, 15);
+	assert_in_range(n_lines, 2, 15);
+}
+
+static void a_field_with_an_error_keeps_the_run_from_starting(void **state)
+{
+	edit(a0, "1,4");
+	start_form_type(&form, TEXT_THROTTLE, "3MB");
+	start_form_type(&form, TEXT_CONFIRM, "1");
+	start_form_type(&form, TEXT_TIMETABLE, "Sat=9MB");
+	assert_string_equal(start_form_text(&form, TEXT_CONFIRM)->typed, "");
+	start_form_type(&form, TEXT_THROTTLE, "3MBx");
+	reopen_draft();
+	start_form_open(&form);
+	assert_string_equal(start_form_text(&form, TEXT_THROTTLE)->typed, "3MBx");
+	assert_int_equal(start_form_next(&form), TEXT_THROTTLE);
+	start_form_type(&form, TEXT_THROTTLE, "none");
+	assert_int_equal(start_form_next(&form), TEXT_TIMETABLE);
+	start_form_type(&form, TEXT_THROTTLE, "3MB");
+	reopen_draft();
+	start_form_open(&form);
+	start_form_type(&form, TEXT_DIR_THROTTLE, "1MB");
+	assert_int_equal(form.fa.settings.throttle, 3000000);
+	assert_int_equal(form.fa.settings.dir_throttle, 1000000);
+	assert_string_equal(form.fa.settings.timetable, "Sat=9MB");
 }
 
 static void a_blocked_move_has_no_time(void **state)
@@ -566,7 +593,7 @@ static void a_blocked_move_has_no_time(void **state)
 	fixture_plan_broker(fp, 1)->is_down = true;
 	edit(a0, "1,4");
 	change_cluster();
-	assert_has(shown(&check_page, ""), "a move waits for");
+	assert_has(shown(&start_page, ""), "a move waits for");
 }
 
 #define TEST(claim) cmocka_unit_test_setup_teardown(claim, set_up, tear_down)
@@ -642,6 +669,7 @@ UNIT_MAIN()
 		TEST(the_commands_fit_the_version_of_kafka),
 		TEST(a_plan_that_is_unsafe_for_the_tool_says_how_kafops_runs_it),
 		TEST(many_errors_leave_room_for_the_time),
+		TEST(a_field_with_an_error_keeps_the_run_from_starting),
 		TEST(a_blocked_move_has_no_time),
 		TEST(a_running_plan_is_no_error),
 		TEST(a_copy_to_the_planned_log_dir_is_a_running_plan),

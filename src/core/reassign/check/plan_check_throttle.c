@@ -61,16 +61,14 @@ static void check_missing(struct report *rp, const struct plan_check *ck)
 		return;
 	if (ck->by_mark[MARK_ADDS] && !throttles_copies(ck))
 		REPORT(rp, KIND_NO_THROTTLE, BROKER_NONE, NULL,
-			"%s. Copies at full speed can slow down clients. Set a rate (--throttle, "
-			"or t in the console).",
+			"%s. Copies at full speed can slow down clients. Set a rate (--throttle).",
 			ck->fa->settings.within > 0
 				? "Can't choose a throttle for the given time without sizes"
 				: "The plan has no throttle");
 	if (has_unthrottled_dir_moves(ck))
 		REPORT(rp, KIND_NO_THROTTLE, BROKER_NONE, NULL,
 			"The plan has no throttle for copies between log dirs. They can slow down "
-			"the disks. Set a rate (--replica-alter-log-dirs-throttle, or t in the "
-			"console).");
+			"the disks. Set a rate (--replica-alter-log-dirs-throttle).");
 }
 
 static void check_floor(struct report *rp, const struct plan_check *ck)
