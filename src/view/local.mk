@@ -175,6 +175,7 @@ libview_a_SOURCES = \
 	src/view/polled/quorum_text.c \
 	src/view/runs/cancel_page.c \
 	src/view/runs/lane_table.c \
+	src/view/runs/move_table.c \
 	src/view/runs/progress_page.c \
 	src/view/runs/report_page.c \
 	src/view/runs/run_findings.c \

@@ -17,7 +17,7 @@ else
     connect=(--bootstrap-server "$KAFOPS_BOOTSTRAP")
 fi
 echo 'orders 3 @2,1' | sandbox make
-sandbox fill orders 300000 >/dev/null
+sandbox fill orders 24000000 >/dev/null
 
 # Both print "PARTITION BROKER:DIR" for the replicas that aren't on broker 2.
 listed() { screen | sed -nE 's/^. orders +([0-9]) .* ([34]:d[12]) .*/\1 \2/p'; }
@@ -51,7 +51,9 @@ keys m
 planned=$(listed)
 ok '... so only the third row changes' grep -qE "^0 4:$chosen 1 3:d. 2 4:d.\$" <(xargs <<<"$planned")
 
-keys c Tab && confirm_run
+keys c 50KiB/s && confirm_run
+ok "the run's page lists a moving partition" wait_text -E 'orders [0-2] +1 > [34] .* [0-9]+% of '
+keys t C-u && answer none
 ok 'the run ends with its verification' wait_text -E 'VERIFIED +3 partitions'
 ok "the brokers' disks agree with the screen" poll disks_have "$planned"
 ok '... and so do the leaders' poll leaders_are '4 2 2'

@@ -92,8 +92,12 @@ void runs_open(struct console *co, const char *id)
 {
 	wall_ms now = session_now(co->ss);
 
-	if (!screens_pop_to(&co->st, &progress_page, now) || !str_same(key_here(co), id))
-		screens_push(&co->st, &progress_page, id, now);
+	if (screens_pop_to(&co->st, &progress_page, now)) {
+		if (str_same(key_here(co), id))
+			return;
+		screens_pop(&co->st, now); /* so that q doesn't lead through the other run */
+	}
+	screens_push(&co->st, &progress_page, id, now);
 }
 
 bool runs_open_driven(struct console *co, const char *id)

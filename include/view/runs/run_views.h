@@ -38,6 +38,10 @@ void run_put_ticket(const struct view *view, const char *key, struct strbuf *out
  */
 struct run_lanes run_put_lanes(
 	struct view *view, const struct run *run, struct run_lanes lanes, int room);
+/* Writes the run's moves in progress into at most `room` rows, the worst first. */
+void run_put_moves(struct view *view, const struct run_entry *entry, int room);
+/* "waits for broker 4", or NULL while the run makes progress. */
+const char *run_wait_text(const struct view *view, const struct run_entry *entry);
 /* The number of partitions for which the cancel isn't refused. */
 size_t run_count_cancellable(const struct plan *cancel);
 

@@ -2,6 +2,7 @@
 /* Step 4 of a plan: the progress of its run, and at the end the verified result. */
 #include <ctype.h>
 #include <limits.h>
+#include <string.h>
 
 #include "base/utf8.h"
 #include "core/health/report.h"
@@ -13,6 +14,7 @@
 #include "view/runs/run_views.h"
 
 enum { ERRORS_SHOWN = 3, LOG_ROWS_MIN = 3, BAR_MIN = 10, BAR_MAX = 100, END_COLUMNS = 24 };
+enum { MOVE_ROWS_MIN = 4 };
 
 /* NULL while the run needs nothing. */
 static const char *next_text(
@@ -46,6 +48,21 @@ static const char *next_text(
 	if (entry->status && entry->status->blocker)
 		return "The run resumes by itself when this is resolved.";
 	return after_stuck;
+}
+
+/* A console that can't steer the run says so, in place of the sentences with keys. */
+static const char *usable_advice(struct view *view, const char *text)
+{
+	const char *refusal = view->world->form ? view->world->form->refusal : NULL;
+	const char *end = text ? strchr(text, '{') : NULL;
+
+	if (!refusal || !end)
+		return advice_text(view, text, view->page.text);
+	while (end > text && end[-1] != '.')
+		end--;
+	if (end == text)
+		return refusal;
+	return arena_printf(view->page.text, "%.*s %s", (int)(end - text), text, refusal);
 }
 
 /* Returns what happens next. A move's own advice doesn't fit here, where C cancels the whole run.
@@ -139,7 +156,7 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 		put_leader_throttle(pg, pr);
 	if (is_paused && run_counts_of(run, view->cl).moving > 0)
 		page_text(pg, "PAUSE", progress_floor_text(pr, pg->text), CELL_DEGRADED);
-	page_text(pg, "NEXT", advice_text(view, next_text(view, entry, after_stuck), pg->text),
+	page_text(pg, "NEXT", usable_advice(view, next_text(view, entry, after_stuck)),
 		is_paused ? CELL_DEGRADED : CELL_NORMAL);
 	put_errors(view, run);
 	run_put_unmet(pg, run, view->cl);
@@ -151,7 +168,8 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 }
 
 /* The bar and the figures, with the end and the health in a column at their right. */
-static void put_progress(struct view *view, const struct run *run, const struct progress *pr)
+static void put_progress(
+	struct view *view, const struct run_entry *entry, const struct progress *pr)
 {
 	const struct world_facts *world = view->world;
 	const struct health_input in = { view->cl, world->policy, world->problems, world->deletions,
@@ -160,22 +178,35 @@ static void put_progress(struct view *view, const struct run *run, const struct 
 	struct health_report health = health_report_of(&in, pg->text);
 	enum cell_style style = health.headline == HEADLINE_UNHEALTHY ? CELL_WRONG : CELL_DEGRADED;
 	int room = pg->width - END_COLUMNS - (int)sizeof(" [] 100%  ");
-	struct cell bar = run_bar(run, pr,
+	struct cell bar = run_bar(entry->run, pr,
 		room < BAR_MIN           ? BAR_MIN
 			: room > BAR_MAX ? BAR_MAX
 					 : room,
 		pg->text);
 	bool has_data = pr->sum.total > 0 || !pr->has_all_sizes;
-	const char *figures = has_data ? progress_text(pr, view->now, pg->text) : "no data to copy";
+	const char *wait = run_wait_text(view, entry), *figures = "no data to copy";
+	const char *end = wait ? wait : "";
 	struct cell line = bar;
 
-	cell_printf(&line, pg->text, CELL_HEADING, "   %s",
-		has_data || pr->sum.eta.latest.ms ? run_end_text(pr, view->now, pg->text) : "");
+	if (has_data)
+		figures = wait ? progress_bytes_text(pr, pg->text)
+			       : progress_text(pr, view->now, pg->text);
+	if (!wait && (has_data || pr->sum.eta.latest.ms))
+		end = run_end_text(pr, view->now, pg->text);
+	cell_printf(&line, pg->text, CELL_HEADING, "   %s", end);
 	view_line_cell(view, line);
 	view_line(view, CELL_NORMAL, "%-*s   cluster %s", (int)utf8_columns(bar.text), figures,
 		health.headline == HEADLINE_HEALTHY ? "healthy" : headline_word(health.headline));
 	if (health.headline != HEADLINE_HEALTHY)
 		page_text(pg, "CLUSTER", health.summary, style);
+}
+
+/* The rows that are left above the log. */
+static int room_of(const struct view *view)
+{
+	if (view->height == 0)
+		return INT_MAX;
+	return view->height - (int)(view->n_head + view->page.n_rows) - 2 - LOG_ROWS_MIN;
 }
 
 /* Returns the brokers that have no room above the log. */
@@ -188,17 +219,15 @@ static struct run_lanes put_open(struct view *view, const struct run_entry *entr
 		progress_by_broker(view->world->moves, entry, view->now, &lanes, pg->text);
 
 	put_advice(view, entry, &pr);
-	put_progress(view, entry->run, &pr);
+	put_progress(view, entry, &pr);
 	if (pg->n_rows > 0 && lanes.n > 0)
 		page_gap(pg);
 	for (size_t i = 0; entry->status && i < lanes.n; i++)
 		if (entry->status->is_measuring || (lanes.v[i].has_work && !lanes.v[i].has_started))
 			pace = entry->status->pace;
-	lanes = run_put_lanes(view, entry->run, lanes,
-		view->height > 0
-			? view->height - (int)(view->n_head + pg->n_rows) - 2 - LOG_ROWS_MIN
-			: INT_MAX);
+	lanes = run_put_lanes(view, entry->run, lanes, room_of(view) - MOVE_ROWS_MIN);
 	page_text(pg, "", pace, CELL_DIM);
+	run_put_moves(view, entry, room_of(view));
 	return lanes;
 }
 

@@ -14,6 +14,7 @@
 #include "tests/lib/fixture_logdirs.h"
 #include "tests/lib/unit.h"
 #include "view/overview/overview_views.h"
+#include "view/plans/plan_form.h"
 #include "view/runs/run_views.h"
 
 #define MB INT64_C(1000000)
@@ -1206,6 +1207,35 @@ static void the_page_has_advice_only_when_needed_and_no_routine_lines(void **sta
 	assert_shows(&progress_page, "1 partition offline");
 }
 
+static void the_page_of_a_run_lists_its_moving_partitions(void **state)
+{
+	start_run();
+	sizes(1000, 400);
+	assert_shows(&progress_page, "MOVING NOW");
+	assert_shows(&progress_page, "orders 0    1 > 4  [####");
+	assert_shows(&progress_page, " 40% of 954 MiB");
+}
+
+static void a_run_that_copies_nothing_says_what_it_waits_for(void **state)
+{
+	start_run();
+	for (int i = 0; i < 4; i++)
+		sizes(1000, 400);
+	assert_shows(&progress_page, "%   waits for broker 4");
+	assert_lacks(&progress_page, "m left");
+}
+
+static void a_read_only_console_offers_no_key_to_resume(void **state)
+{
+	static struct plan_form read_only = { .refusal = "Read-only." };
+
+	start_run();
+	run->mode = RUN_PAUSED;
+	fx->world->form = &read_only;
+	assert_shows(&progress_page, "NEXT Read-only.");
+	fx->world->form = NULL;
+}
+
 static void the_gate_of_another_process_is_shown(void **state)
 {
 	start_run();
@@ -1345,6 +1375,9 @@ static const struct CMUnitTest tests[] = {
 	TEST(moves_between_log_dirs_have_their_own_throttle),
 	TEST(brokers_without_room_follow_the_log),
 	TEST(the_page_has_advice_only_when_needed_and_no_routine_lines),
+	TEST(the_page_of_a_run_lists_its_moving_partitions),
+	TEST(a_run_that_copies_nothing_says_what_it_waits_for),
+	TEST(a_read_only_console_offers_no_key_to_resume),
 	TEST(the_gate_of_another_process_is_shown),
 	TEST(an_ended_run_shows_what_differs_from_the_plan),
 	TEST(a_damaged_run_file_is_listed_with_its_error),

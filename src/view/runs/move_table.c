@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The partitions that a run moves now, or else what the run waits for. */
+#include <sys/param.h>
+
+#include "base/utf8.h"
+#include "view/list/form.h"
+#include "view/runs/run_views.h"
+
+enum { NAME_COLUMNS_MIN = 10, METER_MIN = 10, METER_MAX = 30, ROUTE_MAX = 24 };
+enum { FIGURES_COLUMNS = 34 }; /* margins, share, size, and the start of the remark */
+
+struct own_moves {
+	const struct move **v; /* by phase */
+	size_t n;
+};
+
+static struct own_moves moves_of(const struct view *view, const struct run_entry *entry)
+{
+	const struct moves *all = view->world->moves;
+	const struct move_totals *totals = moves_totals(all);
+	struct own_moves own = { .v = arena_alloc(view->page.text,
+					 (totals->n_active + 1) * sizeof(const struct move *)) };
+	const struct move *mv = NULL;
+
+	for (enum move_phase phase = 0; phase < MOVE_LEFTOVER; phase++)
+		for (size_t i = 0; own.n < totals->n_active && (mv = moves_at(all, i)); i++)
+			if (mv->phase == phase && move_owner(view->world->runs, mv) == entry)
+				own.v[own.n++] = mv;
+	return own;
+}
+
+/* ---- the wait ---- */
+
+static const char *wait_of_move(const struct move *mv, struct arena *ar)
+{
+	if (mv->waits_for != BROKER_NONE)
+		return arena_printf(ar, "waits for broker %d", mv->waits_for);
+	return "waits for Kafka";
+}
+
+static const char *wait_of_driver(const struct run_entry *entry)
+{
+	const struct driver_status *status = entry->status;
+	const struct run *run = entry->run;
+
+	if (run->mode == RUN_PAUSED || entry->held == HELD_BY_NONE)
+		return "waits for you";
+	if (status && status->is_giving_way)
+		return "waits for consumers";
+	if (status ? status->blocker : run_noted_blocker(run))
+		return "blocked: see WHY";
+	if (status && status->is_measuring)
+		return "measures the writes";
+	if (run->by_state[PART_WAITING] + run_count_started(run) == 0)
+		return "verifies the result";
+	if (run->mode == RUN_ACTIVE && run->by_state[PART_WAITING] > 0)
+		return NULL; /* the next partitions follow at once */
+	return "waits for Kafka";
+}
+
+const char *run_wait_text(const struct view *view, const struct run_entry *entry)
+{
+	struct own_moves own = moves_of(view, entry);
+
+	for (size_t i = 0; i < own.n; i++)
+		if (own.v[i]->phase == MOVE_COPYING)
+			return NULL;
+	if (own.n > 0 && own.v[0]->phase < MOVE_COPYING && entry->run->mode != RUN_PAUSED)
+		return wait_of_move(own.v[0], view->page.text);
+	return wait_of_driver(entry);
+}
+
+/* ---- the table ---- */
+
+struct move_columns {
+	int name, route, meter;
+};
+
+static const char *name_of(const struct move *mv, struct arena *ar)
+{
+	return arena_printf(ar, "%s %d", mv->topic, mv->partition);
+}
+
+static struct move_columns columns_of(const struct page *pg, struct own_moves own)
+{
+	struct move_columns columns = { .name = NAME_COLUMNS_MIN };
+
+	for (size_t i = 0; i < own.n; i++) {
+		int name = (int)utf8_columns(name_of(own.v[i], pg->text));
+		int route = (int)utf8_columns(move_route_text(own.v[i], pg->text));
+
+		columns.name = MAX(columns.name, name);
+		columns.route = MAX(columns.route, MIN(route, ROUTE_MAX));
+	}
+	int room = pg->width - FIGURES_COLUMNS - columns.route;
+
+	columns.name = MAX(MIN(columns.name, room - METER_MIN), NAME_COLUMNS_MIN);
+	columns.meter = MAX(MIN(room - columns.name, METER_MAX), METER_MIN);
+	return columns;
+}
+
+static void put_move(struct view *view, const struct move *mv, struct move_columns columns)
+{
+	struct arena *ar = view->page.text;
+	struct cell line = { 0 };
+
+	cell_printf(&line, ar, CELL_NORMAL, "%s  %s  ",
+		form_fit(view, name_of(mv, ar), columns.name),
+		form_fit(view, move_route_text(mv, ar), columns.route));
+	cell_append(&line, ar, move_meter(mv, columns.meter, ar));
+	if (mv->percent >= 0 && mv->progress.total >= 0)
+		cell_printf(&line, ar, CELL_NORMAL, " %3d%% of %-8s", mv->percent,
+			UNITS_BYTES(mv->progress.total));
+	else
+		cell_printf(&line, ar, CELL_DIM, "  size unknown   ");
+	if (mv->phase != MOVE_COPYING)
+		cell_printf(&line, ar, move_style(mv), "%s", move_phase_name(mv->phase));
+	page_wide_cell(&view->page, "", line);
+}
+
+void run_put_moves(struct view *view, const struct run_entry *entry, int room)
+{
+	struct own_moves own = moves_of(view, entry);
+	struct page *pg = &view->page;
+	size_t n_all = own.n;
+
+	if (n_all == 0)
+		return;
+	own.n = MIN(n_all, (size_t)MAX(room - 2, 1));
+	struct move_columns columns = columns_of(pg, own);
+
+	if (pg->n_rows > 0)
+		page_gap(pg);
+	if (own.n < n_all)
+		page_wide_row(pg,
+			arena_printf(
+				pg->text, "MOVING NOW: %zu of %zu. Enter shows all.", own.n, n_all),
+			CELL_DIM);
+	else
+		page_wide_row(pg, "MOVING NOW", CELL_DIM);
+	for (size_t i = 0; i < own.n; i++)
+		put_move(view, own.v[i], columns);
+}
