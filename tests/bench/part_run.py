@@ -35,7 +35,7 @@ def key_in_run(program, cluster):
 
     with Console(program, *options, env=env) as console:
         console.wait(LOADED)
-        steps = {"7": "> Resume a run", "\r": "No process drives", "c": r"Resume it\?",
+        steps = {"7": r"> [ \[]*Resume a run", "\r": "No process drives", "c": r"Resume it\?",
                  "yes\r": r"(RUNNING|WAITING) .* done"}
         for keys, effect in steps.items():
             console.press(keys)

@@ -103,6 +103,15 @@ class Console:
         self.read_until(f"the effect of {keys!r}", lambda: title in self.output)
         return now_ms() - begun
 
+    def press_until(self, keys, pattern):
+        """Like press, but until the screen matches. The title also waits for work in the background."""
+        assert not self.shows(pattern), f"the screen has {pattern} already"
+        self.n_keys += len(keys)
+        begun = now_ms()
+        os.write(self.fd, keys.encode())
+        self.wait(pattern)
+        return now_ms() - begun
+
     def slowest_key(self, until, then_ms):
         """Moves the cursor until the screen matches `until`, and for `then_ms` more."""
         slowest = 0
