@@ -49,13 +49,14 @@ after 'the page names the group that is behind' 'Group billing is' Down billing=
 after 'without a rate, Enter leads to the timetable' '> Timetable' Up Up none Enter
 keys Up 1MB
 confirm_run
-ok "the run's page says why the throttle is what it is" wait_text -E 'TIMETABLE +2 MB/s .* for 00:00-24:00'
+ok "the run's page says why the throttle is what it is" wait_text -E 'TIMETABLE +2 MB/s for 00:00-24:00'
+ok '... in the unit that was typed' screen_lacks MiB/s
 run=$(echo "$XDG_STATE_HOME"/kafops/runs/scripted/drain-2-*.json)
 is 'the run file has both' "$(jq -c '[.timetable, .give_way]' "$run")" '["00:00-24:00=2MB","billing=10s"]'
 ok 'a group that is behind holds the partition back' wait_text -E 'GIVE WAY +Group billing is .* No partition'
 is 'another process changes the timetable' "$(steer --timetable Sat-Sun=3MB)" '0 ["Sat-Sun=3MB","billing=10s"]'
 ok "... and shows the run's time zone" grep -q 'where it is now .* (UTC)' <(alone reassign --control drain-2 --timetable Sat=1MB 2>&1)
-ok '... and the page says when the rate changes next' wait_text '00:00 (UTC'
+ok '... and the page says when the rate changes next' wait_text -E 'at (Sat|Mon) 00:00'
 is '... but keeps the throttle' "$(steer --throttle none | cut -c1)" 3
 keys H && keys C-u && answer none
 ok 'a key ends the timetable' wait_gone TIMETABLE
@@ -68,6 +69,9 @@ echo '{"goal":"back","partitions":[{"topic":"t0","partition":0,"replicas":[3,1]}
 run=(reassign --operate --execute --expect-partitions 1 --throttle 1MB --for 30s)
 is 'a run that copies nothing waits for no group' \
     "$(answer_of '.runs[0].state' "${run[@]}" --reassignment-json-file order.json --give-way billing=10s)" '0 "done"'
+keys :runs Enter /back Enter && wait_text -E '^> .*back' && keys Enter && wait_text -E 'DONE +back'
+keys q
+ok 'q after a run leads through no earlier run' screen_lacks '[Run]'
 jq '.partitions[0].replicas = [1, 2]' order.json >back.json
 is 'a preserved throttle is the lowest scheduled one' "$(answer_of '.runs[0].throttle' "${run[@]}" --preserve-throttles \
     --reassignment-json-file back.json --timetable "$(date +%a)-$(date -d tomorrow +%a)=2MB")" '0 1000000'

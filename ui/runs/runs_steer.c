@@ -266,23 +266,6 @@ static const char *pacing_of(const char *text)
 	return *text && !typed_is(text, SIZE_MAX, "none") ? text : NULL;
 }
 
-static void ask_pacing(struct console *co, enum run_verb verb, const struct plan_settings *settings,
-	const char *remark, bool (*answer)(struct console *co, const char *text, struct err *err))
-{
-	const char *present = verb == ORDER_TIMETABLE ? settings->timetable : settings->give_way;
-	const char *help = verb == ORDER_TIMETABLE
-		? "Type hours and rates, such as 22:00-06:00=200MB,Sat-Sun=200MB, or none. The "
-		  "first match counts. At other times, the throttle applies."
-		: "Type groups and how far they may be behind, such as billing,audit.*=2m, or "
-		  "none. Beyond that, the run starts nothing and lowers its throttle.";
-
-	co->runs->verb = verb;
-	console_ask(co,
-		(struct ui_question){ verbs[verb].question,
-			arena_printf(co->key_ar, "%s %s", help, remark), .answer = answer },
-		present ? present : "");
-}
-
 static bool set_run_pacing(struct console *co, const char *text, struct err *err)
 {
 	struct run_order order = { co->runs->verb, .text = pacing_of(text) };
@@ -298,7 +281,18 @@ static bool set_run_pacing(struct console *co, const char *text, struct err *err
 void runs_steer_pacing(struct console *co, enum run_verb verb)
 {
 	const struct run_entry *entry = choose_run(co, verb);
+	const struct plan_settings *settings = &entry->run->settings.plan;
+	const char *present = verb == ORDER_TIMETABLE ? settings->timetable : settings->give_way;
+	const char *help = verb == ORDER_TIMETABLE
+		? "Type hours and rates, such as 22:00-06:00=200MB,Sat-Sun=200MB, or none. The "
+		  "first match counts. At other times, the throttle applies."
+		: "Type groups and how far they may be behind, such as billing,audit.*=2m, or "
+		  "none. Beyond that, the run starts nothing and lowers its throttle.";
 
-	ask_pacing(co, verb, &entry->run->settings.plan, driver_text(entry, co->key_ar),
-		set_run_pacing);
+	co->runs->verb = verb;
+	console_ask(co,
+		(struct ui_question){ verbs[verb].question,
+			arena_printf(co->key_ar, "%s %s", help, driver_text(entry, co->key_ar)),
+			.answer = set_run_pacing },
+		present ? present : "");
 }

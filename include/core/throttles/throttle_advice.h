@@ -10,7 +10,7 @@
 
 /* Bytes per second. -1 for a list, and for a value that brokers refuse. */
 int64_t throttle_rate(const struct throttle *to);
-/* "12 MiB/s". A round decimal rate was typed as one, so it reads "100 kB/s (98 KiB/s)". */
+/* "12 MiB/s". A round decimal rate was typed as one, so it reads "100 kB/s". */
 const char *throttle_rate_text(int64_t rate, struct arena *ar);
 /* "1.0 MiB/s", "2 replicas" or "all". A value that brokers refuse is returned as it is. */
 const char *throttle_limit_text(const struct throttle *to, struct arena *ar);

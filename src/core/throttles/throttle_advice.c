@@ -15,17 +15,15 @@ int64_t throttle_rate(const struct throttle *to)
 const char *throttle_rate_text(int64_t rate, struct arena *ar)
 {
 	const char *prefix = "kMGTPE";
-	char binary[UNITS_TEXT_MAX];
 	int64_t digits = rate, unit = 1000;
 
-	units_bytes(binary, rate);
 	while (digits >= 1000 && digits % 10 == 0)
 		digits /= 10;
 	if (rate < unit || digits >= 1000 || (rate % 1024 == 0 && rate % 1000 != 0))
-		return arena_printf(ar, "%s/s", binary);
+		return arena_printf(ar, "%s/s", UNITS_BYTES(rate));
 	for (; rate / unit >= 1000; unit *= 1000)
 		prefix++;
-	return arena_printf(ar, "%g %cB/s (%s/s)", (double)rate / (double)unit, *prefix, binary);
+	return arena_printf(ar, "%g %cB/s", (double)rate / (double)unit, *prefix);
 }
 
 const char *throttle_limit_text(const struct throttle *to, struct arena *ar)

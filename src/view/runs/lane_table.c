@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/throttles/throttle_advice.h"
 #include "view/list/sparkline.h"
 #include "view/runs/run_views.h"
 #include "view/text/disk_text.h"
@@ -60,9 +61,9 @@ static void put_heading(const struct lane_table *table, const struct run_lane *l
 		arena_printf(table->ar, "%-6s %10s  %-*s %*s %9s %5s", "BROKER",
 			lane->is_between_dirs ? "DIR TO DIR" : "RECEIVES",
 			table->bar + REMARK_COLUMNS,
-			throttle > 0
-				? arena_printf(table->ar, "THROTTLE %s", rate_text(table, throttle))
-				: "NO THROTTLE",
+			throttle > 0 ? arena_printf(table->ar, "THROTTLE %s",
+					       throttle_rate_text(throttle, table->ar))
+				     : "NO THROTTLE",
 			table->cells, table->cells > 0 ? last : "", "LEFT", "DISK"),
 		CELL_DIM);
 }

@@ -42,7 +42,7 @@ CLAIM(the_text_shows_each_affected_broker)
 	assert_string_equal(plan_summary_text(&totals, ar),
 		"1 partition changes, 191 MiB to copy; 0 errors, 0 warnings");
 	assert_string_equal(forecast_text(),
-		"Copy     191 MiB to 1 broker and between log dirs, at most 1 MB/s (977 KiB/s)\n"
+		"Copy     191 MiB to 1 broker and between log dirs, at most 1 MB/s\n"
 		"Time     1m29s to 4m11s, longer if producers write (not measured)\n\n"
 		"BROKER    REPLICAS     LEADERS    IN   OUT LOG DIR             NOW  PEAK   END\n"
 		"     1         1>0         1>0     0   95M /d1                 10%   10%    0%\n"
@@ -53,8 +53,8 @@ CLAIM(the_text_shows_each_affected_broker)
 
 CLAIM(a_throttle_is_echoed_in_the_unit_that_was_typed)
 {
-	assert_string_equal(throttle_rate_text(100000, ar), "100 kB/s (98 KiB/s)");
-	assert_string_equal(throttle_rate_text(2500000000, ar), "2.5 GB/s (2.3 GiB/s)");
+	assert_string_equal(throttle_rate_text(100000, ar), "100 kB/s");
+	assert_string_equal(throttle_rate_text(2500000000, ar), "2.5 GB/s");
 	assert_string_equal(throttle_rate_text(50 << 10, ar), "50 KiB/s");
 	assert_string_equal(throttle_rate_text(12 << 20, ar), "12 MiB/s");
 	assert_string_equal(throttle_rate_text(500, ar), "500 B/s");
