@@ -43,6 +43,7 @@ libui_a_SOURCES = \
 	ui/plan/planner_draft.c \
 	ui/plan/planner_edit.c \
 	ui/plan/planner_goal.c \
+	ui/plan/planner_history.c \
 	ui/plan/planner_load.c \
 	ui/plan/planner_matrix.c \
 	ui/plan/planner_menu.c \

@@ -129,9 +129,14 @@ after 'D sets the log dirs to any' '2,1,3   -     any' d 1:d2 Enter A D
 after '... until u' '2,1,3   -     1:d2' u
 ok 'a removed draft is recreated' test -n "$(drafts old)"
 after 'a folder is not offered for overwriting' 'is a folder' w . Enter
+keys Escape c 12x Escape Enter 3,
+resize 100 30
 rm -rf "$folder"
 console 8
-after 'a hang-up recreates the draft with all edits' '2,1,3   -     1:d2' 7 d Enter m
+after 'a resize and a hang-up keep a half-typed cell' ' 3,1 ' 7 d Enter 1
+after '... which is no edit, and the recreated draft has all edits' '2,1,3   -     1:d2' Escape
+after '... and a half-typed throttle' '[12x ' c
+after 'd proposes the present log dirs' '1:d2 3:d1' Escape d ' 3:d1'
 
 console 3 XDG_STATE_HOME="$scratch/old.json"
 after 'a goal waits for the sizes' 'Waiting for the brokers' 6 R Enter

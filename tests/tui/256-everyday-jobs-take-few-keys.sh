@@ -56,6 +56,7 @@ after 'R on replicas offers to move them' '[x] only 3 replicas' 6 Enter Space Sp
 after '... and no others' '3 partitions change' Enter
 ok 'the matrix shows the new log dir' screen_has -E '__consumer_offsets +4 .*[LR]>d2'
 ok '... and that the plan is for the selection' screen_has 'Planned for 3 replicas only.'
+ok '... and why the replica moves' screen_has 'Broker 3 frees a log dir.'
 ok '... under a short name' screen_has 'free-3-d1-kafka, not saved'
 keys c Tab
 starts_within 'move the three largest replicas off a disk' 12
@@ -131,6 +132,16 @@ after 'a pin that contradicts the goal is named' 'Pinned row web.clicks 1: Broke
 after 'the goal is planned again' 'around 1 pinned row' Space Down Space Enter
 keys /pinned Enter
 is '... and the pinned row stays' "$(row)" "$before"
+after 'u undoes the change of the goal' 'goal is undone' u
+ok '... with its limit' screen_lacks 'Goal: --drain 1 --'
+after '... and then the earlier edits' 'Undone for 1 partition' u
+after 'both can be redone' 'Goal: --drain 1 --' :redo Enter :redo Enter
+after '... until another edit' 'Nothing to redo' u x :redo Enter
+console_start 120x35 KAFOPS_NO_PANES= LC_ALL=C NO_COLOR=1 replay "$TRACES/spare.trace" --at 8
+plan_drain 1
+ok 'without colours and UTF-8, signs mark the cursor and the changes' screen_has -E '^> .* - .*\[\+[LR]'
+is 'a reason that the pane has is not repeated' "$(screen | grep -c 'chosen: ')" 1
+after 'the list says that another broker has no log dir' 'chooses the log dir' /web.clicks Enter m Enter 2,3 Enter
 console
 keys 7 && go_down_to Except && keys 'tmp('
 console

@@ -24,6 +24,8 @@ void planner_fini(struct console *co)
 	struct plan_ui *pl = co->planner;
 
 	background_free(&pl->planning.job);
+	planner_forget(&pl->earlier);
+	planner_forget(&pl->later);
 	draftfile_close(&pl->draft);
 	plan_form_fini(&pl->form);
 	arena_free(&pl->drafts_ar);

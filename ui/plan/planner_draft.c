@@ -27,7 +27,9 @@ static bool is_unsaved(const struct plan_form *form)
 {
 	if (!form->ed || form->is_saved)
 		return false;
-	return form->ed->plan->n > 0 || form->ed->n_done > 0 || has_only_values(form->ed);
+	bool has_edits = form->ed->n_done > 0 || form->is_typing;
+
+	return form->ed->plan->n > 0 || has_edits || has_only_values(form->ed);
 }
 
 /* A saved plan has a draft, too, so that its next edit only needs to be appended. */
@@ -89,12 +91,26 @@ static void keep_goal_values(struct console *co)
 	form->is_saved = false;
 }
 
+/* The text is no edit yet: "1,2" may be the start of "1,2,3". */
+static void keep_typed_cell(struct console *co)
+{
+	struct plan_form *form = &co->planner->form;
+	struct typed_cell cell = { .row = co->planner->row,
+		.is_dirs = co->question.input == INPUT_DIRS,
+		.text = co->pr.le.text };
+
+	plan_draft_put_cell(&form->ed->draft, &cell);
+	form->is_saved = false;
+}
+
 /* Ctrl-C and other signals end the console without a question. */
 void planner_report_unsaved(struct console *co)
 {
 	const struct plan_form *form = &co->planner->form;
 	SCOPED_STRBUF(text);
 
+	if (form->is_typing && !co->pr.is_proposed)
+		keep_typed_cell(co);
 	if (form->goal.is_edited && !co->quit)
 		keep_goal_values(co);
 	if (!is_unsaved(form))
@@ -123,6 +139,15 @@ void planner_reset_goal(struct console *co)
 	goal_form_init(&pl->form.goal);
 }
 
+void planner_restore_goal(struct console *co, const struct plan_editor *ed)
+{
+	struct plan_form *form = &co->planner->form;
+
+	planner_reset_goal(co);
+	if (ed->goal_values && goal_values_read(&form->goal, ed->goal_values))
+		goal_form_read(&form->goal, form->fa.cl, &(struct goal){ 0 }, co->ar);
+}
+
 void planner_show_rows(struct console *co)
 {
 	console_show(co, co->planner->form.shows_list ? &plan_list : &plan_matrix);
@@ -139,13 +164,22 @@ void planner_begin(struct console *co, struct plan_editor *ed, const char *name,
 			pl->form.name);
 	console_show(co, &goal_page);
 	draftfile_close(&pl->draft);
-	plan_form_take(&pl->form, ed, name);
-	pl->form.goal.has_made_plan = ed->goal_values != NULL;
-	pl->form.goal.is_edited = pl->form.goal.drops_pins = false;
+	planner_forget(&pl->earlier);
+	planner_forget(&pl->later);
+	planner_take(co, ed, name, path);
 	if (!has_sample) { /* the console may have been open for days */
 		model_restart_sample(session_model(co->ss));
 		pl->form.is_stale = true;
 	}
+}
+
+void planner_take(struct console *co, struct plan_editor *ed, const char *name, const char *path)
+{
+	struct plan_ui *pl = co->planner;
+
+	plan_form_take(&pl->form, ed, name);
+	pl->form.goal.has_made_plan = ed->goal_values != NULL;
+	pl->form.goal.is_edited = pl->form.goal.drops_pins = false;
 	pl->form.is_saved = path && str_copy(pl->form.path, sizeof(pl->form.path), path);
 	pl->has_warned = false;
 	planner_keep_draft(co);
@@ -167,6 +201,8 @@ void planner_close(struct console *co)
 		draftfile_set_needed(pl->draft, false, NULL);
 	draftfile_close(&pl->draft);
 	plan_editor_free(&pl->form.ed);
+	planner_forget(&pl->earlier);
+	planner_forget(&pl->later);
 }
 
 void planner_list_drafts(struct console *co)
@@ -197,15 +233,15 @@ static void restore(struct console *co, struct draftfile *old, const char *path)
 		console_say(co, true, "The draft %s is damaged. {Discard} to discard it.", path);
 		return;
 	}
-	planner_reset_goal(co);
-	if (ed->goal_values && goal_values_read(&pl->form.goal, ed->goal_values))
-		goal_form_read(&pl->form.goal, pl->form.fa.cl, &(struct goal){ 0 }, co->ar);
+	planner_restore_goal(co, ed);
 	planner_begin(co, ed, planner_stem(path, co->key_ar), NULL);
 	if (!is_whole)
 		console_say(co, true, "The draft is damaged after %s. Later edits are missing.",
 			str_counted(co->key_ar, ed->n_done, "edit"));
 	else if (!pl->form.draft_error.code)
 		draftfile_set_needed(old, false, NULL);
+	if (ed->unfinished.text)
+		planner_resume_typing(co, ed->unfinished);
 }
 
 void planner_open_draft(struct console *co, const char *path)
@@ -235,7 +271,7 @@ static bool discard(struct console *co, const char *text, struct err *err)
 		return true;
 	if (str_same(pl->subject, GOAL_ROW_CONTINUE)) {
 		pl->draft = NULL;
-		plan_editor_free(&pl->form.ed);
+		planner_close(co);
 		planner_reset_goal(co);
 	} else {
 		df = draftfile_open(pl->subject, err);

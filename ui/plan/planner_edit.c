@@ -51,6 +51,8 @@ size_t planner_commit(struct console *co)
 {
 	size_t n = plan_edit_commit(co->planner->form.ed);
 
+	if (n > 0)
+		planner_forget(&co->planner->later);
 	finish_step(co, n);
 	return n;
 }
@@ -273,14 +275,16 @@ void planner_copy_down(struct console *co)
 
 const char *planner_undo_obstacle(const struct console *co)
 {
-	if (co->planner->form.ed->n_done == 0)
+	if (co->planner->form.ed->n_done == 0 && !planner_goal_is_next(co, false))
 		return "Nothing to undo.";
 	return NULL;
 }
 
 const char *planner_redo_obstacle(const struct console *co)
 {
-	if (co->planner->form.ed->n_done == co->planner->form.ed->n_steps)
+	const struct plan_editor *ed = co->planner->form.ed;
+
+	if (ed->n_done == ed->n_steps && !planner_goal_is_next(co, true))
 		return "Nothing to redo.";
 	return NULL;
 }
@@ -288,6 +292,11 @@ const char *planner_redo_obstacle(const struct console *co)
 void planner_undo(struct console *co, bool is_redo)
 {
 	struct plan_editor *ed = co->planner->form.ed;
+
+	if (planner_goal_is_next(co, is_redo)) {
+		planner_undo_goal(co, is_redo);
+		return;
+	}
 	size_t n = is_redo ? plan_edit_redo(ed) : plan_edit_undo(ed);
 
 	finish_step(co, n);

@@ -203,39 +203,13 @@ static void edit_by_hand(struct console *co)
 	}
 }
 
-static void hand_on_choices(const struct plan_editor *from, struct plan_editor *to)
-{
-	struct plan_choices choices = from->choices;
-
-	choices.accept = NULL; /* the new plan may stop more partitions */
-	plan_edit_choose(to, choices);
-}
-
-/* The old draft goes only when the new draft has all edits. */
-static void begin_again(struct console *co, struct plan_editor *ed)
-{
-	struct plan_ui *pl = co->planner;
-	struct draftfile *old = pl->draft;
-
-	hand_on_choices(pl->form.ed, ed);
-	pl->draft = NULL;
-	planner_begin(co, ed, ed->plan->goal.title, NULL);
-	if (old && !pl->form.draft_error.code)
-		draftfile_set_needed(old, false, NULL);
-	draftfile_close(&old);
-	co->message[0] = '\0';
-	if (ed->pins.n > 0)
-		console_say(co, false, "Planned again around %s.",
-			str_counted(co->ar, ed->pins.n, "pinned row"));
-}
-
 static void begin_added(struct console *co, struct plan_editor *ed)
 {
 	struct plan_form *form = &co->planner->form;
 	const char *before = str_counted(co->key_ar, form->ed->plan->n, "partition");
 	bool was_saved = form->is_saved;
 
-	hand_on_choices(form->ed, ed);
+	planner_hand_on_choices(form->ed, ed);
 	planner_reset_goal(co);
 	planner_begin(co, ed, arena_strdup(co->key_ar, form->name), NULL);
 	console_say(co, false, "Added to the plan, which had %s.%s", before,
@@ -260,7 +234,7 @@ static void open_result(struct console *co, const struct goal_result *result)
 	}
 	gf->may_add = false;
 	if (gf->has_made_plan && !gf->drops_pins)
-		begin_again(co, ed);
+		planner_begin_again(co, ed);
 	else
 		planner_begin(co, ed, ed->plan->goal.title, NULL);
 	if (pl->caller)

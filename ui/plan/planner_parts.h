@@ -22,6 +22,7 @@ struct plan_ui {
 	struct plan_form form;
 	struct planning planning;
 	struct draftfile *draft;
+	struct shelved_plan *earlier, *later; /* for undo and redo; the nearest comes first */
 	struct arena *drafts_ar;        /* for form.drafts */
 	bool has_warned;                /* that the plan has no draft and would be lost */
 	enum action last_action;        /* only repeating it confirms the warning */
@@ -37,8 +38,12 @@ struct plan_ui {
 /* planner_draft.c */
 /* Gives the page Goal its first values. */
 void planner_reset_goal(struct console *co);
+/* Gives it the values that made this plan, if the plan has them. */
+void planner_restore_goal(struct console *co, const struct plan_editor *ed);
 /* Takes the editor and opens the form. `path` is the file that has this plan, or NULL. */
 void planner_begin(struct console *co, struct plan_editor *ed, const char *name, const char *path);
+/* The same from the page Goal, but the shelved plans and the file of the draft stay. */
+void planner_take(struct console *co, struct plan_editor *ed, const char *name, const char *path);
 /* Forgets the plan and its draft. No screen of the plan may be open. */
 void planner_close(struct console *co);
 /* Shows the matrix or the list, whichever the operator has used last. */
@@ -48,6 +53,15 @@ void planner_list_drafts(struct console *co);
 void planner_open_draft(struct console *co, const char *path);
 /* A file's name without folder and extensions. */
 const char *planner_stem(const char *path, struct arena *ar);
+
+/* planner_history.c */
+/* Takes the plan of a changed goal, and shelves the open plan. */
+void planner_begin_again(struct console *co, struct plan_editor *ed);
+void planner_hand_on_choices(const struct plan_editor *from, struct plan_editor *to);
+/* The next step to undo or to redo is a change of the goal. */
+bool planner_goal_is_next(const struct console *co, bool is_redo);
+void planner_undo_goal(struct console *co, bool is_redo);
+void planner_forget(struct shelved_plan **shelf);
 
 /* planner_edit.c */
 /* The selected partitions, else the one under the cursor. */
@@ -61,6 +75,8 @@ void planner_reveal(struct console *co, const char *key);
 
 /* planner_prompt.c: for a question whose answer Tab completes from the cluster. */
 void planner_answer_key(struct console *co, const struct term_event *ev);
+/* Opens the cell of the list again, with its text. */
+void planner_resume_typing(struct console *co, struct typed_cell cell);
 
 /* planner_goal.c */
 /* Call it after each change of a value on the page Goal. */

@@ -32,6 +32,25 @@ static void preview_answer(struct console *co)
 		err_init(&co->mistake); /* the word is only unfinished */
 }
 
+void planner_resume_typing(struct console *co, struct typed_cell cell)
+{
+	struct plan_form *form = &co->planner->form;
+	const char *key = plan_key_text(cell.row, co->key_ar);
+
+	console_show(co, &goal_page);
+	form->shows_list = true;
+	planner_show_rows(co);
+	if (!console_move_to(co, key))
+		planner_toggle_unchanged(co);
+	if (!console_move_to(co, key))
+		return;
+	planner_edit_cell(co, cell.is_dirs ? INPUT_DIRS : INPUT_TARGETS);
+	if (!form->is_typing)
+		return;
+	console_ask(co, co->question, cell.text);
+	preview_answer(co);
+}
+
 static void each_completion(void *ctx, prompt_take_fn *take, void *take_ctx)
 {
 	const struct console *co = ctx;
@@ -162,6 +181,19 @@ static const char *row_advice(const struct console *co)
 	return it.pt ? NULL : "{Remove} to remove the partition from the plan.";
 }
 
+/* The pane lists the brokers of added replicas first. */
+static bool pane_explains_cell(const struct console *co)
+{
+	const struct plan_form *form = &co->planner->form;
+	struct plan_key row = matrix_cursor_row(&form->cursor);
+
+	if (!row.topic || !screens_top(&co->st)->view->has_side)
+		return false;
+	struct plan_cell cell = plan_cell_at(form->ed, row, form->cursor.broker);
+
+	return cell.is_planned && !cell.is_present;
+}
+
 static struct plan_footer form_footer(const struct console *co)
 {
 	struct plan_footer footer = { .text = cell_of(CELL_DIM, row_help(co)),
@@ -174,7 +206,8 @@ static struct plan_footer form_footer(const struct console *co)
 
 	if (advice)
 		footer.hint.text = console_advice(co, advice);
-	else if (screens_top(&co->st)->type == &plan_matrix && !needs_all_lines)
+	else if (screens_top(&co->st)->type == &plan_matrix && !needs_all_lines &&
+		!pane_explains_cell(co))
 		footer.hint = candidates_cell_text(&co->planner->form, co->ar);
 	return footer;
 }

@@ -9,7 +9,7 @@
  * finding can name the "run" that the plan would undo. From format 4 on, the choices can have a
  * timetable and groups to give way to. From format 5 on, "pins" and "reasons" can follow the plan,
  * an edit can begin with the "flips" of pins, and the values of the "goal" can come between edits.
- * The choices can also have what was "typed". Pure.
+ * The choices can also have what was "typed", and an unfinished "cell" can follow the edits. Pure.
  */
 #ifndef CORE_REASSIGN_PLAN_DRAFT_H
 #define CORE_REASSIGN_PLAN_DRAFT_H
@@ -31,6 +31,7 @@ struct draft_list {
 void plan_draft_put_plan(struct strbuf *out, const struct plan *plan);
 void plan_draft_put_patch(struct strbuf *out, const struct plan_patch *patch);
 void plan_draft_put_choices(struct strbuf *out, const struct plan_choices *choices);
+void plan_draft_put_cell(struct strbuf *out, const struct typed_cell *cell);
 void plan_draft_put_goal(struct strbuf *out, const char *values);
 void plan_draft_put_marks(
 	struct strbuf *out, const struct plan_marks *pins, const struct plan_marks *reasons);

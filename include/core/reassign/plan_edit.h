@@ -43,6 +43,13 @@ struct plan_choices {
 	const char *typed; /* the fields of these, one in each line, while one is invalid */
 };
 
+/* A row's replicas or log dirs, while they are being typed. */
+struct typed_cell {
+	struct plan_key row;
+	bool is_dirs;
+	const char *text; /* NULL: none */
+};
+
 struct plan_editor {
 	struct plan *plan;
 	struct plan_check *check;
@@ -55,6 +62,7 @@ struct plan_editor {
 	struct plan_key last; /* a partition of the last step that was done, undone or redone */
 	struct strbuf draft;  /* the caller appends this to the draft's file, and clears it */
 	struct plan_choices choices;
+	struct typed_cell unfinished; /* in the draft that the plan was read from */
 
 	/* The form's values, as JSON. Only with them can the goal be planned again, so only then
 	 * does an edit pin its row. May be NULL. */

@@ -28,6 +28,9 @@ enum plan_reason {
 	REASON_EVEN_BYTES,
 	REASON_EVEN_COUNTS,
 	REASON_EVEN_TRAFFIC,
+
+	/* Why a replica changes its log dir, other than REASON_FREES_DIR. */
+	REASON_EVEN_DIRS,
 	PLAN_REASONS
 };
 

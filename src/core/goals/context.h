@@ -62,6 +62,9 @@ void broker_placement_write(struct goal_context *gc);
 /* reasons.c: notes why `entry`, which the placement has made of `part`, differs from `origin`. */
 void goal_note_reasons(struct goal_context *gc, const struct part *part,
 	const struct plan_entry *origin, const struct plan_entry *entry);
+/* The same for the moves between the log dirs of the goal's brokers. */
+void goal_note_dir_reasons(
+	struct goal_context *gc, const struct plan_entry *origin, const struct plan_entry *entry);
 
 /* broker_goals.c: these run between broker_placement_read and broker_placement_write. */
 void goal_drain(struct goal_context *gc); /* also replaces */

@@ -258,7 +258,8 @@ static size_t write_entry(struct goal_context *gc, const struct dir_move *moves,
 {
 	int32_t ids[REPLICAS_MAX];
 	const char *dirs[REPLICAS_MAX];
-	struct plan_entry entry = goal_origin(gc, moves->tp, moves->pt, ids);
+	const struct plan_entry origin = goal_origin(gc, moves->tp, moves->pt, ids);
+	struct plan_entry entry = origin;
 	size_t n = 1;
 
 	while (n < n_moves && move_cmp(&moves[n], moves) == 0)
@@ -271,6 +272,8 @@ static size_t write_entry(struct goal_context *gc, const struct dir_move *moves,
 	}
 	entry.dirs = dirs;
 	plan_set(gc->plan, &entry);
+	if (gc->reasons)
+		goal_note_dir_reasons(gc, &origin, &entry);
 	return n;
 }
 

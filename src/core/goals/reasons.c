@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Names the rule that has decided each change of a finished placement. */
+#include "base/str.h"
 #include "context.h"
 
 static enum plan_reason why_it_leaves(
@@ -56,11 +57,29 @@ static enum plan_reason why_it_arrives(const struct goal_context *gc, const stru
 	return has_rival || pm->needs_own_rack ? REASON_BEST_RACK : REASON_ONLY_BROKER;
 }
 
+void goal_note_dir_reasons(
+	struct goal_context *gc, const struct plan_entry *origin, const struct plan_entry *entry)
+{
+	struct plan_mark mark = { .topic = entry->topic,
+		.partition = entry->partition,
+		.reason = gc->goal->dir ? REASON_FREES_DIR : REASON_EVEN_DIRS };
+
+	for (size_t i = 0; i < entry->n_replicas; i++) {
+		mark.broker = entry->replicas[i];
+		bool has_new_dir = !str_same(plan_dir(entry, i), plan_dir_on(origin, mark.broker));
+
+		if (has_new_dir && goal_names(gc->goal, mark.broker))
+			plan_marks_append(gc->reasons, mark, gc->plan->ar);
+	}
+}
+
 void goal_note_reasons(struct goal_context *gc, const struct part *part,
 	const struct plan_entry *origin, const struct plan_entry *entry)
 {
 	struct plan_mark mark = { .topic = entry->topic, .partition = entry->partition };
 
+	if (gc->goal->kind == GOAL_FREE)
+		goal_note_dir_reasons(gc, origin, entry);
 	for (size_t i = 0; i < origin->n_replicas; i++) {
 		if (plan_entry_has(entry, origin->replicas[i]))
 			continue;

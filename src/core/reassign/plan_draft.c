@@ -82,6 +82,17 @@ void plan_draft_put_choices(struct strbuf *out, const struct plan_choices *choic
 	put_object(out, "choices", object);
 }
 
+void plan_draft_put_cell(struct strbuf *out, const struct typed_cell *cell)
+{
+	json_t *object = json_object();
+
+	json_put(object, "topic", json_text(cell->row.topic));
+	json_put(object, "partition", json_integer(cell->row.partition));
+	json_put(object, "is_log_dirs", json_boolean(cell->is_dirs));
+	json_put(object, "typed", json_text(cell->text));
+	put_object(out, "cell", object);
+}
+
 void plan_draft_put_plan(struct strbuf *out, const struct plan *plan)
 {
 	strbuf_printf(out, MAGIC "%d\n", FORMAT);
@@ -209,6 +220,24 @@ static bool read_choices(struct draft_reader *rd, struct plan_editor *ed)
 	return true;
 }
 
+static bool read_cell(struct draft_reader *rd, struct plan_editor *ed)
+{
+	if (!read_record(rd, "cell"))
+		return false;
+	json_t *object = json_read_object(rd->body, rd->size, NULL);
+	const char *topic = string(object, "topic"), *text = string(object, "typed");
+
+	if (topic && text)
+		ed->unfinished = (struct typed_cell){
+			.row.topic = arena_strdup(ed->plan->ar, topic),
+			.row.partition = number(object, "partition"),
+			.is_dirs = json_is_true(json_object_get(object, "is_log_dirs")),
+			.text = arena_strdup(ed->plan->ar, text),
+		};
+	json_decref(object);
+	return true;
+}
+
 static bool read_goal(struct draft_reader *rd, struct plan_editor *ed)
 {
 	if (!read_record(rd, "goal"))
@@ -294,6 +323,7 @@ struct plan_editor *plan_draft_read(
 
 	plan_edit_take_marks(ed, pins, read_marks(&rd, "reasons", plan->ar));
 	while (*is_whole && rd.at < rd.end)
-		*is_whole = read_choices(&rd, ed) || read_goal(&rd, ed) || read_edit(&rd, ed);
+		*is_whole = read_choices(&rd, ed) || read_goal(&rd, ed) || read_cell(&rd, ed) ||
+			read_edit(&rd, ed);
 	return ed;
 }

@@ -19,13 +19,14 @@ static const char *const reason_texts[PLAN_REASONS] = {
 	[REASON_SURPLUS] = "has a surplus replica",
 	[REASON_SHARED_RACK] = "shares its rack",
 	[REASON_FREES_DIR] = "frees a log dir",
-	[REASON_BALANCE] = "gives, for the balance",
+	[REASON_BALANCE] = "is being balanced",
 	[REASON_REPLACEMENT] = "replacement",
 	[REASON_ONLY_BROKER] = "no other fits",
 	[REASON_BEST_RACK] = "best rack",
 	[REASON_EVEN_BYTES] = "evens sizes",
 	[REASON_EVEN_COUNTS] = "evens counts",
 	[REASON_EVEN_TRAFFIC] = "evens traffic",
+	[REASON_EVEN_DIRS] = "balances its log dirs",
 };
 
 /* In the order of the pane. */
@@ -141,6 +142,21 @@ static struct cell present_text(const struct asked_row *row, int32_t broker, str
 	return cell_of(CELL_NORMAL, text);
 }
 
+/* A broker can fail after it was chosen. */
+static struct cell chosen_text(const struct asked_row *row, int32_t broker, struct arena *ar)
+{
+	struct prospect it = { .id = broker, .ar = ar };
+
+	plan_check_trial(row->form->ed->check, &row->entry, take_objection, &it);
+	if (it.standing == STANDING_REFUSED)
+		return it.verdict;
+	if (reason_for(row, broker))
+		return cell_of(CELL_GOOD, arena_printf(ar, "chosen: %s", reason_for(row, broker)));
+	if (plan_edit_is_pinned(row->form->ed, row->key))
+		return cell_of(CELL_GOOD, "chosen by you");
+	return cell_of(CELL_GOOD, "chosen");
+}
+
 static struct prospect candidate_of(const struct asked_row *row, int32_t broker, struct arena *ar)
 {
 	const struct broker *br = cluster_broker_find(row->form->fa.cl, broker);
@@ -150,18 +166,12 @@ static struct prospect candidate_of(const struct asked_row *row, int32_t broker,
 	struct plan_cell cell = cell_on(row, broker);
 
 	read_room(&row->form->fa, br, &it);
-	if (cell.is_present) {
+	if (cell.is_present)
 		it.verdict = present_text(row, broker, ar);
-	} else if (!cell.is_planned) {
+	else if (cell.is_planned)
+		it.verdict = chosen_text(row, broker, ar);
+	else
 		try_broker(row, &it);
-	} else if (reason_for(row, broker)) {
-		it.verdict =
-			cell_of(CELL_GOOD, arena_printf(ar, "chosen: %s", reason_for(row, broker)));
-	} else {
-		bool is_pinned = plan_edit_is_pinned(row->form->ed, row->key);
-
-		it.verdict = cell_of(CELL_GOOD, is_pinned ? "chosen by you" : "chosen");
-	}
 	return it;
 }
 
@@ -175,8 +185,11 @@ const char *candidates_row_text(const struct plan_form *form, struct arena *ar)
 		return "";
 	for (size_t i = 0; i < row.pt->n_replicas; i++) {
 		int32_t broker = row.pt->ids[i];
+		struct plan_cell cell = cell_on(&row, broker);
+		bool was_there = ids_has(row.entry.from, row.entry.n_from, broker);
+		bool leaves_its_place = was_there && (!cell.is_planned || cell.dir);
 
-		if (!plan_entry_has(&row.entry, broker) && reason_for(&row, broker))
+		if (leaves_its_place && reason_for(&row, broker))
 			return arena_printf(ar, "Broker %d %s.", broker, reason_for(&row, broker));
 	}
 	return "";

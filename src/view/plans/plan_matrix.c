@@ -7,7 +7,7 @@
 #include "view/plans/plan_form.h"
 #include "view/text/disk_text.h"
 
-enum { ROLE_COLUMNS = sizeof("[+R]") - 1, DIR_COLUMNS_MAX = 6, RACK_COLUMNS_MAX = 3 };
+enum { ROLE_COLUMNS = sizeof("[+R]") - 1, DIR_COLUMNS_MAX = 6, RACK_COLUMNS_MAX = 6 };
 
 /* ---- the cursor ---- */
 

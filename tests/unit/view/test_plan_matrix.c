@@ -203,6 +203,93 @@ static void a_pin_that_keeps_a_drained_broker_is_named(void **state)
 	assert_int_equal(plan_check_totals(form.ed->check).n_errors, 0);
 }
 
+static void no_goal_changes_a_pinned_row(void **state)
+{
+	static const char *const texts[] = { "drain 2", "replace 2=5", "add 4,5,6", "demote 2",
+		"free 2:/d1=all", "drain-dir 2:/d1", "balance-dirs 2", "replication-factor 3",
+		"broker-list 4,5", "spread-leaders", "fix-racks", NULL };
+
+	drain_broker_1();
+	review();
+	plan_edit_replicas(form.ed, a0, (int32_t[]){ 2, 1 }, 2);
+	commit();
+	for (size_t i = 0; texts[i]; i++) {
+		reset_goal();
+		form.goal.has_made_plan = true;
+		goal_form_fill(&form.goal, plan_goal_read(texts[i], ar).v, world.cl);
+		review();
+		const struct plan_entry *entry = plan_find(form.ed->plan, "a", 0);
+
+		if (!str_same(ids_text(entry->replicas, entry->n_replicas, ar), "2,1") ||
+			entry->dirs)
+			fail_msg("%s gives %s", texts[i], saved());
+	}
+}
+
+static void a_move_between_log_dirs_has_its_reason(void **state)
+{
+	goal_form_fill(&form.goal, plan_goal_read("balance-dirs 1", ar).v, world.cl);
+	review();
+	matrix_cursor_go(
+		&form.cursor, form.ed, (struct plan_key){ .topic = form.ed->plan->v->topic });
+	assert_has(shown(&plan_bars), "Broker 1 balances its log dirs.");
+}
+
+static void a_rack_is_shortened_to_its_last_word(void **state)
+{
+	assert_string_equal(matrix_rack_end("eu-west-1a"), "1a");
+	assert_string_equal(matrix_rack_end("rack12"), "rack12");
+	assert_string_equal(matrix_rack_end("east"), "east");
+}
+
+static void a_drain_is_edited_without_racks_and_sizes(void **state)
+{
+	plan_form_fini(&form);
+	fixture_plan_free(&fp);
+	fp = fixture_plan_new(3);
+	fixture_plan_dirs(fp, 0, 0);
+	fixture_plan_topic(fp, "a", "1", 1000);
+	world.cl = fixture_plan_apply(fp);
+	plan_form_init(&form, world.cl, &(struct plan_settings){ 0 });
+	drain_broker_1();
+	review();
+	assert_has(shown(&goal_page), "BROKER  EMPTY");
+	matrix_cursor_go(&form.cursor, form.ed, a0);
+	assert_has(shown(&plan_bars), "?  chosen: evens counts");
+	assert_null(plan_cell_next_dir(form.ed, a0, form.cursor.broker));
+	plan_cells_add(form.ed, row_a0, 3);
+	commit();
+	assert_has(shown(&plan_matrix), "* 1>2");
+	assert_true(start_form_needs_throttle(&form));
+}
+
+static void follow_cluster(void)
+{
+	fixture_plan_apply(fp);
+	form.is_stale = true;
+	plan_form_check(&form);
+}
+
+static void the_matrix_marks_a_broker_that_dies_and_a_deleted_topic(void **state)
+{
+	plan_cells_add(form.ed, row_a0, 3);
+	commit();
+	matrix_cursor_go(&form.cursor, form.ed, a0);
+	fixture_plan_broker(fp, 3)->is_down = true;
+	follow_cluster();
+	assert_has(shown(&plan_matrix), " 3!");
+	assert_has(shown(&plan_matrix), " ERR ");
+	assert_has(candidates_cell_text(&form, ar).text, "down");
+	fixture_plan_delete(fp, "a");
+	follow_cluster();
+	plan_cells_remove(form.ed, row_a0, 3);
+	commit();
+	plan_cells_add(form.ed, row_a0, 4);
+	commit();
+	assert_has(shown(&plan_matrix), " ERR ");
+	assert_null(candidates_cell_text(&form, ar).text);
+}
+
 static void the_matrix_reaches_100_brokers_with_long_ids_and_12_log_dirs(void **state)
 {
 	enum { FIRST = 2000000000, LAST = FIRST + 93, DIRS = 12 };
@@ -378,6 +465,11 @@ UNIT_MAIN()
 		TEST(the_goal_and_the_check_explain_the_candidates),
 		TEST(another_broker_takes_the_place_of_the_removed_one),
 		TEST(a_pin_that_keeps_a_drained_broker_is_named),
+		TEST(no_goal_changes_a_pinned_row),
+		TEST(a_move_between_log_dirs_has_its_reason),
+		TEST(a_rack_is_shortened_to_its_last_word),
+		TEST(a_drain_is_edited_without_racks_and_sizes),
+		TEST(the_matrix_marks_a_broker_that_dies_and_a_deleted_topic),
 		TEST(the_matrix_reaches_100_brokers_with_long_ids_and_12_log_dirs),
 		TEST(undo_restores_random_edits_and_matrix_list_file_and_draft_agree),
 	};

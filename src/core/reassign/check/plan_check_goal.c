@@ -249,7 +249,7 @@ static void check_empty_targets(struct report *rp, const struct plan_check *ck)
 			ids_push(&empty, br->id);
 	}
 	report_brokers(rp, KIND_EMPTY_TARGET, &empty, "The plan puts replicas on empty",
-		"If you are retiring such a broker, replace it in the plan (r in the form).");
+		"If you are retiring such a broker, exclude it from the goal.");
 }
 
 static void check_unlisted(struct report *rp, const struct cluster *cl, int32_t id, const char *dir)
