@@ -113,7 +113,7 @@ after 'a draft keeps the limits' 'Goal: --drain 1 --to 4' 7 d Enter
 # ---- the matrix ----
 
 console
-plan_drain 1
+keys 7 Right Down Space Enter
 after 'the cursor starts on the new replica, with the reason for it' 'chosen: ' /web.clicks Enter
 ok '... and for the move' screen_has 'Broker 1 is being emptied.'
 after 'Enter removes a replica, and the row is marked' '* 2>1' Enter
@@ -138,12 +138,12 @@ after '... and then the earlier edits' 'Undone for 1 partition' u
 after 'both can be redone' 'Goal: --drain 1 --' :redo Enter :redo Enter
 after '... until another edit' 'Nothing to redo' u x :redo Enter
 console_start 120x35 KAFOPS_NO_PANES= LC_ALL=C NO_COLOR=1 replay "$TRACES/spare.trace" --at 8
-plan_drain 1
+keys 7 Right Down Space Enter
 ok 'without colours and UTF-8, signs mark the cursor and the changes' screen_has -E '^> .* - .*\[\+[LR]'
 is 'a reason that the pane has is not repeated' "$(screen | grep -c 'chosen: ')" 1
 after 'the list says that another broker has no log dir' 'chooses the log dir' /web.clicks Enter m Enter 2,3 Enter
 console
-keys 7 && go_down_to Except && keys 'tmp('
+keys 7 Right && go_down_to Except && keys 'tmp('
 console
 after 'a lost terminal keeps what was typed into the goal' '[tmp( ' 7 d Enter
 done_testing
