@@ -42,7 +42,7 @@ ok 'and what mends it' opens "names broker $((3 - controller)); metadata" 'usual
 # Now that broker is gone which was the controller, and nothing elects a leader for what it led.
 sandbox kill-broker "$controller"
 ok 'when partitions stay without a leader, too, no controller works' expect_truths 'no working controller: /controller'
-ok 'and the controller can be moved from there' opens 'Move the controller: press a' 'a move controller'
+ok 'and the controller can be moved from there' opens 'Move the controller: press a' ':move-controller'
 sandbox zk-release taken
 ok 'it goes with the next election' expect_truths
 done_testing

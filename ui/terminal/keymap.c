@@ -81,16 +81,10 @@ static bool is_key_of(const struct action_row *row, int32_t key)
 
 enum action keymap_find(uint64_t where, int32_t key)
 {
-	enum action general = ACTION_NONE;
-
-	for (const struct action_row *row = keymap_rows; row < keymap_rows + KEYMAP_ROWS; row++) {
-		if (!(row->where & where) || !is_key_of(row, key))
-			continue;
-		if (row->where != IN_ALL)
+	for (const struct action_row *row = keymap_rows; row < keymap_rows + KEYMAP_ROWS; row++)
+		if ((row->where & where) && is_key_of(row, key))
 			return row->id;
-		general = row->id;
-	}
-	return general;
+	return ACTION_NONE;
 }
 
 enum action keymap_by_name(uint64_t where, const char *name)
@@ -126,19 +120,11 @@ const char *keymap_key_text(int32_t key, char out[KEYMAP_KEY_MAX])
 	return out;
 }
 
-bool keymap_has_key(uint64_t where, enum action a)
-{
-	const char *at = keymap_row(a)->keys;
-	int32_t key;
-
-	return keymap_next_key(&at, &key) && keymap_find(where, key) == a;
-}
-
 const char *keymap_way(uint64_t where, enum action a, struct arena *ar)
 {
 	const struct action_row *row = keymap_row(a);
 
-	if (keymap_has_key(where, a))
+	if (*row->keys && (row->where & where))
 		return arena_strndup(ar, row->keys, strcspn(row->keys, " "));
 	return arena_printf(ar, ":%s", row->name);
 }

@@ -101,7 +101,7 @@ struct action_row {
 
 /* The row of an action, not of ACTION_NONE. Rows stand in the order of the table. */
 const struct action_row *keymap_row(enum action a);
-/* ACTION_NONE when the key means nothing there. A page's own key hides a key of every page. */
+/* ACTION_NONE when the key means nothing there. */
 enum action keymap_find(uint64_t where, int32_t key);
 /* By the name that `:` takes, or took in an earlier version, among those that work `where`. */
 enum action keymap_by_name(uint64_t where, const char *name);
@@ -114,9 +114,7 @@ bool keymap_next_key(const char **at, int32_t *key);
 enum { KEYMAP_KEY_MAX = 16 };
 const char *keymap_key_text(int32_t key, char out[KEYMAP_KEY_MAX]);
 
-/* False if the action has no key, or if another action hides its key `where`. */
-bool keymap_has_key(uint64_t where, enum action a);
-/* The first key of an action, or ":name" if it has no key of its own `where`. */
+/* The first key of an action, or ":name" if it has no key `where`. */
 const char *keymap_way(uint64_t where, enum action a, struct arena *ar);
 
 /* The title of a place, for help and manual: "Topics". `where` is one bit, or a set that actions.def uses. */

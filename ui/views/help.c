@@ -25,12 +25,12 @@ static void help_entry(const struct help_sink *si, const char *key, const char *
 }
 
 /* "Up k", or ":topic" for what has no key. */
-static void help_action(const struct help_sink *si, const struct action_row *ar, bool has_key)
+static void help_action(const struct help_sink *si, const struct action_row *ar)
 {
 	char key[64];
 
 	str_printf(key, sizeof(key), ":%s", ar->name);
-	help_entry(si, has_key ? ar->keys : key, ar->help);
+	help_entry(si, *ar->keys ? ar->keys : key, ar->help);
 }
 
 /* The keys that work in exactly this place, under its title. */
@@ -43,7 +43,7 @@ static void help_place(const struct help_sink *si, uint64_t place)
 			continue;
 		if (n++ == 0)
 			help_title(si, keymap_place(place));
-		help_action(si, keymap_row(a), *keymap_row(a)->keys != '\0');
+		help_action(si, keymap_row(a));
 	}
 }
 
@@ -60,7 +60,7 @@ static void help_section(const struct help_sink *si, const char *title, uint64_t
 		const struct action_row *row = keymap_row(a);
 
 		if ((row->where & where) && (row->flags & HELP_SECTIONS) == section)
-			help_action(si, row, keymap_has_key(where, a));
+			help_action(si, row);
 	}
 }
 

@@ -23,7 +23,7 @@ static void no_key_is_bound_twice_in_one_place(void **state)
 			/* A replay's keys work on every screen. */
 			wa |= wa & IN_REPLAY ? IN_ALL : 0;
 			wb |= wb & IN_REPLAY ? IN_ALL : 0;
-			if (a == b || !(wa & wb) || a == ACTION_ACTS || b == ACTION_ACTS) /* three pages keep their own a */
+			if (a == b || !(wa & wb))
 				continue;
 			while (keymap_next_key(&ka, &x))
 				for (kb = keymap_row(b)->keys; keymap_next_key(&kb, &y);)
