@@ -21,9 +21,20 @@ static bool has_selection(const struct console *co)
 	return console_count_selected(co) > 0;
 }
 
+static bool may_change(const struct console *co)
+{
+	return co->opt->policy.operate || (co->opt->operate && session_replay(co->ss).is_replay);
+}
+
+/* A read-only console still shows the check for a selection. */
+static bool may_delete(const struct console *co)
+{
+	return may_change(co) || has_selection(co);
+}
+
 static bool has_chosen_moves(const struct console *co)
 {
-	return (console_where(co) & (IN_PROGRESS | IN_MOVE)) || has_selection(co);
+	return (console_where(co) & (IN_PROGRESS | IN_FOLLOWING)) || has_selection(co);
 }
 
 static bool is_unfiltered(const struct console *co)
@@ -54,6 +65,11 @@ static bool has_history(const struct console *co)
 static bool is_in_menu(const struct console *co)
 {
 	return co->pr.kind == PROMPT_MENU;
+}
+
+static const char *matrix_label(const struct console *co)
+{
+	return screens_top(&co->st)->type == &plan_matrix ? "list" : "matrix";
 }
 
 static const char *escape_label(const struct console *co)

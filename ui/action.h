@@ -13,6 +13,7 @@ struct action_hint {
 	uint64_t where;                                    /* 0: wherever the action works */
 	bool (*when)(const struct console *co);            /* NULL: always */
 	bool stays;                                        /* also in a narrow line */
+	bool is_minor;                                     /* dropped before all others */
 };
 
 struct action_ops {

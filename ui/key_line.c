@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The last line has Enter, a page's next steps, and the way to all other actions. */
+/* The last line has the verbs of this view, and general keys in the room that is left. */
 #include "ui/key_line.h"
 
 #include <stdlib.h>
@@ -70,6 +70,15 @@ struct key_line key_line_of(const struct console *co)
 	return line;
 }
 
+static uint8_t drop_step(const struct key_line *line, size_t i)
+{
+	size_t step = line->n - i;
+
+	if (!action_ops(line->v[i].action)->hint.is_minor)
+		step += line->n;
+	return (uint8_t)step;
+}
+
 void key_line_paint(const struct console *co, const struct layout *lo)
 {
 	struct key_line line = key_line_of(co);
@@ -81,7 +90,7 @@ void key_line_paint(const struct console *co, const struct layout *lo)
 		if (*line.v[i].label)
 			pieces[i].full += 1 + canvas_columns(line.v[i].label);
 		if (!line.v[i].stays)
-			pieces[i].drop_at = (uint8_t)(line.n - i);
+			pieces[i].drop_at = drop_step(&line, i);
 	}
 	layout_line(pieces, line.n, lo->width);
 	for (size_t i = 0; i < line.n; i++) {

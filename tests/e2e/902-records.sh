@@ -76,6 +76,7 @@ keys Enter v
 ok 'v asks for the isolation level, because aborted records lie ahead' wait_text 'isolation.level'
 answer committed
 ok '... and shows the record' screen_has 'poison {"card": 4111}'
+ok 'the last line offers to save the value' screen_has 'w save'
 keys w C-u
 answer "$scratch/poison"
 is 'w saves the exact value' "$(stat -c '%a %s' poison) $(<poison)" '600 21 poison {"card": 4111}'

@@ -180,4 +180,12 @@ wait_text web.clicks
 keys P Enter
 ok "Enter on a paused list opens the row" wait_text "__consumer_offsets   5 partitions"
 
+
+# ---- the last line ----
+console_start replay "$TRACES/disks.trace" --at 9 --operate
+ok 'the topics offer their verbs first' screen_has -E '^ Enter open +\* select +D delete +R move '
+keys 6 Enter
+ok 'a log dir offers the retention' screen_has ' t retention '
+keys 7 && choose_goal hand && keys Enter
+ok "general keys give way to the plan's verbs" wait_text -E ' r replace +m (list|matrix) +c continue +a actions'
 done_testing
