@@ -188,4 +188,10 @@ keys 6 Enter
 ok 'a log dir offers the retention' screen_has ' t retention '
 keys 7 && choose_goal hand && keys Enter
 ok "general keys give way to the plan's verbs" wait_text -E ' r replace +m (list|matrix) +c continue +a actions'
+keys '?'
+ok "the help begins with all of the plan's keys" screen_has 'accept the current replicas'
+keys q 5 '?'
+ok '... and of the moves' screen_has 'plan a reassignment for the selection'
+keys q 1 '?' G
+ok '... and explains no sign that the view lacks' screen_has 'last row'
 done_testing

@@ -87,7 +87,8 @@ enum action_flag {
 	/* Its section of the help screen. The default is the page's own section. */
 	HELP_VIEWS = 1 << 14,
 	HELP_MOVING = 1 << 15,
-	HELP_SECTIONS = HELP_VIEWS | HELP_MOVING
+	HELP_SELECTING = 1 << 16,
+	HELP_SECTIONS = HELP_VIEWS | HELP_MOVING | HELP_SELECTING
 };
 
 /* The part of a row that every folder may read. ui/action.h has its functions. */

@@ -52,15 +52,30 @@ void help_typing(const struct help_sink *si)
 	help_place(si, IN_PROMPT);
 }
 
-/* `section` is one of HELP_SECTIONS, or 0. */
+/* The sections that no flag names. */
+enum { SECTION_OWN, SECTION_GENERAL };
+
+static unsigned section_of(const struct action_row *row)
+{
+	bool is_general = row->where == IN_ALL || row->where == IN_WRITING || row->where == IN_LISTS || row->where == IN_PANES;
+
+	if (row->flags & HELP_SECTIONS)
+		return row->flags & HELP_SECTIONS;
+	return is_general ? SECTION_GENERAL : SECTION_OWN;
+}
+
+/* `title` may be NULL. */
 static void help_section(const struct help_sink *si, const char *title, uint64_t where, unsigned section)
 {
-	help_title(si, title);
 	for (enum action a = ACTION_NONE + 1; a < ACTION_COUNT; a++) {
 		const struct action_row *row = keymap_row(a);
 
-		if ((row->where & where) && (row->flags & HELP_SECTIONS) == section)
-			help_action(si, row);
+		if (!(row->where & where) || section_of(row) != section)
+			continue;
+		if (title)
+			help_title(si, title);
+		title = NULL;
+		help_action(si, row);
 	}
 }
 
@@ -104,11 +119,12 @@ static void help_keys_here(const struct help_sink *si, uint64_t where)
 {
 	uint64_t view = where & ~(uint64_t)IN_REPLAY;
 
+	help_section(si, NULL, view, SECTION_OWN);
 	if (view == IN_START)
 		help_run(si);
-	help_section(si, keymap_place(view), view, 0);
-	if (where & IN_REPLAY)
-		help_section(si, keymap_place(IN_REPLAY), IN_REPLAY, 0);
+	help_section(si, "Selecting", view, HELP_SELECTING);
+	help_section(si, "General", view, SECTION_GENERAL);
+	help_section(si, keymap_place(IN_REPLAY), where & IN_REPLAY, SECTION_OWN);
 	help_section(si, "Views", view, HELP_VIEWS);
 	help_section(si, "Moving around", view, HELP_MOVING);
 }
@@ -138,7 +154,7 @@ void help_filter(const struct help_sink *si, uint64_t where)
 	}
 }
 
-void help_states(const struct help_sink *si)
+static void help_topic_states(const struct help_sink *si)
 {
 	static const struct { enum topic_state st; const char *help; } states[] = {
 		{ TOPIC_OFFLINE, "a partition has no live leader: no reads, no writes" },
@@ -154,11 +170,21 @@ void help_states(const struct help_sink *si)
 	help_title(si, "States of a topic, worst first");
 	for (size_t i = 0; i < sizeof(states) / sizeof(states[0]); i++)
 		help_entry(si, health_topic_word(states[i].st), states[i].help);
+}
+
+static void help_group_columns(const struct help_sink *si)
+{
 	help_title(si, "Columns of groups");
 	help_entry(si, "FOR", "how long the group has had its state");
 	help_entry(si, "BEHIND", "the age of its oldest unread record");
 	help_entry(si, "LEFT", "the time until it has caught up");
 	help_entry(si, "LOSS IN", "the time until retention can delete an unread record");
+}
+
+void help_states(const struct help_sink *si)
+{
+	help_topic_states(si);
+	help_group_columns(si);
 }
 
 void help_marks(const struct help_sink *si)
@@ -228,6 +254,29 @@ static void help_put(const char *key, const char *text, void *ctx)
 	}
 }
 
+static void help_this_view(const struct help_sink *si, uint64_t where)
+{
+	help_keys_here(si, where);
+	if (where & IN_ANY_TOPIC)
+		help_topic_states(si);
+	if (where & IN_ANY_GROUP)
+		help_group_columns(si);
+	if (where & IN_LISTS)
+		help_filter(si, where);
+	if (where & (IN_REASSIGNING | IN_PARTITION))
+		help_marks(si);
+}
+
+/* A search also finds what other views show. */
+static void help_to_search(const struct help_sink *si, uint64_t where)
+{
+	help_keys_here(si, where);
+	help_filter(si, where);
+	help_states(si);
+	help_marks(si);
+	help_typing(si);
+}
+
 static void help_describe(struct view *view)
 {
 	int keys = view->page.width < HELP_NARROW ? HELP_KEY_NARROW : HELP_KEY_WIDE;
@@ -238,17 +287,13 @@ static void help_describe(struct view *view)
 	text = text < HELP_TEXT_MIN ? HELP_TEXT_MIN : text > HELP_TEXT_MAX ? HELP_TEXT_MAX : text;
 	view->page.cols[0] = (struct column){ "KEY", "key", .min = keys, .max = keys };
 	view->page.cols[1] = (struct column){ "MEANS", "help", .min = text, .max = text };
-	if (where)
-		help_keys_here(&si, where);
-	else
-		help_all_keys(&si);
-	help_filter(&si, where);
-	help_states(&si);
-	help_marks(&si);
-	help_typing(&si);
-	view_title(view, "Help");
-	if (*view->qu.text)
-		view_title(view, ": lines that match /%s/", view->qu.text);
+	if (*view->qu.text) {
+		help_to_search(&si, where);
+		view_title(view, "Help: lines that match /%s/", view->qu.text);
+	} else {
+		help_this_view(&si, where);
+		view_title(view, "Help   %s", keymap_place(where & ~(uint64_t)IN_REPLAY));
+	}
 	view_empty(view, "No line of the help matches /%s/.", view->qu.text);
 }
 
