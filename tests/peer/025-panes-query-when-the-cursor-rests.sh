@@ -31,8 +31,8 @@ forget_requests
 hold Down Up
 ok 'a cursor that passes over groups starts no round for each' is_rare groups
 wait_text 'earlier commits are unknown'
-resize 140 30
-ok 'a line that fills the details is not wrapped twice' screen_has -E 'PAST .* needs READ on$'
+resize 183 30
+ok 'a line that fills the details is not wrapped twice' screen_has -E 'PAST .* needs READ on __consumer_offsets$'
 resize 160 30
 
 keys 2

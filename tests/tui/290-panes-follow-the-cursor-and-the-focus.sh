@@ -65,4 +65,11 @@ keys P
 before=$(screen | sed '1,2d; $d')
 keys ']'
 is '... and paused as a whole' "$(screen | sed '1,2d; $d')" "$before"
+
+keys P 2
+titles() { screen | grep -m 1 -oE '^ +TOPIC .* AGE' | xargs; }
+for size in '80 24' '120 24' '120 35' '150 24' '160 50'; do
+    resize "${size% *}" "${size#* }"
+    is "no pane costs the topics a column at ${size/ /x}" "$(titles)" 'TOPIC PARTS RF STATE FOR URP OFFL SIZE AGE'
+done
 done_testing

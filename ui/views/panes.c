@@ -16,9 +16,9 @@ enum {
 	STACK_COLUMNS = 60,
 	STACK_LINES = 44,
 
-	VERY_TALL = 40,
 	SIDE_COLUMNS_MAX = 60,
 	MAIN_COLUMNS_MIN = 80,
+	STRIP_COLUMNS = 14,
 	DETAILS_PERCENT = 45,
 	LIST_LINES_MIN = 8,
 	PROGRESS_SHARE = 5 /* at most a fifth of the lines */
@@ -236,9 +236,18 @@ static bool are_details_beside(const struct arrangement *ar)
 {
 	int width = ar->room.area.width, height = ar->room.terminal_height;
 
-	if (ar->sc->type->where & long_lists)
-		return width >= (height >= VERY_TALL ? DETAILS_FROM : PANES_WIDE);
-	return width >= (height >= PANES_TALL ? WIDE_LIST_DETAILS_FROM : DETAILS_FROM);
+	if ((ar->sc->type->where & long_lists) || height < PANES_TALL)
+		return width >= DETAILS_FROM;
+	return width >= WIDE_LIST_DETAILS_FROM;
+}
+
+static int details_columns(const struct arrangement *ar)
+{
+	int width = ar->room.area.width, kept = MAIN_COLUMNS_MIN + LAYOUT_DIVIDER;
+
+	if (ar->sc->type->where == IN_TOPICS)
+		kept += STRIP_COLUMNS;
+	return MIN(width * DETAILS_PERCENT / 100, width - kept);
 }
 
 static void add_details(struct arrangement *ar)
@@ -250,7 +259,7 @@ static void add_details(struct arrangement *ar)
 	struct screen *details = want_details(ar);
 
 	if (details && is_beside) {
-		add_right(ar, details, ar->room.area.width * DETAILS_PERCENT / 100);
+		add_right(ar, details, details_columns(ar));
 	} else if (details) {
 		const struct view *list = ar->sc->view;
 		int lines =

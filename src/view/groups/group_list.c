@@ -232,8 +232,6 @@ static void describe(struct view *view)
 	const char *counts = group_counts_text(tr, GROUP_CATCHING_UP, view->page.text);
 	dur_ms age = view->now.ms - tr->seen.ms;
 
-	if (view_is_large(view) && !view_is_sorted_by(view, "left")) /* after WHY */
-		view_column_at(view, view_column(view->type, "left"))->need = 2;
 	if (view->arg)
 		view_title(view, "Readers of %s: ", view->arg);
 	if (tr->n_rounds == 0) {

@@ -350,28 +350,24 @@ static struct column *column_named(struct view *view, const char *name)
 	return view_column_at(view, view_column(view->type, name));
 }
 
-/* In a large view, the strip comes before the counts that it draws. */
+/* The strip comes right after the columns that 80x24 has. */
 static void place_strip(struct view *view)
 {
-	static const struct {
-		const char *column;
-		uint8_t need;
-	} needs[] = { { "strip", 1 }, { "bytes", 2 }, { "bytes_per_s", 2 }, { "state_for", 3 },
-		{ "replication_factor", 6 }, { "offline", 6 }, { "under_replicated", 7 },
-		{ "records_per_s", 7 }, { "age", 7 } };
-	struct column *strip = column_named(view, "strip"), *name = column_named(view, "topic");
+	enum { USUAL_WIDTH = 80, NEED_USUAL = 1, NEED_STRIP };
+	struct column *strip = column_named(view, "strip");
+	uint16_t usual[TABLE_COLUMNS_MAX];
 
 	strip->min = strip->max = MIN(strip->min, strip_columns(view));
-	if (!view_is_large(view))
+	if (view->page.width <= USUAL_WIDTH)
 		return;
-	name->min = MIN(name->min, view->page.width * 2 / 5);
-	for (size_t i = 0; i < sizeof(needs) / sizeof(needs[0]); i++) {
-		struct column *col = column_named(view, needs[i].column);
-		bool is_hidden = col->need == NEED_NEVER && col != strip;
+	table_layout(view_table(view), USUAL_WIDTH, usual);
+	for (int i = 0; i < (int)view_table(view)->n_cols; i++) {
+		struct column *col = view_column_at(view, i);
 
-		if (!is_hidden && !view_is_sorted_by(view, needs[i].column))
-			col->need = needs[i].need;
+		if (usual[i] > 0)
+			col->need = MIN(col->need, NEED_USUAL);
 	}
+	strip->need = MIN(strip->need, NEED_STRIP);
 }
 
 static void describe(struct view *view)
