@@ -72,7 +72,7 @@ static void console_run(struct console *co, char *line)
 static void console_accept(struct console *co)
 {
 	enum prompt_kind kind = co->pr.kind;
-	char line[LINEEDIT_MAX], hint[QUERY_HINT_MAX];
+	char line[LINEEDIT_MAX];
 
 	memcpy(line, co->pr.le.text, co->pr.le.len + 1);
 	prompt_close(&co->pr, true);
@@ -91,8 +91,6 @@ static void console_accept(struct console *co)
 		if (!*line)
 			console_filter(co, "");
 		tablewin_fini(&co->before_tw);
-		if (query_star_hint(&screens_top(&co->st)->qu, hint))
-			console_say(co, false, "%s", hint);
 		break;
 	}
 }

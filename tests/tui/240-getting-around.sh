@@ -24,10 +24,16 @@ keys Enter; wait_text 'PART LEADER'
 keys /; typed '!leader'; keys Enter
 ok '/!leader in a topic: partitions without one' wait_text 'none match /!leader/'
 keys Escape Escape
-keys /; typed 'orders*'
-ok 'a star is no wildcard, and the filter says so' wait_message '* is not a wildcard. Type orders to find names that contain it.'
-keys Enter
-ok '... also when it is taken' wait_message '* is not a wildcard'
+keys '/TEAM12.*' Enter
+ok 'the filter takes a regular expression' screen_has '2 of 14 topics'
+keys '/^team.* !v1$' Enter
+ok '... also with anchors, and inverted' cursor_is team12.clicks.v2
+keys /load.test Enter
+ok '... but a dot alone is a dot' screen_has '0 of 14 topics'
+keys '/web[' Enter
+ok 'a bad expression is explained' screen_has 'missing terminating ]'
+keys '/(.*)*(.*)*\d{9}' Enter
+ok 'a hopeless expression leaves the rows unknown' screen_has '0 of 14 topics, 14 unknown'
 keys Escape; wait_text '14 topics'
 
 keys / orders Enter / web Enter

@@ -13,7 +13,6 @@
 void console_filter(struct console *co, const char *text)
 {
 	struct screen *sc = screens_top(&co->st);
-	char hint[QUERY_HINT_MAX];
 	struct err err = { 0 };
 
 	if (!query_set_text(&sc->qu, text, &err)) {
@@ -24,12 +23,6 @@ void console_filter(struct console *co, const char *text)
 		return;
 	}
 	sc->is_filtered_by_row = false;
-	if (query_star_hint(&sc->qu, hint)) {
-		if (co->pr.kind == PROMPT_FILTER)
-			prompt_note(&co->pr, hint);
-		else
-			console_say(co, false, "%s", hint);
-	}
 	screen_requery(sc, session_now(co->ss));
 }
 

@@ -140,6 +140,7 @@ void help_filter(const struct help_sink *si, uint64_t where)
 
 	help_title(si, "Filter (/): rows match all words");
 	help_entry(si, "text", "has the text anywhere in its name");
+	help_entry(si, "^web.*v2$", "a regular expression; a dot alone doesn't make one");
 	help_entry(si, "!word", "doesn't match the word");
 	help_entry(si, "\"ok\"", "text in quotes is never a filter word");
 	for (size_t i = 0; i < sizeof(lists) / sizeof(lists[0]); i++)

@@ -29,6 +29,11 @@ enum pattern_match pattern_test(struct pattern *pn, const char *name, struct err
 /* False also if `pn` is NULL or the match gave up. */
 bool pattern_matches(struct pattern *pn, const char *name);
 
+/* A regular expression for a filter: not prepared, not anchored, and case is ignored. */
+struct pattern *pattern_new_search(const char *typed, struct err *err);
+/* Searches each word of `text`. After it has given up once, it gives up at once. */
+enum pattern_match pattern_search(struct pattern *pn, const char *text);
+
 /* Extends the text of a pattern, which may be empty, so that it also matches this topic. */
 void pattern_add_topic(struct strbuf *text, const char *topic);
 

@@ -30,10 +30,11 @@ struct condition {
 	const struct field *field;     /* NULL: the list lacks it, or the value is bad */
 	struct ids brokers, unsure;    /* `unsure`: their rack is unknown */
 	int64_t least, most;           /* bytes */
+	struct pattern *pattern;       /* of a regular expression */
 	char problem[TABLE_TITLE_MAX]; /* why it may match nothing; "" if there is no such reason */
 };
 
-/* Takes any word. A plain word gets only a `problem`, if it looks like a condition. */
+/* Takes any word. A plain word can get only a `pattern` and a `problem`. */
 void condition_set(struct condition *cond, const struct query_word *word,
 	const struct field *fields, const struct cluster *cl);
 void condition_fini(struct condition *cond);

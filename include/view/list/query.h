@@ -5,7 +5,7 @@
  * Filter text: words separated by blanks, all must hold. A word is
  *   one of the state and filter words below (the same on screen, in batch, in the manual), or
  *   a field and a value, such as broker:3 or size>1G (view/list/condition.h), or
- *   text found anywhere in the name, ASCII case ignored;
+ *   text found anywhere in the name, ASCII case ignored; with one of QUERY_REGEX_SIGNS it is also a regular expression;
  *   !word inverts it.
  * A word that depends on what isn't known is undecided, inverted or not; so is the whole where no other word says no.
  * Words: offline unavailable-partitions, under-min under-min-isr-partitions, at-min at-min-isr-partitions,
@@ -26,10 +26,12 @@
 
 struct err;
 struct field;
+struct pattern;
 
 enum { QUERY_TEXT_MAX = 256, QUERY_WORDS_MAX = 16 };
 
 #define QUERY_SIGNS ":=<>"
+#define QUERY_REGEX_SIGNS "\\^$*+?|()[]{}" /* no topic name has these */
 enum query_field { QUERY_PLAIN, QUERY_LEADER, QUERY_BROKER, QUERY_RACK, QUERY_SIZE };
 
 struct query_word {
@@ -39,6 +41,7 @@ struct query_word {
 	enum query_field field;
 	char sign[4], value[QUERY_TEXT_MAX / 2]; /* after a field's name: ">=" and "1G"; "" if too long */
 	char text[QUERY_TEXT_MAX];
+	struct pattern *pattern; /* lent by the list that applies the word; NULL for plain text */
 };
 
 struct query {
@@ -56,6 +59,7 @@ bool query_set_text(struct query *qu, const char *text, struct err *err) __attri
 void query_sort_by(struct query *qu, int col, bool desc);
 
 /* These decide one plain word. query_and applies its "!". */
+enum verdict query_word_text(const struct query_word *qw, const char *text);
 enum verdict query_word_topic(const struct query_word *qw, const struct topic *tp);
 /* For the partitions of one topic: state words are held against the partition's own verdicts, text against its number;
  * the words about whole topics (deleting, internal, overrides) hold for each. */
@@ -66,10 +70,6 @@ enum verdict query_word_replica(const struct query_word *qw, const struct topic 
 
 /* Combines the result of the words so far with the result of one more word. */
 enum verdict query_and(enum verdict all, const struct query_word *qw, enum verdict word);
-
-/* A filter takes plain text: what to say if a word has a star, as if that were a wildcard. False: none has. */
-enum { QUERY_HINT_MAX = 160 };
-bool query_star_hint(const struct query *qu, char out[QUERY_HINT_MAX]);
 
 /* The same text and the same order. */
 bool query_equal(const struct query *a, const struct query *b);

@@ -22,6 +22,7 @@ enum {
 	 * few ms; the last two limits are for matching without JIT, which is some ten times slower. */
 	MATCH_LIMIT_JIT = 500000,
 	MATCH_LIMIT = 50000,
+	SEARCH_LIMIT = 10000, /* a search runs with each key, over all rows */
 	DEPTH_LIMIT = 10000,
 	HEAP_LIMIT_KIB = 8192,
 	JIT_STACK_MIN_BYTES = 32 * 1024,
@@ -34,6 +35,7 @@ struct pattern {
 	pcre2_match_data *match_data;
 	pcre2_match_context *limits;
 	pcre2_jit_stack *jit_stack; /* NULL without JIT */
+	bool is_search, has_given_up;
 };
 
 /* ---- preparing ------------------------------------------------------------ */
@@ -83,7 +85,8 @@ static bool compile(struct pattern *pn, const struct strbuf *text, struct err *e
 {
 	/* Two optimizations of 10.42 are off, for they lose matches: (?=B)(?i:|a)B does not
 	 * match "B" with the one, _?(?>|c). not "_" with the other. */
-	const uint32_t options = PCRE2_ANCHORED | PCRE2_ENDANCHORED | PCRE2_NEVER_BACKSLASH_C |
+	const uint32_t extent = pn->is_search ? PCRE2_CASELESS : PCRE2_ANCHORED | PCRE2_ENDANCHORED;
+	const uint32_t options = extent | PCRE2_NEVER_BACKSLASH_C |
 				 PCRE2_NEVER_UTF | PCRE2_NEVER_UCP | PCRE2_NO_START_OPTIMIZE |
 				 PCRE2_NO_AUTO_POSSESS;
 	pcre2_compile_context *context = pcre2_compile_context_create(NULL);
@@ -138,6 +141,37 @@ struct pattern *pattern_new(const char *typed, struct err *err)
 		pattern_free(&pn);
 	}
 	return pn;
+}
+
+struct pattern *pattern_new_search(const char *typed, struct err *err)
+{
+	struct pattern *pn = mem_zalloc(sizeof(*pn));
+	SCOPED_STRBUF(text);
+
+	pn->typed = mem_strdup(typed);
+	pn->is_search = true;
+	strbuf_put(&text, typed);
+	if (compile(pn, &text, err)) {
+		make_ready(pn);
+		pcre2_set_match_limit(pn->limits, SEARCH_LIMIT);
+	} else {
+		pattern_free(&pn);
+	}
+	return pn;
+}
+
+enum pattern_match pattern_search(struct pattern *pn, const char *text)
+{
+	while (*text && !pn->has_given_up) {
+		size_t n = strcspn(text, " ");
+		int rc = pcre2_match(pn->code, (PCRE2_SPTR)text, n, 0, 0, pn->match_data, pn->limits);
+
+		if (rc >= 0)
+			return PATTERN_YES;
+		pn->has_given_up = rc != PCRE2_ERROR_NOMATCH;
+		text += n + strspn(text + n, " ");
+	}
+	return pn->has_given_up ? PATTERN_GAVE_UP : PATTERN_NO;
 }
 
 void pattern_free(struct pattern **pp)

@@ -5,6 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/err.h"
+#include "core/pattern/pattern.h"
 #include "view/text/topic_facts.h"
 
 static const struct {
@@ -172,6 +174,19 @@ static void name_conditions(struct condition *cond, const struct field *fields)
 	}
 }
 
+static void read_regex(struct condition *cond, const struct query_word *word)
+{
+	struct err err = { 0 };
+
+	if (word->quoted || !strpbrk(word->text, QUERY_REGEX_SIGNS))
+		return;
+	cond->pattern = pattern_new_search(word->text, &err);
+	if (word->text[0] == '*')
+		complain(cond, "A filter can't start with *. Type any part of a name.");
+	else if (!cond->pattern)
+		complain(cond, "Can't read the %s.", err.text);
+}
+
 void condition_set(struct condition *cond, const struct query_word *word,
 	const struct field *fields, const struct cluster *cl)
 {
@@ -179,6 +194,7 @@ void condition_set(struct condition *cond, const struct query_word *word,
 
 	condition_fini(cond);
 	if (word->field == QUERY_PLAIN) {
+		read_regex(cond, word);
 		if (word->quoted || name == 0 || !word->text[name] ||
 			!strchr(QUERY_SIGNS, word->text[name]))
 			return;
@@ -203,6 +219,7 @@ void condition_fini(struct condition *cond)
 {
 	ids_fini(&cond->brokers);
 	ids_fini(&cond->unsure);
+	pattern_free(&cond->pattern);
 	*cond = (struct condition){ 0 };
 }
 

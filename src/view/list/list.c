@@ -79,13 +79,14 @@ static struct item item_of(const struct list *list, struct arena *ar)
 static void take_query(struct list *list)
 {
 	const struct view_type *type = list->type;
-	const struct query *qu = &list->view->qu;
+	struct query *qu = &list->view->qu;
 	struct table *tb = &list->view->page.tb;
 
 	for (size_t i = 0; i < qu->n_words; i++) {
 		list->words[i] =
 			qu->words[i].quoted ? NULL : field_of_word(type->fields, qu->words[i].text);
 		condition_set(&list->conditions[i], &qu->words[i], type->fields, list->view->cl);
+		qu->words[i].pattern = list->conditions[i].pattern;
 	}
 	/* The first column is unique, unless a topic has several rows. */
 	if (type->order_text)
@@ -104,11 +105,14 @@ bool list_can_search(const struct view_type *type)
 	return type->search_text != NULL;
 }
 
+static const char *text_to_search(const struct view_type *type, struct item *it)
+{
+	return type->search_text ? type->search_text(it) : field_search_text(type->fields, it);
+}
+
 static bool has_text(const struct view_type *type, struct item *it, const char *text)
 {
-	return str_casefind(type->search_text ? type->search_text(it)
-					      : field_search_text(type->fields, it),
-		       text) != NULL;
+	return str_casefind(text_to_search(type, it), text) != NULL;
 }
 
 /* What doesn't work as a condition may be text: "broker:9092", or "leader 2" in an event. */
@@ -156,8 +160,7 @@ static enum verdict filter(const struct list *list, struct item *it)
 		else if (type->topic_word && (word->what || !list->can_search))
 			all = query_and(all, word, type->topic_word(it, word));
 		else if (list->can_search)
-			all = query_and(all, word,
-				has_text(type, it, word->text) ? VERDICT_YES : VERDICT_NO);
+			all = query_and(all, word, query_word_text(word, text_to_search(type, it)));
 	}
 	return all;
 }

@@ -13,6 +13,7 @@
 #include "core/cluster/cluster.h"
 #include "core/cluster/health.h"
 #include "core/cluster/types/ids.h"
+#include "core/pattern/pattern.h"
 #include "view/list/field.h"
 #include "view/text/topic_facts.h"
 
@@ -214,12 +215,24 @@ static enum verdict query_topic_has_role(const struct topic *tp, enum query_role
 	return ve;
 }
 
+/* The name of a group may have the signs of a regular expression, so the plain text counts too. */
+enum verdict query_word_text(const struct query_word *qw, const char *text)
+{
+	if (str_casefind(text, qw->text))
+		return VERDICT_YES;
+	if (!qw->pattern)
+		return VERDICT_NO;
+	enum pattern_match match = pattern_search(qw->pattern, text);
+
+	return match == PATTERN_GAVE_UP ? VERDICT_UNDECIDED : query_verdict(match == PATTERN_YES);
+}
+
 enum verdict query_word_topic(const struct query_word *qw, const struct topic *tp)
 {
 	const struct query_kind *qk = &query_kinds[qw->what];
 
 	if (qw->what == QUERY_IS_TEXT)
-		return query_verdict(str_casefind(tp->name, qw->text) != NULL);
+		return query_word_text(qw, tp->name);
 	if (qk->topic)
 		return qk->topic(tp);
 	if (qk->role)
@@ -236,7 +249,7 @@ enum verdict query_word_partition(const struct query_word *qw, const struct part
 
 	if (qw->what == QUERY_IS_TEXT) {
 		str_printf(number, sizeof(number), "%d", (int)pt->id);
-		return query_verdict(strstr(number, qw->text) != NULL);
+		return query_word_text(qw, number);
 	}
 	if (qk->flag)
 		return health_verdict(pt, qk->flag);
@@ -254,7 +267,7 @@ enum verdict query_word_replica(const struct query_word *qw, const struct topic 
 
 	if (qw->what == QUERY_IS_TEXT) {
 		str_printf(name, sizeof(name), "%s-%d", tp->name, (int)pt->id);
-		return query_verdict(str_casefind(name, qw->text) != NULL);
+		return query_word_text(qw, name);
 	}
 	if (qk->role)
 		return query_has_role(pt, qk->role, broker);
@@ -267,23 +280,6 @@ enum verdict query_and(enum verdict all, const struct query_word *qw, enum verdi
 	if (word == VERDICT_UNDECIDED)
 		return all == VERDICT_NO ? VERDICT_NO : VERDICT_UNDECIDED;
 	return (word == VERDICT_YES) == qw->negated ? VERDICT_NO : all;
-}
-
-bool query_star_hint(const struct query *qu, char out[QUERY_HINT_MAX])
-{
-	for (size_t i = 0; i < qu->n_words; i++) {
-		const struct query_word *qw = &qu->words[i];
-		size_t n = strcspn(qw->text, "*");
-
-		if (qw->quoted || !qw->text[n])
-			continue;
-		if (n > 0 && qw->text[n - 1] == '.')
-			n--; /* "orders.*" */
-		if (n == 0)
-			return str_printf(out, QUERY_HINT_MAX, "* is not a wildcard. Type any part of a name.");
-		return str_printf(out, QUERY_HINT_MAX, "* is not a wildcard. Type %.*s to find names that contain it.", (int)n, qw->text);
-	}
-	return false;
 }
 
 bool query_equal(const struct query *a, const struct query *b)

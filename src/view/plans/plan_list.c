@@ -113,7 +113,8 @@ static bool may_name_partition(const struct query *qu)
 		const char *dash = strrchr(qu->words[i].text, '-');
 		const char *end = dash ? dash + 1 : qu->words[i].text;
 
-		if (end[strspn(end, "0123456789")] == '\0')
+		if (strpbrk(qu->words[i].text, QUERY_REGEX_SIGNS) ||
+			end[strspn(end, "0123456789")] == '\0')
 			return true;
 	}
 	return false;

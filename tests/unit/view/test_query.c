@@ -234,26 +234,6 @@ static void roles_are_filter_words_in_every_list(void **state)
 	fixture_free(&fx);
 }
 
-static void a_star_gets_a_hint(void **state)
-{
-	static const struct { const char *text, *hint; } cases[] = {
-		{ "orders*", "* is not a wildcard. Type orders to find names that contain it." },
-		{ "under pay.*", "* is not a wildcard. Type pay to find names that contain it." },
-		{ "*", "* is not a wildcard. Type any part of a name." },
-		{ "*.log", "* is not a wildcard. Type any part of a name." },
-		{ "orders", NULL }, { "\"a*\"", NULL }, { "", NULL },
-	};
-	char out[QUERY_HINT_MAX];
-
-	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-		struct query qu = fixture_query(cases[i].text, -1, false);
-
-		assert_int_equal(query_star_hint(&qu, out), cases[i].hint != NULL);
-		if (cases[i].hint)
-			assert_string_equal(out, cases[i].hint);
-	}
-}
-
 static void count_word(const char *word, const char *help, void *ctx)
 {
 	assert_true(word[0] != '\0' && help[0] != '\0');
@@ -318,7 +298,6 @@ UNIT_MAIN()
 		cmocka_unit_test(partitions_answer_for_themselves),
 		cmocka_unit_test(what_is_not_known_is_undecided),
 		cmocka_unit_test(roles_are_filter_words_in_every_list),
-		cmocka_unit_test(a_star_gets_a_hint),
 		cmocka_unit_test(every_word_has_help),
 		cmocka_unit_test(a_view_of_other_things_has_words_of_its_own),
 	};
