@@ -81,6 +81,7 @@ typed 'payments.eu'
 wait_text -E '3 topics \('
 keys Enter
 ok 'Enter selects them' wait_text -E '^ 3 topics selected: 4 partitions'
+keys Escape
 drop_topic paymentsXeu
 ok 'one that is deleted is no longer selected' wait_text -E '^ 1 selected topic has been deleted or recreated'
 drop_topic payments_eu && make_topic payments_eu

@@ -73,7 +73,7 @@ answer 9 && answer script
 ok 'topics are deleted by a pattern' wait_text '9 topics are deleted'
 
 state kraft movable groups growth-ignored
-keys 2 && choose 'add part' && answer 2
+keys 2 && choose filter && answer t0 && choose 'add part' && answer 2
 wait_text -E '^Type ' && answer 1
 ok 'the advised reset stays after partitions are added' eval "wait_text Finished && screen_has 'kafops reset-offsets'"
 done_testing

@@ -159,6 +159,12 @@ wait_text 'D skips 1 internal'
 keys Enter
 ok 'Enter marks the matches' wait_marks '__audit __consumer_offsets team12.clicks.v1 team12.clicks.v2 team12.gold'
 ok '... and says which' wait_text '5 topics selected: 15 partitions'
+ok '... and lists only those' screen_has '/selected/ 5 of '
+ok '... in colour' grep -qP '\e\[36m(\e\[\d+m)*team12.clicks.v2' <(tmx capture-pane -p -e)
+keys Space
+ok 'an unselected topic leaves that list' screen_has '/selected/ 4 of '
+keys U
+ok 'without a selection, all topics are back' screen_lacks /selected/
 keys U '*'
 typed 'payments.eu'
 ok 'a name that takes more as a pattern is called out' wait_text 'A dot matches any character, so `payments.eu` also matches `payments_eu`.'

@@ -124,7 +124,7 @@ wait_text 'Delete 17 topics'
 ok 'a long list stands below what must be read' golden confirm-many-80x24
 keys Escape
 wait_message '17 topics selected'
-keys A D
+keys Escape A D
 ok 'a deletion names the internal topic that it leaves out' wait_text 'Left out: __consumer_offsets: An internal topic'
 ok '... and does not count it' screen_has 'Delete 17 topics'
 

@@ -242,6 +242,7 @@ void console_marks_load(struct console *co, const char *path);
 /* With every change: marks go with their topics. */
 void console_marks_update(struct console *co, const struct changes *ch);
 void console_marks_count(struct console *co);
+void console_marks_show(struct console *co); /* filters the topics, until none is selected */
 /* "marked 2 topics, 8 partitions, 800 GiB; struck out: ..." */
 void console_marks_say(struct console *co, const struct choice_tally *tally);
 /* What is marked, for the line of messages; "" when there is nothing to say. */

@@ -12,9 +12,32 @@
 #include "core/model/model.h"
 #include "core/pattern/policy.h"
 
+#define ONLY_SELECTED "selected"
+
+void console_marks_show(struct console *co)
+{
+	tablewin_reset(&screens_top(&co->st)->tw);
+	console_filter(co, ONLY_SELECTED);
+}
+
+/* Without a selection, that filter would leave an empty list. */
+static void show_all_again(struct console *co)
+{
+	for (size_t i = 0; i < co->st.n; i++) {
+		struct screen *sc = co->st.v[i];
+
+		if (sc->type == &topic_list && str_same(sc->qu.text, ONLY_SELECTED) && query_set_text(&sc->qu, "", NULL))
+			screen_requery(sc, session_now(co->ss));
+	}
+}
+
 void console_marks_count(struct console *co)
 {
+	bool had_marks = co->marked.topics > 0;
+
 	co->marked = choice_totals(co->marks, session_cluster(co->ss));
+	if (had_marks && co->marked.topics == 0)
+		show_all_again(co);
 }
 
 /* Topics that this console has requested to delete are no news. */

@@ -85,6 +85,7 @@ bool console_pattern_accept(struct console *co)
 			prompt_note(&co->pr, "the list of topics changed: check again");
 			return false;
 		}
+		console_marks_show(co);
 		console_marks_say(co, &co->preview.struck);
 	}
 	previewer_free(&co->previewer);

@@ -322,6 +322,8 @@ static void tablewin_paint_row(const struct tablewin *tw, const struct table *tb
 		canvas_put(TABLEWIN_MARK, y, width - TABLEWIN_MARK, STYLE_STRONG, row->cells[0].text);
 		return;
 	}
+	if (row->mark == '*')
+		base = STYLE_PLACE | (base & STYLE_CURSOR);
 	canvas_put(0, y, cursor ? width : TABLEWIN_MARK, base, tw->has_cursor || mark[0] != ' ' ? mark : "");
 	if (row->is_wide) {
 		canvas_put_cell(TABLEWIN_MARK, y, width - TABLEWIN_MARK, base, row->cells[0]);

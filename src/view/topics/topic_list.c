@@ -216,6 +216,13 @@ static struct value is_internal(const struct item *it)
 	return value_of(VALUE_BOOL, it->tp->internal);
 }
 
+static struct value is_selected(const struct item *it)
+{
+	const struct choice *marks = it->view->world->marks;
+
+	return value_of(VALUE_BOOL, marks && choice_has(marks, it->tp));
+}
+
 static const struct field fields[] = {
 	{ topic_get_name, "TOPIC", "topic", FIELD_NAME, .min = 8, .fit = 42, .max = 256,
 		.json = "topic" },
@@ -257,6 +264,7 @@ static const struct field fields[] = {
 	{ is_moving, .json = "moving" },
 	{ is_internal, .json = "internal" },
 	{ rate_is_idle, .word = "idle", "had no writes in the last samples" },
+	{ is_selected, .word = "selected", "is selected" },
 	LEADER_CONDITION(condition_get_leaders),
 	BROKER_CONDITION(condition_get_replicas),
 	SIZE_CONDITION(get_size),
@@ -270,7 +278,7 @@ static enum verdict topic_word(const struct item *it, const struct query_word *w
 
 static void style(const struct item *it, struct row *row)
 {
-	if (it->view->world->marks && choice_has(it->view->world->marks, it->tp))
+	if (is_selected(it).n)
 		row->mark = '*';
 	else if (!topic_name_is_legal(it->tp->name))
 		row->mark = '!';
@@ -406,9 +414,24 @@ static void describe(struct view *view)
 		view_empty(view, "The cluster has no topics.");
 }
 
+/* The view's state is the number of selected topics at the last update. */
+static bool filters_changed_selection(struct view *view)
+{
+	size_t *n_selected = view->state, before = *n_selected;
+
+	*n_selected = view->world->marks ? choice_count(view->world->marks) : 0;
+	for (size_t i = 0; *n_selected != before && i < view->qu.n_words; i++) {
+		const struct field *field = field_of_word(fields, view->qu.words[i].text);
+
+		if (field && field->get == is_selected)
+			return true;
+	}
+	return false;
+}
+
 static bool is_outdated(struct view *view, const struct changes *ch)
 {
-	return view_conditions_changed(view, ch) ||
+	return filters_changed_selection(view) || view_conditions_changed(view, ch) ||
 		((view->reasons & (CHG_GROUPS | CHG_DISKS)) && view_needs_all_rates(view));
 }
 
@@ -425,6 +448,7 @@ const struct view_type topic_list = {
 	.where = IN_TOPICS,
 	.has_details = true,
 	.asks = ASK_METADATA,
+	.state_size = sizeof(size_t),
 	.describe_on = VIEW_ANY_CHANGE,
 	.is_outdated = is_outdated,
 	.describe = describe,
