@@ -20,8 +20,8 @@ must sandbox consume billing orders
 must sandbox consume clickstream web.clicks slow=50
 
 console_start 160x50 KAFOPS_VIEW=overview KAFOPS_NO_PANES= "${connect[@]}" --record "$scratch/overview.trace"
-ok 'the busiest topic has the rate of its producer' wait_text -E '│ +web.clicks +(2[6-9]|3[0-3])[0-9] KiB/s +█'
-ok '... and so has the next' wait_text -E '│ +orders +(8|9|10|11)[0-9] KiB/s +█'
+ok 'the busiest topic has the rate of its producer' wait_text -E '│ +web.clicks +(2[6-9]|3[0-3])[0-9] KiB/s +━'
+ok '... and so has the next' wait_text -E '│ +orders +(8|9|10|11)[0-9] KiB/s +━'
 ok '... and an idle topic is left out' screen_lacks -E '│ +audit '
 ok 'the chart shows their sum' wait_text -E "│ +(3[5-9]|4[0-4])[0-9] KiB/s +$block"
 ok 'a broker has its rate and its disk' screen_has -E '^. +2 +up .*[0-9] KiB .* [0-9]+ %'

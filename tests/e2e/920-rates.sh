@@ -61,7 +61,7 @@ is 'a disk that fills in minutes is critical' \
 ok 'the overview shows when it is full' wait_text -E 'Log dirs .*! full in 1h[12][0-9]m: broker 1'
 screen | diag
 keys 6 Enter
-ok "the log dir's page says what fills it" wait_text -E 'plain (█)+ +19[0-9] KiB/s'
+ok "the log dir's page says what fills it" wait_text -E 'plain (━)+ +19[0-9] KiB/s'
 screen | diag
 
 is_full() { [ "$(items 'select(.broker == 1).size_bytes' dirs | sort -n | tail -1)" -ge $limit ]; }

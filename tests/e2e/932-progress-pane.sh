@@ -42,7 +42,7 @@ sandbox move-dir audit.log 1 "${from%?}$((3 - ${from: -1}))"
 sandbox stop-broker 2
 sandbox start-broker 2
 retry='delete +old.clicks .* ineligible\??, try [2-9]: broker 3 down'
-move='log dir +broker 1, d[12] to d[12] +█.*░ .* of [0-9]+ MiB .* left'
+move='log dir +broker 1, d[12] to d[12] +━.*─ .* of [0-9]+ MiB .* left'
 ok "a broker's start retries it" wait_text -E "$retry"
 ok 'the log-dir move has a bar and a time' wait_text -E "$move"
 ok '... and advances' poll copy_has_grown "$(copied)"

@@ -43,7 +43,7 @@ ok '... with bytes, rate and throttle' grep -qE 'MiB of [0-9]+ MiB +[0-9.]+ MiB/
 forecast=$(((BASH_REMATCH[1] + BASH_REMATCH[2]) / 2))
 
 keys 3 End
-ok "the broker's page shows it too" wait_text -E 'Catching up █.* MiB of '
+ok "the broker's page shows it too" wait_text -E 'Catching up ━.* MiB of '
 screen | diag
 
 WAIT=240 PAUSE=1 poll is_in_sync

@@ -13,11 +13,11 @@ ok '... and so is the strip' screen_has -E '__consumer_offsets .* \.\.x\.\. '
 ok '... and no sign of ours is escaped' screen_lacks '\u{'
 
 show_dirs TERM=linux
-ok 'the Linux console has blocks' screen_has '████'
-ok '... but no parts of them' screen_lacks -E '▏|▎|▍|▌|▋|▊|▉'
+ok 'the Linux console has bars of squares' screen_has '■■■■'
+ok '... because it lacks thick lines' screen_lacks -E '━|╸'
 
 show_dirs TERM=xterm-256color
-ok 'other terminals have eighths of blocks' screen_has -E '█(▏|▎|▍|▌|▋|▊|▉)'
+ok 'other terminals have lines, which leave a gap between rows' screen_has '━╸─'
 keys 2
 ok '... and squares in the strip' screen_has '■■x■■'
 keys :

@@ -13,7 +13,7 @@ is '... and writes no file' "$(find "$scratch" -path '*/kafops/*' -type f)" ''
 
 console_start 160x50 KAFOPS_NO_PANES= demo --at 20s --view overview
 ok 'there is traffic' first_line_has -E ' in [1-9][0-9]* KiB/s'
-ok '... a log-dir move' screen_has -E 'log dir .*█.*░ .* audit.archive-0'
+ok '... a log-dir move' screen_has -E 'log dir .*━.*─ .* audit.archive-0'
 ok '... and a blocked deletion' screen_has 'try 1: brokers 4 and 5 down'
 is 'each of the two brokers is named as its cause' "$(screen | grep -c 'It blocks the deletion')" 2
 keys ']' ']'

@@ -19,7 +19,7 @@ console_start 160x50 demo --speed 0
 ok 'the end of the demo says how to play it again' message_has 'Press . to play it again'
 keys 4
 ok '... until the next key' message_lacks 'play it again'
-ok 'a deletion that is done has a full bar' screen_has -E 'legacy.clicks +done +█{12} '
+ok 'a deletion that is done has a full bar' screen_has -E 'legacy.clicks +done +━{12} '
 
 console_start demo --at 42s
 keys 7 /traffic Enter Enter

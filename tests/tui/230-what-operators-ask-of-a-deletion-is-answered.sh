@@ -50,7 +50,7 @@ ok 'the help explains the word' reads 'holds the topic as ineligible for deletio
 at "$MODEL/dead-broker-2.8.2.trace" 11 Enter
 ok 'the page has the word in its title' reads 't waiting, ineligible for deletion'
 ok '... the name of the state in the logs' reads ReplicaDeletionIneligible
-ok '... and a progress bar' reads '█░░░░░░░░░ 4 of 6 replicas deleted, 100 KiB left'
+ok '... and a progress bar' reads '━───────── 4 of 6 replicas deleted, 100 KiB left'
 ok '... with headings above the replicas' reads 'PART BROKER: REPLICA STATE'
 ok '... since when, and how much waits' reads 'Broker 1 (127.0.0.1) has been down for 6s. 2 of the 6 replicas are waiting for it.'
 ok 'why it does not retry: what will set it off' reads 'The controller retries when broker 1 starts.'

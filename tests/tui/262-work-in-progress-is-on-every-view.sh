@@ -6,7 +6,7 @@
 
 console_start 100x30 KAFOPS_NO_PANES= replay --view journal "$top_srcdir/tests/model/traces/dead-broker-2.8.2.trace" --at 11
 ok 'a blocked deletion has its ineligible replicas and its attempt' \
-    wait_text -E 'delete +t +█.*░ +4 of 6 replicas +2 ineligible, try 1: broker 1 down'
+    wait_text -E 'delete +t +━.*─ +4 of 6 replicas +2 ineligible, try 1: broker 1 down'
 keys Tab Enter
 ok 'Enter opens its page' screen_has 'ReplicaDeletionIneligible'
 

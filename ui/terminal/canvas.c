@@ -128,7 +128,7 @@ static const struct substitute in_ascii[] = {
 };
 
 static const struct substitute on_console[] = {
-	{ "▏", "▒" }, { "▎", "▒" }, { "▍", "▒" }, { "▌", "▒" }, { "▋", "▒" }, { "▊", "▒" }, { "▉", "▒" },
+	{ "━", "■" }, { "╸", "·" },
 	{ "▁", "_" }, { "▂", "░" }, { "▃", "░" }, { "▄", "▒" }, { "▅", "▒" }, { "▆", "▒" }, { "▇", "█" },
 	{ NULL, NULL }
 };
@@ -243,8 +243,8 @@ static void paint_fitted(int x, int y, unsigned base, enum cell_style style)
 /* Fills canvas.part with the bytes from `at` that have one style. Returns their end. */
 static size_t read_part(struct cell cell, size_t at)
 {
-	static const char *const shapes[] = { "", "▏", "▎", "▍", "▌", "▋", "▊", "▉", [SHAPE_FULL] = "█",
-		[SHAPE_TRACK] = "░", [SHAPE_SQUARE] = "■", [SHAPE_BASELINE] = "▁" };
+	static const char *const shapes[] = { [SHAPE_HALF] = "╸", [SHAPE_FULL] = "━",
+		[SHAPE_TRACK] = "─", [SHAPE_SQUARE] = "■", [SHAPE_BASELINE] = "▁" };
 	uint8_t style = cell_attr_at(cell, at).style;
 
 	strbuf_clear(&canvas.part);

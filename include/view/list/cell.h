@@ -27,8 +27,16 @@ enum cell_style {
 	CELL_CHART     /* blue: a bar or chart of an amount that is neither good nor bad */
 };
 
-/* The values from 1 to SHAPE_FULL are eighths of a block, filled from the left. */
-enum cell_shape { SHAPE_NONE = 0, SHAPE_FULL = 8, SHAPE_TRACK, SHAPE_SQUARE, SHAPE_BASELINE };
+/* Up to SHAPE_FULL, the value counts the halves of a thick line. Blocks would touch the next row.
+ */
+enum cell_shape {
+	SHAPE_NONE = 0,
+	SHAPE_HALF,
+	SHAPE_FULL,
+	SHAPE_TRACK,
+	SHAPE_SQUARE,
+	SHAPE_BASELINE
+};
 
 /* How one byte of the text is drawn. */
 struct cell_attr {

@@ -98,25 +98,20 @@ static int steps_of(int64_t part, int64_t whole, int steps)
 	return (int)((double)part * steps / (double)whole);
 }
 
-/* Any amount above 0 is visible. The columns after the blocks get `rest`. */
-static void draw_blocks(
+/* Any amount above 0 is visible. The columns after the bar get `rest`. */
+static void draw_bar(
 	struct cell *cell, struct arena *ar, int64_t part, int64_t whole, struct cell_attr rest)
 {
 	struct cell_attr *attrs = new_attrs(cell, ar, strlen(cell->text));
-	int eighths = steps_of(part, whole, (int)cell->n_attrs * SHAPE_FULL);
+	int halves = steps_of(part, whole, (int)cell->n_attrs * SHAPE_FULL);
 
-	if (eighths == 0 && part > 0 && whole > 0)
-		eighths = 1;
-	/* A thin part of a block would leave a wide gap before the track. */
-	bool ends_thin = eighths > SHAPE_FULL && eighths % SHAPE_FULL <= SHAPE_FULL / 2;
-
-	if (ends_thin && rest.shape == SHAPE_TRACK)
-		eighths -= eighths % SHAPE_FULL;
-	for (size_t i = 0; i < cell->n_attrs; i++, eighths -= SHAPE_FULL) {
-		if (eighths >= SHAPE_FULL)
+	if (halves == 0 && part > 0 && whole > 0)
+		halves = 1;
+	for (size_t i = 0; i < cell->n_attrs; i++, halves -= SHAPE_FULL) {
+		if (halves >= SHAPE_FULL)
 			attrs[i].shape = SHAPE_FULL;
-		else if (eighths > 0)
-			attrs[i].shape = (uint8_t)eighths;
+		else if (halves > 0)
+			attrs[i].shape = SHAPE_HALF;
 		else
 			attrs[i] = rest;
 	}
@@ -131,7 +126,7 @@ struct cell cell_meter(
 
 	for (int i = 0; i < columns; i++)
 		text[1 + i] = i < filled ? '#' : '-';
-	draw_blocks(&cell, ar, part, whole, (struct cell_attr){ CELL_DIM, SHAPE_TRACK });
+	draw_bar(&cell, ar, part, whole, (struct cell_attr){ CELL_DIM, SHAPE_TRACK });
 	return cell;
 }
 
@@ -141,7 +136,7 @@ struct cell cell_bar(
 	char *text = arena_printf(ar, "%*s", columns, "");
 	struct cell cell = cell_of(style, text);
 
-	draw_blocks(&cell, ar, part, whole, (struct cell_attr){ 0 });
+	draw_bar(&cell, ar, part, whole, (struct cell_attr){ 0 });
 	for (size_t i = 0; i < cell.n_attrs && cell.attrs[i].shape != SHAPE_NONE; i++)
 		text[i] = '#';
 	return cell;

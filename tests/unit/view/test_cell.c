@@ -14,7 +14,7 @@
 
 static struct arena *ar;
 
-static int eighths_of(struct cell bar)
+static int halves_of(struct cell bar)
 {
 	int sum = 0;
 
@@ -26,11 +26,11 @@ static int eighths_of(struct cell bar)
 
 static void a_meter_is_empty_only_at_zero_and_full_only_at_the_end(void **unused)
 {
-	assert_int_equal(eighths_of(cell_meter(ar, CELL_BUSY, 0, 9999, 8)), 0);
-	assert_int_equal(eighths_of(cell_meter(ar, CELL_BUSY, 5, 0, 8)), 0);
-	assert_int_equal(eighths_of(cell_meter(ar, CELL_BUSY, 1, 9999, 8)), 1);
-	assert_int_equal(eighths_of(cell_meter(ar, CELL_BUSY, 9998, 9999, 8)), 79);
-	assert_int_equal(eighths_of(cell_meter(ar, CELL_BUSY, INT64_MAX, 9999, 8)), 80);
+	assert_int_equal(halves_of(cell_meter(ar, CELL_BUSY, 0, 9999, 8)), 0);
+	assert_int_equal(halves_of(cell_meter(ar, CELL_BUSY, 5, 0, 8)), 0);
+	assert_int_equal(halves_of(cell_meter(ar, CELL_BUSY, 1, 9999, 8)), 1);
+	assert_int_equal(halves_of(cell_meter(ar, CELL_BUSY, 9998, 9999, 8)), 19);
+	assert_int_equal(halves_of(cell_meter(ar, CELL_BUSY, INT64_MAX, 9999, 8)), 20);
 }
 
 static void the_text_of_a_bar_is_ascii(void **unused)
