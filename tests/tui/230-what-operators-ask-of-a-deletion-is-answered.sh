@@ -42,7 +42,7 @@ ok '... and that nothing happened' reads '1: not begun 2: not begun 3: not begun
 # A broker that holds a replica is offline?
 at "$MODEL/dead-broker-2.8.2.trace" 11
 ok 'the list names the broker that is waited for' reads 'broker 1 down'
-ok '... and counts the topic as ineligible' reads '1 topic queued: 1 waiting (1 ineligible)'
+ok '... and counts the topic as ineligible' reads '1 topic queued: 1 waiting (ineligible)'
 keys / ineligible Enter
 ok '/ineligible finds the topic' reads '/ineligible/ 1 shown'
 keys '?' / ineligible Enter
@@ -95,5 +95,5 @@ ok '... and that the topic is gone all the same' reads 'The topic itself is dele
 at "$TRACES/ten.trace" 6
 ok 'of ten topics the one that waits stands first' reads 'ten.10 waiting 1 1'
 ok '... under a heading that means bytes' reads 'WAIT ON DISK'
-ok '... and the others are gone' reads '1 topic queued: 1 waiting (1 ineligible); 1 of 2 replicas left, 12 KiB; 9 ended'
+ok '... and the others are gone' reads '1 topic queued: 1 waiting (ineligible); 1 of 2 replicas deleted; 9 ended'
 done_testing

@@ -131,13 +131,9 @@ static struct value get_left_as_of(const struct item *it)
 	return value_time(VALUE_TIME, deletion(it)->bytes_as_of);
 }
 
-/* The time since the request, or since the end. */
 static struct value get_age(const struct item *it)
 {
-	const struct deletion *dl = it->of;
-	bool has_ended = deletion_state_is_end(dl->state) && dl->ended_at.ms;
-
-	return value_time(VALUE_AGE, has_ended && dl->marked_at.ms ? dl->ended_at : dl->marked_at);
+	return value_time(VALUE_AGE, deletion(it)->marked_at);
 }
 
 static struct value get_requested(const struct item *it)
@@ -291,12 +287,12 @@ static const struct field fields[] = {
 		.need = 4, .has_data = can_wait, .json = "attempts" },
 	{ get_why, "WHY", "why", FIELD_GROWS | FIELD_BY_TEXT, .min = 14, .fit = 40, .max = 120,
 		.json = "blockers" },
-	{ get_replicas, "REPL", "replicas", FIELD_AMOUNT, .min = 4, .fit = 16, .need = 7,
+	{ get_replicas, "REPLICAS", "replicas", FIELD_AMOUNT, .min = 8, .fit = 16, .need = 7,
 		.json = "replicas_total" },
-	{ get_in_phase, "RUN", "running", FIELD_AMOUNT | FIELD_NEEDS_DATA, PHASE_RUNNING, .min = 3,
-		.need = 8, .has_data = can_wait },
-	{ get_in_phase, "UNKN", "unknown", FIELD_AMOUNT | FIELD_NEEDS_DATA, PHASE_UNKNOWN, .min = 4,
-		.fit = 16, .need = 9, .width = phase_width, .has_data = can_wait },
+	{ get_in_phase, "RUNNING", "running", FIELD_AMOUNT | FIELD_NEEDS_DATA, PHASE_RUNNING,
+		.min = 7, .need = 8, .has_data = can_wait },
+	{ get_in_phase, "UNKNOWN", "unknown", FIELD_AMOUNT | FIELD_NEEDS_DATA, PHASE_UNKNOWN,
+		.min = 7, .fit = 16, .need = 9, .width = phase_width, .has_data = can_wait },
 	{ get_requested, "REQUESTED", "marked", .min = 10, .need = 10, .json = "marked_at" },
 	{ get_next, "NEXT", "next", FIELD_GROWS | FIELD_BY_TEXT | FIELD_NEEDS_DATA, .min = 20,
 		.fit = 60, .max = 160, .need = 11, .has_data = can_wait, .json = "next_trigger" },
@@ -437,14 +433,14 @@ static void title(struct view *view)
 		behaviour_of(view->cl)->hides_queues ? "queued by kafops" : "queued", states.s);
 	strbuf_fini(&states);
 	if (replicas > 0)
-		view_title(view, "; %s of %s replicas left", view_count(view, replicas - done),
+		view_title(view, "; %s of %s replicas deleted", view_count(view, done),
 			view_count(view, replicas));
-	if (queued > 0 && (bytes > 0 || is_whole))
-		view_title(view, ", %s", UNITS_BYTES_SO_FAR(bytes, is_whole));
 	if (more > 0)
 		view_title(view, "; %s more queued, not shown", view_count(view, more));
 	if (view->n_all > queued)
 		view_title(view, "; %s ended", view_count(view, view->n_all - queued));
+	if (queued > 0 && (bytes > 0 || is_whole))
+		view_title(view, "; %s left", UNITS_BYTES_SO_FAR(bytes, is_whole));
 	view_title_highlight(view, CELL_WRONG, "waiting");
 	view_title_highlight(view, CELL_WRONG, "not shown");
 	if (by_state[DELETION_RESURRECTED] > 0)

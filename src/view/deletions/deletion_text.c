@@ -8,7 +8,7 @@
 void deletion_put_counts(struct strbuf *sb, const char *lead, const struct deletions *all)
 {
 	static const uint8_t order[] = { DELETION_WAITING, DELETION_QUEUED, DELETION_RUNNING, DELETION_FINISHING };
-	size_t by_state[DELETION_STATES] = { 0 }, ineligible = 0, unsure = 0;
+	size_t by_state[DELETION_STATES] = { 0 }, ineligible = 0, unsure = 0, n_listed = 0;
 
 	for (size_t i = 0; all && i < deletions_count(all); i++) {
 		const struct deletion *dl = deletions_at(all, i);
@@ -22,9 +22,11 @@ void deletion_put_counts(struct strbuf *sb, const char *lead, const struct delet
 			continue;
 		strbuf_printf(sb, "%s%s %s", lead, UNITS_COUNT((int64_t)by_state[order[i]]), deletion_state_name((enum deletion_state)order[i]));
 		lead = ", ";
+		n_listed += by_state[order[i]];
 	}
+	/* Other lines count the ineligible replicas, so this line has no second number. */
 	if (ineligible > 0)
-		strbuf_printf(sb, " (%s ineligible%s)", UNITS_COUNT((int64_t)ineligible), unsure > 0 ? "?" : "");
+		strbuf_printf(sb, " (%sineligible%s)", ineligible < n_listed ? "some " : "", unsure > 0 ? "?" : "");
 }
 
 size_t deletions_with_strays(const struct deletions *all)

@@ -59,8 +59,7 @@ static void list_at(struct model *md, const char *path, const char *const *names
 	model_apply(md, event_from_children(path, ZNODE_OK, NULL, names, n, NULL, 1, (mono_ms){ at }, (wall_ms){ at }));
 }
 
-/* How long it took is told by its own page. */
-static void the_age_of_one_that_is_over_is_that_of_its_end(void **state)
+static void the_age_counts_from_the_request_also_after_the_end(void **state)
 {
 	static const char *const ghost[] = { "ghost" };
 	struct model *md = model_new();
@@ -78,8 +77,8 @@ static void the_age_of_one_that_is_over_is_that_of_its_end(void **state)
 	assert_true(view_update(vm, NULL, &all, (wall_ms){ 91000 }));
 	strbuf_init(&text);
 	table_print(view_table(vm), 160, 0, 1, false, &text);
-	assert_non_null(strstr(text.s, " UNKN "));
-	assert_non_null(strstr(text.s, " 30s "));
+	assert_non_null(strstr(text.s, " UNKNOWN "));
+	assert_non_null(strstr(text.s, " 1m "));
 	strbuf_fini(&text);
 	view_free(&vm);
 	deletions_free(&ds);
@@ -187,7 +186,7 @@ UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(topics_beyond_those_that_are_followed_are_counted_apart),
-		cmocka_unit_test(the_age_of_one_that_is_over_is_that_of_its_end),
+		cmocka_unit_test(the_age_counts_from_the_request_also_after_the_end),
 		cmocka_unit_test(attempts_stay_on_the_first_screen),
 		cmocka_unit_test(advice_to_restart_a_broker_says_what_else_stops_then),
 		cmocka_unit_test(a_broker_that_is_back_under_a_new_id_is_not_simply_started),
