@@ -136,6 +136,7 @@ static struct screen *want_pane(
 		return NULL;
 	if (!*sc) {
 		*sc = screen_new(ar->st, type, arg);
+		(*sc)->view->owner = ar->sc->view;
 		screen_requery(*sc, ar->now);
 	}
 	ar->is_wanted[pane] = true;
@@ -209,6 +210,7 @@ static void open_details(struct arrangement *ar, const struct view_target *to)
 		return;
 	struct screen *details = screen_new(ar->st, to->type, to->arg);
 
+	details->view->owner = ar->sc->view;
 	if (is_same_type)
 		details->qu = old->qu;
 	screen_free(&old);

@@ -64,6 +64,8 @@ struct view {
 	const struct journal_facts *journal; /* only with type->reads_journal */
 	struct world_versions seen;          /* in the last update */
 
+	const struct view *owner; /* the view that has this one as a pane; else NULL */
+
 	/* The current update. */
 	struct query qu;
 	wall_ms now;

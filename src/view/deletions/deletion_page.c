@@ -258,7 +258,8 @@ static void put_page(struct view *view, const struct deletion *dl)
 	struct page *pg = &view->page;
 	size_t older;
 
-	put_bar(view, dl);
+	if (!view->owner) /* the list has the bar */
+		put_bar(view, dl);
 	put_why(view, dl);
 	page_gap(pg);
 	older = put_last_attempts(view, dl);

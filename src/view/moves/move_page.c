@@ -114,7 +114,8 @@ static void describe(struct view *view)
 		view_title(view, " since %s",
 			UNITS_SINCE(mv->stalled.at, mv->stalled.exact, view->now));
 	view_title_highlight(view, move_style(mv), move_phase_name(mv->phase));
-	describe_bar(view, mv);
+	if (!view->owner) /* the list has the bar */
+		describe_bar(view, mv);
 	advice = move_advice(view->cl, mv, pg->text);
 	page_text(pg, "WHY", advice.why, CELL_HEADING);
 	page_text(pg, "NEXT", advice.next, CELL_NORMAL);

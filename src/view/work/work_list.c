@@ -143,20 +143,40 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	return (view->reasons & VIEW_TICK) && age >= (dur_ms)(n_partitions / PARTITIONS_PER_MS);
 }
 
+/* The page is what Enter would open. */
+static void remove_opened(struct works *all, const struct view *page)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < all->n; i++)
+		if (all->v[i].opens != page->type || !str_same(all->v[i].arg, page->arg))
+			all->v[n++] = all->v[i];
+	all->n = n;
+}
+
+/* Leaves out what the view above the pane shows. */
 static size_t count(struct view *view)
 {
 	struct work_rows *rows = view->state;
 	struct works all = { .v = rows->all.v, .cap = rows->all.cap };
+	uint64_t above = view->owner ? view->owner->type->where : 0;
 
-	works_add_deletions(&all, view);
-	works_add_runs(&all, view);
-	works_add_moves(&all, view);
+	if (above != IN_DELETIONS)
+		works_add_deletions(&all, view);
+	if (above != IN_MOVES) {
+		works_add_runs(&all, view);
+		works_add_moves(&all, view);
+	}
 	size_t n_before = all.n;
 
 	works_add_catch_ups(&all, view);
+	bool has_catch_up = all.n > n_before;
+
+	if (view->owner)
+		remove_opened(&all, view->owner);
 	*rows = (struct work_rows){ .all = all,
 		.is_one_line = view->height == 1,
-		.has_catch_up = all.n > n_before,
+		.has_catch_up = has_catch_up,
 		.made = view->now };
 	for (size_t i = 0; i < all.n; i++) {
 		rows->n_items += all.v[i].n;
