@@ -25,7 +25,8 @@ console_start 160x50 KAFOPS_VIEW=overview KAFOPS_NO_PANES= "${cluster[@]}"
 must wait_text -E 'Topics +2 +7 partitions'
 must wait_text -E '^ HEALTHY'
 must sandbox kill-broker "$victim"
-ok 'the headline shows the incident' wait_text -E '^. 1 broker down.*3 partitions offline'
+ok 'the first pane shows the incident' wait_text -E "^. Broker $victim .*is down"
+ok '... and its harm' wait_text '3 offline: lonely'
 ok '... as unhealthy' screen_has -E '^ UNHEALTHY'
 ok '... and so does the table of brokers' wait_text -E "^ +$victim +down"
 # The headline forgets an outage of under 2 s. The history lists the partitions after 5 s.

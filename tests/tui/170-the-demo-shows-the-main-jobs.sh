@@ -16,6 +16,8 @@ ok 'there is traffic' first_line_has -E ' in [1-9][0-9]* KiB/s'
 ok '... a log-dir move' screen_has -E 'log dir .*━.*─ .* audit.archive-0'
 ok '... and a blocked deletion' screen_has 'try 1: brokers 4 and 5 down'
 is 'each of the two brokers is named as its cause' "$(screen | grep -c 'It blocks the deletion')" 2
+ok '... and no summary repeats the causes' screen_lacks '2 brokers down'
+ok 'work is not listed under Partitions' screen_lacks -E '^  (Deletions|Moves|Throttles) '
 keys ']' ']'
 ok 'the deletion is retried' screen_has 'try 2: broker 5 down'
 ok 'a group is stuck' screen_has 'orders-indexer is stuck'

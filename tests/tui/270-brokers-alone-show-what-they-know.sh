@@ -59,4 +59,8 @@ ok '--from zookeeper needs ZooKeeper' says_once '--from zookeeper needs --zookee
 ok '... and changes nothing' says_once "--operate doesn't work with --from zookeeper" 2 \
     "$KAFOPS" --zookeeper zk1.invalid:2181 --from zookeeper --operate
 ok 'without a cluster, the message names both options' says_once ', or --bootstrap-server kafka1:9092' 2 "$KAFOPS"
+
+console_start 120x35 KAFOPS_NO_PANES= replay --view overview "$TRACES/brokers-only.trace" --at 3
+wait_text -E '^ HEALTHY'
+ok 'no pane has half of the headline' screen_lacks 'as the brokers report it'
 done_testing

@@ -504,9 +504,9 @@ static const struct line_def line_defs[] = {
 	{ "not-preferred", "Not preferred", line_not_preferred, RANK_ACTIVE, LINES_OF_PARTITIONS },
 	{ "", "", NULL, RANK_GAP, 0 },
 	{ "groups", "Groups in trouble", line_groups, RANK_ACTIVE, 0 },
-	{ "deletions", "Deletions", line_deletions, RANK_ACTIVE, LINES_OF_PARTITIONS },
-	{ "moves", "Moves", line_moves, RANK_ACTIVE, LINES_OF_PARTITIONS },
-	{ "throttles", "Throttles", line_throttles, RANK_ACTIVE, LINES_OF_PARTITIONS },
+	{ "deletions", "Deletions", line_deletions, RANK_ACTIVE, LINES_OF_WORK },
+	{ "moves", "Moves", line_moves, RANK_ACTIVE, LINES_OF_WORK },
+	{ "throttles", "Throttles", line_throttles, RANK_ACTIVE, 0 },
 	{ "dirs", "Log dirs", line_dirs, RANK_REPEATED, LINES_OF_BROKERS | LINES_THAT_WARN },
 	{ "truths", "Other problems", line_problems, RANK_ACTIVE, 0 },
 };

@@ -325,11 +325,58 @@ static void put_warnings(struct view *view)
 	put_counters(view, lines, n_warnings, RANK_EMPTY);
 }
 
+/* A cause and a counter show each of these. */
+static bool is_shown_elsewhere(enum health_kind kind)
+{
+	return kind >= HEALTH_BROKER_DOWN && kind <= HEALTH_UNDER_REPLICATED;
+}
+
+/* An unhealthy cluster has no room for minor findings. */
+static bool is_outranked(const struct health_report *report, enum health_kind kind)
+{
+	if (report->headline != HEADLINE_UNHEALTHY)
+		return kind == HEALTH_DIR_FILLING && report->of[HEALTH_DIR_FULL].count > 0;
+	return kind > HEALTH_DIR_FULL && kind != HEALTH_INCOMPLETE && kind != HEALTH_BROKER_SLOW;
+}
+
+/* The past, and those findings of the summary that the other rows lack. */
+static const char *other_findings_text(const struct view *view)
+{
+	const struct overview_state *ov = view->state;
+	const struct health_report *report = &ov->report;
+	SCOPED_STRBUF(text);
+
+	if (report->headline == HEADLINE_UNKNOWN || cluster_is_stale(view->cl))
+		return findings_text(view, view->kept);
+	if (!*ov->losses)
+		put_finding(&text, ov->recent);
+	for (enum health_kind kind = 0; kind <= HEALTH_PROBLEM; kind++) {
+		const char *finding = report->of[kind].text;
+		bool is_repeated = ov->causes.n > 0 && is_shown_elsewhere(kind);
+
+		if (finding && !is_outranked(report, kind) && !is_repeated)
+			put_finding(&text, finding);
+	}
+	return strbuf_to_arena(&text, view->kept);
+}
+
+/* What the progress pane can't show, such as stray folders, or that moves are unknown. */
+static void put_idle_work(struct view *view)
+{
+	const struct overview_state *ov = view->state;
+	struct overview_line lines[OVERVIEW_LINES_MAX];
+	size_t n = overview_lines(&ov->look, LINES_OF_WORK, lines);
+
+	for (size_t i = 0; i < n; i++)
+		if (lines[i].count_style == CELL_DIM && *lines[i].text)
+			line_put_wrapped(view, lines[i], text_columns(view));
+}
+
 /* The verdict's reasons and its past. They are dim below what needs a person. */
 static void put_findings(struct view *view)
 {
 	const struct overview_state *ov = view->state;
-	const char *all = findings_text(view, view->kept);
+	const char *all = other_findings_text(view);
 	enum cell_style style = ov->needs_person ? CELL_DIM : CELL_NORMAL;
 
 	for (const char *rest = all; *rest;) {
@@ -362,6 +409,7 @@ static int put_needs(struct view *view, size_t room)
 	put_warnings(view);
 	ov->needs_person = ov->rows.n > 0;
 	put_findings(view);
+	put_idle_work(view);
 	return causes_end;
 }
 
