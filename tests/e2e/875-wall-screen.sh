@@ -37,8 +37,8 @@ ok 'after the recovery, the headline remembers' \
     wait_text -E "^. 3 partitions were offline (from|for) .*; broker $victim was down"
 ok '... and the cluster is healthy' wait_text -E '^ HEALTHY'
 ok 'a line says when, and for how long' screen_has -E "Offline +0 +was 3 from $clock to $clock \("
-ok 'an event names the cause' screen_has -E "$clock +! broker-down +$victim .*3 partitions offline"
-ok '... and another the return' screen_has -E "$clock +broker-up +$victim"
+ok 'an event names the cause' screen_has -E "$clock +! Broker $victim went down: 3 partitions offline"
+ok '... and another the return' screen_has -E "$clock +Broker $victim came up"
 ok 'the sparkline shows the peak' screen_has -E '^ +max 3 +▇'
 show_screen
 

@@ -35,9 +35,9 @@ typed :events
 keys Enter
 ok 'the list of events' golden events-80x24
 keys /
-typed 'offline load-test'
+typed 'offline broker-down load-test'
 keys Enter
-ok 'the filter finds an event by a topic that it changed' screen_has -E '^> 03:30:00 +! broker-down'
+ok 'the filter finds an event by its kind and a topic that it changed' screen_has -E '^> 03:30:00 +! Broker 3 went down'
 keys Enter
 ok 'Enter lists its partitions' golden event-80x24
 keys / web.clicks Enter Down
@@ -66,10 +66,10 @@ keys Escape
 # ---- from event to event ----
 keys '{' '{' '{'
 ok '{ goes back one event each time' first_line_has '03:30:00'
-ok '... names it' message_has '03:30:00 broker-down 3'
-ok '... and the later events are gone' screen_lacks -E '03:33:00 +broker-up'
+ok '... names it' message_has 'Broker 3 went down'
+ok '... and the later events are gone' screen_lacks '03:33:00'
 keys '}'
-ok '} goes to the next event' message_has '03:33:00 broker-up 3'
+ok '} goes to the next event' message_has 'Broker 3 came up'
 keys '}' '}'
 ok '... and after the last one to the end' message_has 'no later event'
 keys 1

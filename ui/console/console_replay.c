@@ -60,8 +60,7 @@ static void play_to_next(struct console *co)
 		ev = newest_between(co, from, session_now(co->ss));
 	} while (!ev && !session_replay(co->ss).at_end);
 	console_say(co, false, "%s",
-		ev ? event_line(ev, session_now(co->ss), co->ar)
-		   : "The recording has no later event.");
+		ev ? event_sentence(ev, co->ar) : "The recording has no later event.");
 }
 
 static void play_to_previous(struct console *co)
@@ -72,7 +71,7 @@ static void play_to_previous(struct console *co)
 		newest_between(co, start, (wall_ms){ now.ms - at % SECOND_MS - 1 });
 
 	console_say(co, false, "%s",
-		ev ? event_line(ev, now, co->ar) : "The recording has no earlier event.");
+		ev ? event_sentence(ev, co->ar) : "The recording has no earlier event.");
 	if (ev)
 		play_second(co, ev->at.ms - start.ms);
 }

@@ -66,7 +66,9 @@ static struct value get_kind(const struct item *it)
 
 static struct value get_text(const struct item *it)
 {
-	return value_text(event_text(it->of, it->ar));
+	if (it->is_for_program)
+		return value_text(event_text(it->of, it->ar));
+	return value_text(event_sentence(it->of, it->ar));
 }
 
 static struct value get_partitions(const struct item *it)
@@ -91,7 +93,8 @@ static struct value get_brokers(const struct item *it)
 static const struct field fields[] = {
 	{ get_time, "TIME", "time", FIELD_BIG_FIRST, .min = 11 },
 	{ get_sign, "!", "sign", FIELD_BIG_FIRST, .min = 1 },
-	{ get_kind, "EVENT", "event", FIELD_BY_TEXT, .min = EVENT_KIND_COLUMNS, .fit = 32 },
+	{ get_kind, "EVENT", "event", FIELD_BY_TEXT, .min = EVENT_KIND_COLUMNS, .fit = 32,
+		.need = NEED_NEVER },
 	{ get_text, "WHAT", "text", FIELD_BY_TEXT | FIELD_GROWS, .min = 80, .max = 400 },
 	{ get_partitions, "PARTS", "partitions", FIELD_AMOUNT, .min = 7, .need = 1 },
 	{ get_utc, "UTC", "at", FIELD_BIG_FIRST, .min = 24, .need = 2 },
@@ -131,7 +134,7 @@ static const char *search_text(const struct item *it)
 	const struct timeline_event *ev = it->of;
 	SCOPED_STRBUF(sb);
 
-	strbuf_put(&sb, event_line(ev, it->now, it->ar));
+	strbuf_printf(&sb, "%s %s", event_line(ev, it->now, it->ar), event_sentence(ev, it->ar));
 	for (size_t i = 0; i < ev->n_rows; i++) {
 		if (i > 0 && str_same(ev->rows[i].topic, ev->rows[i - 1].topic))
 			continue;
@@ -145,7 +148,7 @@ static void style(const struct item *it, struct row *row)
 {
 	uint8_t of_sign = event_sign(it->of).style;
 
-	row->cells[view_column(&event_list, "event")].style = of_sign;
+	row->cells[view_column(&event_list, "sign")].style = of_sign;
 	row->style = of_sign == CELL_DIM ? CELL_DIM : CELL_NORMAL;
 }
 

@@ -10,7 +10,6 @@
 #include "view/overview/overview_views.h"
 
 enum { MARGIN = 2, TIME_COLUMNS = 11, CLOCK_COLUMNS = 8 };
-enum { USUAL_KIND_COLUMNS = 13, WIDE_KIND_COLUMNS = 20 };
 /* The pane's filter searches so many events. */
 enum { EVENTS_MAX = 100 };
 enum { USUAL_EVENTS = 3, MINUTE_MS = 60000 };
@@ -20,35 +19,52 @@ struct event_state {
 	wall_ms made;
 };
 
-static int kind_columns(const struct view *view)
+/* Batch output keeps the kind. */
+static void append_kind_and_text(
+	struct cell *row, const struct timeline_event *ev, struct arena *ar)
 {
-	if (line_list_is_text(view))
-		return EVENT_KIND_COLUMNS;
-	return view->page.width >= OVERVIEW_WIDE ? WIDE_KIND_COLUMNS : USUAL_KIND_COLUMNS;
+	struct cell sign = event_sign(ev);
+
+	cell_printf(row, ar, sign.style, "%1s %-*s ", sign.text, EVENT_KIND_COLUMNS,
+		timeline_kind_name(ev->kind));
+	cell_append(row, ar, cell_of(CELL_NORMAL, event_text(ev, ar)));
+}
+
+static void append_sentence(
+	struct cell *row, const struct timeline_event *ev, const struct view *view)
+{
+	enum cell_style style = event_sign(ev).style;
+	struct arena *ar = view->kept;
+
+	cell_printf(
+		row, ar, style, "%c ", style == CELL_WRONG || style == CELL_DEGRADED ? '!' : ' ');
+	int room = view->page.width - MARGIN - (int)utf8_columns(row->text) - view->is_ascii;
+
+	cell_append(row, ar,
+		cell_of(style == CELL_DIM ? CELL_DIM : CELL_NORMAL,
+			line_clauses(ar, event_sentence(ev, ar), room)));
 }
 
 static void put_event(struct view *view, const struct timeline_event *ev)
 {
 	struct arena *ar = view->kept;
-	const char *time = event_time_text(ev, view->now, ar), *text = event_text(ev, ar);
+	const char *time = event_time_text(ev, view->now, ar);
 	bool is_aligned = line_list_is_text(view) || view->page.width >= OVERVIEW_WIDE;
 	int used = (int)utf8_columns(time) + (view->is_ascii && str_starts(time, "≤")); /* "<=" */
 	int columns = is_aligned || used > CLOCK_COLUMNS ? TIME_COLUMNS : CLOCK_COLUMNS;
-	struct cell sign = event_sign(ev), row = { 0 };
+	struct cell row = { 0 };
 
 	cell_printf(&row, ar, CELL_DIM, "%s%*s ", time, clamped(columns - used, 0, columns), "");
-	cell_printf(&row, ar, sign.style, "%1s %-*s ", sign.text, kind_columns(view),
-		timeline_kind_name(ev->kind));
-	if (!line_list_is_text(view))
-		text = line_clauses(ar, text,
-			view->page.width - MARGIN - (int)utf8_columns(row.text) - view->is_ascii);
-	cell_append(&row, ar, cell_of(sign.style == CELL_DIM ? CELL_DIM : CELL_NORMAL, text));
+	if (line_list_is_text(view))
+		append_kind_and_text(&row, ev, ar);
+	else
+		append_sentence(&row, ev, view);
 
 	const char *key = arena_printf(ar, "event:%llu", (unsigned long long)ev->id);
 	struct overview_line *line = line_put_wide(view, key, row);
 
 	line->is_live = true;
-	line->is_reconstructed = ev->is_reconstructed && ev->kind != TIMELINE_GAP;
+	line->kind = timeline_kind_name(ev->kind);
 }
 
 /* The newest of the worst events of the last hour. NULL: none was a problem. */

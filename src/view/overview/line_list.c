@@ -78,6 +78,8 @@ bool line_load(struct item *it)
 		line--;
 	if (!*filter || !*line->key)
 		return !*filter;
+	if (line->kind && str_casefind(line->kind, filter))
+		return true;
 	do {
 		if (str_casefind(item_printf(it, "%s %s %s", line->label, line->count, line->text),
 			    filter))
@@ -114,8 +116,6 @@ void line_describe(struct view *view)
 			view_legend(view, "1? there might be more");
 		if (strstr(line->text, "≤") || strstr(line->label, "≤"))
 			view_legend(view, "≤ at that time or earlier");
-		if (line->is_reconstructed)
-			view_legend(view, "r reconstructed");
 	}
 }
 

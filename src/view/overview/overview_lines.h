@@ -23,7 +23,7 @@ struct overview_line {
 	bool is_live;         /* never old: it is about the connection itself */
 	bool is_wide;         /* the label takes the whole width */
 	bool is_past;         /* the text is about an outage that has ended */
-	bool is_reconstructed; /* an event that has the sign r */
+	const char *kind;     /* of an event, for the filter; else NULL */
 	bool continues;       /* it belongs to the row above */
 	struct cell cell;     /* a wide row's label with its styles; else a chart in place of the text */
 	const struct view_type *opens; /* with `arg`; NULL: the key decides */

@@ -312,3 +312,99 @@ const char *event_text(const struct timeline_event *ev, struct arena *ar)
 			ev->is_reconstructed ? "reconstructed, " : "", range_text(ev, "and", ar));
 	return ev->is_reconstructed ? arena_printf(ar, "%s (reconstructed)", what) : what;
 }
+
+/* ---- sentences ---- */
+
+static const char *broker_sentence(
+	const struct timeline_event *ev, const char *verb, struct arena *ar)
+{
+	return arena_printf(ar, "Broker %d %s%s", ev->broker, verb, effects_text(ev, false, ar));
+}
+
+static const char *dir_sentence(
+	const struct timeline_event *ev, const char *state, struct arena *ar)
+{
+	return arena_printf(ar, "Log dir %s of broker %d is %s%s", ev->name ? ev->name : "?",
+		ev->broker, state, effects_text(ev, false, ar));
+}
+
+static const char *topic_sentence(
+	const struct timeline_event *ev, const char *done, struct arena *ar)
+{
+	const char *text = arena_printf(
+		ar, "%s %s %s", topics_text(ev, ar), ev->n_topics > 1 ? "were" : "was", done);
+
+	return ev->name ? arena_printf(ar, "%s (%s)", text, ev->name) : text;
+}
+
+static const char *group_sentence(const struct timeline_event *ev, struct arena *ar)
+{
+	if (!ev->name || !ev->after || ev->n_unread > 0)
+		return arena_printf(ar, "Group %s", group_text(ev, ar));
+	return arena_printf(ar, "Group %s is %s", ev->name, ev->after);
+}
+
+/* For the kinds whose text needs only a beginning. */
+static const char *opened_text(const struct timeline_event *ev, struct arena *ar)
+{
+	static const char *const openings[TIMELINE_KINDS] = {
+		[TIMELINE_BROKER_SILENT] = "Broker ",
+		[TIMELINE_CONTROLLER_CHANGED] = "The controller changed: ",
+		[TIMELINE_LEADER_CHANGED] = "The leader changed for ",
+		[TIMELINE_ISR_SHRUNK] = "The ISR shrank for ",
+		[TIMELINE_ISR_EXPANDED] = "The ISR grew for ",
+		[TIMELINE_PARTITION_CHANGED] = "The leader or ISR changed for ",
+		[TIMELINE_PARTITIONS_ADDED] = "Partitions were added: ",
+		[TIMELINE_CONFIG_CHANGED] = "A config changed: ",
+		[TIMELINE_MOVE_STARTED] = "A move started for ",
+		[TIMELINE_MOVE_ENDED] = "A move ended for ",
+		[TIMELINE_KAFOPS_CHANGE] = "kafops: ",
+		[TIMELINE_DATA_LOST] = "Data loss: ",
+		[TIMELINE_GAP] = "Events were ",
+	};
+	const char *text = what_text(ev, ar);
+	bool is_state = ev->kind >= TIMELINE_LEADER_CHANGED && ev->kind <= TIMELINE_ISR_EXPANDED;
+	bool is_single = ev->n_rows == 1 && ev->n_partitions == 1;
+	bool starts_with_broker = is_state && !is_single && !ev->run && ev->broker != BROKER_NONE;
+
+	if (starts_with_broker)
+		return arena_printf(ar, "B%s", text + 1);
+	return openings[ev->kind] ? arena_printf(ar, "%s%s", openings[ev->kind], text) : text;
+}
+
+static const char *untimed_sentence(const struct timeline_event *ev, struct arena *ar)
+{
+	switch (ev->kind) {
+	case TIMELINE_BROKER_UP:
+		return broker_sentence(ev, "came up", ar);
+	case TIMELINE_BROKER_DOWN:
+		return broker_sentence(ev, "went down", ar);
+	case TIMELINE_DIR_OFFLINE:
+		return dir_sentence(ev, "offline", ar);
+	case TIMELINE_DIR_ONLINE:
+		return dir_sentence(ev, "online", ar);
+	case TIMELINE_DIR_FULL:
+		return dir_sentence(ev, ev->after ? ev->after : "no longer at risk", ar);
+	case TIMELINE_TOPIC_CREATED:
+		return topic_sentence(ev, "created", ar);
+	case TIMELINE_TOPIC_DELETED:
+		return topic_sentence(ev, "deleted", ar);
+	case TIMELINE_TOPIC_RECREATED:
+		return topic_sentence(ev, "recreated", ar);
+	case TIMELINE_DELETION_STARTED:
+		return topic_sentence(ev, "queued for deletion", ar);
+	case TIMELINE_GROUP_STATE:
+		return group_sentence(ev, ar);
+	default:
+		return opened_text(ev, ar);
+	}
+}
+
+const char *event_sentence(const struct timeline_event *ev, struct arena *ar)
+{
+	const char *text = untimed_sentence(ev, ar);
+
+	if (ev->from.ms && ev->kind != TIMELINE_GAP)
+		return arena_printf(ar, "%s (between %s)", text, range_text(ev, "and", ar));
+	return text;
+}

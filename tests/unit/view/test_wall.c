@@ -200,10 +200,10 @@ static void few_rows_keep_the_problem_of_the_last_hour(void **state)
 	for (int i = 0; i < 3; i++)
 		add_event(sc, 2, TIMELINE_ISR_EXPANDED, 7);
 	assert_int_equal(show(sc, 80, 18, 10)->n_rows, 18);
-	assert_shows(sc, "! broker-down");
-	assert_shows(sc, "isr-expanded");
+	assert_shows(sc, "! Broker 7 went down");
+	assert_shows(sc, "joined the ISR");
 	show(sc, 80, 18, 61);
-	assert_null(strstr(sc->text.s, "broker-down"));
+	assert_null(strstr(sc->text.s, "went down"));
 }
 
 static void a_past_outage_leads_to_its_event_also_if_reconstructed(void **state)
