@@ -268,6 +268,21 @@ static void frame_message(const struct console *co, const struct layout *lo)
 
 /* ---- all of it ------------------------------------------------------------------------- */
 
+/* The question of a confirmation follows its page directly, also on a tall terminal. */
+static int frame_message_line(const struct console *co, const struct layout *lo)
+{
+	const struct screen *sc = screens_top(&co->st);
+	bool confirms = co->pr.kind == PROMPT_CONFIRM || (co->pr.kind == PROMPT_QUESTION && co->question.must_be_typed);
+
+	if (!confirms)
+		return lo->message;
+	int page_end = sc->rect.y + sc->table_y + 1 + (int)screen_table(sc)->n_rows;
+	struct plan_footer footer = planner_footer(co);
+	int lines = footer.text.text ? paragraph_lines(lo->width, footer.height, footer.text.text) : 0;
+
+	return MIN(page_end + 1 + lines, lo->message);
+}
+
 static void frame_too_small(const struct layout *lo)
 {
 	char text[64];
@@ -314,6 +329,7 @@ void frame_paint(struct console *co)
 		arena_clear(co->ar);
 		top_lines_paint(co, &lo);
 		frame_content(co, &lo);
+		lo.message = frame_message_line(co, &lo);
 		frame_footer(co, &lo);
 		frame_preview(co, &lo);
 		frame_sort(co, &lo);

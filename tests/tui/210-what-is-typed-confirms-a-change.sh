@@ -50,12 +50,12 @@ ok 'Esc leaves everything as it was' wait_message '12 topics selected'
 begin_at 80 24 cluster 30
 mark web.clicks
 keys D
-ok 'the warnings and the question are on one page' eval "screen_has 'Broker 3 is down' && message_has \"Type the topic's name\""
+ok 'the warnings and the question are on one page' eval "screen_has 'Broker 3 is down' && screen_has \"Type the topic's name\""
 keys Enter
-ok '... where Enter alone does nothing' message_has "Type the topic's name to delete it:"
+ok '... where Enter alone does nothing' screen_has "Type the topic's name to delete it:"
 keys web Tab
 ok '... and Tab shows the batch command' screen_has 'kafops delete --topic web.clicks --expect-count 1'
-ok '... and keeps the answer' message_has 'to delete it: web'
+ok '... and keeps the answer' screen_has 'to delete it: web'
 keys Tab
 ok '... or hides it' screen_lacks 'kafops delete'
 begin_at 80 24 cluster 30
@@ -73,14 +73,15 @@ keys D
 ok 'what is well goes to the effect at once' wait_text 'Delete 2 topics in 9lkx3A?'
 ok 'the effect at 80x24' golden confirm-80x24
 answer 3
-ok 'another number is not taken, and it is said what was wrong' wait_message "3 isn't the number of topics. Nothing was sent. Try again:"
-ok '... with an empty field' message_lacks 'again: 3'
+ok 'another number is not taken, and it is said what was wrong' wait_text "3 isn't the number of topics. Nothing was sent. Try again:"
+ok '... with an empty field' screen_lacks 'again: 3'
 keys C-u
 typed $'2\n'
-ok 'nor an Enter that comes with other keys' wait_message 'pasted? Press Enter again'
+ok 'nor an Enter that comes with other keys' wait_text 'pasted? Press Enter again'
 ok '... and it is still asked' screen_has 'Delete 2 topics in 9lkx3A?'
 resize 160 50
 ok 'the effect at 160x50' golden confirm-160x50
+ok '... where the question follows the facts' grep -q '^Type how many' <(screen | grep -A 3 'receive writes')
 resize 40 10
 keys C-u 2
 ok 'it fits the smallest screen' wait_text 'Type how many topics to delet…'
@@ -88,15 +89,15 @@ keys PageDown PageDown PageDown PageDown PageDown PageDown
 ok '... where one can scroll to the end' wait_text "can't be undone"
 keys C-u
 typed $'2\n'
-ok '... and which says why an Enter is not taken' wait_message 'pasted? Press Enter again'
+ok '... and which says why an Enter is not taken' wait_text 'pasted? Press Enter again'
 keys C-u
 keys 2
 resize 80 24
-wait_message 'to delete: 2'
+wait_text 'to delete: 2'
 keys Enter
-ok 'of a large part of the cluster its name is asked for as well' wait_message "Type the cluster's name, too:"
+ok 'of a large part of the cluster its name is asked for as well' wait_text "Type the cluster's name, too:"
 answer nobody
-ok '... and no other' wait_message "nobody isn't the cluster's name. Nothing was sent. Try again:"
+ok '... and no other' wait_text "nobody isn't the cluster's name. Nothing was sent. Try again:"
 keys C-u
 answer 9lkx3A
 ok 'in a recording that is the last key' wait_message 'read-only: this is a recording'
@@ -111,7 +112,7 @@ keys U g Down Down
 wait_cursor audit.log
 keys D
 ok 'without marks it is the topic under the cursor' wait_text 'Delete 1 topic in 9lkx3A?'
-ok '... by its name' wait_message "Type the topic's name to delete it:"
+ok '... by its name' wait_text "Type the topic's name to delete it:"
 answer audit.log
 ok '... and nothing else' wait_message 'read-only: this is a recording'
 keys F3
@@ -165,8 +166,8 @@ for key in w q e a 2 . D; do
 done
 ok '... and no key says otherwise' eval '! last_has "q back" && last_has "Esc cancel"'
 keys Enter
-ok '... and can be gone on with, typing anew' wait_message "Type the topic's name to delete it:"
-ok '... from the start' message_lacks ': web'
+ok '... and can be gone on with, typing anew' wait_text "Type the topic's name to delete it:"
+ok '... from the start' screen_lacks ': web'
 
 begin_at 80 24 cluster 58 --speed 5
 mark 'web.clicks'
@@ -178,25 +179,25 @@ ok '... nothing says that it is not' wait_gone 'since you pressed D'
 # ---- the terminal at the question ----
 begin_at 80 24 marks 5
 keys D
-wait_message "Type the topic's name"
+wait_text "Type the topic's name"
 kill -TERM "$(console_pid)"
 ok 'SIGTERM at the question ends it' ended_with 143
 begin_at 80 24 marks 5
 keys D
-wait_message "Type the topic's name"
+wait_text "Type the topic's name"
 kill -HUP "$(console_pid)"
 ok 'SIGHUP does, too' ended_with 129
 shell_start
 send '$KAFOPS replay $TRACES/marks.trace --at 5 --operate' Enter
 wait_text 'a actions'
 keys D
-wait_message "Type the topic's name"
+wait_text "Type the topic's name"
 typed __a
-wait_message ': __a'
+wait_text ': __a'
 keys C-z
 ok 'Ctrl-Z gives the terminal back' wait_text Stopped
 send fg Enter
-ok 'and fg comes back to the question' wait_message ': __a'
+ok 'and fg comes back to the question' wait_text ': __a'
 typed udit
 keys Escape
 ok '... which can be left' wait_text 'a actions'

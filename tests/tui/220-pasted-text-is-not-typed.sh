@@ -72,16 +72,16 @@ wait_text '18 topics'
 keys g Down Down
 wait_cursor audit.log
 keys D
-wait_message "Type the topic's name"
+wait_text "Type the topic's name"
 pasted audit.log
-ok 'a change is confirmed by hand only' wait_message "type it, don't paste it"
+ok 'a change is confirmed by hand only' wait_text "type it, don't paste it"
 # Left clears the note, so that the next note shows that the second paste was read.
 keys Left
 wait_gone "don't paste it"
 pasted $'audit.log\n'
-ok '... the more so with an Enter' wait_message "type it, don't paste it"
+ok '... the more so with an Enter' wait_text "type it, don't paste it"
 keys Enter
-ok '... and there is nothing there' wait_message -E "^Type the topic's name to delete it:( +type it, don't paste it)?$"
+ok '... and there is nothing there' wait_text -E "^Type the topic's name to delete it:( +type it, don't paste it)?$"
 keys Escape
 
 # ---- in parts ----

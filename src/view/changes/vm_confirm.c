@@ -146,7 +146,8 @@ static void put_group(struct page *pg, const char *before, const struct finding_
 	enum severity sv, size_t n_items)
 {
 	static const char *const labels[] = { "", "!", "E" };
-	enum cell_style style = sv == SEVERITY_INFO ? CELL_DIM : CELL_NORMAL;
+	static const enum cell_style styles[] = { CELL_DIM, CELL_DEGRADED, CELL_WRONG };
+	enum cell_style style = styles[sv];
 	SCOPED_STRBUF(text);
 
 	if (finding_rank(fg->first) == WARNS_OF_WRITES)
@@ -179,7 +180,7 @@ static bool is_listed(const struct confirm_page *cp, const struct finding *fi)
 }
 
 /* Returns the number of entries. */
-static size_t put_findings(struct confirm_page *cp, enum severity sv, const char *title)
+static size_t put_findings(struct confirm_page *cp, enum severity sv)
 {
 	size_t n = 0;
 
@@ -190,13 +191,10 @@ static size_t put_findings(struct confirm_page *cp, enum severity sv, const char
 			if (fi->severity != sv || finding_rank(fi) != rank || !is_listed(cp, fi))
 				continue;
 			n++;
-			if (n == 1)
-				page_text(cp->pg, "", title,
-					sv == SEVERITY_ERROR ? CELL_WRONG : CELL_DEGRADED);
 			put_group(cp->pg, "", &cp->groups[i], sv, cp->cm->n_items);
 		}
 	}
-	if (n > 0 && title != NULL)
+	if (n > 0 && sv != SEVERITY_INFO)
 		page_gap(cp->pg);
 	return n;
 }
@@ -215,7 +213,7 @@ static void put_alert(struct confirm_page *cp, const char *title, const char *li
 	page_gap(cp->pg);
 }
 
-static void put_next_step(struct confirm_page *cp, size_t errors)
+static void put_next_step(struct confirm_page *cp)
 {
 	const struct change *cg = cp->cg;
 
@@ -225,14 +223,13 @@ static void put_next_step(struct confirm_page *cp, size_t errors)
 		put(cp, CELL_NORMAL,
 			"Kafka can't delete this topic on request. Press z to write the deletion "
 			"marker in ZooKeeper instead. This bypasses Kafka's ACLs.");
-	else if (errors > 0)
+	else if (cg->findings.n_errors > 0)
 		put(cp, CELL_NORMAL,
 			"Nothing can be sent until the errors are resolved. Press Esc to go back.");
 	else
 		put(cp, CELL_NORMAL,
 			"Nothing has been sent yet. Press Enter to %s, or Esc to cancel.",
 			cg->findings.words.answer != NULL ? "continue" : "send it");
-	page_gap(cp->pg);
 }
 
 /* Returns the end of the title: ": 1 error, 2 warnings". */
@@ -249,10 +246,8 @@ static const char *put_check(struct confirm_page *cp)
 			UNSENT(.event = arena_printf(
 				       cp->ar, "CHANGED since you pressed %s", cp->cm->key))),
 		cg->difference.s);
-	errors = put_findings(cp, SEVERITY_ERROR, "ERRORS");
-	warnings = put_findings(cp, SEVERITY_WARNING, "WARNINGS");
-	if (!asks)
-		put_next_step(cp, errors);
+	errors = put_findings(cp, SEVERITY_ERROR);
+	warnings = put_findings(cp, SEVERITY_WARNING);
 	cp->pg->tb.title_style = errors > 0 ? CELL_WRONG : CELL_NORMAL;
 	if (asks && warnings == 0)
 		return "?";
@@ -299,13 +294,34 @@ static void put_effect(struct confirm_page *cp)
 		if (!cp->warns[i]) /* the warnings are listed together */
 			page_text(cp->pg, "", cp->appraisal[i].s, CELL_NORMAL);
 	put_left_out(cp);
-	put_findings(cp, SEVERITY_INFO, NULL);
+	put_findings(cp, SEVERITY_INFO);
 	put_resets(cp);
 	if (cm->n_items <= SHORT_LIST)
 		return;
 	page_gap(cp->pg);
 	put(cp, CELL_NORMAL, "All %zu %ss (PgDn shows more):", cm->n_items, cm->ops->noun);
 	put_items(cp);
+}
+
+/* The next step comes last, as a question does, unless 80x24 would then hide it. */
+static void put_effect_and_next_step(struct confirm_page *cp)
+{
+	enum { FIRST_SCREEN = 17 };
+	struct page *pg = cp->pg;
+	size_t start = pg->n_rows;
+
+	if (cp->cm->n_items <= SHORT_LIST) {
+		put_effect(cp);
+		if (pg->n_rows > start)
+			page_gap(pg);
+		put_next_step(cp);
+		if (pg->n_rows <= FIRST_SCREEN)
+			return;
+		pg->n_rows = start;
+	}
+	put_next_step(cp);
+	page_gap(pg);
+	put_effect(cp);
 }
 
 /* ---- the outcome ---- */
@@ -387,7 +403,10 @@ static void put_page(struct confirm_page *cp)
 		if (cp->vm->shows_command)
 			batch_command_of_change(cp->pg, cg, cp->fa->cl, cp->vm->connection);
 		end = put_check(cp);
-		put_effect(cp);
+		if (cg->step == CHANGE_CONFIRMING)
+			put_effect(cp);
+		else
+			put_effect_and_next_step(cp);
 	} else {
 		put_progress(cp);
 	}

@@ -77,8 +77,6 @@ static void describe(struct view *view)
 	view_title(view, "%s%s?", form->cancel_run[0] ? " in " : "", form->cancel_run);
 	if (n == 0)
 		view_line(view, CELL_WRONG, "Nothing can be cancelled. Press Esc to go back.");
-	else
-		view_line(view, CELL_BUSY, "Nothing has been sent yet. Press Enter to confirm.");
 	if (n > 0 && n < form->cancel->n)
 		view_line(view, CELL_WRONG, "%s can't be cancelled, and will keep moving.",
 			view_counted(view, form->cancel->n - n, "other partition"));
