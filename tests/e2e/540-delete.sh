@@ -144,7 +144,7 @@ console_input 2 set-buffer $'4\n' \; paste-buffer
 ok 'nor what is pasted with the end of a line' wait_text -E 'pasted\? Press Enter again'
 is '... and nothing was sent' "$(markers)" ''
 keys Enter
-wait_text "Type the cluster's name, too:"
+wait_text "Type the cluster's"
 answer "$cluster"
 ok 'all are taken, and the deletions come on view' wait_text -E '4 topics are queued for deletion|; [0-9]+ ended'
 ok 'two go' poll is_gone team.c

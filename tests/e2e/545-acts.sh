@@ -51,7 +51,7 @@ ok 'what is well goes to the question at once' wait_text "Type the topic's name 
 writes_checked
 mkdir -p "$scratch/.local/state/kafops/journal"
 answer there
-wait_text "Type the cluster's name, too:"
+wait_text "Type the cluster's"
 answer "$cluster"
 ok 'what can not be written down is not sent' wait_text 'NOT SENT'
 ok '... and it is said to the end, with what to do' wait_text 'Move it away'
@@ -67,7 +67,7 @@ writes_checked
 keys Enter
 ok 'it can be gone on with' wait_text "Type the topic's name to delete it:"
 answer there
-wait_text "Type the cluster's name, too:"
+wait_text "Type the cluster's"
 answer "$cluster"
 ok 'it is queued' poll is_marked
 is 'the snapshot of --watch has JSON fields, also without --json' "$(XDG_STATE_HOME=$scratch/other "$KAFOPS" deletions --zookeeper "$KAFOPS_ZK" \
@@ -86,7 +86,7 @@ writes_checked
 keys Enter
 ok 'what that goes around is said' wait_text "bypasses Kafka's ACLs"
 answer there
-wait_text "Type the cluster's name, too:"
+wait_text "Type the cluster's"
 answer "$cluster"
 ok 'the marker is there again' poll is_marked
 sandbox start-broker "$dead"

@@ -53,7 +53,7 @@ keys Enter
 ok '... and then it can be gone on with' wait_text "Type the topic's name to delete it:"
 wait_appraised
 answer moving
-wait_text "Type the cluster's name, too:" && answer "$cluster"
+wait_text "Type the cluster's" && answer "$cluster"
 ok 'it goes' poll is_gone moving
 # The console selects nothing if the list of topics changes just before Enter.
 wait_text -E 'moving +done'
@@ -64,7 +64,7 @@ keys D
 wait_text 'Delete 45 topics in '
 wait_appraised
 answer 45
-ok 'of many topics the name of the cluster is asked for, too' wait_text "Type the cluster's name, too:"
+ok 'of many topics the name of the cluster is asked for, too' wait_text "Type the cluster's"
 typed "$cluster"
 sandbox pause-broker "$controller"
 keys Enter
@@ -90,7 +90,7 @@ out()
     wait_text -E "Delete $2 topics in "
     wait_appraised
     answer "$2"
-    wait_text "Type the cluster's name, too:"
+    wait_text "Type the cluster's"
     typed "$cluster"
     sandbox pause-broker "$controller"
     keys Enter
@@ -132,7 +132,7 @@ ok 'Ctrl-Z at the question' wait_text -E '^\[1\]\+ +Stopped'
 resume
 ok '... and fg: it is still asked, with what was typed' wait_text 'topics to delete: 6'
 keys Enter
-wait_text "Type the cluster's name, too:"
+wait_text "Type the cluster's"
 typed "$cluster"
 sandbox pause-broker "$controller"
 keys Enter
@@ -160,7 +160,7 @@ ok 'what that does is said' wait_text 'kafops deletes the node /controller'
 ok '... to the end' wait_text 'Every broker reloads its metadata'
 screen_has 'Type move to move the controller:' || keys Enter
 answer move
-wait_text "Type the cluster's name, too:"
+wait_text "Type the cluster's"
 answer "$cluster"
 ok 'another broker becomes the controller' poll eval '[ "$(sandbox controller)" != "$controller" ]'
 ok '... and the topic goes' poll is_gone stuck

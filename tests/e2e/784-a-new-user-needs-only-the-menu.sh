@@ -29,7 +29,7 @@ console_start 160x50 KAFOPS_NO_PANES= KAFOPS_VIEW=overview "${connect[@]}" --ope
 keys 2 && wait_text -E 'hot .* KiB'
 choose pattern && answer 'tmp.*' && choose delete
 wait_text 'Type how many topics' && wait_appraised && answer 2
-screen_lacks "cluster's name, too" || answer "$(screen | sed -nE 's/.*Delete 2 topics in ([^ ?]+).*/\1/p')"
+screen_lacks "Type the cluster's" || answer "$(screen | sed -nE 's/.*Delete 2 topics in ([^ ?]+).*/\1/p')"
 ok 'topics are deleted by a pattern' poll prints '' 'select(.topic | startswith("tmp")).topic' topics
 wait_gone 'Delete 2 topics'
 

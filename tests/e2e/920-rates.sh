@@ -74,7 +74,7 @@ ok 'a shorter retention has a forecast' wait_text -E 'deletes up to [0-9,]+ of [
 ok '... and says how large the topic gets' screen_has -E 'up to [0-9.]+ MiB in all\.'
 screen | diag
 answer 1
-wait_text "Type the cluster's name"
+wait_text "Type the cluster's"
 answer "$(batch topics --json | jq -r '.cluster_id[:6]')"
 ok '... and is the cure' wait_text 'Retention keeps the disk from filling'
 ok "... after $(keys_pressed) keys" test "$(keys_pressed)" -le 15

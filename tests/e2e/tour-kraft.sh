@@ -59,7 +59,7 @@ delete_by_keys()
     keys D
     wait_text 'Delete 1 topic'
     confirm_deletion tmp.b
-    wait_text "Type the cluster's name, too:"
+    wait_text "Type the cluster's"
     answer "$(kraft_cluster_name)"
     ok 'D deletes a topic' wait_text -E '^. tmp\.b +done '
     ok '... and no disk has its replicas' poll prints '' on_disk '[123]' tmp.b

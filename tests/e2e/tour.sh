@@ -104,7 +104,7 @@ delete_by_pattern()
     is 'no refused deletion has reached ZooKeeper' "$(deletion_markers)" ''
     keys C-u
     answer 2
-    wait_text "Type the cluster's name, too:"
+    wait_text "Type the cluster's"
     answer "$cluster_name"
     ok 'the topic on live brokers is deleted' wait_text -E '^. tmp\.b +done '
     ok "... as the controller's log says" poll controller_logged 'Deletion of topic tmp.b successfully completed'

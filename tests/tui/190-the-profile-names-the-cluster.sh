@@ -35,6 +35,10 @@ wait_text 'prod-eu'
 no_colour() { poll raw_has 'kafops 0 80x24' && tmx capture-pane -pe | head -1 | grep -q $'\e\[1mprod-eu' && ! grep -q $'\e\[3[0-9]m' "$pane/raw"; }
 ok 'without colours it is bold' no_colour
 
+console_start replay "$TRACES/cluster.trace" --at 5 --cluster prod-eu --operate
+keys /web.clicks Enter D && answer web.clicks
+ok 'a large deletion asks for that name' screen_has "Type the cluster's name, too:"
+
 ok 'a profile that is none is one line' says_once 'has no profile nope. It has prod-eu, a-cluster-with-a-long-name and other' 2 \
 	"$KAFOPS" --cluster nope
 ok 'no cluster at all tells the profiles' says_once 'Or name a profile with --cluster NAME: prod-eu, a-cluster-with-a-long-name and other' 2 "$KAFOPS"

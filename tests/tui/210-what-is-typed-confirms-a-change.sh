@@ -95,9 +95,9 @@ keys 2
 resize 80 24
 wait_text 'to delete: 2'
 keys Enter
-ok 'of a large part of the cluster its name is asked for as well' wait_text "Type the cluster's name, too:"
+ok 'of a large part of the cluster its id is asked for as well' wait_text "Type the cluster's short id (9lkx3A), too:"
 answer nobody
-ok '... and no other' wait_text "nobody isn't the cluster's name. Nothing was sent. Try again:"
+ok '... and no other' wait_text "nobody isn't 9lkx3A. Nothing was sent. Try again:"
 keys C-u
 answer 9lkx3A
 ok 'in a recording that is the last key' wait_message 'read-only: this is a recording'

@@ -41,14 +41,27 @@ const char *console_shortened(struct console *co, const char *text, size_t colum
 
 /* ---- from the check to the request ---- */
 
+static bool has_profile(const struct console *co)
+{
+	return co->opt->policy.profile != NULL && *co->opt->policy.profile != '\0';
+}
+
+/* Without a profile, the cluster has no name that an operator could know. */
+static const char *cluster_question(const struct console *co)
+{
+	if (has_profile(co))
+		return "Type the cluster's name, too: ";
+	return arena_printf(co->ar, "Type the cluster's short id (%s), too: ",
+		co->world.op.change->findings.words.cluster);
+}
+
 static void ask(struct console *co, bool asks_cluster)
 {
 	co->asks_cluster = asks_cluster;
 	co->has_lost_question = false; /* :continue comes here without the page's Enter */
 	prompt_open(&co->pr, PROMPT_CONFIRM, "");
 	str_printf(co->pr.question, sizeof(co->pr.question), "%s",
-		asks_cluster ? "Type the cluster's name, too: "
-			     : co->world.op.change->findings.words.question);
+		asks_cluster ? cluster_question(co) : co->world.op.change->findings.words.question);
 }
 
 /* Shows the page of the step that the change is in now. True: the gate let it pass. */
@@ -133,11 +146,12 @@ static bool is_answer(const char *typed, const char *answer)
 	return str_same(typed, answer) || (count >= 0 && str_same(typed, UNITS_COUNT(count)));
 }
 
-/* A wrong answer is named, and the right one isn't. */
+/* The note reveals no answer that the question doesn't show. */
 static void take_answer(struct console *co)
 {
 	const struct command_words *words = &co->world.op.change->findings.words;
-	const char *name = co->asks_cluster ? "the cluster's name" : words->answer_name;
+	const char *cluster = has_profile(co) ? "the cluster's name" : words->cluster;
+	const char *name = co->asks_cluster ? cluster : words->answer_name;
 	const char *typed = co->pr.le.text;
 	struct command_facts fa = operate_facts(&co->world.op);
 	bool is_old_name = co->asks_cluster && command_is_old_cluster_name(typed, &fa);

@@ -615,8 +615,8 @@ void deletion_check(struct check *ck, void (*check_way)(struct check *, enum top
 	check_groups(ck, ap);
 	if (ck->out.words.cluster != NULL)
 		check_info(ck, "many-topics",
-			"More than %u topics or %u %% of the partitions, so you type the cluster's "
-			"name, too.",
+			"More than %u topics or %u %% of the partitions, so you confirm the "
+			"cluster, too.",
 			ck->fa->po->many_topics, ck->fa->po->many_percent);
 	if (ck->cl->zk.reassign_fact.know == KNOW_PRESENT && ck->cl->zk.reassign.n > 0) {
 		own.n_entries = ck->cl->zk.reassign.n;
