@@ -279,8 +279,7 @@ int ui_run(struct session *ss, const struct options *opt)
 	}
 	console_init(&ui.co, ss, opt, first);
 	if (opt->is_demo && !session_replay(ss).paused)
-		console_say(&ui.co, false, "In this recording of a real cluster, two brokers stop after a few seconds. "
-			"Press 2 for topics, 4 for deletions, 5 for moves, and . to pause.");
+		console_say(&ui.co, false, "A recording: two brokers have just stopped. Press 4 for the blocked deletion.");
 	ui_loop(&ui);
 	sig = ui.loop.signal;
 	if (!sig && term_is_lost())
@@ -290,6 +289,8 @@ int ui_run(struct session *ss, const struct options *opt)
 	ui_say_unanswered(&ui.co);
 	runs_report_unfinished(&ui.co);
 	planner_report_unsaved(&ui.co);
+	if (opt->is_demo && (!sig || sig == SIGINT))
+		fprintf(stderr, "Next, try your own cluster. This is read-only:\n  kafops --bootstrap-server HOST:9092\n");
 	console_fini(&ui.co);
 	return sig ? exit_status_of_signal(sig) : EXIT_DONE;
 }

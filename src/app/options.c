@@ -685,7 +685,6 @@ bool options_parse_words(int argc, const char *const *argv, struct options *out,
 	if (str_same(out->command, "demo")) {
 		out->is_demo = true;
 		out->replay_file = "the demo";
-		out->operate = true; /* in a replay, that is practice */
 	}
 	if (str_same(out->command, "status") && out->value[OPT_TIMEOUT] == NULL)
 		out->timeout = 10000; /* a monitoring system expects a quick answer */

@@ -14,7 +14,7 @@ overview_at()
     poll first_line_has "03:$2:00" || bail_out "the replay did not get there"
 }
 
-overview_at 160x50 14
+overview_at 160x50 14 --operate
 ok 'a healthy cluster shows its traffic and its groups' golden living-160x50
 ok '... and needs nobody' screen_lacks 'Needs you'
 keys Tab Down Enter
@@ -35,7 +35,7 @@ overview_at 120x30 26 --ascii --no-color
 ok 'stale data, in ASCII' golden living-stale-120x30
 
 python3 -B "$top_srcdir/tests/tui/busy_trace.py" "$trace" 3 mailer || bail_out "no trace was made"
-overview_at 160x50 14
+overview_at 160x50 14 --operate
 keys 0 && choose 'view next'
 ok 'the list of groups leads to the record of a stuck group' screen_has 'mailer in mail.outbound 0'
 keys 0 /nothing Enter v

@@ -39,7 +39,8 @@ void console_say_end_of_demo(struct console *co)
 	if (!has_ended) {
 		co->has_said_end = false;
 	} else if (!co->has_said_end && !would_interrupt) {
-		console_say(co, false, "The recording has ended. Press . to play it again, or 7 to plan a move.");
+		console_say(co, false, "The recording has ended. Press . to play it again, or 7 to plan a move. "
+			"For your own cluster, run: kafops --bootstrap-server HOST:9092");
 		co->has_said_end = true;
 	}
 }

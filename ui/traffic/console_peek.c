@@ -122,6 +122,8 @@ const char *console_skip_obstacle(const struct console *co)
 	const struct screen *sc = screens_top(&co->st);
 	struct item it;
 
+	if (session_replay(co->ss).is_replay && !co->opt->operate) /* else it is practice */
+		return "A recording has no records.";
 	if (sc->type == &group_page && !view_item(sc->view, screen_key(sc), &it))
 		return "No partition is under the cursor.";
 	return NULL;

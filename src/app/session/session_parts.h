@@ -109,6 +109,7 @@ struct live {
 
 /* A trace being played. */
 struct player {
+	dur_ms start; /* where playing begins, also after the end */
 	struct trace *trace;     /* NULL: live */
 	size_t next;             /* index of the first event not yet applied */
 	dur_ms at;               /* where the trace's clock stands */

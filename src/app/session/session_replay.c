@@ -7,6 +7,9 @@
 #include "io/clock.h"
 #include "io/files/trace.h"
 
+/* By then, the demo has rates, groups and work in progress, so no pane is empty. */
+enum { DEMO_START_MS = 17000 };
+
 bool player_open(struct session *ss, const struct options *opt, struct err *err)
 {
 	struct player *pl = &ss->play;
@@ -24,6 +27,7 @@ bool player_open(struct session *ss, const struct options *opt, struct err *err)
 	model_set_replayed(ss->model);
 	pl->speed = opt->speed;
 	pl->real = clock_mono();
+	pl->at = pl->start = opt->is_demo ? DEMO_START_MS : 0;
 	if (opt->at >= 0) {
 		pl->at = dur_sooner(opt->at, trace_length(pl->trace));
 		pl->paused = true;
@@ -132,7 +136,7 @@ void session_replay_pause(struct session *ss, bool paused)
 	if (pl->trace == NULL)
 		return;
 	if (!paused && pl->at >= trace_length(pl->trace))
-		session_replay_seek(ss, 0);
+		session_replay_seek(ss, pl->start);
 	if (pl->speed <= 0)
 		pl->speed = 1;
 	pl->paused = paused;

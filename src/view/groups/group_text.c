@@ -499,7 +499,7 @@ static const char *help_for_stuck(const struct explaining *ex)
 			"Repair the cluster first (view 1). The application may be waiting to "
 			"write to %s offline or under min ISR.",
 			n_unwritable == 1 ? "a partition that is" : "partitions that are");
-	if (find(ex, is_stuck_at_record).n == 0)
+	if (find(ex, is_stuck_at_record).n == 0 || ex->cl->is_replayed)
 		return "Look for the offset in the member's log.";
 	return arena_printf(ex->ar,
 		"%s. {Peek} on the partition to see the record, and to skip it if it is bad.",
