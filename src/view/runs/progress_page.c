@@ -106,7 +106,7 @@ static void put_outrun(struct view *view, const struct move *mv)
 
 	page_printf(pg, "SLOW", CELL_DEGRADED, "%s %d: %s %s", mv->topic, mv->partition,
 		move_advice(view->cl, mv, pg->text).why,
-		view_advice(view, "{Throttle} to raise the throttle."));
+		usable_advice(view, "{Throttle} to raise the throttle."));
 }
 
 static void put_errors(struct view *view, const struct run *run)
