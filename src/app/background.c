@@ -102,7 +102,8 @@ struct background *background_start(background_fn *work, const void *ctx)
 
 	bg->fd = -1;
 	strbuf_init(&bg->out);
-	start_child(bg, work, ctx);
+	if (BACKGROUND_FORKS)
+		start_child(bg, work, ctx);
 	if (!bg->reader) {
 		work(ctx, &bg->out);
 		bg->is_whole = true;

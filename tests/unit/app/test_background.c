@@ -17,16 +17,6 @@ static void write_blanks(const void *n, struct strbuf *out)
 	strbuf_printf(out, "%*s", *(const int *)n, "");
 }
 
-static void never_end(const void *ctx, struct strbuf *out)
-{
-	pause();
-}
-
-static void die(const void *ctx, struct strbuf *out)
-{
-	kill(getpid(), SIGKILL);
-}
-
 static void the_output_is_whole_and_of_the_moment_of_the_start(void **state)
 {
 	int n = 1000000;
@@ -36,6 +26,17 @@ static void the_output_is_whole_and_of_the_moment_of_the_start(void **state)
 	assert_int_equal(background_wait(bg)->len, 1000000);
 	assert_true(background_is_done(bg));
 	background_free(&bg);
+}
+
+#if BACKGROUND_FORKS
+static void never_end(const void *ctx, struct strbuf *out)
+{
+	pause();
+}
+
+static void die(const void *ctx, struct strbuf *out)
+{
+	kill(getpid(), SIGKILL);
 }
 
 static void endless_work_can_be_ended(void **state)
@@ -53,13 +54,16 @@ static void a_killed_child_has_no_output(void **state)
 	assert_null(background_wait(bg));
 	background_free(&bg);
 }
+#endif
 
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(endless_work_can_be_ended),
 		cmocka_unit_test(the_output_is_whole_and_of_the_moment_of_the_start),
+#if BACKGROUND_FORKS
+		cmocka_unit_test(endless_work_can_be_ended),
 		cmocka_unit_test(a_killed_child_has_no_output),
+#endif
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
