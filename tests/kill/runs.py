@@ -79,10 +79,13 @@ class Run:
         """A request is short, so most kills come 0.1 to 300 ms after a line of the journal.
 
         A process writes about ten lines before a copy starts, to see the throttle applied. Next to
-        other runs it writes many more.
+        other runs it writes many more. So some kills wait for one of the rarer commands.
         """
         if self.random.random() < (0.15 if saved else 0.5):
             return [int(10 ** self.random.uniform(4, 6.5))]
+        if self.random.random() < 0.25:
+            command = self.random.choice(COMMANDS[1:])
+            return [int(10 ** self.random.uniform(2, 5)), self.journal, command, 1]
         return [int(10 ** self.random.uniform(2, 5.5)), self.journal, "\n",
                 self.random.randint(1, self.random.choice([12, 12, 80]))]
 
@@ -164,6 +167,16 @@ def run_round(cluster, number):
     return runs
 
 
+def missed_phases(runs):
+    return [phase for phase in PHASES if not any(phase in run.kills for run in runs)]
+
+
+def needs_more(runs, count):
+    """Chance can spare a phase, so a full suite goes on for up to twice its kills."""
+    total = sum(len(run.kills) for run in runs)
+    return total < count or (count >= 200 and total < 2 * count and missed_phases(runs))
+
+
 def summarize(runs, count):
     kills = Counter(phase for run in runs for phase in run.kills)
     total = sum(kills.values())
@@ -173,7 +186,7 @@ def summarize(runs, count):
            f"{sum(run.n_copying for run in runs)} while a partition was copying")
     if count >= 200:
         with claim("the kills hit every phase"):
-            equal([phase for phase in PHASES if not kills[phase]], [])
+            equal(missed_phases(runs), [])
 
 
 def keep_files(folder):
@@ -189,7 +202,7 @@ def main(version, seed, count):
         cluster.log_requests()
         cluster.configure("brokers", 1, "follower.replication.throttled.rate=77000000")
         cluster.configure("brokers", 2, "leader.replication.throttled.rate=88000000")
-        while all(results) and sum(len(run.kills) for run in runs) < count:
+        while all(results) and needs_more(runs, count):
             number += 1
             runs += run_round(cluster, number)
         if not all(results) and "KILL_KEEP" in os.environ:
