@@ -10,7 +10,7 @@ python3 -B "$top_srcdir/tests/tui/long_trace.py" week "$scratch/week.trace" || b
 play_until()
 {
     WAIT=100 console_start 160x50 KAFOPS_VIEW=overview replay "$scratch/week.trace" --at "$1" &&
-        WAIT=100 wait_text -E "^. $2 .* isr-expanded"
+        WAIT=100 wait_text -E "^. $2 .* joined the ISR"
 }
 
 peak_kib() { awk '/^VmHWM:/ { print $2 }' "/proc/$(console_pid)/status"; }
