@@ -30,6 +30,9 @@ keys '/^team.* !v1$' Enter
 ok '... also with anchors, and inverted' cursor_is team12.clicks.v2
 keys /load.test Enter
 ok '... but a dot alone is a dot' screen_has '0 of 14 topics'
+keys '/team13*' Enter
+ok "the shell's wildcard doesn't find team12" screen_has '0 of 14 topics'
+ok '... and is explained' screen_has 'The wildcard is .*'
 keys '/web[' Enter
 ok 'a bad expression is explained' screen_has 'missing terminating ]'
 keys '/(.*)*(.*)*\d{9}' Enter

@@ -174,12 +174,28 @@ static void name_conditions(struct condition *cond, const struct field *fields)
 	}
 }
 
+/* As a regular expression, team1* would also find team2. */
+static bool has_shell_wildcard(const char *text)
+{
+	for (size_t i = 1; text[i]; i++) {
+		bool is_escaped = i > 1 && text[i - 2] == '\\';
+
+		if (text[i] == '*' && !is_escaped && !strchr(".])\\", text[i - 1]))
+			return true;
+	}
+	return false;
+}
+
 static void read_regex(struct condition *cond, const struct query_word *word)
 {
 	struct err err = { 0 };
 
 	if (word->quoted || !strpbrk(word->text, QUERY_REGEX_SIGNS))
 		return;
+	if (has_shell_wildcard(word->text)) {
+		complain(cond, "The wildcard is .*, as in a regular expression.");
+		return;
+	}
 	cond->pattern = pattern_new_search(word->text, &err);
 	if (word->text[0] == '*')
 		complain(cond, "A filter can't start with *. Type any part of a name.");
