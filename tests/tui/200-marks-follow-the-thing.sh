@@ -165,6 +165,8 @@ keys Space
 ok 'an unselected topic leaves that list' screen_has '/selected/ 4 of '
 keys U
 ok 'without a selection, all topics are back' screen_lacks /selected/
+keys '*' && typed team12.gold && wait_text '1 topic (' && keys Enter i
+ok 'i after a pattern selects all other topics' screen_has -E '[0-9]{2} topics selected'
 keys U '*'
 typed 'payments.eu'
 ok 'a name that takes more as a pattern is called out' wait_text 'A dot matches any character, so `payments.eu` also matches `payments_eu`.'

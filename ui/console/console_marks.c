@@ -157,6 +157,8 @@ void console_mark_range(struct console *co)
 
 void console_mark_all(struct console *co, bool inverts)
 {
+	if (inverts)
+		show_all_again(co);
 	mark_rows(co, 0, screen_table(screens_top(&co->st))->n_rows, inverts);
 }
 
