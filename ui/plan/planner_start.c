@@ -42,7 +42,9 @@ void planner_start_update(struct console *co)
 	plan->refusal = runs_refusal(co);
 	plan->fa.is_for_run = !plan->refusal && !(console_where(co) & IN_COMMANDS);
 	plan->version += plan->fa.is_for_run != was_for_run;
-	if (screens_main(&co->st)->type == &start_page && co->runs->plan_version != plan->version)
+	if (screens_main(&co->st)->type != &start_page)
+		start_form_type(plan, TEXT_CONFIRM, "");
+	else if (co->runs->plan_version != plan->version)
 		prepare(co);
 }
 
