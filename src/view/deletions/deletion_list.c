@@ -131,9 +131,15 @@ static struct value get_left_as_of(const struct item *it)
 	return value_time(VALUE_TIME, deletion(it)->bytes_as_of);
 }
 
+/* The time since the request. In an export, an ended deletion counts from its end. */
 static struct value get_age(const struct item *it)
 {
-	return value_time(VALUE_AGE, deletion(it)->marked_at);
+	const struct deletion *dl = it->of;
+	bool has_ended = deletion_state_is_end(dl->state) && dl->ended_at.ms && dl->marked_at.ms;
+
+	if (has_ended && it->is_for_program)
+		return value_time(VALUE_AGE, dl->ended_at);
+	return value_time(VALUE_AGE, dl->marked_at);
 }
 
 static struct value get_requested(const struct item *it)
