@@ -154,7 +154,7 @@ static void paste(struct console *co, const struct form_field *field, const stru
 	if (field->must_be_typed)
 		console_say(co, true, "Type the answer, don't paste it.");
 	else if (!ev->text || ev->n >= FORM_TEXT_MAX || memchr(ev->text, '"', ev->n))
-		console_say(co, true, "Not pasted: the text is no value for this field.");
+		console_say(co, true, "Not pasted: the text isn't valid in this field.");
 	else
 		prompt_paste_list(&co->field.line, ev->text, ev->n);
 }

@@ -90,7 +90,7 @@ const char *goal_form_barrier(
 	if (set == SET_SOURCES)
 		return NULL;
 	if (is_in(gf, SET_SOURCES, br->id))
-		return "The goal relieves this broker.";
+		return "The goal moves replicas or leaders off this broker.";
 	if (!br->up && !is_target)
 		return "The broker is down.";
 	if (set != SET_BARRED)
@@ -98,7 +98,7 @@ const char *goal_form_barrier(
 	if (is_target)
 		return "A new broker always receives replicas.";
 	if (is_in(gf, SET_RESTING, br->id))
-		return "The broker takes no part.";
+		return "The broker is excluded.";
 	if (goal_job_has(gf->job, BOX_DIR) && br->id == gf->dir_broker)
 		return "The other log dirs of this broker always come first.";
 	if (!goal_only_reorders(gf->job->kind) && br->disks && disks_offline(br->disks))
@@ -370,6 +370,6 @@ bool goal_form_read(
 	read_numbers(gf, goal);
 	for (enum goal_field id = TEXT_AMOUNT; id < GOAL_TEXTS_END; id++)
 		if (gf->texts[id].error.code)
-			set_lack(gf, id, "A field needs another value.");
+			set_lack(gf, id, "A field has an invalid value.");
 	return !gf->lack.code;
 }

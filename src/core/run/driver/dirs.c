@@ -170,8 +170,8 @@ static void follow_replica(struct driver *dr, const struct dir_replica *re)
 		dt->answered_at = dr->now;
 		drive_block(dr,
 			drive_text(dr,
-				"Broker %d is down. kafops needs it to see each replica in its "
-				"planned log dir.",
+				"Broker %d is down. kafops can't check its log dirs until it "
+				"returns.",
 				re->id));
 	} else if (dt->is_restarting) {
 		dt->need = DIR_MOVE;
