@@ -459,7 +459,7 @@ static void describe_immediate(struct view *view)
 
 	if (view->qu.n_words > 0)
 		view_title(view, "%s shown; ", view_shown(view));
-	view_title(view, "%s deleted or moved from this host",
+	view_title(view, "%s deleted or moved by kafops on this host",
 		view_counted(view, view->n_all, "topic"));
 	if (n > 0)
 		view_title(view, ", %s with stray folders", view_count(view, n));

@@ -59,7 +59,7 @@ static void put_open_work(struct view *view, const struct plan_form *form)
 	if (form->ed) {
 		button.key = GOAL_ROW_CONTINUE;
 		button.id = BUTTON_CONTINUE;
-		button.value = "Continue the plan";
+		button.value = "Back to the open plan";
 		button.note = arena_printf(ar, "%s, %s, %s", form->name,
 			view_counted(view, form->ed->plan->n, "partition"),
 			form->is_saved ? "saved" : "not saved");

@@ -81,7 +81,7 @@ static void put_throttles(struct view *view)
 	const struct plan_form *form = view->world->form;
 	const struct start_state *state = view->state;
 	int64_t dir_rate = form->fa.settings.dir_throttle;
-	const char *usual_dir_rate = "as the throttle";
+	const char *usual_dir_rate = "same rate as the throttle";
 
 	if (form->has_chosen_throttle && dir_rate != state->fc.throttle)
 		usual_dir_rate = dir_rate > 0

@@ -36,8 +36,8 @@ static void check_limits(
 		is_barred &= diff_adds(df, i);
 	if (is_barred)
 		REPORT_MISSED(rp, df, id, arena_printf(rp->ar, "%d is no target", id),
-			"Broker %d is in the list, but the goal doesn't allow it as a target. "
-			"Choose another broker.",
+			"Broker %d gets a replica, although the goal doesn't allow it as a target. "
+			"To avoid that, edit the row.",
 			id);
 }
 
@@ -128,7 +128,7 @@ void check_entry_goal(struct report *rp, const struct entry_diff *df)
 			check_limits(rp, df, goal->only, i);
 		if (ids_has(goal->drained.v, goal->drained.n, id))
 			REPORT_MISSED(rp, df, id, arena_printf(rp->ar, "%d is drained", id),
-				"Broker %d is in the list, but the goal is to empty it. Choose "
+				"Broker %d has a replica, but the goal is to empty it. Choose "
 				"another broker.",
 				id);
 		if (goal->emptier && goal_names(goal->emptier, id) &&
