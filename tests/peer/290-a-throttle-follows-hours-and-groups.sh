@@ -51,7 +51,6 @@ keys Up 1MB
 keys Enter 1 && wait_text -E 'Confirm +\[1'
 keys F5 && wait_gone Confirm
 after 'a typed confirmation is gone after another view' 'Confirm +\[ ' 7
-keys Up
 confirm_run
 ok "the run's page says why the throttle is what it is" wait_text -E 'TIMETABLE +2 MB/s for 00:00-24:00'
 ok '... in the unit that was typed' screen_lacks MiB/s
