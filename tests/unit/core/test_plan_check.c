@@ -475,7 +475,7 @@ CLAIM(a_named_dir_of_a_new_replica_is_unsafe_with_the_newer_tool)
 CLAIM(an_entry_that_misses_the_goal_is_marked)
 {
 	plan->goal = plan_goal_read("drain 1", plan->ar);
-	assert_list("1,3", "W:broker-not-empty W:goal-missed", "t 0: Broker 1 is in the list");
+	assert_list("1,3", "W:broker-not-empty W:goal-missed", "t 0: Broker 1 has a replica");
 	plan->goal = plan_goal_read("replication-factor 3", plan->ar);
 	assert_found("W:goal-missed", "2 replicas, but the goal is 3");
 	plan->goal = plan_goal_read("drain-dir 2:/d1", plan->ar);
@@ -758,7 +758,7 @@ CLAIM(an_edit_against_a_limit_of_the_goal_is_a_warning)
 	assert_list("1,3", "W:goal-missed", "doesn't allow it as a target");
 	assert_list("1,4", "", "");
 	plan->goal = plan_goal_read("to 2,4 --topic t", plan->ar);
-	assert_list("1,4", "W:goal-missed", "Broker 1 is in the list");
+	assert_list("1,4", "W:goal-missed", "Broker 1 gets a replica");
 }
 
 UNIT_MAIN()

@@ -194,7 +194,7 @@ static void a_pin_that_keeps_a_drained_broker_is_named(void **state)
 	plan_edit_remove(form.ed, a0);
 	commit();
 	review();
-	assert_has(shown(&goal_page), "Pinned row a 0: Broker 1 is in the list");
+	assert_has(shown(&goal_page), "Pinned row a 0: Broker 1 has a replica");
 	assert_true(plan_cell_at(form.ed, a0, 1).is_planned);
 	fixture_plan_delete(fp, "a");
 	fixture_plan_apply(fp);
