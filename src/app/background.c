@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/fd.h"
 #include "base/mem.h"
 #include "base/thread.h"
 
@@ -22,18 +23,6 @@ struct background {
 	struct strbuf out;
 	bool is_whole;
 };
-
-static void write_or_exit(int fd, const void *bytes, size_t n)
-{
-	for (const char *at = bytes; n > 0;) {
-		ssize_t written = write(fd, at, n);
-
-		if (written <= 0)
-			_exit(1);
-		at += written;
-		n -= (size_t)written;
-	}
-}
 
 /* The child closes its files, so that it holds no lock, no connection and no terminal. */
 static void run_child(background_fn *work, const void *ctx, int fd)
@@ -49,8 +38,9 @@ static void run_child(background_fn *work, const void *ctx, int fd)
 			close(other);
 	setpriority(PRIO_PROCESS, 0, getpriority(PRIO_PROCESS, 0) + NICER_BY);
 	work(ctx, &out);
-	write_or_exit(fd, &out.len, sizeof(out.len));
-	write_or_exit(fd, out.s, out.len);
+	if (!fd_write_all(fd, (const char *)&out.len, sizeof(out.len)) ||
+		!fd_write_all(fd, out.s, out.len))
+		_exit(1);
 	_exit(0);
 }
 
@@ -73,8 +63,7 @@ static void destroy(void *arg)
 {
 	struct background *bg = arg;
 
-	if (bg->fd >= 0)
-		close(bg->fd);
+	fd_close(bg->fd);
 	while (bg->pid > 0 && waitpid(bg->pid, NULL, 0) < 0 && errno == EINTR)
 		continue;
 	strbuf_fini(&bg->out);
