@@ -277,6 +277,13 @@ struct broker_memo *drive_broker(struct driver *dr, int32_t id);
 /* Takes an item that was sent or left out. True: it has, or may have, taken effect. */
 bool attempt_record(struct driver *dr, struct retry *at, const struct command_item *it);
 
+/* The bytes ahead of `rate`, after `bytes` more were copied in `time`. */
+static inline double drained(double excess, int64_t bytes, double rate, dur_ms time)
+{
+	excess += (double)bytes - rate * (double)time / 1000;
+	return excess > 0 ? excess : 0;
+}
+
 /* {0} is long ago. */
 static inline bool is_past_at(mono_ms at, mono_ms since, dur_ms time)
 {

@@ -40,12 +40,6 @@ static bool has_begun(const struct task *task, size_t i, enum throttle_setting s
 			(task->dirs[i].need == DIR_MOVE && !task->lacks_throttle));
 }
 
-static double drained(double excess, int64_t bytes, double rate, dur_ms time)
-{
-	excess += (double)bytes - rate * (double)time / 1000;
-	return excess > 0 ? excess : 0;
-}
-
 static void end_idle_time(struct driver *dr, struct gauge *ga, int64_t throttle)
 {
 	dur_ms time = mono_since(dr->now, ga->from);

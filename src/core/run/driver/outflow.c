@@ -35,16 +35,14 @@ void outflows_step(struct driver *dr)
 
 	if (until.ms <= dr->outflows_at.ms)
 		return;
-	double allowed = throttle * (double)mono_since(until, dr->outflows_at) / 1000;
+	dur_ms time = mono_since(until, dr->outflows_at);
 
 	dr->outflows_at = until;
 	for (size_t i = 0; i < dr->n_brokers; i++) {
 		struct outflow *out = &dr->brokers[i]->outflow;
 
-		out->lead += (double)out->reported - allowed;
+		out->lead = drained(out->lead, out->reported, throttle, time);
 		out->reported = 0;
-		if (out->lead < 0)
-			out->lead = 0;
 		if (out->lead > throttle * QUOTA_WINDOW_SECONDS)
 			out->lead = throttle * QUOTA_WINDOW_SECONDS;
 	}
