@@ -22,6 +22,7 @@ struct action_ops {
 	struct action_hint hint;
 	const struct command_key *change; /* of a CHANGE */
 	const struct view_type *view;     /* of a VIEW or a TAB */
+	bool needs_cluster; /* a replay can't do it; implied by CHANGE and the runner's flags */
 };
 
 const struct action_ops *action_ops(enum action a);

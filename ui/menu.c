@@ -57,12 +57,31 @@ static bool is_tab(enum action a)
 	return false;
 }
 
+static bool needs_cluster(const struct action_row *row)
+{
+	const struct action_ops *ops = action_ops(row->id);
+
+	return ops->needs_cluster || ops->change || (row->flags & (NEEDS_RUNNER | STEERS_RUN));
+}
+
+/* With --operate, a replay is for practising changes. */
+static bool is_hidden_by_replay(const struct console *co, const struct action_row *row)
+{
+	if (!session_replay(co->ss).is_replay || co->opt->operate || !needs_cluster(row))
+		return false;
+	bool is_advised_by_page = (row->flags & ADVISES_MENU) && !action_obstacle(co, row->id);
+
+	return !is_advised_by_page;
+}
+
 /* Line 2 has the tabs, so only a search lists them. */
 static bool is_listed(const struct console *co, const struct action_row *row)
 {
 	bool is_open_view = action_ops(row->id)->view == screens_main(&co->st)->type;
 
 	if (!(row->where & console_where(co)) || !*row->label || is_open_view)
+		return false;
+	if (is_hidden_by_replay(co, row))
 		return false;
 	return co->pr.le.text[0] || !is_tab(row->id);
 }

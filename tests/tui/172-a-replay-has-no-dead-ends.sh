@@ -20,6 +20,13 @@ ok 'the end of the demo says how to play it again' message_has 'Press . to play 
 keys 4
 ok '... until the next key' message_lacks 'play it again'
 ok 'a deletion that is done has a full bar' screen_has -E 'legacy.clicks +done +━{12} '
+keys 2 a
+ok "the demo's menu offers a plan" screen_has 'move replicas'
+ok '... but no change of a topic' screen_lacks -E '^. (delete|elect leaders|change [a-z]+|add partitions) '
+keys Escape 5 a
+ok '... or of a move' screen_lacks -E '^. (cancel|change throttle|pause the run|reconnect) '
+keys Escape 0 a
+ok '... or of a group' screen_lacks -E '^. (reset offsets|undo the reset|[a-z]+ next record) '
 
 console_start demo --at 42s
 keys 7 /traffic Enter Enter
