@@ -33,15 +33,15 @@ static void append_kind_and_text(
 static void append_sentence(
 	struct cell *row, const struct timeline_event *ev, const struct view *view)
 {
-	enum cell_style style = event_sign(ev).style;
+	struct cell sign = event_sign(ev);
 	struct arena *ar = view->kept;
 
-	cell_printf(
-		row, ar, style, "%c ", style == CELL_WRONG || style == CELL_DEGRADED ? '!' : ' ');
+	/* The sentence of a gap needs no sign. */
+	cell_printf(row, ar, sign.style, "%1s ", ev->kind == TIMELINE_GAP ? "" : sign.text);
 	int room = view->page.width - MARGIN - (int)utf8_columns(row->text) - view->is_ascii;
 
 	cell_append(row, ar,
-		cell_of(style == CELL_DIM ? CELL_DIM : CELL_NORMAL,
+		cell_of(sign.style == CELL_DIM ? CELL_DIM : CELL_NORMAL,
 			line_clauses(ar, event_sentence(ev, ar), room)));
 }
 
