@@ -121,6 +121,19 @@ static const char *effects_text(const struct timeline_event *ev, bool has_total,
 	return *text ? arena_printf(ar, ": %s", text) : "";
 }
 
+/* "left the ISR of 3 partitions of orders" */
+static const char *role_change_text(const struct timeline_event *ev, struct arena *ar)
+{
+	const char *verb = "stopped leading";
+
+	if (ev->kind == TIMELINE_ISR_EXPANDED)
+		verb = "joined the ISR of";
+	else if (ev->kind == TIMELINE_ISR_SHRUNK)
+		verb = "left the ISR of";
+	return arena_printf(
+		ar, "%s %s%s", verb, partitions_text(ev, ar), effects_text(ev, false, ar));
+}
+
 static const char *states_text(const struct timeline_event *ev, struct arena *ar)
 {
 	const char *what = partitions_text(ev, ar), *effects = effects_text(ev, false, ar);
@@ -135,11 +148,7 @@ static const char *states_text(const struct timeline_event *ev, struct arena *ar
 			ar, "%s%s", what, ev->n_leaders < ev->n_partitions ? effects : "");
 	if (ev->kind == TIMELINE_PARTITION_CHANGED)
 		return arena_printf(ar, "%s, after the start of broker %d", what, ev->broker);
-	return arena_printf(ar, "broker %d %s %s%s", ev->broker,
-		ev->kind == TIMELINE_ISR_EXPANDED         ? "joined the ISR of"
-			: ev->kind == TIMELINE_ISR_SHRUNK ? "left the ISR of"
-							  : "stopped leading",
-		what, effects);
+	return arena_printf(ar, "broker %d %s", ev->broker, role_change_text(ev, ar));
 }
 
 static const char *loss_text(const struct timeline_event *ev, struct arena *ar)
@@ -366,13 +375,14 @@ static const char *opened_text(const struct timeline_event *ev, struct arena *ar
 		[TIMELINE_DATA_LOST] = "Data loss: ",
 		[TIMELINE_GAP] = "Events were ",
 	};
-	const char *text = what_text(ev, ar);
 	bool is_state = ev->kind >= TIMELINE_LEADER_CHANGED && ev->kind <= TIMELINE_ISR_EXPANDED;
 	bool is_single = ev->n_rows == 1 && ev->n_partitions == 1;
 	bool starts_with_broker = is_state && !is_single && !ev->run && ev->broker != BROKER_NONE;
 
 	if (starts_with_broker)
-		return arena_printf(ar, "B%s", text + 1);
+		return arena_printf(ar, "Broker %d %s", ev->broker, role_change_text(ev, ar));
+	const char *text = what_text(ev, ar);
+
 	return openings[ev->kind] ? arena_printf(ar, "%s%s", openings[ev->kind], text) : text;
 }
 
