@@ -52,6 +52,10 @@ keys Down Down P
 keys /; keys o f f l; ok "a filter shows the lines that say so" wait_gone "Controller"
 keys Escape
 ok "and Esc brings the others back" wait_text "Controller"
+keys /; typed '^(controller|topics|moves) !replicas$'
+ok "the filter takes a regular expression" screen_has -E '^. Controller '
+ok "... and a negated one" screen_lacks -E '^. (Topics|Offline) '
+keys Escape
 keys w C-u; typed "$scratch/view.txt"; keys Enter
 ok "w writes it" wait_text "rows written"
 ok "all of it" grep -q 'Under-replicated *49 ! in 13 topics' "$scratch/view.txt"

@@ -65,27 +65,53 @@ const struct field line_fields[] = {
 	{ 0 },
 };
 
-/* The filter is plain text here, because the lines contain the filter words. Rows that continue
- * each other pass or fail together. */
+/* Without blanks around it, so that ^ and $ work. */
+static const char *text_to_search(const struct item *it, const struct overview_line *line)
+{
+	const char *parts[] = { line->label, line->count, line->text };
+	SCOPED_STRBUF(text);
+
+	for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++) {
+		const char *part = parts[i] + strspn(parts[i], " ");
+
+		if (*part)
+			strbuf_printf(&text, "%s%s", text.len > 0 ? " " : "", part);
+	}
+	return strbuf_to_arena(&text, it->ar);
+}
+
+/* Also searches the rows that continue the line. */
+static bool has_word(
+	const struct item *it, const struct overview_line *line, const struct query_word *word)
+{
+	const struct overview_rows *rows = it->view->state;
+
+	if (line->kind && query_word_text(word, line->kind) == VERDICT_YES)
+		return true;
+	do {
+		if (query_word_text(word, text_to_search(it, line)) == VERDICT_YES)
+			return true;
+	} while (++line < rows->v + rows->n && line->continues);
+	return false;
+}
+
+/* A filter word such as "offline" is text here, because the lines contain these words. Rows that
+ * continue each other pass or fail together. */
 bool line_load(struct item *it)
 {
 	const struct overview_rows *rows = it->view->state;
 	const struct overview_line *line = &rows->v[it->at];
-	const char *filter = it->view->qu.text;
+	const struct query *qu = &it->view->qu;
 
 	it->of = line;
 	while (line->continues)
 		line--;
-	if (!*filter || !*line->key)
-		return !*filter;
-	if (line->kind && str_casefind(line->kind, filter))
-		return true;
-	do {
-		if (str_casefind(item_printf(it, "%s %s %s", line->label, line->count, line->text),
-			    filter))
-			return true;
-	} while (++line < rows->v + rows->n && line->continues);
-	return false;
+	if (!*line->key)
+		return qu->n_words == 0;
+	for (size_t i = 0; i < qu->n_words; i++)
+		if (has_word(it, line, &qu->words[i]) == qu->words[i].negated)
+			return false;
+	return true;
 }
 
 const char *line_key(const struct item *it, int32_t *partition)
