@@ -71,7 +71,7 @@ show_dead_broker()
     must sandbox stop-broker "$stopped"
     ok 'the overview names the dead broker' wait_text -E "^. Broker $stopped .*is down"
     ok '... and the ISRs that shrank' wait_text -E "Under-replicated +7 ! in 4 topics"
-    ok '... and the leaders that moved' wait_text -E "Not preferred +3 .* all prefer broker $stopped"
+    ok '... and the leaders that moved' wait_text -E "Not preferred +3 .* of the partitions"
     ok 'kafops describe agrees with kafka-topics' poll partitions_agree
     is 'kafops topics lists the under-replicated topics' \
         "$(items .topic topics --under-replicated-partitions | xargs)" 'clicks payments refunds tmp.a'
@@ -220,7 +220,7 @@ elect_leaders()
     is 'kafops elect elects the leader of one topic' "$(items .action elect --topic refunds --operate --execute)" elected
     keys 1 /
     enter 'Not preferred'
-    ok '... and leaves the others' wait_text -E "^> Not preferred +2 .* all prefer broker $stopped"
+    ok '... and leaves the others' wait_text -E "^> Not preferred +2 .* of the partitions"
     keys E
     wait_text 'Elect 2 preferred leaders'
     keys Enter

@@ -80,11 +80,11 @@ static void line_brokers(const struct overview_look *lo, struct overview_line *l
 	li->count = arena_printf(lo->text, "%zu/%zu", up, cl->n_brokers);
 	for (size_t i = 0; i < cl->n_brokers; i++)
 		silent += cluster_broker_is_silent(cl, cl->brokers[i]);
-	if (down > 0)
-		strbuf_printf(sb, "%zu down", down);
+	if (down > 0 && silent > 0) /* otherwise the count says it */
+		strbuf_printf(sb, "%zu down, ", down);
 	if (silent > 0)
-		strbuf_printf(sb, "%s%zu unreachable", down > 0 ? ", " : "", silent);
-	if (sb->len > 0 || cl->n_brokers == 0)
+		strbuf_printf(sb, "%zu unreachable", silent);
+	if (down > 0 || silent > 0 || cl->n_brokers == 0)
 		li->count_style = li->text_style = CELL_WRONG;
 	else
 		strbuf_put(sb, "all up");
@@ -254,7 +254,8 @@ static void line_not_preferred(const struct overview_look *lo, struct overview_l
 	if (!set_verdict(lo, li, PT_NOT_PREFERRED, CELL_NORMAL, sb) || lo->cl->n_partitions == 0)
 		return;
 	strbuf_printf(sb, "%.1f %% of the partitions", 100.0 * n / (double)lo->cl->n_partitions);
-	if (lo->sums->prefers >= 0 && n > 1)
+	/* A broker that is down is named as a cause. */
+	if (lo->sums->prefers >= 0 && n > 1 && cluster_broker_alive(lo->cl, lo->sums->prefers) != KNOW_ABSENT)
 		strbuf_printf(sb, ", all prefer broker %d", lo->sums->prefers);
 }
 

@@ -253,7 +253,7 @@ static void a_broker_down_is_not_well_and_says_what_of_it(void **state)
 		"    Start broker 3, and keep its data: the offline partitions need it.\n"
 		"    If it is lost for good, run kafops rescue.\n"
 		"\n"
-		"  Brokers             2/3 ! 1 down\n"
+		"  Brokers             2/3 !\n"
 		"  Controller            1   for 17s\n"
 		"  Topics                2   3 partitions, 8 replicas\n"
 		"\n"
