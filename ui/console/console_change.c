@@ -41,15 +41,15 @@ const char *console_shortened(struct console *co, const char *text, size_t colum
 
 /* ---- from the check to the request ---- */
 
-static bool has_profile(const struct console *co)
+static bool expects_profile_name(const struct console *co)
 {
-	return co->opt->policy.profile != NULL && *co->opt->policy.profile != '\0';
+	return str_same(co->world.op.change->findings.words.cluster, co->opt->policy.profile);
 }
 
 /* Without a profile, the cluster has no name that an operator could know. */
 static const char *cluster_question(const struct console *co)
 {
-	if (has_profile(co))
+	if (expects_profile_name(co))
 		return "Type the cluster's name, too: ";
 	return arena_printf(co->ar, "Type the cluster's short id (%s), too: ",
 		co->world.op.change->findings.words.cluster);
@@ -150,7 +150,7 @@ static bool is_answer(const char *typed, const char *answer)
 static void take_answer(struct console *co)
 {
 	const struct command_words *words = &co->world.op.change->findings.words;
-	const char *cluster = has_profile(co) ? "the cluster's name" : words->cluster;
+	const char *cluster = expects_profile_name(co) ? "the cluster's name" : words->cluster;
 	const char *name = co->asks_cluster ? cluster : words->answer_name;
 	const char *typed = co->pr.le.text;
 	struct command_facts fa = operate_facts(&co->world.op);
