@@ -33,8 +33,9 @@ static void prepare_balance(struct goal_context *gc)
 	for (struct node *node = gc->pm.nodes; node < gc->pm.nodes + gc->pm.n_nodes; node++)
 		if (!node->is_up && node->n_replicas > 0)
 			plan_report_broker(gc->plan, node->id, SEVERITY_WARNING, "broker-left-out",
-				"Broker %d is down. It keeps its replicas and preferred leaders, "
-				"and doesn't count for the mean.",
+				"Broker %d was down when this plan was made. It keeps its "
+				"replicas and preferred leaders, and doesn't count for the mean. "
+				"To include it, plan again when it is up.",
 				node->id);
 	/* An empty or cordoned broker may be retired. */
 	for (struct node *node = gc->pm.nodes; node < gc->pm.nodes + gc->pm.n_nodes; node++) {

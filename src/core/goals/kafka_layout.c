@@ -108,7 +108,9 @@ static size_t live_brokers(struct plan *plan, const struct goal *goal, const str
 				id);
 		else if (!br->up)
 			plan_report_broker(plan, id, SEVERITY_WARNING, "broker-left-out",
-				"Broker %d is down, so the plan places no replica on it.", id);
+				"Broker %d was down when this plan was made, so the plan places no "
+				"replica on it.",
+				id);
 		else if (disks_are_cordoned(br->disks))
 			plan_report_broker(plan, id, SEVERITY_WARNING, "broker-left-out",
 				"All log dirs of broker %d are cordoned, so the plan places no "

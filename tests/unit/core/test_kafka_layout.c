@@ -118,9 +118,9 @@ static void only_live_brokers_get_replicas(void **state)
 	const char *tree = BROKERS TOPIC("a", "\"0\":[1,5],\"1\":[5,1]");
 
 	(void)state;
-	assert_plan(tree, "235", fixed, "23 32|warning: Broker 5 is down...");
+	assert_plan(tree, "235", fixed, "23 32|warning: Broker 5 was down...");
 	assert_plan(tree, "239", fixed, "23 32|error: The cluster has no broker 9...");
-	assert_plan(tree, "5", fixed, "|warning: Broker 5 is down...");
+	assert_plan(tree, "5", fixed, "|warning: Broker 5 was down...");
 	assert_plan(
 		tree, "2", fixed, "|error: The replication factor is 2, but the list has 1 ...");
 }

@@ -596,6 +596,20 @@ static void a_blocked_move_has_no_time(void **state)
 	assert_has(shown(&start_page, ""), "a move waits for");
 }
 
+static void a_warning_stays_true_after_the_broker_returns(void **state)
+{
+	struct plan *plan = plan_new();
+
+	fixture_plan_broker(fp, 3)->is_down = true;
+	change_cluster();
+	goal_plan(plan, &(struct goal){ .kind = GOAL_SPREAD_LEADERS, .ar = ar }, &form.fa);
+	plan_form_take(&form, plan_editor_new(plan, &form.fa), "x");
+	fixture_plan_broker(fp, 3)->is_down = false;
+	change_cluster();
+	assert_has(shown(&start_page, ""), "Broker 3 was down when this plan was made.");
+	assert_null(strstr(shown(&start_page, ""), "is down"));
+}
+
 #define TEST(claim) cmocka_unit_test_setup_teardown(claim, set_up, tear_down)
 
 static void a_bare_m_is_asked_about_where_a_time_is_possible(void **state)
@@ -671,6 +685,7 @@ UNIT_MAIN()
 		TEST(many_errors_leave_room_for_the_time),
 		TEST(a_field_with_an_error_keeps_the_run_from_starting),
 		TEST(a_blocked_move_has_no_time),
+		TEST(a_warning_stays_true_after_the_broker_returns),
 		TEST(a_running_plan_is_no_error),
 		TEST(a_copy_to_the_planned_log_dir_is_a_running_plan),
 		TEST(step_4_gives_only_the_advice_that_applies),
