@@ -111,9 +111,13 @@ console 8
 after 'a goal that fails says why' 'The topic needs 2 brokers' G R Down Down Space
 after '... and stays on its page' '[Goal]' Enter
 console 8
-after 'a log dir is chosen by its box' 'free-3-d2' 6 R Down Right Right Down Down Space Enter
+keys 6 R Down Right Right Down Down Space
+ok 'a log dir shows its size after the plan' wait_text -E 'd2/kafka +[0-9.]+T -> +0'
+after 'a log dir is chosen by its box' 'free-3-d2' Enter
 after 'a time is offered only if it works' '(50MiB/s), or none' c
 is '... and the missing throttle is no finding' "$(screen | grep -cE 'no throttle|without a throttle')" 0
+ok 'a text field offers the actions by name, and no letter key' \
+	test "$(screen | tail -n 1 | grep -oE ' [[:alpha:]] |:actions')" = :actions
 after 'Enter does not pass the empty throttle' 'needs a valid value first' Enter
 pasted "$(plan_of '"replicas":[1]')"
 ok 'a plan is not pasted into the throttle' screen_has 'Not pasted'

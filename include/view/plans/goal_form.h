@@ -78,7 +78,7 @@ struct goal_text {
 
 enum { RESULT_FINDINGS = 4 };
 
-/* It has no pointers, because another process makes it. The plan's draft follows the brokers. */
+/* It has no pointers, because another process makes it. The log dirs and the draft follow it. */
 struct goal_result {
 	struct plan_totals totals;
 	bool has_failed; /* there is no plan to review, and the first finding says why */
@@ -87,7 +87,7 @@ struct goal_result {
 		size_t n; /* of its kind */
 		char text[FORM_TEXT_MAX];
 	} findings[RESULT_FINDINGS];
-	size_t n_findings, n_brokers;
+	size_t n_findings, n_brokers, n_dirs;
 	struct broker_bars brokers[];
 };
 
@@ -149,6 +149,7 @@ void goal_result_write(
 	const struct world_facts *world, const struct goal *goal, struct strbuf *out);
 const struct goal_result *goal_result_of(const struct goal_form *gf); /* NULL: none */
 struct plan_editor *goal_result_open(const struct goal_form *gf, const struct plan_facts *fa);
+struct bar_lists goal_result_bars(const struct goal_result *result);
 void goal_result_put_findings(struct view *view, const struct goal_result *result);
 
 /* goal_table.c */

@@ -81,7 +81,7 @@ void plan_put_steps(struct view *view, int step);
 bool plan_describe_step(struct view *view, int step);
 enum cell_style plan_severity_style(enum severity severity);
 
-extern const struct view_type plan_matrix, plan_bars, commands_page;
+extern const struct view_type plan_matrix, plan_bars, start_bars, commands_page;
 
 /* What the open plan needs, whichever view is shown. */
 void plan_form_add_needs(

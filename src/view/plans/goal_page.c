@@ -229,10 +229,14 @@ static void describe(struct view *view)
 	for (enum goal_field id = TEXT_TOPICS; id < GOAL_TEXTS_END; id++)
 		put_text(view, gf, id);
 	put_buttons(view, form);
-	if (result && result->n_findings > 0 && !view->has_side) {
+	if (!result || view->has_side)
+		return;
+	if (result->n_findings > 0) {
 		page_gap(&view->page);
 		goal_result_put_findings(view, result);
 	}
+	if (!result->has_failed && !goal_job_has(gf->job, BOX_DIR))
+		plan_bars_put_dirs(view, goal_result_bars(result));
 }
 
 const struct view_type goal_page = {

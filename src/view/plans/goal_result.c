@@ -134,20 +134,18 @@ void goal_result_write(const struct world_facts *world, const struct goal *goal,
 	fa.settings.timetable = fa.settings.give_way = NULL;
 	fa.is_throttle_pending = true;
 	struct plan_editor *ed = make_plan(world, goal, &fa);
-	struct forecast fc = forecast_of_brokers(ed->check, ed->ar);
+	struct bar_lists bars = plan_bars_of(ed, ed->ar);
 
 	result.totals = plan_check_totals(ed->check);
 	result.has_failed = has_whole_error(ed->plan);
-	result.n_brokers = fc.n_brokers;
+	result.n_brokers = bars.n_brokers;
+	result.n_dirs = bars.n_dirs;
 	if (!result.has_failed)
 		collect_conflicts(ed, &all);
 	plan_check_skim(ed->check, 1, collect, &all);
 	strbuf_putn(out, (const char *)&result, sizeof(result));
-	for (size_t i = 0; i < fc.n_brokers; i++) {
-		struct broker_bars bars = plan_bars_of(&fc.brokers[i]);
-
-		strbuf_putn(out, (const char *)&bars, sizeof(bars));
-	}
+	strbuf_putn(out, (const char *)bars.brokers, bars.n_brokers * sizeof(*bars.brokers));
+	strbuf_putn(out, (const char *)bars.dirs, bars.n_dirs * sizeof(*bars.dirs));
 	strbuf_putn(out, ed->draft.s, ed->draft.len);
 	plan_editor_free(&ed);
 }
@@ -157,10 +155,19 @@ const struct goal_result *goal_result_of(const struct goal_form *gf)
 	return gf->result.len > 0 ? (const void *)gf->result.s : NULL;
 }
 
+struct bar_lists goal_result_bars(const struct goal_result *result)
+{
+	return (struct bar_lists){ .brokers = result->brokers,
+		.n_brokers = result->n_brokers,
+		.dirs = (const void *)(result->brokers + result->n_brokers),
+		.n_dirs = result->n_dirs };
+}
+
 struct plan_editor *goal_result_open(const struct goal_form *gf, const struct plan_facts *fa)
 {
 	const struct goal_result *result = (const void *)gf->result.s;
-	size_t start = sizeof(*result) + result->n_brokers * sizeof(*result->brokers);
+	size_t start = sizeof(*result) + result->n_brokers * sizeof(*result->brokers) +
+		result->n_dirs * sizeof(struct dir_bar);
 	const struct strbuf draft = { .s = gf->result.s + start, .len = gf->result.len - start };
 	bool is_whole = false;
 
@@ -216,7 +223,7 @@ static void describe(struct view *view)
 		return;
 	goal_result_put_findings(view, result);
 	if (!result->has_failed)
-		plan_bars_put(view, result->brokers, result->n_brokers);
+		plan_bars_put(view, goal_result_bars(result));
 }
 
 const struct view_type result_pane = {

@@ -215,6 +215,28 @@ void goal_put_brokers(struct view *view)
 
 /* ---- log dirs ---- */
 
+/* Without the side pane, the row also has the size after the plan. */
+static const char *dir_size_text(
+	const struct view *view, const struct broker *br, const struct disk_dir *dir)
+{
+	const struct goal_result *result = goal_result_of(&view->world->form->goal);
+	struct arena *ar = view->page.text;
+	const char *label = plan_dir_label(view->cl, br->id, dir->path, ar);
+	struct bar_lists bars = { 0 };
+
+	if (result && !result->has_failed && !view->has_side)
+		bars = goal_result_bars(result);
+	for (size_t i = 0; i < bars.n_dirs; i++) {
+		struct broker_bar size = bars.dirs[i].size;
+
+		if (size.id == br->id && str_same(bars.dirs[i].label, label))
+			return arena_printf(ar, "%5s -> %5s",
+				plan_amount_text(view, MEASURE_SIZE, size.before),
+				plan_amount_text(view, MEASURE_SIZE, size.after));
+	}
+	return arena_strdup(ar, UNITS_BYTES(dir->size_bytes));
+}
+
 static void put_dir(struct view *view, const struct broker *br, size_t at)
 {
 	const struct disk_dir *dir = &br->disks->dirs[at];
@@ -234,7 +256,7 @@ static void put_dir(struct view *view, const struct broker *br, size_t at)
 	if (dir->error)
 		cell_printf(&line, ar, CELL_WRONG, "%s", disk_dir_word(dir));
 	else
-		cell_printf(&line, ar, CELL_NORMAL, "%8s  ", UNITS_BYTES(dir->size_bytes));
+		cell_printf(&line, ar, CELL_NORMAL, "%8s  ", dir_size_text(view, br, dir));
 	if (fill_of(view, br, dir) >= 0)
 		append_fill(&line, ar, fill_of(view, br, dir));
 	page_wide_cell(&view->page, box.key, line);

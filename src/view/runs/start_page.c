@@ -299,7 +299,7 @@ static void describe(struct view *view)
 const struct view_type start_page = {
 	.tab = "plan",
 	.where = IN_START,
-	.side = &plan_bars,
+	.side = &start_bars,
 	.asks = ASK_DISKS | ASK_REASSIGNING,
 	.state_size = sizeof(struct start_state),
 	.is_outdated = is_outdated,

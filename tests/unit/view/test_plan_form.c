@@ -610,6 +610,25 @@ static void a_warning_stays_true_after_the_broker_returns(void **state)
 	assert_null(strstr(shown(&start_page, ""), "is down"));
 }
 
+static void a_move_between_log_dirs_has_a_bar_for_each_log_dir(void **state)
+{
+	view = view_new(&plan_bars, &world, NULL);
+	view_resize(view, 43);
+	assert_null(strstr(shown(&plan_bars, ""), "Log dirs"));
+	assert_true(plan_input_dirs(form.ed, a0, "1:d2", NULL));
+	commit(1);
+	assert_has(shown(&plan_bars, ""), "1 d1 ##########---------- ");
+	assert_has(shown(&plan_bars, ""), "1 d2 ++++++++++                0 ");
+}
+
+static void the_pane_of_start_leaves_the_counts_to_the_table(void **state)
+{
+	edit(a0, "4,2");
+	assert_has(shown(start_page.side, ""), "Size");
+	assert_null(strstr(shown(start_page.side, ""), "Replicas"));
+	assert_null(strstr(shown(start_page.side, ""), "leaders"));
+}
+
 #define TEST(claim) cmocka_unit_test_setup_teardown(claim, set_up, tear_down)
 
 static void a_bare_m_is_asked_about_where_a_time_is_possible(void **state)
@@ -686,6 +705,8 @@ UNIT_MAIN()
 		TEST(a_field_with_an_error_keeps_the_run_from_starting),
 		TEST(a_blocked_move_has_no_time),
 		TEST(a_warning_stays_true_after_the_broker_returns),
+		TEST(a_move_between_log_dirs_has_a_bar_for_each_log_dir),
+		TEST(the_pane_of_start_leaves_the_counts_to_the_table),
 		TEST(a_running_plan_is_no_error),
 		TEST(a_copy_to_the_planned_log_dir_is_a_running_plan),
 		TEST(step_4_gives_only_the_advice_that_applies),
