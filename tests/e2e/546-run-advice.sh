@@ -133,8 +133,9 @@ ok '... and offers no cancel' screen_lacks 'C cancel'
 keys X
 answer yes
 ok 'X closes the run' poll has_ended lost
-wait_text 'Report:'
+wait_text ' REPORT '
 ok '... and the console shows the whole path of the report' screen_has_wrapped "$folder/lost.report.txt"
+ok '... only once' screen_lacks 'Report:'
 terminals_stop
 
 # ---- a journal without room ----

@@ -206,6 +206,13 @@ static const char *unmet_text(struct console *co, const struct run *run)
 	return text;
 }
 
+static bool shows_page_of(const struct console *co, const struct run_entry *entry)
+{
+	const struct screen *sc = screens_main(&co->st);
+
+	return sc->type == &progress_page && str_same(sc->view->arg, entry->id);
+}
+
 static void announce_end(struct console *co, const struct run_entry *entry)
 {
 	struct cell state = run_entry_state(entry);
@@ -221,8 +228,14 @@ static void announce_end(struct console *co, const struct run_entry *entry)
 	run_report(entry, co->runs->list->options, session_cluster(co->ss), true, &report);
 	path = runner_save_report(co->world.runner, entry->id, &report, &err);
 	unmet = unmet_text(co, entry->run);
-	console_say(co, !path || *unmet || state.style == CELL_WRONG, "%s%s %s: %s", text, unmet,
-		path ? "Report" : "Can't save the report", path ? path : err.text);
+	bool is_bad = *unmet || state.style == CELL_WRONG;
+
+	if (!path)
+		console_say(co, true, "%s%s Can't save the report: %s", text, unmet, err.text);
+	else if (shows_page_of(co, entry))
+		console_say(co, is_bad, "%s%s", text, unmet);
+	else
+		console_say(co, is_bad, "%s%s Report: %s", text, unmet, path);
 }
 
 static void offer_resume(struct console *co, const struct run_entry *entry)
