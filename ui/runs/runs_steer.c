@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Throttle, pause, resume and stop. A run that this console doesn't drive needs a "yes" first. */
 #include "base/oddchar.h"
-#include "base/typed.h"
 #include "core/change/move_commands.h"
 #include "core/change/unsent.h"
 #include "core/run/run_counts.h"
@@ -260,15 +259,9 @@ void runs_ask_throttle(struct console *co, int quarters)
 
 /* ---- a throttle that varies ---- */
 
-static const char *pacing_of(const char *text)
-{
-	text = oddchar_skip_blanks(text);
-	return *text && !typed_is(text, SIZE_MAX, "none") ? text : NULL;
-}
-
 static bool set_run_pacing(struct console *co, const char *text, struct err *err)
 {
-	struct run_order order = { co->runs->verb, .text = pacing_of(text) };
+	struct run_order order = { co->runs->verb, .text = plan_input_pacing(text) };
 	bool is_timetable = order.verb == ORDER_TIMETABLE;
 
 	if (!plan_read_pacing(

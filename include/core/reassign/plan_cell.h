@@ -15,6 +15,8 @@ struct plan_cell {
 struct plan_cell plan_cell_of(const struct cluster *cl, const char *topic,
 	const struct partition *pt, const struct plan_entry *entry, int32_t broker);
 struct plan_cell plan_cell_at(const struct plan_editor *ed, struct plan_key key, int32_t broker);
+/* NULL if the broker or its log dirs are unknown. */
+const struct disks *plan_disks_of(const struct cluster *cl, int32_t broker);
 /* The next log dir that can take the cell's replica, or NULL if there is no other. */
 const char *plan_cell_next_dir(const struct plan_editor *ed, struct plan_key key, int32_t broker);
 

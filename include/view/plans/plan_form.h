@@ -5,6 +5,7 @@
 
 #include "core/goals/goal.h"
 #include "core/reassign/plan_draft.h"
+#include "core/run/run_list.h"
 #include "view/list/view.h"
 #include "view/plans/goal_form.h"
 #include "view/plans/plan_input.h"
@@ -67,8 +68,6 @@ bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_
 void plan_form_check(struct plan_form *form);
 /* The plan is running or done, and has no errors but its own moves. */
 bool plan_form_has_started(const struct plan_form *form);
-/* A time to finish in can take the place of a rate. */
-bool plan_form_accepts_time(struct plan_form *form);
 
 /* A row's key is "topic-partition". plan_key_parse gives a NULL topic for any other text. */
 const char *plan_key_text(struct plan_key key, struct arena *ar);
@@ -80,6 +79,7 @@ void plan_put_steps(struct view *view, int step);
  * Returns true if the plan has errors. */
 bool plan_describe_step(struct view *view, int step);
 enum cell_style plan_severity_style(enum severity severity);
+struct form_field open_run_button(const struct view *view, const struct run_entry *entry);
 
 extern const struct view_type plan_matrix, plan_bars, start_bars, commands_page;
 

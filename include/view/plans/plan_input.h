@@ -32,6 +32,8 @@ bool plan_input_dirs(
 bool plan_input_throttle(struct plan_settings *settings, const char *text, struct err *err);
 /* A rate, or "none" for 0. For prompts that take no time. */
 bool plan_input_rate(const char *text, int64_t *rate, struct err *err);
+/* A timetable or groups to give way to, unchecked. NULL for an empty text or "none". */
+const char *plan_input_pacing(const char *text);
 
 /* The words that can replace the text from `start` on. */
 struct completions {

@@ -34,9 +34,9 @@ struct plan_cell plan_cell_at(const struct plan_editor *ed, struct plan_key key,
 
 /* ---- log dirs ---- */
 
-static const struct disks *disks_of(const struct plan_editor *ed, int32_t broker)
+const struct disks *plan_disks_of(const struct cluster *cl, int32_t broker)
 {
-	const struct broker *br = cluster_broker_find(ed->cl, broker);
+	const struct broker *br = cluster_broker_find(cl, broker);
 
 	return br ? br->disks : NULL;
 }
@@ -48,7 +48,7 @@ static bool is_usable(const struct disk_dir *dir)
 
 const char *plan_cell_next_dir(const struct plan_editor *ed, struct plan_key key, int32_t broker)
 {
-	const struct disks *ds = disks_of(ed, broker);
+	const struct disks *ds = plan_disks_of(ed->cl, broker);
 	struct plan_cell cell = plan_cell_at(ed, key, broker);
 	const char *path = cell.dir ? cell.dir : cell.dir_now;
 
@@ -84,7 +84,7 @@ static const char *choose_dir(
 	if (!pt || target->n_dirs < 2 || !plan_can_name_dir(key.topic, key.partition))
 		return NULL;
 	for (struct forecast_dir *dir = target->dirs; dir < target->dirs + target->n_dirs; dir++)
-		if (is_usable(disks_dir(disks_of(ed, target->id), dir->path)) &&
+		if (is_usable(disks_dir(plan_disks_of(ed->cl, target->id), dir->path)) &&
 			(!best || is_roomier(dir, best)))
 			best = dir;
 	if (!best)

@@ -3,16 +3,25 @@
 #include "view/moves/run_text.h"
 #include "view/plans/plan_form.h"
 
-static void put_run(struct view *view, const struct run_entry *entry)
+struct form_field open_run_button(const struct view *view, const struct run_entry *entry)
 {
 	struct arena *ar = view->page.text;
-	struct cell state = run_entry_state(entry);
 
-	page_row(&view->page, arena_printf(ar, GOAL_ROW_RUN "%s", entry->id),
-		entry->held == HELD_BY_NONE ? "Resume a run" : "Follow a run",
-		arena_printf(ar, "%s, %s: %s", run_entry_name(entry, ar), state.text,
-			run_done_text(entry->run, view->cl, ar)),
-		state.style);
+	return (struct form_field){ .kind = FORM_BUTTON,
+		.key = arena_printf(ar, GOAL_ROW_RUN "%s", entry->id),
+		.id = BUTTON_RUN,
+		.value = entry->held == HELD_BY_NONE ? "Resume a run" : "Follow a run",
+		.note = arena_printf(ar, "%s, %s: %s", run_entry_name(entry, ar),
+			run_entry_state(entry).text, run_done_text(entry->run, view->cl, ar)),
+		.verb = "open",
+		.help = "Open the page of this run." };
+}
+
+static void put_run(struct view *view, const struct run_entry *entry)
+{
+	struct form_field button = open_run_button(view, entry);
+
+	page_row(&view->page, button.key, button.value, button.note, run_entry_state(entry).style);
 }
 
 static void put_draft(struct view *view, const struct draft_info *draft)

@@ -208,7 +208,7 @@ static bool passes_filter(const struct view *view, const struct goal_job *job)
 		arena_printf(view->page.text, "%s %s %s", job->title, job->summary, job->name);
 
 	for (size_t i = 0; i < view->qu.n_words; i++) {
-		bool has_word = str_casefind(text, view->qu.words[i].text);
+		bool has_word = query_word_text(&view->qu.words[i], text) == VERDICT_YES;
 
 		if (has_word == view->qu.words[i].negated)
 			return false;

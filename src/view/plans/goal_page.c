@@ -65,12 +65,7 @@ static void put_open_work(struct view *view, const struct plan_form *form)
 			form->is_saved ? "saved" : "not saved");
 		button.help = "Return to the open plan as it is.";
 	} else if (entry) {
-		button.key = arena_printf(ar, GOAL_ROW_RUN "%s", entry->id);
-		button.id = BUTTON_RUN;
-		button.value = entry->held == HELD_BY_NONE ? "Resume a run" : "Follow a run";
-		button.note = arena_printf(ar, "%s, %s: %s", run_entry_name(entry, ar),
-			run_entry_state(entry).text, run_done_text(entry->run, view->cl, ar));
-		button.help = "Open the page of this run.";
+		button = open_run_button(view, entry);
 	}
 	if (button.key)
 		form_put(view, button);

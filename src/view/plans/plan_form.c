@@ -116,7 +116,8 @@ static void restore_choices(struct plan_form *form)
 		keep_choices(form);
 }
 
-bool plan_form_accepts_time(struct plan_form *form)
+/* A time to finish in can take the place of a rate. */
+static bool accepts_time(struct plan_form *form)
 {
 	struct plan_settings before = form->fa.settings;
 	struct arena *ar = arena_new(0);
@@ -147,7 +148,7 @@ bool plan_form_set_throttle(struct plan_form *form, const char *text, struct err
 	bool had_chosen = form->has_chosen_throttle;
 	int64_t rate;
 
-	if (!plan_form_accepts_time(form) && plan_input_rate(text, &rate, NULL)) {
+	if (!accepts_time(form) && plan_input_rate(text, &rate, NULL)) {
 		form->fa.settings.throttle = rate;
 		form->fa.settings.within = 0;
 	} else if (!plan_input_throttle(&form->fa.settings, text, err)) {

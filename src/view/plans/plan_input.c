@@ -7,15 +7,15 @@
 #include "base/mem.h"
 #include "base/oddchar.h"
 #include "base/typed.h"
+#include "core/reassign/plan_cell.h"
 #include "view/text/disk_text.h"
 
 static const char separators[] = ", []", digits[] = "0123456789";
 
-static const struct disks *disks_of(const struct cluster *cl, int32_t broker)
+const char *plan_input_pacing(const char *text)
 {
-	const struct broker *br = cluster_broker_find(cl, broker);
-
-	return br ? br->disks : NULL;
+	text = oddchar_skip_blanks(text);
+	return *text && !typed_is(text, SIZE_MAX, "none") ? text : NULL;
 }
 
 const char *plan_size_text(char out[UNITS_TEXT_MAX], int64_t bytes)
@@ -35,7 +35,7 @@ const char *plan_size_text(char out[UNITS_TEXT_MAX], int64_t bytes)
 const char *plan_dir_label(
 	const struct cluster *cl, int32_t broker, const char *path, struct arena *ar)
 {
-	const struct disks *ds = disks_of(cl, broker);
+	const struct disks *ds = plan_disks_of(cl, broker);
 	const struct disk_dir *dir = ds ? disks_dir(ds, path) : NULL;
 
 	return dir ? disk_dir_label(ds, (size_t)(dir - ds->dirs), ar) : path;
@@ -126,7 +126,7 @@ static const char *path_of(const struct disks *ds, const char *typed, struct are
 static bool is_one_dir(struct plan_editor *ed, const char *text)
 {
 	size_t colon = strcspn(text, ":");
-	const struct disks *ds = disks_of(ed->cl, str_number(text, colon));
+	const struct disks *ds = plan_disks_of(ed->cl, str_number(text, colon));
 	const char *path = text[colon] ? path_of(ds, text + colon + 1, ed->ar) : NULL;
 
 	return path && disks_dir(ds, path);
@@ -146,7 +146,7 @@ static bool read_dir(struct plan_editor *ed, const struct plan_entry *entry, con
 		return err_set(err, ERR_USAGE, "Broker %d is not in the new replica list.", id);
 	if (dirs[i])
 		return err_set(err, ERR_USAGE, "Name only one log dir for broker %d.", id);
-	dirs[i] = path_of(disks_of(ed->cl, id), word + colon + 1, ed->ar);
+	dirs[i] = path_of(plan_disks_of(ed->cl, id), word + colon + 1, ed->ar);
 	if (dirs[i] && dirs[i][0] != '/')
 		return err_set(err, ERR_USAGE, "Broker %d has not reported a log dir \"%s\".", id,
 			dirs[i]);

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/oddchar.h"
-#include "base/typed.h"
 #include "view/plans/plan_form.h"
 
 enum { MINUTE_MS = 60 * 1000, HOUR_MS = 60 * MINUTE_MS };
@@ -107,9 +106,9 @@ static int64_t read_dir_throttle(struct start_text *text)
 static void read_pacing(struct plan_form *form, enum start_field id)
 {
 	struct start_text *text = text_at(form, id);
-	const char *typed = oddchar_skip_blanks(text->typed);
+	const char *typed = plan_input_pacing(text->typed);
 
-	if (!*typed || typed_is(typed, SIZE_MAX, "none"))
+	if (!typed)
 		return;
 	if (!form->has_chosen_throttle || form->fa.settings.throttle == 0)
 		err_set(&text->error, ERR_USAGE, "This needs a rate as the throttle.");
