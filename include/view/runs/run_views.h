@@ -38,10 +38,18 @@ void run_put_ticket(const struct view *view, const char *key, struct strbuf *out
  */
 struct run_lanes run_put_lanes(
 	struct view *view, const struct run *run, struct run_lanes lanes, int room);
+
+/* A run's moves in progress. */
+struct own_moves {
+	const struct move **v; /* by phase */
+	size_t n;
+};
+
+struct own_moves run_moves_of(const struct view *view, const struct run_entry *entry);
 /* Writes the run's moves in progress into at most `room` rows, the worst first. */
-void run_put_moves(struct view *view, const struct run_entry *entry, int room);
+void run_put_moves(struct view *view, struct own_moves own, int room);
 /* "waits for broker 4", or NULL while the run makes progress. */
-const char *run_wait_text(const struct view *view, const struct run_entry *entry);
+const char *run_wait_text(const struct run_entry *entry, struct own_moves own, struct arena *ar);
 /* The number of partitions for which the cancel isn't refused. */
 size_t run_count_cancellable(const struct plan *cancel);
 

@@ -9,23 +9,22 @@
 enum { NAME_COLUMNS_MIN = 10, METER_MIN = 10, METER_MAX = 30, ROUTE_MAX = 24 };
 enum { FIGURES_COLUMNS = 34 }; /* margins, share, size, and the start of the remark */
 
-struct own_moves {
-	const struct move **v; /* by phase */
-	size_t n;
-};
-
-static struct own_moves moves_of(const struct view *view, const struct run_entry *entry)
+struct own_moves run_moves_of(const struct view *view, const struct run_entry *entry)
 {
 	const struct moves *all = view->world->moves;
-	const struct move_totals *totals = moves_totals(all);
-	struct own_moves own = { .v = arena_alloc(view->page.text,
-					 (totals->n_active + 1) * sizeof(const struct move *)) };
+	size_t n_active = moves_totals(all)->n_active, n_found = 0;
+	size_t size = (n_active + 1) * sizeof(const struct move *);
+	const struct move **found = arena_alloc(view->page.text, size);
+	struct own_moves own = { .v = arena_alloc(view->page.text, size) };
 	const struct move *mv = NULL;
 
+	for (size_t i = 0; n_found < n_active && (mv = moves_at(all, i)); i++)
+		if (mv->phase < MOVE_LEFTOVER && move_owner(view->world->runs, mv) == entry)
+			found[n_found++] = mv;
 	for (enum move_phase phase = 0; phase < MOVE_LEFTOVER; phase++)
-		for (size_t i = 0; own.n < totals->n_active && (mv = moves_at(all, i)); i++)
-			if (mv->phase == phase && move_owner(view->world->runs, mv) == entry)
-				own.v[own.n++] = mv;
+		for (size_t i = 0; i < n_found; i++)
+			if (found[i]->phase == phase)
+				own.v[own.n++] = found[i];
 	return own;
 }
 
@@ -58,15 +57,13 @@ static const char *wait_of_driver(const struct run_entry *entry)
 	return "waits for Kafka";
 }
 
-const char *run_wait_text(const struct view *view, const struct run_entry *entry)
+const char *run_wait_text(const struct run_entry *entry, struct own_moves own, struct arena *ar)
 {
-	struct own_moves own = moves_of(view, entry);
-
 	for (size_t i = 0; i < own.n; i++)
 		if (own.v[i]->phase == MOVE_COPYING)
 			return NULL;
 	if (own.n > 0 && own.v[0]->phase < MOVE_COPYING && entry->run->mode != RUN_PAUSED)
-		return wait_of_move(own.v[0], view->page.text);
+		return wait_of_move(own.v[0], ar);
 	return wait_of_driver(entry);
 }
 
@@ -118,9 +115,8 @@ static void put_move(struct view *view, const struct move *mv, struct move_colum
 	page_wide_cell(&view->page, "", line);
 }
 
-void run_put_moves(struct view *view, const struct run_entry *entry, int room)
+void run_put_moves(struct view *view, struct own_moves own, int room)
 {
-	struct own_moves own = moves_of(view, entry);
 	struct page *pg = &view->page;
 	size_t n_all = own.n;
 

@@ -168,8 +168,8 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 }
 
 /* The bar and the figures, with the end and the health in a column at their right. */
-static void put_progress(
-	struct view *view, const struct run_entry *entry, const struct progress *pr)
+static void put_progress(struct view *view, const struct run_entry *entry,
+	const struct progress *pr, const char *wait)
 {
 	const struct world_facts *world = view->world;
 	const struct health_input in = { view->cl, world->policy, world->problems, world->deletions,
@@ -184,7 +184,7 @@ static void put_progress(
 					 : room,
 		pg->text);
 	bool has_data = pr->sum.total > 0 || !pr->has_all_sizes;
-	const char *wait = run_wait_text(view, entry), *figures = "no data to copy";
+	const char *figures = "no data to copy";
 	const char *end = wait ? wait : "";
 	struct cell line = bar;
 
@@ -214,12 +214,13 @@ static struct run_lanes put_open(struct view *view, const struct run_entry *entr
 {
 	struct page *pg = &view->page;
 	const char *pace = NULL; /* why a broker waits */
+	struct own_moves own = run_moves_of(view, entry);
 	struct run_lanes lanes;
 	struct progress pr =
 		progress_by_broker(view->world->moves, entry, view->now, &lanes, pg->text);
 
 	put_advice(view, entry, &pr);
-	put_progress(view, entry, &pr);
+	put_progress(view, entry, &pr, run_wait_text(entry, own, pg->text));
 	if (pg->n_rows > 0 && lanes.n > 0)
 		page_gap(pg);
 	for (size_t i = 0; entry->status && i < lanes.n; i++)
@@ -227,7 +228,7 @@ static struct run_lanes put_open(struct view *view, const struct run_entry *entr
 			pace = entry->status->pace;
 	lanes = run_put_lanes(view, entry->run, lanes, room_of(view) - MOVE_ROWS_MIN);
 	page_text(pg, "", pace, CELL_DIM);
-	run_put_moves(view, entry, room_of(view));
+	run_put_moves(view, own, room_of(view));
 	return lanes;
 }
 
