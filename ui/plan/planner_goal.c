@@ -118,16 +118,23 @@ void planner_goal_changed(struct console *co)
 	goal_form_read(&pl->form.goal, pl->form.fa.cl, &goal, co->ar);
 }
 
+static bool can_plan(const struct goal_form *gf)
+{
+	return !gf->lack.code && !gf->waiting[0] && gf->job->kind != GOAL_KINDS;
+}
+
 static void start_planning(struct console *co)
 {
 	struct plan_ui *pl = co->planner;
 	struct goal_form *gf = &pl->form.goal;
 	struct goal_request request = { .world = &co->world.facts };
 	struct arena *ar = arena_new(0);
-	bool is_complete = goal_form_read(gf, pl->form.fa.cl, &request.goal, ar);
 
+	/* Reading matches every topic, and planner_goal_changed has read each edit. */
+	if (gf->is_stale || can_plan(gf))
+		goal_form_read(gf, pl->form.fa.cl, &request.goal, ar);
 	gf->is_stale = false;
-	if (is_complete && !gf->waiting[0] && gf->job->kind != GOAL_KINDS) {
+	if (can_plan(gf)) {
 		pl->planning.job = background_start(write_result, &request);
 	} else {
 		strbuf_fini(&gf->result);
@@ -247,6 +254,7 @@ static void rest(struct plan_ui *pl)
 	outdate_result(pl);
 	strbuf_fini(&pl->form.goal.result);
 	pl->planning = (struct planning){ .job = NULL };
+	pl->form.goal.is_stale = true;
 	pl->form.is_measuring = false;
 }
 

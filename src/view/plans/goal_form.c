@@ -14,7 +14,8 @@ void goal_form_init(struct goal_form *gf)
 {
 	*gf = (struct goal_form){ .job = goal_job_of(GOAL_REBALANCE, false),
 		.dir_broker = BROKER_NONE,
-		.is_outdated = true };
+		.is_outdated = true,
+		.is_stale = true };
 	strbuf_init(&gf->result);
 }
 
