@@ -109,7 +109,7 @@ elect_leaders()
     is 'kafops elect elects the leader of one topic' "$(items .action elect --topic refunds --operate --execute)" elected
     keys 1 /
     enter 'Not preferred'
-    ok '... and leaves the others' wait_text -E "^> Not preferred +2 .* of the partitions"
+    ok '... and leaves the others' wait_text -E "^> Not preferred +2 .* all prefer broker $stopped"
     keys E
     wait_text 'Elect 2 preferred leaders'
     keys Enter
