@@ -623,6 +623,8 @@ static void a_move_between_log_dirs_has_a_bar_for_each_log_dir(void **state)
 
 static void the_pane_of_start_leaves_the_counts_to_the_table(void **state)
 {
+	view = view_new(start_page.side, &world, NULL);
+	view_resize(view, 41);
 	edit(a0, "4,2");
 	assert_has(shown(start_page.side, ""), "Size");
 	assert_null(strstr(shown(start_page.side, ""), "Replicas"));
