@@ -95,8 +95,16 @@ static bool has_word(
 	return false;
 }
 
-/* A filter word such as "offline" is text here, because the lines contain these words. Rows that
- * continue each other pass or fail together. */
+static bool has_pattern(const struct query *qu)
+{
+	for (size_t i = 0; i < qu->n_words; i++)
+		if (qu->words[i].pattern)
+			return true;
+	return false;
+}
+
+/* A filter without a regular expression is one phrase, because the lines contain the filter words.
+ * Rows that continue each other pass or fail together. */
 bool line_load(struct item *it)
 {
 	const struct overview_rows *rows = it->view->state;
@@ -106,8 +114,14 @@ bool line_load(struct item *it)
 	it->of = line;
 	while (line->continues)
 		line--;
-	if (!*line->key)
-		return qu->n_words == 0;
+	if (!*qu->text || !*line->key)
+		return !*qu->text;
+	if (!has_pattern(qu)) {
+		struct query_word phrase = { .quoted = true };
+
+		memcpy(phrase.text, qu->text, sizeof(phrase.text));
+		return has_word(it, line, &phrase);
+	}
 	for (size_t i = 0; i < qu->n_words; i++)
 		if (has_word(it, line, &qu->words[i]) == qu->words[i].negated)
 			return false;
