@@ -53,6 +53,15 @@ static void end_idle_time(struct driver *dr, struct gauge *ga, int64_t throttle)
 	ga->judge_from.ms = ga->busy_ms = 0;
 }
 
+/* A copy earns its burst in the pause before it. Without that time, a mean would be too high. */
+static void count_pause(const struct driver *dr, struct gauge *ga)
+{
+	dur_ms pause = ga->counted_at.ms ? mono_since(dr->now, ga->counted_at) : 0;
+
+	ga->busy_ms += pause < QUOTA_WINDOW_MS ? pause : QUOTA_WINDOW_MS;
+	ga->counted_at = dr->now;
+}
+
 static void add_copy(struct driver *dr, struct task *task, size_t i, enum throttle_setting setting)
 {
 	struct measured_copy copy = { task->part, i, setting,
@@ -66,6 +75,7 @@ static void add_copy(struct driver *dr, struct task *task, size_t i, enum thrott
 	copy.size = is_new ? disk_bytes_plus(0, size_of(dr, &copy)) : -1;
 	if (ga->n_copies++ == 0)
 		end_idle_time(dr, ga, run_throttle(dr->run, setting));
+	count_pause(dr, ga);
 	*array_push(dr->copies, dr->n_copies, dr->cap_copies) = copy;
 }
 
@@ -237,11 +247,8 @@ static void follow_copies(struct driver *dr)
 		copy++) {
 		const struct task *task = dr->task_of[copy->part - dr->run->parts];
 		struct gauge *ga = gauge_of(dr, copy->broker, copy->setting);
-		/* The budget waits between copies, as Kafka's throttle waits between fetches. */
-		bool awaits_next = copy->is_budgeted && dr->may_start &&
-			drive_broker(dr, copy->broker)->in.work.small_bytes > 0;
 
-		if ((!copy->ended_at.ms || awaits_next) && ga->counted_at.ms != dr->now.ms) {
+		if (!copy->ended_at.ms && ga->counted_at.ms != dr->now.ms) {
 			ga->busy_ms += mono_since(dr->now, mono_latest(ga->counted_at, ga->from));
 			ga->counted_at = dr->now;
 		}
