@@ -20,7 +20,13 @@ static void put_throttles(struct strbuf *out, const struct plan_form *form, cons
 	arena_free(&ar);
 }
 
-/* `gap` goes where the line may break. view->arg is ZooKeeper's connect string. */
+/* view->arg is ZooKeeper's connect string. */
+static bool knows_zookeeper(const struct view *view)
+{
+	return view->arg && view->arg[0];
+}
+
+/* `gap` goes where the line may break. */
 static void put_command(
 	const struct view *view, const char *action, const char *gap, struct strbuf *out)
 {
@@ -32,7 +38,7 @@ static void put_command(
 		put_throttles(out, view->world->form, gap);
 	if (kafka_tool_needs_zookeeper(view->cl) == KNOW_PRESENT) {
 		strbuf_printf(out, "%s--zookeeper ", gap);
-		strbuf_put_shell(out, view->arg);
+		strbuf_put_shell(out, knows_zookeeper(view) ? view->arg : TOOL_ADDRESS_UNKNOWN);
 	}
 	strbuf_printf(out, "%s--bootstrap-server ", gap);
 	tool_put_server(out, view->cl, BROKER_NONE);
@@ -172,6 +178,10 @@ static void describe(struct view *view)
 			"At the end, elect the new preferred leaders with kafops elect, which "
 			"needs --operate.",
 			CELL_NORMAL);
+	if (kafka_tool_needs_zookeeper(view->cl) == KNOW_PRESENT && !knows_zookeeper(view))
+		page_text(pg, "",
+			"Replace " TOOL_ADDRESS_UNKNOWN " with the brokers' zookeeper.connect.",
+			CELL_DEGRADED);
 	if (kafka_tool_needs_zookeeper(view->cl) == KNOW_PRESENT)
 		page_text(pg, "", "With the tool of Kafka 2.6 or newer, leave out --zookeeper.",
 			CELL_NORMAL);
