@@ -46,9 +46,10 @@ static const char *topic_advice(struct report *rp, const struct entry_diff *df)
 				return arena_printf(rp->ar,
 					"Names are case-sensitive. Did you mean \"%s\"?",
 					df->cl->topics[i]->name);
-	return cluster_lists_all_topics(df->cl)
-		? "Correct the name or remove the entry."
-		: "Check the name, and that the login has DESCRIBE on the topic.";
+	if (cluster_lists_all_topics(df->cl))
+		return "Correct the name or remove the entry.";
+	return "If it was deleted, remove the entry. Otherwise check the name, and that the login "
+	       "has DESCRIBE on the topic.";
 }
 
 static void check_exists(struct report *rp, const struct entry_diff *df)
