@@ -3,6 +3,7 @@
 #include "view/plans/forecast_text.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "base/array.h"
 #include "base/str.h"
@@ -10,11 +11,13 @@
 #include "core/reassign/plan_outage.h"
 #include "core/throttles/throttle_advice.h"
 #include "view/list/table.h"
+#include "view/text/disk_text.h"
 
 enum {
 	LABEL_COLUMNS = PLAN_LABEL_COLUMNS,
 	TEXT_COLUMNS_MIN = 20,
 	FORECAST_COLUMNS = 78,
+	ID_COLUMNS = 6,
 	DIR_COLUMNS = 17
 };
 enum { OUTAGES_SHOWN = 20 };
@@ -334,12 +337,31 @@ static const char *fill_text(struct arena *ar, int64_t bytes, int64_t total)
 	return arena_printf(ar, "%d%%", disk_percent(bytes, total));
 }
 
-static const char *dir_text(struct arena *ar, const struct forecast_dir *dir, size_t columns)
+/* Paths that are cut can look the same, so they give way to the short names. */
+static const char *dir_name(
+	struct arena *ar, const struct forecast_broker *br, size_t at, size_t columns)
 {
+	struct disks disks = { .n_dirs = br->n_dirs };
+	bool all_fit = true;
+
+	for (size_t d = 0; d < br->n_dirs; d++)
+		all_fit &= utf8_columns(br->dirs[d].path) <= columns;
+	if (all_fit || br->n_dirs == 1)
+		return br->dirs[at].path;
+	disks.dirs = arena_alloc(ar, br->n_dirs * sizeof(*disks.dirs));
+	for (size_t d = 0; d < br->n_dirs; d++)
+		disks.dirs[d].path = arena_strdup(ar, br->dirs[d].path);
+	return disk_dir_label(&disks, at, ar);
+}
+
+static const char *dir_text(
+	struct arena *ar, const struct forecast_broker *br, size_t at, size_t columns)
+{
+	const struct forecast_dir *dir = &br->dirs[at];
 	SCOPED_STRBUF(path);
 	size_t used;
 
-	used = utf8_shorten(&path, dir->path, columns, 0, false);
+	used = utf8_shorten(&path, dir_name(ar, br, at, columns), columns, 0, false);
 	return arena_printf(ar, "%s%*s %5s %5s %5s", path.s, (int)(columns - used), "",
 		fill_text(ar, dir->now, dir->total), fill_text(ar, dir->peak, dir->total),
 		fill_text(ar, dir->final, dir->total));
@@ -350,10 +372,11 @@ static const char *count_change(struct arena *ar, uint32_t now, uint32_t final)
 	return now == final ? arena_printf(ar, "%u", now) : arena_printf(ar, "%u>%u", now, final);
 }
 
-static void add_broker(struct writer *wr, const struct forecast_broker *br, size_t dir_columns)
+static void add_broker(
+	struct writer *wr, const struct forecast_broker *br, int id_columns, size_t dir_columns)
 {
 	struct arena *ar = wr->ar;
-	const char *start = arena_printf(ar, "%6d %11s %11s %5s %5s", br->id,
+	const char *start = arena_printf(ar, "%*d %11s %11s %5s %5s", id_columns, br->id,
 		count_change(ar, br->replicas_now, br->replicas_final),
 		count_change(ar, br->leaders_now, br->leaders_final), short_bytes(ar, br->bytes_in),
 		short_bytes(ar, br->bytes_out));
@@ -365,12 +388,20 @@ static void add_broker(struct writer *wr, const struct forecast_broker *br, size
 		if (dir->peak == dir->now && dir->final == dir->now)
 			continue;
 		add_line(wr, plain,
-			arena_printf(ar, "%*s %s", length, start, dir_text(ar, dir, dir_columns)));
+			arena_printf(
+				ar, "%*s %s", length, start, dir_text(ar, br, d, dir_columns)));
 		start = "";
 	}
 	if (*start)
 		add_line(wr, plain,
 			arena_printf(ar, "%s %s", start, br->n_dirs ? "no change" : "unknown"));
+}
+
+static int id_columns_of(const struct forecast *fc)
+{
+	int32_t highest = fc->n_brokers > 0 ? fc->brokers[fc->n_brokers - 1].id : 0;
+
+	return MAX(ID_COLUMNS, (int)table_number_columns(highest));
 }
 
 static size_t dir_columns_of(const struct forecast *fc, int width)
@@ -379,6 +410,7 @@ static size_t dir_columns_of(const struct forecast *fc, int width)
 		DIR_COLUMNS + (size_t)(width > FORECAST_COLUMNS ? width - FORECAST_COLUMNS : 0);
 	size_t columns = DIR_COLUMNS;
 
+	most -= (size_t)(id_columns_of(fc) - ID_COLUMNS);
 	for (size_t i = 0; i < fc->n_brokers; i++)
 		for (size_t d = 0; d < fc->brokers[i].n_dirs; d++) {
 			size_t need = utf8_columns(fc->brokers[i].dirs[d].path);
@@ -391,6 +423,7 @@ static size_t dir_columns_of(const struct forecast *fc, int width)
 static void add_table(struct writer *wr, const struct forecast *fc)
 {
 	size_t dir_columns = dir_columns_of(fc, wr->width);
+	int id_columns = id_columns_of(fc);
 	bool has_heading = false;
 
 	for (size_t i = 0; i < fc->n_brokers; i++) {
@@ -399,12 +432,12 @@ static void add_table(struct writer *wr, const struct forecast *fc)
 		if (!has_heading) {
 			add_line(wr, plain, "");
 			add_line(wr, plain,
-				arena_printf(wr->ar, "%6s %11s %11s %5s %5s %-*s %5s %5s %5s",
-					"BROKER", "REPLICAS", "LEADERS", "IN", "OUT",
+				arena_printf(wr->ar, "%*s %11s %11s %5s %5s %-*s %5s %5s %5s",
+					id_columns, "BROKER", "REPLICAS", "LEADERS", "IN", "OUT",
 					(int)dir_columns, "LOG DIR", "NOW", "PEAK", "END"));
 		}
 		has_heading = true;
-		add_broker(wr, &fc->brokers[i], dir_columns);
+		add_broker(wr, &fc->brokers[i], id_columns, dir_columns);
 	}
 }
 
@@ -444,8 +477,9 @@ static void add_bars(struct writer *wr, const struct forecast *fc, int block)
 	static const char *const titles[] = { [RATE_LED] = "per second, as leader",
 		[RATE_WRITTEN] = "per second, written",
 		[BARS_OF_SIZE] = "size" };
-	enum { TEXT_COLUMNS = 34, BAR_MAX = 50 };
-	int columns = (wr->width - TEXT_COLUMNS) / 2;
+	enum { TEXT_COLUMNS = 28, BAR_MAX = 50 };
+	int id_columns = id_columns_of(fc);
+	int columns = (wr->width - id_columns - TEXT_COLUMNS) / 2;
 	bool has_change = false;
 	int64_t most = 0;
 
@@ -462,12 +496,12 @@ static void add_bars(struct writer *wr, const struct forecast *fc, int block)
 	columns = columns < 1 ? 1 : columns < BAR_MAX ? columns : BAR_MAX;
 	add_line(wr, plain, "");
 	add_line(wr, plain,
-		arena_printf(wr->ar, "BROKER %8s  %-*s  %8s", "BEFORE", columns + 2, titles[block],
-			"AFTER"));
+		arena_printf(wr->ar, "%*s %8s  %-*s  %8s", id_columns, "BROKER", "BEFORE",
+			columns + 2, titles[block], "AFTER"));
 	for (size_t i = 0; i < fc->n_brokers; i++) {
 		struct plan_line line = plain;
 
-		cell_printf(&line.bars, wr->ar, CELL_NORMAL, "%6d ", fc->brokers[i].id);
+		cell_printf(&line.bars, wr->ar, CELL_NORMAL, "%*d ", id_columns, fc->brokers[i].id);
 		put_bar(&line.bars, wr->ar, bar_of(&fc->brokers[i], block, false), most, columns);
 		cell_printf(&line.bars, wr->ar, CELL_NORMAL, "  ");
 		put_bar(&line.bars, wr->ar, bar_of(&fc->brokers[i], block, true), most, columns);

@@ -67,6 +67,7 @@ CLAIM(a_long_path_is_cut_with_an_ellipsis)
 	set("t", 0, "4,2");
 	fc = forecast();
 	fc.brokers[0].dirs[0].path = "/var/lib/kafka/volumes/first/data";
+	fc.brokers[0].n_dirs = 1;
 	assert_non_null(strstr(forecast_lines(&fc, ar).v[4].text, "…"));
 }
 
