@@ -6,7 +6,7 @@
 #include "core/reassign/plan_cell.h"
 #include "view/list/view.h"
 
-enum { MATRIX_FIRST_BROKER = 4, MATRIX_BROKERS = TABLE_COLUMNS_MAX - MATRIX_FIRST_BROKER };
+enum { MATRIX_FIRST_BROKER = 5, MATRIX_BROKERS = TABLE_COLUMNS_MAX - MATRIX_FIRST_BROKER };
 
 struct matrix_cursor {
 	char topic[VIEW_ARG_MAX]; /* "": on no row */

@@ -333,6 +333,7 @@ const struct field matrix_fields[] = {
 	{ get_partition, "PART", "partition", FIELD_APART, .min = 4 },
 	{ get_note, "NOTE", "finding", FIELD_BIG_FIRST, .min = 5 },
 	{ get_bytes, "COPY", "copy", FIELD_AMOUNT, .min = 7, .need = 1 },
+	{ get_replicas, "NEW", "new", .arg = NEW, .min = 7, .need = NEED_NEVER },
 	BROKERS(0),
 	BROKERS(3),
 	BROKERS(6),
@@ -340,7 +341,6 @@ const struct field matrix_fields[] = {
 	BROKERS(12),
 	BROKERS(15),
 	BROKER(18),
-	BROKER(19),
 	FILTER_WORDS,
 	{ 0 },
 };

@@ -288,6 +288,8 @@ static void describe_matrix(struct view *view)
 
 	if (view->page.width > NARROW || view_is_sorted_by(view, "copy"))
 		used += fit_column(view, "copy", 0, 0);
+	if (view_is_sorted_by(view, "new"))
+		used += fit_column(view, "new", rows->ids_columns, IDS_COLUMNS);
 	matrix_lay_out(view, &rows->matrix, used);
 }
 

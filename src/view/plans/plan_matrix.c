@@ -80,6 +80,39 @@ static struct cell role_of(struct plan_cell cell)
 	return cell_of(CELL_NORMAL, " R");
 }
 
+static bool has_hidden(const int32_t *ids, size_t n, const int32_t *shown, size_t n_shown)
+{
+	for (size_t i = 0; i < n; i++)
+		if (!ids_has(shown, n_shown, ids[i]))
+			return true;
+	return false;
+}
+
+/* The last cell of a row has a mark if the row has a replica on a broker without a column. */
+static bool needs_mark(const struct item *it)
+{
+	const struct matrix_columns *columns = matrix_columns_of(it->view);
+	const struct plan_entry *entry = it->of;
+	size_t n_shown = it->view->page.tb.n_cols - MATRIX_FIRST_BROKER;
+
+	if ((size_t)it->arg + 1 != n_shown || n_shown == columns->order.n || it->form == FORM_ORDER)
+		return false;
+	if (entry && has_hidden(entry->replicas, entry->n_replicas, columns->shown, n_shown))
+		return true;
+	return it->pt && has_hidden(it->pt->ids, it->pt->n_replicas, columns->shown, n_shown);
+}
+
+/* The mark takes the place of the cursor's closing bracket. */
+static struct cell marked_cell(const struct item *it, enum cell_style style, const char *text)
+{
+	int width = it->view->page.tb.cols[MATRIX_FIRST_BROKER].min;
+	struct cell cell = cell_of(CELL_NORMAL, "");
+
+	cell_printf(&cell, it->ar, style, "%s", text);
+	cell_printf(&cell, it->ar, CELL_HEADING, "%*s", width - (int)utf8_columns(text), ">");
+	return cell;
+}
+
 struct value matrix_get_cell(const struct item *it)
 {
 	const struct matrix_cursor *cursor = &it->view->world->form->cursor;
@@ -91,9 +124,11 @@ struct value matrix_get_cell(const struct item *it)
 		str_same(topic, cursor->topic);
 	struct plan_cell cell = plan_cell_of(it->cl, topic, it->pt, entry, broker);
 	struct cell role = role_of(cell);
+	bool is_empty = !cell.is_present && !cell.is_planned;
+	bool has_mark = !has_cursor && needs_mark(it);
 	SCOPED_STRBUF(text);
 
-	if (!cell.is_present && !cell.is_planned && !has_cursor) /* most cells, so keep it cheap */
+	if (is_empty && !has_cursor && !has_mark) /* most cells, so keep it cheap */
 		return value_ranked(rank_of(cell), role.style, "  .");
 	strbuf_putc(&text, has_cursor ? '[' : ' ');
 	strbuf_put(&text, role.text);
@@ -103,6 +138,8 @@ struct value matrix_get_cell(const struct item *it)
 		utf8_shorten(&text, plan_dir_label(it->cl, broker, cell.dir, it->ar),
 			DIR_COLUMNS_MAX, 0, it->view->is_ascii);
 	}
+	if (has_mark)
+		return value_cell(it, rank_of(cell), marked_cell(it, role.style, text.s));
 	if (has_cursor)
 		strbuf_put(&text, changes_dir(cell) ? "]" : " ]");
 	if (has_cursor && role.style == CELL_DIM)
@@ -214,6 +251,6 @@ void matrix_lay_out(struct view *view, struct matrix_columns *columns, size_t us
 	view_line(view, CELL_DIM, "L leader  R replica  + added  - removed%s",
 		view->world->form->ed->pins.n > 0 ? "  * pinned" : "");
 	if (n_shown < columns->order.n)
-		view_append(view, "   Right: %s",
+		view_append(view, "  > on %s (Right)",
 			view_counted(view, columns->order.n - n_shown, "more broker"));
 }

@@ -11,6 +11,7 @@
 #include "core/reassign/plan_json.h"
 #include "tests/lib/fixture_plan.h"
 #include "tests/lib/unit.h"
+#include "view/plans/forecast_text.h"
 #include "view/plans/plan_form.h"
 
 enum { BROKERS = 6 };
@@ -152,7 +153,7 @@ static void a_target_that_dies_fails_the_goal(void **state)
 	fixture_plan_broker(fp, 5)->is_down = true;
 	fixture_plan_apply(fp);
 	assert_true(plan());
-	assert_has(shown(&goal_page), "Broker 5 is down");
+	assert_has(shown(&result_pane), "Broker 5 is down");
 	fixture_plan_delete(fp, "a");
 	fixture_plan_apply(fp);
 	assert_false(plan());
@@ -313,6 +314,82 @@ static void the_matrix_reaches_100_brokers_with_long_ids_and_12_log_dirs(void **
 	assert_has(shown(&goal_page), "2000000093 ");
 }
 
+static void a_row_with_a_replica_in_a_hidden_column_is_marked(void **state)
+{
+	for (int32_t id = BROKERS + 1; id <= 30; id++)
+		fixture_plan_broker(fp, id);
+	follow_cluster();
+	plan_cells_add(form.ed, row_a0, 3);
+	commit();
+	assert_null(strstr(shown(&plan_matrix), " >"));
+	plan_cells_add(form.ed, row_a0, 30);
+	commit();
+	assert_has(shown(&plan_matrix), " >");
+}
+
+static void the_forecast_has_room_for_long_ids_and_tells_long_paths_apart(void **state)
+{
+	struct forecast_dir dirs[] = { { .path = "/mnt/disk1/kafka-logs", .now = 1, .logs = 1 },
+		{ .path = "/mnt/disk10/kafka-logs", .final = 9 } };
+	struct forecast_broker broker = {
+		.id = 2000000000, .dirs = dirs, .n_dirs = 2, .is_affected = true
+	};
+	struct forecast fc = { .brokers = &broker, .n_brokers = 1 };
+	struct plan_lines lines = forecast_table_lines(&fc, 78, true, ar);
+
+	assert_int_equal(lines.n, 7);
+	assert_has(lines.v[1].text, "    BROKER ");
+	assert_int_equal(strlen(lines.v[4].text), 78);
+	assert_int_equal(strlen(lines.v[5].text), 78);
+	assert_has(lines.v[5].text, " disk1 ");
+	assert_has(lines.v[6].text, " disk10 ");
+}
+
+static void an_unknown_zookeeper_has_a_placeholder_in_the_commands(void **state)
+{
+	plan_edit_replicas(form.ed, a0, (int32_t[]){ 2, 1 }, 2);
+	commit();
+	fixture_plan_broker(fp, 1)->version = "2.5";
+	follow_cluster();
+	assert_has(shown(&commands_page), "--zookeeper HOST:PORT");
+	assert_has(shown(&commands_page), "Replace HOST:PORT");
+}
+
+static void the_matrix_shows_the_new_replicas_when_sorted_by_them(void **state)
+{
+	struct view *view = view_new(&plan_matrix, &world, NULL);
+	struct query qu;
+	SCOPED_STRBUF(text);
+
+	plan_edit_replicas(form.ed, a0, (int32_t[]){ 5, 1 }, 2);
+	plan_edit_replicas(form.ed, (struct plan_key){ "b", 0 }, (int32_t[]){ 4, 2 }, 2);
+	commit();
+	assert_null(strstr(shown(&plan_matrix), "NEW"));
+	query_init(&qu);
+	query_sort_by(&qu, view_column(&plan_matrix, "new"), false);
+	view_update(view, NULL, &qu, fixture_now(fp->fx));
+	table_print(view_table(view), 80, 0, SIZE_MAX, true, &text);
+	view_free(&view);
+	assert_has(text.s, "4,2");
+	assert_has(strstr(text.s, "4,2"), "5,1");
+}
+
+static void a_topic_that_the_brokers_do_not_list_may_be_deleted(void **state)
+{
+	plan_cells_add(form.ed, row_a0, 3);
+	commit();
+	fixture_plan_delete(fp, "a");
+	follow_cluster();
+	struct cluster polled = *world.cl;
+
+	polled.topics_fact.source = SOURCE_BROKERS;
+	form.fa.cl = &polled;
+	form.is_stale = true;
+	plan_form_check(&form);
+	assert_has(plan_finding_lines(form.ed->check, 1, 200, ar).v[0].text, "If it was deleted");
+	form.fa.cl = world.cl;
+}
+
 /* ---- random edits ---- */
 
 static size_t pick(size_t n)
@@ -471,6 +548,11 @@ UNIT_MAIN()
 		TEST(a_drain_is_edited_without_racks_and_sizes),
 		TEST(the_matrix_marks_a_broker_that_dies_and_a_deleted_topic),
 		TEST(the_matrix_reaches_100_brokers_with_long_ids_and_12_log_dirs),
+		TEST(a_row_with_a_replica_in_a_hidden_column_is_marked),
+		TEST(the_forecast_has_room_for_long_ids_and_tells_long_paths_apart),
+		TEST(an_unknown_zookeeper_has_a_placeholder_in_the_commands),
+		TEST(the_matrix_shows_the_new_replicas_when_sorted_by_them),
+		TEST(a_topic_that_the_brokers_do_not_list_may_be_deleted),
 		TEST(undo_restores_random_edits_and_matrix_list_file_and_draft_agree),
 	};
 
