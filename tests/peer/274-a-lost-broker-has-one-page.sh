@@ -47,7 +47,7 @@ ok '... and the group is still reset' wait_text -E 'done +Reset the readers'
 ok 'the warning lasts after the reset' screen_has 'billing has no commit in orders-1'
 is_next 'Restore replication factors +3 partitions'
 keys Enter
-wait_text 'Waiting for the brokers to report the sizes'
+wait_text 'Waiting for sizes from broker'
 state grown back-1
 ok 'the plan appears when the sizes arrive' wait_text '0 errors'
 confirm_run

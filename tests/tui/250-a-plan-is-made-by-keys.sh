@@ -143,7 +143,7 @@ after '... and a half-typed throttle' '[12x ' c
 after 'd proposes the present log dirs' '1:d2 3:d1' Escape d ' 3:d1'
 
 console 3 XDG_STATE_HOME="$scratch/old.json"
-after 'a goal waits for the sizes' 'Waiting for the brokers' 6 R Enter
+after 'a goal waits for the sizes' 'Waiting for sizes from broker' 6 R Enter
 after '... unless Enter says to plan now' 'to copy' Enter
 console 8 XDG_STATE_HOME="$scratch/old.json"
 after 'R on a partition leads to its row' '> __consumer_offsets    1' Enter Down R Space G Enter Enter

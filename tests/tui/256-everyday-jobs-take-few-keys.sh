@@ -50,6 +50,29 @@ ok 'pasted lines are separate topics' screen_has '2 topics'
 after 'the values outlast another view' '[web.clicks,web.sessions' F3 7
 go_down_to Except && pasted '{"partitions":[{"topic":"web.clicks","partition":0,"replicas":[3,2]}]}'
 ok 'a plan that is pasted into a field is loaded' screen_has 'pasted, not saved'
+after '... and the typed values stay' '[web.clicks,web.sessions' Escape
+go_down_to Except && pasted '{"partitions":[{'
+wait_gone '[Goal]'
+after '... also after a broken plan' '[web.clicks,web.sessions' Escape
+
+console
+keys 7 && go_down_to Topics
+after 'a mistyped item of Topics is named' 'No topic matches nope.' web.clicks,nope
+after '... and one of Except' ']  ordres matches no topic' C-u Down web.clicks,ordres
+resize 80 20
+ok 'a page that hides findings says so' wait_text 'PgDn shows more.'
+keys NPage NPage
+ok '... until its end is in sight' wait_gone 'PgDn shows more.'
+console
+keys 7 && go_down_to Except && resize 80 18
+after 'the first error is in sight, and names the field' 'Except .* matches every topic' '.*'
+console
+after 'an error of a pinned row is in sight' 'Pinned row ' 7 Enter m Enter 99,2 Enter q
+ok '... with its broker' screen_has 'Broker 99'
+after 'a bad pattern for the goals is explained' "Can't read the pattern" '/('
+console
+keys 7 && go_down_to Topics && keys '.*' Enter && wait_text '[Plan]'
+ok 'a pattern for all topics is no selection' screen_lacks 'topics only'
 
 console
 after 'R on replicas offers to move them' '[x] only 3 replicas' 6 Enter Space Space Space R

@@ -30,6 +30,24 @@ static bool lacks_sizes(const struct console *co, const struct broker *br)
 			br->disks_seen.ms < co->planner->planning.sizes_since.ms);
 }
 
+static const char *missing_sizes(const struct console *co)
+{
+	const struct cluster *cl = session_cluster(co->ss);
+	struct ids late = { 0 };
+	const char *text = NULL;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (lacks_sizes(co, cl->brokers[i]))
+			ids_push(&late, cl->brokers[i]->id);
+	if (late.n > 0)
+		text = arena_printf(co->ar,
+			"Waiting for sizes from broker%s %s. Enter%s plans now.",
+			late.n > 1 ? "s" : "", ids_listed(&late, 3, co->ar),
+			co->planner->planning.is_awaited ? "" : " twice");
+	ids_fini(&late);
+	return text;
+}
+
 /* A broker that doesn't report would keep the sample from ever being complete. */
 static const char *missing_sample(const struct console *co)
 {
@@ -63,10 +81,7 @@ static const char *missing_facts(const struct console *co)
 			behaviour_of(cl)->origin);
 	if (job->by_traffic)
 		return missing_sample(co);
-	for (size_t i = 0; i < cl->n_brokers && !goal_only_reorders(job->kind); i++)
-		if (lacks_sizes(co, cl->brokers[i]))
-			return "Waiting for the brokers to report the sizes of their replicas.";
-	return NULL;
+	return goal_only_reorders(job->kind) ? NULL : missing_sizes(co);
 }
 
 static void follow_facts(struct console *co)

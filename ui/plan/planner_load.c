@@ -7,20 +7,34 @@
 #include "planner_parts.h"
 #include "ui/terminal/term.h"
 
+/* Typed values stay on the page Goal, but they don't apply to the loaded plan. */
+static void detach_goal(struct console *co)
+{
+	struct goal_form *gf = &co->planner->form.goal;
+
+	if (!gf->is_edited)
+		planner_reset_goal(co);
+	co->planner->caller = NULL;
+	gf->may_add = gf->adds = gf->has_made_plan = false;
+	strset_fini(&gf->topics);
+}
+
 static void begin_loaded(struct console *co, struct plan *plan, enum plan_use use)
 {
 	struct plan_ui *pl = co->planner;
 	/* Kafka's tool would refuse a file with headings or other findings. */
 	bool is_plain = plan->n_findings == 0 && use == PLAN_USE_NONE;
 	const char *name = pl->subject ? planner_stem(pl->subject, co->key_ar) : "pasted";
+	bool was_edited = pl->form.goal.is_edited;
 
 	/* Saving must not propose a file that has more than the plan. */
 	if (pl->subject && !is_plain)
 		name = arena_printf(co->key_ar, "%s-edited", name);
 	strbuf_fini(&pl->text);
-	planner_reset_goal(co);
+	detach_goal(co);
 	plan_add_origins(plan, pl->form.fa.cl);
 	planner_begin(co, plan_editor_new(plan, &pl->form.fa), name, is_plain ? pl->subject : NULL);
+	pl->form.goal.is_edited = was_edited;
 }
 
 static bool load_one_of_two(struct console *co, const char *text, struct err *err)
@@ -40,15 +54,21 @@ static void load_topics(struct console *co)
 {
 	struct plan_ui *pl = co->planner;
 	struct plan *faults = plan_new();
+	struct plan_scope scope = { .n_replicas = 0 };
 
-	planner_enter(co, false);
-	if (!plan_read_topics(faults, pl->text.s, pl->text.len, &pl->form.goal.scope.topics)) {
+	if (!plan_read_topics(faults, pl->text.s, pl->text.len, &scope.topics)) {
+		strset_fini(&scope.topics);
 		begin_loaded(co, faults, PLAN_USE_NONE);
 		return;
 	}
 	plan_free(&faults);
+	detach_goal(co);
+	strset_fini(&pl->form.goal.scope.topics);
+	mem_free(&pl->form.goal.scope.replicas);
+	pl->form.goal.scope = scope;
+	pl->form.goal.ignores_scope = false;
 	pl->form.goal.job = goal_job_of(GOAL_KAFKA_LAYOUT, false);
-	planner_goal_changed(co);
+	planner_show_goal(co);
 	planner_go_to_field(co, SET_TARGETS);
 	if (pl->form.goal.scope.topics.n == 0)
 		console_say(co, true, "The file names no topic.");

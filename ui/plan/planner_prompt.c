@@ -150,6 +150,8 @@ static const char *row_help(const struct console *co)
 
 	if (!goal->selection && form->topics.n > 0)
 		only = str_counted(co->ar, form->topics.n, "topic");
+	if (str_same(only, str_counted(co->ar, form->fa.cl->n_topics, "topic")))
+		only = NULL;
 	if (sc->type == &plan_list && view_item(sc->view, screen_key(sc), &it) && it.pt)
 		strbuf_printf(&text, "Now on %s. ", plan_places_text(&it, false));
 	else if (*why)
@@ -219,16 +221,41 @@ static bool has_more_rows(const struct console *co)
 	return sc->tw.top + sc->tw.page < screen_table(sc)->n_rows;
 }
 
+static int count_lines(const struct console *co, const char *text)
+{
+	int n = 0;
+
+	for (const char *rest = text; rest && *rest; rest += strspn(rest, " ")) {
+		rest += utf8_fit_words(rest, (size_t)co->width - 2);
+		n++;
+	}
+	return n;
+}
+
+/* Without the side pane, the findings follow the form, and may be out of sight. */
+static void add_goal_findings(const struct console *co, struct plan_footer *footer)
+{
+	const struct screen *sc = screens_top(&co->st);
+	const struct goal_result *result = goal_result_of(&co->planner->form.goal);
+	struct cell error = { 0 }, more = cell_of(CELL_DIM, "PgDn shows more.");
+
+	if (sc->type != &goal_page || sc->view->has_side || !result || result->n_findings == 0)
+		return;
+	if (result->findings[0].severity == SEVERITY_ERROR) {
+		error = cell_of(CELL_WRONG, arena_strdup(co->ar, result->findings[0].text));
+		more = cell_of(CELL_WRONG, arena_printf(co->ar, "%s %s", error.text, more.text));
+	}
+	footer->text = has_more_rows(co) ? more : error;
+	footer->height += count_lines(co, more.text); /* the same while the page scrolls */
+}
+
 /* The last warning stays above the question, however long the page is. */
 static struct plan_footer confirmation_footer(const struct console *co)
 {
 	const char *warning = co->world.op.change->findings.words.warning;
 	struct plan_footer footer = { .text = cell_of(CELL_WRONG, warning) };
 
-	for (const char *rest = warning; rest && *rest; rest += strspn(rest, " ")) {
-		rest += utf8_fit_words(rest, (size_t)co->width - 2);
-		footer.height++;
-	}
+	footer.height = count_lines(co, warning);
 	return footer;
 }
 
@@ -247,6 +274,7 @@ struct plan_footer planner_footer(const struct console *co)
 	case IN_GOALS:
 	case IN_START:
 		footer.hint = cell_of(CELL_DIM, field ? field->help : NULL);
+		add_goal_findings(co, &footer);
 		return footer;
 	case IN_COMMANDS:
 		footer.hint.text = has_more_rows(co) ? "PgDn shows more." : NULL;

@@ -129,6 +129,20 @@ static const char **list_topics(const struct goal_context *gc, size_t *n)
 	return names;
 }
 
+/* An item may name a topic outside the selection. */
+static void check_excluded_items(struct goal_context *gc, const struct pattern *pattern)
+{
+	const char **names = mem_array(gc->cl->n_topics + 1, sizeof(*names));
+	SCOPED_STRBUF(item);
+
+	for (size_t i = 0; i < gc->cl->n_topics; i++)
+		names[i] = gc->cl->topics[i]->name;
+	if (pattern_find_unmatched(pattern, names, gc->cl->n_topics, &item))
+		plan_report(gc->plan, NULL, SEVERITY_WARNING, "nothing-excluded",
+			"--exclude-topic %s matches no topic. Check its spelling.", item.s);
+	mem_free(&names);
+}
+
 /* Returns how many names remain. */
 static size_t exclude_topics(struct goal_context *gc, const char **names, size_t n)
 {
@@ -140,7 +154,6 @@ static size_t exclude_topics(struct goal_context *gc, const char **names, size_t
 	for (size_t i = 0; i < n && !err.code; i++)
 		if (pattern_test(pattern, names[i], &err) == PATTERN_NO)
 			names[n_kept++] = names[i];
-	pattern_free(&pattern);
 	if (err.code)
 		plan_report(gc->plan, NULL, SEVERITY_ERROR, "bad-pattern",
 			"Can't use --exclude-topic: %s. Write a simpler pattern.", err.text);
@@ -154,6 +167,9 @@ static size_t exclude_topics(struct goal_context *gc, const char **names, size_t
 			"--exclude-topic %s matches every %stopic, so nothing may move. Change the "
 			"pattern.",
 			typed, gc->is_by_topic ? "selected " : "");
+	else
+		check_excluded_items(gc, pattern);
+	pattern_free(&pattern);
 	return n_kept;
 }
 

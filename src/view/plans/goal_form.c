@@ -191,14 +191,22 @@ static void refuse(struct goal_form *gf, enum goal_field id, const char *advice)
 
 /* Returns the names, and counts them in the field. */
 static const char **match_topics(
-	struct goal_text *field, const struct cluster *cl, struct arena *ar)
+	struct goal_form *gf, enum goal_field id, const struct cluster *cl, struct arena *ar)
 {
+	struct goal_text *field = &gf->texts[id];
+	SCOPED_STRBUF(item);
 	const char **names = arena_alloc(ar, (cl->n_topics + 1) * sizeof(*names));
 	struct pattern *pattern = pattern_new(oddchar_skip_blanks(field->typed), &field->error);
 
 	for (size_t i = 0; i < cl->n_topics && !field->error.code; i++)
 		if (pattern_test(pattern, cl->topics[i]->name, &field->error) == PATTERN_YES)
 			names[field->n_topics++] = cl->topics[i]->name;
+	if (id == TEXT_TOPICS && !field->error.code) {
+		if (field->n_topics == 0)
+			refuse(gf, id, "No topic matches.");
+		else if (pattern_find_unmatched(pattern, names, field->n_topics, &item))
+			refuse(gf, id, arena_printf(ar, "No topic matches %s.", item.s));
+	}
 	pattern_free(&pattern);
 	return names;
 }
@@ -218,11 +226,9 @@ static void read_topics(struct goal_form *gf, const struct cluster *cl, struct g
 		strset_fill(&gf->topics, &typed, 1);
 		field->n_topics = 1;
 	} else if (typed) {
-		const char **names = match_topics(field, cl, goal->ar);
+		const char **names = match_topics(gf, TEXT_TOPICS, cl, goal->ar);
 
 		strset_fill(&gf->topics, names, field->n_topics);
-		if (field->n_topics == 0 && !field->error.code)
-			refuse(gf, TEXT_TOPICS, "No topic matches.");
 	} else if (goal->kind == GOAL_TO) {
 		set_lack(gf, TEXT_TOPICS, "Type the topics to move.");
 	} else {
@@ -232,7 +238,7 @@ static void read_topics(struct goal_form *gf, const struct cluster *cl, struct g
 		goal->topics = &gf->topics;
 	goal->excluded_topics = text_of(gf, TEXT_EXCEPT);
 	if (goal->excluded_topics)
-		match_topics(&gf->texts[TEXT_EXCEPT], cl, goal->ar);
+		match_topics(gf, TEXT_EXCEPT, cl, goal->ar);
 }
 
 /* Returns 0 for no limit. A bare number would be bytes, which the operator can't have meant. */

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The values of the field Goal, the fields of each, and the list that Space opens. */
 #include <assert.h>
+#include <string.h>
 
+#include "core/pattern/pattern.h"
 #include "view/plans/plan_form.h"
 
 static const struct goal_column emptied = {
@@ -202,15 +204,20 @@ bool goal_job_has(const struct goal_job *job, enum goal_field id)
 	}
 }
 
-static bool passes_filter(const struct view *view, const struct goal_job *job)
+static bool passes_filter(const struct view *view, const struct goal_job *job, struct err *err)
 {
 	const char *text =
 		arena_printf(view->page.text, "%s %s %s", job->title, job->summary, job->name);
 
 	for (size_t i = 0; i < view->qu.n_words; i++) {
-		bool has_word = query_word_text(&view->qu.words[i], text) == VERDICT_YES;
+		struct query_word word = view->qu.words[i];
+		bool is_regex = !word.quoted && strpbrk(word.text, QUERY_REGEX_SIGNS);
 
-		if (has_word == view->qu.words[i].negated)
+		word.pattern = is_regex ? pattern_new_search(word.text, err) : NULL;
+		bool has_word = query_word_text(&word, text) == VERDICT_YES;
+
+		pattern_free(&word.pattern);
+		if (err->code || has_word == word.negated)
 			return false;
 	}
 	return true;
@@ -218,14 +225,19 @@ static bool passes_filter(const struct view *view, const struct goal_job *job)
 
 static void describe(struct view *view)
 {
+	struct err err = { 0 };
+
 	plan_put_steps(view, 1);
 	for (size_t i = 0; i < GOAL_JOBS; i++) {
 		const struct goal_job *job = goal_job_at(&view->world->form->goal, i);
 
-		if (passes_filter(view, job))
+		if (passes_filter(view, job, &err))
 			page_row(&view->page, job->name, job->title, job->summary, CELL_DIM);
 	}
-	view_empty(view, "No goal matches /%s/.", view->qu.text);
+	if (err.code)
+		view_empty(view, "Can't read the %s.", err.text);
+	else
+		view_empty(view, "No goal matches /%s/.", view->qu.text);
 }
 
 const struct view_type job_page = {

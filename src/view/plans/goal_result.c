@@ -24,6 +24,18 @@ static void put_place(struct strbuf *out, const struct plan_finding *finding)
 		strbuf_printf(out, "%s: ", finding->topic);
 }
 
+/* Names the field instead of its option. */
+static void put_text(struct strbuf *out, const char *text)
+{
+	static const char option[] = "--exclude-topic";
+	const char *at = strstr(text, option);
+
+	if (at)
+		strbuf_printf(out, "%.*sExcept%s", (int)(at - text), text, at + strlen(option));
+	else
+		strbuf_put(out, text);
+}
+
 /* Keeps the first finding of each kind. */
 static bool collect(const struct plan_finding *finding, void *ctx)
 {
@@ -44,7 +56,7 @@ static bool collect(const struct plan_finding *finding, void *ctx)
 		return true;
 	all->kinds[result->n_findings++] = finding->kind;
 	put_place(&text, finding);
-	strbuf_put(&text, finding->text);
+	put_text(&text, finding->text);
 	result->findings[at].severity = finding->severity;
 	str_printf(result->findings[at].text, FORM_TEXT_MAX, "%.*s", FORM_TEXT_MAX - 1, text.s);
 	return true;
@@ -124,6 +136,17 @@ static void collect_conflicts(const struct plan_editor *ed, struct digest *all)
 		all->result->findings[i].n = 0;
 }
 
+/* The warning about a pin is the only one that can precede an error. */
+static void put_error_first(struct goal_result *result)
+{
+	struct result_finding first = result->findings[0];
+
+	if (first.severity != SEVERITY_ERROR && result->findings[1].severity == SEVERITY_ERROR) {
+		result->findings[0] = result->findings[1];
+		result->findings[1] = first;
+	}
+}
+
 void goal_result_write(const struct world_facts *world, const struct goal *goal, struct strbuf *out)
 {
 	struct plan_facts fa = world->form->fa;
@@ -143,6 +166,7 @@ void goal_result_write(const struct world_facts *world, const struct goal *goal,
 	if (!result.has_failed)
 		collect_conflicts(ed, &all);
 	plan_check_skim(ed->check, 1, collect, &all);
+	put_error_first(&result);
 	strbuf_putn(out, (const char *)&result, sizeof(result));
 	strbuf_putn(out, (const char *)bars.brokers, bars.n_brokers * sizeof(*bars.brokers));
 	strbuf_putn(out, (const char *)bars.dirs, bars.n_dirs * sizeof(*bars.dirs));
@@ -201,6 +225,8 @@ void goal_result_put_findings(struct view *view, const struct goal_result *resul
 		enum severity severity = result->findings[i].severity;
 		const char *rest = brief_text(&result->findings[i], pg->text);
 
+		if (i == 0 && severity == SEVERITY_ERROR && view->type == &goal_page)
+			continue; /* planner_footer keeps it in sight */
 		for (char sign = signs[severity]; *rest; sign = ' ') {
 			size_t n = utf8_fit_words(rest, columns);
 			struct cell line = { 0 };

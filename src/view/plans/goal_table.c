@@ -132,6 +132,20 @@ static bool are_all_checked(const struct broker_table *tb, enum goal_field set)
 	return true;
 }
 
+/* Why the planner avoids a broker, or NULL. */
+static const char *trouble_of(const struct broker_table *tb, const struct broker *br)
+{
+	const struct cluster *cl = tb->view->cl;
+
+	if (!br->up)
+		return "down";
+	if (cluster_broker_is_silent(cl, br))
+		return "unreachable";
+	if (cl->n_disks > 0 && !br->disks)
+		return "no sizes";
+	return NULL;
+}
+
 /* Without a broker, the boxes are for all brokers. */
 static void append_boxes(
 	const struct broker_table *tb, struct cell *line, const char *key, const struct broker *br)
@@ -147,6 +161,10 @@ static void append_boxes(
 			.is_disabled = barrier != NULL,
 			.help = barrier ? barrier : column->help };
 
+		if (br && !barrier && column->set == SET_BARRED && trouble_of(tb, br) &&
+			!goal_only_reorders(tb->gf->job->kind))
+			box.help = "The disks of this broker are unknown, so other brokers come "
+				   "first.";
 		if (br)
 			box.is_checked = goal_form_is_checked(tb->gf, column->set, br->id);
 		else
@@ -179,22 +197,25 @@ static void append_result(const struct broker_table *tb, struct cell *line, int3
 static void put_broker(const struct broker_table *tb, const struct broker *br)
 {
 	const char *key = arena_printf(tb->ar, "broker %d", br->id);
+	const char *trouble = trouble_of(tb, br);
 	struct cell line = { 0 };
 
-	if (br->up)
+	if (!trouble)
 		cell_printf(&line, tb->ar, CELL_NORMAL, "%*d  ", tb->id_columns, br->id);
 	else
 		cell_printf(&line, tb->ar, CELL_WRONG, "%*d! ", tb->id_columns, br->id);
 	if (tb->rack_columns > 0)
 		cell_printf(&line, tb->ar, CELL_NORMAL, "%s  ",
 			form_fit(tb->view, plan_rack(br), tb->rack_columns));
-	if (tb->has_disks && br->up)
+	if (tb->has_disks && !trouble)
 		append_fill(&line, tb->ar, fullest_of(tb->view, br));
 	else if (tb->has_disks)
-		cell_printf(&line, tb->ar, CELL_WRONG, "%-*s", DISK_COLUMNS + GAP, "down");
+		cell_printf(&line, tb->ar, CELL_WRONG, "%-*s", DISK_COLUMNS + GAP, trouble);
 	append_boxes(tb, &line, key, br);
 	if (!tb->view->has_side)
 		append_result(tb, &line, br->id);
+	if (trouble && !tb->has_disks)
+		cell_printf(&line, tb->ar, CELL_WRONG, "  %s", trouble);
 	page_wide_cell(&tb->view->page, key, line);
 }
 
