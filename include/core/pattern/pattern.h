@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Kafka's topic pattern: prepared as kafka-topics does (TopicFilter / IncludeList: blanks and outer
- * quotes dropped, commas become "|"), matched on the whole name by PCRE2 with JIT in bounded time.
- * Syntax that Java and PCRE2 read differently is refused, never silently reinterpreted. Thread: one
- * at a time per pattern.
+ * Kafka's topic pattern: prepared as kafka-topics does (TopicFilter / IncludeList: blanks and outer quotes dropped, commas
+ * become "|"), matched on the whole name by PCRE2 with JIT in bounded time. Syntax that Java and PCRE2 read
+ * differently is refused, never silently reinterpreted.
+ * Thread: one at a time per pattern.
  */
 #ifndef CORE_PATTERN_PATTERN_H
 #define CORE_PATTERN_PATTERN_H
@@ -17,8 +17,7 @@ struct pattern;
 
 enum { PATTERN_MAX_BYTES = 8192 };
 
-/* An empty pattern is an error too: for Kafka it matches nothing. Errors quote the pattern as it
- * was typed. */
+/* An empty pattern is an error too: for Kafka it matches nothing. Errors quote the pattern as it was typed. */
 struct pattern *pattern_new(const char *typed, struct err *err) __attribute__((warn_unused_result));
 void pattern_free(struct pattern **pp);
 /* The pattern after preparation, e.g. "a|b". */
@@ -42,15 +41,13 @@ enum pattern_match pattern_search(struct pattern *pn, const char *text);
 /* Extends the text of a pattern, which may be empty, so that it also matches this topic. */
 void pattern_add_topic(struct strbuf *text, const char *topic);
 
-/* People type "orders*" as in a shell. Appends the pattern that was probably meant, "orders.*", to
- * `out`. False: no star of that kind. */
+/* People type "orders*" as in a shell. Appends the pattern that was probably meant, "orders.*", to `out`. False: no star of that kind. */
 bool pattern_star_meant(const char *typed, struct strbuf *out);
 /* Looks for the syntax of shells, lists and string literals in a valid pattern. Returns the rule
  * that was overlooked (static), or NULL. Appends the pattern that was probably meant. */
 const char *pattern_find_typo(const char *typed, struct strbuf *meant);
 
-/* The library and its version, for `kafops --version`: "PCRE2 10.42 2022-12-11". Static storage;
- * main thread only. */
+/* The library and its version, for `kafops --version`: "PCRE2 10.42 2022-12-11". Static storage; main thread only. */
 const char *pattern_library(void);
 
 #endif

@@ -6,8 +6,8 @@
 #include "core/pattern/pattern.h"
 
 #define PCRE2_CODE_UNIT_WIDTH 8
-#include <assert.h>
 #include <pcre2.h>
+#include <assert.h>
 #include <stdint.h>
 #include <string.h>
 
@@ -19,8 +19,7 @@
 
 enum {
 	/* A plain pattern takes some hundred steps for one name. A hopeless one is ended within a
-	 * few ms; the last two limits are for matching without JIT, which is some ten times slower.
-	 */
+	 * few ms; the last two limits are for matching without JIT, which is some ten times slower. */
 	MATCH_LIMIT_JIT = 500000,
 	MATCH_LIMIT = 50000,
 	SEARCH_LIMIT = 10000, /* a search runs with each key, over all rows */
@@ -77,9 +76,7 @@ static bool rewrite(const struct pattern *pn, struct strbuf *text, struct err *e
 	size_t at;
 
 	return pattern_rewrite(pn->prepared, text, &at, err) ||
-		(*pn->prepared &&
-			err_wrap(err, "pattern \"%s\", column %zu", STR_QUOTE(pn->typed, 80),
-				typed_column(pn->typed, at)));
+	       (*pn->prepared && err_wrap(err, "pattern \"%s\", column %zu", STR_QUOTE(pn->typed, 80), typed_column(pn->typed, at)));
 }
 
 /* ---- compiling and matching ----------------------------------------------- */
@@ -89,8 +86,9 @@ static bool compile(struct pattern *pn, const struct strbuf *text, struct err *e
 	/* Two optimizations of 10.42 are off, for they lose matches: (?=B)(?i:|a)B does not
 	 * match "B" with the one, _?(?>|c). not "_" with the other. */
 	const uint32_t extent = pn->is_search ? PCRE2_CASELESS : PCRE2_ANCHORED | PCRE2_ENDANCHORED;
-	const uint32_t options = extent | PCRE2_NEVER_BACKSLASH_C | PCRE2_NEVER_UTF |
-		PCRE2_NEVER_UCP | PCRE2_NO_START_OPTIMIZE | PCRE2_NO_AUTO_POSSESS;
+	const uint32_t options = extent | PCRE2_NEVER_BACKSLASH_C |
+				 PCRE2_NEVER_UTF | PCRE2_NEVER_UCP | PCRE2_NO_START_OPTIMIZE |
+				 PCRE2_NO_AUTO_POSSESS;
 	pcre2_compile_context *context = pcre2_compile_context_create(NULL);
 	PCRE2_UCHAR why[128];
 	PCRE2_SIZE at;
@@ -103,8 +101,7 @@ static bool compile(struct pattern *pn, const struct strbuf *text, struct err *e
 	if (pn->code)
 		return true;
 	pcre2_get_error_message(code, why, sizeof(why));
-	return err_set(
-		err, ERR_USAGE, "pattern \"%s\": %s", STR_QUOTE(pn->typed, 80), (const char *)why);
+	return err_set(err, ERR_USAGE, "pattern \"%s\": %s", STR_QUOTE(pn->typed, 80), (const char *)why);
 }
 
 static void make_ready(struct pattern *pn)
@@ -167,8 +164,7 @@ enum pattern_match pattern_search(struct pattern *pn, const char *text)
 {
 	while (*text && !pn->has_given_up) {
 		size_t n = strcspn(text, " ");
-		int rc = pcre2_match(
-			pn->code, (PCRE2_SPTR)text, n, 0, 0, pn->match_data, pn->limits);
+		int rc = pcre2_match(pn->code, (PCRE2_SPTR)text, n, 0, 0, pn->match_data, pn->limits);
 
 		if (rc >= 0)
 			return PATTERN_YES;
@@ -201,8 +197,7 @@ const char *pattern_prepared(const struct pattern *pn)
 enum pattern_match pattern_test(struct pattern *pn, const char *name, struct err *err)
 {
 	PCRE2_UCHAR why[128];
-	int rc = pcre2_match(
-		pn->code, (PCRE2_SPTR)name, strlen(name), 0, 0, pn->match_data, pn->limits);
+	int rc = pcre2_match(pn->code, (PCRE2_SPTR)name, strlen(name), 0, 0, pn->match_data, pn->limits);
 
 	if (rc >= 0)
 		return PATTERN_YES;
@@ -228,8 +223,7 @@ bool pattern_star_meant(const char *typed, struct strbuf *out)
 		}
 		if (*s == '[' || *s == ']')
 			in_class = *s == '[';
-		if (*s == '*' && !in_class && s > typed && ascii_is_alnum_or(s[-1], "_-") &&
-			!(s > typed + 1 && s[-2] == '\\')) {
+		if (*s == '*' && !in_class && s > typed && ascii_is_alnum_or(s[-1], "_-") && !(s > typed + 1 && s[-2] == '\\')) {
 			strbuf_put(out, ".");
 			differs = true;
 		}
