@@ -26,7 +26,7 @@ ok 'Enter opens an event of the overview' screen_has -E '^(─|-) broker-down +0
 
 overview_at 120x40 32m --ascii --no-color || bail_out "the replay did not get there"
 ok 'the incident, in ASCII and without colour' golden wall-ascii-120x40
-ok 'an event that kafops did not see says so' screen_has ' r tmp.load-test was created (reconstructed)'
+ok 'an event that kafops did not see has its sign' screen_has ' r tmp.load-test was created'
 keys Tab Tab Tab Enter
 ok 'Enter opens a broker of the table' screen_has -E '^(─|-) broker 3 '
 

@@ -312,18 +312,14 @@ static const char *what_text(const struct timeline_event *ev, struct arena *ar)
 	}
 }
 
-/* Says so if kafops didn't see the event, or doesn't know its exact time. */
-static const char *with_caveats(const struct timeline_event *ev, const char *what, struct arena *ar)
+const char *event_text(const struct timeline_event *ev, struct arena *ar)
 {
+	const char *what = what_text(ev, ar);
+
 	if (ev->from.ms && ev->kind != TIMELINE_GAP)
 		return arena_printf(ar, "%s (%sbetween %s)", what,
 			ev->is_reconstructed ? "reconstructed, " : "", range_text(ev, "and", ar));
 	return ev->is_reconstructed ? arena_printf(ar, "%s (reconstructed)", what) : what;
-}
-
-const char *event_text(const struct timeline_event *ev, struct arena *ar)
-{
-	return with_caveats(ev, what_text(ev, ar), ar);
 }
 
 /* ---- sentences ---- */
@@ -416,5 +412,9 @@ static const char *untimed_sentence(const struct timeline_event *ev, struct aren
 
 const char *event_sentence(const struct timeline_event *ev, struct arena *ar)
 {
-	return with_caveats(ev, untimed_sentence(ev, ar), ar);
+	const char *text = untimed_sentence(ev, ar);
+
+	if (ev->from.ms && ev->kind != TIMELINE_GAP)
+		return arena_printf(ar, "%s (between %s)", text, range_text(ev, "and", ar));
+	return text;
 }

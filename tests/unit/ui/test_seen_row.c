@@ -168,7 +168,11 @@ static void a_key_is_for_the_next_row_only_after_a_frame(void **state)
 
 static int open_console(void **state)
 {
-	static const struct options opt = { .replay_file = trace, .at = BEFORE_MS };
+	static const struct options opt = {
+		.replay_file = trace,
+		.at = BEFORE_MS,
+		.operate = true,
+	};
 
 	console_init(
 		&co, session_new(&opt, NULL, session_ask_all, NULL), &opt, tab_named("topics"));
