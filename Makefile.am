@@ -56,7 +56,7 @@ update-pictures: kafops$(EXEEXT)
 .PHONY: update-demo update-pictures
 
 # ---- packages ---------------------------------------------------------------
-EXTRA_DIST = README README.md pictures LICENSE include/README src/app/demo.trace src/core/deletion/rules.md \
+EXTRA_DIST = README README.md CONTRIBUTING.md pictures LICENSE src/app/demo.trace src/core/deletion/rules.md \
 	scripts .ci/run .clang-format .clang-tidy
 # A tarball has no git history, so the commit is in a file there.
 # The tarball also gets all of tests/, without what a build in the source folder leaves there.

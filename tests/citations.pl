@@ -7,7 +7,7 @@ use File::Basename;
 use File::Find;
 use File::Glob 'bsd_glob';
 
-my @roots = qw(README.md doc include man scripts src tests ui);
+my @roots = qw(README.md CONTRIBUTING.md doc include man scripts src tests ui);
 my $folder = join '|', qw(doc include man scripts src tests ui base core wire view io app batch);
 my $rule_code = qr/[RTP]\d\d?[a-z]?/;
 my $outside = qr{

@@ -49,8 +49,8 @@ finds_its_own_sample()
 
 files=("$@")
 if [ $# = 0 ]; then
-    mapfile -t files < <(find src include ui doc man scripts README.md -type f \
-        \( -name '*.[ch]' -o -name '*.def' -o -name '*.md' -o -path 'man/*.[0-9]' -o -path 'scripts/*' -o -name README \) ! -path include/README | sort)
+    mapfile -t files < <(find src include ui doc man scripts README.md CONTRIBUTING.md -type f \
+        \( -name '*.[ch]' -o -name '*.def' -o -name '*.md' -o -path 'man/*.[0-9]' -o -path 'scripts/*' -o -name README \) | sort)
 fi
 found=$(find_words "${files[@]}")
 

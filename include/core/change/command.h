@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * A command that changes a cluster: its table of functions, its items and its check. Pure.
- * include/README says how to add a command.
+ * CONTRIBUTING.md says how to add a command.
  */
 #ifndef CORE_CHANGE_COMMAND_H
 #define CORE_CHANGE_COMMAND_H

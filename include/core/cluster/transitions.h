@@ -2,7 +2,7 @@
 /*
  * What changed in the cluster, in the order in which the model saw it, from any source. The first
  * reading of a fact is no change. The cluster keeps the newest transitions, and each reader keeps
- * a position in them. include/README has a recipe.
+ * a position in them. CONTRIBUTING.md has a recipe.
  */
 #ifndef CORE_CLUSTER_TRANSITIONS_H
 #define CORE_CLUSTER_TRANSITIONS_H
