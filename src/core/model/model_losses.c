@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds the signs of lost records. doc/monitoring.md lists what these rules can miss. */
+/* Finds the signs of lost records. doc/monitoring.md#lost-data says what these rules can miss. */
 #include <string.h>
 
 #include "base/str.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * A fact has changed if it differs from the saved one, or if ZooKeeper has written it in the gap.
- * Only ZooKeeper knows when. kafops(1) says what each source remembers.
+ * Only ZooKeeper knows when. doc/monitoring.md#gaps says what each source remembers.
  */
 #include "core/timeline/reconstruct.h"
 
