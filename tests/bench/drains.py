@@ -172,10 +172,10 @@ class Drain:
         forgotten = time.monotonic() + BURST_SECONDS + 1
         UNDO.write_text(plan_text(*(entry(item["topic"], item["replicas"], item["partition"])
                                     for item in self.items)))
-        subprocess.run(self.kafops("reassign", "--operate", "--execute", "--reuse-old-copies",
-                                   "--reassignment-json-file", UNDO,
-                                   "--expect-partitions", len(self.items)),
-                       capture_output=True, check=True)
+        command = self.kafops("reassign", "--operate", "--execute", "--reuse-old-copies",
+                              "--reassignment-json-file", UNDO, "--expect-partitions", len(self.items))
+        undone = subprocess.run(command, capture_output=True, text=True)
+        assert undone.returncode == 0, undone.stdout[-2000:] + undone.stderr[-2000:]
         assert happens(lambda: time.monotonic() > forgotten and self.has_each_log_once(), 600)
 
     def by_tool(self):
