@@ -102,6 +102,41 @@ static void docgen_examples(void)
 #include "batch/commands.def"
 }
 
+static bool has_word(const char *list, const char *word)
+{
+	for (const char *at = list; *at; at += strspn(at, " ")) {
+		size_t len = strcspn(at, " ");
+
+		if (len == strlen(word) && strncmp(at, word, len) == 0)
+			return true;
+		at += len;
+	}
+	return false;
+}
+
+/* Lists the commands that take an option, or the others if they are few. */
+static void docgen_scope(const char *commands)
+{
+	static const char *const names[] = { "console", "replay", "demo",
+#define COMMAND(id, name, ...) name,
+#include "batch/commands.def"
+	};
+	size_t n = sizeof(names) / sizeof(names[0]), n_others = 0;
+
+	for (size_t i = 0; i < n; i++)
+		n_others += !has_word(commands, names[i]);
+	bool lists_others = n_others < n / 4;
+	const char *before = lists_others ? ".br\nNot for: " : ".br\nOnly for: ";
+
+	for (size_t i = 0; i < n; i++) {
+		if (has_word(commands, names[i]) == lists_others)
+			continue;
+		printf("%s%s", before, names[i]);
+		before = ", ";
+	}
+	putchar('\n');
+}
+
 /* One row of app/options.def. */
 struct docgen_option {
 	const char *name, *arg, *env, *commands, *help;
@@ -123,12 +158,8 @@ static void docgen_option(const char *id, const struct docgen_option *op)
 	docgen_entry(tag, op->arg, op->help);
 	if (op->env)
 		printf(".br\nEnvironment variable: \\fB%s\\fR\n", op->env);
-	if (op->commands) {
-		fputs(".br\nOnly for: ", stdout);
-		for (const char *s = op->commands; *s; s++)
-			fputs(*s == ' ' ? ", " : (char[]){ *s, '\0' }, stdout);
-		putchar('\n');
-	}
+	if (op->commands)
+		docgen_scope(op->commands);
 }
 
 static void docgen_help_in(const char *command, const char *help)
