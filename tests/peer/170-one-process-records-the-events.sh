@@ -50,7 +50,7 @@ is 'changes after the last writer are found in its saved state' "$(events | cut 
     'controller-changed* partition-changed* config-changed* gap'
 is '... with a range of times' "$(answer_of '.items[-2] | [.from < .at, .topic, .name]' events)" '0 [true,"t0","retention.ms"]'
 is '--topic leaves the gaps' "$(events --topic t0)" 'gap config-changed* gap'
-is '--since leaves out older events' "$(events --since 2999-01-01T00:00:00Z)" ''
+is '--since leaves out older events' "$(answer_of .items events --since 2999-01-01T00:00:00Z)" '0 []'
 ok '... and refuses what is no time' says_once 'is not a time' 2 "$KAFOPS" events --since noon --bootstrap-server "$address"
 ok '--for needs --watch' says_once 'needs --watch' 2 "$KAFOPS" events --for 1s --bootstrap-server "$address"
 state healthy
