@@ -70,6 +70,15 @@ distcheck-hook:
 		test -e "$(distdir)/$$file" || echo "$$file is not in the tarball. List it in a local.mk."; \
 	done | grep .
 
+examplesdir = $(docdir)/examples
+dist_examples_DATA = contrib/kafops-alerts.yml contrib/kafops-recorder.service
+
+require-deb:
+	@$(srcdir)/scripts/require deb
+require-release:
+	@$(srcdir)/scripts/require release
+.PHONY: require-deb require-release
+
 # One file for hosts where nothing can be installed. It needs glibc, no older than that of the system it is built on.
 EXTRA_PROGRAMS = kafops-portable
 kafops_portable_SOURCES = src/main.c src/io/net/portable.c
@@ -90,8 +99,8 @@ kafops_static_LDFLAGS = $(kafops_portable_LDFLAGS) -static-pie -Wl,--wrap=dlopen
 kafops_static_LDADD = $(kafops_portable_LDADD)
 release_name = $(distdir)-linux-$$(uname -m)
 CLEANFILES += kafops-static.map $(release_name).tar.gz $(release_name).tar.gz.sha256
-release: kafops$(EXEEXT)
-	@$(MAKE) $(AM_MAKEFLAGS) kafops-static$(EXEEXT) || $(needs_libraries)
+release: require-release kafops$(EXEEXT)
+	@$(MAKE) $(AM_MAKEFLAGS) kafops-static$(EXEEXT)
 	@rm -rf $(release_name)
 	@$(MAKE) $(AM_MAKEFLAGS) install-data DESTDIR="$$(pwd)/$(release_name)" \
 		datadir=/share mandir=/share/man docdir=/share/doc/kafops >/dev/null
@@ -107,7 +116,7 @@ release: kafops$(EXEEXT)
 # The Debian package, built from the files of the source tarball. Needs debhelper and the packages in debian/control.
 # The tests don't run again: that is what `make check` is for.
 EXTRA_DIST += debian/changelog debian/control debian/copyright debian/docs debian/rules debian/source/format
-deb: distdir
+deb: require-deb distdir
 	@grep -q '^kafops ($(PACKAGE_VERSION)' $(srcdir)/debian/changelog || \
 		{ echo 'debian/changelog has another version than configure.ac: $(PACKAGE_VERSION)' >&2; exit 1; }
 	rm -rf deb && $(MKDIR_P) deb && mv $(distdir) deb/

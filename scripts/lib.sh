@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# What scripts/demo, scripts/check and the sandbox share: progress lines,
+# What the scripts and the sandbox share: progress lines,
 # Debian packages, Kafka's jars, the build, and cleaning up.
 # To be sourced, not run. Expects `set -eu`.
 # shellcheck disable=SC2034  # the scripts that source this use the variables
@@ -22,8 +22,10 @@ packages_build="gcc make autoconf automake pkg-config libncurses-dev
 packages_sandbox="procps"
 packages_check="libcmocka-dev binutils fish zsh git groff-base jq man-db openssl python3 tmux
     libmonitoring-plugin-perl python3-prometheus-client"
+packages_deb="build-essential debhelper"
+packages_release="liblz4-dev libzstd-dev zlib1g-dev"
 # For `scripts/check builds` and `scripts/check matrix`.
-packages_builds="build-essential debhelper liblz4-dev libzstd-dev zlib1g-dev clang libclang-rt-dev
+packages_builds="$packages_deb $packages_release systemd clang libclang-rt-dev
     clang-format clang-tidy shellcheck flake8 mypy kcat krb5-kdc krb5-admin-server"
 
 # ---- progress and errors ----
@@ -142,6 +144,27 @@ packages_install='
         chmod 755 $policy
     fi
     DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "$@"'
+
+# need_promtool: unpacks promtool into build/tools, unless it is installed. Debian 12 has it only
+# in the server's package, and an installed server would start at the next boot.
+need_promtool()
+(
+    tools=$kafops_top/build/tools
+    PATH+=:$tools
+    ! command -v promtool >/dev/null || return 0
+    command -v apt-get >/dev/null || return 0
+    say "downloading promtool (only the first time)"
+    rm -rf "$tools/new"
+    mkdir -p "$tools/new/lists/partial"
+    cd "$tools/new" || exit
+    # The system's package lists may be old or missing, and only root can update them.
+    apt=(apt-get -q -o "Dir::State::Lists=$PWD/lists" -o "Dir::Cache=$PWD")
+    kafops_quietly "${apt[@]}" update
+    "${apt[@]}" download promtool >/dev/null 2>&1 || kafops_quietly "${apt[@]}" download prometheus
+    kafops_quietly dpkg-deb -x ./*.deb .
+    mv usr/bin/promtool "$tools"
+    rm -rf "$tools/new"
+)
 
 # kafops_quietly COMMAND...: shows the command's output only if it fails.
 kafops_quietly()

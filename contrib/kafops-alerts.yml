@@ -1,0 +1,46 @@
+# SPDX-License-Identifier: Apache-2.0
+#
+# Prometheus alert rules. List this file under rule_files in prometheus.yml.
+# The times assume that this runs every minute, in the folder of node_exporter's textfile collector:
+#
+#   kafops status --cluster prod-eu --output prometheus >kafops.tmp; mv kafops.tmp kafops.prom
+
+groups:
+  - name: kafops
+    rules:
+      - alert: KafkaCritical
+        expr: kafops_status == 2
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.cluster }} has a critical problem. Run kafops status."
+
+      # This covers every level, so that a status that keeps changing also raises an alert.
+      - alert: KafkaNotOk
+        expr: kafops_status > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.cluster }} has not been OK for 10 minutes. Run kafops status."
+
+      # The whole cluster may be down.
+      - alert: KafkaUnknown
+        expr: kafops_status == 3
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The health of {{ $labels.cluster }} is unknown. Run kafops status."
+
+      - alert: KafopsStale
+        expr: time() - kafops_taken_at_seconds > 300
+        labels: {severity: warning}
+        annotations:
+          summary: "The status of {{ $labels.cluster }} is stale. Check the job that runs kafops."
+
+      # With several clusters, copy this rule for each one: absent(kafops_status{cluster="prod-eu"}).
+      - alert: KafopsAbsent
+        expr: absent(kafops_status)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "No status is reported. Check node_exporter and the job that runs kafops."
