@@ -65,7 +65,7 @@ keys NPage NPage
 ok '... until its end is in sight' wait_gone 'PgDn shows more.'
 console
 keys 7 && go_down_to Except && resize 80 18
-after 'the first error is in sight, and names the field' 'Except .* matches every topic' '.*'
+after 'the first error is in sight' '.* matches every topic' '.*'
 console
 after 'an error of a pinned row is in sight' 'Pinned row ' 7 Enter m Enter 99,2 Enter q
 ok '... with its broker' screen_has 'Broker 99'

@@ -74,6 +74,7 @@ struct goal_text {
 	char typed[FORM_TEXT_MAX];
 	struct err error; /* by goal_form_read, like `n_topics` */
 	size_t n_topics;  /* that a pattern matches */
+	struct err warning;
 };
 
 enum { RESULT_FINDINGS = 4 };

@@ -207,6 +207,9 @@ static const char **match_topics(
 		else if (pattern_find_unmatched(pattern, names, field->n_topics, &item))
 			refuse(gf, id, arena_printf(ar, "No topic matches %s.", item.s));
 	}
+	if (id == TEXT_EXCEPT && !field->error.code &&
+		pattern_find_unmatched(pattern, names, field->n_topics, &item))
+		err_set(&field->warning, ERR_USAGE, "%s matches no topic.", item.s);
 	pattern_free(&pattern);
 	return names;
 }
@@ -236,6 +239,7 @@ static void read_topics(struct goal_form *gf, const struct cluster *cl, struct g
 	}
 	if (gf->topics.n > 0)
 		goal->topics = &gf->topics;
+	gf->texts[TEXT_EXCEPT].warning = (struct err){ 0 };
 	goal->excluded_topics = text_of(gf, TEXT_EXCEPT);
 	if (goal->excluded_topics)
 		match_topics(gf, TEXT_EXCEPT, cl, goal->ar);

@@ -154,22 +154,6 @@ static void put_subject(struct view *view, const struct plan_form *form)
 					"draft or file." });
 }
 
-/* The findings below the form may be out of sight. NULL: there is no such warning. */
-static const char *except_warning(struct view *view, const struct goal_form *gf)
-{
-	static const char label[] = "Except ";
-	const struct goal_result *result = gf->is_outdated ? NULL : goal_result_of(gf);
-
-	for (size_t i = 0; result && !view->has_side && i < result->n_findings; i++) {
-		const struct result_finding *finding = &result->findings[i];
-		const char *text = finding->text + sizeof(label) - 1;
-
-		if (finding->severity == SEVERITY_WARNING && str_starts(finding->text, label))
-			return arena_printf(view->page.text, "%.*s", str_sentence(text), text);
-	}
-	return NULL;
-}
-
 static void put_text(struct view *view, const struct goal_form *gf, enum goal_field id)
 {
 	const struct goal_text *text = &gf->texts[id];
@@ -184,8 +168,8 @@ static void put_text(struct view *view, const struct goal_form *gf, enum goal_fi
 		field.blank = NULL;
 	if (text->error.code)
 		field.error = text->error.text;
-	else if (id == TEXT_EXCEPT)
-		field.error = except_warning(view, gf);
+	else if (text->warning.code)
+		field.error = text->warning.text;
 	if (field.input == INPUT_TOPICS && (text->typed[0] || text->n_topics > 0))
 		field.note = view_counted(view, text->n_topics, "topic");
 	form_put(view, field);

@@ -24,18 +24,6 @@ static void put_place(struct strbuf *out, const struct plan_finding *finding)
 		strbuf_printf(out, "%s: ", finding->topic);
 }
 
-/* Names the field instead of its option. */
-static void put_text(struct strbuf *out, const char *text)
-{
-	static const char option[] = "--exclude-topic";
-	const char *at = strstr(text, option);
-
-	if (at)
-		strbuf_printf(out, "%.*sExcept%s", (int)(at - text), text, at + strlen(option));
-	else
-		strbuf_put(out, text);
-}
-
 /* Keeps the first finding of each kind. */
 static bool collect(const struct plan_finding *finding, void *ctx)
 {
@@ -56,7 +44,7 @@ static bool collect(const struct plan_finding *finding, void *ctx)
 		return true;
 	all->kinds[result->n_findings++] = finding->kind;
 	put_place(&text, finding);
-	put_text(&text, finding->text);
+	strbuf_put(&text, finding->text);
 	result->findings[at].severity = finding->severity;
 	str_printf(result->findings[at].text, FORM_TEXT_MAX, "%.*s", FORM_TEXT_MAX - 1, text.s);
 	return true;
