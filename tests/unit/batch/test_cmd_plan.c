@@ -199,7 +199,7 @@ static void an_impossible_layout_is_refused_with_the_reason(void **state)
 static void a_layout_names_and_leaves_out_a_dead_broker(void **state)
 {
 	generate_case("PG-01-dead-broker.generate.json");
-	assert_prints("Broker 5 is down");
+	assert_prints("Broker 5 was down when this plan was made");
 	assert_int_equal(json_array_size(json_object_get(envelope, "items")), 2);
 	assert_prints("\"target_replicas\":[2,3]");
 	assert_prints("\"target_replicas\":[3,2]");
