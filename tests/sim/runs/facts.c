@@ -217,12 +217,15 @@ static bool poll_broker(struct process *pr, int32_t id)
 		set_link(pr, id, link);
 		return true;
 	}
+	bool is_hastened = !poll->answer && poll->sent_at < pr->sizes_from.ms;
+
 	/* Without ZooKeeper, only Metadata names the brokers. */
-	if (link != LINK_UP || w->now < poll->at ||
+	if (link != LINK_UP || (w->now < poll->at && !is_hastened) ||
 		(w->is_polled && !cluster_brokers_are_known(model_cluster(pr->md))))
 		return false;
 	if (!poll->answer) {
 		poll->answer = describe_dirs(w, id);
+		poll->sent_at = w->now;
 		poll->at = w->now + facts_draw_lag(pr);
 		return false;
 	}

@@ -104,6 +104,14 @@ void large_copy(struct world *w)
 	layout_add(w, ORDERS, "1,2", "3/2,2", 150);
 }
 
+/* The old leader keeps its replica, so the run must request an election. */
+void new_leader(struct world *w)
+{
+	add_brokers(w, 3, 1000);
+	add_run(w, 1, 2);
+	layout_add(w, ORDERS, "1", "2,1", 20);
+}
+
 void born_with_list(struct world *w)
 {
 	large_copy(w);
@@ -352,6 +360,9 @@ void small_and_one_large(struct world *w)
 void small_copies_of_two_runs(struct world *w)
 {
 	small_copies(w);
+	/* Without ZooKeeper, the check refuses a run next to a hidden rate. */
+	if (w->is_polled)
+		w->hides_rates = false;
 	add_run(w, 2, 0)->starts_at = 20 * SECOND;
 	for (int i = 0; i < 4; i++)
 		layout_add(w, USERS, "4", "3", 5);

@@ -156,6 +156,15 @@ static struct plan *plan_of(struct process *pr)
 	return plan;
 }
 
+static bool trace_error(const struct plan_finding *finding, void *ctx)
+{
+	struct process *pr = ctx;
+
+	if (finding->severity == SEVERITY_ERROR)
+		trace(pr->w, "run %d: the check refuses: %s", pr->number, finding->text);
+	return false;
+}
+
 /* NULL while the check finds an error. */
 static struct run *new_run(struct process *pr)
 {
@@ -174,6 +183,8 @@ static struct run *new_run(struct process *pr)
 		run = run_new(plan, fa.cl, &settings, process_wall(pr->w));
 		run->user = "oncall";
 		run->host = "ops1";
+	} else {
+		plan_check_each(check, trace_error, pr);
 	}
 	plan_check_free(&check);
 	plan_free(&plan);
@@ -276,11 +287,23 @@ static void attend(struct process *pr)
 	}
 }
 
+/* All other polls have a fixed pace here. */
+static void hasten_sizes(struct process *pr, const struct run_facts *fa)
+{
+	struct need_list needs = { 0 };
+
+	driver_add_needs(pr->driver, fa, &needs);
+	for (size_t i = 0; i < needs.n; i++)
+		pr->sizes_from = mono_latest(pr->sizes_from, needs.v[i].sizes_from);
+	need_list_fini(&needs);
+}
+
 static void step(struct process *pr)
 {
 	struct run_facts fa = facts_of(pr);
 	struct command *cm = driver_step(pr->driver, &fa);
 
+	hasten_sizes(pr, &fa);
 	if (!save(pr)) {
 		if (cm)
 			driver_sent(pr->driver, &fa, cm, 0, "can't save the run file");

@@ -67,8 +67,7 @@ static void starts_three_before_measuring_ends(struct world *w)
 
 	for (size_t i = 0; i < run->n_parts; i++)
 		n_early += run->parts[i].sent_at.ms - run->started_at.ms < 10 * SECOND;
-	/* The polled world has no second report of sizes by then. */
-	if (n_early < 3 && !w->is_polled)
+	if (n_early < 3)
 		fail(w, "speed: the copies have gone one at a time");
 }
 
@@ -168,6 +167,19 @@ static void loses_target(struct world *w, const struct action *ac)
 {
 	target_dies(w, &(struct action){ .pt = ac->pt, .duration = 1000 * SECOND });
 	w->may_fail = true;
+}
+
+/* The target is down for less than a minute, and kafops sees only the second half of that. */
+static void loses_target_unseen(struct world *w, const struct action *ac)
+{
+	request_is_lost(w, ac);
+	connections_drop(w, &(struct action){ .pt = ac->pt, .duration = 50 * SECOND });
+	world_schedule(w,
+		(struct action){ .fn = target_dies,
+			.moment = ac->moment,
+			.delay = 25 * SECOND,
+			.duration = 50 * SECOND,
+			.pt = ac->pt });
 }
 
 static void ends_partition_without_target(struct world *w)
@@ -438,5 +450,7 @@ const struct scenario scenarios[] = {
 	{ "a leader keeps the throttle if its targets exceed their shares", overshooting_targets,
 		.check = uses_throttle, .moments = ONCE },
 	FINDS("a burst of small copies", small_copies, RAISES_THROTTLE, "rate"),
+	{ "the time before a target died doesn't count against it", new_leader, loses_target_unseen,
+		.moments = BIT(AT_ELECTION) },
 };
 const size_t n_scenarios = COUNT(scenarios);

@@ -123,11 +123,12 @@ struct process {
 	bool is_connected;
 	size_t n_seen; /* of world.writes */
 	struct poll {
-		int64_t at, next_at;
+		int64_t at, next_at, sent_at;
 		struct event *answer; /* on its way */
 		uint8_t link;
 		int64_t settings_at, changed_at; /* the next poll, and our last write */
 	} polls[BROKERS + 1], cluster_polls[CLUSTER_POLLS];
+	mono_ms sizes_from;               /* see struct need */
 	int64_t listed_at, list_asked_at; /* the polls of the controller's reassignments */
 
 	/* Faults. */
@@ -263,7 +264,7 @@ void fail(struct world *w, const char *fmt, ...) __attribute__((format(printf, 2
 /* layouts.c */
 typedef void layout_fn(struct world *w);
 layout_fn small_drain, large_copy, two_runs, wide_drain, busy_drain, queued_dirs, random_layout;
-layout_fn short_copies, overshooting_targets;
+layout_fn short_copies, overshooting_targets, new_leader;
 layout_fn unthrottled_copy, copies_to_one_dir, moves_to_one_dir;
 layout_fn born_with_list, list_with_empty_item, slow_copies, many_dirs, behind_other_move;
 layout_fn two_accounts, two_accounts_with_one_rate;

@@ -62,7 +62,7 @@ struct task {
 	mono_ms added_at, answered_at, arrived_at;
 	mono_ms odd_since;      /* the facts show a change that the run may not have made */
 	mono_ms listed_at;      /* since then the follower list names the new replicas */
-	mono_ms settled_at;     /* the log dirs are as planned, too */
+	mono_ms awaited_at;     /* since then, the finished move waits for a replica */
 	int64_t budgeted_under; /* the throttle, if the budget limits its copies; else 0 */
 	int64_t price;          /* of one such copy, in bytes */
 	bool has_small_slot;    /* so it doesn't count against the default of --parallel */

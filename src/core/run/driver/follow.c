@@ -205,7 +205,7 @@ static bool verify_isr(struct driver *dr, struct task *task)
 		if (ids_has(task->pt->isr, task->pt->n_isr, id) &&
 			cluster_broker_alive(dr->cl, id) == KNOW_PRESENT)
 			continue;
-		if (task_shows(dr, task, task->settled_at, PATIENCE_MS + cluster_isr_delay(dr->cl)))
+		if (task_shows(dr, task, task->awaited_at, PATIENCE_MS + cluster_isr_delay(dr->cl)))
 			drive_end(dr, part, PART_FAILED,
 				drive_text(dr,
 					"The replicas are as planned, but the replica on broker %d "
@@ -222,7 +222,7 @@ static bool awaits_new_leader(struct driver *dr, const struct task *task)
 	const struct broker *br = cluster_broker_find(dr->cl, task->part->target.replicas[0]);
 
 	return br && cluster_broker_is_silent(dr->cl, br) &&
-		!drive_is_past(dr, task->settled_at, PATIENCE_MS);
+		!drive_is_past(dr, task->awaited_at, PATIENCE_MS);
 }
 
 static void arrive(struct driver *dr, struct task *task)
@@ -273,13 +273,18 @@ static void follow_arrived(struct driver *dr, struct task *task)
 	}
 	if (!dirs_follow(dr, task))
 		return;
-	if (!task->settled_at.ms)
-		task->settled_at = dr->now;
+	if (!task->awaited_at.ms)
+		task->awaited_at = dr->now;
 	if (!verify_isr(dr, task))
 		return;
-	if (!wants_election(dr, task))
+	if (!wants_election(dr, task)) {
 		drive_end(dr, part, PART_DONE, NULL);
-	else if (!awaits_new_leader(dr, task) && require(task, NEED_ELECTION))
+		return;
+	}
+	if (awaits_new_leader(dr, task))
+		return;
+	task->awaited_at.ms = 0;
+	if (require(task, NEED_ELECTION))
 		drive_end(dr, part, PART_FAILED,
 			drive_text(dr,
 				"The replicas are as planned, but the election of the leader "
