@@ -44,14 +44,14 @@ enum goal_field {
 #define GOAL_ROW_RUN "run:" /* and its id */
 #define GOAL_ROW_RUNS "runs"
 
-/* The rows on which R can be pressed. */
+/* The kinds of rows on which R offers a job first. */
 enum { FITS_BROKER = 1, FITS_DIR = 2, FITS_TOPICS = 4 };
 enum { GOAL_COLUMNS_MAX = 3, GOAL_JOBS = 15 };
 
 struct goal_column {
 	enum goal_field set;
 	const char *title, *help;
-	const char *lack; /* says that a broker must be checked; NULL: none must */
+	const char *lack; /* shown while no broker is checked; NULL: the column may stay empty */
 };
 
 /* One value of the field Goal. */
@@ -111,14 +111,14 @@ struct goal_form {
 	struct err lack;      /* why the values make no goal */
 	enum goal_field lacking;
 
-	char waiting[FORM_TEXT_MAX]; /* for these facts; "": for none */
+	char waiting[FORM_TEXT_MAX]; /* says which facts are pending; "": none */
 	struct strbuf result;        /* from goal_result_write; may be empty */
 	bool is_outdated;            /* the result is of earlier values */
 	bool is_stale;               /* the cluster has changed since the planner began */
 };
 
 /* goal_jobs.c */
-/* In the order of the choice, up to GOAL_JOBS. */
+/* The jobs in the order of the field Goal. `at` is below GOAL_JOBS. */
 const struct goal_job *goal_job_at(const struct goal_form *gf, size_t at);
 const struct goal_job *goal_job_named(const char *name); /* may be NULL */
 const struct goal_job *goal_job_of(enum goal_kind kind, bool by_traffic);
@@ -136,7 +136,8 @@ void goal_form_check(struct goal_form *gf, enum goal_field set, int32_t broker, 
 /* Why a broker has no box in this column, or NULL. */
 const char *goal_form_barrier(
 	const struct goal_form *gf, enum goal_field set, const struct broker *br);
-/* The goal borrows from `gf` and `ar`. Editing by hand has only a selection. */
+/* Returns false if the values make no goal, and `gf->lack` says why. The goal borrows from `gf`
+ * and `ar`. For editing by hand, it has only a selection. */
 bool goal_form_read(
 	struct goal_form *gf, const struct cluster *cl, struct goal *goal, struct arena *ar);
 

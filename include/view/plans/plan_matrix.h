@@ -11,8 +11,8 @@ enum { MATRIX_FIRST_BROKER = 5, MATRIX_BROKERS = TABLE_COLUMNS_MAX - MATRIX_FIRS
 struct matrix_cursor {
 	char topic[VIEW_ARG_MAX]; /* "": on no row */
 	int32_t partition, broker;
-	bool is_steered;        /* else it goes to the changed cell of each row */
-	struct ids row_brokers; /* when it came to the row, so that an edit moves no column */
+	bool is_steered;        /* false: the cursor goes to the changed cell of each row */
+	struct ids row_brokers; /* as on entering the row, so that an edit moves no column */
 };
 
 struct matrix_columns {
