@@ -232,7 +232,7 @@ bool planner_key(struct console *co, const struct term_event *ev)
 	if (ev->key != KEYS_ENTER) /* no page may open while the operator does something else */
 		co->planner->planning.is_awaited = false;
 	if (console_where(co) & IN_PLANNED) /* keys may edit and return to Goal within one frame */
-		planner_goal_update(co);
+		planner_goal_suspend(co);
 	if (is_pasted_plan(co, ev)) {
 		planner_note_action(co, ACTION_NONE);
 		prompt_close(&co->pr, false);

@@ -263,9 +263,10 @@ static void open_result(struct console *co, const struct goal_result *result)
 		planner_open_start(co);
 }
 
-/* The open plan and the facts may change before the page is shown again. */
-static void rest(struct plan_ui *pl)
+void planner_goal_suspend(struct console *co)
 {
+	struct plan_ui *pl = co->planner;
+
 	outdate_result(pl);
 	strbuf_fini(&pl->form.goal.result);
 	pl->planning = (struct planning){ .job = NULL };
@@ -279,7 +280,7 @@ bool planner_goal_update(struct console *co)
 	struct goal_form *gf = &pl->form.goal;
 
 	if (screens_main(&co->st)->type != &goal_page) {
-		rest(pl);
+		planner_goal_suspend(co);
 		return false;
 	}
 	follow_facts(co);

@@ -38,11 +38,11 @@ struct plan_ui {
 /* planner_draft.c */
 /* Gives the page Goal its first values. */
 void planner_reset_goal(struct console *co);
-/* Gives it the values that made this plan, if the plan has them. */
+/* Gives the page Goal the values that made this plan, if the plan has them. */
 void planner_restore_goal(struct console *co, const struct plan_editor *ed);
 /* Takes the editor and opens the form. `path` is the file that has this plan, or NULL. */
 void planner_begin(struct console *co, struct plan_editor *ed, const char *name, const char *path);
-/* The same from the page Goal, but the shelved plans and the file of the draft stay. */
+/* Like planner_begin, but keeps the shelved plans and the file of the draft. */
 void planner_take(struct console *co, struct plan_editor *ed, const char *name, const char *path);
 /* Forgets the plan and its draft. No screen of the plan may be open. */
 void planner_close(struct console *co);
@@ -81,6 +81,9 @@ void planner_resume_typing(struct console *co, struct typed_cell cell);
 /* planner_goal.c */
 /* Call it after each change of a value on the page Goal. */
 void planner_goal_changed(struct console *co);
+/* Stops the planner and drops its result, because the open plan and the facts may change before
+ * the page Goal is shown again. */
+void planner_goal_suspend(struct console *co);
 /* Returns true while the planner is working. */
 bool planner_goal_update(struct console *co);
 /* Opens the goal's plan, now or as soon as it is made. */
