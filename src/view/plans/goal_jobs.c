@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The values of the field Goal, the fields of each, and the list that Space opens. */
 #include <assert.h>
-#include <string.h>
 
-#include "core/pattern/pattern.h"
+#include "view/list/condition.h"
 #include "view/plans/plan_form.h"
 
 static const struct goal_column emptied = {
@@ -204,40 +203,40 @@ bool goal_job_has(const struct goal_job *job, enum goal_field id)
 	}
 }
 
-static bool passes_filter(const struct view *view, const struct goal_job *job, struct err *err)
+/* Marks the jobs that one word of the filter hides. A bad word hides all, and says why. */
+static void apply_word(struct view *view, struct query_word word, bool is_hidden[GOAL_JOBS])
 {
-	const char *text =
-		arena_printf(view->page.text, "%s %s %s", job->title, job->summary, job->name);
+	static const struct field no_fields[] = { { 0 } };
+	struct condition condition = { 0 };
 
-	for (size_t i = 0; i < view->qu.n_words; i++) {
-		struct query_word word = view->qu.words[i];
-		bool is_regex = !word.quoted && strpbrk(word.text, QUERY_REGEX_SIGNS);
-
-		word.pattern = is_regex ? pattern_new_search(word.text, err) : NULL;
+	condition_set(&condition, &word, no_fields, view->cl);
+	word.pattern = condition.pattern;
+	for (size_t i = 0; i < GOAL_JOBS; i++) {
+		const char *text = arena_printf(
+			view->page.text, "%s %s %s", jobs[i].title, jobs[i].summary, jobs[i].name);
 		bool has_word = query_word_text(&word, text) == VERDICT_YES;
 
-		pattern_free(&word.pattern);
-		if (err->code || has_word == word.negated)
-			return false;
+		is_hidden[i] |= condition.problem[0] || has_word == word.negated;
 	}
-	return true;
+	if (condition.problem[0])
+		view_empty(view, "%s", condition.problem);
+	condition_fini(&condition);
 }
 
 static void describe(struct view *view)
 {
-	struct err err = { 0 };
+	bool is_hidden[GOAL_JOBS] = { false };
 
 	plan_put_steps(view, 1);
+	view_empty(view, "No goal matches /%s/.", view->qu.text);
+	for (size_t i = 0; i < view->qu.n_words; i++)
+		apply_word(view, view->qu.words[i], is_hidden);
 	for (size_t i = 0; i < GOAL_JOBS; i++) {
 		const struct goal_job *job = goal_job_at(&view->world->form->goal, i);
 
-		if (passes_filter(view, job, &err))
+		if (!is_hidden[job - jobs])
 			page_row(&view->page, job->name, job->title, job->summary, CELL_DIM);
 	}
-	if (err.code)
-		view_empty(view, "Can't read the %s.", err.text);
-	else
-		view_empty(view, "No goal matches /%s/.", view->qu.text);
 }
 
 const struct view_type job_page = {
