@@ -204,6 +204,25 @@ static void a_pin_that_keeps_a_drained_broker_is_named(void **state)
 	assert_int_equal(plan_check_totals(form.ed->check).n_errors, 0);
 }
 
+static void goal_marks_each_broker_that_the_planner_avoids(void **state)
+{
+	fixture_plan_broker(fp, 3)->is_down = true;
+	fixture_plan_broker(fp, 7)->n_dirs = 0;
+	struct cluster cl = *fixture_plan_apply(fp);
+
+	cl.n_links_up = 1;
+	cl.brokers[3]->link.state = LINK_FAILED;
+	world.cl = &cl;
+	drain_broker_1();
+	const char *page = shown(&goal_page);
+
+	assert_has(page, " 2  b ");
+	assert_has(page, " 3! c     down ");
+	assert_has(page, " 4! a     unreachable ");
+	assert_has(page, " 7!       no sizes ");
+	world.cl = NULL;
+}
+
 static void no_goal_changes_a_pinned_row(void **state)
 {
 	static const char *const texts[] = { "drain 2", "replace 2=5", "add 4,5,6", "demote 2",
@@ -542,6 +561,7 @@ UNIT_MAIN()
 		TEST(the_goal_and_the_check_explain_the_candidates),
 		TEST(another_broker_takes_the_place_of_the_removed_one),
 		TEST(a_pin_that_keeps_a_drained_broker_is_named),
+		TEST(goal_marks_each_broker_that_the_planner_avoids),
 		TEST(no_goal_changes_a_pinned_row),
 		TEST(a_move_between_log_dirs_has_its_reason),
 		TEST(a_rack_is_shortened_to_its_last_word),
