@@ -24,29 +24,44 @@ static void put_place(struct strbuf *out, const struct plan_finding *finding)
 		strbuf_printf(out, "%s: ", finding->topic);
 }
 
-/* Keeps the first finding of each kind. */
+/* Inserts after the findings that are at least as severe. A full list drops its last one. */
+static void insert(struct digest *all, const struct plan_finding *finding)
+{
+	struct goal_result *result = all->result;
+	SCOPED_STRBUF(text);
+	size_t at = result->n_findings;
+
+	while (at > 0 && result->findings[at - 1].severity < finding->severity)
+		at--;
+	if (at == RESULT_FINDINGS)
+		return;
+	result->n_findings = MIN(result->n_findings + 1, RESULT_FINDINGS);
+	for (size_t i = result->n_findings - 1; i > at; i--) {
+		result->findings[i] = result->findings[i - 1];
+		all->kinds[i] = all->kinds[i - 1];
+	}
+	all->kinds[at] = finding->kind;
+	result->findings[at] = (struct result_finding){ .severity = finding->severity, .n = 1 };
+	put_place(&text, finding);
+	strbuf_put(&text, finding->text);
+	str_printf(result->findings[at].text, FORM_TEXT_MAX, "%.*s", FORM_TEXT_MAX - 1, text.s);
+}
+
+/* Keeps the first finding of each kind, and counts the others. */
 static bool collect(const struct plan_finding *finding, void *ctx)
 {
 	struct digest *all = ctx;
 	struct goal_result *result = all->result;
-	SCOPED_STRBUF(text);
-	size_t at = 0;
 	bool explains_plan = result->totals.n_changed == 0 || finding->n_staying > 0;
 
 	if (finding->severity == SEVERITY_INFO && !explains_plan)
 		return true;
-	while (at < result->n_findings && !str_same(all->kinds[at], finding->kind))
-		at++;
-	if (at == RESULT_FINDINGS)
-		return true;
-	result->findings[at].n++;
-	if (at < result->n_findings)
-		return true;
-	all->kinds[result->n_findings++] = finding->kind;
-	put_place(&text, finding);
-	strbuf_put(&text, finding->text);
-	result->findings[at].severity = finding->severity;
-	str_printf(result->findings[at].text, FORM_TEXT_MAX, "%.*s", FORM_TEXT_MAX - 1, text.s);
+	for (size_t i = 0; i < result->n_findings; i++)
+		if (str_same(all->kinds[i], finding->kind)) {
+			result->findings[i].n++;
+			return true;
+		}
+	insert(all, finding);
 	return true;
 }
 
@@ -124,17 +139,6 @@ static void collect_conflicts(const struct plan_editor *ed, struct digest *all)
 		all->result->findings[i].n = 0;
 }
 
-/* The warning about a pin is the only one that can precede an error. */
-static void put_error_first(struct goal_result *result)
-{
-	struct result_finding first = result->findings[0];
-
-	if (first.severity != SEVERITY_ERROR && result->findings[1].severity == SEVERITY_ERROR) {
-		result->findings[0] = result->findings[1];
-		result->findings[1] = first;
-	}
-}
-
 void goal_result_write(const struct world_facts *world, const struct goal *goal, struct strbuf *out)
 {
 	struct plan_facts fa = world->form->fa;
@@ -154,7 +158,6 @@ void goal_result_write(const struct world_facts *world, const struct goal *goal,
 	if (!result.has_failed)
 		collect_conflicts(ed, &all);
 	plan_check_skim(ed->check, 1, collect, &all);
-	put_error_first(&result);
 	strbuf_putn(out, (const char *)&result, sizeof(result));
 	strbuf_putn(out, (const char *)bars.brokers, bars.n_brokers * sizeof(*bars.brokers));
 	strbuf_putn(out, (const char *)bars.dirs, bars.n_dirs * sizeof(*bars.dirs));

@@ -204,6 +204,22 @@ static void a_pin_that_keeps_a_drained_broker_is_named(void **state)
 	assert_int_equal(plan_check_totals(form.ed->check).n_errors, 0);
 }
 
+static void all_errors_precede_the_warning_about_a_pin(void **state)
+{
+	drain_broker_1();
+	review();
+	plan_edit_remove(form.ed, a0);
+	plan_edit_replicas(form.ed, (struct plan_key){ "b", 0 }, (int32_t[]){ 3, 99 }, 2);
+	plan_edit_replicas(form.ed, (struct plan_key){ "b", 1 }, (int32_t[]){ 2, 2 }, 2);
+	commit();
+	assert_true(plan());
+	const struct result_finding *findings = goal_result_of(&form.goal)->findings;
+
+	assert_has(findings[0].text, "Pinned row b 0: ");
+	assert_has(findings[1].text, "Pinned row b 1: ");
+	assert_has(findings[2].text, "Pinned row a 0: ");
+}
+
 static void goal_marks_each_broker_that_the_planner_avoids(void **state)
 {
 	fixture_plan_broker(fp, 3)->is_down = true;
@@ -561,6 +577,7 @@ UNIT_MAIN()
 		TEST(the_goal_and_the_check_explain_the_candidates),
 		TEST(another_broker_takes_the_place_of_the_removed_one),
 		TEST(a_pin_that_keeps_a_drained_broker_is_named),
+		TEST(all_errors_precede_the_warning_about_a_pin),
 		TEST(goal_marks_each_broker_that_the_planner_avoids),
 		TEST(no_goal_changes_a_pinned_row),
 		TEST(a_move_between_log_dirs_has_its_reason),
