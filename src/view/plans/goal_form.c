@@ -239,7 +239,6 @@ static void read_topics(struct goal_form *gf, const struct cluster *cl, struct g
 	}
 	if (gf->topics.n > 0)
 		goal->topics = &gf->topics;
-	gf->texts[TEXT_EXCEPT].warning = (struct err){ 0 };
 	goal->excluded_topics = text_of(gf, TEXT_EXCEPT);
 	if (goal->excluded_topics)
 		match_topics(gf, TEXT_EXCEPT, cl, goal->ar);
@@ -373,6 +372,7 @@ bool goal_form_read(
 	err_init(&gf->lack);
 	for (enum goal_field id = TEXT_AMOUNT; id < GOAL_TEXTS_END; id++) {
 		err_init(&gf->texts[id].error);
+		err_init(&gf->texts[id].warning);
 		gf->texts[id].n_topics = 0;
 	}
 	read_subjects(gf, cl, goal);

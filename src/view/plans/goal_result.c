@@ -14,14 +14,22 @@ enum { FINDING_MARGIN = 5, FINDING_COLUMNS_MIN = 20, WARNING_COLUMNS = 130 };
 struct digest {
 	struct goal_result *result;
 	const char *kinds[RESULT_FINDINGS];
+	bool has_except_warning; /* the field shows its own "nothing-excluded" */
 };
 
-static void put_place(struct strbuf *out, const struct plan_finding *finding)
+/* Names the field Except where the finding names its option. */
+static void put_finding(struct strbuf *out, const struct plan_finding *finding)
 {
+	static const char option[] = "--exclude-topic ";
+
 	if (finding->topic && finding->partition >= 0)
 		strbuf_printf(out, "%s %d: ", finding->topic, finding->partition);
 	else if (finding->topic)
 		strbuf_printf(out, "%s: ", finding->topic);
+	if (str_starts(finding->text, option))
+		strbuf_printf(out, "In Except, %s", finding->text + strlen(option));
+	else
+		strbuf_put(out, finding->text);
 }
 
 /* Inserts after the findings that are at least as severe. A full list drops its last one. */
@@ -42,8 +50,7 @@ static void insert(struct digest *all, const struct plan_finding *finding)
 	}
 	all->kinds[at] = finding->kind;
 	result->findings[at] = (struct result_finding){ .severity = finding->severity, .n = 1 };
-	put_place(&text, finding);
-	strbuf_put(&text, finding->text);
+	put_finding(&text, finding);
 	str_printf(result->findings[at].text, FORM_TEXT_MAX, "%.*s", FORM_TEXT_MAX - 1, text.s);
 }
 
@@ -55,6 +62,8 @@ static bool collect(const struct plan_finding *finding, void *ctx)
 	bool explains_plan = result->totals.n_changed == 0 || finding->n_staying > 0;
 
 	if (finding->severity == SEVERITY_INFO && !explains_plan)
+		return true;
+	if (all->has_except_warning && str_same(finding->kind, "nothing-excluded"))
 		return true;
 	for (size_t i = 0; i < result->n_findings; i++)
 		if (str_same(all->kinds[i], finding->kind)) {
@@ -143,7 +152,8 @@ void goal_result_write(const struct world_facts *world, const struct goal *goal,
 {
 	struct plan_facts fa = world->form->fa;
 	struct goal_result result = { .n_findings = 0 };
-	struct digest all = { .result = &result };
+	struct digest all = { .result = &result,
+		.has_except_warning = world->form->goal.texts[TEXT_EXCEPT].warning.code != 0 };
 
 	fa.settings = world->form->options;
 	fa.settings.timetable = fa.settings.give_way = NULL;
