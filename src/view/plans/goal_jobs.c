@@ -20,7 +20,7 @@ static const struct goal_column demoted = {
 static const struct goal_column replaced = {
 	.set = SET_SOURCES,
 	.title = "OLD",
-	.help = "The first old broker that you check goes with the first new one.",
+	.help = "Old and new brokers are paired in the order in which you check them.",
 	.lack = "Check the broker to replace.",
 };
 static const struct goal_column evened = {
@@ -32,13 +32,13 @@ static const struct goal_column evened = {
 static const struct goal_column replacing = {
 	.set = SET_TARGETS,
 	.title = "NEW",
-	.help = "The first new broker that you check goes with the first old one.",
+	.help = "Old and new brokers are paired in the order in which you check them.",
 	.lack = "Check the new broker.",
 };
 static const struct goal_column targets = {
 	.set = SET_TARGETS,
 	.title = "TARGET",
-	.help = "The replicas end on the checked brokers.",
+	.help = "The replicas move to the checked brokers.",
 	.lack = "Check the brokers that get the replicas.",
 };
 static const struct goal_column taking_part = {

@@ -24,10 +24,10 @@ static const struct form_field text_fields[GOAL_TEXTS_END] = {
 			"it." },
 	[TEXT_TOLERANCE] = { .label = "Tolerance",
 		.blank = "5 %",
-		.help = "Type how far from the mean still counts as balanced." },
+		.help = "Type how far a balanced broker may be from the mean, in percent." },
 	[TEXT_MAX_BYTES] = { .label = "Copy up to",
 		.blank = "no limit",
-		.help = "Type a size, such as 500GiB. The balance gets as near as that allows." },
+		.help = "Type the most that the plan may copy, such as 500GiB." },
 };
 
 /* Always one line, so that the fields keep their places. */

@@ -113,7 +113,7 @@ static void put_throttles(struct view *view)
 			.label = "Give way",
 			.blank = "to no group",
 			.has_signs = true,
-			.help = "Slow down while these groups are so far behind, such as "
+			.help = "Type groups and the lag that slows the run, such as "
 				"billing,audit.*=2m." });
 }
 
