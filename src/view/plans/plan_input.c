@@ -214,6 +214,7 @@ bool plan_input_rate(const char *text, int64_t *rate, struct err *err)
 
 bool plan_input_throttle(struct plan_settings *settings, const char *text, struct err *err)
 {
+	enum { SECOND_MS = 1000, YEAR_SECONDS = 365 * 86400 }; /* the limits of --within */
 	const char *number = oddchar_skip_blanks(text);
 	int length = (int)strspn(number, "0123456789.");
 	int64_t rate = 0;
@@ -223,6 +224,8 @@ bool plan_input_throttle(struct plan_settings *settings, const char *text, struc
 	if (is_time && units_parse_bytes(text, &rate))
 		return err_set(err, ERR_USAGE, "Type %.*smin for a time, or %.*sMiB/s for a rate.",
 			length, number, length, number);
+	if (is_time && (time < SECOND_MS || time / SECOND_MS > YEAR_SECONDS))
+		return err_set(err, ERR_USAGE, "Type a time between 1s and 365d.");
 	if (!is_time && !plan_input_rate(text, &rate, NULL)) {
 		err_set(err, ERR_USAGE,
 			"Type a rate with a unit (50MiB/s), a time (4h, 90min), or none.");

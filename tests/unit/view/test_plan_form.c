@@ -204,6 +204,8 @@ static void a_throttle_is_a_rate_or_a_time(void **state)
 	assert_true(plan_input_throttle(&se, "2min", NULL) && se.within == 120000 && !se.throttle);
 	assert_true(plan_input_throttle(&se, "1h30m", NULL) && se.within == 5400000);
 	assert_true(plan_input_throttle(&se, " None", NULL) && !se.within);
+	assert_false(plan_input_throttle(&se, "1ms", NULL));
+	assert_false(plan_input_throttle(&se, "366d", NULL));
 }
 
 static void a_time_never_leaves_copies_without_a_throttle(void **state)
