@@ -143,8 +143,7 @@ static const char *take_shares(struct part_choice *ch, const struct task *task)
 	if (limit == SHARE_ADMITTED)
 		return NULL;
 	if (limit == SHARE_FETCHES)
-		return "kafops starts more partitions when these are done. More at once would "
-		       "exceed the throttle.";
+		return "Some partitions wait, because more at once would exceed the throttle.";
 	if (!ch->is_measuring)
 		return "With more partitions at once, the producers' writes would use too much of "
 		       "the throttle.";
