@@ -226,7 +226,7 @@ static void put_confirmation(struct view *view, bool has_errors)
 		(struct form_field){ .id = TEXT_CONFIRM,
 			.label = "Confirm",
 			.note = "Type how many partitions to move.",
-			.error = has_errors ? "Resolve the errors first." : NULL,
+			.error = has_errors ? "Resolve the errors above first." : NULL,
 			.verb = "start the run",
 			.must_be_typed = true,
 			.columns = COUNT_COLUMNS,
