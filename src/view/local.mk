@@ -56,6 +56,7 @@ libview_a_SOURCES = \
 	include/view/text/disk_text.h \
 	include/view/text/event_text.h \
 	include/view/text/full_dir_text.h \
+	include/view/text/share_text.h \
 	include/view/text/topic_facts.h \
 	include/view/text/under_text.h \
 	include/view/topics/partition_fields.h \
@@ -187,6 +188,7 @@ libview_a_SOURCES = \
 	src/view/text/disk_text.c \
 	src/view/text/event_text.c \
 	src/view/text/full_dir_text.c \
+	src/view/text/share_text.c \
 	src/view/text/topic_facts.c \
 	src/view/text/under_text.c \
 	src/view/topics/config_list.c \

@@ -12,6 +12,7 @@
 #include "view/changes/appraisal_text.h"
 #include "view/changes/batch_command.h"
 #include "view/changes/finding_text.h"
+#include "view/text/share_text.h"
 
 enum { SHORT_LIST = 6, DETAIL_COLUMNS = 16, NUMBERS_COLUMNS = 46, RATE_COLUMNS = 12 };
 
@@ -121,12 +122,12 @@ static void put_items(struct confirm_page *cp)
 
 static const char *share_of(struct arena *ar, uint64_t part, uint64_t all)
 {
+	char share[UNITS_TEXT_MAX];
+
 	if (all == 0)
 		return "";
-	if (part * 1000 < all)
-		return " (under 0.1 %)";
-	return arena_printf(ar, " (%u.%u %%)", (unsigned)(part * 1000 / all / 10),
-		(unsigned)(part * 1000 / all % 10));
+	share_text(share, part, all);
+	return arena_printf(ar, " (%s)", share);
 }
 
 /* "Together 8 of 856 partitions (0.9 %), 105 GiB." */

@@ -8,6 +8,7 @@
 #include "base/utf8.h"
 #include "core/select/preview.h"
 #include "view/list/table.h"
+#include "view/text/share_text.h"
 
 static void put(struct preview_line *li, uint8_t style, const char *text)
 {
@@ -30,24 +31,13 @@ static void put_reading(const struct preview *pr, struct preview_line *li)
 
 /* ---- what it takes ---------------------------------------------------------------------- */
 
-/* "2.6 %" */
-static void percent(char out[UNITS_TEXT_MAX], uint64_t part, uint64_t all)
-{
-	uint64_t permille = all > 0 ? (part * 1000 + all / 2) / all : 0;
-
-	if (part > 0 && part * 1000 < all)
-		str_printf(out, UNITS_TEXT_MAX, "under 0.1 %%");
-	else
-		str_printf(out, UNITS_TEXT_MAX, "%u.%u %%", (unsigned)(permille / 10), (unsigned)(permille % 10));
-}
-
 /* "60 topics (5.0 % of all), 480 partitions (2.6 %), 1.2 TiB" */
 static void put_amount(const struct preview *pr, struct strbuf *sb)
 {
 	char topics[UNITS_TEXT_MAX], parts[UNITS_TEXT_MAX];
 
-	percent(topics, pr->takes.topics, pr->n_topics);
-	percent(parts, pr->takes.partitions, pr->cluster_partitions);
+	share_text(topics, pr->takes.topics, pr->n_topics);
+	share_text(parts, pr->takes.partitions, pr->cluster_partitions);
 	strbuf_printf(sb, " (%s of all), %s partition%s (%s), %s", topics, UNITS_COUNT((int64_t)pr->takes.partitions),
 		pr->takes.partitions == 1 ? "" : "s", parts, UNITS_BYTES_SO_FAR(pr->takes.bytes, pr->takes.is_whole));
 }
