@@ -47,14 +47,36 @@ static void start_copies(struct move *mv, const struct partition *pt)
 	copies_init(mv, mv->adding.v, mv->adding.n);
 }
 
+/* The broker's last report is from before the move had run for `time`. */
+static bool is_report_before(const struct moves *all, const struct move *mv, const struct topic *tp,
+	int32_t broker, dur_ms time)
+{
+	const struct broker *br = cluster_broker_find(all->cl, broker);
+
+	if (!br || br->disks_seen.ms - time >= tp->changed.ms)
+		return false;
+	return mv->n_steps == 0 ||
+		moves_wall(all, br->disks_fact.seen).ms - time < mv->steps[0].at.ms;
+}
+
 /* A report from before the move can't list the new replica. */
 static bool is_report_older(
 	const struct moves *all, const struct move *mv, const struct topic *tp, int32_t broker)
 {
-	const struct broker *br = cluster_broker_find(all->cl, broker);
+	return is_report_before(all, mv, tp, broker, 0);
+}
 
-	return br && br->disks_seen.ms < tp->changed.ms &&
-		(mv->n_steps == 0 || moves_wall(all, br->disks_fact.seen).ms < mv->steps[0].at.ms);
+/* While a broker creates a replica, it also lists the empty log as unused. */
+static bool refuses_replica(
+	const struct moves *all, const struct move *mv, const struct topic *tp, int32_t broker)
+{
+	if (!cluster_replica_is_refused(all->cl, broker, tp->name, mv->partition))
+		return false;
+	const struct disk_replica *log =
+		cluster_disk_replica(all->cl, broker, tp->name, mv->partition, false, NULL);
+	dur_ms creation = log && log->size_bytes == 0 ? PICKUP_MS : 0;
+
+	return !copy_on(mv, broker) || !is_report_before(all, mv, tp, broker, creation);
 }
 
 static bool lacks_leader(const struct partition *pt)
@@ -107,9 +129,7 @@ static bool follow_replica(struct moves *all, struct move *mv, const struct topi
 		move_block(mv, MOVE_DIR_OFFLINE, broker, (struct since){ 0 });
 		is_blocked = true;
 	}
-	if (!is_synced && !is_blocked &&
-		cluster_replica_is_refused(all->cl, broker, tp->name, pt->id) &&
-		!(copy && is_report_older(all, mv, tp, broker)))
+	if (!is_synced && !is_blocked && refuses_replica(all, mv, tp, broker))
 		move_block(mv, MOVE_REFUSED, broker, (struct since){ 0 });
 	if (why.cause == UNDER_THROTTLED && why.rate < mv->throttle)
 		mv->throttle = why.rate;

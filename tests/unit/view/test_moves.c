@@ -515,6 +515,21 @@ static void a_replica_that_its_broker_refuses_is_not_copying(void **state)
 	assert_shows(&move_list, "3 refuses its replica");
 }
 
+static void a_replica_that_is_being_created_is_not_refused(void **state)
+{
+	static const char unused[] = "link 4 up\ndir /d\nholds orders 0 size=0 lag=-1\ndisks 4\n";
+
+	load("fixture-a.zktree");
+	fx->at += 60000;
+	set(ORDERS,
+		"{\"version\":2,\"partitions\":{\"0\":[4,2,3,1]},\"adding_replicas\":{\"0\":[4]},"
+		"\"removing_replicas\":{\"0\":[1]}}");
+	after(200);
+	assert_int_equal(report(unused)->blocker, MOVE_UNBLOCKED);
+	assert_int_equal(after(10000)->blocker, MOVE_UNBLOCKED);
+	assert_int_equal(report(unused)->blocker, MOVE_REFUSED);
+}
+
 static void a_cancelled_move_leaves_the_total(void **state)
 {
 	static const char format[] =
@@ -1334,6 +1349,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(a_replica_without_bytes_is_not_copying),
 	TEST(a_move_that_is_stuck_on_an_old_copy_names_it),
 	TEST(a_replica_that_its_broker_refuses_is_not_copying),
+	TEST(a_replica_that_is_being_created_is_not_refused),
 	TEST(a_cancelled_move_leaves_the_total),
 	TEST(times_survive_a_step_of_the_wall_clock),
 	TEST(a_step_of_the_wall_clock_does_not_change_how_long_a_move_is_listed),
