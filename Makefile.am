@@ -71,13 +71,15 @@ distcheck-hook:
 	done | grep .
 
 examplesdir = $(docdir)/examples
-dist_examples_DATA = contrib/kafops-alerts.yml contrib/kafops-recorder.service
+dist_examples_DATA = contrib/kafops-alerts.yml contrib/kafops-recorder.service contrib/kafops-strimzi-pod.yml
 
 require-deb:
 	@$(srcdir)/scripts/require deb
 require-release:
 	@$(srcdir)/scripts/require release
-.PHONY: require-deb require-release
+require-image:
+	@$(srcdir)/scripts/require image
+.PHONY: require-deb require-release require-image
 
 # One file for hosts where nothing can be installed. It needs glibc, no older than that of the system it is built on.
 EXTRA_PROGRAMS = kafops-portable
@@ -112,6 +114,13 @@ release: require-release kafops$(EXEEXT)
 	@echo "Ignore the linker's warnings about shared libraries at runtime. This program loads none."
 	@echo "$(release_name).tar.gz and its checksum are ready."
 .PHONY: release
+
+# The files of the release as a container image, in an OCI archive.
+CLEANFILES += $(release_name).oci.tar
+image: require-image release
+	@$(srcdir)/scripts/image $(release_name).tar.gz $(release_name).oci.tar
+	@echo "$(release_name).oci.tar is ready."
+.PHONY: image
 
 # The Debian package, built from the files of the source tarball. Needs debhelper and the packages in debian/control.
 # The tests don't run again: that is what `make check` is for.

@@ -24,8 +24,9 @@ packages_check="libcmocka-dev binutils fish zsh git groff-base jq man-db openssl
     libmonitoring-plugin-perl python3-prometheus-client"
 packages_deb="build-essential debhelper"
 packages_release="liblz4-dev libzstd-dev zlib1g-dev"
+packages_image="ca-certificates"
 # For `scripts/check builds` and `scripts/check matrix`.
-packages_builds="$packages_deb $packages_release systemd clang libclang-rt-dev
+packages_builds="$packages_deb $packages_release $packages_image umoci python3-yaml systemd clang libclang-rt-dev
     clang-format clang-tidy shellcheck flake8 mypy kcat krb5-kdc krb5-admin-server"
 
 # ---- progress and errors ----
