@@ -99,7 +99,8 @@ EXTRA_PROGRAMS += kafops-static
 kafops_static_SOURCES = $(kafops_portable_SOURCES) src/io/static.c
 kafops_static_LDFLAGS = $(kafops_portable_LDFLAGS) -static-pie -Wl,--wrap=dlopen,--wrap=__libc_dlopen_mode,-Map=kafops-static.map
 kafops_static_LDADD = $(kafops_portable_LDADD)
-release_name = $(distdir)-linux-$$(uname -m)
+# scripts/arm64 sets CROSS_MACHINE, and CROSS_EMULATOR for the programs that the build runs.
+release_name = $(distdir)-linux-$${CROSS_MACHINE:-$$(uname -m)}
 CLEANFILES += kafops-static.map $(release_name).tar.gz $(release_name).tar.gz.sha256
 release: require-release kafops$(EXEEXT)
 	@$(MAKE) $(AM_MAKEFLAGS) kafops-static$(EXEEXT)
@@ -145,11 +146,11 @@ nodist_zshcompletion_DATA = completion/_kafops
 nodist_fishcompletion_DATA = completion/kafops.fish
 CLEANFILES += $(nodist_bashcompletion_DATA) $(nodist_zshcompletion_DATA) $(nodist_fishcompletion_DATA)
 completion/kafops: man/completion$(EXEEXT)
-	@$(MKDIR_P) completion && man/completion$(EXEEXT) bash >$@.new && mv $@.new $@
+	@$(MKDIR_P) completion && $(CROSS_EMULATOR) man/completion$(EXEEXT) bash >$@.new && mv $@.new $@
 completion/_kafops: man/completion$(EXEEXT)
-	@$(MKDIR_P) completion && man/completion$(EXEEXT) zsh >$@.new && mv $@.new $@
+	@$(MKDIR_P) completion && $(CROSS_EMULATOR) man/completion$(EXEEXT) zsh >$@.new && mv $@.new $@
 completion/kafops.fish: man/completion$(EXEEXT)
-	@$(MKDIR_P) completion && man/completion$(EXEEXT) fish >$@.new && mv $@.new $@
+	@$(MKDIR_P) completion && $(CROSS_EMULATOR) man/completion$(EXEEXT) fish >$@.new && mv $@.new $@
 
 # ---- manual -----------------------------------------------------------------
 dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-events.5 man/kafops-journal.5 man/kafops-output.5 man/kafops-run.5

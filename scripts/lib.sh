@@ -25,6 +25,8 @@ packages_check="libcmocka-dev binutils fish zsh git groff-base jq man-db openssl
 packages_deb="build-essential debhelper"
 packages_release="liblz4-dev libzstd-dev zlib1g-dev"
 packages_image="ca-certificates"
+# For scripts/arm64. The build runs one of its own programs, so it needs the emulator.
+packages_arm64="make autoconf automake pkg-config gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user"
 # For `scripts/check builds` and `scripts/check matrix`.
 packages_builds="$packages_deb $packages_release $packages_image umoci python3-yaml systemd clang libclang-rt-dev
     clang-format clang-tidy shellcheck flake8 mypy kcat krb5-kdc krb5-admin-server"
