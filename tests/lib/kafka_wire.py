@@ -12,7 +12,7 @@ def varint(number):
 
 
 def text(value):
-    return pack("h", -1) if value is None else pack("h", len(value)) + value.encode()
+    return pack("h", -1) if value is None else pack("h", len(value.encode())) + value.encode()
 
 
 def array(items):
@@ -24,7 +24,7 @@ def ids(*values):
 
 
 def compact_text(value):
-    return varint(len(value) + 1) + value.encode()
+    return varint(0) if value is None else varint(len(value.encode()) + 1) + value.encode()
 
 
 def compact_array(items):

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
 #
-# Runs kafops without ZooKeeper against the scripted brokers of cluster.py.
+# Runs kafops without ZooKeeper against the scripted cluster; see CONTRIBUTING.md#a-scripted-test.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../lib/harness.sh"
@@ -11,18 +11,37 @@ command -v tmux >/dev/null || skip_all "tmux is not installed"
 # Consoles and commands share the note of unanswered requests.
 harness_env+=(XDG_STATE_HOME="$XDG_STATE_HOME")
 
-# state WORD...: replaces the state of the cluster; see cluster.py.
+# state WORD...: replaces the words of the preset; see scripted/preset_healthy.py and preset_incident.py.
 state() { echo "$*" >"$scratch/state.new" && mv "$scratch/state.new" "$scratch/state"; }
 
-# brokers_up TOPICS: sets $address.
-brokers_up()
+# given DATA: merges a jq object into the cluster. scripted/state.py has the fields.
+given() { jq -nc "$1" >>"$scratch/data" || script_fails "jq can't read this data: $1"; }
+
+# inject FAULT: adds a Fault of scripted/state.py, such as '{request: "commits", fail: 14}'.
+inject() { given "{faults: {\"$(wc -l <"$scratch/data")\": $1}}"; }
+no_faults() { given '{faults: {"*": null}}' && delay_answers; }
+
+# ANSWER_DELAY=0.2 delays each answer by so many seconds, to show whether a test needs a fast machine.
+delay_answers() { [ -z "${ANSWER_DELAY:-}" ] || inject "{delay: $ANSWER_DELAY}"; }
+
+# brokers_start SCRIPT DATA ARG...: sets $address and $brokers_pid.
+brokers_start()
 {
-    : >"$scratch/state"
-    LD_PRELOAD='' "$top_srcdir/tests/peer/cluster.py" "$scratch" "$1" >"$scratch/cluster.log" 2>&1 &
-    at_exit "kill $!"
+    rm -f "$scratch/address"
+    : >"$scratch/data"
+    [ -z "$2" ] || given "$2"
+    delay_answers
+    LD_PRELOAD='' "$top_srcdir/tests/peer/$1" "$scratch" "${@:3}" >>"$scratch/cluster.log" 2>&1 &
+    brokers_pid=$!
     poll test -s "$scratch/address"
     address=$(cat "$scratch/address")
 }
+
+# brokers_with DATA: starts a cluster that has only this data.
+brokers_with() { state && brokers_start cluster.py "$1" && at_exit "kill $brokers_pid"; }
+
+# brokers_up TOPICS: starts the healthy preset.
+brokers_up() { state && brokers_start cluster.py '' "$1" && at_exit "kill $brokers_pid"; }
 
 alone() { isolated "$KAFOPS" "$@" --bootstrap-server "$address" </dev/null; }
 
@@ -47,21 +66,17 @@ topics_read() { sed -n 's/^. configs //p' "$scratch/requests" | xargs; }
 requests() { grep -c " $1" "$scratch/requests"; }
 has_requests() { [ "$(requests "$1")" -ge "$2" ]; }
 
-# incident WORD...: starts offline.py again with this state, and forgets the journal.
+# incident WORD...: starts the preset of an incident with these words, and forgets the journal.
 incident()
 {
-    [ -z "${offline_pid:-}" ] || kill "$offline_pid"
-    rm -rf "$scratch/address" "$XDG_STATE_HOME/kafops"
+    # shellcheck disable=SC2016  # at_exit expands it
+    if [ -n "${incident_pid:-}" ]; then kill "$incident_pid"; else at_exit 'kill "$incident_pid"'; fi
+    rm -rf "$XDG_STATE_HOME/kafops"
     state "$@"
     forget_requests
-    LD_PRELOAD='' PYTHONPATH=$top_srcdir/tests/lib python3 -B "$top_srcdir/tests/peer/offline.py" "$scratch" \
-        >>"$scratch/cluster.log" 2>&1 &
-    # shellcheck disable=SC2016  # at_exit expands it
-    [ -n "${offline_pid:-}" ] || at_exit 'kill "$offline_pid"'
-    offline_pid=$!
-    poll test -s "$scratch/address"
-    address=$(cat "$scratch/address")
+    brokers_start offline.py ''
+    incident_pid=$brokers_pid
 }
 
-# changes: prints what offline.py has executed, such as "order orders=3,2,1; elect orders=3".
+# changes: prints what the brokers have executed, such as "order orders=3,2,1; elect orders=3".
 changes() { sed -n 's/^. change //p' "$scratch/requests" | paste -sd';' | sed 's/;/; /g'; }

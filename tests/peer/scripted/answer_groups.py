@@ -1,0 +1,99 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Answers the reads and the changes of consumer groups. Only ListGroups minds who coordinates a group."""
+import time
+
+from kafka_wire import array, ids, pack, take, take_text, text
+
+from . import errors
+from .state import Group
+
+QUOTA_TOLERANCE_MS = 10
+
+
+def groups(request):
+    request.begin("groups")
+    cluster = request.cluster
+    hidden = errors.GROUP_AUTHORIZATION_FAILED
+    entries = [text(name) + text("consumer") for name, group in cluster.groups.items()
+               if group.listed and cluster.coordinator_of(group) == request.broker
+               and request.error(name) != hidden]
+    error = 0 if request.error() == hidden else request.error()
+    pause = (cluster.quota_ms - QUOTA_TOLERANCE_MS) / 1000
+    request.store.quota_ends[request.broker] = time.monotonic() + pause
+    return pack("ih", cluster.quota_ms, error) + array(entries)
+
+
+def members(request):
+    names = [take_text(request.body) for _ in range(take(request.body, "i"))]
+    request.begin("members", subjects=names)
+    entries = []
+    for name in names:
+        group = request.cluster.groups.get(name)
+        state, listed = "Dead", []
+        if group:
+            state = "Stable" if group.members else "Empty"
+            listed = [member_entry(member_id, member) for member_id, member in group.members.items()]
+        entries.append(pack("h", request.error(name)) + text(name) + text(state) + text("consumer")
+                       + text("range") + array(listed))
+    return pack("i", 0) + array(entries)
+
+
+def member_entry(member_id, member):
+    assignment = b""
+    if member.partitions:
+        topics = [text(name) + ids(*numbers) for name, numbers in member.partitions.items()]
+        assignment = pack("h", 0) + array(topics) + pack("i", -1)
+    return (text(member_id) + text(member.client) + text(member.host) + pack("ii", 0, len(assignment))
+            + assignment)
+
+
+def commits(request):
+    name = take_text(request.body)
+    if time.monotonic() < request.store.quota_ends.get(request.broker, 0):
+        request.log("early")
+    request.begin("commits", subjects=[name])
+    error = request.error(name)
+    topics = []
+    for topic, offsets in request.cluster.groups.get(name, Group()).offsets.items():
+        entries = [pack("iqhh", number, offset, 0, request.error(topic))
+                   for number, offset in offsets.items()]
+        if entries and not error:
+            topics.append(text(topic) + array(entries))
+    return pack("i", 0) + array(topics) + pack("h", error)
+
+
+def commit(request):
+    def answer(topic, number):
+        offset = take(body, "q")
+        if request.version >= 6:
+            take(body, "i")  # the leader epoch
+        take_text(body)
+        if fault := request.failure(group):
+            return pack("h", fault.fail)
+        set_offset(request, group, topic, number, offset)
+        request.log_change("commit", f"{topic}={offset}")
+        return pack("h", 0)
+
+    body = request.body
+    group = take_text(body)
+    take(body, "i")  # the generation
+    take_text(body)  # the member
+    retention_ms = take(body, "q") if request.version < 5 else -1
+    request.begin("commit", "kept", retention_ms, subjects=[group])
+    return pack("i", 0) + request.for_partitions(answer)
+
+
+def remove_offsets(request):
+    def answer(topic, number):
+        if fault := request.failure(group):
+            return pack("h", fault.fail)
+        set_offset(request, group, topic, number, None)
+        return pack("h", 0)
+
+    group = take_text(request.body)
+    request.begin("remove-offsets", subjects=[group])
+    return pack("hi", 0, 0) + request.for_partitions(answer)
+
+
+def set_offset(request, group, topic, number, offset):
+    request.change({"groups": {group: {"offsets": {topic: {number: offset}}}}})

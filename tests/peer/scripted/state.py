@@ -1,0 +1,260 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The state of the scripted cluster: each field that a test can set, with its default.
+
+A state is never changed in place, so threads can share it. merge() returns the next state.
+"""
+from dataclasses import dataclass, field, is_dataclass, replace
+from typing import get_args, get_origin
+
+FROM_TOPIC, FROM_BROKER, FROM_CLUSTER, FROM_FILE, FROM_DEFAULT = 1, 2, 3, 4, 5
+HIDDEN = "<hidden>"  # a sensitive value, which the brokers send as null
+OFFSETS_TOPIC = "__consumer_offsets"
+
+# The oldest and the newest version that the brokers offer. They can only answer the newest.
+APIS = {"versions": [0, 3], "metadata": [0, 10], "dirs": [0, 1], "configs": [0, 1], "alter-configs": [0, 0],
+        "delete": [0, 1], "validate": [0, 0], "reassignments": [0, 0], "reassign": [0, 0], "elect": [0, 1],
+        "groups": [0, 2], "members": [0, 2], "commits": [0, 3], "commit": [0, 3], "remove-offsets": [0, 0],
+        "offsets": [0, 2], "fetch": [0, 11], "producers": [0, 0], "acls": [0, 2], "abort": [0, 1],
+        "list-transactions": [0, 0], "transactions": [0, 0],
+        "quorum": [0, 1], "cluster": [0, 2], "unregister": [0, 0], "eligible": [0, 0]}
+KRAFT_APIS = ("quorum", "cluster", "unregister", "eligible")
+
+
+def default(value):
+    return field(default_factory=value.copy)
+
+
+@dataclass(frozen=True)
+class Setting:
+    value: str = HIDDEN
+    source: int = FROM_DEFAULT
+    sensitive: bool = False  # unlike Kafka, the brokers still send the value
+
+
+@dataclass(frozen=True)
+class Broker:
+    up: bool = True  # if not, it is unlisted and fenced, leads nothing, and closes each connection
+    listed: bool = True  # in Metadata
+    registered: bool = True  # in DescribeCluster
+    fenced: bool = False
+    cordoned: bool = False  # the controller refuses each list of replicas with this broker
+    rack: str = None
+    address: str = None  # the advertised HOST:PORT (default: where the broker listens)
+    leads_to: int = None  # the broker that answers new connections to this broker's port
+    log_dirs: dict[str, str] = default({"/d": "current"})  # each has all replicas, as "current" or "future"
+    settings: dict[str, Setting] = default({})
+    sees: dict = default({})  # a patch of the cluster, only for the answers of this broker
+
+
+@dataclass(frozen=True)
+class Log:
+    """The log of one replica."""
+    end: int = 0
+    epoch: int = 0  # of the last batch
+    watermark: int = 0
+    has_batch: bool = True  # if not, Fetch returns no batch and no error
+    remote: bool = False  # only remote storage has the last batch
+
+
+@dataclass(frozen=True)
+class Producer:
+    """A producer with an open transaction in a partition."""
+    start: int = 0
+    epoch: int = 0
+    coordinator_epoch: int = 0
+    idle_seconds: int = 0
+
+
+@dataclass(frozen=True)
+class Partition:
+    replicas: list = default([1])
+    isr: list = None  # default: the replicas that are up, or else the first replica
+    leader: int = None  # -1 for none (default: the first replica of the ISR that is up)
+    epoch: int = 0
+    offline: list = default([])  # the replicas that Metadata reports as offline
+    eligible: list = default([])
+    last_leaders: list = default([])
+    adding: list = default([])
+    removing: list = default([])
+    size: int = 1000  # null: no log dir lists the partition
+    start: int = 0
+    end: int = 100
+    withholds_end: bool = False  # only a replica's request gets the end
+    # The first and the last offset that a search by time can find (default: the whole log). The records
+    # are one second apart, and the last one is written now. If empty, no record has a timestamp.
+    dated: list = None
+    future_record: int = None  # the offset of a record that is dated tomorrow
+    logs: dict[int, Log] = default({})  # by broker, for the replicas that differ from the leader
+    producers: dict[int, Producer] = default({})
+
+
+@dataclass(frozen=True)
+class Topic:
+    partitions: dict[int, Partition] = default({})
+    configs: dict[str, str] = default({})
+    listed: bool = True  # in Metadata
+    deleted: bool = False  # Metadata omits it, and the disks keep it until the cluster ends deletions
+
+
+@dataclass(frozen=True)
+class Member:
+    client: str = "app"
+    host: str = "/10.0.0.7"
+    partitions: dict[str, list] = default({})  # by topic
+
+
+@dataclass(frozen=True)
+class Group:
+    offsets: dict[str, dict[int, int]] = default({})  # by topic and partition
+    members: dict[str, Member] = default({})
+    coordinator: int = None  # default: the leader of __consumer_offsets-0, or else the controller
+    listed: bool = True  # in ListGroups
+
+
+@dataclass(frozen=True)
+class Transaction:
+    """A transaction as its coordinator knows it."""
+    coordinator: int = 1
+    producer: int = 0
+    epoch: int = 0
+    started_ms: int = 1
+    timeout_ms: int = 60000
+    partitions: dict[str, list] = default({})  # by topic
+
+
+@dataclass(frozen=True)
+class Follower:
+    """A voter or an observer of the metadata log."""
+    lag: int = 0
+    silent_ms: int = 0
+
+
+@dataclass(frozen=True)
+class Quorum:
+    leader: int = 101
+    epoch: int = 7
+    voters: dict[int, Follower] = default({103: Follower(), 101: Follower(), 102: Follower()})
+    observers: dict[int, Follower] = default({})
+    writes: bool = True  # if not, the applied offset stands
+    ticks: bool = True  # the leader writes two records per second, also when nothing changes
+    applied: int = None  # replaces the applied offset
+
+
+@dataclass(frozen=True)
+class Login:
+    """The brokers accept any token. SCRAM works with the password "secret"."""
+    session_ms: int = 0
+    once: bool = False  # a second login on a connection is refused
+    refusal: str = None  # each token is refused, and quoted as "token" or "decoded"
+
+
+@dataclass(frozen=True)
+class Fault:
+    """Which requests a fault hits, and what it does to them."""
+    request: str = "any"  # see REQUESTS in request.py
+    broker: int = None  # default: all
+    executed: bool = False  # the request is executed first, so delay, hold and drop only hit its answer
+    times: int = None  # it only hits so many requests
+
+    fail: int = None  # Kafka's error code. Nothing is executed, even with the code 0
+    message: str = None
+    subject: str = None  # only this topic, group, broker or transactional id fails. NAME* is a prefix
+    delay: float = 0  # seconds
+    hold: bool = False  # no answer until the fault is removed, unless the whole request fails
+    drop: bool = False  # the broker closes the connection
+    then: dict = default({})  # a patch of the cluster, applied when the fault hits
+
+
+@dataclass(frozen=True)
+class Cluster:
+    id: str = "scripted"
+    kraft: bool = False
+    controller: int = 1
+    names_controller: bool = True  # in Metadata
+    brokers: dict[int, Broker] = default({})
+    topics: dict[str, Topic] = default({})
+    groups: dict[str, Group] = default({})
+    transactions: dict[str, Transaction] = default({})
+    faults: dict[str, Fault] = default({})
+
+    apis: dict[str, list] = default(APIS)  # those of KRAFT_APIS are offered only with `kraft`
+    quorum: Quorum = Quorum()
+    settings: dict[str, Setting] = default({"min.insync.replicas": Setting("1")})  # of each broker
+    broker_defaults: dict[str, Setting] = default({})  # the dynamic defaults of the cluster
+    topic_defaults: dict[str, str] = default({})
+    ends_deletions: bool = True
+    ends_moves: bool = True  # at once. If not, a move ends when its target leads and it is sent again
+    transactional_prefixes: list = default([])  # of the transactional ids that have an ACL
+    batches_per_fetch: int = None
+    quota_ms: int = 0  # ListGroups asks for this pause
+    login: Login = Login()
+    certificate: str = None  # new connections use TLS, with FOLDER/certs/NAME.pem of certs.sh
+
+    def is_up(self, broker):
+        return broker in self.brokers and self.brokers[broker].up
+
+    def partition(self, topic, number):
+        if topic not in self.topics:
+            return None
+        return self.topics[topic].partitions.get(number)
+
+    def isr_of(self, partition):
+        if partition.isr is not None:
+            return partition.isr
+        return list(filter(self.is_up, partition.replicas)) or partition.replicas[:1]
+
+    def leader_of(self, partition):
+        candidates = self.isr_of(partition) if partition.leader is None else [partition.leader]
+        return next(filter(self.is_up, candidates), -1)
+
+    def coordinator_of(self, group):
+        if group.coordinator is not None:
+            return group.coordinator
+        partition = self.partition(OFFSETS_TOPIC, 0)
+        return self.leader_of(partition) if partition else self.controller
+
+
+class BadState(Exception):
+    """A mistake in a test."""
+
+
+def merge(old, patch, kind=Cluster):
+    """Returns `old` with the values of `patch`, much like a JSON merge patch (RFC 7386).
+
+    In a table such as `topics`, a new key adds an entry, None removes one, and "*" means all entries.
+    A list, or an instance of a class above, replaces the old value.
+    """
+    is_table = get_origin(kind) is dict
+    if is_dataclass(patch) or not (is_table or is_dataclass(kind)):
+        return checked(patch, kind)
+    checked(patch, dict)
+    if patch is None:
+        return kind()
+    if is_table:
+        return merge_table(old or {}, patch, *get_args(kind))
+    old = old or kind()
+    values = {}
+    for name, value in patch.items():
+        if name not in kind.__annotations__:
+            raise BadState(f"{kind.__name__} has no field {name}. See tests/peer/scripted/state.py.")
+        values[name] = merge(getattr(old, name), value, kind.__annotations__[name])
+    return replace(old, **values)
+
+
+def merge_table(old, patch, key_kind, entry_kind):
+    table = dict(old)
+    for name, value in patch.items():
+        keys = list(table) if name == "*" else [key_kind(name)]
+        for key in keys:
+            if value is None:
+                table.pop(key, None)
+            else:
+                table[key] = merge(table.get(key), value, entry_kind)
+    return table
+
+
+def checked(value, kind):
+    allowed = (int, float) if kind is float else kind
+    if value is not None and not isinstance(value, allowed):
+        raise BadState(f"{value!r} is no {kind.__name__}. See tests/peer/scripted/state.py.")
+    return value
