@@ -40,6 +40,12 @@ ok 'a wait that times out fails the test, also in a subshell' \
     fails_with 'timed out after 0 s: false' 'ok one true' ': "$(WAIT=0 poll false)"' done_testing
 ok 'a misspelt command fails the test, also if its failure is expected' \
     fails_with 'command not found: flase' "ok one eval '! flase'" done_testing
+ok 'no output is no proof if the command has failed' \
+    fails_with 'no output, but exit status 1: false' 'is one "$(isolated false | cat)" ""' done_testing
+ok '... unless that status is expected, or belongs to an earlier check' passes \
+    'is one "$(MAY_EXIT=1 isolated false)" ""' 'is two "$(isolated false; echo $?)" 1' 'is three "" ""' done_testing
+ok 'a command that crashes fails the test, even if no check notices it' \
+    fails_with 'a command crashed with status 139' 'isolated sh -c "kill -SEGV \$\$"' 'ok one true' done_testing
 LIMIT=1 ok 'a test over its time limit fails' fails_with 'over the time limit of 1 s' 'ok one true' 'poll false'
 ok 'a wait that uses more than half of its limit is logged' \
     passes 'late() { SECONDS=$((SECONDS + 40)); }' 'WAIT=60 ok one poll late' done_testing

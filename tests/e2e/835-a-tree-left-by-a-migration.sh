@@ -32,6 +32,6 @@ LD_PRELOAD='' "$top_srcdir/tests/peer/cluster.py" "$scratch" 1 >"$scratch/cluste
 at_exit "kill $!"
 poll test -s "$scratch/address"
 printf 'set\t/cluster/id\t{"version":"1","id":"scripted"}\n' | sandbox zk-batch
-is '... also if the brokers answer' "$(topics --bootstrap-server "$(cat "$scratch/address")" | tail -n +2)" ''
+is '... also if the brokers answer' "$(MAY_EXIT=5 topics --bootstrap-server "$(cat "$scratch/address")" | tail -n +2)" ''
 ok '... for the same reason' grep -q 'moved to KRaft' "$scratch/topics.log"
 done_testing

@@ -229,7 +229,7 @@ swap_map()
 brokers_with_dirs() { items 'select(.log_dir).broker' dirs | xargs; }
 
 # foreign_dirs: prints the log dirs that kafops lists for another broker than their own.
-foreign_dirs() { items '.broker as $id | .log_dir // empty | select(contains("/broker-\($id)/") | not)' dirs; }
+foreign_dirs() { MAY_EXIT=5 items '.broker as $id | .log_dir // empty | select(contains("/broker-\($id)/") | not)' dirs; }
 
 # cluster_state: what the changes of swapped_map would alter.
 cluster_state() { kafka_partitions --topic kept && kafka_throttles brokers && on_disk '[123]' kept; }

@@ -42,7 +42,7 @@ start_shipping() { must sandbox consume shipping orders,logs picky log="$scratch
 # unread PATTERN: counts these acknowledged records that the consumer didn't get.
 unread() { comm -23 <(grep "$1" written | sort -u) <(sort -u processed) | wc -l; }
 lists() { items ".$1 | join(\"\")" describe --topic "$2" | sort | xargs; }
-duties() { items '[.findings[] | select(.commands) | .kind] | join(" ")' status; }
+duties() { MAY_EXIT='1 2' items '[.findings[] | select(.commands) | .kind] | join(" ")' status; }
 is_next() { wait_text -E "^> +next +$1"; }
 # confirm COUNT: on the page of a check.
 confirm() { wait_text -E '[Tt]ype the number' && answer "$1"; }

@@ -92,6 +92,7 @@ skip() { printf 'ok %d - %s # SKIP %s\n' $((++harness_checks)) "$1" "$2"; }
 harness_result()
 {
     harness_checks=$((harness_checks + 1))
+    forget_failed_commands
     if [ "$1" = 0 ]; then
         printf 'ok %d - %s\n' "$harness_checks" "$2"
     else
@@ -113,12 +114,19 @@ ok()
     harness_result $? "$1" "failed: ${*:2}"
 }
 
-# is CLAIM GOT EXPECTED: compares two texts.
+# is CLAIM GOT EXPECTED: compares two texts. A command that fails prints nothing either, so an empty
+# EXPECTED also needs each `isolated` command in a subshell to have succeeded since the last check or wait.
 is()
 {
+    if [ -z "$2$3" ] && [ -s "$scratch/failed-commands" ]; then
+        harness_result 1 "$1" "no output, but $(cat "$scratch/failed-commands")"
+        return
+    fi
     test "$2" = "$3"
     harness_result $? "$1" "     got: $2" "expected: $3"
 }
+
+forget_failed_commands() { [ ! -s "$scratch/failed-commands" ] || : >"$scratch/failed-commands"; }
 
 # done_testing: the last line of every script. A script that doesn't reach it fails.
 done_testing()
@@ -158,6 +166,7 @@ holds_within()
         else sleep 0.4
         fi
     done
+    forget_failed_commands
 }
 
 # poll COMMAND...: waits until the command succeeds. After $WAIT (60) seconds, the script fails.
@@ -196,8 +205,19 @@ harness_env=(PATH="$PATH" HOME="$scratch" TMPDIR="$scratch" LANG=C.UTF-8 TZ=UTC 
     UBSAN_OPTIONS="log_path=$scratch/ubsan.san:print_stacktrace=1"
     TSAN_OPTIONS="log_path=$scratch/tsan.san" ${LD_PRELOAD:+LD_PRELOAD="$LD_PRELOAD"})
 
-# isolated COMMAND...: runs the command with the scratch folder as its home.
-isolated() { env -i "${harness_env[@]}" "$@"; }
+# isolated COMMAND...: runs the command with the scratch folder as its home. A crash fails the script.
+# For `is`, the statuses in MAY_EXIT, such as '1 2', count as success.
+isolated()
+{
+    local harness_status=0
+    env -i "${harness_env[@]}" "$@" || harness_status=$?
+    if [[ $harness_status == 13[24569] ]]; then
+        script_fails "a command crashed with status $harness_status: $*"
+    elif [ "$BASH_SUBSHELL" -gt 0 ] && [[ " 0 ${MAY_EXIT:-} " != *" $harness_status "* ]]; then
+        echo "exit status $harness_status: $*" >>"$scratch/failed-commands"
+    fi
+    return "$harness_status"
+}
 
 # says_once TEXT STATUS COMMAND...: the command exits with STATUS and one line on standard error.
 says_once()
