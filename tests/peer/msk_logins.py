@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""msk_logins.py FILE: checks the logins that cluster.py wrote, as Amazon MSK would.
+"""msk_logins.py FILE: checks the logins that the scripted cluster wrote, as Amazon MSK would.
 
 Prints each different login once: "MECHANISM KEY-ID REGION [SESSION-TOKEN]", and "forged" before
 it unless the key "secret-of-KEY-ID" signed it within the last 15 minutes.
