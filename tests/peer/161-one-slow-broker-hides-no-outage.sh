@@ -9,9 +9,9 @@ says() { grep -qE -- "$1" <<<"$2" || ! diag "$2"; }
 
 brokers_up 3
 # kafops waits for a broker during most of --timeout. Only a sixth is left for a slow start.
-state kraft leaderless slow-2=2
+state kraft leaderless slow-2=4
 ok 'status reports what the other brokers know, and names the slow one' \
-    says "CRITICAL - .*broker 2 doesn't answer.* partitions offline" "$(plugin --timeout 4)"
+    says "CRITICAL - .*broker 2 doesn't answer.* partitions offline" "$(plugin --timeout 8)"
 ok '... and the gauges keep their label' \
     says 'kafops_status.cluster="scripted". 2' "$(alone status --output prometheus --timeout 2 2>/dev/null)"
 

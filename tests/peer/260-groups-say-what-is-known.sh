@@ -53,7 +53,9 @@ ok '... and is one label for Prometheus' \
     <(alone status --group '(?s).*' --output prometheus)
 
 state groups late-groups
+answer_at_once
 is 'each of many groups gets an age' "$(answer_of '[.items[].seconds_behind | numbers] | length' groups)" '0 602'
+delay_answers
 state groups undated
 answer_of . groups >/dev/null
 ok '... or a warning says why not' warns 'the time behind of 1 group is unknown: timestamps are missing'
@@ -129,6 +131,7 @@ is 'invented partitions of a member are limited' \
     "$(answer_of '.items | length' groups --group audit --partitions)" '5 1000'
 
 state groups many-groups
+answer_at_once
 console_start --bootstrap-server "$address" --view groups
 ok 'of 50,000 groups, the console follows a stated number' wait_text 'follows 5,000 groups'
 done_testing

@@ -46,7 +46,7 @@ is '... unless only one replica is alive' "$(preview "$choice")" '0 [2,"would-el
 state old-epoch no-batch-3
 is 'a replica without a known epoch blocks the choice' "$(preview "$choice")" '3 [null,"refused","replica-unread"]'
 state silent-3
-is 'a replica that does not answer blocks the choice' "$(preview "$choice" orders --timeout 2s)" \
+is 'a replica that does not answer blocks the choice' "$(preview "$choice")" \
     '3 [null,"refused","replica-unread"]'
 state unclean
 ok 'unclean elections get a warning' grep -q 'unclean.leader.election.enable is true' <(alone rescue 2>&1)

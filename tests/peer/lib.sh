@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
 #
-# Runs kafops without ZooKeeper against the scripted cluster; see CONTRIBUTING.md#a-scripted-test.
+# Runs kafops without ZooKeeper against the scripted cluster. See CONTRIBUTING.md#a-scripted-test.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../lib/harness.sh"
@@ -22,7 +22,9 @@ inject() { given "{faults: {\"$(wc -l <"$scratch/data")\": $1}}"; }
 no_faults() { given '{faults: {"*": null}}' && delay_answers; }
 
 # ANSWER_DELAY=0.2 delays each answer by so many seconds, to show whether a test needs a fast machine.
-delay_answers() { [ -z "${ANSWER_DELAY:-}" ] || inject "{delay: $ANSWER_DELAY}"; }
+delay_answers() { [ -z "${ANSWER_DELAY:-}" ] || given "{faults: {answer_delay: {delay: $ANSWER_DELAY}}}"; }
+# answer_at_once: ends that delay. A step with hundreds of requests needs this, because the delays add up.
+answer_at_once() { given '{faults: {answer_delay: null}}'; }
 
 # brokers_start SCRIPT DATA ARG...: sets $address and $brokers_pid.
 brokers_start()
