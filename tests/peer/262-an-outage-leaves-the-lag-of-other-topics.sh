@@ -24,10 +24,12 @@ is '... and only its lag is unknown' "$(lags)" '5 [["orders",60],["payments",nul
 inject '{request: "commits", broker: 2, fail: 14}'
 is 'a coordinator that is loading leaves no lag' "$(answer_of '[.items[].lag]' groups)" '5 [null]'
 no_faults
-inject '{request: "offsets", drop: true, times: 1}'
-is 'a lost connection to a leader does not cost the lag' "$(lags)" '5 [["orders",60],["payments",null]]'
+inject '{request: "offsets", drop: true}'
+is '... nor does a leader that closes the connection' \
+    "$(answer_of '[.items[].lag | numbers]' groups --group billing --partitions --timeout 5s)" '5 []'
+no_faults
 inject '{request: "offsets", delay: 0.3}'
-is '... nor does a slow leader' "$(lags)" '5 [["orders",60],["payments",null]]'
+is 'a slow leader still gives the lag' "$(lags)" '5 [["orders",60],["payments",null]]'
 no_faults
 
 given '{brokers: {"2": {up: false}}}'
