@@ -55,8 +55,9 @@ fi
 poll has_isr 123
 write 1 "${topics[@]}" solo
 must sandbox stop-broker 2
-poll has_isr 13
+# With ZooKeeper, a leader can put a stopping broker back into the ISR. It stays until it misses a write.
 write 101 "${topics[@]}"
+poll has_isr 13
 must sandbox kill-broker 3
 poll has_isr 1
 write 201 "${topics[@]}"
