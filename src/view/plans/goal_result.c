@@ -17,19 +17,13 @@ struct digest {
 	bool has_except_warning; /* the field shows its own "nothing-excluded" */
 };
 
-/* Names the field Except where the finding names its option. */
 static void put_finding(struct strbuf *out, const struct plan_finding *finding)
 {
-	static const char option[] = "--exclude-topic ";
-
 	if (finding->topic && finding->partition >= 0)
 		strbuf_printf(out, "%s %d: ", finding->topic, finding->partition);
 	else if (finding->topic)
 		strbuf_printf(out, "%s: ", finding->topic);
-	if (str_starts(finding->text, option))
-		strbuf_printf(out, "In Except, %s", finding->text + strlen(option));
-	else
-		strbuf_put(out, finding->text);
+	strbuf_put(out, finding->text);
 }
 
 /* Inserts after the findings that are at least as severe. A full list drops its last one. */

@@ -220,18 +220,6 @@ static void all_errors_precede_the_warning_about_a_pin(void **state)
 	assert_has(findings[2].text, "Pinned row a 0: ");
 }
 
-static void the_result_names_the_field_except_instead_of_its_option(void **state)
-{
-	drain_broker_1();
-	type(TEXT_EXCEPT, ".*");
-	assert_true(plan());
-	assert_has(shown(&result_pane), "In Except, .* matches every topic");
-	type(TEXT_TOPICS, "a");
-	type(TEXT_EXCEPT, "b");
-	assert_true(plan());
-	assert_has(shown(&result_pane), "In Except, b matches no selected topic");
-}
-
 static void a_mistyped_item_of_except_is_named_only_next_to_the_field(void **state)
 {
 	drain_broker_1();
@@ -599,7 +587,6 @@ UNIT_MAIN()
 		TEST(another_broker_takes_the_place_of_the_removed_one),
 		TEST(a_pin_that_keeps_a_drained_broker_is_named),
 		TEST(all_errors_precede_the_warning_about_a_pin),
-		TEST(the_result_names_the_field_except_instead_of_its_option),
 		TEST(a_mistyped_item_of_except_is_named_only_next_to_the_field),
 		TEST(goal_marks_each_broker_that_the_planner_avoids),
 		TEST(no_goal_changes_a_pinned_row),
