@@ -9,6 +9,7 @@ import statistics
 import subprocess
 import sys
 import time
+import traceback
 from collections import Counter
 from dataclasses import dataclass
 
@@ -40,7 +41,7 @@ class Case:
     kafka: str
     topics: list
     throttle: int = 2 * MB
-    is_timed: bool = True  # else one drain by kafops only shows that the throttle holds
+    is_timed: bool = True  # False: one drain by kafops, not compared with Kafka's tool
     known_limit: float = RATIO_MAX  # above that: a goal that isn't reached; see doc/speed.md
 
 
@@ -55,6 +56,16 @@ CASES = {
     "holds": Case("4.4.0", HALF_MB, throttle=4 * MB, is_timed=False),
     "holds-zookeeper": Case("2.8.2", HALF_MB, is_timed=False),
 }
+
+
+@contextlib.contextmanager
+def running(command):
+    """Writes the output to LOG. Kills the process after the block, so that a stuck drain ends."""
+    with LOG.open("w") as log, subprocess.Popen(command, stdout=log, stderr=log) as process:
+        try:
+            yield process
+        finally:
+            process.kill()
 
 
 def log_bytes(folder):
@@ -178,6 +189,10 @@ class Drain:
         assert undone.returncode == 0, undone.stdout[-2000:] + undone.stderr[-2000:]
         assert happens(lambda: time.monotonic() > forgotten and self.has_each_log_once(), 600)
 
+    def tool_clears_throttles(self):
+        output = self.cluster.reassign_tool("--verify", "--reassignment-json-file", PLAN)
+        return "Clearing broker-level throttles" in output
+
     def by_tool(self):
         """The tool's --verify, which removes the throttles, isn't timed.
 
@@ -187,24 +202,21 @@ class Drain:
         PLAN.write_text(plan_text(*(entry(part["topic"], part["replicas"], part["partition"])
                                     for part in planned)))
         timeline = Timeline(self.items)
-        with LOG.open("w") as log, subprocess.Popen(
-                [SANDBOX, "kafka", "reassign-partitions", "--bootstrap-server",
-                 self.cluster.servers, "--execute", "--reassignment-json-file", PLAN,
-                 "--throttle", str(self.case.throttle)],
-                stdout=log, stderr=log) as tool:
+        with running([SANDBOX, "kafka", "reassign-partitions", "--bootstrap-server", self.cluster.servers,
+                      "--execute", "--reassignment-json-file", PLAN,
+                      "--throttle", str(self.case.throttle)]) as tool:
             while timeline.open:
                 assert not tool.poll(), LOG.read_text()[-2000:]
                 time.sleep(0.25)
                 timeline.sample()
-        self.cluster.reassign_tool("--verify", "--reassignment-json-file", PLAN)
+            tool.wait(60)
+        assert happens(self.tool_clears_throttles, 120)
         return timeline
 
     def by_kafops(self):
         timeline = Timeline(self.items)
-        with LOG.open("w") as log, subprocess.Popen(
-                self.kafops("reassign", "--operate", "--execute", "--reassignment-json-file", PLAN,
-                            "--expect-partitions", len(self.items)),
-                stdout=subprocess.DEVNULL, stderr=log) as run:
+        with running(self.kafops("reassign", "--operate", "--execute", "--reassignment-json-file", PLAN,
+                                 "--expect-partitions", len(self.items))) as run:
             asking = None
             while run.poll() is None:
                 timeline.sample()
@@ -244,11 +256,12 @@ class Drain:
                 errors.append(abs((left or 0) - (seconds - when)))
                 self.require(left is not None and errors[-1] <= max(15, (seconds - when) / 4),
                              f"after {when:.0f} s, the time left was {left}")
+        self.require(errors, "kafops reported no time left")
         # Each of the three fetchers of a lane can make one fetch beyond the quota.
         lead = timeline.lead(self.case.throttle)
         self.require(lead <= BURST_SECONDS * self.case.throttle + 3 * FETCH,
                      "a broker has exceeded the throttle beyond Kafka's burst")
-        return f", forecast {low} to {high} s, time left off by up to {max(errors):.0f} s"
+        return f", forecast {low} to {high} s, time left off by up to {max(errors, default=0):.0f} s"
 
     def turn(self, who):
         """Returns the seconds of one drain, and the least that its plan needs."""
@@ -293,11 +306,14 @@ def passes(name, rounds):
     print(f"drain {name}: Kafka {case.kafka}, {case.throttle // MB} MB/s", flush=True)
     with start_cluster(case) as cluster:
         drain = Drain(cluster, case)
-        drain.create_topics()
-        if case.is_timed:
-            drain.compare(rounds)
-        else:
-            drain.turn("kafops")
+        try:
+            drain.create_topics()
+            if case.is_timed:
+                drain.compare(rounds)
+            else:
+                drain.turn("kafops")
+        except Exception:  # the other cases still run
+            drain.faults.append(traceback.format_exc())
     for fault in drain.faults:
         print(f"  FAILED: {fault}")
     return not drain.faults

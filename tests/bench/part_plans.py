@@ -37,7 +37,7 @@ def list_edit(console):
     assert console.shows(r"> bench-.* 1,2,3 ")
     undo = rested_ms(console, "u")
     assert not console.shows(r"> bench-.* 1,2,3")
-    return {"all": sum(keys) + undo, "edit": sum(keys)}
+    return {"all": sum(keys) + undo, "edit": max(keys)}
 
 
 def matrix_edit(console):

@@ -26,6 +26,8 @@ def refresh(page, rows):
 
 
 results, *pages = map(Path, sys.argv[1:])
+if "result:  passed" not in results.read_text():
+    sys.exit(f"{results}: the benchmark didn't pass. No page was changed.")
 measured = {name_of(line): line for line in results.read_text().splitlines() if line.startswith("|")}
 for path in pages:
     path.write_text("".join(refresh(path, measured)))
