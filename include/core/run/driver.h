@@ -39,11 +39,11 @@ struct driver_status {
 	bool is_settled;     /* nothing is due, and the throttles are as the run wants them */
 	bool lacks_throttle; /* a live broker refuses a throttle of the run, or is unreachable */
 	bool has_full_dir;   /* the run has paused; ORDER_CANCEL_FULL helps */
-	bool has_closed_gate; /* ORDER_CONTINUE accepts what the blocker names */
-	bool is_giving_way;   /* that gate is a consumer group */
-	wall_ms rises_at;     /* of a throttle that has given way, if no group blocks the run */
-	const char *pace;     /* why fewer partitions move than `parallel` allows; may be NULL */
-	bool is_measuring;    /* that reason is the wait for the producers' rates */
+	bool has_closed_gate;    /* ORDER_CONTINUE accepts what the blocker names */
+	bool is_giving_way;      /* that gate is a consumer group */
+	wall_ms rises_at;        /* of a throttle that has given way, if no group blocks the run */
+	const char *wait_reason; /* why fewer partitions move than `parallel` allows; may be NULL */
+	bool is_measuring;       /* that reason is the wait for the producers' rates */
 };
 
 /* Borrows the run, which is new or was read from its file. */

@@ -59,8 +59,8 @@ static void say_progress(struct follower *fo, const struct run_entry *entry)
 		advise(fo, progress_floor_text(&pr, fo->ar));
 	if (entry->error || entry->status->blocker)
 		advise(fo, entry->error ? entry->error : entry->status->blocker);
-	else if (entry->status->pace && (!fo->has_bar || entry->status->is_measuring))
-		advise(fo, entry->status->pace);
+	else if (entry->status->wait_reason && (!fo->has_bar || entry->status->is_measuring))
+		advise(fo, entry->status->wait_reason);
 	if (entry->error && run_has_varying_rate(run))
 		advise(fo, RUN_RATE_STAYS);
 	if (run->mode == RUN_PAUSED || entry->status->has_closed_gate)

@@ -37,7 +37,7 @@ static bool may_end_unseen(const struct shares *sh, const struct share_copy *cop
 	return sh->is_final || copy->may_end_unseen;
 }
 
-/* A leader sends the most when those copies of other leaders have ended that may end unseen. */
+/* Assumes each leader's worst case: other leaders' copies have ended, if they may end unseen. */
 static void add_demands(struct shares *sh)
 {
 	uint32_t *n_unseen = NULL; /* by leader, then by target */

@@ -213,7 +213,7 @@ static int room_of(const struct view *view)
 static struct run_lanes put_open(struct view *view, const struct run_entry *entry)
 {
 	struct page *pg = &view->page;
-	const char *pace = NULL; /* why a broker waits */
+	const char *wait_reason = NULL; /* why a broker waits */
 	struct own_moves own = run_moves_of(view, entry);
 	struct run_lanes lanes;
 	struct progress pr =
@@ -225,9 +225,9 @@ static struct run_lanes put_open(struct view *view, const struct run_entry *entr
 		page_gap(pg);
 	for (size_t i = 0; entry->status && i < lanes.n; i++)
 		if (entry->status->is_measuring || (lanes.v[i].has_work && !lanes.v[i].has_started))
-			pace = entry->status->pace;
+			wait_reason = entry->status->wait_reason;
 	lanes = run_put_lanes(view, entry->run, lanes, room_of(view) - MOVE_ROWS_MIN);
-	page_text(pg, "", pace, CELL_DIM);
+	page_text(pg, "", wait_reason, CELL_DIM);
 	run_put_moves(view, own, room_of(view));
 	return lanes;
 }

@@ -178,7 +178,7 @@ static bool is_held_back(struct driver *driver, const struct run_facts *facts)
 	struct command *cm = driver_step(driver, facts);
 
 	command_free(&cm);
-	return driver_status(driver)->pace != NULL;
+	return driver_status(driver)->wait_reason != NULL;
 }
 
 static void small_partitions_that_follow_large_ones_say_so(void **state)
@@ -192,7 +192,7 @@ static void small_partitions_that_follow_large_ones_say_so(void **state)
 
 	run->settings.plan.throttle = 100000;
 	assert_true(is_held_back(driver, &facts));
-	assert_non_null(strstr(driver_status(driver)->pace, "wait for large ones"));
+	assert_non_null(strstr(driver_status(driver)->wait_reason, "wait for large ones"));
 	driver_free(&driver);
 }
 

@@ -219,7 +219,7 @@ static void adjust_portion(const struct driver *dr, struct broker_lane *lane)
 	budget->portion = wanted < budget->withheld ? wanted : budget->withheld;
 }
 
-/* `in_flight` is that of the last step, so it has all copies that may have run since. */
+/* `in_flight` is still from the last step, so it includes all copies that may have run since. */
 static void pay_off(const struct driver *dr, struct budget *budget, dur_ms time)
 {
 	bool awaits_lower_rates = dr->rates_in_force_at.ms < budget->raised_at.ms;

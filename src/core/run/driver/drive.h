@@ -214,7 +214,7 @@ struct driver {
 	uint64_t noted_error;        /* a hash of the last connection error in the transcript */
 	struct strbuf noted;         /* the last blocker in the transcript */
 	struct strbuf gate, failure; /* of the last scheduling, and of the last request */
-	const char *pace;            /* why fewer partitions move than may; static */
+	const char *wait_reason;     /* why fewer partitions move than allowed; static */
 	mono_ms began_at, not_before, retry_at, schedule_at, note_at, others_seen_at;
 	mono_ms others_sent_at;  /* another run has sent no request since then */
 	uint64_t others_hash;    /* of the times of their last requests */

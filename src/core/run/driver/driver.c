@@ -328,7 +328,7 @@ static void report(struct driver *dr, bool is_sending)
 	note_blocker(dr);
 	if (dr->run->mode == RUN_PAUSED && !drive_is_closing(dr))
 		drive_block(dr, "The run is paused. It doesn't finish until you resume it.");
-	dr->status.pace = dr->may_start ? dr->pace : NULL;
+	dr->status.wait_reason = dr->may_start ? dr->wait_reason : NULL;
 	if (dr->status.phase != before && dr->status.phase >= DRIVER_SUBMITTED)
 		conclude(dr);
 }

@@ -17,7 +17,7 @@ enum {
 	PROMPT_MS = 4000,   /* a small copy that takes less shows that the brokers can take more */
 	LATE_MS = 8000,     /* much longer ones would tie up the whole budget */
 	BATCH_MS = 500,     /* between small batches, so that other requests get a turn */
-	HELD_SECONDS = 10,  /* a log is assumed to hold the writes of at least this time */
+	HELD_SECONDS = 10,  /* like UNMEASURED_SECONDS, for a log that copies within a second */
 	IDLE_BYTES = 64 << 10, /* a smaller partition is assumed to have no writes */
 	MEASURE_MS = 30000     /* writes that aren't measured by then never will be */
 };
@@ -43,8 +43,8 @@ struct part_choice {
 /* ---- the rates of listed copies ---- */
 
 /*
- * -1: unknown. Such copies go one at a time, which leaves the throttle unused if they end before
- * the measurement does. So short copies get an estimate.
+ * Returns the writes in bytes per second, or -1 if unknown. Copies with unknown writes go one at a
+ * time, which wastes the throttle if they are short. So a short copy gets an estimate.
  */
 static int64_t writes_of(const struct driver *dr, const struct task *task)
 {
@@ -147,7 +147,7 @@ static const char *take_shares(struct part_choice *ch, const struct task *task)
 	if (!ch->is_measuring)
 		return "With more partitions at once, the producers' writes would use too much of "
 		       "the throttle.";
-	if (!ch->dr->pace)
+	if (!ch->dr->wait_reason)
 		ch->dr->status.is_measuring = true;
 	return "kafops measures the producers' writes before it sends more partitions.";
 }
@@ -162,11 +162,11 @@ static bool note_gate(struct part_choice *ch, const char *gate)
 	return gate != NULL;
 }
 
-/* The same for a wait that ends by itself. */
+/* True: the partition must wait. The wait ends by itself, and the first reason is kept. */
 static bool note_wait(struct part_choice *ch, const char *why)
 {
-	if (!ch->dr->pace)
-		ch->dr->pace = why;
+	if (!ch->dr->wait_reason)
+		ch->dr->wait_reason = why;
 	return why != NULL;
 }
 
@@ -442,7 +442,7 @@ void schedule_tasks(struct driver *dr)
 
 	if (!is_between_batches) {
 		dr->is_at_fill_limit = dr->status.is_measuring = false;
-		dr->pace = NULL;
+		dr->wait_reason = NULL;
 		strbuf_clear(&dr->gate);
 	}
 	if (wants_large || wants_small)

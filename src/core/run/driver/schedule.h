@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What the files share that choose the next partitions: backlog.c, budget.c, load.c, schedule.c. */
+/* Shared by the scheduler's files: backlog.c, budget.c, load.c and schedule.c. */
 #ifndef CORE_RUN_DRIVER_SCHEDULE_H
 #define CORE_RUN_DRIVER_SCHEDULE_H
 
