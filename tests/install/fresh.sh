@@ -3,7 +3,7 @@
 #
 # tests/install/fresh.sh ROOT: follows the README and doc/install.md on a fresh Debian, with the last commit.
 # Create ROOT with `debootstrap --variant=minbase RELEASE ROOT`; this test changes only copies.
-# Needs root and about 25 minutes. Kafka's jars are copied from this machine's cache.
+# Needs root and about 30 minutes. Kafka's jars are copied from this machine's cache.
 # Writes one file in tests/results for each Debian release.
 
 if [ -f "${1:-}/etc/debian_version" ] && [ -z "${RESULT_NAME:-}" ]; then
@@ -30,29 +30,47 @@ inside()
     return 1
 }
 
+# kafops_in SYSTEM PROGRAM ARG...
+kafops_in() { env -i PATH="$PATH" HOME=/root chroot "$scratch/$1" "${@:2}" --zookeeper "$KAFOPS_ZK" >&2; }
+
 # deletes SYSTEM PROGRAM TOPIC
 deletes()
 {
     sandbox zk-get "/brokers/topics/$3" >/dev/null &&
-        env -i PATH="$PATH" HOME=/root chroot "$scratch/$1" "$2" delete --zookeeper "$KAFOPS_ZK" \
-            --topic "$3" --operate --execute --expect-count 1 --wait --for 2m >&2 &&
+        kafops_in "$1" "$2" delete --topic "$3" --operate --execute --expect-count 1 --wait --for 2m &&
         wait_znode "/brokers/topics/$3" absent
+}
+
+# moves SYSTEM PROGRAM: moves a new topic from broker 1 to broker 2.
+moves()
+{
+    echo 'moved 1 @1' | sandbox make && sandbox fill moved 1000000 >&2 &&
+        kafops_in "$@" plan --topic moved --to 2 --output-file /root/plan.json &&
+        kafops_in "$@" reassign --reassignment-json-file /root/plan.json --throttle 10MB \
+            --operate --execute --expect-partitions 1 &&
+        sandbox kafka topics --describe --topic moved | grep -P 'Leader: 2\tReplicas: 2\t' >&2
 }
 
 install='apt-get install -qy --no-install-recommends'
 tree=$scratch/builder/kafops
-for system in builder user; do
+for system in builder user cloner; do
     cp -a "$1" "$scratch/$system"
     printf '127.0.0.1 localhost %s\n' "$(hostname)" >"$scratch/$system/etc/hosts"
 done
 mkdir -p "$tree" "$scratch/builder/root/.cache/kafops/jars" "$scratch"/{bare,static}/root
 git -C "$top_srcdir" archive HEAD | tar -xC "$tree"
+git clone --quiet --bare --no-local "$top_srcdir" "$scratch/cloner/srv/kafops.git"
 sandbox prepare --kafka 2.8.2
 sandbox prepare --kraft --kafka 4.4.0
 cp -a "${KAFOPS_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/kafops}/jars/"{2.8.2,4.4.0} \
     "$scratch/builder/root/.cache/kafops/jars"
 
 echo "Debian $(cat "$1/etc/debian_version"), Kafka 2.8.2"
+ok 'git clone and scripts/install work' inside cloner \
+    "apt-get update; $install git
+    git clone file:///srv/kafops.git /root/kafops
+    /root/kafops/scripts/install
+    rm -r /root/kafops /srv/kafops.git"
 inside builder 'setpriv --reuid 65534 /kafops/scripts/demo --shot' >/dev/null
 is 'a user without root gets one command' "$(grep -c 'apt-get install' "$scratch/out")" 1
 ok 'that command works' inside builder "$(grep 'apt-get install' "$scratch/out" || echo false)"
@@ -72,7 +90,10 @@ inside builder 'ldd /kafops/build/demo/kafops-portable | grep -o "/[^ ]*" | tar 
 tar -xf "$scratch/builder/glibc.tar" -C "$scratch/bare"
 kafka_up 2.8.2 3
 sandbox topics >/dev/null
-ok 'the installed program deletes a topic' deletes user /usr/bin/kafops audit.access
+ok "without its clone, the program of scripts/install deletes a topic" \
+    deletes cloner /usr/local/bin/kafops audit.changes
+ok '... and runs a plan' moves cloner /usr/local/bin/kafops
+ok "the package's program deletes a topic" deletes user /usr/bin/kafops audit.access
 ok 'the portable program deletes a topic with nothing but glibc' deletes bare /kafops orders.events
 tar -xf "$tree"/build/demo/kafops-*-linux-*.tar.gz -C "$scratch/static" --strip-components=1
 ok 'the static program deletes a topic without any library' deletes static /bin/kafops web.errors
