@@ -40,7 +40,7 @@ FORCE:
 .PHONY: FORCE
 CLEANFILES = commit.h $(EXTRA_PROGRAMS) $(EXTRA_LIBRARIES)
 
-# ---- the recording of `kafops demo`, and the README's pictures of it --------
+# ---- the recording of `kafops demo`, and the pictures -----------------------
 nodist_libapp_a_SOURCES = demo_trace.c
 CLEANFILES += demo_trace.c
 demo_trace.c: src/app/demo.trace
@@ -53,7 +53,9 @@ update-demo:
 	$(MAKE) $(AM_MAKEFLAGS) update-pictures
 update-pictures: kafops$(EXEEXT)
 	KAFOPS=$(abs_builddir)/kafops $(srcdir)/scripts/pictures $(srcdir)/pictures
-.PHONY: update-demo update-pictures
+update-tutorial:
+	GENERATE=1 bash $(srcdir)/tests/install/demo.sh console
+.PHONY: update-demo update-pictures update-tutorial
 
 # ---- packages ---------------------------------------------------------------
 EXTRA_DIST = README README.md CONTRIBUTING.md pictures LICENSE src/app/demo.trace src/core/deletion/rules.md \
@@ -155,7 +157,8 @@ completion/kafops.fish: man/completion$(EXEEXT)
 # ---- manual -----------------------------------------------------------------
 dist_man_MANS = man/kafops.1 man/kafops-config.5 man/kafops-events.5 man/kafops-journal.5 man/kafops-output.5 man/kafops-run.5
 dist_doc_DATA = doc/deletion-rules.md doc/kafka-in-zookeeper.md doc/kraft.md doc/reassignment.md \
-	doc/connecting.md doc/everyday.md doc/groups.md doc/install.md doc/monitoring.md doc/production.md doc/rescue.md doc/disks.md doc/runs.md doc/speed.md doc/without-zookeeper.md
+	doc/connecting.md doc/everyday.md doc/groups.md doc/install.md doc/monitoring.md doc/production.md doc/rescue.md doc/disks.md doc/runs.md doc/speed.md doc/without-zookeeper.md \
+	doc/tutorial.md doc/tutorial-deletion.svg doc/tutorial-fault.svg doc/tutorial-plan.svg
 noinst_PROGRAMS += man/docgen
 man_docgen_SOURCES = man/docgen.c
 man_docgen_LDADD = libui.a $(APP_LIBS) $(NCURSES_LIBS)

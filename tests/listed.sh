@@ -12,8 +12,7 @@ unlisted()
     local file
     for file in {e2e,tui}/[0-9]*.sh ./*.sh install/*.sh bench/*-test.sh unit/*/test_*.c fuzz/fuzz_*.c; do
         [ "$file" != install/fresh.sh ] || continue # a long suite
-        [ "$file" != install/root.sh ] || continue  # a library
-        [ "$file" != install/container.sh ] || continue
+        [[ $file != install/@(root|container|tutorial).sh ]] || continue # libraries
         file=${file#./} file=${file/fuzz_/replay_}
         grep -qE "^${file%.*}( |$)" "$scratch/listed" || echo "$file"
     done

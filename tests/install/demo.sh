@@ -3,9 +3,12 @@
 #
 # scripts/demo, as a new user runs it: builds the program, starts a real cluster,
 # and prints the main screens or opens the console. Takes a few minutes.
+# With the argument `console`, it only opens the console, and follows the tutorial there.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
+# shellcheck source=tutorial.sh
+. "$(dirname "$0")/tutorial.sh"
 
 # printed NAME SIZE PATTERN...: the output has that screen in that size, with a
 # line for each PATTERN.
@@ -56,7 +59,8 @@ check_demo()
 check_console()
 {
     local state=$scratch/user-state cache=${KAFOPS_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/kafops}
-    WAIT=300 terminal_run 160x50 KAFOPS_NO_PANES= KAFOPS_VIEW= KAFOPS_CLUSTER=missing KAFOPS_COMMAND_CONFIG=missing \
+    WAIT=400 terminal_run 120x35 TERM=tmux-256color KAFOPS_NO_PANES= KAFOPS_VIEW= \
+        KAFOPS_CLUSTER=missing KAFOPS_COMMAND_CONFIG=missing \
         DEMO_MARK="$scratch" XDG_STATE_HOME="$state" KAFOPS_CACHE="$cache" "$top_srcdir/scripts/demo"
     ok 'scripts/demo opens the console without a question, with --operate' wait_text OPERATE
     ok 'a replica moves to another log dir' wait_text -E 'log dir +broker 1'
@@ -65,9 +69,11 @@ check_console()
     WAIT=150 ok 'the deletion finishes by itself' wait_text -E 'legacy\.clicks +done'
     ok '... in its third try' screen_has -E ' 3 [0-9:]+ +broker 5 registered'
     ok 'the cluster is healthy' wait_text -E '^ HEALTHY'
+    keys 1
+    follow_tutorial
     ok "the README's deletion works in another terminal" isolated bash -c \
         ". '$top_srcdir/build/demo/demo.env' && $(grep ' kafops delete ' "$top_srcdir/README.md") >&2"
-    keys q q
+    keys 1 q
     ok 'q ends the demo' ended_with 0
     is '... and its cluster' "$(pgrep -f 'java .*kafops-demo' | sed 's,.*,/proc/&/environ,' |
         xargs -r grep -las -- "DEMO_MARK=$scratch")" ''
@@ -75,7 +81,9 @@ check_console()
 }
 
 # One after the other, because all build in the same folder.
-check_demo
-check_demo --kraft
+if [ "${1:-}" != console ]; then
+    check_demo
+    check_demo --kraft
+fi
 check_console
 done_testing

@@ -237,6 +237,9 @@ press_every_key()
 
 screen() { tmx capture-pane -p; }
 
+# draw_screen FILE: writes the screen as an SVG picture.
+draw_screen() { tmx capture-pane -p -e -N | "$top_srcdir/scripts/screenshot" >"$1"; }
+
 # terminal_grep [-E] TEXT: searches standard input for TEXT, with -E for a regular expression.
 terminal_grep()
 {
