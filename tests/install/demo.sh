@@ -70,7 +70,7 @@ check_console()
     ok '... in its third try' screen_has -E ' 3 [0-9:]+ +broker 5 registered'
     ok 'the cluster is healthy' wait_text -E '^ HEALTHY'
     keys 1
-    follow_tutorial
+    follow_tutorial KAFOPS_CACHE="$cache"
     ok "the README's deletion works in another terminal" isolated bash -c \
         ". '$top_srcdir/build/demo/demo.env' && $(grep ' kafops delete ' "$top_srcdir/README.md") >&2"
     keys 1 q

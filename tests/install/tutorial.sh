@@ -11,7 +11,8 @@ tutorial_items()
     perl -0777 -ne '
         s/\n {3}(?=\S)/ /g;
         for (split /\n/) {
-            print "shell $1\n" if /^    (sandbox .*|\. .*)/;
+            print "source $1\n" if /^    \. (.*)/;
+            print "command $1\n" if /^    (sandbox .*)/;
             print "picture $1\n" if /^!\[.*\]\((.*)\)/;
             next unless /^\d+\. /;
             print defined $1 ? "keys $1\n" : "shows $2\n" while /`([^`]+)`|\*\*([^*]+)\*\*/g;
@@ -24,23 +25,20 @@ tutorial_shows()
     if [[ $1 =~ ^[A-Z]+$ ]]; then wait_text -E "\\b$1\\b"; else wait_text "$1"; fi
 }
 
+# follow_tutorial NAME=VALUE...: the second terminal gets these variables.
 follow_tutorial()
 {
-    local kind text items shell="cd '$top_srcdir'"
+    local item items text second_terminal="cd '$top_srcdir'"
     mapfile -t items < <(tutorial_items)
     ok 'the tutorial has steps' test "${#items[@]}" -gt 40
-    for text in "${items[@]}"; do
-        kind=${text%% *} text=${text#* }
-        case $kind in
+    for item in "${items[@]}"; do
+        text=${item#* }
+        case ${item%% *} in
         keys) keys "$text" ;;
         shows) WAIT=150 ok "the tutorial's screen shows: $text" tutorial_shows "$text" ;;
         picture) [ "${GENERATE:-}" != 1 ] || draw_screen "${tutorial%/*}/$text" ;;
-        shell)
-            if [[ $text == '. '* ]]; then
-                shell+=" && $text"
-            else
-                ok "the tutorial's command works: $text" isolated bash -c "$shell && $text"
-            fi ;;
+        source) second_terminal+=" && . $text" ;;
+        command) ok "the tutorial's command works: $text" isolated "$@" bash -c "$second_terminal && $text" ;;
         esac
     done
 }
