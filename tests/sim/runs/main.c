@@ -14,7 +14,7 @@ static const char *const moment_names[MOMENTS] = { "start", "rate", "list", "dir
 	"restore" };
 
 /* A variant is a moment and a seed. The seed also chooses the Kafka version. */
-static bool run_variant(int number, int variant, bool is_traced)
+static bool run_variant(int number, int variant, bool is_traced, int *use_sum)
 {
 	const struct scenario *sc = &scenarios[number - 1];
 	struct world *w =
@@ -39,7 +39,28 @@ static bool run_variant(int number, int variant, bool is_traced)
 	if (!is_ok)
 		printf("# simruns scenario %d %d (%s): %s\n", number, variant,
 			moment_names[ac.moment], w->failure ? w->failure : "no check failed");
+	if (use_sum)
+		*use_sum += w->use_percent;
 	world_free(&w);
+	return is_ok;
+}
+
+static bool run_scenario(int number, int rounds)
+{
+	const struct scenario *sc = &scenarios[number - 1];
+	bool is_ok = true;
+	int n = 0, use_sum = 0;
+
+	for (int variant = 0; variant < rounds * MOMENTS; variant++) {
+		if (sc->moments && !(sc->moments & BIT(variant % MOMENTS)))
+			continue;
+		is_ok &= run_variant(number, variant, false, &use_sum);
+		n++;
+	}
+	if (use_sum < n * sc->mean_use_percent) {
+		printf("# speed: the variants have used %d %% of the throttle\n", use_sum / n);
+		return false;
+	}
 	return is_ok;
 }
 
@@ -49,13 +70,10 @@ static bool run_scenarios(int rounds)
 
 	printf("1..%zu\n", n_scenarios);
 	for (int number = 1; number <= (int)n_scenarios; number++) {
-		const struct scenario *sc = &scenarios[number - 1];
-		bool is_ok = true;
+		bool is_ok = run_scenario(number, rounds);
 
-		for (int variant = 0; variant < rounds * MOMENTS; variant++)
-			if (!sc->moments || sc->moments & BIT(variant % MOMENTS))
-				is_ok &= run_variant(number, variant, false);
-		printf("%s %d - %s\n", is_ok ? "ok" : "not ok", number, sc->claim);
+		printf("%s %d - %s\n", is_ok ? "ok" : "not ok", number,
+			scenarios[number - 1].claim);
 		are_ok &= is_ok;
 	}
 	return are_ok;
@@ -139,7 +157,7 @@ int main(int argc, char **argv)
 		return !run_scenarios(number_of(argv[2], 1, MOST));
 	if (argc == 4 && str_same(argv[1], "scenario"))
 		return !run_variant(number_of(argv[2], 1, (int64_t)n_scenarios),
-			number_of(argv[3], 0, MOST), true);
+			number_of(argv[3], 0, MOST), true, NULL);
 	if (argc == 4 && str_same(argv[1], "seeds"))
 		return !run_seeds(number_of(argv[2], 1, MOST), number_of(argv[3], 0, MOST), false);
 	if (argc == 3 && str_same(argv[1], "seed"))

@@ -10,23 +10,34 @@ enum {
 	MOVING = BIT(AT_ACCEPTED) | BIT(AT_COPYING),
 	UNTIL_COPIED = BIT(AT_IN_SYNC) - 1,
 	DIR_MOVING = BIT(AT_DIR_ACCEPTED) | BIT(AT_DIR_COPYING),
-	USE_PERCENT = 80
+	USE_PERCENT = 80,
+	RANDOM_USE_PERCENT = 75
 };
 
-static void uses_throttle(struct world *w)
+static void require_use(struct world *w, int least_percent)
 {
 	const struct process *pr = w->processes;
 	int64_t allowed =
 		pr->settings.plan.throttle * (pr->last_copy_at - w->reached_at[AT_START]) / SECOND;
 	int64_t most = 0;
-	int percent;
 
 	EACH_BROKER (w, id)
 		most = MAX(most, MAX(pr->traffic[id][RECEIVED].total, pr->traffic[id][SENT].total));
-	percent = (int)(100 * most / allowed);
-	trace(w, "the busiest broker has used %d %% of the throttle", percent);
-	if (percent < USE_PERCENT)
-		fail(w, "speed: the busiest broker has used %d %% of the throttle", percent);
+	w->use_percent = (int)(100 * most / allowed);
+	trace(w, "the busiest broker has used %d %% of the throttle", w->use_percent);
+	if (w->use_percent < least_percent)
+		fail(w, "speed: the busiest broker has used %d %% of the throttle", w->use_percent);
+}
+
+static void uses_throttle(struct world *w)
+{
+	require_use(w, USE_PERCENT);
+}
+
+/* With random sizes, a few variants are slower. So USE_PERCENT applies to their mean. */
+static void uses_throttle_with_random_sizes(struct world *w)
+{
+	require_use(w, RANDOM_USE_PERCENT);
 }
 
 static void lists_only_large_copies(struct world *w)
@@ -363,8 +374,9 @@ const struct scenario scenarios[] = {
 	{ "two runs share their throttles", two_runs, .moments = UNTIL_COPIED },
 	{ "two runs restore their throttles after a kill", two_runs, process_is_killed,
 		.moments = BIT(AT_RESTORE) - 1 },
-	{ "a drain with many leaders uses 80 % of the throttle", wide_drain, .check = uses_throttle,
-		.moments = ONCE },
+	{ "drains with many leaders use 80 % of the throttle on average", wide_drain,
+		.check = uses_throttle_with_random_sizes, .moments = ONCE,
+		.mean_use_percent = USE_PERCENT },
 	{ "writes to finished partitions don't slow the run", busy_drain, .check = uses_throttle,
 		.moments = ONCE },
 

@@ -242,6 +242,7 @@ struct world {
 	struct action actions[ACTIONS];
 	size_t n_actions;
 	int64_t reached_at[MOMENTS]; /* 0: not yet */
+	int use_percent;             /* of the throttle, if the scenario measures that */
 	int64_t last_fault_at;
 	bool may_fail;        /* a fault may have kept a partition from its target */
 	bool has_two_folders; /* so the runs don't see each other */
@@ -378,7 +379,8 @@ struct scenario {
 	void (*check)(struct world *w); /* in addition; may be NULL */
 	unsigned moments;               /* a bit for each; 0: all */
 	enum defect defect;
-	const char *failure; /* the check that must find the defect */
+	const char *failure;  /* the check that must find the defect */
+	int mean_use_percent; /* the least mean of `use_percent` over all variants */
 };
 extern const struct scenario scenarios[];
 extern const size_t n_scenarios;
