@@ -197,9 +197,10 @@ else
 test-programs:
 	@echo 'The tests need cmocka (Debian: libcmocka-dev). Install it and run configure again.' >&2; exit 1
 endif
-# The suites or tests of `make check`. scripts/check runs more.
-CHECK = sources logic
-check-local: test-programs
+# The suites or tests of `make check`, and the targets that they need. scripts/check runs more.
+CHECK = sources logic corpus
+CHECK_TARGETS = test-programs corpus-programs
+check-local: $(CHECK_TARGETS)
 	$(srcdir)/tests/run --build . $(CHECK)
 clean-local:
 	rm -rf logs

@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # Each fuzz_NAME.c makes two programs: replay_NAME runs its corpus, and fuzz_NAME needs libFuzzer.
 REPLAY_MAIN = tests/fuzz/fuzz.c tests/fuzz/replay.c
-test_programs += \
+EXTRA_PROGRAMS += $(corpus_programs)
+corpus-programs: $(corpus_programs)
+.PHONY: corpus-programs
+corpus_programs = \
 	tests/fuzz/replay_events \
 	tests/fuzz/replay_files \
 	tests/fuzz/replay_polls \
