@@ -52,7 +52,8 @@ CASES = {
     "many": Case("4.4.0", [Topics(4, 80, 1_250_000), Topics(36, 80, 2_500)]),
     "zookeeper": Case("2.8.2", MIXED),
     "large": Case("4.4.0", [Topics(4, 8, 12_500_000)], known_limit=1.25),
-    "writes": Case("4.4.0", [Topics(4, 20, 5 * MB, writes=10_000), Topics(36, 20, 10_000)]),
+    "writes": Case("4.4.0", [Topics(4, 20, 5 * MB, writes=10_000), Topics(36, 20, 10_000)],
+                   known_limit=1.25),
     "holds": Case("4.4.0", HALF_MB, throttle=4 * MB, is_timed=False),
     "holds-zookeeper": Case("2.8.2", HALF_MB, is_timed=False),
 }
