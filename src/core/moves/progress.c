@@ -205,21 +205,44 @@ static int64_t add_part(
 	return most;
 }
 
+static bool is_tiny(const struct tally *ta, const struct run *run, const struct run_part *part)
+{
+	return part->bytes >= 0 && copy_is_tiny(ta->cl, part->bytes, run_throttle_now(run));
+}
+
+/*
+ * The past time that shows the pace of tiny partitions. With --parallel, they share their slots with
+ * the others, so that pace changes whenever another partition starts or ends.
+ */
+static dur_ms steady_time(const struct tally *ta, const struct run *run)
+{
+	dur_ms time = RECENT_MS;
+
+	if (!run->settings.parallel)
+		return time;
+	for (const struct run_part *part = run->parts; part < run->parts + run->n_parts; part++) {
+		if (is_tiny(ta, run, part))
+			continue;
+		time = dur_sooner(time, ta->now.ms - part->sent_at.ms);
+		time = dur_sooner(time, ta->now.ms - part->ended_at.ms);
+	}
+	return time;
+}
+
 /* Tiny partitions take time by their number. The run's last minute shows how much. */
 static void add_tiny_partitions(struct tally *ta, const struct run *run)
 {
 	double n_waiting = 0, n_recent = 0;
-	dur_ms oldest = 0, newest = RECENT_MS;
+	dur_ms oldest = 0, newest = RECENT_MS, steady = steady_time(ta, run);
 
 	for (const struct run_part *part = run->parts; part < run->parts + run->n_parts; part++) {
 		dur_ms age = ta->now.ms - part->sent_at.ms;
-		bool is_tiny = part->bytes >= 0 && copy_is_tiny(ta->cl, part->bytes, run_throttle_now(run));
 
-		if (!is_tiny || part_count_copies(part) == 0)
+		if (!is_tiny(ta, run, part) || part_count_copies(part) == 0)
 			continue;
 		if (part->state == PART_WAITING) {
 			n_waiting++;
-		} else if (part->sent_at.ms && age <= RECENT_MS) {
+		} else if (part->sent_at.ms && age <= steady) {
 			n_recent++;
 			oldest = dur_longer(oldest, age);
 			newest = dur_sooner(newest, age);

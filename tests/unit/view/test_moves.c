@@ -651,30 +651,58 @@ static void the_time_of_a_run_includes_waiting_partitions(void **state)
 	assert_shows(&progress_page, "45-59s left");
 }
 
-static void the_time_of_tiny_partitions_follows_their_recent_pace(void **state)
-{
-	enum { DONE = 20, WAITING = 200 };
-	struct run_part parts[DONE + WAITING];
+enum { TINY_DONE = 20, TINY_PARTS = 220 };
 
+static struct run tiny_run(struct run_part parts[TINY_PARTS])
+{
 	start_run();
 	update();
 	struct run many = *run;
-	const struct run_entry driven = { .run = &many, .held = HELD_BY_US };
 
 	many.parts = parts;
-	many.n_parts = DONE + WAITING;
-	for (int i = 0; i < DONE + WAITING; i++) {
+	many.n_parts = TINY_PARTS;
+	for (int i = 0; i < TINY_PARTS; i++) {
 		parts[i] = run->parts[1];
 		parts[i].bytes = 1000;
-		parts[i].state = i < DONE ? PART_DONE : PART_WAITING;
+		parts[i].state = i < TINY_DONE ? PART_DONE : PART_WAITING;
 		parts[i].sent_at.ms = 0;
 	}
-	assert_int_equal(
-		progress_of(all, NULL, &driven, now()).sum.eta.likely.ms - now().ms, 25000);
-	for (int i = 0; i < DONE; i++)
+	return many;
+}
+
+static dur_ms time_left_of(const struct run *many)
+{
+	const struct run_entry driven = { .run = many, .held = HELD_BY_US };
+
+	return progress_of(all, NULL, &driven, now()).sum.eta.likely.ms - now().ms;
+}
+
+static void the_time_of_tiny_partitions_follows_their_recent_pace(void **state)
+{
+	struct run_part parts[TINY_PARTS];
+	struct run many = tiny_run(parts);
+
+	assert_int_equal(time_left_of(&many), 25000);
+	for (int i = 0; i < TINY_DONE; i++)
 		parts[i].sent_at.ms = now().ms - (i + 1) * INT64_C(2000);
-	assert_int_equal(
-		progress_of(all, NULL, &driven, now()).sum.eta.likely.ms - now().ms, 400000);
+	assert_int_equal(time_left_of(&many), 400000);
+}
+
+static void the_pace_of_tiny_partitions_omits_their_wait_for_a_slot(void **state)
+{
+	struct run_part parts[TINY_PARTS];
+	struct run many = tiny_run(parts);
+
+	many.settings.parallel = 2;
+	dur_ms assumed = time_left_of(&many);
+
+	parts[0].bytes = 1000000000;
+	parts[0].sent_at.ms = now().ms - 45000;
+	parts[0].ended_at.ms = now().ms - 2000;
+	parts[1].sent_at.ms = now().ms - 1000;
+	for (int i = 2; i < TINY_DONE; i++)
+		parts[i].sent_at.ms = now().ms - 45000 - i * INT64_C(500);
+	assert_int_equal(time_left_of(&many), assumed);
 }
 
 static void a_run_that_waits_and_copies_nothing_has_no_time(void **state)
@@ -1343,6 +1371,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(a_move_that_the_run_has_not_sent_has_no_owner),
 	TEST(the_time_of_a_run_includes_waiting_partitions),
 	TEST(the_time_of_tiny_partitions_follows_their_recent_pace),
+	TEST(the_pace_of_tiny_partitions_omits_their_wait_for_a_slot),
 	TEST(a_run_that_waits_and_copies_nothing_has_no_time),
 	TEST(a_growing_partition_counts_its_planned_bytes),
 	TEST(a_replica_that_stays_is_not_called_a_target),
