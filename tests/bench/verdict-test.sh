@@ -48,6 +48,9 @@ publish() { python3 -B "$top_srcdir/tests/bench/publish.py" "$scratch/rows" "$sc
 page() { printf '%s\n' "$(head -n 1 "$scratch/rows")" '|---|' "$1" '' '| load | in another table |'; }
 
 page '| load | 9 ms | 1.00 |  |' >"$scratch/page"
+is 'a run that failed is not published' "$(publish 2>&1)" \
+    "$scratch/rows: the benchmark didn't pass. No page was changed."
+echo 'result:  passed' >>"$scratch/rows"
 must publish
 is 'a page gets the measured row' "$(cat "$scratch/page")" "$(page '| load | 50 ms | 0.50 |  |')"
 page '| old | 9 ms | 1.00 |  |' >"$scratch/page"

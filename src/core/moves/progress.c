@@ -211,8 +211,8 @@ static bool is_tiny(const struct tally *ta, const struct run *run, const struct 
 }
 
 /*
- * The past time that shows the pace of tiny partitions. With --parallel, they share their slots with
- * the others, so that pace changes whenever another partition starts or ends.
+ * Returns how far back the pace of tiny partitions counts. With --parallel, they share their slots
+ * with the others, so their pace changes whenever another partition starts or ends.
  */
 static dur_ms steady_time(const struct tally *ta, const struct run *run)
 {
