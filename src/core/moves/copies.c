@@ -18,6 +18,13 @@ bool broker_reports_sizes(const struct cluster *cl, int32_t broker)
 		!fact_is_old(cl, &br->disks_fact) && !cluster_broker_is_silent(cl, br);
 }
 
+bool broker_has_stopped_answering(const struct cluster *cl, int32_t broker)
+{
+	const struct broker *br = cluster_broker_find(cl, broker);
+
+	return br && br->up && br->disks && cluster_broker_accepts(br) == KNOW_ABSENT;
+}
+
 int64_t copy_left(const struct copy *copy)
 {
 	return copy->size < 0 || copy->source_size < 0 ? -1
@@ -212,6 +219,8 @@ static int64_t rate_copy(
 			(struct since){ moves_wall(all, copy->grew), copy->has_grown });
 		return 0;
 	}
+	if (broker_has_stopped_answering(all->cl, copy->source))
+		return -1;
 	if (rate > 0 && rate <= copy->writes)
 		move_block(mv, MOVE_WRITES, copy->broker, (struct since){ 0 });
 	*eta = copy_eta(all, copy);

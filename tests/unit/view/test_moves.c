@@ -716,6 +716,43 @@ static void a_run_that_waits_and_copies_nothing_has_no_time(void **state)
 	assert_lacks(&progress_page, " left");
 }
 
+/* Kafka still lists a broker for some seconds after it has died. */
+static void assert_time_needs_answers_of(int broker)
+{
+	start_run();
+	for (int i = 1; i <= 4; i++)
+		sizes(1000, 100 * i);
+	report(arena_printf(ar, "link %d failed refused\n", broker));
+	assert_shows(&progress_page, "end unknown");
+	assert_lacks(&progress_page, " left");
+	assert_lacks(&move_list, " left");
+	assert_int_equal(update()->progress.eta.likely.ms, 0);
+	assert_int_equal(progress_of(all, NULL, &entry, now()).sum.rate, -1);
+	sizes(1000, 500);
+	assert_shows(&progress_page, "9.3 MiB/s, 117-138s left");
+}
+
+static void a_run_has_no_time_while_its_target_does_not_answer(void **state)
+{
+	assert_time_needs_answers_of(4);
+}
+
+static void a_run_has_no_time_while_its_leader_does_not_answer(void **state)
+{
+	assert_time_needs_answers_of(1);
+}
+
+static void a_run_has_no_time_if_its_target_hangs_before_the_first_copy(void **state)
+{
+	start_run();
+	sizes(1000, 0);
+	set(ORDERS, "{\"version\":2,\"partitions\":{\"0\":[1,2,3],\"1\":[2,3,1]}}");
+	set_part(0, PART_WAITING);
+	assert_shows(&progress_page, "m left");
+	report("link 4 failed timed-out\n");
+	assert_lacks(&progress_page, " left");
+}
+
 static void a_growing_partition_counts_its_planned_bytes(void **state)
 {
 	start_run();
@@ -1373,6 +1410,9 @@ static const struct CMUnitTest tests[] = {
 	TEST(the_time_of_tiny_partitions_follows_their_recent_pace),
 	TEST(the_pace_of_tiny_partitions_omits_their_wait_for_a_slot),
 	TEST(a_run_that_waits_and_copies_nothing_has_no_time),
+	TEST(a_run_has_no_time_while_its_target_does_not_answer),
+	TEST(a_run_has_no_time_while_its_leader_does_not_answer),
+	TEST(a_run_has_no_time_if_its_target_hangs_before_the_first_copy),
 	TEST(a_growing_partition_counts_its_planned_bytes),
 	TEST(a_replica_that_stays_is_not_called_a_target),
 	TEST(a_replica_without_bytes_is_not_copying),
