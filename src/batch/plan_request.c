@@ -248,6 +248,7 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 		.now = job->now,
 		.settings = plan_settings_for(rq->plan, opt->plan),
 		.is_for_run = job->reassign != NULL };
+	rq->facts.settings.parallel = (uint32_t)opt->parallel;
 	note_saved_rate(job, rq->facts.settings.throttle - opt->plan.throttle, "throttle");
 	note_saved_rate(job, rq->facts.settings.dir_throttle - opt->plan.dir_throttle,
 		"replica-alter-log-dirs-throttle");

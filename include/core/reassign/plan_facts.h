@@ -19,6 +19,7 @@ struct plan_settings {
 	int fill_percent;               /* 0: PLAN_FILL_PERCENT */
 	int64_t throttle, dir_throttle; /* bytes per second; 0: none */
 	dur_ms within;                  /* choose the throttle for this time; 0: none */
+	uint32_t parallel;              /* 0: RUN_PARALLEL, without nearly empty partitions */
 	bool is_throttle_given, is_dir_throttle_given; /* by an option, even as "none" */
 	bool reuses_old_copies;
 	const char *accept; /* a pattern of the topics that a move may stop; NULL: none */

@@ -117,7 +117,6 @@ struct run_group {
 
 struct run_settings {
 	struct plan_settings plan; /* throttles, sizes of log dirs, fill limit */
-	uint32_t parallel;         /* 0: RUN_PARALLEL, without nearly empty partitions */
 	bool no_wait, no_elect, preserves_throttles;
 };
 

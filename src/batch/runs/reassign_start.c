@@ -10,7 +10,6 @@ static struct run *check(struct reassign *re)
 	const struct options *opt = re->opt;
 	struct plan_request *rq = re->job->plan;
 	struct run_settings settings = { .plan = rq->facts.settings,
-		.parallel = (uint32_t)opt->parallel,
 		.no_wait = opt->no_wait,
 		.no_elect = opt->no_elect,
 		.preserves_throttles = opt->preserves_throttles };

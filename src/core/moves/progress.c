@@ -13,7 +13,6 @@
 enum { LANE_SENT = COPY_NONE, LANE_KINDS };
 /* The starts that show the pace of tiny partitions: their age, and their least number. */
 enum { RECENT_MS = 60000, RECENT_LEAST = 10 };
-enum { ONE_MOVE_MS = 1000 }; /* of an empty partition */
 
 /* The copies that share one throttle. */
 struct copy_lane {
@@ -221,7 +220,7 @@ static dur_ms steady_time(const struct tally *ta, const struct run *run)
 {
 	dur_ms time = RECENT_MS;
 
-	if (!run->settings.parallel)
+	if (!run->settings.plan.parallel)
 		return time;
 	for (const struct run_part *part = run->parts; part < run->parts + run->n_parts; part++) {
 		if (is_tiny(ta, run, part))
@@ -255,8 +254,8 @@ static void add_tiny_partitions(struct tally *ta, const struct run *run)
 		return;
 	double ms_each = 1000.0 / partitions_per_second(ta->cl);
 
-	if (run->settings.parallel && run->settings.parallel * ms_each < ONE_MOVE_MS)
-		ms_each = (double)ONE_MOVE_MS / run->settings.parallel;
+	if (run->settings.plan.parallel && run->settings.plan.parallel * ms_each < ONE_MOVE_MS)
+		ms_each = (double)ONE_MOVE_MS / run->settings.plan.parallel;
 	if (oldest - newest >= QUOTA_WINDOW_MS && n_recent >= RECENT_LEAST)
 		ms_each = (double)(oldest - newest) / (n_recent - 1);
 	dur_ms time = (dur_ms)(n_waiting * ms_each);
@@ -295,10 +294,10 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 		if (left / QUOTA_WINDOW_SECONDS > throttle && run->parts[i].state == PART_WAITING)
 			serial = disk_bytes_plus(serial, left - throttle * QUOTA_WINDOW_SECONDS);
 	}
-	if (serial > 0 && throttle > THROTTLE_FLOOR && run->settings.parallel > 0 &&
+	if (serial > 0 && throttle > THROTTLE_FLOOR && run->settings.plan.parallel > 0 &&
 		run->settings.plan.dir_throttle == 0)
 		ta->pr.sum.eta = eta_later(ta->pr.sum.eta,
-			lane_eta(&(struct copy_lane){ serial / run->settings.parallel,
+			lane_eta(&(struct copy_lane){ serial / run->settings.plan.parallel,
 					 .run = follows_timetable(entry) ? run : NULL },
 				pace_at(throttle), ta->now));
 	if (has_waiting && throttle > 0)

@@ -200,7 +200,7 @@ static void check_parallel(struct process *pr)
 	EACH_PART (pr->w, pt)
 		n += pt->owner == pr && !pt->foreign_target.n && !pt->topic->is_deleting &&
 			(part_is_moving(pt) || has_future(pr->w, pt));
-	if (pr->settings.parallel && n > pr->settings.parallel)
+	if (pr->settings.plan.parallel && n > pr->settings.plan.parallel)
 		fail(pr->w, "parallel: run %d moves %u partitions at once", pr->number, n);
 }
 

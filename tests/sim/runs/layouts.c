@@ -61,8 +61,8 @@ static struct process *add_run(struct world *w, int64_t throttle_mb, int64_t par
 	struct dir_size *size = arena_alloc(w->ar, sizeof(*size));
 
 	*size = (struct dir_size){ BROKER_NONE, NULL, w->volume };
-	pr->settings.parallel = (uint32_t)parallel;
 	pr->settings.plan = (struct plan_settings){ .sizes = size,
+		.parallel = (uint32_t)parallel,
 		.n_sizes = w->version < KAFKA_VERSION(3, 3),
 		.throttle = throttle_mb * MB,
 		.dir_throttle = throttle_mb * MB };

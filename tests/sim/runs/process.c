@@ -174,7 +174,7 @@ static struct run *new_run(struct process *pr)
 	struct plan_check *check = plan_check_new(plan, &fa);
 	struct run *run = NULL;
 
-	settings.parallel += pr->w->defect == IGNORES_PARALLEL;
+	settings.plan.parallel += pr->w->defect == IGNORES_PARALLEL;
 	if (pr->w->defect == IGNORES_PACING)
 		settings.plan.timetable = settings.plan.give_way = NULL;
 	if (pr->w->defect == RAISES_THROTTLE)

@@ -148,7 +148,7 @@ static int tear_down(void **state)
 /* Moves a topic to brokers 3 and 4, one partition at a time. The topic is the run's id. */
 static struct run *new_run(const char *topic, int64_t throttle)
 {
-	struct run_settings settings = { .plan.throttle = throttle, .parallel = 1 };
+	struct run_settings settings = { .plan.throttle = throttle, .plan.parallel = 1 };
 	const struct cluster *cl = fixture_cluster(fp->fx);
 	struct plan_entry entry = { topic, (int32_t[]){ 3, 4 }, .n_replicas = 2 };
 	struct plan *plan = plan_new();

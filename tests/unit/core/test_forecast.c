@@ -146,6 +146,32 @@ CLAIM(many_small_partitions_take_time_by_their_number)
 	assert_int_equal(forecast().seconds_max, 624);
 }
 
+CLAIM(with_few_slots_the_times_of_large_partitions_add_up)
+{
+	fixture_plan_topic(fp, "u", "1 2", 100 * MB);
+	apply();
+	set("u", 0, "3");
+	set("u", 1, "4");
+	assert_int_equal(forecast().seconds_max, 131);
+	facts.settings.parallel = 2;
+	assert_int_equal(forecast().seconds_max, 132);
+	facts.settings.parallel = 1;
+	assert_int_equal(forecast().seconds_min, 121);
+	assert_int_equal(forecast().seconds_max, 253);
+}
+
+CLAIM(with_few_slots_each_small_partition_takes_a_second)
+{
+	for (int i = 0; i < 200; i++)
+		fixture_plan_topic(fp, arena_printf(ar, "small%d", i), "1", 1000);
+	apply();
+	for (int i = 0; i < 200; i++)
+		set(arena_printf(ar, "small%d", i), 0, "4");
+	facts.settings.parallel = 2;
+	assert_int_equal(forecast().seconds_min, 60);
+	assert_int_equal(forecast().seconds_max, 131);
+}
+
 CLAIM(what_is_not_measured_is_unknown)
 {
 	facts.settings.throttle = 0;
@@ -329,6 +355,8 @@ UNIT_MAIN()
 		WORLD_TEST(any_is_the_online_dir_with_the_fewest_partitions_each_time),
 		WORLD_TEST(a_leader_that_feeds_two_copies_takes_twice_as_long),
 		WORLD_TEST(many_small_partitions_take_time_by_their_number),
+		WORLD_TEST(with_few_slots_the_times_of_large_partitions_add_up),
+		WORLD_TEST(with_few_slots_each_small_partition_takes_a_second),
 		WORLD_TEST(what_is_not_measured_is_unknown),
 		WORLD_TEST(a_produce_rate_needs_11_seconds_and_ignores_retention),
 		WORLD_TEST(a_copy_slower_than_the_producers_never_ends),

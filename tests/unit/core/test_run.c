@@ -272,13 +272,13 @@ static const char *start_kinds(bool is_additional)
 
 static void the_check_before_a_start_names_each_obstacle(void **state)
 {
-	make_run((struct run_settings){ .no_wait = true, .parallel = 2 });
+	make_run((struct run_settings){ .no_wait = true, .plan.parallel = 2 });
 	assert_string_equal(start_kinds(false), "");
 	start_foreign_move();
 	assert_string_equal(start_kinds(false), "other-moves!");
 	fixture_plan_broker(fp, 2)->version = "2.3";
 	fixture_plan_apply(fp);
-	run->settings.parallel = 1;
+	run->settings.plan.parallel = 1;
 	facts.others = (const struct run *[]){ run };
 	facts.n_others = 1;
 	assert_string_equal(start_kinds(true), "old-kafka! other-run! other-moves no-wait!");

@@ -693,7 +693,7 @@ static void the_pace_of_tiny_partitions_omits_their_wait_for_a_slot(void **state
 	struct run_part parts[TINY_PARTS];
 	struct run many = tiny_run(parts);
 
-	many.settings.parallel = 2;
+	many.settings.plan.parallel = 2;
 	dur_ms assumed = time_left_of(&many);
 
 	parts[0].bytes = 1000000000;

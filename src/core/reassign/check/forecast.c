@@ -18,6 +18,8 @@ enum {
 	WARM_UP_SECONDS = 10, /* a run of many partitions begins with small batches */
 	LISTED_WEIGHT = 2 /* under the list "*", a small partition takes so many times as long */
 };
+/* Bursts and a fast controller can free the slots of --parallel in this part of their time. */
+enum { SLOTS_LEAST_PERCENT = 60 };
 #define RATE_MAX (INT64_C(1) << 50)
 
 /* A copy also passes a listed lane if its topic's present throttle list names the replica. */
@@ -466,6 +468,42 @@ static void allow_for_partitions(struct forecast *fc, const struct cluster *cl, 
 		fc->seconds_max = most;
 }
 
+/* How long the large copies would take one after the other. Small copies run at full speed. */
+static double seconds_of_large_copies(const struct work *wk)
+{
+	double sum = 0;
+
+	for (size_t i = 0; i < wk->ck->plan->n; i++) {
+		const struct check_row *row = wk->ck->rows[i];
+		double seconds = 0;
+
+		for (size_t j = 0; j < row->n_steps; j++)
+			if (row->steps[j].type == STEP_ADD)
+				seconds += (double)row->steps[j].bytes /
+					real_rate(LANE_IN, wk->fc.throttle);
+		if (seconds > SMALL_COPY_SECONDS)
+			sum += seconds;
+	}
+	return sum;
+}
+
+/* With --parallel, the partitions share that many slots, and the large ones go first. */
+static void allow_for_slots(struct work *wk)
+{
+	struct forecast *fc = &wk->fc;
+	uint32_t n_slots = wk->ck->fa->settings.parallel;
+
+	if (n_slots == 0 || fc->throttle <= 0 || fc->seconds_max < 0)
+		return;
+	double copies = fc->timetable ? 0 : seconds_of_large_copies(wk) / n_slots;
+	double moves = (double)wk->n_partitions * ONE_MOVE_MS / 1000 / n_slots;
+	double least = (copies + moves) * SLOTS_LEAST_PERCENT / 100;
+	double most = with_slack(copies + moves);
+
+	fc->seconds_min = whole(larger(least, (double)fc->seconds_min));
+	fc->seconds_max = whole(larger(most, (double)fc->seconds_max + moves));
+}
+
 /* If errors leave nothing to count, 0 would read as "nothing to copy". */
 static int64_t total_bytes(const struct plan_check *ck)
 {
@@ -510,6 +548,7 @@ struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *a
 	wk.fc.measured = ck->measured;
 	timing = wk.fc.timetable ? timing_by_timetable(&wk) : timing_at(&wk, wk.fc.throttle);
 	set_times(&wk.fc, &timing);
+	allow_for_slots(&wk);
 	allow_for_partitions(&wk.fc, cl, wk.n_partitions);
 	mem_free(&wk.traffic);
 	return wk.fc;

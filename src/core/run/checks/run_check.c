@@ -124,7 +124,8 @@ static void check_foreign_rates(struct plan *out, const struct run *run, const s
 void run_check_start(
 	struct plan *out, const struct run *run, const struct run_facts *fa, bool is_additional)
 {
-	uint32_t parallel = run->settings.parallel ? run->settings.parallel : RUN_PARALLEL;
+	uint32_t parallel =
+		run->settings.plan.parallel ? run->settings.plan.parallel : RUN_PARALLEL;
 	struct plan *moving = part_list_moving(NULL, fa->cl);
 	size_t n_unlisted = unlisted_moves(fa->cl, BROKER_NONE);
 	const char *advice = is_additional ? "This run adds to that load."

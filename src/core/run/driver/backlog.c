@@ -101,7 +101,7 @@ bool backlog_is_small(const struct driver *dr, const struct task *task, int64_t 
 
 	if (price >= 0)
 		return true;
-	if (settings->parallel)
+	if (settings->plan.parallel)
 		return false;
 	if (part_count_copies(task->part) == 0)
 		return true;

@@ -164,7 +164,7 @@ static int wanted_portion(const struct driver *dr, const struct lane_work *work)
 		return 0;
 	if (work->large_bytes == 0)
 		return TENTHS;
-	if (dr->run->settings.parallel)
+	if (dr->run->settings.plan.parallel)
 		return 0;
 	double small = (double)work->small_bytes;
 	int portion = portion_of(small / (small + (double)work->large_bytes));

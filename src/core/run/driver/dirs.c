@@ -149,8 +149,8 @@ static bool has_slot(const struct run *run, const struct run_part *part)
 {
 	const size_t *n = run->by_state;
 
-	return part->state != PART_IN_SYNC || !run->settings.parallel ||
-		n[PART_SUBMITTED] + n[PART_UNKNOWN] + n[PART_COPYING] < run->settings.parallel;
+	return part->state != PART_IN_SYNC || !run->settings.plan.parallel ||
+		n[PART_SUBMITTED] + n[PART_UNKNOWN] + n[PART_COPYING] < run->settings.plan.parallel;
 }
 
 static bool may_begin(const struct driver *dr, const struct task *task)

@@ -284,7 +284,7 @@ static void choose_large(struct part_choice *ch)
 	size_t n_undecided = n;
 
 	schedule_shares(dr, &ch->shares, true);
-	if (ch->shares.throttle && !dr->run->settings.parallel)
+	if (ch->shares.throttle && !dr->run->settings.plan.parallel)
 		qsort(found, n, sizeof(*found), fuller_lane_first);
 	/* Each pass allows more copies per disk. */
 	for (size_t per_disk = 0; n_undecided > 0 && ch->n_free > 0; per_disk += 1 + per_disk / 16)
@@ -346,7 +346,7 @@ static void try_small(struct part_choice *ch, struct small_part small)
 		return;
 	struct task *task = start(ch, &ca);
 
-	task->has_small_slot = !dr->run->settings.parallel;
+	task->has_small_slot = !dr->run->settings.plan.parallel;
 	if (is_budgeted)
 		budget_charge(dr, task, small.price);
 	ch->n_free_small--;
@@ -383,7 +383,7 @@ static void choose_small(struct part_choice *ch)
 	struct driver *dr = ch->dr;
 	const struct run_backlog *bl = &dr->backlog;
 
-	if (dr->run->settings.parallel)
+	if (dr->run->settings.plan.parallel)
 		ch->n_free_small = ch->n_free;
 	for (size_t i = 0; i < dr->n_brokers; i++)
 		dr->brokers[i]->in.budget.is_saving = dr->brokers[i]->out.budget.is_saving = false;
@@ -413,7 +413,7 @@ void schedule_note_arrival(struct driver *dr, const struct task *task)
 static void count_free_slots(struct part_choice *ch)
 {
 	const struct driver *dr = ch->dr;
-	uint32_t parallel = dr->run->settings.parallel;
+	uint32_t parallel = dr->run->settings.plan.parallel;
 
 	ch->n_free = parallel ? parallel : RUN_PARALLEL;
 	ch->n_free_small =

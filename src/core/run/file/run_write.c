@@ -157,7 +157,7 @@ const struct run_field run_fields[] = {
 	{ "fill_percent", FIELD_I32, MAY(run, settings.plan.fill_percent), .max = 100 },
 	{ "refuses_outages", FIELD_BOOL, MAY(run, refuses_outages) },
 	{ "accept", FIELD_TEXT, MAY(run, settings.plan.accept) },
-	{ "parallel", FIELD_I32, MAY(run, settings.parallel) },
+	{ "parallel", FIELD_I32, MAY(run, settings.plan.parallel) },
 	{ "no_wait", FIELD_BOOL, MAY(run, settings.no_wait) },
 	{ "no_elect", FIELD_BOOL, MAY(run, settings.no_elect) },
 	{ "preserve_throttles", FIELD_BOOL, MAY(run, settings.preserves_throttles) },
