@@ -57,6 +57,7 @@ static void the_runs_are_written_as_they_were_read(void **state)
 	assert_run_is_whole("runs/version-5.json", 12, 0);
 	assert_run_is_whole("runs/version-6.json", 1, 0);
 	assert_run_is_whole("runs/version-7.json", 1, 0);
+	assert_run_is_whole("runs/version-8.json", 0, 2);
 }
 
 static void the_plan_is_written_as_it_was_read(void **state)
