@@ -96,7 +96,7 @@ portable: kafops$(EXEEXT)
 		sed -n 's/.*GLIBC_\([0-9.]*\).*/\1/p' | sort -uV | tail -n 1) or later."
 .PHONY: portable
 
-# The portable program with glibc built in, for any Linux. `make release` packs it with the installed data files.
+# The portable program with glibc built in. `make release` packs it with the installed data files.
 EXTRA_PROGRAMS += kafops-static
 kafops_static_SOURCES = $(kafops_portable_SOURCES) src/io/static.c
 kafops_static_LDFLAGS = $(kafops_portable_LDFLAGS) -static-pie -Wl,--wrap=dlopen,--wrap=__libc_dlopen_mode,-Map=kafops-static.map

@@ -56,4 +56,8 @@ container_replace second
 pod_mount "$address" certs
 ok 'a second copy with the same volume resumes it' contained reassign --resume plan --operate --execute
 is '... to its end' "$(items .state reassign --runs)" 'done'
+
+touch kafops-0-linux-x86_64.tar.gz
+is 'a folder is refused as the archive' "$("$top_srcdir/scripts/image" kafops-0-linux-x86_64.tar.gz . 2>&1)" \
+    'image: . is a folder. Give the name of a file.'
 done_testing
