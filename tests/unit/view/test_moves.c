@@ -716,6 +716,16 @@ static void a_run_that_waits_and_copies_nothing_has_no_time(void **state)
 	assert_lacks(&progress_page, " left");
 }
 
+static void the_blocker_of_another_process_makes_the_end_unknown(void **state)
+{
+	start_run();
+	entry.held = HELD_BY_OTHER;
+	entry.status = NULL;
+	assert_true(progress_of(all, NULL, &entry, now()).has_all_times);
+	run_note(run, now(), SEVERITY_WARNING, "Broker 4 is unreachable.")->kind = NOTE_BLOCKED;
+	assert_false(progress_of(all, NULL, &entry, now()).has_all_times);
+}
+
 /* Kafka still lists a broker for some seconds after it has died. */
 static void assert_time_needs_answers_of(int broker)
 {
@@ -1410,6 +1420,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(the_time_of_tiny_partitions_follows_their_recent_pace),
 	TEST(the_pace_of_tiny_partitions_omits_their_wait_for_a_slot),
 	TEST(a_run_that_waits_and_copies_nothing_has_no_time),
+	TEST(the_blocker_of_another_process_makes_the_end_unknown),
 	TEST(a_run_has_no_time_while_its_target_does_not_answer),
 	TEST(a_run_has_no_time_while_its_leader_does_not_answer),
 	TEST(a_run_has_no_time_if_its_target_hangs_before_the_first_copy),
