@@ -160,6 +160,17 @@ CLAIM(with_few_slots_the_times_of_large_partitions_add_up)
 	assert_int_equal(forecast().seconds_max, 253);
 }
 
+CLAIM(with_few_slots_a_given_time_needs_a_higher_throttle)
+{
+	fixture_plan_topic(fp, "u", "1 2", 100 * MB);
+	apply();
+	set("u", 0, "3");
+	set("u", 1, "4");
+	facts.settings = (struct plan_settings){ .within = 600000, .parallel = 1 };
+	assert_in_range(forecast().throttle, 400000, 420000);
+	assert_in_range(forecast().seconds_max, 599, 600);
+}
+
 CLAIM(with_few_slots_each_small_partition_takes_a_second)
 {
 	for (int i = 0; i < 200; i++)
@@ -357,6 +368,7 @@ UNIT_MAIN()
 		WORLD_TEST(many_small_partitions_take_time_by_their_number),
 		WORLD_TEST(with_few_slots_the_times_of_large_partitions_add_up),
 		WORLD_TEST(with_few_slots_each_small_partition_takes_a_second),
+		WORLD_TEST(with_few_slots_a_given_time_needs_a_higher_throttle),
 		WORLD_TEST(what_is_not_measured_is_unknown),
 		WORLD_TEST(a_produce_rate_needs_11_seconds_and_ignores_retention),
 		WORLD_TEST(a_copy_slower_than_the_producers_never_ends),

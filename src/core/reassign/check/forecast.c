@@ -18,7 +18,7 @@ enum {
 	WARM_UP_SECONDS = 10, /* a run of many partitions begins with small batches */
 	LISTED_WEIGHT = 2 /* under the list "*", a small partition takes so many times as long */
 };
-/* Bursts and a fast controller can free the slots of --parallel in this part of their time. */
+/* With bursts and a fast controller, a slot of --parallel needs only this share of its time. */
 enum { SLOTS_LEAST_PERCENT = 60 };
 #define RATE_MAX (INT64_C(1) << 50)
 
@@ -364,6 +364,37 @@ static double with_slack(double seconds)
 	return seconds > 0 ? seconds * (100 + SLACK_PERCENT) / 100 + BURST_SECONDS : 0;
 }
 
+/* How long large copies hold each slot of --parallel. Small copies run at full speed. */
+static double slot_seconds_of_copies(const struct work *wk, int64_t throttle)
+{
+	uint32_t n_slots = wk->ck->fa->settings.parallel;
+	double rate = real_rate(LANE_IN, throttle), sum = 0;
+
+	if (n_slots == 0)
+		return 0;
+	for (size_t i = 0; i < wk->ck->plan->n; i++) {
+		const struct check_row *row = wk->ck->rows[i];
+		double seconds = 0;
+
+		for (size_t j = 0; j < row->n_steps; j++)
+			if (row->steps[j].type == STEP_ADD)
+				seconds += (double)row->steps[j].bytes / rate;
+		if (seconds > SMALL_COPY_SECONDS)
+			sum += seconds;
+	}
+	return sum / n_slots;
+}
+
+/* How long partitions hold each slot before and after their copies. */
+static double slot_seconds_of_moves(const struct work *wk)
+{
+	uint32_t n_slots = wk->ck->fa->settings.parallel;
+
+	if (n_slots == 0)
+		return 0;
+	return (double)wk->n_partitions * ONE_MOVE_MS / 1000 / n_slots;
+}
+
 /* Whether the lanes that the throttle limits finish in time. */
 static bool is_fast_enough(const struct work *wk, int64_t throttle, double seconds)
 {
@@ -377,7 +408,7 @@ static bool is_fast_enough(const struct work *wk, int64_t throttle, double secon
 				!extend_span(&span, lane, (double)throttle - lane->charged))
 				return false;
 		}
-	return span.max <= seconds;
+	return span.max <= seconds && slot_seconds_of_copies(wk, throttle) <= seconds;
 }
 
 /* If the margins and the moves between log dirs leave too little, the copies get half the time. */
@@ -385,7 +416,7 @@ static int64_t throttle_within(const struct work *wk, dur_ms within)
 {
 	double given = (double)within / 1000;
 	double left = (given - BURST_SECONDS) * 100 / (100 + SLACK_PERCENT) -
-		timing_at(wk, 0).dir_moves.max;
+		timing_at(wk, 0).dir_moves.max - slot_seconds_of_moves(wk);
 	int64_t low = THROTTLE_FLOOR, high = RATE_MAX;
 
 	while (low < high) {
@@ -468,35 +499,15 @@ static void allow_for_partitions(struct forecast *fc, const struct cluster *cl, 
 		fc->seconds_max = most;
 }
 
-/* How long the large copies would take one after the other. Small copies run at full speed. */
-static double seconds_of_large_copies(const struct work *wk)
-{
-	double sum = 0;
-
-	for (size_t i = 0; i < wk->ck->plan->n; i++) {
-		const struct check_row *row = wk->ck->rows[i];
-		double seconds = 0;
-
-		for (size_t j = 0; j < row->n_steps; j++)
-			if (row->steps[j].type == STEP_ADD)
-				seconds += (double)row->steps[j].bytes /
-					real_rate(LANE_IN, wk->fc.throttle);
-		if (seconds > SMALL_COPY_SECONDS)
-			sum += seconds;
-	}
-	return sum;
-}
-
 /* With --parallel, the partitions share that many slots, and the large ones go first. */
 static void allow_for_slots(struct work *wk)
 {
 	struct forecast *fc = &wk->fc;
-	uint32_t n_slots = wk->ck->fa->settings.parallel;
 
-	if (n_slots == 0 || fc->throttle <= 0 || fc->seconds_max < 0)
+	if (wk->ck->fa->settings.parallel == 0 || fc->throttle <= 0 || fc->seconds_max < 0)
 		return;
-	double copies = fc->timetable ? 0 : seconds_of_large_copies(wk) / n_slots;
-	double moves = (double)wk->n_partitions * ONE_MOVE_MS / 1000 / n_slots;
+	double copies = fc->timetable ? 0 : slot_seconds_of_copies(wk, fc->throttle);
+	double moves = slot_seconds_of_moves(wk);
 	double least = (copies + moves) * SLOTS_LEAST_PERCENT / 100;
 	double most = with_slack(copies + moves);
 
