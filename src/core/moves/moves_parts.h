@@ -112,7 +112,7 @@ void dir_move_missing(struct moves *all, struct move *mv);
 
 /* copies.c */
 bool broker_reports_sizes(const struct cluster *cl, int32_t broker);
-/* The broker has reported sizes before. Kafka still lists a dead broker until its session ends. */
+/* The broker has reported sizes earlier and is unreachable now, but Kafka still lists it. */
 bool broker_has_stopped_answering(const struct cluster *cl, int32_t broker);
 void copies_init(struct move *mv, const int32_t *brokers, size_t n);
 /* NULL if the move has no copy on the broker. */

@@ -35,7 +35,7 @@ struct tally {
 	size_t n_runs, n_other_moves;
 	bool is_on_hold; /* the end depends on an operator, a consumer group or a gate */
 	bool is_blocked; /* a closed gate lets no partition start */
-	bool has_silent_broker;
+	bool has_unreachable;
 };
 
 static struct copy_lane *lane_of(struct tally *ta, int32_t broker, int kind)
@@ -71,7 +71,7 @@ static void add_state(struct tally *ta, const struct move *mv, bool is_saved)
 		(mv->blocker == MOVE_UNREPORTED && is_saved);
 	ta->pr.has_work = true;
 	for (size_t i = 0; i < mv->n_copies; i++)
-		ta->has_silent_broker |= broker_has_stopped_answering(ta->cl, mv->copies[i].source);
+		ta->has_unreachable |= broker_has_stopped_answering(ta->cl, mv->copies[i].source);
 }
 
 /* ---- runs ---- */
@@ -455,7 +455,7 @@ static void add_lane(struct tally *ta, struct copy_lane lane, int32_t broker, in
 		lane.seen.ms ? moves_wall(ta->all, lane.seen) : ta->now);
 	ta->pr.sum.eta = eta_later(ta->pr.sum.eta, eta);
 	ta->pr.has_all_times &= eta.likely.ms != 0;
-	ta->has_silent_broker |= broker_has_stopped_answering(ta->cl, broker);
+	ta->has_unreachable |= broker_has_stopped_answering(ta->cl, broker);
 }
 
 static void add_lanes(struct tally *ta)
@@ -473,10 +473,10 @@ static void add_lanes(struct tally *ta)
 					kind);
 		}
 	pr->has_all_times &= pr->has_all_sizes;
-	if (ta->has_silent_broker)
+	if (ta->has_unreachable)
 		pr->sum.rate = -1;
 	/* The time of the other copies would promise an end. */
-	if (ta->is_on_hold || ta->has_silent_broker || pr->stuck) {
+	if (ta->is_on_hold || ta->has_unreachable || pr->stuck) {
 		pr->sum.eta = (struct eta){ 0 };
 		pr->has_all_times = false;
 	}
