@@ -11,6 +11,9 @@
 command -v kcat >/dev/null || skip_all 'kcat is not installed'
 cd "$scratch" || exit
 WAIT=150
+# The rates are steady only if the producers find each new leader at once.
+export KCAT_CONFIG=$scratch/kcat.conf
+echo topic.metadata.refresh.interval.ms=1000 >"$KCAT_CONFIG"
 
 # near PERCENT EXPECTED VALUE
 near() { diag "$3, expected $2" && jq -en "($3 - $2 | fabs) <= $2 * $1 / 100" >/dev/null; }
