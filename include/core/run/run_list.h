@@ -35,6 +35,8 @@ struct run_list {
 
 /* A run's name is its id without date and time. Several runs can have the same name. */
 size_t run_name_length(const char *id);
+/* The run has named what it waits for, here or in the file of another process. */
+bool run_entry_has_blocker(const struct run_entry *entry);
 /* The open run that moves a partition or will move it, or NULL. `list` may be NULL. */
 const struct run_entry *run_list_owner(
 	const struct run_list *list, const char *topic, int32_t partition);

@@ -266,19 +266,12 @@ static void add_tiny_partitions(struct tally *ta, const struct run *run)
 	ta->pr.sum.eta = eta_later(ta->pr.sum.eta, eta);
 }
 
-static bool has_blocker(const struct run_entry *entry)
-{
-	if (entry->status)
-		return entry->status->blocker != NULL;
-	return run_noted_blocker(entry->run) != NULL;
-}
-
 /* The run copies nothing, and has named what it waits for. */
 static bool is_waiting(const struct run_entry *entry, wall_ms now)
 {
 	const struct run *run = entry->run;
 
-	if (!(has_blocker(entry) || entry->error) || run->by_state[PART_COPYING] > 0)
+	if (!(run_entry_has_blocker(entry) || entry->error) || run->by_state[PART_COPYING] > 0)
 		return false;
 	/* A gate may hold one partition, while the others are between two batches. */
 	for (const struct run_part *part = run->parts; part < run->parts + run->n_parts; part++)
@@ -315,7 +308,7 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 	ta->is_on_hold |= run->mode == RUN_PAUSED || run->mode == RUN_CANCELLING ||
 		(entry->held == HELD_BY_NONE ? has_waiting : run->lag_throttle > 0);
 	ta->is_on_hold |= is_waiting(entry, ta->now);
-	ta->pr.has_all_times &= !(has_waiting && has_blocker(entry));
+	ta->pr.has_all_times &= !(has_waiting && run_entry_has_blocker(entry));
 	ta->is_blocked |= entry->status && entry->status->has_closed_gate;
 	ta->n_runs++;
 }

@@ -13,6 +13,13 @@ size_t run_name_length(const char *id)
 	return len > stamp && str_starts(id + len - stamp, "-2") ? len - stamp : len;
 }
 
+bool run_entry_has_blocker(const struct run_entry *entry)
+{
+	if (entry->status)
+		return entry->status->blocker != NULL;
+	return run_noted_blocker(entry->run) != NULL;
+}
+
 const struct run_entry *run_list_owner(
 	const struct run_list *list, const char *topic, int32_t partition)
 {

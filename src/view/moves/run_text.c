@@ -86,7 +86,7 @@ struct cell run_entry_state(const struct run_entry *entry)
 										 : "unfinished");
 	if (run->mode != RUN_ACTIVE)
 		return cell_of(CELL_BUSY, run_mode_names[run->mode]);
-	if (entry->error || (entry->status ? entry->status->blocker : run_noted_blocker(run)))
+	if (entry->error || run_entry_has_blocker(entry))
 		return cell_of(CELL_DEGRADED, "waiting");
 	if (entry->status && entry->status->phase == DRIVER_VERIFYING)
 		return cell_of(CELL_BUSY, "verifying");

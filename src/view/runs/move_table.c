@@ -46,7 +46,7 @@ static const char *wait_of_driver(const struct run_entry *entry)
 		return "waits for you";
 	if (status && status->is_giving_way)
 		return "waits for consumers";
-	if (status ? status->blocker : run_noted_blocker(run))
+	if (run_entry_has_blocker(entry))
 		return "blocked: see WHY";
 	if (status && status->is_measuring)
 		return "measures the writes";
