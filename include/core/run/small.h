@@ -9,8 +9,8 @@
 enum { SMALL_COPY_SECONDS = 3 };
 /* The other copies get at least so many times the rate of their producers, and of Kafka's floor. */
 enum { WRITES_SHARE = 4 };
-/* An empty partition holds a slot of --parallel for about this time. */
-enum { ONE_MOVE_MS = 1000 };
+/* An empty partition holds a slot of --parallel for this time: usually, and at most. */
+enum { ONE_MOVE_LIKELY_MS = 800, ONE_MOVE_MOST_MS = 1000 };
 
 /*
  * Kafka moves between this many empty partitions in a second and twice as many, by a few runs on

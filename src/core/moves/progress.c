@@ -253,9 +253,10 @@ static void add_tiny_partitions(struct tally *ta, const struct run *run)
 	if (n_waiting == 0)
 		return;
 	double ms_each = 1000.0 / partitions_per_second(ta->cl);
+	uint32_t n_slots = run->settings.plan.parallel;
 
-	if (run->settings.plan.parallel && run->settings.plan.parallel * ms_each < ONE_MOVE_MS)
-		ms_each = (double)ONE_MOVE_MS / run->settings.plan.parallel;
+	if (n_slots > 0 && n_slots * ms_each < ONE_MOVE_LIKELY_MS)
+		ms_each = (double)ONE_MOVE_LIKELY_MS / n_slots;
 	if (oldest - newest >= QUOTA_WINDOW_MS && n_recent >= RECENT_LEAST)
 		ms_each = (double)(oldest - newest) / (n_recent - 1);
 	dur_ms time = (dur_ms)(n_waiting * ms_each);

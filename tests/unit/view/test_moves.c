@@ -688,6 +688,16 @@ static void the_time_of_tiny_partitions_follows_their_recent_pace(void **state)
 	assert_int_equal(time_left_of(&many), 400000);
 }
 
+/* Real brokers need between two thirds of a second and a second for each partition. */
+static void the_time_of_one_slot_is_within_a_quarter_of_real_paces(void **state)
+{
+	struct run_part parts[TINY_PARTS];
+	struct run many = tiny_run(parts);
+
+	many.settings.plan.parallel = 1;
+	assert_in_range(time_left_of(&many) / (TINY_PARTS - TINY_DONE), 1000 * 3 / 4, 667 * 5 / 4);
+}
+
 static void the_pace_of_tiny_partitions_omits_their_wait_for_a_slot(void **state)
 {
 	struct run_part parts[TINY_PARTS];
@@ -1418,6 +1428,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(a_move_that_the_run_has_not_sent_has_no_owner),
 	TEST(the_time_of_a_run_includes_waiting_partitions),
 	TEST(the_time_of_tiny_partitions_follows_their_recent_pace),
+	TEST(the_time_of_one_slot_is_within_a_quarter_of_real_paces),
 	TEST(the_pace_of_tiny_partitions_omits_their_wait_for_a_slot),
 	TEST(a_run_that_waits_and_copies_nothing_has_no_time),
 	TEST(the_blocker_of_another_process_makes_the_end_unknown),

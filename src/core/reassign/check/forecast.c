@@ -392,7 +392,7 @@ static double slot_seconds_of_moves(const struct work *wk)
 
 	if (n_slots == 0)
 		return 0;
-	return (double)wk->n_partitions * ONE_MOVE_MS / 1000 / n_slots;
+	return (double)wk->n_partitions * ONE_MOVE_MOST_MS / 1000 / n_slots;
 }
 
 /* Whether the lanes that the throttle limits finish in time. */
