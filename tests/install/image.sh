@@ -60,4 +60,8 @@ is '... to its end' "$(items .state reassign --runs)" 'done'
 touch kafops-0-linux-x86_64.tar.gz
 is 'a folder is refused as the archive' "$("$top_srcdir/scripts/image" kafops-0-linux-x86_64.tar.gz . 2>&1)" \
     'image: . is a folder. Give the name of a file.'
+is 'a missing folder is named' "$("$top_srcdir/scripts/image" kafops-0-linux-x86_64.tar.gz none/a.tar 2>&1)" \
+    "image: the folder of none/a.tar doesn't exist. Create it first."
+is 'a damaged tarball ends with advice' "$("$top_srcdir/scripts/image" kafops-0-linux-x86_64.tar.gz a.tar 2>&1 | tail -n 1)" \
+    "image: can't unpack kafops-0-linux-x86_64.tar.gz. If it is damaged, run make release again."
 done_testing
