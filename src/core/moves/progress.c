@@ -13,6 +13,8 @@
 enum { LANE_SENT = COPY_NONE, LANE_KINDS };
 /* The starts that show the pace of tiny partitions: their age, and their least number. */
 enum { RECENT_MS = 60000, RECENT_LEAST = 10 };
+/* Several targets leave this much of their leader's throttle unused, by real drains. */
+enum { SHARED_UNUSED_PERCENT = 15 };
 
 /* The copies that share one throttle. */
 struct copy_lane {
@@ -24,6 +26,8 @@ struct copy_lane {
 	mono_ms seen;          /* when `left` was true */
 	bool is_planned, has_work, has_started, lacks_sizes;
 	bool has_small; /* such copies use the throttle, but not the rate on the broker */
+	const struct copy_lane *target; /* of a leader's latest copy; NULL: none */
+	bool has_several_targets;
 };
 
 struct tally {
@@ -170,6 +174,8 @@ static void add_run_copy(struct tally *ta, const struct run_entry *entry,
 	if (part->state == PART_WAITING && part->bytes > 0)
 		lane->has_small |= part->bytes / SMALL_COPY_SECONDS <= throttle;
 	add_copy(sent, copy, left, throttle);
+	sent->has_several_targets |= sent->target && sent->target != lane;
+	sent->target = lane;
 	if (follows_timetable(entry))
 		lane->run = sent->run = run;
 }
@@ -430,6 +436,8 @@ static void add_lane(struct tally *ta, struct copy_lane lane, int32_t broker, in
 		ta->pr.floor += lane.floor;
 	} else {
 		lane.throttle = limit_with(lane.throttle, mean_excess(ta->all));
+		if (lane.has_several_targets)
+			lane.throttle -= lane.throttle / 100 * SHARED_UNUSED_PERCENT;
 	}
 	if (inflow && inflow->n_copies > lane.n_running) { /* other moves take their share */
 		int64_t other = inflow->left - lane.running_left;

@@ -677,6 +677,19 @@ static dur_ms time_left_of(const struct run *many)
 	return progress_of(all, NULL, &driven, now()).sum.eta.likely.ms - now().ms;
 }
 
+static void a_leader_needs_longer_for_two_targets_than_for_one(void **state)
+{
+	static const int32_t without_broker_2[] = { 1, 4, 3 };
+
+	start_run();
+	set_part(0, PART_WAITING);
+	dur_ms for_one = time_left_of(run);
+
+	assert_int_equal(for_one / 1000, 2000 * MB / run->settings.plan.throttle);
+	run->parts[1].original.replicas = without_broker_2;
+	assert_in_range(time_left_of(run), for_one * 110 / 100, for_one * 125 / 100);
+}
+
 static void the_time_of_tiny_partitions_follows_their_recent_pace(void **state)
 {
 	struct run_part parts[TINY_PARTS];
@@ -1427,6 +1440,7 @@ static const struct CMUnitTest tests[] = {
 	TEST(a_finished_move_leaves_the_list_with_its_run),
 	TEST(a_move_that_the_run_has_not_sent_has_no_owner),
 	TEST(the_time_of_a_run_includes_waiting_partitions),
+	TEST(a_leader_needs_longer_for_two_targets_than_for_one),
 	TEST(the_time_of_tiny_partitions_follows_their_recent_pace),
 	TEST(the_time_of_one_slot_is_within_a_quarter_of_real_paces),
 	TEST(the_pace_of_tiny_partitions_omits_their_wait_for_a_slot),
