@@ -687,7 +687,7 @@ static void a_leader_needs_longer_for_two_targets_than_for_one(void **state)
 
 	assert_int_equal(for_one / 1000, 2000 * MB / run->settings.plan.throttle);
 	run->parts[1].original.replicas = without_broker_2;
-	assert_in_range(time_left_of(run), for_one * 110 / 100, for_one * 125 / 100);
+	assert_in_range(time_left_of(run), for_one * 105 / 100, for_one * 115 / 100);
 }
 
 static void the_time_of_tiny_partitions_follows_their_recent_pace(void **state)
