@@ -13,7 +13,7 @@
 enum { LANE_SENT = COPY_NONE, LANE_KINDS };
 /* The starts that show the pace of tiny partitions: their age, and their least number. */
 enum { RECENT_MS = 60000, RECENT_LEAST = 10 };
-/* In real drains, several targets leave up to a quarter of their leader's throttle unused. */
+/* Several targets usually leave this much of their leader's throttle unused. Seen: 0 to 25 %. */
 enum { SHARED_UNUSED_PERCENT = 10 };
 
 /* The copies that share one throttle. */
