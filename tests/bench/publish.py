@@ -1,33 +1,58 @@
 # SPDX-License-Identifier: Apache-2.0
-"""publish.py RESULTS PAGE...: replaces each row in the pages' tables of figures by the measured row."""
+"""publish.py RESULTS PAGE...: copies the measured rows and the processor to the pages.
 
+The comparison with the last release is a test, so the pages don't get it.
+"""
+
+import re
 import sys
 from pathlib import Path
 
-from verdict import HEADER
+from verdict import WORSE_THAN_RELEASE
+
+# The tables of figures, and the number of their columns.
+TABLES = {"| What | kafops |": 2, "| What | kafops | Comparison |": 3}
+PROCESSOR = "Processor: "
 
 
-def name_of(row):
-    return row.split("|")[1].strip()
+def cells_of(row):
+    return [cell.strip() for cell in row.split("|")[1:-1]]
 
 
-def refresh(page, rows):
-    is_in_table = False
+def read_rows(text):
+    rows = {}
+    for line in re.findall(r"(?m)^\|.*", text):
+        name, value, _, notes = cells_of(line)
+        kept = [note for note in notes.split("; ") if WORSE_THAN_RELEASE not in note]
+        rows[name] = [name, value, "; ".join(kept)]
+    return rows
+
+
+def read_processor(text):
+    head = dict(re.findall(r"(?m)^(cpu|cores): +(.+)", text))
+    return f"{PROCESSOR}{head.get('cpu', 'model not recorded')}, {head['cores']} cores."
+
+
+def refresh(page, rows, processor):
+    columns = 0
     for line in page.read_text().splitlines():
-        if not line.startswith("|"):
-            is_in_table = False
-        elif line == HEADER:
-            is_in_table = True
-        elif is_in_table and not line.startswith("|-"):
-            if name_of(line) not in rows:
-                sys.exit(f"{page}: the results have no figure named {name_of(line)}")
-            line = rows[name_of(line)]
+        if line.startswith(PROCESSOR):
+            line = processor
+        elif not line.startswith("|"):
+            columns = 0
+        elif line in TABLES:
+            columns = TABLES[line]
+        elif columns and not line.startswith("|-"):
+            name = cells_of(line)[0]
+            if name not in rows:
+                sys.exit(f"{page}: the results have no figure named {name}")
+            line = f"| {' | '.join(rows[name][:columns])} |"
         yield line + "\n"
 
 
 results, *pages = map(Path, sys.argv[1:])
-if "result:  passed" not in results.read_text():
+recorded = results.read_text()
+if "result:  passed" not in recorded:
     sys.exit(f"{results}: the benchmark didn't pass. No page was changed.")
-measured = {name_of(line): line for line in results.read_text().splitlines() if line.startswith("|")}
 for path in pages:
-    path.write_text("".join(refresh(path, measured)))
+    path.write_text("".join(refresh(path, read_rows(recorded), read_processor(recorded))))

@@ -45,14 +45,19 @@ ok 'too few turns fail' fails 'fewer turns' TIME '[100]' '[100]'
 ok 'a faster program passes' passes '| load | 50 ms | 0.50 |' TIME '[50] * 7' "$steady"
 
 publish() { python3 -B "$top_srcdir/tests/bench/publish.py" "$scratch/rows" "$scratch/page"; }
-page() { printf '%s\n' "$(head -n 1 "$scratch/rows")" '|---|' "$1" '' '| load | in another table |'; }
+page()
+{
+    printf '%s\n' "Processor: ${2:-old}" '' '| What | kafops | Comparison |' '|---|' "$1" '' '| load | in another table |'
+}
 
-page '| load | 9 ms | 1.00 |  |' >"$scratch/page"
+must passes unclear TIME '[20] * 7' '[10] * 5 + [20] * 2' 'Peer("kcat", 1)'
+page '| load | 9 ms |  |' >"$scratch/page"
 is 'a run that failed is not published' "$(publish 2>&1)" \
     "$scratch/rows: the benchmark didn't pass. No page was changed."
-echo 'result:  passed' >>"$scratch/rows"
+printf '%s\n' 'cores:   2' 'cpu:     Z80' 'result:  passed' >>"$scratch/rows"
 must publish
-is 'a page gets the measured row' "$(cat "$scratch/page")" "$(page '| load | 50 ms | 0.50 |  |')"
-page '| old | 9 ms | 1.00 |  |' >"$scratch/page"
+is 'a page gets the processor and the measured row, without the release' "$(cat "$scratch/page")" \
+    "$(page '| load | 20 ms | 5 times as fast as kcat |' 'Z80, 2 cores.')"
+page '| old | 9 ms |  |' >"$scratch/page"
 is 'a row that was not measured is an error' "$(publish 2>&1)" "$scratch/page: the results have no figure named old"
 done_testing

@@ -6,6 +6,7 @@ from statistics import median
 
 OURS, RELEASE = "kafops", "release"
 HEADER = "| What | kafops | Ratio | Note |"
+WORSE_THAN_RELEASE = "worse than the release"
 
 
 @dataclass
@@ -85,7 +86,7 @@ def judge(name, kind, samples, peer=None):
     assert all(value > 0 for value in ours + release), f"{name}: nothing was measured"
     row = Row(name, value=f"{number(median(ours))} {kind.unit}", to_release=f"{ratio(ours, release):.2f}")
     if kind.limit:
-        check(row, "worse than the release", ours, [old * kind.limit + kind.slack for old in release])
+        check(row, WORSE_THAN_RELEASE, ours, [old * kind.limit + kind.slack for old in release])
     if peer:
         compare_with_peer(row, peer, ours, samples[peer.name])
     return row

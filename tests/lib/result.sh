@@ -46,9 +46,10 @@ result=passed
 [ $((passed + failed)) = 0 ] || result+=", $passed of $((passed + failed)) checks"
 file=$top/tests/results/$RESULT_NAME.txt
 [ -z "$is_partial" ] || file=$PWD/$RESULT_NAME-partial.txt result="partial, $result"
+cpu=$(LC_ALL=C lscpu | sed -n '/^Model name:/{s/[^:]*: *//p;q}')
 {
     printf '%-8s %s\n' command: "$command" commit: "${commit:-unknown}" date: "$date" cores: "$(nproc)" \
-        result: "$result"
+        cpu: "${cpu:-unknown}" result: "$result"
     echo
     sed -E '/^(ok |not ok |#|1\.\.[0-9]|Bail out!)/d; s/ +$//' "$output"
 } >"$file" || exit 1
