@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "core/reset/csv.h"
 
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -31,19 +32,29 @@ static const char *read_cell(const char *at, const char *separators, struct strb
 	return at + n;
 }
 
+/* Where a cell is in its line, in bytes. */
+struct place {
+	ptrdiff_t start, end;
+};
+
 /* `n` counts up to the last cell that isn't empty. */
 struct cells {
 	const char *v[CELLS_MAX];
+	struct place places[CELLS_MAX];
 	int n;
+	bool is_by_blanks; /* so a cell may be only one word of a column, and none is empty */
 };
 
-static struct cells split_line(const char *at, const char *separators, struct arena *ar)
+static struct cells split_line(const char *line, const char *separators, struct arena *ar)
 {
-	struct cells cells = { .n = 0 };
+	struct cells cells = { .is_by_blanks = *separators == ' ' };
+	const char *at = line;
 	SCOPED_STRBUF(cell);
 
 	for (int i = 0; i < CELLS_MAX; i++, at++) {
+		cells.places[i].start = at + strspn(at, " ") - line;
 		at = read_cell(at, separators, &cell);
+		cells.places[i].end = at - line;
 		cells.v[i] = arena_strdup(ar, cell.s);
 		if (cell.len > 0)
 			cells.n = i + 1;
@@ -81,6 +92,7 @@ struct csv_reader {
 	struct arena *ar, *line_ar;
 	struct reset_rows *rows;
 	size_t line;
+	struct cells titles;       /* the cells of the heading */
 	struct columns heading;    /* `n` 0: none yet */
 	size_t plain, of_other;    /* lines without a group, and of another group; 0: none */
 	struct err before_heading; /* of the first line that can only be a title */
@@ -106,6 +118,73 @@ static int column_of(const struct cells *cells, const char *const *names)
 	return NO_COLUMN;
 }
 
+static int partition_column(const struct cells *cells)
+{
+	return COLUMN(cells, "partition", "part", "partitionid");
+}
+
+static int target_column(const struct cells *cells)
+{
+	return COLUMN(cells, "newoffset", "target", "targetoffset", "offset");
+}
+
+static int current_column(const struct cells *cells)
+{
+	return COLUMN(cells, "committed", "committedoffset", "currentoffset", "position",
+		"consumeroffset");
+}
+
+static bool is_known_title(const char *text)
+{
+	struct cells cell = { .v = { text }, .n = 1 };
+
+	return COLUMN(&cell, "groupid", "groupname", "consumergroup", "topicname", "partitionid",
+		       "newoffset", "targetoffset", "committedoffset", "currentoffset",
+		       "consumeroffset", "endoffset", "startoffset", "logend", "logendoffset",
+		       "logstart", "logstartoffset", "consumerid", "clientid") != NO_COLUMN;
+}
+
+enum joining { ALL_WORDS, KNOWN_TITLES };
+
+/* Joins words that are one blank apart. */
+static struct cells join_words(const struct cells *words, enum joining which, struct arena *ar)
+{
+	struct cells cells = *words;
+	int last = 0;
+
+	for (int i = 1; i < words->n; i++) {
+		const char *both = arena_printf(ar, "%s %s", cells.v[last], words->v[i]);
+		bool is_close = words->places[i].start == cells.places[last].end + 1;
+
+		if (is_close && (which == ALL_WORDS || is_known_title(both))) {
+			cells.v[last] = both;
+			cells.places[last].end = words->places[i].end;
+			cells.n--;
+		} else {
+			last++;
+			cells.v[last] = words->v[i];
+			cells.places[last] = words->places[i];
+		}
+	}
+	return cells;
+}
+
+/* Most tables have several blanks between their columns, and one between the words of a title. */
+static struct cells read_titles(const char *line, struct arena *ar)
+{
+	struct cells words = read_line(line, ar);
+
+	if (!words.is_by_blanks)
+		return words;
+	struct cells titles = join_words(&words, ALL_WORDS, ar);
+	bool has_offset =
+		target_column(&titles) != NO_COLUMN || current_column(&titles) != NO_COLUMN;
+
+	if (has_offset && partition_column(&titles) != NO_COLUMN)
+		return titles;
+	return join_words(&words, KNOWN_TITLES, ar);
+}
+
 static bool has_number(const struct cells *cells)
 {
 	for (int i = 0; i < cells->n; i++)
@@ -116,9 +195,7 @@ static bool has_number(const struct cells *cells)
 
 static int offset_column(struct csv_reader *rd, const struct cells *cells)
 {
-	int target = COLUMN(cells, "newoffset", "target", "targetoffset", "offset");
-	int current = COLUMN(cells, "committed", "committedoffset", "currentoffset", "position",
-		"consumeroffset");
+	int target = target_column(cells), current = current_column(cells);
 	const char *last = cell_at(cells, cells->n - 1);
 
 	if (target != NO_COLUMN)
@@ -155,9 +232,11 @@ static bool check_other_columns(struct csv_reader *rd, const struct cells *cells
 	return true;
 }
 
-static bool read_heading(
-	struct csv_reader *rd, const struct cells *cells, int partition, struct err *err)
+static bool read_heading(struct csv_reader *rd, const char *line, struct err *err)
 {
+	rd->titles = read_titles(line, rd->ar);
+	const struct cells *cells = &rd->titles;
+	int partition = partition_column(cells);
 	struct columns *co = &rd->heading;
 	bool has_kafkas_order = cells->n <= 4 && partition == cells->n - 2;
 
@@ -200,6 +279,77 @@ static bool read_numbers(
 
 #define COMMA_HINT "Does a number have a comma?"
 
+static bool is_aligned(struct place a, struct place b)
+{
+	return a.start == b.start || a.end == b.end;
+}
+
+static bool is_each_under_its_title(const struct cells *row, const struct cells *titles)
+{
+	if (!row->is_by_blanks || !titles->is_by_blanks)
+		return false;
+	for (int i = 0; i < row->n; i++)
+		if (!is_aligned(row->places[i], titles->places[i]))
+			return false;
+	return true;
+}
+
+/* Whether the row is blank under a title, and goes on under the next title. */
+static bool skips_a_column(const struct cells *row, const struct cells *titles)
+{
+	for (int i = 1; i < row->n && i + 1 < titles->n; i++) {
+		bool is_blank = row->places[i - 1].end <= titles->places[i].start &&
+			row->places[i].start >= titles->places[i].end;
+
+		if (is_blank && is_aligned(row->places[i - 1], titles->places[i - 1]) &&
+			is_aligned(row->places[i], titles->places[i + 1]))
+			return true;
+	}
+	return false;
+}
+
+/* Tabs that align a heading look like empty titles. The first column may number the rows. */
+static bool has_cell_without_title(const struct cells *row, const struct cells *titles)
+{
+	for (int i = 1; i < row->n; i++)
+		if (*row->v[i] && !*titles->v[i])
+			return true;
+	return false;
+}
+
+/* A row may leave out its last cells, if it is certain that the others haven't shifted. */
+static bool fits_titles(const struct cells *row, const struct cells *titles)
+{
+	bool is_by_blanks = row->is_by_blanks || titles->is_by_blanks;
+
+	if (row->n > titles->n)
+		return false;
+	if (row->n == titles->n)
+		return !row->is_by_blanks || !skips_a_column(row, titles);
+	if (is_by_blanks)
+		return is_each_under_its_title(row, titles);
+	return !has_cell_without_title(row, titles);
+}
+
+/* Joins the words of the row's cells, if the row only fits the heading that way. */
+static bool fit_row(const struct csv_reader *rd, struct cells *row, struct err *err)
+{
+	if (rd->heading.n == 0 || fits_titles(row, &rd->titles))
+		return true;
+	if (row->is_by_blanks) {
+		*row = join_words(row, ALL_WORDS, rd->line_ar);
+		if (row->n >= 3 && fits_titles(row, &rd->titles))
+			return true;
+	} else if (row->n > rd->titles.n) {
+		return err_set(
+			err, ERR_FORMAT, "it has more columns than the heading. " COMMA_HINT);
+	}
+	return err_set(err, ERR_FORMAT,
+		"its cells don't fit the %d columns of the heading. Separate the columns of all "
+		"lines with commas",
+		rd->titles.n);
+}
+
 static bool read_row(struct csv_reader *rd, const struct cells *cells, struct err *err)
 {
 	int n = cells->n;
@@ -214,9 +364,6 @@ static bool read_row(struct csv_reader *rd, const struct cells *cells, struct er
 	const char *topic = cell_at(cells, co.topic), *offset = cell_at(cells, co.offset);
 	bool is_listing = co.n > 4 && n > co.offset;
 
-	if (n > co.n)
-		return err_set(
-			err, ERR_FORMAT, "it has more columns than the heading. " COMMA_HINT);
 	if (!*topic)
 		return err_set(err, ERR_FORMAT, "the topic is missing");
 	if (is_listing && (!*offset || str_same(offset, "-"))) {
@@ -240,16 +387,14 @@ static bool read_row(struct csv_reader *rd, const struct cells *cells, struct er
 static bool take_line(struct csv_reader *rd, const char *text, struct err *err)
 {
 	struct cells cells = read_line(text, rd->line_ar);
-	int partition = COLUMN(&cells, "partition", "part", "partitionid");
 	bool is_at_top = rd->heading.n == 0 && rd->rows->n + rd->rows->n_of_others == 0;
 	struct err why = { 0 };
 
 	if (cells.n == 0 || str_starts(text, "sep=") || str_starts(text, "# "))
 		return true;
-	if (partition != NO_COLUMN && cells.n >= 3 && !has_number(&cells))
-		return read_heading(rd, &cells, partition, err) ||
-			err_wrap(err, "line %zu", rd->line);
-	if (read_row(rd, &cells, &why))
+	if (partition_column(&cells) != NO_COLUMN && cells.n >= 3 && !has_number(&cells))
+		return read_heading(rd, text, err) || err_wrap(err, "line %zu", rd->line);
+	if (fit_row(rd, &cells, &why) && read_row(rd, &cells, &why))
 		return true;
 	err_wrap(&why, "line %zu", rd->line);
 	if (!is_at_top)

@@ -126,6 +126,41 @@ static void files_from_kafka_and_from_spreadsheets_give_the_same_rows(void **unu
 		assert_string_equal(read_csv(texts[i]), "orders-0=10 orders-1=20 ");
 }
 
+static void titles_and_cells_of_several_words_keep_their_columns(void **unused)
+{
+	static const char *const texts[] = {
+		"Topic Name  Partition  Offset  Lag\nt0  0  17  103",
+		"Topic Partition Current Offset Log End Offset Lag\nt0 0 17 120 103",
+		"Consumer Group Topic Name Partition ID New Offset\nbilling t0 0 17",
+		"topic   partition  offset lag\nt0 0 17 103",
+		"Topic Name Partition Offset Lag\nt0\t0\t17\t103",
+		"Topic  Partition  Owner Team  Offset  Lag  Time\nt0  0  web  17  103  May 5",
+		("Topic  Partition  Current Offset  Lag  Note\n"
+		 "t0             0              17  103"),
+		("TOPIC PARTITION  CURRENT-OFFSET  LAG\n"
+		 "t0 0          17              103"),
+	};
+
+	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++)
+		assert_string_equal(read_csv(texts[i]), "t0-0=17 ");
+}
+
+static void a_row_whose_cells_may_have_shifted_is_refused(void **unused)
+{
+	static const char *const texts[] = {
+		"Topic Partition Owner Team Offset Lag\nt0 0 web 17 103",
+		"topic\t\tpartition\toffset\tlag\na-long-name\t0\t17\t103",
+		("Topic  Partition  Offset  Lag\n"
+		 "t0     0                  103"),
+		("Topic  Partition  Offset  Lag  Note\n"
+		 "t0     0                  103  not read"),
+	};
+
+	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++)
+		if (!str_starts(read_csv(texts[i]), "line 2: its cells don't fit"))
+			fail_msg("%s", read_csv(texts[i]));
+}
+
 static void a_bad_file_is_refused_with_its_line(void **unused)
 {
 	static const char *const cases[][2] = {
@@ -330,6 +365,8 @@ UNIT_MAIN()
 		TEST(typed_targets_mean_what_they_look_like),
 		TEST(a_target_with_two_readings_is_refused),
 		TEST(files_from_kafka_and_from_spreadsheets_give_the_same_rows),
+		TEST(titles_and_cells_of_several_words_keep_their_columns),
+		TEST(a_row_whose_cells_may_have_shifted_is_refused),
 		TEST(a_bad_file_is_refused_with_its_line),
 		TEST(a_pasted_time_is_utc_in_any_local_zone),
 		TEST(a_file_that_could_be_misread_is_refused),
