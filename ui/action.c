@@ -67,6 +67,11 @@ static bool is_in_menu(const struct console *co)
 	return co->pr.kind == PROMPT_MENU;
 }
 
+static const char *edit_label(const struct console *co)
+{
+	return "edit";
+}
+
 static const char *matrix_label(const struct console *co)
 {
 	return screens_top(&co->st)->type == &plan_matrix ? "list" : "matrix";

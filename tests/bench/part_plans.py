@@ -43,9 +43,10 @@ def list_edit(console):
 def matrix_edit(console):
     """The slowest key that changes a log dir, removes a replica, adds it, undoes, or moves the cursor."""
     console.press("m")
-    keys = [rested_ms(console, key) for key in "d\r"]
+    remove, add = "\r\r" if console.shows("Enter remove") else "-+"  # a release may have other keys
+    keys = [rested_ms(console, key) for key in "d" + remove]
     assert console.shows(r"> bench-.* 3>2 ")
-    keys += [rested_ms(console, key) for key in "\ruuujk"]
+    keys += [rested_ms(console, key) for key in add + "uuujk"]
     console.press("m")
     return max(keys)
 

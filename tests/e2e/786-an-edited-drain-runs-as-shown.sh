@@ -40,7 +40,7 @@ ok 'the result follows the boxes' wait_text -E '3 partitions change, .* to copy;
 keys Enter && wait_text '[Plan]'
 ok 'the goal says why it chose the broker' screen_has -E 'Broker 3 +rack a .*chosen: no other fits'
 
-keys Enter Right Enter L
+keys - Right + L
 proposed=$(dir_under_cursor)
 keys d
 chosen=$(dir_under_cursor)

@@ -109,14 +109,17 @@ after 'on a move: to cancel it first' 'First cancel 1 move' 5 R
 
 console
 keys 2 G R Enter Down Down Space Down Space Enter
-after 'R offers to add to the open plan' '[x] add to to-3-4' 2 Up R
+after 'R offers to add to the open plan' '[ ] add to to-3-4' 2 Up R
+go_down_to 'Open plan' && keys Space
 after 'a goal that fails adds nothing' "can't be planned" Enter Space Enter
 after 'the plan gets the new rows' 'Added to the plan' Down Down Down Space Enter
-keys m
-ok '... and keeps its rows' screen_has -E 'web.sessions +0 .* (3,4|4,3) '
+after 'the page Start names the first goal' 'Move to brokers (to 3,4 --topic web.sessions)' c
+ok '... and the second' screen_has 'Move to brokers (to 1,4 --topic web.clicks)'
+keys Escape m
+ok 'the plan keeps its rows' screen_has -E 'web.sessions +0 .* (3,4|4,3) '
 keys '/leader:1 rack:r4 size>50G' Enter
 is 'the form has the filters of every list' "$(screen | grep -c '^. web')" 2
-after 'without the check, a new plan starts' 'to-3-4 is now under Drafts and runs' 3 R Down Space Enter
+after 'without the check, a new plan starts' 'to-3-4 is now under Drafts and runs' 3 R Enter
 after '... and the open plan is whole there' '12 partitions change' q d Enter
 
 # ---- limits ----
@@ -133,15 +136,32 @@ after 'a drain keeps to its limits' 'Goal: --drain 1 --to 4' Space Down Space En
 console
 after 'a draft keeps the limits' 'Goal: --drain 1 --to 4' 7 d Enter
 
+# ---- fewer replicas ----
+
+console
+after 'Enter alone changes nothing in the matrix' 'Nothing to undo' 3 R Enter Enter Enter Enter u
+after '... or in the list' 'Nothing to undo' m Enter Enter Enter Enter u
+keys m c
+ok 'a drain needs no consent to fewer replicas' screen_lacks 'accept fewer'
+after ':edit removes the replica under the cursor' '* 2>1' Escape /web.clicks Enter :edit Enter
+after 'a second - does not bring it back' 'has no replica' -
+after 'Enter stops at the box' '> Replicas  [ ] accept fewer replicas than today for 1 ' c Tab Enter Enter
+ok 'the loss is the first warning' grep -q 'lowers the replication' <<<"$(screen | grep -m 1 WARNING)"
+go_down_to Confirm && confirm_run
+ok 'the right number does not replace the box' screen_has 'Press Space to accept fewer'
+after 'the box is empty again after a visit to the rows' '[ ] accept fewer' Space Escape c
+keys Enter Space && confirm_run
+ok 'with the box, the run starts' wait_text 'this is a recording'
+
 # ---- the matrix ----
 
 console
 keys 7 Right Down Space Enter
 after 'the cursor starts on the new replica, with the reason for it' 'chosen: ' /web.clicks Enter
 ok '... and for the move' screen_has 'Broker 1 is being emptied.'
-after 'Enter removes a replica, and the row is marked' '* 2>1' Enter
-after 'the last replica stays' 'keeps the last replica' Right Right Left Enter
-after 'Enter adds a replica with its log dir' '[+R d' Left Enter
+after '- removes a replica, and the row is marked' '* 2>1' -
+after 'the last replica stays' 'keeps the last replica' Right Right Left -
+after '+ adds a replica with its log dir' '[+R d' Left +
 after 'L makes it the leader' '[+L d' L
 row() { screen | grep -E '^. web.clicks +1 ' | tr -d '[]> '; }
 before=$(row)

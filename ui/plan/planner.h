@@ -64,12 +64,14 @@ void planner_save(struct console *co, const char *path);
 void planner_toggle_unchanged(struct console *co);
 void planner_toggle_matrix(struct console *co);
 void planner_toggle_pin(struct console *co);
-/* In the matrix, these three act on the cursor's cell. */
+/* In the matrix, these act on the cursor's cell. */
 void planner_edit_replicas(struct console *co);
 void planner_edit_dirs(struct console *co);
 void planner_make_leader(struct console *co);
-const char *planner_edit_label(const struct console *co);
+void planner_add_replica(struct console *co);
+void planner_remove_replica(struct console *co);
 bool planner_move_in_matrix(struct console *co, bool to_right); /* false: not in the matrix */
+obstacle_fn planner_typing_obstacle, planner_adding_obstacle, planner_removing_obstacle;
 obstacle_fn planner_pin_obstacle, planner_leader_obstacle, planner_dirs_obstacle;
 obstacle_fn planner_undo_obstacle, planner_redo_obstacle, planner_save_obstacle;
 

@@ -234,6 +234,10 @@ static void begin_added(struct console *co, struct plan_editor *ed)
 	planner_hand_on_choices(form->ed, ed);
 	planner_reset_goal(co);
 	planner_begin(co, ed, arena_strdup(co->key_ar, form->name), NULL);
+	if (plan_has_kind(ed->plan, "nothing-added")) {
+		console_say(co, true, "The new goal adds nothing. The plan still has %s.", before);
+		return;
+	}
 	console_say(co, false, "Added to the plan, which had %s.%s", before,
 		was_saved || form->draft_error.code ? "" : " A draft keeps that state.");
 }

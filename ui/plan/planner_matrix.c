@@ -2,6 +2,8 @@
 /* The keys that act on the cell under the cursor of the matrix. */
 #include "planner_parts.h"
 
+static const char needs_matrix[] = "This works in the matrix. {Matrix} to show it.";
+
 static bool is_in_matrix(const struct console *co)
 {
 	return screens_top(&co->st)->type == &plan_matrix;
@@ -91,28 +93,47 @@ static void commit(struct console *co)
 		console_say(co, false, "%s changed.", str_counted(co->ar, n, "selected partition"));
 }
 
-const char *planner_edit_label(const struct console *co)
+/* Enter also opens the matrix, so one Enter too many must change nothing there. */
+const char *planner_typing_obstacle(const struct console *co)
 {
 	if (!is_in_matrix(co))
-		return "edit";
-	return cell_here(co).is_planned ? "remove" : "add";
+		return NULL;
+	if (cell_here(co).is_planned)
+		return "{Check} to continue, or {drop-replica} to remove this replica.";
+	return "{Check} to continue, or {add-replica} to add a replica here.";
 }
 
-void planner_edit_replicas(struct console *co)
+const char *planner_adding_obstacle(const struct console *co)
 {
-	struct plan_editor *ed = co->planner->form.ed;
-	size_t n_last = 0;
+	if (!is_in_matrix(co))
+		return needs_matrix;
+	if (map_count(co->planner->form.selected) == 0 && cell_here(co).is_planned)
+		return "This broker has a replica already. Go left or right to another broker.";
+	return NULL;
+}
 
-	if (!is_in_matrix(co)) {
-		planner_edit_cell(co, INPUT_TARGETS);
-		return;
-	}
+void planner_add_replica(struct console *co)
+{
 	int32_t broker = hold_cursor(co);
 
-	if (cell_here(co).is_planned)
-		n_last = plan_cells_remove(ed, planner_targets(co), broker);
-	else
-		plan_cells_add(ed, planner_targets(co), broker);
+	plan_cells_add(co->planner->form.ed, planner_targets(co), broker);
+	commit(co);
+}
+
+const char *planner_removing_obstacle(const struct console *co)
+{
+	if (!is_in_matrix(co))
+		return needs_matrix;
+	if (map_count(co->planner->form.selected) == 0 && !cell_here(co).is_planned)
+		return "The plan has no replica of this partition on this broker.";
+	return NULL;
+}
+
+void planner_remove_replica(struct console *co)
+{
+	int32_t broker = hold_cursor(co);
+	size_t n_last = plan_cells_remove(co->planner->form.ed, planner_targets(co), broker);
+
 	commit(co);
 	if (n_last > 0)
 		console_say(co, true,
@@ -120,14 +141,27 @@ void planner_edit_replicas(struct console *co)
 			broker, str_counted(co->ar, n_last, "partition"));
 }
 
+void planner_edit_replicas(struct console *co)
+{
+	if (!is_in_matrix(co)) {
+		planner_edit_cell(co, INPUT_TARGETS);
+		return;
+	}
+	hold_cursor(co);
+	if (cell_here(co).is_planned)
+		planner_remove_replica(co);
+	else
+		planner_add_replica(co);
+}
+
 const char *planner_leader_obstacle(const struct console *co)
 {
 	if (!is_in_matrix(co))
-		return "This works in the matrix. {Matrix} to show it.";
+		return needs_matrix;
 	if (map_count(co->planner->form.selected) > 0)
 		return NULL;
 	if (!cell_here(co).is_planned)
-		return "Only a replica can lead. {Edit} to add one here.";
+		return "Only a replica can lead. {Add-replica} to add one here.";
 	return cell_here(co).leads ? "This replica is the preferred leader already." : NULL;
 }
 
@@ -167,7 +201,7 @@ const char *planner_dirs_obstacle(const struct console *co)
 	if (!is_in_matrix(co) || map_count(form->selected) > 0)
 		return NULL;
 	if (!cell_here(co).is_planned)
-		return "Only a replica has a log dir. {Edit} to add one here.";
+		return "Only a replica has a log dir. {Add-replica} to add one here.";
 	return next_dir(form, co->ar) ? NULL : "The broker has reported no other usable log dir.";
 }
 

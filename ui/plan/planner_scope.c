@@ -74,7 +74,6 @@ static void take_scope(struct console *co, const struct screen *sc)
 	gf->job = goal_job_of(likely_goal(gf, form->fa.cl), false);
 	gf->may_add = form->ed && form->ed->plan->n > 0 &&
 		form->progress.phase == PLAN_NOT_RUNNING && !plan_edit_source_error(form->ed);
-	gf->adds = gf->may_add;
 }
 
 const char *planner_reassign_obstacle(const struct console *co)

@@ -79,6 +79,10 @@ bool planner_show_lack(struct console *co)
 		console_say(co, true, "The plan has errors. Fix them first.");
 	} else if (totals.n_changed == 0) {
 		console_say(co, false, "There is nothing to run. Press Esc to go back.");
+	} else if (next == BOX_FEWER) {
+		planner_go_to_field(co, BOX_FEWER);
+		console_say(
+			co, true, "Press Space to accept fewer replicas, or Esc to edit the plan.");
 	} else if (next != TEXT_CONFIRM) {
 		planner_go_to_field(co, (int)next);
 		console_say(co, false, "This field needs a valid value first.");
@@ -115,7 +119,7 @@ void planner_open_start(struct console *co)
 		return;
 	if (plan_check_totals(form->ed->check).n_errors > 0)
 		go_to_error(co);
-	else if (!start_form_needs_throttle(form))
+	else if (!start_form_needs_throttle(form) && !planner_go_to_field(co, BOX_FEWER))
 		go_to_end(co);
 }
 
@@ -144,6 +148,9 @@ void planner_edit_start(struct console *co, struct form_edit edit)
 	start_form_type(form, TEXT_CONFIRM, "");
 	if (edit.id == BOX_ADDITIONAL)
 		co->runs->form.is_additional = edit.is_checked;
+	else if (edit.id == BOX_FEWER)
+		form->start.n_shrunk_accepted =
+			edit.is_checked ? plan_edit_count_shrunk(form->ed) : 0;
 	else if (edit.id != BOX_OUTAGE)
 		start_form_type(form, edit.id, edit.text);
 	else if (edit.is_checked)

@@ -114,6 +114,8 @@ void goal_put_short_name(struct strbuf *out, const char *text, size_t max);
 
 /* These put all of the result into `ar`. `text` may be any text, or NULL. */
 struct plan_goal plan_goal_read(const char *text, struct arena *ar);
+/* The text before `later`: "drain 8 --to 11". */
+const char *plan_goal_first_text(const struct plan_goal *all, struct arena *ar);
 /* For a plan that was made in several steps. `earlier` may be cleared. */
 struct plan_goal plan_goal_add(
 	const struct plan_goal *earlier, const struct goal *goal, struct arena *ar);

@@ -30,7 +30,7 @@ struct plan_lines {
 /* "214 partitions change, 980 GiB to copy; 1 error, 2 warnings" */
 const char *plan_summary_text(const struct plan_totals *totals, struct arena *ar);
 /* The first `per_kind` findings of each kind, then "and 132 more". Wrapped at `width` columns.
- * The advice about outages follows the errors. */
+ * The most harmful come first. The advice about outages follows the errors. */
 struct plan_lines plan_finding_lines(
 	const struct plan_check *ck, size_t per_kind, int width, struct arena *ar);
 /* "4h45m to 5h30m", or why the time is unknown. */

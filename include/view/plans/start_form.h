@@ -12,6 +12,7 @@ enum start_field {
 	TEXT_TIMETABLE,
 	TEXT_GIVE_WAY,
 	TEXT_CONFIRM,
+	BOX_FEWER,
 	BOX_OUTAGE,
 	BOX_ADDITIONAL,
 	BUTTON_TOOL
@@ -30,7 +31,8 @@ struct start_text {
 /* Cleared for each plan. */
 struct start_form {
 	struct start_text texts[START_TEXTS];
-	bool is_proposed; /* the throttle, from measured copies */
+	bool is_proposed;         /* the throttle, from measured copies */
+	size_t n_shrunk_accepted; /* partitions, when the operator checked BOX_FEWER */
 };
 
 /* Fills the empty fields from the plan's settings. */
@@ -39,7 +41,7 @@ const struct start_text *start_form_text(const struct plan_form *form, enum star
 /* A change of any other field clears the confirmation. */
 void start_form_type(struct plan_form *form, enum start_field id, const char *text);
 bool start_form_needs_throttle(const struct plan_form *form);
-/* The first field that needs a value or a correction. The last one is TEXT_CONFIRM. */
+/* The first field that needs a value, a correction or a check. The last one is TEXT_CONFIRM. */
 enum start_field start_form_next(const struct plan_form *form);
 
 #endif

@@ -25,6 +25,8 @@ extern const struct view_type progress_page, report_page;
 
 /* Writes the first findings of each kind, errors first. */
 void run_put_findings(struct page *pg, const struct plan *plan);
+/* Only the kinds whose worst finding has this severity. */
+void run_put_findings_of(struct page *pg, const struct plan *plan, enum severity severity);
 /* What is left of an open run that no process drives, and what each key does. */
 const char *run_keys_text(const struct run *run, const struct cluster *cl, struct arena *ar);
 /* Writes what the run leaves to the operator. */

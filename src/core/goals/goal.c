@@ -210,6 +210,22 @@ static void merge_earlier(struct goal_context *gc)
 	mem_free(&gc->earlier.v);
 }
 
+static void report_no_entries(struct goal_context *gc)
+{
+	struct plan *plan = gc->plan;
+	bool has_warning =
+		plan_has_finding(plan, SEVERITY_WARNING) || may_leave_unlisted(gc->goal, gc->cl);
+
+	if (gc->earlier.n > 0)
+		plan_report(plan, NULL, SEVERITY_INFO, "nothing-added",
+			"The new goal adds nothing to the earlier plan.%s",
+			has_warning ? " See the warnings." : "");
+	else
+		plan_report(plan, NULL, SEVERITY_INFO, "nothing-to-do", "%s",
+			has_warning ? "The plan is empty. See the warnings."
+				    : "Nothing to do: the goal is already met.");
+}
+
 static void make_entries(struct goal_context *gc)
 {
 	const struct goal *goal = gc->goal;
@@ -227,11 +243,7 @@ static void make_entries(struct goal_context *gc)
 	if (goal->any_log_dir)
 		plan_use_any_dirs(plan, gc->cl);
 	if (plan->n == 0 && !plan_has_error(plan) && !gc->pins)
-		plan_report(plan, NULL, SEVERITY_INFO, "nothing-to-do", "%s",
-			plan_has_finding(plan, SEVERITY_WARNING) || may_leave_unlisted(goal, gc->cl)
-				? gc->earlier.n ? "The goal adds nothing. See the warnings."
-						: "The plan is empty. See the warnings."
-				: "Nothing to do: the goal is already met.");
+		report_no_entries(gc);
 }
 
 void goal_plan(struct plan *plan, const struct goal *goal, const struct plan_facts *fa)

@@ -209,6 +209,64 @@ static void pin_all(struct plan_editor *ed, const struct plan_entries *list)
 			ed, (struct plan_key){ list->v[i].topic, list->v[i].partition }, true);
 }
 
+/* ---- fewer replicas ---- */
+
+static bool is_factor_of_goal(const struct plan_goal *goals, int32_t n_replicas)
+{
+	for (size_t i = 0; i < goals->n; i++)
+		if (goals->v[i].factor == n_replicas || goals->v[i].most_replicas == n_replicas)
+			return true;
+	return false;
+}
+
+static const struct plan_entry *find(const struct plan_entries *list, const struct plan_entry *key)
+{
+	if (list->n == 0)
+		return NULL;
+	return bsearch(key, list->v, list->n, sizeof(*list->v), plan_entry_cmp);
+}
+
+/* A goal's text lacks its topics, so only the edits show which rows the goal has left alone. */
+static bool is_shrunk_by_hand(const struct plan_editor *ed, const struct plan_entry *entry)
+{
+	bool is_pinned = plan_marks_have(&ed->pins, entry->topic, entry->partition);
+
+	if (is_pinned && !plan_marks_have(&ed->reasons, entry->topic, entry->partition))
+		return true;
+	for (size_t i = 0; i < ed->n_done; i++) {
+		const struct plan_patch *undo = &ed->steps[i];
+		const struct plan_entry *unedited = find(&undo->set, entry);
+
+		if (unedited)
+			return entry->n_replicas < unedited->n_replicas;
+		if (find(&undo->remove, entry))
+			return true;
+	}
+	return false;
+}
+
+size_t plan_edit_count_shrunk(const struct plan_editor *ed)
+{
+	const struct topic *tp = NULL;
+	int32_t present[REPLICAS_MAX];
+	size_t n = 0;
+
+	for (size_t i = 0; i < ed->plan->n; i++) {
+		const struct plan_entry *entry = &ed->plan->v[i];
+
+		if (!tp || !str_same(tp->name, entry->topic))
+			tp = cluster_topic_find(ed->cl, entry->topic);
+		const struct partition *pt = topic_partition_find(tp, entry->partition);
+
+		if (!pt || entry->n_replicas >= partition_target(pt, present))
+			continue;
+		if (!is_factor_of_goal(&ed->plan->goal, entry->n_replicas) ||
+			is_shrunk_by_hand(ed, entry))
+			n++;
+	}
+	return n;
+}
+
 /* ---- staging ---- */
 
 void plan_edit_remove(struct plan_editor *ed, struct plan_key key)

@@ -493,6 +493,14 @@ struct plan_goal plan_goal_read(const char *text, struct arena *ar)
 	return all;
 }
 
+const char *plan_goal_first_text(const struct plan_goal *all, struct arena *ar)
+{
+	char *text = arena_strdup(ar, all->text);
+
+	cut_at(text, SEPARATOR);
+	return text;
+}
+
 /* ---- writing ---- */
 
 /* Exact, in the unit that gives the smallest whole number. */

@@ -96,6 +96,37 @@ struct groups {
 	struct writer empty;
 };
 
+/* The most harmful first. All other warnings follow, in the order of the check. */
+static const char *const harmful_warnings[] = {
+	/* The plan may not be meant for this cluster. */
+	"other-cluster",
+	/* Records or their copies can be lost. */
+	"data-loss", "unclean-election", "old-copy", "fewer-replicas", "no-spare-replica",
+	"isr-dropped",
+	/* Clients or log dirs can stop. */
+	"outage", "below-min-isr", "named-dir-unsafe", "dir-nearly-full", "no-throttle",
+	/* A later failure costs more. */
+	"rack-spread", "dead-replica", "mixed-replication",
+	/* The run can get stuck. */
+	"no-controller", "no-leader", "replica-refused", "topic-id-changed", "out-of-sync",
+	"throttle-too-low", "dir-move-may-stall",
+	/* The goal isn't reached. */
+	"goal-missed", "broker-not-empty", "dir-not-empty", NULL
+};
+
+static bool is_more_harmful(const struct plan_finding *finding, const struct group *other)
+{
+	if (finding->severity != SEVERITY_WARNING || other->severity != SEVERITY_WARNING)
+		return false;
+	for (const char *const *kind = harmful_warnings; *kind; kind++) {
+		if (str_same(*kind, other->kind))
+			return false;
+		if (str_same(*kind, finding->kind))
+			return true;
+	}
+	return false;
+}
+
 static struct group *group_of(struct groups *groups, const struct plan_finding *finding)
 {
 	struct group *group;
@@ -105,6 +136,8 @@ static struct group *group_of(struct groups *groups, const struct plan_finding *
 			str_same(groups->v[i].kind, finding->kind))
 			return &groups->v[i];
 	group = array_push(groups->v, groups->n, groups->cap);
+	for (; group > groups->v && is_more_harmful(finding, group - 1); group--)
+		*group = group[-1];
 	*group = (struct group){ finding->kind, finding->severity, 0, groups->empty };
 	return group;
 }
@@ -201,8 +234,10 @@ struct plan_lines plan_finding_lines(
 	for (size_t g = 0; g < groups.n; g++) {
 		struct group *group = &groups.v[g];
 		struct plan_line more = { .severity = group->severity, .partition = -1 };
+		bool is_outdated_by_edit = str_same(group->kind, "nothing-to-do") &&
+			plan_check_totals(ck).n_changed > 0;
 
-		for (size_t i = 0; i < group->lines.n; i++)
+		for (size_t i = 0; i < group->lines.n && !is_outdated_by_edit; i++)
 			*array_push(wr.v, wr.n, wr.cap) = group->lines.v[i];
 		if (group->n > per_kind)
 			add_wrapped(&wr, more, "",

@@ -150,8 +150,8 @@ static void put_subject(struct view *view, const struct plan_form *form)
 				.label = "Open plan",
 				.value = arena_printf(view->page.text, "add to %s", form->name),
 				.is_checked = gf->adds,
-				.help = "Uncheck this for a new plan. The open plan stays in its "
-					"draft or file." });
+				.help = "If unchecked, a new plan begins. The open plan "
+					"stays in its draft or file." });
 }
 
 static void put_text(struct view *view, const struct goal_form *gf, enum goal_field id)

@@ -43,21 +43,28 @@ static void put_kind(struct page *pg, const struct plan *plan, const char *kind)
 		page_printf(pg, "", CELL_DIM, "and %zu more like this", n - FINDINGS_PER_KIND);
 }
 
-void run_put_findings(struct page *pg, const struct plan *plan)
+void run_put_findings_of(struct page *pg, const struct plan *plan, enum severity severity)
 {
 	struct map *shown = map_new();
 
-	for (int severity = SEVERITY_ERROR; severity >= 0; severity--) {
+	for (int worst = SEVERITY_ERROR; worst >= (int)severity; worst--) {
 		for (size_t i = 0; i < plan->n_findings; i++) {
 			const struct plan_finding *finding = &plan->findings[i];
 
-			if ((int)finding->severity != severity || map_find(shown, finding->kind))
+			if ((int)finding->severity != worst || map_find(shown, finding->kind))
 				continue;
 			map_set(shown, finding->kind, shown);
-			put_kind(pg, plan, finding->kind);
+			if (finding->severity == severity)
+				put_kind(pg, plan, finding->kind);
 		}
 	}
 	map_free(&shown, NULL);
+}
+
+void run_put_findings(struct page *pg, const struct plan *plan)
+{
+	for (int severity = SEVERITY_ERROR; severity >= SEVERITY_INFO; severity--)
+		run_put_findings_of(pg, plan, severity);
 	if (plan->n_findings > 0)
 		page_gap(pg);
 }

@@ -16,6 +16,7 @@ struct start_state {
 	struct forecast fc;
 	struct plan_lines findings, totals, table;
 	struct plan_outages outages;
+	size_t n_shrunk;
 	bool has_targets; /* a broker receives a copy */
 };
 
@@ -31,6 +32,7 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 	*state = (struct start_state){ .version = view->world->form->version,
 		.fc = forecast_of(ck, view->kept),
 		.findings = plan_finding_lines(ck, 1, width, view->kept),
+		.n_shrunk = plan_edit_count_shrunk(view->world->form->ed),
 		.outages = plan_outages_of(ck, view->kept) };
 	state->totals = forecast_total_lines(&state->fc, width, view->kept);
 	state->table = forecast_table_lines(
@@ -121,7 +123,20 @@ static void put_consents(struct view *view)
 {
 	const struct run_form *run_form = view->world->run_form;
 	const struct start_state *state = view->state;
+	const struct start_form *start = &view->world->form->start;
 
+	if (state->n_shrunk > 0)
+		form_put(view,
+			(struct form_field){ .kind = FORM_BOX,
+				.key = "fewer",
+				.id = BOX_FEWER,
+				.label = "Replicas",
+				.value = arena_printf(view->page.text,
+					"accept fewer replicas than today for %s",
+					view_counted(view, state->n_shrunk, "partition")),
+				.is_checked = state->n_shrunk <= start->n_shrunk_accepted,
+				.help = "No goal requested this. The column NOTE of the page Plan "
+					"marks these rows." });
 	if (state->outages.n > 0)
 		form_put(view,
 			(struct form_field){ .kind = FORM_BOX,
@@ -144,7 +159,20 @@ static void put_consents(struct view *view)
 				.help = "View 5 shows the moves that are in progress." });
 }
 
-/* ---- forecast and findings ---- */
+/* ---- goals, forecast and findings ---- */
+
+static void put_goals(struct page *pg, struct plan_goal goals)
+{
+	while (goals.n > 0) {
+		const struct goal_job *job = goal_job_of(goals.v->kind, goals.v->by_traffic);
+
+		page_printf(pg, "Goal", CELL_NORMAL, "%s (%s)", job->title,
+			plan_goal_first_text(&goals, pg->text));
+		goals = plan_goal_read(goals.later, pg->text);
+	}
+	if (goals.text) /* of an undo, or from another program */
+		page_text(pg, "Goal", goals.text, CELL_NORMAL);
+}
 
 static void put_labelled(
 	struct page *pg, const char *key, const struct plan_line *line, enum cell_style style)
@@ -166,13 +194,13 @@ static const char *key_of(const struct plan_line *line, size_t number, struct ar
 		key.topic && key.partition >= 0 ? plan_key_text(key, ar) : "");
 }
 
-static void put_findings(struct page *pg, struct plan_lines lines, bool wants_errors)
+static void put_findings(struct page *pg, struct plan_lines lines, enum severity wanted)
 {
 	for (size_t i = 0; i < lines.n; i++) {
 		const struct plan_line *line = &lines.v[i];
-		bool is_about_error = line->severity == SEVERITY_ERROR || line->role != LINE_FACT;
+		enum severity severity = line->role == LINE_FACT ? line->severity : SEVERITY_ERROR;
 
-		if (is_about_error != wants_errors || line->role == LINE_OPTION)
+		if (severity != wanted || line->role == LINE_OPTION)
 			continue;
 		if (line->role == LINE_COMMAND)
 			page_command(pg, "", line->text + strspn(line->text, " "), "-");
@@ -269,13 +297,15 @@ static void put_end(struct view *view, bool has_errors)
 static void describe(struct view *view)
 {
 	const struct start_state *state = view->state;
+	const struct plan *about_run = view->world->run_form->findings;
 	struct plan_totals totals = put_headline(view);
 	struct page *pg = &view->page;
 
 	view_empty(view, "The plan changes nothing.");
 	if (plan_form_has_started(view->world->form)) {
 		put_tool_button(view, "Follow the plan, or show how to verify it");
-		put_findings(pg, state->findings, false);
+		put_findings(pg, state->findings, SEVERITY_WARNING);
+		put_findings(pg, state->findings, SEVERITY_INFO);
 		return;
 	}
 	if (totals.n_changed > 0) {
@@ -283,14 +313,16 @@ static void describe(struct view *view)
 		put_consents(view);
 		for (size_t i = 0; i < state->totals.n; i++)
 			put_labelled(pg, "", &state->totals.v[i], CELL_HEADING);
+		put_goals(pg, view->world->form->ed->plan->goal);
 		page_gap(pg);
 	}
-	put_findings(pg, state->findings, true);
-	run_put_findings(pg, view->world->run_form->findings);
-	put_findings(pg, state->findings, false);
+	for (int severity = SEVERITY_ERROR; severity >= SEVERITY_INFO; severity--) {
+		put_findings(pg, state->findings, severity);
+		run_put_findings_of(pg, about_run, severity);
+	}
 	if (totals.n_changed == 0)
 		return;
-	if (state->findings.n > 0)
+	if (state->findings.n > 0 || about_run->n_findings > 0)
 		page_gap(pg);
 	put_end(view, totals.n_errors > 0);
 	put_table(pg, state->table);

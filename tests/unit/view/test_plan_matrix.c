@@ -434,6 +434,42 @@ static void a_topic_that_the_brokers_do_not_list_may_be_deleted(void **state)
 	form.fa.cl = world.cl;
 }
 
+static void fewer_replicas_need_consent_unless_the_goal_asked_for_them(void **state)
+{
+	struct plan_key b0 = { "b", 0 };
+
+	form.goal.job = goal_job_of(GOAL_FACTOR, false);
+	type(TEXT_REPLICAS, "1");
+	type(TEXT_TOPICS, "a");
+	review();
+	assert_int_equal(start_form_next(&form), TEXT_CONFIRM);
+	plan_edit_replicas(form.ed, a0, (int32_t[]){ 5 }, 1);
+	commit();
+	assert_int_equal(plan_edit_count_shrunk(form.ed), 0);
+	plan_edit_undo(form.ed);
+
+	plan_cells_remove(form.ed, (struct plan_keys){ .v = &b0, .n = 1 }, 1);
+	commit();
+	assert_int_equal(start_form_next(&form), BOX_FEWER);
+	review();
+	assert_int_equal(plan_edit_count_shrunk(form.ed), 1);
+}
+
+static void a_plan_with_changes_never_has_nothing_to_do(void **state)
+{
+	form.goal.job = goal_job_of(GOAL_FIX_RACKS, false);
+	review();
+	plan_cells_lead(form.ed, row_a0, 2);
+	commit();
+	struct plan_lines lines = plan_finding_lines(form.ed->check, 1, 200, ar);
+
+	for (size_t i = 0; i < lines.n; i++)
+		assert_null(strstr(lines.v[i].text, "Nothing to do"));
+	form.goal.adds = true;
+	review();
+	assert_true(plan_has_kind(form.ed->plan, "nothing-added"));
+}
+
 /* ---- random edits ---- */
 
 static size_t pick(size_t n)
@@ -600,6 +636,8 @@ UNIT_MAIN()
 		TEST(an_unknown_zookeeper_has_a_placeholder_in_the_commands),
 		TEST(the_matrix_shows_the_new_replicas_when_sorted_by_them),
 		TEST(a_topic_that_the_brokers_do_not_list_may_be_deleted),
+		TEST(fewer_replicas_need_consent_unless_the_goal_asked_for_them),
+		TEST(a_plan_with_changes_never_has_nothing_to_do),
 		TEST(undo_restores_random_edits_and_matrix_list_file_and_draft_agree),
 	};
 
