@@ -26,11 +26,11 @@ bool runner_is_busy(const struct runner *rn);
 /* True while a request is unanswered, or an order still needs requests. */
 bool runner_is_sending(const struct runner *rn);
 /*
- * Before an exit: still takes the answer to the last request. Sends nothing more, except the lowest
- * scheduled rate of a run whose throttle varies.
+ * Before an exit: still takes the answer to the last request. Sends nothing more, except the
+ * throttles that must hold without kafops (driver_leave).
  */
 void runner_stop(struct runner *rn);
-/* True while that rate isn't in force. */
+/* True while those throttles aren't in force. */
 bool runner_is_leaving(const struct runner *rn);
 
 /* `name` is an id, the path of a run file, or the name of one run. NULL: the only open run. */

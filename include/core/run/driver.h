@@ -44,6 +44,7 @@ struct driver_status {
 	wall_ms rises_at;        /* of a throttle that has given way, if no group blocks the run */
 	const char *wait_reason; /* why fewer partitions move than `parallel` allows; may be NULL */
 	bool is_measuring;       /* that reason is the wait for the producers' rates */
+	size_t n_unlisted;       /* after driver_leave: moving partitions that may lack an entry */
 };
 
 /* Borrows the run, which is new or was read from its file. */
@@ -59,8 +60,8 @@ void driver_sent(struct driver *dr, const struct run_facts *fa, const struct com
 bool driver_order(struct driver *dr, const struct run_facts *fa, const struct run_order *order,
 	struct err *err);
 /*
- * Before an exit. True: the run has a throttle that varies. Further steps then only set its lowest
- * scheduled rate, until the status is settled.
+ * Before an exit. True: the throttle can't stay as it is. Until the status is settled, further
+ * steps then only set the lowest scheduled rate, and add small copies to the follower lists.
  */
 bool driver_leave(struct driver *dr);
 const struct driver_status *driver_status(const struct driver *dr);

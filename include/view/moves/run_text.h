@@ -36,7 +36,7 @@ const char *run_throttle_text(const struct run *run, struct arena *ar);
 /* Why a throttle that varies is what it is, and when it changes next. NULL: it doesn't vary. */
 const char *run_timetable_text(const struct run_entry *entry, wall_ms now, struct arena *ar);
 const char *run_give_way_text(const struct run_entry *entry, wall_ms now, struct arena *ar);
-/* What such a throttle is after this process has left the run. NULL: it doesn't vary. */
+/* What the throttle is after this process has left the run. NULL: as the operator has set it. */
 const char *run_left_throttle_text(const struct run_entry *entry, struct arena *ar);
 
 #endif

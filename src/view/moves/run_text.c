@@ -311,6 +311,11 @@ const char *run_left_throttle_text(const struct run_entry *entry, struct arena *
 {
 	const struct run *run = entry->run;
 
+	if (entry->status && entry->status->n_unlisted > 0)
+		return arena_printf(ar,
+			"kafops couldn't confirm the throttle of %s. Kafka may copy at full speed "
+			"until you resume the run.",
+			str_counted(ar, entry->status->n_unlisted, "moving partition"));
 	if (!entry->status || !run_has_varying_rate(run))
 		return NULL;
 	return arena_printf(ar,

@@ -196,7 +196,7 @@ static void fetch(struct world *w, int32_t id)
 			n_listed += pt->logs[id].is_listed;
 		}
 	}
-	for (int64_t i = 0; i < n; i++)
+	for (int64_t i = 0; i < n && w->now >= w->copies_from; i++)
 		copy(w, copies[i], id,
 			copies[i]->logs[id].is_listed ? MAX(quota / n_listed, FLOOR_RATE)
 						      : FULL_SPEED / n);

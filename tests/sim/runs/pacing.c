@@ -238,8 +238,25 @@ void operator_quits(struct world *w, const struct action *ac)
 		fail(w, "quit: the driver has no last throttle to set");
 }
 
+static void check_copies_left(struct world *w)
+{
+	EACH_PART (w, pt)
+		EACH_BROKER (w, id) {
+			if (!(pt->adding & ~pt->isr & BIT(id)))
+				continue;
+			if (!pt->logs[id].is_listed)
+				fail(w, "quit: the copy of %s has no entry", pt->name);
+			if (broker_rate(w, id, THROTTLE_FOLLOWER_RATE) < w->processes->due / 5)
+				fail(w, "quit: broker %d keeps a rate that is too low", id);
+		}
+}
+
 void pacing_check_left(struct process *pr)
 {
+	if (!plan_is_paced(&pr->settings.plan)) {
+		check_copies_left(pr->w);
+		return;
+	}
 	EACH_BROKER (pr->w, id) {
 		const char *rate = pr->w->brokers[id].config[THROTTLE_FOLLOWER_RATE];
 

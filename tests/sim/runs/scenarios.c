@@ -244,6 +244,11 @@ static void has_backlog(struct world *w, const struct action *ac)
 		configs_lag(w, ac);
 }
 
+static void copies_stall(struct world *w, const struct action *ac)
+{
+	w->copies_from = w->now + ac->duration;
+}
+
 static void ignores_rates(struct world *w, const struct action *ac)
 {
 	w->ignores_rates = true;
@@ -464,5 +469,7 @@ const struct scenario scenarios[] = {
 	FINDS("a burst of small copies", small_copies, RAISES_THROTTLE, "rate"),
 	{ "the time before a target died doesn't count against it", new_leader, loses_target_unseen,
 		.moments = BIT(AT_ELECTION) },
+	{ "a driver that quits gives its small copies entries", small_copies, copies_stall,
+		operator_quits, .moments = BIT(AT_SUBMISSION) | BIT(AT_ACCEPTED) },
 };
 const size_t n_scenarios = COUNT(scenarios);

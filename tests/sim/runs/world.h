@@ -222,6 +222,7 @@ struct world {
 	bool is_working_off;            /* requests that have waited for it */
 	struct sim_part *stalled_parts; /* Metadata shows these until stalled_until */
 	int64_t stalled_until;
+	int64_t copies_from; /* no copy between brokers grows before */
 	int64_t skew;     /* of the processes' wall clock */
 	bool hides_rates; /* as up to Kafka 2.5.0 */
 	bool locks_broker_configs, ignores_rates;

@@ -152,6 +152,9 @@ int64_t budget_rest(const struct driver *dr, const struct broker_lane *lane)
 {
 	int64_t throttle = run_throttle_now(dr->run);
 
+	/* The last rates stay, so they must be enough for the copies to catch up. */
+	if (dr->is_leaving)
+		return throttle;
 	if (lane->budget.withheld == TENTHS)
 		return 0;
 	return throttle - throttle / TENTHS * lane->budget.withheld;
@@ -250,7 +253,7 @@ static bool stays_in_budget(struct driver *dr, const struct task *task)
 {
 	double throttle = (double)run_throttle_now(dr->run);
 
-	if (drive_is_past(dr, task->added_at, STALL_MS) || is_overdrawn(dr, task))
+	if (dr->is_leaving || drive_is_past(dr, task->added_at, STALL_MS) || is_overdrawn(dr, task))
 		return false;
 	return throttle >= (double)task->budgeted_under && is_small_under(dr, task, 2 * throttle);
 }

@@ -313,12 +313,36 @@ static void note_outages(struct driver *dr)
 	}
 }
 
+static size_t count_unlisted(const struct driver *dr)
+{
+	size_t n = 0;
+
+	for (size_t t = 0; dr->run->settings.plan.throttle && t < dr->n_tasks; t++) {
+		const struct task *task = dr->tasks[t];
+		bool has_copy = false;
+
+		for (size_t i = 0; i < task->part->target.n_replicas; i++)
+			has_copy |= task_copies_to(task, task->part->target.replicas[i]);
+		n += has_copy && task->part->state != PART_WAITING && !task->listed_at.ms;
+	}
+	return n;
+}
+
+bool driver_leave(struct driver *dr)
+{
+	dr->status.n_unlisted = count_unlisted(dr);
+	dr->is_leaving = dr->status.n_unlisted > 0 || run_has_varying_rate(dr->run);
+	dr->status.is_settled &= !dr->is_leaving;
+	return dr->is_leaving;
+}
+
 static void report(struct driver *dr, bool is_sending)
 {
 	enum driver_phase before = dr->status.phase;
 
 	dr->status.phase = phase_of(dr, is_sending);
-	dr->status.is_settled = !is_sending && dr->n_restoring == 0;
+	dr->status.n_unlisted = dr->is_leaving ? count_unlisted(dr) : 0;
+	dr->status.is_settled = !is_sending && dr->n_restoring == 0 && dr->status.n_unlisted == 0;
 	if (dr->status.phase < DRIVER_SUBMITTED && !drive_is_past(dr, dr->retry_at, LAG_MS))
 		drive_block(dr, dr->failure.s);
 	if (dr->late_broker != BROKER_NONE && dr->run->by_state[PART_COPYING] == 0)

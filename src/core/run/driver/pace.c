@@ -314,10 +314,3 @@ void pace_begin(struct driver *dr, uint32_t round)
 		lag_limit_read(&dr->lag_limit, dr->run->settings.plan.give_way, NULL);
 	dr->pacing = (struct pacing){ .round = round };
 }
-
-bool driver_leave(struct driver *dr)
-{
-	dr->is_leaving = run_has_varying_rate(dr->run);
-	dr->status.is_settled &= !dr->is_leaving;
-	return dr->is_leaving;
-}

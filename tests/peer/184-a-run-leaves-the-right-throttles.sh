@@ -1,0 +1,44 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# What a run leaves on the cluster when kafops exits.
+
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+cd "$scratch" || exit
+
+# begin TOPIC OPTION...: starts a move to broker 3 that doesn't end by itself. Sets $pid.
+begin()
+{
+    echo "{\"partitions\":[{\"topic\":\"$1\",\"partition\":0,\"replicas\":[3]}]}" >"$1.json"
+    # shellcheck disable=SC2016  # the inner shell expands it
+    isolated bash -c 'echo $$ >pid; exec "$@"' - "$KAFOPS" reassign --bootstrap-server "$address" \
+        --reassignment-json-file "$1.json" --operate --execute --expect-partitions 1 --additional \
+        "${@:2}" </dev/null >"$1.log" 2>&1 &
+    poll has_requests "change order $1=" 1
+    pid=$(cat pid)
+}
+throttles() { answer_of "[.items[] | select(.scope == \"$1\").value]" throttles; }
+start_cluster()
+{
+    given '{topics: {"*": null}, brokers: {"3": {settings: {"*": null}}}}'
+    given "{topics: {$1: {partitions: {\"0\": {}}}}}"
+}
+
+brokers_with '{kraft: true, ends_moves: false, brokers: {"1": {}, "2": {}, "3": {}}}'
+forget_requests
+start_cluster stalled
+begin stalled --throttle 1MB --runs-dir "$scratch/runs-1"
+is 'a small copy has no entry' "$(throttles topic)" '0 []'
+kill -HUP "$pid"
+wait $!
+is '... until kafops exits' "$(throttles topic)" '0 ["0:3"]'
+is '... without a warning' "$(grep -c "couldn't confirm" stalled.log)" 0
+
+start_cluster refused
+begin refused --throttle 1MB --runs-dir "$scratch/runs-2"
+inject '{request: "alter-configs", fail: 29}'
+kill -HUP "$pid"
+wait $!
+ok 'if Kafka refuses that entry, kafops warns' grep -q "couldn't confirm the throttle of 1 moving" refused.log
+done_testing
