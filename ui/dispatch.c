@@ -33,6 +33,7 @@ void console_update(struct console *co, const struct changes *ch)
 	console_configs_update(co);
 	console_change_update(co);
 	planner_update(co, ch);
+	runs_follow_cancel(co);
 	screens_update(&co->st, ch, session_now(co->ss));
 	console_form_follow(co);
 	planner_follow_cursor(co);

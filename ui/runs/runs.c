@@ -29,6 +29,8 @@ void runs_fini(struct console *co)
 	run_free(&ru->form.run);
 	plan_free(&ru->form.findings);
 	plan_free(&ru->form.cancel);
+	plan_free(&ru->cancel.offer);
+	ids_fini(&ru->cancel.counts);
 	map_free(&ru->driven, NULL);
 	map_free(&ru->offered, NULL);
 	mem_free(&co->runs);

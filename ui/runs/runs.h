@@ -24,6 +24,15 @@ struct run_ui {
 		bool is_offer;
 	} said;
 
+	/* The page before a cancel. form.cancel follows the moves. */
+	struct {
+		struct plan
+			*offer; /* limits the partitions, and has the kinds of findings to accept */
+		size_t n_at_first; /* partitions */
+		struct ids counts; /* that the title has had */
+		mono_ms next_check;
+	} cancel;
+
 	/* What the open question is about. */
 	char subject[VIEW_ARG_MAX]; /* a run's id or a move's key */
 	enum run_verb verb;
@@ -33,6 +42,8 @@ void runs_init(struct console *co);
 void runs_fini(struct console *co);
 /* Call with each turn, also without a frame. */
 void runs_follow(struct console *co);
+/* Call before each update of the screens. */
+void runs_follow_cancel(struct console *co);
 
 /* Shows or hides the batch command on the page before a cancel. */
 void runs_toggle_command(struct console *co);

@@ -4,6 +4,8 @@
 
 #include "core/change/unsent.h"
 
+enum { CHECKS_PER_MS = 20 }; /* partitions, on average, so that a large run delays no key */
+
 /* The selected rows, the move, or the rest of the run. Not all of them need to be moving. */
 static struct plan *partitions_here(struct console *co)
 {
@@ -79,6 +81,31 @@ const char *runs_cancel_obstacle(const struct console *co)
 		run_keys_text(entry->run, session_cluster(co->ss), co->ar));
 }
 
+static void check_again(struct console *co)
+{
+	struct run_ui *ru = co->runs;
+	const struct plan *offer = ru->cancel.offer;
+	struct run_facts fa = runner_facts(co->world.runner);
+
+	plan_free(&ru->form.cancel);
+	ru->form.cancel = run_check_cancel(offer, &fa);
+	/* Only the check of all moves has this finding. */
+	for (size_t i = 0; i < offer->n_findings; i++)
+		if (str_same(offer->findings[i].kind, "unlisted-moves"))
+			plan_add_finding(ru->form.cancel, &offer->findings[i]);
+	ru->form.n_ended = ru->cancel.n_at_first - ru->form.cancel->n;
+	ids_add(&ru->cancel.counts, (int32_t)run_count_cancellable(ru->form.cancel));
+	ru->cancel.next_check.ms = session_mono(co->ss).ms + (dur_ms)offer->n / CHECKS_PER_MS;
+}
+
+void runs_follow_cancel(struct console *co)
+{
+	bool is_due = session_mono(co->ss).ms >= co->runs->cancel.next_check.ms;
+
+	if (is_due && screens_top(&co->st)->type == &cancel_page)
+		check_again(co);
+}
+
 void runs_offer_cancel(struct console *co, bool wants_all)
 {
 	struct run_form *form = &co->runs->form;
@@ -89,8 +116,11 @@ void runs_offer_cancel(struct console *co, bool wants_all)
 	form->cancels_all = wants_all;
 	form->shows_command = false;
 	partitions = wants_all ? NULL : partitions_here(co);
-	plan_free(&form->cancel);
-	form->cancel = run_check_cancel(partitions, &fa);
+	plan_free(&co->runs->cancel.offer);
+	co->runs->cancel.offer = run_check_cancel(partitions, &fa);
+	co->runs->cancel.n_at_first = co->runs->cancel.offer->n;
+	ids_fini(&co->runs->cancel.counts);
+	check_again(co);
 	if ((console_where(co) & IN_SELECTING) && partitions && partitions->n > form->cancel->n)
 		console_say(co, false, "Left out: %s without a move.",
 			str_counted(co->ar, partitions->n - form->cancel->n, "selected partition"));
@@ -108,16 +138,34 @@ static bool has_changed(struct console *co, enum gate_verdict verdict)
 	return verdict == GATE_CHANGED;
 }
 
+/* Moves end while the operator types, so an earlier and larger count confirms the rest too. */
+static bool is_confirmed(const struct ids *counts, const char *text, size_t n, struct err *err)
+{
+	for (uint32_t i = 0; i < counts->n; i++) {
+		size_t shown = (size_t)counts->v[i];
+
+		if (shown > n && console_is_count(text, shown, NULL))
+			return true;
+	}
+	return console_is_count(text, n, err);
+}
+
 static bool cancel(struct console *co, const char *text, struct err *err)
 {
 	struct run_ui *ru = co->runs;
-	size_t n = run_count_cancellable(ru->form.cancel);
 	enum gate_verdict verdict;
 
-	if (!console_is_count(text, n, err))
+	check_again(co);
+	size_t n = run_count_cancellable(ru->form.cancel);
+
+	if (n == 0) {
+		console_say(co, true, "%s", UNSENT(.event = "No move can be cancelled now"));
+		return true;
+	}
+	if (!is_confirmed(&ru->cancel.counts, text, n, err))
 		return false;
-	verdict =
-		runner_confirm_cancel(co->world.runner, &ru->form.cancel, ru->form.cancel_run, err);
+	verdict = runner_confirm_cancel(
+		co->world.runner, &ru->cancel.offer, ru->form.cancel_run, err);
 	if (has_changed(co, verdict))
 		return true;
 	if (verdict == GATE_OK)
@@ -143,7 +191,8 @@ const char *runs_confirm_obstacle(const struct console *co)
 
 void runs_ask_cancel(struct console *co)
 {
-	if (!has_changed(co, runner_accept_cancel(co->world.runner, &co->runs->form.cancel)))
+	check_again(co);
+	if (!has_changed(co, runner_accept_cancel(co->world.runner, &co->runs->cancel.offer)))
 		console_ask(co,
 			(struct ui_question){ "Type how many partitions to cancel: ",
 				"Esc leaves the moves as they are.", .answer = cancel,

@@ -14,6 +14,7 @@ struct run_form {
 
 	struct plan *cancel;           /* for cancel_page: the result of run_check_cancel */
 	char cancel_run[VIEW_ARG_MAX]; /* the id, if a whole run is cancelled; else "" */
+	size_t n_ended;                /* partitions that have left `cancel` */
 	bool cancels_all;
 
 	bool shows_command; /* both pages show the batch command */

@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What a cancel would do, above its confirmation. */
+#include "core/run/part.h"
 #include "view/changes/batch_command.h"
 #include "view/runs/run_views.h"
 
 enum { PARTITIONS_SHOWN = 200 };
+
+/* In the order of the page. */
+enum section { SECTION_REFUSED, SECTION_MOVING, SECTION_IDLE };
 
 static int compare_move(const struct move *mv, const struct plan_entry *entry)
 {
@@ -30,37 +34,65 @@ static const char *moves_text(struct view *view, const struct plan_entry *entry,
 	return text ? text : "not moving now";
 }
 
-static void put_partitions(struct view *view, const struct plan *plan, bool wants_refused)
+/* One for each entry. */
+static const enum section *sections_of(struct view *view, const struct plan *plan)
 {
-	struct page *pg = &view->page;
-	bool *is_refused = arena_alloc(pg->text, plan->n + 1);
-	size_t n = 0, at = 0;
+	enum section *sections = arena_alloc(view->page.text, (plan->n + 1) * sizeof(*sections));
+	const struct plan_entry *entry;
+	const struct move *mv;
 
+	for (size_t i = 0; i < plan->n; i++)
+		sections[i] = SECTION_IDLE;
+	for (size_t i = 0; (mv = moves_at(view->world->moves, i)); i++) {
+		if (!move_is_active(mv))
+			continue;
+		entry = plan_find(plan, mv->topic, mv->partition);
+		if (entry)
+			sections[entry - plan->v] = SECTION_MOVING;
+	}
 	for (size_t i = 0; i < plan->n_findings; i++) {
 		const struct plan_finding *finding = &plan->findings[i];
-		const struct plan_entry *entry =
-			finding->severity == SEVERITY_ERROR && finding->topic
-			? plan_find(plan, finding->topic, finding->partition)
-			: NULL;
 
+		if (finding->severity != SEVERITY_ERROR || !finding->topic)
+			continue;
+		entry = plan_find(plan, finding->topic, finding->partition);
 		if (entry)
-			is_refused[entry - plan->v] = true;
+			sections[entry - plan->v] = SECTION_REFUSED;
 	}
+	return sections;
+}
+
+/* Kafka can end a move before the run knows that, and a cancel moves nothing back. */
+static const char *final_brokers_text(struct view *view, const struct plan_entry *entry)
+{
+	const struct partition *pt = part_lookup(view->cl, entry);
+
+	if (pt && !partition_is_moving(pt))
+		return ids_text(pt->ids, pt->n_replicas, view->page.text);
+	return ids_text(entry->replicas, entry->n_replicas, view->page.text);
+}
+
+static void put_section(struct view *view, const enum section *sections, enum section wanted)
+{
+	static const char *const labels[] = { "REFUSED", "CANCEL", "CANCEL" };
+	const struct plan *plan = view->world->run_form->cancel;
+	struct page *pg = &view->page;
+	size_t n = 0, at = 0;
+
 	for (size_t i = 0; i < plan->n; i++) {
 		const struct plan_entry *entry = &plan->v[i];
-		const char *label = n > 0 ? "" : wants_refused ? "REFUSED" : "CANCEL";
+		const char *label = n > 0 ? "" : labels[wanted];
 
-		if (is_refused[i] != wants_refused || n++ >= PARTITIONS_SHOWN)
+		if (sections[i] != wanted || n++ >= PARTITIONS_SHOWN)
 			continue;
 		const char *moves = moves_text(view, entry, &at);
 
-		if (wants_refused)
+		if (wanted == SECTION_REFUSED)
 			page_printf(pg, label, CELL_WRONG, "%s %d (%s)", entry->topic,
 				entry->partition, moves);
 		else
 			page_printf(pg, label, CELL_NORMAL, "%s %d (%s) stays on %s", entry->topic,
-				entry->partition, moves,
-				ids_text(entry->replicas, entry->n_replicas, pg->text));
+				entry->partition, moves, final_brokers_text(view, entry));
 	}
 	if (n > PARTITIONS_SHOWN)
 		page_printf(
@@ -70,11 +102,15 @@ static void put_partitions(struct view *view, const struct plan *plan, bool want
 static void describe(struct view *view)
 {
 	const struct run_form *form = view->world->run_form;
+	const enum section *sections = sections_of(view, form->cancel);
 	size_t n = run_count_cancellable(form->cancel);
 
 	view_title(view, "Cancel the move of %s",
 		view_counted(view, n > 0 ? n : form->cancel->n, "partition"));
 	view_title(view, "%s%s?", form->cancel_run[0] ? " in " : "", form->cancel_run);
+	if (form->n_ended > 0)
+		view_line(view, CELL_DEGRADED, "The move of %s has ended since this page opened.",
+			view_counted(view, form->n_ended, "partition"));
 	if (n == 0)
 		view_line(view, CELL_WRONG, "Nothing can be cancelled. Press Esc to go back.");
 	if (n > 0 && n < form->cancel->n)
@@ -83,10 +119,11 @@ static void describe(struct view *view)
 	if (form->shows_command)
 		batch_command_of_cancel(view, form->cancel_run, form->cancels_all, form->cancel->n);
 	run_put_findings(&view->page, form->cancel);
-	put_partitions(view, form->cancel, true);
+	put_section(view, sections, SECTION_REFUSED);
 	if (n == 0)
 		return;
-	put_partitions(view, form->cancel, false);
+	put_section(view, sections, SECTION_MOVING);
+	put_section(view, sections, SECTION_IDLE);
 	page_text(&view->page, "KAFKA",
 		"Stops the copies, and keeps the original replicas in their log dirs. The progress "
 		"of these copies is lost. Partitions that are done stay as they are.",
