@@ -121,6 +121,7 @@ libcore_a_SOURCES = \
 	include/core/strays/strays.h \
 	include/core/throttles/held_replicas.h \
 	include/core/throttles/lag_limit.h \
+	include/core/throttles/rate_mark.h \
 	include/core/throttles/throttle.h \
 	include/core/throttles/throttle_advice.h \
 	include/core/throttles/throttle_effect.h \
@@ -422,6 +423,7 @@ libcore_a_SOURCES = \
 	src/core/strays/strays_text.c \
 	src/core/throttles/held_replicas.c \
 	src/core/throttles/lag_limit.c \
+	src/core/throttles/rate_mark.c \
 	src/core/throttles/throttle.c \
 	src/core/throttles/throttle_advice.c \
 	src/core/throttles/throttle_command.c \

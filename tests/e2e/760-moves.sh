@@ -27,7 +27,7 @@ reassign()
 enter() { keys C-u && typed "$1" && keys Enter; }
 confirm() { keys Enter && wait_text 'Type how many' && answer "$1"; }
 throttles() { ask throttles | jq -r '.items[] | "\(.name) \(.setting) \(.value)"'; }
-has_rate() { throttles | grep -qx "$source follower.replication.throttled.rate $1"; }
+has_rate() { throttles | grep -qxE "$source follower.replication.throttled.rate ($1|$(($1 - 3)))"; }
 place() { ask dirs --replicas --topic "$1" | jq -r '[.items[] | "\(.broker):\(.log_dir)"] | join(" ")'; }
 is_at() { [[ $(place "$1") =~ ^$2$ ]]; }
 lag() { screen | sed -n 's/^ *LAG *\([0-9,]*\) offset.*/\1/p' | tr -d , | grep .; }

@@ -27,11 +27,11 @@ keys c && enter 100KiB/s
 ok 'the check does not name ZooKeeper' screen_lacks ZooKeeper
 confirm_run
 ok 'the drain runs' wait_text -E 'RUNNING +drain-1: 0 of 2 done, 1 moving'
-ok '... with its throttle' poll has_rate 102400
+ok '... with its throttle' poll has_rate 102397
 ok 'the page has the rate of the target' wait_text -E '^ +2 +[0-9.]+ [KM]iB/s +━'
 ok '... and the throttle' screen_has 'THROTTLE 100 KiB/s'
 keys + Enter
-ok '+ raises the throttle by a quarter' poll has_rate 128000
+ok '+ raises the throttle by a quarter' poll has_rate 127997
 
 console_start "${alone[@]}"
 wait_text 'Run drain-1 is unfinished'

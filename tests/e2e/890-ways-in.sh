@@ -121,7 +121,7 @@ run_throttled()
     batch "${reassign[@]}" --throttle 10KiB >"$scratch/run.log" 2>&1 &
     driver=$!
     at_exit "pkill -f -- '$scratch/plan.json'"
-    ok '... a run sets its throttle' poll has_throttle 'broker 3 follower.replication.throttled.rate=10240'
+    ok '... a run sets its throttle' poll has_throttle 'broker 3 follower.replication.throttled.rate=10237'
     "${@:2}"
     ok '... which holds the copy' poll prints "moved.$1 [3]" items '"\(.topic) \(.adding_replicas)"' moves
     must batch reassign --control "$(items 'select(.state == "running").run' reassign --runs)" --throttle 1GB --operate --execute

@@ -47,7 +47,7 @@ ok 'a run moves the empty partitions, and the throttle holds the full one' poll 
 is "... in a process of the image's user" "$(ps -o uid= -p "$(console_pid)" | xargs)" "${container_user%:*}"
 kill -KILL "$(console_pid)"
 ok 'SIGKILL interrupts the run' poll prints 'interrupted 2' run_progress
-ok '... and the throttle stays' has_throttle 'broker 3 follower.replication.throttled.rate=10240'
+ok '... and the throttle stays' has_throttle 'broker 3 follower.replication.throttled.rate=10237'
 
 container_replace second
 mount_files

@@ -20,7 +20,7 @@ near() { diag "$3, expected $2" && jq -en "($3 - $2 | fabs) <= $2 * $1 / 100" >/
 is_past() { [ "$EPOCHSECONDS" -ge "$1" ]; }
 reach() { PAUSE=0.2 poll is_past "$1"; }
 rate_on() { sandbox kafka configs --describe --entity-type brokers --entity-name "$1" | sed -n 's/.*follower.replication.throttled.rate=\([0-9]*\) .*/\1/p' | head -1; }
-has_rate() { [ "$(rate_on "$1")" = "$2" ]; }
+has_rate() { [ "$(rate_on "$1")" = $(($2 - 3)) ]; } # a run marks its rate
 steer() { batch reassign --operate --execute --control "$@" >/dev/null; }
 
 # drive NAME ZONE ARG...: drives a run in the background, and stores its pid in NAME.pid.
@@ -129,7 +129,7 @@ ok '--control changes the timetable' steer night --timetable "$hours=500kB"
 ok '... on the broker' poll has_rate 2 500000
 kill "$(<night.pid)"
 wait "$night"
-is 'a driver that quits leaves the lowest rate' "$(rate_on 2)" 400000
+is 'a driver that quits leaves the lowest rate' "$(rate_on 2)" 399997
 ok '... and says so' grep -q 'The throttle stays at 400 kB/s' night.log
 drive night JST-9 --resume night
 night=$!

@@ -96,7 +96,7 @@ drain_broker()
     ok 'the run moves the empty partitions, and the throttle holds the full one' \
         wait_text -E "RUNNING +drain-$drained: 2 of 3 done, 1 moving"
     ok 'kafops moves shows the move' poll prints "orders [$stopped]" items '"\(.topic) \(.adding_replicas)"' moves
-    ok 'kafka-configs shows the throttle' poll has_throttle "broker $stopped follower.replication.throttled.rate=10240"
+    ok 'kafka-configs shows the throttle' poll has_throttle "broker $stopped follower.replication.throttled.rate=10237"
     keys t
     enter 1GB/s
     ok 'the run finishes with a higher throttle' wait_text -E "DONE +drain-$drained: 3 of 3 done"

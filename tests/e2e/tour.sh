@@ -239,7 +239,7 @@ check_the_records()
         "set /config/brokers/$stopped .*$follower_rate\":\"10240\"" \
         'set /brokers/topics/orders .*"adding_replicas":\{"'
     ok 'the drain of the log dir was throttled' in_txnlog_order \
-        "set /config/brokers/$controller .*log.dirs.io.max.bytes.per.second\":\"1000000000\""
+        "set /config/brokers/$controller .*log.dirs.io.max.bytes.per.second\":\"999999997\""
     ok 'no throttle of a run is left' poll prints "$own_throttles" kafka_throttles
     ok "the runs kept the topic's other setting" grep -q ' retention.ms=7200000 ' "$scratch/configs"
 

@@ -215,7 +215,7 @@ truth_resumed_drain()
     kill -KILL "$(console_pid)"
     ok 'SIGKILL interrupts the run' poll prints interrupted state_of "$run"
     ok '... and Kafka continues the move' orders_move
-    ok '... with the throttle' has_throttle "broker 3 $follower_rate=10240"
+    ok '... with the throttle' has_throttle "broker 3 $follower_rate=10237"
 
     drive --resume "$run"
     ok 'another process resumes the run' poll prints running state_of "$run"
@@ -254,7 +254,7 @@ truth_dir_move()
     drive --reassignment-json-file "$scratch/plan.json" --expect-partitions 1 --replica-alter-log-dirs-throttle 10KiB
     ok 'the throttle holds a move between log dirs' poll prints "orders-0 2 $to" kafops_futures
     ok '... as kafka-log-dirs shows' poll agree kafops_futures kafka_futures
-    ok '... and kafka-configs' has_throttle 'broker 2 replica.alter.log.dirs.io.max.bytes.per.second=10240'
+    ok '... and kafka-configs' has_throttle 'broker 2 replica.alter.log.dirs.io.max.bytes.per.second=10237'
     is 'kafops moves shows the move' "$(items '"\(.kind) \(.from_dir) \(.to_dir)"' moves)" "log-dir $from $to"
     ok 'the run takes a higher throttle' \
         exits_with 0 reassign --control "$(open_run)" --replica-alter-log-dirs-throttle 1GB "${change[@]}"

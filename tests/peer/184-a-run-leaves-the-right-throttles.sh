@@ -19,6 +19,7 @@ begin()
     pid=$(cat pid)
 }
 throttles() { answer_of "[.items[] | select(.scope == \"$1\").value]" throttles; }
+arrive() { given "{topics: {$1: {configs: {\"*\": null}, partitions: {\"0\": {replicas: [3], isr: [3], adding: [], removing: []}}}}}"; }
 start_cluster()
 {
     given '{topics: {"*": null}, brokers: {"3": {settings: {"*": null}}}}'
@@ -34,6 +35,18 @@ kill -HUP "$pid"
 wait $!
 is '... until kafops exits' "$(throttles topic)" '0 ["0:3"]'
 is '... without a warning' "$(grep -c "couldn't confirm" stalled.log)" 0
+
+# The first run is interrupted, and has no copy when the second one starts.
+arrive stalled
+given '{topics: {second: {partitions: {"0": {}}}}}'
+begin second --throttle 2MiB --runs-dir "$scratch/runs-2"
+is "a second account's run replaces the rate" "$(throttles broker)" '0 ["2097149"]'
+arrive second
+wait $!
+is '... and does not take it for a permanent one' "$(throttles broker)" '0 []'
+given '{brokers: {"3": {settings: {"follower.replication.throttled.rate": {value: "999993", source: 2}}}}}'
+is 'a rate that a run has handed over is leftover' \
+    "$(answer_of '[.items[] | select(.scope == "broker").leftover]' throttles)" '0 [true]'
 
 start_cluster refused
 begin refused --throttle 1MB --runs-dir "$scratch/runs-2"

@@ -7,6 +7,7 @@
 #include "core/reassign/plan_facts.h"
 #include "core/run/run_counts.h"
 #include "core/run/small.h"
+#include "core/throttles/rate_mark.h"
 #include "moves_parts.h"
 
 /* A run's throttle also limits what a leader sends. */
@@ -311,7 +312,9 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 	for (size_t i = 0; i < run->n_rates; i++)
 		if (run->rates[i].setting == THROTTLE_FOLLOWER_RATE)
 			lane_of(ta, run->rates[i].broker, COPY_BETWEEN_BROKERS)->wanted =
-				entry->held == HELD_BY_NONE ? INT64_MAX : run->rates[i].wanted;
+				entry->held == HELD_BY_NONE
+				? INT64_MAX
+				: rate_without_mark(run->rates[i].wanted);
 	ta->is_on_hold |= run->mode == RUN_PAUSED || run->mode == RUN_CANCELLING ||
 		(entry->held == HELD_BY_NONE ? has_waiting : run->lag_throttle > 0);
 	ta->is_on_hold |= is_waiting(entry, ta->now);

@@ -17,6 +17,8 @@
 #include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
 #include "core/throttles/held_replicas.h"
+#include "core/throttles/rate_mark.h"
+#include "core/throttles/throttle_advice.h"
 
 const char *const throttle_setting_names[THROTTLE_SETTINGS] = {
 	[THROTTLE_LEADER_RATE] = "leader.replication.throttled.rate",
@@ -516,7 +518,7 @@ static bool is_named(const struct ids *l, int32_t broker)
 	return l->n > 0 && bsearch(&broker, l->v, l->n, sizeof(*l->v), ids_cmp) != NULL;
 }
 
-/* Of what no move needs only lists that name single replicas are surely a tool's, and the rates of brokers that such lists alone name. */
+/* Surely temporary are lists of single replicas, the rates of brokers that only such lists name, and rates that a run has handed over. */
 static void set_unused(struct throttles *th, const struct cluster *cl, bool has_all_lists)
 {
 	struct named na = named_by(th);
@@ -524,7 +526,7 @@ static void set_unused(struct throttles *th, const struct cluster *cl, bool has_
 	for (size_t i = 0; i < th->n; i++) {
 		struct throttle *to = &th->v[i];
 
-		if (to->use != THROTTLE_LEFT || to->topic != NULL)
+		if (to->use != THROTTLE_LEFT || to->topic != NULL || rate_mark_of(throttle_rate(to)) == RATE_HANDED_OVER)
 			continue;
 		if (to->setting == THROTTLE_DIR_RATE || na.is_everybody || !is_named(&na.left, to->broker) || is_named(&na.others, to->broker)) {
 			to->use = THROTTLE_UNUSED;
@@ -628,5 +630,8 @@ bool throttle_rate_on(const struct cluster *cl, int32_t id, enum throttle_settin
 		if (text && broker_obeys_default_rate(br) == KNOW_UNKNOWN)
 			return false;
 	}
-	return !text || str_to_i64(text, 0, INT64_MAX, rate);
+	if (text && !str_to_i64(text, 0, INT64_MAX, rate))
+		return false;
+	*rate = rate_without_mark(*rate);
+	return true;
 }

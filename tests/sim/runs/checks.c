@@ -92,7 +92,7 @@ void check_discarded(struct world *w, const struct sim_part *pt, int32_t id)
 
 void check_excuse(struct process *pr)
 {
-	pr->excused_until = pr->w->now + REACTION_MS;
+	pr->excused_until = MAX(pr->excused_until, pr->w->now + REACTION_MS);
 }
 
 static int64_t throttle_of(const struct process *pr, enum direction direction)

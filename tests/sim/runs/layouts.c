@@ -266,6 +266,46 @@ void two_accounts_with_one_rate(struct world *w)
 	w->processes[1].excused_until = INT32_MAX;
 }
 
+/* The second run ends during the copy of the first. */
+void nested_accounts(struct world *w)
+{
+	two_accounts(w);
+	w->parts->bytes = 1000 * MB;
+}
+
+static void add_random_account(struct world *w, int topic)
+{
+	static fault_fn *const ends[] = { NULL, NULL, NULL, operator_cancels_all, operator_stops,
+		operator_pauses, process_is_killed };
+	static const char *const targets[] = { "3", "3", "3,4", "1/2" };
+	int64_t throttle_mb = draw(w, 1, 3);
+	struct process *pr = add_run(w, throttle_mb, draw(w, 0, 1));
+	struct action end = { .fn = ends[draw(w, 0, COUNT(ends) - 1)], .moment = AT_START };
+
+	pr->starts_at = draw(w, 0, 150) * TICK;
+	pr->excused_until = INT32_MAX; /* the other run replaces or removes its rate */
+	for (int64_t n = draw(w, 1, 4); n > 0; n--) {
+		int64_t mb = draw(w, 0, 1) ? draw(w, 0, 3) : draw(w, 4, 40);
+
+		end.pt =
+			layout_add(w, topic, "1", targets[draw(w, 0, COUNT(targets) - 1)], (int)mb);
+	}
+	end.delay = draw(w, 0, 30 * SECOND);
+	end.duration = draw(w, 1, 30) * SECOND;
+	world_schedule(w, end);
+}
+
+/* Small copies may stall, so that the other run starts during them. */
+void random_accounts(struct world *w)
+{
+	add_brokers(w, 4, 10000);
+	w->has_two_folders = true;
+	w->hides_rates = false;
+	w->copies_from = draw(w, 0, 20 * SECOND);
+	add_random_account(w, ORDERS);
+	add_random_account(w, USERS);
+}
+
 /* Drains broker 1. All brokers lead, and all others receive. */
 void wide_drain(struct world *w)
 {

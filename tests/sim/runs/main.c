@@ -51,7 +51,7 @@ static bool run_scenario(int number, int rounds)
 	bool is_ok = true;
 	int n = 0, use_sum = 0;
 
-	for (int variant = 0; variant < rounds * MOMENTS; variant++) {
+	for (int variant = 0; variant < (rounds + sc->more_rounds) * MOMENTS; variant++) {
 		if (sc->moments && !(sc->moments & BIT(variant % MOMENTS)))
 			continue;
 		is_ok &= run_variant(number, variant, false, &use_sum);

@@ -321,7 +321,8 @@ static void step(struct process *pr)
 /* The runs folder stays locked until a change of throttles is answered. */
 static bool holds_folder_lock(const struct process *pr)
 {
-	return pr->is_sending && gate_change(pr->gate)->cm->ops->api == REQUEST_ALTER_CONFIGS;
+	return !pr->w->has_two_folders && pr->is_sending &&
+		gate_change(pr->gate)->cm->ops->api == REQUEST_ALTER_CONFIGS;
 }
 
 void process_tick(struct process *pr)

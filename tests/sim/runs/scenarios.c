@@ -471,5 +471,8 @@ const struct scenario scenarios[] = {
 		.moments = BIT(AT_ELECTION) },
 	{ "a driver that quits gives its small copies entries", small_copies, copies_stall,
 		operator_quits, .moments = BIT(AT_SUBMISSION) | BIT(AT_ACCEPTED) },
+	{ "a run leaves the copy of another account throttled", nested_accounts, .moments = ONCE },
+	{ "the runs of two accounts leave no rate, whatever their sizes, order and ends",
+		random_accounts, .moments = ONCE, .more_rounds = 59 },
 };
 const size_t n_scenarios = COUNT(scenarios);

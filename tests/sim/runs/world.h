@@ -269,7 +269,7 @@ layout_fn small_drain, large_copy, two_runs, wide_drain, busy_drain, queued_dirs
 layout_fn short_copies, overshooting_targets, new_leader;
 layout_fn unthrottled_copy, copies_to_one_dir, moves_to_one_dir;
 layout_fn born_with_list, list_with_empty_item, slow_copies, many_dirs, behind_other_move;
-layout_fn two_accounts, two_accounts_with_one_rate;
+layout_fn two_accounts, two_accounts_with_one_rate, nested_accounts, random_accounts;
 layout_fn mixed_drain, small_copies, small_copies_of_two_runs, small_and_busy;
 layout_fn growing_copies, small_behind_gate, small_and_one_large;
 layout_fn one_by_one, many_waves, two_targets, timed_copies, polite_copies, polite_copy;
@@ -382,6 +382,7 @@ struct scenario {
 	enum defect defect;
 	const char *failure;  /* the check that must find the defect */
 	int mean_use_percent; /* the least mean of `use_percent` over all variants */
+	int more_rounds;      /* for a random layout */
 };
 extern const struct scenario scenarios[];
 extern const size_t n_scenarios;

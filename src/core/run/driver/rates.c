@@ -6,6 +6,7 @@
 #include "barrier.h"
 #include "core/cluster/health.h"
 #include "core/run/unmet.h"
+#include "core/throttles/rate_mark.h"
 
 static struct run_rate *find_rate(const struct run *run, int32_t id, enum throttle_setting setting)
 {
@@ -152,6 +153,42 @@ static enum know serves_foreign_move(const struct driver *dr, const struct rate_
 	return has_foreign_copy(dr, rv->id);
 }
 
+/* The rate of another folder's run that this run has replaced, or 0. */
+static int64_t replaced_run_rate(const struct run_rate *rate)
+{
+	int64_t before;
+
+	if (!rate->before || !str_to_i64(rate->before, 1, INT64_MAX, &before))
+		return 0;
+	return rate_mark_of(before) == RATE_UNMARKED ? 0 : before;
+}
+
+static bool receives_foreign_copy(const struct driver *dr, int32_t id)
+{
+	for (size_t t = 0; t < dr->cl->n_topics; t++) {
+		const struct topic *tp = dr->cl->topics[t];
+
+		for (size_t i = 0; topic_count(&tp->counts, PT_MOVING) > 0 && i < tp->n_parts;
+			i++) {
+			const struct partition *pt = &tp->parts[i];
+
+			if (ids_has(partition_adding(pt), pt->n_adding, id) &&
+				foreign_copy(dr, tp, pt->id, id) != KNOW_ABSENT)
+				return true;
+		}
+	}
+	return unlisted_moves(dr->cl, id) > 0;
+}
+
+/* A run changes its lists more often than kafops reads them, so only its copies count. */
+static bool is_before_unused(
+	const struct driver *dr, const struct run_rate *rate, const struct rate_view *rv)
+{
+	if (replaced_run_rate(rate) && rv->setting == THROTTLE_FOLLOWER_RATE)
+		return !receives_foreign_copy(dr, rv->id);
+	return serves_foreign_move(dr, rv) == KNOW_ABSENT;
+}
+
 /* A previous rate that its owner has given up would stay for good if the run restored it. */
 static void review_before(struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
 {
@@ -159,11 +196,11 @@ static void review_before(struct driver *dr, struct run_rate *rate, const struct
 	bool is_restoring = drive_is_closing(dr) || !run_throttle(dr->run, rv->setting);
 	const char *why;
 
-	if (!rate->before || !is_certain)
+	if (!rate->before || !(is_certain || replaced_run_rate(rate)))
 		return;
-	if (!rv->present)
+	if (is_certain && !rv->present)
 		why = "another tool has removed the setting";
-	else if (rate->is_borrowed && is_restoring && serves_foreign_move(dr, rv) == KNOW_ABSENT)
+	else if (rate->is_borrowed && is_restoring && is_before_unused(dr, rate, rv))
 		why = "the moves that used it have ended";
 	else
 		return;
@@ -179,7 +216,8 @@ static struct run_rate *open_rate(
 {
 	struct run *run = dr->run;
 	const char *before = rv->present;
-	bool is_borrowed = before && serves_foreign_move(dr, rv) == KNOW_PRESENT;
+	bool is_marked = rate_mark_of(rv->number) != RATE_UNMARKED;
+	bool is_borrowed = is_marked || (before && serves_foreign_move(dr, rv) == KNOW_PRESENT);
 
 	for (size_t i = 0; i < dr->fa->n_others; i++) {
 		const struct run_rate *other = rate_of_other(dr, i, rv);
@@ -211,6 +249,11 @@ static struct run_rate *open_rate(
 static int64_t share(
 	struct driver *dr, struct run_rate *rate, const struct rate_view *rv, int64_t wanted)
 {
+	/* Another run must not remove a rate that stands in for a permanent one. */
+	bool replaces_permanent = rate->before && !rate->is_borrowed;
+
+	if (!replaces_permanent && !dr->run->settings.preserves_throttles)
+		wanted = rate_with_mark(wanted, RATE_OF_RUN);
 	int64_t lowest = wanted;
 
 	for (size_t i = 0; i < dr->fa->n_others; i++) {
@@ -240,6 +283,10 @@ static bool may_overwrite(
 
 	if (rv->is_hidden || run_rate_has_value(rate, rv->number))
 		return true;
+	if (rate_mark_of(rv->number) == RATE_HANDED_OVER) {
+		memo->is_foreign = false;
+		return true;
+	}
 	if (!is_used)
 		return false;
 	if (!rv->present || str_same(rv->present, rate->before) || memo->n_orders != dr->n_orders) {
@@ -271,7 +318,7 @@ static const char *obstacle(struct driver *dr, const struct rate_view *rv)
 	return rv->memo->attempt.error ? "refuses the change" : NULL;
 }
 
-/* Another account's run may have set the rate between two of its copies, and ended since. */
+/* Another tool may have set the rate between two of its copies, and ended since. */
 static void note_unjudged(
 	struct driver *dr, const struct run_rate *rate, const struct rate_view *rv)
 {
@@ -280,6 +327,20 @@ static void note_unjudged(
 			"Broker %d has its earlier rate of %s again, which no move is known to "
 			"use. If it isn't meant to stay, see kafops throttles.",
 			rv->id, rate->before);
+}
+
+/* The run or tool that has replaced this run's rate doesn't know the permanent one. */
+static void note_displaced(
+	struct driver *dr, const struct run_rate *rate, const struct rate_view *rv)
+{
+	bool is_foreign = rv->number > 0 && !run_rate_has_value(rate, rv->number);
+
+	if (is_foreign && rate->before && !rate->is_borrowed)
+		run_note(dr->run, dr->wall, SEVERITY_WARNING,
+			"kafops won't restore %s=%s on broker %d, because another run or tool has "
+			"changed it. If you need that rate, set it with kafka-configs after their "
+			"moves.",
+			throttle_setting_name(rv->setting), rate->before, rv->id);
 }
 
 static void close_rate(struct driver *dr, struct run_rate *rate, const struct rate_view *rv)
@@ -295,6 +356,21 @@ static void close_rate(struct driver *dr, struct run_rate *rate, const struct ra
 		->kind = is_as_before ? NOTE_RATE : NOTE_EVENT;
 	if (str_same(rv->present, rate->before))
 		note_unjudged(dr, rate, rv);
+	else
+		note_displaced(dr, rate, rv);
+}
+
+/* The value that the broker gets when no run of this folder needs a rate. NULL: none. */
+static const char *final_value(struct driver *dr, const struct run_rate *rate)
+{
+	int64_t replaced = replaced_run_rate(rate);
+
+	/* If both runs use the same value, each would overwrite the other's write again. */
+	if (!replaced || run_rate_has_value(rate, replaced))
+		return rate->before;
+	/* That run may have ended, and the copies may be those of a third run. */
+	return drive_text(
+		dr, "%" PRId64, rate_with_mark(rate_without_mark(replaced), RATE_HANDED_OVER));
 }
 
 /* Requests the rate that the runs want. True: the facts show it, or a rate that must stay. */
@@ -305,7 +381,7 @@ static bool write_rate(struct driver *dr, struct command *cm, struct run_rate *r
 		? 0
 		: run_throttle(dr->run, rv->setting);
 	int64_t lowest = share(dr, rate, rv, needed ? needed : idle);
-	const char *value = lowest ? drive_text(dr, "%" PRId64, lowest) : rate->before;
+	const char *value = lowest ? drive_text(dr, "%" PRId64, lowest) : final_value(dr, rate);
 
 	if (setting_is_awaited(dr, rv->memo, rv->present, rv->as_of))
 		return false;
@@ -350,7 +426,12 @@ static void reconcile(struct driver *dr, struct command *cm, struct run_rate *ra
 	const struct rate_view *rv, int64_t needed)
 {
 	review_before(dr, rate, rv);
+	/* Both runs may end at once, so each waits for the other's last write. */
+	bool is_displaced =
+		rate_mark_of(rv->number) != RATE_UNMARKED && !run_rate_has_value(rate, rv->number);
 
+	if (is_displaced)
+		dr->others_seen_at = dr->now;
 	bool is_closing = drive_is_closing(dr);
 	bool is_written = write_rate(dr, cm, rate, rv, needed);
 	bool is_settled = barrier_step(dr, cm, rv, needed, is_written) && is_written;
