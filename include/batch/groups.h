@@ -17,6 +17,8 @@ struct need batch_need(struct batch_job *job, unsigned facts);
 bool batch_read_round(struct batch_job *job, struct need need);
 /* The same with the `needs` of the command's row. */
 bool batch_read_needs(struct batch_job *job);
+/* As batch_read_round, for a job that can do without the answers. */
+void batch_try_round(struct batch_job *job, struct need need);
 /* As batch_read_round, with more rounds during --sample. */
 bool batch_sample(struct batch_job *job, struct need need);
 /* While the command waits, these topics and polls (ASK_*) are as fresh as on a screen. */

@@ -125,7 +125,7 @@ static uint32_t request_round(struct batch_job *job, dur_ms after)
 	return session_refresh_groups(job->world.ss, after);
 }
 
-static bool await_round(struct batch_job *job, dur_ms after)
+static bool try_round(struct batch_job *job, dur_ms after)
 {
 	uint32_t round = request_round(job, after);
 	mono_ms deadline = batch_deadline(job, after + job->opt->timeout);
@@ -133,13 +133,26 @@ static bool await_round(struct batch_job *job, dur_ms after)
 	while (job->cl->traffic->n_rounds < round && batch_wait(job, deadline, LOOK_EVERY_MS))
 		continue;
 	batch_date_answer(job);
-	if (job->cl->traffic->n_rounds < round && !job->loop.signal)
+	return job->cl->traffic->n_rounds >= round;
+}
+
+void batch_try_round(struct batch_job *job, struct need need)
+{
+	session_need(job->world.ss, job, need);
+	try_round(job, 0);
+}
+
+static bool await_round(struct batch_job *job, dur_ms after)
+{
+	if (try_round(job, after))
+		return true;
+	if (!job->loop.signal)
 		batch_fail(job,
 			arena_printf(job->ar,
 				"the brokers didn't answer within %s. Allow more time with "
 				"--timeout",
 				UNITS_LIMIT(job->opt->timeout)));
-	return job->cl->traffic->n_rounds >= round;
+	return false;
 }
 
 bool batch_read_round(struct batch_job *job, struct need need)

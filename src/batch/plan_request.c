@@ -8,6 +8,7 @@
 #include "batch/rates.h"
 #include "core/rates/rates.h"
 #include "core/reassign/plan_edit.h"
+#include "core/reassign/plan_loss.h"
 #include "core/run/reversal.h"
 
 enum { FROM_FILE = GOAL_KINDS, SOURCES };
@@ -228,6 +229,16 @@ static bool read_traffic(struct plan_request *rq, struct batch_job *job)
 	return is_read;
 }
 
+/* If a leader doesn't answer in time, the check says that the loss isn't counted. */
+static void count_losses(struct plan_check *ck, struct batch_job *job)
+{
+	if (!plan_needs_offsets(ck) || !job->world.ss || !session_can_inquire(job->world.ss))
+		return;
+	batch_try_round(job, plan_offsets_need(ck, job->ar));
+	session_withdraw(job->world.ss, job);
+	plan_check_all(ck);
+}
+
 bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 {
 	const struct options *opt = job->opt;
@@ -247,6 +258,7 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 	rq->facts = (struct plan_facts){ .cl = job->cl,
 		.now = job->now,
 		.settings = plan_settings_for(rq->plan, opt->plan),
+		.accepts_loss = opt->accepts_loss,
 		.is_for_run = job->reassign != NULL };
 	rq->facts.settings.parallel = (uint32_t)opt->parallel;
 	note_saved_rate(job, rq->facts.settings.throttle - opt->plan.throttle, "throttle");
@@ -264,5 +276,6 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 	check_cluster_id(rq->plan, job);
 	batch_read_plan_configs(job, rq->plan);
 	rq->ck = plan_check_new(rq->plan, &rq->facts);
+	count_losses(rq->ck, job);
 	return true;
 }

@@ -9,6 +9,7 @@ libcore_a_SOURCES = \
 	include/core/change/check.h \
 	include/core/change/command.h \
 	include/core/change/commands.def \
+	include/core/change/election_defaults.h \
 	include/core/change/intents.h \
 	include/core/change/joined.h \
 	include/core/change/move_commands.h \
@@ -50,6 +51,9 @@ libcore_a_SOURCES = \
 	include/core/cluster/unlisted.h \
 	include/core/configs/comparison.h \
 	include/core/configs/configs.h \
+	include/core/configs/defaults.def \
+	include/core/configs/defaults.h \
+	include/core/configs/metadata_log.h \
 	include/core/configs/owners.h \
 	include/core/configs/retention.h \
 	include/core/deletion/deletion.h \
@@ -89,10 +93,12 @@ libcore_a_SOURCES = \
 	include/core/reassign/plan_facts.h \
 	include/core/reassign/plan_goal.h \
 	include/core/reassign/plan_json.h \
+	include/core/reassign/plan_loss.h \
 	include/core/reassign/plan_marks.h \
 	include/core/reassign/plan_moves.h \
 	include/core/reassign/plan_outage.h \
 	include/core/reassign/plan_trial.h \
+	include/core/removal/newcomer.h \
 	include/core/removal/removal.h \
 	include/core/rescue/offline.h \
 	include/core/reset/csv.h \
@@ -173,6 +179,7 @@ libcore_a_SOURCES = \
 	src/core/change/commands/set_throttles.c \
 	src/core/change/commands/throttle_move.c \
 	src/core/change/commands/unregister_broker.c \
+	src/core/change/election_defaults.c \
 	src/core/change/guards.c \
 	src/core/change/guards.h \
 	src/core/change/intents.c \
@@ -210,7 +217,9 @@ libcore_a_SOURCES = \
 	src/core/cluster/unlisted.c \
 	src/core/configs/comparison.c \
 	src/core/configs/configs.c \
+	src/core/configs/defaults.c \
 	src/core/configs/edits.c \
+	src/core/configs/metadata_log.c \
 	src/core/configs/owners.c \
 	src/core/configs/retention.c \
 	src/core/deletion/deletion.c \
@@ -325,6 +334,7 @@ libcore_a_SOURCES = \
 	src/core/rates/sizes.c \
 	src/core/reassign/check/forecast.c \
 	src/core/reassign/check/plan_check.c \
+	src/core/reassign/check/plan_check_defaults.c \
 	src/core/reassign/check/plan_check_entry.c \
 	src/core/reassign/check/plan_check_goal.c \
 	src/core/reassign/check/plan_check_impl.h \
@@ -350,6 +360,7 @@ libcore_a_SOURCES = \
 	src/core/reassign/plan_goal.c \
 	src/core/reassign/plan_marks.c \
 	src/core/reassign/plan_moves.c \
+	src/core/removal/newcomer.c \
 	src/core/removal/removal.c \
 	src/core/rescue/offline.c \
 	src/core/reset/csv.c \

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # The report names the log dirs of a move, and the history has a failed log dir within seconds.
+# A log dir with the metadata log isn't called empty.
 
 # shellcheck source=../lib/harness.sh
 . "$(dirname "$0")/../lib/harness.sh"
@@ -28,4 +29,19 @@ began=$(now_ms)
 poll is_recorded dir-offline
 ok 'the failed log dir follows its partitions into the history' in_time 'the event' $(($(now_ms) - began)) 3000
 ok '... and is the cause' grep -q "What broke:.. Log dir /.*/d$from of broker 1 failed" <(alone report)
+
+node=$KAFOPS_SANDBOX_DIR/broker-1
+cluster_down
+kraft_up "${1:-4.4.0}" 1 --set "1:metadata.log.dir=$node/d1"
+must sandbox make kept 2 1
+is 'the other log dir gets no warning' "$(alone plan --free "1:$node/d2=all" --json | jq 'any(.findings[]; .kind == "metadata-log")')" false
+must alone plan --free "1:$node/d1=all" --output-file free.json
+result=$(alone reassign --reassignment-json-file free.json --operate --execute --expect-partitions 1 2>&1 | xargs -d'\n' | tr -s ' ')
+ok 'the emptied log dir keeps the metadata log' test -d "$node/d1/__cluster_metadata-0"
+ok '... and the result says so' grep -q 'has no replicas. The KRaft metadata log .* stays in' <<<"$result"
+must sandbox stop-broker 1
+mv "$node/d1" "$node/metadata"
+must sandbox start-broker 1 --set "1:metadata.log.dir=$node/metadata" --set "1:log.dirs=$node/d2"
+ok 'after the advice, the topic works' sandbox fill kept 1000
+is '... with all its partitions' "$(alone describe --topic kept --json | jq '.items | length')" 2
 done_testing

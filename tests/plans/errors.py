@@ -320,6 +320,7 @@ def run(version):
         kinds = set(re.findall(r'"(.+)", ERROR', table))
         kinds.remove("new-replica-blocked")  # only up to Kafka 2.6
         kinds.remove("throttle-unreadable")  # a limit of kafops, not of Kafka
+        kinds.remove("data-loss")  # see records/moves.py
         if version < "3.7":
             kinds.remove("outage")
         kinds -= {"dir-cordoned", "broker-cordoned"}  # only on KRaft, see e2e/850

@@ -7,6 +7,7 @@ import org.apache.kafka.clients.admin.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.*;
 import org.apache.kafka.common.*;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.*;
 
@@ -46,8 +47,27 @@ public class Clients {
     static Object run(String verb, String name, List<String> args) throws Exception {
         switch (verb) {
         case "create":
-            NewTopic topic = new NewTopic(name, Integer.parseInt(args.get(0)), (short) 1);
-            return admin.createTopics(List.of(topic.configs(pairs(rest(args))))).all().get();
+            Map<Integer, List<Integer>> layout = new HashMap<>();
+            for (int i = 0; i < Integer.parseInt(args.get(0)); i++)
+                layout.put(i, numbers(List.of(args.get(1).split(","))));
+            NewTopic topic = new NewTopic(name, layout).configs(pairs(rest(rest(args))));
+            return admin.createTopics(List.of(topic)).all().get();
+        case "configure":
+            List<AlterConfigOp> edits = new ArrayList<>();
+            pairs(args).forEach((key, value) ->
+                edits.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
+            ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
+            return admin.incrementalAlterConfigs(Map.of(resource, edits)).all().get();
+        case "reassign":
+            NewPartitionReassignment target = new NewPartitionReassignment(numbers(args));
+            return admin.alterPartitionReassignments(Map.of(partition(name, "0"), Optional.of(target))).all().get();
+        case "elect":
+            admin.electLeaders(ElectionType.PREFERRED, Set.of(partition(name, "0"))).partitions().get();
+            return null;
+        case "leader":
+            return firstPartition(name).leader().id();
+        case "replicas":
+            return Arrays.toString(Arrays.stream(firstPartition(name).replicas()).mapToInt(Node::id).toArray());
         case "grow":
             NewPartitions total = NewPartitions.increaseTo(Integer.parseInt(args.get(0)));
             return admin.createPartitions(Map.of(name, total)).all().get();
@@ -88,6 +108,20 @@ public class Clients {
 
     static List<String> rest(List<String> args) {
         return args.subList(1, args.size());
+    }
+
+    static List<Integer> numbers(List<String> words) {
+        List<Integer> numbers = new ArrayList<>();
+        words.forEach(word -> numbers.add(Integer.valueOf(word)));
+        return numbers;
+    }
+
+    /** A new consumer has no cached answer. The admin client's calls for this differ between versions. */
+    static PartitionInfo firstPartition(String topic) {
+        StringDeserializer text = new StringDeserializer();
+        try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(settings(List.of()), text, text)) {
+            return consumer.partitionsFor(topic).get(0);
+        }
     }
 
     static TopicPartition partition(String topic, String number) {

@@ -8,6 +8,7 @@ from collections import Counter
 from concurrent import futures
 from typing import Callable, NamedTuple
 
+import moves
 import resets
 import states
 import topic_changes
@@ -17,6 +18,7 @@ from tap import figure, note
 from topic import IS_TIERED, await_retention
 
 THREADS = 20
+MOVE_THREADS = 6
 COMMIT_EVERY_SECONDS = 4
 STORIES_SHOWN = 10
 DELETABLE = ("plain", "plain", "transactional")
@@ -59,9 +61,9 @@ def attempt(step, history):
         history.story.append(history.error)
 
 
-def phase(name, histories, step):
+def phase(name, histories, step, threads=THREADS):
     begun = time.monotonic()
-    with futures.ThreadPoolExecutor(THREADS) as pool:
+    with futures.ThreadPoolExecutor(threads) as pool:
         for history in histories:
             pool.submit(attempt, step, history)
     note(f"{name}: {time.monotonic() - begun:.0f} s")
@@ -126,7 +128,16 @@ def report_numbers(label, histories):
         figure(f"{'':15}{label} in {len(histories)}, such as {numbers}")
 
 
+def run_moves(version, seed, numbers):
+    changes = [Change(make) for make in moves.CHANGES]
+    histories = [moves.MoveHistory(seed, number, changes[number % len(changes)]) for number in map(int, numbers)]
+    phase("moves", histories, moves.MoveHistory.play, MOVE_THREADS)
+    return report(version, seed, histories)
+
+
 def main(version, seed, sample_seconds, *numbers):
+    if version.endswith("-moves"):
+        return run_moves(version, seed, numbers)
     histories = [History(seed, number, CHANGES[number % len(CHANGES)]) for number in map(int, numbers)]
     run(histories, int(sample_seconds))
     phase("end", histories, lambda history: history.reader.stop())

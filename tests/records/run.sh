@@ -6,7 +6,7 @@
 #   run.sh VERSION   the short run
 #   run.sh           `make truth-records`
 #
-# From outside: RECORDS_PROGRAM (another kafops), RECORDS_VERSIONS (VERSION[-tiered]:HISTORIES...),
+# From outside: RECORDS_PROGRAM (another kafops), RECORDS_VERSIONS (VERSION[-tiered|-moves]:HISTORIES...),
 # RECORDS_ONLY (the numbers of histories), SEED. KEEP=1 keeps the story of each history.
 
 # shellcheck source=../lib/harness.sh
@@ -14,8 +14,9 @@
 # shellcheck source=../e2e/groups-lib.sh
 . "$(dirname "$0")/../e2e/groups-lib.sh"
 
-runs=${RECORDS_VERSIONS:-4.4.0:300 2.8.2:100 4.4.0-tiered:56} sample_seconds=60
+runs=${RECORDS_VERSIONS:-4.4.0:300 2.8.2:100 4.4.0-tiered:56 4.4.0-moves:30 2.8.2-moves:30} sample_seconds=60
 [ $# = 0 ] || runs=$1:42 sample_seconds=12
+[[ ${1:-} != *-moves ]] || runs=$1:6
 command -v python3 >/dev/null || skip_all "python3 is not installed"
 
 options=(--broker-jvm -Xmx512m)
@@ -25,12 +26,26 @@ for setting in log.retention.check.interval.ms=500 log.initial.task.delay.ms=0 l
     options+=(--set "*:$setting")
 done
 
+# For moves.py. Broker 3 has static and dynamic defaults of its own, and broker 2 only another unit.
+# A follower writes each fetch into one segment, so it fetches one batch at a time.
+unequal_cluster()
+{
+    groups_cluster "$1" 3 "${options[@]}" --set '*:replica.fetch.max.bytes=1' --set '*:replica.fetch.wait.max.ms=100' \
+        --set '*:auto.leader.rebalance.enable=false' --set 2:log.retention.ms=604800000 \
+        --set 3:log.retention.hours=4 --set 3:log.cleanup.policy=compact,delete
+    must sandbox kafka configs --alter --broker 3 --add-config log.retention.bytes=400
+}
+
 for run in $runs; do
     version=${run%:*}
     read -ra numbers <<<"${RECORDS_ONLY:-$(seq -s ' ' "${run#*:}")}"
     tiered=()
     [[ $version != *-tiered ]] || tiered=(--tiered)
-    groups_cluster "${version%-tiered}" 1 "${options[@]}" "${tiered[@]}"
+    if [[ $version = *-moves ]]; then
+        unequal_cluster "${version%-moves}"
+    else
+        groups_cluster "${version%-tiered}" 1 "${options[@]}" "${tiered[@]}"
+    fi
     env RECORDS_TIERED="${tiered[*]}" KAFOPS="${RECORDS_PROGRAM:-$KAFOPS}" KAFOPS_BOOTSTRAP="$KAFOPS_BOOTSTRAP" \
         PYTHONPATH="$top_srcdir/tests/plans" PROGRAM_ENV="$(printf '%s\n' "${harness_env[@]}")" \
         python3 -B "$top_srcdir/tests/records/main.py" "$version" "${SEED:-1}" "$sample_seconds" "${numbers[@]}"

@@ -38,12 +38,13 @@ def on(partition, records):
 
 
 class Topic:
-    def __init__(self, name, kind, n_partitions, story):
+    def __init__(self, name, kind, n_partitions, story, replicas=(1,), overrides=None):
         self.name, self.kind, self.story = name, kind, story
         self.records = {}  # by number
         self.numbers = itertools.count(1000)
         self.open = set()  # the records of the open transaction
-        java("create", name, n_partitions, *pairs(CONFIG | (COMPACTED if kind == "compacted" else DELETED)))
+        config = CONFIG | (COMPACTED if kind == "compacted" else DELETED) | (overrides or {})
+        java("create", name, n_partitions, ",".join(map(str, replicas)), *pairs(config))
         self.await_partitions(n_partitions)
 
     def await_partitions(self, count):
@@ -92,9 +93,9 @@ class Topic:
         self.await_partitions(total)
 
 
-def await_retention(name):
+def await_retention(name, replicas=(1,)):
     """Returns when a whole retention check has run. Expired records in a new topic show each check."""
-    clock = Topic(name, "plain", 1, [])
+    clock = Topic(name, "plain", 1, [], replicas)
     for offset in range(3):
         clock.write(0, 1, age_hours=1000)
         wait("a retention check", lambda: clock.start(0) > offset)

@@ -4,6 +4,7 @@
 
 #include "core/change/unsent.h"
 #include "core/reassign/forecast.h"
+#include "core/reassign/plan_loss.h"
 #include "core/reassign/plan_outage.h"
 #include "planner_parts.h"
 
@@ -55,6 +56,8 @@ static void go_to_error(struct console *co)
 {
 	const struct table *tb = screen_table(screens_top(&co->st));
 
+	if (!co->planner->form.fa.accepts_loss && planner_go_to_field(co, BOX_LOSS))
+		return;
 	if (!co->planner->form.accepted && planner_go_to_field(co, BOX_OUTAGE))
 		return;
 	for (size_t i = 0; i < tb->n_rows; i++)
@@ -151,6 +154,8 @@ void planner_edit_start(struct console *co, struct form_edit edit)
 	else if (edit.id == BOX_FEWER)
 		form->start.n_shrunk_accepted =
 			edit.is_checked ? plan_edit_count_shrunk(form->ed) : 0;
+	else if (edit.id == BOX_LOSS)
+		plan_form_accept_loss(form, edit.is_checked);
 	else if (edit.id != BOX_OUTAGE)
 		start_form_type(form, edit.id, edit.text);
 	else if (edit.is_checked)
@@ -194,6 +199,8 @@ static const char *check_again(struct console *co)
 			behaviour_of(plan->fa.cl)->origin);
 	if (plan_check_totals(plan->ed->check).n_errors > 0 || plan_has_error(form->findings))
 		return "The run can't start until the errors are resolved.";
+	if (plan_awaits_configs(plan->ed->check))
+		return "The brokers differ, and kafops is still reading the topics' configs.";
 	if (!form->run || form->run->n_parts == 0)
 		return "The cluster already matches the plan.";
 	if (plan->fa.settings.within > 0 && form->run->settings.plan.throttle == 0)

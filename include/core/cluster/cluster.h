@@ -339,6 +339,8 @@ size_t cluster_broker_place(const struct cluster *cl, int32_t id);
 const struct broker *cluster_broker_find(const struct cluster *cl, int32_t id);
 /* A setting in force on a broker (NULL: of none), by its last answer: NULL where that has none of this name, or is no answer but a failure. */
 const char *broker_setting(const struct broker *br, const char *key);
+/* "NAME://HOST:PORT,..."; "" if unknown. */
+const char *broker_advertised_listeners(const struct broker *br);
 /* The topic's override, or else the broker's default, by the broker's key: "log.retention.ms". NULL: unknown or not set. */
 const char *topic_log_setting(const struct topic *tp, const struct broker *br, const char *broker_key);
 /* The broker's own rate, from ZooKeeper or else from the broker. `br` may be NULL. *value NULL: not set. False: unknown. */

@@ -28,6 +28,8 @@ enum know topic_remote_data(const struct cluster *cl, const struct topic *tp);
 int64_t retention_limit(const char *text, int64_t unit);
 /* The broker's value for retention.ms or segment.ms, as a limit. */
 int64_t retention_default(const struct broker *br, const char *key);
+/* The broker's setting that has this value, such as "log.retention.hours". */
+const char *retention_default_key(const struct broker *br, const char *key);
 /* Kafka's default if the setting is unknown. */
 dur_ms retention_check_interval(const struct broker *br);
 

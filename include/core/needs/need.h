@@ -39,6 +39,7 @@ enum {
 	NEED_RATES = 1 << 14,          /* new sizes, and the offsets of all logs that grow */
 	NEED_FORECAST = 1 << 15,       /* of `edits`; what they remove needs a full round */
 	NEED_VALIDATION = 1 << 16,     /* Kafka checks `edits`; only with --operate */
+	NEED_NEWCOMERS = 1 << 20,      /* the offsets that show what `newcomers` would delete */
 	NEEDS_OF_ROUNDS = (1 << 24) - 1,
 
 	/* About `topics`. Watches and polls serve these at their own pace. */
@@ -80,6 +81,8 @@ struct need {
 	wall_ms time;               /* find its offset, for `group` and `topics` */
 	struct config_edits edits;  /* that aren't sent yet */
 	struct poll_subjects marks; /* partitions to check for signs of a recreated topic */
+	/* Partitions, each with a broker that will get a replica or become the leader. */
+	struct poll_subjects newcomers;
 
 	/* need_add compiles the patterns. */
 	struct pattern *matches_group, *matches_topic;

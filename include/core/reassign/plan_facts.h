@@ -35,6 +35,8 @@ struct plan_facts {
 	wall_ms now;     /* only for the forecast of a timetable */
 
 	bool is_throttle_pending; /* the console will ask for it, so its lack is no finding */
+	bool is_preview;          /* no offsets are read, so a loss that needs them is a warning */
+	bool accepts_loss;        /* of the records that the new brokers delete */
 };
 
 /* The disk under a log dir. */

@@ -4,6 +4,7 @@
 #define CORE_REMOVAL_REMOVAL_H
 
 #include "core/configs/configs.h"
+#include "core/configs/retention.h"
 #include "core/groups/groups.h"
 
 struct topic_reader;
@@ -58,11 +59,27 @@ struct removal removal_of(const struct cluster *cl, struct config_edits edits,
 /* This edit alone is of a kind that can remove records. */
 bool edit_may_remove(const char *key);
 
+/* What other limits would remove from the records that one partition has now. */
+struct log_removal {
+	int64_t records; /* -1: unknown, but possibly some. By size, it assumes equal records */
+	int64_t present;
+	int64_t bytes; /* above the limit, if the size decides; else 0 */
+	bool is_by_size;
+	const char *failure; /* why `records` is unknown */
+};
+
+/* Needs the log's range, and query_expiry for a limit in time. */
+struct log_removal log_removal_of(const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, struct retention_limits limits);
+/* "5 of 600 records", or "ALL 600 records". */
+const char *removal_share_text(int64_t n, int64_t present, struct arena *ar);
+
 /* ---- for the rounds ---- */
 
 struct next_step;
 
 void query_removal(struct next_step *ns, const struct need *need);
+void query_expiry(struct next_step *ns, const struct topic *tp, int32_t partition, dur_ms limit);
 void query_first_records(struct next_step *ns, const struct need *need);
 /* The edits may remove a record that this reader hasn't read. */
 bool removal_may_reach(

@@ -44,6 +44,7 @@ struct partition_log *logs_partition(const struct topic_logs *logs, int32_t part
 struct partition_log *log_find(const struct traffic *tr, const char *topic, int32_t partition);
 void logs_begin(struct traffic *tr);
 void logs_take(struct traffic *tr, const struct traffic_answer *an, wall_ms now);
+void logs_take_follower(struct traffic *tr, const struct traffic_answer *an, int32_t broker);
 /* Samples the ends. Frees the logs that this round hasn't used. */
 void logs_publish(struct traffic *tr, const struct cluster *cl, wall_ms now);
 void logs_free(void *p);

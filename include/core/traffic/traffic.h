@@ -34,6 +34,12 @@ struct log_range {
 	int64_t start, stable, end;
 };
 
+/* Of TRAFFIC_FOLLOWER_STARTS. All zero: not queried. */
+struct follower_start {
+	int32_t broker;
+	int64_t start;
+};
+
 struct partition_log {
 	const char *topic; /* one pointer for all partitions of the topic */
 	int32_t partition;
@@ -51,6 +57,9 @@ struct partition_log {
 		int64_t asked, offset, timestamp; /* offset -1: no record is that new */
 	} * probes;                               /* of the last round */
 	size_t n_probes;
+	struct time_probe *earlier_probes; /* of the round before */
+	size_t n_earlier_probes;
+	struct follower_start follower, incoming_follower;
 
 	/* For the rates. */
 	uint32_t sampled;              /* the last round with an end */
@@ -78,6 +87,7 @@ enum group_state {
 struct traffic {
 	uint32_t round, n_rounds;       /* the last that began, and the last that ended */
 	wall_ms begun, seen;            /* of these rounds */
+	wall_ms begun_before;           /* of the round before the last that began */
 	wall_ms answered;               /* the last answer about logs */
 	bool skips_groups;              /* the last round that began leaves them as they are */
 	uint32_t logs_round;            /* the last round that sampled a log */
@@ -118,6 +128,9 @@ const struct partition_log *traffic_log(
 double log_rate(const struct partition_log *log, enum rate_window window);
 /* The first offset from `time` on, or the end. -1: the last round didn't query that time. */
 int64_t log_offset_at(const struct partition_log *log, wall_ms time);
+/* The same for a time that moves with `begun`. While a round is open, the last answer counts. */
+int64_t log_latest_offset_at(
+	const struct traffic *tr, const struct partition_log *log, wall_ms time);
 /* Why the end is unknown, as a phrase. */
 const char *log_failure(const struct cluster *cl, const struct partition_log *log);
 

@@ -34,6 +34,7 @@ struct plan_form {
 	struct err draft_error;   /* why the draft lacks the last edits */
 	struct plan_progress progress;         /* at the last whole check */
 	char *accepted, *timetable, *give_way; /* own these texts of fa.settings */
+	size_t n_losses_accepted; /* partitions, with fa.accepts_loss */
 	bool is_saved;
 	bool has_chosen_throttle; /* else the proposed throttle applies */
 
@@ -60,6 +61,8 @@ bool plan_form_set_pacing(
 	struct plan_form *form, bool is_timetable, const char *text, struct err *err);
 /* Copies the pattern of the topics that this plan may stop. NULL: none. */
 void plan_form_accept(struct plan_form *form, const char *pattern);
+/* The consent ends with an edit, or when more partitions lose records. No draft keeps it. */
+void plan_form_accept_loss(struct plan_form *form, bool accepts);
 /* Call this after a step that changed `n` partitions. */
 void plan_form_edited(struct plan_form *form, size_t n);
 /* Follows the cluster. Checks a plan that is shown in slices, and returns true if more are due. */

@@ -310,6 +310,10 @@ static void report_and_execute(struct batch_change *bc)
 		warn_findings(bc->job, fs, rank, false);
 		warn_findings(bc->job, fs, rank, true);
 	}
+	const struct finding *unchecked = findings_find(fs, "defaults-unknown", NULL);
+
+	if (unchecked)
+		batch_note(bc->job, "%s", unchecked->text);
 	if (opt->execute)
 		execute(bc);
 	else if (fs->n_errors > 0)

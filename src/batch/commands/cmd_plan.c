@@ -5,6 +5,7 @@
 #include "app/planfile.h"
 #include "base/utf8.h"
 #include "batch/plan_request.h"
+#include "core/reassign/plan_loss.h"
 #include "core/reassign/plan_outage.h"
 #include "view/plans/forecast_text.h"
 #include "view/plans/plan_fields.h"
@@ -127,6 +128,20 @@ static json_t *outages_json(struct plan_outages outages)
 	return list;
 }
 
+static json_t *losses_json(struct plan_losses losses)
+{
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < losses.n; i++) {
+		json_t *object = json_object();
+
+		json_put(object, "topic", json_text(losses.v[i].topic));
+		json_put(object, "keep_command", json_text(losses.v[i].keep));
+		json_push(list, object);
+	}
+	return list;
+}
+
 struct finding_list {
 	struct printer *pr;
 	size_t n;
@@ -163,6 +178,8 @@ static void put_envelope_fields(struct batch_job *job, struct printer *pr)
 		rq->ck ? forecast_json(forecast_of(rq->ck, job->ar)) : json_null());
 	print_json(pr, ",\"outages\":",
 		rq->ck ? outages_json(plan_outages_of(rq->ck, job->ar)) : json_null());
+	print_json(pr, ",\"losses\":",
+		rq->ck ? losses_json(plan_losses_of(rq->ck, job->ar)) : json_null());
 }
 
 static void put_paragraph(struct strbuf *out, struct plan_lines lines)
@@ -243,16 +260,17 @@ static void save(struct batch_job *job, const char *path)
 	const char *remark = job->plan->plan->n > 0
 		? ""
 		: ". It has no partitions, so kafops and Kafka's tool will refuse the file";
+	bool is_unusable = plan_has_other_errors(job->plan->ck);
 	struct err err = { 0 };
 
 	forecast_keep_throttles(job->plan->ck);
-	if (job->is_refused)
+	if (is_unusable)
 		batch_warn(job, "%s was not written, because the plan has errors", path);
 	else if (planfile_save(path, true, job->plan->plan, &err))
 		batch_note(job, "saved the plan in %s%s", path, remark);
 	else
 		batch_fail(job, err.text);
-	if (!job->is_refused && plan_is_paced(&job->opt->plan))
+	if (!is_unusable && plan_is_paced(&job->opt->plan))
 		batch_warn(job,
 			"a plan file keeps neither --timetable nor --give-way. Give them again "
 			"when you run the plan");

@@ -57,6 +57,15 @@ const char *broker_setting(const struct broker *br, const char *key)
 	return br != NULL && br->settings_fact.know == KNOW_PRESENT ? kafka_config_find(&br->settings, key) : NULL;
 }
 
+const char *broker_advertised_listeners(const struct broker *br)
+{
+	const char *list = broker_setting(br, "advertised.listeners");
+
+	if (!list || !list[0])
+		list = broker_setting(br, "listeners");
+	return list ? list : "";
+}
+
 bool broker_own_rate(const struct broker *br, const char *key, const char **value)
 {
 	if (br != NULL && fact_is_known(&br->config_fact)) {

@@ -40,18 +40,32 @@ static int64_t broker_limit(const struct broker *br, const char *key, int64_t un
 	return retention_limit(broker_setting(br, key), unit);
 }
 
-int64_t retention_default(const struct broker *br, const char *key)
+const char *retention_default_key(const struct broker *br, const char *key)
 {
 	if (str_same(key, "segment.ms"))
-		return known_or(broker_limit(br, "log.roll.ms", 1),
-			broker_limit(br, "log.roll.hours", HOUR_MS));
+		return broker_setting(br, "log.roll.ms") ? "log.roll.ms" : "log.roll.hours";
 	if (str_same(key, "retention.bytes"))
-		return broker_limit(br, "log.retention.bytes", 1);
+		return "log.retention.bytes";
 	if (!str_same(key, "retention.ms"))
+		return NULL;
+	if (broker_setting(br, "log.retention.ms"))
+		return "log.retention.ms";
+	if (broker_setting(br, "log.retention.minutes"))
+		return "log.retention.minutes";
+	return "log.retention.hours";
+}
+
+int64_t retention_default(const struct broker *br, const char *key)
+{
+	const char *broker_key = retention_default_key(br, key);
+
+	if (!broker_key)
 		return -1;
-	return known_or(broker_limit(br, "log.retention.ms", 1),
-		known_or(broker_limit(br, "log.retention.minutes", MINUTE_MS),
-			broker_limit(br, "log.retention.hours", HOUR_MS)));
+	if (str_ends(broker_key, ".hours"))
+		return broker_limit(br, broker_key, HOUR_MS);
+	if (str_ends(broker_key, ".minutes"))
+		return broker_limit(br, broker_key, MINUTE_MS);
+	return broker_limit(br, broker_key, 1);
 }
 
 static int64_t time_limit(const struct topic *tp, const struct broker *br, const char *key)

@@ -62,18 +62,18 @@ static void keep_edits(struct need_list *list, struct config_edits *edits)
 	edits->v = copy;
 }
 
-static void keep_marks(struct need_list *list, struct poll_subjects *marks)
+static void keep_subjects(struct need_list *list, struct poll_subjects *subjects)
 {
-	struct poll_subject *copy = arena_alloc(list->ar, (marks->n + 1) * sizeof(*copy));
+	struct poll_subject *copy = arena_alloc(list->ar, (subjects->n + 1) * sizeof(*copy));
 
-	for (size_t i = 0; i < marks->n; i++) {
-		copy[i] = marks->v[i];
+	for (size_t i = 0; i < subjects->n; i++) {
+		copy[i] = subjects->v[i];
 		copy[i].topic = keep_text(list, copy[i].topic);
 		digest_number(list, copy[i].partition);
 		digest_number(list, copy[i].broker);
 		digest_number(list, copy[i].version);
 	}
-	marks->v = copy;
+	subjects->v = copy;
 }
 
 static struct pattern *compile(const char *text)
@@ -98,7 +98,8 @@ void need_add(struct need_list *list, struct need need)
 	need.group_pattern = keep_text(list, need.group_pattern);
 	need.topic_pattern = keep_text(list, need.topic_pattern);
 	keep_edits(list, &need.edits);
-	keep_marks(list, &need.marks);
+	keep_subjects(list, &need.marks);
+	keep_subjects(list, &need.newcomers);
 	need.matches_group = compile(need.group_pattern);
 	need.matches_topic = compile(need.topic_pattern);
 	*array_push(list->v, list->n, list->cap) = need;
@@ -195,7 +196,7 @@ static bool has_settings(const struct need_list *list, const char *topic)
 /* New offsets aren't worth a round, or scrolling would send requests for each row. */
 static bool is_new(const struct need *need, const struct need_list *served)
 {
-	unsigned survey = need->facts & NEEDS_OF_SURVEYS;
+	unsigned survey = need->facts & (NEEDS_OF_SURVEYS | NEED_NEWCOMERS);
 
 	if (need->group && !needs_name_group(served, need->group))
 		return true;

@@ -52,23 +52,13 @@ static bool find_listed(const char *list, const char *name, struct zkserver *out
 	return false;
 }
 
-/* "NAME://HOST:PORT,..."; "" if unknown. */
-static const char *advertised_list(const struct broker *br)
-{
-	const char *list = broker_setting(br, "advertised.listeners");
-
-	if (!list || !list[0])
-		list = broker_setting(br, "listeners");
-	return list ? list : "";
-}
-
 bool inter_broker_address(const struct cluster *cl, const struct broker *br, struct zkserver *out)
 {
 	const char *name = listener_name(cl);
 
 	if (behaviour_of(cl)->has_znodes)
 		return find_registered(br, name, out);
-	return name && find_listed(advertised_list(br), name, out);
+	return name && find_listed(broker_advertised_listeners(br), name, out);
 }
 
 /* Takes the next "NAME:VALUE" from a list with commas. Returns NAME, or NULL at the end. */
@@ -118,7 +108,7 @@ static size_t add_registered(const struct broker *br, struct tls_listener *v)
 /* An entry without a host listens on all interfaces, so the host that kafops uses leads to it. */
 static size_t add_listed(const struct broker *br, struct tls_listener *v, struct arena *ar)
 {
-	const char *list = advertised_list(br), *own = br->link.address, *name, *address;
+	const char *list = broker_advertised_listeners(br), *own = br->link.address, *name, *address;
 	const char *own_port = strrchr(own, ':');
 	size_t n = 0;
 

@@ -623,3 +623,79 @@ struct removal removal_of(const struct cluster *cl, struct config_edits edits,
 	mem_free(&kept_from);
 	return out;
 }
+
+/* ---- one partition under other limits ---- */
+
+void query_expiry(struct next_step *ns, const struct topic *tp, int32_t partition, dur_ms limit)
+{
+	int64_t cutoff = cutoff_of(ns->cl, &(struct removal_rule){ .limits.ms = limit });
+
+	if (cutoff > 0 && cutoff < ns->tr->begun.ms)
+		query_log(ns, tp, partition, TRAFFIC_BY_TIME, cutoff);
+}
+
+/* -1: unknown. */
+static int64_t expired_records(
+	const struct cluster *cl, const struct removal_rule *rule, const struct partition_log *log)
+{
+	wall_ms cutoff = { cutoff_of(cl, rule) };
+	int64_t first_kept = log->range.end;
+
+	if (log->range.start < 0 || log->range.end < log->range.start)
+		return -1;
+	if (cutoff.ms == 0)
+		return 0;
+	if (cutoff.ms < cl->traffic->begun.ms)
+		first_kept = log_latest_offset_at(cl->traffic, log, cutoff);
+	if (first_kept < 0)
+		return -1;
+	return larger(first_kept - log->range.start, 0);
+}
+
+static const char *why_uncounted(
+	const struct cluster *cl, const struct partition *pt, const struct partition_log *log)
+{
+	if (log->error != 0 || live_leader(pt) == BROKER_NONE)
+		return log_failure(cl, log);
+	return "the leader hasn't answered yet";
+}
+
+struct log_removal log_removal_of(const struct cluster *cl, const struct topic *tp,
+	const struct partition *pt, struct retention_limits limits)
+{
+	const struct partition_log none = {
+		.topic = tp->name, .partition = pt->id, .range.start = -1
+	};
+	const struct partition_log *log = traffic_log(cl->traffic, tp->name, pt->id);
+	const struct removal_rule rule = { .limits = limits };
+	int64_t size = topic_has_remote_data(cl, tp) ? -1 : replica_size(cl, &none, pt->leader);
+	bool may_exceed_size = limits.bytes != NEVER_MS && (size < 0 || size > limits.bytes);
+
+	if (!log)
+		log = &none;
+	int64_t expired = expired_records(cl, &rule, log);
+	struct log_removal out = { .present = log->range.end - log->range.start };
+
+	if (expired >= 0) {
+		struct log_cut cut = { .likely = expired };
+
+		if (may_exceed_size)
+			cut_by_size(&cut, &rule, size, out.present, 0);
+		out.records = cut.likely;
+		out.is_by_size = cut.likely > expired;
+	} else if (may_exceed_size || (limits.ms != NEVER_MS && size != 0)) {
+		out.records = -1;
+		out.is_by_size = may_exceed_size;
+		out.failure = why_uncounted(cl, pt, log);
+	}
+	if (out.is_by_size && size > 0)
+		out.bytes = size - limits.bytes;
+	return out;
+}
+
+const char *removal_share_text(int64_t n, int64_t present, struct arena *ar)
+{
+	return arena_printf(ar, "%s %s",
+		n < present ? arena_printf(ar, "%s of", UNITS_COUNT(n)) : "ALL",
+		str_counted(ar, (uint64_t)present, "record"));
+}

@@ -8,6 +8,7 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/groups/update.h"
+#include "core/removal/newcomer.h"
 #include "core/removal/removal.h"
 #include "core/rescue/offline.h"
 #include "core/traffic/answers.h"
@@ -25,6 +26,7 @@ enum {
 	/* 100,000 offsets take 2 MB and 110 ms of the brokers. */
 	OFFSETS_PER_INTERVAL = 120000,
 	OFFSETS_PER_EDIT = 2000,
+	OFFSETS_PER_NEWCOMER = OFFSETS_PER_INTERVAL / SEARCHES_MAX,
 	/* The sizes, starts and ends of 10,000 partitions take 200 ms of the brokers. */
 	PARTITIONS_PER_INTERVAL = 20000,
 	PAST_OF_NAMED_MS = 60000,
@@ -177,6 +179,7 @@ static void query_logs(struct next_step *ns)
 	for (size_t i = 0; i < ns->cl->n_brokers; i++)
 		add_growing(ns, ns->cl->brokers[i]->disks);
 	serve(ns, NEED_FORECAST, query_removal);
+	serve(ns, NEED_NEWCOMERS, query_newcomer_logs);
 	serve(ns, NEED_OFFSETS, query_topics);
 	serve(ns, NEEDS_OF_GROUPS, query_time_of_group);
 	for (struct map_iter it = map_iter(ns->tr->by_name); map_next(&it, NULL, &value);)
@@ -346,6 +349,7 @@ static void query_stage(struct next_step *ns, struct traffic_round *round, int s
 	} else if (stage == STEP_GROUPS) {
 		query_groups(ns, round->limits.groups);
 		serve(ns, NEED_VALIDATION, query_validation);
+		serve(ns, NEED_NEWCOMERS, query_follower_starts);
 	} else if (stage == STEP_LOGS) {
 		query_logs(ns);
 	} else {
@@ -414,7 +418,11 @@ dur_ms round_topics_interval(const struct cluster *cl, const struct need_list *n
 			every = dur_sooner(every, need->every);
 	if (every < 0)
 		return 0;
-	dur_ms least = larger(every, every * (int64_t)cost_of_edits(needs) / OFFSETS_PER_INTERVAL);
+	size_t cost = cost_of_edits(needs);
+
+	for (size_t at = 0; (need = need_next(needs, NEED_NEWCOMERS, &at));)
+		cost += need->newcomers.n * OFFSETS_PER_NEWCOMER;
+	dur_ms least = larger(every, every * (int64_t)cost / OFFSETS_PER_INTERVAL);
 
 	if (!needs_have(needs, NEED_RATES) && !cl->traffic->has_writes)
 		return least;

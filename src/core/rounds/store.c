@@ -235,6 +235,11 @@ static void take_logs(const struct cluster *cl, const struct event *ev)
 	logs_take(cl->traffic, ev->u.traffic, ev->seen_wall);
 }
 
+static void take_follower_starts(const struct cluster *cl, const struct event *ev)
+{
+	logs_take_follower(cl->traffic, ev->u.traffic, ev->id);
+}
+
 /* ---- the end of a round ---- */
 
 /* Why this broker's groups may be missing, or NULL. */
@@ -457,6 +462,7 @@ static bool begin_round(const struct cluster *cl, const struct event *ev)
 	tr->clock_offset = offset;
 	tr->round++;
 	tr->skips_groups = ev->u.traffic->kind == TRAFFIC_TOPICS_BEGUN;
+	tr->begun_before = tr->begun;
 	tr->begun = ev->seen_wall;
 	tr->is_loading = false;
 	forget_brokers(tr);

@@ -69,6 +69,7 @@ const struct partition_log *traffic_log(
 static void log_free(struct partition_log **pp)
 {
 	mem_free(&(*pp)->probes);
+	mem_free(&(*pp)->earlier_probes);
 	mem_free(pp);
 }
 
@@ -93,9 +94,19 @@ void logs_begin(struct traffic *tr)
 		for (size_t i = 0; i < logs->n; i++) {
 			logs->v[i]->incoming = unknown_range;
 			logs->v[i]->incoming_leader_end = -1;
+			logs->v[i]->incoming_follower = (struct follower_start){ 0 };
 			logs->v[i]->error = 0;
 		}
 	}
+}
+
+static void retire_probes(struct partition_log *log)
+{
+	mem_free(&log->earlier_probes);
+	log->earlier_probes = log->probes;
+	log->n_earlier_probes = log->n_probes;
+	log->probes = NULL;
+	log->n_probes = 0;
 }
 
 static void take_offset(struct partition_log *log, const struct traffic_answer *an,
@@ -110,8 +121,7 @@ static void take_offset(struct partition_log *log, const struct traffic_answer *
 		log->probes[0] = (struct time_probe){ an->time, one->offset, one->timestamp };
 	} else if (an->kind == TRAFFIC_STARTS) {
 		log->incoming.start = offset;
-		log->n_probes = 0; /* only now, because a reset reads them after their round */
-		mem_free(&log->probes);
+		retire_probes(log); /* only now, because a reset reads them after their round */
 	} else if (an->kind == TRAFFIC_ENDS) {
 		log->incoming.end = offset;
 	} else if (an->kind == TRAFFIC_LEADER_ENDS) {
@@ -151,6 +161,20 @@ void logs_take(struct traffic *tr, const struct traffic_answer *an, wall_ms now)
 		take_offset(log, an, one);
 		if (an->kind == TRAFFIC_ENDS && log->incoming.end >= 0)
 			measure(log, now);
+	}
+}
+
+void logs_take_follower(struct traffic *tr, const struct traffic_answer *an, int32_t broker)
+{
+	for (uint32_t i = 0; i < an->offsets.n; i++) {
+		const struct reported_offset *one = &an->offsets.v[i];
+
+		if (one->error != 0 || one->offset < 0 || one->offset > OFFSET_MAX)
+			continue;
+		struct partition_log *log = log_need(tr, logs_need(tr, one->topic), one->partition);
+
+		log->incoming_follower.broker = broker;
+		log->incoming_follower.start = one->offset;
 	}
 }
 
@@ -205,6 +229,7 @@ static void publish_topic(
 		tr->has_writes |= log->range.end >= 0 && log->incoming.end > log->range.end;
 		log->range = log->incoming;
 		log->leader_end = log->incoming_leader_end;
+		log->follower = log->incoming_follower;
 		if (log->range.start >= 0)
 			log->last_start = log->range.start;
 		if (is_new) {
@@ -244,12 +269,28 @@ double log_rate(const struct partition_log *log, enum rate_window window)
 	return log->range.end < 0 ? -1 : gauge_rate(&log->written, window);
 }
 
+static int64_t probed_offset(
+	const struct partition_log *log, const struct time_probe *probes, size_t n, wall_ms time)
+{
+	for (size_t i = 0; i < n; i++)
+		if (probes[i].asked == time.ms)
+			return probes[i].offset >= 0 ? probes[i].offset : log->range.end;
+	return -1;
+}
+
 int64_t log_offset_at(const struct partition_log *log, wall_ms time)
 {
-	for (size_t i = 0; i < log->n_probes; i++)
-		if (log->probes[i].asked == time.ms)
-			return log->probes[i].offset >= 0 ? log->probes[i].offset : log->range.end;
-	return -1;
+	return probed_offset(log, log->probes, log->n_probes, time);
+}
+
+int64_t log_latest_offset_at(
+	const struct traffic *tr, const struct partition_log *log, wall_ms time)
+{
+	if (tr->round == tr->n_rounds)
+		return log_offset_at(log, time);
+	time.ms -= tr->begun.ms - tr->begun_before.ms;
+	return larger(log_offset_at(log, time),
+		probed_offset(log, log->earlier_probes, log->n_earlier_probes, time));
 }
 
 const char *log_failure(const struct cluster *cl, const struct partition_log *log)

@@ -11,12 +11,13 @@
 #include "wire/configs.h"
 #include "wire/survey.h"
 
-/* Sorted, as the settings in an event are. */
 static const char *const keys[] = {
-	"advertised.listeners",
+#define DEFAULT(id, topic_key, broker_key, ...) broker_key,
+#include "core/configs/defaults.def"
 	"auto.create.topics.enable",
 	"auto.leader.rebalance.enable",
 	"confluent.balancer.enable",
+	"controller.listener.names",
 	"default.replication.factor",
 	"delete.topic.enable",
 	"follower.replication.throttled.rate",
@@ -26,24 +27,19 @@ static const char *const keys[] = {
 	"leader.replication.throttled.rate",
 	"listener.security.protocol.map",
 	"listeners",
-	"log.cleanup.policy",
 	"log.dir",
 	"log.dirs",
 	"log.local.retention.bytes",
 	"log.local.retention.ms",
-	"log.retention.bytes",
 	"log.retention.check.interval.ms",
 	"log.retention.hours",
 	"log.retention.minutes",
-	"log.retention.ms",
 	"log.roll.hours",
-	"log.roll.ms",
-	"log.segment.bytes",
 	"log.segment.delete.delay.ms",
-	"min.insync.replicas",
+	"metadata.log.dir",
 	"num.partitions",
 	"offsets.retention.minutes",
-	"remote.log.storage.system.enable",
+	"process.roles",
 	"replica.alter.log.dirs.io.max.bytes.per.second",
 	"replica.fetch.max.bytes",
 	"replica.lag.time.max.ms",
@@ -124,6 +120,7 @@ static struct kafka_config settings_in_force(const struct wire_config_resource *
 		out.v[out.n].key = mem_strdup(keys[i]);
 		out.v[out.n++].value = mem_strdup(value);
 	}
+	qsort(out.v, out.n, sizeof(*out.v), kafka_setting_cmp);
 	return out;
 }
 

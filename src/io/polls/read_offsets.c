@@ -43,6 +43,12 @@ static void encode_stable_ends(struct wire_writer *wr, const struct read_request
 		(struct wire_offsets_query){ .time = WIRE_OFFSET_END, .is_stable = true });
 }
 
+static void encode_replica_starts(struct wire_writer *wr, const struct read_request *request)
+{
+	encode(wr, request,
+		(struct wire_offsets_query){ .time = WIRE_OFFSET_START, .is_of_replica = true });
+}
+
 static void encode_replica_ends(struct wire_writer *wr, const struct read_request *request)
 {
 	encode(wr, request,
@@ -127,6 +133,13 @@ const struct read_type step_ends = {
 	.api = WIRE_LIST_OFFSETS,
 	.most_subjects = READ_PARTITIONS_MAX,
 	.encode = encode_ends,
+	.decode = decode_samples,
+};
+
+const struct read_type step_replica_starts = {
+	.api = WIRE_LIST_OFFSETS,
+	.most_subjects = READ_PARTITIONS_MAX,
+	.encode = encode_replica_starts,
 	.decode = decode_samples,
 };
 

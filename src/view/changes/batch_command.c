@@ -389,6 +389,8 @@ void batch_command_of_start(struct view *view, const struct run *run, bool is_ad
 	put_option(&wr, "--timetable", settings->timetable);
 	put_option(&wr, "--give-way", settings->give_way);
 	put_option(&wr, "--accept", settings->accept);
+	if (plan->fa.accepts_loss)
+		put(&wr, "--accept-data-loss");
 	if (settings->fill_percent > 0)
 		put(&wr, "--max-fill %d", settings->fill_percent);
 	if (settings->reuses_old_copies)

@@ -8,6 +8,7 @@
 #include "base/array.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/reassign/plan_loss.h"
 #include "core/reassign/plan_outage.h"
 #include "core/throttles/throttle_advice.h"
 #include "view/list/table.h"
@@ -20,7 +21,7 @@ enum {
 	ID_COLUMNS = 6,
 	DIR_COLUMNS = 17
 };
-enum { OUTAGES_SHOWN = 20 };
+enum { OUTAGES_SHOWN = 20, LOSSES_SHOWN = 3 };
 
 struct writer {
 	struct arena *ar;
@@ -102,7 +103,7 @@ static const char *const harmful_warnings[] = {
 	"other-cluster",
 	/* Records or their copies can be lost. */
 	"data-loss", "unclean-election", "old-copy", "fewer-replicas", "no-spare-replica",
-	"isr-dropped",
+	"isr-dropped", "metadata-log", "brokers-differ",
 	/* Clients or log dirs can stop. */
 	"outage", "below-min-isr", "named-dir-unsafe", "dir-nearly-full", "no-throttle",
 	/* A later failure costs more. */
@@ -129,9 +130,10 @@ static bool is_more_harmful(const struct plan_finding *finding, const struct gro
 
 static struct group *group_of(struct groups *groups, const struct plan_finding *finding)
 {
+	bool stands_alone = str_same(finding->kind, "brokers-differ"); /* one for each setting */
 	struct group *group;
 
-	for (size_t i = groups->n; i-- > 0;)
+	for (size_t i = groups->n; !stands_alone && i-- > 0;)
 		if (groups->v[i].severity == finding->severity &&
 			str_same(groups->v[i].kind, finding->kind))
 			return &groups->v[i];
@@ -178,6 +180,34 @@ static bool add_finding(const struct plan_finding *finding, void *ctx)
 static const struct plan_line advice = { .partition = -1, .role = LINE_ADVICE };
 static const struct plan_line command = { .partition = -1, .role = LINE_COMMAND };
 
+static void add_more_commands(struct writer *wr, size_t n)
+{
+	add_wrapped(wr, advice, "",
+		arena_printf(wr->ar, "and %s, which kafops plan --json lists",
+			str_counted(wr->ar, n, "more command")));
+}
+
+static void add_loss_advice(struct writer *wr, const struct plan_check *ck)
+{
+	struct plan_losses losses = plan_losses_of(ck, wr->ar);
+	size_t n = 0;
+
+	if (losses.n == 0 || losses.is_accepted)
+		return;
+	for (size_t i = 0; i < losses.n; i++) {
+		if (!losses.v[i].keep)
+			continue;
+		if (n == 0)
+			add_wrapped(wr, advice, "DO", "To keep the records, run this first:");
+		if (n++ < LOSSES_SHOWN)
+			add_line(wr, command, arena_printf(wr->ar, "  %s", losses.v[i].keep));
+	}
+	if (n > LOSSES_SHOWN)
+		add_more_commands(wr, n - LOSSES_SHOWN);
+	add_wrapped(wr, (struct plan_line){ .partition = -1, .role = LINE_OPTION }, "",
+		"To accept the loss instead, use --accept-data-loss");
+}
+
 static void add_config_commands(struct writer *wr, struct plan_outages outages, bool restores)
 {
 	size_t n = 0;
@@ -187,9 +217,7 @@ static void add_config_commands(struct writer *wr, struct plan_outages outages, 
 			add_line(wr, command,
 				arena_printf(wr->ar, "  %s", restores ? it->restore : it->lower));
 	if (n > OUTAGES_SHOWN)
-		add_wrapped(wr, advice, "",
-			arena_printf(wr->ar, "and %s, which kafops plan --json lists",
-				str_counted(wr->ar, n - OUTAGES_SHOWN, "more command")));
+		add_more_commands(wr, n - OUTAGES_SHOWN);
 }
 
 static void add_min_isr_advice(struct writer *wr, struct plan_outages outages)
@@ -243,6 +271,8 @@ struct plan_lines plan_finding_lines(
 			add_wrapped(&wr, more, "",
 				arena_printf(ar, "and %s more like this",
 					UNITS_COUNT((int64_t)(group->n - per_kind))));
+		if (str_same(group->kind, "data-loss"))
+			add_loss_advice(&wr, ck);
 		mem_free(&group->lines.v);
 		if (group->severity == SEVERITY_ERROR &&
 			(g + 1 == groups.n || group[1].severity != SEVERITY_ERROR))

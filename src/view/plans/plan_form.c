@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/map.h"
+#include "core/reassign/plan_loss.h"
 #include "core/throttles/lag_limit.h"
 #include "view/list/view_needs.h"
 #include "view/plans/forecast_text.h"
@@ -185,12 +186,13 @@ bool plan_form_set_pacing(
 
 void plan_form_take(struct plan_form *form, struct plan_editor *ed, const char *name)
 {
-	bool has_old_consent = form->fa.settings.accept != NULL;
+	bool has_old_consent = form->fa.settings.accept != NULL || form->fa.accepts_loss;
 
 	set_name(form, name);
 	plan_editor_free(&form->ed);
 	form->ed = ed;
 	form->fa.settings = plan_settings_for(ed->plan, form->options);
+	form->fa.accepts_loss = false;
 	if (has_old_consent)
 		plan_check_all(ed->check);
 	form->has_chosen_throttle = form->fa.settings.throttle > 0 || form->options.within > 0 ||
@@ -218,6 +220,8 @@ static bool is_large(const struct plan_form *form)
 /* In a large plan, an edited row keeps its place until the rows are listed for another reason. */
 void plan_form_edited(struct plan_form *form, size_t n)
 {
+	if (form->fa.accepts_loss)
+		plan_form_accept_loss(form, false);
 	form->is_saved = false;
 	form->is_stale |= form->progress.phase != PLAN_NOT_RUNNING;
 	form->progress = is_large(form) ? (struct plan_progress){ 0 } : plan_progress_of(form->ed);
@@ -227,6 +231,12 @@ void plan_form_edited(struct plan_form *form, size_t n)
 
 static void finish_check(struct plan_form *form)
 {
+	bool loses_more = plan_losing_partitions(form->ed->check) > form->n_losses_accepted;
+
+	if (form->fa.accepts_loss && loses_more) {
+		form->fa.accepts_loss = false;
+		plan_check_all(form->ed->check);
+	}
 	form->rows_gen += form->is_checking;
 	form->is_checking = false;
 	form->progress = plan_progress_of(form->ed);
@@ -258,6 +268,14 @@ void plan_form_accept(struct plan_form *form, const char *pattern)
 	plan_form_check(form);
 }
 
+void plan_form_accept_loss(struct plan_form *form, bool accepts)
+{
+	form->n_losses_accepted = plan_losing_partitions(form->ed->check);
+	form->fa.accepts_loss = accepts;
+	form->is_stale = true;
+	plan_form_check(form);
+}
+
 bool plan_form_has_started(const struct plan_form *form)
 {
 	return form->progress.phase != PLAN_NOT_RUNNING && form->progress.n_errors == 0;
@@ -271,6 +289,7 @@ bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_
 	if (!form->ed)
 		return false;
 	form->is_stale |= (ch->bits & CHECKED_CHANGES) != 0;
+	form->is_stale |= (ch->bits & CHG_GROUPS) && plan_needs_offsets(form->ed->check);
 	form->version += form->fa.settings.give_way && (ch->bits & CHG_GROUPS);
 	if (!is_shown)
 		return false;
@@ -367,10 +386,23 @@ void plan_form_add_needs(
 	mem_free(&topics);
 }
 
+static void need_offsets(const struct plan_check *ck, struct need_list *needs)
+{
+	struct arena *ar = arena_new(0);
+	struct need need = plan_offsets_need(ck, ar);
+
+	need.every = TRAFFIC_CONFIRMING_MS;
+	need_add(needs, need);
+	arena_free(&ar);
+}
+
 void plan_check_needs(const struct view *view, struct row_span shown, struct need_list *needs)
 {
 	const struct plan_form *form = view->world->form;
 
-	if (form->ed)
-		lag_limit_add_needs(form->fa.settings.give_way, needs);
+	if (!form->ed)
+		return;
+	lag_limit_add_needs(form->fa.settings.give_way, needs);
+	if (plan_needs_offsets(form->ed->check))
+		need_offsets(form->ed->check, needs);
 }

@@ -298,7 +298,7 @@ static void describe_matrix(struct view *view)
 	.state_size = sizeof(struct plan_rows), .open = open_rows, .close = close_rows, \
 	.describe_on = VIEW_ALWAYS, .is_outdated = is_outdated, .noun = "partition", \
 	.count = count, .load = load, .key = key_of, .search_text = search_text, \
-	.order_text = "by topic", .tie_text = "topic"
+	.order_text = "by topic", .tie_text = "topic", .needs = plan_check_needs
 
 const struct view_type plan_list = { PLAN_ROWS, .describe = describe_list, .fields = plan_fields,
 	.side = &plan_bars };

@@ -2,6 +2,7 @@
 /* Step 3 of a plan: the settings of its run, the forecast, the findings and the confirmation. */
 #include <string.h>
 
+#include "core/reassign/plan_loss.h"
 #include "core/reassign/plan_outage.h"
 #include "view/changes/batch_command.h"
 #include "view/plans/forecast_text.h"
@@ -124,6 +125,7 @@ static void put_consents(struct view *view)
 	const struct run_form *run_form = view->world->run_form;
 	const struct start_state *state = view->state;
 	const struct start_form *start = &view->world->form->start;
+	size_t n_losing = plan_losing_partitions(view->world->form->ed->check);
 
 	if (state->n_shrunk > 0)
 		form_put(view,
@@ -137,6 +139,17 @@ static void put_consents(struct view *view)
 				.is_checked = state->n_shrunk <= start->n_shrunk_accepted,
 				.help = "No goal requested this. The column NOTE of the page Plan "
 					"marks these rows." });
+	if (n_losing > 0)
+		form_put(view,
+			(struct form_field){ .kind = FORM_BOX,
+				.key = "loss",
+				.id = BOX_LOSS,
+				.label = "Records",
+				.value = arena_printf(view->page.text,
+					"accept the loss of records in %s",
+					view_counted(view, n_losing, "partition")),
+				.is_checked = view->world->form->fa.accepts_loss,
+				.help = "An undo doesn't bring the deleted records back." });
 	if (state->outages.n > 0)
 		form_put(view,
 			(struct form_field){ .kind = FORM_BOX,
@@ -332,7 +345,7 @@ const struct view_type start_page = {
 	.tab = "plan",
 	.where = IN_START,
 	.side = &start_bars,
-	.asks = ASK_DISKS | ASK_REASSIGNING,
+	.asks = ASK_DISKS | ASK_REASSIGNING | ASK_SETTINGS,
 	.state_size = sizeof(struct start_state),
 	.is_outdated = is_outdated,
 	.describe_on = VIEW_ALWAYS,

@@ -167,7 +167,8 @@ def stored_topics(request, is_future):
     for name, topic in request.cluster.topics.items():
         if topic.deleted and request.cluster.ends_deletions:
             continue
-        replicas = [pack("iqq?", number, part.size, 0, is_future) for number, part in topic.partitions.items()
+        replicas = [pack("iqq?", number, part.on(request.broker, "size"), 0, is_future)
+                    for number, part in topic.partitions.items()
                     if request.broker in part.replicas and part.size is not None]
         if replicas:
             topics.append(text(name) + array(replicas))

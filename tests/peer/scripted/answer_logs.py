@@ -29,7 +29,7 @@ def offsets(request):
         if wanted >= 0:
             return pack("hqq", 0, *search(partition, wanted))
         if wanted == EARLIEST:
-            return pack("hqq", 0, -1, partition.start)
+            return pack("hqq", 0, -1, partition.on(request.broker, "start"))
         if replica == CONSUMER and partition.withholds_end:
             return pack("hqq", errors.OFFSET_NOT_AVAILABLE, -1, -1)
         if reads_committed and partition.producers:

@@ -54,6 +54,8 @@ class Log:
     watermark: int = 0
     has_batch: bool = True  # if not, Fetch returns no batch and no error
     remote: bool = False  # only remote storage has the last batch
+    start: int = None  # these two default to those of the partition
+    size: int = None
 
 
 @dataclass(frozen=True)
@@ -86,6 +88,11 @@ class Partition:
     future_record: int = None  # the offset of a record that is dated tomorrow
     logs: dict[int, Log] = default({})  # by broker, for the replicas that differ from the leader
     producers: dict[int, Producer] = default({})
+
+    def on(self, broker: int, name: str) -> int:
+        """Returns the start or the size of this broker's replica."""
+        own = getattr(self.logs.get(broker), name, None)
+        return getattr(self, name) if own is None else own
 
 
 @dataclass(frozen=True)

@@ -35,13 +35,6 @@ static struct removal sum_of(const struct command *cm)
 	return sum;
 }
 
-static const char *share_text(int64_t n, int64_t present, struct arena *ar)
-{
-	return arena_printf(ar, "%s %s",
-		n < present ? arena_printf(ar, "%s of", UNITS_COUNT(n)) : "ALL",
-		str_counted(ar, (uint64_t)present, "record"));
-}
-
 static const char *space_text(const struct removal *sum, struct arena *ar)
 {
 	SCOPED_STRBUF(text);
@@ -82,7 +75,7 @@ const char *removal_text(const struct command *cm, struct arena *ar)
 			when, sum.failure);
 	if (sum.why_all)
 		return arena_printf(ar, "Kafka can remove up to %s: %s.",
-			share_text(sum.records, sum.present, ar), sum.why_all);
+			removal_share_text(sum.records, sum.present, ar), sum.why_all);
 	if (sum.records == 0)
 		return arena_printf(ar,
 			"%s deletes no records. It deletes only from the start of a log, and no "
@@ -92,11 +85,11 @@ const char *removal_text(const struct command *cm, struct arena *ar)
 		return arena_printf(ar,
 			"retention.bytes limits each partition, not the topic. %s can delete about "
 			"%s if all have the same size, and at most %s%s.%s",
-			when, share_text(sum.likely_records, sum.present, ar),
+			when, removal_share_text(sum.likely_records, sum.present, ar),
 			UNITS_COUNT(sum.records), sum.records > sum.present ? " with new ones" : "",
 			bytes);
 	return arena_printf(ar, "%s deletes up to %s%s.%s", when,
-		share_text(sum.records, sum.present, ar),
+		removal_share_text(sum.records, sum.present, ar),
 		sum.records > sum.present ? arena_printf(ar, ", and up to %s new ones",
 						    UNITS_COUNT(sum.records - sum.present))
 					  : "",

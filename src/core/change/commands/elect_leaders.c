@@ -2,6 +2,7 @@
 /* Makes the preferred replica, the first of a partition's list, its leader. */
 #include "core/change/check.h"
 
+#include "core/change/election_defaults.h"
 #include "core/change/move_commands.h"
 #include "core/cluster/health.h"
 
@@ -186,6 +187,7 @@ static void check(struct check *ck)
 	check_items(ck, check_partition,
 		"No leader would change. Each partition has its preferred leader already, or is "
 		"left out.");
+	election_check_defaults(ck);
 }
 
 static const char *evidence(
@@ -223,6 +225,7 @@ const struct command_ops command_elect_leaders = {
 	.done = "elected",
 	.unavailable = unavailable,
 	.select = select_partitions,
+	.needs = election_needs,
 	.check = check,
 	.words = words,
 	.evidence = evidence,

@@ -54,6 +54,8 @@ static void count_row(struct plan_check *ck, const struct check_row *row, int si
 
 	for (int mark = 0; mark < MARKS; mark++)
 		ck->by_mark[mark] += (size_t)sign * (row->marks >> mark & 1);
+	for (int id = 0; row->differences && id < DEFAULTS; id++)
+		ck->by_difference[id] += (size_t)sign * (row->differences >> id & 1);
 	ck->bytes += row->bytes > 0 ? (uint64_t)(sign * row->bytes) : 0;
 	for (size_t i = 0; i < row->n_steps; i++)
 		loads_add(ck->loads, &row->steps[i], sign);
@@ -225,6 +227,7 @@ void plan_check_free(struct plan_check **pp)
 	loads_free(&ck->loads);
 	ids_fini(&ck->racks);
 	pattern_free(&ck->accepted);
+	defaults_free(&ck->defaults);
 	throttle_facts_fini(&ck->throttles);
 	arena_free(&ck->scratch);
 	mem_free(pp);
@@ -358,6 +361,9 @@ void plan_check_later(struct plan_check *ck)
 	read_racks(ck);
 	pattern_free(&ck->accepted);
 	ck->accepted = plan_accepted_new(&ck->fa->settings);
+	ck->accepts_loss = ck->fa->accepts_loss;
+	defaults_free(&ck->defaults);
+	ck->defaults = defaults_new(ck->fa->cl);
 	throttle_facts_read(&ck->throttles, ck->fa->cl);
 	loads_read_pending(ck->loads, ck->fa->cl);
 	ck->measured = rates_sample_time(ck->fa->cl);

@@ -515,8 +515,10 @@ void check_entry_rules(struct report *rp, const struct entry_diff *df)
 		check_moving(rp, df);
 		check_old_plan(rp, df);
 	}
-	if (df->is_valid)
+	if (df->is_valid) {
+		check_entry_loss(rp, df);
 		check_entry_goal(rp, df);
+	}
 	if (df->is_valid && df->change >= PLAN_ORDER) {
 		check_min_isr(rp, df);
 		check_topic_id(rp, df);

@@ -3,8 +3,8 @@
 #include "base/map.h"
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
+#include "core/configs/metadata_log.h"
 #include "plan_check_impl.h"
 
 /* An entry that the goal couldn't place has its error already. */
@@ -41,30 +41,20 @@ static void check_limits(
 			id);
 }
 
-static bool can_lead(const struct entry_diff *df, size_t i)
-{
-	int32_t id = df->entry->replicas[i];
-
-	return cluster_broker_alive(df->cl, id) != KNOW_ABSENT &&
-		(diff_adds(df, i) ||
-			(ids_has(df->pt->isr, df->pt->n_isr, id) &&
-				!health_is_in_offline_dir(df->cl, df->tp, df->pt, id)));
-}
-
 /* The run elects the first replica, also on an excluded broker. */
 static bool can_succeed(const struct entry_diff *df, size_t i)
 {
 	const struct goal *only = df->ck->plan->goal.only;
 	int32_t id = df->entry->replicas[i];
 
-	return can_lead(df, i) && !is_demoted(df->ck, id) &&
+	return diff_can_lead(df, i) && !is_demoted(df->ck, id) &&
 		(i == 0 || !only || !goal_excludes(only, id));
 }
 
 static bool has_other_in_sync(const struct entry_diff *df, int32_t id)
 {
 	for (size_t i = 0; i < df->entry->n_replicas; i++)
-		if (df->entry->replicas[i] != id && can_lead(df, i))
+		if (df->entry->replicas[i] != id && diff_can_lead(df, i))
 			return true;
 	return false;
 }
@@ -275,6 +265,28 @@ static void check_unlisted(struct report *rp, const struct cluster *cl, int32_t 
 			str_counted(rp->ar, (size_t)n, "replica"));
 }
 
+static void check_metadata_log(
+	struct report *rp, const struct cluster *cl, int32_t id, const char *dir)
+{
+	struct arena *ar = arena_new(0);
+	const char *remark = metadata_log_remark(cl, id, dir, ar);
+
+	if (remark)
+		REPORT(rp, dir ? KIND_METADATA_LOG : KIND_STAYS_CONTROLLER, id, NULL, "%s", remark);
+	arena_free(&ar);
+}
+
+static void check_metadata_logs(struct report *rp, const struct plan_check *ck)
+{
+	const struct plan_goal *all = &ck->plan->goal;
+
+	for (uint32_t i = 0; i < all->drained.n; i++)
+		check_metadata_log(rp, ck->fa->cl, all->drained.v[i], NULL);
+	for (size_t i = 0; i < all->n; i++)
+		if (goal_empties_dir(&all->v[i]))
+			check_metadata_log(rp, ck->fa->cl, all->v[i].brokers.v[0], all->v[i].dir);
+}
+
 void check_whole_goal(struct report *rp, const struct plan_check *ck)
 {
 	const struct plan_goal *goal = &ck->plan->goal;
@@ -283,6 +295,7 @@ void check_whole_goal(struct report *rp, const struct plan_check *ck)
 		check_unlisted(rp, ck->fa->cl, goal->drained.v[i], NULL);
 	if (goal->emptier)
 		check_unlisted(rp, ck->fa->cl, goal->emptier->brokers.v[0], goal->emptier->dir);
+	check_metadata_logs(rp, ck);
 	/* A plan that never had an entry is explained by the goal's own findings. */
 	if (map_count(ck->topics) == 0 || ck->by_severity[SEVERITY_ERROR])
 		return;

@@ -7,6 +7,7 @@
 #ifndef CORE_REASSIGN_CHECK_PLAN_CHECK_IMPL_H
 #define CORE_REASSIGN_CHECK_PLAN_CHECK_IMPL_H
 
+#include "core/configs/defaults.h"
 #include "core/reassign/forecast.h"
 #include "core/reassign/plan_goal.h"
 #include "core/throttles/throttle_effect.h"
@@ -31,6 +32,12 @@ enum mark {
 	MARK_STOPS,    /* the partition is under min ISR during its copy */
 	MARK_MAY_STOP, /* ... or would be, if min.insync.replicas rose by one */
 	MARK_TIERED,   /* it adds a replica to a topic with remote data */
+
+	MARK_LOSES,         /* a new replica or leader deletes records that are kept today */
+	MARK_LEADER_LOSES,  /* ... and it is an existing replica */
+	MARK_NO_DEFAULTS,   /* the settings of a broker are unknown */
+	MARK_NEEDS_OFFSETS, /* to count the loss */
+	MARK_AWAITS_CONFIG, /* of the topic, for the same purpose */
 	MARKS
 };
 
@@ -66,7 +73,8 @@ struct check_row {
 	int32_t leader_now, leader_then; /* preferred; set if n_target is */
 	int32_t actual_now, actual_then; /* the actual leaders */
 	int64_t writes;                  /* bytes per second; 0: none or unknown */
-	uint16_t marks;
+	uint32_t differences;            /* the brokers' defaults that get a warning */
+	uint32_t marks;
 	uint8_t change;
 };
 
@@ -94,6 +102,8 @@ struct plan_check {
 	size_t n_inherited;
 	struct ids racks;         /* one live broker of each rack */
 	struct pattern *accepted; /* settings.accept; may be NULL */
+	struct broker_defaults *defaults;
+	bool accepts_loss;
 	struct throttle_facts throttles;
 	dur_ms measured;       /* as in struct forecast */
 	struct arena *scratch; /* cleared by diff_init */
@@ -101,7 +111,7 @@ struct plan_check {
 	/* Sums over the rows. */
 	struct map *topics; /* struct topic_sums */
 	size_t n_topics, n_missing_topics, n_shrunk;
-	size_t by_severity[SEVERITY_ERROR + 1], by_mark[MARKS];
+	size_t by_severity[SEVERITY_ERROR + 1], by_mark[MARKS], by_difference[DEFAULTS];
 	uint64_t bytes;
 	struct plan_loads *loads;
 };
@@ -153,6 +163,9 @@ const struct inherited *inherited_of(
 void diff_init(struct entry_diff *df, const struct plan_check *ck, const struct plan_entry *entry);
 bool diff_adds(const struct entry_diff *df, size_t replica);
 bool diff_changes_dir(const struct entry_diff *df, size_t replica);
+/* After the move. */
+bool diff_can_lead(const struct entry_diff *df, size_t replica);
+bool diff_keeps_leader(const struct entry_diff *df);
 /* NULL: unknown. */
 const char *diff_final_dir(const struct entry_diff *df, size_t replica);
 /* One allocation. */
@@ -184,6 +197,11 @@ void check_named_dirs(struct report *rp, const struct plan_check *ck);
 void check_min_isr(struct report *rp, const struct entry_diff *df);
 /* min.insync.replicas is just low enough, and no outage is accepted. */
 bool is_close_to_outage(const struct entry_diff *df);
+
+/* plan_check_defaults.c */
+void check_entry_loss(struct report *rp, const struct entry_diff *df);
+void row_add_defaults(struct check_row *row, const struct entry_diff *df);
+void check_whole_defaults(struct report *rp, const struct plan_check *ck);
 
 /* plan_check_goal.c */
 void check_entry_goal(struct report *rp, const struct entry_diff *df);

@@ -48,6 +48,25 @@ const char *diff_final_dir(const struct entry_diff *df, size_t replica)
 	return dir ? dir : log_on(df, df->entry->replicas[replica]).dir;
 }
 
+bool diff_can_lead(const struct entry_diff *df, size_t replica)
+{
+	int32_t id = df->entry->replicas[replica];
+
+	return cluster_broker_alive(df->cl, id) != KNOW_ABSENT &&
+		(diff_adds(df, replica) ||
+			(ids_has(df->pt->isr, df->pt->n_isr, id) &&
+				!health_is_in_offline_dir(df->cl, df->tp, df->pt, id)));
+}
+
+/* A run elects a leader only if the plan changes the preferred leader, or demotes a broker. */
+bool diff_keeps_leader(const struct entry_diff *df)
+{
+	bool keeps_preferred = df->n_present > 0 && df->present[0] == df->entry->replicas[0];
+
+	return keeps_preferred && plan_entry_has(df->entry, df->pt->leader) &&
+		!plan_entry_demotes(df->entry, df->pt, &df->ck->plan->goal.demoted);
+}
+
 static enum plan_change change_of(const struct entry_diff *df)
 {
 	const struct plan_entry *entry = df->entry;
@@ -170,17 +189,14 @@ static bool is_blocked(const struct check_row *row)
 	return false;
 }
 
-/* A run elects a leader only if the plan changes the preferred leader, or demotes a broker. */
 static void add_traffic(struct check_row *row, const struct entry_diff *df)
 {
 	int64_t writes =
 		rate_whole(rate_of_bytes(df->ck->fa->cl, df->tp, df->pt, WINDOW_SAMPLE).per_s);
-	bool stays = row->leader_now == row->leader_then && df->change != PLAN_LEADER &&
-		plan_entry_has(df->entry, df->pt->leader);
 
 	row->writes = writes > 0 && df->pt->leader >= 0 ? writes : 0;
 	row->actual_now = df->pt->leader;
-	row->actual_then = stays ? df->pt->leader : row->leader_then;
+	row->actual_then = diff_keeps_leader(df) ? df->pt->leader : row->leader_then;
 }
 
 struct check_row *row_new(struct plan_check *ck, size_t at)
@@ -222,6 +238,7 @@ struct check_row *row_new(struct plan_check *ck, size_t at)
 	row->marks |= is_close_to_outage(&df) << MARK_MAY_STOP;
 	row->marks |= (df.n_added > 0 && topic_has_remote_data(df.cl, df.tp)) << MARK_TIERED;
 	row->marks |= is_blocked(row) << MARK_BLOCKED;
+	row_add_defaults(row, &df);
 	add_steps(ck, row, &df);
 	return row;
 }

@@ -381,6 +381,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 		return;
 	check_other_cluster(rp, ck);
 	check_fewer_replicas(rp, ck);
+	check_whole_defaults(rp, ck);
 	check_leader_spread(rp, ck);
 	check_targets(rp, ck);
 	check_dir_moves(rp, ck);

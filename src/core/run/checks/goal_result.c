@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/unlisted.h"
+#include "core/configs/metadata_log.h"
 #include "core/goals/goal.h"
 #include "core/run/part.h"
 #include "core/run/unmet.h"
@@ -101,6 +102,7 @@ static bool put_result(struct strbuf *out, const struct goal_check *ck, int32_t 
 	struct remainder left = remainder_of(ck->run, ck->cl, id, dir);
 	const char *noun = dir ? "replica" : "partition";
 	int64_t n_unlisted = unlisted_replicas(ck->cl, cluster_broker_find(ck->cl, id), dir);
+	const char *metadata_log = metadata_log_remark(ck->cl, id, dir, ck->ar);
 	size_t n_kept = left.n_outside - left.n_newer, n_more;
 
 	if (staying && n_kept > (size_t)staying->n_replicas)
@@ -117,6 +119,8 @@ static bool put_result(struct strbuf *out, const struct goal_check *ck, int32_t 
 			    : "may still have partitions of topics that kafops can't read.");
 	else if (left.n_all == 0 && n_unlisted != 0)
 		strbuf_printf(out, "has no %s of a listed topic.", noun);
+	else if (left.n_all == 0 && dir && metadata_log)
+		strbuf_put(out, "has no replicas.");
 	else if (left.n_all == 0)
 		strbuf_put(out, "is empty.");
 	else if (ck->is_later)
@@ -138,6 +142,8 @@ static bool put_result(struct strbuf *out, const struct goal_check *ck, int32_t 
 		strbuf_put(out,
 			" Its log dirs are unknown, so it may have replicas of topics that aren't "
 			"listed.");
+	if (metadata_log)
+		strbuf_printf(out, " %s", metadata_log);
 	return n_more == 0 && !left.is_unknown &&
 		(n_unlisted == 0 || (n_unlisted < 0 && !may_hide_replicas(ck->cl, id)));
 }

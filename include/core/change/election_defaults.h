@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Compares the settings of an election's new leaders with those of the present leaders. */
+#ifndef CORE_CHANGE_ELECTION_DEFAULTS_H
+#define CORE_CHANGE_ELECTION_DEFAULTS_H
+
+#include "core/change/check.h"
+
+void election_check_defaults(struct check *ck);
+/* For command_ops.needs. */
+void election_needs(const struct command *cm, const struct command_facts *fa,
+	enum command_phase phase, struct need_list *list);
+
+#endif
