@@ -229,14 +229,15 @@ static bool read_traffic(struct plan_request *rq, struct batch_job *job)
 	return is_read;
 }
 
-/* If a leader doesn't answer in time, the check says that the loss isn't counted. */
-static void count_losses(struct plan_check *ck, struct batch_job *job)
+/* False: a signal has come. If a leader is late, the check says that the loss isn't counted. */
+static bool count_losses(struct plan_check *ck, struct batch_job *job)
 {
 	if (!plan_needs_offsets(ck) || !job->world.ss || !session_can_inquire(job->world.ss))
-		return;
+		return true;
 	batch_try_round(job, plan_offsets_need(ck, job->ar));
 	session_withdraw(job->world.ss, job);
 	plan_check_all(ck);
+	return !job->loop.signal;
 }
 
 bool plan_request_check(struct plan_request *rq, struct batch_job *job)
@@ -276,6 +277,5 @@ bool plan_request_check(struct plan_request *rq, struct batch_job *job)
 	check_cluster_id(rq->plan, job);
 	batch_read_plan_configs(job, rq->plan);
 	rq->ck = plan_check_new(rq->plan, &rq->facts);
-	count_losses(rq->ck, job);
-	return true;
+	return count_losses(rq->ck, job);
 }

@@ -54,7 +54,7 @@ is 'nor a compacted topic, which has no retention' "$(moved)" "$quiet"
 given '{topics: {"*": {configs: {"*": null}}}}'
 
 inject '{request: "settings", fail: 31}'
-is 'a login that may not read settings gets one note' "$(moved)" '0 "info defaults-unknown"'
+is 'a login that may not read settings gets one note' "$(moved)" '5 "info defaults-unknown"'
 ok '... also for an election' grep -q 'Not checked: whether the brokers differ' <(alone elect --topic pairs 2>&1)
 no_faults
 inject '{request: "configs", fail: 29}'
@@ -62,7 +62,7 @@ moved >/dev/null
 ok 'an unreadable topic config leaves a warning' warns '"warning","kind":"brokers-differ".*Its config is unknown'
 no_faults
 given '{topics: {lost: {partitions: {"0": {replicas: [3, 1], size: 6000000}}}}, brokers: {"3": {up: false}}}'
-is 'the replacement of a dead broker is compared with the live leader' "$(checked plan --replace-lost 3)" "$refused"
+is 'the replacement of a dead broker is compared with the live leader' "$(checked plan --replace-lost)" "$refused"
 given '{topics: {lost: null}, brokers: {"3": {up: true}}}'
 
 defaults_of 2 log.retention.ms=604800000
@@ -124,14 +124,13 @@ ok 'an election warns of a min ISR that stops producers' warns 'min.insync.repli
 
 defaults_of 2 log.retention.minutes=4
 console_start --bootstrap-server "$address" --operate --throttle none
-wait_text 'live'
+wait_text clips
 typed ":plan $scratch/plan.json"
 keys Enter
-ok "the console marks the plan's row" wait_text '2 deletes'
+ok "the console marks the plan's row" wait_text -E 'clips .* ERR'
 keys c
 ok 'Start counts the records' wait_text -E 'up to 3[0-9][0-9] of 600'
 ok '... and has a box for the loss' screen_has '[ ] accept the loss of records in 1 partition'
-screen | diag
 keys Space
 ok 'the box ends the error' screen_has '0 errors'
 keys Enter

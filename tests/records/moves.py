@@ -4,7 +4,6 @@
 Each topic overrides all of these settings but one, so the histories can share the cluster.
 """
 
-import json
 import re
 import shlex
 
@@ -169,7 +168,7 @@ def undo(trial):
     away = trial.execute(*trial.plan("--to", 1))
     trial.check("a move to a broker that keeps more has no error", away.status == 0, away.text)
     trial.fill()
-    trial.run("--undo", json.loads(away.stdout)["run"]["id"])
+    trial.run("--undo", away.items[0]["run"])
 
 
 CHANGES = [undo, move, election, drain, add_replica, demotion]
