@@ -10,6 +10,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/cluster.h"
+#include "core/configs/configs.h"
 #include "ui/action.h"
 #include "ui/duties/duty_keys.h"
 #include "ui/menu.h"
@@ -65,7 +66,7 @@ static void console_run(struct console *co, char *line)
 	if (a == ACTION_NONE && line[n] && names_brokers(keymap_by_name(IN_ALL, line)))
 		a = keymap_by_name(IN_ALL, line);
 	if (a == ACTION_NONE)
-		console_say(co, true, ":%s is not a command here. Press : and Tab for a list.", line);
+		console_say(co, true, ":%s is not a command here. Press : and Tab for a list.", config_masked(NULL, line));
 	else
 		action_run(co, a, line + n + strspn(line + n, " "));
 }

@@ -65,8 +65,9 @@ static struct record_item record_item_of(
 	const struct command_ops *ops, const struct command_item *it)
 {
 	struct record_item out = { it->topic, it->identity, -1, -1, it->size_bytes,
-		RECORD_NO_OUTCOME, it->kafka_error, it->text, NULL, config_masked(it->before),
-		.after = config_masked(it->after) };
+		RECORD_NO_OUTCOME, it->kafka_error, it->text, NULL,
+		config_masked(it->setting, it->before),
+		.after = config_masked(it->setting, it->after) };
 
 	if (it->detail != NULL) {
 		out.name = it->name;

@@ -3,7 +3,7 @@
 #include "gate_parts.h"
 
 #include "core/cluster/outcome.h"
-#include "core/configs/configs.h"
+#include "core/settings/secrets.h"
 
 enum { REQUEST_TIMEOUT_MS = 15000 };
 
@@ -258,7 +258,8 @@ static void take_outcome(
 	it->kafka_error = answer->kafka_error;
 	it->text = command_answer_text(ops, g->opt.facts(g->opt.ctx).cl, it);
 	it->is_unsent = it->text == NULL && answer->is_unsent;
-	if (it->text == NULL && answer->kafka_error != 0 && config_has_secret(it->after))
+	if (it->text == NULL && answer->kafka_error != 0 &&
+		setting_is_secret(it->setting, it->after))
 		it->text = "the broker's message is hidden, because it may quote the secret";
 	if (it->text == NULL && answer->text != NULL)
 		it->text = arena_strdup(g->change.cm->text, answer->text);

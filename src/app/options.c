@@ -12,6 +12,8 @@
 #include "base/oddchar.h"
 #include "base/str.h"
 #include "base/typed.h"
+#include "core/configs/configs.h"
+#include "core/settings/secrets.h"
 #include "core/pattern/pattern.h"
 #include "core/rates/rates.h"
 #include "io/clock.h"
@@ -308,7 +310,7 @@ void options_note_value(struct options *opt, enum option_id id, const char *valu
 /* `value` NULL: none, or not to be shown. */
 static bool wrap_value(struct err *err, const char *name, const char *value)
 {
-	return err_wrap(err, "%s%s%s", name, value != NULL ? " " : "", value != NULL ? STR_QUOTE(value, 120) : "");
+	return err_wrap(err, "%s%s%s", name, value != NULL ? " " : "", value != NULL ? STR_QUOTE(config_masked(NULL, value), 120) : "");
 }
 
 static bool set_field(struct options *opt, enum option_id id, const char *value, struct err *err)
@@ -541,6 +543,12 @@ static bool take_broker(struct options *opt, const char *word, struct err *err)
 		err_set(err, ERR_USAGE, "'%s' is not a broker id. Write one id, such as: kafops unregister 4", word);
 }
 
+/* A blank in place of the =, or in the value, makes the secret a word of its own. */
+bool options_may_be_secret(const char *settings)
+{
+	return setting_is_secret(settings, settings);
+}
+
 static bool take_word(struct options *opt, const char *word, bool only_words, struct err *err)
 {
 	const char *why = only_words && word[0] == '-' ? " (after -- there are no options)" : "";
@@ -550,7 +558,7 @@ static bool take_word(struct options *opt, const char *word, bool only_words, st
 	else if (opt->command == NULL && opt->help && word_in("console connect", word))
 		opt->command = word;
 	else if (opt->command == NULL && !options_is_command(word))
-		return why[0] != '\0' ? err_set(err, ERR_USAGE, "unknown command %s%s; see kafops --help", word, why) : unknown_command(word, err);
+		return why[0] != '\0' ? err_set(err, ERR_USAGE, "unknown command %s%s; see kafops --help", word, why) : unknown_command(config_masked(NULL, word), err);
 	else if (opt->command == NULL)
 		opt->command = word;
 	else if (strcmp(opt->command, "replay") == 0 && opt->replay_file == NULL)
@@ -559,6 +567,8 @@ static bool take_word(struct options *opt, const char *word, bool only_words, st
 		return take_broker(opt, word, err);
 	else if (strcmp(opt->command, "safe-to-stop") == 0 && opt->nodes == NULL)
 		opt->nodes = word;
+	else if (options_may_be_secret(opt->added_configs) || text_has_secret(word))
+		return err_set(err, ERR_USAGE, "an argument is unexpected, and may be a secret. Write settings as --add-config 'KEY=VALUE,KEY=VALUE'");
 	else
 		return err_set(err, ERR_USAGE, "'%s' is an unexpected argument%s; see kafops %s --help", word, why, opt->command);
 	return true;

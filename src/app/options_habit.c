@@ -10,7 +10,9 @@
 #include "base/err.h"
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/configs/configs.h"
 #include "core/pattern/pattern.h"
+#include "core/settings/secrets.h"
 
 /* What a line is about. If its words suggest several, the highest counts. */
 enum subject { TOPICS = 1, CONFIGS = 2, GROUPS = 4, OFFSETS = 8, RUNS = 16, ANY = 31 };
@@ -382,8 +384,11 @@ static bool is_valid(const struct command_line *ln)
 /* In "delete group orders", neither word is a topic. Nor is 9 in "plan --drain 8 9". */
 static bool is_unsafe_guess(const struct command_line *ln)
 {
-	if (ln->is_unclear)
+	if (ln->is_unclear || text_has_secret(ln->topics.s))
 		return true;
+	for (size_t i = 1; ln->has_bare_name && i < ln->n; i++)
+		if (str_same(ln->words[i - 1], "--add-config") && options_may_be_secret(ln->words[i]))
+			return true;
 	if (str_same(ln->command, "plan"))
 		return ln->has_bare_name;
 	return str_same(ln->command, "delete") && ln->n_names > 1 && ln->has_bare_name &&
@@ -406,7 +411,7 @@ bool options_offer(int argc, const char *const *argv, struct err *err)
 		strbuf_printf(&text, "%.*s. Write: kafops %s", (int)strcspn(err->text, ";"), err->text, ln.command);
 		for (size_t i = 0; i < ln.n; i++) {
 			strbuf_putc(&text, ' ');
-			strbuf_put_shell(&text, ln.words[i]);
+			strbuf_put_shell(&text, config_masked(NULL, ln.words[i]));
 		}
 		if (ln.topics.len > 0) {
 			strbuf_put(&text, " --topic ");

@@ -27,5 +27,7 @@ bool options_add_dir_size(struct options *opt, const char *value, struct err *er
 bool options_has_partitions(const char *topic);
 /* options_habit.c: after an error of usage. If the line is right once it is written as kafops has it, the error says how. */
 bool options_offer(int argc, const char *const *argv, struct err *err);
+/* Whether a message must not quote this value of --add-config, or a stray word next to it. */
+bool options_may_be_secret(const char *settings);
 
 #endif

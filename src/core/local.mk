@@ -122,6 +122,7 @@ libcore_a_SOURCES = \
 	include/core/settings/login_expand.h \
 	include/core/settings/properties.h \
 	include/core/settings/route.h \
+	include/core/settings/secrets.h \
 	include/core/settings/servers.h \
 	include/core/settings/zkconnect.h \
 	include/core/strays/strays.h \
@@ -427,6 +428,7 @@ libcore_a_SOURCES = \
 	src/core/settings/login_expand.c \
 	src/core/settings/properties.c \
 	src/core/settings/route.c \
+	src/core/settings/secrets.c \
 	src/core/settings/servers.c \
 	src/core/settings/span.h \
 	src/core/settings/zkconnect.c \

@@ -5,7 +5,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
-#include "core/zookeeper/zkdata.h"
+#include "core/settings/secrets.h"
 #include "wire/pass.h"
 
 enum { RESOURCES, CONFIGS, SYNONYMS };
@@ -119,7 +119,7 @@ bool wire_configs_decode(struct wire_reader *rd, int16_t version, struct arena *
 
 bool wire_config_is_secret(const struct wire_config *config)
 {
-	return config->is_sensitive || (config->value && zk_value_is_secret(config->value));
+	return config->is_sensitive || setting_is_secret(config->name, config->value);
 }
 
 const char *wire_config_own_value(const struct wire_config *config)
@@ -139,7 +139,7 @@ static void put_synonyms(struct wire_writer *wr, const struct wire_synonym *v, u
 {
 	wire_put_count(wr, n, "synonyms");
 	for (uint32_t i = 0; i < n; i++) {
-		bool is_secret = v[i].value && zk_value_is_secret(v[i].value);
+		bool is_secret = setting_is_secret(v[i].name, v[i].value);
 
 		wire_put_string(wr, v[i].name, "synonym");
 		wire_put_string(wr, is_secret ? NULL : v[i].value, "synonym's value");

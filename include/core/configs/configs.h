@@ -61,10 +61,9 @@ void configs_take(const struct cluster *cl, const struct event *ev);
 void configs_publish(struct traffic *tr);
 void described_free(void *p);
 /*
- * A value with a secret, such as a URL with a password, becomes SETTING_HIDDEN. Only a round's
- * description and a change keep the real value, to compare and to send it. `value` may be NULL.
+ * A value with a secret (core/settings/secrets.h) becomes SETTING_HIDDEN. Only a round's
+ * description and a change keep the real value, to compare and to send it. Both may be NULL.
  */
-const char *config_masked(const char *value);
-bool config_has_secret(const char *value);
+const char *config_masked(const char *key, const char *value);
 
 #endif

@@ -45,6 +45,8 @@ const char *config_setting_name(enum setting setting);
 
 /* The i-th row, NULL behind the last. */
 const struct config_key *config_key_at(unsigned i);
+/* "listener.name.internal.ssl.key.password" is ssl.key.password of one listener. */
+const char *config_key_without_listener(const char *name);
 /* True if the value of a public setting has swallowed a secret one, as in "SSL ssl.key.password=x". */
 bool config_text_has_secret(const char *text);
 

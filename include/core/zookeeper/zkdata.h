@@ -93,9 +93,6 @@ bool zk_config_decode(const char *data, size_t n, struct kafka_config *out, stru
 bool zk_broker_config_decode(const char *data, size_t n, struct kafka_config *out, struct err *err)
 	__attribute__((warn_unused_result));
 enum zk_entity { ZK_ENTITY_TOPIC, ZK_ENTITY_BROKER };
-/* The value looks like a secret, such as a URL with a login. */
-bool zk_value_is_secret(const char *value);
-bool zk_setting_is_secret(const char *key, const char *value); /* by its name or its value */
 /* How a setting may be kept and shown: "***" for a secret (static), else `value`. Decoded settings are so already. */
 const char *zk_setting_shown(enum zk_entity entity, const char *key, const char *value);
 /* The bytes of such a node for a recording: the version and the settings, secrets masked; mem_free it. NULL when it isn't JSON. */

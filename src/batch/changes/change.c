@@ -415,8 +415,9 @@ static json_t *member_of(
 	if (str_same(field, "setting"))
 		return json_text(it->setting);
 	if (str_same(field, form->before))
-		return json_text(config_masked(it->before));
-	return str_same(field, form->after) ? json_text(config_masked(it->after)) : json_null();
+		return json_text(config_masked(it->setting, it->before));
+	return str_same(field, form->after) ? json_text(config_masked(it->setting, it->after))
+					    : json_null();
 }
 
 static void put_item(struct batch_change *bc, const struct command_item *it)

@@ -6,6 +6,7 @@
 #include "batch/job.h"
 #include "core/cluster/tool_command.h"
 #include "core/configs/configs.h"
+#include "core/settings/secrets.h"
 #include "view/brokers/comparison_text.h"
 
 enum { CELL_COLUMNS = 34 };
@@ -14,7 +15,7 @@ enum { CELL_COLUMNS = 34 };
 
 static bool is_secret(const struct config_edit *edit)
 {
-	return edit->value && zk_setting_is_secret(edit->key, edit->value);
+	return setting_is_secret(edit->key, edit->value);
 }
 
 static void put_edit(struct strbuf *list, const struct config_edit *edit)

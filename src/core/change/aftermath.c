@@ -85,7 +85,7 @@ void aftermath_put(struct record_item *out, const struct record *re, const struc
 			dt ? described_config(dt, it->setting) : NULL;
 
 		if (config && !config->is_sensitive)
-			out->default_value = config_masked(config->without_override);
+			out->default_value = config_masked(it->setting, config->without_override);
 	}
 	if (it->rescue || ops->aftermath == AFTERMATH_LIST)
 		undo_put_key(out, it);

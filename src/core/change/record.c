@@ -12,6 +12,7 @@
 #include "base/str.h"
 #include "core/cluster/outcome.h"
 #include "core/cluster/types/ids.h"
+#include "core/settings/secrets.h"
 
 const char *const record_fields[] = { "v", "id", "at", "phase", "user", "pid", "version",
 	"cluster_id", "zookeeper", "mode", "command", "danger", "effect", "pattern", "items",
@@ -499,6 +500,15 @@ static bool need_list(const json_t *obj, const char *key, json_t **list, struct 
 		err_set(err, ERR_LIMIT, "%s: more than %d", key, RECORD_ITEMS_MAX);
 }
 
+/* An older kafops recognised fewer secrets. */
+static void mask_secret(const char *setting, const char **value)
+{
+	if (!setting || !setting_is_secret(setting, *value))
+		return;
+	free_text(value);
+	*value = mem_strdup(SETTING_HIDDEN);
+}
+
 static bool read_parts(const json_t *obj, struct record *re, struct err *err)
 {
 	json_t *user = NULL, *items, *findings;
@@ -522,6 +532,9 @@ static bool read_parts(const json_t *obj, struct record *re, struct err *err)
 			return err_wrap(err, "items[%zu]", i);
 		if (it->topic == NULL)
 			it->topic = mem_strdup("");
+		mask_secret(it->setting, &it->before);
+		mask_secret(it->setting, &it->after);
+		mask_secret(it->setting, &it->default_value);
 	}
 	re->n_findings = json_array_size(findings);
 	re->findings = re->n_findings > 0 ? mem_array(re->n_findings, sizeof(*re->findings)) : NULL;

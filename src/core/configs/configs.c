@@ -9,6 +9,7 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/configs/retention.h"
+#include "core/settings/secrets.h"
 #include "core/traffic/answers.h"
 #include "core/traffic/step.h"
 
@@ -59,7 +60,8 @@ static bool may_validate(const struct described_topic *dt, struct config_edits e
 	for (size_t i = 0; dt && i < edits.n; i++) {
 		const struct reported_config *config = described_config(dt, edits.v[i].key);
 
-		if (!config || config->is_sensitive || config_has_secret(edits.v[i].value))
+		if (!config || config->is_sensitive ||
+			setting_is_secret(edits.v[i].key, edits.v[i].value))
 			return false;
 	}
 	return dt != NULL;

@@ -8,7 +8,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/configs/configs.h"
-#include "core/zookeeper/zkdata.h"
+#include "core/settings/secrets.h"
 
 enum { QUOTED = 60 };
 
@@ -49,7 +49,7 @@ static bool convert_unit(struct config_edit *edit, struct arena *ar, struct err 
 		return err_set(err, ERR_USAGE, "%s needs %s, not \"%s\"",
 			STR_QUOTE(edit->key, QUOTED),
 			is_time ? "a time such as 90m, 6h or 7d" : "a size such as 500MB or 10GiB",
-			STR_QUOTE(edit->value, QUOTED));
+			STR_QUOTE(config_masked(edit->key, edit->value), QUOTED));
 	edit->value = arena_printf(ar, "%lld", (long long)n);
 	return true;
 }
@@ -60,7 +60,7 @@ static bool read_added(
 {
 	const char *equals = strchr(item, '=');
 
-	if (!equals)
+	if (!equals || text_has_secret(trimmed(item, (size_t)(equals - item), ar)))
 		return err_set(err, ERR_USAGE,
 			"each setting needs KEY=VALUE. Put a list in brackets: "
 			"cleanup.policy=[compact,delete]");
@@ -99,7 +99,7 @@ static bool read_list(const char *text, bool is_added, struct arena *ar, struct 
 			return false;
 		if (!*edit.key)
 			return err_set(err, ERR_USAGE, "the name of a setting is missing");
-		if (strchr(edit.key, '='))
+		if (strchr(edit.key, '=') || text_has_secret(edit.key))
 			return err_set(
 				err, ERR_USAGE, "to remove an override, write only its name");
 		out->v[out->n++] = edit;
@@ -179,14 +179,11 @@ bool config_values_same(const char *a, const char *b)
 	}
 }
 
-bool config_has_secret(const char *value)
+const char *config_masked(const char *key, const char *value)
 {
-	return value && zk_value_is_secret(value);
-}
+	bool is_masked = str_same(value, "***"); /* by the decoder of ZooKeeper's nodes */
 
-const char *config_masked(const char *value)
-{
-	return config_has_secret(value) ? SETTING_HIDDEN : value;
+	return !is_masked && setting_is_secret(key, value) ? SETTING_HIDDEN : value;
 }
 
 const char *config_value_text(const char *key, const char *value, struct arena *ar)
@@ -196,7 +193,7 @@ const char *config_value_text(const char *key, const char *value, struct arena *
 
 	if (!value || (!is_time && !str_ends(key, ".bytes")) ||
 		!str_to_i64(value, -1, INT64_MAX, &n))
-		return config_masked(value);
+		return config_masked(key, value);
 	if (n <= 0 || n == INT64_MAX)
 		return n > 0 || (n < 0 && str_starts(key, "retention.")) ? "no limit" : value;
 	return arena_strdup(ar,

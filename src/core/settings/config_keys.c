@@ -37,6 +37,14 @@ const char *config_setting_name(enum setting setting)
 	return "?";
 }
 
+const char *config_key_without_listener(const char *name)
+{
+	static const char prefix[] = "listener.name.";
+	const char *rest = str_starts(name, prefix) ? strchr(name + sizeof(prefix) - 1, '.') : NULL;
+
+	return rest ? rest + 1 : name;
+}
+
 bool config_text_has_secret(const char *text)
 {
 	static const char *const words[] = { "password", "passphrase", "secret", "Secret", "jaas.config", "keystore.key", "key.pem", "user.info",

@@ -11,6 +11,8 @@
 #include "base/array.h"
 #include "base/map.h"
 #include "clues.h"
+#include "core/cluster/event.h"
+#include "core/configs/configs.h"
 #include "core/timeline/causes.h"
 #include "core/timeline/own_changes.h"
 #include "subjects.h"
@@ -189,6 +191,11 @@ static bool is_by_run(const struct gap_search *gs, const struct clue *clue)
 			gs->runs, clue->row.topic, clue->from.ms ? clue->from : clue->at, clue->at);
 }
 
+static bool is_mask(const char *value)
+{
+	return str_same(value, SETTING_HIDDEN) || str_same(value, "***");
+}
+
 /* Both texts are sorted by key. */
 static void compare_settings(
 	struct gap_search *gs, struct clue clue, const char *before, const char *after)
@@ -200,9 +207,11 @@ static void compare_settings(
 		int order = has_a && has_b ? strcmp(a.key, b.key) : has_b - has_a;
 
 		clue.name = order <= 0 ? a.key : b.key;
-		clue.before = clue.row.before = order <= 0 ? a.value : NULL;
+		clue.before = clue.row.before = order <= 0 ? config_masked(a.key, a.value) : NULL;
 		clue.after = clue.row.after = order >= 0 ? b.value : NULL;
-		if (!str_same(clue.before, clue.after) && !is_by_run(gs, &clue))
+		bool are_secrets = is_mask(clue.before) && is_mask(clue.after);
+
+		if (!are_secrets && !str_same(clue.before, clue.after) && !is_by_run(gs, &clue))
 			add(gs, clue);
 		has_a = order <= 0 ? next_setting(gs, &before, &a) : has_a;
 		has_b = order >= 0 ? next_setting(gs, &after, &b) : has_b;

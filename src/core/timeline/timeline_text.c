@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "core/configs/configs.h"
 #include "lines.h"
 
 #define NAME "kafops-events"
@@ -101,6 +102,29 @@ static void remove_earlier_version(
 	}
 }
 
+/* An older kafops recognised fewer secrets. */
+static void mask_secrets(const char *setting, const char **before, const char **after)
+{
+	*before = config_masked(setting, *before);
+	*after = config_masked(setting, *after);
+}
+
+/* Only the command's effect names the setting of its next row: "change 2 settings: t0 a, t1 b". */
+static void mask_row_of_command(const struct timeline_event *ev, struct timeline_row *row)
+{
+	const char *item = ev->after ? strchr(ev->after, ':') : NULL;
+	char setting[256] = "";
+
+	for (size_t i = 0; item && i < ev->n_rows; i++)
+		item = strchr(item + 1, ',');
+	const char *blank = item ? strchr(item + strspn(item, ":, "), ' ') : NULL;
+
+	if (blank)
+		str_printf(
+			setting, sizeof(setting), "%.*s", (int)strcspn(blank + 1, ", "), blank + 1);
+	mask_secrets(setting, &row->before, &row->after);
+}
+
 /* Returns the entry that takes the following rows, or NULL. */
 static struct timeline_entry *take_event(
 	struct timeline *tl, const struct timeline_reader *rd, struct saved_line *line)
@@ -129,6 +153,8 @@ static struct timeline_entry *take_event(
 		line->is_damaged = true;
 	if (line->is_damaged || ev.kind == TIMELINE_KINDS || !is_wanted(rd, ev.at))
 		return NULL;
+	if (ev.kind == TIMELINE_CONFIG_CHANGED)
+		mask_secrets(ev.name, &ev.before, &ev.after);
 	remove_earlier_version(tl, &ev, rd->file);
 	struct timeline_entry *same = timeline_find_same(tl, &ev, rd->file);
 	bool is_known = same && (same->file || same->ev.kind == ev.kind);
@@ -157,8 +183,13 @@ static void take_row(struct timeline *tl, struct timeline_entry *en, struct save
 	row.leader_before = line_number(line, 5, LEADER_UNKNOWN);
 	row.leader_after = line_number(line, 6, LEADER_UNKNOWN);
 	line->is_damaged |= !row.topic;
-	if (en && !line->is_damaged && row.kind != TIMELINE_KINDS)
-		timeline_add_row(tl, en, row);
+	if (!en || line->is_damaged || row.kind == TIMELINE_KINDS)
+		return;
+	if (row.kind == TIMELINE_CONFIG_CHANGED)
+		mask_secrets(en->ev.name, &row.before, &row.after);
+	else if (row.kind == TIMELINE_KAFOPS_CHANGE)
+		mask_row_of_command(&en->ev, &row);
+	timeline_add_row(tl, en, row);
 }
 
 static void take_sample(struct timeline *tl, struct timeline_reader *rd, struct saved_line *line)

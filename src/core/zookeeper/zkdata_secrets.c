@@ -12,17 +12,10 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/settings/config_keys.h"
+#include "core/settings/secrets.h"
 #include "zkdata_read.h"
 
 static const char mask[] = "***";
-
-static bool has_any(const char *s, const char *const *words)
-{
-	for (; *words; words++)
-		if (str_casefind(s, *words))
-			return true;
-	return false;
-}
 
 static bool is_any(const char *s, const char *const *words)
 {
@@ -30,67 +23,6 @@ static bool is_any(const char *s, const char *const *words)
 		if (str_casefind(s, *words) == s && strlen(s) == strlen(*words))
 			return true;
 	return false;
-}
-
-/* "listener.name.internal.ssl.key.password" is ssl.key.password of one listener. */
-static const char *without_listener(const char *name)
-{
-	static const char prefix[] = "listener.name.";
-	const char *rest = str_starts(name, prefix) ? strchr(name + sizeof(prefix) - 1, '.') : NULL;
-
-	return rest ? rest + 1 : name;
-}
-
-/* The name alone tells: what Kafka types as PASSWORD, and what plug-ins call their secrets. */
-static bool is_secret_name(const char *name)
-{
-	static const char *const inside[] = {
-		"password", "passwd", "passphrase", "secret", "credential", "jaas", "scram-", "token", "api.key", "apikey", "access.key",
-		"accesskey", "private.key", "privatekey", "user.info", NULL
-	};
-	static const char *const last_words[] = { "key", "pass", "pwd", "pem", "certificates", "chain", "license", NULL };
-	/* password.encoder.iterations, delegation.token.expiry.time.ms */
-	static const char *const harmless[] = { "ms", "iterations", "algorithm", "length", "location", "type", "class", "mechanism", "enabled", NULL };
-	const struct config_key *row = config_key_find(without_listener(name));
-	size_t from = strlen(name);
-
-	while (from > 0 && !strchr(".-_", name[from - 1]))
-		from--;
-	if (row && row->shown != CONFIG_SHOWN)
-		return true;
-	return is_any(name + from, last_words) || (has_any(name, inside) && !is_any(name + from, harmless));
-}
-
-/* "https://user:password@proxy" */
-static bool has_login_in_url(const char *value)
-{
-	for (const char *at = strstr(value, "://"); at; at = strstr(at, "://")) {
-		at += 3;
-		if (at[strcspn(at, "@/?# ")] == '@')
-			return true;
-		/* After the colon comes no port, so the password has a slash. */
-		const char *colon = at + strcspn(at, ":/?#,[ ");
-
-		if (*colon == ':' && !strchr("/?#, ", colon[1 + strspn(colon + 1, "0123456789")]) && colon[strcspn(colon, "@ ")] == '@')
-			return true;
-	}
-	return false;
-}
-
-/* Whatever the name is: a login, a key, a password in a list of options, or what PasswordEncoder wrote. */
-bool zk_value_is_secret(const char *value)
-{
-	static const char *const words[] = {
-		"LoginModule", "PRIVATE KEY-----", "encryptedPassword", "password=", "password:", "passwd=", "secret=", "stored_key=",
-		"password\":", "secret\":", "token=", NULL
-	};
-
-	return has_any(value, words) || has_login_in_url(value);
-}
-
-bool zk_setting_is_secret(const char *key, const char *value)
-{
-	return is_secret_name(key) || zk_value_is_secret(value);
 }
 
 /*
@@ -132,8 +64,8 @@ static bool is_known_to_brokers(const char *name)
 const char *zk_setting_shown(enum zk_entity entity, const char *key, const char *value)
 {
 	/* Any setting of a plug-in may be a secret. Kafka's DescribeConfigs hides them, too. */
-	bool is_unknown = entity == ZK_ENTITY_BROKER && !is_known_to_brokers(without_listener(key));
-	bool is_secret = is_unknown || zk_setting_is_secret(key, value);
+	bool is_unknown = entity == ZK_ENTITY_BROKER && !is_known_to_brokers(config_key_without_listener(key));
+	bool is_secret = is_unknown || setting_is_secret(key, value);
 
 	return value[0] != '\0' && is_secret ? mask : value;
 }

@@ -8,6 +8,7 @@
 #include "core/change/record.h"
 #include "core/change/rescue.h"
 #include "core/change/reset_offsets.h"
+#include "core/configs/configs.h"
 #include "core/pattern/pattern.h"
 #include "view/list/advice.h"
 #include "view/plans/plan_form.h"
@@ -220,12 +221,13 @@ static void put_configs(struct shell_writer *wr, const struct command_item *item
 
 	for (const struct command_item *it = items; it < items + n; it++) {
 		struct strbuf *list = it->after ? &added : &deleted;
+		const char *value = config_masked(it->setting, it->after);
 
 		if (map_set(seen, it->setting, seen))
 			continue;
 		strbuf_printf(list, "%s%s", list->len > 0 ? "," : "", it->setting);
-		if (it->after)
-			strbuf_printf(list, strchr(it->after, ',') ? "=[%s]" : "=%s", it->after);
+		if (value)
+			strbuf_printf(list, strchr(value, ',') ? "=[%s]" : "=%s", value);
 	}
 	map_free(&seen, NULL);
 	put_counted_topics(wr, items, n);

@@ -22,7 +22,7 @@ static bool is_override(const struct item *it)
 /* "604800000 (7d)" */
 static struct value shown(const struct item *it, const char *real)
 {
-	const char *value = config_masked(real);
+	const char *value = config_masked(config(it)->key, real);
 	const char *plain = config_value_text(config(it)->key, value, it->ar);
 
 	if (!value)

@@ -252,6 +252,7 @@ PARTITION_WORDS = {
 CONFIG_WORDS = {
     "configurable": [{"topic_defaults": {"*": None} | TOPIC_DEFAULTS},
                      topic("t1", configs={"secret": HIDDEN})],
+    "plug-in": {"topic_defaults": {"sink.password": "", "s3.secret.key": "", "sink.partition.key": ""}},
     "strict-t1": topic("t1", configs={MIN_ISR: "2"}),  # holds unless the topics are configurable
     "few-replicas": topic("t0", configs={MIN_ISR: "3"}),
     "retention": topic("t0", configs={"retention.ms": "7200000"}),

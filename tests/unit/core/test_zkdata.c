@@ -252,6 +252,9 @@ static void secrets_of_a_config_are_masked_and_nothing_else_is(void **unused)
 		{ "my.plugin.apiKey", "hunter2" }, { "x", "encryptedPassword:hunter2,keyLength:128,passwordLength:7" },
 		{ "x", "-----BEGIN PRIVATE KEY-----hunter2" }, { "proxy.url", "http://ops:hunter2@proxy:80/x" },
 		{ "sasl.oauthbearer.client.secret", "hunter2" }, { "listener.name.a.basic.auth.user.info", "ops:hunter2" },
+		{ "x", "Server=db;Uid=ops;Pwd=hunter2" }, { "x", "AccountName=a;AccountKey=hunter2" }, { "AccountKey", "hunter2" },
+		{ "x", "https://a.example/c?sv=1&sig=hunter2" }, { "x", "{'api_key' : 'hunter2'}" }, { "x", "Authorization: Basic hunter2" },
+		{ "x", "PASSWORD = hunter2" }, { "x", "https://a.example?key=hunter2" }, { "S3_ACCESS_KEY_2", "1234" },
 	};
 	static const char *const shown[][2] = {
 		{ "retention.ms", "86400000" }, { "cleanup.policy", "compact" }, { "ssl.keystore.location", "/etc/kafka/keystore.jks" },
@@ -259,6 +262,9 @@ static void secrets_of_a_config_are_masked_and_nothing_else_is(void **unused)
 		{ "leader.replication.throttled.replicas", "0:1,0:2" }, { "confluent.key.schema.validation", "true" }, { "ssl.key.password", "" },
 		{ "advertised.listeners", "SSL://b1.example:9093,PLAINTEXT://b1.example:9092" },
 		{ "sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256" },
+		{ "listeners", "SCRAM_IN://token-service:9092" }, { "listener.security.protocol.map", "TOKEN:SASL_SSL" },
+		{ "listener.name.token.max.connections", "5" }, { "sink.partition.key", "customer" }, { "sink.use.token", "true" },
+		{ "sasl.oauthbearer.token.endpoint.url", "https://a.example/token" }, { "x", "key=id,monkey=1,bypass=no" },
 	};
 
 	for (size_t i = 0; i < COUNT(secrets); i++)

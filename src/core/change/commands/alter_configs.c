@@ -12,6 +12,7 @@
 #include "core/pattern/policy.h"
 #include "core/problems/topic_config.h"
 #include "core/removal/removal.h"
+#include "core/settings/secrets.h"
 
 enum { EVIDENCE_EVERY_MS = 1000 };
 
@@ -253,7 +254,7 @@ static bool has_changed(const struct command_item *it, const struct cluster *cl)
 
 	return !config_values_same(described_override(dt, it->setting), it->before) ||
 		(fact_is_known(&tp->config_fact) && tp->config_fact.seen.ms > dt->seen.ms &&
-			!str_same(config_masked(it->before), SETTING_HIDDEN) &&
+			!str_same(config_masked(it->setting, it->before), SETTING_HIDDEN) &&
 			!config_values_same(
 				kafka_config_find(&tp->config, it->setting), it->before));
 }
@@ -269,7 +270,7 @@ static void check_item(struct check *ck, const struct topic *tp)
 		check_error(ck, "config-changed", "The setting has just changed. Start again.");
 	else
 		check_config_effect(ck, tp);
-	if (config_has_secret(it->before) || config_has_secret(it->after))
+	if (setting_is_secret(it->setting, it->before) || setting_is_secret(it->setting, it->after))
 		check_warn(ck, "no-undo",
 			"The journal doesn't keep a value with a secret, so this setting can't be "
 			"undone.");
