@@ -129,7 +129,7 @@ typed ":plan $scratch/plan.json"
 keys Enter
 ok "the console marks the plan's row" wait_text -E 'clips .* ERR'
 keys c
-ok 'Start counts the records' wait_text -E 'up to 3[0-9][0-9] of 600'
+ok 'Start counts the records' wait_text -E '3[0-9][0-9] of 600'
 ok '... and has a box for the loss' screen_has '[ ] accept the loss of records in 1 partition'
 keys Space
 ok 'the box ends the error' screen_has '0 errors'

@@ -130,7 +130,8 @@ def report_numbers(label, histories):
 
 def run_moves(version, seed, numbers):
     changes = [Change(make) for make in moves.CHANGES]
-    histories = [moves.MoveHistory(seed, number, changes[number % len(changes)]) for number in map(int, numbers)]
+    histories = [moves.MoveHistory(seed, number, changes[number % len(changes)])
+                 for number in map(int, numbers)]
     phase("moves", histories, moves.MoveHistory.play, MOVE_THREADS)
     return report(version, seed, histories)
 

@@ -17,7 +17,8 @@ from topic import Topic, await_retention
 ODD = 3
 USUAL = {"retention.ms": 604800000, "retention.bytes": -1, "cleanup.policy": "delete"}
 EXIT_REFUSED = 3
-ANNOUNCEMENT = re.compile(r"(?:can delete|has already deleted) (?:about |up to )?(?:ALL )?(\d+)(?: of \d+)? record")
+ANNOUNCEMENT = re.compile(
+    r"(?:can delete|has already deleted) (?:about |up to )?(?:ALL )?(\d+)(?: of \d+)? record")
 
 
 class MoveHistory(History):
@@ -123,7 +124,8 @@ class Trial:
         if self.is_protected:
             self.check("a twin, or a cured topic, has no loss announced", announced == 0, evidence)
         elif self.setting != "cleanup.policy":
-            self.check("retention: at most one record too many is announced", announced <= len(lost) + 1, evidence)
+            self.check("retention: at most one record too many is announced",
+                       announced <= len(lost) + 1, evidence)
         if self.twin in ("twin with its own value", "twin on an equal broker"):
             self.check("twin: equal settings get no finding", "unlike broker" not in done.text, done.text)
 
