@@ -21,6 +21,11 @@ ANNOUNCEMENT = re.compile(
     r"(?:can delete|has already deleted) (?:about |up to )?(?:ALL )?(\d+)(?: of \d+)? record")
 
 
+def has_run(answer):
+    """The exit status of a drain also counts the topics that other histories have created meanwhile."""
+    return [item["state"] for item in answer.items] == ["done"]
+
+
 class MoveHistory(History):
     def play(self):
         self.traits.add(self.change.make.__name__)
@@ -50,6 +55,7 @@ class Trial:
             del config[self.setting]
         self.topic = Topic(self.name, "plain", 1, self.history.story, replicas, config)
         self.reader = Reader(self.name, self.topic, self.history.choose(*CLIENTS), "read_uncommitted")
+        self.reader.commits()  # unlike librdkafka, the admin client waits for the coordinator
 
     def fill(self):
         """Each record has the same size, and a segment of its own."""
@@ -94,7 +100,7 @@ class Trial:
         """If kafops refuses the plan, the operator follows its advice, or accepts the loss."""
         done = self.execute(*source)
         if self.twin:
-            self.check("twin: runs without an error", done.status == 0, done.text)
+            self.check("twin: runs without an error", has_run(done), done.text)
         if done.status == EXIT_REFUSED:
             preview = self.kafops("reassign", *source, "--additional")
             cure = re.search(r"^ *kafops (configs .*)", preview.output, re.MULTILINE)
@@ -104,7 +110,7 @@ class Trial:
                 done = self.execute(*source)
             else:
                 done = self.execute(*source, "--accept-data-loss")
-        self.check("plan: it runs after its cure, or with consent", done.status == 0, done.text)
+        self.check("plan: it runs after its cure, or with consent", has_run(done), done.text)
         self.judge(done)
 
     def judge(self, done):
