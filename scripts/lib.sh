@@ -236,7 +236,7 @@ jars_pom()
       <version>1.7.36</version>
     </dependency>
 END
-    # For a streams group. Its topology has no state, so it needs no RocksDB.
+    # For Streams applications. Their state is in memory, so they need no RocksDB.
     [ "$version" != 4.4.0 ] || cat <<END
     <dependency>
       <groupId>org.apache.kafka</groupId>

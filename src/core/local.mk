@@ -64,6 +64,7 @@ libcore_a_SOURCES = \
 	include/core/groups/next.h \
 	include/core/groups/peek.h \
 	include/core/groups/readers.h \
+	include/core/groups/state_owner.h \
 	include/core/groups/update.h \
 	include/core/health/causes.h \
 	include/core/health/report.h \
@@ -146,6 +147,7 @@ libcore_a_SOURCES = \
 	include/core/timeline/timeline_text.h \
 	include/core/timeline/unread.h \
 	include/core/traffic/answers.h \
+	include/core/traffic/newest.h \
 	include/core/traffic/step.h \
 	include/core/traffic/traffic.h \
 	include/core/transactions/transactions.h \
@@ -191,6 +193,7 @@ libcore_a_SOURCES = \
 	src/core/change/record.c \
 	src/core/change/rescue_choice.c \
 	src/core/change/rescue_driver.c \
+	src/core/change/state_check.c \
 	src/core/change/undo.c \
 	src/core/change/unsent.c \
 	src/core/cluster/appraisal.c \
@@ -272,6 +275,7 @@ libcore_a_SOURCES = \
 	src/core/groups/outlook.c \
 	src/core/groups/past.c \
 	src/core/groups/readers.c \
+	src/core/groups/state_owner.c \
 	src/core/health/causes.c \
 	src/core/health/report.c \
 	src/core/health/thresholds.c \
@@ -463,6 +467,7 @@ libcore_a_SOURCES = \
 	src/core/timeline/unread.c \
 	src/core/traffic/brokers.c \
 	src/core/traffic/logs.c \
+	src/core/traffic/newest.c \
 	src/core/traffic/step.c \
 	src/core/transactions/transactions.c \
 	src/core/zookeeper/zkdata.c \

@@ -94,7 +94,7 @@ wait_text '2 topics selected'
 typed D
 ok 'with a known rate, the first frame has it as the first warning' \
     grep -qE 'team\.busy: Still receives writes .[0-9.]+ [A-Za-z]+/s' <(screen | grep -m1 '^ *! ')
-ok '... and in the row' screen_has -E 'team\.busy .* replicas .* [1-9][0-9.]* [A-Za-z]+/s'
+ok '... and in the row' screen_has -E 'team\.busy .* [1-9][0-9.]* [A-Za-z]+/s +now'
 screen | diag
 keys Escape u
 looked

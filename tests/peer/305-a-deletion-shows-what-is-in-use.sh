@@ -50,7 +50,7 @@ console_select 0
 wait_text -E '^> known .*B .*B '
 state "$cluster" offsets-hang
 keys D
-ok 'the first frame has a known rate in the row' screen_has -E "known .*replicas .* $rate"
+ok 'the first frame has a known rate in the row' screen_has -E "known .* $rate +now"
 ok '... and in a warning' first_warning_has "Still receives writes .$rate"
 ok '... in red' is_red 'Still receives writes'
 state "$cluster"

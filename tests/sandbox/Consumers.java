@@ -104,7 +104,7 @@ public class Consumers {
     private static void run(Group group, Properties settings) {
         while (group.isWanted) {
             try {
-                if (group.is("share") || group.is("streams"))
+                if (group.is("share") || group.is("streams") || group.is("counting"))
                     Class.forName("NewConsumers")
                         .getMethod(group.how, Properties.class, String.class, BooleanSupplier.class)
                         .invoke(null, settings, group.topic, (BooleanSupplier) () -> group.isWanted);

@@ -44,6 +44,9 @@ struct finding obstacle_of_offline(const struct command_item *it, const struct c
 /* The first item of its topic whose setting can remove records. */
 bool item_begins_removal(const struct command *cm, const struct command_item *it);
 
+/* state_check.c. One of the guards. A command that has no `effect` and loses records calls it. */
+void check_program_state(struct check *ck);
+
 /* obstacle.c, for commands with command_ops.obstacle. */
 /* A pending item. It has a name only if it is about a partition. */
 struct command_item command_item_of(

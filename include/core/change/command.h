@@ -102,12 +102,15 @@ struct finding {
 /* Warnings are shown by harm, in this order. */
 enum warning_rank {
 	WARNS_OF_WRITES,
+	WARNS_OF_STATE, /* that a program stores in the topic */
 	WARNS_OF_UNKNOWN_WRITES,
 	WARNS_OF_READERS,
 	WARNS_OF_OTHER,
 	WARNING_RANKS
 };
 enum warning_rank finding_rank(const struct finding *fi);
+/* The finding warns that a program uses the topic, for writes or for its state. */
+bool finding_shows_use(const struct finding *fi);
 
 struct command_ops {
 	const char *name; /* in the journal: "delete-topics" */
@@ -250,6 +253,8 @@ size_t command_group(const struct command *cm, const struct policy *po);
 /* command_needs.c. What the guards, the items and the command's `needs` read in this phase. */
 void command_needs(const struct command *cm, const struct command_facts *fa,
 	enum command_phase phase, struct need_list *list);
+/* For a deletion without an appraisal: what shows the programs that own its topics. */
+void command_need_owners(const struct command *cm, struct need_list *list);
 /* Adds `need` for the topics of the items. */
 void command_need_topics(const struct command *cm, struct need need, struct need_list *list);
 

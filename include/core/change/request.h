@@ -3,6 +3,7 @@
 #ifndef CORE_CHANGE_REQUEST_H
 #define CORE_CHANGE_REQUEST_H
 
+#include "core/cluster/appraisal.h"
 #include "core/cluster/identity.h"
 #include "core/cluster/traffic_answer.h"
 #include "core/cluster/types/ids.h"
@@ -87,7 +88,8 @@ struct command_item {
 	uint32_t n_partitions, n_replicas;
 	int64_t size_bytes;                /* -1: unknown */
 	double bytes_per_s, records_per_s; /* at the last check of a deletion; -1: unknown */
-	bool has_rates;                    /* that check has set them */
+	struct newest_record newest;       /* at that check */
+	bool has_rates;                    /* that check has set the rates */
 	bool size_is_whole;
 	bool by_hand; /* selected alone or by its exact name, not by a pattern */
 	struct earlier_request earlier;

@@ -17,6 +17,13 @@ struct arena;
 /* End offsets that went up in so much time are writes. */
 enum { APPRAISAL_APART_S = 10, APPRAISAL_TOTAL_S = 15 };
 
+enum newest_state { NEWEST_UNKNOWN, NEWEST_PENDING, NEWEST_NONE, NEWEST_FOUND };
+
+struct newest_record {
+	enum newest_state state; /* NEWEST_NONE: the topic is empty */
+	dur_ms age;              /* at the search; up to 1 % too high. Negative: dated in the future */
+};
+
 /* {0}: nobody asked, and nothing is known. Of each half: being asked, known, or neither and why. */
 struct appraisal {
 	const char *const *active;  /* [n_active] topics that were written to in APPRAISAL_APART_S, sorted; some may be told although not all could be asked */
@@ -33,6 +40,13 @@ struct appraisal {
 	bool groups_known;
 	bool lacks_groups;          /* the groups of a broker may be missing from groups_total, because of the address map */
 	char *why_groups;           /* not known: why. Known: why there may be more than those; NULL: there are no more */
+
+	struct topic_newest {
+		char *topic;
+		struct newest_record record;
+	} *newest;                  /* [n_newest] sorted by strcmp */
+	size_t n_newest;
+	bool newest_pending;
 };
 
 /* `to` is overwritten. */
@@ -41,6 +55,8 @@ void appraisal_fini(struct appraisal *ap);
 /* Copies the name; only of an appraisal whose lists were made so. */
 void appraisal_add_active(struct appraisal *ap, const char *topic);
 void appraisal_add_group(struct appraisal *ap, const char *group);
+/* `ap` may be NULL. */
+struct newest_record appraisal_newest(const struct appraisal *ap, const char *topic);
 /* The checks of a command find the same in both: only how far the asking is may differ. */
 bool appraisal_says_same(const struct appraisal *a, const struct appraisal *b);
 /* Every half that is pending is over, and not known for this reason (copied). */

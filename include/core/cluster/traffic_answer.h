@@ -40,6 +40,8 @@ struct traffic_step {
 	struct traffic_subject *v;
 	size_t n, cap;
 	bool has_tiering; /* the cluster */
+	/* The step has only searches that must delay nothing, and ends at this time. {0}: no. */
+	mono_ms deadline;
 };
 
 /* A partition that is assigned to a member, or an offset in it. */

@@ -5,7 +5,14 @@
 
 #include "core/cluster/cluster.h"
 
-enum owned_change { OWNED_CONFIGS, OWNED_DELETIONS, OWNED_MOVES, OWNED_CHANGES };
+enum owned_change {
+	OWNED_CONFIGS,
+	OWNED_DELETIONS,
+	OWNED_MOVES,
+	OWNED_PARTITIONS,
+	OWNED_FACTOR, /* follows the warning of OWNED_MOVES */
+	OWNED_CHANGES
+};
 
 struct owner {
 	const char *name;

@@ -21,11 +21,13 @@ struct map *readers_by_topic(const struct traffic *tr, struct arena *ar);
 /* The group has a partition of the topic that it hasn't left. */
 bool group_is_reader(const struct consumer_group *gr, const char *topic);
 
-/* Each fills in one half of the appraisal before a deletion. */
+/* Each fills in one part of the appraisal before a deletion. */
 void appraise_readers(struct appraisal *ap, const struct cluster *cl, const struct strset *topics);
 /* `first_round` has sampled the topics, and has ended at `first_seen`. */
 void appraise_writes(struct appraisal *ap, const struct cluster *cl, const struct strset *topics,
 	uint32_t first_round, wall_ms first_seen);
+/* The last round had NEED_NEWEST_RECORDS. Otherwise only empty topics are known. */
+void appraise_newest(struct appraisal *ap, const struct cluster *cl, const struct strset *topics);
 /* The end of some partition is known. Otherwise a second sample can't show a write. */
 bool has_any_end(const struct cluster *cl, const struct strset *topics);
 

@@ -40,6 +40,7 @@ enum {
 	NEED_FORECAST = 1 << 15,       /* of `edits`; what they remove needs a full round */
 	NEED_VALIDATION = 1 << 16,     /* Kafka checks `edits`; only with --operate */
 	NEED_NEWCOMERS = 1 << 20,      /* the offsets that show what `newcomers` would delete */
+	NEED_NEWEST_RECORDS = 1 << 18, /* of `topics`, until `deadline`; with NEED_OFFSETS */
 	NEEDS_OF_ROUNDS = (1 << 24) - 1,
 
 	/* About `topics`. Watches and polls serve these at their own pace. */
@@ -73,6 +74,7 @@ struct need {
 	dur_ms every;   /* between two rounds; 0: only in rounds that begin for another reason */
 	bool is_urgent; /* its polls have the highest pace, even in the background */
 	mono_ms sizes_from; /* log dirs that were requested earlier are due at once */
+	mono_ms deadline;   /* of the searches for NEED_NEWEST_RECORDS */
 
 	const char *group, *group_pattern; /* with neither: all groups */
 	const char *const *topics;

@@ -43,7 +43,9 @@ static void begin_appraisal(struct operate *op, const struct command *cm, dur_ms
 	operate_end_appraisal(op);
 	if (limit == 0 || !deletes || !session_can_inquire(op->ss))
 		return;
-	op->ap = (struct appraisal){ .writes_pending = true, .groups_pending = true };
+	op->ap = (struct appraisal){
+		.writes_pending = true, .groups_pending = true, .newest_pending = true
+	};
 	op->ap_begun = session_mono(op->ss);
 	op->ap_limit = limit;
 	if (!session_inquire(op->ss, cm, on_appraisal, op, &err))
@@ -84,9 +86,12 @@ static unsigned declare(struct operate *op, const struct command *cm, enum comma
 {
 	struct command_facts fa = operate_facts(op);
 	struct need_list needs = { 0 };
+	bool lacks_appraisal = cm->ops->effect == EFFECT_DELETES && op->order.appraise_ms == 0;
 	unsigned facts = 0;
 
 	command_needs(cm, &fa, phase, &needs);
+	if (phase == PHASE_SELECT && lacks_appraisal)
+		command_need_owners(cm, &needs);
 	for (size_t i = 0; i < needs.n; i++)
 		facts |= needs.v[i].facts;
 	session_declare(op->ss, op, &needs);

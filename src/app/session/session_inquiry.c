@@ -1,11 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Appraises topics before their deletion: two rounds show their readers and their writes. */
+/*
+ * Appraises topics before their deletion. The first and the last round show readers and writes.
+ * The time between these rounds is free, so another round searches for the newest records.
+ */
 #include "base/mem.h"
 #include "core/change/address_map.h"
 #include "core/change/command.h"
 #include "core/groups/readers.h"
 #include "io/clock.h"
 #include "session_parts.h"
+
+/* Both count from the start of the first round. */
+enum { SEARCH_BEGINS_BY_MS = 4000, SEARCH_ENDS_BY_MS = APPRAISAL_APART_S * 1000 - 500 };
 
 bool session_can_inquire(const struct session *ss)
 {
@@ -51,6 +57,17 @@ static void choose_topics(struct strset *topics, const struct cluster *cl, const
 	mem_free(&names);
 }
 
+/* The config shows whether a program may store its state in a topic. */
+static void need_topics(struct session *ss, struct need need)
+{
+	struct inquiry *in = &ss->live.inquiry;
+
+	need.facts |= NEED_OFFSETS | NEED_OVERRIDES;
+	need.topics = (const char *const *)in->topics.v;
+	need.n_topics = in->topics.n;
+	session_need(ss, in, need);
+}
+
 bool session_inquire(struct session *ss, const struct command *cm,
 	void (*fn)(void *ctx, const struct appraisal *ap), void *ctx, struct err *err)
 {
@@ -62,19 +79,49 @@ bool session_inquire(struct session *ss, const struct command *cm,
 	if (ss->live.n_bootstrap == 0 && live_why_no_brokers(ss))
 		return err_set(err, ERR_NOT_FOUND, "%s", live_why_no_brokers(ss));
 	*in = (struct inquiry){ in->id + 1, fn, ctx, .first_round = session_refresh_groups(ss, 0),
-		.ap = { .writes_pending = true, .groups_pending = true } };
+		.ap = { .writes_pending = true, .groups_pending = true, .newest_pending = true } };
 	choose_topics(&in->topics, session_cluster(ss), cm);
 	need_rights(ss, cm);
-	session_need(ss, in, (struct need){ .facts = NEED_LAG | NEED_VISIBILITY | NEED_OFFSETS,
-		.topics = (const char *const *)in->topics.v, .n_topics = in->topics.n });
+	need_topics(ss, (struct need){ .facts = NEED_LAG | NEED_VISIBILITY });
 	kclient_recheck_map(ss->live.kafka);
 	return true;
+}
+
+/* False: the brokers are so slow that another round could delay the last round. */
+static bool begin_search(struct session *ss)
+{
+	mono_ms begun = ss->live.rounds.begun;
+
+	if (mono_since(clock_mono(), begun) > SEARCH_BEGINS_BY_MS)
+		return false;
+	need_topics(ss,
+		(struct need){ .facts = NEED_NEWEST_RECORDS,
+			.deadline.ms = begun.ms + SEARCH_ENDS_BY_MS });
+	session_refresh_groups(ss, 0);
+	return true;
+}
+
+static void await_writes(struct session *ss)
+{
+	const struct cluster *cl = session_cluster(ss);
+	struct inquiry *in = &ss->live.inquiry;
+	bool is_last_round = ss->live.rounds.topics_begun.ms >= in->ap.writes_again.ms;
+
+	if (in->ap.newest_pending) {
+		appraise_newest(&in->ap, cl, &in->topics);
+		need_topics(ss, (struct need){ .facts = NEED_LAG });
+	}
+	if (is_last_round || !has_any_end(cl, &in->topics))
+		appraise_writes(&in->ap, cl, &in->topics, in->first_round, in->first_seen);
+	else
+		session_refresh_groups(ss, mono_since(in->ap.writes_again, clock_mono()));
 }
 
 void inquiry_take_round(struct session *ss)
 {
 	const struct cluster *cl = session_cluster(ss);
 	struct inquiry *in = &ss->live.inquiry;
+	bool is_searching = false;
 	struct appraisal ap;
 
 	if (!in->fn || cl->traffic->n_rounds < in->first_round || !in->ap.writes_pending)
@@ -83,11 +130,10 @@ void inquiry_take_round(struct session *ss)
 		in->first_seen = cl->traffic->seen;
 		in->ap.writes_again.ms = ss->live.rounds.begun.ms + (dur_ms)APPRAISAL_APART_S * 1000;
 		appraise_readers(&in->ap, cl, &in->topics);
+		is_searching = has_any_end(cl, &in->topics) && begin_search(ss);
 	}
-	if (ss->live.rounds.begun.ms >= in->ap.writes_again.ms || !has_any_end(cl, &in->topics))
-		appraise_writes(&in->ap, cl, &in->topics, in->first_round, in->first_seen);
-	else
-		session_refresh_groups(ss, mono_since(in->ap.writes_again, clock_mono()));
+	if (!is_searching)
+		await_writes(ss);
 	appraisal_copy(&in->ap, &ap);
 	map_doubt_appraisal(cl, &ap);
 	in->fn(in->ctx, &ap);

@@ -19,9 +19,9 @@ enum {
 };
 
 static const char *const fields[] = { "topic", "action", "way", "error", "journal_id", "partitions",
-	"replicas", "size_bytes", "findings", "state", NULL };
+	"replicas", "size_bytes", "findings", "state", "newest_record_age_ms", "empty", NULL };
 static const char *const table_fields[] = { "topic", "action", "partitions=PARTS", "replicas",
-	"size_bytes=SIZE", "error", NULL };
+	"size_bytes=SIZE", "newest_record_age_ms=NEWEST RECORD", "error", NULL };
 
 /* The console warns about a deletion that was requested before. A script never repeats it. */
 static void leave_out_repeats(struct batch_change *bc)
@@ -86,10 +86,10 @@ static void add_unlisted(struct batch_change *bc)
 	}
 }
 
-/* What the check can't know without ZooKeeper. */
+/* What the check can't know. */
 static bool is_limit(const struct finding *fi)
 {
-	return str_same(fi->kind, "no-topic-id");
+	return str_same(fi->kind, "no-topic-id") || str_same(fi->kind, "compaction-unknown");
 }
 
 static void note_limits(struct batch_change *bc)
@@ -158,6 +158,21 @@ static json_t *strays_of(const struct batch_change *bc, const struct command_ite
 	return it->state == ITEM_UNKNOWN ? json_null() : strays_json(&strays);
 }
 
+static void put_newest(const struct batch_change *bc, struct newest_record newest, json_t *out)
+{
+	bool is_found = newest.state == NEWEST_FOUND;
+
+	if (is_found || newest.state == NEWEST_NONE)
+		json_put(out, "empty", json_boolean(!is_found));
+	else
+		newest.state = NEWEST_UNKNOWN; /* nothing is pending once the command ends */
+	if (bc->job->opt->output == OUTPUT_TABLE)
+		json_put(out, "newest_record_age_ms",
+			json_text(newest_record_text(&newest, bc->cm->text)));
+	else if (is_found)
+		json_put(out, "newest_record_age_ms", json_integer(dur_longer(newest.age, 0)));
+}
+
 static bool fill(const struct batch_change *bc, const struct command_item *it, json_t *out)
 {
 	const struct findings *fs = &bc->op->change->findings;
@@ -192,6 +207,8 @@ static bool fill(const struct batch_change *bc, const struct command_item *it, j
 		bc->job->opt->output == OUTPUT_TABLE)
 		json_put(out, "size_bytes", json_text(UNITS_BYTES_SO_FAR(it->size_bytes, false)));
 	json_put(out, "findings", list);
+	if (is_in && !bc->job->opt->execute)
+		put_newest(bc, it->newest, out);
 	if (behaviour_of(bc->job->cl)->deletes_at_once)
 		json_put(out, "strays", strays_of(bc, it));
 	if (bc->job->opt->wait && is_queued(it))

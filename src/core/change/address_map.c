@@ -110,6 +110,8 @@ void map_doubt_appraisal(const struct cluster *cl, struct appraisal *ap)
 	note_lacking(cl, ap);
 	if (is_right_cluster && !cluster_has_unchecked_map(cl))
 		return;
+	for (size_t i = 0; !is_right_cluster && i < ap->n_newest; i++)
+		ap->newest[i].record.state = NEWEST_UNKNOWN;
 	if (!is_right_cluster && !ap->writes_pending && (ap->writes_known || map_error(cl))) {
 		ap->writes_known = false;
 		mem_free(&ap->why_writes);

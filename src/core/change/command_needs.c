@@ -3,6 +3,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/change/command.h"
+#include "core/groups/state_owner.h"
 #include "core/needs/need.h"
 
 void command_need_topics(const struct command *cm, struct need need, struct need_list *list)
@@ -22,6 +23,19 @@ void command_need_topics(const struct command *cm, struct need need, struct need
 	mem_free(&topics);
 }
 
+void command_need_owners(const struct command *cm, struct need_list *list)
+{
+	const char **topics = mem_array(cm->n_items + 1, sizeof(*topics));
+	struct need need = { .facts = NEED_GROUP_NAMES | NEED_OVERRIDES, .topics = topics };
+
+	for (size_t i = 0; i < cm->n_items; i++)
+		if (name_suggests_state(cm->items[i].topic))
+			topics[need.n_topics++] = cm->items[i].topic;
+	if (need.n_topics > 0)
+		need_add(list, need);
+	mem_free(&topics);
+}
+
 void command_needs(const struct command *cm, const struct command_facts *fa,
 	enum command_phase phase, struct need_list *list)
 {
@@ -36,7 +50,7 @@ void command_needs(const struct command *cm, const struct command_facts *fa,
 	if (ops->effect == EFFECT_DELETES && phase == PHASE_CHECK)
 		need_add(list, (struct need){ .asks = ASK_DISKS }); /* keeps the rates fresh */
 	if (adds_partitions && phase == PHASE_SELECT)
-		need_add(list, (struct need){ .facts = NEED_LAG });
+		command_need_topics(cm, (struct need){ .facts = NEED_LAG | NEED_OVERRIDES }, list);
 	if (adds_partitions && phase == PHASE_CHECK)
 		need_add(list, (struct need){ .facts = NEED_LAG, .every = TRAFFIC_CONFIRMING_MS });
 	if (phase == PHASE_VERIFY)

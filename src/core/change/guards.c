@@ -119,12 +119,16 @@ bool check_guards(struct check *ck)
 	const struct command *cm = ck->cm;
 
 	check_protection(ck);
+	if (cm->ops->effect != EFFECT_NONE)
+		check_program_state(ck);
 	if (cm->ops->effect == EFFECT_DELETES)
 		check_owners(ck, OWNED_DELETIONS);
 	if (cm->ops->effect == EFFECT_EDITS_CONFIG) {
 		guard_edits(ck);
 		check_owners(ck, OWNED_CONFIGS);
 	}
+	if (cm->ops->effect == EFFECT_ADDS_PARTITIONS)
+		check_owners(ck, OWNED_PARTITIONS);
 	if (cm->ops->effect == EFFECT_ADDS_PARTITIONS && cm->n_items > 0)
 		return guard_new_partitions(ck, cm->items);
 	return true;

@@ -16,6 +16,10 @@ void check_protection(struct check *ck);
 struct finding obstacle_of_protection(const struct command *cm, const struct command_item *it,
 	const struct command_facts *fa, struct arena *ar);
 
+/* state_check.c. For an edit of a config. */
+bool item_ends_compaction(const struct command_item *it);
+bool item_removes_records(const struct command_item *it);
+
 /* reader_check.c. Each needs a round with all groups. */
 /* For the `removal` of ck->item. */
 void check_reader_losses(struct check *ck);

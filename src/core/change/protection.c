@@ -1,25 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The rule for internal and protected topics. It applies to each command by its `effect`. */
-#include "core/configs/configs.h"
-#include "core/removal/removal.h"
 #include "core/select/choice.h"
 #include "guards.h"
 
 /* The owner checks the policy at its start, even if retention would delete nothing. */
 static bool ends_needed_compaction(const struct command_item *it)
 {
-	return str_same(it->setting, "cleanup.policy") &&
-		!config_values_same(it->after, "compact") &&
-		topic_owner_needs(it->topic).compaction;
+	return item_ends_compaction(it) && topic_owner_needs(it->topic).compaction;
 }
 
 static bool can_harm(const struct command *cm, const struct command_item *it)
 {
 	if (cm->ops->effect != EFFECT_EDITS_CONFIG)
 		return true;
-	bool removes = it->removal->is_possible && edit_may_remove(it->setting);
-
-	return removes || ends_needed_compaction(it);
+	return item_removes_records(it) || ends_needed_compaction(it);
 }
 
 static enum protection protection_of(
@@ -113,10 +107,6 @@ void check_protection(struct check *ck)
 			check_error(ck, ob.kind, "%s", ob.text);
 		else
 			warn_of_owner(ck, tp);
-		if (ends_needed_compaction(it))
-			check_warn(ck, "needs-compaction",
-				"%s doesn't start unless cleanup.policy is compact.",
-				topic_owner_needs(tp->name).owner);
 	}
 	ck->item = NULL;
 }

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What a change of a topic costs its readers, and the resets that limit the cost. */
-#include <string.h>
-
 #include "base/array.h"
 #include "base/map.h"
 #include "core/configs/configs.h"
 #include "core/groups/readers.h"
+#include "core/groups/state_owner.h"
 #include "core/removal/removal.h"
 #include "guards.h"
 
@@ -158,23 +157,6 @@ void check_reader_losses(struct check *ck)
 
 /* ---- new partitions ---- */
 
-/* Kafka Streams begins such a name with its group's. The longest name that fits counts. */
-static const struct consumer_group *streams_owner(const struct traffic *tr, const char *topic)
-{
-	char name[TOPIC_NAME_MAX + 1];
-	bool is_of_streams = str_ends(topic, "-changelog") || str_ends(topic, "-repartition");
-
-	if (!is_of_streams ||
-		!str_copyn(name, sizeof(name), topic, (size_t)(strrchr(topic, '-') - topic)))
-		return NULL;
-	for (char *dash = strrchr(name, '-'); dash; dash = strrchr(name, '-')) {
-		*dash = '\0';
-		if (traffic_group(tr, name))
-			return traffic_group(tr, name);
-	}
-	return NULL;
-}
-
 static void check_streams(struct check *ck, const struct topic *tp)
 {
 	struct group_names names = { 0 };
@@ -182,7 +164,8 @@ static void check_streams(struct check *ck, const struct topic *tp)
 
 	for (size_t i = 0; i < ck->cl->n_topics; i++) {
 		const struct topic *own = ck->cl->topics[i];
-		const struct consumer_group *gr = streams_owner(ck->cl->traffic, own->name);
+		const struct consumer_group *gr =
+			state_owner_of(ck->cl, own, ck->out.text).streams_group;
 		bool is_affected = gr && (own == tp || group_is_reader(gr, tp->name));
 
 		if (is_affected && !map_set(named, gr->name, named))

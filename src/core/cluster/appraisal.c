@@ -4,6 +4,7 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "base/array.h"
 #include "base/mem.h"
 #include "base/str.h"
 
@@ -51,6 +52,11 @@ void appraisal_copy(const struct appraisal *from, struct appraisal *to)
 	to->groups = list_copy(from->groups, from->n_groups);
 	to->why_writes = mem_strdup_or_null(from->why_writes);
 	to->why_groups = mem_strdup_or_null(from->why_groups);
+	to->newest = mem_array(from->n_newest + 1, sizeof(*to->newest));
+	for (size_t i = 0; i < from->n_newest; i++) {
+		to->newest[i].topic = mem_strdup(from->newest[i].topic);
+		to->newest[i].record = from->newest[i].record;
+	}
 }
 
 void appraisal_fini(struct appraisal *ap)
@@ -59,6 +65,9 @@ void appraisal_fini(struct appraisal *ap)
 	list_free(ap->groups, ap->n_groups);
 	mem_free(&ap->why_writes);
 	mem_free(&ap->why_groups);
+	for (size_t i = 0; i < ap->n_newest; i++)
+		mem_free(&ap->newest[i].topic);
+	mem_free(&ap->newest);
 	*ap = (struct appraisal){ .n_active = 0 };
 }
 
@@ -72,8 +81,25 @@ void appraisal_add_group(struct appraisal *ap, const char *group)
 	list_add(&ap->groups, &ap->n_groups, group);
 }
 
+struct newest_record appraisal_newest(const struct appraisal *ap, const char *topic)
+{
+	static const struct newest_record unknown = { .state = NEWEST_UNKNOWN };
+
+	if (ap == NULL)
+		return unknown;
+	if (ap->newest_pending)
+		return (struct newest_record){ .state = NEWEST_PENDING };
+	size_t at = lower_bound(i, ap->n_newest, strcmp(ap->newest[i].topic, topic) < 0);
+
+	if (at == ap->n_newest || !str_same(ap->newest[at].topic, topic))
+		return unknown;
+	return ap->newest[at].record;
+}
+
 bool appraisal_says_same(const struct appraisal *a, const struct appraisal *b)
 {
+	if (a->newest_pending != b->newest_pending)
+		return false;
 	if (a->writes_pending != b->writes_pending || a->writes_known != b->writes_known || a->groups_pending != b->groups_pending ||
 	    a->groups_known != b->groups_known || !str_same(a->why_writes, b->why_writes) || !str_same(a->why_groups, b->why_groups))
 		return false;
@@ -84,6 +110,7 @@ bool appraisal_says_same(const struct appraisal *a, const struct appraisal *b)
 
 void appraisal_give_up(struct appraisal *ap, const char *why)
 {
+	ap->newest_pending = false;
 	if (ap->writes_pending) {
 		ap->writes_pending = ap->writes_known = false;
 		mem_free(&ap->why_writes);
@@ -136,7 +163,9 @@ const char *appraisal_groups_found(struct arena *ar, const struct appraisal *ap,
 	const char *names;
 
 	if (ap->n_groups == 0)
-		return arena_printf(ar, "No consumer group has offsets on %s.", these(n));
+		return arena_printf(ar,
+			"No consumer group has offsets on %s. kafops can't see readers that don't commit.",
+			these(n));
 	names = ap->groups[0];
 	for (size_t i = 1; i < ap->n_groups && i < NAMED_MAX; i++)
 		names = arena_printf(ar, "%s, %s", names, ap->groups[i]);

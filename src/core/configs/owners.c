@@ -59,13 +59,21 @@ static const struct owner owners[] = {
 	{
 		.name = "Strimzi",
 		.has_trace = has_strimzi,
-		.warnings[OWNED_CONFIGS] = "Strimzi reverts the configs of a topic that has a "
-					   "KafkaTopic: make the change there, or " UNMANAGE,
+		.warnings[OWNED_CONFIGS] =
+			"Strimzi reverts the configs of a topic that has a KafkaTopic: make the "
+			"change there, or " UNMANAGE
+			" Remove the annotation when spec.config has the values that should stay.",
 		.warnings[OWNED_DELETIONS] = "Strimzi recreates a topic that has a KafkaTopic, "
 					     "without its records: delete the KafkaTopic instead.",
 		.warnings[OWNED_MOVES] =
 			"Strimzi can remove the throttle list and a lowered min ISR from a topic "
-			"that has a KafkaTopic: for the run, " UNMANAGE,
+			"that has a KafkaTopic: for the run, " UNMANAGE
+			" Remove the annotation after the run.",
+		.warnings[OWNED_PARTITIONS] =
+			"Strimzi marks a KafkaTopic as not ready if its topic has more partitions: "
+			"raise spec.partitions there instead, or right after this change.",
+		.warnings[OWNED_FACTOR] = "Before you remove it, set spec.replicas to the new "
+					  "replication factor, or the KafkaTopic won't be ready.",
 	},
 	{
 		.name = "Cruise Control",

@@ -5,6 +5,7 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/traffic/answers.h"
+#include "core/traffic/newest.h"
 
 const char *traffic_why_incomplete(const struct traffic *tr)
 {
@@ -121,6 +122,17 @@ void appraise_readers(struct appraisal *ap, const struct cluster *cl, const stru
 	if (!ap->groups_known && tr->sees_groups == KNOW_ABSENT)
 		why = "no permission: this user needs DESCRIBE on the groups";
 	ap->why_groups = mem_strdup_or_null(why);
+}
+
+void appraise_newest(struct appraisal *ap, const struct cluster *cl, const struct strset *topics)
+{
+	ap->newest = mem_array(topics->n + 1, sizeof(*ap->newest));
+	ap->n_newest = topics->n;
+	ap->newest_pending = false;
+	for (size_t i = 0; i < topics->n; i++) {
+		ap->newest[i].topic = mem_strdup(topics->v[i]);
+		ap->newest[i].record = newest_record_of(cl, cluster_topic_find(cl, topics->v[i]));
+	}
 }
 
 bool has_any_end(const struct cluster *cl, const struct strset *topics)

@@ -12,6 +12,7 @@
 #include "core/removal/removal.h"
 #include "core/rescue/offline.h"
 #include "core/traffic/answers.h"
+#include "core/traffic/newest.h"
 #include "core/transactions/transactions.h"
 #include "rounds_parts.h"
 
@@ -371,6 +372,12 @@ struct traffic_step *round_next(
 		} else {
 			query_stage(&ns, round, round->n_steps++);
 		}
+		step = step_end(&ns);
+	}
+	if (!step && needs_have(needs, NEED_NEWEST_RECORDS)) {
+		struct next_step ns = step_begin(cl, needs);
+
+		serve(&ns, NEED_NEWEST_RECORDS, query_newest);
 		step = step_end(&ns);
 	}
 	bool has_more = needs_have(needs, NEEDS_OF_SURVEYS) && !cl->traffic->skips_groups;

@@ -179,7 +179,9 @@ static bool goes_on_link(const struct kclient *kc, const struct traffic_subject 
 static bool is_remote(const struct kclient *kc, const struct step_lane *lane,
 	const struct traffic_subject *subject)
 {
-	return kc->step->has_tiering && !lane->lacks_remote &&
+	bool spares_link = kc->step->has_tiering || kc->step->deadline.ms != 0;
+
+	return spares_link && !lane->lacks_remote &&
 		read_of_step(subject->kind)->type->reads_remote;
 }
 
@@ -240,6 +242,11 @@ static bool is_late(const struct kclient *kc, const struct step_lane *lane)
 	return mono_since(kc->now, lane->heard) >= patience(kc);
 }
 
+static bool is_past_deadline(const struct kclient *kc)
+{
+	return kc->step->deadline.ms != 0 && kc->now.ms >= kc->step->deadline.ms;
+}
+
 static void follow_remote(struct kclient *kc, struct step_lane *lane, struct klink *ln)
 {
 	bool has_failed = !remote_connect(ln);
@@ -270,6 +277,9 @@ static void lane_turn(struct kclient *kc, struct step_lane *lane)
 		give_up(kc, lane, ln ? klink_why(ln) : why_no_link(kc));
 	} else if (ln->state != LINK_UP && lane->n_open > 0) {
 		give_up(kc, lane, "the connection was lost");
+	} else if (is_past_deadline(kc)) {
+		withdraw(kc, lane);
+		skip_kind(kc, lane, "a search by time has no answer");
 	} else if (delay > patience(kc)) {
 		str_printf(why, sizeof(why), "this client is over its quota. Try again in %s",
 			UNITS_DUR(delay));
@@ -302,6 +312,8 @@ void steps_turn(struct kclient *kc)
 
 void steps_watch(struct kclient *kc)
 {
+	if (kc->step && kc->step->deadline.ms != 0)
+		kclient_wake_at(kc, kc->step->deadline);
 	for (size_t i = 0; i < kc->n_lanes; i++)
 		if (kc->lanes[i].answered < kc->lanes[i].end)
 			kclient_wake_at(kc, (mono_ms){ kc->lanes[i].heard.ms + patience(kc) });

@@ -57,6 +57,22 @@ bool appraisal_text_groups(const struct appraisal *ap, size_t n_topics, struct s
 	return is_warning;
 }
 
+const char *newest_record_text(const struct newest_record *newest, struct arena *ar)
+{
+	enum { CLOCK_SKEW_MS = 60000 };
+	static const char *const states[] = {
+		[NEWEST_UNKNOWN] = "unknown", [NEWEST_PENDING] = "pending", [NEWEST_NONE] = "none"
+	};
+
+	if (newest->state != NEWEST_FOUND)
+		return states[newest->state];
+	if (newest->age < -CLOCK_SKEW_MS)
+		return "future";
+	if (newest->age < 1000)
+		return "now";
+	return arena_printf(ar, "%s ago", UNITS_AGE(newest->age));
+}
+
 bool appraisal_text_covers(const struct appraisal *ap, const struct finding *fi)
 {
 	static const char *const kinds[] = { "last-writes-unknown", "no-writes", "consumer-groups", "consumer-groups-unknown", "no-consumer-groups" };

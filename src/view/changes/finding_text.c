@@ -16,8 +16,8 @@ static void put_key(const struct finding *fi, struct strbuf *key)
 
 	if (fi->cause != NULL)
 		text = fi->cause;
-	else if (fi->text_of_many != NULL && finding_rank(fi) == WARNS_OF_WRITES)
-		text = fi->text_of_many; /* each topic has its own rate */
+	else if (fi->text_of_many != NULL && finding_shows_use(fi))
+		text = fi->text_of_many; /* each topic has its own rate or owner */
 	strbuf_clear(key);
 	strbuf_printf(key, "%d %s: %s", (int)fi->severity, or_unknown(fi->kind), text);
 }

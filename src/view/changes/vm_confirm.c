@@ -14,7 +14,10 @@
 #include "view/changes/finding_text.h"
 #include "view/text/share_text.h"
 
-enum { SHORT_LIST = 6, DETAIL_COLUMNS = 16, NUMBERS_COLUMNS = 46, RATE_COLUMNS = 12 };
+enum { SHORT_LIST = 6, DETAIL_COLUMNS = 16, TOPIC_COLUMNS = 52 };
+
+/* What follows the name of a topic that is to be deleted. */
+#define TOPIC_ROW "%5s  %8s %9s %10s  %s"
 
 /* All that one page is made of. */
 struct confirm_page {
@@ -48,36 +51,19 @@ static size_t name_columns(const struct command *cm, size_t most)
 	return widest;
 }
 
-/* NULL: unknown. */
-static const char *rate_of(struct arena *ar, const struct command_item *it)
+static const char *detail_of(struct arena *ar, const struct command_item *it)
 {
-	return it->has_rates ? command_rate_text(ar, it->bytes_per_s, it->records_per_s) : NULL;
-}
-
-static bool has_any_rate(const struct confirm_page *cp)
-{
-	for (size_t i = 0; i < cp->cm->n_items; i++)
-		if (rate_of(cp->ar, &cp->cm->items[i]) != NULL)
-			return true;
-	return false;
-}
-
-static const char *detail_of(struct arena *ar, const struct command_item *it, bool shows_rate)
-{
-	const char *amounts = "?";
+	const char *size = "?", *rate = NULL;
 
 	if (it->detail != NULL)
 		return it->detail;
 	if (it->size_bytes >= 0)
-		amounts = arena_strdup(ar, UNITS_BYTES_SO_FAR(it->size_bytes, it->size_is_whole));
-	if (shows_rate) {
-		const char *rate = rate_of(ar, it);
-
-		amounts = arena_printf(ar, "%8s  %9s", amounts, rate != NULL ? rate : "? B/s");
-	}
-	return arena_printf(ar, "%5s partition%s %6s replica%s  %s", UNITS_COUNT(it->n_partitions),
-		it->n_partitions == 1 ? " " : "s", UNITS_COUNT(it->n_replicas),
-		it->n_replicas == 1 ? " " : "s", amounts);
+		size = arena_strdup(ar, UNITS_BYTES_SO_FAR(it->size_bytes, it->size_is_whole));
+	if (it->has_rates)
+		rate = command_rate_text(ar, it->bytes_per_s, it->records_per_s);
+	return arena_printf(ar, TOPIC_ROW, UNITS_COUNT(it->n_partitions),
+		UNITS_COUNT(it->n_replicas), size, rate != NULL ? rate : "?",
+		newest_record_text(&it->newest, ar));
 }
 
 static enum cell_style style_of(const struct command_item *it)
@@ -91,20 +77,22 @@ static enum cell_style style_of(const struct command_item *it)
 
 static void put_items(struct confirm_page *cp)
 {
-	size_t room = page_columns(cp->pg),
-	       rest = cp->cm->items[0].detail != NULL ? DETAIL_COLUMNS : NUMBERS_COLUMNS;
-	bool shows_rates = has_any_rate(cp);
+	bool has_topics = cp->cm->items[0].detail == NULL;
+	size_t room = page_columns(cp->pg), rest = has_topics ? TOPIC_COLUMNS : DETAIL_COLUMNS;
 	size_t columns;
 
-	if (shows_rates)
-		rest += RATE_COLUMNS;
 	if (cp->cm->ops->detail_columns > 0)
 		rest = cp->cm->ops->detail_columns;
 	columns = name_columns(cp->cm, room > rest ? room - rest : 0);
+	if (has_topics)
+		page_row(cp->pg, "", "",
+			arena_printf(cp->ar, "%*s  " TOPIC_ROW, (int)columns, "", "PARTS",
+				"REPLICAS", "SIZE", "WRITES", "NEWEST RECORD"),
+			CELL_DIM);
 
 	for (size_t i = 0; i < cp->cm->n_items; i++) {
 		const struct command_item *it = &cp->cm->items[i];
-		const char *name = it->name, *detail = detail_of(cp->ar, it, shows_rates);
+		const char *name = it->name, *detail = detail_of(cp->ar, it);
 		bool has_key = change_can_deselect(cp->cg);
 
 		if (utf8_columns(name) > columns) {
@@ -151,7 +139,7 @@ static void put_group(struct page *pg, const char *before, const struct finding_
 	enum cell_style style = styles[sv];
 	SCOPED_STRBUF(text);
 
-	if (finding_rank(fg->first) == WARNS_OF_WRITES)
+	if (finding_shows_use(fg->first))
 		style = CELL_WRONG;
 	strbuf_put(&text, before);
 	finding_group_text(fg, n_items, &text);
@@ -432,6 +420,7 @@ static uint64_t digest_of(const struct confirm_page *cp)
 	for (size_t i = 0; i < cp->cm->n_items; i++) {
 		hash = hash_int(hash, cp->cm->items[i].state);
 		hash = hash_int(hash, cp->cm->items[i].bytes_per_s < 0);
+		hash = hash_int(hash, cp->cm->items[i].newest.state);
 	}
 	for (size_t i = 0; i < cg->findings.n; i++)
 		hash = hash_text(hash, cg->findings.v[i].text);

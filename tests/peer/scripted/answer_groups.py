@@ -14,7 +14,7 @@ def groups(request):
     request.begin("groups")
     cluster = request.cluster
     hidden = errors.GROUP_AUTHORIZATION_FAILED
-    entries = [text(name) + text("consumer") for name, group in cluster.groups.items()
+    entries = [text(name) + text(group.protocol) for name, group in cluster.groups.items()
                if group.listed and cluster.coordinator_of(group) == request.broker
                and request.error(name) != hidden]
     error = 0 if request.error() == hidden else request.error()

@@ -51,12 +51,13 @@ def search(partition, wanted_ms):
         return -1, -1
     first, last = partition.dated or (partition.start, partition.end - 1)
     now_ms = int(time.time() * 1000)
-    offset = max(first, last - (now_ms - wanted_ms) // 1000)
+    last_ms = now_ms - partition.idle_seconds * 1000
+    offset = max(first, last - (last_ms - wanted_ms) // 1000)
     if partition.future_record is not None and offset >= partition.future_record:
         return now_ms + DAY_MS, partition.future_record
     if offset > last:
         return -1, -1
-    return now_ms - (last - offset) * 1000, offset
+    return last_ms - (last - offset) * 1000, offset
 
 
 def fetch(request):

@@ -83,8 +83,10 @@ class Partition:
     end: int = 100
     withholds_end: bool = False  # only a replica's request gets the end
     # The first and the last offset that a search by time can find (default: the whole log). The records
-    # are one second apart, and the last one is written now. If empty, no record has a timestamp.
+    # are one second apart, and the last one is `idle_seconds` old.
+    # If empty, no record has a timestamp.
     dated: list = None
+    idle_seconds: int = 0
     future_record: int = None  # the offset of a record that is dated tomorrow
     logs: dict[int, Log] = default({})  # by broker, for the replicas that differ from the leader
     producers: dict[int, Producer] = default({})
@@ -116,6 +118,7 @@ class Group:
     members: dict[str, Member] = default({})
     coordinator: int = None  # default: the leader of __consumer_offsets-0, or else the controller
     listed: bool = True  # in ListGroups
+    protocol: str = "consumer"
 
 
 @dataclass(frozen=True)

@@ -81,7 +81,7 @@ static void groups_are_named_with_how_many_were_looked_at(void **state)
 	ap.groups_known = true;
 	assert_groups(&ap, true, "Checked 900 of 5,000 consumer groups. Others may have offsets on these topics, too.");
 	ap.groups_seen = 5000;
-	assert_groups(&ap, false, "No consumer group has offsets on these topics.");
+	assert_groups(&ap, false, "No consumer group has offsets on these topics. kafops can't see readers that don't commit.");
 	ap.groups = groups;
 	ap.n_groups = 2;
 	assert_groups(&ap, true, "Consumer groups with offsets on these topics: analytics, audit.");

@@ -339,12 +339,14 @@ static void check_writers(struct check *ck, const struct topic *tp)
 	it->bytes_per_s = rate_of_bytes(ck->cl, tp, NULL, WINDOW_RECENT).per_s;
 	it->records_per_s = rate_of_records(ck->cl, tp, NULL, WINDOW_RECENT).per_s;
 	it->has_rates = true;
+	it->newest = appraisal_newest(ap, tp->name);
 	if (it->bytes_per_s > 0 || it->records_per_s > 0) {
 		rate = command_rate_text(ck->out.text, it->bytes_per_s, it->records_per_s);
 	} else if (!is_active(ap, tp->name)) {
 		ck->out.awaits_writes |= ap != NULL && ap->writes_pending && !is_still_idle(ck, tp);
 		return;
 	}
+	it->newest = (struct newest_record){ .state = NEWEST_FOUND, .age = 0 };
 	own->n_written++;
 	if (it->bytes_per_s > 0) {
 		own->n_with_bytes++;
@@ -403,6 +405,7 @@ static void check_topic(struct check *ck, const struct topic *tp)
 	const struct deletion *de = ck->fa->ds ? deletions_find(ck->fa->ds, ck->item->name) : NULL;
 
 	ck->item->has_rates = false;
+	ck->item->newest.state = NEWEST_UNKNOWN;
 	if (!check_same(ck, tp))
 		return;
 	if (is_queued(tp, de, ck->fa->now)) {
@@ -510,6 +513,12 @@ enum warning_rank finding_rank(const struct finding *fi)
 	} ranks[] = {
 		{ "last-writes", WARNS_OF_WRITES },
 		{ "auto-create", WARNS_OF_WRITES },
+		{ "program-state", WARNS_OF_STATE },
+		{ "streams-state", WARNS_OF_STATE },
+		{ "compacted", WARNS_OF_STATE },
+		{ "needs-compaction", WARNS_OF_STATE },
+		{ "protected", WARNS_OF_STATE },
+		{ "reserved-name", WARNS_OF_STATE },
 		{ "last-writes-unknown", WARNS_OF_UNKNOWN_WRITES },
 		{ "consumer-groups", WARNS_OF_READERS },
 		{ "consumer-groups-unknown", WARNS_OF_READERS },
@@ -521,6 +530,11 @@ enum warning_rank finding_rank(const struct finding *fi)
 		if (str_same(fi->kind, ranks[i].kind))
 			return ranks[i].rank;
 	return WARNS_OF_OTHER;
+}
+
+bool finding_shows_use(const struct finding *fi)
+{
+	return finding_rank(fi) == WARNS_OF_WRITES || finding_rank(fi) == WARNS_OF_STATE;
 }
 
 /* A question that is still open, or was never asked, is no warning. */

@@ -138,6 +138,7 @@ static void check_effects(struct check *ck)
 			->is_volatile = true;
 		check_stopped_copies(ck);
 		check_groups(ck);
+		check_program_state(ck);
 	}
 	if (n_broken > 0)
 		check_warn(ck, "failed-disk",
