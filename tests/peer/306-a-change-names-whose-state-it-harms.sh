@@ -85,6 +85,8 @@ is 'the end of compaction names the owner' "$(owner shop-totals-changelog)" 'Kaf
 is '... even if it removes nothing' "$(kinds etl-offsets cleanup.policy=delete,retention.ms=-1)" \
     '0 ["needs-compaction","program-state"]'
 is 'a harmless edit does not' "$(kinds shop-totals-changelog max.message.bytes=4000000)" '0 []'
+is 'a segment below the largest batch gets a warning' "$(kinds old segment.bytes=2000000)" '0 ["small-segments"]'
+is '... and one that holds it does not' "$(kinds old segment.bytes=3000000)" '0 []'
 is 'a guess allows new partitions' "$(answer_of '.items[].action' add-partitions --topic my_connect_configs --total 2)" \
     '0 "would-add"'
 ok '... but says what they break' warns 'Kafka Connect .* needs exactly one partition'

@@ -2,6 +2,7 @@
 /* The texts about moves: progress, why a move waits, and what safely helps. */
 #include "view/moves/move_text.h"
 #include "core/cluster/assignment.h"
+#include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
 #include "core/configs/retention.h"
 #include "core/throttles/throttle_effect.h"
@@ -112,6 +113,12 @@ static const struct move_advice remote_unread = { "check remote storage",
 	"If remote storage has failed, the copy begins by itself after the repair.",
 	"Check remote storage and the topic __remote_log_metadata. Then search server.log of "
 	"broker @ for this partition." };
+static const struct move_advice small_segments = { "check segment.bytes",
+	"The copy doesn't grow. A batch may be larger than the topic's segment.bytes. If so, raise "
+	"that to max.message.bytes, cancel the move, and start it again.",
+	"No replica can copy such a batch, and a restart alone doesn't help.",
+	"Search the target's server.log for RecordBatchTooLargeException. If it has none, check "
+	"that the throttle is above the write rate." };
 static const struct move_advice no_isr = { "no leader",
 	"The partition has no leader and no in-sync replica.",
 	"The copy starts when the partition has a leader.",
@@ -147,6 +154,24 @@ static bool may_wait_for_remote(const struct cluster *cl, const struct move *mv)
 	return tp && topic_has_remote_data(cl, tp);
 }
 
+static bool may_exceed_segment(const struct cluster *cl, const struct move *mv)
+{
+	/* Kafka's default limit is 1 MiB and this header, so it hardly exceeds segments of 1 MiB. */
+	enum { BATCH_HEADER_BYTES = 12 };
+	const struct topic *tp = cluster_topic_find(cl, mv->topic);
+	const struct broker *br = cluster_broker_find(cl, mv->waits_for);
+	bool is_cause_guessed = mv->blocker == MOVE_NO_GROWTH || mv->blocker == MOVE_OLD_COPY ||
+		mv->blocker == MOVE_LEADER_THROTTLE || mv->blocker == MOVE_SHARED_RATE;
+
+	if (!tp || !is_cause_guessed)
+		return false;
+	const char *largest = kafka_config_find(&tp->config, "max.message.bytes");
+
+	if (!largest)
+		largest = broker_setting(br, "message.max.bytes");
+	return retention_of(tp, br).segment_bytes < retention_limit(largest, 1) - BATCH_HEADER_BYTES;
+}
+
 static struct move_advice blocker_advice(
 	const struct cluster *cl, const struct move *mv, struct arena *ar)
 {
@@ -165,6 +190,8 @@ static struct move_advice blocker_advice(
 		ad.help = "Check the throttle and server.log of broker @. To copy again from the "
 			  "start, move the replica to its current log dir, then to the target log "
 			  "dir.";
+	if (may_exceed_segment(cl, mv))
+		ad = small_segments;
 	if (may_wait_for_remote(cl, mv))
 		ad = remote_unread;
 	return (struct move_advice){ with_broker(ad.brief, id, ar), with_broker(ad.why, id, ar),

@@ -166,6 +166,20 @@ static int64_t number_of(const char *text)
 	return text && str_to_i64(text, 0, INT64_MAX, &n) ? n : -1;
 }
 
+/* A broker refuses to append a batch that exceeds a segment, even as a follower (UnifiedLog). */
+static void check_segment_size(struct check *ck, const struct described_topic *dt, int64_t segment)
+{
+	int64_t batch =
+		number_of(config_after(dt, (struct config_edits){ 0 }, "max.message.bytes"));
+
+	if (segment >= 0 && segment < batch)
+		check_warn(ck, "small-segments",
+			"segment.bytes is below max.message.bytes (%lld). If the log has a batch "
+			"that is larger than a segment, no replica can copy it, and a move never "
+			"ends. Brokers also refuse such batches from producers.",
+			(long long)batch);
+}
+
 void check_config_effect(struct check *ck, const struct topic *tp)
 {
 	const struct described_topic *dt = described_find(ck->cl, tp->name);
@@ -179,6 +193,8 @@ void check_config_effect(struct check *ck, const struct topic *tp)
 		check_blockers(ck);
 	if (str_same(key, "min.insync.replicas"))
 		check_min_isr(ck, tp, number_of(new));
+	else if (str_same(key, "segment.bytes"))
+		check_segment_size(ck, dt, number_of(new));
 	else if (str_same(key, "max.message.bytes") && number_of(new) < number_of(old))
 		check_warn(ck, "smaller-records", "Brokers will refuse batches larger than %s.",
 			UNITS_BYTES(number_of(new)));
