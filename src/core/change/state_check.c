@@ -138,8 +138,9 @@ static void check_compacted(
 static void merge_owners(const struct state_checker *sc)
 {
 	struct findings *fs = &sc->ck->out;
-	const char *text = arena_printf(sc->ar, "These programs probably store their state here: %s.",
-		names_text(&sc->owners, sc->ar));
+	const char *text =
+		arena_printf(sc->ar, "These programs probably store their state here: %s.",
+			names_text(&sc->owners, sc->ar));
 
 	for (size_t i = 0; i < fs->n; i++)
 		if (str_same(fs->v[i].kind, "program-state"))

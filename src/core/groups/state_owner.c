@@ -116,9 +116,11 @@ static const struct consumer_group *application_of(const struct traffic *tr, con
 /* `application` may be NULL. */
 static struct state_owner of_streams(const char *application, const char *reason, struct arena *ar)
 {
-	struct state_owner owner = { .name = "Kafka Streams",
+	struct state_owner owner = {
+		.name = "Kafka Streams",
 		.reason = reason,
-		.loss = "Without these records, it can compute wrong results and report no error." };
+		.loss = "Without these records, it can compute wrong results and report no error."
+	};
 
 	if (application)
 		owner.name = arena_printf(ar, "Kafka Streams application %s", application);

@@ -35,11 +35,30 @@ static void check_controller(struct report *rp, const struct cluster *cl)
 			"until there is one.");
 }
 
-static void check_owners(struct report *rp, const struct cluster *cl)
+static bool changes_factor(const struct plan_check *ck)
 {
-	for (const struct owner *ow = NULL; (ow = owner_next(cl, ow));)
-		if (ow->warnings[OWNED_MOVES])
-			REPORT(rp, KIND_OWNER, BROKER_NONE, NULL, "%s", ow->warnings[OWNED_MOVES]);
+	void *value;
+
+	for (struct map_iter it = map_iter(ck->topics); map_next(&it, NULL, &value);) {
+		const struct topic_sums *sums = value;
+
+		if (sums->change.sum != 0)
+			return true;
+	}
+	return ck->n_shrunk > 0;
+}
+
+static void check_owners(struct report *rp, const struct plan_check *ck)
+{
+	for (const struct owner *ow = NULL; (ow = owner_next(ck->fa->cl, ow));) {
+		const char *of_moves = ow->warnings[OWNED_MOVES];
+		const char *of_factor = ow->warnings[OWNED_FACTOR];
+
+		if (of_factor && changes_factor(ck))
+			REPORT(rp, KIND_OWNER, BROKER_NONE, NULL, "%s %s", of_moves, of_factor);
+		else if (of_moves)
+			REPORT(rp, KIND_OWNER, BROKER_NONE, NULL, "%s", of_moves);
+	}
 }
 
 static void check_other_moves(struct report *rp, const struct plan_check *ck)
@@ -395,7 +414,7 @@ void check_whole_rules(struct report *rp, const struct plan_check *ck)
 	announce_cancel(rp, ck);
 	if (ck->by_mark[MARK_CHANGED]) {
 		check_controller(rp, ck->fa->cl);
-		check_owners(rp, ck->fa->cl);
+		check_owners(rp, ck);
 		if (!ck->fa->is_for_run) /* the start of a run checks them */
 			check_other_moves(rp, ck);
 	} else if (!ck->by_severity[SEVERITY_ERROR]) {
