@@ -162,7 +162,9 @@ static void sum_up_rescue(const struct state_checker *sc)
 
 static void sum_up(const struct state_checker *sc)
 {
-	if (sc->ck->cm->ops == &command_rescue)
+	const struct command *cm = sc->ck->cm;
+
+	if (cm->n_items > 0 && cm->items[0].rescue)
 		sum_up_rescue(sc);
 	else if (map_count(sc->owners.seen) > NAMED_MAX)
 		merge_owners(sc);
