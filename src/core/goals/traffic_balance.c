@@ -2,7 +2,8 @@
 /*
  * Balances traffic: a weight is a rate. Objective, in this order: the broker that leads the most
  * comes within the tolerance, then the broker that writes the most, the fewest bytes are copied,
- * the fewest partitions change. No partition's rack spread gets worse.
+ * the fewest partitions change, the other brokers are even.
+ * No partition's rack spread gets worse.
  *
  * A descent makes the single changes that reduce the squared excess of the brokers. The search
  * repeats it after random changes to the busiest partitions. It tries leaders alone before copies.
@@ -416,29 +417,95 @@ static void prepare(struct traffic_search *se)
 	}
 }
 
+static void relieve_busiest(struct traffic_search *se)
+{
+	struct layout_copy leaders_only = { 0 }, with_copies = { 0 };
+
+	search(se, false);
+	if (is_even(se, LED) && is_even(se, WRITTEN))
+		return;
+	save(se, &leaders_only);
+	sort_by_gain(se);
+	search(se, true);
+	if (is_even(se, LED) && is_even(se, WRITTEN))
+		return;
+	/* The tolerance is out of reach. Copy no more than it takes to come near the best plan. */
+	for (enum measure by = 0; by < MEASURES; by++)
+		if (!is_even(se, by))
+			set_limit(se, by, busiest(se, by), 0.5);
+	save(se, &with_copies);
+	restore(se, &leaders_only);
+	if (!is_even(se, LED) || !is_even(se, WRITTEN))
+		restore(se, &with_copies);
+	search(se, true);
+}
+
+/* ---- the other brokers ---- */
+
+/* Afterwards, `to` has less than `from` has now. */
+static bool evens(
+	const struct traffic_search *se, enum measure by, int from, int to, int64_t weight)
+{
+	return load_of(se, by, to) + weight < load_of(se, by, from);
+}
+
+static bool redirect_leader(struct traffic_search *se, struct part *part)
+{
+	int before = part->leader;
+
+	for (int r = 0; r < part->n; r++) {
+		struct shift sh = { .node = part->replicas[0].node, .leader = r };
+
+		if (evens(se, LED, leading(part), part->replicas[r].node, part->weight) &&
+			is_allowed(se->pm, part, sh))
+			apply(se->pm, part, sh);
+	}
+	return part->leader != before;
+}
+
+static bool redirect_copy(struct traffic_search *se, struct part *part, int r)
+{
+	const struct replica *re = &part->replicas[r];
+	int before = re->node;
+
+	for (int node = 0; node < se->pm->n_nodes; node++) {
+		struct shift sh = { .replica = r, .node = node, .leader = part->leader };
+		bool harms_leaders = replica_leads(re) &&
+			load_of(se, LED, node) + part->weight > load_of(se, LED, re->node);
+
+		if (evens(se, WRITTEN, re->node, node, part->weight) && !harms_leaders &&
+			is_allowed(se->pm, part, sh))
+			apply(se->pm, part, sh);
+	}
+	return re->node != before;
+}
+
+/* The search scores only the busiest brokers. This gives its changes the quietest targets. */
+static void even_out_changes(struct traffic_search *se)
+{
+	bool has_changed = true;
+
+	for (int pass = 0; pass < PASSES && has_changed; pass++) {
+		has_changed = false;
+		for (size_t i = 0; i < se->n; i++) {
+			struct part *part = se->by_rate[i];
+
+			for (int r = 0; r < part->n; r++)
+				if (replica_is_copy(&part->replicas[r]))
+					has_changed |= redirect_copy(se, part, r);
+			if (leading(part) != part->replicas[0].home)
+				has_changed |= redirect_leader(se, part);
+		}
+	}
+}
+
 void balance_traffic(struct placement *pm)
 {
 	struct traffic_search se = { .pm = pm, .budget = pm->budget };
-	struct layout_copy leaders_only = { 0 }, with_copies = { 0 };
 
 	prepare(&se);
 	if (se.n == 0)
 		return;
-	search(&se, false);
-	if (is_even(&se, LED) && is_even(&se, WRITTEN))
-		return;
-	save(&se, &leaders_only);
-	sort_by_gain(&se);
-	search(&se, true);
-	if (is_even(&se, LED) && is_even(&se, WRITTEN))
-		return;
-	/* The tolerance is out of reach. Copy no more than it takes to come near the best plan. */
-	for (enum measure by = 0; by < MEASURES; by++)
-		if (!is_even(&se, by))
-			set_limit(&se, by, busiest(&se, by), 0.5);
-	save(&se, &with_copies);
-	restore(&se, &leaders_only);
-	if (!is_even(&se, LED) || !is_even(&se, WRITTEN))
-		restore(&se, &with_copies);
-	search(&se, true);
+	relieve_busiest(&se);
+	even_out_changes(&se);
 }

@@ -70,6 +70,27 @@ CLAIM(busy_leaders_that_are_even_stay)
 	assert_int_equal(plan->n, 4);
 }
 
+/* The search is random, and each further broker gives it another course. */
+CLAIM(the_changes_that_the_busiest_broker_needs_even_out_the_others)
+{
+	for (int32_t id = 4; id < 12; id++) {
+		fixture_plan_broker(fp, id);
+		measure("1,2,3 1,2,3 1,2,3 1,2,3", "2222", 30);
+		assert_contains(finals(balance(""), RATE_LED), "4 2 2 0");
+		assert_int_equal(plan->n, 2);
+	}
+}
+
+CLAIM(the_copies_that_the_busiest_broker_needs_even_out_the_others)
+{
+	for (int32_t id = 4; id < 12; id++) {
+		fixture_plan_broker(fp, id);
+		measure("1 1 1 1 2 3", "222200", 30);
+		assert_contains(finals(balance(""), RATE_WRITTEN), "4 2 2 0");
+		assert_int_equal(plan->n, 2);
+	}
+}
+
 CLAIM(the_smaller_of_two_busy_partitions_is_copied)
 {
 	measure("1 1 2 3 4", "33330", 30);
@@ -173,6 +194,8 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		WORLD_TEST(leaders_change_before_anything_is_copied),
 		WORLD_TEST(busy_leaders_that_are_even_stay),
+		WORLD_TEST(the_changes_that_the_busiest_broker_needs_even_out_the_others),
+		WORLD_TEST(the_copies_that_the_busiest_broker_needs_even_out_the_others),
 		WORLD_TEST(the_smaller_of_two_busy_partitions_is_copied),
 		WORLD_TEST(followers_move_if_brokers_write_unevenly),
 		WORLD_TEST(racks_full_disks_and_limits_hold),
