@@ -155,6 +155,18 @@ static bool is_less(struct result a, struct result b)
 	return a.miss < b.miss || (a.miss == b.miss && a.moved < b.moved);
 }
 
+/* A balance of bytes that misses its band copies at most 50 bytes to come one byte nearer. */
+static bool is_better(const struct trial *tr, struct result a, struct result b)
+{
+	bool both_miss = a.miss > 0 && b.miss > 0 && b.miss < INT64_MAX;
+
+	if (!balances(tr) || tr->kind == GOAL_SPREAD_LEADERS || !both_miss)
+		return is_less(a, b);
+	a.miss = 50 * a.miss + a.moved;
+	b.miss = 50 * b.miss + b.moved;
+	return is_less(a, b);
+}
+
 /* Without sizes, the counts say all about a state. */
 static bool is_repeat(struct exhaustion *ex, const struct state *st)
 {
@@ -178,7 +190,7 @@ static void try_all(struct exhaustion *ex, int part, const struct state *st)
 
 	least.miss += ex->rest[part].miss;
 	least.moved += ex->rest[part].moved;
-	if (!is_less(least, ex->best) || (tr->max_bytes && least.moved > tr->max_bytes) ||
+	if (!is_better(tr, least, ex->best) || (tr->max_bytes && least.moved > tr->max_bytes) ||
 		(ex->memo && is_repeat(ex, st)))
 		return;
 	if (part == tr->n_parts) {

@@ -2,6 +2,7 @@
 /*
  * Balances brokers or log dirs. Objective, in this order: the smallest total distance of the loads
  * from the band, the least weight copied, even loads. No partition's rack spread gets worse.
+ * If the band is out of reach, a smaller distance must be worth its copies (score_is_better).
  */
 #include "balancer.h"
 #include "optimise.h"

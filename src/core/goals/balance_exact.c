@@ -142,7 +142,7 @@ static bool is_hopeless(const struct search *se, const struct level *level,
 	int64_t distance = outlook->excess + outlook->deficit;
 
 	if (distance != best.distance)
-		return distance > best.distance;
+		return score_is_better(best, (struct score){ distance, copied });
 	best.copied += se->breaks_ties;
 	return copied >= best.copied || copied + bound_copied(level, loads, outlook) >= best.copied;
 }

@@ -146,7 +146,8 @@ static bool give_one(struct greedy *gr, int node, int gain, bool spares_leaders)
 		heaviest = gr->pm->budget;
 	while (heaviest > 0 && load_of(gr, node) > gr->band.low && range->next < range->end) {
 		struct queued next = gr->queue[range->next++];
-		struct score bar = { gr->score.distance - gain * next.weight, INT64_MAX };
+		struct score bar = { .distance = gr->score.distance - gain * next.weight,
+			.copied = gr->score.copied + next.weight + 1 };
 		struct replica *re = next.re;
 
 		if (next.weight > heaviest)

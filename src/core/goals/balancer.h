@@ -18,9 +18,21 @@ struct balancer {
 	struct score best_score;
 };
 
+/*
+ * Outside the band, one byte less of distance is worth so many copied bytes. A shift between two
+ * nodes counts at both, so copies must shift at least 1 % of their size.
+ */
+enum { COPIED_PER_DISTANCE = 50 };
+
 static inline bool score_is_better(struct score a, struct score b)
 {
-	return a.distance != b.distance ? a.distance < b.distance : a.copied < b.copied;
+	if (a.distance == b.distance)
+		return a.copied < b.copied;
+	if (a.distance <= 0 || b.distance <= 0)
+		return a.distance < b.distance;
+	if (a.distance < b.distance)
+		return b.distance - a.distance > (a.copied - b.copied) / COPIED_PER_DISTANCE;
+	return a.distance - b.distance <= (b.copied - a.copied) / COPIED_PER_DISTANCE;
 }
 
 /* Both begin and end with every replica at home, and update `best` if they find a better one. */

@@ -407,6 +407,30 @@ static void dir_moves_on_two_brokers_share_an_entry(void **state)
 	expect(GOAL_BALANCE_DIRS, "2,1", "t1=1/d2,2/d2");
 }
 
+static void given_in_two_dirs(const char *assignment, const int64_t *sizes)
+{
+	given("-", assignment, 1);
+	fixture_plan_dirs(fp, 2, 0);
+	for (int i = 0; sizes[i] > 0; i++)
+		partition(i)->bytes = sizes[i];
+}
+
+static void no_replicas_swap_for_a_negligible_gain(void **state)
+{
+	given_in_two_dirs("1 1 1 1/d2 1/d2 1/d2 1/d2",
+		(int64_t[]){ 1002532, 1002288, 1161, 3006470, 1002470, 1002348, 1161, 0 });
+	expect(GOAL_BALANCE_DIRS, "1", "t4=1/d1 t6=1/d1 warning:not-balanced");
+}
+
+static void a_replica_changes_its_broker_only_for_a_real_gain(void **state)
+{
+	given("--", "1 2 2", 1000000);
+	partition(1)->bytes = 1000060;
+	expect(GOAL_REBALANCE, "", "warning:not-balanced info:nothing-to-do");
+	partition(1)->bytes = 1200000;
+	expect(GOAL_REBALANCE, "", "t2=1 warning:not-balanced");
+}
+
 static void a_replica_that_is_moving_between_dirs_counts_at_its_target(void **state)
 {
 	(void)state;
@@ -986,6 +1010,8 @@ UNIT_MAIN()
 		TEST(a_new_broker_gets_its_share_of_bytes_leaders_and_empty_partitions),
 		TEST(a_band_that_is_out_of_reach_is_reported),
 		TEST(dir_moves_on_two_brokers_share_an_entry),
+		TEST(no_replicas_swap_for_a_negligible_gain),
+		TEST(a_replica_changes_its_broker_only_for_a_real_gain),
 		TEST(a_replica_that_is_moving_between_dirs_counts_at_its_target),
 		TEST(absurd_sizes_count_as_unknown),
 		TEST(optional_moves_leave_partitions_with_a_dead_replica_alone),
