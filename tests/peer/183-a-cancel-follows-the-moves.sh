@@ -34,6 +34,11 @@ ok '... and the page says why' screen_has 'The move of 1 partition has ended'
 wait_text 'billing 0 (not moving now)'
 is 'no moved partition is said to stay on its old broker, and no new move joins' \
     "$(listed)" 'orders:1001 audit:1001 billing:1002'
+given "{topics: {$(topic audit "($moving + {isr: [1002], leader: 1002})")}}"
+ok 'a new finding appears' wait_text 'REFUSED'
+keys Enter
+ok '... and needs another Enter' screen_has 'The check has a new finding'
+is '... before anything is sent' "$(requests 'reassign\b')" 0
 ok 'the typed count survives' screen_has 'to cancel: 4'
 keys Enter
 ok '... and confirms the rest' poll has_requests 'reassign\b' 1

@@ -131,11 +131,19 @@ void runs_offer_cancel(struct console *co, bool wants_all)
 		console_say(co, false, NOTHING_MOVES);
 }
 
-static bool has_changed(struct console *co, enum gate_verdict verdict)
+static bool cancel(struct console *co, const char *text, struct err *err);
+
+static void ask(struct console *co, const char *typed, enum gate_verdict verdict)
 {
+	console_ask(co,
+		(struct ui_question){
+			"Type how many partitions to cancel: ", "Esc leaves the moves as they are.",
+			.answer = cancel, .must_be_typed = true },
+		typed);
 	if (verdict == GATE_CHANGED)
-		console_say(co, true, "%s", UNSENT(.event = "The check has a new finding"));
-	return verdict == GATE_CHANGED;
+		err_set(&co->mistake, ERR_REFUSED, "%s",
+			UNSENT(.event = "The check has a new finding",
+				.advice = "Read it, then confirm."));
 }
 
 /* Moves end while the operator types, so an earlier and larger count confirms the rest too. */
@@ -166,8 +174,10 @@ static bool cancel(struct console *co, const char *text, struct err *err)
 		return false;
 	verdict = runner_confirm_cancel(
 		co->world.runner, &ru->cancel.offer, ru->form.cancel_run, err);
-	if (has_changed(co, verdict))
+	if (verdict == GATE_CHANGED) {
+		ask(co, text, verdict);
 		return true;
+	}
 	if (verdict == GATE_OK)
 		console_say(
 			co, false, "Cancel requested for %s.", str_counted(co->ar, n, "partition"));
@@ -192,10 +202,5 @@ const char *runs_confirm_obstacle(const struct console *co)
 void runs_ask_cancel(struct console *co)
 {
 	check_again(co);
-	if (!has_changed(co, runner_accept_cancel(co->world.runner, &co->runs->cancel.offer)))
-		console_ask(co,
-			(struct ui_question){ "Type how many partitions to cancel: ",
-				"Esc leaves the moves as they are.", .answer = cancel,
-				.must_be_typed = true },
-			"");
+	ask(co, "", runner_accept_cancel(co->world.runner, &co->runs->cancel.offer));
 }
