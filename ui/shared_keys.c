@@ -61,8 +61,13 @@ void shared_quit(struct console *co)
 		return;
 	}
 	co->quit_told = out;
-	console_say(co, true, "%s %s has no answer yet. Press q again to quit anyway.",
-		co->world.op.change->cm->ops->name, record_id_text(id, out));
+	if (change_awaits_quota(co->world.op.change))
+		console_say(co, true,
+			"A change waits for a quota. Press q again to quit without sending the "
+			"rest.");
+	else
+		console_say(co, true, "%s %s has no answer yet. Press q again to quit anyway.",
+			co->world.op.change->cm->ops->name, record_id_text(id, out));
 	co->until_answer = out;
 }
 

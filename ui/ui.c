@@ -257,7 +257,9 @@ static void ui_say_unanswered(const struct console *co)
 {
 	char id[RECORD_ID_MAX];
 
-	if (change_running(co->world.op.change))
+	if (change_awaits_quota(co->world.op.change))
+		fprintf(stderr, "kafops: the rest of the change was not sent. See kafops journal\n");
+	else if (change_running(co->world.op.change))
 		fprintf(stderr, "kafops: no answer yet to %s %s. Check the outcome with: kafops %s; kafops journal\n",
 			co->world.op.change->cm->ops->name, record_id_text(id, co->world.op.change->id), co->world.op.change->cm->ops->view);
 }

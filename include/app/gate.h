@@ -7,10 +7,12 @@
  *   gate_confirm  -> SENDING, after the intent is in the journal
  *   gate_outcome  -> DONE, after the outcome of the last request is in the journal
  *
- * The check runs once, and again only if the facts have changed. One request is sent at a time, and
- * no item twice. The items of each later request are checked again. Sending stops after an unknown
+ * The check runs once, and again only if the facts have changed. One request is sent at a time.
+ * The items of each later request are checked again. Sending stops after an unknown
  * outcome, after a refusal that would apply to the rest, or if the journal can't be written.
  * A command with is_per_broker continues with the next broker in the first two cases.
+ * With waits_for_quota, items that the controller's quota refuses become pending again under the
+ * same intent. They are checked and sent again after the time that the controller asks for.
  * Refusals are journaled, too. The gate waits for the disk, never for the network.
  */
 #ifndef APP_GATE_H
@@ -36,6 +38,7 @@ struct gate_options {
 	const struct port_write *port; /* NULL: read-only */
 	const char *no_journal; /* why there is no journal, so that nothing can be sent; or NULL */
 	bool is_practice;       /* with `no_journal`: only the last step is refused */
+	bool waits_for_quota;
 	const struct record_who *who;
 	const char *zookeeper; /* as given, for the journal; NULL: none */
 	uint64_t seed;         /* random, so that two programs never make the same id */
@@ -77,6 +80,8 @@ enum gate_verdict gate_confirm(struct gate *g, const char *answer, const char *c
 bool gate_outcome(struct gate *g, const struct outcome *oc);
 /* Sends nothing after the current request. */
 void gate_stop(struct gate *g);
+/* The same, with the reason for the items that aren't sent. */
+void gate_stop_because(struct gate *g, const char *why);
 /* True once for each change that was sent, when it is done. */
 bool gate_take_end(struct gate *g);
 /* The last change queued topics for deletion, and none of them exists any more. */

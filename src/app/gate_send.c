@@ -2,10 +2,11 @@
 /* Sends a confirmed change request by request, and records the outcome of each item. */
 #include "gate_parts.h"
 
+#include "core/cluster/error_codes.h"
 #include "core/cluster/outcome.h"
 #include "core/settings/secrets.h"
 
-enum { REQUEST_TIMEOUT_MS = 15000 };
+enum { REQUEST_TIMEOUT_MS = 15000, QUOTA_WAIT_LEAST_MS = 1000, QUOTA_STALE_MS = 30000 };
 
 /* ---- messages ---- */
 
@@ -72,9 +73,16 @@ static void stop(struct gate *g, const char *why)
 		g->change.stopped = arena_strdup(g->change.cm->text, why);
 }
 
+void gate_stop_because(struct gate *g, const char *why)
+{
+	stop(g, why);
+	if (change_awaits_quota(&g->change)) /* no answer will end the change */
+		gate_look(g);
+}
+
 void gate_stop(struct gate *g)
 {
-	stop(g, "stopped by the user");
+	gate_stop_because(g, "stopped by the user");
 }
 
 static void journal_outcomes(struct gate *g, int32_t broker)
@@ -167,6 +175,7 @@ static bool send_group(struct gate *g, const struct command *group, const struct
 	for (size_t i = 0; is_sent && i < group->n_items; i++)
 		if (group->items[i].state == ITEM_PENDING) {
 			group->items[i].state = ITEM_SENT;
+			group->items[i].kafka_error = 0;
 			group->items[i].sent_at = fa->now;
 		}
 	mem_free(&items);
@@ -174,15 +183,33 @@ static bool send_group(struct gate *g, const struct command *group, const struct
 	return is_sent;
 }
 
+static bool must_wait(const struct gate *g)
+{
+	struct command_facts fa = g->opt.facts(g->opt.ctx);
+	bool was_clock_set_back = fa.now.ms < g->answered_at.ms;
+	wall_ms end = g->change.retry_at;
+
+	if (!change_awaits_quota(&g->change) || g->change.stopped != NULL || was_clock_set_back)
+		return false;
+	/* Brokers lag while they apply the accepted items, and the check would stop the rest. */
+	if (cluster_is_stale(fa.cl))
+		end.ms += QUOTA_STALE_MS;
+	return fa.now.ms < end.ms;
+}
+
 void gate_send_next(struct gate *g)
 {
 	struct command_facts fa = g->opt.facts(g->opt.ctx);
 	struct change *cg = &g->change;
 
+	if (change_awaits_quota(cg)) {
+		cg->retry_at = (wall_ms){ 0 };
+		g->to = g->from;
+	}
 	while (cg->stopped == NULL && g->to < cg->cm->n_items) {
 		struct command group = next_group(g, &fa);
 
-		if (g->from > 0)
+		if (g->was_sent)
 			check_group(g, &group, &fa);
 		if (cg->stopped == NULL && send_group(g, &group, &fa))
 			return;
@@ -227,7 +254,7 @@ static bool settle_lost(struct gate *g, bool is_last)
 
 void gate_look(struct gate *g)
 {
-	if (!settle_lost(g, false))
+	if (!settle_lost(g, false) || must_wait(g))
 		return;
 	journal_outcomes(g, BROKER_NONE);
 	gate_send_next(g);
@@ -256,6 +283,12 @@ static void take_outcome(
 	if (answer->code != OUTCOME_UNKNOWN)
 		it->state = answer->code == OUTCOME_DONE ? ITEM_DONE : ITEM_FAILED;
 	it->kafka_error = answer->kafka_error;
+	if (it->kafka_error == ERROR_OVER_QUOTA && g->opt.waits_for_quota) {
+		it->state = ITEM_PENDING;
+		g->change.retry_at.ms =
+			g->answered_at.ms + dur_longer(oc->throttle_ms, QUOTA_WAIT_LEAST_MS);
+		return;
+	}
 	it->text = command_answer_text(ops, g->opt.facts(g->opt.ctx).cl, it);
 	it->is_unsent = it->text == NULL && answer->is_unsent;
 	if (it->text == NULL && answer->kafka_error != 0 &&

@@ -243,7 +243,10 @@ const char *console_stop_obstacle(const struct console *co)
 void console_change_stop(struct console *co)
 {
 	gate_stop(co->world.op.gate);
-	console_say(co, false, "kafops stops after the next answer.");
+	if (change_running(co->world.op.change))
+		console_say(co, false, "kafops stops after the next answer.");
+	else
+		console_change_page(co);
 }
 
 const char *console_toggle_obstacle(const struct console *co)

@@ -24,6 +24,7 @@ struct change {
 	const char *refused;      /* why the gate refused the last step; NULL: it didn't */
 	size_t n_repeated;        /* bytes at its start that repeat an error of the whole command */
 	const char *stopped;      /* why no more requests are sent; NULL: not stopped */
+	wall_ms retry_at;         /* the end of a wait for the controller's quota; {0}: no wait */
 	uint64_t id;              /* of the intent or the refusal in the journal; 0: none */
 };
 
@@ -38,6 +39,13 @@ static inline uint64_t change_running(const struct change *cg)
 {
 	return cg->step == CHANGE_SENDING ? cg->id : 0;
 }
+
+static inline bool change_awaits_quota(const struct change *cg)
+{
+	return cg->retry_at.ms != 0;
+}
+
+#define TEXT_QUOTA "the controller's quota (controller_mutation_rate)"
 
 static inline bool change_can_deselect(const struct change *cg)
 {

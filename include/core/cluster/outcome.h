@@ -42,6 +42,7 @@ struct outcome {
 	int32_t broker;     /* who answered; BROKER_NONE: ZooKeeper, or nobody */
 	bool has_unregistered; /* by the answer, the broker `unregistered` is no longer registered */
 	int32_t unregistered;
+	int32_t throttle_ms; /* how long the controller wants items with ERROR_OVER_QUOTA to wait */
 };
 
 struct outcome *outcome_new(uint64_t id, size_t n);   /* items zeroed */

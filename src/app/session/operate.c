@@ -70,6 +70,7 @@ void operate_init(struct operate *op, const struct options *opt, struct session 
 	} else {
 		gate.no_journal = op->no_journal.text;
 	}
+	gate.waits_for_quota = opt->wait || opt->command == NULL; /* the console always waits */
 	gate.zookeeper = session_zookeeper(ss)[0] != '\0' ? session_zookeeper(ss) : NULL;
 	if (getrandom(&gate.seed, sizeof(gate.seed), GRND_NONBLOCK) != sizeof(gate.seed))
 		gate.seed = (uint64_t)op->who.pid;

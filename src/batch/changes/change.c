@@ -12,6 +12,7 @@
 #include "core/change/record.h"
 #include "core/change/unsent.h"
 #include "core/cluster/appraisal.h"
+#include "core/cluster/error_codes.h"
 #include "core/configs/configs.h"
 #include "view/changes/finding_text.h"
 
@@ -252,6 +253,53 @@ static void warn_refused(struct batch_job *job, const struct change *cg)
 		batch_warn(job, "%s", cg->refused);
 }
 
+/* --for ends a wait for the quota, but never the wait for an answer. */
+static void await_answers(struct batch_change *bc)
+{
+	const struct change *cg = bc->op->change;
+	bool has_limit = bc->job->opt->watch_for > 0;
+	wall_ms announced = { 0 };
+
+	while (change_running(cg) && wait_a_turn(bc)) {
+		if (!change_awaits_quota(cg))
+			continue;
+		if (has_limit && session_mono(bc->op->ss).ms >= bc->deadline.ms) {
+			gate_stop_because(
+				bc->op->gate, "--for ended during the wait for " TEXT_QUOTA);
+		} else if (announced.ms != cg->retry_at.ms) {
+			size_t n_left = command_totals(bc->cm).n[ITEM_PENDING];
+
+			announced = cg->retry_at;
+			batch_say(arena_printf(bc->cm->text,
+				"Waiting until %s for " TEXT_QUOTA ", with %s left.",
+				UNITS_MOMENT(announced, session_now(bc->op->ss)),
+				str_counted(bc->cm->text, n_left, bc->cm->ops->noun)));
+		}
+	}
+}
+
+/* The count that confirmed the command no longer fits what is left. */
+static void advise_on_quota(struct batch_change *bc)
+{
+	const struct command *cm = bc->cm;
+	bool is_throttled = false;
+
+	for (size_t i = 0; i < cm->n_items; i++)
+		is_throttled |= cm->items[i].kafka_error == ERROR_OVER_QUOTA;
+	if (!is_throttled || bc->op->change->stopped == NULL)
+		return;
+	if (bc->job->opt->wait) /* topics may have been recreated meanwhile */
+		batch_note(bc->job,
+			"To see what is left, run the command without --execute and --wait.");
+	else if (cm->ops->effect != EFFECT_DELETES)
+		batch_note(bc->job, "To wait for the quota, run the command with: --wait");
+	else
+		batch_note(bc->job,
+			"To delete the rest as the quota allows, run the command with: "
+			"--expect-count %zu --wait",
+			command_totals(cm).n_refused);
+}
+
 static void execute(struct batch_change *bc)
 {
 	const struct change *cg = bc->op->change;
@@ -271,8 +319,7 @@ static void execute(struct batch_change *bc)
 				.advice = "Run the command again."));
 	bc->job->sent_id = change_running(cg);
 	bc->is_refused = !change_running(cg);
-	while (change_running(cg) && wait_a_turn(bc))
-		continue;
+	await_answers(bc);
 	/* After a signal, waits a little for the answer to the current request. */
 	gate_stop(bc->op->gate);
 	deadline = batch_deadline(bc->job, STOPPING_MS);
@@ -285,6 +332,7 @@ static void execute(struct batch_change *bc)
 			bc->cm->ops->view);
 	if (gate_take_message(bc->op->gate, text, sizeof(text), &bc->has_failed) && bc->has_failed)
 		batch_warn(bc->job, "%s", text);
+	advise_on_quota(bc);
 }
 
 static void report_and_execute(struct batch_change *bc)
@@ -478,6 +526,7 @@ static int present(struct batch_change *bc)
 {
 	const struct batch_change_form *form = bc->job->command->change;
 
+	bc->deadline = batch_deadline_of_for(bc->job, session_mono(bc->op->ss));
 	report_and_execute(bc);
 	if (form->explain)
 		form->explain(bc);

@@ -42,7 +42,8 @@ struct batch_change {
 	const char *unfit; /* the option that doesn't confirm the change; NULL: none */
 	bool has_failed;   /* in part, or the journal lacks the outcome */
 	bool is_in_progress;
-	json_t *shared; /* fields of every item, from before the change; may be NULL */
+	mono_ms deadline; /* of --for, from the confirmation */
+	json_t *shared;   /* fields of every item, from before the change; may be NULL */
 	/* For the last line of a dry run: "To DEED, add: --operate --execute ...LAST_OPTIONS". */
 	const char *deed, *last_options;
 };

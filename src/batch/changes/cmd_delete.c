@@ -403,7 +403,7 @@ static void wait_for_clients(struct batch_job *job, mono_ms deadline)
 /* True: some deletions are still in progress. */
 static bool follow(struct batch_change *bc)
 {
-	mono_ms deadline = batch_deadline_of_for(bc->job, session_mono(bc->op->ss));
+	mono_ms deadline = bc->deadline;
 	struct arena *ar = arena_new(0);
 	struct delete_progress pr;
 

@@ -49,6 +49,9 @@ void command_needs(const struct command *cm, const struct command_facts *fa,
 		command_need_topics(cm, (struct need){ .facts = NEED_OVERRIDES }, list);
 	if (ops->effect == EFFECT_DELETES && phase == PHASE_CHECK)
 		need_add(list, (struct need){ .asks = ASK_DISKS }); /* keeps the rates fresh */
+	/* A topic can be recreated while a request waits for the controller's quota. */
+	if ((ops->effect == EFFECT_DELETES || adds_partitions) && phase == PHASE_SEND)
+		need_add(list, (struct need){ .asks = ASK_METADATA });
 	if (adds_partitions && phase == PHASE_SELECT)
 		command_need_topics(cm, (struct need){ .facts = NEED_LAG | NEED_OVERRIDES }, list);
 	if (adds_partitions && phase == PHASE_CHECK)

@@ -4,6 +4,7 @@
  * (rules.md#without-zookeeper). The controller's replica states stay unknown.
  */
 #include "base/str.h"
+#include "core/cluster/error_codes.h"
 #include "deletion_parts.h"
 
 /* ---- replicas ---- */
@@ -224,6 +225,12 @@ void deletion_refused(struct deletion_analysis *an)
 {
 	const struct history_request *rq = &an->hist->request;
 
+	if (rq->refusal == ERROR_OVER_QUOTA) {
+		an->de->why = "over the quota";
+		an->de->end_reason =
+			"The controller's quota (controller_mutation_rate) refused the request.";
+		return;
+	}
 	an->de->why =
 		rq->refusal ? arena_printf(an->ar, "Kafka's error %d", rq->refusal) : "not sent";
 	an->de->end_reason = arena_printf(an->ar,

@@ -87,6 +87,18 @@ static void drop(struct model *md, size_t at)
 	take_out(md, at);
 }
 
+void model_history_drop_retried(struct model *md, const struct deletion_history *wi)
+{
+	size_t at = place(&md->cl, wi->topic, history_key(wi));
+
+	if (at == 0 || !is_of(&md->cl, at - 1, wi->topic))
+		return;
+	const struct history_request *earlier = &md->cl.histories[at - 1]->request;
+
+	if (earlier->id == wi->request.id && earlier->is_refused)
+		drop(md, at - 1);
+}
+
 static void put_in(struct model *md, struct deletion_history *wi)
 {
 	struct cluster *cl = &md->cl;

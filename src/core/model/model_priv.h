@@ -178,6 +178,8 @@ void model_histories_clear(struct model *md);
 struct deletion_history *model_history_live(struct model *md, const char *topic);
 /* It changed, for whoever looks; and: what it watches moved. */
 void model_history_touch(struct model *md, struct deletion_history *wi);
+/* Forgets the refusal by a quota that the request of `wi` has retried. */
+void model_history_drop_retried(struct model *md, const struct deletion_history *wi);
 void model_history_moved(struct model *md, struct deletion_history *wi);
 /* For model_requests.c. False: there is no room, and `wi` was freed. */
 bool model_history_add(struct model *md, struct deletion_history *wi);

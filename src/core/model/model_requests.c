@@ -114,6 +114,9 @@ void model_request_outcome(struct model *md, struct event *ev)
 
 		if (!is_open_request(hist) || hist->request.id != oc->id)
 			continue;
+		/* Only now, because the save before the request removes that refusal from the file.
+		 */
+		model_history_drop_retried(md, hist);
 		hist->request.answered = md->seen;
 		hist->request.is_accepted |= it->code == OUTCOME_DONE;
 		/* The controller reports success only after the topic has left its Metadata. */

@@ -124,6 +124,7 @@ struct outcome *kafka_outcome_answered(const struct wire_change *codec, const st
 	SCOPED_STRBUF(text);
 
 	oc->broker = broker;
+	oc->throttle_ms = results->throttle_ms;
 	for (size_t i = 0; i < rq->n; i++) {
 		const struct wire_result *result =
 			results->error != 0 || (codec->has_one_result && results->n > 0)

@@ -353,7 +353,13 @@ static void put_progress(struct confirm_page *cp)
 	if (cm->ops->group == 0 && n > group)
 		which = arena_printf(cp->ar, "group %zu of %zu, ",
 			(n - pending + group - 1) / group, (n + group - 1) / group);
-	if (cp->cg->step == CHANGE_SENDING)
+	if (change_awaits_quota(cp->cg))
+		put(cp, CELL_BUSY,
+			"Waiting for " TEXT_QUOTA
+			": %zu of %zu %s. kafops continues at %s. Press x to stop.",
+			sum.n[ITEM_DONE], n, command_done(cm->ops, cp->fa->cl, false),
+			UNITS_MOMENT(cp->cg->retry_at, cp->fa->now));
+	else if (cp->cg->step == CHANGE_SENDING)
 		put(cp, CELL_BUSY,
 			"Sending: %s%zu of %zu answered, %zu without an answer yet, %zu not sent "
 			"yet.%s",

@@ -20,6 +20,7 @@
 #include "base/mem.h"
 #include "base/str.h"
 #include "core/change/intents.h"
+#include "core/cluster/error_codes.h"
 #include "core/cluster/outcome.h"
 #include "core/pattern/policy.h"
 #include "core/change/port_write.h"
@@ -140,6 +141,7 @@ static struct world *world_new(const struct command_ops *kind, bool operate)
 	strbuf_init(&w->told);
 	w->g = gate_new(&(struct gate_options){
 		.facts = facts, .port = operate ? &w->port : NULL, .ctx = w, .write = fake_write, .index = fake_index, .who = &w->who, .seed = 5,
+		.waits_for_quota = true,
 	});
 	w->cm = command_new(kind);
 	w->cg = gate_change(w->g);
@@ -209,6 +211,7 @@ static bool answer(struct world *w, enum outcome_code code, int16_t kafka_error,
 	struct outcome *oc = outcome_new(w->id, w->n_out);
 	bool taken;
 
+	oc->throttle_ms = 3000;
 	oc->broker = code == OUTCOME_UNKNOWN ? BROKER_NONE : 2;
 	for (size_t i = 0; i < w->n_out; i++)
 		oc->items[i] = (struct outcome_item){ .name = mem_strdup(w->out[i]), .code = (uint8_t)code, .kafka_error = kafka_error, .text = text ? mem_strdup(text) : NULL,
@@ -585,6 +588,57 @@ static void an_outcome_that_is_not_known_stops_the_rest(void **state)
 static void look(struct world *w)
 {
 	gate_update(w->g, NULL);
+}
+
+static void after_the_quotas_delay_only_the_confirmed_topics_are_sent_again(void **state)
+{
+	static const char *const without[] = { "orders", NULL }, *const with[] = { "orders", "payments_eu", NULL };
+	struct world *w = world_with(&command_delete_topics, true);
+
+	must_send(w);
+	assert_true(answer(w, OUTCOME_REFUSED, ERROR_OVER_QUOTA, "over the quota"));
+	w->fx->at += 2999;
+	look(w);
+	assert_told(w, "journal intent delete-topics orders payments_eu\nport delete orders payments_eu\n");
+	fixture_children(w->fx, "/brokers/topics", without);
+	fixture_children(w->fx, "/brokers/topics", with);
+	fixture_znode(w->fx, "/brokers/topics/payments_eu", "{\"version\":3,\"partitions\":{\"0\":[2,3]}}");
+	strbuf_clear(&w->told);
+	w->fx->at += 1;
+	look(w);
+	assert_true(answer(w, OUTCOME_DONE, 0, NULL));
+	assert_told(w, "port delete orders\njournal outcome delete-topics orders=taken payments_eu=refused\n");
+	assert_has(message(w, true), "recreated");
+	world_free(w);
+}
+
+static void stale_facts_prolong_the_wait_for_the_quota_but_not_for_ever(void **state)
+{
+	struct world *w = world_of_five(2);
+
+	must_send(w);
+	assert_true(answer(w, OUTCOME_REFUSED, ERROR_OVER_QUOTA, "over the quota"));
+	fixture_new_epoch(w->fx);
+	w->fx->at += 5000;
+	look(w);
+	assert_true(change_awaits_quota(w->cg));
+	w->fx->at += 30000;
+	look(w);
+	assert_int_equal(command_totals(w->cg->cm).n[ITEM_NOT_SENT], 5);
+	world_free(w);
+}
+
+static void a_stop_ends_the_wait_for_the_quota_at_once(void **state)
+{
+	struct world *w = world_of_five(2);
+
+	must_send(w);
+	assert_true(answer(w, OUTCOME_REFUSED, ERROR_OVER_QUOTA, "over the quota"));
+	assert_true(change_running(w->cg));
+	gate_stop(w->g);
+	assert_false(change_running(w->cg));
+	assert_int_equal(record_count(w->records[1], OUTCOME_REFUSED), 5);
+	world_free(w);
 }
 
 /* The broker closes the connection after it wrote the marker of one topic; another one is deleted already, and of the third there is no sign. */
@@ -1039,6 +1093,9 @@ UNIT_MAIN()
 		cmocka_unit_test(one_that_is_queued_already_is_never_asked_for),
 		cmocka_unit_test(groups_go_one_after_the_answer_of_the_other),
 		cmocka_unit_test(queued_topics_are_deleted_when_none_of_them_exists),
+		cmocka_unit_test(after_the_quotas_delay_only_the_confirmed_topics_are_sent_again),
+		cmocka_unit_test(stale_facts_prolong_the_wait_for_the_quota_but_not_for_ever),
+		cmocka_unit_test(a_stop_ends_the_wait_for_the_quota_at_once),
 		cmocka_unit_test(an_operator_stops_between_two_groups),
 		cmocka_unit_test(an_outcome_that_is_not_known_stops_the_rest),
 		cmocka_unit_test(without_an_answer_the_marker_or_the_missing_topic_is_the_outcome),
