@@ -8,10 +8,14 @@
 #include "core/change/command.h"
 #include "core/groups/readers.h"
 #include "io/clock.h"
+#include "io/polls/poll.h"
 #include "session_parts.h"
 
 /* Both count from the start of the first round. */
-enum { SEARCH_BEGINS_BY_MS = 4000, SEARCH_ENDS_BY_MS = APPRAISAL_APART_S * 1000 - 500 };
+enum {
+	SEARCH_BEGINS_BY_MS = APPRAISAL_APART_S * 1000 - 2000,
+	SEARCH_ENDS_BY_MS = APPRAISAL_APART_S * 1000 - 500
+};
 
 bool session_can_inquire(const struct session *ss)
 {
@@ -57,12 +61,14 @@ static void choose_topics(struct strset *topics, const struct cluster *cl, const
 	mem_free(&names);
 }
 
-/* The config shows whether a program may store its state in a topic. */
+/* Adds the configs, which show whether a program may store its state in a topic. */
 static void need_topics(struct session *ss, struct need need)
 {
 	struct inquiry *in = &ss->live.inquiry;
+	bool would_delay_groups = in->ap.groups_pending && in->topics.n > POLL_SUBJECTS_MAX;
 
-	need.facts |= NEED_OFFSETS | NEED_OVERRIDES;
+	if (!would_delay_groups)
+		need.facts |= NEED_OVERRIDES;
 	need.topics = (const char *const *)in->topics.v;
 	need.n_topics = in->topics.n;
 	session_need(ss, in, need);
@@ -82,7 +88,7 @@ bool session_inquire(struct session *ss, const struct command *cm,
 		.ap = { .writes_pending = true, .groups_pending = true, .newest_pending = true } };
 	choose_topics(&in->topics, session_cluster(ss), cm);
 	need_rights(ss, cm);
-	need_topics(ss, (struct need){ .facts = NEED_LAG | NEED_VISIBILITY });
+	need_topics(ss, (struct need){ .facts = NEED_LAG | NEED_VISIBILITY | NEED_OFFSETS });
 	kclient_recheck_map(ss->live.kafka);
 	return true;
 }
@@ -95,9 +101,9 @@ static bool begin_search(struct session *ss)
 	if (mono_since(clock_mono(), begun) > SEARCH_BEGINS_BY_MS)
 		return false;
 	need_topics(ss,
-		(struct need){ .facts = NEED_NEWEST_RECORDS,
+		(struct need){ .facts = NEED_OFFSETS | NEED_NEWEST_RECORDS,
 			.deadline.ms = begun.ms + SEARCH_ENDS_BY_MS });
-	session_refresh_groups(ss, 0);
+	ss->live.rounds.topics_requested = clock_mono();
 	return true;
 }
 
@@ -109,12 +115,12 @@ static void await_writes(struct session *ss)
 
 	if (in->ap.newest_pending) {
 		appraise_newest(&in->ap, cl, &in->topics);
-		need_topics(ss, (struct need){ .facts = NEED_LAG });
+		need_topics(ss, (struct need){ .facts = NEED_OFFSETS });
 	}
 	if (is_last_round || !has_any_end(cl, &in->topics))
 		appraise_writes(&in->ap, cl, &in->topics, in->first_round, in->first_seen);
 	else
-		session_refresh_groups(ss, mono_since(in->ap.writes_again, clock_mono()));
+		ss->live.rounds.topics_requested = in->ap.writes_again;
 }
 
 void inquiry_take_round(struct session *ss)

@@ -60,6 +60,7 @@ struct rounds {
 	mono_ms begun;           /* the last full round; before the first, the first need for one */
 	mono_ms topics_begun;    /* the same, also counting rounds without the groups */
 	mono_ms requested;       /* a round begins then; {0}: no */
+	mono_ms topics_requested; /* the same for a round that may leave the groups out */
 	struct round_reading tails, search;
 };
 

@@ -207,10 +207,11 @@ static mono_ms topics_due(const struct session *ss)
 dur_ms rounds_wait(const struct session *ss)
 {
 	const struct rounds *ro = &ss->live.rounds;
-	mono_ms due = mono_earliest(ro->requested, mono_earliest(groups_due(ss), topics_due(ss)));
+	mono_ms requested = mono_earliest(ro->requested, ro->topics_requested);
+	mono_ms due = mono_earliest(requested, mono_earliest(groups_due(ss), topics_due(ss)));
 
 	if (!ss->live.kafka || ro->is_open ||
-		(!knows_cluster(session_cluster(ss)) && !ro->requested.ms))
+		(!knows_cluster(session_cluster(ss)) && !requested.ms))
 		return -1;
 	return due.ms ? dur_longer(mono_since(due, clock_mono()), 0) : -1;
 }
@@ -241,6 +242,8 @@ bool rounds_turn(struct session *ss)
 	ro->begun = has_groups ? now : ro->begun;
 	if (ro->requested.ms <= now.ms)
 		ro->requested.ms = 0;
+	if (ro->topics_requested.ms <= now.ms)
+		ro->topics_requested.ms = 0;
 	if (needs_sizes(ss)) {
 		ss->live.needs.sizes_from.ms = now.ms - SIZES_FRESH_MS;
 		live_pass_needs(ss);

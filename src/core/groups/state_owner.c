@@ -264,14 +264,13 @@ static struct state_owner owner_by_name(const char *topic)
 struct state_owner state_owner_of(
 	const struct cluster *cl, const struct topic *tp, struct arena *ar)
 {
-	struct state_owner streams = streams_owner(cl, tp, ar);
-	struct state_owner named = owner_by_name(tp->name);
+	struct state_owner owner = streams_owner(cl, tp, ar);
 
-	if (streams.name)
-		return streams;
-	if (named.name)
-		return named;
-	return connect_owner(cl, tp, ar);
+	if (!owner.name)
+		owner = owner_by_name(tp->name);
+	if (!owner.name)
+		owner = connect_owner(cl, tp, ar);
+	return owner;
 }
 
 bool name_suggests_state(const char *topic)
