@@ -70,6 +70,7 @@ export KRB5_CONFIG=$KAFOPS_KRB5_CONFIG
 look all --topic 'team\..*' --command-config "$KAFOPS_CLIENTS/sasl-scram-512.properties"
 look quiet --topic 'other\.quiet' --command-config "$KAFOPS_CLIENTS/sasl-oauth.properties"
 look watcher --topic 'team\.quiet' --command-config "$KAFOPS_CLIENTS/sasl-watcher.properties"
+look unread --topic 'team\.busy' --command-config "$KAFOPS_CLIENTS/sasl-watcher.properties" --timeout 6s
 look nobody --topic 'team\.quiet' --command-config "$KAFOPS_CLIENTS/sasl-nobody.properties"
 look wrong --topic 'team\.quiet' --command-config "$KAFOPS_CLIENTS/sasl-scram-wrong-password.properties"
 look keytab --topic 'team\.quiet' --command-config "$KAFOPS_CLIENTS/sasl-gssapi.properties"
@@ -99,6 +100,7 @@ screen | diag
 keys Escape u
 looked
 told
+is 'a login that may not read records gets their age' "$(jq '.items[0].newest_record_age_ms | numbers < 9000' "$scratch/unread.out")" true
 is 'a user without rights on groups is told that they are not known, and why' "$(warnings watcher)" \
     "warning: Can't tell which consumer groups have offsets on this topic: no permission: this user needs DESCRIBE on the groups."
 is '... of writes it is told all the same, and of the missing right to delete' "$(kinds watcher team.quiet)" 'no-delete-right no-writes'

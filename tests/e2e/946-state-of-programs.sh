@@ -59,7 +59,7 @@ other_changes()
     ok '... and Connect' names "$connect" configs --topic my_connect_offsets --add-config cleanup.policy=delete
     ok 'a retention names Streams' names "$streams" configs --topic shop-counts-repartition --add-config retention.ms=1s
     for topic in orders $changelog; do
-        ok "new partitions of $topic name Streams" names 'can stop shop' add-partitions --topic $topic --total 5
+        ok "new partitions of $topic name Streams" names 'can stop shop' add-partitions --topic "$topic" --total 5
     done
     for topic in "${neighbours[@]}"; do
         ok "a retention of $topic names no owner" is_quiet configs --topic "$topic" --add-config retention.ms=1s

@@ -134,7 +134,8 @@ void inquiry_take_round(struct session *ss)
 		return;
 	if (cl->traffic->n_rounds == in->first_round) {
 		in->first_seen = cl->traffic->seen;
-		in->ap.writes_again.ms = ss->live.rounds.begun.ms + (dur_ms)APPRAISAL_APART_S * 1000;
+		in->ap.writes_again.ms =
+			ss->live.rounds.begun.ms + (dur_ms)APPRAISAL_APART_S * 1000;
 		appraise_readers(&in->ap, cl, &in->topics);
 		is_searching = has_any_end(cl, &in->topics) && begin_search(ss);
 	}

@@ -156,7 +156,7 @@ static bool may_wait_for_remote(const struct cluster *cl, const struct move *mv)
 
 static bool may_exceed_segment(const struct cluster *cl, const struct move *mv)
 {
-	/* Kafka's default limit is 1 MiB and this header, so it hardly exceeds segments of 1 MiB. */
+	/* Kafka's default limit is 1 MiB and this header. So few bytes explain nothing. */
 	enum { BATCH_HEADER_BYTES = 12 };
 	const struct topic *tp = cluster_topic_find(cl, mv->topic);
 	const struct broker *br = cluster_broker_find(cl, mv->waits_for);
@@ -169,7 +169,8 @@ static bool may_exceed_segment(const struct cluster *cl, const struct move *mv)
 
 	if (!largest)
 		largest = broker_setting(br, "message.max.bytes");
-	return retention_of(tp, br).segment_bytes < retention_limit(largest, 1) - BATCH_HEADER_BYTES;
+	return retention_of(tp, br).segment_bytes <
+		retention_limit(largest, 1) - BATCH_HEADER_BYTES;
 }
 
 static struct move_advice blocker_advice(
