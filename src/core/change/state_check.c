@@ -12,8 +12,7 @@
 enum { NAMED_MAX = 4 };
 
 #define KEYS_MOVE "With more partitions, it may no longer find the last record of a key."
-#define SILENT_READERS \
-	"A program may store its state here, because such readers often commit no offsets."
+#define SILENT_READERS "A program may store its state here, and read it without committing offsets."
 
 /* Different names, of which the text has only the first few. */
 struct name_list {
