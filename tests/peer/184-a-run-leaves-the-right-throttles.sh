@@ -7,7 +7,7 @@
 . "$(dirname "$0")/lib.sh"
 cd "$scratch" || exit
 
-# begin TOPIC OPTION...: starts a move to broker 3 that doesn't end by itself. Sets $pid.
+# begin TOPIC OPTION...: starts a move to broker 3 that doesn't end by itself. Sets $pid and $job.
 begin()
 {
     echo "{\"partitions\":[{\"topic\":\"$1\",\"partition\":0,\"replicas\":[3]}]}" >"$1.json"
@@ -15,6 +15,7 @@ begin()
     isolated bash -c 'echo $$ >pid; exec "$@"' - "$KAFOPS" reassign --bootstrap-server "$address" \
         --reassignment-json-file "$1.json" --operate --execute --expect-partitions 1 --additional \
         "${@:2}" </dev/null >"$1.log" 2>&1 &
+    job=$!
     poll has_requests "change order $1=" 1
     pid=$(cat pid)
 }
@@ -32,7 +33,7 @@ start_cluster stalled
 begin stalled --throttle 1MB --runs-dir "$scratch/runs-1"
 is 'a small copy has no entry' "$(throttles topic)" '0 []'
 kill -HUP "$pid"
-wait $!
+wait "$job"
 is '... until kafops exits' "$(throttles topic)" '0 ["0:3"]'
 is '... without a warning' "$(grep -c "couldn't confirm" stalled.log)" 0
 
@@ -42,7 +43,7 @@ given '{topics: {second: {partitions: {"0": {}}}}}'
 begin second --throttle 2MiB --runs-dir "$scratch/runs-2"
 is "a second account's run replaces the rate" "$(throttles broker)" '0 ["2097149"]'
 arrive second
-wait $!
+wait "$job"
 is '... and does not take it for a permanent one' "$(throttles broker)" '0 []'
 given '{brokers: {"3": {settings: {"follower.replication.throttled.rate": {value: "999993", source: 2}}}}}'
 is 'a rate that a run has handed over is leftover' \
@@ -52,6 +53,6 @@ start_cluster refused
 begin refused --throttle 1MB --runs-dir "$scratch/runs-2"
 inject '{request: "alter-configs", fail: 29}'
 kill -HUP "$pid"
-wait $!
+wait "$job"
 ok 'if Kafka refuses that entry, kafops warns' grep -q "couldn't confirm the throttle of 1 moving" refused.log
 done_testing

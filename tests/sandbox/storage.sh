@@ -30,8 +30,9 @@ preload_storage()
     local libraries
     kafka_at_least 3 3 || return 0
     libraries=$(library_of roomy)
-    [ "$tiered" = no ] || libraries+=:$(library_of paused_remote)
-    command=(env "LD_PRELOAD=$libraries" "ROOMY_DIR=$dir" "REMOTE_PAUSE=$dir/tiered/paused" "${command[@]}")
+    [ "$tiered" = no ] || libraries+=:$(library_of slow_remote)
+    command=(env "LD_PRELOAD=$libraries" "ROOMY_DIR=$dir" "REMOTE_PAUSE=$dir/tiered/paused"
+        "REMOTE_SLOW=$dir/tiered/slow" "${command[@]}")
 }
 
 # ---- small disks ----
@@ -111,7 +112,8 @@ tiered_broker()
 
 need_remote() { [ "$tiered" = yes ] || die "this sandbox has no remote storage (see: up --tiered)"; }
 verb_pause_remote() { need_remote && touch "$dir/tiered/paused"; }
-verb_resume_remote() { need_remote && rm -f "$dir/tiered/paused"; }
+verb_slow_remote() { need_remote && touch "$dir/tiered/slow"; }
+verb_resume_remote() { need_remote && rm -f "$dir/tiered/paused" "$dir/tiered/slow"; }
 
 verb_fail_remote()
 {

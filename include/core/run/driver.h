@@ -21,7 +21,8 @@ struct run_facts {
 	size_t n_others;
 	wall_ms now;
 	mono_ms mono;
-	bool reuses_old_copies; /* --reuse-old-copies of this process */
+	bool reuses_old_copies;  /* --reuse-old-copies of this process */
+	wall_ms throttled_until; /* the last request of a throttled run that has ended; 0: none */
 };
 
 enum driver_phase {

@@ -13,6 +13,13 @@ enum { WRITES_SHARE = 4 };
 enum { ONE_MOVE_LIKELY_MS = 800, ONE_MOVE_MOST_MS = 1000 };
 
 /*
+ * A new replica of a tiered partition first reads remote storage. That blocks the target's fetcher,
+ * which also serves all other partitions of the same leader. So a leader and a target have few
+ * such copies at once. Without local bytes, they take these times.
+ */
+enum { TIERED_AT_ONCE = 3, TIERED_LEAST_MS = 500, TIERED_MOST_MS = 4000 };
+
+/*
  * Kafka moves between this many empty partitions in a second and twice as many, by a few runs on
  * two cores. With ZooKeeper, the controller and the brokers handle one partition at a time.
  */

@@ -12,6 +12,19 @@ enum {
 	PATIENCE_MS = 5000 /* then the operator learns who has the folder's lock */
 };
 
+static wall_ms throttled_until(const struct runner *rn)
+{
+	wall_ms last = { 0 };
+
+	for (size_t i = 0; i < rn->n_slots; i++) {
+		const struct run *run = rn->slots[i]->run;
+
+		if (run && run->ended_at.ms && run->n_rates > 0 && run->sent_at.ms > last.ms)
+			last = run->sent_at;
+	}
+	return last;
+}
+
 struct run_facts turn_facts(struct runner *rn, const struct run_slot *slot)
 {
 	size_t n = 0;
@@ -24,6 +37,7 @@ struct run_facts turn_facts(struct runner *rn, const struct run_slot *slot)
 		.others = rn->others,
 		.n_others = n,
 		.reuses_old_copies = rn->opt->plan.reuses_old_copies,
+		.throttled_until = throttled_until(rn),
 		.now = session_now(rn->op->ss),
 		.mono = session_mono(rn->op->ss) };
 }

@@ -397,6 +397,17 @@ void small_and_one_large(struct world *w)
 	layout_add(w, USERS, "1", "3", 600);
 }
 
+/* Each run fits into one burst. */
+void runs_in_a_row(struct world *w)
+{
+	add_brokers(w, 3, 10000);
+	for (int topic = ORDERS; topic <= USERS; topic++) {
+		add_run(w, 2, 0)->awaits_other = topic == USERS;
+		for (int i = 0; i < 4; i++)
+			layout_add(w, topic, "1", "3", 5);
+	}
+}
+
 void small_copies_of_two_runs(struct world *w)
 {
 	small_copies(w);

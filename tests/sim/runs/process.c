@@ -19,11 +19,13 @@ static struct process *other_of(const struct process *pr)
 static struct run_facts facts_of(struct process *pr)
 {
 	struct process *other = other_of(pr);
+	bool follows_other = other->is_finished && !pr->w->has_two_folders;
 
 	return (struct run_facts){ .cl = model_cluster(pr->md),
 		.traffic = pr->w->group.traffic,
 		.others = (const struct run *const *)&other->saved,
 		.n_others = other->saved && !other->saved->ended_at.ms && !pr->w->has_two_folders,
+		.throttled_until = follows_other ? other->saved->sent_at : (wall_ms){ 0 },
 		.now = process_wall(pr->w),
 		.mono = { pr->w->now } };
 }
@@ -330,6 +332,8 @@ void process_tick(struct process *pr)
 	struct world *w = pr->w;
 
 	if (pr->is_finished || w->now < pr->starts_at)
+		return;
+	if (pr->awaits_other && !other_of(pr)->is_finished)
 		return;
 	if (!pr->md)
 		launch(pr);

@@ -244,6 +244,32 @@ static void has_backlog(struct world *w, const struct action *ac)
 		configs_lag(w, ac);
 }
 
+static void shares_one_burst(struct world *w)
+{
+	int64_t time = w->processes[1].last_copy_at - w->reached_at[AT_SUBMISSION];
+
+	if (time < 9 * SECOND)
+		fail(w, "rate: 20 s of the throttle were copied in %jd ms", (intmax_t)time);
+}
+
+/* The pause ends sooner than most regular reports of sizes arrive. */
+static void fills_waiting(struct world *w, const struct action *ac)
+{
+	EACH_PART (w, pt)
+		if (run_find(w->processes->saved, pt->topic->name, pt->id)->state == PART_WAITING)
+			pt->bytes = 20 * MB;
+	w->processes->paused_until = w->now + 4 * SECOND;
+}
+
+static void fills_waiting_in_pause(struct world *w, const struct action *ac)
+{
+	struct action pause = { .fn = operator_pauses, .delay = 12 * SECOND, .pt = ac->pt };
+
+	pause.duration = ac->duration;
+	world_schedule(w, pause);
+	world_schedule(w, (struct action){ .fn = fills_waiting, .delay = 30 * SECOND });
+}
+
 static void copies_stall(struct world *w, const struct action *ac)
 {
 	w->copies_from = w->now + ac->duration;
@@ -474,5 +500,9 @@ const struct scenario scenarios[] = {
 	{ "a run leaves the copy of another account throttled", nested_accounts, .moments = ONCE },
 	{ "the runs of two accounts leave no rate, whatever their sizes, order and ends",
 		random_accounts, .moments = ONCE, .more_rounds = 59 },
+	{ "a run that follows another gets no second burst", runs_in_a_row,
+		.check = shares_one_burst, .moments = ONCE },
+	{ "a partition that has just grown isn't small", small_copies, fills_waiting_in_pause,
+		.moments = ONCE, .more_rounds = 2 },
 };
 const size_t n_scenarios = COUNT(scenarios);

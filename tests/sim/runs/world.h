@@ -108,6 +108,7 @@ struct process {
 	struct strbuf saved_text;
 	int64_t starts_at;
 	bool is_finished;
+	bool awaits_other; /* starts after the other run has ended */
 
 	/* A kill loses these. `md` is NULL while no process exists. */
 	struct model *md;
@@ -223,8 +224,8 @@ struct world {
 	struct sim_part *stalled_parts; /* Metadata shows these until stalled_until */
 	int64_t stalled_until;
 	int64_t copies_from; /* no copy between brokers grows before */
-	int64_t skew;     /* of the processes' wall clock */
-	bool hides_rates; /* as up to Kafka 2.5.0 */
+	int64_t skew;        /* of the processes' wall clock */
+	bool hides_rates;    /* as up to Kafka 2.5.0 */
 	bool locks_broker_configs, ignores_rates;
 	struct notice *notices;
 	size_t n_notices, cap_notices;
@@ -271,7 +272,7 @@ layout_fn unthrottled_copy, copies_to_one_dir, moves_to_one_dir;
 layout_fn born_with_list, list_with_empty_item, slow_copies, many_dirs, behind_other_move;
 layout_fn two_accounts, two_accounts_with_one_rate, nested_accounts, random_accounts;
 layout_fn mixed_drain, small_copies, small_copies_of_two_runs, small_and_busy;
-layout_fn growing_copies, small_behind_gate, small_and_one_large;
+layout_fn growing_copies, small_behind_gate, small_and_one_large, runs_in_a_row;
 layout_fn one_by_one, many_waves, two_targets, timed_copies, polite_copies, polite_copy;
 /* `now` and `then` are like "1,3/2": broker 3 has the replica in log dir 2. `then` may be NULL. */
 struct sim_part *layout_add(struct world *w, int topic, const char *now, const char *then, int mb);

@@ -146,6 +146,24 @@ CLAIM(many_small_partitions_take_time_by_their_number)
 	assert_int_equal(forecast().seconds_max, 624);
 }
 
+CLAIM(tiered_partitions_take_turns_for_each_leader_and_target)
+{
+	for (int i = 0; i < 90; i++)
+		fixture_plan_topic(fp, arena_printf(ar, "tiered%d", i), "1", 0);
+	apply();
+	facts.settings.throttle = 0;
+	for (int i = 0; i < 90; i++)
+		set(arena_printf(ar, "tiered%d", i), 0, "4");
+	assert_int_equal(forecast().seconds_max, 0);
+	for (int i = 0; i < 90; i++)
+		configure(arena_printf(ar, "topics/tiered%d", i), "remote.storage.enable", "true");
+	assert_int_equal(forecast().seconds_min, 15);
+	assert_int_equal(forecast().seconds_max, 120);
+	for (int i = 0; i < 45; i++)
+		set(arena_printf(ar, "tiered%d", i), 0, "3");
+	assert_int_equal(forecast().seconds_max, 60);
+}
+
 CLAIM(with_few_slots_the_times_of_large_partitions_add_up)
 {
 	fixture_plan_topic(fp, "u", "1 2", 100 * MB);
@@ -366,6 +384,7 @@ UNIT_MAIN()
 		WORLD_TEST(any_is_the_online_dir_with_the_fewest_partitions_each_time),
 		WORLD_TEST(a_leader_that_feeds_two_copies_takes_twice_as_long),
 		WORLD_TEST(many_small_partitions_take_time_by_their_number),
+		WORLD_TEST(tiered_partitions_take_turns_for_each_leader_and_target),
 		WORLD_TEST(with_few_slots_the_times_of_large_partitions_add_up),
 		WORLD_TEST(with_few_slots_each_small_partition_takes_a_second),
 		WORLD_TEST(with_few_slots_a_given_time_needs_a_higher_throttle),

@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/configs/retention.h"
 #include "core/rates/rates.h"
 #include "core/run/small.h"
 #include "core/throttles/throttle.h"
@@ -56,6 +57,8 @@ struct work {
 	struct copy_traffic *traffic;
 	struct throttle_list leaders, followers; /* of the topic being added */
 	int64_t n_partitions;                    /* that get a new replica, with their weights */
+	uint32_t *n_tiered;   /* copies, by leader and then by target; NULL: none */
+	uint32_t most_tiered; /* the highest of those counts */
 };
 
 static double larger(double a, double b)
@@ -179,6 +182,23 @@ static void add_copies(
 		traffic_of(wk, pt->ids[i])->may_send = true;
 }
 
+static void count_tiered(struct work *wk, const struct partition *pt, const struct check_row *row)
+{
+	size_t n = wk->cl->n_brokers + 1;
+
+	if (!wk->n_tiered)
+		wk->n_tiered = mem_array(n, n * sizeof(*wk->n_tiered));
+	uint32_t *by_target = &wk->n_tiered[plan_broker_index(wk->cl, pt->leader) * n];
+
+	for (const struct log_step *step = row->steps; step < row->steps + row->n_steps; step++) {
+		uint32_t *count = &by_target[plan_broker_index(wk->cl, step->broker)];
+
+		*count += step->type == STEP_ADD;
+		if (*count > wk->most_tiered)
+			wk->most_tiered = *count;
+	}
+}
+
 /* Kafka doesn't delay a listed replica that is in sync, but its bytes count against the rate. */
 static void charge_followers(struct work *wk, const struct partition *pt, double writes)
 {
@@ -216,6 +236,7 @@ static void add_topic(struct work *wk, const struct topic *tp)
 		read_list(tp, THROTTLE_FOLLOWER_LIST, &wk->followers);
 	bool has_list =
 		wk->leaders.is_all || wk->followers.is_all || wk->leaders.n + wk->followers.n > 0;
+	bool may_be_tiered = at < end && topic_remote_data(wk->cl, tp) != KNOW_ABSENT;
 
 	for (size_t p = 0; p < tp->n_parts; p++) {
 		const struct partition *pt = &tp->parts[p];
@@ -233,6 +254,8 @@ static void add_topic(struct work *wk, const struct topic *tp)
 			const struct check_row *row = wk->ck->rows[at];
 
 			add_copies(wk, pt, row, larger(writes, 0));
+			if (may_be_tiered)
+				count_tiered(wk, pt, row);
 			if (writes < 0 && (row->marks & (1 << MARK_ADDS | 1 << MARK_CHANGES_DIR)))
 				wk->fc.knows_writes = false;
 		}
@@ -499,6 +522,20 @@ static void allow_for_partitions(struct forecast *fc, const struct cluster *cl, 
 		fc->seconds_max = most;
 }
 
+/* Tiered partitions take turns, also without a throttle. */
+static void allow_for_tiered(struct forecast *fc, int64_t most_tiered)
+{
+	int64_t n_turns = (most_tiered + TIERED_AT_ONCE - 1) / TIERED_AT_ONCE;
+	int64_t least = n_turns * TIERED_LEAST_MS / 1000;
+
+	if (n_turns < 2 || fc->never || fc->is_blocked)
+		return;
+	if (least > fc->seconds_min)
+		fc->seconds_min = least;
+	if (fc->seconds_max >= 0)
+		fc->seconds_max += n_turns * TIERED_MOST_MS / 1000;
+}
+
 /* With --parallel, the partitions share that many slots, and the large ones go first. */
 static void allow_for_slots(struct work *wk)
 {
@@ -561,6 +598,8 @@ struct forecast forecast_of_traffic(const struct plan_check *ck, struct arena *a
 	set_times(&wk.fc, &timing);
 	allow_for_slots(&wk);
 	allow_for_partitions(&wk.fc, cl, wk.n_partitions);
+	allow_for_tiered(&wk.fc, wk.most_tiered);
+	mem_free(&wk.n_tiered);
 	mem_free(&wk.traffic);
 	return wk.fc;
 }

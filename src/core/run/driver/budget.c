@@ -20,6 +20,9 @@ enum {
 	STALL_MS = 30000 /* a copy that takes longer leaves the budget, and gets an entry */
 };
 
+/* How old a size may be. Large or slow reports may be older, so that they don't become a load. */
+enum { SIZE_AGE_MS = 2000, SIZE_AGE_ROUND_TRIPS = 10, SIZES_PER_MS = 5 };
+
 static double seconds_of(const struct driver *dr, int64_t bytes)
 {
 	return (double)bytes / (double)run_throttle_now(dr->run);
@@ -64,7 +67,8 @@ static struct replica_logs leader_logs(const struct driver *dr, const struct tas
 	struct replica_logs logs = part_logs(dr->cl, &task->part->target, task->pt->leader);
 
 	if (!logs.current || logs.current->size_bytes < 0 ||
-		logs.br->disks_fact.know != KNOW_PRESENT)
+		logs.br->disks_fact.know != KNOW_PRESENT ||
+		cluster_broker_is_silent(dr->cl, logs.br))
 		return (struct replica_logs){ 0 };
 	/* A new leader may have been catching up at its last report. */
 	const struct replica_growth *growth = replica_growth_find(logs.br->disks, logs.current);
@@ -128,6 +132,22 @@ int64_t budget_price(struct driver *dr, const struct task *task)
 	return rate_whole(expected_size(dr, task, COPY_MS));
 }
 
+mono_ms budget_size_expired(const struct driver *dr, const struct task *task)
+{
+	if (!task->budgeted_under || !task->pt || task->part->state != PART_WAITING)
+		return (mono_ms){ 0 };
+	const struct broker *leader = cluster_broker_find(dr->cl, task->pt->leader);
+
+	if (!leader || !leader->disks)
+		return (mono_ms){ 0 };
+	dur_ms age = dur_longer(SIZE_AGE_MS, (dur_ms)dr->cl->n_replicas / SIZES_PER_MS);
+
+	age = dur_longer(age, SIZE_AGE_ROUND_TRIPS * leader->disks->round_trip);
+	if (!drive_is_past(dr, leader->disks_asked, age))
+		return (mono_ms){ 0 };
+	return (mono_ms){ leader->disks_asked.ms + age };
+}
+
 bool budget_has_room(const struct driver *dr, const struct lane_use *use)
 {
 	const struct budget *budget = &use->lane->budget;
@@ -189,10 +209,10 @@ static bool has_listed_copy(const struct driver *dr, const struct budget *budget
 	return budget->had_listed_at.ms == dr->now.ms;
 }
 
-/* The last listed copies may have used the burst of the rate that the budget takes over. */
+/* Earlier copies may have used the burst of the rate that the budget takes over. */
 static void raise_portion(const struct driver *dr, struct budget *budget, int portion)
 {
-	mono_ms used_at = mono_latest(budget->had_listed_at, dr->not_before);
+	mono_ms used_at = mono_latest(budget->had_listed_at, dr->burst_used_at);
 
 	if (!drive_is_past(dr, used_at, QUOTA_WINDOW_MS)) {
 		double forgotten = (double)mono_since(dr->now, used_at) / QUOTA_WINDOW_MS;

@@ -234,6 +234,7 @@ struct driver {
 	int32_t late_broker;       /* a copy has long waited for its throttle; else BROKER_NONE */
 	mono_ms rates_in_force_at; /* then no target of a listed copy had too high a rate */
 	mono_ms outflows_at;       /* the leads of all leaders are known up to this time */
+	mono_ms burst_used_at;     /* by the previous process or run */
 	mono_ms paid_at;           /* of the budgets */
 	mono_ms started_at, arrived_at; /* of the last partition */
 	mono_ms sizes_from; /* the run waits for reports of log dirs from this time on */
@@ -360,6 +361,8 @@ bool dirs_are_as_planned(const struct driver *dr, const struct run_part *part);
 
 /* gates.c. The texts say why a partition must wait; NULL: it needn't. */
 void gates_set(struct driver *dr);
+/* Some partition is under-replicated, or under min ISR. */
+bool gates_has_unhealthy(const struct topic_counts *counts);
 /* A resumed run waits for the brokers that it needs to start its partitions. */
 void gates_await_targets(struct driver *dr);
 const char *gates_of_cluster(struct driver *dr);
@@ -382,6 +385,8 @@ void backlog_review(struct driver *dr);
 
 /* budget.c. Removes the task from the budget if it is no longer small. */
 void budget_follow(struct driver *dr, struct task *task);
+/* When the size of a small partition became too old for its start; {0}: it needs no newer one. */
+mono_ms budget_size_expired(const struct driver *dr, const struct task *task);
 void budget_step(struct driver *dr);
 
 /* needs.c. Sets sizes_from. */

@@ -86,6 +86,7 @@ static void begin(struct driver *dr)
 
 	dr->began_at = dr->now;
 	dr->not_before = after_lag(dr, run->sent_at, LAG_MS);
+	dr->burst_used_at = mono_latest(dr->not_before, after_lag(dr, dr->fa->throttled_until, 0));
 	dr->forwarded_until = after_lag(dr, run->unanswered_at, LAG_MS + FORWARDED_RETRY_MS);
 	gates_set(dr);
 	for (size_t i = 0; i < run->n_parts; i++)

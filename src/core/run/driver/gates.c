@@ -10,7 +10,7 @@ struct topic_health {
 	uint32_t flags[];
 };
 
-static bool has_unhealthy(const struct topic_counts *counts)
+bool gates_has_unhealthy(const struct topic_counts *counts)
 {
 	return topic_count(counts, PT_UNDER) + topic_count(counts, PT_UNDER_MIN) > 0;
 }
@@ -31,7 +31,7 @@ void gates_set(struct driver *dr)
 		const struct topic *tp = cl->topics[t];
 		struct topic_health *health;
 
-		if (!has_unhealthy(&tp->counts))
+		if (!gates_has_unhealthy(&tp->counts))
 			continue;
 		health = mem_alloc(sizeof(*health) + tp->n_parts * sizeof(*health->flags));
 		health->n = tp->n_parts;
@@ -124,8 +124,8 @@ const char *gates_of_cluster(struct driver *dr)
 		return why;
 	if (cl->controller_fact.know == KNOW_ABSENT)
 		return "The cluster has no controller. The run waits for one.";
-	for (size_t t = 0; !why && has_unhealthy(&cl->totals) && t < cl->n_topics; t++)
-		if (has_unhealthy(&cl->topics[t]->counts) && !cl->topics[t]->deleting)
+	for (size_t t = 0; !why && gates_has_unhealthy(&cl->totals) && t < cl->n_topics; t++)
+		if (gates_has_unhealthy(&cl->topics[t]->counts) && !cl->topics[t]->deleting)
 			why = gate_of_topic(dr, cl->topics[t]);
 	return why ? why : pace_gate(dr);
 }

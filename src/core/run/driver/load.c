@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Counts the copies of each disk and broker, to see whether they can take another partition. */
+#include "core/configs/retention.h"
 #include "schedule.h"
 
 enum {
@@ -14,6 +15,7 @@ struct disk_load {
 
 struct broker_copies {
 	struct disk_load *dirs; /* NULL: no copy so far */
+	size_t *n_tiered;       /* its new replicas, by the place of their leader; NULL: none */
 	size_t n_new_replicas;
 	size_t n_dir_moves;
 	int64_t dir_move_bytes;
@@ -22,6 +24,7 @@ struct broker_copies {
 struct load {
 	struct driver *dr;
 	struct broker_copies *brokers; /* in the order of the cluster's brokers */
+	bool has_tiered;
 };
 
 struct disk_use {
@@ -31,6 +34,7 @@ struct disk_use {
 	struct disk_load *disk;
 	const struct disk_dir *dir; /* that receives `bytes`; NULL: a source, or unknown */
 	int64_t bytes;
+	size_t *n_tiered; /* the count that includes this copy; NULL: it reads no remote storage */
 };
 
 static struct disk_use use_of(struct load *load, const struct broker *br, size_t dir)
@@ -41,6 +45,34 @@ static struct disk_use use_of(struct load *load, const struct broker *br, size_t
 	if (!broker->dirs)
 		broker->dirs = arena_alloc(load->dr->scratch, (n_dirs + 1) * sizeof(*broker->dirs));
 	return (struct disk_use){ .br = br, .broker = broker, .disk = &broker->dirs[dir] };
+}
+
+static bool may_be_tiered(const struct cluster *cl, const struct topic *tp)
+{
+	return topic_remote_data(cl, tp) != KNOW_ABSENT;
+}
+
+/* A copy reads remote storage again if it falls behind. But --no-wait can't wait for its end. */
+static bool may_block_fetcher(
+	const struct driver *dr, const struct task *task, struct replica_logs to)
+{
+	bool has_begun =
+		task->part->state == PART_COPYING && to.current && to.current->size_bytes > 0;
+
+	if (dr->run->settings.no_wait && has_begun)
+		return false;
+	return task_copies_to(task, to.br->id) && may_be_tiered(dr->cl, task->tp);
+}
+
+static size_t *tiered_count(struct load *load, struct broker_copies *target, int32_t leader)
+{
+	const struct cluster *cl = load->dr->cl;
+
+	if (!target->n_tiered)
+		target->n_tiered =
+			arena_alloc(load->dr->scratch, (cl->n_brokers + 1) * sizeof(size_t));
+	load->has_tiered = true;
+	return &target->n_tiered[plan_broker_index(cl, leader)];
 }
 
 /* Adds both ends of the copy for target replica `i`, if it needs one. */
@@ -68,6 +100,8 @@ static void add_uses(struct load *load, struct disk_uses *uses, const struct tas
 	use.bytes = disk_bytes_plus(0, plan_partition_bytes(cl, task->tp, task->pt));
 	if (copy && copy->size_bytes > 0)
 		use.bytes -= copy->size_bytes;
+	if (may_block_fetcher(load->dr, task, to))
+		use.n_tiered = tiered_count(load, use.broker, task->pt->leader);
 	uses->v[uses->n++] = use;
 }
 
@@ -89,6 +123,8 @@ void load_add(struct disk_uses uses)
 
 		use->disk->n_copies++;
 		use->disk->incoming = disk_bytes_plus(use->disk->incoming, use->bytes);
+		if (use->n_tiered)
+			(*use->n_tiered)++;
 		if (use->kind == USE_NEW_REPLICA)
 			broker->n_new_replicas++;
 		if (use->kind == USE_OTHER_DIR) {
@@ -119,6 +155,28 @@ size_t load_busiest(struct disk_uses uses)
 		if (uses.v[i].disk->n_copies > most)
 			most = uses.v[i].disk->n_copies;
 	return most;
+}
+
+const char *load_why_fetcher_busy(const struct load *load, const struct run_part *part)
+{
+	const struct cluster *cl = load->dr->cl;
+
+	if (!load->has_tiered)
+		return NULL;
+	const struct topic *tp = cluster_topic_find(cl, part->target.topic);
+	const struct partition *pt = topic_partition_find(tp, part->target.partition);
+
+	for (size_t i = 0; pt && i < part->target.n_replicas; i++) {
+		int32_t id = part->target.replicas[i];
+		const size_t *counts = load->brokers[plan_broker_index(cl, id)].n_tiered;
+		bool is_full =
+			counts && counts[plan_broker_index(cl, pt->leader)] >= TIERED_AT_ONCE;
+
+		if (is_full && part_adds(part, id) && may_be_tiered(cl, tp))
+			return "Tiered partitions move a few at a time, because each one delays "
+			       "other topics.";
+	}
+	return NULL;
 }
 
 const char *load_gate_of_room(struct driver *dr, struct disk_uses uses)

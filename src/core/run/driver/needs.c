@@ -89,6 +89,28 @@ static void add_task(
 		add_name(&polled->configured, target->topic);
 }
 
+/* Gates and report need the min ISR of unhealthy topics, and the scheduler needs the tiering. */
+static void need_other_configs(const struct driver *dr, struct need_list *needs)
+{
+	const struct cluster *cl = dr->cl;
+	bool has_tiering = cluster_has_tiering(cl);
+	struct topic_names names = { 0 };
+
+	if (!has_tiering && !gates_has_unhealthy(&cl->totals))
+		return;
+	for (size_t i = 0; i < cl->n_topics; i++) {
+		const struct topic *tp = cl->topics[i];
+		bool may_be_tiered = has_tiering && !fact_is_known(&tp->config_fact);
+
+		if (gates_has_unhealthy(&tp->counts) ||
+			(may_be_tiered && run_find_topic(dr->run, tp->name)))
+			add_name(&names, tp->name);
+	}
+	need_add(needs,
+		(struct need){ .facts = NEED_OVERRIDES, .topics = names.v, .n_topics = names.n });
+	mem_free(&names.v);
+}
+
 void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct need_list *needs)
 {
 	struct polled_subjects polled = { 0 };
@@ -119,12 +141,13 @@ void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct need
 			.is_urgent = true,
 			.topics = polled.configured.v,
 			.n_topics = polled.configured.n });
+	need_other_configs(dr, needs);
 	mem_free(&polled.moving.v);
 	mem_free(&polled.configured.v);
 	mem_free(&polled.marks.v);
 }
 
-/* Regular reports are 10 s apart. A run waits for them to learn the writes, and to verify. */
+/* Regular reports are 10 s apart. A run waits for them to learn writes and sizes, and to verify. */
 void needs_hasten_sizes(struct driver *dr)
 {
 	const struct run *run = dr->run;
@@ -138,6 +161,8 @@ void needs_hasten_sizes(struct driver *dr)
 		dr->sizes_from.ms = dr->began_at.ms + QUOTA_WINDOW_MS;
 	else if (needs_writes && drive_is_past(dr, dr->began_at, FIRST_SAMPLE_MS))
 		dr->sizes_from.ms = dr->began_at.ms + FIRST_SAMPLE_MS;
+	for (size_t i = 0; dr->may_start && i < dr->n_tasks; i++)
+		dr->sizes_from = mono_latest(dr->sizes_from, budget_size_expired(dr, dr->tasks[i]));
 }
 
 void run_add_needs(const struct run *run, struct need_list *needs)

@@ -170,6 +170,11 @@ static bool note_wait(struct part_choice *ch, const char *why)
 	return why != NULL;
 }
 
+static bool awaits_fetcher(struct part_choice *ch, const struct run_part *part)
+{
+	return note_wait(ch, load_why_fetcher_busy(ch->load, part));
+}
+
 static bool passes_gates(struct part_choice *ch, struct candidate *ca)
 {
 	struct driver *dr = ch->dr;
@@ -235,7 +240,7 @@ static void try_large(struct part_choice *ch, const struct candidate *ca)
 		return;
 	if (note_wait(ch, load_why_busy(dr, ca->uses)) || note_wait(ch, why_no_rate(dr, ca->task)))
 		return;
-	if (note_wait(ch, take_shares(ch, ca->task)))
+	if (awaits_fetcher(ch, ca->task->part) || note_wait(ch, take_shares(ch, ca->task)))
 		return;
 	start(ch, ca);
 	ch->n_free--;
@@ -260,7 +265,8 @@ static size_t gather_large(struct part_choice *ch, struct candidate *found, size
 		struct run_part *part = dr->backlog.large[i];
 		struct candidate *ca = &found[n];
 
-		if (!drive_is_queued(dr, part) || !make_candidate(ch, part, ca))
+		if (!drive_is_queued(dr, part) || awaits_fetcher(ch, part) ||
+			!make_candidate(ch, part, ca))
 			continue;
 		struct lane_uses lanes = lanes_of(dr, part, ca->task->pt->leader, 0);
 
@@ -326,6 +332,8 @@ static void try_small(struct part_choice *ch, struct small_part small)
 	struct driver *dr = ch->dr;
 	struct candidate ca;
 
+	if (awaits_fetcher(ch, small.part))
+		return;
 	if (!dr->backlog.is_gated[small.part - dr->run->parts] && !fits_budget(ch, &small))
 		return;
 	if (!make_candidate(ch, small.part, &ca))

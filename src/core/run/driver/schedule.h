@@ -54,7 +54,8 @@ struct disk_uses load_uses(struct load *load, const struct task *task);
 void load_add(struct disk_uses uses);
 /* The number of copies on the busiest of these disks. */
 size_t load_busiest(struct disk_uses uses);
-/* These three say why the partition must wait, or return NULL. */
+/* These four say why the partition must wait, or return NULL. */
+const char *load_why_fetcher_busy(const struct load *load, const struct run_part *part);
 const char *load_gate_of_room(struct driver *dr, struct disk_uses uses);
 const char *load_gate_of_excess(struct driver *dr, struct disk_uses uses);
 const char *load_why_busy(struct driver *dr, struct disk_uses uses);
