@@ -55,15 +55,16 @@ given '{topics: {"*": {configs: {"*": null}}}}'
 
 inject '{request: "settings", fail: 31}'
 is 'a login that may not read settings gets one note' "$(moved)" '5 "info defaults-unknown"'
-ok '... also for an election' grep -q 'Not checked: whether the brokers differ' <(alone elect --topic pairs 2>&1)
+ok '... also for an election' grep -q 'Not checked: whether the brokers. defaults differ' <(alone elect --topic pairs 2>&1)
 no_faults
 inject '{request: "configs", fail: 29}'
 moved >/dev/null
 ok 'an unreadable topic config leaves a warning' warns '"warning","kind":"brokers-differ".*Its config is unknown'
 no_faults
-given '{topics: {lost: {partitions: {"0": {replicas: [3, 1], size: 6000000}}}}, brokers: {"3": {up: false}}}'
+given '{topics: {"shop-KSTREAM-MAP-01-repartition": {partitions: {"0": {replicas: [3, 1], size: 6000000}}}}, brokers: {"3": {up: false}}}'
 is 'the replacement of a dead broker is compared with the live leader' "$(checked plan --replace-lost)" "$refused"
-given '{topics: {lost: null}, brokers: {"3": {up: true}}}'
+ok '... and the error names the owner of the topic' warns 'Streams application shop probably'
+given '{topics: {"shop-KSTREAM-MAP-01-repartition": null}, brokers: {"3": {up: true}}}'
 
 defaults_of 2 log.retention.ms=604800000
 is 'the same time in another unit is no difference' "$(moved)" "$quiet"

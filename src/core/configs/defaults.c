@@ -402,8 +402,8 @@ const char *defaults_unknown_text(const struct cluster *cl, int32_t broker, stru
 	else if (br && br->settings_why)
 		why = br->settings_why;
 	return arena_printf(ar,
-		"Not checked: whether the brokers differ in retention or other defaults. The "
-		"settings of broker %d are unknown: %s.",
+		"Not checked: whether the brokers' defaults differ. The settings of broker %d are "
+		"unknown: %s.",
 		broker, why);
 }
 

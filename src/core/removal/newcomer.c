@@ -6,6 +6,7 @@
 #include "core/removal/newcomer.h"
 
 #include "base/str.h"
+#include "core/groups/state_owner.h"
 #include "core/traffic/answers.h"
 #include "core/traffic/step.h"
 
@@ -185,6 +186,7 @@ const char *newcomer_loss_text(
 	const struct newcomer *nc, const struct newcomer_loss *loss, struct arena *ar)
 {
 	const char *amount = amount_text(loss, ar);
+	const char *owner = state_owner_of(nc->cl, nc->tp, ar).name;
 	SCOPED_STRBUF(text);
 
 	if (loss->cause == LOSS_BY_SHORT_REPLICA)
@@ -194,6 +196,8 @@ const char *newcomer_loss_text(
 	else
 		strbuf_printf(&text, "Retention on broker %d can delete %s.", nc->broker, amount);
 	strbuf_put(&text, " Consumers lose them when it leads.");
+	if (owner)
+		strbuf_printf(&text, " %s probably stores its state here.", owner);
 	if (loss->setting != DEFAULTS)
 		strbuf_printf(&text, " %s", newcomer_difference_text(nc, loss->setting, ar));
 	return strbuf_to_arena(&text, ar);
