@@ -568,7 +568,7 @@ static bool take_word(struct options *opt, const char *word, bool only_words, st
 	else if (strcmp(opt->command, "safe-to-stop") == 0 && opt->nodes == NULL)
 		opt->nodes = word;
 	else if (options_may_be_secret(opt->added_configs) || text_has_secret(word))
-		return err_set(err, ERR_USAGE, "an argument is unexpected, and may be a secret. Write settings as --add-config 'KEY=VALUE,KEY=VALUE'");
+		return err_set(err, ERR_USAGE, "unexpected argument (not shown, because it may be a secret). Write settings as --add-config 'KEY=VALUE,KEY=VALUE'");
 	else
 		return err_set(err, ERR_USAGE, "'%s' is an unexpected argument%s; see kafops %s --help", word, why, opt->command);
 	return true;

@@ -37,7 +37,7 @@ is '... and no query for offsets' "$(requests offsets)" 0
 defaults_of 2 log.retention.bytes=1000000
 is 'a smaller retention on the target is an error' "$(moved --output-file plan.json)" "$refused"
 ok '... with the amount, the cause and the cure' \
-    warns 'about 500 of 600 records.*log.retention.bytes=1000000.*first set retention.bytes=-1'
+    warns 'about 500 of 600 records.*log.retention.bytes=1000000.*add-config .?retention.bytes=-1'
 is '... and the saved plan is refused' \
     "$(checked reassign --reassignment-json-file plan.json --operate --execute --expect-partitions 1) $(requests 'reassign$')" \
     "$refused 0"
@@ -96,8 +96,11 @@ given '{topics: {pairs: {partitions: {"0": {logs: {"2": {size: 1000000, start: 4
 is 'a follower that has deleted under earlier settings must not lead' "$(checked plan --topic pairs --demote 1)" "$refused"
 elected >/dev/null
 ok '... and an election warns of it' warns 'Broker 2 has already deleted 484 of 600 records'
+inject '{request: "offsets", broker: 2, fail: 56}'
+is '... and without its answer, the check says so' "$(checked plan --topic pairs --demote 1)" '0 "info defaults-unknown"'
+no_faults
 given '{topics: {pairs: {configs: {"retention.ms": "60000"}}}}'
-is '... unless these records have expired anyway' "$(checked plan --topic pairs --demote 1)" "$quiet"
+is 'records that have expired anyway are no loss' "$(checked plan --topic pairs --demote 1)" "$quiet"
 
 given '{topics: {clips: {configs: {"cleanup.policy": "compact"}}}}'
 while read -r key usual worse; do

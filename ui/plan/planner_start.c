@@ -200,7 +200,7 @@ static const char *check_again(struct console *co)
 	if (plan_check_totals(plan->ed->check).n_errors > 0 || plan_has_error(form->findings))
 		return "The run can't start until the errors are resolved.";
 	if (plan_awaits_configs(plan->ed->check))
-		return "The brokers differ, and kafops is still reading the topics' configs.";
+		return "kafops is still reading the topics' configs. Try again in a moment.";
 	if (!form->run || form->run->n_parts == 0)
 		return "The cluster already matches the plan.";
 	if (plan->fa.settings.within > 0 && form->run->settings.plan.throttle == 0)

@@ -26,8 +26,8 @@ struct run_ui {
 
 	/* The page before a cancel. form.cancel follows the moves. */
 	struct {
-		struct plan
-			*offer; /* limits the partitions, and has the kinds of findings to accept */
+		/* It limits the partitions, and has the kinds of findings to accept. */
+		struct plan *offer;
 		size_t n_at_first; /* partitions */
 		struct ids counts; /* that the title has had */
 		mono_ms next_check;

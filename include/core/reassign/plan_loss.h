@@ -22,7 +22,7 @@ struct plan_losses plan_losses_of(const struct plan_check *ck, struct arena *ar)
 size_t plan_losing_partitions(const struct plan_check *ck);
 /* Whether the loss is accepted or not. */
 bool plan_has_other_errors(const struct plan_check *ck);
-/* The brokers differ, and the config of an affected topic hasn't arrived yet. */
+/* A topic may lose records, and its config hasn't arrived yet. */
 bool plan_awaits_configs(const struct plan_check *ck);
 /* The check must run again after a round with the need that follows. */
 bool plan_needs_offsets(const struct plan_check *ck);

@@ -17,6 +17,7 @@ struct newcomer_loss {
 	enum default_id setting; /* that causes it; DEFAULTS: none */
 	struct log_removal amount;
 	bool needs_offsets; /* the result depends on a round with NEED_NEWCOMERS */
+	bool is_unchecked;  /* the replica is smaller than the leader's, for an unknown reason */
 };
 
 /* LOSS_NONE also if the topic's config or a broker's settings are unknown. */
@@ -24,6 +25,8 @@ struct newcomer_loss newcomer_loss_of(const struct newcomer *nc);
 /* The amount and its cause, without the partition's name. */
 const char *newcomer_loss_text(
 	const struct newcomer *nc, const struct newcomer_loss *loss, struct arena *ar);
+/* What kafops couldn't compare, or NULL. */
+const char *newcomer_unchecked_text(const struct newcomer *nc, struct arena *ar);
 
 /* ---- for the rounds, in this order ---- */
 

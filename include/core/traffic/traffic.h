@@ -34,8 +34,9 @@ struct log_range {
 	int64_t start, stable, end;
 };
 
-/* Of TRAFFIC_FOLLOWER_STARTS. All zero: not queried. */
+/* Of TRAFFIC_FOLLOWER_STARTS. */
 struct follower_start {
+	bool is_known;
 	int32_t broker;
 	int64_t start;
 };

@@ -34,7 +34,9 @@ struct plan_form {
 	struct err draft_error;   /* why the draft lacks the last edits */
 	struct plan_progress progress;         /* at the last whole check */
 	char *accepted, *timetable, *give_way; /* own these texts of fa.settings */
-	size_t n_losses_accepted; /* partitions, with fa.accepts_loss */
+	size_t n_losses_accepted;              /* partitions, with fa.accepts_loss */
+	struct need_list offsets;              /* that count the losses, as of `offsets_version` */
+	uint64_t offsets_version;
 	bool is_saved;
 	bool has_chosen_throttle; /* else the proposed throttle applies */
 

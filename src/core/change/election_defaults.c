@@ -24,6 +24,8 @@ static bool find_newcomer(const struct cluster *cl, const struct broker_defaults
 
 	if (!pt || pt->n_replicas == 0 || pt->leader == pt->ids[0])
 		return false;
+	if (!ids_has(pt->isr, pt->n_isr, pt->ids[0]))
+		return false;
 	*nc = newcomer_of(defaults, tp, pt, pt->ids[0]);
 	return true;
 }
@@ -33,7 +35,7 @@ static void warn_of_loss(
 	struct check *ck, const struct newcomer *nc, const struct newcomer_loss *loss)
 {
 	struct finding *finding = check_warn(ck, "data-loss",
-		"%s:%d: %s To keep them, plan another preferred leader instead.", nc->tp->name,
+		"%s:%d: %s To keep the records, plan another preferred leader.", nc->tp->name,
 		nc->pt->id, newcomer_loss_text(nc, loss, ck->out.text));
 
 	finding->is_volatile = true;
@@ -61,7 +63,7 @@ static void check_losses(struct check *ck, const struct broker_defaults *default
 static void check_differences(struct check *ck, const struct broker_defaults *defaults)
 {
 	struct affected by_setting[DEFAULTS] = { 0 };
-	int32_t unknown = BROKER_NONE;
+	const char *unchecked = NULL;
 	struct newcomer nc;
 
 	for (size_t i = 0; i < ck->cm->n_items; i++) {
@@ -72,8 +74,8 @@ static void check_differences(struct check *ck, const struct broker_defaults *de
 		for (enum default_id id = 0; id < DEFAULTS; id++)
 			if ((differences & 1u << id) && id != newcomer_loss_of(&nc).setting)
 				count(&by_setting[id], &nc);
-		if (unknown == BROKER_NONE)
-			unknown = newcomer_unknown_broker(&nc);
+		if (!unchecked)
+			unchecked = newcomer_unchecked_text(&nc, ck->out.text);
 	}
 	for (enum default_id id = 0; id < DEFAULTS; id++) {
 		const struct affected *all = &by_setting[id];
@@ -82,9 +84,8 @@ static void check_differences(struct check *ck, const struct broker_defaults *de
 			check_warn(ck, "brokers-differ", "%s",
 				newcomer_warning_text(&all->first, id, all->n, ck->out.text));
 	}
-	if (unknown != BROKER_NONE)
-		check_info(ck, "defaults-unknown", "%s",
-			defaults_unknown_text(ck->cl, unknown, ck->out.text));
+	if (unchecked)
+		check_info(ck, "defaults-unknown", "%s", unchecked);
 }
 
 void election_check_defaults(struct check *ck)

@@ -151,7 +151,7 @@ static void sum_up_rescue(const struct state_checker *sc)
 {
 	if (sc->owners.text)
 		check_warn(sc->ck, "program-state",
-			"A program can lose a part of its state, judging by these names: %s.",
+			"A program can lose a part of its state, which is probably in %s.",
 			names_text(&sc->owners, sc->ar));
 	if (sc->compacted.text)
 		check_warn(sc->ck, "compacted",

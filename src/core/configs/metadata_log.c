@@ -65,8 +65,7 @@ const char *metadata_log_remark(
 	if (!dir)
 		return arena_printf(ar,
 			"Node %d stays a controller, with its metadata log. Keep its disks until "
-			"it "
-			"has left the quorum.",
+			"it has left the quorum.",
 			broker);
 	const char *configured = configured_dir(br, ar);
 

@@ -72,8 +72,9 @@ static const struct owner owners[] = {
 		.warnings[OWNED_PARTITIONS] =
 			"Strimzi marks a KafkaTopic as not ready if its topic has more partitions: "
 			"raise spec.partitions there instead, or right after this change.",
-		.warnings[OWNED_FACTOR] = "Before you remove it, set spec.replicas to the new "
-					  "replication factor, or the KafkaTopic won't be ready.",
+		.warnings[OWNED_FACTOR] =
+			"Before you remove the annotation, set spec.replicas to the new "
+			"replication factor, or the KafkaTopic won't be ready.",
 	},
 	{
 		.name = "Cruise Control",

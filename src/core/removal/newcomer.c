@@ -99,10 +99,11 @@ static void add_missing_records(
 	const struct partition_log *log = traffic_log(nc->cl->traffic, nc->tp->name, nc->pt->id);
 	struct retention_limits by_time = { .ms = risk->today.ms, .bytes = NEVER_MS };
 	struct log_removal expired = log_removal_of(nc->cl, nc->tp, nc->pt, by_time);
+	bool has_answered = log && log->follower.is_known && log->follower.broker == nc->broker;
 
-	if (!log || log->range.start < 0 || expired.records < 0 ||
-		log->follower.broker != nc->broker)
+	if (!has_answered || log->range.start < 0 || expired.records < 0)
 		return;
+	loss->is_unchecked = false;
 	int64_t missing = log->follower.start - log->range.start;
 
 	if (missing <= expired.records)
@@ -150,6 +151,7 @@ struct newcomer_loss newcomer_loss_of(const struct newcomer *nc)
 	struct risk risk = risk_of(nc);
 	bool compacts_more = risk.starts_compaction || risk.hastens_compaction;
 	struct newcomer_loss loss = { .setting = DEFAULTS,
+		.is_unchecked = risk.may_be_short,
 		.needs_offsets = risk.may_be_short || risk.lowers_retention || compacts_more };
 
 	if (!fact_is_known(&nc->tp->config_fact))
@@ -160,6 +162,7 @@ struct newcomer_loss newcomer_loss_of(const struct newcomer *nc)
 		add_retention(&loss, nc, &risk);
 	if (compacts_more)
 		add_compaction(&loss, nc, &risk);
+	loss.is_unchecked &= loss.cause == LOSS_NONE;
 	return loss;
 }
 
@@ -177,7 +180,7 @@ static const char *amount_text(const struct newcomer_loss *loss, struct arena *a
 
 	if (loss->cause == LOSS_BY_SHORT_REPLICA)
 		return share;
-	if (amount->bytes > 0)
+	if (amount->bytes > 0 && amount->records < amount->present)
 		return arena_printf(ar, "about %s (%s)", share, UNITS_BYTES(amount->bytes));
 	return arena_printf(ar, "up to %s", share);
 }
@@ -195,12 +198,26 @@ const char *newcomer_loss_text(
 		strbuf_printf(&text, "Compaction on broker %d can delete %s.", nc->broker, amount);
 	else
 		strbuf_printf(&text, "Retention on broker %d can delete %s.", nc->broker, amount);
-	strbuf_put(&text, " Consumers lose them when it leads.");
+	strbuf_put(&text, " Consumers lose them when that broker leads.");
 	if (owner)
 		strbuf_printf(&text, " %s probably stores its state here.", owner);
 	if (loss->setting != DEFAULTS)
 		strbuf_printf(&text, " %s", newcomer_difference_text(nc, loss->setting, ar));
 	return strbuf_to_arena(&text, ar);
+}
+
+const char *newcomer_unchecked_text(const struct newcomer *nc, struct arena *ar)
+{
+	int32_t unknown = newcomer_unknown_broker(nc);
+
+	if (unknown != BROKER_NONE)
+		return defaults_unknown_text(nc->cl, unknown, ar);
+	if (!newcomer_loss_of(nc).is_unchecked)
+		return NULL;
+	return arena_printf(ar,
+		"Not checked: whether broker %d has already deleted records of %s:%d. "
+		"Its replica is smaller than the leader's.",
+		nc->broker, nc->tp->name, nc->pt->id);
 }
 
 /* ---- the steps ---- */

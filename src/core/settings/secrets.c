@@ -58,10 +58,10 @@ static bool names_secret(const char *name)
 {
 	/* password.encoder.iterations, delegation.token.expiry.time.ms */
 	bool is_harmless = ends_with_any(name,
-		WORDS(".ms", ".seconds", ".bytes", ".iterations", ".algorithm", ".length",
-			".location", ".type", ".class", ".provider", ".mechanism", ".enabled",
-			".tokenizer", ".partition.key", ".message.key", ".record.key",
-			".routing.key", ".sort.key"));
+		WORDS(".ms", ".seconds", ".iterations", ".algorithm", ".length", ".location",
+			".type", ".class", ".provider", ".mechanism", ".enabled", ".tokenizer",
+			".partition.key", ".message.key", ".record.key", ".routing.key",
+			".sort.key"));
 
 	if (is_harmless)
 		return false;

@@ -518,7 +518,7 @@ static bool is_named(const struct ids *l, int32_t broker)
 	return l->n > 0 && bsearch(&broker, l->v, l->n, sizeof(*l->v), ids_cmp) != NULL;
 }
 
-/* Surely temporary are lists of single replicas, the rates of brokers that only such lists name, and rates that a run has handed over. */
+/* Only these are certainly temporary: lists of single replicas, the rates of brokers that only such lists name, and rates that a run has handed over. */
 static void set_unused(struct throttles *th, const struct cluster *cl, bool has_all_lists)
 {
 	struct named na = named_by(th);

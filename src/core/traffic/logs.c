@@ -173,6 +173,7 @@ void logs_take_follower(struct traffic *tr, const struct traffic_answer *an, int
 			continue;
 		struct partition_log *log = log_need(tr, logs_need(tr, one->topic), one->partition);
 
+		log->incoming_follower.is_known = true;
 		log->incoming_follower.broker = broker;
 		log->incoming_follower.start = one->offset;
 	}

@@ -34,6 +34,7 @@ void plan_form_fini(struct plan_form *form)
 	map_free(&form->selected, NULL);
 	ids_fini(&form->cursor.row_brokers);
 	goal_form_fini(&form->goal);
+	need_list_fini(&form->offsets);
 	strset_fini(&form->topics);
 	mem_free(&form->drafts.v);
 	mem_free(&form->accepted);
@@ -281,6 +282,23 @@ bool plan_form_has_started(const struct plan_form *form)
 	return form->progress.phase != PLAN_NOT_RUNNING && form->progress.n_errors == 0;
 }
 
+/* This reads the whole plan, so it doesn't run for each frame. */
+static void update_offsets_need(struct plan_form *form)
+{
+	if (form->offsets_version == form->version)
+		return;
+	form->offsets_version = form->version;
+	need_list_fini(&form->offsets);
+	if (!plan_needs_offsets(form->ed->check))
+		return;
+	struct arena *ar = arena_new(0);
+	struct need need = plan_offsets_need(form->ed->check, ar);
+
+	need.every = TRAFFIC_CONFIRMING_MS;
+	need_add(&form->offsets, need);
+	arena_free(&ar);
+}
+
 bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_shown, mono_ms now)
 {
 	bool is_paced;
@@ -303,6 +321,7 @@ bool plan_form_update(struct plan_form *form, const struct changes *ch, bool is_
 		return true;
 	if (form->is_checking && (!is_paced || mono_since(now, form->last_key) >= KEY_PAUSE_MS))
 		finish_check(form);
+	update_offsets_need(form);
 	return false;
 }
 
@@ -386,16 +405,6 @@ void plan_form_add_needs(
 	mem_free(&topics);
 }
 
-static void need_offsets(const struct plan_check *ck, struct need_list *needs)
-{
-	struct arena *ar = arena_new(0);
-	struct need need = plan_offsets_need(ck, ar);
-
-	need.every = TRAFFIC_CONFIRMING_MS;
-	need_add(needs, need);
-	arena_free(&ar);
-}
-
 void plan_check_needs(const struct view *view, struct row_span shown, struct need_list *needs)
 {
 	const struct plan_form *form = view->world->form;
@@ -403,6 +412,6 @@ void plan_check_needs(const struct view *view, struct row_span shown, struct nee
 	if (!form->ed)
 		return;
 	lag_limit_add_needs(form->fa.settings.give_way, needs);
-	if (plan_needs_offsets(form->ed->check))
-		need_offsets(form->ed->check, needs);
+	if (form->offsets.n > 0)
+		need_add(needs, form->offsets.v[0]);
 }

@@ -109,7 +109,7 @@ static void describe(struct view *view)
 		view_counted(view, n > 0 ? n : form->cancel->n, "partition"));
 	view_title(view, "%s%s?", form->cancel_run[0] ? " in " : "", form->cancel_run);
 	if (form->n_ended > 0)
-		view_line(view, CELL_DEGRADED, "The move of %s has ended since this page opened.",
+		view_line(view, CELL_DEGRADED, "%s stopped moving after this page opened.",
 			view_counted(view, form->n_ended, "partition"));
 	if (n == 0)
 		view_line(view, CELL_WRONG, "Nothing can be cancelled. Press Esc to go back.");

@@ -57,15 +57,11 @@ static uint32_t other_differences(
 }
 
 /* A topic config doesn't bring back what an existing replica has deleted. */
-static const char *cure_text(const struct newcomer *nc, struct arena *ar)
+static const char *cure_text(const struct newcomer *nc)
 {
 	if (!nc->is_added)
 		return "Put another replica first, or replace this replica.";
-	const char *overrides = defaults_keeping_overrides(nc->defaults, nc->tp, ar);
-
-	if (!overrides)
-		return "Choose another broker.";
-	return arena_printf(ar, "Choose another broker, or first set %s on the topic.", overrides);
+	return "Choose another broker, or first give the topic its own value.";
 }
 
 void check_entry_loss(struct report *rp, const struct entry_diff *df)
@@ -81,7 +77,7 @@ void check_entry_loss(struct report *rp, const struct entry_diff *df)
 		if (!is_loss(df, &loss))
 			continue;
 		REPORT(rp, kind, nc.broker, arena_printf(rp->ar, "%d deletes records", nc.broker),
-			"%s %s", newcomer_loss_text(&nc, &loss, rp->ar), cure_text(&nc, rp->ar));
+			"%s %s", newcomer_loss_text(&nc, &loss, rp->ar), cure_text(&nc));
 		return;
 	}
 }
@@ -96,8 +92,8 @@ void row_add_defaults(struct check_row *row, const struct entry_diff *df)
 		struct newcomer_loss loss = newcomer_loss_of(&nc);
 
 		row->differences |= other_differences(df, &nc, &loss);
-		if (newcomer_unknown_broker(&nc) != BROKER_NONE)
-			row->marks |= 1 << MARK_NO_DEFAULTS;
+		if (loss.is_unchecked || newcomer_unknown_broker(&nc) != BROKER_NONE)
+			row->marks |= 1 << MARK_UNCOMPARED;
 		if (loss.needs_offsets)
 			row->marks |= 1 << MARK_NEEDS_OFFSETS;
 		if (loss.needs_offsets && df->tp->config_fact.know == KNOW_UNKNOWN)
@@ -146,33 +142,38 @@ static bool has_mark(const struct plan_check *ck, size_t at, enum mark mark)
 	return ck->rows[at]->marks & 1 << mark;
 }
 
-static int32_t first_unknown_broker(const struct plan_check *ck)
+static bool report_unchecked(struct report *rp, const struct entry_diff *df)
 {
-	struct entry_diff df;
 	struct newcomer nc;
 
-	for (size_t at = 0; at < ck->n_rows; at++) {
-		if (!has_mark(ck, at, MARK_NO_DEFAULTS))
+	for (size_t i = 0; i < df->entry->n_replicas; i++) {
+		if (!find_newcomer(df, i, &nc))
 			continue;
-		diff_init(&df, ck, &ck->plan->v[at]);
-		for (size_t i = 0; i < df.entry->n_replicas; i++)
-			if (find_newcomer(&df, i, &nc) && newcomer_unknown_broker(&nc) >= 0)
-				return newcomer_unknown_broker(&nc);
+		const char *text = newcomer_unchecked_text(&nc, rp->ar);
+
+		if (text) {
+			report_text(rp, BROKER_NONE, NULL, "%s", text);
+			return true;
+		}
 	}
-	return BROKER_NONE;
+	return false;
 }
 
 void check_whole_defaults(struct report *rp, const struct plan_check *ck)
 {
+	struct entry_diff df;
+
 	for (enum default_id id = 0; id < DEFAULTS; id++)
 		check_difference(rp, ck, id);
-	if (ck->by_mark[MARK_NO_DEFAULTS] == 0 || !report_found(rp, KIND_DEFAULTS_UNKNOWN))
+	if (ck->by_mark[MARK_UNCOMPARED] == 0 || !report_found(rp, KIND_DEFAULTS_UNKNOWN))
 		return;
-	int32_t broker = first_unknown_broker(ck);
-
-	if (broker != BROKER_NONE)
-		report_text(
-			rp, broker, NULL, "%s", defaults_unknown_text(ck->fa->cl, broker, rp->ar));
+	for (size_t at = 0; at < ck->n_rows; at++) {
+		if (!has_mark(ck, at, MARK_UNCOMPARED))
+			continue;
+		diff_init(&df, ck, &ck->plan->v[at]);
+		if (report_unchecked(rp, &df))
+			return;
+	}
 }
 
 /* ---- plan_loss.h ---- */

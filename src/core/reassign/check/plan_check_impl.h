@@ -35,7 +35,7 @@ enum mark {
 
 	MARK_LOSES,         /* a new replica or leader deletes records that are kept today */
 	MARK_LEADER_LOSES,  /* ... and it is an existing replica */
-	MARK_NO_DEFAULTS,   /* the settings of a broker are unknown */
+	MARK_UNCOMPARED,    /* the settings or the log of a broker are unknown */
 	MARK_NEEDS_OFFSETS, /* to count the loss */
 	MARK_AWAITS_CONFIG, /* of the topic, for the same purpose */
 	MARKS

@@ -318,13 +318,16 @@ static size_t count_unlisted(const struct driver *dr)
 {
 	size_t n = 0;
 
-	for (size_t t = 0; dr->run->settings.plan.throttle && t < dr->n_tasks; t++) {
+	if (!dr->run->settings.plan.throttle)
+		return 0;
+	for (size_t t = 0; t < dr->n_tasks; t++) {
 		const struct task *task = dr->tasks[t];
 		bool has_copy = false;
 
 		for (size_t i = 0; i < task->part->target.n_replicas; i++)
 			has_copy |= task_copies_to(task, task->part->target.replicas[i]);
-		n += has_copy && task->part->state != PART_WAITING && !task->listed_at.ms;
+		if (has_copy && task->part->state != PART_WAITING && !task->listed_at.ms)
+			n++;
 	}
 	return n;
 }
