@@ -125,7 +125,8 @@ static int partition_column(const struct cells *cells)
 
 static int target_column(const struct cells *cells)
 {
-	return COLUMN(cells, "newoffset", "target", "targetoffset", "offset");
+	return COLUMN(cells, "newoffset", "target", "targetoffset", "offset", "resetoffset",
+		"desiredoffset");
 }
 
 static int current_column(const struct cells *cells)
@@ -141,10 +142,19 @@ static bool is_known_title(const char *text)
 	return COLUMN(&cell, "groupid", "groupname", "consumergroup", "topicname", "partitionid",
 		       "newoffset", "targetoffset", "committedoffset", "currentoffset",
 		       "consumeroffset", "endoffset", "startoffset", "logend", "logendoffset",
-		       "logstart", "logstartoffset", "consumerid", "clientid") != NO_COLUMN;
+		       "logstart", "logstartoffset", "consumerid", "clientid", "resetoffset",
+		       "desiredoffset", "leaderepoch") != NO_COLUMN;
 }
 
-enum joining { ALL_WORDS, KNOWN_TITLES };
+enum joining { ALL_WORDS, ANY_TITLES, KNOWN_TITLES };
+
+static bool is_one_cell(const char *text, enum joining which)
+{
+	if (which == ALL_WORDS || is_known_title(text))
+		return true;
+	/* A title such as CONSUMER-ID has a sign in place of each blank. */
+	return which == ANY_TITLES && !strpbrk(text, "-_");
+}
 
 /* Joins words that are one blank apart. */
 static struct cells join_words(const struct cells *words, enum joining which, struct arena *ar)
@@ -156,7 +166,7 @@ static struct cells join_words(const struct cells *words, enum joining which, st
 		const char *both = arena_printf(ar, "%s %s", cells.v[last], words->v[i]);
 		bool is_close = words->places[i].start == cells.places[last].end + 1;
 
-		if (is_close && (which == ALL_WORDS || is_known_title(both))) {
+		if (is_close && is_one_cell(both, which)) {
 			cells.v[last] = both;
 			cells.places[last].end = words->places[i].end;
 			cells.n--;
@@ -176,7 +186,7 @@ static struct cells read_titles(const char *line, struct arena *ar)
 
 	if (!words.is_by_blanks)
 		return words;
-	struct cells titles = join_words(&words, ALL_WORDS, ar);
+	struct cells titles = join_words(&words, ANY_TITLES, ar);
 	bool has_offset =
 		target_column(&titles) != NO_COLUMN || current_column(&titles) != NO_COLUMN;
 
@@ -331,10 +341,22 @@ static bool fits_titles(const struct cells *row, const struct cells *titles)
 	return !has_cell_without_title(row, titles);
 }
 
+/* As with "12 345" under one title, and nothing under the last title. */
+static bool is_aligned_only_if_joined(const struct csv_reader *rd, const struct cells *row)
+{
+	if (!row->is_by_blanks || is_each_under_its_title(row, &rd->titles))
+		return false;
+	struct cells joined = join_words(row, ALL_WORDS, rd->line_ar);
+
+	return joined.n > rd->heading.offset + 1 && is_each_under_its_title(&joined, &rd->titles);
+}
+
 /* Joins the words of the row's cells, if the row only fits the heading that way. */
 static bool fit_row(const struct csv_reader *rd, struct cells *row, struct err *err)
 {
-	if (rd->heading.n == 0 || fits_titles(row, &rd->titles))
+	if (rd->heading.n == 0)
+		return true;
+	if (fits_titles(row, &rd->titles) && !is_aligned_only_if_joined(rd, row))
 		return true;
 	if (row->is_by_blanks) {
 		*row = join_words(row, ALL_WORDS, rd->line_ar);

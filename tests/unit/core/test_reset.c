@@ -132,6 +132,8 @@ static void titles_and_cells_of_several_words_keep_their_columns(void **unused)
 		"Topic Name  Partition  Offset  Lag\nt0  0  17  103",
 		"Topic Partition Current Offset Log End Offset Lag\nt0 0 17 120 103",
 		"Consumer Group Topic Name Partition ID New Offset\nbilling t0 0 17",
+		"Topic  Partition  Current Offset  Reset Offset\nt0  0  40  17",
+		"TOPIC  PARTITION  CURRENT-OFFSET  CONSUMER-ID HOST CLIENT-ID\nt0  0  17  -  -  -",
 		"topic   partition  offset lag\nt0 0 17 103",
 		"Topic Name Partition Offset Lag\nt0\t0\t17\t103",
 		"Topic  Partition  Owner Team  Offset  Lag  Time\nt0  0  web  17  103  May 5",
@@ -149,6 +151,7 @@ static void a_row_whose_cells_may_have_shifted_is_refused(void **unused)
 {
 	static const char *const texts[] = {
 		"Topic Partition Owner Team Offset Lag\nt0 0 web 17 103",
+		"Topic Partition Leader Epoch Offset Lag Time\nt0 0 7 17 103 2026-01-01 10:00",
 		"topic\t\tpartition\toffset\tlag\na-long-name\t0\t17\t103",
 		("Topic  Partition  Offset  Lag\n"
 		 "t0     0                  103"),
@@ -159,6 +162,9 @@ static void a_row_whose_cells_may_have_shifted_is_refused(void **unused)
 	for (size_t i = 0; i < sizeof(texts) / sizeof(*texts); i++)
 		if (!str_starts(read_csv(texts[i]), "line 2: its cells don't fit"))
 			fail_msg("%s", read_csv(texts[i]));
+	assert_true(str_starts(read_csv("Topic  Partition  Offset  Lag  Owner\n"
+					"t0     0          12 345  103"),
+		"line 2: \"12 345\" is not an offset"));
 }
 
 static void a_bad_file_is_refused_with_its_line(void **unused)
