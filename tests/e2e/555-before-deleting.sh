@@ -100,7 +100,7 @@ screen | diag
 keys Escape u
 looked
 told
-is 'a login that may not read records gets their age' "$(jq '.items[0].newest_record_age_ms | numbers < 9000' "$scratch/unread.out")" true
+is 'a login that may not read records gets their age' "$(jq '.items[0].newest_record_age_ms | numbers < 30000' "$scratch/unread.out")" true
 is 'a user without rights on groups is told that they are not known, and why' "$(warnings watcher)" \
     "warning: Can't tell which consumer groups have offsets on this topic: no permission: this user needs DESCRIBE on the groups."
 is '... of writes it is told all the same, and of the missing right to delete' "$(kinds watcher team.quiet)" 'no-delete-right no-writes'

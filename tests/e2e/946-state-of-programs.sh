@@ -49,7 +49,7 @@ a_deletion()
     for topic in "${neighbours[@]}"; do
         ok "... and no owner of $topic" deletion_is_quiet "$topic"
     done
-    is '... and has the age that a consumer sees' "$(previewed orders ".newest_record_age_ms - $age | . >= 0 and . < 9000")" true
+    is '... and has the age that a consumer sees' "$(previewed orders ".newest_record_age_ms - $age | . >= 5000 and . < 30000")" true
 }
 
 other_changes()

@@ -41,7 +41,8 @@ owner()
     of "$1" '[.findings[] | select(.kind == ("program-state", "compacted")).text | sub("( probably|,).*"; "")][0] // "none"'
 }
 age() { of "$1" '"\(.newest_record_age_ms) \(.empty)"'; }
-is_aged() { [ "$(of "$1" ".newest_record_age_ms / 1000 | . > $2 - 5 and . < $2 * 1.01 + 2")" = true ]; }
+# The age includes the wait for writes.
+is_aged() { [ "$(of "$1" ".newest_record_age_ms / 1000 | . > $2 and . < $2 * 1.01 + 30")" = true ]; }
 kinds() { answer_of '[.items[].findings[].kind] | unique' configs --topic "$1" --add-config "$2"; }
 is_red() { tmx capture-pane -p -e | grep -qE $'\e''\[[0-9;]*31m[^'$'\e'"]*$1"; }
 

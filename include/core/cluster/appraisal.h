@@ -22,6 +22,7 @@ enum newest_state { NEWEST_UNKNOWN, NEWEST_PENDING, NEWEST_NONE, NEWEST_FOUND };
 struct newest_record {
 	enum newest_state state; /* NEWEST_NONE: the topic is empty */
 	dur_ms age;              /* at the search; up to 1 % too high. Negative: dated in the future */
+	wall_ms searched;
 };
 
 /* {0}: nobody asked, and nothing is known. Of each half: being asked, known, or neither and why. */

@@ -140,7 +140,9 @@ struct newest_record newest_record_of(const struct cluster *cl, const struct top
 		return (struct newest_record){ .state = NEWEST_NONE };
 	if (newest == 0)
 		return unknown; /* the records have no timestamps */
-	return (struct newest_record){ .state = NEWEST_FOUND, .age = now.ms - newest };
+	return (struct newest_record){
+		.state = NEWEST_FOUND, .age = now.ms - newest, .searched = now
+	};
 }
 
 /* ---- the next step ---- */

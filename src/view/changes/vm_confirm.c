@@ -427,6 +427,7 @@ static uint64_t digest_of(const struct confirm_page *cp)
 		hash = hash_int(hash, cp->cm->items[i].state);
 		hash = hash_int(hash, cp->cm->items[i].bytes_per_s < 0);
 		hash = hash_int(hash, cp->cm->items[i].newest.state);
+		hash = hash_int(hash, cp->cm->items[i].newest.age / 1000);
 	}
 	for (size_t i = 0; i < cg->findings.n; i++)
 		hash = hash_text(hash, cg->findings.v[i].text);

@@ -340,6 +340,8 @@ static void check_writers(struct check *ck, const struct topic *tp)
 	it->records_per_s = rate_of_records(ck->cl, tp, NULL, WINDOW_RECENT).per_s;
 	it->has_rates = true;
 	it->newest = appraisal_newest(ap, tp->name);
+	if (it->newest.searched.ms)
+		it->newest.age += dur_longer(ck->fa->now.ms - it->newest.searched.ms, 0);
 	if (it->bytes_per_s > 0 || it->records_per_s > 0) {
 		rate = command_rate_text(ck->out.text, it->bytes_per_s, it->records_per_s);
 	} else if (!is_active(ap, tp->name)) {
