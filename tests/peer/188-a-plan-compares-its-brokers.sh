@@ -64,6 +64,11 @@ no_faults
 given '{topics: {"shop-KSTREAM-MAP-01-repartition": {partitions: {"0": {replicas: [3, 1], size: 6000000}}}}, brokers: {"3": {up: false}}}'
 is 'the replacement of a dead broker is compared with the live leader' "$(checked plan --replace-lost)" "$refused"
 ok '... and the error names the owner of the topic' warns 'Streams application shop probably'
+given '{topics: {alone: {partitions: {"0": {replicas: [3]}}}}}'
+echo '{"partitions": [{"topic": "alone", "partition": 0, "replicas": [2]}]}' >alone.json
+is 'if all replicas are down, the target is compared with the other brokers' \
+    "$(checked plan --reassignment-json-file alone.json)" '0 "warning brokers-differ, info defaults-unknown"'
+given '{topics: {alone: null}}'
 given '{topics: {"shop-KSTREAM-MAP-01-repartition": null}, brokers: {"3": {up: true}}}'
 
 defaults_of 2 log.retention.ms=604800000
@@ -103,6 +108,10 @@ given '{topics: {pairs: {configs: {"retention.ms": "60000"}}}}'
 is 'records that have expired anyway are no loss' "$(checked plan --topic pairs --demote 1)" "$quiet"
 
 given '{topics: {clips: {configs: {"cleanup.policy": "compact"}}}}'
+defaults_of 1 log.cleaner.min.compaction.lag.ms=300000
+defaults_of 2 log.cleaner.min.compaction.lag.ms=0
+is 'a shorter compaction lag is an error' "$(moved)" "$refused"
+ok "... for the records that today's lag protects" warns 'up to 2[0-9][0-9] of 600'
 while read -r key usual worse; do
     defaults_of 1 "$key=$usual"
     defaults_of 2 "$key=$worse"
@@ -141,4 +150,16 @@ keys Enter
 typed 1
 keys Enter
 ok '... and the run starts' poll has_requests 'change order clips' 1
+ok '... and records the consent' wait_text 'You accepted the loss'
+
+given '{topics: {pairs: {configs: {"*": null}}}}'
+console_start --bootstrap-server "$address" --operate
+wait_text -E 'pairs .* MiB'
+go_down_to pairs
+keys E
+wait_text 'already deleted'
+keys Enter
+ok 'Enter alone sends no election that costs records' screen_has 'Type how many leaders'
+answer 1
+ok '... but the typed count does' poll has_requests 'change elect pairs' 1
 done_testing

@@ -29,6 +29,7 @@ static void prepare(struct console *co)
 	if (totals.n_errors > 0 || totals.n_changed == 0)
 		return;
 	form->run = run_new(plan->ed->plan, fa.cl, &settings, fa.now);
+	run_note_accepted_loss(form->run, plan->ed->check, fa.now);
 	if (!plan->refusal)
 		run_check_start(form->findings, form->run, &fa, form->is_additional);
 	str_printf(

@@ -33,7 +33,8 @@ struct newcomer {
 	const struct partition *pt;
 	int32_t broker;
 	int32_t source; /* whose settings apply today: the leader, or else another replica */
-	bool is_added;  /* false: it has a replica already, and becomes the leader */
+	bool is_source_guessed; /* no replica's settings are known, so it is any other broker */
+	bool is_added;          /* false: it has a replica already, and becomes the leader */
 };
 
 struct newcomer newcomer_of(const struct broker_defaults *all, const struct topic *tp,

@@ -33,4 +33,9 @@ struct comparison {
 struct comparison run_compare(
 	const struct plan_entry *entry, const struct cluster *cl, struct arena *ar);
 
+struct plan_check;
+
+/* Records in the transcript of a new run that the operator has accepted a loss of records. */
+void run_note_accepted_loss(struct run *run, const struct plan_check *ck, wall_ms now);
+
 #endif

@@ -30,6 +30,7 @@ static struct run *check(struct reassign *re)
 				"--throttle RATE.");
 	}
 	run = run_new(re->plan, fa.cl, &settings, fa.now);
+	run_note_accepted_loss(run, rq->ck, fa.now);
 	run_check_start(re->plan, run, &fa, opt->additional);
 	if (re->plan->n_findings > n_findings) { /* a check reads them only when it is made */
 		plan_check_free(&rq->ck);

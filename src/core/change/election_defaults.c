@@ -41,6 +41,18 @@ static void warn_of_loss(
 	finding->is_volatile = true;
 }
 
+/* Scripts and runs have no key, and keep their confirmation. */
+static void require_count(struct check *ck)
+{
+	struct command_words *words = &ck->out.words;
+
+	if (!ck->cm->key)
+		return;
+	words->question = "Type how many leaders to elect: ";
+	words->answer_name = "the number of leaders";
+	words->answer = arena_printf(ck->out.text, "%zu", ck->cm->n_items);
+}
+
 static void check_losses(struct check *ck, const struct broker_defaults *defaults)
 {
 	enum { LOSSES_SHOWN = 3 };
@@ -55,6 +67,8 @@ static void check_losses(struct check *ck, const struct broker_defaults *default
 		if (loss.cause != LOSS_NONE && n++ < LOSSES_SHOWN)
 			warn_of_loss(ck, &nc, &loss);
 	}
+	if (n > 0)
+		require_count(ck);
 	if (n > LOSSES_SHOWN)
 		check_warn(ck, "data-loss", "The election also costs records in %s.",
 			str_counted(ck->out.text, n - LOSSES_SHOWN, "more partition"));

@@ -240,16 +240,31 @@ static int32_t known_source(
 	return source;
 }
 
+/* A move from a broker that is down begins when that broker is back, without another check. */
+static void guess_source(struct newcomer *nc)
+{
+	nc->is_source_guessed = true;
+	for (size_t i = 0; i < nc->defaults->n_brokers; i++) {
+		nc->source = nc->defaults->brokers[i].id;
+		if (newcomer_differences(nc))
+			return;
+	}
+}
+
 struct newcomer newcomer_of(const struct broker_defaults *all, const struct topic *tp,
 	const struct partition *pt, int32_t broker)
 {
-	return (struct newcomer){ .cl = all->cl,
+	struct newcomer nc = { .cl = all->cl,
 		.defaults = all,
 		.tp = tp,
 		.pt = pt,
 		.broker = broker,
 		.source = known_source(all, pt, broker),
 		.is_added = !ids_has(pt->ids, pt->n_replicas, broker) };
+
+	if (!defaults_are_known(all, nc.source))
+		guess_source(&nc);
+	return nc;
 }
 
 int32_t newcomer_unknown_broker(const struct newcomer *nc)
@@ -378,8 +393,8 @@ const char *newcomer_warning_text(
 {
 	SCOPED_STRBUF(text);
 
-	strbuf_printf(&text, "%s %s This setting changes for ",
-		newcomer_difference_text(nc, id, ar), effect_of(nc, id));
+	strbuf_printf(&text, "%s %s This can affect ", newcomer_difference_text(nc, id, ar),
+		effect_of(nc, id));
 	if (n_partitions > 1)
 		strbuf_printf(&text, "%s, such as ", str_counted(ar, n_partitions, "partition"));
 	strbuf_printf(&text, "%s:%d", nc->tp->name, nc->pt->id);

@@ -70,8 +70,7 @@ static struct risk risk_of(const struct newcomer *nc)
 
 	if (!risk.differences && !is_smaller)
 		return risk;
-	if (!defaults_are_known(nc->defaults, nc->source) ||
-		!defaults_are_known(nc->defaults, nc->broker))
+	if (nc->is_source_guessed || !defaults_are_known(nc->defaults, nc->broker))
 		return risk;
 	struct retention_limits then = limits_on(nc, nc->broker);
 
@@ -139,6 +138,14 @@ static void add_compaction(
 	struct retention_limits nothing = { .ms = 0, .bytes = NEVER_MS };
 	struct log_removal amount = log_removal_of(nc->cl, nc->tp, nc->pt, nothing);
 
+	if (!risk->starts_compaction && amount.records > 0) {
+		struct retention_limits lag = {
+			.ms = value_on(nc, nc->source, DEFAULT_COMPACTION_LAG), .bytes = NEVER_MS
+		};
+		int64_t unprotected = log_removal_of(nc->cl, nc->tp, nc->pt, lag).records;
+
+		amount.records = larger(amount.records - larger(unprotected, 0), 0);
+	}
 	if (amount.records == 0)
 		return;
 	loss->cause = LOSS_BY_COMPACTION;
@@ -260,6 +267,9 @@ static void query_leader(struct next_step *ns, const struct newcomer *nc)
 		query_expiry(ns, nc->tp, nc->pt->id, risk.today.ms);
 	if (risk.lowers_retention)
 		query_expiry(ns, nc->tp, nc->pt->id, risk.lowered.ms);
+	if (risk.hastens_compaction)
+		query_expiry(
+			ns, nc->tp, nc->pt->id, value_on(nc, nc->source, DEFAULT_COMPACTION_LAG));
 }
 
 /* The leader answers later, so a DeleteRecords in between doesn't make the follower look short. */

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/change/address_map.h"
 #include "core/cluster/unlisted.h"
+#include "core/reassign/plan_loss.h"
 #include "core/run/part.h"
 
 void part_check_cluster(struct plan *out, const struct cluster *cl)
@@ -162,6 +163,20 @@ void run_check_start(
 			"partitions per broker, so the throttle may not hold. Under any throttle, "
 			"a broker fetches up to 1 MiB every 11 s for each partition.");
 	plan_free(&moving);
+}
+
+void run_note_accepted_loss(struct run *run, const struct plan_check *ck, wall_ms now)
+{
+	struct arena *ar = arena_new(0);
+	struct plan_losses losses = plan_losses_of(ck, ar);
+
+	if (losses.n > 0)
+		run_note(run, now, SEVERITY_WARNING,
+			"You accepted the loss of records in %s of %s%s. An undo doesn't restore "
+			"them.",
+			str_counted(ar, plan_losing_partitions(ck), "partition"), losses.v[0].topic,
+			losses.n > 1 ? " and other topics" : "");
+	arena_free(&ar);
 }
 
 static struct comparison compare_replica(const struct plan_entry *entry, size_t at,

@@ -200,6 +200,8 @@ static void review_before(struct driver *dr, struct run_rate *rate, const struct
 		return;
 	if (is_certain && !rv->present)
 		why = "another tool has removed the setting";
+	else if (replaced_run_rate(rate) && is_restoring && is_before_unused(dr, rate, rv))
+		why = "its value marks it as the rate of a run, and no move uses it";
 	else if (rate->is_borrowed && is_restoring && is_before_unused(dr, rate, rv))
 		why = "the moves that used it have ended";
 	else
