@@ -108,7 +108,8 @@ static size_t add_registered(const struct broker *br, struct tls_listener *v)
 /* An entry without a host listens on all interfaces, so the host that kafops uses leads to it. */
 static size_t add_listed(const struct broker *br, struct tls_listener *v, struct arena *ar)
 {
-	const char *list = broker_advertised_listeners(br), *own = br->link.address, *name, *address;
+	const char *list = broker_advertised_listeners(br), *own = br->link.address, *name,
+		   *address;
 	const char *own_port = strrchr(own, ':');
 	size_t n = 0;
 

@@ -354,7 +354,8 @@ CLAIM(what_brokers_did_not_report_is_one_warning_each)
 	apply();
 	set("u", 0, "5,7/x");
 	set("u", 1, "6,7");
-	assert_found("W:dirs-unknown W:sizes-unknown W:min-isr-unknown I:defaults-unknown", "2 partitions");
+	assert_found("W:dirs-unknown W:sizes-unknown W:min-isr-unknown I:defaults-unknown",
+		"2 partitions");
 }
 
 CLAIM(a_volume_size_can_come_from_the_settings)
