@@ -51,10 +51,10 @@ struct goal {
 	int64_t bytes; /* to free, or GOAL_FREE_ALL */
 
 	/* The limits. */
-	struct ids targets;          /* only these receive replicas; empty: all */
-	struct ids excluded;         /* these receive neither replicas nor leaders */
-	int tolerance;               /* of a balance, in tenths of a percent */
-	int64_t max_bytes;           /* that a balance copies; 0: no limit */
+	struct ids targets;    /* only these receive replicas; empty: all */
+	struct ids excluded;   /* these receive neither replicas nor leaders */
+	int tolerance;         /* of a balance, in tenths of a percent */
+	int64_t max_bytes;     /* that a balance copies; 0: no limit */
 	const char *excluded_topics; /* a pattern; NULL: none */
 	bool by_traffic;             /* the balance evens out rates, not sizes */
 	int32_t most_replicas;       /* of a drained partition; 0: no limit */

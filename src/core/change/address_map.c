@@ -31,8 +31,8 @@ const char *map_error(const struct cluster *cl)
 
 bool map_lacks(const struct cluster *cl, const struct broker *br)
 {
-	if (br->link.map != LINK_UNMAPPED || !cluster_broker_is_silent(cl, br) ||
-		br->link.is_held || (br->link.step != STEP_NAME && br->link.step != STEP_TCP))
+	if (br->link.map != LINK_UNMAPPED || !cluster_broker_is_silent(cl, br) || br->link.is_held ||
+		(br->link.step != STEP_NAME && br->link.step != STEP_TCP))
 		return false;
 	/* If an address without an entry has worked, this may be an outage. */
 	for (size_t i = 0; i < cl->n_brokers; i++) {
