@@ -101,7 +101,7 @@ is_as_forecast()
     local busiest first begun
     busiest=$(jq '.forecast.brokers | max_by(.final_bytes_in_per_s).broker' traffic.json)
     first=$(bytes_in "$busiest") begun=$(now_ms)
-    reach $((EPOCHSECONDS + 40)) # on a busy machine, the time of a reading can be off by seconds
+    reach $((EPOCHSECONDS + 20))
     near 10 "$(forecast final_bytes_in_per_s max)" $((($(bytes_in "$busiest") - first) * 1000 / ($(now_ms) - begun)))
 }
 
