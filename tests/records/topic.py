@@ -95,7 +95,8 @@ class Topic:
 
 def await_retention(name, replicas=(1,)):
     """Returns when a whole retention check has run. Expired records in a new topic show each check."""
-    clock = Topic(name, "plain", 1, [], replicas)
+    # If the broker compacts by default, its cleaner would delete them, without a retention check.
+    clock = Topic(name, "plain", 1, [], replicas, {"cleanup.policy": "delete"})
     for offset in range(3):
         clock.write(0, 1, age_hours=1000)
         wait("a retention check", lambda: clock.start(0) > offset)
