@@ -30,10 +30,13 @@ done
 # A follower writes each fetch into one segment, so it fetches one batch at a time.
 unequal_cluster()
 {
+    local size=log.retention.bytes=400 static=()
+    # After a dynamic change, 2.8.2 still reports log.retention.hours, but ignores it (KAFKA-17584).
+    [[ $1 = 4.* ]] || static=(--set "3:$size")
     groups_cluster "$1" 3 "${options[@]}" --set '*:replica.fetch.max.bytes=1' --set '*:replica.fetch.wait.max.ms=100' \
         --set '*:auto.leader.rebalance.enable=false' --set 2:log.retention.ms=604800000 \
-        --set 3:log.retention.hours=4 --set 3:log.cleanup.policy=compact,delete
-    must sandbox kafka configs --alter --broker 3 --add-config log.retention.bytes=400
+        --set 3:log.retention.hours=4 --set 3:log.cleanup.policy=compact,delete "${static[@]}"
+    [[ $1 != 4.* ]] || must sandbox kafka configs --alter --broker 3 --add-config "$size"
 }
 
 for run in $runs; do
