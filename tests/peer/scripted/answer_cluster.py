@@ -71,7 +71,7 @@ def named_controller(cluster):
 
 def listed_brokers(request):
     for number, broker in request.cluster.brokers.items():
-        if broker.up and broker.listed:
+        if request.cluster.is_up(number) and broker.listed:
             host, port = request.connection.server.address_of(request.cluster, number)
             yield number, host, port, broker.rack
 
@@ -100,8 +100,9 @@ def registered_brokers(request):
     for number, broker in cluster.brokers.items():
         if broker.registered:
             host, port = request.connection.server.address_of(cluster, number)
+            is_fenced = broker.fenced or not cluster.is_up(number)
             brokers.append(pack("i", number) + compact_text(host) + pack("i", port)
-                           + compact_text(broker.rack) + pack("?b", broker.fenced or not broker.up, 0))
+                           + compact_text(broker.rack) + pack("?b", is_fenced, 0))
     return (pack("ihbb", 0, request.error(), 0, 1) + compact_text(cluster.id) + pack("i", cluster.controller)
             + compact_array(brokers) + pack("ib", 0, 0))
 

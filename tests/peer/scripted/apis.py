@@ -30,7 +30,7 @@ def versions(request):
     entries = [pack("hhhb", BY_NAME[name].key, *span, 0) for name, span in offered.items()]
     tags = b"\0"
     if cluster.kraft:
-        tags = pack("bbbq", 1, 1, 8, cluster.quorum.applied or request.store.applied)
+        tags = pack("bbbq", 1, 1, 8, cluster.quorum.applied or request.applied)
     return pack("h", 0) + compact_array(entries) + pack("i", 0) + tags
 
 

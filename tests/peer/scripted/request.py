@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """One request to a scripted broker: its line in FOLDER/requests, and the faults that hit it."""
+from dataclasses import replace
+
 from kafka_wire import (array, compact_array, compact_text, pack, take, take_compact_text, take_count,
                         take_text, text)
 
@@ -42,6 +44,12 @@ REQUESTS = {
     "abort": "WriteTxnMarkers",
 }
 HOLD_SECONDS = 0.02  # between two looks at the faults
+BLOCKED_SECONDS = 0.2
+FROM_CACHE = ("versions", "check-id", "metadata", "cluster", "eligible")
+FOR_CONTROLLER = ("reassignments", "reassign", "elect", "delete")
+FOR_ZOOKEEPER = ("configs", "alter-configs", "check-configs", "validate")
+FORWARDED = (*FOR_CONTROLLER, "quorum", "unregister", "alter-configs", "check-configs", "validate")  # KRaft
+IO_THREADS = 8  # num.io.threads
 
 
 class Dropped(Exception):
@@ -63,6 +71,7 @@ class Request:
 
     def refresh(self):
         self.cluster = self.store.cluster(self.broker)
+        self.applied = self.store.applied
 
     def log(self, *words):
         self.store.append("requests", self.broker, *words)
@@ -74,6 +83,48 @@ class Request:
             self.log(name, *details)
         is_refused = all(self.error(subject) for subject in subjects)
         self._suffer([name], executed=False, may_hold=name == "any" or not is_refused)
+        if not self.cluster.runs(self.broker):
+            return
+        if not self.error():
+            self._wait_for_others(name)
+        if self._is_from_cache(name):
+            self._use_cache()
+
+    def _is_from_cache(self, name):
+        if name == "configs":
+            return self.cluster.kraft
+        if name == "reassignments":  # a controller without ZooKeeper doesn't learn of its successor
+            return self.cluster.brokers[self.broker].cut_off
+        return name in FROM_CACHE
+
+    def _use_cache(self):
+        image = self.store.caches.old_image(self.broker)
+        if image:
+            old = image.cluster
+            self.applied = image.applied
+            self.cluster = replace(self.cluster, brokers=old.brokers, topics=old.topics,
+                                   controller=old.controller, names_controller=old.names_controller)
+
+    def _wait_for_others(self, name):
+        """A request for ZooKeeper keeps its thread, also after the client has left."""
+        n_threads = int(name in FOR_ZOOKEEPER and not self.cluster.kraft)
+        while self._is_blocked(name):
+            self.store.blocked_threads[self.broker] += n_threads
+            self._sleep(BLOCKED_SECONDS)
+            self.store.blocked_threads[self.broker] -= n_threads
+            if not self.cluster.runs(self.broker):
+                raise Dropped
+
+    def _is_blocked(self, name):
+        cluster = self.cluster
+        is_cut_off = cluster.brokers[self.broker].cut_off
+        if cluster.kraft:
+            return name in FORWARDED and (is_cut_off or cluster.controller_hangs)
+        if name == "any":
+            return self.store.blocked_threads[self.broker] >= IO_THREADS
+        if name in FOR_CONTROLLER:
+            return cluster.controller_hangs and self.broker == cluster.controller
+        return name in FOR_ZOOKEEPER and is_cut_off
 
     def end(self):
         self._suffer(self.names, executed=True, may_hold=True)

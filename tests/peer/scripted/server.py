@@ -10,6 +10,7 @@ import struct
 import threading
 
 from kafka_wire import pack, take, take_text
+from link import Sender, Wire
 
 from .apis import BY_KEY
 from .request import Dropped, Request
@@ -30,6 +31,7 @@ class Server:
     def __init__(self, store):
         self.store = store
         self._ports = {}  # by broker; guarded by the store's lock
+        self._wire = Wire()
 
     def run(self):
         store = self.store
@@ -72,12 +74,12 @@ class Server:
         try:
             if cluster.certificate:
                 client = self._with_tls(client, cluster.certificate)
-            with client, client.makefile("rb") as stream:
+            with client, client.makefile("rb") as stream, Sender(self._wire, client) as sender:
                 while True:
                     body = io.BytesIO(stream.read(take(stream, "i")))
                     with self.store.lock:
-                        answer = self._answer(connection, body)
-                    client.sendall(pack("i", len(answer)) + answer)
+                        answer, link = self._answer(connection, body)
+                    sender.send(pack("i", len(answer)) + answer, link.delay, link.bytes_per_second)
         except (Dropped, OSError, struct.error):
             pass  # a fault or the client has ended the connection
 
@@ -93,7 +95,7 @@ class Server:
         self.store.n_requests += 1
         request = Request(self.store, connection, version, body)
         request.begin("any", is_logged=False)
-        if not request.cluster.is_up(request.broker):
+        if not request.cluster.runs(request.broker):
             raise Dropped
 
         api = BY_KEY[key]
@@ -102,4 +104,4 @@ class Server:
             header += body.read(1)  # no tagged fields
         answer = api.answer(request)
         request.end()
-        return header + answer
+        return header + answer, request.cluster.link

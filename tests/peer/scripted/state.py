@@ -44,6 +44,11 @@ class Broker:
     log_dirs: dict[str, str] = default({"/d": "current"})  # each has all replicas, as "current" or "future"
     settings: dict[str, Setting] = default({})
     sees: dict = default({})  # a patch of the cluster, only for the answers of this broker
+    lag: float = 0  # seconds until its cache has a change, counted from the next request to any broker
+    frozen: bool = False  # its cache keeps the state before this patch
+    # It runs, but has lost ZooKeeper or the KRaft controllers. Its cache is frozen, the others count it
+    # as down, and the requests that it can't answer alone wait.
+    cut_off: bool = False
 
 
 @dataclass(frozen=True)
@@ -159,6 +164,13 @@ class Login:
 
 
 @dataclass(frozen=True)
+class Link:
+    """The network to the client, without TLS. An answer has the state at the time of its request."""
+    delay: float = 0  # seconds for a round trip
+    bytes_per_second: int = None  # of all answers together
+
+
+@dataclass(frozen=True)
 class Fault:
     """Which requests a fault hits, and what it does to them."""
     request: str = "any"  # see REQUESTS in request.py
@@ -181,6 +193,8 @@ class Cluster:
     kraft: bool = False
     controller: int = 1
     names_controller: bool = True  # in Metadata
+    controller_hangs: bool = False  # all caches are frozen, and the requests for the controller wait
+    link: Link = Link()
     brokers: dict[int, Broker] = default({})
     topics: dict[str, Topic] = default({})
     groups: dict[str, Group] = default({})
@@ -200,8 +214,11 @@ class Cluster:
     login: Login = Login()
     certificate: str = None  # new connections use TLS, with FOLDER/certs/NAME.pem of certs.sh
 
-    def is_up(self, broker):
+    def runs(self, broker):
         return broker in self.brokers and self.brokers[broker].up
+
+    def is_up(self, broker):
+        return self.runs(broker) and not self.brokers[broker].cut_off
 
     def partition(self, topic, number):
         if topic not in self.topics:

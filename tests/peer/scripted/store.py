@@ -14,6 +14,7 @@ import json
 import threading
 import time
 
+from .caches import Caches
 from .request import REQUESTS
 from .state import BadState, merge
 
@@ -32,6 +33,8 @@ class Store:
         self.fault_hits = collections.Counter()
         self.quota_ends = {}  # by broker
         self.applied = 100  # the offset in the metadata log
+        self.caches = Caches()
+        self.blocked_threads = collections.Counter()  # by broker
 
         self._words = words
         self._stored = start  # the state without the words
@@ -74,7 +77,10 @@ class Store:
         for line in lines[self._n_patches:]:
             self.change(json.loads(line))
             self._n_patches += 1
+            self._publish()  # a cache may freeze between two patches
+        self._publish()
 
+    def _publish(self):
         words = self._words.in_force(self.read("state").split(), self)
         unregistered = self.read("unregistered").split()
         if self._inputs != (words, unregistered):
@@ -87,6 +93,7 @@ class Store:
             self._records = records_of(cluster)
             self._inputs = (words, unregistered)
         self._write_records()
+        self.caches.follow(self._cluster, self.applied)
 
     def _view(self, broker):
         if broker not in self._cluster.brokers:
@@ -100,7 +107,7 @@ class Store:
         quorum = self._cluster.quorum
         n_ticks = int((time.monotonic() - self._ticked) / TICK_SECONDS)
         self._ticked += n_ticks * TICK_SECONDS
-        if not quorum.writes:
+        if not quorum.writes or self._cluster.controller_hangs:
             return
         if quorum.ticks:
             self.applied += n_ticks
@@ -114,6 +121,7 @@ def records_of(cluster):
     if not cluster.kraft:
         return None
     records = [cluster.broker_defaults, [broker.settings for broker in cluster.brokers.values()]]
+    records.append(list(filter(cluster.is_up, cluster.brokers)))
     for topic in cluster.topics.values():
         records.append(topic.configs)
         records += [(part.replicas, part.isr, part.leader) for part in topic.partitions.values()]
