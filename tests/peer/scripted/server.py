@@ -3,11 +3,13 @@
 
 FOLDER/address gets the address of the controller, and FOLDER/ports the ports of brokers 1 to 3.
 """
+import contextlib
 import io
 import socket
 import ssl
 import struct
 import threading
+import weakref
 
 from kafka_wire import pack, take, take_text
 from link import Sender, Wire
@@ -31,6 +33,7 @@ class Server:
     def __init__(self, store):
         self.store = store
         self._ports = {}  # by broker; guarded by the store's lock
+        self._clients = weakref.WeakKeyDictionary()  # the broker of each socket; also guarded
         self._wire = Wire()
 
     def run(self):
@@ -60,6 +63,14 @@ class Server:
         host, port = address.rsplit(":", 1)
         return host, int(port)
 
+    def disconnect(self, broker):
+        """Closes the idle connections too, as the end of a process does."""
+        with self.store.lock:
+            clients = [client for client, owner in self._clients.items() if owner == broker]
+        for client in clients:
+            with contextlib.suppress(OSError):
+                client.shutdown(socket.SHUT_RDWR)
+
     def _listen(self, broker, listener):
         while True:
             client, _ = listener.accept()
@@ -68,6 +79,7 @@ class Server:
     def _serve(self, broker, client):
         with self.store.lock:
             cluster = self.store.cluster()
+            self._clients[client] = broker
         if broker in cluster.brokers and cluster.brokers[broker].leads_to is not None:
             broker = cluster.brokers[broker].leads_to
         connection = Connection(self, broker)
