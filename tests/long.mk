@@ -5,7 +5,8 @@ LONG_SUITE = KAFOPS=$(abs_builddir)/kafops top_srcdir=$(abs_top_srcdir) top_buil
 	bash $(srcdir)/tests/lib/result.sh
 .PHONY: truth truth-plans truth-runs truth-rates truth-kraft sim sim-runs sim-polled kill kill-runs soak fuzz bench
 
-truth: all truth-plans truth-runs truth-rates truth-kraft truth-runs-kraft truth-stop truth-groups truth-records truth-alarms
+truth: all truth-plans truth-runs truth-rates truth-kraft truth-runs-kraft truth-stop truth-groups truth-records truth-alarms \
+		truth-evidence
 	$(LONG_SUITE) truth 'TRUTH_VERSIONS TRUTH_SCENARIOS' bash $(srcdir)/tests/e2e/truth-table.sh
 
 truth-plans: all
@@ -39,6 +40,10 @@ truth-records: all
 .PHONY: truth-alarms
 truth-alarms: all
 	$(LONG_SUITE) truth-alarms 'ALARMS_PROGRAM ALARMS_SETUPS ALARMS_ONLY SEED' bash $(srcdir)/tests/alarms/run.sh
+
+.PHONY: truth-evidence
+truth-evidence: all
+	$(LONG_SUITE) truth-evidence 'EVIDENCE_PROGRAM EVIDENCE_ONLY SEED' bash $(srcdir)/tests/evidence/run.sh
 
 sim: tests/sim/simmain tests/sim/runs/simruns
 	$(LONG_SUITE) sim 'SIM_PARTS SIM_RUNS SIM_SEED SIM_STEPS' bash $(srcdir)/tests/sim/long
