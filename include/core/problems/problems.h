@@ -50,6 +50,7 @@ enum problem_kind {
 	PROBLEM_FOREIGN_BROKERS,      /* the brokers asked are of another cluster */
 	PROBLEM_CONTROLLER_DIFFERS,   /* brokers' metadata names another controller than /controller */
 	PROBLEM_NEW_ID,               /* a broker that is down came back under another id */
+	PROBLEM_FLAPPING,             /* a replica keeps leaving its ISR */
 	PROBLEM_ZOMBIE_REASSIGNMENT,  /* ZooKeeper has adding or removing replicas that the controller doesn't list (API 46), or the other way */
 	PROBLEM_ORPHAN_REPLICA,       /* on a disk, in no assignment, its topic not queued for deletion */
 	PROBLEM_ORPHAN_ADOPTED,       /* the same where the topic is there: a broker that is given the partition would begin with it */

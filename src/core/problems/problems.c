@@ -17,6 +17,7 @@ struct problems {
 	struct map *by_key;    /* key -> struct found; owns them */
 	struct problem_list list; /* of the ripe ones */
 	struct storm storm;
+	struct flaps flaps;
 	size_t n_idle;
 	struct throttles_memo *throttles;
 	uint64_t structure_gen; /* of the cluster at the last scan */
@@ -170,8 +171,8 @@ static void ripen(struct problems *tr)
 
 /* ---- looking ------------------------------------------------------------------------------------- */
 
-/* In addition to the bits of the model: cluster.structure_gen has risen. */
-enum { CHG_STRUCTURE = 1 << 30 };
+/* In addition to the bits of the model: cluster.structure_gen has risen, or the flapping replicas have changed. */
+enum { CHG_STRUCTURE = 1 << 30, CHG_FLAPS = 1 << 29 };
 
 /* What each group hangs on. */
 static const struct {
@@ -181,6 +182,7 @@ static const struct {
 	[GROUP_REASSIGN] = { CHG_REASSIGN | CHG_TOPIC | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_CLUSTER, scan_reassign },
 	[GROUP_CLUSTER] = { CHG_CLUSTER | CHG_METADATA | CHG_COUNTS | CHG_BROKERS, scan_cluster },
 	[GROUP_TOPICS] = { CHG_TOPIC | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_COUNTS | CHG_BROKERS | CHG_CLUSTER, scan_topics },
+	[GROUP_FLAPS] = { CHG_FLAPS, scan_flaps },
 	[GROUP_MOVES] = { CHG_TOPIC | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_CLUSTER, scan_moves },
 	[GROUP_NAMES] = { CHG_LINKS | CHG_TOPICS | CHG_DELETIONS | CHG_METADATA | CHG_BROKERS | CHG_CLUSTER, scan_names },
 	[GROUP_DISKS] = { CHG_DISKS | CHG_TOPICS | CHG_TOPIC | CHG_DELETIONS | CHG_BROKERS | CHG_METADATA | CHG_COUNTS, scan_disks },
@@ -220,6 +222,7 @@ static void read_transitions(struct problems *tr, const struct cluster *cl)
 	while ((next = transitions_next(&cl->transitions, &tr->position)) != NULL) {
 		bool is_election = (next->kind == TRANSITION_CONTROLLER || next->kind == TRANSITION_CONTROLLER_EPOCH) && next->after.number >= 0;
 
+		flaps_take(&tr->flaps, cl, next, tr->mono);
 		if (is_election || next->kind == TRANSITION_GAP)
 			restart_all(tr, true);
 		if (next->kind == TRANSITION_CONTROLLER_EPOCH && next->before.number >= 0)
@@ -234,6 +237,7 @@ struct problems *problems_new(void)
 	struct problems *tr = mem_zalloc(sizeof(*tr));
 
 	tr->by_key = map_new();
+	tr->flaps.replicas = map_new();
 	problem_list_init(&tr->list);
 	tr->throttles = mem_zalloc(sizeof(*tr->throttles));
 	tr->is_frozen = true;
@@ -245,6 +249,8 @@ void problems_free(struct problems **pp)
 	if (*pp == NULL)
 		return;
 	map_free(&(*pp)->by_key, found_free);
+	flaps_clear(&(*pp)->flaps);
+	map_free(&(*pp)->flaps.replicas, NULL);
 	problem_list_fini(&(*pp)->list);
 	throttles_fini(&(*pp)->throttles->th);
 	mem_free(&(*pp)->throttles);
@@ -259,12 +265,13 @@ static void freeze(struct problems *tr, const struct cluster *cl)
 	if (cluster_was_read(cl))
 		return;
 	tr->is_changed = tr->list.n > 0;
+	flaps_clear(&tr->flaps);
 	map_clear(tr->by_key, found_free);
 }
 
 static void scan_again(struct problems *tr, const struct cluster *cl, uint32_t bits)
 {
-	struct problem_scan scan = { tr, cl, tr->now, &tr->storm, &tr->n_idle };
+	struct problem_scan scan = { tr, cl, tr->now, &tr->storm, &tr->n_idle, &tr->flaps };
 
 	if (tr->is_frozen) {
 		restart_all(tr, false);
@@ -274,6 +281,8 @@ static void scan_again(struct problems *tr, const struct cluster *cl, uint32_t b
 		bits |= CHG_STRUCTURE;
 	tr->structure_gen = cl->structure_gen;
 	read_transitions(tr, cl);
+	if (flaps_update(&tr->flaps, cl, tr->mono))
+		bits |= CHG_FLAPS;
 	storm_update(&tr->storm, tr->mono, tr->now);
 	for (int g = 0; g < PROBLEM_GROUPS; g++)
 		if (bits & groups[g].bits)
@@ -307,7 +316,7 @@ dur_ms problems_wait(const struct problems *tr, mono_ms mono)
 {
 	struct map_iter it = map_iter(tr->by_key);
 	mono_ms over = storm_end(&tr->storm);
-	dur_ms wait = -1;
+	dur_ms wait = flaps_wait(&tr->flaps, mono);
 	void *p;
 
 	if (tr->is_frozen)

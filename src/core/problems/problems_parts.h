@@ -20,6 +20,7 @@ enum problem_group {
 	GROUP_TOPICS,    /* topic by topic */
 	GROUP_MOVES,     /* the controller's list of moves */
 	GROUP_NAMES,     /* markers and topics that only one side has */
+	GROUP_FLAPS,
 	GROUP_DISKS,
 	GROUP_THROTTLES,
 	GROUP_CONFIGS,   /* values that Kafka can't read */
@@ -137,6 +138,19 @@ void storm_update(struct storm *st, mono_ms mono, wall_ms now);
 /* When it will be over, if nothing happens; {0}: there is none. */
 mono_ms storm_end(const struct storm *st);
 
+/* The replicas that have left an ISR lately. */
+struct flaps {
+	struct map *replicas;
+	mono_ms swept;
+	bool has_news;
+};
+void flaps_take(struct flaps *flaps, const struct cluster *cl, const struct transition *tr, mono_ms now);
+/* Forgets the replicas that are stable again. True: scan_flaps has another result now. */
+bool flaps_update(struct flaps *flaps, const struct cluster *cl, mono_ms now);
+/* Until the next flaps_update is due; -1: never. */
+dur_ms flaps_wait(const struct flaps *flaps, mono_ms now);
+void flaps_clear(struct flaps *flaps);
+
 /* What a look has to go by. */
 struct problem_scan {
 	struct problems *tr;
@@ -144,7 +158,9 @@ struct problem_scan {
 	wall_ms now;
 	const struct storm *storm;
 	size_t *n_idle;       /* entries of /admin/reassign_partitions that nothing ran at the last look */
+	const struct flaps *flaps;
 };
+void scan_flaps(const struct problem_scan *scan);
 void scan_reassign(const struct problem_scan *scan);
 void scan_cluster(const struct problem_scan *scan);
 void scan_next_election(const struct problem_scan *scan); /* a part of scan_cluster */

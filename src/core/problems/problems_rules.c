@@ -221,6 +221,16 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 		.causes = KIND(ORPHAN_ADOPTED),
 		.advice = { "", "", .command = NULL },
 	},
+	[PROBLEM_FLAPPING] = {
+		.name = "flapping replica", .names = "flapping replicas", .group = GROUP_FLAPS, .join = JOIN_BROKER,
+		.many = "{n} replicas on broker {broker} keep leaving and rejoining their ISRs.",
+		.advice = {
+			.next = "Before each drop, producers with acks=all wait for the replica. After it, the partition has one in-sync copy less. "
+			"kafops lists the replica until it has been stable for 5 minutes.",
+			.mends = "Check broker {broker} for long GC pauses, a slow disk, a saturated network or a replication throttle. If several brokers flap "
+			"under one leader, check that leader. Until then, avoid stopping the other brokers of these partitions.",
+		},
+	},
 	[PROBLEM_ZOMBIE_REASSIGNMENT] = {
 		.name = "stuck reassignment", .names = "stuck reassignments", .group = GROUP_MOVES, .hold = 15 * SECOND, .answers = 3, .by_controller = true,
 		.many = "{n} partitions have adding or removing replicas in ZooKeeper, but the controller doesn't list them as moving.",

@@ -6,6 +6,7 @@
 #include "core/cluster/health.h"
 #include "core/health/report.h"
 #include "core/health/transients.h"
+#include "core/problems/problems.h"
 #include "tests/lib/seed.h"
 #include "tests/unit/core/timeline_world.h"
 
@@ -19,6 +20,7 @@ static struct kafka {
 	bool is_busy; /* the controller answers no request while it starts or ends a move */
 } kafka;
 static enum znode unread[2]; /* in the order of their watches */
+static struct problems *problems;
 static bool is_polled;
 static uint64_t random_state;
 
@@ -52,6 +54,17 @@ static const char *text_of(unsigned set)
 static struct health_report report(void)
 {
 	return health_report_of(&(struct health_input){ .cl = fixture_cluster(fx) }, ar);
+}
+
+static bool has_flapping_replica(void)
+{
+	struct changes none = { 0 };
+
+	problems_update(problems, fixture_cluster(fx), &none, (mono_ms){ fx->at }, fixture_now(fx));
+	for (size_t i = 0; i < problems_count(problems); i++)
+		if (str_same(problem_kind_name(problems_at(problems, i)->kind), "flapping replica"))
+			return true;
+	return false;
 }
 
 static void wait_for(dur_ms time)
@@ -107,6 +120,7 @@ static void read_znode(void)
 static void assert_quiet(void)
 {
 	wait_for(1);
+	assert_false(has_flapping_replica());
 	if (report().headline != HEADLINE_HEALTHY)
 		fail_msg("%s: replicas %s, adding %s, removing %s, ISR %s", report().summary,
 			text_of(kafka.replicas), text_of(kafka.adding), text_of(kafka.removing),
@@ -216,6 +230,14 @@ static void start_cluster(void)
 	read_all_facts();
 	wait_for(MODEL_CREATING_MS);
 	start_watching();
+	problems = problems_new();
+	assert_false(has_flapping_replica());
+}
+
+static int stop_cluster(void **unused)
+{
+	problems_free(&problems);
+	return end(unused);
 }
 
 static int with_zookeeper(void **unused)
@@ -381,11 +403,42 @@ static void a_command_reads_again_only_for_a_new_finding_without_a_failure(void 
 	assert_int_equal(count_readings(), 1);
 }
 
+static bool flaps_with(unsigned isr)
+{
+	kafka.isr = isr;
+	fire_watch(NODE_STATE);
+	wait_for(3000);
+	read_all_facts();
+	return has_flapping_replica();
+}
+
+static void a_replica_flaps_from_its_third_return_until_it_is_stable(void **unused)
+{
+	for (int i = 1; i <= 3; i++) {
+		assert_false(flaps_with(3));
+		assert_int_equal(flaps_with(7), i == 3);
+	}
+	wait_for(240000);
+	assert_true(flaps_with(7));
+	wait_for(60000);
+	assert_false(flaps_with(7));
+}
+
+static void restarts_are_no_flapping(void **unused)
+{
+	for (int i = 0; i < 5; i++) {
+		assert_false(flaps_with(3));
+		children("/brokers/ids", NAMES("1", "2", "4", "5"));
+		children("/brokers/ids", NAMES("1", "2", "3", "4", "5"));
+		assert_false(flaps_with(7));
+	}
+}
+
 #define CLAIM(claim, source) \
 	((struct CMUnitTest){ .name = #claim " " #source, \
 		.test_func = (claim), \
 		.setup_func = (source), \
-		.teardown_func = end })
+		.teardown_func = stop_cluster })
 #define IN_BOTH(claim) CLAIM(claim, with_zookeeper), CLAIM(claim, through_brokers)
 
 UNIT_MAIN()
@@ -394,6 +447,8 @@ UNIT_MAIN()
 		IN_BOTH(no_moment_of_a_move_is_an_alarm_or_a_problem),
 		IN_BOTH(an_original_replica_that_drops_out_of_a_move_is_an_alarm_at_once),
 		IN_BOTH(an_election_of_the_controller_is_an_alarm_only_if_it_lasts),
+		IN_BOTH(a_replica_flaps_from_its_third_return_until_it_is_stable),
+		CLAIM(restarts_are_no_flapping, with_zookeeper),
 		CLAIM(an_assigned_replica_that_never_joins_is_an_alarm_after_the_grace,
 			with_zookeeper),
 		CLAIM(a_shrink_by_the_controller_is_an_alarm_at_the_next_poll, through_brokers),
