@@ -517,12 +517,14 @@ static bool finish_reading(struct answer *an, struct readings *rs, const struct 
 		job->begun = rs->last_begun; /* the default time limit counts again */
 	}
 	asking_wait(&an->asking, job);
+	if (an->command->is_plugin && transients_hide_fault(before, job->cl))
+		return false;
 	bool has_lost_brokers = asked_has_failed(&an->asking.brokers) && !asked_has_failed(&earlier->brokers);
 
 	return !has_lost_brokers && !asked_has_failed(&an->asking.zookeeper);
 }
 
-/* Replaces the session with a later one. False: that one has failed, so the earlier one still counts. */
+/* Replaces the session with a later one. False: the earlier one still counts. */
 static bool read_again(struct answer *an, struct readings *rs)
 {
 	const struct asking earlier = an->asking;

@@ -22,7 +22,7 @@ ok 'a size for a log dir that does not exist is named' grep -q 'no such log dir'
 
 state shrunk heals
 forget_requests
-is 'an ISR that is whole in the second reading is no alarm' "$(status --timeout 60)" '0 ["ok"]'
+is 'a fault counts although it has ended in the second reading' "$(status --timeout 60 | grep -c under-replicated)" 1
 state shrunk
 is 'a partition under min ISR is critical' "$(status)" '2 ["critical","under-min-isr","under-replicated"]'
 state shrunk forbid-t1

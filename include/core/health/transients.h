@@ -22,6 +22,8 @@ struct transients {
 bool transients_need_reading(
 	struct transients *last, const struct cluster *cl, mono_ms mono, wall_ms now);
 void transients_fini(struct transients *last);
+/* The later reading has no fault, but routine work can't explain a fault of the earlier one. */
+bool transients_hide_fault(const struct cluster *earlier, const struct cluster *later);
 
 /*
  * In ZooKeeper mode, the list of moves waits in the controller's queue. True: the controller's

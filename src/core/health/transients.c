@@ -61,11 +61,16 @@ static bool cache_may_lag(
 	return is_busy && cluster_cache_delay(cl) > 0;
 }
 
+static bool has_faulty_partition(const struct topic_counts *counts)
+{
+	return topic_count(counts, PT_UNDER) + topic_count(counts, PT_OFFLINE) > 0;
+}
+
 /* False: the fault of a partition is certain. */
 static bool add_topic(struct transients *found, const struct transients *last,
 	const struct cluster *cl, const struct topic *tp, wall_ms now)
 {
-	if (topic_count(&tp->counts, PT_UNDER) + topic_count(&tp->counts, PT_OFFLINE) == 0)
+	if (!has_faulty_partition(&tp->counts))
 		return true;
 	int usual = shortest_list(tp);
 
@@ -129,4 +134,62 @@ bool transients_need_reading(
 void transients_fini(struct transients *last)
 {
 	map_free(&last->partitions, NULL);
+}
+
+/* ---- a fault that has ended between two readings ---- */
+
+/*
+ * A move that only adds replicas can end between Metadata and the list of moves. It then looks like
+ * a follower that returns, except for the leader epoch. KRaft doesn't raise that for such a move,
+ * and the cache of a broker can lack it while the controller is busy.
+ */
+static bool may_hide_end_of_move(const struct cluster *earlier, const struct cluster *later)
+{
+	if (behaviour_of(earlier)->has_quorum || !cluster_shows_moves(earlier))
+		return true;
+	bool is_busy = topic_count(&earlier->totals, PT_MOVING) > 0 ||
+		controller_progress(earlier) != controller_progress(later);
+
+	return is_busy && cluster_cache_delay(earlier) > 0;
+}
+
+static bool was_real_fault(
+	const struct partition *was, const struct partition *is, bool may_have_moved)
+{
+	if (!is || !(was->flags & (PT_UNDER | PT_OFFLINE)) || (was->flags & PT_NO_STATE))
+		return false;
+	bool is_moving = (was->flags | is->flags) & PT_MOVING;
+
+	if (is_moving || !ids_same(was->ids, was->n_replicas, is->ids, is->n_replicas))
+		return false;
+	if (was->flags & PT_OFFLINE) {
+		bool is_new = was->leader_epoch <= 0 || is->leader_epoch < was->leader_epoch;
+
+		return (was->flags & PT_NO_LEADER) && !is_new;
+	}
+	if (was->leader_epoch != is->leader_epoch)
+		return false;
+	return (was->flags & PT_UNDER_MIN) || !may_have_moved;
+}
+
+bool transients_hide_fault(const struct cluster *earlier, const struct cluster *later)
+{
+	bool has_own_finding = has_faulty_partition(&later->totals) ||
+		cluster_has_failed_broker(later) || may_be_electing(later);
+
+	if (has_own_finding || controller_may_be_busy(earlier) || cluster_is_stale(earlier))
+		return false;
+	bool may_have_moved = may_hide_end_of_move(earlier, later);
+
+	for (size_t t = 0; t < earlier->n_topics; t++) {
+		const struct topic *was = earlier->topics[t];
+		const struct topic *is = cluster_topic_find(later, was->name);
+
+		if (!is || is->deleting || !str_same(was->topic_id, is->topic_id))
+			continue;
+		for (const struct partition *pt = was->parts; pt < was->parts + was->n_parts; pt++)
+			if (was_real_fault(pt, topic_partition_find(is, pt->id), may_have_moved))
+				return true;
+	}
+	return false;
 }
