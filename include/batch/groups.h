@@ -31,6 +31,9 @@ bool batch_read_groups(struct batch_job *job);
 const struct consumer_group *batch_next_group(const struct batch_job *job, size_t *at);
 /* The first group of --group that can't be read, or NULL. It may read the topics of --topic. */
 const struct consumer_group *batch_unread_group(const struct batch_job *job, size_t *n);
+/* Names the selected groups that a command skips for their lack of offsets. NULL: there is none. */
+const char *batch_skipped_groups(const struct batch_job *job,
+	bool (*is_skipped)(const struct traffic *tr, const struct consumer_group *gr));
 /* What would give the selected groups a state: "use --sample 3m", and perhaps why so long. */
 const char *batch_sample_advice(const struct batch_job *job);
 /* Why a selected group may be missing from the last round, or NULL. */

@@ -18,6 +18,7 @@ struct status_answer {
 	size_t n_groups;
 	const struct duties *duties; /* may be NULL */
 	bool is_by_age;              /* group-behind replaces group-stuck and group-stopped */
+	const char *skipped_groups;  /* names those without offsets; may be NULL */
 };
 
 const char *status_level_name(enum health_level level); /* "ok" */

@@ -4,9 +4,11 @@
 #include "batch/wait.h"
 #include "core/groups/readers.h"
 #include "core/pattern/pattern.h"
+#include "view/groups/group_text.h"
 
 enum {
 	USUAL_SAMPLE_MS = 60000,
+	GROUPS_NAMED = 5,
 	RETRIES = 3,
 	RETRY_MS = 700,
 	LOOK_EVERY_MS = 1000, /* not every event wakes a batch command */
@@ -70,6 +72,31 @@ const struct consumer_group *batch_unread_group(const struct batch_job *job, siz
 		if (gr->failure && (*n)++ == 0)
 			first = gr;
 	return first;
+}
+
+const char *batch_skipped_groups(const struct batch_job *job,
+	bool (*is_skipped)(const struct traffic *tr, const struct consumer_group *gr))
+{
+	const struct consumer_group *gr;
+	const char *why = NULL;
+	SCOPED_STRBUF(names);
+	size_t n = 0;
+
+	for (size_t at = 0; (gr = batch_next_group(job, &at));) {
+		if (!is_skipped(job->cl->traffic, gr))
+			continue;
+		if (gr->type != GROUP_CONNECT)
+			why = "no offsets";
+		else if (!why)
+			why = no_offsets_text(gr);
+		if (n++ < GROUPS_NAMED)
+			strbuf_printf(&names, "%s%s", n > 1 ? ", " : "", STR_QUOTE(gr->name, 80));
+	}
+	if (n == 0)
+		return NULL;
+	if (n > GROUPS_NAMED)
+		strbuf_printf(&names, " and %zu more", n - GROUPS_NAMED);
+	return arena_printf(job->ar, "the lag of %s is unknown (%s)", names.s, why);
 }
 
 /* An exact name that is listed has no gap. A pattern gets the groups that the login may see. */

@@ -122,20 +122,43 @@ static void explain_unknown(
 	}
 }
 
+/* A healthy cluster has groups without offsets, so they count only if no other group is selected.
+ */
+static void add_skipped(struct status_answer *answer, const struct batch_job *job, size_t n_judged)
+{
+	const char *text = batch_skipped_groups(job, group_keeps_no_offsets);
+	enum health_kind kind = n_judged > 0 ? HEALTH_UNCHECKED : HEALTH_GROUP_UNKNOWN;
+	struct health_finding *finding = &answer->report.of[kind];
+
+	if (!text)
+		return;
+	if (n_judged > 0)
+		answer->skipped_groups = text;
+	if (finding->count > 0)
+		text = arena_printf(job->ar, "%s; %s", finding->text, text);
+	finding->count++;
+	finding->text = text;
+}
+
 void status_add_groups(struct status_answer *answer, const struct batch_job *job)
 {
 	const struct traffic *tr = job->cl->traffic;
 	const char *why = tr->n_rounds > 0 ? batch_groups_gap(job) : "the groups were not read";
 	struct health_finding *of = answer->report.of;
 	const struct consumer_group *gr;
+	size_t n_judged = 0;
 
 	answer->groups = arena_alloc(job->ar, (tr->n_groups + 1) * sizeof(gr));
 	for (size_t at = 0; (gr = batch_next_group(job, &at));) {
 		answer->groups[answer->n_groups++] = gr;
 		why = why ? why : gr->failure;
+		if (group_keeps_no_offsets(tr, gr))
+			continue;
 		add_group(&answer->report, job, gr);
+		n_judged++;
 	}
 	explain_unknown(answer, job, why);
+	add_skipped(answer, job, n_judged);
 	for (enum health_kind kind = HEALTH_GROUP_LOSING_DATA; kind < HEALTH_GROUP_UNKNOWN; kind++)
 		of[kind].is_undecided = of[HEALTH_GROUP_UNKNOWN].count > 0;
 	answer->is_by_age = job->opt->max_behind > 0;

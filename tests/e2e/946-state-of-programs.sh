@@ -34,6 +34,12 @@ start_programs()
     must sandbox sync
 }
 
+a_worker_group()
+{
+    is 'the lag of Connect workers is unknown' "$(items '"\(.type) \(.lag)"' groups --group workers)" 'connect null'
+    ok '... so they never count as caught up' exits_with 5 wait --until caught-up --group workers
+}
+
 a_deletion()
 {
     local topic age
@@ -87,5 +93,5 @@ a_dead_broker()
         delete --topic $changelog --operate --execute --expect-count 1 --expect-cluster "$(kraft_cluster_name)"
 }
 
-run_chapters start_programs a_deletion other_changes an_ignored_warning a_dead_broker
+run_chapters start_programs a_worker_group a_deletion other_changes an_ignored_warning a_dead_broker
 done_testing

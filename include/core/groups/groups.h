@@ -82,9 +82,11 @@ struct group_sum {
 	dur_ms behind;       /* the age of the oldest unread record; -1: unknown */
 };
 
+enum { GAPS_KEPT = 8 };
+
 /* The last times between two commits. */
 struct commit_gaps {
-	dur_ms v[8];
+	dur_ms v[GAPS_KEPT];
 	uint32_t n_long, n; /* short gaps are only counted */
 	dur_ms least_apart; /* of two samples that show a commit; 0: unknown */
 };
@@ -154,6 +156,8 @@ const struct consumer_group *traffic_group(const struct traffic *tr, const char 
 const struct group_partition *group_partition_find(
 	const struct consumer_group *gr, const char *topic, int32_t partition);
 bool group_has_offsets_on(const struct consumer_group *gr, const char *topic);
+/* It has no offsets and no partitions, like the workers of Kafka Connect. Its lag is unknown. */
+bool group_keeps_no_offsets(const struct traffic *tr, const struct consumer_group *gr);
 /* A broker omits the offsets of topics that the login may not describe. */
 bool group_may_lack_offsets(const struct traffic *tr, const struct consumer_group *gr);
 /* The group's partition of OFFSETS_TOPIC, whose leader is its coordinator. NULL: unknown. */

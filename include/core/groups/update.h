@@ -50,6 +50,7 @@ bool bracket_is_narrow(const struct bracket *br, wall_ms now);
 
 /* judge.c */
 void gaps_add(struct commit_gaps *gaps, dur_ms gap);
+dur_ms gaps_pace(const struct commit_gaps *gaps);     /* 0: the gaps are irregular, or too few */
 dur_ms gaps_interval(const struct commit_gaps *gaps); /* 0: there is none */
 /* Takes a sample of the published offsets, unless the last one is too young. */
 void judge_sample(const struct cluster *cl, struct consumer_group *gr, wall_ms now);

@@ -33,5 +33,7 @@ struct value value_duration(const struct item *it, dur_ms time);
 /* The value of a group that isn't current is stale on the screen, and null in batch. */
 struct value value_of_group(
 	const struct item *it, const struct consumer_group *gr, struct value value);
+/* Why the lag is unknown, if group_keeps_no_offsets. */
+const char *no_offsets_text(const struct consumer_group *gr);
 
 #endif

@@ -159,7 +159,9 @@ static size_t add_groups(struct batch_job *job)
 		n++;
 	qsort(sorted, n, size, worst_first);
 	for (size_t i = 0; i < n; i++) {
-		n_unknown += sorted[i]->is_current && sorted[i]->state == GROUP_UNKNOWN;
+		bool has_offsets = sorted[i]->is_current && sorted[i]->n_parts > 0;
+
+		n_unknown += has_offsets && sorted[i]->state == GROUP_UNKNOWN;
 		add_rows(job, sorted[i]);
 	}
 	mem_free(&sorted);

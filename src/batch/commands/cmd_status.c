@@ -111,6 +111,8 @@ static void put_text(struct strbuf *out, struct batch_job *job, const struct sta
 	for (enum health_kind kind = HEALTH_GROUP_LOSING_DATA; kind < HEALTH_KINDS; kind++)
 		if (report->of[kind].count > 0)
 			utf8_put_line(out, report->of[kind].text, false);
+	if (answer->skipped_groups)
+		utf8_put_line(out, answer->skipped_groups, false);
 	if (view)
 		table_print(view_table(view), PRINT_WIDTH, 0, view_table(view)->n_rows, false, out);
 	if (view && view->legend)

@@ -9,6 +9,7 @@
 #include "core/groups/next.h"
 #include "core/health/report.h"
 #include "core/run/run_list.h"
+#include "view/groups/group_text.h"
 #include "view/moves/move_text.h"
 #include "view/text/disk_text.h"
 
@@ -35,6 +36,7 @@ struct waiting {
 	size_t n_wanted;
 	struct map *ends; /* of partitions, as first seen: an int64_t by "topic:partition" */
 	bool has_no_group;
+	const char *skipped;             /* names the groups of Connect workers */
 	const char *aborted, *unfetched; /* doubts about groups that count as caught up */
 };
 
@@ -349,14 +351,19 @@ static void check_group(struct waiting *wa, const struct consumer_group *gr)
 		left += backlog.n;
 		why = why ? why : backlog.why;
 	}
-	if (!why && gr->n_parts == 0 && gr->type != GROUP_CONNECT)
-		why = "it has no offsets and no partitions";
+	if (!why && gr->n_parts == 0)
+		why = no_offsets_text(gr);
 	if (!why && left > 0)
 		why = arena_printf(wa->job->ar, "%s to read",
 			str_counted(wa->job->ar, (uint64_t)left, "record"));
 	if (why)
 		add_pending(wa, NULL,
 			arena_printf(wa->job->ar, "%s: %s", STR_QUOTE(gr->name, 80), why));
+}
+
+static bool is_of_workers(const struct traffic *tr, const struct consumer_group *gr)
+{
+	return gr->type == GROUP_CONNECT && group_keeps_no_offsets(tr, gr);
 }
 
 static void check_groups(struct waiting *wa)
@@ -371,12 +378,19 @@ static void check_groups(struct waiting *wa)
 	if (tr->n_rounds == 0)
 		need.facts |= NEED_NEXT_RECORDS;
 	session_need(job->world.ss, job, need);
-	for (; (gr = batch_next_group(job, &at)); n++)
+	wa->skipped = batch_skipped_groups(job, is_of_workers);
+	while ((gr = batch_next_group(job, &at))) {
+		if (is_of_workers(tr, gr))
+			continue;
 		check_group(wa, gr);
+		n++;
+	}
 	if (tr->n_rounds == 0 || (tr->gap && batch_groups_gap(job)))
 		add_pending(wa, NULL, tr->gap ? tr->gap : "the groups are not read yet");
 	else if (wa->n_pending == 0 && (gr = batch_unread_group(job, &(size_t){ 0 })))
 		check_group(wa, gr);
+	else if (n == 0 && wa->skipped)
+		add_failed(wa, NULL, wa->skipped);
 	else if ((wa->has_no_group = n == 0))
 		add_failed(wa, NULL,
 			batch_groups_gap(job) ? arena_printf(job->ar, "no group matches, but %s",
@@ -390,7 +404,7 @@ static void check(struct waiting *wa)
 
 	arena_clear(job->ar);
 	wa->n_pending = wa->n_failed = wa->n_wanted = 0;
-	wa->aborted = wa->unfetched = NULL;
+	wa->aborted = wa->unfetched = wa->skipped = NULL;
 	if (job->opt->until == UNTIL_HEALTHY)
 		check_health(wa);
 	else if (cluster_is_stale(job->cl))
@@ -445,6 +459,8 @@ static void warn_of_doubts(const struct waiting *wa)
 {
 	if (wa->job->groups)
 		batch_warn_unmatched_groups(wa->job);
+	if (wa->skipped)
+		batch_warn(wa->job, "skipped, because %s", wa->skipped);
 	if (wa->aborted)
 		batch_warn(wa->job,
 			"aborted records are left in %s. Java consumers get them by default: to "

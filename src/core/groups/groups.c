@@ -79,6 +79,11 @@ bool group_has_offsets_on(const struct consumer_group *gr, const char *topic)
 	return false;
 }
 
+bool group_keeps_no_offsets(const struct traffic *tr, const struct consumer_group *gr)
+{
+	return gr->is_current && gr->n_parts == 0 && !group_may_lack_offsets(tr, gr);
+}
+
 bool group_may_lack_offsets(const struct traffic *tr, const struct consumer_group *gr)
 {
 	return gr->n_parts == 0 && gr->type != GROUP_CONNECT && tr->sees_topics == KNOW_ABSENT;

@@ -22,6 +22,7 @@ enum {
 	DISCOVERY_MS = 300000,     /* a client's default metadata.max.age.ms */
 	JITTER_MS = 1000,          /* three samples can be a little less than 30 s apart */
 	LONG_GAP_MS = 1000,
+	TIMER_JITTER_MS = 500,
 	TRUSTED_GAPS = 3,
 	UNSEEN_COMMITS = 12, /* more come from a client that isn't a member */
 	WINDOW_MS = 40000
@@ -35,18 +36,58 @@ void gaps_add(struct commit_gaps *gaps, dur_ms gap)
 {
 	gaps->n++;
 	if (gap >= LONG_GAP_MS)
-		gaps->v[gaps->n_long++ % (sizeof(gaps->v) / sizeof(*gaps->v))] = gap;
+		gaps->v[gaps->n_long++ % GAPS_KEPT] = gap;
 }
 
-/* Of many gaps, the longest may be a restart. */
+static bool is_same_gap(dur_ms gap, dur_ms other)
+{
+	return llabs(gap - other) <= larger(other / 50, TIMER_JITTER_MS);
+}
+
+/* The gap that a timer keeps. One gap of a minute is enough, as the default of Kafka Connect. */
+dur_ms gaps_pace(const struct commit_gaps *gaps)
+{
+	dur_ms pace = gaps->n - gaps->n_long >= TRUSTED_GAPS ? LONG_GAP_MS : 0;
+
+	for (size_t i = 0; i < GAPS_KEPT; i++) {
+		int n_same = 0;
+
+		for (size_t k = 0; k < GAPS_KEPT; k++)
+			n_same += is_same_gap(gaps->v[k], gaps->v[i]);
+		if (n_same >= TRUSTED_GAPS || is_same_gap(gaps->v[i], USUAL_INTERVAL_MS))
+			pace = larger(pace, gaps->v[i]);
+	}
+	/* A sampled wait is up to a round shorter than the time between the commits. */
+	if (llabs(gaps->least_apart - USUAL_INTERVAL_MS) <= USUAL_INTERVAL_MS / 5)
+		pace = larger(pace, gaps->least_apart);
+	/* On a quiet topic, equal waits can be a part of the interval. */
+	return pace + 2 * (dur_ms)APART_MS >= gaps->least_apart ? pace : 0;
+}
+
+/* Up to about a minute, a long gap can be slow work, and delays an alarm only a little. */
+static bool is_outage(dur_ms gap, dur_ms pace)
+{
+	return pace > 0 && gap > larger(pace, USUAL_INTERVAL_MS) * 3 / 2;
+}
+
+/* Of many gaps, the longest may be a restart. If half of them are long, the group works that way.
+ */
 dur_ms gaps_interval(const struct commit_gaps *gaps)
 {
 	dur_ms longest = gaps->n > 0 ? LONG_GAP_MS : 0, second = longest;
+	dur_ms pace = gaps_pace(gaps), longest_usual = longest;
+	int n_outages = 0;
 
-	for (size_t i = 0; i < sizeof(gaps->v) / sizeof(*gaps->v); i++) {
+	for (size_t i = 0; i < GAPS_KEPT; i++) {
 		second = larger(second, dur_sooner(longest, gaps->v[i]));
 		longest = larger(longest, gaps->v[i]);
+		if (is_outage(gaps->v[i], pace))
+			n_outages++;
+		else
+			longest_usual = larger(longest_usual, gaps->v[i]);
 	}
+	if (n_outages > 0 && n_outages < GAPS_KEPT / 2)
+		return longest_usual;
 	return gaps->n > TRUSTED_GAPS ? second : longest;
 }
 
@@ -58,6 +99,8 @@ dur_ms group_interval(const struct consumer_group *gr)
 {
 	dur_ms seen = gaps_interval(&gr->gaps);
 
+	if (gr->type == GROUP_CLASSIC && gr->n_members == 0)
+		seen = larger(seen, gr->past.pause);
 	if (gr->past.interval > 0)
 		return larger(gr->past.interval, seen);
 	if (gr->gaps.n < TRUSTED_GAPS && seen <= USUAL_INTERVAL_MS)
@@ -189,7 +232,7 @@ static void learn_gap(struct consumer_group *gr, const struct sample_change *ch)
 	bool is_usual =
 		gr->past.interval == 0 || (ch->gap > ch->apart && gr->state >= GROUP_CATCHING_UP);
 
-	if (ch->gap > 0 && is_usual)
+	if (ch->gap > 0 && is_usual && !is_outage(ch->gap, gr->past.interval))
 		gaps_add(&gr->gaps, ch->gap);
 	if (ch->has_moved && gr->committed.ms &&
 		(gr->gaps.least_apart == 0 || apart < gr->gaps.least_apart))

@@ -105,8 +105,8 @@ static void end_reading(struct past_reading *re)
 	end_batch(re);
 	gr->past.pause = regular_pause(re);
 	gr->past.interval = gaps_interval(&re->gaps);
-	/* A job may commit only once per run. */
-	if (gr->type == GROUP_CLASSIC)
+	/* A job may commit only once per run. A service that was stopped twice keeps its pace. */
+	if (gr->type == GROUP_CLASSIC && (re->gaps.n_long == 0 || gaps_pace(&re->gaps) == 0))
 		gr->past.interval = larger(gr->past.interval, gr->past.pause);
 	if (gr->past.interval > 0)
 		gr->gaps = (struct commit_gaps){ 0 };

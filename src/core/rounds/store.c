@@ -311,6 +311,18 @@ static const char *failure_of(
 }
 
 /*
+ * No broker lists a group, or reports an error, between the resignation of its coordinator and the
+ * moment when the next one begins to load. Metadata may not show that yet. But Kafka deletes no
+ * group that has members.
+ */
+static bool may_be_moving(const struct consumer_group *gr, const struct partition *home)
+{
+	bool has_new_coordinator = home && live_leader(home) != gr->coordinator;
+
+	return has_new_coordinator || gr->n_members > 0 || group_state_is_alarm(gr->state);
+}
+
+/*
  * A listed group may have expired before it was described. A group that isn't listed is deleted if
  * no groups can be missing, or if its coordinator has omitted it MISSED_MAX times.
  */
@@ -323,6 +335,8 @@ static bool is_gone(const struct cluster *cl, struct consumer_group *gr)
 	if (gr->listed == tr->round)
 		return gr->error == ERROR_NO_GROUP && gr->n_parts == 0 && !gr->other_type;
 	gr->n_missed += !why_unlisted(cl, home ? live_leader(home) : gr->coordinator, unused);
+	if (gr->n_missed == 1 && may_be_moving(gr, home))
+		return false;
 	for (size_t i = 0; gr->n_missed < MISSED_MAX && i < tr->n_brokers; i++)
 		if (tr->brokers[i].failure)
 			return false;
@@ -340,6 +354,13 @@ static void note_state(struct cluster *cl, const struct consumer_group *gr, enum
 	transitions_append(&cl->transitions, &tr);
 }
 
+static bool hides_progress(const struct traffic *tr, const struct consumer_group *gr)
+{
+	bool may_have_work = gr->n_members > 0 || gr->type == GROUP_CONNECT;
+
+	return group_may_lack_offsets(tr, gr) || (group_keeps_no_offsets(tr, gr) && may_have_work);
+}
+
 static void judge(struct cluster *cl, struct consumer_group *gr)
 {
 	enum group_state before = gr->state;
@@ -348,7 +369,7 @@ static void judge(struct cluster *cl, struct consumer_group *gr)
 		judge_state(gr, cl->traffic->past_failure || !group_home(cl, gr->name));
 	else
 		judge_interrupt(cl, gr, cl->traffic->seen);
-	if (gr->state >= GROUP_OK && group_may_lack_offsets(cl->traffic, gr))
+	if (gr->state >= GROUP_OK && hides_progress(cl->traffic, gr))
 		gr->state = GROUP_UNKNOWN;
 	if (gr->state != before &&
 		(group_state_is_alarm(before) || group_state_is_alarm(gr->state)))

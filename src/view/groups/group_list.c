@@ -67,8 +67,7 @@ static struct value get_lag(const struct item *it)
 	struct group_sum sum = sum_of(it);
 
 	return of_group(it,
-		value_so_far(sum.n_unknown == 0 && !group_may_lack_offsets(it->cl->traffic, it->of),
-			VALUE_COUNT, sum.lag));
+		value_so_far(sum.n_unknown == 0 && group(it)->n_parts > 0, VALUE_COUNT, sum.lag));
 }
 
 static struct value get_lag_known(const struct item *it)
@@ -86,9 +85,7 @@ static struct value get_lost(const struct item *it)
 
 static struct value get_behind(const struct item *it)
 {
-	return of_group(it,
-		value_duration(it,
-			group_may_lack_offsets(it->cl->traffic, it->of) ? -1 : sum_of(it).behind));
+	return of_group(it, value_duration(it, group(it)->n_parts == 0 ? -1 : sum_of(it).behind));
 }
 
 static struct value get_left(const struct item *it)

@@ -271,7 +271,9 @@ static void describe_title(struct view *view, const struct consumer_group *gr)
 			view, group_style(gr), arena_printf(view->page.text, "   %s", state));
 	if (!gr->is_current)
 		return;
-	view_title(view, "   lag %s", UNITS_COUNT_SO_FAR(gr->sum.lag, gr->sum.n_unknown == 0));
+	bool is_whole = gr->sum.n_unknown == 0 && gr->n_parts > 0;
+
+	view_title(view, "   lag %s", UNITS_COUNT_SO_FAR(gr->sum.lag, is_whole));
 	if (gr->sum.behind > 0)
 		view_title(view, "   %s behind", UNITS_DUR(gr->sum.behind));
 }

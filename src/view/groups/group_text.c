@@ -384,6 +384,13 @@ static void explain_clock(struct explaining *ex)
 			left > 0 ? UNITS_AGE(left) : "");
 }
 
+const char *no_offsets_text(const struct consumer_group *gr)
+{
+	if (gr->type == GROUP_CONNECT)
+		return "Connect and MirrorMaker workers keep no offsets in their group";
+	return "it has no offsets and no partitions";
+}
+
 const char *group_why(const struct cluster *cl, const struct consumer_group *gr,
 	struct topic_filter filter, bool has_clock, struct arena *ar)
 {
@@ -409,6 +416,8 @@ const char *group_why(const struct cluster *cl, const struct consumer_group *gr,
 		say(&ex, "no longer reads %s", found.names);
 	if (group_may_lack_offsets(cl->traffic, gr))
 		say(&ex, "no offsets on the topics that this login may describe");
+	else if (group_keeps_no_offsets(cl->traffic, gr))
+		say(&ex, "%s", no_offsets_text(gr));
 	const char *why = strbuf_to_arena(&ex.out, ar);
 
 	return *why ? why : NULL;

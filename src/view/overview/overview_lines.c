@@ -379,6 +379,9 @@ static void line_groups(const struct overview_look *lo, struct overview_line *li
 		li->key = NULL;
 	for (enum group_state state = 0; state < GROUP_STATES; state++)
 		n_judged += state != GROUP_UNKNOWN ? tr->by_state[state] : 0;
+	/* No further sample gives these a state. */
+	for (size_t i = 0; i < tr->n_groups; i++)
+		n_judged += tr->groups[i]->state == GROUP_UNKNOWN && group_keeps_no_offsets(tr, tr->groups[i]);
 	set_count(lo, li, (int64_t)traffic_in_trouble(tr), n_judged == tr->n_groups && !traffic_why_incomplete(tr), CELL_DEGRADED);
 	strbuf_put(sb, group_counts_text(tr, GROUP_SLOW, lo->text));
 	strbuf_printf(sb, "%sof %s", sb->len ? ", " : "", str_counted(lo->text, tr->n_groups, "group"));

@@ -464,6 +464,74 @@ static void held_records_show_before_the_min_isr_is_read(void **unused)
 	assert_int_equal(judged()->parts[0].blocker, BLOCKED_BY_MIN_ISR);
 }
 
+/* The member stays, and commits nothing. */
+static void pause_for(int seconds, void (*wait)(struct flow *fl, int seconds))
+{
+	int interval = billing->commit_every_s;
+
+	billing->commit_every_s = 0;
+	wait(fl, seconds);
+	billing->commit_every_s = interval;
+	wait(fl, 60);
+}
+
+static void pauses_teach_no_commit_interval(void **unused)
+{
+	enum { IN_TAIL, WATCHED, WITHOUT_TAILS };
+
+	for (int way = IN_TAIL; way <= WITHOUT_TAILS; way++)
+		for (int n_pauses = 1; n_pauses <= 3; n_pauses++) {
+			void (*wait)(struct flow *, int) = way == IN_TAIL ? flow_pass : flow_watch;
+
+			start_again(60, 120, way == WITHOUT_TAILS);
+			wait(fl, 120);
+			for (int i = 0; i < n_pauses; i++)
+				pause_for(120 + i / 2 * 60, wait);
+			billing->commit_every_s = 0;
+			assert_becomes(GROUP_STUCK, 200);
+		}
+}
+
+static void two_equal_stops_teach_no_commit_interval(void **unused)
+{
+	start_again(30, 120, false);
+	for (int i = 0; i < 2; i++) {
+		stop();
+		rebalance_to(0);
+		flow_pass(fl, 598);
+		rebalance_to(1);
+		billing->commit_every_s = 30;
+		flow_pass(fl, 60);
+	}
+	billing->commit_every_s = 0;
+	assert_becomes(GROUP_STUCK, 110);
+}
+
+static void a_group_that_always_works_with_pauses_is_not_stuck(void **unused)
+{
+	start_again(60, 120, false);
+	for (int i = 0; i < 3; i++)
+		pause_for(300, flow_pass);
+	for (int i = 0; i < 3; i++)
+		pause_for(300, flow_watch);
+	assert_int_equal(billing->seen & ~HARMLESS, 0);
+}
+
+static void a_group_between_two_coordinators_is_not_deleted(void **unused)
+{
+	billing->stuck = 0;
+	flow_watch(fl, 120);
+	fl->n_groups = 0;
+	flow_watch(fl, 10);
+	assert_non_null(judged());
+	fl->n_groups = 1;
+	flow_leaders(fl, 2, 2);
+	assert_keeps(GROUP_STUCK, 30);
+	fl->n_groups = 0;
+	flow_watch(fl, 20);
+	assert_null(judged());
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 UNIT_MAIN()
@@ -500,6 +568,10 @@ UNIT_MAIN()
 		TEST(a_group_that_waited_for_its_coordinator_is_not_stuck),
 		TEST(only_the_start_and_end_of_an_alarm_are_transitions),
 		TEST(the_time_before_a_restart_is_no_commit_interval),
+		TEST(pauses_teach_no_commit_interval),
+		TEST(two_equal_stops_teach_no_commit_interval),
+		TEST(a_group_that_always_works_with_pauses_is_not_stuck),
+		TEST(a_group_between_two_coordinators_is_not_deleted),
 		TEST(held_records_show_before_the_min_isr_is_read),
 	};
 

@@ -209,6 +209,7 @@ static void a_loading_coordinator_asks_for_another_round(void **unused)
 
 static void a_deleted_group_leaves_with_its_logs(void **unused)
 {
+	billing->n_members = 0;
 	flow_round(fl);
 	fl->n_groups = 0;
 	assert_int_equal(flow_round(fl)->n_groups, 0);
