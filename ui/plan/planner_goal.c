@@ -11,14 +11,14 @@ enum { REFRESH_MS = 1000, PARTITIONS_PER_MS = 20 };
 /* ---- waiting for facts ---- */
 
 /* A report from before a topic was created or extended lacks its sizes. */
-static wall_ms oldest_useful_report(const struct console *co)
+static mono_ms oldest_useful_report(const struct console *co)
 {
 	const struct cluster *cl = session_cluster(co->ss);
 	wall_ms now = session_now(co->ss), since = { now.ms - SIZES_MAX_AGE_MS };
 
 	for (size_t i = 0; i < cl->n_topics; i++)
 		since = wall_latest(since, cl->topics[i]->changed);
-	return since.ms < now.ms ? since : now;
+	return (mono_ms){ session_mono(co->ss).ms - dur_longer(now.ms - since.ms, 0) };
 }
 
 static bool lacks_sizes(const struct console *co, const struct broker *br)
@@ -27,7 +27,7 @@ static bool lacks_sizes(const struct console *co, const struct broker *br)
 		return false;
 	return !br->disks ||
 		(!session_replay(co->ss).is_replay &&
-			br->disks_seen.ms < co->planner->planning.sizes_since.ms);
+			br->disks_fact.seen.ms < co->planner->planning.sizes_since.ms);
 }
 
 static const char *missing_sizes(const struct console *co)

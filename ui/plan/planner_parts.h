@@ -12,7 +12,7 @@
 struct planning {
 	struct background *job; /* NULL: none is running */
 	mono_ms next_refresh;   /* on the real clock */
-	wall_ms sizes_since;    /* the goal waits for reports from this time on */
+	mono_ms sizes_since;    /* the goal waits for reports from this time on */
 	mono_ms measured_since;
 	bool is_awaited;    /* the plan opens as soon as it is made */
 	bool skips_waiting; /* for facts */
@@ -23,10 +23,10 @@ struct plan_ui {
 	struct planning planning;
 	struct draftfile *draft;
 	struct shelved_plan *earlier, *later; /* for undo and redo; the nearest comes first */
-	struct arena *drafts_ar;        /* for form.drafts */
-	bool has_warned;                /* that the plan has no draft and would be lost */
-	enum action last_action;        /* only repeating it confirms the warning */
-	const struct view_type *caller; /* of planner_plan_for; else NULL */
+	struct arena *drafts_ar;              /* for form.drafts */
+	bool has_warned;                      /* that the plan has no draft and would be lost */
+	enum action last_action;              /* only repeating it confirms the warning */
+	const struct view_type *caller;       /* of planner_plan_for; else NULL */
 
 	struct plan_key row; /* that the open question is about */
 	const char *subject; /* the file that it is about */
