@@ -33,6 +33,17 @@ is 'a last batch in remote storage is ranked by its epoch' "$(rescue orders)" '0
 state tiered remote-3 remote-down
 is 'without remote storage, kafops does not choose' "$(rescue orders)" '3 [null,"refused"]'
 ok '... and offers the choice' grep -q 'To choose by hand' <(alone rescue --topic orders 2>&1)
+given '{topics: {__remote_log_metadata: {partitions: {"0": {replicas: [1, 2], isr: [1]}}}}}'
+ok 'an offline index of remote storage is named, with its price' \
+    grep -q '__remote_log_metadata is offline.*any tiered topic' <(alone rescue --topic orders 2>&1)
+rescue __remote_log_metadata >/dev/null
+ok '... which its own rescue repeats' warns 'any tiered topic'
+state tiered
+rescue orders >/dev/null
+ok '... and a rescue that is possible names it too' warns '__remote_log_metadata is offline too'
+given '{topics: {__remote_log_metadata: {partitions: {"0": {isr: [2]}}}}}'
+rescue orders >/dev/null
+ok '... unless it has a leader' eval '! warns __remote_log_metadata'
 
 incident cordoned-1 hold-1
 execute=(orders --operate --execute --accept-data-loss --expect-partitions 1)

@@ -8,6 +8,11 @@
 
 #include "core/groups/next.h"
 
+#define REMOTE_METADATA_TOPIC "__remote_log_metadata"
+#define REMOTE_METADATA_PRICE \
+	"Kafka forgets each remote segment whose entry is lost, in any tiered topic. Consumers " \
+	"can't read those records any more."
+
 /* -1 or {0}: unknown. */
 struct replica_log {
 	int32_t broker;
@@ -55,6 +60,9 @@ struct rescue_option rescue_option_of(const struct cluster *cl, const struct top
 
 /* No replica is missing, and none is known to have had more than the best one. */
 bool rescue_keeps_all(const struct rescue_option *op);
+
+/* A broker that starts, or gets a replica, may then not find the segments in remote storage. */
+bool remote_metadata_is_offline(const struct cluster *cl);
 
 /* Of an offline partition. BROKER_NONE: unknown. */
 int32_t partition_last_leader(const struct partition *pt);

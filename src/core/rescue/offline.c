@@ -29,6 +29,7 @@ struct offline_survey {
 
 enum { STAGE_ENDS, STAGE_PRODUCERS, STAGE_FIRST_BATCHES };
 enum { REMOTE_WAIT_MS = 3000 };
+enum { REPLICA_NOT_AVAILABLE = 9 };
 enum { CIRCLE_MAX = 6 }; /* brokers that wait for each other */
 
 static struct replica_log unread_log(int32_t broker)
@@ -457,10 +458,43 @@ static void find_replicas(struct rescue_option *op, const struct cluster *cl,
 	}
 }
 
+bool remote_metadata_is_offline(const struct cluster *cl)
+{
+	const struct topic *tp = cluster_topic_find(cl, REMOTE_METADATA_TOPIC);
+
+	return tp && topic_count(&tp->counts, PT_OFFLINE) > 0;
+}
+
+static const char metadata_advice[] =
+	" Kafka needs that topic to find the replica's last records in remote storage. Start that "
+	"topic's brokers, or else see its loss with kafops rescue --topic " REMOTE_METADATA_TOPIC
+	". After that rescue, " REMOTE_METADATA_PRICE;
+
+#define CHOICE_BY_HAND \
+	"To choose by hand, find the highest epoch in the replicas' leader-epoch-checkpoint " \
+	"files, and then the longest log. Stop the other brokers, and rescue again."
+
 static const char remote_advice[] =
-	" Its last records are in remote storage, so check that storage. To choose by hand, find "
-	"the highest epoch in the replicas' leader-epoch-checkpoint files, and then the longest "
-	"log. Stop the other brokers, and rescue again.";
+	" Its last records are in remote storage, so check that storage. " CHOICE_BY_HAND;
+
+static const char *why_uncompared(
+	const struct cluster *cl, const struct replica_log *log, struct arena *ar)
+{
+	const char *failure = failure_of(cl, log, ar);
+	const char *advice = log->is_remote ? remote_advice : "";
+	bool lacks_metadata = log->is_remote && log->error == REPLICA_NOT_AVAILABLE;
+	bool may_lack_metadata = log->is_remote && log->error != ERROR_TOPIC_FORBIDDEN;
+
+	if (may_lack_metadata && remote_metadata_is_offline(cl)) {
+		failure = REMOTE_METADATA_TOPIC " is offline";
+		advice = metadata_advice;
+	} else if (lacks_metadata) {
+		failure = "the broker hasn't loaded " REMOTE_METADATA_TOPIC " yet";
+		advice = " Retry in a minute. " CHOICE_BY_HAND;
+	}
+	return arena_printf(
+		ar, "Can't compare the replica on broker %d: %s.%s", log->broker, failure, advice);
+}
 
 static void find_obstacle(struct rescue_option *op, const struct cluster *cl,
 	const struct partition *pt, struct arena *ar)
@@ -480,9 +514,7 @@ static void find_obstacle(struct rescue_option *op, const struct cluster *cl,
 		}
 		if (log->end < 0 || (log->batch == BATCH_UNREAD && op->n_candidates > 1)) {
 			op->obstacle = RESCUE_UNREAD;
-			op->why = arena_printf(ar, "Can't compare the replica on broker %d: %s.%s",
-				log->broker, failure_of(cl, log, ar),
-				log->is_remote ? remote_advice : "");
+			op->why = why_uncompared(cl, log, ar);
 		}
 	}
 	if (!(pt->flags & PT_NO_LEADER)) {

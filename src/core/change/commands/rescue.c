@@ -116,6 +116,22 @@ static void check_stopped_copies(struct check *ck)
 	ids_fini(&stopped);
 }
 
+static void check_remote_metadata(struct check *ck)
+{
+	bool has_tiered = false;
+
+	for (size_t i = 0; i < ck->cm->n_items; i++)
+		has_tiered |= rescue_remote_data(&ck->cm->items[i], ck->cl) == KNOW_PRESENT;
+	if (command_has_topic(ck->cm, REMOTE_METADATA_TOPIC))
+		check_warn(ck, "internal",
+			REMOTE_METADATA_TOPIC " lists the remote segments. " REMOTE_METADATA_PRICE);
+	else if (has_tiered && remote_metadata_is_offline(ck->cl))
+		check_warn(ck, "remote-data",
+			REMOTE_METADATA_TOPIC
+			" is offline too. Until it has a leader, consumers may "
+			"get no records from remote storage.");
+}
+
 static void check_effects(struct check *ck)
 {
 	struct rescue_sum sum = command_rescue_sum(ck->cm, ck->cl);
@@ -137,6 +153,7 @@ static void check_effects(struct check *ck)
 		check_warn(ck, "data-loss", "%s", rescue_price(&sum, ck->fa->now, ck->out.text))
 			->is_volatile = true;
 		check_stopped_copies(ck);
+		check_remote_metadata(ck);
 		check_groups(ck);
 		check_program_state(ck);
 	}
