@@ -139,6 +139,7 @@ libcore_a_SOURCES = \
 	include/core/timeline/own_changes.h \
 	include/core/timeline/recall.h \
 	include/core/timeline/reconstruct.h \
+	include/core/timeline/recovery.h \
 	include/core/timeline/repeats.h \
 	include/core/timeline/saved_state.h \
 	include/core/timeline/silences.h \
@@ -457,6 +458,7 @@ libcore_a_SOURCES = \
 	src/core/timeline/own_changes.c \
 	src/core/timeline/recall.c \
 	src/core/timeline/reconstruct.c \
+	src/core/timeline/recovery.c \
 	src/core/timeline/repeats.c \
 	src/core/timeline/samples.c \
 	src/core/timeline/saved_state.c \

@@ -37,7 +37,7 @@ ok 'after the recovery, the headline remembers' \
     wait_text -E "^. 3 partitions were offline (from|for) .*; broker $victim was down"
 ok '... and the cluster is healthy' wait_text -E '^ HEALTHY'
 ok 'a line says when, and for how long' screen_has -E "Offline +0 +was 3 from $clock to $clock \("
-ok 'an event names the cause' screen_has -E "$clock +! Broker $victim went down: 3 partitions offline"
+ok 'an event names the cause' screen_has -E "$clock +Broker $victim was down for [0-9ms]+: 3 partitions offline"
 ok '... and another the return' screen_has -E "$clock +Broker $victim came up"
 ok 'the sparkline shows the peak' screen_has -E '^ +max 3 +▇'
 show_screen

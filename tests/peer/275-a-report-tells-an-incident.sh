@@ -41,6 +41,12 @@ ok 'a broker that is fenced after its death is one failure' \
 sed -i 's/^counts.1700000070000.*/counts\t1700000070000\t0\t1\t1\t0/' "$folder/events/scripted.events"
 report --since 1700000080000 --until 1700000300000
 ok 'a later failure is not the cause of an outage' has 'What broke.* began earlier.* Broker 2 went down'
+for id in 4 5 6; do
+    printf '%s\n' "event broker-down 1700000${id}00000 0 1$id 0 $id -1 0 0 0 0 0" \
+        "event broker-up 1700000${id}30000 0 2$id 0 $id -1 0 0 0 0 0" "until 1700000${id}90000"
+done | tr ' ' '\t' >>"$folder/events/scripted.events"
+report --since 1700000390000 --until 1700000690000
+ok 'a rolling restart is one sentence' has 'What broke[^B]* Brokers 4, 5.* 6 restarted one at a time between 22:20:00 and 22:23:50\.$'
 state movable configurable
 for value in 2 1; do
     alone configs --topic t1 --add-config "min.insync.replicas=$value" --operate --execute --expect-count 1 >configs.log 2>&1

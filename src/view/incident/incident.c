@@ -8,6 +8,7 @@
 #include "core/pattern/policy.h"
 #include "core/problems/problems.h"
 #include "core/throttles/throttle.h"
+#include "core/timeline/recovery.h"
 #include "incident_parts.h"
 #include "view/runs/run_report.h"
 
@@ -195,7 +196,7 @@ static bool is_own_lag(const struct incident_draft *dr, size_t index)
 enum failure_level { UNREPORTED, TOOK_OFFLINE, FAILED, LAGGED };
 
 /* One for each event of the history. */
-static const enum failure_level *failure_levels(const struct incident_draft *dr)
+static enum failure_level *failure_levels(const struct incident_draft *dr)
 {
 	size_t n = timeline_count(dr->tl);
 	enum failure_level *levels = arena_alloc(dr->ar, (n + 1) * sizeof(*levels));
@@ -261,10 +262,35 @@ static void put_faults(struct strbuf *text, const struct incident_draft *dr,
 			str_counted(dr->ar, n - NAMES_SHOWN, "more fault"));
 }
 
+/* Returns one sentence for its stops, or "". A stop that took partitions offline stays a failure.
+ */
+static const char *take_rolling_restart(const struct incident_draft *dr, enum failure_level *levels)
+{
+	struct rolling_restart roll = rolling_restart_of(dr->tl, dr->since, dr->until);
+	const struct timeline_event *ev;
+
+	if (roll.brokers.n == 0)
+		return "";
+	for (size_t i = 0; (ev = timeline_at(dr->tl, i)); i++) {
+		if (levels[i] != FAILED && levels[i] != LAGGED)
+			continue;
+		bool is_stop = timeline_at(dr->tl, cause_of(dr, i))->kind == TIMELINE_BROKER_DOWN;
+
+		if (is_stop && ids_has(roll.brokers.v, roll.brokers.n, ev->broker))
+			levels[i] = UNREPORTED;
+	}
+	const char *brokers = ids_listed(&roll.brokers, NAMES_SHOWN, dr->ar);
+
+	ids_fini(&roll.brokers);
+	return arena_printf(dr->ar, " Brokers %s restarted one at a time between %s.", brokers,
+		incident_range(dr, roll.from, "and", roll.to));
+}
+
 /* The worst come first. A broker that only fell out of sync is named once. */
 static void put_failures(struct strbuf *text, const struct incident_draft *dr, bool adds_present)
 {
-	const enum failure_level *levels = failure_levels(dr);
+	enum failure_level *levels = failure_levels(dr);
+	const char *restarts = take_rolling_restart(dr, levels);
 	const struct timeline_event *ev, *told[NAMES_SHOWN];
 	size_t n = 0, n_told = 0;
 
@@ -286,6 +312,7 @@ static void put_failures(struct strbuf *text, const struct incident_draft *dr, b
 	if (n > NAMES_SHOWN)
 		strbuf_printf(text, " The history has %s.",
 			str_counted(dr->ar, n - NAMES_SHOWN, "more failure"));
+	strbuf_put(text, restarts);
 	if (adds_present)
 		put_faults(text, dr, told, n_told);
 }

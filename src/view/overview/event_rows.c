@@ -3,6 +3,7 @@
 #include "event_rows.h"
 
 #include "base/utf8.h"
+#include "core/timeline/recovery.h"
 #include "line_list.h"
 #include "panes.h"
 #include "recent.h"
@@ -21,32 +22,41 @@ struct event_state {
 
 /* Batch output keeps the kind. */
 static void append_kind_and_text(
-	struct cell *row, const struct timeline_event *ev, struct arena *ar)
+	struct cell *row, const struct timeline_event *ev, struct recovery end, struct arena *ar)
 {
 	struct cell sign = event_sign(ev);
 
 	cell_printf(row, ar, sign.style, "%1s %-*s ", sign.text, EVENT_KIND_COLUMNS,
 		timeline_kind_name(ev->kind));
 	cell_append(row, ar, cell_of(CELL_NORMAL, event_text(ev, ar)));
+	if (end.has_ended)
+		cell_append(row, ar, cell_of(CELL_NORMAL, " (ended)"));
 }
 
-static void append_sentence(
-	struct cell *row, const struct timeline_event *ev, const struct view *view)
+static void append_sentence(struct cell *row, const struct timeline_event *ev, struct recovery end,
+	const struct view *view)
 {
 	struct cell sign = event_sign(ev);
 	struct arena *ar = view->kept;
+	const char *sentence = event_sentence(ev, ar);
 
+	if (end.has_ended) {
+		sign = cell_of(CELL_NORMAL, ev->is_reconstructed ? sign.text : "");
+		sentence = event_ended_sentence(ev, end.length, ar);
+	}
 	/* The sentence of a gap needs no sign. */
 	cell_printf(row, ar, sign.style, "%1s ", ev->kind == TIMELINE_GAP ? "" : sign.text);
 	int room = view->page.width - MARGIN - (int)utf8_columns(row->text) - view->is_ascii;
 
 	cell_append(row, ar,
 		cell_of(sign.style == CELL_DIM ? CELL_DIM : CELL_NORMAL,
-			line_clauses(ar, event_sentence(ev, ar), room)));
+			line_clauses(ar, sentence, room)));
 }
 
-static void put_event(struct view *view, const struct timeline_event *ev)
+static void put_event(struct view *view, size_t index)
 {
+	const struct timeline_event *ev = timeline_at(view->world->timeline, index);
+	struct recovery end = recovery_of(view->world->timeline, view->cl, index);
 	struct arena *ar = view->kept;
 	const char *time = event_time_text(ev, view->now, ar);
 	bool is_aligned = line_list_is_text(view) || view->page.width >= OVERVIEW_WIDE;
@@ -56,9 +66,9 @@ static void put_event(struct view *view, const struct timeline_event *ev)
 
 	cell_printf(&row, ar, CELL_DIM, "%s%*s ", time, clamped(columns - used, 0, columns), "");
 	if (line_list_is_text(view))
-		append_kind_and_text(&row, ev, ar);
+		append_kind_and_text(&row, ev, end, ar);
 	else
-		append_sentence(&row, ev, view);
+		append_sentence(&row, ev, end, view);
 
 	const char *key = arena_printf(ar, "event:%llu", (unsigned long long)ev->id);
 	struct overview_line *line = line_put_wide(view, key, row);
@@ -67,20 +77,22 @@ static void put_event(struct view *view, const struct timeline_event *ev)
 	line->kind = timeline_kind_name(ev->kind);
 }
 
-/* The newest of the worst events of the last hour. NULL: none was a problem. */
-static const struct timeline_event *recent_problem(const struct view *view)
+/* The newest of the worst events of the last hour. SIZE_MAX: none was a problem. */
+static size_t recent_problem(const struct view *view)
 {
 	const struct timeline *tl = view->world->timeline;
-	const struct timeline_event *worst = NULL;
+	enum severity severity = SEVERITY_INFO;
+	size_t worst = SIZE_MAX;
 
 	for (size_t i = timeline_count(tl); i-- > 0;) {
 		const struct timeline_event *ev = timeline_at(tl, i);
 
 		if (view->now.ms - ev->at.ms > RECENT_MS)
 			break;
-		if (!timeline_is_future(ev->at, view->now) &&
-			timeline_severity(ev) > (worst ? timeline_severity(worst) : SEVERITY_INFO))
-			worst = ev;
+		if (!timeline_is_future(ev->at, view->now) && timeline_severity(ev) > severity) {
+			severity = timeline_severity(ev);
+			worst = i;
+		}
 	}
 	return worst;
 }
@@ -100,14 +112,11 @@ void event_rows_put(struct view *view, int room)
 
 	if (has_only_gaps(tl))
 		return;
-	const struct timeline_event *problem = recent_problem(view);
+	size_t problem = recent_problem(view);
 
 	for (size_t i = timeline_count(tl); i > 0 && room > 0; room--) {
-		const struct timeline_event *ev = timeline_at(tl, --i);
-
-		if (ev == problem)
-			problem = NULL;
-		put_event(view, room == 1 && problem ? problem : ev);
+		i--;
+		put_event(view, room == 1 && problem < i ? problem : i);
 	}
 }
 
@@ -116,8 +125,9 @@ void event_rows_put(struct view *view, int room)
 static bool is_outdated(struct view *view, const struct changes *ch)
 {
 	const struct event_state *pane = view->state;
+	bool may_end_fault = ch && (ch->bits & (CHG_CONN | CHG_DISKS | CHG_LINKS));
 
-	return view->now.ms / MINUTE_MS != pane->made.ms / MINUTE_MS;
+	return may_end_fault || view->now.ms / MINUTE_MS != pane->made.ms / MINUTE_MS;
 }
 
 static size_t count(struct view *view)

@@ -2,7 +2,7 @@
 /* Reads the outages of the last hour from the timeline, and describes them. */
 #include "recent.h"
 
-#include "core/timeline/timeline.h"
+#include "core/timeline/recovery.h"
 #include "view/overview/overview_views.h"
 #include "view/text/broker_facts.h"
 
@@ -159,19 +159,33 @@ static const char *downtime_text(const struct view *view, const struct restarts 
 	return arena_printf(view->kept, "%zu times until %s", found->n_down, to);
 }
 
+/* "all up" would leave no room at 80 columns. */
+static void append_downtime(const struct view *view, struct overview_line *line, const char *text)
+{
+	if (line->count_style == CELL_NORMAL && view->page.width < OVERVIEW_WIDE)
+		line->text = "";
+	append(view, &line->text, text);
+}
+
 /* Returns the sentence for the headline; NULL if no broker is known to have been down. */
 static const char *recall_brokers(const struct view *view, struct overview_line *line)
 {
 	struct restarts found = find_restarts(view);
+	wall_ms since = { view->now.ms - RECENT_MS };
+	struct rolling_restart roll = rolling_restart_of(view->world->timeline, since, view->now);
 	const char *text = NULL;
 
-	if (found.n_down > 0 && found.span.to.ms > found.span.from.ms) {
+	if (roll.brokers.n > 0) {
+		text = arena_printf(
+			view->kept, "%u brokers restarted one at a time", roll.brokers.n);
+		append_downtime(view, line,
+			arena_printf(view->kept, "%s restarted one at a time, from %s to %s",
+				brokers_text(view, &roll.brokers), time_text(view, roll.from, true),
+				time_text(view, roll.to, true)));
+	} else if (found.n_down > 0 && found.span.to.ms > found.span.from.ms) {
 		text = arena_printf(view->kept, "%s %s down", brokers_text(view, &found.down),
 			found.down.n == 1 ? "was" : "were");
-		/* "all up" would leave no room at 80 columns. */
-		if (line->count_style == CELL_NORMAL && view->page.width < OVERVIEW_WIDE)
-			line->text = "";
-		append(view, &line->text,
+		append_downtime(view, line,
 			arena_printf(view->kept, "%s %s", text, downtime_text(view, &found)));
 	} else if (found.span.to.ms) {
 		append(view, &line->text,
@@ -180,6 +194,7 @@ static const char *recall_brokers(const struct view *view, struct overview_line 
 				found.started.n == 1 ? "at" : "by",
 				time_text(view, found.span.to, found.span.is_end_exact)));
 	}
+	ids_fini(&roll.brokers);
 	ids_fini(&found.down);
 	ids_fini(&found.started);
 	return text;

@@ -418,3 +418,28 @@ const char *event_sentence(const struct timeline_event *ev, struct arena *ar)
 		return arena_printf(ar, "%s (between %s)", text, range_text(ev, "and", ar));
 	return text;
 }
+
+/* A long name comes last, so that a narrow pane still shows the end. */
+const char *event_ended_sentence(const struct timeline_event *ev, dur_ms length, struct arena *ar)
+{
+	const char *name = ev->name ? ev->name : "?", *lasted = "", *ended = "Ended";
+
+	if (length >= 1000) {
+		lasted = arena_printf(ar, " for %s", UNITS_DUR(length));
+		ended = arena_printf(ar, "Ended after %s", UNITS_DUR(length));
+	}
+	switch (ev->kind) {
+	case TIMELINE_BROKER_DOWN:
+		return broker_sentence(ev, arena_printf(ar, "was down%s", lasted), ar);
+	case TIMELINE_DIR_OFFLINE:
+		return arena_printf(
+			ar, "A log dir of broker %d was offline%s: %s", ev->broker, lasted, name);
+	case TIMELINE_DIR_FULL:
+		return arena_printf(
+			ar, "A log dir of broker %d was at risk%s: %s", ev->broker, lasted, name);
+	case TIMELINE_GROUP_STATE:
+		return arena_printf(ar, "(%s) Group %s was %s", ended, name, ev->after);
+	default:
+		return arena_printf(ar, "(%s) %s", ended, event_sentence(ev, ar));
+	}
+}

@@ -200,10 +200,10 @@ static void few_rows_keep_the_problem_of_the_last_hour(void **state)
 	for (int i = 0; i < 3; i++)
 		add_event(sc, 2, TIMELINE_ISR_EXPANDED, 7);
 	assert_int_equal(show(sc, 80, 18, 10)->n_rows, 18);
-	assert_shows(sc, "! Broker 7 went down");
+	assert_shows(sc, "Broker 7 was down for 1m");
 	assert_shows(sc, "joined the ISR");
 	show(sc, 80, 18, 61);
-	assert_null(strstr(sc->text.s, "went down"));
+	assert_null(strstr(sc->text.s, "Broker 7 was down"));
 }
 
 static void a_past_outage_leads_to_its_event_also_if_reconstructed(void **state)
@@ -255,6 +255,38 @@ static void a_broker_that_flaps_is_counted(void **state)
 	}
 	show(sc, 80, 18, 10);
 	assert_shows(sc, "broker 7 was down 3 times until ");
+}
+
+static void only_stops_that_do_not_overlap_are_a_rolling_restart(void **state)
+{
+	struct screen *sc = *state;
+
+	for (int id = 1; id <= 20; id++) {
+		add_event(sc, 2 * id, TIMELINE_BROKER_DOWN, id);
+		add_event(sc, 2 * id + 1, TIMELINE_BROKER_UP, id);
+	}
+	show(sc, 80, 18, 42);
+	assert_shows(sc, "HEALTHY   20 brokers restarted one at a time");
+	add_event(sc, 43, TIMELINE_BROKER_DOWN, 21);
+	add_event(sc, 44, TIMELINE_BROKER_DOWN, 22);
+	add_event(sc, 45, TIMELINE_BROKER_UP, 21);
+	add_event(sc, 46, TIMELINE_BROKER_UP, 22);
+	show(sc, 80, 18, 50);
+	assert_shows(sc, " were down");
+}
+
+static void a_fault_reads_as_ended_after_its_own_repair(void **state)
+{
+	struct screen *sc = *state;
+
+	add_event(sc, 0, TIMELINE_DIR_OFFLINE, 7);
+	add_event(sc, 1, TIMELINE_DIR_ONLINE, 8);
+	open_pane(sc, &event_pane);
+	show(sc, 80, 1, 2);
+	assert_shows(sc, "! Log dir ? of broker 7 is offline");
+	add_event(sc, 3, TIMELINE_DIR_ONLINE, 7);
+	show(sc, 80, 1, 4);
+	assert_shows(sc, "  A log dir of broker 7 was offline for 3m");
 }
 
 static void a_restart_in_a_gap_is_a_second_outage(void **state)
@@ -344,6 +376,10 @@ UNIT_MAIN()
 			few_rows_keep_the_problem_of_the_last_hour, begin, end),
 		cmocka_unit_test_setup_teardown(
 			a_past_outage_leads_to_its_event_also_if_reconstructed, begin, end),
+		cmocka_unit_test_setup_teardown(
+			only_stops_that_do_not_overlap_are_a_rolling_restart, begin, end),
+		cmocka_unit_test_setup_teardown(
+			a_fault_reads_as_ended_after_its_own_repair, begin, end),
 		cmocka_unit_test_setup_teardown(a_broker_that_flaps_is_counted, begin, end),
 		cmocka_unit_test_setup_teardown(a_restart_in_a_gap_is_a_second_outage, begin, end),
 		cmocka_unit_test_setup_teardown(
