@@ -12,6 +12,16 @@ N_TOPICS = 60  # more than a screen shows
 METADATA_BYTES = 12_000  # about
 
 
+class Store(store.Store):
+    """The history runs in the brokers' process, so they share no files."""
+
+    def read(self, name):
+        return ""
+
+    def append(self, name, *words):
+        pass
+
+
 class State:
     """A crashed or paused broker is still listed, until its session ends."""
 
@@ -89,7 +99,7 @@ class Kafka:
             brokers=dict.fromkeys(self.brokers, Broker()),
             topics={topic_name(number): random_topic(random, self.brokers) for number in range(N_TOPICS)},
             topic_defaults={"unclean.leader.election.enable": "false"})
-        self.store = store.Store(folder, self.cluster, words.Words({}))
+        self.store = Store(folder, self.cluster, words.Words({}))
         self.servers = []
         self.states = [State(self.cluster)]
         self.story = []

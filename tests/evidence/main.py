@@ -2,9 +2,11 @@
 """main.py FOLDER SEED JOBS HISTORY...: runs these histories side by side. See run.sh."""
 
 import multiprocessing
+import os
 import re
 import signal
 import sys
+import threading
 import time
 import traceback
 from collections import Counter
@@ -20,6 +22,7 @@ from watchers import HEALTHY_SECONDS, Console, SafeToStop, Status, Wait
 
 FOLDER, SEED, JOBS, *NAMES = sys.argv[1:]
 LINES_SHOWN = 8
+STALL_SECONDS = 1
 BROKEN = "history didn't end"
 
 
@@ -59,15 +62,28 @@ def story(kafka, errors):
     lines = list(kafka.story)
     by_moment = {(kind, at): (subject, text) for (kind, subject), (at, text) in reversed(errors.items())}
     for (kind, at), (subject, text) in by_moment.items():
-        shown = [re.sub(r"([ ─▁])\1{3,}", "   ", line) for line in text.splitlines() if line.strip()][:LINES_SHOWN]
+        text = re.sub(r"([ ─▁])\1{3,}", "   ", text)
+        shown = [line for line in text.splitlines() if line.strip()][:LINES_SHOWN]
         lines.append((at, "\n         | ".join([f"{kind.upper()}: {subject}", *shown])))
     first = kafka.states[0]
     head = f"brokers {kafka.brokers}, controller {first.cluster.controller}"
     return "\n".join([head, *(f"{at - first.since:6.1f}  {text}" for at, text in sorted(lines))])
 
 
+def note_stalls(kafka):
+    """On an overloaded machine, the brokers are slower than the history says."""
+    while True:
+        before = time.time()
+        time.sleep(STALL_SECONDS / 2)
+        with kafka.store.lock:
+            seconds = time.time() - before
+        if seconds > STALL_SECONDS:
+            kafka.story.append((before, f"(the machine stalls the brokers for {seconds:.1f} s)"))
+
+
 def run(name):
     """Runs in a process of its own, whose end closes the brokers."""
+    os.setsid()  # Linux shares the processors by session, so a build next to the suite can't starve it
     mode, number = name.split("-")
     folder = Path(FOLDER, name)
     folder.mkdir()
@@ -75,6 +91,7 @@ def run(name):
     kafka = Kafka(folder, {"kraft": True, "zk": False}[mode], random)
     history = History(kafka, int(number), random)
     judge = Judge(history)
+    threading.Thread(target=note_stalls, args=(kafka,), daemon=True).start()
     try:
         play(history, judge)
     except Exception:

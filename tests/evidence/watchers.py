@@ -150,7 +150,9 @@ class Console(Watcher):
         self.tmux(f"send-keys ':safe-to-stop {broker}' Enter")
         self.look_until(self.has_verdict, self.history.link.patience() + 1, question)
         self.look_until(None, self.random.choice([0, 1, 2, 10]), question)
-        self.tmux("send-keys q 1")
+        if re.search(r"(to|can) stop broker", self.answers[-1].text):
+            self.tmux("send-keys q")
+        self.tmux("send-keys 1")
         self.look_until(None, self.random.uniform(2, 5))
 
     def has_verdict(self):

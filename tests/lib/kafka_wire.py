@@ -20,7 +20,7 @@ def array(items):
 
 
 def ids(*values):
-    return array([pack("i", value) for value in values])
+    return pack(f"i{len(values)}i", len(values), *values)
 
 
 def compact_text(value):
@@ -32,7 +32,7 @@ def compact_array(items):
 
 
 def compact_ids(values):
-    return compact_array([pack("i", value) for value in values])
+    return varint(len(values) + 1) + pack(f"{len(values)}i", *values)
 
 
 def take(body, form):
