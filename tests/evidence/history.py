@@ -5,7 +5,7 @@ import itertools
 import time
 from typing import NamedTuple
 
-from kafka import METADATA_BYTES, N_TOPICS, partitions_of, random_topic, topic_name
+from kafka import N_TOPICS, partitions_of, random_topic, topic_name
 from scripted import words
 
 KAFKA_SECONDS = 2  # until the brokers know a change
@@ -18,8 +18,8 @@ class Link(NamedTuple):
     transfer: float = 0  # of the full Metadata
     work: float = 0  # of a broker, for each answer
 
-    def patch(self):
-        bandwidth = int(METADATA_BYTES / self.transfer) if self.transfer else None
+    def patch(self, kafka):
+        bandwidth = int(kafka.metadata_bytes() / self.transfer) if self.transfer else None
         return {"link": {"delay": self.delay, "bytes_per_second": bandwidth},
                 "faults": {"slow": {"delay": self.work}}}
 
@@ -60,8 +60,10 @@ class History:
         # The fault hits `victim`, which makes `partner` unsafe to stop. `stale` has the old cache.
         self.victim, self.partner, self.stale = random.sample(kafka.brokers, 3)
         self.is_slow_at_first = random.random() < 0.7
+        if link_name == "narrow" and random.random() < 0.7:
+            kafka.enlarge()
         if self.is_slow_at_first:
-            kafka.change(str(self.link), self.link.patch())
+            kafka.change(str(self.link), self.link.patch(kafka))
 
     def rest(self, least, most):
         time.sleep(self.random.uniform(least, most))
@@ -74,7 +76,7 @@ class History:
     def run(self):
         kafka, random = self.kafka, self.random
         if not self.is_slow_at_first:
-            kafka.change(str(self.link), self.link.patch())
+            kafka.change(str(self.link), self.link.patch(kafka))
         steps = [work(self) for work in random.sample(ROUTINE, 3)]
         for work in steps:
             next(work, None)

@@ -22,7 +22,7 @@ BROKER = r"[Bb]roker (\d+) (?:\(\S+\) )?"
 CAUSES = {
     BROKER + "(?:is|was|went) down": lambda state, broker: broker in state.down,
     BROKER + "(?:doesn't answer|didn't answer|stopped answering)":
-        lambda state, broker: broker in state.down | state.paused,
+        lambda state, broker: broker in state.silent,
     BROKER + "(?:is out of sync|fell out of sync|left the ISR)":
         lambda state, broker: broker in state.out_of_sync,
     BROKER + "runs, but": lambda state, broker: state.cluster.brokers[broker].cut_off,

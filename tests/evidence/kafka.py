@@ -9,7 +9,7 @@ from scripted.state import Broker, Cluster, Fault, Partition, Setting, Topic
 
 MIN_ISR = "min.insync.replicas"
 N_TOPICS = 60  # more than a screen shows
-METADATA_BYTES = 12_000  # about
+N_LONG_NAMES = 150  # the cheapest way to more than 50 kB of Metadata, which kafops polls more rarely
 
 
 class Store(store.Store):
@@ -33,8 +33,11 @@ class State:
         self.paused = {fault.broker for fault in faults if fault.hold}
         self.down = {fault.broker for fault in faults if fault.drop}
         self.down |= {number for number in brokers if not cluster.is_up(number)}
+        self.silent = self.down | self.paused
+        if cluster.controller_hangs and not cluster.kraft:
+            self.silent.add(cluster.controller)
         self.has_old_cache = any(broker.lag or broker.frozen for broker in brokers.values())
-        is_controller_lost = not cluster.kraft and cluster.controller in self.down | self.paused
+        is_controller_lost = not cluster.kraft and cluster.controller in self.silent
         self.lacks_controller = cluster.controller_hangs or is_controller_lost
 
     @cached_property
@@ -103,6 +106,15 @@ class Kafka:
         self.servers = []
         self.states = [State(self.cluster)]
         self.story = []
+
+    def enlarge(self):
+        ids = self.brokers[:3]
+        topic = Topic({0: Partition(replicas=ids, isr=ids, leader=ids[0])}, {MIN_ISR: "1"})
+        names = [f"payloads-{number}".ljust(240, "x") for number in range(N_LONG_NAMES)]
+        self.change("the cluster is large", {"topics": dict.fromkeys(names, topic)})
+
+    def metadata_bytes(self):
+        return sum(26 + len(name) + 40 * len(topic.partitions) for name, topic in self.cluster.topics.items())
 
     def new_addresses(self):
         """Each watcher has its own link."""

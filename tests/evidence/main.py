@@ -53,7 +53,7 @@ def play(history, judge):
         for answer in watcher.answers:
             judge.check_command(answer)
     judge.check_screens(console.answers)
-    history.kafka.change("the watchers have ended", Link().patch())
+    history.kafka.change("the watchers have ended", Link().patch(history.kafka))
     judge.check_events(console.items("events"))
     judge.check_report(console.items("report", "--since", "1h"), time.time())
 
