@@ -429,6 +429,9 @@ bool cluster_owner_is_known(const struct cluster *cl, const char *topic);
 /* A replica in a broker's log dirs; NULL when that is not known or it isn't there (*is_known tells them apart, may be NULL). */
 const struct disk_replica *cluster_disk_replica(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition,
 	bool is_future, bool *is_known);
+/* The size of a replica, without its future copy. -1: unknown. */
+int64_t cluster_replica_size(
+	const struct cluster *cl, int32_t broker, const char *topic, int32_t partition);
 /* The path of that replica's log dir, or NULL. */
 const char *cluster_replica_dir(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition, bool is_future);
 

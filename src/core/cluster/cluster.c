@@ -393,6 +393,15 @@ const struct disk_replica *cluster_disk_replica(const struct cluster *cl, int32_
 	return has_disks ? disks_replica(br->disks, topic, partition, is_future) : NULL;
 }
 
+int64_t cluster_replica_size(
+	const struct cluster *cl, int32_t broker, const char *topic, int32_t partition)
+{
+	const struct disk_replica *re =
+		cluster_disk_replica(cl, broker, topic, partition, false, NULL);
+
+	return re ? re->size_bytes : -1;
+}
+
 const char *cluster_replica_dir(const struct cluster *cl, int32_t broker, const char *topic, int32_t partition, bool is_future)
 {
 	const struct broker *br = cluster_broker_find(cl, broker);

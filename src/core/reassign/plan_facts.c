@@ -114,24 +114,15 @@ struct volume plan_volume(const struct plan_facts *fa, int32_t broker, const str
 	return vo;
 }
 
-static int64_t replica_bytes(
-	const struct cluster *cl, int32_t broker, const char *topic, int32_t partition)
-{
-	const struct disk_replica *re =
-		cluster_disk_replica(cl, broker, topic, partition, false, NULL);
-
-	return re ? re->size_bytes : -1;
-}
-
 int64_t plan_partition_bytes(
 	const struct cluster *cl, const struct topic *tp, const struct partition *pt)
 {
-	int64_t most = replica_bytes(cl, pt->leader, tp->name, pt->id);
+	int64_t most = cluster_replica_size(cl, pt->leader, tp->name, pt->id);
 
 	if (most >= 0)
 		return most;
 	for (size_t i = 0; i < pt->n_replicas; i++) {
-		int64_t bytes = replica_bytes(cl, pt->ids[i], tp->name, pt->id);
+		int64_t bytes = cluster_replica_size(cl, pt->ids[i], tp->name, pt->id);
 
 		most = bytes > most ? bytes : most;
 	}

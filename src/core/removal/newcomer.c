@@ -47,10 +47,7 @@ static int64_t if_lower(int64_t then, int64_t today)
 /* -1: unknown. */
 static int64_t size_on(const struct newcomer *nc, int32_t broker)
 {
-	const struct disk_replica *re =
-		cluster_disk_replica(nc->cl, broker, nc->tp->name, nc->pt->id, false, NULL);
-
-	return re ? re->size_bytes : -1;
+	return cluster_replica_size(nc->cl, broker, nc->tp->name, nc->pt->id);
 }
 
 static bool has_smaller_replica(const struct newcomer *nc)

@@ -341,10 +341,7 @@ static void cut_by_size(struct log_cut *cut, const struct removal_rule *rule, in
 static int64_t replica_size(
 	const struct cluster *cl, const struct partition_log *log, int32_t broker)
 {
-	const struct disk_replica *re =
-		cluster_disk_replica(cl, broker, log->topic, log->partition, false, NULL);
-
-	return re ? re->size_bytes : -1;
+	return cluster_replica_size(cl, broker, log->topic, log->partition);
 }
 
 /* The offset of the first record that is dated in the future. -1: none is known. */
