@@ -199,8 +199,9 @@ static void renew(struct asked *sd, const char *failure)
 void asking_renew(struct asking *as, const struct batch_job *job)
 {
 	const struct cluster *cl = job->cl;
+	struct evidence evidence = evidence_for(cl, EVIDENCE_SOURCE);
 
-	renew(&as->zookeeper, cluster_is_stale(cl) && !cluster_cache_doubt(cl) ? cluster_stale_reason(cl) : NULL);
+	renew(&as->zookeeper, evidence.gap == GAP_NO_SESSION ? evidence.reason : NULL);
 	renew(&as->brokers, cl->n_links_up == 0 ? "no broker answers" : cluster_cache_doubt(cl));
 }
 

@@ -105,7 +105,7 @@ static void warn_lists(struct batch_job *job)
 	batch_warn_fact(job, &cl->topics_fact, "/brokers/topics", cl->topics_why);
 	batch_warn_fact(job, &cl->zk.markers_fact, "/admin/delete_topics", cl->zk.markers_why);
 	batch_warn_fact(job, &cl->zk.config_topics_fact, "/config/topics", cl->zk.config_topics_why);
-	if (cluster_lacks_quorum(cl))
+	if (evidence_for(cl, EVIDENCE_QUORUM).gap == GAP_NO_QUORUM)
 		batch_warn(job, "the ZooKeeper server has lost its quorum, so its data may be old");
 }
 

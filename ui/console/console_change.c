@@ -93,6 +93,8 @@ static void confirm(struct console *co)
 	co->awaits_verdict = co->world.op.step == FLOW_CONFIRMED;
 	if (!co->awaits_verdict)
 		show_verdict(co, co->world.op.verdict);
+	else if (co->world.op.awaits_evidence)
+		console_say(co, false, "Reading the cluster again before sending. Esc cancels.");
 	else if (co->world.op.change->findings.awaits_writes)
 		console_say(co, false, AWAITS_WRITES);
 	else
@@ -296,6 +298,7 @@ void console_change_select(struct console *co, struct command *cm, enum action a
 		.select = select,
 		.ctx = co,
 		.key = keymap_row(*keymap_row(a)->keys ? a : ACTION_ACTS)->keys,
+		.asked = session_mono(co->ss),
 		.appraise_ms = APPRAISE_MS };
 
 	co->change_from = NULL;

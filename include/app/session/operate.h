@@ -30,6 +30,7 @@ struct change_order {
 	const char *key;    /* as in struct command */
 	dur_ms timeout;     /* of a round; 0: none */
 	dur_ms appraise_ms; /* the limit of an appraisal; 0: there is none */
+	mono_ms asked;      /* the time of the key; {0}: the session began with this order */
 	bool is_confirmed;  /* the answers are given already, so no time passes after the check */
 };
 
@@ -38,7 +39,7 @@ enum flow_step {
 	FLOW_SELECTING, /* reads what the items are made from */
 	FLOW_SELECTED,  /* with `reads_again`: reads before the check of a confirmed order */
 	FLOW_CHECKED,   /* the gate has the change, and waits for the operator */
-	FLOW_CONFIRMED, /* after the typed answer: `reads_again`, or awaits the check for writes */
+	FLOW_CONFIRMED, /* after the typed answer: awaits a read, or the check for writes */
 	FLOW_SENDING,
 	FLOW_VERIFYING /* waits until the change is in force */
 };
@@ -65,6 +66,7 @@ struct operate {
 
 	struct change_order order; /* owns its command until the gate takes it */
 	struct change_read read;
+	bool awaits_evidence; /* in FLOW_CONFIRMED: the other waits are over */
 	mono_ms applied_by;
 	struct session *ss;
 	const struct policy *po;

@@ -129,6 +129,7 @@ struct command_ops {
 	bool is_per_broker; /* a broker that refuses or doesn't answer doesn't stop the others */
 	bool is_local;      /* the broker executes it without the controller */
 	bool can_deselect;  /* the operator may leave out single items; needs check_items */
+	bool is_cure;       /* it can end harm, so it never waits for newer partitions */
 	bool reads_again;   /* a new round comes right before the request */
 	bool has_format_1;  /* of the journal: only for the commands of the first release */
 	/* The check needs the configs of tiered topics. EFFECT_DELETES implies this. */

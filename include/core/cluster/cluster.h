@@ -248,6 +248,7 @@ enum cluster_mode { MODE_ZOOKEEPER, MODE_BROKERS, MODE_KRAFT };
 struct cluster {
 	enum cluster_mode mode;
 	bool is_replayed;            /* the facts come from a recording, so nothing can be queried */
+	mono_ms now;                 /* of this turn of the loop; the age of facts counts up to here */
 	uint64_t facts_gen;          /* rises with each event, or part of one, that the model takes */
 	uint64_t structure_gen;      /* rises when topics, brokers, assignments, markers or configs may have changed */
 	mono_ms last_activity;       /* a znode changed after the first reading, or metadata lacked a topic; {0}: never */
@@ -287,6 +288,7 @@ struct cluster {
 	mono_ms brokers_seen;        /* of the last answer of any broker */
 	char *metadata_why;          /* unreadable: why */
 	struct fact metadata_fact;   /* of the last answer to Metadata for all topics */
+	mono_ms outdated_at;         /* a later request for some topics found other brokers; {0}: none did */
 	int32_t metadata_from;       /* who gave it */
 	int32_t metadata_controller; /* whom it names as controller; BROKER_NONE none or unknown */
 	uint16_t controller_polls;   /* answers in a row that named another than /controller */

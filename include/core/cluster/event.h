@@ -207,6 +207,7 @@ struct event {
 	uint32_t epoch;      /* of the connection; starts at 1 */
 	mono_ms seen;
 	wall_ms seen_wall;
+	mono_ms quiet_since; /* EV_APPLIED: the log has had only ticks since then; {0}: unknown */
 	int32_t id;          /* broker or partition, -1 when none */
 	char *name;          /* topic or entity, NULL when none */
 	char *why;           /* when unreadable */

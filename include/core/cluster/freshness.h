@@ -1,5 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Is the data fresh? Callers ask here, and never look at a session or at a fact's source. */
+/*
+ * The rule of evidence. A verdict declares what it needs, and evidence_for answers "enough" or why
+ * not. Callers ask here, and never look at a session or at a fact's source.
+ *
+ * To add a reason, give it a GAP_, an EVIDENCE_ bit and a row of `rules` (freshness.c). Then add
+ * the bit to the verdicts that need it.
+ */
 #ifndef CORE_CLUSTER_FRESHNESS_H
 #define CORE_CLUSTER_FRESHNESS_H
 
@@ -12,31 +18,78 @@ struct cluster;
 struct fact;
 struct partition;
 
-/* The data may be old or incomplete. */
+/* What a verdict needs. Each also needs a source that works. */
+enum {
+	EVIDENCE_SOURCE = 0,
+	EVIDENCE_QUORUM = 1 << 0,       /* the ZooKeeper server has its quorum */
+	EVIDENCE_SAME_CLUSTER = 1 << 1, /* the brokers belong to the cluster in ZooKeeper */
+	EVIDENCE_BROKERS = 1 << 2,      /* their list */
+	EVIDENCE_TOPICS = 1 << 3,       /* their list */
+	EVIDENCE_PROBE = 1 << 4,        /* kafops would notice that the brokers lost ZooKeeper */
+	EVIDENCE_ONE_MOMENT = 1 << 5,   /* no later answer contradicts the partitions */
+	EVIDENCE_RECENT = 1 << 6,       /* at most one reading behind; declare NEED_RECENT */
+	EVIDENCE_CURRENT = EVIDENCE_ONE_MOMENT | EVIDENCE_RECENT,
+
+	EVIDENCE_FOR_HEALTH = EVIDENCE_QUORUM | EVIDENCE_ONE_MOMENT,
+	EVIDENCE_FOR_WAIT = EVIDENCE_QUORUM | EVIDENCE_TOPICS,
+	EVIDENCE_FOR_STOP = EVIDENCE_QUORUM | EVIDENCE_SAME_CLUSTER | EVIDENCE_BROKERS |
+		EVIDENCE_TOPICS | EVIDENCE_PROBE | EVIDENCE_CURRENT,
+	EVIDENCE_FOR_START = EVIDENCE_CURRENT, /* of a partition in a run */
+	/* A pause, a cancel and a change of throttles pass these two, and must never wait. */
+	EVIDENCE_FOR_REQUEST = EVIDENCE_QUORUM | EVIDENCE_PROBE,
+	EVIDENCE_FOR_RUN = EVIDENCE_BROKERS
+};
+
+/* Why the evidence isn't enough. Only the first that applies is reported. */
+enum evidence_gap {
+	GAP_NONE,
+	GAP_NO_SESSION,    /* ZooKeeper isn't connected, or isn't read yet */
+	GAP_OLD_CACHE,     /* the brokers don't answer, or may repeat old data */
+	GAP_NO_CONTROLLER, /* the same, because no controller works */
+	GAP_NO_QUORUM,
+	GAP_OTHER_CLUSTER,
+	GAP_NO_LIST,
+	GAP_UNPROBED,
+	GAP_PENDING /* the next reading ends it */
+};
+
+/* The texts are NULL with GAP_NONE, and valid until the next event. */
+struct evidence {
+	enum evidence_gap gap;
+	const char *reason; /* a few words: "no answer from ZooKeeper" */
+	const char *advice; /* sentences for an operator whose change is refused */
+};
+
+/* `needs`: EVIDENCE_*. */
+struct evidence evidence_for(const struct cluster *cl, unsigned needs);
+/* The partitions must also show all that happened before `asked`; declare need.metadata_from. */
+struct evidence evidence_since(const struct cluster *cl, unsigned needs, mono_ms asked);
+/* All partitions show what happened before this time. */
+mono_ms cluster_as_of(const struct cluster *cl);
+/* Each broker that is connected has taken LINK_FAST_MS or longer for its last answer. */
+bool cluster_answers_slowly(const struct cluster *cl);
+#define SLOW_BROKERS_TEXT "the brokers answer slowly"
+
+/* For display: EVIDENCE_SOURCE has a gap, so the data may be old or incomplete. */
 bool cluster_is_stale(const struct cluster *cl);
 /* Changes reach kafops, and a poll from after `since` has an answer. The data can still be stale,
  * as when the cluster has no controller. */
 bool cluster_is_observed(const struct cluster *cl, mono_ms since);
 /* Only while it is stale. Why, in a few words: "no answer from ZooKeeper". */
 const char *cluster_stale_reason(const struct cluster *cl);
-/* Why, as sentences for an operator whose change is refused. */
-const char *cluster_stale_advice(const struct cluster *cl);
 /* What to do if the cluster id is unknown. */
 const char *cluster_id_advice(const struct cluster *cl);
 /* The brokers answer, but their data is stale because no controller works. */
 bool cluster_awaits_controller(const struct cluster *cl);
 /* Why the data is stale if it comes from the brokers' caches, or NULL. */
 const char *cluster_cache_doubt(const struct cluster *cl);
-/* Why kafops can't notice that the brokers have lost ZooKeeper, or NULL. NULL while it is stale. */
-const char *cluster_probe_failure(const struct cluster *cl);
+/* Takes the reason of GAP_UNPROBED. */
 #define PROBE_WARNING \
 	"Can't check whether ZooKeeper works, so the data may be old. Topic configs: %s."
 /* The whole cluster was read once. It may be stale by now. */
 bool cluster_was_read(const struct cluster *cl);
 /* A reading is in progress, and `done` of `total` nodes have arrived. */
 bool cluster_is_reading(const struct cluster *cl, unsigned *done, unsigned *total);
-/* The ZooKeeper server that answers has lost its quorum. */
-bool cluster_lacks_quorum(const struct cluster *cl);
 
 /* The value is from an earlier ZooKeeper connection, or from brokers while none can be reached. */
 bool fact_is_old(const struct cluster *cl, const struct fact *fact);

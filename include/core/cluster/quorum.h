@@ -15,6 +15,7 @@ struct strbuf;
 /* A quiet controller writes a record, the tick, every 500 ms. Voters fetch at least as often. */
 enum {
 	QUORUM_TICK_MS = 500,
+	TICK_MOST_MS = 700,    /* as seen by polls; a change can pass for a tick this long */
 	USUAL_LAG_RECORDS = 2, /* a broker learns the high watermark only with its next fetch */
 	STANDSTILL_CHECK_MS = 1000, /* without a tick for so long, kafops queries the quorum */
 	FIRST_TICK_MS = 1500,       /* a login that may not query it waits so long for a tick */
@@ -47,7 +48,8 @@ enum standstill {
 	STANDSTILL_NONE,
 	STANDSTILL_QUORUM, /* the controllers don't answer, or have no majority */
 	STANDSTILL_BROKER, /* the controllers work, but the broker doesn't apply their changes */
-	STANDSTILL_UNEXPLAINED
+	STANDSTILL_UNEXPLAINED,
+	STANDSTILL_SLOW /* the answer that would explain it is still on its way */
 };
 
 /* How the last answer to DescribeCluster lists a broker. */
@@ -60,10 +62,15 @@ struct kraft_facts {
 	struct quorum quorum; /* the last one that was read */
 	wall_ms quorum_seen;  /* its time */
 	bool is_quorum_silent;
-	bool lags; /* the broker hasn't reached the high watermark of the answer before the last */
+	bool lags;         /* the broker hasn't reached `committed` in time */
+	int64_t committed; /* the last record, by an earlier answer of the quorum */
+	mono_ms committed_seen;
 	int32_t broker;          /* the broker that gives Metadata */
 	int64_t applied, newest; /* its applied offset, and the highest of any broker so far */
 	mono_ms advanced;        /* when `newest` was first seen; {0}: no offset is known */
+	mono_ms asked;           /* when `applied` was requested */
+	dur_ms round_trip;       /* of that request */
+	mono_ms unchanged_until; /* the offset shows that the last Metadata held until then */
 	bool has_advanced;       /* `newest` has risen at least once */
 	enum standstill standstill;
 	struct fact fenced_fact; /* of broker.registration; absent before Kafka 4.0 */
@@ -79,6 +86,8 @@ bool voter_is_lost(const struct voter *voter);
 bool voter_is_observer(const struct quorum *quorum, const struct voter *voter);
 /* A broker with a lower applied offset lags behind this answer. */
 int64_t quorum_least_offset(const struct quorum *quorum);
+/* The broker's offset is lower, by more than the ticks between the two answers. */
+bool kraft_is_behind(const struct kraft_facts *kraft);
 /* More than half of the voters have fetched within this time. */
 bool quorum_has_majority(const struct quorum *quorum, dur_ms within);
 /* Appends "controller 103 lost" for each. Returns how many are lost. */

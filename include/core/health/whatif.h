@@ -108,6 +108,13 @@ static inline bool effect_blocks(const struct effect *effect)
 	return effect->kind < EFFECT_AT_MIN_ISR && !effect->is_accepted;
 }
 
+/* The verdict is "safe", or may be so after the next reading. */
+static inline bool whatif_needs_recent(const struct whatif *wi)
+{
+	return wi->verdict == STOP_SAFE ||
+		(wi->verdict == STOP_UNKNOWN && wi->doubt == STOP_PENDING);
+}
+
 const char *effect_name(enum effect_kind kind);           /* "under-min-isr" */
 const char *stop_verdict_name(enum stop_verdict verdict); /* "never" */
 

@@ -45,7 +45,9 @@ enum {
 
 	/* About `topics`. Watches and polls serve these at their own pace. */
 	NEED_PARTITIONS = 1 << 24, /* leaders and ISRs, before those of other topics */
-	NEED_OVERRIDES = 1 << 25   /* the config in struct topic */
+	NEED_OVERRIDES = 1 << 25,  /* the config in struct topic */
+
+	NEED_RECENT = 1 << 28 /* all partitions, often enough for EVIDENCE_RECENT */
 };
 
 /* For `every`. */
@@ -73,8 +75,9 @@ struct need {
 
 	dur_ms every;   /* between two rounds; 0: only in rounds that begin for another reason */
 	bool is_urgent; /* its polls have the highest pace, even in the background */
-	mono_ms sizes_from; /* log dirs that were requested earlier are due at once */
-	mono_ms deadline;   /* of the searches for NEED_NEWEST_RECORDS */
+	mono_ms sizes_from;    /* log dirs that were requested earlier are due at once */
+	mono_ms metadata_from; /* the same for all partitions, for evidence_since */
+	mono_ms deadline;      /* of the searches for NEED_NEWEST_RECORDS */
 
 	const char *group, *group_pattern; /* with neither: all groups */
 	const char *const *topics;

@@ -30,6 +30,7 @@ struct needs {
 	unsigned often;              /* ASK_* of what is on view */
 	mono_ms quiet_from;          /* cluster_quiet_from */
 	mono_ms sizes_from;          /* log dirs that were requested earlier are due at once */
+	mono_ms metadata_from;       /* the same for Metadata of all topics */
 	bool has_controller;         /* ZooKeeper names it, and knows it earlier than Metadata */
 	int32_t controller;          /* gets Metadata requests and changes */
 	char *cluster_id;            /* ZooKeeper's, for the check of the address map; or NULL */

@@ -65,6 +65,8 @@ void schedule_omit_settings(struct schedule *sched, const struct metadata *md);
 void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms now);
 /* Takes the applied offset of a broker. False: the model doesn't need this answer. */
 bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_ms now);
+/* For event.quiet_since, after schedule_applied. */
+mono_ms schedule_quiet_since(const struct schedule *sched);
 /* True: the offset is late, as behind a slow request, and the model must check for a standstill. */
 bool schedule_report_late_offset(struct schedule *sched, mono_ms now);
 /* The controller that Metadata names, or BROKER_NONE. */

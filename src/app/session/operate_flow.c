@@ -7,7 +7,8 @@
 #include "core/traffic/traffic.h"
 
 enum {
-	DETAILS_MS = 5000, /* a check also works without topic configs and a group's past */
+	DETAILS_MS = 5000,   /* a check also works without topic configs and a group's past */
+	SHOWN_AGE_MS = 2500, /* a check with newer data is shown while kafops reads again */
 	LOADING_RETRIES = 3,
 	LOADING_RETRY_MS = 700,
 	VERIFY_EVERY_MS = 300
@@ -81,6 +82,20 @@ static void update_appraisal(struct operate *op)
 
 /* ---- reading what the command needs ---- */
 
+static bool needs_evidence(const struct operate *op, const struct command *cm)
+{
+	return op->order.asked.ms && !cm->ops->is_cure && !session_cluster(op->ss)->is_replayed;
+}
+
+/* The data may be `age` older than the order. With any other gap, the check refuses. */
+static bool is_evidence_pending(const struct operate *op, const struct command *cm, dur_ms age)
+{
+	mono_ms since = { op->order.asked.ms - age };
+
+	return needs_evidence(op, cm) &&
+		evidence_since(session_cluster(op->ss), EVIDENCE_CURRENT, since).gap == GAP_PENDING;
+}
+
 /* Returns the facts, as NEED_*. */
 static unsigned declare(struct operate *op, const struct command *cm, enum command_phase phase)
 {
@@ -92,6 +107,9 @@ static unsigned declare(struct operate *op, const struct command *cm, enum comma
 	command_needs(cm, &fa, phase, &needs);
 	if (phase == PHASE_SELECT && lacks_appraisal)
 		command_need_owners(cm, &needs);
+	if (needs_evidence(op, cm))
+		need_add(&needs,
+			(struct need){ .facts = NEED_RECENT, .metadata_from = op->order.asked });
 	for (size_t i = 0; i < needs.n; i++)
 		facts |= needs.v[i].facts;
 	session_declare(op->ss, op, &needs);
@@ -172,6 +190,7 @@ static bool advance_read(struct operate *op)
 static void enter(struct operate *op, enum flow_step step)
 {
 	op->step = step;
+	op->awaits_evidence = false;
 	op->has_news = true;
 }
 
@@ -238,7 +257,8 @@ static void select_items(struct operate *op)
 
 static void prepare(struct operate *op)
 {
-	while (op->step == FLOW_SELECTING && advance_read(op))
+	while (op->step == FLOW_SELECTING && !is_evidence_pending(op, op->order.cm, SHOWN_AGE_MS) &&
+		advance_read(op))
 		select_items(op);
 	if (op->step != FLOW_SELECTED || !advance_read(op))
 		return;
@@ -270,6 +290,11 @@ static void send_confirmed(struct operate *op)
 {
 	const struct command_words *words = &op->change->findings.words;
 
+	if (is_evidence_pending(op, op->change->cm, 0)) {
+		op->step = FLOW_CONFIRMED;
+		op->awaits_evidence = true;
+		return;
+	}
 	op->verdict = gate_confirm(op->gate, words->answer, words->cluster);
 	if (op->verdict != GATE_OK) {
 		enter(op, FLOW_CHECKED);
@@ -292,12 +317,15 @@ static void send_after_read(struct operate *op)
 }
 
 /* The operator has answered without knowing of these writes, or of a new warning. */
-static void send_after_appraisal(struct operate *op, enum gate_verdict news)
+static void send_after_wait(struct operate *op, enum gate_verdict news)
 {
+	bool has_new_warning = news == GATE_WARNED && op->change->findings.words.answer;
+	bool has_new_writes = op->ap.n_active > 0 && !op->awaits_evidence;
+
 	if (op->change->step != CHANGE_CONFIRMING) {
 		op->verdict = GATE_CHANGED;
 		enter(op, FLOW_CHECKED);
-	} else if (news == GATE_WARNED || op->ap.n_active > 0) {
+	} else if (has_new_warning || has_new_writes) {
 		op->verdict = GATE_WARNED;
 		enter(op, FLOW_CHECKED);
 	} else if (!op->change->findings.awaits_writes) {
@@ -389,7 +417,7 @@ enum gate_verdict operate_update(struct operate *op, const struct changes *ch)
 	if (op->step == FLOW_CONFIRMED && op->change->cm->ops->reads_again)
 		send_after_read(op);
 	else if (op->step == FLOW_CONFIRMED)
-		send_after_appraisal(op, news);
+		send_after_wait(op, news);
 	if (op->step == FLOW_CHECKED && !change_is_open(op->change))
 		end(op);
 	if (op->step == FLOW_CHECKED)

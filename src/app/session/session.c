@@ -90,6 +90,7 @@ void session_tick(struct session *ss)
 	} else {
 		player_tick(ss);
 	}
+	model_set_clock(ss->model, ss->mono);
 	model_settle(ss->model, ss->now);
 }
 

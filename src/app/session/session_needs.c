@@ -169,6 +169,23 @@ static bool has_urgent_need(const struct session *ss)
 	return false;
 }
 
+/* With NEED_RECENT, the next reading arrives before the last one is too old. */
+static void need_evidence(
+	struct needs *needs, const struct cluster *cl, const struct need_list *declared)
+{
+	enum { REFRESH_MS = 1500 };
+	dur_ms reading = cl->metadata_fact.round_trip;
+	mono_ms from = mono_latest(needs->metadata_from, cl->outdated_at);
+
+	for (size_t i = 0; i < declared->n; i++)
+		from = mono_latest(from, declared->v[i].metadata_from);
+	dur_ms age = mono_since(cl->now, mono_latest(from, cluster_as_of(cl)));
+
+	if (needs_have(declared, NEED_RECENT) && age > REFRESH_MS + 2 * reading)
+		from = cl->now;
+	needs->metadata_from = from;
+}
+
 void live_pass_needs(struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
@@ -190,6 +207,8 @@ void live_pass_needs(struct session *ss)
 		need_deletions(needs, cl, li->may_validate);
 	if (behaviour_of(cl)->empties_isr)
 		need_eligible(needs, cl);
+	if (behaviour_of(cl)->is_polled)
+		need_evidence(needs, cl, session_needs(ss));
 	need_failed_dirs(li, cl);
 	configs_choose(ss);
 	kclient_need(li->kafka, needs);

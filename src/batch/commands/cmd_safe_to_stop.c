@@ -125,7 +125,8 @@ static void ask_again(struct batch_job *job)
 		whatif_topics(job->cl, advises_restart ? NULL : &stop->question.nodes, &n);
 
 	session_need(job->world.ss, job,
-		(struct need){ .facts = NEED_OVERRIDES,
+		(struct need){ .facts = NEED_OVERRIDES |
+				(whatif_needs_recent(&stop->wi) ? NEED_RECENT : 0),
 			.asks = whatif_list.asks,
 			.topics = topics,
 			.n_topics = n });

@@ -398,25 +398,44 @@ static void check_groups(struct waiting *wa)
 					      : "no group matches");
 }
 
+/* Old data can keep the command waiting, but can't end it. */
+static void confirm_end(struct waiting *wa)
+{
+	struct batch_job *job = wa->job;
+	struct need need = { 0 };
+
+	if (wa->n_pending == 0) {
+		need.facts = NEED_RECENT;
+		if (wa->healthy_since.ms)
+			need.metadata_from.ms = wa->healthy_since.ms + HEALTHY_FOR_MS;
+		struct evidence evidence =
+			evidence_since(job->cl, EVIDENCE_CURRENT, need.metadata_from);
+
+		if (evidence.gap)
+			add_pending(wa, NULL, evidence.reason);
+	}
+	session_need(job->world.ss, wa, need);
+}
+
 static void check(struct waiting *wa)
 {
 	struct batch_job *job = wa->job;
+	struct evidence evidence = evidence_for(job->cl, EVIDENCE_FOR_WAIT);
 
 	arena_clear(job->ar);
 	wa->n_pending = wa->n_failed = wa->n_wanted = 0;
 	wa->aborted = wa->unfetched = wa->skipped = NULL;
 	if (job->opt->until == UNTIL_HEALTHY)
 		check_health(wa);
-	else if (cluster_is_stale(job->cl))
-		add_pending(wa, NULL, cluster_stale_reason(job->cl));
-	else if (job->cl->topics_fact.know != KNOW_PRESENT || cluster_lacks_quorum(job->cl))
-		add_pending(wa, NULL, "can't read a current list of topics");
+	else if (evidence.gap)
+		add_pending(wa, NULL, evidence.reason);
 	else if (job->opt->until == UNTIL_DELETED)
 		check_deletions(wa);
 	else if (job->opt->until == UNTIL_CAUGHT_UP)
 		check_groups(wa);
 	else
 		check_moves(wa);
+	confirm_end(wa);
 	batch_follow(job, wa->wanted, wa->n_wanted,
 		job->opt->until == UNTIL_HEALTHY || job->groups ? ASK_METADATA
 								: ASK_METADATA | ASK_DISKS);

@@ -111,16 +111,14 @@ static void check_identity(struct check *ck)
 
 static void check_freshness(struct check *ck)
 {
-	const struct cluster *cl = ck->cl;
+	struct evidence evidence = evidence_for(ck->cl, EVIDENCE_FOR_REQUEST);
 
-	if (cluster_is_stale(cl))
-		check_error(ck, "stale", "%s", cluster_stale_advice(cl));
-	if (cluster_probe_failure(cl))
-		check_warn(ck, "freshness-unknown", PROBE_WARNING, cluster_probe_failure(cl));
-	if (cluster_lacks_quorum(cl))
-		check_error(ck, "zookeeper-read-only",
-			"The ZooKeeper server has lost its quorum, so its data may be old. Try "
-			"again when the quorum is back.");
+	if (evidence.gap == GAP_UNPROBED)
+		check_warn(ck, "freshness-unknown", PROBE_WARNING, evidence.reason);
+	else if (evidence.gap == GAP_NO_QUORUM)
+		check_error(ck, "zookeeper-read-only", "%s", evidence.advice);
+	else if (evidence.gap)
+		check_error(ck, "stale", "%s", evidence.advice);
 }
 
 static void check_migration(struct check *ck)

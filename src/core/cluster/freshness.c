@@ -10,33 +10,35 @@ enum {
 	ISR_DELAY_MS = 62500 /* a leader reports after at most 60 s, and checks every 2.5 s */
 };
 
-/* Why brokers alone don't give a live view. */
-struct staleness {
-	const char *reason, *advice;
-};
+/* Data is recent for this long, plus the time of some readings. NEED_RECENT polls sooner. */
+enum { RECENT_MS = 3000, RECENT_READINGS = 3 };
 
-static const struct staleness standstills[] = {
-	[STANDSTILL_QUORUM] = { "the controllers don't answer",
+static const struct evidence enough = { .gap = GAP_NONE };
+
+static const struct evidence standstills[] = {
+	[STANDSTILL_QUORUM] = { GAP_NO_CONTROLLER, "the controllers don't answer",
 		"The controllers don't answer, so the brokers report old data. "
 		"Try again when more than half of the controllers work." },
-	[STANDSTILL_BROKER] = { "the brokers lag behind the controllers",
+	[STANDSTILL_BROKER] = { GAP_OLD_CACHE, "the brokers lag behind the controllers",
 		"The brokers haven't applied the controllers' latest changes, so they report old "
 		"data. Try again in a moment." },
-	[STANDSTILL_UNEXPLAINED] = { "the brokers get no updates from the controllers",
+	[STANDSTILL_UNEXPLAINED] = { GAP_OLD_CACHE,
+		"the brokers get no updates from the controllers",
 		"The brokers get no updates from the controllers, so they may report old data. "
 		"Check the controllers. With DESCRIBE on the cluster, kafops can query them." },
+	[STANDSTILL_SLOW] = { GAP_OLD_CACHE, SLOW_BROKERS_TEXT,
+		"The brokers answer slowly, so the data may be old. Try again in a moment." },
 };
 
-static const struct staleness no_controller = { "no working controller",
+static const struct evidence no_controller = { GAP_NO_CONTROLLER, "no working controller",
 	"No controller answers, so the data may be old. "
 	"Try again when the cluster has a working controller." };
 
 /* Another broker may answer at the controller's address, and deny that it is the controller. */
-static const struct staleness no_controller_or_wrong_map = {
+static const struct evidence no_controller_or_wrong_map = { GAP_NO_CONTROLLER,
 	"no working controller, or a wrong address map that kafops can't check",
 	"No controller answers, so the data may be old. A wrong address map may be the cause, and "
-	"kafops can't check it. Check --map-address and the tunnel, or use --proxy."
-};
+	"kafops can't check it. Check --map-address and the tunnel, or use --proxy." };
 
 static bool has_ended_an_attempt(const struct link_info *link)
 {
@@ -57,56 +59,207 @@ static bool has_lost_brokers(const struct cluster *cl)
 	return cl->n_links_up == 0 && has_tried;
 }
 
-static struct staleness staleness_of_answers(const struct cluster *cl)
+static struct evidence staleness_of_answers(const struct cluster *cl)
 {
 	const struct broker *controller = cluster_broker_find(cl, cl->controller.broker);
 	const struct broker *source = cluster_broker_find(cl, cl->kraft.broker);
 
 	if (cl->is_cache_partial && (cl->n_links_up > 0 || !cluster_was_read(cl)))
-		return (struct staleness){ "the brokers are still loading their metadata",
+		return (struct evidence){ GAP_OLD_CACHE,
+			"the brokers are still loading their metadata",
 			"The brokers have just started, and may not list all topics yet. "
 			"Try again in a moment." };
 	if (!cluster_was_read(cl))
-		return (struct staleness){ "no metadata from the brokers yet",
+		return (struct evidence){ GAP_OLD_CACHE, "no metadata from the brokers yet",
 			"kafops has no metadata from the brokers yet. Try again in a moment." };
 	if (cl->foreign_id)
-		return (struct staleness){ "the brokers belong to another cluster",
+		return (struct evidence){ GAP_OLD_CACHE, "the brokers belong to another cluster",
 			"kafops ignores the brokers of the other cluster, so the data may be old. "
 			"Check where the addresses lead, and restart kafops." };
 	if (has_lost_brokers(cl) || cl->metadata_fact.know != KNOW_PRESENT ||
 		(cl->kraft.advanced.ms && source && source->link.error[0]))
-		return (struct staleness){ "no answer from the brokers",
+		return (struct evidence){ GAP_OLD_CACHE, "no answer from the brokers",
 			"No broker answers, so the data may be old. Try again when one answers." };
 	if (behaviour_of(cl)->has_quorum)
 		return standstills[cl->kraft.standstill];
 	if (cluster_is_electing(cl))
-		return (struct staleness){ "the controller is changing",
+		return (struct evidence){ GAP_OLD_CACHE, "the controller is changing",
 			"The brokers are electing a controller. Try again in a moment." };
 	if (cl->controller_fact.know != KNOW_PRESENT || !controller || cl->lacks_controller ||
 		cluster_broker_is_silent(cl, controller))
 		return cluster_has_unchecked_map(cl) ? no_controller_or_wrong_map : no_controller;
 	if (cl->is_overdue)
-		return (struct staleness){ "ZooKeeper may be down",
+		return (struct evidence){ GAP_OLD_CACHE, "ZooKeeper may be down",
 			"A request that needs ZooKeeper on the broker has no answer. Without "
 			"ZooKeeper, brokers report old data. Try again when ZooKeeper works." };
-	return (struct staleness){ 0 };
+	return enough;
 }
 
 /* A request that kafops couldn't send proves nothing about the controller. */
-static struct staleness staleness_of_brokers(const struct cluster *cl)
+static struct evidence staleness_of_brokers(const struct cluster *cl)
 {
-	struct staleness found = staleness_of_answers(cl);
+	struct evidence found = staleness_of_answers(cl);
 
 	if (found.reason && cluster_brokers_over_file_limit(cl) > 0)
-		return (struct staleness){ FILE_LIMIT_TEXT, FILE_LIMIT_TEXT "." };
+		return (struct evidence){ GAP_OLD_CACHE, FILE_LIMIT_TEXT, FILE_LIMIT_TEXT "." };
 	return found;
+}
+
+static struct evidence staleness_of_session(const struct zookeeper_facts *zk)
+{
+	if (zk->conn.state != CONN_UP)
+		return (struct evidence){ GAP_NO_SESSION,
+			zk->loaded_once ? "no answer from ZooKeeper"
+					: "not connected to ZooKeeper yet",
+			"No ZooKeeper session, so the data may be old. Try again when the "
+			"connection is live." };
+	if (!zk->loaded)
+		return (struct evidence){ GAP_NO_SESSION,
+			zk->loaded_once ? "reading again" : "still reading",
+			"kafops is still reading ZooKeeper. Try again in a moment." };
+	return enough;
+}
+
+/* ---- the rules ---- */
+
+static struct evidence check_source(const struct cluster *cl)
+{
+	if (behaviour_of(cl)->is_polled)
+		return staleness_of_brokers(cl);
+	return staleness_of_session(&cl->zk);
+}
+
+static struct evidence check_quorum(const struct cluster *cl)
+{
+	if (!cl->zk.conn.readonly_server)
+		return enough;
+	return (struct evidence){ GAP_NO_QUORUM, "the ZooKeeper server has lost its quorum",
+		"The ZooKeeper server has lost its quorum, so its data may be old. Try again when "
+		"the quorum is back." };
+}
+
+static struct evidence check_same_cluster(const struct cluster *cl)
+{
+	if (!cl->foreign_id)
+		return enough;
+	return (struct evidence){
+		GAP_OTHER_CLUSTER, "the brokers belong to another cluster",
+		"The brokers belong to another cluster. Check --bootstrap-server and --zookeeper."
+	};
+}
+
+static const struct evidence no_list = { GAP_NO_LIST, "the list of brokers or topics can't be read",
+	"Can't read the list of brokers or topics. Check the access to ZooKeeper." };
+
+static struct evidence check_brokers(const struct cluster *cl)
+{
+	return cluster_brokers_are_known(cl) ? enough : no_list;
+}
+
+static struct evidence check_topics(const struct cluster *cl)
+{
+	return cl->topics_fact.know == KNOW_PRESENT ? enough : no_list;
+}
+
+/* Only a successful request for a topic's config makes a broker read ZooKeeper. */
+static struct evidence check_probe(const struct cluster *cl)
+{
+	const char *advice = "Can't check whether ZooKeeper works. Add --zookeeper.";
+	struct evidence found = enough;
+
+	if (!behaviour_of(cl)->hides_zookeeper)
+		return enough;
+	if (cl->topic_configs_fact.know == KNOW_UNREADABLE)
+		return (struct evidence){ GAP_UNPROBED, why_text(cl->topic_configs_why), advice };
+	for (size_t i = 0; i < cl->n_topics; i++) {
+		const struct topic *tp = cl->topics[i];
+
+		if (tp->config_fact.know == KNOW_PRESENT)
+			return enough;
+		if (tp->config_fact.know == KNOW_UNREADABLE)
+			found = (struct evidence){ GAP_UNPROBED, why_text(tp->config_why), advice };
+	}
+	return found;
+}
+
+static const struct evidence pending = { GAP_PENDING, "reading the partitions again",
+	"kafops is reading the partitions again. Try again in a moment." };
+
+static struct evidence check_one_moment(const struct cluster *cl)
+{
+	return cl->outdated_at.ms ? pending : enough;
+}
+
+/* A reading is recent when it arrives, however slow the link or busy the cluster is. */
+static struct evidence check_recent(const struct cluster *cl)
+{
+	dur_ms limit = RECENT_MS + RECENT_READINGS * cl->metadata_fact.round_trip;
+
+	if (cl->is_replayed || mono_since(cl->now, cluster_as_of(cl)) <= limit)
+		return enough;
+	return pending;
+}
+
+/* In the order of enum evidence_gap. */
+static const struct {
+	unsigned need;
+	struct evidence (*check)(const struct cluster *cl);
+} rules[] = {
+	{ EVIDENCE_QUORUM, check_quorum },
+	{ EVIDENCE_SAME_CLUSTER, check_same_cluster },
+	{ EVIDENCE_BROKERS, check_brokers },
+	{ EVIDENCE_TOPICS, check_topics },
+	{ EVIDENCE_PROBE, check_probe },
+	{ EVIDENCE_ONE_MOMENT, check_one_moment },
+	{ EVIDENCE_RECENT, check_recent },
+};
+
+struct evidence evidence_for(const struct cluster *cl, unsigned needs)
+{
+	struct evidence found = check_source(cl);
+
+	for (size_t i = 0; !found.gap && i < sizeof(rules) / sizeof(*rules); i++)
+		if (needs & rules[i].need)
+			found = rules[i].check(cl);
+	return found;
+}
+
+struct evidence evidence_since(const struct cluster *cl, unsigned needs, mono_ms asked)
+{
+	struct evidence found = evidence_for(cl, needs);
+	bool is_older = behaviour_of(cl)->is_polled && cluster_as_of(cl).ms < asked.ms;
+
+	if (!found.gap && is_older)
+		return pending;
+	return found;
+}
+
+mono_ms cluster_as_of(const struct cluster *cl)
+{
+	return mono_latest(fact_as_of(cl, &cl->topics_fact, cl->now), cl->kraft.unchanged_until);
+}
+
+/* ---- single facts, and texts for display ---- */
+
+bool cluster_answers_slowly(const struct cluster *cl)
+{
+	bool is_any_slow = false;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct link_info *link = &cl->brokers[i]->link;
+
+		if (link->state != LINK_UP || link->latency < 0)
+			continue;
+		if (link->latency < LINK_FAST_MS)
+			return false;
+		is_any_slow = true;
+	}
+	return is_any_slow;
 }
 
 bool cluster_is_stale(const struct cluster *cl)
 {
-	if (behaviour_of(cl)->is_polled)
-		return staleness_of_brokers(cl).reason != NULL;
-	return cl->zk.conn.state != CONN_UP || !cl->zk.loaded;
+	return check_source(cl).gap != GAP_NONE;
 }
 
 bool cluster_is_observed(const struct cluster *cl, mono_ms since)
@@ -120,21 +273,7 @@ bool cluster_is_observed(const struct cluster *cl, mono_ms since)
 
 const char *cluster_stale_reason(const struct cluster *cl)
 {
-	if (behaviour_of(cl)->is_polled)
-		return staleness_of_brokers(cl).reason;
-	if (cl->zk.conn.state == CONN_UP)
-		return cl->zk.loaded_once ? "reading again" : "still reading";
-	return cl->zk.loaded_once ? "no answer from ZooKeeper" : "not connected to ZooKeeper yet";
-}
-
-const char *cluster_stale_advice(const struct cluster *cl)
-{
-	if (behaviour_of(cl)->is_polled)
-		return staleness_of_brokers(cl).advice;
-	if (cl->zk.conn.state == CONN_UP)
-		return "kafops is still reading ZooKeeper. Try again in a moment.";
-	return "No ZooKeeper session, so the data may be old. Try again when the connection is "
-	       "live.";
+	return check_source(cl).reason;
 }
 
 const char *cluster_id_advice(const struct cluster *cl)
@@ -145,33 +284,12 @@ const char *cluster_id_advice(const struct cluster *cl)
 
 bool cluster_awaits_controller(const struct cluster *cl)
 {
-	const char *reason = cluster_cache_doubt(cl);
-
-	return reason == no_controller.reason || reason == no_controller_or_wrong_map.reason ||
-		reason == standstills[STANDSTILL_QUORUM].reason;
+	return check_source(cl).gap == GAP_NO_CONTROLLER;
 }
 
 const char *cluster_cache_doubt(const struct cluster *cl)
 {
 	return behaviour_of(cl)->is_polled ? cluster_stale_reason(cl) : NULL;
-}
-
-/* Only a successful request for a topic's config makes a broker read ZooKeeper. */
-const char *cluster_probe_failure(const struct cluster *cl)
-{
-	const char *refusal = NULL;
-
-	if (!behaviour_of(cl)->hides_zookeeper || cluster_is_stale(cl))
-		return NULL;
-	if (cl->topic_configs_fact.know == KNOW_UNREADABLE)
-		return why_text(cl->topic_configs_why);
-	for (size_t i = 0; i < cl->n_topics; i++) {
-		if (cl->topics[i]->config_fact.know == KNOW_PRESENT)
-			return NULL;
-		if (cl->topics[i]->config_fact.know == KNOW_UNREADABLE)
-			refusal = why_text(cl->topics[i]->config_why);
-	}
-	return refusal;
 }
 
 bool cluster_was_read(const struct cluster *cl)
@@ -188,11 +306,6 @@ bool cluster_is_reading(const struct cluster *cl, unsigned *done, unsigned *tota
 	*done = cl->zk.load_done;
 	*total = cl->zk.load_total;
 	return behaviour_of(cl)->has_znodes && !cl->zk.loaded && *total > 0;
-}
-
-bool cluster_lacks_quorum(const struct cluster *cl)
-{
-	return cl->zk.conn.state == CONN_UP && cl->zk.conn.readonly_server;
 }
 
 bool fact_is_old(const struct cluster *cl, const struct fact *fact)

@@ -308,11 +308,12 @@ static bool reaches_no_broker(const struct cluster *cl)
 static void find_wrong_source(struct survey *su)
 {
 	const struct cluster *cl = su->cl;
+	struct evidence evidence = evidence_for(cl, EVIDENCE_FOR_HEALTH);
 
 	if (policy_expects_other_cluster(su->in->policy, cl->cluster_id))
 		add(su, HEALTH_INCOMPLETE, 1, "the profile expects another cluster");
-	if (cluster_lacks_quorum(cl))
-		add(su, HEALTH_INCOMPLETE, 1, "the ZooKeeper server has lost its quorum");
+	if (evidence.gap)
+		add(su, HEALTH_INCOMPLETE, 1, evidence.reason);
 	if (map_error(cl))
 		add(su, HEALTH_INCOMPLETE, 1, "the address map is wrong");
 	add_counted(su, HEALTH_INCOMPLETE, cluster_brokers_over_file_limit(cl),
@@ -386,7 +387,8 @@ static void find_refused(struct survey *su)
 	add(su, kind, partitions(su, PT_MIN_UNKNOWN) > 0, "min ISR unknown");
 	add(su, kind, lacks_disks, "log dirs unknown");
 	add(su, kind, !cluster_shows_moves(cl), "moves unknown");
-	add(su, kind, cluster_probe_failure(cl) != NULL, "ZooKeeper not checked");
+	add(su, kind, evidence_for(cl, EVIDENCE_PROBE).gap == GAP_UNPROBED,
+		"ZooKeeper not checked");
 }
 
 static void mark_undecided(struct survey *su)
@@ -482,6 +484,8 @@ static void judge(struct survey *su, struct health_report *report)
 	report->summary =
 		listed(su, is_polled && su->in->n_unlisted == 0 ? "as the brokers report it" : "",
 			HEALTH_CREATING, HEALTH_PROBLEM);
+	if (cluster_answers_slowly(su->cl))
+		report->summary = joined(su->ar, report->summary, SLOW_BROKERS_TEXT);
 }
 
 struct health_report health_report_of(const struct health_input *in, struct arena *ar)

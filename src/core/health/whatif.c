@@ -323,25 +323,19 @@ static void check_freshness(struct stop_survey *su)
 {
 	const struct cluster *cl = su->cl;
 	const struct policy *policy = su->question->policy;
-	mono_ms since = su->question->since;
+	struct evidence evidence = evidence_since(cl, EVIDENCE_FOR_STOP, su->question->since);
 
 	if (policy_expects_other_cluster(policy, cl->cluster_id) &&
 		doubt(su, STOP_OTHER_CLUSTER, BROKER_NONE, policy->expected_cluster_id))
 		su->wi->is_doubt_lasting = true;
-	if (cluster_is_stale(cl))
-		doubt(su, STOP_STALE, BROKER_NONE, cluster_stale_reason(cl));
-	if (cluster_lacks_quorum(cl))
-		doubt(su, STOP_STALE, BROKER_NONE, "the ZooKeeper server has lost its quorum");
-	if (cl->foreign_id)
-		doubt(su, STOP_STALE, BROKER_NONE, "the brokers belong to another cluster");
-	if (!cluster_brokers_are_known(cl) || cl->topics_fact.know != KNOW_PRESENT)
-		doubt(su, STOP_STALE, BROKER_NONE, "the list of brokers or topics can't be read");
 	if (cl->n_links_up == 0 && cluster_brokers_up(cl) > 0)
 		doubt(su, STOP_UNREACHED, BROKER_NONE, NULL);
-	if (cluster_probe_failure(cl))
-		doubt(su, STOP_UNPROBED, BROKER_NONE, cluster_probe_failure(cl));
-	if (fact_as_of(cl, &cl->metadata_fact, since).ms < since.ms)
+	if (evidence.gap == GAP_PENDING)
 		doubt(su, STOP_PENDING, BROKER_NONE, NULL);
+	else if (evidence.gap == GAP_UNPROBED)
+		doubt(su, STOP_UNPROBED, BROKER_NONE, evidence.reason);
+	else if (evidence.gap)
+		doubt(su, STOP_STALE, BROKER_NONE, evidence.reason);
 }
 
 static void check_kraft(struct stop_survey *su)
@@ -352,7 +346,7 @@ static void check_kraft(struct stop_survey *su)
 		doubt(su, STOP_NO_QUORUM, BROKER_NONE, kraft->quorum_why))
 		su->wi->is_doubt_lasting =
 			kraft->quorum_fact.know == KNOW_UNREADABLE && !kraft->is_quorum_silent;
-	if (kraft->applied < quorum_least_offset(&kraft->quorum))
+	if (kraft_is_behind(kraft))
 		doubt(su, STOP_LAGGING, BROKER_NONE, NULL);
 }
 

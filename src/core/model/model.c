@@ -432,6 +432,11 @@ static bool is_foreign(const struct model *md, const struct event *ev)
 	return md->cl.foreign_id != NULL && ev->kind > EV_METADATA && ev->kind < EV_BROKERS_ASKED;
 }
 
+void model_set_clock(struct model *md, mono_ms now)
+{
+	md->cl.now = now;
+}
+
 static void begin_event(struct model *md, const struct event *ev)
 {
 	md->seen = ev->seen_wall;

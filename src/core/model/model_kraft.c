@@ -10,7 +10,17 @@
 #include "core/cluster/metadata.h"
 #include "model_priv.h"
 
-enum { QUORUM_CURRENT_MS = 3000, VOTER_CURRENT_MS = 1500 };
+enum { QUORUM_CURRENT_MS = 3000, VOTER_CURRENT_MS = 1500, SLOW_ANSWER_MS = 250 };
+
+/* The last answer is recent, and was requested during the standstill. */
+static bool quorum_is_current(const struct kraft_facts *kraft, mono_ms now)
+{
+	const struct fact *fact = &kraft->quorum_fact;
+
+	return fact->know == KNOW_PRESENT &&
+		mono_since(now, fact->seen) <= QUORUM_CURRENT_MS + fact->round_trip &&
+		mono_since(fact->seen, kraft->advanced) - fact->round_trip >= STANDSTILL_CHECK_MS;
+}
 
 /* A controller can be set to write no ticks. Then only the quorum shows that nothing is missing. */
 static enum standstill explain_standstill(const struct kraft_facts *kraft, mono_ms now)
@@ -20,10 +30,8 @@ static enum standstill explain_standstill(const struct kraft_facts *kraft, mono_
 
 	if (fact->know == KNOW_UNREADABLE)
 		return STANDSTILL_UNEXPLAINED;
-	if (fact->know != KNOW_PRESENT || mono_since(now, fact->seen) > QUORUM_CURRENT_MS ||
-		mono_since(fact->seen, kraft->advanced) - fact->round_trip < STANDSTILL_CHECK_MS ||
-		!quorum_has_majority(quorum, VOTER_CURRENT_MS))
-		return STANDSTILL_QUORUM;
+	if (!quorum_is_current(kraft, now))
+		return kraft->round_trip >= SLOW_ANSWER_MS ? STANDSTILL_SLOW : STANDSTILL_QUORUM;
 	/* The high watermark is the offset after the last committed record. */
 	if (kraft->applied < quorum->high_watermark - 1 || kraft->applied < kraft->newest)
 		return STANDSTILL_BROKER;
@@ -31,25 +39,29 @@ static enum standstill explain_standstill(const struct kraft_facts *kraft, mono_
 }
 
 /* A batch command has only one answer of the quorum. */
-static bool stays_behind(const struct kraft_facts *kraft, mono_ms now)
+static bool stays_behind(const struct kraft_facts *kraft)
 {
 	return kraft->advanced.ms && kraft->quorum_fact.know == KNOW_PRESENT &&
 		kraft->applied < quorum_least_offset(&kraft->quorum) &&
-		(kraft->lags || mono_since(now, kraft->quorum_fact.seen) >= STANDSTILL_MS);
+		(kraft->lags || mono_since(kraft->asked, kraft->quorum_fact.seen) >= STANDSTILL_MS);
 }
 
 static enum standstill standstill_of(const struct kraft_facts *kraft, mono_ms now)
 {
 	enum know know = kraft->quorum_fact.know;
-	dur_ms stood = kraft->advanced.ms ? mono_since(now, kraft->advanced) : 0;
+	/* A late answer shows no standstill. Only an answer with the same offset does. */
+	dur_ms stood = kraft->advanced.ms ? mono_since(kraft->asked, kraft->advanced) : 0;
+	bool is_late = kraft->advanced.ms && mono_since(now, kraft->advanced) >= STANDSTILL_MS;
 
-	if (kraft->has_advanced && stood < STANDSTILL_MS)
-		return kraft->lags || stays_behind(kraft, now) ? STANDSTILL_BROKER
-							       : STANDSTILL_NONE;
+	if (kraft->has_advanced && !is_late)
+		return kraft->lags || stays_behind(kraft) ? STANDSTILL_BROKER : STANDSTILL_NONE;
 	if (kraft->is_quorum_silent ||
 		(know == KNOW_PRESENT && !quorum_has_majority(&kraft->quorum, VOTER_LOST_MS)))
 		return STANDSTILL_QUORUM;
-	if (stays_behind(kraft, now))
+	if (is_late && quorum_is_current(kraft, now) &&
+		!quorum_has_majority(&kraft->quorum, VOTER_CURRENT_MS))
+		return STANDSTILL_QUORUM;
+	if (stays_behind(kraft))
 		return STANDSTILL_BROKER;
 	if (stood < (know == KNOW_UNREADABLE ? FIRST_TICK_MS : STANDSTILL_MS))
 		return STANDSTILL_NONE;
@@ -65,6 +77,14 @@ static void judge(struct model *md, mono_ms now)
 	md->cl.kraft.standstill = standstill;
 }
 
+static void confirm_metadata(struct cluster *cl, const struct event *ev)
+{
+	mono_ms read = fact_as_of(cl, &cl->topics_fact, ev->seen);
+
+	if (ev->quiet_since.ms && read.ms >= ev->quiet_since.ms)
+		cl->kraft.unchanged_until.ms = cl->kraft.asked.ms - TICK_MOST_MS;
+}
+
 void model_applied(struct model *md, struct event *ev)
 {
 	struct kraft_facts *kraft = &md->cl.kraft;
@@ -75,6 +95,8 @@ void model_applied(struct model *md, struct event *ev)
 	}
 	kraft->broker = ev->id;
 	kraft->applied = ev->u.number;
+	kraft->asked.ms = ev->seen.ms - ev->round_trip;
+	kraft->round_trip = ev->round_trip;
 	kraft->lags &= kraft->applied < kraft->quorum.high_watermark - 1;
 	if (!kraft->advanced.ms || kraft->applied > kraft->newest) {
 		kraft->has_advanced = kraft->advanced.ms != 0;
@@ -82,6 +104,8 @@ void model_applied(struct model *md, struct event *ev)
 		kraft->advanced = ev->seen;
 	}
 	judge(md, ev->seen);
+	if (kraft->standstill == STANDSTILL_NONE)
+		confirm_metadata(&md->cl, ev);
 }
 
 bool model_is_older_view(struct model *md, const struct event *ev)
@@ -104,8 +128,15 @@ static void compare_offsets(struct kraft_facts *kraft, const struct event *ev)
 	if (is_later && ev->u.quorum.high_watermark > 0 &&
 		ev->u.quorum.high_watermark < kraft->newest)
 		kraft->newest = kraft->applied;
-	kraft->lags = kraft->applied < ev->u.quorum.high_watermark - 1 &&
-		kraft->applied < kraft->quorum.high_watermark - 1;
+	int64_t committed = ev->u.quorum.high_watermark - 1;
+	bool is_lower = kraft->applied < committed && kraft->applied < kraft->committed;
+
+	/* An offset from before the broker's next fetch proves no lag. */
+	if (is_lower && mono_since(kraft->asked, kraft->committed_seen) < QUORUM_TICK_MS)
+		return;
+	kraft->lags = is_lower;
+	kraft->committed = committed;
+	kraft->committed_seen = ev->seen;
 }
 
 static void take_quorum(struct model *md, struct event *ev)

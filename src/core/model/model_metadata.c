@@ -344,12 +344,12 @@ static void take_told(const struct telling *te, const struct md_topic *mt)
 		md_only_note(te, mt);
 }
 
-/* The next topics, of MODEL_PART partitions or a little more. */
-static void take_topics(const struct telling *te, struct metadata_answer *ma)
+/* The next topics, of `most` partitions or a little more. */
+static void take_topics(const struct telling *te, struct metadata_answer *ma, uint32_t most)
 {
 	uint32_t done = 0;
 
-	while (ma->n_taken < ma->md.n_topics && done < MODEL_PART) {
+	while (ma->n_taken < ma->md.n_topics && done < most) {
 		const struct md_topic *mt = &ma->md.topics[ma->n_taken++];
 
 		take_told(te, mt);
@@ -384,6 +384,8 @@ static void take_absences(const struct telling *te)
 		cl->topics_fact = model_fact(te->ev);
 	cl->metadata_fact = model_fact(te->ev);
 	cl->metadata_from = te->ev->id;
+	te->md->bits |= cl->outdated_at.ms ? CHG_CLUSTER : 0;
+	cl->outdated_at.ms = 0;
 }
 
 static bool is_same_info(const struct broker *br, const struct md_broker *mb)
@@ -535,16 +537,51 @@ static bool take_cluster_id(const struct telling *te)
 	return true;
 }
 
+/* With a new list of brokers, the old leaders would look like offline partitions. */
+static bool changes_brokers(const struct telling *te)
+{
+	const struct cluster *cl = &te->md->cl;
+
+	if (cl->mode == MODE_ZOOKEEPER || cl->topics_fact.know != KNOW_PRESENT)
+		return false;
+	size_t n_listed = 0;
+
+	for (uint32_t i = 0; i < te->says->n_brokers; i++) {
+		if (te->says->brokers[i].id < 0)
+			continue;
+		if (cluster_broker_alive(cl, te->says->brokers[i].id) != KNOW_PRESENT)
+			return true;
+		n_listed++;
+	}
+	return n_listed != cluster_brokers_up(cl);
+}
+
+/* The session then requests all topics. */
+static void note_outdated(const struct telling *te)
+{
+	struct cluster *cl = &te->md->cl;
+
+	if (cl->outdated_at.ms)
+		return;
+	cl->outdated_at.ms = te->ev->seen.ms - te->ev->round_trip;
+	te->md->bits |= CHG_CLUSTER;
+}
+
 /* All but the topics. False: there is no more to take. */
 static bool take_head(const struct telling *te)
 {
 	te->md->cl.brokers_seen = te->ev->seen;
 	if (model_is_older_view(te->md, te->ev) || !take_cluster_id(te))
 		return false;
-	take_brokers(te);
+	bool fits = te->ev->u.metadata->is_all || !changes_brokers(te);
+
+	if (fits)
+		take_brokers(te);
+	else
+		note_outdated(te);
 	if (te->md->cl.mode != MODE_KRAFT) /* else Metadata names a random broker */
 		take_controller(te);
-	return true;
+	return fits;
 }
 
 /* The brokers and the controller arrive in a cache before the topics. */
@@ -584,10 +621,12 @@ bool model_metadata_part(struct model *md, struct event *ev)
 		take_partial(&te);
 		return true;
 	}
+	uint32_t most = changes_brokers(&te) ? UINT32_MAX : MODEL_PART;
+
 	if (!ma->is_begun && !take_head(&te))
 		return true;
 	ma->is_begun = true;
-	take_topics(&te, ma);
+	take_topics(&te, ma, most);
 	if (counts_answers(&md->cl) || md->cl.metadata_fact.know != KNOW_PRESENT)
 		md->bits |= CHG_COUNTS;
 	if (ma->n_taken < ma->md.n_topics)

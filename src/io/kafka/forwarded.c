@@ -62,11 +62,25 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 	call_report(fw->kc, &call, &result);
 }
 
+/* The last answer of the fastest broker, rounded down to whole seconds. */
+static dur_ms link_delay(const struct kclient *kc)
+{
+	dur_ms least = -1;
+
+	for (size_t i = 0; i < kc->n_links; i++)
+		if (kc->links[i]->state == LINK_UP)
+			least = dur_sooner(least, kc->links[i]->latency);
+	return dur_longer(least, 0) / 1000 * 1000;
+}
+
 static dur_ms deadline(const struct forwarded *fw)
 {
+	enum { ROUND_TRIPS = 4 }; /* of a login, or of the requests that go first */
+
 	if (!fw->kc->is_kraft)
 		return kclient_patience(fw->kc);
-	return dur_sooner(FORWARDED_DEADLINE_MS, kclient_patience(fw->kc));
+	return dur_sooner(
+		FORWARDED_DEADLINE_MS + ROUND_TRIPS * link_delay(fw->kc), kclient_patience(fw->kc));
 }
 
 static void send_next(struct forwarded *fw)

@@ -163,6 +163,18 @@ static void on_no_event(struct kask *as, const struct err *err)
 		report_failure(kc, as->kind, klink_broker(ln), DOUBT_NONE, err->text);
 }
 
+static void take_applied(const struct klink *ln, struct event *ev)
+{
+	struct kclient *kc = ln->kc;
+
+	if (!schedule_applied(kc->polls, ln->id, ev->u.number, kc->now)) {
+		event_free(&ev);
+		return;
+	}
+	ev->quiet_since = schedule_quiet_since(kc->polls);
+	kclient_emit(kc, ev);
+}
+
 static void on_event(struct kask *as, struct event *ev, size_t bytes)
 {
 	struct klink *ln = as->ln;
@@ -176,9 +188,8 @@ static void on_event(struct kask *as, struct event *ev, size_t bytes)
 	schedule_answered(kc->polls, as->kind, ln->id, bytes, is_refused, kc->now);
 	if (ev->kind == EV_METADATA && !(kc->opt.asks & ASK_METADATA))
 		event_free(&ev); /* it only served to find the controller */
-	else if (ev->kind == EV_APPLIED && !is_refused &&
-		!schedule_applied(kc->polls, ln->id, ev->u.number, kc->now))
-		event_free(&ev);
+	else if (ev->kind == EV_APPLIED && !is_refused)
+		take_applied(ln, ev);
 	else
 		kclient_emit(kc, ev);
 }
@@ -286,6 +297,40 @@ void kasks_note_silence(struct klink *ln)
 	ln->is_silent = true;
 	schedule_silent(ln->kc->polls, ln->id, true, now);
 	klink_tell(ln);
+}
+
+mono_ms kasks_bypass_at(const struct klink *ln)
+{
+	bool is_behind_round = ln->calls.n > 0 && ln->calls.v[0].row->event == EV_TRAFFIC;
+	mono_ms at = kasks_silent_at(ln);
+
+	if (!is_behind_round || !at.ms || ln->state != LINK_UP)
+		return (mono_ms){ 0 };
+	return (mono_ms){ at.ms - silence_limit(ln, oldest_out(ln)) / 2 };
+}
+
+static void take_bypass_result(
+	struct kclient *kc, const struct read_call *call, struct call_result *result)
+{
+	struct klink *ln = call->ctx;
+
+	event_free(&result->ev);
+	if (result->end == CALL_ANSWERED)
+		ln->listened = kc->now;
+}
+
+void kasks_bypass(struct klink *ln)
+{
+	static const struct read_caller caller = { .take_result = take_bypass_result };
+	struct read_call call = {
+		.row = read_of_poll(POLL_APPLIED), .broker = ln->id, .caller = &caller, .ctx = ln
+	};
+	mono_ms at = kasks_bypass_at(ln);
+
+	if (!at.ms || ln->kc->now.ms < at.ms || !remote_connect(ln))
+		return;
+	if (remote_is_ready(ln) && ln->remote.calls.n == 0)
+		remote_send(ln, call);
 }
 
 /* True: the broker was silent, or its speed has changed, so the model needs a report. */

@@ -408,6 +408,7 @@ void klinks_turn(struct kclient *kc)
 		kasks_note_silence(ln);
 		give_up_if_slow(ln);
 		remote_turn(ln);
+		kasks_bypass(ln);
 		if (atomic_load(&kc->stop))
 			return;
 		kc->now = clock_mono(); /* a turn can take a while: an answer, a step of a login */
@@ -422,6 +423,8 @@ void klinks_watch(struct kclient *kc)
 
 		kclient_watch(kc, ln->conn, &ln->is_ready);
 		kclient_watch(kc, ln->remote.conn, &ln->remote.is_ready);
+		if (kasks_bypass_at(ln).ms > kc->now.ms)
+			kclient_wake_at(kc, kasks_bypass_at(ln));
 		if (ln->conn)
 			kclient_wake_at(kc, mono_earliest(kasks_silent_at(ln), kasks_too_slow_at(ln)));
 		else if (is_wanted(ln))

@@ -188,6 +188,9 @@ void kasks_settle(struct kclient *kc);
 mono_ms kasks_silent_at(const struct klink *ln);
 /* Calls it so once that time has come. */
 void kasks_note_silence(struct klink *ln);
+/* Polls can wait behind a slow request of a round. A ping on the second connection then shows that the broker isn't silent. */
+void kasks_bypass(struct klink *ln);
+mono_ms kasks_bypass_at(const struct klink *ln); /* {0}: no ping is needed */
 /* When a batch command goes on without the first answers of this broker; {0}: never. */
 mono_ms kasks_too_slow_at(const struct klink *ln);
 /* Keeps the error that helps most. */

@@ -158,6 +158,14 @@ static void hand_over(struct kconn *kc, const struct flight *fl, struct wire_rea
 	fl->answer(fl->ctx, &an);
 }
 
+/* A broker takes one request of a connection at a time, so the wait for earlier ones doesn't count. */
+static void restart_limits(struct kconn *kc)
+{
+	for (size_t i = 0; i < kc->flying.n; i++)
+		if (kc->flying.v[i]->answer)
+			kc->flying.v[i]->until.ms = kc->now.ms + kc->flying.v[i]->limit_ms;
+}
+
 static bool on_frame(struct kconn *kc)
 {
 	struct flight *fl = kc->flying.n > 0 ? kc->flying.v[0] : NULL;
@@ -169,6 +177,7 @@ static bool on_frame(struct kconn *kc)
 	if (!wire_response_begin(&rd, kc->in + WIRE_PREFIX_BYTES, kc->frame_bytes, fl->api, fl->version, fl->id, &kc->err))
 		return false;
 	flights_take(&kc->flying);
+	restart_limits(kc);
 	if (fl->answer)
 		hand_over(kc, fl, &rd);
 	else

@@ -309,6 +309,7 @@ void schedule_follow(struct schedule *sched, const struct needs *needs)
 {
 	sched->is_idle = needs->is_idle;
 	sched->quiet_from = needs->quiet_from;
+	sched->metadata_from = needs->metadata_from;
 	sched->sizes_from = needs->sizes_from;
 	sched->named_controller = needs->has_controller ? needs->controller : BROKER_NONE;
 	for (size_t i = 0; i < sched->n_slots; i++) {

@@ -4,6 +4,9 @@
 
 enum { HICCUP_MS = 250, HICCUP_TIMES = 4 };
 enum { SMALL_ANSWER_BYTES = 50 * 1000, SMALL_ANSWER_REST_MS = 1000 };
+/* Signs of changes shorten the rest of Metadata: EARLY_READS times to little, then to a storm's. */
+enum { EARLY_TIMES = 2, EARLY_REST_MS = 1000, EARLY_READS = 5 };
+enum { STORM_TIMES = 10, STORM_REST_MS = 3000, STORM_BYTES_PER_S = 500 * 1000 };
 
 struct poll_times poll_times_usual(void)
 {
@@ -39,6 +42,31 @@ struct poll_times poll_times_alone(void)
 	return times;
 }
 
+static dur_ms storm_rest(const struct slot *slot)
+{
+	dur_ms rest = dur_longer(slot->took * STORM_TIMES, STORM_REST_MS);
+
+	rest = dur_longer(rest, (dur_ms)slot->timer.bytes * 1000 / STORM_BYTES_PER_S);
+	return dur_sooner(rest, slot->timer.wait);
+}
+
+/* {0}: no verdict waits for Metadata, and there is no sign of a change. */
+static mono_ms metadata_due_early(const struct schedule *sched)
+{
+	const struct slot *slot = sched->metadata;
+	mono_ms sent = slot->timer.sent;
+	mono_ms due = { sent.ms + slot->took * EARLY_TIMES };
+
+	if (sent.ms < sched->metadata_from.ms)
+		return due;
+	if (sent.ms >= sched->kraft.hint.changed.ms)
+		return (mono_ms){ 0 };
+	dur_ms rest = dur_longer(storm_rest(slot) / EARLY_READS, EARLY_REST_MS);
+
+	due = mono_latest(due, (mono_ms){ sent.ms + rest });
+	return mono_latest(due, (mono_ms){ sched->rested.ms - EARLY_READS * storm_rest(slot) });
+}
+
 static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 {
 	const struct timer *timer = &slot->timer;
@@ -52,6 +80,8 @@ static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 		return (mono_ms){ 0 };
 	mono_ms due = timer_due(timer, is_quiet ? sched->bytes[slot->kind] : 0);
 
+	if (due.ms && slot == sched->metadata && !slot->is_refused)
+		due = mono_earliest(due, metadata_due_early(sched));
 	return due.ms ? mono_earliest(due, kraft_due_after_hint(sched, slot)) : due;
 }
 
@@ -175,6 +205,16 @@ static dur_ms rest_after(const struct schedule *sched, const struct slot *slot, 
 	return rest;
 }
 
+/* The limit keeps a verdict's many readings from delaying a later change. */
+static void charge_rest(struct schedule *sched)
+{
+	mono_ms sent = sched->metadata->timer.sent;
+	dur_ms rest = storm_rest(sched->metadata);
+	dur_ms owed = dur_longer(mono_since(sched->rested, sent), 0);
+
+	sched->rested.ms = sent.ms + dur_sooner(owed, EARLY_READS * rest) + rest;
+}
+
 void slot_plan(struct schedule *sched, struct slot *slot, size_t bytes, mono_ms now)
 {
 	struct timer *timer = &slot->timer;
@@ -189,6 +229,8 @@ void slot_plan(struct schedule *sched, struct slot *slot, size_t bytes, mono_ms 
 	if (slot->is_refused)
 		timer->wait = dur_longer(timer->wait, sched->times.refused);
 	slot->took = took;
+	if (slot == sched->metadata)
+		charge_rest(sched);
 	timer_plan(timer, slot->owner && !slot->is_first_over, &sched->seed);
 }
 

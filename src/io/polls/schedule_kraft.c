@@ -42,7 +42,7 @@ static bool awaits_tick(const struct schedule *sched)
 	const struct hint *hint = &sched->kraft.hint;
 
 	return sched->kraft.quorum->is_refused && !hint->has_stepped && is_offset_readable(sched) &&
-		mono_since(sched->kraft.reported, hint->stepped) < FIRST_TICK_MS;
+		mono_since(sched->kraft.asked, hint->stepped) < FIRST_TICK_MS;
 }
 
 /* The last answer lags behind the quorum by more records than ticks can explain. */
@@ -140,7 +140,7 @@ void schedule_quorum(struct schedule *sched, int64_t least_offset, mono_ms now)
 /* Tries the brokers in turn. When the time is over, the model reports the lag. */
 static void seek_newer_view(struct schedule *sched, int32_t id, mono_ms now)
 {
-	if (mono_since(now, sched->kraft.least.seen) >= STANDSTILL_MS)
+	if (mono_since(sched->kraft.asked, sched->kraft.least.seen) >= STANDSTILL_MS)
 		sched->kraft.least.offset = 0;
 	else
 		target_prefer_next(sched, id, now);
@@ -166,6 +166,7 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 	if (id != sched->kraft.source)
 		sched->kraft.chosen = now;
 	sched->kraft.source = id;
+	sched->kraft.asked = sched->kraft.applied->timer.sent;
 	if (id != sched->kraft.preferred && target_best(sched, now) == target_find(sched, id))
 		sched->kraft.preferred = id;
 	if (hint_take(hint, offset, now))
@@ -183,6 +184,11 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 	if (is_news)
 		sched->kraft.reported = now;
 	return is_news;
+}
+
+mono_ms schedule_quiet_since(const struct schedule *sched)
+{
+	return hint_quiet_since(&sched->kraft.hint);
 }
 
 bool schedule_report_late_offset(struct schedule *sched, mono_ms now)

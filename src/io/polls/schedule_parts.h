@@ -44,7 +44,8 @@ struct schedule {
 	bool once, has_brokers, is_idle, is_unread;
 	uint64_t seed, takes;
 	mono_ms taken; /* when `takes` last rose */
-	mono_ms quiet_from, sizes_from;
+	mono_ms quiet_from, sizes_from, metadata_from;
+	mono_ms rested;           /* when all Metadata so far will have had the rest of a storm */
 	mono_ms begun;            /* of the search for a broker that gives Metadata; {0}: none */
 	size_t bytes[POLL_KINDS]; /* of the last answers of all brokers */
 	int32_t controller, named_controller;
@@ -59,6 +60,7 @@ struct schedule {
 		mono_ms chosen;            /* when `preferred` last changed */
 		mono_ms hinted;            /* the last change hint */
 		mono_ms reported;          /* when the model last got an offset */
+		mono_ms asked;             /* when that offset was requested */
 		struct known_offset least; /* by the first answer of the quorum */
 	} kraft;
 	struct slot cluster[POLL_KINDS], *metadata;

@@ -15,6 +15,8 @@ enum { LABEL_COLUMNS = 5 };
 struct opened_whatif {
 	struct stop_question question;
 	struct whatif wi;
+	mono_ms asked;         /* {0} in a replay */
+	enum evidence_gap gap; /* at the time of `wi` */
 };
 
 static const struct effect *effect_of(const struct item *it)
@@ -118,6 +120,23 @@ static void open_view(struct view *view)
 	struct opened_whatif *opened = view->state;
 
 	whatif_parse_nodes(view->arg, &opened->question.nodes);
+	if (!view->cl->is_replayed)
+		opened->asked = opened->question.since = view->cl->now;
+}
+
+static enum evidence_gap gap_of(const struct view *view)
+{
+	const struct opened_whatif *opened = view->state;
+
+	return evidence_since(view->cl, EVIDENCE_CURRENT, opened->question.since).gap;
+}
+
+/* Data grows old and is confirmed without any change. */
+static bool is_outdated(struct view *view, const struct changes *ch)
+{
+	const struct opened_whatif *opened = view->state;
+
+	return gap_of(view) != opened->gap;
 }
 
 static void close_view(struct view *view)
@@ -135,8 +154,10 @@ static size_t count(struct view *view)
 	opened->question.cl = view->cl;
 	opened->question.problems = view->world->problems;
 	opened->question.policy = view->world->policy;
-	if (opened->question.since.ms > view->cl->brokers_seen.ms) /* a replay has gone back */
+	/* A replay can go back. */
+	if (!opened->asked.ms && opened->question.since.ms > view->cl->brokers_seen.ms)
 		opened->question.since = (mono_ms){ 0 };
+	opened->gap = gap_of(view);
 	whatif_update(&opened->wi, &opened->question);
 	return opened->wi.n;
 }
@@ -194,6 +215,11 @@ static void describe(struct view *view)
 	struct whatif_text text = whatif_text_of(&opened->question, &opened->wi, view->page.text);
 	enum cell_style style = styles[opened->wi.verdict];
 
+	if (opened->wi.verdict == STOP_UNKNOWN && opened->wi.doubt == STOP_PENDING) {
+		text.headline = "CHECKING   kafops is reading the cluster again.";
+		text.advice = "";
+		style = CELL_BUSY;
+	}
 	view_title(view, "%s", text.headline);
 	view_title_highlight(view, style,
 		arena_strndup(view->page.text, text.headline, strcspn(text.headline, " ")));
@@ -208,6 +234,7 @@ static void describe(struct view *view)
 /* The verdict needs the min ISR of each topic on these brokers, not only of those on view. */
 static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
 {
+	const struct opened_whatif *opened = view->state;
 	struct ids nodes = { 0 };
 	const char **topics = NULL;
 	size_t n = 0;
@@ -215,6 +242,9 @@ static void add_needs(const struct view *view, struct row_span shown, struct nee
 	if (behaviour_of(view->cl)->is_polled && whatif_parse_nodes(view->arg, &nodes))
 		topics = whatif_topics(view->cl, &nodes, &n);
 	need_add(needs, (struct need){ .facts = NEED_OVERRIDES, .topics = topics, .n_topics = n });
+	need_add(needs, (struct need){ .metadata_from = opened->asked });
+	if (whatif_needs_recent(&opened->wi))
+		need_add(needs, (struct need){ .facts = NEED_RECENT });
 	mem_free(&topics);
 	ids_fini(&nodes);
 }
@@ -227,6 +257,7 @@ const struct view_type whatif_list = {
 	.open = open_view,
 	.close = close_view,
 	.rebuild_on = VIEW_ANY_CHANGE,
+	.is_outdated = is_outdated,
 	.describe = describe,
 	.enter = enter,
 	.copy = copy,

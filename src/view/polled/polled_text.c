@@ -7,7 +7,7 @@
 #include "view/list/view.h"
 #include "view/text/broker_facts.h"
 
-enum { LATE_MS = 10000 };
+enum { LIVE_MS = 4000, LATE_MS = 10000 };
 
 const char unlisted_legend[] =
 	"not listed: the topic is deleted, being deleted, or hidden from this login";
@@ -28,18 +28,32 @@ static bool is_switching(const struct cluster *cl)
 		source->link.state == LINK_FAILED && cl->n_links_up > 0 && !cl->foreign_id;
 }
 
+static dur_ms age_of_data(const struct cluster *cl, mono_ms now)
+{
+	/* A recording doesn't have the times of the requests. */
+	if (!cluster_is_stale(cl) && !cl->is_replayed)
+		return mono_since(now, cluster_as_of(cl));
+	return mono_since(now, cl->kraft.advanced.ms ? cl->kraft.advanced : cl->topics_fact.seen);
+}
+
+/* In KRaft mode, the applied offset shows each change, unless answers are too slow for that. */
+static bool is_live(const struct cluster *cl, dur_ms age)
+{
+	if (!cl->kraft.advanced.ms)
+		return false;
+	return cl->is_replayed || (age < LIVE_MS && !cl->outdated_at.ms);
+}
+
 enum cell_style polled_state(const struct cluster *cl, mono_ms now, char *out, size_t size)
 {
-	/* In KRaft mode, the applied offset shows each change at once. */
-	bool is_live = cl->kraft.advanced.ms;
-	dur_ms age = mono_since(now, is_live ? cl->kraft.advanced : cl->topics_fact.seen);
+	dur_ms age = age_of_data(cl, now);
 	long long seconds = age > 0 ? age / 1000 : 0;
 
 	if (!cluster_was_read(cl)) {
 		str_printf(out, size, "connecting");
 		return connect_error(cl) ? CELL_WRONG : CELL_BUSY;
 	}
-	if (!cluster_is_stale(cl) && is_live) {
+	if (!cluster_is_stale(cl) && is_live(cl, age)) {
 		str_printf(out, size, "live");
 		return CELL_NORMAL;
 	}

@@ -21,6 +21,7 @@ static struct run_facts facts_of(struct process *pr)
 	struct process *other = other_of(pr);
 	bool follows_other = other->is_finished && !pr->w->has_two_folders;
 
+	model_set_clock(pr->md, (mono_ms){ pr->w->now });
 	return (struct run_facts){ .cl = model_cluster(pr->md),
 		.traffic = pr->w->group.traffic,
 		.others = (const struct run *const *)&other->saved,

@@ -104,6 +104,30 @@ static void a_new_log_with_lower_offsets_is_followed(void **unused)
 	assert_int_equal(model_cluster(model)->kraft.newest, 7);
 }
 
+static void a_late_offset_is_no_standstill_and_no_lag(void **unused)
+{
+	assert_int_equal(apply(event_at(EV_APPLIED, "no answer yet", 3600)), STANDSTILL_NONE);
+	for (dur_ms at = 4000; at < 9000; at += 1000)
+		assert_int_equal(quorum(at, 98 + at / 500, 0), STANDSTILL_NONE);
+	assert_false(kraft_is_behind(&model_cluster(model)->kraft));
+	assert_int_equal(applied(9000, 101), STANDSTILL_BROKER);
+}
+
+static void a_lost_majority_shows_also_while_the_offset_is_late(void **unused)
+{
+	assert_int_equal(quorum(8000, 101, 6000), STANDSTILL_QUORUM);
+}
+
+static void on_a_slow_link_a_standstill_waits_for_its_explanation(void **unused)
+{
+	struct event *ev = event_at(EV_APPLIED, NULL, 5000);
+
+	ev->u.number = 101;
+	ev->round_trip = 1500;
+	assert_int_equal(apply(ev), STANDSTILL_SLOW);
+	assert_int_equal(quorum(6000, 101, 4000), STANDSTILL_QUORUM);
+}
+
 static const char *doubt_with_link(struct fixture *fx, struct link_info link)
 {
 	struct event *ev = event_at(EV_LINK, NULL, fx->at);
@@ -145,6 +169,9 @@ UNIT_MAIN()
 		TEST(a_standstill_without_the_quorum_is_unexplained),
 		TEST(a_broker_that_advances_too_slowly_lags),
 		TEST(a_new_log_with_lower_offsets_is_followed),
+		TEST(a_late_offset_is_no_standstill_and_no_lag),
+		TEST(a_lost_majority_shows_also_while_the_offset_is_late),
+		TEST(on_a_slow_link_a_standstill_waits_for_its_explanation),
 		TEST(a_first_connection_in_progress_leaves_the_view_live),
 	};
 

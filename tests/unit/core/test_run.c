@@ -533,6 +533,55 @@ static void make_paused_run(int64_t percent_full)
 	assert_step("The run is paused");
 }
 
+/* Lets 20 s pass in which brokers answer with `lines`. True: the run reassigns a partition. */
+static bool reassigns_within_20_s(struct fixture *fx, const char *lines)
+{
+	bool reassigns = false;
+
+	for (int i = 0; !reassigns && i < 20; i++) {
+		fx->at += 1000;
+		fixture_said(fx, lines);
+		facts.mono.ms = fx->at + 1;
+		facts.now = fixture_now(fx);
+		model_set_clock(fx->md, facts.mono);
+		struct command *cm = driver_step(driver, &facts);
+
+		reassigns = cm && cm->ops == &command_reassign_partitions;
+		command_free(&cm);
+	}
+	return reassigns;
+}
+
+#define POLLED(replicas, topics) \
+	"link 1 up\nreassigning 1\nlives 1 2 3\nsays t 0 leader=1 isr=1,2 replicas=" replicas \
+	"\nmetadata 1 " topics " controller=1\ntopic-config t min.insync.replicas=1\n"
+
+static void a_start_waits_for_all_topics_but_a_cancel_does_not(void **state)
+{
+	const char *moving =
+		"reassigns t 0 replicas=1,3,2 adding=3 removing=2\n" POLLED("1,3,2", "some");
+	struct fixture *fx = fixture_new();
+
+	model_set_mode(fx->md, MODE_BROKERS);
+	fixture_said(fx, POLLED("1,2", "all"));
+	facts.cl = fixture_cluster(fx);
+	entry(0, 1, 3, NULL);
+	run = run_new(plan, facts.cl, &(struct run_settings){ 0 }, facts.now);
+	driver = driver_new(run);
+	fx->at += 10000;
+	assert_false(reassigns_within_20_s(fx, POLLED("1,2", "some")));
+	assert_true(reassigns_within_20_s(fx, POLLED("1,2", "all")));
+	driver_free(&driver);
+	run_free(&run);
+
+	fx->at += 10000;
+	fixture_said(fx, moving);
+	run = run_new_cancel(NULL, facts.cl, facts.now);
+	driver = driver_new(run);
+	assert_true(reassigns_within_20_s(fx, moving));
+	fixture_free(&fx);
+}
+
 static void the_end_of_a_pause_overrides_no_gate(void **state)
 {
 	make_paused_run(10);
@@ -819,6 +868,7 @@ UNIT_MAIN()
 		TEST(the_transcript_says_how_a_blocker_of_an_earlier_process_has_ended),
 		TEST(the_comparison_sees_order_dirs_and_moves),
 		TEST(without_a_list_of_moves_extra_replicas_are_no_verdict),
+		TEST(a_start_waits_for_all_topics_but_a_cancel_does_not),
 		TEST(the_end_of_a_pause_overrides_no_gate),
 		TEST(a_resumed_run_waits_for_its_target_unless_it_is_continued),
 		TEST(a_request_in_flight_names_its_silent_broker),

@@ -445,11 +445,41 @@ static void only_ids_with_commas_are_a_list(void **unused)
 	assert_string_equal(ids_text(question.nodes.v, question.nodes.n, ar), "0,4");
 }
 
+#define IN_SYNC "says a 0 leader=1 replicas=1,2,3 isr=1,2,3"
+
+static void safe_expires_until_the_next_reading(void **unused)
+{
+	alone("2.8", IN_SYNC);
+	model_set_clock(fx->md, (mono_ms){ cluster_as_of(question.cl).ms + 1000 });
+	assert_true(str_starts(stopping("2"), "safe"));
+	fx->at += 10000;
+	model_set_clock(fx->md, (mono_ms){ fx->at });
+	assert_unknown("2", STOP_PENDING);
+	fixture_said(fx, "lives 1 2 3 4\n" IN_SYNC "\nmetadata 4 all controller=4");
+	assert_true(str_starts(stopping("2"), "safe"));
+}
+
+static void new_brokers_with_old_leaders_prove_nothing(void **unused)
+{
+	alone("2.8", IN_SYNC);
+	fx->at += 1000;
+	fixture_said(fx, "lives 2 3 4\nmetadata 4 some controller=4");
+	assert_int_equal(topic_count(&question.cl->totals, PT_OFFLINE), 0);
+	assert_unknown("2", STOP_PENDING);
+	fixture_said(fx,
+		"lives 2 3 4\nsays a 0 leader=-1 replicas=1,2,3 isr=1\nmetadata 4 all "
+		"controller=4");
+	assert_int_equal(topic_count(&question.cl->totals, PT_OFFLINE), 1);
+	assert_int_equal(evidence_for(question.cl, EVIDENCE_FOR_STOP).gap, GAP_NONE);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, start, stop)
 
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
+		TEST(safe_expires_until_the_next_reading),
+		TEST(new_brokers_with_old_leaders_prove_nothing),
 		TEST(one_of_three_replicas_can_stop_and_two_never),
 		TEST(a_replica_that_is_out_of_sync_is_worth_waiting_for),
 		TEST(a_replica_of_a_partition_under_min_isr_must_keep_running),

@@ -59,6 +59,39 @@ static void a_broker_that_catches_up_gives_a_hint(void **unused)
 	assert_true(hint_take(&hint, 9, (mono_ms){ 1600 }));
 }
 
+/* Real ticks are a little more than TICK_MS apart. Returns the time of the last sample. */
+static dur_ms sample(struct hint *hint, dur_ms from, dur_ms to, dur_ms every, int n_changes)
+{
+	for (dur_ms now = from; now < to; now += every)
+		hint_take(hint, now / (TICK_MS + 2) + n_changes, (mono_ms){ now });
+	return hint->sampled.ms;
+}
+
+static void one_record_is_found_behind_a_slow_answer(void **unused)
+{
+	for (dur_ms blocked = 200; blocked < 5000; blocked += 37) {
+		for (int n_changes = 0; n_changes <= 1; n_changes++) {
+			struct hint hint = { 0 };
+			dur_ms last = sample(&hint, START_MS, END_MS, POLL_MS, 0);
+
+			sample(&hint, last + blocked, last + blocked + 1000, POLL_MS, n_changes);
+			assert_int_equal(hint.changed.ms > last, n_changes);
+			assert_int_equal(hint_quiet_since(&hint).ms > last, n_changes);
+		}
+	}
+}
+
+static void a_slow_link_shows_a_change_but_proves_no_quiet(void **unused)
+{
+	struct hint hint = { 0 };
+	dur_ms last = sample(&hint, START_MS, 600000, 310, 0);
+
+	assert_in_range(hint.changed.ms, 0, QUIET_FROM_MS);
+	assert_in_range(hint_quiet_since(&hint).ms, last - TICK_MS, last);
+	sample(&hint, last + 310, last + 2000, 310, 1);
+	assert_true(hint.changed.ms > last);
+}
+
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
@@ -67,6 +100,8 @@ UNIT_MAIN()
 		cmocka_unit_test(without_ticks_a_change_is_noticed_at_once),
 		cmocka_unit_test(a_change_that_looks_like_a_tick_is_noticed_when_no_tick_follows),
 		cmocka_unit_test(a_broker_that_catches_up_gives_a_hint),
+		cmocka_unit_test(one_record_is_found_behind_a_slow_answer),
+		cmocka_unit_test(a_slow_link_shows_a_change_but_proves_no_quiet),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -109,12 +109,45 @@ static void many_changes_take_a_small_share_of_a_broker(void **state)
 	sim->bytes[POLL_METADATA] = 5000000;
 	sim->took[POLL_TOPICS] = 4;
 	sim->bytes[POLL_SETTINGS] = 200000;
+	run(sim, 10000, 100); /* the first changes are read sooner */
 	run(sim, 60000, 100);
 	for (int k = 0; k < POLL_KINDS; k++)
 		busy += sim->sent[k] * sim->took[k];
 	assert_in_range(busy, 1, 60000 * 35 / 1000);
 	assert_in_range(sim->sent[POLL_TOPICS], 60, 300);
 	assert_in_range(sim->sent[POLL_SETTINGS], 8 * BROKERS, 12 * BROKERS);
+}
+
+static void slow_down(struct simulation *sim)
+{
+	sim->took[POLL_METADATA] = 1000;
+	sim->bytes[POLL_METADATA] = 200000;
+	run(sim, 30000, 0);
+}
+
+static void a_change_ends_the_rest_of_a_slow_link_but_a_storm_does_not(void **state)
+{
+	struct simulation *sim = *state;
+
+	slow_down(sim);
+	run(sim, 10000, 0);
+	assert_int_equal(sim->sent[POLL_METADATA], 0);
+	run(sim, 500, 500);
+	assert_int_equal(sim->sent[POLL_METADATA], 1);
+	run(sim, 300000, 100);
+	assert_in_range(sim->sent[POLL_METADATA], 30, 35);
+}
+
+static void a_question_gets_one_reading_at_once(void **state)
+{
+	struct simulation *sim = *state;
+
+	slow_down(sim);
+	schedule_follow(sim->sched, &(struct needs){ .metadata_from = sim->now });
+	run(sim, 1, 0);
+	assert_int_equal(sim->sent[POLL_METADATA], 1);
+	run(sim, 30000, 0);
+	assert_int_equal(sim->sent[POLL_METADATA], 0);
 }
 
 static void a_small_cluster_with_late_answers_is_read_each_second(void **state)
@@ -177,6 +210,8 @@ UNIT_MAIN()
 		TEST(ticks_cause_no_request),
 		TEST(a_change_makes_metadata_moves_and_settings_due),
 		TEST(many_changes_take_a_small_share_of_a_broker),
+		TEST(a_change_ends_the_rest_of_a_slow_link_but_a_storm_does_not),
+		TEST(a_question_gets_one_reading_at_once),
 		TEST(a_small_cluster_with_late_answers_is_read_each_second),
 		TEST(a_broker_whose_offset_stops_is_replaced),
 		TEST(a_late_offset_is_reported_before_the_view_is_stale),

@@ -191,6 +191,7 @@ static struct command_words words(
 const struct command_ops command_clear_throttles = {
 	.name = "clear-throttles",
 	.danger = DANGER_REVERSIBLE,
+	.is_cure = true,
 	.api = REQUEST_ALTER_CONFIGS,
 	.group = 100,
 	.refreshes = ASK_SETTINGS | ASK_TOPIC_CONFIGS | ASK_DISKS,

@@ -93,6 +93,7 @@ static struct command_words words(
 const struct command_ops command_reassign_partitions = {
 	.name = "reassign-partitions",
 	.danger = DANGER_REVERSIBLE,
+	.is_cure = true, /* a cancel; a run checks the evidence for a start */
 	.api = REQUEST_ALTER_REASSIGNMENTS,
 	.group = 5000,
 	.item_ms =

@@ -164,6 +164,7 @@ static struct command_words words(
 const struct command_ops command_set_throttles = {
 	.name = "set-throttles",
 	.danger = DANGER_REVERSIBLE,
+	.is_cure = true,
 	.api = REQUEST_ALTER_CONFIGS,
 	.group = 1000,
 	.refreshes =

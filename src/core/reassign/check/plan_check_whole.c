@@ -166,15 +166,17 @@ static void report_unread(struct report *rp, const char *question, const char *n
 
 static void check_freshness(struct report *rp, const struct cluster *cl)
 {
-	const char *doubt = cluster_cache_doubt(cl);
+	struct evidence evidence = evidence_for(cl, EVIDENCE_SOURCE);
+	const char *what = "kafops hasn't read the whole cluster from ZooKeeper.";
 
-	if (cluster_is_stale(cl))
-		REPORT(rp, KIND_STALE, BROKER_NONE, NULL,
-			"%s Check the plan again when the data is up to date.",
-			doubt ? arena_printf(rp->ar, "The data is stale: %s.", doubt)
-				: cluster_was_read(cl)
-				? "The data from ZooKeeper is stale."
-				: "kafops hasn't read the whole cluster from ZooKeeper.");
+	if (!evidence.gap)
+		return;
+	if (evidence.gap != GAP_NO_SESSION)
+		what = arena_printf(rp->ar, "The data is stale: %s.", evidence.reason);
+	else if (cluster_was_read(cl))
+		what = "The data from ZooKeeper is stale.";
+	REPORT(rp, KIND_STALE, BROKER_NONE, NULL,
+		"%s Check the plan again when the data is up to date.", what);
 }
 
 static void check_unread(struct report *rp, const struct cluster *cl)

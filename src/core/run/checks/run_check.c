@@ -14,15 +14,16 @@
 void part_check_cluster(struct plan *out, const struct cluster *cl)
 {
 	const char *refusal = map_refusal(cl, out->ar);
+	struct evidence evidence = evidence_for(cl, EVIDENCE_FOR_RUN);
 
 	if (refusal)
 		plan_report(out, NULL, SEVERITY_ERROR, "address-map", "%s", refusal);
-	else if (cluster_cache_doubt(cl))
-		plan_report(out, NULL, SEVERITY_ERROR, "stale", "%s", cluster_stale_advice(cl));
-	else if (cluster_is_stale(cl) || !cluster_brokers_are_known(cl))
+	else if (evidence.gap == GAP_NO_SESSION || evidence.gap == GAP_NO_LIST)
 		plan_report(out, NULL, SEVERITY_ERROR, "no-zookeeper",
 			"kafops follows moves and throttles in ZooKeeper, and has no "
 			"current data from it. Check the connection to ZooKeeper.");
+	else if (evidence.gap)
+		plan_report(out, NULL, SEVERITY_ERROR, "stale", "%s", evidence.advice);
 	else if (cluster_moves_failure(cl))
 		plan_report(out, NULL, SEVERITY_ERROR, "moves-unknown",
 			"Can't tell which partitions are moving: %s.", cluster_moves_failure(cl));
@@ -133,9 +134,11 @@ void run_check_start(
 					   : "Wait for the end, or use --additional.";
 
 	part_check_cluster(out, fa->cl);
-	if (cluster_probe_failure(fa->cl))
+	struct evidence probe = evidence_for(fa->cl, EVIDENCE_PROBE);
+
+	if (probe.gap == GAP_UNPROBED)
 		plan_report(out, NULL, SEVERITY_WARNING, "freshness-unknown", PROBE_WARNING,
-			cluster_probe_failure(fa->cl));
+			probe.reason);
 	for (size_t i = 0; i < fa->n_others; i++)
 		check_other_run(out, run, fa->others[i]);
 	if (moving->n > 0)

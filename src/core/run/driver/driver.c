@@ -381,9 +381,7 @@ static const char *why_halted(struct driver *dr)
 	const struct cluster *cl = dr->cl;
 	const char *refusal = map_refusal(cl, dr->scratch);
 
-	if (refusal ||
-		(!cluster_is_stale(cl) && cluster_brokers_are_known(cl) &&
-			fact_is_known(&cl->topics_fact)))
+	if (refusal || !evidence_for(cl, EVIDENCE_FOR_RUN | EVIDENCE_TOPICS).gap)
 		return refusal;
 	return drive_text(dr,
 		"The data from %s is stale%s. kafops sends nothing until it is up to date.",

@@ -111,6 +111,14 @@ static void need_other_configs(const struct driver *dr, struct need_list *needs)
 	mem_free(&names.v);
 }
 
+static bool is_about_to_start(const struct driver *dr)
+{
+	for (size_t i = 0; dr->may_start && i < dr->n_tasks; i++)
+		if (dr->tasks[i]->part->state < PART_COPYING)
+			return true;
+	return false;
+}
+
 void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct need_list *needs)
 {
 	struct polled_subjects polled = { 0 };
@@ -141,6 +149,8 @@ void driver_add_needs(struct driver *dr, const struct run_facts *fa, struct need
 			.is_urgent = true,
 			.topics = polled.configured.v,
 			.n_topics = polled.configured.n });
+	if (is_about_to_start(dr))
+		need_add(needs, (struct need){ .facts = NEED_RECENT });
 	need_other_configs(dr, needs);
 	mem_free(&polled.moving.v);
 	mem_free(&polled.configured.v);

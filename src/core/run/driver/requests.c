@@ -216,7 +216,8 @@ bool task_is_checked(const struct driver *dr, const struct task *task)
 static bool may_start(const struct driver *dr, const struct task *task)
 {
 	return !task->lacks_throttle && dr->may_start && !dr->unanswered_at.ms &&
-		task_is_checked(dr, task) && !budget_size_expired(dr, task).ms;
+		task_is_checked(dr, task) && !budget_size_expired(dr, task).ms &&
+		!evidence_for(dr->cl, EVIDENCE_FOR_START).gap;
 }
 
 static struct command *for_partitions(struct driver *dr, enum task_need need, const char *deed)

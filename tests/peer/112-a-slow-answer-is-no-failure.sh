@@ -1,0 +1,24 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+brokers_with '{brokers: {"1": {}, "2": {}},
+    settings: ({"log.retention.hours": "168", "log.retention.bytes": "-1", "log.cleanup.policy": "delete"}
+        | map_values({value: .})),
+    topics: {pairs: {partitions: {"0": {replicas: [2, 1], leader: 1, size: 6000000, end: 600,
+        logs: {"2": {size: 1000000, start: 484}}}}}}}'
+
+inject '{request: "offsets", broker: 1, delay: 7, times: 1}'
+is 'a slow ListOffsets refuses no election' "$(answer_of .complete elect --topic pairs)" '0 true'
+ok '... and its answer counts' warns 'already deleted 484'
+
+given '{kraft: true}'
+forget_requests
+alone moves --json --watch --for 8s >"$scratch/answer.log" 2>&1 &
+watcher=$!
+poll has_requests metadata 2
+inject '{delay: 1.3}'
+ok 'slow brokers leave the data usable' wait "$watcher"
+is '... and no controller or broker is blamed' "$(sed -n '/may be old/p' "$scratch/answer.log")" ''
+done_testing
