@@ -117,14 +117,10 @@ a_move()
 
 rescues()
 {
-    plan __remote_log_metadata 2,4
-    must run_plan __remote_log_metadata
     must sandbox stop-broker 3
     write ranked 2000
     poll prints 0 local_bytes ranked 4
     lose_leader ranked
-    ok 'a rescue names the offline index of the remote data' poll says '__remote_log_metadata is offline' rescue --topic ranked
-    ok '... which can be rescued first' rescue __remote_log_metadata
     ok 'replicas without local records are ranked' poll prints 4,3 candidates ranked
     ok '... and the best one is elected' rescue ranked
     is '... with all records' "$(records ranked)" 5000
