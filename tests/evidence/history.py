@@ -35,8 +35,12 @@ class Link(NamedTuple):
         return KAFKA_SECONDS + 3 + 2 * self.reading()
 
     def patience(self):
-        """For an answer about a healthy cluster."""
+        """Until a console sees that the cluster is healthy."""
         return 6 + 6 * self.reading()
+
+    def first_patience(self):
+        """A new process also connects, and reads the log dirs and the configs."""
+        return self.patience() + 3 + 5 * self.reading()
 
 
 LINKS = {

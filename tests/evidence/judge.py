@@ -25,11 +25,12 @@ CAUSES = {
         lambda state, broker: broker in state.silent,
     BROKER + "(?:is out of sync|fell out of sync|left the ISR)":
         lambda state, broker: broker in state.out_of_sync,
-    BROKER + "runs, but": lambda state, broker: state.cluster.brokers[broker].cut_off,
+    BROKER + "runs, but is": lambda state, broker: state.cluster.brokers[broker].cut_off,
     r"(\d+) brokers? down": lambda state, count: len(state.down) >= count,
     "no (?:working )?controller|lost its controller|[Cc]ontroller.{0,14} (?:hangs|is hung)":
         lambda state: state.lacks_controller,
     "UNHEALTHY": lambda state: not state.is_calm(),
+    r"lacks (?:a|the|this) listener|runs, but lacks": lambda state: False,
     r"stuck leader election|log dirs? offline|Controller \d+ is down|has elected no leader|AT RISK":
         lambda state: False,
 }
@@ -70,11 +71,12 @@ class Judge:
             self.check_yes(answer, since)
         if self.was_calm(since, answer.at) and not self.needs_longer_timeout(answer):
             self.counts["commands on a healthy cluster"] += 1
-            if not answer.is_yes or answer.at - answer.asked > self.link.patience() + answer.needs_seconds:
+            is_late = answer.at - answer.asked > self.link.first_patience() + answer.needs_seconds
+            if is_late or not answer.is_yes:
                 self.refuse(WITHHELD, answer)
         self.check_text(answer.question, answer.at, answer.text)
 
-    def check_screen(self, answer):
+    def check_screen(self, answer, has_loaded):
         """A verdict that stays on the screen must stay recent, or line 1 must have its age."""
         if answer.is_yes:
             since = answer.at - self.link.most_age()
@@ -84,15 +86,17 @@ class Judge:
                 since -= PROBE_SECONDS
             self.check_yes(answer, max(since, answer.asked - KAFKA_SECONDS))
         since = answer.at - self.link.patience()
-        if answer.asked < since and self.was_calm(since, answer.at):
+        is_due = has_loaded or answer.at - answer.asked > self.link.first_patience()
+        if is_due and self.was_calm(since, answer.at):
             self.counts["screens of a healthy cluster"] += 1
             if not answer.is_yes:
                 self.refuse(WITHHELD, answer)
 
     def check_screens(self, answers):
-        seen = set()
+        seen, was_healthy = set(), False
         for answer in answers:
-            self.check_screen(answer)
+            self.check_screen(answer, has_loaded=was_healthy and answer.question == "line 1")
+            was_healthy |= answer.is_yes
             for line in set(answer.text.splitlines()) - seen:
                 seen.add(line)
                 self.check_text("screen", answer.at, line, answer.text)

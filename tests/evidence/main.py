@@ -28,7 +28,7 @@ BROKEN = "history didn't end"
 
 def expect_answers(watchers, judge, since):
     """The cluster stays healthy meanwhile. A watcher may first have to end its previous question."""
-    seconds = 2 * (judge.link.patience() + HEALTHY_SECONDS) + KAFKA_SECONDS
+    seconds = 2 * (judge.link.first_patience() + HEALTHY_SECONDS) + KAFKA_SECONDS
     happens(lambda: all(watcher.has_answered(since) for watcher in watchers), seconds)
     for watcher in watchers:
         if not watcher.has_answered(since):

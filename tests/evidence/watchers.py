@@ -91,7 +91,7 @@ class Status(Watcher):
     def ask(self):
         link, option = self.history.link, ""
         if link.is_slow() and self.random.random() < 0.5:
-            option = f" --timeout {link.patience():.0f}"
+            option = f" --timeout {link.first_patience():.0f}"
         self.run(f"status{option}", State.is_healthy)
 
 
@@ -122,7 +122,7 @@ class Console(Watcher):
             self.reply()
             pid = int(self.tmux("display-message -p '#{pane_pid}'"))
             try:
-                self.look_until(lambda: self.answers[-1].is_yes, self.history.link.patience())
+                self.look_until(lambda: self.answers[-1].is_yes, self.history.link.first_patience())
                 super().watch()
             finally:
                 os.kill(pid, signal.SIGTERM)
@@ -148,7 +148,7 @@ class Console(Watcher):
         broker = self.broker_to_stop()
         question = broker, time.time()
         self.tmux(f"send-keys ':safe-to-stop {broker}' Enter")
-        self.look_until(self.has_verdict, self.history.link.patience() + 1, question)
+        self.look_until(self.has_verdict, self.history.link.first_patience() + 1, question)
         self.look_until(None, self.random.choice([0, 1, 2, 10]), question)
         if re.search(r"(to|can) stop broker", self.answers[-1].text):
             self.tmux("send-keys q")
