@@ -44,6 +44,9 @@ ok '... and a rescue that is possible names it too' warns '__remote_log_metadata
 given '{topics: {__remote_log_metadata: {partitions: {"0": {isr: [2]}}}}}'
 rescue orders >/dev/null
 ok '... unless it has a leader' eval '! warns __remote_log_metadata'
+state tiered remote-3
+inject '{request: "fetch", broker: 3, fail: 9}'
+ok 'a broker that has not loaded the index needs time' grep -q 'every 5 minutes' <(alone rescue --topic orders 2>&1)
 
 incident cordoned-1 hold-1
 execute=(orders --operate --execute --accept-data-loss --expect-partitions 1)

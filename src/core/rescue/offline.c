@@ -477,6 +477,11 @@ static const char metadata_advice[] =
 static const char remote_advice[] =
 	" Its last records are in remote storage, so check that storage. " CHOICE_BY_HAND;
 
+/* ConsumerTask waits so long after it has failed to get the topic's offsets. */
+static const char loading_advice[] =
+	" After an outage of that topic, Kafka tries again only every 5 minutes. Wait, and then "
+	"repeat the rescue. " CHOICE_BY_HAND;
+
 static const char *why_uncompared(
 	const struct cluster *cl, const struct replica_log *log, struct arena *ar)
 {
@@ -490,7 +495,7 @@ static const char *why_uncompared(
 		advice = metadata_advice;
 	} else if (lacks_metadata) {
 		failure = "the broker hasn't loaded " REMOTE_METADATA_TOPIC " yet";
-		advice = " Retry in a minute. " CHOICE_BY_HAND;
+		advice = loading_advice;
 	}
 	return arena_printf(
 		ar, "Can't compare the replica on broker %d: %s.%s", log->broker, failure, advice);
