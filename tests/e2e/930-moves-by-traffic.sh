@@ -23,6 +23,15 @@ rate_on() { sandbox kafka configs --describe --entity-type brokers --entity-name
 has_rate() { [ "$(rate_on "$1")" = $(($2 - 3)) ]; } # a run marks its rate
 steer() { batch reassign --operate --execute --control "$@" >/dev/null; }
 
+# has_no_backlog TOPIC: its last records are at most 2 s old. A producer that starts on a
+# busy machine is late, and then writes faster than its rate.
+has_no_backlog()
+{
+    local oldest since=$(($(now_ms) - 2000))
+    oldest=$(kcat -C -b "$KAFOPS_BOOTSTRAP" -t "$1" -o -1 -c 50 -q -f '%T\n' | sort -n | head -1)
+    [ "${oldest:-0}" -ge "$since" ]
+}
+
 # drive NAME ZONE ARG...: drives a run in the background, and stores its pid in NAME.pid.
 drive()
 {
@@ -53,6 +62,7 @@ sandbox fill polite 150000000
 load hot 420
 load feed 60
 sandbox consume billing feed slow=2000 max.poll.records=10
+poll has_no_backlog hot
 plan() { jq -n "{goal: \"$1\", partitions: [range($2) | {topic: \"$1\", partition: ., replicas: [$3]}]}" >"$1.plan"; }
 plan night 1 2
 plan polite 2 3
@@ -85,7 +95,7 @@ slowing=$!
 
 # ---- a balance by traffic ----
 
-bytes_in() { sandbox jmx --broker "$1" kafka.server:type=BrokerTopicMetrics,name=BytesInPerSec Count; }
+bytes_in() { sandbox jmx --broker "$1" --rate kafka.server:type=BrokerTopicMetrics,name=BytesInPerSec; }
 forecast() { jq -c "[.forecast.brokers[].$1] | $2" traffic.json; }
 
 balance()
@@ -98,11 +108,9 @@ balance()
 
 is_as_forecast()
 {
-    local busiest first begun
+    local busiest
     busiest=$(jq '.forecast.brokers | max_by(.final_bytes_in_per_s).broker' traffic.json)
-    first=$(bytes_in "$busiest") begun=$(now_ms)
-    reach $((EPOCHSECONDS + 20))
-    near 10 "$(forecast final_bytes_in_per_s max)" $((($(bytes_in "$busiest") - first) * 1000 / ($(now_ms) - begun)))
+    near 10 "$(forecast final_bytes_in_per_s max)" "$(bytes_in "$busiest")"
 }
 
 balance --tolerance 20
