@@ -3,6 +3,7 @@
 
 #include "batch/groups.h"
 #include "batch/wait.h"
+#include "core/rates/full_dirs.h"
 #include "core/rates/rates.h"
 #include "view/text/full_dir_text.h"
 
@@ -49,6 +50,8 @@ void batch_finish_rates(struct batch_job *job)
 	for (size_t i = 0; i < job->cl->n_brokers; i++)
 		if (job->cl->brokers[i]->disks)
 			rates_update(job->cl, job->cl->brokers[i]);
+	if (full_dirs_of(job->cl).lacks_dates)
+		batch_try_round(job, (struct need){ .facts = NEED_RATES });
 	batch_date_answer(job);
 }
 

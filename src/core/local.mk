@@ -335,9 +335,13 @@ libcore_a_SOURCES = \
 	src/core/problems/problems_throttles.c \
 	src/core/problems/topic_config.c \
 	src/core/problems/under_cause.c \
+	src/core/rates/ceiling.c \
+	src/core/rates/dates.c \
 	src/core/rates/filling.c \
 	src/core/rates/full_dirs.c \
+	src/core/rates/overdue.c \
 	src/core/rates/rates.c \
+	src/core/rates/rates_parts.h \
 	src/core/rates/sizes.c \
 	src/core/reassign/check/forecast.c \
 	src/core/reassign/check/plan_check.c \

@@ -41,7 +41,7 @@ follow_advice()
 groups_cluster "${1:-4.4.0}" 1 --small-dir 1:1=32m --tiered --set '*:log.segment.delete.delay.ms=1000'
 small=$BROKER1_DIR/d1 large=$BROKER1_DIR/d2
 must sandbox make <<'END'
-clicks 1 1
+clicks 1 1 retention.ms=240000 segment.bytes=1048576
 ledger 1 1
 tier 1 1 remote.storage.enable=true local.retention.bytes=2000000 segment.bytes=1048576
 END
@@ -56,9 +56,11 @@ place __remote_log_metadata "$large"
 must sandbox fail-remote
 
 load tier 200
-load clicks 200
+# At this rate, retention would hold clicks at 16 MB. But the backfill expires too late.
+must write clicks 22000
+load clicks 60
 console_start 160x50 KAFOPS_NO_PANES= "${connect[@]}" --view overview
-is 'a disk that is full in minutes is critical' "$(status --sample 10s)" 2
+is 'a disk that is full before its records expire is critical' "$(status --sample 10s)" 2
 ok '... and the cause names the topic' says "Broker 1, $small is full in [1-9]m. clicks fills it"
 ok 'the console is at risk too' wait_text 'clicks fills it'
 ok '... and marks the tab' screen_has '6 dirs!'

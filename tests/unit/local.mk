@@ -38,6 +38,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_deletion_replicas.c \
 	tests/unit/core/test_deletion_topics.c \
 	tests/unit/core/test_duties.c \
+	tests/unit/core/test_filling.c \
 	tests/unit/core/test_forecast.c \
 	tests/unit/core/test_goals.c \
 	tests/unit/core/test_history.c \

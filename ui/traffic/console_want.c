@@ -14,12 +14,9 @@ enum { CONSOLE_GROUPS_MAX = 5000, CURSOR_REST_MS = 250 };
 /* The headline, the tabs and the events report groups in trouble, stuck moves and full disks. */
 static void add_frame(const struct console *co, struct need_list *needs)
 {
-	struct full_dirs full = full_dirs_of(co->world.facts.cl);
-
-	if (full.needs_samples)
-		need_facts(needs, NEED_RATES);
+	full_dirs_add_needs(co->world.facts.cl, needs);
 	need_add(needs, (struct need){ .facts = NEED_SUSPECT_PAST | NEED_STANDSTILLS, .every = TRAFFIC_OFF_VIEW_MS });
-	if (moves_totals(co->world.moves)->n_active > 0 || full.n > 0)
+	if (moves_totals(co->world.moves)->n_active > 0)
 		need_add(needs, (struct need){ .asks = ASK_DISKS });
 }
 

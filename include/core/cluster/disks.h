@@ -40,9 +40,10 @@ struct disk_dir {
 	int32_t failed_epoch;        /* by the model: the controller's epoch then, -1 unknown */
 	int64_t given_bytes;         /* by the model: its size by --log-dir-size; 0: none */
 	/* By the model; see core/rates/rates.h. The growth is what retention doesn't delete again. */
-	double growth_per_s;
+	double written_per_s, growth_per_s;
 	dur_ms until_full;
 	bool may_fill;               /* within two days, if retention deleted nothing */
+	bool lacks_dates;            /* the forecast guesses when the records of a log expire */
 	struct dir_alarm alarm;
 	struct dir_alarm last_alarm; /* of the last report without an error before this one */
 	enum dir_level noted_level;  /* of the last transition, or else of the first report */
@@ -101,17 +102,20 @@ static inline uint32_t disk_origin(const struct identity *topic)
 
 /* A log is past its limit if it exceeds it by more than a segment. */
 enum retention_state {
-	RETENTION_UNJUDGED,
 	RETENTION_HOLDS,
-	RETENTION_DUE,               /* the log has just passed its limit */
-	RETENTION_SUSPECT,           /* it was far past its limit when kafops began to watch */
+	RETENTION_SUSPECT,           /* it is far past its limit, but kafops hasn't watched it get there */
 	RETENTION_FAILS              /* it has stayed past its limit for two checks */
 };
 
+/* What the sizes of a replica say about its retention and compaction. 0: none. */
 struct retention_watch {
-	dur_ms time;                 /* since the log last shrank, or was within its limit */
+	mono_ms excused;             /* when it last shrank, woke up, moved or got new limits */
+	mono_ms large_since, old_since; /* it is too large for its size limit, and for its time limit */
+	int64_t local_offset;        /* of a record that is still on the disk */
+	float peak;                  /* its size before it last shrank, or else its first size */
 	uint32_t limits;             /* a hash, to notice a change */
 	enum retention_state state;
+	bool is_cycling;             /* it has shrunk, to below the peak before */
 };
 
 enum { DISK_SAMPLES = 6 };

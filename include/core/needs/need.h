@@ -41,6 +41,7 @@ enum {
 	NEED_VALIDATION = 1 << 16,     /* Kafka checks `edits`; only with --operate */
 	NEED_NEWCOMERS = 1 << 20,      /* the offsets that show what `newcomers` would delete */
 	NEED_NEWEST_RECORDS = 1 << 18, /* of `topics`, until `deadline`; with NEED_OFFSETS */
+	NEED_FILLING = 1 << 21, /* what expires soon in the log dirs that are short of room */
 	NEEDS_OF_ROUNDS = (1 << 24) - 1,
 
 	/* About `topics`. Watches and polls serve these at their own pace. */

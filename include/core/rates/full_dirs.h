@@ -6,6 +6,7 @@
 #include "core/cluster/cluster.h"
 
 struct arena;
+struct need_list;
 
 /* No alarm lasts while the log dir has more time than this. */
 enum { DIR_ALARM_HORIZON_MS = 90 * 60 * 1000 };
@@ -23,9 +24,17 @@ struct full_dirs {
 	const struct disk_dir *dir;
 	bool has_unknown;   /* the size of a live broker's log dir */
 	bool needs_samples; /* a log dir grows fast enough for an alarm by time */
+	bool has_short, lacks_dates;
 };
 
 struct full_dirs full_dirs_of(const struct cluster *cl);
+
+/* Without retention, the log dir would be full within DIR_ALARM_HORIZON_MS. */
+bool dir_is_short(const struct disk_dir *dir);
+/* What a process that watches must read for the alarm, whatever it shows. */
+void full_dirs_add_needs(const struct cluster *cl, struct need_list *needs);
+/* The broker's log dirs need frequent polls, also in a large and quiet cluster. */
+bool broker_is_nearly_full(const struct broker *br);
 
 /* At its last report without an error, the log dir was full or about to be. */
 bool dir_was_full(const struct disk_dir *dir);

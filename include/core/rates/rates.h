@@ -67,10 +67,15 @@ void rates_take_sizes(
 void rates_update(const struct cluster *cl, const struct broker *br);
 void rates_restart_sample(struct cluster *cl);
 
-/* ---- filling.c ---- */
+/* ---- the forecast ---- */
+
+struct next_step;
 
 /* The largest size of a replica that grows at this rate, with the special values of a limit. */
 int64_t retention_peak(const struct retention *re, const struct broker *br, double per_s);
+/* The same with all that is known about this replica. */
+int64_t replica_peak(
+	const struct cluster *cl, const struct broker *br, struct replica_growth growth);
 /* A copy grows until it has the size of its leader. -1: unknown. */
 int64_t copy_final_size(const struct cluster *cl, const struct disk_replica *re);
 /* The bytes of the replicas that moves take out of the log dir. */
@@ -78,6 +83,8 @@ int64_t dir_leaving_bytes(
 	const struct cluster *cl, const struct broker *br, const struct disk_dir *dir);
 /* Retention doesn't hold the log, so it grows as measured. `growth` may be NULL. */
 bool replica_is_overdue(const struct replica_growth *growth);
+/* Searches for the records that expire soon. The round must have the ranges of the logs. */
+void query_dates(struct next_step *ns);
 /* Sets the growth of each log dir, the time until it is full, and its alarm. */
 void forecast_dirs(const struct cluster *cl, const struct broker *br);
 

@@ -41,6 +41,18 @@ struct follower_start {
 	int64_t start;
 };
 
+enum { LOG_DATES = 6 }; /* searches for one log */
+
+/* When the records within a time limit were written; see core/rates/dates.c. */
+struct log_dates {
+	wall_ms at;
+	dur_ms limit;
+	struct log_range range;
+	int64_t overdue_before; /* an offset; -1: not queried */
+	struct offset_sample v[2 * LOG_DATES + 1];
+	size_t n; /* 0: no record has a timestamp within the limit */
+};
+
 struct partition_log {
 	const char *topic; /* one pointer for all partitions of the topic */
 	int32_t partition;
@@ -68,6 +80,7 @@ struct partition_log {
 	struct rate_gauge written;
 	wall_ms trimmed;           /* when the start last rose */
 	float bytes_per_offset[2]; /* in the last two rounds; 0: unknown */
+	struct log_dates *dates;   /* NULL: not queried */
 };
 
 /* Worst first. groups/judge.c has the rules. */
@@ -129,6 +142,8 @@ const struct partition_log *traffic_log(
 double log_rate(const struct partition_log *log, enum rate_window window);
 /* The first offset from `time` on, or the end. -1: the last round didn't query that time. */
 int64_t log_offset_at(const struct partition_log *log, wall_ms time);
+/* The result of the last round's search for this time, or NULL. */
+const struct time_probe *log_probe_at(const struct partition_log *log, int64_t time);
 /* The same for a time that moves with `begun`. While a round is open, the last answer counts. */
 int64_t log_latest_offset_at(
 	const struct traffic *tr, const struct partition_log *log, wall_ms time);

@@ -3,6 +3,7 @@
 #include "base/array.h"
 #include "base/mem.h"
 #include "core/cluster/health.h"
+#include "core/rates/full_dirs.h"
 #include "io/clock.h"
 #include "io/kafka/kclient.h"
 #include "io/polls/poll.h"
@@ -44,15 +45,18 @@ static void add_hosts(struct poll_subject *hosts, const struct cluster *cl,
 	}
 }
 
-/* The topics that are queued for deletion, and the log dirs of their brokers. */
-static void need_deletions(struct needs *needs, const struct cluster *cl, bool may_validate)
+/* The topics that are queued for deletion, and the log dirs of their brokers and of full ones. */
+static void need_subjects(struct needs *needs, const struct cluster *cl, bool may_validate)
 {
 	struct poll_subject *hosts = mem_array(cl->n_brokers + 1, sizeof(*hosts));
 	struct poll_subject *topics = mem_array(cl->n_histories + 1, sizeof(*topics));
 	size_t n = 0;
 
-	for (size_t i = 0; i < cl->n_brokers; i++)
-		hosts[i].broker = BROKER_NONE;
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+
+		hosts[i].broker = broker_is_nearly_full(br) ? br->id : BROKER_NONE;
+	}
 	for (size_t i = 0; i < cl->n_histories; i++) {
 		const struct deletion_history *history = cl->histories[i];
 
@@ -189,7 +193,8 @@ static void need_evidence(
 void live_pass_needs(struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
-	bool has_changed = model_changes(ss->model).bits & (CHG_DELETIONS | CHG_CLUSTER);
+	bool has_changed =
+		model_changes(ss->model).bits & (CHG_DELETIONS | CHG_CLUSTER | CHG_DISKS);
 	struct live *li = &ss->live;
 	struct needs *needs = &li->needs;
 	/* An inquiry precedes a deletion, which needs current log dirs. So does a run. */
@@ -204,7 +209,7 @@ void live_pass_needs(struct session *ss)
 	needs->quiet_from = is_busy ? (mono_ms){ 0 } : cluster_quiet_from(cl);
 	/* The first round of a batch command waits for the queue, even if the queue is empty. */
 	if (knows_deletions(ss) && (!needs->has_subjects || has_changed))
-		need_deletions(needs, cl, li->may_validate);
+		need_subjects(needs, cl, li->may_validate);
 	if (behaviour_of(cl)->empties_isr)
 		need_eligible(needs, cl);
 	if (behaviour_of(cl)->is_polled)

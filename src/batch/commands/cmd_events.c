@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "batch/job.h"
 #include "batch/watch.h"
+#include "core/rates/full_dirs.h"
 #include "core/timeline/store.h"
 #include "view/text/event_text.h"
 
@@ -204,6 +205,14 @@ static bool print_event(struct watch *wa, const struct timeline_event *ev)
 	return is_ok;
 }
 
+static void watch_disks(struct watch *wa)
+{
+	struct need_list needs = { 0 };
+
+	full_dirs_add_needs(wa->job->cl, &needs);
+	session_declare(wa->job->world.ss, wa, &needs);
+}
+
 static void watch_look(struct watch *wa, const struct changes *ch)
 {
 	const struct timeline *tl = wa->job->world.facts.timeline;
@@ -214,6 +223,7 @@ static void watch_look(struct watch *wa, const struct changes *ch)
 		watch = wa->state = mem_zalloc(sizeof(*watch));
 		watch->printed = tl->version;
 	}
+	watch_disks(wa);
 	if (*warning && !str_same(warning, watch->warning))
 		batch_say(warning);
 	str_printf(watch->warning, sizeof(watch->warning), "%s", warning);

@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "base/str.h"
+#include "core/needs/need.h"
 
 enum { MINUTE_MS = 60000, HOUR_MS = 60 * MINUTE_MS, IMMINENT_MS = 2 * MINUTE_MS };
 /* One burst of writes can span two samples. */
@@ -127,12 +128,39 @@ int dir_urgency_cmp(const struct disk_dir *a, const struct disk_dir *b)
 	return y->percent - x->percent;
 }
 
+static bool fills_within_horizon(const struct disk_dir *dir, double per_s)
+{
+	int64_t room = disk_dir_space(dir).usable;
+
+	return room >= 0 && per_s * DIR_ALARM_HORIZON_MS / 1000 > (double)room;
+}
+
+bool dir_is_short(const struct disk_dir *dir)
+{
+	return fills_within_horizon(dir, dir->written_per_s);
+}
+
 static bool may_fill_soon(const struct disk_dir *dir)
 {
-	double growth = dir->growth_per_s * DIR_ALARM_HORIZON_MS / 1000;
+	if (dir->until_full < 0)
+		return fills_within_horizon(dir, dir->growth_per_s);
+	return dir->may_fill && dir->until_full <= DIR_ALARM_HORIZON_MS;
+}
 
-	return dir->may_fill && dir->until_full <= DIR_ALARM_HORIZON_MS &&
-		growth > (double)disk_dir_space(dir).usable;
+bool broker_is_nearly_full(const struct broker *br)
+{
+	/* Until a second report gives a rate, even half a disk may last only minutes. */
+	enum { NEARLY_FULL_PERCENT = 85, UNMEASURED_PERCENT = 50 };
+
+	for (size_t i = 0; has_current_disks(br) && i < br->disks->n_dirs; i++) {
+		const struct disk_dir *dir = &br->disks->dirs[i];
+		int percent = br->disks->n_samples > 0 ? NEARLY_FULL_PERCENT : UNMEASURED_PERCENT;
+
+		if (dir->alarm.percent >= percent || level_of(&dir->alarm) != DIR_FINE ||
+			may_fill_soon(dir))
+			return true;
+	}
+	return false;
 }
 
 struct full_dirs full_dirs_of(const struct cluster *cl)
@@ -148,6 +176,8 @@ struct full_dirs full_dirs_of(const struct cluster *cl)
 
 			full.has_unknown |= dir->error || disk_dir_space(dir).total <= 0;
 			full.needs_samples |= may_fill_soon(dir);
+			full.has_short |= dir_is_short(dir);
+			full.lacks_dates |= dir->lacks_dates;
 			if (dir_full_level(br, dir) == DIR_FINE)
 				continue;
 			full.n++;
@@ -158,6 +188,19 @@ struct full_dirs full_dirs_of(const struct cluster *cl)
 		}
 	}
 	return full;
+}
+
+void full_dirs_add_needs(const struct cluster *cl, struct need_list *needs)
+{
+	struct full_dirs full = full_dirs_of(cl);
+	struct need need = { .facts = NEED_FILLING, .every = TRAFFIC_OFF_VIEW_MS };
+
+	if (full.needs_samples || full.lacks_dates)
+		need.every = TRAFFIC_ON_VIEW_MS;
+	if (full.needs_samples)
+		need.facts |= NEED_RATES;
+	if (full.has_short)
+		need_add(needs, need);
 }
 
 bool dir_was_full(const struct disk_dir *dir)

@@ -7,6 +7,7 @@
 #include "core/throttles/throttle.h"
 #include "core/throttles/throttle_effect.h"
 #include "core/traffic/answers.h"
+#include "rates_parts.h"
 
 enum { SHORTEST_SAMPLE_MS = 1000 };
 
@@ -168,6 +169,17 @@ static bool has_moved_unseen(const struct size_comparison *cmp, const struct dis
 	return !disks_replica(cmp->last, re->topic, re->partition, true);
 }
 
+/* One cleaning can span several reports. A log that stays above its last peak still grows. */
+static void note_peak(struct retention_watch *watch, const struct replica_growth *old,
+	const struct disk_replica *was, const struct disk_replica *re)
+{
+	bool is_first = !old || !old->has_shrunk;
+
+	watch->is_cycling = is_first || (float)re->size_bytes < watch->peak;
+	if (is_first || old->samples[0] >= 0)
+		watch->peak = (float)was->size_bytes;
+}
+
 /* For the alarm, which believes neither a single sample nor the config alone. */
 static void remember_sample(const struct size_comparison *cmp, struct replica_growth *growth,
 	const struct replica_growth *old, int64_t gain)
@@ -184,9 +196,7 @@ static void remember_sample(const struct size_comparison *cmp, struct replica_gr
 		growth->samples[0] = gain < 0 ? -1 : (float)gain * 1000 / (float)apart;
 	}
 	if (gain < 0 || was_idle)
-		growth->retention = (struct retention_watch){ .state = RETENTION_HOLDS };
-	else if (growth->retention.state != RETENTION_HOLDS)
-		growth->retention.time += apart;
+		retention_excuse(&growth->retention, cmp->fresh->seen);
 }
 
 static const struct replica_growth *advance_to_growth(
@@ -230,6 +240,10 @@ static void sample_replica(
 		gauge_add(&growth.gauge, gain, cmp->fresh->apart);
 	if (!was_copy)
 		remember_sample(cmp, &growth, old, gain);
+	if (gain < 0)
+		note_peak(&growth.retention, old, was, re);
+	else if (growth.retention.peak <= 0)
+		growth.retention.peak = (float)re->size_bytes;
 	growth.is_resting = gain == 0 && !gauge_has_risen(&growth.gauge, WINDOW_RECENT);
 	if (!growth.is_resting)
 		growth.has_shrunk = gain < 0 || (old && old->has_shrunk);

@@ -235,17 +235,9 @@ void query_removal(struct next_step *ns, const struct need *need)
 }
 
 /* NULL: the last round has no answer for this time. */
-static const struct time_probe *probe_at(const struct partition_log *log, int64_t time)
-{
-	for (size_t i = 0; i < log->n_probes; i++)
-		if (log->probes[i].asked == time)
-			return &log->probes[i];
-	return NULL;
-}
-
 static bool is_kept_by_time(const struct partition_log *log, int64_t offset, int64_t cutoff)
 {
-	const struct time_probe *kept = probe_at(log, cutoff);
+	const struct time_probe *kept = log_probe_at(log, cutoff);
 
 	return kept && kept->offset >= 0 && kept->offset <= larger(offset, log->incoming.start);
 }
@@ -348,7 +340,7 @@ static int64_t replica_size(
 static int64_t future_record(
 	const struct cluster *cl, const struct removal_rule *rule, const struct partition_log *log)
 {
-	const struct time_probe *probe = probe_at(log, future_of(cl, rule));
+	const struct time_probe *probe = log_probe_at(log, future_of(cl, rule));
 
 	return probe && probe->timestamp >= probe->asked ? probe->offset : -1;
 }
@@ -435,7 +427,7 @@ static bool is_far_past(int64_t value, int64_t limit, int64_t segment, double un
 static bool is_overdue(const struct cluster *cl, const struct retention *re,
 	const struct partition *pt, const struct partition_log *log)
 {
-	const struct time_probe *first = probe_at(log, 0);
+	const struct time_probe *first = log_probe_at(log, 0);
 	bool is_dated = first && first->offset >= 0 && first->timestamp > 0;
 	dur_ms age = is_dated ? cl->traffic->begun.ms - first->timestamp : 0;
 	double n_new = (double)most_written(cl->traffic, log, until_check(cl));

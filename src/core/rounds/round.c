@@ -8,6 +8,8 @@
 #include "base/map.h"
 #include "base/str.h"
 #include "core/groups/update.h"
+#include "core/rates/full_dirs.h"
+#include "core/rates/rates.h"
 #include "core/removal/newcomer.h"
 #include "core/removal/removal.h"
 #include "core/rescue/offline.h"
@@ -141,14 +143,16 @@ static void query_topics(struct next_step *ns, const struct need *need)
 static void add_growing(struct next_step *ns, const struct disks *ds)
 {
 	bool needs_all = needs_have(ns->needs, NEED_RATES);
+	bool needs_short = needs_have(ns->needs, NEED_FILLING);
 	bool repeats = needs_every(ns->needs, NEEDS_OF_FULL_ROUNDS) > 0;
 
 	for (size_t i = 0; ds && i < ds->n_growing; i++) {
 		const struct disk_replica *re = &ds->replicas[ds->growing[i].at];
+		const struct disk_dir *dir = &ds->dirs[re->dir];
 
 		if (ds->growing[i].is_resting)
 			continue;
-		if (needs_all || (ds->dirs[re->dir].may_fill && repeats))
+		if (needs_all || (dir->may_fill && repeats) || (needs_short && dir_is_short(dir)))
 			query_range(ns, cluster_topic_find(ns->cl, re->topic), re->partition);
 	}
 }
@@ -337,12 +341,21 @@ static bool knows_needed_records(
 	return true;
 }
 
+/* A search that fails would also spoil the check of a change. */
+static bool dates_logs(const struct need_list *needs)
+{
+	return needs_have(needs, NEED_RATES | NEED_FILLING) &&
+		!needs_have(needs, NEED_FORECAST | NEED_NEWEST_RECORDS);
+}
+
 static void query_stage(struct next_step *ns, struct traffic_round *round, int stage)
 {
 	if (stage == STEP_FIRST_SEARCH) {
 		choose_searches(ns, round);
 		serve(ns, NEEDS_OF_GROUPS, query_reset);
 		serve(ns, NEED_FORECAST, query_first_records);
+		if (dates_logs(ns->needs))
+			query_dates(ns);
 	}
 	if (stage == STEP_LIST) {
 		query_list(ns);

@@ -69,6 +69,7 @@ const struct partition_log *traffic_log(
 static void log_free(struct partition_log **pp)
 {
 	mem_free(&(*pp)->probes);
+	mem_free(&(*pp)->dates);
 	mem_free(&(*pp)->earlier_probes);
 	mem_free(pp);
 }
@@ -237,6 +238,7 @@ static void publish_topic(
 			log->n_samples = 0;
 			log->written = (struct rate_gauge){ 0 };
 			log->trimmed = (wall_ms){ 0 };
+			mem_free(&log->dates);
 		}
 		if (log->range.end >= 0)
 			add_sample(log, (struct offset_sample){ now, log->range.end });
@@ -268,6 +270,14 @@ void logs_publish(struct traffic *tr, const struct cluster *cl, wall_ms now)
 double log_rate(const struct partition_log *log, enum rate_window window)
 {
 	return log->range.end < 0 ? -1 : gauge_rate(&log->written, window);
+}
+
+const struct time_probe *log_probe_at(const struct partition_log *log, int64_t time)
+{
+	for (size_t i = 0; i < log->n_probes; i++)
+		if (log->probes[i].asked == time)
+			return &log->probes[i];
+	return NULL;
 }
 
 static int64_t probed_offset(

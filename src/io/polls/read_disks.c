@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The poll of each broker's log dirs. Its subjects are the brokers that host a queued topic. */
+/* The poll of each broker's log dirs. Its subjects host a queued topic, or are nearly full. */
 #include "core/cluster/disks.h"
 #include "io/polls/poll.h"
 #include "wire/code.h"

@@ -16,13 +16,13 @@ enum { NAMED = 3 };
 static int64_t peak_of(
 	const struct cluster *cl, const struct broker *br, const struct disk_replica *re)
 {
-	struct retention limits = retention_of(cluster_topic_find(cl, re->topic), br);
-	int64_t peak = disk_replica_is_copy(cl, br->id, re)
-		? copy_final_size(cl, re)
-		: retention_peak(&limits, br, rate_of_replica(br, re).per_s);
+	const struct replica_growth *growth = replica_growth_find(br->disks, re);
+	int64_t peak = re->size_bytes;
 
-	if (replica_is_overdue(replica_growth_find(br->disks, re)))
-		return NEVER_MS;
+	if (disk_replica_is_copy(cl, br->id, re))
+		peak = copy_final_size(cl, re);
+	else if (growth)
+		peak = replica_peak(cl, br, *growth);
 	return peak >= 0 && peak < re->size_bytes ? re->size_bytes : peak;
 }
 
