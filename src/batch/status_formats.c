@@ -130,7 +130,7 @@ static void put_reasons(struct strbuf *out, const struct status_answer *answer)
 	for (enum health_kind kind = 0; is_fresh(answer) && kind < HEALTH_KINDS; kind++) {
 		const struct health_finding *found = &answer->report.of[kind];
 		bool is_raised =
-			thresholds_level(answer->thresholds, kind, found->count) != HEALTH_OK;
+			thresholds_level_in(answer->thresholds, &answer->report, kind) != HEALTH_OK;
 		bool is_named = is_raised || kind == HEALTH_UNCHECKED;
 		bool is_in_summary =
 			health_kind_level(kind) != HEALTH_OK && kind < HEALTH_GROUP_LOSING_DATA;
@@ -168,9 +168,12 @@ static void put_ignored(struct strbuf *out, const struct thresholds *th)
 			continue;
 		if (critical.from > 0)
 			strbuf_printf(out, " (%s ignored below %d)", name, (int)critical.from);
+		else if (critical.percent > 0)
+			strbuf_printf(out, " (%s ignored unless critical)", name);
 		else
 			strbuf_printf(out, " (%s %s)", name,
-				warning.from > 0 ? "never critical" : "ignored");
+				warning.from > 0 || warning.percent > 0 ? "never critical"
+									: "ignored");
 	}
 }
 

@@ -20,6 +20,17 @@ ok '... and as the overview' grep -qE '^ +Brokers +2/2 +all up' <(alone status)
 is '... and in TSV' "$(alone status --output tsv | cut -f1 | xargs)" 'status ok'
 ok 'a size for a log dir that does not exist is named' grep -q 'no such log dir' <(alone status --log-dir-size 1:/nope=1MB 2>&1)
 
+# disk_at PERCENT WARNING CRITICAL: prints the exit status for a disk that is so full.
+used=$(alone dirs --json | jq '[.items[].size_bytes] | max')
+disk_at() { status --log-dir-size $((used * 100 / $1)) --warning "log-dir-full=$2" --critical "log-dir-full=$3" | cut -c1; }
+is 'percentages set the levels of a disk' "$(for share in 79 80 90; do disk_at $share 80% 90%; done | xargs)" '0 1 2'
+is '... also above the default' "$(disk_at 96 97% 98%)" 0
+is '... and next to off' "$(disk_at 96 off 90%) $(disk_at 99 80% off)" '2 1'
+is '... but not above 100' "$(disk_at 50 80% 101%)" 3
+is 'a number is still a count' "$(disk_at 99 80 90)" 0
+ok '... and gets a warning if it is too high' warns "log-dir-full=80 can't be reached.* add %"
+is '... but not otherwise' "$(disk_at 50 1 2) $(grep -c 'be reached' "$scratch/answer.log")" '0 0'
+
 state shrunk heals
 forget_requests
 is 'a fault counts although it has ended in the second reading' "$(status --timeout 60 | grep -c under-replicated)" 1

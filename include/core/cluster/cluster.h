@@ -314,6 +314,7 @@ struct cluster {
 	struct traffic *traffic;     /* groups and offsets: core/traffic/traffic.h */
 	const struct dir_size *dir_sizes; /* borrowed from the options */
 	size_t n_dir_sizes;
+	struct dir_percents dir_percents; /* of --warning and --critical */
 	struct run_lookup runs;      /* {0}: no run is known */
 	struct transitions transitions;
 	size_t n_sized;              /* the sum of topic.n_sized */

@@ -18,6 +18,11 @@
 
 enum dir_level { DIR_FINE, DIR_WARNING, DIR_CRITICAL };
 
+/* The used share from which a log dir has each level. 0: the default. */
+struct dir_percents {
+	int of[DIR_CRITICAL + 1];
+};
+
 /* See core/rates/full_dirs.h. */
 struct dir_alarm {
 	enum dir_level by_use, by_time;

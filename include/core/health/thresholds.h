@@ -3,6 +3,7 @@
 #ifndef CORE_HEALTH_THRESHOLDS_H
 #define CORE_HEALTH_THRESHOLDS_H
 
+#include "core/cluster/disks.h"
 #include "core/health/report.h"
 
 struct err;
@@ -12,12 +13,14 @@ struct thresholds {
 	struct threshold {
 		bool is_set;
 		int64_t from; /* the lowest count with this level; 0: none */
+		int percent;  /* of log-dir-full: the used share with this level; 0: the default */
 	} warning[HEALTH_KINDS], critical[HEALTH_KINDS];
 };
 
 /* Parses "KIND=N[,KIND=N...]" into `warning` or `critical` of a struct thresholds. off is 0. */
 bool thresholds_parse(struct threshold *of, const char *text, struct err *err)
 	__attribute__((warn_unused_result));
+struct dir_percents thresholds_dir_percents(const struct thresholds *th);
 enum health_level thresholds_level(
 	const struct thresholds *th, enum health_kind kind, size_t count);
 /* The same, but without a threshold a finding can be critical by itself. */

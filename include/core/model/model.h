@@ -45,6 +45,7 @@ void model_set_replayed(struct model *md);
 
 /* Also before the first event. Borrows the sizes. */
 void model_set_dir_sizes(struct model *md, const struct dir_size *sizes, size_t n);
+void model_set_dir_percents(struct model *md, struct dir_percents percents);
 /* Begins WINDOW_SAMPLE of all rates again, from the last reports. */
 void model_restart_sample(struct model *md);
 

@@ -50,6 +50,7 @@ struct dir_outlook {
 };
 
 /* For the forecast. `outlook` is NULL if the log dir has plenty of time. */
-struct dir_alarm dir_alarm_of(const struct disk_dir *dir, const struct dir_outlook *outlook);
+struct dir_alarm dir_alarm_of(
+	const struct cluster *cl, const struct disk_dir *dir, const struct dir_outlook *outlook);
 
 #endif

@@ -82,6 +82,7 @@ bool live_open(struct session *ss, const struct options *opt, struct reach *reac
 	bool has_zookeeper = ask.zookeeper && !ask.only_brokers;
 
 	model_set_dir_sizes(ss->model, opt->plan.sizes, opt->plan.n_sizes);
+	model_set_dir_percents(ss->model, thresholds_dir_percents(&opt->thresholds));
 	model_set_mode(ss->model, has_zookeeper ? MODE_ZOOKEEPER : MODE_BROKERS);
 	ss->live.reach = reach;
 	ss->live.keeper.is_on = ask.memory;

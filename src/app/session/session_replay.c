@@ -23,6 +23,7 @@ bool player_open(struct session *ss, const struct options *opt, struct err *err)
 	if (trace_is_torn(pl->trace))
 		str_printf(ss->message, sizeof(ss->message), "%s: the last line is incomplete. Everything before it is played.", opt->replay_file);
 	model_set_dir_sizes(ss->model, opt->plan.sizes, opt->plan.n_sizes);
+	model_set_dir_percents(ss->model, thresholds_dir_percents(&opt->thresholds));
 	model_set_mode(ss->model, trace_mode(pl->trace));
 	model_set_replayed(ss->model);
 	pl->speed = opt->speed;

@@ -195,6 +195,42 @@ static void warn_of_unused_sizes(struct batch_job *job)
 	}
 }
 
+static void warn_if_above(struct batch_job *job, enum health_kind kind, size_t n, const char *noun)
+{
+	const struct thresholds *th = &job->opt->thresholds;
+	const int64_t counts[] = { th->warning[kind].from, th->critical[kind].from };
+	const char *advice = "Lower the count";
+
+	if (kind == HEALTH_DIR_FULL)
+		advice = "For the share that is used, add % to the number";
+	for (size_t i = 0; i < sizeof(counts) / sizeof(counts[0]); i++)
+		if (counts[i] > (int64_t)n)
+			batch_warn(job,
+				"%s=%d can't be reached, because the cluster has only %s. %s",
+				health_kind_name(kind), (int)counts[i],
+				str_counted(job->ar, n, noun), advice);
+}
+
+/* A percentage without its sign would turn the alarm off. */
+static void warn_of_high_counts(struct batch_job *job)
+{
+	const struct cluster *cl = job->cl;
+	size_t n_dirs = 0;
+
+	if (!cluster_brokers_are_known(cl) || cl->n_brokers == 0)
+		return;
+	warn_if_above(job, HEALTH_BROKER_DOWN, cl->n_brokers, "broker");
+	warn_if_above(job, HEALTH_BROKER_SILENT, cl->n_brokers, "broker");
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		if (!cl->brokers[i]->disks)
+			return;
+		n_dirs += cl->brokers[i]->disks->n_dirs;
+	}
+	warn_if_above(job, HEALTH_DIR_FULL, n_dirs, "log dir");
+	warn_if_above(job, HEALTH_DIR_FILLING, n_dirs, "log dir");
+	warn_if_above(job, HEALTH_DIR_OFFLINE, n_dirs, "log dir");
+}
+
 /* A sample can end during an election, or before a new topic is read. */
 static void await_whole_view(struct batch_job *job)
 {
@@ -218,8 +254,10 @@ static void run(struct batch_job *job)
 	read_duties(job);
 	if (job->cl && job->opt->sample > 0)
 		await_whole_view(job);
-	if (job->cl)
+	if (job->cl) {
 		warn_of_unused_sizes(job);
+		warn_of_high_counts(job);
+	}
 	*status = (struct status_job){ job, answer_of(job) };
 	json_push(job->items, status_item(answer));
 	job->plugin_status = (int)answer->level;

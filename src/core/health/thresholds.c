@@ -6,6 +6,21 @@
 #include "base/err.h"
 #include "base/typed.h"
 
+/* `text` is the number before the sign. */
+static bool parse_percent(
+	struct threshold *of, enum health_kind kind, const char *text, size_t len, struct err *err)
+{
+	if (kind != HEALTH_DIR_FULL)
+		return err_set(err, ERR_USAGE,
+			"only log-dir-full takes a percentage. Write a count, such as %s=1",
+			health_kind_name(kind));
+	of[kind] = (struct threshold){ .percent = typed_number(text, len) };
+	if (of[kind].percent < 1 || of[kind].percent > 100)
+		return err_set(err, ERR_USAGE,
+			"write a whole percentage from 1 to 100, such as log-dir-full=80%%");
+	return true;
+}
+
 static bool parse_one(struct threshold *of, const char *text, size_t len, struct err *err)
 {
 	size_t at = strcspn(text, "=") + 1;
@@ -15,7 +30,10 @@ static bool parse_one(struct threshold *of, const char *text, size_t len, struct
 
 		if (!typed_is(text, at - 1, name))
 			continue;
-		of[kind] = (struct threshold){ true, typed_number(text + at, len - at) };
+		if (text[len - 1] == '%')
+			return parse_percent(of, kind, text + at, len - at - 1, err);
+		of[kind] = (struct threshold){ .is_set = true,
+			.from = typed_number(text + at, len - at) };
 		if (typed_is(text + at, len - at, "off"))
 			of[kind].from = 0;
 		if (of[kind].from < 0)
@@ -42,6 +60,12 @@ bool thresholds_parse(struct threshold *of, const char *text, struct err *err)
 	}
 }
 
+struct dir_percents thresholds_dir_percents(const struct thresholds *th)
+{
+	return (struct dir_percents){ .of[DIR_WARNING] = th->warning[HEALTH_DIR_FULL].percent,
+		.of[DIR_CRITICAL] = th->critical[HEALTH_DIR_FULL].percent };
+}
+
 static bool is_reached(struct threshold threshold, size_t count)
 {
 	return threshold.from > 0 && (int64_t)count >= threshold.from;
@@ -54,7 +78,7 @@ enum health_level thresholds_level(const struct thresholds *th, enum health_kind
 
 	if (is_reached(critical, count))
 		return HEALTH_CRITICAL;
-	if (is_reached(warning, count))
+	if (is_reached(warning, count) || (warning.percent > 0 && count > 0))
 		return HEALTH_WARNING;
 	if (usual == HEALTH_OK || usual == HEALTH_UNKNOWN || (!warning.is_set && !critical.is_set))
 		return usual;
@@ -67,7 +91,7 @@ enum health_level thresholds_level_in(
 {
 	bool has_threshold = th->warning[kind].is_set || th->critical[kind].is_set;
 
-	if (report->of[kind].is_critical && !has_threshold)
+	if (report->of[kind].is_critical && (!has_threshold || th->critical[kind].percent > 0))
 		return HEALTH_CRITICAL;
 	return thresholds_level(th, kind, report->of[kind].count);
 }

@@ -358,6 +358,11 @@ void model_restart_sample(struct model *md)
 	rates_restart_sample(&md->cl);
 }
 
+void model_set_dir_percents(struct model *md, struct dir_percents percents)
+{
+	md->cl.dir_percents = percents;
+}
+
 void model_set_dir_sizes(struct model *md, const struct dir_size *sizes, size_t n)
 {
 	md->cl.dir_sizes = sizes;

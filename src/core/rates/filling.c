@@ -221,7 +221,7 @@ static void judge_samples(
 	outlook.left = times[PRESENT];
 	memcpy(outlook.by_sample, times, sizeof(outlook.by_sample));
 	qsort(outlook.by_sample, (size_t)outlook.n_samples, sizeof(dur_ms), time_cmp);
-	dir->alarm = dir_alarm_of(dir, &outlook);
+	dir->alarm = dir_alarm_of(cl, dir, &outlook);
 	for (int i = PRESENT; i >= 0; i--) {
 		if (dir->alarm.by_time != DIR_FINE && times[i] == dir->alarm.left && !dir->filler)
 			dir->filler = main_topic(&futures[i], times[i]);
@@ -238,13 +238,13 @@ static void judge_dir(const struct cluster *cl, const struct broker *br, struct 
 
 	dir->filler = NULL;
 	if (usable < 0 || (!is_short && dir->last_alarm.by_time == DIR_FINE)) {
-		dir->alarm = dir_alarm_of(dir, NULL);
+		dir->alarm = dir_alarm_of(cl, dir, NULL);
 		return;
 	}
 	if (future->to_copy > 0)
 		room = least(usable, room + (double)dir_leaving_bytes(cl, br, dir));
 	if (room < 0)
-		dir->alarm = dir_alarm_of(dir, &(struct dir_outlook){ .overflows = true });
+		dir->alarm = dir_alarm_of(cl, dir, &(struct dir_outlook){ .overflows = true });
 	else
 		judge_samples(cl, br, dir, room);
 }

@@ -11,24 +11,22 @@ enum { MINUTE_MS = 60000, HOUR_MS = 60 * MINUTE_MS, IMMINENT_MS = 2 * MINUTE_MS 
 enum { SAMPLES_TO_BEGIN = 3, SAMPLES_TO_LAST = 2 };
 
 static const struct {
-	struct {
-		int percent, time;
-	} begins, lasts;
+	int percent;
+	int begins, lasts; /* with this time left */
 } limits[] = {
-	[DIR_WARNING] = { .begins = { .percent = 95, .time = HOUR_MS },
-		.lasts = { .percent = 94, .time = DIR_ALARM_HORIZON_MS } },
-	[DIR_CRITICAL] = { .begins = { .percent = 99, .time = 15 * MINUTE_MS },
-		.lasts = { .percent = 98, .time = 22 * MINUTE_MS } },
+	[DIR_WARNING] = { .percent = 95, .begins = HOUR_MS, .lasts = DIR_ALARM_HORIZON_MS },
+	[DIR_CRITICAL] = { .percent = 99, .begins = 15 * MINUTE_MS, .lasts = 22 * MINUTE_MS },
 };
 
 /* ---- the rule ---- */
 
-static enum dir_level level_by_use(int percent, enum dir_level before)
+static enum dir_level level_by_use(struct dir_percents given, int percent, enum dir_level before)
 {
 	for (enum dir_level level = DIR_CRITICAL; level > DIR_FINE; level--) {
-		bool lasts = before >= level && percent >= limits[level].lasts.percent;
+		int from = given.of[level] > 0 ? given.of[level] : limits[level].percent;
+		bool lasts = before >= level && percent >= from - 1;
 
-		if (lasts || percent >= limits[level].begins.percent)
+		if (lasts || percent >= from)
 			return level;
 	}
 	return DIR_FINE;
@@ -53,15 +51,16 @@ static enum dir_level level_by_time(const struct dir_outlook *outlook, enum dir_
 	dur_ms possible = confirmed_time(outlook, SAMPLES_TO_LAST);
 
 	for (enum dir_level level = DIR_CRITICAL; level > DIR_FINE; level--) {
-		bool lasts = before >= level && possible <= limits[level].lasts.time;
+		bool lasts = before >= level && possible <= limits[level].lasts;
 
-		if (lasts || (may_begin && certain <= limits[level].begins.time))
+		if (lasts || (may_begin && certain <= limits[level].begins))
 			return level;
 	}
 	return DIR_FINE;
 }
 
-struct dir_alarm dir_alarm_of(const struct disk_dir *dir, const struct dir_outlook *outlook)
+struct dir_alarm dir_alarm_of(
+	const struct cluster *cl, const struct disk_dir *dir, const struct dir_outlook *outlook)
 {
 	struct disk_space space = disk_dir_space(dir);
 	struct dir_alarm alarm = { 0 };
@@ -71,14 +70,14 @@ struct dir_alarm dir_alarm_of(const struct disk_dir *dir, const struct dir_outlo
 		return alarm;
 	if (space.usable < space.total)
 		alarm.percent = disk_percent(space.total - space.usable, space.total);
-	alarm.by_use = level_by_use(alarm.percent, dir->last_alarm.by_use);
+	alarm.by_use = level_by_use(cl->dir_percents, alarm.percent, dir->last_alarm.by_use);
 	if (outlook)
 		alarm.by_time = level_by_time(outlook, dir->last_alarm.by_time);
 	if (alarm.by_time == DIR_FINE)
 		return alarm;
 	alarm.overflows = outlook->overflows;
 	alarm.left = outlook->left;
-	if (!alarm.overflows && alarm.left > limits[alarm.by_time].lasts.time) /* writes pause */
+	if (!alarm.overflows && alarm.left > limits[alarm.by_time].lasts) /* writes pause */
 		alarm.left = confirmed_time(outlook, SAMPLES_TO_LAST);
 	return alarm;
 }
