@@ -3,13 +3,25 @@
 # Prometheus alert rules. List this file under rule_files in prometheus.yml.
 # The times assume that this runs every minute, in the folder of node_exporter's textfile collector:
 #
-#   kafops status --cluster prod-eu --output prometheus >kafops.tmp; mv kafops.tmp kafops.prom
+#   kafops status --cluster prod-eu --sample 30s --output prometheus >kafops.tmp
+#   mv kafops.tmp kafops.prom
+#
+# Without --sample, kafops can't tell when a disk will be full.
+# If your scrape job sets a label `cluster` too, give it `honor_labels: true`. Otherwise Prometheus
+# renames the label of kafops to `exported_cluster`.
 
 groups:
   - name: kafops
     rules:
+      # An unknown status doesn't end this alert, because the whole cluster may be down.
+      # If the status is missing, each rule keeps the last one for an hour.
       - alert: KafkaCritical
-        expr: kafops_status == 2
+        expr: |
+          last_over_time(kafops_status[1h]) == 2
+          or (
+            last_over_time(kafops_status[1h]) == 3
+            and ignoring (alertname, alertstate, severity) ALERTS{alertname="KafkaCritical"}
+          )
         for: 2m
         labels: {severity: critical}
         annotations:
@@ -17,7 +29,7 @@ groups:
 
       # This covers every level, so that a status that keeps changing also raises an alert.
       - alert: KafkaNotOk
-        expr: kafops_status > 0
+        expr: last_over_time(kafops_status[1h]) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -25,7 +37,7 @@ groups:
 
       # The whole cluster may be down.
       - alert: KafkaUnknown
-        expr: kafops_status == 3
+        expr: last_over_time(kafops_status[1h]) == 3
         for: 5m
         labels: {severity: critical}
         annotations:

@@ -30,6 +30,38 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 3m
         exp_samples: [{labels: '{alertname="KafkaCritical"}', value: 1}]
+  - name: a fault stays critical when all brokers die
+    interval: 1m
+    input_series:
+      - {series: 'kafops_status{cluster="a"}', values: 2 2 2 3 3 3}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples: [{labels: '{alertname="KafkaCritical"}', value: 1}]
+  - name: a fault stays critical when the status is missing
+    interval: 1m
+    input_series:
+      - {series: 'kafops_status{cluster="a"}', values: 2 2 2 stale}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples: [{labels: '{alertname="KafkaCritical"}', value: 1}]
+  - name: a better status ends it
+    interval: 1m
+    input_series:
+      - {series: 'kafops_status{cluster="a"}', values: 2 2 2 3 1}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+  - name: a short unknown status raises no alert
+    interval: 1m
+    input_series:
+      - {series: 'kafops_status{cluster="a"}', values: 0 3 3 3 3}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
   - name: a changing status raises an alert
     interval: 1m
     input_series:
