@@ -168,6 +168,7 @@ struct disks {
 	/* By the model; see core/rates/rates.h. */
 	mono_ms seen;
 	dur_ms apart;                /* from the answer before */
+	uint64_t position, earlier_position; /* in the transitions, at this answer and at the one before */
 	int n_samples;               /* in each of `growing` */
 	struct rate_gauge idle;            /* of each replica that isn't in `growing` */
 	struct replica_growth *growing;

@@ -22,6 +22,8 @@ struct size_comparison {
 	const char *topic;                /* of the last lookup */
 	const struct topic *tp;
 
+	bool *has_joined; /* for each replica of `last`; see find_joined */
+
 	/* Of the replicas that reassignments add to the broker. */
 	int64_t copied;
 	bool has_copy, has_throttle;
@@ -234,6 +236,8 @@ static void sample_replica(
 	if (growth.is_copy || was_copy)
 		count_backfill(cmp, re, gain);
 	/* A copy is faster than the producers, so its samples say nothing about them. */
+	if (gain != 0 && cmp->has_joined[was - cmp->last->replicas])
+		was_copy = true;
 	if (was_copy && !growth.is_copy)
 		growth.gauge = (struct rate_gauge){ 0 };
 	else if (gain >= 0)
@@ -315,6 +319,32 @@ static void mark_copies(struct size_comparison *cmp)
 	}
 }
 
+/* A replica that joined its ISR after the last request may have been a partial copy in the answer.
+ */
+static bool *find_joined(const struct cluster *cl, const struct broker *br)
+{
+	const struct disks *last = br->disks;
+	bool *has_joined = mem_array(last->n_replicas + 1, sizeof(*has_joined));
+	wall_ms asked = { br->disks_seen.ms - last->round_trip };
+	uint64_t position = last->earlier_position;
+	const struct transition *tr;
+
+	while ((tr = transitions_next(&cl->transitions, &position))) {
+		bool is_join = tr->kind == TRANSITION_ISR &&
+			ids_has(tr->after.ids, tr->after.n_ids, br->id) &&
+			!ids_has(tr->before.ids, tr->before.n_ids, br->id);
+
+		if (!is_join || tr->at.ms <= asked.ms)
+			continue;
+		const struct disk_replica *re =
+			disks_replica(last, tr->topic, tr->partition, false);
+
+		if (re)
+			has_joined[re - last->replicas] = true;
+	}
+	return has_joined;
+}
+
 void rates_take_sizes(
 	const struct cluster *cl, const struct broker *br, struct disks *fresh, mono_ms seen)
 {
@@ -322,8 +352,10 @@ void rates_take_sizes(
 	struct size_comparison cmp = { .cl = cl, .broker = br->id, .last = last, .fresh = fresh };
 
 	fresh->seen = seen;
+	fresh->position = cl->transitions.end;
 	if (!last)
 		return;
+	fresh->earlier_position = last->position;
 	fresh->copy_speed.highest = last->copy_speed.highest;
 	if (last->was_unreachable || last->broker_returned.ms || seen.ms < last->seen.ms) {
 		mark_copies(&cmp);
@@ -335,7 +367,9 @@ void rates_take_sizes(
 		fresh->n_samples++;
 	fresh->idle = last->idle;
 	gauge_add(&fresh->idle, 0, fresh->apart);
+	cmp.has_joined = find_joined(cl, br);
 	sample_replicas(&cmp);
+	mem_free(&cmp.has_joined);
 	measure_copies(&cmp);
 	if (br->under_followers > 0)
 		measure_backfill(&cmp);

@@ -25,6 +25,7 @@ static const struct cluster *cl;
 static int64_t volume, segment, kept; /* the last two in records; `kept` 0: all */
 
 static int64_t other_volume, copied; /* of a second log dir, to which partition 0 moves */
+static dur_ms round_trip;
 
 static void report_sizes(void)
 {
@@ -51,6 +52,7 @@ static void report_sizes(void)
 			disks_add_replica(ev->u.disks, 0, true, copied, 1);
 		}
 		disks_finish(ev->u.disks);
+		ev->u.disks->round_trip = round_trip;
 		model_apply(fl->fx->md, ev);
 	}
 }
@@ -87,7 +89,7 @@ static int set_up(void **unused)
 	fl->need.topics = &topic;
 	fl->need.n_topics = 1;
 	volume = 3000 * MB;
-	kept = other_volume = copied = 0;
+	kept = other_volume = copied = round_trip = 0;
 	configure(300, "");
 	return 0;
 }
@@ -186,6 +188,43 @@ static void a_deleted_segment_and_a_new_leader_change_no_rate(void **unused)
 		assert_near(bytes().per_s, 300000);
 		assert_near(records(), 300);
 	}
+}
+
+static void begin_copy_on_broker_2(void)
+{
+	fixture_said(fl->fx,
+		"lives 1 2\n"
+		"says orders 0 leader=1 replicas=1,2 isr=1,2\n"
+		"says orders 1 leader=1 replicas=1,2 isr=1\n"
+		"says orders 2 leader=1 replicas=1,2 isr=1,2\n"
+		"metadata 1 all controller=1");
+}
+
+static void assert_rest_of_copy_is_no_write(void)
+{
+	fl->end[1] += 50000;
+	watch(10);
+	assert_in_range((int64_t)cl->brokers[1]->disks->led_per_s, 0, 100000);
+	watch(10);
+	assert_near(cl->brokers[1]->disks->led_per_s, 100000);
+}
+
+static void a_copy_that_ends_after_the_first_report_is_no_write(void **unused)
+{
+	begin_copy_on_broker_2();
+	watch(10);
+	flow_leaders(fl, 2, 1);
+	assert_rest_of_copy_is_no_write();
+}
+
+static void a_copy_that_ends_while_a_report_travels_is_no_write(void **unused)
+{
+	round_trip = 2000;
+	begin_copy_on_broker_2();
+	watch(30);
+	flow_leaders(fl, 2, 1);
+	report_sizes();
+	assert_rest_of_copy_is_no_write();
 }
 
 static void bytes_are_estimated_if_each_sample_hides_a_deletion(void **unused)
@@ -456,6 +495,8 @@ UNIT_MAIN()
 		TEST(a_sample_keeps_a_burst_until_it_restarts),
 		TEST(a_run_knows_the_writes_of_a_leader_that_was_unreachable),
 		TEST(a_deleted_segment_and_a_new_leader_change_no_rate),
+		TEST(a_copy_that_ends_after_the_first_report_is_no_write),
+		TEST(a_copy_that_ends_while_a_report_travels_is_no_write),
 		TEST(bytes_are_estimated_if_each_sample_hides_a_deletion),
 		TEST(a_disk_fills_at_the_rate_of_all_its_replicas),
 		TEST(a_disk_needs_a_size),
