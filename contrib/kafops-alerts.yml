@@ -14,12 +14,12 @@ groups:
   - name: kafops
     rules:
       # An unknown status doesn't end this alert, because the whole cluster may be down.
-      # If the status is missing, each rule keeps the last one for an hour.
+      # If the status is missing, the alert lasts until KafopsAbsent has fired.
       - alert: KafkaCritical
         expr: |
-          last_over_time(kafops_status[1h]) == 2
+          kafops_status == 2
           or (
-            last_over_time(kafops_status[1h]) == 3
+            last_over_time(kafops_status[10m]) >= 2
             and ignoring (alertname, alertstate, severity) ALERTS{alertname="KafkaCritical"}
           )
         for: 2m
@@ -29,7 +29,7 @@ groups:
 
       # This covers every level, so that a status that keeps changing also raises an alert.
       - alert: KafkaNotOk
-        expr: last_over_time(kafops_status[1h]) > 0
+        expr: kafops_status > 0
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -37,7 +37,7 @@ groups:
 
       # The whole cluster may be down.
       - alert: KafkaUnknown
-        expr: last_over_time(kafops_status[1h]) == 3
+        expr: kafops_status == 3
         for: 5m
         labels: {severity: critical}
         annotations:
