@@ -61,6 +61,7 @@ enum problem_kind {
 	PROBLEM_STATE_DIFFERS,        /* leader or ISR in metadata differ from the state node for longer than a few polls */
 	PROBLEM_DIR_OFFLINE,          /* a broker can't use one of its log dirs (error 56): what ZooKeeper assigns to it may be there */
 	PROBLEM_DUPLICATE_FUTURE,     /* two future logs of one partition on one broker, or a future one in the dir of the current one */
+	PROBLEM_UNCOMPACTED,          /* a broker without a log cleaner has a much larger replica than the others */
 	PROBLEM_THROTTLE_LEFT,        /* a replication throttle that no move needs */
 	PROBLEM_KINDS
 };

@@ -326,12 +326,70 @@ static void scan_refused(const struct problem_scan *scan, const struct broker *b
 		si.is_harmless ? "broker" : "leader", br->disks->dirs[dr->dir].path);
 }
 
+/* ---- a broker that doesn't compact ---- */
+
+static bool has_cleaner(const struct broker *br)
+{
+	return !str_same(broker_setting(br, "log.cleaner.enable"), "false");
+}
+
+/* An unread config counts, because a command reads only few of them. */
+static bool may_be_compacted(const struct topic *tp, const struct broker *br)
+{
+	const char *policy = topic_log_setting(tp, br, "log.cleanup.policy");
+
+	return !fact_is_known(&tp->config_fact) || policy == NULL || strstr(policy, "compact") != NULL;
+}
+
+static void scan_uncompacted(const struct problem_scan *scan, const struct broker *br, const struct disk_replica *dr)
+{
+	enum { TIMES_LARGER = 5, LEAST_BYTES = 1 << 20 };
+
+	if (dr->size_bytes < LEAST_BYTES || dr->is_future || dr->is_orphan)
+		return;
+	const struct topic *tp = cluster_topic_find(scan->cl, dr->topic);
+	const struct partition *pt = topic_partition_find(tp, dr->partition);
+	int64_t largest = -1;
+
+	for (size_t i = 0; pt != NULL && i < pt->n_isr; i++) {
+		const struct broker *other = cluster_broker_find(scan->cl, pt->isr[i]);
+		const struct disk_replica *copy = cluster_disk_replica(scan->cl, pt->isr[i], dr->topic, dr->partition, false, NULL);
+
+		if (copy != NULL && copy->size_bytes > largest && has_cleaner(other))
+			largest = copy->size_bytes;
+	}
+	if (largest <= 0 || dr->size_bytes / TIMES_LARGER < largest || !may_be_compacted(tp, br))
+		return;
+	struct sighting si = replica_sighting(PROBLEM_UNCOMPACTED, br, dr);
+
+	problems_see(scan->tr, &si, "The broker has log.cleaner.enable=false. Its replica has %s, and those of brokers that compact have at most %s.",
+		UNITS_BYTES(dr->size_bytes), UNITS_BYTES(largest));
+}
+
+static void scan_cleaners(const struct problem_scan *scan)
+{
+	const struct cluster *cl = scan->cl;
+	bool has_any = false;
+
+	for (size_t i = 0; i < cl->n_brokers && !has_any; i++)
+		has_any = has_cleaner(cl->brokers[i]);
+	for (size_t i = 0; has_any && i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+
+		if (!br->up || br->disks == NULL || has_cleaner(br))
+			continue;
+		for (size_t j = 0; j < br->disks->n_replicas; j++)
+			scan_uncompacted(scan, br, &br->disks->replicas[j]);
+	}
+}
+
 void scan_disks(const struct problem_scan *scan)
 {
 	const struct cluster *cl = scan->cl;
 
 	scan_lost(scan);
 	scan_ids(scan);
+	scan_cleaners(scan);
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
 		const struct disks *ds = br->disks;

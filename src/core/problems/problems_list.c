@@ -60,7 +60,7 @@ static struct found *cause_of(const struct sorted *so, const struct found *fo)
 		struct found *by = so->causes[i];
 		const struct problem_rule *rule = &problem_rules[by->kind];
 
-		if ((rule->causes & 1u << fo->kind) != 0 && (rule->join != JOIN_BROKER || by->broker == fo->broker))
+		if ((rule->causes & UINT64_C(1) << fo->kind) != 0 && (rule->join != JOIN_BROKER || by->broker == fo->broker))
 			return by;
 	}
 	return NULL;

@@ -57,7 +57,7 @@ struct problem_rule {
 	dur_ms hold;         /* at least so long after it was found */
 	int32_t answers;     /* and in so many answers of a broker in a row; 0: it doesn't come from a broker */
 	bool by_controller;  /* restarts when the controller changes */
-	uint32_t causes;     /* 1 << kind: what it causes is a part of it */
+	uint64_t causes;     /* 1 << kind: what it causes is a part of it */
 	const char *many;    /* what is wrong, of several; {n} is their number */
 	struct problem_advice advice;
 };

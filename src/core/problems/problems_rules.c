@@ -13,7 +13,7 @@
 
 enum { SECOND = 1000, MINUTE = 60000 };
 
-#define KIND(kind) (1u << PROBLEM_##kind)
+#define KIND(kind) (UINT64_C(1) << PROBLEM_##kind)
 /* What stays as it is while no controller works. */
 #define WITHOUT_CONTROLLER (KIND(CONTROLLER_DIFFERS) | KIND(NO_ELECTION) | KIND(ZOMBIE_REASSIGNMENT) | KIND(NO_STATE_NODES) | \
 	KIND(MARKER_WITHOUT_TOPIC) | KIND(METADATA_LISTS_GONE) | KIND(METADATA_MISSES) | KIND(STATE_DIFFERS) | KIND(REPLICA_REFUSED))
@@ -311,6 +311,14 @@ const struct problem_rule problem_rules[PROBLEM_KINDS] = {
 			.mends = "First check for offline partitions: this dir may hold the only copy of their records. If so, save the dir before you replace the "
 			"disk. Then look for the disk error in the broker's server.log, repair and mount the disk or mount an empty one, and restart the "
 			"broker. It copies what is missing from the leaders. Partitions without another in-sync replica are offline during the restart.",
+		},
+	},
+	[PROBLEM_UNCOMPACTED] = {
+		.name = "replica not compacted", .names = "replicas not compacted", .group = GROUP_DISKS, .join = JOIN_BROKER,
+		.many = "Broker {broker} has log.cleaner.enable=false, and {n} replicas that are much larger than on other brokers.",
+		.advice = {
+			.next = "The broker's replicas of compacted topics keep growing.",
+			.mends = "Remove log.cleaner.enable=false from the broker's server.properties. Restart the broker while no partition is under-replicated.",
 		},
 	},
 	[PROBLEM_DUPLICATE_FUTURE] = {
