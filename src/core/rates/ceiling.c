@@ -56,11 +56,11 @@ double segment_size(const struct retention *limits, double per_s)
 
 /* ---- compaction ---- */
 
-/* No two cleanings begin at the same size, and a report misses the last writes before one. */
+/* Cleanings can begin a segment apart, and a report misses the last writes before one. */
 static bool is_below_last_peak(const struct growing_log *log)
 {
 	const struct retention_watch *watch = &log->growth->retention;
-	double margin = (double)watch->peak / 10 +
+	double margin = least(segment_size(&log->limits, log->per_s), (double)watch->peak / 2) +
 		written_in(log->per_s, CLEANER_PAUSE_MS + log->br->disks->apart);
 
 	return watch->is_cycling && log->size <= (double)watch->peak + margin;

@@ -43,6 +43,25 @@ static const struct log_dates *dates_after_excuse(const struct growing_log *log,
 	return dates;
 }
 
+/* A deletion that is smaller than the writes of its sample only lowers that sample. */
+static double highest_rate(const struct growing_log *log)
+{
+	double per_s = log->per_s;
+
+	for (int i = 0; i < DISK_SAMPLES; i++)
+		per_s = most(per_s, (double)log->growth->samples[i]);
+	return per_s;
+}
+
+/* A segment that was closed by time, at a lower rate, can be much smaller than a new one. */
+static bool may_hide_deletion(const struct growing_log *log)
+{
+	double missing_per_s = highest_rate(log) - (double)log->growth->samples[0];
+
+	return written_in(missing_per_s, log->br->disks->apart) >
+		segment_size(&log->limits, log->per_s) / 8;
+}
+
 /* The log's first offset on the disk, or a later one. */
 static double local_start(const struct growing_log *log, const struct log_dates *dates)
 {
@@ -52,7 +71,7 @@ static double local_start(const struct growing_log *log, const struct log_dates 
 
 	if (!log->is_tiered)
 		return (double)dates->range.start;
-	double n_local = certain_share * log->size / log->per_s * records_per_s;
+	double n_local = certain_share * log->size / highest_rate(log) * records_per_s;
 	double start = (double)larger(log->offsets->range.end, dates->range.end) - n_local;
 
 	if (known > 0)
@@ -94,7 +113,9 @@ static void note_local_offset(const struct growing_log *log)
 	struct retention_watch *watch = &log->growth->retention;
 	const struct log_dates *dates = dates_after_excuse(log, 0);
 
-	if (dates && watch->local_offset == 0 && log->size < (double)log->limits.local.bytes)
+	if (!dates || may_hide_deletion(log))
+		watch->local_offset = 0;
+	else if (watch->local_offset == 0 && log->size < (double)log->limits.local.bytes)
 		watch->local_offset = dates->v[0].offset;
 }
 

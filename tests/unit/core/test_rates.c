@@ -193,7 +193,8 @@ static void a_deleted_segment_and_a_new_leader_change_no_rate(void **unused)
 static void begin_copy_on_broker_2(void)
 {
 	fixture_said(fl->fx,
-		"lives 1 2\n"
+		"asked\nlives 1 2\n"
+		"says " OFFSETS_TOPIC " 0 leader=1 replicas=1,2 isr=1,2\n"
 		"says orders 0 leader=1 replicas=1,2 isr=1,2\n"
 		"says orders 1 leader=1 replicas=1,2 isr=1\n"
 		"says orders 2 leader=1 replicas=1,2 isr=1,2\n"
@@ -437,6 +438,28 @@ static void a_copy_counts_by_its_remaining_bytes(void **unused)
 	assert_int_equal(level_after_sample(0), HEALTH_CRITICAL);
 }
 
+static void a_broker_is_read_often_only_while_a_disk_may_fill(void **unused)
+{
+	flow_pass(fl, 1000);
+	volume = 500 * MB;
+	level_after_sample(0);
+	assert_true(broker_is_nearly_full(cl->brokers[0])); /* 60 %, without a rate */
+	level_after_sample(0);
+	assert_false(broker_is_nearly_full(cl->brokers[0]));
+	level_after_sample(100);
+	assert_true(broker_is_nearly_full(cl->brokers[0]));
+}
+
+static void only_a_disk_that_is_short_of_room_costs_searches(void **unused)
+{
+	fl->need.facts = NEED_RATES;
+	watch(100);
+	assert_int_equal(fl->n_subjects[TRAFFIC_BY_TIME], 0);
+	volume = 500 * MB;
+	watch(200);
+	assert_int_equal(fl->n_subjects[TRAFFIC_BY_TIME], FLOW_PARTITIONS * (LOG_DATES + 1));
+}
+
 /* ---- retention that doesn't work ---- */
 
 static void assert_grows_as_measured(void)
@@ -514,6 +537,8 @@ UNIT_MAIN()
 		TEST(a_time_that_hovers_does_not_flap),
 		TEST(a_percentage_that_hovers_does_not_flap),
 		TEST(a_copy_counts_by_its_remaining_bytes),
+		TEST(a_broker_is_read_often_only_while_a_disk_may_fill),
+		TEST(only_a_disk_that_is_short_of_room_costs_searches),
 		TEST(a_log_that_stays_past_its_size_grows_as_measured),
 		TEST(a_log_that_stays_past_its_time_grows_as_measured),
 		TEST(a_short_sample_only_suspects_retention),
