@@ -112,10 +112,12 @@ static void note_local_offset(const struct growing_log *log)
 {
 	struct retention_watch *watch = &log->growth->retention;
 	const struct log_dates *dates = dates_after_excuse(log, 0);
+	bool is_fresh = dates && dates->at.ms == log->cl->traffic->begun.ms;
 
-	if (!dates || may_hide_deletion(log))
+	if (may_hide_deletion(log))
 		watch->local_offset = 0;
-	else if (watch->local_offset == 0 && log->size < (double)log->limits.local.bytes)
+	else if (is_fresh && watch->local_offset == 0 &&
+		log->size < (double)log->limits.local.bytes)
 		watch->local_offset = dates->v[0].offset;
 }
 
