@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/cluster/health.h"
 #include "core/cluster/types/ids.h"
+#include "core/configs/configs.h"
 #include "problems_parts.h"
 #include "core/reassign/plan_facts.h"
 
@@ -338,7 +339,7 @@ static bool may_be_compacted(const struct topic *tp, const struct broker *br)
 {
 	const char *policy = topic_log_setting(tp, br, "log.cleanup.policy");
 
-	return !fact_is_known(&tp->config_fact) || policy == NULL || strstr(policy, "compact") != NULL;
+	return !fact_is_known(&tp->config_fact) || policy == NULL || config_has_word(policy, "compact");
 }
 
 static void scan_uncompacted(const struct problem_scan *scan, const struct broker *br, const struct disk_replica *dr)
