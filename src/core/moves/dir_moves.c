@@ -5,7 +5,7 @@
 #include "core/throttles/throttle.h"
 #include "moves_parts.h"
 
-enum { STALL_MS = 60000 };
+enum { STALL_MS = 25000 }; /* a throttled copy grows at least every 11 s */
 
 static void follow(struct moves *all, struct move *mv, bool has_offline_dir)
 {

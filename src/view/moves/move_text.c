@@ -100,6 +100,13 @@ static const struct move_advice kept_down = { "broker @ is down",
 static const struct move_advice dirs_down = { "broker @ is down", "Broker @ is down.",
 	"When broker @ starts, it continues with the data that is on its disk.",
 	"Start broker @." };
+static const struct move_advice dirs_failed = { "no progress on @",
+	"The copy on broker @ doesn't grow. The broker has probably given it up after an error, "
+	"such as \"Offset mismatch for the future replica\" in its server.log.",
+	"The broker doesn't retry a failed copy, even if you request the same move again.",
+	"Restart broker @, which continues its moves. " CHECK_RESTART
+	" Or move the replica to its current log dir, then to the target log dir. That can turn "
+	"off its retention until the next restart." };
 static const struct move_advice no_controller = { "no controller",
 	"All target replicas are in sync, but no controller is known.",
 	"The next controller ends the move.", "Press 1 to check the controller." };
@@ -188,9 +195,7 @@ static struct move_advice blocker_advice(
 	if (mv->blocker == MOVE_BROKER_DOWN && !ids_has(mv->adding.v, mv->adding.n, id))
 		ad = move_is_between_dirs(mv) ? dirs_down : kept_down;
 	if (move_is_between_dirs(mv) && mv->blocker == MOVE_NO_GROWTH)
-		ad.help = "Check the throttle and server.log of broker @. To copy again from the "
-			  "start, move the replica to its current log dir, then to the target log "
-			  "dir.";
+		ad = dirs_failed;
 	if (may_exceed_segment(cl, mv))
 		ad = small_segments;
 	if (may_wait_for_remote(cl, mv))

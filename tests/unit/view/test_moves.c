@@ -399,6 +399,32 @@ static void a_stalled_dir_move_has_no_end(void **state)
 	assert_shows(&move_list, "0 ? stuck 4m: no progress");
 }
 
+static const struct move *future_after_10_s(int size)
+{
+	int64_t end = fx->at + 10000;
+
+	report(arena_printf(ar,
+		"link 1 up\ndir /d1\nholds orders 0 size=900\n"
+		"dir /d2\nholds orders 0 size=%d future\ndisks 1\n",
+		size));
+	return after(end - fx->at);
+}
+
+static void a_failed_dir_move_is_stuck_within_the_advised_sample(void **state)
+{
+	load("fixture-a.zktree");
+	for (int i = 0; i < 3; i++)
+		assert_int_equal(future_after_10_s(0)->phase, MOVE_SUBMITTED);
+	assert_int_equal(future_after_10_s(0)->phase, MOVE_STUCK);
+}
+
+static void a_dir_move_that_pauses_for_its_throttle_is_not_stuck(void **state)
+{
+	load("fixture-a.zktree");
+	for (int i = 0; i < 8; i++)
+		assert_int_equal(future_after_10_s(100 + i / 2)->phase, MOVE_COPYING);
+}
+
 static void a_cancelled_dir_move_is_not_done(void **state)
 {
 	load("fixture-a.zktree");
@@ -1434,6 +1460,8 @@ static const struct CMUnitTest tests[] = {
 	TEST(only_a_deleted_topic_is_removed),
 	TEST(a_dir_move_survives_an_offline_target),
 	TEST(a_stalled_dir_move_has_no_end),
+	TEST(a_failed_dir_move_is_stuck_within_the_advised_sample),
+	TEST(a_dir_move_that_pauses_for_its_throttle_is_not_stuck),
 	TEST(a_cancelled_dir_move_is_not_done),
 	TEST(a_copy_behind_another_is_queued),
 	TEST(a_move_names_its_run),
