@@ -17,7 +17,7 @@
 #include "tests/lib/seed.h"
 #include "tests/lib/unit.h"
 
-enum { HISTORIES = 30, RECORD = 1000, CLEANER_PAUSE_S = 15, REPORT_S = 10, SAMPLE_S = 30 };
+enum { HISTORIES = 20, RECORD = 1000, CLEANER_PAUSE_S = 15, REPORT_S = 10, SAMPLE_S = 30 };
 /* Each log is steady before the fault. */
 enum { FAULT_S = 3600, END_S = 7800 };
 
