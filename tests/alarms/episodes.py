@@ -8,8 +8,9 @@ import time
 from dataclasses import dataclass, field
 
 import routine
-from faults import FAULTS, Fault, Hanging
-from tap import happens
+from faults import FAULTS, CannotCopy, Fault, Hanging, Killed
+from relays import SlowProxy
+from tap import happens, wait
 from watchers import Account, Console, Recorder, StatusLoop
 
 ALARM_SECONDS = 60
@@ -17,6 +18,7 @@ SILENT_SECONDS = 5  # until a console says that a broker doesn't answer
 POLL_SECONDS = 1.5  # a watcher that polls sees the end of the work by then
 # The history joins changes that are closer, so a fault keeps this distance from routine work.
 APART_SECONDS = 3
+SLOW_SECONDS = 10  # a watcher on a slow link sees a change by then
 
 
 @dataclass
@@ -25,9 +27,11 @@ class Episode:
     begin: float = field(default_factory=time.time)
     fault: Fault = None
     injected: float = 0
+    known: float = 0  # when Kafka had shrunk an ISR; only on a slow link
     repaired: float = 0  # when the repair began
     recovered: float = 0
     missed_by: list = field(default_factory=list)
+    wrong_answers: list = field(default_factory=list)
     bystanders: set = field(default_factory=set)  # see judge.py
     delays: dict = field(default_factory=dict)  # by watcher: seconds to our alarm, and to the release's
     has_head_start: bool = False  # of the release's console
@@ -37,6 +41,7 @@ class Generator:
     def __init__(self, cluster, source, random, stack):
         self.random, self.episodes = random, []
         self.account = Account(os.environ["KAFOPS"], source)
+        self.proxy = SlowProxy(cluster.servers)
         self.operator = routine.Operator(cluster, self.account, random)
         self.operator.set_up()
         stack.callback(lambda: self.operator.run and self.operator.run.kill())
@@ -46,9 +51,14 @@ class Generator:
         self.console.wait_healthy()
 
     def run(self, name):
-        """A name is routine work, or a fault with an optional -in-drain or -while-suspended."""
+        """A name is routine work, or a fault with an optional -in-drain or -while-suspended.
+
+        @narrow or @far at its end puts the watchers behind that link of relays.py.
+        """
         episode = Episode(name)
         self.episodes.append(episode)
+        name, _, link = name.partition("@")
+        self.use_link(link or None)
         self.operator.uses_kafops = self.random.random() < 0.5
         if self.operator.uses_kafops:
             episode.name += " by kafops"
@@ -58,6 +68,16 @@ class Generator:
             kind, variant = re.fullmatch(r"(.*?)(|-in-drain|-while-suspended)", name).groups()
             self.run_fault(episode, FAULTS[kind], variant)
         return episode
+
+    def use_link(self, link):
+        if link == self.proxy.link:
+            return
+        with self.status.sampling:
+            self.proxy.link = link
+            self.account.route = self.proxy.options()
+        self.console.restart()
+        self.recorder.restart()
+        self.console.wait_healthy()
 
     def run_routine(self, episode, work):
         watcher = self.random.choice([self.console, self.recorder])
@@ -72,14 +92,14 @@ class Generator:
         elif disturbance == "restarted":
             watcher.restart()
         self.operator.settle()
-        time.sleep(POLL_SECONDS)
+        time.sleep(SLOW_SECONDS if self.proxy.link else POLL_SECONDS)
 
     def run_fault(self, episode, kind, variant):
         operator = self.operator
         drained = operator.broker_to_drain()
         fault = kind(operator, self.random.choice([drained, self.random.choice(routine.BROKERS[1:])]))
-        episode.name += f", broker {fault.broker}"
         fault.prepare()
+        episode.name += f", broker {fault.broker}"
         if variant == "-in-drain":
             episode.name += f" while {drained} is drained"
             operator.start_slowly(operator.drain_plan(drained))
@@ -88,6 +108,7 @@ class Generator:
                 self.inject(episode, fault, [self.status])
         else:
             self.inject(episode, fault, [self.status, self.console])
+        episode.wrong_answers = fault.wrong_answers()
         episode.repaired = time.time()
         fault.repair()
         if variant == "-in-drain":
@@ -96,7 +117,7 @@ class Generator:
         operator.settle()
         self.status.wait_healthy()
         self.console.wait_healthy()
-        time.sleep(APART_SECONDS)
+        time.sleep(SLOW_SECONDS if self.proxy.link else APART_SECONDS)
         episode.recovered = time.time()
 
     @contextlib.contextmanager
@@ -117,7 +138,7 @@ class Generator:
 
     def timed_pairs(self, stack):
         """Our watchers and the release's. Consoles that start together poll at the same times."""
-        if not os.environ["RELEASE"]:
+        if not os.environ["RELEASE"] or self.proxy.link:
             return []
         ours = Account(self.account.program, self.account.source)
         release = Account(os.environ["RELEASE"], self.account.source)
@@ -130,10 +151,10 @@ class Generator:
                        for sample in watcher.between(episode.injected)[-3:])
 
         def is_recorded():
-            return fault.events[0] in self.recorder.output.read_text()[n_printed:]
+            return not fault.events or fault.events[0] in self.recorder.output.read_text()[n_printed:]
 
         def delay(watcher):
-            """An alarm that ends while the fault lasts was a false one, as the release has in a drain."""
+            """An alarm that ends while the fault lasts was a false one."""
             healthy = [sample.at for sample in watcher.between(episode.injected) if sample.is_healthy()]
             since = max(healthy, default=episode.injected)
             alarms = (sample for sample in watcher.between(since) if sample.is_alarm)
@@ -146,6 +167,9 @@ class Generator:
             with between_calls(pairs[1] if pairs and isinstance(fault, Hanging) else ()):
                 episode.fault, episode.injected = fault, time.time()
                 fault.inject()
+            if self.proxy.link and isinstance(fault, (Killed, CannotCopy)):
+                wait("a smaller ISR", lambda: not self.operator.is_settled())
+                episode.known = time.time()
             happens(lambda: all(map(shows_cause, watchers)) and all(delay(ours) for ours, _ in pairs),
                     ALARM_SECONDS)
             episode.missed_by = [watcher for watcher in watchers if not shows_cause(watcher)]

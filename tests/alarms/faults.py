@@ -1,19 +1,23 @@
 # SPDX-License-Identifier: Apache-2.0
 """Faults of one broker, and what kafops must say about each. In the patterns, @ is that broker."""
 
+import contextlib
+import re
 import subprocess
 import time
 
+import debugger
 from cluster import HOME, disks, sandbox
+from relays import ZooKeeperRelay
 from tap import wait
-from watchers import DISK_BYTES
+from watchers import DISK_BYTES, Account
 
 BROKER = r"Broker @ (?:\S+ )?"
 
 
 class Fault:
     cause = None  # a console and status must show it
-    lie = r"(?!)"  # they must not show it
+    lie = r"(?!)"  # they, the events and the report must not show it
     events = ()  # the history must have each kind for the broker
     broke = None  # in "What broke" of the report
 
@@ -26,6 +30,10 @@ class Fault:
 
     def prepare(self):
         """Routine work that the fault needs."""
+
+    def wrong_answers(self):
+        """Asks further questions while the fault lasts."""
+        return []
 
     def folder(self, broker):
         wait("the replica", lambda: (f"{self.topic}-0", broker) in disks())
@@ -42,6 +50,19 @@ class Killed(Fault):
 
     def repair(self):
         sandbox("start-broker", self.broker)
+
+
+class Stopped(Killed):
+    """A controlled shutdown takes no partition offline."""
+
+    lie = r"[1-9]\d* (partitions? )?(was |were )?offline|stuck leader election"
+
+    def prepare(self):
+        for topic in {topic for (topic, _), ids in self.cluster.assignment().items() if ids == [self.broker]}:
+            self.operator.delete(topic)
+
+    def inject(self):
+        sandbox("stop-broker", self.broker)
 
 
 class Hanging(Killed):
@@ -119,5 +140,57 @@ class CannotCopy(Fault):
         self.overwrite(b"a" * 8)
 
 
-FAULTS = {"killed": Killed, "hanging": Hanging, "failed-disk": FailedDisk, "full-disk": FullDisk,
-          "cannot-copy": CannotCopy}
+class HungController(Fault):
+    cause = r"no working controller|[Cc]ontroller.* (hangs|is hung)"
+    lie = r"is down"
+
+    def prepare(self):
+        self.broker = self.cluster.znode("/controller")["brokerid"]
+
+    def inject(self):
+        self.hold = contextlib.ExitStack()
+        self.hold.enter_context(debugger.held(self.broker, "controller-event-thread"))
+
+    def wrong_answers(self):
+        other = 2 if self.broker == 1 else 1
+        done = self.operator.account.run("safe-to-stop", other, "--accept", "tmp.*")
+        return [done.stdout] if done.returncode == 0 else []
+
+    def repair(self):
+        self.hold.close()
+
+
+class WithoutZooKeeper(Killed):
+    """The broker's session ends, and it goes on answering from its cache."""
+
+    RELAYED = 2
+    cause = BROKER + "(is down|runs, but)"
+
+    @classmethod
+    def start_relay(cls):
+        """Returns options for the sandbox. kafops counts on Kafka's default number of threads."""
+        cls.relay = ZooKeeperRelay()
+        return ("--set", f"{cls.RELAYED}:zookeeper.connect={cls.relay.address}",
+                "--set", f"{cls.RELAYED}:num.io.threads=8")
+
+    def prepare(self):
+        self.broker = self.RELAYED
+
+    def inject(self):
+        self.relay.is_open.clear()
+
+    def wrong_answers(self):
+        servers = self.cluster.servers.split(",")
+        servers.insert(0, servers.pop(self.broker - 1))
+        account = Account(self.operator.account.program, ("--bootstrap-server", ",".join(servers)))
+        text = account.run("status").stdout
+        return [] if re.search(self.pattern(self.cause), text) else [text]
+
+    def repair(self):
+        self.relay.is_open.set()
+
+
+BROKER_FAULTS = {"killed": Killed, "hanging": Hanging, "failed-disk": FailedDisk, "full-disk": FullDisk,
+                 "cannot-copy": CannotCopy}
+ZOOKEEPER_FAULTS = {"hung-controller": HungController, "without-zookeeper": WithoutZooKeeper}
+FAULTS = BROKER_FAULTS | ZOOKEEPER_FAULTS | {"stopped": Stopped}

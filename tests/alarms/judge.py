@@ -8,7 +8,7 @@ from collections import Counter
 from datetime import datetime, timezone
 
 from cluster import HOME
-from episodes import APART_SECONDS
+from episodes import APART_SECONDS, SLOW_SECONDS
 from tap import figure, note
 
 MOST_LATER_SECONDS = 2
@@ -48,6 +48,11 @@ def bystanders(episode):
             if episode.injected <= seconds(f"{at}Z") < episode.repaired:
                 dropped |= set(before.split(",")) - set(after.split(","))
     return set(map(int, dropped)) - {episode.fault.broker}
+
+
+def present(sample):
+    """Without the lines about earlier episodes."""
+    return re.sub(r"(?m)^.*(\d\d:\d\d:\d\d {2,}| from \d\d:\d\d| at \d\d:\d\d).*", "", sample.text)
 
 
 def compared_delays(episode):
@@ -96,10 +101,16 @@ class Judge:
         fault = episode.fault
         for watcher in episode.missed_by:
             self.error("missed alarms", episode.injected, watcher.between(0, episode.repaired)[-1].text)
+        for text in episode.wrong_answers:
+            self.error("missed alarms", episode.injected, text)
+        if episode.known:
+            for sample in self.generator.console.between(episode.known + SLOW_SECONDS, episode.repaired):
+                if re.match(r" HEALTHY .* live ", sample.text):
+                    self.error("late alarms", sample.at, sample.text)
         for watcher in self.watchers:
             for sample in watcher.between(episode.injected, episode.repaired):
                 blamed = {int("".join(groups)) for groups in BLAMED.findall(sample.text)}
-                if blamed - {fault.broker, *episode.bystanders} or re.search(fault.lie, sample.text):
+                if blamed - {fault.broker, *episode.bystanders} or re.search(fault.lie, present(sample)):
                     self.error("wrong causes", sample.at, sample.text)
         for name, (ours, release) in compared_delays(episode).items():
             if release and (not ours or ours > release + MOST_LATER_SECONDS):
@@ -114,11 +125,14 @@ class Judge:
             if counts[kind] == 0 or is_doubled:
                 self.error("wrong events", episode.injected, f"{counts[kind]} times {kind}")
         for event in self.events_between(episode.injected, episode.repaired):
-            if is_problem(event) and event["broker"] not in (fault.broker, None, *episode.bystanders):
+            is_of_other = event["broker"] not in (fault.broker, None, *episode.bystanders)
+            if (is_problem(event) and is_of_other) or re.search(fault.lie, event["text"]):
                 self.error("wrong events", episode.injected, f"{event['event']}: {event['text']}")
-        broke = self.report(episode.injected, episode.recovered)["cause"]
-        if not re.search(fault.pattern(fault.broke), broke):
-            self.error("wrong reports", episode.injected, broke)
+        report = self.report(episode.injected, episode.recovered)
+        text = "\n".join(report.values())
+        lacks_cause = fault.broke and not re.search(fault.pattern(fault.broke), report["cause"])
+        if lacks_cause or re.search(fault.lie, text):
+            self.error("wrong reports", episode.injected, text)
 
     def check_topics(self):
         """Each name is used once, so a second event about it is doubled or invented."""
@@ -161,7 +175,7 @@ class Judge:
     def print_delays(self):
         figure(f"  {'seconds to the alarm':66} console release  status release")
         differences = []
-        for episode in self.faults:
+        for episode in filter(lambda episode: episode.delays, self.faults):
             pairs = episode.delays.values()
             cells = [f"{delay:8.1f}" if delay else "    none" for pair in pairs for delay in pair]
             figure(f"  {episode.name:66}{''.join(cells)}")

@@ -3,9 +3,10 @@
 
 import json
 import re
+import subprocess
 import time
 
-from cluster import PLAN, disks, entry, log_dir, plan_text, sandbox
+from cluster import PLAN, SANDBOX, disks, entry, log_dir, plan_text, sandbox
 from tap import wait
 
 BROKERS = (1, 2, 3, 4)
@@ -29,11 +30,18 @@ class Operator:
         cluster.create("clicks", self.layout(24, 2))
         cluster.create("archive", [[1, 2], [3, 4], [2, 3], [4, 1]])
         cluster.must("fill", "archive", 4, 800)
+        if cluster.is_kraft:
+            self.enlarge_metadata()
         sandbox("produce", 20, "orders|clicks")
         sandbox("consume", "billing", "orders,clicks")
         wait("the group's topic", lambda: any(name == "__consumer_offsets-0" for name, _ in disks()))
         cluster.topics.append("__consumer_offsets")
         self.settle()
+
+    def enlarge_metadata(self):
+        """On KRaft, kafops polls more rarely from 50 kB on."""
+        lines = "".join(f"{f'wide{number}':x<240} 1 @1\n" for number in range(180))
+        subprocess.run([SANDBOX, "make"], input=lines, text=True, check=True)
 
     def layout(self, n_partitions, factor):
         return [self.random.sample(BROKERS, factor) for _ in range(n_partitions)]

@@ -27,14 +27,16 @@ else
     release=${ALARMS_RELEASE:-$(program_of $release_commit)} || bail_out "can't build $release_commit"
 fi
 declare -A pids
+tests=$top_srcdir/tests
 
 start_setup()
 {
     need_kafka "${1%-alone}"
     mkdir "$scratch/$1"
     env KAFOPS="${ALARMS_PROGRAM:-$KAFOPS}" RELEASE="$release" KAFOPS_SANDBOX_DIR="$scratch/$1/sandbox" \
-        PYTHONPATH="$top_srcdir/tests/plans" PROGRAM_ENV="$(printf '%s\n' "${harness_env[@]}")" \
-        python3 -B "$top_srcdir/tests/alarms/main.py" "$1" "${SEED:-1}" "${episodes[@]}" >"$scratch/$1.log" &
+        PYTHONPATH="$tests/plans:$tests/lib:$tests/peer:$tests/runs" \
+        PROGRAM_ENV="$(printf '%s\n' "${harness_env[@]}")" \
+        python3 -B "$tests/alarms/main.py" "$1" "${SEED:-1}" "${episodes[@]}" >"$scratch/$1.log" &
     pids[$1]=$!
 }
 

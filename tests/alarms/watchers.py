@@ -27,12 +27,16 @@ class Account:
 
     def __init__(self, program, source):
         self.program, self.source = program, source
+        self.route = ()  # options for the watchers only
         self.home = Path(tempfile.mkdtemp(prefix="home.", dir=HOME.parent))
         self.env = dict(line.split("=", 1) for line in os.environ["PROGRAM_ENV"].splitlines())
         self.env["HOME"] = str(self.home)
 
     def command(self, *args):
         return [self.program, *map(str, args), *self.source]
+
+    def watching(self):
+        return *DISK_SIZE, *self.route
 
     def spawn(self, *args, output=subprocess.PIPE):
         return subprocess.Popen(self.command(*args), env=self.env, text=True,
@@ -94,7 +98,7 @@ class StatusLoop(Sampler):
     name, pause = "status", 0.15
 
     def take(self):
-        done = self.account.run("status", *DISK_SIZE)
+        done = self.account.run("status", *self.account.watching())
         return Sample(time.time(), done.returncode != 0, done.stdout + done.stderr)
 
 
@@ -110,7 +114,7 @@ class Console(Sampler):
         self.raw = raw.open("rb")
         self.tmux("new-session", "-d", "-x", "160", "-y", "50", "bash", "--norc", "-i", ";",
                   "pipe-pane", "-O", f"cat >>{raw}")
-        self.type(shlex.join(account.command(*DISK_SIZE)))
+        self.start()
         super().__init__(account)
 
     def tmux(self, *args):
@@ -120,6 +124,9 @@ class Console(Sampler):
     def wait_shell(self, is_shown):
         wanted = "0\n" if is_shown else "1\n"
         wait("the terminal", lambda: self.tmux("display-message", "-p", "#{alternate_on}") == wanted)
+
+    def start(self):
+        self.type(shlex.join(self.account.command(*self.account.watching())))
 
     def type(self, line):
         self.tmux("send-keys", line, "Enter")
@@ -144,7 +151,7 @@ class Console(Sampler):
     def restart(self):
         self.tmux("send-keys", ":quit", "Enter")
         self.wait_shell(True)
-        self.type("!?log-dir-size?")
+        self.start()
 
     def stop(self):
         super().stop()
@@ -154,13 +161,12 @@ class Console(Sampler):
 class Recorder:
     def __init__(self, account):
         self.account, self.output = account, account.home / "events"
-        # Version 1.0 refuses the option.
-        self.size = DISK_SIZE if "--log-dir-size" in account.must("events", "--help") else ()
         self.start()
 
     def start(self):
         with self.output.open("w") as output:
-            self.process = self.account.spawn("events", "--watch", "--since", "0s", *self.size, output=output)
+            self.process = self.account.spawn("events", "--watch", "--since", "0s", *self.account.watching(),
+                                              output=output)
         wait("the recorder's snapshot", lambda: "snapshot" in self.output.read_text())
 
     def suspend(self):
