@@ -34,6 +34,9 @@ CAUSES = {
     r"stuck leader election|log dirs? offline|Controller \d+ is down|has elected no leader|AT RISK":
         lambda state: False,
 }
+EVENT_CLAIMS = {"broker-down": "Broker {broker} went down", "broker-up": "Broker {broker} was down",
+                "broker-silent": "Broker {broker} stopped answering",
+                "isr-shrunk": "Broker {broker} left the ISR: {partitions} under-replicated"}
 NEVER = ("data-lost", "dir-offline", "dir-full", "topic-recreated")
 # No history does one of these twice to the same broker or topic.
 ONCE = ("broker-down", "broker-up", "topic-created", "topic-deleted")
@@ -127,7 +130,9 @@ class Judge:
             self.counts["events"] += 1
             kind, at = event["event"], datetime.fromisoformat(event["at"]).timestamp()
             # An event has the time of its first change.
-            self.check_text("events", at + self.link.patience(), event["text"])
+            claim = EVENT_CLAIMS.get(kind, "").format(**event)
+            self.check_text("events", at + self.link.patience(), f"{claim}\n{event['offline'] or 0} offline",
+                            f"{kind}: {event['text']}")
             key = kind, event["broker"], event["topic"]
             topic = self.kafka.cluster.topics.get(event["topic"])
             still_exists = kind == "topic-deleted" and not (topic and topic.deleted)

@@ -163,6 +163,7 @@ class Kafka:
 
         text, patch = f"broker {broker} is unregistered: {fields}", words.broker(broker, **fields)
         if broker == self.cluster.controller:
+            self.states[-1].lacks_controller |= not self.cluster.kraft  # until the election
             patch["controller"] = min(set(self.brokers) - self.states[-1].down - {broker})
             text += f", and {patch['controller']} becomes the controller"
         self.change(text, patch, edit)
