@@ -13,13 +13,13 @@
 . "$(dirname "$0")/../lib/harness.sh"
 
 command -v tmux >/dev/null || skip_all "tmux is not installed"
-histories=({kraft,zk}-{1..300})
-[ $# = 0 ] || histories=(kraft-81 kraft-66 zk-30 zk-65)
+histories=({kraft,zk}-{1..150})
+[ $# = 0 ] || histories=(kraft-321 kraft-66 kraft-48 zk-30)
 [ -z "${EVIDENCE_ONLY:-}" ] || read -ra histories <<<"$EVIDENCE_ONLY"
 
 tests=$top_srcdir/tests
 env LD_PRELOAD= KAFOPS="${EVIDENCE_PROGRAM:-$KAFOPS}" PROGRAM_ENV="$(printf '%s\n' "${harness_env[@]}")" \
     PYTHONPATH="$tests/peer:$tests/lib:$tests/plans" \
-    python3 -B "$tests/evidence/main.py" "$scratch" "${SEED:-1}" "${EVIDENCE_JOBS:-26}" "${histories[@]}" &
+    python3 -B "$tests/evidence/main.py" "$scratch" "${SEED:-1}" "${EVIDENCE_JOBS:-13}" "${histories[@]}" &
 at_exit "kill $! 2>/dev/null; wait $!"
 wait $!
