@@ -549,7 +549,7 @@ static bool read_again(struct answer *an, struct readings *rs)
 	return true;
 }
 
-static bool needs_reading(const struct answer *an, struct readings *rs)
+static bool needs_reading(struct answer *an, struct readings *rs)
 {
 	enum { BUSY_CONTROLLER_MS = 20000 }; /* no reading begins later */
 	const struct options *opt = an->job.opt;
@@ -559,9 +559,17 @@ static bool needs_reading(const struct answer *an, struct readings *rs)
 		return false;
 	if (controller_may_be_busy(an->job.cl))
 		return !opt->value[OPT_TIMEOUT] && mono_since(now, rs->first_begun) < BUSY_CONTROLLER_MS;
-	if (mono_since(now, an->job.begun) + TRANSIENT_MS >= opt->timeout)
+	/* On a slow link, the answers of one reading are far apart. So the default time limit counts again, once. */
+	bool is_slow = mono_since(now, rs->last_begun) > opt->timeout / 3;
+	bool gets_more_time = is_slow && !opt->value[OPT_TIMEOUT] && an->job.begun.ms == rs->first_begun.ms;
+
+	if (!gets_more_time && mono_since(now, an->job.begun) + TRANSIENT_MS >= opt->timeout)
 		return false;
-	return transients_need_reading(&rs->found, an->job.cl, now, session_now(rs->ss));
+	if (!transients_need_reading(&rs->found, an->job.cl, now, session_now(rs->ss)))
+		return false;
+	if (gets_more_time)
+		an->job.begun = now;
+	return true;
 }
 
 static struct session *read_cluster(struct answer *an, struct err *err)

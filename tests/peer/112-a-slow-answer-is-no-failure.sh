@@ -9,11 +9,18 @@ brokers_with '{brokers: {"1": {}, "2": {}},
     topics: {pairs: {partitions: {"0": {replicas: [2, 1], leader: 1, size: 6000000, end: 600,
         logs: {"2": {size: 1000000, start: 484}}}}}}}'
 
-inject '{request: "offsets", broker: 1, delay: 7, times: 1}'
+inject '{request: "offsets", broker: 1, delay: 7, times: 2}'
 is 'a slow ListOffsets refuses no election' "$(answer_of .complete elect --topic pairs)" '0 true'
 ok '... and its answer counts' warns 'already deleted 484'
 
 given '{kraft: true}'
+inject '{request: "quorum", drop: true, times: 1}'
+is 'a broker that closes its connection is no lost controller' "$(answer_of .complete topics)" '0 true'
+
+given '{topics: {late: {listed: false, partitions: {"0": {replicas: [1, 2]}}}}}'
+inject '{request: "dirs", broker: 2, executed: true, times: 1, then: {topics: {late: null}}}'
+is 'a topic that is deleted between two answers is not hidden' "$(answer_of .verdict safe-to-stop 2)" '0 "safe"'
+
 forget_requests
 alone moves --json --watch --for 8s >"$scratch/answer.log" 2>&1 &
 watcher=$!

@@ -20,6 +20,7 @@ struct stop_job {
 	struct whatif wi;
 	struct whatif_text text; /* in wi.ar */
 	struct effect *rows;     /* those to print; wi owns them */
+	mono_ms unlisted_at;     /* when log dirs and Metadata first differed; {0}: never */
 };
 
 static void load(void *ctx, size_t at, struct value *values)
@@ -120,6 +121,8 @@ static void ask_again(struct batch_job *job)
 
 	batch_date_answer(job);
 	whatif_update(&stop->wi, &stop->question);
+	if (stop->wi.doubt == STOP_UNLISTED && !stop->unlisted_at.ms)
+		stop->unlisted_at = job->mono;
 	bool advises_restart = stop->wi.verdict == STOP_NEVER && job->opt->output != OUTPUT_JSON;
 	const char **topics =
 		whatif_topics(job->cl, advises_restart ? NULL : &stop->question.nodes, &n);
@@ -128,9 +131,23 @@ static void ask_again(struct batch_job *job)
 		(struct need){ .facts = NEED_OVERRIDES |
 				(whatif_needs_recent(&stop->wi) ? NEED_RECENT : 0),
 			.asks = whatif_list.asks,
+			.sizes_from = stop->unlisted_at,
+			.metadata_from = stop->unlisted_at,
 			.topics = topics,
 			.n_topics = n });
 	mem_free(&topics);
+}
+
+/* A topic may have been created or deleted between the two answers, so both are read again. */
+static bool rechecks_unlisted(const struct batch_job *job)
+{
+	const struct stop_job *stop = job->stop;
+	const struct broker *br = cluster_broker_find(job->cl, stop->wi.doubt_node);
+
+	if (stop->wi.doubt != STOP_UNLISTED || !br || cluster_broker_accepts(br) != KNOW_PRESENT)
+		return false;
+	return br->disks_asked.ms < stop->unlisted_at.ms ||
+		evidence_since(job->cl, EVIDENCE_SOURCE, stop->unlisted_at).gap == GAP_PENDING;
 }
 
 /* Answers that can change the verdict are on their way. */
@@ -140,6 +157,8 @@ static bool is_reading(const struct batch_job *job)
 
 	if (wi->doubt == STOP_STALE || wi->doubt == STOP_UNREACHED)
 		return false;
+	if (rechecks_unlisted(job))
+		return true;
 	if (session_count_configs(job->world.ss, job).n_unread > 0 &&
 		!poll_failure(job->cl, NULL, POLL_TOPIC_CONFIGS))
 		return true;

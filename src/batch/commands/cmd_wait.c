@@ -398,6 +398,15 @@ static void check_groups(struct waiting *wa)
 					      : "no group matches");
 }
 
+/* A change is expected, so the rest of a quiet cluster is too long. */
+static bool is_reading_due(const struct cluster *cl)
+{
+	enum { REST_MS = 5000, REST_READINGS = 5 };
+	dur_ms age = mono_since(cl->now, cluster_as_of(cl));
+
+	return age > REST_MS + REST_READINGS * cl->metadata_fact.round_trip;
+}
+
 /* Old data can keep the command waiting, but can't end it. */
 static void confirm_end(struct waiting *wa)
 {
@@ -413,6 +422,8 @@ static void confirm_end(struct waiting *wa)
 
 		if (evidence.gap)
 			add_pending(wa, NULL, evidence.reason);
+	} else if (is_reading_due(job->cl)) {
+		need.facts = NEED_RECENT;
 	}
 	session_need(job->world.ss, wa, need);
 }

@@ -9,6 +9,7 @@ struct forwarded {
 	struct kclient *kc;
 	struct kconn *conn; /* NULL: none */
 	int32_t broker;     /* of the last connection, as the schedule names it */
+	int n_retries;      /* of the open calls */
 	size_t n_failures;  /* each one moves on to the next broker */
 	struct call_queue due, sent;
 
@@ -132,6 +133,23 @@ static void connect_broker(struct forwarded *fw)
 	}
 }
 
+static void send_again(struct forwarded *fw)
+{
+	while (fw->sent.n > 0) {
+		struct read_call call = call_queue_pop(&fw->sent);
+
+		call_queue_push(&fw->due, &call);
+	}
+}
+
+/* A KRaft broker that stops proves nothing about the controllers. */
+static bool may_try_next_broker(const struct forwarded *fw, const struct err *err)
+{
+	enum { RETRIES_MAX = 3 };
+
+	return fw->kc->is_kraft && err->code == ERR_NET && fw->n_retries < RETRIES_MAX;
+}
+
 static void lose_connection(struct forwarded *fw, const struct err *err)
 {
 	char why[ERR_TEXT_MAX];
@@ -140,6 +158,11 @@ static void lose_connection(struct forwarded *fw, const struct err *err)
 	klinks_take_failure(fw->kc, fw->conn, err);
 	kconn_free(&fw->conn);
 	fw->n_failures++;
+	if (may_try_next_broker(fw, err)) {
+		fw->n_retries++;
+		send_again(fw);
+		return;
+	}
 	str_printf(why, sizeof(why), "no answer from the controllers within %s",
 		UNITS_LIMIT(deadline(fw)));
 	const char *reason = was_waiting ? why : err->text;
@@ -156,6 +179,8 @@ void forwarded_send(struct forwarded *fw, const struct read_call *call)
 		fw->due.n = fw->sent.n = 0;
 		fw->broker = call->broker;
 	}
+	if (fw->due.n + fw->sent.n == 0)
+		fw->n_retries = 0;
 	fw->n_still = 0;
 	call_queue_push(&fw->due, call);
 }
@@ -220,11 +245,7 @@ static void leave_slow_bootstrap(struct forwarded *fw)
 	if (!used || used->latency < LINK_FAST_MS || !next || next->id < 0)
 		return;
 	kconn_free(&fw->conn);
-	while (fw->sent.n > 0) {
-		struct read_call call = call_queue_pop(&fw->sent);
-
-		call_queue_push(&fw->due, &call);
-	}
+	send_again(fw);
 }
 
 void forwarded_turn(struct forwarded *fw)
