@@ -7,8 +7,8 @@
 #include "core/traffic/traffic.h"
 
 enum {
-	DETAILS_MS = 5000,   /* a check also works without topic configs and a group's past */
-	SHOWN_AGE_MS = 2500, /* a check with newer data is shown while kafops reads again */
+	DETAILS_MS = 5000,    /* a check also works without topic configs and a group's past */
+	SHOWN_AGE_MS = 10000, /* a check with newer data is shown while kafops reads again */
 	LOADING_RETRIES = 3,
 	LOADING_RETRY_MS = 700,
 	VERIFY_EVERY_MS = 300
@@ -87,13 +87,23 @@ static bool needs_evidence(const struct operate *op, const struct command *cm)
 	return op->order.asked.ms && !cm->ops->is_cure && !session_cluster(op->ss)->is_replayed;
 }
 
-/* The data may be `age` older than the order. With any other gap, the check refuses. */
-static bool is_evidence_pending(const struct operate *op, const struct command *cm, dur_ms age)
+/* Keys that are typed before the check appears act on the list, so only old data delays it. */
+static bool is_too_old_to_show(const struct operate *op)
 {
-	mono_ms since = { op->order.asked.ms - age };
+	mono_ms since = { op->order.asked.ms - SHOWN_AGE_MS };
 
-	return needs_evidence(op, cm) &&
-		evidence_since(session_cluster(op->ss), EVIDENCE_CURRENT, since).gap == GAP_PENDING;
+	return needs_evidence(op, op->order.cm) &&
+		evidence_since(session_cluster(op->ss), EVIDENCE_ONE_MOMENT, since).gap ==
+		GAP_PENDING;
+}
+
+/* With any other gap, the check refuses. */
+static bool is_too_old_to_send(const struct operate *op)
+{
+	const struct cluster *cl = session_cluster(op->ss);
+
+	return needs_evidence(op, op->change->cm) &&
+		evidence_since(cl, EVIDENCE_CURRENT, op->order.asked).gap == GAP_PENDING;
 }
 
 /* Returns the facts, as NEED_*. */
@@ -257,8 +267,7 @@ static void select_items(struct operate *op)
 
 static void prepare(struct operate *op)
 {
-	while (op->step == FLOW_SELECTING && !is_evidence_pending(op, op->order.cm, SHOWN_AGE_MS) &&
-		advance_read(op))
+	while (op->step == FLOW_SELECTING && !is_too_old_to_show(op) && advance_read(op))
 		select_items(op);
 	if (op->step != FLOW_SELECTED || !advance_read(op))
 		return;
@@ -290,7 +299,7 @@ static void send_confirmed(struct operate *op)
 {
 	const struct command_words *words = &op->change->findings.words;
 
-	if (is_evidence_pending(op, op->change->cm, 0)) {
+	if (is_too_old_to_send(op)) {
 		op->step = FLOW_CONFIRMED;
 		op->awaits_evidence = true;
 		return;
