@@ -216,7 +216,8 @@ static void describe(struct view *view)
 	enum cell_style style = styles[opened->wi.verdict];
 
 	if (opened->wi.verdict == STOP_UNKNOWN && opened->wi.doubt == STOP_PENDING) {
-		text.headline = "CHECKING   kafops is reading the cluster again.";
+		text.headline = arena_printf(
+			view->page.text, "CHECKING   Is it safe to stop %s?", view->arg);
 		text.advice = "";
 		style = CELL_BUSY;
 	}
