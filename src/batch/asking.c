@@ -46,8 +46,8 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	as->ask.operate = command->act != NULL && opt->execute && opt->policy.operate;
 	as->ask.fills_configs = opt->watch && (command->parts & WORLD_EVENTS);
 	as->ask.memory = command->remembers;
-	/* A verdict must not wait for a busy controller. One reading takes the moves from ZooKeeper. */
-	if ((command->parts & WORLD_PROBLEMS) && !as->ask.watch)
+	/* One reading takes the moves from ZooKeeper. Only `status` waits to see that the controller works. */
+	if ((command->parts & WORLD_PROBLEMS) && !as->ask.watch && !command->is_plugin)
 		of_brokers &= ~(unsigned)ASK_REASSIGNING;
 	/* Metadata for want of ZooKeeper; and where they may be of another cluster, for that stands there. */
 	if (opt->from != FROM_ZOOKEEPER)

@@ -512,12 +512,15 @@ static bool finish_reading(struct answer *an, struct readings *rs, const struct 
 
 	rs->last_begun = session_mono(job->world.ss);
 	if (controller_may_be_busy(before)) {
-		if (!controller_has_worked(job, before))
+		if (!cluster_shows_moves(before) && !controller_has_worked(job, before))
 			return false;
-		job->begun = rs->last_begun; /* the default time limit counts again */
+		if (!job->opt->value[OPT_TIMEOUT])
+			job->begun = rs->last_begun; /* the default time limit counts again */
 	}
 	asking_wait(&an->asking, job);
 	if (an->command->is_plugin && transients_hide_fault(before, job->cl))
+		return false;
+	if (controller_may_be_busy(before) && controller_progress(job->cl) == controller_progress(before))
 		return false;
 	bool has_lost_brokers = asked_has_failed(&an->asking.brokers) && !asked_has_failed(&earlier->brokers);
 
@@ -536,6 +539,8 @@ static bool read_again(struct answer *an, struct readings *rs)
 		return false;
 	exit_block(); /* for the new threads */
 	an->asking = rs->unasked;
+	if (behaviour_of(an->job.cl)->has_znodes) /* the list of moves has only probed the controller */
+		an->asking.ask.brokers &= ~(unsigned)ASK_REASSIGNING;
 	struct session *next = open_session(an, &err);
 
 	if (!next || !finish_reading(an, rs, &earlier)) {
@@ -557,6 +562,8 @@ static bool needs_reading(struct answer *an, struct readings *rs)
 
 	if (!judges_health(an->command) || an->asking.ask.watch || asked_has_failed(&an->asking.zookeeper))
 		return false;
+	if (controller_may_be_busy(an->job.cl) && cluster_shows_moves(an->job.cl))
+		return true;
 	if (controller_may_be_busy(an->job.cl))
 		return !opt->value[OPT_TIMEOUT] && mono_since(now, rs->first_begun) < BUSY_CONTROLLER_MS;
 	/* On a slow link, the answers of one reading are far apart. So the default time limit counts again, once. */

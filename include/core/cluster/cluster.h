@@ -305,6 +305,8 @@ struct cluster {
 	bool skips_topic_configs;    /* DOUBT_NOT_SENT: no source has failed */
 	uint64_t n_config_answers;
 	bool lacks_controller;       /* DOUBT_CONTROLLER, until a controller answers */
+	bool has_stuck_list;         /* the last request for the moves has stayed in this controller's queue */
+	mono_ms controller_wrote;    /* a znode has shown the controller's work; {0}: none has since the first reading */
 	bool is_overdue;             /* DOUBT_ZOOKEEPER, until that poll gets an answer */
 	bool is_cache_partial;       /* the last Metadata came from a cache that may not be filled yet, and its topics were ignored */
 	size_t n_disks;              /* brokers whose log dirs are known */
@@ -383,6 +385,8 @@ enum know cluster_broker_alive(const struct cluster *cl, int32_t id);
 /* The broker that /controller names doesn't work as controller: its own metadata names another one, or none. That was so in two answers in a
  * row, as a controller updates its own metadata a moment after its election. */
 bool cluster_controller_is_denied(const struct cluster *cl);
+/* In ZooKeeper mode: the controller's broker answers, but the controller's own queue stands still. */
+bool cluster_controller_hangs(const struct cluster *cl);
 
 /* Whether the broker accepts connections and answers. KNOW_ABSENT: the connection fails, or a request has had no answer for too long.
  * KNOW_UNKNOWN: kafops hasn't connected yet. Only a poll to each broker, such as ASK_DISKS or ASK_SETTINGS, connects to all. */

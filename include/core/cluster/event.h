@@ -189,6 +189,9 @@ struct event_raw {
 
 enum znode_rc { ZNODE_OK = 0, ZNODE_ABSENT, ZNODE_NO_PERMISSION, ZNODE_FAILED };
 
+/* The `why` of a list of moves that stays in the controller's queue. Traces have this text, so it must not change. */
+#define CONTROLLER_HANGS_TEXT "the controller doesn't answer, and changes no partition"
+
 /* Without ZooKeeper: what a failed poll says about the freshness of all data. */
 enum doubt {
 	DOUBT_NONE,

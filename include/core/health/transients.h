@@ -27,10 +27,10 @@ bool transients_hide_fault(const struct cluster *earlier, const struct cluster *
 
 /*
  * In ZooKeeper mode, the list of moves waits in the controller's queue. True: the controller's
- * broker has answered, but not that request, and no other broker has failed.
+ * broker has answered, but not that request, so a second reading must show whether it works.
  */
 bool controller_may_be_busy(const struct cluster *cl);
-/* Changes when the controller starts or ends a move, but not when a leader changes an ISR. */
+/* Changes when the controller moves or deletes partitions, but not with an ISR alone. */
 uint64_t controller_progress(const struct cluster *cl);
 
 #endif

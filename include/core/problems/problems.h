@@ -98,6 +98,7 @@ struct problem {
 	size_t n_parts;          /* 0, or at most PROBLEM_PARTS_MAX */
 };
 
+struct arena;
 struct throttles_memo;
 struct problems;
 
@@ -119,6 +120,8 @@ const struct problem *problems_find(const struct problems *tr, const char *key);
 /* The throttles that it looks at, for others in the same turn. */
 struct throttles_memo *problems_throttles(const struct problems *tr);
 const struct throttles *problems_throttles_of(const struct problems *tr, const struct cluster *cl); /* through that memo */
+/* What to do while cluster_controller_hangs. `tr` may be NULL. */
+const char *problems_hung_controller_advice(const struct problems *tr, const struct cluster *cl, struct arena *ar);
 /* Describes PROBLEM_DATA_LOST from one reading, without a hold time; NULL: no loss. The caller frees it. */
 char *problems_data_loss(const struct cluster *cl);
 /* "orphan replica": the name of a kind, in few words; and for several ("orphan replicas"). Static. */

@@ -33,6 +33,7 @@ struct needs {
 	mono_ms metadata_from;       /* the same for Metadata of all topics */
 	bool has_controller;         /* ZooKeeper names it, and knows it earlier than Metadata */
 	int32_t controller;          /* gets Metadata requests and changes */
+	int64_t controller_progress; /* changes while ZooKeeper shows the controller's work */
 	char *cluster_id;            /* ZooKeeper's, for the check of the address map; or NULL */
 	bool has_brokers;            /* ZooKeeper's list was read */
 	struct address_list brokers; /* empty: those that the bootstrap servers name */

@@ -229,7 +229,7 @@ static int safe_to_stop(struct batch_job *job)
 const struct batch_command cmd_safe_to_stop = { .entity = &whatif_list,
 	.fields = fields,
 	.table_fields = table_fields,
-	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS,
+	.asks = ASK_METADATA | ASK_DISKS | ASK_SETTINGS | ASK_REASSIGNING,
 	.asks_alone = ASK_FENCED,
 	.needs_brokers = true,
 	.outlasts_failures = true,

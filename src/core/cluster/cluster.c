@@ -181,6 +181,16 @@ enum know cluster_broker_alive(const struct cluster *cl, int32_t id)
 	return br != NULL && br->up ? KNOW_PRESENT : KNOW_ABSENT;
 }
 
+bool cluster_controller_hangs(const struct cluster *cl)
+{
+	const struct broker *br = cluster_broker_find(cl, cl->controller.broker);
+
+	/* A controller also waits while ZooKeeper is down. */
+	if (!cl->has_stuck_list || cl->is_overdue || cluster_in_migration(cl))
+		return false;
+	return br != NULL && br->up && cluster_broker_accepts(br) != KNOW_ABSENT;
+}
+
 bool cluster_controller_is_denied(const struct cluster *cl)
 {
 	return cl->controller_denials >= 2 && cl->metadata_fact.know == KNOW_PRESENT;

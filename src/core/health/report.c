@@ -176,6 +176,8 @@ static void find_controllers(struct survey *su)
 
 	if (cluster_awaits_controller(cl))
 		add(su, HEALTH_NO_CONTROLLER, 1, cluster_stale_reason(cl));
+	else if (cluster_controller_hangs(cl) && !is_problem)
+		add(su, HEALTH_NO_CONTROLLER, 1, "no working controller");
 	else if (is_missing && !is_problem)
 		add(su, HEALTH_NO_CONTROLLER, 1, "no controller");
 	n_lost = quorum_put_lost(&lost, cl);

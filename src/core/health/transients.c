@@ -18,7 +18,7 @@ static bool is_old(const struct cluster *cl, const struct partition *pt, wall_ms
 
 uint64_t controller_progress(const struct cluster *cl)
 {
-	uint64_t sum = 0;
+	uint64_t sum = (uint64_t)cl->n_partitions << 32;
 
 	for (size_t t = 0; t < cl->n_topics; t++)
 		for (size_t i = 0; i < cl->topics[t]->n_parts; i++)
@@ -28,17 +28,10 @@ uint64_t controller_progress(const struct cluster *cl)
 
 bool controller_may_be_busy(const struct cluster *cl)
 {
-	const struct broker *controller = cluster_broker_find(cl, cl->controller.broker);
-
-	if (cluster_shows_moves(cl) || behaviour_of(cl)->has_quorum || !controller)
+	if (!cluster_controller_hangs(cl))
 		return false;
-	for (size_t i = 0; i < cl->n_brokers; i++) {
-		const struct broker *br = cl->brokers[i];
-
-		if (!br->up || cluster_broker_is_silent(cl, br) != (br == controller))
-			return false;
-	}
-	return controller->link.step == STEP_DONE;
+	/* Without the list, a further reading waits as long again, which would delay the alarm. */
+	return cluster_shows_moves(cl) || !cluster_has_failed_broker(cl);
 }
 
 /* Without the replicas that listed moves add. */

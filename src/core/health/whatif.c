@@ -358,7 +358,7 @@ static void check_controller(struct stop_survey *su)
 
 	if (!behaviour_of(cl)->has_quorum && !cluster_in_migration(cl) &&
 		(cl->controller_fact.know != KNOW_PRESENT || cluster_controller_is_denied(cl) ||
-			!runs(su, cl->controller.broker)))
+			cluster_controller_hangs(cl) || !runs(su, cl->controller.broker)))
 		doubt(su, STOP_NO_CONTROLLER, BROKER_NONE, NULL);
 	if (problems && problems_poison(problems) > 0)
 		doubt(su, STOP_CRITICAL_PROBLEM, BROKER_NONE,

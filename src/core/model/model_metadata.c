@@ -700,6 +700,7 @@ void model_reassigning(struct model *md, struct event *ev)
 
 	cl->brokers_seen = ev->seen;
 	cl->reassigning_fact = model_fact(ev);
+	model_set_stuck_list(md, ev->id == cl->controller.broker && str_same(ev->why, CONTROLLER_HANGS_TEXT));
 	model_text_take(&cl->reassigning_why, &ev->why);
 	if (counts_answers(cl) || !was_known || ev->know != KNOW_PRESENT || cl->reassigning.n + ev->u.reassigning.n > 0)
 		md->bits |= CHG_METADATA;

@@ -19,8 +19,25 @@ void model_note_number(struct model *md, struct transition tr, int32_t before, i
 		model_note(md, tr);
 }
 
+void model_set_stuck_list(struct model *md, bool is_stuck)
+{
+	if (md->cl.has_stuck_list != is_stuck)
+		md->bits |= CHG_CONN | CHG_CLUSTER;
+	md->cl.has_stuck_list = is_stuck;
+}
+
+static void note_controller_write(struct model *md)
+{
+	if (md->source != SOURCE_ZOOKEEPER || !md->cl.zk.loaded)
+		return;
+	md->cl.controller_wrote = md->seen_mono;
+	model_set_stuck_list(md, false);
+}
+
 void model_note_topic(struct model *md, enum transition_kind kind, const struct topic *tp)
 {
+	if (kind == TRANSITION_TOPIC_DELETED)
+		note_controller_write(md);
 	model_note(md, (struct transition){ kind, .topic = tp->name, .n_partitions = tp->n_parts });
 }
 
@@ -43,8 +60,10 @@ void model_note_controller(struct model *md, int32_t broker, int64_t czxid)
 
 	tr.before.number =
 		cl->controller_fact.know == KNOW_PRESENT ? cl->controller.broker : BROKER_NONE;
-	if (tr.before.number != broker || (broker >= 0 && czxid != cl->zk.controller_term.czxid))
+	if (tr.before.number != broker || (broker >= 0 && czxid != cl->zk.controller_term.czxid)) {
 		model_note(md, tr);
+		model_set_stuck_list(md, false);
+	}
 }
 
 /* Two sources can disagree for a moment, so only values from one source are compared. */
@@ -53,6 +72,9 @@ void model_note_state(
 {
 	struct transition tr = { TRANSITION_LEADER, pt->id, .topic = tp->name };
 
+	/* A leader that changes its ISR keeps the epoch. */
+	if (to.leader_epoch >= 0 && to.leader_epoch != pt->leader_epoch)
+		note_controller_write(md);
 	if (!fact_is_known(&pt->state) || pt->state.source != md->source)
 		return;
 	model_note_number(md, tr, pt->leader, to.leader);

@@ -18,6 +18,7 @@ void model_note(struct model *md, struct transition tr);
 void model_note_number(struct model *md, struct transition tr, int32_t before, int32_t after);
 void model_note_topic(struct model *md, enum transition_kind kind, const struct topic *tp);
 void model_note_broker(struct model *md, struct broker *br, bool is_up);
+void model_set_stuck_list(struct model *md, bool is_stuck);
 void model_note_controller(struct model *md, int32_t broker, int64_t czxid);
 void model_note_state(
 	struct model *md, const struct topic *tp, const struct partition *pt, struct new_state to);

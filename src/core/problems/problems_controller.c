@@ -4,6 +4,7 @@
  * metadata names another broker, or none (a controller updates itself first), and partitions stay without a leader
  * although an in-sync replica is up, which a controller ends at once.
  */
+#include "base/mem.h"
 #include "base/str.h"
 #include "core/cluster/health.h"
 #include "problems_parts.h"
@@ -156,6 +157,25 @@ void scan_elections(const struct problem_scan *scan)
 		see_idle(scan, &st);
 	else if (st.n > 0)
 		see_no_election(scan, &st);
+}
+
+/* Most critical problems would also stop the next controller. */
+static bool forbids_election(const struct problems *tr)
+{
+	const char *suspected = problems_suspected(tr);
+
+	for (size_t i = 0; i < problems_poison(tr); i++)
+		if (problems_at(tr, i)->kind != PROBLEM_NO_ELECTION)
+			return true;
+	return suspected != NULL && !str_same(suspected, problem_kind_name(PROBLEM_NO_ELECTION));
+}
+
+const char *problems_hung_controller_advice(const struct problems *tr, const struct cluster *cl, struct arena *ar)
+{
+	if (tr != NULL && forbids_election(tr))
+		return "Read the critical problem in the overview first. A restart can make it worse.";
+	return arena_printf(ar, "If %scontroller.log shows no progress, restart broker %d. Kill it if its shutdown hangs. Stop no other broker.",
+		behaviour_of(cl)->hides_zookeeper ? "ZooKeeper works and " : "", cl->controller.broker);
 }
 
 /* ---- another one in metadata --------------------------------------------------------------------------------- */

@@ -14,9 +14,10 @@ struct forwarded {
 	struct call_queue due, sent;
 
 	/* While a call is open in ZooKeeper mode. */
-	uint64_t digest; /* of the partitions in Metadata */
+	uint64_t digest; /* of the partitions in Metadata, or the progress that ZooKeeper shows */
 	mono_ms still_since;
 	int n_still; /* answers with that digest; 0: none has come since the call */
+	bool is_reused; /* the connection has had an earlier answer */
 };
 
 struct forwarded *forwarded_new(struct kclient *kc)
@@ -58,6 +59,7 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 	struct read_call call = call_queue_pop(&fw->sent);
 	struct call_result result = request_decode(fw->kc, &call, fw->broker, answer);
 
+	fw->is_reused = true;
 	if (!result.ev)
 		result.doubt = DOUBT_CONTROLLER;
 	call_report(fw->kc, &call, &result);
@@ -93,6 +95,7 @@ static void send_next(struct forwarded *fw)
 		.ctx = fw };
 	struct read_call call = call_queue_pop(&fw->due);
 
+	fw->still_since = fw->kc->now;
 	if (call.caller)
 		request_submit(fw->kc, call, &channel, &fw->sent);
 }
@@ -129,6 +132,7 @@ static void connect_broker(struct forwarded *fw)
 
 		where.ready_timeout_ms = deadline(fw);
 		fw->broker = link->id;
+		fw->is_reused = false;
 		fw->conn = kconn_new(&where, kc->now);
 	}
 }
@@ -200,6 +204,19 @@ static uint64_t digest_of(const struct metadata *md)
 	return digest;
 }
 
+static void give_up_controller(struct forwarded *fw)
+{
+	kconn_free(&fw->conn);
+	fail(fw, &fw->sent, CONTROLLER_HANGS_TEXT);
+}
+
+static void note_progress(struct forwarded *fw, uint64_t digest)
+{
+	fw->digest = digest;
+	fw->still_since = fw->kc->now;
+	fw->n_still = 0;
+}
+
 void forwarded_take_metadata(struct forwarded *fw, const struct metadata *md)
 {
 	enum { LEAST_ANSWERS = 3 }; /* kafops may have been suspended between two */
@@ -209,16 +226,42 @@ void forwarded_take_metadata(struct forwarded *fw, const struct metadata *md)
 		return;
 	uint64_t digest = digest_of(md);
 
-	if (fw->n_still == 0 || digest != fw->digest) {
-		fw->digest = digest;
-		fw->still_since = kc->now;
-		fw->n_still = 0;
-	}
+	if (fw->n_still == 0 || digest != fw->digest)
+		note_progress(fw, digest);
 	fw->n_still++;
 	if (fw->n_still < LEAST_ANSWERS || mono_since(kc->now, fw->still_since) < kc->times.silent)
 		return;
-	kconn_free(&fw->conn);
-	fail(fw, &fw->sent, "the controller doesn't answer, and changes no partition");
+	give_up_controller(fw);
+}
+
+/* With ZooKeeper: when the open call shows that the controller hangs. {0}: it doesn't. */
+static mono_ms hangs_at(const struct forwarded *fw)
+{
+	enum { SLOW_LINK_TIMES = 3 };
+	const struct kclient *kc = fw->kc;
+	const struct klink *link = klink_find(kc, fw->broker);
+
+	if (kc->opt.is_alone || fw->sent.n == 0 || !link || kconn_is_hearing(fw->conn))
+		return (mono_ms){ 0 };
+	/* The whole broker may be paused. */
+	if (fw->is_reused && link->last_answer.ms <= fw->sent.v[0].sent.ms)
+		return (mono_ms){ 0 };
+	dur_ms limit = dur_longer(kc->times.silent, link->latency * SLOW_LINK_TIMES);
+
+	return (mono_ms){ fw->still_since.ms + limit };
+}
+
+static void check_progress(struct forwarded *fw)
+{
+	const struct kclient *kc = fw->kc;
+	uint64_t progress = (uint64_t)kc->needs.controller_progress;
+
+	if (!kc->opt.is_alone && progress != fw->digest)
+		note_progress(fw, progress);
+	mono_ms at = hangs_at(fw);
+
+	if (at.ms && kc->now.ms >= at.ms)
+		give_up_controller(fw);
 }
 
 void forwarded_withdraw(struct forwarded *fw, const void *ctx)
@@ -263,11 +306,13 @@ void forwarded_turn(struct forwarded *fw)
 	}
 	while (fw->due.n > 0 && may_send(fw))
 		send_next(fw);
+	check_progress(fw);
 }
 
 void forwarded_watch(const struct forwarded *fw)
 {
 	if (fw->due.n > 0 && (!fw->conn || may_send(fw)))
 		kclient_wake_at(fw->kc, fw->kc->now);
+	kclient_wake_at(fw->kc, hangs_at(fw));
 	kclient_watch(fw->kc, fw->conn, NULL);
 }

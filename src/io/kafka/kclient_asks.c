@@ -207,6 +207,22 @@ static const struct kask *oldest_out(const struct klink *ln)
 	return oldest;
 }
 
+bool kasks_is_held_by_controller(const struct klink *ln)
+{
+	dur_ms handshake = mono_since(ln->up_at, ln->listened);
+	dur_ms waited = mono_since(ln->kc->now, mono_latest(ln->up_at, ln->last_answer));
+
+	if (oldest_out(ln) != &ln->asks[POLL_REASSIGNING] || kconn_is_hearing(ln->conn))
+		return false;
+	return waited > dur_longer(handshake, ln->latency) * SILENT_TIMES_LAST;
+}
+
+void kasks_give_up_controller(struct klink *ln)
+{
+	schedule_answered(ln->kc->polls, POLL_REASSIGNING, ln->id, 0, true, ln->kc->now);
+	doubt_controller(ln->kc, POLL_REASSIGNING, ln->id, CONTROLLER_HANGS_TEXT);
+}
+
 /* -1: unknown. A broker's first answer about itself may take any time, such as many log dirs. */
 static dur_ms expected(const struct klink *ln, const struct kask *as)
 {

@@ -298,13 +298,28 @@ static void give_up_if_slow(struct klink *ln)
 	on_failure(ln, &err);
 }
 
+/* The broker works, and answers the other polls on a new connection. */
+static void leave_controller_queue(struct klink *ln)
+{
+	kasks_give_up_controller(ln);
+	kconn_free(&ln->conn);
+	schedule_link(ln->kc->polls, ln->id, LINK_NONE, ln->kc->now);
+	connect_link(ln);
+}
+
 static void turn(struct klink *ln)
 {
+	bool is_held = kasks_is_held_by_controller(ln);
 	struct err err = { 0 };
 
 	ln->is_ready = ln->has_lost = false;
 	if (!kconn_on_ready(ln->conn, ln->kc->now, &err)) {
-		(kconn_map(ln->conn) == LINK_MAP_WRONG ? fail_as_wrong : on_failure)(ln, &err);
+		if (kconn_map(ln->conn) == LINK_MAP_WRONG)
+			fail_as_wrong(ln, &err);
+		else if (is_held && err.code == ERR_TIMEOUT)
+			leave_controller_queue(ln);
+		else
+			on_failure(ln, &err);
 	} else if (ln->state == LINK_CONNECTING && kconn_state(ln->conn) == KCONN_READY) {
 		on_up(ln);
 	} else if (ln->kc->opt.diagnoses && ln->err.code == ERR_NONE && ln->step != kconn_step(ln->conn)) {

@@ -193,6 +193,9 @@ void kasks_bypass(struct klink *ln);
 mono_ms kasks_bypass_at(const struct klink *ln); /* {0}: no ping is needed */
 /* When a batch command goes on without the first answers of this broker; {0}: never. */
 mono_ms kasks_too_slow_at(const struct klink *ln);
+/* The link waits for the list of moves, much longer than for the broker's other answers. */
+bool kasks_is_held_by_controller(const struct klink *ln);
+void kasks_give_up_controller(struct klink *ln);
 /* Keeps the error that helps most. */
 void kasks_note(struct kclient *kc, const struct err *err);
 

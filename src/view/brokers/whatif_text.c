@@ -6,6 +6,7 @@
 #include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
 #include "core/pattern/pattern.h"
+#include "core/problems/problems.h"
 #include "core/rescue/offline.h"
 #include "view/polled/quorum_text.h"
 #include "view/text/full_dir_text.h"
@@ -436,6 +437,11 @@ struct whatif_text whatif_text_of(
 		text.doubt = arena_printf(ar, "%s%s%s.", doubt.what, wi->doubt_why ? ": " : "",
 			wi->doubt_why ? wi->doubt_why : "");
 		text.advice = doubt.advice;
+	}
+	if (cluster_controller_hangs(question->cl) && wi->doubt != STOP_OTHER_CLUSTER) {
+		text.doubt = arena_printf(ar, "The controller hangs on broker %d, so no leader would move.",
+			question->cl->controller.broker);
+		text.advice = problems_hung_controller_advice(question->problems, question->cl, ar);
 	}
 	return text;
 }

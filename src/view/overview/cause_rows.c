@@ -350,6 +350,11 @@ static struct cause_text no_controller(
 		.step = "Check ZooKeeper, then read controller.log on the brokers.",
 		.opens = &broker_list };
 
+	if (cluster_controller_hangs(wr->cl)) {
+		text.rest = arena_printf(wr->ar, ": it hangs on broker %d", wr->cl->controller.broker);
+		text.step = problems_hung_controller_advice(wr->view->world->problems, wr->cl, wr->ar);
+		return text;
+	}
 	if (quorum->n_voters > 0)
 		text.step = arena_printf(wr->ar, "Start or repair the controllers: %s.",
 			quorum_needs_text(quorum, VOTERS_NAMED, wr->ar));
