@@ -45,6 +45,7 @@ bool asking_init(struct asking *as, const struct options *opt, const struct reac
 	as->ask.watch = opt->watch || opt->sample > 0 || command->act != NULL;
 	as->ask.operate = command->act != NULL && opt->execute && opt->policy.operate;
 	as->ask.fills_configs = opt->watch && (command->parts & WORLD_EVENTS);
+	as->ask.judges = (command->parts & WORLD_PROBLEMS) != 0;
 	as->ask.memory = command->remembers;
 	/* One reading takes the moves from ZooKeeper. Only `status` waits to see that the controller works. */
 	if ((command->parts & WORLD_PROBLEMS) && !as->ask.watch && !command->is_plugin)
@@ -252,6 +253,17 @@ static void warn_map(struct batch_job *job)
 			batch_warn(job, "the address map is wrong: %s", cl->brokers[i]->link.error);
 }
 
+static void note_single_source(struct batch_job *job)
+{
+	const struct cluster *cl = job->cl;
+	size_t n_silent = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		n_silent += cluster_broker_is_silent(cl, cl->brokers[i]);
+	if (behaviour_of(cl)->hides_zookeeper && n_silent > 0 && n_silent + 1 == cluster_brokers_up(cl))
+		batch_note(job, "Only one broker answers, so kafops can't confirm its metadata.");
+}
+
 bool asking_warn(const struct asking *as, struct batch_job *job)
 {
 	bool is_partial = false;
@@ -268,6 +280,7 @@ bool asking_warn(const struct asking *as, struct batch_job *job)
 		batch_warn(job, "%s not queried: " FILE_LIMIT_TEXT, str_counted(job->ar, cluster_brokers_over_file_limit(job->cl), "broker"));
 		is_partial = true;
 	}
+	note_single_source(job);
 	/* Metadata, the first poll, comes last. */
 	for (int k = 1; !asked_has_failed(&as->brokers) && k <= POLL_KINDS; k++)
 		if (as->ask.brokers >> k % POLL_KINDS & 1)

@@ -125,6 +125,7 @@ libio_a_SOURCES = \
 	src/io/polls/schedule_due.c \
 	src/io/polls/schedule_kraft.c \
 	src/io/polls/schedule_parts.h \
+	src/io/polls/schedule_source.c \
 	src/io/polls/schedule_target.c \
 	src/io/rdk/rdk.c \
 	src/io/rdk/rdk_config.c \

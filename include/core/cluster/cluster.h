@@ -147,6 +147,8 @@ struct broker {
 	struct fact reg;          /* registration; absent = down */
 	char *why;
 	bool up;                  /* registered (readable or not) */
+	bool runs_unregistered;   /* not up, but it answers as a bootstrap server */
+	bool lacks_listener;      /* not up, but in sync: Metadata lists only the brokers of kafops's listener */
 	struct broker_info info;    /* of the last registration read, kept while it is down */
 	bool has_info;
 	enum registration registration; /* see kraft.fenced_fact */

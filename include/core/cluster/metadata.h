@@ -60,6 +60,8 @@ struct metadata_answer {
 };
 void metadata_answer_free(struct metadata_answer **pp);
 
+bool metadata_lists_broker(const struct metadata *md, int32_t id);
+
 /* Puts topics in order of their names and partitions of their ids, each once (of two the first stays). */
 void metadata_sort(struct metadata *md);
 

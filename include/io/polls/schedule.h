@@ -69,6 +69,17 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 mono_ms schedule_quiet_since(const struct schedule *sched);
 /* True: the offset is late, as behind a slow request, and the model must check for a standstill. */
 bool schedule_report_late_offset(struct schedule *sched, mono_ms now);
+/* Without ZooKeeper, after schedule_answered. `judges`: other brokers also confirm partitions. */
+void schedule_source_metadata(
+	struct schedule *sched, int32_t id, const struct metadata *md, bool judges, mono_ms now);
+/* The topics of POLL_PEER_METADATA, and its answer. */
+const struct poll_subjects *schedule_sample(const struct schedule *sched);
+void schedule_peer_metadata(
+	struct schedule *sched, int32_t id, const struct metadata *md, mono_ms now);
+/* This bootstrap server gets that poll too, because it may be a broker that Metadata lacks. */
+void schedule_unlisted(struct schedule *sched, int32_t id, bool is_unlisted);
+/* On KRaft: a connected broker that had applied more than this one, or BROKER_NONE. */
+int32_t schedule_newer_broker(const struct schedule *sched, int32_t id);
 /* The controller that Metadata names, or BROKER_NONE. */
 void schedule_controller(struct schedule *sched, int32_t id);
 /* kafops has changed what this poll reports at this broker. */

@@ -61,6 +61,7 @@ static bool open_brokers(struct session *ss, const struct options *opt, struct s
 		.patience_ms = ask.patience_ms,
 		.awaits_brokers = ask.zookeeper && bs->n == 0,
 		.expects_configs = ask.expects_configs && (!ask.zookeeper || ask.only_brokers),
+		.judges = ask.judges || !reads_once(opt, ask),
 		.judges_only = ask.judges_only && reads_once(opt, ask),
 		.may_write = ask.operate,
 		.may_validate = ss->live.may_validate,

@@ -53,3 +53,11 @@ void metadata_sort(struct metadata *md)
 	}
 	md->n_topics = n;
 }
+
+bool metadata_lists_broker(const struct metadata *md, int32_t id)
+{
+	for (uint32_t i = 0; i < md->n_brokers; i++)
+		if (md->brokers[i].id == id)
+			return true;
+	return false;
+}

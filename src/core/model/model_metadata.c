@@ -64,21 +64,13 @@ void model_reported_meets_state(struct partition *pt)
 		set_differs(pt, wd, false);
 }
 
-static bool is_told(const struct metadata *says, int32_t id)
-{
-	for (uint32_t i = 0; i < says->n_brokers; i++)
-		if (says->brokers[i].id == id)
-			return true;
-	return false;
-}
-
 /* The ids among those it calls offline whose brokers it counts as living: what is offline there is a dir. */
 static uint16_t dirs_offline(const struct metadata *md, const struct md_partition *mp, int32_t *out)
 {
 	uint16_t n = 0;
 
 	for (uint32_t i = 0; i < model_bounded(mp->n_offline); i++)
-		if (is_told(md, mp->offline[i]))
+		if (metadata_lists_broker(md, mp->offline[i]))
 			out[n++] = mp->offline[i];
 	return n;
 }
@@ -89,6 +81,15 @@ struct telling {
 	const struct event *ev;
 	const struct metadata *says;
 };
+
+/* In the first reading, another broker's answer replaces an old cache, so its changes have no known time. */
+static bool dates_changes(const struct telling *te)
+{
+	const struct cluster *cl = &te->md->cl;
+	bool is_other_source = cl->metadata_fact.know == KNOW_PRESENT && te->ev->id != cl->metadata_from;
+
+	return cl->mode != MODE_ZOOKEEPER && (te->md->was_read || !is_other_source);
+}
 
 /* True when something changed for whoever looks. */
 static bool take_word(const struct telling *te, struct partition *pt, const struct md_partition *mp, bool differs)
@@ -165,7 +166,7 @@ static bool differs_from_state(const struct cluster *cl, const struct partition 
 static bool take_partition(const struct telling *te, struct topic *tp, struct partition *pt, const struct md_partition *mp)
 {
 	bool is_alone = te->md->cl.mode != MODE_ZOOKEEPER;
-	struct turn tu = { is_alone, te->ev->seen_wall, te->ev->seen_wall };
+	struct turn tu = { dates_changes(te), te->ev->seen_wall, te->ev->seen_wall };
 	bool fills = may_fill(&pt->state), changed = false;
 	bool differs = !fills && differs_from_state(&te->md->cl, pt, mp);
 	bool had_grace = pt->grace_until.ms != 0;
@@ -202,7 +203,7 @@ static bool take_partition_without_dead(const struct telling *te, struct topic *
 	live.isr = isr;
 	live.n_isr = 0;
 	for (uint32_t i = 0; i < model_bounded(mp->n_isr); i++)
-		if (is_told(te->says, mp->isr[i]))
+		if (metadata_lists_broker(te->says, mp->isr[i]))
 			isr[live.n_isr++] = mp->isr[i];
 	return take_partition(te, tp, pt, live.n_isr > 0 ? &live : mp);
 }
@@ -418,11 +419,12 @@ static bool fill_broker(const struct telling *te, const struct md_broker *mb)
 		te->md->bits |= CHG_BROKERS;
 	if (!was_up && te->md->cl.mode != MODE_ZOOKEEPER) {
 		br->identity = (struct identity){ .serial = ++te->md->serial };
-		br->since_exact = cluster_brokers_are_known(&te->md->cl);
+		br->since_exact = cluster_brokers_are_known(&te->md->cl) && dates_changes(te);
 		br->since = br->since_exact ? te->ev->seen_wall : (wall_ms){ 0 };
 	}
 	model_note_broker(te->md, br, true);
 	br->up = true;
+	br->runs_unregistered = br->lacks_listener = false;
 	br->reg = model_fact(te->ev);
 	model_broker_set_address(br, mb);
 	if (!was_up)
@@ -444,7 +446,7 @@ static void take_brokers(const struct telling *te)
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		struct broker *br = cl->brokers[i];
 
-		if (is_told(te->says, br->id) || !br->up || !may_fill(&br->reg))
+		if (metadata_lists_broker(te->says, br->id) || !br->up || !may_fill(&br->reg))
 			continue;
 		changed = true;
 		model_note_broker(te->md, br, false);
@@ -452,7 +454,7 @@ static void take_brokers(const struct telling *te)
 		br->reg = model_fact(te->ev);
 		br->reg.know = KNOW_ABSENT;
 		br->since = te->ev->seen_wall;
-		br->since_exact = cl->mode != MODE_ZOOKEEPER;
+		br->since_exact = dates_changes(te);
 	}
 	if (cl->broker_ids_fact.know == KNOW_UNKNOWN)
 		cl->broker_ids_since = te->ev->seen_wall;
@@ -646,6 +648,38 @@ void model_metadata(struct model *md, struct event *ev)
 
 /* ---- the rest ----------------------------------------------------------------------------------- */
 
+/* A broker that the others don't list has answered, and lists itself. */
+void model_peer_metadata(struct model *md, struct event *ev)
+{
+	struct broker *br = model_broker_find(md, ev->id);
+
+	if (ev->know != KNOW_PRESENT || br == NULL || br->up || br->runs_unregistered)
+		return;
+	const struct metadata *own = &ev->u.metadata->md;
+
+	for (uint32_t i = 0; i < own->n_brokers; i++) {
+		if (own->brokers[i].id != br->id || !str_same(own->cluster_id, md->cl.cluster_id))
+			continue;
+		model_broker_set_address(br, &own->brokers[i]);
+		br->runs_unregistered = true;
+		md->bits |= CHG_BROKERS;
+	}
+}
+
+static void note_lost_server(struct model *md, const struct link_info *link)
+{
+	for (size_t i = 0; i < md->cl.n_brokers; i++) {
+		struct broker *br = md->cl.brokers[i];
+		char address[sizeof(link->address)];
+
+		if (!br->runs_unregistered || br->info.n_endpoints == 0)
+			continue;
+		servers_text(br->info.endpoints[0].host, br->info.endpoints[0].port, address, sizeof(address));
+		br->runs_unregistered = !str_same(address, link->address);
+		md->bits |= CHG_BROKERS;
+	}
+}
+
 /* A bootstrap server that is closed after its use keeps its result. */
 static void take_bootstrap_link(struct cluster *cl, const struct link_info *link)
 {
@@ -675,6 +709,8 @@ void model_link(struct model *md, struct event *ev)
 		md->cl.mode = MODE_KRAFT;
 	if (ev->id == BROKER_NONE) {
 		take_bootstrap_link(&md->cl, ev->u.link);
+		if (ev->u.link->state != LINK_UP || ev->u.link->error[0])
+			note_lost_server(md, ev->u.link);
 		return;
 	}
 	br = model_broker_need(md, ev->id);

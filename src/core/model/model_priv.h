@@ -93,6 +93,7 @@ struct md_broker;
 void model_broker_set_address(struct broker *br, const struct md_broker *mb); /* and its rack */
 void model_link(struct model *md, struct event *ev);
 void model_rights(struct model *md, struct event *ev);
+void model_peer_metadata(struct model *md, struct event *ev);
 void model_metadata(struct model *md, struct event *ev);
 enum { MODEL_PART = 2000 }; /* partitions */
 /* The next part of it. True when that was all. */

@@ -16,7 +16,7 @@ struct forwarded {
 	/* While a call is open in ZooKeeper mode. */
 	uint64_t digest; /* of the partitions in Metadata, or the progress that ZooKeeper shows */
 	mono_ms still_since;
-	int n_still; /* answers with that digest; 0: none has come since the call */
+	int n_still;    /* answers with that digest; 0: none has come since the call */
 	bool is_reused; /* the connection has had an earlier answer */
 };
 
@@ -116,10 +116,9 @@ static const struct klink *choose_link(const struct forwarded *fw)
 	return NULL;
 }
 
-static void connect_broker(struct forwarded *fw)
+static void connect_broker(struct forwarded *fw, const struct klink *link)
 {
 	struct kclient *kc = fw->kc;
-	const struct klink *link = choose_link(fw);
 	struct err err = { 0 };
 
 	if (!link) {
@@ -277,27 +276,50 @@ static bool may_send(const struct forwarded *fw)
 		schedule_quota_delay(fw->kc->polls, fw->broker, fw->kc->now) == 0;
 }
 
-/* The first requests go out before kafops knows any other broker. They are reads, and can repeat.
- */
-static void leave_slow_bootstrap(struct forwarded *fw)
+/* A bootstrap server that hasn't answered by then may have lost the controllers. {0}: none. */
+static mono_ms leaves_at(const struct forwarded *fw)
+{
+	const struct klink *used = klink_find(fw->kc, fw->broker);
+
+	if (!used || used->id >= 0 || fw->sent.n == 0)
+		return (mono_ms){ 0 };
+	return (mono_ms){ fw->sent.v[0].sent.ms + STANDSTILL_CHECK_MS + 2 * used->latency };
+}
+
+/* NULL: none. */
+static const struct klink *better_link(const struct forwarded *fw)
+{
+	const struct kclient *kc = fw->kc;
+	const struct klink *used = klink_find(kc, fw->broker);
+
+	if (used && used->latency >= LINK_FAST_MS)
+		return choose_link(fw);
+	if (leaves_at(fw).ms && kc->now.ms >= leaves_at(fw).ms)
+		return klink_find(kc, schedule_newer_broker(kc->polls, fw->broker));
+	return NULL;
+}
+
+/* The first requests go out before kafops knows another broker. They are reads, and can repeat. */
+static void leave_bootstrap(struct forwarded *fw)
 {
 	if (!fw->conn || fw->broker >= 0)
 		return;
-	const struct klink *used = klink_find(fw->kc, fw->broker), *next = choose_link(fw);
+	const struct klink *next = better_link(fw);
 
-	if (!used || used->latency < LINK_FAST_MS || !next || next->id < 0)
+	if (!next || next->id < 0)
 		return;
 	kconn_free(&fw->conn);
 	send_again(fw);
+	connect_broker(fw, next);
 }
 
 void forwarded_turn(struct forwarded *fw)
 {
 	struct err err = { 0 };
 
-	leave_slow_bootstrap(fw);
+	leave_bootstrap(fw);
 	if (!fw->conn && fw->due.n > 0)
-		connect_broker(fw);
+		connect_broker(fw, choose_link(fw));
 	if (!fw->conn)
 		return;
 	if (!kconn_on_ready(fw->conn, fw->kc->now, &err)) {
@@ -313,6 +335,8 @@ void forwarded_watch(const struct forwarded *fw)
 {
 	if (fw->due.n > 0 && (!fw->conn || may_send(fw)))
 		kclient_wake_at(fw->kc, fw->kc->now);
+	if (leaves_at(fw).ms > fw->kc->now.ms)
+		kclient_wake_at(fw->kc, leaves_at(fw));
 	kclient_wake_at(fw->kc, hangs_at(fw));
 	kclient_watch(fw->kc, fw->conn, NULL);
 }

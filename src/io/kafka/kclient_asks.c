@@ -139,6 +139,66 @@ static void take_metadata(struct kclient *kc, const struct metadata_answer *ma)
 	kc->is_list_new = true;
 }
 
+/* BROKER_NONE: no broker in `md` advertises the link's address. */
+static int32_t broker_at(const struct metadata *md, const struct klink *ln)
+{
+	for (uint32_t i = 0; i < md->n_brokers; i++) {
+		const struct md_broker *mb = &md->brokers[i];
+
+		if (mb->id >= 0 && mb->port == ln->port && str_same(mb->host, ln->host))
+			return mb->id;
+	}
+	return BROKER_NONE;
+}
+
+static bool lacks_assigned_broker(const struct metadata *md)
+{
+	for (uint32_t i = 0; i < md->n_partitions; i++) {
+		const struct md_partition *mp = &md->partitions[i];
+
+		if (mp->leader >= 0 && mp->n_isr == mp->n_replicas)
+			continue;
+		for (uint32_t k = 0; k < mp->n_replicas; k++)
+			if (!metadata_lists_broker(md, mp->replicas[k]))
+				return true;
+	}
+	return false;
+}
+
+static void confirm_metadata(const struct klink *from, const struct metadata *md)
+{
+	struct kclient *kc = from->kc;
+	int32_t id = from->id >= 0 ? from->id : broker_at(md, from);
+	bool seeks_broker = kc->opt.judges && lacks_assigned_broker(md);
+
+	schedule_source_metadata(kc->polls, id, md, kc->opt.judges, kc->now);
+	for (size_t i = 0; i < kc->n_links; i++) {
+		struct klink *ln = kc->links[i];
+
+		if (ln->id >= 0)
+			continue;
+		ln->is_unlisted = seeks_broker && !ln->is_alias && broker_at(md, ln) == BROKER_NONE;
+		schedule_unlisted(kc->polls, ln->id, ln->is_unlisted);
+	}
+}
+
+/* The model needs only the answer of a broker that the others don't list. */
+static void take_peer_metadata(struct klink *ln, struct event *ev)
+{
+	struct kclient *kc = ln->kc;
+	const struct metadata *md = &ev->u.metadata->md;
+
+	if (ln->id < 0) {
+		ev->id = broker_at(md, ln);
+		ln->is_alias = ev->id == BROKER_NONE && md->n_brokers > 0;
+		kclient_emit(kc, ev);
+		return;
+	}
+	if (str_same(md->cluster_id, kc->cluster_id))
+		schedule_peer_metadata(kc->polls, ln->id, md, kc->now);
+	event_free(&ev);
+}
+
 /* The answer is malformed, or the broker isn't the controller. */
 static void on_no_event(struct kask *as, const struct err *err)
 {
@@ -186,7 +246,12 @@ static void on_event(struct kask *as, struct event *ev, size_t bytes)
 	if (ev->kind == EV_METADATA && !is_refused)
 		take_metadata(kc, ev->u.metadata);
 	schedule_answered(kc->polls, as->kind, ln->id, bytes, is_refused, kc->now);
-	if (ev->kind == EV_METADATA && !(kc->opt.asks & ASK_METADATA))
+	if (as->kind == POLL_METADATA && !is_refused && kc->opt.is_alone &&
+		(kc->opt.asks & ASK_METADATA))
+		confirm_metadata(ln, &ev->u.metadata->md);
+	if (ev->kind == EV_PEER_METADATA && !is_refused)
+		take_peer_metadata(ln, ev);
+	else if (ev->kind == EV_METADATA && !(kc->opt.asks & ASK_METADATA))
 		event_free(&ev); /* it only served to find the controller */
 	else if (ev->kind == EV_APPLIED && !is_refused)
 		take_applied(ln, ev);
@@ -223,10 +288,15 @@ void kasks_give_up_controller(struct klink *ln)
 	doubt_controller(ln->kc, POLL_REASSIGNING, ln->id, CONTROLLER_HANGS_TEXT);
 }
 
+static bool is_about_broker(enum poll_kind kind)
+{
+	return poll_types[kind]->read.target == READ_TO_EACH && kind != POLL_PEER_METADATA;
+}
+
 /* -1: unknown. A broker's first answer about itself may take any time, such as many log dirs. */
 static dur_ms expected(const struct klink *ln, const struct kask *as)
 {
-	bool is_own = poll_types[as->kind]->read.target == READ_TO_EACH;
+	bool is_own = is_about_broker(as->kind);
 
 	if (as == &ln->ping)
 		return 0;
@@ -263,8 +333,7 @@ mono_ms kasks_too_slow_at(const struct klink *ln)
 		ln->state != LINK_UP || kconn_is_hearing(ln->conn))
 		return (mono_ms){ 0 };
 	for (int k = 0; k < POLL_KINDS; k++)
-		if (ln->asks[k].is_out && ln->asks[k].took < 0 &&
-			poll_types[k]->read.target == READ_TO_EACH)
+		if (ln->asks[k].is_out && ln->asks[k].took < 0 && is_about_broker(k))
 			return (mono_ms){ mono_latest(kc->first_report, ln->listened).ms + limit };
 	return (mono_ms){ 0 };
 }
@@ -374,7 +443,7 @@ static void note_answer(struct kask *as)
 	struct kclient *kc = as->ln->kc;
 
 	as->took = kc->took[as->kind] = mono_since(kc->now, as->asked);
-	if (!kc->first_report.ms && poll_types[as->kind]->read.target == READ_TO_EACH)
+	if (!kc->first_report.ms && is_about_broker(as->kind))
 		kc->first_report = kc->now;
 	if (note_latency(as) || mono_since(kc->now, as->ln->told_at) >= kc->times.tell)
 		klink_tell(as->ln);
@@ -535,6 +604,10 @@ static void choose_subjects(
 	struct kask *as = call->ctx;
 	size_t *next = as && is_own ? &as->next_subject : &kc->next_subject[call->row->poll];
 
+	if (call->row->poll == POLL_PEER_METADATA && call->broker >= 0) {
+		all = schedule_sample(kc->polls);
+		is_own = false;
+	}
 	request->subjects = kc->subjects;
 	for (size_t i = 0; i < all->n && request->n < POLL_SUBJECTS_MAX; i++) {
 		*next %= all->n;

@@ -401,7 +401,7 @@ static void let_go_of_bootstrap(struct kclient *kc)
 	for (size_t i = 0; is_up && i < kc->n_links; i++) {
 		struct klink *ln = kc->links[i];
 
-		if (ln->id >= 0 || !ln->conn || ln->map == LINK_MAP_PENDING || ln->map == LINK_MAP_WRONG ||
+		if (ln->id >= 0 || !ln->conn || ln->is_unlisted || ln->map == LINK_MAP_PENDING || ln->map == LINK_MAP_WRONG ||
 		    kconn_waiting(ln->conn) > 0 || (kc->opt.diagnoses && ln->state == LINK_CONNECTING))
 			continue;
 		kconn_free(&ln->conn);

@@ -52,6 +52,8 @@ struct klink {
 	uint8_t state;            /* enum link_state */
 	uint8_t step;             /* as in struct link_info, like is_held */
 	bool is_held, was_tried;
+	bool is_unlisted;         /* a bootstrap server, as in schedule_unlisted */
+	bool is_alias;            /* its own Metadata lacks its address, as with a load balancer */
 	uint8_t map;              /* enum link_map */
 	bool is_settled;          /* it was up or has failed, so the map's first check is over */
 	struct err map_err;       /* with LINK_MAP_WRONG */

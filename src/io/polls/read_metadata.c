@@ -87,6 +87,17 @@ const struct poll_type poll_queued = {
 	.asked_with = ASK_METADATA,
 };
 
+/* schedule_source.c chooses its brokers and topics. */
+const struct poll_type poll_peer_metadata = {
+	.read.api = WIRE_METADATA,
+	.read.target = READ_TO_EACH,
+	.read.encode = encode_named,
+	.read.decode = decode,
+	.pace = { .every = 1500, .bytes_per_s = 10 * 1000 },
+	.is_only_alone = true,
+	.asked_with = ASK_METADATA,
+};
+
 /* The broker checks every operation on every topic, so this asks only before a deletion. */
 const struct poll_type poll_rights = {
 	.read.api = WIRE_METADATA,

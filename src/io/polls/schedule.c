@@ -60,6 +60,8 @@ void schedule_useless(struct schedule *sched, enum poll_kind kind, int32_t id, m
 	struct polled_broker *br = target_find(sched, id);
 	struct slot *slot = &sched->cluster[kind];
 
+	if (slot == sched->metadata)
+		sched->source.next = BROKER_NONE;
 	if (br && slot == sched->metadata && !slot->is_first_over && slot->is_open) {
 		br->is_useless = true;
 		slot->is_open = false;
@@ -156,7 +158,7 @@ static bool is_awaited(const struct schedule *sched, const struct slot *slot)
 {
 	enum poll_when when = slot->type->when;
 
-	if (kraft_omits(sched, slot))
+	if (kraft_omits(sched, slot) || slot->kind == POLL_PEER_METADATA)
 		return false;
 	if (slot == sched->kraft.applied)
 		return kraft_awaits_offset(sched, false);
@@ -204,7 +206,8 @@ unsigned schedule_give_up(struct schedule *sched)
 		struct slot *slot = sched->slots[i];
 
 		if (slot->owner || slot->is_open || is_guarded(sched, slot) ||
-			!is_awaited(sched, slot) || !target_is_lost(sched, slot))
+			source_delays(sched, slot) || !is_awaited(sched, slot) ||
+			!target_is_lost(sched, slot))
 			continue;
 		slot->is_first_over = slot->is_given_up = true;
 		slot->n_left = 0;
@@ -219,7 +222,7 @@ bool schedule_is_first_over(const struct schedule *sched)
 		if (is_awaited(sched, sched->slots[i]) &&
 			!poll_types[sched->slots[i]->kind]->is_second_round)
 			return false;
-	return sched->has_brokers;
+	return sched->has_brokers && !source_is_unconfirmed(sched);
 }
 
 /* Lists the slots of a broker, or of the cluster if `owner` is NULL. */
@@ -232,7 +235,7 @@ static void list_slots(struct schedule *sched, struct polled_broker *owner)
 		slot->type = poll_types[k];
 		slot->timer.pace = &sched->times.pace[k];
 		if ((poll_types[k]->read.target == READ_TO_EACH) != (owner != NULL) ||
-			(owner && is_bootstrap(owner)))
+			(owner && is_bootstrap(owner) && k != POLL_PEER_METADATA))
 			continue;
 		slot->owner = owner;
 		sched->slots = mem_realloc_array(sched->slots, sched->n_slots + 1, sizeof(slot));
@@ -377,6 +380,7 @@ struct schedule *schedule_new(
 
 	*sched = (struct schedule){ .times = *times, .asks = polls, .once = once, .seed = seed };
 	sched->controller = sched->named_controller = BROKER_NONE;
+	sched->source.next = BROKER_NONE;
 	sched->metadata = &sched->cluster[POLL_METADATA];
 	sched->kraft.applied = &sched->cluster[POLL_APPLIED];
 	sched->kraft.quorum = &sched->cluster[POLL_QUORUM];
@@ -391,6 +395,7 @@ void schedule_free(struct schedule **pp)
 	if (*pp == NULL)
 		return;
 	free_brokers(*pp);
+	poll_subjects_fini(&(*pp)->source.sample);
 	mem_free(&(*pp)->slots);
 	mem_free(pp);
 }

@@ -107,8 +107,12 @@ bool slot_is_due(const struct schedule *sched, const struct slot *slot, mono_ms 
 	bool is_watched = !sched->is_idle && !sched->is_unread;
 	dur_ms metadata_interval = timer_interval(&sched->metadata->timer);
 
-	if (kraft_omits(sched, slot))
+	if (kraft_omits(sched, slot) || source_delays(sched, slot))
 		return false;
+	if (slot->kind == POLL_PEER_METADATA && !source_queries(sched, slot->owner))
+		return false;
+	if (slot == sched->metadata && target_can_switch(sched, now))
+		return !slot->is_open;
 	if (when == POLL_ON_DEMAND)
 		return sched->seeks_controller && is_watched && !slot->is_open;
 	if (slot == sched->kraft.applied && sched->once)
@@ -157,6 +161,7 @@ static void open_slot(struct schedule *sched, struct slot *slot, int32_t id, mon
 
 bool schedule_next(struct schedule *sched, mono_ms now, enum poll_kind *kind, int32_t *id)
 {
+	source_update(sched, now);
 	for (size_t i = 0; i < sched->n_slots; i++) {
 		struct slot *slot = sched->slots[i];
 

@@ -76,6 +76,31 @@ bool kraft_awaits_offset(const struct schedule *sched, bool is_metadata_open)
 	return awaits_tick(sched) || (awaits_catch_up(sched) && !is_metadata_open);
 }
 
+mono_ms kraft_needs_peers_at(const struct schedule *sched)
+{
+	const struct slot *quorum = sched->kraft.quorum;
+
+	if (awaits_catch_up(sched) || awaits_tick(sched))
+		return sched->source.since;
+	if (quorum->is_open && !quorum->is_first_over)
+		return (mono_ms){ quorum->timer.sent.ms + QUORUM_TICK_MS };
+	return (mono_ms){ 0 };
+}
+
+int32_t schedule_newer_broker(const struct schedule *sched, int32_t id)
+{
+	const struct polled_broker *own = target_find(sched, id);
+
+	for (size_t i = 0; own && own->handshake.seen.ms && i < sched->n_brokers; i++) {
+		const struct polled_broker *br = sched->brokers[i];
+
+		if (br->link == LINK_UP && !is_bootstrap(br) &&
+			br->handshake.offset > own->handshake.offset)
+			return br->id;
+	}
+	return BROKER_NONE;
+}
+
 bool kraft_has_newer_view(const struct schedule *sched, const struct slot *slot)
 {
 	return is_behind(sched, slot) && has_caught_up(sched);

@@ -35,7 +35,25 @@ struct polled_broker {
 	bool caps_min_isr;
 	mono_ms throttled_until;
 	struct known_offset handshake;
+	bool is_unlisted;      /* a bootstrap server that may be a broker which Metadata lacks */
+	mono_ms differs_since; /* from the source; {0}: it doesn't */
+	uint64_t digest;       /* of the answer that differs */
+	mono_ms outvoted;      /* its cache was old then, and may still be; {0}: no */
 	struct slot slots[POLL_KINDS];
+};
+
+/* Without ZooKeeper: the last Metadata of all topics, and its comparison with other brokers. */
+struct source_check {
+	mono_ms since; /* of the first answer with this digest; {0}: none has come */
+	uint64_t digest;
+	int32_t id, controller;
+	int32_t next;     /* gets that poll at once; or BROKER_NONE */
+	int32_t peers[2]; /* may be BROKER_NONE */
+	struct poll_subjects sample;
+	bool judges;
+	bool is_settled; /* the first round waits no longer */
+	int n_switches;
+	mono_ms wait_from;
 };
 
 struct schedule {
@@ -50,6 +68,7 @@ struct schedule {
 	size_t bytes[POLL_KINDS]; /* of the last answers of all brokers */
 	int32_t controller, named_controller;
 	bool seeks_controller;
+	struct source_check source;
 	struct {
 		bool is_on;
 		bool omits_settings;
@@ -98,6 +117,8 @@ void slot_plan(struct schedule *sched, struct slot *slot, size_t bytes, mono_ms 
 /* schedule_target.c */
 struct polled_broker *target_find(const struct schedule *sched, int32_t id);
 struct polled_broker *target_best(const struct schedule *sched, mono_ms now);
+/* Another broker is to be the source of Metadata, and is ready. */
+bool target_can_switch(const struct schedule *sched, mono_ms now);
 /* Sets *id as schedule_next does. False: no broker can take the poll now. */
 bool target_choose(const struct schedule *sched, const struct slot *slot, mono_ms now, int32_t *id);
 /* Each broker that could answer has failed. */
@@ -107,7 +128,21 @@ mono_ms target_deadline(const struct schedule *sched, mono_ms now);
 /* The connected broker after `id` gets the polls for any broker. */
 void target_prefer_next(struct schedule *sched, int32_t id, mono_ms now);
 
+/* schedule_source.c */
+/* Follows the connections and the time. */
+void source_update(struct schedule *sched, mono_ms now);
+bool source_has_peer(const struct schedule *sched, int32_t id);
+/* The broker gets POLL_PEER_METADATA. */
+bool source_queries(const struct schedule *sched, const struct polled_broker *br);
+bool source_is_unconfirmed(const struct schedule *sched);
+/* The poll waits until the first Metadata is confirmed. */
+bool source_delays(const struct schedule *sched, const struct slot *slot);
+/* When the first round goes on without a confirmation; {0}: it waits for none. */
+mono_ms source_deadline(const struct schedule *sched);
+
 /* schedule_kraft.c */
+/* From then on, the first broker may be cut off, so the first round needs others. {0}: never. */
+mono_ms kraft_needs_peers_at(const struct schedule *sched);
 /* {0}: the last poll has shown the last change. */
 mono_ms kraft_due_after_hint(const struct schedule *sched, const struct slot *slot);
 /* {0}: no request for the applied offset is open. */

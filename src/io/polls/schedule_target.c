@@ -46,7 +46,22 @@ static int preference(const struct schedule *sched, const struct polled_broker *
 
 	if (sched->kraft.is_on)
 		return is_bootstrap(br) ? 0 : br->id == sched->kraft.preferred ? 3 : 1;
-	return is_bootstrap(br) ? 0 : br->id == latest_controller(sched) ? 3 : was_last ? 2 : 1;
+	if (br->id == sched->source.next)
+		return 5;
+	if (is_bootstrap(br))
+		return 0;
+	if (br->outvoted.ms)
+		return 1;
+	if (br->id == latest_controller(sched))
+		return 4;
+	return was_last ? 3 : 2;
+}
+
+bool target_can_switch(const struct schedule *sched, mono_ms now)
+{
+	const struct polled_broker *next = target_find(sched, sched->source.next);
+
+	return next && !next->is_useless && takes_requests(next, now);
 }
 
 struct polled_broker *target_best(const struct schedule *sched, mono_ms now)
@@ -120,7 +135,12 @@ bool target_is_lost(const struct schedule *sched, const struct slot *slot)
 bool schedule_needs(const struct schedule *sched, int32_t id, mono_ms now)
 {
 	const struct polled_broker *br = target_find(sched, id);
+	mono_ms peers_at = kraft_needs_peers_at(sched);
 
+	if (br && id == sched->source.next)
+		return true;
+	if (peers_at.ms && now.ms >= peers_at.ms && source_has_peer(sched, id))
+		return true;
 	for (int k = 0; br && k < POLL_KINDS; k++) {
 		enum read_target target = poll_types[k]->read.target;
 		const struct slot *slot =
@@ -128,7 +148,7 @@ bool schedule_needs(const struct schedule *sched, int32_t id, mono_ms now)
 
 		if (is_guarded(sched, slot) || !slot_is_due(sched, slot, now))
 			continue;
-		if (!is_bootstrap(br) && target_of(sched, slot) == br)
+		if (slot->owner || (!is_bootstrap(br) && target_of(sched, slot) == br))
 			return true;
 		if (goes_to_any(sched, slot) && !target_best(sched, now) &&
 			is_candidate(sched, br, now))
@@ -143,6 +163,10 @@ mono_ms target_deadline(const struct schedule *sched, mono_ms now)
 	dur_ms steps = mono_since(now, sched->begun) / step + 1;
 	mono_ms first = { 0 };
 
+	if (source_deadline(sched).ms > now.ms)
+		first = source_deadline(sched);
+	if (kraft_needs_peers_at(sched).ms > now.ms)
+		first = mono_earliest(first, kraft_needs_peers_at(sched));
 	for (size_t i = 0; i < sched->n_brokers; i++)
 		if (sched->brokers[i]->throttled_until.ms > now.ms)
 			first = mono_earliest(first, sched->brokers[i]->throttled_until);

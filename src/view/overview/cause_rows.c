@@ -161,6 +161,18 @@ static const char *last_use_text(const struct cause_writer *wr, const struct dis
 		alarm->by_use == DIR_FINE ? ", and filling fast" : "");
 }
 
+static struct cause_text broker_unregistered(const struct cause_writer *wr, int32_t id)
+{
+	struct cause_text text = about_broker(wr, id, " runs, but is");
+	bool has_quorum = behaviour_of(wr->cl)->has_quorum;
+
+	text.state = has_quorum ? "fenced" : "not registered";
+	text.detail = "It gives old metadata to its clients.";
+	text.step = arena_printf(wr->ar, "Repair its connection to %s, and read its server.log.",
+		has_quorum ? "the controllers" : "ZooKeeper");
+	return text;
+}
+
 static struct cause_text broker_down(
 	const struct cause_writer *wr, const struct health_cause *cause)
 {
@@ -170,6 +182,8 @@ static struct cause_text broker_down(
 	text.state = "down";
 	if (!br) /* only an ISR names it */
 		return text;
+	if (br->runs_unregistered)
+		return broker_unregistered(wr, br->id);
 	text.rest = view_since(wr->view, broker_since(wr->cl, br));
 	if (br->disks && disks_offline(br->disks) > 0)
 		text.detail = "It had an offline log dir. Check its disks before the start.";
@@ -351,8 +365,10 @@ static struct cause_text no_controller(
 		.opens = &broker_list };
 
 	if (cluster_controller_hangs(wr->cl)) {
-		text.rest = arena_printf(wr->ar, ": it hangs on broker %d", wr->cl->controller.broker);
-		text.step = problems_hung_controller_advice(wr->view->world->problems, wr->cl, wr->ar);
+		text.rest =
+			arena_printf(wr->ar, ": it hangs on broker %d", wr->cl->controller.broker);
+		text.step =
+			problems_hung_controller_advice(wr->view->world->problems, wr->cl, wr->ar);
 		return text;
 	}
 	if (quorum->n_voters > 0)

@@ -1,0 +1,298 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Confirms the Metadata of one broker, the source, with two other brokers. In ZooKeeper mode, no
+ * field shows that a cache is old, and a controller that has lost ZooKeeper still names itself. The
+ * other brokers report their list of brokers, the controller and a sample of the topics.
+ */
+#include <stdlib.h>
+
+#include "base/hash.h"
+#include "schedule_parts.h"
+
+enum {
+	SAMPLE_PARTITIONS = 500,
+	FIRST_SWITCHES = 3,     /* of the source, in the first round */
+	CONFIRM_WAIT_MS = 2000, /* the first round waits so long for the other brokers, */
+	UNLISTED_WAIT_MS = 300, /* or so long for a broker that is probably down, */
+	CONNECT_TRIPS = 6,      /* and so many round trips more */
+	SPREAD_MS = 1000,       /* a change takes so long to reach all caches */
+	OUTVOTED_MS = 60000
+};
+
+/* ---- digests ---- */
+
+/* Kafka's order of brokers and of ISR members means nothing, so digests are sums. */
+static uint64_t digest_of_topic(const struct md_topic *mt)
+{
+	uint64_t digest = 0;
+
+	for (uint32_t i = 0; i < mt->n_partitions; i++) {
+		const struct md_partition *mp = &mt->partitions[i];
+		uint64_t head = hash_int(hash_int(HASH_START, mp->partition), mp->leader);
+
+		for (uint32_t k = 0; k < mp->n_isr; k++)
+			digest += hash_int(hash_int(head, mp->isr[k]), mp->n_replicas);
+	}
+	return digest;
+}
+
+static bool is_sampled(const struct poll_subjects *sample, const char *topic)
+{
+	struct poll_subject key = { .topic = topic };
+
+	return sample->n > 0 && bsearch(&key, sample->v, sample->n, sizeof(key), poll_subject_cmp);
+}
+
+static uint64_t digest_of(const struct metadata *md, const struct poll_subjects *sample)
+{
+	uint64_t head = hash_int(HASH_START, md->controller), digest = 0;
+
+	for (uint32_t i = 0; i < md->n_brokers; i++)
+		digest += hash_int(head, md->brokers[i].id);
+	for (uint32_t i = 0; i < md->n_topics; i++)
+		if (is_sampled(sample, md->topics[i].name))
+			digest = digest * 31 + digest_of_topic(&md->topics[i]);
+	return digest;
+}
+
+static void choose_sample(struct poll_subjects *sample, const struct metadata *md)
+{
+	const char *names[POLL_SUBJECTS_MAX];
+	uint32_t step = md->n_partitions / SAMPLE_PARTITIONS + 1, room = SAMPLE_PARTITIONS;
+	size_t n = 0;
+
+	for (uint32_t i = 0; i < md->n_topics && n < POLL_SUBJECTS_MAX; i += step) {
+		if (md->topics[i].n_partitions > room)
+			continue;
+		room -= md->topics[i].n_partitions;
+		names[n++] = md->topics[i].name;
+	}
+	poll_subjects_fill_topics(sample, names, n);
+}
+
+const struct poll_subjects *schedule_sample(const struct schedule *sched)
+{
+	return &sched->source.sample;
+}
+
+/* ---- the other brokers ---- */
+
+static bool can_answer(const struct polled_broker *br)
+{
+	return br && !is_bootstrap(br) && !br->has_failed && !br->is_silent;
+}
+
+/* The controller, and brokers with distant ids, which are less likely to share a rack. */
+static void choose_peers(struct schedule *sched)
+{
+	struct source_check *source = &sched->source;
+	int32_t lowest = BROKER_NONE, highest = BROKER_NONE, controller = BROKER_NONE;
+
+	for (size_t i = 0; i < sched->n_brokers; i++) {
+		const struct polled_broker *br = sched->brokers[i];
+
+		if (!can_answer(br) || br->id == source->id)
+			continue;
+		if (br->id == source->controller) {
+			controller = br->id;
+			continue;
+		}
+		if (lowest == BROKER_NONE || br->id < lowest)
+			lowest = br->id;
+		if (br->id > highest)
+			highest = br->id;
+	}
+	source->peers[0] = controller != BROKER_NONE ? controller : lowest;
+	source->peers[1] = highest != source->peers[0] ? highest : BROKER_NONE;
+}
+
+bool source_has_peer(const struct schedule *sched, int32_t id)
+{
+	const struct source_check *source = &sched->source;
+
+	return source->since.ms && (id == source->peers[0] || id == source->peers[1]);
+}
+
+bool source_queries(const struct schedule *sched, const struct polled_broker *br)
+{
+	if (is_bootstrap(br))
+		return br->is_unlisted;
+	return !sched->kraft.is_on && source_has_peer(sched, br->id);
+}
+
+void schedule_unlisted(struct schedule *sched, int32_t id, bool is_unlisted)
+{
+	struct polled_broker *br = target_find(sched, id);
+
+	if (br)
+		br->is_unlisted = is_unlisted;
+}
+
+/* ---- another source ---- */
+
+static void switch_to(struct schedule *sched, int32_t id)
+{
+	struct source_check *source = &sched->source;
+
+	if (!source->is_settled && source->n_switches++ >= FIRST_SWITCHES)
+		return;
+	source->next = id;
+}
+
+static void outvote_if_peers_agree(struct schedule *sched, mono_ms answered_by, mono_ms now)
+{
+	const struct source_check *source = &sched->source;
+	const struct polled_broker *a = target_find(sched, source->peers[0]);
+	const struct polled_broker *b = target_find(sched, source->peers[1]);
+	struct polled_broker *own = target_find(sched, source->id);
+
+	if (!a || !b || !a->differs_since.ms || !b->differs_since.ms || a->digest != b->digest)
+		return;
+	if (mono_latest(a->differs_since, b->differs_since).ms > answered_by.ms)
+		return;
+	if (own)
+		own->outvoted = now;
+	switch_to(sched, a->id);
+}
+
+static void take_difference(struct schedule *sched, const struct polled_broker *br,
+	const struct metadata *md, mono_ms now)
+{
+	const struct source_check *source = &sched->source;
+	bool has_successor = md->controller >= 0 && !metadata_lists_broker(md, source->controller);
+
+	if (has_successor && can_answer(target_find(sched, md->controller))) {
+		switch_to(sched, md->controller);
+		return;
+	}
+	/* Later, a difference counts only if the source repeats its answer. */
+	if (source->is_settled || source->next != BROKER_NONE)
+		return;
+	if (has_successor || (br->id == source->controller && !br->outvoted.ms))
+		switch_to(sched, br->id);
+	else
+		outvote_if_peers_agree(sched, now, now);
+}
+
+void schedule_peer_metadata(
+	struct schedule *sched, int32_t id, const struct metadata *md, mono_ms now)
+{
+	const struct source_check *source = &sched->source;
+	struct polled_broker *br = target_find(sched, id);
+
+	if (!br || md->n_brokers == 0)
+		return;
+	dur_ms stood = mono_since(br->slots[POLL_PEER_METADATA].timer.sent, source->since);
+	uint64_t digest = digest_of(md, &source->sample);
+
+	if (source->is_settled && stood < SPREAD_MS)
+		return;
+	if (digest == source->digest) {
+		br->differs_since.ms = 0;
+		if (mono_since(now, br->outvoted) >= OUTVOTED_MS)
+			br->outvoted.ms = 0;
+	} else if (!br->differs_since.ms || digest != br->digest) {
+		br->differs_since = now;
+		br->digest = digest;
+		take_difference(sched, br, md, now);
+	}
+}
+
+static void repeat_in_first_round(struct slot *slot)
+{
+	slot->is_first_over = slot->is_given_up = false;
+	slot->timer.due = (mono_ms){ 0 };
+}
+
+static void take_new_view(struct schedule *sched, bool is_other_source, mono_ms now)
+{
+	struct source_check *source = &sched->source;
+	bool confirms_again = is_other_source && !source->is_settled;
+
+	source->since = now;
+	if (confirms_again)
+		source->wait_from.ms = now.ms + CONNECT_TRIPS * sched->metadata->took;
+	for (size_t i = 0; i < sched->n_brokers; i++) {
+		sched->brokers[i]->differs_since.ms = 0;
+		if (confirms_again)
+			repeat_in_first_round(&sched->brokers[i]->slots[POLL_PEER_METADATA]);
+	}
+}
+
+void schedule_source_metadata(
+	struct schedule *sched, int32_t id, const struct metadata *md, bool judges, mono_ms now)
+{
+	struct source_check *source = &sched->source;
+	bool is_first = !source->since.ms, is_other_source = is_first || id != source->id;
+
+	if (judges && !sched->kraft.is_on)
+		choose_sample(&source->sample, md);
+	uint64_t digest = digest_of(md, &source->sample);
+
+	if (is_first || id == source->next)
+		source->next = BROKER_NONE;
+	source->judges = judges;
+	source->id = id;
+	if (is_first || (digest != source->digest && !sched->kraft.is_on))
+		take_new_view(sched, is_other_source, now);
+	else
+		outvote_if_peers_agree(sched, sched->metadata->timer.sent, now);
+	source->digest = digest;
+	if (sched->kraft.is_on)
+		return;
+	if (!source->is_settled && md->controller != source->controller)
+		repeat_in_first_round(&sched->cluster[POLL_REASSIGNING]);
+	source->controller = md->controller;
+	/* A verdict needs the controller's answer also for the topics outside the sample. */
+	if (is_first && judges && source->sample.n < md->n_topics && id != md->controller)
+		switch_to(sched, md->controller);
+}
+
+/* ---- the first round ---- */
+
+bool source_is_unconfirmed(const struct schedule *sched)
+{
+	return sched->source.since.ms && !sched->source.is_settled;
+}
+
+/* A request that needs ZooKeeper would block a thread of a broker that has lost it. */
+bool source_delays(const struct schedule *sched, const struct slot *slot)
+{
+	if (!source_is_unconfirmed(sched) || sched->kraft.is_on)
+		return false;
+	/* The model takes the list of moves for the end of the first reading. */
+	return is_guarded(sched, slot) || (slot->kind == POLL_REASSIGNING && sched->source.judges);
+}
+
+mono_ms source_deadline(const struct schedule *sched)
+{
+	const struct source_check *source = &sched->source;
+	dur_ms wait = source->next != BROKER_NONE ? CONFIRM_WAIT_MS : 0;
+
+	if (!source_is_unconfirmed(sched))
+		return (mono_ms){ 0 };
+	for (size_t i = 0; i < sched->n_brokers; i++) {
+		const struct polled_broker *br = sched->brokers[i];
+
+		if (!source_queries(sched, br) || br->has_failed ||
+			br->slots[POLL_PEER_METADATA].is_first_over)
+			continue;
+		wait = dur_longer(wait, is_bootstrap(br) ? UNLISTED_WAIT_MS : CONFIRM_WAIT_MS);
+	}
+	return (mono_ms){ wait > 0 ? source->wait_from.ms + wait : 0 };
+}
+
+void source_update(struct schedule *sched, mono_ms now)
+{
+	struct source_check *source = &sched->source;
+
+	if (!source->since.ms)
+		return;
+	choose_peers(sched);
+	if (!can_answer(target_find(sched, source->next)))
+		source->next = BROKER_NONE;
+	bool is_switching = source->next != BROKER_NONE && sched->metadata->is_open;
+
+	if (!is_switching && now.ms >= source_deadline(sched).ms)
+		source->is_settled = true;
+}
