@@ -51,6 +51,8 @@ bool health_is_in_grace(const struct cluster *cl, const struct partition *pt);
 struct ids health_candidates(const struct partition *pt);
 /* Whether an offline partition can get a leader when this broker starts: the broker is down and a candidate. */
 bool health_waits_for(const struct cluster *cl, const struct partition *pt, int32_t broker);
+/* An in-sync broker that lacks kafops's listener, so that Metadata can't name it as the leader; or BROKER_NONE. */
+int32_t health_hidden_leader(const struct cluster *cl, const struct partition *pt);
 
 /* The state word of a topic, worst first. The same word on the screen, in the filter language, in the manual. */
 enum topic_state {

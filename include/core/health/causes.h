@@ -19,6 +19,7 @@ enum health_cause_kind {
 	CAUSE_MOVE_HOLDS,   /* the ISR stays too small until an added replica joins it */
 	CAUSE_FEW_REPLICAS, /* fewer than min ISR */
 	CAUSE_DIR_FULL,
+	CAUSE_LISTENER_MISSING,
 	CAUSE_LAGGING,
 	CAUSE_MOVE_STUCK,
 	CAUSE_DELETION_WAITING,

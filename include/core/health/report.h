@@ -10,7 +10,7 @@ struct run_entry;
 
 enum headline { HEADLINE_HEALTHY, HEADLINE_UNHEALTHY, HEADLINE_UNKNOWN, HEADLINE_AT_RISK };
 
-/* AT RISK is healthy but for a full log dir. It blocks no work, because a move may be the cure. */
+/* AT RISK is a full log dir or a missing listener. It blocks no work, which may be the cure. */
 static inline bool headline_is_working(enum headline headline)
 {
 	return headline == HEADLINE_HEALTHY || headline == HEADLINE_AT_RISK;
@@ -34,6 +34,7 @@ enum health_kind {
 	HEALTH_UNDER_MIN_ISR,
 	HEALTH_UNDER_REPLICATED,
 	HEALTH_DIR_FULL,
+	HEALTH_LISTENER_MISSING,
 	HEALTH_SUSPECTED_PROBLEM,
 	HEALTH_INCOMPLETE,
 	HEALTH_CREATING,
@@ -46,6 +47,7 @@ enum health_kind {
 	HEALTH_RUN_UNFINISHED,
 	HEALTH_LEFTOVER_THROTTLE,
 	HEALTH_FEW_REPLICAS,
+	HEALTH_LISTENERS_DIFFER,
 	HEALTH_PROBLEM,
 	HEALTH_NOT_PREFERRED,
 	/* Only status --group finds these, and they don't count for the headline. */

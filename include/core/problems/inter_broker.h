@@ -18,6 +18,20 @@ struct tls_listener {
 struct tls_listener *broker_tls_listeners(
 	const struct cluster *cl, const struct broker *br, struct arena *ar, size_t *n);
 
+/* A listener that only some of the brokers advertise. */
+struct partial_listener {
+	const char *name; /* NULL: none */
+	struct ids lacking;
+	/* Led by these brokers. 0 unless most brokers have it, because it may be meant for a few.
+	 */
+	size_t n_unreachable;
+};
+
+/* The one with the most unreachable partitions. Brokers with unknown listeners don't count. */
+struct partial_listener partial_listener_of(const struct cluster *cl, struct arena *ar);
+/* "the listener SSL", or "the listener that kafops uses" if its name is unknown. */
+const char *own_listener_text(const struct cluster *cl, struct arena *ar);
+
 /* False: unknown. */
 bool inter_broker_address(const struct cluster *cl, const struct broker *br, struct zkserver *out);
 

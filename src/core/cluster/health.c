@@ -198,10 +198,23 @@ struct ids health_candidates(const struct partition *pt)
 	return (struct ids){ pt->isr, pt->n_isr };
 }
 
+int32_t health_hidden_leader(const struct cluster *cl, const struct partition *pt)
+{
+	for (uint32_t i = 0; pt->leader < 0 && i < pt->n_isr; i++) {
+		const struct broker *br = cluster_broker_find(cl, pt->isr[i]);
+
+		if (br != NULL && br->lacks_listener)
+			return br->id;
+	}
+	return BROKER_NONE;
+}
+
 bool health_waits_for(const struct cluster *cl, const struct partition *pt, int32_t broker)
 {
 	struct ids candidates = health_candidates(pt);
 
+	if (health_hidden_leader(cl, pt) != BROKER_NONE)
+		return false;
 	return pt->flags & PT_OFFLINE && ids_has(candidates.v, candidates.n, broker) && cluster_broker_alive(cl, broker) == KNOW_ABSENT;
 }
 

@@ -215,6 +215,10 @@ bool goal_is_lost(const struct goal_context *gc, const struct replica *re)
 
 	if (node->is_open && !part->pt->reported) /* the usual case, and cheap */
 		return false;
+	const struct broker *br = cluster_broker_find(gc->cl, node->id);
+
+	if (br && br->lacks_listener)
+		return false;
 	return !node->is_up ||
 		(ids_has(part->pt->ids, part->pt->n_replicas, node->id) &&
 			health_is_in_offline_dir(gc->cl, part->tp, part->pt, node->id));

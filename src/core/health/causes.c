@@ -384,6 +384,8 @@ void health_causes_of(struct health_causes *out, const struct health_causes *sum
 	if (of[HEALTH_INTERNAL_DELETING].count > 0)
 		add(out, CAUSE_INTERNAL_DELETING, BROKER_NONE, 0);
 	add_brokers(out, in->cl);
+	if (of[HEALTH_LISTENER_MISSING].count > 0)
+		add(out, CAUSE_LISTENER_MISSING, BROKER_NONE, 0);
 	if (of[HEALTH_CONTROLLER_DOWN].count > 0)
 		add_controllers(out, &in->cl->kraft.quorum);
 	add_problems(out, in->problems);

@@ -9,6 +9,7 @@
 #include "core/deletion/deletion.h"
 #include "core/moves/moves.h"
 #include "core/pattern/policy.h"
+#include "core/problems/inter_broker.h"
 #include "core/problems/problems.h"
 #include "core/rates/full_dirs.h"
 #include "core/rates/rates.h"
@@ -31,6 +32,7 @@ static const struct {
 	[HEALTH_UNDER_MIN_ISR] = { "under-min-isr", HEALTH_CRITICAL },
 	[HEALTH_UNDER_REPLICATED] = { "under-replicated", HEALTH_WARNING },
 	[HEALTH_DIR_FULL] = { "log-dir-full", HEALTH_WARNING },
+	[HEALTH_LISTENER_MISSING] = { "listener-missing", HEALTH_WARNING },
 	[HEALTH_SUSPECTED_PROBLEM] = { "suspected-problem", HEALTH_UNKNOWN },
 	[HEALTH_INCOMPLETE] = { "incomplete", HEALTH_UNKNOWN },
 	[HEALTH_CREATING] = { "being-created", HEALTH_OK },
@@ -43,6 +45,7 @@ static const struct {
 	[HEALTH_RUN_UNFINISHED] = { "run-unfinished", HEALTH_OK },
 	[HEALTH_LEFTOVER_THROTTLE] = { "leftover-throttle", HEALTH_OK },
 	[HEALTH_FEW_REPLICAS] = { "few-replicas", HEALTH_OK },
+	[HEALTH_LISTENERS_DIFFER] = { "listeners-differ", HEALTH_OK },
 	[HEALTH_PROBLEM] = { "problem", HEALTH_OK },
 	[HEALTH_NOT_PREFERRED] = { "not-preferred", HEALTH_OK },
 	[HEALTH_GROUP_LOSING_DATA] = { "group-losing-data", HEALTH_CRITICAL },
@@ -184,6 +187,43 @@ static void find_controllers(struct survey *su)
 	add(su, HEALTH_CONTROLLER_DOWN, n_lost, strbuf_to_arena(&lost, su->ar));
 }
 
+static void add_lacking(
+	struct survey *su, enum health_kind kind, const struct ids *brokers, const char *listener)
+{
+	const char *verb = brokers->n == 1
+		? "lacks"
+		: arena_printf(su->ar, "and %u more lack", brokers->n - 1);
+
+	add(su, kind, brokers->n,
+		arena_printf(su->ar, "broker %d %s %s", brokers->v[0], verb, listener));
+}
+
+static void find_listeners(struct survey *su)
+{
+	struct partial_listener found = partial_listener_of(su->cl, su->ar);
+
+	if (found.name)
+		add_lacking(su,
+			found.n_unreachable > 0 ? HEALTH_LISTENER_MISSING : HEALTH_LISTENERS_DIFFER,
+			&found.lacking, arena_printf(su->ar, "the listener %s", found.name));
+}
+
+/* For the clients of kafops's own listener, a broker without it is down. */
+static void find_down(struct survey *su)
+{
+	const struct cluster *cl = su->cl;
+	struct ids running = { 0 };
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->lacks_listener)
+			ids_push(&running, cl->brokers[i]->id);
+	add_counted(su, HEALTH_BROKER_DOWN, cl->n_brokers - cluster_brokers_up(cl) - running.n,
+		"broker down", "brokers down");
+	if (running.n > 0)
+		add_lacking(su, HEALTH_BROKER_DOWN, &running, own_listener_text(cl, su->ar));
+	ids_fini(&running);
+}
+
 static void find_brokers(struct survey *su)
 {
 	const struct cluster *cl = su->cl;
@@ -203,8 +243,7 @@ static void find_brokers(struct survey *su)
 	if (cl->broker_ids_fact.know == KNOW_PRESENT && cl->n_brokers == 0)
 		add(su, HEALTH_NO_BROKERS, 1, "no broker is registered");
 	if (cluster_brokers_are_known(cl))
-		add_counted(su, HEALTH_BROKER_DOWN, cl->n_brokers - cluster_brokers_up(cl),
-			"broker down", "brokers down");
+		find_down(su);
 	add_counted(su, HEALTH_BROKER_SILENT, n_lacking, "broker is missing from the address map",
 		"brokers are missing from the address map");
 	add_counted(su, HEALTH_BROKER_SILENT, n_wrong, "broker is wrongly mapped",
@@ -471,15 +510,16 @@ static void judge(struct survey *su, struct health_report *report)
 	report->summary = listed(su, report->summary,
 		*report->summary ? HEALTH_INCOMPLETE : HEALTH_SUSPECTED_PROBLEM, HEALTH_INCOMPLETE);
 	if (*report->summary) {
-		report->summary = listed(su, report->summary, HEALTH_DIR_FULL, HEALTH_DIR_FULL);
+		report->summary =
+			listed(su, report->summary, HEALTH_DIR_FULL, HEALTH_LISTENER_MISSING);
 		report->summary =
 			listed(su, report->summary, HEALTH_BROKER_SLOW, HEALTH_BROKER_SLOW);
 		return;
 	}
-	if (su->of[HEALTH_DIR_FULL].count > 0) {
+	report->summary = listed(su, "", HEALTH_DIR_FULL, HEALTH_LISTENER_MISSING);
+	if (*report->summary) {
 		report->headline = HEADLINE_AT_RISK;
-		report->summary =
-			listed(su, su->of[HEALTH_DIR_FULL].text, HEALTH_CREATING, HEALTH_PROBLEM);
+		report->summary = listed(su, report->summary, HEALTH_CREATING, HEALTH_PROBLEM);
 		return;
 	}
 	report->headline = HEADLINE_HEALTHY;
@@ -500,6 +540,7 @@ struct health_report health_report_of(const struct health_input *in, struct aren
 	find_runs(&su);
 	find_controllers(&su);
 	find_brokers(&su);
+	find_listeners(&su);
 	find_slow(&su);
 	find_filling(&su);
 	find_full(&su);

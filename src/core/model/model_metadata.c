@@ -465,6 +465,43 @@ static void take_brokers(const struct telling *te)
 	model_judge_led(te->md, BROKER_NONE, te->ev);
 }
 
+/*
+ * Metadata omits a broker without kafops's listener, but not from the ISRs. After a broker's death,
+ * a controller with ZooKeeper shrinks the ISRs in steps, and reports its replicas as offline.
+ */
+static bool works_unlisted(const struct telling *te, int32_t id)
+{
+	bool is_in_sync = false;
+
+	for (uint32_t i = 0; i < te->says->n_partitions; i++) {
+		const struct md_partition *mp = &te->says->partitions[i];
+		bool has_other_leader = mp->leader >= 0 && mp->leader != id;
+
+		if (te->md->cl.mode != MODE_KRAFT && ids_has(mp->offline, mp->n_offline, id))
+			return false;
+		/* With ZooKeeper, a dead leader can have this error too. */
+		if (has_other_leader || (mp->error == ERROR_NO_LISTENER && te->md->cl.mode == MODE_KRAFT))
+			is_in_sync |= ids_has(mp->isr, mp->n_isr, id);
+	}
+	return is_in_sync;
+}
+
+static void take_unlisted_brokers(const struct telling *te)
+{
+	const struct cluster *cl = &te->md->cl;
+
+	if (cl->mode == MODE_ZOOKEEPER || kafka_keeps_dead_in_isr(cl))
+		return;
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		struct broker *br = cl->brokers[i];
+		bool lacks_listener = !br->up && works_unlisted(te, br->id);
+
+		if (lacks_listener != br->lacks_listener)
+			te->md->bits |= CHG_BROKERS;
+		br->lacks_listener = lacks_listener;
+	}
+}
+
 /* What the named broker itself reports, apart from others that may not have heard of it. */
 static void take_denial(const struct telling *te)
 {
@@ -634,8 +671,10 @@ bool model_metadata_part(struct model *md, struct event *ev)
 	if (ma->n_taken < ma->md.n_topics)
 		return false;
 	md_only_prune(&te, ma->is_all);
-	if (ma->is_all)
+	if (ma->is_all) {
 		take_absences(&te);
+		take_unlisted_brokers(&te);
+	}
 	model_brokers_prune(md);
 	return true;
 }

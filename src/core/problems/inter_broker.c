@@ -135,6 +135,102 @@ struct tls_listener *broker_tls_listeners(
 	return v;
 }
 
+struct listener_names {
+	const char *v[LISTENERS_MAX];
+	size_t n;
+};
+
+static bool has_name(const struct listener_names *names, const char *name)
+{
+	for (size_t i = 0; i < names->n; i++)
+		if (strcasecmp(names->v[i], name) == 0)
+			return true;
+	return false;
+}
+
+static void add_name(struct listener_names *names, const char *name)
+{
+	if (name && *name && names->n < LISTENERS_MAX && !has_name(names, name))
+		names->v[names->n++] = name;
+}
+
+/* None: unknown. The listeners of a KRaft controller are for no client. */
+static struct listener_names names_of(
+	const struct cluster *cl, const struct broker *br, struct arena *ar)
+{
+	struct listener_names names = { 0 }, of_controller = { 0 };
+	const char *list = broker_setting(br, "controller.listener.names"), *name, *address;
+
+	if (behaviour_of(cl)->has_znodes) {
+		for (size_t i = 0; i < br->info.n_endpoints; i++)
+			add_name(&names, br->info.endpoints[i].listener);
+		return names;
+	}
+	while (list && (name = next_pair(&list, &address, ar)))
+		add_name(&of_controller, name);
+	list = broker_advertised_listeners(br);
+	while ((name = next_pair(&list, &address, ar)))
+		if (!has_name(&of_controller, name))
+			add_name(&names, name);
+	return names;
+}
+
+/* names[i] belongs to cl->brokers[i]. */
+static struct partial_listener compare_listener(const struct cluster *cl,
+	const struct listener_names *names, const char *name, struct arena *ar)
+{
+	struct partial_listener found = { .name = name,
+		.lacking.v = arena_alloc(ar, cl->n_brokers * sizeof(int32_t)) };
+	size_t n_having = 0, n_led = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		if (has_name(&names[i], name)) {
+			n_having++;
+		} else if (names[i].n > 0) {
+			found.lacking.v[found.lacking.n++] = cl->brokers[i]->id;
+			n_led += cl->brokers[i]->leaders;
+		}
+	}
+	if (n_having > found.lacking.n)
+		found.n_unreachable = n_led;
+	return found;
+}
+
+struct partial_listener partial_listener_of(const struct cluster *cl, struct arena *ar)
+{
+	struct listener_names *names = mem_array(cl->n_brokers + 1, sizeof(*names)), all = { 0 };
+	struct partial_listener worst = { 0 };
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		if (cl->brokers[i]->up)
+			names[i] = names_of(cl, cl->brokers[i], ar);
+		for (size_t k = 0; k < names[i].n; k++)
+			add_name(&all, names[i].v[k]);
+	}
+	for (size_t i = 0; i < all.n; i++) {
+		struct partial_listener found = compare_listener(cl, names, all.v[i], ar);
+
+		if (found.lacking.n > 0 &&
+			(!worst.name || found.n_unreachable > worst.n_unreachable))
+			worst = found;
+	}
+	mem_free(&names);
+	return worst;
+}
+
+const char *own_listener_text(const struct cluster *cl, struct arena *ar)
+{
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+		const char *list = broker_advertised_listeners(br), *name, *address;
+
+		while (br->up && (name = next_pair(&list, &address, ar)))
+			if (*address && str_ends(br->link.address, address))
+				return arena_printf(ar, "the listener %s", name);
+	}
+	return "the listener that kafops uses";
+}
+
 static bool note_partition(const struct cluster *cl, const struct partition *pt, bool *is_needed)
 {
 	bool lags = false;

@@ -53,6 +53,8 @@ static bool is_stuck(const struct cluster *cl, const struct partition *pt)
 {
 	if ((pt->flags & PT_OFFLINE) == 0 || !problems_owner_says(cl, &pt->state) || pt->state.know != KNOW_PRESENT)
 		return false;
+	if (health_hidden_leader(cl, pt) != BROKER_NONE)
+		return false;
 	for (uint32_t i = 0; i < pt->n_isr; i++)
 		if (can_lead(cl, pt, pt->isr[i]))
 			return true;

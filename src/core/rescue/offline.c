@@ -505,7 +505,16 @@ static void find_obstacle(struct rescue_option *op, const struct cluster *cl,
 	const struct partition *pt, struct arena *ar)
 {
 	struct ids may_lead = health_candidates(pt);
+	int32_t hidden = health_hidden_leader(cl, pt);
 
+	if (hidden != BROKER_NONE) {
+		op->obstacle = RESCUE_UNREAD;
+		op->why = arena_printf(ar,
+			"Broker %d runs and is in sync, so nothing is lost. It only lacks the "
+			"listener that kafops uses.",
+			hidden);
+		return;
+	}
 	for (size_t i = 0; i < op->n_candidates; i++) {
 		const struct replica_log *log = &op->candidates[i];
 

@@ -364,7 +364,7 @@ static const char *down_text(const struct stop_question *question, struct arena 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		int32_t id = cl->brokers[i]->id;
 
-		if (cluster_broker_is_silent(cl, cl->brokers[i]))
+		if (cluster_broker_is_silent(cl, cl->brokers[i]) || cl->brokers[i]->lacks_listener)
 			ids_push(&silent, id);
 		else if (cluster_broker_alive(cl, id) == KNOW_ABSENT)
 			ids_push(&down, id);
@@ -439,7 +439,8 @@ struct whatif_text whatif_text_of(
 		text.advice = doubt.advice;
 	}
 	if (cluster_controller_hangs(question->cl) && wi->doubt != STOP_OTHER_CLUSTER) {
-		text.doubt = arena_printf(ar, "The controller hangs on broker %d, so no leader would move.",
+		text.doubt = arena_printf(ar,
+			"The controller hangs on broker %d, so no leader would move.",
 			question->cl->controller.broker);
 		text.advice = problems_hung_controller_advice(question->problems, question->cl, ar);
 	}

@@ -8,6 +8,7 @@
 #include "base/utf8.h"
 #include "core/change/address_map.h"
 #include "core/deletion/deletion.h"
+#include "core/problems/inter_broker.h"
 #include "core/problems/problems.h"
 #include "core/rescue/offline.h"
 #include "core/traffic/traffic.h"
@@ -173,6 +174,36 @@ static struct cause_text broker_unregistered(const struct cause_writer *wr, int3
 	return text;
 }
 
+static struct cause_text without_listener(
+	const struct cause_writer *wr, int32_t id, const char *listener)
+{
+	struct cause_text text = about_broker(wr, id, " runs, but");
+
+	text.state = arena_printf(wr->ar, "lacks %s", listener);
+	text.detail = "Only clients of that listener are affected. No data is lost.";
+	text.step = arena_printf(
+		wr->ar, "Add it to listeners and advertised.listeners, and restart broker %d.", id);
+	return text;
+}
+
+static struct cause_text listener_missing(
+	const struct cause_writer *wr, const struct health_cause *cause)
+{
+	struct partial_listener found = partial_listener_of(wr->cl, wr->ar);
+
+	if (!found.name) /* the causes can be older than the cluster */
+		return (struct cause_text){ .subject = "A broker", .state = "lacks a listener" };
+	struct cause_text text = without_listener(wr, found.lacking.v[0],
+		arena_printf(wr->ar, "the listener %s", name_text(wr, found.name)));
+
+	if (found.lacking.n > 1)
+		text.rest = arena_printf(wr->ar, ", like %s",
+			str_counted(wr->ar, found.lacking.n - 1, "more broker"));
+	text.detail = arena_printf(wr->ar, "Clients of that listener can't reach the leader of %s.",
+		str_counted(wr->ar, found.n_unreachable, "partition"));
+	return text;
+}
+
 static struct cause_text broker_down(
 	const struct cause_writer *wr, const struct health_cause *cause)
 {
@@ -182,6 +213,8 @@ static struct cause_text broker_down(
 	text.state = "down";
 	if (!br) /* only an ISR names it */
 		return text;
+	if (br->lacks_listener)
+		return without_listener(wr, br->id, own_listener_text(wr->cl, wr->ar));
 	if (br->runs_unregistered)
 		return broker_unregistered(wr, br->id);
 	text.rest = view_since(wr->view, broker_since(wr->cl, br));
@@ -544,6 +577,7 @@ static struct cause_text (*const texts[CAUSE_KINDS])(
 	[CAUSE_MOVE_HOLDS] = move_holds,
 	[CAUSE_FEW_REPLICAS] = few_replicas,
 	[CAUSE_DIR_FULL] = dir_full,
+	[CAUSE_LISTENER_MISSING] = listener_missing,
 	[CAUSE_LAGGING] = lagging,
 	[CAUSE_MOVE_STUCK] = move_stuck,
 	[CAUSE_DELETION_WAITING] = deletion_waiting,

@@ -336,7 +336,8 @@ static bool is_outranked(const struct health_report *report, enum health_kind ki
 {
 	if (report->headline != HEADLINE_UNHEALTHY)
 		return kind == HEALTH_DIR_FILLING && report->of[HEALTH_DIR_FULL].count > 0;
-	return kind > HEALTH_DIR_FULL && kind != HEALTH_INCOMPLETE && kind != HEALTH_BROKER_SLOW;
+	return kind > HEALTH_LISTENER_MISSING && kind != HEALTH_INCOMPLETE &&
+		kind != HEALTH_BROKER_SLOW;
 }
 
 /* The past, and those findings of the summary that the other rows lack. */
