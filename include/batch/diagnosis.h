@@ -12,5 +12,7 @@ void info_put(struct batch_job *job, const char *name, json_t *value, const char
 void diagnosis_make(struct batch_job *job);
 /* Adds the steps of the last connection to ZooKeeper as items, unless the connection is plain. */
 void diagnosis_put_zookeeper(struct batch_job *job, const struct cluster *cl);
+/* Warns if the servers of --zookeeper hold different clusters. May wait, within --timeout. */
+void diagnosis_compare_zookeepers(struct batch_job *job, const struct cluster *cl);
 
 #endif

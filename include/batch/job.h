@@ -32,7 +32,7 @@ struct batch_job {
 	const struct options *opt;
 	mono_ms begun, mono;               /* when the queries began, and when the answer was made */
 	wall_ms now;
-	const struct reach *reach;         /* how the cluster is reached, for info; may be NULL */
+	struct reach *reach;               /* how the cluster is reached, for info; may be NULL */
 	const struct cluster *cl;          /* NULL: nothing was asked (info without a cluster) */
 	const struct cluster *links;       /* whose connections to brokers info tells, without an answer, too; NULL: none was tried */
 	const struct session_stats *stats; /* NULL when there are none */

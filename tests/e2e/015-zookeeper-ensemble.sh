@@ -16,6 +16,8 @@ dump strict "$KAFOPS_ZK" --timeout 20000
 dump lenient "$KAFOPS_ZK" --timeout 20000 --allow-readonly
 ok 'an ensemble without four letter words is read (ZS-19)' \
     eval 'seen strict " loaded: present" && seen lenient " loaded: present"'
+isolated "$KAFOPS" info --zookeeper "$KAFOPS_ZK" --from zookeeper --json >"$scratch/info.log"
+is 'info has no warning about one ensemble' "$? $(jq -c .warnings "$scratch/info.log")" '0 []'
 mark strict
 mark lenient
 sandbox stop-zk 2
@@ -39,6 +41,9 @@ for n in {1..10}; do
     quit "both$n"
 done
 is 'with the flag, a normal server is still preferred' "$(sort -u "$scratch/first-sessions")" readonly=0
+isolated "$KAFOPS" info --zookeeper "$both" --from zookeeper --zk-allow-read-only-server >"$scratch/info.log" 2>&1
+is 'info names servers that hold different clusters' \
+    "$(grep -c "not one ensemble: 127.0.0.1:$ZK1_PORT has cluster .* has no cluster" "$scratch/info.log")" 1
 normal_down
 
 mark strict

@@ -27,5 +27,7 @@ bool zktext_check(
 	const struct cluster *cl, const char *servers, const char *within, struct err *err);
 /* The first step that the last connection hasn't passed. STEP_NONE for a plain connection. */
 enum link_step zktext_step(const struct cluster *cl);
+/* The server has answered, and lacks the chroot or the brokers in it. */
+bool zktext_lacks_root(const struct cluster *cl);
 
 #endif

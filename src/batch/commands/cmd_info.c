@@ -153,8 +153,10 @@ static void run(struct batch_job *job)
 	}
 	for (size_t i = 0; job->links && i < job->links->n_brokers; i++)
 		put_link(job, job->links->brokers[i]);
-	if (job->world.ss)
+	if (job->world.ss) {
 		diagnosis_put_zookeeper(job, session_cluster(job->world.ss));
+		diagnosis_compare_zookeepers(job, session_cluster(job->world.ss));
+	}
 	if (job->links && job->reach)
 		diagnosis_make(job);
 }

@@ -99,8 +99,7 @@ const char *diagnosis_brokers(struct diagnosis *dg, const struct ids *ids)
 	return strbuf_to_arena(&text, dg->ar);
 }
 
-/* How long a check may take that the other items don't need. */
-static dur_ms extra_time(const struct batch_job *job)
+dur_ms diagnosis_extra_time(const struct batch_job *job)
 {
 	session_tick(job->world.ss);
 	return dur_sooner(EXTRA_WAIT_MS,
@@ -125,7 +124,7 @@ void diagnosis_make(struct batch_job *job)
 {
 	struct diagnosis dg = { job, job->links, reach_config(job->reach), &job->opt->route,
 		.ar = arena_new(0) };
-	mono_ms deadline = batch_deadline(job, job->cl ? extra_time(job) : 0);
+	mono_ms deadline = batch_deadline(job, job->cl ? diagnosis_extra_time(job) : 0);
 
 	steps_find(&dg);
 	while (awaits_bootstrap(&dg) && batch_wait(job, deadline, TURN_MS)) {
@@ -137,9 +136,9 @@ void diagnosis_make(struct batch_job *job)
 	steps_put(&dg);
 	rights_put(&dg);
 	if (job->cl && !job->loop.signal)
-		replication_put(&dg, extra_time(job));
+		replication_put(&dg, diagnosis_extra_time(job));
 	if (job->cl && !job->loop.signal)
-		certificates_put(&dg, extra_time(job));
+		certificates_put(&dg, diagnosis_extra_time(job));
 	advice_put(&dg);
 	if (job->opt->output == OUTPUT_TABLE)
 		job->closing = strbuf_take(&dg.text);

@@ -49,6 +49,8 @@ static inline bool server_is_reached(const struct server *sv)
 /* ---- diagnosis.c ---- */
 /* Adds an item with the name KEY_NAME, unless the output is a table. `value` may be NULL. */
 void diagnosis_item(struct diagnosis *dg, const char *key, const char *name, const char *value);
+/* How long a check may take that the other items don't need. */
+dur_ms diagnosis_extra_time(const struct batch_job *job);
 const char *result_word(enum result result);
 /* Adds printable, wrapped lines to the text. */
 void diagnosis_say(struct diagnosis *dg, int indent, const char *fmt, ...)

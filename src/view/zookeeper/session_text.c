@@ -255,6 +255,11 @@ static bool check_root(const struct cluster *cl, const char *servers, struct err
 	return true;
 }
 
+bool zktext_lacks_root(const struct cluster *cl)
+{
+	return cl->zk.root.know == KNOW_ABSENT || cl->broker_ids_fact.know == KNOW_ABSENT;
+}
+
 bool zktext_check(
 	const struct cluster *cl, const char *servers, const char *within, struct err *err)
 {
