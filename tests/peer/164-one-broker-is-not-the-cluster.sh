@@ -56,7 +56,7 @@ given '{brokers: {"2": {listed: false}},
     topics: {led: {partitions: {"0": {replicas: [2], leader: -1}}}}}'
 level >/dev/null
 ok "an in-sync broker that Metadata omits isn't called down" warns 'broker 2 lacks the listener'
-answer_of . rescue --topic led >/dev/null
+alone rescue --topic led >"$scratch/answer.log" 2>&1
 ok '... and gets no rescue' warns 'nothing is lost'
 given '{brokers: {"2": {listed: true}}, topics: {led: null}, kraft: true}'
 

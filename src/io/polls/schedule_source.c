@@ -124,8 +124,18 @@ void schedule_unlisted(struct schedule *sched, int32_t id, bool is_unlisted)
 {
 	struct polled_broker *br = target_find(sched, id);
 
-	if (br)
-		br->is_unlisted = is_unlisted;
+	if (!br)
+		return;
+	/* On KRaft, the offsets replace an old first answer, after the wait for the peers has
+	 * ended. */
+	if (is_unlisted && !br->is_unlisted && sched->kraft.is_on && sched->once) {
+		const struct slot *metadata = sched->metadata;
+
+		sched->source.is_settled = false;
+		sched->source.wait_from.ms =
+			metadata->timer.sent.ms + CONNECT_TRIPS * metadata->took;
+	}
+	br->is_unlisted = is_unlisted;
 }
 
 /* ---- another source ---- */
