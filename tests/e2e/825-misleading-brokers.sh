@@ -85,5 +85,5 @@ ok 'its start ends the outage' heals
 ok 'a missing listener is a warning' shows 1 'Broker 3 .*lacks the listener' status "${plain[@]}"
 ok '... from any source' exits_with 1 status
 ok 'over that listener, the broker is not down' shows 2 'Broker 3 .*runs, but lacks the listener' status "${tls[@]}"
-ok '... and needs no rescue' shows 0 'nothing is lost' rescue "${tls[@]}"
+ok '... and needs no rescue' shows 3 'nothing is lost' rescue "${tls[@]}"
 done_testing

@@ -508,6 +508,7 @@ static void find_obstacle(struct rescue_option *op, const struct cluster *cl,
 	int32_t hidden = health_hidden_leader(cl, pt);
 
 	if (hidden != BROKER_NONE) {
+		op->waiting_for.n = 0;
 		op->obstacle = RESCUE_UNREAD;
 		op->why = arena_printf(ar,
 			"Broker %d runs and is in sync, so nothing is lost. It only lacks the "
