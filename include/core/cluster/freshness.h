@@ -28,12 +28,13 @@ enum {
 	EVIDENCE_PROBE = 1 << 4,        /* kafops would notice that the brokers lost ZooKeeper */
 	EVIDENCE_ONE_MOMENT = 1 << 5,   /* no later answer contradicts the partitions */
 	EVIDENCE_RECENT = 1 << 6,       /* at most one reading behind; declare NEED_RECENT */
+	EVIDENCE_CONTROLLER = 1 << 7,   /* in ZooKeeper mode, it works off its queue */
 	EVIDENCE_CURRENT = EVIDENCE_ONE_MOMENT | EVIDENCE_RECENT,
 
 	EVIDENCE_FOR_HEALTH = EVIDENCE_QUORUM | EVIDENCE_ONE_MOMENT,
 	EVIDENCE_FOR_WAIT = EVIDENCE_QUORUM | EVIDENCE_TOPICS,
 	EVIDENCE_FOR_STOP = EVIDENCE_QUORUM | EVIDENCE_SAME_CLUSTER | EVIDENCE_BROKERS |
-		EVIDENCE_TOPICS | EVIDENCE_PROBE | EVIDENCE_CURRENT,
+		EVIDENCE_TOPICS | EVIDENCE_PROBE | EVIDENCE_CONTROLLER | EVIDENCE_CURRENT,
 	EVIDENCE_FOR_START = EVIDENCE_CURRENT, /* of a partition in a run */
 	/* A pause, a cancel and a change of throttles pass these two, and must never wait. */
 	EVIDENCE_FOR_REQUEST = EVIDENCE_QUORUM | EVIDENCE_PROBE,
@@ -50,7 +51,8 @@ enum evidence_gap {
 	GAP_OTHER_CLUSTER,
 	GAP_NO_LIST,
 	GAP_UNPROBED,
-	GAP_PENDING /* the next reading ends it */
+	GAP_HUNG_CONTROLLER, /* ZooKeeper keeps the data live, but no leader would move */
+	GAP_PENDING          /* the next reading ends it */
 };
 
 /* The texts are NULL with GAP_NONE, and valid until the next event. */
@@ -64,6 +66,8 @@ struct evidence {
 struct evidence evidence_for(const struct cluster *cl, unsigned needs);
 /* The partitions must also show all that happened before `asked`; declare need.metadata_from. */
 struct evidence evidence_since(const struct cluster *cl, unsigned needs, mono_ms asked);
+/* Why EVIDENCE_CONTROLLER passes without a probe, or NULL. */
+const char *cluster_controller_unchecked(const struct cluster *cl);
 /* All partitions show what happened before this time. */
 mono_ms cluster_as_of(const struct cluster *cl);
 /* Each broker that is connected has taken LINK_FAST_MS or longer for its last answer. */

@@ -213,8 +213,7 @@ void live_pass_needs(struct session *ss)
 		need_subjects(needs, cl, li->may_validate);
 	if (behaviour_of(cl)->empties_isr)
 		need_eligible(needs, cl);
-	if (behaviour_of(cl)->is_polled)
-		need_evidence(needs, cl, session_needs(ss));
+	need_evidence(needs, cl, session_needs(ss));
 	need_failed_dirs(li, cl);
 	configs_choose(ss);
 	kclient_need(li->kafka, needs);

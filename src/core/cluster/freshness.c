@@ -182,6 +182,36 @@ static struct evidence check_probe(const struct cluster *cl)
 	return found;
 }
 
+static struct evidence check_controller(const struct cluster *cl)
+{
+	if (!cluster_controller_hangs(cl))
+		return enough;
+	return (struct evidence){ GAP_HUNG_CONTROLLER, "no working controller",
+		"The controller hangs. The overview says what to do." };
+}
+
+/* The list of moves passes through the controller's queue. */
+const char *cluster_controller_unchecked(const struct cluster *cl)
+{
+	if (behaviour_of(cl)->has_quorum)
+		return NULL;
+	if (cl->reassigning_fact.know == KNOW_ABSENT)
+		return "that needs Kafka 2.4";
+	if (cl->reassigning_fact.is_forbidden)
+		return "this login needs DESCRIBE on the cluster";
+	return cl->lacks_controller ? NULL : cluster_moves_failure(cl);
+}
+
+static bool awaits_controller_probe(const struct cluster *cl, mono_ms asked)
+{
+	bool has_probe =
+		!behaviour_of(cl)->has_quorum && !cluster_in_migration(cl) && !cl->is_replayed;
+
+	if (!has_probe || cluster_controller_unchecked(cl))
+		return false;
+	return mono_latest(cl->reassigning_asked, cl->controller_wrote).ms < asked.ms;
+}
+
 static const struct evidence pending = { GAP_PENDING, "reading the partitions again",
 	"kafops is reading the partitions again. Try again in a moment." };
 
@@ -210,6 +240,7 @@ static const struct {
 	{ EVIDENCE_BROKERS, check_brokers },
 	{ EVIDENCE_TOPICS, check_topics },
 	{ EVIDENCE_PROBE, check_probe },
+	{ EVIDENCE_CONTROLLER, check_controller },
 	{ EVIDENCE_ONE_MOMENT, check_one_moment },
 	{ EVIDENCE_RECENT, check_recent },
 };
@@ -229,6 +260,8 @@ struct evidence evidence_since(const struct cluster *cl, unsigned needs, mono_ms
 	struct evidence found = evidence_for(cl, needs);
 	bool is_older = behaviour_of(cl)->is_polled && cluster_as_of(cl).ms < asked.ms;
 
+	if (needs & EVIDENCE_CONTROLLER)
+		is_older |= awaits_controller_probe(cl, asked);
 	if (!found.gap && is_older)
 		return pending;
 	return found;

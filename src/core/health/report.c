@@ -179,7 +179,7 @@ static void find_controllers(struct survey *su)
 
 	if (cluster_awaits_controller(cl))
 		add(su, HEALTH_NO_CONTROLLER, 1, cluster_stale_reason(cl));
-	else if (cluster_controller_hangs(cl) && !is_problem)
+	else if (evidence_for(cl, EVIDENCE_CONTROLLER).gap == GAP_HUNG_CONTROLLER && !is_problem)
 		add(su, HEALTH_NO_CONTROLLER, 1, "no working controller");
 	else if (is_missing && !is_problem)
 		add(su, HEALTH_NO_CONTROLLER, 1, "no controller");
@@ -412,6 +412,8 @@ static void find_unqueried(struct survey *su)
 			arena_printf(su->ar, "%s with unknown min ISR",
 				str_counted(su->ar, partitions(su, PT_MIN_UNKNOWN), "partition")));
 	add(su, HEALTH_UNCHECKED, lacks_disks, "log dirs unknown");
+	add(su, HEALTH_UNCHECKED, cluster_controller_unchecked(cl) != NULL,
+		"controller not checked");
 }
 
 /* A refused poll hides more than the topics that Metadata omits. */

@@ -332,6 +332,8 @@ static void check_freshness(struct stop_survey *su)
 		doubt(su, STOP_UNREACHED, BROKER_NONE, NULL);
 	if (evidence.gap == GAP_PENDING)
 		doubt(su, STOP_PENDING, BROKER_NONE, NULL);
+	else if (evidence.gap == GAP_HUNG_CONTROLLER)
+		doubt(su, STOP_NO_CONTROLLER, BROKER_NONE, NULL);
 	else if (evidence.gap == GAP_UNPROBED)
 		doubt(su, STOP_UNPROBED, BROKER_NONE, evidence.reason);
 	else if (evidence.gap)
@@ -358,7 +360,7 @@ static void check_controller(struct stop_survey *su)
 
 	if (!behaviour_of(cl)->has_quorum && !cluster_in_migration(cl) &&
 		(cl->controller_fact.know != KNOW_PRESENT || cluster_controller_is_denied(cl) ||
-			cluster_controller_hangs(cl) || !runs(su, cl->controller.broker)))
+			!runs(su, cl->controller.broker)))
 		doubt(su, STOP_NO_CONTROLLER, BROKER_NONE, NULL);
 	if (problems && problems_poison(problems) > 0)
 		doubt(su, STOP_CRITICAL_PROBLEM, BROKER_NONE,

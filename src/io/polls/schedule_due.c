@@ -78,9 +78,16 @@ static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 		(slot->n_left > 0 ||
 			(slot->kind == POLL_DISKS && timer->sent.ms < sched->sizes_from.ms)))
 		return (mono_ms){ 0 };
+	/* A verdict waits for this probe of the controller. Without ZooKeeper, it follows Metadata.
+	 */
+	bool is_probe =
+		slot->kind == POLL_REASSIGNING && !sched->times.is_alone && !slot->is_refused;
+
+	if (is_probe && timer->sent.ms < sched->metadata_from.ms)
+		return (mono_ms){ 0 };
 	mono_ms due = timer_due(timer, is_quiet ? sched->bytes[slot->kind] : 0);
 
-	if (due.ms && slot == sched->metadata && !slot->is_refused)
+	if (due.ms && slot == sched->metadata && sched->times.is_alone && !slot->is_refused)
 		due = mono_earliest(due, metadata_due_early(sched));
 	return due.ms ? mono_earliest(due, kraft_due_after_hint(sched, slot)) : due;
 }

@@ -128,7 +128,9 @@ static enum evidence_gap gap_of(const struct view *view)
 {
 	const struct opened_whatif *opened = view->state;
 
-	return evidence_since(view->cl, EVIDENCE_CURRENT, opened->question.since).gap;
+	return evidence_since(
+		view->cl, EVIDENCE_CURRENT | EVIDENCE_CONTROLLER, opened->question.since)
+		.gap;
 }
 
 /* Data grows old and is confirmed without any change. */

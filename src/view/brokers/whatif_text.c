@@ -425,6 +425,9 @@ struct whatif_text whatif_text_of(
 
 	text.headline = arena_printf(ar, "%s %s.", headlines[wi->verdict],
 		nodes_text(question->cl, &question->nodes, ar));
+	if (wi->verdict == STOP_SAFE && cluster_controller_unchecked(question->cl))
+		text.doubt = arena_printf(ar, "Can't check whether the controller works: %s.",
+			cluster_controller_unchecked(question->cl));
 	if (wi->verdict == STOP_WAIT)
 		text.advice = wait_advice(question->cl, wi, ar);
 	if (wi->verdict == STOP_NEVER)
