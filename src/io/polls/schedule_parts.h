@@ -51,7 +51,8 @@ struct source_check {
 	int32_t peers[2]; /* may be BROKER_NONE */
 	struct poll_subjects sample;
 	bool judges;
-	bool is_settled; /* the first round waits no longer */
+	bool awaits_new_controller; /* its own cache hasn't named it yet */
+	bool is_settled;            /* the first round waits no longer */
 	int n_switches;
 	mono_ms wait_from;
 };

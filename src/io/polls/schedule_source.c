@@ -187,7 +187,7 @@ static void take_difference(struct schedule *sched, const struct polled_broker *
 void schedule_peer_metadata(
 	struct schedule *sched, int32_t id, const struct metadata *md, mono_ms now)
 {
-	const struct source_check *source = &sched->source;
+	struct source_check *source = &sched->source;
 	struct polled_broker *br = target_find(sched, id);
 
 	if (!br || md->n_brokers == 0)
@@ -195,6 +195,8 @@ void schedule_peer_metadata(
 	dur_ms stood = mono_since(br->slots[POLL_PEER_METADATA].timer.sent, source->since);
 	uint64_t digest = digest_of(md, &source->sample);
 
+	if (id == source->controller && id == md->controller)
+		source->awaits_new_controller = false;
 	if (source->is_settled && stood < SPREAD_MS)
 		return;
 	if (digest == source->digest) {
@@ -252,6 +254,8 @@ void schedule_source_metadata(
 		return;
 	if (!source->is_settled && md->controller != source->controller)
 		repeat_in_first_round(&sched->cluster[POLL_REASSIGNING]);
+	if (source->is_settled && md->controller != source->controller)
+		source->awaits_new_controller = id != md->controller;
 	source->controller = md->controller;
 	/* A verdict needs the controller's answer also for the topics outside the sample. */
 	if (is_first && judges && source->sample.n < md->n_topics && id != md->controller)

@@ -52,7 +52,7 @@ static int preference(const struct schedule *sched, const struct polled_broker *
 		return 0;
 	if (br->outvoted.ms)
 		return 1;
-	if (br->id == latest_controller(sched))
+	if (br->id == latest_controller(sched) && !sched->source.awaits_new_controller)
 		return 4;
 	return was_last ? 3 : 2;
 }
