@@ -213,6 +213,14 @@ bool asking_has_answer(const struct asking *as)
 
 /* ---- warnings --------------------------------------------------------------------------------- */
 
+/* An old cache may have listed a broker that is down. */
+static const char *broker_failure(const struct cluster *cl, const struct broker *br, enum poll_kind kind)
+{
+	if (!br->up && behaviour_of(cl)->is_polled)
+		return NULL;
+	return poll_failure(cl, br, kind);
+}
+
 /* One warning for each reason, with the brokers that gave it. */
 static bool warn_poll(struct batch_job *job, enum poll_kind kind)
 {
@@ -222,7 +230,7 @@ static bool warn_poll(struct batch_job *job, enum poll_kind kind)
 	if (has_failed)
 		batch_warn(job, "can't read the brokers' %s: %s", poll_name(kind), poll_failure(cl, NULL, kind));
 	for (size_t i = 0; i < cl->n_brokers; i++) {
-		const char *why = poll_failure(cl, cl->brokers[i], kind);
+		const char *why = broker_failure(cl, cl->brokers[i], kind);
 		bool is_first = why != NULL && cl->brokers[i]->link.map != LINK_MAP_WRONG; /* see warn_map */
 		SCOPED_STRBUF(ids);
 		size_t n = 0;
@@ -230,11 +238,11 @@ static bool warn_poll(struct batch_job *job, enum poll_kind kind)
 		if (cl->brokers[i]->link.causes & BECAUSE_FILE_LIMIT)
 			continue; /* one warning counts them all */
 		for (size_t j = 0; is_first && j < i; j++)
-			is_first = !str_same(poll_failure(cl, cl->brokers[j], kind), why);
+			is_first = !str_same(broker_failure(cl, cl->brokers[j], kind), why);
 		if (!is_first)
 			continue;
 		for (size_t j = i; j < cl->n_brokers; j++)
-			if (str_same(poll_failure(cl, cl->brokers[j], kind), why))
+			if (str_same(broker_failure(cl, cl->brokers[j], kind), why))
 				strbuf_printf(&ids, "%s%d", n++ > 0 ? ", " : "", cl->brokers[j]->id);
 		batch_warn(job, "can't read the %s of broker%s %s: %s", poll_name(kind), n == 1 ? "" : "s", ids.s, why);
 		has_failed = true;

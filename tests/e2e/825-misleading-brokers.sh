@@ -52,8 +52,9 @@ ok 'a healthy cluster is OK' poll says 0 'HEALTHY +as the brokers report it$' st
 
 if [[ $version = 4.* ]]; then
     hold 2 kafka-2-metadata-loader-event-handler
-    must sandbox stop-broker 3
-    ok "a frozen cache doesn't hide a stopped broker" shows 2 'Broker 3 .*is down' status "${from_2[@]}"
+    must sandbox kill-broker 3 # a controlled shutdown would wait for broker 2
+    poll says 2 'Broker 3 .*is down' status "${plain[@]}"
+    ok "a frozen cache doesn't hide a dead broker" shows 2 'Broker 3 .*is down' status "${from_2[@]}"
     ok '... from any command' shows 0 'single .*offline' topics "${from_2[@]}"
     kill "$helper"
 else

@@ -26,6 +26,9 @@ is '... and is named' "$(in_each_order cause)" 'Broker 2 (127.0.0.1) runs, but i
 given '{brokers: {"2": {cut_off: false, up: false}}}'
 is 'a stopped broker is only down' "$(cause)" 'Broker 2 is down'
 given '{brokers: {"2": {up: true}}}'
+given '{brokers: {"2": {frozen: true}, "3": {up: false}}}'
+is 'a dead broker in a frozen cache changes no exit status' "$(in_each_order answer_of '.items | length' topics)" '0 1'
+given '{brokers: {"2": {frozen: false}, "3": {up: true}}}'
 
 first 1
 console_start --bootstrap-server "$address" --view overview

@@ -321,6 +321,8 @@ static void a_restarted_broker_is_not_in_sync_by_old_metadata(void **unused)
 	fixture_said(fx,
 		"lives 1 2 3 4\nsays a 0 leader=1 replicas=1,2,3 isr=1,2,3\nmetadata 4 all "
 		"controller=4");
+	assert_unknown("3", STOP_PENDING); /* the controller may hang */
+	fixture_said(fx, "reassigning 4");
 	assert_string_equal(stopping("3"), "safe: a at-min-isr 1>1 [1,2]");
 }
 
