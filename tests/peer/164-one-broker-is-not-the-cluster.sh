@@ -66,6 +66,7 @@ given '{brokers: {"2": {listed: true}}, topics: {led: null}, kraft: true}'
 is 'a healthy KRaft cluster is OK' "$(level)" '0 "ok"'
 given '{brokers: {"2": {cut_off: true}}}'
 first 2
-is 'a broker without controllers hides no fault' "$(isr)" '0 [1,3]'
+lacks_2() { [ "$(isr)" = '0 [1,3]' ]; }
+ok 'a broker without controllers hides no fault, once it has missed some ticks' poll lacks_2
 is '... and is named' "$(cause)" 'Broker 2 (127.0.0.1) runs, but is fenced'
 done_testing

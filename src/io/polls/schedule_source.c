@@ -216,6 +216,16 @@ static void repeat_in_first_round(struct slot *slot)
 	slot->timer.due = (mono_ms){ 0 };
 }
 
+static void spare_new_peers(struct schedule *sched)
+{
+	for (size_t i = 0; i < sched->n_brokers; i++) {
+		struct polled_broker *br = sched->brokers[i];
+
+		if (!is_bootstrap(br) && !source_has_peer(sched, br->id))
+			br->slots[POLL_PEER_METADATA].is_first_over = true;
+	}
+}
+
 static void take_new_view(struct schedule *sched, bool is_other_source, mono_ms now)
 {
 	struct source_check *source = &sched->source;
@@ -241,6 +251,9 @@ void schedule_source_metadata(
 		choose_sample(&source->sample, md);
 	uint64_t digest = digest_of(md, &source->sample);
 
+	/* Two brokers agree, so the first round waits only for requests that are on their way. */
+	if (!is_first && is_other_source && digest == source->digest)
+		spare_new_peers(sched);
 	if (is_first || id == source->next)
 		source->next = BROKER_NONE;
 	source->judges = judges;
