@@ -14,7 +14,7 @@
 
 command -v tmux >/dev/null || skip_all "tmux is not installed"
 histories=({kraft,zk}-{1..150})
-[ $# = 0 ] || histories=(kraft-321 kraft-66 kraft-48 zk-30)
+[ $# = 0 ] || histories=(kraft-321 kraft-15 zk-30 zk-15)
 [ -z "${EVIDENCE_ONLY:-}" ] || read -ra histories <<<"$EVIDENCE_ONLY"
 
 tests=$top_srcdir/tests
