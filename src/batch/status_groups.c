@@ -122,8 +122,7 @@ static void explain_unknown(
 	}
 }
 
-/* A healthy cluster has groups without offsets, so they count only if no other group is selected.
- */
+/* A healthy cluster has groups without offsets, so they count only if no other group matches. */
 static void add_skipped(struct status_answer *answer, const struct batch_job *job, size_t n_judged)
 {
 	const char *text = batch_skipped_groups(job, group_keeps_no_offsets);

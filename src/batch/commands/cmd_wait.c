@@ -398,7 +398,7 @@ static void check_groups(struct waiting *wa)
 					      : "no group matches");
 }
 
-/* A change is expected, so the rest of a quiet cluster is too long. */
+/* The command expects a change, so it polls sooner than in a quiet cluster. */
 static bool is_reading_due(const struct cluster *cl)
 {
 	enum { REST_MS = 5000, REST_READINGS = 5 };

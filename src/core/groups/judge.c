@@ -70,8 +70,7 @@ static bool is_outage(dur_ms gap, dur_ms pace)
 	return pace > 0 && gap > larger(pace, USUAL_INTERVAL_MS) * 3 / 2;
 }
 
-/* Of many gaps, the longest may be a restart. If half of them are long, the group works that way.
- */
+/* Of many gaps, the longest may be a restart. If half are long, the group works that way. */
 dur_ms gaps_interval(const struct commit_gaps *gaps)
 {
 	dur_ms longest = gaps->n > 0 ? LONG_GAP_MS : 0, second = longest;

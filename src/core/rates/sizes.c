@@ -319,8 +319,7 @@ static void mark_copies(struct size_comparison *cmp)
 	}
 }
 
-/* A replica that joined its ISR after the last request may have been a partial copy in the answer.
- */
+/* A replica that joined its ISR after the last request may have been reported during its copy. */
 static bool *find_joined(const struct cluster *cl, const struct broker *br)
 {
 	const struct disks *last = br->disks;

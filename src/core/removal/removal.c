@@ -234,7 +234,6 @@ void query_removal(struct next_step *ns, const struct need *need)
 	}
 }
 
-/* NULL: the last round has no answer for this time. */
 static bool is_kept_by_time(const struct partition_log *log, int64_t offset, int64_t cutoff)
 {
 	const struct time_probe *kept = log_probe_at(log, cutoff);

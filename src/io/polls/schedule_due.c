@@ -4,7 +4,10 @@
 
 enum { HICCUP_MS = 250, HICCUP_TIMES = 4 };
 enum { SMALL_ANSWER_BYTES = 50 * 1000, SMALL_ANSWER_REST_MS = 1000 };
-/* Signs of changes shorten the rest of Metadata: EARLY_READS times to little, then to a storm's. */
+/*
+ * A sign of a change shortens the pause between two Metadata requests. After EARLY_READS short
+ * pauses, the longer STORM_ limits apply.
+ */
 enum { EARLY_TIMES = 2, EARLY_REST_MS = 1000, EARLY_READS = 5 };
 enum { STORM_TIMES = 10, STORM_REST_MS = 3000, STORM_BYTES_PER_S = 500 * 1000 };
 
@@ -78,8 +81,7 @@ static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 		(slot->n_left > 0 ||
 			(slot->kind == POLL_DISKS && timer->sent.ms < sched->sizes_from.ms)))
 		return (mono_ms){ 0 };
-	/* A verdict waits for this probe of the controller. Without ZooKeeper, it follows Metadata.
-	 */
+	/* A verdict waits for this probe. Without ZooKeeper, the probe follows Metadata. */
 	bool is_probe =
 		slot->kind == POLL_REASSIGNING && !sched->times.is_alone && !slot->is_refused;
 

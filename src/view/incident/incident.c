@@ -262,8 +262,7 @@ static void put_faults(struct strbuf *text, const struct incident_draft *dr,
 			str_counted(dr->ar, n - NAMES_SHOWN, "more fault"));
 }
 
-/* Returns one sentence for its stops, or "". A stop that took partitions offline stays a failure.
- */
+/* Returns one sentence, or "". A stop that took partitions offline stays a failure. */
 static const char *take_rolling_restart(const struct incident_draft *dr, enum failure_level *levels)
 {
 	struct rolling_restart roll = rolling_restart_of(dr->tl, dr->since, dr->until);

@@ -58,7 +58,7 @@ static struct command_words words(
 const struct command_ops command_move_log_dirs = {
 	.name = "move-log-dirs",
 	.danger = DANGER_REVERSIBLE,
-	.is_cure = true, /* a cancel; a run checks the evidence for a start */
+	.is_cure = true, /* it also cancels a move */
 	.aftermath = AFTERMATH_CLEANING,
 	.api = REQUEST_ALTER_LOG_DIRS,
 	.group = 5000,
