@@ -169,13 +169,13 @@ static void check_freshness(struct report *rp, const struct cluster *cl)
 	struct evidence evidence = evidence_for(cl, EVIDENCE_SOURCE);
 	const char *what = "kafops hasn't read the whole cluster from ZooKeeper.";
 
-	if (!evidence.gap)
+	if (!evidence.gap || !report_found(rp, KIND_STALE))
 		return;
 	if (evidence.gap != GAP_NO_SESSION)
 		what = arena_printf(rp->ar, "The data is stale: %s.", evidence.reason);
 	else if (cluster_was_read(cl))
 		what = "The data from ZooKeeper is stale.";
-	REPORT(rp, KIND_STALE, BROKER_NONE, NULL,
+	report_text(rp, BROKER_NONE, NULL,
 		"%s Check the plan again when the data is up to date.", what);
 }
 
