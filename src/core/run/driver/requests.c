@@ -245,10 +245,13 @@ static bool dir_is_due(const struct driver *dr, const struct task *task, const s
 		return false;
 	if (dt->need == DIR_PLACE)
 		return may_start(dr, task);
-	return dt->need == DIR_RETURN ||
-		(!task->lacks_throttle && !task->part->is_cancelling &&
-			dr->run->mode != RUN_PAUSED &&
-			(task->part->sent_at.ms || task_is_checked(dr, task)));
+	if (dt->need == DIR_RETURN)
+		return true;
+	if (task->lacks_throttle || task->part->is_cancelling || dr->run->mode == RUN_PAUSED)
+		return false;
+	if (task->part->sent_at.ms)
+		return true;
+	return task_is_checked(dr, task) && !evidence_for(dr->cl, EVIDENCE_FOR_START).gap;
 }
 
 static void add_dir(struct driver *dr, struct command *cm, struct task *task, size_t i)
