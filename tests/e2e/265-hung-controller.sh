@@ -44,4 +44,11 @@ poll has_requests reassignments 1
 printf 'set\t%s\t%s\n' "$state_node" "$(state_at 1)" | sandbox zk-batch
 wait $!
 is 'a controller that changes partitions is only busy' "$(cat "$scratch/busy")" '0 []'
+
+forget_requests
+kinds >"$scratch/hung" &
+poll has_requests reassignments 1
+printf 'create-r\t/brokers/topics/new\t{"version":1,"partitions":{"0":[1,2]}}\n' | sandbox zk-batch
+wait $!
+ok 'a new topic without a leader is no work of the controller' grep -q no-controller "$scratch/hung"
 done_testing

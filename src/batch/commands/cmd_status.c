@@ -236,7 +236,8 @@ static void await_whole_view(struct batch_job *job)
 {
 	mono_ms deadline = batch_deadline(job, MODEL_GRACE_MS);
 
-	while (cluster_is_electing(job->cl) || !cluster_counts_are_whole(job->cl))
+	while (cluster_is_electing(job->cl) || !cluster_counts_are_whole(job->cl) ||
+		evidence_for(job->cl, EVIDENCE_FOR_HEALTH).gap == GAP_PENDING)
 		if (!batch_wait(job, deadline, -1))
 			break;
 	batch_date_answer(job);

@@ -18,11 +18,16 @@ static bool is_old(const struct cluster *cl, const struct partition *pt, wall_ms
 
 uint64_t controller_progress(const struct cluster *cl)
 {
-	uint64_t sum = (uint64_t)cl->n_partitions << 32;
+	uint64_t sum = 0;
 
-	for (size_t t = 0; t < cl->n_topics; t++)
-		for (size_t i = 0; i < cl->topics[t]->n_parts; i++)
-			sum += (uint32_t)cl->topics[t]->parts[i].leader_epoch;
+	/* Any client can add a topic to ZooKeeper, but only the controller gives it a state. */
+	for (size_t t = 0; t < cl->n_topics; t++) {
+		const struct topic *tp = cl->topics[t];
+
+		for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
+			if (pt->state.know == KNOW_PRESENT)
+				sum += (UINT64_C(1) << 32) + (uint32_t)pt->leader_epoch;
+	}
 	return sum;
 }
 
