@@ -30,6 +30,9 @@ is '... but not above 100' "$(disk_at 50 80% 101%)" 3
 is 'a number is still a count' "$(disk_at 99 80 90)" 0
 ok '... and gets a warning if it is too high' warns "log-dir-full=80 can't be reached.* add %"
 is '... but not otherwise' "$(disk_at 50 1 2) $(grep -c 'be reached' "$scratch/answer.log")" '0 0'
+is 'a percentage of an unknown size changes no status' "$(status --critical log-dir-full=1%)" '0 ["ok"]'
+ok '... but gets a warning' warns '2 log dirs of unknown size'
+is '... until the size is given' "$(disk_at 50 80% 90%) $(grep -c 'unknown size' "$scratch/answer.log")" '0 0'
 
 state shrunk heals
 forget_requests

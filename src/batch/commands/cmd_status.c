@@ -231,6 +231,27 @@ static void warn_of_high_counts(struct batch_job *job)
 	warn_if_above(job, HEALTH_DIR_OFFLINE, n_dirs, "log dir");
 }
 
+/* Brokers report the size of a disk only from Kafka 3.3 on. */
+static void warn_of_unknown_sizes(struct batch_job *job)
+{
+	const struct cluster *cl = job->cl;
+	size_t n = 0;
+
+	if (!cl->dir_percents.of[DIR_WARNING] && !cl->dir_percents.of[DIR_CRITICAL])
+		return;
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+
+		for (size_t d = 0; br->disks && d < br->disks->n_dirs; d++)
+			n += !br->disks->dirs[d].error &&
+				disk_dir_space(&br->disks->dirs[d]).total <= 0;
+	}
+	if (n > 0)
+		batch_warn(job,
+			"log-dir-full can't check %s of unknown size. Add --log-dir-size",
+			str_counted(job->ar, n, "log dir"));
+}
+
 /* A sample can end during an election, or before a new topic is read. */
 static void await_whole_view(struct batch_job *job)
 {
@@ -258,6 +279,7 @@ static void run(struct batch_job *job)
 	if (job->cl) {
 		warn_of_unused_sizes(job);
 		warn_of_high_counts(job);
+		warn_of_unknown_sizes(job);
 	}
 	*status = (struct status_job){ job, answer_of(job) };
 	json_push(job->items, status_item(answer));
