@@ -39,7 +39,7 @@ keys 3
 ok '... and the brokers view shows its lag and last contact' wait_text -E '103 +lost +lag 40 +last contact 2[0-9]s ago'
 keys 2
 
-state kraft shrunk
+state kraft shrunk behind-2 # only broker 1 has this ISR, so the console must follow that broker
 wait_text '1 under-replicated'
 state kraft shrunk behind-2 paused-1
 ok 'a broker that is behind makes the console stale' wait_text 'STALE: the brokers lag behind'

@@ -37,13 +37,15 @@ is "a killed writer's last event is not reconstructed again" "$(changes)" '0 ["i
 truncate -s 300M "$file"
 ok 'a history that is too large has its limit and a remedy' grep -q '256 MiB.*remove or rename' <(alone events --since 1w 2>&1)
 
-state down-2 shrunk
+state shrunk
+given '{brokers: {"2": {up: false}}}'
 record
 # This moves the recording to 2020-09-13.
 sed -Ei 's/\t[0-9]{7}([0-9]{6})(\t|$)/\t1600000\1\2/' "$file"
 ok 'a broker is down at least since the first recording' grep -qE 'down.* since .*[0-9]y ago' <(alone status 2>&1)
 
 state healthy
+given '{brokers: {"2": {up: true}}}'
 rm -r "${file%/*}"
 env -i "${harness_env[@]}" JITTER_ONLY=none JITTER_STEP="$scratch/step" LD_PRELOAD="$top_builddir/tests/tools/jitter.so" \
     ASAN_OPTIONS=detect_leaks=0:verify_asan_link_order=0 "$KAFOPS" events --watch --bootstrap-server "$address" >/dev/null 2>&1 &

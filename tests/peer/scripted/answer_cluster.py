@@ -25,7 +25,7 @@ def metadata(request):
     topics = []
     for name, error, partitions in listed_topics(request, names if count >= 0 else cluster.topics):
         entries = [partition_head(cluster, number, part) + ids(*part.replicas) + ids(*cluster.isr_of(part))
-                   + ids(*part.offline) for number, part in partitions.items()]
+                   + ids(*cluster.offline_of(part)) for number, part in partitions.items()]
         topics.append(pack("h", error) + text(name) + b"\0" + array(entries))
     return (pack("i", 0) + array(brokers) + text(cluster.id) + pack("i", named_controller(cluster))
             + array(topics))
@@ -47,7 +47,7 @@ def metadata_with_ids(request):
     topics = []
     for name, error, partitions in listed_topics(request, names if count >= 0 else cluster.topics):
         entries = [partition_head(cluster, number, part) + compact_ids(part.replicas)
-                   + compact_ids(cluster.isr_of(part)) + compact_ids(part.offline) + b"\0"
+                   + compact_ids(cluster.isr_of(part)) + compact_ids(cluster.offline_of(part)) + b"\0"
                    for number, part in partitions.items()]
         topics.append(pack("h", error) + compact_text(name) + topic_ids.get(name, bytes(16)) + b"\0"
                       + compact_array(entries) + pack("ib", 0, 0))

@@ -230,6 +230,10 @@ class Cluster:
             return partition.isr
         return list(filter(self.is_up, partition.replicas)) or partition.replicas[:1]
 
+    def offline_of(self, partition):
+        return [number for number in partition.replicas
+                if number in partition.offline or not self.is_up(number)]
+
     def leader_of(self, partition):
         candidates = self.isr_of(partition) if partition.leader is None else [partition.leader]
         return next(filter(self.is_up, candidates), -1)
