@@ -20,7 +20,12 @@ is 'so was a partition without a leader' "$(status_across 'isr: null, leader: -1
 is '... unless it was new' "$(status_across 'isr: null, leader: -1, epoch: 0' 'epoch: 0')" '0 "ok"'
 is 'a replica that a move removes is no fault' "$(status_across 'isr: [1, 2]' 'replicas: [1, 2]')" '0 "ok"'
 is '... nor one that a move adds' "$(status_across 'isr: [1, 2]' 'epoch: 6')" '0 "ok"'
-given '{kraft: true}'
+no_faults
+given '{brokers: {"4": {up: false}}, topics: {orders: {partitions: {
+    "0": {replicas: [1, 2, 3], isr: [1, 2]}, "1": {replicas: [1, 4]}}}}}'
+inject "{request: \"reassignments\", times: 1, then: $(partition 'replicas: [1, 3], isr: null')}"
+is '... also while another broker is down' "$(alone status 2>&1 | grep -o 'Broker [0-9]')" 'Broker 4'
+given '{kraft: true, brokers: {"4": null}, topics: {orders: {partitions: {"1": null}}}}'
 is '... which raises no epoch on KRaft' "$(status_across 'isr: [1, 2]' 'epoch: 5')" '0 "ok"'
 given '{topics: {orders: {configs: {"min.insync.replicas": "2"}}}}'
 is 'under min ISR always counts' "$(status_across 'isr: [1]' 'epoch: 5')" '2 "critical"'

@@ -25,7 +25,10 @@ is 'a broker without ZooKeeper hides no fault' "$(in_each_order isr)" '0 [1,3]'
 is '... and is named' "$(in_each_order cause)" 'Broker 2 (127.0.0.1) runs, but is not registered'
 given '{brokers: {"2": {cut_off: false, up: false}}}'
 is 'a stopped broker is only down' "$(cause)" 'Broker 2 is down'
-given '{brokers: {"2": {up: true}}}'
+first 1
+inject '{request: "metadata", broker: 1, executed: true, times: 1, then: {brokers: {"2": {up: true}}}}'
+is "a broker that returns during the reading isn't called unregistered" "$(cause | grep registered)" ''
+no_faults
 given '{brokers: {"2": {frozen: true}, "3": {up: false}}}'
 is 'a dead broker in a frozen cache changes no exit status' "$(in_each_order answer_of '.items | length' topics)" '0 1'
 given '{brokers: {"2": {frozen: false}, "3": {up: true}}}'

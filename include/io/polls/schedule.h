@@ -78,6 +78,13 @@ void schedule_peer_metadata(
 	struct schedule *sched, int32_t id, const struct metadata *md, mono_ms now);
 /* This bootstrap server gets that poll too, because it may be a broker that Metadata lacks. */
 void schedule_unlisted(struct schedule *sched, int32_t id, bool is_unlisted);
+/*
+ * That server lists itself. False: it may have just registered. The schedule then requests
+ * Metadata, and repeats the request to the server.
+ */
+bool schedule_runs_unlisted(struct schedule *sched, int32_t id, mono_ms now);
+/* Call it before schedule_answered. A move may have ended since the first Metadata. */
+void schedule_listed_moves(struct schedule *sched, size_t n_moves);
 /* On KRaft: a connected broker that had applied more than this one, or BROKER_NONE. */
 int32_t schedule_newer_broker(const struct schedule *sched, int32_t id);
 /* The controller that Metadata names, or BROKER_NONE. */

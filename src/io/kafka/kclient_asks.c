@@ -191,11 +191,13 @@ static void take_peer_metadata(struct klink *ln, struct event *ev)
 	if (ln->id < 0) {
 		ev->id = broker_at(md, ln);
 		ln->is_alias = ev->id == BROKER_NONE && md->n_brokers > 0;
-		kclient_emit(kc, ev);
-		return;
-	}
-	if (str_same(md->cluster_id, kc->cluster_id))
+		if (ev->id != BROKER_NONE && schedule_runs_unlisted(kc->polls, ln->id, kc->now)) {
+			kclient_emit(kc, ev);
+			return;
+		}
+	} else if (str_same(md->cluster_id, kc->cluster_id)) {
 		schedule_peer_metadata(kc->polls, ln->id, md, kc->now);
+	}
 	event_free(&ev);
 }
 
@@ -245,6 +247,8 @@ static void on_event(struct kask *as, struct event *ev, size_t bytes)
 		log_put(LOG_WARN, "kclient", "%s: %s", kconn_name(ln->conn), ev->why);
 	if (ev->kind == EV_METADATA && !is_refused)
 		take_metadata(kc, ev->u.metadata);
+	if (as->kind == POLL_REASSIGNING && ev->know == KNOW_PRESENT)
+		schedule_listed_moves(kc->polls, ev->u.reassigning.n);
 	schedule_answered(kc->polls, as->kind, ln->id, bytes, is_refused, kc->now);
 	if (as->kind == POLL_METADATA && !is_refused && kc->opt.is_alone &&
 		(kc->opt.asks & ASK_METADATA))

@@ -62,7 +62,7 @@ static mono_ms metadata_due_early(const struct schedule *sched)
 
 	if (sent.ms < sched->metadata_from.ms)
 		return due;
-	if (sent.ms >= sched->kraft.hint.changed.ms)
+	if (sent.ms >= mono_latest(sched->kraft.hint.changed, sched->source.disputed).ms)
 		return (mono_ms){ 0 };
 	dur_ms rest = dur_longer(storm_rest(slot) / EARLY_READS, EARLY_REST_MS);
 

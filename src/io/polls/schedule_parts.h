@@ -36,6 +36,8 @@ struct polled_broker {
 	mono_ms throttled_until;
 	struct known_offset handshake;
 	bool is_unlisted;      /* a bootstrap server that may be a broker which Metadata lacks */
+	mono_ms runs_since;    /* its first answer as such a broker; {0}: none */
+	bool stays_unlisted;   /* also in Metadata that was requested after that answer */
 	mono_ms differs_since; /* from the source; {0}: it doesn't */
 	uint64_t digest;       /* of the answer that differs */
 	mono_ms outvoted;      /* its cache was old then, and may still be; {0}: no */
@@ -50,6 +52,8 @@ struct source_check {
 	int32_t next;     /* gets that poll at once; or BROKER_NONE */
 	int32_t peers[2]; /* may be BROKER_NONE */
 	struct poll_subjects sample;
+	mono_ms disputed; /* when another broker last began to report something else */
+	size_t n_moves;   /* partitions that look like a reassignment */
 	bool judges;
 	bool awaits_new_controller; /* its own cache hasn't named it yet */
 	bool is_settled;            /* the first round waits no longer */

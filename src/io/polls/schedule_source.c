@@ -120,6 +120,37 @@ bool source_queries(const struct schedule *sched, const struct polled_broker *br
 	return !sched->kraft.is_on && source_has_peer(sched, br->id);
 }
 
+static void repeat_in_first_round(struct slot *slot)
+{
+	slot->is_first_over = slot->is_given_up = false;
+	slot->timer.due = (mono_ms){ 0 };
+}
+
+bool schedule_runs_unlisted(struct schedule *sched, int32_t id, mono_ms now)
+{
+	struct polled_broker *br = target_find(sched, id);
+
+	if (!br || !br->is_unlisted)
+		return false;
+	if (!br->runs_since.ms) {
+		br->runs_since = sched->source.disputed = now;
+		if (sched->once)
+			repeat_in_first_round(sched->metadata);
+	}
+	return br->stays_unlisted;
+}
+
+static void await_unlisted(struct schedule *sched, struct polled_broker *br)
+{
+	const struct slot *metadata = sched->metadata;
+
+	repeat_in_first_round(&br->slots[POLL_PEER_METADATA]);
+	if (!sched->once)
+		return;
+	sched->source.is_settled = false;
+	sched->source.wait_from.ms = metadata->timer.sent.ms + CONNECT_TRIPS * metadata->took;
+}
+
 void schedule_unlisted(struct schedule *sched, int32_t id, bool is_unlisted)
 {
 	struct polled_broker *br = target_find(sched, id);
@@ -128,14 +159,45 @@ void schedule_unlisted(struct schedule *sched, int32_t id, bool is_unlisted)
 		return;
 	/* On KRaft, the offsets replace an old first answer, after the wait for the peers has
 	 * ended. */
-	if (is_unlisted && !br->is_unlisted && sched->kraft.is_on && sched->once) {
-		const struct slot *metadata = sched->metadata;
-
-		sched->source.is_settled = false;
-		sched->source.wait_from.ms =
-			metadata->timer.sent.ms + CONNECT_TRIPS * metadata->took;
-	}
+	if (is_unlisted && !br->is_unlisted && sched->kraft.is_on)
+		await_unlisted(sched, br);
 	br->is_unlisted = is_unlisted;
+	if (!is_unlisted || br->has_failed) {
+		br->runs_since.ms = 0;
+		br->stays_unlisted = false;
+	}
+	if (!br->runs_since.ms || br->stays_unlisted)
+		return;
+	br->stays_unlisted = sched->metadata->timer.sent.ms >= br->runs_since.ms;
+	if (br->stays_unlisted)
+		await_unlisted(sched, br);
+	else if (sched->once)
+		repeat_in_first_round(sched->metadata);
+}
+
+/* ---- moves that end during the first round ---- */
+
+/* Such a partition has more replicas than another of its topic, and a live one is out of sync. */
+static size_t count_likely_moves(const struct md_topic *mt)
+{
+	if (mt->n_partitions == 0)
+		return 0;
+	const struct md_partition *end = mt->partitions + mt->n_partitions;
+	uint32_t fewest = UINT32_MAX;
+	size_t n = 0;
+
+	for (const struct md_partition *mp = mt->partitions; mp < end; mp++)
+		if (mp->n_replicas < fewest)
+			fewest = mp->n_replicas;
+	for (const struct md_partition *mp = mt->partitions; mp < end; mp++)
+		n += mp->n_replicas > fewest && mp->n_isr + mp->n_offline < mp->n_replicas;
+	return n;
+}
+
+void schedule_listed_moves(struct schedule *sched, size_t n_moves)
+{
+	if (!sched->cluster[POLL_REASSIGNING].is_first_over && n_moves < sched->source.n_moves)
+		repeat_in_first_round(sched->metadata);
 }
 
 /* ---- another source ---- */
@@ -204,16 +266,10 @@ void schedule_peer_metadata(
 		if (mono_since(now, br->outvoted) >= OUTVOTED_MS)
 			br->outvoted.ms = 0;
 	} else if (!br->differs_since.ms || digest != br->digest) {
-		br->differs_since = now;
+		br->differs_since = source->disputed = now;
 		br->digest = digest;
 		take_difference(sched, br, md, now);
 	}
-}
-
-static void repeat_in_first_round(struct slot *slot)
-{
-	slot->is_first_over = slot->is_given_up = false;
-	slot->timer.due = (mono_ms){ 0 };
 }
 
 static void spare_new_peers(struct schedule *sched)
@@ -270,6 +326,9 @@ void schedule_source_metadata(
 	if (source->is_settled && md->controller != source->controller)
 		source->awaits_new_controller = id != md->controller;
 	source->controller = md->controller;
+	source->n_moves = 0;
+	for (uint32_t i = 0; judges && i < md->n_topics; i++)
+		source->n_moves += count_likely_moves(&md->topics[i]);
 	/* A verdict needs the controller's answer also for the topics outside the sample. */
 	if (is_first && judges && source->sample.n < md->n_topics && id != md->controller)
 		switch_to(sched, md->controller);
@@ -304,7 +363,9 @@ mono_ms source_deadline(const struct schedule *sched)
 		if (!source_queries(sched, br) || br->has_failed ||
 			br->slots[POLL_PEER_METADATA].is_first_over)
 			continue;
-		wait = dur_longer(wait, is_bootstrap(br) ? UNLISTED_WAIT_MS : CONFIRM_WAIT_MS);
+		bool may_be_down = is_bootstrap(br) && !br->runs_since.ms;
+
+		wait = dur_longer(wait, may_be_down ? UNLISTED_WAIT_MS : CONFIRM_WAIT_MS);
 	}
 	return (mono_ms){ wait > 0 ? source->wait_from.ms + wait : 0 };
 }
