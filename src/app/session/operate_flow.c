@@ -7,8 +7,7 @@
 #include "core/traffic/traffic.h"
 
 enum {
-	DETAILS_MS = 5000,    /* a check also works without topic configs and a group's past */
-	SHOWN_AGE_MS = 10000, /* a check with newer data is shown while kafops reads again */
+	DETAILS_MS = 5000, /* a check also works without topic configs and a group's past */
 	LOADING_RETRIES = 3,
 	LOADING_RETRY_MS = 700,
 	VERIFY_EVERY_MS = 300
@@ -87,17 +86,10 @@ static bool needs_evidence(const struct operate *op, const struct command *cm)
 	return op->order.asked.ms && !cm->ops->is_cure && !session_cluster(op->ss)->is_replayed;
 }
 
-/* Keys that are typed before the check appears act on the list, so only old data delays it. */
-static bool is_too_old_to_show(const struct operate *op)
-{
-	mono_ms since = { op->order.asked.ms - SHOWN_AGE_MS };
-
-	return needs_evidence(op, op->order.cm) &&
-		evidence_since(session_cluster(op->ss), EVIDENCE_ONE_MOMENT, since).gap ==
-		GAP_PENDING;
-}
-
-/* With any other gap, the check refuses. */
+/*
+ * The check appears at once, because keys would act on the list until then. Only the request waits.
+ * With any other gap, the check refuses.
+ */
 static bool is_too_old_to_send(const struct operate *op)
 {
 	const struct cluster *cl = session_cluster(op->ss);
@@ -267,7 +259,7 @@ static void select_items(struct operate *op)
 
 static void prepare(struct operate *op)
 {
-	while (op->step == FLOW_SELECTING && !is_too_old_to_show(op) && advance_read(op))
+	while (op->step == FLOW_SELECTING && advance_read(op))
 		select_items(op);
 	if (op->step != FLOW_SELECTED || !advance_read(op))
 		return;
