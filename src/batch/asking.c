@@ -161,12 +161,23 @@ static void time_out(struct asking *as, const struct batch_job *job, const char 
 		brokers_timed_out(job->cl, within, &as->brokers.failure);
 }
 
+/* The comparison of the brokers' caches costs up to two answers. The default limit allows for them. */
+static mono_ms deadline_of(const struct batch_job *job, dur_ms timeout)
+{
+	const struct cluster *cl = job->cl;
+	bool is_default = !job->opt->value[OPT_TIMEOUT] && timeout == job->opt->timeout;
+	dur_ms slowest = 0;
+
+	for (size_t i = 0; is_default && i < cl->n_brokers; i++)
+		slowest = dur_longer(slowest, cl->brokers[i]->link.latency);
+	return (mono_ms){ job->begun.ms + timeout + 2 * dur_sooner(slowest, LINK_SLOW_MS) };
+}
+
 static void wait_for_all(struct asking *as, struct batch_job *job, dur_ms timeout)
 {
-	mono_ms deadline = { job->begun.ms + timeout };
 	bool has_requested = false;
 
-	for (dur_ms every = 0; batch_wait(job, deadline, every) && !job->loop.signal; every = LOOK_EVERY_MS) {
+	for (dur_ms every = 0; batch_wait(job, deadline_of(job, timeout), every) && !job->loop.signal; every = LOOK_EVERY_MS) {
 		look(as, job);
 		if (is_settled(&as->zookeeper) && is_settled(&as->brokers))
 			return;

@@ -13,6 +13,11 @@ inject '{request: "offsets", broker: 1, delay: 7, times: 2}'
 is 'a slow ListOffsets refuses no election' "$(answer_of .complete elect --topic pairs)" '0 true'
 ok '... and its answer counts' warns 'already deleted 484'
 
+no_faults
+inject '{broker: 2, delay: 2.2}'
+is 'one slow broker is no alarm' "$(answer_of '.items[].status' status)" '0 "ok"'
+no_faults
+
 given '{kraft: true}'
 inject '{request: "quorum", drop: true, times: 1}'
 is 'a broker that closes its connection is no lost controller' "$(answer_of .complete topics)" '0 true'

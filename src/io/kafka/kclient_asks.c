@@ -331,7 +331,8 @@ mono_ms kasks_too_slow_at(const struct klink *ln)
 {
 	const struct kclient *kc = ln->kc;
 	/* A little longer than the limit of one request, which gives the better message. */
-	dur_ms limit = kclient_patience(kc) * 11 / 10;
+	dur_ms limit =
+		kclient_patience(kc) * 11 / 10 + dur_longer(ln->asks[POLL_PEER_METADATA].took, 0);
 
 	if (kc->opt.patience_ms == 0 || kc->had_first_round || !kc->first_report.ms ||
 		ln->state != LINK_UP || kconn_is_hearing(ln->conn))
