@@ -48,6 +48,15 @@ ok '... also in a console' wait_text '1 under-replicated'
 keys q
 given '{brokers: {"3": {frozen: false}}, topics: {orders: {partitions: {"0": {isr: null}}}}}'
 
+given '{brokers: {"1": {frozen: true}, "2": {frozen: true}}, topics: {orders: {partitions: {"0": {isr: [1, 3]}}}}}'
+is 'two frozen caches hide no fault that the controller shows' "$(in_each_order level)" '1 "warning"'
+given '{brokers: {"*": {frozen: false}}, topics: {orders: {partitions: {"0": {isr: null}}},
+    wide: {partitions: ([range(600) | {key: tostring, value: {replicas: [1, 2]}}] | from_entries)}}}'
+given '{brokers: {"3": {frozen: true}}, topics: {wide: {partitions: {"0": {isr: [1]}}}}}'
+first 1
+is "a fault in the first answer outlasts the controller's frozen cache" "$(level)" '1 "warning"'
+given '{brokers: {"3": {frozen: false}}, topics: {wide: null}}'
+
 kinds() { answer_of '[.items[].findings[].kind]' status; }
 listeners '*' 'PLAIN://:1'
 listeners 2 'PLAIN://:1,SSL://:2'

@@ -40,6 +40,7 @@ struct polled_broker {
 	bool stays_unlisted;   /* also in Metadata that was requested after that answer */
 	mono_ms differs_since; /* from the source; {0}: it doesn't */
 	uint64_t digest;       /* of the answer that differs */
+	size_t n_lagging;      /* replicas of the sample that are out of sync in that answer */
 	mono_ms outvoted;      /* its cache was old then, and may still be; {0}: no */
 	struct slot slots[POLL_KINDS];
 };
@@ -48,6 +49,7 @@ struct polled_broker {
 struct source_check {
 	mono_ms since; /* of the first answer with this digest; {0}: none has come */
 	uint64_t digest;
+	size_t n_lagging; /* replicas of the sample that are out of sync */
 	int32_t id, controller;
 	int32_t next;     /* gets that poll at once; or BROKER_NONE */
 	int32_t peers[2]; /* may be BROKER_NONE */

@@ -55,16 +55,46 @@ static uint64_t digest_of(const struct metadata *md, const struct poll_subjects 
 	return digest;
 }
 
+static size_t lagging_in_topic(const struct md_topic *mt)
+{
+	size_t n = 0;
+
+	for (uint32_t i = 0; i < mt->n_partitions; i++) {
+		const struct md_partition *mp = &mt->partitions[i];
+
+		if (mp->n_isr < mp->n_replicas)
+			n += mp->n_replicas - mp->n_isr;
+	}
+	return n;
+}
+
+static size_t lagging_in_sample(const struct metadata *md, const struct poll_subjects *sample)
+{
+	size_t n = 0;
+
+	for (uint32_t i = 0; i < md->n_topics; i++)
+		if (is_sampled(sample, md->topics[i].name))
+			n += lagging_in_topic(&md->topics[i]);
+	return n;
+}
+
+/* A topic with a short ISR is always among them, so that no other source can hide the fault. */
 static void choose_sample(struct poll_subjects *sample, const struct metadata *md)
 {
 	const char *names[POLL_SUBJECTS_MAX];
 	uint32_t step = md->n_partitions / SAMPLE_PARTITIONS + 1, room = SAMPLE_PARTITIONS;
+	uint32_t faulty = 0;
 	size_t n = 0;
 
-	for (uint32_t i = 0; i < md->n_topics && n < POLL_SUBJECTS_MAX; i += step) {
-		if (md->topics[i].n_partitions > room)
+	while (faulty < md->n_topics && lagging_in_topic(&md->topics[faulty]) == 0)
+		faulty++;
+	for (uint32_t i = 0; i < md->n_topics; i++) {
+		bool fits = n + 1 < POLL_SUBJECTS_MAX && md->topics[i].n_partitions <= room;
+
+		if (i != faulty && (i % step != 0 || !fits))
 			continue;
-		room -= md->topics[i].n_partitions;
+		if (fits)
+			room -= md->topics[i].n_partitions;
 		names[n++] = md->topics[i].name;
 	}
 	poll_subjects_fill_topics(sample, names, n);
@@ -218,9 +248,14 @@ static void outvote_if_peers_agree(struct schedule *sched, mono_ms answered_by, 
 	const struct polled_broker *b = target_find(sched, source->peers[1]);
 	struct polled_broker *own = target_find(sched, source->id);
 
+	if (!b && a && a->n_lagging > source->n_lagging) /* of two brokers, the worse view counts */
+		b = a;
 	if (!a || !b || !a->differs_since.ms || !b->differs_since.ms || a->digest != b->digest)
 		return;
 	if (mono_latest(a->differs_since, b->differs_since).ms > answered_by.ms)
+		return;
+	/* The controller's cache is usually the first to show a fault. */
+	if (source->id == source->controller && a->n_lagging < source->n_lagging)
 		return;
 	if (own)
 		own->outvoted = now;
@@ -268,6 +303,7 @@ void schedule_peer_metadata(
 	} else if (!br->differs_since.ms || digest != br->digest) {
 		br->differs_since = source->disputed = now;
 		br->digest = digest;
+		br->n_lagging = lagging_in_sample(md, &source->sample);
 		take_difference(sched, br, md, now);
 	}
 }
@@ -303,7 +339,7 @@ void schedule_source_metadata(
 	struct source_check *source = &sched->source;
 	bool is_first = !source->since.ms, is_other_source = is_first || id != source->id;
 
-	if (judges && !sched->kraft.is_on)
+	if (judges && !sched->kraft.is_on && (is_first || source->is_settled))
 		choose_sample(&source->sample, md);
 	uint64_t digest = digest_of(md, &source->sample);
 
@@ -314,6 +350,7 @@ void schedule_source_metadata(
 		source->next = BROKER_NONE;
 	source->judges = judges;
 	source->id = id;
+	source->n_lagging = lagging_in_sample(md, &source->sample);
 	if (is_first || (digest != source->digest && !sched->kraft.is_on))
 		take_new_view(sched, is_other_source, now);
 	else
