@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""main.py FOLDER SEED JOBS TRIES HISTORY...: runs these histories side by side. See run.sh."""
+"""main.py FOLDER SEED JOBS HISTORY...: runs these histories side by side. See run.sh."""
 
 import multiprocessing
 import os
@@ -20,10 +20,9 @@ from kafka import Kafka
 from tap import figure, happens, note
 from watchers import HEALTHY_SECONDS, Console, SafeToStop, Status, Wait
 
-FOLDER, SEED, JOBS, TRIES, *NAMES = sys.argv[1:]
+FOLDER, SEED, JOBS, *NAMES = sys.argv[1:]
 LINES_SHOWN = 8
 STALL_SECONDS = 1
-STALL = "the machine stalls the brokers"
 BROKEN = "history didn't end"
 
 
@@ -79,14 +78,14 @@ def note_stalls(kafka):
         with kafka.store.lock:
             seconds = time.time() - before
         if seconds > STALL_SECONDS:
-            kafka.story.append((before, f"({STALL} for {seconds:.1f} s)"))
+            kafka.story.append((before, f"(the machine stalls the brokers for {seconds:.1f} s)"))
 
 
 def run(name):
     """Runs in a process of its own, whose end closes the brokers."""
     os.setsid()  # Linux shares the processors by session, so a build next to the suite can't starve it
     mode, number = name.split("-")
-    folder = Path(FOLDER, f"{name}.{os.getpid()}")
+    folder = Path(FOLDER, name)
     folder.mkdir()
     random = Random(f"{name} {SEED}")
     kafka = Kafka(folder, {"kraft": True, "zk": False}[mode], random)
@@ -109,26 +108,12 @@ def spaced(names):
         time.sleep(0.5)
 
 
-def results(pool):
-    """The judge's time limits don't hold on an overloaded machine, so a failure there gets another try."""
-    names = NAMES
-    for tries_left in reversed(range(int(TRIES))):
-        running, names = pool.imap_unordered(run, spaced(names)), []
-        for title, kinds, counts, text in running:
-            is_overloaded = STALL in text or os.getloadavg()[0] > len(os.sched_getaffinity(0))
-            if kinds and is_overloaded and tries_left:
-                note(f"{title}: failed on an overloaded machine, and runs again\n{text}")
-                names.append(title.split(":")[0])
-            else:
-                yield title, kinds, counts, text
-
-
 def main():
     totals, failed = Counter(), Counter()
     begun = time.time()
     print(f"1..{len(NAMES)}", flush=True)
     with multiprocessing.Pool(int(JOBS), maxtasksperchild=1) as pool:
-        for number, (title, kinds, counts, text) in enumerate(results(pool), 1):
+        for number, (title, kinds, counts, text) in enumerate(pool.imap_unordered(run, spaced(NAMES)), 1):
             totals.update(counts)
             failed.update(kinds)
             print(f"{'not ok' if kinds else 'ok'} {number} - {title}", flush=True)
