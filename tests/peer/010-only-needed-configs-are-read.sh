@@ -33,8 +33,8 @@ ok '... and reads the topic on view again' wait_text 'retention.ms 7200000'
 # Until the controller is connected, any broker may give Metadata.
 poll has_requests reassignments 2
 forget_requests
-poll has_requests metadata 2
-is 'Metadata comes from one broker' "$(grep metadata "$scratch/requests" | sort -u)" '1 metadata'
+poll has_requests 'metadata all' 2
+is 'Metadata of all topics comes from one broker' "$(grep 'metadata all' "$scratch/requests" | sort -u)" '1 metadata all'
 
 state rate
 console_start --bootstrap-server "$address" --view brokers

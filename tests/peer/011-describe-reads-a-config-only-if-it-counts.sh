@@ -16,8 +16,8 @@ brokers_up 450
 
 is 'a full ISR is ok whatever the min ISR is' "$(unusual 'kafka-3.7 few-replicas')" '0 []'
 is '... so only the first config is read' "$(topics_read)" t0
-is '... with one Metadata request, and one for the settings of each broker' \
-    "$(requests metadata) $(requests settings)" '1 2'
+is '... with one request for Metadata and one for the settings at each broker' \
+    "$(requests metadata) $(requests settings)" '2 2'
 is '... and needs the right to read it' "$(unusual 'kafka-3.7 forbid-configs')" '5 []'
 
 is 'on KRaft, a full ISR is ok too' "$(unusual 'kafka-3.7 kraft few-replicas')" '0 []'

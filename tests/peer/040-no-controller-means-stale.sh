@@ -22,7 +22,7 @@ wait_text '3 topics, 3 partitions: all in sync'
 for isr in shrunk healthy shrunk healthy; do
     state frozen $isr
     forget_requests
-    poll has_requests metadata 2
+    poll has_requests 'metadata all' 2
 done
 ok 'a controller with a long queue is no alarm while it changes partitions' screen_lacks -E 'controller|unreachable'
 ok '... but when it stops' wait_text 'no working controller'

@@ -18,7 +18,7 @@ def metadata(request):
 
     count = take(request.body, "i")
     names = [take_text(request.body) for _ in range(count)]
-    request.begin("metadata")
+    request.begin("metadata", "all" if count < 0 else "named")
     cluster = request.cluster
     brokers = [pack("i", number) + text(host) + pack("i", port) + text(rack)
                for number, host, port, rack in listed_brokers(request)]
@@ -39,7 +39,7 @@ def metadata_with_ids(request):
         body.read(16)  # the topic id
         names.append(take_compact_text(body))
         body.read(1)
-    request.begin("metadata")
+    request.begin("metadata", "all" if count < 0 else "named")
     cluster = request.cluster
     brokers = [pack("i", number) + compact_text(host) + pack("i", port) + compact_text(rack) + b"\0"
                for number, host, port, rack in listed_brokers(request)]
