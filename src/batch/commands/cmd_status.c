@@ -247,8 +247,7 @@ static void warn_of_unknown_sizes(struct batch_job *job)
 				disk_dir_space(&br->disks->dirs[d]).total <= 0;
 	}
 	if (n > 0)
-		batch_warn(job,
-			"log-dir-full can't check %s of unknown size. Add --log-dir-size",
+		batch_warn(job, "log-dir-full can't check %s of unknown size. Add --log-dir-size",
 			str_counted(job->ar, n, "log dir"));
 }
 

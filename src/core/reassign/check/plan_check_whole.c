@@ -175,8 +175,8 @@ static void check_freshness(struct report *rp, const struct cluster *cl)
 		what = arena_printf(rp->ar, "The data is stale: %s.", evidence.reason);
 	else if (cluster_was_read(cl))
 		what = "The data from ZooKeeper is stale.";
-	report_text(rp, BROKER_NONE, NULL,
-		"%s Check the plan again when the data is up to date.", what);
+	report_text(rp, BROKER_NONE, NULL, "%s Check the plan again when the data is up to date.",
+		what);
 }
 
 static void check_unread(struct report *rp, const struct cluster *cl)
