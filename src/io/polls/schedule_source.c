@@ -5,12 +5,14 @@
  * other brokers report their list of brokers, the controller and a sample of the topics.
  */
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/hash.h"
 #include "schedule_parts.h"
 
 enum {
 	SAMPLE_PARTITIONS = 500,
+	SAMPLE_NAME_BYTES = 10 * 1000,
 	FIRST_SWITCHES = 3,     /* of the source, in the first round */
 	CONFIRM_WAIT_MS = 2000, /* the first round waits so long for the other brokers, */
 	UNLISTED_WAIT_MS = 300, /* or so long for a broker that is probably down, */
@@ -55,6 +57,19 @@ static uint64_t digest_of(const struct metadata *md, const struct poll_subjects 
 	return digest;
 }
 
+/* Long names can make a sample as large as all Metadata. */
+static uint32_t sample_step(const struct metadata *md)
+{
+	size_t name_bytes = 0;
+
+	for (uint32_t i = 0; i < md->n_topics; i++)
+		name_bytes += strlen(md->topics[i].name);
+	uint32_t by_names = (uint32_t)(name_bytes / SAMPLE_NAME_BYTES);
+	uint32_t by_partitions = md->n_partitions / SAMPLE_PARTITIONS;
+
+	return 1 + (by_names > by_partitions ? by_names : by_partitions);
+}
+
 static size_t lagging_in_topic(const struct md_topic *mt)
 {
 	size_t n = 0;
@@ -82,7 +97,7 @@ static size_t lagging_in_sample(const struct metadata *md, const struct poll_sub
 static void choose_sample(struct poll_subjects *sample, const struct metadata *md)
 {
 	const char *names[POLL_SUBJECTS_MAX];
-	uint32_t step = md->n_partitions / SAMPLE_PARTITIONS + 1, room = SAMPLE_PARTITIONS;
+	uint32_t step = sample_step(md), room = SAMPLE_PARTITIONS;
 	uint32_t faulty = 0;
 	size_t n = 0;
 
@@ -161,6 +176,9 @@ bool schedule_runs_unlisted(struct schedule *sched, int32_t id, mono_ms now)
 	struct polled_broker *br = target_find(sched, id);
 
 	if (!br || !br->is_unlisted)
+		return false;
+	/* The source is the one that lags. */
+	if (sched->kraft.hint.stepped.ms && br->handshake.offset > sched->kraft.hint.newest)
 		return false;
 	if (!br->runs_since.ms) {
 		br->runs_since = sched->source.disputed = now;
