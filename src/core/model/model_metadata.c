@@ -163,6 +163,17 @@ static bool differs_from_state(const struct cluster *cl, const struct partition 
 	return pt->state.know == KNOW_PRESENT && reported_differs(pt, mp->leader, mp->isr, mp->n_isr);
 }
 
+/* A topic can appear with a move that isn't listed yet, as a partition with more replicas than the others. */
+static bool may_appear_moving(const struct cluster *cl, const struct topic *tp, const struct partition *pt, const struct md_partition *mp)
+{
+	if (pt->state.know != KNOW_UNKNOWN || mp->n_isr >= mp->n_replicas || cl->mode == MODE_ZOOKEEPER || !cluster_shows_moves(cl))
+		return false;
+	for (size_t i = 0; i < tp->n_parts; i++)
+		if (tp->parts[i].n_replicas <= mp->n_isr)
+			return true;
+	return false;
+}
+
 static bool take_partition(const struct telling *te, struct topic *tp, struct partition *pt, const struct md_partition *mp)
 {
 	bool is_alone = te->md->cl.mode != MODE_ZOOKEEPER;
@@ -184,8 +195,12 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 	}
 	model_tally(te->md, tp, pt, -1);
 	if (fills) {
+		bool may_move = te->md->was_read && may_appear_moving(&te->md->cl, tp, pt, mp);
+
 		changed = fill_state(te, tp, pt, mp);
 		model_grace_state(te->md, tp, pt);
+		if (may_move)
+			model_grace_assignment(te->md, tp, pt);
 	}
 	changed |= take_word(te, pt, mp, differs);
 	if (changed || had_grace)

@@ -424,6 +424,17 @@ static void a_replica_flaps_from_its_third_return_until_it_is_stable(void **unus
 	assert_false(flaps_with(7));
 }
 
+static void a_new_topic_may_appear_with_an_unlisted_move(void **unused)
+{
+	for (int i = 0; i < 2; i++) {
+		say("says b 0 leader=1 epoch=0 replicas=1,2 isr=1,2");
+		say("says b 1 leader=1 epoch=1 replicas=1,2,3 isr=1,2");
+		poll_metadata();
+		assert_int_equal(report().headline == HEADLINE_HEALTHY, i == 0);
+		poll_reassignments();
+	}
+}
+
 static void restarts_are_no_flapping(void **unused)
 {
 	for (int i = 0; i < 5; i++) {
@@ -454,6 +465,7 @@ UNIT_MAIN()
 		CLAIM(a_shrink_by_the_controller_is_an_alarm_at_the_next_poll, through_brokers),
 		CLAIM(a_broker_that_leaves_two_isrs_is_an_alarm_at_once, through_brokers),
 		CLAIM(an_added_partition_has_some_seconds_for_its_first_leader, with_zookeeper),
+		CLAIM(a_new_topic_may_appear_with_an_unlisted_move, through_brokers),
 		CLAIM(a_controller_that_dies_gets_no_grace, with_zookeeper),
 		CLAIM(a_command_reads_again_only_for_a_new_finding_without_a_failure,
 			with_zookeeper),
