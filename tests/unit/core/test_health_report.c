@@ -99,7 +99,8 @@ static void few_replicas_are_minor_only_if_the_leader_is_known_to_cap_min_isr(vo
 
 static void an_ignored_finding_does_not_hide_a_suspected_problem(void **state)
 {
-	struct thresholds th = { .warning[HEALTH_UNDER_REPLICATED] = { true, 10 } };
+	struct thresholds th = { .warning[HEALTH_UNDER_REPLICATED] = {
+					 .is_set = true, .from = 10 } };
 
 	fixture_znode(fx, REASSIGN, ENTRY);
 	fx->at += 30000;
