@@ -10,6 +10,7 @@ from scripted import words
 
 KAFKA_SECONDS = 2  # until the brokers know a change
 PROBE_SECONDS = 10  # until a watcher has probed a controller, and has given up
+COMPARE_SECONDS = 4  # until a watcher has compared an old cache with two others, in ZooKeeper mode
 
 
 class Link(NamedTuple):
@@ -74,6 +75,8 @@ class History:
 
     def last(self, longer=0):
         """A fault lasts until a screen without it is wrong."""
+        if self.kafka.states[-1].controller_lags:
+            longer = max(longer, COMPARE_SECONDS)
         time.sleep(self.link.most_age() + longer)
         self.rest(2, 4)
 

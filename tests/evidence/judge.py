@@ -5,7 +5,7 @@ import re
 from collections import Counter
 from datetime import datetime
 
-from history import KAFKA_SECONDS, PROBE_SECONDS
+from history import COMPARE_SECONDS, KAFKA_SECONDS, PROBE_SECONDS
 from kafka import State
 
 UNFOUNDED, INVENTED, WITHHELD = KINDS = ("wrong reassurance", "invented fault", "no answer when healthy")
@@ -87,6 +87,8 @@ class Judge:
                 since -= int(age[1])
             if any(state.cluster.controller_hangs for state in self.kafka.between(since, answer.at)):
                 since -= PROBE_SECONDS
+            elif any(state.controller_lags for state in self.kafka.between(since, answer.at)):
+                since -= COMPARE_SECONDS
             self.check_yes(answer, max(since, answer.asked - KAFKA_SECONDS))
         since = answer.at - self.link.patience()
         is_due = has_loaded or answer.at - answer.asked > self.link.first_patience()
@@ -106,7 +108,10 @@ class Judge:
 
     def check_count(self, source, at, outage, count, text):
         self.counts["outages and causes"] += 1
-        affected = set().union(*(state.outages[outage] for state in self.kafka.between(0, at)))
+        past = self.kafka.between(0, at)
+        affected = set().union(*(state.outages[outage] for state in past))
+        if outage == "under-replicated" and "or moving" in text:
+            affected.update(*(state.moving for state in past))
         if count > len(affected):
             self.error(INVENTED, f"{source}: {outage}", at, f"{count} instead of {len(affected)}\n{text}")
 

@@ -37,6 +37,8 @@ class State:
         if cluster.controller_hangs and not cluster.kraft:
             self.silent.add(cluster.controller)
         self.has_old_cache = any(broker.lag or broker.frozen for broker in brokers.values())
+        own = brokers[cluster.controller]
+        self.controller_lags = not cluster.kraft and bool(own.lag or own.frozen)
         is_controller_lost = not cluster.kraft and cluster.controller in self.silent
         self.lacks_controller = cluster.controller_hangs or is_controller_lost
 
@@ -61,6 +63,10 @@ class State:
     def needed(self):
         return {broker for _, _, isr, least in self.partitions if len(isr) <= least for broker in isr}
 
+    @cached_property
+    def moving(self):
+        return {key for key, part in partitions_of(self.cluster) if part.adding}
+
     def is_healthy(self):
         """Kafka itself needs the session's time to notice a pause."""
         return not (self.down or self.out_of_sync or self.cluster.controller_hangs)
@@ -73,7 +79,7 @@ class State:
         return broker not in self.needed and not self.cluster.controller_hangs
 
     def has_no_move(self):
-        return not any(part.adding for _, part in partitions_of(self.cluster))
+        return not self.moving
 
 
 def partitions_of(cluster):

@@ -182,7 +182,8 @@ static void need_evidence(
 	mono_ms from = mono_latest(needs->metadata_from, cl->outdated_at);
 
 	for (size_t i = 0; i < declared->n; i++)
-		from = mono_latest(from, declared->v[i].metadata_from);
+		needs->question = mono_latest(needs->question, declared->v[i].metadata_from);
+	from = mono_latest(from, needs->question);
 	dur_ms age = mono_since(cl->now, mono_latest(from, cluster_as_of(cl)));
 
 	if (needs_have(declared, NEED_RECENT) && age > REFRESH_MS + 2 * reading)

@@ -414,11 +414,15 @@ static void confirm_end(struct waiting *wa)
 	struct need need = { 0 };
 
 	if (wa->n_pending == 0) {
+		unsigned needs = EVIDENCE_CURRENT;
+
 		need.facts = NEED_RECENT;
-		if (wa->healthy_since.ms)
+		if (wa->healthy_since.ms) {
 			need.metadata_from.ms = wa->healthy_since.ms + HEALTHY_FOR_MS;
-		struct evidence evidence =
-			evidence_since(job->cl, EVIDENCE_CURRENT, need.metadata_from);
+			if (job->opt->from != FROM_ZOOKEEPER)
+				needs |= EVIDENCE_CONTROLLER;
+		}
+		struct evidence evidence = evidence_since(job->cl, needs, need.metadata_from);
 
 		if (evidence.gap)
 			add_pending(wa, NULL, evidence.reason);

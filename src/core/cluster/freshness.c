@@ -59,6 +59,22 @@ static bool has_lost_brokers(const struct cluster *cl)
 	return cl->n_links_up == 0 && has_tried;
 }
 
+/* The controller may have moved before its broker fell silent. The next source will show that. */
+static bool awaits_other_source(const struct cluster *cl, const struct broker *controller)
+{
+	if (!controller || !cluster_broker_is_silent(cl, controller))
+		return false;
+	mono_ms heard = controller->link.last_answer;
+	bool is_watched = cl->asked_fact.know == KNOW_PRESENT && cl->asked_fact.seen.ms < heard.ms;
+
+	if (!is_watched || cl->controller_fact.seen.ms > heard.ms)
+		return false;
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cluster_broker_accepts(cl->brokers[i]) == KNOW_PRESENT)
+			return true;
+	return false;
+}
+
 static struct evidence staleness_of_answers(const struct cluster *cl)
 {
 	const struct broker *controller = cluster_broker_find(cl, cl->controller.broker);
@@ -85,6 +101,10 @@ static struct evidence staleness_of_answers(const struct cluster *cl)
 	if (cluster_is_electing(cl))
 		return (struct evidence){ GAP_OLD_CACHE, "the controller is changing",
 			"The brokers are electing a controller. Try again in a moment." };
+	if (awaits_other_source(cl, controller))
+		return (struct evidence){ GAP_OLD_CACHE, "waiting for another broker",
+			"A broker has stopped answering, and kafops is querying another one. "
+			"Try again in a moment." };
 	if (cl->controller_fact.know != KNOW_PRESENT || !controller || cl->lacks_controller ||
 		cluster_broker_is_silent(cl, controller))
 		return cluster_has_unchecked_map(cl) ? no_controller_or_wrong_map : no_controller;

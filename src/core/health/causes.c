@@ -7,6 +7,7 @@
 #include "core/cluster/assignment.h"
 #include "core/cluster/health.h"
 #include "core/deletion/deletion.h"
+#include "core/health/transients.h"
 #include "core/moves/moves.h"
 #include "core/problems/problems.h"
 #include "core/problems/under_cause.h"
@@ -371,7 +372,7 @@ void health_causes_of(struct health_causes *out, const struct health_causes *sum
 {
 	const struct health_finding *of = report->of;
 	/* Only a controller can tell a replica that lags from one that a move adds. */
-	bool may_blame_lag = cluster_shows_moves(in->cl) || !cluster_awaits_controller(in->cl);
+	bool may_blame_lag = !moves_may_count_as_under(in->cl);
 
 	out->n = 0;
 	for (size_t i = 0; i < sum->n; i++)

@@ -7,6 +7,7 @@
 #include "core/cluster/health.h"
 #include "core/cluster/unlisted.h"
 #include "core/deletion/deletion.h"
+#include "core/health/transients.h"
 #include "core/moves/moves.h"
 #include "core/pattern/policy.h"
 #include "core/problems/inter_broker.h"
@@ -319,12 +320,15 @@ static void find_full(struct survey *su)
 
 static void find_partitions(struct survey *su)
 {
+	const char *under = "under-replicated";
+
+	if (moves_may_count_as_under(su->cl))
+		under = "under-replicated or moving";
 	add_counted(su, HEALTH_OFFLINE, partitions(su, PT_OFFLINE), "partition offline",
 		"partitions offline");
 	add_counted(su, HEALTH_UNDER_MIN_ISR, partitions(su, PT_UNDER_MIN), "under min ISR",
 		"under min ISR");
-	add_counted(su, HEALTH_UNDER_REPLICATED, partitions(su, PT_UNDER), "under-replicated",
-		"under-replicated");
+	add_counted(su, HEALTH_UNDER_REPLICATED, partitions(su, PT_UNDER), under, under);
 	add_counted(su, HEALTH_FEW_REPLICAS, partitions(su, PT_MIN_CAPPED),
 		"partition has RF < min ISR", "partitions have RF < min ISR");
 	add_counted(su, HEALTH_NOT_PREFERRED, partitions(su, PT_NOT_PREFERRED),

@@ -39,6 +39,18 @@ bool controller_may_be_busy(const struct cluster *cl)
 	return cluster_shows_moves(cl) || !cluster_has_failed_broker(cl);
 }
 
+bool moves_may_count_as_under(const struct cluster *cl)
+{
+	bool is_unanswered = cl->reassigning_fact.know == KNOW_UNKNOWN || cl->lacks_controller;
+
+	if (cluster_shows_moves(cl) || !is_unanswered || cl->reassigning_asked.ms)
+		return false;
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		if (cl->brokers[i]->up && cl->brokers[i]->under_followers > 0)
+			return true;
+	return false;
+}
+
 /* Without the replicas that listed moves add. */
 static int shortest_list(const struct topic *tp)
 {
@@ -120,7 +132,9 @@ bool transients_need_reading(
 	bool is_certain = found.lacks_controller && last->lacks_controller;
 
 	is_certain |= found.suspected && str_same(found.suspected, last->suspected);
-	for (size_t i = 0; !is_certain && i < cl->n_topics; i++)
+	bool knows_faults = !moves_may_count_as_under(cl);
+
+	for (size_t i = 0; knows_faults && !is_certain && i < cl->n_topics; i++)
 		is_certain = !add_topic(&found, last, cl, cl->topics[i], now);
 	transients_fini(last);
 	*last = found;

@@ -72,7 +72,10 @@ static struct assignment merged(const struct cluster *cl, const char *topic, str
 		return assignment_of(pt);
 	if (pt && move && has_ended(move, mp) && looks_unfinished(pt, mp))
 		move = NULL; /* the next move has begun, and isn't listed yet */
-	if (pt && !move && cl->reassigning_fact.know == KNOW_PRESENT && may_be_moving(pt, mp)) {
+	bool expects_list = cl->reassigning_fact.know == KNOW_PRESENT ||
+		(cl->lacks_controller && cl->reassigning_asked.ms);
+
+	if (pt && !move && expects_list && may_be_moving(pt, mp)) {
 		dur_ms patience = looks_unfinished(pt, mp) ? cluster_cache_delay(cl) : 0;
 
 		if (!pt->held_since.ms)

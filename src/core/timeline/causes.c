@@ -517,8 +517,11 @@ static void take_shrink(struct causes *cs, const struct state_change *ch)
 	const struct partition *pt = cluster_partition_find(cl, ch->row.topic, ch->row.partition);
 	bool has_flapped = pt && ids_has(pt->isr, pt->n_isr, ch->left) && !partition_is_moving(pt);
 	enum verdict verdict = is_fault(cl, pt, ch);
+	bool has_moved_away = pt && pt->n_isr > 0 && !ids_has(pt->ids, pt->n_replicas, ch->left);
 
-	if (verdict == VERDICT_YES || has_flapped || ch->row.leader_after == BROKER_NONE) {
+	if (has_moved_away && ch->row.leader_after == BROKER_NONE) {
+		add_loss(cs, pt->isr[0], ch);
+	} else if (verdict == VERDICT_YES || has_flapped || ch->row.leader_after == BROKER_NONE) {
 		add_loss(cs, ch->left, ch);
 	} else if (verdict == VERDICT_UNDECIDED) {
 		struct state_change *copy = mem_dup(ch, sizeof(*ch));

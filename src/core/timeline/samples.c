@@ -4,6 +4,7 @@
 
 #include "base/array.h"
 #include "core/cluster/health.h"
+#include "core/health/transients.h"
 #include "core/rates/rates.h"
 #include "core/timeline/store.h"
 
@@ -83,6 +84,8 @@ void timeline_sample_cluster(struct timeline *tl, const struct cluster *cl, wall
 		.counts = { count_of(cl, PT_OFFLINE, n_failovers),
 			count_of(cl, PT_UNDER_MIN, n_failovers), count_of(cl, PT_UNDER, 0) } };
 
+	if (moves_may_count_as_under(cl))
+		sample.counts[MEASURE_UNDER] = -1;
 	inflow_note(tl, now, cluster_inflow(cl));
 	while (tl->n_samples > 0 && tl->samples[tl->n_samples - 1].at.ms > now.ms + SHORTEST_MS)
 		tl->n_samples--; /* the clock has stepped back */

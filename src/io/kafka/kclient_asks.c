@@ -242,16 +242,25 @@ static void on_event(struct kask *as, struct event *ev, size_t bytes)
 	struct klink *ln = as->ln;
 	struct kclient *kc = ln->kc;
 	bool is_refused = ev->know == KNOW_UNREADABLE;
+	bool is_compared = as->kind == POLL_METADATA && !is_refused && kc->opt.is_alone &&
+		(kc->opt.asks & ASK_METADATA);
 
+	if (is_compared && ln->id >= 0 &&
+		schedule_rejects_metadata(kc->polls, ln->id, &ev->u.metadata->md, kc->now)) {
+		log_put(LOG_INFO, "kclient", "%s: another broker has newer metadata",
+			kconn_name(ln->conn));
+		schedule_answered(kc->polls, as->kind, ln->id, bytes, false, kc->now);
+		event_free(&ev);
+		return;
+	}
 	if (is_refused)
 		log_put(LOG_WARN, "kclient", "%s: %s", kconn_name(ln->conn), ev->why);
 	if (ev->kind == EV_METADATA && !is_refused)
 		take_metadata(kc, ev->u.metadata);
 	if (as->kind == POLL_REASSIGNING && ev->know == KNOW_PRESENT)
 		schedule_listed_moves(kc->polls, ev->u.reassigning.n);
-	schedule_answered(kc->polls, as->kind, ln->id, bytes, is_refused, kc->now);
-	if (as->kind == POLL_METADATA && !is_refused && kc->opt.is_alone &&
-		(kc->opt.asks & ASK_METADATA))
+	schedule_answered(kc->polls, as->kind, ln->id, bytes, is_refused && !ev->doubt, kc->now);
+	if (is_compared)
 		confirm_metadata(ln, &ev->u.metadata->md);
 	if (ev->kind == EV_PEER_METADATA && !is_refused)
 		take_peer_metadata(ln, ev);
@@ -594,6 +603,8 @@ static void take_forwarded_result(
 	}
 	bool is_refused = ev->know == KNOW_UNREADABLE && ev->doubt == DOUBT_NONE;
 
+	if (kind == POLL_REASSIGNING && ev->know == KNOW_PRESENT)
+		schedule_listed_moves(kc->polls, ev->u.reassigning.n);
 	if (ev->kind == EV_QUORUM && ev->know == KNOW_PRESENT)
 		schedule_quorum(kc->polls, quorum_least_offset(&ev->u.quorum), kc->now);
 	schedule_answered(kc->polls, kind, BROKER_NONE, result->bytes, is_refused, kc->now);

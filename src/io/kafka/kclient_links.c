@@ -16,6 +16,8 @@
 #include "kconn.h"
 #include "steps.h"
 
+enum { RETURN_RETRY_MS = 4000 };
+
 /* ---- telling ------------------------------------------------------------------------------ */
 
 int32_t klink_broker(const struct klink *ln)
@@ -275,6 +277,9 @@ static void on_failure(struct klink *ln, const struct err *err)
 	if (was_up && mono_since(kc->now, ln->up_at) >= kc->times.backoff_most)
 		ln->backoff = 0;
 	ln->wants_back = (ln->wants_back || was_up) && !kc->opt.once;
+	/* An old cache lists a broker all through its restart, so only an attempt shows its return. */
+	if (ln->wants_back && !was_up && kc->opt.is_alone && err->code == ERR_NET)
+		ln->backoff = dur_sooner(ln->backoff, RETURN_RETRY_MS / 2);
 	kasks_note(kc, err);
 	plan_retry(ln);
 	if (is_login && klogin_refused(ln))

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "base/mem.h"
+#include "core/cluster/error_codes.h"
 #include "io/polls/poll.h"
 #include "wire/code.h"
 #include "wire/reassign.h"
@@ -39,6 +40,17 @@ static int move_cmp(const void *a, const void *b)
 	return by ? by : (x->as.partition > y->as.partition) - (x->as.partition < y->as.partition);
 }
 
+/* A controller that times out doesn't work. After other errors, its state is unknown. */
+static struct event *decode_error(
+	const struct read_answer *answer, const struct wire_reassignments *body, struct err *err)
+{
+	struct event *ev = read_error(answer, body->error, body->message, err);
+
+	if (ev && answer->is_alone && body->error == ERROR_TIMED_OUT)
+		ev->doubt = DOUBT_CONTROLLER;
+	return ev;
+}
+
 static struct event *decode(
 	const struct read_answer *answer, struct arena *scratch, struct err *err)
 {
@@ -49,7 +61,7 @@ static struct event *decode(
 	if (!wire_reassign_decode_list(answer->rd, answer->version, scratch, &body, err))
 		return NULL;
 	if (body.error != WIRE_NO_ERROR)
-		return read_error(answer, body.error, body.message, err);
+		return decode_error(answer, &body, err);
 	ev = read_event(answer, NULL);
 	list = &ev->u.reassigning;
 	list->round_trip = answer->round_trip;

@@ -51,6 +51,8 @@ void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, 
 	slot->is_first_over = true;
 	if (slot == sched->metadata)
 		sched->begun = (mono_ms){ 0 };
+	if (!slot->owner && slot->type->read.api == WIRE_METADATA)
+		sched->controller_asked = slot->timer.sent;
 	if (slot == sched->metadata || slot->type->when == POLL_ON_DEMAND)
 		sched->seeks_controller = false;
 }
@@ -96,8 +98,13 @@ bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_
 {
 	struct slot *slot = &sched->cluster[kind], *metadata = sched->metadata;
 	bool is_first = !slot->is_first_over;
-	int times = slot->n_not_controller + 1;
+	int times = slot->n_not_controller;
 
+	/* On a slow link, Metadata from before the first refusal names the old controller again. */
+	if (times == 0)
+		slot->not_controller_at = now;
+	if (times == 0 || slot->named.ms >= slot->not_controller_at.ms)
+		times++;
 	slot->n_left = 0;
 	schedule_answered(sched, kind, id, 0, false, now);
 	slot->n_not_controller = times;
@@ -313,6 +320,7 @@ void schedule_follow(struct schedule *sched, const struct needs *needs)
 	sched->is_idle = needs->is_idle;
 	sched->quiet_from = needs->quiet_from;
 	sched->metadata_from = needs->metadata_from;
+	sched->question = mono_latest(sched->question, needs->question);
 	sched->sizes_from = needs->sizes_from;
 	sched->named_controller = needs->has_controller ? needs->controller : BROKER_NONE;
 	for (size_t i = 0; i < sched->n_slots; i++) {

@@ -60,7 +60,7 @@ static mono_ms metadata_due_early(const struct schedule *sched)
 	mono_ms sent = slot->timer.sent;
 	mono_ms due = { sent.ms + slot->took * EARLY_TIMES };
 
-	if (sent.ms < sched->metadata_from.ms)
+	if (sent.ms < mono_latest(sched->metadata_from, sched->question).ms)
 		return due;
 	if (sent.ms >= mono_latest(sched->kraft.hint.changed, sched->source.disputed).ms)
 		return (mono_ms){ 0 };
@@ -87,10 +87,14 @@ static mono_ms due_at(const struct schedule *sched, const struct slot *slot)
 
 	if (is_probe && timer->sent.ms < sched->metadata_from.ms)
 		return (mono_ms){ 0 };
+	if (slot->kind == POLL_PEER_METADATA && timer->sent.ms < sched->question.ms)
+		return sched->question;
 	mono_ms due = timer_due(timer, is_quiet ? sched->bytes[slot->kind] : 0);
 
 	if (due.ms && slot == sched->metadata && sched->times.is_alone && !slot->is_refused)
 		due = mono_earliest(due, metadata_due_early(sched));
+	if (slot == sched->metadata)
+		due = mono_latest(due, source_awaits_peers_until(sched));
 	return due.ms ? mono_earliest(due, kraft_due_after_hint(sched, slot)) : due;
 }
 
@@ -161,6 +165,7 @@ static void open_slot(struct schedule *sched, struct slot *slot, int32_t id, mon
 	slot->is_open = true;
 	slot->timer.sent = now;
 	slot->at = id;
+	slot->named = sched->controller_asked;
 	if (slot->type->when == POLL_SWEEP) {
 		size_t n = slot->n_left > 0 ? slot->n_left : slot->n_subjects;
 

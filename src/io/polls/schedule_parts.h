@@ -20,10 +20,20 @@ struct slot {
 	struct polled_broker *owner; /* NULL: the cluster's */
 	int32_t at;                  /* the broker that has the open request */
 	int n_not_controller;        /* such answers in a row */
+	mono_ms not_controller_at;   /* the first of them */
+	mono_ms named;               /* controller_asked, when the request was sent */
 	size_t n_subjects, n_left;   /* of a sweep: all, and those not yet sent */
 	dur_ms took;                 /* the last answer */
 	struct known_offset view;    /* the last answer is at least this new */
 	bool is_open, is_overdue, is_refused, is_first_over, is_given_up;
+};
+
+/* What one answer shows of the brokers, the controller and the sampled topics. */
+struct cache_view {
+	uint64_t digest;
+	uint64_t shape;   /* a digest of only the topics' names and sizes */
+	int64_t epochs;   /* the sum of the leader epochs */
+	size_t n_lagging; /* replicas that are out of sync */
 };
 
 struct polled_broker {
@@ -35,27 +45,28 @@ struct polled_broker {
 	bool caps_min_isr;
 	mono_ms throttled_until;
 	struct known_offset handshake;
-	bool is_unlisted;      /* a bootstrap server that may be a broker which Metadata lacks */
-	mono_ms runs_since;    /* its first answer as such a broker; {0}: none */
-	bool stays_unlisted;   /* also in Metadata that was requested after that answer */
-	mono_ms differs_since; /* from the source; {0}: it doesn't */
-	uint64_t digest;       /* of the answer that differs */
-	size_t n_lagging;      /* replicas of the sample that are out of sync in that answer */
-	mono_ms outvoted;      /* its cache was old then, and may still be; {0}: no */
+	bool is_unlisted;       /* a bootstrap server that may be a broker which Metadata lacks */
+	mono_ms runs_since;     /* its first answer as such a broker; {0}: none */
+	bool stays_unlisted;    /* also in Metadata that was requested after that answer */
+	mono_ms compared;       /* when its last answer as a peer was requested */
+	mono_ms differs_since;  /* from the source; {0}: it doesn't */
+	struct cache_view view; /* of the answer that differs */
+	mono_ms outvoted;       /* its cache was old then, and may still be; {0}: no */
 	struct slot slots[POLL_KINDS];
 };
 
 /* Without ZooKeeper: the last Metadata of all topics, and its comparison with other brokers. */
 struct source_check {
 	mono_ms since; /* of the first answer with this digest; {0}: none has come */
-	uint64_t digest;
-	size_t n_lagging; /* replicas of the sample that are out of sync */
+	mono_ms asked; /* when the last answer was requested */
+	struct cache_view view;
 	int32_t id, controller;
 	int32_t next;     /* gets that poll at once; or BROKER_NONE */
 	int32_t peers[2]; /* may be BROKER_NONE */
 	struct poll_subjects sample;
-	mono_ms disputed; /* when another broker last began to report something else */
-	size_t n_moves;   /* partitions that look like a reassignment */
+	bool has_all_topics; /* the sample had all topics of that answer */
+	mono_ms disputed;    /* when another broker last began to report something else */
+	size_t n_moves;      /* partitions that look like a reassignment */
 	bool judges;
 	bool awaits_new_controller; /* its own cache hasn't named it yet */
 	bool is_settled;            /* the first round waits no longer */
@@ -69,11 +80,12 @@ struct schedule {
 	bool once, has_brokers, is_idle, is_unread;
 	uint64_t seed, takes;
 	mono_ms taken; /* when `takes` last rose */
-	mono_ms quiet_from, sizes_from, metadata_from;
+	mono_ms quiet_from, sizes_from, metadata_from, question;
 	mono_ms rested;           /* when all Metadata so far will have had the rest of a storm */
 	mono_ms begun;            /* of the search for a broker that gives Metadata; {0}: none */
 	size_t bytes[POLL_KINDS]; /* of the last answers of all brokers */
 	int32_t controller, named_controller;
+	mono_ms controller_asked; /* when the answer with `controller` was requested */
 	bool seeks_controller;
 	struct source_check source;
 	struct {
@@ -142,6 +154,8 @@ bool source_has_peer(const struct schedule *sched, int32_t id);
 /* The broker gets POLL_PEER_METADATA. */
 bool source_queries(const struct schedule *sched, const struct polled_broker *br);
 bool source_is_unconfirmed(const struct schedule *sched);
+/* Until then, Metadata for a verdict waits for the other brokers; {0}: it waits for none. */
+mono_ms source_awaits_peers_until(const struct schedule *sched);
 /* The poll waits until the first Metadata is confirmed. */
 bool source_delays(const struct schedule *sched, const struct slot *slot);
 /* When the first round goes on without a confirmation; {0}: it waits for none. */

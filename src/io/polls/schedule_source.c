@@ -21,7 +21,7 @@ enum {
 	OUTVOTED_MS = 60000
 };
 
-/* ---- digests ---- */
+/* ---- views of a cache ---- */
 
 /* Kafka's order of brokers and of ISR members means nothing, so digests are sums. */
 static uint64_t digest_of_topic(const struct md_topic *mt)
@@ -43,18 +43,6 @@ static bool is_sampled(const struct poll_subjects *sample, const char *topic)
 	struct poll_subject key = { .topic = topic };
 
 	return sample->n > 0 && bsearch(&key, sample->v, sample->n, sizeof(key), poll_subject_cmp);
-}
-
-static uint64_t digest_of(const struct metadata *md, const struct poll_subjects *sample)
-{
-	uint64_t head = hash_int(HASH_START, md->controller), digest = 0;
-
-	for (uint32_t i = 0; i < md->n_brokers; i++)
-		digest += hash_int(head, md->brokers[i].id);
-	for (uint32_t i = 0; i < md->n_topics; i++)
-		if (is_sampled(sample, md->topics[i].name))
-			digest = digest * 31 + digest_of_topic(&md->topics[i]);
-	return digest;
 }
 
 /* Long names can make a sample as large as all Metadata. */
@@ -83,14 +71,31 @@ static size_t lagging_in_topic(const struct md_topic *mt)
 	return n;
 }
 
-static size_t lagging_in_sample(const struct metadata *md, const struct poll_subjects *sample)
+static struct cache_view view_of(const struct metadata *md, const struct poll_subjects *sample)
 {
-	size_t n = 0;
+	uint64_t head = hash_int(HASH_START, md->controller);
+	struct cache_view view = { .shape = HASH_START };
 
-	for (uint32_t i = 0; i < md->n_topics; i++)
-		if (is_sampled(sample, md->topics[i].name))
-			n += lagging_in_topic(&md->topics[i]);
-	return n;
+	for (uint32_t i = 0; i < md->n_brokers; i++)
+		view.digest += hash_int(head, md->brokers[i].id);
+	for (uint32_t i = 0; i < md->n_topics; i++) {
+		const struct md_topic *mt = &md->topics[i];
+
+		if (mt->n_partitions == 0 || !is_sampled(sample, mt->name))
+			continue;
+		view.digest = view.digest * 31 + digest_of_topic(mt);
+		view.shape = hash_int(hash_text(view.shape, mt->name), mt->n_partitions);
+		view.n_lagging += lagging_in_topic(mt);
+		for (uint32_t k = 0; k < mt->n_partitions; k++)
+			view.epochs += mt->partitions[k].leader_epoch;
+	}
+	return view;
+}
+
+/* Only the controller's writes raise an epoch, so many views have no known order. */
+static bool is_newer(const struct cache_view *a, const struct cache_view *b)
+{
+	return a->shape == b->shape && b->epochs >= 0 && a->epochs > b->epochs;
 }
 
 /* A topic with a short ISR is always among them, so that no other source can hide the fault. */
@@ -250,6 +255,14 @@ void schedule_listed_moves(struct schedule *sched, size_t n_moves)
 
 /* ---- another source ---- */
 
+/* A verdict waits for the source's next answer. The first round has its own comparison. */
+static bool has_open_question(const struct schedule *sched)
+{
+	const struct source_check *source = &sched->source;
+
+	return source->is_settled && !sched->once && source->asked.ms < sched->question.ms;
+}
+
 static void switch_to(struct schedule *sched, int32_t id)
 {
 	struct source_check *source = &sched->source;
@@ -259,25 +272,102 @@ static void switch_to(struct schedule *sched, int32_t id)
 	source->next = id;
 }
 
-static void outvote_if_peers_agree(struct schedule *sched, mono_ms answered_by, mono_ms now)
+/* NULL unless the broker has reported something else than `own`. */
+static const struct polled_broker *find_dissenter(
+	const struct schedule *sched, int32_t id, const struct cache_view *own)
+{
+	const struct polled_broker *br = target_find(sched, id);
+
+	return br && br->differs_since.ms && br->view.digest != own->digest ? br : NULL;
+}
+
+static bool is_worse(const struct polled_broker *br, const struct cache_view *own)
+{
+	return br && br->view.n_lagging > own->n_lagging;
+}
+
+/* The view of `br` counts, and not `own`. `other` is the second peer. */
+static bool outvotes(const struct schedule *sched, const struct polled_broker *br, int32_t other,
+	const struct cache_view *own)
 {
 	const struct source_check *source = &sched->source;
-	const struct polled_broker *a = target_find(sched, source->peers[0]);
-	const struct polled_broker *b = target_find(sched, source->peers[1]);
-	struct polled_broker *own = target_find(sched, source->id);
+	const struct polled_broker *second = find_dissenter(sched, other, own);
 
-	if (!b && a && a->n_lagging > source->n_lagging) /* of two brokers, the worse view counts */
-		b = a;
-	if (!a || !b || !a->differs_since.ms || !b->differs_since.ms || a->digest != b->digest)
-		return;
-	if (mono_latest(a->differs_since, b->differs_since).ms > answered_by.ms)
-		return;
+	if (is_worse(br, own) && is_newer(&br->view, own))
+		return true;
+	bool all_are_worse = is_worse(br, own) && (other == BROKER_NONE || is_worse(second, own));
+	bool all_agree = second && second->view.digest == br->view.digest;
+
+	if (all_are_worse && !is_newer(own, &br->view))
+		return own->digest == source->view.digest || has_open_question(sched);
+	/* A cache that has just changed may be ahead of the others. */
+	if (!all_agree || own->digest != source->view.digest)
+		return false;
 	/* The controller's cache is usually the first to show a fault. */
-	if (source->id == source->controller && a->n_lagging < source->n_lagging)
-		return;
-	if (own)
-		own->outvoted = now;
-	switch_to(sched, a->id);
+	bool may_be_ahead = source->id == source->controller || is_newer(own, &br->view);
+
+	return !may_be_ahead || br->view.n_lagging >= own->n_lagging;
+}
+
+/* `own` is the source's answer to a request at `asked`. True: another source follows. */
+static bool outvote(
+	struct schedule *sched, const struct cache_view *own, mono_ms asked, mono_ms now)
+{
+	const struct source_check *source = &sched->source;
+	struct polled_broker *loser = target_find(sched, source->id);
+
+	for (int i = 0; i < 2; i++) {
+		const struct polled_broker *br = find_dissenter(sched, source->peers[i], own);
+
+		if (!br || br->differs_since.ms > asked.ms ||
+			!outvotes(sched, br, source->peers[1 - i], own))
+			continue;
+		if (loser)
+			loser->outvoted = now;
+		switch_to(sched, br->id);
+		return source->next == br->id;
+	}
+	return false;
+}
+
+/* True: the other brokers were queried for a verdict, but not about a new topic. Only once. */
+static bool repeat_for_new_topic(struct schedule *sched, const struct metadata *md, mono_ms now)
+{
+	struct source_check *source = &sched->source;
+
+	if (!source->has_all_topics || !has_open_question(sched))
+		return false;
+	for (uint32_t i = 0; i < md->n_topics; i++) {
+		if (is_sampled(&source->sample, md->topics[i].name))
+			continue;
+		choose_sample(&source->sample, md);
+		source->has_all_topics = false;
+		sched->question.ms = now.ms + 1;
+		return true;
+	}
+	return false;
+}
+
+bool schedule_rejects_metadata(
+	struct schedule *sched, int32_t id, const struct metadata *md, mono_ms now)
+{
+	struct source_check *source = &sched->source;
+	struct polled_broker *br = target_find(sched, id);
+
+	if (!source->since.ms || sched->kraft.is_on || !br)
+		return false;
+	struct cache_view view = view_of(md, &source->sample);
+
+	if (id == source->id)
+		return outvote(sched, &view, sched->metadata->timer.sent, now) ||
+			repeat_for_new_topic(sched, md, now);
+	/* The second answer counts, because a recreated topic also lowers the epochs. */
+	if (br->outvoted.ms || !is_newer(&source->view, &view))
+		return false;
+	br->outvoted = source->disputed = now;
+	source->next = BROKER_NONE;
+	switch_to(sched, source->id);
+	return true;
 }
 
 static void take_difference(struct schedule *sched, const struct polled_broker *br,
@@ -290,13 +380,15 @@ static void take_difference(struct schedule *sched, const struct polled_broker *
 		switch_to(sched, md->controller);
 		return;
 	}
-	/* Later, a difference counts only if the source repeats its answer. */
-	if (source->is_settled || source->next != BROKER_NONE)
+	if (source->next != BROKER_NONE)
 		return;
-	if (has_successor || (br->id == source->controller && !br->outvoted.ms))
+	/* After the first round, a difference counts only if the source repeats its answer. */
+	if (source->is_settled)
+		outvote(sched, &source->view, source->asked, now);
+	else if (has_successor || (br->id == source->controller && !br->outvoted.ms))
 		switch_to(sched, br->id);
 	else
-		outvote_if_peers_agree(sched, now, now);
+		outvote(sched, &source->view, now, now);
 }
 
 void schedule_peer_metadata(
@@ -307,23 +399,49 @@ void schedule_peer_metadata(
 
 	if (!br || md->n_brokers == 0)
 		return;
-	dur_ms stood = mono_since(br->slots[POLL_PEER_METADATA].timer.sent, source->since);
-	uint64_t digest = digest_of(md, &source->sample);
+	br->compared = br->slots[POLL_PEER_METADATA].timer.sent;
+	struct cache_view view = view_of(md, &source->sample);
+	bool may_be_spreading = mono_since(br->compared, source->since) < SPREAD_MS;
 
 	if (id == source->controller && id == md->controller)
 		source->awaits_new_controller = false;
-	if (source->is_settled && stood < SPREAD_MS)
-		return;
-	if (digest == source->digest) {
+	if (view.digest == source->view.digest) {
 		br->differs_since.ms = 0;
 		if (mono_since(now, br->outvoted) >= OUTVOTED_MS)
 			br->outvoted.ms = 0;
-	} else if (!br->differs_since.ms || digest != br->digest) {
-		br->differs_since = source->disputed = now;
-		br->digest = digest;
-		br->n_lagging = lagging_in_sample(md, &source->sample);
-		take_difference(sched, br, md, now);
+		return;
 	}
+	/* A single reading has no later chance, so a late difference continues its first round. */
+	if (sched->once && source->judges && source->is_settled) {
+		source->is_settled = false;
+		source->wait_from = now;
+	}
+	if (source->is_settled && may_be_spreading && !has_open_question(sched))
+		return;
+	if (br->differs_since.ms && view.digest == br->view.digest)
+		return;
+	br->differs_since = source->disputed = now;
+	br->view = view;
+	take_difference(sched, br, md, now);
+}
+
+mono_ms source_awaits_peers_until(const struct schedule *sched)
+{
+	const struct source_check *source = &sched->source;
+	mono_ms until = { 0 };
+
+	if (sched->kraft.is_on || !has_open_question(sched))
+		return until;
+	for (int i = 0; i < 2; i++) {
+		const struct polled_broker *br = target_find(sched, source->peers[i]);
+
+		if (!br || br->compared.ms >= sched->question.ms)
+			continue;
+		dur_ms wait = CONFIRM_WAIT_MS + 2 * br->slots[POLL_PEER_METADATA].took;
+
+		until = mono_latest(until, (mono_ms){ sched->question.ms + wait });
+	}
+	return until;
 }
 
 static void spare_new_peers(struct schedule *sched)
@@ -359,21 +477,24 @@ void schedule_source_metadata(
 
 	if (judges && !sched->kraft.is_on && (is_first || source->is_settled))
 		choose_sample(&source->sample, md);
-	uint64_t digest = digest_of(md, &source->sample);
+	struct cache_view view = view_of(md, &source->sample);
+	bool is_repeated = !is_first && view.digest == source->view.digest;
 
 	/* Two brokers agree, so the first round waits only for requests that are on their way. */
-	if (!is_first && is_other_source && digest == source->digest)
+	if (is_other_source && is_repeated)
 		spare_new_peers(sched);
 	if (is_first || id == source->next)
 		source->next = BROKER_NONE;
 	source->judges = judges;
 	source->id = id;
-	source->n_lagging = lagging_in_sample(md, &source->sample);
-	if (is_first || (digest != source->digest && !sched->kraft.is_on))
+	source->asked = sched->metadata->timer.sent;
+	source->view = view;
+	source->has_all_topics = judges && source->sample.n == md->n_topics;
+	if (is_first || (!is_repeated && !sched->kraft.is_on))
 		take_new_view(sched, is_other_source, now);
-	else
-		outvote_if_peers_agree(sched, sched->metadata->timer.sent, now);
-	source->digest = digest;
+	source->n_moves = 0;
+	for (uint32_t i = 0; judges && i < md->n_topics; i++)
+		source->n_moves += count_likely_moves(&md->topics[i]);
 	if (sched->kraft.is_on)
 		return;
 	if (!source->is_settled && md->controller != source->controller)
@@ -381,9 +502,6 @@ void schedule_source_metadata(
 	if (source->is_settled && md->controller != source->controller)
 		source->awaits_new_controller = id != md->controller;
 	source->controller = md->controller;
-	source->n_moves = 0;
-	for (uint32_t i = 0; judges && i < md->n_topics; i++)
-		source->n_moves += count_likely_moves(&md->topics[i]);
 	/* A verdict needs the controller's answer also for the topics outside the sample. */
 	if (is_first && judges && source->sample.n < md->n_topics && id != md->controller)
 		switch_to(sched, md->controller);

@@ -8,6 +8,7 @@
 #include "core/cluster/polls.h"
 #include "core/deletion/deletion.h"
 #include "core/groups/readers.h"
+#include "core/health/transients.h"
 #include "core/problems/problems.h"
 #include "core/rates/full_dirs.h"
 #include "view/deletions/deletion_text.h"
@@ -219,8 +220,11 @@ static void line_under_min(const struct overview_look *lo, struct overview_line 
 
 static void line_under(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
 {
-	if (set_verdict(lo, li, PT_UNDER, CELL_DEGRADED, sb))
-		put_extent(sb, lo, &lo->sums->of[OVERVIEW_UNDER]);
+	if (!set_verdict(lo, li, PT_UNDER, CELL_DEGRADED, sb))
+		return;
+	if (moves_may_count_as_under(lo->cl))
+		strbuf_put(sb, "or moving, ");
+	put_extent(sb, lo, &lo->sums->of[OVERVIEW_UNDER]);
 }
 
 static void line_only_moving(const struct overview_look *lo, struct overview_line *li, struct strbuf *sb)
