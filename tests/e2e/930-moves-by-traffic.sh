@@ -123,6 +123,7 @@ ok "... as Kafka's own metric confirms" is_as_forecast
 load solo 600
 balance --sample 15s
 is 'partitions without another replica are copied' "$(jq '[.items[] | select(.topic == "solo" and .change == "move")] | length' traffic.json)" 2
+poll has_no_backlog solo
 ok "... and Kafka's metric agrees again" is_as_forecast
 
 # ---- the timetable ----

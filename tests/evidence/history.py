@@ -150,7 +150,8 @@ def create(history):
 
 def delete(history):
     name = topic_name(history.random.randrange(N_TOPICS))
-    yield history.kafka.change(f"{name} is deleted", words.topic(name, deleted=True))
+    partitions = dict.fromkeys(history.kafka.cluster.topics[name].partitions, {"adding": [], "removing": []})
+    yield history.kafka.change(f"{name} is deleted", words.topic(name, deleted=True, partitions=partitions))
 
 
 def move_controller(history):

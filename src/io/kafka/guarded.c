@@ -32,6 +32,7 @@ struct guarded {
 	int32_t controller; /* when the request was sent */
 	mono_ms since;      /* of the last look into the note */
 	mono_ms due;        /* of the next step; {0}: it comes with the connection */
+	dur_ms took;        /* the last answer */
 	bool must_clear;    /* the answer has come, but the note was locked */
 	bool has_read_zookeeper;
 	bool connects_early; /* with the first Metadata, before a poll is due */
@@ -106,6 +107,7 @@ static void on_answer(void *ctx, const struct kconn_answer *answer)
 
 	guard->has_read_zookeeper =
 		has_payload && type->has_read_zookeeper && type->has_read_zookeeper(result.ev);
+	guard->took = mono_since(guard->kc->now, call->sent);
 	clear_note(guard);
 	end_call(guard, &result);
 }
@@ -190,6 +192,28 @@ static enum unanswered_verdict ask_note(const struct guarded *guard,
 	return UNANSWERED_ELSEWHERE;
 }
 
+/* On a slow link, the processes of an account take turns, and one without an answer goes first. */
+static dur_ms yield_time(const struct guarded *guard)
+{
+	enum { SLOW_MS = 500, YIELD_MS = 100 };
+
+	return guard->took >= SLOW_MS ? YIELD_MS : 0;
+}
+
+static void await_turn(struct guarded *guard, int32_t broker)
+{
+	struct err err = { 0 };
+
+	guard->since = guard->kc->now;
+	enter(guard, GUARDED_CLAIMING, NOTE_RETRY_MS + yield_time(guard));
+	if (guard->conn)
+		return;
+	/* Without a connection, kafops would miss its turn. */
+	guard->request.broker = broker;
+	if (!open_connection(guard, &err))
+		fail(guard, DOUBT_NONE, err.text);
+}
+
 static void claim(struct guarded *guard, const int32_t *brokers, size_t n)
 {
 	struct kclient *kc = guard->kc;
@@ -224,8 +248,7 @@ static void claim(struct guarded *guard, const int32_t *brokers, size_t n)
 			fail(guard, DOUBT_NONE, err.text);
 		break;
 	case UNANSWERED_WAIT:
-		guard->since = kc->now;
-		enter(guard, GUARDED_CLAIMING, NOTE_RETRY_MS);
+		await_turn(guard, brokers[0]);
 		break;
 	case UNANSWERED_LOCKED:
 		enter(guard, GUARDED_CLAIMING, NOTE_RETRY_MS);
@@ -363,7 +386,7 @@ static void begin_next(struct guarded *guard)
 		guard->cluster_id = mem_strdup_or_null(guard->kc->cluster_id);
 	guard->request.cluster_id = guard->cluster_id;
 	guard->since = guard->kc->now;
-	enter(guard, GUARDED_CLAIMING, 0);
+	enter(guard, GUARDED_CLAIMING, yield_time(guard));
 }
 
 void guarded_turn(struct guarded *guard)

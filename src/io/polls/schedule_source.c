@@ -176,6 +176,17 @@ static void repeat_in_first_round(struct slot *slot)
 	slot->timer.due = (mono_ms){ 0 };
 }
 
+static bool is_disputed(const struct schedule *sched)
+{
+	for (int i = 0; i < 2; i++) {
+		const struct polled_broker *peer = target_find(sched, sched->source.peers[i]);
+
+		if (peer && peer->differs_since.ms)
+			return true;
+	}
+	return false;
+}
+
 bool schedule_runs_unlisted(struct schedule *sched, int32_t id, mono_ms now)
 {
 	struct polled_broker *br = target_find(sched, id);
@@ -190,7 +201,7 @@ bool schedule_runs_unlisted(struct schedule *sched, int32_t id, mono_ms now)
 		if (sched->once)
 			repeat_in_first_round(sched->metadata);
 	}
-	return br->stays_unlisted;
+	return br->stays_unlisted && !is_disputed(sched);
 }
 
 static void await_unlisted(struct schedule *sched, struct polled_broker *br)
