@@ -1,0 +1,38 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+# shellcheck source=lib.sh
+. "$(dirname "$0")/lib.sh"
+
+brokers_with '{
+    brokers: {"1": {}, "2": {}, "3": {}},
+    settings: {"inter.broker.protocol.version": {value: "2.8"}},
+    topics: {orders: {partitions: {"0": {replicas: [1, 2, 3], epoch: 1}}}}
+}'
+partition() { given "{topics: {orders: {partitions: {\"0\": $1}}}}"; }
+
+console_start --bootstrap-server "$address" --view brokers
+answer ':safe-to-stop 1'
+wait_text 'SAFE   You'
+keys q
+given '{brokers: {"1": {frozen: true}}}'
+partition '{isr: [1]}'
+answer ':safe-to-stop 1'
+wait_text -E 'SAFE   You|WAIT   It'
+ok "a console's first verdict doesn't rest on the controller's frozen cache" screen_lacks 'SAFE   You'
+terminals_stop
+given '{brokers: {"1": {frozen: false}}}'
+partition '{isr: null}'
+
+given '{brokers: {"1": {frozen: true}, "2": {frozen: true}}}'
+partition '{isr: [1, 3], epoch: 2}'
+is 'a higher leader epoch outvotes two frozen caches' "$(answer_of '.items[].status' status)" '1 "warning"'
+given '{brokers: {"*": {frozen: false}}}'
+partition '{isr: null}'
+
+request_timed_out=7
+inject "{request: \"reassignments\", fail: $request_timed_out}"
+is 'a stop is not safe while the controller times out' "$(answer_of .verdict safe-to-stop 2)" '5 "unknown"'
+partition '{isr: [1, 2], adding: [3]}'
+alone status >"$scratch/answer.log" 2>&1
+ok '... and a new replica is no certain fault' warns '1 under-replicated or moving'
+done_testing
