@@ -23,6 +23,7 @@ from watchers import HEALTHY_SECONDS, Console, SafeToStop, Status, Wait
 FOLDER, SEED, JOBS, *NAMES = sys.argv[1:]
 LINES_SHOWN = 8
 STALL_SECONDS = 1
+LOST_SECONDS = 300  # a pool waits forever for a process that was killed
 BROKEN = "history didn't end"
 
 
@@ -113,7 +114,9 @@ def main():
     begun = time.time()
     print(f"1..{len(NAMES)}", flush=True)
     with multiprocessing.Pool(int(JOBS), maxtasksperchild=1) as pool:
-        for number, (title, kinds, counts, text) in enumerate(pool.imap_unordered(run, spaced(NAMES)), 1):
+        results = pool.imap_unordered(run, spaced(NAMES))
+        for number in range(1, len(NAMES) + 1):
+            title, kinds, counts, text = results.next(LOST_SECONDS)
             totals.update(counts)
             failed.update(kinds)
             print(f"{'not ok' if kinds else 'ok'} {number} - {title}", flush=True)

@@ -30,7 +30,7 @@ bool transients_hide_fault(const struct cluster *earlier, const struct cluster *
  * broker has answered, but not that request, so a second reading must show whether it works.
  */
 bool controller_may_be_busy(const struct cluster *cl);
-/* No controller has listed the moves, so a replica that is out of sync may just be a new one. */
+/* No list of moves fits the Metadata, so a replica that is out of sync may just be a new one. */
 bool moves_may_count_as_under(const struct cluster *cl);
 /* Changes when the controller moves or deletes partitions, but not with an ISR alone. */
 uint64_t controller_progress(const struct cluster *cl);

@@ -39,18 +39,6 @@ bool controller_may_be_busy(const struct cluster *cl)
 	return cluster_shows_moves(cl) || !cluster_has_failed_broker(cl);
 }
 
-bool moves_may_count_as_under(const struct cluster *cl)
-{
-	bool is_unanswered = cl->reassigning_fact.know == KNOW_UNKNOWN || cl->lacks_controller;
-
-	if (cluster_shows_moves(cl) || !is_unanswered || cl->reassigning_asked.ms)
-		return false;
-	for (size_t i = 0; i < cl->n_brokers; i++)
-		if (cl->brokers[i]->up && cl->brokers[i]->under_followers > 0)
-			return true;
-	return false;
-}
-
 /* Without the replicas that listed moves add. */
 static int shortest_list(const struct topic *tp)
 {
@@ -60,6 +48,46 @@ static int shortest_list(const struct topic *tp)
 		if (pt->n_replicas - pt->n_adding < shortest)
 			shortest = pt->n_replicas - pt->n_adding;
 	return shortest;
+}
+
+/* Such a partition has more replicas than another of its topic. */
+static bool has_unlisted_move(const struct topic *tp)
+{
+	if (topic_count(&tp->counts, PT_UNDER) == 0)
+		return false;
+	int usual = shortest_list(tp);
+
+	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
+		if ((pt->flags & PT_UNDER) && pt->n_replicas - pt->n_adding > usual)
+			return true;
+	return false;
+}
+
+/* Moves have ended before their list, and the first round still waits for newer Metadata. */
+static bool awaits_ended_moves(const struct cluster *cl)
+{
+	if (cl->asked_fact.know != KNOW_UNKNOWN ||
+		cl->reassigning_fact.seen.ms <= cl->metadata_fact.seen.ms)
+		return false;
+	for (size_t i = 0; i < cl->n_topics; i++)
+		if (has_unlisted_move(cl->topics[i]))
+			return true;
+	return false;
+}
+
+bool moves_may_count_as_under(const struct cluster *cl)
+{
+	bool has_live_suspect = false;
+
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		has_live_suspect |= cl->brokers[i]->up && cl->brokers[i]->under_followers > 0;
+	if (!has_live_suspect || !behaviour_of(cl)->is_polled)
+		return false;
+	if (cluster_shows_moves(cl))
+		return awaits_ended_moves(cl);
+	if (cl->reassigning_asked.ms) /* the model holds new replicas back */
+		return false;
+	return cl->reassigning_fact.know == KNOW_UNKNOWN || cl->lacks_controller;
 }
 
 /* During many moves, a broker's Metadata can be seconds behind the controller's list of moves. */

@@ -107,13 +107,18 @@ static const struct klink *choose_link(const struct forwarded *fw)
 
 	if (!kc->is_kraft)
 		return klink_find(kc, fw->broker);
+	const struct klink *last = NULL;
+
 	for (size_t i = 0; i < kc->n_links; i++) {
 		const struct klink *link = kc->links[(fw->n_failures + i) % kc->n_links];
 
-		if (link->state == LINK_UP && !link->is_silent)
+		if (link->state != LINK_UP || link->is_silent)
+			continue;
+		if (fw->n_failures == 0 || link->id != fw->broker)
 			return link;
+		last = link;
 	}
-	return NULL;
+	return last;
 }
 
 static void connect_broker(struct forwarded *fw, const struct klink *link)
@@ -145,12 +150,35 @@ static void send_again(struct forwarded *fw)
 	}
 }
 
-/* A KRaft broker that stops proves nothing about the controllers. */
+/* The broker doesn't answer its own polls either. */
+static bool is_broker_stalled(const struct forwarded *fw)
+{
+	const struct klink *link = klink_find(fw->kc, fw->broker);
+
+	if (!link || link->is_silent || link->state == LINK_FAILED)
+		return true;
+	for (int k = 0; link->state == LINK_UP && k < POLL_KINDS; k++) {
+		mono_ms since = mono_latest(link->asks[k].asked, link->last_answer);
+
+		if (link->asks[k].is_out && !kconn_is_hearing(link->conn) &&
+			mono_since(fw->kc->now, since) > deadline(fw) / 2)
+			return true;
+	}
+	return false;
+}
+
+/* A KRaft broker that stops or hangs proves nothing about the controllers. */
 static bool may_try_next_broker(const struct forwarded *fw, const struct err *err)
 {
 	enum { RETRIES_MAX = 3 };
 
-	return fw->kc->is_kraft && err->code == ERR_NET && fw->n_retries < RETRIES_MAX;
+	if (!fw->kc->is_kraft || fw->n_retries >= RETRIES_MAX)
+		return false;
+	if (err->code != ERR_TIMEOUT)
+		return err->code == ERR_NET;
+	const struct klink *next = choose_link(fw);
+
+	return next && next->id != fw->broker && (fw->sent.n == 0 || is_broker_stalled(fw));
 }
 
 static void lose_connection(struct forwarded *fw, const struct err *err)

@@ -16,6 +16,7 @@ struct opened_whatif {
 	struct stop_question question;
 	struct whatif wi;
 	mono_ms asked;         /* {0} in a replay */
+	mono_ms unlisted_at;   /* the log dirs may be older than a deletion, and are read again */
 	enum evidence_gap gap; /* at the time of `wi` */
 };
 
@@ -161,6 +162,10 @@ static size_t count(struct view *view)
 		opened->question.since = (mono_ms){ 0 };
 	opened->gap = gap_of(view);
 	whatif_update(&opened->wi, &opened->question);
+	if (opened->wi.doubt == STOP_NO_DOUBT)
+		opened->unlisted_at.ms = 0;
+	else if (opened->wi.doubt == STOP_UNLISTED && !opened->unlisted_at.ms)
+		opened->unlisted_at = view->cl->now;
 	return opened->wi.n;
 }
 
@@ -245,7 +250,8 @@ static void add_needs(const struct view *view, struct row_span shown, struct nee
 	if (behaviour_of(view->cl)->is_polled && whatif_parse_nodes(view->arg, &nodes))
 		topics = whatif_topics(view->cl, &nodes, &n);
 	need_add(needs, (struct need){ .facts = NEED_OVERRIDES, .topics = topics, .n_topics = n });
-	need_add(needs, (struct need){ .metadata_from = opened->asked });
+	need_add(needs,
+		(struct need){ .metadata_from = opened->asked, .sizes_from = opened->unlisted_at });
 	if (whatif_needs_recent(&opened->wi))
 		need_add(needs, (struct need){ .facts = NEED_RECENT });
 	mem_free(&topics);
