@@ -185,6 +185,8 @@ void action_run(struct console *co, enum action a, const char *typed)
 {
 	unsigned flags = flags_here(co, a);
 
+	if ((flags & TAKES_BROKERS) && typed && *typed)
+		flags |= IGNORES_ROW;
 	if (!(flags & IGNORES_ROW) && !console_return_to_row(co)) {
 		console_say(co, true, "The row is no longer listed. Nothing was done.");
 		return;

@@ -104,6 +104,15 @@ static void a_command_is_not_for_the_next_row(void **state)
 	assert_refused();
 }
 
+static void a_command_with_broker_ids_needs_no_row(void **state)
+{
+	go_to(DELETED);
+	type(":safe-to-stop 1");
+	change_list();
+	type("\n");
+	assert_true(console_where(&co) & IN_WHATIF);
+}
+
 static void a_command_is_not_for_a_new_first_row(void **state)
 {
 	type(":delete");
@@ -205,6 +214,7 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		CLAIM(an_answer_is_not_for_the_next_row),
 		CLAIM(a_command_is_not_for_the_next_row),
+		CLAIM(a_command_with_broker_ids_needs_no_row),
 		CLAIM(a_command_is_not_for_a_new_first_row),
 		CLAIM(the_menu_is_not_for_the_next_row),
 		CLAIM(the_menu_of_a_selection_is_not_for_the_cursor),
