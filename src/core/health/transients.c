@@ -50,27 +50,37 @@ static int shortest_list(const struct topic *tp)
 	return shortest;
 }
 
+static bool misses_live_replica(const struct cluster *cl, const struct partition *pt)
+{
+	for (size_t i = 0; i < pt->n_replicas; i++)
+		if (health_replica(cl, pt, pt->ids[i]) == REPLICA_OUT_OF_SYNC)
+			return true;
+	return false;
+}
+
 /* Such a partition has more replicas than another of its topic. */
-static bool has_unlisted_move(const struct topic *tp)
+static bool has_unlisted_move(const struct cluster *cl, const struct topic *tp)
 {
 	if (topic_count(&tp->counts, PT_UNDER) == 0)
 		return false;
 	int usual = shortest_list(tp);
 
 	for (const struct partition *pt = tp->parts; pt < tp->parts + tp->n_parts; pt++)
-		if ((pt->flags & PT_UNDER) && pt->n_replicas - pt->n_adding > usual)
+		if (pt->n_replicas - pt->n_adding > usual && misses_live_replica(cl, pt))
 			return true;
 	return false;
 }
 
-/* Moves have ended before their list, and the first round still waits for newer Metadata. */
-static bool awaits_ended_moves(const struct cluster *cl)
+/* A first reading gets no second one if its time is over, or if a broker has failed. */
+static bool may_show_ended_moves(const struct cluster *cl)
 {
-	if (cl->asked_fact.know != KNOW_UNKNOWN ||
-		cl->reassigning_fact.seen.ms <= cl->metadata_fact.seen.ms)
+	bool is_unfinished = cl->asked_fact.know == KNOW_UNKNOWN;
+	bool is_first = cl->metadata_fact.seen.ms <= cl->asked_fact.seen.ms;
+
+	if (!is_unfinished && !(is_first && cluster_has_failed_broker(cl)))
 		return false;
 	for (size_t i = 0; i < cl->n_topics; i++)
-		if (has_unlisted_move(cl->topics[i]))
+		if (has_unlisted_move(cl, cl->topics[i]))
 			return true;
 	return false;
 }
@@ -84,7 +94,7 @@ bool moves_may_count_as_under(const struct cluster *cl)
 	if (!has_live_suspect || !behaviour_of(cl)->is_polled)
 		return false;
 	if (cluster_shows_moves(cl))
-		return awaits_ended_moves(cl);
+		return may_show_ended_moves(cl);
 	if (cl->reassigning_asked.ms) /* the model holds new replicas back */
 		return false;
 	return cl->reassigning_fact.know == KNOW_UNKNOWN || cl->lacks_controller;
