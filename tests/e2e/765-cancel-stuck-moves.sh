@@ -57,10 +57,13 @@ keys Enter && wait_text 'Type how many' && answer 2
 ok 'only the stuck moves are cancelled' poll prints healthy moving
 ok '... and the selection is empty' wait_gone 'moves selected'
 
-# The run restores the throttle of broker 3 too.
-must sandbox start-broker 3
-ok 'the run ends' poll eval "! kill -0 $run 2>/dev/null"
+# The run stays open, because it can't restore the throttle of broker 3.
+poll eval "! kill -0 $run 2>/dev/null"
 run=
+must sandbox start-broker 3
+resume() { batch reassign --operate --execute --resume plan >resume.log 2>&1 || grep -q 'Ended with' resume.log; }
+must batch wait --until healthy --for 60s
+ok 'the resumed run ends' resume
 ok '... and its move leaves the list' wait_gone -E '^. ours '
 
 from=$(dir_of local)
