@@ -121,6 +121,20 @@ static const struct klink *choose_link(const struct forwarded *fw)
 	return last;
 }
 
+/* The first bootstrap server can stop before any other broker is connected. */
+static const struct klink *choose_next_link(const struct forwarded *fw)
+{
+	const struct klink *link = choose_link(fw);
+
+	for (size_t i = 0; !link && fw->n_retries > 0 && i < fw->kc->n_links; i++) {
+		const struct klink *other = fw->kc->links[(fw->n_failures + i) % fw->kc->n_links];
+
+		if (other->err.code == ERR_NONE)
+			link = other;
+	}
+	return link;
+}
+
 static void connect_broker(struct forwarded *fw, const struct klink *link)
 {
 	struct kclient *kc = fw->kc;
@@ -347,7 +361,7 @@ void forwarded_turn(struct forwarded *fw)
 
 	leave_bootstrap(fw);
 	if (!fw->conn && fw->due.n > 0)
-		connect_broker(fw, choose_link(fw));
+		connect_broker(fw, choose_next_link(fw));
 	if (!fw->conn)
 		return;
 	if (!kconn_on_ready(fw->conn, fw->kc->now, &err)) {

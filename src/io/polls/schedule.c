@@ -186,6 +186,8 @@ unsigned schedule_link(struct schedule *sched, int32_t id, enum link_state link,
 
 	if (!br)
 		return 0;
+	if (link == LINK_FAILED && !br->has_failed && id == sched->controller)
+		source_lose_controller(sched, now);
 	if (link != LINK_UP)
 		recall(sched, id, false, now);
 	for (int k = 0; k < POLL_KINDS && !is_bootstrap(br); k++) {

@@ -112,7 +112,9 @@ bool kraft_lacks_offset(const struct schedule *sched, const struct slot *slot, i
 
 	if (view == POLL_VIEW_ANY || (view == POLL_VIEW_KNOWN_IF_REPEATED && sched->once))
 		return false;
-	return sched->kraft.hint.stepped.ms && has_metadata(sched) && id != sched->kraft.source;
+	bool is_repeated = has_metadata(sched) || (!sched->once && sched->source.since.ms);
+
+	return sched->kraft.hint.stepped.ms && is_repeated && id != sched->kraft.source;
 }
 
 void kraft_note_view(const struct schedule *sched, struct slot *slot, mono_ms now)

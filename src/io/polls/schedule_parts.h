@@ -153,6 +153,8 @@ void source_update(struct schedule *sched, mono_ms now);
 bool source_has_peer(const struct schedule *sched, int32_t id);
 /* The broker gets POLL_PEER_METADATA. */
 bool source_queries(const struct schedule *sched, const struct polled_broker *br);
+/* The controller's broker has failed. In a slow first round, it may have a successor already. */
+void source_lose_controller(struct schedule *sched, mono_ms now);
 bool source_is_unconfirmed(const struct schedule *sched);
 /* Until then, Metadata for a verdict waits for the other brokers; {0}: it waits for none. */
 mono_ms source_awaits_peers_until(const struct schedule *sched);

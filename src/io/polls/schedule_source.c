@@ -176,6 +176,16 @@ static void repeat_in_first_round(struct slot *slot)
 	slot->timer.due = (mono_ms){ 0 };
 }
 
+static void query_peers_again(struct schedule *sched)
+{
+	for (int i = 0; i < 2; i++) {
+		struct polled_broker *peer = target_find(sched, sched->source.peers[i]);
+
+		if (peer)
+			repeat_in_first_round(&peer->slots[POLL_PEER_METADATA]);
+	}
+}
+
 static bool is_disputed(const struct schedule *sched)
 {
 	for (int i = 0; i < 2; i++) {
@@ -200,6 +210,7 @@ bool schedule_runs_unlisted(struct schedule *sched, int32_t id, mono_ms now)
 		br->runs_since = sched->source.disputed = now;
 		if (sched->once)
 			repeat_in_first_round(sched->metadata);
+		query_peers_again(sched);
 	}
 	return br->stays_unlisted && !is_disputed(sched);
 }
@@ -519,6 +530,17 @@ void schedule_source_metadata(
 }
 
 /* ---- the first round ---- */
+
+void source_lose_controller(struct schedule *sched, mono_ms now)
+{
+	const struct source_check *source = &sched->source;
+
+	if (!source->judges || sched->kraft.is_on || schedule_is_first_over(sched))
+		return;
+	if (mono_since(now, source->asked) > SPREAD_MS &&
+		can_answer(target_find(sched, source->peers[1])))
+		repeat_in_first_round(sched->metadata);
+}
 
 bool source_is_unconfirmed(const struct schedule *sched)
 {
