@@ -31,7 +31,7 @@ struct needs {
 	mono_ms quiet_from;          /* cluster_quiet_from */
 	mono_ms sizes_from;          /* log dirs that were requested earlier are due at once */
 	mono_ms metadata_from;       /* the same for Metadata of all topics */
-	mono_ms question;            /* the same for the other brokers that confirm it */
+	mono_ms question;            /* when a verdict was requested; it needs the peers too */
 	bool has_controller;         /* ZooKeeper names it, and knows it earlier than Metadata */
 	int32_t controller;          /* gets Metadata requests and changes */
 	int64_t controller_progress; /* changes while ZooKeeper shows the controller's work */

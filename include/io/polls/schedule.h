@@ -69,9 +69,9 @@ bool schedule_applied(struct schedule *sched, int32_t id, int64_t offset, mono_m
 mono_ms schedule_quiet_since(const struct schedule *sched);
 /* True: the offset is late, as behind a slow request, and the model must check for a standstill. */
 bool schedule_report_late_offset(struct schedule *sched, mono_ms now);
-/* Without ZooKeeper, first of all. True: the answer is from an old cache, and mustn't be used. */
-bool schedule_rejects_metadata(
-	struct schedule *sched, int32_t id, const struct metadata *md, mono_ms now);
+/* Without ZooKeeper. True: discard this Metadata, and don't call schedule_answered. */
+bool schedule_drop_if_old(
+	struct schedule *sched, int32_t id, const struct metadata *md, size_t bytes, mono_ms now);
 /* Without ZooKeeper, after schedule_answered. `judges`: other brokers also confirm partitions. */
 void schedule_source_metadata(
 	struct schedule *sched, int32_t id, const struct metadata *md, bool judges, mono_ms now);

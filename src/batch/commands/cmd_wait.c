@@ -37,6 +37,7 @@ struct waiting {
 	struct map *ends; /* of partitions, as first seen: an int64_t by "topic:partition" */
 	bool has_no_group;
 	const char *skipped;             /* names the groups of Connect workers */
+	mono_ms confirm_from;            /* a reading from after this time ends a wait for health */
 	const char *aborted, *unfetched; /* doubts about groups that count as caught up */
 };
 
@@ -418,7 +419,9 @@ static void confirm_end(struct waiting *wa)
 
 		need.facts = NEED_RECENT;
 		if (wa->healthy_since.ms) {
-			need.metadata_from.ms = wa->healthy_since.ms + HEALTHY_FOR_MS;
+			if (wa->confirm_from.ms < wa->healthy_since.ms)
+				wa->confirm_from = job->mono;
+			need.metadata_from = wa->confirm_from;
 			if (job->opt->from != FROM_ZOOKEEPER)
 				needs |= EVIDENCE_CONTROLLER;
 		}

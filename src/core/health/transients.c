@@ -58,7 +58,7 @@ static bool misses_live_replica(const struct cluster *cl, const struct partition
 	return false;
 }
 
-/* Such a partition has more replicas than another of its topic. */
+/* A moving partition usually has more replicas than others of its topic. */
 static bool has_unlisted_move(const struct cluster *cl, const struct topic *tp)
 {
 	if (topic_count(&tp->counts, PT_UNDER) == 0)
@@ -71,7 +71,7 @@ static bool has_unlisted_move(const struct cluster *cl, const struct topic *tp)
 	return false;
 }
 
-/* A first reading gets no second one if its time is over, or if a broker has failed. */
+/* A command may not read again after a timeout, and never does after a broker's failure. */
 static bool may_show_ended_moves(const struct cluster *cl)
 {
 	bool is_unfinished = cl->asked_fact.know == KNOW_UNKNOWN;
@@ -87,11 +87,11 @@ static bool may_show_ended_moves(const struct cluster *cl)
 
 bool moves_may_count_as_under(const struct cluster *cl)
 {
-	bool has_live_suspect = false;
+	bool has_lagging_follower = false;
 
 	for (size_t i = 0; i < cl->n_brokers; i++)
-		has_live_suspect |= cl->brokers[i]->up && cl->brokers[i]->under_followers > 0;
-	if (!has_live_suspect || !behaviour_of(cl)->is_polled)
+		has_lagging_follower |= cl->brokers[i]->up && cl->brokers[i]->under_followers > 0;
+	if (!has_lagging_follower || !behaviour_of(cl)->is_polled)
 		return false;
 	if (cluster_shows_moves(cl))
 		return may_show_ended_moves(cl);
@@ -170,7 +170,7 @@ bool transients_need_reading(
 	bool is_certain = found.lacks_controller && last->lacks_controller;
 
 	is_certain |= found.suspected && str_same(found.suspected, last->suspected);
-	bool knows_faults = !moves_may_count_as_under(cl);
+	bool knows_faults = cluster_shows_moves(cl) || !moves_may_count_as_under(cl);
 
 	for (size_t i = 0; knows_faults && !is_certain && i < cl->n_topics; i++)
 		is_certain = !add_topic(&found, last, cl, cl->topics[i], now);

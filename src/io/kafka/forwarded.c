@@ -129,7 +129,7 @@ static const struct klink *choose_next_link(const struct forwarded *fw)
 	for (size_t i = 0; !link && fw->n_retries > 0 && i < fw->kc->n_links; i++) {
 		const struct klink *other = fw->kc->links[(fw->n_failures + i) % fw->kc->n_links];
 
-		if (other->err.code == ERR_NONE)
+		if (other->err.code == ERR_NONE && other->id != fw->broker)
 			link = other;
 	}
 	return link;

@@ -192,7 +192,7 @@ static enum unanswered_verdict ask_note(const struct guarded *guard,
 	return UNANSWERED_ELSEWHERE;
 }
 
-/* On a slow link, the processes of an account take turns, and one without an answer goes first. */
+/* After a slow answer, another kafops process may send first. */
 static dur_ms yield_time(const struct guarded *guard)
 {
 	enum { SLOW_MS = 500, YIELD_MS = 100 };

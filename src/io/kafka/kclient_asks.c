@@ -246,10 +246,9 @@ static void on_event(struct kask *as, struct event *ev, size_t bytes)
 		(kc->opt.asks & ASK_METADATA);
 
 	if (is_compared && ln->id >= 0 &&
-		schedule_rejects_metadata(kc->polls, ln->id, &ev->u.metadata->md, kc->now)) {
-		log_put(LOG_INFO, "kclient", "%s: another broker has newer metadata",
+		schedule_drop_if_old(kc->polls, ln->id, &ev->u.metadata->md, bytes, kc->now)) {
+		log_put(LOG_INFO, "kclient", "%s: other brokers don't confirm its metadata",
 			kconn_name(ln->conn));
-		schedule_answered(kc->polls, as->kind, ln->id, bytes, false, kc->now);
 		event_free(&ev);
 		return;
 	}

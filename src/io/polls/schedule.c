@@ -103,7 +103,7 @@ bool schedule_not_controller(struct schedule *sched, enum poll_kind kind, int32_
 	/* On a slow link, Metadata from before the first refusal names the old controller again. */
 	if (times == 0)
 		slot->not_controller_at = now;
-	if (times == 0 || slot->named.ms >= slot->not_controller_at.ms)
+	if (times == 0 || slot->controller_as_of.ms >= slot->not_controller_at.ms)
 		times++;
 	slot->n_left = 0;
 	schedule_answered(sched, kind, id, 0, false, now);

@@ -165,7 +165,7 @@ static void open_slot(struct schedule *sched, struct slot *slot, int32_t id, mon
 	slot->is_open = true;
 	slot->timer.sent = now;
 	slot->at = id;
-	slot->named = sched->controller_asked;
+	slot->controller_as_of = sched->controller_asked;
 	if (slot->type->when == POLL_SWEEP) {
 		size_t n = slot->n_left > 0 ? slot->n_left : slot->n_subjects;
 

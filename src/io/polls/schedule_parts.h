@@ -21,7 +21,7 @@ struct slot {
 	int32_t at;                  /* the broker that has the open request */
 	int n_not_controller;        /* such answers in a row */
 	mono_ms not_controller_at;   /* the first of them */
-	mono_ms named;               /* controller_asked, when the request was sent */
+	mono_ms controller_as_of;    /* controller_asked, when the request was sent */
 	size_t n_subjects, n_left;   /* of a sweep: all, and those not yet sent */
 	dur_ms took;                 /* the last answer */
 	struct known_offset view;    /* the last answer is at least this new */
@@ -31,9 +31,10 @@ struct slot {
 /* What one answer shows of the brokers, the controller and the sampled topics. */
 struct cache_view {
 	uint64_t digest;
-	uint64_t shape;   /* a digest of only the topics' names and sizes */
+	uint64_t shape;   /* a digest of only the topics' names, ids and sizes */
 	int64_t epochs;   /* the sum of the leader epochs */
 	size_t n_lagging; /* replicas that are out of sync */
+	uint32_t n_brokers;
 };
 
 struct polled_broker {

@@ -74,7 +74,7 @@ static size_t lagging_in_topic(const struct md_topic *mt)
 static struct cache_view view_of(const struct metadata *md, const struct poll_subjects *sample)
 {
 	uint64_t head = hash_int(HASH_START, md->controller);
-	struct cache_view view = { .shape = HASH_START };
+	struct cache_view view = { .shape = HASH_START, .n_brokers = md->n_brokers };
 
 	for (uint32_t i = 0; i < md->n_brokers; i++)
 		view.digest += hash_int(head, md->brokers[i].id);
@@ -85,6 +85,7 @@ static struct cache_view view_of(const struct metadata *md, const struct poll_su
 			continue;
 		view.digest = view.digest * 31 + digest_of_topic(mt);
 		view.shape = hash_int(hash_text(view.shape, mt->name), mt->n_partitions);
+		view.shape = hash_bytes(view.shape, mt->id, sizeof(mt->id));
 		view.n_lagging += lagging_in_topic(mt);
 		for (uint32_t k = 0; k < mt->n_partitions; k++)
 			view.epochs += mt->partitions[k].leader_epoch;
@@ -186,12 +187,13 @@ static void query_peers_again(struct schedule *sched)
 	}
 }
 
-static bool is_disputed(const struct schedule *sched)
+static bool peer_lists_more_brokers(const struct schedule *sched)
 {
 	for (int i = 0; i < 2; i++) {
 		const struct polled_broker *peer = target_find(sched, sched->source.peers[i]);
 
-		if (peer && peer->differs_since.ms)
+		if (peer && peer->differs_since.ms &&
+			peer->view.n_brokers > sched->source.view.n_brokers)
 			return true;
 	}
 	return false;
@@ -212,7 +214,7 @@ bool schedule_runs_unlisted(struct schedule *sched, int32_t id, mono_ms now)
 			repeat_in_first_round(sched->metadata);
 		query_peers_again(sched);
 	}
-	return br->stays_unlisted && !is_disputed(sched);
+	return br->stays_unlisted && !peer_lists_more_brokers(sched);
 }
 
 static void await_unlisted(struct schedule *sched, struct polled_broker *br)
@@ -294,8 +296,8 @@ static void switch_to(struct schedule *sched, int32_t id)
 	source->next = id;
 }
 
-/* NULL unless the broker has reported something else than `own`. */
-static const struct polled_broker *find_dissenter(
+/* NULL unless the broker's view differs from `own`. */
+static const struct polled_broker *find_differing_peer(
 	const struct schedule *sched, int32_t id, const struct cache_view *own)
 {
 	const struct polled_broker *br = target_find(sched, id);
@@ -313,33 +315,33 @@ static bool outvotes(const struct schedule *sched, const struct polled_broker *b
 	const struct cache_view *own)
 {
 	const struct source_check *source = &sched->source;
-	const struct polled_broker *second = find_dissenter(sched, other, own);
+	const struct polled_broker *second = find_differing_peer(sched, other, own);
 
+	if (is_newer(own, &br->view))
+		return false;
 	if (is_worse(br, own) && is_newer(&br->view, own))
 		return true;
 	bool all_are_worse = is_worse(br, own) && (other == BROKER_NONE || is_worse(second, own));
 	bool all_agree = second && second->view.digest == br->view.digest;
 
-	if (all_are_worse && !is_newer(own, &br->view))
+	if (all_are_worse)
 		return own->digest == source->view.digest || has_open_question(sched);
 	/* A cache that has just changed may be ahead of the others. */
 	if (!all_agree || own->digest != source->view.digest)
 		return false;
 	/* The controller's cache is usually the first to show a fault. */
-	bool may_be_ahead = source->id == source->controller || is_newer(own, &br->view);
-
-	return !may_be_ahead || br->view.n_lagging >= own->n_lagging;
+	return source->id != source->controller || br->view.n_lagging >= own->n_lagging;
 }
 
 /* `own` is the source's answer to a request at `asked`. True: another source follows. */
-static bool outvote(
+static bool switch_if_outvoted(
 	struct schedule *sched, const struct cache_view *own, mono_ms asked, mono_ms now)
 {
 	const struct source_check *source = &sched->source;
 	struct polled_broker *loser = target_find(sched, source->id);
 
 	for (int i = 0; i < 2; i++) {
-		const struct polled_broker *br = find_dissenter(sched, source->peers[i], own);
+		const struct polled_broker *br = find_differing_peer(sched, source->peers[i], own);
 
 		if (!br || br->differs_since.ms > asked.ms ||
 			!outvotes(sched, br, source->peers[1 - i], own))
@@ -370,7 +372,8 @@ static bool repeat_for_new_topic(struct schedule *sched, const struct metadata *
 	return false;
 }
 
-bool schedule_rejects_metadata(
+/* True: the answer mustn't be used, and another one follows. */
+static bool replace_answer(
 	struct schedule *sched, int32_t id, const struct metadata *md, mono_ms now)
 {
 	struct source_check *source = &sched->source;
@@ -381,14 +384,31 @@ bool schedule_rejects_metadata(
 	struct cache_view view = view_of(md, &source->sample);
 
 	if (id == source->id)
-		return outvote(sched, &view, sched->metadata->timer.sent, now) ||
+		return switch_if_outvoted(sched, &view, sched->metadata->timer.sent, now) ||
 			repeat_for_new_topic(sched, md, now);
-	/* The second answer counts, because a recreated topic also lowers the epochs. */
-	if (br->outvoted.ms || !is_newer(&source->view, &view))
+	/* Without the last source, a second answer counts: a recreated topic also lowers the
+	 * epochs. */
+	bool is_last_resort = br->outvoted.ms && !can_answer(target_find(sched, source->id));
+
+	if (is_last_resort || !is_newer(&source->view, &view))
 		return false;
 	br->outvoted = source->disputed = now;
 	source->next = BROKER_NONE;
 	switch_to(sched, source->id);
+	return source->next == source->id;
+}
+
+bool schedule_drop_if_old(
+	struct schedule *sched, int32_t id, const struct metadata *md, size_t bytes, mono_ms now)
+{
+	struct slot *slot = sched->metadata;
+
+	if (!replace_answer(sched, id, md, now))
+		return false;
+	slot_plan(sched, slot, bytes, now);
+	slot->is_open = false;
+	if (!slot->is_first_over)
+		repeat_in_first_round(slot);
 	return true;
 }
 
@@ -397,8 +417,9 @@ static void take_difference(struct schedule *sched, const struct polled_broker *
 {
 	const struct source_check *source = &sched->source;
 	bool has_successor = md->controller >= 0 && !metadata_lists_broker(md, source->controller);
+	const struct polled_broker *successor = target_find(sched, md->controller);
 
-	if (has_successor && can_answer(target_find(sched, md->controller))) {
+	if (has_successor && can_answer(successor) && !successor->outvoted.ms) {
 		switch_to(sched, md->controller);
 		return;
 	}
@@ -406,11 +427,11 @@ static void take_difference(struct schedule *sched, const struct polled_broker *
 		return;
 	/* After the first round, a difference counts only if the source repeats its answer. */
 	if (source->is_settled)
-		outvote(sched, &source->view, source->asked, now);
+		switch_if_outvoted(sched, &source->view, source->asked, now);
 	else if (has_successor || (br->id == source->controller && !br->outvoted.ms))
 		switch_to(sched, br->id);
 	else
-		outvote(sched, &source->view, now, now);
+		switch_if_outvoted(sched, &source->view, now, now);
 }
 
 void schedule_peer_metadata(
