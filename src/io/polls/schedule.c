@@ -48,7 +48,11 @@ void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, 
 	if (is_refused)
 		slot->n_left = 0;
 	slot->is_open = slot->is_overdue = slot->is_given_up = false;
-	slot->is_first_over = true;
+	/* The model drops Metadata if kafops follows another broker's offset by now. */
+	if (slot == sched->metadata && !slot->is_first_over && kraft_lacks_offset(sched, slot, id))
+		slot->timer.due = (mono_ms){ 0 };
+	else
+		slot->is_first_over = true;
 	if (slot == sched->metadata)
 		sched->begun = (mono_ms){ 0 };
 	if (!slot->owner && slot->type->read.api == WIRE_METADATA)
