@@ -77,6 +77,15 @@ void model_grace_state(struct model *md, struct topic *tp, struct partition *pt)
 		pt->grace_until.ms = 0;
 }
 
+bool model_grace_awaits_moves(const struct model *md, const struct partition *pt)
+{
+	const struct cluster *cl = &md->cl;
+
+	if (cl->mode == MODE_ZOOKEEPER || !cluster_shows_moves(cl))
+		return false;
+	return cl->reassigning_asked.ms < pt->state.seen.ms;
+}
+
 /* Only the controller raises the leader epoch. A leader that drops a slow follower doesn't. */
 static bool controller_drops_live_replica(
 	const struct cluster *cl, const struct partition *pt, const struct md_partition *mp)

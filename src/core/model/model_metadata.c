@@ -163,17 +163,6 @@ static bool differs_from_state(const struct cluster *cl, const struct partition 
 	return pt->state.know == KNOW_PRESENT && reported_differs(pt, mp->leader, mp->isr, mp->n_isr);
 }
 
-/* A topic can appear with a move that isn't listed yet, as a partition with more replicas than the others. */
-static bool may_appear_moving(const struct cluster *cl, const struct topic *tp, const struct partition *pt, const struct md_partition *mp)
-{
-	if (pt->state.know != KNOW_UNKNOWN || mp->n_isr >= mp->n_replicas || cl->mode == MODE_ZOOKEEPER || !cluster_shows_moves(cl))
-		return false;
-	for (size_t i = 0; i < tp->n_parts; i++)
-		if (tp->parts[i].n_replicas <= mp->n_isr)
-			return true;
-	return false;
-}
-
 static bool take_partition(const struct telling *te, struct topic *tp, struct partition *pt, const struct md_partition *mp)
 {
 	bool is_alone = te->md->cl.mode != MODE_ZOOKEEPER;
@@ -189,13 +178,18 @@ static bool take_partition(const struct telling *te, struct topic *tp, struct pa
 		return false;
 	if (model_grace_holds_state(te->md, tp, pt, mp))
 		return false;
-	if (fills && mp->n_offline == 0 && pt->reported == NULL && !had_grace && !is_new_state(pt, mp)) {
+	bool is_repeated = fills && mp->n_offline == 0 && pt->reported == NULL && !is_new_state(pt, mp);
+
+	if (is_repeated && !had_grace) {
 		pt->state = model_fact(te->ev);
 		return false;
 	}
+	if (is_repeated && model_grace_awaits_moves(te->md, pt))
+		return false;
 	model_tally(te->md, tp, pt, -1);
 	if (fills) {
-		bool may_move = te->md->was_read && may_appear_moving(&te->md->cl, tp, pt, mp);
+		/* A new topic can appear with a move that isn't listed yet. */
+		bool may_move = is_alone && pt->state.know == KNOW_UNKNOWN && cluster_shows_moves(&te->md->cl);
 
 		changed = fill_state(te, tp, pt, mp);
 		model_grace_state(te->md, tp, pt);

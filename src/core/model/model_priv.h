@@ -241,6 +241,8 @@ void model_judge_led(struct model *md, int32_t broker, const struct event *ev);
 void model_grace_new_partition(struct model *md, struct topic *tp, struct partition *pt);
 void model_grace_assignment(struct model *md, struct topic *tp, struct partition *pt);
 void model_grace_state(struct model *md, struct topic *tp, struct partition *pt);
+/* True: the list of moves is older than the partition's state, so a repeated state ends no grace period. */
+bool model_grace_awaits_moves(const struct model *md, const struct partition *pt);
 /* True: the reported state may be the end of a move, and counts only if a later answer repeats it. */
 bool model_grace_holds_state(struct model *md, const struct topic *tp, const struct partition *pt, const struct md_partition *mp);
 /* After each event that may change the controller. */

@@ -424,15 +424,19 @@ static void a_replica_flaps_from_its_third_return_until_it_is_stable(void **unus
 	assert_false(flaps_with(7));
 }
 
+static bool is_healthy_with_short_isr(void)
+{
+	say("says b 0 leader=1 epoch=1 replicas=1,2,3 isr=1,2");
+	poll_metadata();
+	return report().headline == HEADLINE_HEALTHY;
+}
+
 static void a_new_topic_may_appear_with_an_unlisted_move(void **unused)
 {
-	for (int i = 0; i < 2; i++) {
-		say("says b 0 leader=1 epoch=0 replicas=1,2 isr=1,2");
-		say("says b 1 leader=1 epoch=1 replicas=1,2,3 isr=1,2");
-		poll_metadata();
-		assert_int_equal(report().headline == HEADLINE_HEALTHY, i == 0);
-		poll_reassignments();
-	}
+	assert_true(is_healthy_with_short_isr());
+	assert_true(is_healthy_with_short_isr());
+	poll_reassignments();
+	assert_false(is_healthy_with_short_isr());
 }
 
 static void restarts_are_no_flapping(void **unused)
