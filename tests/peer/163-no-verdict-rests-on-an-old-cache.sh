@@ -29,6 +29,13 @@ is 'a higher leader epoch outvotes two frozen caches' "$(answer_of '.items[].sta
 given '{brokers: {"*": {frozen: false}}}'
 partition '{isr: null}'
 
+partition '{replicas: [1, 2, 3], isr: [1, 2], adding: [3], removing: [2]}'
+given '{brokers: {"1": {frozen: true}}}'
+partition '{replicas: [1, 3], isr: null, adding: [], removing: [], epoch: 3}'
+is "... and the controller's cache with a move that has ended" "$(answer_of '.items[].status' status)" '0 "ok"'
+given '{brokers: {"1": {frozen: false}}}'
+partition '{replicas: [1, 2, 3]}'
+
 request_timed_out=7
 inject "{request: \"reassignments\", fail: $request_timed_out}"
 is 'a stop is not safe while the controller times out' "$(answer_of .verdict safe-to-stop 2)" '5 "unknown"'

@@ -316,18 +316,19 @@ static bool outvotes(const struct schedule *sched, const struct polled_broker *b
 {
 	const struct source_check *source = &sched->source;
 	const struct polled_broker *second = find_differing_peer(sched, other, own);
+	bool is_repeated = own->digest == source->view.digest;
 
 	if (is_newer(own, &br->view))
 		return false;
-	if (is_worse(br, own) && is_newer(&br->view, own))
-		return true;
+	if (is_newer(&br->view, own))
+		return is_repeated || is_worse(br, own);
 	bool all_are_worse = is_worse(br, own) && (other == BROKER_NONE || is_worse(second, own));
 	bool all_agree = second && second->view.digest == br->view.digest;
 
 	if (all_are_worse)
-		return own->digest == source->view.digest || has_open_question(sched);
+		return is_repeated || has_open_question(sched);
 	/* A cache that has just changed may be ahead of the others. */
-	if (!all_agree || own->digest != source->view.digest)
+	if (!all_agree || !is_repeated)
 		return false;
 	/* The controller's cache is usually the first to show a fault. */
 	return source->id != source->controller || br->view.n_lagging >= own->n_lagging;
