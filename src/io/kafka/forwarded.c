@@ -171,14 +171,7 @@ static bool is_broker_stalled(const struct forwarded *fw)
 
 	if (!link || link->is_silent || link->state == LINK_FAILED)
 		return true;
-	for (int k = 0; link->state == LINK_UP && k < POLL_KINDS; k++) {
-		mono_ms since = mono_latest(link->asks[k].asked, link->last_answer);
-
-		if (link->asks[k].is_out && !kconn_is_hearing(link->conn) &&
-			mono_since(fw->kc->now, since) > deadline(fw) / 2)
-			return true;
-	}
-	return false;
+	return kasks_unanswered_for(link) > deadline(fw) / 2;
 }
 
 /* A KRaft broker that stops or hangs proves nothing about the controllers. */

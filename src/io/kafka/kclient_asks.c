@@ -284,6 +284,15 @@ static const struct kask *oldest_out(const struct klink *ln)
 	return oldest;
 }
 
+dur_ms kasks_unanswered_for(const struct klink *ln)
+{
+	const struct kask *as = ln->state == LINK_UP ? oldest_out(ln) : NULL;
+
+	if (!as || kconn_is_hearing(ln->conn))
+		return 0;
+	return mono_since(ln->kc->now, mono_latest(as->asked, ln->last_answer));
+}
+
 bool kasks_is_held_by_controller(const struct klink *ln)
 {
 	dur_ms handshake = mono_since(ln->up_at, ln->listened);

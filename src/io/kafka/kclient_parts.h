@@ -188,6 +188,8 @@ void kasks_give_up(struct kclient *kc, const struct klink *ln, unsigned kinds);
 void kasks_settle(struct kclient *kc);
 /* When the broker is to be called silent, were there nothing to hear until then; {0}: never. */
 mono_ms kasks_silent_at(const struct klink *ln);
+/* How long the broker has sent nothing, although a request is open; 0: none is. */
+dur_ms kasks_unanswered_for(const struct klink *ln);
 /* Calls it so once that time has come. */
 void kasks_note_silence(struct klink *ln);
 /* Polls can wait behind a slow request of a round. A ping on the second connection then shows that the broker isn't silent. */
