@@ -33,4 +33,13 @@ poll has_requests metadata 2
 inject '{delay: 1.3}'
 ok 'slow brokers leave the data usable' wait "$watcher"
 is '... and no controller or broker is blamed' "$(sed -n '/may be old/p' "$scratch/answer.log")" ''
+
+no_faults
+given '{brokers: {"3": {}}}'
+inject '{delay: 1.3}'
+inject '{request: "quorum", hold: true, broker: 2}'
+inject '{request: "quorum", hold: true, broker: 3}'
+is 'other slow brokers that have just lost the controllers are no alarm' "$(answer_of '.items[].status' status)" '0 "ok"'
+given '{controller_hangs: true}'
+is '... but lost controllers are' "$(answer_of '.items[].status' status)" '2 "critical"'
 done_testing

@@ -321,14 +321,27 @@ static mono_ms leaves_at(const struct forwarded *fw)
 	return (mono_ms){ fw->sent.v[0].sent.ms + STANDSTILL_CHECK_MS + 2 * used->latency };
 }
 
+/* NULL: none. A slow broker would answer even later, and may lose the controllers meanwhile. */
+static const struct klink *fast_link(const struct kclient *kc)
+{
+	for (size_t i = 0; i < kc->n_links; i++) {
+		const struct klink *link = kc->links[i];
+		bool is_fast = link->latency >= 0 && link->latency < LINK_FAST_MS;
+
+		if (link->id >= 0 && link->state == LINK_UP && !link->is_silent && is_fast)
+			return link;
+	}
+	return NULL;
+}
+
 /* NULL: none. */
 static const struct klink *better_link(const struct forwarded *fw)
 {
 	const struct kclient *kc = fw->kc;
 	const struct klink *used = klink_find(kc, fw->broker);
 
-	if (used && used->latency >= LINK_FAST_MS)
-		return choose_link(fw);
+	if (used && used->latency >= LINK_FAST_MS && fast_link(kc))
+		return fast_link(kc);
 	if (leaves_at(fw).ms && kc->now.ms >= leaves_at(fw).ms)
 		return klink_find(kc, schedule_newer_broker(kc->polls, fw->broker));
 	return NULL;
