@@ -40,6 +40,10 @@ inject '{delay: 1.3}'
 inject '{request: "quorum", hold: true, broker: 2}'
 inject '{request: "quorum", hold: true, broker: 3}'
 is 'other slow brokers that have just lost the controllers are no alarm' "$(answer_of '.items[].status' status)" '0 "ok"'
+no_faults
+inject '{delay: 1.3}'
+inject '{request: "quorum", hold: true, broker: 1}'
+is '... nor is the bootstrap server' "$(answer_of '.items[].status' status --timeout 20s)" '0 "ok"'
 given '{controller_hangs: true}'
 is '... but lost controllers are' "$(answer_of '.items[].status' status)" '2 "critical"'
 done_testing

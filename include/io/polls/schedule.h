@@ -88,8 +88,6 @@ void schedule_unlisted(struct schedule *sched, int32_t id, bool is_unlisted);
 bool schedule_runs_unlisted(struct schedule *sched, int32_t id, mono_ms now);
 /* Call it before schedule_answered. A move may have ended since the first Metadata. */
 void schedule_listed_moves(struct schedule *sched, size_t n_moves);
-/* On KRaft: a connected broker that had applied more than this one, or BROKER_NONE. */
-int32_t schedule_newer_broker(const struct schedule *sched, int32_t id);
 /* The controller that Metadata names, or BROKER_NONE. */
 void schedule_controller(struct schedule *sched, int32_t id);
 /* kafops has changed what this poll reports at this broker. */

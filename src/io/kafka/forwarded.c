@@ -334,6 +334,26 @@ static const struct klink *fast_link(const struct kclient *kc)
 	return NULL;
 }
 
+/* The other broker that had applied most, if that is more than `used` had. NULL: none. */
+static const struct klink *newer_link(const struct forwarded *fw, const struct klink *used)
+{
+	const struct klink *newest = NULL;
+	int64_t most = kconn_applied_offset(fw->conn);
+
+	for (size_t i = 0; most >= 0 && i < fw->kc->n_links; i++) {
+		const struct klink *link = fw->kc->links[i];
+		bool is_same = link->port == used->port && str_same(link->host, used->host);
+
+		if (link->id < 0 || link->state != LINK_UP || is_same)
+			continue;
+		if (kconn_applied_offset(link->conn) > most) {
+			most = kconn_applied_offset(link->conn);
+			newest = link;
+		}
+	}
+	return newest;
+}
+
 /* NULL: none. */
 static const struct klink *better_link(const struct forwarded *fw)
 {
@@ -343,7 +363,7 @@ static const struct klink *better_link(const struct forwarded *fw)
 	if (used && used->latency >= LINK_FAST_MS && fast_link(kc))
 		return fast_link(kc);
 	if (leaves_at(fw).ms && kc->now.ms >= leaves_at(fw).ms)
-		return klink_find(kc, schedule_newer_broker(kc->polls, fw->broker));
+		return newer_link(fw, used);
 	return NULL;
 }
 

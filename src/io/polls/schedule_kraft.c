@@ -87,20 +87,6 @@ mono_ms kraft_needs_peers_at(const struct schedule *sched)
 	return (mono_ms){ 0 };
 }
 
-int32_t schedule_newer_broker(const struct schedule *sched, int32_t id)
-{
-	const struct polled_broker *own = target_find(sched, id);
-
-	for (size_t i = 0; own && own->handshake.seen.ms && i < sched->n_brokers; i++) {
-		const struct polled_broker *br = sched->brokers[i];
-
-		if (br->link == LINK_UP && !is_bootstrap(br) &&
-			br->handshake.offset > own->handshake.offset)
-			return br->id;
-	}
-	return BROKER_NONE;
-}
-
 bool kraft_has_newer_view(const struct schedule *sched, const struct slot *slot)
 {
 	return is_behind(sched, slot) && has_caught_up(sched);
