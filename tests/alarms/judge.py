@@ -40,14 +40,14 @@ def is_problem(event):
     return event["offline"] or event["event"] in PROBLEMS
 
 
-def bystanders(episode):
-    """Other brokers that fell behind during the fault, by the leaders' own logs."""
+def dropped_followers(begin, end):
+    """The brokers that fell behind, by the leaders' own logs."""
     dropped = set()
     for log in HOME.glob("broker-*/broker.log"):
         for at, before, after in SHRINK.findall(log.read_text(errors="replace")):
-            if episode.injected <= seconds(f"{at}Z") < episode.repaired:
+            if begin <= seconds(f"{at}Z") < end:
                 dropped |= set(before.split(",")) - set(after.split(","))
-    return set(map(int, dropped)) - {episode.fault.broker}
+    return set(map(int, dropped))
 
 
 def present(sample):
@@ -96,6 +96,17 @@ class Judge:
         report = self.report(begin, end - APART_SECONDS)
         if not report["cause"].startswith("kafops recorded no") or report.keys() & OUTAGES:
             self.error("wrong reports", begin, "\n".join(report.values()))
+
+    def check_routine(self, begin, end):
+        """An alarm is right if a follower has really fallen behind, as it can on a busy machine."""
+        for episode, following in zip(self.episodes, self.episodes[1:]):
+            if episode.fault or not begin <= following.begin <= end:
+                continue
+            episode.bystanders = dropped_followers(episode.begin, following.begin)
+            if episode.bystanders:
+                self.check_quiet(begin, episode.begin)
+                begin = following.begin + APART_SECONDS
+        self.check_quiet(begin, end)
 
     def check_alarm(self, episode):
         fault = episode.fault
@@ -150,12 +161,13 @@ class Judge:
     def check(self):
         begin = self.episodes[0].begin
         for episode in self.faults:
-            episode.bystanders = bystanders(episode)
-            self.check_quiet(begin, episode.injected)
+            dropped = dropped_followers(episode.injected, episode.repaired)
+            episode.bystanders = dropped - {episode.fault.broker}
+            self.check_routine(begin, episode.injected)
             self.check_alarm(episode)
             self.check_story(episode)
             begin = episode.recovered
-        self.check_quiet(begin, time.time())
+        self.check_routine(begin, time.time())
         self.check_topics()
         return not self.errors
 
@@ -166,9 +178,9 @@ class Judge:
         for kind in KINDS:
             found = {name: count for (of, name), count in self.errors.items() if of == kind}
             figure(f"  {sum(found.values()):5}  {kind:15}{'; '.join(list(found)[:EXAMPLES])}")
-        for episode in self.faults:
+        for episode in self.episodes:
             for broker in episode.bystanders:
-                figure(f"  {episode.name}: by its leader's log, broker {broker} fell behind too")
+                figure(f"  {episode.name}: by its leader's log, broker {broker} really fell behind")
         if any(episode.delays for episode in self.faults):
             self.print_delays()
 
