@@ -12,6 +12,7 @@
 #include "app/libraries.h"
 #include "app/options.h"
 #include "app/reach.h"
+#include "app/runs/launcher.h"
 #include "app/session/session.h"
 #include "base/err.h"
 #include "base/fd.h"
@@ -70,9 +71,53 @@ static bool check_console(const struct options *opt, const struct reach *reach, 
 	return err_set(err, ERR_USAGE, "which cluster? Write: kafops --zookeeper zk1:2181,zk2:2181/kafka, or --bootstrap-server kafka1:9092%s", profiles);
 }
 
-static int run_console(const struct options *opt, struct reach *reach)
+static struct session_ask ask_of_console(const struct options *opt, const struct reach *reach)
 {
 	struct session_ask ask = session_ask_all;
+
+	if (opt->from == FROM_ZOOKEEPER)
+		ask.brokers = 0;
+	ask.operate = opt->policy.operate;
+	ask.only_brokers = opt->from == FROM_BROKERS;
+	ask.zookeeper = opt->has_zookeeper && !(ask.only_brokers && reach_bootstrap(reach)->n > 0);
+	return ask;
+}
+
+/* What a process of the launcher inherits. */
+struct inheritance {
+	const struct options *opt;
+	struct reach *reach;
+};
+
+static void drive_detached(const struct launch *launch, void *ctx)
+{
+	const struct inheritance *from = ctx;
+	struct options opt = *from->opt;
+	struct session_ask ask = ask_of_console(&opt, from->reach);
+	struct session *ss = NULL;
+	struct err err = { 0 };
+	int status = EXIT_FAILED;
+
+	opt.command = "reassign";
+	opt.record_file = NULL;
+	ask.watch = true;
+	ask.memory = false;
+	if (exit_init())
+		ss = session_new(&opt, from->reach, ask, &err);
+	if (ss != NULL) {
+		exit_unblock();
+		status = batch_drive(&opt, ss, launch);
+	} else {
+		err_set(&err, ERR_IO, "no pipe for signals");
+		launcher_report(&err);
+	}
+	session_free(&ss);
+	child_kill();
+	rdk_exit(status);
+}
+
+static int run_console(const struct options *opt, struct reach *reach)
+{
 	struct session *ss;
 	struct err err = { 0 };
 	int status;
@@ -81,14 +126,9 @@ static int run_console(const struct options *opt, struct reach *reach)
 		fprintf(stderr, "kafops: %s\n", err.text);
 		return EXIT_USAGE;
 	}
-	if (opt->from == FROM_ZOOKEEPER)
-		ask.brokers = 0;
-	ask.operate = opt->policy.operate;
-	ask.only_brokers = opt->from == FROM_BROKERS;
-	ask.zookeeper = opt->has_zookeeper && !(ask.only_brokers && reach_bootstrap(reach)->n > 0);
 	if (opt->replay_file != NULL)
 		exit_unblock(); /* no thread will be started, and a large trace takes a while to read */
-	ss = session_new(opt, reach, ask, &err);
+	ss = session_new(opt, reach, ask_of_console(opt, reach), &err);
 	if (ss == NULL) {
 		fprintf(stderr, "kafops: %s\n", err.text);
 		return EXIT_FAILED;
@@ -112,6 +152,10 @@ static int run_live(const struct options *opt)
 	reach = reach_new(opt, clock_wall());
 	exit_block();
 	why = reach_error(reach);
+	bool may_detach = opt->command == NULL || (opt->detaches && opt->execute);
+
+	if (why == NULL && opt->policy.operate && may_detach)
+		launcher_open(drive_detached, &(struct inheritance){ .opt = opt, .reach = reach });
 	if (exit_signal()) {
 		status = exit_status_of_signal(exit_signal());
 	} else if (why != NULL && (opt->command == NULL || !batch_does_without_reach(opt->command))) {
@@ -122,6 +166,7 @@ static int run_live(const struct options *opt)
 	} else {
 		status = run_console(opt, reach);
 	}
+	launcher_close();
 	reach_free(&reach);
 	return status;
 }

@@ -315,6 +315,8 @@ void console_init(struct console *co, struct session *ss, const struct options *
 	if (!session_replay(ss).is_replay)
 		audit_load(co->world.op.journal);
 	console_look_back(co, true);
+	if (operate_check_journal(&co->world.op))
+		console_say(co, true, "%s", co->world.op.unwritable.text);
 }
 
 void console_fini(struct console *co)

@@ -55,6 +55,7 @@ libui_a_SOURCES = \
 	ui/runs/runs.h \
 	ui/runs/runs_cancel.c \
 	ui/runs/runs_keys.c \
+	ui/runs/runs_quit.c \
 	ui/runs/runs_steer.c \
 	ui/shared_keys.c \
 	ui/shared_keys.h \
@@ -71,6 +72,8 @@ libui_a_SOURCES = \
 	ui/terminal/lineedit.h \
 	ui/terminal/mouse.c \
 	ui/terminal/mouse.h \
+	ui/terminal/output.c \
+	ui/terminal/output.h \
 	ui/terminal/paragraph.c \
 	ui/terminal/paragraph.h \
 	ui/terminal/paste.c \

@@ -77,7 +77,7 @@ static void describe_cluster(const struct console *co, struct top_piece pieces[P
 		return;
 	pieces[BROKERS].style = canvas_style_of(of_brokers);
 	status_traffic(cl, session_now(co->ss), pieces[TRAFFIC].full);
-	status_groups(cl, session_now(co->ss), pieces[GROUPS].full);
+	status_groups(cl, session_now(co->ss), pieces[GROUPS].full, pieces[GROUPS].brief);
 	pieces[GROUPS].style = STYLE_DEGRADED;
 }
 
@@ -125,24 +125,23 @@ static const char *text_of(const struct top_piece *piece, bool is_brief)
 	return is_brief && piece->brief[0] ? piece->brief : piece->full;
 }
 
-/* The steps in which line 1 gives up room. In a replay, only kafops can show the time. */
-static struct layout_piece steps_of(enum piece_id id, bool is_replay)
+/* The steps in which line 1 gives up room. Only the clock shows that a link is frozen. */
+static struct layout_piece steps_of(enum piece_id id)
 {
 	const struct layout_piece steps[PIECES] = {
 		[NOTE] = { .brief_at = 1 },
 		[TRAFFIC] = { .drop_at = 2 },
-		[CLOCK] = { .drop_at = is_replay ? 6 : 3 },
-		[GROUPS] = { .drop_at = 4 },
+		[GROUPS] = { .brief_at = 3, .drop_at = 4 },
 		[BROKERS] = { .brief_at = 5, .drop_at = 8 },
-		[CLUSTER] = { .brief_at = 7 },
+		[CLUSTER] = { .brief_at = 6 },
+		[CLOCK] = { .drop_at = 7 },
 		[VERDICT] = { .drop_at = 9 },
 	};
 
 	return steps[id];
 }
 
-static void paint_pieces(
-	const struct top_piece pieces[PIECES], const struct layout *lo, bool is_replay)
+static void paint_pieces(const struct top_piece pieces[PIECES], const struct layout *lo)
 {
 	struct layout_piece places[PIECES];
 	const struct top_piece *shown[PIECES];
@@ -153,7 +152,7 @@ static void paint_pieces(
 
 		if (!pieces[id].full[0])
 			continue;
-		places[n] = steps_of(id, is_replay);
+		places[n] = steps_of(id);
 		places[n].full = canvas_columns(text_of(&pieces[id], false)) + padding;
 		places[n].brief = canvas_columns(text_of(&pieces[id], true)) + padding;
 		places[n].to_right = id >= NOTE;
@@ -182,6 +181,6 @@ void top_lines_paint(struct console *co, const struct layout *lo)
 		room -= canvas_put_right(0, lo->views, lo->width, note->style, note->brief) + 1;
 		note->full[0] = '\0';
 	}
-	paint_pieces(pieces, lo, session_replay(co->ss).is_replay);
+	paint_pieces(pieces, lo);
 	tabs_paint(co, lo->views, room);
 }

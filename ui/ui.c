@@ -23,14 +23,16 @@
 #include "ui/frame.h"
 #include "ui/plan/planner.h"
 #include "ui/runs/runs.h"
-#include "ui/terminal/canvas.h"
 #include "ui/terminal/keymap.h"
+#include "ui/terminal/output.h"
 #include "ui/terminal/term.h"
 
 enum { UI_FRAME_MS = 60, UI_FRAMES_AHEAD = 3, UI_GAP_MS = 15, UI_DELAY_MIN_MS = 100, UI_AWAY_MS = 200 };
 _Static_assert(1000 / UI_FRAME_MS + UI_FRAMES_AHEAD <= 20, "20 frames a second at most");
 /* A storm of changes must not fill a line of 8 kB/s. Frames may be so far ahead of this rate. */
 enum { UI_BYTES_PER_MS = 5, UI_BACKLOG_MS = 1000 };
+/* The same limit for a held key. Such a key repeats within UI_REPEAT_MS, and has been released after UI_REST_MS. */
+enum { UI_HELD_BYTES_PER_MS = 7, UI_HELD_BACKLOG_MS = 500, UI_REPEAT_MS = 70, UI_REST_MS = 150 };
 
 struct ui {
 	struct console co;
@@ -38,8 +40,12 @@ struct ui {
 	dur_ms wait;          /* until the next turn, at the latest */
 	mono_ms painted;      /* the last frame, on the real clock also in a replay */
 	dur_ms credit;        /* for frames, left at that moment */
-	mono_ms line_free;    /* when a slow line will have carried the frames that no key has caused */
-	bool is_keyed;        /* a key was read since the last frame */
+	mono_ms line_free;    /* when a slow line will have carried the frames that no single key has caused */
+	int32_t last_key;
+	mono_ms last_key_at;
+	bool has_repeated;    /* the last key was the same as the one before */
+	bool is_keyed;        /* a key was read since the last update */
+	bool lacks_frame;     /* a key was read since the last frame */
 	bool was_keyed;       /* the last frame answered a key */
 	int64_t tick;         /* of the clock that was painted */
 };
@@ -49,7 +55,51 @@ static bool ui_needs_panes(const struct ui *ui, const struct term_event *ev)
 {
 	bool moves_focus = ev->key == KEYS_TAB || ev->key == KEYS_CLICK;
 
-	return ui->is_keyed && (moves_focus || !screens_main(&ui->co.st)->is_arranged);
+	return ui->lacks_frame && (moves_focus || !screens_main(&ui->co.st)->is_arranged);
+}
+
+static bool ui_key_scrolls(int32_t key)
+{
+	enum action action = keymap_find(IN_TOPICS, key);
+
+	return action == ACTION_UP || action == ACTION_DOWN || action == ACTION_PAGE_UP || action == ACTION_PAGE_DOWN || key == KEYS_WHEEL_UP ||
+		key == KEYS_WHEEL_DOWN;
+}
+
+/* A key counts as held from its third time in a row. */
+static void ui_note_key(struct ui *ui, int32_t key)
+{
+	mono_ms real = term_now();
+	dur_ms limit = ui->co.st.is_scrolling ? UI_REST_MS : UI_REPEAT_MS;
+	bool repeats = key == ui->last_key && mono_since(real, ui->last_key_at) < limit;
+
+	ui->co.st.is_scrolling = repeats && ui->has_repeated && ui_key_scrolls(key);
+	ui->has_repeated = repeats;
+	ui->last_key = key;
+	ui->last_key_at = real;
+}
+
+/* The time until a held key counts as released; -1: none is held. */
+static dur_ms ui_follow_held_key(struct ui *ui)
+{
+	dur_ms left = UI_REST_MS - mono_since(term_now(), ui->last_key_at);
+
+	if (!ui->co.st.is_scrolling)
+		return -1;
+	if (left > 0)
+		return left;
+	ui->co.st.is_scrolling = false;
+	ui->co.dirty = ui->is_keyed = true;
+	return -1;
+}
+
+static bool ui_is_typing(const struct console *co)
+{
+	const struct form_field *field = console_field(co);
+
+	if (co->pr.kind != PROMPT_NONE)
+		return co->pr.le.text[0] != '\0';
+	return field && field->kind == FORM_TEXT;
 }
 
 static bool ui_input(void *ctx)
@@ -67,12 +117,16 @@ static bool ui_input(void *ctx)
 
 			screens_update(&ui->co.st, &ch, session_now(ui->co.ss));
 		}
+		ui->lacks_frame |= ui->co.st.is_scrolling;
+		ui_note_key(ui, ev.key);
 		if (ui_needs_panes(ui, &ev))
 			frame_arrange(&ui->co);
 		console_key(&ui->co, &ev);
 		ui->co.pace.keyed_at = session_mono(ui->co.ss);
-		ui->is_keyed = ui->loop.has_key = true;
+		ui->is_keyed = ui->lacks_frame = true;
+		ui->co.runs->may_open &= ev.key == KEYS_RESIZE;
 	}
+	term_set_typing(ui->painted.ms && ui_is_typing(&ui->co));
 	ui->loop.input_fd = term_fd();
 	return !ui->co.quit && !term_is_lost();
 }
@@ -145,17 +199,23 @@ static dur_ms ui_frame_wait(void *ctx)
 /* The time until a slow line has room for a frame; 0 or less: now. */
 static dur_ms ui_line_wait(const struct ui *ui, mono_ms real)
 {
-	if (ui->is_keyed || console_is_confirming(&ui->co))
+	if (ui->co.st.is_scrolling)
+		return ui->line_free.ms - real.ms - UI_HELD_BACKLOG_MS;
+	if (ui->lacks_frame || ui->is_keyed || console_is_confirming(&ui->co))
 		return 0;
 	return ui->line_free.ms - real.ms - UI_BACKLOG_MS;
 }
 
 static void ui_count_output(struct ui *ui, mono_ms real)
 {
+	dur_ms bytes = (dur_ms)output_backlog();
+
 	if (ui->line_free.ms < real.ms)
 		ui->line_free = real;
-	if (!ui->is_keyed && cluster_was_read(session_cluster(ui->co.ss)))
-		ui->line_free.ms += canvas_bytes_sent() / UI_BYTES_PER_MS;
+	if (ui->co.st.is_scrolling)
+		ui->line_free.ms += bytes / UI_HELD_BYTES_PER_MS;
+	else if (!ui->is_keyed && cluster_was_read(session_cluster(ui->co.ss)))
+		ui->line_free.ms += bytes / UI_BYTES_PER_MS;
 }
 
 /* Paints where it is time; how long to sleep then. */
@@ -180,9 +240,11 @@ static dur_ms ui_turn(struct ui *ui, const struct changes *ch)
 		wait = dur_sooner(wait, ui_line_wait(ui, real));
 		is_seen = false;
 	}
+	is_seen &= output_backlog() == 0; /* the next frame is the newest, never one of a queue */
 	ui_frame(&ui->co, ch, is_seen);
 	if (is_seen)
 		ui_count_output(ui, real);
+	ui->lacks_frame &= !is_seen;
 	ui->tick = tick;
 	ui->credit = ui_credit(ui, real) > UI_FRAME_MS ? ui_credit(ui, real) - UI_FRAME_MS : 0;
 	ui->painted = real;
@@ -211,10 +273,21 @@ static bool ui_awaits_journal(const struct console *co)
 	return co->awaits_journal || co->world.facts.duties->is_loading;
 }
 
+static void ui_send(struct ui *ui)
+{
+	bool is_ours = term_is_ours();
+
+	if (is_ours)
+		output_send();
+	ui->loop.output_fd = is_ours && output_backlog() > 0 ? output_terminal_fd() : -1;
+}
+
 static void ui_show(void *ctx, const struct changes *ch)
 {
 	struct ui *ui = ctx;
+	dur_ms until_released = ui_follow_held_key(ui);
 
+	ui_send(ui);
 	runs_follow(&ui->co);
 	ui->co.dirty |= console_peek_has_arrived(&ui->co);
 	ui->co.dirty |= ui_want_wait(&ui->co) == 0;
@@ -222,8 +295,14 @@ static void ui_show(void *ctx, const struct changes *ch)
 	ui->co.dirty |= ui_is_seeking(ui);
 	if (!ui->co.dirty)
 		ui->wait = dur_sooner(ui->wait, ui_want_wait(&ui->co));
-	if (!ui->co.dirty && !ui->co.is_busy && !ui_awaits_journal(&ui->co))
+	if (!ui->co.dirty && !ui->co.is_busy && !ui->co.st.is_scrolling && !ui_awaits_journal(&ui->co))
 		term_report();
+	bool was_blocked = ui->loop.output_fd >= 0;
+
+	ui_send(ui);
+	if (was_blocked && ui->loop.output_fd < 0)
+		ui->wait = 0; /* the frame that was skipped */
+	ui->wait = dur_sooner(ui->wait, until_released);
 	ui->wait = ui->co.quit ? 0 : dur_sooner(ui->wait, term_wait());
 }
 
@@ -238,7 +317,7 @@ static void ui_loop(struct ui *ui)
 	sigaddset(&set, SIGCONT);
 	pthread_sigmask(SIG_BLOCK, &set, &before);
 	ui->loop = (struct loop){ .world = &ui->co.world, .ctx = ui, .read_keys = ui_input, .input_fd = term_fd(),
-		.hold = ui_frame_wait, .show = ui_show };
+		.output_fd = -1, .hold = ui_frame_wait, .show = ui_show };
 	while (loop_turn(&ui->loop, ui->wait))
 		continue;
 	pthread_sigmask(SIG_SETMASK, &before, NULL);
@@ -282,12 +361,14 @@ int ui_run(struct session *ss, const struct options *opt)
 	console_init(&ui.co, ss, opt, first);
 	if (opt->is_demo && !session_replay(ss).paused)
 		console_say(&ui.co, false, "A recording: two brokers have just stopped. Press 4 for the blocked deletion.");
+	if (term_note(ui.co.ar))
+		console_say(&ui.co, ui.co.message[0] && ui.co.is_bad, "%s %s", term_note(ui.co.ar), arena_strdup(ui.co.ar, ui.co.message));
 	ui_loop(&ui);
 	sig = ui.loop.signal;
 	if (!sig && term_is_lost())
 		sig = SIGHUP;
+	runs_leave(&ui.co, sig == SIGINT);
 	term_down();
-	loop_leave_runs(&ui.co.world);
 	ui_say_unanswered(&ui.co);
 	runs_report_unfinished(&ui.co);
 	planner_report_unsaved(&ui.co);

@@ -38,6 +38,8 @@ struct gate_options {
 	const struct port_write *port; /* NULL: read-only */
 	const char *no_journal; /* why there is no journal, so that nothing can be sent; or NULL */
 	bool is_practice;       /* with `no_journal`: only the last step is refused */
+	/* Why the journal would refuse a record now, or NULL. The function may be NULL. */
+	const char *(*journal_obstacle)(void *ctx);
 	bool waits_for_quota;
 	const struct record_who *who;
 	const char *zookeeper; /* as given, for the journal; NULL: none */

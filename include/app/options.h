@@ -123,7 +123,7 @@ struct options {
 	const char *run;              /* a name, an id or a file; NULL: not given */
 	int64_t expect_partitions;    /* -1: not given */
 	int64_t parallel;             /* 0: not given */
-	bool additional, preserves_throttles, no_elect, no_wait;
+	bool additional, preserves_throttles, no_elect, no_wait, detaches;
 	bool verify, list, list_runs, pauses, continues, stops, closes, has_same_topics;
 	bool help, version;
 	/* Per option: the text of its value (NULL: default), the option, variable or "FILE:LINE" that set it, and which of these it was. */

@@ -266,6 +266,8 @@ static void restart(struct gate *g)
 	cg->read_only = g->opt.port && fa.po->operate ? NULL : "read-only: start with --operate";
 	if (g->opt.no_journal != NULL)
 		cg->read_only = g->opt.is_practice ? NULL : g->opt.no_journal;
+	else if (cg->read_only == NULL && g->opt.journal_obstacle != NULL)
+		cg->read_only = g->opt.journal_obstacle(g->opt.ctx);
 	cg->stopped = NULL;
 	g->from = g->to = 0;
 	g->was_sent = false;

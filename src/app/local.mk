@@ -15,6 +15,7 @@ libapp_a_SOURCES = \
 	include/app/planfile.h \
 	include/app/probe.h \
 	include/app/reach.h \
+	include/app/runs/launcher.h \
 	include/app/runs/runner.h \
 	include/app/session/operate.h \
 	include/app/session/session.h \
@@ -39,14 +40,17 @@ libapp_a_SOURCES = \
 	src/app/planfile.c \
 	src/app/probe.c \
 	src/app/reach.c \
+	src/app/runs/launcher.c \
 	src/app/runs/runner.c \
 	src/app/runs/runner_file.c \
 	src/app/runs/runner_find.c \
 	src/app/runs/runner_folder.c \
 	src/app/runs/runner_hold.c \
+	src/app/runs/runner_launch.c \
 	src/app/runs/runner_list.c \
 	src/app/runs/runner_orders.c \
 	src/app/runs/runner_parts.h \
+	src/app/runs/runner_status.c \
 	src/app/runs/runner_turn.c \
 	src/app/session/operate.c \
 	src/app/session/operate_flow.c \

@@ -65,6 +65,7 @@ libbatch_a_SOURCES = \
 	src/batch/reported.c \
 	src/batch/runs/cmd_reassign.c \
 	src/batch/runs/reassign.h \
+	src/batch/runs/reassign_detached.c \
 	src/batch/runs/reassign_follow.c \
 	src/batch/runs/reassign_items.c \
 	src/batch/runs/reassign_line.c \

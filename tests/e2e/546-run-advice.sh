@@ -168,7 +168,7 @@ is 'a throttle that the broker cannot set fails' \
     "$(reassign --control back --throttle 1MB --operate --execute)" 5
 ok '... after a few attempts, not after --timeout' said 'continue at their previous rate'
 
-# ---- a suspended console ----
+# ---- a suspended process ----
 printf 'set\t/brokers/topics/t.00/partitions/0/state\t%s\n' \
     '{"controller_epoch":1,"leader":1,"version":1,"leader_epoch":2,"isr":[1]}' | sandbox zk-batch >&2
 set_replicas 1,2 2
@@ -186,23 +186,23 @@ poll saved_mode_is grow active
 console_select 1
 ok 'a message about a paused run ends with the pause' wait_gone 'is paused'
 console_select 0
-send C-z
-ok 'Ctrl-Z warns that the run is suspended' wait_text 'the run is suspended too'
-wait_text Stopped
+kill -STOP "$(run_processes)"
+wait_text STALLED
 reassign --runs --json >/dev/null
 is '--runs shows the stalled run' "$(json '.items[0].state')" stalled
 is 'an order for it times out' "$(reassign --cancel --operate --execute --expect-partitions 1 --timeout 3s)" 4
 ok '... and is withdrawn' said 'The request is withdrawn'
-send fg Enter
+kill -CONT "$(run_processes)"
 wait_text 'RUNNING'
-is 'after fg, the next order is taken' "$(reassign --control grow --throttle none --operate --execute)" 0
+is 'after SIGCONT, the next order is taken' "$(reassign --control grow --throttle none --operate --execute)" 0
 ok '... and the cancel is not' saved_mode_is grow active
 
+interrupt_runs
 shell_start
 send "\$KAFOPS reassign ${console[*]@Q} --operate --execute --resume" Enter
 wait_text 'with 1 partition'
 send C-z
-ok 'Ctrl-Z warns in a batch run too' wait_text 'the run is suspended too'
+ok 'Ctrl-Z warns in a batch run' wait_text 'the run is suspended too'
 wait_text Stopped
 send fg Enter
 is '... which continues after fg' "$(reassign --control grow --pause --operate --execute)" 0

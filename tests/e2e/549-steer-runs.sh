@@ -72,6 +72,7 @@ is 'one command sets both throttles and pauses the run' \
 is '--continue ends the pause' "$(control --continue)" 'status 0: active 3000000 4000000'
 is '--stop stops the run' "$(control --stop)" 'status 0: stopping 3000000 4000000'
 
+wait_text STOPPING
 keys c
 ok 'c continues a run that is stopping' poll saved_is 'active 3000000 4000000'
 keys t 8MB/s Enter

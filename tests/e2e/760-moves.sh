@@ -110,12 +110,14 @@ ok 't raises the throttle in place' poll has_rate 102400
 keys r p
 ok 'p pauses the run' poll has_rate 1000
 keys :quit Enter
-ok 'quitting warns of the pause' wait_text -E "isn't finished. A paused run"
+ok 'quitting warns of the pause' wait_text -E "isn't finished. It stays paused"
 enter no && keys c
 ok 'c continues the run' poll has_rate 102400
 
+send C-c
+ended_with 130
 console_start KAFOPS_VIEW= --operate --zookeeper "$KAFOPS_ZK"
-ok 'after the terminal is lost, the console offers the run' wait_text -E "Run drain-$target is unfinished"
+ok 'after Ctrl-C, the console offers the run' wait_text -E "Run drain-$target is unfinished"
 keys 7
 ok '... first in view 7' wait_text -E '> +\[ Resume a run'
 keys Enter c

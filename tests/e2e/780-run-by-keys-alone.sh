@@ -33,6 +33,8 @@ ok '... and the throttle' screen_has 'THROTTLE 100 KiB/s'
 keys + Enter
 ok '+ raises the throttle by a quarter' poll has_rate 127997
 
+terminals_stop
+interrupt_runs
 console_start "${alone[@]}"
 wait_text 'Run drain-1 is unfinished'
 keys 7 && wait_text 'Resume a run' && keys Enter c

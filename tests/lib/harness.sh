@@ -35,6 +35,7 @@ harness_exit()
     trap '' INT TERM HUP
     set +e
     terminals_stop
+    interrupt_runs
     for line in "${harness_at_exit[@]}"; do eval "$line"; done
     cluster_down
     if [ -s "$scratch/faults" ]; then

@@ -91,6 +91,11 @@ terminals_stop()
         [ -s "$scratch/faults" ] || script_fails "a console outlived its terminal"
     done
     terminal_panes=() pane=$scratch/no-terminal
+    check_sanitizers
+}
+
+check_sanitizers()
+{
     local report
     for report in "$scratch"/*.san.*; do
         [ ! -f "$report" ] || script_fails "a sanitizer reported: $(head -n 60 "$report" && rm "$report")"
@@ -100,6 +105,28 @@ terminals_stop()
 
 # process_has_ended PID: true for a zombie too, and for another program that got the same pid.
 process_has_ended() { ! grep -qs -- "$scratch" "/proc/$1/environ"; }
+
+# run_processes: prints the processes of this test that drive a run without a terminal.
+run_processes()
+{
+    local pid
+    for pid in $(pgrep -x kafops-run); do process_has_ended "$pid" || echo "$pid"; done
+}
+
+has_no_run_process() { [ -z "$(run_processes)" ]; }
+
+# interrupt_runs: ends those processes, and leaves their runs unfinished.
+interrupt_runs()
+{
+    run_processes | xargs -r kill 2>/dev/null
+    holds_within 10 has_no_run_process || run_processes | xargs -r kill -KILL
+    check_sanitizers
+}
+
+# terminal_freeze, terminal_thaw: the terminal takes no output, as behind a link with full buffers.
+terminal_freeze() { terminal_flow TCOOFF; }
+terminal_thaw() { terminal_flow TCOON; }
+terminal_flow() { python3 -c "import termios; termios.tcflow(0, termios.$1)" <"$(tmx display-message -p '#{pane_tty}')"; }
 
 console_pid() { cat "$pane/pid"; }
 
@@ -208,7 +235,7 @@ confirm_run()
 # keys_pressed: prints how many keys the console has read since its start.
 keys_pressed() { terminal_read_title && echo "$console_keys"; }
 
-# send ARG...: tmux's send-keys without a wait. For a shell, for Ctrl-S, and for parts of a sequence.
+# send ARG...: tmux's send-keys without a wait. For a shell, a frozen terminal, and for parts of a sequence.
 send() { tmx send-keys "$@"; }
 
 # resize COLUMNS LINES: waits until the console has drawn at the new size.

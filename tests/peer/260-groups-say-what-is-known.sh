@@ -91,6 +91,7 @@ ok 'its page says what was lost' wait_text '5 records deleted unread from orders
 ok '... and why the past is unknown' wait_text 'this login needs READ on'
 keys 1
 ok 'the overview counts it, and the cluster stays healthy' wait_text -E 'Groups in trouble +1'
+ok 'line 1 keeps the group and the clock' grep -qE '1 group.* [0-9]{2}:[0-9]{2}:[0-9]{2}' <(screen | head -n 1)
 keys 2 /orders Enter Enter
 ok "a topic's page names its readers" wait_text -E 'Readers \(r\): a"b'
 keys r

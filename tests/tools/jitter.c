@@ -6,6 +6,7 @@
  *   JITTER_MS    the longest pause (default: 5)
  *   JITTER_ONLY  a function's name: pause only after that function, but always, and for JITTER_MS
  *   JITTER_STEP  a symbolic link whose target is a number: the wall clock is so many seconds ahead
+ *   JITTER_LEAP  the same for the monotonic clock
  */
 #include <dlfcn.h>
 #include <errno.h>
@@ -21,7 +22,7 @@
 enum { PAUSE_ONE_IN = 4 };
 
 static long longest_us = 5000;
-static const char *only, *step;
+static const char *only, *step, *leap;
 
 __attribute__((constructor)) static void read_environment(void)
 {
@@ -31,6 +32,7 @@ __attribute__((constructor)) static void read_environment(void)
 		longest_us = strtol(ms, NULL, 10) * 1000;
 	only = getenv("JITTER_ONLY");
 	step = getenv("JITTER_STEP");
+	leap = getenv("JITTER_LEAP");
 }
 
 static long pause_us(const char *function)
@@ -84,9 +86,10 @@ __attribute__((visibility("default"))) int clock_gettime(clockid_t clock_id, str
 		int (*call)(clockid_t, struct timespec *);
 	} next = { dlsym(RTLD_NEXT, "clock_gettime") };
 	int result = next.call(clock_id, tp);
+	const char *link = clock_id == CLOCK_REALTIME ? step : leap;
 	char seconds[32] = "";
 
-	if (step && clock_id == CLOCK_REALTIME && readlink(step, seconds, sizeof(seconds) - 1) > 0)
+	if (link && readlink(link, seconds, sizeof(seconds) - 1) > 0)
 		tp->tv_sec += strtol(seconds, NULL, 10);
 	pause_after("clock_gettime");
 	return result;

@@ -19,13 +19,18 @@ terminal_run env -u TERM "$KAFOPS" replay "$trace"
 ok "TERM unset" refuses "TERM is not set"
 console_start TERM= replay "$trace"
 ok "TERM empty" refuses "TERM is empty"
-for name in unknown xterm-kitty-of-nowhere dumb; do
-	console_start TERM=$name replay "$trace"
-	ok "TERM=$name" refuses "TERM=$name"
-	ok "TERM=$name: the way out" stderr_has "TERM=xterm-256color"
+console_start TERM=dumb replay "$trace"
+ok "TERM=dumb" refuses "TERM=dumb"
+ok "TERM=dumb: the way out" stderr_has "TERM=xterm-256color"
+for name in unknown xterm-ghostty-of-nowhere; do
+	console_start TERM=$name replay "$trace" --at 13
+	ok "TERM=$name falls back" wait_text "tmp.load-test"
+	ok "... and says so" screen_has "TERM=$name is unknown on this host"
+	keys Down
+	ok "... once" screen_lacks "TERM="
 done
 console_start TERM=rxvt TERMINFO=/nonexistent TERMINFO_DIRS=/nonexistent HOME=/nonexistent replay "$trace"
-ok "TERMINFO points to nowhere" refuses "TERM=rxvt is unknown: TERMINFO=/nonexistent doesn't exist"
+ok "TERMINFO points to nowhere" wait_text "so kafops uses xterm-256color"
 
 # ---- a host without a terminfo database, as containers are: the common terminals are known all the same ----
 cat >"$scratch/bare" <<'BARE'
@@ -49,7 +54,7 @@ if PROGRAM=true "$scratch/kafops" 2>/dev/null; then
 		ok "TERM=$name: it ends, and restores the terminal" ended_with 0
 	done
 	console_start TERM=rxvt TERMINFO_DIRS="$scratch/empty" HOME="$scratch/empty" PROGRAM="$program" replay "$trace"
-	ok "another terminal is a sentence" refuses "TERM=rxvt is unknown on this host. Try TERM=xterm-256color"
+	ok "another terminal falls back" wait_text "so kafops uses xterm-256color"
 	KAFOPS=$program
 else
 	echo "# no mount namespaces here: hosts without a terminfo database are not tried"

@@ -63,19 +63,17 @@ ok "and fg" wait_text "broker 3 down"
 keys q
 ok "the end" poll shell_has_it
 
-# A stop is the kernel's to take back: SIGCONT comes while the terminal, told to wait by Ctrl-S, holds up the way out.
+# A stop is the kernel's to take back: SIGCONT comes while a frozen terminal holds up the way out.
 state_is() { [ "$(sed 's/.*) //' "/proc/$1/stat" | cut -c 1)" = "$2" ]; }
-takes_no_output() { ! dd if=/dev/zero of="/proc/$1/fd/1" bs=1 count=1 oflag=nonblock,noctty 2>/dev/null; }
 send "clear" Enter
 send "\$KAFOPS replay \$TRACES/cluster.trace --at 13 --log-file $scratch/log" Enter
 ok "up, and to be stopped and continued at once" wait_text "broker 3 down"
 p=$(job)
-send C-s
-poll takes_no_output "$p"
+terminal_freeze
 kill -TSTP "$p"
 ok "it is on its way to a stop" poll is_held_up "$p"
 kill -CONT "$p"
-send C-q
+terminal_thaw
 keys Down
 ok "continued before the stop, it does not stop" wait_cursor __consumer_offsets
 ok "and runs" poll state_is "$p" S

@@ -1,13 +1,13 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
-# Ctrl-S stands for a line that takes nothing more: every write blocks.
+# A terminal whose output is suspended stands for a link that takes nothing more.
 . "$(dirname "$0")/lib.sh"
 
 held() {
 	console_start replay "$TRACES/cluster.trace" --at 13 && wait_text "broker 3 down" || return 1
 	p=$(console_pid)
-	send C-s C-l
-	poll is_held_up "$p"
+	terminal_freeze
+	send C-l
 }
 ends_in() { # MS CLAIM
 	poll process_has_ended "$p"
@@ -16,28 +16,34 @@ ends_in() { # MS CLAIM
 modes_back() { poll console_has_ended && cmp "$pane/stty.before" "$pane/stty.after"; }
 
 for sig in TERM:143 INT:130 HUP:129; do
-	ok "it waits for its terminal" held
+	ok "the terminal is frozen" held
 	began=$(now_ms)
 	kill -"${sig%:*}" "$p"
 	ends_in 7000 "SIG${sig%:*} ends it within a few seconds"
-	send C-q
+	terminal_thaw
 	ok "with status ${sig#*:}" ended_with "${sig#*:}"
 	ok "and the terminal's modes as before" modes_back
 done
-ok "it waits for its terminal" held
+held
 kill -TERM "$p"
-poll grep -qE '^ShdPnd:\s+0+$' "/proc/$p/status"
+poll is_held_up "$p"
 kill -INT "$p"
 poll process_has_ended "$p"
-send C-q
+terminal_thaw
 # Without the second signal, the status would be that of SIGTERM.
 ok "a second signal ends it at once" ended_with 130
 ok "and the terminal's modes are as before" modes_back
-ok "it waits for its terminal" held
-send C-q
-ok "when the terminal takes again what is written, it goes on" poll cursor_is tmp.load-test
-keys Down
-ok "as if nothing had been" wait_cursor __consumer_offsets
-keys q
-ok "q ends it with status 0" ended_with 0
+
+held
+before=$(stat -c %s "$pane/raw")
+send 3 1 6 5 2 w C-u "$scratch/topics" Enter
+ok "a frozen terminal stops only the painting" poll grep -qs tmp.load-test "$scratch/topics"
+terminal_thaw
+ok "... and then gets the newest screen" wait_text 'rows written to'
+ok "... and none of the screens before it" eval '! tail -c "+$before" "$pane/raw" | grep -qa "log dirs"'
+keys C-s Down
+ok "Ctrl-S freezes nothing" cursor_is __consumer_offsets
+send C-c
+ok "Ctrl-C ends it" ended_with 130
+ok "and the terminal's modes are as before" modes_back
 done_testing

@@ -86,13 +86,15 @@ void status_traffic(const struct cluster *cl, wall_ms now, char out[STATUS_WORD_
 		str_printf(out, STATUS_WORD_MAX, "in %s/s", UNITS_BYTES(rate_whole(per_s)));
 }
 
-void status_groups(const struct cluster *cl, wall_ms now, char out[STATUS_WORD_MAX])
+void status_groups(const struct cluster *cl, wall_ms now, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX])
 {
 	size_t n = traffic_in_trouble(cl->traffic);
 
-	out[0] = '\0';
-	if (n > 0 && is_recent(cl->traffic->seen, now))
-		str_printf(out, STATUS_WORD_MAX, "%s group%s in trouble", UNITS_COUNT((int64_t)n), n == 1 ? "" : "s");
+	out[0] = brief[0] = '\0';
+	if (n == 0 || !is_recent(cl->traffic->seen, now))
+		return;
+	str_printf(out, STATUS_WORD_MAX, "%s group%s in trouble", UNITS_COUNT((int64_t)n), n == 1 ? "" : "s");
+	str_printf(brief, STATUS_WORD_MAX, "%s group%s!", UNITS_COUNT((int64_t)n), n == 1 ? "" : "s");
 }
 
 void status_dirs_age(const struct cluster *cl, mono_ms now, char out[STATUS_TEXT_MAX], char brief[STATUS_WORD_MAX])

@@ -42,6 +42,8 @@ void planner_start_update(struct console *co)
 	bool was_for_run = plan->fa.is_for_run;
 
 	plan->refusal = runs_refusal(co);
+	if (!plan->refusal && co->world.op.unwritable.code != ERR_NONE)
+		plan->refusal = co->world.op.unwritable.text;
 	plan->fa.is_for_run = !plan->refusal && !(console_where(co) & IN_COMMANDS);
 	plan->version += plan->fa.is_for_run != was_for_run;
 	if (screens_main(&co->st)->type != &start_page)
@@ -113,6 +115,7 @@ void planner_open_start(struct console *co)
 {
 	struct plan_form *form = &co->planner->form;
 
+	operate_check_journal(&co->world.op);
 	plan_form_check(form);
 	start_form_open(form);
 	co->runs->form.is_additional = false;

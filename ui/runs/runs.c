@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Says when a run has ended, can be resumed, or is left unfinished. */
-#include <stdio.h>
+/* Says when a run has ended, or can be resumed. */
 #include <string.h>
 
-#include "app/exit.h"
 #include "core/run/unmet.h"
 #include "ui/console/status.h"
 #include "ui/runs/runs.h"
-#include "ui/terminal/term.h"
 #include "view/plans/plan_form.h"
 #include "view/runs/run_report.h"
 
@@ -16,7 +13,8 @@ void runs_init(struct console *co)
 	struct run_ui *ru = mem_zalloc(sizeof(*ru));
 
 	ru->list = runner_list(co->world.runner);
-	ru->driven = map_new();
+	ru->may_open = !co->opt->view;
+	ru->form.lifetime = runs_lifetime_text(co);
 	ru->offered = map_new();
 	co->runs = ru;
 	co->world.facts.run_form = &ru->form;
@@ -31,7 +29,6 @@ void runs_fini(struct console *co)
 	plan_free(&ru->form.cancel);
 	plan_free(&ru->cancel.offer);
 	ids_fini(&ru->cancel.counts);
-	map_free(&ru->driven, NULL);
 	map_free(&ru->offered, NULL);
 	mem_free(&co->runs);
 }
@@ -46,9 +43,9 @@ const char *runs_refusal(const struct console *co)
 		return co->opt->operate ? NULL : "Read-only: this is a recording.";
 	if (!co->opt->policy.operate)
 		return "Read-only: start with --operate.";
-	return status_operates(cl, &co->opt->policy)
-		? NULL
-		: "Read-only: the cluster id isn't the one in the profile.";
+	if (!status_operates(cl, &co->opt->policy))
+		return "Read-only: the cluster id isn't the one in the profile.";
+	return NULL;
 }
 
 bool runs_may_write(struct console *co)
@@ -140,7 +137,7 @@ void runs_tie_message(struct console *co, const char *id)
 	str_printf(ru->said.text, sizeof(ru->said.text), "%s", co->message);
 	str_printf(ru->said.id, sizeof(ru->said.id), "%s", id);
 	ru->said.fact = fact_of(run_entry_named(ru->list, id));
-	ru->said.is_offer = false;
+	ru->said.is_offer = ru->said.is_end = false;
 }
 
 static const char *offer_text(struct console *co, const struct run_entry *entry)
@@ -208,6 +205,14 @@ static const char *unmet_text(struct console *co, const struct run *run)
 	return text;
 }
 
+const char *runs_last_warning(const struct run *run)
+{
+	const struct run_note *last = run->n_notes > 0 ? &run->notes[run->n_notes - 1] : NULL;
+
+	return last && last->kind == NOTE_EVENT && last->severity > SEVERITY_INFO ? last->text
+										  : NULL;
+}
+
 static bool shows_page_of(const struct console *co, const struct run_entry *entry)
 {
 	const struct screen *sc = screens_main(&co->st);
@@ -215,29 +220,50 @@ static bool shows_page_of(const struct console *co, const struct run_entry *entr
 	return sc->type == &progress_page && str_same(sc->view->arg, entry->id);
 }
 
-static void announce_end(struct console *co, const struct run_entry *entry)
+static void say_result(struct console *co, const struct run_entry *entry)
 {
-	struct cell state = run_entry_state(entry);
-	const char *text = run_ended_text(entry, co->ar);
-	const char *path, *unmet;
-	struct err err = { 0 };
-	SCOPED_STRBUF(report);
+	const char *text = run_ended_text(entry, co->ar), *unmet = unmet_text(co, entry->run);
+	bool is_bad = *unmet || run_entry_state(entry).style == CELL_WRONG;
 
-	if (!entry->run || entry->error) {
-		console_say(co, true, "%s %s", text, why_text(entry->error));
-		return;
-	}
-	run_report(entry, co->runs->list->options, session_cluster(co->ss), true, &report);
-	path = runner_save_report(co->world.runner, entry->id, &report, &err);
-	unmet = unmet_text(co, entry->run);
-	bool is_bad = *unmet || state.style == CELL_WRONG;
-
-	if (!path)
-		console_say(co, true, "%s%s Can't save the report: %s", text, unmet, err.text);
+	if (!entry->report_path)
+		console_say(co, true, "%s%s Its report wasn't saved: %s", text, unmet,
+			why_text(runs_last_warning(entry->run)));
 	else if (shows_page_of(co, entry))
 		console_say(co, is_bad, "%s%s", text, unmet);
 	else
-		console_say(co, is_bad, "%s%s Report: %s", text, unmet, path);
+		console_say(co, is_bad, "%s%s Report: %s", text, unmet, entry->report_path);
+}
+
+static bool was_cut_short(const struct run_entry *entry)
+{
+	const struct run *run = entry->run;
+	bool would_start_more = run->by_state[PART_WAITING] > 0 && run->mode != RUN_STOPPING;
+
+	return run_entry_is_open(entry) && (would_start_more || run_count_started(run) > 0);
+}
+
+static void say_cut_short(struct console *co, const struct run_entry *entry)
+{
+	const char *warning = runs_last_warning(entry->run);
+	const char *cause = warning ? arena_printf(co->ar, " Last warning: %s", warning) : "";
+
+	console_say(co, true, "A run's process has ended.%s %s", cause, offer_text(co, entry));
+}
+
+/* The run's process has ended. */
+static void announce_end(struct console *co, const struct run_entry *entry)
+{
+	if (!entry->run)
+		console_say(
+			co, true, "%s %s", run_ended_text(entry, co->ar), why_text(entry->error));
+	else if (was_cut_short(entry))
+		say_cut_short(co, entry);
+	else
+		say_result(co, entry);
+	runs_tie_message(co, entry->id);
+	co->runs->said.is_end = true;
+	map_set(co->runs->offered, entry->id, co->runs);
+	runner_mark_seen(co->world.runner, entry->id);
 }
 
 static void offer_resume(struct console *co, const struct run_entry *entry)
@@ -251,6 +277,13 @@ static void offer_resume(struct console *co, const struct run_entry *entry)
 	say_offer(co, entry);
 }
 
+static bool may_replace_message(const struct console *co)
+{
+	bool is_about_run = co->message[0] && str_same(co->message, co->runs->said.text);
+
+	return is_about_run ? !co->runs->said.is_end : !console_is_unread(co);
+}
+
 static void announce(struct console *co)
 {
 	struct run_ui *ru = co->runs;
@@ -259,20 +292,38 @@ static void announce(struct console *co)
 	for (size_t i = 0; i < ru->list->n; i++) {
 		const struct run_entry *entry = &ru->list->v[i];
 
-		if (entry->held == HELD_BY_US) {
-			map_set(ru->driven, entry->id, ru);
-			map_set(ru->offered, entry->id, ru);
-		} else if (map_remove(ru->driven, entry->id)) {
+		bool has_ended = entry->is_unseen && entry->held == HELD_BY_NONE;
+
+		if (entry->held == HELD_BY_US && !entry->is_stalled)
+			map_remove(ru->offered, entry->id);
+		if (has_ended && may_replace_message(co))
 			announce_end(co, entry);
-			runs_tie_message(co, entry->id);
-		} else if (run_entry_is_open(entry)) {
+		else if (!has_ended && run_entry_is_open(entry))
 			offer_resume(co, entry);
-		}
 	}
+}
+
+/* The first list shows what an earlier console has left running. */
+static void open_detached(struct console *co)
+{
+	struct run_ui *ru = co->runs;
+	const struct run_entry *entry;
+
+	if (!ru->may_open || !cluster_was_read(session_cluster(co->ss)))
+		return;
+	for (size_t i = 0; (entry = run_entry_open_at(ru->list, i)); i++)
+		if (ru->may_open && entry->is_unseen && entry->held != HELD_BY_NONE) {
+			ru->may_open = false;
+			console_open(co, &progress_page, entry->id);
+		}
 }
 
 void runs_changed(struct console *co)
 {
+	struct err err = { 0 };
+
+	if (!runner_hand_over(co->world.runner, &err))
+		console_say(co, true, "%s", err.text);
 	announce(co);
 	co->world.facts.versions.runs++;
 	co->runs->plan_version = 0;
@@ -285,78 +336,5 @@ void runs_follow(struct console *co)
 		runs_changed(co);
 	else
 		announce(co); /* an offer may have waited for another message */
-	term_set_stop_warning(
-		runner_is_busy(co->world.runner) ? "\nkafops: " RUN_SUSPEND_WARNING "\n" : NULL);
-	if (co->runs->quit_at.ms)
-		co->quit = !runner_is_sending(co->world.runner) ||
-			session_mono(co->ss).ms >= co->runs->quit_at.ms;
-}
-
-/* ---- quitting ---- */
-
-static const char *after_quit(const struct run *run)
-{
-	if (run->mode == RUN_PAUSED)
-		return "A paused run doesn't finish without kafops, but each copy still receives "
-		       "about 1 MiB every 11 s.";
-	if (run->mode == RUN_CANCELLING)
-		return "The cancel isn't complete, and the throttles stay.";
-	if (plan_is_paced(&run->settings.plan))
-		return "Kafka finishes the moving partitions. No others start. kafops leaves the "
-		       "lowest scheduled throttle, or the present one if that is lower.";
-	return "Kafka finishes the moving partitions. No others start, and the throttles stay.";
-}
-
-static bool quit(struct console *co, const char *text, struct err *err)
-{
-	if (console_is_yes(text)) {
-		runner_stop(co->world.runner);
-		co->runs->quit_at.ms = session_mono(co->ss).ms + EXIT_WAIT_MS;
-		console_say(co, false, "Quitting after the answer to the last request.");
-	}
-	return true;
-}
-
-void runs_quit(struct console *co)
-{
-	const struct run_entry *entry, *ours = NULL;
-
-	for (size_t i = 0; (entry = run_entry_open_at(co->runs->list, i)); i++)
-		if (entry->held == HELD_BY_US && (!ours || entry->run->mode == RUN_PAUSED))
-			ours = entry;
-	co->quit = !ours;
-	if (ours)
-		console_ask(co,
-			(struct ui_question){ "Quit anyway? (yes or no) ",
-				arena_printf(co->key_ar,
-					"Run %s isn't finished. %s The next start offers to resume "
-					"it.",
-					run_entry_name(ours, co->ar), after_quit(ours->run)),
-				.answer = quit },
-			"");
-}
-
-void runs_report_unfinished(const struct console *co)
-{
-	const struct run_entry *entry;
-
-	if (runner_withdraw(co->world.runner) && !term_is_lost())
-		fputs("kafops: your last request is withdrawn, because the run's process hasn't "
-		      "taken it.\n",
-			stderr);
-	for (size_t i = 0; (entry = run_entry_open_at(co->runs->list, i)); i++)
-		if (entry->held == HELD_BY_US && !term_is_lost()) {
-			const char *throttle = run_left_throttle_text(entry, co->ar);
-
-			fprintf(stderr,
-				"kafops: run %s isn't finished: %s.\n%s\n%s%s"
-				"Resume it in view 7, or with: %s%s\n",
-				entry->id,
-				run_done_text(entry->run, session_cluster(co->ss), co->ar),
-				after_quit(entry->run), throttle ? throttle : "",
-				throttle ? "\n" : "",
-				run_command(entry, co->runs->list->options,
-					"--operate --execute --resume", co->ar),
-				run_resume_options(entry->run));
-		}
+	open_detached(co);
 }

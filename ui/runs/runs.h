@@ -13,15 +13,16 @@ struct run_ui {
 	const struct run_list *list;
 	struct run_form form;
 	uint64_t plan_version; /* that form.run was made from */
-	struct map *driven;    /* the ids of the runs whose end is still to be announced */
 	struct map *offered;   /* the ids of the runs that need no more offer to resume */
-	mono_ms quit_at;       /* at the latest, if a request stays unanswered; {0}: not quitting */
+	bool may_open;         /* a detached run replaces the first view */
+	bool interrupts;       /* the console quits, and ends the processes that it has started */
 
 	/* The last message about a run. It ends when the run changes. */
 	struct {
 		char text[CONSOLE_MESSAGE_MAX], id[VIEW_ARG_MAX];
 		uint64_t fact; /* 0: our request is pending */
 		bool is_offer;
+		bool is_end; /* of a process; it is said only once, so it stays until a key */
 	} said;
 
 	/* The page before a cancel. form.cancel follows the moves. */
@@ -53,10 +54,12 @@ void runs_open(struct console *co, const char *id);
 bool runs_open_driven(struct console *co, const char *id);
 /* Why kafops can't run a plan itself, or NULL. */
 const char *runs_refusal(const struct console *co);
-/* Call it after each change of the runner. */
+/* Call it after each change of the runner. It starts the process that a run needs. */
 void runs_changed(struct console *co);
 /* Ties the present message to the state of a run, or to the outcome of our request for it. */
 void runs_tie_message(struct console *co, const char *id);
+/* The last line of the transcript if it is a warning, or NULL. */
+const char *runs_last_warning(const struct run *run);
 /* Returns false, and says why, if nothing can be sent. */
 bool runs_may_write(struct console *co);
 /* The move under the cursor or on the page, or NULL. */
@@ -64,9 +67,14 @@ const struct move *runs_move_here(const struct console *co);
 /* The run that the keys apply to, or NULL. */
 const struct run_entry *runs_entry_here(const struct console *co);
 
-/* Quits, after a question if this console drives a run. */
+/* runs_quit.c */
+/* Says whether a run continues after this console. */
+const char *runs_lifetime_text(const struct console *co);
+/* Quits, after a question if this console has started the process of a run. */
 void runs_quit(struct console *co);
-/* After the screen has closed: prints how to resume. */
+/* Before the screen closes, which a frozen terminal delays. */
+void runs_leave(struct console *co, bool is_brake);
+/* After the screen has closed: prints what continues, or how to resume. */
 void runs_report_unfinished(const struct console *co);
 
 /* ---- for the rows of actions.def ---- */

@@ -80,8 +80,9 @@ const char *runs_throttle_obstacle(const struct console *co)
 static bool can_resume(const struct run_entry *entry)
 {
 	const struct run *run = entry->run;
-	/* Only the process that drives a run knows whether it waits. */
-	bool may_wait = !entry->status || entry->status->has_closed_gate;
+	const struct driver_status *status = run_entry_status(entry);
+	/* An older kafops posts no status. */
+	bool may_wait = !status || status->has_closed_gate;
 
 	return entry->held == HELD_BY_NONE || run->mode != RUN_ACTIVE || may_wait ||
 		run_awaits_confirmation(run) || run_blocking_group(run);
@@ -106,8 +107,9 @@ const char *runs_pause_obstacle(const struct console *co)
 const char *runs_cancel_full_obstacle(const struct console *co)
 {
 	const struct run_entry *entry = runs_entry_here(co);
+	const struct driver_status *status = run_entry_status(entry);
 
-	if (entry->status && !entry->status->has_full_dir && entry->run->mode == RUN_ACTIVE)
+	if (status && !status->has_full_dir && entry->run->mode == RUN_ACTIVE)
 		return "No copy of this run goes into a full log dir.";
 	return NULL;
 }

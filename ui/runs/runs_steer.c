@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Throttle, pause, resume and stop. A run that this console doesn't drive needs a "yes" first. */
+/* Throttle, pause, resume and stop. A run that this console hasn't started needs a "yes" first. */
 #include "base/oddchar.h"
 #include "core/change/move_commands.h"
 #include "core/change/unsent.h"
@@ -14,7 +14,7 @@ static const struct {
 	[ORDER_THROTTLE] = { NULL, "New throttle requested." },
 	[ORDER_DIR_THROTTLE] = { NULL, "New throttle requested." },
 	[ORDER_PAUSE] = { "Pause it? (yes or no) ",
-		"Pause requested. A paused run doesn't finish without kafops." },
+		"Pause requested. The run doesn't finish until you resume it." },
 	[ORDER_CONTINUE] = { "Resume it? (yes or no) ", "Requested to resume the run." },
 	[ORDER_STOP] = { "Stop it? (yes or no) ",
 		"Stop requested. The partitions that are moving will finish." },
@@ -63,12 +63,12 @@ static const char *driver_text(const struct run_entry *entry, struct arena *ar)
 {
 	const char *name = run_entry_name(entry, ar);
 
+	if (entry->is_stalled)
+		return run_stalled_text(entry, ar);
 	if (entry->held == HELD_BY_US)
 		return "";
 	if (entry->held == HELD_BY_NONE)
-		return arena_printf(ar, "This console takes over run %s.", name);
-	if (entry->is_stalled)
-		return run_stalled_text(entry, ar);
+		return arena_printf(ar, "A new process takes over run %s.", name);
 	return arena_printf(ar, "The request goes to %s, which drives run %s.",
 		entry->holder ? entry->holder : "another process", name);
 }
@@ -93,6 +93,7 @@ static bool needs_confirmation(const struct console *co, const struct run_entry 
 void runs_steer(struct console *co, enum run_verb verb)
 {
 	const struct run_entry *entry = choose_run(co, verb);
+	const struct driver_status *status = run_entry_status(entry);
 	const char *help = driver_text(entry, co->key_ar);
 
 	if (verb == ORDER_CONTINUE && needs_confirmation(co, entry)) {
@@ -115,8 +116,8 @@ void runs_steer(struct console *co, enum run_verb verb)
 		(entry->held != HELD_BY_NONE || run_needs_continue(entry->run))) {
 		help = arena_printf(co->key_ar, "%s %s",
 			run_blocking_group(entry->run) &&
-					(!entry->status || !entry->status->has_closed_gate ||
-						entry->status->is_giving_way)
+					(!status || !status->has_closed_gate ||
+						status->is_giving_way)
 				? "The run will ignore the groups that are behind, and its "
 				  "throttle will rise."
 				: "More partitions will start, despite the problem that the run is "

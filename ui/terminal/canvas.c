@@ -55,7 +55,6 @@ static struct {
 	bool has_cursor;
 	int cursor_x, cursor_y;
 	struct strbuf text, mapped, part, words;
-	int bytes_sent;
 	struct rect clip;
 } canvas = { .text.s = strbuf_nothing, .mapped.s = strbuf_nothing, .part.s = strbuf_nothing, .words.s = strbuf_nothing };
 
@@ -404,45 +403,8 @@ void canvas_cursor(int x, int y)
 	canvas.cursor_y = y < LINES ? y : LINES - 1;
 }
 
-/* Curses doesn't count its output, so this compares its two pictures of a line. */
-static int line_bytes(int y)
-{
-	enum { COLUMNS_MAX = 512, MOVE_BYTES = 7, STYLE_BYTES = 20, SIGN_BYTES = 3 };
-	static cchar_t before[COLUMNS_MAX + 1], after[COLUMNS_MAX + 1];
-	int n = COLS < COLUMNS_MAX ? COLS : COLUMNS_MAX, bytes = 0, next_x = -1;
-	struct pen last = { 0 }, pen = { 0 };
-
-	memset(before, 0, (size_t)n * sizeof(*before)); /* wide characters leave the end unused */
-	memset(after, 0, (size_t)n * sizeof(*after));
-	mvwin_wchnstr(newscr, y, 0, before, n);
-	mvwin_wchnstr(stdscr, y, 0, after, n);
-	for (int x = 0; x < n; x++) {
-		wchar_t wc[CCHARW_MAX + 1] = { 0 };
-
-		if (memcmp(&before[x], &after[x], sizeof(*after)) == 0)
-			continue;
-		getcchar(&after[x], wc, &pen.attrs, &pen.pair, NULL);
-		bytes += wc[0] < 0x80 ? 1 : SIGN_BYTES;
-		if (x != next_x)
-			bytes += MOVE_BYTES;
-		if (pen.attrs != last.attrs || pen.pair != last.pair)
-			bytes += STYLE_BYTES;
-		last = pen;
-		next_x = x + 1;
-	}
-	return bytes;
-}
-
-int canvas_bytes_sent(void)
-{
-	return canvas.bytes_sent;
-}
-
 void canvas_end(void)
 {
-	canvas.bytes_sent = 0;
-	for (int y = 0; y < LINES; y++)
-		canvas.bytes_sent += line_bytes(y);
 	curs_set(canvas.has_cursor ? 1 : 0);
 	if (canvas.has_cursor)
 		move(canvas.cursor_y, canvas.cursor_x);

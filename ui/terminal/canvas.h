@@ -49,8 +49,6 @@ enum canvas_charset {
 void canvas_init(enum canvas_charset charset, bool color);
 void canvas_begin(void);
 void canvas_end(void);
-/* About how many bytes the last frame has sent to the terminal. */
-int canvas_bytes_sent(void);
 /* The next canvas_end sends everything. */
 void canvas_repaint(void);
 

@@ -32,13 +32,18 @@
 #include "base/str.h"
 #include "ui/terminal/canvas.h"
 #include "ui/terminal/keymap.h"
+#include "ui/terminal/output.h"
 #include "ui/terminal/term_keys.h"
 #include "ui/terminal/terminfo.h"
 
 #include <curses.h>
 #include <term.h> /* last: it makes macros of words such as columns and lines */
 
-enum { TERM_RESTORE_MAX = 512, TERM_ESC_MS = 25, TERM_ESC_MAX_MS = 10000, TERM_NAME_SHOWN = 40 };
+enum { TERM_RESTORE_MAX = 512, TERM_NAME_SHOWN = 40 };
+/* How long a lone Esc waits for the rest of a sequence. Curses itself stands still for TERM_ESC_MS, and ui/terminal/escape does the rest. */
+enum { TERM_ESC_MS = 25, TERM_ESC_USUAL_MS = 100, TERM_ESC_TYPING_MS = 400, TERM_ESC_MAX_MS = 10000 };
+
+#define TERM_FALLBACK "xterm-256color"
 
 static struct {
 	SCREEN *scr;
@@ -49,6 +54,8 @@ static struct {
 	bool pastes;         /* is asked to tell what is pasted */
 	struct term_keys keys; /* being read */
 	bool resized;
+	bool is_unknown;     /* this host lacks TERM, so TERM_FALLBACK is used */
+	dur_ms esc_ms;       /* of ESCDELAY; 0: not set */
 	bool reports;        /* KAFOPS_REPORT_KEYS is set */
 	unsigned n_keys;     /* read since the start */
 	char report[48];     /* the last title that term_report sent */
@@ -66,6 +73,7 @@ static const char term_report_off[] = "\033]2;\033\\";
 /* Async-signal-safe: runs in the handler of a crash. */
 static void term_emergency(void)
 {
+	output_abandon();
 	if (term.is_up) {
 		size_t at = 0;
 
@@ -133,6 +141,11 @@ static void term_on_stop(int sig)
 	raise(sig);
 }
 
+/* It only ends the loop's sleep. Curses would read the size from standard output, which is captured. */
+static void term_on_resize(int sig)
+{
+}
+
 static bool term_is_stop_asked(void)
 {
 	sigset_t set;
@@ -171,6 +184,7 @@ static void term_write_text(const char *s)
 
 static void term_endwin(void)
 {
+	output_release();
 	if (term.mouse)
 		term_write_text(term_mouse_off);
 	if (term.pastes)
@@ -185,30 +199,24 @@ static void term_endwin(void)
 /* ---- up ------------------------------------------------------------------------ */
 
 /* If the folder in TERMINFO doesn't exist, Debian's ncurses silently uses its own folders, so the user would get another description. */
-static bool term_check_terminfo(const char *name, struct err *err)
+static bool term_may_search(void)
 {
 	const char *dir = getenv("TERMINFO");
 
-	if (!dir || !*dir || access(dir, R_OK) == 0)
-		return true;
-	return err_set(err, ERR_USAGE, "TERM=%.*s is unknown: TERMINFO=%.80s doesn't exist. "
-		       "Unset TERMINFO, or try TERM=xterm-256color.", TERM_NAME_SHOWN, name, dir);
+	return !dir || !*dir || access(dir, R_OK) == 0;
 }
 
 /* Reads the terminal's description: the host's, or else our own. */
-static bool term_find(const char *name, struct err *err)
+static bool term_find(const char *name)
 {
-	struct err missing = { 0 };
 	int ret = 0;
 
-	if (term_check_terminfo(name, &missing) && setupterm(name, STDOUT_FILENO, &ret) == OK)
+	if (term_may_search() && setupterm(name, STDOUT_FILENO, &ret) == OK)
 		return true;
 	if (terminfo_use_own(name) && setupterm(name, STDOUT_FILENO, &ret) == OK)
 		return true;
 	terminfo_forget();
-	if (missing.code != ERR_NONE)
-		return err_set(err, missing.code, "%s", missing.text);
-	return err_set(err, ERR_USAGE, "TERM=%.*s is unknown on this host. Try TERM=xterm-256color, or install its terminfo entry.", TERM_NAME_SHOWN, name);
+	return false;
 }
 
 static bool term_check(struct err *err)
@@ -223,8 +231,9 @@ static bool term_check(struct err *err)
 	if (!name || !*name)
 		return err_set(err, ERR_USAGE, "TERM is %s. Set it to your terminal's type, "
 			       "for example: TERM=xterm-256color kafops ...", name ? "empty" : "not set");
-	if (!term_find(name, err))
-		return false;
+	term.is_unknown = !term_find(name);
+	if (term.is_unknown && (str_same(name, "dumb") || !term_find(TERM_FALLBACK)))
+		return err_set(err, ERR_USAGE, "TERM=%.*s is unknown on this host. Try TERM=xterm-256color.", TERM_NAME_SHOWN, name);
 	can_move = term_has("cup");
 	del_curterm(cur_term);
 	if (!can_move)
@@ -270,16 +279,34 @@ static void term_return_stderr(void)
 	term.saved_stderr = -1;
 }
 
-/* How long a lone Esc waits for the rest of a sequence: ESCDELAY, as for other programs with curses. Curses itself stands still
- * meanwhile, so what is longer than TERM_ESC_MS is waited for in ui/terminal/escape. */
 static dur_ms term_esc_ms(void)
 {
 	const char *text = getenv("ESCDELAY");
 	int64_t ms;
 
-	return text && str_to_i64(text, TERM_ESC_MS, TERM_ESC_MAX_MS, &ms) ? ms : TERM_ESC_MS;
+	return text && str_to_i64(text, TERM_ESC_MS, TERM_ESC_MAX_MS, &ms) ? ms : 0;
 }
 
+void term_set_typing(bool is_typing)
+{
+	dur_ms usual = is_typing ? TERM_ESC_TYPING_MS : TERM_ESC_USUAL_MS;
+
+	term.keys.escape.delay = (term.esc_ms ? term.esc_ms : usual) - TERM_ESC_MS;
+}
+
+/* Ctrl-S would freeze the screen, and then look like a dead link. */
+static void term_ignore_flow_control(void)
+{
+	struct termios modes;
+
+	if (tcgetattr(STDIN_FILENO, &modes) < 0)
+		return;
+	modes.c_iflag &= ~(tcflag_t)IXON;
+	tcsetattr(STDIN_FILENO, TCSANOW, &modes);
+	def_prog_mode();
+}
+
+/* Curses sets the modes through standard output, so the capture begins after that. */
 static void term_modes(void)
 {
 	cbreak();
@@ -292,11 +319,13 @@ static void term_modes(void)
 	curs_set(0);
 	leaveok(stdscr, FALSE);
 	scrollok(stdscr, FALSE);
-	term_keys_define(&term.keys, term.mouse, term_esc_ms() - TERM_ESC_MS);
+	term_ignore_flow_control();
+	term_keys_define(term.mouse);
 	if (term.mouse)
 		term_write_text("\033[?1000h\033[?1006h");
 	if (term.pastes)
 		term_write_text("\033[?2004h");
+	output_capture();
 }
 
 static enum canvas_charset term_charset(void)
@@ -319,7 +348,8 @@ bool term_up(const struct options *opt, struct err *err)
 	use_env(FALSE);
 	use_tioctl(TRUE); /* the size from the terminal itself, never from LINES and COLUMNS */
 	term_catch_stop(true); /* before newterm, which would put its own handler there */
-	term.scr = newterm(NULL, stdout, stdin);
+	sigaction(SIGWINCH, &(struct sigaction){ .sa_handler = term_on_resize }, NULL);
+	term.scr = newterm(term.is_unknown ? TERM_FALLBACK : NULL, stdout, stdin);
 	terminfo_forget();
 	if (!term.scr) {
 		term_catch_stop(false);
@@ -328,6 +358,8 @@ bool term_up(const struct options *opt, struct err *err)
 			       TERM_NAME_SHOWN, getenv("TERM"), ws.ws_col, ws.ws_row);
 	}
 	set_escdelay(TERM_ESC_MS);
+	term.esc_ms = term_esc_ms();
+	term_set_typing(false);
 	term.color = term.color && has_colors();
 	term.mouse = term.mouse && term_has("kmous");
 	/* A terminal of another kind than ANSI's would print what asks for it; of that kind, those that don't know it pass it over. */
@@ -356,6 +388,7 @@ void term_down(void)
 		return;
 	if (term.is_up && !term.is_lost)
 		term_endwin();
+	output_abandon();
 	term.is_up = false;
 	exit_on_restore(NULL);
 	term_return_stderr();
@@ -379,7 +412,7 @@ static bool term_fit(void)
 {
 	struct winsize ws;
 
-	if (ioctl(STDOUT_FILENO, TIOCGWINSZ, &ws) < 0 || !ws.ws_row || !ws.ws_col ||
+	if (ioctl(output_terminal_fd(), TIOCGWINSZ, &ws) < 0 || !ws.ws_row || !ws.ws_col ||
 	    (ws.ws_row == LINES && ws.ws_col == COLS))
 		return false;
 	resizeterm(ws.ws_row, ws.ws_col);
@@ -407,6 +440,7 @@ static void term_give_back(void)
 {
 	if (!term.is_up)
 		return;
+	output_release();
 	if (term_is_foreground())
 		term_endwin();
 	else
@@ -415,21 +449,12 @@ static void term_give_back(void)
 	fflush(stdout);
 }
 
-static const char *stop_warning;
-
-void term_set_stop_warning(const char *text)
-{
-	stop_warning = text;
-}
-
 /* A SIGTSTP is pending. */
 static void term_stop(void)
 {
 	struct sigaction stop = { .sa_handler = SIG_DFL }, catch;
 
 	term_give_back();
-	if (stop_warning)
-		fd_write_all(STDOUT_FILENO, stop_warning, strlen(stop_warning));
 	sigemptyset(&stop.sa_mask);
 	sigaction(SIGTSTP, &stop, &catch);
 	term_mask(SIG_UNBLOCK, SIGTSTP, SIGCONT); /* stands still here */
@@ -499,6 +524,8 @@ bool term_next(struct term_event *ev)
 		term_retake();
 	if (!term_is_ours())
 		return false;
+	if (term_fit()) /* getch then returns a KEY_RESIZE */
+		canvas_repaint();
 	if (term.resized) {
 		term.resized = false;
 		ev->key = KEYS_RESIZE;
@@ -534,6 +561,13 @@ void term_size(int *width, int *height)
 		canvas_repaint();
 	*width = COLS;
 	*height = LINES;
+}
+
+const char *term_note(struct arena *ar)
+{
+	if (!term.is_unknown)
+		return NULL;
+	return arena_printf(ar, "TERM=%.*s is unknown on this host, so kafops uses " TERM_FALLBACK ".", TERM_NAME_SHOWN, getenv("TERM"));
 }
 
 bool term_is_ascii(void)

@@ -10,6 +10,7 @@
  * While the terminal is not ours term_is_ours is false, nothing is read and nothing is written.
  *
  * While it is up, standard error is pointed at the log (or nowhere), for libraries that print.
+ * Standard output is captured meanwhile (output.h).
  * The way back is prepared as bytes when the terminal comes up, so that a crash can be survived by write(2) and tcsetattr(3) alone.
  *
  * Thread: UI thread, but for the signal handlers.
@@ -23,6 +24,7 @@
 
 #include "base/units.h"
 
+struct arena;
 struct err;
 struct options;
 
@@ -35,7 +37,7 @@ struct term_event {
 	bool is_behind;      /* read right behind another key, without a wait between: set by who reads (ui/ui) */
 };
 
-/* False with a sentence, the terminal untouched: no terminal, TERM unset or unknown, no cursor addressing. */
+/* False with a sentence, the terminal untouched: no terminal, TERM unset, no cursor addressing. */
 bool term_up(const struct options *opt, struct err *err) __attribute__((warn_unused_result));
 void term_down(void);
 
@@ -50,8 +52,10 @@ bool term_is_lost(void);
 bool term_is_ours(void);
 /* Gives the terminal back and stops the process group, as Ctrl-Z does. */
 void term_suspend(void);
-/* Printed at each stop, where the shell's prompt follows. Static storage; NULL: nothing. */
-void term_set_stop_warning(const char *text);
+/* While Esc would drop typed text, it waits longer for the rest of a sequence. */
+void term_set_typing(bool is_typing);
+/* Says that TERM is unknown, or is NULL. */
+const char *term_note(struct arena *ar);
 
 /* Milliseconds until term_next has something to say without anything to read; -1: never. */
 dur_ms term_wait(void);

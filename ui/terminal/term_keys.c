@@ -43,9 +43,8 @@ static void define_cursor_keys(void)
 	}
 }
 
-void term_keys_define(struct term_keys *tk, bool mouse, dur_ms delay_ms)
+void term_keys_define(bool mouse)
 {
-	tk->escape.delay = delay_ms;
 	define_cursor_keys();
 	if (mouse) {
 		/* In place of curses' own KEY_MOUSE, after which it would wait for the rest. */

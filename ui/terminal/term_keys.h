@@ -21,9 +21,8 @@ struct term_keys {
 	size_t n_bytes;
 };
 
-/* Curses learns what begins a report and a paste. Each time that the terminal is taken. `delay_ms`: after which a lone Esc is a key, beyond
- * what curses waits itself. */
-void term_keys_define(struct term_keys *tk, bool mouse, dur_ms delay_ms);
+/* Curses learns what begins a report and a paste. Each time that the terminal is taken. */
+void term_keys_define(bool mouse);
 /* The next key without waiting; false: there is none now. `ascii`: bytes past ASCII are none. */
 bool term_keys_next(struct term_keys *tk, bool ascii, struct term_event *ev);
 dur_ms term_keys_wait(const struct term_keys *tk); /* as term_wait */

@@ -223,8 +223,9 @@ static struct screen *want_details(struct arrangement *ar)
 {
 	struct screen *list = ar->sc;
 	struct view_target to;
+	bool awaits_rest = ar->st->is_scrolling && list->panes[PANE_SECOND];
 
-	if (list->focus != PANE_SECOND) {
+	if (list->focus != PANE_SECOND && !awaits_rest) {
 		tablewin_sync(&list->tw, screen_table(list), MAX(list->tw.page, 1));
 		if (!screen_target(list, &to))
 			return NULL;

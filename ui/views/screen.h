@@ -55,6 +55,7 @@ struct screens {
 	int width, height;  /* of a screen that has no other panes; 0: unknown */
 	bool is_ascii;
 	bool hides_panes;
+	bool is_scrolling;  /* a key is held, so the details stay until the cursor rests */
 	unsigned n_details; /* counts the details that were opened */
 };
 

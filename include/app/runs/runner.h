@@ -2,10 +2,12 @@
 /*
  * The runs of a cluster, for console and batch. Reads the runs folder, and drives runs: holds their
  * locks, saves their files before each request, and sends through a gate.
+ * With an open launcher, this process drives no run. It holds one only until runner_hand_over.
  */
 #ifndef APP_RUNS_RUNNER_H
 #define APP_RUNS_RUNNER_H
 
+#include "app/runs/launcher.h"
 #include "app/session/operate.h"
 #include "core/run/run_list.h"
 
@@ -21,7 +23,7 @@ dur_ms runner_wait(const struct runner *rn);
 const struct run_list *runner_list(const struct runner *rn);
 /* For the checks before a start or a cancel. Valid until the next call of the runner. */
 struct run_facts runner_facts(struct runner *rn);
-/* True while this process drives a run. */
+/* True while this process holds a run that needs more steps. */
 bool runner_is_busy(const struct runner *rn);
 /* True while a request is unanswered, or an order still needs requests. */
 bool runner_is_sending(const struct runner *rn);
@@ -60,6 +62,26 @@ bool runner_withdraw(struct runner *rn);
 /* Stores the text next to the run file. Returns the path, which is valid as long as the entry. */
 const char *runner_save_report(
 	struct runner *rn, const char *id, const struct strbuf *text, struct err *err);
+
+/* Starts a process for each run that this process holds. After a failure, the run can be resumed.
+ */
+bool runner_hand_over(struct runner *rn, struct err *err);
+/*
+ * Before an exit: waits briefly until the processes of runner_hand_over have taken our orders. With
+ * `interrupts`, it ends them as Ctrl-C ends kafops reassign, and waits for that.
+ */
+void runner_leave_processes(struct runner *rn, bool interrupts);
+/* The user has seen how the run's process has ended. The entries stay valid. */
+void runner_mark_seen(struct runner *rn, const char *id);
+/*
+ * For a process of the launcher. Takes the run at once, and drives it when the cluster is read.
+ * The lock stays until runner_free, so that the report is saved before a console looks for it.
+ */
+const struct run_entry *runner_adopt(
+	struct runner *rn, const struct launch *launch, struct err *err);
+/* Adds a line to the transcript of the adopted run. */
+void runner_note(struct runner *rn, enum severity severity, const char *text);
+
 /* The options in use, also those from variables, with absolute paths. The texts are in `ar`. */
 struct run_options runner_options(const struct options *opt, struct arena *ar);
 

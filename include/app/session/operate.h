@@ -79,6 +79,7 @@ struct operate {
 	bool awaits_step;
 	struct record_who who;
 	struct err no_journal;
+	struct err unwritable; /* the journal, as last checked */
 	struct appraisal ap;
 	uint64_t ap_gen;
 	mono_ms ap_begun;
@@ -88,6 +89,9 @@ struct operate {
 /* Borrows `opt` and `ss` until operate_fini. */
 void operate_init(struct operate *op, const struct options *opt, struct session *ss);
 void operate_fini(struct operate *op);
+/* Checks whether this user may write to the journal. Returns why not, as in `unwritable`, or NULL.
+ */
+const char *operate_check_journal(struct operate *op);
 struct command_facts operate_facts(const struct operate *op);
 void operate_end_appraisal(struct operate *op);
 

@@ -11,7 +11,8 @@ struct loop {
 	void *ctx;
 	/* Reads the keys from `input_fd` before each slice of events. False ends the turn. */
 	bool (*read_keys)(void *ctx);
-	int input_fd; /* -1: none at present */
+	int input_fd;  /* -1: none at present */
+	int output_fd; /* with read_keys: room in it ends the sleep; -1: none at present */
 	/* The time until the next update may come, so that a burst of events costs few updates. */
 	dur_ms (*hold)(void *ctx);
 	/* Ends a turn. `ch` has the changes of the update, and is NULL if the update was held. */
@@ -20,9 +21,7 @@ struct loop {
 
 	int signal; /* that asks for the end; 0: none. It stops the runs */
 	bool has_lost_reader;
-	bool has_more;    /* events are left in the queue */
-	bool has_key;     /* set by read_keys */
-	bool has_yielded; /* the last turn only answered a key */
+	bool has_more; /* events are left in the queue */
 };
 
 /* Sleeps until something is due, at most `wait` (-1: no limit). False if a signal has come, or

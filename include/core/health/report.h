@@ -93,7 +93,7 @@ struct health_report health_report_of(const struct health_input *in, struct aren
 /* False: the data is stale, so the count of this kind is an old one. */
 bool health_is_current(const struct health_report *report, enum health_kind kind);
 
-/* The run is open, and no process drives it. */
+/* The run is open, and needs a person: it is paused or stalled, or has no process. */
 bool health_run_is_unfinished(const struct run_entry *entry);
 /* It has set a rate, and hasn't restored it. */
 bool health_run_throttles(const struct run_entry *entry);

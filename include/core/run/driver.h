@@ -45,6 +45,7 @@ struct driver_status {
 	wall_ms rises_at;        /* of a throttle that has given way, if no group blocks the run */
 	const char *wait_reason; /* why fewer partitions move than `parallel` allows; may be NULL */
 	bool is_measuring;       /* that reason is the wait for the producers' rates */
+	bool is_reading;         /* the process has just started, and takes no order yet */
 	size_t n_unlisted;       /* after driver_leave: moving partitions that may lack an entry */
 };
 

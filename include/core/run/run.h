@@ -231,6 +231,8 @@ const char *run_resume_options(const struct run *run);
 /* A waiting partition whose topic may have been recreated, for all that can be compared; or NULL.
  */
 const struct run_part *run_unidentified(const struct run *run, const struct cluster *cl);
+/* From now on, the run's topics are those that have these names now, unless they differ. */
+void run_adopt_topics(struct run *run, const struct cluster *cl);
 extern const char *const part_state_names[PART_STATES], *const run_mode_names[];
 /* The blocker that the transcript reports as lasting, or NULL. */
 const char *run_noted_blocker(const struct run *run);

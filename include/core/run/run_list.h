@@ -8,12 +8,16 @@
 struct run_entry {
 	const char *id, *path;
 	const char *argument;    /* names the run in a command: the id, or else the path */
-	const char *report_path; /* NULL unless this process has saved the report */
+	const char *report_path; /* NULL unless this process has saved it, or `is_unseen` was set */
 	const struct run *run;   /* NULL: the file can't be read, and `error` says why */
+	/* HELD_BY_US: by this process, or by one that it has started for the run. */
 	enum run_holder { HELD_BY_NONE, HELD_BY_US, HELD_BY_OTHER } held;
 	const char *holder;                 /* "process 4711 on ops1"; NULL: none */
 	const struct driver_status *status; /* NULL unless this process drives or drove the run */
-	bool is_stalled;                    /* the holder is suspended, or doesn't renew its lock */
+	const struct driver_status *posted; /* by another process that drives it; may be NULL */
+	bool is_unseen;      /* this user has detached the run, and no console has shown its end */
+	bool is_interrupted; /* by runner_leave_processes */
+	bool is_stalled;     /* the holder is suspended, or doesn't renew its lock */
 	bool is_withdrawn;   /* our last order, because the holder didn't take it; see `refusal` */
 	bool has_orders;     /* from this process, which the holder hasn't carried out yet */
 	const char *refusal; /* why the holder refused our last order; NULL: it didn't */
@@ -35,6 +39,8 @@ struct run_list {
 
 /* A run's name is its id without date and time. Several runs can have the same name. */
 size_t run_name_length(const char *id);
+/* Of the process that drives the run, whichever that is. May be NULL. */
+const struct driver_status *run_entry_status(const struct run_entry *entry);
 /* The run has named what it waits for, here or in the file of another process. */
 bool run_entry_has_blocker(const struct run_entry *entry);
 /* The open run that moves a partition or will move it, or NULL. `list` may be NULL. */

@@ -33,6 +33,8 @@ const char *journal_remedy(int error);
 
 /* Makes the file, and the folders above it, where they are missing. True: it is on the disk. A record that could not be read back is refused. */
 bool journal_write(const char *path, const struct record *re, struct err *err) __attribute__((warn_unused_result));
+/* Whether this user may write to the journal, or create it. Creates nothing. */
+bool journal_check_rights(const char *path, struct err *err);
 /* Whether the journal has room for a few records. Creates the file, and writes nothing. */
 bool journal_check(const char *path, struct err *err);
 

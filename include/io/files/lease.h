@@ -10,6 +10,7 @@
 #include "base/err.h"
 
 enum { LEASE_RENEW_MS = 10000, LEASE_EXPIRY_MS = 60000, LEASE_HOLDER_MAX = 100 };
+enum { LEASE_NOTICE_MAX = 3968 }; /* the file stays in one block, so a full disk takes it */
 
 /*
  * With `expires_here`, a stopped process on this host loses the lease like one on another host.
@@ -24,5 +25,12 @@ void lease_release(struct lease **pp);
  * suspended, or late with its renewal.
  */
 bool lease_holder(const char *path, char holder[LEASE_HOLDER_MAX]);
+/* The text that lease_holder gives for a process of this host. */
+const char *lease_name_of(long pid, char out[LEASE_HOLDER_MAX]);
+
+/* The holder can post one line for other processes. A failure leaves the previous line. */
+void lease_post(const struct lease *lease, const char *notice);
+/* "": the present holder has posted none. */
+void lease_notice(const char *path, char out[LEASE_NOTICE_MAX]);
 
 #endif

@@ -13,6 +13,7 @@ struct runner *runner_new(const struct options *opt, struct operate *op)
 {
 	struct runner rn = { .opt = opt, .op = op, .ar = arena_new(0) };
 
+	rn.launches = launcher_is_open();
 	rn.list.options = runner_options(opt, rn.ar);
 	return mem_dup(&rn, sizeof(rn));
 }
@@ -32,6 +33,8 @@ void runner_free(struct runner **pp)
 
 	if (rn == NULL)
 		return;
+	if (rn->launches)
+		runner_withdraw(rn);
 	leave_cluster(rn);
 	session_withdraw(rn->op->ss, rn);
 	mem_free(&rn->list.v);
@@ -40,19 +43,23 @@ void runner_free(struct runner **pp)
 	mem_free(pp);
 }
 
+void runner_enter_cluster(struct runner *rn, const char *cluster_id)
+{
+	leave_cluster(rn);
+	folder_open(rn, cluster_id);
+	operate_open_run_gate(rn->op, turn_may_send, rn);
+	if (rn->folder != NULL) /* a batch command prints the first list */
+		folder_scan(rn, rn->opt->command != NULL);
+}
+
 static bool has_folder(struct runner *rn, struct err *err)
 {
 	const char *id = session_cluster(rn->op->ss)->cluster_id;
 
 	if (session_replay(rn->op->ss).is_replay)
 		return err_set(err, ERR_REFUSED, "read-only: this is a recording");
-	if (id != NULL && !str_same(id, rn->cluster_id)) {
-		leave_cluster(rn);
-		folder_open(rn, id);
-		operate_open_run_gate(rn->op, turn_may_send, rn);
-		if (rn->folder != NULL) /* a batch command prints the first list */
-			folder_scan(rn, rn->opt->command != NULL);
-	}
+	if (id != NULL && !str_same(id, rn->cluster_id))
+		runner_enter_cluster(rn, id);
 	if (rn->cluster_id == NULL)
 		return err_set(err, ERR_NOT_FOUND,
 			"runs are stored by cluster id, and the id is unknown. %s",
@@ -82,6 +89,8 @@ static void poll_slot(struct runner *rn, struct run_slot *slot)
 	slot_finish_io(rn, slot, false);
 	if (!rn->is_stopped)
 		orders_poll(rn, slot);
+	if (slot->lease != NULL && slot->driver != NULL)
+		status_post(rn, slot);
 	if (slot->lease != NULL && slot->renewed.ms <= runner_after(rn, -LEASE_RENEW_MS).ms) {
 		slot->renewed = runner_after(rn, 0);
 		lease_renew(slot->lease, NULL); /* the next turn or request acts on a loss */
@@ -123,7 +132,7 @@ static void declare_needs(struct runner *rn)
 	struct need_list needs = { 0 };
 
 	for (size_t i = 0; i < rn->n_slots; i++) {
-		if (rn->slots[i]->lease == NULL)
+		if (!slot_is_driven(rn, rn->slots[i]))
 			continue;
 		run_add_needs(rn->slots[i]->run, &needs);
 		if (rn->slots[i]->driver == NULL)
@@ -138,6 +147,7 @@ static void declare_needs(struct runner *rn)
 bool runner_update(struct runner *rn, const struct changes *ch)
 {
 	if (has_folder(rn, NULL)) {
+		launch_follow_reading(rn);
 		if (may_have_new_run(rn) || runner_until(rn, rn->next_scan) == 0) {
 			rn->next_scan = runner_after(rn, SCAN_MS);
 			folder_scan(rn, false);
@@ -184,7 +194,7 @@ struct run_facts runner_facts(struct runner *rn)
 bool runner_is_busy(const struct runner *rn)
 {
 	for (size_t i = 0; i < rn->n_slots; i++)
-		if (rn->slots[i]->lease != NULL)
+		if (rn->slots[i]->lease != NULL && !rn->slots[i]->is_finished)
 			return true;
 	return false;
 }
@@ -217,7 +227,7 @@ void runner_stop(struct runner *rn)
 	for (size_t i = 0; i < rn->n_slots; i++) {
 		struct run_slot *slot = rn->slots[i];
 
-		slot->is_leaving = slot->lease != NULL && driver_leave(slot->driver);
+		slot->is_leaving = slot_is_driven(rn, slot) && driver_leave(slot->driver);
 		slot->next_step = slot->not_before = runner_after(rn, 0);
 	}
 }
@@ -383,15 +393,12 @@ const char *runner_save_report(
 {
 	struct run_slot *slot = folder_find(rn, id);
 	char path[PATH_MAX];
-	size_t stem;
 
 	if (slot == NULL) {
 		err_set(err, ERR_NOT_FOUND, "run %s no longer exists", id);
 		return NULL;
 	}
-	stem = strlen(slot->path) - (str_ends(slot->path, ".json") ? strlen(".json") : 0);
-	str_printf(path, sizeof(path), "%.*s.report.txt", (int)stem, slot->path);
-	if (!teamfile_save(path, text, err))
+	if (!teamfile_save(slot_sibling(slot, REPORT_SUFFIX, path), text, err))
 		return NULL;
 	if (slot->report_path == NULL)
 		slot->report_path = mem_strdup(path);

@@ -24,6 +24,14 @@ const char *slot_path(const struct run_slot *slot, const char *name, char out[PA
 	return out;
 }
 
+const char *slot_sibling(const struct run_slot *slot, const char *suffix, char out[PATH_MAX])
+{
+	size_t stem = strlen(slot->path) - (str_ends(slot->path, ".json") ? strlen(".json") : 0);
+
+	str_printf(out, PATH_MAX, "%.*s%s", (int)stem, slot->path, suffix);
+	return out;
+}
+
 void slot_list(const struct run_slot *slot, const char *suffix, struct strset *names)
 {
 	struct strset all = { 0 };

@@ -91,6 +91,9 @@ void folder_remove(struct runner *rn, struct run_slot *slot)
 
 	slot_finish_io(rn, slot, true);
 	array_remove(rn->slots, rn->n_slots, at);
+	if (rn->adoption.slot == slot)
+		rn->adoption = (struct adoption){ 0 };
+	status_forget(slot);
 	driver_free(&slot->driver);
 	run_free(&slot->run);
 	while (slot->n_sent > 0)
@@ -116,11 +119,18 @@ void folder_refresh(struct runner *rn, struct run_slot *slot, bool waits)
 	/* The lock first: if it is free, the file is the holder's last version. */
 	bool is_stalled = lease_holder(slot_path(slot, "lock", path), holder);
 
-	rn->has_news |= !str_same(holder, slot->holder) || is_stalled != slot->is_stalled;
+	bool is_other_holder = !str_same(holder, slot->holder);
+
+	rn->has_news |= is_other_holder || is_stalled != slot->is_stalled;
 	slot->is_stalled = is_stalled;
 	memcpy(slot->holder, holder, sizeof(holder));
+	status_refresh(rn, slot);
 	stamp = teamfile_stamp(slot->path);
-	if (teamfile_is_same(stamp, slot->stamp))
+	bool is_same_file = teamfile_is_same(stamp, slot->stamp);
+
+	if (rn->opt->command == NULL && (is_other_holder || !is_same_file))
+		launch_refresh_mark(slot);
+	if (is_same_file)
 		return;
 	rn->has_news = true;
 	rn->turn.settled = runner_after(rn, RUNNER_SETTLE_MS);
@@ -130,7 +140,8 @@ void folder_refresh(struct runner *rn, struct run_slot *slot, bool waits)
 		slot_load(rn, slot);
 	else
 		err_init(&slot->error);
-	slot_finish_io(rn, slot, waits);
+	/* Without its holder, the old version would look like an interrupted run. */
+	slot_finish_io(rn, slot, waits || (is_other_holder && holder[0] == '\0'));
 }
 
 static void read_names(struct runner *rn)

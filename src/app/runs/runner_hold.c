@@ -31,6 +31,7 @@ static bool lock(struct runner *rn, struct run_slot *slot, struct err *err)
 	if (slot->lease == NULL)
 		return false;
 	slot->is_stalled = lease_holder(path, slot->holder);
+	status_forget(slot);
 	slot->renewed = runner_after(rn, 0);
 	/* An earlier holder that wakes up must not complete its save. */
 	slot_list(slot, ".new", &names);
@@ -58,7 +59,7 @@ static void begin_driving(struct runner *rn, struct run_slot *slot)
 	slot->saved_gen = slot->run->gen;
 	slot->driver = driver_new(slot->run);
 	err_init(&slot->error);
-	slot->is_pinned = true;
+	slot->is_pinned = rn->has_news = true;
 	slot->next_step = slot->not_before = runner_after(rn, 0);
 	log_put(LOG_INFO, "runs", "driving run %s", slot->id);
 }
@@ -100,6 +101,7 @@ struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err)
 		slot->saved_gen = run->gen++;
 		if (slot_save_now(rn, slot)) {
 			begin_driving(rn, slot);
+			slot->is_new = true;
 			return slot;
 		}
 		why = slot->error;
@@ -121,12 +123,10 @@ static bool check_open(const struct run_slot *slot, struct err *err)
 	return slot_is_open(slot) || err_set(err, ERR_USAGE, "run %s has already ended", slot->id);
 }
 
-bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err)
+bool hold_lock_open(struct runner *rn, struct run_slot *slot, struct err *err)
 {
 	struct err why = { 0 };
 
-	if (slot->lease != NULL)
-		return true;
 	if (!check_open(slot, err))
 		return false;
 	if (!lock(rn, slot, &why))
@@ -146,7 +146,17 @@ bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err)
 	}
 	slot->run->settings.no_wait = false;
 	begin_driving(rn, slot);
-	operate_close_intents(rn->op, slot->id);
+	return true;
+}
+
+bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err)
+{
+	if (slot->lease != NULL)
+		return true;
+	if (!hold_lock_open(rn, slot, err))
+		return false;
+	if (!rn->launches)
+		operate_close_intents(rn->op, slot->id);
 	return true;
 }
 

@@ -120,12 +120,12 @@ static const char *text_of(const struct err *err)
 	return err->code != ERR_NONE ? err->text : NULL;
 }
 
-static bool is_found_by_id(const struct runner *rn, const struct run_slot *slot)
+const char *slot_argument(const struct runner *rn, const struct run_slot *slot)
 {
 	char usual[PATH_MAX];
 
 	str_printf(usual, sizeof(usual), "%s/%s.json", rn->folder, slot->id);
-	return !rn->has_left_folder && str_same(slot->path, usual);
+	return !rn->has_left_folder && str_same(slot->path, usual) ? slot->id : slot->path;
 }
 
 static struct run_entry entry_of(const struct runner *rn, const struct run_slot *slot)
@@ -133,18 +133,23 @@ static struct run_entry entry_of(const struct runner *rn, const struct run_slot 
 	struct run_entry entry = {
 		.id = slot->id,
 		.path = slot->path,
-		.argument = is_found_by_id(rn, slot) ? slot->id : slot->path,
+		.argument = slot_argument(rn, slot),
 		.report_path = slot->report_path,
 		.run = slot->run,
 		.is_withdrawn = slot->is_withdrawn,
 		.status = slot->driver != NULL ? driver_status(slot->driver) : NULL,
+		.posted = slot->posted_texts != NULL ? &slot->posted : NULL,
+		.is_unseen = slot->is_unseen,
+		.is_interrupted = slot->is_interrupted,
 		.has_orders = slot->n_sent > 0 || slot->is_obeying,
 		.refusal = text_of(&slot->refusal),
 		.error = text_of(&slot->error),
 	};
 
 	if (slot->holder[0] != '\0') {
-		entry.held = slot->lease != NULL ? HELD_BY_US : HELD_BY_OTHER;
+		bool is_ours = slot->lease != NULL || slot_is_launched(slot);
+
+		entry.held = is_ours ? HELD_BY_US : HELD_BY_OTHER;
 		entry.holder = slot->holder;
 		entry.is_stalled = slot->is_stalled;
 	}

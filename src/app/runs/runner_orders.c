@@ -140,6 +140,8 @@ static void take_orders(struct runner *rn, struct run_slot *slot)
 	struct strset names = { 0 };
 	char path[PATH_MAX];
 
+	if (!slot_is_driven(rn, slot))
+		return;
 	slot_list(slot, ".order", &names);
 	for (size_t i = 0; i < names.n; i++) {
 		int pin = teamfile_pin(slot_path(slot, names.v[i], path));
@@ -162,6 +164,12 @@ static void hold_back(struct runner *rn, struct run_slot *slot)
 
 /* ---- the sender ---- */
 
+static void renew_patience(const struct runner *rn, struct run_slot *slot)
+{
+	slot->withdraw_at =
+		runner_after(rn, rn->opt->timeout > 0 ? rn->opt->timeout : ORDER_PATIENCE_MS);
+}
+
 static bool send_orders(struct runner *rn, struct run_slot *slot, const struct run_order *orders,
 	size_t n, struct err *err)
 {
@@ -179,9 +187,14 @@ static bool send_orders(struct runner *rn, struct run_slot *slot, const struct r
 	if (!is_ok)
 		return folder_fail(&why, err);
 	*array_push(slot->sent, slot->n_sent, slot->cap_sent) = mem_strdup(path);
-	slot->withdraw_at =
-		runner_after(rn, rn->opt->timeout > 0 ? rn->opt->timeout : ORDER_PATIENCE_MS);
+	renew_patience(rn, slot);
 	return true;
+}
+
+/* These orders accept risks, and only the driver's memory records that. */
+static bool needs_its_driver(const struct run_order *order)
+{
+	return order->verb == ORDER_CONTINUE || order->verb == ORDER_SAME_TOPICS;
 }
 
 bool orders_give(struct runner *rn, struct run_slot *slot, const struct run_order *orders, size_t n,
@@ -201,6 +214,8 @@ bool orders_give(struct runner *rn, struct run_slot *slot, const struct run_orde
 					       : err_copy(err, &why);
 	if (!lease_renew(slot->lease, err))
 		return false;
+	if (rn->launches && (needs_its_driver(&orders[0]) || slot->n_sent > 0))
+		return send_orders(rn, slot, orders, n, err);
 	take_orders(rn, slot); /* they are older */
 	for (size_t i = 0; i < n; i++)
 		n_taken += obey(rn, slot, &orders[i], err);
@@ -269,14 +284,19 @@ bool orders_withdraw(struct runner *rn, struct run_slot *slot)
 
 void orders_poll(struct runner *rn, struct run_slot *slot)
 {
-	if (slot->lease != NULL)
-		take_orders(rn, slot);
+	take_orders(rn, slot);
 	if (slot->n_sent == 0)
 		return;
 	take_answers(rn, slot);
-	if (slot->n_sent > 0 && slot->holder[0] == '\0')
+	if (slot->posted_texts != NULL && slot->posted.is_reading && !slot->is_stalled)
+		renew_patience(rn, slot);
+	bool is_late = runner_until(rn, slot->withdraw_at) == 0;
+	/* A process that keeps ending before it takes the order must not be started forever. */
+	bool may_take_over = !is_late || !rn->launches;
+
+	if (slot->n_sent > 0 && slot->holder[0] == '\0' && may_take_over)
 		take_over(rn, slot);
-	else if (runner_until(rn, slot->withdraw_at) == 0)
+	else if (is_late)
 		orders_withdraw(rn, slot);
 	folder_refresh(rn, slot, slot->n_sent == 0);
 }

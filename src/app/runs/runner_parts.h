@@ -15,6 +15,8 @@
 /* We allow ZooKeeper this time to report the changes of another run. */
 enum { RUNNER_SETTLE_MS = 100 };
 
+#define REPORT_SUFFIX ".report.txt"
+
 /* A run file, and what this process does with it. */
 struct run_slot {
 	char *id, *path, *report_path;
@@ -41,6 +43,22 @@ struct run_slot {
 	bool is_obeying; /* our own driver has taken an order, and still has requests to send */
 	bool is_leaving; /* after runner_stop: the driver still sets its last throttle */
 	struct err refusal;
+
+	char *notice; /* of the lease, as last posted or read; may be NULL */
+	struct driver_status posted;
+	json_t *posted_texts; /* NULL: the holder has posted no status */
+
+	long launched_pid; /* of the last process that we have started for the run; 0: none */
+	bool is_new;       /* no process has driven the run yet */
+	bool is_finished;  /* the adopted run's driver has nothing more to do */
+	bool is_unseen, is_interrupted; /* as in struct run_entry */
+};
+
+/* The one run of a process that the launcher has started. */
+struct adoption {
+	struct run_slot *slot; /* NULL: this isn't such a process */
+	bool is_reading;       /* the first reading of the cluster isn't over */
+	mono_ms late_at;
 };
 
 /* One step of one run. The runs of a cluster take turns, also between processes. */
@@ -76,6 +94,8 @@ struct runner {
 	mono_ms next_scan, next_poll;
 	uint64_t open_runs; /* a hash of what the model knows about them */
 	bool has_news, is_stopped;
+	bool launches; /* other processes drive the runs */
+	struct adoption adoption;
 };
 
 static inline mono_ms runner_after(const struct runner *rn, dur_ms wait)
@@ -96,8 +116,20 @@ static inline bool slot_is_open(const struct run_slot *slot)
 	return slot->run != NULL && slot->run->ended_at.ms == 0;
 }
 
+/* Steps and orders are for this process, and it can take them now. */
+static inline bool slot_is_driven(const struct runner *rn, const struct run_slot *slot)
+{
+	return slot->lease != NULL && !slot->is_finished && !rn->launches &&
+		!rn->adoption.is_reading;
+}
+
+/* runner.c */
+void runner_enter_cluster(struct runner *rn, const char *cluster_id);
+
 /* runner_file.c. The path of `name` in the run's work folder; with NULL, that of the folder. */
 const char *slot_path(const struct run_slot *slot, const char *name, char out[PATH_MAX]);
+/* The path of the run file, with another suffix. */
+const char *slot_sibling(const struct run_slot *slot, const char *suffix, char out[PATH_MAX]);
 /* The files there that kafops has made: digits and dashes, then `suffix`. */
 void slot_list(const struct run_slot *slot, const char *suffix, struct strset *names);
 struct run *runfile_read(const char *path, const char *cluster_id, struct err *err);
@@ -126,6 +158,8 @@ void folder_refresh(struct runner *rn, struct run_slot *slot, bool waits);
 
 /* runner_list.c. Rebuilds the list. Returns the entry of `wanted`, which may be NULL. */
 const struct run_entry *runner_publish(struct runner *rn, const struct run_slot *wanted);
+/* Names the run for slot_named in another process. */
+const char *slot_argument(const struct runner *rn, const struct run_slot *slot);
 
 /* runner_find.c. Like runner_find. The slot has a run. */
 struct run_slot *slot_named(struct runner *rn, const char *name, struct err *err);
@@ -136,6 +170,8 @@ struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err);
 bool hold_check_journal(struct err *err);
 /* ERR_REFUSED: another process holds the run. */
 bool hold_take(struct runner *rn, struct run_slot *slot, struct err *err);
+/* The same for a slot without a lease, and without closing the run's intents in the journal. */
+bool hold_lock_open(struct runner *rn, struct run_slot *slot, struct err *err);
 /* Not during the slot's turn. */
 void hold_release(struct runner *rn, struct run_slot *slot);
 /* Like hold_release, but forgets what isn't saved. */
@@ -160,5 +196,15 @@ bool orders_withdraw(struct runner *rn, struct run_slot *slot);
 /* A new reference to the list of orders, or NULL. */
 json_t *orders_read_file(const char *path, struct err *err);
 bool orders_read_one(const json_t *item, struct run_order *order, struct err *err);
+
+/* runner_status.c */
+void status_post(const struct runner *rn, struct run_slot *slot);
+void status_refresh(struct runner *rn, struct run_slot *slot);
+void status_forget(struct run_slot *slot);
+
+/* runner_launch.c. True: the holder is a process that we have started. */
+bool slot_is_launched(const struct run_slot *slot);
+void launch_refresh_mark(struct run_slot *slot);
+void launch_follow_reading(struct runner *rn);
 
 #endif

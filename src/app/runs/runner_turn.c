@@ -60,7 +60,8 @@ static struct run_slot *next_slot(const struct runner *rn)
 	struct run_slot *next = NULL;
 
 	for (size_t i = 0; i < rn->n_slots; i++)
-		if (rn->slots[i]->lease != NULL && (!rn->is_stopped || rn->slots[i]->is_leaving) &&
+		if (slot_is_driven(rn, rn->slots[i]) &&
+			(!rn->is_stopped || rn->slots[i]->is_leaving) &&
 			(next == NULL || due_at(rn->slots[i]).ms < due_at(next).ms))
 			next = rn->slots[i];
 	return next;
@@ -184,7 +185,11 @@ static void after_save(struct runner *rn, struct run_slot *slot)
 
 	if (rn->turn.cm == NULL) {
 		end_turn(rn, is_saved ? GAP_MS : STEP_MS);
-		if (is_saved && driver_status(slot->driver)->phase >= DRIVER_SUBMITTED)
+		bool is_over = is_saved && driver_status(slot->driver)->phase >= DRIVER_SUBMITTED;
+
+		if (is_over && rn->adoption.slot == slot)
+			slot->is_finished = true;
+		else if (is_over)
 			hold_release(rn, slot);
 	} else if (rn->is_stopped && !rn->turn.is_leaving) {
 		end_command(rn, rn->turn.cm, 0, "kafops exited");

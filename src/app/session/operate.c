@@ -30,6 +30,25 @@ static bool write_record(void *ctx, const struct record *re, struct err *err)
 	return journal_default_path(path, err) && journal_write(path, re, err);
 }
 
+const char *operate_check_journal(struct operate *op)
+{
+	char path[JOURNAL_PATH_MAX];
+
+	err_init(&op->unwritable);
+	if (session_port(op->ss) == NULL)
+		return NULL;
+	if (journal_default_path(path, &op->unwritable) &&
+		journal_check_rights(path, &op->unwritable))
+		return NULL;
+	err_wrap(&op->unwritable, "Changes are disabled");
+	return op->unwritable.text;
+}
+
+static const char *journal_obstacle(void *ctx)
+{
+	return operate_check_journal(ctx);
+}
+
 static const struct intents *get_index(void *ctx, struct err *err)
 {
 	return audit_index(((struct operate *)ctx)->journal, err);
@@ -70,6 +89,8 @@ void operate_init(struct operate *op, const struct options *opt, struct session 
 	} else {
 		gate.no_journal = op->no_journal.text;
 	}
+	if (opt->command == NULL) /* so that the operator types no confirmation in vain */
+		gate.journal_obstacle = journal_obstacle;
 	gate.waits_for_quota = opt->wait || opt->command == NULL; /* the console always waits */
 	gate.zookeeper = session_zookeeper(ss)[0] != '\0' ? session_zookeeper(ss) : NULL;
 	if (getrandom(&gate.seed, sizeof(gate.seed), GRND_NONBLOCK) != sizeof(gate.seed))

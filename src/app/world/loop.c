@@ -11,16 +11,11 @@
 #include "app/exit.h"
 #include "app/session/session.h"
 
-enum { FD_SIGNALS, FD_SESSION, FD_INPUT, FD_OUTPUT, FD_ERRORS, FDS };
+enum { FD_SIGNALS, FD_SESSION, FD_INPUT, FD_SCREEN, FD_OUTPUT, FD_ERRORS, FDS };
 
 static dur_ms hold_time(const struct loop *loop)
 {
 	return loop->hold ? loop->hold(loop->ctx) : 0;
-}
-
-static bool is_driving(const struct world *world)
-{
-	return world->runner && runner_is_busy(world->runner);
 }
 
 /* A console blocks the terminal's signals. It gets them only here, so it never sleeps on one. */
@@ -41,12 +36,12 @@ static void sleep_for(struct loop *loop, dur_ms wait)
 {
 	const struct world *world = loop->world;
 	dur_ms due = world_wait(world), held = hold_time(loop);
-	/* While an update is held, only a run needs new events at once. */
-	bool ignores_events = due == 0 && held > 0 && !is_driving(world);
+	bool ignores_events = due == 0 && held > 0;
 	/* A pipe without a reader reports an error, whatever the events are. */
 	struct pollfd fds[FDS] = { [FD_SIGNALS] = { exit_fd(), POLLIN, 0 },
 		[FD_SESSION] = { ignores_events ? -1 : session_fd(world->ss), POLLIN, 0 },
 		[FD_INPUT] = { loop->read_keys ? loop->input_fd : -1, POLLIN, 0 },
+		[FD_SCREEN] = { loop->read_keys ? loop->output_fd : -1, POLLOUT, 0 },
 		[FD_OUTPUT] = { .fd = STDOUT_FILENO },
 		[FD_ERRORS] = { .fd = STDERR_FILENO } };
 
@@ -86,13 +81,7 @@ bool loop_turn(struct loop *loop, dur_ms wait)
 	if (loop->read_keys && (loop->signal || !loop->read_keys(loop->ctx)))
 		return false;
 	session_tick(world->ss); /* a key may take a while, or move a replay */
-	/* A step of a run waits for the disk. A key comes first, but not twice in a row. */
-	loop->has_yielded = loop->has_key && !loop->has_yielded && is_driving(world);
-	loop->has_key = false;
-	if (loop->has_yielded)
-		loop->has_more = true;
-	else
-		drain_and_drive(loop);
+	drain_and_drive(loop);
 	is_held = hold_time(loop) > 0;
 	if (!is_held)
 		world_update(world);

@@ -55,6 +55,7 @@ static const struct {
 	{ OPT_ACCEPT, STARTING },
 	{ OPT_NO_ELECT, STARTING },
 	{ OPT_NO_WAIT, STARTING },
+	{ OPT_DETACH, STARTING | 1U << RESUME },
 	{ OPT_ANY_LOG_DIR, STARTING | 1U << REPORT },
 	{ OPT_LOG_DIR_SIZE, STARTING },
 	{ OPT_MAX_FILL, STARTING },
@@ -94,6 +95,12 @@ static const char *usage_error(const struct options *opt, enum mode_id mode)
 		return "which plan? Add --reassignment-json-file FILE";
 	if (mode == CANCEL && opt->run && opt->plan_file)
 		return "use either --cancel RUN or --cancel --reassignment-json-file FILE";
+	if (opt->detaches && (opt->no_wait || opt->value[OPT_FOR]))
+		return "--detach drives the run to its end, so it doesn't work with --no-wait or "
+		       "--for";
+	if (opt->detaches && launcher_ends_with_us())
+		return "kafops is the container's first process, so a detached run would end with "
+		       "it. Remove --detach";
 	if (n_verbs > 1)
 		return "use only one of --pause, --continue, --stop and --close";
 	if (mode == CONTROL && n_verbs == 0 && !opt->value[OPT_THROTTLE] &&

@@ -72,7 +72,7 @@ void reassign_leave(struct reassign *re, const struct run_entry *entry);
 /* Says what is left of each run that no process drives, and how to finish it. */
 void reassign_note_open_runs(struct reassign *re);
 int reassign_status(const struct run *run, enum driver_phase phase);
-/* Drives a run to its end, and makes the answer. */
+/* Drives a run to its end, or with --detach hands it over, and makes the answer. */
 int reassign_follow(struct reassign *re, const char *id);
 
 /* reassign_line.c: the progress line on standard error. */

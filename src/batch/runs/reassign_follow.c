@@ -376,8 +376,45 @@ static bool is_idle(const struct reassign *re)
 	return !runner_is_busy(re->runner);
 }
 
+static bool awaits_orders(const struct reassign *re, const char *id)
+{
+	const struct run_entry *entry = run_entry_named(runner_list(re->runner), id);
+
+	return entry && entry->has_orders && entry->held == HELD_BY_US;
+}
+
+static int detach(struct reassign *re, const char *id)
+{
+	struct err err = { 0 };
+	bool is_driven = runner_hand_over(re->runner, &err);
+
+	while (awaits_orders(re, id) && batch_wait(re->job, BATCH_NO_DEADLINE, TURN_MS))
+		is_driven = runner_hand_over(re->runner, &err);
+	runner_withdraw(re->runner);
+	const struct run_entry *entry = reassign_find(re, id);
+
+	if (!entry)
+		return EXIT_FAILED;
+	reassign_add_run(re, entry->run);
+	if (!is_driven || entry->refusal)
+		warn_aloud(re, is_driven ? entry->refusal : err.text);
+	if (entry->holder) {
+		batch_note(re->job, "Run %s continues in %s.", id, entry->holder);
+		batch_note(
+			re->job, "To watch it: %s", reassign_other_command(re, "reassign --runs"));
+		batch_note(
+			re->job, "To stop it: %s --stop", reassign_command(re, "--control", entry));
+	} else if (run_entry_is_open(entry)) {
+		warn_open(re, entry);
+		return is_driven ? EXIT_SOME_FAILED : EXIT_FAILED;
+	}
+	return entry->refusal ? EXIT_SOME_FAILED : EXIT_DONE;
+}
+
 int reassign_follow(struct reassign *re, const char *id)
 {
+	if (re->opt->detaches)
+		return detach(re, id);
 	int status = reassign_wait(re, is_idle);
 	const struct run_entry *entry = reassign_find(re, id);
 

@@ -138,8 +138,9 @@ static void find_deletions(struct survey *su)
 
 bool health_run_is_unfinished(const struct run_entry *entry)
 {
-	return entry->run && entry->run->ended_at.ms == 0 &&
-		(entry->held == HELD_BY_NONE || entry->is_stalled);
+	if (!entry->run || entry->run->ended_at.ms != 0)
+		return false;
+	return entry->held == HELD_BY_NONE || entry->is_stalled || entry->run->mode == RUN_PAUSED;
 }
 
 bool health_run_throttles(const struct run_entry *entry)
@@ -160,8 +161,9 @@ static void find_runs(struct survey *su)
 
 		if (health_run_is_unfinished(entry))
 			add(su, HEALTH_RUN_UNFINISHED, 1,
-				arena_printf(su->ar, "run %.*s is unfinished%s",
+				arena_printf(su->ar, "run %.*s is %s%s",
 					(int)run_name_length(entry->id), entry->id,
+					entry->held && !entry->is_stalled ? "paused" : "unfinished",
 					health_run_throttles(entry) ? ", and its throttles are set"
 								    : ""));
 	}

@@ -319,7 +319,7 @@ static void add_run(struct tally *ta, const struct run_entry *entry)
 		(entry->held == HELD_BY_NONE ? has_waiting : run->lag_throttle > 0);
 	ta->is_on_hold |= is_waiting(entry, ta->now);
 	ta->pr.has_all_times &= !(has_waiting && run_entry_has_blocker(entry));
-	ta->is_blocked |= entry->status && entry->status->has_closed_gate;
+	ta->is_blocked |= run_entry_status(entry) && run_entry_status(entry)->has_closed_gate;
 	ta->n_runs++;
 }
 

@@ -227,6 +227,17 @@ const struct run_part *run_unidentified(const struct run *run, const struct clus
 	return NULL;
 }
 
+void run_adopt_topics(struct run *run, const struct cluster *cl)
+{
+	for (size_t i = 0; i < run->n_parts; i++) {
+		const struct topic *tp = cluster_topic_find(cl, run->parts[i].target.topic);
+
+		if (tp && !identity_is_comparable(&tp->identity, &run->parts[i].identity))
+			identity_adopt(&run->parts[i].identity, &tp->identity);
+	}
+	run->is_unconfirmed = false;
+}
+
 struct plan *run_inverse(const struct run *run, const struct cluster *cl)
 {
 	const struct topic *reported = NULL;

@@ -13,10 +13,17 @@ size_t run_name_length(const char *id)
 	return len > stamp && str_starts(id + len - stamp, "-2") ? len - stamp : len;
 }
 
+const struct driver_status *run_entry_status(const struct run_entry *entry)
+{
+	return entry->posted ? entry->posted : entry->status;
+}
+
 bool run_entry_has_blocker(const struct run_entry *entry)
 {
-	if (entry->status)
-		return entry->status->blocker != NULL;
+	const struct driver_status *status = run_entry_status(entry);
+
+	if (status)
+		return status->blocker != NULL;
 	return run_noted_blocker(entry->run) != NULL;
 }
 

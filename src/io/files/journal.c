@@ -101,6 +101,20 @@ static bool append(int fd, const char *path, const struct strbuf *line, struct e
 	return fail(path, error, err);
 }
 
+bool journal_check_rights(const char *path, struct err *err)
+{
+	char existing[JOURNAL_PATH_MAX], *slash;
+
+	str_printf(existing, sizeof(existing), "%s", path);
+	while (access(existing, W_OK) != 0) {
+		slash = strrchr(existing, '/');
+		if (errno != ENOENT || !slash || str_same(existing, "/"))
+			return fail(path, errno, err);
+		slash[slash == existing ? 1 : 0] = '\0';
+	}
+	return true;
+}
+
 /* Reserves the room, because the count of free blocks shows no quota. */
 bool journal_check(const char *path, struct err *err)
 {

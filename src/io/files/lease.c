@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The lock file has one line, "PID TOKEN HOST", and its mtime is the last renewal. The kernel's
- * lock on byte 0 guards each change. The holder also keeps byte TOKEN locked, which shows that it
- * is alive: a process id can't, because of zombies, containers and reuse.
+ * The lock file begins with the line "PID TOKEN HOST", and its mtime is the last renewal. The
+ * kernel's lock on byte 0 guards each change. The holder also keeps byte TOKEN locked, which shows
+ * that it is alive: a process id can't, because of zombies, containers and reuse. A second line,
+ * "TOKEN NOTICE", may follow.
  */
 #include "io/files/lease.h"
 
@@ -15,12 +16,15 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/fd.h"
 #include "base/mem.h"
 #include "io/clock.h"
 #include "io/files/teamfile.h"
 
 enum { LINE_BYTES = 128, HOST_BYTES = 65, GUARD_WAIT_MS = 200, LATE_MS = 2 * LEASE_RENEW_MS };
 enum { OPEN_FLAGS = O_NOCTTY | O_NONBLOCK };
+
+#define HOLDER_FORMAT "process %ld on %s"
 
 struct lease_claim {
 	long pid, token; /* token 0: there is no claim */
@@ -103,7 +107,15 @@ static bool is_free(int fd, const char *path, bool expires_here, struct err *err
 		return true;
 	if ((expires_here || !is_here) && is_older(fd, path, LEASE_EXPIRY_MS))
 		return true;
-	return err_set(err, ERR_REFUSED, "process %ld on %s", claim.pid, claim.host);
+	return err_set(err, ERR_REFUSED, HOLDER_FORMAT, claim.pid, claim.host);
+}
+
+const char *lease_name_of(long pid, char out[LEASE_HOLDER_MAX])
+{
+	char host[HOST_BYTES];
+
+	str_printf(out, LEASE_HOLDER_MAX, HOLDER_FORMAT, pid, this_host(host));
+	return out;
 }
 
 static bool is_suspended(struct lease_claim claim)
@@ -238,4 +250,30 @@ void lease_release(struct lease **pp)
 	close((*pp)->fd);
 	mem_free(&(*pp)->path);
 	mem_free(pp);
+}
+
+void lease_post(const struct lease *lease, const char *notice)
+{
+	SCOPED_STRBUF(line);
+
+	strbuf_printf(&line, "%ld %s\n", lease->token, notice);
+	bool is_ours = read_claim(lease->fd).token == lease->token;
+
+	if (is_ours && line.len < LEASE_NOTICE_MAX && lseek(lease->fd, LINE_BYTES, SEEK_SET) >= 0)
+		fd_write_all(lease->fd, line.s, line.len);
+}
+
+void lease_notice(const char *path, char out[LEASE_NOTICE_MAX])
+{
+	int fd = teamfile_open(path, O_RDONLY | OPEN_FLAGS);
+	char line[LEASE_NOTICE_MAX] = "", *rest = line;
+
+	out[0] = '\0';
+	if (fd < 0)
+		return;
+	bool is_read = pread(fd, line, sizeof(line) - 1, LINE_BYTES) > 0;
+
+	if (is_read && strtol(line, &rest, 10) == read_claim(fd).token && *rest == ' ')
+		str_printf(out, LEASE_NOTICE_MAX, "%.*s", (int)strcspn(rest + 1, "\n"), rest + 1);
+	close(fd);
 }

@@ -364,7 +364,7 @@ static bool follow_moves(const struct loss *lo, struct lost_step *step, struct m
 	step->arg = arena_strdup(lo->ar, moves.run->id);
 	if (health_run_is_unfinished(moves.run)) {
 		step->state = LOST_OPEN;
-		step->help = "No process drives the run. {Open} to open it, and resume it there.";
+		step->help = "The run waits for you. {Open} to open it, and resume it there.";
 	}
 	return true;
 }

@@ -393,12 +393,11 @@ static void describe_run(struct view *view, const struct run_entry *entry)
 	} else {
 		view_append(view, "; throttle %s", run_throttle_text(entry->run, ar));
 	}
-	if (!problem && entry->status)
-		problem = entry->status->blocker;
+	if (!problem && run_entry_status(entry))
+		problem = run_entry_status(entry)->blocker;
 	/* The key that resumes works only on a move of this run. */
 	if (!problem && entry->run->mode == RUN_PAUSED)
-		problem = view_advice(
-			view, "A paused run doesn't finish without kafops. {Plan} to resume it.");
+		problem = view_advice(view, "A paused run doesn't finish. {Plan} to resume it.");
 	if (problem)
 		view_line(view, CELL_DEGRADED, "%s", problem);
 }

@@ -88,7 +88,7 @@ struct cell run_entry_state(const struct run_entry *entry)
 		return cell_of(CELL_BUSY, run_mode_names[run->mode]);
 	if (entry->error || run_entry_has_blocker(entry))
 		return cell_of(CELL_DEGRADED, "waiting");
-	if (entry->status && entry->status->phase == DRIVER_VERIFYING)
+	if (run_entry_status(entry) && run_entry_status(entry)->phase == DRIVER_VERIFYING)
 		return cell_of(CELL_BUSY, "verifying");
 	return cell_of(CELL_BUSY, "running");
 }
@@ -289,6 +289,7 @@ const char *run_give_way_text(const struct run_entry *entry, wall_ms now, struct
 			n_pattern, limit, limit + n_pattern + 1);
 	/* A timetable can be lower still. */
 	bool is_limiting = run->lag_throttle && run->lag_throttle <= run_throttle_now(run);
+	const struct driver_status *status = run_entry_status(entry);
 
 	if (is_limiting)
 		strbuf_printf(&text, " The throttle is limited to %s.",
@@ -299,9 +300,9 @@ const char *run_give_way_text(const struct run_entry *entry, wall_ms now, struct
 			"kafops ignores the group.",
 			worst->failure ? "stays" : "halves while the copies can still finish",
 			UNITS_DUR(LAG_PATIENCE_MS));
-	else if (is_limiting && entry->status && entry->status->rises_at.ms > now.ms)
+	else if (is_limiting && status && status->rises_at.ms > now.ms)
 		strbuf_printf(&text, " That doubles in %s.",
-			UNITS_DUR(entry->status->rises_at.ms - now.ms + 999));
+			UNITS_DUR(status->rises_at.ms - now.ms + 999));
 	else if (is_limiting)
 		strbuf_put(&text, " That doubles in steps.");
 	return strbuf_to_arena(&text, ar);

@@ -39,7 +39,7 @@ static const char *wait_of_move(const struct move *mv, struct arena *ar)
 
 static const char *wait_of_driver(const struct run_entry *entry)
 {
-	const struct driver_status *status = entry->status;
+	const struct driver_status *status = run_entry_status(entry);
 	const struct run *run = entry->run;
 
 	if (run->mode == RUN_PAUSED || entry->held == HELD_BY_NONE)

@@ -20,16 +20,16 @@ enum { MOVE_ROWS_MIN = 4 };
 static const char *next_text(
 	struct view *view, const struct run_entry *entry, const char *after_stuck)
 {
+	const struct driver_status *status = run_entry_status(entry);
 	const struct run *run = entry->run;
 
 	if (entry->is_stalled)
 		return run_stalled_text(entry, view->page.text);
-	if (entry->status && entry->status->has_full_dir)
+	if (status && status->has_full_dir)
 		return "{Cancel-full} to cancel the copies into the full disk, or free space and "
-		       "{resume} to resume.";
+		       "{resume} to resume. Otherwise kafops cancels the copies within a minute.";
 	if (run->mode == RUN_PAUSED)
-		return "{Resume} to resume. A paused run doesn't finish without kafops, and "
-		       "stays paused after you quit.";
+		return "{Resume} to resume. The run stays paused after you quit.";
 	if (entry->held == HELD_BY_NONE)
 		return run_keys_text(run, view->cl, view->page.text);
 	if (run->mode == RUN_CANCELLING)
@@ -42,10 +42,10 @@ static const char *next_text(
 	if (run_needs_continue(run))
 		return "The run stops after the moving partitions. {Throttle} to set the throttle "
 		       "again and retry, or {resume} to resume at your own risk.";
-	if (entry->status && entry->status->has_closed_gate)
+	if (status && status->has_closed_gate)
 		return "The run resumes by itself when this is resolved. {Resume} to resume "
 		       "anyway.";
-	if (entry->status && entry->status->blocker)
+	if (status && status->blocker)
 		return "The run resumes by itself when this is resolved.";
 	return after_stuck;
 }
@@ -132,12 +132,12 @@ static void put_advice(struct view *view, const struct run_entry *entry, const s
 	const struct run *run = entry->run;
 	struct page *pg = &view->page;
 	bool is_paused = run->mode == RUN_PAUSED;
+	const struct driver_status *status = run_entry_status(entry);
 	const char *after_stuck = NULL;
 
-	if (entry->status && !entry->status->is_giving_way &&
-		(!is_paused || entry->status->has_full_dir))
-		page_text(pg, "WHY", entry->status->blocker, CELL_DEGRADED);
-	if (!entry->status && entry->held == HELD_BY_OTHER && !is_paused)
+	if (status && !status->is_giving_way && (!is_paused || status->has_full_dir))
+		page_text(pg, "WHY", status->blocker, CELL_DEGRADED);
+	if (!status && entry->held == HELD_BY_OTHER && !is_paused)
 		page_text(pg, "WHY", run_noted_blocker(run), CELL_DEGRADED);
 	if (run->is_cancelled_elsewhere && run->mode == RUN_STOPPING)
 		page_text(
@@ -223,9 +223,13 @@ static struct run_lanes put_open(struct view *view, const struct run_entry *entr
 	put_progress(view, entry, &pr, run_wait_text(entry, own, pg->text));
 	if (pg->n_rows > 0 && lanes.n > 0)
 		page_gap(pg);
-	for (size_t i = 0; entry->status && i < lanes.n; i++)
-		if (entry->status->is_measuring || (lanes.v[i].has_work && !lanes.v[i].has_started))
-			wait_reason = entry->status->wait_reason;
+	const struct driver_status *status = run_entry_status(entry);
+
+	if (status && status->is_reading)
+		wait_reason = status->wait_reason;
+	for (size_t i = 0; status && i < lanes.n; i++)
+		if (status->is_measuring || (lanes.v[i].has_work && !lanes.v[i].has_started))
+			wait_reason = status->wait_reason;
 	lanes = run_put_lanes(view, entry->run, lanes, room_of(view) - MOVE_ROWS_MIN);
 	page_text(pg, "", wait_reason, CELL_DIM);
 	run_put_moves(view, own, room_of(view));
@@ -307,10 +311,7 @@ static void put_log(struct view *view, const struct run_entry *entry)
 	page_printf(pg, "", CELL_DIM, "Run %s, by %s on %s.", entry->id,
 		run->user ? run->user : "?", run->host ? run->host : "?");
 	if (run_entry_is_open(entry))
-		page_printf(pg, "", CELL_DIM, "%sPress 7 to make another plan.",
-			entry->held == HELD_BY_US && run->mode != RUN_PAUSED
-				? "You can quit at any time. "
-				: "");
+		page_text(pg, "", "Press 7 to make another plan.", CELL_DIM);
 }
 
 static void put_state(struct view *view, const struct run_entry *entry)

@@ -43,7 +43,7 @@ static struct value get_driver(const struct item *it)
 {
 	if (entry(it)->held == HELD_BY_NONE)
 		return value_none(true);
-	return value_text(entry(it)->held == HELD_BY_US ? "this console" : entry(it)->holder);
+	return value_text(entry(it)->holder);
 }
 
 enum { TEXT = FIELD_BY_TEXT | FIELD_SEARCH };

@@ -263,6 +263,8 @@ static void put_confirmation(struct view *view, bool has_errors)
 	if (run_form->run && !has_errors)
 		page_printf(pg, "", CELL_HEADING, "This starts a run of %s in cluster %s.",
 			view_counted(view, run_form->run->n_parts, "partition"), run_form->cluster);
+	if (run_form->run && !has_errors)
+		page_text(pg, "", run_form->lifetime, CELL_NORMAL);
 	put_text(view, true,
 		(struct form_field){ .id = TEXT_CONFIRM,
 			.label = "Confirm",

@@ -215,9 +215,9 @@ static void groups_in_trouble_are_counted_only_while_that_is_recent(void **state
 
 	flow_group(fl, "billing")->stuck = 1;
 	flow_watch(fl, 120);
-	status_groups(fixture_cluster(fl->fx), fixture_now(fl->fx), out);
+	status_groups(fixture_cluster(fl->fx), fixture_now(fl->fx), out, (char[STATUS_WORD_MAX]){ 0 });
 	assert_string_equal(out, "1 group in trouble");
-	status_groups(fixture_cluster(fl->fx), (wall_ms){ fixture_now(fl->fx).ms + 600000 }, out);
+	status_groups(fixture_cluster(fl->fx), (wall_ms){ fixture_now(fl->fx).ms + 600000 }, out, (char[STATUS_WORD_MAX]){ 0 });
 	assert_string_equal(out, "");
 	flow_free(&fl);
 }

@@ -642,7 +642,7 @@ static void a_move_names_its_run(void **state)
 	start_run();
 	assert_shows(&move_list, "Run drain-1, running: 0 of 2 done, 1 moving; throttle 12 MiB/s");
 	assert_shows(&move_page, "STARTED run drain-1 (running), by oncall on ops1");
-	assert_shows(&runs_list, "this console");
+	assert_shows(&runs_list, "drain-1 running");
 }
 
 static void a_finished_move_leaves_the_list_with_its_run(void **state)
@@ -1010,12 +1010,12 @@ static void totals_with_a_stuck_move_have_no_time_left(void **state)
 static void a_run_says_what_it_needs(void **state)
 {
 	start_run();
-	assert_shows(&progress_page, "You can quit at any time");
+	assert_shows(&progress_page, "Press 7 to make another plan");
 	status.blocker = "Broker 7 is down.";
 	assert_shows(&progress_page, "WHY Broker 7 is down.");
 	assert_shows(&move_list, "Broker 7 is down.");
 	run->mode = RUN_PAUSED;
-	assert_shows(&progress_page, "doesn't finish without kafops");
+	assert_shows(&progress_page, "stays paused after you quit");
 	status.has_full_dir = true;
 	assert_shows(&progress_page, "cancel-full to cancel");
 	run->mode = RUN_ACTIVE;

@@ -41,8 +41,8 @@ static void check_timetable(struct report *rp, const struct plan_check *ck)
 		REPORT(rp, KIND_HOURS_UNUSED, BROKER_NONE, NULL, "%s",
 			timetable_unused_text(&tt, rp->ar));
 	REPORT(rp, KIND_NEEDS_DRIVER, BROKER_NONE, NULL,
-		"The throttle changes only while kafops drives the run. If you quit, kafops sets "
-		"at most %s. If kafops is killed, the rate of that moment stays.",
+		"The throttle changes only while kafops drives the run. After an interrupt, "
+		"it is at most %s. If kafops is killed, the rate of that moment stays.",
 		throttle_rate_text(timetable_lowest(&tt), rp->ar));
 }
 

@@ -9,6 +9,12 @@
  * A copy adds its bytes to the lane's debt, and the portion pays the debt off. Like Kafka's own
  * burst, the debt is at most one quota window of the portion. It never falls below the bytes in
  * flight, because copies that stall may all arrive at once.
+ *
+ * A copy's price includes a quota window of its writes. A small partition still gets an entry if
+ * its size is unknown, a replica moves between log dirs, another run or tool uses the target's
+ * rate, the follower list is "*", or the run has --no-wait. So does a copy during which the run is
+ * paused, slowed, resumed or left, and one that stalls or outgrows the burst. Large partitions go
+ * first with --parallel, or if they need the whole throttle.
  */
 #include "core/rates/rates.h"
 #include "core/run/run_counts.h"

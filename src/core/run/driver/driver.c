@@ -85,6 +85,7 @@ static void begin(struct driver *dr)
 	struct run *run = dr->run;
 
 	dr->began_at = dr->now;
+	dr->note_at.ms = dr->now.ms + LAG_MS; /* the first configs may still be on their way */
 	dr->not_before = after_lag(dr, run->sent_at, LAG_MS);
 	dr->burst_used_at = mono_latest(dr->not_before, after_lag(dr, dr->fa->throttled_until, 0));
 	dr->forwarded_until = after_lag(dr, run->unanswered_at, LAG_MS + FORWARDED_RETRY_MS);

@@ -1,5 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Counts the copies of each disk and broker, to see whether they can take another partition. */
+/*
+ * Counts the copies of each disk and broker, to see whether they can take another partition.
+ *
+ * A copy also receives what producers write. These writes stay below a quarter of a target's rate
+ * and half of a leader's. Until they are measured, a target gets one copy at a time if the copy
+ * needs more than a quota window. It gets one large partition for each 512 KiB/s of its rate.
+ * A broker gets two moves between log dirs at once, or one for every two log dirs, unless all
+ * together are short.
+ */
 #include "core/configs/retention.h"
 #include "schedule.h"
 

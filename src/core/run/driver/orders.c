@@ -200,21 +200,6 @@ static bool close_run(struct driver *dr, struct err *err)
 	return true;
 }
 
-/* From now on, the run's topics are those that have these names now. */
-static void adopt_topics(struct driver *dr)
-{
-	struct run *run = dr->run;
-
-	for (size_t i = 0; i < run->n_parts; i++) {
-		const struct topic *tp = cluster_topic_find(dr->cl, run->parts[i].target.topic);
-
-		if (tp && !identity_is_comparable(&tp->identity, &run->parts[i].identity))
-			identity_adopt(&run->parts[i].identity, &tp->identity);
-	}
-	run->is_unconfirmed = false;
-	run_note(run, dr->wall, SEVERITY_INFO, "Confirmed that the topics were not recreated.");
-}
-
 static bool obey(struct driver *dr, const struct run_order *order, struct err *err)
 {
 	if (order->verb == ORDER_THROTTLE || order->verb == ORDER_DIR_THROTTLE)
@@ -228,7 +213,9 @@ static bool obey(struct driver *dr, const struct run_order *order, struct err *e
 	if (order->verb == ORDER_CLOSE)
 		return close_run(dr, err);
 	if (order->verb == ORDER_SAME_TOPICS) {
-		adopt_topics(dr);
+		run_adopt_topics(dr->run, dr->cl);
+		run_note(dr->run, dr->wall, SEVERITY_INFO,
+			"Confirmed that the topics were not recreated.");
 		return true;
 	}
 	if (dr->run->mode == RUN_CANCELLING)

@@ -3,8 +3,9 @@
  * Derives the throttle between brokers from the time and from the lag of consumer groups.
  *
  * The timetable gives a rate. While a group is behind, a lower limit halves that rate step by step.
- * Afterwards the limit doubles. If a group falls behind again soon, the next rises come later, so
- * that the throttle doesn't swing.
+ * It stops at twice the producers' rate, plus Kafka's floor for each copy. Afterwards the limit
+ * doubles. If a group falls behind again soon, the next rises come later, so that the throttle
+ * doesn't swing: after 1 minute, then 2, and up to 16.
  */
 #include <string.h>
 
