@@ -29,7 +29,7 @@ packages_image="ca-certificates"
 packages_arm64="make autoconf automake pkg-config gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user"
 # For `scripts/check builds` and `scripts/check matrix`.
 packages_builds="$packages_deb $packages_release $packages_image umoci python3-yaml systemd clang libclang-rt-dev
-    clang-format clang-tidy shellcheck flake8 mypy kcat krb5-kdc krb5-admin-server"
+    clang-format clang-tidy shellcheck flake8 mypy kcat krb5-kdc krb5-admin-server openssh-client libwrap0 libnss-wrapper"
 
 # ---- progress and errors ----
 
@@ -148,24 +148,24 @@ packages_install='
     fi
     DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "$@"'
 
-# need_promtool: unpacks promtool into build/tools, unless it is installed. Debian 12 has it only
-# in the server's package, and an installed server would start at the next boot.
-need_promtool()
+# need_tool PATH PACKAGE...: unpacks a program from the first of these packages that exists into build/tools,
+# unless it is installed. For programs in a server's package: an installed server would start at the next boot.
+need_tool()
 (
     tools=$kafops_top/build/tools
-    PATH+=:$tools
-    ! command -v promtool >/dev/null || return 0
+    PATH+=:/usr/sbin:$tools
+    ! command -v "${1##*/}" >/dev/null || return 0
     command -v apt-get >/dev/null || return 0
-    say "downloading promtool (only the first time)"
+    say "downloading ${1##*/} (only the first time)"
     rm -rf "$tools/new"
     mkdir -p "$tools/new/lists/partial"
     cd "$tools/new" || exit
     # The system's package lists may be old or missing, and only root can update them.
     apt=(apt-get -q -o "Dir::State::Lists=$PWD/lists" -o "Dir::Cache=$PWD")
     kafops_quietly "${apt[@]}" update
-    "${apt[@]}" download promtool >/dev/null 2>&1 || kafops_quietly "${apt[@]}" download prometheus
+    "${apt[@]}" download "$2" >/dev/null 2>&1 || kafops_quietly "${apt[@]}" download "${3:-$2}"
     kafops_quietly dpkg-deb -x ./*.deb .
-    mv usr/bin/promtool "$tools"
+    mv "$1" "$tools"
     rm -rf "$tools/new"
 )
 

@@ -165,7 +165,9 @@ drain_broker()
 lose_terminal_and_resume()
 {
     terminals_stop
-    is 'the run is interrupted when the terminal is lost' "$(items .state reassign --runs)" interrupted
+    is 'the run continues when the terminal is lost' "$(items .state reassign --runs)" running
+    interrupt_runs
+    is 'it is interrupted when its process ends' "$(items .state reassign --runs)" interrupted
     is '... and Kafka continues the move' "$(items '"\(.topic) \(.adding_replicas)"' moves)" "orders [$stopped]"
     ok '... with the throttle' has_throttle "broker $stopped $follower_rate=10240"
 
