@@ -54,7 +54,7 @@ class Console:
     def __exit__(self, _, error, __):
         if isinstance(error, Exception):
             print(self.screen(), file=sys.stderr)
-        os.kill(self.pid, signal.SIGTERM)
+        os.kill(self.pid, signal.SIGINT)  # which also interrupts its run
         with contextlib.suppress(OSError):  # the console has ended
             self.rest(5000)
         os.kill(self.pid, signal.SIGKILL)
