@@ -17,6 +17,7 @@ import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 
+import console
 from cluster import HOME, disks, entry, log_dir, plan_text
 from kraft import cluster_of
 from tap import claim, equal, figure, results
@@ -27,6 +28,7 @@ RUNS = WORK / "runs"
 BROKERS = (1, 2, 3)
 RUNS_AT_ONCE = 6
 PATIENCE_S = 240
+CONSOLE_SHARE = 0.25
 COMMANDS = ("set-throttles", "move-log-dirs", "reassign-partitions", "elect-leaders")
 PHASES = ("before the run file", "before the first request of a process",
           *(f"{when} {command}" for command in COMMANDS for when in ("during", "after")),
@@ -43,13 +45,14 @@ class Run:
         self.folder.mkdir(parents=True)
         self.journal = self.folder / "kafops/journal"
         self.kills = []
-        self.n_copying = 0
+        self.n_copying = self.n_in_console = 0
         orders = [self.random.sample(BROKERS, 3) for _ in range(3)]
         foreign_list = ["--config", f"follower.replication.throttled.replicas=0:{orders[0][1]}"]
         cluster.create(topic, [order[:2] for order in orders],
                        *self.random.choice([[], foreign_list]))
         self.plan = [self.plan_partition(p, *order) for p, order in enumerate(orders)]
-        (self.folder / "plan.json").write_text(plan_text(*self.plan))
+        named_plan = {**json.loads(plan_text(*self.plan)), "goal": topic}
+        (self.folder / "plan.json").write_text(json.dumps(named_plan))
 
     def plan_partition(self, partition, stays, _leaves, joins):
         self.cluster.must("produce", self.topic, partition, 300)
@@ -101,26 +104,44 @@ class Run:
             when = "during" if records[-1]["phase"] == "intent" else "after"
             self.kills.append(f"{when} {records[-1]['command']}")
 
-    def drive(self):
+    def drive_in_batch(self, saved, moment):
+        """Returns whether the process was killed."""
         report, output = self.folder / "report", self.folder / "output"
+        words = [KILLAT, report, *moment, "--", *self.command(saved), "--for", f"{PATIENCE_S}s"]
+        with output.open("a") as out:
+            subprocess.run(list(map(str, words)), stdout=out, stderr=out, check=False,
+                           stdin=subprocess.DEVNULL,
+                           env={**os.environ, "XDG_STATE_HOME": str(self.folder)})
+        assert report.read_text().startswith(("killed", "ended 0")), output.read_text()[-1000:]
+        return report.read_text().startswith("killed")
+
+    def drive_in_console(self):
+        """Kills the console and the run's process in either order, and returns whether there was one."""
+        console.resume(self.folder, self.topic, *self.cluster.source(), "--runs-dir", RUNS)
+        killed = []
+        for name in self.random.sample([console.CONSOLE, console.DRIVER], 2):
+            time.sleep(10 ** self.random.uniform(-2, 0.5))
+            killed += console.kill(self.folder, name)
+        killed += console.kill_all(self.folder)
+        self.n_in_console += console.DRIVER in killed
+        return console.DRIVER in killed
+
+    def drive(self):
         # A slow broker can take longer to apply a throttle than most processes live.
         kills_end = time.monotonic() + PATIENCE_S
         is_spared = False
         while not ((saved := self.saved()) and saved["ended_at"]):
             assert not is_spared, f"{self.topic} doesn't end"
             is_spared = time.monotonic() > kills_end
-            moment = [2 * PATIENCE_S * 10 ** 6] if is_spared else self.moment(saved)
             n_records = len(self.records())
-            words = [KILLAT, report, *moment, "--", *self.command(saved),
-                     "--for", f"{PATIENCE_S}s"]
-            with output.open("a") as out:
-                subprocess.run(list(map(str, words)), stdout=out, stderr=out, check=False,
-                               stdin=subprocess.DEVNULL,
-                               env={**os.environ, "XDG_STATE_HOME": str(self.folder)})
-            if report.read_text().startswith("killed"):
-                self.note_kill(self.records()[n_records:])
+            if is_spared:
+                is_killed = self.drive_in_batch(saved, [2 * PATIENCE_S * 10 ** 6])
+            elif saved and self.random.random() < CONSOLE_SHARE:
+                is_killed = self.drive_in_console()
             else:
-                assert report.read_text().startswith("ended 0"), output.read_text()[-1000:]
+                is_killed = self.drive_in_batch(saved, self.moment(saved))
+            if is_killed:
+                self.note_kill(self.records()[n_records:])
 
 
 def logged_work():
@@ -184,7 +205,11 @@ def summarize(runs, count):
         figure(f"{kills[phase]:4} {phase}")
     figure(f"{total:4} kills of {len(runs)} runs; "
            f"{sum(run.n_copying for run in runs)} while a partition was copying")
+    n_in_console = sum(run.n_in_console for run in runs)
+    figure(f"{n_in_console:4} of them hit a console and the process of its run")
     if count >= 200:
+        with claim("some kills hit a console"):
+            assert n_in_console
         with claim("the kills hit every phase"):
             equal(missed_phases(runs), [])
 

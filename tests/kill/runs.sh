@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# make kill-runs: kills `kafops reassign` at random moments on real brokers, and resumes it.
+# make kill-runs: kills `kafops reassign`, consoles and their runs' processes at random moments
+# on real brokers, and resumes the runs.
 #
 # From outside: KILL_COUNT (200), SEED, KILL_VERSION (2.8.2, 3.9.1 or 4.4.0), KILL_KEEP (a folder that
 # gets the files of a round that fails).
