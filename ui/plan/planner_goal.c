@@ -23,11 +23,12 @@ static mono_ms oldest_useful_report(const struct console *co)
 
 static bool lacks_sizes(const struct console *co, const struct broker *br)
 {
+	mono_ms since = mono_latest(co->planner->planning.sizes_since, co->runs->sizes_from);
+
 	if (!br->up || br->disks_fact.know == KNOW_UNREADABLE)
 		return false;
 	return !br->disks ||
-		(!session_replay(co->ss).is_replay &&
-			br->disks_fact.seen.ms < co->planner->planning.sizes_since.ms);
+		(!session_replay(co->ss).is_replay && br->disks_fact.seen.ms < since.ms);
 }
 
 static const char *missing_sizes(const struct console *co)

@@ -16,6 +16,7 @@ void runs_init(struct console *co)
 	ru->may_open = !co->opt->view;
 	ru->form.lifetime = runs_lifetime_text(co);
 	ru->offered = map_new();
+	ru->last_end = session_now(co->ss);
 	co->runs = ru;
 	co->world.facts.run_form = &ru->form;
 }
@@ -318,6 +319,22 @@ static void open_detached(struct console *co)
 		}
 }
 
+/* Only the run's process has seen where the replicas are now. */
+static void reread_after_end(struct console *co)
+{
+	struct run_ui *ru = co->runs;
+
+	for (size_t i = 0; i < ru->list->n; i++) {
+		const struct run *run = ru->list->v[i].run;
+
+		if (run && run->ended_at.ms > ru->last_end.ms) {
+			ru->last_end = run->ended_at;
+			ru->sizes_from = session_mono(co->ss);
+			session_need(co->ss, ru, (struct need){ .sizes_from = ru->sizes_from });
+		}
+	}
+}
+
 void runs_changed(struct console *co)
 {
 	struct err err = { 0 };
@@ -325,6 +342,7 @@ void runs_changed(struct console *co)
 	if (!runner_hand_over(co->world.runner, &err))
 		console_say(co, true, "%s", err.text);
 	announce(co);
+	reread_after_end(co);
 	co->world.facts.versions.runs++;
 	co->runs->plan_version = 0;
 	co->dirty = true;

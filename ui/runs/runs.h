@@ -10,6 +10,8 @@
 #include "view/runs/run_views.h"
 
 struct run_ui {
+	wall_ms last_end;   /* of a run, or else the console's start */
+	mono_ms sizes_from; /* earlier log dirs may lack the result of that run */
 	const struct run_list *list;
 	struct run_form form;
 	uint64_t plan_version; /* that form.run was made from */
