@@ -327,10 +327,16 @@ static inline bool drive_accepts_outage(const struct driver *dr, const struct ta
 }
 
 /* The broker is receiving a copy from the leader, or is about to. */
+static inline bool part_copies_to(
+	const struct run_part *part, const struct partition *pt, int32_t broker)
+{
+	return !part->has_arrived && part_adds(part, broker) &&
+		!(pt && ids_has(pt->isr, pt->n_isr, broker));
+}
+
 static inline bool task_copies_to(const struct task *task, int32_t broker)
 {
-	return !task->part->has_arrived && part_adds(task->part, broker) &&
-		!(task->pt && ids_has(task->pt->isr, task->pt->n_isr, broker));
+	return part_copies_to(task->part, task->pt, broker);
 }
 
 /* The rate limits a copy of target replica `i`, now or soon. */

@@ -315,6 +315,18 @@ static void note_outages(struct driver *dr)
 	}
 }
 
+/* Also called between steps, when the model may have freed task->pt. */
+static bool has_copy(const struct driver *dr, const struct run_part *part)
+{
+	const struct topic *tp = dr->cl ? cluster_topic_find(dr->cl, part->target.topic) : NULL;
+	const struct partition *pt = tp ? topic_partition_find(tp, part->target.partition) : NULL;
+
+	for (size_t i = 0; i < part->target.n_replicas; i++)
+		if (part_copies_to(part, pt, part->target.replicas[i]))
+			return true;
+	return false;
+}
+
 static size_t count_unlisted(const struct driver *dr)
 {
 	size_t n = 0;
@@ -323,11 +335,9 @@ static size_t count_unlisted(const struct driver *dr)
 		return 0;
 	for (size_t t = 0; t < dr->n_tasks; t++) {
 		const struct task *task = dr->tasks[t];
-		bool has_copy = false;
 
-		for (size_t i = 0; i < task->part->target.n_replicas; i++)
-			has_copy |= task_copies_to(task, task->part->target.replicas[i]);
-		if (has_copy && task->part->state != PART_WAITING && !task->listed_at.ms)
+		if (task->part->state != PART_WAITING && !task->listed_at.ms &&
+			has_copy(dr, task->part))
 			n++;
 	}
 	return n;
