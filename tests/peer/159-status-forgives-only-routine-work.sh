@@ -6,11 +6,12 @@
 partition() { echo "{topics: {orders: {partitions: {\"0\": {$1}}}}}"; }
 
 # status_across FIRST SECOND: the partition has these fields in the two readings.
+# kafops requests the list of moves only after other brokers have confirmed the first Metadata.
 status_across()
 {
     no_faults
     given "$(partition "replicas: [1, 2, 3], epoch: 5, leader: null, $1")"
-    inject "{request: \"dirs\", broker: 3, times: 1, then: $(partition "isr: null, leader: null, $2")}"
+    inject "{request: \"reassignments\", times: 1, then: $(partition "isr: null, leader: null, $2")}"
     answer_of .items[].status status --timeout 60
 }
 
