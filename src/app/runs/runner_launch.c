@@ -91,22 +91,27 @@ bool runner_hand_over(struct runner *rn, struct err *err)
 	return is_ok;
 }
 
-static bool is_awaited(struct runner *rn, struct run_slot *slot)
+/* Waits until the run's process has taken the last order, and has ended if it was interrupted. */
+static void await_process(struct runner *rn, struct run_slot *slot, mono_ms deadline)
 {
-	bool has_order =
-		slot->n_sent > 0 && teamfile_stamp(slot->sent[slot->n_sent - 1]).inode != 0;
+	enum { LOOK_MS = 20 };
 
-	folder_refresh(rn, slot, true);
-	return slot_is_launched(slot) && (slot->is_interrupted || has_order);
+	while (slot->launched_pid > 0) {
+		bool has_order =
+			slot->n_sent > 0 && teamfile_stamp(slot->sent[slot->n_sent - 1]).inode != 0;
+
+		folder_refresh(rn, slot, true);
+		if (!slot_is_launched(slot) || !(slot->is_interrupted || has_order) ||
+			clock_mono().ms >= deadline.ms)
+			return;
+		poll(NULL, 0, LOOK_MS);
+	}
 }
 
 /* It doesn't turn the loop, which could still send a change that is waiting. */
 void runner_leave_processes(struct runner *rn, bool interrupts)
 {
-	enum {
-		LOOK_MS = 20,
-		WAIT_MS = EXIT_WAIT_MS + 700
-	}; /* a process waits EXIT_WAIT_MS itself */
+	enum { WAIT_MS = EXIT_WAIT_MS + 700 }; /* a process waits EXIT_WAIT_MS itself */
 	mono_ms deadline = { clock_mono().ms + WAIT_MS };
 
 	for (size_t i = 0; interrupts && i < rn->n_slots; i++) {
@@ -119,9 +124,7 @@ void runner_leave_processes(struct runner *rn, bool interrupts)
 			kill((pid_t)slot->launched_pid, SIGTERM);
 	}
 	for (size_t i = 0; i < rn->n_slots; i++)
-		while (rn->slots[i]->launched_pid > 0 && is_awaited(rn, rn->slots[i]) &&
-			clock_mono().ms < deadline.ms)
-			poll(NULL, 0, LOOK_MS);
+		await_process(rn, rn->slots[i], deadline);
 	runner_publish(rn, NULL);
 }
 
