@@ -104,6 +104,7 @@ libcore_a_SOURCES = \
 	include/core/rescue/offline.h \
 	include/core/reset/csv.h \
 	include/core/reset/target.h \
+	include/core/rounds/narrow.h \
 	include/core/rounds/round.h \
 	include/core/rounds/store.h \
 	include/core/run/driver.h \
@@ -289,6 +290,7 @@ libcore_a_SOURCES = \
 	src/core/model/model_cold_start.c \
 	src/core/model/model_configs.c \
 	src/core/model/model_disks.c \
+	src/core/model/model_sizes.c \
 	src/core/model/model_forget.c \
 	src/core/model/model_grace.c \
 	src/core/model/model_history.c \
@@ -376,6 +378,7 @@ libcore_a_SOURCES = \
 	src/core/rescue/offline.c \
 	src/core/reset/csv.c \
 	src/core/reset/target.c \
+	src/core/rounds/narrow.c \
 	src/core/rounds/round.c \
 	src/core/rounds/rounds_parts.h \
 	src/core/rounds/searches.c \

@@ -130,7 +130,7 @@ static void put_topic_in_dir(const struct answers *an, struct wire_writer *wr, i
 		if (!holds(an, broker, t, p))
 			continue;
 		wire_put_i32(wr, (int32_t)p);
-		wire_put_i64(wr, scatter(-nth) << nth % 11);
+		wire_put_i64(wr, (scatter(-nth) << nth % 11) + an->written * ANSWERS_RECORD_BYTES);
 		wire_put_i64(wr, 0);
 		wire_put_bool(wr, false);
 		wire_put_tags(wr);
@@ -138,20 +138,29 @@ static void put_topic_in_dir(const struct answers *an, struct wire_writer *wr, i
 	wire_put_tags(wr);
 }
 
-void answers_logdirs(const struct answers *an, struct wire_writer *wr, int64_t broker)
+void answers_logdirs(const struct answers *an, struct wire_writer *wr, int64_t broker, const int64_t *v, size_t n)
 {
+	size_t n_topics = v != NULL ? n : (size_t)an->topics;
 	char path[32];
 
 	answers_begin(wr, WIRE_DESCRIBE_LOG_DIRS, ANSWERS_VERSION_LOGDIRS);
 	wire_put_i32(wr, 0);
 	wire_put_count(wr, ANSWERS_DIRS, "results");
 	for (int64_t d = 0; d < ANSWERS_DIRS; d++) {
+		size_t n_in_dir = 0;
+
+		for (size_t i = 0; i < n_topics; i++)
+			n_in_dir += (v != NULL ? v[i] : (int64_t)i) % ANSWERS_DIRS == d;
 		str_printf(path, sizeof(path), "/data/d%lld/kafka", (long long)d + 1);
 		wire_put_i16(wr, 0);
 		wire_put_string(wr, path, "log directory");
-		wire_put_count(wr, (size_t)(an->topics / ANSWERS_DIRS + (d < an->topics % ANSWERS_DIRS)), "topics");
-		for (int64_t t = d; t < an->topics; t += ANSWERS_DIRS)
-			put_topic_in_dir(an, wr, broker, t);
+		wire_put_count(wr, n_in_dir, "topics");
+		for (size_t i = 0; i < n_topics; i++) {
+			int64_t t = v != NULL ? v[i] : (int64_t)i;
+
+			if (t % ANSWERS_DIRS == d)
+				put_topic_in_dir(an, wr, broker, t);
+		}
 		wire_put_tags(wr);
 	}
 	wire_put_tags(wr);

@@ -16,6 +16,7 @@
 #include "wire/buf.h"
 
 enum { ANSWERS_DIRS = 2, ANSWERS_VERSION_METADATA = 9, ANSWERS_VERSION_LOGDIRS = 2, ANSWERS_VERSION_CONFIGS = 4 };
+enum { ANSWERS_RECORD_BYTES = 500 };
 enum { ANSWERS_VERSION_GROUPS = 2, ANSWERS_VERSION_COMMITS = 8, ANSWERS_VERSION_OFFSETS = 2 };
 
 struct answers {
@@ -24,14 +25,16 @@ struct answers {
 	int port;                /* of broker 1; the next one has the next */
 	int64_t new_brokers;     /* the last ones, without replicas. If set, the others are uneven, in `rf` racks */
 	int64_t groups;          /* each has read 20 partitions of a topic to their end */
+	int64_t writes;          /* records a second, to each partition */
+	int64_t written;         /* to each partition so far */
 };
 
 /* Initialises `wr` and writes the header. */
 void answers_begin(struct wire_writer *wr, enum wire_api api, int16_t version);
 /* All topics; `v` not NULL: these alone, by number (the digits behind the prefix). */
 void answers_metadata(const struct answers *an, struct wire_writer *wr, const int64_t *v, size_t n);
-/* What one broker holds. */
-void answers_logdirs(const struct answers *an, struct wire_writer *wr, int64_t broker);
+/* What one broker holds; `v` as above. Like Kafka from 3.8 on, it doesn't name the other topics. */
+void answers_logdirs(const struct answers *an, struct wire_writer *wr, int64_t broker, const int64_t *v, size_t n);
 void answers_configs(struct wire_writer *wr, int64_t broker, bool auto_create);
 /* The same for any resources and keys. `request` stands behind the request's header. */
 void answers_requested_configs(struct wire_writer *wr, struct wire_reader *request);
@@ -40,7 +43,7 @@ void answers_put_topic_name(const struct answers *an, struct wire_writer *wr, in
 void answers_groups(const struct answers *an, struct wire_writer *wr, int64_t broker);
 void answers_members(const struct answers *an, struct wire_writer *wr, struct wire_reader *request);
 void answers_commits(const struct answers *an, struct wire_writer *wr, struct wire_reader *request);
-void answers_offsets(struct wire_writer *wr, struct wire_reader *request);
+void answers_offsets(const struct answers *an, struct wire_writer *wr, struct wire_reader *request);
 /* What these brokers offer: the versions above. */
 void answers_versions(struct wire_writer *wr, int16_t version);
 void answers_set_id(struct wire_writer *wr, int32_t correlation);

@@ -5,7 +5,7 @@
 #include "base/str.h"
 #include "tests/bench/answers.h"
 
-enum { LOG_END = 1000, EARLIEST = -2, SHARE = 20 /* the partitions of a group */ };
+enum { FIRST_END = 1000, EARLIEST = -2, SHARE = 20 /* the partitions of a group */ };
 
 /* Writes the group's only topic, and the length of its list. Returns the first partition. */
 static int32_t begin_partitions(const struct answers *an, struct wire_writer *wr, int64_t group)
@@ -96,7 +96,7 @@ static void put_commits(const struct answers *an, struct wire_writer *wr, int64_
 
 	for (int32_t p = first; p < first + SHARE; p++) {
 		wire_put_i32(wr, p);
-		wire_put_i64(wr, LOG_END);
+		wire_put_i64(wr, FIRST_END + an->written);
 		wire_put_i32(wr, 0); /* leader epoch */
 		wire_put_string(wr, "", "metadata");
 		wire_put_i16(wr, 0);
@@ -123,7 +123,8 @@ void answers_commits(const struct answers *an, struct wire_writer *wr, struct wi
 	wire_put_tags(wr);
 }
 
-static void put_offset(struct wire_writer *wr, struct wire_reader *request)
+static void put_offset(
+	const struct answers *an, struct wire_writer *wr, struct wire_reader *request)
 {
 	int32_t partition = wire_get_i32(request, "partition");
 	int64_t time = wire_get_i64(request, "time");
@@ -131,10 +132,10 @@ static void put_offset(struct wire_writer *wr, struct wire_reader *request)
 	wire_put_i32(wr, partition);
 	wire_put_i16(wr, 0);
 	wire_put_i64(wr, -1); /* timestamp */
-	wire_put_i64(wr, time == EARLIEST ? 0 : LOG_END);
+	wire_put_i64(wr, time == EARLIEST ? 0 : FIRST_END + an->written);
 }
 
-void answers_offsets(struct wire_writer *wr, struct wire_reader *request)
+void answers_offsets(const struct answers *an, struct wire_writer *wr, struct wire_reader *request)
 {
 	wire_get_i32(request, "replica");
 	wire_get_i8(request, "isolation level");
@@ -147,6 +148,6 @@ void answers_offsets(struct wire_writer *wr, struct wire_reader *request)
 		uint32_t n_partitions = repeat_count(wr, request);
 
 		for (uint32_t p = 0; p < n_partitions; p++)
-			put_offset(wr, request);
+			put_offset(an, wr, request);
 	}
 }

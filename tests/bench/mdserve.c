@@ -4,9 +4,11 @@
  * asks at once, mostly from bytes made once (tests/bench/answers). So what is measured is the console.
  *
  *   mdserve MODE [--topics N] [--partitions P] [--brokers B] [--new-brokers N] [--groups N]
+ *           [--writes RECORDS-A-SECOND] [--prefix TEXT]
  *
  * MODE is `answering`, or `refusing`: the ports are reserved, and connections are refused.
  * After SIGUSR1, the answers to DescribeLogDirs wait for SIGUSR2.
+ * SIGHUP prints one line: for each API, NAME:REQUESTS:BYTES of its answers since the last SIGHUP.
  *
  * Prints the first broker's port (the next ones follow it), to be given to zkseed as --port.
  * Ends when its parent does, or by SIGTERM.
@@ -21,6 +23,7 @@
 #include <sys/prctl.h>
 #include <sys/signalfd.h>
 #include <sys/socket.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "base/mem.h"
@@ -45,6 +48,10 @@ static struct {
 	struct client clients[CLIENTS_MAX];
 	size_t n_clients;
 	int signals;
+	struct timespec begun;
+	struct api_count {
+		size_t requests, bytes;
+	} counts[WIRE_APIS], *count;
 } sv = { .an = { .prefix = "bench-", .topics = 2000, .partitions = 25, .rf = 3, .brokers = 3 } };
 
 static _Noreturn void die(const char *what)
@@ -127,6 +134,8 @@ static void answer(const struct client *cl, struct wire_writer *wr, int32_t id)
 	uint32_t n = (uint32_t)wr->n;
 	uint8_t prefix[4] = { (uint8_t)(n >> 24), (uint8_t)(n >> 16), (uint8_t)(n >> 8), (uint8_t)n };
 
+	sv.count->requests++;
+	sv.count->bytes += sizeof(prefix) + n;
 	answers_set_id(wr, id);
 	send_all(cl->fd, prefix, sizeof(prefix), MSG_MORE);
 	send_all(cl->fd, wr->data, wr->n, 0);
@@ -174,6 +183,38 @@ static void on_metadata(const struct client *cl, struct wire_reader *rd, int32_t
 	answer_once(cl, &wr, id);
 }
 
+static void follow_writes(void)
+{
+	struct timespec now;
+
+	clock_gettime(CLOCK_MONOTONIC, &now);
+	int64_t ms = (now.tv_sec - sv.begun.tv_sec) * 1000 + (now.tv_nsec - sv.begun.tv_nsec) / 1000000;
+
+	sv.an.written = sv.an.writes * ms / 1000;
+}
+
+/* Of all topics when the list is null. It answers all partitions of a requested topic. */
+static void on_logdirs(const struct client *cl, struct wire_reader *rd, int32_t id)
+{
+	static int64_t wanted[TOPICS_MAX];
+	uint32_t n_plus_1 = wire_get_uvarint(rd, "topics");
+	struct wire_writer wr;
+	size_t n = 0;
+
+	if (n_plus_1 == 0 && sv.an.writes == 0) {
+		answer(cl, &sv.logdirs[cl->broker], id);
+		return;
+	}
+	for (; n + 1 < n_plus_1 && n < TOPICS_MAX; n++) {
+		wanted[n] = topic_number(wire_get_string(rd, "topic"));
+		for (uint32_t k = wire_get_count(rd, 1, 1, "partitions"); k > 0; k--)
+			wire_get_i32(rd, "partition");
+		wire_skip_tags(rd);
+	}
+	answers_logdirs(&sv.an, &wr, cl->broker + 1, n_plus_1 > 0 ? wanted : NULL, n);
+	answer_once(cl, &wr, id);
+}
+
 /* False: it is nothing that these brokers answer. */
 static bool on_request(const struct client *cl, const uint8_t *frame, size_t n)
 {
@@ -193,13 +234,15 @@ static bool on_request(const struct client *cl, const uint8_t *frame, size_t n)
 		return false;
 	rd.is_flexible = version >= row->flexible_from;
 	wire_skip_tags(&rd);
+	sv.count = &sv.counts[row - wire_api_get(0)];
+	follow_writes();
 	if (key == wire_api_get(WIRE_API_VERSIONS)->key) {
 		answers_versions(&wr, version);
 		answer_once(cl, &wr, id);
 	} else if (key == wire_api_get(WIRE_METADATA)->key && version == ANSWERS_VERSION_METADATA) {
 		on_metadata(cl, &rd, id);
 	} else if (key == wire_api_get(WIRE_DESCRIBE_LOG_DIRS)->key && version == ANSWERS_VERSION_LOGDIRS) {
-		answer(cl, &sv.logdirs[cl->broker], id);
+		on_logdirs(cl, &rd, id);
 	} else if (key == wire_api_get(WIRE_DESCRIBE_CONFIGS)->key && version == ANSWERS_VERSION_CONFIGS) {
 		answers_requested_configs(&wr, &rd);
 		answer_once(cl, &wr, id);
@@ -215,7 +258,7 @@ static bool on_request(const struct client *cl, const uint8_t *frame, size_t n)
 		answers_commits(&sv.an, &wr, &rd);
 		answer_once(cl, &wr, id);
 	} else if (key == wire_api_get(WIRE_LIST_OFFSETS)->key && version == ANSWERS_VERSION_OFFSETS) {
-		answers_offsets(&wr, &rd);
+		answers_offsets(&sv.an, &wr, &rd);
 		answer_once(cl, &wr, id);
 	} else {
 		return false;
@@ -257,6 +300,16 @@ static bool read_client(struct client *cl)
 	return answer_client(cl);
 }
 
+static void print_counts(void)
+{
+	for (enum wire_api api = 0; api < WIRE_APIS; api++)
+		if (sv.counts[api].requests > 0)
+			printf("%s:%zu:%zu ", wire_api_get(api)->name, sv.counts[api].requests, sv.counts[api].bytes);
+	putchar('\n');
+	fflush(stdout);
+	memset(sv.counts, 0, sizeof(sv.counts));
+}
+
 /* False when the end is asked for. */
 static bool on_signal(void)
 {
@@ -264,6 +317,10 @@ static bool on_signal(void)
 
 	if (read(sv.signals, &si, sizeof(si)) != sizeof(si))
 		return true;
+	if (si.ssi_signo == SIGHUP) {
+		print_counts();
+		return true;
+	}
 	sv.holds_dirs = si.ssi_signo == SIGUSR1;
 	for (size_t i = sv.n_clients; i-- > 0;)
 		if (!answer_client(&sv.clients[i]))
@@ -302,7 +359,7 @@ static void make_answers(void)
 	answers_metadata(&sv.an, &sv.metadata, NULL, 0);
 	answers_reassigning(&sv.reassigning);
 	for (int64_t b = 0; b < sv.an.brokers; b++)
-		answers_logdirs(&sv.an, &sv.logdirs[b], b + 1);
+		answers_logdirs(&sv.an, &sv.logdirs[b], b + 1, NULL, 0);
 }
 
 static void take_signals(void)
@@ -312,6 +369,7 @@ static void take_signals(void)
 	sigemptyset(&set);
 	sigaddset(&set, SIGUSR1);
 	sigaddset(&set, SIGUSR2);
+	sigaddset(&set, SIGHUP);
 	sigaddset(&set, SIGTERM);
 	sigprocmask(SIG_BLOCK, &set, NULL);
 	sv.signals = signalfd(-1, &set, SFD_CLOEXEC);
@@ -323,6 +381,7 @@ static void options(int argc, char **argv)
 	const struct { const char *name; int64_t *v, most; } numbers[] = {
 		{ "--topics", &sv.an.topics, 100000 }, { "--partitions", &sv.an.partitions, 100000 }, { "--groups", &sv.an.groups, 100000 },
 		{ "--brokers", &sv.an.brokers, BROKERS_MAX }, { "--new-brokers", &sv.an.new_brokers, BROKERS_MAX },
+		{ "--writes", &sv.an.writes, 100000 },
 	};
 	const char *mode = argc > 1 ? argv[1] : "";
 
@@ -330,19 +389,23 @@ static void options(int argc, char **argv)
 	if (!sv.is_refusing && strcmp(mode, "answering") != 0)
 		die("the first argument must be answering or refusing");
 	for (int i = 2; i < argc; i += 2) {
-		bool ok = false;
+		bool ok = i + 1 < argc && strcmp(argv[i], "--prefix") == 0;
 
+		if (ok)
+			sv.an.prefix = argv[i + 1];
 		for (size_t k = 0; i + 1 < argc && k < sizeof(numbers) / sizeof(numbers[0]); k++)
 			if (strcmp(argv[i], numbers[k].name) == 0)
 				ok = str_to_i64(argv[i + 1], 1, numbers[k].most, numbers[k].v);
 		if (!ok)
-			die("usage: mdserve MODE [--topics N] [--partitions P] [--brokers B] [--new-brokers N] [--groups N]");
+			die("usage: mdserve MODE [--topics N] [--partitions P] [--brokers B] [--new-brokers N] [--groups N] "
+			"[--writes N] [--prefix TEXT]");
 	}
 }
 
 int main(int argc, char **argv)
 {
 	options(argc, argv);
+	clock_gettime(CLOCK_MONOTONIC, &sv.begun);
 	take_signals();
 	listen_all();
 	make_answers();

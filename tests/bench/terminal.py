@@ -15,7 +15,6 @@ from pathlib import Path
 
 from turns import PROGRAMS, fresh_state, now_ms, words
 
-ROWS, COLUMNS = 50, 160
 PATIENCE_MS = 180_000
 LOADED = r"\A.* (live|polled) "
 # Ten rows of the topic list, each with its state.
@@ -33,15 +32,16 @@ class Rect(ctypes.Structure):
 
 
 class Console:
-    def __init__(self, *args, env=None):
-        self.emulator = ctypes.c_void_p(vterm.vterm_new(ROWS, COLUMNS))
+    def __init__(self, *args, env=None, columns=160, rows=50):
+        self.columns, self.rows = columns, rows
+        self.emulator = ctypes.c_void_p(vterm.vterm_new(rows, columns))
         vterm.vterm_set_utf8(self.emulator, 1)
         self.cells = ctypes.c_void_p(vterm.vterm_obtain_screen(self.emulator))
         vterm.vterm_screen_reset(self.cells, 1)
         self.n_keys = 0
         self.output = b""  # since the last key
         self.fd, far_end = os.openpty()
-        fcntl.ioctl(self.fd, termios.TIOCSWINSZ, struct.pack("4H", ROWS, COLUMNS, 0, 0))
+        fcntl.ioctl(self.fd, termios.TIOCSWINSZ, struct.pack("4H", rows, columns, 0, 0))
         files = [(os.POSIX_SPAWN_OPEN, fd, os.ttyname(far_end), os.O_RDWR, 0) for fd in range(3)]
         env = {**(env or fresh_state()), "TERM": "xterm-256color", "KAFOPS_REPORT_KEYS": "1"}
         self.begun = now_ms()
@@ -63,8 +63,8 @@ class Console:
         vterm.vterm_free(self.emulator)
 
     def screen(self):
-        text = ctypes.create_string_buffer(ROWS * COLUMNS * 4)
-        whole = Rect(end_row=ROWS, end_col=COLUMNS)
+        text = ctypes.create_string_buffer(self.rows * self.columns * 4)
+        whole = Rect(end_row=self.rows, end_col=self.columns)
         vterm.vterm_screen_get_text(self.cells, text, ctypes.c_size_t(len(text)), whole)
         return text.value.decode()
 

@@ -5,6 +5,7 @@
 
 #include "base/array.h"
 #include "base/str.h"
+#include "core/rounds/narrow.h"
 
 enum {
 	UNKNOWN_TOPIC = 3,
@@ -121,6 +122,20 @@ void flow_pass(struct flow *fl, int seconds)
 }
 
 /* ---- answers ---- */
+
+int64_t flow_size(const struct flow *fl, int partition)
+{
+	return (fl->end[partition] - fl->start[partition]) * FLOW_RECORD_BYTES;
+}
+
+int64_t flow_usable(const struct flow *fl)
+{
+	int64_t usable = fl->volume;
+
+	for (int i = 0; i < FLOW_PARTITIONS; i++)
+		usable -= flow_size(fl, i);
+	return fl->volume < 0 ? -1 : usable;
+}
 
 static struct reported_offsets offsets_of(
 	const struct flow_group *group, int member, struct arena *ar)
@@ -256,6 +271,21 @@ static void answer_search(
 		an->searches->search.found[isolation] = find_record(fl, of, isolation);
 }
 
+/* Each broker has the log dir /d. */
+static void answer_size(
+	const struct flow *fl, const struct traffic_subject *of, struct traffic_answer *an)
+{
+	struct reported_dir *dir = arena_alloc(an->ar, sizeof(*dir));
+
+	*dir = (struct reported_dir){ "/d", .total_bytes = fl->volume,
+		.usable_bytes = flow_usable(fl), .sizes = arena_alloc(an->ar, sizeof(*dir->sizes)),
+		.n_sizes = str_same(of->name, "orders") };
+	*dir->sizes = (struct reported_size){ "orders", of->partition,
+		.bytes = flow_size(fl, of->partition) };
+	an->dirs = dir;
+	an->n_dirs = 1;
+}
+
 static struct event *event_now(
 	const struct flow *fl, enum traffic_kind kind, int32_t broker, const char *why)
 {
@@ -270,6 +300,8 @@ static void answer(struct flow *fl, const struct traffic_subject *of)
 	fl->n_subjects[of->kind]++;
 	if (!ev->why && of->kind == TRAFFIC_RECORDS)
 		answer_search(fl, of, ev->u.traffic);
+	else if (!ev->why && of->kind == TRAFFIC_SIZES)
+		answer_size(fl, of, ev->u.traffic);
 	else if (!ev->why)
 		(of->kind >= TRAFFIC_STARTS ? answer_log : answer_groups)(fl, of, ev->u.traffic);
 	model_apply(fl->fx->md, ev);
@@ -319,7 +351,12 @@ const struct traffic *flow_round(struct flow *fl)
 	fl->n_trips = fl->trips_before_tails = fl->trips_before_records = 0;
 	need_add(&own, fl->need);
 	declarations_take(&fl->declared, fl, &own);
+	bool is_narrow =
+		round_is_narrow(&fl->limits, cl, &fl->declared.merged, true, fixture_now(fl->fx));
+
 	model_apply(fl->fx->md, event_now(fl, TRAFFIC_ROUND_BEGUN, BROKER_NONE, NULL));
+	if (is_narrow)
+		model_apply(fl->fx->md, event_now(fl, TRAFFIC_NARROW, BROKER_NONE, NULL));
 	for (; (step = round_next(&round, cl, &fl->declared.merged)); traffic_step_free(&step)) {
 		for (size_t i = 0; i < step->n; i++)
 			answer(fl, &step->v[i]);

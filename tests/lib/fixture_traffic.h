@@ -10,6 +10,7 @@
 #include "tests/lib/fixture.h"
 
 enum { FLOW_PARTITIONS = 3, FLOW_GROUPS = 8, FLOW_SECONDS = 8000, FLOW_NONE = -1 };
+enum { FLOW_RECORD_BYTES = 1000 };
 
 /* Change it between two calls of flow_pass. */
 struct flow_group {
@@ -38,6 +39,7 @@ struct flow {
 	struct round_limits limits;
 	int writes_per_s[FLOW_PARTITIONS];
 	int64_t start[FLOW_PARTITIONS], end[FLOW_PARTITIONS];
+	int64_t volume;           /* of each log dir; -1: unknown */
 	int64_t open_transaction; /* the stable end of partition 0; 0: none */
 	int64_t unreplicated;     /* the records of partition 0 above its high watermark */
 	dur_ms clock_ahead;       /* of the producers */
@@ -70,6 +72,9 @@ void flow_leaders(struct flow *fl, int32_t of_partition_1, int32_t coordinator);
 struct flow_group *flow_group(struct flow *fl, const char *name);
 /* Lets time pass without a round. */
 void flow_pass(struct flow *fl, int seconds);
+/* Of each replica, and the free bytes of each log dir. */
+int64_t flow_size(const struct flow *fl, int partition);
+int64_t flow_usable(const struct flow *fl);
 /* One round, and the tails that are due. */
 const struct traffic *flow_round(struct flow *fl);
 /* A round after every 10 s. */

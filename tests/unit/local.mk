@@ -48,6 +48,7 @@ tests_unit_core_unit_SOURCES = \
 	tests/unit/core/test_next_read.c \
 	tests/unit/core/test_kafka_layout.c \
 	tests/unit/core/test_model.c \
+	tests/unit/core/test_narrow.c \
 	tests/unit/core/test_pattern.c \
 	tests/unit/core/test_plan_check.c \
 	tests/unit/core/test_plan_check_random.c \

@@ -9,7 +9,7 @@
 #include "view/list/view_needs.h"
 #include "view/plans/plan_form.h"
 
-enum { CONSOLE_GROUPS_MAX = 5000, CURSOR_REST_MS = 250 };
+enum { CONSOLE_GROUPS_MAX = 5000, LARGE_CLUSTER_PARTITIONS = 5000, CURSOR_REST_MS = 250 };
 
 /* The headline, the tabs and the events report groups in trouble, stuck moves and full disks. */
 static void add_frame(const struct console *co, struct need_list *needs)
@@ -77,7 +77,7 @@ void console_want(struct console *co)
 	const struct world_facts *world = &co->world.facts;
 	struct need_list needs = { 0 };
 
-	session_limit_rounds(co->ss, &(struct round_limits){ .groups = CONSOLE_GROUPS_MAX });
+	session_limit_rounds(co->ss, &(struct round_limits){ .groups = CONSOLE_GROUPS_MAX, .narrow_from = LARGE_CLUSTER_PARTITIONS });
 	add_frame(co, &needs);
 	if (world->form)
 		plan_form_add_needs(world->form, world->cl, &needs);

@@ -36,6 +36,7 @@ struct disk_dir {
 	int16_t error;               /* Kafka's code; 56 (KAFKA_STORAGE_ERROR): offline; 0 none */
 	bool is_cordoned;            /* it gets no new replicas (cordoned.log.dirs) */
 	int64_t total_bytes, usable_bytes; /* of the volume; -1 unknown (before KIP-827, API version 4) */
+	int64_t probed_usable;       /* by the model: usable_bytes at the disks' `probed` */
 	int64_t size_bytes;          /* sum over its replicas, future ones too */
 	uint32_t n_replicas;         /* current ones, orphans too */
 	uint32_t n_future;
@@ -132,6 +133,7 @@ struct replica_growth {
 	float per_s;                 /* in WINDOW_RECENT; -1: unknown */
 	float samples[DISK_SAMPLES]; /* the rate between two reports, newest first; -1: it shrank */
 	struct retention_watch retention;
+	int32_t updated_after;       /* its size is so many ms newer than the report */
 	float record_bytes;          /* while retention hides its growth: the size of a record; else 0 */
 	bool is_estimate, has_shrunk;
 	bool is_copy;                /* it isn't in sync */
@@ -176,6 +178,8 @@ struct disks {
 	double led_per_s, written_per_s;
 	struct copy_speed copy_speed;
 	struct backfill backfill;
+	wall_ms probed;              /* the last answer about some replicas (TRAFFIC_SIZES); {0}: none */
+	bool is_outdated;            /* such an answer showed a change that needs a whole report */
 	int64_t moved_unseen;        /* bytes of the moves between dirs that began and ended since the answer before */
 };
 

@@ -195,6 +195,20 @@ struct reported_topic {
 	int16_t error;
 };
 
+/* A log dir, with the requested replicas that are in it. */
+struct reported_dir {
+	const char *path;
+	int16_t error;
+	int64_t total_bytes, usable_bytes; /* -1: unknown */
+	struct reported_size {
+		const char *topic;
+		int32_t partition;
+		bool is_future;
+		int64_t bytes;
+	} * sizes;
+	uint32_t n_sizes;
+};
+
 /* The payload of EV_TRAFFIC. `ar` owns all of it, and also this struct. */
 struct traffic_answer {
 	struct arena *ar;
@@ -209,9 +223,11 @@ struct traffic_answer {
 	struct reported_transaction *transactions;
 	struct reported_topic *topics;
 	struct reported_search *searches;
+	struct reported_dir *dirs;
 	uint32_t peek_id; /* unless 0, the answer is for core/groups/peek.h, not for the model */
 	const struct record_contents *contents[ISOLATIONS];
 	uint32_t n_groups, n_tails, n_batches, n_producers, n_transactions, n_topics, n_searches;
+	uint32_t n_dirs;
 	struct reported_offsets offsets;
 };
 

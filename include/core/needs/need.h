@@ -42,6 +42,9 @@ enum {
 	NEED_NEWCOMERS = 1 << 20,      /* the offsets that show what `newcomers` would delete */
 	NEED_NEWEST_RECORDS = 1 << 18, /* of `topics`, until `deadline`; with NEED_OFFSETS */
 	NEED_FILLING = 1 << 21, /* what expires soon in the log dirs that are short of room */
+	/* These two only say what a narrow round (core/rounds/narrow.h) must not leave out. */
+	NEED_SIZES = 1 << 17,       /* of `topics`, and of all replicas on `brokers` */
+	NEED_CURRENT_LAG = 1 << 19, /* of the readers of `topics` */
 	NEEDS_OF_ROUNDS = (1 << 24) - 1,
 
 	/* About `topics`. Watches and polls serve these at their own pace. */
@@ -83,6 +86,8 @@ struct need {
 	const char *group, *group_pattern; /* with neither: all groups */
 	const char *const *topics;
 	size_t n_topics;
+	const int32_t *brokers;
+	size_t n_brokers;
 	const char *topic_pattern;  /* NULL: all topics */
 	wall_ms time;               /* find its offset, for `group` and `topics` */
 	struct config_edits edits;  /* that aren't sent yet */
@@ -116,6 +121,8 @@ unsigned needs_of_group(const struct need_list *list, const char *group);
 bool needs_name_group(const struct need_list *list, const char *group);
 /* The shortest `every` of the needs with one of these facts; 0: none has one. */
 dur_ms needs_every(const struct need_list *list, unsigned facts);
+/* `added` needs one of these facts about a topic for which `served` needs none. */
+bool needs_add_topic(const struct need_list *added, const struct need_list *served, unsigned facts);
 /* `added` follows a group, a survey or settings that `served` lacks, so a round is due at once. */
 bool needs_are_new(const struct need_list *added, const struct need_list *served);
 

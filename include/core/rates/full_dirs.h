@@ -31,6 +31,8 @@ struct full_dirs full_dirs_of(const struct cluster *cl);
 
 /* Without retention, the log dir would be full within DIR_ALARM_HORIZON_MS. */
 bool dir_is_short(const struct disk_dir *dir);
+/* The same at another rate. */
+bool dir_fills_within_horizon(const struct disk_dir *dir, double per_s);
 /* What a process that watches must read for the alarm, whatever it shows. */
 void full_dirs_add_needs(const struct cluster *cl, struct need_list *needs);
 /* The broker's log dirs need frequent polls, also in a large and quiet cluster. */

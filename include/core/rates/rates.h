@@ -65,6 +65,8 @@ const struct replica_growth *replica_growth_find(
 void rates_take_sizes(
 	const struct cluster *cl, const struct broker *br, struct disks *fresh, mono_ms seen);
 void rates_update(const struct cluster *cl, const struct broker *br);
+/* The replica has grown by `gain` since its size was last reported. */
+void rates_take_gain(struct disks *ds, const struct disk_replica *re, int64_t gain, mono_ms seen);
 void rates_restart_sample(struct cluster *cl);
 
 /* ---- the forecast ---- */

@@ -14,9 +14,10 @@
 
 /* What a round may cost, whatever is needed. */
 struct round_limits {
-	size_t groups; /* named groups and those with members come first; 0: no limit */
-	size_t tails;  /* if more groups are due, no tail is read; 0: no limit */
-	dur_ms ages;   /* search the ages of all groups, this long; 0: only of a few */
+	size_t groups;      /* named groups and those with members come first; 0: no limit */
+	size_t tails;       /* if more groups are due, no tail is read; 0: no limit */
+	dur_ms ages;        /* search the ages of all groups, this long; 0: only of a few */
+	size_t narrow_from; /* with so many partitions, rounds may be narrow; 0: never */
 };
 
 /* All zero: a new round. */
@@ -38,7 +39,8 @@ void round_fini(struct traffic_round *round);
 /* From the start of one full round to the next. Large rounds are rarer. 0: on request. */
 dur_ms round_interval(const struct traffic *tr, const struct need_list *needs);
 /* The same, also counting short rounds. */
-dur_ms round_topics_interval(const struct cluster *cl, const struct need_list *needs);
+dur_ms round_topics_interval(
+	const struct round_limits *limits, const struct cluster *cl, const struct need_list *needs);
 /* The groups whose tail is due, with their partition of OFFSETS_TOPIC. NULL: none. */
 struct traffic_step *round_past(
 	const struct traffic_round *round, const struct cluster *cl, const struct need_list *needs);

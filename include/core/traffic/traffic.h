@@ -57,6 +57,7 @@ struct partition_log {
 	const char *topic; /* one pointer for all partitions of the topic */
 	int32_t partition;
 	int16_t error;
+	bool is_skipped;        /* by the last round, which was narrow; so `range` is older */
 	uint32_t used;          /* the last round that needed it */
 	uint32_t sampled_since; /* each round from this one on has a sample; 0: the last has none */
 	/* `incoming` collects the answers of the open round, and becomes `range` at its end. */
@@ -99,13 +100,15 @@ enum group_state {
 };
 
 struct traffic {
-	uint32_t round, n_rounds;       /* the last that began, and the last that ended */
-	wall_ms begun, seen;            /* of these rounds */
-	wall_ms begun_before;           /* of the round before the last that began */
-	wall_ms answered;               /* the last answer about logs */
-	bool skips_groups;              /* the last round that began leaves them as they are */
-	uint32_t logs_round;            /* the last round that sampled a log */
-	bool has_writes;                /* an end rose in that round */
+	uint32_t round, n_rounds; /* the last that began, and the last that ended */
+	wall_ms begun, seen;      /* of these rounds */
+	wall_ms begun_before;     /* of the round before the last that began */
+	wall_ms answered;         /* the last answer about logs */
+	bool skips_groups;        /* the last round that began leaves them as they are */
+	bool is_narrow;           /* that round; see core/rounds/narrow.h */
+	wall_ms wide_begun;       /* of the last full round that has ended, and wasn't narrow */
+	uint32_t logs_round;      /* the last round that sampled a log, and wasn't narrow */
+	bool has_writes;          /* an end has risen since that round began */
 	struct consumer_group **groups; /* sorted by name */
 	size_t n_groups, n_unqueried, n_offsets;
 	size_t by_state[GROUP_STATES]; /* of the groups that are current */

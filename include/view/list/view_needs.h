@@ -20,6 +20,8 @@ void need_group(struct need_list *needs, const char *group); /* NULL: all */
 void need_topic(struct need_list *needs, unsigned facts, const char *topic);
 void need_topic_rows(
 	struct need_list *needs, unsigned facts, const struct view *view, struct row_span shown);
+/* The sizes of all replicas on these brokers, and `facts`. */
+void need_broker_sizes(struct need_list *needs, unsigned facts, const int32_t *brokers, size_t n);
 /* Adds nothing unless a partition is offline. */
 void need_offline_logs(struct need_list *needs, const struct cluster *cl);
 

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "core/cluster/health.h"
 #include "core/rates/full_dirs.h"
+#include "core/rounds/narrow.h"
 #include "io/clock.h"
 #include "io/kafka/kclient.h"
 #include "io/polls/poll.h"
@@ -45,17 +46,24 @@ static void add_hosts(struct poll_subject *hosts, const struct cluster *cl,
 	}
 }
 
-/* The topics that are queued for deletion, and the log dirs of their brokers and of full ones. */
-static void need_subjects(struct needs *needs, const struct cluster *cl, bool may_validate)
+/* The topics that are queued for deletion, and the brokers whose log dirs are read often. */
+static void need_subjects(struct session *ss)
 {
+	const struct cluster *cl = session_cluster(ss);
+	const struct need_list *declared = session_needs(ss);
+	bool lacks_reports =
+		ss->live.rounds.spares_sizes && needs_follow_sizes(cl->traffic, declared);
+	struct needs *needs = &ss->live.needs;
 	struct poll_subject *hosts = mem_array(cl->n_brokers + 1, sizeof(*hosts));
 	struct poll_subject *topics = mem_array(cl->n_histories + 1, sizeof(*topics));
 	size_t n = 0;
 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct broker *br = cl->brokers[i];
+		bool is_often = broker_is_nearly_full(br) ||
+			(lacks_reports && broker_needs_reports(br, declared));
 
-		hosts[i].broker = broker_is_nearly_full(br) ? br->id : BROKER_NONE;
+		hosts[i].broker = is_often ? br->id : BROKER_NONE;
 	}
 	for (size_t i = 0; i < cl->n_histories; i++) {
 		const struct deletion_history *history = cl->histories[i];
@@ -69,7 +77,7 @@ static void need_subjects(struct needs *needs, const struct cluster *cl, bool ma
 	}
 	if (behaviour_of(cl)->has_znodes)
 		poll_subjects_fill(&needs->subjects[POLL_QUEUED], topics, n);
-	else if (may_validate)
+	else if (ss->live.may_validate)
 		poll_subjects_fill(&needs->subjects[POLL_DELETION_QUEUE], topics, n);
 	poll_subjects_fill(&needs->subjects[POLL_DISKS], hosts, cl->n_brokers);
 	needs->has_subjects = true;
@@ -191,6 +199,18 @@ static void need_evidence(
 	needs->metadata_from = from;
 }
 
+static unsigned polls_on_view(const struct session *ss)
+{
+	const struct need_list *declared = session_needs(ss);
+	unsigned asks = 0;
+
+	for (size_t i = 0; i < declared->n; i++)
+		asks |= declared->v[i].asks;
+	if (needs_have(declared, NEED_SIZES) && !ss->live.rounds.spares_sizes)
+		asks |= ASK_DISKS;
+	return asks;
+}
+
 void live_pass_needs(struct session *ss)
 {
 	const struct cluster *cl = model_cluster(ss->model);
@@ -209,9 +229,13 @@ void live_pass_needs(struct session *ss)
 	needs->controller = cl->controller.broker;
 	needs->controller_progress = cl->controller_wrote.ms / 1000; /* one wake-up a second */
 	needs->quiet_from = is_busy ? (mono_ms){ 0 } : cluster_quiet_from(cl);
+	has_changed |= li->rounds.spares_sizes; /* the subjects then follow the rows on view */
+	li->rounds.spares_sizes =
+		rounds_spare_sizes(&li->rounds.round.limits, cl, session_needs(ss));
+	needs->often = polls_on_view(ss);
 	/* The first round of a batch command waits for the queue, even if the queue is empty. */
 	if (knows_deletions(ss) && (!needs->has_subjects || has_changed))
-		need_subjects(needs, cl, li->may_validate);
+		need_subjects(ss);
 	if (behaviour_of(cl)->empties_isr)
 		need_eligible(needs, cl);
 	need_evidence(needs, cl, session_needs(ss));
@@ -275,15 +299,14 @@ void session_declare(struct session *ss, const void *owner, struct need_list *ne
 
 	if (needs_are_new(needs, declared))
 		session_refresh_groups(ss, 0);
+	if (session_cluster(ss)->traffic->is_narrow)
+		li->rounds.has_new_rows |= needs_add_topic(needs, declared, NEEDS_OF_SHOWN_LOGS);
 	if (!declarations_take(&ss->declared, owner, needs))
 		return;
 	if (!li->rounds.begun.ms && needs_have(declared, NEEDS_OF_FULL_ROUNDS))
 		li->rounds.begun = clock_mono();
-	li->needs.often = 0;
-	for (size_t i = 0; i < declared->n; i++) {
-		li->needs.often |= declared->v[i].asks;
+	for (size_t i = 0; i < declared->n; i++)
 		li->needs.sizes_from = mono_latest(li->needs.sizes_from, declared->v[i].sizes_from);
-	}
 	need_partitions(li, declared);
 	need_marks(&li->needs, declared);
 	li->configs.next_choice = (mono_ms){ 0 };

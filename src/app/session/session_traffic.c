@@ -5,6 +5,7 @@
 #include "core/cluster/behaviour.h"
 #include "core/groups/readers.h"
 #include "core/rates/rates.h"
+#include "core/rounds/narrow.h"
 #include "io/clock.h"
 #include "io/rdk/rdk.h"
 #include "session_parts.h"
@@ -15,6 +16,8 @@ enum { FIRST_SCREEN_MS = 3000 };
 enum { SIZES_FRESH_MS = 1200 };
 /* A record that is to be skipped can be very large. */
 enum { SKIP_PATIENCE_MS = 30000 };
+/* Between two narrow rounds, while the operator scrolls. */
+enum { NEW_ROWS_MS = 1000 };
 /* An older tail lacks too many commits to judge a group at the end of the round. */
 enum { TAILS_FRESH_MS = 5000 };
 
@@ -189,19 +192,22 @@ static mono_ms groups_due(const struct session *ss)
 		return (mono_ms){ 0 };
 	if (tr->round == 0)
 		interval = interval > TRAFFIC_ON_VIEW_MS ? FIRST_SCREEN_MS : 0;
+	if (ro->has_new_rows && interval < TRAFFIC_OFF_VIEW_MS)
+		interval = NEW_ROWS_MS;
 	return (mono_ms){ ro->begun.ms + interval };
 }
 
 static mono_ms topics_due(const struct session *ss)
 {
 	const struct rounds *ro = &ss->live.rounds;
-	dur_ms interval = round_topics_interval(session_cluster(ss), session_needs(ss));
+	dur_ms interval =
+		round_topics_interval(&ro->round.limits, session_cluster(ss), session_needs(ss));
 	/* A full round comes first, so that the groups are known after any round. */
 	bool awaits_groups = !ro->topics_begun.ms && groups_due(ss).ms;
 
 	if (interval == 0 || ss->live.needs.is_idle || awaits_groups)
 		return (mono_ms){ 0 };
-	return (mono_ms){ ro->topics_begun.ms + interval };
+	return (mono_ms){ ro->topics_begun.ms + (ro->has_new_rows ? NEW_ROWS_MS : interval) };
 }
 
 dur_ms rounds_wait(const struct session *ss)
@@ -221,10 +227,12 @@ static bool needs_sizes(const struct session *ss)
 	const struct need_list *needs = session_needs(ss);
 	bool follows_writes =
 		needs_every(needs, NEED_OFFSETS) > 0 && session_cluster(ss)->traffic->has_writes;
+	bool replaces_polls = needs_have(needs, NEED_SIZES) && ss->live.rounds.spares_sizes;
 	bool repeats_forecast = needs_have(needs, NEED_FORECAST) &&
 		needs_have(needs, NEED_NEXT_RECORDS) && needs_every(needs, NEEDS_OF_GROUPS) > 0;
 
-	return needs_have(needs, NEED_RATES) || follows_writes || repeats_forecast;
+	return needs_have(needs, NEED_RATES) || follows_writes || replaces_polls ||
+		repeats_forecast;
 }
 
 bool rounds_turn(struct session *ss)
@@ -244,11 +252,18 @@ bool rounds_turn(struct session *ss)
 		ro->requested.ms = 0;
 	if (ro->topics_requested.ms <= now.ms)
 		ro->topics_requested.ms = 0;
-	if (needs_sizes(ss)) {
+	ro->has_new_rows = false;
+	const struct cluster *cl = session_cluster(ss);
+	bool is_narrow =
+		round_is_narrow(&ro->round.limits, cl, session_needs(ss), has_groups, clock_wall());
+
+	if (needs_sizes(ss) && !(is_narrow && ro->spares_sizes)) {
 		ss->live.needs.sizes_from.ms = now.ms - SIZES_FRESH_MS;
 		live_pass_needs(ss);
 	}
 	apply_own(ss, has_groups ? TRAFFIC_ROUND_BEGUN : TRAFFIC_TOPICS_BEGUN, NULL);
+	if (is_narrow)
+		apply_own(ss, TRAFFIC_NARROW, NULL);
 	next_step(ss);
 	return !ro->is_open;
 }

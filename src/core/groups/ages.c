@@ -89,6 +89,8 @@ dur_ms partition_behind(const struct group_partition *pa, wall_ms now)
 	struct next_read next = group_next_read(pa, READ_COMMITTED);
 	bool has_start = pa->lag > 0 || (partition_is_unclaimed(pa) && next.kind != NEXT_UNKNOWN);
 
+	if (pa->is_assumed)
+		now = pa->log->samples[pa->log->n_samples - 1].at;
 	if (pa->lag == 0 || (has_start && next.offset >= pa->log->range.end))
 		return 0;
 	if (!has_start || !bracket_is_narrow(&pa->unread, now))

@@ -25,6 +25,7 @@ enum {
 	TIMER_JITTER_MS = 500,
 	TRUSTED_GAPS = 3,
 	UNSEEN_COMMITS = 12, /* more come from a client that isn't a member */
+	SURGE_TIMES = 2,
 	WINDOW_MS = 40000
 };
 
@@ -154,22 +155,68 @@ struct sample_change {
 	bool *is_busy; /* by member, after the place of NO_MEMBER: it reads, but is behind */
 };
 
-static void take_move(struct sample_change *ch, struct group_partition *pa)
+static void take_progress(struct sample_change *ch, struct group_partition *pa, int64_t read)
 {
-	int64_t read = larger(pa->offset - pa->sampled, 0), end = pa->log->range.end;
-	int64_t backlog = pa->lag - larger(end - pa->sampled_end, 0);
 	dur_ms waited = larger(ch->now.ms - wall_latest(pa->still, pa->busy).ms, ch->apart);
 	float rate = (float)read * 1000 / (float)waited;
 
-	pa->is_behind = backlog > MARKER_LAG && backlog > (end - pa->sampled_end) / 4;
-	ch->is_busy[pa->member + 1] |= pa->is_behind;
 	if (pa->is_start_seen)
 		ch->gap = larger(ch->gap, waited);
-	ch->read += pa->offset <= end ? read : 0;
 	ch->has_moved = pa->is_move_exact = true;
 	pa->rate = pa->rate > 0 ? (pa->rate + rate) / 2 : rate;
 	pa->moved = ch->now;
 	restart_wait(pa, ch->now);
+}
+
+static void take_move(struct sample_change *ch, struct group_partition *pa)
+{
+	int64_t read = larger(pa->offset - pa->sampled, 0), end = pa->log->range.end;
+	int64_t backlog = pa->lag - larger(end - pa->sampled_end, 0);
+
+	pa->is_behind = backlog > MARKER_LAG && backlog > (end - pa->sampled_end) / 4;
+	ch->is_busy[pa->member + 1] |= pa->is_behind;
+	ch->read += pa->offset <= end ? read : 0;
+	take_progress(ch, pa, read);
+}
+
+/* Where the log ends now, if its writes have stayed the same. */
+static int64_t expected_end(const struct partition_log *log, wall_ms now)
+{
+	double seconds = (double)(now.ms - log->measured.at.ms) / 1000;
+	double written = log_rate(log, WINDOW_RECENT) * seconds;
+
+	return log->measured.offset +
+		(written < (double)OFFSET_MAX ? (int64_t)written : OFFSET_MAX);
+}
+
+bool partition_keeps_up(
+	const struct consumer_group *gr, const struct group_partition *pa, wall_ms now)
+{
+	if (gr->state != GROUP_OK || gr->n_behind > 0 || !gr->has_assignments ||
+		gr->type == GROUP_SHARE || pa->member == NO_MEMBER || pa->is_unassigned)
+		return false;
+	if (pa->lag < 0 || pa->lost > 0 || pa->sampled < 0 || pa->sampled_end < 0 ||
+		pa->blocker != BLOCKED_BY_NOTHING || log_rate(pa->log, WINDOW_RECENT) <= 0)
+		return false;
+	/* A commit far beyond the expected end shows that the writes have changed. */
+	int64_t most =
+		pa->sampled_end + SURGE_TIMES * (expected_end(pa->log, now) - pa->sampled_end);
+
+	return pa->incoming > pa->sampled && pa->incoming >= pa->sampled_end &&
+		pa->incoming <= most;
+}
+
+static void assume_move(struct sample_change *ch, struct group_partition *pa)
+{
+	int64_t end = larger(expected_end(pa->log, ch->now), pa->incoming);
+	int64_t read = pa->incoming - pa->sampled;
+
+	ch->read += read;
+	ch->written += larger(end - pa->sampled_end, 0);
+	take_progress(ch, pa, read);
+	pa->had_unread = end - pa->incoming > MARKER_LAG;
+	pa->sampled = pa->incoming;
+	pa->sampled_end = end;
 }
 
 static void sample_partition(struct sample_change *ch, struct group_partition *pa)
@@ -281,7 +328,10 @@ void judge_sample(const struct cluster *cl, struct consumer_group *gr, wall_ms n
 	for (size_t i = 0; i < gr->n_parts; i++) {
 		if (has_started)
 			restart_wait(&gr->parts[i], now);
-		sample_partition(&ch, &gr->parts[i]);
+		if (gr->parts[i].is_assumed)
+			assume_move(&ch, &gr->parts[i]);
+		else
+			sample_partition(&ch, &gr->parts[i]);
 	}
 	/* A client empties what it has fetched of one partition before it turns to the next. */
 	for (size_t i = 0; i < gr->n_parts; i++)

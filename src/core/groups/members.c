@@ -381,6 +381,12 @@ void group_publish(const struct cluster *cl, struct consumer_group *gr, wall_ms 
 		/* The samples begin again after a truncation, and for a recreated topic. */
 		bool is_new_log = pa->log->n_samples <= 1;
 
+		pa->is_assumed =
+			pa->log->is_skipped && partition_keeps_up(gr, pa, cl->traffic->begun);
+		if (pa->is_assumed) {
+			gr->parts[n++] = *pa;
+			continue;
+		}
 		pa->offset = pa->incoming;
 		if (partition_is_unclaimed(pa) && !pa->is_of_read_topic)
 			continue;

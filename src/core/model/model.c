@@ -380,7 +380,10 @@ static void on_migration(struct model *md, struct event *ev)
 
 static void on_traffic(struct model *md, struct event *ev)
 {
-	md->bits |= traffic_take(&md->cl, ev) ? CHG_GROUPS : 0;
+	if (ev->u.traffic->kind == TRAFFIC_SIZES)
+		model_sizes(md, ev);
+	else if (traffic_take(&md->cl, ev))
+		md->bits |= CHG_GROUPS;
 }
 
 /* NULL: the event is only a hint. */

@@ -50,6 +50,17 @@ static void keep_topics(struct need_list *list, struct need *need)
 	need->n_topics = n;
 }
 
+static void keep_brokers(struct need_list *list, struct need *need)
+{
+	int32_t *ids = arena_alloc(list->ar, (need->n_brokers + 1) * sizeof(*ids));
+
+	for (size_t i = 0; i < need->n_brokers; i++) {
+		ids[i] = need->brokers[i];
+		digest_number(list, ids[i]);
+	}
+	need->brokers = ids;
+}
+
 static void keep_edits(struct need_list *list, struct config_edits *edits)
 {
 	struct config_edit *copy = arena_alloc(list->ar, (edits->n + 1) * sizeof(*copy));
@@ -96,6 +107,7 @@ void need_add(struct need_list *list, struct need need)
 	digest_number(list, need.deadline.ms);
 	digest_number(list, need.time.ms);
 	keep_topics(list, &need);
+	keep_brokers(list, &need);
 	need.group = keep_text(list, need.group);
 	need.group_pattern = keep_text(list, need.group_pattern);
 	need.topic_pattern = keep_text(list, need.topic_pattern);
@@ -185,12 +197,28 @@ static bool has_group_pattern(const struct need_list *list, const char *pattern)
 	return false;
 }
 
-static bool has_settings(const struct need_list *list, const char *topic)
+static bool has_topic(const struct need_list *list, unsigned facts, const char *topic)
 {
 	const struct need *need;
 
-	for (size_t at = 0; (need = need_next(list, NEED_TOPIC_SETTINGS, &at));)
+	for (size_t at = 0; (need = need_next(list, facts, &at));)
 		if (bsearch(&topic, need->topics, need->n_topics, sizeof(topic), name_cmp))
+			return true;
+	return false;
+}
+
+static bool adds_topic(const struct need *need, const struct need_list *served, unsigned facts)
+{
+	for (size_t i = 0; (need->facts & facts) && i < need->n_topics; i++)
+		if (!has_topic(served, facts, need->topics[i]))
+			return true;
+	return false;
+}
+
+bool needs_add_topic(const struct need_list *added, const struct need_list *served, unsigned facts)
+{
+	for (size_t i = 0; i < added->n; i++)
+		if (adds_topic(&added->v[i], served, facts))
 			return true;
 	return false;
 }
@@ -206,12 +234,7 @@ static bool is_new(const struct need *need, const struct need_list *served)
 		return true;
 	if (survey && !needs_have(served, survey))
 		return true;
-	if (!(need->facts & NEED_TOPIC_SETTINGS))
-		return false;
-	for (size_t i = 0; i < need->n_topics; i++)
-		if (!has_settings(served, need->topics[i]))
-			return true;
-	return false;
+	return adds_topic(need, served, NEED_TOPIC_SETTINGS);
 }
 
 bool needs_are_new(const struct need_list *added, const struct need_list *served)

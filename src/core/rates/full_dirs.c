@@ -127,7 +127,7 @@ int dir_urgency_cmp(const struct disk_dir *a, const struct disk_dir *b)
 	return y->percent - x->percent;
 }
 
-static bool fills_within_horizon(const struct disk_dir *dir, double per_s)
+bool dir_fills_within_horizon(const struct disk_dir *dir, double per_s)
 {
 	int64_t room = disk_dir_space(dir).usable;
 
@@ -136,13 +136,13 @@ static bool fills_within_horizon(const struct disk_dir *dir, double per_s)
 
 bool dir_is_short(const struct disk_dir *dir)
 {
-	return fills_within_horizon(dir, dir->written_per_s);
+	return dir_fills_within_horizon(dir, dir->written_per_s);
 }
 
 static bool may_fill_soon(const struct disk_dir *dir)
 {
 	if (dir->until_full < 0)
-		return fills_within_horizon(dir, dir->growth_per_s);
+		return dir_fills_within_horizon(dir, dir->growth_per_s);
 	return dir->may_fill && dir->until_full <= DIR_ALARM_HORIZON_MS;
 }
 

@@ -25,10 +25,10 @@ static void pair_size(const struct traffic *tr, const struct broker *br, struct 
 	log->bytes_per_offset[tr->round % 2] = (float)re->size_bytes / (float)n;
 }
 
-/* The last round has read the end of the log. */
+/* The last round has read the end of the log, or was narrow and has left it out. */
 static bool is_sampled(const struct traffic *tr, const struct partition_log *log)
 {
-	return log && log->sampled == tr->logs_round;
+	return log && log->sampled >= tr->logs_round;
 }
 
 /* A sample hides a deletion only if the broker deletes about as often as kafops samples. */
@@ -290,10 +290,18 @@ wall_ms rates_seen(const struct cluster *cl)
 {
 	wall_ms oldest = { 0 };
 
-	for (size_t i = 0; i < cl->n_brokers; i++)
-		if (broker_has_rates(cl->brokers[i]) &&
-			(!oldest.ms || cl->brokers[i]->disks_seen.ms < oldest.ms))
-			oldest = cl->brokers[i]->disks_seen;
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct broker *br = cl->brokers[i];
+
+		if (!broker_has_rates(br))
+			continue;
+		wall_ms seen = br->disks_seen;
+
+		if (!br->disks->is_outdated)
+			seen = wall_latest(seen, br->disks->probed);
+		if (!oldest.ms || seen.ms < oldest.ms)
+			oldest = seen;
+	}
 	return oldest;
 }
 

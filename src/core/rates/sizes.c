@@ -182,11 +182,16 @@ static void note_peak(struct retention_watch *watch, const struct replica_growth
 		watch->peak = (float)was->size_bytes;
 }
 
+static dur_ms time_of_gain(const struct size_comparison *cmp, const struct replica_growth *old)
+{
+	return cmp->fresh->apart - (old ? old->updated_after : 0);
+}
+
 /* For the alarm, which believes neither a single sample nor the config alone. */
 static void remember_sample(const struct size_comparison *cmp, struct replica_growth *growth,
 	const struct replica_growth *old, int64_t gain)
 {
-	dur_ms apart = cmp->fresh->apart;
+	dur_ms apart = time_of_gain(cmp, old);
 	bool was_idle = !old && gauge_rate(&cmp->last->idle, WINDOW_RECENT) >= 0;
 
 	if (old) {
@@ -241,7 +246,7 @@ static void sample_replica(
 	if (was_copy && !growth.is_copy)
 		growth.gauge = (struct rate_gauge){ 0 };
 	else if (gain >= 0)
-		gauge_add(&growth.gauge, gain, cmp->fresh->apart);
+		gauge_add(&growth.gauge, gain, time_of_gain(cmp, old));
 	if (!was_copy)
 		remember_sample(cmp, &growth, old, gain);
 	if (gain < 0)
@@ -372,4 +377,34 @@ void rates_take_sizes(
 	measure_copies(&cmp);
 	if (br->under_followers > 0)
 		measure_backfill(&cmp);
+}
+
+/* ---- between two reports ---- */
+
+/* A replica that rests gets a gauge too, so that its first writes aren't spread over a minute. */
+static struct replica_growth *growth_need(
+	struct disks *ds, const struct disk_replica *re, mono_ms seen)
+{
+	size_t place = (size_t)(re - ds->replicas);
+	size_t at = lower_bound(i, ds->n_growing, ds->growing[i].at < place);
+
+	if (at < ds->n_growing && ds->growing[at].at == place)
+		return &ds->growing[at];
+	struct replica_growth growth = { .at = (uint32_t)place, .gauge = ds->idle };
+
+	retention_excuse(&growth.retention, seen);
+	array_push(ds->growing, ds->n_growing, ds->cap_growing);
+	memmove(&ds->growing[at + 1], &ds->growing[at], (ds->n_growing - 1 - at) * sizeof(growth));
+	ds->growing[at] = growth;
+	return &ds->growing[at];
+}
+
+void rates_take_gain(struct disks *ds, const struct disk_replica *re, int64_t gain, mono_ms seen)
+{
+	struct replica_growth *growth = growth_need(ds, re, seen);
+	dur_ms after = dur_sooner(mono_since(seen, ds->seen), INT32_MAX);
+
+	gauge_add(&growth->gauge, gain, after - growth->updated_after);
+	growth->updated_after = (int32_t)after;
+	growth->is_resting = gain == 0 && !gauge_has_risen(&growth->gauge, WINDOW_RECENT);
 }

@@ -13,6 +13,7 @@
 #include "core/removal/newcomer.h"
 #include "core/removal/removal.h"
 #include "core/rescue/offline.h"
+#include "core/rounds/narrow.h"
 #include "core/traffic/answers.h"
 #include "core/traffic/newest.h"
 #include "core/transactions/transactions.h"
@@ -169,10 +170,8 @@ static void query_time_of_group(struct next_step *ns, const struct need *need)
 		add_log(ns, gr->parts[i].log, TRAFFIC_BY_TIME, need->time.ms);
 }
 
-static void query_logs(struct next_step *ns)
+static void query_used_logs(struct next_step *ns)
 {
-	void *value;
-
 	for (size_t t = 0; t < ns->cl->n_topics; t++) {
 		const struct topic *tp = ns->cl->topics[t];
 		const struct topic_logs *logs = logs_find(ns->tr, tp->name);
@@ -181,7 +180,22 @@ static void query_logs(struct next_step *ns)
 			if (logs->v[i]->used == ns->tr->round)
 				query_range(ns, tp, logs->v[i]->partition);
 	}
-	for (size_t i = 0; i < ns->cl->n_brokers; i++)
+}
+
+static void query_logs(struct next_step *ns, const struct round_limits *limits)
+{
+	bool spares_sizes = ns->tr->is_narrow && rounds_spare_sizes(limits, ns->cl, ns->needs);
+	void *value;
+
+	if (ns->tr->is_narrow) {
+		query_doubtful_logs(ns);
+		serve(ns, NEED_CURRENT_LAG, query_topics);
+	} else {
+		query_used_logs(ns);
+	}
+	if (spares_sizes && needs_follow_sizes(ns->tr, ns->needs))
+		query_shown_sizes(ns);
+	for (size_t i = 0; !spares_sizes && i < ns->cl->n_brokers; i++)
 		add_growing(ns, ns->cl->brokers[i]->disks);
 	serve(ns, NEED_FORECAST, query_removal);
 	serve(ns, NEED_NEWCOMERS, query_newcomer_logs);
@@ -365,7 +379,7 @@ static void query_stage(struct next_step *ns, struct traffic_round *round, int s
 		serve(ns, NEED_VALIDATION, query_validation);
 		serve(ns, NEED_NEWCOMERS, query_follower_starts);
 	} else if (stage == STEP_LOGS) {
-		query_logs(ns);
+		query_logs(ns, &round->limits);
 	} else {
 		query_searches(ns, round);
 	}
@@ -428,12 +442,16 @@ dur_ms round_interval(const struct traffic *tr, const struct need_list *needs)
 	return larger(every, every * (int64_t)size / OFFSETS_PER_INTERVAL);
 }
 
-dur_ms round_topics_interval(const struct cluster *cl, const struct need_list *needs)
+dur_ms round_topics_interval(
+	const struct round_limits *limits, const struct cluster *cl, const struct need_list *needs)
 {
 	const struct need *need;
+	bool replaces_polls =
+		needs_have(needs, NEED_SIZES) && rounds_spare_sizes(limits, cl, needs);
+	unsigned served = NEEDS_OF_ROUNDS & ~(replaces_polls ? 0u : NEED_SIZES);
 	dur_ms every = -1;
 
-	for (size_t at = 0; (need = need_next(needs, NEEDS_OF_ROUNDS, &at));)
+	for (size_t at = 0; (need = need_next(needs, served, &at));)
 		if (need->every > 0 && !(need->facts & NEEDS_OF_FULL_ROUNDS))
 			every = dur_sooner(every, need->every);
 	if (every < 0)
@@ -444,7 +462,7 @@ dur_ms round_topics_interval(const struct cluster *cl, const struct need_list *n
 		cost += need->newcomers.n * OFFSETS_PER_NEWCOMER;
 	dur_ms least = larger(every, every * (int64_t)cost / OFFSETS_PER_INTERVAL);
 
-	if (!needs_have(needs, NEED_RATES) && !cl->traffic->has_writes)
+	if (replaces_polls || (!needs_have(needs, NEED_RATES) && !cl->traffic->has_writes))
 		return least;
 	return larger(least, every * (int64_t)cl->n_partitions / PARTITIONS_PER_INTERVAL);
 }

@@ -10,4 +10,9 @@
 void query_records(struct next_step *ns);
 void searches_take(struct traffic *tr, const struct event *ev);
 
+/* narrow.c */
+/* The offsets of the logs whose readers aren't known to keep up. */
+void query_doubtful_logs(struct next_step *ns);
+void query_shown_sizes(struct next_step *ns);
+
 #endif

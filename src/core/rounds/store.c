@@ -447,6 +447,8 @@ static void end_round(struct cluster *cl, wall_ms now)
 		return;
 	}
 	tr->seen = now;
+	if (!tr->is_narrow)
+		tr->wide_begun = tr->begun;
 	replace_text(&tr->gap, find_gap(cl, text));
 	list_groups(cl);
 	publish_topics(cl, now);
@@ -477,12 +479,14 @@ static bool begin_round(const struct cluster *cl, const struct event *ev)
 		map_clear(tr->by_name, group_free);
 		map_clear(tr->logs, logs_free);
 		tr->n_groups = 0;
+		tr->wide_begun = (wall_ms){ 0 };
 		replace_text(&tr->gap,
 			has_stepped ? "the clock has changed" : "this is another cluster now");
 	}
 	tr->clock_offset = offset;
 	tr->round++;
 	tr->skips_groups = ev->u.traffic->kind == TRAFFIC_TOPICS_BEGUN;
+	tr->is_narrow = false;
 	tr->begun_before = tr->begun;
 	tr->begun = ev->seen_wall;
 	tr->is_loading = false;
@@ -568,6 +572,9 @@ static bool take_event(struct cluster *cl, const struct event *ev)
 	case TRAFFIC_ROUND_BEGUN:
 	case TRAFFIC_TOPICS_BEGUN:
 		return begin_round(cl, ev);
+	case TRAFFIC_NARROW:
+		cl->traffic->is_narrow = is_in_round;
+		return false;
 	case TRAFFIC_STEP_ENDED:
 		return false;
 	case TRAFFIC_ROUND_ENDED:

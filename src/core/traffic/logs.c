@@ -206,6 +206,18 @@ static bool is_needed(
 	return log->used == tr->round || (pt && (pt->flags & PT_OFFLINE) && log->n_samples > 0);
 }
 
+/* The leader could have answered, so it wasn't asked. */
+static bool is_skipped(
+	const struct traffic *tr, const struct topic *tp, const struct partition_log *log)
+{
+	if (!tr->is_narrow || log->incoming.end >= 0 || log->error != 0)
+		return false;
+	int32_t leader = live_leader(topic_partition_find(tp, log->partition));
+	const struct traffic_broker *br = traffic_broker_find(tr, leader);
+
+	return leader != BROKER_NONE && !(br && br->failure);
+}
+
 static void publish_topic(
 	struct traffic *tr, struct topic_logs *logs, const struct topic *tp, wall_ms now)
 {
@@ -215,7 +227,8 @@ static void publish_topic(
 	for (size_t i = 0; i < logs->n; i++) {
 		struct partition_log *log = logs->v[i];
 
-		if (tr->skips_groups && log->used != tr->round) {
+		log->is_skipped = !is_new && is_skipped(tr, tp, log);
+		if (log->is_skipped || (tr->skips_groups && log->used != tr->round)) {
 			logs->v[n++] = log;
 			continue;
 		}
@@ -227,7 +240,9 @@ static void publish_topic(
 		if (log->range.start >= 0 && log->incoming.start > log->range.start)
 			log->trimmed = now;
 		if (log->incoming.end >= 0)
-			log->sampled = tr->logs_round = tr->round;
+			log->sampled = tr->round;
+		if (log->incoming.end >= 0 && !tr->is_narrow)
+			tr->logs_round = tr->round;
 		tr->has_writes |= log->range.end >= 0 && log->incoming.end > log->range.end;
 		log->range = log->incoming;
 		log->leader_end = log->incoming_leader_end;
@@ -254,7 +269,7 @@ void logs_publish(struct traffic *tr, const struct cluster *cl, wall_ms now)
 {
 	void *value;
 
-	tr->has_writes = false;
+	tr->has_writes &= tr->is_narrow;
 	for (struct map_iter it = map_iter(tr->logs); map_next(&it, NULL, &value);) {
 		struct topic_logs *logs = value;
 		const struct topic *tp = cluster_topic_find(cl, logs->name);

@@ -142,6 +142,24 @@ dur_ms read_quota_delay(enum wire_api api, int16_t version, const struct wire_re
 	return dur_longer(wire_get_i32(&rd, "throttle time"), 0);
 }
 
+const struct wire_topic_parts *read_partitions(
+	const struct read_request *request, struct arena *ar, size_t *n_topics)
+{
+	struct wire_topic_parts *topics = arena_alloc(ar, (request->n + 1) * sizeof(*topics));
+	int32_t *partitions = arena_alloc(ar, (request->n + 1) * sizeof(*partitions));
+	size_t n = 0;
+
+	for (size_t i = 0; i < request->n; i++) {
+		if (i == 0 || !str_same(request->names[i], request->names[i - 1]))
+			topics[n++] =
+				(struct wire_topic_parts){ request->names[i], &partitions[i], 0 };
+		partitions[i] = request->subjects[i].partition;
+		topics[n - 1].n_partitions++;
+	}
+	*n_topics = n;
+	return topics;
+}
+
 struct event *read_event(const struct read_answer *answer, const char *why)
 {
 	const struct read_row *row = read_whole(answer->row);

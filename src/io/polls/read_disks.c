@@ -1,5 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The poll of each broker's log dirs. Its subjects host a queued topic, or are nearly full. */
+/*
+ * The reads of DescribeLogDirs. The poll lists all replicas of a broker, and its subjects are the
+ * brokers that need that often. The step lists only some replicas.
+ */
+#include "base/mem.h"
 #include "core/cluster/disks.h"
 #include "io/polls/poll.h"
 #include "wire/code.h"
@@ -65,4 +69,62 @@ const struct poll_type poll_disks = {
 		.after_change = 300,
 		.apart = 5000 },
 	.follows_reconnect = true,
+};
+
+static void encode_sizes(struct wire_writer *wr, const struct read_request *request)
+{
+	struct arena *ar = arena_new(0);
+	size_t n;
+	const struct wire_topic_parts *topics = read_partitions(request, ar, &n);
+
+	wire_logdirs_encode(wr, request->version, topics, n);
+	arena_free(&ar);
+}
+
+static struct reported_dir report_dir(const struct wire_logdir *dir, struct arena *ar)
+{
+	struct reported_dir out = { .path = arena_strdup(ar, dir->path),
+		.error = dir->error,
+		.total_bytes = dir->total_bytes,
+		.usable_bytes = dir->usable_bytes };
+	size_t n = 0;
+
+	for (uint32_t i = 0; i < dir->n_topics; i++)
+		n += dir->topics[i].n_replicas;
+	out.sizes = arena_alloc(ar, (n + 1) * sizeof(*out.sizes));
+	for (uint32_t i = 0; i < dir->n_topics; i++) {
+		const struct wire_logdir_topic *tp = &dir->topics[i];
+		const char *name = tp->n_replicas > 0 ? arena_strdup(ar, tp->name) : NULL;
+
+		for (uint32_t k = 0; k < tp->n_replicas; k++)
+			out.sizes[out.n_sizes++] =
+				(struct reported_size){ name, tp->replicas[k].partition,
+					tp->replicas[k].is_future, tp->replicas[k].size_bytes };
+	}
+	return out;
+}
+
+/* A refusal has no log dirs. */
+static struct event *decode_sizes(
+	const struct read_answer *answer, struct arena *scratch, struct err *err)
+{
+	struct wire_logdirs body;
+
+	if (!wire_logdirs_decode(answer->rd, answer->version, scratch, &body, err))
+		return NULL;
+	struct event *ev = read_event(answer, NULL);
+	struct traffic_answer *an = ev->u.traffic;
+
+	an->dirs = arena_alloc(an->ar, (body.n_dirs + 1) * sizeof(*an->dirs));
+	for (uint32_t i = 0; i < body.n_dirs; i++)
+		an->dirs[an->n_dirs++] = report_dir(&body.dirs[i], an->ar);
+	return ev;
+}
+
+const struct read_type step_sizes = {
+	.api = WIRE_DESCRIBE_LOG_DIRS,
+	.most_subjects = READ_PARTITIONS_MAX,
+	.needs_checked_map = true,
+	.encode = encode_sizes,
+	.decode = decode_sizes,
 };

@@ -11,20 +11,13 @@
 static void encode(
 	struct wire_writer *wr, const struct read_request *request, struct wire_offsets_query query)
 {
-	struct wire_topic_parts *topics = mem_array(request->n + 1, sizeof(*topics));
-	int32_t *partitions = mem_array(request->n + 1, sizeof(*partitions));
+	struct arena *ar = arena_new(0);
+	size_t n;
 
-	for (size_t i = 0; i < request->n; i++) {
-		if (i == 0 || !str_same(request->names[i], request->names[i - 1]))
-			topics[query.n++] =
-				(struct wire_topic_parts){ request->names[i], &partitions[i], 0 };
-		partitions[i] = request->subjects[i].partition;
-		topics[query.n - 1].n_partitions++;
-	}
-	query.topics = topics;
+	query.topics = read_partitions(request, ar, &n);
+	query.n = n;
 	wire_offsets_encode(wr, request->version, &query);
-	mem_free(&partitions);
-	mem_free(&topics);
+	arena_free(&ar);
 }
 
 static void encode_starts(struct wire_writer *wr, const struct read_request *request)

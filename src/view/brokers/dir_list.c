@@ -476,7 +476,18 @@ static void describe(struct view *view)
 
 static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
 {
-	need_facts(needs, NEED_RATES);
+	const struct table *tb = view_table(view);
+	int32_t *brokers = mem_array(shown.n + 1, sizeof(*brokers));
+	size_t n = 0;
+	struct item it;
+
+	for (size_t i = 0; i < shown.n; i++)
+		if (view_item(view, tb->key(tb, shown.first + i), &it))
+			brokers[n++] = it.br->id;
+	need_broker_sizes(needs, NEED_RATES, brokers, n);
+	mem_free(&brokers);
+	if (view->qu.sort_col > 0 || view->qu.n_words > 0) /* any log dir may come into view */
+		need_add(needs, (struct need){ .asks = ASK_DISKS });
 }
 
 const struct view_type dir_list = {
@@ -484,7 +495,6 @@ const struct view_type dir_list = {
 	.tab = "dirs",
 	.where = IN_DIRS,
 	.has_details = true,
-	.asks = ASK_DISKS,
 	.state_size = sizeof(struct dir_totals),
 	.rebuild_on = CHG_BROKERS | CHG_DISKS | CHG_LINKS | CHG_CLUSTER | CHG_CONN | CHG_TOPICS |
 		CHG_GROUPS,

@@ -426,6 +426,7 @@ static void copy(const struct view *view, const char *key, struct strbuf *out)
 /* How far a replica grows depends on its topic's config. */
 static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
 {
+	const struct opened_dir *dir = view->state;
 	const struct table *tb = view_table(view);
 	const char **topics = mem_array(shown.n + 1, sizeof(*topics));
 	struct need need = { .facts = NEEDS_OF_SHOWN_TOPICS, .topics = topics };
@@ -435,14 +436,13 @@ static void add_needs(const struct view *view, struct row_span shown, struct nee
 		if (view_item(view, tb->key(tb, shown.first + i), &it))
 			topics[need.n_topics++] = ((const struct disk_replica *)it.of)->topic;
 	need_add(needs, need);
-	need_facts(needs, NEED_RATES);
+	need_broker_sizes(needs, NEED_RATES, &dir->broker, 1);
 	mem_free(&topics);
 }
 
 const struct view_type dir_replica_list = {
 	.tab = "dirs",
 	.where = IN_DIR,
-	.asks = ASK_DISKS,
 	.state_size = sizeof(struct opened_dir),
 	.describe_on = VIEW_ANY_CHANGE,
 	.is_outdated = is_outdated,

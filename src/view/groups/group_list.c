@@ -6,6 +6,7 @@
  */
 #include <string.h>
 
+#include "base/array.h"
 #include "core/groups/readers.h"
 #include "view/groups/group_text.h"
 #include "view/list/view_needs.h"
@@ -270,7 +271,27 @@ static void copy(const struct view *view, const char *key, struct strbuf *out)
 
 static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
 {
+	const struct table *tb = view_table(view);
+	const char **topics = NULL;
+	size_t n = 0, cap = 0;
+	struct item it;
+
 	need_group(needs, NULL);
+	if (view->qu.sort_col > 0) /* the order may depend on each lag */
+		need_facts(needs, NEED_LAG);
+	for (size_t i = 0; i < shown.n; i++) {
+		if (!view_item(view, tb->key(tb, shown.first + i), &it))
+			continue;
+		for (size_t k = 0; k < group(&it)->n_parts; k++) {
+			const char *topic = group(&it)->parts[k].log->topic;
+
+			if (n == 0 || topics[n - 1] != topic)
+				*array_push(topics, n, cap) = topic;
+		}
+	}
+	need_add(
+		needs, (struct need){ .facts = NEED_CURRENT_LAG, .topics = topics, .n_topics = n });
+	mem_free(&topics);
 }
 
 const struct view_type group_list = {

@@ -58,6 +58,15 @@ void need_topic_rows(
 	mem_free(&topics);
 }
 
+void need_broker_sizes(struct need_list *needs, unsigned facts, const int32_t *brokers, size_t n)
+{
+	need_add(needs,
+		(struct need){ .facts = NEED_SIZES | facts,
+			.every = TRAFFIC_ON_VIEW_MS,
+			.brokers = brokers,
+			.n_brokers = n });
+}
+
 void need_offline_logs(struct need_list *needs, const struct cluster *cl)
 {
 	if (topic_count(&cl->totals, PT_OFFLINE) > 0)

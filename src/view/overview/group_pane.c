@@ -128,7 +128,7 @@ static struct pane_lines lines(const struct view *view)
 
 static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
 {
-	pane_need(view, NEED_AGES, needs);
+	pane_need(view, NEED_LAG | NEED_AGES, needs);
 }
 
 const struct view_type group_pane = {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Step 1 of a plan: the form for its goal. */
+#include "view/list/view_needs.h"
 #include "view/moves/run_text.h"
 #include "view/plans/forecast_text.h"
 #include "view/plans/plan_form.h"
@@ -236,10 +237,28 @@ static void describe(struct view *view)
 		plan_bars_put_dirs(view, goal_result_bars(result));
 }
 
+/* A bar has three digits. Rounds read the sizes of the other brokers once a minute. */
+static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
+{
+	const struct cluster *cl = view->cl;
+	int32_t *brokers = mem_array(cl->n_brokers + 1, sizeof(*brokers));
+	size_t n = 0;
+
+	for (size_t i = 0; i < cl->n_brokers; i++) {
+		const struct disks *ds = cl->brokers[i]->disks;
+		double per_minute = ds ? ds->written_per_s * 60 : 0;
+
+		if (per_minute > 0 && per_minute * 1000 > (double)disks_size(ds))
+			brokers[n++] = cl->brokers[i]->id;
+	}
+	need_broker_sizes(needs, 0, brokers, n);
+	mem_free(&brokers);
+}
+
 const struct view_type goal_page = {
 	.tab = "plan",
 	.where = IN_GOALS,
-	.asks = ASK_DISKS,
+	.needs = add_needs,
 	.is_dense = true,
 	.side = &result_pane,
 	.describe_on = VIEW_ALWAYS,

@@ -490,14 +490,14 @@ static bool enter(const struct view *view, const char *key, struct view_target *
 
 static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
 {
-	need_topic(needs, NEED_OFFSETS, view->arg);
+	need_topic(needs, NEED_OFFSETS | NEED_SIZES, view->arg);
 	need_group(needs, NULL); /* any group may read the topic */
 }
 
 const struct view_type partition_list = {
 	.tab = "topics",
 	.where = IN_TOPIC,
-	.asks = ASK_METADATA | ASK_DISKS,
+	.asks = ASK_METADATA,
 	.state_size = sizeof(struct opened_topic),
 	.rebuild_on = CHG_TOPICS | CHG_BROKERS | CHG_DISKS,
 	.describe_on = VIEW_WIDTH | CHG_GROUPS,

@@ -440,6 +440,8 @@ static void add_needs(const struct view *view, struct row_span shown, struct nee
 	need_topic_rows(needs, NEED_OFFSETS, view, shown);
 	if (view_needs_all_rates(view))
 		need_facts(needs, NEED_RATES);
+	if (view->qu.sort_col > 0 && fields[view->qu.sort_col].get == get_marked_size)
+		need_facts(needs, NEED_RATES); /* for the sizes of all topics */
 }
 
 const struct view_type topic_list = {

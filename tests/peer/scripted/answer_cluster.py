@@ -151,26 +151,38 @@ def eligible(request):
     return pack("i", 0) + compact_array(topics) + pack("bb", -1, 0)
 
 
+def requested_replicas(body):
+    """Returns a set of (topic, partition), or None for all."""
+    count = take(body, "i")
+    wanted = set()
+    for _ in range(count):
+        name = take_text(body)
+        wanted.update((name, take(body, "i")) for _ in range(take(body, "i")))
+    return wanted if count >= 0 else None
+
+
 def dirs(request):
-    request.begin("dirs")
+    wanted = requested_replicas(request.body)
+    request.begin("dirs", *([] if wanted is None else ["named"]))
     error = request.error()
     if error == errors.CLUSTER_AUTHORIZATION_FAILED:
         return pack("i", 0) + array([])
     entries = []
     for path, role in request.cluster.brokers[request.broker].log_dirs.items():
-        topics = [] if error else stored_topics(request, is_future=role == "future")
+        topics = [] if error else stored_topics(request, wanted, is_future=role == "future")
         entries.append(pack("h", error) + text(path) + array(topics))
     return pack("i", 0) + array(entries)
 
 
-def stored_topics(request, is_future):
+def stored_topics(request, wanted, is_future):
     topics = []
     for name, topic in request.cluster.topics.items():
         if topic.deleted and request.cluster.ends_deletions:
             continue
         replicas = [pack("iqq?", number, part.on(request.broker, "size"), 0, is_future)
                     for number, part in topic.partitions.items()
-                    if request.broker in part.replicas and part.size is not None]
+                    if request.broker in part.replicas and part.size is not None
+                    and (wanted is None or (name, number) in wanted)]
         if replicas:
             topics.append(text(name) + array(replicas))
     return topics

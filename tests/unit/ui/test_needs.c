@@ -190,7 +190,9 @@ static void many_edits_make_short_rounds_rarer(void **unused)
 	for (size_t i = 0; i < need.edits.n; i++)
 		edits[i] = (struct config_edit){ "orders", "max.message.bytes", "200" };
 	session_need(ss, &left_pane, need);
-	assert_int_equal(round_topics_interval(fixture_cluster(fl->fx), session_needs(ss)), 30000);
+	assert_int_equal(round_topics_interval(&(struct round_limits){ 0 }, fixture_cluster(fl->fx),
+				 session_needs(ss)),
+		30000);
 }
 
 static void a_hidden_pane_costs_nothing(void **unused)
@@ -202,7 +204,9 @@ static void a_hidden_pane_costs_nothing(void **unused)
 	for (int kind = 0; kind < TRAFFIC_KINDS; kind++)
 		assert_int_equal(fl->n_subjects[kind], 0);
 	assert_int_equal(interval(), 0);
-	assert_int_equal(round_topics_interval(fixture_cluster(fl->fx), session_needs(ss)), 0);
+	assert_int_equal(round_topics_interval(&(struct round_limits){ 0 }, fixture_cluster(fl->fx),
+				 session_needs(ss)),
+		0);
 	assert_int_equal(count_polled_topics(), 0);
 	assert_int_equal(ss->live.needs.often, 0);
 }
