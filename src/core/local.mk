@@ -290,7 +290,6 @@ libcore_a_SOURCES = \
 	src/core/model/model_cold_start.c \
 	src/core/model/model_configs.c \
 	src/core/model/model_disks.c \
-	src/core/model/model_sizes.c \
 	src/core/model/model_forget.c \
 	src/core/model/model_grace.c \
 	src/core/model/model_history.c \
@@ -302,6 +301,7 @@ libcore_a_SOURCES = \
 	src/core/model/model_priv.h \
 	src/core/model/model_refuser.c \
 	src/core/model/model_requests.c \
+	src/core/model/model_sizes.c \
 	src/core/model/model_topics.c \
 	src/core/model/model_transitions.c \
 	src/core/model/model_transitions.h \

@@ -16,7 +16,7 @@
 #include "view/overview/overview_facts.h"
 #include "view/polled/polled_text.h"
 
-enum { STATUS_NAME_BRIEF = 10, STATUS_DIRS_OLD_MS = 60000, STATUS_RECENT_MS = 150000 };
+enum { STATUS_NAME_BRIEF = 10, STATUS_DIRS_OLD_MS = 70000, STATUS_RECENT_MS = 150000 };
 
 /* ---- line 1 ------------------------------------------------------------------ */
 

@@ -27,7 +27,7 @@ enum cell_style status_brokers(const struct cluster *cl, char out[STATUS_WORD_MA
 void status_traffic(const struct cluster *cl, wall_ms now, char out[STATUS_WORD_MAX]);
 void status_groups(const struct cluster *cl, wall_ms now, char out[STATUS_WORD_MAX], char brief[STATUS_WORD_MAX]);
 
-/* "sizes and log dirs 4m old", in brief "sizes 4m old": the oldest answer of a connected broker, from one minute on. Otherwise "". */
+/* "sizes and log dirs 4m old", in brief "sizes 4m old": the oldest answer of a connected broker, once it has missed the round of each minute. Otherwise "". */
 void status_dirs_age(const struct cluster *cl, mono_ms now, char out[STATUS_TEXT_MAX], char brief[STATUS_WORD_MAX]);
 
 /* What must be known of the brokers' side: they don't answer, since when and why, or they are of another cluster. It stands in the line

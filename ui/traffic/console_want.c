@@ -74,10 +74,11 @@ static void declare_panes(struct console *co)
 
 void console_want(struct console *co)
 {
+	const struct round_limits limits = { .groups = CONSOLE_GROUPS_MAX, .narrow_from = LARGE_CLUSTER_PARTITIONS };
 	const struct world_facts *world = &co->world.facts;
 	struct need_list needs = { 0 };
 
-	session_limit_rounds(co->ss, &(struct round_limits){ .groups = CONSOLE_GROUPS_MAX, .narrow_from = LARGE_CLUSTER_PARTITIONS });
+	session_limit_rounds(co->ss, &limits);
 	add_frame(co, &needs);
 	if (world->form)
 		plan_form_add_needs(world->form, world->cl, &needs);

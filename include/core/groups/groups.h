@@ -48,7 +48,7 @@ struct group_partition {
 	uint32_t pending_commit; /* the last round that found one */
 	enum group_blocker blocker;
 	wall_ms blocker_since;
-	bool is_assumed;          /* to keep up, so `offset` and `lag` are of an earlier round */
+	bool is_assumed;          /* it keeps up; `offset` and `lag` are from an earlier round */
 	bool is_blocked;          /* the blocker has lasted */
 	bool has_unread;          /* a running reader has a reason to commit */
 	bool had_unread;          /* at the group's last sample */

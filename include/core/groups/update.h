@@ -52,7 +52,7 @@ bool bracket_is_narrow(const struct bracket *br, wall_ms now);
 void gaps_add(struct commit_gaps *gaps, dur_ms gap);
 dur_ms gaps_pace(const struct commit_gaps *gaps);     /* 0: the gaps are irregular, or too few */
 dur_ms gaps_interval(const struct commit_gaps *gaps); /* 0: there is none */
-/* The commit of the open round shows alone that the reader keeps up with the usual writes. */
+/* The commit of the open round is enough to show that the reader keeps up with the usual writes. */
 bool partition_keeps_up(
 	const struct consumer_group *gr, const struct group_partition *pa, wall_ms now);
 /* Takes a sample of the published offsets, unless the last one is too young. */

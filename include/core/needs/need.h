@@ -13,7 +13,7 @@
 #include "core/cluster/polls.h"
 
 enum {
-	/* About the groups. Each includes NEED_LAG. */
+	/* About the groups. Each includes NEED_LAG, but only that bit excludes narrow rounds. */
 	NEED_LAG = 1 << 0,          /* members, commits, and the ends of their logs */
 	NEED_AGES = 1 << 1,         /* of unread records, and the retention of their topics */
 	NEED_PAST = 1 << 2,         /* the tail of OFFSETS_TOPIC */
@@ -43,7 +43,7 @@ enum {
 	NEED_NEWEST_RECORDS = 1 << 18, /* of `topics`, until `deadline`; with NEED_OFFSETS */
 	NEED_FILLING = 1 << 21, /* what expires soon in the log dirs that are short of room */
 	/* These two only say what a narrow round (core/rounds/narrow.h) must not leave out. */
-	NEED_SIZES = 1 << 17,       /* of `topics`, and of all replicas on `brokers` */
+	NEED_SIZES = 1 << 17,       /* of `topics` and `brokers`; limits NEED_RATES to these */
 	NEED_CURRENT_LAG = 1 << 19, /* of the readers of `topics` */
 	NEEDS_OF_ROUNDS = (1 << 24) - 1,
 

@@ -21,8 +21,10 @@ bool round_is_narrow(const struct round_limits *limits, const struct cluster *cl
 /* Narrow rounds replace the frequent reports of all log dirs. */
 bool rounds_spare_sizes(
 	const struct round_limits *limits, const struct cluster *cl, const struct need_list *needs);
-/* Meanwhile, this broker still needs frequent whole reports. */
+/* This broker needs frequent whole reports, even while narrow rounds replace those of others. */
 bool broker_needs_reports(const struct broker *br, const struct need_list *needs);
+/* A view shows the rates of some topics, and something is written. */
+bool needs_follow_writes(const struct traffic *tr, const struct need_list *needs);
 /* A view needs the sizes of some replicas or brokers to be current. */
 bool needs_follow_sizes(const struct traffic *tr, const struct need_list *needs);
 

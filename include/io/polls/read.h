@@ -85,7 +85,7 @@ struct event *read_decode(const struct read_answer *answer, struct err *err);
 dur_ms read_quota_delay(enum wire_api api, int16_t version, const struct wire_reader *body);
 
 /* For encoders: the partitions of a round's request, by topic. */
-const struct wire_topic_parts *read_partitions(
+const struct wire_topic_parts *read_topic_parts(
 	const struct read_request *request, struct arena *ar, size_t *n_topics);
 /* An event without a payload yet, or with `why` an unreadable event. */
 struct event *read_event(const struct read_answer *answer, const char *why);

@@ -221,6 +221,10 @@ void live_pass_needs(struct session *ss)
 	/* An inquiry precedes a deletion, which needs current log dirs. So does a run. */
 	bool is_busy = li->inquiry.fn != NULL || has_urgent_need(ss);
 
+	has_changed |= li->rounds.spares_sizes; /* the subjects then follow the rows on view */
+	li->rounds.spares_sizes =
+		rounds_spare_sizes(&li->rounds.round.limits, cl, session_needs(ss));
+	needs->often = polls_on_view(ss);
 	if (li->kafka == NULL)
 		return;
 	needs->is_idle = li->is_away && !has_urgent_need(ss);
@@ -229,10 +233,6 @@ void live_pass_needs(struct session *ss)
 	needs->controller = cl->controller.broker;
 	needs->controller_progress = cl->controller_wrote.ms / 1000; /* one wake-up a second */
 	needs->quiet_from = is_busy ? (mono_ms){ 0 } : cluster_quiet_from(cl);
-	has_changed |= li->rounds.spares_sizes; /* the subjects then follow the rows on view */
-	li->rounds.spares_sizes =
-		rounds_spare_sizes(&li->rounds.round.limits, cl, session_needs(ss));
-	needs->often = polls_on_view(ss);
 	/* The first round of a batch command waits for the queue, even if the queue is empty. */
 	if (knows_deletions(ss) && (!needs->has_subjects || has_changed))
 		need_subjects(ss);

@@ -16,8 +16,8 @@ enum { FIRST_SCREEN_MS = 3000 };
 enum { SIZES_FRESH_MS = 1200 };
 /* A record that is to be skipped can be very large. */
 enum { SKIP_PATIENCE_MS = 30000 };
-/* Between two narrow rounds, while the operator scrolls. */
-enum { NEW_ROWS_MS = 1000 };
+/* While the operator scrolls, narrow rounds come so many times as often. */
+enum { SCROLLING_TIMES = 3 };
 /* An older tail lacks too many commits to judge a group at the end of the round. */
 enum { TAILS_FRESH_MS = 5000 };
 
@@ -193,7 +193,7 @@ static mono_ms groups_due(const struct session *ss)
 	if (tr->round == 0)
 		interval = interval > TRAFFIC_ON_VIEW_MS ? FIRST_SCREEN_MS : 0;
 	if (ro->has_new_rows && interval < TRAFFIC_OFF_VIEW_MS)
-		interval = NEW_ROWS_MS;
+		interval /= SCROLLING_TIMES;
 	return (mono_ms){ ro->begun.ms + interval };
 }
 
@@ -207,7 +207,9 @@ static mono_ms topics_due(const struct session *ss)
 
 	if (interval == 0 || ss->live.needs.is_idle || awaits_groups)
 		return (mono_ms){ 0 };
-	return (mono_ms){ ro->topics_begun.ms + (ro->has_new_rows ? NEW_ROWS_MS : interval) };
+	if (ro->has_new_rows)
+		interval /= SCROLLING_TIMES;
+	return (mono_ms){ ro->topics_begun.ms + interval };
 }
 
 dur_ms rounds_wait(const struct session *ss)
@@ -225,8 +227,7 @@ dur_ms rounds_wait(const struct session *ss)
 static bool needs_sizes(const struct session *ss)
 {
 	const struct need_list *needs = session_needs(ss);
-	bool follows_writes =
-		needs_every(needs, NEED_OFFSETS) > 0 && session_cluster(ss)->traffic->has_writes;
+	bool follows_writes = needs_follow_writes(session_cluster(ss)->traffic, needs);
 	bool replaces_polls = needs_have(needs, NEED_SIZES) && ss->live.rounds.spares_sizes;
 	bool repeats_forecast = needs_have(needs, NEED_FORECAST) &&
 		needs_have(needs, NEED_NEXT_RECORDS) && needs_every(needs, NEEDS_OF_GROUPS) > 0;

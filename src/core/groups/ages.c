@@ -89,7 +89,7 @@ dur_ms partition_behind(const struct group_partition *pa, wall_ms now)
 	struct next_read next = group_next_read(pa, READ_COMMITTED);
 	bool has_start = pa->lag > 0 || (partition_is_unclaimed(pa) && next.kind != NEXT_UNKNOWN);
 
-	if (pa->is_assumed)
+	if (pa->is_assumed && pa->log->n_samples > 0)
 		now = pa->log->samples[pa->log->n_samples - 1].at;
 	if (pa->lag == 0 || (has_start && next.offset >= pa->log->range.end))
 		return 0;

@@ -198,6 +198,9 @@ bool partition_keeps_up(
 	if (pa->lag < 0 || pa->lost > 0 || pa->sampled < 0 || pa->sampled_end < 0 ||
 		pa->blocker != BLOCKED_BY_NOTHING || log_rate(pa->log, WINDOW_RECENT) <= 0)
 		return false;
+	/* The judge takes no sample so soon, and few readers have committed again. */
+	if (now.ms - gr->samples[gr->n_samples - 1].at.ms < APART_MS / 2)
+		return pa->incoming >= pa->sampled && pa->moved.ms == gr->committed.ms;
 	/* A commit far beyond the expected end shows that the writes have changed. */
 	int64_t most =
 		pa->sampled_end + SURGE_TIMES * (expected_end(pa->log, now) - pa->sampled_end);
@@ -211,6 +214,8 @@ static void assume_move(struct sample_change *ch, struct group_partition *pa)
 	int64_t end = larger(expected_end(pa->log, ch->now), pa->incoming);
 	int64_t read = pa->incoming - pa->sampled;
 
+	if (read == 0)
+		return;
 	ch->read += read;
 	ch->written += larger(end - pa->sampled_end, 0);
 	take_progress(ch, pa, read);

@@ -357,7 +357,7 @@ static void set_lag(struct group_partition *pa, bool is_share, wall_ms now)
 
 	pa->lag = pa->lost = -1;
 	pa->has_unread = false;
-	if (next.kind == NEXT_UNKNOWN)
+	if (next.kind == NEXT_UNKNOWN || pa->log->is_skipped)
 		return;
 	if (pa->offset >= 0 || is_empty(pa->log)) {
 		pa->lag = larger(range->end - larger(pa->offset, range->start), 0);

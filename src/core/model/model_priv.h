@@ -148,10 +148,11 @@ void model_broker_config_leave(struct model *md, struct broker *br);
 /* model_disks.c: log dirs */
 void model_disks(struct model *md, struct event *ev);
 void model_disks_forget(struct model *md, struct broker *br);
+/* Takes an answer of TRAFFIC_SIZES. */
+void model_sizes(struct model *md, const struct event *ev);
 /* A topic that is new here: what brokers hold of its name. */
 void model_disks_size_topic(struct model *md, struct topic *tp);
 /* What is assigned to whom changed for this name: which of its replicas are orphans. */
-void model_sizes(struct model *md, const struct event *ev);
 void model_disks_reflag(struct model *md, const char *name);
 /* The same for all names: whether it is known what topics there are, and which go, changed. */
 void model_disks_reflag_all(struct model *md);

@@ -14,7 +14,7 @@ static bool has_lost_room(
 {
 	if (from->total_bytes != dir->total_bytes)
 		return true;
-	if (dir->total_bytes <= 0 || usable < 0 || from->usable_bytes < 0)
+	if (dir->total_bytes <= 0 || dir->usable_bytes < 0 || usable < 0 || from->usable_bytes < 0)
 		return false;
 	int before = disk_percent(dir->total_bytes - dir->usable_bytes, dir->total_bytes);
 	int now = disk_percent(dir->total_bytes - from->usable_bytes, dir->total_bytes);
@@ -24,7 +24,7 @@ static bool has_lost_room(
 	return now != before || dir_fills_within_horizon(dir, lost_per_s);
 }
 
-/* False: the replica hasn't just grown. */
+/* False: the change isn't plain growth. */
 static bool take_size(struct model *md, struct disks *ds, struct disk_dir *dir,
 	const struct reported_size *size, mono_ms seen)
 {

@@ -187,21 +187,25 @@ static dur_ms time_of_gain(const struct size_comparison *cmp, const struct repli
 	return cmp->fresh->apart - (old ? old->updated_after : 0);
 }
 
+static void add_sample(struct replica_growth *growth, int64_t gain, dur_ms apart)
+{
+	if (apart < SHORTEST_SAMPLE_MS)
+		return;
+	memmove(growth->samples + 1, growth->samples, (DISK_SAMPLES - 1) * sizeof(float));
+	growth->samples[0] = gain < 0 ? -1 : (float)gain * 1000 / (float)apart;
+}
+
 /* For the alarm, which believes neither a single sample nor the config alone. */
 static void remember_sample(const struct size_comparison *cmp, struct replica_growth *growth,
 	const struct replica_growth *old, int64_t gain)
 {
-	dur_ms apart = time_of_gain(cmp, old);
 	bool was_idle = !old && gauge_rate(&cmp->last->idle, WINDOW_RECENT) >= 0;
 
 	if (old) {
 		memcpy(growth->samples, old->samples, sizeof(growth->samples));
 		growth->retention = old->retention;
 	}
-	if (apart >= SHORTEST_SAMPLE_MS) {
-		memmove(growth->samples + 1, growth->samples, (DISK_SAMPLES - 1) * sizeof(float));
-		growth->samples[0] = gain < 0 ? -1 : (float)gain * 1000 / (float)apart;
-	}
+	add_sample(growth, gain, time_of_gain(cmp, old));
 	if (gain < 0 || was_idle)
 		retention_excuse(&growth->retention, cmp->fresh->seen);
 }
@@ -405,6 +409,7 @@ void rates_take_gain(struct disks *ds, const struct disk_replica *re, int64_t ga
 	dur_ms after = dur_sooner(mono_since(seen, ds->seen), INT32_MAX);
 
 	gauge_add(&growth->gauge, gain, after - growth->updated_after);
+	add_sample(growth, gain, after - growth->updated_after);
 	growth->updated_after = (int32_t)after;
 	growth->is_resting = gain == 0 && !gauge_has_risen(&growth->gauge, WINDOW_RECENT);
 }

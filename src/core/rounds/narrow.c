@@ -21,6 +21,9 @@ static bool is_served_by_narrow_rounds(const struct need *need)
 {
 	unsigned others = need->facts & NEEDS_OF_ROUNDS & ~(unsigned)NEEDS_OF_NARROW_ROUNDS;
 
+	/* Only a view repeats that need. A check must know that each log has answered. */
+	if ((need->facts & NEED_OFFSETS) && need->every == 0)
+		return false;
 	if (need->facts & NEED_SIZES)
 		others &= ~(unsigned)NEED_RATES;
 	return others == 0 && !need->is_urgent && !need->group_pattern && !need->time.ms;
@@ -56,11 +59,14 @@ bool rounds_spare_sizes(
 	return quiet_from.ms && quiet_from.ms <= cl->now.ms;
 }
 
+bool needs_follow_writes(const struct traffic *tr, const struct need_list *needs)
+{
+	return needs_every(needs, NEED_OFFSETS) > 0 && tr->has_writes;
+}
+
 bool needs_follow_sizes(const struct traffic *tr, const struct need_list *needs)
 {
-	bool follows_writes = needs_every(needs, NEED_OFFSETS) > 0 && tr->has_writes;
-
-	return follows_writes || needs_have(needs, NEED_SIZES);
+	return needs_follow_writes(tr, needs) || needs_have(needs, NEED_SIZES);
 }
 
 /* Only the sum of its replicas shows how full such a log dir is. */

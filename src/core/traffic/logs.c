@@ -206,7 +206,7 @@ static bool is_needed(
 	return log->used == tr->round || (pt && (pt->flags & PT_OFFLINE) && log->n_samples > 0);
 }
 
-/* The leader could have answered, so it wasn't asked. */
+/* The leader has answered all requests, so the round hasn't queried this log. */
 static bool is_skipped(
 	const struct traffic *tr, const struct topic *tp, const struct partition_log *log)
 {

@@ -142,7 +142,7 @@ dur_ms read_quota_delay(enum wire_api api, int16_t version, const struct wire_re
 	return dur_longer(wire_get_i32(&rd, "throttle time"), 0);
 }
 
-const struct wire_topic_parts *read_partitions(
+const struct wire_topic_parts *read_topic_parts(
 	const struct read_request *request, struct arena *ar, size_t *n_topics)
 {
 	struct wire_topic_parts *topics = arena_alloc(ar, (request->n + 1) * sizeof(*topics));

@@ -75,7 +75,7 @@ static void encode_sizes(struct wire_writer *wr, const struct read_request *requ
 {
 	struct arena *ar = arena_new(0);
 	size_t n;
-	const struct wire_topic_parts *topics = read_partitions(request, ar, &n);
+	const struct wire_topic_parts *topics = read_topic_parts(request, ar, &n);
 
 	wire_logdirs_encode(wr, request->version, topics, n);
 	arena_free(&ar);

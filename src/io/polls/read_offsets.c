@@ -14,7 +14,7 @@ static void encode(
 	struct arena *ar = arena_new(0);
 	size_t n;
 
-	query.topics = read_partitions(request, ar, &n);
+	query.topics = read_topic_parts(request, ar, &n);
 	query.n = n;
 	wire_offsets_encode(wr, request->version, &query);
 	arena_free(&ar);

@@ -277,7 +277,7 @@ static void add_needs(const struct view *view, struct row_span shown, struct nee
 	struct item it;
 
 	need_group(needs, NULL);
-	if (view->qu.sort_col > 0) /* the order may depend on each lag */
+	if (view->qu.sort_col > 0 || view->qu.n_words > 0) /* any lag may bring a row into view */
 		need_facts(needs, NEED_LAG);
 	for (size_t i = 0; i < shown.n; i++) {
 		if (!view_item(view, tb->key(tb, shown.first + i), &it))

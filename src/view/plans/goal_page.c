@@ -237,18 +237,19 @@ static void describe(struct view *view)
 		plan_bars_put_dirs(view, goal_result_bars(result));
 }
 
-/* A bar has three digits. Rounds read the sizes of the other brokers once a minute. */
+/* Rounds read all sizes once a minute. The page can show a change of over 0.1 % earlier. */
 static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
 {
+	enum { MINUTE_S = 60, VISIBLE_PART = 1000 };
 	const struct cluster *cl = view->cl;
 	int32_t *brokers = mem_array(cl->n_brokers + 1, sizeof(*brokers));
 	size_t n = 0;
 
 	for (size_t i = 0; i < cl->n_brokers; i++) {
 		const struct disks *ds = cl->brokers[i]->disks;
-		double per_minute = ds ? ds->written_per_s * 60 : 0;
+		double per_minute = ds ? ds->written_per_s * MINUTE_S : 0;
 
-		if (per_minute > 0 && per_minute * 1000 > (double)disks_size(ds))
+		if (per_minute > 0 && per_minute * VISIBLE_PART > (double)disks_size(ds))
 			brokers[n++] = cl->brokers[i]->id;
 	}
 	need_broker_sizes(needs, 0, brokers, n);

@@ -435,13 +435,21 @@ static bool is_outdated(struct view *view, const struct changes *ch)
 		((view->reasons & (CHG_GROUPS | CHG_DISKS)) && view_needs_all_rates(view));
 }
 
+static bool depends_on_all_sizes(const struct view *view)
+{
+	for (size_t i = 0; i < view->qu.n_words; i++)
+		if (view->qu.words[i].field == QUERY_SIZE)
+			return true;
+	return view->qu.sort_col > 0 && fields[view->qu.sort_col].get == get_marked_size;
+}
+
 static void add_needs(const struct view *view, struct row_span shown, struct need_list *needs)
 {
 	need_topic_rows(needs, NEED_OFFSETS, view, shown);
 	if (view_needs_all_rates(view))
 		need_facts(needs, NEED_RATES);
-	if (view->qu.sort_col > 0 && fields[view->qu.sort_col].get == get_marked_size)
-		need_facts(needs, NEED_RATES); /* for the sizes of all topics */
+	if (depends_on_all_sizes(view))
+		need_add(needs, (struct need){ .asks = ASK_DISKS });
 }
 
 const struct view_type topic_list = {

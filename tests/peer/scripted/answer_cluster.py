@@ -163,7 +163,7 @@ def requested_replicas(body):
 
 def dirs(request):
     wanted = requested_replicas(request.body)
-    request.begin("dirs", *([] if wanted is None else ["named"]))
+    request.begin("dirs" if wanted is None else "sizes")
     error = request.error()
     if error == errors.CLUSTER_AUTHORIZATION_FAILED:
         return pack("i", 0) + array([])

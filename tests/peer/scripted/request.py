@@ -17,6 +17,7 @@ REQUESTS = {
     "quorum": "DescribeQuorum",
     "eligible": "DescribeTopicPartitions",
     "dirs": "DescribeLogDirs. With 31, it lists no log dir, as Kafka does",
+    "sizes": "DescribeLogDirs for some replicas",
     "reassignments": "ListPartitionReassignments",
     "configs": "DescribeConfigs for topics",
     "settings": "DescribeConfigs for brokers",

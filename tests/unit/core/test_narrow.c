@@ -131,6 +131,23 @@ static void a_need_for_all_logs_keeps_the_rounds_wide(void **unused)
 	}
 }
 
+static void the_check_of_a_deletion_gets_wide_rounds(void **unused)
+{
+	begin(true, NEED_OFFSETS);
+	fl->need.every = 0;
+	watch(ROUND_S);
+	assert_false(cl->traffic->is_narrow);
+}
+
+static void a_round_soon_after_another_reads_no_more_offsets(void **unused)
+{
+	begin(true, 0);
+	watch(ROUND_S);
+	flow_pass(fl, 1);
+	flow_round(fl);
+	assert_int_equal(fl->n_subjects[TRAFFIC_ENDS], 0);
+}
+
 static void a_silent_leader_leaves_no_old_lag(void **unused)
 {
 	begin(true, 0);
@@ -209,7 +226,7 @@ static void no_alarm_of_a_group_comes_later(void **unused)
 	assert_late_by_at_most(0, GROUP_REBALANCING, keep_restarting);
 }
 
-static void a_reader_that_stops_or_slows_down_shows_as_early(void **unused)
+static void a_reader_that_stops_or_slows_down_shows_no_later(void **unused)
 {
 	assert_late_by_at_most(0, GROUP_STOPPED, leave);
 	assert_late_by_at_most(0, GROUP_SLOW, slow_down);
@@ -273,13 +290,12 @@ static void a_deleted_segment_brings_a_whole_report(void **unused)
 	assert_current_size();
 }
 
-/* No topic is on view. */
-static int seconds_until_disk_alarm(bool is_narrow, int after)
+static int seconds_until_disk_alarm(bool is_narrow, int after, size_t n_on_view)
 {
 	int seconds = 0;
 
 	begin(is_narrow, NEED_SIZES);
-	fl->need.n_topics = 0;
+	fl->need.n_topics = n_on_view;
 	watch(MINUTE_S + after);
 	fl->writes_per_s[0] = 30000;
 	for (; full_dirs_of(cl).n == 0; seconds += ROUND_S) {
@@ -293,9 +309,10 @@ static int seconds_until_disk_alarm(bool is_narrow, int after)
 static void a_sudden_fill_is_an_alarm_at_most_one_round_later(void **unused)
 {
 	for (int after = 0; after < MINUTE_S; after += ROUND_S) {
-		int wide = seconds_until_disk_alarm(false, after);
+		int wide = seconds_until_disk_alarm(false, after, 0);
 
-		assert_in_range(seconds_until_disk_alarm(true, after), 0, wide + ROUND_S);
+		assert_in_range(seconds_until_disk_alarm(true, after, 0), 0, wide + ROUND_S);
+		assert_in_range(seconds_until_disk_alarm(true, after, 1), 0, wide + ROUND_S);
 	}
 }
 
@@ -315,9 +332,11 @@ UNIT_MAIN()
 		TEST(a_group_that_keeps_up_costs_offsets_once_a_minute),
 		TEST(the_lag_on_view_is_read_in_each_round),
 		TEST(a_need_for_all_logs_keeps_the_rounds_wide),
+		TEST(the_check_of_a_deletion_gets_wide_rounds),
+		TEST(a_round_soon_after_another_reads_no_more_offsets),
 		TEST(a_silent_leader_leaves_no_old_lag),
 		TEST(no_alarm_of_a_group_comes_later),
-		TEST(a_reader_that_stops_or_slows_down_shows_as_early),
+		TEST(a_reader_that_stops_or_slows_down_shows_no_later),
 		TEST(faster_producers_show_with_the_next_wide_round),
 		TEST(the_sizes_on_view_are_current_without_a_whole_report),
 		TEST(a_topic_that_wakes_up_has_its_rate_within_20_seconds),
