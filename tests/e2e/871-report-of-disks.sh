@@ -11,8 +11,11 @@ cd "$scratch" || exit
 kraft_up "${1:-4.4.0}" 1
 alone() { "$KAFOPS" "$@" --bootstrap-server "$KAFOPS_BOOTSTRAP" </dev/null; }
 is_recorded() { grep -qs "^event.$1" "$XDG_STATE_HOME"/kafops/events/*.events; }
+# The broker creates a log only after the controller has confirmed the topic.
+has_log() { compgen -G "$KAFOPS_SANDBOX_DIR/broker-1/d[12]/$1" >/dev/null; }
 
 must sandbox make orders 4 1
+poll has_log orders-0
 from=1 to=2
 [ -d "$KAFOPS_SANDBOX_DIR/broker-1/d1/orders-0" ] || from=2 to=1
 printf '{"partitions":[{"topic":"orders","partition":0,"replicas":[1],"log_dirs":["%s"]}]}' \
@@ -34,6 +37,8 @@ node=$KAFOPS_SANDBOX_DIR/broker-1
 cluster_down
 kraft_up "${1:-4.4.0}" 1 --set "1:metadata.log.dir=$node/d1"
 must sandbox make kept 2 1
+poll has_log kept-0
+poll has_log kept-1
 is 'the other log dir gets no warning' "$(alone plan --free "1:$node/d2=all" --json | jq 'any(.findings[]; .kind == "metadata-log")')" false
 must alone plan --free "1:$node/d1=all" --output-file free.json
 result=$(alone reassign --reassignment-json-file free.json --operate --execute --expect-partitions 1 2>&1 | xargs -d'\n' | tr -s ' ')
