@@ -13,7 +13,7 @@ from verdict import OURS, RELEASE, Row, number
 
 DOWN = b"\x1bOB"
 KEY_BYTES_MAX = 30_000
-CLUSTER = ("--topics", 2000, "--partitions", 25, "--brokers", 30, "--groups", 1000, "--writes", 10,
+CLUSTER = ("--topics", 2500, "--partitions", 20, "--brokers", 30, "--groups", 1000, "--writes", 10,
            "--prefix", "prod.eu-west-1.checkout.order-events-")
 SETTLE_SECONDS = 60  # the first sizes, rates and topic configs
 MINUTES = 2
