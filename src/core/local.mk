@@ -301,7 +301,6 @@ libcore_a_SOURCES = \
 	src/core/model/model_priv.h \
 	src/core/model/model_refuser.c \
 	src/core/model/model_requests.c \
-	src/core/model/model_sizes.c \
 	src/core/model/model_topics.c \
 	src/core/model/model_transitions.c \
 	src/core/model/model_transitions.h \
