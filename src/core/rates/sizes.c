@@ -33,13 +33,21 @@ struct size_comparison {
 	bool has_backfill;
 };
 
+/* Sets *at to the replica's place in `growing`, also if it isn't there yet. */
+static bool is_growing(const struct disks *ds, const struct disk_replica *re, size_t *at)
+{
+	size_t place = (size_t)(re - ds->replicas);
+
+	*at = lower_bound(i, ds->n_growing, ds->growing[i].at < place);
+	return *at < ds->n_growing && ds->growing[*at].at == place;
+}
+
 const struct replica_growth *replica_growth_find(
 	const struct disks *ds, const struct disk_replica *re)
 {
-	size_t place = (size_t)(re - ds->replicas);
-	size_t at = lower_bound(i, ds->n_growing, ds->growing[i].at < place);
+	size_t at;
 
-	return at < ds->n_growing && ds->growing[at].at == place ? &ds->growing[at] : NULL;
+	return is_growing(ds, re, &at) ? &ds->growing[at] : NULL;
 }
 
 static bool is_copy_of(const struct partition *pt, int32_t broker, const struct disk_replica *re)
@@ -389,12 +397,11 @@ void rates_take_sizes(
 static struct replica_growth *growth_need(
 	struct disks *ds, const struct disk_replica *re, mono_ms seen)
 {
-	size_t place = (size_t)(re - ds->replicas);
-	size_t at = lower_bound(i, ds->n_growing, ds->growing[i].at < place);
+	size_t at;
 
-	if (at < ds->n_growing && ds->growing[at].at == place)
+	if (is_growing(ds, re, &at))
 		return &ds->growing[at];
-	struct replica_growth growth = { .at = (uint32_t)place, .gauge = ds->idle };
+	struct replica_growth growth = { .at = (uint32_t)(re - ds->replicas), .gauge = ds->idle };
 
 	retention_excuse(&growth.retention, seen);
 	array_push(ds->growing, ds->n_growing, ds->cap_growing);
