@@ -318,8 +318,9 @@ static void note_outages(struct driver *dr)
 /* Also called between steps, when the model may have freed task->pt. */
 static bool has_copy(const struct driver *dr, const struct run_part *part)
 {
-	const struct topic *tp = dr->cl ? cluster_topic_find(dr->cl, part->target.topic) : NULL;
-	const struct partition *pt = tp ? topic_partition_find(tp, part->target.partition) : NULL;
+	const struct partition *pt = dr->cl
+		? cluster_partition_find(dr->cl, part->target.topic, part->target.partition)
+		: NULL;
 
 	for (size_t i = 0; i < part->target.n_replicas; i++)
 		if (part_copies_to(part, pt, part->target.replicas[i]))
