@@ -148,9 +148,13 @@ static void query_topic_sizes(struct next_step *ns, const struct topic *tp)
 	}
 }
 
+/* A failed log dir reports none. */
 static bool reports_room(const struct broker *br)
 {
-	return br->disks && br->disks->n_dirs > 0 && br->disks->dirs[0].total_bytes > 0;
+	for (size_t i = 0; br->disks && i < br->disks->n_dirs; i++)
+		if (br->disks->dirs[i].total_bytes > 0)
+			return true;
+	return false;
 }
 
 void query_shown_sizes(struct next_step *ns)
