@@ -19,15 +19,17 @@ for part in "${parts[@]}"; do
         bail_out "there is no part $part. The parts are: $default_parts drains"
 done
 
-need_release()
+# compare PART RELEASE
+compare()
 {
-    local name=${AGAINST:-$release_commit} commit
-    [ -z "${AGAINST_PROGRAM:-}" ] || return 0
-    commit=$(git -C "$top_srcdir" rev-parse --quiet --verify --short=8 "$name^{commit}") ||
-        bail_out "$name is not a commit of this repository"
-    echo "The release is commit $commit."
-    AGAINST_PROGRAM=$(program_of "$commit") || bail_out "can't build $commit"
-    export AGAINST_PROGRAM
+    local name=${AGAINST:-$2} program=${AGAINST_PROGRAM:-} commit
+    if [ -z "$program" ]; then
+        commit=$(git -C "$top_srcdir" rev-parse --quiet --verify --short=8 "$name^{commit}") ||
+            bail_out "$name is not a commit of this repository"
+        echo "The release is commit $commit."
+        program=$(program_of "$commit") || bail_out "can't build $commit"
+    fi
+    AGAINST_PROGRAM=$program TMPDIR=$scratch PYTHONPATH=$top_srcdir/tests/plans python3 -B "$here/main.py" "$1"
 }
 
 run_part()
@@ -35,9 +37,8 @@ run_part()
     case $1 in
     drain) bash "$here/drains.sh" one ;;
     drains) bash "$here/drains.sh" all ;;
-    *)
-        need_release
-        TMPDIR=$scratch PYTHONPATH=$top_srcdir/tests/plans python3 -B "$here/main.py" "$1" ;;
+    ssh) compare ssh ec9856a9 ;; # its limits are shares of that release's load
+    *) compare "$1" "$release_commit" ;;
     esac
 }
 
