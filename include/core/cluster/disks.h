@@ -178,8 +178,8 @@ struct disks {
 	double led_per_s, written_per_s;
 	struct copy_speed copy_speed;
 	struct backfill backfill;
-	wall_ms probed;              /* the last answer about some replicas (TRAFFIC_SIZES); {0}: none */
-	bool is_outdated;            /* such an answer showed a change that needs a whole report */
+	wall_ms probed;              /* the last answer to TRAFFIC_SIZES with plain growth; {0}: none */
+	bool is_outdated;            /* a later answer showed a change that needs a whole report */
 	int64_t moved_unseen;        /* bytes of the moves between dirs that began and ended since the answer before */
 };
 

@@ -3,7 +3,8 @@
  * In a large cluster, the offsets and sizes of all logs take megabytes, and a console shows few of
  * them. So only about one round a minute is wide, and reads them all. A narrow round reads:
  *  - the members and commits of all groups, as any round does;
- *  - the offsets of the logs on view, and of those whose reader may not keep up;
+ *  - the offsets of the logs on view, of those whose reader may not keep up, and of partition 0
+ *    of each topic with a reader;
  *  - while the cluster is quiet, the sizes on view and the free room of each log dir.
  * Pure.
  */

@@ -201,6 +201,9 @@ bool partition_keeps_up(
 	/* The judge takes no sample so soon, and few readers have committed again. */
 	if (now.ms - gr->samples[gr->n_samples - 1].at.ms < APART_MS / 2)
 		return pa->incoming >= pa->sampled && pa->moved.ms == gr->committed.ms;
+	/* No commit shows that producers outrun the reader, so one log of each topic is read. */
+	if (pa->log->partition == 0)
+		return false;
 	/* A commit far beyond the expected end shows that the writes have changed. */
 	int64_t most =
 		pa->sampled_end + SURGE_TIMES * (expected_end(pa->log, now) - pa->sampled_end);

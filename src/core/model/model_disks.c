@@ -412,7 +412,6 @@ static void take_dir(struct model *md, struct broker *br, const struct reported_
 	dur_ms elapsed = ev->seen_wall.ms - wall_latest(ds->probed, br->disks_seen).ms;
 
 	ds->is_outdated |= has_lost_room(dir, from, usable, elapsed);
-	dir->probed_usable = from->usable_bytes;
 	for (uint32_t i = 0; i < from->n_sizes; i++)
 		ds->is_outdated |= !take_size(md, ds, dir, &from->sizes[i], ev->seen);
 }
@@ -431,11 +430,15 @@ void model_sizes(struct model *md, const struct event *ev)
 	ds->is_outdated |= an->n_dirs != ds->n_dirs;
 	for (uint32_t i = 0; i < an->n_dirs; i++)
 		take_dir(md, br, &an->dirs[i], ev);
-	ds->probed = ev->seen_wall;
 	if (ds->n_growing != n_growing) /* the log dirs point into that array */
 		rates_update(&md->cl, br);
-	if (ds->is_outdated)
+	if (ds->is_outdated) {
 		md->bits |= CHG_DISKS;
+		return;
+	}
+	for (uint32_t i = 0; i < an->n_dirs; i++)
+		disks_dir(ds, an->dirs[i].path)->probed_usable = an->dirs[i].usable_bytes;
+	ds->probed = ev->seen_wall;
 }
 
 /* ---- settings -------------------------------------------------------------------------------- */

@@ -16,6 +16,7 @@ struct size_comparison {
 	int32_t broker;
 	const struct disks *last;
 	struct disks *fresh;
+	dur_ms probed_after; /* from the last report to the last answer about some sizes; 0: none */
 
 	/* All lists have the same order, so one pass needs no search. */
 	size_t next_replica, next_growth; /* in `last` */
@@ -203,9 +204,30 @@ static void add_sample(struct replica_growth *growth, int64_t gain, dur_ms apart
 	growth->samples[0] = gain < 0 ? -1 : (float)gain * 1000 / (float)apart;
 }
 
+/*
+ * Reports can be a minute apart, but the free room is read in between. Returns how many times faster
+ * than on average the log dir has filled since the last such reading, and at least 1.
+ */
+static double surge_of(const struct size_comparison *cmp, const struct disk_replica *was,
+	const struct disk_replica *re)
+{
+	const struct disk_dir *dir = &cmp->last->dirs[was->dir];
+	int64_t room = cmp->fresh->dirs[re->dir].usable_bytes;
+	dur_ms since = cmp->fresh->apart - cmp->probed_after;
+
+	if (cmp->probed_after <= 0 || since < SHORTEST_SAMPLE_MS || was->dir != re->dir)
+		return 1;
+	if (room < 0 || room >= dir->probed_usable || dir->probed_usable > dir->usable_bytes)
+		return 1;
+	double share = (double)(dir->probed_usable - room) / (double)(dir->usable_bytes - room);
+	double surge = share * (double)cmp->fresh->apart / (double)since;
+
+	return surge > 1 ? surge : 1;
+}
+
 /* For the alarm, which believes neither a single sample nor the config alone. */
 static void remember_sample(const struct size_comparison *cmp, struct replica_growth *growth,
-	const struct replica_growth *old, int64_t gain)
+	const struct replica_growth *old, int64_t gain, dur_ms time)
 {
 	bool was_idle = !old && gauge_rate(&cmp->last->idle, WINDOW_RECENT) >= 0;
 
@@ -213,7 +235,7 @@ static void remember_sample(const struct size_comparison *cmp, struct replica_gr
 		memcpy(growth->samples, old->samples, sizeof(growth->samples));
 		growth->retention = old->retention;
 	}
-	add_sample(growth, gain, time_of_gain(cmp, old));
+	add_sample(growth, gain, time);
 	if (gain < 0 || was_idle)
 		retention_excuse(&growth->retention, cmp->fresh->seen);
 }
@@ -259,8 +281,12 @@ static void sample_replica(
 		growth.gauge = (struct rate_gauge){ 0 };
 	else if (gain >= 0)
 		gauge_add(&growth.gauge, gain, time_of_gain(cmp, old));
+	dur_ms time = old && old->updated_after > 0
+		? time_of_gain(cmp, old)
+		: (dur_ms)((double)cmp->fresh->apart / surge_of(cmp, was, re));
+
 	if (!was_copy)
-		remember_sample(cmp, &growth, old, gain);
+		remember_sample(cmp, &growth, old, gain, time);
 	if (gain < 0)
 		note_peak(&growth.retention, old, was, re);
 	else if (growth.retention.peak <= 0)
@@ -378,6 +404,8 @@ void rates_take_sizes(
 		return;
 	}
 	fresh->apart = mono_since(seen, last->seen);
+	if (last->probed.ms)
+		cmp.probed_after = last->probed.ms - br->disks_seen.ms;
 	fresh->n_samples = last->n_samples;
 	if (fresh->apart >= SHORTEST_SAMPLE_MS && fresh->n_samples < DISK_SAMPLES)
 		fresh->n_samples++;

@@ -148,7 +148,6 @@ static void query_topic_sizes(struct next_step *ns, const struct topic *tp)
 	}
 }
 
-/* A failed log dir reports none. */
 static bool reports_room(const struct broker *br)
 {
 	for (size_t i = 0; br->disks && i < br->disks->n_dirs; i++)

@@ -20,6 +20,7 @@ static struct flow *fl;
 static const struct cluster *cl;
 static struct flow_group *billing;
 static int32_t second_leader;
+static bool has_unsized_dir;
 
 static void report_sizes(int32_t id)
 {
@@ -27,6 +28,8 @@ static void report_sizes(int32_t id)
 		event_of_broker(EV_DISKS, id, NULL, (mono_ms){ fl->fx->at }, fixture_now(fl->fx));
 	struct disks *ds = ev->u.disks = disks_new();
 
+	if (has_unsized_dir)
+		disks_add_dir(ds, "/a", 0, -1, -1);
 	disks_add_topic(ds, disks_add_dir(ds, "/d", 0, fl->volume, flow_usable(fl)), orders);
 	for (int i = 0; i < FLOW_PARTITIONS; i++)
 		disks_add_replica(ds, i, false, flow_size(fl, i), 0);
@@ -74,6 +77,7 @@ static void begin(bool is_narrow, unsigned facts)
 	cl = fixture_cluster(fl->fx);
 	fixture_said(fl->fx, "asked");
 	second_leader = 2;
+	has_unsized_dir = false;
 	fl->limits.narrow_from = is_narrow;
 	fl->need = (struct need){ .facts = NEED_AGES | NEED_PAST | facts,
 		.every = TRAFFIC_ON_VIEW_MS,
@@ -99,12 +103,12 @@ static int tear_down(void **unused)
 
 /* ---- groups ---- */
 
-static void a_group_that_keeps_up_costs_offsets_once_a_minute(void **unused)
+static void a_group_that_keeps_up_costs_one_log_between_wide_rounds(void **unused)
 {
 	begin(true, 0);
 	billing->seen = 0;
 	watch(5 * MINUTE_S);
-	assert_int_equal(fl->n_subjects[TRAFFIC_ENDS], 5 * FLOW_PARTITIONS);
+	assert_int_equal(fl->n_subjects[TRAFFIC_ENDS], 5 * (FLOW_PARTITIONS - 1) + 5 * MINUTE_S / ROUND_S);
 	assert_int_equal(billing->seen, 1 << GROUP_OK);
 	watch(40);
 	assert_in_range(flow_find(fl, "billing")->sum.behind, 0, 6000);
@@ -143,6 +147,7 @@ static void a_round_soon_after_another_reads_no_more_offsets(void **unused)
 {
 	begin(true, 0);
 	watch(ROUND_S);
+	fl->n_subjects[TRAFFIC_ENDS] = 0;
 	flow_pass(fl, 1);
 	flow_round(fl);
 	assert_int_equal(fl->n_subjects[TRAFFIC_ENDS], 0);
@@ -191,7 +196,13 @@ static void lose_records(void)
 static void write_faster_than_it_reads(void)
 {
 	billing->reads_per_s = 110;
-	fl->writes_per_s[0] = 300;
+	fl->writes_per_s[0] = fl->writes_per_s[1] = fl->writes_per_s[2] = 300;
+}
+
+static void write_faster_to_one_partition(void)
+{
+	billing->reads_per_s = 110;
+	fl->writes_per_s[2] = 300;
 }
 
 /* The fault begins `after` seconds after a wide round. */
@@ -232,9 +243,14 @@ static void a_reader_that_stops_or_slows_down_shows_no_later(void **unused)
 	assert_late_by_at_most(0, GROUP_SLOW, slow_down);
 }
 
-static void faster_producers_show_with_the_next_wide_round(void **unused)
+static void producers_that_outrun_a_reader_show_no_later(void **unused)
 {
-	assert_late_by_at_most(MINUTE_S, GROUP_SLOW, write_faster_than_it_reads);
+	assert_late_by_at_most(0, GROUP_SLOW, write_faster_than_it_reads);
+}
+
+static void one_hot_partition_shows_with_the_next_wide_round(void **unused)
+{
+	assert_late_by_at_most(MINUTE_S, GROUP_SLOW, write_faster_to_one_partition);
 }
 
 /* ---- sizes ---- */
@@ -305,15 +321,26 @@ static int seconds_until_disk_alarm(bool is_narrow, int after, size_t n_on_view)
 	return seconds;
 }
 
-/* The first whole report spreads the new writes over up to a minute. */
-static void a_sudden_fill_is_an_alarm_at_most_one_round_later(void **unused)
+static void a_sudden_fill_is_an_alarm_no_later(void **unused)
 {
 	for (int after = 0; after < MINUTE_S; after += ROUND_S) {
 		int wide = seconds_until_disk_alarm(false, after, 0);
 
-		assert_in_range(seconds_until_disk_alarm(true, after, 0), 0, wide + ROUND_S);
-		assert_in_range(seconds_until_disk_alarm(true, after, 1), 0, wide + ROUND_S);
+		assert_in_range(seconds_until_disk_alarm(true, after, 0), 0, wide);
+		assert_in_range(seconds_until_disk_alarm(true, after, 1), 0, wide);
 	}
+}
+
+static void a_log_dir_without_a_size_hides_the_room_of_no_other(void **unused)
+{
+	begin(true, NEED_SIZES);
+	fl->need.n_topics = 0;
+	has_unsized_dir = true;
+	for (size_t i = 0; i < cl->n_brokers; i++)
+		report_sizes(cl->brokers[i]->id);
+	fl->n_subjects[TRAFFIC_SIZES] = 0;
+	watch(ROUND_S);
+	assert_int_equal(fl->n_subjects[TRAFFIC_SIZES], cl->n_brokers);
 }
 
 static void a_cluster_with_a_fault_spares_no_sizes(void **unused)
@@ -329,7 +356,7 @@ static void a_cluster_with_a_fault_spares_no_sizes(void **unused)
 UNIT_MAIN()
 {
 	const struct CMUnitTest tests[] = {
-		TEST(a_group_that_keeps_up_costs_offsets_once_a_minute),
+		TEST(a_group_that_keeps_up_costs_one_log_between_wide_rounds),
 		TEST(the_lag_on_view_is_read_in_each_round),
 		TEST(a_need_for_all_logs_keeps_the_rounds_wide),
 		TEST(the_check_of_a_deletion_gets_wide_rounds),
@@ -337,11 +364,13 @@ UNIT_MAIN()
 		TEST(a_silent_leader_leaves_no_old_lag),
 		TEST(no_alarm_of_a_group_comes_later),
 		TEST(a_reader_that_stops_or_slows_down_shows_no_later),
-		TEST(faster_producers_show_with_the_next_wide_round),
+		TEST(producers_that_outrun_a_reader_show_no_later),
+		TEST(one_hot_partition_shows_with_the_next_wide_round),
 		TEST(the_sizes_on_view_are_current_without_a_whole_report),
 		TEST(a_topic_that_wakes_up_has_its_rate_within_20_seconds),
 		TEST(a_deleted_segment_brings_a_whole_report),
-		TEST(a_sudden_fill_is_an_alarm_at_most_one_round_later),
+		TEST(a_sudden_fill_is_an_alarm_no_later),
+		TEST(a_log_dir_without_a_size_hides_the_room_of_no_other),
 		TEST(a_cluster_with_a_fault_spares_no_sizes),
 	};
 
