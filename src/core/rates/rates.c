@@ -103,7 +103,8 @@ void rates_update(const struct cluster *cl, const struct broker *br)
 bool broker_has_rates(const struct broker *br)
 {
 	return br && br->up && br->disks && br->disks_fact.know == KNOW_PRESENT &&
-		br->link.state != LINK_FAILED && gauge_rate(&br->disks->idle, WINDOW_RECENT) >= 0;
+		cluster_broker_accepts(br) != KNOW_ABSENT &&
+		gauge_rate(&br->disks->idle, WINDOW_RECENT) >= 0;
 }
 
 struct rate rate_of_replica(const struct broker *br, const struct disk_replica *re)

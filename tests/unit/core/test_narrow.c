@@ -108,7 +108,8 @@ static void a_group_that_keeps_up_costs_one_log_between_wide_rounds(void **unuse
 	begin(true, 0);
 	billing->seen = 0;
 	watch(5 * MINUTE_S);
-	assert_int_equal(fl->n_subjects[TRAFFIC_ENDS], 5 * (FLOW_PARTITIONS - 1) + 5 * MINUTE_S / ROUND_S);
+	assert_int_equal(
+		fl->n_subjects[TRAFFIC_ENDS], 5 * (FLOW_PARTITIONS - 1) + 5 * MINUTE_S / ROUND_S);
 	assert_int_equal(billing->seen, 1 << GROUP_OK);
 	watch(40);
 	assert_in_range(flow_find(fl, "billing")->sum.behind, 0, 6000);
@@ -343,6 +344,14 @@ static void a_log_dir_without_a_size_hides_the_room_of_no_other(void **unused)
 	assert_int_equal(fl->n_subjects[TRAFFIC_SIZES], cl->n_brokers);
 }
 
+static void a_broker_that_hangs_has_no_rates_while_it_is_tried_again(void **unused)
+{
+	begin(true, NEED_SIZES);
+	assert_true(broker_has_rates(cl->brokers[0]));
+	fixture_said(fl->fx, "link 1 connecting timed-out\n");
+	assert_false(broker_has_rates(cl->brokers[0]));
+}
+
 static void a_cluster_with_a_fault_spares_no_sizes(void **unused)
 {
 	begin(true, NEED_SIZES);
@@ -371,6 +380,7 @@ UNIT_MAIN()
 		TEST(a_deleted_segment_brings_a_whole_report),
 		TEST(a_sudden_fill_is_an_alarm_no_later),
 		TEST(a_log_dir_without_a_size_hides_the_room_of_no_other),
+		TEST(a_broker_that_hangs_has_no_rates_while_it_is_tried_again),
 		TEST(a_cluster_with_a_fault_spares_no_sizes),
 	};
 
