@@ -81,6 +81,47 @@ static struct run_slot *reserve(struct runner *rn, const char *id, struct err *e
 	return NULL;
 }
 
+/* Returns a run that moves a partition of `slot`, and that isn't among the `known` ids. */
+static const struct run_slot *find_rival(
+	const struct runner *rn, const struct run_slot *slot, const struct strset *known)
+{
+	for (size_t i = 0; i < rn->n_slots; i++) {
+		const struct run_slot *other = rn->slots[i];
+
+		if (!other->run || other->has_ended || strset_has(known, other->id))
+			continue;
+		for (size_t k = 0; k < slot->run->n_parts; k++) {
+			const struct plan_entry *target = &slot->run->parts[k].target;
+
+			if (run_find(other->run, target->topic, target->partition))
+				return other;
+		}
+	}
+	return NULL;
+}
+
+/* The check knew only the earlier runs. Each start looks again after its save, so of two starts at
+ * the same moment, at least one sees the other. */
+static bool has_no_rival(struct runner *rn, struct run_slot *slot, struct err *err)
+{
+	const char **ids = mem_array(rn->n_slots, sizeof(*ids));
+	struct strset known = { 0 };
+
+	for (size_t i = 0; i < rn->n_slots; i++)
+		ids[i] = rn->slots[i]->id;
+	strset_fill(&known, ids, rn->n_slots);
+	mem_free(&ids);
+	folder_scan(rn, true);
+	const struct run_slot *rival = find_rival(rn, slot, &known);
+
+	strset_fini(&known);
+	if (rival)
+		err_set(err, ERR_REFUSED, "%s",
+			UNSENT(.event = "Another run with partitions of this plan has just begun",
+				.advice = "Check the plan again"));
+	return !rival;
+}
+
 struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err)
 {
 	const struct record_who *who = &rn->op->who;
@@ -99,14 +140,21 @@ struct run_slot *hold_new(struct runner *rn, struct run *run, struct err *err)
 	if (slot != NULL) {
 		slot->run = run;
 		slot->saved_gen = run->gen++;
-		if (slot_save_now(rn, slot)) {
+		slot->is_pinned = true;
+		bool is_saved = slot_save_now(rn, slot);
+
+		if (is_saved && has_no_rival(rn, slot, err)) {
 			begin_driving(rn, slot);
 			slot->is_new = true;
 			return slot;
 		}
 		why = slot->error;
+		if (is_saved)
+			teamfile_remove(slot->path);
 		unlock(slot, true);
 		folder_remove(rn, slot);
+		if (is_saved)
+			return NULL;
 	} else {
 		run_free(&run);
 	}

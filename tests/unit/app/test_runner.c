@@ -211,7 +211,10 @@ static void two_runs_never_share_an_id(void **state)
 {
 	pass(&bob, 0);
 	start(&ann, "one", 0);
-	assert_string_equal(runner_start(bob.rn, new_run("one", 0), &err)->id, "one-2");
+	struct run *other = new_run("two", 0);
+
+	other->id = "one";
+	assert_string_equal(runner_start(bob.rn, other, &err)->id, "one-2");
 	assert_refused(&bob, NULL, "one, one-2");
 	assert_refused(&bob, "one", "drives run one");
 	assert_refused(&bob, "three", "there is no run three");
@@ -635,6 +638,18 @@ static void an_order_outlives_both_processes_and_a_damaged_one_is_skipped(void *
 	assert_int_equal(first(&ann)->run->mode, RUN_PAUSED);
 }
 
+static void a_run_that_has_begun_since_the_check_keeps_its_partitions(void **state)
+{
+	pass(&bob, 0);
+	start(&ann, "one", 0);
+	struct run *same = new_run("one", 0);
+
+	same->id = "again";
+	assert_null(runner_start(bob.rn, same, &err));
+	assert_has(err.text, "has just begun");
+	assert_null(read_run(FOLDER "again.json"));
+}
+
 static void an_order_that_is_not_taken_in_time_is_withdrawn(void **state)
 {
 	start(&ann, "one", 0);
@@ -820,6 +835,7 @@ UNIT_MAIN()
 		TEST(an_order_outlives_both_processes_and_a_damaged_one_is_skipped),
 		TEST(a_run_that_has_ended_elsewhere_leaves_no_open_intent),
 		TEST(an_intent_is_also_closed_after_a_thread_has_read_a_large_journal),
+		TEST(a_run_that_has_begun_since_the_check_keeps_its_partitions),
 		TEST(an_order_that_is_not_taken_in_time_is_withdrawn),
 		TEST(an_order_that_the_holder_is_reading_is_not_called_withdrawn),
 		TEST(the_sender_takes_over_if_the_holder_exits),
