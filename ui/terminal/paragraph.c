@@ -7,7 +7,8 @@
 #include "base/utf8.h"
 #include "ui/terminal/canvas.h"
 
-/* The bytes of the first line. All of them, if even the first word is too wide. */
+/* The bytes of the first line. A word that is too wide, such as a path, goes on in the next line.
+ */
 static size_t first_line(const char *text, int width)
 {
 	int columns = width - 2;
@@ -16,9 +17,9 @@ static size_t first_line(const char *text, int width)
 		return strlen(text);
 	size_t len = utf8_fit_words(text, (size_t)columns);
 
-	if (len == 0 || (int)utf8_columnsn(text, len) > columns)
-		return strlen(text);
-	return len;
+	if ((int)utf8_columnsn(text, len) > columns)
+		len = utf8_fit(text, (size_t)columns);
+	return len > 0 ? len : strlen(text);
 }
 
 static const char *next_line(const char *text, int width)
