@@ -110,7 +110,7 @@ ok 't raises the throttle in place' poll has_rate 102400
 keys r p
 ok 'p pauses the run' poll has_rate 1000
 keys :quit Enter
-ok 'quitting warns of the pause' wait_text -E "isn't finished. It stays paused"
+ok 'quitting warns of the pause' wait_text -E "isn't finished. If you leave it, it stays paused"
 enter no && keys c
 ok 'c continues the run' poll has_rate 102400
 

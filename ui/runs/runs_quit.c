@@ -9,13 +9,16 @@
 #include "ui/terminal/term.h"
 #include "view/runs/run_report.h"
 
+static bool has_tunnel(const struct options *opt)
+{
+	return opt->value[OPT_PROXY] || opt->value[OPT_MAP_ADDRESS] || opt->value[OPT_ZK_PROXY];
+}
+
 const char *runs_lifetime_text(const struct console *co)
 {
-	const struct options *opt = co->opt;
-
 	if (launcher_ends_with_us())
 		return "The run stops with this console, which is the container's first process.";
-	if (opt->value[OPT_PROXY] || opt->value[OPT_MAP_ADDRESS] || opt->value[OPT_ZK_PROXY])
+	if (has_tunnel(co->opt))
 		return "The run continues without this console, as long as the tunnel stays open.";
 	return "The run continues without this console.";
 }
@@ -61,11 +64,15 @@ void runs_quit(struct console *co)
 	co->quit = !ours;
 	if (!ours)
 		return;
-	const char *if_left =
-		ours->run->mode == RUN_PAUSED ? "It stays paused." : runs_lifetime_text(co);
+	const char *if_left = "If you leave it, it continues without this console.";
+
+	if (ours->run->mode == RUN_PAUSED)
+		if_left = "If you leave it, it stays paused.";
+	else if (launcher_ends_with_us() || has_tunnel(co->opt))
+		if_left = runs_lifetime_text(co);
 	const char *if_interrupted = ours->run->mode == RUN_ACTIVE
-		? "After an interrupt, only the moving partitions finish, and the throttles stay."
-		: "After an interrupt, the throttles stay until you resume it.";
+		? "If you interrupt it, only the moving partitions finish, and the throttles stay."
+		: "If you interrupt it, the throttles stay until you resume it.";
 	struct ui_question question = {
 		.label = launcher_ends_with_us() ? "To quit, type interrupt: "
 						 : "To quit, type leave or interrupt: ",

@@ -142,8 +142,8 @@ const char *run_stalled_text(const struct run_entry *entry, struct arena *ar)
 {
 	return arena_printf(ar,
 		"The driver, %s, is suspended or doesn't renew its lock. It starts no partition "
-		"and takes no request. Continue it with fg or kill -CONT. Or end it with kill "
-		"-KILL, and resume the run.",
+		"and takes no request. Continue it with kill -CONT. Or end it with kill -KILL, "
+		"and resume the run.",
 		entry->holder);
 }
 
