@@ -25,7 +25,7 @@ detach()
 
 brokers_with '{kraft: true, ends_moves: false, apis: {handshake: [0, 1], authenticate: [0, 1]},
     brokers: {"1": {}, "2": {}, "3": {}},
-    topics: ({plain: 0, full: 0, lost: 0} | map_values({partitions: {"0": {size: 50000000}}}))}'
+    topics: ({plain: 0, full: 0, lost: 0, token: 0} | map_values({partitions: {"0": {size: 50000000}}}))}'
 
 is '--detach refuses a time limit' "$(detach plain --for 1m)" 2
 is '--detach returns, and closes its output' "$(detach plain --command-config <(
@@ -72,4 +72,12 @@ ok '... and the next console says why' wait_text 'No connection for 15m'
 ok '... and offers the run' screen_has 'Run lost is unfinished'
 keys Down
 ok "the other run's end follows after a key" wait_text 'Run full: cancelled'
+terminals_stop
+
+printf '#!/bin/sh\nmkdir used 2>/dev/null && echo a-token\n' >once && chmod +x once
+printf '%s\n' security.protocol=SASL_PLAINTEXT sasl.mechanism=OAUTHBEARER "sasl.oauthbearer.token.command=$scratch/once" >once.properties
+detach token --additional --command-config once.properties >/dev/null
+status_has() { alone status 2>&1 | tr -s '\n ' ' ' | grep -q "$1"; }
+ok "status says why a run's process can't log in" poll status_has 'Run token is waiting.*token.command: the command exited'
+interrupt_runs
 done_testing

@@ -374,6 +374,9 @@ const struct partition *cluster_partition_find(const struct cluster *cl, const c
 /* A topic that isn't in `topics` doesn't exist. Metadata omits forbidden and queued topics, so only ZooKeeper shows this. */
 bool cluster_lists_all_topics(const struct cluster *cl);
 
+/* Why no broker can be read, or NULL. */
+const char *cluster_connect_error(const struct cluster *cl);
+
 /* -1: unknown. */
 int32_t cluster_controller_epoch(const struct cluster *cl);
 /* Whether the list of queued deletions was read. *why (may be NULL) says why it is unreadable. */

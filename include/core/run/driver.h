@@ -46,6 +46,7 @@ struct driver_status {
 	const char *wait_reason; /* why fewer partitions move than `parallel` allows; may be NULL */
 	bool is_measuring;       /* that reason is the wait for the producers' rates */
 	bool is_reading;         /* the process has just started, and takes no order yet */
+	bool has_failed;         /* the process can't save the run or log in; `blocker` says why */
 	size_t n_unlisted;       /* after driver_leave: moving partitions that may lack an entry */
 };
 

@@ -43,6 +43,8 @@ size_t run_name_length(const char *id);
 const struct driver_status *run_entry_status(const struct run_entry *entry);
 /* The run has named what it waits for, here or in the file of another process. */
 bool run_entry_has_blocker(const struct run_entry *entry);
+/* Why the process that drives the run can't do its work, or NULL. */
+const char *run_entry_failure(const struct run_entry *entry);
 /* The open run that moves a partition or will move it, or NULL. `list` may be NULL. */
 const struct run_entry *run_list_owner(
 	const struct run_list *list, const char *topic, int32_t partition);

@@ -15,6 +15,7 @@ static const struct {
 	{ "giving_way", offsetof(struct driver_status, is_giving_way) },
 	{ "measuring", offsetof(struct driver_status, is_measuring) },
 	{ "reading", offsetof(struct driver_status, is_reading) },
+	{ "failed", offsetof(struct driver_status, has_failed) },
 };
 
 enum { N_FLAGS = sizeof(flags) / sizeof(*flags) };
@@ -49,16 +50,25 @@ static void write_status(const struct driver_status *status, struct strbuf *out)
 void status_post(const struct runner *rn, struct run_slot *slot)
 {
 	struct driver_status status = *driver_status(slot->driver);
+	const char *error = cluster_connect_error(session_cluster(rn->op->ss));
+	SCOPED_STRBUF(blocker);
 	SCOPED_STRBUF(text);
 
-	if (slot->error.code != ERR_NONE)
+	if (slot->error.code != ERR_NONE) {
 		status.blocker = slot->error.text;
+		status.has_failed = true;
+	}
 	if (rn->adoption.is_reading) {
 		status.wait_reason = "The run's process is reading the cluster.";
 		status.is_reading = true;
 	}
-	if (rn->adoption.is_reading && runner_until(rn, rn->adoption.late_at) == 0)
-		status.blocker = "The run's process can't read the cluster yet. It keeps trying.";
+	if (rn->adoption.is_reading && (error || runner_until(rn, rn->adoption.late_at) == 0)) {
+		strbuf_printf(&blocker,
+			"The run's process can't read the cluster, and keeps trying: %s",
+			error ? error : "no answer yet");
+		status.blocker = blocker.s;
+		status.has_failed = true;
+	}
 	write_status(&status, &text);
 	if (keep_notice(slot, text.s))
 		lease_post(slot->lease, text.s);

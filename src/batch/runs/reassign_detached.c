@@ -79,10 +79,12 @@ static void end_early(struct detached *de)
 	const char *throttle = has_driven ? run_left_throttle_text(entry, de->ar) : NULL;
 
 	if (!exit_signal()) {
+		const char *error = cluster_connect_error(de->job.cl);
+
 		runner_note(de->runner, SEVERITY_WARNING,
-			arena_printf(de->ar,
-				"No connection for %s. Check the network and the login.%s%s",
-				UNITS_DUR(LOST_MS), throttle ? " " : "", throttle ? throttle : ""));
+			arena_printf(de->ar, "No connection for %s: %s.%s%s", UNITS_DUR(LOST_MS),
+				error ? error : "check the network and the login",
+				throttle ? " " : "", throttle ? throttle : ""));
 		return;
 	}
 	runner_note(de->runner, SEVERITY_INFO, "Interrupted.");

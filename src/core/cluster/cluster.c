@@ -245,6 +245,13 @@ bool cluster_broker_is_silent(const struct cluster *cl, const struct broker *br)
 	return cluster_broker_accepts(br) == KNOW_ABSENT && cl->n_links_up > 0 && !cl->foreign_id && cluster_broker_alive(cl, br->id) == KNOW_PRESENT;
 }
 
+const char *cluster_connect_error(const struct cluster *cl)
+{
+	if (cl->metadata_fact.know == KNOW_UNREADABLE)
+		return why_text(cl->metadata_why);
+	return cl->asked_fact.know == KNOW_UNREADABLE ? why_text(cl->asked_why) : NULL;
+}
+
 bool cluster_has_unchecked_map(const struct cluster *cl)
 {
 	for (size_t i = 0; i < cl->n_brokers; i++)

@@ -140,7 +140,8 @@ bool health_run_is_unfinished(const struct run_entry *entry)
 {
 	if (!entry->run || entry->run->ended_at.ms != 0)
 		return false;
-	return entry->held == HELD_BY_NONE || entry->is_stalled || entry->run->mode == RUN_PAUSED;
+	return entry->held == HELD_BY_NONE || entry->is_stalled || entry->run->mode == RUN_PAUSED ||
+		run_entry_failure(entry);
 }
 
 bool health_run_throttles(const struct run_entry *entry)
@@ -158,12 +159,13 @@ static void find_runs(struct survey *su)
 	su->of[HEALTH_RUN_UNFINISHED].is_undecided = !runs || runs->error;
 	for (size_t i = 0; runs && i < runs->n; i++) {
 		const struct run_entry *entry = &runs->v[i];
+		bool is_driven = entry->held && !entry->is_stalled && !run_entry_failure(entry);
 
 		if (health_run_is_unfinished(entry))
 			add(su, HEALTH_RUN_UNFINISHED, 1,
 				arena_printf(su->ar, "run %.*s is %s%s",
 					(int)run_name_length(entry->id), entry->id,
-					entry->held && !entry->is_stalled ? "paused" : "unfinished",
+					is_driven ? "paused" : "unfinished",
 					health_run_throttles(entry) ? ", and its throttles are set"
 								    : ""));
 	}

@@ -27,6 +27,13 @@ bool run_entry_has_blocker(const struct run_entry *entry)
 	return run_noted_blocker(entry->run) != NULL;
 }
 
+const char *run_entry_failure(const struct run_entry *entry)
+{
+	const struct driver_status *status = run_entry_status(entry);
+
+	return status && status->has_failed ? status->blocker : NULL;
+}
+
 const struct run_entry *run_list_owner(
 	const struct run_list *list, const char *topic, int32_t partition)
 {

@@ -549,18 +549,25 @@ static struct cause_text run_unfinished(
 	const struct cause_writer *wr, const struct health_cause *cause)
 {
 	const struct run_entry *entry = cause->run;
+	struct cause_text text = {
+		.subject = arena_printf(wr->ar, "Run %s is", run_entry_name(entry, wr->ar)),
+		.state = run_entry_state(entry).text,
+		.rest = arena_printf(wr->ar, ": %s", run_done_text(entry->run, wr->cl, wr->ar)),
+		.detail = health_run_throttles(entry) ? "Its throttles are still set." : NULL,
+		.step = "{Open to resume or cancel it|resume or cancel it in view 7 of kafops "
+			"--operate}.",
+		.opens = &progress_page,
+		.arg = entry->id,
+	};
 
-	return (struct cause_text){ arena_printf(
-					    wr->ar, "Run %s is", run_entry_name(entry, wr->ar)),
-		run_entry_state(entry).text,
-		arena_printf(wr->ar, ": %s", run_done_text(entry->run, wr->cl, wr->ar)),
-		health_run_throttles(entry) ? "Its throttles are still set." : NULL,
-		entry->is_stalled && entry->holder
-			? arena_printf(
-				  wr->ar, "Continue or end %s, which drives it.", entry->holder)
-			: "{Open to resume or cancel it|resume or cancel it in view 7 of kafops "
-			  "--operate}.",
-		.opens = &progress_page, .arg = entry->id };
+	if (entry->is_stalled && entry->holder) {
+		text.step =
+			arena_printf(wr->ar, "Continue or end %s, which drives it.", entry->holder);
+	} else if (run_entry_failure(entry)) {
+		text.detail = run_entry_failure(entry);
+		text.step = "Until you fix that, the run can't pause for a full disk.";
+	}
+	return text;
 }
 
 static struct cause_text (*const texts[CAUSE_KINDS])(

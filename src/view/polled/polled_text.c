@@ -12,13 +12,6 @@ enum { LIVE_MS = 4000, LATE_MS = 10000 };
 const char unlisted_legend[] =
 	"not listed: the topic is deleted, being deleted, or hidden from this login";
 
-static const char *connect_error(const struct cluster *cl)
-{
-	if (cl->metadata_fact.know == KNOW_UNREADABLE)
-		return why_text(cl->metadata_why);
-	return cl->asked_fact.know == KNOW_UNREADABLE ? why_text(cl->asked_why) : NULL;
-}
-
 /* The broker that kafops followed has failed, and another one is about to take its place. */
 static bool is_switching(const struct cluster *cl)
 {
@@ -51,7 +44,7 @@ enum cell_style polled_state(const struct cluster *cl, mono_ms now, char *out, s
 
 	if (!cluster_was_read(cl)) {
 		str_printf(out, size, "connecting");
-		return connect_error(cl) ? CELL_WRONG : CELL_BUSY;
+		return cluster_connect_error(cl) ? CELL_WRONG : CELL_BUSY;
 	}
 	if (!cluster_is_stale(cl) && is_live(cl, age)) {
 		str_printf(out, size, "live");
@@ -108,11 +101,11 @@ void polled_put_connecting(struct strbuf *sb, const struct cluster *cl, const ch
 	if (!cluster_cache_doubt(cl) || cl->topics_fact.know != KNOW_UNKNOWN)
 		return;
 	strbuf_printf(sb, "Connecting to Kafka (%s)", servers);
-	if (connect_error(cl))
+	if (cluster_connect_error(cl))
 		strbuf_printf(sb,
 			"\n\nlast error  %s\n\n%s Press q to quit.\n"
 			"kafops info, with the same options, shows where it stops and what to try.",
-			connect_error(cl), retry_text(cl));
+			cluster_connect_error(cl), retry_text(cl));
 }
 
 void polled_explain(struct view *view, enum poll_kind kind, const char *what)
