@@ -48,7 +48,8 @@ void schedule_answered(struct schedule *sched, enum poll_kind kind, int32_t id, 
 	if (is_refused)
 		slot->n_left = 0;
 	slot->is_open = slot->is_overdue = slot->is_given_up = false;
-	/* The model drops Metadata if kafops follows another broker's offset by now. */
+	if (slot == sched->metadata)
+		sched->kraft.has_dropped = id != BROKER_NONE && kraft_drops_metadata(sched, id);
 	if (slot == sched->metadata && !slot->is_first_over && kraft_lacks_offset(sched, slot, id))
 		slot->timer.due = (mono_ms){ 0 };
 	else

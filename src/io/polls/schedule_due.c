@@ -59,8 +59,11 @@ static mono_ms metadata_due_early(const struct schedule *sched)
 	const struct slot *slot = sched->metadata;
 	mono_ms sent = slot->timer.sent;
 	mono_ms due = { sent.ms + slot->took * EARLY_TIMES };
+	mono_ms asked = mono_latest(sched->metadata_from, sched->question);
+	bool can_repeat =
+		sched->kraft.has_dropped && !kraft_drops_metadata(sched, sched->kraft.source);
 
-	if (sent.ms < mono_latest(sched->metadata_from, sched->question).ms)
+	if (sent.ms < asked.ms || (asked.ms && can_repeat))
 		return due;
 	if (sent.ms >= mono_latest(sched->kraft.hint.changed, sched->source.disputed).ms)
 		return (mono_ms){ 0 };

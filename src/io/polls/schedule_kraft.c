@@ -103,6 +103,13 @@ bool kraft_lacks_offset(const struct schedule *sched, const struct slot *slot, i
 	return sched->kraft.hint.stepped.ms && is_repeated && id != sched->kraft.source;
 }
 
+bool kraft_drops_metadata(const struct schedule *sched, int32_t id)
+{
+	const struct hint *hint = &sched->kraft.hint;
+
+	return kraft_lacks_offset(sched, sched->metadata, id) || hint->offset < hint->newest;
+}
+
 void kraft_note_view(const struct schedule *sched, struct slot *slot, mono_ms now)
 {
 	const struct polled_broker *br = target_find(sched, slot->at);

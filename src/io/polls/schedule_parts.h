@@ -92,6 +92,7 @@ struct schedule {
 	struct {
 		bool is_on;
 		bool omits_settings;
+		bool has_dropped; /* the last Metadata; see kraft_drops_metadata */
 		struct slot *applied, *quorum;
 		int32_t source; /* its applied offset is followed, and it gives Metadata */
 		int32_t preferred;
@@ -177,6 +178,8 @@ bool kraft_awaits_offset(const struct schedule *sched, bool is_metadata_open);
 bool kraft_has_newer_view(const struct schedule *sched, const struct slot *slot);
 /* The model couldn't tell how new an answer of this broker is. */
 bool kraft_lacks_offset(const struct schedule *sched, const struct slot *slot, int32_t id);
+/* The model drops this broker's Metadata, because it lags or kafops follows another broker. */
+bool kraft_drops_metadata(const struct schedule *sched, int32_t id);
 void kraft_note_view(const struct schedule *sched, struct slot *slot, mono_ms now);
 bool kraft_omits(const struct schedule *sched, const struct slot *slot);
 

@@ -251,7 +251,8 @@ static void add_needs(const struct view *view, struct row_span shown, struct nee
 		topics = whatif_topics(view->cl, &nodes, &n);
 	need_add(needs, (struct need){ .facts = NEED_OVERRIDES, .topics = topics, .n_topics = n });
 	need_add(needs,
-		(struct need){ .metadata_from = opened->asked, .sizes_from = opened->unlisted_at });
+		(struct need){ .metadata_from = mono_latest(opened->asked, opened->unlisted_at),
+			.sizes_from = opened->unlisted_at });
 	if (whatif_needs_recent(&opened->wi))
 		need_add(needs, (struct need){ .facts = NEED_RECENT });
 	mem_free(&topics);

@@ -18,6 +18,7 @@ struct simulation {
 	mono_ms now;
 	int64_t n_changes;
 	int32_t stuck; /* this broker's offset stops */
+	int64_t stuck_at;
 	enum poll_kind hangs;
 	size_t bytes[POLL_KINDS];
 	dur_ms took[POLL_KINDS];
@@ -35,7 +36,8 @@ static void answer(struct simulation *sim, enum poll_kind kind, int32_t id)
 		(mono_ms){ sim->now.ms + sim->took[kind] });
 	if (kind == POLL_APPLIED)
 		schedule_applied(sim->sched, id,
-			id == sim->stuck ? 1 : sim->now.ms / TICK_MS + sim->n_changes, sim->now);
+			id == sim->stuck ? sim->stuck_at : sim->now.ms / TICK_MS + sim->n_changes,
+			sim->now);
 }
 
 /* Counts the requests of this time only. */
@@ -60,7 +62,9 @@ static int set_up(void **state)
 	static struct simulation sim;
 	struct poll_times times = poll_times_alone();
 
-	sim = (struct simulation){ .now = { START_MS }, .stuck = BROKER_NONE, .hangs = POLL_KINDS };
+	sim = (struct simulation){
+		.now = { START_MS }, .stuck = BROKER_NONE, .stuck_at = 1, .hangs = POLL_KINDS
+	};
 	sim.sched = schedule_new(&times, ASK_ALL, false, 1);
 	schedule_brokers(sim.sched, ids, BROKERS, sim.now);
 	schedule_follow(sim.sched, &(struct needs){ .subjects[POLL_TOPICS] = { &viewed, 1 } });
@@ -150,6 +154,30 @@ static void a_question_gets_one_reading_at_once(void **state)
 	assert_int_equal(sim->sent[POLL_METADATA], 0);
 }
 
+/* The model drops that answer, so the question is still open. */
+static void a_question_gets_another_reading_if_its_broker_was_left_meanwhile(void **state)
+{
+	struct simulation *sim = *state;
+
+	slow_down(sim);
+	run(sim, 64000, 100); /* uses up the early readings */
+	sim->hangs = POLL_METADATA;
+	schedule_follow(sim->sched, &(struct needs){ .metadata_from = sim->now });
+	run(sim, 2000, 0);
+	assert_int_equal(sim->sent[POLL_METADATA], 1);
+	sim->stuck = sim->source;
+	sim->stuck_at = sim->now.ms / TICK_MS + sim->n_changes;
+	run(sim, 3000, 0);
+	sim->hangs = POLL_KINDS;
+	schedule_answered(
+		sim->sched, POLL_METADATA, sim->stuck, sim->bytes[POLL_METADATA], false, sim->now);
+	run(sim, 6000, 0);
+	assert_int_equal(sim->sent[POLL_METADATA], 1);
+	assert_int_not_equal(sim->source, sim->stuck);
+	run(sim, 4000, 0);
+	assert_int_equal(sim->sent[POLL_METADATA], 0);
+}
+
 static void a_small_cluster_with_late_answers_is_read_each_second(void **state)
 {
 	struct simulation *sim = *state;
@@ -212,6 +240,7 @@ UNIT_MAIN()
 		TEST(many_changes_take_a_small_share_of_a_broker),
 		TEST(a_change_ends_the_rest_of_a_slow_link_but_a_storm_does_not),
 		TEST(a_question_gets_one_reading_at_once),
+		TEST(a_question_gets_another_reading_if_its_broker_was_left_meanwhile),
 		TEST(a_small_cluster_with_late_answers_is_read_each_second),
 		TEST(a_broker_whose_offset_stops_is_replaced),
 		TEST(a_late_offset_is_reported_before_the_view_is_stale),
