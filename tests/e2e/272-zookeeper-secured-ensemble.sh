@@ -64,6 +64,8 @@ ok 'after the loss of its server, it logs in to another' poll has_left_server "$
 # A topic that never had a leader can only be deleted by its marker.
 must create_topic_node never 2
 ok '... and its watches fire' wait_text -E 'never +1 '
+# The controller may have lost that server too. It removes the marker of a topic that it doesn't know.
+! has_brokers || poll grep -qs 'New topics: .*never' "$KAFOPS_SANDBOX_DIR/broker-1/controller.log"
 ok 'it writes a deletion marker' write_marker never
 ok 'a command passes over the lost server' is_deleted absent
 must sandbox start-zk "$lost" # ZooKeeper's shell gives up at a dead server
