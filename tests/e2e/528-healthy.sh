@@ -51,7 +51,8 @@ round()
     printf '%s 4 3\n' "brief$1.a" "brief$1.b" | sandbox make
     sandbox fill "brief$1.a" 20000 >/dev/null
     move bulk "$((1 + $1 % 3)),$((1 + ($1 + 1) % 3))" && moves=$((moves + 1))
-    shrink "$paused" && shrinks=$((shrinks + 1))
+    # A paused leader can drop its followers too. After three pauses between its restarts, a replica would flap.
+    [ $(($1 % 2)) = 1 ] || { shrink "$paused" && shrinks=$((shrinks + 1)); }
     sandbox stop-broker "$broker"
     sandbox kafka topics --delete --topic "brief$1.b" 2>&1 | diag
     sandbox start-broker "$broker"
@@ -89,7 +90,7 @@ console_start --zookeeper "$KAFOPS_ZK" --record "$scratch/trace"
 ok 'at first nothing disagrees' wait_text -E '^. *Other problems +0( |$)'
 work "$seconds"
 is 'the throttled move of each round has ended' "$moves" "$rounds"
-is 'an ISR has shrunk and grown in each round' "$shrinks" "$rounds"
+is 'an ISR has shrunk and grown in every second round' "$shrinks" $(((rounds + 1) / 2))
 keys q
 ok 'the console ends well' ended_with 0
 ok 'and at no moment has anything disagreed' is_told_nothing "$scratch/trace"
