@@ -613,8 +613,15 @@ static void take_state(struct causes *cs, const struct transition *tr)
 static bool elects_empty_replica(const struct causes *cs, const struct transition *tr)
 {
 	const struct seen_move *move = move_of(cs, tr);
+	const struct partition *pt =
+		cluster_partition_find(cs->facts->cl, tr->topic, tr->partition);
 
-	return tr->before.number == BROKER_NONE && move && move->origin[0] && !move->had_leader &&
+	if (tr->before.number != BROKER_NONE)
+		return false;
+	/* The model holds a longer list of replicas back until the move is listed. */
+	if (pt && !ids_has(pt->ids, pt->n_replicas, (int32_t)tr->after.number))
+		return true;
+	return move && move->origin[0] && !move->had_leader &&
 		!subject_ids_have(move->origin, tr->after.number);
 }
 

@@ -132,6 +132,13 @@ static void a_replica_that_was_added_without_a_leader_empties_the_partition(void
 	assert_string_equal(losses(), "t 0: unclean election of broker 5, records may be lost");
 }
 
+static void an_emptied_partition_is_known_before_its_move_is_listed(void **unused)
+{
+	reassigned("1,2,3", "leader=-1 isr=1");
+	reassigned("4,1,2,3", "leader=4 isr=4");
+	assert_string_equal(losses(), "t 0: emptied by the election of a new replica");
+}
+
 static void an_eligible_or_last_known_leader_is_no_loss(void **unused)
 {
 	for (int i = 0; i < 4; i++) {
@@ -263,6 +270,7 @@ UNIT_MAIN()
 	const struct CMUnitTest tests[] = {
 		TEST(a_leader_from_outside_the_isr_is_a_loss_unless_a_state_was_missed),
 		TEST(a_replica_that_was_added_without_a_leader_empties_the_partition),
+		TEST(an_emptied_partition_is_known_before_its_move_is_listed),
 		TEST(an_eligible_or_last_known_leader_is_no_loss),
 		TEST(an_election_is_a_loss_also_if_the_poll_of_eligible_replicas_sees_it_first),
 		TEST(a_polled_failover_is_unclean_only_if_the_topic_allows_that),
